@@ -105,7 +105,6 @@
     <!-- The newest that a library asks for. -->
     <errorprone.annotations.version>2.54.0</errorprone.annotations.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <googlejavaformat.version>2.0.0</googlejavaformat.version>
     <!-- Later versions need Netty 4.2, and Spring Boot 3.5 sets 4.1. -->
     <grpc.version>1.85.1</grpc.version>
     <gson.version>2.15.0</gson.version>
@@ -130,6 +129,7 @@
     <micronaut.version>5.3.4</micronaut.version>
     <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.4</nullaway.version>
+    <palantirformat.version>2.103.0</palantirformat.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml.version>3.2</snakeyaml.version>
     <!-- The compiler. Its code refuses an older protobuf-java, and applications may choose one. -->
@@ -862,10 +862,10 @@
               <includes>
                 <include>src/*/java/**/*.java</include>
               </includes>
-              <googleJavaFormat>
-                <version>${googlejavaformat.version}</version>
-                <style>AOSP</style>
-              </googleJavaFormat>
+              <palantirJavaFormat>
+                <version>${palantirformat.version}</version>
+                <formatJavadoc>true</formatJavadoc>
+              </palantirJavaFormat>
             </java>
           </configuration>
         </plugin>

@@ -1,6 +1,4 @@
-/**
- * The contracts of Quorate: engines, state machines, transports, storage, and their common types.
- */
+/** The contracts of Quorate: engines, state machines, transports, storage, and their common types. */
 // The modules that it exports to are compiled later.
 @SuppressWarnings("module")
 module io.quorate.api {

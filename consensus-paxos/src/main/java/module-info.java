@@ -1,7 +1,4 @@
-/**
- * The Multi-Paxos engine: a deterministic protocol core without I/O, run by Quorate's shared
- * runtime.
- */
+/** The Multi-Paxos engine: a deterministic protocol core without I/O, run by Quorate's shared runtime. */
 module io.quorate.paxos {
     requires transitive io.quorate.api;
     requires io.quorate.host;

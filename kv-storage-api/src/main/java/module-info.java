@@ -1,6 +1,6 @@
 /**
- * The key-value contract: operations and their encoding, the store SPI with an in-memory store, and
- * the replicated state machine.
+ * The key-value contract: operations and their encoding, the store SPI with an in-memory store, and the replicated
+ * state machine.
  */
 // The modules that it exports to are compiled later.
 @SuppressWarnings("module")

@@ -1,6 +1,6 @@
 /**
- * The admin port, the client port and the cluster page of any group. An application opens them
- * through its builder. The module has no API of its own.
+ * The admin port, the client port and the cluster page of any group. An application opens them through its builder. The
+ * module has no API of its own.
  */
 module io.quorate.admin {
     requires transitive io.quorate.admin.protocol;

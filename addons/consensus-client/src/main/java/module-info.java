@@ -1,6 +1,6 @@
 /** The client of an application's replicas, for processes that hold no replica themselves. */
 // The modules that it exports to are compiled later.
-@SuppressWarnings({"module", "exports"})
+@SuppressWarnings("module")
 module io.quorate.client {
     requires transitive io.quorate.api;
     requires io.quorate.admin.protocol;

@@ -1,6 +1,6 @@
 /**
- * What commands and nodes exchange: the generated messages, and the verdicts on a status. The
- * packages with {@code kv} in their names also serve groups without keys.
+ * What commands and nodes exchange: the generated messages, and the verdicts on a status. The packages with {@code kv}
+ * in their names also serve groups without keys.
  */
 // The modules that it exports to are compiled later.
 @SuppressWarnings("module")

@@ -15,10 +15,7 @@ final class BoundedClose {
     private final Consumer<Throwable> onFailure;
     private @Nullable CompletableFuture<Boolean> closed;
 
-    /**
-     * @param onFailure receives the exception of {@code close}, or a {@link
-     *     java.util.concurrent.TimeoutException}
-     */
+    /** @param onFailure receives the exception of {@code close}, or a {@link java.util.concurrent.TimeoutException} */
     BoundedClose(Runnable close, Duration timeout, Consumer<Throwable> onFailure) {
         this.close = close;
         this.timeout = timeout;
@@ -32,15 +29,14 @@ final class BoundedClose {
 
     private synchronized CompletableFuture<Boolean> start() {
         if (closed == null) {
-            closed =
-                    CompletableFuture.runAsync(close, BackgroundTasks.named("close"))
-                            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                            .handle((done, failure) -> {
-                                if (failure != null) {
-                                    onFailure.accept(failure);
-                                }
-                                return failure == null;
-                            });
+            closed = CompletableFuture.runAsync(close, BackgroundTasks.named("close"))
+                    .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .handle((done, failure) -> {
+                        if (failure != null) {
+                            onFailure.accept(failure);
+                        }
+                        return failure == null;
+                    });
         }
         return closed;
     }

@@ -6,13 +6,12 @@ import io.quorate.kv.protocol.KvProtocol;
 import java.util.Set;
 
 /**
- * Shortens the start of commands that are clients of a cluster. Initializing the classes of the
- * client protocol takes about as long as parsing the arguments and reading the config, so a second
- * thread does it at the same time. No command depends on that thread.
+ * Shortens the start of commands that are clients of a cluster. Initializing the classes of the client protocol takes
+ * about as long as parsing the arguments and reading the config, so a second thread does it at the same time. No
+ * command depends on that thread.
  */
 final class ClientPreload {
-    private static final Set<String> CLIENT_COMMANDS =
-            Set.of("kv", "status", "cluster", "namespace", "user", "policy");
+    private static final Set<String> CLIENT_COMMANDS = Set.of("kv", "status", "cluster", "namespace", "user", "policy");
 
     private ClientPreload() {}
 

@@ -19,8 +19,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the processes of a cluster serve clients and agree on the leader. Does not wait for
- * nodes that have failed.
+ * Waits until the processes of a cluster serve clients and agree on the leader. Does not wait for nodes that have
+ * failed.
  */
 final class ClusterStartup {
     private static final long POLL_MILLIS = 100;
@@ -47,10 +47,7 @@ final class ClusterStartup {
      * @param running the processes that {@code quorate up} manages
      * @param failed the reason for each node that cannot take part; this class adds to it
      */
-    ClusterStartup(
-            LocalCluster cluster,
-            Map<NodeId, ProcessHandle> running,
-            TreeMap<NodeId, String> failed) {
+    ClusterStartup(LocalCluster cluster, Map<NodeId, ProcessHandle> running, TreeMap<NodeId, String> failed) {
         this.cluster = cluster;
         this.running = running;
         this.failed = failed;
@@ -94,8 +91,8 @@ final class ClusterStartup {
     }
 
     /**
-     * Whether too many voters have failed to leave a majority. The roles in the config may be
-     * outdated, so this uses the members that a node has reported.
+     * Whether too many voters have failed to leave a majority. The roles in the config may be outdated, so this uses
+     * the members that a node has reported.
      */
     private boolean hasTooFewVoters() {
         if (newest == null) {
@@ -103,10 +100,9 @@ final class ClusterStartup {
         }
         List<MemberStatus> voters =
                 newest.getMembersList().stream().filter(MemberStatus::getVotes).toList();
-        long alive =
-                voters.stream()
-                        .filter(voter -> !failed.containsKey(NodeId.of(voter.getNode())))
-                        .count();
+        long alive = voters.stream()
+                .filter(voter -> !failed.containsKey(NodeId.of(voter.getNode())))
+                .count();
         return !voters.isEmpty() && 2 * alive <= voters.size();
     }
 
@@ -128,9 +124,8 @@ final class ClusterStartup {
 
     private IllegalStateException noLeader(Duration timeout) {
         Path logs = cluster.folder().path().resolve("log");
-        return new IllegalStateException(
-                "there is no leader after %s s; see the logs in %s%s"
-                        .formatted(timeout.toSeconds(), logs, lines(problems())));
+        return new IllegalStateException("there is no leader after %s s; see the logs in %s%s"
+                .formatted(timeout.toSeconds(), logs, lines(problems())));
     }
 
     private static String lines(Map<NodeId, String> problems) {
@@ -149,10 +144,9 @@ final class ClusterStartup {
             NodeId node = client.getKey();
             status(node, client.getValue()).ifPresent(reply -> replies.put(node, reply));
         }
-        Optional<StatusReply> leader =
-                replies.values().stream()
-                        .filter(StatusReply::getLeading)
-                        .max((a, b) -> Long.compareUnsigned(a.getEpoch(), b.getEpoch()));
+        Optional<StatusReply> leader = replies.values().stream()
+                .filter(StatusReply::getLeading)
+                .max((a, b) -> Long.compareUnsigned(a.getEpoch(), b.getEpoch()));
         for (StatusReply reply : replies.values()) {
             NodeId node = NodeId.of(reply.getNode());
             if (newest == null || reply.getDecided() >= newest.getDecided()) {
@@ -173,9 +167,8 @@ final class ClusterStartup {
     }
 
     /**
-     * Whether the node is the leader, or a peer has acknowledged its start. Following the leader is
-     * not proof enough: a node that has lost its data also follows for a moment, until a peer
-     * detects the loss.
+     * Whether the node is the leader, or a peer has acknowledged its start. Following the leader is not proof enough: a
+     * node that has lost its data also follows for a moment, until a peer detects the loss.
      */
     private static boolean isAcknowledged(StatusReply reply) {
         return reply.getLeading() || reply.getCountersOrDefault("introductions", 1) > 0;
@@ -183,22 +176,19 @@ final class ClusterStartup {
 
     private boolean waitsToFound(StatusReply reply) {
         return reply.getLinksList().stream()
-                        .allMatch(link ->
-                                link.getConnected()
-                                        || failed.containsKey(NodeId.of(link.getNode())))
+                        .allMatch(link -> link.getConnected() || failed.containsKey(NodeId.of(link.getNode())))
                 && reply.getConcernsList().stream()
                         .anyMatch(concern -> concern.getKind().equals(ConcernKind.FOUNDING.word()));
     }
 
     private static boolean isMember(NodeId node, StatusReply leader) {
         return leader.getNode() == node.value()
-                || leader.getMembersList().stream()
-                        .anyMatch(member -> member.getNode() == node.value());
+                || leader.getMembersList().stream().anyMatch(member -> member.getNode() == node.value());
     }
 
     /**
-     * The status of a node. Empty if the node has failed or is not ready; the reason is then in
-     * {@code failed} or {@code waiting}.
+     * The status of a node. Empty if the node has failed or is not ready; the reason is then in {@code failed} or
+     * {@code waiting}.
      */
     private Optional<StatusReply> status(NodeId node, KvClient client) {
         if (failed.containsKey(node)) {
@@ -218,8 +208,7 @@ final class ClusterStartup {
             return fail(
                     node,
                     "another server is at %s: node %s of cluster %s"
-                            .formatted(
-                                    cluster.endpoint(node), reply.getNode(), reply.getCluster()));
+                            .formatted(cluster.endpoint(node), reply.getNode(), reply.getCluster()));
         }
         if (!NodeHealth.of(reply).isStopped()) {
             return Optional.of(reply);

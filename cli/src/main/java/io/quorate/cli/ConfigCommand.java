@@ -47,8 +47,7 @@ final class ConfigCommand extends BaseCommand {
     @Override
     public Integer call() {
         throw new UsageException(
-                "use 'quorate config check FILE', 'quorate config keys' or 'quorate config"
-                        + " reference'");
+                "use 'quorate config check FILE', 'quorate config keys' or 'quorate config" + " reference'");
     }
 
     @Command(
@@ -65,11 +64,9 @@ final class ConfigCommand extends BaseCommand {
                 "  quorate config check other.toml --convert > quorate.toml"
             })
     int check(
-            @Parameters(
-                            paramLabel = "FILE",
-                            arity = "0..1",
-                            description = "The TOML file, unless --config names it.")
-                    @Nullable Path file,
+            @Parameters(paramLabel = "FILE", arity = "0..1", description = "The TOML file, unless --config names it.")
+                    @Nullable
+                    Path file,
             @Mixin NodeOptions options,
             @Option(
                             names = "--convert",
@@ -78,10 +75,7 @@ final class ConfigCommand extends BaseCommand {
                     boolean convert,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json) {
         options.file(file);
-        Path read =
-                options.file()
-                        .orElseThrow(
-                                () -> new UsageException("name a file: quorate config check FILE"));
+        Path read = options.file().orElseThrow(() -> new UsageException("name a file: quorate config check FILE"));
         Config config = options.config(System.getenv());
         List<NodeId> nodes =
                 options.isNodeGiven() ? options.node(config).stream().toList() : List.of();
@@ -160,12 +154,11 @@ final class ConfigCommand extends BaseCommand {
         return ExitCode.DONE;
     }
 
-    /**
-     * The mistakes in the ports if no member can start. A file may be meant for just one of them.
-     */
+    /** The mistakes in the ports if no member can start. A file may be meant for just one of them. */
     private static List<Mistake> portsOfAll(Config config) {
-        List<List<Mistake>> byNode =
-                allNodes(config).stream().map(node -> NodePorts.mistakes(config, node)).toList();
+        List<List<Mistake>> byNode = allNodes(config).stream()
+                .map(node -> NodePorts.mistakes(config, node))
+                .toList();
         return byNode.stream().anyMatch(List::isEmpty)
                 ? List.of()
                 : byNode.stream().flatMap(List::stream).distinct().toList();
@@ -182,8 +175,7 @@ final class ConfigCommand extends BaseCommand {
     }
 
     /**
-     * The IDs of the members, or just node 1 if the config lists no members, which is allowed for a
-     * standalone node.
+     * The IDs of the members, or just node 1 if the config lists no members, which is allowed for a standalone node.
      */
     private static List<NodeId> allNodes(Config config) {
         return config.members().isEmpty()
@@ -211,16 +203,14 @@ final class ConfigCommand extends BaseCommand {
     private static Json asJson(Config config, List<Mistake> found, List<String> warnings) {
         List<Json> mistakes = new ArrayList<>();
         for (Mistake mistake : found) {
-            mistakes.add(
-                    new Json()
-                            .put("where", mistake.origin())
-                            .put("key", mistake.key())
-                            .put("problem", mistake.problem()));
+            mistakes.add(new Json()
+                    .put("where", mistake.origin())
+                    .put("key", mistake.key())
+                    .put("problem", mistake.problem()));
         }
         Json values = new Json();
         config.values()
-                .forEach(
-                        (key, value) -> values.put(key, config.references().printable(key, value)));
+                .forEach((key, value) -> values.put(key, config.references().printable(key, value)));
         return new Json()
                 .put("mistakes", mistakes)
                 .put("warnings", List.copyOf(warnings))

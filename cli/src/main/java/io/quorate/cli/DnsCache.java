@@ -3,8 +3,8 @@ package io.quorate.cli;
 import java.security.Security;
 
 /**
- * Turns off the JVM's DNS cache. By default it keeps an address for 30 s and a failed lookup for 10
- * s, but a container that is moved gets a new address at once.
+ * Turns off the JVM's DNS cache. By default it keeps an address for 30 s and a failed lookup for 10 s, but a container
+ * that is moved gets a new address at once.
  */
 final class DnsCache {
 
@@ -18,8 +18,7 @@ final class DnsCache {
 
     /** Must be called before the first lookup. Values that the user has set stay in effect. */
     static void disable() {
-        if (Security.getProperty(SUCCESS_TTL) == null
-                && System.getProperty("sun.net.inetaddr.ttl") == null) {
+        if (Security.getProperty(SUCCESS_TTL) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
             Security.setProperty(SUCCESS_TTL, "0");
         }
         if (FAILURE_TTL_DEFAULT.equals(Security.getProperty(FAILURE_TTL))) {

@@ -42,7 +42,8 @@ final class DownCommand extends JsonCommand {
     private static final Duration ELECTION = Duration.ofSeconds(5);
     private static final long PAUSE_MILLIS = 100;
 
-    @Mixin private FolderOption option = new FolderOption();
+    @Mixin
+    private FolderOption option = new FolderOption();
 
     @Option(
             names = "--node",
@@ -53,9 +54,7 @@ final class DownCommand extends JsonCommand {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description =
-                    "How long each node may take to stop before it is killed (default: "
-                            + "${DEFAULT-VALUE} s).")
+            description = "How long each node may take to stop before it is killed (default: " + "${DEFAULT-VALUE} s).")
     private double seconds = 30;
 
     @Option(names = "--kill", description = "Kills the processes at once, to simulate a crash.")
@@ -80,8 +79,8 @@ final class DownCommand extends JsonCommand {
     }
 
     /**
-     * Reads the folder's config. If it has mistakes, warns and returns empty, or throws if the user
-     * asked to stop the leader, which cannot be found without the config.
+     * Reads the folder's config. If it has mistakes, warns and returns empty, or throws if the user asked to stop the
+     * leader, which cannot be found without the config.
      */
     private Optional<LocalCluster> read(ClusterFolder folder) {
         try {
@@ -118,11 +117,10 @@ final class DownCommand extends JsonCommand {
             anyTimedOut |= timedOut;
             String late = "killed: it had not exited in " + timeout.toSeconds() + " s";
             table.row(node, process.pid(), timedOut ? late : kill ? "killed" : "stopped");
-            rows.add(
-                    new Json()
-                            .put("node", node.value())
-                            .put("process", process.pid())
-                            .put("killed", kill || timedOut));
+            rows.add(new Json()
+                    .put("node", node.value())
+                    .put("process", process.pid())
+                    .put("killed", kill || timedOut));
         }
         Json result = new Json().put("folder", folder.path()).put("stopped", rows);
         if (rows.isEmpty()) {
@@ -161,16 +159,14 @@ final class DownCommand extends JsonCommand {
     }
 
     /**
-     * Finds the leader. Polls, since an election may be in progress, or a single status request to
-     * the leader may time out.
+     * Finds the leader. Polls, since an election may be in progress, or a single status request to the leader may time
+     * out.
      */
     private static NodeId awaitLeader(LocalCluster cluster) throws InterruptedException {
         Set<NodeId> nodes = cluster.endpoints().keySet();
         return Deadline.after(ELECTION)
                 .poll(PAUSE_MILLIS, () -> nodes.stream().filter(cluster::leads).findFirst())
-                .orElseThrow(() ->
-                        new IllegalStateException(
-                                "no node leads now; name the node by its number"));
+                .orElseThrow(() -> new IllegalStateException("no node leads now; name the node by its number"));
     }
 
     /** Puts the leader last, so that stopping the nodes in order causes no needless election. */

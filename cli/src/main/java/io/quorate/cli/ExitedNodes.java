@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Finds the nodes that {@code quorate up} has started and that no longer serve. Usually their
- * process has exited. But the process of a node that waits for a missing program keeps running, and
- * that of a failed node answers until it has closed.
+ * Finds the nodes that {@code quorate up} has started and that no longer serve. Usually their process has exited. But
+ * the process of a node that waits for a missing program keeps running, and that of a failed node answers until it has
+ * closed.
  */
 final class ExitedNodes {
 
@@ -46,11 +46,7 @@ final class ExitedNodes {
      * @param status requests the status of a node, and throws the client's exception on failure
      * @param answerTimeout how long to wait for answers, in total for all nodes
      */
-    ExitedNodes(
-            String cluster,
-            ClusterFolder folder,
-            Function<NodeId, StatusReply> status,
-            Duration answerTimeout) {
+    ExitedNodes(String cluster, ClusterFolder folder, Function<NodeId, StatusReply> status, Duration answerTimeout) {
         this.cluster = cluster;
         this.folder = folder;
         this.status = status;
@@ -78,9 +74,7 @@ final class ExitedNodes {
             process = folder.process(node);
         }
         if (folder.wasStarted(node)) {
-            reasons.put(
-                    node,
-                    folder.exitReason(node).orElse("it was killed, or the machine went down"));
+            reasons.put(node, folder.exitReason(node).orElse("it was killed, or the machine went down"));
         }
         return process;
     }

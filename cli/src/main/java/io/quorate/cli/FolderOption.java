@@ -17,22 +17,20 @@ final class FolderOption {
     private @Nullable Path directory;
 
     ClusterFolder folder() {
-        Path chosen =
-                directory == null
-                        ? Variables.value(System.getenv(), ClusterFolder.DIR_VARIABLE)
-                                .map(Path::of)
-                                .orElse(ClusterFolder.DEFAULT_PATH)
-                        : directory;
+        Path chosen = directory == null
+                ? Variables.value(System.getenv(), ClusterFolder.DIR_VARIABLE)
+                        .map(Path::of)
+                        .orElse(ClusterFolder.DEFAULT_PATH)
+                : directory;
         return new ClusterFolder(chosen);
     }
 
     /**
-     * The {@code --dir} option to append to a command that is suggested to the user, so that it
-     * selects this folder; empty if no option is needed.
+     * The {@code --dir} option to append to a command that is suggested to the user, so that it selects this folder;
+     * empty if no option is needed.
      */
     String again() {
-        boolean isDefault =
-                directory == null && !System.getenv().containsKey(ClusterFolder.ENDPOINTS_VARIABLE);
+        boolean isDefault = directory == null && !System.getenv().containsKey(ClusterFolder.ENDPOINTS_VARIABLE);
         return isDefault ? "" : " --dir " + ShellWord.of(folder().path());
     }
 }

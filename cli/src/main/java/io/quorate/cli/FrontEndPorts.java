@@ -19,14 +19,12 @@ final class FrontEndPorts {
     @Spec
     void addTo(CommandSpec spec) {
         for (KvFrontEndProvider protocol : ClientProtocols.further()) {
-            OptionSpec option =
-                    OptionSpec.builder(name(protocol))
-                            .type(Integer.class)
-                            .paramLabel("PORT")
-                            .description(
-                                    "Like --client-port, for clients over %s, such as %s (default: not served)."
-                                            .formatted(protocol.title(), protocol.defaultPort()))
-                            .build();
+            OptionSpec option = OptionSpec.builder(name(protocol))
+                    .type(Integer.class)
+                    .paramLabel("PORT")
+                    .description("Like --client-port, for clients over %s, such as %s (default: not served)."
+                            .formatted(protocol.title(), protocol.defaultPort()))
+                    .build();
             options.put(protocol.name(), option);
             spec.addOption(option);
         }
@@ -37,9 +35,7 @@ final class FrontEndPorts {
     }
 
     static String names() {
-        return ClientProtocols.further().stream()
-                .map(FrontEndPorts::name)
-                .collect(Collectors.joining(", "));
+        return ClientProtocols.further().stream().map(FrontEndPorts::name).collect(Collectors.joining(", "));
     }
 
     /** The first node's port for each protocol to serve. A negative port disables a protocol. */

@@ -16,10 +16,7 @@ import picocli.CommandLine.Parameters;
         footer = {"  quorate help", "  quorate help kv get"})
 final class HelpCommand extends BaseCommand {
 
-    @Parameters(
-            paramLabel = "COMMAND",
-            arity = "0..*",
-            description = "The command, such as 'kv get'.")
+    @Parameters(paramLabel = "COMMAND", arity = "0..*", description = "The command, such as 'kv get'.")
     private List<String> words = new ArrayList<>();
 
     @Override
@@ -29,9 +26,7 @@ final class HelpCommand extends BaseCommand {
             CommandLine below = shown.getSubcommands().get(word);
             if (below == null) {
                 String group = shown.getCommandSpec().qualifiedName();
-                throw new UsageException(
-                        "there is no command '%s %s'; see '%s --help'"
-                                .formatted(group, word, group));
+                throw new UsageException("there is no command '%s %s'; see '%s --help'".formatted(group, word, group));
             }
             shown = below;
         }

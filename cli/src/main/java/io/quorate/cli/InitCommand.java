@@ -35,11 +35,10 @@ final class InitCommand extends JsonCommand {
     @Parameters(paramLabel = "DIR", description = "The folder; created if it is missing.")
     private Path directory = Path.of("");
 
-    @Mixin private NewClusterOptions options = new NewClusterOptions();
+    @Mixin
+    private NewClusterOptions options = new NewClusterOptions();
 
-    @Option(
-            names = "--force",
-            description = "Replaces an existing config and certificates. The data of nodes stays.")
+    @Option(names = "--force", description = "Replaces an existing config and certificates. The data of nodes stays.")
     private boolean force;
 
     @Override
@@ -63,9 +62,8 @@ final class InitCommand extends JsonCommand {
                             "tokens, readable only by you: %s; pass one to commands with --token-file, or name --dir %s%n",
                             token.getParent(), ShellWord.of(folder.path()));
         }
-        boolean isLocal =
-                config.members().stream()
-                        .allMatch(member -> host(member).filter(HostPort::isLoopback).isPresent());
+        boolean isLocal = config.members().stream()
+                .allMatch(member -> host(member).filter(HostPort::isLoopback).isPresent());
         if (isLocal) {
             printHint("next: quorate up --dir " + ShellWord.of(folder.path()));
             printHint("or each node in a shell of its own:");
@@ -86,11 +84,10 @@ final class InitCommand extends JsonCommand {
     private static Json toJson(ClusterFolder folder, Config config) {
         List<Json> members = new ArrayList<>();
         for (Config.MemberConfig member : config.members()) {
-            members.add(
-                    new Json()
-                            .put("node", member.id().value())
-                            .put("address", member.address())
-                            .put("clientAddress", member.clientAddress()));
+            members.add(new Json()
+                    .put("node", member.id().value())
+                    .put("address", member.address())
+                    .put("clientAddress", member.clientAddress()));
         }
         return new Json()
                 .put("config", folder.config())

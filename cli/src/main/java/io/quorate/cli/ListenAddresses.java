@@ -22,20 +22,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Waits until a node can bind its listen addresses. The previous process may still hold a port, and
- * on a machine that has just booted, a host name or address may not be available yet.
+ * Waits until a node can bind its listen addresses. The previous process may still hold a port, and on a machine that
+ * has just booted, a host name or address may not be available yet.
  */
 final class ListenAddresses {
 
-    /**
-     * How long to wait for the addresses: longer than the JVM caches a failed DNS lookup by
-     * default.
-     */
+    /** How long to wait for the addresses: longer than the JVM caches a failed DNS lookup by default. */
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * How many times as long to wait for a port that an outgoing connection has. Linux keeps it for
-     * a minute after the connection has ended.
+     * How many times as long to wait for a port that an outgoing connection has. Linux keeps it for a minute after the
+     * connection has ended.
      */
     private static final int OUTGOING_FACTOR = 4;
 
@@ -44,21 +41,18 @@ final class ListenAddresses {
     /** Why a node cannot bind an address, and what the operator can do if that persists. */
     record Problem(String cause, String advice) {
 
-        static final Problem OUTGOING =
-                new Problem(
-                        "the port is in use, but nothing listens there, so an outgoing connection probably has it",
-                        "start the node again, or reserve the port (on Linux: sysctl net.ipv4.ip_local_reserved_ports)");
+        static final Problem OUTGOING = new Problem(
+                "the port is in use, but nothing listens there, so an outgoing connection probably has it",
+                "start the node again, or reserve the port (on Linux: sysctl net.ipv4.ip_local_reserved_ports)");
 
         /**
-         * Describes a failure to bind. If another port of the same host can be bound, the port is
-         * taken; otherwise the host is not an address of this machine. The error message of the OS
-         * cannot be used to tell these apart, since it may be localized.
+         * Describes a failure to bind. If another port of the same host can be bound, the port is taken; otherwise the
+         * host is not an address of this machine. The error message of the OS cannot be used to tell these apart, since
+         * it may be localized.
          */
         static Problem of(IOException failure, boolean otherPortWorks) {
             if (failure instanceof UnknownHostException) {
-                return new Problem(
-                        "the name is not known",
-                        "correct the name, or make it known in DNS or /etc/hosts");
+                return new Problem("the name is not known", "correct the name, or make it known in DNS or /etc/hosts");
             }
             return new Problem(
                     String.valueOf(failure.getMessage()),
@@ -77,8 +71,7 @@ final class ListenAddresses {
      * @throws UsageException if this user may not bind one of them
      * @throws IllegalStateException after the timeout
      */
-    static void await(NodeConfig config, Duration timeout, Consumer<String> log)
-            throws InterruptedException {
+    static void await(NodeConfig config, Duration timeout, Consumer<String> log) throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
         Duration longer = timeout.multipliedBy(OUTGOING_FACTOR);
         Deadline later = Deadline.after(longer);
@@ -110,11 +103,10 @@ final class ListenAddresses {
         for (String address : all) {
             HostPort.findLenient(address).ifPresent(addresses::add);
         }
-        forPeers(config)
-                .ifPresent(main -> {
-                    addresses.add(main);
-                    TransportChangeConfig.secondPort(config).ifPresent(addresses::add);
-                });
+        forPeers(config).ifPresent(main -> {
+            addresses.add(main);
+            TransportChangeConfig.secondPort(config).ifPresent(addresses::add);
+        });
         return addresses;
     }
 
@@ -140,12 +132,10 @@ final class ListenAddresses {
             return Optional.of(Problem.of(e, false));
         } catch (BindException e) {
             if (String.valueOf(e.getMessage()).contains("Permission denied")) {
-                throw new UsageException(
-                        "this user may not listen at " + address + ": set another port");
+                throw new UsageException("this user may not listen at " + address + ": set another port");
             }
             boolean otherPortWorks = hasFreePort(address.host());
-            if (otherPortWorks
-                    && !PortProbe.accepts(new InetSocketAddress(address.host(), address.port()))) {
+            if (otherPortWorks && !PortProbe.accepts(new InetSocketAddress(address.host(), address.port()))) {
                 return Optional.of(Problem.OUTGOING);
             }
             return Optional.of(Problem.of(e, otherPortWorks));

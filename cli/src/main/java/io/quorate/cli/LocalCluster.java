@@ -60,8 +60,7 @@ record LocalCluster(ClusterFolder folder, Config config) {
 
     private KvClient connect(NodeId node, Duration timeout) {
         KvSecurity security = NodeConfigs.of(config, node).clients().asClient();
-        return Endpoints.create(
-                new KvClientConfig(List.of(endpoint(node)), timeout, false).as(security));
+        return Endpoints.create(new KvClientConfig(List.of(endpoint(node)), timeout, false).as(security));
     }
 
     /** Requests the status of a node, and throws the client's exception if that fails. */
@@ -98,15 +97,14 @@ record LocalCluster(ClusterFolder folder, Config config) {
     }
 
     /**
-     * Whether the endpoint of a node accepts connections. A client's call to a closed port costs
-     * far more, and leaves the client trying to connect in the background.
+     * Whether the endpoint of a node accepts connections. A client's call to a closed port costs far more, and leaves
+     * the client trying to connect in the background.
      */
     boolean listens(NodeId node) {
         HostPort address = HostPort.parse(endpoint(node));
         try {
             return Stream.of(InetAddress.getAllByName(address.host()))
-                    .anyMatch(
-                            host -> PortProbe.accepts(new InetSocketAddress(host, address.port())));
+                    .anyMatch(host -> PortProbe.accepts(new InetSocketAddress(host, address.port())));
         } catch (UnknownHostException e) {
             return false;
         }

@@ -65,14 +65,11 @@ record LogCheck(Path directory, int records, boolean isTrial) {
 
     private LogFinding ofNode(RuntimeException failure) {
         return LogFinding.of(
-                failure,
-                "the node does not start",
-                damage -> RecoveryAdvice.withoutConfig(directory, damage));
+                failure, "the node does not start", damage -> RecoveryAdvice.withoutConfig(directory, damage));
     }
 
     /**
-     * After a change of engine, reads the log a second time, to decode each log group with the
-     * engine that wrote it.
+     * After a change of engine, reads the log a second time, to decode each log group with the engine that wrote it.
      */
     private LogListing read(StorageProvider provider, Path log) {
         LogContents contents = new LogContents(records);
@@ -104,11 +101,10 @@ record LogCheck(Path directory, int records, boolean isTrial) {
         }
     }
 
-    private record Pending(
-            NamespaceTrial.Replica replica, Map<Integer, String> engines, LogContents contents) {}
+    private record Pending(NamespaceTrial.Replica replica, Map<Integer, String> engines, LogContents contents) {}
 
-    private Map<String, LogFinding> check(
-            NamespaceTrial trial, List<NamespaceTrial.Replica> replicas) throws IOException {
+    private Map<String, LogFinding> check(NamespaceTrial trial, List<NamespaceTrial.Replica> replicas)
+            throws IOException {
         Map<String, LogFinding> findings = new TreeMap<>();
         List<Pending> pending = new ArrayList<>();
         for (NamespaceTrial.Replica replica : replicas) {
@@ -119,17 +115,12 @@ record LogCheck(Path directory, int records, boolean isTrial) {
                 }
                 pending.add(new Pending(replica, engines, new LogContents(records)));
             } catch (RuntimeException e) {
-                findings.put(
-                        replica.name(),
-                        LogFinding.of(e, "its replica does not start", damage -> CURE));
+                findings.put(replica.name(), LogFinding.of(e, "its replica does not start", damage -> CURE));
             }
         }
         StorageReport report = readShared(trial.logFolder(), pending);
-        pending.forEach(each ->
-                findings.putIfAbsent(
-                        each.replica().name(),
-                        new LogFinding.Sound(
-                                LogListing.of(report, each.engines(), each.contents()))));
+        pending.forEach(each -> findings.putIfAbsent(
+                each.replica().name(), new LogFinding.Sound(LogListing.of(report, each.engines(), each.contents()))));
         return findings;
     }
 
@@ -143,8 +134,7 @@ record LogCheck(Path directory, int records, boolean isTrial) {
         return Providers.storages().named("wal").inspect(log, new ByGroup(byGroup));
     }
 
-    private record ByGroup(Map<Integer, LogContents> contents)
-            implements StorageReport.RecordVisitor {
+    private record ByGroup(Map<Integer, LogContents> contents) implements StorageReport.RecordVisitor {
         @Override
         public void onEngine(String name) {}
 

@@ -62,24 +62,22 @@ final class LogContents implements StorageReport.RecordVisitor {
 
         @Override
         public String toString() {
-            return "positions %s to %s, epochs %s to %s"
-                    .formatted(firstPosition, lastPosition, firstEpoch, lastEpoch);
+            return "positions %s to %s, epochs %s to %s".formatted(firstPosition, lastPosition, firstEpoch, lastEpoch);
         }
     }
 
-    /**
-     * @param newestMax how many of the newest records to keep
-     */
+    /** @param newestMax how many of the newest records to keep */
     LogContents(int newestMax) {
         this.newestMax = newestMax;
     }
 
     /**
-     * Resets the summary for a second pass over the log, which decodes each group's records with
-     * the engine that {@code engines} names for that group.
+     * Resets the summary for a second pass over the log, which decodes each group's records with the engine that
+     * {@code engines} names for that group.
      */
     void restartWith(Map<Integer, String> engines) {
-        engines.forEach((group, name) -> enginesByGroup.put(group, Providers.engines().find(name)));
+        engines.forEach(
+                (group, name) -> enginesByGroup.put(group, Providers.engines().find(name)));
         newest.clear();
         spans.clear();
         count = 0;
@@ -105,10 +103,7 @@ final class LogContents implements StorageReport.RecordVisitor {
         }
     }
 
-    /**
-     * Decodes a record. If the engine cannot decode it, reports it as corrupt, even though its
-     * checksum is valid.
-     */
+    /** Decodes a record. If the engine cannot decode it, reports it as corrupt, even though its checksum is valid. */
     private RecordSummary summary(int group, String file, long offset, Bytes record) {
         try {
             return enginesByGroup

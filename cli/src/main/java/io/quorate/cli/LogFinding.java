@@ -38,8 +38,7 @@ sealed interface LogFinding {
 
         @Override
         public String text() {
-            return "damaged: %s at offset %s: %s%n%s"
-                    .formatted(damage.file(), damage.offset(), damage.detail(), cure);
+            return "damaged: %s at offset %s: %s%n%s".formatted(damage.file(), damage.offset(), damage.detail(), cure);
         }
     }
 
@@ -56,15 +55,9 @@ sealed interface LogFinding {
         }
     }
 
-    /**
-     * @param effect of a failure other than damage
-     */
-    static LogFinding of(
-            RuntimeException failure,
-            String effect,
-            Function<ConsensusError.Corrupt, String> cure) {
-        return failure instanceof ConsensusException known
-                        && known.error() instanceof ConsensusError.Corrupt damage
+    /** @param effect of a failure other than damage */
+    static LogFinding of(RuntimeException failure, String effect, Function<ConsensusError.Corrupt, String> cure) {
+        return failure instanceof ConsensusException known && known.error() instanceof ConsensusError.Corrupt damage
                 ? new Damaged(damage, TypedName.in(cure.apply(damage)))
                 : new Refused(effect, TypedName.in(CommandRunner.message(failure)));
     }

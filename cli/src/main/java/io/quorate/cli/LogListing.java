@@ -49,19 +49,12 @@ record LogListing(StorageReport report, LogContents contents) {
 
     void printGroups(PrintWriter out) {
         for (StorageReport.GroupReport group : report.groups()) {
-            String snapshot =
-                    group.snapshot()
-                            .map(found ->
-                                    "snapshot at position %s of %s bytes"
-                                            .formatted(found.position(), found.size()))
-                            .orElse("no snapshot");
+            String snapshot = group.snapshot()
+                    .map(found -> "snapshot at position %s of %s bytes".formatted(found.position(), found.size()))
+                    .orElse("no snapshot");
             out.printf(
                     "group %s: records %s to %s, %s, %s%n",
-                    group.group(),
-                    group.firstLsn(),
-                    group.lastLsn(),
-                    contents.of(group.group()),
-                    snapshot);
+                    group.group(), group.firstLsn(), group.lastLsn(), contents.of(group.group()), snapshot);
         }
         if (!contents.newest().isEmpty()) {
             Table records = new Table("group", "record", "bytes", "positions", "epoch", "");
@@ -82,15 +75,15 @@ record LogListing(StorageReport report, LogContents contents) {
     Json json() {
         List<Json> files = new ArrayList<>();
         for (StorageReport.FileReport file : report.files()) {
-            files.add(
-                    new Json()
-                            .put("file", file.name())
-                            .put("bytes", file.bytes())
-                            .put("detail", file.detail()));
+            files.add(new Json()
+                    .put("file", file.name())
+                    .put("bytes", file.bytes())
+                    .put("detail", file.detail()));
         }
         List<Json> groups = new ArrayList<>();
         report.groups().forEach(group -> groups.add(asJson(group, contents.of(group.group()))));
-        List<Json> records = contents.newest().stream().map(LogContents.Line::json).toList();
+        List<Json> records =
+                contents.newest().stream().map(LogContents.Line::json).toList();
         return new Json()
                 .put("sound", true)
                 .put("cluster", report.cluster())

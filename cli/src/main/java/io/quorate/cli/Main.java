@@ -99,9 +99,8 @@ public final class Main extends BaseCommand implements Subcommands.Group {
         out.flush();
         if (out.failure().isPresent() && !out.wasClosedByReader()) {
             exit = exit == ExitCode.DONE ? ExitCode.FAILED : exit;
-            err.println(
-                    "quorate: the output cannot be written: "
-                            + CommandRunner.message(out.failure().get()));
+            err.println("quorate: the output cannot be written: "
+                    + CommandRunner.message(out.failure().get()));
         }
         err.flush();
         System.exit(exit);
@@ -154,9 +153,7 @@ public final class Main extends BaseCommand implements Subcommands.Group {
         return withAllBelow(List.of(), out, err);
     }
 
-    /**
-     * As {@link #withAll}, but leaves out the built-in commands if {@code path} names another one.
-     */
+    /** As {@link #withAll}, but leaves out the built-in commands if {@code path} names another one. */
     private static CommandLine withAllBelow(List<String> path, PrintWriter out, PrintWriter err) {
         CommandLine all = new CommandLine(new Main());
         List<CommandLine> plugins = new ArrayList<>();

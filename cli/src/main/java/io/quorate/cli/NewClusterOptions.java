@@ -30,10 +30,7 @@ final class NewClusterOptions {
     @Option(names = "--nodes", paramLabel = "N", description = "How many nodes (default: 3).")
     private @Nullable Integer nodes;
 
-    @Option(
-            names = "--name",
-            paramLabel = "NAME",
-            description = "The cluster's name (default: the folder's).")
+    @Option(names = "--name", paramLabel = "NAME", description = "The cluster's name (default: the folder's).")
     private @Nullable String name;
 
     @Option(names = "--engine", paramLabel = "NAME", description = "Default: raft.")
@@ -49,9 +46,7 @@ final class NewClusterOptions {
             names = "--host",
             paramLabel = "HOST",
             split = ",",
-            description =
-                    "The hosts of the nodes: one for all, or one for each (default:"
-                            + " localhost).")
+            description = "The hosts of the nodes: one for all, or one for each (default:" + " localhost).")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
@@ -64,10 +59,9 @@ final class NewClusterOptions {
     @Option(
             names = "--client-port",
             paramLabel = "PORT",
-            description =
-                    "The client port of the first node; other nodes on the same host use the "
-                            + "following ports; 0 picks free ports (default: 50051, or 50061 and so on if"
-                            + " another cluster uses the default ports).")
+            description = "The client port of the first node; other nodes on the same host use the "
+                    + "following ports; 0 picks free ports (default: 50051, or 50061 and so on if"
+                    + " another cluster uses the default ports).")
     private @Nullable Integer clientPort;
 
     @Option(
@@ -82,40 +76,37 @@ final class NewClusterOptions {
             description = "Like --client-port, for the status page and metrics (default: 9400).")
     private @Nullable Integer httpPort;
 
-    @Mixin private FrontEndPorts frontEndPorts = new FrontEndPorts();
+    @Mixin
+    private FrontEndPorts frontEndPorts = new FrontEndPorts();
 
     @Option(names = "--tls", description = "Creates certificates for mutual TLS between the nodes.")
     private boolean tls;
 
     @Option(
             names = "--secure",
-            description =
-                    "Serves only known clients, and only over TLS: creates certificates for "
-                            + "nodes, and tokens for the roles admin, write and read.")
+            description = "Serves only known clients, and only over TLS: creates certificates for "
+                    + "nodes, and tokens for the roles admin, write and read.")
     private boolean secure;
 
     @Option(
             names = "--spare",
             paramLabel = "K",
-            description =
-                    "With --tls or --secure: certificates for K more nodes that may join later."
-                            + " The authority's key is not stored, so any further node needs another"
-                            + " authority.")
+            description = "With --tls or --secure: certificates for K more nodes that may join later."
+                    + " The authority's key is not stored, so any further node needs another"
+                    + " authority.")
     private int spares;
 
     @Option(
             names = "--tls-name",
             paramLabel = "HOST",
             split = ",",
-            description =
-                    "With --tls or --secure: further host names for every node's certificate, such"
-                            + " as that of a load balancer, or *.db.example.")
+            description = "With --tls or --secure: further host names for every node's certificate, such"
+                    + " as that of a load balancer, or *.db.example.")
     private List<String> tlsNames = new ArrayList<>();
 
     @Option(
             names = "--insecure",
-            description =
-                    "Lets nodes serve clients on other machines, without encryption or a login.")
+            description = "Lets nodes serve clients on other machines, without encryption or a login.")
     private boolean insecure;
 
     /** Set by picocli. */
@@ -140,21 +131,19 @@ final class NewClusterOptions {
     }
 
     /**
-     * Warns about each option that an environment variable overrides. Options are written into the
-     * config, and variables take precedence over the config.
+     * Warns about each option that an environment variable overrides. Options are written into the config, and
+     * variables take precedence over the config.
      */
     private void warnAboutVariables(Map<String, String> environment) {
-        requested()
-                .forEach((key, value) -> {
-                    String variable = ConfigReader.environmentName(key);
-                    String other = environment.get(variable);
-                    if (value != null && other != null && !spelled(key, other).equals(value)) {
-                        Warning.print(
-                                command.commandLine().getErr(),
-                                "%s is '%s', not '%s', as long as %s is set"
-                                        .formatted(key, other, value, variable));
-                    }
-                });
+        requested().forEach((key, value) -> {
+            String variable = ConfigReader.environmentName(key);
+            String other = environment.get(variable);
+            if (value != null && other != null && !spelled(key, other).equals(value)) {
+                Warning.print(
+                        command.commandLine().getErr(),
+                        "%s is '%s', not '%s', as long as %s is set".formatted(key, other, value, variable));
+            }
+        });
     }
 
     private static String spelled(String key, String value) {
@@ -174,10 +163,9 @@ final class NewClusterOptions {
     private NewCluster newCluster(ClusterFolder folder) {
         int count = nodes == null ? NODES : nodes;
         boolean isDefault = hosts.isEmpty() && clientPort == null && peerPort == null;
-        NewPorts ports =
-                isDefault && httpPort == null
-                        ? NewPorts.free(count, frontEndPorts.given().values())
-                        : NewPorts.DEFAULT;
+        NewPorts ports = isDefault && httpPort == null
+                ? NewPorts.free(count, frontEndPorts.given().values())
+                : NewPorts.DEFAULT;
         return new NewCluster(
                 name == null ? nameOf(folder) : name,
                 hosts.isEmpty() ? List.of("localhost") : hosts,
@@ -215,11 +203,7 @@ final class NewClusterOptions {
         if (nodes != null && nodes != config.members().size()) {
             throw new UsageException(
                     "%1$s holds a cluster already, and the number of nodes is '%2$s' there, not '%3$s'; to change it while it runs: quorate cluster resize %3$s --dir %4$s"
-                            .formatted(
-                                    folder.path(),
-                                    config.members().size(),
-                                    nodes,
-                                    ShellWord.of(folder.path())));
+                            .formatted(folder.path(), config.members().size(), nodes, ShellWord.of(folder.path())));
         }
         if (tls
                 || secure
@@ -238,12 +222,10 @@ final class NewClusterOptions {
         }
     }
 
-    private static void requireSame(
-            ClusterFolder folder, String what, @Nullable Object requested, Object found) {
+    private static void requireSame(ClusterFolder folder, String what, @Nullable Object requested, Object found) {
         if (requested != null && !requested.equals(found)) {
-            throw new UsageException(
-                    "%s holds a cluster already, and %s is '%s' there, not '%s'"
-                            .formatted(folder.path(), what, found, requested));
+            throw new UsageException("%s holds a cluster already, and %s is '%s' there, not '%s'"
+                    .formatted(folder.path(), what, found, requested));
         }
     }
 }

@@ -33,10 +33,7 @@ final class NodeOptions {
     private static final String FALLBACK = "--fallback-data-dir";
     private static final String CONFIG_VARIABLE = "CONFIG_PATH";
 
-    @Option(
-            names = "--config",
-            paramLabel = "FILE",
-            description = "The TOML file (default: $" + CONFIG_VARIABLE + ").")
+    @Option(names = "--config", paramLabel = "FILE", description = "The TOML file (default: $" + CONFIG_VARIABLE + ").")
     private @Nullable Path file;
 
     @Option(
@@ -45,19 +42,15 @@ final class NodeOptions {
             description = "The number of this node, unless the config names it.")
     private @Nullable String node;
 
-    @Option(
-            names = "--port",
-            paramLabel = "PORT",
-            description = "The port for clients, if not the one in the file.")
+    @Option(names = "--port", paramLabel = "PORT", description = "The port for clients, if not the one in the file.")
     private @Nullable Integer port;
 
     @Option(
             names = "--protocol",
             paramLabel = "NAME",
             completionCandidates = ProtocolNames.class,
-            description =
-                    "The protocol of --port, and of the client addresses in another program's "
-                            + "config: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description = "The protocol of --port, and of the client addresses in another program's "
+                    + "config: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     private String protocol = ClientProtocols.MAIN;
 
     @Option(
@@ -67,7 +60,8 @@ final class NodeOptions {
                     "For a service's unit: takes the place of server.data_dir if the node has files there, or cannot create any in that.")
     private @Nullable Path fallback;
 
-    @Mixin private SetOption overrides = new SetOption();
+    @Mixin
+    private SetOption overrides = new SetOption();
 
     /** Set by picocli. */
     @Spec(Spec.Target.MIXEE)
@@ -76,15 +70,13 @@ final class NodeOptions {
     /** The config file, if there is one. */
     Optional<Path> file() {
         String named = System.getenv().getOrDefault(CONFIG_VARIABLE, "");
-        return Optional.ofNullable(file)
-                .or(() -> named.isBlank() ? Optional.empty() : Optional.of(Path.of(named)));
+        return Optional.ofNullable(file).or(() -> named.isBlank() ? Optional.empty() : Optional.of(Path.of(named)));
     }
 
     /** Sets the config file from a positional parameter, unless that is null. */
     void file(@Nullable Path given) {
         if (given != null && file != null && !given.equals(file)) {
-            throw new UsageException(
-                    "both " + given + " and --config " + file + " are named: name one file");
+            throw new UsageException("both " + given + " and --config " + file + " are named: name one file");
         }
         file = given == null ? file : given;
     }
@@ -122,29 +114,26 @@ final class NodeOptions {
     /** Reads the config. Mistakes in it are part of the result, and are not thrown. */
     Config config(Map<String, String> environment) {
         UsageException.ifInvalid(() -> KvFrontEndProvider.all().named(protocol));
-        Config config =
-                new ConfigReader()
-                        .read(
-                                file().orElse(null),
-                                environment,
-                                overrides.all(),
-                                protocol,
-                                read ->
-                                        Stream.concat(
-                                                        portSets(read).stream(),
-                                                        fallbackSet(read).stream())
-                                                .toList());
+        Config config = new ConfigReader()
+                .read(
+                        file().orElse(null),
+                        environment,
+                        overrides.all(),
+                        protocol,
+                        read -> Stream.concat(portSets(read).stream(), fallbackSet(read).stream())
+                                .toList());
         if (port == null && !protocol.equals(ClientProtocols.MAIN) && !isServed(config)) {
             Warning.print(
                     command.commandLine().getErr(),
-                    "--protocol %s has no effect: the config has no address for it; add --port"
-                            .formatted(protocol));
+                    "--protocol %s has no effect: the config has no address for it; add --port".formatted(protocol));
         }
         return config;
     }
 
     private boolean isServed(Config config) {
-        return !config.values().getOrDefault(ClientProtocols.listenKey(protocol), "").isEmpty()
+        return !config.values()
+                        .getOrDefault(ClientProtocols.listenKey(protocol), "")
+                        .isEmpty()
                 || config.members().stream()
                         .anyMatch(member -> !member.clientAddress(protocol).isEmpty());
     }
@@ -169,11 +158,10 @@ final class NodeOptions {
     /** Where a node's files are by the config file alone. */
     Optional<Path> folderByFile(NodeId self) {
         return file().filter(Files::isRegularFile)
-                .map(path ->
-                        new ConfigReader()
-                                .readFile(path, System.getenv())
-                                .values()
-                                .get("server.data_dir"))
+                .map(path -> new ConfigReader()
+                        .readFile(path, System.getenv())
+                        .values()
+                        .get("server.data_dir"))
                 .map(data -> Path.of(data, "node-" + self));
     }
 
@@ -190,8 +178,9 @@ final class NodeOptions {
         if (node != null && node.isBlank()) {
             throw new UsageException("--node has no number; is a variable empty?");
         }
-        return UsageException.ifInvalid(() ->
-                number.isEmpty() ? Optional.empty() : Optional.of(config.numbers().node(number)));
+        return UsageException.ifInvalid(() -> number.isEmpty()
+                ? Optional.empty()
+                : Optional.of(config.numbers().node(number)));
     }
 
     /** The listen address for {@code --port}; empty if the config already has this port. */
@@ -207,8 +196,7 @@ final class NodeOptions {
             }
             if (at.isPresent() && at.get().port() == chosen && !isSelf && node == null) {
                 throw new UsageException(
-                        "port %s is that of node %2$s: add --node %2$s"
-                                .formatted(chosen, member.id()));
+                        "port %s is that of node %2$s: add --node %2$s".formatted(chosen, member.id()));
             }
             if (at.isPresent() && isSelf && host.isEmpty()) {
                 host = at.get().host();

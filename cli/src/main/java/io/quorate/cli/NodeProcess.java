@@ -13,8 +13,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Ties a node to the lifetime of this process. The node is closed before the process exits, and the
- * process exits even if closing hangs, as it can on a broken disk.
+ * Ties a node to the lifetime of this process. The node is closed before the process exits, and the process exits even
+ * if closing hangs, as it can on a broken disk.
  */
 final class NodeProcess {
 
@@ -41,8 +41,8 @@ final class NodeProcess {
     }
 
     /**
-     * Waits until the node has stopped. Closes the node if it should be restarted: to repair
-     * damaged files, to rejoin, or to reopen its store after a full disk.
+     * Waits until the node has stopped. Closes the node if it should be restarted: to repair damaged files, to rejoin,
+     * or to reopen its store after a full disk.
      *
      * @return whether to start the node again in this process
      */
@@ -88,9 +88,7 @@ final class NodeProcess {
 
     private void onCloseFailure(Throwable failure) {
         if (failure instanceof TimeoutException) {
-            err.printf(
-                    "node %s has not closed within %s s: its process is killed%n",
-                    self, CLOSE_TIMEOUT.toSeconds());
+            err.printf("node %s has not closed within %s s: its process is killed%n", self, CLOSE_TIMEOUT.toSeconds());
             lastWords.getAndSet(() -> {}).run();
             kill();
         } else {
@@ -98,10 +96,7 @@ final class NodeProcess {
         }
     }
 
-    /**
-     * Sends SIGKILL to this process. Even {@link Runtime#halt} waits for RocksDB's threads, one of
-     * which may hang.
-     */
+    /** Sends SIGKILL to this process. Even {@link Runtime#halt} waits for RocksDB's threads, one of which may hang. */
     private void kill() {
         String pid = Long.toString(ProcessHandle.current().pid());
         try {

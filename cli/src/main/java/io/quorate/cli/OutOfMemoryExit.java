@@ -6,16 +6,15 @@ import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the process of a node when one of its threads dies of an {@link OutOfMemoryError}, since the
- * node would otherwise seem alive while that thread's work is not done. The JVM's {@code
- * ExitOnOutOfMemoryError} covers the heap, but not direct buffers or a failure to start a thread.
+ * Ends the process of a node when one of its threads dies of an {@link OutOfMemoryError}, since the node would
+ * otherwise seem alive while that thread's work is not done. The JVM's {@code ExitOnOutOfMemoryError} covers the heap,
+ * but not direct buffers or a failure to start a thread.
  */
 final class OutOfMemoryExit implements Thread.UncaughtExceptionHandler, AutoCloseable {
 
     private final ExitReason reason;
     private final PrintWriter err;
-    private final Thread.@Nullable UncaughtExceptionHandler previous =
-            Thread.getDefaultUncaughtExceptionHandler();
+    private final Thread.@Nullable UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
 
     OutOfMemoryExit(ExitReason reason, PrintWriter err) {
         this.reason = reason;
@@ -33,9 +32,7 @@ final class OutOfMemoryExit implements Thread.UncaughtExceptionHandler, AutoClos
             err.print("Exception in thread \"" + thread.getName() + "\" ");
             failure.printStackTrace(err);
             if (failure instanceof OutOfMemoryError) {
-                String message =
-                        "the node has run out of memory; give it more, and start it again: "
-                                + failure;
+                String message = "the node has run out of memory; give it more, and start it again: " + failure;
                 err.println("quorate: " + message);
                 reason.record(message);
             }

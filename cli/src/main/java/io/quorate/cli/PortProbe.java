@@ -7,8 +7,8 @@ import java.net.Socket;
 /**
  * Finds out whether a server listens at an address, without hindering one that is about to.
  *
- * <p>The system may give the probe the very port at which a node is going to listen, since the
- * default client ports lie in Linux's range for outgoing connections.
+ * <p>The system may give the probe the very port at which a node is going to listen, since the default client ports lie
+ * in Linux's range for outgoing connections.
  */
 final class PortProbe {
 

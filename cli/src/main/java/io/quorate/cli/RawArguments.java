@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Recovers the exact bytes of the command-line arguments. The JVM decodes arguments in the locale's
- * encoding, and replaces undecodable bytes with U+FFFD.
+ * Recovers the exact bytes of the command-line arguments. The JVM decodes arguments in the locale's encoding, and
+ * replaces undecodable bytes with U+FFFD.
  */
 final class RawArguments {
 
@@ -23,8 +23,7 @@ final class RawArguments {
      * The arguments, with bytes that are not valid UTF-8 encoded as {@link ByteText}.
      *
      * @param decoded the arguments as Java decoded them
-     * @throws UsageException if an argument was not decoded, and the system does not provide its
-     *     bytes
+     * @throws UsageException if an argument was not decoded, and the system does not provide its bytes
      */
     static String[] of(String... decoded) {
         return of(COMMAND_LINE, decoded);
@@ -49,11 +48,10 @@ final class RawArguments {
                     .map(word -> ByteText.of(word.getBytes(StandardCharsets.ISO_8859_1)))
                     .toArray(String[]::new);
         } catch (IOException e) {
-            throw new UsageException(
-                    "'"
-                            + unknown
-                            + "' has characters that the locale cannot decode; choose one with UTF-8, "
-                            + "such as LC_ALL=en_US.UTF-8, or give keys and values with --hex");
+            throw new UsageException("'"
+                    + unknown
+                    + "' has characters that the locale cannot decode; choose one with UTF-8, "
+                    + "such as LC_ALL=en_US.UTF-8, or give keys and values with --hex");
         }
     }
 }

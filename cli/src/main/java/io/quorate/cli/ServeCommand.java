@@ -54,7 +54,8 @@ final class ServeCommand extends BaseCommand {
 
     private static final int REPAIRS_PER_HOUR_MAX = 10;
 
-    @Mixin private NodeOptions options = new NodeOptions();
+    @Mixin
+    private NodeOptions options = new NodeOptions();
 
     @Option(
             names = "--rebuild",
@@ -65,9 +66,7 @@ final class ServeCommand extends BaseCommand {
             })
     private boolean rebuild;
 
-    /**
-     * A process tries to rejoin only once, since a second loss may mean that the disk is broken.
-     */
+    /** A process tries to rejoin only once, since a second loss may mean that the disk is broken. */
     private boolean mayRejoin = true;
 
     @Override
@@ -87,10 +86,7 @@ final class ServeCommand extends BaseCommand {
     /** Reads and checks the config of this node, and applies its log settings. */
     private NodeConfig nodeConfig() {
         Config given = options.config(System.getenv());
-        NodeId self =
-                options.node(given)
-                        .orElseThrow(
-                                () -> new UsageException("which member is this? pass --node N"));
+        NodeId self = options.node(given).orElseThrow(() -> new UsageException("which member is this? pass --node N"));
         ConfigFiles.printWarnings(given.warnings(), err());
         ConfigFiles.refuse(ConfigFiles.mistakes(given, List.of(self)));
         ConfigFiles.printWarnings(NodeFiles.warnings(given, List.of(self)), err());
@@ -103,8 +99,7 @@ final class ServeCommand extends BaseCommand {
     }
 
     private int serve(NodeConfig config, ExitReason reason) throws InterruptedException {
-        RecoveryAdvice advice =
-                new RecoveryAdvice(config, options.serveCommand(config.self()), folderOfUp(config));
+        RecoveryAdvice advice = new RecoveryAdvice(config, options.serveCommand(config.self()), folderOfUp(config));
         try {
             ListenAddresses.await(config, ListenAddresses.TIMEOUT, err()::println);
             if (rebuild) {
@@ -138,10 +133,7 @@ final class ServeCommand extends BaseCommand {
                         config.self(), Node.rebuild(config));
     }
 
-    /**
-     * Runs the node, and restarts it to repair its files or to rejoin, unless its disk keeps
-     * failing.
-     */
+    /** Runs the node, and restarts it to repair its files or to rejoin, unless its disk keeps failing. */
     private int runUntilStopped(NodeConfig config, RecoveryAdvice advice, ExitReason reason) {
         NodeProcess process = start(config);
         ArrayDeque<Long> restarts = new ArrayDeque<>();
@@ -184,9 +176,7 @@ final class ServeCommand extends BaseCommand {
         Path configFile = options.file().orElse(Path.of(""));
         Optional<Path> other = folder.otherConfig(configFile).filter(Files::isRegularFile);
         if (other.isPresent()) {
-            err().printf(
-                            "warning: the files in %s were last used by a node of %s%n",
-                            data, other.get());
+            err().printf("warning: the files in %s were last used by a node of %s%n", data, other.get());
         }
         Node node = Node.start(config);
         mayRejoin = node.mayRejoin();
@@ -207,32 +197,27 @@ final class ServeCommand extends BaseCommand {
         }
         if (Terminal.isTerminal(out())) {
             node.httpAddress().ifPresent(at -> out().println("watch it: http://" + at + "/"));
-            printHint(
-                    "try: quorate kv --endpoints " + node.clientAddress() + " put greeting hello");
+            printHint("try: quorate kv --endpoints " + node.clientAddress() + " put greeting hello");
         }
         return process;
     }
 
-    /**
-     * Refuses to start after an interrupted restore, since the node would vote with an empty state.
-     */
+    /** Refuses to start after an interrupted restore, since the node would vote with an empty state. */
     private void requireFinishedRestore(NodeConfig config) {
         if (Restoration.isUnfinished(config.dataDirectory())) {
-            String file = options.file().map(path -> " --config " + ShellWord.of(path)).orElse("");
+            String file = options.file()
+                    .map(path -> " --config " + ShellWord.of(path))
+                    .orElse("");
             throw new UsageException(
                     "a restore into %s was cut short: repeat it: quorate cluster restore FILE%s --node %s"
                             .formatted(config.dataDirectory(), file, config.self()));
         }
     }
 
-    /**
-     * Refuses to begin with nothing where an override, which a restore did not have, hides its
-     * result.
-     */
+    /** Refuses to begin with nothing where an override, which a restore did not have, hides its result. */
     private void requireNoRestoreElsewhere(NodeConfig config) {
         if (new NodeFolder(config.dataDirectory()).isEmpty()) {
-            Optional<Path> restored =
-                    options.folderByFile(config.self()).filter(Restoration::isUnused);
+            Optional<Path> restored = options.folderByFile(config.self()).filter(Restoration::isUnused);
             if (restored.isPresent()) {
                 throw new UsageException(
                         "node %s was restored into %s, but would begin with nothing in %s: move the folder there, and correct server.data_dir in the config file"
@@ -248,12 +233,11 @@ final class ServeCommand extends BaseCommand {
     private static void requireNetworkTransport(NodeConfig config) {
         if (!isAlone(config)
                 && !Providers.transports().named(config.transport()).crossesProcesses()) {
-            throw new UsageException(
-                    "transport '"
-                            + config.transport()
-                            + "' does not cross processes, so nodes in processes of their own"
-                            + " cannot connect; choose another transport,"
-                            + " or run them in one process with 'quorate demo --ops 0'");
+            throw new UsageException("transport '"
+                    + config.transport()
+                    + "' does not cross processes, so nodes in processes of their own"
+                    + " cannot connect; choose another transport,"
+                    + " or run them in one process with 'quorate demo --ops 0'");
         }
     }
 }

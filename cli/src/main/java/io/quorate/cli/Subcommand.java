@@ -1,8 +1,8 @@
 package io.quorate.cli;
 
 /**
- * A subcommand of {@code quorate} that another jar contributes. {@link java.util.ServiceLoader}
- * finds it, so it must be public and have a public constructor without parameters.
+ * A subcommand of {@code quorate} that another jar contributes. {@link java.util.ServiceLoader} finds it, so it must be
+ * public and have a public constructor without parameters.
  */
 public interface Subcommand {
 

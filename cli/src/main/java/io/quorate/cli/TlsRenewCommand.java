@@ -37,10 +37,7 @@ import picocli.CommandLine.Option;
                     + " and then renew. Repeat the command if it was cut short.",
             "Nodes on several machines need three runs, with a copy of the files after each: one with --prepare, a plain one, and one with --finish."
         },
-        footer = {
-            "  quorate tls renew",
-            "  quorate tls renew --dir my-cluster --prepare --days 825"
-        })
+        footer = {"  quorate tls renew", "  quorate tls renew --dir my-cluster --prepare --days 825"})
 final class TlsRenewCommand extends JsonCommand {
 
     private static final String RELOAD = "tls_reload";
@@ -48,12 +45,13 @@ final class TlsRenewCommand extends JsonCommand {
     private static final int DAYS_MAX = 36_500;
 
     /**
-     * The extra wait for a reload. It covers the interval at which the client ports check their TLS
-     * files, and the reload itself.
+     * The extra wait for a reload. It covers the interval at which the client ports check their TLS files, and the
+     * reload itself.
      */
     private static final Duration RELOAD_MARGIN = Duration.ofSeconds(2);
 
-    @Mixin private FolderOption option = new FolderOption();
+    @Mixin
+    private FolderOption option = new FolderOption();
 
     @Option(
             names = "--days",
@@ -61,15 +59,12 @@ final class TlsRenewCommand extends JsonCommand {
             description = "Days until the new certificates expire (default: " + DAYS + ").")
     private @Nullable Integer days;
 
-    @Option(
-            names = "--prepare",
-            description = "Only adds the new authority to tls/ca.crt. The next renewal uses it.")
+    @Option(names = "--prepare", description = "Only adds the new authority to tls/ca.crt. The next renewal uses it.")
     private boolean prepare;
 
     @Option(
             names = "--finish",
-            description =
-                    "Only removes the old authority from tls/ca.crt, once every machine has its new certificate.")
+            description = "Only removes the old authority from tls/ca.crt, once every machine has its new certificate.")
     private boolean finish;
 
     /** The step of the renewal that this command has reached. */
@@ -89,15 +84,13 @@ final class TlsRenewCommand extends JsonCommand {
             throw new UsageException("--days is not from 1 to " + DAYS_MAX);
         }
         if (prepare && finish) {
-            throw new UsageException(
-                    "--prepare and --finish are the first and the last step: give one");
+            throw new UsageException("--prepare and --finish are the first and the last step: give one");
         }
         LocalCluster cluster = LocalCluster.read(folder);
         return folder.exclusively(() -> renew(cluster, new Renewal(folder.path().resolve("tls"))));
     }
 
-    private int renew(LocalCluster cluster, Renewal renewal)
-            throws IOException, InterruptedException {
+    private int renew(LocalCluster cluster, Renewal renewal) throws IOException, InterruptedException {
         int count = renewal.renewable().size();
         if (count == 0) {
             throw new UsageException(
@@ -106,28 +99,19 @@ final class TlsRenewCommand extends JsonCommand {
         }
         if (days != null && renewal.isPrepared()) {
             throw new UsageException(
-                    "certificates until "
-                            + renewal.notAfter()
-                            + " are prepared already: leave out --days");
+                    "certificates until " + renewal.notAfter() + " are prepared already: leave out --days");
         }
         boolean isLocal = new FolderMembers(cluster.folder()).areOnOneMachine();
         requireEarlierSteps(renewal, isLocal);
         renewal.prepare(cluster.name(), Duration.ofDays(days == null ? DAYS : days));
         Instant notAfter = renewal.notAfter();
         State state = advance(cluster, renewal, isLocal);
-        Json result =
-                new Json()
-                        .put("certificates", count)
-                        .put("expires", notAfter.toString())
-                        .put("authorities", renewal.authorities())
-                        .put("state", word(state));
-        report(
-                result,
-                () ->
-                        print(
-                                state,
-                                renewal,
-                                Amount.of(count, "certificates") + ", valid until " + notAfter));
+        Json result = new Json()
+                .put("certificates", count)
+                .put("expires", notAfter.toString())
+                .put("authorities", renewal.authorities())
+                .put("state", word(state));
+        report(result, () -> print(state, renewal, Amount.of(count, "certificates") + ", valid until " + notAfter));
         return ExitCode.DONE;
     }
 
@@ -138,8 +122,7 @@ final class TlsRenewCommand extends JsonCommand {
                             + option.again());
         }
         if (finish && !renewal.isInstalled()) {
-            throw new UsageException(
-                    "no new certificates are installed: run quorate tls renew" + option.again());
+            throw new UsageException("no new certificates are installed: run quorate tls renew" + option.again());
         }
     }
 
@@ -169,31 +152,22 @@ final class TlsRenewCommand extends JsonCommand {
         out().println(
                         state == State.INSTALLED
                                 ? "copy each node's certificate and key to its machine"
-                                : "give "
-                                        + renewal.authorities()
-                                        + " to all who have a copy of it");
+                                : "give " + renewal.authorities() + " to all who have a copy of it");
         if (state != State.RENEWED) {
-            printHint(
-                    "then: quorate tls renew"
-                            + (state == State.INSTALLED ? " --finish" : "")
-                            + option.again());
+            printHint("then: quorate tls renew" + (state == State.INSTALLED ? " --finish" : "") + option.again());
         }
     }
 
     /**
-     * Waits long enough for the running nodes to reload their TLS files. The command cannot ask
-     * them, since their certificates may have expired.
+     * Waits long enough for the running nodes to reload their TLS files. The command cannot ask them, since their
+     * certificates may have expired.
      */
     private void awaitReload(LocalCluster cluster, String effect) throws InterruptedException {
         for (NodeId node : cluster.endpoints().keySet()) {
             if (isListening(cluster.endpoint(node))) {
                 Duration wait =
                         peerReload(NodeConfigs.of(cluster.config(), node)).plus(RELOAD_MARGIN);
-                err().println(
-                                "waiting "
-                                        + wait.toSeconds()
-                                        + " s for the running nodes to "
-                                        + effect);
+                err().println("waiting " + wait.toSeconds() + " s for the running nodes to " + effect);
                 Thread.sleep(wait.toMillis());
                 return;
             }
@@ -203,9 +177,7 @@ final class TlsRenewCommand extends JsonCommand {
     private static boolean isListening(String endpoint) {
         HostPort address = HostPort.parse(endpoint);
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(address.host(), address.port()),
-                    (int) RELOAD_MARGIN.toMillis());
+            socket.connect(new InetSocketAddress(address.host(), address.port()), (int) RELOAD_MARGIN.toMillis());
             return true;
         } catch (IOException e) {
             return false;

@@ -4,7 +4,6 @@ import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.json.Json;
 import io.quorate.admin.wire.Role;
-import io.quorate.support.SavedText;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.cli.command.BaseCommand;
 import io.quorate.cli.command.ExitCode;
@@ -13,6 +12,7 @@ import io.quorate.cli.command.UsageException;
 import io.quorate.cli.tls.SecretFiles;
 import io.quorate.kv.protocol.access.NamespacePrefix;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
+import io.quorate.support.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,23 +63,22 @@ final class TokenCommand extends BaseCommand {
                             defaultValue = NamespaceRouter.DEFAULT,
                             description = "The namespace of its user (default: ${DEFAULT-VALUE}).")
                     String namespace,
-            @Option(
-                            names = "--days",
-                            paramLabel = "N",
-                            description = "Days until it expires (default: never).")
-                    @Nullable Integer days,
+            @Option(names = "--days", paramLabel = "N", description = "Days until it expires (default: never).")
+                    @Nullable
+                    Integer days,
             @Option(
                             names = "--users",
                             paramLabel = "FILE",
                             description = "Adds the line to this file instead of printing it.")
-                    @Nullable Path users,
+                    @Nullable
+                    Path users,
             @Option(
                             names = "--token-file",
                             paramLabel = "FILE",
-                            description =
-                                    "Writes the token to this new file, readable only by its"
-                                            + " owner, instead of printing it.")
-                    @Nullable Path tokenFile,
+                            description = "Writes the token to this new file, readable only by its"
+                                    + " owner, instead of printing it.")
+                    @Nullable
+                    Path tokenFile,
             @Option(names = "--json", description = "Prints one JSON object.") boolean json)
             throws IOException {
         String token = UsageException.ifInvalid(() -> TokenText.make(name));
@@ -106,8 +105,8 @@ final class TokenCommand extends BaseCommand {
     }
 
     /**
-     * Checks the path of the users file before the token is saved or printed, since a token that
-     * cannot be listed there would be useless.
+     * Checks the path of the users file before the token is saved or printed, since a token that cannot be listed there
+     * would be useless.
      */
     private static void checkPath(Path users) {
         if (Files.isDirectory(users)) {
@@ -120,8 +119,8 @@ final class TokenCommand extends BaseCommand {
     }
 
     /**
-     * Appends a line durably, in the file's existing encoding. It is a single write, so a node that
-     * reads the file concurrently sees a complete line.
+     * Appends a line durably, in the file's existing encoding. It is a single write, so a node that reads the file
+     * concurrently sees a complete line.
      */
     private static void append(Path users, String line) throws IOException {
         byte[] existing = Files.exists(users) ? Files.readAllBytes(users) : new byte[0];

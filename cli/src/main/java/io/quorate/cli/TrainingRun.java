@@ -23,9 +23,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A training run of {@code quorate-prepare}. It creates a cluster in the working directory, serves
- * its nodes in this process, and sends them requests, while the JVM records what it loads and runs.
- * The nodes stop when the process exits.
+ * A training run of {@code quorate-prepare}. It creates a cluster in the working directory, serves its nodes in this
+ * process, and sends them requests, while the JVM records what it loads and runs. The nodes stop when the process
+ * exits.
  */
 final class TrainingRun {
 
@@ -34,21 +34,20 @@ final class TrainingRun {
 
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final long POLL_MILLIS = 250;
-    private static final List<String> COMMANDS =
-            List.of(
-                    "kv put key value",
-                    "kv get key",
-                    "kv put key value --timeout 10",
-                    "kv put other value --ttl 1h",
-                    "kv get key missing --json",
-                    "kv get --prefix k",
-                    "kv list",
-                    "kv export",
-                    "kv delete key",
-                    "status",
-                    "status --json",
-                    "cluster status",
-                    "cluster members");
+    private static final List<String> COMMANDS = List.of(
+            "kv put key value",
+            "kv get key",
+            "kv put key value --timeout 10",
+            "kv put other value --ttl 1h",
+            "kv get key missing --json",
+            "kv get --prefix k",
+            "kv list",
+            "kv export",
+            "kv delete key",
+            "status",
+            "status --json",
+            "cluster status",
+            "cluster members");
 
     private final PrintWriter out = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
     private final ClusterFolder folder = new ClusterFolder(ClusterFolder.DEFAULT_PATH);
@@ -95,8 +94,8 @@ final class TrainingRun {
     }
 
     /**
-     * Runs a command that finds its cluster in the default folder, as commands without options do.
-     * That cluster is not running yet, so the classes that report a failure are loaded too.
+     * Runs a command that finds its cluster in the default folder, as commands without options do. That cluster is not
+     * running yet, so the classes that report a failure are loaded too.
      */
     private void trainFailure() {
         StandardOutput.open().println("standard output");
@@ -107,24 +106,15 @@ final class TrainingRun {
         List<NodeId> nodes = List.copyOf(cluster.endpoints().keySet());
         List<CompletableFuture<?>> exits = new ArrayList<>();
         for (NodeId node : nodes) {
-            String[] words = {
-                "serve", "--config", folder.config().toString(), "--node", node.toString()
-            };
-            exits.add(
-                    CompletableFuture.runAsync(
-                            () -> Main.run(out, out, words), BackgroundTasks.named("serve")));
+            String[] words = {"serve", "--config", folder.config().toString(), "--node", node.toString()};
+            exits.add(CompletableFuture.runAsync(() -> Main.run(out, out, words), BackgroundTasks.named("serve")));
         }
-        boolean serves =
-                Deadline.after(START_TIMEOUT)
-                        .await(
-                                POLL_MILLIS,
-                                () -> {
-                                    if (exits.stream().anyMatch(CompletableFuture::isDone)) {
-                                        throw new IllegalStateException("a node has stopped");
-                                    }
-                                    return nodes.stream().allMatch(cluster::answers)
-                                            && nodes.stream().anyMatch(cluster::leads);
-                                });
+        boolean serves = Deadline.after(START_TIMEOUT).await(POLL_MILLIS, () -> {
+            if (exits.stream().anyMatch(CompletableFuture::isDone)) {
+                throw new IllegalStateException("a node has stopped");
+            }
+            return nodes.stream().allMatch(cluster::answers) && nodes.stream().anyMatch(cluster::leads);
+        });
         if (!serves) {
             throw new IllegalStateException("no cluster has started");
         }
@@ -147,8 +137,7 @@ final class TrainingRun {
             Map<String, String> own = new TreeMap<>(member.furtherAddresses());
             own.put(ClientProtocols.MAIN, member.clientAddress());
             own.forEach((protocol, address) ->
-                    all.computeIfAbsent(protocol, absent -> new ArrayList<>())
-                            .add(HostPort.parse(address)));
+                    all.computeIfAbsent(protocol, absent -> new ArrayList<>()).add(HostPort.parse(address)));
         }
         return all;
     }

@@ -54,9 +54,11 @@ final class UpCommand extends JsonCommand {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
-    @Mixin private FolderOption option = new FolderOption();
+    @Mixin
+    private FolderOption option = new FolderOption();
 
-    @Mixin private NewClusterOptions options = new NewClusterOptions();
+    @Mixin
+    private NewClusterOptions options = new NewClusterOptions();
 
     @Option(
             names = "--wait",
@@ -64,10 +66,7 @@ final class UpCommand extends JsonCommand {
             description = "How long the nodes may take to serve (default: ${DEFAULT-VALUE} s).")
     private double seconds = 120;
 
-    /**
-     * The running processes of the local cluster's nodes, whether this command or an earlier one
-     * has started them.
-     */
+    /** The running processes of the local cluster's nodes, whether this command or an earlier one has started them. */
     private final TreeMap<NodeId, ProcessHandle> running = new TreeMap<>();
 
     /** The nodes that this command has started. */
@@ -86,18 +85,13 @@ final class UpCommand extends JsonCommand {
         return cluster.folder().exclusively(() -> up(withoutRemoved(cluster), timeout));
     }
 
-    private LocalCluster withoutRemoved(LocalCluster cluster)
-            throws IOException, InterruptedException {
+    private LocalCluster withoutRemoved(LocalCluster cluster) throws IOException, InterruptedException {
         ClusterFolder folder = cluster.folder();
-        if (Files.exists(folder.recoveryBackup())
-                && new FolderRecovery(folder, notice -> {}).isCommitted()) {
-            throw new UsageException(
-                    "a recovery was cut short: repeat it: quorate cluster recover"
-                            + option.again());
+        if (Files.exists(folder.recoveryBackup()) && new FolderRecovery(folder, notice -> {}).isCommitted()) {
+            throw new UsageException("a recovery was cut short: repeat it: quorate cluster recover" + option.again());
         }
         List<NodeId> removed = new FolderMembers(folder).dropRemoved();
-        removed.forEach(
-                node -> warn(node, "was removed: it is stopped, and dropped from the config"));
+        removed.forEach(node -> warn(node, "was removed: it is stopped, and dropped from the config"));
         if (removed.isEmpty()) {
             return cluster;
         }
@@ -109,8 +103,7 @@ final class UpCommand extends JsonCommand {
     /** Waits until removed nodes are dropped from the config, since warnings count the voters. */
     private void printNewWarnings(LocalCluster cluster) throws IOException {
         FolderMembers members = new FolderMembers(cluster.folder());
-        if (cluster.endpoints().keySet().stream()
-                .noneMatch(node -> members.has(node, FolderMembers.Mark.REMOVED))) {
+        if (cluster.endpoints().keySet().stream().noneMatch(node -> members.has(node, FolderMembers.Mark.REMOVED))) {
             ConfigFiles.printWarnings(
                     cluster.folder().newWarnings(cluster.config().warnings()), err());
         }
@@ -130,10 +123,10 @@ final class UpCommand extends JsonCommand {
         return cluster;
     }
 
-    private int up(LocalCluster cluster, Duration timeout)
-            throws IOException, InterruptedException {
+    private int up(LocalCluster cluster, Duration timeout) throws IOException, InterruptedException {
 
-        ConfigFiles.refuse(ConfigFiles.mistakes(cluster.config(), cluster.endpoints().keySet()));
+        ConfigFiles.refuse(
+                ConfigFiles.mistakes(cluster.config(), cluster.endpoints().keySet()));
         warnAboutJavaOptions();
         ConfigFiles.printWarnings(
                 NodeFiles.warnings(cluster.config(), cluster.endpoints().keySet()), err());
@@ -143,7 +136,9 @@ final class UpCommand extends JsonCommand {
             absent.forEach(node -> start(cluster.folder(), node, exited));
             ClusterStartup startup = new ClusterStartup(cluster, running, problems);
             NodeId leader = startup.await(timeout);
-            stop(cluster.folder(), started.stream().filter(problems::containsKey).toList());
+            stop(
+                    cluster.folder(),
+                    started.stream().filter(problems::containsKey).toList());
             report(toJson(cluster, leader), () -> print(cluster, leader));
             printProblems(startup);
             return problems.isEmpty() && unmanaged.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
@@ -158,8 +153,7 @@ final class UpCommand extends JsonCommand {
     }
 
     private void warnAboutJavaOptions() {
-        for (String word :
-                System.getenv().getOrDefault("QUORATE_JAVA_OPTS", "").split("\\s+", -1)) {
+        for (String word : System.getenv().getOrDefault("QUORATE_JAVA_OPTS", "").split("\\s+", -1)) {
             if (word.startsWith("-") && !SameJava.isInherited(word)) {
                 Warning.print(
                         err(),
@@ -170,8 +164,7 @@ final class UpCommand extends JsonCommand {
     }
 
     /** Returns the nodes that need to be started, and records the state of all others. */
-    private List<NodeId> findAbsent(LocalCluster cluster, ExitedNodes exited)
-            throws InterruptedException {
+    private List<NodeId> findAbsent(LocalCluster cluster, ExitedNodes exited) throws InterruptedException {
         List<NodeId> absent = new ArrayList<>();
         for (NodeId node : cluster.endpoints().keySet()) {
             try {
@@ -194,15 +187,13 @@ final class UpCommand extends JsonCommand {
         try {
             running.put(node, folder.start(node, Main.class));
             started.add(node);
-            exited.reason(node)
-                    .ifPresent(why -> warn(node, "had ended, and is started again: " + why));
+            exited.reason(node).ifPresent(why -> warn(node, "had ended, and is started again: " + why));
         } catch (IOException e) {
             problems.put(node, CommandRunner.message(e));
         }
     }
 
-    private void stop(ClusterFolder folder, List<NodeId> nodes)
-            throws IOException, InterruptedException {
+    private void stop(ClusterFolder folder, List<NodeId> nodes) throws IOException, InterruptedException {
         Deadline deadline = Deadline.after(STOP_TIMEOUT);
         for (NodeId node : nodes) {
             folder.stop(node, Objects.requireNonNull(running.get(node)), deadline);
@@ -223,9 +214,7 @@ final class UpCommand extends JsonCommand {
         }
         unmanaged.removeAll(problems.keySet());
         for (NodeId node : unmanaged) {
-            warn(
-                    node,
-                    "runs already, not started by 'quorate up': 'quorate down' will not stop it");
+            warn(node, "runs already, not started by 'quorate up': 'quorate down' will not stop it");
         }
     }
 
@@ -239,14 +228,12 @@ final class UpCommand extends JsonCommand {
 
     private Json toJson(LocalCluster cluster, NodeId leader) {
         List<Json> rows = new ArrayList<>();
-        running.forEach((node, process) ->
-                rows.add(
-                        new Json()
-                                .put("node", node.value())
-                                .put("process", process.pid())
-                                .put("endpoint", cluster.endpoint(node))
-                                .put("log", cluster.folder().log(node))
-                                .put("state", state(node))));
+        running.forEach((node, process) -> rows.add(new Json()
+                .put("node", node.value())
+                .put("process", process.pid())
+                .put("endpoint", cluster.endpoint(node))
+                .put("log", cluster.folder().log(node))
+                .put("state", state(node))));
         return new Json()
                 .put("cluster", cluster.name())
                 .put("folder", cluster.folder().path())
@@ -263,8 +250,7 @@ final class UpCommand extends JsonCommand {
         });
         table.print(out());
         out().println("endpoints: " + String.join(",", cluster.endpoints().values()));
-        otherEndpoints(cluster.config())
-                .forEach((protocol, all) -> out().println(protocol + ": " + all));
+        otherEndpoints(cluster.config()).forEach((protocol, all) -> out().println(protocol + ": " + all));
         out().println("logs: " + cluster.folder().log(leader).getParent());
         String scheme = "true".equals(cluster.config().values().get("http.tls")) ? "https" : "http";
         for (Config.MemberConfig member : cluster.config().members()) {
@@ -282,11 +268,7 @@ final class UpCommand extends JsonCommand {
         return config.members().stream()
                 .flatMap(member -> member.furtherAddresses().entrySet().stream())
                 .filter(address -> !address.getValue().isEmpty())
-                .collect(
-                        Collectors.toMap(
-                                Map.Entry::getKey,
-                                Map.Entry::getValue,
-                                (some, next) -> some + "," + next,
-                                TreeMap::new));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, Map.Entry::getValue, (some, next) -> some + "," + next, TreeMap::new));
     }
 }

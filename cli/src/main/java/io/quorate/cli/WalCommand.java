@@ -60,10 +60,7 @@ final class WalCommand extends JsonCommand {
                 "Shows the node, files, positions, epochs and snapshots of each namespace's log.",
                 "Exit code 1 if one is damaged."
             },
-            footer = {
-                "  quorate wal inspect data/node-1",
-                "  quorate wal inspect data/node-1 --records 20"
-            })
+            footer = {"  quorate wal inspect data/node-1", "  quorate wal inspect data/node-1 --records 20"})
     @Uses({Uses.JSON, "--storage", "--namespace"})
     int inspect(
             @Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory,
@@ -90,17 +87,15 @@ final class WalCommand extends JsonCommand {
             },
             footer = "  quorate wal verify data/node-1 --json")
     @Uses({Uses.JSON, "--storage", "--namespace"})
-    int verify(@Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory)
-            throws IOException {
+    int verify(@Parameters(paramLabel = "DIR", description = "A node's folder.") Path directory) throws IOException {
         return run(new LogCheck(directory, 0, true));
     }
 
     private int run(LogCheck check) throws IOException {
         Map<String, LogFinding> findings = find(check);
-        Optional<LogFinding> bad =
-                findings.values().stream()
-                        .filter(each -> !(each instanceof LogFinding.Sound))
-                        .findFirst();
+        Optional<LogFinding> bad = findings.values().stream()
+                .filter(each -> !(each instanceof LogFinding.Sound))
+                .findFirst();
         LogFinding first = findings.values().iterator().next();
         Json json = bad.orElse(first).json();
         if (findings.keySet().equals(Set.of(NamespaceRouter.DEFAULT))) {
@@ -127,11 +122,10 @@ final class WalCommand extends JsonCommand {
             findings.putAll(check.ofNamespaces(this::isWanted));
         }
         if (findings.isEmpty()) {
-            throw new UsageException(
-                    check.directory()
-                            + " has no replica of namespace "
-                            + namespace
-                            + "; leave out --namespace to see which it has");
+            throw new UsageException(check.directory()
+                    + " has no replica of namespace "
+                    + namespace
+                    + "; leave out --namespace to see which it has");
         }
         return findings;
     }
@@ -152,10 +146,7 @@ final class WalCommand extends JsonCommand {
     private void print(Map<String, LogFinding> findings, LogCheck check) {
         Set<UUID> listed = new HashSet<>();
         findings.forEach((name, finding) -> {
-            out().print(
-                            name.equals(LogCheck.SHARED)
-                                    ? "further namespaces: "
-                                    : "namespace " + name + ": ");
+            out().print(name.equals(LogCheck.SHARED) ? "further namespaces: " : "namespace " + name + ": ");
             if (!(finding instanceof LogFinding.Sound sound)) {
                 out().println(finding.text());
             } else if (check.isTrial()) {
@@ -163,12 +154,12 @@ final class WalCommand extends JsonCommand {
             } else if (listed.add(sound.listing().report().incarnation())) {
                 sound.listing().print(out());
             } else {
-                out().println("in the same files, engine " + sound.listing().report().engine());
+                out().println("in the same files, engine "
+                        + sound.listing().report().engine());
                 sound.listing().printGroups(out());
             }
         });
-        if (check.isTrial()
-                && findings.values().stream().allMatch(LogFinding.Sound.class::isInstance)) {
+        if (check.isTrial() && findings.values().stream().allMatch(LogFinding.Sound.class::isInstance)) {
             out().println("sound: " + Amount.of(findings.size(), "namespaces"));
         }
     }

@@ -17,8 +17,7 @@ class BoundedCloseTest {
     @Test
     void closesOnce() {
         AtomicInteger closed = new AtomicInteger();
-        BoundedClose close =
-                new BoundedClose(closed::incrementAndGet, Duration.ofMinutes(2), failures::add);
+        BoundedClose close = new BoundedClose(closed::incrementAndGet, Duration.ofMinutes(2), failures::add);
         close.await();
         close.await();
         assertThat(closed).hasValue(1);
@@ -28,17 +27,16 @@ class BoundedCloseTest {
     @Test
     void doesNotWaitForWhatHangs() {
         CountDownLatch never = new CountDownLatch(1);
-        BoundedClose close =
-                new BoundedClose(
-                        () -> {
-                            try {
-                                never.await();
-                            } catch (InterruptedException e) {
-                                throw new AssertionError(e);
-                            }
-                        },
-                        Duration.ofMillis(10),
-                        failures::add);
+        BoundedClose close = new BoundedClose(
+                () -> {
+                    try {
+                        never.await();
+                    } catch (InterruptedException e) {
+                        throw new AssertionError(e);
+                    }
+                },
+                Duration.ofMillis(10),
+                failures::add);
         close.await();
         close.await();
         assertThat(failures).singleElement().isInstanceOf(TimeoutException.class);

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 /** The log of a new process that has the command's jar on its class path. */
 class CommandLogTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     static final class Child {
         private Child() {}
@@ -34,8 +35,7 @@ class CommandLogTest {
     private List<String> log(String... options) throws IOException {
         List<String> command = SameJava.command(Child.class, options);
         int classPath = command.indexOf("-cp") + 1;
-        command.set(
-                classPath, withoutTestLog(command.get(classPath)) + File.pathSeparator + folder);
+        command.set(classPath, withoutTestLog(command.get(classPath)) + File.pathSeparator + folder);
         Process child = new ProcessBuilder(command).start();
         return new String(child.getErrorStream().readAllBytes(), UTF_8)
                 .lines()
@@ -53,9 +53,7 @@ class CommandLogTest {
     }
 
     private Path logbackFile(String name) throws IOException {
-        return Files.writeString(
-                folder.resolve(name),
-                """
+        return Files.writeString(folder.resolve(name), """
                 <configuration>
                   <appender name="own" class="ch.qos.logback.core.ConsoleAppender">
                     <target>System.err</target>

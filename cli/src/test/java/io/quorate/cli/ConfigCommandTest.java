@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigCommandTest {
 
-    private static final String MEMBERS =
-            """
+    private static final String MEMBERS = """
             [[cluster.members]]
             id = 1
             address = "a:1"
@@ -29,8 +28,7 @@ class ConfigCommandTest {
             address = "c:1"
             """;
 
-    private static final String FIVE_MISTAKES =
-            """
+    private static final String FIVE_MISTAKES = """
             [deployment]
             mode = "replikated"
             [consensus]
@@ -38,10 +36,11 @@ class ConfigCommandTest {
             proposal_timeout = "never"
             [server]
             data_dri = "data"
-            """
-                    + MEMBERS.replace("id = 3", "id = 2");
+            """ + MEMBERS.replace("id = 3", "id = 2");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Path file;
 
     @BeforeEach
@@ -69,11 +68,9 @@ class ConfigCommandTest {
         "server.listen=localhost:7, is taken by cluster.members.address",
         "http.listen=localhost:8, is taken by cluster.members.client_address"
     })
-    void portsThatCannotBeOpenedAreTheSameMistakeForServeAndCheck(String set, String problem)
-            throws IOException {
+    void portsThatCannotBeOpenedAreTheSameMistakeForServeAndCheck(String set, String problem) throws IOException {
         Files.writeString(
-                file,
-                "[[cluster.members]]\nid = 1\naddress = \"localhost:7\"\nclient_address = \"localhost:8\"\n");
+                file, "[[cluster.members]]\nid = 1\naddress = \"localhost:7\"\nclient_address = \"localhost:8\"\n");
         Cli check = Cli.run("config", "check", file.toString(), "--set", set);
         assertThat(check.exit()).isEqualTo(2);
         assertThat(check.lines().get(0)).contains(problem);
@@ -112,8 +109,7 @@ class ConfigCommandTest {
         assertThat((List<?>) result.json().get("mistakes"))
                 .hasSize(5)
                 .allSatisfy(mistake ->
-                        assertThat(((Map<?, ?>) mistake).keySet().toString())
-                                .isEqualTo("[where, key, problem]"));
+                        assertThat(((Map<?, ?>) mistake).keySet().toString()).isEqualTo("[where, key, problem]"));
     }
 
     @Test
@@ -122,17 +118,9 @@ class ConfigCommandTest {
         Cli result = Cli.run("config", "check", file.toString());
         assertThat(result.exit()).isZero();
         assertThat(result.lines()).containsExactly("the config has no mistakes");
-        Map<?, ?> values =
-                (Map<?, ?>)
-                        Cli.run(
-                                        "config",
-                                        "check",
-                                        file.toString(),
-                                        "--json",
-                                        "--set",
-                                        "log.level=debug")
-                                .json()
-                                .get("values");
+        Map<?, ?> values = (Map<?, ?>) Cli.run("config", "check", file.toString(), "--json", "--set", "log.level=debug")
+                .json()
+                .get("values");
         assertThat(values.get("log.level")).isEqualTo("debug");
         assertThat(values.get("consensus.engine")).isEqualTo("raft");
     }
@@ -159,9 +147,7 @@ class ConfigCommandTest {
 
     @Test
     void aConvertedConfigMeansTheSameInAnotherFolder() throws IOException {
-        Files.writeString(
-                file,
-                """
+        Files.writeString(file, """
                 [consensus]
                 engine = "paxos"
                 transport = "thrift"
@@ -169,8 +155,7 @@ class ConfigCommandTest {
                 election_timeout = "700ms"
                 [server]
                 data_dir = "data"
-                """
-                        + MEMBERS);
+                """ + MEMBERS);
         Cli converted = Cli.run("config", "check", file.toString(), "--convert");
         assertThat(converted.exit()).as(converted.err()).isZero();
         Path other = Files.createDirectories(directory.resolve("new")).resolve("quorate.toml");
@@ -178,8 +163,9 @@ class ConfigCommandTest {
         Cli read = Cli.run("config", "check", other.toString(), "--json");
         assertThat(read.exit()).as(read.out() + converted.out()).isZero();
         assertThat(read.json().get("values"))
-                .isEqualTo(
-                        Cli.run("config", "check", file.toString(), "--json").json().get("values"));
+                .isEqualTo(Cli.run("config", "check", file.toString(), "--json")
+                        .json()
+                        .get("values"));
     }
 
     @Test
@@ -201,13 +187,10 @@ class ConfigCommandTest {
     void keysAsJsonAreOneObjectWithTheirVariables() {
         Cli result = Cli.run("config", "keys", "log.level", "--json");
         assertThat(result.lines()).hasSize(1);
-        assertThat((List<?>) result.json().get("keys"))
-                .singleElement()
-                .satisfies(key -> {
-                    Map<?, ?> fields = (Map<?, ?>) key;
-                    assertThat(fields.get("environment")).isEqualTo("QUORATE_LOG_LEVEL");
-                    assertThat(fields.get("choices"))
-                            .isEqualTo(List.of("error", "warn", "info", "debug"));
-                });
+        assertThat((List<?>) result.json().get("keys")).singleElement().satisfies(key -> {
+            Map<?, ?> fields = (Map<?, ?>) key;
+            assertThat(fields.get("environment")).isEqualTo("QUORATE_LOG_LEVEL");
+            assertThat(fields.get("choices")).isEqualTo(List.of("error", "warn", "info", "debug"));
+        });
     }
 }

@@ -16,17 +16,16 @@ class DemoCommandTest {
     @Test
     void everyWriteIsAcknowledgedAndNoneIsLost() {
         // A busy machine must not change the leader by itself: that leaves writes unknown.
-        Cli demo =
-                Cli.run(
-                        "demo",
-                        "--engine=mock",
-                        "--transport=inmemory",
-                        "--storage=memory",
-                        "--store=memory",
-                        "--ops=500",
-                        "--json",
-                        "--set=consensus.mock.election_timeout_min=2s",
-                        "--set=consensus.mock.election_timeout_max=3s");
+        Cli demo = Cli.run(
+                "demo",
+                "--engine=mock",
+                "--transport=inmemory",
+                "--storage=memory",
+                "--store=memory",
+                "--ops=500",
+                "--json",
+                "--set=consensus.mock.election_timeout_min=2s",
+                "--set=consensus.mock.election_timeout_max=3s");
         assertThat(demo.exit()).as(demo.err()).isZero();
         assertThat(demo.json())
                 .containsEntry("engine", "mock")
@@ -47,28 +46,16 @@ class DemoCommandTest {
         String ops = Boolean.getBoolean("quorate.soak") ? "500" : "200";
         return Stream.of(
                 List.of("--kill-leader", "--ops", ops),
-                List.of(
-                        "--kill-leader",
-                        "--ops",
-                        ops,
-                        "--seed=7",
-                        "--protocol=thrift",
-                        "--nodes=5"),
+                List.of("--kill-leader", "--ops", ops, "--seed=7", "--protocol=thrift", "--nodes=5"),
                 List.of("--kill-leader", "--ops", "1"));
     }
 
     @ParameterizedTest
     @MethodSource("kills")
     void leaderThatDiesTakesNothingAcknowledgedWithIt(List<String> options) {
-        Cli demo =
-                Cli.run(
-                        Stream.concat(
-                                        Stream.of(
-                                                "demo",
-                                                "--json",
-                                                "--set=storage.wal.segment_bytes=1MiB"),
-                                        options.stream())
-                                .toArray(String[]::new));
+        Cli demo = Cli.run(
+                Stream.concat(Stream.of("demo", "--json", "--set=storage.wal.segment_bytes=1MiB"), options.stream())
+                        .toArray(String[]::new));
         assertThat(demo.exit()).as(demo.err()).isZero();
         assertThat(demo.err()).contains("the leader, after").contains("is back");
         assertThat(demo.json())
@@ -89,15 +76,7 @@ class DemoCommandTest {
     @Test
     void tableForPeopleEndsWithAVerdict() {
         Cli demo =
-                Cli.run(
-                        "demo",
-                        "--ops",
-                        "50",
-                        "--nodes",
-                        "1",
-                        "--seed",
-                        "-3",
-                        "--set=storage.wal.segment_bytes=1MiB");
+                Cli.run("demo", "--ops", "50", "--nodes", "1", "--seed", "-3", "--set=storage.wal.segment_bytes=1MiB");
         assertThat(demo.exit()).as(demo.err()).isZero();
         assertThat(demo.lines().get(0)).startsWith("replica  role");
         assertThat(demo.lines().get(demo.lines().size() - 1))
@@ -124,12 +103,11 @@ class DemoCommandTest {
 
     @Test
     void settingsThatAnEngineFindsContradictoryEndWith2() {
-        Cli demo =
-                Cli.run(
-                        "demo",
-                        "--engine=mock",
-                        "--set=consensus.mock.election_timeout_min=2s",
-                        "--set=consensus.mock.election_timeout_max=1s");
+        Cli demo = Cli.run(
+                "demo",
+                "--engine=mock",
+                "--set=consensus.mock.election_timeout_min=2s",
+                "--set=consensus.mock.election_timeout_max=1s");
         assertThat(demo.exit()).isEqualTo(2);
         assertThat(demo.err()).contains("election_timeout_m");
     }

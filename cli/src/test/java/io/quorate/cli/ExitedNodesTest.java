@@ -24,15 +24,16 @@ class ExitedNodesTest {
 
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId TWO = NodeId.of(2);
-    private static final StatusReply FAILED =
-            StatusReply.newBuilder()
-                    .setNode(1)
-                    .setCluster("ours")
-                    .setHealth("failed")
-                    .setExplanation("storage failed")
-                    .build();
+    private static final StatusReply FAILED = StatusReply.newBuilder()
+            .setNode(1)
+            .setCluster("ours")
+            .setHealth("failed")
+            .setExplanation("storage failed")
+            .build();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private ClusterFolder folder;
     private ProcessHandle process;
     private final List<NodeId> asked = new ArrayList<>();
@@ -82,10 +83,9 @@ class ExitedNodesTest {
 
     @Test
     void theStatusOfAnotherServerEndsNothing() throws Exception {
-        for (StatusReply other :
-                List.of(
-                        FAILED.toBuilder().setNode(2).build(),
-                        FAILED.toBuilder().setCluster("theirs").build())) {
+        for (StatusReply other : List.of(
+                FAILED.toBuilder().setNode(2).build(),
+                FAILED.toBuilder().setCluster("theirs").build())) {
             ExitedNodes nodes = nodes(Duration.ofDays(1), node -> other);
             assertThat(nodes.running(ONE)).contains(process);
             assertThat(nodes.reason(ONE)).isEmpty();
@@ -95,8 +95,7 @@ class ExitedNodesTest {
 
     @Test
     void aNodeThatRejectsTheStatusCallIsRunning() throws Exception {
-        ExitedNodes nodes =
-                nodes(Duration.ofDays(1), node -> refuse(KvErrorCode.PERMISSION_DENIED));
+        ExitedNodes nodes = nodes(Duration.ofDays(1), node -> refuse(KvErrorCode.PERMISSION_DENIED));
         assertThat(nodes.running(ONE)).contains(process);
         assertThat(asked).containsExactly(ONE);
     }
@@ -105,8 +104,7 @@ class ExitedNodesTest {
     void silentNodesAreWaitedForTogether() throws Exception {
         ProcessHandle second = folder.start(TWO, Idle.class);
         try {
-            ExitedNodes nodes =
-                    nodes(Duration.ofMillis(200), node -> refuse(KvErrorCode.UNAVAILABLE));
+            ExitedNodes nodes = nodes(Duration.ofMillis(200), node -> refuse(KvErrorCode.UNAVAILABLE));
             assertThat(nodes.running(ONE)).contains(process);
             assertThat(nodes.running(TWO)).contains(second);
             assertThat(asked).contains(ONE).containsOnlyOnce(TWO);

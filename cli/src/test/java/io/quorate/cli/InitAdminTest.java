@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** From where the cluster that {@code init} describes can be administered. */
 class InitAdminTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void adminTokenWorksAtNodesThatDoNotListenOnLoopback() throws IOException {
@@ -25,8 +26,7 @@ class InitAdminTest {
 
     @Test
     void clusterWithoutUsersIsNeverOpen() throws IOException {
-        assertThat(config("--host=db1,db2,db3", "--tls", "--insecure"))
-                .contains("\nadmin = \"local\"", "set bind = ");
+        assertThat(config("--host=db1,db2,db3", "--tls", "--insecure")).contains("\nadmin = \"local\"", "set bind = ");
     }
 
     private String config(String... options) throws IOException {

@@ -2,10 +2,10 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.tls.PemFiles;
 import io.quorate.cli.local.NewPorts;
 import io.quorate.process.UnusedPorts;
 import io.quorate.server.config.ConfigReader;
+import io.quorate.support.tls.PemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class InitCommandTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void newConfigHasNoMistakesAndTheNextStepsAreShown() {
@@ -38,8 +39,7 @@ class InitCommandTest {
     @Test
     void additionalProtocolsAreServedOnRequest() throws IOException {
         Path folder = directory.resolve("both");
-        Cli init =
-                Cli.run("init", folder.toString(), "--thrift-port", "9090", "--resp-port", "6379");
+        Cli init = Cli.run("init", folder.toString(), "--thrift-port", "9090", "--resp-port", "6379");
         assertThat(init.exit()).as(init.err()).isZero();
         assertThat(Files.readString(folder.resolve("quorate.toml")))
                 .contains("resp_address = \"localhost:6381\"")
@@ -60,13 +60,12 @@ class InitCommandTest {
     void freePortsAvoidTheGivenOnes() throws IOException {
         // The search goes on behind the port that it has found last.
         int next = UnusedPorts.find(1).get(0) + 1;
-        Cli init =
-                Cli.run(
-                        "init",
-                        directory.resolve("mixed").toString(),
-                        "--client-port=" + next,
-                        "--peer-port=0",
-                        "--http-port=0");
+        Cli init = Cli.run(
+                "init",
+                directory.resolve("mixed").toString(),
+                "--client-port=" + next,
+                "--peer-port=0",
+                "--http-port=0");
         assertThat(init.exit()).as(init.err()).isZero();
     }
 
@@ -93,15 +92,8 @@ class InitCommandTest {
     @Test
     void everyNodeAndEverySpareOneHasAKeyThatOnlyItsOwnerReads() throws IOException {
         Path folder = directory.resolve("safe");
-        Cli init =
-                Cli.run(
-                        "init",
-                        folder.toString(),
-                        "--engine=paxos",
-                        "--transport=thrift",
-                        "--tls",
-                        "--spare=1",
-                        "--json");
+        Cli init = Cli.run(
+                "init", folder.toString(), "--engine=paxos", "--transport=thrift", "--tls", "--spare=1", "--json");
         assertThat(init.exit()).as(init.err()).isZero();
         assertThat((List<?>) init.json().get("members")).hasSize(3);
         Path tls = folder.resolve("tls");
@@ -144,20 +136,19 @@ class InitCommandTest {
     @Test
     void invalidOptionsAreRefusedAndNothingIsWritten() {
         Path folder = directory.resolve("none");
-        List<List<String>> nonsense =
-                List.of(
-                        List.of("--nodes", "2"),
-                        List.of("--nodes", "0"),
-                        List.of("--engine", "rafft"),
-                        List.of("--transport", "inmemory"),
-                        List.of("--transport", "none"),
-                        List.of("--store", "disk"),
-                        List.of("--name", "a b"),
-                        List.of("--host", "a,b"),
-                        List.of("--host", "db1,db2,db3"),
-                        List.of("--host", "db1,db2,db3", "--tls"),
-                        List.of("--client-port", "65535"),
-                        List.of("--spare", "-1"));
+        List<List<String>> nonsense = List.of(
+                List.of("--nodes", "2"),
+                List.of("--nodes", "0"),
+                List.of("--engine", "rafft"),
+                List.of("--transport", "inmemory"),
+                List.of("--transport", "none"),
+                List.of("--store", "disk"),
+                List.of("--name", "a b"),
+                List.of("--host", "a,b"),
+                List.of("--host", "db1,db2,db3"),
+                List.of("--host", "db1,db2,db3", "--tls"),
+                List.of("--client-port", "65535"),
+                List.of("--spare", "-1"));
         for (List<String> options : nonsense) {
             String[] args = new String[options.size() + 2];
             args[0] = "init";
@@ -219,12 +210,8 @@ class InitCommandTest {
         Cli init = Cli.run("init", dir, "--secure", "--spare=1", "--tls-name=db,*.db.example");
         assertThat(init.exit()).as(init.err()).isZero();
         for (String file : List.of("tls/1.crt", "tls/4.crt")) {
-            assertThat(
-                            PemFiles.certificates(folder.resolve(file))
-                                    .get(0)
-                                    .getSubjectAlternativeNames())
-                    .contains(
-                            List.of(2, "localhost"), List.of(2, "db"), List.of(2, "*.db.example"));
+            assertThat(PemFiles.certificates(folder.resolve(file)).get(0).getSubjectAlternativeNames())
+                    .contains(List.of(2, "localhost"), List.of(2, "db"), List.of(2, "*.db.example"));
         }
     }
 

@@ -32,15 +32,13 @@ class MainTest {
         return commands.stream();
     }
 
-    private static void collect(
-            CommandLine command, List<String> words, List<List<String>> commands) {
+    private static void collect(CommandLine command, List<String> words, List<List<String>> commands) {
         commands.add(words);
-        command.getSubcommands()
-                .forEach((name, subcommand) -> {
-                    List<String> more = new ArrayList<>(words);
-                    more.add(name);
-                    collect(subcommand, more, commands);
-                });
+        command.getSubcommands().forEach((name, subcommand) -> {
+            List<String> more = new ArrayList<>(words);
+            more.add(name);
+            collect(subcommand, more, commands);
+        });
     }
 
     @ParameterizedTest
@@ -61,16 +59,14 @@ class MainTest {
     void hintsNameEveryCommandAsTheUserTypesIt() {
         assertThat(commands().filter(words -> words.size() == 1).map(words -> words.get(0)))
                 .contains("tls", "migrate")
-                .allSatisfy(name ->
-                        assertThat(TypedName.in("run 'quorate " + name + "'", "./quorate"))
-                                .isEqualTo("run './quorate " + name + "'"));
+                .allSatisfy(name -> assertThat(TypedName.in("run 'quorate " + name + "'", "./quorate"))
+                        .isEqualTo("run './quorate " + name + "'"));
     }
 
     @Test
     void aWordThatHasNoPlaceIsNamed() {
         assertThat(Cli.run("kv", "gte", "a").err()).contains("there is no command 'gte'");
-        assertThat(Cli.run("kv", "put", "a", "b", "c").err())
-                .contains("'c' is an argument too many");
+        assertThat(Cli.run("kv", "put", "a", "b", "c").err()).contains("'c' is an argument too many");
     }
 
     @Test
@@ -119,9 +115,8 @@ class MainTest {
     @Test
     void examplesInTheHelpAreNotWrapped() {
         assertThat(Cli.run("cluster", "add", "--help").lines())
-                .contains(
-                        "  quorate cluster add 4 --address localhost:7382 --client-address"
-                                + " localhost:50054 --voter");
+                .contains("  quorate cluster add 4 --address localhost:7382 --client-address"
+                        + " localhost:50054 --voter");
     }
 
     @Test
@@ -153,8 +148,7 @@ class MainTest {
     void shellsGetAScriptWithAllCommands() {
         assertThat(Cli.run("completion", "bash").out()).contains("complete", "transfer-leader");
         assertThat(Cli.run("completion", "fish").lines())
-                .anyMatch(line ->
-                        line.matches("complete -c quorate -n '.*' -f -a transfer-leader .*"));
+                .anyMatch(line -> line.matches("complete -c quorate -n '.*' -f -a transfer-leader .*"));
         assertThat(Cli.run("completion", "--help").out())
                 .as("for bash 3.2")
                 .contains("eval \"$(quorate completion bash)\"");

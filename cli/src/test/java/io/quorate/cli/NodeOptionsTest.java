@@ -10,22 +10,19 @@ final class NodeOptionsTest {
 
     @Test
     void advisedCommandStartsTheNodeOnTheSameDataAndPort() {
-        assertThat(
-                        command(
-                                "--config=/etc/q.toml",
-                                "--port=9090",
-                                "--protocol=thrift",
-                                "--set",
-                                "server.data_dir=/my data"))
-                .isEqualTo(
-                        "quorate serve --config /etc/q.toml --node 2 --port 9090 --protocol thrift"
-                                + " --set 'server.data_dir=/my data'");
+        assertThat(command(
+                        "--config=/etc/q.toml",
+                        "--port=9090",
+                        "--protocol=thrift",
+                        "--set",
+                        "server.data_dir=/my data"))
+                .isEqualTo("quorate serve --config /etc/q.toml --node 2 --port 9090 --protocol thrift"
+                        + " --set 'server.data_dir=/my data'");
     }
 
     @Test
     void advisedCommandOmitsSecrets() {
-        assertThat(command("--set", "store.own.password=sesame"))
-                .endsWith("--set store.own.password=...");
+        assertThat(command("--set", "store.own.password=sesame")).endsWith("--set store.own.password=...");
     }
 
     private static String command(String... arguments) {

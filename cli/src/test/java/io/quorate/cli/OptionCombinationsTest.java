@@ -12,13 +12,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Options that another option makes void. No cluster runs, so some commands then fail. */
 class OptionCombinationsTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     down --dir DIR --kill --wait 5 | warning: --wait has no effect with --kill
                     down --dir DIR --node= | quorate: --node has no number
                     init DIR/new --spare 2 | warning: --spare has no effect without --tls
@@ -33,13 +31,10 @@ class OptionCombinationsTest {
                     demo --engine raft --set consensus.engine=none | warning: --engine has no effect with --set
                     """)
     void isReported(String line, String message) throws IOException {
-        Path file =
-                Files.writeString(
-                        directory.resolve("quorate.toml"), "[deployment]\nmode = \"standalone\"\n");
+        Path file = Files.writeString(directory.resolve("quorate.toml"), "[deployment]\nmode = \"standalone\"\n");
         String[] words = line.split(" ", -1);
         for (int i = 0; i < words.length; i++) {
-            words[i] =
-                    words[i].replace("FILE", file.toString()).replace("DIR", directory.toString());
+            words[i] = words[i].replace("FILE", file.toString()).replace("DIR", directory.toString());
         }
         assertThat(Cli.run(words).err()).contains(message);
     }

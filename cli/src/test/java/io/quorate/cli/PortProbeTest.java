@@ -17,8 +17,8 @@ class PortProbeTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aProbeThatGetsThePortOfAServerNeitherFindsNorHindersIt() throws IOException {
-        InetSocketAddress address =
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), UnusedPorts.find(1).get(0));
+        InetSocketAddress address = new InetSocketAddress(
+                InetAddress.getLoopbackAddress(), UnusedPorts.find(1).get(0));
         Socket unlucky = new Socket();
         unlucky.bind(address);
         assertThat(PortProbe.accepts(address, unlucky)).isFalse();

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ProtocolOptionTest {
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void commandsSpeakThrift() throws IOException {
@@ -23,7 +24,8 @@ class ProtocolOptionTest {
             String address = nodes.address(1, "thrift");
             assertThat(thrift(address, "kv", "put", "a", "1").exit()).isZero();
             assertThat(thrift(address, "kv", "get", "a").out().strip()).isEqualTo("1");
-            assertThat(thrift(address, "kv", "watch", "--from", "1", "--limit", "1").exit())
+            assertThat(thrift(address, "kv", "watch", "--from", "1", "--limit", "1")
+                            .exit())
                     .isZero();
             assertThat(thrift(address, "status").out()).contains(address).contains("standalone");
         }

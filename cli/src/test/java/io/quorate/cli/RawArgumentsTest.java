@@ -14,14 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RawArgumentsTest {
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void whatTheLocaleDoesNotKnowIsReadFromTheSystem() throws IOException {
         Path commandLine = directory.resolve("cmdline");
         Files.write(commandLine, "java\0-cp\0x\0Main\0put\0\0ключ\0".getBytes(UTF_8));
-        assertThat(RawArguments.of(commandLine, "put", "", "\uFFFD".repeat(8)))
-                .containsExactly("put", "", "ключ");
+        assertThat(RawArguments.of(commandLine, "put", "", "\uFFFD".repeat(8))).containsExactly("put", "", "ключ");
         Files.write(commandLine, new byte[] {'a', 0, (byte) 0xFF, 0});
         String[] bytes = RawArguments.of(commandLine, "\uFFFD");
         assertThat(ByteText.bytes(bytes[0])).containsExactly(0xFF);

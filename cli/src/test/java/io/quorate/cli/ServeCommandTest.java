@@ -41,7 +41,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ServeCommandTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Path errors;
     private final List<Process> started = new ArrayList<>();
 
@@ -60,10 +62,9 @@ class ServeCommandTest {
         assertThat(logOfOneWrite(1, "--set=log.level=error")).isEmpty();
         assertThat(logOfOneWrite(2, "--set=log.format=json"))
                 .isNotEmpty()
-                .allSatisfy(line ->
-                        assertThat(JsonText.object(line))
-                                .containsEntry("level", "INFO")
-                                .containsKey("formattedMessage"));
+                .allSatisfy(line -> assertThat(JsonText.object(line))
+                        .containsEntry("level", "INFO")
+                        .containsKey("formattedMessage"));
     }
 
     /** Starts a node, writes this version, terminates the node, and returns its log. */
@@ -71,27 +72,23 @@ class ServeCommandTest {
         Process server = serve(setting);
         String address = address(server);
         Cli put = Cli.run("kv", "put", "key", "value", "--endpoints", address, "--timeout", "60");
-        assertThat(put.out())
-                .as(put.err())
-                .isEqualTo("OK, version " + version + System.lineSeparator());
+        assertThat(put.out()).as(put.err()).isEqualTo("OK, version " + version + System.lineSeparator());
         stop(server);
         Cli gone = Cli.run("kv", "get", "key", "--endpoints", address, "--timeout", "1");
         assertThat(gone.exit()).isEqualTo(6);
-        assertThat(gone.err())
-                .startsWith("quorate: no server at " + address + " (connection refused); ");
+        assertThat(gone.err()).startsWith("quorate: no server at " + address + " (connection refused); ");
         return Files.readAllLines(errors);
     }
 
     @Test
     void demoThatStaysUpLeavesNoFilesWhenItIsTerminated() throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("tmp"));
-        Process demo =
-                start(
-                        List.of("-Djava.io.tmpdir=" + temporary, "-XX:-UsePerfData"),
-                        "demo",
-                        "--ops=0",
-                        "--set=storage.wal.segment_bytes=1MiB",
-                        "--nodes=1");
+        Process demo = start(
+                List.of("-Djava.io.tmpdir=" + temporary, "-XX:-UsePerfData"),
+                "demo",
+                "--ops=0",
+                "--set=storage.wal.segment_bytes=1MiB",
+                "--nodes=1");
         TestNodes.await(() -> hasError("status --endpoints "));
         try (Stream<Path> files = Files.list(temporary)) {
             assertThat(files).anyMatch(file -> file.toString().contains("quorate-demo-"));
@@ -129,8 +126,7 @@ class ServeCommandTest {
                 .anyMatch(line -> line.matches(".*INFO .*node 1 has stopped"));
     }
 
-    private void assertRestartsAfterTheLossOfItsLog(Process server, String address)
-            throws Exception {
+    private void assertRestartsAfterTheLossOfItsLog(Process server, String address) throws Exception {
         Files.delete(directory.resolve("data/node-1/consensus/0000000000000001.wal"));
         TestNodes.await(() -> hasError("node 1 is repaired: "));
 
@@ -155,16 +151,13 @@ class ServeCommandTest {
     @Test
     void aNodeWaitsLongerForAPortThatAnOutgoingConnectionHas() throws Exception {
         try (Socket outgoing = new Socket()) {
-            outgoing.bind(
-                    new InetSocketAddress(
-                            InetAddress.getLoopbackAddress(), UnusedPorts.find(1).get(0)));
+            outgoing.bind(new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(), UnusedPorts.find(1).get(0)));
             NodeConfig node = nodeAt("localhost:" + outgoing.getLocalPort());
-            Consumer<String> endsTheWait =
-                    line -> {
-                        throw new CancellationException(line);
-                    };
-            assertThatThrownBy(
-                            () -> ListenAddresses.await(node, ListenAddresses.TIMEOUT, endsTheWait))
+            Consumer<String> endsTheWait = line -> {
+                throw new CancellationException(line);
+            };
+            assertThatThrownBy(() -> ListenAddresses.await(node, ListenAddresses.TIMEOUT, endsTheWait))
                     .hasMessageContaining("an outgoing connection")
                     .hasMessageEndingWith("it waits for up to 80 s");
         }
@@ -173,10 +166,7 @@ class ServeCommandTest {
     private NodeConfig nodeAt(String address) throws IOException {
         Path file = directory.resolve("taken.toml");
         Files.writeString(
-                file,
-                "[[cluster.members]]\nid = 1\naddress = \""
-                        + address
-                        + "\"\nclient_address = \"localhost:0\"\n");
+                file, "[[cluster.members]]\nid = 1\naddress = \"" + address + "\"\nclient_address = \"localhost:0\"\n");
         Config config = new ConfigReader().read(file, Map.of(), List.of());
         return NodeConfigs.of(config, NodeId.of(1));
     }
@@ -184,8 +174,7 @@ class ServeCommandTest {
     /** The only replica of a cluster, on ports of its own. */
     private Process serveReplica(String name, String... options) throws IOException {
         Path file = directory.resolve(name);
-        LocalClusterConfig alone =
-                new LocalClusterConfig("quorate", "raft", "grpc", "wal", "memory", 1);
+        LocalClusterConfig alone = new LocalClusterConfig("quorate", "raft", "grpc", "wal", "memory", 1);
         Files.writeString(file, alone.toml(directory) + TestNodes.SMALL_SEGMENTS);
         List<String> args = new ArrayList<>(List.of("serve", "--node=1", "--config=" + file));
         args.addAll(List.of("--set=storage.wal.scrub_share=1", "--set=log.level=info"));
@@ -195,15 +184,14 @@ class ServeCommandTest {
 
     private Process serve(String... options) throws IOException {
         List<String> args = new ArrayList<>();
-        args.addAll(
-                List.of(
-                        "serve",
-                        "--node=1",
-                        "--set=deployment.mode=standalone",
-                        "--set=kv.store=file",
-                        "--set=http.listen=localhost:0",
-                        "--set=server.listen=localhost:0",
-                        "--set=server.data_dir=" + directory.resolve("data")));
+        args.addAll(List.of(
+                "serve",
+                "--node=1",
+                "--set=deployment.mode=standalone",
+                "--set=kv.store=file",
+                "--set=http.listen=localhost:0",
+                "--set=server.listen=localhost:0",
+                "--set=server.data_dir=" + directory.resolve("data")));
         args.addAll(List.of(options));
         return start(List.of(), args.toArray(new String[0]));
     }
@@ -211,19 +199,16 @@ class ServeCommandTest {
     private Process start(List<String> jvmOptions, String... args) throws IOException {
         List<String> command = SameJava.command(Main.class, jvmOptions.toArray(String[]::new));
         command.addAll(List.of(args));
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
-                        .start();
+        Process process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
+                .start();
         started.add(process);
         return process;
     }
 
     /** The address at which a server says that it serves clients. */
     private String address(Process server) throws IOException {
-        BufferedReader out =
-                new BufferedReader(
-                        new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
+        BufferedReader out = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
         String line = out.readLine();
         if (line != null && line.contains(" begins with nothing")) {
             line = out.readLine();

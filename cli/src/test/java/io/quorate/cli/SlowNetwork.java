@@ -15,14 +15,10 @@ public record SlowNetwork(long millis) implements OtherNetwork.Calls {
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvConnection node, KvMethod<Q, A> method, Q request, long timeoutNanos) {
         long needed = TimeUnit.MILLISECONDS.toNanos(millis);
-        Executor late =
-                CompletableFuture.delayedExecutor(
-                        Math.min(needed, timeoutNanos), TimeUnit.NANOSECONDS);
+        Executor late = CompletableFuture.delayedExecutor(Math.min(needed, timeoutNanos), TimeUnit.NANOSECONDS);
         KvFailure tooLate = KvFailure.silence(KvErrorCode.DEADLINE_EXCEEDED, "slow", false);
         return CompletableFuture.supplyAsync(() -> timeoutNanos >= needed, late)
                 .thenCompose(isInTime ->
-                        isInTime
-                                ? node.call(method, request, timeoutNanos)
-                                : CompletableFuture.failedFuture(tooLate));
+                        isInTime ? node.call(method, request, timeoutNanos) : CompletableFuture.failedFuture(tooLate));
     }
 }

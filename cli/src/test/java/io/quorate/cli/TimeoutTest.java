@@ -24,7 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class TimeoutTest {
 
-    @TempDir static Path directory;
+    @TempDir
+    static Path directory;
+
     private static TestNodes nodes;
 
     @BeforeAll
@@ -59,17 +61,14 @@ class TimeoutTest {
     @Test
     void aWriteHasWhatTheCheckOfTheClusterHasLeft() throws IOException {
         Path folder = Files.createDirectory(directory.resolve("folder"));
-        Files.writeString(
-                folder.resolve("quorate.toml"),
-                """
+        Files.writeString(folder.resolve("quorate.toml"), """
                 [cluster]
                 name = "quorate"
                 [[cluster.members]]
                 id = 1
                 address = "localhost:1"
                 client_address = "%s"
-                """
-                        .formatted(leader()));
+                """.formatted(leader()));
         // A folder has no addresses for other protocols.
         String usual = "quorate.protocol." + KvProtocol.DEFAULT;
         System.setProperty(usual, OtherNetwork.class.getName());
@@ -93,15 +92,8 @@ class TimeoutTest {
         try (ServerSocket hanging = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
             String endpoints = leader() + ",127.0.0.1:" + hanging.getLocalPort();
             OtherNetwork.use(new SlowNetwork(550));
-            Cli status =
-                    Cli.run(
-                            "status",
-                            "--json",
-                            "--timeout=20",
-                            "--protocol",
-                            OtherNetwork.NAME,
-                            "--endpoints",
-                            endpoints);
+            Cli status = Cli.run(
+                    "status", "--json", "--timeout=20", "--protocol", OtherNetwork.NAME, "--endpoints", endpoints);
             assertThat(status.out()).containsOnlyOnce("no answer within");
         }
     }
@@ -116,16 +108,15 @@ class TimeoutTest {
                         .toList());
         DeadlineWatch network = new DeadlineWatch();
         OtherNetwork.use(network);
-        Cli done =
-                Cli.run(
-                        "kv",
-                        "import",
-                        file.toString(),
-                        "--timeout=60",
-                        "--protocol",
-                        OtherNetwork.NAME,
-                        "--endpoints",
-                        leader());
+        Cli done = Cli.run(
+                "kv",
+                "import",
+                file.toString(),
+                "--timeout=60",
+                "--protocol",
+                OtherNetwork.NAME,
+                "--endpoints",
+                leader());
         assertThat(done.exit()).as(done.err()).isZero();
         assertThat(network.allowed()).isGreaterThan(Duration.ofMillis(60_400));
     }

@@ -3,11 +3,11 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.CertificateValidity;
-import io.quorate.support.tls.PemFiles;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.local.NodeCertificates;
 import io.quorate.cli.tls.CertificateAuthority;
 import io.quorate.cli.tls.Renewal;
+import io.quorate.support.tls.PemFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class TlsRenewCommandTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Path folder;
     private Path tls;
     private String output = "";
@@ -37,17 +39,7 @@ class TlsRenewCommandTest {
     void init() {
         folder = directory.resolve("c");
         tls = folder.resolve("tls");
-        assertThat(
-                        run(
-                                "init",
-                                folder,
-                                "--secure",
-                                "--client-port",
-                                0,
-                                "--peer-port",
-                                0,
-                                "--http-port",
-                                0))
+        assertThat(run("init", folder, "--secure", "--client-port", 0, "--peer-port", 0, "--http-port", 0))
                 .as(output)
                 .isZero();
     }
@@ -56,10 +48,7 @@ class TlsRenewCommandTest {
         StringWriter text = new StringWriter();
         PrintWriter both = new PrintWriter(text, true);
         int code =
-                Main.run(
-                        both,
-                        both,
-                        Arrays.stream(words).map(String::valueOf).toArray(String[]::new));
+                Main.run(both, both, Arrays.stream(words).map(String::valueOf).toArray(String[]::new));
         both.flush();
         output = text.toString();
         return code;
@@ -82,11 +71,10 @@ class TlsRenewCommandTest {
     void expiredCertificatesAreRefusedAtOnceWithTheCommandThatRenewsThem() throws IOException {
         issue(Duration.ofMinutes(-1));
         Path config = folder.resolve("quorate.toml");
-        for (Object[] command :
-                List.of(
-                        new Object[] {"up", "--dir", folder},
-                        new Object[] {"serve", "--config", config, "--node", 2},
-                        new Object[] {"config", "check", config, "--node", 2})) {
+        for (Object[] command : List.of(
+                new Object[] {"up", "--dir", folder},
+                new Object[] {"serve", "--config", config, "--node", 2},
+                new Object[] {"config", "check", config, "--node", 2})) {
             assertThat(run(command)).as(output).isEqualTo(ExitCode.USAGE);
             assertThat(output).contains("2.crt expired at", "quorate tls renew --dir " + folder);
         }
@@ -102,8 +90,7 @@ class TlsRenewCommandTest {
     void configCheckWarnsAheadOfTheDate() throws IOException {
         issue(Duration.ofDays(29));
         assertThat(run("config", "check", folder.resolve("quorate.toml"))).isZero();
-        assertThat(output)
-                .contains("1.crt expires at", "3.crt expires at", "the authority 'CN=quorate c'");
+        assertThat(output).contains("1.crt expires at", "3.crt expires at", "the authority 'CN=quorate c'");
     }
 
     @Test
@@ -122,9 +109,7 @@ class TlsRenewCommandTest {
 
         Path theirs = directory.resolve("theirs.crt");
         new CertificateAuthority("company", Duration.ofDays(90)).writeTo(theirs);
-        Files.writeString(
-                tls.resolve("ca.crt"),
-                Files.readString(tls.resolve("ca.crt")) + Files.readString(theirs));
+        Files.writeString(tls.resolve("ca.crt"), Files.readString(tls.resolve("ca.crt")) + Files.readString(theirs));
         assertThat(run("tls", "renew", "--dir", folder)).as(output).isZero();
         assertThat(PemFiles.certificates(tls.resolve("ca.crt")))
                 .containsExactly(handedOut, PemFiles.certificates(theirs).get(0));

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TokenCommandTest {
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aTokenAndItsLineArePrintedOnce() {
@@ -46,28 +47,14 @@ class TokenCommandTest {
         Path users = directory.resolve("users");
         Path token = directory.resolve("b.token");
         Files.write(users, "# Gr\u00f6\u00dfe, no end of line".getBytes(ISO_8859_1));
-        Cli made =
-                Cli.run(
-                        "token",
-                        "new",
-                        "b",
-                        "--role=admin",
-                        "--users=" + users,
-                        "--token-file=" + token);
+        Cli made = Cli.run("token", "new", "b", "--role=admin", "--users=" + users, "--token-file=" + token);
         assertThat(made.exit()).as(made.err()).isZero();
         assertThat(made.out()).isEmpty();
         assertThat(KvToken.read(token).secret()).startsWith("b.");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(token)))
                 .isEqualTo("rw-------");
         assertThat(Files.readAllLines(users, ISO_8859_1)).hasSize(2);
-        Cli again =
-                Cli.run(
-                        "token",
-                        "new",
-                        "b",
-                        "--role=admin",
-                        "--users=" + users,
-                        "--token-file=" + token);
+        Cli again = Cli.run("token", "new", "b", "--role=admin", "--users=" + users, "--token-file=" + token);
         assertThat(again.exit()).as("a token is not written over").isEqualTo(1);
         assertThat(Files.readAllLines(users, ISO_8859_1)).hasSize(2);
     }
@@ -76,14 +63,7 @@ class TokenCommandTest {
     void noTokenIsMadeThatCannotBeAddedToTheUsers() {
         Path token = directory.resolve("b.token");
         for (Path users : List.of(directory, directory.resolve("none/users"))) {
-            Cli made =
-                    Cli.run(
-                            "token",
-                            "new",
-                            "b",
-                            "--role=admin",
-                            "--users=" + users,
-                            "--token-file=" + token);
+            Cli made = Cli.run("token", "new", "b", "--role=admin", "--users=" + users, "--token-file=" + token);
             assertThat(made.exit()).isEqualTo(2);
             assertThat(made.err()).contains("folder");
             assertThat(token).doesNotExist();
@@ -92,13 +72,12 @@ class TokenCommandTest {
 
     @Test
     void invalidArgumentsAreRefused() {
-        for (List<String> wrong :
-                List.of(
-                        List.of("a b", "--role=read"),
-                        List.of("a.b", "--role=read"),
-                        List.of("a", "--role=chief"),
-                        List.of("a", "--role=read", "--days=0"),
-                        List.of("a"))) {
+        for (List<String> wrong : List.of(
+                List.of("a b", "--role=read"),
+                List.of("a.b", "--role=read"),
+                List.of("a", "--role=chief"),
+                List.of("a", "--role=read", "--days=0"),
+                List.of("a"))) {
             String[] args = new String[wrong.size() + 2];
             args[0] = "token";
             args[1] = "new";
@@ -129,11 +108,14 @@ class TokenCommandTest {
 
     @Test
     void lineNamesAFurtherNamespace() {
-        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=shop").out())
+        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=shop")
+                        .out())
                 .contains("a read namespace shop token sha256:");
-        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=default").out())
+        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=default")
+                        .out())
                 .contains("a read token sha256:");
-        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=a b").err())
+        assertThat(Cli.run("token", "new", "a", "--role=read", "--namespace=a b")
+                        .err())
                 .contains("lower case");
     }
 }

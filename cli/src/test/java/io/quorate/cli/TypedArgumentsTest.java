@@ -10,43 +10,34 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TypedArgumentsTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void choicesAndHostsAreWrittenInTheirCanonicalSpelling() {
-        Cli init =
-                Cli.run(
-                        "init",
-                        folder.toString(),
-                        "--name=Shop",
-                        "--engine=PAXOS",
-                        "--transport=THR\u0130FT",
-                        "--store=Memory\u00A0",
-                        "--host=\u200Blocalhost");
+        Cli init = Cli.run(
+                "init",
+                folder.toString(),
+                "--name=Shop",
+                "--engine=PAXOS",
+                "--transport=THR\u0130FT",
+                "--store=Memory\u00A0",
+                "--host=\u200Blocalhost");
 
         assertThat(init.exit()).as(init.err()).isZero();
         assertThat(folder.resolve("quorate.toml"))
                 .content()
-                .contains(
-                        "\"Shop\"",
-                        "\"paxos\"",
-                        "\"thrift\"",
-                        "store = \"memory\"",
-                        "\"localhost:");
+                .contains("\"Shop\"", "\"paxos\"", "\"thrift\"", "store = \"memory\"", "\"localhost:");
     }
 
     @Test
     void pastedSpaceBetweenTwoArgumentsIsNamed() {
-        assertThat(Cli.run("init", folder.toString(), "--nodes\u00A03").err())
-                .contains("U+00A0 (no-break space)");
+        assertThat(Cli.run("init", folder.toString(), "--nodes\u00A03").err()).contains("U+00A0 (no-break space)");
     }
 
     @Test
     void convertedConfigKeepsReferencesAndEscapes() throws IOException {
-        Path file =
-                Files.writeString(
-                        folder.resolve("quorate.toml"),
-                        """
+        Path file = Files.writeString(folder.resolve("quorate.toml"), """
                         consensus.engine = "RAFT"
                         server.data_dir = "${UNSET_FOLDER:-state}/q"
                         server.zone = "$${literal}"

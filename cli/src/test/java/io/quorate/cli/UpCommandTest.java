@@ -28,7 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class UpCommandTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private String folder;
     private final List<Node> unmanaged = new ArrayList<>();
 
@@ -44,20 +46,16 @@ class UpCommandTest {
     }
 
     private void init(int nodes, String store) throws IOException {
-        Cli init =
-                Cli.run(
-                        "init",
-                        folder,
-                        "--nodes=" + nodes,
-                        "--store=" + store,
-                        "--client-port=0",
-                        "--peer-port=0",
-                        "--http-port=0");
+        Cli init = Cli.run(
+                "init",
+                folder,
+                "--nodes=" + nodes,
+                "--store=" + store,
+                "--client-port=0",
+                "--peer-port=0",
+                "--http-port=0");
         assertThat(init.exit()).as(init.err()).isZero();
-        Files.writeString(
-                Path.of(folder, "quorate.toml"),
-                TestNodes.SMALL_SEGMENTS,
-                StandardOpenOption.APPEND);
+        Files.writeString(Path.of(folder, "quorate.toml"), TestNodes.SMALL_SEGMENTS, StandardOpenOption.APPEND);
     }
 
     /** The steps share one cluster, since each start of a process takes seconds. */
@@ -87,11 +85,7 @@ class UpCommandTest {
         startUnmanaged(2);
         Cli up = run("up");
         assertThat(up.exit()).isEqualTo(1);
-        assertThat(up.err())
-                .contains(
-                        "cannot begin",
-                        "waits for the nodes [3]",
-                        "quorate cluster found --node 1");
+        assertThat(up.err()).contains("cannot begin", "waits for the nodes [3]", "quorate cluster found --node 1");
         stopUnmanaged();
         done("cluster", "found", "--node", "1", "--json");
     }
@@ -122,9 +116,7 @@ class UpCommandTest {
 
         // What a node leaves that 'quorate up' had started, and that was killed.
         Files.writeString(pid, Integer.toString(Integer.MAX_VALUE));
-        assertThat(run("up").err())
-                .contains("node 1 runs already")
-                .doesNotContain("is started again");
+        assertThat(run("up").err()).contains("node 1 runs already").doesNotContain("is started again");
     }
 
     /** The server's {@code StoppedNodeTest} breaks a disk under each engine. */
@@ -139,9 +131,7 @@ class UpCommandTest {
                     .contains("has stopped, start it again: storage failed");
 
             Cli up = done("up", "--json");
-            assertThat(up.err())
-                    .contains(
-                            "node " + broken + " had ended, and is started again: storage failed");
+            assertThat(up.err()).contains("node " + broken + " had ended, and is started again: storage failed");
             assertThat(up.json().get("nodes"))
                     .asString()
                     .containsOnlyOnce("state=started")
@@ -163,22 +153,16 @@ class UpCommandTest {
         assertThat(killed.lines()).hasSize(2).last().asString().endsWith("killed");
         // It counts as not reached until the others have seen its connections close.
         TestNodes.await(() -> run("status").out().contains("start what is down"));
-        assertThat(run("status").lines())
-                .last()
-                .asString()
-                .startsWith("start what is down: quorate up --dir ");
+        assertThat(run("status").lines()).last().asString().startsWith("start what is down: quorate up --dir ");
     }
 
     @ParameterizedTest
     @CsvSource({"id = one, true", "id = 7, false"})
-    void downStopsANodeWhateverTheConfigSaysNow(String edited, boolean isMistake)
-            throws IOException {
+    void downStopsANodeWhateverTheConfigSaysNow(String edited, boolean isMistake) throws IOException {
         init(1, "memory");
         Path config = Path.of(folder, "quorate.toml");
         // A process with the arguments of a node, which waits for its input.
-        Process node =
-                new ProcessBuilder("sh", "-c", "echo; read line", "--config=" + config, "--node=1")
-                        .start();
+        Process node = new ProcessBuilder("sh", "-c", "echo; read line", "--config=" + config, "--node=1").start();
         try {
             assertThat(node.getInputStream().read()).isEqualTo('\n');
             long began = node.info().startInstant().orElseThrow().toEpochMilli();
@@ -204,9 +188,7 @@ class UpCommandTest {
         Path config = Path.of(folder, "quorate.toml");
         Files.writeString(
                 config,
-                Files.readString(config)
-                        .replace("\"wal\"", "\"memory\"")
-                        .replace(TestNodes.SMALL_SEGMENTS, ""));
+                Files.readString(config).replace("\"wal\"", "\"memory\"").replace(TestNodes.SMALL_SEGMENTS, ""));
         assertThat(Cli.run(refused).err())
                 .contains("warning: storage 'memory' loses the log")
                 .doesNotContain("one voter");

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class WalCommandTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
@@ -107,9 +108,7 @@ class WalCommandTest {
         for (String command : List.of("verify", "inspect")) {
             Cli told = Cli.run("wal", command, node().toString());
             assertThat(told.exit()).isEqualTo(1);
-            assertThat(told.out())
-                    .contains("damaged: ")
-                    .contains("note-0", "quorate cluster replace");
+            assertThat(told.out()).contains("damaged: ").contains("note-0", "quorate cluster replace");
         }
     }
 
@@ -182,8 +181,7 @@ class WalCommandTest {
                 put(endpoint, i);
             }
             if (snapshot) {
-                Cli taken =
-                        Cli.run("cluster", "snapshot", "--endpoints", endpoint, "--timeout", "60");
+                Cli taken = Cli.run("cluster", "snapshot", "--endpoints", endpoint, "--timeout", "60");
                 assertThat(taken.exit()).as(taken.out() + taken.err()).isZero();
             }
             return put(endpoint, 10);
@@ -193,17 +191,7 @@ class WalCommandTest {
     }
 
     private static long put(String endpoint, int i) {
-        Cli put =
-                Cli.run(
-                        "kv",
-                        "put",
-                        "key" + i,
-                        "value",
-                        "--endpoints",
-                        endpoint,
-                        "--timeout",
-                        "60",
-                        "--json");
+        Cli put = Cli.run("kv", "put", "key" + i, "value", "--endpoints", endpoint, "--timeout", "60", "--json");
         assertThat(put.exit()).as(put.err()).isZero();
         return ((Number) put.json().get("version")).longValue();
     }

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WrongConfigsTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private static String member(int id) {
         return "[[cluster.members]]\nid = "
@@ -154,12 +155,9 @@ class WrongConfigsTest {
                                 "server.tls_trust",
                                 "'paper'")),
                 Arguments.of(
-                        "no members, no name",
-                        "[cluster]\nname = \"a cluster\"\n",
-                        List.of("cluster.name is wrong")),
+                        "no members, no name", "[cluster]\nname = \"a cluster\"\n", List.of("cluster.name is wrong")),
                 Arguments.of(
-                        "learners alone, a role that is none",
-                        """
+                        "learners alone, a role that is none", """
                         [[cluster.members]]
                         id = 1
                         address = "localhost:7001"
@@ -169,12 +167,8 @@ class WrongConfigsTest {
                         address = "localhost:7002"
                         role = "learner"
                         rank = 1
-                        """,
-                        List.of("not 'observer'", "cluster.members.rank")),
-                Arguments.of(
-                        "a file that is not TOML",
-                        "[cluster\nname = quorate\n",
-                        List.of("quorate.toml:1:")));
+                        """, List.of("not 'observer'", "cluster.members.rank")),
+                Arguments.of("a file that is not TOML", "[cluster\nname = quorate\n", List.of("quorate.toml:1:")));
     }
 
     @Test
@@ -193,20 +187,11 @@ class WrongConfigsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("configs")
-    void isRefusedBeforeAnythingStarts(String what, String toml, List<String> named)
-            throws IOException {
+    void isRefusedBeforeAnythingStarts(String what, String toml, List<String> named) throws IOException {
         Path file = directory.resolve("quorate.toml");
         Path data = directory.resolve("data");
         Files.writeString(file, toml);
-        Cli serve =
-                Cli.run(
-                        "serve",
-                        "--config",
-                        file.toString(),
-                        "--node",
-                        "1",
-                        "--set",
-                        "server.data_dir=" + data);
+        Cli serve = Cli.run("serve", "--config", file.toString(), "--node", "1", "--set", "server.data_dir=" + data);
         assertThat(serve.exit()).as(what).isEqualTo(2);
         assertThat(serve.err()).as(what).contains(named);
         assertThat(serve.out()).isEmpty();

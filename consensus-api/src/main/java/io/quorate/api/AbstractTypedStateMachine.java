@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state machine whose commands and results have the application's own types. Extend {@link
- * TypedStateMachine} for a state in memory, or {@link TransactionalStateMachine} for one on disk.
+ * A state machine whose commands and results have the application's own types. Extend {@link TypedStateMachine} for a
+ * state in memory, or {@link TransactionalStateMachine} for one on disk.
  *
  * @param <C> the type of commands
  * @param <R> the type of results
@@ -25,28 +25,27 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     }
 
     /**
-     * As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default. A command that
-     * reaches the log although its version, 2 or higher, is not in use is rejected, also in a
-     * replay.
+     * As {@link #requiredVersionOf}, for a decoded command. Returns 0 by default. A command that reaches the log
+     * although its version, 2 or higher, is not in use is rejected, also in a replay.
      */
     protected int versionRequiredBy(C command) {
         return 0;
     }
 
     /**
-     * As {@link #requiresTimers}, for a decoded command. By default, every command may set a timer
-     * if {@code onGroupTimer} is overridden.
+     * As {@link #requiresTimers}, for a decoded command. By default, every command may set a timer if
+     * {@code onGroupTimer} is overridden.
      */
     protected boolean timersRequiredBy(C command) {
         return TimerHandlers.isDeclaredBy(getClass(), "onGroupTimer");
     }
 
     /**
-     * Declares a query, which remote callers and {@link TypedReplica#query} can then ask for. Call
-     * it in the constructor.
+     * Declares a query, which remote callers and {@link TypedReplica#query} can then ask for. Call it in the
+     * constructor.
      *
-     * @param handler reads the state, by the rules of {@link Replica#read}, and changes nothing. A
-     *     remote caller gets what it throws as a {@link CommandFailedException}
+     * @param handler reads the state, by the rules of {@link Replica#read}, and changes nothing. A remote caller gets
+     *     what it throws as a {@link CommandFailedException}
      * @throws IllegalArgumentException if a query with this name is declared already
      */
     protected final <A extends @Nullable Object, V> void declareQuery(
@@ -64,8 +63,8 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     }
 
     /**
-     * Decodes the argument of a declared query, and returns what runs it within a read. That throws
-     * only if the store is damaged, so that the caller asks another replica. Internal.
+     * Decodes the argument of a declared query, and returns what runs it within a read. That throws only if the store
+     * is damaged, so that the caller asks another replica. Internal.
      *
      * @hidden
      */
@@ -134,8 +133,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
                     : null;
         } catch (Throwable e) {
             ThrownExceptions.rethrowIfError(e);
-            return new ConsensusError.Invalid(
-                    "the state machine cannot tell which version the command requires: " + e);
+            return new ConsensusError.Invalid("the state machine cannot tell which version the command requires: " + e);
         }
     }
 
@@ -143,8 +141,8 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
      * Decodes a result of {@link #apply}.
      *
      * @throws CommandFailedException if {@code execute} threw an exception
-     * @throws IllegalStateException if the command was applied, but the codec failed on its result,
-     *     or that exceeds both 32 MiB and an eighth of the heap
+     * @throws IllegalStateException if the command was applied, but the codec failed on its result, or that exceeds
+     *     both 32 MiB and an eighth of the heap
      */
     public final R decodeResult(Bytes result) {
         return EncodedResult.parse(result).decode(results);
@@ -166,8 +164,7 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
         return blame(decision, failure, Shortage.isCertain(failure));
     }
 
-    final RuntimeException blame(
-            @Nullable Decision decision, Throwable failure, boolean isShortage) {
+    final RuntimeException blame(@Nullable Decision decision, Throwable failure, boolean isShortage) {
         long position = decision == null ? 0 : decision.position();
         commandUndo().setBlame(new CommandUndo.Blame(position, failure, isShortage));
         if (decision != null) {
@@ -191,18 +188,16 @@ public abstract class AbstractTypedStateMachine<C, R> implements VersionedStateM
     }
 
     /**
-     * Rejects a command that was submitted at a replica which did not know it, and so asked for no
-     * version. That replica has rejected it too. Version 1 may be required by commands from the
-     * time before versions.
+     * Rejects a command that was submitted at a replica which did not know it, and so asked for no version. That
+     * replica has rejected it too. Version 1 may be required by commands from the time before versions.
      */
     final void checkVersionInUse(C command) {
         GroupContext attached = context;
         int required = attached == null ? 0 : versionRequiredBy(command);
         if (attached != null && required > Math.max(1, attached.versionInUse())) {
-            throw new IllegalStateException(
-                    "the command requires version "
-                            + required
-                            + ", but was submitted at a replica that did not know so");
+            throw new IllegalStateException("the command requires version "
+                    + required
+                    + ", but was submitted at a replica that did not know so");
         }
     }
 

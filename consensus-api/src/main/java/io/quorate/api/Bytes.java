@@ -14,8 +14,8 @@ import java.util.zip.CRC32C;
 /**
  * An immutable sequence of bytes, ordered as unsigned values.
  *
- * <p>Invariant: the bytes of an instance never change. {@link #copyOf} guarantees that by a copy;
- * {@link #wrap} relies on the caller, who must not write to the array again.
+ * <p>Invariant: the bytes of an instance never change. {@link #copyOf} guarantees that by a copy; {@link #wrap} relies
+ * on the caller, who must not write to the array again.
  */
 public final class Bytes implements Comparable<Bytes> {
 
@@ -24,8 +24,7 @@ public final class Bytes implements Comparable<Bytes> {
 
     private static final char[] HEX = "0123456789abcdef".toCharArray();
 
-    private static final VarHandle LONGS =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final byte[] array;
     private final int offset;
@@ -93,13 +92,11 @@ public final class Bytes implements Comparable<Bytes> {
      * @throws IndexOutOfBoundsException if there are fewer
      */
     public long getLong(int index) {
-        return (long)
-                LONGS.get(array, offset + Objects.checkFromIndexSize(index, Long.BYTES, size));
+        return (long) LONGS.get(array, offset + Objects.checkFromIndexSize(index, Long.BYTES, size));
     }
 
     /**
-     * The bytes from {@code begin} (inclusive) to {@code end} (exclusive), sharing memory with
-     * this.
+     * The bytes from {@code begin} (inclusive) to {@code end} (exclusive), sharing memory with this.
      *
      * @throws IndexOutOfBoundsException if not {@code 0 <= begin <= end <= size}
      */
@@ -119,12 +116,7 @@ public final class Bytes implements Comparable<Bytes> {
     public boolean startsWith(Bytes prefix) {
         return size >= prefix.size
                 && Arrays.equals(
-                        array,
-                        offset,
-                        offset + prefix.size,
-                        prefix.array,
-                        prefix.offset,
-                        prefix.offset + prefix.size);
+                        array, offset, offset + prefix.size, prefix.array, prefix.offset, prefix.offset + prefix.size);
     }
 
     /** A fresh array that the caller owns. */
@@ -185,8 +177,7 @@ public final class Bytes implements Comparable<Bytes> {
     public boolean equals(Object other) {
         return other instanceof Bytes that
                 && size == that.size
-                && Arrays.equals(
-                        array, offset, offset + size, that.array, that.offset, that.offset + size);
+                && Arrays.equals(array, offset, offset + size, that.array, that.offset, that.offset + size);
     }
 
     @Override

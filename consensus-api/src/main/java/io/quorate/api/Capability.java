@@ -8,9 +8,7 @@ public enum Capability {
     FAIL_OVER,
     /** Decisions survive the loss of any minority, and the restart of all nodes. */
     DURABLE_DECISIONS,
-    /**
-     * The leader can serve reads without a round trip, under a time-limited lease from the voters.
-     */
+    /** The leader can serve reads without a round trip, under a time-limited lease from the voters. */
     LEASE_READ,
     /** Linearizable reads can be served by a quorum, without a leader. */
     QUORUM_READ,

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The node that a certificate was issued for, as named by the URI {@code quorate://CLUSTER/node/ID}
- * among its subject alternative names.
+ * The node that a certificate was issued for, as named by the URI {@code quorate://CLUSTER/node/ID} among its subject
+ * alternative names.
  *
  * @param cluster the cluster
  * @param node the node's ID in that cluster
@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
 public record CertificateIdentity(ClusterId cluster, NodeId node) {
 
     private static final int URI = 6;
-    private static final Pattern NAME =
-            Pattern.compile("quorate://([A-Za-z0-9._-]{1,64})/node/([1-9][0-9]{0,4})");
+    private static final Pattern NAME = Pattern.compile("quorate://([A-Za-z0-9._-]{1,64})/node/([1-9][0-9]{0,4})");
 
     /** The identity in {@code certificate}; empty if it has none, or more than one. */
     public static Optional<CertificateIdentity> of(Certificate certificate) {
@@ -37,10 +36,7 @@ public record CertificateIdentity(ClusterId cluster, NodeId node) {
             if (found.isPresent() || node > NodeId.MAX) {
                 return Optional.empty();
             }
-            found =
-                    Optional.of(
-                            new CertificateIdentity(
-                                    new ClusterId(matcher.group(1)), NodeId.of(node)));
+            found = Optional.of(new CertificateIdentity(new ClusterId(matcher.group(1)), NodeId.of(node)));
         }
         return found;
     }

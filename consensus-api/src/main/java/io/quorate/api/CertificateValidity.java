@@ -19,12 +19,7 @@ import java.util.Optional;
  * @param issuer its issuer, in the same form
  */
 public record CertificateValidity(
-        Path file,
-        boolean isAuthority,
-        String subject,
-        String issuer,
-        Instant notBefore,
-        Instant notAfter) {
+        Path file, boolean isAuthority, String subject, String issuer, Instant notBefore, Instant notAfter) {
 
     /** How long before a certificate expires it is reported as a problem. */
     public static final Duration NOTICE = Duration.ofDays(30);
@@ -37,29 +32,22 @@ public record CertificateValidity(
     }
 
     /**
-     * The validity periods of the trusted certificate authorities that are in use. An authority's
-     * certificate is omitted if another in the list has the same subject and key and expires later.
-     * An expired certificate is omitted too, unless it has signed a certificate in {@code chain},
-     * or all authorities have expired.
+     * The validity periods of the trusted certificate authorities that are in use. An authority's certificate is
+     * omitted if another in the list has the same subject and key and expires later. An expired certificate is omitted
+     * too, unless it has signed a certificate in {@code chain}, or all authorities have expired.
      */
     public static List<CertificateValidity> ofAuthorities(
-            Path file,
-            List<X509Certificate> authorities,
-            List<X509Certificate> chain,
-            Instant now) {
+            Path file, List<X509Certificate> authorities, List<X509Certificate> chain, Instant now) {
         boolean anyValid = authorities.stream().anyMatch(each -> end(each).isAfter(now));
         return authorities.stream()
                 .filter(each -> authorities.stream().noneMatch(other -> renews(other, each)))
                 .filter(each ->
-                        !anyValid
-                                || end(each).isAfter(now)
-                                || chain.stream().anyMatch(own -> signs(each, own)))
+                        !anyValid || end(each).isAfter(now) || chain.stream().anyMatch(own -> signs(each, own)))
                 .map(each -> of(file, true, each))
                 .toList();
     }
 
-    private static CertificateValidity of(
-            Path file, boolean isAuthority, X509Certificate certificate) {
+    private static CertificateValidity of(Path file, boolean isAuthority, X509Certificate certificate) {
         return new CertificateValidity(
                 file,
                 isAuthority,
@@ -118,18 +106,15 @@ public record CertificateValidity(
 
     /** Describes the problem if the certificate is not valid, or expires within {@link #NOTICE}. */
     public Optional<String> problem(Instant now) {
-        String what =
-                isAuthority
-                        ? "the certificate of the authority '" + subject + "' in " + file
-                        : "the certificate " + file;
+        String what = isAuthority
+                ? "the certificate of the authority '" + subject + "' in " + file
+                : "the certificate " + file;
         if (hasExpired(now)) {
             return Optional.of(what + " expired at " + notAfter);
         }
         if (now.isBefore(notBefore)) {
             return Optional.of(what + " is not valid before " + notBefore);
         }
-        return now.plus(NOTICE).isBefore(notAfter)
-                ? Optional.empty()
-                : Optional.of(what + " expires at " + notAfter);
+        return now.plus(NOTICE).isBefore(notAfter) ? Optional.empty() : Optional.of(what + " expires at " + notAfter);
     }
 }

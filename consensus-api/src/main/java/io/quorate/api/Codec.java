@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the commands or results of a {@link TypedStateMachine} to bytes and back. Any thread may
- * use it. Commands stay in the log, so later versions of an application must still decode them.
+ * Converts the commands or results of a {@link TypedStateMachine} to bytes and back. Any thread may use it. Commands
+ * stay in the log, so later versions of an application must still decode them.
  *
  * <pre>{@code
  * Codec<Transfer> protobuf = Codec.of(Transfer::toByteArray, Transfer::parseFrom);

@@ -9,9 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The {@link GroupContext} as one command of a {@link TransactionalStateMachine} sees it. Changes
- * of timers wait until the command has succeeded. It remembers the group's answers, so that the
- * command can run again later in its batch, and sees the same.
+ * The {@link GroupContext} as one command of a {@link TransactionalStateMachine} sees it. Changes of timers wait until
+ * the command has succeeded. It remembers the group's answers, so that the command can run again later in its batch,
+ * and sees the same.
  */
 final class CommandContext implements GroupContext {
 
@@ -85,9 +85,7 @@ final class CommandContext implements GroupContext {
     @Override
     public Optional<Instant> timer(String name) {
         Change change = changes.get(name);
-        return change != null && hasTimers()
-                ? change.due
-                : timersBefore.computeIfAbsent(name, group::timer);
+        return change != null && hasTimers() ? change.due : timersBefore.computeIfAbsent(name, group::timer);
     }
 
     @Override

@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a replica takes back what a failed command has left in a typed state machine. Used by the
- * thread that applies commands. Internal.
+ * How a replica takes back what a failed command has left in a typed state machine. Used by the thread that applies
+ * commands. Internal.
  *
  * @hidden
  */
@@ -52,8 +52,8 @@ public abstract class CommandUndo {
     }
 
     /**
-     * Makes the state machine usable after a failure. A state on disk returns to its last commit.
-     * One in memory must get a snapshot next.
+     * Makes the state machine usable after a failure. A state on disk returns to its last commit. One in memory must
+     * get a snapshot next.
      */
     public abstract void rollBack() throws IOException;
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * The reason why a request failed. Programs distinguish errors by their type, never by their text.
  *
- * <p>An error does not show whether the request took effect; the result that contains the error
- * does: see {@link ProposalResult}.
+ * <p>An error does not show whether the request took effect; the result that contains the error does: see
+ * {@link ProposalResult}.
  */
 public sealed interface ConsensusError {
 
@@ -29,12 +29,7 @@ public sealed interface ConsensusError {
     record NotLeader(Optional<Member> leader) implements ConsensusError {
         @Override
         public String message() {
-            return leader.map(m ->
-                            "this node does not lead; node "
-                                    + m.id()
-                                    + " at "
-                                    + m.address()
-                                    + " is believed to")
+            return leader.map(m -> "this node does not lead; node " + m.id() + " at " + m.address() + " is believed to")
                     .orElse("this node does not lead, and knows of no leader");
         }
     }
@@ -53,8 +48,7 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A bounded resource is full, so the request is refused: load shedding. A later retry may
-     * succeed.
+     * A bounded resource is full, so the request is refused: load shedding. A later retry may succeed.
      *
      * @param resource the full resource
      * @param limit its limit, in the resource's own unit
@@ -117,8 +111,7 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A disk has too little free space. The request had no effect, and can be retried once there is
-     * space.
+     * A disk has too little free space. The request had no effect, and can be retried once there is space.
      *
      * @param detail which disk is full, and what could not be written
      */
@@ -144,8 +137,7 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A directory, peer or message does not match this node, for example in its cluster, engine or
-     * format.
+     * A directory, peer or message does not match this node, for example in its cluster, engine or format.
      *
      * @param what the property that differs
      * @param expected this node's value
@@ -154,15 +146,13 @@ public sealed interface ConsensusError {
     record Mismatch(String what, String expected, String actual) implements ConsensusError {
         @Override
         public String message() {
-            return String.format(
-                    Locale.ROOT, "wrong %s: expected '%s', found '%s'", what, expected, actual);
+            return String.format(Locale.ROOT, "wrong %s: expected '%s', found '%s'", what, expected, actual);
         }
     }
 
     /**
-     * A node has lost stored data, including its votes and promises: its directory was emptied, or
-     * replaced by an older copy. The replica stops, and votes again only once it is {@linkplain
-     * GroupAdmin#replace replaced}.
+     * A node has lost stored data, including its votes and promises: its directory was emptied, or replaced by an older
+     * copy. The replica stops, and votes again only once it is {@linkplain GroupAdmin#replace replaced}.
      *
      * @param node the node that lost its data
      * @param peer the peer that detected the loss
@@ -227,8 +217,8 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * A command requires a version of the state machine that some members lack. It had no effect,
-     * and can be retried once they are upgraded.
+     * A command requires a version of the state machine that some members lack. It had no effect, and can be retried
+     * once they are upgraded.
      *
      * @param members those that have a lower version, or have never announced theirs
      */
@@ -248,8 +238,8 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * The state machine threw an exception. The replica stops, since other replicas may have
-     * applied the same commands successfully.
+     * The state machine threw an exception. The replica stops, since other replicas may have applied the same commands
+     * successfully.
      *
      * @param position the first position of the batch that failed
      * @param detail the exception
@@ -262,9 +252,8 @@ public sealed interface ConsensusError {
     }
 
     /**
-     * This replica's state differs from that of the majority, although both applied the same
-     * decisions. It serves no client until it is rebuilt or {@linkplain GroupAdmin#replace
-     * replaced}.
+     * This replica's state differs from that of the majority, although both applied the same decisions. It serves no
+     * client until it is rebuilt or {@linkplain GroupAdmin#replace replaced}.
      *
      * @param position the position at which the states were compared
      * @param own the digest of this replica's state
@@ -275,19 +264,14 @@ public sealed interface ConsensusError {
         public String message() {
             return "this replica differs from the majority at position "
                     + position
-                    + (own.isEmpty()
-                            ? ""
-                            : ": its state has digest "
-                                    + own.toHex()
-                                    + ", theirs "
-                                    + majority.toHex())
+                    + (own.isEmpty() ? "" : ": its state has digest " + own.toHex() + ", theirs " + majority.toHex())
                     + "; it serves nobody until it is rebuilt, or replaced with an empty folder";
         }
     }
 
     /**
-     * An internal invariant of the engine does not hold, which indicates a bug. The replica stopped
-     * before it sent anything that depends on the faulty step.
+     * An internal invariant of the engine does not hold, which indicates a bug. The replica stopped before it sent
+     * anything that depends on the faulty step.
      *
      * @param detail the broken rule
      */

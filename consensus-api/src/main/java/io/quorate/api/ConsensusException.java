@@ -13,11 +13,7 @@ public final class ConsensusException extends RuntimeException {
 
     public ConsensusException(ConsensusError error, @Nullable Throwable cause) {
         // In an overload, most calls are refused, and their stack traces would add to it.
-        super(
-                Objects.requireNonNull(error).message(),
-                cause,
-                true,
-                !(error instanceof ConsensusError.Overloaded));
+        super(Objects.requireNonNull(error).message(), cause, true, !(error instanceof ConsensusError.Overloaded));
         this.error = error;
     }
 

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The {@link NamedQuery}s of a typed state machine, with their handlers. Thread-safe. */
 final class DeclaredQueries {
 
-    private record Declared<A extends @Nullable Object, V>(
-            NamedQuery<A, V> query, Codec.Conversion<A, V> handler) {
+    private record Declared<A extends @Nullable Object, V>(NamedQuery<A, V> query, Codec.Conversion<A, V> handler) {
 
         Supplier<EncodedResult> bind(Bytes encoded) {
             A argument = query.arguments().decode(encoded);
@@ -19,8 +18,7 @@ final class DeclaredQueries {
                 try {
                     return EncodedResult.of(handler.apply(argument), query.results());
                 } catch (Throwable e) {
-                    if (e instanceof ConsensusException stop
-                            && stop.error() instanceof ConsensusError.StorageFailed) {
+                    if (e instanceof ConsensusException stop && stop.error() instanceof ConsensusError.StorageFailed) {
                         throw stop;
                     }
                     return EncodedResult.thrown(FutureFailure.of(e));
@@ -31,8 +29,7 @@ final class DeclaredQueries {
 
     private final Map<String, Declared<?, ?>> byName = new ConcurrentHashMap<>();
 
-    <A extends @Nullable Object, V> void add(
-            NamedQuery<A, V> query, Codec.Conversion<A, V> handler) {
+    <A extends @Nullable Object, V> void add(NamedQuery<A, V> query, Codec.Conversion<A, V> handler) {
         if (byName.putIfAbsent(query.name(), new Declared<>(query, handler)) != null) {
             throw new IllegalArgumentException("the query '" + query + "' is declared twice");
         }
@@ -43,8 +40,7 @@ final class DeclaredQueries {
     <A extends @Nullable Object, V> V answer(NamedQuery<A, V> query, A argument) {
         Declared<?, ?> found = find(query.name());
         if (!found.query.equals(query)) {
-            throw new ConsensusError.Invalid(
-                            "the state machine has declared another query as '" + query + "'")
+            throw new ConsensusError.Invalid("the state machine has declared another query as '" + query + "'")
                     .asException();
         }
         try {
@@ -61,9 +57,8 @@ final class DeclaredQueries {
     private Declared<?, ?> find(String name) {
         Declared<?, ?> found = byName.get(name);
         if (found == null) {
-            throw new ConsensusError.Invalid(
-                            "the state machine declares the queries %s, and not '%s'"
-                                    .formatted(new TreeSet<>(byName.keySet()), name))
+            throw new ConsensusError.Invalid("the state machine declares the queries %s, and not '%s'"
+                            .formatted(new TreeSet<>(byName.keySet()), name))
                     .asException();
         }
         return found;

@@ -17,18 +17,17 @@ public abstract class ElectionBuilder {
     public abstract ElectionBuilder replica(Consumer<ReplicaBuilder> configure);
 
     /**
-     * Adds a callback that starts the leader's work, with the fencing token. It should return soon,
-     * since {@link #onDeposed} waits for it. If it throws, the instance resigns.
+     * Adds a callback that starts the leader's work, with the fencing token. It should return soon, since
+     * {@link #onDeposed} waits for it. If it throws, the instance resigns.
      *
-     * <p>It runs only once this replica's state machine has applied every command that was decided
-     * before this replica began to lead.
+     * <p>It runs only once this replica's state machine has applied every command that was decided before this replica
+     * began to lead.
      */
     public abstract ElectionBuilder onElected(LongConsumer callback);
 
     /**
-     * Adds a callback that stops the leader's work. It runs once after each {@link #onElected}
-     * call, even if that call threw. An instance that resigns or closes transfers leadership only
-     * after this callback has returned.
+     * Adds a callback that stops the leader's work. It runs once after each {@link #onElected} call, even if that call
+     * threw. An instance that resigns or closes transfers leadership only after this callback has returned.
      */
     public abstract ElectionBuilder onDeposed(Runnable callback);
 

@@ -71,20 +71,17 @@ public record EncodedResult(Kind kind, Bytes body) {
         int bytes = encoded.body.size();
         return bytes <= COMMAND_VALUE_BYTES_MAX
                 ? encoded
-                : lost(
-                        new ConsensusError.TooLarge("a result", bytes, COMMAND_VALUE_BYTES_MAX)
-                                .message());
+                : lost(new ConsensusError.TooLarge("a result", bytes, COMMAND_VALUE_BYTES_MAX).message());
     }
 
     /** Reads what a typed state machine's {@code apply} has returned. */
     public static EncodedResult parse(Bytes stored) {
-        Kind kind =
-                switch (stored.get(0)) {
-                    case 0 -> Kind.VALUE;
-                    case 2 -> Kind.NULL;
-                    case 3 -> Kind.LOST;
-                    default -> Kind.THROWN;
-                };
+        Kind kind = switch (stored.get(0)) {
+            case 0 -> Kind.VALUE;
+            case 2 -> Kind.NULL;
+            case 3 -> Kind.LOST;
+            default -> Kind.THROWN;
+        };
         return new EncodedResult(kind, stored.slice(1, stored.size()));
     }
 
@@ -111,17 +108,15 @@ public record EncodedResult(Kind kind, Bytes body) {
             case NULL -> null;
             case THROWN -> throw exception();
             case LOST ->
-                    throw new IllegalStateException(
-                            "the command was applied, but its result cannot be encoded: "
-                                    + body.toUtf8());
+                throw new IllegalStateException(
+                        "the command was applied, but its result cannot be encoded: " + body.toUtf8());
         };
     }
 
     /** As {@link #decode}, for the answer to a query. */
     public <R> R decodeAnswer(Codec<R> codec) {
         if (kind == Kind.LOST) {
-            throw new IllegalStateException(
-                    "the query has run, but its answer cannot be sent: " + body.toUtf8());
+            throw new IllegalStateException("the query has run, but its answer cannot be sent: " + body.toUtf8());
         }
         return decode(codec);
     }

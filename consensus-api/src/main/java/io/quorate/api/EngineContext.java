@@ -3,13 +3,12 @@ package io.quorate.api;
 import java.util.Optional;
 
 /**
- * Everything that an engine is given. The engine does not close the transport, the storage or the
- * state machine.
+ * Everything that an engine is given. The engine does not close the transport, the storage or the state machine.
  *
  * @param cluster the cluster it serves
  * @param group the group, from 0 up; one process can host several over one transport and storage
- * @param generation the part of the group's history that this engine serves: 0 for the group's
- *     first engine, and one more after each change of engine
+ * @param generation the part of the group's history that this engine serves: 0 for the group's first engine, and one
+ *     more after each change of engine
  * @param self this node
  * @param initialMembers the members of a group that has no history yet; the same on every node
  * @param transport carries its messages; started by the owner, after the engine
@@ -18,8 +17,8 @@ import java.util.Optional;
  * @param limits the limits for commands and pending requests
  * @param settings the provider's own settings
  * @param seed the seed of its random numbers (election timeouts); differs between nodes
- * @param host the threads and budgets that it shares with the node's other groups; empty for a
- *     replica that has its node to itself
+ * @param host the threads and budgets that it shares with the node's other groups; empty for a replica that has its
+ *     node to itself
  */
 public record EngineContext(
         ClusterId cluster,

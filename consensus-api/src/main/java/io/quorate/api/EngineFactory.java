@@ -1,9 +1,8 @@
 package io.quorate.api;
 
 /**
- * Opens the storage of a {@link Replica} and creates its engine. The default factory calls the
- * providers directly; a custom factory can wrap the engine, for example so that a running group can
- * switch to another engine.
+ * Opens the storage of a {@link Replica} and creates its engine. The default factory calls the providers directly; a
+ * custom factory can wrap the engine, for example so that a running group can switch to another engine.
  */
 public interface EngineFactory {
 

@@ -5,8 +5,8 @@ package io.quorate.api;
 public interface EngineListener {
 
     /**
-     * Called in order. The listener of a {@link Replica} runs on a callback thread; any other runs
-     * on a thread of the engine, and must not block.
+     * Called in order. The listener of a {@link Replica} runs on a callback thread; any other runs on a thread of the
+     * engine, and must not block.
      */
     void onEvent(EngineEvent event);
 }

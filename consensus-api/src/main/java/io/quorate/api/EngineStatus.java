@@ -51,8 +51,7 @@ public record EngineStatus(
      * What this node knows about another member.
      *
      * @param id the member's ID
-     * @param matched the newest position known to be durable on that member; -1 if unknown, as on a
-     *     follower
+     * @param matched the newest position known to be durable on that member; -1 if unknown, as on a follower
      * @param sinceContactMillis the time since its last message; -1 if there was none
      */
     public record Peer(NodeId id, long matched, long sinceContactMillis) {}

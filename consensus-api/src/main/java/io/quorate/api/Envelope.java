@@ -11,25 +11,12 @@ package io.quorate.api;
  * @param kind the type of the payload, in the engine's own numbering, 0 to 255
  * @param payload the engine's bytes
  */
-public record Envelope(
-        ClusterId cluster,
-        int group,
-        int generation,
-        NodeId from,
-        NodeId to,
-        int kind,
-        Bytes payload) {
+public record Envelope(ClusterId cluster, int group, int generation, NodeId from, NodeId to, int kind, Bytes payload) {
 
     public Envelope {
         if (group < 0 || generation < 0 || kind < 0 || kind > 255) {
             throw new IllegalArgumentException(
-                    "group "
-                            + group
-                            + ", generation "
-                            + generation
-                            + " or kind "
-                            + kind
-                            + " is out of range");
+                    "group " + group + ", generation " + generation + " or kind " + kind + " is out of range");
         }
     }
 }

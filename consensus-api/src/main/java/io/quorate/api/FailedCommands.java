@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a replica knows of the commands and timers that have failed in a way that may be the trouble
- * of one machine, such as with an {@link Error} or an {@link java.io.IOException}. The group
- * rejects such a command once it has failed at every member. See {@link GroupAdmin#failedCommands}.
+ * What a replica knows of the commands and timers that have failed in a way that may be the trouble of one machine,
+ * such as with an {@link Error} or an {@link java.io.IOException}. The group rejects such a command once it has failed
+ * at every member. See {@link GroupAdmin#failedCommands}.
  *
  * @param rejected the number of such rejections since this replica has started
  * @param lastRejected the newest of them
@@ -14,14 +14,10 @@ import java.util.Optional;
  * @param awaited the members that it waits for; empty without a pending failure
  */
 public record FailedCommands(
-        long rejected,
-        Optional<Failure> lastRejected,
-        Optional<Failure> pending,
-        List<NodeId> awaited) {
+        long rejected, Optional<Failure> lastRejected, Optional<Failure> pending, List<NodeId> awaited) {
 
     /** Of a replica at which nothing has failed. */
-    public static final FailedCommands NONE =
-            new FailedCommands(0, Optional.empty(), Optional.empty(), List.of());
+    public static final FailedCommands NONE = new FailedCommands(0, Optional.empty(), Optional.empty(), List.of());
 
     /** Copies the list. */
     public FailedCommands {

@@ -1,8 +1,8 @@
 package io.quorate.api;
 
 /**
- * An item of a group's {@linkplain Replica#feed feed}. Commands and timers are the same at every
- * replica, with the same places.
+ * An item of a group's {@linkplain Replica#feed feed}. Commands and timers are the same at every replica, with the same
+ * places.
  *
  * @param <C> the type of commands
  * @param <R> the type of results
@@ -14,8 +14,7 @@ public sealed interface FeedEvent<C, R> {
     /**
      * A command has taken effect.
      *
-     * @param result null if a typed state machine has returned null, or a result that its codec
-     *     could not encode
+     * @param result null if a typed state machine has returned null, or a result that its codec could not encode
      */
     record Command<C, R>(FeedPlace place, C command, R result) implements FeedEvent<C, R> {}
 
@@ -23,9 +22,9 @@ public sealed interface FeedEvent<C, R> {
     record Timer<C, R>(FeedPlace place, String name) implements FeedEvent<C, R> {}
 
     /**
-     * The group has moved on without an event, as in an election. A reader that stores this place
-     * too can still resume after a replica has dropped the older ones. Only a reader that has
-     * caught up gets it, so these differ between readers.
+     * The group has moved on without an event, as in an election. A reader that stores this place too can still resume
+     * after a replica has dropped the older ones. Only a reader that has caught up gets it, so these differ between
+     * readers.
      */
     record Advance<C, R>(FeedPlace place) implements FeedEvent<C, R> {}
 }

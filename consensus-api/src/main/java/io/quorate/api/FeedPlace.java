@@ -5,19 +5,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How far a reader has got in a group's {@linkplain Replica#feed feed}. It means the same at every
- * replica. It is more than a position, since several timers can fire at one.
+ * How far a reader has got in a group's {@linkplain Replica#feed feed}. It means the same at every replica. It is more
+ * than a position, since several timers can fire at one.
  *
- * <p>{@link #toString} gives a text of at most 46 characters, and {@link #parse} reads it. The text
- * of a {@link Position} is that of the place after it.
+ * <p>{@link #toString} gives a text of at most 46 characters, and {@link #parse} reads it. The text of a
+ * {@link Position} is that of the place after it.
  *
- * @param timers 0 if the place is after all events of the position. Otherwise it is after only this
- *     many of the timers that fired there
+ * @param timers 0 if the place is after all events of the position. Otherwise it is after only this many of the timers
+ *     that fired there
  */
 public record FeedPlace(Position position, int timers) {
     /**
-     * The place before the first event, in every group. A state on disk may begin with data that
-     * are in no event, so there it ends a feed with a {@link PlaceGoneException}.
+     * The place before the first event, in every group. A state on disk may begin with data that are in no event, so
+     * there it ends a feed with a {@link PlaceGoneException}.
      */
     public static final FeedPlace START = after(Position.START);
 
@@ -27,8 +27,7 @@ public record FeedPlace(Position position, int timers) {
     public FeedPlace {
         Objects.requireNonNull(position, "position");
         if (timers < 0 || timers > TIMERS_MAX || (timers > 0 && position.index() == 0)) {
-            throw new IllegalArgumentException(
-                    "no place is after " + timers + " timers of position " + position);
+            throw new IllegalArgumentException("no place is after " + timers + " timers of position " + position);
         }
     }
 
@@ -46,12 +45,10 @@ public record FeedPlace(Position position, int timers) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches()) {
             throw new IllegalArgumentException(
-                    Position.quote(text)
-                            + " is not a place in a feed, such as 5f3a9c0e12ab77d1-1042");
+                    Position.quote(text) + " is not a place in a feed, such as 5f3a9c0e12ab77d1-1042");
         }
         String timers = parts.group(2);
-        return new FeedPlace(
-                Position.parse(parts.group(1)), timers == null ? 0 : Integer.parseInt(timers));
+        return new FeedPlace(Position.parse(parts.group(1)), timers == null ? 0 : Integer.parseInt(timers));
     }
 
     /** Whether this place is later than another one of the same group. */

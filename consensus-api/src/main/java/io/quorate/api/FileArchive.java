@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The format of a {@link FileSnapshot}. Its stream is a version, the number of files, and for each
- * its name, size and contents.
+ * The format of a {@link FileSnapshot}. Its stream is a version, the number of files, and for each its name, size and
+ * contents.
  */
 public final class FileArchive implements CheckpointFormat {
 
@@ -41,8 +41,7 @@ public final class FileArchive implements CheckpointFormat {
     public void verify(long position, Map<String, Path> files, Set<String> copied) {}
 
     @Override
-    public void export(long position, Map<String, Path> files, OutputStream out)
-            throws IOException {
+    public void export(long position, Map<String, Path> files, OutputStream out) throws IOException {
         DataOutputStream data = new DataOutputStream(out);
         data.writeInt(VERSION_1);
         data.writeInt(files.size());
@@ -67,7 +66,8 @@ public final class FileArchive implements CheckpointFormat {
             if (!isFileName(name, directory)) {
                 throw new IOException("the snapshot has a file named '" + name + "'");
             }
-            try (FileOutputStream out = new FileOutputStream(directory.resolve(name).toFile())) {
+            try (FileOutputStream out =
+                    new FileOutputStream(directory.resolve(name).toFile())) {
                 copy(in, out, data.readLong(), name);
                 out.getFD().sync();
             }
@@ -82,8 +82,7 @@ public final class FileArchive implements CheckpointFormat {
         }
     }
 
-    private static void copy(InputStream in, OutputStream out, long size, String name)
-            throws IOException {
+    private static void copy(InputStream in, OutputStream out, long size, String name) throws IOException {
         byte[] buffer = new byte[BUFFER_BYTES];
         for (long left = size; left > 0; ) {
             int count = in.read(buffer, 0, (int) Math.min(left, buffer.length));

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * A snapshot that consists of the files of one directory, such as a checkpoint of RocksDB or a copy
- * of an SQLite database. The storage copies only the files that its previous snapshot lacks.
+ * A snapshot that consists of the files of one directory, such as a checkpoint of RocksDB or a copy of an SQLite
+ * database. The storage copies only the files that its previous snapshot lacks.
  *
  * <p>{@link StateMachine#restore} receives the files as one stream, and calls {@link #unpack}.
  */
@@ -35,30 +35,26 @@ public final class FileSnapshot implements StateSnapshot {
     }
 
     /**
-     * Takes ownership of a directory with the state at {@code position}, and deletes it when the
-     * snapshot is closed. The state machine's own files must be durable up to that position.
+     * Takes ownership of a directory with the state at {@code position}, and deletes it when the snapshot is closed.
+     * The state machine's own files must be durable up to that position.
      *
-     * @param directory has no subdirectories, and does not change; hard links make it cheap to
-     *     create
-     * @param isImmutable whether the file with a given name never changes once it is written. Such
-     *     a file is not copied again while its name, size and modification time stay the same
+     * @param directory has no subdirectories, and does not change; hard links make it cheap to create
+     * @param isImmutable whether the file with a given name never changes once it is written. Such a file is not copied
+     *     again while its name, size and modification time stay the same
      */
     public static FileSnapshot of(long position, Path directory, Predicate<String> isImmutable) {
         return new FileSnapshot(position, directory, isImmutable);
     }
 
     /**
-     * Writes the files of a snapshot into a new directory. They are durable when this returns, but
-     * the directory is incomplete after an exception or a crash: put it into use by renaming it
-     * afterwards.
+     * Writes the files of a snapshot into a new directory. They are durable when this returns, but the directory is
+     * incomplete after an exception or a crash: put it into use by renaming it afterwards.
      *
-     * @throws IOException if the directory exists, or the stream is not that of a {@code
-     *     FileSnapshot}
+     * @throws IOException if the directory exists, or the stream is not that of a {@code FileSnapshot}
      */
     public static void unpack(InputStream in, Path directory) throws IOException {
         if (Files.exists(directory)) {
-            throw new FileAlreadyExistsException(
-                    directory.toString(), null, "a snapshot needs a new directory");
+            throw new FileAlreadyExistsException(directory.toString(), null, "a snapshot needs a new directory");
         }
         DurableFiles.createDirectories(directory);
         FileArchive.read(in, directory);
@@ -90,8 +86,7 @@ public final class FileSnapshot implements StateSnapshot {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {
                 if (!Files.isRegularFile(entry)) {
-                    throw new IOException(
-                            entry + " is not a regular file, and a snapshot holds only those");
+                    throw new IOException(entry + " is not a regular file, and a snapshot holds only those");
                 }
                 files.put(entry.toFile().getName(), entry);
             }

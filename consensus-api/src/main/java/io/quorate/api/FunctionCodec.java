@@ -1,8 +1,7 @@
 package io.quorate.api;
 
 /** The codec of {@link Codec#of}. */
-record FunctionCodec<T>(Codec.Conversion<T, byte[]> encoder, Codec.Conversion<byte[], T> decoder)
-        implements Codec<T> {
+record FunctionCodec<T>(Codec.Conversion<T, byte[]> encoder, Codec.Conversion<byte[], T> decoder) implements Codec<T> {
 
     @Override
     public Bytes encode(T value) {

@@ -8,24 +8,18 @@ import java.util.UUID;
  *
  * @param cluster the cluster
  * @param node the node that sends this handshake
- * @param incarnation a random number that tells this node from others with its ID. It may change
- *     with each start; a transport only {@linkplain EnvelopeListener passes it on}
+ * @param incarnation a random number that tells this node from others with its ID. It may change with each start; a
+ *     transport only {@linkplain EnvelopeListener passes it on}
  * @param engine the engine's name
  * @param protocolVersion the version of the engine's messages
  * @param payloadBytesMax this node's {@link TransportLimits#payloadBytesMax}
  */
 public record Handshake(
-        ClusterId cluster,
-        NodeId node,
-        UUID incarnation,
-        String engine,
-        int protocolVersion,
-        int payloadBytesMax) {
+        ClusterId cluster, NodeId node, UUID incarnation, String engine, int protocolVersion, int payloadBytesMax) {
 
     /**
-     * Compares the handshake of {@code peer} with this one, and returns the reason to refuse it;
-     * empty if it is accepted. The error names the difference, with this node's value as the
-     * expected one.
+     * Compares the handshake of {@code peer} with this one, and returns the reason to refuse it; empty if it is
+     * accepted. The error names the difference, with this node's value as the expected one.
      *
      * @param expectedNode the node that should be at the other end
      */
@@ -49,16 +43,14 @@ public record Handshake(
     }
 
     /**
-     * A copy with the payload limit of {@code peer}, which {@link #refuse} then accepts: for
-     * transports that {@linkplain Transport#carriedBytesMax carry} more than their own limit.
+     * A copy with the payload limit of {@code peer}, which {@link #refuse} then accepts: for transports that
+     * {@linkplain Transport#carriedBytesMax carry} more than their own limit.
      */
     public Handshake withPayloadLimitOf(Handshake peer) {
-        return new Handshake(
-                cluster, node, incarnation, engine, protocolVersion, peer.payloadBytesMax);
+        return new Handshake(cluster, node, incarnation, engine, protocolVersion, peer.payloadBytesMax);
     }
 
     private static Optional<ConsensusError> mismatch(String what, Object expected, Object actual) {
-        return Optional.of(
-                new ConsensusError.Mismatch(what, expected.toString(), actual.toString()));
+        return Optional.of(new ConsensusError.Mismatch(what, expected.toString(), actual.toString()));
     }
 }

@@ -3,8 +3,8 @@ package io.quorate.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Memory with which to undo a command that has filled the heap. What the command has allocated is
- * part of the state, and so is not freed before that. One serves the whole process. Thread-safe.
+ * Memory with which to undo a command that has filled the heap. What the command has allocated is part of the state,
+ * and so is not freed before that. One serves the whole process. Thread-safe.
  */
 final class HeapReserve {
 

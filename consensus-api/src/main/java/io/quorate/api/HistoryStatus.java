@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The history that a node belongs to. A history is everything that a group decides from its
- * bootstrap on; two groups with the same name and members still have different ones.
+ * The history that a node belongs to. A history is everything that a group decides from its bootstrap on; two groups
+ * with the same name and members still have different ones.
  *
- * @param id the same on all nodes of a history; empty until this node has bootstrapped or joined
- *     one
+ * @param id the same on all nodes of a history; empty until this node has bootstrapped or joined one
  * @param problems what keeps this node and its peers apart, for as long as it does
  */
 public record HistoryStatus(Optional<String> id, List<Problem> problems) {
@@ -33,12 +32,9 @@ public record HistoryStatus(Optional<String> id, List<Problem> problems) {
                 "start the missing nodes; only if the group is new, and must begin without them,"
                         + " call Replica.found"),
         /** Nodes without a history have different member lists, quorums, or restored states. */
-        FOUNDERS_DIFFER(
-                "founding", "give all nodes the same list of members, quorums and initial state"),
+        FOUNDERS_DIFFER("founding", "give all nodes the same list of members, quorums and initial state"),
         /** The node has no data, and the running group has not made it a member. */
-        NOT_ADDED(
-                "member-list",
-                "add it to the running group, by admin().add or 'quorate cluster add'"),
+        NOT_ADDED("member-list", "add it to the running group, by admin().add or 'quorate cluster add'"),
         /** A peer belongs to another history: a wrong address, or a split brain. */
         OTHER_HISTORY(
                 "other-history",

@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
  */
 public record HostPort(String host, int port) {
 
-    private static final Pattern IPV4_LOOPBACK =
-            Pattern.compile("127(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}");
+    private static final Pattern IPV4_LOOPBACK = Pattern.compile("127(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}");
 
     /**
      * Parses an address.
@@ -30,8 +29,8 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Parses an address whose IPv6 host may lack its brackets: the port follows the last colon.
-     * Empty if the text is not an address.
+     * Parses an address whose IPv6 host may lack its brackets: the port follows the last colon. Empty if the text is
+     * not an address.
      */
     public static Optional<HostPort> findLenient(String address) {
         return read(address, true);
@@ -41,16 +40,13 @@ public record HostPort(String host, int port) {
         int colon = address.lastIndexOf(':');
         String host = colon < 0 ? "" : address.substring(0, colon);
         String bare = withoutBrackets(host);
-        boolean isHost =
-                !bare.isBlank()
-                        && bare.equals(bare.strip())
-                        && TypedText.firstUnusual(bare).isEmpty()
-                        && !bare.contains("/")
-                        && (lenient || !bare.equals(host) || !host.contains(":"))
-                        && (!bare.contains(":") || isIpv6(bare));
-        return isHost
-                ? port(address.substring(colon + 1)).map(port -> new HostPort(bare, port))
-                : Optional.empty();
+        boolean isHost = !bare.isBlank()
+                && bare.equals(bare.strip())
+                && TypedText.firstUnusual(bare).isEmpty()
+                && !bare.contains("/")
+                && (lenient || !bare.equals(host) || !host.contains(":"))
+                && (!bare.contains(":") || isIpv6(bare));
+        return isHost ? port(address.substring(colon + 1)).map(port -> new HostPort(bare, port)) : Optional.empty();
     }
 
     private static boolean isIpv6(String bare) {
@@ -62,15 +58,10 @@ public record HostPort(String host, int port) {
     }
 
     private static String withoutBrackets(String host) {
-        return host.startsWith("[") && host.endsWith("]")
-                ? host.substring(1, host.length() - 1)
-                : host;
+        return host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
     }
 
-    /**
-     * Why {@code address} is invalid, as a sentence that starts with the address; empty if it is
-     * valid.
-     */
+    /** Why {@code address} is invalid, as a sentence that starts with the address; empty if it is valid. */
     public static Optional<String> problem(String address) {
         try {
             parse(address);
@@ -81,9 +72,8 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Whether a host is a loopback address: other machines cannot reach it, and data sent to it
-     * does not leave this machine. Does not resolve names; the only accepted name is {@code
-     * localhost}.
+     * Whether a host is a loopback address: other machines cannot reach it, and data sent to it does not leave this
+     * machine. Does not resolve names; the only accepted name is {@code localhost}.
      *
      * @param host a host name or IP address, with or without brackets
      */
@@ -102,13 +92,8 @@ public record HostPort(String host, int port) {
     }
 
     private static Optional<Integer> port(String text) {
-        boolean isNumber =
-                !text.isEmpty()
-                        && text.length() <= 5
-                        && text.chars().allMatch(c -> c >= '0' && c <= '9');
-        return isNumber
-                ? Optional.of(Integer.parseInt(text)).filter(port -> port <= 65_535)
-                : Optional.empty();
+        boolean isNumber = !text.isEmpty() && text.length() <= 5 && text.chars().allMatch(c -> c >= '0' && c <= '9');
+        return isNumber ? Optional.of(Integer.parseInt(text)).filter(port -> port <= 65_535) : Optional.empty();
     }
 
     private static RuntimeException invalid(String address) {

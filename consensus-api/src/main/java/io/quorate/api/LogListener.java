@@ -7,8 +7,8 @@ public interface LogListener {
     void durable(long lsn);
 
     /**
-     * A write or a sync failed. The log has stopped permanently and retries nothing. Records after
-     * the last {@link #durable} may or may not be durable. Called at most once.
+     * A write or a sync failed. The log has stopped permanently and retries nothing. Records after the last
+     * {@link #durable} may or may not be durable. Called at most once.
      */
     void failed(ConsensusError error);
 }

@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The {@linkplain VersionedStateMachine#stateMachineVersion versions} of a group's state machines,
- * as far as one replica knows them.
+ * The {@linkplain VersionedStateMachine#stateMachineVersion versions} of a group's state machines, as far as one
+ * replica knows them.
  *
- * @param members the version that each present member has last announced, even if it is down now; 0
- *     if it declares none, or was never heard
+ * @param members the version that each present member has last announced, even if it is down now; 0 if it declares
+ *     none, or was never heard
  * @param inUse see {@link GroupContext#versionInUse}; members below it cannot run
  */
 public record MemberVersions(SortedMap<NodeId, Integer> members, int inUse) {

@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
 /**
  * The members of a group, as of one version.
  *
- * <p>Invariant: members are in order of their ids, no id and no address occurs twice, and at least
- * one member votes.
+ * <p>Invariant: members are in order of their ids, no id and no address occurs twice, and at least one member votes.
  *
  * @param version grows with each change; the members a cluster starts with have version 0
  * @param members in order of their ids

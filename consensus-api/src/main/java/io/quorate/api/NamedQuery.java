@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that callers ask for by its name, also from other processes. Keep it in a constant that
- * the state machine and its clients share.
+ * A query that callers ask for by its name, also from other processes. Keep it in a constant that the state machine and
+ * its clients share.
  *
  * <pre>{@code
  * static final NamedQuery<String, Long> BALANCE =
@@ -27,21 +27,20 @@ public final class NamedQuery<A extends @Nullable Object, V> {
 
     // NullAway does not follow a nullable type argument.
     @SuppressWarnings("NullAway")
-    private static final Codec<@Nullable Void> NO_ARGUMENT =
-            new Codec<@Nullable Void>() {
-                @Override
-                public Bytes encode(@Nullable Void none) {
-                    return Bytes.EMPTY;
-                }
+    private static final Codec<@Nullable Void> NO_ARGUMENT = new Codec<@Nullable Void>() {
+        @Override
+        public Bytes encode(@Nullable Void none) {
+            return Bytes.EMPTY;
+        }
 
-                @Override
-                public @Nullable Void decode(Bytes bytes) {
-                    if (!bytes.isEmpty()) {
-                        throw new IllegalArgumentException("the query takes no argument");
-                    }
-                    return null;
-                }
-            };
+        @Override
+        public @Nullable Void decode(Bytes bytes) {
+            if (!bytes.isEmpty()) {
+                throw new IllegalArgumentException("the query takes no argument");
+            }
+            return null;
+        }
+    };
 
     private final String name;
     private final Codec<A> arguments;
@@ -49,8 +48,7 @@ public final class NamedQuery<A extends @Nullable Object, V> {
 
     private NamedQuery(String name, Codec<A> arguments, Codec<V> results) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException(
-                    "a query's name has 1 to 64 letters, digits, '.', '_' or '-': " + name);
+            throw new IllegalArgumentException("a query's name has 1 to 64 letters, digits, '.', '_' or '-': " + name);
         }
         this.name = name;
         this.arguments = Objects.requireNonNull(arguments, "arguments");

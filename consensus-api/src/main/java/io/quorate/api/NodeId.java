@@ -25,15 +25,14 @@ public record NodeId(int value) implements Comparable<NodeId> {
     /**
      * Parses a decimal node ID, ignoring surrounding white space.
      *
-     * @throws IllegalArgumentException if {@code text} is not a decimal number from 1 to {@value
-     *     #MAX}; the message contains the text
+     * @throws IllegalArgumentException if {@code text} is not a decimal number from 1 to {@value #MAX}; the message
+     *     contains the text
      */
     public static NodeId parse(String text) {
         try {
             return new NodeId(Integer.parseInt(text.strip()));
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(
-                    "node id '" + text + "' is not a number between 1 and " + MAX, e);
+            throw new IllegalArgumentException("node id '" + text + "' is not a number between 1 and " + MAX, e);
         }
     }
 

@@ -15,8 +15,7 @@ import java.util.Optional;
  * @param logBytes the size of the log's segments
  * @param logSyncs the syncs of the log since it was created
  * @param failure why the whole node has stopped; only a restart recovers from such a failure
- * @param stalled the open groups whose state machine makes no progress; see {@link
- *     EngineEvent.Kind#APPLY_STALLED}
+ * @param stalled the open groups whose state machine makes no progress; see {@link EngineEvent.Kind#APPLY_STALLED}
  */
 public record NodeStatus(
         int groups,

@@ -11,19 +11,19 @@ import java.util.Optional;
  * @param sent the number of envelopes passed to the network
  * @param sentBytes the total size of their payloads
  * @param batches the number of network writes that carried them
- * @param encodedBytes the size of the batches before compression, including the transport's own
- *     overhead, but not that of HTTP, TLS and TCP
+ * @param encodedBytes the size of the batches before compression, including the transport's own overhead, but not that
+ *     of HTTP, TLS and TCP
  * @param wireBytes the size of the batches as they were sent, after any compression
  * @param received the number of envelopes from the peer that were delivered
  * @param receivedBytes the total size of their payloads
  * @param dropped the number of envelopes to or from the peer that were dropped
  * @param queued the number of envelopes waiting to be sent
  * @param connects the number of connections so far
- * @param roundTripNanos the round-trip time of a ping on the channel for messages: the shortest of
- *     the last three, so that only a lasting queue adds to it. Timeouts follow it; 0 if unknown
+ * @param roundTripNanos the round-trip time of a ping on the channel for messages: the shortest of the last three, so
+ *     that only a lasting queue adds to it. Timeouts follow it; 0 if unknown
  * @param problem why it is not connected, if known
- * @param lostMillis how long ago the connection was lost; -1 while connected, and if there was no
- *     connection since the start
+ * @param lostMillis how long ago the connection was lost; -1 while connected, and if there was no connection since the
+ *     start
  */
 public record PeerLink(
         NodeId peer,
@@ -44,8 +44,8 @@ public record PeerLink(
         long lostMillis) {
 
     /**
-     * A transport puts these words into the {@link #problem} of a link that carries small packets
-     * and loses large ones. The replica then has the concern {@code large-packets-lost}.
+     * A transport puts these words into the {@link #problem} of a link that carries small packets and loses large ones.
+     * The replica then has the concern {@code large-packets-lost}.
      */
     public static final String WRONG_MTU = "a wrong MTU is a likely cause";
 

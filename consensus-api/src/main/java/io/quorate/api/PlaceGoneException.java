@@ -1,11 +1,11 @@
 package io.quorate.api;
 
 /**
- * Ends a {@linkplain Replica#feed feed} at a replica that does not hold all events after the
- * reader's place: they have made room for newer ones, or the replica has begun from a later state.
+ * Ends a {@linkplain Replica#feed feed} at a replica that does not hold all events after the reader's place: they have
+ * made room for newer ones, or the replica has begun from a later state.
  *
- * <p>Another replica may still hold them. Otherwise, read the state with {@link
- * Replica#readWithPosition}, and follow the feed after that position.
+ * <p>Another replica may still hold them. Otherwise, read the state with {@link Replica#readWithPosition}, and follow
+ * the feed after that position.
  */
 public final class PlaceGoneException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -15,12 +15,11 @@ public final class PlaceGoneException extends RuntimeException {
 
     /** Creates the exception for a reader's place, and the oldest one that the replica has. */
     public PlaceGoneException(FeedPlace place, FeedPlace oldest) {
-        super(
-                "the feed cannot go on after "
-                        + place
-                        + ", since this replica holds only the events after "
-                        + oldest
-                        + "; read the state with its position, and follow from there");
+        super("the feed cannot go on after "
+                + place
+                + ", since this replica holds only the events after "
+                + oldest
+                + "; read the state with its position, and follow from there");
         this.place = place.toString();
         this.oldest = oldest.toString();
     }

@@ -6,14 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A point in what one group has decided. It means the same at every replica, also after a restart
- * or a change of engine. Other groups refuse it, and so does its own after a restore from a backup.
+ * A point in what one group has decided. It means the same at every replica, also after a restart or a change of
+ * engine. Other groups refuse it, and so does its own after a restore from a backup.
  *
- * <p>{@link #toString} gives a text of at most 36 characters, such as {@code
- * 5f3a9c0e12ab77d1-1042}, which fits into a URL, a cookie or a header. {@link #parse} reads it.
+ * <p>{@link #toString} gives a text of at most 36 characters, such as {@code 5f3a9c0e12ab77d1-1042}, which fits into a
+ * URL, a cookie or a header. {@link #parse} reads it.
  *
- * @param history identifies the group since its bootstrap or its last restore. One group may have
- *     several such numbers, so leave it to the replicas to compare them
+ * @param history identifies the group since its bootstrap or its last restore. One group may have several such numbers,
+ *     so leave it to the replicas to compare them
  * @param index counts the group's decisions, as {@link GroupContext#position} does
  */
 public record Position(long history, long index) {
@@ -25,8 +25,7 @@ public record Position(long history, long index) {
 
     public Position {
         if (index < 0 || (history == 0 && index != 0)) {
-            throw new IllegalArgumentException(
-                    "no position has the history " + history + " and the index " + index);
+            throw new IllegalArgumentException("no position has the history " + history + " and the index " + index);
         }
     }
 
@@ -38,11 +37,9 @@ public record Position(long history, long index) {
     public static Position parse(String text) {
         Matcher parts = TEXT.matcher(text);
         if (!parts.matches() || new BigInteger(parts.group(2)).bitLength() >= Long.SIZE) {
-            throw new IllegalArgumentException(
-                    quote(text) + " is not a position, such as 5f3a9c0e12ab77d1-1042");
+            throw new IllegalArgumentException(quote(text) + " is not a position, such as 5f3a9c0e12ab77d1-1042");
         }
-        return new Position(
-                HexFormat.fromHexDigitsToLong(parts.group(1)), Long.parseLong(parts.group(2)));
+        return new Position(HexFormat.fromHexDigitsToLong(parts.group(1)), Long.parseLong(parts.group(2)));
     }
 
     /** A caller's text for an error message: short, and on one line. */

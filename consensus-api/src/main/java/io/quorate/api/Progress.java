@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the work of a snapshot, a digest or a backup, so that whoever waits can tell slow from
- * stuck. Like a {@link SpoolFolder}, it reaches state machines and stores through the calling
- * thread. One thread at a time does the work, and any may read it. Internal.
+ * Counts the work of a snapshot, a digest or a backup, so that whoever waits can tell slow from stuck. Like a
+ * {@link SpoolFolder}, it reaches state machines and stores through the calling thread. One thread at a time does the
+ * work, and any may read it. Internal.
  *
  * @hidden
  */
@@ -136,8 +136,8 @@ public final class Progress {
     }
 
     /**
-     * Reports what is written to the step that the calling thread runs, if there is one. Bytes that
-     * pass several such streams count once.
+     * Reports what is written to the step that the calling thread runs, if there is one. Bytes that pass several such
+     * streams count once.
      */
     public static OutputStream counted(OutputStream out) {
         Step running = CURRENT.get();
@@ -179,10 +179,8 @@ public final class Progress {
 
         OperationProgress read() {
             long own = bytes.getOpaque();
-            OperationProgress shown =
-                    other.get().orElseGet(() -> new OperationProgress(kind, text, own, own));
-            return new OperationProgress(
-                    kind, shown.step(), shown.bytes(), ticks.get() + shown.ticks());
+            OperationProgress shown = other.get().orElseGet(() -> new OperationProgress(kind, text, own, own));
+            return new OperationProgress(kind, shown.step(), shown.bytes(), ticks.get() + shown.ticks());
         }
     }
 

@@ -41,7 +41,6 @@ public sealed interface ProposalResult {
         if (this instanceof Decided) {
             return (Decided) this;
         }
-        throw (this instanceof Refused ? ((Refused) this).error() : ((Unknown) this).error())
-                .asException();
+        throw (this instanceof Refused ? ((Refused) this).error() : ((Unknown) this).error()).asException();
     }
 }

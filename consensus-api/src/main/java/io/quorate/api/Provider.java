@@ -3,8 +3,8 @@ package io.quorate.api;
 import java.util.List;
 
 /**
- * A pluggable component that is selected by name. {@link java.util.ServiceLoader} instantiates it,
- * so the class must be public, and have a public constructor without parameters or side effects.
+ * A pluggable component that is selected by name. {@link java.util.ServiceLoader} instantiates it, so the class must be
+ * public, and have a public constructor without parameters or side effects.
  */
 public interface Provider {
 
@@ -20,8 +20,8 @@ public interface Provider {
     }
 
     /**
-     * Finds settings that are valid individually, but contradict each other. Such settings are
-     * reported and refused before anything starts. Must not read files.
+     * Finds settings that are valid individually, but contradict each other. Such settings are reported and refused
+     * before anything starts. Must not read files.
      */
     default List<SettingProblem> problems(Settings settings) {
         return List.of();

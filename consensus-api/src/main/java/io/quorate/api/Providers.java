@@ -21,13 +21,12 @@ import org.jspecify.annotations.Nullable;
 public final class Providers<P extends Provider> {
 
     /** For each type, the classes that implement it within its own class loader. */
-    private static final ClassValue<List<? extends ServiceLoader.Provider<?>>> CLASSES =
-            new ClassValue<>() {
-                @Override
-                protected List<? extends ServiceLoader.Provider<?>> computeValue(Class<?> type) {
-                    return ServiceLoader.load(type, type.getClassLoader()).stream().toList();
-                }
-            };
+    private static final ClassValue<List<? extends ServiceLoader.Provider<?>>> CLASSES = new ClassValue<>() {
+        @Override
+        protected List<? extends ServiceLoader.Provider<?>> computeValue(Class<?> type) {
+            return ServiceLoader.load(type, type.getClassLoader()).stream().toList();
+        }
+    };
 
     private final String kind;
     private final TreeMap<String, P> byName = new TreeMap<>();
@@ -67,9 +66,8 @@ public final class Providers<P extends Provider> {
     }
 
     /**
-     * Creates the services of a type that Quorate's own class loader finds, and those that the
-     * thread's context class loader adds. In a plugin, or on a thread of the host, only the first
-     * knows Quorate. Internal.
+     * Creates the services of a type that Quorate's own class loader finds, and those that the thread's context class
+     * loader adds. In a plugin, or on a thread of the host, only the first knows Quorate. Internal.
      *
      * @hidden
      */
@@ -101,9 +99,8 @@ public final class Providers<P extends Provider> {
      * Collects the providers that {@code loader} finds.
      *
      * @param kind the kind of these providers, for messages
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if two providers have the same
-     *     name, a name is not a lower-case word, or a provider cannot be loaded; the message names
-     *     the class
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if two providers have the same name, a name is not
+     *     a lower-case word, or a provider cannot be loaded; the message names the class
      */
     public static <P extends Provider> Providers<P> load(String kind, ServiceLoader<P> loader) {
         return collect(kind, loader);
@@ -115,8 +112,7 @@ public final class Providers<P extends Provider> {
             providers.forEach(found::add);
         } catch (ServiceConfigurationError | LinkageError e) {
             throw new ConsensusException(
-                    new ConsensusError.Invalid(
-                            "a provider of kind " + kind + " cannot be loaded: " + e.getMessage()),
+                    new ConsensusError.Invalid("a provider of kind " + kind + " cannot be loaded: " + e.getMessage()),
                     e);
         }
         return found;
@@ -125,8 +121,7 @@ public final class Providers<P extends Provider> {
     /**
      * The union of these providers and {@code others}.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if two providers have the same
-     *     name
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if two providers have the same name
      */
     public Providers<P> and(Providers<? extends P> others) {
         Providers<P> all = new Providers<>(kind);
@@ -138,25 +133,18 @@ public final class Providers<P extends Provider> {
     private void add(P provider) {
         String name = provider.name();
         if (!name.matches("[a-z][a-z0-9-]*")) {
-            throw invalid(
-                    kind
-                            + " '"
-                            + name
-                            + "' of "
-                            + provider.getClass().getName()
-                            + " is not a lower-case word");
+            throw invalid(kind + " '" + name + "' of " + provider.getClass().getName() + " is not a lower-case word");
         }
         P other = byName.putIfAbsent(name, provider);
         if (other != null) {
-            throw invalid(
-                    "two providers of "
-                            + kind
-                            + " '"
-                            + name
-                            + "': "
-                            + other.getClass().getName()
-                            + " and "
-                            + provider.getClass().getName());
+            throw invalid("two providers of "
+                    + kind
+                    + " '"
+                    + name
+                    + "': "
+                    + other.getClass().getName()
+                    + " and "
+                    + provider.getClass().getName());
         }
     }
 
@@ -178,20 +166,13 @@ public final class Providers<P extends Provider> {
     /**
      * The provider of this name, in any letter case.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if there is none; the message
-     *     lists the available ones
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if there is none; the message lists the available
+     *     ones
      */
     public P named(String name) {
         P provider = find(name).orElse(null);
         if (provider == null) {
-            throw invalid(
-                    "unknown "
-                            + kind
-                            + " '"
-                            + name
-                            + "'; on the class path: "
-                            + described()
-                            + fatJarHint());
+            throw invalid("unknown " + kind + " '" + name + "'; on the class path: " + described() + fatJarHint());
         }
         return provider;
     }

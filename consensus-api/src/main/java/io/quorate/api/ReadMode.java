@@ -6,15 +6,10 @@ import java.util.Optional;
 /** The freshness that a read needs, and the mechanism that may provide it. */
 public sealed interface ReadMode {
 
-    /**
-     * The default: the read sees every write that was acknowledged before it began. Relies on no
-     * clock.
-     */
+    /** The default: the read sees every write that was acknowledged before it began. Relies on no clock. */
     ReadMode LINEARIZABLE = new Linearizable();
 
-    /**
-     * Linearizable without a round trip, provided that clocks drift less than the configured bound.
-     */
+    /** Linearizable without a round trip, provided that clocks drift less than the configured bound. */
     ReadMode LEASE = new Lease();
 
     /** Linearizable, confirmed by a quorum of voters instead of the leader. */
@@ -48,9 +43,8 @@ public sealed interface ReadMode {
     }
 
     /**
-     * Reads the state that this node has applied, if its last contact with the leader is recent
-     * enough. Otherwise the read is refused, unless the engine can confirm the state with the
-     * leader.
+     * Reads the state that this node has applied, if its last contact with the leader is recent enough. Otherwise the
+     * read is refused, unless the engine can confirm the state with the leader.
      *
      * @param bound the longest allowed time since that contact, from 0 to 100 years
      */
@@ -59,8 +53,7 @@ public sealed interface ReadMode {
 
         public Stale {
             if (bound.isNegative() || bound.compareTo(BOUND_MAX) > 0) {
-                throw new IllegalArgumentException(
-                        "staleness bound " + bound + " is not from 0 to " + BOUND_MAX);
+                throw new IllegalArgumentException("staleness bound " + bound + " is not from 0 to " + BOUND_MAX);
             }
         }
 

@@ -8,10 +8,9 @@ public sealed interface ReadResult {
     /**
      * The state machine has applied everything that the {@link ReadMode} requires: read it now.
      *
-     * @param position the read index: the position that the read requires, and that has been
-     *     applied
-     * @param stillValid call this <em>after</em> reading; if false, the data may be out of date and
-     *     must be discarded. Always true except for {@link ReadMode.Lease}
+     * @param position the read index: the position that the read requires, and that has been applied
+     * @param stillValid call this <em>after</em> reading; if false, the data may be out of date and must be discarded.
+     *     Always true except for {@link ReadMode.Lease}
      */
     record Ready(long position, BooleanSupplier stillValid) implements ReadResult {
 
@@ -22,8 +21,7 @@ public sealed interface ReadResult {
     }
 
     /**
-     * This node cannot provide the requested freshness now. Reading at another node or later may
-     * work.
+     * This node cannot provide the requested freshness now. Reading at another node or later may work.
      *
      * @param error the reason
      */

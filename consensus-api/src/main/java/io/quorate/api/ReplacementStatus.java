@@ -5,8 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How far {@link ReplicaNode#replace} has come. Each of its groups is counted in one of the four
- * components.
+ * How far {@link ReplicaNode#replace} has come. Each of its groups is counted in one of the four components.
  *
  * @param waiting how many groups wait for their turn
  * @param running the step of each group that is being worked on
@@ -14,10 +13,7 @@ import java.util.TreeMap;
  * @param failed the groups that were given up, each with its reason
  */
 public record ReplacementStatus(
-        int waiting,
-        SortedMap<Integer, Step> running,
-        int done,
-        SortedMap<Integer, Failure> failed) {
+        int waiting, SortedMap<Integer, Step> running, int done, SortedMap<Integer, Failure> failed) {
 
     /** What is being done for a group. */
     public enum Step {
@@ -34,15 +30,13 @@ public record ReplacementStatus(
     /** Why a group was given up. */
     public enum Reason {
         /**
-         * No leader has confirmed the members. An unknown group has this reason too while a node
-         * that might store it does not answer.
+         * No leader has confirmed the members. An unknown group has this reason too while a node that might store it
+         * does not answer.
          */
         NO_QUORUM,
         /** Every other node has answered that it does not store the group. */
         UNKNOWN_GROUP,
-        /**
-         * The lost node is not a member. This one is none either, or has begun to replace another.
-         */
+        /** The lost node is not a member. This one is none either, or has begun to replace another. */
         NOT_A_MEMBER,
         /** The node that was named as lost is running. */
         NODE_ALIVE,
@@ -79,13 +73,6 @@ public record ReplacementStatus(
     /** One line for people. */
     @Override
     public String toString() {
-        return done
-                + " of "
-                + total()
-                + " groups done, "
-                + running.size()
-                + " running, "
-                + failed.size()
-                + " failed";
+        return done + " of " + total() + " groups done, " + running.size() + " running, " + failed.size() + " failed";
     }
 }

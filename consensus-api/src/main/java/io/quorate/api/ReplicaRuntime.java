@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Creates the builders of replicas, nodes and elections. The module {@code consensus-runtime}
- * implements it, and each of Quorate's engines brings that module. Internal.
+ * Creates the builders of replicas, nodes and elections. The module {@code consensus-runtime} implements it, and each
+ * of Quorate's engines brings that module. Internal.
  *
  * @hidden
  */

@@ -7,8 +7,8 @@ import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stream beneath an application's {@code save}. Closing it has no effect, and a failed write
- * fails the save even if the application swallows it, as a {@code PrintWriter} does.
+ * The stream beneath an application's {@code save}. Closing it has no effect, and a failed write fails the save even if
+ * the application swallows it, as a {@code PrintWriter} does.
  */
 final class SaveStream extends OutputStream {
 
@@ -21,8 +21,7 @@ final class SaveStream extends OutputStream {
 
     static void save(BackgroundSave.View state, OutputStream target) throws IOException {
         SaveStream stream = new SaveStream(target);
-        DataOutputStream out =
-                new DataOutputStream(Progress.counted(new BufferedOutputStream(stream)));
+        DataOutputStream out = new DataOutputStream(Progress.counted(new BufferedOutputStream(stream)));
         state.save(out);
         out.flush();
         if (stream.failure != null) {

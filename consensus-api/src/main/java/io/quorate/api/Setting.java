@@ -23,13 +23,7 @@ import java.util.regex.Pattern;
  * @param description one sentence, with the unit if it has one
  */
 public record Setting(
-        String key,
-        Type type,
-        String defaultValue,
-        List<String> choices,
-        long min,
-        long max,
-        String description) {
+        String key, Type type, String defaultValue, List<String> choices, long min, long max, String description) {
 
     /** The notation of values. */
     public enum Type {
@@ -41,10 +35,7 @@ public record Setting(
         FRACTION,
         /** An integer followed by {@code ms}, {@code s}, {@code m}, {@code h} or {@code d}. */
         DURATION,
-        /**
-         * A number of bytes, optionally followed by {@code B}, {@code KiB}, {@code MiB} or {@code
-         * GiB}.
-         */
+        /** A number of bytes, optionally followed by {@code B}, {@code KiB}, {@code MiB} or {@code GiB}. */
         SIZE,
         /** One of a few words. */
         CHOICE,
@@ -67,14 +58,11 @@ public record Setting(
     }
 
     public static Setting bool(String key, boolean defaultValue, String description) {
-        return new Setting(
-                key, Type.BOOLEAN, Boolean.toString(defaultValue), List.of(), 0, 1, description);
+        return new Setting(key, Type.BOOLEAN, Boolean.toString(defaultValue), List.of(), 0, 1, description);
     }
 
-    public static Setting number(
-            String key, long defaultValue, long min, long max, String description) {
-        return new Setting(
-                key, Type.NUMBER, Long.toString(defaultValue), List.of(), min, max, description);
+    public static Setting number(String key, long defaultValue, long min, long max, String description) {
+        return new Setting(key, Type.NUMBER, Long.toString(defaultValue), List.of(), min, max, description);
     }
 
     public static Setting fraction(String key, double defaultValue, String description) {
@@ -84,8 +72,7 @@ public record Setting(
     }
 
     /** A setting for a duration from {@code min} to {@code max}, inclusive. */
-    public static Setting duration(
-            String key, Duration defaultValue, Duration min, Duration max, String description) {
+    public static Setting duration(String key, Duration defaultValue, Duration min, Duration max, String description) {
         return new Setting(
                 key,
                 Type.DURATION,
@@ -97,8 +84,7 @@ public record Setting(
     }
 
     /** A setting for a size from {@code min} to {@code max} bytes, inclusive. */
-    public static Setting size(
-            String key, long defaultValue, long min, long max, String description) {
+    public static Setting size(String key, long defaultValue, long min, long max, String description) {
         return new Setting(key, Type.SIZE, size(defaultValue), List.of(), min, max, description);
     }
 
@@ -122,18 +108,16 @@ public record Setting(
     }
 
     /**
-     * Why {@code value} is invalid for this setting, as the end of a sentence ("must be …"); empty
-     * if it is valid. Choices and units may have any letter case.
+     * Why {@code value} is invalid for this setting, as the end of a sentence ("must be …"); empty if it is valid.
+     * Choices and units may have any letter case.
      */
     public Optional<String> problem(String value) {
-        return isValid(canonical(value))
-                ? Optional.empty()
-                : Optional.of("must be " + taken() + example());
+        return isValid(canonical(value)) ? Optional.empty() : Optional.of("must be " + taken() + example());
     }
 
     /**
-     * The spelling in which {@code value} is stored, compared and printed, whether or not it is
-     * valid. Paths and secrets stay as they are.
+     * The spelling in which {@code value} is stored, compared and printed, whether or not it is valid. Paths and
+     * secrets stay as they are.
      */
     public String canonical(String value) {
         return switch (type) {
@@ -154,7 +138,7 @@ public record Setting(
             case PATH -> isPath(value);
             case FRACTION -> isFraction(value);
             case NUMBER, DURATION, SIZE ->
-                    scalar(value).filter(n -> n >= min && n <= max).isPresent();
+                scalar(value).filter(n -> n >= min && n <= max).isPresent();
         };
     }
 
@@ -217,20 +201,17 @@ public record Setting(
         }
     }
 
-    /**
-     * Parses {@code value} into a plain number, milliseconds or bytes; empty if it is malformed.
-     */
+    /** Parses {@code value} into a plain number, milliseconds or bytes; empty if it is malformed. */
     Optional<Long> scalar(String value) {
         try {
             return switch (type) {
                 case NUMBER -> Optional.of(Long.parseLong(value));
                 case DURATION ->
-                        WHOLE_DURATION.matcher(value).matches()
-                                ? parseDuration(value).map(Duration::toMillis)
-                                : Optional.empty();
+                    WHOLE_DURATION.matcher(value).matches()
+                            ? parseDuration(value).map(Duration::toMillis)
+                            : Optional.empty();
                 case SIZE -> unit(SIZE.matcher(value));
-                case BOOLEAN, FRACTION, CHOICE, TEXT, PATH ->
-                        throw new IllegalStateException(key + " is no number");
+                case BOOLEAN, FRACTION, CHOICE, TEXT, PATH -> throw new IllegalStateException(key + " is no number");
             };
         } catch (ArithmeticException | NumberFormatException e) {
             return Optional.empty();
@@ -238,8 +219,8 @@ public record Setting(
     }
 
     /**
-     * Parses a number with a unit, such as {@code 250us} or {@code 1.5h}; empty if it is malformed.
-     * The result is capped at {@link Long#MAX_VALUE} milliseconds. Internal.
+     * Parses a number with a unit, such as {@code 250us} or {@code 1.5h}; empty if it is malformed. The result is
+     * capped at {@link Long#MAX_VALUE} milliseconds. Internal.
      *
      * @hidden
      */
@@ -249,10 +230,9 @@ public record Setting(
             return Optional.empty();
         }
         long unitMicros = parts.group(2) == null ? 1 : factor(parts.group(2)) * 1_000;
-        BigDecimal millis =
-                new BigDecimal(parts.group(1))
-                        .multiply(BigDecimal.valueOf(unitMicros, 3))
-                        .min(BigDecimal.valueOf(Long.MAX_VALUE));
+        BigDecimal millis = new BigDecimal(parts.group(1))
+                .multiply(BigDecimal.valueOf(unitMicros, 3))
+                .min(BigDecimal.valueOf(Long.MAX_VALUE));
         long nanos = millis.remainder(BigDecimal.ONE).movePointRight(6).longValue();
         return Optional.of(Duration.ofMillis(millis.longValue()).plusNanos(nanos));
     }

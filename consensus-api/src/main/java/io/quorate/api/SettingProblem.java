@@ -7,12 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A problem with a setting whose value is well-formed: other settings contradict it, or it names
- * something unusable.
+ * A problem with a setting whose value is well-formed: other settings contradict it, or it names something unusable.
  *
  * @param key the setting's key within its provider
- * @param problem the mistake, as a phrase that follows the key, such as {@code must be more than
- *     other}
+ * @param problem the mistake, as a phrase that follows the key, such as {@code must be more than other}
  */
 public record SettingProblem(String key, String problem) {
 
@@ -26,9 +24,7 @@ public record SettingProblem(String key, String problem) {
     public static Optional<SettingProblem> ofUnreadable(String key, Path file) {
         return Files.isReadable(file)
                 ? Optional.empty()
-                : Optional.of(
-                        new SettingProblem(
-                                key, "is " + file + ", which is not there or cannot be read"));
+                : Optional.of(new SettingProblem(key, "is " + file + ", which is not there or cannot be read"));
     }
 
     /**
@@ -39,9 +35,7 @@ public record SettingProblem(String key, String problem) {
     public static void refuse(List<SettingProblem> problems) {
         if (!problems.isEmpty()) {
             throw new ConsensusError.Invalid(
-                            problems.stream()
-                                    .map(SettingProblem::toString)
-                                    .collect(Collectors.joining("; ")))
+                            problems.stream().map(SettingProblem::toString).collect(Collectors.joining("; ")))
                     .asException();
         }
     }

@@ -10,8 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The settings of one provider, complete and checked.
  *
- * <p>Invariant: each {@link Setting} of the provider has a valid value, and there are no other
- * values.
+ * <p>Invariant: each {@link Setting} of the provider has a valid value, and there are no other values.
  */
 public final class Settings {
 
@@ -34,8 +33,7 @@ public final class Settings {
     /**
      * The given values, and defaults for the rest.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} at the first unknown key or
-     *     bad value
+     * @throws ConsensusException with {@link ConsensusError.Invalid} at the first unknown key or bad value
      */
     public static Settings of(Provider provider, Map<String, String> given) {
         Map<String, Setting> known = new LinkedHashMap<>();
@@ -47,27 +45,17 @@ public final class Settings {
         given.forEach((key, value) -> {
             Setting setting = known.get(key);
             if (setting == null) {
-                throw invalid(
-                        "'"
-                                + provider.name()
-                                + "' has no setting '"
-                                + key
-                                + "'; it has "
-                                + (known.isEmpty() ? "none" : known.keySet()));
+                throw invalid("'"
+                        + provider.name()
+                        + "' has no setting '"
+                        + key
+                        + "'; it has "
+                        + (known.isEmpty() ? "none" : known.keySet()));
             }
-            setting.problem(value)
-                    .ifPresent(problem -> {
-                        throw invalid(
-                                "setting '"
-                                        + key
-                                        + "' of '"
-                                        + provider.name()
-                                        + "' "
-                                        + problem
-                                        + ", not '"
-                                        + value
-                                        + "'");
-                    });
+            setting.problem(value).ifPresent(problem -> {
+                throw invalid(
+                        "setting '" + key + "' of '" + provider.name() + "' " + problem + ", not '" + value + "'");
+            });
             values.put(key, setting.canonical(value));
         });
         return new Settings(known, values);
@@ -105,7 +93,8 @@ public final class Settings {
     }
 
     private long scalar(String key) {
-        return scalars.computeIfAbsent(key, absent -> setting(key).scalar(text(key)).orElseThrow());
+        return scalars.computeIfAbsent(
+                key, absent -> setting(key).scalar(text(key)).orElseThrow());
     }
 
     private Setting setting(String key) {

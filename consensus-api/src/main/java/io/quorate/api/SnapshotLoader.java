@@ -11,15 +11,15 @@ import java.util.function.BooleanSupplier;
 /**
  * Loads a snapshot into a {@link TypedStateMachine}, and checks that no field is dropped.
  *
- * <p>Bytes that {@code load} leaves unread are either fields, which it has forgotten or does not
- * know, or the trailer of a stream such as gzip. Saving the loaded state tells them apart:
+ * <p>Bytes that {@code load} leaves unread are either fields, which it has forgotten or does not know, or the trailer
+ * of a stream such as gzip. Saving the loaded state tells them apart:
  *
  * <ol>
- *   <li>If the new copy begins with the bytes that were read, it must end like the snapshot too,
- *       since a trailer depends only on what precedes it.
- *   <li>Otherwise equal states have different bytes, as with a hash table or a random key. The
- *       unread bytes then count as a trailer if {@code load} reads through such a stream, and the
- *       copy has a trailer too: it loads without its end.
+ *   <li>If the new copy begins with the bytes that were read, it must end like the snapshot too, since a trailer
+ *       depends only on what precedes it.
+ *   <li>Otherwise equal states have different bytes, as with a hash table or a random key. The unread bytes then count
+ *       as a trailer if {@code load} reads through such a stream, and the copy has a trailer too: it loads without its
+ *       end.
  * </ol>
  */
 final class SnapshotLoader {
@@ -37,8 +37,8 @@ final class SnapshotLoader {
     private final BooleanSupplier isOfOlderVersion;
 
     /**
-     * @param isOfOlderVersion whether an older version has written the snapshot. It then has no
-     *     unknown fields, and {@code load} may expect another form than {@code save} writes
+     * @param isOfOlderVersion whether an older version has written the snapshot. It then has no unknown fields, and
+     *     {@code load} may expect another form than {@code save} writes
      */
     SnapshotLoader(Load load, BackgroundSave.View save, BooleanSupplier isOfOlderVersion) {
         this.load = load;
@@ -95,11 +95,10 @@ final class SnapshotLoader {
     }
 
     private static IOException dropsFields(int unread) {
-        return new IOException(
-                "load leaves "
-                        + unread
-                        + " bytes unread that save has written; let it read every field, or upgrade"
-                        + " this replica if a newer version has written the snapshot");
+        return new IOException("load leaves "
+                + unread
+                + " bytes unread that save has written; let it read every field, or upgrade"
+                + " this replica if a newer version has written the snapshot");
     }
 
     private static long equalPrefix(InputStream one, InputStream other) throws IOException {

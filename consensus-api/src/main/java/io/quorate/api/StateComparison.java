@@ -15,9 +15,8 @@ public record StateComparison(long position, List<Result> members) {
         /** Its state is like that of the majority, or of all that could be compared with it. */
         EQUAL,
         /**
-         * It does not answer, lags, runs another application version, or has no digest. Or its
-         * snapshot matches the others' only in how often each byte occurs, and it is no {@link
-         * CanonicalState}.
+         * It does not answer, lags, runs another application version, or has no digest. Or its snapshot matches the
+         * others' only in how often each byte occurs, and it is no {@link CanonicalState}.
          */
         NOT_COMPARED,
         /** It differs from others, and no majority of the voters shows which is right. */

@@ -14,10 +14,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents queries and changes of a state from running at the same time. A query never waits for
- * the lock, which would hold up the callbacks behind it. If the lock is held, the query is queued,
- * and the thread that holds the lock runs it afterwards. Changes and queries take turns, so neither
- * starves. Internal.
+ * Prevents queries and changes of a state from running at the same time. A query never waits for the lock, which would
+ * hold up the callbacks behind it. If the lock is held, the query is queued, and the thread that holds the lock runs it
+ * afterwards. Changes and queries take turns, so neither starves. Internal.
  *
  * @hidden
  */
@@ -26,8 +25,7 @@ public final class StateLock {
     private static final int QUERIES_MAX = 1 << 16;
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private record Query<T>(
-            Supplier<T> body, Executor executor, long queuedNanos, CompletableFuture<T> result) {
+    private record Query<T>(Supplier<T> body, Executor executor, long queuedNanos, CompletableFuture<T> result) {
 
         /** Returns the task that completes the result. */
         Runnable run() {
@@ -41,8 +39,7 @@ public final class StateLock {
 
         void refuse(int limit) {
             result.completeExceptionally(
-                    new ConsensusError.Overloaded("the number of waiting queries", limit)
-                            .asException());
+                    new ConsensusError.Overloaded("the number of waiting queries", limit).asException());
         }
     }
 
@@ -56,8 +53,7 @@ public final class StateLock {
 
     // The following fields are guarded by this.
     private final Deque<Query<?>> queries = new ArrayDeque<>(1);
-    private final OverloadDetector detector =
-            new OverloadDetector(SubmitLimits.DEFAULT.timeout(), System::nanoTime);
+    private final OverloadDetector detector = new OverloadDetector(SubmitLimits.DEFAULT.timeout(), System::nanoTime);
 
     /** Creates a lock that is free. */
     public StateLock() {}
@@ -89,9 +85,7 @@ public final class StateLock {
         runQueries();
     }
 
-    /**
-     * @param executor runs the next turn if this query is left over from one
-     */
+    /** @param executor runs the next turn if this query is left over from one */
     public <T> CompletionStage<T> query(Supplier<T> body, Executor executor) {
         if (!hasQueued && tryLock()) {
             try {
@@ -116,8 +110,8 @@ public final class StateLock {
     }
 
     /**
-     * Runs queued queries for one turn, if the state is not in use. Their futures complete after
-     * the lock is released, so callbacks may queue further queries.
+     * Runs queued queries for one turn, if the state is not in use. Their futures complete after the lock is released,
+     * so callbacks may queue further queries.
      */
     private void runQueries() {
         if (!hasQueued || !tryLock()) {
@@ -126,9 +120,7 @@ public final class StateLock {
         List<Runnable> completions = new ArrayList<>();
         long end = System.nanoTime() + TURN_NANOS;
         try {
-            for (Query<?> next = poll();
-                    next != null;
-                    next = System.nanoTime() - end < 0 ? poll() : null) {
+            for (Query<?> next = poll(); next != null; next = System.nanoTime() - end < 0 ? poll() : null) {
                 completions.add(next.run());
             }
             refuseExcess(completions);

@@ -13,8 +13,7 @@ public interface StateSnapshot extends AutoCloseable {
     /**
      * Writes the state. Equal states need not produce equal bytes.
      *
-     * <p>Once this has returned, a crash must not roll the state machine back below {@link
-     * #position}.
+     * <p>Once this has returned, a crash must not roll the state machine back below {@link #position}.
      *
      * @param out buffered by the caller; not closed here
      * @throws IOException if the state cannot be read or {@code out} fails
@@ -22,11 +21,10 @@ public interface StateSnapshot extends AutoCloseable {
     void writeTo(OutputStream out) throws IOException;
 
     /**
-     * The state as files, which must exist until {@link #close}. A storage that keeps checkpoints
-     * calls this first, and {@link #writeTo} only if the result is empty. This method may block.
+     * The state as files, which must exist until {@link #close}. A storage that keeps checkpoints calls this first, and
+     * {@link #writeTo} only if the result is empty. This method may block.
      *
-     * <p>Once this has returned a checkpoint, a crash must not roll the state machine back below
-     * {@link #position}.
+     * <p>Once this has returned a checkpoint, a crash must not roll the state machine back below {@link #position}.
      *
      * @throws IOException if the files cannot be written
      */
@@ -34,9 +32,7 @@ public interface StateSnapshot extends AutoCloseable {
         return Optional.empty();
     }
 
-    /**
-     * Releases this snapshot's view of the state. Never throws, and has no effect the second time.
-     */
+    /** Releases this snapshot's view of the state. Never throws, and has no effect the second time. */
     @Override
     void close();
 }

@@ -11,5 +11,4 @@ import java.nio.file.Path;
  * @param directory its directory, used by nothing else; created if it is absent
  * @param settings the provider's own settings
  */
-public record StorageContext(
-        ClusterId cluster, NodeId node, String engine, Path directory, Settings settings) {}
+public record StorageContext(ClusterId cluster, NodeId node, String engine, Path directory, Settings settings) {}

@@ -11,22 +11,20 @@ public interface StorageProvider extends Provider {
     /**
      * Opens the storage of a node, and creates it if there is none.
      *
-     * @throws ConsensusException with {@link ConsensusError.Mismatch} if it belongs to another
-     *     cluster, node, engine or format, {@link ConsensusError.Corrupt} or {@link
-     *     ConsensusError.StorageFailed}; nothing has been changed then
+     * @throws ConsensusException with {@link ConsensusError.Mismatch} if it belongs to another cluster, node, engine or
+     *     format, {@link ConsensusError.Corrupt} or {@link ConsensusError.StorageFailed}; nothing has been changed then
      */
     Storage open(StorageContext context);
 
     /**
-     * Opens the storage of a node as {@link #open} does, but changes none of its files: everything
-     * that is written to it is lost when it is closed. No other process may have it open.
+     * Opens the storage of a node as {@link #open} does, but changes none of its files: everything that is written to
+     * it is lost when it is closed. No other process may have it open.
      *
-     * @throws ConsensusException as {@link #open} does; with {@link ConsensusError.Invalid} if
-     *     there is no such storage, it is in use, or this kind of storage keeps no data
+     * @throws ConsensusException as {@link #open} does; with {@link ConsensusError.Invalid} if there is no such
+     *     storage, it is in use, or this kind of storage keeps no data
      */
     default Storage openForTrial(StorageContext context) {
-        throw new ConsensusError.Invalid("storage '" + name() + "' keeps no files for a trial run")
-                .asException();
+        throw new ConsensusError.Invalid("storage '" + name() + "' keeps no files for a trial run").asException();
     }
 
     /**
@@ -37,17 +35,14 @@ public interface StorageProvider extends Provider {
     void destroy(StorageContext context);
 
     /**
-     * Reads and checks all data in a directory, of any node, and changes nothing. Nothing may have
-     * it open.
+     * Reads and checks all data in a directory, of any node, and changes nothing. Nothing may have it open.
      *
      * @param visitor receives every valid record
      * @throws ConsensusException with {@link ConsensusError.Corrupt} that names the first damage,
-     *     {@link ConsensusError.Mismatch} if it has another format, {@link ConsensusError.Invalid}
-     *     if there is no such storage or it is in use, {@link ConsensusError.StorageFailed} if it
-     *     cannot be read
+     *     {@link ConsensusError.Mismatch} if it has another format, {@link ConsensusError.Invalid} if there is no such
+     *     storage or it is in use, {@link ConsensusError.StorageFailed} if it cannot be read
      */
     default StorageReport inspect(Path directory, StorageReport.RecordVisitor visitor) {
-        throw new ConsensusError.Invalid("storage '" + name() + "' keeps no files to inspect")
-                .asException();
+        throw new ConsensusError.Invalid("storage '" + name() + "' keeps no files to inspect").asException();
     }
 }

@@ -38,8 +38,7 @@ public record StorageReport(
      * @param lastLsn the LSN of the newest record; less than {@code firstLsn} if the log is empty
      * @param snapshot its current snapshot
      */
-    public record GroupReport(
-            int group, long firstLsn, long lastLsn, Optional<SnapshotInfo> snapshot) {}
+    public record GroupReport(int group, long firstLsn, long lastLsn, Optional<SnapshotInfo> snapshot) {}
 
     public StorageReport {
         files = List.copyOf(files);
@@ -48,9 +47,7 @@ public record StorageReport(
 
     /** Receives the records of a storage, group by group, in the order of their LSNs. */
     public interface RecordVisitor {
-        /**
-         * Called first, with the name of the engine that wrote the records and can describe them.
-         */
+        /** Called first, with the name of the engine that wrote the records and can describe them. */
         void onEngine(String engine);
 
         /**

@@ -3,13 +3,12 @@ package io.quorate.api;
 import java.time.Duration;
 
 /**
- * The limits of {@link Replica#submit}. They may differ between replicas: each command carries the
- * limits of the replica that it was submitted to.
+ * The limits of {@link Replica#submit}. They may differ between replicas: each command carries the limits of the
+ * replica that it was submitted to.
  *
  * @param timeout how long a submitted command or a read waits for a leader and retries
  * @param keyLifetime how long the group remembers an idempotency key, counted from its first use
- * @param keysMax the most keys that the group remembers; at this limit, a command with a new key is
- *     refused
+ * @param keysMax the most keys that the group remembers; at this limit, a command with a new key is refused
  */
 public record SubmitLimits(Duration timeout, Duration keyLifetime, int keysMax) {
 
@@ -19,10 +18,9 @@ public record SubmitLimits(Duration timeout, Duration keyLifetime, int keysMax) 
     public static final int KEY_BYTES_MAX = 255;
 
     /**
-     * A timeout of 10 s, and up to 20 million idempotency keys, each remembered for one hour. With
-     * exactly this number, the limit is lowered to the keys that fit into a quarter of each
-     * member's heap, together with those of its other groups. Any other number is lowered to what
-     * fits into half.
+     * A timeout of 10 s, and up to 20 million idempotency keys, each remembered for one hour. With exactly this number,
+     * the limit is lowered to the keys that fit into a quarter of each member's heap, together with those of its other
+     * groups. Any other number is lowered to what fits into half.
      */
     public static final SubmitLimits DEFAULT =
             new SubmitLimits(Duration.ofSeconds(10), Duration.ofHours(1), 20_000_000);

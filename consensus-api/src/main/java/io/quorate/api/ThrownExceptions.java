@@ -11,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs the exceptions of a {@link TypedStateMachine}, and keeps the latest for the callers at this
- * replica. A stack trace differs between JVMs, so it cannot be a part of the replicated result.
- * Thread-safe.
+ * Logs the exceptions of a {@link TypedStateMachine}, and keeps the latest for the callers at this replica. A stack
+ * trace differs between JVMs, so it cannot be a part of the replicated result. Thread-safe.
  */
 final class ThrownExceptions {
 
@@ -23,8 +22,8 @@ final class ThrownExceptions {
     private static final int KEPT_MAX = 64;
 
     /**
-     * When any state machine of this process last logged an exception, by its type and the line
-     * that threw it. So a frequent rejection does not hide a rare bug. Guarded by itself.
+     * When any state machine of this process last logged an exception, by its type and the line that threw it. So a
+     * frequent rejection does not hide a rare bug. Guarded by itself.
      */
     private static final Map<String, Long> LOGGED_NANOS = new LinkedHashMap<>();
 
@@ -39,13 +38,12 @@ final class ThrownExceptions {
     }
 
     synchronized void keep(Decision decision, Throwable thrown) {
-        Failure failure = new Failure(decision.command().hashCode(), thrown.getClass().getName());
+        Failure failure =
+                new Failure(decision.command().hashCode(), thrown.getClass().getName());
         put(latest, failure, thrown, KEPT_MAX);
     }
 
-    /**
-     * @param what the command or timer that has thrown
-     */
+    /** @param what the command or timer that has thrown */
     static void log(String what, Throwable thrown) {
         if (isDue(thrown, System.nanoTime())) {
             LOG.log(
@@ -93,8 +91,8 @@ final class ThrownExceptions {
     }
 
     /**
-     * Whether what a command or a timer has thrown may be the trouble of one machine, so that the
-     * members must compare what they have met. Anything else is a rejection at once.
+     * Whether what a command or a timer has thrown may be the trouble of one machine, so that the members must compare
+     * what they have met. Anything else is a rejection at once.
      */
     static boolean mayBeLocal(Throwable thrown) {
         return thrown instanceof Error

@@ -7,10 +7,7 @@ final class TimerHandlers {
 
     private TimerHandlers() {}
 
-    /**
-     * Whether a class has its own method of this name, or inherits one that is not Quorate's
-     * default.
-     */
+    /** Whether a class has its own method of this name, or inherits one that is not Quorate's default. */
     static boolean isDeclaredBy(Class<?> type, String handler) {
         if (type == VersionedStateMachine.class
                 || type == TypedStateMachine.class

@@ -20,9 +20,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state on disk, whose commands and results have the application's own types. Use it through
- * {@link Replica#typed}. The modules {@code store-sqlite} and {@code store-rocksdb} have stores for
- * it.
+ * A state on disk, whose commands and results have the application's own types. Use it through {@link Replica#typed}.
+ * The modules {@code store-sqlite} and {@code store-rocksdb} have stores for it.
  *
  * <pre>{@code
  * final class Names extends TransactionalStateMachine<String, Long, Connection> {
@@ -38,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>All state belongs into the store, none into fields: a field is not undone, saved or restored.
- * The store may have data before the group begins. Close the state machine after its replica.
+ * <p>All state belongs into the store, none into fields: a field is not undone, saved or restored. The store may have
+ * data before the group begins. Close the state machine after its replica.
  *
  * @param <C> the type of commands
  * @param <R> the type of results
@@ -54,9 +53,11 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
      * @param code runs it again
      * @param context what it sees of the group; null without a version
      */
-    private record Step<T>(TransactionalStore.Query<T, ?> code, @Nullable CommandContext context) {}
+    private record Step<T>(
+            TransactionalStore.Query<T, ?> code, @Nullable CommandContext context) {}
 
-    private record Running<T>(Thread thread, T transaction, @Nullable CommandContext context) {}
+    private record Running<T>(
+            Thread thread, T transaction, @Nullable CommandContext context) {}
 
     private final TransactionalStore<T> store;
 
@@ -80,37 +81,32 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     /** Whether a change has failed halfway, so that the store's open batch is unknown. */
     private boolean isBroken;
 
-    /**
-     * Creates a state machine that owns {@code store}, with the codecs for commands and results.
-     */
-    protected TransactionalStateMachine(
-            TransactionalStore<T> store, Codec<C> commands, Codec<R> results) {
+    /** Creates a state machine that owns {@code store}, with the codecs for commands and results. */
+    protected TransactionalStateMachine(TransactionalStore<T> store, Codec<C> commands, Codec<R> results) {
         super(commands, results);
         this.store = store;
     }
 
     /**
-     * Applies one command in a transaction. Changes and result must depend on the command and the
-     * store alone: no clock, randomness or local setting. {@link #groupContext} has the time. A
-     * replica may run a command again after it has undone it, so it must have no other effect.
+     * Applies one command in a transaction. Changes and result must depend on the command and the store alone: no
+     * clock, randomness or local setting. {@link #groupContext} has the time. A replica may run a command again after
+     * it has undone it, so it must have no other effect.
      *
-     * <p>To reject the command, throw an exception. Its changes and timers are undone, and the
-     * caller gets a {@link CommandFailedException}.
+     * <p>To reject the command, throw an exception. Its changes and timers are undone, and the caller gets a
+     * {@link CommandFailedException}.
      *
-     * <p>An {@link IOException}, an {@link UncheckedIOException}, an {@link InterruptedException}
-     * or an {@link Error} may be the trouble of one machine, and so may a failure of the store,
-     * even if this method catches it. The replica then undoes the command, and asks its peers. If
-     * all have failed, the command is rejected. If one has succeeded, or the disk has failed, this
-     * replica stops.
+     * <p>An {@link IOException}, an {@link UncheckedIOException}, an {@link InterruptedException} or an {@link Error}
+     * may be the trouble of one machine, and so may a failure of the store, even if this method catches it. The replica
+     * then undoes the command, and asks its peers. If all have failed, the command is rejected. If one has succeeded,
+     * or the disk has failed, this replica stops.
      *
      * @param transaction valid until this method returns
      */
     protected abstract R execute(T transaction, C command) throws Exception;
 
     /**
-     * Applies a {@linkplain GroupContext#setTimer timer} that is due, by the rules of a command. If
-     * this throws, its changes are undone, the exception is logged, and the timer does not fire
-     * again.
+     * Applies a {@linkplain GroupContext#setTimer timer} that is due, by the rules of a command. If this throws, its
+     * changes are undone, the exception is logged, and the timer does not fire again.
      */
     protected void onGroupTimer(T transaction, String name) throws Exception {
         throw new IllegalStateException("a timer was set, but onGroupTimer is not overridden");
@@ -133,12 +129,11 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     }
 
     /**
-     * Reads the store. Call it within {@link Replica#read}, on any number of threads: the query
-     * sees one committed state, and commands go on meanwhile. Within a command, it runs in that
-     * command's transaction.
+     * Reads the store. Call it within {@link Replica#read}, on any number of threads: the query sees one committed
+     * state, and commands go on meanwhile. Within a command, it runs in that command's transaction.
      *
-     * @throws java.util.concurrent.CompletionException for a checked exception of the query; a read
-     *     then fails with that exception itself
+     * @throws java.util.concurrent.CompletionException for a checked exception of the query; a read then fails with
+     *     that exception itself
      */
     public final <V extends @Nullable Object> V query(TransactionalStore.Query<T, V> query) {
         Running<T> here = runningHere();
@@ -156,20 +151,19 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     }
 
     /**
-     * Runs code whose calls of {@link #query} all see one state, and gives it that state's
-     * position. Empty if the store cannot tell the position.
+     * Runs code whose calls of {@link #query} all see one state, and gives it that state's position. Empty if the store
+     * cannot tell the position.
      */
     final <V> Optional<V> queryOneState(LongFunction<V> code) {
         try {
-            return store.queryWithPosition(position ->
-                    transaction -> {
-                        reading.set(transaction);
-                        try {
-                            return code.apply(position);
-                        } finally {
-                            reading.remove();
-                        }
-                    });
+            return store.queryWithPosition(position -> transaction -> {
+                reading.set(transaction);
+                try {
+                    return code.apply(position);
+                } finally {
+                    reading.remove();
+                }
+            });
         } catch (IOException e) {
             throw queryFailed(e);
         } catch (Exception e) {
@@ -181,10 +175,8 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         if (!(thrown instanceof TransactionalStore.Damaged)) {
             return new UncheckedIOException(thrown);
         }
-        ConsensusError error =
-                new ConsensusError.StorageFailed(
-                        thrown.getMessage()
-                                + ". Check the disk, move the database away, and start the replica again, which rebuilds it");
+        ConsensusError error = new ConsensusError.StorageFailed(thrown.getMessage()
+                + ". Check the disk, move the database away, and start the replica again, which rebuilds it");
         onDamage.accept(error);
         return new ConsensusException(error, thrown);
     }
@@ -217,11 +209,10 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         R result;
         try {
             // The first run may change the decoded command, so a further one decodes it anew.
-            result =
-                    transact(
-                            decision,
-                            first -> executeChecked(first, command),
-                            again -> executeChecked(again, decodeAgain(decision)));
+            result = transact(
+                    decision,
+                    first -> executeChecked(first, command),
+                    again -> executeChecked(again, decodeAgain(decision)));
         } catch (Rejected e) {
             return rejection(decision, e.reason);
         }
@@ -235,11 +226,10 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
 
     @Override
     public final void applyGroupTimer(String name) {
-        TransactionalStore.Query<T, Boolean> timer =
-                transaction -> {
-                    onGroupTimer(transaction, name);
-                    return true;
-                };
+        TransactionalStore.Query<T, Boolean> timer = transaction -> {
+            onGroupTimer(transaction, name);
+            return true;
+        };
         try {
             transact(null, timer, timer);
         } catch (Rejected e) {
@@ -262,11 +252,10 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
      * @hidden
      */
     public final Optional<String> applyStoreUpgrade(Bytes upgrade) {
-        TransactionalStore.Query<T, Boolean> step =
-                transaction -> {
-                    store.upgrade(upgrade);
-                    return true;
-                };
+        TransactionalStore.Query<T, Boolean> step = transaction -> {
+            store.upgrade(upgrade);
+            return true;
+        };
         try {
             transact(null, step, step);
             return Optional.empty();
@@ -310,13 +299,9 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         }
     }
 
-    /**
-     * @param decision null for a timer or an upgrade
-     */
+    /** @param decision null for a timer or an upgrade */
     private <V extends @Nullable Object> V transact(
-            @Nullable Decision decision,
-            TransactionalStore.Query<T, V> code,
-            TransactionalStore.Query<T, V> again)
+            @Nullable Decision decision, TransactionalStore.Query<T, V> code, TransactionalStore.Query<T, V> again)
             throws Rejected {
         GroupContext group = attachedContext();
         Step<T> step = new Step<>(again, group == null ? null : new CommandContext(group));
@@ -352,9 +337,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
         } catch (TransactionalStore.UncertainFailure e) {
             throw blame(decision, Objects.requireNonNullElse(e.getCause(), e));
         } catch (IOException e) {
-            throw Shortage.of(e).isPresent()
-                    ? blame(decision, e, true)
-                    : new UncheckedIOException(e);
+            throw Shortage.of(e).isPresent() ? blame(decision, e, true) : new UncheckedIOException(e);
         }
     }
 
@@ -363,8 +346,7 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     }
 
     private <V extends @Nullable Object> V run(
-            TransactionalStore.Query<T, V> code, @Nullable CommandContext context, T transaction)
-            throws Exception {
+            TransactionalStore.Query<T, V> code, @Nullable CommandContext context, T transaction) throws Exception {
         running = new Running<>(Thread.currentThread(), transaction, context);
         try {
             V result = code.run(transaction);
@@ -471,8 +453,8 @@ public abstract class TransactionalStateMachine<C, R, T> extends AbstractTypedSt
     }
 
     /**
-     * Captures the {@linkplain TransactionalStore#canonicalForm canonical form}, which another
-     * thread may write while commands go on. Internal.
+     * Captures the {@linkplain TransactionalStore#canonicalForm canonical form}, which another thread may write while
+     * commands go on. Internal.
      *
      * @hidden
      */

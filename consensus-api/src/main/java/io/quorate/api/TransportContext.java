@@ -26,11 +26,7 @@ public record TransportContext(
 
     /** A context with the JVM's own name service. */
     public TransportContext(
-            Handshake handshake,
-            String listenAddress,
-            List<Member> peers,
-            TransportLimits limits,
-            Settings settings) {
+            Handshake handshake, String listenAddress, List<Member> peers, TransportLimits limits, Settings settings) {
         this(handshake, listenAddress, peers, limits, settings, NameService.SYSTEM);
     }
 }

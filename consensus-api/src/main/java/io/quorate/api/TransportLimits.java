@@ -3,18 +3,17 @@ package io.quorate.api;
 /**
  * The limits that every transport enforces.
  *
- * @param payloadBytesMax the size of the largest payload that this node makes, such as a batch or a
- *     forwarded command. It may differ between nodes if their transport {@linkplain
- *     Transport#carriedBytesMax carries} more
+ * @param payloadBytesMax the size of the largest payload that this node makes, such as a batch or a forwarded command.
+ *     It may differ between nodes if their transport {@linkplain Transport#carriedBytesMax carries} more
  * @param queueEnvelopesMax the most envelopes in the send queue of one peer and channel
- * @param queueBytesMax the largest total size of the payloads in that queue. A transfer of a
- *     snapshot has at most three quarters of that in flight
+ * @param queueBytesMax the largest total size of the payloads in that queue. A transfer of a snapshot has at most three
+ *     quarters of that in flight
  */
 public record TransportLimits(int payloadBytesMax, int queueEnvelopesMax, long queueBytesMax) {
 
     /**
-     * The payload that the project's transports carry whatever their limits: more than the largest
-     * record of a log, with the message around it.
+     * The payload that the project's transports carry whatever their limits: more than the largest record of a log,
+     * with the message around it.
      */
     public static final int CARRIED_BYTES_MAX = 64 << 20;
 
@@ -23,23 +22,21 @@ public record TransportLimits(int payloadBytesMax, int queueEnvelopesMax, long q
 
     public TransportLimits {
         if (payloadBytesMax < 1 || queueEnvelopesMax < 1 || queueBytesMax < payloadBytesMax) {
-            throw new IllegalArgumentException(
-                    "limits must be positive, and queueBytesMax at least payloadBytesMax: "
-                            + payloadBytesMax
-                            + ", "
-                            + queueEnvelopesMax
-                            + ", "
-                            + queueBytesMax);
+            throw new IllegalArgumentException("limits must be positive, and queueBytesMax at least payloadBytesMax: "
+                    + payloadBytesMax
+                    + ", "
+                    + queueEnvelopesMax
+                    + ", "
+                    + queueBytesMax);
         }
     }
 
     /**
-     * Whether a send queue has room for a payload. One above {@link #payloadBytesMax} might never
-     * fit, so it may exceed a queue that is not yet full.
+     * Whether a send queue has room for a payload. One above {@link #payloadBytesMax} might never fit, so it may exceed
+     * a queue that is not yet full.
      */
     public boolean queueTakes(int queuedEnvelopes, long queuedBytes, int payloadBytes) {
         return queuedEnvelopes < queueEnvelopesMax
-                && queuedBytes + (payloadBytes > payloadBytesMax ? 1 : payloadBytes)
-                        <= queueBytesMax;
+                && queuedBytes + (payloadBytes > payloadBytesMax ? 1 : payloadBytes) <= queueBytesMax;
     }
 }

@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the runtime calls of the typed state machines. As public methods of those, these names could
- * clash with an application's own. Each method is documented where it leads. Internal.
+ * What the runtime calls of the typed state machines. As public methods of those, these names could clash with an
+ * application's own. Each method is documented where it leads. Internal.
  *
  * @hidden
  */
@@ -19,8 +19,7 @@ public final class TypedAccess {
 
     private TypedAccess() {}
 
-    public static @Nullable ConsensusError problemOf(
-            AbstractTypedStateMachine<?, ?> state, Bytes command) {
+    public static @Nullable ConsensusError problemOf(AbstractTypedStateMachine<?, ?> state, Bytes command) {
         return state.problemOf(command);
     }
 
@@ -37,18 +36,15 @@ public final class TypedAccess {
         return state.results;
     }
 
-    public static <T> CompletionStage<T> runQuery(
-            TypedStateMachine<?, ?> state, Supplier<T> query, Executor executor) {
+    public static <T> CompletionStage<T> runQuery(TypedStateMachine<?, ?> state, Supplier<T> query, Executor executor) {
         return state.runQuery(query, executor);
     }
 
-    public static <T extends @Nullable Object> T runLocked(
-            TypedStateMachine<?, ?> state, Supplier<T> query) {
+    public static <T extends @Nullable Object> T runLocked(TypedStateMachine<?, ?> state, Supplier<T> query) {
         return state.runLocked(query);
     }
 
-    public static <V> Optional<V> queryOneState(
-            TransactionalStateMachine<?, ?, ?> state, LongFunction<V> query) {
+    public static <V> Optional<V> queryOneState(TransactionalStateMachine<?, ?, ?> state, LongFunction<V> query) {
         return state.queryOneState(query);
     }
 

@@ -16,14 +16,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state in memory, whose commands and results have the application's own types. Use it through
- * {@link Replica#typed}.
+ * A state in memory, whose commands and results have the application's own types. Use it through {@link Replica#typed}.
  *
- * <p>A subclass needs no synchronization: its methods and the queries of {@link Replica#read} never
- * run at the same time. It must start empty; the replica loads its snapshot and replays the log.
+ * <p>A subclass needs no synchronization: its methods and the queries of {@link Replica#read} never run at the same
+ * time. It must start empty; the replica loads its snapshot and replays the log.
  *
- * <p>For time, timers and safe upgrades, override {@link #stateMachineVersion}. For a state on
- * disk, see {@link TransactionalStateMachine}.
+ * <p>For time, timers and safe upgrades, override {@link #stateMachineVersion}. For a state on disk, see
+ * {@link TransactionalStateMachine}.
  *
  * @param <C> the type of commands
  * @param <R> the type of results
@@ -37,8 +36,8 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
     private volatile long lastApplied;
 
     /**
-     * Whether a change of the state has failed halfway, and left the state incomplete. Later reads
-     * and changes are then refused.
+     * Whether a change of the state has failed halfway, and left the state incomplete. Later reads and changes are then
+     * refused.
      */
     private boolean isBroken;
 
@@ -48,34 +47,30 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
     }
 
     /**
-     * Applies one command. State and result must depend on the commands alone: no clock, randomness
-     * or local setting. {@link #groupContext} has the time.
+     * Applies one command. State and result must depend on the commands alone: no clock, randomness or local setting.
+     * {@link #groupContext} has the time.
      *
-     * <p>To reject a command, throw an exception before changing anything; the caller gets a {@link
-     * CommandFailedException}, and the replica logs the stack trace. It may be a checked one, as in
-     * Kotlin.
+     * <p>To reject a command, throw an exception before changing anything; the caller gets a
+     * {@link CommandFailedException}, and the replica logs the stack trace. It may be a checked one, as in Kotlin.
      *
-     * <p>An {@link IOException}, an {@link UncheckedIOException}, an {@link InterruptedException}
-     * or an {@link Error} may be the trouble of one machine. The replica then undoes the command,
-     * by {@link #load} and a replay of its log, and asks its peers. If all have failed, the command
-     * is rejected. If one has succeeded, this replica stops.
+     * <p>An {@link IOException}, an {@link UncheckedIOException}, an {@link InterruptedException} or an {@link Error}
+     * may be the trouble of one machine. The replica then undoes the command, by {@link #load} and a replay of its log,
+     * and asks its peers. If all have failed, the command is rejected. If one has succeeded, this replica stops.
      */
     protected abstract R execute(C command);
 
     /**
-     * Writes the entire state, which streams to a file in the replica's folder. Commands and
-     * queries wait meanwhile, unless this class implements {@link BackgroundSave}.
+     * Writes the entire state, which streams to a file in the replica's folder. Commands and queries wait meanwhile,
+     * unless this class implements {@link BackgroundSave}.
      */
     protected abstract void save(DataOutputStream out) throws IOException;
 
     /**
-     * Replaces the entire state with one that {@link #save} wrote, perhaps in {@linkplain
-     * GroupContext#snapshotVersion another version}. Drop the old state first, or the heap must
-     * hold both.
+     * Replaces the entire state with one that {@link #save} wrote, perhaps in {@linkplain GroupContext#snapshotVersion
+     * another version}. Drop the old state first, or the heap must hold both.
      *
-     * <p>If this leaves bytes unread, the replica checks that they are only the trailer of a
-     * stream, such as gzip, and refuses the snapshot otherwise. For that it saves the state, and
-     * may load it again.
+     * <p>If this leaves bytes unread, the replica checks that they are only the trailer of a stream, such as gzip, and
+     * refuses the snapshot otherwise. For that it saves the state, and may load it again.
      */
     protected abstract void load(DataInputStream in) throws IOException;
 
@@ -86,8 +81,8 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
     }
 
     /**
-     * Applies a {@linkplain GroupContext#setTimer timer} that is due, by the rules of {@link
-     * #execute}. If this throws, the exception is logged, and the timer does not fire again.
+     * Applies a {@linkplain GroupContext#setTimer timer} that is due, by the rules of {@link #execute}. If this throws,
+     * the exception is logged, and the timer does not fire again.
      */
     protected void onGroupTimer(String name) {
         throw new IllegalStateException("a timer was set, but onGroupTimer is not overridden");
@@ -312,9 +307,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
 
         private boolean hasFiredTimer;
 
-        /**
-         * A timer is undone too if a later one at its position fails. The caller holds the lock.
-         */
+        /** A timer is undone too if a later one at its position fails. The caller holds the lock. */
         void onTimerFired() {
             if (isExpected()) {
                 hasFiredTimer = true;
@@ -348,8 +341,7 @@ public abstract class TypedStateMachine<C, R> extends AbstractTypedStateMachine<
         }
     }
 
-    private record Saved(long position, BackgroundSave.View view, Runnable release)
-            implements StateSnapshot {
+    private record Saved(long position, BackgroundSave.View view, Runnable release) implements StateSnapshot {
         @Override
         public void writeTo(OutputStream out) throws IOException {
             SaveStream.save(view, out);

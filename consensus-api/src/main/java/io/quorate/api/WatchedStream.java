@@ -11,24 +11,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A snapshot's stream, which notes whether {@code load} reads its last bytes as fields, or through
- * a wrapper. Only the stack of that read can tell.
+ * A snapshot's stream, which notes whether {@code load} reads its last bytes as fields, or through a wrapper. Only the
+ * stack of that read can tell.
  */
 final class WatchedStream extends FilterInputStream {
 
     private static final Set<Class<?>> TRANSPARENT =
-            Set.of(
-                    WatchedStream.class,
-                    InputStream.class,
-                    FilterInputStream.class,
-                    DataInputStream.class);
+            Set.of(WatchedStream.class, InputStream.class, FilterInputStream.class, DataInputStream.class);
 
     private final int unread;
     private boolean isWrapped;
 
-    /**
-     * @param unread how many bytes {@code load} leaves
-     */
+    /** @param unread how many bytes {@code load} leaves */
     WatchedStream(InputStream in, int unread) {
         super(in);
         this.unread = unread;
@@ -50,9 +44,8 @@ final class WatchedStream extends FilterInputStream {
 
     private int watched(int result) throws IOException {
         if (!isWrapped && in.available() == unread) {
-            List<StackFrame> stack =
-                    StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                            .walk(Stream::toList);
+            List<StackFrame> stack = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                    .walk(Stream::toList);
             isWrapped = stack.stream().anyMatch(WatchedStream::isOfWrapper) || fillsBuffer(stack);
         }
         return result;
@@ -66,11 +59,10 @@ final class WatchedStream extends FilterInputStream {
 
     /** Wrappers that are no streams, such as Okio's, ask for as many bytes as there are. */
     private static boolean fillsBuffer(List<StackFrame> stack) {
-        StackFrame called =
-                stack.stream()
-                        .takeWhile(frame -> TRANSPARENT.contains(frame.getDeclaringClass()))
-                        .reduce((inner, outer) -> outer)
-                        .orElseThrow();
+        StackFrame called = stack.stream()
+                .takeWhile(frame -> TRANSPARENT.contains(frame.getDeclaringClass()))
+                .reduce((inner, outer) -> outer)
+                .orElseThrow();
         return called.getDeclaringClass() == DataInputStream.class
                 && called.getMethodName().equals("read");
     }

@@ -62,8 +62,7 @@ class BytesTest {
         Bytes bytes = Bytes.utf8("abc").slice(1, 2);
         assertThatThrownBy(() -> bytes.get(1)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> bytes.slice(0, 2)).isInstanceOf(IndexOutOfBoundsException.class);
-        assertThatThrownBy(() -> Bytes.wrap(new byte[3], 2, 2))
-                .isInstanceOf(IndexOutOfBoundsException.class);
+        assertThatThrownBy(() -> Bytes.wrap(new byte[3], 2, 2)).isInstanceOf(IndexOutOfBoundsException.class);
     }
 
     @Property
@@ -84,8 +83,6 @@ class BytesTest {
 
     @Test
     void textForPeopleIsBounded() {
-        assertThat(Bytes.wrap(new byte[1000]).toString())
-                .hasSizeLessThan(60)
-                .startsWith("1000 bytes");
+        assertThat(Bytes.wrap(new byte[1000]).toString()).hasSizeLessThan(60).startsWith("1000 bytes");
     }
 }

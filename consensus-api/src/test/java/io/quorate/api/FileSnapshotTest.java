@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileSnapshotTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private Path directory;
     private FileSnapshot snapshot;
 
@@ -55,13 +57,10 @@ class FileSnapshotTest {
     @Test
     void nothingIsLeftOutInSilence() throws IOException {
         byte[] stream = stream();
-        assertThatThrownBy(() -> unpack(Arrays.copyOf(stream, 1_000), "cut"))
-                .hasMessageContaining("'1.sst' ends");
-        assertThatThrownBy(() -> unpack(stream, "checkpoint"))
-                .hasMessageContaining("new directory");
+        assertThatThrownBy(() -> unpack(Arrays.copyOf(stream, 1_000), "cut")).hasMessageContaining("'1.sst' ends");
+        assertThatThrownBy(() -> unpack(stream, "checkpoint")).hasMessageContaining("new directory");
         Files.createDirectory(directory.resolve("nested"));
-        assertThatThrownBy(snapshot::checkpoint)
-                .hasMessageContaining("nested is not a regular file");
+        assertThatThrownBy(snapshot::checkpoint).hasMessageContaining("nested is not a regular file");
     }
 
     @Test
@@ -69,8 +68,7 @@ class FileSnapshotTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         new FileArchive().export(7, Map.of("../outside", directory.resolve("CURRENT")), out);
 
-        assertThatThrownBy(() -> unpack(out.toByteArray(), "copy"))
-                .hasMessageContaining("../outside");
+        assertThatThrownBy(() -> unpack(out.toByteArray(), "copy")).hasMessageContaining("../outside");
         assertThat(folder.resolve("outside")).doesNotExist();
     }
 }

@@ -65,8 +65,7 @@ class HostPortTest {
         assertThat(HostPort.findLenient("[::1]:50051")).isEqualTo(expected);
         assertThat(HostPort.findLenient("::1:50051")).isEqualTo(expected);
         assertThat(expected.orElseThrow()).hasToString("[::1]:50051");
-        assertThat(HostPort.findLenient("node-1.example:1"))
-                .isEqualTo(Optional.of(new HostPort("node-1.example", 1)));
+        assertThat(HostPort.findLenient("node-1.example:1")).isEqualTo(Optional.of(new HostPort("node-1.example", 1)));
     }
 
     @ParameterizedTest
@@ -77,19 +76,18 @@ class HostPortTest {
 
     @Test
     void findsNoAddressInOtherText() {
-        for (String text :
-                List.of(
-                        "",
-                        "localhost",
-                        ":1",
-                        "[]:1",
-                        "h:",
-                        "h:65536",
-                        "h:-1",
-                        "h:x",
-                        "localhost:50051:1",
-                        "a:1:1",
-                        "http://h:1")) {
+        for (String text : List.of(
+                "",
+                "localhost",
+                ":1",
+                "[]:1",
+                "h:",
+                "h:65536",
+                "h:-1",
+                "h:x",
+                "localhost:50051:1",
+                "a:1:1",
+                "http://h:1")) {
             assertThat(HostPort.findLenient(text)).as(text).isEmpty();
         }
     }

@@ -34,12 +34,10 @@ class IdentifierTest {
 
     @Test
     void membersAreInOrderOfTheirIds() {
-        Membership membership =
-                Membership.initial(
-                        List.of(
-                                Member.voter(NodeId.of(3), "c"),
-                                Member.voter(NodeId.of(1), "a"),
-                                new Member(NodeId.of(2), "b", "", Member.Role.LEARNER)));
+        Membership membership = Membership.initial(List.of(
+                Member.voter(NodeId.of(3), "c"),
+                Member.voter(NodeId.of(1), "a"),
+                new Member(NodeId.of(2), "b", "", Member.Role.LEARNER)));
         assertThat(membership.members()).extracting(m -> m.id().value()).containsExactly(1, 2, 3);
         assertThat(membership.voters()).containsExactly(NodeId.of(1), NodeId.of(3));
         assertThat(membership.learners()).containsExactly(NodeId.of(2));
@@ -48,8 +46,7 @@ class IdentifierTest {
     @Test
     void membershipWithoutVotersOrWithDoublesIsRefused() {
         Member one = Member.voter(NodeId.of(1), "a");
-        assertThatThrownBy(() -> Membership.initial(List.of()))
-                .hasMessageContaining("no member votes");
+        assertThatThrownBy(() -> Membership.initial(List.of())).hasMessageContaining("no member votes");
         assertThatThrownBy(() -> Membership.initial(List.of(one, Member.voter(NodeId.of(1), "b"))))
                 .hasMessageContaining("node 1 occurs twice");
         assertThatThrownBy(() -> Membership.initial(List.of(one, Member.voter(NodeId.of(2), "a"))))
@@ -67,20 +64,13 @@ class IdentifierTest {
         assertRefused(mine, handshake("a", 2, "raft", 1, 101), "payload limit", "100", "101");
     }
 
-    private static void assertRefused(
-            Handshake mine, Handshake peer, String what, String expected, String actual) {
+    private static void assertRefused(Handshake mine, Handshake peer, String what, String expected, String actual) {
         assertThat(mine.refuse(peer, NodeId.of(2)))
                 .isEqualTo(Optional.of(new ConsensusError.Mismatch(what, expected, actual)));
     }
 
-    private static Handshake handshake(
-            String cluster, int node, String engine, int version, int payloadBytesMax) {
+    private static Handshake handshake(String cluster, int node, String engine, int version, int payloadBytesMax) {
         return new Handshake(
-                new ClusterId(cluster),
-                NodeId.of(node),
-                new UUID(0, node),
-                engine,
-                version,
-                payloadBytesMax);
+                new ClusterId(cluster), NodeId.of(node), new UUID(0, node), engine, version, payloadBytesMax);
     }
 }

@@ -21,10 +21,9 @@ class PositionTest {
 
     @Test
     void theTimersOfAPositionLieBeforeItsEnd() {
-        List<FeedPlace> places =
-                List.of("6", "7.1", "7.2", "7.10", "7", "10.1").stream()
-                        .map(end -> FeedPlace.parse("5f3a9c0e12ab77d1-" + end))
-                        .toList();
+        List<FeedPlace> places = List.of("6", "7.1", "7.2", "7.10", "7", "10.1").stream()
+                .map(end -> FeedPlace.parse("5f3a9c0e12ab77d1-" + end))
+                .toList();
         for (int i = 0; i < places.size(); i++) {
             for (int j = 0; j < places.size(); j++) {
                 assertThat(places.get(i).isAfter(places.get(j))).isEqualTo(i > j);

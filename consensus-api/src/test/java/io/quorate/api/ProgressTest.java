@@ -18,16 +18,14 @@ class ProgressTest {
 
     @Test
     void bytesCountBeforeTheyLeaveABufferAndOnlyOnce() throws IOException {
-        progress.during(
-                "saves",
-                () -> {
-                    OutputStream inner = Progress.counted(OutputStream.nullOutputStream());
-                    OutputStream out = Progress.counted(new BufferedOutputStream(inner));
-                    out.write(new byte[3]);
-                    assertThat(progress.read().orElseThrow().bytes()).isEqualTo(3);
-                    out.flush();
-                    return out;
-                });
+        progress.during("saves", () -> {
+            OutputStream inner = Progress.counted(OutputStream.nullOutputStream());
+            OutputStream out = Progress.counted(new BufferedOutputStream(inner));
+            out.write(new byte[3]);
+            assertThat(progress.read().orElseThrow().bytes()).isEqualTo(3);
+            out.flush();
+            return out;
+        });
         Progress.add(100);
 
         assertThat(progress.read().orElseThrow().bytes()).isEqualTo(3);
@@ -63,18 +61,16 @@ class ProgressTest {
     void theWorkAheadCountsOnlyAtTheStepThatWaitsForIt() {
         OperationProgress waiting = new OperationProgress(SNAPSHOT, Progress.WAITS_FOR_STATE, 0, 1);
 
-        assertThat(Progress.behind(waiting, Progress.WAITS_FOR_STATE, 2).ticks()).isEqualTo(3);
+        assertThat(Progress.behind(waiting, Progress.WAITS_FOR_STATE, 2).ticks())
+                .isEqualTo(3);
         assertThat(Progress.behind(waiting, Progress.WAITS_FOR_THREAD, 2)).isEqualTo(waiting);
     }
 
     private boolean advancesWithAnother() {
         Optional<OperationProgress> before = progress.read();
-        return new Progress(DIGEST, shared)
-                .during(
-                        "hashes",
-                        () -> {
-                            Progress.add(1 << 16);
-                            return !progress.read().equals(before);
-                        });
+        return new Progress(DIGEST, shared).during("hashes", () -> {
+            Progress.add(1 << 16);
+            return !progress.read().equals(before);
+        });
     }
 }

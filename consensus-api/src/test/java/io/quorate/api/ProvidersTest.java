@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProvidersTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void providerIsFoundByItsName() throws IOException {
@@ -35,8 +36,7 @@ class ProvidersTest {
     @Test
     void anEmptyClassPathIsReported() throws IOException {
         Providers<Thing> things = load();
-        assertThatThrownBy(() -> things.named("blue"))
-                .hasMessageContaining("on the class path: none");
+        assertThatThrownBy(() -> things.named("blue")).hasMessageContaining("on the class path: none");
     }
 
     @Test
@@ -66,15 +66,12 @@ class ProvidersTest {
         URL classes = FileArchive.class.getProtectionDomain().getCodeSource().getLocation();
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        try (URLClassLoader reloading =
-                new URLClassLoader(new URL[] {classes}, before) {
-                    @Override
-                    public Class<?> loadClass(String name) throws ClassNotFoundException {
-                        return name.equals(FileArchive.class.getName())
-                                ? findClass(name)
-                                : super.loadClass(name);
-                    }
-                }) {
+        try (URLClassLoader reloading = new URLClassLoader(new URL[] {classes}, before) {
+            @Override
+            public Class<?> loadClass(String name) throws ClassNotFoundException {
+                return name.equals(FileArchive.class.getName()) ? findClass(name) : super.loadClass(name);
+            }
+        }) {
             thread.setContextClassLoader(reloading);
             assertThat(Providers.checkpointFormats().all())
                     .extracting(format -> format.getClass().getClassLoader())
@@ -91,9 +88,8 @@ class ProvidersTest {
             names.append(type.getName()).append('\n');
         }
         Files.write(services.resolve(Thing.class.getName()), names.toString().getBytes(UTF_8));
-        try (URLClassLoader loader =
-                new URLClassLoader(
-                        new URL[] {directory.toUri().toURL()}, getClass().getClassLoader())) {
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {directory.toUri().toURL()}, getClass().getClassLoader())) {
             return Providers.load("thing", ServiceLoader.load(Thing.class, loader));
         }
     }

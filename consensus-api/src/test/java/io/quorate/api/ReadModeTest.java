@@ -11,10 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReadModeTest {
 
     static List<Duration> unfitBounds() {
-        return List.of(
-                Duration.ofMillis(-1),
-                Duration.ofDays(36_500).plusNanos(1),
-                ChronoUnit.FOREVER.getDuration());
+        return List.of(Duration.ofMillis(-1), Duration.ofDays(36_500).plusNanos(1), ChronoUnit.FOREVER.getDuration());
     }
 
     @ParameterizedTest

@@ -9,12 +9,8 @@ class ReplicaRuntimeTest {
 
     @Test
     void aReplicaWithoutTheRuntimeNamesItsModule() {
-        assertThatThrownBy(() ->
-                        Replica.builder(
-                                NodeId.of(1),
-                                Member.voters("a:1"),
-                                Path.of("data"),
-                                Election.emptyStateMachine()))
+        assertThatThrownBy(() -> Replica.builder(
+                        NodeId.of(1), Member.voters("a:1"), Path.of("data"), Election.emptyStateMachine()))
                 .isInstanceOf(ConsensusException.class)
                 .hasMessageContaining("io.quorate:consensus-runtime");
     }

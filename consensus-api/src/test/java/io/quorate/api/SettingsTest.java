@@ -12,40 +12,37 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SettingsTest {
 
-    private static final Provider PROVIDER =
-            new Provider() {
-                @Override
-                public String name() {
-                    return "sample";
-                }
+    private static final Provider PROVIDER = new Provider() {
+        @Override
+        public String name() {
+            return "sample";
+        }
 
-                @Override
-                public String description() {
-                    return "a sample";
-                }
+        @Override
+        public String description() {
+            return "a sample";
+        }
 
-                @Override
-                public List<Setting> settings() {
-                    return List.of(
-                            Setting.bool("flag", true, "A flag."),
-                            Setting.number("count", 5, 1, 10, "A count."),
-                            Setting.fraction("share", 0.5, "A share."),
-                            Setting.duration(
-                                    "wait",
-                                    Duration.ofMillis(250),
-                                    Duration.ofMillis(1),
-                                    Duration.ofHours(1),
-                                    "A wait."),
-                            Setting.size("room", 4096, 1, 1 << 30, "A room."),
-                            Setting.choice("colour", "A colour.", "red", "green"),
-                            Setting.text("label", "", "A label."));
-                }
-            };
+        @Override
+        public List<Setting> settings() {
+            return List.of(
+                    Setting.bool("flag", true, "A flag."),
+                    Setting.number("count", 5, 1, 10, "A count."),
+                    Setting.fraction("share", 0.5, "A share."),
+                    Setting.duration(
+                            "wait", Duration.ofMillis(250), Duration.ofMillis(1), Duration.ofHours(1), "A wait."),
+                    Setting.size("room", 4096, 1, 1 << 30, "A room."),
+                    Setting.choice("colour", "A colour.", "red", "green"),
+                    Setting.text("label", "", "A label."));
+        }
+    };
 
     @Test
     void defaultsAreValuesTheirSettingsTake() {
         for (Setting setting : PROVIDER.settings()) {
-            assertThat(setting.problem(setting.defaultValue())).as(setting.key()).isEmpty();
+            assertThat(setting.problem(setting.defaultValue()))
+                    .as(setting.key())
+                    .isEmpty();
         }
         Settings settings = Settings.defaults(PROVIDER);
         assertThat(settings.bool("flag")).isTrue();
@@ -58,22 +55,21 @@ class SettingsTest {
 
     @Test
     void valuesAreKeptInTheirCanonicalSpelling() {
-        Settings settings =
-                Settings.of(
-                        PROVIDER,
-                        Map.of(
-                                "flag",
-                                "FALSE",
-                                "count",
-                                "7\u00A0",
-                                "wait",
-                                "2\u202FS",
-                                "room",
-                                "1kib",
-                                "colour",
-                                "Green",
-                                "label",
-                                " As It Is"));
+        Settings settings = Settings.of(
+                PROVIDER,
+                Map.of(
+                        "flag",
+                        "FALSE",
+                        "count",
+                        "7\u00A0",
+                        "wait",
+                        "2\u202FS",
+                        "room",
+                        "1kib",
+                        "colour",
+                        "Green",
+                        "label",
+                        " As It Is"));
 
         assertThat(settings.keys())
                 .map(settings::text)
@@ -147,7 +143,6 @@ class SettingsTest {
 
     @Test
     void anUndeclaredSettingIsABug() {
-        assertThatThrownBy(() -> Settings.defaults(PROVIDER).text("colr"))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Settings.defaults(PROVIDER).text("colr")).isInstanceOf(IllegalArgumentException.class);
     }
 }

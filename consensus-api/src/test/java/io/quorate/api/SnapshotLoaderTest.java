@@ -43,18 +43,17 @@ class SnapshotLoaderTest {
     private static final Format PLAIN = new Format(out -> out, in -> in);
     private static final Format GZIP = new Format(GZIPOutputStream::new, GZIPInputStream::new);
 
-    private static final Format ZIP =
-            new Format(
-                    out -> {
-                        ZipOutputStream zip = new ZipOutputStream(out);
-                        zip.putNextEntry(new ZipEntry("state"));
-                        return zip;
-                    },
-                    in -> {
-                        ZipInputStream zip = new ZipInputStream(in);
-                        zip.getNextEntry();
-                        return zip;
-                    });
+    private static final Format ZIP = new Format(
+            out -> {
+                ZipOutputStream zip = new ZipOutputStream(out);
+                zip.putNextEntry(new ZipEntry("state"));
+                return zip;
+            },
+            in -> {
+                ZipInputStream zip = new ZipInputStream(in);
+                zip.getNextEntry();
+                return zip;
+            });
 
     private final Random random = new Random(1);
 
@@ -110,9 +109,7 @@ class SnapshotLoaderTest {
                 Named.of("gzip", GZIP),
                 Named.of(
                         "gzip over a buffer",
-                        new Format(
-                                GZIPOutputStream::new,
-                                in -> new GZIPInputStream(new BufferedInputStream(in, 64)))),
+                        new Format(GZIPOutputStream::new, in -> new GZIPInputStream(new BufferedInputStream(in, 64)))),
                 Named.of("zlib", new Format(DeflaterOutputStream::new, InflaterInputStream::new)),
                 Named.of("ZIP", ZIP),
                 Named.of(
@@ -163,11 +160,10 @@ class SnapshotLoaderTest {
 
     @Test
     void aWrapperNeedNotBeAStream() throws IOException {
-        BackgroundSave.View padded =
-                out -> {
-                    out.writeLong(random.nextLong());
-                    out.write(new byte[4]);
-                };
+        BackgroundSave.View padded = out -> {
+            out.writeLong(random.nextLong());
+            out.write(new byte[4]);
+        };
         ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES);
         SnapshotLoader.Load load = in -> Channels.newChannel(in).read(buffer.clear());
         try (Spool snapshot = new Spool()) {
@@ -205,7 +201,6 @@ class SnapshotLoaderTest {
         Names forgetful = new Names(PLAIN, true, 0);
         forgetful.furtherField = new byte[8];
 
-        assertThatThrownBy(() -> forgetful.loadFrom(writer, isOlder))
-                .hasMessageContaining("8 bytes unread");
+        assertThatThrownBy(() -> forgetful.loadFrom(writer, isOlder)).hasMessageContaining("8 bytes unread");
     }
 }

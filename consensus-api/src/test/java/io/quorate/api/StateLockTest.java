@@ -20,7 +20,9 @@ class StateLockTest {
     void queryWhoseCallerHasGivenUpDoesNotRun() {
         List<String> run = new ArrayList<>();
         lock.lock();
-        lock.query(() -> run.add("cancelled"), Runnable::run).toCompletableFuture().cancel(false);
+        lock.query(() -> run.add("cancelled"), Runnable::run)
+                .toCompletableFuture()
+                .cancel(false);
         lock.query(() -> run.add("awaited"), Runnable::run);
 
         lock.unlock();

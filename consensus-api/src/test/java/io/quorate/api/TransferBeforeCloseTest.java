@@ -20,28 +20,25 @@ class TransferBeforeCloseTest {
     }
 
     private static List<NodeId> successors(EngineStatus.Peer... peers) {
-        Membership members =
-                Membership.initial(
-                        List.of(
-                                Member.voter(NodeId.of(1), "n:1"),
-                                Member.voter(NodeId.of(2), "n:2"),
-                                Member.voter(NodeId.of(3), "n:3"),
-                                new Member(NodeId.of(4), "n:4", "", Member.Role.LEARNER)));
-        return TransferBeforeClose.successors(
-                new EngineStatus(
-                        NodeId.of(1),
-                        "engine",
-                        EngineStatus.Health.RUNNING,
-                        "leader",
-                        true,
-                        Optional.of(NodeId.of(1)),
-                        1,
-                        9,
-                        9,
-                        0,
-                        members,
-                        List.of(peers),
-                        Optional.empty()));
+        Membership members = Membership.initial(List.of(
+                Member.voter(NodeId.of(1), "n:1"),
+                Member.voter(NodeId.of(2), "n:2"),
+                Member.voter(NodeId.of(3), "n:3"),
+                new Member(NodeId.of(4), "n:4", "", Member.Role.LEARNER)));
+        return TransferBeforeClose.successors(new EngineStatus(
+                NodeId.of(1),
+                "engine",
+                EngineStatus.Health.RUNNING,
+                "leader",
+                true,
+                Optional.of(NodeId.of(1)),
+                1,
+                9,
+                9,
+                0,
+                members,
+                List.of(peers),
+                Optional.empty()));
     }
 
     @Test
@@ -61,19 +58,17 @@ class TransferBeforeCloseTest {
     private CompletionStage<Void> transfer(NodeId target) {
         asked.add(target.value());
         return switch (target.value()) {
-            case 2 ->
-                    CompletableFuture.failedStage(
-                            new ConsensusError.Invalid("never").asException());
-            case 3 ->
-                    CompletableFuture.failedStage(
-                            new ConsensusError.Timeout(Duration.ofSeconds(1)).asException());
+            case 2 -> CompletableFuture.failedStage(new ConsensusError.Invalid("never").asException());
+            case 3 -> CompletableFuture.failedStage(new ConsensusError.Timeout(Duration.ofSeconds(1)).asException());
             default -> CompletableFuture.completedStage(null);
         };
     }
 
     private boolean handsOver(Integer... successors) {
         List<NodeId> nodes = Stream.of(successors).map(NodeId::of).toList();
-        return TransferBeforeClose.toFirst(nodes, this::transfer).toCompletableFuture().join();
+        return TransferBeforeClose.toFirst(nodes, this::transfer)
+                .toCompletableFuture()
+                .join();
     }
 
     @Test

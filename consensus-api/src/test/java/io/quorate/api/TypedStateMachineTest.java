@@ -79,10 +79,9 @@ class TypedStateMachineTest {
 
     @Test
     void aLocalFailureStopsTheStateMachine() {
-        sum.duringExecute =
-                () -> {
-                    throw new UncheckedIOException(new IOException("disk"));
-                };
+        sum.duringExecute = () -> {
+            throw new UncheckedIOException(new IOException("disk"));
+        };
         assertThatThrownBy(() -> add(1)).isInstanceOf(UncheckedIOException.class);
 
         assertThat(sum.runQuery(() -> sum.value, Runnable::run).toCompletableFuture())
@@ -104,10 +103,9 @@ class TypedStateMachineTest {
 
     @Test
     void aCommandThatCannotBeDecodedIsRefusedOrStopsTheReplica() {
-        Sum lopsided =
-                new Sum(Codec.of(value -> new byte[1], bytes -> ByteBuffer.wrap(bytes).getLong()));
-        assertThat(lopsided.problemOf(lopsided.encodeCommand(1L)))
-                .isInstanceOf(ConsensusError.Invalid.class);
+        Sum lopsided = new Sum(
+                Codec.of(value -> new byte[1], bytes -> ByteBuffer.wrap(bytes).getLong()));
+        assertThat(lopsided.problemOf(lopsided.encodeCommand(1L))).isInstanceOf(ConsensusError.Invalid.class);
         assertThatThrownBy(() -> sum.apply(List.of(new Decision(1, 1, Bytes.utf8("x")))))
                 .hasMessageContaining("cannot decode");
     }
@@ -115,28 +113,22 @@ class TypedStateMachineTest {
     @Test
     void anAppliedCommandIsNeverReportedAsRejected() {
         Codec<String> fragile = Codec.of(text -> new byte[Integer.parseInt(text)], bytes -> "");
-        TypedStateMachine<String, String> echo =
-                new TypedStateMachine<>(Codec.STRING, fragile) {
-                    @Override
-                    protected String execute(String command) {
-                        return command.isEmpty() ? null : command;
-                    }
+        TypedStateMachine<String, String> echo = new TypedStateMachine<>(Codec.STRING, fragile) {
+            @Override
+            protected String execute(String command) {
+                return command.isEmpty() ? null : command;
+            }
 
-                    @Override
-                    protected void save(DataOutputStream out) {}
+            @Override
+            protected void save(DataOutputStream out) {}
 
-                    @Override
-                    protected void load(DataInputStream in) {}
-                };
-        List<Bytes> results =
-                echo.apply(
-                        List.of(
-                                new Decision(1, 1, Bytes.EMPTY),
-                                new Decision(2, 1, Bytes.utf8("x"))));
+            @Override
+            protected void load(DataInputStream in) {}
+        };
+        List<Bytes> results = echo.apply(List.of(new Decision(1, 1, Bytes.EMPTY), new Decision(2, 1, Bytes.utf8("x"))));
 
         assertThat(echo.decodeResult(results.get(0))).isNull();
-        assertThatThrownBy(() -> echo.decodeResult(results.get(1)))
-                .hasMessageContaining("was applied");
+        assertThatThrownBy(() -> echo.decodeResult(results.get(1))).hasMessageContaining("was applied");
     }
 
     @Test
@@ -144,8 +136,7 @@ class TypedStateMachineTest {
         add(5);
         InputStream failing = InputStream.nullInputStream();
         failing.close();
-        InputStream damaged =
-                new SequenceInputStream(new ByteArrayInputStream(new byte[8]), failing);
+        InputStream damaged = new SequenceInputStream(new ByteArrayInputStream(new byte[8]), failing);
 
         assertThatThrownBy(() -> sum.restore(9, damaged)).isInstanceOf(IOException.class);
 
@@ -158,8 +149,7 @@ class TypedStateMachineTest {
         failing.close();
         BackgroundSave.View careless = out -> new PrintStream(out).write(new byte[1 << 16]);
 
-        assertThatThrownBy(() -> SaveStream.save(careless, failing))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> SaveStream.save(careless, failing)).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -171,12 +161,11 @@ class TypedStateMachineTest {
     @Test
     void aQueryDuringAChangeRunsAfterItWithoutBlocking() {
         List<CompletableFuture<Long>> reads = new ArrayList<>();
-        sum.duringExecute =
-                () -> {
-                    reads.add(sum.runQuery(() -> sum.value, Runnable::run).toCompletableFuture());
-                    assertThat(reads.get(0)).isNotDone();
-                    sum.value++;
-                };
+        sum.duringExecute = () -> {
+            reads.add(sum.runQuery(() -> sum.value, Runnable::run).toCompletableFuture());
+            assertThat(reads.get(0)).isNotDone();
+            sum.value++;
+        };
         add(1);
         assertThat(reads.get(0)).isCompletedWithValue(2L);
     }

@@ -50,9 +50,9 @@ public final class MockEngineProvider implements EngineProvider {
     }
 
     /**
-     * Always 1, even if the mock's message format changes. Nodes compare the protocol version of
-     * the engine that their cluster was created with, even after a switch to another engine. So
-     * raising it would break rolling upgrades of clusters that started with the mock engine.
+     * Always 1, even if the mock's message format changes. Nodes compare the protocol version of the engine that their
+     * cluster was created with, even after a switch to another engine. So raising it would break rolling upgrades of
+     * clusters that started with the mock engine.
      */
     @Override
     public int protocolVersion() {
@@ -63,10 +63,7 @@ public final class MockEngineProvider implements EngineProvider {
     public List<Setting> settings() {
         return List.of(
                 Setting.choice(
-                        MODE,
-                        "Whether a majority decides a command, or the first node alone.",
-                        QUORUM_ACK,
-                        IMMEDIATE),
+                        MODE, "Whether a majority decides a command, or the first node alone.", QUORUM_ACK, IMMEDIATE),
                 Setting.duration(
                         HEARTBEAT,
                         Duration.ofMillis(100),
@@ -78,20 +75,14 @@ public final class MockEngineProvider implements EngineProvider {
                         Duration.ofMillis(500),
                         Duration.ofMillis(25),
                         Duration.ofMinutes(1),
-                        "The shortest wait for a leader before an election; at least"
-                                + " five heartbeats."),
+                        "The shortest wait for a leader before an election; at least" + " five heartbeats."),
                 Setting.duration(
                         ELECTION_MAX,
                         Duration.ofMillis(1000),
                         Duration.ofMillis(26),
                         Duration.ofMinutes(2),
                         "The longest wait for a leader before an election."),
-                Setting.size(
-                        BATCH_BYTES,
-                        1 << 20,
-                        1,
-                        4 << 20,
-                        "How many bytes of commands one message has."));
+                Setting.size(BATCH_BYTES, 1 << 20, 1, 4 << 20, "How many bytes of commands one message has."));
     }
 
     @Override
@@ -99,8 +90,7 @@ public final class MockEngineProvider implements EngineProvider {
         Duration electionMin = settings.duration(ELECTION_MIN);
         List<SettingProblem> problems = new ArrayList<>();
         if (electionMin.compareTo(settings.duration(HEARTBEAT).multipliedBy(5)) < 0) {
-            problems.add(
-                    new SettingProblem(ELECTION_MIN, "must be at least five times " + HEARTBEAT));
+            problems.add(new SettingProblem(ELECTION_MIN, "must be at least five times " + HEARTBEAT));
         }
         if (settings.duration(ELECTION_MAX).compareTo(electionMin) <= 0) {
             problems.add(new SettingProblem(ELECTION_MAX, "must be more than " + ELECTION_MIN));
@@ -113,26 +103,23 @@ public final class MockEngineProvider implements EngineProvider {
         Settings settings = context.settings();
         SettingProblem.refuse(problems(settings));
         if (!context.initialMembers().contains(context.self())) {
-            throw new ConsensusError.Invalid("node " + context.self() + " is not among the members")
-                    .asException();
+            throw new ConsensusError.Invalid("node " + context.self() + " is not among the members").asException();
         }
         int entryBytesMax = context.transport().payloadBytesMax() - MockCodec.OVERHEAD_BYTES_MAX;
-        MockConfig config =
-                new MockConfig(
-                        settings.text(MODE).equals(IMMEDIATE),
-                        settings.duration(HEARTBEAT),
-                        settings.duration(ELECTION_MIN),
-                        settings.duration(ELECTION_MAX),
-                        Math.min(settings.size(BATCH_BYTES), entryBytesMax));
+        MockConfig config = new MockConfig(
+                settings.text(MODE).equals(IMMEDIATE),
+                settings.duration(HEARTBEAT),
+                settings.duration(ELECTION_MIN),
+                settings.duration(ELECTION_MAX),
+                Math.min(settings.size(BATCH_BYTES), entryBytesMax));
         Duration tick = config.heartbeat().dividedBy(TICKS_PER_HEARTBEAT);
-        EngineSpec<MockMessage> spec =
-                new EngineSpec<>(
-                        name(),
-                        capabilities(),
-                        core -> new MockCore(core, config),
-                        new MockCodec(),
-                        MockCodec.OVERHEAD_BYTES_MAX,
-                        tick.compareTo(TICK_MAX) < 0 ? tick : TICK_MAX);
+        EngineSpec<MockMessage> spec = new EngineSpec<>(
+                name(),
+                capabilities(),
+                core -> new MockCore(core, config),
+                new MockCodec(),
+                MockCodec.OVERHEAD_BYTES_MAX,
+                tick.compareTo(TICK_MAX) < 0 ? tick : TICK_MAX);
         return ReplicaEngine.withThreads(spec, context);
     }
 }

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MockEngineTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void everythingIsThereAgainAfterAllNodesRestart() {
-        try (EngineCluster cluster =
-                new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
+        try (EngineCluster cluster = new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
             for (int i = 0; i < 50; i++) {
                 cluster.proposeUntilDecided("c" + i);
             }
@@ -41,8 +41,7 @@ class MockEngineTest {
 
     @Test
     void entriesEvictedFromMemoryReachALateFollowerAndSurviveARestart() {
-        try (EngineCluster cluster =
-                new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
+        try (EngineCluster cluster = new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
             NodeId late = NodeId.of(cluster.awaitLeader().value() % 3 + 1);
             cluster.kill(late);
             List<String> commands = new ArrayList<>();
@@ -60,11 +59,9 @@ class MockEngineTest {
 
     @Test
     void uncommittedEntriesAreReplacedByThoseOfTheNewLeader() {
-        try (EngineCluster cluster =
-                new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
+        try (EngineCluster cluster = new EngineCluster(new MockWorld("memory"), directory, 3).startAll()) {
             List<String> decided = new ArrayList<>();
-            cluster.await(
-                    "a leader to be cut off with an entry", () -> strandsAnEntry(cluster, decided));
+            cluster.await("a leader to be cut off with an entry", () -> strandsAnEntry(cluster, decided));
             cluster.awaitSameCommands(decided);
         }
     }
@@ -78,7 +75,8 @@ class MockEngineTest {
                 cluster.node(old).engine().propose(Bytes.utf8("lost")).toCompletableFuture();
 
         cluster.await(
-                "another leader", () -> cluster.leader().filter(id -> !id.equals(old)).isPresent());
+                "another leader",
+                () -> cluster.leader().filter(id -> !id.equals(old)).isPresent());
         decideOneMore(cluster, decided);
         cluster.heal();
         decideOneMore(cluster, decided);
@@ -95,12 +93,11 @@ class MockEngineTest {
 
     @Test
     void lossDelayRepetitionAndReorderingLoseNothing() {
-        try (EngineCluster cluster =
-                new EngineCluster(new MockWorld("memory"), directory, 3)
-                        .transport("drop", "0.05")
-                        .transport("duplicate", "0.1")
-                        .transport("reorder", "0.2")
-                        .startAll()) {
+        try (EngineCluster cluster = new EngineCluster(new MockWorld("memory"), directory, 3)
+                .transport("drop", "0.05")
+                .transport("duplicate", "0.1")
+                .transport("reorder", "0.2")
+                .startAll()) {
             List<String> decided = new ArrayList<>();
             for (int i = 0; decided.size() < 200; i++) {
                 String command = "c" + i;
@@ -113,11 +110,10 @@ class MockEngineTest {
                 cluster.await(
                         "all that was decided", () -> node.commands().all().containsAll(decided));
             }
-            long longest =
-                    cluster.nodes().stream()
-                            .mapToLong(node -> node.commands().lastApplied())
-                            .min()
-                            .orElseThrow();
+            long longest = cluster.nodes().stream()
+                    .mapToLong(node -> node.commands().lastApplied())
+                    .min()
+                    .orElseThrow();
             List<String> first = prefix(cluster.nodes().get(0), longest);
             for (EngineCluster.Node node : cluster.nodes()) {
                 assertThat(prefix(node, longest)).isEqualTo(first);
@@ -132,14 +128,12 @@ class MockEngineTest {
 
     @Test
     void firstNodeDecidesAloneInModeImmediate() {
-        try (EngineCluster cluster =
-                new EngineCluster(new MockWorld("memory"), directory, 3)
-                        .engine("mode", "immediate")
-                        .startAll()) {
+        try (EngineCluster cluster = new EngineCluster(new MockWorld("memory"), directory, 3)
+                .engine("mode", "immediate")
+                .startAll()) {
             NodeId first = NodeId.of(1);
             for (int i = 0; i < 20; i++) {
-                assertThat(cluster.propose(first, "c" + i))
-                        .isInstanceOf(ProposalResult.Decided.class);
+                assertThat(cluster.propose(first, "c" + i)).isInstanceOf(ProposalResult.Decided.class);
             }
             cluster.awaitSameCommands(commands(20));
             cluster.kill(NodeId.of(2));
@@ -149,16 +143,15 @@ class MockEngineTest {
     }
 
     /**
-     * A pause of the entire machine must not count as silence of the other nodes. If it did, no
-     * leader would stay; if a single thread pauses besides, one may rightly go.
+     * A pause of the entire machine must not count as silence of the other nodes. If it did, no leader would stay; if a
+     * single thread pauses besides, one may rightly go.
      */
     @Test
     void leaderStaysWhenAllNodesWereHeldUp() throws Exception {
-        try (EngineCluster cluster =
-                new EngineCluster(new MockWorld("memory"), directory, 3)
-                        .engine("election_timeout_min", "1s")
-                        .engine("election_timeout_max", "1500ms")
-                        .startAll()) {
+        try (EngineCluster cluster = new EngineCluster(new MockWorld("memory"), directory, 3)
+                .engine("election_timeout_min", "1s")
+                .engine("election_timeout_max", "1500ms")
+                .startAll()) {
             List<String> decided = new ArrayList<>();
             for (int attempt = 1; !staysThroughAPause(cluster, decided); attempt++) {
                 assertThat(attempt).as("leaders that a pause has deposed").isLessThan(3);
@@ -166,8 +159,7 @@ class MockEngineTest {
         }
     }
 
-    private static boolean staysThroughAPause(EngineCluster cluster, List<String> decided)
-            throws Exception {
+    private static boolean staysThroughAPause(EngineCluster cluster, List<String> decided) throws Exception {
         decideOneMore(cluster, decided);
         for (EngineCluster.Node node : cluster.nodes()) {
             cluster.await("all to follow", () -> node.commands().all().containsAll(decided));
@@ -182,8 +174,7 @@ class MockEngineTest {
         Thread.sleep(2_000);
         release.countDown();
 
-        return cluster.propose(leader, "after") instanceof ProposalResult.Decided after
-                && after.epoch() == epoch;
+        return cluster.propose(leader, "after") instanceof ProposalResult.Decided after && after.epoch() == epoch;
     }
 
     /** Returns when the engine's loop waits for {@code release}. */
@@ -191,14 +182,13 @@ class MockEngineTest {
         CompletableFuture<Boolean> held = CompletableFuture.completedFuture(false);
         while (!held.get()) {
             CompletableFuture<Boolean> next = new CompletableFuture<>();
-            engine.read(new ReadMode.Stale(Duration.ofDays(1)))
-                    .thenRun(() -> {
-                        boolean onLoop = Thread.currentThread().getName().startsWith("mock-");
-                        next.complete(onLoop);
-                        if (onLoop) {
-                            awaitQuietly(release);
-                        }
-                    });
+            engine.read(new ReadMode.Stale(Duration.ofDays(1))).thenRun(() -> {
+                boolean onLoop = Thread.currentThread().getName().startsWith("mock-");
+                next.complete(onLoop);
+                if (onLoop) {
+                    awaitQuietly(release);
+                }
+            });
             held = next;
         }
     }

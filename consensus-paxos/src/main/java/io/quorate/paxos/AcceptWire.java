@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes and decodes {@link Accept} in its Protobuf wire format, by hand, to avoid copying the
- * values into Protobuf's objects.
+ * Encodes and decodes {@link Accept} in its Protobuf wire format, by hand, to avoid copying the values into Protobuf's
+ * objects.
  */
 final class AcceptWire {
 
@@ -77,8 +77,7 @@ final class AcceptWire {
         }
     }
 
-    private static void write(Item item, long messageBallot, CodedOutputStream out)
-            throws IOException {
+    private static void write(Item item, long messageBallot, CodedOutputStream out) throws IOException {
         Bytes payload = item.value().payload();
         number(out, ItemBody.SLOT_FIELD_NUMBER, item.slot());
         fixed(out, ItemBody.BALLOT_FIELD_NUMBER, ownBallot(item, messageBallot));
@@ -91,20 +90,16 @@ final class AcceptWire {
         number(out, ItemBody.ERA_FIELD_NUMBER, item.era());
     }
 
-    /**
-     * The ballot to encode for an item: 0, and so omitted, if it equals that of the enclosing
-     * message.
-     */
+    /** The ballot to encode for an item: 0, and so omitted, if it equals that of the enclosing message. */
     private static long ownBallot(Item item, long messageBallot) {
         return item.ballot() == messageBallot ? 0 : item.ballot();
     }
 
     private static int contentBytes(Accept accept) {
-        int bytes =
-                fixedBytes(AcceptBody.BALLOT_FIELD_NUMBER, accept.ballot())
-                        + numberBytes(AcceptBody.SEQ_FIELD_NUMBER, accept.seq())
-                        + numberBytes(AcceptBody.BASE_FIELD_NUMBER, accept.base())
-                        + numberBytes(AcceptBody.COMMITTED_FIELD_NUMBER, accept.committed());
+        int bytes = fixedBytes(AcceptBody.BALLOT_FIELD_NUMBER, accept.ballot())
+                + numberBytes(AcceptBody.SEQ_FIELD_NUMBER, accept.seq())
+                + numberBytes(AcceptBody.BASE_FIELD_NUMBER, accept.base())
+                + numberBytes(AcceptBody.COMMITTED_FIELD_NUMBER, accept.committed());
         for (Item item : accept.items()) {
             int size = itemBytes(item, accept.ballot());
             bytes = Math.addExact(bytes, lengthBytes(AcceptBody.ITEMS_FIELD_NUMBER, size));
@@ -123,9 +118,7 @@ final class AcceptWire {
 
     /** The size of a field of {@code size} bytes with its tag and its length. */
     private static int lengthBytes(int field, int size) {
-        return CodedOutputStream.computeTagSize(field)
-                + CodedOutputStream.computeUInt32SizeNoTag(size)
-                + size;
+        return CodedOutputStream.computeTagSize(field) + CodedOutputStream.computeUInt32SizeNoTag(size) + size;
     }
 
     private static int numberBytes(int field, long value) {
@@ -151,8 +144,8 @@ final class AcceptWire {
     // ---- decoding ----
 
     /**
-     * Whether {@code envelope}, from {@code start} (just after the format version) on, contains one
-     * {@link Accept} and nothing else.
+     * Whether {@code envelope}, from {@code start} (just after the format version) on, contains one {@link Accept} and
+     * nothing else.
      */
     static boolean isAccept(byte[] envelope, int start) throws IOException {
         if (start == envelope.length || envelope[start] != BODY_TAG) {
@@ -163,8 +156,7 @@ final class AcceptWire {
     }
 
     private static CodedInputStream body(byte[] envelope, int start) throws IOException {
-        CodedInputStream in =
-                CodedInputStream.newInstance(envelope, start, envelope.length - start);
+        CodedInputStream in = CodedInputStream.newInstance(envelope, start, envelope.length - start);
         in.readTag();
         return in;
     }

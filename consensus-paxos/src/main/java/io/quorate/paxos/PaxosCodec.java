@@ -35,9 +35,7 @@ final class PaxosCodec implements MessageCodec<PaxosMessage> {
     public PaxosMessage decode(Bytes bytes) {
         if (bytes.isEmpty() || bytes.get(0) != VERSION) {
             throw new IllegalArgumentException(
-                    bytes.isEmpty()
-                            ? "an empty message"
-                            : "a message of format " + bytes.get(0) + ", not " + VERSION);
+                    bytes.isEmpty() ? "an empty message" : "a message of format " + bytes.get(0) + ", not " + VERSION);
         }
         byte[] array = bytes.toByteArray();
         try {
@@ -45,8 +43,7 @@ final class PaxosCodec implements MessageCodec<PaxosMessage> {
                 return AcceptWire.decode(array, 1);
             }
             return PaxosDecoder.message(
-                    PaxosEnvelope.parseFrom(
-                            CodedInputStream.newInstance(array, 1, array.length - 1)));
+                    PaxosEnvelope.parseFrom(CodedInputStream.newInstance(array, 1, array.length - 1)));
         } catch (IOException e) {
             throw new IllegalArgumentException("no message: " + e.getMessage(), e);
         }

@@ -40,9 +40,7 @@ import io.quorate.runtime.core.Priority;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Converts Protobuf to messages, and validates every field, since the peer's bytes are not trusted.
- */
+/** Converts Protobuf to messages, and validates every field, since the peer's bytes are not trusted. */
 final class PaxosDecoder {
 
     /** Slots and counters are at most this, so that sums never overflow. */
@@ -58,58 +56,58 @@ final class PaxosDecoder {
     static PaxosMessage message(PaxosEnvelope envelope) {
         return switch (envelope.getBodyCase()) {
             case PROBE ->
-                    new Probe(
-                            requiredBallot(envelope.getProbe().getBallot()),
-                            number(envelope.getProbe().getEra()));
+                new Probe(
+                        requiredBallot(envelope.getProbe().getBallot()),
+                        number(envelope.getProbe().getEra()));
             case PROBE_REPLY -> probeReply(envelope.getProbeReply());
             case PREPARE ->
-                    new Prepare(
-                            requiredBallot(envelope.getPrepare().getBallot()),
-                            number(envelope.getPrepare().getFrom()),
-                            ballot(envelope.getPrepare().getReleased()));
+                new Prepare(
+                        requiredBallot(envelope.getPrepare().getBallot()),
+                        number(envelope.getPrepare().getFrom()),
+                        ballot(envelope.getPrepare().getReleased()));
             case PROMISE -> promise(envelope.getPromise());
             case NACK ->
-                    new Nack(
-                            ballot(envelope.getNack().getBallot()),
-                            ballot(envelope.getNack().getPromised()));
+                new Nack(
+                        ballot(envelope.getNack().getBallot()),
+                        ballot(envelope.getNack().getPromised()));
             case FETCH -> fetch(envelope.getFetch());
             case VALUES ->
-                    new Values(
-                            ballot(envelope.getValues().getBallot()),
-                            items(envelope.getValues().getItemsList()));
-            case ACCEPT ->
-                    throw new IllegalArgumentException("new values, and something beside them");
+                new Values(
+                        ballot(envelope.getValues().getBallot()),
+                        items(envelope.getValues().getItemsList()));
+            case ACCEPT -> throw new IllegalArgumentException("new values, and something beside them");
             case ACCEPTED -> accepted(envelope.getAccepted());
             case LEARN ->
-                    new Learn(
-                            number(envelope.getLearn().getFirst()),
-                            number(envelope.getLearn().getLast()));
+                new Learn(
+                        number(envelope.getLearn().getFirst()),
+                        number(envelope.getLearn().getLast()));
             case LEARNED ->
-                    new Learned(
-                            items(envelope.getLearned().getItemsList()),
-                            number(envelope.getLearned().getDecided()));
-            case SNAPSHOT_NOTE -> new SnapshotNote(number(envelope.getSnapshotNote().getDecided()));
+                new Learned(
+                        items(envelope.getLearned().getItemsList()),
+                        number(envelope.getLearned().getDecided()));
+            case SNAPSHOT_NOTE ->
+                new SnapshotNote(number(envelope.getSnapshotNote().getDecided()));
             case LEAD_NOW ->
-                    new LeadNow(
-                            ballot(envelope.getLeadNow().getBallot()),
-                            envelope.getLeadNow().getRequested());
+                new LeadNow(
+                        ballot(envelope.getLeadNow().getBallot()),
+                        envelope.getLeadNow().getRequested());
             case PRIORITY_QUERY ->
-                    new PriorityQuery(
-                            ballot(envelope.getPriorityQuery().getBallot()),
-                            priority(envelope.getPriorityQuery().getPriority()));
+                new PriorityQuery(
+                        ballot(envelope.getPriorityQuery().getBallot()),
+                        priority(envelope.getPriorityQuery().getPriority()));
             case PRIORITY_REPLY ->
-                    new PriorityReply(
-                            ballot(envelope.getPriorityReply().getBallot()),
-                            priority(envelope.getPriorityReply().getPriority()));
+                new PriorityReply(
+                        ballot(envelope.getPriorityReply().getBallot()),
+                        priority(envelope.getPriorityReply().getPriority()));
             case READ_INDEX ->
-                    new ReadIndex(
-                            envelope.getReadIndex().getBootId(),
-                            number(envelope.getReadIndex().getId()));
+                new ReadIndex(
+                        envelope.getReadIndex().getBootId(),
+                        number(envelope.getReadIndex().getId()));
             case READ_INDEX_REPLY -> readIndexReply(envelope.getReadIndexReply());
             case QUORUM_READ ->
-                    new QuorumRead(
-                            envelope.getQuorumRead().getBootId(),
-                            number(envelope.getQuorumRead().getId()));
+                new QuorumRead(
+                        envelope.getQuorumRead().getBootId(),
+                        number(envelope.getQuorumRead().getId()));
             case QUORUM_READ_REPLY -> quorumReadReply(envelope.getQuorumReadReply());
             case BODY_NOT_SET -> throw new IllegalArgumentException("a message of no known kind");
         };
@@ -117,10 +115,7 @@ final class PaxosDecoder {
 
     private static ProbeReply probeReply(ProbeReplyBody body) {
         return new ProbeReply(
-                ballot(body.getBallot()),
-                body.getGranted(),
-                ballot(body.getPromised()),
-                number(body.getDecided()));
+                ballot(body.getBallot()), body.getGranted(), ballot(body.getPromised()), number(body.getDecided()));
     }
 
     private static ReadIndexReply readIndexReply(ReadReplyBody body) {
@@ -129,20 +124,18 @@ final class PaxosDecoder {
     }
 
     private static QuorumReadReply quorumReadReply(ReadReplyBody body) {
-        return new QuorumReadReply(
-                body.getBootId(), number(body.getId()), number(body.getPosition()));
+        return new QuorumReadReply(body.getBootId(), number(body.getId()), number(body.getPosition()));
     }
 
     private static Promise promise(PromiseBody body) {
         List<Report> reports = new ArrayList<>(body.getReportsCount());
         for (ReportBody report : body.getReportsList()) {
-            reports.add(
-                    new Report(
-                            number(report.getSlot()),
-                            ballot(report.getBallot()),
-                            number(report.getEra()),
-                            report.getDigest(),
-                            report.getChosen()));
+            reports.add(new Report(
+                    number(report.getSlot()),
+                    ballot(report.getBallot()),
+                    number(report.getEra()),
+                    report.getDigest(),
+                    report.getChosen()));
         }
         long version = number(body.getVersion());
         Bytes configuration = Bytes.wrap(body.getConfiguration().toByteArray());
@@ -170,8 +163,7 @@ final class PaxosDecoder {
     }
 
     /** Checks the fields of an {@link Accept}. */
-    static Accept accept(
-            long ballot, long seq, long base, long committed, List<AcceptWire.Read> read) {
+    static Accept accept(long ballot, long seq, long base, long committed, List<AcceptWire.Read> read) {
         requiredBallot(ballot);
         List<Item> items = new ArrayList<>(read.size());
         for (AcceptWire.Read item : read) {
@@ -183,13 +175,12 @@ final class PaxosDecoder {
     private static List<Item> items(List<ItemBody> bodies) {
         List<Item> items = new ArrayList<>(bodies.size());
         for (ItemBody body : bodies) {
-            AcceptWire.Read read =
-                    new AcceptWire.Read(
-                            body.getSlot(),
-                            body.getBallot(),
-                            body.getKind(),
-                            Bytes.wrap(body.getPayload().toByteArray()),
-                            body.getEra());
+            AcceptWire.Read read = new AcceptWire.Read(
+                    body.getSlot(),
+                    body.getBallot(),
+                    body.getKind(),
+                    Bytes.wrap(body.getPayload().toByteArray()),
+                    body.getEra());
             items.add(item(read, Ballot.NONE));
         }
         return items;
@@ -200,18 +191,13 @@ final class PaxosDecoder {
             throw new IllegalArgumentException("a value in slot 0");
         }
         if (number(read.era()) >= number(read.slot())) {
-            throw new IllegalArgumentException(
-                    "a value in slot " + read.slot() + ", of members of slot " + read.era());
+            throw new IllegalArgumentException("a value in slot " + read.slot() + ", of members of slot " + read.era());
         }
         Value value = Value.of(Value.Kind.of(read.kind()), read.payload());
         if (value.kind() == Value.Kind.CONFIGURATION) {
             Configuration.decode(read.slot(), read.payload());
         }
-        return new Item(
-                number(read.slot()),
-                itemBallot(read.ballot(), messageBallot),
-                number(read.era()),
-                value);
+        return new Item(number(read.slot()), itemBallot(read.ballot(), messageBallot), number(read.era()), value);
     }
 
     private static long itemBallot(long own, long messageBallot) {
@@ -254,24 +240,21 @@ final class PaxosDecoder {
 
     private static long ballot(long ballot) {
         if (!Ballot.isValid(ballot)) {
-            throw new IllegalArgumentException(
-                    "number " + Long.toHexString(ballot) + " is no ballot");
+            throw new IllegalArgumentException("number " + Long.toHexString(ballot) + " is no ballot");
         }
         return ballot;
     }
 
     private static int priority(int priority) {
         if (priority < 0 || priority > Priority.MAX) {
-            throw new IllegalArgumentException(
-                    "priority " + Integer.toUnsignedString(priority) + " is out of range");
+            throw new IllegalArgumentException("priority " + Integer.toUnsignedString(priority) + " is out of range");
         }
         return priority;
     }
 
     private static long number(long number) {
         if (number < 0 || number > NUMBER_MAX) {
-            throw new IllegalArgumentException(
-                    "number " + Long.toUnsignedString(number) + " is out of range");
+            throw new IllegalArgumentException("number " + Long.toUnsignedString(number) + " is out of range");
         }
         return number;
     }

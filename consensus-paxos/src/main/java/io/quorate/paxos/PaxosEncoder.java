@@ -71,59 +71,44 @@ final class PaxosEncoder {
     private static void encodeSmall(PaxosMessage message, PaxosEnvelope.Builder envelope) {
         switch (message) {
             case Probe probe ->
-                    envelope.setProbe(
-                            ProbeBody.newBuilder().setBallot(probe.ballot()).setEra(probe.era()));
+                envelope.setProbe(
+                        ProbeBody.newBuilder().setBallot(probe.ballot()).setEra(probe.era()));
             case ProbeReply reply ->
-                    envelope.setProbeReply(
-                            ProbeReplyBody.newBuilder()
-                                    .setBallot(reply.ballot())
-                                    .setGranted(reply.granted())
-                                    .setPromised(reply.promised())
-                                    .setDecided(reply.decided()));
+                envelope.setProbeReply(ProbeReplyBody.newBuilder()
+                        .setBallot(reply.ballot())
+                        .setGranted(reply.granted())
+                        .setPromised(reply.promised())
+                        .setDecided(reply.decided()));
             case Prepare prepare ->
-                    envelope.setPrepare(
-                            PrepareBody.newBuilder()
-                                    .setBallot(prepare.ballot())
-                                    .setFrom(prepare.from())
-                                    .setReleased(prepare.released()));
+                envelope.setPrepare(PrepareBody.newBuilder()
+                        .setBallot(prepare.ballot())
+                        .setFrom(prepare.from())
+                        .setReleased(prepare.released()));
             case Nack nack ->
-                    envelope.setNack(
-                            NackBody.newBuilder()
-                                    .setBallot(nack.ballot())
-                                    .setPromised(nack.promised()));
+                envelope.setNack(NackBody.newBuilder().setBallot(nack.ballot()).setPromised(nack.promised()));
             case Fetch fetch -> {
                 FetchBody.Builder body = FetchBody.newBuilder().setBallot(fetch.ballot());
                 for (Wanted wanted : fetch.wanted()) {
                     body.addWanted(
-                            ReportBody.newBuilder()
-                                    .setSlot(wanted.slot())
-                                    .setBallot(wanted.ballot()));
+                            ReportBody.newBuilder().setSlot(wanted.slot()).setBallot(wanted.ballot()));
                 }
                 envelope.setFetch(body);
             }
             case Learn learn ->
-                    envelope.setLearn(
-                            LearnBody.newBuilder().setFirst(learn.first()).setLast(learn.last()));
+                envelope.setLearn(LearnBody.newBuilder().setFirst(learn.first()).setLast(learn.last()));
             case SnapshotNote note ->
-                    envelope.setSnapshotNote(
-                            SnapshotNoteBody.newBuilder().setDecided(note.decided()));
+                envelope.setSnapshotNote(SnapshotNoteBody.newBuilder().setDecided(note.decided()));
             case LeadNow transfer ->
-                    envelope.setLeadNow(
-                            LeadNowBody.newBuilder()
-                                    .setBallot(transfer.ballot())
-                                    .setRequested(transfer.requested()));
-            case PriorityQuery query ->
-                    envelope.setPriorityQuery(priority(query.ballot(), query.priority()));
-            case PriorityReply reply ->
-                    envelope.setPriorityReply(priority(reply.ballot(), reply.priority()));
+                envelope.setLeadNow(
+                        LeadNowBody.newBuilder().setBallot(transfer.ballot()).setRequested(transfer.requested()));
+            case PriorityQuery query -> envelope.setPriorityQuery(priority(query.ballot(), query.priority()));
+            case PriorityReply reply -> envelope.setPriorityReply(priority(reply.ballot(), reply.priority()));
             case ReadIndex request -> envelope.setReadIndex(read(request.bootId(), request.id()));
             case ReadIndexReply reply ->
-                    envelope.setReadIndexReply(
-                            readReply(reply.bootId(), reply.id(), reply.position()));
+                envelope.setReadIndexReply(readReply(reply.bootId(), reply.id(), reply.position()));
             case QuorumRead request -> envelope.setQuorumRead(read(request.bootId(), request.id()));
             case QuorumReadReply reply ->
-                    envelope.setQuorumReadReply(
-                            readReply(reply.bootId(), reply.id(), reply.newest()));
+                envelope.setQuorumReadReply(readReply(reply.bootId(), reply.id(), reply.newest()));
             default -> throw new IllegalStateException("a message without an encoding: " + message);
         }
     }
@@ -137,7 +122,11 @@ final class PaxosEncoder {
     }
 
     private static ReadReplyBody readReply(long bootId, long id, long position) {
-        return ReadReplyBody.newBuilder().setBootId(bootId).setId(id).setPosition(position).build();
+        return ReadReplyBody.newBuilder()
+                .setBootId(bootId)
+                .setId(id)
+                .setPosition(position)
+                .build();
     }
 
     private static ItemBody encodeItem(Item item) {
@@ -146,18 +135,18 @@ final class PaxosEncoder {
                 .setBallot(item.ballot())
                 .setEra(item.era())
                 .setKind(item.value().kind().code())
-                .setPayload(UnsafeByteOperations.unsafeWrap(item.value().payload().asByteBuffer()))
+                .setPayload(
+                        UnsafeByteOperations.unsafeWrap(item.value().payload().asByteBuffer()))
                 .build();
     }
 
     private static AcceptedBody encodeAccepted(Accepted accepted) {
-        AcceptedBody.Builder body =
-                AcceptedBody.newBuilder()
-                        .setBallot(accepted.ballot())
-                        .setSeq(accepted.seq())
-                        .setDecided(accepted.decided())
-                        .setPromiseMillis(accepted.promiseMillis())
-                        .setNeverLeads(!accepted.mayLead());
+        AcceptedBody.Builder body = AcceptedBody.newBuilder()
+                .setBallot(accepted.ballot())
+                .setSeq(accepted.seq())
+                .setDecided(accepted.decided())
+                .setPromiseMillis(accepted.promiseMillis())
+                .setNeverLeads(!accepted.mayLead());
         for (Range range : accepted.ranges()) {
             body.addBounds(range.first()).addBounds(range.last());
         }
@@ -165,24 +154,21 @@ final class PaxosEncoder {
     }
 
     private static PromiseBody encodePromise(Promise promise) {
-        PromiseBody.Builder body =
-                PromiseBody.newBuilder()
-                        .setBallot(promise.ballot())
-                        .setFrom(promise.from())
-                        .setNext(promise.next())
-                        .setDecided(promise.decided())
-                        .setVersion(promise.version())
-                        .setConfiguration(
-                                UnsafeByteOperations.unsafeWrap(
-                                        promise.configuration().asByteBuffer()));
+        PromiseBody.Builder body = PromiseBody.newBuilder()
+                .setBallot(promise.ballot())
+                .setFrom(promise.from())
+                .setNext(promise.next())
+                .setDecided(promise.decided())
+                .setVersion(promise.version())
+                .setConfiguration(
+                        UnsafeByteOperations.unsafeWrap(promise.configuration().asByteBuffer()));
         for (Report report : promise.reports()) {
-            body.addReports(
-                    ReportBody.newBuilder()
-                            .setSlot(report.slot())
-                            .setBallot(report.ballot())
-                            .setEra(report.era())
-                            .setDigest(report.digest())
-                            .setChosen(report.chosen()));
+            body.addReports(ReportBody.newBuilder()
+                    .setSlot(report.slot())
+                    .setBallot(report.ballot())
+                    .setEra(report.era())
+                    .setDigest(report.digest())
+                    .setChosen(report.chosen()));
         }
         return body.build();
     }

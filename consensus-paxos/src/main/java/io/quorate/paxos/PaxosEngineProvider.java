@@ -13,7 +13,6 @@ import io.quorate.api.RecordSummary;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
-import io.quorate.support.library.Library;
 import io.quorate.paxos.core.NewGroup;
 import io.quorate.paxos.core.PaxosConfig;
 import io.quorate.paxos.core.PaxosCore;
@@ -24,6 +23,7 @@ import io.quorate.paxos.v1.PaxosEnvelope;
 import io.quorate.runtime.core.LeaseSettings;
 import io.quorate.runtime.host.EngineSpec;
 import io.quorate.runtime.host.ReplicaEngine;
+import io.quorate.support.library.Library;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -100,8 +100,7 @@ public final class PaxosEngineProvider implements EngineProvider {
         PaxosConfig config =
                 PaxosSettings.config(context.settings(), context.transport().payloadBytesMax());
         if (!context.initialMembers().contains(context.self())) {
-            throw new ConsensusError.Invalid("node " + context.self() + " is not among the members")
-                    .asException();
+            throw new ConsensusError.Invalid("node " + context.self() + " is not among the members").asException();
         }
         SettingProblem.refuse(problems(context.settings(), context.initialMembers()));
         return new EngineSpec<>(

@@ -58,8 +58,7 @@ final class PaxosSettings {
                         32 << 20,
                         1,
                         GIB,
-                        "The most bytes of values that a leader has open; one larger value is"
-                                + " allowed."),
+                        "The most bytes of values that a leader has open; one larger value is" + " allowed."),
                 Setting.size(
                         BATCH,
                         1 << 20,
@@ -105,8 +104,7 @@ final class PaxosSettings {
                         "The reachable node with the highest priority leads; a node with 0"
                                 + " never does. Each node has its own."),
                 LeaseSettings.leaseReads(
-                        "an accept quorum must have it on, and all nodes the same election"
-                                + " timeout"),
+                        "an accept quorum must have it on, and all nodes the same election" + " timeout"),
                 LeaseSettings.clockError());
     }
 
@@ -121,8 +119,7 @@ final class PaxosSettings {
         if (election.compareTo(settings.duration(HEARTBEAT).multipliedBy(3)) >= 0) {
             return List.of();
         }
-        return List.of(
-                SettingProblem.ofDuration(settings, ELECTION, "at least three times " + HEARTBEAT));
+        return List.of(SettingProblem.ofDuration(settings, ELECTION, "at least three times " + HEARTBEAT));
     }
 
     /** Reports a quorum setting that does not fit the voters. */
@@ -146,9 +143,7 @@ final class PaxosSettings {
         long tick = tick(settings).toNanos();
         long electionTicks = (election.toNanos() + tick - 1) / tick;
         long batchMax =
-                Math.min(
-                        settings.size(BATCH),
-                        Math.min(payloadBytesMax, TransportLimits.CARRIED_BYTES_MAX) / 2);
+                Math.min(settings.size(BATCH), Math.min(payloadBytesMax, TransportLimits.CARRIED_BYTES_MAX) / 2);
         return new PaxosConfig(
                 TICKS_PER_HEARTBEAT,
                 Math.toIntExact(electionTicks),

@@ -23,8 +23,7 @@ class MistakesTest {
 
     private static final Pattern NAMED = Pattern.compile("`([A-Z]\\w+)#(\\w+)`");
     private static final Pattern CLASS = Pattern.compile("`([A-Z]\\w+)`");
-    private static final Pattern CHECK =
-            Pattern.compile("\\b(?:check|violation)\\([^\"]*\"([^\"]+)\"");
+    private static final Pattern CHECK = Pattern.compile("\\b(?:check|violation)\\([^\"]*\"([^\"]+)\"");
     private static final Path CORE = Path.of("src/main/java/io/quorate/paxos/core");
     private static final int RULES = 20;
     private static final int SITUATIONS = 45;
@@ -52,10 +51,9 @@ class MistakesTest {
                 Path sources = module.resolve("src");
                 if (Files.isDirectory(sources)) {
                     try (Stream<Path> files = Files.walk(sources)) {
-                        Path file =
-                                files.filter(path -> path.endsWith(type + ".java"))
-                                        .findFirst()
-                                        .orElse(null);
+                        Path file = files.filter(path -> path.endsWith(type + ".java"))
+                                .findFirst()
+                                .orElse(null);
                         if (file != null) {
                             return Files.readString(file);
                         }
@@ -97,7 +95,8 @@ class MistakesTest {
     private static Map<String, Set<String>> checks() throws IOException {
         Map<String, Set<String>> checks = new TreeMap<>();
         try (Stream<Path> files = Files.list(CORE)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
                 String type = file.getFileName().toString().replace(".java", "");
                 Matcher check = CHECK.matcher(Files.readString(file));
                 while (check.find()) {
@@ -112,12 +111,11 @@ class MistakesTest {
     @Test
     void everyCheckNamesARuleOfTheTable() throws IOException {
         Map<String, Set<String>> expected = new TreeMap<>();
-        table("MISTAKES.md", "Rules")
-                .forEach((rule, cells) -> {
-                    Set<String> classes = new TreeSet<>();
-                    CLASS.matcher(cells.get(1)).results().forEach(one -> classes.add(one.group(1)));
-                    expected.put(rule, classes);
-                });
+        table("MISTAKES.md", "Rules").forEach((rule, cells) -> {
+            Set<String> classes = new TreeSet<>();
+            CLASS.matcher(cells.get(1)).results().forEach(one -> classes.add(one.group(1)));
+            expected.put(rule, classes);
+        });
         assertThat(expected).hasSize(RULES);
         // The first is a condition of settings, the second is checked by the host.
         expected.remove("quorums meet");

@@ -35,8 +35,7 @@ class PaxosCodecPropertiesTest {
                         Arbitraries.of(true, false),
                         Generators.items(),
                         members())
-                .flatAs((n, b, flag, items, members) ->
-                        Arbitraries.of(ofEveryType(n, b, flag, items, members)));
+                .flatAs((n, b, flag, items, members) -> Arbitraries.of(ofEveryType(n, b, flag, items, members)));
     }
 
     private static List<PaxosMessage> ofEveryType(
@@ -44,68 +43,49 @@ class PaxosCodecPropertiesTest {
         long ballot = ballots[0];
         long other = ballots[1];
         int priority = (int) (n[0] % 101);
-        Bytes configuration =
-                n[3] == 0 ? Bytes.EMPTY : Configuration.of(n[3], 0, members, "majority").payload();
-        List<PaxosMessage> all =
-                List.of(
-                        new PaxosMessage.Probe(ballot, n[0]),
-                        new PaxosMessage.ProbeReply(ballot, flag, other, n[0]),
-                        new PaxosMessage.Prepare(ballot, n[0], other),
-                        new PaxosMessage.Promise(
-                                ballot,
-                                n[0],
-                                n[1],
-                                n[2],
-                                n[3],
-                                configuration,
-                                map(
-                                        items,
-                                        item ->
-                                                new PaxosMessage.Report(
-                                                        item.slot(),
-                                                        item.ballot(),
-                                                        item.era(),
-                                                        -n[0],
-                                                        flag))),
-                        new PaxosMessage.Nack(ballot, other),
-                        new PaxosMessage.Fetch(
-                                ballot,
-                                map(
-                                        items,
-                                        item ->
-                                                new PaxosMessage.Wanted(
-                                                        item.slot(), item.ballot()))),
-                        new PaxosMessage.Values(ballot, items),
-                        new PaxosMessage.Accept(
-                                ballot,
-                                n[0],
-                                n[1],
-                                n[2],
-                                map(
-                                        items,
-                                        item ->
-                                                new Item(
-                                                        item.slot(),
-                                                        ballot,
-                                                        item.era(),
-                                                        item.value()))),
-                        new PaxosMessage.Accepted(
-                                ballot,
-                                n[0],
-                                map(items, item -> new PaxosMessage.Range(item.era(), item.slot())),
-                                n[1],
-                                n[2],
-                                flag),
-                        new PaxosMessage.Learn(n[0], n[1]),
-                        new PaxosMessage.Learned(items, n[0]),
-                        new PaxosMessage.SnapshotNote(n[0]),
-                        new PaxosMessage.LeadNow(ballot, flag),
-                        new PaxosMessage.PriorityQuery(ballot, priority),
-                        new PaxosMessage.PriorityReply(ballot, priority),
-                        new PaxosMessage.ReadIndex(-n[0], n[1]),
-                        new PaxosMessage.ReadIndexReply(-n[0], n[1], n[2] - 1),
-                        new PaxosMessage.QuorumRead(-n[0], n[1]),
-                        new PaxosMessage.QuorumReadReply(-n[0], n[1], n[2]));
+        Bytes configuration = n[3] == 0
+                ? Bytes.EMPTY
+                : Configuration.of(n[3], 0, members, "majority").payload();
+        List<PaxosMessage> all = List.of(
+                new PaxosMessage.Probe(ballot, n[0]),
+                new PaxosMessage.ProbeReply(ballot, flag, other, n[0]),
+                new PaxosMessage.Prepare(ballot, n[0], other),
+                new PaxosMessage.Promise(
+                        ballot,
+                        n[0],
+                        n[1],
+                        n[2],
+                        n[3],
+                        configuration,
+                        map(
+                                items,
+                                item -> new PaxosMessage.Report(item.slot(), item.ballot(), item.era(), -n[0], flag))),
+                new PaxosMessage.Nack(ballot, other),
+                new PaxosMessage.Fetch(ballot, map(items, item -> new PaxosMessage.Wanted(item.slot(), item.ballot()))),
+                new PaxosMessage.Values(ballot, items),
+                new PaxosMessage.Accept(
+                        ballot,
+                        n[0],
+                        n[1],
+                        n[2],
+                        map(items, item -> new Item(item.slot(), ballot, item.era(), item.value()))),
+                new PaxosMessage.Accepted(
+                        ballot,
+                        n[0],
+                        map(items, item -> new PaxosMessage.Range(item.era(), item.slot())),
+                        n[1],
+                        n[2],
+                        flag),
+                new PaxosMessage.Learn(n[0], n[1]),
+                new PaxosMessage.Learned(items, n[0]),
+                new PaxosMessage.SnapshotNote(n[0]),
+                new PaxosMessage.LeadNow(ballot, flag),
+                new PaxosMessage.PriorityQuery(ballot, priority),
+                new PaxosMessage.PriorityReply(ballot, priority),
+                new PaxosMessage.ReadIndex(-n[0], n[1]),
+                new PaxosMessage.ReadIndexReply(-n[0], n[1], n[2] - 1),
+                new PaxosMessage.QuorumRead(-n[0], n[1]),
+                new PaxosMessage.QuorumReadReply(-n[0], n[1], n[2]));
         assertThat(all).hasSameSizeAs(PaxosMessage.class.getPermittedSubclasses());
         return all;
     }

@@ -22,67 +22,54 @@ import org.junit.jupiter.api.Test;
 class PaxosCodecTest {
 
     private static final long BALLOT = Ballot.of(7, NodeId.of(3));
-    private static final List<Item> ITEMS =
-            List.of(
-                    new Item(4, BALLOT, 0, Value.command(Bytes.utf8("set"))),
-                    new Item(5, Ballot.of(2, NodeId.of(1)), 0, Value.NOOP),
-                    new Item(9, BALLOT, 7, Value.barrier(BALLOT)));
+    private static final List<Item> ITEMS = List.of(
+            new Item(4, BALLOT, 0, Value.command(Bytes.utf8("set"))),
+            new Item(5, Ballot.of(2, NodeId.of(1)), 0, Value.NOOP),
+            new Item(9, BALLOT, 7, Value.barrier(BALLOT)));
 
-    private static final List<Member> MEMBERS =
-            List.of(
-                    Member.voter(NodeId.of(1), "one:1"),
-                    Member.voter(NodeId.of(2), "two:1"),
-                    Member.voter(NodeId.of(9), "nine:1"),
-                    new Member(NodeId.of(4), "four:1", "four:2", Member.Role.LEARNER));
+    private static final List<Member> MEMBERS = List.of(
+            Member.voter(NodeId.of(1), "one:1"),
+            Member.voter(NodeId.of(2), "two:1"),
+            Member.voter(NodeId.of(9), "nine:1"),
+            new Member(NodeId.of(4), "four:1", "four:2", Member.Role.LEARNER));
 
-    private static final List<PaxosMessage> MESSAGES =
-            List.of(
-                    new PaxosMessage.Probe(BALLOT, 7),
-                    new PaxosMessage.ProbeReply(BALLOT, true, Ballot.NONE, 5),
-                    new PaxosMessage.Prepare(BALLOT, 4),
-                    new PaxosMessage.Promise(
-                            BALLOT,
-                            4,
-                            8,
-                            3,
-                            0,
-                            Bytes.EMPTY,
-                            List.of(new PaxosMessage.Report(4, BALLOT, 0, -5, true))),
-                    new PaxosMessage.Promise(
-                            BALLOT,
-                            4,
-                            8,
-                            3,
+    private static final List<PaxosMessage> MESSAGES = List.of(
+            new PaxosMessage.Probe(BALLOT, 7),
+            new PaxosMessage.ProbeReply(BALLOT, true, Ballot.NONE, 5),
+            new PaxosMessage.Prepare(BALLOT, 4),
+            new PaxosMessage.Promise(
+                    BALLOT, 4, 8, 3, 0, Bytes.EMPTY, List.of(new PaxosMessage.Report(4, BALLOT, 0, -5, true))),
+            new PaxosMessage.Promise(
+                    BALLOT,
+                    4,
+                    8,
+                    3,
+                    2,
+                    Configuration.of(2, 0, MEMBERS, "simple:2,2").payload(),
+                    List.of(new PaxosMessage.Report(4, BALLOT, 2, -5, false))),
+            new PaxosMessage.Learned(
+                    List.of(new Item(
                             2,
-                            Configuration.of(2, 0, MEMBERS, "simple:2,2").payload(),
-                            List.of(new PaxosMessage.Report(4, BALLOT, 2, -5, false))),
-                    new PaxosMessage.Learned(
-                            List.of(
-                                    new Item(
-                                            2,
-                                            BALLOT,
-                                            0,
-                                            Configuration.of(2, 0, MEMBERS, "majority").value())),
-                            9),
-                    new PaxosMessage.Nack(BALLOT, BALLOT + (1 << 16)),
-                    new PaxosMessage.Fetch(BALLOT, List.of(new PaxosMessage.Wanted(4, BALLOT))),
-                    new PaxosMessage.Values(BALLOT, ITEMS),
-                    new PaxosMessage.Accept(BALLOT, 1, 2, 3, List.of(ITEMS.get(0), ITEMS.get(2))),
-                    new PaxosMessage.Accepted(
                             BALLOT,
-                            6,
-                            List.of(new PaxosMessage.Range(1, 3), new PaxosMessage.Range(5, 5)),
-                            4),
-                    new PaxosMessage.Learn(4, 9),
-                    new PaxosMessage.Learned(ITEMS, 9),
-                    new PaxosMessage.SnapshotNote(9),
-                    new PaxosMessage.LeadNow(BALLOT, true),
-                    new PaxosMessage.PriorityQuery(BALLOT, 0),
-                    new PaxosMessage.PriorityReply(BALLOT, 100),
-                    new PaxosMessage.ReadIndex(-8, 1),
-                    new PaxosMessage.ReadIndexReply(-8, 1, -1),
-                    new PaxosMessage.QuorumRead(-8, 1),
-                    new PaxosMessage.QuorumReadReply(-8, 1, 12));
+                            0,
+                            Configuration.of(2, 0, MEMBERS, "majority").value())),
+                    9),
+            new PaxosMessage.Nack(BALLOT, BALLOT + (1 << 16)),
+            new PaxosMessage.Fetch(BALLOT, List.of(new PaxosMessage.Wanted(4, BALLOT))),
+            new PaxosMessage.Values(BALLOT, ITEMS),
+            new PaxosMessage.Accept(BALLOT, 1, 2, 3, List.of(ITEMS.get(0), ITEMS.get(2))),
+            new PaxosMessage.Accepted(
+                    BALLOT, 6, List.of(new PaxosMessage.Range(1, 3), new PaxosMessage.Range(5, 5)), 4),
+            new PaxosMessage.Learn(4, 9),
+            new PaxosMessage.Learned(ITEMS, 9),
+            new PaxosMessage.SnapshotNote(9),
+            new PaxosMessage.LeadNow(BALLOT, true),
+            new PaxosMessage.PriorityQuery(BALLOT, 0),
+            new PaxosMessage.PriorityReply(BALLOT, 100),
+            new PaxosMessage.ReadIndex(-8, 1),
+            new PaxosMessage.ReadIndexReply(-8, 1, -1),
+            new PaxosMessage.QuorumRead(-8, 1),
+            new PaxosMessage.QuorumReadReply(-8, 1, 12));
 
     private final PaxosCodec codec = new PaxosCodec();
 
@@ -118,12 +105,11 @@ class PaxosCodecTest {
         AcceptBody.Builder body =
                 AcceptBody.newBuilder().setBallot(BALLOT).setSeq(1).setBase(2).setCommitted(300);
         for (Item item : items) {
-            body.addItems(
-                    ItemBody.newBuilder()
-                            .setSlot(item.slot())
-                            .setKind(item.value().kind().code())
-                            .setPayload(ByteString.copyFrom(item.value().payload().asByteBuffer()))
-                            .setEra(item.era()));
+            body.addItems(ItemBody.newBuilder()
+                    .setSlot(item.slot())
+                    .setKind(item.value().kind().code())
+                    .setPayload(ByteString.copyFrom(item.value().payload().asByteBuffer()))
+                    .setEra(item.era()));
         }
         Bytes written = codec.encode(new PaxosMessage.Accept(BALLOT, 1, 2, 300, items));
         assertThat(written.slice(1, written.size()).toByteArray())
@@ -137,10 +123,8 @@ class PaxosCodecTest {
         assertThatThrownBy(() -> codec.decode(Bytes.copyOf(bytes)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("format 2");
-        assertThatThrownBy(() -> codec.decode(Bytes.EMPTY))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> codec.decode(Bytes.copyOf(new byte[] {1})))
-                .hasMessageContaining("no known kind");
+        assertThatThrownBy(() -> codec.decode(Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> codec.decode(Bytes.copyOf(new byte[] {1}))).hasMessageContaining("no known kind");
     }
 
     @Test

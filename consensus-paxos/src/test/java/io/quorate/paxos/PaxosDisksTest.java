@@ -42,14 +42,14 @@ class PaxosDisksTest {
 
     private static final long FOREIGN_ROUND = 900_000;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final FailingStorage storage = new FailingStorage();
     private final List<String> commands = new ArrayList<>();
 
     /** As {@link PaxosWorld}, on disks that fail. */
-    private record World(PaxosWorld world, FailingStorage storage, String segmentBytes)
-            implements EngineWorld {
+    private record World(PaxosWorld world, FailingStorage storage, String segmentBytes) implements EngineWorld {
 
         @Override
         public EngineProvider engines() {
@@ -93,8 +93,7 @@ class PaxosDisksTest {
     }
 
     private EngineCluster cluster() {
-        return new EngineCluster(new World(new PaxosWorld("wal"), storage, "8MiB"), directory, 3)
-                .startAll();
+        return new EngineCluster(new World(new PaxosWorld("wal"), storage, "8MiB"), directory, 3).startAll();
     }
 
     @Test
@@ -126,17 +125,18 @@ class PaxosDisksTest {
 
     private static NodeId follower(EngineCluster cluster) {
         NodeId leader = cluster.awaitLeader();
-        return cluster.ids().stream().filter(id -> !id.equals(leader)).findFirst().orElseThrow();
+        return cluster.ids().stream()
+                .filter(id -> !id.equals(leader))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void awaitFailure(EngineCluster cluster, NodeId id) {
         awaitFailure(cluster, id, ConsensusError.StorageFailed.class);
     }
 
-    private static void awaitFailure(
-            EngineCluster cluster, NodeId id, Class<? extends ConsensusError> why) {
-        cluster.await(
-                "node " + id + " to stop", () -> status(cluster, id).health() != Health.RUNNING);
+    private static void awaitFailure(EngineCluster cluster, NodeId id, Class<? extends ConsensusError> why) {
+        cluster.await("node " + id + " to stop", () -> status(cluster, id).health() != Health.RUNNING);
         assertThat(status(cluster, id).health()).isEqualTo(Health.FAILED);
         assertThat(status(cluster, id).leading()).isFalse();
         assertThat(status(cluster, id).failure()).containsInstanceOf(why);
@@ -200,9 +200,7 @@ class PaxosDisksTest {
         ConsensusEngine engine = cluster.node(id).engine();
         cluster.await(
                 "node " + id + " to be answered",
-                () ->
-                        engine.read(ReadMode.LINEARIZABLE).toCompletableFuture().join()
-                                instanceof ReadResult.Ready);
+                () -> engine.read(ReadMode.LINEARIZABLE).toCompletableFuture().join() instanceof ReadResult.Ready);
     }
 
     private static void assertAmnesiaAtStart(EngineCluster cluster, NodeId id) {
@@ -311,18 +309,10 @@ class PaxosDisksTest {
             NodeId from = follower(cluster);
             Prepare prepare = new Prepare(Ballot.of(FOREIGN_ROUND, from), 1);
             Envelope foreign =
-                    new Envelope(
-                            new ClusterId("another"),
-                            0,
-                            0,
-                            from,
-                            target,
-                            0,
-                            new PaxosCodec().encode(prepare));
+                    new Envelope(new ClusterId("another"), 0, 0, from, target, 0, new PaxosCodec().encode(prepare));
             long before = dropped(cluster, target);
             cluster.await(
-                    "the message to leave",
-                    () -> cluster.node(from).transport().send(Channel.MESSAGES, foreign));
+                    "the message to leave", () -> cluster.node(from).transport().send(Channel.MESSAGES, foreign));
             cluster.await("it to be dropped", () -> dropped(cluster, target) > before);
             decide(cluster, "after it");
             assertThat(status(cluster, target).epoch()).isLessThan(Ballot.of(FOREIGN_ROUND, from));

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes and decodes {@code AppendEntries} in its Protobuf wire format, by hand, to avoid copying
- * the entries into Protobuf's objects.
+ * Encodes and decodes {@code AppendEntries} in its Protobuf wire format, by hand, to avoid copying the entries into
+ * Protobuf's objects.
  */
 final class AppendWire {
 
@@ -37,8 +37,7 @@ final class AppendWire {
     /** Encodes {@code version}, followed by an envelope that contains the message. */
     static Bytes encode(byte version, AppendEntries append) {
         int content = contentBytes(append);
-        byte[] envelope =
-                new byte[1 + lengthBytes(RaftEnvelope.APPEND_ENTRIES_FIELD_NUMBER, content)];
+        byte[] envelope = new byte[1 + lengthBytes(RaftEnvelope.APPEND_ENTRIES_FIELD_NUMBER, content)];
         envelope[0] = version;
         CodedOutputStream out = CodedOutputStream.newInstance(envelope, 1, envelope.length - 1);
         try {
@@ -67,18 +66,15 @@ final class AppendWire {
     }
 
     private static int contentBytes(AppendEntries append) {
-        int bytes =
-                numberBytes(AppendRequest.TERM_FIELD_NUMBER, append.term())
-                        + numberBytes(
-                                AppendRequest.PREV_LOG_INDEX_FIELD_NUMBER, append.prevLogIndex())
-                        + numberBytes(
-                                AppendRequest.PREV_LOG_TERM_FIELD_NUMBER, append.prevLogTerm())
-                        + numberBytes(
-                                AppendRequest.LEADER_COMMIT_FIELD_NUMBER, append.leaderCommit())
-                        + numberBytes(AppendRequest.SESSION_FIELD_NUMBER, append.session())
-                        + numberBytes(AppendRequest.SEQUENCE_FIELD_NUMBER, append.sequence());
+        int bytes = numberBytes(AppendRequest.TERM_FIELD_NUMBER, append.term())
+                + numberBytes(AppendRequest.PREV_LOG_INDEX_FIELD_NUMBER, append.prevLogIndex())
+                + numberBytes(AppendRequest.PREV_LOG_TERM_FIELD_NUMBER, append.prevLogTerm())
+                + numberBytes(AppendRequest.LEADER_COMMIT_FIELD_NUMBER, append.leaderCommit())
+                + numberBytes(AppendRequest.SESSION_FIELD_NUMBER, append.session())
+                + numberBytes(AppendRequest.SEQUENCE_FIELD_NUMBER, append.sequence());
         for (Entry entry : append.entries()) {
-            int all = lengthBytes(AppendRequest.ENTRIES_FIELD_NUMBER, entry.encoded().size());
+            int all = lengthBytes(
+                    AppendRequest.ENTRIES_FIELD_NUMBER, entry.encoded().size());
             bytes = Math.addExact(bytes, all);
         }
         return bytes;
@@ -86,9 +82,7 @@ final class AppendWire {
 
     /** The size of a field with {@code size} bytes of content, its tag and its length. */
     private static int lengthBytes(int field, int size) {
-        return CodedOutputStream.computeTagSize(field)
-                + CodedOutputStream.computeUInt32SizeNoTag(size)
-                + size;
+        return CodedOutputStream.computeTagSize(field) + CodedOutputStream.computeUInt32SizeNoTag(size) + size;
     }
 
     private static int numberBytes(int field, long value) {
@@ -103,10 +97,7 @@ final class AppendWire {
 
     // ---- decoding ----
 
-    /**
-     * Whether {@code envelope}, from {@code start} on, contains an {@code AppendEntries} and
-     * nothing else.
-     */
+    /** Whether {@code envelope}, from {@code start} on, contains an {@code AppendEntries} and nothing else. */
     static boolean isAppend(byte[] envelope, int start) throws IOException {
         if (start == envelope.length || envelope[start] != BODY_TAG) {
             return false;
@@ -116,8 +107,7 @@ final class AppendWire {
     }
 
     private static CodedInputStream body(byte[] envelope, int start) throws IOException {
-        CodedInputStream in =
-                CodedInputStream.newInstance(envelope, start, envelope.length - start);
+        CodedInputStream in = CodedInputStream.newInstance(envelope, start, envelope.length - start);
         in.readTag();
         return in;
     }

@@ -23,9 +23,7 @@ import io.quorate.raft.v1.VoteRequest;
 import io.quorate.runtime.core.Priority;
 import java.io.IOException;
 
-/**
- * Decodes and validates the messages of {@link RaftEncoder}. It does not trust the peer's bytes.
- */
+/** Decodes and validates the messages of {@link RaftEncoder}. It does not trust the peer's bytes. */
 final class RaftDecoder {
 
     /** Terms, indexes and counters are at most this, so that sums never overflow. */
@@ -50,9 +48,7 @@ final class RaftDecoder {
             if (AppendWire.isAppend(array, 1)) {
                 return AppendWire.decode(array, 1);
             }
-            return message(
-                    RaftEnvelope.parseFrom(
-                            CodedInputStream.newInstance(array, 1, array.length - 1)));
+            return message(RaftEnvelope.parseFrom(CodedInputStream.newInstance(array, 1, array.length - 1)));
         } catch (IOException e) {
             throw new IllegalArgumentException("no message: " + e.getMessage(), e);
         }
@@ -70,14 +66,13 @@ final class RaftDecoder {
                 VoteReply reply = envelope.getRequestVoteReply();
                 yield new RequestVoteReply(number(reply.getTerm()), reply.getVoteGranted());
             }
-            case APPEND_ENTRIES ->
-                    throw new IllegalArgumentException("entries, and something beside them");
+            case APPEND_ENTRIES -> throw new IllegalArgumentException("entries, and something beside them");
             case APPEND_ENTRIES_REPLY -> appendReply(envelope.getAppendEntriesReply());
             case INSTALL_SNAPSHOT -> install(envelope.getInstallSnapshot());
             case TIMEOUT_NOW ->
-                    new TimeoutNow(
-                            number(envelope.getTimeoutNow().getTerm()),
-                            !envelope.getTimeoutNow().getAutomatic());
+                new TimeoutNow(
+                        number(envelope.getTimeoutNow().getTerm()),
+                        !envelope.getTimeoutNow().getAutomatic());
             case READ_INDEX -> readIndex(envelope.getReadIndex());
             case READ_INDEX_REPLY -> readIndexReply(envelope.getReadIndexReply());
             case BODY_NOT_SET -> throw new IllegalArgumentException("a message of no known kind");
@@ -86,9 +81,7 @@ final class RaftDecoder {
 
     private static PreVote preVote(PreVoteRequest request) {
         return new PreVote(
-                number(request.getTerm()),
-                number(request.getLastLogIndex()),
-                number(request.getLastLogTerm()));
+                number(request.getTerm()), number(request.getLastLogIndex()), number(request.getLastLogTerm()));
     }
 
     private static RequestVote requestVote(VoteRequest request) {
@@ -115,22 +108,18 @@ final class RaftDecoder {
 
     private static int priority(int priority) {
         if (priority < 0 || priority > Priority.MAX) {
-            throw new IllegalArgumentException(
-                    "priority " + Integer.toUnsignedString(priority) + " is out of range");
+            throw new IllegalArgumentException("priority " + Integer.toUnsignedString(priority) + " is out of range");
         }
         return priority;
     }
 
     private static InstallSnapshot install(SnapshotOffer offer) {
         return new InstallSnapshot(
-                number(offer.getTerm()),
-                number(offer.getLastIncludedIndex()),
-                number(offer.getLastIncludedTerm()));
+                number(offer.getTerm()), number(offer.getLastIncludedIndex()), number(offer.getLastIncludedTerm()));
     }
 
     private static ReadIndex readIndex(ReadIndexRequest request) {
-        return new ReadIndex(
-                number(request.getTerm()), number(request.getBootCount()), number(request.getId()));
+        return new ReadIndex(number(request.getTerm()), number(request.getBootCount()), number(request.getId()));
     }
 
     private static ReadIndexReply readIndexReply(ReadIndexResponse reply) {
@@ -144,8 +133,7 @@ final class RaftDecoder {
 
     static long number(long number) {
         if (number < 0 || number > NUMBER_MAX) {
-            throw new IllegalArgumentException(
-                    "number " + Long.toUnsignedString(number) + " is out of range");
+            throw new IllegalArgumentException("number " + Long.toUnsignedString(number) + " is out of range");
         }
         return number;
     }

@@ -46,39 +46,31 @@ final class RaftEncoder implements RaftMessage.Encoder {
 
     @Override
     public Bytes encode(PreVote message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setPreVote(
-                                PreVoteRequest.newBuilder()
-                                        .setTerm(message.term())
-                                        .setLastLogIndex(message.lastLogIndex())
-                                        .setLastLogTerm(message.lastLogTerm())));
+        return bytes(RaftEnvelope.newBuilder()
+                .setPreVote(PreVoteRequest.newBuilder()
+                        .setTerm(message.term())
+                        .setLastLogIndex(message.lastLogIndex())
+                        .setLastLogTerm(message.lastLogTerm())));
     }
 
     @Override
     public Bytes encode(PreVoteReply message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setPreVoteReply(vote(message.term(), message.voteGranted())));
+        return bytes(RaftEnvelope.newBuilder().setPreVoteReply(vote(message.term(), message.voteGranted())));
     }
 
     @Override
     public Bytes encode(RequestVote message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setRequestVote(
-                                VoteRequest.newBuilder()
-                                        .setTerm(message.term())
-                                        .setLastLogIndex(message.lastLogIndex())
-                                        .setLastLogTerm(message.lastLogTerm())
-                                        .setTransfer(message.transfer())));
+        return bytes(RaftEnvelope.newBuilder()
+                .setRequestVote(VoteRequest.newBuilder()
+                        .setTerm(message.term())
+                        .setLastLogIndex(message.lastLogIndex())
+                        .setLastLogTerm(message.lastLogTerm())
+                        .setTransfer(message.transfer())));
     }
 
     @Override
     public Bytes encode(RequestVoteReply message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setRequestVoteReply(vote(message.term(), message.voteGranted())));
+        return bytes(RaftEnvelope.newBuilder().setRequestVoteReply(vote(message.term(), message.voteGranted())));
     }
 
     @Override
@@ -88,17 +80,16 @@ final class RaftEncoder implements RaftMessage.Encoder {
 
     @Override
     public Bytes encode(AppendEntriesReply message) {
-        AppendReply.Builder reply =
-                AppendReply.newBuilder()
-                        .setTerm(message.term())
-                        .setSuccess(message.success())
-                        .setPrevLogIndex(message.prevLogIndex())
-                        .setMatchIndex(message.matchIndex())
-                        .setConflictIndex(message.conflictIndex())
-                        .setConflictTerm(message.conflictTerm())
-                        .setSession(message.session())
-                        .setSequence(message.sequence())
-                        .setPromiseMillis(message.promiseMillis());
+        AppendReply.Builder reply = AppendReply.newBuilder()
+                .setTerm(message.term())
+                .setSuccess(message.success())
+                .setPrevLogIndex(message.prevLogIndex())
+                .setMatchIndex(message.matchIndex())
+                .setConflictIndex(message.conflictIndex())
+                .setConflictTerm(message.conflictTerm())
+                .setSession(message.session())
+                .setSequence(message.sequence())
+                .setPromiseMillis(message.promiseMillis());
         if (message.priority() != AppendEntriesReply.NO_CLAIM) {
             reply.setPriority(message.priority());
         }
@@ -107,46 +98,37 @@ final class RaftEncoder implements RaftMessage.Encoder {
 
     @Override
     public Bytes encode(InstallSnapshot message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setInstallSnapshot(
-                                SnapshotOffer.newBuilder()
-                                        .setTerm(message.term())
-                                        .setLastIncludedIndex(message.lastIncludedIndex())
-                                        .setLastIncludedTerm(message.lastIncludedTerm())));
+        return bytes(RaftEnvelope.newBuilder()
+                .setInstallSnapshot(SnapshotOffer.newBuilder()
+                        .setTerm(message.term())
+                        .setLastIncludedIndex(message.lastIncludedIndex())
+                        .setLastIncludedTerm(message.lastIncludedTerm())));
     }
 
     @Override
     public Bytes encode(TimeoutNow message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setTimeoutNow(
-                                TimeoutNowRequest.newBuilder()
-                                        .setTerm(message.term())
-                                        .setAutomatic(!message.requested())));
+        return bytes(RaftEnvelope.newBuilder()
+                .setTimeoutNow(
+                        TimeoutNowRequest.newBuilder().setTerm(message.term()).setAutomatic(!message.requested())));
     }
 
     @Override
     public Bytes encode(ReadIndex message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setReadIndex(
-                                ReadIndexRequest.newBuilder()
-                                        .setTerm(message.term())
-                                        .setBootCount(message.bootCount())
-                                        .setId(message.id())));
+        return bytes(RaftEnvelope.newBuilder()
+                .setReadIndex(ReadIndexRequest.newBuilder()
+                        .setTerm(message.term())
+                        .setBootCount(message.bootCount())
+                        .setId(message.id())));
     }
 
     @Override
     public Bytes encode(ReadIndexReply message) {
-        return bytes(
-                RaftEnvelope.newBuilder()
-                        .setReadIndexReply(
-                                ReadIndexResponse.newBuilder()
-                                        .setTerm(message.term())
-                                        .setBootCount(message.bootCount())
-                                        .setId(message.id())
-                                        .setConfirmed(message.confirmed())
-                                        .setIndex(message.index())));
+        return bytes(RaftEnvelope.newBuilder()
+                .setReadIndexReply(ReadIndexResponse.newBuilder()
+                        .setTerm(message.term())
+                        .setBootCount(message.bootCount())
+                        .setId(message.id())
+                        .setConfirmed(message.confirmed())
+                        .setIndex(message.index())));
     }
 }

@@ -12,7 +12,6 @@ import io.quorate.api.RecordSummary;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
-import io.quorate.support.library.Library;
 import io.quorate.raft.core.NewGroup;
 import io.quorate.raft.core.RaftConfig;
 import io.quorate.raft.core.RaftCore;
@@ -23,6 +22,7 @@ import io.quorate.raft.v1.RaftEnvelope;
 import io.quorate.runtime.core.LeaseSettings;
 import io.quorate.runtime.host.EngineSpec;
 import io.quorate.runtime.host.ReplicaEngine;
+import io.quorate.support.library.Library;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -82,8 +82,7 @@ public final class RaftEngineProvider implements EngineProvider {
 
     @Override
     public List<SettingProblem> problems(Settings settings, Membership members) {
-        return Library.protobufProblem(name(), members, () -> RaftEnvelope.getDefaultInstance())
-                .stream()
+        return Library.protobufProblem(name(), members, () -> RaftEnvelope.getDefaultInstance()).stream()
                 .toList();
     }
 

@@ -53,14 +53,8 @@ final class RaftSettings {
                         500,
                         25,
                         60_000,
-                        "The shortest wait for a leader before an election; at least"
-                                + " five heartbeats."),
-                duration(
-                        ELECTION_MAX,
-                        1_000,
-                        26,
-                        120_000,
-                        "The longest wait for a leader before an election."),
+                        "The shortest wait for a leader before an election; at least" + " five heartbeats."),
+                duration(ELECTION_MAX, 1_000, 26, 120_000, "The longest wait for a leader before an election."),
                 duration(
                         STALL,
                         DiskProgress.STALL_TIMEOUT.toMillis(),
@@ -68,17 +62,9 @@ final class RaftSettings {
                         600_000,
                         "How long a node keeps leading, or answering heartbeats, while its disk"
                                 + " makes no progress."),
-                Setting.bool(
-                        PRE_VOTE,
-                        true,
-                        "Whether a node checks that it could win before it starts an election."),
-                Setting.bool(
-                        CHECK_QUORUM,
-                        true,
-                        "Whether a leader steps down when it loses contact with a majority."),
-                LeaseSettings.leaseReads(
-                        "a majority must have it on, and all nodes the same"
-                                + " election timeouts"),
+                Setting.bool(PRE_VOTE, true, "Whether a node checks that it could win before it starts an election."),
+                Setting.bool(CHECK_QUORUM, true, "Whether a leader steps down when it loses contact with a majority."),
+                LeaseSettings.leaseReads("a majority must have it on, and all nodes the same" + " election timeouts"),
                 LeaseSettings.clockError(),
                 Setting.number(
                         PRIORITY,
@@ -93,25 +79,14 @@ final class RaftSettings {
                         1,
                         64 << 20,
                         "How many bytes of entries one message has, unless one entry is larger. At most half of the transport's payload limit is used: 4 MiB in a server."),
-                Setting.number(
-                        INFLIGHT_MESSAGES,
-                        256,
-                        1,
-                        65_536,
-                        "The most messages in flight to one peer."),
-                Setting.size(
-                        INFLIGHT_BYTES,
-                        16 << 20,
-                        1,
-                        GIB,
-                        "The most bytes of entries in flight to one peer."),
+                Setting.number(INFLIGHT_MESSAGES, 256, 1, 65_536, "The most messages in flight to one peer."),
+                Setting.size(INFLIGHT_BYTES, 16 << 20, 1, GIB, "The most bytes of entries in flight to one peer."),
                 Setting.size(
                         UNCOMMITTED_BYTES,
                         64 << 20,
                         1,
                         4 * GIB,
-                        "The most bytes of entries that are not committed; a leader refuses"
-                                + " more."),
+                        "The most bytes of entries that are not committed; a leader refuses" + " more."),
                 Setting.size(
                         CACHE_BYTES,
                         32 << 20,
@@ -140,13 +115,11 @@ final class RaftSettings {
                         10_000,
                         0,
                         1_000_000_000,
-                        "How many entries stay behind a snapshot, for peers a little behind; 32 MiB"
-                                + " at most."),
+                        "How many entries stay behind a snapshot, for peers a little behind; 32 MiB" + " at most."),
                 CatchUpLog.setting());
     }
 
-    private static Setting duration(
-            String key, long millis, long minMillis, long maxMillis, String description) {
+    private static Setting duration(String key, long millis, long minMillis, long maxMillis, String description) {
         return Setting.duration(
                 key,
                 Duration.ofMillis(millis),
@@ -168,13 +141,10 @@ final class RaftSettings {
         Duration stall = settings.duration(STALL);
         List<SettingProblem> problems = new ArrayList<>();
         if (electionMin.compareTo(fiveBeats) < 0) {
-            problems.add(
-                    SettingProblem.ofDuration(
-                            settings, ELECTION_MIN, "at least five times " + HEARTBEAT));
+            problems.add(SettingProblem.ofDuration(settings, ELECTION_MIN, "at least five times " + HEARTBEAT));
         }
         if (electionMax.compareTo(electionMin) <= 0) {
-            problems.add(
-                    SettingProblem.ofDuration(settings, ELECTION_MAX, "more than " + ELECTION_MIN));
+            problems.add(SettingProblem.ofDuration(settings, ELECTION_MAX, "more than " + ELECTION_MIN));
         }
         if (stall.compareTo(electionMax) <= 0) {
             problems.add(SettingProblem.ofDuration(settings, STALL, "more than " + ELECTION_MAX));
@@ -190,9 +160,7 @@ final class RaftSettings {
     static RaftConfig config(Settings settings, int payloadBytesMax) {
         SettingProblem.refuse(problems(settings));
         long batchMax =
-                Math.min(
-                        settings.size(BATCH),
-                        Math.min(payloadBytesMax, TransportLimits.CARRIED_BYTES_MAX) / 2);
+                Math.min(settings.size(BATCH), Math.min(payloadBytesMax, TransportLimits.CARRIED_BYTES_MAX) / 2);
         // Timeouts that differ by less than a tick keep their order.
         int electionMin = ticks(ELECTION_MIN, settings);
         int electionMax = Math.max(electionMin + 1, ticks(ELECTION_MAX, settings));

@@ -41,16 +41,7 @@ class RaftCodecPropertiesTest {
                 new RaftMessage.RequestVoteReply(n[0], flag),
                 appendEntries(n, commands),
                 new RaftMessage.AppendEntriesReply(
-                        n[0],
-                        flag,
-                        n[1],
-                        n[2],
-                        n[3],
-                        n[4],
-                        n[5],
-                        n[6],
-                        n[7],
-                        (int) (n[7] % 102) - 1),
+                        n[0], flag, n[1], n[2], n[3], n[4], n[5], n[6], n[7], (int) (n[7] % 102) - 1),
                 new RaftMessage.InstallSnapshot(n[0], n[1], n[2]),
                 new RaftMessage.TimeoutNow(n[0], flag),
                 new RaftMessage.ReadIndex(n[0], n[1], n[2]),
@@ -66,8 +57,7 @@ class RaftCodecPropertiesTest {
             head.putLong(previous + entries.size() + 1).putLong(term);
             entries.add(Entry.decode(Bytes.wrap(head.array()).concat(command)));
         }
-        return new RaftMessage.AppendEntries(
-                term, previous, Math.min(term, n[2]), n[3], entries, n[4], n[5]);
+        return new RaftMessage.AppendEntries(term, previous, Math.min(term, n[2]), n[3], entries, n[4], n[5]);
     }
 
     @Provide

@@ -20,29 +20,27 @@ import org.junit.jupiter.api.Test;
 class RaftCodecTest {
 
     private static final RaftMessage.AppendEntries ENTRIES =
-            new RaftMessage.AppendEntries(
-                    9, 300, 7, 299, List.of(entry(301, 8, 5), entry(302, 9, 200)), 1, 1L << 40);
+            new RaftMessage.AppendEntries(9, 300, 7, 299, List.of(entry(301, 8, 5), entry(302, 9, 200)), 1, 1L << 40);
 
-    private static final List<RaftMessage> MESSAGES =
-            List.of(
-                    new RaftMessage.PreVote(3, 2, 1),
-                    new RaftMessage.PreVoteReply(3, true),
-                    new RaftMessage.RequestVote(3, 2, 1, true),
-                    new RaftMessage.RequestVoteReply(3, false),
-                    new RaftMessage.AppendEntries(3, 2, 1, 2, List.of(), 4, 5),
-                    ENTRIES,
-                    new RaftMessage.AppendEntriesReply(3, false, 2, 0, 1, 1, 4, 5, 6),
-                    new RaftMessage.InstallSnapshot(3, 2, 1),
-                    new RaftMessage.TimeoutNow(3),
-                    new RaftMessage.ReadIndex(3, 2, 1),
-                    new RaftMessage.ReadIndexReply(3, 2, 1, true, 9));
+    private static final List<RaftMessage> MESSAGES = List.of(
+            new RaftMessage.PreVote(3, 2, 1),
+            new RaftMessage.PreVoteReply(3, true),
+            new RaftMessage.RequestVote(3, 2, 1, true),
+            new RaftMessage.RequestVoteReply(3, false),
+            new RaftMessage.AppendEntries(3, 2, 1, 2, List.of(), 4, 5),
+            ENTRIES,
+            new RaftMessage.AppendEntriesReply(3, false, 2, 0, 1, 1, 4, 5, 6),
+            new RaftMessage.InstallSnapshot(3, 2, 1),
+            new RaftMessage.TimeoutNow(3),
+            new RaftMessage.ReadIndex(3, 2, 1),
+            new RaftMessage.ReadIndexReply(3, 2, 1, true, 9));
 
     private final RaftCodec codec = new RaftCodec();
 
     private static Entry entry(long index, long term, int commandBytes) {
         ByteBuffer bytes = ByteBuffer.allocate(18 + commandBytes);
-        return Entry.decode(
-                Bytes.wrap(bytes.put((byte) 1).putLong(index).putLong(term).put((byte) 0).array()));
+        return Entry.decode(Bytes.wrap(
+                bytes.put((byte) 1).putLong(index).putLong(term).put((byte) 0).array()));
     }
 
     @Test
@@ -57,12 +55,10 @@ class RaftCodecTest {
     // It leaves out that very constant.
     @SuppressWarnings("ReferenceEquality")
     void theBytesOfEveryMessageStayAsTheyAre() {
-        List<String> bytes =
-                MESSAGES.stream()
-                        .filter(message -> message != ENTRIES)
-                        .map(message ->
-                                HexFormat.of().formatHex(codec.encode(message).toByteArray()))
-                        .toList();
+        List<String> bytes = MESSAGES.stream()
+                .filter(message -> message != ENTRIES)
+                .map(message -> HexFormat.of().formatHex(codec.encode(message).toByteArray()))
+                .toList();
         assertThat(bytes)
                 .containsExactly(
                         "010a06080310021801",
@@ -113,7 +109,8 @@ class RaftCodecTest {
     void entriesAreWrittenAsProtobufDoes() {
         byte[] bytes = codec.encode(ENTRIES).toByteArray();
         AppendRequest request = request().build();
-        byte[] expected = RaftEnvelope.newBuilder().setAppendEntries(request).build().toByteArray();
+        byte[] expected =
+                RaftEnvelope.newBuilder().setAppendEntries(request).build().toByteArray();
         assertThat(Arrays.copyOfRange(bytes, 1, bytes.length)).isEqualTo(expected);
     }
 
@@ -136,18 +133,19 @@ class RaftCodecTest {
 
     @Test
     void fieldsOfALaterVersionAreSkipped() {
-        UnknownFieldSet later =
-                UnknownFieldSet.newBuilder()
-                        .addField(40, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
-                        .addField(
-                                41,
-                                UnknownFieldSet.Field.newBuilder()
-                                        .addLengthDelimited(ByteString.copyFromUtf8("later"))
-                                        .build())
-                        .build();
+        UnknownFieldSet later = UnknownFieldSet.newBuilder()
+                .addField(40, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
+                .addField(
+                        41,
+                        UnknownFieldSet.Field.newBuilder()
+                                .addLengthDelimited(ByteString.copyFromUtf8("later"))
+                                .build())
+                .build();
         AppendRequest request = request().setUnknownFields(later).build();
-        byte[] body = RaftEnvelope.newBuilder().setAppendEntries(request).build().toByteArray();
-        ByteBuffer message = ByteBuffer.allocate(1 + body.length).put(RaftCodec.VERSION).put(body);
+        byte[] body =
+                RaftEnvelope.newBuilder().setAppendEntries(request).build().toByteArray();
+        ByteBuffer message =
+                ByteBuffer.allocate(1 + body.length).put(RaftCodec.VERSION).put(body);
         assertThat(codec.decode(Bytes.wrap(message.array()))).isEqualTo(ENTRIES);
     }
 

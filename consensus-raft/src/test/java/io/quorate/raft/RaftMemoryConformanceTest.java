@@ -13,12 +13,11 @@ class RaftMemoryConformanceTest extends EngineTck {
         return true;
     }
 
-    static final Map<String, String> QUICK =
-            Map.of(
-                    "heartbeat_interval", "50ms",
-                    "election_timeout_min", "300ms",
-                    "election_timeout_max", "600ms",
-                    "kept_entries", "2");
+    static final Map<String, String> QUICK = Map.of(
+            "heartbeat_interval", "50ms",
+            "election_timeout_min", "300ms",
+            "election_timeout_max", "600ms",
+            "kept_entries", "2");
 
     @Override
     protected EngineWorld world() {

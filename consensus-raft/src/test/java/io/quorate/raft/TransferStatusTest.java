@@ -14,14 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TransferStatusTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** The callback runs on the replica's loop, before anything else can refresh the status. */
     @Test
     void theStatusNamesTheNewLeaderWhenATransferCompletes() {
-        InMemoryWorld world =
-                new InMemoryWorld(
-                        new RaftEngineProvider(), RaftMemoryConformanceTest.QUICK, "memory");
+        InMemoryWorld world = new InMemoryWorld(new RaftEngineProvider(), RaftMemoryConformanceTest.QUICK, "memory");
         try (EngineCluster cluster = new EngineCluster(world, directory, 3).startAll()) {
             cluster.await("a transfer to complete", () -> transfers(cluster));
         }
@@ -32,12 +31,11 @@ class TransferStatusTest {
         NodeId leader = cluster.awaitLeader();
         NodeId target = NodeId.of(leader.value() % 3 + 1);
         ConsensusEngine engine = cluster.node(leader).engine();
-        Optional<EngineStatus> status =
-                engine.transferLeadership(target)
-                        .thenApply(done -> Optional.of(engine.status()))
-                        .exceptionally(failure -> Optional.empty())
-                        .toCompletableFuture()
-                        .join();
+        Optional<EngineStatus> status = engine.transferLeadership(target)
+                .thenApply(done -> Optional.of(engine.status()))
+                .exceptionally(failure -> Optional.empty())
+                .toCompletableFuture()
+                .join();
         status.ifPresent(then -> assertThat(then.leader()).contains(target));
         return status.isPresent();
     }

@@ -33,7 +33,9 @@ class AdvertisingTest {
 
     private static final List<NodeId> IDS = List.of(NodeId.of(1), NodeId.of(2), NodeId.of(3));
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final TreeMap<Integer, Node> nodes = new TreeMap<>();
 
     @AfterEach
@@ -43,22 +45,18 @@ class AdvertisingTest {
 
     /** No config has the RESP address of another node. */
     private void start(String engine) throws IOException {
-        String toml =
-                new LocalClusterConfig("test", engine, "inmemory", "memory", "memory", 3)
-                        .toml(directory)
-                        .replaceAll("resp_address = .*\n", "");
+        String toml = new LocalClusterConfig("test", engine, "inmemory", "memory", "memory", 3)
+                .toml(directory)
+                .replaceAll("resp_address = .*\n", "");
         for (NodeId id : IDS) {
             nodes.put(
                     id.value(),
-                    Node.start(
-                            NodeConfigs.of(
-                                    LocalClusterConfig.read(
-                                            directory.resolve("quorate.toml"),
-                                            toml,
-                                            List.of(
-                                                    "server.resp_listen=localhost:0",
-                                                    "server.admin=local")),
-                                    id)));
+                    Node.start(NodeConfigs.of(
+                            LocalClusterConfig.read(
+                                    directory.resolve("quorate.toml"),
+                                    toml,
+                                    List.of("server.resp_listen=localhost:0", "server.admin=local")),
+                            id)));
         }
     }
 
@@ -92,13 +90,12 @@ class AdvertisingTest {
     private void awaitWithdrawal(int id) {
         await(() -> masterAt(id).isEmpty());
         assertThat(ask(id, Jedis::role)).first().isEqualTo("slave");
-        assertThatThrownBy(() -> ask(id, Jedis::clusterNodes))
-                .hasMessageStartingWith("CLUSTERDOWN");
+        assertThatThrownBy(() -> ask(id, Jedis::clusterNodes)).hasMessageStartingWith("CLUSTERDOWN");
     }
 
     private KvAdmin admin() {
-        return KvAdmin.create(
-                KvClientConfig.of(nodes.values().stream().map(Node::clientAddress).toList()));
+        return KvAdmin.create(KvClientConfig.of(
+                nodes.values().stream().map(Node::clientAddress).toList()));
     }
 
     private InMemoryNetwork network() {

@@ -64,8 +64,8 @@ class ApiBoundaryTest {
     }
 
     /**
-     * A modular application may have the server or the Spring Boot starter on its class path, which
-     * no qualified export reaches. The simulations of the engines cannot run beside modules at all.
+     * A modular application may have the server or the Spring Boot starter on its class path, which no qualified export
+     * reaches. The simulations of the engines cannot run beside modules at all.
      */
     @Test
     void jarsThatAreNoModulesReachWhatTheyUse() throws IOException {
@@ -105,7 +105,9 @@ class ApiBoundaryTest {
                 }
             }
         }
-        assertThat(mismatches).as("comments with only one of Internal and @hidden").isEmpty();
+        assertThat(mismatches)
+                .as("comments with only one of Internal and @hidden")
+                .isEmpty();
     }
 
     /** Javadoc would give them pages, although the type around them is hidden. */
@@ -127,10 +129,8 @@ class ApiBoundaryTest {
 
     private static void collectUnmarked(Class<?> type, InternalMarks marks, List<String> unmarked) {
         for (Class<?> nested : type.getDeclaredClasses()) {
-            if (Modifier.isPublic(type.getModifiers())
-                    && Modifier.isPublic(nested.getModifiers())) {
-                if (marks.cover(type.getName())
-                        && !marks.cover(type.getName(), nested.getSimpleName())) {
+            if (Modifier.isPublic(type.getModifiers()) && Modifier.isPublic(nested.getModifiers())) {
+                if (marks.cover(type.getName()) && !marks.cover(type.getName(), nested.getSimpleName())) {
                     unmarked.add(nested.getName());
                 }
                 collectUnmarked(nested, marks, unmarked);
@@ -195,7 +195,11 @@ class ApiBoundaryTest {
     }
 
     private static List<String> matches(String text, String pattern) {
-        return Pattern.compile(pattern).matcher(text).results().map(each -> each.group(1)).toList();
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(each -> each.group(1))
+                .toList();
     }
 
     private static String read(String file) throws IOException {

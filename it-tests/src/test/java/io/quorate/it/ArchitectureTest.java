@@ -3,13 +3,13 @@ package io.quorate.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testing.Checkout;
-import java.util.HashMap;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -77,14 +77,19 @@ class ArchitectureTest {
                 lines += Files.readAllLines(file).size();
             }
         }
-        assertThat(lines).as("the lines of consensus-api; helpers belong in consensus-support").isBetween(1_000L, API_LINES_MAX);
+        assertThat(lines)
+                .as("the lines of consensus-api; helpers belong in consensus-support")
+                .isBetween(1_000L, API_LINES_MAX);
     }
 
     @Test
     void eachLayerKnowsOnlyThoseBelowIt() {
-        List<String> layers = List.of("consensus-api", "consensus-support", "consensus-host", "consensus-storage", "consensus-runtime");
+        List<String> layers = List.of(
+                "consensus-api", "consensus-support", "consensus-host", "consensus-storage", "consensus-runtime");
         for (int i = 0; i < layers.size(); i++) {
-            forbid(ofModules(List.of(layers.get(i))), in("io.quorate..").and(ofModules(layers.subList(0, i + 1)).negate()));
+            forbid(
+                    ofModules(List.of(layers.get(i))),
+                    in("io.quorate..").and(ofModules(layers.subList(0, i + 1)).negate()));
         }
     }
 
@@ -94,7 +99,9 @@ class ArchitectureTest {
             Predicate<String> own = in(engine.replace("consensus-", "io.quorate.") + "..");
             forbid(
                     ofModules(List.of(engine)).and(name -> hasSource(engine, name)),
-                    in("io.quorate..").and(own.or(ofModules(List.of("consensus-api", "consensus-support", "consensus-host"))).negate()));
+                    in("io.quorate..")
+                            .and(own.or(ofModules(List.of("consensus-api", "consensus-support", "consensus-host")))
+                                    .negate()));
         }
     }
 
@@ -103,18 +110,33 @@ class ArchitectureTest {
         Map<String, Set<String>> byFolder = new TreeMap<>();
         for (Path module : MODULES.values()) {
             Path parent = Checkout.root().relativize(module.getParent());
-            byFolder.computeIfAbsent(parent.toString(), _ -> new TreeSet<>()).add(module.getFileName().toString());
+            byFolder.computeIfAbsent(parent.toString(), _ -> new TreeSet<>())
+                    .add(module.getFileName().toString());
         }
         assertThat(byFolder.get(""))
                 .containsExactlyInAnyOrder(
-                        "consensus-api", "consensus-mock", "consensus-paxos", "consensus-raft", "transport-inmemory", "transport-grpc", "transport-thrift", "kv-storage-api", "kv-rocksdb", "server", "it-tests", "cli");
-        assertThat(byFolder).containsOnlyKeys("", "addons", "examples", "kv-protocols", "packaging", "runtime", "testing", "tools");
+                        "consensus-api",
+                        "consensus-mock",
+                        "consensus-paxos",
+                        "consensus-raft",
+                        "transport-inmemory",
+                        "transport-grpc",
+                        "transport-thrift",
+                        "kv-storage-api",
+                        "kv-rocksdb",
+                        "server",
+                        "it-tests",
+                        "cli");
+        assertThat(byFolder)
+                .containsOnlyKeys("", "addons", "examples", "kv-protocols", "packaging", "runtime", "testing", "tools");
     }
 
     /** The names in the packages of some modules. */
     private static Predicate<String> ofModules(List<String> artifacts) {
         Map<String, Boolean> byPackage = new HashMap<>();
-        return name -> byPackage.computeIfAbsent(packageOf(name), each -> artifacts.stream().anyMatch(artifact -> hasSource(artifact, each + ".package-info")));
+        return name -> byPackage.computeIfAbsent(
+                packageOf(name),
+                each -> artifacts.stream().anyMatch(artifact -> hasSource(artifact, each + ".package-info")));
     }
 
     private static boolean hasSource(String artifact, String name) {
@@ -127,7 +149,8 @@ class ArchitectureTest {
     void theLibraryLeavesTheJdksTimerAlone() {
         forbid(
                 in(
-                        "io.quorate.api..", "io.quorate.support..",
+                        "io.quorate.api..",
+                        "io.quorate.support..",
                         "io.quorate.runtime..",
                         "io.quorate.transport..",
                         "io.quorate.admin..",
@@ -145,7 +168,8 @@ class ArchitectureTest {
                 in("io.quorate.mock.."),
                 outside(
                         "io.quorate.mock..",
-                        "io.quorate.api..", "io.quorate.support..",
+                        "io.quorate.api..",
+                        "io.quorate.support..",
                         "io.quorate.runtime..",
                         "java..",
                         "org.jspecify..",
@@ -173,11 +197,9 @@ class ArchitectureTest {
                 .filter(in("io.quorate.transport.."))
                 .map(name -> "io.quorate.transport." + name.split("\\.", -1)[3] + "..")
                 .distinct()
-                .forEach(own ->
-                        forbid(
-                                in(own),
-                                oursOutside(
-                                        own, "io.quorate.transport.net..", "io.quorate.api..", "io.quorate.support..")));
+                .forEach(own -> forbid(
+                        in(own),
+                        oursOutside(own, "io.quorate.transport.net..", "io.quorate.api..", "io.quorate.support..")));
     }
 
     @Test
@@ -186,7 +208,8 @@ class ArchitectureTest {
                 in("io.quorate.transport.net.."),
                 outside(
                         "io.quorate.transport.net..",
-                        "io.quorate.api..", "io.quorate.support..",
+                        "io.quorate.api..",
+                        "io.quorate.support..",
                         "java..",
                         "javax.net.ssl..",
                         "org.jspecify..",
@@ -230,13 +253,10 @@ class ArchitectureTest {
                         "io.quorate.calls",
                         "io.quorate.kv.program",
                         "io.quorate.kv",
-                        "io.quorate.api..", "io.quorate.support.."));
+                        "io.quorate.api..",
+                        "io.quorate.support.."));
         forbid(
-                in(
-                        "io.quorate.kv.etcd..",
-                        "io.quorate.kv.grpc..",
-                        "io.quorate.kv.resp..",
-                        "io.quorate.kv.thrift.."),
+                in("io.quorate.kv.etcd..", "io.quorate.kv.grpc..", "io.quorate.kv.resp..", "io.quorate.kv.thrift.."),
                 in("io.quorate.kv.client..", "io.quorate.server.."));
     }
 
@@ -252,13 +272,10 @@ class ArchitectureTest {
                         "io.quorate.kv.program",
                         "io.quorate.admin.v1..",
                         "io.quorate.kv",
-                        "io.quorate.api..", "io.quorate.support.."));
+                        "io.quorate.api..",
+                        "io.quorate.support.."));
         Predicate<String> protocols =
-                in(
-                        "io.quorate.kv.etcd..",
-                        "io.quorate.kv.grpc..",
-                        "io.quorate.kv.resp..",
-                        "io.quorate.kv.thrift..");
+                in("io.quorate.kv.etcd..", "io.quorate.kv.grpc..", "io.quorate.kv.resp..", "io.quorate.kv.thrift..");
         for (String protocol : List.of("grpc", "resp", "thrift")) {
             Predicate<String> own = in("io.quorate.kv." + protocol + "..");
             forbid(own, protocols.and(own.negate()));
@@ -266,9 +283,7 @@ class ArchitectureTest {
         // etcd's API runs on the same gRPC server.
         Predicate<String> etcd = in("io.quorate.kv.etcd..");
         forbid(etcd, protocols.and(outside("io.quorate.kv.etcd..", "io.quorate.kv.grpc")));
-        forbid(
-                etcd.and(outside("io.quorate.kv.etcd", "io.quorate.kv.etcd.json")),
-                in("io.quorate.kv.grpc"));
+        forbid(etcd.and(outside("io.quorate.kv.etcd", "io.quorate.kv.etcd.json")), in("io.quorate.kv.grpc"));
     }
 
     @Test
@@ -281,7 +296,8 @@ class ArchitectureTest {
                 oursOutside(
                         "io.quorate.client..",
                         "io.quorate.calls",
-                        "io.quorate.api..", "io.quorate.support..",
+                        "io.quorate.api..",
+                        "io.quorate.support..",
                         "io.quorate.admin.wire",
                         "io.quorate.group.v1"));
     }
@@ -292,7 +308,8 @@ class ArchitectureTest {
                 in("io.quorate.admin.."),
                 oursOutside(
                         "io.quorate.admin..",
-                        "io.quorate.api..", "io.quorate.support..",
+                        "io.quorate.api..",
+                        "io.quorate.support..",
                         "io.quorate.runtime..",
                         "io.quorate.group.v1",
                         "io.quorate.kv.health",
@@ -310,7 +327,8 @@ class ArchitectureTest {
                 in("io.quorate.simulation.."),
                 oursOutside(
                         "io.quorate.simulation..",
-                        "io.quorate.api..", "io.quorate.support..",
+                        "io.quorate.api..",
+                        "io.quorate.support..",
                         "io.quorate.bench..",
                         "io.quorate.cli..",
                         "io.quorate.runtime.host",
@@ -326,9 +344,7 @@ class ArchitectureTest {
 
     @Test
     void serverAndCommandNeedNoTestKit() {
-        forbid(
-                in("io.quorate.server..", "io.quorate.cli.."),
-                in("io.quorate.testkit..", "io.quorate.simulation.."));
+        forbid(in("io.quorate.server..", "io.quorate.cli.."), in("io.quorate.testkit..", "io.quorate.simulation.."));
     }
 
     @Test
@@ -349,7 +365,8 @@ class ArchitectureTest {
                 in("io.quorate.bench.."),
                 oursOutside(
                         "io.quorate.bench..",
-                        "io.quorate.api..", "io.quorate.support..",
+                        "io.quorate.api..",
+                        "io.quorate.support..",
                         "io.quorate.process..",
                         "io.quorate.cli..",
                         "io.quorate.server.config..",
@@ -401,25 +418,17 @@ class ArchitectureTest {
     @Test
     void transportsAndClientsUseNothingThatIsNewInNetty42() {
         forbid(
-                in(
-                        "io.quorate.transport..",
-                        "io.quorate.client..",
-                        "io.quorate.kv.grpc..",
-                        "io.quorate.kv.thrift.."),
+                in("io.quorate.transport..", "io.quorate.client..", "io.quorate.kv.grpc..", "io.quorate.kv.thrift.."),
                 in("io.netty..")
-                        .and(
-                                matching(
-                                        "[^#]*(IoHandler|IoEventLoop|Ticker).*|.*ChannelOption#RECVBUF_ALLOCATOR")));
+                        .and(matching("[^#]*(IoHandler|IoEventLoop|Ticker).*|.*ChannelOption#RECVBUF_ALLOCATOR")));
     }
 
     /** An application may have SLF4J 1.7. Only the server and the command bring their own. */
     @Test
     void libraryUsesNothingThatIsNewInSlf4j2() {
-        Predicate<String> fluent =
-                in("org.slf4j").and(matching(".*#(at[A-Z].*|.*ForLevel|.*Builder|.*Key)"));
+        Predicate<String> fluent = in("org.slf4j").and(matching(".*#(at[A-Z].*|.*ForLevel|.*Builder|.*Key)"));
         // EventLog checks the version before it calls this class.
-        Predicate<String> guarded =
-                name -> name.startsWith("io.quorate.runtime.group.EventLog$Pairs");
+        Predicate<String> guarded = name -> name.startsWith("io.quorate.runtime.group.EventLog$Pairs");
         forbid(
                 outside("io.quorate.server..", "io.quorate.cli..").and(guarded.negate()),
                 in("org.slf4j.event..", "org.slf4j.spi..").or(fluent));
@@ -430,12 +439,7 @@ class ArchitectureTest {
         Predicate<String> cores = in("io.quorate.runtime").or(name -> name.contains(".core."));
         forbid(
                 cores,
-                in(
-                        "java.util.concurrent..",
-                        "java.io..",
-                        "java.net..",
-                        "java.nio.file..",
-                        "java.nio.channels.."));
+                in("java.util.concurrent..", "java.io..", "java.net..", "java.nio.file..", "java.nio.channels.."));
         forbid(cores, matching("java.lang.(System#(currentTimeMillis|nanoTime)|Math#random)"));
         forbid(cores, matching("java.(lang.Thread|util.Random|util.UUID)(\\$.*)?"));
     }
@@ -462,8 +466,7 @@ class ArchitectureTest {
         graph.keySet().forEach(start -> assertNoCycle(graph, List.of(start), cleared));
     }
 
-    private static void assertNoCycle(
-            Map<String, Set<String>> graph, List<String> path, Set<String> cleared) {
+    private static void assertNoCycle(Map<String, Set<String>> graph, List<String> path, Set<String> cleared) {
         String last = path.get(path.size() - 1);
         for (String next : graph.getOrDefault(last, Set.of())) {
             if (!cleared.contains(next)) {
@@ -477,11 +480,10 @@ class ArchitectureTest {
 
     @Test
     void namesSayWhatThingsAre() {
-        assertThat(
-                        quorate.stream()
-                                .map(ClassUses::name)
-                                .filter(outside("io.quorate.kv.v1..", "io.quorate.admin.v1.."))
-                                .filter(matching(".*(Impl|Utils|Manager|Helper)")))
+        assertThat(quorate.stream()
+                        .map(ClassUses::name)
+                        .filter(outside("io.quorate.kv.v1..", "io.quorate.admin.v1.."))
+                        .filter(matching(".*(Impl|Utils|Manager|Helper)")))
                 .isEmpty();
     }
 
@@ -491,13 +493,12 @@ class ArchitectureTest {
 
     /** Fails if a class of the first kind uses something of the second, or if there is none. */
     private static void forbid(Predicate<String> user, Predicate<String> used) {
-        List<ClassUses> users = quorate.stream().filter(type -> user.test(type.name())).toList();
+        List<ClassUses> users =
+                quorate.stream().filter(type -> user.test(type.name())).toList();
         assertThat(users).as("the classes of the rule").isNotEmpty();
         List<String> found = new ArrayList<>();
         for (ClassUses type : users) {
-            type.uses().stream()
-                    .filter(used)
-                    .forEach(use -> found.add(type.name() + " uses " + use));
+            type.uses().stream().filter(used).forEach(use -> found.add(type.name() + " uses " + use));
         }
         assertThat(found).isEmpty();
     }
@@ -508,10 +509,7 @@ class ArchitectureTest {
         for (String each : packages) {
             String prefix = each.replace("..", "") + ".";
             boolean isDeep = each.endsWith("..");
-            any =
-                    any.or(name ->
-                            name.startsWith(prefix)
-                                    && (isDeep || name.indexOf('.', prefix.length()) < 0));
+            any = any.or(name -> name.startsWith(prefix) && (isDeep || name.indexOf('.', prefix.length()) < 0));
         }
         return any;
     }

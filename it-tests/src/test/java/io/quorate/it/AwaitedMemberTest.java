@@ -44,7 +44,9 @@ class AwaitedMemberTest {
 
     private final CompletableFuture<Void> gate = new CompletableFuture<>();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private BrittleGroup group;
 
     @AfterEach
@@ -55,8 +57,7 @@ class AwaitedMemberTest {
 
     @ParameterizedTest
     @CsvSource({"raft, MEMORY, false", "paxos, SQLITE, true"})
-    void whereOneMemberSucceedsTheOthersStop(String engine, Brittle kind, boolean isOnNodes)
-            throws IOException {
+    void whereOneMemberSucceedsTheOthersStop(String engine, Brittle kind, boolean isOnNodes) throws IOException {
         group = new BrittleGroup(folder, engine, kind, isOnNodes);
         group.start(MENDED, 1);
         group.start(FAULTY, 2, 3);
@@ -87,17 +88,15 @@ class AwaitedMemberTest {
     }
 
     /** Node 1 acknowledges a command and is closed. Only then does it fail at the others. */
-    private long succeedOnlyAtALeaderThatLeaves(String engine, Brittle kind, boolean takesSnapshot)
-            throws IOException {
+    private long succeedOnlyAtALeaderThatLeaves(String engine, Brittle kind, boolean takesSnapshot) throws IOException {
         AtomicInteger waiting = new AtomicInteger();
-        Code late =
-                step -> {
-                    if (step.equals("bad")) {
-                        waiting.incrementAndGet();
-                        gate.join();
-                    }
-                    FAULTY.run(step);
-                };
+        Code late = step -> {
+            if (step.equals("bad")) {
+                waiting.incrementAndGet();
+                gate.join();
+            }
+            FAULTY.run(step);
+        };
         group = new BrittleGroup(folder, engine, kind);
         group.start(MENDED, 1);
         group.start(late, 2, 3);
@@ -115,8 +114,8 @@ class AwaitedMemberTest {
 
     @ParameterizedTest
     @CsvSource({"raft, MEMORY, true", "paxos, MEMORY, false", "raft, ROCKSDB, false"})
-    void aCommandThatOnlyAnAbsentLeaderHasAppliedIsKept(
-            String engine, Brittle kind, boolean canStillApply) throws IOException {
+    void aCommandThatOnlyAnAbsentLeaderHasAppliedIsKept(String engine, Brittle kind, boolean canStillApply)
+            throws IOException {
         long position = succeedOnlyAtALeaderThatLeaves(engine, kind, false);
         Concern concern = group.concern(2, "command-failed").orElseThrow();
         assertThat(concern.problem()).contains("position " + position, "node 1", "UncheckedIO");
@@ -133,8 +132,7 @@ class AwaitedMemberTest {
 
     @ParameterizedTest
     @CsvSource({"paxos, MEMORY", "raft, SQLITE"})
-    void aMemberThatHasStoredWhatTheOperatorRejectedStops(String engine, Brittle kind)
-            throws IOException {
+    void aMemberThatHasStoredWhatTheOperatorRejectedStops(String engine, Brittle kind) throws IOException {
         long position = succeedOnlyAtALeaderThatLeaves(engine, kind, kind == Brittle.MEMORY);
         join(group.replica(3).admin().rejectCommand(position));
         assertThat(join(group.submit(2, "b"))).isEqualTo("b#2");
@@ -148,13 +146,11 @@ class AwaitedMemberTest {
     }
 
     /** Returns the result of a command that has failed at nodes 1 and 2, while node 3 is down. */
-    private CompletableFuture<String> failWithoutNode3(
-            String engine, Brittle kind, boolean isOnNodes) throws IOException {
+    private CompletableFuture<String> failWithoutNode3(String engine, Brittle kind, boolean isOnNodes)
+            throws IOException {
         // With this limit, the commands behind the failed one fill what the engine hands on.
         Map<String, String> settings = Map.of("apply_ahead_bytes_max", "1KiB");
-        group =
-                new BrittleGroup(
-                        folder, engine, kind, isOnNodes, each -> each.engine(engine, settings));
+        group = new BrittleGroup(folder, engine, kind, isOnNodes, each -> each.engine(engine, settings));
         group.begin(FAULTY);
         group.lead(1);
         group.stop(3);
@@ -165,11 +161,12 @@ class AwaitedMemberTest {
 
     @ParameterizedTest
     @CsvSource({"raft, MEMORY, false", "paxos, UNVERSIONED, false", "paxos, ROCKSDB, true"})
-    void removingTheAbsentMemberEndsTheWaitAlsoUnderLoad(
-            String engine, Brittle kind, boolean isOnNodes) throws IOException {
+    void removingTheAbsentMemberEndsTheWaitAlsoUnderLoad(String engine, Brittle kind, boolean isOnNodes)
+            throws IOException {
         CompletableFuture<String> bad = failWithoutNode3(engine, kind, isOnNodes);
-        List<CompletableFuture<String>> load =
-                IntStream.range(0, 2_000).mapToObj(i -> group.submit(1 + i % 2, "" + i)).toList();
+        List<CompletableFuture<String>> load = IntStream.range(0, 2_000)
+                .mapToObj(i -> group.submit(1 + i % 2, "" + i))
+                .toList();
         assertThat(bad).isNotDone();
 
         assertThat(join(group.replica(2).admin().remove(NodeId.of(3))).members())
@@ -186,8 +183,8 @@ class AwaitedMemberTest {
 
     @ParameterizedTest
     @CsvSource({"paxos, MEMORY, false", "raft, SQLITE, true"})
-    void theOperatorEndsTheWaitAndTheAbsentMemberSkipsTheCommand(
-            String engine, Brittle kind, boolean isOnNodes) throws IOException {
+    void theOperatorEndsTheWaitAndTheAbsentMemberSkipsTheCommand(String engine, Brittle kind, boolean isOnNodes)
+            throws IOException {
         CompletableFuture<String> bad = failWithoutNode3(engine, kind, isOnNodes);
         long position = group.awaitWaitFor(3, 2);
         CompletableFuture<String> later = group.submit(2, "b");
@@ -253,8 +250,8 @@ class AwaitedMemberTest {
 
     @ParameterizedTest
     @CsvSource({"raft, 3", "paxos, 1"})
-    void aDeploymentThatFailsOnAcknowledgedCommandsStopsAndTheOldCodeBringsAllBack(
-            String engine, int voters) throws IOException {
+    void aDeploymentThatFailsOnAcknowledgedCommandsStopsAndTheOldCodeBringsAllBack(String engine, int voters)
+            throws IOException {
         int[] all = acknowledgeABadCommand(engine, voters);
 
         group.restart(FAULTY, all);
@@ -262,14 +259,14 @@ class AwaitedMemberTest {
         // The last replica may not learn what is decided, once the others have stopped.
         await(
                 "a stop",
-                () -> IntStream.of(all).anyMatch(id -> group.replica(id).failure().isPresent()));
+                () -> IntStream.of(all)
+                        .anyMatch(id -> group.replica(id).failure().isPresent()));
         assertOldCodeBringsBack(all);
     }
 
     @ParameterizedTest
     @CsvSource({"paxos, 3", "raft, 1"})
-    void afterAKillOfAllSuchADeploymentWaitsAndTheOldCodeBringsAllBack(String engine, int voters)
-            throws IOException {
+    void afterAKillOfAllSuchADeploymentWaitsAndTheOldCodeBringsAllBack(String engine, int voters) throws IOException {
         int[] all = acknowledgeABadCommand(engine, voters);
         killAll(all);
 
@@ -278,9 +275,8 @@ class AwaitedMemberTest {
         for (int id : all) {
             await(
                     "node " + id + " to wait",
-                    () ->
-                            group.failedAt(id).rejected() > 0
-                                    || group.concern(id, "command-failed").isPresent());
+                    () -> group.failedAt(id).rejected() > 0
+                            || group.concern(id, "command-failed").isPresent());
         }
         assertOldCodeBringsBack(all);
     }

@@ -10,7 +10,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Election;
 import io.quorate.api.NodeId;
-import io.quorate.support.SavedCounter;
 import io.quorate.api.Storage;
 import io.quorate.cli.backup.ServerBackups;
 import io.quorate.cli.local.Folders;
@@ -23,6 +22,7 @@ import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.restore.Backups;
 import io.quorate.runtime.storage.WalFolder;
 import io.quorate.runtime.storage.WalStorageProvider;
+import io.quorate.support.SavedCounter;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,14 +49,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Backs up, restores and recovers an application's replicas, as docs/library/DISASTER_RECOVERY.md
- * says.
- */
+/** Backs up, restores and recovers an application's replicas, as docs/library/DISASTER_RECOVERY.md says. */
 @Tag("slow")
 class BackupTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final List<ReplicaGroup> groups = new ArrayList<>();
 
@@ -70,15 +68,10 @@ class BackupTest {
     void aRestoredGroupHasTheSavedStateAndRepeatsNoToken(String engine) throws Exception {
         Iterator<Integer> unused = UnusedPorts.find(12).iterator();
         List<String> ports = new ArrayList<>();
-        ReplicaGroup group =
-                new ReplicaGroup(
-                        directory,
-                        engine,
-                        "inmemory",
-                        builder -> {
-                            ports.add("127.0.0.1:" + unused.next());
-                            return builder.admin(ports.get(ports.size() - 1));
-                        });
+        ReplicaGroup group = new ReplicaGroup(directory, engine, "inmemory", builder -> {
+            ports.add("127.0.0.1:" + unused.next());
+            return builder.admin(ports.get(ports.size() - 1));
+        });
         groups.add(group);
         group.start(1, 2, 3);
         join(group.at(1).submit("order-1", "saved"));
@@ -113,11 +106,7 @@ class BackupTest {
         long inTenYears = Instant.now().plus(Duration.ofDays(3_650)).toEpochMilli();
         long saved = new SavedCounter(0, 0).resumeAt(inTenYears);
         ReplicaGroup group = group("group", engine);
-        Backups.restore(
-                movedTo(backupOf("a"), saved, inTenYears),
-                group.folder(1),
-                group.folder(2),
-                group.folder(3));
+        Backups.restore(movedTo(backupOf("a"), saved, inTenYears), group.folder(1), group.folder(2), group.folder(3));
 
         group.start(1, 2, 3);
 
@@ -206,8 +195,7 @@ class BackupTest {
             group.stop(id);
             Folders.remove(group.folder(id));
         }
-        CompletionStage<Long> current =
-                group.replica(1).admin().backup(directory.resolve("no.backup"));
+        CompletionStage<Long> current = group.replica(1).admin().backup(directory.resolve("no.backup"));
         Path file = directory.resolve("local.backup");
         join(group.replica(1).admin().backupLocal(file));
         assertThatThrownBy(() -> join(group.replica(1).admin().backupLocal(file)))
@@ -234,20 +222,16 @@ class BackupTest {
         ReplicaGroup group = group("group", "raft");
         Backups.restore(backupOf("a"), group.folder(1));
 
-        group.start(
-                1,
-                new ReplicaGroup.Journal() {
-                    @Override
-                    protected void load(DataInputStream in) throws IOException {
-                        group.start(2, 3);
-                        await(() ->
-                                !group.replica(2).concerns().isEmpty()
-                                        || group.replica(2).engine().status().leader().isPresent());
-                        assertThat(group.replica(2).concerns().toString())
-                                .contains("node 1, which is loading a backup");
-                        super.load(in);
-                    }
-                });
+        group.start(1, new ReplicaGroup.Journal() {
+            @Override
+            protected void load(DataInputStream in) throws IOException {
+                group.start(2, 3);
+                await(() -> !group.replica(2).concerns().isEmpty()
+                        || group.replica(2).engine().status().leader().isPresent());
+                assertThat(group.replica(2).concerns().toString()).contains("node 1, which is loading a backup");
+                super.load(in);
+            }
+        });
 
         awaitConcern(group, 2, "would begin with different states");
     }
@@ -256,15 +240,10 @@ class BackupTest {
     void aGroupThatBeganWithoutTheRestoredReplicaSaysSo() throws Exception {
         Iterator<Integer> ports = UnusedPorts.find(3).iterator();
         List<String> admins = new ArrayList<>();
-        ReplicaGroup group =
-                new ReplicaGroup(
-                        directory,
-                        "raft",
-                        "inmemory",
-                        builder -> {
-                            admins.add(0, "127.0.0.1:" + ports.next());
-                            return builder.admin(admins.get(0));
-                        });
+        ReplicaGroup group = new ReplicaGroup(directory, "raft", "inmemory", builder -> {
+            admins.add(0, "127.0.0.1:" + ports.next());
+            return builder.admin(admins.get(0));
+        });
         groups.add(group);
         Backups.restore(backupOf("a"), group.folder(1));
         group.start(2, 3);
@@ -350,7 +329,8 @@ class BackupTest {
 
         assertThat(cluster("restore", damaged, "--data", empty).err()).contains("is damaged");
         assertThat(cluster("restore", file, "--data", empty, used).err()).contains("is not empty");
-        assertThat(cluster("restore", file, "--data", empty, directory, "--set-aside").err())
+        assertThat(cluster("restore", file, "--data", empty, directory, "--set-aside")
+                        .err())
                 .contains("but no replica's log");
         assertThat(cluster("recover", "--data", used.getParent(), "--yes").err())
                 .contains("such as " + directory.resolve("saved-a/node-"));
@@ -361,8 +341,7 @@ class BackupTest {
                 .hasMessageContaining("is a backup of an application");
 
         try (Storage storage = new WalStorageProvider().open(WalFolder.contextOf(used))) {
-            DivergenceMark.in(storage, 0)
-                    .set(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY));
+            DivergenceMark.in(storage, 0).set(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY));
         }
         assertThat(cluster("recover", "--data", used, "--yes").err()).contains("has diverged");
 
@@ -397,18 +376,17 @@ class BackupTest {
     private Path movedTo(Path file, long position, long timeMillis) throws IOException {
         BackupFile backup = BackupFile.open(file, done -> {});
         BackupInfo old = backup.info();
-        BackupInfo moved =
-                new BackupInfo(
-                        old.cluster(),
-                        old.node(),
-                        old.engine(),
-                        position,
-                        old.size(),
-                        timeMillis,
-                        old.version(),
-                        true,
-                        old.group(),
-                        old.history());
+        BackupInfo moved = new BackupInfo(
+                old.cluster(),
+                old.node(),
+                old.engine(),
+                position,
+                old.size(),
+                timeMillis,
+                old.version(),
+                true,
+                old.group(),
+                old.history());
         Path copy = directory.resolve("moved.backup");
         try (InputStream in = backup.state(done -> {});
                 StagedFile staged = new StagedFile(copy)) {
@@ -446,11 +424,10 @@ class BackupTest {
 
     private static long tokenOf(ReplicaGroup group) {
         CompletableFuture<Long> token = new CompletableFuture<>();
-        List<Election> elections =
-                IntStream.of(1, 2, 3)
-                        .mapToObj(id -> Election.builder(group.replica(id)))
-                        .map(builder -> builder.onElected(token::complete).start())
-                        .toList();
+        List<Election> elections = IntStream.of(1, 2, 3)
+                .mapToObj(id -> Election.builder(group.replica(id)))
+                .map(builder -> builder.onElected(token::complete).start())
+                .toList();
         token.join();
         elections.forEach(Election::close);
         return token.join();

@@ -19,9 +19,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Clients that send transfers to random instances of the bank. They repeat one at another instance
- * only if its instance was ended; any other error fails the test. They pause between transfers,
- * except around the test's steps, so that a slow machine does not get more of them.
+ * Clients that send transfers to random instances of the bank. They repeat one at another instance only if its instance
+ * was ended; any other error fails the test. They pause between transfers, except around the test's steps, so that a
+ * slow machine does not get more of them.
  */
 final class BankClients implements AutoCloseable {
 
@@ -57,12 +57,7 @@ final class BankClients implements AutoCloseable {
             int from = random.nextInt(ACCOUNTS.size());
             int to = (from + 1 + random.nextInt(ACCOUNTS.size() - 1)) % ACCOUNTS.size();
             answered.add(
-                    send(
-                            random,
-                            client + "-" + sent++,
-                            ACCOUNTS.get(from),
-                            ACCOUNTS.get(to),
-                            1 + random.nextInt(99)));
+                    send(random, client + "-" + sent++, ACCOUNTS.get(from), ACCOUNTS.get(to), 1 + random.nextInt(99)));
             withoutPause.tryAcquire(random.nextInt(PAUSE_MILLIS), TimeUnit.MILLISECONDS);
         }
         return sent;

@@ -27,17 +27,16 @@ final class BankInstance {
     static final int POLL_MILLIS = 400;
 
     private static final String JAR = "target/bank-1.jar";
-    private static final List<String> PROPERTIES =
-            List.of(
-                    // A loaded machine must not turn into an error.
-                    "--quorate.submit.timeout=100s",
-                    "--spring.mvc.async.request-timeout=110s",
-                    // A restarted instance then needs a snapshot.
-                    "--quorate.engines.raft.snapshot-entries=30",
-                    "--quorate.engines.raft.kept-entries=5",
-                    "--management.endpoint.quorate.access=unrestricted",
-                    "--management.endpoint.quoratebackup.access=read-only",
-                    "--management.endpoints.web.exposure.include=*");
+    private static final List<String> PROPERTIES = List.of(
+            // A loaded machine must not turn into an error.
+            "--quorate.submit.timeout=100s",
+            "--spring.mvc.async.request-timeout=110s",
+            // A restarted instance then needs a snapshot.
+            "--quorate.engines.raft.snapshot-entries=30",
+            "--quorate.engines.raft.kept-entries=5",
+            "--management.endpoint.quorate.access=unrestricted",
+            "--management.endpoint.quoratebackup.access=read-only",
+            "--management.endpoints.web.exposure.include=*");
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -63,15 +62,12 @@ final class BankInstance {
         List<String> arguments = OutsideProjects.java("-Xmx200m");
         // Classes load more slowly from jars within a jar, so only one instance runs that way.
         arguments.addAll(
-                node == 1
-                        ? List.of("-jar", JAR)
-                        : List.of("-cp", unpack(project), "com.example.bank.BankApplication"));
+                node == 1 ? List.of("-jar", JAR) : List.of("-cp", unpack(project), "com.example.bank.BankApplication"));
         arguments.addAll(PROPERTIES);
-        this.command =
-                new ProcessBuilder(arguments)
-                        .directory(project.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        this.command = new ProcessBuilder(arguments)
+                .directory(project.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     }
 
     /** Copies the libraries out of the application's jar, and returns its class path. */
@@ -176,8 +172,7 @@ final class BankInstance {
 
     private static HttpResponse<String> post(HttpRequest.Builder request, String json)
             throws IOException, InterruptedException {
-        request.header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(json));
+        request.header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(json));
         return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 

@@ -14,10 +14,9 @@ class BomTest {
     @Test
     void itManagesEveryModuleThatAnotherMayDependOn() throws IOException {
         String module = "<groupId>io\\.quorate</groupId>\\s*<artifactId>([^<]+)<";
-        List<String> modules =
-                managed("pom.xml", module).stream()
-                        .filter(name -> !name.equals("test-support"))
-                        .toList();
+        List<String> modules = managed("pom.xml", module).stream()
+                .filter(name -> !name.equals("test-support"))
+                .toList();
         assertThat(modules).contains("consensus-api");
         assertThat(managed("packaging/bom/target/.flattened-pom.xml", module))
                 .containsExactlyInAnyOrderElementsOf(modules);
@@ -26,10 +25,9 @@ class BomTest {
     /** Each further entry would replace the version that an application's framework has chosen. */
     @Test
     void itManagesNoLibraryButThose() throws IOException {
-        List<String> libraries =
-                managed(
-                        "packaging/bom/target/.flattened-pom.xml",
-                        "<groupId>(?!io\\.quorate<)[^<]+</groupId>\\s*<artifactId>([^<]+)<");
+        List<String> libraries = managed(
+                "packaging/bom/target/.flattened-pom.xml",
+                "<groupId>(?!io\\.quorate<)[^<]+</groupId>\\s*<artifactId>([^<]+)<");
         assertThat(libraries)
                 .containsExactlyInAnyOrder(
                         "protobuf-bom",
@@ -47,9 +45,7 @@ class BomTest {
     private static List<String> managed(String pom, String entry) throws IOException {
         String text = Files.readString(Quorate.root().resolve(pom));
         String entries =
-                text.substring(
-                        text.indexOf("<dependencyManagement>"),
-                        text.indexOf("</dependencyManagement>"));
+                text.substring(text.indexOf("<dependencyManagement>"), text.indexOf("</dependencyManagement>"));
         return Pattern.compile(entry)
                 .matcher(entries)
                 .results()

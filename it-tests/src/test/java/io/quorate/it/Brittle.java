@@ -28,9 +28,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * A list of commands and timers, in each kind of typed state. Each is appended before the {@link
- * Code} may fail on it, so a failure leaves half a change. The command {@code a|b|c} also sets the
- * timers {@code b} and {@code c}. A result is the command, {@code #}, and the list's length.
+ * A list of commands and timers, in each kind of typed state. Each is appended before the {@link Code} may fail on it,
+ * so a failure leaves half a change. The command {@code a|b|c} also sets the timers {@code b} and {@code c}. A result
+ * is the command, {@code #}, and the list's length.
  */
 enum Brittle {
     MEMORY,
@@ -42,8 +42,8 @@ enum Brittle {
     /** What differs between the deployments of the application, and between its machines. */
     interface Code {
         /**
-         * @param step a command or a timer, {@code decode:} and a command, {@code encode:} and a
-         *     result, {@code :load}, or {@code :save} unless the list is empty
+         * @param step a command or a timer, {@code decode:} and a command, {@code encode:} and a result, {@code :load},
+         *     or {@code :save} unless the list is empty
          */
         void run(String step);
     }
@@ -55,20 +55,17 @@ enum Brittle {
     static final Code MENDED = step -> {};
 
     /** Fails on the commands and timers that begin with one of its words. */
-    static final Code FAULTY =
-            step -> {
-                switch (step.split("[ |#]", 2)[0]) {
-                    case "deep" -> depth(Integer.MAX_VALUE);
-                    case "huge" -> fill(Integer.MAX_VALUE);
-                    case "bad" -> throw new UncheckedIOException(step, new IOException());
-                    case "interrupted" ->
-                            FaultyCode.<RuntimeException>throwUndeclared(
-                                    new InterruptedException(step));
-                    case "decode:garbled" -> throw new IllegalArgumentException(step);
-                    case "encode:unspeakable" -> throw new LinkageError(step);
-                    default -> {}
-                }
-            };
+    static final Code FAULTY = step -> {
+        switch (step.split("[ |#]", 2)[0]) {
+            case "deep" -> depth(Integer.MAX_VALUE);
+            case "huge" -> fill(Integer.MAX_VALUE);
+            case "bad" -> throw new UncheckedIOException(step, new IOException());
+            case "interrupted" -> FaultyCode.<RuntimeException>throwUndeclared(new InterruptedException(step));
+            case "decode:garbled" -> throw new IllegalArgumentException(step);
+            case "encode:unspeakable" -> throw new LinkageError(step);
+            default -> {}
+        }
+    };
 
     /** Only the empty state can be saved, so the log is all that a replica has. */
     static Code withoutSnapshots(Code code) {
@@ -133,8 +130,7 @@ enum Brittle {
         return step + "#" + length;
     }
 
-    private static final class InMemory extends TypedStateMachine<String, String>
-            implements FeedSource {
+    private static final class InMemory extends TypedStateMachine<String, String> implements FeedSource {
         private final List<String> list = new ArrayList<>();
         private final int version;
         private final Code code;
@@ -182,8 +178,8 @@ enum Brittle {
         }
     }
 
-    private static final class InSqlite
-            extends TransactionalStateMachine<String, String, Connection> implements FeedSource {
+    private static final class InSqlite extends TransactionalStateMachine<String, String, Connection>
+            implements FeedSource {
         private final Code code;
 
         InSqlite(Path folder, Code code) throws IOException {
@@ -195,8 +191,7 @@ enum Brittle {
             List<String> list = new ArrayList<>();
             if (db.getMetaData().getTables(null, null, "letters", null).next()) {
                 try (Statement select = db.createStatement();
-                        ResultSet rows =
-                                select.executeQuery("SELECT letter FROM letters ORDER BY rowid")) {
+                        ResultSet rows = select.executeQuery("SELECT letter FROM letters ORDER BY rowid")) {
                     while (rows.next()) {
                         list.add(rows.getString(1));
                     }

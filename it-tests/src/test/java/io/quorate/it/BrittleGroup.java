@@ -52,24 +52,14 @@ final class BrittleGroup implements AutoCloseable {
         this(folder, engine, kind, isOnNodes, same -> same);
     }
 
-    /**
-     * @param options only for replicas that are not on nodes
-     */
-    BrittleGroup(
-            Path folder,
-            String engine,
-            Brittle kind,
-            boolean isOnNodes,
-            UnaryOperator<ReplicaBuilder> options)
+    /** @param options only for replicas that are not on nodes */
+    BrittleGroup(Path folder, String engine, Brittle kind, boolean isOnNodes, UnaryOperator<ReplicaBuilder> options)
             throws IOException {
         this.folder = folder;
         this.engine = engine;
         this.kind = kind;
         this.replicas = isOnNodes ? null : new ReplicaGroup(folder, engine, "inmemory", options);
-        this.nodes =
-                isOnNodes
-                        ? new NodeCluster(folder, 3, "inmemory", node -> node.balanceLeaders(false))
-                        : null;
+        this.nodes = isOnNodes ? new NodeCluster(folder, 3, "inmemory", node -> node.balanceLeaders(false)) : null;
         list(3);
     }
 
@@ -160,7 +150,9 @@ final class BrittleGroup implements AutoCloseable {
     }
 
     Optional<Concern> concern(int id, String kind) {
-        return replica(id).concerns().stream().filter(each -> each.kind().equals(kind)).findAny();
+        return replica(id).concerns().stream()
+                .filter(each -> each.kind().equals(kind))
+                .findAny();
     }
 
     /** A linearizable read. */
@@ -177,13 +169,11 @@ final class BrittleGroup implements AutoCloseable {
     /** Returns the position at which these replicas wait for just that member. */
     long awaitWaitFor(int member, int... ids) {
         for (int id : ids) {
-            await(
-                    "node " + id + " to wait for node " + member,
-                    () -> {
-                        assertThat(replica(id).failure()).isEmpty();
-                        assertThat(failedAt(id).rejected()).isZero();
-                        return failedAt(id).awaited().equals(List.of(NodeId.of(member)));
-                    });
+            await("node " + id + " to wait for node " + member, () -> {
+                assertThat(replica(id).failure()).isEmpty();
+                assertThat(failedAt(id).rejected()).isZero();
+                return failedAt(id).awaited().equals(List.of(NodeId.of(member)));
+            });
         }
         return failedAt(ids[0]).pending().orElseThrow().position();
     }
@@ -191,12 +181,10 @@ final class BrittleGroup implements AutoCloseable {
     /** Waits until these replicas have stopped at a command, without having rejected any. */
     void awaitStop(int... ids) {
         for (int id : ids) {
-            await(
-                    "node " + id + " to stop",
-                    () -> {
-                        assertThat(failedAt(id).rejected()).isZero();
-                        return replica(id).failure().isPresent();
-                    });
+            await("node " + id + " to stop", () -> {
+                assertThat(failedAt(id).rejected()).isZero();
+                return replica(id).failure().isPresent();
+            });
             assertThat(replica(id).failure()).containsInstanceOf(ConsensusError.ApplyFailed.class);
         }
     }

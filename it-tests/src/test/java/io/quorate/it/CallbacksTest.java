@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class CallbacksTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private ReplicaGroup group;
     private final CompletableFuture<Void> release = new CompletableFuture<>();
 
@@ -66,27 +68,21 @@ class CallbacksTest {
 
         assertThat(results).containsOnly("replica-callbacks");
         assertThat(threads).containsOnly("replica-callbacks");
-        assertThat(join(group.at(2).read(CallbacksTest::thread)))
-                .matches("replica-callbacks|.*-apply");
+        assertThat(join(group.at(2).read(CallbacksTest::thread))).matches("replica-callbacks|.*-apply");
     }
 
     @Test
     void moreCallbacksThanThreadsWaitForCallsOfTheirOwn() throws IOException {
         startOne(event -> {});
-        List<CompletionStage<String>> results =
-                IntStream.range(0, 200)
-                        .mapToObj(i ->
-                                group.at(1)
-                                        .submit("a")
-                                        .thenApply(first ->
-                                                join(
-                                                        group.at(1)
-                                                                .read(() -> "b")
-                                                                .thenCompose(group.at(1)::submit))))
-                        .toList();
+        List<CompletionStage<String>> results = IntStream.range(0, 200)
+                .mapToObj(i -> group.at(1)
+                        .submit("a")
+                        .thenApply(first -> join(group.at(1).read(() -> "b").thenCompose(group.at(1)::submit))))
+                .toList();
 
         group.start(2, 3);
-        Polling.await(() -> results.stream().allMatch(each -> each.toCompletableFuture().isDone()));
+        Polling.await(() ->
+                results.stream().allMatch(each -> each.toCompletableFuture().isDone()));
 
         assertThat(group.commandsAt(1)).hasSize(400);
     }
@@ -96,21 +92,19 @@ class CallbacksTest {
         startOne(event -> {});
         group.start(2, 3);
         TypedReplica<String, String> typed = group.at(1);
-        List<Supplier<CompletionStage<?>>> calls =
-                List.of(
-                        () -> typed.read(() -> 0),
-                        () -> typed.submit("a").thenApply(String::length),
-                        () -> group.replica(1).admin().snapshot());
+        List<Supplier<CompletionStage<?>>> calls = List.of(
+                () -> typed.read(() -> 0),
+                () -> typed.submit("a").thenApply(String::length),
+                () -> group.replica(1).admin().snapshot());
 
         for (Supplier<CompletionStage<?>> call : calls) {
             assertThatThrownBy(() -> join(typed.read(() -> join(call.get()))))
                     .hasMessageContaining("must not wait for its own replica")
                     .hasStackTraceContaining("CallResult.checkMayWait");
         }
-        Supplier<?> indirect =
-                () -> CompletableFuture.allOf(typed.read(() -> 0).toCompletableFuture()).join();
-        assertThatThrownBy(() -> join(typed.read(indirect)))
-                .hasMessageContaining("must not wait for its own replica");
+        Supplier<?> indirect = () -> CompletableFuture.allOf(typed.read(() -> 0).toCompletableFuture())
+                .join();
+        assertThatThrownBy(() -> join(typed.read(indirect))).hasMessageContaining("must not wait for its own replica");
 
         assertThat(join(typed.submit("b"))).isEqualTo("2");
     }
@@ -124,10 +118,8 @@ class CallbacksTest {
         // The second read must not wait for a command, which would time out instead.
         join(typed.read(() -> 0));
         Executor elsewhere = task -> new Thread(task, "workload").start();
-        Supplier<?> query =
-                () ->
-                        CompletableFuture.supplyAsync(() -> join(typed.read(() -> 0)), elsewhere)
-                                .join();
+        Supplier<?> query = () -> CompletableFuture.supplyAsync(() -> join(typed.read(() -> 0)), elsewhere)
+                .join();
 
         assertThatThrownBy(() -> join(typed.read(query)))
                 .hasMessageContaining("must not wait for its own replica")
@@ -142,7 +134,8 @@ class CallbacksTest {
         group.start(2, 3);
 
         assertThat(join(join(group.at(1).read(() -> group.at(1).submit("a"))))).isEqualTo("1");
-        assertThat(join(group.at(1).read(() -> join(group.replica(1).admin().members()))).members())
+        assertThat(join(group.at(1).read(() -> join(group.replica(1).admin().members())))
+                        .members())
                 .hasSize(3);
         assertThat(join(group.at(1).read(() -> group.commandsAt(2)))).containsExactly("a");
     }
@@ -150,13 +143,12 @@ class CallbacksTest {
     @Test
     void theInterruptOfAQueryHitsNothingElse() throws IOException {
         startOne(event -> {});
-        CompletionStage<Boolean> isInterrupted =
-                group.at(1)
-                        .read(() -> {
-                            Thread.currentThread().interrupt();
-                            return 0;
-                        })
-                        .thenApply(read -> Thread.currentThread().isInterrupted());
+        CompletionStage<Boolean> isInterrupted = group.at(1)
+                .read(() -> {
+                    Thread.currentThread().interrupt();
+                    return 0;
+                })
+                .thenApply(read -> Thread.currentThread().isInterrupted());
 
         group.start(2, 3);
 
@@ -169,10 +161,8 @@ class CallbacksTest {
         TypedReplica<String, String> typed = group.at(1);
         group.stop(1);
 
-        assertThatThrownBy(() -> join(typed.read(() -> 0)))
-                .hasCauseInstanceOf(ConsensusException.class);
-        assertThatThrownBy(() -> join(typed.submit("a")))
-                .hasCauseInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> join(typed.read(() -> 0))).hasCauseInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> join(typed.submit("a"))).hasCauseInstanceOf(ConsensusException.class);
     }
 
     @Test

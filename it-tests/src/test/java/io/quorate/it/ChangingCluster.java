@@ -49,18 +49,16 @@ final class ChangingCluster implements AutoCloseable {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    private static final Map<String, Map<String, String>> QUICK =
-            Map.of(
-                    "raft",
-                            Map.of(
-                                    "heartbeat_interval", "50ms",
-                                    "election_timeout_min", "300ms",
-                                    "election_timeout_max", "600ms"),
-                    "paxos", Map.of("heartbeat_interval", "50ms", "election_timeout", "300ms"));
+    private static final Map<String, Map<String, String>> QUICK = Map.of(
+            "raft",
+                    Map.of(
+                            "heartbeat_interval", "50ms",
+                            "election_timeout_min", "300ms",
+                            "election_timeout_max", "600ms"),
+            "paxos", Map.of("heartbeat_interval", "50ms", "election_timeout", "300ms"));
 
     /** A replica that runs. */
-    record Node(
-            ConsensusEngine engine, Transport transport, Storage storage, CommandList commands) {
+    record Node(ConsensusEngine engine, Transport transport, Storage storage, CommandList commands) {
 
         SwitchableEngine switchable() {
             return (SwitchableEngine) engine;
@@ -122,19 +120,18 @@ final class ChangingCluster implements AutoCloseable {
         CommandList commands = new CommandList();
         Transport transport = transport(id, storage);
         EngineProvider first = Providers.engines().named(FIRST);
-        EngineContext context =
-                new EngineContext(
-                        name,
-                        0,
-                        0,
-                        NodeId.of(id),
-                        Membership.initial(members()),
-                        transport,
-                        storage,
-                        commands,
-                        EngineLimits.DEFAULT,
-                        Settings.of(first, QUICK.get(FIRST)),
-                        id);
+        EngineContext context = new EngineContext(
+                name,
+                0,
+                0,
+                NodeId.of(id),
+                Membership.initial(members()),
+                transport,
+                storage,
+                commands,
+                EngineLimits.DEFAULT,
+                Settings.of(first, QUICK.get(FIRST)),
+                id);
         Node node = new Node(maker.make(context), transport, storage, commands);
         running.put(id, node);
         node.engine().start();
@@ -169,19 +166,18 @@ final class ChangingCluster implements AutoCloseable {
     private Transport transport(int id, Storage storage) {
         TransportProvider transports = Providers.transports().named("inmemory");
         EngineProvider first = Providers.engines().named(FIRST);
-        return transports.create(
-                new TransportContext(
-                        new Handshake(
-                                name,
-                                NodeId.of(id),
-                                storage.incarnation(),
-                                FIRST,
-                                first.protocolVersion(),
-                                TransportLimits.DEFAULT.payloadBytesMax()),
-                        name.name() + "/" + id,
-                        members(),
-                        TransportLimits.DEFAULT,
-                        Settings.defaults(transports)));
+        return transports.create(new TransportContext(
+                new Handshake(
+                        name,
+                        NodeId.of(id),
+                        storage.incarnation(),
+                        FIRST,
+                        first.protocolVersion(),
+                        TransportLimits.DEFAULT.payloadBytesMax()),
+                name.name() + "/" + id,
+                members(),
+                TransportLimits.DEFAULT,
+                Settings.defaults(transports)));
     }
 
     void stop(int id) {
@@ -217,8 +213,7 @@ final class ChangingCluster implements AutoCloseable {
                 return tryToChange(change);
             } catch (CompletionException e) {
                 boolean isOver = System.nanoTime() > deadline;
-                boolean mayHelp =
-                        String.valueOf(e.getMessage()).matches("(?s).*(lead|again later|way).*");
+                boolean mayHelp = String.valueOf(e.getMessage()).matches("(?s).*(lead|again later|way).*");
                 if (isOver || !mayHelp) {
                     throw e;
                 }
@@ -241,8 +236,10 @@ final class ChangingCluster implements AutoCloseable {
         while (System.nanoTime() < deadline) {
             Node leader = leader();
             if (leader != null) {
-                ProposalResult result =
-                        leader.engine().propose(Bytes.utf8(command)).toCompletableFuture().join();
+                ProposalResult result = leader.engine()
+                        .propose(Bytes.utf8(command))
+                        .toCompletableFuture()
+                        .join();
                 if (!(result instanceof ProposalResult.Refused)) {
                     return result instanceof ProposalResult.Decided;
                 }

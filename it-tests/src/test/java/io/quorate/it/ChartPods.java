@@ -19,9 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Stands in for Kubernetes: it runs the containers of a {@link ChartRelease} as local processes,
- * with their volumes in folders. Paths and ports are replaced. Host names stay, and lead to
- * loopback, so that certificates are checked as they would be.
+ * Stands in for Kubernetes: it runs the containers of a {@link ChartRelease} as local processes, with their volumes in
+ * folders. Paths and ports are replaced. Host names stay, and lead to loopback, so that certificates are checked as
+ * they would be.
  */
 final class ChartPods implements AutoCloseable {
 
@@ -99,8 +99,7 @@ final class ChartPods implements AutoCloseable {
         stored.put(configMap.text("metadata", "name"), data);
     }
 
-    Quorate.Result runJob(ChartRelease release, String step)
-            throws IOException, InterruptedException {
+    Quorate.Result runJob(ChartRelease release, String step) throws IOException, InterruptedException {
         YamlNode spec = release.object("Job", "-" + step).at("spec", "template", "spec");
         return start(step, spec, spec.list("containers").get(0), List.of()).end();
     }
@@ -115,42 +114,37 @@ final class ChartPods implements AutoCloseable {
         return start(release, pod, "initContainers", List.of(command));
     }
 
-    private Container start(ChartRelease release, int pod, String kind, List<String> command)
-            throws IOException {
+    private Container start(ChartRelease release, int pod, String kind, List<String> command) throws IOException {
         YamlNode spec = release.nodeTemplate().at("spec");
         return start(name + "-" + pod, spec, spec.list(kind).get(0), command);
     }
 
-    private Container start(String pod, YamlNode spec, YamlNode container, List<String> given)
-            throws IOException {
+    private Container start(String pod, YamlNode spec, YamlNode container, List<String> given) throws IOException {
         Map<String, String> paths = new HashMap<>();
         paths.put("/opt/quorate/bin/quorate", shared.command().toString());
         for (YamlNode mount : container.list("volumeMounts")) {
-            Path folder =
-                    Files.createDirectories(directory.resolve(pod).resolve(mount.text("name")));
+            Path folder = Files.createDirectories(directory.resolve(pod).resolve(mount.text("name")));
             paths.put(mount.text("mountPath"), folder.toString());
         }
         for (YamlNode volume : spec.list("volumes")) {
             fill(directory.resolve(pod).resolve(volume.text("name")), volume, paths);
         }
-        List<String> command =
-                given.isEmpty()
-                        ? container.list("command").stream()
-                                .map(word -> word.text().replace("$$", "$"))
-                                .toList()
-                        : given;
+        List<String> command = given.isEmpty()
+                ? container.list("command").stream()
+                        .map(word -> word.text().replace("$$", "$"))
+                        .toList()
+                : given;
         Path log = Files.createTempFile(directory, pod, ".log");
-        ProcessBuilder builder =
-                new ProcessBuilder(command.stream().map(word -> here(word, paths)).toList())
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile());
+        ProcessBuilder builder = new ProcessBuilder(
+                        command.stream().map(word -> here(word, paths)).toList())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
         Map<String, String> environment = builder.environment();
         environment.put("QUORATE_JAVA_OPTS", javaOptions());
         Quorate.prepare(environment);
         for (YamlNode variable : container.list("env")) {
-            boolean isName =
-                    variable.text("valueFrom", "fieldRef", "fieldPath").equals("metadata.name");
+            boolean isName = variable.text("valueFrom", "fieldRef", "fieldPath").equals("metadata.name");
             String value = variable.text("value").replace("$$", "$");
             environment.put(variable.text("name"), isName ? pod : here(value, paths));
         }
@@ -160,19 +154,15 @@ final class ChartPods implements AutoCloseable {
     }
 
     private void fill(Path folder, YamlNode volume, Map<String, String> paths) throws IOException {
-        for (YamlNode source :
-                volume.has("projected") ? volume.list("projected", "sources") : List.of(volume)) {
+        for (YamlNode source : volume.has("projected") ? volume.list("projected", "sources") : List.of(volume)) {
             boolean isSecret = source.has("secret");
             YamlNode from = source.at(isSecret ? "secret" : "configMap");
-            Map<String, String> data =
-                    stored.getOrDefault(from.text("name") + from.text("secretName"), Map.of());
+            Map<String, String> data = stored.getOrDefault(from.text("name") + from.text("secretName"), Map.of());
             Map<String, String> files = new HashMap<>(from.has("items") ? Map.of() : data);
-            from.list("items")
-                    .forEach(item -> files.put(item.text("path"), data.get(item.text("key"))));
+            from.list("items").forEach(item -> files.put(item.text("path"), data.get(item.text("key"))));
             for (Map.Entry<String, String> file : files.entrySet()) {
                 writeIfChanged(
-                        folder.resolve(file.getKey()),
-                        isSecret ? file.getValue() : here(file.getValue(), paths));
+                        folder.resolve(file.getKey()), isSecret ? file.getValue() : here(file.getValue(), paths));
             }
         }
     }
@@ -187,10 +177,9 @@ final class ChartPods implements AutoCloseable {
 
     private String here(String text, Map<String, String> paths) {
         String any = paths.keySet().stream().map(Pattern::quote).collect(joining("|"));
-        String moved =
-                Pattern.compile("(" + any + ")(?![\\w-])")
-                        .matcher(text)
-                        .replaceAll(path -> Matcher.quoteReplacement(paths.get(path.group())));
+        String moved = Pattern.compile("(" + any + ")(?![\\w-])")
+                .matcher(text)
+                .replaceAll(path -> Matcher.quoteReplacement(paths.get(path.group())));
         return ADDRESS.matcher(moved)
                 .replaceAll(address -> address.group(1) + ":" + port(address.group()))
                 .replace("0.0.0.0", "127.0.0.1");

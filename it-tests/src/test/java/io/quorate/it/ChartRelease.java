@@ -9,22 +9,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The objects that Helm renders from the chart, for the namespace {@code db}. Helm is the program
- * that the variable {@code HELM} names, or else {@code helm} on the path.
+ * The objects that Helm renders from the chart, for the namespace {@code db}. Helm is the program that the variable
+ * {@code HELM} names, or else {@code helm} on the path.
  */
 record ChartRelease(String name, List<YamlNode> objects) {
 
-    /**
-     * @param given as for Helm's {@code --set}
-     */
-    static ChartRelease render(String name, String given, Path... files)
-            throws IOException, InterruptedException {
+    /** @param given as for Helm's {@code --set} */
+    static ChartRelease render(String name, String given, Path... files) throws IOException, InterruptedException {
         // Most tests need no users. A test that has some can set the value back.
         String values = "insecure=true," + given;
-        Process helm =
-                template(name, values, files)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
+        Process helm = template(name, values, files)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
         String yaml = new String(helm.getInputStream().readAllBytes(), UTF_8);
         if (helm.waitFor() != 0) {
             throw new AssertionError(refusal(name, values, files));
@@ -33,8 +29,7 @@ record ChartRelease(String name, List<YamlNode> objects) {
     }
 
     /** What Helm says about values that it must refuse. */
-    static String refusal(String name, String values, Path... files)
-            throws IOException, InterruptedException {
+    static String refusal(String name, String values, Path... files) throws IOException, InterruptedException {
         Process helm = template(name, values, files).redirectErrorStream(true).start();
         String said = new String(helm.getInputStream().readAllBytes(), UTF_8);
         assertThat(helm.waitFor()).as(values).isNotZero();
@@ -43,15 +38,14 @@ record ChartRelease(String name, List<YamlNode> objects) {
 
     private static ProcessBuilder template(String name, String values, Path... files) {
         String chart = Quorate.root().resolve("deploy/helm/quorate").toString();
-        ProcessBuilder helm =
-                new ProcessBuilder(
-                        ExternalProgram.HELM.require(),
-                        "template",
-                        name,
-                        chart,
-                        "--namespace=db",
-                        "--kube-version=1.34.0",
-                        "--set=" + values);
+        ProcessBuilder helm = new ProcessBuilder(
+                ExternalProgram.HELM.require(),
+                "template",
+                name,
+                chart,
+                "--namespace=db",
+                "--kube-version=1.34.0",
+                "--set=" + values);
         for (Path file : files) {
             helm.command().add("--values=" + file);
         }

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class ChartTransportChangeTest {
 
-    private static final String COMMAND =
-            """
+    private static final String COMMAND = """
             #!/bin/sh
             case "$*" in
             "cluster members"*) echo "1 voter peer client" ;;
@@ -24,7 +23,8 @@ class ChartTransportChangeTest {
             esac
             """;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @CsvSource({
@@ -49,8 +49,7 @@ class ChartTransportChangeTest {
         "'',    0 a,   null, '',          ''",
         "'',    2 b b, null, '',          in order"
     })
-    void checksTheStep(String running, String wanted, String safe, String protection, String error)
-            throws Exception {
+    void checksTheStep(String running, String wanted, String safe, String protection, String error) throws Exception {
         check(running, wanted, "{\"safeStep\":" + safe + "}", protection, error);
     }
 
@@ -67,17 +66,12 @@ class ChartTransportChangeTest {
         check(running, wanted, status, "", error);
     }
 
-    private void check(
-            String running, String wanted, String status, String protection, String error)
-            throws Exception {
+    private void check(String running, String wanted, String status, String protection, String error) throws Exception {
         if (!running.isEmpty()) {
             Files.writeString(directory.resolve("ports"), running);
         }
-        Process job =
-                ChartScaleDownTest.check(
-                        directory,
-                        COMMAND,
-                        Map.of("PORTS", wanted, "STATUS", status, "PROTECTION", protection));
+        Process job = ChartScaleDownTest.check(
+                directory, COMMAND, Map.of("PORTS", wanted, "STATUS", status, "PROTECTION", protection));
 
         assertThat(new String(job.getErrorStream().readAllBytes(), UTF_8)).contains(error);
         assertThat(job.waitFor()).isEqualTo(error.isEmpty() ? 0 : 1);

@@ -52,7 +52,8 @@ record ClassUses(String name, Set<String> uses) {
     static List<ClassUses> below(Path folder) throws IOException {
         List<ClassUses> classes = new ArrayList<>();
         try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".class")).toList()) {
                 classes.add(of(Files.readAllBytes(file)));
             }
         }
@@ -100,19 +101,13 @@ record ClassUses(String name, Set<String> uses) {
             return new ClassVisitor(Opcodes.ASM9) {
                 @Override
                 public void visit(
-                        int version,
-                        int access,
-                        String name,
-                        String signature,
-                        String parent,
-                        String[] interfaces) {
+                        int version, int access, String name, String signature, String parent, String[] interfaces) {
                     add(parent);
                     add(interfaces);
                 }
 
                 @Override
-                public FieldVisitor visitField(
-                        int access, String name, String type, String signature, Object value) {
+                public FieldVisitor visitField(int access, String name, String type, String signature, Object value) {
                     return new FieldVisitor(Opcodes.ASM9) {};
                 }
 
@@ -138,14 +133,12 @@ record ClassUses(String name, Set<String> uses) {
             }
 
             @Override
-            public void visitMethodInsn(
-                    int opcode, String owner, String name, String type, boolean isInterface) {
+            public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
                 addMember(owner, name);
             }
 
             @Override
-            public void visitInvokeDynamicInsn(
-                    String name, String type, Handle bootstrap, Object... arguments) {
+            public void visitInvokeDynamicInsn(String name, String type, Handle bootstrap, Object... arguments) {
                 for (Object argument : arguments) {
                     if (argument instanceof Handle method) {
                         addMember(method.getOwner(), method.getName());

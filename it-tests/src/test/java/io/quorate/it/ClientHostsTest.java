@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Bytes;
 import io.quorate.api.HostPort;
 import io.quorate.api.ReadMode;
-import io.quorate.support.net.HostLookups;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.grpc.GrpcKvProtocol;
@@ -17,6 +16,7 @@ import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.thrift.ThriftKvProtocol;
+import io.quorate.support.net.HostLookups;
 import io.quorate.testkit.client.FakeNode;
 import io.quorate.testkit.net.BlackHole;
 import io.quorate.testkit.net.FakeNameService;
@@ -102,12 +102,8 @@ class ClientHostsTest {
     }
 
     private KvClient client(Duration timeout, boolean followsLeader, String... hosts) {
-        return KvClient.create(
-                new KvClientConfig(
-                        Stream.of(hosts).map(host -> host + ":" + port).toList(),
-                        timeout,
-                        followsLeader,
-                        "hosts"));
+        return KvClient.create(new KvClientConfig(
+                Stream.of(hosts).map(host -> host + ":" + port).toList(), timeout, followsLeader, "hosts"));
     }
 
     private static CompletableFuture<?> put(KvClient client) {
@@ -167,8 +163,7 @@ class ClientHostsTest {
                 before.refuse();
                 before.reset();
                 // A write could reach a connection that is being reset, and is then not retried.
-                CompletableFuture<?> waiting =
-                        client.get("default", Bytes.utf8("key"), ReadMode.LINEARIZABLE);
+                CompletableFuture<?> waiting = client.get("default", Bytes.utf8("key"), ReadMode.LINEARIZABLE);
                 names.publish("db.test", "127.0.0.1");
                 names.heal();
                 waiting.join();

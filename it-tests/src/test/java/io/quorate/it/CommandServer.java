@@ -20,15 +20,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * The process of a {@link SharedJvm}. It prints its port, and then runs one command at a time. A
- * request has the password, the number of variables, their names and values, the number of
- * arguments, and these. A reply has the output, the errors and the exit code. Each field ends with
- * NUL.
+ * The process of a {@link SharedJvm}. It prints its port, and then runs one command at a time. A request has the
+ * password, the number of variables, their names and values, the number of arguments, and these. A reply has the
+ * output, the errors and the exit code. Each field ends with NUL.
  */
 @Command(name = "commands", hidden = true)
 public final class CommandServer implements Subcommand, Callable<Integer> {
 
-    @Parameters String password = "";
+    @Parameters
+    String password = "";
 
     @Override
     public Object command() {

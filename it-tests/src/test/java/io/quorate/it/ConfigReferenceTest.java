@@ -23,31 +23,24 @@ class ConfigReferenceTest {
     @Test
     void everySettingIsDescribedOnce() {
         List<String> lines = new ConfigReference().markdown().lines().toList();
-        new ConfigReader()
-                .settings()
-                .forEach((given, setting) -> {
-                    // The tables of a new transport have the keys of the usual ones.
-                    String key = given.replaceFirst("^transport_change(\\..+\\.)", "transport$1");
-                    String described =
-                            lines.stream()
-                                    .filter(line ->
-                                            line.startsWith("As in [")
-                                                    && line.contains("`" + key + "`"))
-                                    .map(line ->
-                                            line.split("[\\[\\]]", -1)[1]
-                                                    + key.substring(key.lastIndexOf('.')))
-                                    .findAny()
-                                    .orElse(key);
-                    assertThat(lines)
-                            .filteredOn(line -> line.startsWith("| `" + described + "`<br>`"))
-                            .as(key)
-                            .singleElement()
-                            .asString()
-                            .contains(
-                                    ConfigReader.environmentName(described) + "`",
-                                    setting.defaultValue(),
-                                    setting.description());
-                });
+        new ConfigReader().settings().forEach((given, setting) -> {
+            // The tables of a new transport have the keys of the usual ones.
+            String key = given.replaceFirst("^transport_change(\\..+\\.)", "transport$1");
+            String described = lines.stream()
+                    .filter(line -> line.startsWith("As in [") && line.contains("`" + key + "`"))
+                    .map(line -> line.split("[\\[\\]]", -1)[1] + key.substring(key.lastIndexOf('.')))
+                    .findAny()
+                    .orElse(key);
+            assertThat(lines)
+                    .filteredOn(line -> line.startsWith("| `" + described + "`<br>`"))
+                    .as(key)
+                    .singleElement()
+                    .asString()
+                    .contains(
+                            ConfigReader.environmentName(described) + "`",
+                            setting.defaultValue(),
+                            setting.description());
+        });
     }
 
     @Test

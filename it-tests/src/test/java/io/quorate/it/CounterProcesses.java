@@ -25,8 +25,9 @@ final class CounterProcesses implements AutoCloseable {
     CounterProcesses(Path folder, String engine) throws IOException {
         this.folder = folder;
         this.engine = engine;
-        this.addresses =
-                UnusedPorts.find(2 * COUNT).stream().map(port -> "127.0.0.1:" + port).toList();
+        this.addresses = UnusedPorts.find(2 * COUNT).stream()
+                .map(port -> "127.0.0.1:" + port)
+                .toList();
     }
 
     List<String> clientPorts() {

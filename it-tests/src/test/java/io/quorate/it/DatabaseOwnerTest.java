@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(180)
 class DatabaseOwnerTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static void copy(Path from, Path to) throws IOException {
         DurableFiles.deleteTree(to);
@@ -63,8 +64,8 @@ class DatabaseOwnerTest {
         "PLAIN, paxos, false",
         "PLAIN, raft, true"
     })
-    void anotherGroupsIsRefusedAndAnOlderOrEmptyOneCatchesUp(
-            DiskLetters kind, String engine, boolean isOnNodes) throws IOException {
+    void anotherGroupsIsRefusedAndAnOlderOrEmptyOneCatchesUp(DiskLetters kind, String engine, boolean isOnNodes)
+            throws IOException {
         DiskGroup staging = new DiskGroup(folder.resolve("staging"), engine, isOnNodes, kind::open);
         try (staging) {
             staging.start(1, 2, 3);
@@ -96,8 +97,7 @@ class DatabaseOwnerTest {
 
     @ParameterizedTest
     @CsvSource({"SQLITE, raft", "ROCKSDB, paxos", "PLAIN, paxos"})
-    void aRestoredGroupRefusesTheDatabaseOfTheSavedOne(DiskLetters kind, String engine)
-            throws IOException {
+    void aRestoredGroupRefusesTheDatabaseOfTheSavedOne(DiskLetters kind, String engine) throws IOException {
         Path backup = folder.resolve("backup");
         DiskGroup saved = new DiskGroup(folder.resolve("saved"), engine, false, kind::open);
         try (saved) {
@@ -138,15 +138,12 @@ class DatabaseOwnerTest {
 
     @Test
     void aStateMachineThatOnlyProposesAndDropsItsRowsStartsAgain() throws Exception {
-        DiskGroup.Opener careless =
-                database ->
-                        new PlainLetters(database) {
-                            @Override
-                            public synchronized void commit(
-                                    long position, Map<Bytes, Optional<Bytes>> rows) {
-                                super.commit(position, Map.of());
-                            }
-                        };
+        DiskGroup.Opener careless = database -> new PlainLetters(database) {
+            @Override
+            public synchronized void commit(long position, Map<Bytes, Optional<Bytes>> rows) {
+                super.commit(position, Map.of());
+            }
+        };
         try (DiskGroup group = new DiskGroup(folder, "raft", false, careless)) {
             for (String expected : List.of("a", "aa")) {
                 group.start(1, group.members.subList(0, 1));

@@ -22,20 +22,19 @@ import org.w3c.dom.NodeList;
 @Tag("slow")
 class DeployedPomsTest {
 
-    private static final List<String> REQUIRED =
-            List.of(
-                    "groupId",
-                    "artifactId",
-                    "version",
-                    "name",
-                    "description",
-                    "url",
-                    "licenses/license/name",
-                    "licenses/license/url",
-                    "developers/developer/name",
-                    "scm/connection",
-                    "scm/developerConnection",
-                    "scm/url");
+    private static final List<String> REQUIRED = List.of(
+            "groupId",
+            "artifactId",
+            "version",
+            "name",
+            "description",
+            "url",
+            "licenses/license/name",
+            "licenses/license/url",
+            "developers/developer/name",
+            "scm/connection",
+            "scm/developerConnection",
+            "scm/url");
 
     private static final Map<String, Document> DEPLOYED = new TreeMap<>();
 
@@ -46,9 +45,7 @@ class DeployedPomsTest {
         for (Map.Entry<String, Path> module : modules.entrySet()) {
             Document source = parse(module.getValue().resolve("pom.xml"));
             if (!texts(source, "/project/properties/maven.deploy.skip").contains("true")) {
-                DEPLOYED.put(
-                        module.getKey(),
-                        parse(module.getValue().resolve("target/.flattened-pom.xml")));
+                DEPLOYED.put(module.getKey(), parse(module.getValue().resolve("target/.flattened-pom.xml")));
             }
         }
     }
@@ -77,19 +74,15 @@ class DeployedPomsTest {
 
     @Test
     void eachNamesOnlyModulesThatAreDeployed() {
-        DEPLOYED.forEach((module, pom) ->
-                assertThat(texts(pom, "//dependency[groupId='io.quorate']/artifactId"))
-                        .as(module)
-                        .isSubsetOf(DEPLOYED.keySet()));
+        DEPLOYED.forEach((module, pom) -> assertThat(texts(pom, "//dependency[groupId='io.quorate']/artifactId"))
+                .as(module)
+                .isSubsetOf(DEPLOYED.keySet()));
     }
 
     @Test
     void theBomManagesEveryDeployedJar() {
         List<String> expected = new ArrayList<>(List.of("quorate", "quorate-bom"));
-        expected.addAll(
-                texts(
-                        DEPLOYED.get("quorate-bom"),
-                        "//dependency[groupId='io.quorate']/artifactId"));
+        expected.addAll(texts(DEPLOYED.get("quorate-bom"), "//dependency[groupId='io.quorate']/artifactId"));
         assertThat(DEPLOYED.keySet()).containsExactlyInAnyOrderElementsOf(expected);
     }
 
@@ -100,10 +93,7 @@ class DeployedPomsTest {
     private static List<String> texts(Document pom, String path) {
         try {
             NodeList nodes =
-                    (NodeList)
-                            XPathFactory.newInstance()
-                                    .newXPath()
-                                    .evaluate(path, pom, XPathConstants.NODESET);
+                    (NodeList) XPathFactory.newInstance().newXPath().evaluate(path, pom, XPathConstants.NODESET);
             List<String> texts = new ArrayList<>();
             for (int i = 0; i < nodes.getLength(); i++) {
                 texts.add(nodes.item(i).getTextContent());

@@ -35,32 +35,30 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The comparison of an application's replicas, on real engines. */
 @Tag("slow")
 class DigestsTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** A version that does not know the command {@code new}. */
     private static Journal oldVersion() {
-        return new Journal(
-                Codec.of(
-                        command -> command.getBytes(StandardCharsets.UTF_8),
-                        bytes ->
-                                new String(bytes, StandardCharsets.UTF_8)
-                                        .replace("new", "reject")));
+        return new Journal(Codec.of(
+                command -> command.getBytes(StandardCharsets.UTF_8),
+                bytes -> new String(bytes, StandardCharsets.UTF_8).replace("new", "reject")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
     void oldVersionThatRejectsANewCommandStopsUntilItIsReplaced(String engine) throws Exception {
-        try (ReplicaGroup group =
-                new ReplicaGroup(folder, engine, "inmemory", UnaryOperator.identity())) {
+        try (ReplicaGroup group = new ReplicaGroup(folder, engine, "inmemory", UnaryOperator.identity())) {
             group.start(1, 2);
             group.replica(1).found();
             join(group.at(1).submit("a"));
             group.start(3, oldVersion());
             join(group.at(1).submit("new"));
 
-            await("node 3 to stop", () -> group.replica(3).engine().status().failure().isPresent());
-            assertThatThrownBy(() -> join(group.replica(3).read(() -> 0)))
-                    .hasCauseInstanceOf(ConsensusException.class);
+            await(
+                    "node 3 to stop",
+                    () -> group.replica(3).engine().status().failure().isPresent());
+            assertThatThrownBy(() -> join(group.replica(3).read(() -> 0))).hasCauseInstanceOf(ConsensusException.class);
             await("a concern", () -> !group.replica(2).concerns().isEmpty());
             assertThat(group.replica(2).concerns())
                     .extracting(Concern::command)
@@ -77,7 +75,12 @@ class DigestsTest {
             CompletionStage<Membership> replaced = group.replica(1).admin().replace(NodeId.of(3));
             await(
                     "a learner",
-                    () -> !group.replica(1).engine().status().membership().learners().isEmpty());
+                    () -> !group.replica(1)
+                            .engine()
+                            .status()
+                            .membership()
+                            .learners()
+                            .isEmpty());
             group.start(3);
             join(replaced);
             assertThat(group.commandsAt(3)).containsExactly("a", "new", "b");
@@ -88,8 +91,7 @@ class DigestsTest {
 
     @Test
     void plantedDifferenceIsFoundWhileCommandsAreApplied() throws Exception {
-        try (ReplicaGroup group =
-                new ReplicaGroup(folder, "raft", "inmemory", UnaryOperator.identity())) {
+        try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "inmemory", UnaryOperator.identity())) {
             group.start(1, 2, 3);
             join(group.at(1).submit("a"));
             join(group.at(3).read(() -> group.journal(3).commands.set(0, "b")));
@@ -129,8 +131,7 @@ class DigestsTest {
     }
 
     private ReplicaGroup comparedOnRequest() throws IOException {
-        return new ReplicaGroup(
-                folder, "raft", "inmemory", builder -> builder.digestInterval(Duration.ZERO));
+        return new ReplicaGroup(folder, "raft", "inmemory", builder -> builder.digestInterval(Duration.ZERO));
     }
 
     @Test
@@ -162,13 +163,10 @@ class DigestsTest {
 
             await(
                     "a stall",
-                    () ->
-                            group.replica(1).concerns().stream()
-                                    .anyMatch(concern ->
-                                            concern.kind().equals("state-machine-stalled")));
+                    () -> group.replica(1).concerns().stream()
+                            .anyMatch(concern -> concern.kind().equals("state-machine-stalled")));
             group.stop(1);
-            assertThatThrownBy(() -> group.start(1))
-                    .hasMessageContaining("is still in its state machine");
+            assertThatThrownBy(() -> group.start(1)).hasMessageContaining("is still in its state machine");
         } finally {
             release.complete(null);
         }

@@ -72,9 +72,7 @@ final class DiskGroup implements AutoCloseable {
                 id,
                 founders,
                 (node, state) ->
-                        node.groups().isEmpty()
-                                ? node.add(0, founders, state, engine, Map.of())
-                                : node.open(0, state));
+                        node.groups().isEmpty() ? node.add(0, founders, state, engine, Map.of()) : node.open(0, state));
     }
 
     /** Starts a replica, and makes it a member. */
@@ -85,20 +83,16 @@ final class DiskGroup implements AutoCloseable {
         }
     }
 
-    private void start(
-            int id, List<Member> listed, BiFunction<ReplicaNode, StateMachine, Replica> onNode)
+    private void start(int id, List<Member> listed, BiFunction<ReplicaNode, StateMachine, Replica> onNode)
             throws IOException {
         StateMachine state = opener.open(database(id));
-        running.put(
-                id,
-                OpenParts.open(parts -> {
-                    parts.add(state);
-                    Replica replica =
-                            isOnNodes
-                                    ? onNode.apply(parts.add(startNode(id)), state)
-                                    : parts.add(startAlone(id, listed, state));
-                    return new Running(replica, state, parts);
-                }));
+        running.put(id, OpenParts.open(parts -> {
+            parts.add(state);
+            Replica replica = isOnNodes
+                    ? onNode.apply(parts.add(startNode(id)), state)
+                    : parts.add(startAlone(id, listed, state));
+            return new Running(replica, state, parts);
+        }));
     }
 
     private ReplicaNode startNode(int id) {
@@ -130,9 +124,7 @@ final class DiskGroup implements AutoCloseable {
 
     CompletionStage<String> submit(int id, String key, String letter) {
         return running.get(id).state instanceof TransactionalStateMachine<?, ?, ?> typed
-                ? replica(id)
-                        .submit(key, Bytes.utf8(letter))
-                        .thenApply(result -> (String) typed.decodeResult(result))
+                ? replica(id).submit(key, Bytes.utf8(letter)).thenApply(result -> (String) typed.decodeResult(result))
                 : replica(id).submit(key, Bytes.utf8(letter)).thenApply(Bytes::toUtf8);
     }
 

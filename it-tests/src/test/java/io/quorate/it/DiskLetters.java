@@ -39,9 +39,7 @@ enum DiskLetters {
         DurableFiles.createDirectories(folder);
         switch (this) {
             case SQLITE -> {
-                try (Connection db =
-                        DriverManager.getConnection(
-                                "jdbc:sqlite:" + folder.resolve("letters.db"))) {
+                try (Connection db = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("letters.db"))) {
                     InSqlite.append(db, text);
                 }
             }
@@ -60,9 +58,7 @@ enum DiskLetters {
         if (state instanceof InSqlite sqlite) {
             return sqlite.query(InSqlite::text);
         }
-        return state instanceof InRocks rocks
-                ? rocks.query(InRocks::text)
-                : ((PlainLetters) state).text();
+        return state instanceof InRocks rocks ? rocks.query(InRocks::text) : ((PlainLetters) state).text();
     }
 
     private static String checked(String text) {

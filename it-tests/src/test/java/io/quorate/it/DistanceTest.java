@@ -36,37 +36,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class DistanceTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private final List<NodeId> down = new CopyOnWriteArrayList<>();
 
-    private final EnvelopeListener listener =
-            new EnvelopeListener() {
-                @Override
-                public void onEnvelope(Channel channel, Envelope envelope) {}
+    private final EnvelopeListener listener = new EnvelopeListener() {
+        @Override
+        public void onEnvelope(Channel channel, Envelope envelope) {}
 
-                @Override
-                public void onPeerDown(NodeId peer) {
-                    down.add(peer);
-                }
-            };
+        @Override
+        public void onPeerDown(NodeId peer) {
+            down.add(peer);
+        }
+    };
 
     private static TransportRig rig(String transport) {
-        return new TransportRig(
-                ServiceLoader.load(TransportProvider.class).stream()
-                        .map(ServiceLoader.Provider::get)
-                        .filter(provider -> provider.name().equals(transport))
-                        .findFirst()
-                        .orElseThrow());
+        return new TransportRig(ServiceLoader.load(TransportProvider.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(provider -> provider.name().equals(transport))
+                .findFirst()
+                .orElseThrow());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"grpc", "thrift"})
     void aPeerIsReportedDownOnceForEachOutage(String transport) {
         try (TransportRig rig = rig(transport);
-                TcpProxy proxy =
-                        TcpProxy.to(
-                                rig.start(TWO, new TransportRig.Arrivals(), PATIENT).address())) {
+                TcpProxy proxy = TcpProxy.to(
+                        rig.start(TWO, new TransportRig.Arrivals(), PATIENT).address())) {
             Transport one = rig.start(ONE, listener, PATIENT);
             point(one, TWO, proxy.address());
 
@@ -89,15 +87,12 @@ class DistanceTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void aPeerThatAcceptsANewConnectionIsNotDown(String transport) {
         try (TransportRig rig = rig(transport);
-                TcpProxy proxy =
-                        TcpProxy.to(
-                                rig.start(TWO, new TransportRig.Arrivals(), PATIENT).address())) {
+                TcpProxy proxy = TcpProxy.to(
+                        rig.start(TWO, new TransportRig.Arrivals(), PATIENT).address())) {
             Transport one = rig.start(ONE, listener, PATIENT);
             point(one, TWO, proxy.address());
             awaitConnected(one, TWO);
-            await(
-                    "both channels",
-                    () -> link(one, TWO).roundTripNanos() > 0 && proxy.accepted() == 2);
+            await("both channels", () -> link(one, TWO).roundTripNanos() > 0 && proxy.accepted() == 2);
 
             proxy.reset();
             await("a new connection", () -> link(one, TWO).connects() > 1);
@@ -111,9 +106,8 @@ class DistanceTest {
     void aLinkReportsItsRoundTrip(String transport) {
         Duration delay = Duration.ofMillis(150);
         try (TransportRig rig = rig(transport);
-                TcpProxy proxy =
-                        TcpProxy.to(
-                                rig.start(TWO, new TransportRig.Arrivals(), PATIENT).address())) {
+                TcpProxy proxy = TcpProxy.to(
+                        rig.start(TWO, new TransportRig.Arrivals(), PATIENT).address())) {
             proxy.delay(TcpProxy.Direction.TO_TARGET, delay);
             Transport one = rig.start(ONE, listener, PATIENT);
             point(one, TWO, proxy.address());
@@ -128,12 +122,8 @@ class DistanceTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
     void aSubmittedCommandCrossesALongLinkOnce(String engine) throws Exception {
-        try (ReplicaGroup group =
-                new ReplicaGroup(
-                        folder,
-                        engine,
-                        "inmemory",
-                        builder -> builder.transport("inmemory", Map.of("delay", "200ms")))) {
+        try (ReplicaGroup group = new ReplicaGroup(
+                folder, engine, "inmemory", builder -> builder.transport("inmemory", Map.of("delay", "200ms")))) {
             group.start(1, 2, 3);
             int follower = group.leader() % 3 + 1;
             group.at(follower).submit("first").toCompletableFuture().join();

@@ -43,7 +43,8 @@ class DualTransportKitTest {
         private final String old;
         private final int stepOfNode2;
 
-        @TempDir Path directory;
+        @TempDir
+        Path directory;
 
         Kit(String old, int stepOfNode2) {
             this.old = old;
@@ -85,23 +86,21 @@ class DualTransportKitTest {
             Map<String, String> tls = tls(context.handshake());
             TransportProvider main = Providers.transports().named(step == 1 ? old : "grpc");
             return new DualTransportProvider(main, new TransportChange(step, "grpc", tls, 1))
-                    .create(
-                            new TransportContext(
-                                    context.handshake(),
-                                    context.listenAddress(),
-                                    context.peers(),
-                                    context.limits(),
-                                    Settings.of(main, step == 1 ? TransportRig.PATIENT : tls),
-                                    context.names()));
+                    .create(new TransportContext(
+                            context.handshake(),
+                            context.listenAddress(),
+                            context.peers(),
+                            context.limits(),
+                            Settings.of(main, step == 1 ? TransportRig.PATIENT : tls),
+                            context.names()));
         }
 
         private Map<String, String> tls(Handshake self) {
             String name = UUID.randomUUID().toString();
-            CertificateAuthority.Issued issued =
-                    authority.issue(
-                            directory,
-                            name,
-                            "quorate://%s/node/%s".formatted(self.cluster().name(), self.node()));
+            CertificateAuthority.Issued issued = authority.issue(
+                    directory,
+                    name,
+                    "quorate://%s/node/%s".formatted(self.cluster().name(), self.node()));
             return TransportRig.with(
                     TransportRig.PATIENT,
                     "tls_certificate",

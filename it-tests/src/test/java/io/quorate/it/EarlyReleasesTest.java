@@ -37,10 +37,9 @@ import redis.clients.jedis.Jedis;
 /**
  * This build opens what 0.1.0, 0.2.0 and 0.3.0 have stored, with all members upgraded at once.
  *
- * <p>Each group has three members. It wrote the part {@code in-snapshot}, took a snapshot at each
- * member, and wrote the part {@code in-log}. The servers then wrote a backup, and their node 3 was
- * killed. Applications have had a {@link Replica} since 0.2.0, and a {@link ReplicaNode} since
- * 0.3.0.
+ * <p>Each group has three members. It wrote the part {@code in-snapshot}, took a snapshot at each member, and wrote the
+ * part {@code in-log}. The servers then wrote a backup, and their node 3 was killed. Applications have had a
+ * {@link Replica} since 0.2.0, and a {@link ReplicaNode} since 0.3.0.
  */
 @Tag("slow")
 class EarlyReleasesTest {
@@ -48,7 +47,8 @@ class EarlyReleasesTest {
     private static final List<String> PARTS = List.of("in-snapshot", "in-log");
     private static final String RECORDED_NOTES = "in-snapshot;in-log;";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private Path unpack(String version, String part) throws IOException {
         ReleaseRecorder.unpack(Release.of(version), folder);
@@ -74,8 +74,7 @@ class EarlyReleasesTest {
     @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0"})
     void aBackupFileRestores(String version) throws IOException {
         Path backup = unpack(version, "server-raft/manual.backup");
-        try (PortableCluster cluster =
-                PortableCluster.restored(folder.resolve("restored"), backup.toString())) {
+        try (PortableCluster cluster = PortableCluster.restored(folder.resolve("restored"), backup.toString())) {
             checkKeys(cluster, version);
         }
     }
@@ -83,8 +82,7 @@ class EarlyReleasesTest {
     private static void checkKeys(PortableCluster cluster, String version) {
         for (String part : PARTS) {
             assertThat(cluster.done("kv", "get", part)).isEqualToIgnoringNewLines("of " + part);
-            assertThat(cluster.done("kv", "get", "key", "--cf", part))
-                    .isEqualToIgnoringNewLines(part);
+            assertThat(cluster.done("kv", "get", "key", "--cf", part)).isEqualToIgnoringNewLines(part);
             assertThat(cluster.done("kv", "list", part)).contains(part).doesNotContain("deleted");
             if (!version.equals("0.1.0")) {
                 checkRedisKeys(cluster, version, part);
@@ -108,7 +106,8 @@ class EarlyReleasesTest {
     void replicasOf020HaveTheirStates(String engine) throws IOException {
         Path group = unpack("0.2.0", "replica-" + engine);
         try (OpenParts parts = new OpenParts()) {
-            List<PlainNotes> states = MEMBERS.stream().map(member -> new PlainNotes()).toList();
+            List<PlainNotes> states =
+                    MEMBERS.stream().map(member -> new PlainNotes()).toList();
             List<Replica> replicas = new ArrayList<>();
             for (int i = 0; i < MEMBERS.size(); i++) {
                 replicas.add(parts.add(replica(group, engine, MEMBERS.get(i), states.get(i))));

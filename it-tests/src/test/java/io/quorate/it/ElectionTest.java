@@ -45,7 +45,8 @@ class ElectionTest {
     /** A callback: {@code onElected} with its token, or {@code onDeposed}. */
     private record Call(NodeId node, long token) {}
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
     private final Map<NodeId, Election> elections = new TreeMap<>();
@@ -85,7 +86,9 @@ class ElectionTest {
         Election election = start(self, builder(self, engine, Map.of()));
         expectElected();
 
-        assertThat(election.resign().toCompletableFuture().join()).as("a successor").isFalse();
+        assertThat(election.resign().toCompletableFuture().join())
+                .as("a successor")
+                .isFalse();
         expectDeposed(self);
         expectElected();
 
@@ -118,9 +121,7 @@ class ElectionTest {
         assertThat(elections.get(leader).token()).isEmpty();
     }
 
-    /**
-     * Whether each {@code onElected}, including one that was taken, has had its {@code onDeposed}.
-     */
+    /** Whether each {@code onElected}, including one that was taken, has had its {@code onDeposed}. */
     private boolean isNobodyElected() {
         List<Call> left = new ArrayList<>(calls);
         return left.stream().filter(call -> call.token == DEPOSED).count() * 2 == left.size() + 1;
@@ -130,14 +131,11 @@ class ElectionTest {
     void anInstanceWhoseWorkCannotStartResigns() throws Exception {
         NodeId self = voters(1).get(0).id();
         AtomicBoolean isFirst = new AtomicBoolean(true);
-        start(
-                self,
-                builder(self, "raft", Map.of())
-                        .onElected(token -> {
-                            if (isFirst.getAndSet(false)) {
-                                throw new IllegalStateException("planned by the test");
-                            }
-                        }));
+        start(self, builder(self, "raft", Map.of()).onElected(token -> {
+            if (isFirst.getAndSet(false)) {
+                throw new IllegalStateException("planned by the test");
+            }
+        }));
         expectElected();
         expectDeposed(self);
         expectElected();
@@ -168,12 +166,11 @@ class ElectionTest {
 
     private Replica startBeside(int id, String priority) {
         NodeId self = NodeId.of(id);
-        Replica replica =
-                Replica.builder(self, members, folder.resolve("node-" + self), new Count())
-                        .engine("raft", Map.of("kept_entries", "0", "priority", priority))
-                        .transport("thrift")
-                        .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
-                        .start();
+        Replica replica = Replica.builder(self, members, folder.resolve("node-" + self), new Count())
+                .engine("raft", Map.of("kept_entries", "0", "priority", priority))
+                .transport("thrift")
+                .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
+                .start();
         given.add(replica);
         start(self, recording(self, Election.builder(replica)));
         return replica;
@@ -183,16 +180,14 @@ class ElectionTest {
     void aCallbackCanCloseItsElection() throws Exception {
         NodeId self = voters(1).get(0).id();
         CompletableFuture<Election> started = new CompletableFuture<>();
-        started.complete(
-                start(
-                        self,
-                        builder(self, "raft", Map.of())
-                                .onElected(token -> started.join().close())));
+        started.complete(start(
+                self,
+                builder(self, "raft", Map.of())
+                        .onElected(token -> started.join().close())));
         expectElected();
         expectDeposed(self);
         started.join().ended().toCompletableFuture().join();
-        await(() ->
-                started.join().replica().engine().status().health() == EngineStatus.Health.CLOSED);
+        await(() -> started.join().replica().engine().status().health() == EngineStatus.Health.CLOSED);
         assertThat(started.join().resign().toCompletableFuture().join()).isFalse();
     }
 
@@ -202,12 +197,11 @@ class ElectionTest {
         for (Member member : voters(3)) {
             NodeId self = member.id();
             counts.put(self, new Count());
-            Replica replica =
-                    Replica.builder(self, members, folder.resolve("node-" + self), counts.get(self))
-                            .engine("raft")
-                            .transport("thrift")
-                            .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
-                            .start();
+            Replica replica = Replica.builder(self, members, folder.resolve("node-" + self), counts.get(self))
+                    .engine("raft")
+                    .transport("thrift")
+                    .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
+                    .start();
             given.add(replica);
             start(self, recording(self, Election.builder(replica)));
         }
@@ -216,46 +210,42 @@ class ElectionTest {
         assertThatThrownBy(() -> Election.builder(stopped).replica(own -> {}))
                 .isInstanceOf(IllegalStateException.class);
         // A group with such a command is stricter about members that do not answer.
-        stopped.propose(counts.get(first).encodeCommand(0L)).toCompletableFuture().join();
+        stopped.propose(counts.get(first).encodeCommand(0L))
+                .toCompletableFuture()
+                .join();
 
         elections.remove(first).close();
-        assertThat(stopped.typed(counts.get(first)).read(() -> 1).toCompletableFuture().join())
+        assertThat(stopped.typed(counts.get(first))
+                        .read(() -> 1)
+                        .toCompletableFuture()
+                        .join())
                 .as("it stays open")
                 .isOne();
         stopped.close();
 
-        await(() -> elections.values().stream().anyMatch(election -> election.token().isPresent()));
+        await(() -> elections.values().stream()
+                .anyMatch(election -> election.token().isPresent()));
         NodeId other = elections.keySet().iterator().next();
-        assertThat(
-                        elections
-                                .get(other)
-                                .replica()
-                                .read(() -> counts.get(other).commands)
-                                .toCompletableFuture()
-                                .join())
+        assertThat(elections
+                        .get(other)
+                        .replica()
+                        .read(() -> counts.get(other).commands)
+                        .toCompletableFuture()
+                        .join())
                 .isLessThan(2);
     }
 
-    /**
-     * Starts three instances that never elect by a timeout, so only a hand-over explains a new
-     * leader.
-     */
+    /** Starts three instances that never elect by a timeout, so only a hand-over explains a new leader. */
     private NodeId startWithoutTimeouts(String engine) throws Exception {
-        Map<String, String> settings =
-                engine.equals("raft")
-                        ? Map.of(
-                                "election_timeout_min",
-                                "1m",
-                                "election_timeout_max",
-                                "2m",
-                                "disk_stall_timeout",
-                                "5m")
-                        : Map.of("election_timeout", "1m");
+        Map<String, String> settings = engine.equals("raft")
+                ? Map.of("election_timeout_min", "1m", "election_timeout_max", "2m", "disk_stall_timeout", "5m")
+                : Map.of("election_timeout", "1m");
         for (Member member : voters(3)) {
             // The pause gives a premature successor the time to be seen.
             start(member.id(), builder(member.id(), engine, settings).onDeposed(() -> pause(200)));
         }
-        while (elections.values().stream().allMatch(election -> election.leader().isEmpty())) {
+        while (elections.values().stream()
+                .allMatch(election -> election.leader().isEmpty())) {
             elections.get(NodeId.of(1)).replica().engine().campaign();
             pause(200);
         }
@@ -265,28 +255,23 @@ class ElectionTest {
     }
 
     private void awaitFollowers(NodeId leader) {
-        await(() ->
-                elections.values().stream()
-                        .allMatch(
-                                election -> election.leader().filter(leader::equals).isPresent()));
+        await(() -> elections.values().stream()
+                .allMatch(election -> election.leader().filter(leader::equals).isPresent()));
     }
 
     private List<Member> voters(int count) throws IOException {
-        members =
-                Member.voters(
-                        UnusedPorts.find(count).stream()
-                                .map(port -> "127.0.0.1:" + port)
-                                .toArray(String[]::new));
+        members = Member.voters(UnusedPorts.find(count).stream()
+                .map(port -> "127.0.0.1:" + port)
+                .toArray(String[]::new));
         return members;
     }
 
     private ElectionBuilder builder(NodeId self, String engine, Map<String, String> settings) {
         return recording(self, Election.builder(self, members, folder.resolve("node-" + self)))
-                .replica(replica ->
-                        replica.engine(engine, settings)
-                                .transport("thrift")
-                                .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
-                                .engineFactory(new SwitchableEngineFactory()));
+                .replica(replica -> replica.engine(engine, settings)
+                        .transport("thrift")
+                        .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
+                        .engineFactory(new SwitchableEngineFactory()));
     }
 
     private ElectionBuilder recording(NodeId self, ElectionBuilder builder) {

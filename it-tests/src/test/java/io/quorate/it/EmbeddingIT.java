@@ -21,26 +21,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The example of an application that embeds an engine: it runs on any engine and transport on its
- * class path.
- */
+/** The example of an application that embeds an engine: it runs on any engine and transport on its class path. */
 @Timeout(900)
 @Tag("slow")
 class EmbeddingIT {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @CsvSource({"raft,grpc", "paxos,thrift"})
     void theClassPathChoosesEngineAndTransport(String engine, String transport)
             throws IOException, InterruptedException {
         String output =
-                locks(
-                        engine,
-                        transport,
-                        "lock printer alice\nlock printer bob\nunlock printer alice\nwho printer\n");
-        List<String> lines = output.lines().filter(line -> !line.startsWith("SLF4J")).toList();
+                locks(engine, transport, "lock printer alice\nlock printer bob\nunlock printer alice\nwho printer\n");
+        List<String> lines =
+                output.lines().filter(line -> !line.startsWith("SLF4J")).toList();
         assertThat(lines).hasSize(5);
         assertThat(lines.get(0)).isEqualTo("node 1 leads");
         assertThat(lines.get(1)).startsWith("printer is held by alice, token ");
@@ -57,21 +53,18 @@ class EmbeddingIT {
                 .contains(engine);
     }
 
-    private String locks(String engine, String transport, String input)
-            throws IOException, InterruptedException {
+    private String locks(String engine, String transport, String input) throws IOException, InterruptedException {
         Path output = Files.createTempFile(directory, "out", ".txt");
-        Process process =
-                new ProcessBuilder(
-                                OutsideProjects.java(
-                                        "-cp",
-                                        classPath(engine, transport),
-                                        "io.quorate.examples.locks.LocksMain",
-                                        "1",
-                                        directory.resolve("data").toString(),
-                                        "localhost:" + UnusedPorts.find(1).get(0)))
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile())
-                        .start();
+        Process process = new ProcessBuilder(OutsideProjects.java(
+                        "-cp",
+                        classPath(engine, transport),
+                        "io.quorate.examples.locks.LocksMain",
+                        "1",
+                        directory.resolve("data").toString(),
+                        "localhost:" + UnusedPorts.find(1).get(0)))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(UTF_8));
         }
@@ -84,24 +77,24 @@ class EmbeddingIT {
 
     /** The example, the libraries of the server, and the modules that the example needs. */
     private static String classPath(String engine, String transport) throws IOException {
-        Set<String> ours =
-                Set.of(
-                        "consensus-api",
-                        "consensus-support", "consensus-host", "consensus-storage", "consensus-runtime",
-                        "consensus-" + engine,
-                        "transport-net",
-                        "transport-" + transport);
+        Set<String> ours = Set.of(
+                "consensus-api",
+                "consensus-support",
+                "consensus-host",
+                "consensus-storage",
+                "consensus-runtime",
+                "consensus-" + engine,
+                "transport-net",
+                "transport-" + transport);
         Path root = Quorate.root();
         try (Stream<Path> jars = Files.list(root.resolve("cli/target/quorate/lib"))) {
             return jars.map(Path::toString)
                     .filter(jar -> !jar.contains("logback"))
                     .filter(jar -> isForeign(jar) || ours.contains(module(jar)))
-                    .collect(
-                            Collectors.joining(
-                                    File.pathSeparator,
-                                    root.resolve("examples/locks/target/classes")
-                                            + File.pathSeparator,
-                                    ""));
+                    .collect(Collectors.joining(
+                            File.pathSeparator,
+                            root.resolve("examples/locks/target/classes") + File.pathSeparator,
+                            ""));
         }
     }
 

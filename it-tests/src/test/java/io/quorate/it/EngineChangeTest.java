@@ -35,7 +35,8 @@ class EngineChangeTest {
 
     private static final int WRITERS = 8;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void nothingIsLostOrDoneTwiceWhileEnginesChangeUnderLoad() throws InterruptedException {
@@ -81,8 +82,7 @@ class EngineChangeTest {
             cluster.startAll();
             cluster.write("at last");
             await("all commands", () -> cluster.node(1).commands().all().size() == 3);
-            assertThat(cluster.node(1).commands().all())
-                    .containsExactly("before", "after", "at last");
+            assertThat(cluster.node(1).commands().all()).containsExactly("before", "after", "at last");
             assertThat(cluster.node(1).engine().quorum()).isEqualTo("simple:2,2");
         }
     }
@@ -105,15 +105,13 @@ class EngineChangeTest {
             cluster.start(1, Set.of());
             cluster.start(2, Set.of());
             cluster.startOld(3);
-            await(
-                    "a leader that can change",
-                    () -> {
-                        ChangingCluster.Node leader = cluster.leader();
-                        if (cluster.node(3).equals(leader)) {
-                            leader.engine().handOver().toCompletableFuture().join();
-                        }
-                        return leader != null && !leader.equals(cluster.node(3));
-                    });
+            await("a leader that can change", () -> {
+                ChangingCluster.Node leader = cluster.leader();
+                if (cluster.node(3).equals(leader)) {
+                    leader.engine().handOver().toCompletableFuture().join();
+                }
+                return leader != null && !leader.equals(cluster.node(3));
+            });
             refuses(cluster, "paxos", "node 3 is connected and does not answer");
         }
         startsWithTheFirstEngineAlone();
@@ -132,8 +130,7 @@ class EngineChangeTest {
     /** As a build does that knows nothing of generations. */
     private void startsWithTheFirstEngineAlone() throws IOException {
         ChangingCluster cluster = new ChangingCluster(directory);
-        assertThat(files(cluster.directory(1)).keySet())
-                .noneMatch(name -> name.contains("1073741"));
+        assertThat(files(cluster.directory(1)).keySet()).noneMatch(name -> name.contains("1073741"));
     }
 
     @Test
@@ -143,15 +140,11 @@ class EngineChangeTest {
         cluster.change(EngineChange.to("paxos"));
         cluster.close();
         Map<String, Integer> before = files(cluster.directory(1));
-        assertThatThrownBy(
-                        () -> {
-                            try (Storage opened =
-                                    Providers.storages()
-                                            .named("wal")
-                                            .open(cluster.storageContext(1))) {
-                                opened.incarnation();
-                            }
-                        })
+        assertThatThrownBy(() -> {
+                    try (Storage opened = Providers.storages().named("wal").open(cluster.storageContext(1))) {
+                        opened.incarnation();
+                    }
+                })
                 .hasMessageContaining("expected 'raft', found 'changed-engine'");
         assertThat(files(cluster.directory(1))).isEqualTo(before);
     }
@@ -160,8 +153,7 @@ class EngineChangeTest {
         Map<String, Integer> hashes = new TreeMap<>();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {
-                hashes.put(
-                        file.getFileName().toString(), Arrays.hashCode(Files.readAllBytes(file)));
+                hashes.put(file.getFileName().toString(), Arrays.hashCode(Files.readAllBytes(file)));
             }
         }
         return hashes;
@@ -207,22 +199,19 @@ class EngineChangeTest {
                 await("the last command", () -> node.commands().all().contains("last"));
                 List<String> all = node.commands().all();
                 Set<String> distinct = new HashSet<>(all);
-                assertThat(all.size())
-                        .as("commands, with repeated ones")
-                        .isEqualTo(distinct.size());
+                assertThat(all.size()).as("commands, with repeated ones").isEqualTo(distinct.size());
                 assertThat(decided.stream().filter(command -> !distinct.contains(command)))
                         .as("lost commands")
                         .isEmpty();
                 assertThat(all.size()).isLessThanOrEqualTo(decided.size() + unknown.size() + 1);
                 assertThat(all).isEqualTo(cluster.nodes().get(0).commands().all());
             }
-            ReadResult read =
-                    cluster.nodes()
-                            .get(0)
-                            .engine()
-                            .read(new ReadMode.Stale(Duration.ofMinutes(10)))
-                            .toCompletableFuture()
-                            .join();
+            ReadResult read = cluster.nodes()
+                    .get(0)
+                    .engine()
+                    .read(new ReadMode.Stale(Duration.ofMinutes(10)))
+                    .toCompletableFuture()
+                    .join();
             assertThat(read).isInstanceOf(ReadResult.Ready.class);
         }
     }

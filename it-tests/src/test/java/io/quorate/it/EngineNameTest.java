@@ -33,12 +33,13 @@ class EngineNameTest {
     private static final NodeId THREE = NodeId.of(3);
 
     /** A setting that only this engine has, and that no change carries over. */
-    private static final Map<String, String> OWN_KEY =
-            Map.of("raft", "log_cache_bytes", "paxos", "cache_bytes");
+    private static final Map<String, String> OWN_KEY = Map.of("raft", "log_cache_bytes", "paxos", "cache_bytes");
 
     private static final long GIVEN_BYTES = 5 << 20;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private UnaryOperator<ReplicaBuilder> config = same -> same;
 
     private ReplicaGroup group(String engine, String transport) throws IOException {
@@ -61,8 +62,8 @@ class EngineNameTest {
 
     @ParameterizedTest
     @CsvSource({"raft, paxos, grpc", "paxos, raft, thrift"})
-    void newRestartedAndReplacedMembersNameTheRunningEngine(
-            String first, String next, String transport) throws Exception {
+    void newRestartedAndReplacedMembersNameTheRunningEngine(String first, String next, String transport)
+            throws Exception {
         try (ReplicaGroup group = group(first, transport)) {
             group.startListing(1, group.members().subList(0, 1));
             join(group.at(1).submit("a"));
@@ -101,10 +102,9 @@ class EngineNameTest {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
             group.stop(3);
-            join(
-                    Group.of(group.replica(1))
-                            .operations()
-                            .changeEngine(EngineChange.to("paxos").without(Set.of(THREE))));
+            join(Group.of(group.replica(1))
+                    .operations()
+                    .changeEngine(EngineChange.to("paxos").without(Set.of(THREE))));
             join(group.at(1).submit("b"));
 
             name("paxos");
@@ -141,8 +141,7 @@ class EngineNameTest {
             group.start(2, 3);
 
             // They cannot know whether node 1 has data by now.
-            await(() ->
-                    group.replica(2).history().problems().toString().contains("different engines"));
+            await(() -> group.replica(2).history().problems().toString().contains("different engines"));
             assertThat(group.replica(2).history().id()).isEmpty();
 
             group.replica(2).found();
@@ -158,8 +157,7 @@ class EngineNameTest {
             group.startListing(1, alone);
             join(group.at(1).submit("a"));
             group.stop(1);
-            try (DirectoryStream<Path> notes =
-                    Files.newDirectoryStream(group.folder(1), "*note-*")) {
+            try (DirectoryStream<Path> notes = Files.newDirectoryStream(group.folder(1), "*note-*")) {
                 for (Path note : notes) {
                     Files.delete(note);
                 }
@@ -180,14 +178,8 @@ class EngineNameTest {
             join(cluster.replica(1, 7).admin().changeEngine("paxos", Map.of()));
             cluster.stop(1);
 
-            Replica replica =
-                    cluster.start(1)
-                            .add(
-                                    7,
-                                    cluster.members(1),
-                                    cluster.newJournal(1, 7),
-                                    "paxos",
-                                    settingsFor("paxos"));
+            Replica replica = cluster.start(1)
+                    .add(7, cluster.members(1), cluster.newJournal(1, 7), "paxos", settingsFor("paxos"));
 
             assertRunsWithItsSettings(replica, "paxos");
             assertThat(cluster.commandsAt(1, 7)).containsExactly("a");

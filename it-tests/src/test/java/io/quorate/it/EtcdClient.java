@@ -49,8 +49,7 @@ record EtcdClient(ManagedChannel channel, Metadata headers) {
         }
         TlsChannelCredentials.Builder builder =
                 TlsChannelCredentials.newBuilder().trustManager(tls.get().trustManagers());
-        return (tls.get().key().isPresent() ? builder.keyManager(tls.get().keyManagers()) : builder)
-                .build();
+        return (tls.get().key().isPresent() ? builder.keyManager(tls.get().keyManagers()) : builder).build();
     }
 
     static ByteString bytes(String text) {
@@ -71,12 +70,8 @@ record EtcdClient(ManagedChannel channel, Metadata headers) {
     /** Starts a call with its only request, and does not wait. */
     <A extends Message> Replies<A> open(String name, Message.Builder request, A replyType) {
         Message built = request.build();
-        Replies<A> replies =
-                new Replies<>(
-                        channel.newCall(
-                                EtcdMethod.describe(
-                                        name, built.getDefaultInstanceForType(), replyType),
-                                CallOptions.DEFAULT));
+        Replies<A> replies = new Replies<>(channel.newCall(
+                EtcdMethod.describe(name, built.getDefaultInstanceForType(), replyType), CallOptions.DEFAULT));
         Metadata sent = new Metadata();
         sent.merge(headers);
         replies.call.start(replies, sent);
@@ -144,10 +139,9 @@ record EtcdClient(ManagedChannel channel, Metadata headers) {
         return open(
                 "Watch/Watch",
                 WatchRequest.newBuilder()
-                        .setCreateRequest(
-                                WatchCreateRequest.newBuilder()
-                                        .setKey(bytes(key))
-                                        .setStartRevision(from)),
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(bytes(key))
+                                .setStartRevision(from)),
                 WatchResponse.getDefaultInstance());
     }
 

@@ -24,21 +24,15 @@ final class EtcdCluster implements AutoCloseable {
 
     EtcdCluster(Path directory, String engine, int count, String... sets) throws IOException {
         Files.createDirectories(directory);
-        LocalClusterConfig cluster =
-                new LocalClusterConfig("test", engine, "inmemory", "memory", "memory", count);
-        cluster.nodeConfigs(
-                        LocalClusterConfig.read(
-                                directory.resolve("quorate.toml"),
-                                cluster.toml(directory, true),
-                                List.of(sets)))
+        LocalClusterConfig cluster = new LocalClusterConfig("test", engine, "inmemory", "memory", "memory", count);
+        cluster.nodeConfigs(LocalClusterConfig.read(
+                        directory.resolve("quorate.toml"), cluster.toml(directory, true), List.of(sets)))
                 .values()
                 .forEach(config -> nodes.add(Node.start(config)));
-        await(() ->
-                nodes.stream()
-                        .allMatch(node ->
-                                node.engineStatus()
-                                        .map(status -> status.leader().isPresent())
-                                        .orElse(true)));
+        await(() -> nodes.stream()
+                .allMatch(node -> node.engineStatus()
+                        .map(status -> status.leader().isPresent())
+                        .orElse(true)));
         if (count > 1) {
             for (int index = 0; index < count; index++) {
                 EtcdClient client = client(index);
@@ -48,14 +42,13 @@ final class EtcdCluster implements AutoCloseable {
     }
 
     /**
-     * The leader refuses writes until all members have reported their programs. Revoking a lease
-     * that does not exist goes through the log, and changes nothing.
+     * The leader refuses writes until all members have reported their programs. Revoking a lease that does not exist
+     * goes through the log, and changes nothing.
      */
     private static boolean acceptsWrites(EtcdClient client) {
-        Status.Code code =
-                catchThrowableOfType(StatusRuntimeException.class, () -> client.revoke(1))
-                        .getStatus()
-                        .getCode();
+        Status.Code code = catchThrowableOfType(StatusRuntimeException.class, () -> client.revoke(1))
+                .getStatus()
+                .getCode();
         assertThat(code).isIn(Status.Code.UNAVAILABLE, Status.Code.NOT_FOUND);
         return code == Status.Code.NOT_FOUND;
     }
@@ -67,10 +60,9 @@ final class EtcdCluster implements AutoCloseable {
     /** Gives the leader the last index. */
     void sortLeaderLast() {
         await(() -> {
-            List<Node> leaders =
-                    nodes.stream()
-                            .filter(node -> node.engineStatus().orElseThrow().leading())
-                            .toList();
+            List<Node> leaders = nodes.stream()
+                    .filter(node -> node.engineStatus().orElseThrow().leading())
+                    .toList();
             nodes.removeAll(leaders);
             nodes.addAll(leaders);
             return leaders.size() == 1;

@@ -28,58 +28,51 @@ class EtcdFaultsTest {
 
     @ParameterizedTest
     @CsvSource({"raft, paxos", "paxos, raft"})
-    void watchHasEveryAcknowledgedWriteOnceAndInOrder(
-            String engine, String next, @TempDir Path directory) throws IOException {
+    void watchHasEveryAcknowledgedWriteOnceAndInOrder(String engine, String next, @TempDir Path directory)
+            throws IOException {
         try (EtcdCluster cluster = new EtcdCluster(directory, engine, 3, "server.admin=local")) {
             Map<Long, String> acknowledged = new TreeMap<>();
             List<Replies<WatchResponse>> watches = new ArrayList<>();
-            List<String> addresses = IntStream.range(0, 3).mapToObj(cluster::address).toList();
-            addresses.forEach(address -> watches.add(cluster.client(watches.size()).watch("a", 2)));
+            List<String> addresses =
+                    IntStream.range(0, 3).mapToObj(cluster::address).toList();
+            addresses.forEach(
+                    address -> watches.add(cluster.client(watches.size()).watch("a", 2)));
 
-            writeDuring(
-                    cluster.client(0),
-                    acknowledged,
-                    () -> {
-                        Quorate.Result result =
-                                Quorate.runHere(
-                                        "cluster",
-                                        "switch-engine",
-                                        next,
-                                        "--timeout",
-                                        "120",
-                                        "--endpoints",
-                                        cluster.node(0).clientAddress());
-                        assertThat(result.exit()).as(result.err()).isZero();
-                    });
+            writeDuring(cluster.client(0), acknowledged, () -> {
+                Quorate.Result result = Quorate.runHere(
+                        "cluster",
+                        "switch-engine",
+                        next,
+                        "--timeout",
+                        "120",
+                        "--endpoints",
+                        cluster.node(0).clientAddress());
+                assertThat(result.exit()).as(result.err()).isZero();
+            });
             cluster.sortLeaderLast();
             EtcdClient writer = cluster.client(0);
             writeDuring(writer, acknowledged, cluster.node(2)::kill);
 
             long last = writer.from("a").getHeader().getRevision();
             for (int survivor = 0; survivor < 2; survivor++) {
-                List<KeyValue> seen =
-                        eventsUpTo(watches.get(addresses.indexOf(cluster.address(survivor))), last);
+                List<KeyValue> seen = eventsUpTo(watches.get(addresses.indexOf(cluster.address(survivor))), last);
                 assertThat(seen)
                         .extracting(KeyValue::getModRevision)
                         .isEqualTo(LongStream.rangeClosed(2, last).boxed().toList());
                 assertThat(seen).extracting(KeyValue::getValue).doesNotHaveDuplicates();
-                assertThat(
-                                seen.stream()
-                                        .collect(
-                                                Collectors.toMap(
-                                                        KeyValue::getModRevision,
-                                                        key -> key.getValue().toStringUtf8())))
+                assertThat(seen.stream()
+                                .collect(Collectors.toMap(
+                                        KeyValue::getModRevision,
+                                        key -> key.getValue().toStringUtf8())))
                         .containsAllEntriesOf(acknowledged);
             }
         }
     }
 
     /** Writes before, during and after a fault. */
-    private static void writeDuring(
-            EtcdClient writer, Map<Long, String> acknowledged, Runnable fault) {
+    private static void writeDuring(EtcdClient writer, Map<Long, String> acknowledged, Runnable fault) {
         write(writer, acknowledged, 20);
-        CompletableFuture<Void> done =
-                CompletableFuture.runAsync(fault, task -> new Thread(task).start());
+        CompletableFuture<Void> done = CompletableFuture.runAsync(fault, task -> new Thread(task).start());
         while (!done.isDone()) {
             write(writer, acknowledged, 1);
         }

@@ -55,31 +55,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class EtcdGrpcTest {
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void everyNodeNamesAllMembersAndTheLeader() throws IOException {
         try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 3)) {
             EtcdClient client = cluster.client(1);
             long revision = client.put("a", "1");
-            MemberListResponse list =
-                    client.call(
-                            "Cluster/MemberList",
-                            MemberListRequest.newBuilder(),
-                            MemberListResponse.getDefaultInstance());
+            MemberListResponse list = client.call(
+                    "Cluster/MemberList", MemberListRequest.newBuilder(), MemberListResponse.getDefaultInstance());
             assertThat(list.getMembersList())
-                    .extracting(member ->
-                            member.getID()
-                                    + " "
-                                    + member.getName()
-                                    + " "
-                                    + member.getClientURLsList())
-                    .containsExactlyElementsOf(
-                            IntStream.rangeClosed(1, 3)
-                                    .mapToObj(id ->
-                                            "%d node-%d [http://%s]"
-                                                    .formatted(id, id, cluster.address(id - 1)))
-                                    .toList());
+                    .extracting(member -> member.getID() + " " + member.getName() + " " + member.getClientURLsList())
+                    .containsExactlyElementsOf(IntStream.rangeClosed(1, 3)
+                            .mapToObj(id -> "%d node-%d [http://%s]".formatted(id, id, cluster.address(id - 1)))
+                            .toList());
 
             StatusResponse status = awaitLeaderAndDecision(client);
             assertThat(status.getHeader().getMemberId()).isEqualTo(2);
@@ -90,21 +80,15 @@ class EtcdGrpcTest {
             assertThat(status.getLeader()).isBetween(1L, 3L);
 
             HashKVRequest.Builder at = HashKVRequest.newBuilder().setRevision(revision);
-            HashKVResponse hash =
-                    client.call("Maintenance/HashKV", at, HashKVResponse.getDefaultInstance());
+            HashKVResponse hash = client.call("Maintenance/HashKV", at, HashKVResponse.getDefaultInstance());
             client.put("a", "2");
             assertThat(hash.getCompactRevision()).isEqualTo(-1);
             // A node hashes its own state, which may lag until it has served a linearizable read.
             EtcdClient other = cluster.client(0);
             other.from("a");
-            assertThat(other.call("Maintenance/HashKV", at, hash).getHash())
-                    .isEqualTo(hash.getHash());
-            assertThat(
-                            client.call(
-                                            "Maintenance/Hash",
-                                            HashRequest.newBuilder(),
-                                            HashResponse.getDefaultInstance())
-                                    .getHash())
+            assertThat(other.call("Maintenance/HashKV", at, hash).getHash()).isEqualTo(hash.getHash());
+            assertThat(client.call("Maintenance/Hash", HashRequest.newBuilder(), HashResponse.getDefaultInstance())
+                            .getHash())
                     .isNotEqualTo(hash.getHash());
         }
     }
@@ -114,10 +98,7 @@ class EtcdGrpcTest {
         AtomicReference<StatusResponse> last = new AtomicReference<>();
         await(() -> {
             StatusResponse status =
-                    client.call(
-                            "Maintenance/Status",
-                            StatusRequest.newBuilder(),
-                            StatusResponse.getDefaultInstance());
+                    client.call("Maintenance/Status", StatusRequest.newBuilder(), StatusResponse.getDefaultInstance());
             last.set(status);
             return status.getLeader() != 0 && status.getRaftIndex() > 0;
         });
@@ -127,30 +108,21 @@ class EtcdGrpcTest {
     @Test
     void requestsAsLargeAsTheSettingsAllowWorkAtAFollower() throws IOException {
         try (EtcdCluster cluster =
-                new EtcdCluster(
-                        directory,
-                        "raft",
-                        3,
-                        "etcd.request_bytes_max=9MiB",
-                        "etcd.txn_operations_max=2000")) {
+                new EtcdCluster(directory, "raft", 3, "etcd.request_bytes_max=9MiB", "etcd.txn_operations_max=2000")) {
             cluster.sortLeaderLast();
             EtcdClient client = cluster.client(0);
             ByteString value = ByteString.copyFrom(new byte[(9 << 20) - 20]);
-            PutRequest.Builder put =
-                    PutRequest.newBuilder()
-                            .setKey(EtcdClient.bytes("a"))
-                            .setValue(value)
-                            .setPrevKv(true);
+            PutRequest.Builder put = PutRequest.newBuilder()
+                    .setKey(EtcdClient.bytes("a"))
+                    .setValue(value)
+                    .setPrevKv(true);
             client.call("KV/Put", put, PutResponse.getDefaultInstance());
             PutResponse second = client.call("KV/Put", put, PutResponse.getDefaultInstance());
             assertThat(second.getPrevKv().getValue().size()).isEqualTo(value.size());
 
             TxnRequest.Builder txn = TxnRequest.newBuilder();
             IntStream.range(0, 2_000)
-                    .forEach(i ->
-                            txn.addSuccessBuilder()
-                                    .getRequestPutBuilder()
-                                    .setKey(EtcdClient.bytes("k" + i)));
+                    .forEach(i -> txn.addSuccessBuilder().getRequestPutBuilder().setKey(EtcdClient.bytes("k" + i)));
             client.call("KV/Txn", txn, TxnResponse.getDefaultInstance());
             assertThat(client.from("a").getKvsCount()).isEqualTo(2_001);
             assertThatThrownBy(() -> client.put("b", "v".repeat(9 << 20)))
@@ -164,17 +136,11 @@ class EtcdGrpcTest {
         "etcd.version=3.6, must be three numbers"
     })
     void configCheckNamesASettingThatCannotWork(String setting, String problem) throws IOException {
-        LocalClusterConfig cluster =
-                new LocalClusterConfig("test", "raft", "inmemory", "memory", "memory", 1);
-        Path file =
-                Files.writeString(directory.resolve("quorate.toml"), cluster.toml(directory, true));
-        assertThat(
-                        new ConfigReader()
-                                .read(
-                                        file,
-                                        Map.of(),
-                                        List.of("consensus.command_bytes_max=4MiB", setting))
-                                .mistakes())
+        LocalClusterConfig cluster = new LocalClusterConfig("test", "raft", "inmemory", "memory", "memory", 1);
+        Path file = Files.writeString(directory.resolve("quorate.toml"), cluster.toml(directory, true));
+        assertThat(new ConfigReader()
+                        .read(file, Map.of(), List.of("consensus.command_bytes_max=4MiB", setting))
+                        .mistakes())
                 .singleElement()
                 .asString()
                 .contains(problem);
@@ -183,23 +149,16 @@ class EtcdGrpcTest {
     @Test
     void standaloneNodeIsItsOnlyMember() throws IOException {
         try (EtcdCluster cluster =
-                new EtcdCluster(
-                        directory,
-                        "raft",
-                        1,
-                        "deployment.mode=standalone",
-                        "server.etcd_listen=localhost:0")) {
-            MemberListResponse list =
-                    cluster.client(0)
-                            .call(
-                                    "Cluster/MemberList",
-                                    MemberListRequest.newBuilder(),
-                                    MemberListResponse.getDefaultInstance());
+                new EtcdCluster(directory, "raft", 1, "deployment.mode=standalone", "server.etcd_listen=localhost:0")) {
+            MemberListResponse list = cluster.client(0)
+                    .call(
+                            "Cluster/MemberList",
+                            MemberListRequest.newBuilder(),
+                            MemberListResponse.getDefaultInstance());
             assertThat(list.getMembersList())
                     .singleElement()
                     .satisfies(member ->
-                            assertThat(member.getClientURLsList())
-                                    .containsExactly("http://" + cluster.address(0)));
+                            assertThat(member.getClientURLsList()).containsExactly("http://" + cluster.address(0)));
         }
     }
 
@@ -207,34 +166,20 @@ class EtcdGrpcTest {
     void methodsThatAreNotOfferedNameACommand() throws IOException {
         try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 1)) {
             EtcdClient client = cluster.client(0);
-            List<Descriptors.MethodDescriptor> unoffered =
-                    EtcdAdmin.getDescriptor().getServices().stream()
-                            .flatMap(service -> service.getMethods().stream())
-                            .filter(method ->
-                                    method.getInputType().equals(NotOffered.getDescriptor()))
-                            .toList();
+            List<Descriptors.MethodDescriptor> unoffered = EtcdAdmin.getDescriptor().getServices().stream()
+                    .flatMap(service -> service.getMethods().stream())
+                    .filter(method -> method.getInputType().equals(NotOffered.getDescriptor()))
+                    .toList();
             assertThat(unoffered).hasSize(6);
             for (Descriptors.MethodDescriptor method : unoffered) {
                 String name = method.getService().getName() + "/" + method.getName();
-                assertThatThrownBy(() ->
-                                client.call(
-                                        name,
-                                        NotOffered.newBuilder(),
-                                        NotOffered.getDefaultInstance()))
-                        .hasMessageMatching(
-                                "UNIMPLEMENTED: .*" + method.getName() + ".*'quorate [a-z -]+'.*")
-                        .satisfies(error ->
-                                assertThat(
-                                                Quorate.runHere(
-                                                                (error.getMessage()
-                                                                                        .split(
-                                                                                                "'quorate |'(?!s)",
-                                                                                                -1)[
-                                                                                        1]
-                                                                                + " --help")
-                                                                        .split(" ", -1))
-                                                        .exit())
-                                        .isZero());
+                assertThatThrownBy(() -> client.call(name, NotOffered.newBuilder(), NotOffered.getDefaultInstance()))
+                        .hasMessageMatching("UNIMPLEMENTED: .*" + method.getName() + ".*'quorate [a-z -]+'.*")
+                        .satisfies(error -> assertThat(Quorate.runHere(
+                                                (error.getMessage().split("'quorate |'(?!s)", -1)[1] + " --help")
+                                                        .split(" ", -1))
+                                        .exit())
+                                .isZero());
             }
         }
     }
@@ -243,22 +188,19 @@ class EtcdGrpcTest {
     void oneConnectionCarriesMoreWatchesThanOtherProtocolsAllowCalls() throws IOException {
         try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 1)) {
             EtcdClient client = cluster.client(0);
-            List<Replies<WatchResponse>> watches =
-                    Stream.generate(() -> client.watch("a", 0))
-                            .limit(FrontEndLimits.DEFAULT.callsMax() + 1L)
-                            .toList();
+            List<Replies<WatchResponse>> watches = Stream.generate(() -> client.watch("a", 0))
+                    .limit(FrontEndLimits.DEFAULT.callsMax() + 1L)
+                    .toList();
             watches.forEach(watch -> assertThat(watch.next().getCreated()).isTrue());
             client.put("a", "1");
-            watches.forEach(watch ->
-                    assertThat(firstEvent(watch).getKv().getValue()).isEqualTo(bytes("1")));
+            watches.forEach(
+                    watch -> assertThat(firstEvent(watch).getKv().getValue()).isEqualTo(bytes("1")));
 
             client.close();
             await(() -> metrics(cluster).contains("\nquorate_etcd_watches 0"));
             await(() -> metrics(cluster).contains("\nquorate_etcd_keys 1"));
             assertThat(metrics(cluster))
-                    .contains(
-                            "quorate_frontend_calls_total{protocol=\"etcd\"} "
-                                    + (watches.size() + 1));
+                    .contains("quorate_frontend_calls_total{protocol=\"etcd\"} " + (watches.size() + 1));
         }
     }
 
@@ -267,10 +209,10 @@ class EtcdGrpcTest {
     }
 
     private static String metrics(EtcdCluster cluster) {
-        try (InputStream page =
-                URI.create("http://" + cluster.node(0).httpAddress().orElseThrow() + "/metrics")
-                        .toURL()
-                        .openStream()) {
+        try (InputStream page = URI.create(
+                        "http://" + cluster.node(0).httpAddress().orElseThrow() + "/metrics")
+                .toURL()
+                .openStream()) {
             return new String(page.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -279,55 +221,43 @@ class EtcdGrpcTest {
 
     @Test
     void repliesBeyondTheMemoryShareAConnectionAndAlsoFlowAsJson() throws IOException {
-        try (EtcdCluster cluster =
-                new EtcdCluster(directory, "raft", 1, "server.buffer_bytes_max=16777216")) {
+        try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 1, "server.buffer_bytes_max=16777216")) {
             EtcdClient client = cluster.client(0);
             String value = "v".repeat(1_000_000);
             IntStream.range(10, 40).forEach(key -> client.put("k" + key, value));
-            RangeRequest.Builder rest =
-                    RangeRequest.newBuilder().setRangeEnd(EtcdClient.bytes("l"));
+            RangeRequest.Builder rest = RangeRequest.newBuilder().setRangeEnd(EtcdClient.bytes("l"));
 
-            List<Replies<RangeResponse>> lists =
-                    Stream.of("k10", "k12", "k14")
-                            .map(key ->
-                                    client.open(
-                                            "KV/Range",
-                                            rest.setKey(EtcdClient.bytes(key)),
-                                            RangeResponse.getDefaultInstance()))
-                            .toList();
-            assertThat(lists)
-                    .extracting(list -> list.next().getKvsCount())
-                    .containsExactly(30, 28, 26);
+            List<Replies<RangeResponse>> lists = Stream.of("k10", "k12", "k14")
+                    .map(key -> client.open(
+                            "KV/Range", rest.setKey(EtcdClient.bytes(key)), RangeResponse.getDefaultInstance()))
+                    .toList();
+            assertThat(lists).extracting(list -> list.next().getKvsCount()).containsExactly(30, 28, 26);
 
-            HttpURLConnection json =
-                    (HttpURLConnection)
-                            URI.create("http://" + cluster.address(0) + "/v3/kv/txn")
-                                    .toURL()
-                                    .openConnection();
+            HttpURLConnection json = (HttpURLConnection) URI.create("http://" + cluster.address(0) + "/v3/kv/txn")
+                    .toURL()
+                    .openConnection();
             json.setDoOutput(true);
             String txn = "{'success':[{'request_range':{'key':'aw==','range_end':'bA=='}}]}";
             json.getOutputStream().write(txn.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
             String text = new String(json.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             json.disconnect();
-            assertThat(
-                            text.replaceAll("\"header\":\\{.*?},|\\{\"key\":[^}]*}", "")
-                                    .replace('"', '\''))
-                    .isEqualTo(
-                            "{'succeeded':true,'responses':[{'response_range':{'count':'30','kvs':["
-                                    + ",".repeat(29)
-                                    + "]}}]}");
+            assertThat(text.replaceAll("\"header\":\\{.*?},|\\{\"key\":[^}]*}", "")
+                            .replace('"', '\''))
+                    .isEqualTo("{'succeeded':true,'responses':[{'response_range':{'count':'30','kvs':["
+                            + ",".repeat(29)
+                            + "]}}]}");
         }
     }
 
     @Test
     void watcherThatReadsLateGetsMoreThanTheNodeMayBuffer() throws IOException {
-        try (EtcdCluster cluster =
-                new EtcdCluster(directory, "raft", 1, "server.buffer_bytes_max=16777216")) {
+        try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 1, "server.buffer_bytes_max=16777216")) {
             EtcdClient client = cluster.client(0);
             Replies<WatchResponse> watch = client.watch("a", 0);
             watch.next();
             String value = "v".repeat(500_000);
-            List<Long> written = Stream.generate(() -> client.put("a", value)).limit(50).toList();
+            List<Long> written =
+                    Stream.generate(() -> client.put("a", value)).limit(50).toList();
             List<Long> seen = new ArrayList<>();
             while (seen.size() < written.size()) {
                 watch.next()
@@ -340,8 +270,7 @@ class EtcdGrpcTest {
 
     @Test
     void streamsOfOneConnectionTakeTurnsInsteadOfExceedingItsLimit() throws IOException {
-        try (EtcdCluster cluster =
-                new EtcdCluster(directory, "raft", 1, "server.buffer_bytes_max=16777216")) {
+        try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 1, "server.buffer_bytes_max=16777216")) {
             EtcdClient client = cluster.client(0);
             List<Replies<WatchResponse>> watches =
                     Stream.generate(() -> client.watch("a", 0)).limit(100).toList();
@@ -359,11 +288,8 @@ class EtcdGrpcTest {
             Replies<WatchResponse> watch = client.watch("a", 0);
             watch.next();
             client.put("m/0", "");
-            Replies<LockResponse> lock =
-                    client.open(
-                            "Lock/Lock",
-                            LockRequest.newBuilder().setName(bytes("m")),
-                            LockResponse.getDefaultInstance());
+            Replies<LockResponse> lock = client.open(
+                    "Lock/Lock", LockRequest.newBuilder().setName(bytes("m")), LockResponse.getDefaultInstance());
             await(() -> client.from("m").getCount() == 2);
             cluster.node(0).close();
             assertThatThrownBy(watch::next).hasMessage("UNAVAILABLE: etcdserver: server stopped");
@@ -383,8 +309,7 @@ class EtcdGrpcTest {
             cluster.node(1).kill();
             cluster.node(2).kill();
             assertThatThrownBy(ending::next).hasMessage("UNAVAILABLE: etcdserver: no leader");
-            assertThatThrownBy(() -> strict.watch("a", 0).next())
-                    .hasMessage("UNAVAILABLE: etcdserver: no leader");
+            assertThatThrownBy(() -> strict.watch("a", 0).next()).hasMessage("UNAVAILABLE: etcdserver: no leader");
             assertThat(staying.hasNothing()).isTrue();
         }
     }

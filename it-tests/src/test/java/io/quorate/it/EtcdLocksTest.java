@@ -67,17 +67,14 @@ class EtcdLocksTest {
 
     private static void unlock(LockResponse held) {
         first.call(
-                "Lock/Unlock",
-                UnlockRequest.newBuilder().setKey(held.getKey()),
-                UnlockResponse.getDefaultInstance());
+                "Lock/Unlock", UnlockRequest.newBuilder().setKey(held.getKey()), UnlockResponse.getDefaultInstance());
     }
 
     private static void awaitContenders(String name, int count) {
-        await(() ->
-                first.from(name).getKvsList().stream()
-                                .filter(key -> key.getKey().startsWith(bytes(name + "/")))
-                                .count()
-                        == count);
+        await(() -> first.from(name).getKvsList().stream()
+                        .filter(key -> key.getKey().startsWith(bytes(name + "/")))
+                        .count()
+                == count);
     }
 
     @Test
@@ -127,10 +124,7 @@ class EtcdLocksTest {
         for (int round = 0; round < 30; round++) {
             Replies<LockResponse> repeated = lock(first, "repeated", lease);
             // Calls of a connection arrive in order, so the repetition has started after this one.
-            first.call(
-                    "Auth/AuthStatus",
-                    AuthStatusRequest.newBuilder(),
-                    AuthStatusResponse.getDefaultInstance());
+            first.call("Auth/AuthStatus", AuthStatusRequest.newBuilder(), AuthStatusResponse.getDefaultInstance());
             repeated.cancel();
             first.put("other", "");
         }
@@ -168,19 +162,16 @@ class EtcdLocksTest {
     @Test
     void observerSeesEveryLeaderAndValue() {
         LeaderRequest.Builder name = LeaderRequest.newBuilder().setName(bytes("vote"));
-        assertThatThrownBy(() ->
-                        first.call("Election/Leader", name, LeaderResponse.getDefaultInstance()))
+        assertThatThrownBy(() -> first.call("Election/Leader", name, LeaderResponse.getDefaultInstance()))
                 .hasMessage("UNKNOWN: election: no leader");
-        Replies<LeaderResponse> observer =
-                second.open("Election/Observe", name, LeaderResponse.getDefaultInstance());
+        Replies<LeaderResponse> observer = second.open("Election/Observe", name, LeaderResponse.getDefaultInstance());
 
         LeaderKey ann = campaign(first, "ann").next().getLeader();
         assertThat(observer.next().getKv().getValue()).isEqualTo(bytes("ann"));
         Replies<CampaignResponse> candidate = campaign(second, "bob");
         awaitContenders("vote", 2);
         proclaim(ann, "ann 2");
-        LeaderResponse leader =
-                second.call("Election/Leader", name, LeaderResponse.getDefaultInstance());
+        LeaderResponse leader = second.call("Election/Leader", name, LeaderResponse.getDefaultInstance());
         assertThat(leader.getKv().getValue()).isEqualTo(bytes("ann 2"));
         assertThat(leader.getKv().getLease()).isEqualTo(ann.getLease());
 
@@ -190,10 +181,9 @@ class EtcdLocksTest {
         assertThatThrownBy(() -> proclaim(ann, "late")).hasMessage("UNKNOWN: election: not leader");
         assertThatThrownBy(() -> proclaim(ann.toBuilder().setRev(0).build(), "forged"))
                 .hasMessage("UNKNOWN: election: not leader");
-        assertThat(
-                        Stream.generate(observer::next)
-                                .limit(3)
-                                .map(seen -> seen.getKv().getValue().toStringUtf8()))
+        assertThat(Stream.generate(observer::next)
+                        .limit(3)
+                        .map(seen -> seen.getKv().getValue().toStringUtf8()))
                 .containsExactly("ann 2", "bob", "cay");
     }
 
@@ -216,8 +206,6 @@ class EtcdLocksTest {
 
     private static void resign(LeaderKey leader) {
         first.call(
-                "Election/Resign",
-                ResignRequest.newBuilder().setLeader(leader),
-                ResignResponse.getDefaultInstance());
+                "Election/Resign", ResignRequest.newBuilder().setLeader(leader), ResignResponse.getDefaultInstance());
     }
 }

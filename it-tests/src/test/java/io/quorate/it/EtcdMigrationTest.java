@@ -57,7 +57,8 @@ class EtcdMigrationTest {
     /** More than the first pages hold. */
     private static final int KEYS = 200;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private EtcdCluster source;
     private EtcdCluster target;
@@ -82,25 +83,20 @@ class EtcdMigrationTest {
     }
 
     private Quorate.Result migrate(String... options) {
-        return Quorate.runHere(
-                Stream.concat(
-                                Stream.of(
-                                        "migrate",
-                                        "etcd",
-                                        "--endpoints",
-                                        target.node(0).clientAddress(),
-                                        "--timeout",
-                                        "60"),
-                                Stream.of(options))
-                        .toArray(String[]::new));
+        return Quorate.runHere(Stream.concat(
+                        Stream.of(
+                                "migrate", "etcd", "--endpoints", target.node(0).clientAddress(), "--timeout", "60"),
+                        Stream.of(options))
+                .toArray(String[]::new));
     }
 
     private String readiness() {
-        HttpRequest probe =
-                HttpRequest.newBuilder(URI.create("http://" + target.address(0) + "/readyz"))
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .build();
-        return http.sendAsync(probe, HttpResponse.BodyHandlers.ofString()).join().body();
+        HttpRequest probe = HttpRequest.newBuilder(URI.create("http://" + target.address(0) + "/readyz"))
+                .version(HttpClient.Version.HTTP_1_1)
+                .build();
+        return http.sendAsync(probe, HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body();
     }
 
     /** Runs a migration that tells a listener the number of each page that it has copied. */
@@ -108,8 +104,7 @@ class EtcdMigrationTest {
         return migrate(source.address(0), afterPage);
     }
 
-    private MigrationResult migrate(String from, IntConsumer afterPage)
-            throws InterruptedException {
+    private MigrationResult migrate(String from, IntConsumer afterPage) throws InterruptedException {
         AtomicInteger pages = new AtomicInteger();
         try (KvClient client =
                 KvClient.create(KvClientConfig.of(List.of(target.node(0).clientAddress())))) {
@@ -171,8 +166,7 @@ class EtcdMigrationTest {
         Quorate.Result result = migrate("--from", "http://" + source.address(0), "--json");
         assertThat(result.err()).isEmpty();
         assertThat(result.exit()).isZero();
-        assertThat(result.out())
-                .contains("\"keys\":200,\"leases\":2,", "\"copiedRevision\":" + revision);
+        assertThat(result.out()).contains("\"keys\":200,\"leases\":2,", "\"copiedRevision\":" + revision);
         EtcdClient to = target.client(0);
         assertThat(to.from("\0").getKvsList()).isEqualTo(from.from("\0").getKvsList());
         assertThat(to.from("\0").getHeader().getRevision()).isGreaterThan(revision);
@@ -198,11 +192,8 @@ class EtcdMigrationTest {
     }
 
     @Test
-    void emptySourceAndValuesThatAreTooLargeAreNamedAndAFailureShowsInTheStatus()
-            throws IOException {
-        source =
-                new EtcdCluster(
-                        directory.resolve("source"), "raft", 1, "etcd.request_bytes_max=4MiB");
+    void emptySourceAndValuesThatAreTooLargeAreNamedAndAFailureShowsInTheStatus() throws IOException {
+        source = new EtcdCluster(directory.resolve("source"), "raft", 1, "etcd.request_bytes_max=4MiB");
         String from = "--from=" + source.address(0);
         assertThat(migrate(from).err()).contains("--allow-empty");
 
@@ -229,8 +220,7 @@ class EtcdMigrationTest {
         EtcdCluster first = source;
         source = other;
 
-        assertThatThrownBy(() ->
-                        migrate(first.address(0) + "," + other.address(0), page -> first.close()))
+        assertThatThrownBy(() -> migrate(first.address(0) + "," + other.address(0), page -> first.close()))
                 .hasMessageContaining("was replaced");
         assertThat(target.client(0).from("\0").getCount()).isZero();
     }
@@ -249,19 +239,17 @@ class EtcdMigrationTest {
 
     @ParameterizedTest
     @CsvSource({"revoke, true", "k7, false", "k8, false"})
-    void onlyKeysOfLeasesThatEndMayGoDuringTheCopy(String change, boolean isComplete)
-            throws Exception {
+    void onlyKeysOfLeasesThatEndMayGoDuringTheCopy(String change, boolean isComplete) throws Exception {
         EtcdClient from = startSource();
         long lease = from.grant();
         from.put("k7", "leased", lease);
-        MigrationResult result =
-                migrate(page -> {
-                    if (page == 1 && change.equals("revoke")) {
-                        from.revoke(lease);
-                    } else if (page == 1) {
-                        from.delete(change);
-                    }
-                });
+        MigrationResult result = migrate(page -> {
+            if (page == 1 && change.equals("revoke")) {
+                from.revoke(lease);
+            } else if (page == 1) {
+                from.delete(change);
+            }
+        });
         assertThat(result.isComplete()).isEqualTo(isComplete);
     }
 
@@ -289,10 +277,9 @@ class EtcdMigrationTest {
                 .hasMessage("interrupted; nothing was copied");
         assertThat(to.from("\0").getCount()).isZero();
 
-        assertThatThrownBy(() ->
-                        migrate(page -> {
-                            throw new IllegalStateException("killed");
-                        }))
+        assertThatThrownBy(() -> migrate(page -> {
+                    throw new IllegalStateException("killed");
+                }))
                 .hasMessage("killed");
         assertThatThrownBy(() -> to.from("\0")).hasMessageStartingWith("UNAVAILABLE");
         await(() -> readiness().contains("an import has not finished"));
@@ -307,20 +294,17 @@ class EtcdMigrationTest {
         Path trust = authority.writeTo(directory.resolve("ca.crt"));
         CertificateAuthority.Issued own = authority.issueForHost(directory, "node", "localhost");
         KvToken token = KvToken.of(TokenText.make("root"));
-        Path users =
-                Files.write(
-                        directory.resolve("users"),
-                        List.of(UsersText.line(token.secret(), Role.WRITE, Optional.empty())));
-        source =
-                new EtcdCluster(
-                        directory.resolve("source"),
-                        "raft",
-                        1,
-                        "server.tls_certificate=" + own.certificate(),
-                        "server.tls_key=" + own.key(),
-                        "server.tls_trust=" + trust,
-                        "server.tls_clients=optional",
-                        "server.users=" + users);
+        Path users = Files.write(
+                directory.resolve("users"), List.of(UsersText.line(token.secret(), Role.WRITE, Optional.empty())));
+        source = new EtcdCluster(
+                directory.resolve("source"),
+                "raft",
+                1,
+                "server.tls_certificate=" + own.certificate(),
+                "server.tls_key=" + own.key(),
+                "server.tls_trust=" + trust,
+                "server.tls_clients=optional",
+                "server.users=" + users);
         source.client(0, Optional.of(KvTls.trusting(trust)))
                 .with("token", token.secret())
                 .put("a", "1");
@@ -331,8 +315,7 @@ class EtcdMigrationTest {
         assertThat(migrate(from).exit()).isEqualTo(6);
         assertThat(migrate(from, tls).err()).contains("user name is empty", "--from-user");
         Path password = Files.writeString(directory.resolve("password"), token.secret() + "\n");
-        Quorate.Result copied =
-                migrate(from, tls, "--from-user=root", "--from-password-file=" + password);
+        Quorate.Result copied = migrate(from, tls, "--from-user=root", "--from-password-file=" + password);
         assertThat(copied.err()).contains("the cluster is open");
         assertThat(copied.out()).startsWith("copied 1 key and 0 leases as of revision 2");
     }

@@ -35,19 +35,16 @@ import org.junit.jupiter.api.io.TempDir;
 class EtcdNamespacesTest {
 
     @Test
-    void clientsStayInTheirNamespaceAtEveryNodeAndThroughAMove(@TempDir Path directory)
-            throws IOException {
+    void clientsStayInTheirNamespaceAtEveryNodeAndThroughAMove(@TempDir Path directory) throws IOException {
         try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 3, "server.admin=local");
                 KvAdmin admin =
-                        KvAdmin.create(
-                                KvClientConfig.of(List.of(cluster.node(0).clientAddress())))) {
+                        KvAdmin.create(KvClientConfig.of(List.of(cluster.node(0).clientAddress())))) {
             int port = consecutivePorts(3);
             int home = create(admin, port);
             int other = home % 3 + 1;
             EtcdClient local = cluster.client("localhost:" + (port + home - 1));
             EtcdClient relayed = cluster.client("localhost:" + (port + other - 1));
-            List<EtcdClient.Replies<WatchResponse>> watches =
-                    List.of(watch(local, 1), watch(relayed, 1));
+            List<EtcdClient.Replies<WatchResponse>> watches = List.of(watch(local, 1), watch(relayed, 1));
 
             EtcdClient shared = cluster.client(other - 1);
             String token = retry(() -> logIn(shared, "shop.default"));
@@ -57,38 +54,28 @@ class EtcdNamespacesTest {
             assertThat(ofDefault.getCount()).isZero();
             assertThat(retry(() -> relayed.from("k")).getHeader().getClusterId())
                     .isNotEqualTo(ofDefault.getHeader().getClusterId());
-            assertThatThrownBy(() -> logIn(shared, "shpo.default"))
-                    .hasMessageContaining("invalid user ID or password");
-            assertThat(
-                            relayed.call(
-                                            "Cluster/MemberList",
-                                            MemberListRequest.newBuilder(),
-                                            MemberListResponse.getDefaultInstance())
-                                    .getMembers(0)
-                                    .getClientURLs(0))
+            assertThatThrownBy(() -> logIn(shared, "shpo.default")).hasMessageContaining("invalid user ID or password");
+            assertThat(relayed.call(
+                                    "Cluster/MemberList",
+                                    MemberListRequest.newBuilder(),
+                                    MemberListResponse.getDefaultInstance())
+                            .getMembers(0)
+                            .getClientURLs(0))
                     .endsWith(":" + (port + home - 1));
             try (JsonClient json = new JsonClient(cluster.address(other - 1), Optional.empty());
-                    JsonClient own =
-                            new JsonClient("localhost:" + (port + other - 1), Optional.empty())) {
-                assertThat(
-                                json.post(
-                                                "/v3/kv/range",
-                                                "{'key':'aw=='}",
-                                                "Authorization: " + token)
-                                        .body())
+                    JsonClient own = new JsonClient("localhost:" + (port + other - 1), Optional.empty())) {
+                assertThat(json.post("/v3/kv/range", "{'key':'aw=='}", "Authorization: " + token)
+                                .body())
                         .contains("MQ==");
-                assertThat(own.send("GET /metrics", "").answer().body())
-                        .contains("etcd_debugging_mvcc_keys_total 1");
+                assertThat(own.send("GET /metrics", "").answer().body()).contains("etcd_debugging_mvcc_keys_total 1");
             }
 
             admin.namespaces()
-                    .startMoves(
-                            admin.namespaces()
-                                    .planMoves(
-                                            PlanMovesRequest.newBuilder().addDrain(home).build()));
+                    .startMoves(admin.namespaces()
+                            .planMoves(
+                                    PlanMovesRequest.newBuilder().addDrain(home).build()));
             assertThat(watches)
-                    .allSatisfy(watch ->
-                            assertThatThrownBy(watch::next).hasMessageStartingWith("UNAVAILABLE"));
+                    .allSatisfy(watch -> assertThatThrownBy(watch::next).hasMessageStartingWith("UNAVAILABLE"));
             EtcdClient.Replies<WatchResponse> resumed = watch(local, first + 1);
             retry(() -> relayed.put("k", "2"));
             assertThat(resumed.next().getEvents(0).getKv().getModRevision()).isEqualTo(first + 1);
@@ -97,22 +84,18 @@ class EtcdNamespacesTest {
 
     /** Returns the node of the replica. */
     private static int create(KvAdmin admin, int port) {
-        Namespace.Builder shop =
-                Namespace.newBuilder().setName("shop").setId(7).putPorts("etcd", port);
+        Namespace.Builder shop = Namespace.newBuilder().setName("shop").setId(7).putPorts("etcd", port);
         return admin.namespaces()
-                .create(
-                        CreateNamespaceRequest.newBuilder()
-                                .setNamespace(shop)
-                                .setReplicas(1)
-                                .build())
+                .create(CreateNamespaceRequest.newBuilder()
+                        .setNamespace(shop)
+                        .setReplicas(1)
+                        .build())
                 .getNodes(0);
     }
 
     private static int consecutivePorts(int count) throws IOException {
         List<Integer> ports = UnusedPorts.find(count);
-        return ports.get(count - 1) - ports.get(0) == count - 1
-                ? ports.get(0)
-                : consecutivePorts(count);
+        return ports.get(count - 1) - ports.get(0) == count - 1 ? ports.get(0) : consecutivePorts(count);
     }
 
     private static String logIn(EtcdClient client, String user) {

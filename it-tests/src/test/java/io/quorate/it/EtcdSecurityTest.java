@@ -44,7 +44,8 @@ class EtcdSecurityTest {
 
     private static final String DENIED = "PERMISSION_DENIED: etcdserver: permission denied";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final CertificateAuthority authority = new CertificateAuthority("test");
     private final KvToken writer = KvToken.of(TokenText.make("writer"));
@@ -54,19 +55,15 @@ class EtcdSecurityTest {
     private EtcdCluster start(String clientCertificates) throws IOException {
         trust = authority.writeTo(directory.resolve("ca.crt"));
         CertificateAuthority.Issued own = authority.issueForHost(directory, "node", "localhost");
-        users =
-                Files.write(
-                        directory.resolve("users"),
-                        List.of(
-                                UsersText.line(writer.secret(), Role.WRITE, Optional.empty()),
-                                "reader read uri app://reader"));
-        Stream<String> sets =
-                Stream.of(
-                        "server.tls_certificate=" + own.certificate(),
-                        "server.tls_key=" + own.key(),
-                        "server.tls_trust=" + trust,
-                        "server.tls_clients=" + clientCertificates,
-                        "server.users=" + users);
+        users = Files.write(
+                directory.resolve("users"),
+                List.of(UsersText.line(writer.secret(), Role.WRITE, Optional.empty()), "reader read uri app://reader"));
+        Stream<String> sets = Stream.of(
+                "server.tls_certificate=" + own.certificate(),
+                "server.tls_key=" + own.key(),
+                "server.tls_trust=" + trust,
+                "server.tls_clients=" + clientCertificates,
+                "server.users=" + users);
         return new EtcdCluster(directory, "raft", 1, sets.toArray(String[]::new));
     }
 
@@ -86,21 +83,18 @@ class EtcdSecurityTest {
     void tokenIsThePasswordAndItsRemovalEndsStreams() throws Exception {
         try (EtcdCluster cluster = start("optional")) {
             EtcdClient nobody = cluster.client(0, withoutCertificate());
-            assertThatThrownBy(() -> nobody.from("a"))
-                    .hasMessage("INVALID_ARGUMENT: etcdserver: user name is empty");
+            assertThatThrownBy(() -> nobody.from("a")).hasMessage("INVALID_ARGUMENT: etcdserver: user name is empty");
             assertThatThrownBy(() -> nobody.watch("a", 0).next())
                     .hasMessage("INVALID_ARGUMENT: etcdserver: user name is empty");
             assertThatThrownBy(() -> nobody.with("token", "wrong").from("a"))
                     .hasMessage("UNAUTHENTICATED: etcdserver: invalid auth token");
             assertThatThrownBy(() -> authenticate(nobody, "wrong"))
-                    .hasMessage(
-                            "INVALID_ARGUMENT: etcdserver: authentication failed, invalid user ID or password");
-            assertThat(
-                            nobody.call(
-                                            "Auth/AuthStatus",
-                                            AuthStatusRequest.newBuilder(),
-                                            AuthStatusResponse.getDefaultInstance())
-                                    .getEnabled())
+                    .hasMessage("INVALID_ARGUMENT: etcdserver: authentication failed, invalid user ID or password");
+            assertThat(nobody.call(
+                                    "Auth/AuthStatus",
+                                    AuthStatusRequest.newBuilder(),
+                                    AuthStatusResponse.getDefaultInstance())
+                            .getEnabled())
                     .isTrue();
 
             EtcdClient known = nobody.with("token", authenticate(nobody, writer.secret()));
@@ -116,8 +110,7 @@ class EtcdSecurityTest {
                     StandardCopyOption.REPLACE_EXISTING);
             EtcdClient successor = nobody.with("authorization", "Bearer " + other.secret());
             await(() -> mayPut(successor));
-            assertThatThrownBy(watch::next)
-                    .hasMessage("UNAUTHENTICATED: etcdserver: invalid auth token");
+            assertThatThrownBy(watch::next).hasMessage("UNAUTHENTICATED: etcdserver: invalid auth token");
         }
     }
 
@@ -132,26 +125,18 @@ class EtcdSecurityTest {
     @Test
     void certificateNamesAUserWhoMayOnlyRead() throws IOException {
         try (EtcdCluster cluster = start("required")) {
-            CertificateAuthority.Issued issued =
-                    authority.issue(directory, "reader", "app://reader");
-            Optional<KvTls> files =
-                    Optional.of(
-                            new KvTls(
-                                    Optional.of(issued.certificate()),
-                                    Optional.of(issued.key()),
-                                    Optional.of(trust)));
+            CertificateAuthority.Issued issued = authority.issue(directory, "reader", "app://reader");
+            Optional<KvTls> files = Optional.of(
+                    new KvTls(Optional.of(issued.certificate()), Optional.of(issued.key()), Optional.of(trust)));
             EtcdClient reader = cluster.client(0, files);
-            TxnRequest.Builder txn =
-                    TxnRequest.newBuilder()
-                            .addSuccess(
-                                    RequestOp.newBuilder()
-                                            .setRequestRange(
-                                                    RangeRequest.newBuilder().setKey(bytes("a"))));
-            assertThat(reader.call("KV/Txn", txn, TxnResponse.getDefaultInstance()).getSucceeded())
+            TxnRequest.Builder txn = TxnRequest.newBuilder()
+                    .addSuccess(RequestOp.newBuilder()
+                            .setRequestRange(RangeRequest.newBuilder().setKey(bytes("a"))));
+            assertThat(reader.call("KV/Txn", txn, TxnResponse.getDefaultInstance())
+                            .getSucceeded())
                     .isTrue();
             txn.addFailure(
-                    RequestOp.newBuilder()
-                            .setRequestPut(PutRequest.newBuilder().setKey(bytes("a"))));
+                    RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(bytes("a"))));
             assertThatThrownBy(() -> reader.call("KV/Txn", txn, TxnResponse.getDefaultInstance()))
                     .hasMessage(DENIED);
 
@@ -170,10 +155,9 @@ class EtcdSecurityTest {
                 }
             }
             for (Optional<KvTls> refused : List.of(withoutCertificate(), Optional.<KvTls>empty())) {
-                assertThatThrownBy(() ->
-                                cluster.client(0, refused)
-                                        .with("token", writer.secret())
-                                        .put("a", "1"))
+                assertThatThrownBy(() -> cluster.client(0, refused)
+                                .with("token", writer.secret())
+                                .put("a", "1"))
                         .isInstanceOf(StatusRuntimeException.class);
             }
             assertThat(reader.from("a").getCount()).isZero();
@@ -187,27 +171,16 @@ class EtcdSecurityTest {
             assertThat(json.post("/v3/cluster/member/list", "{}").body())
                     .contains("https://" + cluster.address(0))
                     .doesNotContain("peerURLs");
-            for (String path :
-                    List.of(
-                            "kv/range",
-                            "maintenance/status",
-                            "maintenance/hash",
-                            "election/leader",
-                            "election/observe")) {
-                assertThat(json.post("/v3/" + path, "{}").body())
-                        .as(path)
-                        .contains("etcdserver: user name is empty");
+            for (String path : List.of(
+                    "kv/range", "maintenance/status", "maintenance/hash", "election/leader", "election/observe")) {
+                assertThat(json.post("/v3/" + path, "{}").body()).as(path).contains("etcdserver: user name is empty");
             }
-            String token =
-                    json.post(
-                                    "/v3/auth/authenticate",
-                                    "{'name':'writer','password':'" + writer.secret() + "'}")
-                            .json()
-                            .get("token")
-                            .getAsString();
-            assertThat(
-                            json.post("/v3/kv/put", "{'key':'YQ=='}", "Authorization: " + token)
-                                    .status())
+            String token = json.post("/v3/auth/authenticate", "{'name':'writer','password':'" + writer.secret() + "'}")
+                    .json()
+                    .get("token")
+                    .getAsString();
+            assertThat(json.post("/v3/kv/put", "{'key':'YQ=='}", "Authorization: " + token)
+                            .status())
                     .isEqualTo(200);
         }
     }
@@ -215,19 +188,14 @@ class EtcdSecurityTest {
     @Test
     void jsonClientThatAlsoOffersHttp2GetsHttp1() throws Exception {
         try (EtcdCluster cluster = start("optional")) {
-            HttpResponse<String> response =
-                    HttpClient.newBuilder()
-                            .version(HttpClient.Version.HTTP_2)
-                            .sslContext(KvTls.trusting(trust).sslContext())
-                            .build()
-                            .send(
-                                    HttpRequest.newBuilder(
-                                                    URI.create(
-                                                            "https://"
-                                                                    + cluster.address(0)
-                                                                    + "/readyz"))
-                                            .build(),
-                                    HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_2)
+                    .sslContext(KvTls.trusting(trust).sslContext())
+                    .build()
+                    .send(
+                            HttpRequest.newBuilder(URI.create("https://" + cluster.address(0) + "/readyz"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
             assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_1_1);
             assertThat(response.body()).isEqualTo("ok\n");
         }
@@ -235,8 +203,7 @@ class EtcdSecurityTest {
 
     @Test
     void nodeWithoutUsersSaysSoAndLimitsConnectionsOfBothProtocols() throws IOException {
-        try (EtcdCluster cluster =
-                new EtcdCluster(directory, "raft", 1, "server.connections_max=1")) {
+        try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 1, "server.connections_max=1")) {
             assertThatThrownBy(() -> authenticate(cluster.client(0), "any"))
                     .hasMessage("FAILED_PRECONDITION: etcdserver: authentication is not enabled");
             assertThatThrownBy(() -> cluster.client(0).from("a"))

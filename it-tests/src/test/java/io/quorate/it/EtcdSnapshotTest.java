@@ -30,7 +30,8 @@ class EtcdSnapshotTest {
 
     private static final int HASH_BYTES = 32;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private EtcdCluster cluster;
 
@@ -49,14 +50,10 @@ class EtcdSnapshotTest {
     }
 
     private static EtcdClient.Replies<SnapshotResponse> begin(EtcdClient client) {
-        return client.open(
-                "Maintenance/Snapshot",
-                SnapshotRequest.newBuilder(),
-                SnapshotResponse.getDefaultInstance());
+        return client.open("Maintenance/Snapshot", SnapshotRequest.newBuilder(), SnapshotResponse.getDefaultInstance());
     }
 
-    private Path save(SnapshotResponse first, EtcdClient.Replies<SnapshotResponse> rest)
-            throws IOException {
+    private Path save(SnapshotResponse first, EtcdClient.Replies<SnapshotResponse> rest) throws IOException {
         Path file = directory.resolve("snapshot.db");
         try (OutputStream out = Files.newOutputStream(file)) {
             SnapshotResponse part = first;
@@ -100,23 +97,18 @@ class EtcdSnapshotTest {
         client.put("later", "4");
         byte[] whole = Files.readAllBytes(file);
 
-        Quorate.Result cut =
-                migrate(
-                        Files.write(
-                                directory.resolve("cut.db"),
-                                Arrays.copyOf(whole, whole.length - 1)));
+        Quorate.Result cut = migrate(Files.write(directory.resolve("cut.db"), Arrays.copyOf(whole, whole.length - 1)));
         assertThat(cut.exit()).isEqualTo(1);
         assertThat(cut.err()).contains("cut.db is incomplete", "nothing was copied");
         assertThat(client.from("a").getCount()).isEqualTo(3);
 
         assertThat(migrate(file).out()).startsWith("copied 2 keys and 1 lease as of revision 4");
         assertThat(client.from("a").getKvsList()).isEqualTo(saved.getKvsList());
-        assertThat(
-                        client.call(
-                                        "Lease/LeaseTimeToLive",
-                                        LeaseTimeToLiveRequest.newBuilder().setID(lease),
-                                        LeaseTimeToLiveResponse.getDefaultInstance())
-                                .getGrantedTTL())
+        assertThat(client.call(
+                                "Lease/LeaseTimeToLive",
+                                LeaseTimeToLiveRequest.newBuilder().setID(lease),
+                                LeaseTimeToLiveResponse.getDefaultInstance())
+                        .getGrantedTTL())
                 .isEqualTo(600);
     }
 
@@ -130,14 +122,12 @@ class EtcdSnapshotTest {
         SnapshotResponse first = slow.next();
         vanishing.next();
 
-        assertThatThrownBy(begin(client)::next)
-                .hasMessageContainingAll("RESOURCE_EXHAUSTED", "backups");
+        assertThatThrownBy(begin(client)::next).hasMessageContainingAll("RESOURCE_EXHAUSTED", "backups");
         client.compact(client.put("k23", "later"));
         vanishing.cancel();
         await(() -> begins(client));
 
-        assertThat(migrate(save(first, slow)).out())
-                .startsWith("copied 24 keys and 0 leases as of revision 25");
+        assertThat(migrate(save(first, slow)).out()).startsWith("copied 24 keys and 0 leases as of revision 25");
     }
 
     private static boolean begins(EtcdClient client) {
@@ -157,8 +147,7 @@ class EtcdSnapshotTest {
     void etcdsOwnToolChecksAndRestoresTheFile() throws IOException, InterruptedException {
         String tool = ExternalProgram.ETCDUTL.require();
         EtcdClient client = start(1);
-        IntStream.range(0, 20)
-                .forEach(number -> client.put("k" + number, "v".repeat(5_000), client.grant()));
+        IntStream.range(0, 20).forEach(number -> client.put("k" + number, "v".repeat(5_000), client.grant()));
         String file = save(client).toString();
         Path restored = directory.resolve("restored");
 

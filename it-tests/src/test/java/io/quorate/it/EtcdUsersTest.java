@@ -35,7 +35,8 @@ class EtcdUsersTest {
 
     private static final String DENIED = "PERMISSION_DENIED: etcdserver: permission denied";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private static void auth(EtcdClient client, String method, Message.Builder request) {
         client.call("Auth/" + method, request, NotOffered.getDefaultInstance());
@@ -62,10 +63,9 @@ class EtcdUsersTest {
                 "RoleGrantPermission",
                 AuthRoleGrantPermissionRequest.newBuilder()
                         .setName(role)
-                        .setPerm(
-                                Permission.newBuilder()
-                                        .setPermType(Permission.Type.READWRITE)
-                                        .setKey(bytes(key))));
+                        .setPerm(Permission.newBuilder()
+                                .setPermType(Permission.Type.READWRITE)
+                                .setKey(bytes(key))));
     }
 
     private static String logIn(EtcdClient client, String name, String password) {
@@ -87,8 +87,7 @@ class EtcdUsersTest {
             addUser(open, "app", "two");
             grantKey(open, "app", "a");
             auth(open, "AuthEnable", AuthEnableRequest.newBuilder());
-            assertThatThrownBy(() -> cluster.client(1).put("a", "1"))
-                    .hasMessageContaining("user name is empty");
+            assertThatThrownBy(() -> cluster.client(1).put("a", "1")).hasMessageContaining("user name is empty");
 
             EtcdClient root = open.with("token", logIn(open, "root", "one"));
             EtcdClient app = cluster.client(1).with("token", logIn(open, "app", "two"));
@@ -107,11 +106,10 @@ class EtcdUsersTest {
             root.put("a", "secret");
             assertThat(watch.next().getCancelReason()).endsWith("permission denied");
 
-            assertThatThrownBy(() ->
-                            auth(
-                                    root,
-                                    "UserDelete",
-                                    AuthUserDeleteRequest.newBuilder().setName("root")))
+            assertThatThrownBy(() -> auth(
+                            root,
+                            "UserDelete",
+                            AuthUserDeleteRequest.newBuilder().setName("root")))
                     .hasMessageEndingWith("invalid auth management");
             auth(root, "AuthDisable", AuthDisableRequest.newBuilder());
             cluster.client(2).put("b", "3");
@@ -121,44 +119,37 @@ class EtcdUsersTest {
     @Test
     void migrationBringsUsersAndRolesAlong() throws IOException {
         try (EtcdCluster source = new EtcdCluster(directory.resolve("source"), "raft", 1);
-                EtcdCluster target =
-                        new EtcdCluster(
-                                directory.resolve("target"), "raft", 1, "server.admin=local")) {
+                EtcdCluster target = new EtcdCluster(directory.resolve("target"), "raft", 1, "server.admin=local")) {
             EtcdClient old = source.client(0);
             old.put("a", "1");
             addUser(old, "app", "");
             grantKey(old, "app", "a");
-            Quorate.Result result =
-                    Quorate.runHere(
-                            "migrate",
-                            "etcd",
-                            "--endpoints",
-                            target.node(0).clientAddress(),
-                            "--timeout",
-                            "60",
-                            "--from",
-                            source.address(0));
-            assertThat(result.out())
-                    .contains("copied users: app", "etcdctl user passwd", "etcdctl auth enable");
-            assertThat(
-                            target.client(0)
-                                    .call(
-                                            "Auth/RoleGet",
-                                            AuthRoleGetRequest.newBuilder().setRole("app"),
-                                            AuthRoleGetResponse.getDefaultInstance())
-                                    .getPermList())
-                    .containsExactly(
-                            Permission.newBuilder()
-                                    .setPermType(Permission.Type.READWRITE)
-                                    .setKey(bytes("a"))
-                                    .build());
-            assertThat(
-                            target.client(0)
-                                    .call(
-                                            "Auth/UserGet",
-                                            AuthUserGetRequest.newBuilder().setName("app"),
-                                            AuthUserGetResponse.getDefaultInstance())
-                                    .getRolesList())
+            Quorate.Result result = Quorate.runHere(
+                    "migrate",
+                    "etcd",
+                    "--endpoints",
+                    target.node(0).clientAddress(),
+                    "--timeout",
+                    "60",
+                    "--from",
+                    source.address(0));
+            assertThat(result.out()).contains("copied users: app", "etcdctl user passwd", "etcdctl auth enable");
+            assertThat(target.client(0)
+                            .call(
+                                    "Auth/RoleGet",
+                                    AuthRoleGetRequest.newBuilder().setRole("app"),
+                                    AuthRoleGetResponse.getDefaultInstance())
+                            .getPermList())
+                    .containsExactly(Permission.newBuilder()
+                            .setPermType(Permission.Type.READWRITE)
+                            .setKey(bytes("a"))
+                            .build());
+            assertThat(target.client(0)
+                            .call(
+                                    "Auth/UserGet",
+                                    AuthUserGetRequest.newBuilder().setName("app"),
+                                    AuthUserGetResponse.getDefaultInstance())
+                            .getRolesList())
                     .containsExactly("app");
         }
     }

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class EventLogTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @CsvSource({"raft, paxos", "paxos, raft"})
@@ -38,18 +39,16 @@ class EventLogTest {
             group.stop(1);
 
             assertThat(log.of("leader_changed"))
-                    .anySatisfy(line ->
-                            assertThat(line.fields())
-                                    .containsEntry("node", 1)
-                                    .containsEntry("group", 0)
-                                    .containsEntry("term", status.epoch())
-                                    .containsEntry("leader", leader)
-                                    .containsKey("position"));
+                    .anySatisfy(line -> assertThat(line.fields())
+                            .containsEntry("node", 1)
+                            .containsEntry("group", 0)
+                            .containsEntry("term", status.epoch())
+                            .containsEntry("leader", leader)
+                            .containsKey("position"));
             assertThat(log.of("started")).hasSize(3);
             assertThat(log.of("membership_changed")).isNotEmpty();
             assertThat(log.of("snapshot_taken")).isNotEmpty();
-            assertThat(log.of("protocol"))
-                    .anyMatch(line -> line.text().contains("generation 1 (" + next));
+            assertThat(log.of("protocol")).anyMatch(line -> line.text().contains("generation 1 (" + next));
             assertThat(log.of("decided")).isEmpty();
         }
     }
@@ -87,8 +86,7 @@ class EventLogTest {
         return log.of("summary").stream()
                 .map(LogLines.Line::text)
                 .filter(text -> text.contains(event + "="))
-                .mapToInt(
-                        text -> Integer.parseInt(text.replaceAll(".*" + event + "=(\\d+).*", "$1")))
+                .mapToInt(text -> Integer.parseInt(text.replaceAll(".*" + event + "=(\\d+).*", "$1")))
                 .sum();
     }
 }

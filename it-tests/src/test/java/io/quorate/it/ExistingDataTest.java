@@ -40,7 +40,8 @@ class ExistingDataTest {
 
     private static final NodeId THREE = NodeId.of(3);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private DiskGroup founded(DiskLetters kind, String engine, boolean isOnNodes) throws Exception {
         DiskGroup group = new DiskGroup(folder, engine, isOnNodes, kind::open);
@@ -60,8 +61,7 @@ class ExistingDataTest {
         "PLAIN, paxos, false",
         "PLAIN, raft, true"
     })
-    void everyNewMemberGetsTheData(DiskLetters kind, String engine, boolean isOnNodes)
-            throws Exception {
+    void everyNewMemberGetsTheData(DiskLetters kind, String engine, boolean isOnNodes) throws Exception {
         try (DiskGroup group = founded(kind, engine, isOnNodes)) {
             kind.create(group.database(3), "other");
 
@@ -80,9 +80,7 @@ class ExistingDataTest {
         try (DiskGroup group = new DiskGroup(folder, engine, false, kind::open)) {
             Member second = group.members.get(1);
             List<Member> founders =
-                    List.of(
-                            group.members.get(0),
-                            new Member(second.id(), second.address(), "", Member.Role.LEARNER));
+                    List.of(group.members.get(0), new Member(second.id(), second.address(), "", Member.Role.LEARNER));
             kind.create(group.database(1), "old");
             group.start(2, founders);
             group.start(1, founders);
@@ -107,10 +105,7 @@ class ExistingDataTest {
             DurableFiles.deleteTree(group.log(3));
             DurableFiles.deleteTree(group.database(3));
             Member again = group.members.get(2);
-            join(
-                    group.replica(1)
-                            .admin()
-                            .add(new Member(THREE, again.address(), "", Member.Role.LEARNER)));
+            join(group.replica(1).admin().add(new Member(THREE, again.address(), "", Member.Role.LEARNER)));
 
             group.start(3);
 
@@ -128,8 +123,8 @@ class ExistingDataTest {
         "PLAIN, paxos, false",
         "PLAIN, raft, true"
     })
-    void theOnlyVoterRebuildsItsDatabaseOnceACommandHasSucceeded(
-            DiskLetters kind, String engine, boolean isOnNodes) throws Exception {
+    void theOnlyVoterRebuildsItsDatabaseOnceACommandHasSucceeded(DiskLetters kind, String engine, boolean isOnNodes)
+            throws Exception {
         try (DiskGroup group = founded(kind, engine, isOnNodes)) {
             group.stop(1);
             DurableFiles.deleteTree(group.database(1));
@@ -145,16 +140,12 @@ class ExistingDataTest {
     void noCommandIsAppliedBeforeTheFirstSnapshotIsStored(String engine) throws Exception {
         CompletableFuture<Boolean> isWriting = new CompletableFuture<>();
         CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
-        DiskGroup.Opener slow =
-                database ->
-                        new PlainLetters(database) {
-                            @Override
-                            public synchronized StateSnapshot prepareSnapshot() {
-                                return new HeldSnapshot(
-                                        super.prepareSnapshot(),
-                                        () -> isWriting.complete(true) && mayEnd.join());
-                            }
-                        };
+        DiskGroup.Opener slow = database -> new PlainLetters(database) {
+            @Override
+            public synchronized StateSnapshot prepareSnapshot() {
+                return new HeldSnapshot(super.prepareSnapshot(), () -> isWriting.complete(true) && mayEnd.join());
+            }
+        };
         try (DiskGroup group = new DiskGroup(folder, engine, false, slow)) {
             try {
                 group.start(1, group.members.subList(0, 1));
@@ -173,8 +164,7 @@ class ExistingDataTest {
         }
     }
 
-    private record HeldSnapshot(StateSnapshot snapshot, BooleanSupplier hold)
-            implements StateSnapshot {
+    private record HeldSnapshot(StateSnapshot snapshot, BooleanSupplier hold) implements StateSnapshot {
         @Override
         public long position() {
             return snapshot.position();
@@ -204,8 +194,7 @@ class ExistingDataTest {
         "PLAIN, paxos, false",
         "PLAIN, raft, true"
     })
-    void emptyFoundersDoNotOutvoteTheOneWithData(DiskLetters kind, String engine, boolean isOnNodes)
-            throws Exception {
+    void emptyFoundersDoNotOutvoteTheOneWithData(DiskLetters kind, String engine, boolean isOnNodes) throws Exception {
         try (DiskGroup group = new DiskGroup(folder, engine, isOnNodes, kind::open)) {
             kind.create(group.database(1), "old");
             group.start(1, 2, 3);
@@ -213,8 +202,7 @@ class ExistingDataTest {
             assertThatThrownBy(() -> group.submit(2, "a"))
                     .hasMessageContainingAll("initial members have different data", "node 1 has");
             await(() -> !group.replica(1).concerns().isEmpty());
-            assertThat(group.replica(1).concerns().get(0).message())
-                    .contains("node 2 has", "node 3 has");
+            assertThat(group.replica(1).concerns().get(0).message()).contains("node 2 has", "node 3 has");
 
             group.stop(2, 3);
             for (int id = 2; id <= 3; id++) {
@@ -230,8 +218,7 @@ class ExistingDataTest {
 
     @ParameterizedTest
     @CsvSource({"SQLITE, raft", "ROCKSDB, paxos", "PLAIN, paxos"})
-    void aLateFounderWithOtherDataStopsUntilItIsReplaced(DiskLetters kind, String engine)
-            throws Exception {
+    void aLateFounderWithOtherDataStopsUntilItIsReplaced(DiskLetters kind, String engine) throws Exception {
         try (DiskGroup group = new DiskGroup(folder, engine, false, kind::open)) {
             kind.create(group.database(1), "old");
             kind.create(group.database(2), "old");
@@ -269,13 +256,12 @@ class ExistingDataTest {
             Backups.salvage(salvage, group.log(1));
 
             // The log still begins at position 1, but an empty state is not the one before that.
-            assertThatThrownBy(() ->
-                            Backups.salvageAt(folder.resolve("early"), position - 1, group.log(1)))
+            assertThatThrownBy(() -> Backups.salvageAt(folder.resolve("early"), position - 1, group.log(1)))
                     .hasMessageContaining("is not in these files");
         }
-        for (Map.Entry<Path, String> saved : Map.of(backup, "olda", salvage, "oldab").entrySet()) {
-            try (DiskGroup group =
-                    new DiskGroup(Path.of(saved.getKey() + "-group"), engine, false, kind::open)) {
+        for (Map.Entry<Path, String> saved :
+                Map.of(backup, "olda", salvage, "oldab").entrySet()) {
+            try (DiskGroup group = new DiskGroup(Path.of(saved.getKey() + "-group"), engine, false, kind::open)) {
                 Backups.restore(saved.getKey(), group.log(1), group.log(2), group.log(3));
                 group.start(1, 2, 3);
                 assertThat(group.texts()).containsOnly(saved.getValue());
@@ -288,13 +274,9 @@ class ExistingDataTest {
 
     @ParameterizedTest
     @CsvSource({"SQLITE, raft", "ROCKSDB, paxos", "PLAIN, paxos"})
-    void aMemberThatIsAddedAfterAChangeOfEngineGetsTheData(DiskLetters kind, String engine)
-            throws Exception {
+    void aMemberThatIsAddedAfterAChangeOfEngineGetsTheData(DiskLetters kind, String engine) throws Exception {
         try (DiskGroup group = founded(kind, engine, false)) {
-            join(
-                    group.replica(1)
-                            .admin()
-                            .changeEngine(engine.equals("raft") ? "paxos" : "raft", Map.of()));
+            join(group.replica(1).admin().changeEngine(engine.equals("raft") ? "paxos" : "raft", Map.of()));
 
             group.add(2);
 
@@ -304,11 +286,9 @@ class ExistingDataTest {
 
     @ParameterizedTest
     @CsvSource({"raft, paxos", "paxos, raft"})
-    void aChangeOfEngineBeforeTheFirstCommandKeepsTheData(String engine, String next)
-            throws Exception {
+    void aChangeOfEngineBeforeTheFirstCommandKeepsTheData(String engine, String next) throws Exception {
         AtomicBoolean isFull = new AtomicBoolean();
-        try (DiskGroup group =
-                new DiskGroup(folder, engine, false, withoutSnapshotsWhile(isFull))) {
+        try (DiskGroup group = new DiskGroup(folder, engine, false, withoutSnapshotsWhile(isFull))) {
             DiskLetters.PLAIN.create(group.database(1), "old");
             group.start(1, group.members.subList(0, 1));
             await(() -> group.replica(1).engine().status().snapshotPosition() > 0);
@@ -325,9 +305,7 @@ class ExistingDataTest {
 
     @Test
     void theOnlyVoterDoesNotBeginAgainOnAnEmptyDatabaseIfItHasNoSnapshot() throws Exception {
-        try (DiskGroup group =
-                new DiskGroup(
-                        folder, "raft", false, withoutSnapshotsWhile(new AtomicBoolean(true)))) {
+        try (DiskGroup group = new DiskGroup(folder, "raft", false, withoutSnapshotsWhile(new AtomicBoolean(true)))) {
             DiskLetters.PLAIN.create(group.database(1), "old");
             group.start(1, group.members.subList(0, 1));
             group.submit(1, "a");
@@ -337,39 +315,34 @@ class ExistingDataTest {
             group.start(1, group.members.subList(0, 1));
 
             await(() -> group.replica(1).failure().isPresent());
-            assertThat(group.replica(1).failure().orElseThrow().message())
-                    .contains("has no snapshot of them");
+            assertThat(group.replica(1).failure().orElseThrow().message()).contains("has no snapshot of them");
         }
     }
 
     private static DiskGroup.Opener withoutSnapshotsWhile(AtomicBoolean isFull) {
-        return database ->
-                new PlainLetters(database) {
-                    @Override
-                    public synchronized StateSnapshot prepareSnapshot() {
-                        return new HeldSnapshot(super.prepareSnapshot(), () -> !isFull.get());
-                    }
-                };
+        return database -> new PlainLetters(database) {
+            @Override
+            public synchronized StateSnapshot prepareSnapshot() {
+                return new HeldSnapshot(super.prepareSnapshot(), () -> !isFull.get());
+            }
+        };
     }
 
     @Test
     void aVoterThatCannotCompareDoesNotVouchForAFounder() throws Exception {
         try (DiskGroup group = new DiskGroup(folder, "raft", false, PlainLetters::new)) {
             group.start(3);
-            group.use(database ->
-                    new PlainLetters(database) {
-                        @Override
-                        public synchronized void writeCanonical(DataOutputStream out)
-                                throws IOException {
-                            throw new IOException("unreadable");
-                        }
-                    });
+            group.use(database -> new PlainLetters(database) {
+                @Override
+                public synchronized void writeCanonical(DataOutputStream out) throws IOException {
+                    throw new IOException("unreadable");
+                }
+            });
             group.start(2);
             group.replica(3).found();
 
-            await(() ->
-                    group.replica(3).concerns().stream()
-                            .anyMatch(each -> each.message().contains("until it has compared")));
+            await(() -> group.replica(3).concerns().stream()
+                    .anyMatch(each -> each.message().contains("until it has compared")));
             assertThat(group.replica(3).engine().status().applied()).isZero();
             group.start(1);
             assertThat(group.submit(3, "a")).isEqualTo("a");

@@ -20,28 +20,27 @@ class ExportedHistoryTest {
 
     private static final int OPS = 100;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** Elle relies on both to tell which write a read has seen. */
     @ParameterizedTest
     @ValueSource(strings = {"writes", "registers", "counter", "bank", "list-append"})
     void noValueIsWrittenTwiceAndEachThatIsReadWasWritten(String workload) throws IOException {
         Path history = folder.resolve("new folder");
-        Quorate.Result demo =
-                Quorate.runHere(
-                        "demo",
-                        "--workload=" + workload,
-                        "--engine=mock",
-                        "--transport=inmemory",
-                        "--storage=memory",
-                        "--store=memory",
-                        "--ops=" + OPS,
-                        "--history=" + history);
+        Quorate.Result demo = Quorate.runHere(
+                "demo",
+                "--workload=" + workload,
+                "--engine=mock",
+                "--transport=inmemory",
+                "--storage=memory",
+                "--store=memory",
+                "--ops=" + OPS,
+                "--history=" + history);
         assertThat(demo.exit()).as(demo.err()).isZero();
 
-        JsonArray operations =
-                JsonParser.parseString(Files.readString(history.resolve("porcupine.json")))
-                        .getAsJsonArray();
+        JsonArray operations = JsonParser.parseString(Files.readString(history.resolve("porcupine.json")))
+                .getAsJsonArray();
         List<String> written = new ArrayList<>();
         List<String> read = new ArrayList<>();
         for (JsonElement operation : operations) {

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three processes under load, with one command in ten thousand that fails at all of them, while one
- * process after the other is killed and started again. Nobody does anything else.
+ * Three processes under load, with one command in ten thousand that fails at all of them, while one process after the
+ * other is killed and started again. Nobody does anything else.
  */
 @Tag("slow")
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -44,7 +44,9 @@ class FailedCommandIT {
     /** The counts that good commands have returned. A lost command lets one appear twice. */
     private final BitSet counts = new BitSet();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private CounterProcesses processes;
     private RemoteGroup<String, Long> group;
 
@@ -55,10 +57,9 @@ class FailedCommandIT {
             processes = opened;
             processes.start(1, 2, 3);
             awaitStarts();
-            try (RemoteClient client =
-                    RemoteClient.builder(processes.clientPorts())
-                            .timeout(Duration.ofSeconds(2))
-                            .connect()) {
+            try (RemoteClient client = RemoteClient.builder(processes.clientPorts())
+                    .timeout(Duration.ofSeconds(2))
+                    .connect()) {
                 group = client.typed(Codec.STRING, Codec.LONG);
                 Random random = new Random();
                 for (int round = 0; round < ROUNDS; round++) {
@@ -82,10 +83,7 @@ class FailedCommandIT {
 
     /** Two kills in three come while the bad command is in flight. */
     private void runRound(int round, Random random) throws IOException {
-        int kill =
-                round % 3 == 2
-                        ? random.nextInt(COMMANDS_PER_ROUND)
-                        : BAD + random.nextInt(OUTSTANDING);
+        int kill = round % 3 == 2 ? random.nextInt(COMMANDS_PER_ROUND) : BAD + random.nextInt(OUTSTANDING);
         for (int i = 0; i < COMMANDS_PER_ROUND; i++) {
             checkAllBut(OUTSTANDING);
             calls.add(call(i == BAD ? "fatal " + round : round + "." + i));
@@ -115,7 +113,9 @@ class FailedCommandIT {
             try {
                 int count = Math.toIntExact(call.result.join());
                 assertThat(call.command).doesNotStartWith("fatal");
-                assertThat(counts.get(count)).as("the count %d came before", count).isFalse();
+                assertThat(counts.get(count))
+                        .as("the count %d came before", count)
+                        .isFalse();
                 counts.set(count);
             } catch (CompletionException e) {
                 if (e.getCause() instanceof CommandFailedException rejection) {

@@ -51,16 +51,16 @@ class FailedCommandTest {
 
     private record Failure(String command, Class<? extends Throwable> type) {}
 
-    private static final List<Failure> FAILURES =
-            List.of(
-                    new Failure("deep", StackOverflowError.class),
-                    new Failure("huge", OutOfMemoryError.class),
-                    new Failure("bad", UncheckedIOException.class),
-                    new Failure("interrupted", InterruptedException.class),
-                    new Failure("garbled", IllegalArgumentException.class),
-                    new Failure("unspeakable", LinkageError.class));
+    private static final List<Failure> FAILURES = List.of(
+            new Failure("deep", StackOverflowError.class),
+            new Failure("huge", OutOfMemoryError.class),
+            new Failure("bad", UncheckedIOException.class),
+            new Failure("interrupted", InterruptedException.class),
+            new Failure("garbled", IllegalArgumentException.class),
+            new Failure("unspeakable", LinkageError.class));
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @CsvSource({
@@ -81,8 +81,7 @@ class FailedCommandTest {
                 for (Failure failure : FAILURES) {
                     int id = 1 + expected.size() % voters;
                     String command = failure.command + " " + round;
-                    CommandFailedException first =
-                            rejectionOf(group.at(id).submit(command, command));
+                    CommandFailedException first = rejectionOf(group.at(id).submit(command, command));
                     assertThat(first.type()).isEqualTo(failure.type.getName());
                     assertThat(first).cause().isInstanceOf(failure.type);
 
@@ -92,14 +91,12 @@ class FailedCommandTest {
                     assertThat(again).hasMessage(first.getMessage());
 
                     expected.add("after " + command);
-                    assertThat(join(group.submit(id, "after " + command)))
-                            .endsWith("#" + expected.size());
+                    assertThat(join(group.submit(id, "after " + command))).endsWith("#" + expected.size());
                 }
                 group.assertAllHave(expected.toArray(String[]::new));
                 canSave.set(true);
                 for (int id = 1; id <= voters; id++) {
-                    assertThat(group.failedAt(id).rejected())
-                            .isEqualTo((round + 1L) * FAILURES.size());
+                    assertThat(group.failedAt(id).rejected()).isEqualTo((round + 1L) * FAILURES.size());
                     join(group.replica(id).admin().snapshot());
                 }
             }
@@ -109,8 +106,7 @@ class FailedCommandTest {
 
     @ParameterizedTest
     @CsvSource({"paxos, MEMORY", "raft, SQLITE", "paxos, ROCKSDB"})
-    void theOtherCommandsOfABatchAreAppliedOnceAndReadersSeeNoUndoing(String engine, Brittle kind)
-            throws IOException {
+    void theOtherCommandsOfABatchAreAppliedOnceAndReadersSeeNoUndoing(String engine, Brittle kind) throws IOException {
         CompletableFuture<Void> gate = new CompletableFuture<>();
         try (BrittleGroup group = new BrittleGroup(folder, engine, kind)) {
             group.begin(step -> {
@@ -121,11 +117,10 @@ class FailedCommandTest {
             });
             List<String> good = List.of("a", "gate", "b", "c", "d", "e");
             ReadMode stale = new ReadMode.Stale(Duration.ofHours(1));
-            List<CompletableFuture<Void>> readers =
-                    List.of(
-                            readUntil(good, group, 1, stale),
-                            readUntil(good, group, 2, stale),
-                            readUntil(good, group, 3, ReadMode.LINEARIZABLE));
+            List<CompletableFuture<Void>> readers = List.of(
+                    readUntil(good, group, 1, stale),
+                    readUntil(good, group, 2, stale),
+                    readUntil(good, group, 3, ReadMode.LINEARIZABLE));
             Map<String, CompletableFuture<String>> results = new LinkedHashMap<>();
             try {
                 Replica first = group.replica(1);
@@ -154,8 +149,7 @@ class FailedCommandTest {
     }
 
     /** Each read must give a beginning of the list, and no shorter one than the read before. */
-    private static CompletableFuture<Void> readUntil(
-            List<String> all, BrittleGroup group, int id, ReadMode mode) {
+    private static CompletableFuture<Void> readUntil(List<String> all, BrittleGroup group, int id, ReadMode mode) {
         Replica replica = group.replica(id);
         Supplier<List<String>> query = group.state(id).list();
         return CompletableFuture.runAsync(
@@ -172,8 +166,8 @@ class FailedCommandTest {
 
     @ParameterizedTest
     @CsvSource({"raft, MEMORY, true", "paxos, MEMORY, false", "raft, SQLITE, false"})
-    void timersThatFailAreUndoneAndTheOthersThatAreDueWithThemFire(
-            String engine, Brittle kind, boolean isOnNodes) throws IOException {
+    void timersThatFailAreUndoneAndTheOthersThatAreDueWithThemFire(String engine, Brittle kind, boolean isOnNodes)
+            throws IOException {
         try (BrittleGroup group = new BrittleGroup(folder, engine, kind, isOnNodes)) {
             group.begin(withoutSnapshots(FAULTY));
             String command = "set|alarm|bad timer|chime|deep timer|tick";
@@ -210,9 +204,7 @@ class FailedCommandTest {
             String position = "position " + decided.position();
             for (int id = 1; id <= 3; id++) {
                 assertThat(group.failedAt(id).lastRejected())
-                        .contains(
-                                new FailedCommands.Failure(
-                                        decided.position(), type, "bad proposal"));
+                        .contains(new FailedCommands.Failure(decided.position(), type, "bad proposal"));
                 assertThat(group.failedAt(id).pending()).isEmpty();
                 assertThat(group.concern(id, "command-failed")).isEmpty();
                 assertThat(group.concern(id, "command-rejected").orElseThrow().message())
@@ -226,24 +218,19 @@ class FailedCommandTest {
 
     @Test
     void aRemoteClientGetsTheRejectionAlsoWhenItRepeatsTheCommand() throws IOException {
-        List<String> ports = UnusedPorts.find(3).stream().map(port -> "127.0.0.1:" + port).toList();
+        List<String> ports =
+                UnusedPorts.find(3).stream().map(port -> "127.0.0.1:" + port).toList();
         Iterator<String> unused = ports.iterator();
-        try (BrittleGroup group =
-                new BrittleGroup(
-                        folder,
-                        "paxos",
-                        Brittle.MEMORY,
-                        false,
-                        builder -> builder.clientPort(unused.next()))) {
+        try (BrittleGroup group = new BrittleGroup(
+                folder, "paxos", Brittle.MEMORY, false, builder -> builder.clientPort(unused.next()))) {
             group.begin(FAULTY);
             try (RemoteClient client =
                     RemoteClient.builder(ports).timeout(NodeCluster.PATIENCE).connect()) {
                 RemoteGroup<String, String> remote = client.typed(Codec.STRING, Codec.STRING);
                 for (Failure failure : FAILURES) {
                     for (int i = 0; i < 2; i++) {
-                        assertThat(
-                                        rejectionOf(remote.submit(failure.command, failure.command))
-                                                .type())
+                        assertThat(rejectionOf(remote.submit(failure.command, failure.command))
+                                        .type())
                                 .isEqualTo(failure.type.getName());
                     }
                 }
@@ -272,17 +259,14 @@ class FailedCommandTest {
             rejectionOf(group.submit(1, "no"));
             join(group.submit(1, "b"));
 
-            assertThat(steps)
-                    .filteredOn(step -> !step.contains("code:"))
-                    .containsExactly("no", "b");
+            assertThat(steps).filteredOn(step -> !step.contains("code:")).containsExactly("no", "b");
             assertThat(group.failedAt(1)).isEqualTo(FailedCommands.NONE);
         }
     }
 
     @ParameterizedTest
     @CsvSource({"paxos, MEMORY", "raft, SQLITE"})
-    void theOperatorCanRejectACommandThatFillsEveryDisk(String engine, Brittle kind)
-            throws IOException {
+    void theOperatorCanRejectACommandThatFillsEveryDisk(String engine, Brittle kind) throws IOException {
         try (BrittleGroup group = new BrittleGroup(folder, engine, kind)) {
             group.begin(step -> {
                 if (step.equals("endless")) {
@@ -303,8 +287,7 @@ class FailedCommandTest {
 
     @ParameterizedTest
     @CsvSource({"raft, MEMORY", "paxos, SQLITE"})
-    void aWaitForDiskSpaceShowsUntilItsCommandHasSucceeded(String engine, Brittle kind)
-            throws IOException {
+    void aWaitForDiskSpaceShowsUntilItsCommandHasSucceeded(String engine, Brittle kind) throws IOException {
         AtomicInteger attempts = new AtomicInteger();
         AtomicBoolean mayEnd = new AtomicBoolean();
         try (BrittleGroup group = new BrittleGroup(folder, engine, kind)) {
@@ -333,13 +316,11 @@ class FailedCommandTest {
     /** The space returns at node 1's second attempt, just after the others have failed again. */
     @ParameterizedTest
     @CsvSource({"raft, MEMORY", "paxos, SQLITE"})
-    void aCommandWaitsWhileAllDisksAreFullAndThenSucceedsEverywhere(String engine, Brittle kind)
-            throws IOException {
+    void aCommandWaitsWhileAllDisksAreFullAndThenSucceedsEverywhere(String engine, Brittle kind) throws IOException {
         AtomicBoolean isFull = new AtomicBoolean(true);
         AtomicInteger ofFirst = new AtomicInteger();
         AtomicInteger ofOthers = new AtomicInteger();
-        UncheckedIOException full =
-                new UncheckedIOException(new IOException("No space left on device"));
+        UncheckedIOException full = new UncheckedIOException(new IOException("No space left on device"));
         try (BrittleGroup group = new BrittleGroup(folder, engine, kind)) {
             group.start(
                     step -> {
@@ -367,10 +348,9 @@ class FailedCommandTest {
 
             await(
                     "a concern",
-                    () ->
-                            group.concern(2, "command-failed")
-                                    .filter(concern -> concern.remedy().contains("free disk space"))
-                                    .isPresent());
+                    () -> group.concern(2, "command-failed")
+                            .filter(concern -> concern.remedy().contains("free disk space"))
+                            .isPresent());
             assertThat(join(result)).isEqualTo("b#2");
             group.assertAllHave("a", "b");
             assertThat(group.failedAt(2).rejected()).isZero();

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FailingSqlTest {
 
     /** The index lacks the first post, and still has the second, which was replaced. */
-    private static final String SCHEMA =
-            """
+    private static final String SCHEMA = """
             batch CREATE TABLE posts (id INTEGER PRIMARY KEY AUTOINCREMENT, body UNIQUE)
             batch INSERT INTO posts VALUES (1, 'old')
             batch CREATE VIRTUAL TABLE search USING fts5 (body, content = 'posts', content_rowid = 'id')
@@ -32,7 +31,8 @@ class FailingSqlTest {
             batch CREATE TRIGGER deleted AFTER DELETE ON posts BEGIN INSERT INTO search (search, rowid, body) VALUES ('delete', old.id, old.body); END
             """;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** Each line of a command is a letter, or SQL behind the way to run it. */
     private static final class WithSql extends DiskLetters.InSqlite {
@@ -97,10 +97,9 @@ class FailingSqlTest {
             long offset;
             try (Connection db = DriverManager.getConnection("jdbc:sqlite:" + file);
                     Statement sql = db.createStatement()) {
-                offset =
-                        sql.executeQuery(
-                                        "SELECT (rootpage - 1) * page_size FROM sqlite_master, pragma_page_size WHERE name = 'letters'")
-                                .getLong(1);
+                offset = sql.executeQuery(
+                                "SELECT (rootpage - 1) * page_size FROM sqlite_master, pragma_page_size WHERE name = 'letters'")
+                        .getLong(1);
             }
             try (RandomAccessFile pages = new RandomAccessFile(file.toFile(), "rw")) {
                 pages.seek(offset);
@@ -108,13 +107,10 @@ class FailingSqlTest {
             }
             group.start(1, group.members.subList(0, 1));
 
-            assertThatThrownBy(() -> group.submit(1, "b"))
-                    .cause()
-                    .isNotInstanceOf(CommandFailedException.class);
+            assertThatThrownBy(() -> group.submit(1, "b")).cause().isNotInstanceOf(CommandFailedException.class);
 
             await(() -> group.replica(1).failure().isPresent());
-            assertThat(group.replica(1).failure().orElseThrow().message())
-                    .contains("SQLITE_CORRUPT");
+            assertThat(group.replica(1).failure().orElseThrow().message()).contains("SQLITE_CORRUPT");
         }
     }
 }

@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Walks through the guide's table of faults: each kind of throwable at each place has the effect
- * that the table names, and the code there has its replica's context class loader.
+ * Walks through the guide's table of faults: each kind of throwable at each place has the effect that the table names,
+ * and the code there has its replica's context class loader.
  */
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -51,64 +51,60 @@ class FaultTableTest {
     private static final Bytes COMMAND = Bytes.utf8("a");
 
     /** The throwables of each column of the table. */
-    private static final List<List<Function<String, Throwable>>> COLUMNS =
+    private static final List<List<Function<String, Throwable>>> COLUMNS = List.of(
+            List.of(IllegalStateException::new, Exception::new, Throwable::new),
             List.of(
-                    List.of(IllegalStateException::new, Exception::new, Throwable::new),
-                    List.of(
-                            FileNotFoundException::new,
-                            text -> new UncheckedIOException(text, new IOException()),
-                            InterruptedException::new),
-                    List.of(Error::new));
+                    FileNotFoundException::new,
+                    text -> new UncheckedIOException(text, new IOException()),
+                    InterruptedException::new),
+            List.of(Error::new));
 
     /** Lets the code at a place throw, and returns the effect in the table's words. */
     private interface Trial {
         String run(FaultTableTest test) throws Exception;
     }
 
-    private static final Map<String, List<Trial>> PLACES =
-            Map.ofEntries(
-                    place("`execute` of a `TypedStateMachine`", test -> test.submit("execute")),
-                    place(
-                            "`execute` of a `TransactionalStateMachine`",
-                            FaultTableTest::submitToDatabase),
-                    place("`onGroupTimer`", FaultTableTest::timer),
-                    place(
-                            "`apply`, `execute` or `commit` of another state machine",
-                            test -> test.submitToStore("execute"),
-                            test -> test.submitToStore("commit")),
-                    place(
-                            "a command's codec or `versionRequiredBy`, in `submit`",
-                            test -> test.submit("encode command"),
-                            test -> test.submit("decode command"),
-                            test -> test.submit("versionRequiredBy")),
-                    place(
-                            "a command's `decode`, when it is applied",
-                            test -> test.submit("decode applied command")),
-                    place("a result's `encode`", test -> test.submit("encode result")),
-                    place("a result's `decode`", test -> test.submit("decode result")),
-                    place("a query", FaultTableTest::query, FaultTableTest::waitingQuery),
-                    place(
-                            "`save`, or a view that saves in the background",
-                            test -> test.snapshot(new FaultyCode.Typed(test.fault)),
-                            test -> test.snapshot(new FaultyCode.SavedInBackground(test.fault))),
-                    place(
-                            "`writeCanonical`, or `save` for a digest",
-                            test -> test.digest(new FaultyCode.Canonical(test.fault)),
-                            test -> test.digest(new FaultyCode.Typed(test.fault)),
-                            test -> test.digest(new FaultyCode.SavedInBackground(test.fault))),
-                    place("`load` or `restore`, at the start", FaultTableTest::restart),
-                    place("`load` or `restore`, of a peer's snapshot", FaultTableTest::catchUp),
-                    place("a callback", FaultTableTest::callback),
-                    place("a listener", FaultTableTest::listener),
-                    place(
-                            "`onElected` or `onDeposed`",
-                            test -> test.election("onElected"),
-                            test -> test.election("onDeposed")));
+    private static final Map<String, List<Trial>> PLACES = Map.ofEntries(
+            place("`execute` of a `TypedStateMachine`", test -> test.submit("execute")),
+            place("`execute` of a `TransactionalStateMachine`", FaultTableTest::submitToDatabase),
+            place("`onGroupTimer`", FaultTableTest::timer),
+            place(
+                    "`apply`, `execute` or `commit` of another state machine",
+                    test -> test.submitToStore("execute"),
+                    test -> test.submitToStore("commit")),
+            place(
+                    "a command's codec or `versionRequiredBy`, in `submit`",
+                    test -> test.submit("encode command"),
+                    test -> test.submit("decode command"),
+                    test -> test.submit("versionRequiredBy")),
+            place("a command's `decode`, when it is applied", test -> test.submit("decode applied command")),
+            place("a result's `encode`", test -> test.submit("encode result")),
+            place("a result's `decode`", test -> test.submit("decode result")),
+            place("a query", FaultTableTest::query, FaultTableTest::waitingQuery),
+            place(
+                    "`save`, or a view that saves in the background",
+                    test -> test.snapshot(new FaultyCode.Typed(test.fault)),
+                    test -> test.snapshot(new FaultyCode.SavedInBackground(test.fault))),
+            place(
+                    "`writeCanonical`, or `save` for a digest",
+                    test -> test.digest(new FaultyCode.Canonical(test.fault)),
+                    test -> test.digest(new FaultyCode.Typed(test.fault)),
+                    test -> test.digest(new FaultyCode.SavedInBackground(test.fault))),
+            place("`load` or `restore`, at the start", FaultTableTest::restart),
+            place("`load` or `restore`, of a peer's snapshot", FaultTableTest::catchUp),
+            place("a callback", FaultTableTest::callback),
+            place("a listener", FaultTableTest::listener),
+            place(
+                    "`onElected` or `onDeposed`",
+                    test -> test.election("onElected"),
+                    test -> test.election("onDeposed")));
 
     private static final AtomicInteger TRIALS = new AtomicInteger();
     private static CapturedLog log;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private TrialGroup group;
     private Fault fault;
 
@@ -127,37 +123,32 @@ class FaultTableTest {
     }
 
     static Stream<Arguments> rows() throws IOException {
-        List<List<String>> rows =
-                ManualPage.read("docs/library/FAULTS.md")
-                        .text()
-                        .lines()
-                        .dropWhile(line -> !line.startsWith("| your code |"))
-                        .skip(2)
-                        .takeWhile(line -> line.startsWith("|"))
-                        .map(line -> List.of(line.substring(2).split(" \\| ?", -1)))
-                        .toList();
-        assertThat(rows.stream().map(row -> row.get(0)))
-                .containsExactlyInAnyOrderElementsOf(PLACES.keySet());
+        List<List<String>> rows = ManualPage.read("docs/library/FAULTS.md")
+                .text()
+                .lines()
+                .dropWhile(line -> !line.startsWith("| your code |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
+                .map(line -> List.of(line.substring(2).split(" \\| ?", -1)))
+                .toList();
+        assertThat(rows.stream().map(row -> row.get(0))).containsExactlyInAnyOrderElementsOf(PLACES.keySet());
         return rows.stream()
                 .flatMap(row ->
-                        Stream.of(true, false)
-                                .map(isOnNode ->
-                                        Arguments.of(row.get(0), row.subList(1, 4), isOnNode)));
+                        Stream.of(true, false).map(isOnNode -> Arguments.of(row.get(0), row.subList(1, 4), isOnNode)));
     }
 
     /** The engines take turns, so that each place meets both under each host. */
     @ParameterizedTest(name = "{0}, on a node: {2}")
     @MethodSource("rows")
-    void eachThrowableHasTheEffectThatTheGuideNames(
-            String place, List<String> effects, boolean isOnNode) throws Exception {
+    void eachThrowableHasTheEffectThatTheGuideNames(String place, List<String> effects, boolean isOnNode)
+            throws Exception {
         for (Trial trial : PLACES.get(place)) {
             for (int column = 0; column < COLUMNS.size(); column++) {
                 for (Function<String, Throwable> kind : COLUMNS.get(column)) {
                     int number = TRIALS.incrementAndGet();
                     fault = new Fault(kind.apply("fault " + number + "."));
                     String engine = number % 2 == 0 ? "raft" : "paxos";
-                    try (TrialGroup opened =
-                            new TrialGroup(folder.resolve("trial-" + number), engine, isOnNode)) {
+                    try (TrialGroup opened = new TrialGroup(folder.resolve("trial-" + number), engine, isOnNode)) {
                         group = opened;
                         assertThat(trial.run(this))
                                 .as("%s with %s", fault.thrown(), engine)
@@ -189,13 +180,12 @@ class FaultTableTest {
     }
 
     private String submitToDatabase() throws IOException {
-        try (DiskLetters.InSqlite state =
-                        new DiskLetters.InSqlite(Files.createTempDirectory(folder, "database")) {
-                            @Override
-                            protected String execute(Connection db, String letter) {
-                                return letter + fault.at("execute");
-                            }
-                        };
+        try (DiskLetters.InSqlite state = new DiskLetters.InSqlite(Files.createTempDirectory(folder, "database")) {
+                    @Override
+                    protected String execute(Connection db, String letter) {
+                        return letter + fault.at("execute");
+                    }
+                };
                 Replica replica = start(state)) {
             fault.armOnce("execute");
             return effectOn(replica.typed(state).submit("a"), replica);
@@ -231,9 +221,7 @@ class FaultTableTest {
     }
 
     private static boolean hasQueuedQuery(FaultyCode.Typed state) {
-        return !((Collection<?>)
-                        PropertyOrFieldSupport.EXTRACTION.getValueOf("lock.queries", state))
-                .isEmpty();
+        return !((Collection<?>) PropertyOrFieldSupport.EXTRACTION.getValueOf("lock.queries", state)).isEmpty();
     }
 
     private String snapshot(StateMachine state) {
@@ -283,8 +271,7 @@ class FaultTableTest {
         Replica replica = start(new FaultyCode.Store(fault));
         fault.arm("callback");
         CompletableFuture<Boolean> isChained = new CompletableFuture<>();
-        CompletionStage<?> stage =
-                replica.read(isChained::join).thenApply(any -> fault.at("callback"));
+        CompletionStage<?> stage = replica.read(isChained::join).thenApply(any -> fault.at("callback"));
         isChained.complete(true);
         return effectOn(stage, replica);
     }
@@ -292,11 +279,10 @@ class FaultTableTest {
     private String listener() {
         Replica replica = start(new FaultyCode.Typed(fault));
         AtomicInteger events = new AtomicInteger();
-        replica.engine()
-                .addListener(event -> {
-                    events.incrementAndGet();
-                    fault.at("listener");
-                });
+        replica.engine().addListener(event -> {
+            events.incrementAndGet();
+            fault.at("listener");
+        });
         fault.arm("listener");
         for (int i = 0; i < 2; i++) {
             int before = events.get();
@@ -311,12 +297,11 @@ class FaultTableTest {
         Replica replica = start(new FaultyCode.Typed(fault));
         fault.arm(site);
         CompletableFuture<Boolean> elected = new CompletableFuture<>();
-        try (Election election =
-                Election.builder(replica)
-                        .onElected(token -> elected.complete(true))
-                        .onElected(token -> fault.at("onElected"))
-                        .onDeposed(() -> fault.at("onDeposed"))
-                        .start()) {
+        try (Election election = Election.builder(replica)
+                .onElected(token -> elected.complete(true))
+                .onElected(token -> fault.at("onElected"))
+                .onDeposed(() -> fault.at("onDeposed"))
+                .start()) {
             elected.join();
             join(election.resign());
             String effect = logged(replica);
@@ -340,8 +325,7 @@ class FaultTableTest {
 
     private String effectOn(CompletionStage<?> stage, Replica replica) {
         Throwable failure = failureOf(stage);
-        if (failure instanceof ConsensusException known
-                && !(known.error() instanceof ConsensusError.Invalid)) {
+        if (failure instanceof ConsensusException known && !(known.error() instanceof ConsensusError.Invalid)) {
             await("the stop", () -> replica.failure().isPresent());
             return unlessStopped(replica, "");
         }
@@ -351,8 +335,7 @@ class FaultTableTest {
             assertThat(rejection.getCause()).isSameAs(fault.thrown());
             return compared(replica, unlessStopped(replica, "command rejected"));
         }
-        return unlessStopped(
-                replica, failure instanceof ConsensusException ? "command refused" : "stage fails");
+        return unlessStopped(replica, failure instanceof ConsensusException ? "command refused" : "stage fails");
     }
 
     /** The only member agrees with itself, so each comparison ends in a rejection. */
@@ -370,13 +353,10 @@ class FaultTableTest {
     /** A replica that has not stopped must still serve commands and reads. */
     private String unlessStopped(Replica replica, String effect) {
         fault.disarm();
-        CompletableFuture<?> served =
-                replica.read(() -> 0)
-                        .thenCompose(read -> replica.submit(COMMAND))
-                        .toCompletableFuture();
-        await(() ->
-                replica.failure().isPresent()
-                        || (served.isDone() && !served.isCompletedExceptionally()));
+        CompletableFuture<?> served = replica.read(() -> 0)
+                .thenCompose(read -> replica.submit(COMMAND))
+                .toCompletableFuture();
+        await(() -> replica.failure().isPresent() || (served.isDone() && !served.isCompletedExceptionally()));
         if (replica.failure().isEmpty()) {
             return effect;
         }

@@ -32,8 +32,7 @@ final class FaultyCode {
         Fault(Throwable thrown) {
             this.thrown = thrown;
             // Each line that throws is logged only once a minute.
-            thrown.setStackTrace(
-                    new StackTraceElement[] {new StackTraceElement("Faulty", text(), null, 1)});
+            thrown.setStackTrace(new StackTraceElement[] {new StackTraceElement("Faulty", text(), null, 1)});
         }
 
         Throwable thrown() {

@@ -19,10 +19,10 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
-import io.quorate.support.TypedFeed;
 import io.quorate.api.TypedReplica;
 import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.runtime.restore.Backups;
+import io.quorate.support.TypedFeed;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +53,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Positions and the feed, on real replicas. */
 @Tag("slow")
 class FeedTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final Map<Integer, Journal> journals = new TreeMap<>();
 
@@ -74,8 +75,7 @@ class FeedTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void everyReplicaHasTheSameFeedAndPositionsThroughAChangeOfEngine(String engine)
-            throws Exception {
+    void everyReplicaHasTheSameFeedAndPositionsThroughAChangeOfEngine(String engine) throws Exception {
         try (ReplicaGroup group = new ReplicaGroup(folder, engine, "inmemory", b -> b)) {
             List.of(1, 2, 3).forEach(id -> group.start(id, newJournal(id)));
             FeedReader<String, String> first = FeedReader.of(at(group, 1).feed(FeedPlace.START));
@@ -85,7 +85,8 @@ class FeedTest {
                 positions.add(written.position());
                 Journal other = journals.get(id % 3 + 1);
                 Position passed = Position.parse(written.position().toString());
-                assertThat(join(at(group, id % 3 + 1).readAt(passed, other.commands::size)).value())
+                assertThat(join(at(group, id % 3 + 1).readAt(passed, other.commands::size))
+                                .value())
                         .isEqualTo(id);
             }
             Positioned<String> repeated = join(at(group, 2).submitWithPosition("k1", "c"));
@@ -119,56 +120,51 @@ class FeedTest {
 
     @ParameterizedTest
     @EnumSource(DiskLetters.class)
-    void aReaderOfAStateOnDiskBeginsAgainWithoutAGapWhileCommandsGoOn(DiskLetters kind)
-            throws Exception {
+    void aReaderOfAStateOnDiskBeginsAgainWithoutAGapWhileCommandsGoOn(DiskLetters kind) throws Exception {
         Map<Path, StateMachine> states = new HashMap<>();
-        DiskGroup.Opener opener =
-                database -> {
-                    states.put(database, withFeed(kind, database));
-                    return states.get(database);
-                };
+        DiskGroup.Opener opener = database -> {
+            states.put(database, withFeed(kind, database));
+            return states.get(database);
+        };
         try (DiskGroup group = new DiskGroup(folder, "raft", kind == DiskLetters.ROCKSDB, opener)) {
             group.start(1, 2, 3);
-            Position first = join(group.replica(3).submitWithPosition(Bytes.utf8("a"))).position();
-            Position second = join(group.replica(3).submitWithPosition(Bytes.utf8("b"))).position();
+            Position first =
+                    join(group.replica(3).submitWithPosition(Bytes.utf8("a"))).position();
+            Position second =
+                    join(group.replica(3).submitWithPosition(Bytes.utf8("b"))).position();
             group.stop(3);
             group.start(3);
             Replica replica = group.replica(3);
             StateMachine state = states.get(group.database(3));
-            assertThat(join(replica.readAt(second, () -> DiskLetters.textOf(state))).value())
+            assertThat(join(replica.readAt(second, () -> DiskLetters.textOf(state)))
+                            .value())
                     .isEqualTo("ab");
             assertThat(FeedReader.of(replica.feed(FeedPlace.after(first))).awaitFailure())
                     .isInstanceOf(PlaceGoneException.class);
 
             CompletableFuture<?> load =
-                    CompletableFuture.runAsync(() ->
-                            IntStream.range(0, 60).forEach(i -> group.submit(1, "" + i % 10)));
+                    CompletableFuture.runAsync(() -> IntStream.range(0, 60).forEach(i -> group.submit(1, "" + i % 10)));
             Map<Position, String> seen = new HashMap<>();
             do {
-                Positioned<String> read =
-                        join(replica.readAt(second, () -> DiskLetters.textOf(state)));
+                Positioned<String> read = join(replica.readAt(second, () -> DiskLetters.textOf(state)));
                 assertThat(seen.computeIfAbsent(read.position(), absent -> read.value()))
                         .isEqualTo(read.value());
             } while (!load.isDone());
             load.join();
 
-            Positioned<String> last =
-                    join(replica.readWithPosition(() -> DiskLetters.textOf(state)));
+            Positioned<String> last = join(replica.readWithPosition(() -> DiskLetters.textOf(state)));
             assertThat(last.value()).hasSize(62);
             seen.forEach((position, text) -> {
-                FeedReader<Bytes, Bytes> reader =
-                        FeedReader.of(group.replica(2).feed(FeedPlace.after(position)));
+                FeedReader<Bytes, Bytes> reader = FeedReader.of(group.replica(2).feed(FeedPlace.after(position)));
                 if (last.position().isAfter(position)) {
                     reader.upTo(last.position());
                 }
-                assertThat(
-                                text
-                                        + reader.events.stream()
-                                                .map(event ->
-                                                        ((FeedEvent.Command<Bytes, Bytes>) event)
-                                                                .command()
-                                                                .toUtf8())
-                                                .collect(Collectors.joining()))
+                assertThat(text
+                                + reader.events.stream()
+                                        .map(event -> ((FeedEvent.Command<Bytes, Bytes>) event)
+                                                .command()
+                                                .toUtf8())
+                                        .collect(Collectors.joining()))
                         .isEqualTo(last.value());
             });
         }
@@ -177,24 +173,23 @@ class FeedTest {
     @Test
     void aFounderWithDataServesNoFeedThatLacksThem() throws Exception {
         DiskLetters kind = DiskLetters.PLAIN;
-        try (DiskGroup group =
-                new DiskGroup(folder, "raft", false, database -> withFeed(kind, database))) {
+        try (DiskGroup group = new DiskGroup(folder, "raft", false, database -> withFeed(kind, database))) {
             kind.create(group.database(1), "old");
             group.start(1, group.members.subList(0, 1));
             Replica replica = group.replica(1);
-            Position position = join(replica.submitWithPosition(Bytes.utf8("a"))).position();
+            Position position =
+                    join(replica.submitWithPosition(Bytes.utf8("a"))).position();
 
-            PlaceGoneException gone =
-                    (PlaceGoneException)
-                            FeedReader.of(replica.feed(FeedPlace.START)).awaitFailure();
+            PlaceGoneException gone = (PlaceGoneException)
+                    FeedReader.of(replica.feed(FeedPlace.START)).awaitFailure();
 
-            assertThat(FeedReader.of(replica.feed(gone.oldest())).upTo(position)).hasSize(1);
+            assertThat(FeedReader.of(replica.feed(gone.oldest())).upTo(position))
+                    .hasSize(1);
         }
     }
 
     @Test
-    void aFollowerThatLagsSendsAnAnsweredCommandOnceAndCompletesItAfterItsCommit()
-            throws Exception {
+    void aFollowerThatLagsSendsAnAnsweredCommandOnceAndCompletesItAfterItsCommit() throws Exception {
         CompletableFuture<Boolean> commits = new CompletableFuture<>();
         CompletableFuture<Boolean> release = new CompletableFuture<>();
         AtomicBoolean isSlow = new AtomicBoolean();
@@ -219,11 +214,7 @@ class FeedTest {
         }
         AtomicInteger opened = new AtomicInteger();
         try (DiskGroup group =
-                new DiskGroup(
-                        folder,
-                        "raft",
-                        false,
-                        database -> new Slow(database, opened.incrementAndGet() == 3))) {
+                new DiskGroup(folder, "raft", false, database -> new Slow(database, opened.incrementAndGet() == 3))) {
             group.start(1, 2);
             group.replica(1).found();
             group.submit(1, "a");
@@ -239,7 +230,9 @@ class FeedTest {
                 // Far longer than an outcome may be late.
                 assertThatThrownBy(() -> written.get(1_500, TimeUnit.MILLISECONDS))
                         .isInstanceOf(TimeoutException.class);
-                last = join(group.replica(1).readWithPosition(() -> true)).position().index();
+                last = join(group.replica(1).readWithPosition(() -> true))
+                        .position()
+                        .index();
             } finally {
                 release.complete(true);
             }
@@ -280,13 +273,8 @@ class FeedTest {
             group.start(1, group.members.subList(0, 1));
             group.submit(1, "a");
 
-            Positioned<String> read =
-                    join(
-                            group.replica(1)
-                                    .readWithPosition(() ->
-                                            group.submit(1, "b")
-                                                    + " "
-                                                    + DiskLetters.textOf(state)));
+            Positioned<String> read = join(
+                    group.replica(1).readWithPosition(() -> group.submit(1, "b") + " " + DiskLetters.textOf(state)));
 
             assertThat(read.value()).isEqualTo("ab a");
         }
@@ -315,14 +303,13 @@ class FeedTest {
     }
 
     @Test
-    void aSleepingGroupServesPositionsAndFeedsWithoutAMessageAndOthersRefuseThem()
-            throws Exception {
-        try (NodeCluster nodes =
-                new NodeCluster(folder, 3, "inmemory", b -> b.digestInterval(Duration.ZERO))) {
+    void aSleepingGroupServesPositionsAndFeedsWithoutAMessageAndOthersRefuseThem() throws Exception {
+        try (NodeCluster nodes = new NodeCluster(folder, 3, "inmemory", b -> b.digestInterval(Duration.ZERO))) {
             List<TypedReplica<String, String>> replicas = new ArrayList<>();
             for (int id = 1; id <= 3; id++) {
                 Journal journal = newJournal(id);
-                replicas.add(nodes.node(id).add(1, nodes.members(1, 2, 3), journal).typed(journal));
+                replicas.add(
+                        nodes.node(id).add(1, nodes.members(1, 2, 3), journal).typed(journal));
             }
             nodes.add(2, "raft", 1, 2, 3);
             Position position = join(replicas.get(0).submitWithPosition("a")).position();
@@ -330,7 +317,8 @@ class FeedTest {
             List<Long> sent = messagesOf(replicas);
 
             for (TypedReplica<String, String> replica : replicas) {
-                assertThat(position.isAfter(join(replica.readAt(position, () -> true)).position()))
+                assertThat(position.isAfter(
+                                join(replica.readAt(position, () -> true)).position()))
                         .isFalse();
                 assertThat(FeedReader.of(replica.feed(FeedPlace.START)).upTo(position))
                         .containsExactly("a=1");
@@ -340,8 +328,7 @@ class FeedTest {
             join(replicas.get(0).read(() -> true));
             assertThat(messagesOf(replicas)).as("after a linearizable read").isNotEqualTo(sent);
             Replica other = nodes.replica(1, 2);
-            assertThat(refusalOf(other.readAt(position, () -> true)))
-                    .isInstanceOf(ConsensusError.Mismatch.class);
+            assertThat(refusalOf(other.readAt(position, () -> true))).isInstanceOf(ConsensusError.Mismatch.class);
             assertThat(FeedReader.of(other.feed(FeedPlace.START)).awaitFailure())
                     .hasMessageContaining("FeedSource");
 
@@ -349,8 +336,7 @@ class FeedTest {
             join(replicas.get(0).replica().admin().backup(backup));
             List.of(1, 2, 3).forEach(id -> nodes.node(id).destroy(1));
             Backups.restoreGroup(backup, 1, nodes.folder(1), nodes.folder(2), nodes.folder(3));
-            List.of(1, 2, 3)
-                    .forEach(id -> nodes.node(id).add(1, nodes.members(1, 2, 3), newJournal(id)));
+            List.of(1, 2, 3).forEach(id -> nodes.node(id).add(1, nodes.members(1, 2, 3), newJournal(id)));
             checkRestored(nodes.replica(1, 1), nodes.replica(2, 1), position);
         }
     }
@@ -383,19 +369,15 @@ class FeedTest {
     }
 
     private void checkRestored(Replica one, Replica two, Position before) {
-        assertThat(refusalOf(one.readAt(before, () -> true)).message())
-                .contains("before a restore");
+        assertThat(refusalOf(one.readAt(before, () -> true)).message()).contains("before a restore");
         assertThat(errorOf(FeedReader.of(two.feed(FeedPlace.after(before))).awaitFailure()))
                 .isInstanceOf(ConsensusError.Mismatch.class);
 
         Positioned<Integer> state = join(one.readWithPosition(journals.get(1).commands::size));
         Position next = join(one.typed(journals.get(1)).submitWithPosition("b")).position();
         assertThat(state.value()).isOne();
-        assertThat(
-                        FeedReader.of(
-                                        two.typed(journals.get(2))
-                                                .feed(FeedPlace.after(state.position())))
-                                .upTo(next))
+        assertThat(FeedReader.of(two.typed(journals.get(2)).feed(FeedPlace.after(state.position())))
+                        .upTo(next))
                 .containsExactly("b=2");
     }
 
@@ -409,14 +391,13 @@ class FeedTest {
         }
         CompletableFuture<Boolean> blocks = new CompletableFuture<>();
         CompletableFuture<Boolean> release = new CompletableFuture<>();
-        FeedReader<String, String> blocked =
-                new FeedReader<>() {
-                    @Override
-                    public void onNext(FeedEvent<String, String> event) {
-                        blocks.complete(true);
-                        release.join();
-                    }
-                };
+        FeedReader<String, String> blocked = new FeedReader<>() {
+            @Override
+            public void onNext(FeedEvent<String, String> event) {
+                blocks.complete(true);
+                release.join();
+            }
+        };
         try (NodeCluster nodes = new NodeCluster(folder, 1, "inmemory", b -> b)) {
             Journal journal = new Small();
             TypedReplica<String, String> replica =
@@ -451,22 +432,17 @@ class FeedTest {
         }
         try (NodeCluster nodes = new NodeCluster(folder, 1, "inmemory", b -> b)) {
             Replica replica = nodes.node(1).add(1, nodes.members(1), new Failing());
-            Position position = join(replica.submitWithPosition(Bytes.utf8("a"))).position();
+            Position position =
+                    join(replica.submitWithPosition(Bytes.utf8("a"))).position();
             FeedReader<Long, String> misread =
-                    FeedReader.of(
-                            new TypedFeed<>(
-                                    replica.feed(FeedPlace.START), Codec.LONG, Codec.STRING));
-            assertThat(misread.awaitFailure())
-                    .hasMessageContaining(position + " cannot be decoded");
+                    FeedReader.of(new TypedFeed<>(replica.feed(FeedPlace.START), Codec.LONG, Codec.STRING));
+            assertThat(misread.awaitFailure()).hasMessageContaining(position + " cannot be decoded");
 
             FeedReader<Bytes, Bytes> reader = FeedReader.of(replica.feed(FeedPlace.START));
-            CompletionStage<?> waiting =
-                    replica.readAt(new Position(position.history(), 1_000), () -> true);
-            assertThat(refusalOf(replica.submit(Bytes.utf8("stop"))))
-                    .isInstanceOf(ConsensusError.LeadershipLost.class);
+            CompletionStage<?> waiting = replica.readAt(new Position(position.history(), 1_000), () -> true);
+            assertThat(refusalOf(replica.submit(Bytes.utf8("stop")))).isInstanceOf(ConsensusError.LeadershipLost.class);
 
-            assertThat(errorOf(reader.awaitFailure()))
-                    .isInstanceOf(ConsensusError.ApplyFailed.class);
+            assertThat(errorOf(reader.awaitFailure())).isInstanceOf(ConsensusError.ApplyFailed.class);
             assertThat(refusalOf(waiting)).isInstanceOf(ConsensusError.ApplyFailed.class);
         }
     }

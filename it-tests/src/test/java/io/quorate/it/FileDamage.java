@@ -18,9 +18,7 @@ final class FileDamage {
                 String contents = Files.readString(file, StandardCharsets.ISO_8859_1);
                 if (contents.contains(text)) {
                     Files.writeString(
-                            file,
-                            contents.replace(text, "?".repeat(text.length())),
-                            StandardCharsets.ISO_8859_1);
+                            file, contents.replace(text, "?".repeat(text.length())), StandardCharsets.ISO_8859_1);
                     changed++;
                 }
             }

@@ -19,8 +19,8 @@ import java.util.Properties;
 import java.util.UUID;
 
 /**
- * Appends the first letter of each command to a text in a file, and returns that text. Its
- * snapshots are files, whose bytes differ each time.
+ * Appends the first letter of each command to a text in a file, and returns that text. Its snapshots are files, whose
+ * bytes differ each time.
  */
 final class FileJournal implements DurableStateMachine {
 
@@ -58,9 +58,8 @@ final class FileJournal implements DurableStateMachine {
     @Override
     public synchronized void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) {
         state.setProperty("position", Long.toString(position));
-        sessionRows.forEach((key, value) ->
-                state.compute(
-                        ROW + key.toHex(), (any, old) -> value.map(Bytes::toHex).orElse(null)));
+        sessionRows.forEach((key, value) -> state.compute(
+                ROW + key.toHex(), (any, old) -> value.map(Bytes::toHex).orElse(null)));
         storeIn(folder);
         if (diesAfterCommit) {
             throw new IllegalStateException("died on purpose");
@@ -72,8 +71,7 @@ final class FileJournal implements DurableStateMachine {
         Map<Bytes, Bytes> rows = new HashMap<>();
         state.stringPropertyNames().stream()
                 .filter(name -> name.startsWith(ROW))
-                .forEach(name ->
-                        rows.put(hex(name.substring(ROW.length())), hex(state.getProperty(name))));
+                .forEach(name -> rows.put(hex(name.substring(ROW.length())), hex(state.getProperty(name))));
         return rows;
     }
 
@@ -104,7 +102,8 @@ final class FileJournal implements DurableStateMachine {
     }
 
     private void storeIn(Path to) {
-        try (OutputStream out = Files.newOutputStream(Files.createDirectories(to).resolve(NAME))) {
+        try (OutputStream out =
+                Files.newOutputStream(Files.createDirectories(to).resolve(NAME))) {
             state.store(out, UUID.randomUUID().toString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -33,12 +33,8 @@ public final class FillingStorageProvider implements StorageProvider {
     /** A loader that finds this provider. Other tests list the storages, and must not see it. */
     static URLClassLoader loader(Path directory) throws IOException {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
-        Files.writeString(
-                services.resolve(StorageProvider.class.getName()),
-                FillingStorageProvider.class.getName());
-        return new URLClassLoader(
-                new URL[] {directory.toUri().toURL()},
-                FillingStorageProvider.class.getClassLoader());
+        Files.writeString(services.resolve(StorageProvider.class.getName()), FillingStorageProvider.class.getName());
+        return new URLClassLoader(new URL[] {directory.toUri().toURL()}, FillingStorageProvider.class.getClassLoader());
     }
 
     /** The disk of a replica's folder is full while this file exists. */
@@ -69,12 +65,10 @@ public final class FillingStorageProvider implements StorageProvider {
     @Override
     public Storage open(StorageContext context) {
         // Its thread ends by itself.
-        Executor lane =
-                new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+        Executor lane = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
         Path folder = context.directory();
         try {
-            return WalStorage.open(
-                    new FillingDisk(FileDisk.in(folder), fullMark(folder)), context, lane);
+            return WalStorage.open(new FillingDisk(FileDisk.in(folder), fullMark(folder)), context, lane);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -11,10 +11,10 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,8 @@ class FirstTimersTest {
 
     private static final List<Member> MEMBERS = Member.voters("first-timers:1", "first-timers:2");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void onlyAStateMachineWithAHandlerRequiresTimers() {
@@ -46,12 +47,12 @@ class FirstTimersTest {
             Holds unversioned = new Holds(0);
             Replica old = parts.add(builder(2, unversioned).start());
             join(old.typed(unversioned).submit("old"));
-            RemoteGroup<String, String> remote =
-                    parts.add(RemoteClient.builder(port).timeout(Duration.ofMinutes(1)).connect())
-                            .typed(Codec.STRING, Codec.STRING);
+            RemoteGroup<String, String> remote = parts.add(RemoteClient.builder(port)
+                            .timeout(Duration.ofMinutes(1))
+                            .connect())
+                    .typed(Codec.STRING, Codec.STRING);
 
-            assertThatThrownBy(() -> join(remote.submit("hold a 0")))
-                    .hasMessageContaining("requires version 1");
+            assertThatThrownBy(() -> join(remote.submit("hold a 0"))).hasMessageContaining("requires version 1");
             assertThat(join(remote.submit("old"))).isEqualTo("old");
         }
     }

@@ -65,19 +65,17 @@ class FullHeapTest {
     @ParameterizedTest
     @ValueSource(strings = {"-XX:+UseG1GC", "-XX:+UseSerialGC"})
     void theCommandIsBlamedAndUndone(String collector) throws IOException {
-        Process child =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx32m",
-                                collector,
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Endless.class.getName())
-                        .redirectErrorStream(true)
-                        .start();
+        Process child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx32m",
+                        collector,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Endless.class.getName())
+                .redirectErrorStream(true)
+                .start();
         try {
-            assertThat(child.inputReader().lines().toList())
-                    .containsSubsequence("undone: 1", "undone: 2");
+            assertThat(child.inputReader().lines().toList()).containsSubsequence("undone: 1", "undone: 2");
         } finally {
             child.destroyForcibly();
         }

@@ -35,7 +35,8 @@ class FullReplicasTest {
     /** Makes a command larger than the segments that a log has prepared. */
     private static final String PADDING = " ".repeat(50_000);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final ClassLoader usual = Thread.currentThread().getContextClassLoader();
     private URLClassLoader withProvider;
@@ -95,8 +96,7 @@ class FullReplicasTest {
             for (int i = 0; i < 20; i++) {
                 join(submit(group, other, "b" + i));
             }
-            assertThat(group.replica(other).engine().status().leader())
-                    .isNotEqualTo(Optional.of(NodeId.of(full)));
+            assertThat(group.replica(other).engine().status().leader()).isNotEqualTo(Optional.of(NodeId.of(full)));
 
             Files.delete(fullMark(group.folder(full)));
             assertThat(group.commandsAt(full)).hasSize(21);

@@ -41,7 +41,8 @@ class GroupAdminTest {
 
     private static final NodeId THREE = NodeId.of(3);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private ReplicaGroup group(String engine, String transport) throws IOException {
         return new ReplicaGroup(folder, engine, transport, same -> same);
@@ -60,15 +61,16 @@ class GroupAdminTest {
 
     @ParameterizedTest
     @CsvSource({"raft, grpc", "paxos, thrift"})
-    void aGroupGrowsFromOneToThreeTakesAnIdBackAndShrinksAgain(String engine, String transport)
-            throws Exception {
+    void aGroupGrowsFromOneToThreeTakesAnIdBackAndShrinksAgain(String engine, String transport) throws Exception {
         try (ReplicaGroup group = group(engine, transport)) {
             group.startListing(1, group.members().subList(0, 1));
             join(group.at(1).submit("a"));
             group.start(2);
             join(group.replica(1).admin().add(group.members().get(1)));
-            CompletionStage<Membership> added = atFollower(group).add(group.members().get(2));
-            await(() -> group.replica(1).engine().status().membership().learners().contains(THREE));
+            CompletionStage<Membership> added =
+                    atFollower(group).add(group.members().get(2));
+            await(() ->
+                    group.replica(1).engine().status().membership().learners().contains(THREE));
             join(group.at(2).submit("b"));
             group.start(3);
 
@@ -95,8 +97,7 @@ class GroupAdminTest {
 
     @ParameterizedTest
     @CsvSource({"raft, paxos, thrift", "paxos, raft, grpc"})
-    void aWipedReplicaIsReplacedAlsoAfterAChangeOfEngine(
-            String first, String next, String transport) throws Exception {
+    void aWipedReplicaIsReplacedAlsoAfterAChangeOfEngine(String first, String next, String transport) throws Exception {
         try (ReplicaGroup group = group(first, transport)) {
             group.start(1, 2, 3);
             join(group.at(3).submit("key", "a"));
@@ -131,9 +132,8 @@ class GroupAdminTest {
             await(() -> group.replica(3).failure().isPresent());
             assertThat(group.replica(3).failure()).containsInstanceOf(ConsensusError.Amnesia.class);
             assertThat(group.journal(3).commands).isEmpty();
-            await(() ->
-                    group.replica(1).concerns().stream()
-                            .anyMatch(concern -> concern.message().contains("cluster replace")));
+            await(() -> group.replica(1).concerns().stream()
+                    .anyMatch(concern -> concern.message().contains("cluster replace")));
 
             CompletionStage<Membership> replaced = group.replica(2).admin().replace(THREE);
             await(() -> join(group.replica(1).admin().members()).learners().contains(THREE));
@@ -148,27 +148,22 @@ class GroupAdminTest {
     @Test
     void aReplacementGivesNoCommandToAReplicaWithAPlainEngine() throws Exception {
         AtomicBoolean isPlain = new AtomicBoolean();
-        try (ReplicaGroup group =
-                new ReplicaGroup(
-                        folder,
-                        "raft",
-                        "inmemory",
-                        builder ->
-                                isPlain.get()
-                                        ? builder.engineFactory(EngineProvider::create)
-                                                .engine("raft", Map.of("priority", "0"))
-                                        : builder)) {
+        try (ReplicaGroup group = new ReplicaGroup(
+                folder,
+                "raft",
+                "inmemory",
+                builder -> isPlain.get()
+                        ? builder.engineFactory(EngineProvider::create).engine("raft", Map.of("priority", "0"))
+                        : builder)) {
             group.start(1, 3);
             GroupAdmin admin = group.replica(1).admin();
 
             isPlain.set(true);
             group.start(2);
             isPlain.set(false);
-            await(() ->
-                    Stream.of(1, 3)
-                            .anyMatch(id ->
-                                    !(join(group.replica(id).propose(Bytes.utf8("a")))
-                                            instanceof ProposalResult.Refused)));
+            await(() -> Stream.of(1, 3)
+                    .anyMatch(id ->
+                            !(join(group.replica(id).propose(Bytes.utf8("a"))) instanceof ProposalResult.Refused)));
             assertThat(group.commandsAt(2)).containsExactly("a");
             group.stop(3);
             join(admin.demote(THREE));
@@ -205,14 +200,8 @@ class GroupAdminTest {
     /** Leaves the folder as a crash does while it receives a state of this history. */
     private static void reserveThirdFor(String history, ReplicaGroup group) {
         StorageProvider wal = Providers.storages().named("wal");
-        try (Storage storage =
-                wal.open(
-                        new StorageContext(
-                                new ClusterId("quorate"),
-                                THREE,
-                                "raft",
-                                group.folder(3),
-                                Settings.of(wal, Map.of())))) {
+        try (Storage storage = wal.open(new StorageContext(
+                new ClusterId("quorate"), THREE, "raft", group.folder(3), Settings.of(wal, Map.of())))) {
             HistoryStore.reserveFor(history, storage);
         }
     }
@@ -231,8 +220,7 @@ class GroupAdminTest {
             await(() -> group.replica(1).engine().status().epoch() >= epoch + 2);
 
             assertRefused(admin.promote(NodeId.of(9)), "node 9 is not a member");
-            assertRefused(
-                    admin.add(Member.voter(NodeId.of(4), "no port")), "the address of node 4");
+            assertRefused(admin.add(Member.voter(NodeId.of(4), "no port")), "the address of node 4");
             assertRefused(admin.add(Member.voter(THREE, "127.0.0.1:1")), "a member already");
             assertRefused(admin.changeEngine("zab", Map.of()), "zab");
             assertThat(join(admin.members())).isEqualTo(Membership.initial(group.members()));

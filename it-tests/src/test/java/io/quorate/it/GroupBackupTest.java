@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class GroupBackupTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
@@ -54,9 +55,7 @@ class GroupBackupTest {
                     .contains("add --group");
             done("salvage", last, "--data", folders, "--group", 8, "--yes");
             long end = Backups.salvageGroup(directory.resolve("end.backup"), 7, folders);
-            assertThat(
-                            Backups.salvageGroupAt(
-                                    directory.resolve("before.backup"), 7, end - 1, folders))
+            assertThat(Backups.salvageGroupAt(directory.resolve("before.backup"), 7, end - 1, folders))
                     .isLessThan(end);
             done("restore", last, "--data", folders, "--set-aside");
             done("restore", file, "--data", folders);
@@ -70,8 +69,7 @@ class GroupBackupTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void emptyReplicasWaitForARestoredOneOrReportThatItWasAbsent(boolean isAbsent)
-            throws IOException {
+    void emptyReplicasWaitForARestoredOneOrReportThatItWasAbsent(boolean isAbsent) throws IOException {
         try (NodeCluster nodes = new NodeCluster(directory, 3, "inmemory", any -> any)) {
             Path file = directory.resolve("1.backup");
             nodes.add(1, "raft", 1);

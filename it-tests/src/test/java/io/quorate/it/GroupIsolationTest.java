@@ -78,7 +78,8 @@ class GroupIsolationTest {
         }
     }
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private NodeCluster cluster;
 
@@ -90,28 +91,19 @@ class GroupIsolationTest {
     @ParameterizedTest
     @CsvSource({"raft,true", "paxos,false"})
     void theLogIsFreedBesideAQuietGroup(String engine, boolean isQuietOpen) throws IOException {
-        cluster =
-                new NodeCluster(
-                        folder,
-                        3,
-                        "inmemory",
-                        builder ->
-                                builder.storageSettings(Map.of("segment_bytes", "2MiB"))
-                                        .limits(NodeLimits.DEFAULT.withLogBytes(2 * MIB)));
+        cluster = new NodeCluster(
+                folder,
+                3,
+                "inmemory",
+                builder -> builder.storageSettings(Map.of("segment_bytes", "2MiB"))
+                        .limits(NodeLimits.DEFAULT.withLogBytes(2 * MIB)));
         cluster.add(1, engine, 1, 2, 3);
         join(cluster.submit(1, 1, "quiet"));
         if (!isQuietOpen) {
             cluster.replica(1, 1).close();
         }
         IntStream.of(1, 2, 3)
-                .forEach(id ->
-                        cluster.node(id)
-                                .add(
-                                        0,
-                                        cluster.members(1, 2, 3),
-                                        new Sink(() -> {}),
-                                        engine,
-                                        Map.of()));
+                .forEach(id -> cluster.node(id).add(0, cluster.members(1, 2, 3), new Sink(() -> {}), engine, Map.of()));
 
         for (int i = 0; i < 76; i++) {
             join(cluster.replica(1, 0).submit(LARGE));
@@ -119,9 +111,8 @@ class GroupIsolationTest {
 
         await(
                 "the log of 19 MiB to shrink",
-                () ->
-                        IntStream.of(1, 2, 3)
-                                .allMatch(id -> cluster.node(id).status().logBytes() <= 8 * MIB));
+                () -> IntStream.of(1, 2, 3)
+                        .allMatch(id -> cluster.node(id).status().logBytes() <= 8 * MIB));
         IntStream.of(1, 2, 3).forEach(cluster::stop);
         try (Stream<Path> files = Files.walk(cluster.folder(1))) {
             assertThat(files.mapToLong(file -> file.toFile().length()).sum()).isLessThan(16 * MIB);
@@ -132,12 +123,8 @@ class GroupIsolationTest {
 
     @Test
     void aBlockedStateMachineTakesAtMostItsShareOfMemory() throws IOException {
-        cluster =
-                new NodeCluster(
-                        folder,
-                        1,
-                        "inmemory",
-                        builder -> builder.limits(NodeLimits.DEFAULT.withRequestBytes(20 * MIB)));
+        cluster = new NodeCluster(
+                folder, 1, "inmemory", builder -> builder.limits(NodeLimits.DEFAULT.withRequestBytes(20 * MIB)));
         CompletableFuture<Void> gate = new CompletableFuture<>();
         Replica blocked = cluster.node(1).add(0, cluster.members(1), new Sink(gate::join));
         cluster.add(1, "raft", 1);
@@ -161,16 +148,15 @@ class GroupIsolationTest {
         IntStream.range(0, 6).forEach(group -> cluster.add(group, "raft", 1, 2, 3));
         CompletableFuture<Void> gate = new CompletableFuture<>();
         CompletableFuture<Void> entered = new CompletableFuture<>();
-        Supplier<Void> query =
-                () -> {
-                    entered.complete(null);
-                    return gate.join();
-                };
+        Supplier<Void> query = () -> {
+            entered.complete(null);
+            return gate.join();
+        };
 
         // The caller's thread runs the query if the barrier completes at once.
-        CompletionStage<Void> read =
-                CompletableFuture.supplyAsync(() -> cluster.replica(1, 0).read(query))
-                        .thenCompose(stage -> stage);
+        CompletionStage<Void> read = CompletableFuture.supplyAsync(
+                        () -> cluster.replica(1, 0).read(query))
+                .thenCompose(stage -> stage);
 
         entered.join();
         IntStream.range(1, 6).forEach(group -> join(cluster.submit(1, group, "a")));
@@ -184,17 +170,10 @@ class GroupIsolationTest {
         CompletableFuture<Void> gate = new CompletableFuture<>();
         AtomicInteger saving = new AtomicInteger();
         for (int group = 0; group < 4; group++) {
-            Replica blocked =
-                    cluster.node(1)
-                            .add(
-                                    group,
-                                    cluster.members(1),
-                                    new Sink(
-                                            () -> {},
-                                            () -> {
-                                                saving.incrementAndGet();
-                                                gate.join();
-                                            }));
+            Replica blocked = cluster.node(1).add(group, cluster.members(1), new Sink(() -> {}, () -> {
+                saving.incrementAndGet();
+                gate.join();
+            }));
             join(blocked.submit(LARGE));
             blocked.engine().snapshot();
         }
@@ -212,7 +191,9 @@ class GroupIsolationTest {
         cluster.stop(3);
         for (int group = 0; group < 12; group++) {
             for (int id = 1; id <= 2; id++) {
-                cluster.node(id).add(group, cluster.members(1, 2, 3), new Sink(() -> {})).found();
+                cluster.node(id)
+                        .add(group, cluster.members(1, 2, 3), new Sink(() -> {}))
+                        .found();
             }
         }
         IntStream.range(0, 12)
@@ -224,10 +205,7 @@ class GroupIsolationTest {
         ReplicaNode third = cluster.start(3);
         IntStream.range(0, 12)
                 .forEach(group ->
-                        third.add(
-                                group,
-                                cluster.members(1, 2, 3),
-                                new Sink(group < 6 ? gate::join : () -> {})));
+                        third.add(group, cluster.members(1, 2, 3), new Sink(group < 6 ? gate::join : () -> {})));
 
         try {
             await("node 3 to get leaderships", () -> third.status().leading() >= 2);
@@ -246,13 +224,11 @@ class GroupIsolationTest {
         join(cluster.submit(1, 0, "a"));
         join(cluster.replica(1, 0).engine().snapshot());
         cluster.replica(1, 0).close();
-        Sink broken =
-                new Sink(() -> {
-                    throw new NoClassDefFoundError("missing on purpose");
-                });
+        Sink broken = new Sink(() -> {
+            throw new NoClassDefFoundError("missing on purpose");
+        });
 
-        assertThatThrownBy(() -> cluster.node(1).open(0, broken))
-                .hasStackTraceContaining("missing on purpose");
+        assertThatThrownBy(() -> cluster.node(1).open(0, broken)).hasStackTraceContaining("missing on purpose");
 
         cluster.node(1).open(0, cluster.newJournal(1, 0));
         assertThat(cluster.commandsAt(1, 0)).containsExactly("a");
@@ -262,18 +238,10 @@ class GroupIsolationTest {
     void aFailingStateMachineStopsOnlyItsOwnReplica() throws IOException {
         cluster = new NodeCluster(folder, 3, "inmemory", builder -> builder);
         cluster.add(1, "raft", 1, 2, 3);
-        Replica failing =
-                cluster.node(1)
-                        .add(
-                                0,
-                                cluster.members(1, 2, 3),
-                                new Sink(() -> {
-                                    throw new UncheckedIOException(
-                                            new IOException("broken on purpose"));
-                                }));
-        IntStream.of(2, 3)
-                .forEach(id ->
-                        cluster.node(id).add(0, cluster.members(1, 2, 3), new Sink(() -> {})));
+        Replica failing = cluster.node(1).add(0, cluster.members(1, 2, 3), new Sink(() -> {
+            throw new UncheckedIOException(new IOException("broken on purpose"));
+        }));
+        IntStream.of(2, 3).forEach(id -> cluster.node(id).add(0, cluster.members(1, 2, 3), new Sink(() -> {})));
 
         join(cluster.replica(2, 0).submit(Bytes.utf8("a")));
 

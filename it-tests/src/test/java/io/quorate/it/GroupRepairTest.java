@@ -40,7 +40,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Damaged and lost files of a {@link ReplicaNode}. */
 @Tag("slow")
 class GroupRepairTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private NodeCluster cluster;
 
@@ -64,8 +65,7 @@ class GroupRepairTest {
     private void assertIntact() {
         for (int group = 0; group < 2; group++) {
             join(cluster.submit(3, group, "after"));
-            assertThat(cluster.commandsAt(3, group))
-                    .containsExactly("precious command", "later", "after");
+            assertThat(cluster.commandsAt(3, group)).containsExactly("precious command", "later", "after");
         }
     }
 
@@ -91,8 +91,7 @@ class GroupRepairTest {
             assertThatThrownBy(() -> node.open(2, new Journal()))
                     .hasMessageContaining("group 2 lacks 1 of the commands");
         }
-        IntStream.of(0, 1)
-                .forEach(group -> cluster.node(3).open(group, cluster.newJournal(3, group)));
+        IntStream.of(0, 1).forEach(group -> cluster.node(3).open(group, cluster.newJournal(3, group)));
         cluster.node(3).destroy(2);
         cluster.stop(3);
         cluster.reopen(3);
@@ -105,14 +104,13 @@ class GroupRepairTest {
         assertThat(FileDamage.overwrite(cluster.folder(3), "precious command")).isPositive();
         cluster.start(3);
         cluster.stop(3);
-        LogListener unused =
-                new LogListener() {
-                    @Override
-                    public void durable(long lsn) {}
+        LogListener unused = new LogListener() {
+            @Override
+            public void durable(long lsn) {}
 
-                    @Override
-                    public void failed(ConsensusError error) {}
-                };
+            @Override
+            public void failed(ConsensusError error) {}
+        };
 
         try (StoppedReplica replica = StoppedReplica.in(cluster.folder(3), 0).orElseThrow();
                 ReplicaLog log = replica.openLog(0, unused)) {
@@ -149,23 +147,19 @@ class GroupRepairTest {
     void aDamagedGroupThatHasMissedAnEngineChangeJoinsAgain() throws IOException {
         cluster.stop(3);
         join(cluster.submit(1, 0, "meanwhile"));
-        SwitchableEngine leader = (SwitchableEngine) cluster.replica(cluster.leader(0), 0).engine();
+        SwitchableEngine leader =
+                (SwitchableEngine) cluster.replica(cluster.leader(0), 0).engine();
         join(leader.changeEngine(EngineChange.to("paxos").without(Set.of(NodeId.of(3)))));
         assertThat(FileDamage.overwrite(cluster.folder(3), "precious command")).isPositive();
         ReplicaNode node = cluster.start(3);
         assertThat(cluster.commandsAt(1, 0)).hasSize(3);
 
         long version = cluster.replica(1, 0).engine().status().membership().version();
-        cluster.node(1)
-                .changeMembers(
-                        0,
-                        new MembershipChange(version, cluster.members(1, 2)),
-                        NodeCluster.PATIENCE);
+        cluster.node(1).changeMembers(0, new MembershipChange(version, cluster.members(1, 2)), NodeCluster.PATIENCE);
         node.remove(0);
         node.join(0, cluster.members(1, 2), cluster.newJournal(3, 0), NodeCluster.PATIENCE);
 
-        assertThat(cluster.commandsAt(3, 0))
-                .containsExactly("precious command", "later", "meanwhile");
+        assertThat(cluster.commandsAt(3, 0)).containsExactly("precious command", "later", "meanwhile");
     }
 
     @Test
@@ -221,8 +215,7 @@ class GroupRepairTest {
         ReplicaNode damaged = cluster.start(3);
         Journal repaired = cluster.newJournal(3, 0);
         CompletableFuture<Replica> opened =
-                CompletableFuture.supplyAsync(
-                        () -> damaged.open(0, repaired), task -> new Thread(task).start());
+                CompletableFuture.supplyAsync(() -> damaged.open(0, repaired), task -> new Thread(task).start());
         await("several messages of node 1", () -> damaged.links().get(0).received() > 20);
         assertThat(opened).isNotDone();
 

@@ -20,9 +20,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A node with several groups, for the jars of any release. As a process it is node 1, and runs a
- * {@link #load} for each line of its input. The arguments are a folder, the transport and the
- * addresses of three nodes.
+ * A node with several groups, for the jars of any release. As a process it is node 1, and runs a {@link #load} for each
+ * line of its input. The arguments are a folder, the transport and the addresses of three nodes.
  */
 final class GroupsProcess implements AutoCloseable {
 
@@ -36,12 +35,11 @@ final class GroupsProcess implements AutoCloseable {
 
     GroupsProcess(int id, String... arguments) {
         List<Member> nodes = Member.voters(Arrays.copyOfRange(arguments, 2, arguments.length));
-        node =
-                ReplicaNode.builder(NodeId.of(id), nodes, Path.of(arguments[0], "node-" + id))
-                        .transport(arguments[1])
-                        .balanceLeaders(false)
-                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(2)))
-                        .start();
+        node = ReplicaNode.builder(NodeId.of(id), nodes, Path.of(arguments[0], "node-" + id))
+                .transport(arguments[1])
+                .balanceLeaders(false)
+                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(2)))
+                .start();
         for (int group = 0; group < GROUPS; group++) {
             List<Member> members = group < GROUPS / 2 ? nodes.subList(0, 2) : nodes;
             if (id <= members.size()) {
@@ -68,16 +66,15 @@ final class GroupsProcess implements AutoCloseable {
     List<Integer> load() {
         List<CompletionStage<String>> results = new ArrayList<>();
         for (int i = 0; i < COMMANDS; i++) {
-            journals.forEach(
-                    (group, journal) -> results.add(replica(group).typed(journal).submit("a")));
+            journals.forEach((group, journal) ->
+                    results.add(replica(group).typed(journal).submit("a")));
         }
         results.forEach(result -> result.toCompletableFuture().join());
         return journals.entrySet().stream()
-                .map(group ->
-                        replica(group.getKey())
-                                .read(group.getValue().commands::size)
-                                .toCompletableFuture()
-                                .join())
+                .map(group -> replica(group.getKey())
+                        .read(group.getValue().commands::size)
+                        .toCompletableFuture()
+                        .join())
                 .toList();
     }
 

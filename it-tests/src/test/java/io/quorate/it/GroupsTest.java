@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Adding, removing, reopening and moving the groups of a {@link ReplicaNode}. */
 @Tag("slow")
 class GroupsTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private NodeCluster cluster;
 
@@ -46,9 +47,7 @@ class GroupsTest {
     }
 
     private void create(int nodes) throws IOException {
-        cluster =
-                new NodeCluster(
-                        folder, nodes, "inmemory", builder -> builder.balanceLeaders(false));
+        cluster = new NodeCluster(folder, nodes, "inmemory", builder -> builder.balanceLeaders(false));
     }
 
     @ParameterizedTest
@@ -88,8 +87,7 @@ class GroupsTest {
 
         assertThat(cluster.start(2).groups()).isEmpty();
         assertThat(IntStream.of(4, 5, 6).filter(cluster.node(2)::hasHosted)).containsExactly(5);
-        assertThatThrownBy(() -> cluster.add(5, engine, 2))
-                .hasMessageContaining("call destroy first");
+        assertThatThrownBy(() -> cluster.add(5, engine, 2)).hasMessageContaining("call destroy first");
         cluster.node(2).destroy(5);
         cluster.add(5, engine, 1, 2, 3);
 
@@ -149,8 +147,7 @@ class GroupsTest {
     void aGroupBeginsWhenItsLastVoterAddsIt(String engine) throws IOException {
         create(3);
         for (int id = 1; id <= 2; id++) {
-            cluster.node(id)
-                    .add(5, cluster.members(1, 2, 3), cluster.newJournal(id, 5), engine, Map.of());
+            cluster.node(id).add(5, cluster.members(1, 2, 3), cluster.newJournal(id, 5), engine, Map.of());
         }
         CompletionStage<String> early = cluster.submit(1, 5, "a");
         assertThat(awaitConcern(1, 5)).contains("waits for the nodes [3]", "Replica.found");
@@ -171,15 +168,13 @@ class GroupsTest {
         cluster.stop(1);
         cluster.start(1);
 
-        assertThatThrownBy(() -> cluster.add(7, engine, 1))
-                .hasMessageContaining("would bootstrap a second one");
+        assertThatThrownBy(() -> cluster.add(7, engine, 1)).hasMessageContaining("would bootstrap a second one");
         assertThat(cluster.node(1).groups()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void aWipedNodeDoesNotBeginAGroupOfItsOwnBesideThePeerThatKnowsIt(String engine)
-            throws IOException {
+    void aWipedNodeDoesNotBeginAGroupOfItsOwnBesideThePeerThatKnowsIt(String engine) throws IOException {
         create(2);
         cluster.add(7, engine, 1);
         join(cluster.submit(1, 7, "a"));
@@ -188,17 +183,10 @@ class GroupsTest {
         Folders.remove(cluster.folder(1));
         cluster.start(1);
 
-        assertThatThrownBy(
-                        () -> {
-                            cluster.node(1)
-                                    .add(
-                                            7,
-                                            cluster.members(1),
-                                            cluster.newJournal(1, 7),
-                                            engine,
-                                            Map.of());
-                            join(cluster.submit(1, 7, "b"));
-                        })
+        assertThatThrownBy(() -> {
+                    cluster.node(1).add(7, cluster.members(1), cluster.newJournal(1, 7), engine, Map.of());
+                    join(cluster.submit(1, 7, "b"));
+                })
                 .hasMessageContaining("lost");
         assertThat(cluster.commandsAt(2, 7)).containsExactly("a");
     }
@@ -209,12 +197,10 @@ class GroupsTest {
         cluster.add(7, "raft", 1, 2, 3);
         join(cluster.submit(3, 7, "a"));
 
-        assertThatThrownBy(() -> cluster.node(3).remove(7))
-                .hasMessageContaining("is a voter of group 7");
+        assertThatThrownBy(() -> cluster.node(3).remove(7)).hasMessageContaining("is a voter of group 7");
         assertThat(cluster.commandsAt(3, 7)).containsExactly("a");
         cluster.replica(3, 7).close();
-        assertThatThrownBy(() -> cluster.node(3).remove(7))
-                .hasMessageContaining("is a voter of group 7");
+        assertThatThrownBy(() -> cluster.node(3).remove(7)).hasMessageContaining("is a voter of group 7");
         assertThat(cluster.node(3).groups()).containsExactly(7);
     }
 
@@ -226,9 +212,8 @@ class GroupsTest {
             cluster.add(group, engines.get(group), 1, 2, 3);
         }
         IntStream.range(0, 4).forEach(group -> join(cluster.submit(1, group, "before " + group)));
-        join(
-                ((SwitchableEngine) cluster.replica(cluster.leader(2), 2).engine())
-                        .changeEngine(EngineChange.to("paxos")));
+        join(((SwitchableEngine) cluster.replica(cluster.leader(2), 2).engine())
+                .changeEngine(EngineChange.to("paxos")));
         join(cluster.submit(2, 2, "changed"));
         join(cluster.replica(1, 3).engine().snapshot());
 
@@ -238,13 +223,10 @@ class GroupsTest {
         assertThat(cluster.node(1).groups()).containsExactly(0, 1, 2, 3);
         assertThat(cluster.commandsAt(3, 2)).containsExactly("before 2", "changed");
         IntStream.of(0, 1, 3)
-                .forEach(group ->
-                        assertThat(cluster.commandsAt(1, group))
-                                .containsExactly("before " + group));
-        assertThat(
-                        IntStream.range(0, 4)
-                                .mapToObj(group ->
-                                        cluster.replica(3, group).engine().status().engine()))
+                .forEach(group -> assertThat(cluster.commandsAt(1, group)).containsExactly("before " + group));
+        assertThat(IntStream.range(0, 4)
+                        .mapToObj(group ->
+                                cluster.replica(3, group).engine().status().engine()))
                 .containsExactly("raft", "paxos", "paxos", "paxos");
     }
 
@@ -329,9 +311,8 @@ class GroupsTest {
         create(4);
         cluster.add(7, "raft", 1, 2, 3);
         join(cluster.submit(1, 7, "a"));
-        join(
-                ((SwitchableEngine) cluster.replica(cluster.leader(7), 7).engine())
-                        .changeEngine(EngineChange.to("paxos")));
+        join(((SwitchableEngine) cluster.replica(cluster.leader(7), 7).engine())
+                .changeEngine(EngineChange.to("paxos")));
         join(cluster.submit(1, 7, "b"));
 
         move(cluster.leader(7) % 3 + 1, 4);
@@ -341,19 +322,15 @@ class GroupsTest {
     }
 
     private void move(int from, int to) {
-        List<Member> members =
-                new ArrayList<>(
-                        cluster.replica(cluster.leader(7), 7)
-                                .engine()
-                                .status()
-                                .membership()
-                                .members());
+        List<Member> members = new ArrayList<>(cluster.replica(cluster.leader(7), 7)
+                .engine()
+                .status()
+                .membership()
+                .members());
         cluster.node(to).join(7, members, cluster.newJournal(to, 7), NodeCluster.PATIENCE);
         members.addAll(cluster.members(to));
         members.removeAll(cluster.members(from));
-        cluster.node(to)
-                .changeMembers(
-                        7, new MembershipChange(versionAt(to), members), NodeCluster.PATIENCE);
+        cluster.node(to).changeMembers(7, new MembershipChange(versionAt(to), members), NodeCluster.PATIENCE);
         cluster.node(from).remove(7);
     }
 
@@ -369,42 +346,31 @@ class GroupsTest {
         int leader = cluster.leader(7);
         int follower = leader % 3 + 1;
         int last = follower % 3 + 1;
-        MembershipChange withoutLeader =
-                new MembershipChange(versionAt(follower), cluster.members(follower, last));
+        MembershipChange withoutLeader = new MembershipChange(versionAt(follower), cluster.members(follower, last));
 
         cluster.node(leader).changeMembers(7, withoutLeader, NodeCluster.PATIENCE);
         cluster.node(follower).changeMembers(7, withoutLeader, NodeCluster.PATIENCE);
 
-        assertThatThrownBy(() ->
-                        cluster.node(follower)
-                                .changeMembers(
-                                        7,
-                                        new MembershipChange(
-                                                withoutLeader.expectedVersion(),
-                                                cluster.members(last)),
-                                        NodeCluster.PATIENCE))
+        assertThatThrownBy(() -> cluster.node(follower)
+                        .changeMembers(
+                                7,
+                                new MembershipChange(withoutLeader.expectedVersion(), cluster.members(last)),
+                                NodeCluster.PATIENCE))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
-                        e ->
-                                assertThat(e.error())
-                                        .isInstanceOf(ConsensusError.StaleMembership.class));
+                        e -> assertThat(e.error()).isInstanceOf(ConsensusError.StaleMembership.class));
         assertThat(cluster.commandsAt(follower, 7)).isEmpty();
-        assertThatThrownBy(() ->
-                        cluster.node(follower)
-                                .changeMembers(
-                                        7,
-                                        new MembershipChange(
-                                                versionAt(follower),
-                                                cluster.members(follower, last, 4)),
-                                        NodeCluster.PATIENCE))
+        assertThatThrownBy(() -> cluster.node(follower)
+                        .changeMembers(
+                                7,
+                                new MembershipChange(versionAt(follower), cluster.members(follower, last, 4)),
+                                NodeCluster.PATIENCE))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
                         e -> assertThat(e.error()).isInstanceOf(ConsensusError.Invalid.class));
         cluster.node(follower)
                 .changeMembers(
-                        7,
-                        new MembershipChange(versionAt(follower), cluster.members(last)),
-                        NodeCluster.PATIENCE);
+                        7, new MembershipChange(versionAt(follower), cluster.members(last)), NodeCluster.PATIENCE);
         assertThat(join(cluster.submit(last, 7, "alone"))).isEqualTo("1");
     }
 
@@ -414,15 +380,11 @@ class GroupsTest {
         cluster.add(7, "raft", 1, 2, 3);
         join(cluster.submit(3, 7, "a"));
         cluster.node(1)
-                .changeMembers(
-                        7,
-                        new MembershipChange(versionAt(1), cluster.members(1, 2)),
-                        NodeCluster.PATIENCE);
+                .changeMembers(7, new MembershipChange(versionAt(1), cluster.members(1, 2)), NodeCluster.PATIENCE);
         cluster.replica(3, 7).close();
         join(cluster.submit(1, 7, "b"));
 
-        cluster.node(3)
-                .join(7, cluster.members(1, 2), cluster.newJournal(3, 7), NodeCluster.PATIENCE);
+        cluster.node(3).join(7, cluster.members(1, 2), cluster.newJournal(3, 7), NodeCluster.PATIENCE);
 
         assertThat(cluster.commandsAt(3, 7)).containsExactly("a", "b");
     }
@@ -448,13 +410,7 @@ class GroupsTest {
         join(cluster.submit(3, 7, "a"));
         cluster.node(3).destroy(7);
 
-        assertThatThrownBy(() ->
-                        cluster.node(3)
-                                .join(
-                                        7,
-                                        cluster.members(1, 2),
-                                        new Journal(),
-                                        NodeCluster.PATIENCE))
+        assertThatThrownBy(() -> cluster.node(3).join(7, cluster.members(1, 2), new Journal(), NodeCluster.PATIENCE))
                 .hasMessageContaining("remove it from the members first");
         assertThat(cluster.node(3).groups()).isEmpty();
     }
@@ -471,37 +427,32 @@ class GroupsTest {
         List<Member> own = cluster.members(1);
         List<Member> misplaced = List.of(own.get(0), Member.voter(NodeId.of(2), "elsewhere:1"));
 
-        Map<String, Runnable> calls =
-                Map.of(
-                        "from 0 to 65535",
-                        () -> node.add(-1, own, new Journal()),
-                        "is open",
-                        () -> node.add(1, own, new Journal()),
-                        "began with other members",
-                        () -> node.add(2, cluster.members(1, 2), new Journal()),
-                        "does not store group 3",
-                        () -> node.open(3, new Journal()),
-                        "no engine 'zab'",
-                        () -> node.add(3, own, new Journal(), "zab", Map.of()),
-                        "kept_entrys",
-                        () -> node.add(3, own, new Journal(), "raft", Map.of("kept_entrys", "1")),
-                        "an empty one of its own",
-                        () -> node.add(3, own, used),
-                        "names the same node",
-                        () -> node.add(3, misplaced, new Journal()),
-                        "member",
-                        () -> node.add(3, cluster.members(2), new Journal()));
+        Map<String, Runnable> calls = Map.of(
+                "from 0 to 65535",
+                () -> node.add(-1, own, new Journal()),
+                "is open",
+                () -> node.add(1, own, new Journal()),
+                "began with other members",
+                () -> node.add(2, cluster.members(1, 2), new Journal()),
+                "does not store group 3",
+                () -> node.open(3, new Journal()),
+                "no engine 'zab'",
+                () -> node.add(3, own, new Journal(), "zab", Map.of()),
+                "kept_entrys",
+                () -> node.add(3, own, new Journal(), "raft", Map.of("kept_entrys", "1")),
+                "an empty one of its own",
+                () -> node.add(3, own, used),
+                "names the same node",
+                () -> node.add(3, misplaced, new Journal()),
+                "member",
+                () -> node.add(3, cluster.members(2), new Journal()));
 
-        calls.forEach((text, call) ->
-                assertThatThrownBy(call::run)
-                        .hasMessageContaining(text)
-                        .isInstanceOfSatisfying(
-                                ConsensusException.class,
-                                e ->
-                                        assertThat(e.error())
-                                                .isInstanceOf(ConsensusError.Invalid.class)));
-        assertThatThrownBy(() ->
-                        node.join(3, cluster.members(2), new Journal(), Duration.ofMillis(200)))
+        calls.forEach((text, call) -> assertThatThrownBy(call::run)
+                .hasMessageContaining(text)
+                .isInstanceOfSatisfying(
+                        ConsensusException.class,
+                        e -> assertThat(e.error()).isInstanceOf(ConsensusError.Invalid.class)));
+        assertThatThrownBy(() -> node.join(3, cluster.members(2), new Journal(), Duration.ofMillis(200)))
                 .hasStackTraceContaining("no leader of group 3");
         assertThat(node.groups()).containsExactly(1, 2);
     }
@@ -511,21 +462,16 @@ class GroupsTest {
         create(2);
         cluster.stop(1);
         cluster.stop(2);
-        Function<Path, Replica> single =
-                path ->
-                        Replica.builder(NodeId.of(1), cluster.members(1), path, new Journal())
-                                .engine("raft")
-                                .transport("inmemory")
-                                .start();
+        Function<Path, Replica> single = path -> Replica.builder(NodeId.of(1), cluster.members(1), path, new Journal())
+                .engine("raft")
+                .transport("inmemory")
+                .start();
         single.apply(folder.resolve("single")).close();
 
-        assertThatThrownBy(() -> single.apply(cluster.folder(1)))
-                .hasMessageContaining("many-groups");
-        assertThatThrownBy(() ->
-                        ReplicaNode.builder(
-                                        NodeId.of(1), cluster.members(1), folder.resolve("single"))
-                                .transport("inmemory")
-                                .start())
+        assertThatThrownBy(() -> single.apply(cluster.folder(1))).hasMessageContaining("many-groups");
+        assertThatThrownBy(() -> ReplicaNode.builder(NodeId.of(1), cluster.members(1), folder.resolve("single"))
+                        .transport("inmemory")
+                        .start())
                 .hasMessageContaining("raft");
     }
 }

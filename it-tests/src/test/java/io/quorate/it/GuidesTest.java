@@ -18,11 +18,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuidesTest {
 
     private static final Pattern CODE =
-            Pattern.compile(
-                    "(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|kotlin|xml|yaml)\\n(.*?)^```\\n");
-    private static final Pattern COMPILED =
-            Pattern.compile(
-                    "examples/\\w+/(pom\\.xml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/kotlin/.+\\.kt|src/main/resources/.+\\.yaml)");
+            Pattern.compile("(?ms)^(?:<!-- (\\S+) -->\\n)?```(?:java|kotlin|xml|yaml)\\n(.*?)^```\\n");
+    private static final Pattern COMPILED = Pattern.compile(
+            "examples/\\w+/(pom\\.xml|kubernetes\\.yaml|src/(main|test)/java/.+\\.java|src/main/kotlin/.+\\.kt|src/main/resources/.+\\.yaml)");
 
     private static List<Path> guides() throws IOException {
         return ManualPage.ofProject().stream()

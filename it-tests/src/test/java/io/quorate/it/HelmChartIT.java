@@ -37,7 +37,8 @@ class HelmChartIT {
     private static final String RECIPIENT =
             "backup.recipients={age10yr5y8g2f2f96s360d92lqtanxlweyp20qfclk9z9dm7uqjlccfswq4t3f}";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @BeforeAll
     static void needsHelm() {
@@ -45,10 +46,7 @@ class HelmChartIT {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     replica=5|replica
                     replicas=3|add "insecure: true"
                     tls.secret=a|set tls.secret and users.secret
@@ -88,9 +86,7 @@ class HelmChartIT {
             })
     void configsHaveNoMistakes(String values) throws Exception {
         YamlNode configMap = ChartRelease.render("shop", values).object("ConfigMap", "-config");
-        Path file =
-                Files.writeString(
-                        directory.resolve("quorate.toml"), configMap.text("data", "quorate.toml"));
+        Path file = Files.writeString(directory.resolve("quorate.toml"), configMap.text("data", "quorate.toml"));
         Config config = new ConfigReader().read(file, Map.of(), List.of());
         assertThat(config.mistakes()).isEmpty();
     }
@@ -100,8 +96,7 @@ class HelmChartIT {
         String old = "tls.secret=old,tls.clients=false";
         ChartRelease before = ChartRelease.render("shop", old);
         ChartRelease during =
-                ChartRelease.render(
-                        "shop", old + ",transportChange.step=1,transportChange.tlsSecret=new");
+                ChartRelease.render("shop", old + ",transportChange.step=1,transportChange.tlsSecret=new");
         YamlNode live = during.object("ConfigMap", "-config").at("data");
         assertThat(live.text("ports")).isEqualTo("1 grpc+tls:old grpc+tls:new");
         for (String file : live.keys()) {
@@ -117,17 +112,14 @@ class HelmChartIT {
 
     /** Runs the script of a node's container, and returns the config that it would serve. */
     private String servedConfig(ChartRelease ofPod, String script) throws Exception {
-        String here =
-                script.replace(QUORATE, "show")
-                        .replace("exec ", "")
-                        .replace("/tmp/", "own-")
-                        .replace("/etc/quorate", ".")
-                        .replace("/var/lib/quorate", "data");
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                                "sh", "-c", "show() { cat \"$3\"; }\n" + here, "node.sh", "serve")
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true);
+        String here = script.replace(QUORATE, "show")
+                .replace("exec ", "")
+                .replace("/tmp/", "own-")
+                .replace("/etc/quorate", ".")
+                .replace("/var/lib/quorate", "data");
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "show() { cat \"$3\"; }\n" + here, "node.sh", "serve")
+                .directory(directory.toFile())
+                .redirectErrorStream(true);
         for (YamlNode variable :
                 ofPod.nodeTemplate().list("spec", "containers").get(0).list("env")) {
             builder.environment().put(variable.text("name"), variable.text("value"));
@@ -152,8 +144,7 @@ class HelmChartIT {
     @Test
     void monitoringHasTheAlertsAndTheDashboardOfDeploy() throws Exception {
         ChartRelease release =
-                ChartRelease.render(
-                        "shop", "monitoring.rules.enabled=true,monitoring.dashboard.enabled=true");
+                ChartRelease.render("shop", "monitoring.rules.enabled=true,monitoring.dashboard.enabled=true");
         assertThat(release.object("PrometheusRule", "").text("spec"))
                 .contains("QuorateNoLeader", "{{ $labels.instance }}");
         assertThat(release.object("ConfigMap", "-dashboard").text("data", "quorate.json"))
@@ -167,7 +158,8 @@ class HelmChartIT {
             createSecrets(pods);
             Container first = install(pods, ChartRelease.render("shop", SECURE + ",replicas=1"));
             ChartRelease three = ChartRelease.render("shop", SECURE);
-            succeeds(pods.start(three, 0, QUORATE, "kv", "put", "greeting", "hello").end());
+            succeeds(pods.start(three, 0, QUORATE, "kv", "put", "greeting", "hello")
+                    .end());
 
             pods.apply(three.object("ConfigMap", "-config"));
             Container second = pods.start(three, 1);
@@ -185,13 +177,12 @@ class HelmChartIT {
             pods.apply(one.object("ConfigMap", "-config"));
             succeeds(pods.runJob(one, "await"));
             fails(pods.runJob(three, "check"), "its number cannot return");
-            succeeds(pods.start(one, 0, QUORATE, "cluster", "backup", "last.backup").end());
+            succeeds(pods.start(one, 0, QUORATE, "cluster", "backup", "last.backup")
+                    .end());
 
             loseVolume(pods, 0, first);
             // It begins no second cluster. The removed nodes may call it before it says why.
-            pods.start(one, 0)
-                    .awaitOutput(
-                            "says that the cluster was bootstrapped|runs a group that has data");
+            pods.start(one, 0).awaitOutput("says that the cluster was bootstrapped|runs a group that has data");
         }
         restore(directory.resolve("shop/last.backup"));
     }
@@ -207,18 +198,11 @@ class HelmChartIT {
 
     private void createSecrets(ChartPods pods) throws IOException {
         Path secrets = directory.resolve("secrets");
-        succeeds(
-                Quorate.runHere(
-                        "init",
-                        secrets.toString(),
-                        "--name=shop",
-                        "--secure",
-                        "--tls-name=*.shop.db.svc"));
+        succeeds(Quorate.runHere("init", secrets.toString(), "--name=shop", "--secure", "--tls-name=*.shop.db.svc"));
         try (Stream<Path> files = Files.list(secrets.resolve("tls"))) {
             pods.createSecret("tls", files.toList());
         }
-        pods.createSecret(
-                "users", List.of(secrets.resolve("users"), secrets.resolve("tokens/admin.token")));
+        pods.createSecret("users", List.of(secrets.resolve("users"), secrets.resolve("tokens/admin.token")));
     }
 
     private static Container install(ChartPods pods, ChartRelease release) throws Exception {
@@ -229,32 +213,32 @@ class HelmChartIT {
         return node;
     }
 
-    private static void replaceSecond(ChartPods pods, ChartRelease three, Container second)
-            throws Exception {
+    private static void replaceSecond(ChartPods pods, ChartRelease three, Container second) throws Exception {
         loseVolume(pods, 1, second);
         fails(pods.runJob(three, "check"), "namespace default has no quorum without node 3");
         Container replace = pods.start(three, 0, QUORATE, "cluster", "replace", "2");
         while (replace.process().isAlive()) {
             // As Kubernetes does after each exit.
             Process node = pods.start(three, 1).process();
-            node.onExit().applyToEither(replace.process().onExit(), ended -> ended).join();
+            node.onExit()
+                    .applyToEither(replace.process().onExit(), ended -> ended)
+                    .join();
         }
         succeeds(replace.end());
     }
 
     private static void refusesUnsafeUpgrades(ChartPods pods, ChartRelease three) throws Exception {
-        Map<String, String> refusals =
-                Map.of(
-                        "replicas=1",
-                        "node 2 is a member, and would lose its pod",
-                        "removedNodes={2}",
-                        "shop-1 is node 2, and would become node 3",
-                        "settings.log.level=loud",
-                        "the new config has mistakes",
-                        "clusterName=other",
-                        "cannot become other",
-                        "users.secret=,insecure=true",
-                        "runs with users.secret, which these values lack");
+        Map<String, String> refusals = Map.of(
+                "replicas=1",
+                "node 2 is a member, and would lose its pod",
+                "removedNodes={2}",
+                "shop-1 is node 2, and would become node 3",
+                "settings.log.level=loud",
+                "the new config has mistakes",
+                "clusterName=other",
+                "cannot become other",
+                "users.secret=,insecure=true",
+                "runs with users.secret, which these values lack");
         for (Map.Entry<String, String> each : refusals.entrySet()) {
             ChartRelease next = ChartRelease.render("shop", SECURE + "," + each.getKey());
             fails(pods.runJob(next, "check"), each.getValue());
@@ -279,7 +263,9 @@ class HelmChartIT {
             succeeds(receiving.end());
             succeeds(waiting.end());
             install(pods, again);
-            assertThat(pods.start(again, 0, QUORATE, "kv", "get", "greeting").end().out())
+            assertThat(pods.start(again, 0, QUORATE, "kv", "get", "greeting")
+                            .end()
+                            .out())
                     .contains("hello");
             assertThat(pods.startInit(again, 0).end().out()).contains("nothing to restore");
         }

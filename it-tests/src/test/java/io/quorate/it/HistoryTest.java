@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class HistoryTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static void awaitProblem(Supplier<HistoryStatus> status, Kind kind) {
         await(() -> status.get().problems().stream().anyMatch(problem -> problem.kind() == kind));
@@ -39,8 +40,7 @@ class HistoryTest {
 
     @ParameterizedTest
     @CsvSource({"raft, grpc", "paxos, thrift"})
-    void aLongerListLosesNothingAndTheNamedCallGrowsTheGroup(String engine, String transport)
-            throws IOException {
+    void aLongerListLosesNothingAndTheNamedCallGrowsTheGroup(String engine, String transport) throws IOException {
         try (ReplicaGroup group = new ReplicaGroup(folder, engine, transport, same -> same)) {
             group.startListing(1, group.members().subList(0, 1));
             join(group.at(1).submit("a"));
@@ -53,10 +53,7 @@ class HistoryTest {
             assertThat(group.commandsAt(1)).containsExactly("a");
             awaitProblem(group.replica(3)::history, Kind.NOT_ADDED);
 
-            join(
-                    group.replica(1)
-                            .engine()
-                            .changeMembership(new MembershipChange(0, group.members())));
+            join(group.replica(1).engine().changeMembership(new MembershipChange(0, group.members())));
             join(group.at(3).submit("b"));
             await(() -> group.replica(1).history().problems().isEmpty());
             group.stop(1);
@@ -70,11 +67,7 @@ class HistoryTest {
     @CsvSource({"raft, thrift", "paxos, grpc", "raft, inmemory"})
     void aSecondHistoryLeavesTheFirstIntact(String engine, String transport) throws Exception {
         try (ReplicaGroup group =
-                new ReplicaGroup(
-                        folder,
-                        engine,
-                        transport,
-                        risky -> risky.founding(FoundingRule.MAJORITY))) {
+                new ReplicaGroup(folder, engine, transport, risky -> risky.founding(FoundingRule.MAJORITY))) {
             group.start(1, 2);
             join(group.at(1).submit("alice"));
             group.stop(1);
@@ -105,12 +98,11 @@ class HistoryTest {
     void theFirstMemberOfAGrownGroupDoesNotBeginAgain(String engine, String later, String transport)
             throws IOException {
         AtomicReference<String> named = new AtomicReference<>(engine);
-        try (ReplicaGroup group =
-                new ReplicaGroup(
-                        folder,
-                        engine,
-                        transport,
-                        builder -> builder.engine(named.get()).transport(transport))) {
+        try (ReplicaGroup group = new ReplicaGroup(
+                folder,
+                engine,
+                transport,
+                builder -> builder.engine(named.get()).transport(transport))) {
             List<Member> first = group.members().subList(0, 1);
             group.startListing(1, first);
             join(group.at(1).submit("a"));
@@ -133,8 +125,7 @@ class HistoryTest {
     @Test
     void aMajorityFoundsOnlyOnRequestAndAWipedReplicaStops() throws IOException {
         SubmitLimits brief = SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(5));
-        try (ReplicaGroup group =
-                new ReplicaGroup(folder, "raft", "inmemory", builder -> builder.limits(brief))) {
+        try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "inmemory", builder -> builder.limits(brief))) {
             group.start(1, 2);
             assertThatThrownBy(() -> join(group.at(1).submit("early")))
                     .rootCause()
@@ -162,8 +153,7 @@ class HistoryTest {
                 cluster.start(id).add(7, cluster.members(1, 2, 3), cluster.newJournal(id, 7));
             }
             await(() -> !cluster.replica(2, 7).concerns().isEmpty());
-            assertThat(cluster.replica(2, 7).concerns().get(0).message())
-                    .contains("waits for the nodes [1]");
+            assertThat(cluster.replica(2, 7).concerns().get(0).message()).contains("waits for the nodes [1]");
             assertThat(cluster.replica(2, 7).engine().status().leader()).isEmpty();
 
             cluster.replica(2, 7).found();

@@ -43,11 +43,7 @@ class Holds extends TypedStateMachine<String, String> {
     protected String execute(String command) {
         String[] words = command.split(" ", -1);
         return switch (words[0]) {
-            case "hold" ->
-                    ""
-                            + groupContext()
-                                    .setTimer(
-                                            words[1], Duration.ofMillis(Long.parseLong(words[2])));
+            case "hold" -> "" + groupContext().setTimer(words[1], Duration.ofMillis(Long.parseLong(words[2])));
             case "release" -> "" + groupContext().cancelTimer(words[1]);
             case "now" -> groupContext().position() + " " + groupContext().now().toEpochMilli();
             case "new" -> {

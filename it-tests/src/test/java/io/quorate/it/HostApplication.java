@@ -12,7 +12,6 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.OpenParts;
 import io.quorate.it.RecordedApplication.Notes;
 import io.quorate.kv.KvStore;
 import io.quorate.kv.client.KvClient;
@@ -20,6 +19,7 @@ import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.micrometer.ReplicaMetrics;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -32,8 +32,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An application for {@link LibraryVersionsIT}. It uses the parts that its arguments name, closes
- * each, and prints whether it works or is refused. Its folder has the certificates.
+ * An application for {@link LibraryVersionsIT}. It uses the parts that its arguments name, closes each, and prints
+ * whether it works or is refused. Its folder has the certificates.
  */
 final class HostApplication {
 
@@ -79,30 +79,24 @@ final class HostApplication {
         Notes notes = new Notes();
         Map<String, String> settings = TLS.settings();
         settings.put("compression", compression);
-        Replica first =
-                parts.add(
-                        builder(1, members, notes)
-                                .engine(engine)
-                                .transport(transport, settings)
-                                .start());
-        parts.add(
-                builder(2, members, new Notes())
-                        .engine(engine)
-                        .transport(transport, settings)
-                        .start());
+        Replica first = parts.add(builder(1, members, notes)
+                .engine(engine)
+                .transport(transport, settings)
+                .start());
+        parts.add(builder(2, members, new Notes())
+                .engine(engine)
+                .transport(transport, settings)
+                .start());
         String note = "long enough to be compressed".repeat(1_000);
         expect(first.typed(notes).submit(note).toCompletableFuture().join(), note);
     }
 
     private void store() throws IOException {
-        DiskLetters.InSqlite letters =
-                parts.add(new DiskLetters.InSqlite(folder.resolve("database")));
-        Replica replica =
-                parts.add(
-                        builder(1, Member.voters(freeAddress()), letters)
-                                .engine("raft")
-                                .transport("inmemory")
-                                .start());
+        DiskLetters.InSqlite letters = parts.add(new DiskLetters.InSqlite(folder.resolve("database")));
+        Replica replica = parts.add(builder(1, Member.voters(freeAddress()), letters)
+                .engine("raft")
+                .transport("inmemory")
+                .start());
         expect(replica.typed(letters).submit("stored").toCompletableFuture().join(), "stored");
         expect(
                 "at "
@@ -124,7 +118,8 @@ final class HostApplication {
             ManagedChannel channel = TLS.connect(port);
             expect(TlsFixture.status(channel).toString(), "raft");
             channel.shutdownNow();
-            try (InputStream in = URI.create("http://" + page + "/cluster").toURL().openStream()) {
+            try (InputStream in =
+                    URI.create("http://" + page + "/cluster").toURL().openStream()) {
                 expect(new String(in.readAllBytes(), StandardCharsets.UTF_8), "\"raft\"");
             }
         }
@@ -153,15 +148,17 @@ final class HostApplication {
         submitTo(replica);
         Polling.await(
                 "a snapshot in the store",
-                () -> replica.admin().backupStatus().orElseThrow().snapshotTime().isPresent());
+                () -> replica.admin()
+                        .backupStatus()
+                        .orElseThrow()
+                        .snapshotTime()
+                        .isPresent());
     }
 
     private void call(String protocol) throws IOException {
         List<String> server = List.of(Files.readString(Path.of(protocol + "-server.txt")));
         KvClientConfig config =
-                new KvClientConfig(server, PATIENCE, true)
-                        .over(protocol)
-                        .secured(KvTls.trusting(TLS.trust()));
+                new KvClientConfig(server, PATIENCE, true).over(protocol).secured(KvTls.trusting(TLS.trust()));
         KvClient client = parts.add(KvClient.create(config));
         Bytes key = Bytes.utf8(folder.toString());
         client.now().put(KvStore.DEFAULT_COLUMN_FAMILY, key, key);
@@ -174,9 +171,7 @@ final class HostApplication {
     }
 
     private ReplicaBuilder sole() throws IOException {
-        return builder(1, Member.voters("sole:1"), new Notes())
-                .engine("raft")
-                .transport("inmemory");
+        return builder(1, Member.voters("sole:1"), new Notes()).engine("raft").transport("inmemory");
     }
 
     private ReplicaBuilder builder(int id, List<Member> members, StateMachine state) {

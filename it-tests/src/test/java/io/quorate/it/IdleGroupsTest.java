@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The cost of idle groups, how they wake, and where their leaders are. */
 @Tag("slow")
 class IdleGroupsTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private NodeCluster cluster;
 
@@ -67,9 +68,7 @@ class IdleGroupsTest {
     }
 
     private void awaitBalance(int each) {
-        await(
-                "each node to lead " + each,
-                () -> cluster.leaderCounts().stream().allMatch(count -> count == each));
+        await("each node to lead " + each, () -> cluster.leaderCounts().stream().allMatch(count -> count == each));
     }
 
     @Test
@@ -105,21 +104,15 @@ class IdleGroupsTest {
     @Test
     void allReadModesWakeASleepingGroup() throws IOException {
         Map<String, String> leases = Map.of("lease_reads", "true");
-        create(
-                2,
-                builder -> builder.engineSettings("raft", leases).engineSettings("paxos", leases));
-        for (ReadMode mode :
-                List.of(
-                        ReadMode.LINEARIZABLE,
-                        ReadMode.LEASE,
-                        new ReadMode.Stale(Duration.ofSeconds(30)),
-                        new ReadMode.Stale(Duration.ofMillis(1)))) {
+        create(2, builder -> builder.engineSettings("raft", leases).engineSettings("paxos", leases));
+        for (ReadMode mode : List.of(
+                ReadMode.LINEARIZABLE,
+                ReadMode.LEASE,
+                new ReadMode.Stale(Duration.ofSeconds(30)),
+                new ReadMode.Stale(Duration.ofMillis(1)))) {
             for (int group = 0; group < 2; group++) {
                 cluster.awaitSleep();
-                int id =
-                        mode.equals(ReadMode.LEASE)
-                                ? cluster.leader(group)
-                                : cluster.leader(group) % 3 + 1;
+                int id = mode.equals(ReadMode.LEASE) ? cluster.leader(group) : cluster.leader(group) % 3 + 1;
 
                 assertThat(join(cluster.replica(id, group).read(mode, () -> "served")))
                         .isEqualTo("served");

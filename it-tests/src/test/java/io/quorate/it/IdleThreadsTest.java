@@ -20,7 +20,8 @@ class IdleThreadsTest {
 
     private static final Pattern NODE = Pattern.compile("(?:raft-0|[a-z]+)-([123])(?:-.*)?");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void anIdleReplicaOnGrpcHasAtMostNineThreads() throws IOException {
@@ -33,8 +34,7 @@ class IdleThreadsTest {
         awaitAtMost(7, "thrift", name -> !name.startsWith("thrift-"));
     }
 
-    private void awaitAtMost(int threadsMax, String transport, Predicate<String> counts)
-            throws IOException {
+    private void awaitAtMost(int threadsMax, String transport, Predicate<String> counts) throws IOException {
         Set<Thread> before = Thread.getAllStackTraces().keySet();
         try (ReplicaGroup group = new ReplicaGroup(folder, "raft", transport, builder -> builder)) {
             group.start(1, 2, 3);
@@ -59,7 +59,9 @@ class IdleThreadsTest {
 
     private static long mostOfOneNode(List<String> names, Predicate<String> counts) {
         return IntStream.rangeClosed(1, 3)
-                .mapToLong(id -> names.stream().filter(counts.and(name -> isOf(name, id))).count())
+                .mapToLong(id -> names.stream()
+                        .filter(counts.and(name -> isOf(name, id)))
+                        .count())
                 .max()
                 .orElseThrow();
     }

@@ -45,34 +45,29 @@ final class InternalMarks {
         String folder = binaryName.substring(0, binaryName.lastIndexOf('.'));
         return !markedIn(folder + ".package-info").isEmpty()
                 || markedIn(binaryName).stream()
-                        .anyMatch(marked ->
-                                (binaryName + "$").startsWith(folder + "." + marked + "$"));
+                        .anyMatch(marked -> (binaryName + "$").startsWith(folder + "." + marked + "$"));
     }
 
     /**
      * Whether a member itself is marked.
      *
-     * @param member the name of a field, or that of a method with a slash and the number of its
-     *     parameters
+     * @param member the name of a field, or that of a method with a slash and the number of its parameters
      */
     boolean cover(String binaryName, String member) {
-        return markedIn(binaryName)
-                .contains(binaryName.substring(binaryName.lastIndexOf('.') + 1) + "$" + member);
+        return markedIn(binaryName).contains(binaryName.substring(binaryName.lastIndexOf('.') + 1) + "$" + member);
     }
 
     private Set<String> markedIn(String binaryName) {
-        String file =
-                "src/main/java/" + binaryName.replaceAll("\\$.*", "").replace('.', '/') + ".java";
+        String file = "src/main/java/" + binaryName.replaceAll("\\$.*", "").replace('.', '/') + ".java";
         return markedByFile.computeIfAbsent(
                 file,
-                name ->
-                        modules.stream()
-                                .map(module -> module.resolve(name))
-                                .filter(Files::exists)
-                                .findFirst()
-                                .filter(InternalMarks::mayHaveMarks)
-                                .map(InternalMarks::parse)
-                                .orElse(Set.of()));
+                name -> modules.stream()
+                        .map(module -> module.resolve(name))
+                        .filter(Files::exists)
+                        .findFirst()
+                        .filter(InternalMarks::mayHaveMarks)
+                        .map(InternalMarks::parse)
+                        .orElse(Set.of()));
     }
 
     /** Most files have none, and reading a file is much quicker than parsing it. */
@@ -88,21 +83,12 @@ final class InternalMarks {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, UTF_8)) {
             JavacTask task =
-                    (JavacTask)
-                            compiler.getTask(
-                                    null,
-                                    files,
-                                    null,
-                                    null,
-                                    null,
-                                    files.getJavaFileObjects(source));
+                    (JavacTask) compiler.getTask(null, files, null, null, null, files.getJavaFileObjects(source));
             CompilationUnitTree unit = task.parse().iterator().next();
             Set<String> marked = new TreeSet<>();
             TreePath root = new TreePath(unit);
             collect(Trees.instance(task), new TreePath(root, unit.getPackage()), "", marked);
-            unit.getTypeDecls()
-                    .forEach(type ->
-                            collect(Trees.instance(task), new TreePath(root, type), "", marked));
+            unit.getTypeDecls().forEach(type -> collect(Trees.instance(task), new TreePath(root, type), "", marked));
             return marked;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -116,9 +102,7 @@ final class InternalMarks {
             marked.add(name);
         }
         if (path.getLeaf() instanceof ClassTree type) {
-            type.getMembers()
-                    .forEach(member ->
-                            collect(trees, new TreePath(path, member), name + "$", marked));
+            type.getMembers().forEach(member -> collect(trees, new TreePath(path, member), name + "$", marked));
         }
     }
 

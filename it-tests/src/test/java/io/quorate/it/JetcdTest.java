@@ -39,23 +39,19 @@ class JetcdTest {
     @Test
     void jetcdUsesEveryService(@TempDir Path directory) throws Exception {
         try (EtcdCluster cluster = new EtcdCluster(directory, "raft", 3);
-                Client client =
-                        Client.builder()
-                                .endpoints(
-                                        "http://" + cluster.address(0),
-                                        "http://" + cluster.address(1))
-                                .build()) {
+                Client client = Client.builder()
+                        .endpoints("http://" + cluster.address(0), "http://" + cluster.address(1))
+                        .build()) {
             useKeysWatchesAndLeases(client);
             useLock(client);
             useElection(client);
             assertThat(client.getClusterClient().listMember().get().getMembers())
                     .extracting(member -> member.getClientURIs().get(0).getAuthority())
                     .containsExactly(cluster.address(0), cluster.address(1), cluster.address(2));
-            assertThat(
-                            client.getMaintenanceClient()
-                                    .statusMember("http://" + cluster.address(2))
-                                    .get()
-                                    .getVersion())
+            assertThat(client.getMaintenanceClient()
+                            .statusMember("http://" + cluster.address(2))
+                            .get()
+                            .getVersion())
                     .isEqualTo("3.5.24");
         }
     }
@@ -66,27 +62,25 @@ class JetcdTest {
 
     private static void useKeysWatchesAndLeases(Client client) throws Exception {
         BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
-        Watch.Watcher watcher =
-                client.getWatchClient()
-                        .watch(
-                                KEY,
-                                WatchOption.builder().withRevision(1).withPrevKV(true).build(),
-                                response -> events.addAll(response.getEvents()));
+        Watch.Watcher watcher = client.getWatchClient()
+                .watch(
+                        KEY,
+                        WatchOption.builder().withRevision(1).withPrevKV(true).build(),
+                        response -> events.addAll(response.getEvents()));
         long lease = grant(client);
-        assertThat(
-                        client.getKVClient()
-                                .txn()
-                                .If(new Cmp(KEY, Cmp.Op.EQUAL, CmpTarget.version(0)))
-                                .Then(
-                                        Op.put(
-                                                KEY,
-                                                bytes("1"),
-                                                PutOption.builder().withLeaseId(lease).build()))
-                                .commit()
-                                .get()
-                                .isSucceeded())
+        assertThat(client.getKVClient()
+                        .txn()
+                        .If(new Cmp(KEY, Cmp.Op.EQUAL, CmpTarget.version(0)))
+                        .Then(Op.put(
+                                KEY,
+                                bytes("1"),
+                                PutOption.builder().withLeaseId(lease).build()))
+                        .commit()
+                        .get()
+                        .isSucceeded())
                 .isTrue();
-        assertThat(client.getKVClient().get(KEY).get().getKvs().get(0).getLease()).isEqualTo(lease);
+        assertThat(client.getKVClient().get(KEY).get().getKvs().get(0).getLease())
+                .isEqualTo(lease);
         assertThat(client.getLeaseClient().keepAliveOnce(lease).get().getTTL()).isEqualTo(600);
         client.getLeaseClient().revoke(lease).get();
         assertThat(events.take().getEventType()).isEqualTo(WatchEvent.EventType.PUT);
@@ -104,10 +98,10 @@ class JetcdTest {
     }
 
     private static void useElection(Client client) throws Exception {
-        assertThatThrownBy(client.getElectionClient().leader(NAME)::get)
-                .hasCauseInstanceOf(NoLeaderException.class);
-        CampaignResponse won =
-                client.getElectionClient().campaign(NAME, grant(client), bytes("ann")).get();
+        assertThatThrownBy(client.getElectionClient().leader(NAME)::get).hasCauseInstanceOf(NoLeaderException.class);
+        CampaignResponse won = client.getElectionClient()
+                .campaign(NAME, grant(client), bytes("ann"))
+                .get();
         assertThat(client.getElectionClient().leader(NAME).get().getKv().getValue())
                 .isEqualTo(bytes("ann"));
         client.getElectionClient().resign(won.getLeader()).get();

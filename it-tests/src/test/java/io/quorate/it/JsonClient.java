@@ -30,32 +30,23 @@ final class JsonClient implements AutoCloseable {
 
     JsonClient(String address, Optional<KvTls> tls) throws IOException {
         HostPort at = HostPort.parse(address);
-        socket =
-                tls.isPresent()
-                        ? tls.get()
-                                .sslContext()
-                                .getSocketFactory()
-                                .createSocket(at.host(), at.port())
-                        : new Socket(at.host(), at.port());
+        socket = tls.isPresent()
+                ? tls.get().sslContext().getSocketFactory().createSocket(at.host(), at.port())
+                : new Socket(at.host(), at.port());
         socket.setSoTimeout(60_000);
-        in =
-                new BufferedReader(
-                        new InputStreamReader(
-                                socket.getInputStream(), StandardCharsets.ISO_8859_1));
+        in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
     }
 
     /** Sends a request whose JSON has single quotes. */
     JsonClient send(String methodAndPath, String json, String... headers) throws IOException {
-        String head =
-                Stream.of(headers).map(header -> header + "\r\n").collect(Collectors.joining());
-        write(
-                methodAndPath
-                        + " HTTP/1.1\r\nHost: test\r\n"
-                        + head
-                        + "Content-Length: "
-                        + json.length()
-                        + "\r\n\r\n"
-                        + json.replace('\'', '"'));
+        String head = Stream.of(headers).map(header -> header + "\r\n").collect(Collectors.joining());
+        write(methodAndPath
+                + " HTTP/1.1\r\nHost: test\r\n"
+                + head
+                + "Content-Length: "
+                + json.length()
+                + "\r\n\r\n"
+                + json.replace('\'', '"'));
         return this;
     }
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class KotlinIT {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aKotlinExceptionRejectsItsCommandAlsoInAReplay() throws Exception {
@@ -32,13 +33,11 @@ class KotlinIT {
         assertThat(book(project, address, "-101\n")).contains("\ncredit: none\n");
     }
 
-    private static String book(Path project, String address, String amounts)
-            throws IOException, InterruptedException {
+    private static String book(Path project, String address, String amounts) throws IOException, InterruptedException {
         String classPath = "target/classes:target/dependency/*";
         return OutsideProjects.run(
                 project,
                 amounts,
-                OutsideProjects.java(
-                        "-cp", classPath, "com.example.account.MainKt", "data", address));
+                OutsideProjects.java("-cp", classPath, "com.example.account.MainKt", "data", address));
     }
 }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LargeStateTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void commandsAndQueriesGoOnDuringABackgroundSave() throws IOException {
@@ -70,18 +71,17 @@ class LargeStateTest {
     @Test
     void aSnapshotMayBeLargerThanTheHeap() throws Exception {
         Path output = directory.resolve("output");
-        Process child =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx96m",
-                                "-XX:+ExitOnOutOfMemoryError",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Padded.class.getName(),
-                                directory.toString())
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile())
-                        .start();
+        Process child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx96m",
+                        "-XX:+ExitOnOutOfMemoryError",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Padded.class.getName(),
+                        directory.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             Polling.await(() -> !child.isAlive());
             assertThat(child.exitValue()).as(Files.readString(output)).isZero();
@@ -111,8 +111,7 @@ class LargeStateTest {
 
         public static void main(String[] arguments) throws IOException {
             Path backup = Path.of(arguments[0], "backup");
-            try (ReplicaGroup group =
-                    new ReplicaGroup(Path.of(arguments[0]), "raft", "inmemory", any -> any)) {
+            try (ReplicaGroup group = new ReplicaGroup(Path.of(arguments[0]), "raft", "inmemory", any -> any)) {
                 assertThat(startAndSubmit(group, 1)).isEqualTo("1");
                 assertThat(join(group.replica(1).admin().digest()).isEqual()).isTrue();
                 join(group.replica(1).admin().backup(backup));

@@ -30,24 +30,21 @@ class LauncherTest {
 
     private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
-    /**
-     * @param charmap the encoding of the user's locale, as {@code locale charmap} prints it
-     */
+    /** @param charmap the encoding of the user's locale, as {@code locale charmap} prints it */
     private String localeOfJava(String charmap) throws IOException, InterruptedException {
         program("locale", "[ -z \"${LC_ALL:-}\" ] && echo '" + charmap + "' || echo UTF-8");
         program("java", "echo \"${LC_ALL:-as it was}\"");
         return run(
-                List.of(
-                        Quorate.root()
-                                .resolve("packaging/distribution/src/bin/quorate")
-                                .toString()),
+                List.of(Quorate.root()
+                        .resolve("packaging/distribution/src/bin/quorate")
+                        .toString()),
                 Map.of());
     }
 
-    private String run(List<String> command, Map<String, String> environment)
-            throws IOException, InterruptedException {
+    private String run(List<String> command, Map<String, String> environment) throws IOException, InterruptedException {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
         builder.environment().remove("LC_ALL");
@@ -98,37 +95,22 @@ class LauncherTest {
         for (String jar : List.of("a.jar", "cli-1.jar", "picocli-1.jar", "protobuf-java-1.jar")) {
             Files.createFile(lib.resolve(jar));
         }
-        Files.copy(
-                Quorate.root().resolve("packaging/distribution/src/bin/quorate"),
-                bin.resolve("quorate"));
+        Files.copy(Quorate.root().resolve("packaging/distribution/src/bin/quorate"), bin.resolve("quorate"));
         Files.createSymbolicLink(directory.resolve("link"), Path.of("cli-ø quorate/bin/quorate"));
         Files.createFile(directory.resolve("my plugin.jar"));
         List<String> command = new ArrayList<>(List.of(shell.split(" ", -1)));
         command.addAll(List.of("./link", "kv", "put", "a  *", "", "-h"));
-        String jars =
-                Stream.of(
-                                "cli-1.jar",
-                                "picocli-1.jar",
-                                "a.jar",
-                                "cli-1.jar",
-                                "picocli-1.jar",
-                                "protobuf-java-1.jar")
-                        .map(jar -> lib.resolve(jar).toString())
-                        .collect(Collectors.joining(":"));
-        assertThat(
-                        run(
-                                command,
-                                Map.of(
-                                        "QUORATE_PLUGINS",
-                                        "my plugin.jar:" + directory,
-                                        "QUORATE_JAVA_OPTS",
-                                        "-Da=* -Db=2")))
+        String jars = Stream.of(
+                        "cli-1.jar", "picocli-1.jar", "a.jar", "cli-1.jar", "picocli-1.jar", "protobuf-java-1.jar")
+                .map(jar -> lib.resolve(jar).toString())
+                .collect(Collectors.joining(":"));
+        assertThat(run(
+                        command,
+                        Map.of("QUORATE_PLUGINS", "my plugin.jar:" + directory, "QUORATE_JAVA_OPTS", "-Da=* -Db=2")))
                 .contains("<-Dquorate.command=./link>")
-                .endsWith(
-                        "<-Da=*><-Db=2>"
-                                + "<-cp><%s:my plugin.jar:%s:%s/*>"
-                                        .formatted(jars, directory, directory)
-                                + "<io.quorate.cli.Main><kv><put><a  *><><-h>");
+                .endsWith("<-Da=*><-Db=2>"
+                        + "<-cp><%s:my plugin.jar:%s:%s/*>".formatted(jars, directory, directory)
+                        + "<io.quorate.cli.Main><kv><put><a  *><><-h>");
     }
 
     @ParameterizedTest
@@ -160,8 +142,7 @@ class LauncherTest {
     }
 
     /** A real Java lists its options, and ends before it would look for a jar. */
-    private String optionsOfJava(String command, String javaOptions)
-            throws IOException, InterruptedException {
+    private String optionsOfJava(String command, String javaOptions) throws IOException, InterruptedException {
         Path sources = Quorate.root().resolve("packaging/distribution/src");
         Path bin = Files.createDirectories(directory.resolve("my quorate/bin"));
         Files.copy(sources.resolve("bin/quorate"), bin.resolve("quorate"));
@@ -171,12 +152,11 @@ class LauncherTest {
                 Files.copy(file, jvm.resolve(file.getFileName()));
             }
         }
-        Map<String, String> environment =
-                Map.of(
-                        "JAVA_HOME",
-                        System.getProperty("java.home"),
-                        "QUORATE_JAVA_OPTS",
-                        javaOptions + " -XX:+PrintCommandLineFlags -version");
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "QUORATE_JAVA_OPTS",
+                javaOptions + " -XX:+PrintCommandLineFlags -version");
         return run(List.of("sh", "my quorate/bin/quorate", command), environment);
     }
 
@@ -186,10 +166,7 @@ class LauncherTest {
         Path archive = Files.writeString(directory.resolve("classes.jsa"), "classes");
         String quorate =
                 Quorate.root().resolve("packaging/distribution/src/bin/quorate").toString();
-        assertThat(
-                        run(
-                                List.of(quorate, "kv", "get", "a"),
-                                Map.of("QUORATE_CLASSES", archive.toString())))
+        assertThat(run(List.of(quorate, "kv", "get", "a"), Map.of("QUORATE_CLASSES", archive.toString())))
                 .contains("<-XX:SharedArchiveFile=" + archive + ">")
                 .doesNotContain("BytecodeVerification", "-Xverify", "-Xbootclasspath");
     }
@@ -204,21 +181,16 @@ class LauncherTest {
         Files.deleteIfExists(directory.resolve("java"));
         Files.createSymbolicLink(directory.resolve("java"), home.resolve("bin/java"));
         Path archive = Files.writeString(directory.resolve("classes.jsa"), "classes");
-        Files.writeString(
-                directory.resolve("classes.jsa.release"),
-                "JAVA_VERSION=\"" + versionOfArchive + "\"\n");
+        Files.writeString(directory.resolve("classes.jsa.release"), "JAVA_VERSION=\"" + versionOfArchive + "\"\n");
         List<String> command = new ArrayList<>(List.of(shell.split(" ", -1)));
-        command.addAll(
-                List.of(
-                        Quorate.root().resolve("packaging/distribution/src/bin/quorate").toString(),
-                        "kv"));
+        command.addAll(List.of(
+                Quorate.root().resolve("packaging/distribution/src/bin/quorate").toString(), "kv"));
         return run(command, Map.of("QUORATE_CLASSES", archive.toString()));
     }
 
     @ParameterizedTest
     @MethodSource("shells")
-    void theClassArchiveIsUsedOnlyByTheJavaThatMadeIt(String shell)
-            throws IOException, InterruptedException {
+    void theClassArchiveIsUsedOnlyByTheJavaThatMadeIt(String shell) throws IOException, InterruptedException {
         assertThat(optionsOf(shell, "25.0.3", "25.0.3")).contains("SharedArchiveFile");
         assertThat(optionsOf(shell, "25.0.4", "25.0.3")).doesNotContain("SharedArchiveFile");
         assertThat(optionsOf(shell, "26", "25.0.3")).doesNotContain("SharedArchiveFile");
@@ -238,9 +210,7 @@ class LauncherTest {
         Files.setLastModifiedTime(Files.createFile(lib.resolve("b.jar")), LONG_AGO);
         Path home = Files.createDirectories(directory.resolve("jdk/bin")).getParent();
         Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
-        program(
-                "jdk/bin/java",
-                """
+        program("jdk/bin/java", """
                 case "$*" in
                 *-XshowSettings*) echo "    java.home = %s" ;;
                 *-Xshare:dump*) echo classes >classes.jsa ;;
@@ -248,8 +218,7 @@ class LauncherTest {
                 *quorate.training*) [ -z "${QUORATE_SERVER_DATA_DIR:-}" ] ;;
                 *) printf '<%%s>' "$@" ;;
                 esac
-                """
-                        .formatted(home));
+                """.formatted(home));
         Files.createSymbolicLink(directory.resolve("java"), home.resolve("bin/java"));
         // The training fails if it sees this setting of a real node.
         run(
@@ -258,8 +227,7 @@ class LauncherTest {
         return lib;
     }
 
-    private String launch(String shell, String command, String javaOptions)
-            throws IOException, InterruptedException {
+    private String launch(String shell, String command, String javaOptions) throws IOException, InterruptedException {
         return run(
                 List.of("sh", "-c", shell + " 'my quorate/bin/quorate' " + command),
                 Map.of("QUORATE_JAVA_OPTS", javaOptions));
@@ -288,8 +256,7 @@ class LauncherTest {
     }
 
     @Test
-    void optionsThatExcludeTheAotCacheLeaveTheClassArchive()
-            throws IOException, InterruptedException {
+    void optionsThatExcludeTheAotCacheLeaveTheClassArchive() throws IOException, InterruptedException {
         prepared("sh");
         for (String option : List.of("-Xshare:off", "-javaagent:a.jar", "--add-modules=jdk.jfr")) {
             assertThat(launch("sh", "serve", option))
@@ -313,8 +280,7 @@ class LauncherTest {
     }
 
     @Test
-    void theAotCacheIsUsedOnlyByTheJavaThatMadeItEvenBehindAShim()
-            throws IOException, InterruptedException {
+    void theAotCacheIsUsedOnlyByTheJavaThatMadeItEvenBehindAShim() throws IOException, InterruptedException {
         prepared("sh");
         Files.delete(directory.resolve("java"));
         program("java", "exec jdk/bin/java \"$@\"");
@@ -327,31 +293,26 @@ class LauncherTest {
     /** Gives a prepared installation a runtime, whose Java prints "bundled" before its options. */
     private Path bundled(String shell) throws IOException, InterruptedException {
         Path runtime = prepared(shell).resolveSibling("runtime");
-        program(
-                "jdk/bin/jlink",
-                """
+        program("jdk/bin/jlink", """
                 for output; do :; done
                 mkdir -p "$output/bin"
                 echo 'JAVA_VERSION="25.0.4"' >"$output/release"
                 sed 's|home = .*"|home = %s"|; s|[*]) printf|& bundled; printf|' \\
                     jdk/bin/java >"$output/bin/java"
                 chmod +x "$output/bin/java"
-                """
-                        .formatted(runtime));
+                """.formatted(runtime));
         run(List.of("sh", "-c", shell + " 'my quorate/bin/quorate-bundle' jdk"), Map.of());
         return runtime;
     }
 
     @ParameterizedTest
     @MethodSource("shells")
-    void aRuntimeIsPreferredAndKeepsItsCacheWhenMoved(String shell)
-            throws IOException, InterruptedException {
+    void aRuntimeIsPreferredAndKeepsItsCacheWhenMoved(String shell) throws IOException, InterruptedException {
         Path home = bundled(shell).getParent();
         Path moved = Files.move(home, home.resolveSibling("moved"));
-        assertThat(
-                        run(
-                                List.of("sh", "-c", shell + " moved/bin/quorate serve"),
-                                Map.of("JAVA_HOME", directory.resolve("jdk").toString())))
+        assertThat(run(
+                        List.of("sh", "-c", shell + " moved/bin/quorate serve"),
+                        Map.of("JAVA_HOME", directory.resolve("jdk").toString())))
                 .startsWith("bundled")
                 .contains("<-XX:AOTCache=" + moved.resolve("lib/classes.jsa.aot") + ">");
     }
@@ -365,8 +326,7 @@ class LauncherTest {
     }
 
     @Test
-    void onlyTheDefaultHeapOfARuntimeIsKeptToCompressedPointers()
-            throws IOException, InterruptedException {
+    void onlyTheDefaultHeapOfARuntimeIsKeptToCompressedPointers() throws IOException, InterruptedException {
         Path runtime = bundled("sh");
         assertThat(launch("sh", "serve", "")).contains("<-XX:+UseCompressedOops>");
         for (String option : List.of("-Xmx64g", "-XX:MaxRAMPercentage=70", "-XX:+UseZGC")) {
@@ -397,8 +357,7 @@ class LauncherTest {
 
     @Test
     void javaDoesNotCommentOnTheClassArchive() throws IOException, InterruptedException {
-        assertThat(optionsOf("sh", "25", "25"))
-                .contains("<-Xlog:all=error,cds*=off,aot*=off:stderr>");
+        assertThat(optionsOf("sh", "25", "25")).contains("<-Xlog:all=error,cds*=off,aot*=off:stderr>");
     }
 
     @Test
@@ -417,9 +376,7 @@ class LauncherTest {
         program("java", "echo started");
         Path bin = Files.createDirectories(directory.resolve("bin"));
         Path lib = Files.createDirectories(directory.resolve("lib"));
-        Files.copy(
-                Quorate.root().resolve("packaging/distribution/src/bin/quorate"),
-                bin.resolve("quorate"));
+        Files.copy(Quorate.root().resolve("packaging/distribution/src/bin/quorate"), bin.resolve("quorate"));
         List<String> version = List.of("sh", "-c", "sh bin/quorate version; echo $?");
         Files.createFile(lib.resolve("consensus-api-0.3.0.jar"));
         assertThat(run(version, Map.of())).isEqualTo("started\n0");
@@ -435,10 +392,7 @@ class LauncherTest {
         program("java", "echo started");
         String quorate =
                 Quorate.root().resolve("packaging/distribution/src/bin/quorate").toString();
-        assertThat(
-                        run(
-                                List.of("sh", "-c", "\"$0\" version; echo $?", quorate),
-                                Map.of("QUORATE_PLUGINS", "nope.jar")))
+        assertThat(run(List.of("sh", "-c", "\"$0\" version; echo $?", quorate), Map.of("QUORATE_PLUGINS", "nope.jar")))
                 .isEqualTo("quorate: QUORATE_PLUGINS names nope.jar, which is not there\n2");
     }
 
@@ -446,15 +400,14 @@ class LauncherTest {
     @MethodSource("shells")
     void anyShellReadsTheOtherScripts(String shell) throws IOException, InterruptedException {
         program("mvn", "printf '<%s>' \"$@\"");
-        for (String script :
-                List.of(
-                        "quorate",
-                        "install",
-                        "verify",
-                        "packaging/distribution/src/assembly/archive-with-runtime",
-                        "packaging/distribution/src/bin/quorate-bundle",
-                        "packaging/distribution/src/bin/quorate-install",
-                        "packaging/distribution/src/bin/quorate-prepare")) {
+        for (String script : List.of(
+                "quorate",
+                "install",
+                "verify",
+                "packaging/distribution/src/assembly/archive-with-runtime",
+                "packaging/distribution/src/bin/quorate-bundle",
+                "packaging/distribution/src/bin/quorate-install",
+                "packaging/distribution/src/bin/quorate-prepare")) {
             List<String> command = new ArrayList<>(List.of(shell.split(" ", -1)));
             command.addAll(List.of("-n", Quorate.root().resolve(script).toString()));
             assertThat(run(command, Map.of())).as(script).isEmpty();

@@ -28,42 +28,39 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The {@link HostApplication} runs on the lowest versions in the guide's table of libraries, and
- * each of its parts names the libraries that are older.
+ * The {@link HostApplication} runs on the lowest versions in the guide's table of libraries, and each of its parts
+ * names the libraries that are older.
  */
 @Tag("slow")
 class LibraryVersionsIT {
 
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| ([^|]+) \\|[^|]+\\| (\\d[\\d.-]+) \\|$");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| ([^|]+) \\|[^|]+\\| (\\d[\\d.-]+) \\|$");
 
     private static final String GRPC_FOR_CLIENTS = "gRPC for clients";
     private static final String NETTY_FOR_TLS = "Netty for TLS";
 
     /** Versions shortly before the lowest ones. */
-    private static final Map<String, String> OLDER =
-            Map.of(
-                    "Protobuf",
-                    "4.33.6",
-                    "gRPC",
-                    "1.67.1",
-                    "Netty",
-                    "4.1.51",
-                    "Guava",
-                    "19.0",
-                    "Thrift",
-                    "0.13.0",
-                    "zstd-jni",
-                    "1.3.8-1",
-                    "Micrometer",
-                    "1.0.6",
-                    "sqlite-jdbc",
-                    "3.36.0.3",
-                    "AWS SDK",
-                    "2.31.31");
+    private static final Map<String, String> OLDER = Map.of(
+            "Protobuf",
+            "4.33.6",
+            "gRPC",
+            "1.67.1",
+            "Netty",
+            "4.1.51",
+            "Guava",
+            "19.0",
+            "Thrift",
+            "0.13.0",
+            "zstd-jni",
+            "1.3.8-1",
+            "Micrometer",
+            "1.0.6",
+            "sqlite-jdbc",
+            "3.36.0.3",
+            "AWS SDK",
+            "2.31.31");
 
-    private static final String SERVER =
-            """
+    private static final String SERVER = """
             [deployment]
             mode = "standalone"
             [kv]
@@ -78,7 +75,8 @@ class LibraryVersionsIT {
             listen = "off"
             """;
 
-    @TempDir static Path folder;
+    @TempDir
+    static Path folder;
 
     private static Map<String, String> table;
     private static Map<String, List<Path>> classPaths;
@@ -86,10 +84,9 @@ class LibraryVersionsIT {
 
     @BeforeAll
     static void prepare() throws IOException, InterruptedException {
-        table =
-                ROW.matcher(Files.readString(Checkout.root().resolve("docs/library/BUILD.md")))
-                        .results()
-                        .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
+        table = ROW.matcher(Files.readString(Checkout.root().resolve("docs/library/BUILD.md")))
+                .results()
+                .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
         classPaths = HostClassPaths.resolve(folder, applications());
         new TlsFixture(folder).issue();
         startServer();
@@ -125,8 +122,7 @@ class LibraryVersionsIT {
                 without(OLDER, "Protobuf"));
     }
 
-    private static Map<String, String> with(
-            Map<String, String> versions, String library, String version) {
+    private static Map<String, String> with(Map<String, String> versions, String library, String version) {
         Map<String, String> changed = new HashMap<>(versions);
         changed.put(library, version);
         return changed;
@@ -177,7 +173,8 @@ class LibraryVersionsIT {
     @Test
     void allCodeLinksWithTheLowestVersions() throws Exception {
         assertThat(missingLinks("lowest", "(?!kv-grpc|consensus-client).*")).isEmpty();
-        assertThat(missingLinks("lowest-for-clients", "(kv-grpc|consensus-client).*")).isEmpty();
+        assertThat(missingLinks("lowest-for-clients", "(kv-grpc|consensus-client).*"))
+                .isEmpty();
     }
 
     private static List<String> missingLinks(String application, String jarNames) throws Exception {
@@ -197,16 +194,7 @@ class LibraryVersionsIT {
     void eachPartNamesAllOfItsOlderLibraries() throws Exception {
         configureBackups(Map.of("endpoint", "http://127.0.0.1:1"));
         String said =
-                run(
-                        "older",
-                        "grpc",
-                        "thrift",
-                        "admin",
-                        "metrics",
-                        "sqlite",
-                        "s3",
-                        "grpc-client",
-                        "thrift-client");
+                run("older", "grpc", "thrift", "admin", "metrics", "sqlite", "s3", "grpc-client", "thrift-client");
 
         assertNames(said, "grpc", "gRPC", "Netty", "Guava", "zstd-jni");
         assertNames(said, "thrift", "Thrift", "zstd-jni");
@@ -236,8 +224,7 @@ class LibraryVersionsIT {
         String said = run("mixed-netty", "grpc", "grpc-client", "thrift-client");
 
         for (String part : List.of("grpc", "grpc-client")) {
-            assertThat(refusal(said, part))
-                    .contains("Netty " + table.get("Netty") + " or later", "4.1.69");
+            assertThat(refusal(said, part)).contains("Netty " + table.get("Netty") + " or later", "4.1.69");
         }
         assertThat(said).contains("thrift-client works");
     }
@@ -286,19 +273,14 @@ class LibraryVersionsIT {
     }
 
     private static String run(String application, String... parts) throws Exception {
-        String classPath =
-                Stream.concat(
-                                classPaths.get(application).stream(),
-                                Stream.of(Checkout.root().resolve("it-tests/target/test-classes")))
-                        .map(Path::toString)
-                        .collect(Collectors.joining(File.pathSeparator));
+        String classPath = Stream.concat(
+                        classPaths.get(application).stream(),
+                        Stream.of(Checkout.root().resolve("it-tests/target/test-classes")))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
         // The verifier loads classes that the code never reaches.
-        List<String> command =
-                OutsideProjects.java(
-                        "-XX:+BytecodeVerificationRemote",
-                        "-cp",
-                        classPath,
-                        HostApplication.class.getName());
+        List<String> command = OutsideProjects.java(
+                "-XX:+BytecodeVerificationRemote", "-cp", classPath, HostApplication.class.getName());
         command.addAll(List.of(parts));
         return OutsideProjects.run(folder, "", command);
     }

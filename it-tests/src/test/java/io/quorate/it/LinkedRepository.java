@@ -19,8 +19,8 @@ final class LinkedRepository {
     private LinkedRepository() {}
 
     /**
-     * A repository in the test's folder. It has the modules as they would be published, and links
-     * to the libraries that this build has.
+     * A repository in the test's folder. It has the modules as they would be published, and links to the libraries that
+     * this build has.
      */
     static Path in(Path directory) throws IOException {
         Path known = knownRepository();
@@ -38,10 +38,18 @@ final class LinkedRepository {
     /** The repository that this build uses. */
     static Path knownRepository() {
         try {
-            Path jar =
-                    Path.of(Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+            Path jar = Path.of(Test.class
+                    .getProtectionDomain()
+                    .getCodeSource()
+                    .getLocation()
+                    .toURI());
             // org/junit/jupiter/junit-jupiter-api/VERSION/JAR
-            return jar.getParent().getParent().getParent().getParent().getParent().getParent();
+            return jar.getParent()
+                    .getParent()
+                    .getParent()
+                    .getParent()
+                    .getParent()
+                    .getParent();
         } catch (URISyntaxException e) {
             throw new IllegalStateException(e);
         }
@@ -60,10 +68,8 @@ final class LinkedRepository {
 
     private static void publish(Path module, Path group) throws IOException {
         String pom = Files.readString(module.resolve("target/.flattened-pom.xml"));
-        Matcher name =
-                Pattern.compile(
-                                "(?s)<artifactId>([^<]+)</artifactId>\\s*<version>([^<]+)</version>")
-                        .matcher(pom);
+        Matcher name = Pattern.compile("(?s)<artifactId>([^<]+)</artifactId>\\s*<version>([^<]+)</version>")
+                .matcher(pom);
         assertThat(name.find()).as(module.toString()).isTrue();
         String artifact = name.group(1);
         String version = name.group(2);

@@ -21,7 +21,8 @@ class LocalClusterIT {
     private static final Pattern ENDPOINTS = Pattern.compile("\"endpoints\":\"([^\"]+)\"");
     private static final Pattern LEADER = Pattern.compile("\"leader\":(\\d+)");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @AfterEach
     void stopAll() {
@@ -35,20 +36,19 @@ class LocalClusterIT {
     /** {@link TutorialIT} does the same with Raft over gRPC. */
     @Test
     void nothingIsLostWhenTheLeaderIsKilled() throws IOException, InterruptedException {
-        Quorate.Result up =
-                Quorate.run(
-                        directory,
-                        "up",
-                        "--dir=cluster",
-                        "--nodes=3",
-                        "--engine=paxos",
-                        "--transport=thrift",
-                        "--client-port=0",
-                        "--peer-port=0",
-                        "--http-port=0",
-                        "--tls",
-                        "--wait=150",
-                        "--json");
+        Quorate.Result up = Quorate.run(
+                directory,
+                "up",
+                "--dir=cluster",
+                "--nodes=3",
+                "--engine=paxos",
+                "--transport=thrift",
+                "--client-port=0",
+                "--peer-port=0",
+                "--http-port=0",
+                "--tls",
+                "--wait=150",
+                "--json");
         assertThat(up.exit()).as(up.err()).isZero();
         assertThat(directory.resolve("cluster/log/node-1.log"))
                 .as("a node has a log, unlike the command that has started it")
@@ -58,13 +58,7 @@ class LocalClusterIT {
         run("kv", "put", "before", "1", "--endpoints", endpoints, "--timeout", "60");
         run("up", folder());
         Quorate.Result nonsense =
-                Quorate.runHere(
-                        "cluster",
-                        "add",
-                        "4",
-                        "--address=nowhere",
-                        "--timeout=60",
-                        "--endpoints=" + endpoints);
+                Quorate.runHere("cluster", "add", "4", "--address=nowhere", "--timeout=60", "--endpoints=" + endpoints);
         assertThat(nonsense.exit()).isEqualTo(1);
         assertThat(nonsense.err()).contains("the address of node 4").contains("'nowhere'");
 
@@ -72,20 +66,20 @@ class LocalClusterIT {
         // A read waits for the next leader. A write for the dead one would have no known outcome.
         run("kv", "get", "before", "--endpoints", endpoints, "--timeout", "60");
         run("kv", "put", "after", "2", "--endpoints", endpoints, "--timeout", "60");
-        Quorate.Result status =
-                run("cluster", "status", "--endpoints", endpoints, "--timeout", "20", "--json");
+        Quorate.Result status = run("cluster", "status", "--endpoints", endpoints, "--timeout", "20", "--json");
         assertThat(found(LEADER, status.lastLine())).isNotEqualTo(found(LEADER, up.lastLine()));
         assertThat(status.lastLine())
                 .as("the node that it could not reach")
                 .contains("\"unreachable\":[{\"node\":" + found(LEADER, up.lastLine()) + ",");
 
-        Quorate.Result again =
-                Quorate.run(directory, "up", "--dir=cluster", "--wait=150", "--json");
+        Quorate.Result again = Quorate.run(directory, "up", "--dir=cluster", "--wait=150", "--json");
         assertThat(again.exit()).as(again.err()).isZero();
         assertThat(again.lastLine()).contains("\"was running\"").contains("\"started\"");
-        assertThat(run("kv", "get", "before", "--endpoints", endpoints, "--timeout", "60").out())
+        assertThat(run("kv", "get", "before", "--endpoints", endpoints, "--timeout", "60")
+                        .out())
                 .contains("1");
-        assertThat(run("kv", "get", "after", "--endpoints", endpoints, "--timeout", "60").out())
+        assertThat(run("kv", "get", "after", "--endpoints", endpoints, "--timeout", "60")
+                        .out())
                 .contains("2");
         Quorate.Result down = run("down", folder(), "--wait=60", "--json");
         assertThat(down.lastLine()).contains("\"killed\":false").doesNotContain("\"killed\":true");

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LocaleIT {
 
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             set -eu
             mkdir -p 'ø x/bin'
             ln -s "$CHECKOUT/cli/target/quorate/lib" 'ø x/lib'
@@ -35,18 +34,18 @@ class LocaleIT {
             LC_ALL=C.UTF-8 kv get слон | od -An -tx1
             """;
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void nothingThatIsTypedIsChanged() throws IOException, InterruptedException {
         Path script = Files.writeString(directory.resolve("script"), SCRIPT);
         Path out = directory.resolve("out");
         Path err = directory.resolve("err");
-        ProcessBuilder builder =
-                new ProcessBuilder("bash", script.toString())
-                        .directory(directory.toFile())
-                        .redirectOutput(out.toFile())
-                        .redirectError(err.toFile());
+        ProcessBuilder builder = new ProcessBuilder("bash", script.toString())
+                .directory(directory.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile());
         builder.environment().put("LC_ALL", "C");
         builder.environment().put("CHECKOUT", Quorate.root().toString());
         Quorate.prepare(builder.environment());

@@ -53,34 +53,31 @@ final class LogReplay implements ProgramListener {
 
     /** The same program, which adds up its work. It provides no earlier versions. */
     private KvProgram measured(KvProgram program) {
-        InvocationHandler handler =
-                (proxy, method, arguments) -> {
-                    if (method.getName().equals("earlierVersions")) {
-                        return List.of();
-                    }
-                    if (method.getName().equals("run")) {
-                        called.add(program.name() + program.version());
-                    }
-                    try {
-                        return method.invoke(program, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    } finally {
-                        if (Set.of("run", "wake").contains(method.getName())) {
-                            steps += ((ProgramContext) arguments[0]).work().steps();
-                        }
-                    }
-                };
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("earlierVersions")) {
+                return List.of();
+            }
+            if (method.getName().equals("run")) {
+                called.add(program.name() + program.version());
+            }
+            try {
+                return method.invoke(program, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getCause();
+            } finally {
+                if (Set.of("run", "wake").contains(method.getName())) {
+                    steps += ((ProgramContext) arguments[0]).work().steps();
+                }
+            }
+        };
         Class<?> type = program instanceof BatchProgram ? BatchProgram.class : KvProgram.class;
-        return (KvProgram)
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
+        return (KvProgram) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
     }
 
     LogReplay() {
         MemoryKvStoreProvider stores = new MemoryKvStoreProvider();
         KvStoreContext context =
-                new KvStoreContext(
-                        Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(stores));
+                new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(stores));
         KvProgram[] programs = programs().stream().map(this::measured).toArray(KvProgram[]::new);
         store = new VersionedStore(stores.open(context), KeptWindow.DEFAULT, Programs.of(programs));
         store.programs().listen("resp", this);

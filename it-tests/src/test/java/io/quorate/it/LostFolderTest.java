@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LostFolderTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** Moves the folder at once, so that no scrub sees it with only some of its files. */
     private void takeAway(Path used) throws Exception {
@@ -38,15 +39,11 @@ class LostFolderTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
     void aSoleReplicaStopsAcknowledgingEvenWithoutTheScrub(String engine) throws Exception {
-        try (ReplicaGroup group =
-                new ReplicaGroup(
-                        folder,
-                        engine,
-                        "inmemory",
-                        builder ->
-                                builder.storage(
-                                        "wal",
-                                        Map.of("repair", "false", "segment_bytes", "8MiB")))) {
+        try (ReplicaGroup group = new ReplicaGroup(
+                folder,
+                engine,
+                "inmemory",
+                builder -> builder.storage("wal", Map.of("repair", "false", "segment_bytes", "8MiB")))) {
             group.startListing(1, group.members().subList(0, 1));
             join(group.at(1).submit("a"));
             await(() -> Files.exists(group.folder(1).resolve("0000000000000002.wal")));

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node starts with the config, the arguments and the environment of each manifest. Only folders
- * and ports are replaced.
+ * A node starts with the config, the arguments and the environment of each manifest. Only folders and ports are
+ * replaced.
  */
 @Timeout(300)
 @Tag("slow")
@@ -33,7 +33,8 @@ class ManifestIT {
     private static final Path DEPLOY = Quorate.root().resolve("deploy");
     private static final Pattern UNIT_START = Pattern.compile("(?m)^ExecStart=(.+)$");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final Map<String, Integer> ports = new TreeMap<>();
 
@@ -50,9 +51,8 @@ class ManifestIT {
 
     @Test
     void composeStartsItsNodes() throws Exception {
-        YamlNode compose =
-                YamlNode.documentsOf(Files.readString(DEPLOY.resolve("docker/compose.yaml")))
-                        .get(0);
+        YamlNode compose = YamlNode.documentsOf(Files.readString(DEPLOY.resolve("docker/compose.yaml")))
+                .get(0);
         writeConfig(compose.text("configs", "quorate", "content"));
         Files.createDirectory(Path.of(here("/var/lib/quorate-founded")));
         List<String> command = new ArrayList<>();
@@ -77,24 +77,22 @@ class ManifestIT {
 
     /** Replaces what is fixed in a container, and must not be taken from this machine. */
     private String here(String text) {
-        String replaced =
-                text.replace("/opt/quorate/bin/quorate", Quorate.root() + "/quorate")
-                        .replace("/etc/quorate", directory + "/etc")
-                        .replace("/var/lib/quorate", directory + "/data");
+        String replaced = text.replace("/opt/quorate/bin/quorate", Quorate.root() + "/quorate")
+                .replace("/etc/quorate", directory + "/etc")
+                .replace("/var/lib/quorate", directory + "/data");
         for (Map.Entry<String, Integer> port : ports.entrySet()) {
             replaced = replaced.replace(":" + port.getKey(), ":" + port.getValue());
         }
         return replaced;
     }
 
-    private void assertStarts(List<String> command, Map<String, String> environment)
-            throws Exception {
+    private void assertStarts(List<String> command, Map<String, String> environment) throws Exception {
         Path log = directory.resolve("log");
-        ProcessBuilder builder =
-                new ProcessBuilder(command.stream().map(this::here).toList())
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile());
+        ProcessBuilder builder = new ProcessBuilder(
+                        command.stream().map(this::here).toList())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
         Quorate.prepare(builder.environment());
         builder.environment().putAll(environment);
         Process node = builder.start();
@@ -113,13 +111,8 @@ class ManifestIT {
     /** They work on the node's own machine, or in its container. A node alone has no leader. */
     private void assertOperatorsAreAdmitted() {
         String endpoint = "localhost:" + ports.get("50051");
-        assertThat(
-                        Quorate.runHere(
-                                        "cluster",
-                                        "members",
-                                        "--timeout=2",
-                                        "--endpoints=" + endpoint)
-                                .err())
+        assertThat(Quorate.runHere("cluster", "members", "--timeout=2", "--endpoints=" + endpoint)
+                        .err())
                 .isNotEmpty()
                 .doesNotContain("administration is closed");
     }

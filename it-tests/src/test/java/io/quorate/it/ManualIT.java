@@ -22,19 +22,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ManualIT {
 
-    private static final List<String> ON_ONE_CLUSTER =
-            List.of(
-                    "docs/server/COMMAND_LINE.md",
-                    "docs/server/LANGUAGES.md",
-                    "docs/server/MONITORING.md",
-                    "docs/PERFORMANCE.md",
-                    "docs/server/OPERATIONS.md",
-                    "docs/server/RECOVERY.md");
+    private static final List<String> ON_ONE_CLUSTER = List.of(
+            "docs/server/COMMAND_LINE.md",
+            "docs/server/LANGUAGES.md",
+            "docs/server/MONITORING.md",
+            "docs/PERFORMANCE.md",
+            "docs/server/OPERATIONS.md",
+            "docs/server/RECOVERY.md");
 
     private static final List<String> ON_THEIR_OWN_CLUSTERS =
             List.of("docs/server/SECURITY.md", "docs/server/MIGRATION.md");
 
-    @TempDir static Path directory;
+    @TempDir
+    static Path directory;
 
     private static ManualShell manual;
 

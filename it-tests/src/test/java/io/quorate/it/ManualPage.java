@@ -54,27 +54,23 @@ record ManualPage(String name, String text, List<Block> blocks) {
     /** Every Markdown file. */
     static List<ManualPage> ofProject() throws IOException {
         List<ManualPage> pages = new ArrayList<>();
-        Files.walkFileTree(
-                Quorate.root(),
-                new SimpleFileVisitor<>() {
-                    @Override
-                    public FileVisitResult preVisitDirectory(
-                            Path folder, BasicFileAttributes facts) {
-                        // Files come and go there while tests run.
-                        return folder.endsWith("target") || folder.endsWith(".git")
-                                ? FileVisitResult.SKIP_SUBTREE
-                                : FileVisitResult.CONTINUE;
-                    }
+        Files.walkFileTree(Quorate.root(), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes facts) {
+                // Files come and go there while tests run.
+                return folder.endsWith("target") || folder.endsWith(".git")
+                        ? FileVisitResult.SKIP_SUBTREE
+                        : FileVisitResult.CONTINUE;
+            }
 
-                    @Override
-                    public FileVisitResult visitFile(Path file, BasicFileAttributes facts)
-                            throws IOException {
-                        if (file.toString().endsWith(".md")) {
-                            pages.add(read(Quorate.root().relativize(file).toString()));
-                        }
-                        return FileVisitResult.CONTINUE;
-                    }
-                });
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes facts) throws IOException {
+                if (file.toString().endsWith(".md")) {
+                    pages.add(read(Quorate.root().relativize(file).toString()));
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
         pages.sort(Comparator.comparing(ManualPage::name));
         return pages;
     }

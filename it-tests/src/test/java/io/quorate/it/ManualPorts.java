@@ -24,27 +24,22 @@ record ManualPorts(int first, ServerSocket claim) {
     private static final int END = 32_768;
 
     /**
-     * Where the ports of the manual begin: for clients, between nodes, for pages, for Thrift, in
-     * examples, for Redis, for etcd.
+     * Where the ports of the manual begin: for clients, between nodes, for pages, for Thrift, in examples, for Redis,
+     * for etcd.
      */
-    private static final List<Integer> KINDS =
-            List.of(50_051, 7_379, 9_400, 9_090, 7_001, 6_379, 2_379);
+    private static final List<Integer> KINDS = List.of(50_051, 7_379, 9_400, 9_090, 7_001, 6_379, 2_379);
 
-    /**
-     * So many are mapped of each kind: one cluster takes the first ones, another the 11th to 15th.
-     */
+    /** So many are mapped of each kind: one cluster takes the first ones, another the 11th to 15th. */
     private static final int EACH = 20;
 
     private static final Pattern NUMBER = Pattern.compile("\\b\\d{4,5}\\b");
 
     /**
-     * Makes clusters on these ports, as the command does with others, and is patient. It stops a
-     * node in the foreground once that serves. The commands of a {@link SharedJvm} follow each
-     * other faster than anyone types, so after a change it waits up to a minute for a healthy
-     * cluster.
+     * Makes clusters on these ports, as the command does with others, and is patient. It stops a node in the foreground
+     * once that serves. The commands of a {@link SharedJvm} follow each other faster than anyone types, so after a
+     * change it waits up to a minute for a healthy cluster.
      */
-    private static final String COMMAND =
-            """
+    private static final String COMMAND = """
             #!/usr/bin/env bash
             folder=${QUORATE_DIR:-quorate-cluster} last=
             for word; do [ "$last" != --dir ] || folder=$word; last=$word; done
@@ -101,9 +96,7 @@ record ManualPorts(int first, ServerSocket claim) {
         int count = KINDS.size() * EACH;
         for (int first = LOWEST; first + count < END; first += count + 1) {
             try {
-                return new ManualPorts(
-                        first,
-                        new ServerSocket(first + count, 1, InetAddress.getLoopbackAddress()));
+                return new ManualPorts(first, new ServerSocket(first + count, 1, InetAddress.getLoopbackAddress()));
             } catch (BindException e) {
                 // Another run has them.
             }

@@ -16,11 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs commands of the manual, with the options that {@link ManualPorts} adds. One shell runs the
- * blocks of a page in order, and each has to succeed. If a {@code text} block follows, it has to be
- * all that they print, apart from {@link #VARIES what differs each time}; a line {@code …} stands
- * for any others. The short commands run in a {@link SharedJvm}, except those of the README and of
- * slow blocks.
+ * Runs commands of the manual, with the options that {@link ManualPorts} adds. One shell runs the blocks of a page in
+ * order, and each has to succeed. If a {@code text} block follows, it has to be all that they print, apart from
+ * {@link #VARIES what differs each time}; a line {@code …} stands for any others. The short commands run in a
+ * {@link SharedJvm}, except those of the README and of slow blocks.
  */
 final class ManualShell {
 
@@ -30,11 +29,10 @@ final class ManualShell {
     private static final String MARK = "---- block ";
 
     /**
-     * Stands in for {@code redis-cli --raw -p PORT COMMAND...}, which a build machine may lack. It
-     * sends the command to the node, and prints a reply that is not an array.
+     * Stands in for {@code redis-cli --raw -p PORT COMMAND...}, which a build machine may lack. It sends the command to
+     * the node, and prints a reply that is not an array.
      */
-    private static final String REDIS_CLI =
-            """
+    private static final String REDIS_CLI = """
             #!/usr/bin/env bash
             set -eu
             [ "$1 $2" = "--raw -p" ]
@@ -53,19 +51,16 @@ final class ManualShell {
             """;
 
     /** Ports, times, sizes, lags, versions, processes, and which node leads. */
-    private static final List<Pattern> VARIES =
-            List.of(
-                    Pattern.compile("(?<=localhost:)\\d+"),
-                    Pattern.compile(
-                            "\\b\\d+(\\.\\d+)? (ms|s|[KMG]?i?B|bytes|positions|records)\\b"),
-                    Pattern.compile("(\\d+|-) (now|# ago|not yet)"),
-                    Pattern.compile("(?<=, token )\\d+"),
-                    Pattern.compile(
-                            "(?<=\\b([vV]ersion|position|positions|records|to|epochs) )\\d+"),
-                    Pattern.compile("\\b\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?"),
-                    Pattern.compile("(?<=\\bnode[ -])\\d|^\\d( \\d+)?(?= )"),
-                    Pattern.compile("^\\d+(?= (put|delete) )|(?<=\"version\":)\\d+"),
-                    Pattern.compile("leader|follower|, leads"));
+    private static final List<Pattern> VARIES = List.of(
+            Pattern.compile("(?<=localhost:)\\d+"),
+            Pattern.compile("\\b\\d+(\\.\\d+)? (ms|s|[KMG]?i?B|bytes|positions|records)\\b"),
+            Pattern.compile("(\\d+|-) (now|# ago|not yet)"),
+            Pattern.compile("(?<=, token )\\d+"),
+            Pattern.compile("(?<=\\b([vV]ersion|position|positions|records|to|epochs) )\\d+"),
+            Pattern.compile("\\b\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?"),
+            Pattern.compile("(?<=\\bnode[ -])\\d|^\\d( \\d+)?(?= )"),
+            Pattern.compile("^\\d+(?= (put|delete) )|(?<=\"version\":)\\d+"),
+            Pattern.compile("leader|follower|, leads"));
 
     private final Path directory;
     private final Duration patience;
@@ -77,8 +72,7 @@ final class ManualShell {
      * @param patience how long the commands of one page may take
      * @param environment further variables for them
      */
-    ManualShell(Path directory, Duration patience, Map<String, String> environment)
-            throws IOException {
+    ManualShell(Path directory, Duration patience, Map<String, String> environment) throws IOException {
         this.directory = directory;
         this.patience = patience;
         this.environment = environment;
@@ -131,8 +125,7 @@ final class ManualShell {
     private static boolean isShown(String said, List<String> output) {
         List<String> shown = neutral(output);
         List<String> printed = neutral(said.lines().toList());
-        return shown.isEmpty()
-                || (shown.remove("…") ? printed.containsAll(shown) : printed.equals(shown));
+        return shown.isEmpty() || (shown.remove("…") ? printed.containsAll(shown) : printed.equals(shown));
     }
 
     private static List<String> neutral(List<String> lines) {
@@ -156,16 +149,12 @@ final class ManualShell {
         Files.writeString(
                 script,
                 "set -euo pipefail\n"
-                        + ports.ofThisRun(commands)
-                                .replace("python3 ", "python3 " + Quorate.root() + "/"));
-        ProcessBuilder builder =
-                new ProcessBuilder("bash", script.toString())
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile());
-        builder.environment()
-                .keySet()
-                .removeIf(variable -> variable.matches("QUORATE_(?!JAVA_OPTS).*"));
+                        + ports.ofThisRun(commands).replace("python3 ", "python3 " + Quorate.root() + "/"));
+        ProcessBuilder builder = new ProcessBuilder("bash", script.toString())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        builder.environment().keySet().removeIf(variable -> variable.matches("QUORATE_(?!JAVA_OPTS).*"));
         builder.environment().putAll(environment);
         builder.environment().merge("PATH", directory.toString(), (all, own) -> own + ":" + all);
         Quorate.prepare(builder.environment());

@@ -17,36 +17,34 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the {@code sh slow} blocks of all pages, each in a copy of the project with its own home and
- * Maven repository. {@code -Dquorate.pages=REGEX} selects pages.
+ * Runs the {@code sh slow} blocks of all pages, each in a copy of the project with its own home and Maven repository.
+ * {@code -Dquorate.pages=REGEX} selects pages.
  */
 @Timeout(7_200)
 @Tag("soak")
 class ManualSoakIT {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private ManualShell manual;
 
     @BeforeEach
     void copyProject() throws IOException, InterruptedException {
         Path home = Files.createDirectory(directory.resolve("home"));
-        manual =
-                new ManualShell(
-                        Files.createDirectory(directory.resolve("clone")),
-                        Duration.ofMinutes(100),
-                        Map.of(
-                                "HOME",
-                                home.toString(),
-                                "PROJECT",
-                                Quorate.root().toString(),
-                                "MAVEN_OPTS",
-                                "-Dmaven.repo.local=" + LinkedRepository.in(home)));
+        manual = new ManualShell(
+                Files.createDirectory(directory.resolve("clone")),
+                Duration.ofMinutes(100),
+                Map.of(
+                        "HOME",
+                        home.toString(),
+                        "PROJECT",
+                        Quorate.root().toString(),
+                        "MAVEN_OPTS",
+                        "-Dmaven.repo.local=" + LinkedRepository.in(home)));
         // The command stays the one on this run's ports. This test is a part of ./verify, which
         // must not start again.
-        manual.shell(
-                "copy",
-                """
+        manual.shell("copy", """
                 git -C "$PROJECT" ls-files | grep -vx quorate | tar -cf - -C "$PROJECT" -T - | tar -xf -
                 echo '#!/bin/sh' > verify
                 """);
@@ -67,9 +65,8 @@ class ManualSoakIT {
         return ManualPage.ofProject().stream()
                 .filter(page -> !page.ofKind(ManualPage.SLOW).isEmpty())
                 // Tests call no cloud.
-                .filter(page ->
-                        page.ofKind(ManualPage.SLOW).stream()
-                                .noneMatch(block -> block.code().contains("s3://")))
+                .filter(page -> page.ofKind(ManualPage.SLOW).stream()
+                        .noneMatch(block -> block.code().contains("s3://")))
                 .map(ManualPage::name)
                 .filter(name -> name.matches(System.getProperty("quorate.pages", ".*")));
     }

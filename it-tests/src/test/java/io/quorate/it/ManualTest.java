@@ -40,44 +40,25 @@ import picocli.CommandLine;
 class ManualTest {
 
     private static final Set<String> KINDS =
-            Set.of(
-                    ManualPage.COMMANDS,
-                    ManualPage.SLOW,
-                    "java",
-                    "kotlin",
-                    "sql",
-                    "xml",
-                    "yaml",
-                    "toml",
-                    "mermaid",
-                    "");
+            Set.of(ManualPage.COMMANDS, ManualPage.SLOW, "java", "kotlin", "sql", "xml", "yaml", "toml", "mermaid", "");
 
     private static final Pattern SPAN = Pattern.compile("`([^`\\n]+)`");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z_-]+");
     private static final Pattern VARIABLE = Pattern.compile("\\bQUORATE_[A-Z_]*[A-Z]\\b");
     private static final Pattern SETTING =
-            Pattern.compile(
-                    "(?:cluster|consensus|deployment|http|kv|log|server|storage|transport"
-                            // kubeadm has a field etcd.external.
-                            + "|etcd(?!\\.external))"
-                            + "\\.[a-z_]+(?:\\.[a-z_]+)*");
+            Pattern.compile("(?:cluster|consensus|deployment|http|kv|log|server|storage|transport"
+                    // kubeadm has a field etcd.external.
+                    + "|etcd(?!\\.external))"
+                    + "\\.[a-z_]+(?:\\.[a-z_]+)*");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]*)(?:#([^)\\s]+))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
 
     /** Options of other programs that the pages name. */
     private static final Set<String> OF_OTHERS =
-            Set.of(
-                    "--init",
-                    "--cacert",
-                    "--gen",
-                    "--user",
-                    "--etcd-servers",
-                    "--no-hooks",
-                    "--enable-native-access");
+            Set.of("--init", "--cacert", "--gen", "--user", "--etcd-servers", "--no-hooks", "--enable-native-access");
 
     /** Pages with names that look like settings: packages, and keys of other programs. */
-    private static final Set<String> NAMES_OF_OTHERS =
-            Set.of("ARCHITECTURE.md", "docs/reference/CONFIG_DIALECTS.md");
+    private static final Set<String> NAMES_OF_OTHERS = Set.of("ARCHITECTURE.md", "docs/reference/CONFIG_DIALECTS.md");
 
     private static List<ManualPage> pages;
     private static List<ManualPage> pagesOfProject;
@@ -87,7 +68,8 @@ class ManualTest {
 
     private static CommandLine commands;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @BeforeAll
     static void readPages(@TempDir Path folder) throws IOException {
@@ -113,7 +95,8 @@ class ManualTest {
         for (ManualPage page : pagesOfProject) {
             for (ManualPage.Block block : page.ofKind(ManualPage.SLOW)) {
                 for (String line : block.code().lines().toList()) {
-                    List<String> words = List.of(line.replaceAll(" +[#>] .*", "").split(" +", -1));
+                    List<String> words =
+                            List.of(line.replaceAll(" +[#>] .*", "").split(" +", -1));
                     String program = words.get(0);
                     if (program.endsWith("quorate")) {
                         assertThat(CommandParser.mistake(commands, words.subList(1, words.size())))
@@ -122,9 +105,7 @@ class ManualTest {
                     } else if (program.startsWith("./")) {
                         assertThat(Quorate.root().resolve(program)).isExecutable();
                     } else {
-                        assertThat(program)
-                                .as("%s: %s", block, line)
-                                .isIn("mvn", "cd", "export", "printf");
+                        assertThat(program).as("%s: %s", block, line).isIn("mvn", "cd", "export", "printf");
                     }
                 }
             }
@@ -133,20 +114,20 @@ class ManualTest {
 
     @Test
     void theReadmeDependsOnThisVersion() throws IOException {
-        String version =
-                Pattern.compile("<revision>(.+)</revision>")
-                        .matcher(Files.readString(Quorate.root().resolve("pom.xml")))
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1);
+        String version = Pattern.compile("<revision>(.+)</revision>")
+                .matcher(Files.readString(Quorate.root().resolve("pom.xml")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
         assertThat(ManualPage.read("README.md").ofKind("xml").get(0).code())
                 .contains("<version>" + version + "</version>");
     }
 
     @Test
     void theParserFindsMistakes() {
-        assertThat(CommandParser.mistake(commands, List.of("sim", "--seeds", "many"))).isPresent();
+        assertThat(CommandParser.mistake(commands, List.of("sim", "--seeds", "many")))
+                .isPresent();
         assertThat(CommandParser.mistake(commands, List.of("bench", "sever"))).isPresent();
     }
 
@@ -158,7 +139,8 @@ class ManualTest {
                 if (span.group(1).matches("(\\./)?quorate [a-z].*")) {
                     assertUnderstood(page.name(), span.group(1));
                 }
-                for (MatchResult option : OPTION.matcher(span.group(1)).results().toList()) {
+                for (MatchResult option :
+                        OPTION.matcher(span.group(1)).results().toList()) {
                     if (!OF_OTHERS.contains(option.group())
                             && !span.group(1).matches("(redis-cli|kubectl|\\./verify) .*")) {
                         assertThat(options).as(page.name()).contains(option.group());
@@ -210,11 +192,9 @@ class ManualTest {
     @Test
     void everyVariableAndSettingExists() throws IOException {
         Set<String> settings = new ConfigReader().settings().keySet();
-        String variables =
-                manual
-                        + Files.readString(Quorate.root().resolve("quorate"))
-                        + Files.readString(
-                                Quorate.root().resolve("packaging/distribution/src/bin/quorate"));
+        String variables = manual
+                + Files.readString(Quorate.root().resolve("quorate"))
+                + Files.readString(Quorate.root().resolve("packaging/distribution/src/bin/quorate"));
         Set<String> known = new TreeSet<>();
         VARIABLE.matcher(variables).results().forEach(variable -> known.add(variable.group()));
         settings.forEach(setting -> known.add(ConfigReader.environmentName(setting)));
@@ -228,10 +208,7 @@ class ManualTest {
             for (MatchResult span : SPAN.matcher(page.prose()).results().toList()) {
                 String name = span.group(1).split(" ", 2)[0];
                 if (SETTING.matcher(name).matches()) {
-                    assertThat(
-                                    settings.stream()
-                                            .anyMatch(key ->
-                                                    key.equals(name) || key.startsWith(name + ".")))
+                    assertThat(settings.stream().anyMatch(key -> key.equals(name) || key.startsWith(name + ".")))
                             .as("%s: %s", page.name(), name)
                             .isTrue();
                 }
@@ -247,9 +224,7 @@ class ManualTest {
         for (ManualPage page : pages) {
             for (ManualPage.Block block : page.ofKind("toml")) {
                 Path file = directory.resolve("quorate.toml");
-                Files.writeString(
-                        file,
-                        whole.substring(0, members) + block.code() + whole.substring(members));
+                Files.writeString(file, whole.substring(0, members) + block.code() + whole.substring(members));
                 assertThat(new ConfigReader().read(file, Map.of(), List.of()).mistakes())
                         .as("" + block)
                         .isEmpty();
@@ -264,26 +239,17 @@ class ManualTest {
             for (ManualPage.Block block : page.ofKind("java")) {
                 // An error names the file, and so the page and the line.
                 String name = block.toString().replaceAll("\\W", "_");
-                files.add(
-                        Files.writeString(
-                                directory.resolve(name + ".java"), compilable(name, block.code())));
+                files.add(Files.writeString(directory.resolve(name + ".java"), compilable(name, block.code())));
             }
         }
 
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        List<String> options =
-                List.of("-proc:none", "-d", directory.toString(), "-classpath", modules());
+        List<String> options = List.of("-proc:none", "-d", directory.toString(), "-classpath", modules());
         StringWriter said = new StringWriter();
         try (StandardJavaFileManager sources = compiler.getStandardFileManager(null, null, UTF_8)) {
-            boolean compiled =
-                    compiler.getTask(
-                                    said,
-                                    sources,
-                                    null,
-                                    options,
-                                    null,
-                                    sources.getJavaFileObjectsFromPaths(files))
-                            .call();
+            boolean compiled = compiler.getTask(
+                            said, sources, null, options, null, sources.getJavaFileObjectsFromPaths(files))
+                    .call();
             assertThat(compiled).as("%s", said).isTrue();
         }
     }
@@ -300,30 +266,30 @@ class ManualTest {
                         StatusReply.class,
                         StatusReply.class,
                         StatusReply.class.getSuperclass())
-                .map(type -> type.getProtectionDomain().getCodeSource().getLocation().getPath())
+                .map(type ->
+                        type.getProtectionDomain().getCodeSource().getLocation().getPath())
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
     /** What a piece leaves out: its imports, a client, and where the nodes and files are. */
     private static String compilable(String name, String piece) {
         String type = (piece.contains("Input<M>") ? "interface " : "class ") + name + "<M>";
-        String imports =
-                Stream.of(
-                                "io.quorate.api",
-                                "io.quorate.kv",
-                                "io.quorate.kv.client",
-                                "io.quorate.kv.protocol",
-                                "io.quorate.runtime",
-                                "io.quorate.server.config",
-                                "io.quorate.server.node",
-                                "java.io",
-                                "java.nio.file",
-                                "java.time",
-                                "java.util",
-                                "java.util.concurrent",
-                                "java.util.function")
-                        .map(each -> "import " + each + ".*;\n")
-                        .reduce("", String::concat);
+        String imports = Stream.of(
+                        "io.quorate.api",
+                        "io.quorate.kv",
+                        "io.quorate.kv.client",
+                        "io.quorate.kv.protocol",
+                        "io.quorate.runtime",
+                        "io.quorate.server.config",
+                        "io.quorate.server.node",
+                        "java.io",
+                        "java.nio.file",
+                        "java.time",
+                        "java.util",
+                        "java.util.concurrent",
+                        "java.util.function")
+                .map(each -> "import " + each + ".*;\n")
+                .reduce("", String::concat);
         return imports
                 + type
                 + " {\n"
@@ -362,12 +328,11 @@ class ManualTest {
         Set<String> anchors = new TreeSet<>();
         for (MatchResult heading :
                 HEADING.matcher(contentOf(file.toFile(), UTF_8)).results().toList()) {
-            anchors.add(
-                    heading.group(1)
-                            .toLowerCase(Locale.ROOT)
-                            .replaceAll("\\[([^\\]]*)\\]\\([^)]*\\)", "$1")
-                            .replaceAll("[^\\p{L}\\p{N} _-]", "")
-                            .replace(' ', '-'));
+            anchors.add(heading.group(1)
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("\\[([^\\]]*)\\]\\([^)]*\\)", "$1")
+                    .replaceAll("[^\\p{L}\\p{N} _-]", "")
+                    .replace(' ', '-'));
         }
         return anchors;
     }

@@ -36,8 +36,7 @@ import java.util.stream.Collectors;
  */
 record MetricReference(String scrape) {
 
-    private static final Pattern METRIC =
-            Pattern.compile("(?m)^# HELP (quorate_\\w+) (.*)\\n# TYPE \\w+ (\\w+)$");
+    private static final Pattern METRIC = Pattern.compile("(?m)^# HELP (quorate_\\w+) (.*)\\n# TYPE \\w+ (\\w+)$");
     private static final Pattern EVENTS = Pattern.compile("Events of the kind (\\w+)\\.");
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
 
@@ -47,54 +46,43 @@ record MetricReference(String scrape) {
 
     /** Asks one of three members, with every client protocol, and a node with a namespace. */
     static MetricReference ofANode(Path directory) throws IOException, InterruptedException {
-        String ofMember =
-                scrape(
-                        directory.resolve("member"),
-                        3,
-                        config -> {
-                            // The series of a command appear with its first request.
-                            try (KvClient client = KvClient.create(config)) {
-                                client.ping(Bytes.EMPTY).join();
-                            }
-                        });
+        String ofMember = scrape(directory.resolve("member"), 3, config -> {
+            // The series of a command appear with its first request.
+            try (KvClient client = KvClient.create(config)) {
+                client.ping(Bytes.EMPTY).join();
+            }
+        });
         String ofHost = scrape(directory.resolve("host"), 1, MetricReference::useANamespace);
-        return new MetricReference(
-                ofMember
-                        + ofHost.lines()
-                                .filter(line -> line.contains("quorate_namespace_"))
-                                .collect(Collectors.joining("\n", "", "\n")));
+        return new MetricReference(ofMember
+                + ofHost.lines()
+                        .filter(line -> line.contains("quorate_namespace_"))
+                        .collect(Collectors.joining("\n", "", "\n")));
     }
 
     private static void useANamespace(KvClientConfig config) throws InterruptedException {
         try (KvAdmin admin = KvAdmin.create(config);
                 KvClient client = KvClient.create(config.inNamespace("shop"))) {
             admin.namespaces()
-                    .create(
-                            CreateNamespaceRequest.newBuilder()
-                                    .setNamespace(Namespace.newBuilder().setName("shop").setId(1))
-                                    .build());
+                    .create(CreateNamespaceRequest.newBuilder()
+                            .setNamespace(Namespace.newBuilder().setName("shop").setId(1))
+                            .build());
             Poll.until(
                     Duration.ofSeconds(90),
-                    () ->
-                            client.ping(Bytes.EMPTY)
-                                    .handle((reply, failure) -> failure == null)
-                                    .join(),
+                    () -> client.ping(Bytes.EMPTY)
+                            .handle((reply, failure) -> failure == null)
+                            .join(),
                     () -> "the namespace does not serve");
         }
     }
 
-    private static String scrape(Path directory, int nodes, Use use)
-            throws IOException, InterruptedException {
+    private static String scrape(Path directory, int nodes, Use use) throws IOException, InterruptedException {
         StringBuilder members = new StringBuilder();
         for (int id = 1; id <= nodes; id++) {
             members.append("[[cluster.members]]\nid = " + id + "\n");
             members.append("address = \"metric-reference-" + id + "\"\n");
         }
-        Path file =
-                Files.writeString(
-                        Files.createDirectories(directory).resolve("quorate.toml"), members);
-        List<String> sets =
-                new ArrayList<>(List.of("consensus.transport=inmemory", "server.admin=local"));
+        Path file = Files.writeString(Files.createDirectories(directory).resolve("quorate.toml"), members);
+        List<String> sets = new ArrayList<>(List.of("consensus.transport=inmemory", "server.admin=local"));
         for (String setting : new ConfigReader().settings().keySet()) {
             if (setting.matches("(server|http)\\.\\w*listen")) {
                 sets.add(setting + "=localhost:0");
@@ -117,11 +105,8 @@ record MetricReference(String scrape) {
                 .filter(metric -> !EVENTS.matcher(metric.group(2)).matches())
                 .map(this::row)
                 .sorted()
-                .collect(
-                        Collectors.joining(
-                                "",
-                                "| metric | type | labels | meaning |\n|---|---|---|---|\n",
-                                "\n" + events()));
+                .collect(Collectors.joining(
+                        "", "| metric | type | labels | meaning |\n|---|---|---|---|\n", "\n" + events()));
     }
 
     private String events() {
@@ -129,11 +114,8 @@ record MetricReference(String scrape) {
                 .results()
                 .map(kind -> kind.group(1))
                 .sorted()
-                .collect(
-                        Collectors.joining(
-                                "`, `",
-                                "`quorate_engine_events_KIND_total` counts the events of each kind: `",
-                                "`.\n\n"));
+                .collect(Collectors.joining(
+                        "`, `", "`quorate_engine_events_KIND_total` counts the events of each kind: `", "`.\n\n"));
     }
 
     private String row(MatchResult metric) {
@@ -143,7 +125,6 @@ record MetricReference(String scrape) {
                 .filter(line -> line.startsWith(name + "{") || line.startsWith(name + "_count{"))
                 .flatMap(line -> LABEL.matcher(line).results())
                 .forEach(label -> labels.add("`" + label.group(1) + "`"));
-        return "| `%s` | %s | %s | %s |\n"
-                .formatted(name, metric.group(3), String.join(", ", labels), metric.group(2));
+        return "| `%s` | %s | %s | %s |\n".formatted(name, metric.group(3), String.join(", ", labels), metric.group(2));
     }
 }

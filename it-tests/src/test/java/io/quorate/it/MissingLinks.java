@@ -58,10 +58,8 @@ final class MissingLinks {
                     pool.get(constants.getClassInfo(index));
                 }
             }
-            case ConstPool.CONST_Fieldref,
-                    ConstPool.CONST_Methodref,
-                    ConstPool.CONST_InterfaceMethodref ->
-                    resolveMember(constants, index);
+            case ConstPool.CONST_Fieldref, ConstPool.CONST_Methodref, ConstPool.CONST_InterfaceMethodref ->
+                resolveMember(constants, index);
             default -> {}
         }
     }

@@ -29,8 +29,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * The processes of {@code quorate up}, each from the checkout of some release. It writes numbered
- * keys in all protocols, and knows which were acknowledged.
+ * The processes of {@code quorate up}, each from the checkout of some release. It writes numbered keys in all
+ * protocols, and knows which were acknowledged.
  */
 final class MixedCluster implements AutoCloseable {
 
@@ -69,17 +69,14 @@ final class MixedCluster implements AutoCloseable {
         return succeeded(run(checkout, arguments));
     }
 
-    Quorate.Result run(Path checkout, String... arguments)
-            throws IOException, InterruptedException {
-        return Quorate.run(
-                checkout, directory, Map.of("QUORATE_DIR", folder().toString()), arguments);
+    Quorate.Result run(Path checkout, String... arguments) throws IOException, InterruptedException {
+        return Quorate.run(checkout, directory, Map.of("QUORATE_DIR", folder().toString()), arguments);
     }
 
     /** Repeats a command of this build, which starts no node, until it succeeds. */
     String eventually(String... arguments) {
-        return Quorate.eventually(
-                Stream.concat(Stream.of(arguments), Stream.of("--dir=" + folder()))
-                        .toArray(String[]::new));
+        return Quorate.eventually(Stream.concat(Stream.of(arguments), Stream.of("--dir=" + folder()))
+                .toArray(String[]::new));
     }
 
     private static String succeeded(Quorate.Result result) {
@@ -94,30 +91,23 @@ final class MixedCluster implements AutoCloseable {
 
     /** As {@link #up(Path)}, with these variables for the nodes that it starts. */
     void up(Path checkout, Map<String, String> variables) throws IOException, InterruptedException {
-        succeeded(
-                Quorate.run(
-                        checkout, directory, variables, "up", "--wait=150", "--dir=" + folder()));
+        succeeded(Quorate.run(checkout, directory, variables, "up", "--wait=150", "--dir=" + folder()));
     }
 
     void down(String... options) {
-        succeeded(
-                Quorate.runHere(
-                        Stream.concat(
-                                        Stream.of("down", "--wait=60", "--dir=" + folder()),
-                                        Stream.of(options))
-                                .toArray(String[]::new)));
+        succeeded(Quorate.runHere(Stream.concat(Stream.of("down", "--wait=60", "--dir=" + folder()), Stream.of(options))
+                .toArray(String[]::new)));
     }
 
     /** Starts a node without waiting for it. The caller ends the process. */
     Process serve(Path checkout, int node, String... options) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                                checkout + "/quorate",
-                                "serve",
-                                "--config=" + folder().resolve("quorate.toml"),
-                                "--node=" + node)
-                        .redirectErrorStream(true)
-                        .redirectOutput(directory.resolve("serve.log").toFile());
+        ProcessBuilder builder = new ProcessBuilder(
+                        checkout + "/quorate",
+                        "serve",
+                        "--config=" + folder().resolve("quorate.toml"),
+                        "--node=" + node)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("serve.log").toFile());
         builder.command().addAll(List.of(options));
         Quorate.prepare(builder.environment());
         return builder.start();
@@ -125,14 +115,12 @@ final class MixedCluster implements AutoCloseable {
 
     /** Waits until the process of {@link #serve} has printed a text. */
     void awaitOutput(Process process, String text) {
-        await(
-                text,
-                () -> {
-                    boolean isAlive = process.isAlive();
-                    String output = read(directory.resolve("serve.log"));
-                    assertThat(isAlive || output.contains(text)).as(output).isTrue();
-                    return output.contains(text);
-                });
+        await(text, () -> {
+            boolean isAlive = process.isAlive();
+            String output = read(directory.resolve("serve.log"));
+            assertThat(isAlive || output.contains(text)).as(output).isTrue();
+            return output.contains(text);
+        });
     }
 
     void wipe(int node) throws IOException {
@@ -159,9 +147,7 @@ final class MixedCluster implements AutoCloseable {
     /** Makes a node the leader of all namespaces. */
     void elect(int node) {
         written.keySet()
-                .forEach(namespace ->
-                        eventually(
-                                "cluster", "transfer-leader", "" + node, "--namespace", namespace));
+                .forEach(namespace -> eventually("cluster", "transfer-leader", "" + node, "--namespace", namespace));
     }
 
     /** Writes at one node, which must forward unless it leads. */
@@ -171,22 +157,20 @@ final class MixedCluster implements AutoCloseable {
             String key = "key" + written.get(namespace);
             await(
                     "a write at node " + node,
-                    () ->
-                            succeeds(() -> {
-                                try (KvClient client = client(node, namespace)) {
-                                    client.now().put("default", Bytes.utf8(key), Bytes.utf8(key));
-                                }
-                            }));
+                    () -> succeeds(() -> {
+                        try (KvClient client = client(node, namespace)) {
+                            client.now().put("default", Bytes.utf8(key), Bytes.utf8(key));
+                        }
+                    }));
         }
         String key = "key" + written.get("default");
         await(
                 "a Redis write at node " + node,
-                () ->
-                        succeeds(() -> {
-                            try (Jedis redis = redis(node)) {
-                                redis.sadd("keys", key);
-                            }
-                        }));
+                () -> succeeds(() -> {
+                    try (Jedis redis = redis(node)) {
+                        redis.sadd("keys", key);
+                    }
+                }));
         EtcdClient etcd = new EtcdClient(address(node, "etcd_address"), Optional.empty());
         try {
             await("an etcd write at node " + node, () -> succeeds(() -> etcd.put(key, key)));
@@ -200,30 +184,26 @@ final class MixedCluster implements AutoCloseable {
         Set<String> members = new TreeSet<>();
         await(
                 "a Redis write to " + namespace + " at node " + node,
-                () ->
-                        succeeds(() -> {
-                            try (Jedis redis = redis(node)) {
-                                redis.auth(namespace + ".default", "any");
-                                redis.sadd("members", member);
-                                members.addAll(redis.smembers("members"));
-                            }
-                        }));
+                () -> succeeds(() -> {
+                    try (Jedis redis = redis(node)) {
+                        redis.auth(namespace + ".default", "any");
+                        redis.sadd("members", member);
+                        members.addAll(redis.smembers("members"));
+                    }
+                }));
         return members;
     }
 
     /**
-     * A call may be refused during an election, or before the members have reported to each other.
-     * A write that was forwarded to a leader that has just been killed has an unknown outcome; each
-     * write here sets a fixed value, so it may be repeated.
+     * A call may be refused during an election, or before the members have reported to each other. A write that was
+     * forwarded to a leader that has just been killed has an unknown outcome; each write here sets a fixed value, so it
+     * may be repeated.
      */
     private static boolean succeeds(Runnable call) {
         try {
             call.run();
             return true;
-        } catch (KvClientException
-                | OutcomeUnknownException
-                | JedisException
-                | StatusRuntimeException e) {
+        } catch (KvClientException | OutcomeUnknownException | JedisException | StatusRuntimeException e) {
             return false;
         }
     }
@@ -231,8 +211,7 @@ final class MixedCluster implements AutoCloseable {
     private KvClient client(int node, String namespace) {
         String address = address(node, "client_address");
         return KvClient.create(
-                new KvClientConfig(List.of(address), Duration.ofSeconds(30), false)
-                        .inNamespace(namespace));
+                new KvClientConfig(List.of(address), Duration.ofSeconds(30), false).inNamespace(namespace));
     }
 
     private Jedis redis(int node) {
@@ -246,20 +225,14 @@ final class MixedCluster implements AutoCloseable {
             eventually("cluster", "digest", "--namespace", namespace);
             await(
                     "a read at node " + node,
-                    () ->
-                            succeeds(() -> {
-                                try (KvClient client = client(node, namespace)) {
-                                    for (String key : keys(count)) {
-                                        assertThat(
-                                                        client.now()
-                                                                .get(
-                                                                        "default",
-                                                                        Bytes.utf8(key),
-                                                                        ReadMode.LINEARIZABLE))
-                                                .contains(Bytes.utf8(key));
-                                    }
-                                }
-                            }));
+                    () -> succeeds(() -> {
+                        try (KvClient client = client(node, namespace)) {
+                            for (String key : keys(count)) {
+                                assertThat(client.now().get("default", Bytes.utf8(key), ReadMode.LINEARIZABLE))
+                                        .contains(Bytes.utf8(key));
+                            }
+                        }
+                    }));
         });
         List<String> keys = keys(written.get("default"));
         try (Jedis redis = redis(node)) {
@@ -276,7 +249,9 @@ final class MixedCluster implements AutoCloseable {
     }
 
     private static List<String> keys(int count) {
-        return IntStream.rangeClosed(1, count).mapToObj(number -> "key" + number).toList();
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> "key" + number)
+                .toList();
     }
 
     private static String read(Path file) {

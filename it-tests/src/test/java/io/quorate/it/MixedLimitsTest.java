@@ -45,30 +45,27 @@ class MixedLimitsTest {
     private static final int GROUP = 1;
     private static final Duration PATIENCE = NodeCluster.PATIENCE;
 
-    /**
-     * More than a payload, a queue and a segment of the other nodes, and than a default payload.
-     */
+    /** More than a payload, a queue and a segment of the other nodes, and than a default payload. */
     private static final String LARGE = "x".repeat(9 * MIB);
 
-    private static final Map<String, Map<String, String>> SMALLEST_SETTINGS =
+    private static final Map<String, Map<String, String>> SMALLEST_SETTINGS = Map.of(
+            "raft",
             Map.of(
-                    "raft",
-                    Map.of(
-                            "batch_bytes_max", "1",
-                            "inflight_messages_max", "1",
-                            "inflight_bytes_max", "1",
-                            "uncommitted_bytes_max", "1",
-                            "log_cache_bytes", "0",
-                            "apply_ahead_bytes_max", "1",
-                            "kept_entries", "0"),
-                    "paxos",
-                    Map.of(
-                            "batch_bytes_max", "1",
-                            "window", "1",
-                            "window_bytes_max", "1",
-                            "cache_bytes", "0",
-                            "apply_ahead_bytes_max", "1",
-                            "kept_slots", "0"));
+                    "batch_bytes_max", "1",
+                    "inflight_messages_max", "1",
+                    "inflight_bytes_max", "1",
+                    "uncommitted_bytes_max", "1",
+                    "log_cache_bytes", "0",
+                    "apply_ahead_bytes_max", "1",
+                    "kept_entries", "0"),
+            "paxos",
+            Map.of(
+                    "batch_bytes_max", "1",
+                    "window", "1",
+                    "window_bytes_max", "1",
+                    "cache_bytes", "0",
+                    "apply_ahead_bytes_max", "1",
+                    "kept_slots", "0"));
 
     /** Keeps the lengths of all commands. A number asks for a result of that length. */
     private static final class Lengths extends TypedStateMachine<String, String> {
@@ -105,7 +102,8 @@ class MixedLimitsTest {
 
     private record Running(Replica replica, Lengths state, Runnable stop) {}
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final Map<Integer, Running> running = new TreeMap<>();
     private List<Member> members = List.of();
@@ -120,8 +118,8 @@ class MixedLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"raft,grpc,false", "paxos,thrift,false", "raft,inmemory,true", "paxos,grpc,true"})
-    void smallNodesReplicateWhatALargeOneHasAdmitted(
-            String engineName, String transportName, boolean manyGroups) throws IOException {
+    void smallNodesReplicateWhatALargeOneHasAdmitted(String engineName, String transportName, boolean manyGroups)
+            throws IOException {
         startAll(engineName, transportName, manyGroups);
         lead(1);
         stop(3);
@@ -162,11 +160,7 @@ class MixedLimitsTest {
     }
 
     private ReplicaBuilder alone(int commandBytes) {
-        return Replica.builder(
-                        NodeId.of(1),
-                        Member.voters(UUID.randomUUID() + ":1"),
-                        folder,
-                        new Lengths())
+        return Replica.builder(NodeId.of(1), Member.voters(UUID.randomUUID() + ":1"), folder, new Lengths())
                 .engine("raft")
                 .transport("inmemory")
                 .storage("wal", Map.of("segment_bytes", "1MiB"))
@@ -174,17 +168,13 @@ class MixedLimitsTest {
                 .limits(new TransportLimits(64 * MIB, 1, 64 * MIB));
     }
 
-    private void startAll(String engineName, String transportName, boolean manyGroups)
-            throws IOException {
+    private void startAll(String engineName, String transportName, boolean manyGroups) throws IOException {
         engine = engineName;
         transport = transportName;
         hasManyGroups = manyGroups;
         String host = transport.equals("inmemory") ? UUID.randomUUID().toString() : "127.0.0.1";
-        members =
-                Member.voters(
-                        UnusedPorts.find(3).stream()
-                                .map(port -> host + ":" + port)
-                                .toArray(String[]::new));
+        members = Member.voters(
+                UnusedPorts.find(3).stream().map(port -> host + ":" + port).toArray(String[]::new));
         members.forEach(member -> start(member.id().value()));
         members.forEach(member -> lengthsAt(member.id().value()));
     }
@@ -193,15 +183,11 @@ class MixedLimitsTest {
         boolean isLarge = id == 1;
         int commandBytes = isLarge ? 16 * MIB : KIB;
         EngineLimits commands = new EngineLimits(commandBytes, 4, commandBytes, 4, PATIENCE);
-        TransportLimits messages =
-                new TransportLimits(4 * commandBytes, 1_024, isLarge ? 64 * MIB : 2 * MIB);
+        TransportLimits messages = new TransportLimits(4 * commandBytes, 1_024, isLarge ? 64 * MIB : 2 * MIB);
         SubmitLimits submits = SubmitLimits.DEFAULT.withTimeout(PATIENCE);
         Map<String, String> log = Map.of("segment_bytes", isLarge ? "1MiB" : "16KiB");
-        Map<String, String> settings =
-                new TreeMap<>(
-                        isLarge
-                                ? Map.of("batch_bytes_max", "64MiB")
-                                : SMALLEST_SETTINGS.getOrDefault(engine, Map.of()));
+        Map<String, String> settings = new TreeMap<>(
+                isLarge ? Map.of("batch_bytes_max", "64MiB") : SMALLEST_SETTINGS.getOrDefault(engine, Map.of()));
         // Long enough that a busy machine does not change the leader by itself.
         settings.putAll(
                 engine.equals("raft")
@@ -210,34 +196,29 @@ class MixedLimitsTest {
         Path own = folder.resolve("node-" + id);
         Lengths state = new Lengths();
         if (hasManyGroups) {
-            ReplicaNode node =
-                    ReplicaNode.builder(NodeId.of(id), members, own)
-                            .engine(engine)
-                            .engineSettings(engine, settings)
-                            .transport(transport, ReplicaGroup.quickCalls(transport))
-                            .storageSettings(log)
-                            .balanceLeaders(false)
-                            .limits(commands)
-                            .limits(messages)
-                            .limits(submits)
-                            .limits(NodeLimits.DEFAULT.withRequestBytes(4L * commandBytes))
-                            .start();
-            Replica replica =
-                    node.hasHosted(GROUP)
-                            ? node.open(GROUP, state)
-                            : node.add(GROUP, members, state);
+            ReplicaNode node = ReplicaNode.builder(NodeId.of(id), members, own)
+                    .engine(engine)
+                    .engineSettings(engine, settings)
+                    .transport(transport, ReplicaGroup.quickCalls(transport))
+                    .storageSettings(log)
+                    .balanceLeaders(false)
+                    .limits(commands)
+                    .limits(messages)
+                    .limits(submits)
+                    .limits(NodeLimits.DEFAULT.withRequestBytes(4L * commandBytes))
+                    .start();
+            Replica replica = node.hasHosted(GROUP) ? node.open(GROUP, state) : node.add(GROUP, members, state);
             running.put(id, new Running(replica, state, node::close));
             return;
         }
-        Replica replica =
-                Replica.builder(NodeId.of(id), members, own, state)
-                        .engine(engine, settings)
-                        .transport(transport, ReplicaGroup.quickCalls(transport))
-                        .storage("wal", log)
-                        .limits(commands)
-                        .limits(messages)
-                        .limits(submits)
-                        .start();
+        Replica replica = Replica.builder(NodeId.of(id), members, own, state)
+                .engine(engine, settings)
+                .transport(transport, ReplicaGroup.quickCalls(transport))
+                .storage("wal", log)
+                .limits(commands)
+                .limits(messages)
+                .limits(submits)
+                .start();
         running.put(id, new Running(replica, state, replica::close));
     }
 
@@ -250,15 +231,13 @@ class MixedLimitsTest {
     }
 
     private void lead(int id) {
-        await(
-                "node " + id + " to lead",
-                () -> {
-                    running.keySet().stream()
-                            .filter(other -> other != id && engine(other).status().leading())
-                            .map(other -> engine(other).transferLeadership(NodeId.of(id)))
-                            .forEach(transfer -> join(transfer.exceptionally(failure -> null)));
-                    return engine(id).status().leading();
-                });
+        await("node " + id + " to lead", () -> {
+            running.keySet().stream()
+                    .filter(other -> other != id && engine(other).status().leading())
+                    .map(other -> engine(other).transferLeadership(NodeId.of(id)))
+                    .forEach(transfer -> join(transfer.exceptionally(failure -> null)));
+            return engine(id).status().leading();
+        });
     }
 
     private String submit(int id, String command) {

@@ -21,32 +21,29 @@ class MixedTransportsTest {
 
     private final CertificateAuthority authority = new CertificateAuthority("test");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @CsvSource({"grpc,thrift,false", "thrift,grpc,false", "grpc,thrift,true", "thrift,grpc,true"})
     void callerNamesBothTransports(String own, String other, boolean hasTls) {
         try (TransportRig callers = new TransportRig(Providers.transports().named(own));
                 TransportRig called = new TransportRig(Providers.transports().named(other))) {
-            Transport one =
-                    callers.start(ONE, new TransportRig.Arrivals(), hasTls ? tls(ONE) : PATIENT);
-            Transport two =
-                    called.start(TWO, new TransportRig.Arrivals(), hasTls ? tls(TWO) : PATIENT);
+            Transport one = callers.start(ONE, new TransportRig.Arrivals(), hasTls ? tls(ONE) : PATIENT);
+            Transport two = called.start(TWO, new TransportRig.Arrivals(), hasTls ? tls(TWO) : PATIENT);
 
             TransportRig.point(one, TWO, two.address());
 
-            TransportRig.await("a failed attempt", () -> !TransportRig.problem(one, TWO).isEmpty());
+            TransportRig.await(
+                    "a failed attempt", () -> !TransportRig.problem(one, TWO).isEmpty());
             assertThat(TransportRig.problem(one, TWO))
-                    .contains(
-                            "%s: wrong transport: expected '%s', found '%s'"
-                                    .formatted(two.address(), own, other))
+                    .contains("%s: wrong transport: expected '%s', found '%s'".formatted(two.address(), own, other))
                     .endsWith("or correct the address");
         }
     }
 
     private Map<String, String> tls(NodeId node) {
-        CertificateAuthority.Issued issued =
-                authority.issue(directory, "node-" + node, "quorate://rig/node/" + node);
+        CertificateAuthority.Issued issued = authority.issue(directory, "node-" + node, "quorate://rig/node/" + node);
         return TransportRig.with(
                 PATIENT,
                 "tls_certificate",

@@ -20,23 +20,14 @@ class ModulePathIT {
             "(consensus|client-calls|transport|admin|kv-(client|protocol|storage|grpc)|grpc|netty|guava|failureaccess|gson|protobuf|zstd|slf4j|jspecify|micrometer|Hdr).*";
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "io.quorate.transport.grpc",
-                "io.quorate.admin",
-                "io.quorate.client",
-                "io.quorate.kv.grpc"
-            })
+    @ValueSource(strings = {"io.quorate.transport.grpc", "io.quorate.admin", "io.quorate.client", "io.quorate.kv.grpc"})
     void moduleAloneResolvesWhatGrpcNeeds(String module) throws IOException {
         try (Stream<Path> all = Files.list(Quorate.root().resolve("cli/target/quorate/lib"))) {
-            Path[] jars =
-                    all.filter(jar -> jar.getFileName().toString().matches(JARS))
-                            .toArray(Path[]::new);
+            Path[] jars = all.filter(jar -> jar.getFileName().toString().matches(JARS))
+                    .toArray(Path[]::new);
 
             Configuration resolved =
-                    Configuration.empty()
-                            .resolve(
-                                    ModuleFinder.ofSystem(), ModuleFinder.of(jars), Set.of(module));
+                    Configuration.empty().resolve(ModuleFinder.ofSystem(), ModuleFinder.of(jars), Set.of(module));
 
             assertThat(resolved.modules())
                     .map(ResolvedModule::name)

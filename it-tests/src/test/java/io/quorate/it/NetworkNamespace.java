@@ -13,20 +13,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A Linux network namespace without a route to the outside, in which the manual's hosts have
- * addresses that are not loopback's. Closing it kills its processes.
+ * A Linux network namespace without a route to the outside, in which the manual's hosts have addresses that are not
+ * loopback's. Closing it kills its processes.
  */
 final class NetworkNamespace implements AutoCloseable {
 
-    private static final String HOSTS =
-            """
+    private static final String HOSTS = """
             127.0.0.1 localhost
             192.0.2.1 host1 bank-1.bank
             192.0.2.2 host2
             192.0.2.3 host3
             """;
-    private static final String SET_UP =
-            "ip link set lo up; for i in 1 2 3; do ip addr add 192.0.2.$i/32 dev lo; done";
+    private static final String SET_UP = "ip link set lo up; for i in 1 2 3; do ip addr add 192.0.2.$i/32 dev lo; done";
 
     private final Path hosts;
     private final Process holder;
@@ -53,23 +51,16 @@ final class NetworkNamespace implements AutoCloseable {
     }
 
     /** Starts a JVM in the namespace. */
-    Process java(Path folder, Map<String, String> environment, String... arguments)
-            throws IOException {
+    Process java(Path folder, Map<String, String> environment, String... arguments) throws IOException {
         List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                "nsenter",
-                                "--preserve-credentials",
-                                "-U",
-                                "-n",
-                                "-t",
-                                "" + holder.pid()));
+                new ArrayList<>(List.of("nsenter", "--preserve-credentials", "-U", "-n", "-t", "" + holder.pid()));
         command.addAll(OutsideProjects.java("-Djdk.net.hosts.file=" + hosts));
         command.addAll(List.of(arguments));
         Path log = Files.createTempFile(folder, "out", ".txt");
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().putAll(environment);
-        Process process = builder.redirectOutput(log.toFile()).redirectErrorStream(true).start();
+        Process process =
+                builder.redirectOutput(log.toFile()).redirectErrorStream(true).start();
         logs.put(process, log);
         return process;
     }

@@ -25,10 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * {@link ReplicaNode}s in this process. Each replica has a {@link Journal} unless a test gives it
- * another state.
- */
+/** {@link ReplicaNode}s in this process. Each replica has a {@link Journal} unless a test gives it another state. */
 final class NodeCluster implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -65,11 +62,9 @@ final class NodeCluster implements AutoCloseable {
     static void lead(Replica replica, int leader) {
         Polling.await(
                 "node " + leader + " to lead",
-                () ->
-                        join(
-                                replica.admin()
-                                        .transferLeadership(NodeId.of(leader))
-                                        .handle((done, failure) -> failure == null)));
+                () -> join(replica.admin()
+                        .transferLeadership(NodeId.of(leader))
+                        .handle((done, failure) -> failure == null)));
     }
 
     Path folder(int id) {
@@ -95,13 +90,12 @@ final class NodeCluster implements AutoCloseable {
     }
 
     private ReplicaNode start(int id, List<Member> listed, Set<Integer> removedGroups) {
-        ReplicaNodeBuilder builder =
-                ReplicaNode.builder(NodeId.of(id), listed, folder(id))
-                        .engine("raft")
-                        .transport(transport, ReplicaGroup.quickCalls(transport))
-                        .storageSettings(ReplicaGroup.SMALL_SEGMENTS)
-                        .removeGroups(removedGroups)
-                        .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
+        ReplicaNodeBuilder builder = ReplicaNode.builder(NodeId.of(id), listed, folder(id))
+                .engine("raft")
+                .transport(transport, ReplicaGroup.quickCalls(transport))
+                .storageSettings(ReplicaGroup.SMALL_SEGMENTS)
+                .removeGroups(removedGroups)
+                .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
         nodes.put(id, options.apply(builder).start());
         return node(id);
     }
@@ -149,15 +143,12 @@ final class NodeCluster implements AutoCloseable {
     /** The running node that leads a group. */
     int leader(int group) {
         AtomicInteger leader = new AtomicInteger();
-        await(
-                "a leader of group " + group,
-                () -> {
-                    nodes.forEach((id, node) ->
-                            node.replica(group)
-                                    .filter(replica -> replica.engine().status().leading())
-                                    .ifPresent(replica -> leader.set(id)));
-                    return leader.get() > 0;
-                });
+        await("a leader of group " + group, () -> {
+            nodes.forEach((id, node) -> node.replica(group)
+                    .filter(replica -> replica.engine().status().leading())
+                    .ifPresent(replica -> leader.set(id)));
+            return leader.get() > 0;
+        });
         return leader.get();
     }
 
@@ -166,19 +157,14 @@ final class NodeCluster implements AutoCloseable {
         try {
             await(
                     "all groups to sleep",
-                    () ->
-                            nodes.values().stream()
-                                    .map(ReplicaNode::status)
-                                    .allMatch(status ->
-                                            status.asleep() == status.open()
-                                                    && status.leaderless() == 0));
+                    () -> nodes.values().stream()
+                            .map(ReplicaNode::status)
+                            .allMatch(status -> status.asleep() == status.open() && status.leaderless() == 0));
         } catch (AssertionError e) {
             throw new AssertionError(
                     nodes.values().stream()
                             .flatMap(node ->
-                                    node.groups().stream()
-                                            .limit(4)
-                                            .flatMap(group -> node.replica(group).stream()))
+                                    node.groups().stream().limit(4).flatMap(group -> node.replica(group).stream()))
                             .map(replica -> replica.engine().explain())
                             .collect(Collectors.joining("\n")),
                     e);

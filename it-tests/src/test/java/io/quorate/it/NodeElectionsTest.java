@@ -22,7 +22,8 @@ class NodeElectionsTest {
     private static final int GROUPS = 60;
     private static final int BLOCKING = 10;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final CompletableFuture<Void> gate = new CompletableFuture<>();
     private final AtomicInteger elected = new AtomicInteger();
@@ -31,8 +32,9 @@ class NodeElectionsTest {
     @Test
     void manyElectionsNeedFewThreadsAndBlockedCallbacksHoldUpNoOthers() throws IOException {
         try (NodeCluster cluster = new NodeCluster(folder, 1, "inmemory", builder -> builder)) {
-            List<Election> elections =
-                    IntStream.range(0, GROUPS).mapToObj(group -> elect(cluster, group)).toList();
+            List<Election> elections = IntStream.range(0, GROUPS)
+                    .mapToObj(group -> elect(cluster, group))
+                    .toList();
             await("all to be elected", () -> elected.get() == GROUPS);
             gate.complete(null);
             await("the extra threads to end", () -> threads().size() <= 5);

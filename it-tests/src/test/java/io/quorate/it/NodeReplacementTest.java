@@ -47,7 +47,8 @@ class NodeReplacementTest {
     private static final NodeId NEW = NodeId.of(4);
     private static final List<String> ENGINES = List.of("raft", "paxos");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private NodeCluster cluster;
 
@@ -58,18 +59,13 @@ class NodeReplacementTest {
 
     private void create(int nodes, String transport) throws IOException {
         NodeLimits usual = NodeLimits.DEFAULT;
-        NodeLimits limits =
-                new NodeLimits(
-                        usual.requestBytesMax(),
-                        usual.logBytesMax(),
-                        usual.applyThreads(),
-                        Duration.ofMillis(600));
+        NodeLimits limits = new NodeLimits(
+                usual.requestBytesMax(), usual.logBytesMax(), usual.applyThreads(), Duration.ofMillis(600));
         cluster = new NodeCluster(folder, nodes, transport, builder -> builder.limits(limits));
     }
 
     private ReplacementStatus replace(Set<Integer> groups, Consumer<ReplacementStatus> progress) {
-        return cluster.node(4)
-                .replace(LOST, groups, group -> cluster.newJournal(4, group), PATIENCE, progress);
+        return cluster.node(4).replace(LOST, groups, group -> cluster.newJournal(4, group), PATIENCE, progress);
     }
 
     private Membership members(int node, int group) {
@@ -107,8 +103,7 @@ class NodeReplacementTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"grpc", "thrift"})
-    void atTheOldAddressItKeepsTheRolesAcrossARestartAfterTheLostNodeHasLeft(String transport)
-            throws IOException {
+    void atTheOldAddressItKeepsTheRolesAcrossARestartAfterTheLostNodeHasLeft(String transport) throws IOException {
         create(3, transport);
         String address = cluster.members(3).get(0).address();
         List<Member> withLearner = new ArrayList<>(cluster.members(1, 2));
@@ -124,15 +119,11 @@ class NodeReplacementTest {
         List<Member> listed = new ArrayList<>(cluster.members(1, 2));
         listed.add(Member.voter(NEW, address));
         cluster.startListing(4, listed);
-        assertThatThrownBy(() ->
-                        replace(
-                                groups,
-                                status -> {
-                                    if (groups.stream()
-                                            .noneMatch(group -> members(1, group).contains(LOST))) {
-                                        throw new CancellationException();
-                                    }
-                                }))
+        assertThatThrownBy(() -> replace(groups, status -> {
+                    if (groups.stream().noneMatch(group -> members(1, group).contains(LOST))) {
+                        throw new CancellationException();
+                    }
+                }))
                 .isInstanceOf(CancellationException.class);
         cluster.stop(4);
         cluster.startListing(4, listed);
@@ -159,30 +150,28 @@ class NodeReplacementTest {
         cluster.add(5, "raft", 1, 2, 3);
         cluster.stop(3);
 
-        ReplacementStatus result =
-                cluster.node(4)
-                        .replace(
-                                LOST,
-                                Set.of(0, 1, 2, 3, 4, 5, 6),
-                                group -> {
-                                    if (group == 4) {
-                                        throw new IllegalStateException("no database");
-                                    }
-                                    return cluster.newJournal(4, group);
-                                },
-                                group -> Map.of("priority", group == 5 ? "high" : "0"),
-                                PATIENCE,
-                                status -> {});
+        ReplacementStatus result = cluster.node(4)
+                .replace(
+                        LOST,
+                        Set.of(0, 1, 2, 3, 4, 5, 6),
+                        group -> {
+                            if (group == 4) {
+                                throw new IllegalStateException("no database");
+                            }
+                            return cluster.newJournal(4, group);
+                        },
+                        group -> Map.of("priority", group == 5 ? "high" : "0"),
+                        PATIENCE,
+                        status -> {});
 
         assertThat(reasons(result))
-                .isEqualTo(
-                        Map.of(
-                                1, Reason.NO_QUORUM,
-                                2, Reason.NOT_A_MEMBER,
-                                3, Reason.REFUSED,
-                                4, Reason.REPLICA_FAILED,
-                                5, Reason.REFUSED,
-                                6, Reason.UNKNOWN_GROUP));
+                .isEqualTo(Map.of(
+                        1, Reason.NO_QUORUM,
+                        2, Reason.NOT_A_MEMBER,
+                        3, Reason.REFUSED,
+                        4, Reason.REPLICA_FAILED,
+                        5, Reason.REFUSED,
+                        6, Reason.UNKNOWN_GROUP));
         assertThat(result.failed().get(4).message()).contains("no database");
         assertThat(result.failed().get(5).message()).contains("priority");
         assertThat(members(1, 4).voters()).contains(LOST);
@@ -193,26 +182,22 @@ class NodeReplacementTest {
 
     /** Ends the replacement of node 3 in group 0 by an exception, at a step. */
     private void replaceUntil(Step last) {
-        assertThatThrownBy(() ->
-                        replace(
-                                Set.of(0),
-                                status -> {
-                                    if (status.running().containsValue(last)) {
-                                        throw new CancellationException();
-                                    }
-                                }))
+        assertThatThrownBy(() -> replace(Set.of(0), status -> {
+                    if (status.running().containsValue(last)) {
+                        throw new CancellationException();
+                    }
+                }))
                 .isInstanceOf(CancellationException.class);
     }
 
     private Map<Integer, Reason> failuresOfReplacing(int lost) {
-        return reasons(
-                cluster.node(4)
-                        .replace(
-                                NodeId.of(lost),
-                                Set.of(0),
-                                group -> cluster.newJournal(4, group),
-                                ChronoUnit.FOREVER.getDuration(),
-                                status -> {}));
+        return reasons(cluster.node(4)
+                .replace(
+                        NodeId.of(lost),
+                        Set.of(0),
+                        group -> cluster.newJournal(4, group),
+                        ChronoUnit.FOREVER.getDuration(),
+                        status -> {}));
     }
 
     @Test
@@ -246,44 +231,38 @@ class NodeReplacementTest {
         cluster.replica(4, 0).close();
         cluster.stop(3);
         CompletableFuture<Void> mayLoad =
-                new CompletableFuture<Void>()
-                        .completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        ReplicaGroup.Journal stuck =
-                new ReplicaGroup.Journal() {
-                    @Override
-                    protected void load(DataInputStream in) throws IOException {
-                        mayLoad.join();
-                        super.load(in);
-                    }
-                };
+                new CompletableFuture<Void>().completeOnTimeout(null, PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        ReplicaGroup.Journal stuck = new ReplicaGroup.Journal() {
+            @Override
+            protected void load(DataInputStream in) throws IOException {
+                mayLoad.join();
+                super.load(in);
+            }
+        };
         Duration timeout = Duration.ofSeconds(10);
         AtomicLong noneDoneNanos = new AtomicLong();
 
-        ReplacementStatus result =
-                cluster.node(4)
-                        .replace(
-                                LOST,
-                                Set.of(0, 1),
-                                group -> group == 0 ? stuck : cluster.newJournal(4, group),
-                                timeout,
-                                status -> {
-                                    if (status.done() == 0) {
-                                        noneDoneNanos.set(System.nanoTime());
-                                    }
-                                });
+        ReplacementStatus result = cluster.node(4)
+                .replace(
+                        LOST,
+                        Set.of(0, 1),
+                        group -> group == 0 ? stuck : cluster.newJournal(4, group),
+                        timeout,
+                        status -> {
+                            if (status.done() == 0) {
+                                noneDoneNanos.set(System.nanoTime());
+                            }
+                        });
         Duration waited = Duration.ofNanos(System.nanoTime() - noneDoneNanos.get());
-        ReplacementStatus repeated =
-                cluster.node(4)
-                        .replace(
-                                LOST,
-                                Set.of(0),
-                                group -> {
-                                    throw new IllegalStateException("the first opening goes on");
-                                },
-                                PATIENCE,
-                                status ->
-                                        mayLoad.completeOnTimeout(
-                                                null, 100, TimeUnit.MILLISECONDS));
+        ReplacementStatus repeated = cluster.node(4)
+                .replace(
+                        LOST,
+                        Set.of(0),
+                        group -> {
+                            throw new IllegalStateException("the first opening goes on");
+                        },
+                        PATIENCE,
+                        status -> mayLoad.completeOnTimeout(null, 100, TimeUnit.MILLISECONDS));
 
         assertThat(reasons(result)).isEqualTo(Map.of(0, Reason.TIMEOUT));
         assertThat(waited).isGreaterThanOrEqualTo(timeout);
@@ -303,16 +282,14 @@ class NodeReplacementTest {
         }
         CompletableFuture<Void> mayLoad = new CompletableFuture<>();
         AtomicInteger loads = new AtomicInteger();
-        IntFunction<ReplicaGroup.Journal> slow =
-                group ->
-                        new ReplicaGroup.Journal() {
-                            @Override
-                            protected void load(DataInputStream in) throws IOException {
-                                loads.incrementAndGet();
-                                mayLoad.join();
-                                super.load(in);
-                            }
-                        };
+        IntFunction<ReplicaGroup.Journal> slow = group -> new ReplicaGroup.Journal() {
+            @Override
+            protected void load(DataInputStream in) throws IOException {
+                loads.incrementAndGet();
+                mayLoad.join();
+                super.load(in);
+            }
+        };
         List<ReplacementStatus> shown = new ArrayList<>();
 
         try {
@@ -346,8 +323,7 @@ class NodeReplacementTest {
         cluster.stop(4);
         cluster.startListing(4, listed);
 
-        assertThat(reasons(replace(Set.of(0), status -> {})))
-                .isEqualTo(Map.of(0, Reason.NODE_ALIVE));
+        assertThat(reasons(replace(Set.of(0), status -> {}))).isEqualTo(Map.of(0, Reason.NODE_ALIVE));
 
         assertThat(members(4, 0).voters()).contains(LOST).doesNotContain(NEW);
     }
@@ -358,18 +334,11 @@ class NodeReplacementTest {
         cluster.add(0, "raft", 1, 2, 3);
         join(cluster.submit(3, 0, "before"));
 
-        assertThat(reasons(replace(Set.of(0), status -> {})))
-                .isEqualTo(Map.of(0, Reason.NODE_ALIVE));
+        assertThat(reasons(replace(Set.of(0), status -> {}))).isEqualTo(Map.of(0, Reason.NODE_ALIVE));
 
         assertThat(members(1, 0).members()).isEqualTo(cluster.members(1, 2, 3));
-        assertThatThrownBy(() ->
-                        cluster.node(3)
-                                .replace(
-                                        LOST,
-                                        Set.of(0),
-                                        group -> cluster.newJournal(3, group),
-                                        PATIENCE,
-                                        status -> {}))
+        assertThatThrownBy(() -> cluster.node(3)
+                        .replace(LOST, Set.of(0), group -> cluster.newJournal(3, group), PATIENCE, status -> {}))
                 .isInstanceOf(ConsensusException.class)
                 .hasMessageContaining("new ID");
     }

@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Replica 1 of a group, for the jars of any release. It submits each line of its input, and prints
- * the result. The arguments are a folder, the engine, the transport and the members' addresses.
+ * Replica 1 of a group, for the jars of any release. It submits each line of its input, and prints the result. The
+ * arguments are a folder, the engine, the transport and the members' addresses.
  */
 final class NotesProcess {
 
@@ -26,17 +26,14 @@ final class NotesProcess {
     private NotesProcess() {}
 
     public static void main(String[] arguments) {
-        RecordedApplication.Notes notes =
-                new RecordedApplication.Notes(System.getProperty(FAILING_NOTE));
+        RecordedApplication.Notes notes = new RecordedApplication.Notes(System.getProperty(FAILING_NOTE));
         try (Replica replica = start(1, notes, arguments)) {
             new BufferedReader(new InputStreamReader(System.in, UTF_8))
                     .lines()
-                    .forEach(note ->
-                            System.out.println(
-                                    replica.typed(notes)
-                                            .submit(note)
-                                            .toCompletableFuture()
-                                            .join()));
+                    .forEach(note -> System.out.println(replica.typed(notes)
+                            .submit(note)
+                            .toCompletableFuture()
+                            .join()));
         }
     }
 

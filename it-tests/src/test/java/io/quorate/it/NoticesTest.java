@@ -36,7 +36,6 @@ class NoticesTest {
     /** A name that ends with a hyphen stands for all that begin with it. */
     private static boolean isNamed(String library, List<String> named) {
         return named.stream()
-                .anyMatch(name ->
-                        name.equals(library) || (name.endsWith("-") && library.startsWith(name)));
+                .anyMatch(name -> name.equals(library) || (name.endsWith("-") && library.startsWith(name)));
     }
 }

@@ -53,8 +53,8 @@ class OldCodecTest {
     private static final int GROUP = 7;
 
     /**
-     * Counts its commands, none of which requires a version. Only version 2 decodes the field
-     * {@code memo}, and nested brackets without recursion.
+     * Counts its commands, none of which requires a version. Only version 2 decodes the field {@code memo}, and nested
+     * brackets without recursion.
      */
     private static final class Till extends TypedStateMachine<String, Long> {
         private final int version;
@@ -104,7 +104,8 @@ class OldCodecTest {
         }
     }
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final Map<Integer, Till> tills = new TreeMap<>();
     private ReplicaGroup group;
@@ -118,12 +119,8 @@ class OldCodecTest {
     }
 
     private void create(String engine, String transport, int version) throws IOException {
-        group =
-                new ReplicaGroup(
-                        folder,
-                        engine,
-                        transport,
-                        builder -> clientPort.isEmpty() ? builder : builder.clientPort(clientPort));
+        group = new ReplicaGroup(
+                folder, engine, transport, builder -> clientPort.isEmpty() ? builder : builder.clientPort(clientPort));
         List.of(1, 2, 3).forEach(id -> start(id, version));
         assertThat(join(submit(1, "cents=1"))).isEqualTo(1);
     }
@@ -141,17 +138,13 @@ class OldCodecTest {
     private void lead(int id) {
         join(group.replica(id).read(() -> 0));
         NodeCluster.lead(group.replica(id), id);
-        Polling.await("the leadership", () -> group.replica(id).engine().status().leading());
+        Polling.await(
+                "the leadership", () -> group.replica(id).engine().status().leading());
         // A replica that knows no leader refuses a proposal for that reason, without a check.
         for (int member : tills.keySet()) {
             Polling.await(
                     "the leader to be known",
-                    () ->
-                            group.replica(member)
-                                    .engine()
-                                    .status()
-                                    .leader()
-                                    .equals(Optional.of(NodeId.of(id))));
+                    () -> group.replica(member).engine().status().leader().equals(Optional.of(NodeId.of(id))));
         }
     }
 
@@ -172,14 +165,11 @@ class OldCodecTest {
                 assertThat(join(group.replica(id).read(() -> till.count))).isEqualTo(count));
     }
 
-    /**
-     * Submits commands at once, of which each tenth is refused, and the others keep their order.
-     */
+    /** Submits commands at once, of which each tenth is refused, and the others keep their order. */
     private static void assertOrder(Function<String, CompletionStage<Long>> submit, long before) {
-        List<CompletionStage<Long>> results =
-                IntStream.range(0, 200)
-                        .mapToObj(i -> submit.apply(i % 10 == 0 ? NEW_FIELD : "cents=1"))
-                        .toList();
+        List<CompletionStage<Long>> results = IntStream.range(0, 200)
+                .mapToObj(i -> submit.apply(i % 10 == 0 ? NEW_FIELD : "cents=1"))
+                .toList();
         long count = before;
         for (int i = 0; i < results.size(); i++) {
             if (i % 10 == 0) {
@@ -192,8 +182,7 @@ class OldCodecTest {
 
     @ParameterizedTest
     @CsvSource({"raft, 1, 2", "paxos, 0, 2", "raft, 0, 1", "paxos, 1, 1"})
-    void anUpgradedReplicaRefusesWhatTheOldOnesCannotDecode(String engine, int old, int leader)
-            throws IOException {
+    void anUpgradedReplicaRefusesWhatTheOldOnesCannotDecode(String engine, int old, int leader) throws IOException {
         create(engine, "inmemory", old);
         upgrade(1);
         lead(leader);
@@ -226,8 +215,7 @@ class OldCodecTest {
 
         // Without a majority, this replica cannot tell who is down.
         group.stop(2);
-        Polling.await(
-                "no links", () -> group.replica(1).links().stream().noneMatch(PeerLink::connected));
+        Polling.await("no links", () -> group.replica(1).links().stream().noneMatch(PeerLink::connected));
         CompletionStage<Long> waiting = submit(1, NEW_FIELD);
         start(3, 1);
         assertThat(refusalOf(waiting)).contains("node 3");
@@ -247,8 +235,7 @@ class OldCodecTest {
 
         assertThatThrownBy(() -> submit(2, deep)).isInstanceOf(StackOverflowError.class);
         List<CompletionStage<Long>> results = new ArrayList<>();
-        List.of(large, deep, large + NEW_FIELD, large)
-                .forEach(text -> results.add(submit(1, text)));
+        List.of(large, deep, large + NEW_FIELD, large).forEach(text -> results.add(submit(1, text)));
 
         assertThat(refusalOf(results.get(1))).contains("StackOverflowError");
         assertThat(refusalOf(results.get(2))).contains(UNKNOWN_FIELD);
@@ -345,8 +332,7 @@ class OldCodecTest {
         group = new ReplicaGroup(folder, "raft", "inmemory", builder -> builder);
         List.of(1, 2, 3).forEach(id -> group.start(id, new PlainTill(id == 1 ? 2 : 1)));
 
-        assertThat(refusalOf(group.replica(1).submit(Bytes.utf8(NEW_FIELD))))
-                .contains(UNKNOWN_FIELD);
+        assertThat(refusalOf(group.replica(1).submit(Bytes.utf8(NEW_FIELD)))).contains(UNKNOWN_FIELD);
         join(group.replica(1).submit(Bytes.utf8("cents=1")));
     }
 

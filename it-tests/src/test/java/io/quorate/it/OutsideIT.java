@@ -17,30 +17,30 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The projects that the guides show, outside the tree: each has only its own build file and the
- * modules as they are published.
+ * The projects that the guides show, outside the tree: each has only its own build file and the modules as they are
+ * published.
  */
 @Timeout(900)
 @Tag("slow")
 class OutsideIT {
 
-    private static final List<String> PROJECTS =
-            List.of(
-                    "client",
-                    "counter",
-                    "election",
-                    "engine",
-                    "inventory",
-                    "orders",
-                    "program",
-                    "seats",
-                    "shards",
-                    "signups",
-                    "store",
-                    "transfers",
-                    "transport");
+    private static final List<String> PROJECTS = List.of(
+            "client",
+            "counter",
+            "election",
+            "engine",
+            "inventory",
+            "orders",
+            "program",
+            "seats",
+            "shards",
+            "signups",
+            "store",
+            "transfers",
+            "transport");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void everyBuildFileBuildsAndTestsItsProject() throws IOException, InterruptedException {
@@ -61,13 +61,9 @@ class OutsideIT {
     private void assertEngineRunsInSimAndCompare() throws IOException, InterruptedException {
         Path built = directory.resolve("engine/target");
         Map<String, String> plugins =
-                Map.of(
-                        "QUORATE_PLUGINS",
-                        built.resolve("classes") + ":" + built.resolve("test-classes"));
+                Map.of("QUORATE_PLUGINS", built.resolve("classes") + ":" + built.resolve("test-classes"));
         for (String words :
-                List.of(
-                        "sim --engine primary --seeds 2",
-                        "compare --engines primary,raft --course plain --times 1")) {
+                List.of("sim --engine primary --seeds 2", "compare --engines primary,raft --course plain --times 1")) {
             Quorate.Result result = Quorate.run(directory, plugins, words.split(" ", -1));
             assertThat(result.exit()).as(result.out() + result.err()).isZero();
             assertThat(result.out()).contains("primary");
@@ -75,11 +71,9 @@ class OutsideIT {
     }
 
     private void assertCounterStartsBeyondLoopback() throws IOException {
-        String arguments =
-                "-cp target/classes:target/dependency/* com.example.counter.CounterMain 1 n1 host1:7001";
+        String arguments = "-cp target/classes:target/dependency/* com.example.counter.CounterMain 1 n1 host1:7001";
         try (NetworkNamespace network = new NetworkNamespace(directory)) {
-            Process counter =
-                    network.java(directory.resolve("counter"), Map.of(), arguments.split(" ", -1));
+            Process counter = network.java(directory.resolve("counter"), Map.of(), arguments.split(" ", -1));
             network.awaitOutput(counter, "node 1 leads");
         }
     }
@@ -99,31 +93,28 @@ class OutsideIT {
             command.add("-Dtest=*Test,!CounterTest#isDeterministicAndItsSnapshotsAreComplete");
             command.add("-Dsurefire.failIfNoSpecifiedTests=false");
         }
-        for (String goal :
-                List.of(
-                        "enforcer:enforce",
-                        "resources:resources",
-                        "compiler:compile",
-                        "resources:testResources",
-                        "compiler:testCompile",
-                        "surefire:test",
-                        "dependency:copy-dependencies")) {
+        for (String goal : List.of(
+                "enforcer:enforce",
+                "resources:resources",
+                "compiler:compile",
+                "resources:testResources",
+                "compiler:testCompile",
+                "surefire:test",
+                "dependency:copy-dependencies")) {
             String[] words = goal.split(":", -1);
-            command.add(
-                    "org.apache.maven.plugins:maven-"
-                            + words[0]
-                            + "-plugin:"
-                            + pinned(words[0], here)
-                            + ":"
-                            + words[1]);
+            command.add("org.apache.maven.plugins:maven-"
+                    + words[0]
+                    + "-plugin:"
+                    + pinned(words[0], here)
+                    + ":"
+                    + words[1]);
         }
         return command;
     }
 
     private static String pinned(String plugin, String pom) {
-        Matcher version =
-                Pattern.compile("maven-" + plugin + "-plugin</artifactId>\\s*<version>([^<]+)<")
-                        .matcher(pom);
+        Matcher version = Pattern.compile("maven-" + plugin + "-plugin</artifactId>\\s*<version>([^<]+)<")
+                .matcher(pom);
         assertThat(version.find()).as("a version of " + plugin).isTrue();
         return version.group(1);
     }

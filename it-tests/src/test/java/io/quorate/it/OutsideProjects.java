@@ -38,13 +38,12 @@ final class OutsideProjects {
 
     /** The start of a command that runs Maven, with a repository of its own in the directory. */
     static List<String> maven(Path directory) throws IOException {
-        return new ArrayList<>(
-                List.of(
-                        "mvn",
-                        "-B",
-                        "-ntp",
-                        "-Dmaven.repo.local=" + LinkedRepository.in(directory),
-                        "-DargLine=" + SMALL_HEAP));
+        return new ArrayList<>(List.of(
+                "mvn",
+                "-B",
+                "-ntp",
+                "-Dmaven.repo.local=" + LinkedRepository.in(directory),
+                "-DargLine=" + SMALL_HEAP));
     }
 
     /** Writes a build file that builds all of these projects in one run of Maven. */
@@ -61,17 +60,14 @@ final class OutsideProjects {
     }
 
     /** Runs a command that must succeed, and returns its output. */
-    static String run(Path where, String input, List<String> command)
-            throws IOException, InterruptedException {
+    static String run(Path where, String input, List<String> command) throws IOException, InterruptedException {
         Path output = Files.createTempFile(where, "out", ".txt");
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .directory(where.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(where.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment()
-                .merge("JAVA_TOOL_OPTIONS", QUICK_START, (set, own) -> set + " " + own);
+        builder.environment().merge("JAVA_TOOL_OPTIONS", QUICK_START, (set, own) -> set + " " + own);
         Process process = builder.start();
         try (OutputStream in = process.getOutputStream()) {
             in.write(input.getBytes(UTF_8));
@@ -89,8 +85,8 @@ final class OutsideProjects {
     static void copy(String example, Path to) throws IOException {
         Path from = Quorate.root().resolve("examples").resolve(example);
         try (Stream<Path> files = Files.walk(from)) {
-            for (Path file :
-                    files.filter(each -> !each.startsWith(from.resolve("target"))).toList()) {
+            for (Path file : files.filter(each -> !each.startsWith(from.resolve("target")))
+                    .toList()) {
                 Path copy = to.resolve(from.relativize(file).toString());
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(copy);

@@ -22,15 +22,12 @@ class PackageMapTest {
     private static final int LARGE = 12;
 
     /** A class, after the end of its package's name if that is another package. */
-    private static final Pattern CLASS =
-            Pattern.compile("\\{@(?:code|link) ((?:[a-z0-9]+\\.)*[A-Z]\\w*[a-z]\\w*)[}#]");
+    private static final Pattern CLASS = Pattern.compile("\\{@(?:code|link) ((?:[a-z0-9]+\\.)*[A-Z]\\w*[a-z]\\w*)[}#]");
 
     /** Classes of the JDK, and generated ones. */
-    private static final Set<String> WITHOUT_SOURCE =
-            Set.of("Boolean", "Double", "String", "NodeInfo");
+    private static final Set<String> WITHOUT_SOURCE = Set.of("Boolean", "Double", "String", "NodeInfo");
 
-    private record MainPackage(
-            Path folder, String name, String comment, Set<String> classes, Set<String> children) {}
+    private record MainPackage(Path folder, String name, String comment, Set<String> classes, Set<String> children) {}
 
     private static final List<MainPackage> PACKAGES = new ArrayList<>();
 
@@ -69,9 +66,7 @@ class PackageMapTest {
         Path info = folder.resolve("package-info.java");
         if (Files.exists(info)) {
             String comment = Files.readString(info).replaceAll("\\s*\\R \\*\\s*", " ");
-            PACKAGES.add(
-                    new MainPackage(
-                            Quorate.root().relativize(folder), name, comment, classes, children));
+            PACKAGES.add(new MainPackage(Quorate.root().relativize(folder), name, comment, classes, children));
         }
     }
 
@@ -85,9 +80,8 @@ class PackageMapTest {
     void largePackagesSayWhereToBeginAndGroupTheirClasses() {
         assertThat(PACKAGES)
                 .filteredOn(each -> each.classes().size() >= LARGE)
-                .filteredOn(each ->
-                        !each.comment().matches("(?s).*[Bb]egins? at .*")
-                                || !each.comment().contains("<li>"))
+                .filteredOn(each -> !each.comment().matches("(?s).*[Bb]egins? at .*")
+                        || !each.comment().contains("<li>"))
                 .extracting(MainPackage::folder)
                 .as("large packages whose comment lacks 'Begin at' or a list")
                 .isEmpty();

@@ -3,9 +3,9 @@ package io.quorate.it;
 import static io.quorate.it.NodeCluster.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Codec;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.support.Burst;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -24,9 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The applies and callbacks of a node's groups share threads, yet none holds up another group's.
- * The commands of a round are submitted in one burst, so that they meet in the same passes. Each
- * round has another culprit, since a group stays out of the passes once it has been slow.
+ * The applies and callbacks of a node's groups share threads, yet none holds up another group's. The commands of a
+ * round are submitted in one burst, so that they meet in the same passes. Each round has another culprit, since a group
+ * stays out of the passes once it has been slow.
  */
 @Tag("slow")
 class PassIsolationTest {
@@ -63,7 +63,9 @@ class PassIsolationTest {
         protected void load(DataInputStream in) {}
     }
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final List<Group> groups = Stream.generate(Group::new).limit(GROUPS).toList();
     private NodeCluster cluster;
 
@@ -107,12 +109,11 @@ class PassIsolationTest {
             CompletableFuture<Void> others = new CompletableFuture<>();
             CompletableFuture<CompletionStage<Void>> own = new CompletableFuture<>();
             // A result that is there already runs its callback on the test's thread.
-            Runnable callback =
-                    () -> {
-                        if (!Thread.currentThread().equals(test)) {
-                            waitFor(wait, culprit, others);
-                        }
-                    };
+            Runnable callback = () -> {
+                if (!Thread.currentThread().equals(test)) {
+                    waitFor(wait, culprit, others);
+                }
+            };
             await(round(culprit, () -> own.complete(submit(culprit, "a").thenRun(callback))));
             others.complete(null);
             await(own.join());
@@ -124,8 +125,7 @@ class PassIsolationTest {
                 switch (wait) {
                     case OTHERS_RESULTS -> others;
                     case LONG_COMPUTATION -> computeUntil(others);
-                    case OTHERS_SUBMIT ->
-                            submit((culprit + 1) % GROUPS, "a").thenCompose(done -> others);
+                    case OTHERS_SUBMIT -> submit((culprit + 1) % GROUPS, "a").thenCompose(done -> others);
                     case OWN_SUBMIT -> submit(culprit, "a").thenCompose(done -> others);
                 });
     }
@@ -158,9 +158,6 @@ class PassIsolationTest {
     }
 
     private static <T> T await(CompletionStage<T> stage) {
-        return join(
-                stage.toCompletableFuture()
-                        .copy()
-                        .orTimeout(NodeCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        return join(stage.toCompletableFuture().copy().orTimeout(NodeCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS));
     }
 }

@@ -23,8 +23,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Appends each command to a text in a file, as a plain {@link DurableStateMachine}. Its canonical
- * form has its session rows, as an application's may.
+ * Appends each command to a text in a file, as a plain {@link DurableStateMachine}. Its canonical form has its session
+ * rows, as an application's may.
  */
 class PlainLetters implements DurableStateMachine, CanonicalState {
 
@@ -62,9 +62,8 @@ class PlainLetters implements DurableStateMachine, CanonicalState {
     @Override
     public synchronized void commit(long position, Map<Bytes, Optional<Bytes>> sessionRows) {
         rows.put(POSITION, Long.toString(position));
-        sessionRows.forEach((key, value) ->
-                rows.compute(
-                        "#" + key.toHex(), (any, old) -> value.map(Bytes::toHex).orElse(null)));
+        sessionRows.forEach((key, value) -> rows.compute(
+                "#" + key.toHex(), (any, old) -> value.map(Bytes::toHex).orElse(null)));
         try {
             DurableFiles.write(file, lines(rows));
         } catch (IOException e) {

@@ -11,10 +11,10 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Identities;
 import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -28,9 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * An application in a {@link PluginHost}, which uses every part of the library that has threads.
- */
+/** An application in a {@link PluginHost}, which uses every part of the library that has threads. */
 public final class Plugin {
 
     private final Path folder;
@@ -46,9 +44,7 @@ public final class Plugin {
         this.members = Member.voters(address(0), address(1));
     }
 
-    /**
-     * @param arguments the folder, the transport, and {@code replica} or {@code node}
-     */
+    /** @param arguments the folder, the transport, and {@code replica} or {@code node} */
     public static void run(List<String> arguments) throws IOException {
         Plugin plugin = new Plugin(Path.of(arguments.get(0)), arguments.get(1));
         boolean isNode = arguments.get(2).equals("node");
@@ -90,18 +86,17 @@ public final class Plugin {
     private void use(List<Replica> replicas, String path) throws IOException {
         CompletableFuture<Long> elected = new CompletableFuture<>();
         // The elections stay open: they must end with their replicas.
-        replicas.forEach(each -> Election.builder(each).onElected(elected::complete).start());
+        replicas.forEach(
+                each -> Election.builder(each).onElected(elected::complete).start());
         elected.join();
         Replica first = replicas.get(0);
         join(first.admin().changeEngine("paxos", Map.of()));
         // Callbacks that block get further threads.
         List<CompletableFuture<?>> slow = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            slow.add(
-                    first.submit(Bytes.utf8("a"))
-                            .thenRun(
-                                    () -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200)))
-                            .toCompletableFuture());
+            slow.add(first.submit(Bytes.utf8("a"))
+                    .thenRun(() -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200)))
+                    .toCompletableFuture());
         }
         slow.forEach(CompletableFuture::join);
         join(first.admin().backup(folder.resolve("backup")));
@@ -117,8 +112,7 @@ public final class Plugin {
     }
 
     private Map<String, String> tls(int id) {
-        CertificateAuthority.Issued issued =
-                authority.issue(folder, "tls-" + id, "quorate://quorate/node/" + id);
+        CertificateAuthority.Issued issued = authority.issue(folder, "tls-" + id, "quorate://quorate/node/" + id);
         return Map.of(
                 "tls_certificate", issued.certificate().toString(),
                 "tls_key", issued.key().toString(),
@@ -135,6 +129,7 @@ public final class Plugin {
                 "s3_region", "us-east-1",
                 "s3_access_key_id", "key",
                 "s3_secret_key_file",
-                        Files.writeString(folder.resolve("secret-" + id), "secret").toString());
+                        Files.writeString(folder.resolve("secret-" + id), "secret")
+                                .toString());
     }
 }

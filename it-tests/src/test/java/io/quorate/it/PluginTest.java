@@ -12,24 +12,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class PluginTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @CsvSource({"false,grpc,replica", "true,thrift,replica", "false,thrift,node", "true,grpc,node"})
-    void findsItsPartsAndLeavesNoThread(String isContextLoader, String transport, String host)
-            throws Exception {
-        String output =
-                OutsideProjects.run(
-                        folder,
-                        "",
-                        OutsideProjects.java(
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                PluginHost.class.getName(),
-                                isContextLoader,
-                                folder.toString(),
-                                transport,
-                                host));
+    void findsItsPartsAndLeavesNoThread(String isContextLoader, String transport, String host) throws Exception {
+        String output = OutsideProjects.run(
+                folder,
+                "",
+                OutsideProjects.java(
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        PluginHost.class.getName(),
+                        isContextLoader,
+                        folder.toString(),
+                        transport,
+                        host));
 
         assertThat(output).contains("threads left: []");
     }

@@ -22,13 +22,11 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /**
- * Three servers in this process, whose folder can be opened on any machine: its files name no port
- * that must be free.
+ * Three servers in this process, whose folder can be opened on any machine: its files name no port that must be free.
  */
 final class PortableCluster implements AutoCloseable {
 
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             [cluster]
             name = "%1$s"
             [[cluster.members]]
@@ -74,19 +72,15 @@ final class PortableCluster implements AutoCloseable {
 
     /** Writes the config of a new cluster, and returns its file. */
     static Path create(Path folder, String name) throws IOException {
-        return Files.writeString(
-                Files.createDirectories(folder).resolve("quorate.toml"), CONFIG.formatted(name));
+        return Files.writeString(Files.createDirectories(folder).resolve("quorate.toml"), CONFIG.formatted(name));
     }
 
     /** Restores a backup as a new cluster in a folder, and starts that. */
     static PortableCluster restored(Path folder, String... source) throws IOException {
         Path config = create(folder, "restored");
         Quorate.Result result =
-                Quorate.runHere(
-                        Stream.concat(
-                                        Stream.of("cluster", "restore", "--config=" + config),
-                                        Stream.of(source))
-                                .toArray(String[]::new));
+                Quorate.runHere(Stream.concat(Stream.of("cluster", "restore", "--config=" + config), Stream.of(source))
+                        .toArray(String[]::new));
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         return new PortableCluster(config);
     }
@@ -114,8 +108,7 @@ final class PortableCluster implements AutoCloseable {
 
     private String[] atNodes(Object... arguments) {
         String endpoints = nodes.stream().map(Node::clientAddress).collect(Collectors.joining(","));
-        return Stream.concat(
-                        Stream.of(arguments), Stream.of("--endpoints=" + endpoints, "--timeout=60"))
+        return Stream.concat(Stream.of(arguments), Stream.of("--endpoints=" + endpoints, "--timeout=60"))
                 .map(Object::toString)
                 .toArray(String[]::new);
     }

@@ -22,12 +22,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(120)
 class PrivateDataTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @CsvSource({"SQLITE, raft, false", "ROCKSDB, paxos, true"})
-    void newDataIsPrivateAndOpenDataIsAConcern(DiskLetters kind, String engine, boolean isOnNodes)
-            throws Exception {
+    void newDataIsPrivateAndOpenDataIsAConcern(DiskLetters kind, String engine, boolean isOnNodes) throws Exception {
         try (DiskGroup group = new DiskGroup(folder, engine, isOnNodes, kind::open)) {
             List<Path> prepared = List.of(group.log(1), group.database(1));
             for (Path each : prepared) {

@@ -25,8 +25,7 @@ final class PromisedApi {
                 generatedPackages.add(packageOf(line));
             } else if (!line.isEmpty() && !line.startsWith("#")) {
                 String[] parts = line.split(" only ", 2);
-                membersByType.put(
-                        parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(" ", -1)));
+                membersByType.put(parts[0], parts.length == 1 ? List.of() : List.of(parts[1].split(" ", -1)));
             }
         }
     }
@@ -55,9 +54,7 @@ final class PromisedApi {
         return !membersByType.getOrDefault(type, List.of()).isEmpty();
     }
 
-    /**
-     * @param member the name of a field or method, or {@code new} for the constructors
-     */
+    /** @param member the name of a field or method, or {@code new} for the constructors */
     boolean has(String type, String member) {
         return has(type) && (!restricts(type) || membersByType.get(type).contains(member));
     }

@@ -46,10 +46,13 @@ class PromisedApiTest {
     @Test
     void signaturesOfListedTypesNeedOnlyListedTypes() {
         Map<String, String> signatureByMissingType = new TreeMap<>();
-        for (String listed : api.types().stream().filter(PromisedApiTest::exists).toList()) {
+        for (String listed :
+                api.types().stream().filter(PromisedApiTest::exists).toList()) {
             for (String signature : signaturesOf(load(listed))) {
-                List<String> used =
-                        TYPE.matcher(signature).results().map(MatchResult::group).toList();
+                List<String> used = TYPE.matcher(signature)
+                        .results()
+                        .map(MatchResult::group)
+                        .toList();
                 if (used.stream().noneMatch(marks::cover)) {
                     used.stream()
                             .filter(name -> !api.has(name) && isVisible(load(name)))
@@ -80,8 +83,7 @@ class PromisedApiTest {
             }
         }
         for (Field field : type.getDeclaredFields()) {
-            if (isOffered(name, field.getName(), field.getModifiers())
-                    && !marks.cover(name, field.getName())) {
+            if (isOffered(name, field.getName(), field.getModifiers()) && !marks.cover(name, field.getName())) {
                 signatures.add(field.toGenericString());
             }
         }

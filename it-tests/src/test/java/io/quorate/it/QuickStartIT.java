@@ -11,20 +11,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The commands of the README's quick start, on free ports. It needs no shell beyond the launcher's.
- */
+/** The commands of the README's quick start, on free ports. It needs no shell beyond the launcher's. */
 @Timeout(600)
 class QuickStartIT {
 
-    private static final Map<String, String> FURTHER_OPTIONS =
-            Map.of(
-                    "up", " --client-port=0 --peer-port=0 --http-port=0",
-                    "kv", " --timeout=60",
-                    "status", " --timeout=60",
-                    "demo", " --ops=500");
+    private static final Map<String, String> FURTHER_OPTIONS = Map.of(
+            "up", " --client-port=0 --peer-port=0 --http-port=0",
+            "kv", " --timeout=60",
+            "status", " --timeout=60",
+            "demo", " --ops=500");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @AfterEach
     void stopWhatIsLeft() {
@@ -40,7 +38,9 @@ class QuickStartIT {
                 String command = line.substring("./quorate ".length());
                 String options = FURTHER_OPTIONS.getOrDefault(command.split(" ", 2)[0], "");
                 Quorate.Result result = Quorate.run(directory, (command + options).split(" ", -1));
-                assertThat(result.exit()).as(line + "\n" + result.out() + result.err()).isZero();
+                assertThat(result.exit())
+                        .as(line + "\n" + result.out() + result.err())
+                        .isZero();
                 printed.put(command, result.out());
             }
         }

@@ -13,9 +13,9 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.OpenParts;
 import io.quorate.it.RecordedApplication.Notes;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +47,8 @@ class QuietCloseTest {
     void prepare(@TempDir Path folder) throws IOException {
         tls = new TlsFixture(folder);
         tls.issue();
-        addresses = UnusedPorts.find(2).stream().map(port -> "127.0.0.1:" + port).toList();
+        addresses =
+                UnusedPorts.find(2).stream().map(port -> "127.0.0.1:" + port).toList();
         grpc.addHandler(handler);
     }
 
@@ -69,10 +70,9 @@ class QuietCloseTest {
 
     @Test
     void whileItsAdminPortHasACall() throws IOException {
-        parts.add(
-                builder(1, Member.voters(addresses.get(0)))
-                        .admin(addresses.get(1), tls.settings())
-                        .start());
+        parts.add(builder(1, Member.voters(addresses.get(0)))
+                .admin(addresses.get(1), tls.settings())
+                .start());
         ManagedChannel channel = tls.connect(addresses.get(1));
         try {
             TlsFixture.status(channel);
@@ -92,8 +92,7 @@ class QuietCloseTest {
     }
 
     private ReplicaBuilder builder(int id, List<Member> members) {
-        return Replica.builder(
-                        NodeId.of(id), members, tls.folder().resolve("data-" + id), new Notes())
+        return Replica.builder(NodeId.of(id), members, tls.folder().resolve("data-" + id), new Notes())
                 .engine("raft")
                 .transport("grpc", tls.settings())
                 .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(2)));

@@ -74,42 +74,35 @@ final class Quorate {
         return last[0].out;
     }
 
-    static Result run(Path directory, String... arguments)
-            throws IOException, InterruptedException {
+    static Result run(Path directory, String... arguments) throws IOException, InterruptedException {
         return run(directory, Map.of(), arguments);
     }
 
-    /**
-     * @param directory the folder for its output
-     */
+    /** @param directory the folder for its output */
     static Result run(Path directory, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         return run(root(), directory, environment, arguments);
     }
 
     /** Runs the command of a checkout that is built. */
-    static Result run(
-            Path checkout, Path directory, Map<String, String> environment, String... arguments)
+    static Result run(Path checkout, Path directory, Map<String, String> environment, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(checkout.resolve("quorate").toString());
         command.addAll(List.of(arguments));
         Path out = Files.createTempFile(directory, "out", ".txt");
         Path err = Files.createTempFile(directory, "err", ".txt");
-        ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .directory(directory.toFile())
-                        .redirectOutput(out.toFile())
-                        .redirectError(err.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile());
         prepare(builder.environment());
         builder.environment().putAll(environment);
         Process process = builder.start();
         if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
             process.destroyForcibly();
-            throw new AssertionError(
-                    String.join(" ", command) + " did not end: " + Files.readString(err, UTF_8));
+            throw new AssertionError(String.join(" ", command) + " did not end: " + Files.readString(err, UTF_8));
         }
-        return new Result(
-                process.exitValue(), Files.readString(out, UTF_8), Files.readString(err, UTF_8));
+        return new Result(process.exitValue(), Files.readString(out, UTF_8), Files.readString(err, UTF_8));
     }
 }

@@ -35,8 +35,7 @@ class ReadmeCounterIT {
             "consensus-(api|runtime|raft)|transport-(net|grpc)|grpc|netty|guava|failureaccess|gson"
                     + "|perfmark|proto-google|protobuf|zstd|slf4j-api|jspecify";
 
-    private static final String PROGRAM =
-            """
+    private static final String PROGRAM = """
             package app;
             import io.quorate.api.*;
             import java.io.*;
@@ -52,7 +51,8 @@ class ReadmeCounterIT {
             }
             """;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private ManualPage readme;
 
@@ -80,10 +80,7 @@ class ReadmeCounterIT {
     void fatJarThatHidesATransportNamesTheCause() throws IOException {
         String path = compile(snippet(0)) + fatJar(jars(JARS + "|transport-thrift|libthrift"));
         try (NetworkNamespace network = new NetworkNamespace(directory)) {
-            assertThat(
-                            network.awaitOutput(
-                                    start(network, 1, "-cp", path, "app.Main"),
-                                    "META-INF/services"))
+            assertThat(network.awaitOutput(start(network, 1, "-cp", path, "app.Main"), "META-INF/services"))
                     .contains("unknown transport 'grpc'");
         }
     }
@@ -94,11 +91,10 @@ class ReadmeCounterIT {
         String path = classes + String.join(File.pathSeparator, jars(JARS));
         String fat = classes + fatJar(jars(JARS));
         try (NetworkNamespace network = new NetworkNamespace(directory)) {
-            List<Process> replicas =
-                    List.of(
-                            start(network, 1, "-p", path, "--module=app/app.Main"),
-                            start(network, 2, "-cp", fat, "app.Main"),
-                            start(network, 3, "-cp", path, "app.Main"));
+            List<Process> replicas = List.of(
+                    start(network, 1, "-p", path, "--module=app/app.Main"),
+                    start(network, 2, "-cp", fat, "app.Main"),
+                    start(network, 3, "-cp", path, "app.Main"));
             assertThat(replicas)
                     .map(replica -> firstMatch("sum (\\d+)", network.awaitOutput(replica, "sum ")))
                     .containsExactlyInAnyOrder("5", "10", "15");
@@ -118,20 +114,17 @@ class ReadmeCounterIT {
 
     /** Compiles a module that takes its ID as an argument, and returns the start of a path. */
     private String compile(String snippet) throws IOException {
-        String body =
-                snippet.replace("parse(\"1\")", "parse(args[0])")
-                        // On a loaded machine, the others may start later than a command waits.
-                        .replace(
-                                "long sum", "replica.awaitLeader(Duration.ofMinutes(2)); long sum");
+        String body = snippet.replace("parse(\"1\")", "parse(args[0])")
+                // On a loaded machine, the others may start later than a command waits.
+                .replace("long sum", "replica.awaitLeader(Duration.ofMinutes(2)); long sum");
         Path main = Files.writeString(directory.resolve("Main.java"), PROGRAM.replace("%s", body));
         Path module =
-                Files.writeString(
-                        directory.resolve("module-info.java"),
-                        "module app { requires io.quorate.api; }");
+                Files.writeString(directory.resolve("module-info.java"), "module app { requires io.quorate.api; }");
         String classes = directory.resolve("classes").toString();
         String api = String.join(File.pathSeparator, jars("consensus-api|jspecify"));
         String[] arguments = {"-proc:none", "-p", api, "-d", classes, "" + module, "" + main};
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
         return classes + File.pathSeparator;
     }
 
@@ -149,8 +142,7 @@ class ReadmeCounterIT {
     private Path fatJar(List<String> jars) throws IOException {
         Path fat = directory.resolve("fat.jar");
         Set<String> names = new HashSet<>();
-        try (ZipOutputStream out =
-                new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(fat)))) {
+        try (ZipOutputStream out = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(fat)))) {
             out.setLevel(Deflater.NO_COMPRESSION);
             for (String jar : jars) {
                 try (ZipFile in = new ZipFile(jar)) {
@@ -167,6 +159,11 @@ class ReadmeCounterIT {
     }
 
     private static String firstMatch(String regex, String text) {
-        return Pattern.compile(regex).matcher(text).results().findFirst().orElseThrow().group(1);
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 }

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The folders of three {@link Replica}s and of three {@link ReplicaNode}s, and what must be in
- * them. Each group has commands, idempotency keys and timers from before and after a snapshot.
+ * The folders of three {@link Replica}s and of three {@link ReplicaNode}s, and what must be in them. Each group has
+ * commands, idempotency keys and timers from before and after a snapshot.
  */
 final class RecordedApplication {
 
@@ -31,13 +31,9 @@ final class RecordedApplication {
     static final List<String> ENGINES = List.of("raft", "paxos");
     private static final List<String> PARTS = List.of("in-snapshot", "in-log");
 
-    /**
-     * Keys last at most ten years. After that, {@link #check} must do without those of a record.
-     */
+    /** Keys last at most ten years. After that, {@link #check} must do without those of a record. */
     static final SubmitLimits LIMITS =
-            SubmitLimits.DEFAULT
-                    .withTimeout(Duration.ofMinutes(1))
-                    .withKeys(Duration.ofDays(3_650), 1_000);
+            SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)).withKeys(Duration.ofDays(3_650), 1_000);
 
     private RecordedApplication() {}
 
@@ -94,64 +90,50 @@ final class RecordedApplication {
     }
 
     static void write(Path folder) {
-        forEachGroup(
-                folder,
-                group -> {
-                    group.get(0).submit(PARTS.get(0), PARTS.get(0));
-                    for (Open each : group) {
-                        each.replica
-                                .read(() -> true)
-                                .thenCompose(read -> each.replica.admin().snapshot())
-                                .toCompletableFuture()
-                                .join();
-                    }
-                    group.get(1).submit(PARTS.get(1), PARTS.get(1));
-                });
+        forEachGroup(folder, group -> {
+            group.get(0).submit(PARTS.get(0), PARTS.get(0));
+            for (Open each : group) {
+                each.replica
+                        .read(() -> true)
+                        .thenCompose(read -> each.replica.admin().snapshot())
+                        .toCompletableFuture()
+                        .join();
+            }
+            group.get(1).submit(PARTS.get(1), PARTS.get(1));
+        });
     }
 
     static void check(Path folder) {
-        forEachGroup(
-                folder,
-                group -> {
-                    assertThat(group.get(2).submit("in-snapshot", "in-snapshot"))
-                            .isEqualTo("in-snapshot;");
-                    assertThat(group.get(2).submit("in-log", "in-log"))
-                            .isEqualTo("in-snapshot;in-log;");
-                    group.get(0).submit("new", "in-snapshot");
-                    assertThat(group.get(1).submit("newer", "in-log"))
-                            .isEqualTo("in-snapshot;in-log;in-snapshot again;in-log again;");
-                    assertThat(
-                                    group.get(0)
-                                            .replica
-                                            .admin()
-                                            .digest()
-                                            .toCompletableFuture()
-                                            .join()
-                                            .isEqual())
-                            .isTrue();
-                });
+        forEachGroup(folder, group -> {
+            assertThat(group.get(2).submit("in-snapshot", "in-snapshot")).isEqualTo("in-snapshot;");
+            assertThat(group.get(2).submit("in-log", "in-log")).isEqualTo("in-snapshot;in-log;");
+            group.get(0).submit("new", "in-snapshot");
+            assertThat(group.get(1).submit("newer", "in-log"))
+                    .isEqualTo("in-snapshot;in-log;in-snapshot again;in-log again;");
+            assertThat(group.get(0)
+                            .replica
+                            .admin()
+                            .digest()
+                            .toCompletableFuture()
+                            .join()
+                            .isEqual())
+                    .isTrue();
+        });
     }
 
     /** Opens each group, or founds it, and gives its replicas to an action. */
     private static void forEachGroup(Path folder, Consumer<List<Open>> action) {
         for (String engine : ENGINES) {
             try (OpenParts parts = new OpenParts()) {
-                action.accept(
-                        MEMBERS.stream()
-                                .map(member ->
-                                        replica(
-                                                folder.resolve("replica-" + engine),
-                                                member.id(),
-                                                engine,
-                                                parts))
-                                .toList());
+                action.accept(MEMBERS.stream()
+                        .map(member -> replica(folder.resolve("replica-" + engine), member.id(), engine, parts))
+                        .toList());
             }
         }
         try (OpenParts parts = new OpenParts()) {
-            List<ReplicaNode> nodes =
-                    MEMBERS.stream()
-                            .map(member -> parts.add(node(folder.resolve("nodes"), member.id())))
-                            .toList();
+            List<ReplicaNode> nodes = MEMBERS.stream()
+                    .map(member -> parts.add(node(folder.resolve("nodes"), member.id())))
+                    .toList();
             for (String engine : ENGINES) {
                 action.accept(nodes.stream().map(node -> hosted(node, engine)).toList());
             }
@@ -161,13 +143,12 @@ final class RecordedApplication {
     private static Open replica(Path folder, NodeId id, String engine, OpenParts parts) {
         Notes notes = new Notes();
         return new Open(
-                parts.add(
-                        Replica.builder(id, MEMBERS, folder.resolve("node-" + id), notes)
-                                .engine(engine)
-                                .transport("inmemory")
-                                .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
-                                .limits(LIMITS)
-                                .start()),
+                parts.add(Replica.builder(id, MEMBERS, folder.resolve("node-" + id), notes)
+                        .engine(engine)
+                        .transport("inmemory")
+                        .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
+                        .limits(LIMITS)
+                        .start()),
                 notes);
     }
 
@@ -182,7 +163,6 @@ final class RecordedApplication {
 
     private static Open hosted(ReplicaNode node, String engine) {
         Notes notes = new Notes();
-        return new Open(
-                node.add(1 + ENGINES.indexOf(engine), MEMBERS, notes, engine, Map.of()), notes);
+        return new Open(node.add(1 + ENGINES.indexOf(engine), MEMBERS, notes, engine, Map.of()), notes);
     }
 }

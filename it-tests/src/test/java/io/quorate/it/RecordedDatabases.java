@@ -9,10 +9,10 @@ import io.quorate.api.Position;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.StateMachine;
-import io.quorate.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,14 +23,13 @@ import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The folders of groups that replicate a database, and what must be in them. Each group has begun
- * with existing data, and has sessions and idempotency keys of remote clients from before and after
- * a snapshot. A file has the position of its last command, as an application would store it.
+ * The folders of groups that replicate a database, and what must be in them. Each group has begun with existing data,
+ * and has sessions and idempotency keys of remote clients from before and after a snapshot. A file has the position of
+ * its last command, as an application would store it.
  */
 final class RecordedDatabases {
 
-    private static final List<DiskLetters> STORES =
-            List.of(DiskLetters.SQLITE, DiskLetters.ROCKSDB);
+    private static final List<DiskLetters> STORES = List.of(DiskLetters.SQLITE, DiskLetters.ROCKSDB);
 
     private RecordedDatabases() {}
 
@@ -43,10 +42,11 @@ final class RecordedDatabases {
                 Running running = group.start(parts);
                 join(running.connect(parts).submit("in-snapshot", "a"));
                 for (Replica replica : running.replicas) {
-                    join(replica.read(() -> true).thenCompose(read -> replica.admin().snapshot()));
+                    join(replica.read(() -> true)
+                            .thenCompose(read -> replica.admin().snapshot()));
                 }
-                Position last =
-                        join(running.connect(parts).submitWithPosition("in-log", "b")).position();
+                Position last = join(running.connect(parts).submitWithPosition("in-log", "b"))
+                        .position();
                 Files.writeString(group.positionFile(), last.toString());
             }
         }
@@ -64,14 +64,16 @@ final class RecordedDatabases {
                 for (int i = 0; i < running.replicas.size(); i++) {
                     StateMachine state = running.states.get(i);
                     Replica replica = running.replicas.get(i);
-                    assertThat(join(replica.readAt(last, () -> DiskLetters.textOf(state))).value())
+                    assertThat(join(replica.readAt(last, () -> DiskLetters.textOf(state)))
+                                    .value())
                             .isEqualTo("initial;ab");
                 }
                 RemoteGroup<String, String> client = running.connect(parts);
                 assertThat(join(client.submit("in-snapshot", "a"))).isEqualTo("initial;a");
                 assertThat(join(client.submit("in-log", "b"))).isEqualTo("initial;ab");
                 assertThat(join(client.submit("c"))).isEqualTo("initial;abc");
-                assertThat(join(running.replicas.get(0).admin().digest()).isEqual()).isTrue();
+                assertThat(join(running.replicas.get(0).admin().digest()).isEqual())
+                        .isTrue();
             }
         }
     }
@@ -81,8 +83,11 @@ final class RecordedDatabases {
         for (DiskLetters store : STORES) {
             Group own = new Group(folder, store, "raft");
             Group other = new Group(folder, store, "paxos");
-            try (StateMachine foreign = store.open(other.database(other.members().get(0)))) {
-                assertThatThrownBy(() -> own.builder(own.members().get(0), foreign).start().close())
+            try (StateMachine foreign =
+                    store.open(other.database(other.members().get(0)))) {
+                assertThatThrownBy(() -> own.builder(own.members().get(0), foreign)
+                                .start()
+                                .close())
                         .hasMessageContainingAll(own.name(), other.name());
             }
         }
@@ -90,9 +95,7 @@ final class RecordedDatabases {
 
     private static List<Group> groups(Path folder) {
         return STORES.stream()
-                .flatMap(store ->
-                        RecordedApplication.ENGINES.stream()
-                                .map(engine -> new Group(folder, store, engine)))
+                .flatMap(store -> RecordedApplication.ENGINES.stream().map(engine -> new Group(folder, store, engine)))
                 .toList();
     }
 
@@ -132,17 +135,17 @@ final class RecordedDatabases {
         }
 
         Running start(OpenParts parts) throws IOException {
-            List<String> ports =
-                    UnusedPorts.find(members().size()).stream()
-                            .map(port -> "127.0.0.1:" + port)
-                            .toList();
+            List<String> ports = UnusedPorts.find(members().size()).stream()
+                    .map(port -> "127.0.0.1:" + port)
+                    .toList();
             List<StateMachine> states = new ArrayList<>();
             List<Replica> replicas = new ArrayList<>();
             for (int i = 0; i < ports.size(); i++) {
                 Member member = members().get(i);
                 StateMachine state = parts.add(store.open(database(member)));
                 states.add(state);
-                replicas.add(parts.add(builder(member, state).clientPort(ports.get(i)).start()));
+                replicas.add(parts.add(
+                        builder(member, state).clientPort(ports.get(i)).start()));
             }
             return new Running(replicas, states, ports.get(0));
         }
@@ -152,10 +155,9 @@ final class RecordedDatabases {
 
         /** A new client, whose session stays open until the parts are closed. */
         RemoteGroup<String, String> connect(OpenParts parts) {
-            return parts.add(
-                            RemoteClient.builder(clientPort)
-                                    .timeout(Duration.ofMinutes(1))
-                                    .connect())
+            return parts.add(RemoteClient.builder(clientPort)
+                            .timeout(Duration.ofMinutes(1))
+                            .connect())
                     .typed(Codec.STRING, Codec.STRING);
         }
     }

@@ -33,14 +33,13 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.RedisInputStream;
 
 /**
- * The requests behind a {@link RecordedLog}. Their replies do not matter, since a replay must
- * repeat errors too; an old version of a program refuses many of them.
+ * The requests behind a {@link RecordedLog}. Their replies do not matter, since a replay must repeat errors too; an old
+ * version of a program refuses many of them.
  */
 final class RecordedLoad {
 
     /** What the transcripts lack. */
-    private static final String FURTHER_REQUESTS =
-            """
+    private static final String FURTHER_REQUESTS = """
             set gone soon px 1
             setrange long 300000 tail
             append long more
@@ -66,17 +65,14 @@ final class RecordedLoad {
 
     /** Commands that end or change a connection, or its transaction. */
     private static final Pattern OF_CONNECTION =
-            Pattern.compile(
-                    "(?i)(multi|exec|discard|watch|unwatch|quit|reset|hello|.?(un)?subscribe)\\b.*");
+            Pattern.compile("(?i)(multi|exec|discard|watch|unwatch|quit|reset|hello|.?(un)?subscribe)\\b.*");
 
     private final PortableCluster cluster;
     private final Path folder;
     private final int start;
     private final Set<String> sent = Collections.synchronizedSet(new TreeSet<>());
 
-    /**
-     * @param start how often the cluster has started before
-     */
+    /** @param start how often the cluster has started before */
     RecordedLoad(PortableCluster cluster, Path folder, int start) {
         this.cluster = cluster;
         this.folder = folder;
@@ -92,10 +88,9 @@ final class RecordedLoad {
                     2,
                     transcript.stream()
                             .filter(OF_CONNECTION.asMatchPredicate().negate())
-                            .flatMap(request ->
-                                    request.equals("flushall")
-                                            ? Stream.of(request)
-                                            : Stream.of("multi", "del none", request, "exec"))
+                            .flatMap(request -> request.equals("flushall")
+                                    ? Stream.of(request)
+                                    : Stream.of("multi", "del none", request, "exec"))
                             .toList());
         }
         luaCases();
@@ -106,8 +101,7 @@ final class RecordedLoad {
     /** What needs the newest versions. */
     void runNewest() throws IOException {
         serveBlocked(waiter -> waiter.blpop(0, "jobs"));
-        serveBlocked(waiter ->
-                waiter.blmove("jobs", "taken", ListDirection.LEFT, ListDirection.RIGHT, 0));
+        serveBlocked(waiter -> waiter.blmove("jobs", "taken", ListDirection.LEFT, ListDirection.RIGHT, 0));
         subscribedClients();
         defragment();
         users();
@@ -123,22 +117,11 @@ final class RecordedLoad {
         cluster.done("kv", "create-cf", family);
         for (int key = 0; key < 10; key++) {
             cluster.done("kv", "put", "key" + key, "value" + start);
-            cluster.done(
-                    "kv",
-                    "put",
-                    "key" + key,
-                    "value",
-                    "--cf",
-                    family,
-                    "--ttl",
-                    (1 + 200 * key) + "ms");
+            cluster.done("kv", "put", "key" + key, "value", "--cf", family, "--ttl", (1 + 200 * key) + "ms");
         }
         cluster.done("kv", "delete", "key1");
         cluster.done("kv", "delete-range", "key3", "key6");
-        cluster.done(
-                "kv",
-                "commit",
-                Files.writeString(folder.resolve("commit"), "put key1 again\ndelete key2\n"));
+        cluster.done("kv", "commit", Files.writeString(folder.resolve("commit"), "put key1 again\ndelete key2\n"));
         await(
                 "the keys to expire",
                 () -> !cluster.done("kv", "list", "--cf", family).contains("key"));
@@ -149,10 +132,9 @@ final class RecordedLoad {
     private static List<List<String>> transcripts() throws IOException {
         List<Stream<String>> transcripts = new ArrayList<>();
         for (Path file : textFiles("kv-resp")) {
-            transcripts.add(
-                    Files.readAllLines(file).stream()
-                            .filter(line -> line.contains(" => "))
-                            .map(line -> line.split(" => ", 2)[0]));
+            transcripts.add(Files.readAllLines(file).stream()
+                    .filter(line -> line.contains(" => "))
+                    .map(line -> line.split(" => ", 2)[0]));
         }
         transcripts.add(FURTHER_REQUESTS.lines());
         return transcripts.stream()
@@ -161,9 +143,10 @@ final class RecordedLoad {
     }
 
     private static List<Path> textFiles(String module) throws IOException {
-        try (Stream<Path> files =
-                Files.walk(Checkout.root().resolve(module + "/src/test/resources"))) {
-            return files.filter(file -> file.toString().endsWith(".txt")).sorted().toList();
+        try (Stream<Path> files = Files.walk(Checkout.root().resolve(module + "/src/test/resources"))) {
+            return files.filter(file -> file.toString().endsWith(".txt"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -185,9 +168,7 @@ final class RecordedLoad {
         try {
             request.run();
         } catch (JedisDataException refusal) {
-            assertThat(refusal)
-                    .as("the cluster must stay up")
-                    .hasMessageNotContaining("CLUSTERDOWN");
+            assertThat(refusal).as("the cluster must stay up").hasMessageNotContaining("CLUSTERDOWN");
         }
     }
 
@@ -197,9 +178,7 @@ final class RecordedLoad {
                 String driver = Files.readString(file.resolveSibling("driver.lua"));
                 Files.readAllLines(file).stream()
                         .filter(line -> line.matches("[^ #].*"))
-                        .forEach(line ->
-                                mayBeRefused(
-                                        () -> redis.eval(driver, 0, line.replace("<NL>", "\n"))));
+                        .forEach(line -> mayBeRefused(() -> redis.eval(driver, 0, line.replace("<NL>", "\n"))));
             }
         }
     }
@@ -210,17 +189,13 @@ final class RecordedLoad {
                 int lease = 1 + random.nextInt(5);
                 switch (random.nextInt(12)) {
                     case 0 ->
-                            etcd.post(
-                                    "/v3/lease/grant",
-                                    "{'ID':%d,'TTL':%d}"
-                                            .formatted(lease, 2 + 100 * random.nextInt(2)),
-                                    headers);
+                        etcd.post(
+                                "/v3/lease/grant",
+                                "{'ID':%d,'TTL':%d}".formatted(lease, 2 + 100 * random.nextInt(2)),
+                                headers);
                     case 1 -> etcd.post("/v3/lease/revoke", "{'ID':%d}".formatted(lease), headers);
                     case 2 ->
-                            etcd.post(
-                                    "/v3/kv/compaction",
-                                    "{'revision':%d}".formatted(1 + 150 * start + i / 3),
-                                    headers);
+                        etcd.post("/v3/kv/compaction", "{'revision':%d}".formatted(1 + 150 * start + i / 3), headers);
                     case 3 -> etcd.post("/v3/kv/deleterange", range(random, "prev_kv"), headers);
                     case 4, 5, 6, 7 -> etcd.post("/v3/kv/put", put(random), headers);
                     default -> etcd.post("/v3/kv/txn", transaction(random, 1), headers);
@@ -235,32 +210,19 @@ final class RecordedLoad {
 
     private static String put(Random random) {
         return "{'key':'%s','value':'%s','lease':%d,'prev_kv':%b}"
-                .formatted(
-                        key(random),
-                        key(random),
-                        Math.max(0, random.nextInt(15) - 9),
-                        random.nextBoolean());
+                .formatted(key(random), key(random), Math.max(0, random.nextInt(15) - 9), random.nextBoolean());
     }
 
     private static String range(Random random, String flag) {
         return "{'key':'%s','range_end':'%s','%s':%b}"
-                .formatted(
-                        key(random),
-                        random.nextInt(3) == 0 ? key(random) : "",
-                        flag,
-                        random.nextBoolean());
+                .formatted(key(random), random.nextInt(3) == 0 ? key(random) : "", flag, random.nextBoolean());
     }
 
     private static String transaction(Random random, int depth) {
         String compare =
-                "{'key':'%s','target':%d,'result':%d}"
-                        .formatted(key(random), random.nextInt(5), random.nextInt(4));
+                "{'key':'%s','target':%d,'result':%d}".formatted(key(random), random.nextInt(5), random.nextInt(4));
         return "{'compare':[%s],'success':[%s,%s],'failure':[%s]}"
-                .formatted(
-                        compare,
-                        operation(random, depth),
-                        operation(random, depth),
-                        operation(random, depth));
+                .formatted(compare, operation(random, depth), operation(random, depth), operation(random, depth));
     }
 
     private static String operation(Random random, int depth) {
@@ -278,24 +240,20 @@ final class RecordedLoad {
         for (int client = 0; client < 12; client++) {
             int node = 1 + client % 3;
             int seed = client;
-            clients.add(
-                    CompletableFuture.runAsync(
-                            () -> {
-                                try {
-                                    redis(
-                                            node,
-                                            IntStream.range(0, 40)
-                                                    .mapToObj(i ->
-                                                            i % 2 == 0
-                                                                    ? "incr counter"
-                                                                    : "append text " + seed)
-                                                    .toList());
-                                    etcd(node, new Random(100 + seed), 20);
-                                } catch (IOException e) {
-                                    throw new UncheckedIOException(e);
-                                }
-                            },
-                            task -> new Thread(task).start()));
+            clients.add(CompletableFuture.runAsync(
+                    () -> {
+                        try {
+                            redis(
+                                    node,
+                                    IntStream.range(0, 40)
+                                            .mapToObj(i -> i % 2 == 0 ? "incr counter" : "append text " + seed)
+                                            .toList());
+                            etcd(node, new Random(100 + seed), 20);
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    },
+                    task -> new Thread(task).start()));
         }
         clients.forEach(CompletableFuture::join);
     }
@@ -305,15 +263,12 @@ final class RecordedLoad {
         try (Jedis waiter = cluster.redis(2);
                 Jedis other = cluster.redis(3)) {
             CompletableFuture<?> popped =
-                    CompletableFuture.runAsync(
-                            () -> pop.accept(waiter), task -> new Thread(task).start());
-            await(
-                    "a blocked client",
-                    () -> {
-                        try (Jedis beside = cluster.redis(2)) {
-                            return beside.info("clients").contains("blocked_clients:1");
-                        }
-                    });
+                    CompletableFuture.runAsync(() -> pop.accept(waiter), task -> new Thread(task).start());
+            await("a blocked client", () -> {
+                try (Jedis beside = cluster.redis(2)) {
+                    return beside.info("clients").contains("blocked_clients:1");
+                }
+            });
             other.rpush("jobs", "a", "b");
             popped.join();
             other.del("jobs");
@@ -329,13 +284,7 @@ final class RecordedLoad {
     }
 
     private void subscribedClients() throws IOException {
-        redis(
-                1,
-                List.of(
-                        "config set notify-keyspace-events KEA",
-                        "hello 3",
-                        "client tracking on",
-                        "get tracked"));
+        redis(1, List.of("config set notify-keyspace-events KEA", "hello 3", "client tracking on", "get tracked"));
         redis(3, List.of("subscribe news"));
         redis(2, List.of("set tracked 1", "publish news two", "expire tracked -1", "flushdb"));
     }
@@ -343,14 +292,7 @@ final class RecordedLoad {
     private void users() throws IOException {
         Path password = Files.writeString(folder.resolve("password"), "secret");
         cluster.done("policy", "grant", "low", "--read-write=etcd:k1");
-        cluster.done(
-                "user",
-                "add",
-                "app",
-                "--policy=low",
-                "--read-write=redis:app:",
-                "--password-file",
-                password);
+        cluster.done("user", "add", "app", "--policy=low", "--read-write=redis:app:", "--password-file", password);
         cluster.done("user", "add", "brief", "--role=read");
         cluster.done("user", "remove", "brief");
         redis(
@@ -366,11 +308,10 @@ final class RecordedLoad {
         redis(1, List.of("acl setuser confined on >secret ~* &* +@all -flushall"));
         cluster.done("user", "require-login", "on", "--token-file", rootToken);
         try (JsonClient etcd = new JsonClient(cluster.address(2, "etcd"), Optional.empty())) {
-            String token =
-                    etcd.post("/v3/auth/authenticate", "{'name':'app','password':'secret'}")
-                            .json()
-                            .get("token")
-                            .getAsString();
+            String token = etcd.post("/v3/auth/authenticate", "{'name':'app','password':'secret'}")
+                    .json()
+                    .get("token")
+                    .getAsString();
             etcd(2, new Random(-1), 200, "Authorization: " + token);
         }
         cluster.done("user", "require-login", "off", "--token-file", rootToken);

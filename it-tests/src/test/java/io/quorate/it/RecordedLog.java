@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Writes the log of a cluster in the format of {@link LogReplay}. The cluster begins in the oldest
- * format of the state, and then starts again with the newest versions of the programs. The logs of
- * earlier releases have the versions in between.
+ * Writes the log of a cluster in the format of {@link LogReplay}. The cluster begins in the oldest format of the state,
+ * and then starts again with the newest versions of the programs. The logs of earlier releases have the versions in
+ * between.
  */
 final class RecordedLog {
 
@@ -48,18 +48,15 @@ final class RecordedLog {
     }
 
     private static void copy(NodeConfig node, Path log) throws IOException {
-        try (DataOutputStream out =
-                        new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(log)));
+        try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(log)));
                 SurvivingLogs logs =
-                        new SurvivingLogs(
-                                Node.GROUP,
-                                Engines.onClassPath(node::engineSettings),
-                                warning -> {
-                                    throw new AssertionError(warning);
-                                })) {
-            logs.open(
-                    Providers.storages().named(node.storage()), node.storageContext(node.engine()));
-            assertThat(logs.survivors().snapshots()).as("snapshots, which cut the log").isEmpty();
+                        new SurvivingLogs(Node.GROUP, Engines.onClassPath(node::engineSettings), warning -> {
+                            throw new AssertionError(warning);
+                        })) {
+            logs.open(Providers.storages().named(node.storage()), node.storageContext(node.engine()));
+            assertThat(logs.survivors().snapshots())
+                    .as("snapshots, which cut the log")
+                    .isEmpty();
             assertThat(logs.survivors().replay(new Copier(out))).as("damage").isEmpty();
         }
     }

@@ -24,8 +24,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
 
 /**
- * The folders and backups of a cluster with users and namespaces, and what must be in them. Each
- * namespace has keys of all protocols, from before and after a snapshot.
+ * The folders and backups of a cluster with users and namespaces, and what must be in them. Each namespace has keys of
+ * all protocols, from before and after a snapshot.
  */
 final class RecordedServer {
 
@@ -45,11 +45,8 @@ final class RecordedServer {
         Path password = Files.writeString(folder.resolve("password"), PASSWORD);
         Identities.NewKey identity = Identities.generate();
         Files.writeString(key, identity.identityFile());
-        try (PortableCluster cluster =
-                new PortableCluster(
-                        config,
-                        "backup.folder=" + folder.resolve("backups"),
-                        "backup.recipients=" + identity.recipient())) {
+        try (PortableCluster cluster = new PortableCluster(
+                config, "backup.folder=" + folder.resolve("backups"), "backup.recipients=" + identity.recipient())) {
             cluster.eventually("namespace", "create", "shop", "--engine=paxos", "--quota=4MiB");
             cluster.done("namespace", "create", "solo", "--replicas=1");
             for (String namespace : LOGINS.keySet()) {
@@ -70,14 +67,15 @@ final class RecordedServer {
             cluster.done("namespace", "update", "shop", "--quota=1GiB");
             cluster.done("cluster", "backup", folder.resolve("manual.backup"));
             for (String namespace : LOGINS.keySet()) {
-                await("the backups of " + namespace, () -> verify(folder, namespace).exit() == 0);
+                await(
+                        "the backups of " + namespace,
+                        () -> verify(folder, namespace).exit() == 0);
             }
             cluster.node(3).kill();
         }
     }
 
-    private static void put(PortableCluster cluster, String namespace, String part)
-            throws IOException {
+    private static void put(PortableCluster cluster, String namespace, String part) throws IOException {
         cluster.done("kv", "put", part, namespace, "--namespace", namespace);
         try (Jedis redis = redis(cluster, 1, namespace)) {
             redis.set(part, namespace);
@@ -91,17 +89,12 @@ final class RecordedServer {
         if (namespace.equals("shop")) {
             runBoundedScripts(cluster, part);
         }
-        etcd(
-                cluster,
-                2,
-                namespace,
-                "put",
-                "{'key':'%s','value':'%s'}".formatted(base64(part), base64(namespace)));
+        etcd(cluster, 2, namespace, "put", "{'key':'%s','value':'%s'}".formatted(base64(part), base64(namespace)));
     }
 
     /**
-     * The quota is so small that each script is a bounded call. The second script needs more than
-     * its first bound, and is proposed again. The third needs more than the quota.
+     * The quota is so small that each script is a bounded call. The second script needs more than its first bound, and
+     * is proposed again. The third needs more than the quota.
      */
     private static void runBoundedScripts(PortableCluster cluster, String part) {
         String script = "return redis.call('append', KEYS[1], string.rep('x', ARGV[1]))";
@@ -114,9 +107,7 @@ final class RecordedServer {
         }
     }
 
-    /**
-     * Checks that the bounded calls in {@code shop} count only if they were within their bounds.
-     */
+    /** Checks that the bounded calls in {@code shop} count only if they were within their bounds. */
     static void checkBoundedScripts(PortableCluster cluster) {
         try (Jedis redis = redis(cluster, 3, "shop")) {
             for (String part : PARTS) {
@@ -127,14 +118,11 @@ final class RecordedServer {
 
     /** Enough for a tree of several pages. */
     private static String[] members() {
-        return IntStream.range(0, 1_000)
-                .mapToObj(number -> "member " + number)
-                .toArray(String[]::new);
+        return IntStream.range(0, 1_000).mapToObj(number -> "member " + number).toArray(String[]::new);
     }
 
     private static Map<String, String> fields() {
-        return Stream.of(members())
-                .collect(Collectors.toMap(field -> field, field -> "of " + field));
+        return Stream.of(members()).collect(Collectors.toMap(field -> field, field -> "of " + field));
     }
 
     private static Jedis redis(PortableCluster cluster, int node, String namespace) {
@@ -143,8 +131,7 @@ final class RecordedServer {
         return redis;
     }
 
-    private static String etcd(
-            PortableCluster cluster, int node, String namespace, String method, String request)
+    private static String etcd(PortableCluster cluster, int node, String namespace, String method, String request)
             throws IOException {
         try (JsonClient etcd = new JsonClient(cluster.address(node, "etcd"), Optional.empty())) {
             // While no login is required, only those of further namespaces are answered.
@@ -156,10 +143,8 @@ final class RecordedServer {
     }
 
     private static String[] logIn(JsonClient etcd, String namespace) throws IOException {
-        JsonClient.Answer login =
-                etcd.post(
-                        "/v3/auth/authenticate",
-                        "{'name':'%s','password':'%s'}".formatted(LOGINS.get(namespace), PASSWORD));
+        JsonClient.Answer login = etcd.post(
+                "/v3/auth/authenticate", "{'name':'%s','password':'%s'}".formatted(LOGINS.get(namespace), PASSWORD));
         assertThat(login.status()).as(login.body()).isEqualTo(200);
         return new String[] {"Authorization: " + login.json().get("token").getAsString()};
     }
@@ -197,8 +182,7 @@ final class RecordedServer {
                 assertThat(redis.smembers(part + ":set")).isEqualTo(Set.of(members()));
                 assertThat(redis.hgetAll(part + ":hash")).isEqualTo(fields());
                 assertThat(redis.zincrby(part + ":scores", 1, "a")).isEqualTo(2.5);
-                assertThat(redis.xrange(part + ":stream", "-", "+"))
-                        .hasToString("[7-1 {field=value}]");
+                assertThat(redis.xrange(part + ":stream", "-", "+")).hasToString("[7-1 {field=value}]");
                 assertThatThrownBy(() -> redis.get("foreign")).hasMessageStartingWith("NOPERM");
             }
             assertThat(etcd(cluster, 1, namespace, "range", "{'key':'%s'}".formatted(base64(part))))

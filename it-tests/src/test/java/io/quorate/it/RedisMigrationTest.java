@@ -21,7 +21,8 @@ import redis.clients.jedis.Jedis;
 @Tag("slow")
 class RedisMigrationTest {
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final List<Node> nodes = new ArrayList<>();
 
@@ -32,13 +33,9 @@ class RedisMigrationTest {
 
     private Node start(String name, String... sets) throws IOException {
         Path folder = Files.createDirectories(directory.resolve(name));
-        LocalClusterConfig cluster =
-                new LocalClusterConfig(name, "raft", "inmemory", "memory", "memory", 1);
+        LocalClusterConfig cluster = new LocalClusterConfig(name, "raft", "inmemory", "memory", "memory", 1);
         cluster.nodeConfigs(
-                        LocalClusterConfig.read(
-                                folder.resolve("quorate.toml"),
-                                cluster.toml(folder),
-                                List.of(sets)))
+                        LocalClusterConfig.read(folder.resolve("quorate.toml"), cluster.toml(folder), List.of(sets)))
                 .values()
                 .forEach(config -> nodes.add(Node.start(config)));
         return nodes.get(nodes.size() - 1);
@@ -51,19 +48,18 @@ class RedisMigrationTest {
 
     private static Quorate.Result migrate(Node source, Node target, String... options) {
         String from = source.clientAddress("resp").orElseThrow();
-        return Quorate.runHere(
-                Stream.concat(
-                                Stream.of(
-                                        "migrate",
-                                        "redis",
-                                        "--from",
-                                        from,
-                                        "--endpoints",
-                                        target.clientAddress(),
-                                        "--timeout",
-                                        "60"),
-                                Stream.of(options))
-                        .toArray(String[]::new));
+        return Quorate.runHere(Stream.concat(
+                        Stream.of(
+                                "migrate",
+                                "redis",
+                                "--from",
+                                from,
+                                "--endpoints",
+                                target.clientAddress(),
+                                "--timeout",
+                                "60"),
+                        Stream.of(options))
+                .toArray(String[]::new));
     }
 
     @Test
@@ -78,9 +74,7 @@ class RedisMigrationTest {
             Quorate.Result result = migrate(source, target);
 
             assertThat(result.exit()).isZero();
-            assertThat(result.err())
-                    .contains("\"bitmap\"", "kv.call_bytes_max")
-                    .doesNotContain("hash");
+            assertThat(result.err()).contains("\"bitmap\"", "kv.call_bytes_max").doesNotContain("hash");
             assertThat(to.bitpos("bitmap", true)).isEqualTo(110_000_000);
             assertThat(to.hstrlen("hash", "field")).isEqualTo(3_000_000);
         }

@@ -24,12 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(180)
 class RejectedCommandTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @ParameterizedTest
     @CsvSource({"SQLITE, raft, true", "ROCKSDB, paxos, false"})
-    void itIsUndoneButUsesUpItsKey(DiskLetters kind, String engine, boolean isOnNodes)
-            throws IOException {
+    void itIsUndoneButUsesUpItsKey(DiskLetters kind, String engine, boolean isOnNodes) throws IOException {
         try (DiskGroup group = new DiskGroup(folder, engine, isOnNodes, kind::open)) {
             group.start(1, 2, 3);
             group.submit(1, "a");
@@ -55,8 +55,7 @@ class RejectedCommandTest {
 
         @Override
         protected String execute(Connection db, String letter) throws SQLException {
-            groupContext()
-                    .setTimer(letter, letter.equals("a") ? Duration.ofSeconds(1) : Duration.ZERO);
+            groupContext().setTimer(letter, letter.equals("a") ? Duration.ofSeconds(1) : Duration.ZERO);
             if (letter.endsWith("!")) {
                 groupContext().cancelTimer("a");
             }
@@ -95,23 +94,20 @@ class RejectedCommandTest {
 
             group.submit(1, "key", "!");
 
-            await(() ->
-                    Stream.of(1, 2, 3).filter(id -> group.replica(id).failure().isPresent()).count()
-                            >= 2);
+            await(() -> Stream.of(1, 2, 3)
+                            .filter(id -> group.replica(id).failure().isPresent())
+                            .count()
+                    >= 2);
             assertThat(Stream.of(1, 2, 3).flatMap(id -> group.replica(id).failure().stream()))
                     .allSatisfy(why ->
-                            assertThat(why.message())
-                                    .contains("no letter", "no command is lost", "change execute"));
+                            assertThat(why.message()).contains("no letter", "no command is lost", "change execute"));
             group.stop(1, 2, 3);
-            group.use(database ->
-                    new PlainLetters(database) {
-                        @Override
-                        public synchronized Bytes execute(Decision decision) {
-                            return decision.command().toUtf8().equals("!")
-                                    ? Bytes.utf8("refused")
-                                    : super.execute(decision);
-                        }
-                    });
+            group.use(database -> new PlainLetters(database) {
+                @Override
+                public synchronized Bytes execute(Decision decision) {
+                    return decision.command().toUtf8().equals("!") ? Bytes.utf8("refused") : super.execute(decision);
+                }
+            });
             group.start(1, 2, 3);
             assertThat(join(group.submit(2, "key", "!"))).isEqualTo("refused");
             assertThat(group.submit(2, "b")).isEqualTo("ab");

@@ -15,7 +15,6 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
@@ -25,6 +24,7 @@ import io.quorate.api.Transport;
 import io.quorate.cli.local.Folders;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.storage.WalStorageProvider;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -56,7 +56,8 @@ class RejoinTest {
 
     private static final NodeId THREE = NodeId.of(3);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private volatile boolean hasAskedForChunk;
 
@@ -83,7 +84,8 @@ class RejoinTest {
             assertFails(() -> group.start(3), ConsensusError.Amnesia.class);
             assertThat(namesIn(group.log(3))).containsAll(files);
 
-            CompletionStage<Membership> replaced = beginToReplace(group.replica(1).admin());
+            CompletionStage<Membership> replaced =
+                    beginToReplace(group.replica(1).admin());
             group.start(3);
 
             assertThat(join(replaced).voters()).contains(THREE);
@@ -104,7 +106,8 @@ class RejoinTest {
             join(group.at(3).submit("b"));
             group.stop(3);
             putBack(copy, group.folder(3));
-            CompletionStage<Membership> replaced = beginToReplace(group.replica(1).admin());
+            CompletionStage<Membership> replaced =
+                    beginToReplace(group.replica(1).admin());
 
             group.start(3);
             await(() -> group.replica(3).failure().isPresent());
@@ -120,8 +123,7 @@ class RejoinTest {
     @Test
     void aFolderBeyondRepairIsReplaced() throws Exception {
         String[] engine = {"raft"};
-        try (ReplicaGroup group =
-                new ReplicaGroup(folder, "raft", "thrift", builder -> builder.engine(engine[0]))) {
+        try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "thrift", builder -> builder.engine(engine[0]))) {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
             join(group.replica(1).admin().changeEngine("paxos", Map.of()));
@@ -135,7 +137,8 @@ class RejoinTest {
             assertFails(() -> group.start(3), ConsensusError.Corrupt.class);
             assertThat(namesIn(group.folder(3))).containsAll(files);
 
-            CompletionStage<Membership> replaced = beginToReplace(group.replica(1).admin());
+            CompletionStage<Membership> replaced =
+                    beginToReplace(group.replica(1).admin());
             group.start(3);
 
             assertThat(join(replaced).voters()).contains(THREE);
@@ -150,11 +153,10 @@ class RejoinTest {
     @Test
     void aLeaderThatIsNotListedIsAsked() throws Exception {
         Set<NodeId> asked = ConcurrentHashMap.newKeySet();
-        try (ReplicaGroup group =
-                filteredGroup(envelope -> {
-                    asked.add(envelope.to());
-                    return true;
-                })) {
+        try (ReplicaGroup group = filteredGroup(envelope -> {
+            asked.add(envelope.to());
+            return true;
+        })) {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
             group.stop(3);
@@ -175,8 +177,7 @@ class RejoinTest {
     @ValueSource(booleans = {true, false})
     void aCopyFromWithinARejoinDoesNotResumeIt(boolean isPromoted) throws Exception {
         AtomicBoolean holdsChunks = new AtomicBoolean(true);
-        try (ReplicaGroup group =
-                filteredGroup(envelope -> !(holdsChunks.get() && isChunkCall(envelope)))) {
+        try (ReplicaGroup group = filteredGroup(envelope -> !(holdsChunks.get() && isChunkCall(envelope)))) {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
             group.stop(3);
@@ -207,14 +208,14 @@ class RejoinTest {
     @Test
     void aUsedStateMachineRejoinsAfterACrashThatHasLeftNoStorage() throws Exception {
         AtomicBoolean holdsChunks = new AtomicBoolean(true);
-        try (ReplicaGroup group =
-                filteredGroup(envelope -> !(holdsChunks.get() && isChunkCall(envelope)))) {
+        try (ReplicaGroup group = filteredGroup(envelope -> !(holdsChunks.get() && isChunkCall(envelope)))) {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
             ReplicaGroup.Journal used = group.journal(3);
             group.stop(3);
             damageAll(group.folder(3));
-            CompletionStage<Membership> replaced = beginToReplace(group.replica(1).admin());
+            CompletionStage<Membership> replaced =
+                    beginToReplace(group.replica(1).admin());
             interruptOnceAsked(() -> group.start(3, used));
             for (Path file : WalStorageProvider.filesIn(group.folder(3))) {
                 Files.delete(file);
@@ -253,15 +254,12 @@ class RejoinTest {
 
     /** A group that sends only those envelopes of a rejoin that pass. */
     private ReplicaGroup filteredGroup(Predicate<Envelope> passes) throws IOException {
-        Predicate<Envelope> all =
-                envelope -> envelope.group() != ReservedGroups.REJOIN || passes.test(envelope);
+        Predicate<Envelope> all = envelope -> envelope.group() != ReservedGroups.REJOIN || passes.test(envelope);
         return new ReplicaGroup(
                 folder,
                 "raft",
                 "inmemory",
-                builder ->
-                        builder.transportFactory(
-                                (provider, context) -> filtered(provider.create(context), all)));
+                builder -> builder.transportFactory((provider, context) -> filtered(provider.create(context), all)));
     }
 
     private static void damageAll(Path directory) throws IOException {
@@ -274,21 +272,19 @@ class RejoinTest {
     void aStateWhoseRejoinIsUnfinishedDoesNotRun() throws Exception {
         try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "inmemory", same -> same)) {
             StorageProvider wal = Providers.storages().named("wal");
-            StorageContext third =
-                    new StorageContext(
-                            new ClusterId("quorate"),
-                            THREE,
-                            "raft",
-                            group.folder(3),
-                            Settings.of(wal, ReplicaGroup.SMALL_SEGMENTS));
+            StorageContext third = new StorageContext(
+                    new ClusterId("quorate"),
+                    THREE,
+                    "raft",
+                    group.folder(3),
+                    Settings.of(wal, ReplicaGroup.SMALL_SEGMENTS));
             try (Storage storage = wal.open(third);
                     SnapshotStore.Draft state = storage.snapshots(0).create(7, Bytes.EMPTY)) {
                 HistoryStore.reserveFor(UUID.randomUUID().toString(), storage);
                 state.publish();
             }
 
-            assertThatThrownBy(() -> group.start(3))
-                    .hasMessageContaining("interrupted while it rejoined");
+            assertThatThrownBy(() -> group.start(3)).hasMessageContaining("interrupted while it rejoined");
         }
     }
 
@@ -297,9 +293,8 @@ class RejoinTest {
         int stateBytes = 200 * 30_000;
         AtomicLong sent = new AtomicLong();
         AtomicLong sentMax = new AtomicLong(stateBytes / 2);
-        Predicate<Envelope> passes =
-                envelope ->
-                        sent.get() < sentMax.get() && sent.addAndGet(envelope.payload().size()) > 0;
+        Predicate<Envelope> passes = envelope ->
+                sent.get() < sentMax.get() && sent.addAndGet(envelope.payload().size()) > 0;
         try (ReplicaGroup group = filteredGroup(passes)) {
             group.start(1, 2, 3);
             Stream.generate(() -> group.at(1).submit("x".repeat(30_000)))
@@ -308,12 +303,11 @@ class RejoinTest {
                     .forEach(NodeCluster::join);
             group.stop(3);
             Folders.remove(group.folder(3));
-            CompletionStage<Membership> replaced = beginToReplace(group.replica(1).admin());
+            CompletionStage<Membership> replaced =
+                    beginToReplace(group.replica(1).admin());
 
             interruptWhen(
-                    () ->
-                            sent.get() >= sentMax.get()
-                                    && receivedBytes(group.folder(3)) > stateBytes / 3,
+                    () -> sent.get() >= sentMax.get() && receivedBytes(group.folder(3)) > stateBytes / 3,
                     () -> group.start(3));
 
             sent.set(0);
@@ -331,15 +325,12 @@ class RejoinTest {
     }
 
     private static Transport filtered(Transport transport, Predicate<Envelope> passes) {
-        return (Transport)
-                Proxy.newProxyInstance(
-                        Transport.class.getClassLoader(),
-                        new Class<?>[] {Transport.class},
-                        (proxy, method, arguments) ->
-                                method.getName().equals("send")
-                                                && !passes.test((Envelope) arguments[1])
-                                        ? false
-                                        : method.invoke(transport, arguments));
+        return (Transport) Proxy.newProxyInstance(
+                Transport.class.getClassLoader(),
+                new Class<?>[] {Transport.class},
+                (proxy, method, arguments) -> method.getName().equals("send") && !passes.test((Envelope) arguments[1])
+                        ? false
+                        : method.invoke(transport, arguments));
     }
 
     private static CompletionStage<Membership> beginToReplace(GroupAdmin admin) {

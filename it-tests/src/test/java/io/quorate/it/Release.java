@@ -18,8 +18,7 @@ import java.util.regex.Pattern;
  */
 record Release(String version, Optional<String> commit) {
 
-    private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| (\\d+\\.\\d+\\.\\d+) \\| (?:`(\\p{XDigit}+)`)?");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| (\\d+\\.\\d+\\.\\d+) \\| (?:`(\\p{XDigit}+)`)?");
 
     private static final String FIRST_RECORDED = "0.4.0";
 
@@ -68,15 +67,11 @@ record Release(String version, Optional<String> commit) {
 
     /** A built checkout of this release. The first call makes it from the history of this clone. */
     Path checkout() throws IOException, InterruptedException {
-        Path releases =
-                Files.createDirectories(Checkout.root().resolve("it-tests/target/releases"));
+        Path releases = Files.createDirectories(Checkout.root().resolve("it-tests/target/releases"));
         Path checkout = releases.resolve(commit.orElseThrow());
         // Tests in other JVMs may need it at the same time.
-        try (FileChannel lock =
-                FileChannel.open(
-                        releases.resolve(version + ".lock"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE)) {
+        try (FileChannel lock = FileChannel.open(
+                releases.resolve(version + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             lock.lock();
             if (Files.notExists(checkout.resolve("built"))) {
                 build(Files.createDirectories(checkout));
@@ -87,8 +82,7 @@ record Release(String version, Optional<String> commit) {
     }
 
     private void build(Path checkout) throws IOException, InterruptedException {
-        String script =
-                """
+        String script = """
                 git -C "$1" archive -o "$PWD/sources.tar" "$2" || {
                     echo "this clone lacks the release $2; if it is shallow, run: git fetch --unshallow"
                     exit 1

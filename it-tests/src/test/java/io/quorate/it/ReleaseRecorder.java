@@ -38,7 +38,8 @@ final class ReleaseRecorder {
     private static void pack(Path folder, Path archive) throws IOException {
         try (Stream<Path> files = Files.walk(folder);
                 ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
-            for (Path file : files.skip(1).filter(ReleaseRecorder::isData).sorted().toList()) {
+            for (Path file :
+                    files.skip(1).filter(ReleaseRecorder::isData).sorted().toList()) {
                 boolean isFolder = Files.isDirectory(file);
                 zip.putNextEntry(new ZipEntry(folder.relativize(file) + (isFolder ? "/" : "")));
                 if (!isFolder) {

@@ -32,34 +32,33 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * japicmp compares the types of {@code docs/api.txt} with those of the last release, for compiled
- * programs and for sources, whichever jars they are in. A break of a member that the release's
- * manual shows passes only if the changelog names it.
+ * japicmp compares the types of {@code docs/api.txt} with those of the last release, for compiled programs and for
+ * sources, whichever jars they are in. A break of a member that the release's manual shows passes only if the changelog
+ * names it.
  */
 @Tag("slow")
 class ReleasedApiIT {
 
     /**
-     * What {@link ShownApi} takes for shown because of its name, although the last release's manual
-     * shows only another overload, or a member of another type. Each entry is the {@link
-     * Break#part} that the failure prints. Empty this set with each release.
+     * What {@link ShownApi} takes for shown because of its name, although the last release's manual shows only another
+     * overload, or a member of another type. Each entry is the {@link Break#part} that the failure prints. Empty this
+     * set with each release.
      */
     private static final Set<String> NOT_SHOWN = Set.of();
 
-    private static final Set<JApiCompatibilityChangeType> BREAKS_ONLY_SUBCLASSES =
-            Set.of(
-                    JApiCompatibilityChangeType.CLASS_NOW_ABSTRACT,
-                    JApiCompatibilityChangeType.CLASS_NOW_NOT_EXTENDABLE,
-                    JApiCompatibilityChangeType.METHOD_NOW_ABSTRACT,
-                    JApiCompatibilityChangeType.METHOD_NOW_FINAL,
-                    JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_TO_CLASS,
-                    JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_SUPERCLASS,
-                    JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE);
+    private static final Set<JApiCompatibilityChangeType> BREAKS_ONLY_SUBCLASSES = Set.of(
+            JApiCompatibilityChangeType.CLASS_NOW_ABSTRACT,
+            JApiCompatibilityChangeType.CLASS_NOW_NOT_EXTENDABLE,
+            JApiCompatibilityChangeType.METHOD_NOW_ABSTRACT,
+            JApiCompatibilityChangeType.METHOD_NOW_FINAL,
+            JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_TO_CLASS,
+            JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_SUPERCLASS,
+            JApiCompatibilityChangeType.METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE);
 
     /**
      * @param name that of the member, or the simple name of the type
-     * @param part the type, its field as {@code Type#name}, or its method or constructor with the
-     *     number of parameters, as {@code Type#name/2} and {@code Type#new/2}
+     * @param part the type, its field as {@code Type#name}, or its method or constructor with the number of parameters,
+     *     as {@code Type#name/2} and {@code Type#new/2}
      */
     record Break(String name, String part, JApiCompatibilityChangeType change) {}
 
@@ -69,24 +68,20 @@ class ReleasedApiIT {
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         options.setAccessModifier(AccessModifier.PROTECTED);
         options.getClassPathEntries()
-                .addAll(
-                        List.of(
-                                System.getProperty("java.class.path")
-                                        .split(File.pathSeparator, -1)));
+                .addAll(List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)));
         options.getIgnoreMissingClasses().setIgnoreAllMissingClasses(true);
         PromisedApi api = new PromisedApi();
         ShownApi shown = new ShownApi(released);
-        List<JApiClass> promised =
-                new JarArchiveComparator(options)
-                        .compare(jarsIn(released), jarsIn(Checkout.root())).stream()
-                                .filter(type -> type.getOldClass().isPresent())
-                                .filter(type -> api.types().contains(type.getFullyQualifiedName()))
-                                .toList();
-        shown.addReturned(promised.stream().flatMap(type -> returnedBy(type, shown)).toList());
+        List<JApiClass> promised = new JarArchiveComparator(options)
+                .compare(jarsIn(released), jarsIn(Checkout.root())).stream()
+                        .filter(type -> type.getOldClass().isPresent())
+                        .filter(type -> api.types().contains(type.getFullyQualifiedName()))
+                        .toList();
+        shown.addReturned(
+                promised.stream().flatMap(type -> returnedBy(type, shown)).toList());
         String changelog = Files.readString(Checkout.root().resolve("CHANGELOG.md"));
         Set<String> announced =
-                ShownApi.namesInPage(
-                        changelog.substring(0, changelog.indexOf("\n## " + Release.last())));
+                ShownApi.namesInPage(changelog.substring(0, changelog.indexOf("\n## " + Release.last())));
 
         assertThat(promised)
                 .extracting(JApiClass::getFullyQualifiedName)
@@ -99,11 +94,10 @@ class ReleasedApiIT {
                 .filteredOn(type -> !announced.contains(ShownApi.simpleNameOf(type)))
                 .as("types that the release's manual shows, and that docs/api.txt lacks")
                 .isEmpty();
-        assertThat(
-                        promised.stream()
-                                .flatMap(type -> breaks(type, api, shown))
-                                .filter(found -> !NOT_SHOWN.contains(found.part))
-                                .filter(found -> !announced.contains(found.name)))
+        assertThat(promised.stream()
+                        .flatMap(type -> breaks(type, api, shown))
+                        .filter(found -> !NOT_SHOWN.contains(found.part))
+                        .filter(found -> !announced.contains(found.name)))
                 .as("breaks whose names are in no upgrade step of the changelog")
                 .isEmpty();
     }
@@ -112,14 +106,11 @@ class ReleasedApiIT {
         List<JApiCmpArchive> jars = new ArrayList<>();
         for (Map.Entry<String, Path> module : Checkout.modules(checkout).entrySet()) {
             Path target = module.getValue().resolve("target");
-            if (Files.isDirectory(module.getValue().resolve("src/main/java"))
-                    && Files.isDirectory(target)) {
+            if (Files.isDirectory(module.getValue().resolve("src/main/java")) && Files.isDirectory(target)) {
                 try (Stream<Path> files = Files.list(target)) {
-                    files.filter(file ->
-                                    file.getFileName()
-                                            .toString()
-                                            .matches(
-                                                    module.getKey() + "-[0-9.]+(-SNAPSHOT)?\\.jar"))
+                    files.filter(file -> file.getFileName()
+                                    .toString()
+                                    .matches(module.getKey() + "-[0-9.]+(-SNAPSHOT)?\\.jar"))
                             .forEach(jar -> jars.add(new JApiCmpArchive(jar.toFile(), "")));
                 }
             }
@@ -150,21 +141,18 @@ class ReleasedApiIT {
         }
         for (JApiConstructor constructor : type.getConstructors()) {
             int parameters = constructor.getParameters().size();
-            if (api.has(name, "new")
-                    && shown.hasConstructor(name, parameters)
-                    && !wasHidden(constructor)) {
+            if (api.has(name, "new") && shown.hasConstructor(name, parameters) && !wasHidden(constructor)) {
                 describe(simpleName, name + "#new/" + parameters, constructor, found);
             }
         }
         for (JApiMethod method : type.getMethods()) {
             int parameters = method.getParameters().size();
             // A new method can break only a class that implements the type.
-            boolean matters =
-                    method.getChangeStatus() == JApiChangeStatus.NEW
-                            ? shown.isImplemented(name)
-                            : api.has(name, method.getName())
-                                    && shown.hasMethod(name, method.getName(), parameters)
-                                    && !wasHidden(method);
+            boolean matters = method.getChangeStatus() == JApiChangeStatus.NEW
+                    ? shown.isImplemented(name)
+                    : api.has(name, method.getName())
+                            && shown.hasMethod(name, method.getName(), parameters)
+                            && !wasHidden(method);
             if (matters) {
                 String part = name + "#" + method.getName() + "/" + parameters;
                 describe(method.getName(), part, method, found);
@@ -177,17 +165,16 @@ class ReleasedApiIT {
     }
 
     /** Whether a change of the type itself matters. Losing an unlisted interface does not. */
-    private static boolean affectsPrograms(
-            JApiCompatibilityChangeType change, JApiClass type, PromisedApi api) {
+    private static boolean affectsPrograms(JApiCompatibilityChangeType change, JApiClass type, PromisedApi api) {
         return switch (change) {
             case INTERFACE_REMOVED ->
-                    type.getInterfaces().stream()
-                            .filter(each -> each.getChangeStatus() == JApiChangeStatus.REMOVED)
-                            .map(JApiImplementedInterface::getFullyQualifiedName)
-                            .anyMatch(each -> api.has(each) || !each.startsWith("io.quorate."));
+                type.getInterfaces().stream()
+                        .filter(each -> each.getChangeStatus() == JApiChangeStatus.REMOVED)
+                        .map(JApiImplementedInterface::getFullyQualifiedName)
+                        .anyMatch(each -> api.has(each) || !each.startsWith("io.quorate."));
             // The listed supertype reports its own change, if the manual shows that member.
             case METHOD_REMOVED_IN_SUPERCLASS, FIELD_REMOVED_IN_SUPERCLASS ->
-                    type.getSuperclass().getOldSuperclassName().filter(api::has).isEmpty();
+                type.getSuperclass().getOldSuperclassName().filter(api::has).isEmpty();
             default -> true;
         };
     }
@@ -204,13 +191,11 @@ class ReleasedApiIT {
     private static boolean wasHidden(JApiBehavior call) {
         return call.getAccessModifier()
                 .getOldModifier()
-                .filter(old ->
-                        old == AccessModifier.PRIVATE || old == AccessModifier.PACKAGE_PROTECTED)
+                .filter(old -> old == AccessModifier.PRIVATE || old == AccessModifier.PACKAGE_PROTECTED)
                 .isPresent();
     }
 
-    private static void describe(
-            String name, String part, JApiCompatibility changed, List<Break> found) {
+    private static void describe(String name, String part, JApiCompatibility changed, List<Break> found) {
         changed.getCompatibilityChanges().stream()
                 .filter(change -> !change.isBinaryCompatible() || !change.isSourceCompatible())
                 .forEach(change -> found.add(new Break(name, part, change.getType())));

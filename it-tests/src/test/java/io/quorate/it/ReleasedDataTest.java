@@ -18,7 +18,8 @@ class ReleasedDataTest {
 
     private static final String RECORDED = "io.quorate.it.Release#recorded";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** The releases whose records have bounded calls, databases and remote clients' sessions. */
     static List<Release> since060() {
@@ -29,7 +30,9 @@ class ReleasedDataTest {
     void everyReleaseHasItsRecord() throws Exception {
         if (Boolean.getBoolean("quorate.regenerate")) {
             Release own = new Release(Version.TEXT, Optional.empty());
-            assertThat(Release.all()).as("only the commit of a release records it").contains(own);
+            assertThat(Release.all())
+                    .as("only the commit of a release records it")
+                    .contains(own);
             ReleaseRecorder.record(own.record(), folder);
         }
         if (!Version.TEXT.endsWith("-SNAPSHOT")) {
@@ -55,8 +58,7 @@ class ReleasedDataTest {
     @ParameterizedTest
     @MethodSource(RECORDED)
     void serversHaveTheirNamespacesUsersAndKeys(Release release) throws IOException {
-        try (PortableCluster cluster =
-                new PortableCluster(unpack(release, "server/quorate.toml"))) {
+        try (PortableCluster cluster = new PortableCluster(unpack(release, "server/quorate.toml"))) {
             for (String namespace : RecordedServer.namespaces()) {
                 RecordedServer.check(cluster, namespace);
                 cluster.eventually("cluster", "digest", "--namespace", namespace);
@@ -97,15 +99,7 @@ class ReleasedDataTest {
         try (PortableCluster cluster = restored(backups, identity, "--at=latest")) {
             RecordedServer.check(cluster, "default");
             cluster.done("namespace", "delete", "shop", "--yes");
-            cluster.done(
-                    "namespace",
-                    "create",
-                    "shop",
-                    "--from=shop",
-                    "--at=latest",
-                    "--backups",
-                    backups,
-                    identity);
+            cluster.done("namespace", "create", "shop", "--from=shop", "--at=latest", "--backups", backups, identity);
             RecordedServer.check(cluster, "shop");
             if (since060().contains(release)) {
                 RecordedServer.checkBoundedScripts(cluster);
@@ -119,9 +113,7 @@ class ReleasedDataTest {
     void aBackupFileRestores(Release release) throws IOException {
         // A file of 0.6.0 or earlier has only the namespace default.
         try (PortableCluster cluster =
-                restored(
-                        unpack(release, "server/manual.backup").toString(),
-                        "--without=shop,solo")) {
+                restored(unpack(release, "server/manual.backup").toString(), "--without=shop,solo")) {
             RecordedServer.check(cluster, "default");
         }
     }

@@ -23,7 +23,8 @@ class ReleasedGroupsTest {
 
     private static final Bytes MARK_KEY = Bytes.utf8("g");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** Rejects a command as Kotlin would. */
     private static final class Account extends Journal {
@@ -43,12 +44,7 @@ class ReleasedGroupsTest {
 
     /** The arguments of {@link NotesProcess} for a recorded group. */
     private String[] argumentsOfTwo(String group, String engine) {
-        return new String[] {
-            folder.resolve(group + "-" + engine).toString(),
-            engine,
-            "inmemory",
-            "former:1",
-            "former:2"
+        return new String[] {folder.resolve(group + "-" + engine).toString(), engine, "inmemory", "former:1", "former:2"
         };
     }
 
@@ -97,10 +93,9 @@ class ReleasedGroupsTest {
                 Replica second = NotesProcess.start(2, rebuilt, two)) {
             await(
                     "the marks",
-                    () ->
-                            !join(first.submit(Bytes.utf8("b"))).isEmpty()
-                                    && kept.sessionRows().containsKey(MARK_KEY)
-                                    && rebuilt.sessionRows().containsKey(MARK_KEY));
+                    () -> !join(first.submit(Bytes.utf8("b"))).isEmpty()
+                            && kept.sessionRows().containsKey(MARK_KEY)
+                            && rebuilt.sessionRows().containsKey(MARK_KEY));
             assertThat(join(second.read(rebuilt::text))).startsWith("ab");
             assertThat(join(first.admin().digest()).isEqual()).isTrue();
         }

@@ -11,11 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * This build applies the logs of releases as those releases did. If it fails, a change to
- * replicated code would make replicas differ during an upgrade: put the change behind a named fix.
+ * This build applies the logs of releases as those releases did. If it fails, a change to replicated code would make
+ * replicas differ during an upgrade: put the change behind a named fix.
  *
- * <p>Nodes of the release wrote each log; see {@link RecordedLog}. That of 0.3.0 has similar
- * requests, in the versions 1 and 3 of the Redis program.
+ * <p>Nodes of the release wrote each log; see {@link RecordedLog}. That of 0.3.0 has similar requests, in the versions
+ * 1 and 3 of the Redis program.
  */
 class ReleasedLogsTest {
 

@@ -18,16 +18,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each field and constant in the Protobuf and Thrift files of the last release keeps its name, type
- * and number. A mixed cluster alone would miss a change to one that is rarely sent. To remove a
- * field, reserve its number.
+ * Each field and constant in the Protobuf and Thrift files of the last release keeps its name, type and number. A mixed
+ * cluster alone would miss a change to one that is rarely sent. To remove a field, reserve its number.
  */
 @Tag("slow")
 class ReleasedSchemasIT {
 
-    private static final Pattern TOKEN =
-            Pattern.compile(
-                    """
+    private static final Pattern TOKEN = Pattern.compile("""
                     (?x) (?<scope>\\w+) \\s* \\{
                        | (?<end>\\})
                        | \\breserved \\s+ (?<reserved>[\\d,\\s]+) ;
@@ -35,14 +32,11 @@ class ReleasedSchemasIT {
                        | (?<declared>\\w[\\w.<>,\\ ]*?) \\s* = \\s* (?<number>\\d+)
                     """);
 
-    /**
-     * @param declaration its type and name; empty if the number is reserved
-     */
+    /** @param declaration its type and name; empty if the number is reserved */
     private record Field(String scope, int number, String declaration) {}
 
     /** Messages that were removed together with the only call that had them. */
-    private static final Pattern REMOVED_MESSAGE =
-            Pattern.compile("quorate_kv\\.\\w+ (DigestsReply|PositionDigest)");
+    private static final Pattern REMOVED_MESSAGE = Pattern.compile("quorate_kv\\.\\w+ (DigestsReply|PositionDigest)");
 
     @Test
     void fieldsKeepTheirNumbers() throws Exception {
@@ -53,11 +47,9 @@ class ReleasedSchemasIT {
                 .extracting(Field::scope)
                 .contains("quorate_node.proto NodeInfo")
                 .anyMatch(scope -> scope.startsWith("peer.thrift"));
-        assertThat(
-                        released.stream()
-                                .filter(field -> !REMOVED_MESSAGE.matcher(field.scope).matches())
-                                .filter(field ->
-                                        !present.contains(field) && !isRemoved(field, present)))
+        assertThat(released.stream()
+                        .filter(field -> !REMOVED_MESSAGE.matcher(field.scope).matches())
+                        .filter(field -> !present.contains(field) && !isRemoved(field, present)))
                 .isEmpty();
     }
 
@@ -66,8 +58,7 @@ class ReleasedSchemasIT {
         return present.contains(new Field(field.scope, field.number, ""))
                 && present.stream()
                         .noneMatch(other ->
-                                other.scope.equals(field.scope)
-                                        && other.declaration.equals(field.declaration));
+                                other.scope.equals(field.scope) && other.declaration.equals(field.declaration));
     }
 
     private static Set<Field> fieldsIn(Path checkout) throws IOException {
@@ -75,9 +66,8 @@ class ReleasedSchemasIT {
         for (Path module : Checkout.modules(checkout).values()) {
             if (Files.isDirectory(module.resolve("src/main"))) {
                 try (Stream<Path> files = Files.walk(module.resolve("src/main"))) {
-                    for (Path file :
-                            files.filter(each -> each.toString().matches(".*\\.(proto|thrift)"))
-                                    .toList()) {
+                    for (Path file : files.filter(each -> each.toString().matches(".*\\.(proto|thrift)"))
+                            .toList()) {
                         read(file, fields);
                     }
                 }
@@ -88,34 +78,23 @@ class ReleasedSchemasIT {
 
     private static void read(Path file, Set<Field> fields) throws IOException {
         // The fields of a oneof are numbered within their message.
-        String text =
-                Files.readString(file)
-                        .replaceAll("(?s)/\\*.*?\\*/|//[^\n]*", "")
-                        .replaceAll("\\boneof \\w+", "oneof");
+        String text = Files.readString(file)
+                .replaceAll("(?s)/\\*.*?\\*/|//[^\n]*", "")
+                .replaceAll("\\boneof \\w+", "oneof");
         Deque<String> scopes = new ArrayDeque<>(List.of(file.getFileName().toString()));
         for (Matcher token = TOKEN.matcher(text); token.find(); ) {
             String scope = scopes.element();
             if (token.group("scope") != null) {
-                scopes.push(
-                        token.group("scope").equals("oneof")
-                                ? scope
-                                : scope + " " + token.group("scope"));
+                scopes.push(token.group("scope").equals("oneof") ? scope : scope + " " + token.group("scope"));
             } else if (token.group("end") != null) {
                 scopes.pop();
             } else if (token.group("reserved") != null) {
                 Stream.of(token.group("reserved").split(","))
-                        .forEach(number ->
-                                fields.add(new Field(scope, Integer.parseInt(number.strip()), "")));
+                        .forEach(number -> fields.add(new Field(scope, Integer.parseInt(number.strip()), "")));
             } else if (token.group("id") != null) {
-                fields.add(
-                        new Field(
-                                scope, Integer.parseInt(token.group("id")), token.group("thrift")));
+                fields.add(new Field(scope, Integer.parseInt(token.group("id")), token.group("thrift")));
             } else {
-                fields.add(
-                        new Field(
-                                scope,
-                                Integer.parseInt(token.group("number")),
-                                token.group("declared")));
+                fields.add(new Field(scope, Integer.parseInt(token.group("number")), token.group("declared")));
             }
         }
     }

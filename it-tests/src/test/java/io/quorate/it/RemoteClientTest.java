@@ -23,11 +23,11 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteClientBuilder;
 import io.quorate.client.RemoteGroup;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,8 @@ class RemoteClientTest {
     private final OpenParts parts = new OpenParts();
     private final List<String> addresses = new ArrayList<>();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @BeforeEach
     void findPorts() throws IOException {
@@ -82,16 +83,12 @@ class RemoteClientTest {
     }
 
     private Replica start(int node, int members, long feedBytes, Map<String, String> settings) {
-        return parts.add(
-                Replica.builder(
-                                NodeId.of(node),
-                                members(members),
-                                folder.resolve("n" + node),
-                                new RemoteCounter(feedBytes))
-                        .engine("raft")
-                        .transport("thrift")
-                        .clientPort(port(node), settings)
-                        .start());
+        return parts.add(Replica.builder(
+                        NodeId.of(node), members(members), folder.resolve("n" + node), new RemoteCounter(feedBytes))
+                .engine("raft")
+                .transport("thrift")
+                .clientPort(port(node), settings)
+                .start());
     }
 
     private Replica startAlone(Map<String, String> settings) {
@@ -140,22 +137,21 @@ class RemoteClientTest {
                 .hasMessage("rejected");
         assertThat(join(repeated)).isEqualTo(1);
         assertThat(join(large)).isEqualTo(3);
-        assertThat(errorOf(group.submit("key", "other")))
-                .isInstanceOf(ConsensusError.Invalid.class);
+        assertThat(errorOf(group.submit("key", "other"))).isInstanceOf(ConsensusError.Invalid.class);
         assertThat(errorOf(group.submit("", "a"))).isInstanceOf(ConsensusError.Invalid.class);
-        assertThat(errorOf(group.query(NamedQuery.of("other", Codec.LONG), null)).message())
+        assertThat(errorOf(group.query(NamedQuery.of("other", Codec.LONG), null))
+                        .message())
                 .contains("[count]");
     }
 
     @Test
     void refusalOfAKeyIsFinalAlsoAfterAnUnknownAttempt() {
-        parts.add(
-                Replica.builder(NodeId.of(1), members(1), folder, new RemoteCounter(0))
-                        .engine("raft")
-                        .transport("thrift")
-                        .limits(SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 4))
-                        .clientPort(port(1))
-                        .start());
+        parts.add(Replica.builder(NodeId.of(1), members(1), folder, new RemoteCounter(0))
+                .engine("raft")
+                .transport("thrift")
+                .limits(SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 4))
+                .clientPort(port(1))
+                .start());
         RemoteGroup<String, Long> group = connect(builder());
         List.of("a", "b", "c").forEach(key -> join(group.submit(key, "first")));
 
@@ -187,18 +183,15 @@ class RemoteClientTest {
     void withoutAReplicaCallsTimeOutWithTheReasonAndTheExcessIsRefused() {
         RemoteGroup<String, Long> group =
                 connect(builder().timeout(Duration.ofSeconds(2)).pendingMax(2, 100));
-        assertThat(errorOf(group.submit("x".repeat(101))))
-                .isInstanceOf(ConsensusError.TooLarge.class);
+        assertThat(errorOf(group.submit("x".repeat(101)))).isInstanceOf(ConsensusError.TooLarge.class);
         CompletionStage<Long> command = group.submit("x".repeat(60));
-        assertThat(errorOf(group.submit("x".repeat(60))))
-                .isInstanceOf(ConsensusError.Overloaded.class);
+        assertThat(errorOf(group.submit("x".repeat(60)))).isInstanceOf(ConsensusError.Overloaded.class);
         CompletionStage<Long> query = group.query(RemoteCounter.COUNT, null);
         assertThat(errorOf(group.submit("a"))).isInstanceOf(ConsensusError.Overloaded.class);
 
         for (CompletionStage<Long> call : List.of(command, query)) {
             assertThat(errorOf(call)).isInstanceOf(ConsensusError.Timeout.class);
-            assertThat(failureOf(call).getCause())
-                    .hasMessageContaining(port(1) + " did not answer");
+            assertThat(failureOf(call).getCause()).hasMessageContaining(port(1) + " did not answer");
         }
     }
 
@@ -215,8 +208,7 @@ class RemoteClientTest {
     void callbackMayWaitForItsOwnCall() {
         startAlone(Map.of());
         RemoteGroup<String, Long> group = connect(builder());
-        CompletionStage<Long> second =
-                group.submit("a").thenApply(first -> join(group.submit("b")));
+        CompletionStage<Long> second = group.submit("a").thenApply(first -> join(group.submit("b")));
         assertThat(join(second)).isEqualTo(2);
     }
 
@@ -231,22 +223,19 @@ class RemoteClientTest {
         join(first.admin().add(members(2).get(1)));
         join(first.admin().transferLeadership(NodeId.of(2)));
 
-        await(
-                "the client to know the new member",
-                () -> {
-                    join(group.query(RemoteCounter.COUNT, null));
-                    return client.endpoints().contains(port(2));
-                });
+        await("the client to know the new member", () -> {
+            join(group.query(RemoteCounter.COUNT, null));
+            return client.endpoints().contains(port(2));
+        });
         join(second.admin().remove(NodeId.of(1)));
         first.close();
 
         Positioned<Long> written = join(group.submitWithPosition("b"));
-        assertThat(join(group.queryAt(written.position(), RemoteCounter.COUNT, null)).value())
+        assertThat(join(group.queryAt(written.position(), RemoteCounter.COUNT, null))
+                        .value())
                 .isEqualTo(2);
-        assertThat(
-                        join(group.queryWithPosition(
-                                        new ReadMode.Stale(PATIENT), RemoteCounter.COUNT, null))
-                                .value())
+        assertThat(join(group.queryWithPosition(new ReadMode.Stale(PATIENT), RemoteCounter.COUNT, null))
+                        .value())
                 .isEqualTo(2);
         assertThat(reader.upTo(written.position())).containsExactly("a=1", "b=2");
     }
@@ -255,19 +244,16 @@ class RemoteClientTest {
     void queryLeavesAFollowerThatIsBehind() {
         Replica leader = start(1, 1, 1 << 20, Map.of());
         Replica follower = start(2, 2, 1 << 20, Map.of());
-        join(
-                leader.admin()
-                        .add(new Member(NodeId.of(2), addresses.get(1), "", Member.Role.LEARNER)));
+        join(leader.admin().add(new Member(NodeId.of(2), addresses.get(1), "", Member.Role.LEARNER)));
         RemoteGroup<String, Long> writer = connect(builder());
         join(writer.submit("a"));
         Semaphore release = new Semaphore(0);
         try {
             // The follower applies nothing while this read runs.
-            Supplier<Integer> hold =
-                    () -> {
-                        release.acquireUninterruptibly();
-                        return 0;
-                    };
+            Supplier<Integer> hold = () -> {
+                release.acquireUninterruptibly();
+                return 0;
+            };
             Thread.startVirtualThread(() -> follower.read(hold));
             await("the read to begin", release::hasQueuedThreads);
             join(writer.submit("b"));
@@ -288,10 +274,8 @@ class RemoteClientTest {
         start(1, 2, 0, Map.of("connections_max", "1"));
         start(2, 2, 0, Map.of());
         join(connect(builder()).submit("a"));
-        assertThat(
-                        join(
-                                connect(RemoteClient.builder(port(1), port(2)).timeout(PATIENT))
-                                        .submit("b")))
+        assertThat(join(connect(RemoteClient.builder(port(1), port(2)).timeout(PATIENT))
+                        .submit("b")))
                 .isEqualTo(2);
     }
 
@@ -299,14 +283,11 @@ class RemoteClientTest {
     void groupsAreFoundThroughANodeThatLacksThem() {
         List<ReplicaNode> nodes = new ArrayList<>();
         for (int node = 1; node <= 2; node++) {
-            nodes.add(
-                    parts.add(
-                            ReplicaNode.builder(
-                                            NodeId.of(node), members(2), folder.resolve("n" + node))
-                                    .engine("raft")
-                                    .transport("thrift")
-                                    .clientPort(port(node), Map.of("connections_max", "1"))
-                                    .start()));
+            nodes.add(parts.add(ReplicaNode.builder(NodeId.of(node), members(2), folder.resolve("n" + node))
+                    .engine("raft")
+                    .transport("thrift")
+                    .clientPort(port(node), Map.of("connections_max", "1"))
+                    .start()));
             nodes.get(node - 1).add(7, members(2), new RemoteCounter(0));
         }
         nodes.get(1).add(8, members(2).subList(1, 2), new RemoteCounter(0));
@@ -328,9 +309,8 @@ class RemoteClientTest {
         Position late = submit(group, 1_000);
         join(connect(RemoteClient.builder(port(2))).queryAt(late, RemoteCounter.COUNT, null));
         join(group.queryAt(late, RemoteCounter.COUNT, null));
-        PlaceGoneException gone =
-                (PlaceGoneException)
-                        FeedReader.of(group.feed(FeedPlace.after(early))).awaitFailure();
+        PlaceGoneException gone = (PlaceGoneException)
+                FeedReader.of(group.feed(FeedPlace.after(early))).awaitFailure();
 
         assertThat(gone.place()).isEqualTo(FeedPlace.after(early));
         assertThat(FeedReader.of(group.feed(gone.oldest())).upTo(late)).hasSizeGreaterThan(100);
@@ -348,14 +328,13 @@ class RemoteClientTest {
         start(1, 1, 1 << 20, Map.of());
         RemoteGroup<String, Long> group = connect(builder());
         CompletableFuture<Flow.Subscription> paused = new CompletableFuture<>();
-        FeedReader<String, Long> reader =
-                new FeedReader<>() {
-                    @Override
-                    public void onSubscribe(Flow.Subscription subscription) {
-                        subscription.request(1);
-                        paused.complete(subscription);
-                    }
-                };
+        FeedReader<String, Long> reader = new FeedReader<>() {
+            @Override
+            public void onSubscribe(Flow.Subscription subscription) {
+                subscription.request(1);
+                paused.complete(subscription);
+            }
+        };
         group.feed(FeedPlace.START).subscribe(reader);
         for (int i = 0; i < 400; i++) {
             join(group.submit("x".repeat(50_000)));
@@ -375,22 +354,20 @@ class RemoteClientTest {
         CertificateAuthority.Issued caller = authority.issue(folder, "caller");
         String reader = TokenText.make("reader");
         String writer = TokenText.make("writer");
-        Path users =
-                Files.write(
-                        folder.resolve("users"),
-                        List.of(
-                                UsersText.line(reader, Role.READ, Optional.empty()),
-                                UsersText.line(writer, Role.WRITE, Optional.empty())));
-        startAlone(
-                Map.of(
-                        "tls_certificate",
-                        node.certificate().toString(),
-                        "tls_key",
-                        node.key().toString(),
-                        "tls_trust",
-                        trust.toString(),
-                        "users",
-                        users.toString()));
+        Path users = Files.write(
+                folder.resolve("users"),
+                List.of(
+                        UsersText.line(reader, Role.READ, Optional.empty()),
+                        UsersText.line(writer, Role.WRITE, Optional.empty())));
+        startAlone(Map.of(
+                "tls_certificate",
+                node.certificate().toString(),
+                "tls_key",
+                node.key().toString(),
+                "tls_trust",
+                trust.toString(),
+                "users",
+                users.toString()));
         Path token = Files.writeString(folder.resolve("token"), reader + "\n");
         Supplier<RemoteClientBuilder> secured =
                 () -> builder().tls(trust).certificate(caller.certificate(), caller.key());
@@ -403,8 +380,7 @@ class RemoteClientTest {
                 .contains("write");
         assertThat(errorOf(connect(secured.get().token("wrong")).submit("a")))
                 .isInstanceOf(ConsensusError.Invalid.class);
-        RemoteGroup<String, Long> distrustful =
-                connect(builder().tls().timeout(Duration.ofSeconds(1)));
+        RemoteGroup<String, Long> distrustful = connect(builder().tls().timeout(Duration.ofSeconds(1)));
         await(
                 "the reason",
                 () -> failureOf(distrustful.submit("a")).getCause().getMessage().contains("PKIX"));
@@ -412,7 +388,8 @@ class RemoteClientTest {
         Files.writeString(token, writer);
         await("the new token", () -> catchThrowable(() -> join(group.submit("a"))) == null);
         assertThat(join(group.query(RemoteCounter.COUNT, null))).isEqualTo(1);
-        assertThatThrownBy(() -> RemoteClient.builder("bank.invalid:7300").token(writer).connect())
+        assertThatThrownBy(() ->
+                        RemoteClient.builder("bank.invalid:7300").token(writer).connect())
                 .hasMessageContaining("plain text");
     }
 
@@ -431,13 +408,11 @@ class RemoteClientTest {
                 .extracting(Thread::getName)
                 .doesNotContain("client-loop", "client-timer", "client-callbacks");
         assertThat(join(last)).isEqualTo(2);
-        assertThat(((ConsensusException) reader.awaitFailure()).error())
-                .isInstanceOf(ConsensusError.Closed.class);
+        assertThat(((ConsensusException) reader.awaitFailure()).error()).isInstanceOf(ConsensusError.Closed.class);
         assertThat(errorOf(group.submit("c"))).isInstanceOf(ConsensusError.Closed.class);
-        assertThat(
-                        ((ConsensusException)
-                                        FeedReader.of(group.feed(FeedPlace.START)).awaitFailure())
-                                .error())
+        assertThat(((ConsensusException)
+                                FeedReader.of(group.feed(FeedPlace.START)).awaitFailure())
+                        .error())
                 .isInstanceOf(ConsensusError.Closed.class);
     }
 }

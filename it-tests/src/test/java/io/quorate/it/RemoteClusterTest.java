@@ -11,12 +11,12 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Positioned;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteClientBuilder;
 import io.quorate.client.RemoteGroup;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.restore.Backups;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,7 +51,8 @@ class RemoteClusterTest {
     private final OpenParts parts = new OpenParts();
     private final List<String> addresses = new ArrayList<>();
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @BeforeEach
     void findPorts() throws IOException {
@@ -66,18 +67,13 @@ class RemoteClusterTest {
     private Replica start(String data, String cluster, int port, Map<String, String> settings)
             throws InterruptedException {
         String peerPort = addresses.get(data.equals("other") ? 2 : 3);
-        Replica replica =
-                parts.add(
-                        Replica.builder(
-                                        NodeId.of(1),
-                                        Member.voters(peerPort),
-                                        folder.resolve(data),
-                                        new RemoteCounter(64 << 10))
-                                .cluster(cluster)
-                                .engine("raft")
-                                .transport("thrift")
-                                .clientPort(addresses.get(port), settings)
-                                .start());
+        Replica replica = parts.add(Replica.builder(
+                        NodeId.of(1), Member.voters(peerPort), folder.resolve(data), new RemoteCounter(64 << 10))
+                .cluster(cluster)
+                .engine("raft")
+                .transport("thrift")
+                .clientPort(addresses.get(port), settings)
+                .start());
         replica.awaitLeader(PATIENT);
         return replica;
     }
@@ -87,9 +83,7 @@ class RemoteClusterTest {
     }
 
     private Map<String, String> users(String owner) throws IOException, NoSuchAlgorithmException {
-        byte[] hash =
-                MessageDigest.getInstance("SHA-256")
-                        .digest(token(owner).getBytes(StandardCharsets.UTF_8));
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(token(owner).getBytes(StandardCharsets.UTF_8));
         Path file = folder.resolve(owner + ".users");
         Files.writeString(file, "web write token sha256:" + HexFormat.of().formatHex(hash) + "\n");
         return Map.of("users", file.toString());
@@ -116,8 +110,7 @@ class RemoteClusterTest {
     void passesOverANamesakeThatHasTakenItsAddress(boolean hasTokens) throws Exception {
         Map<String, String> settings = hasTokens ? users("own") : Map.of();
         Replica own = start("own", "quorate", 0, settings);
-        RemoteGroup<String, Long> group =
-                connect(hasTokens ? builder().token(token("own")) : builder());
+        RemoteGroup<String, Long> group = connect(hasTokens ? builder().token(token("own")) : builder());
         FeedReader<String, Long> reader = FeedReader.of(group.feed(FeedPlace.START));
         reader.upTo(join(group.submitWithPosition("a")).position());
 
@@ -127,7 +120,8 @@ class RemoteClusterTest {
 
         Positioned<Long> second = join(group.submitWithPosition("b"));
         assertThat(second.value()).isEqualTo(2);
-        assertThat(join(group.queryAt(second.position(), RemoteCounter.COUNT, null)).value())
+        assertThat(join(group.queryAt(second.position(), RemoteCounter.COUNT, null))
+                        .value())
                 .isEqualTo(2);
         assertThat(reader.upTo(second.position())).containsExactly("a=1", "b=2");
     }
@@ -147,13 +141,11 @@ class RemoteClusterTest {
 
     private ReplicaNode startNode(String data, int port) throws InterruptedException {
         List<Member> members = Member.voters(addresses.get(data.equals("other") ? 2 : 3));
-        ReplicaNode node =
-                parts.add(
-                        ReplicaNode.builder(NodeId.of(1), members, folder.resolve(data))
-                                .engine("raft")
-                                .transport("thrift")
-                                .clientPort(addresses.get(port), Map.of())
-                                .start());
+        ReplicaNode node = parts.add(ReplicaNode.builder(NodeId.of(1), members, folder.resolve(data))
+                .engine("raft")
+                .transport("thrift")
+                .clientPort(addresses.get(port), Map.of())
+                .start());
         node.add(7, members, new RemoteCounter(0)).awaitLeader(PATIENT);
         return node;
     }
@@ -161,8 +153,7 @@ class RemoteClusterTest {
     @Test
     void passesOverANodeWithManyGroupsThatHasTakenItsAddress() throws Exception {
         ReplicaNode own = startNode("own", 0);
-        RemoteGroup<String, Long> group =
-                parts.add(builder().connect()).typed(7, Codec.STRING, Codec.LONG);
+        RemoteGroup<String, Long> group = parts.add(builder().connect()).typed(7, Codec.STRING, Codec.LONG);
         join(group.submit("a"));
 
         own.close();

@@ -21,8 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Counts its commands, and returns the count. It rejects {@code no}, cannot decode {@code junk},
- * and fails with an error after it has counted a command that begins with {@code fatal}.
+ * Counts its commands, and returns the count. It rejects {@code no}, cannot decode {@code junk}, and fails with an
+ * error after it has counted a command that begins with {@code fatal}.
  */
 final class RemoteCounter extends TypedStateMachine<String, Long> implements FeedSource {
 
@@ -38,23 +38,19 @@ final class RemoteCounter extends TypedStateMachine<String, Long> implements Fee
     }
 
     /**
-     * Runs a replica until its parent ends, and answers each line of the input. The arguments are
-     * its number, its folder, its engine, its client port, and all members.
+     * Runs a replica until its parent ends, and answers each line of the input. The arguments are its number, its
+     * folder, its engine, its client port, and all members.
      */
     public static void main(String[] arguments) throws IOException {
         List<Member> members = Member.voters(Arrays.copyOfRange(arguments, 4, arguments.length));
         RemoteCounter counter = new RemoteCounter(16 << 20);
-        Replica replica =
-                Replica.builder(
-                                NodeId.of(Integer.parseInt(arguments[0])),
-                                members,
-                                Path.of(arguments[1]),
-                                counter)
-                        .engine(arguments[2])
-                        .transport("thrift", ReplicaGroup.quickCalls("thrift"))
-                        .limits(SubmitLimits.DEFAULT.withTimeout(NodeCluster.PATIENCE))
-                        .clientPort(arguments[3])
-                        .start();
+        Replica replica = Replica.builder(
+                        NodeId.of(Integer.parseInt(arguments[0])), members, Path.of(arguments[1]), counter)
+                .engine(arguments[2])
+                .transport("thrift", ReplicaGroup.quickCalls("thrift"))
+                .limits(SubmitLimits.DEFAULT.withTimeout(NodeCluster.PATIENCE))
+                .clientPort(arguments[3])
+                .start();
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         try {
             for (String line = input.readLine(); line != null; line = input.readLine()) {

@@ -26,7 +26,9 @@ class RemoteFailOverTest {
 
     private static final int OUTSTANDING = 64;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private CounterProcesses replicas;
 
     @AfterEach
@@ -47,10 +49,9 @@ class RemoteFailOverTest {
     void eachCommandIsAppliedOnceAndInOrderAndTheFeedHasThemAll() throws Exception {
         replicas = new CounterProcesses(folder, "raft");
         replicas.start(1, 2, 3);
-        try (RemoteClient client =
-                RemoteClient.builder(replicas.clientPorts().get(0))
-                        .timeout(Duration.ofSeconds(60))
-                        .connect()) {
+        try (RemoteClient client = RemoteClient.builder(replicas.clientPorts().get(0))
+                .timeout(Duration.ofSeconds(60))
+                .connect()) {
             RemoteGroup<String, Long> group = client.typed(Codec.STRING, Codec.LONG);
             List<CompletableFuture<Long>> results = new ArrayList<>();
             FeedReader<String, Long> reader = FeedReader.of(group.feed(FeedPlace.START));
@@ -63,7 +64,8 @@ class RemoteFailOverTest {
                 submit(group, results, 1_000);
                 replicas.start(killed);
             }
-            Positioned<Long> last = group.submitWithPosition("last").toCompletableFuture().join();
+            Positioned<Long> last =
+                    group.submitWithPosition("last").toCompletableFuture().join();
 
             List<String> expected = new ArrayList<>();
             for (int i = 0; i < results.size(); i++) {
@@ -76,8 +78,7 @@ class RemoteFailOverTest {
     }
 
     /** Returns with commands in flight. */
-    private static void submit(
-            RemoteGroup<String, Long> group, List<CompletableFuture<Long>> results, int count) {
+    private static void submit(RemoteGroup<String, Long> group, List<CompletableFuture<Long>> results, int count) {
         for (int left = count; left > 0; left--) {
             if (results.size() >= OUTSTANDING) {
                 results.get(results.size() - OUTSTANDING).join();

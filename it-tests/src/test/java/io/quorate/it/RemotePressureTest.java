@@ -10,10 +10,10 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import io.quorate.testkit.net.TcpProxy;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -41,8 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RemotePressureTest {
 
     private static final Codec<byte[]> RAW = Codec.of(bytes -> bytes, bytes -> bytes);
-    private static final NamedQuery<Long, Long> SLOW =
-            NamedQuery.of("slow", Codec.LONG, Codec.LONG);
+    private static final NamedQuery<Long, Long> SLOW = NamedQuery.of("slow", Codec.LONG, Codec.LONG);
 
     /** A replica may be silent for a quarter of this. */
     private static final Duration TIMEOUT = Duration.ofSeconds(12);
@@ -57,18 +56,18 @@ class RemotePressureTest {
 
         Padder() {
             super(RAW, RAW);
-            declareQuery(
-                    SLOW,
-                    seconds -> {
-                        slowQueries.incrementAndGet();
-                        Thread.sleep(Duration.ofSeconds(seconds));
-                        return count;
-                    });
+            declareQuery(SLOW, seconds -> {
+                slowQueries.incrementAndGet();
+                Thread.sleep(Duration.ofSeconds(seconds));
+                return count;
+            });
         }
 
         @Override
         protected byte[] execute(byte[] command) {
-            return ByteBuffer.allocate(ByteBuffer.wrap(command).getInt()).putLong(++count).array();
+            return ByteBuffer.allocate(ByteBuffer.wrap(command).getInt())
+                    .putLong(++count)
+                    .array();
         }
 
         @Override
@@ -84,7 +83,10 @@ class RemotePressureTest {
 
     private final OpenParts parts = new OpenParts();
     private final Padder padder = new Padder();
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
+
     private Replica replica;
     private TcpProxy link;
 
@@ -93,18 +95,12 @@ class RemotePressureTest {
         List<Integer> ports = UnusedPorts.find(2);
         String port = "127.0.0.1:" + ports.get(1);
         link = parts.add(TcpProxy.to(port));
-        replica =
-                parts.add(
-                        Replica.builder(
-                                        NodeId.of(1),
-                                        Member.voters("127.0.0.1:" + ports.get(0)),
-                                        folder,
-                                        padder)
-                                .engine("raft")
-                                .transport("thrift")
-                                .limits(SubmitLimits.DEFAULT.withTimeout(NodeCluster.PATIENCE))
-                                .clientPort(port, Map.of("advertise", link.address()))
-                                .start());
+        replica = parts.add(Replica.builder(NodeId.of(1), Member.voters("127.0.0.1:" + ports.get(0)), folder, padder)
+                .engine("raft")
+                .transport("thrift")
+                .limits(SubmitLimits.DEFAULT.withTimeout(NodeCluster.PATIENCE))
+                .clientPort(port, Map.of("advertise", link.address()))
+                .start());
         replica.awaitLeader(NodeCluster.PATIENCE);
     }
 
@@ -114,9 +110,9 @@ class RemotePressureTest {
     }
 
     private RemoteGroup<byte[], byte[]> connect(Duration timeout) {
-        RemoteGroup<byte[], byte[]> group =
-                parts.add(RemoteClient.builder(link.address()).timeout(timeout).connect())
-                        .typed(RAW, RAW);
+        RemoteGroup<byte[], byte[]> group = parts.add(
+                        RemoteClient.builder(link.address()).timeout(timeout).connect())
+                .typed(RAW, RAW);
         join(group.submit(command(Integer.BYTES, Long.BYTES)));
         return group;
     }
@@ -127,12 +123,10 @@ class RemotePressureTest {
 
     /** Submits more results at once than a session may keep, and returns their counts. */
     private static List<Long> burst(Function<byte[], CompletionStage<byte[]>> submit) {
-        List<CompletionStage<Long>> counts =
-                IntStream.range(0, 60)
-                        .mapToObj(i ->
-                                submit.apply(command(Integer.BYTES, 1_000_000))
-                                        .thenApply(result -> ByteBuffer.wrap(result).getLong()))
-                        .toList();
+        List<CompletionStage<Long>> counts = IntStream.range(0, 60)
+                .mapToObj(i -> submit.apply(command(Integer.BYTES, 1_000_000))
+                        .thenApply(result -> ByteBuffer.wrap(result).getLong()))
+                .toList();
         return counts.stream().map(NodeCluster::join).toList();
     }
 
@@ -140,7 +134,8 @@ class RemotePressureTest {
     void aBurstOfLargeResultsIsServedInItsOrder() {
         RemoteGroup<byte[], byte[]> group = connect(NodeCluster.PATIENCE);
 
-        assertThat(burst(group::submit)).isEqualTo(LongStream.rangeClosed(2, 61).boxed().toList());
+        assertThat(burst(group::submit))
+                .isEqualTo(LongStream.rangeClosed(2, 61).boxed().toList());
         assertThat(burst(replica.typed(padder)::submit))
                 .isEqualTo(LongStream.rangeClosed(62, 121).boxed().toList());
     }

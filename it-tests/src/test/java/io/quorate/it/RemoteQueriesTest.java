@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
 import io.quorate.api.Bytes;
-import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Codec;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
@@ -14,12 +13,13 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Position;
 import io.quorate.api.Replica;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.support.OpenParts;
 import io.quorate.client.RemoteClient;
 import io.quorate.client.RemoteGroup;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.application.CallbackThreads;
+import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.host.NodeBudget;
+import io.quorate.support.OpenParts;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -57,12 +57,10 @@ class RemoteQueriesTest {
                             bytes -> Codec.LONG.decode(Bytes.wrap(bytes))),
                     RAW);
             declareQuery(HOLD, none -> hold());
-            declareQuery(
-                    PAD,
-                    size -> {
-                        begun.incrementAndGet();
-                        return execute(size);
-                    });
+            declareQuery(PAD, size -> {
+                begun.incrementAndGet();
+                return execute(size);
+            });
         }
 
         @Override
@@ -90,17 +88,11 @@ class RemoteQueriesTest {
         List<String> addresses =
                 UnusedPorts.find(2).stream().map(each -> "127.0.0.1:" + each).toList();
         port = addresses.get(1);
-        replica =
-                parts.add(
-                        Replica.builder(
-                                        NodeId.of(1),
-                                        Member.voters(addresses.get(0)),
-                                        folder,
-                                        state)
-                                .engine("raft")
-                                .transport("thrift")
-                                .clientPort(port, Map.of("buffered_bytes_max", "8MiB"))
-                                .start());
+        replica = parts.add(Replica.builder(NodeId.of(1), Member.voters(addresses.get(0)), folder, state)
+                .engine("raft")
+                .transport("thrift")
+                .clientPort(port, Map.of("buffered_bytes_max", "8MiB"))
+                .start());
         group = connect(Duration.ofMinutes(5)).typed(Codec.LONG, RAW);
         join(group.submit(1L));
     }
@@ -130,16 +122,12 @@ class RemoteQueriesTest {
         Polling.await("the query to begin", release::hasQueuedThreads);
     }
 
-    /**
-     * Returns when the replica has got all that a client has sent: it answers this without the
-     * state.
-     */
+    /** Returns when the replica has got all that a client has sent: it answers this without the state. */
     private static void flush(RemoteGroup<Long, byte[]> client) {
         NamedQuery<Void, Long> unknown = NamedQuery.of("unknown", Codec.LONG);
         // A client with a short timeout may need several attempts.
-        Polling.await(() ->
-                join(client.query(unknown, null).handle((none, failure) -> failure.getMessage()))
-                        .contains("declares"));
+        Polling.await(() -> join(client.query(unknown, null).handle((none, failure) -> failure.getMessage()))
+                .contains("declares"));
     }
 
     private void assertNoneHasBegun() {
@@ -165,8 +153,7 @@ class RemoteQueriesTest {
         RemoteGroup<Long, byte[]> hasty = connect(Duration.ofSeconds(2)).typed(Codec.LONG, RAW);
         holdState();
 
-        assertThatThrownBy(() -> join(hasty.query(PAD, 1L)))
-                .hasCauseInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> join(hasty.query(PAD, 1L))).hasCauseInstanceOf(ConsensusException.class);
         flush(hasty);
 
         assertNoneHasBegun();
@@ -188,8 +175,7 @@ class RemoteQueriesTest {
 
     @Test
     void ownResultsPassRemoteQueriesThatHoldAllTheirThreads() {
-        CallbackThreads threads =
-                parts.add(new CallbackThreads(new NodeBudget(Long.MAX_VALUE).requests()));
+        CallbackThreads threads = parts.add(new CallbackThreads(new NodeBudget(Long.MAX_VALUE).requests()));
         Callbacks.Target remote = threads.callRemotely(threads::forCall);
         for (int i = 0; i < 200; i++) {
             remote.execute(this::hold);
@@ -203,15 +189,8 @@ class RemoteQueriesTest {
 
     @Test
     void oversizedResultIsLostAndTheReplicaGoesOn() {
-        assertThatThrownBy(() ->
-                        join(
-                                replica.typed(state)
-                                        .submit(
-                                                Math.max(
-                                                                32 << 20,
-                                                                Runtime.getRuntime().maxMemory()
-                                                                        / 8)
-                                                        + 1)))
+        assertThatThrownBy(() -> join(replica.typed(state)
+                        .submit(Math.max(32 << 20, Runtime.getRuntime().maxMemory() / 8) + 1)))
                 .hasMessageContaining("the command was applied")
                 .hasMessageContaining("exceeds the limit");
         assertThat(join(group.submit(2L))).hasSize(2);
@@ -225,8 +204,7 @@ class RemoteQueriesTest {
         ThreadMXBean meter = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         long before = meter.getCurrentThreadAllocatedBytes();
 
-        List<CompletionStage<?>> refused =
-                List.of(replica.submit(Bytes.wrap(huge)), remote.submit(0L));
+        List<CompletionStage<?>> refused = List.of(replica.submit(Bytes.wrap(huge)), remote.submit(0L));
 
         assertThat(meter.getCurrentThreadAllocatedBytes() - before).isLessThan(huge.length);
         for (CompletionStage<?> each : refused) {

@@ -17,9 +17,9 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.group.RemovalWatch;
+import io.quorate.support.ReservedGroups;
 import io.quorate.transport.inmemory.InMemoryNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,7 +41,8 @@ class RemovalTest {
     private static final NodeId ONE = NodeId.of(1);
     private static final NodeId THREE = NodeId.of(3);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** The newest transport of each replica, whose links are all that it calls. */
     private final Map<Integer, Transport> transports = new ConcurrentHashMap<>();
@@ -51,12 +52,11 @@ class RemovalTest {
                 folder,
                 engine,
                 transport,
-                builder ->
-                        builder.transportFactory((provider, context) -> {
-                            Transport created = provider.create(context);
-                            transports.put(context.handshake().node().value(), created);
-                            return created;
-                        }));
+                builder -> builder.transportFactory((provider, context) -> {
+                    Transport created = provider.create(context);
+                    transports.put(context.handshake().node().value(), created);
+                    return created;
+                }));
     }
 
     private static List<Integer> peersOf(List<PeerLink> links) {
@@ -96,8 +96,8 @@ class RemovalTest {
         "raft, thrift, follower", "raft, grpc, leader", "raft, inmemory, learner",
         "paxos, grpc, follower", "paxos, thrift, leader", "paxos, inmemory, learner"
     })
-    void aRemovedReplicaRefusesRequestsUntilItIsAddedAgain(
-            String engine, String transport, String role) throws Exception {
+    void aRemovedReplicaRefusesRequestsUntilItIsAddedAgain(String engine, String transport, String role)
+            throws Exception {
         try (ReplicaGroup group = group(engine, transport)) {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
@@ -122,8 +122,7 @@ class RemovalTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void aRemovedMemberIsNotCalledButLearnsOfItsRemovalWhenItStarts(String engine)
-            throws Exception {
+    void aRemovedMemberIsNotCalledButLearnsOfItsRemovalWhenItStarts(String engine) throws Exception {
         try (ReplicaGroup group = group(engine, "thrift")) {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
@@ -201,8 +200,8 @@ class RemovalTest {
 
     @ParameterizedTest
     @CsvSource({"raft, thrift, true", "raft, grpc, false", "paxos, thrift, true"})
-    void aLaggingReplicaFollowsANewLeaderAtTheAddressOfAFormerMember(
-            String engine, String transport, boolean listsIt) throws Exception {
+    void aLaggingReplicaFollowsANewLeaderAtTheAddressOfAFormerMember(String engine, String transport, boolean listsIt)
+            throws Exception {
         try (ReplicaGroup group = group(engine, transport)) {
             group.start(1, 2, 3);
             join(group.at(3).submit("a"));
@@ -212,7 +211,8 @@ class RemovalTest {
             join(group.replica(1).admin().remove(THREE));
             group.stop(3);
             Member four = Member.voter(NodeId.of(4), group.members().get(2).address());
-            List<Member> listed = List.of(group.members().get(0), group.members().get(1), four);
+            List<Member> listed =
+                    List.of(group.members().get(0), group.members().get(1), four);
             group.startListing(4, listed);
             join(group.replica(1).admin().add(four));
             join(group.replica(4).admin().remove(ONE));
@@ -240,8 +240,7 @@ class RemovalTest {
             List<Member> listed =
                     List.of(cluster.members(1).get(0), cluster.members(2).get(0), four);
             cluster.startListing(4, listed);
-            cluster.node(4)
-                    .join(7, cluster.members(1, 2), cluster.newJournal(4, 7), NodeCluster.PATIENCE);
+            cluster.node(4).join(7, cluster.members(1, 2), cluster.newJournal(4, 7), NodeCluster.PATIENCE);
             join(cluster.replica(1, 7).admin().add(four));
             join(cluster.replica(4, 7).admin().remove(ONE));
             cluster.stop(1);
@@ -257,18 +256,12 @@ class RemovalTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
     void aNodeThatHasMissedAMoveFollowsALeaderThatItDoesNotList(String engine) throws Exception {
-        try (NodeCluster cluster =
-                new NodeCluster(folder, 4, "thrift", node -> node.balanceLeaders(false))) {
+        try (NodeCluster cluster = new NodeCluster(folder, 4, "thrift", node -> node.balanceLeaders(false))) {
             cluster.add(7, engine, 1, 2, 3);
             join(cluster.submit(3, 7, "a"));
             cluster.commandsAt(2, 7);
             cluster.stop(2);
-            cluster.node(4)
-                    .join(
-                            7,
-                            cluster.members(1, 2, 3),
-                            cluster.newJournal(4, 7),
-                            NodeCluster.PATIENCE);
+            cluster.node(4).join(7, cluster.members(1, 2, 3), cluster.newJournal(4, 7), NodeCluster.PATIENCE);
             join(cluster.replica(1, 7).admin().add(cluster.members(4).get(0)));
             join(cluster.replica(1, 7).admin().remove(THREE));
             cluster.stop(3);
@@ -301,8 +294,7 @@ class RemovalTest {
     /** The nodes that stay do not list node 3, which they know only as a member of the group. */
     @ParameterizedTest
     @CsvSource({"raft, thrift", "paxos, grpc"})
-    void aNodeRefusesRequestsForAGroupThatHasMovedAway(String engine, String transport)
-            throws Exception {
+    void aNodeRefusesRequestsForAGroupThatHasMovedAway(String engine, String transport) throws Exception {
         try (NodeCluster cluster = new NodeCluster(folder, 3, transport, same -> same)) {
             List<Member> staying = cluster.members(1, 2);
             for (int id = 1; id <= 2; id++) {
@@ -343,12 +335,10 @@ class RemovalTest {
             network.isolate(THREE, List.of(ONE, NodeId.of(2)));
             join(cluster.replica(1, 7).admin().remove(THREE));
 
-            await(
-                    "node 3 to report that its group sleeps without a leader",
-                    () -> {
-                        NodeStatus status = cluster.node(3).status();
-                        return status.asleep() == 1 && status.leaderless() == 1;
-                    });
+            await("node 3 to report that its group sleeps without a leader", () -> {
+                NodeStatus status = cluster.node(3).status();
+                return status.asleep() == 1 && status.leaderless() == 1;
+            });
             network.heal();
 
             assertRefuses(cluster.replica(3, 7));

@@ -24,9 +24,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-/**
- * Three replicas in this process, each with a {@link Journal} unless a test gives it another state.
- */
+/** Three replicas in this process, each with a {@link Journal} unless a test gives it another state. */
 final class ReplicaGroup implements AutoCloseable {
 
     /** Appends each command, and returns the number of commands so far. */
@@ -47,9 +45,7 @@ final class ReplicaGroup implements AutoCloseable {
                 throw new IllegalArgumentException("rejected on purpose");
             }
             commands.add(command);
-            return command.equals("large")
-                    ? "x".repeat(9 << 20)
-                    : Integer.toString(commands.size());
+            return command.equals("large") ? "x".repeat(9 << 20) : Integer.toString(commands.size());
         }
 
         @Override
@@ -81,19 +77,15 @@ final class ReplicaGroup implements AutoCloseable {
     private final Map<Integer, Replica> replicas = new TreeMap<>();
     private final Map<Integer, Journal> journals = new TreeMap<>();
 
-    ReplicaGroup(
-            Path folder, String engine, String transport, UnaryOperator<ReplicaBuilder> options)
+    ReplicaGroup(Path folder, String engine, String transport, UnaryOperator<ReplicaBuilder> options)
             throws IOException {
         this.folder = folder;
         this.engine = engine;
         this.transport = transport;
         this.options = options;
         String host = transport.equals("inmemory") ? UUID.randomUUID().toString() : "127.0.0.1";
-        this.members =
-                Member.voters(
-                        UnusedPorts.find(3).stream()
-                                .map(port -> host + ":" + port)
-                                .toArray(String[]::new));
+        this.members = Member.voters(
+                UnusedPorts.find(3).stream().map(port -> host + ":" + port).toArray(String[]::new));
     }
 
     Path folder(int id) {
@@ -123,12 +115,11 @@ final class ReplicaGroup implements AutoCloseable {
     }
 
     void start(int id, StateMachine state, List<Member> listed) {
-        ReplicaBuilder builder =
-                Replica.builder(NodeId.of(id), listed, folder(id), state)
-                        .engine(engine)
-                        .transport(transport, quickCalls(transport))
-                        .storage("wal", SMALL_SEGMENTS)
-                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(60)));
+        ReplicaBuilder builder = Replica.builder(NodeId.of(id), listed, folder(id), state)
+                .engine(engine)
+                .transport(transport, quickCalls(transport))
+                .storage("wal", SMALL_SEGMENTS)
+                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(60)));
         replicas.put(id, options.apply(builder).start());
     }
 
@@ -154,13 +145,19 @@ final class ReplicaGroup implements AutoCloseable {
     }
 
     List<String> commandsAt(int id) {
-        return at(id).read(() -> List.copyOf(journal(id).commands)).toCompletableFuture().join();
+        return at(id).read(() -> List.copyOf(journal(id).commands))
+                .toCompletableFuture()
+                .join();
     }
 
     /** The leader, as the first running replica knows it. */
     int leader() throws InterruptedException {
         assertThat(replicas).isNotEmpty();
-        return replicas.values().iterator().next().awaitLeader(Duration.ofSeconds(60)).value();
+        return replicas.values()
+                .iterator()
+                .next()
+                .awaitLeader(Duration.ofSeconds(60))
+                .value();
     }
 
     @Override

@@ -57,7 +57,8 @@ class RespClientsTest {
     private static final int ROUNDS = 100;
     private static final String END = "end";
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final List<Node> nodes = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -69,13 +70,9 @@ class RespClientsTest {
     }
 
     private void start(String engine, int count, String... sets) throws IOException {
-        LocalClusterConfig cluster =
-                new LocalClusterConfig("test", engine, "inmemory", "memory", "memory", count);
-        cluster.nodeConfigs(
-                        LocalClusterConfig.read(
-                                directory.resolve("quorate.toml"),
-                                cluster.toml(directory),
-                                List.of(sets)))
+        LocalClusterConfig cluster = new LocalClusterConfig("test", engine, "inmemory", "memory", "memory", count);
+        cluster.nodeConfigs(LocalClusterConfig.read(
+                        directory.resolve("quorate.toml"), cluster.toml(directory), List.of(sets)))
                 .values()
                 .forEach(config -> nodes.add(Node.start(config)));
         if (count > 1) {
@@ -94,7 +91,8 @@ class RespClientsTest {
     }
 
     private int port(int index) {
-        return HostPort.parse(nodes.get(index).clientAddress("resp").orElseThrow()).port();
+        return HostPort.parse(nodes.get(index).clientAddress("resp").orElseThrow())
+                .port();
     }
 
     private Jedis jedis(int index) {
@@ -103,25 +101,23 @@ class RespClientsTest {
 
     @ParameterizedTest
     @CsvSource({"raft, forward", "paxos, redirect"})
-    void jedisAndLettuceCountExactlyWhileTheLeaderDies(String engine, String routing)
-            throws Exception {
+    void jedisAndLettuceCountExactlyWhileTheLeaderDies(String engine, String routing) throws Exception {
         start(engine, 3, "server.routing=" + routing);
         try (Jedis first = jedis(0)) {
             first.set("hits", "0");
         }
-        nodes.sort(Comparator.comparing(node -> node.engineStatus().orElseThrow().leading()));
+        nodes.sort(
+                Comparator.comparing(node -> node.engineStatus().orElseThrow().leading()));
         try (Jedis jedis = jedis(0);
                 RedisClient client = RedisClient.create(RedisURI.create("localhost", port(1)))) {
             RedisCommands<String, String> lettuce = client.connect().sync();
             CountDownLatch counting = new CountDownLatch(2);
-            Future<?> killed =
-                    threads.submit(() -> {
-                        counting.await();
-                        nodes.get(2).kill();
-                        return null;
-                    });
-            Future<List<Long>> ofJedis =
-                    threads.submit(() -> count(() -> jedis.incr("hits"), counting, killed));
+            Future<?> killed = threads.submit(() -> {
+                counting.await();
+                nodes.get(2).kill();
+                return null;
+            });
+            Future<List<Long>> ofJedis = threads.submit(() -> count(() -> jedis.incr("hits"), counting, killed));
             List<Long> all = count(() -> lettuce.incr("hits"), counting, killed);
             all.addAll(ofJedis.get());
             killed.get();
@@ -140,30 +136,24 @@ class RespClientsTest {
     @Test
     void aFollowerSendsAnRdbFileWithTheLastWrite() throws IOException {
         start("raft", 3);
-        nodes.sort(Comparator.comparing(node -> node.engineStatus().orElseThrow().leading()));
+        nodes.sort(
+                Comparator.comparing(node -> node.engineStatus().orElseThrow().leading()));
         String value = "0123456789".repeat(90_000);
         try (Jedis leader = jedis(2);
                 Socket follower = new Socket("localhost", port(0))) {
             leader.set("last", value);
             follower.setSoTimeout(TIMEOUT_MILLIS);
-            follower.getOutputStream()
-                    .write("replconf capa eof rdb-only 1\r\nsync\r\n".getBytes(ISO_8859_1));
+            follower.getOutputStream().write("replconf capa eof rdb-only 1\r\nsync\r\n".getBytes(ISO_8859_1));
 
-            String[] reply =
-                    new String(follower.getInputStream().readAllBytes(), ISO_8859_1)
-                            .split("\r\n", 3);
+            String[] reply = new String(follower.getInputStream().readAllBytes(), ISO_8859_1).split("\r\n", 3);
 
             assertThat(reply[1]).matches("\\$EOF:.{40}");
-            assertThat(reply[2])
-                    .startsWith("REDIS0010")
-                    .contains(value)
-                    .endsWith(reply[1].substring(5));
+            assertThat(reply[2]).startsWith("REDIS0010").contains(value).endsWith(reply[1].substring(5));
         }
     }
 
     /** Counts before, during and after the leader's death. */
-    private static List<Long> count(
-            LongSupplier increment, CountDownLatch counting, Future<?> killed) {
+    private static List<Long> count(LongSupplier increment, CountDownLatch counting, Future<?> killed) {
         List<Long> seen = new ArrayList<>();
         LongStream.generate(increment).limit(ROUNDS).forEach(seen::add);
         counting.countDown();
@@ -178,17 +168,18 @@ class RespClientsTest {
     @ValueSource(strings = {"raft", "paxos"})
     void workersAndSubscribersMissNothingWhileTheLeaderDies(String engine) throws Exception {
         start(engine, 3);
-        nodes.sort(Comparator.comparing(node -> node.engineStatus().orElseThrow().leading()));
+        nodes.sort(
+                Comparator.comparing(node -> node.engineStatus().orElseThrow().leading()));
         List<Future<List<String>>> subscribers = List.of(subscribe(0), subscribe(1));
-        List<Future<List<String>>> workers =
-                IntStream.range(0, 4).mapToObj(i -> threads.submit(() -> work(i % 2))).toList();
+        List<Future<List<String>>> workers = IntStream.range(0, 4)
+                .mapToObj(i -> threads.submit(() -> work(i % 2)))
+                .toList();
         CountDownLatch producing = new CountDownLatch(2);
-        Future<?> killed =
-                threads.submit(() -> {
-                    producing.await();
-                    nodes.get(2).kill();
-                    return null;
-                });
+        Future<?> killed = threads.submit(() -> {
+            producing.await();
+            nodes.get(2).kill();
+            return null;
+        });
         Future<List<Long>> ofOther = threads.submit(() -> produce(1, producing, killed));
         List<Long> produced = produce(0, producing, killed);
         produced.addAll(ofOther.get());
@@ -210,9 +201,8 @@ class RespClientsTest {
 
     /** Numbers jobs, and pushes and publishes each of them. */
     private List<Long> produce(int index, CountDownLatch producing, Future<?> killed) {
-        String script =
-                "local n = redis.call('incr', 'n') redis.call('rpush', 'jobs', n)"
-                        + " redis.call('publish', 'news', n) return n";
+        String script = "local n = redis.call('incr', 'n') redis.call('rpush', 'jobs', n)"
+                + " redis.call('publish', 'news', n) return n";
         try (Jedis jedis = jedis(index)) {
             return count(() -> (Long) jedis.eval(script), producing, killed);
         }
@@ -230,29 +220,27 @@ class RespClientsTest {
     private Future<List<String>> subscribe(int index) throws InterruptedException {
         CountDownLatch confirmed = new CountDownLatch(1);
         List<String> messages = new ArrayList<>();
-        JedisPubSub listener =
-                new JedisPubSub() {
-                    @Override
-                    public void onSubscribe(String channel, int count) {
-                        confirmed.countDown();
-                    }
+        JedisPubSub listener = new JedisPubSub() {
+            @Override
+            public void onSubscribe(String channel, int count) {
+                confirmed.countDown();
+            }
 
-                    @Override
-                    public void onMessage(String channel, String message) {
-                        if (message.equals(END)) {
-                            unsubscribe();
-                        } else {
-                            messages.add(message);
-                        }
-                    }
-                };
-        Future<List<String>> received =
-                threads.submit(() -> {
-                    try (Jedis jedis = jedis(index)) {
-                        jedis.subscribe(listener, "news");
-                    }
-                    return messages;
-                });
+            @Override
+            public void onMessage(String channel, String message) {
+                if (message.equals(END)) {
+                    unsubscribe();
+                } else {
+                    messages.add(message);
+                }
+            }
+        };
+        Future<List<String>> received = threads.submit(() -> {
+            try (Jedis jedis = jedis(index)) {
+                jedis.subscribe(listener, "news");
+            }
+            return messages;
+        });
         confirmed.await();
         return received;
     }
@@ -261,11 +249,9 @@ class RespClientsTest {
     void clusterAndSentinelClientsFindANode() throws IOException {
         start("raft", 3);
         try (Jedis jedis = jedis(0);
-                RedisClusterClient cluster =
-                        RedisClusterClient.create(RedisURI.create("localhost", port(1)));
-                RedisClient sentinel =
-                        RedisClient.create(
-                                RedisURI.Builder.sentinel("localhost", port(2), "test").build())) {
+                RedisClusterClient cluster = RedisClusterClient.create(RedisURI.create("localhost", port(1)));
+                RedisClient sentinel = RedisClient.create(
+                        RedisURI.Builder.sentinel("localhost", port(2), "test").build())) {
             assertThat(jedis.incr("n")).isEqualTo(1);
             assertThat(cluster.connect().sync().incr("n")).isEqualTo(2);
             assertThat(sentinel.connect().sync().incr("n")).isEqualTo(3);
@@ -280,12 +266,9 @@ class RespClientsTest {
         CertificateAuthority.Issued own = authority.issueForHost(directory, "node", "localhost");
         CertificateAuthority.Issued reader = authority.issue(directory, "reader", "app://reader");
         KvToken token = KvToken.of(TokenText.make("writer"));
-        Path users =
-                Files.write(
-                        directory.resolve("users"),
-                        List.of(
-                                UsersText.line(token.secret(), Role.WRITE, Optional.empty()),
-                                "reader read uri app://reader"));
+        Path users = Files.write(
+                directory.resolve("users"),
+                List.of(UsersText.line(token.secret(), Role.WRITE, Optional.empty()), "reader read uri app://reader"));
         start(
                 "raft",
                 1,
@@ -294,11 +277,7 @@ class RespClientsTest {
                 "server.tls_trust=" + trust,
                 "server.users=" + users);
         try (Jedis jedis =
-                overTls(
-                        new KvTls(
-                                Optional.of(reader.certificate()),
-                                Optional.of(reader.key()),
-                                Optional.of(trust)))) {
+                overTls(new KvTls(Optional.of(reader.certificate()), Optional.of(reader.key()), Optional.of(trust)))) {
             assertThat(jedis.get("n")).isNull();
             assertThatThrownBy(() -> jedis.incr("n"))
                     .hasMessage("NOPERM incr needs the role write, and reader has read");
@@ -308,8 +287,7 @@ class RespClientsTest {
         }
         assertThatThrownBy(() -> overTls(KvTls.trusting(trust)).auth(token.secret()))
                 .isInstanceOf(JedisConnectionException.class);
-        assertThatThrownBy(() -> jedis(0).auth(token.secret()))
-                .isInstanceOf(JedisConnectionException.class);
+        assertThatThrownBy(() -> jedis(0).auth(token.secret())).isInstanceOf(JedisConnectionException.class);
     }
 
     @Test

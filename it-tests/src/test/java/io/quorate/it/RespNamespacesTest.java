@@ -36,7 +36,8 @@ class RespNamespacesTest {
 
     private static final int TIMEOUT_MILLIS = 60_000;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final CertificateAuthority authority = new CertificateAuthority("test");
     private final List<Node> nodes = new ArrayList<>();
@@ -49,25 +50,24 @@ class RespNamespacesTest {
     private KvTls start() throws IOException {
         Path trust = authority.writeTo(directory.resolve("ca.crt"));
         CertificateAuthority.Issued own = authority.issueForHost(directory, "node", "localhost");
-        LocalClusterConfig cluster =
-                new LocalClusterConfig("test", "raft", "inmemory", "memory", "memory", 3);
-        cluster.nodeConfigs(
-                        LocalClusterConfig.read(
-                                directory.resolve("quorate.toml"),
-                                cluster.toml(directory),
-                                List.of(
-                                        "server.tls_certificate=" + own.certificate(),
-                                        "server.tls_key=" + own.key(),
-                                        "server.tls_trust=" + trust,
-                                        "server.tls_clients=optional",
-                                        "server.admin=local")))
+        LocalClusterConfig cluster = new LocalClusterConfig("test", "raft", "inmemory", "memory", "memory", 3);
+        cluster.nodeConfigs(LocalClusterConfig.read(
+                        directory.resolve("quorate.toml"),
+                        cluster.toml(directory),
+                        List.of(
+                                "server.tls_certificate=" + own.certificate(),
+                                "server.tls_key=" + own.key(),
+                                "server.tls_trust=" + trust,
+                                "server.tls_clients=optional",
+                                "server.admin=local")))
                 .values()
                 .forEach(config -> nodes.add(Node.start(config)));
         return KvTls.trusting(trust);
     }
 
     private Jedis connect(int node, KvTls tls) {
-        int port = HostPort.parse(nodes.get(node - 1).clientAddress("resp").orElseThrow()).port();
+        int port = HostPort.parse(nodes.get(node - 1).clientAddress("resp").orElseThrow())
+                .port();
         try {
             Socket socket = tls.sslContext().getSocketFactory().createSocket("localhost", port);
             socket.setSoTimeout(TIMEOUT_MILLIS);
@@ -99,10 +99,8 @@ class RespNamespacesTest {
         KvTls tls = start();
         await(() -> takesWrites(tls));
 
-        for (Consumer<Jedis> login :
-                List.<Consumer<Jedis>>of(
-                        jedis -> jedis.auth("shop.alice", "secret"),
-                        jedis -> jedis.auth("shop.secret"))) {
+        for (Consumer<Jedis> login : List.<Consumer<Jedis>>of(
+                jedis -> jedis.auth("shop.alice", "secret"), jedis -> jedis.auth("shop.secret"))) {
             try (Jedis early = connect(1, tls)) {
                 assertThatThrownBy(() -> login.accept(early)).hasMessageContaining("WRONGPASS");
                 assertThatThrownBy(() -> early.set("order", "paid")).hasMessageContaining("NOAUTH");
@@ -122,50 +120,37 @@ class RespNamespacesTest {
     void loginsAndCertificatesReachANamespaceBeforeAndAfterItsMove() throws IOException {
         KvTls anonymous = start();
         CertificateAuthority.Issued issued = authority.issue(directory, "shop.alice");
-        KvTls alice =
-                new KvTls(
-                        Optional.of(issued.certificate()),
-                        Optional.of(issued.key()),
-                        anonymous.trust());
-        List<String> endpoints =
-                nodes.stream()
-                        .map(node -> "localhost:" + HostPort.parse(node.clientAddress()).port())
-                        .toList();
+        KvTls alice = new KvTls(Optional.of(issued.certificate()), Optional.of(issued.key()), anonymous.trust());
+        List<String> endpoints = nodes.stream()
+                .map(node -> "localhost:" + HostPort.parse(node.clientAddress()).port())
+                .toList();
         try (KvAdmin admin = KvAdmin.create(KvClientConfig.of(endpoints).secured(anonymous))) {
-            int holder =
-                    admin.namespaces()
-                            .create(
-                                    CreateNamespaceRequest.newBuilder()
-                                            .setNamespace(
-                                                    Namespace.newBuilder().setName("shop").setId(1))
-                                            .setReplicas(1)
-                                            .build())
-                            .getNodes(0);
+            int holder = admin.namespaces()
+                    .create(CreateNamespaceRequest.newBuilder()
+                            .setNamespace(Namespace.newBuilder().setName("shop").setId(1))
+                            .setReplicas(1)
+                            .build())
+                    .getNodes(0);
             int other = holder % 3 + 1;
             await(() -> entry(admin).getPhase() == Namespace.Phase.SETTLED);
-            await(() ->
-                    isServedBy(other, anonymous, holder) && isServedBy(holder, anonymous, holder));
+            await(() -> isServedBy(other, anonymous, holder) && isServedBy(holder, anonymous, holder));
 
             try (Jedis byLogin = connect(other, anonymous);
                     Jedis worker = connect(other, alice)) {
                 byLogin.auth("shop.default", "any");
                 byLogin.set("owner", "shop");
                 assertThat(worker.get("owner")).isEqualTo("shop");
-                assertThatThrownBy(() -> byLogin.auth("none.default", "any"))
-                        .hasMessageStartingWith("WRONGPASS");
+                assertThatThrownBy(() -> byLogin.auth("none.default", "any")).hasMessageStartingWith("WRONGPASS");
                 assertThatThrownBy(() -> byLogin.get("owner")).hasMessageStartingWith("NOAUTH");
                 byLogin.auth("default", "any");
                 assertThat(byLogin.get("owner")).isNull();
 
                 admin.namespaces()
-                        .startMoves(
-                                admin.namespaces()
-                                        .planMoves(
-                                                PlanMovesRequest.newBuilder()
-                                                        .addDrain(holder)
-                                                        .build()));
-                assertThatThrownBy(() -> worker.blpop(0, "jobs"))
-                        .isInstanceOf(JedisException.class);
+                        .startMoves(admin.namespaces()
+                                .planMoves(PlanMovesRequest.newBuilder()
+                                        .addDrain(holder)
+                                        .build()));
+                assertThatThrownBy(() -> worker.blpop(0, "jobs")).isInstanceOf(JedisException.class);
             }
             int successor = entry(admin).getNodes(0);
             await(() -> isServedBy(holder, anonymous, successor));

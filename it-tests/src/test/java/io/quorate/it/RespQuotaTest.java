@@ -35,7 +35,9 @@ class RespQuotaTest {
             "for i = 1, tonumber(ARGV[1]) do redis.call('set', 'k' .. redis.call('incr', 'n'), string.rep('x', %d)) end"
                     .formatted(VALUE_BYTES);
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private final List<Node> nodes = new ArrayList<>();
     private final List<Jedis> clients = new ArrayList<>();
 
@@ -46,27 +48,20 @@ class RespQuotaTest {
     }
 
     private void start() throws IOException {
-        LocalClusterConfig cluster =
-                new LocalClusterConfig("test", "raft", "inmemory", "memory", "memory", 3);
-        cluster.nodeConfigs(
-                        LocalClusterConfig.read(
-                                directory.resolve("quorate.toml"),
-                                cluster.toml(directory),
-                                List.of("server.admin=local")))
+        LocalClusterConfig cluster = new LocalClusterConfig("test", "raft", "inmemory", "memory", "memory", 3);
+        cluster.nodeConfigs(LocalClusterConfig.read(
+                        directory.resolve("quorate.toml"), cluster.toml(directory), List.of("server.admin=local")))
                 .values()
                 .forEach(config -> nodes.add(Node.start(config)));
-        try (KvAdmin admin =
-                KvAdmin.create(
-                        KvClientConfig.of(nodes.stream().map(Node::clientAddress).toList()))) {
+        try (KvAdmin admin = KvAdmin.create(
+                KvClientConfig.of(nodes.stream().map(Node::clientAddress).toList()))) {
             admin.namespaces()
-                    .create(
-                            CreateNamespaceRequest.newBuilder()
-                                    .setNamespace(
-                                            Namespace.newBuilder()
-                                                    .setName("shop")
-                                                    .setId(1)
-                                                    .setQuotaBytes(QUOTA))
-                                    .build());
+                    .create(CreateNamespaceRequest.newBuilder()
+                            .setNamespace(Namespace.newBuilder()
+                                    .setName("shop")
+                                    .setId(1)
+                                    .setQuotaBytes(QUOTA))
+                            .build());
         }
         for (Node node : nodes) {
             await(() -> connect(HostPort.parse(node.clientAddress("resp").orElseThrow())));
@@ -106,8 +101,7 @@ class RespQuotaTest {
             Response<Object> tooMuch = pipeline.eval(ADD, List.of(), List.of("500"));
             Response<Long> after = pipeline.incr("plain");
             pipeline.sync();
-            assertThatThrownBy(tooMuch::get)
-                    .hasMessageContainingAll("OOM", "no room in its quota of 4 MiB");
+            assertThatThrownBy(tooMuch::get).hasMessageContainingAll("OOM", "no room in its quota of 4 MiB");
             assertThat(List.of(before.get(), after.get())).containsExactly(1L, 2L);
         }
         assertThat(first.exists("n")).isFalse();
@@ -120,8 +114,7 @@ class RespQuotaTest {
         clients.forEach(jedis -> sendMany(jedis, "redis.call('del', 'absent') " + ADD, "5"));
         assertThat(addedBytes(first)).isLessThan(QUOTA + (320L << 10));
 
-        first.eval(
-                "for i = 1, 200 do redis.call('del', 'k' .. i) end redis.call('set', 'cleaned', 1)");
+        first.eval("for i = 1, 200 do redis.call('del', 'k' .. i) end redis.call('set', 'cleaned', 1)");
         assertThat(first.get("cleaned")).isEqualTo("1");
     }
 }

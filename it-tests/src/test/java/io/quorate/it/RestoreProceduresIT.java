@@ -15,15 +15,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the manual's ways to restore a lost cluster. Folders, hosts and ports are replaced, and
- * each cluster has one node.
+ * Follows the manual's ways to restore a lost cluster. Folders, hosts and ports are replaced, and each cluster has one
+ * node.
  */
 @Timeout(300)
 @Tag("slow")
 class RestoreProceduresIT {
     /** Stands in for what needs root, or other machines. */
-    private static final String MACHINE =
-            """
+    private static final String MACHINE = """
             set -e
             quorate() {
                 [ "$1" != init ] || set -- "$@" --nodes 1 --client-port 0 --peer-port 0 --http-port 0
@@ -44,17 +43,18 @@ class RestoreProceduresIT {
             rm -rf shop-2
             """;
 
-    @TempDir static Path directory;
+    @TempDir
+    static Path directory;
+
     private static SharedJvm shared;
     private static String recipient;
 
     @BeforeAll
     static void loseACluster() throws Exception {
         shared = SharedJvm.start(directory, "-XX:TieredStopAtLevel=1");
-        recipient =
-                Quorate.runHere("cluster", "backup", "keygen", directory + "/backup.key")
-                        .out()
-                        .strip();
+        recipient = Quorate.runHere("cluster", "backup", "keygen", directory + "/backup.key")
+                .out()
+                .strip();
         Files.writeString(
                 directory.resolve("backup.toml"),
                 "[backup]%nfolder = '%s/store'%nrecipients = '%s'%nlog_interval = '50ms'%n"
@@ -62,8 +62,7 @@ class RestoreProceduresIT {
         Files.writeString(
                 directory.resolve("unit"),
                 here(Files.readString(Quorate.root().resolve("deploy/systemd/quorate@.service"))));
-        run(
-                """
+        run("""
                 quorate init shop
                 cat backup.toml >> shop/quorate.toml
                 quorate up --dir shop
@@ -93,11 +92,10 @@ class RestoreProceduresIT {
 
     private static String run(String script) throws Exception {
         Path log = Files.createTempFile(directory, "script", ".log");
-        ProcessBuilder bash =
-                new ProcessBuilder("bash", "-c", here(MACHINE + script))
-                        .directory(directory.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile());
+        ProcessBuilder bash = new ProcessBuilder("bash", "-c", here(MACHINE + script))
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
         Quorate.prepare(bash.environment());
         return succeeds(new ChartPods.Container(bash.start(), log).end());
     }
@@ -127,26 +125,20 @@ class RestoreProceduresIT {
         assertThat(run(String.join("", blocksOf("With systemd")) + "serves /etc/quorate"))
                 .doesNotContain(warning);
 
-        assertThat(
-                        run(
-                                """
+        assertThat(run("""
                                 sed -i 's|^data_dir = .*|data_dir = "data"|' /etc/quorate/quorate.toml
                                 systemctl enable --now quorate@1
                                 serves /etc/quorate
-                                """))
-                .contains(warning);
+                                """)).contains(warning);
     }
 
     @Test
     void anOverrideOfTheFolderDoesNotHideARestore() throws Exception {
-        assertThat(
-                        run(
-                                """
+        assertThat(run("""
                                 quorate init shop-2
                                 quorate cluster restore store --of shop --at latest --identity backup.key --config shop-2/quorate.toml
                                 ! timeout 60 /opt/quorate/bin/quorate serve --config shop-2/quorate.toml --node 1 --set server.data_dir=other
-                                """))
-                .contains("but would begin with nothing");
+                                """)).contains("but would begin with nothing");
     }
 
     @Test
@@ -155,47 +147,34 @@ class RestoreProceduresIT {
         List<String> blocks = blocksOf("With Helm");
         Files.writeString(directory.resolve("restore.yaml"), blocks.get(0));
         Files.writeString(
-                directory.resolve("values.yaml"),
-                "backup: {claim: backups, recipients: [" + recipient + "]}");
-        List<String[]> steps = blocks.get(1).lines().map(line -> line.split("[ =]")).toList();
+                directory.resolve("values.yaml"), "backup: {claim: backups, recipients: [" + recipient + "]}");
+        List<String[]> steps =
+                blocks.get(1).lines().map(line -> line.split("[ =]")).toList();
         String[] secret = steps.get(0);
         String[] install = steps.get(1);
         String[] exec = steps.get(2);
-        ChartRelease release =
-                ChartRelease.render(
-                        install[2],
-                        "replicas=1",
-                        directory.resolve(install[5]),
-                        directory.resolve(install[7]));
+        ChartRelease release = ChartRelease.render(
+                install[2], "replicas=1", directory.resolve(install[5]), directory.resolve(install[7]));
         try (ChartPods pods = new ChartPods(directory.resolve("pods"), release.name())) {
             Files.createDirectories(pods.volume(0));
-            Files.createSymbolicLink(
-                    pods.volume(0).resolveSibling("backups"), directory.resolve("store"));
+            Files.createSymbolicLink(pods.volume(0).resolveSibling("backups"), directory.resolve("store"));
             pods.createSecret(secret[4], List.of(directory.resolve(secret[6])));
             pods.apply(release.object("ConfigMap", "-config"));
-            assertThat(succeeds(pods.startInit(release, 0).end()))
-                    .contains("namespace jobs reaches");
+            assertThat(succeeds(pods.startInit(release, 0).end())).contains("namespace jobs reaches");
             pods.start(release, 0);
             succeeds(pods.runJob(release, "await"));
 
             String quorate = "/opt/quorate/bin/" + exec[4];
             String listed;
             do {
-                listed = succeeds(pods.start(release, 0, quorate, exec[5], exec[6]).end());
+                listed = succeeds(
+                        pods.start(release, 0, quorate, exec[5], exec[6]).end());
             } while (!listed.contains("ready"));
-            assertThat(succeeds(pods.start(release, 0, quorate, "kv", "get", "greeting").end()))
+            assertThat(succeeds(pods.start(release, 0, quorate, "kv", "get", "greeting")
+                            .end()))
                     .contains("hello");
-            assertThat(
-                            succeeds(
-                                    pods.start(
-                                                    release,
-                                                    0,
-                                                    quorate,
-                                                    "kv",
-                                                    "get",
-                                                    "job",
-                                                    "--namespace=jobs")
-                                            .end()))
+            assertThat(succeeds(pods.start(release, 0, quorate, "kv", "get", "job", "--namespace=jobs")
+                            .end()))
                     .contains("first");
         }
     }

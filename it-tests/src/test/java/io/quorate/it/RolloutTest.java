@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A new version of a state machine reaches real replicas one at a time. */
 @Tag("slow")
 class RolloutTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final Map<Integer, Holds> holds = new TreeMap<>();
     private ReplicaGroup group;
@@ -70,8 +71,7 @@ class RolloutTest {
 
     @ParameterizedTest
     @CsvSource({"raft, 0", "paxos, 1"})
-    void aCommandIsRefusedUntilAllHaveItsVersionAndThenStopsAnOldReplica(String engine, int old)
-            throws IOException {
+    void aCommandIsRefusedUntilAllHaveItsVersionAndThenStopsAnOldReplica(String engine, int old) throws IOException {
         create(engine, old);
         restart(1, 2);
         restart(2, 2);
@@ -88,8 +88,7 @@ class RolloutTest {
         assertThat(submit(3, "new")).isEqualTo("true");
         restart(3, 1);
         await("node 3 to stop", () -> group.replica(3).failure().isPresent());
-        assertThat(group.replica(3).failure().orElseThrow().message())
-                .contains("requires version 2");
+        assertThat(group.replica(3).failure().orElseThrow().message()).contains("requires version 2");
         assertThat(submit(1, "new")).isEqualTo("true");
 
         restart(3, 2);
@@ -98,8 +97,7 @@ class RolloutTest {
 
     @ParameterizedTest
     @CsvSource({"raft, 0", "paxos, 1"})
-    void aNewCommandThatAnOldReplicaSubmitsTakesEffectNowhereNorInAReplay(String engine, int old)
-            throws IOException {
+    void aNewCommandThatAnOldReplicaSubmitsTakesEffectNowhereNorInAReplay(String engine, int old) throws IOException {
         create(engine, old);
         restart(1, 2);
 
@@ -120,8 +118,7 @@ class RolloutTest {
         restart(3, 0);
         assertThat(submit(1, "hold a 3600000")).isEqualTo("true");
         await("node 3 to stop", () -> group.replica(3).failure().isPresent());
-        assertThat(group.replica(3).failure().orElseThrow().message())
-                .contains("requires version 1");
+        assertThat(group.replica(3).failure().orElseThrow().message()).contains("requires version 1");
 
         restart(3, 1);
         assertThat(submit(3, "release a")).isEqualTo("true");
@@ -156,8 +153,9 @@ class RolloutTest {
         create(engine, 0);
         restart(1, 1);
         TypedReplica<String, String> upgraded = group.replica(1).typed(holds.get(1));
-        List<CompletionStage<String>> refused =
-                IntStream.range(0, 50).mapToObj(i -> upgraded.submit("hold a 0")).toList();
+        List<CompletionStage<String>> refused = IntStream.range(0, 50)
+                .mapToObj(i -> upgraded.submit("hold a 0"))
+                .toList();
         assertThat(submit(1, "old")).isEqualTo("old");
         for (CompletionStage<String> result : refused) {
             assertThatThrownBy(() -> join(result)).satisfies(RolloutTest::lacksAtNode3);
@@ -191,17 +189,12 @@ class RolloutTest {
         create("raft", 0);
         for (int id : List.of(1, 2, 3)) {
             // The cause is missing at a replica that lags, so this waits until it does not.
-            await(
-                    "a cause at node " + id,
-                    () -> {
-                        Throwable failure = catchThrowable(() -> submit(id, "x" + id)).getCause();
-                        assertThat(failure).isInstanceOf(CommandFailedException.class);
-                        return failure.getCause() != null
-                                && failure.getCause()
-                                        .getStackTrace()[0]
-                                        .getClassName()
-                                        .equals(Holds.class.getName());
-                    });
+            await("a cause at node " + id, () -> {
+                Throwable failure = catchThrowable(() -> submit(id, "x" + id)).getCause();
+                assertThat(failure).isInstanceOf(CommandFailedException.class);
+                return failure.getCause() != null
+                        && failure.getCause().getStackTrace()[0].getClassName().equals(Holds.class.getName());
+            });
         }
     }
 }

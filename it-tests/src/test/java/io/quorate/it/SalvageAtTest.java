@@ -27,14 +27,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class SalvageAtTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private int files;
 
     @ParameterizedTest
     @CsvSource({"raft,paxos", "paxos,raft"})
-    void aGroupGoesBackToATimeOnEitherSideOfItsSnapshots(String first, String second)
-            throws Exception {
+    void aGroupGoesBackToATimeOnEitherSideOfItsSnapshots(String first, String second) throws Exception {
         try (ReplicaGroup group = group("group", first)) {
             Path[] folders = {group.folder(1), group.folder(2), group.folder(3)};
             group.start(1, 2, 3);
@@ -64,8 +64,7 @@ class SalvageAtTest {
             submit(group, "mistake");
             IntStream.of(1, 2, 3).forEach(group::stop);
 
-            assertThat(commandsAt(timeAt(afterChange, folders), folders))
-                    .containsExactly("a", "b", "c", "d", "e");
+            assertThat(commandsAt(timeAt(afterChange, folders), folders)).containsExactly("a", "b", "c", "d", "e");
         }
     }
 
@@ -73,7 +72,9 @@ class SalvageAtTest {
     void aStateOnDiskGetsItsTimeFromTheLogAndNeverBeginsEmpty() throws Exception {
         try (ReplicaGroup group = group("group", "raft")) {
             group.start(
-                    1, new FileJournal(directory.resolve("state")), group.members().subList(0, 1));
+                    1,
+                    new FileJournal(directory.resolve("state")),
+                    group.members().subList(0, 1));
             join(group.replica(1).submit(Bytes.utf8("first")));
             Instant between = pause();
             join(group.replica(1).submit(Bytes.utf8("second")));
@@ -102,16 +103,8 @@ class SalvageAtTest {
             group.stop(1);
 
             Path file = next();
-            assertThat(
-                            BackupTest.cluster(
-                                            "salvage",
-                                            file,
-                                            "--data",
-                                            group.folder(1),
-                                            "--at",
-                                            afterA,
-                                            "--yes")
-                                    .err())
+            assertThat(BackupTest.cluster("salvage", file, "--data", group.folder(1), "--at", afterA, "--yes")
+                            .err())
                     .contains("position " + position + " has no time, so name a position");
             BackupTest.done("salvage", file, "--data", group.folder(1), "--at", position, "--yes");
             assertThat(commandsIn(file)).containsExactly("a", "plain");
@@ -126,19 +119,17 @@ class SalvageAtTest {
     private static long submit(ReplicaGroup group, String command) {
         join(group.at(1).submit(command));
         pause();
-        return ((ReadResult.Ready) join(group.replica(1).engine().read(ReadMode.LINEARIZABLE)))
-                .position();
+        return ((ReadResult.Ready) join(group.replica(1).engine().read(ReadMode.LINEARIZABLE))).position();
     }
 
     /** Replicas estimate the group's time, so only a group of one stamps by the clock itself. */
     private Instant timeAt(long position, Path... folders) {
-        String json =
-                BackupTest.cluster(
-                                "salvage", next(), "--data", folders, "--at", position, "--yes",
-                                "--json")
-                        .out();
-        return Instant.ofEpochMilli(
-                JsonParser.parseString(json).getAsJsonObject().get("reachedMillis").getAsLong());
+        String json = BackupTest.cluster("salvage", next(), "--data", folders, "--at", position, "--yes", "--json")
+                .out();
+        return Instant.ofEpochMilli(JsonParser.parseString(json)
+                .getAsJsonObject()
+                .get("reachedMillis")
+                .getAsLong());
     }
 
     /** Lets the clock advance, and returns a time within the pause. */

@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ScheduledBackupTest {
     private static final Identities.NewKey KEY = Identities.generate();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Path key;
 
@@ -45,36 +46,24 @@ class ScheduledBackupTest {
     }
 
     private static Map<String, String> settings(String kind, Object location) {
-        return new HashMap<>(
-                Map.of(
-                        kind,
-                        location.toString(),
-                        "recipients",
-                        KEY.recipient(),
-                        "log_interval",
-                        "20ms"));
+        return new HashMap<>(Map.of(kind, location.toString(), "recipients", KEY.recipient(), "log_interval", "20ms"));
     }
 
     static void awaitBackup(Replica replica) {
         await(
                 "the backups to catch up",
-                () ->
-                        replica.admin()
-                                .backupStatus()
-                                .filter(status -> status.position() > 0 && status.age().isZero())
-                                .isPresent());
+                () -> replica.admin()
+                        .backupStatus()
+                        .filter(status -> status.position() > 0 && status.age().isZero())
+                        .isPresent());
     }
 
     @Test
     void aGroupGoesBackToTheMomentBeforeAMistakeAcrossChanges() throws Exception {
         Path store = directory.resolve("backups");
         Instant before;
-        try (ReplicaGroup group =
-                new ReplicaGroup(
-                        directory.resolve("old"),
-                        "raft",
-                        "inmemory",
-                        builder -> builder.backups(settings("folder", store)))) {
+        try (ReplicaGroup group = new ReplicaGroup(
+                directory.resolve("old"), "raft", "inmemory", builder -> builder.backups(settings("folder", store)))) {
             group.start(1, 2, 3);
             join(group.at(1).submit("order-1", "a"));
             awaitBackup(group.replica(1));
@@ -91,22 +80,14 @@ class ScheduledBackupTest {
             join(group.at(other).submit("mistake"));
         }
 
-        assertThat(cluster("backup", "list", store, "--identity", key, "--commands").out())
+        assertThat(cluster("backup", "list", store, "--identity", key, "--commands")
+                        .out())
                 .contains("mistake");
         done("backup", "verify", store, "--identity", key, "--max-age=1h");
-        try (ReplicaGroup group =
-                new ReplicaGroup(directory.resolve("new"), "raft", "inmemory", any -> any)) {
+        try (ReplicaGroup group = new ReplicaGroup(directory.resolve("new"), "raft", "inmemory", any -> any)) {
             // One command for each folder, as on three machines.
             for (int id = 1; id <= 3; id++) {
-                done(
-                        "restore",
-                        store,
-                        "--at",
-                        before,
-                        "--identity",
-                        key,
-                        "--data",
-                        group.folder(id));
+                done("restore", store, "--at", before, "--identity", key, "--data", group.folder(id));
             }
             group.start(1, 2, 3);
             assertThat(join(group.at(2).submit("order-1", "a"))).isEqualTo("1");
@@ -118,12 +99,8 @@ class ScheduledBackupTest {
     void commandsWaitWhileTheFolderIsUnmountedAlsoThroughARestart() throws Exception {
         Path store = directory.resolve("backups");
         Path disk = directory.resolve("disk");
-        try (ReplicaGroup group =
-                new ReplicaGroup(
-                        directory.resolve("old"),
-                        "raft",
-                        "inmemory",
-                        builder -> builder.backups(settings("folder", store)))) {
+        try (ReplicaGroup group = new ReplicaGroup(
+                directory.resolve("old"), "raft", "inmemory", builder -> builder.backups(settings("folder", store)))) {
             group.start(1, 2, 3);
             join(group.at(1).submit("a"));
             IntStream.of(1, 2, 3).forEach(id -> awaitBackup(group.replica(id)));
@@ -143,19 +120,14 @@ class ScheduledBackupTest {
             awaitBackup(group.replica(group.leader()));
         }
         done("backup", "verify", store, "--identity", key, "--max-age=1h");
-        assertThat(cluster("backup", "list", store, "--identity", key).out())
-                .containsOnlyOnce("restorable from");
+        assertThat(cluster("backup", "list", store, "--identity", key).out()).containsOnlyOnce("restorable from");
     }
 
     @Test
     void eachGroupOfANodeHasItsOwnBackupsAlsoOneThatIsAddedAgain() throws IOException {
         Path store = directory.resolve("backups");
-        try (NodeCluster nodes =
-                new NodeCluster(
-                        directory.resolve("old"),
-                        1,
-                        "inmemory",
-                        builder -> builder.backups(settings("folder", store)))) {
+        try (NodeCluster nodes = new NodeCluster(
+                directory.resolve("old"), 1, "inmemory", builder -> builder.backups(settings("folder", store)))) {
             for (int group : new int[] {7, 8, 8}) {
                 if (nodes.node(1).hasHosted(group)) {
                     nodes.node(1).destroy(group);
@@ -167,11 +139,8 @@ class ScheduledBackupTest {
             join(nodes.submit(1, 7, "last"));
         }
 
-        try (NodeCluster nodes =
-                new NodeCluster(directory.resolve("new"), 1, "inmemory", any -> any)) {
-            Object[] restore = {
-                "restore", store, "--at", "latest", "--identity", key, "--data", nodes.folder(1)
-            };
+        try (NodeCluster nodes = new NodeCluster(directory.resolve("new"), 1, "inmemory", any -> any)) {
+            Object[] restore = {"restore", store, "--at", "latest", "--identity", key, "--data", nodes.folder(1)};
             assertThat(cluster(restore, "--group", 8).err()).contains("choose by --of");
             done(restore, "--group", 7);
             nodes.add(7, "paxos", 1);
@@ -202,9 +171,7 @@ class ScheduledBackupTest {
                 nodes.add(group, "raft", 1);
                 join(nodes.submit(1, group, "b"));
             }
-            await(
-                    "a concern",
-                    () -> nodes.replica(1, 7).concerns().toString().contains("mount its disk"));
+            await("a concern", () -> nodes.replica(1, 7).concerns().toString().contains("mount its disk"));
             assertThat(store).isEmptyDirectory();
 
             Files.move(disk, store, StandardCopyOption.ATOMIC_MOVE);
@@ -213,20 +180,9 @@ class ScheduledBackupTest {
             await("heartbeats", () -> haveHeartbeatsAfter(store, idle));
         }
 
-        try (NodeCluster nodes =
-                new NodeCluster(directory.resolve("new"), 1, "inmemory", any -> any)) {
+        try (NodeCluster nodes = new NodeCluster(directory.resolve("new"), 1, "inmemory", any -> any)) {
             for (int group : groups) {
-                done(
-                        "restore",
-                        store,
-                        "--at",
-                        idle,
-                        "--identity",
-                        key,
-                        "--data",
-                        nodes.folder(1),
-                        "--group",
-                        group);
+                done("restore", store, "--at", idle, "--identity", key, "--data", nodes.folder(1), "--group", group);
                 nodes.add(group, "raft", 1);
                 assertThat(nodes.commandsAt(1, group)).containsExactly("a", "b");
             }
@@ -235,10 +191,7 @@ class ScheduledBackupTest {
 
     private NodeCluster backedUpNode(Path store) throws IOException {
         return new NodeCluster(
-                directory.resolve("old"),
-                1,
-                "inmemory",
-                builder -> builder.backups(settings("folder", store)));
+                directory.resolve("old"), 1, "inmemory", builder -> builder.backups(settings("folder", store)));
     }
 
     private static boolean haveHeartbeatsAfter(Path folder, Instant time) {
@@ -262,12 +215,8 @@ class ScheduledBackupTest {
         try (S3Server s3 = S3Server.start(directory.resolve("s3"))) {
             Map<String, String> settings = settings("url", url);
             s3.settings().forEach((name, value) -> settings.put("s3_" + name, value));
-            try (ReplicaGroup group =
-                    new ReplicaGroup(
-                            directory.resolve("old"),
-                            "raft",
-                            "inmemory",
-                            builder -> builder.backups(settings))) {
+            try (ReplicaGroup group = new ReplicaGroup(
+                    directory.resolve("old"), "raft", "inmemory", builder -> builder.backups(settings))) {
                 group.start(1, 2, 3);
                 join(group.at(1).submit("a"));
                 awaitBackup(group.replica(1));
@@ -279,27 +228,17 @@ class ScheduledBackupTest {
                 join(other.read(() -> true));
                 await(
                         "a concern",
-                        () ->
-                                other.concerns().stream()
-                                        .anyMatch(concern -> concern.kind().equals("backup")));
+                        () -> other.concerns().stream()
+                                .anyMatch(concern -> concern.kind().equals("backup")));
                 s3.restart();
                 awaitBackup(other);
             }
 
-            Object[] options =
-                    s3.settings().entrySet().stream().map(setting -> "--s3=" + setting).toArray();
-            try (ReplicaGroup group =
-                    new ReplicaGroup(directory.resolve("new"), "paxos", "inmemory", any -> any)) {
-                done(
-                        "restore",
-                        url,
-                        options,
-                        "--at",
-                        "latest",
-                        "--identity",
-                        key,
-                        "--data",
-                        group.folder(1));
+            Object[] options = s3.settings().entrySet().stream()
+                    .map(setting -> "--s3=" + setting)
+                    .toArray();
+            try (ReplicaGroup group = new ReplicaGroup(directory.resolve("new"), "paxos", "inmemory", any -> any)) {
+                done("restore", url, options, "--at", "latest", "--identity", key, "--data", group.folder(1));
                 group.startListing(1, group.members().subList(0, 1));
                 assertThat(group.commandsAt(1)).containsExactly("a", "b");
             }
@@ -309,9 +248,7 @@ class ScheduledBackupTest {
     @Test
     void theBackupsOfTheFirstFormatStillGiveTheirState() {
         Path samples = Path.of("src/test/resources/scheduled-backups").toAbsolutePath();
-        Object[] store = {
-            samples.resolve("0.4.0"), "--identity", samples.resolve("sample-identity.txt")
-        };
+        Object[] store = {samples.resolve("0.4.0"), "--identity", samples.resolve("sample-identity.txt")};
 
         assertThat(cluster("backup", "verify", store, "--max-age=36500d").out())
                 .contains(
@@ -324,12 +261,8 @@ class ScheduledBackupTest {
     @Test
     void wrongSettingsTouchNoFile() {
         Path folder = directory.resolve("node");
-        assertThatThrownBy(() ->
-                        Replica.builder(
-                                        NodeId.of(1),
-                                        Member.voters("only:1"),
-                                        folder,
-                                        new ReplicaGroup.Journal())
+        assertThatThrownBy(
+                        () -> Replica.builder(NodeId.of(1), Member.voters("only:1"), folder, new ReplicaGroup.Journal())
                                 .engine("raft")
                                 .transport("inmemory")
                                 .backups(Map.of("folder", "backups"))

@@ -24,7 +24,8 @@ class SecondSiteTest {
 
     private static final Path RUNBOOK = Quorate.root().resolve("docs/server/SECOND_SITE.md");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** The commands that have not run yet. */
     private final Set<String> unused = new TreeSet<>();
@@ -34,11 +35,7 @@ class SecondSiteTest {
         unused.addAll(commandsIn(Files.readString(RUNBOOK)));
         try (TwoSites old = new TwoSites(directory, "old", "main.toml", "quorate.toml");
                 TwoSites standby =
-                        new TwoSites(
-                                directory.resolve("standby"),
-                                "standby",
-                                "quorate.toml",
-                                "later.toml")) {
+                        new TwoSites(directory.resolve("standby"), "standby", "quorate.toml", "later.toml")) {
             old.start(1, 2, 3);
             put(old, "early", "1");
             setUp(old);
@@ -48,9 +45,7 @@ class SecondSiteTest {
             put(old, "lost", "acknowledged");
             old.stop(1, 2, 3);
             takeOver(old, standby);
-            assertThat(keys(standby))
-                    .contains("early", "large", "forwarded")
-                    .doesNotContain("lost");
+            assertThat(keys(standby)).contains("early", "large", "forwarded").doesNotContain("lost");
 
             old.start(1, 2);
             put(old, "astray", "the old voters still serve");
@@ -68,23 +63,14 @@ class SecondSiteTest {
 
     private void setUp(TwoSites sites) throws IOException {
         sites.start(4, 5, 6);
-        sites.links()
-                .forEach(link -> link.delay(TcpProxy.Direction.TO_TARGET, Duration.ofMillis(40)));
+        sites.links().forEach(link -> link.delay(TcpProxy.Direction.TO_TARGET, Duration.ofMillis(40)));
         run("Set up", sites);
         await("a healthy cluster", () -> sites.run("status").out().contains("healthy: 6 of 6"));
     }
 
     private void fallBehindAndCatchUp(TwoSites sites) throws IOException {
-        succeeded(
-                Quorate.runHere(
-                        "kv",
-                        "put",
-                        "forwarded",
-                        "1",
-                        "--endpoints",
-                        sites.clientAddress(4),
-                        "--timeout",
-                        "60"));
+        succeeded(Quorate.runHere(
+                "kv", "put", "forwarded", "1", "--endpoints", sites.clientAddress(4), "--timeout", "60"));
         assertThat(run("Watch", sites)).contains("learner");
         assertThat(sites.metric(1, "quorate_learner_lag_seconds")).isNaN();
 
@@ -102,19 +88,16 @@ class SecondSiteTest {
         double decided = sites.metric(1, "quorate_decided_position");
         await(
                 "the learner to catch up",
-                () ->
-                        sites.metric(4, "quorate_learner_lag_seconds") < 2
-                                && sites.metric(4, "quorate_applied_position") >= decided);
+                () -> sites.metric(4, "quorate_learner_lag_seconds") < 2
+                        && sites.metric(4, "quorate_applied_position") >= decided);
     }
 
     private void takeOver(TwoSites old, TwoSites standby) throws IOException {
         List<String> commands = commandsOf("Take over");
-        await(
-                "the learners to miss the voters",
-                () -> {
-                    Quorate.Result status = attempt(commands.get(0), old, List.of());
-                    return status.exit() == 1 && status.out().contains("no quorum");
-                });
+        await("the learners to miss the voters", () -> {
+            Quorate.Result status = attempt(commands.get(0), old, List.of());
+            return status.exit() == 1 && status.out().contains("no quorum");
+        });
         old.stop(4, 5, 6);
         assertThat(run(commands.get(1), old, List.of("--yes"))).contains("from nodes [4, 5, 6]");
         commands.stream().skip(2).forEach(command -> run(command, old, List.of()));
@@ -153,28 +136,27 @@ class SecondSiteTest {
         unused.remove(command);
         String local = command;
         for (int far = 1; far <= 3; far++) {
-            local =
-                    local.replace("far" + far + ":7379", sites.links().get(far - 1).address())
-                            .replace("far" + far + ":50051", sites.clientAddress(3 + far));
+            local = local.replace(
+                            "far" + far + ":7379", sites.links().get(far - 1).address())
+                    .replace("far" + far + ":50051", sites.clientAddress(3 + far));
         }
-        Stream<String> words =
-                Stream.of(local.split(" "))
-                        .skip(1)
-                        .map(word ->
-                                word.matches(".*\\.(toml|backup)")
-                                        ? directory.resolve(word).toString()
-                                        : word);
+        Stream<String> words = Stream.of(local.split(" "))
+                .skip(1)
+                .map(word -> word.matches(".*\\.(toml|backup)")
+                        ? directory.resolve(word).toString()
+                        : word);
         return Quorate.runHere(Stream.concat(words, options.stream()).toArray(String[]::new));
     }
 
     private static List<String> commandsOf(String section) throws IOException {
         return commandsIn(
-                Files.readString(RUNBOOK)
-                        .split("\n## " + section + "\n", 2)[1]
-                        .split("\n## ", 2)[0]);
+                Files.readString(RUNBOOK).split("\n## " + section + "\n", 2)[1].split("\n## ", 2)[0]);
     }
 
     private static List<String> commandsIn(String text) {
-        return text.lines().map(String::strip).filter(line -> line.startsWith("quorate ")).toList();
+        return text.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("quorate "))
+                .toList();
     }
 }

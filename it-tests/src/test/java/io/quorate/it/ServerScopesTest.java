@@ -14,42 +14,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * The dependencies that the server, the command and the benchmark bring to their users, and the
- * scopes.
- */
+/** The dependencies that the server, the command and the benchmark bring to their users, and the scopes. */
 class ServerScopesTest {
 
     private static final Map<String, Path> MODULES = Checkout.modules();
 
-    private static final Set<String> SWAPPED =
-            Set.of(
-                    "consensus-mock",
-                    "consensus-paxos",
-                    "consensus-raft",
-                    "transport-inmemory",
-                    "transport-grpc",
-                    "transport-thrift",
-                    "kv-etcd",
-                    "kv-grpc",
-                    "kv-resp",
-                    "kv-thrift",
-                    "kv-rocksdb");
+    private static final Set<String> SWAPPED = Set.of(
+            "consensus-mock",
+            "consensus-paxos",
+            "consensus-raft",
+            "transport-inmemory",
+            "transport-grpc",
+            "transport-thrift",
+            "kv-etcd",
+            "kv-grpc",
+            "kv-resp",
+            "kv-thrift",
+            "kv-rocksdb");
 
-    /**
-     * Modules and libraries for the command alone. An application that embeds a node must not get
-     * them.
-     */
+    /** Modules and libraries for the command alone. An application that embeds a node must not get them. */
     private static final Set<String> OF_THE_COMMAND =
-            Set.of(
-                    "cli",
-                    "backup-s3",
-                    "bench",
-                    "process",
-                    "picocli",
-                    "jline",
-                    "bcpkix-jdk18on",
-                    "bcprov-jdk18on");
+            Set.of("cli", "backup-s3", "bench", "process", "picocli", "jline", "bcpkix-jdk18on", "bcprov-jdk18on");
 
     private record Dependency(String artifact, String scope) {}
 
@@ -133,14 +118,13 @@ class ServerScopesTest {
                 .matcher(Files.readString(pom(module)))
                 .results()
                 .map(found -> found.group(1))
-                .map(text ->
-                        new Dependency(
-                                element(text, "artifactId", ""), element(text, "scope", "compile")))
+                .map(text -> new Dependency(element(text, "artifactId", ""), element(text, "scope", "compile")))
                 .toList();
     }
 
     private static String element(String text, String name, String otherwise) {
-        Matcher matcher = Pattern.compile("<" + name + ">([^<]*)</" + name + ">").matcher(text);
+        Matcher matcher =
+                Pattern.compile("<" + name + ">([^<]*)</" + name + ">").matcher(text);
         return matcher.find() ? matcher.group(1) : otherwise;
     }
 }

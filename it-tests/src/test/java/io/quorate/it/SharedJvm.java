@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * One JVM for the short commands of shell scripts, since starting Java costs many times more than
- * such a command. They run in one folder, with the variables of their caller.
+ * One JVM for the short commands of shell scripts, since starting Java costs many times more than such a command. They
+ * run in one folder, with the variables of their caller.
  *
  * @param command the script to call in place of {@code quorate}
  */
@@ -23,11 +23,10 @@ record SharedJvm(Process process, Path command) implements AutoCloseable {
     static final String OWN_PROCESSES = "OWN_PROCESSES";
 
     /**
-     * Nodes and commands that read their input always have their own process. So has the first use
-     * of a new token, which needs a moment to reach all nodes.
+     * Nodes and commands that read their input always have their own process. So has the first use of a new token,
+     * which needs a moment to reach all nodes.
      */
-    private static final String COMMAND =
-            """
+    private static final String COMMAND = """
             #!/usr/bin/env bash
             case " $* " in
             " serve "* | *" - "* | *" --stdin "* | *" shell "* | *" --token-file shop.token "*) OWN_PROCESSES=1 ;;
@@ -49,24 +48,19 @@ record SharedJvm(Process process, Path command) implements AutoCloseable {
             exit "$status"
             """;
 
-    /**
-     * @param options further options of the JVM, which the nodes that it starts inherit
-     */
+    /** @param options further options of the JVM, which the nodes that it starts inherit */
     static SharedJvm start(Path directory, String options) throws IOException {
         Path own = directory.resolve("shared-jvm");
         Path services = Files.createDirectories(own.resolve("META-INF/services"));
-        Files.writeString(
-                services.resolve(Subcommand.class.getName()), CommandServer.class.getName());
+        Files.writeString(services.resolve(Subcommand.class.getName()), CommandServer.class.getName());
         String password = UUID.randomUUID().toString();
         Path log = own.resolve("log");
-        ProcessBuilder builder =
-                new ProcessBuilder(Quorate.root() + "/quorate", "commands", password)
-                        .directory(directory.toFile())
-                        .redirectError(log.toFile());
+        ProcessBuilder builder = new ProcessBuilder(Quorate.root() + "/quorate", "commands", password)
+                .directory(directory.toFile())
+                .redirectError(log.toFile());
         Map<String, String> environment = builder.environment();
         Quorate.prepare(environment);
-        environment.put(
-                "QUORATE_PLUGINS", own + ":" + Quorate.root() + "/it-tests/target/test-classes");
+        environment.put("QUORATE_PLUGINS", own + ":" + Quorate.root() + "/it-tests/target/test-classes");
         environment.merge(
                 "QUORATE_JAVA_OPTS",
                 " --add-opens=java.base/java.util=ALL-UNNAMED -Dquorate.command=quorate " + options,
@@ -74,13 +68,12 @@ record SharedJvm(Process process, Path command) implements AutoCloseable {
         Process process = builder.start();
         String port = process.inputReader(UTF_8).readLine();
         assertThat(port).as(Files.readString(log)).containsOnlyDigits();
-        Path command =
-                Files.writeString(
-                        own.resolve("quorate"),
-                        COMMAND.replace("@PORT", port)
-                                .replace("@PASSWORD", password)
-                                .replace("@FOLDER", directory.toString())
-                                .replace("@ROOT", Quorate.root().toString()));
+        Path command = Files.writeString(
+                own.resolve("quorate"),
+                COMMAND.replace("@PORT", port)
+                        .replace("@PASSWORD", password)
+                        .replace("@FOLDER", directory.toString())
+                        .replace("@ROOT", Quorate.root().toString()));
         Files.setPosixFilePermissions(command, PosixFilePermissions.fromString("rwx------"));
         return new SharedJvm(process, command);
     }

@@ -20,16 +20,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The Java types and members that the guides and examples of a checkout show. It matches names: a
- * member is shown if the code of one page or source file has both its name and its type's. Code
- * need not name a type that a shown method returns, such as a builder, so any call of a method with
- * the same name shows that type's method.
+ * The Java types and members that the guides and examples of a checkout show. It matches names: a member is shown if
+ * the code of one page or source file has both its name and its type's. Code need not name a type that a shown method
+ * returns, such as a builder, so any call of a method with the same name shows that type's method.
  */
 final class ShownApi {
 
-    private static final Pattern SHOWING =
-            Pattern.compile(
-                    """
+    private static final Pattern SHOWING = Pattern.compile("""
                     (?x) README\\.md
                        | docs/(library|extending|engines|server)/.*\\.md
                        | examples/[^/]+/src/.*\\.(java|kt)\
@@ -41,10 +38,8 @@ final class ShownApi {
     private static final Pattern CODE_IN_PAGE = Pattern.compile("(?s)```.*?```|`[^`]+`");
     private static final Pattern NAME = Pattern.compile("\\w+");
     private static final Pattern NESTED_NAME = Pattern.compile("\\b(?=([A-Z]\\w*\\.[A-Z]\\w*))");
-    private static final Pattern QUALIFIED_NAME =
-            Pattern.compile("(io\\.quorate[a-z0-9.]*\\.[A-Z]\\w*)");
-    private static final Pattern DECLARED_NAME =
-            Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w*)");
+    private static final Pattern QUALIFIED_NAME = Pattern.compile("(io\\.quorate[a-z0-9.]*\\.[A-Z]\\w*)");
+    private static final Pattern DECLARED_NAME = Pattern.compile("\\b(?:class|record|interface|enum) ([A-Z]\\w*)");
 
     private final List<Set<String>> namesByFile = new ArrayList<>();
     private final StringBuilder allCode = new StringBuilder();
@@ -60,10 +55,9 @@ final class ShownApi {
             for (Path file : files.map(checkout::relativize).toList()) {
                 if (SHOWING.matcher(file.toString()).matches()) {
                     String text = Files.readString(checkout.resolve(file));
-                    String code =
-                            file.toString().endsWith(".md")
-                                    ? codeIn(text)
-                                    : text.replaceAll("(?s)/\\*.*?\\*/|//[^\n]*", "");
+                    String code = file.toString().endsWith(".md")
+                            ? codeIn(text)
+                            : text.replaceAll("(?s)/\\*.*?\\*/|//[^\n]*", "");
                     namesByFile.add(namesIn(code));
                     allCode.append(code);
                     if (file.toString().endsWith(".md")) {
@@ -92,10 +86,9 @@ final class ShownApi {
     }
 
     /**
-     * The public types of Quorate that are shown and not listed. Examples import what they use. A
-     * page has only simple names, so a name there means a listed type or a class of the manual's
-     * own if there is one. A single word, such as {@code Command}, is too common to mean a type
-     * outside the packages of the list.
+     * The public types of Quorate that are shown and not listed. Examples import what they use. A page has only simple
+     * names, so a name there means a listed type or a class of the manual's own if there is one. A single word, such as
+     * {@code Command}, is too common to mean a type outside the packages of the list.
      */
     Set<String> typesMissingIn(PromisedApi api) throws IOException {
         Set<String> qualified = found(QUALIFIED_NAME);
@@ -113,16 +106,12 @@ final class ShownApi {
                 String name = type.substring(folder.length() + 1);
                 boolean isShown;
                 if (name.contains("$")) {
-                    isShown =
-                            api.has(type.substring(0, type.lastIndexOf('$')))
-                                    && nested.contains(name.replace('$', '.'));
+                    isShown = api.has(type.substring(0, type.lastIndexOf('$')))
+                            && nested.contains(name.replace('$', '.'));
                 } else {
                     boolean isDistinct = packages.contains(folder) || name.matches(".+[A-Z].*");
-                    isShown =
-                            qualified.contains(type)
-                                    || (isDistinct
-                                            && namesInPages.contains(name)
-                                            && !taken.contains(name));
+                    isShown = qualified.contains(type)
+                            || (isDistinct && namesInPages.contains(name) && !taken.contains(name));
                 }
                 if (isShown && !api.has(type) && !NO_TYPES.contains(name) && isPublic(file)) {
                     missing.add(type);
@@ -162,8 +151,7 @@ final class ShownApi {
 
     boolean has(String type, String member) {
         String outermost = simpleNameOf(type.replaceAll("\\$.*", ""));
-        return namesByFile.stream()
-                        .anyMatch(names -> names.contains(outermost) && names.contains(member))
+        return namesByFile.stream().anyMatch(names -> names.contains(outermost) && names.contains(member))
                 && !marks.cover(type);
     }
 

@@ -19,26 +19,22 @@ class SoakCoverageTest {
 
     /** By its name, or by what it calls. */
     private static final Pattern CLASS_OF_WORLDS =
-            Pattern.compile(
-                    "class \\w*(Simulation|Worlds)Test|\\b(\\w*Simulation|\\w+Worlds|\\w+Scenarios)\\.\\w+\\(");
+            Pattern.compile("class \\w*(Simulation|Worlds)Test|\\b(\\w*Simulation|\\w+Worlds|\\w+Scenarios)\\.\\w+\\(");
 
     /** The annotations, the name and the body. */
     private static final Pattern TEST =
-            Pattern.compile(
-                    "(?ms)^    (@(?:Test|ParameterizedTest|Seeded)\\b.*?)^    void (\\w+)\\((.*?)^    }");
+            Pattern.compile("(?ms)^    (@(?:Test|ParameterizedTest|Seeded)\\b.*?)^    void (\\w+)\\((.*?)^    }");
 
     /** Such a test expects a failure, or compares two runs of a world. */
     private static final Pattern OF_NO_KIND =
-            Pattern.compile(
-                    "^\\w*(Mistake|Bug|IsFound)|assertThatThrownBy|\\bhash(OfWorld|es)?\\(");
+            Pattern.compile("^\\w*(Mistake|Bug|IsFound)|assertThatThrownBy|\\bhash(OfWorld|es)?\\(");
 
     /** These tests repeat a single seed of a kind that another test has. */
-    private static final Set<String> OF_KNOWN_SEEDS =
-            Set.of(
-                    "OverloadSimulationTest#noCallIsRefusedLateAfterALull",
-                    "PaxosLinksTest#aFollowerOnAThinLinkFetchesLargeValuesOnce",
-                    "RaftLinksTest#aVoterLetsTheCandidateThatItSupportsGoFirst",
-                    "RespWorldsTest#idleTimesOfStreamsFollowACorrectionOfTheTime");
+    private static final Set<String> OF_KNOWN_SEEDS = Set.of(
+            "OverloadSimulationTest#noCallIsRefusedLateAfterALull",
+            "PaxosLinksTest#aFollowerOnAThinLinkFetchesLargeValuesOnce",
+            "RaftLinksTest#aVoterLetsTheCandidateThatItSupportsGoFirst",
+            "RespWorldsTest#idleTimesOfStreamsFollowACorrectionOfTheTime");
 
     @Test
     void everyTestOfWorldsTakesItsSeedsFromTheSoak() throws IOException {
@@ -50,23 +46,20 @@ class SoakCoverageTest {
                 continue;
             }
             String prefix = file.getFileName().toString().replace(".java", "#");
-            TEST.matcher(source)
-                    .results()
-                    .forEach(test -> {
-                        if (test.group(1).contains("@Seeded")) {
-                            seeded.add(prefix + test.group(2));
-                        } else if (!OF_NO_KIND
-                                .matcher(test.group(2) + " " + test.group(3))
-                                .find()) {
-                            others.add(prefix + test.group(2));
-                        }
-                    });
+            TEST.matcher(source).results().forEach(test -> {
+                if (test.group(1).contains("@Seeded")) {
+                    seeded.add(prefix + test.group(2));
+                } else if (!OF_NO_KIND
+                        .matcher(test.group(2) + " " + test.group(3))
+                        .find()) {
+                    others.add(prefix + test.group(2));
+                }
+            });
         }
 
         assertThat(seeded).contains("RaftSimulationTest#everyRuleIsKeptInEveryWorld");
         assertThat(others)
-                .as(
-                        "tests of worlds without @Seeded; see \"The soak\" in docs/internals/TESTING.md")
+                .as("tests of worlds without @Seeded; see \"The soak\" in docs/internals/TESTING.md")
                 .containsExactlyInAnyOrderElementsOf(OF_KNOWN_SEEDS);
     }
 
@@ -79,8 +72,7 @@ class SoakCoverageTest {
                     && !module.getKey().equals("simulator")
                     && !sources.startsWith(Checkout.root().resolve("examples"))) {
                 try (Stream<Path> files = Files.walk(sources)) {
-                    files.filter(file ->
-                                    file.toString().matches(".*(?<!Check|SoakCoverage)Test\\.java"))
+                    files.filter(file -> file.toString().matches(".*(?<!Check|SoakCoverage)Test\\.java"))
                             .forEach(tests::add);
                 }
             }

@@ -20,9 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The example bank, built outside the tree and run as three processes. Each has another build: on
- * Spring Boot 4, and on 3.5 with and without {@code quorate-bom}. Their members change as the guide
- * says.
+ * The example bank, built outside the tree and run as three processes. Each has another build: on Spring Boot 4, and on
+ * 3.5 with and without {@code quorate-bom}. Their members change as the guide says.
  */
 @Timeout(1_800)
 @Tag("slow")
@@ -34,7 +33,8 @@ class SpringIT {
     private static final String BOOT_3 = "3.5.16";
     private static final List<String> BUILDS = List.of("boot4", "boot3", "boot3-without-bom");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final List<BankInstance> instances = new ArrayList<>();
 
@@ -78,13 +78,10 @@ class SpringIT {
             assertThat(instance.json("/actuator/metrics/quorate.voters").toString())
                     .contains("\"value\":3.0");
         }
-        assertThat(pods.curl(instances.get(1), "remove"))
-                .contains("\"node\":2")
-                .doesNotContain("\"node\":3");
+        assertThat(pods.curl(instances.get(1), "remove")).contains("\"node\":2").doesNotContain("\"node\":3");
         assertThat(balances(instances.get(0))).isEqualTo(BankClients.books(answers));
         for (BankInstance instance : instances) {
-            assertThat(instance.terminate())
-                    .doesNotContain("NoSuchMethodError", "NoClassDefFoundError");
+            assertThat(instance.terminate()).doesNotContain("NoSuchMethodError", "NoClassDefFoundError");
         }
     }
 
@@ -94,21 +91,14 @@ class SpringIT {
             Path project = directory.resolve(build);
             OutsideProjects.copy("bank", project);
             String pom =
-                    Files.readString(project.resolve("pom.xml"))
-                            .replace("com.example<", "com.example." + build + "<");
+                    Files.readString(project.resolve("pom.xml")).replace("com.example<", "com.example." + build + "<");
             if (!build.equals("boot4")) {
-                pom =
-                        pom.replaceFirst("<version>4[^<]*", "<version>" + BOOT_3)
-                                .replace(
-                                        "<properties>",
-                                        "<properties><maven.test.skip>true</maven.test.skip>");
+                pom = pom.replaceFirst("<version>4[^<]*", "<version>" + BOOT_3)
+                        .replace("<properties>", "<properties><maven.test.skip>true</maven.test.skip>");
             }
             if (build.endsWith("without-bom")) {
-                pom =
-                        pom.replaceFirst("(?s)<dependencyManagement>.*</dependencyManagement>", "")
-                                .replace(
-                                        "io.quorate</groupId>",
-                                        "io.quorate</groupId><version>${quorate.version}</version>");
+                pom = pom.replaceFirst("(?s)<dependencyManagement>.*</dependencyManagement>", "")
+                        .replace("io.quorate</groupId>", "io.quorate</groupId><version>${quorate.version}</version>");
             }
             Files.writeString(project.resolve("pom.xml"), pom);
         }
@@ -120,9 +110,8 @@ class SpringIT {
     }
 
     private void assertJarIsAWorkload() throws IOException, InterruptedException {
-        String words =
-                "bench --workload boot4/target/bank-1.jar --engines paxos --outstanding 8"
-                        + " --seconds 0.2 --warm-up 0 --rounds 1 --fail-over none";
+        String words = "bench --workload boot4/target/bank-1.jar --engines paxos --outstanding 8"
+                + " --seconds 0.2 --warm-up 0 --rounds 1 --fail-over none";
         Quorate.Result bench = Quorate.run(directory, words.split(" ", -1));
         assertThat(bench.exit()).as(bench.err()).isZero();
         assertThat(bench.out()).contains("The replicas agreed after 1 of 1 cases.");
@@ -197,10 +186,7 @@ class SpringIT {
         }
     }
 
-    /**
-     * The group refuses a change while its leader changes or a member lags, so this asks until it
-     * has happened.
-     */
+    /** The group refuses a change while its leader changes or a member lags, so this asks until it has happened. */
     private void changeEngine(BankClients clients, String engine) throws Exception {
         clients.awaitMore(20);
         while (!leader().json("/actuator/quorate").get("engine").getAsString().equals(engine)) {
@@ -220,13 +206,11 @@ class SpringIT {
         }
     }
 
-    private static void assertRepeatsGetTheFirstAnswer(
-            BankInstance instance, List<Answered> answers)
+    private static void assertRepeatsGetTheFirstAnswer(BankInstance instance, List<Answered> answers)
             throws IOException, InterruptedException {
         for (int i = 0; i < answers.size(); i += answers.size() / 20) {
             Answered first = answers.get(i);
-            HttpResponse<String> again =
-                    instance.transfer(first.key(), first.from(), first.to(), first.cents());
+            HttpResponse<String> again = instance.transfer(first.key(), first.from(), first.to(), first.cents());
             assertThat(again.statusCode()).isEqualTo(first.status());
             assertThat(again.body()).isEqualTo(first.body());
         }
@@ -237,15 +221,13 @@ class SpringIT {
         assertThat(instance.transfer(earlier.key(), "bank", "mallory", 1).statusCode())
                 .isEqualTo(422);
         assertThat(instance.transfer("negative", "ann", "bob", -1).statusCode()).isEqualTo(400);
-        assertThat(instance.transfer("uncovered", "nobody", "bob", 1).statusCode()).isEqualTo(409);
+        assertThat(instance.transfer("uncovered", "nobody", "bob", 1).statusCode())
+                .isEqualTo(409);
     }
 
-    private static Map<String, Long> balances(BankInstance instance)
-            throws IOException, InterruptedException {
+    private static Map<String, Long> balances(BankInstance instance) throws IOException, InterruptedException {
         Map<String, Long> balances = new TreeMap<>();
-        instance.json("/balances")
-                .asMap()
-                .forEach((account, cents) -> balances.put(account, cents.getAsLong()));
+        instance.json("/balances").asMap().forEach((account, cents) -> balances.put(account, cents.getAsLong()));
         return balances;
     }
 }

@@ -42,8 +42,10 @@ final class SqlProcess {
                 Replica replica = NotesProcess.start(1, scripts, arguments)) {
             new BufferedReader(new InputStreamReader(System.in, UTF_8))
                     .lines()
-                    .map(script ->
-                            replica.typed(scripts).submit(script).toCompletableFuture().join())
+                    .map(script -> replica.typed(scripts)
+                            .submit(script)
+                            .toCompletableFuture()
+                            .join())
                     .forEach(System.out::println);
         }
     }

@@ -81,7 +81,8 @@ class StateMachineFaultsTest {
         }
     }
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private static List<String> concernsOf(Replica replica) {
         return replica.concerns().stream().map(Concern::kind).toList();
@@ -89,13 +90,10 @@ class StateMachineFaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void aFailingSaveIsAConcernAndAFollowerCatchesUpFromTheSnapshotBefore(String engine)
-            throws Exception {
-        Map<String, String> settings =
-                Map.of(engine.equals("raft") ? "kept_entries" : "kept_slots", "0");
+    void aFailingSaveIsAConcernAndAFollowerCatchesUpFromTheSnapshotBefore(String engine) throws Exception {
+        Map<String, String> settings = Map.of(engine.equals("raft") ? "kept_entries" : "kept_slots", "0");
         try (ReplicaGroup group =
-                new ReplicaGroup(
-                        folder, engine, "inmemory", builder -> builder.engine(engine, settings))) {
+                new ReplicaGroup(folder, engine, "inmemory", builder -> builder.engine(engine, settings))) {
             List<Count> states = List.of(new Count(), new Count(), new Count());
             IntStream.of(1, 2).forEach(id -> group.start(id, states.get(id - 1)));
             group.replica(1).found();
@@ -105,8 +103,7 @@ class StateMachineFaultsTest {
                 join(replica.read(() -> 0).thenCompose(read -> replica.admin().snapshot()));
                 states.get(id - 1).canSave = false;
                 join(replica.submit(COMMAND));
-                assertThatThrownBy(() -> join(replica.admin().snapshot()))
-                        .hasRootCauseMessage("on purpose");
+                assertThatThrownBy(() -> join(replica.admin().snapshot())).hasRootCauseMessage("on purpose");
                 await("a concern", () -> concernsOf(replica).contains("snapshot-failure"));
             }
             group.start(3, states.get(2));
@@ -119,8 +116,7 @@ class StateMachineFaultsTest {
 
     @Test
     void aPlainStateMachineMayCloseTheStreamsOfItsSnapshots() throws IOException {
-        try (ReplicaGroup group =
-                new ReplicaGroup(folder, "raft", "inmemory", builder -> builder)) {
+        try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "inmemory", builder -> builder)) {
             List<Member> alone = group.members().subList(0, 1);
             group.start(1, new Gzipped(), alone);
             join(group.replica(1).submit(COMMAND));
@@ -187,8 +183,7 @@ class StateMachineFaultsTest {
     @Test
     void aLeaderThatHangsHandsOverAndAppliesNothingOnceItIsClosed() throws IOException {
         CompletableFuture<Void> gate = new CompletableFuture<>();
-        try (NodeCluster cluster =
-                new NodeCluster(folder, 3, "inmemory", builder -> builder.balanceLeaders(false))) {
+        try (NodeCluster cluster = new NodeCluster(folder, 3, "inmemory", builder -> builder.balanceLeaders(false))) {
             List<Count> hung = List.of(new Count(), new Count());
             for (int group = 0; group < 2; group++) {
                 addLedByFirstNode(cluster, group, hung.get(group));
@@ -200,7 +195,8 @@ class StateMachineFaultsTest {
                 await("a concern", () -> concernsOf(stalled).contains("state-machine-stalled"));
                 join(cluster.replica(2, group).submit(COMMAND));
                 assertThat(cluster.leader(group)).isNotEqualTo(1);
-                ConsensusEngine leader = cluster.replica(cluster.leader(group), group).engine();
+                ConsensusEngine leader =
+                        cluster.replica(cluster.leader(group), group).engine();
                 assertThatThrownBy(() -> join(leader.transferLeadership(NodeId.of(1))))
                         .hasMessageContaining("its state machine hangs");
             }
@@ -226,8 +222,7 @@ class StateMachineFaultsTest {
         for (int id = 1; id <= 3; id++) {
             Map<String, String> settings = Map.of("priority", id == 1 ? "100" : "50");
             Count state = id == 1 ? first : new Count();
-            cluster.node(id)
-                    .add(group, cluster.members(1, 2, 3), state, ENGINES.get(group), settings);
+            cluster.node(id).add(group, cluster.members(1, 2, 3), state, ENGINES.get(group), settings);
         }
         Replica replica = cluster.replica(1, group);
         join(replica.submit(COMMAND));
@@ -236,16 +231,14 @@ class StateMachineFaultsTest {
     }
 
     private static Replica openOnceFree(ReplicaNode node, int group, Count state) {
-        await(
-                "the old call to return",
-                () -> {
-                    try {
-                        node.open(group, state);
-                        return true;
-                    } catch (ConsensusException refused) {
-                        return false;
-                    }
-                });
+        await("the old call to return", () -> {
+            try {
+                node.open(group, state);
+                return true;
+            } catch (ConsensusException refused) {
+                return false;
+            }
+        });
         return node.replica(group).orElseThrow();
     }
 
@@ -257,13 +250,7 @@ class StateMachineFaultsTest {
             hung.onExecute = gate::join;
             for (int id = 1; id <= 3; id++) {
                 Map<String, String> settings = Map.of("priority", id == 3 ? "0" : "100");
-                cluster.node(id)
-                        .add(
-                                0,
-                                cluster.members(1, 2, 3),
-                                id == 3 ? hung : new Count(),
-                                "raft",
-                                settings);
+                cluster.node(id).add(0, cluster.members(1, 2, 3), id == 3 ? hung : new Count(), "raft", settings);
             }
             join(cluster.replica(1, 0).submit(COMMAND));
             await("the stall", () -> cluster.node(3).status().stalled() == 1);
@@ -277,8 +264,7 @@ class StateMachineFaultsTest {
 
     @Test
     void aStateOnDiskCommitsNothingAfterItsReplicaWasClosed() throws Exception {
-        try (ReplicaGroup group =
-                new ReplicaGroup(folder, "raft", "inmemory", builder -> builder)) {
+        try (ReplicaGroup group = new ReplicaGroup(folder, "raft", "inmemory", builder -> builder)) {
             group.start(1, 2);
             ClosingStore store = new ClosingStore();
             group.start(3, store);
@@ -351,10 +337,9 @@ class StateMachineFaultsTest {
             state.onExecute = gate::join;
             Replica replica = node.open(0, state);
             CompletableFuture<Integer> seen = new CompletableFuture<>();
-            try (Election election =
-                    Election.builder(replica)
-                            .onElected(token -> seen.complete(state.commands.get()))
-                            .start()) {
+            try (Election election = Election.builder(replica)
+                    .onElected(token -> seen.complete(state.commands.get()))
+                    .start()) {
                 await("leadership", () -> seen.isDone() || hasAskedForItsToken(replica));
                 assertThat(election.token()).isEmpty();
                 gate.complete(null);

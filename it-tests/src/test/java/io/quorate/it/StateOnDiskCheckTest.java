@@ -33,8 +33,7 @@ class StateOnDiskCheckTest {
         @Override
         protected String execute(Connection db, String letter) throws SQLException {
             groupContext().setTimer(letter, Duration.ofMinutes(1));
-            db.createStatement()
-                    .execute("CREATE TABLE IF NOT EXISTS times (at DEFAULT CURRENT_TIMESTAMP)");
+            db.createStatement().execute("CREATE TABLE IF NOT EXISTS times (at DEFAULT CURRENT_TIMESTAMP)");
             db.createStatement().execute("INSERT INTO times DEFAULT VALUES");
             return super.execute(db, letter);
         }
@@ -47,26 +46,23 @@ class StateOnDiskCheckTest {
 
     @Test
     void sqlWithTheClockTimersAndRejectionsPasses() {
-        assertThatCode(() ->
-                        StateMachineCheck.onDisk(WithClock::new, StateOnDiskCheckTest::letter)
-                                .check(1, 2))
+        assertThatCode(() -> StateMachineCheck.onDisk(WithClock::new, StateOnDiskCheckTest::letter)
+                        .check(1, 2))
                 .doesNotThrowAnyException();
     }
 
     @Test
     void aClockInJavaIsFoundByTheStoresData() {
-        StateMachineCheck.Opener<DiskLetters.InRocks> withClock =
-                folder ->
-                        new DiskLetters.InRocks(folder) {
-                            @Override
-                            protected String execute(KeyValues data, String letter) {
-                                data.put(Bytes.EMPTY, Bytes.utf8(Instant.now().toString()));
-                                return letter;
-                            }
-                        };
+        StateMachineCheck.Opener<DiskLetters.InRocks> withClock = folder -> new DiskLetters.InRocks(folder) {
+            @Override
+            protected String execute(KeyValues data, String letter) {
+                data.put(Bytes.EMPTY, Bytes.utf8(Instant.now().toString()));
+                return letter;
+            }
+        };
 
-        assertThatThrownBy(() ->
-                        StateMachineCheck.onDisk(withClock, StateOnDiskCheckTest::letter).check())
+        assertThatThrownBy(() -> StateMachineCheck.onDisk(withClock, StateOnDiskCheckTest::letter)
+                        .check())
                 .hasMessageContainingAll("the store has other data", "has read a clock");
     }
 
@@ -86,9 +82,8 @@ class StateOnDiskCheckTest {
 
     @Test
     void aFieldThatACrashLosesIsFound() {
-        assertThatThrownBy(() ->
-                        StateMachineCheck.onDisk(WithField::new, StateOnDiskCheckTest::letter)
-                                .check())
+        assertThatThrownBy(() -> StateMachineCheck.onDisk(WithField::new, StateOnDiskCheckTest::letter)
+                        .check())
                 .hasMessageContaining("not deterministic");
     }
 }

@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(180)
 class StoreUpgradeTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** Each command is a script, and its result says whether the second migration has run. */
     private static final class Shop extends TransactionalStateMachine<String, String, Connection> {
@@ -48,8 +49,7 @@ class StoreUpgradeTest {
         protected String execute(Connection db, String sql) throws SQLException {
             db.setAutoCommit(false);
             db.createStatement()
-                    .executeUpdate(
-                            sql.replace("LOCAL", "'" + store.location().orElseThrow() + "'"));
+                    .executeUpdate(sql.replace("LOCAL", "'" + store.location().orElseThrow() + "'"));
             db.commit();
             return String.valueOf(Migrations.hasRun(db, "2"));
         }
@@ -64,9 +64,7 @@ class StoreUpgradeTest {
             Files.writeString(files.resolve("V" + (i + 1) + "__step.sql"), scripts[i]);
         }
         return database -> {
-            shops.put(
-                    database,
-                    new Shop(SqliteStore.open(database.resolve("shop.db"), Migrations.in(files))));
+            shops.put(database, new Shop(SqliteStore.open(database.resolve("shop.db"), Migrations.in(files))));
             return shops.get(database);
         };
     }
@@ -78,8 +76,8 @@ class StoreUpgradeTest {
 
     @ParameterizedTest
     @CsvSource({"raft, false", "paxos, true"})
-    void aMigrationPrecedesTheFirstCommandAndALaterOneWaitsForAllMembers(
-            String engine, boolean isOnNodes) throws IOException {
+    void aMigrationPrecedesTheFirstCommandAndALaterOneWaitsForAllMembers(String engine, boolean isOnNodes)
+            throws IOException {
         String first = "CREATE TABLE t (x)";
         try (DiskGroup group = new DiskGroup(folder, engine, isOnNodes, with(first))) {
             group.start(1, 2, 3);
@@ -115,8 +113,7 @@ class StoreUpgradeTest {
     @Test
     void aRejectedMigrationIsAConcernUntilItsFileIsCorrected() throws IOException {
         String first = "CREATE TABLE t (x)";
-        try (DiskGroup group =
-                new DiskGroup(folder, "raft", false, with(first, "DROP TABLE missing"))) {
+        try (DiskGroup group = new DiskGroup(folder, "raft", false, with(first, "DROP TABLE missing"))) {
             group.start(1, 2, 3);
             await("the concern", () -> concerns(group).contains("V2__step.sql, line 1"));
             assertThat(group.submit(1, "INSERT INTO t VALUES (1)")).isEqualTo("false");
@@ -133,17 +130,16 @@ class StoreUpgradeTest {
     }
 
     private static String concerns(DiskGroup group) {
-        return Stream.of(1, 2, 3).map(id -> group.replica(id).concerns()).toList().toString();
+        return Stream.of(1, 2, 3)
+                .map(id -> group.replica(id).concerns())
+                .toList()
+                .toString();
     }
 
     @Test
     void aDifferenceNamesItsTable() throws IOException {
         try (DiskGroup group =
-                new DiskGroup(
-                        folder,
-                        "paxos",
-                        false,
-                        with("CREATE TABLE same (x); CREATE TABLE paths (x)"))) {
+                new DiskGroup(folder, "paxos", false, with("CREATE TABLE same (x); CREATE TABLE paths (x)"))) {
             group.start(1, 2, 3);
             group.submit(1, "INSERT INTO same VALUES (1); INSERT INTO paths VALUES (LOCAL)");
 
@@ -180,22 +176,12 @@ class StoreUpgradeTest {
             group.submit(1, "-");
             List<CompletionStage<String>> results = new ArrayList<>();
             for (String letter : "abcbbxdbe".split("", 9)) {
-                results.add(
-                        group.submit(1, "key" + results.size(), letter)
-                                .exceptionally(failure -> "rejected"));
+                results.add(group.submit(1, "key" + results.size(), letter).exceptionally(failure -> "rejected"));
             }
 
             assertThat(results.stream().map(result -> join(result)))
                     .containsExactly(
-                            "-a",
-                            "-ab",
-                            "-abc",
-                            "-abcb",
-                            "-abcbb",
-                            "rejected",
-                            "-abcbbd",
-                            "-abcbbdb",
-                            "-abcbbdbe");
+                            "-a", "-ab", "-abc", "-abcb", "-abcbb", "rejected", "-abcbbd", "-abcbbdb", "-abcbbdbe");
             assertThat(group.texts()).containsOnly("-abcbbdbe");
         }
     }

@@ -43,8 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The rows and bytes that each replica hands to its store for 1,024 writes of a session, in batches
- * of some size. The numbers are exact, so a change that raises them has to say so here.
+ * The rows and bytes that each replica hands to its store for 1,024 writes of a session, in batches of some size. The
+ * numbers are exact, so a change that raises them has to say so here.
  */
 class StoredCostsTest {
 
@@ -68,10 +68,7 @@ class StoredCostsTest {
     @BeforeEach
     void open(@TempDir Path directory) {
         RocksKvStoreProvider stores = new RocksKvStoreProvider();
-        rocks =
-                stores.open(
-                        new KvStoreContext(
-                                directory, KvLimits.DEFAULT, false, Settings.defaults(stores)));
+        rocks = stores.open(new KvStoreContext(directory, KvLimits.DEFAULT, false, Settings.defaults(stores)));
         store = new VersionedStore(counted(rocks), WINDOW);
         apply(run(VersionedStore.UPGRADE, List.of()));
         apply(new KvCommand.OpenSession(KvCommand.LEASE_MILLIS_MAX));
@@ -142,10 +139,8 @@ class StoredCostsTest {
         for (int i = 1; i <= count; i++) {
             KvOperation put = new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, newKey(), VALUE);
             SessionCall call = new SessionCall(session, sequence + i, sequence);
-            commands.add(
-                    new PositionedCommand(
-                            store.appliedPosition() + i,
-                            new KvCommand(new KvCommand.Write(put), Optional.of(call), 0)));
+            commands.add(new PositionedCommand(
+                    store.appliedPosition() + i, new KvCommand(new KvCommand.Write(put), Optional.of(call), 0)));
         }
         sequence += count;
         assertThat(store.apply(commands)).hasOnlyElementsOfType(KvOutcome.Done.class);
@@ -156,10 +151,7 @@ class StoredCostsTest {
                 new EtcdProgram(),
                 List.of(EtcdProgram.WRITE),
                 count,
-                () ->
-                        new io.quorate.kv.etcd.program.Request.Put(
-                                        newKey(), VALUE, 0, false, false, false)
-                                .encode());
+                () -> new io.quorate.kv.etcd.program.Request.Put(newKey(), VALUE, 0, false, false, false).encode());
     }
 
     private void setStrings(int count) {
@@ -171,24 +163,24 @@ class StoredCostsTest {
     }
 
     private void callRedis(int count, Supplier<Request> requests) {
-        call(redis, List.of(), count, () -> Bytes.wrap(Unit.of(false, 0, requests.get()).encode()));
+        call(
+                redis,
+                List.of(),
+                count,
+                () -> Bytes.wrap(Unit.of(false, 0, requests.get()).encode()));
     }
 
     /** Calls a program, as a front end does. */
-    private void call(
-            KvProgram program, List<Bytes> firstArguments, int count, Supplier<Bytes> requests) {
+    private void call(KvProgram program, List<Bytes> firstArguments, int count, Supplier<Bytes> requests) {
         Bytes batch = Stream.generate(requests).limit(count).reduce(Bytes.EMPTY, Bytes::concat);
         List<Bytes> arguments = new ArrayList<>(firstArguments);
         arguments.add(batch);
-        KvCommand.Run call =
-                LimitedCall.of(run(new ProgramId(program.name(), program.version()), arguments));
+        KvCommand.Run call = LimitedCall.of(run(new ProgramId(program.name(), program.version()), arguments));
         MergedCall.Part part = new MergedCall.Part(session, ++sequence, count, batch);
 
-        KvOutcome.Replied outcome =
-                (KvOutcome.Replied) apply(new MergedCall(call, List.of(part)).encode());
+        KvOutcome.Replied outcome = (KvOutcome.Replied) apply(new MergedCall(call, List.of(part)).encode());
 
-        assertThat(MergedCall.decodeOutcomes(outcome.reply()).get(0))
-                .containsInstanceOf(KvOutcome.Replied.class);
+        assertThat(MergedCall.decodeOutcomes(outcome.reply()).get(0)).containsInstanceOf(KvOutcome.Replied.class);
     }
 
     private Bytes newKey() {
@@ -210,17 +202,14 @@ class StoredCostsTest {
     }
 
     private KvStore counted(KvStore plain) {
-        InvocationHandler handler =
-                (proxy, method, arguments) -> {
-                    if (method.getName().equals("apply")) {
-                        ((List<?>) arguments[0])
-                                .forEach(each -> count(((PositionedOperation) each).operation()));
-                    }
-                    return method.invoke(plain, arguments);
-                };
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            if (method.getName().equals("apply")) {
+                ((List<?>) arguments[0]).forEach(each -> count(((PositionedOperation) each).operation()));
+            }
+            return method.invoke(plain, arguments);
+        };
         return (KvStore)
-                Proxy.newProxyInstance(
-                        KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, handler);
+                Proxy.newProxyInstance(KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, handler);
     }
 
     private void count(KvOperation operation) {

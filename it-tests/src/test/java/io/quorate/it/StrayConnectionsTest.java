@@ -32,17 +32,13 @@ class StrayConnectionsTest {
     void eachPortLogsOneLineForManyHealthChecks(@TempDir Path folder) throws IOException {
         List<Integer> ports = UnusedPorts.find(3);
         grpc.addHandler(handler);
-        try (Replica _ =
-                Replica.builder(
-                                NodeId.of(1),
-                                Member.voters("127.0.0.1:" + ports.get(0)),
-                                folder,
-                                new RemoteCounter(0))
-                        .engine("raft")
-                        .transport("grpc")
-                        .admin("127.0.0.1:" + ports.get(1))
-                        .clientPort("127.0.0.1:" + ports.get(2))
-                        .start()) {
+        try (Replica _ = Replica.builder(
+                        NodeId.of(1), Member.voters("127.0.0.1:" + ports.get(0)), folder, new RemoteCounter(0))
+                .engine("raft")
+                .transport("grpc")
+                .admin("127.0.0.1:" + ports.get(1))
+                .clientPort("127.0.0.1:" + ports.get(2))
+                .start()) {
             for (int i = 0; i < 30; i++) {
                 check(ports.get(i % 3));
             }
@@ -59,8 +55,7 @@ class StrayConnectionsTest {
 
     private static void check(int port) throws IOException {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream()
-                    .write("GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
+            socket.getOutputStream().write("GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(UTF_8));
             socket.getInputStream().readAllBytes();
         }
     }

@@ -4,7 +4,6 @@ import static io.quorate.it.Polling.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.CommandFailedException;
@@ -19,6 +18,7 @@ import io.quorate.it.ReplicaGroup.Journal;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.support.Burst;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +39,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class SubmitTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private ReplicaGroup group;
 
     @AfterEach
@@ -58,8 +60,7 @@ class SubmitTest {
     private static ConsensusException failureOf(CompletionStage<?> stage) {
         Throwable failure = join(stage.handle((result, thrown) -> thrown));
         assertThat(failure).as("the failure").isNotNull();
-        return (ConsensusException)
-                (failure instanceof CompletionException ? failure.getCause() : failure);
+        return (ConsensusException) (failure instanceof CompletionException ? failure.getCause() : failure);
     }
 
     private List<CompletionStage<String>> submitMany(int id, String prefix) {
@@ -69,17 +70,9 @@ class SubmitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "raft,grpc",
-        "raft,thrift",
-        "paxos,grpc",
-        "paxos,thrift",
-        "paxos,inmemory",
-        "mock,inmemory",
-        "mock,grpc"
+    @CsvSource({"raft,grpc", "raft,thrift", "paxos,grpc", "paxos,thrift", "paxos,inmemory", "mock,inmemory", "mock,grpc"
     })
-    void everyReplicaAcceptsCommandsFromItsStart(String engine, String transport)
-            throws IOException {
+    void everyReplicaAcceptsCommandsFromItsStart(String engine, String transport) throws IOException {
         group = new ReplicaGroup(folder, engine, transport, builder -> builder);
         List<CompletionStage<String>> results = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
@@ -95,31 +88,31 @@ class SubmitTest {
     @Test
     void aFollowerWithoutRoomForItsOwnResultsStillTellsTheirPositions() throws IOException {
         create(builder -> builder);
-        ReplicaGroup.Journal wordy =
-                new ReplicaGroup.Journal() {
-                    @Override
-                    protected String execute(String command) {
-                        return super.execute(command) + " ".repeat(9 << 20);
-                    }
-                };
+        ReplicaGroup.Journal wordy = new ReplicaGroup.Journal() {
+            @Override
+            protected String execute(String command) {
+                return super.execute(command) + " ".repeat(9 << 20);
+            }
+        };
         group.start(1, 2);
         group.start(3, wordy);
         NodeCluster.lead(group.replica(1), 1);
         TypedReplica<String, String> follower = group.replica(3).typed(wordy);
 
-        List<CompletionStage<Positioned<String>>> calls =
-                IntStream.range(0, 12).mapToObj(i -> follower.submitWithPosition("c" + i)).toList();
+        List<CompletionStage<Positioned<String>>> calls = IntStream.range(0, 12)
+                .mapToObj(i -> follower.submitWithPosition("c" + i))
+                .toList();
 
         List<Positioned<String>> results = calls.stream().map(SubmitTest::join).toList();
         assertThat(results.stream().map(result -> Integer.valueOf(result.value().strip())))
-                .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 12).boxed().toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        IntStream.rangeClosed(1, 12).boxed().toList());
         assertThat(results.stream().map(Positioned::position)).doesNotHaveDuplicates();
     }
 
     @ParameterizedTest
     @CsvSource({"raft,grpc", "paxos,thrift"})
-    void theCommandsOfAThreadKeepTheirOrderAcrossACrashOfTheLeader(String engine, String transport)
-            throws Exception {
+    void theCommandsOfAThreadKeepTheirOrderAcrossACrashOfTheLeader(String engine, String transport) throws Exception {
         group = new ReplicaGroup(folder, engine, transport, builder -> builder);
         group.start(1, 2, 3);
         int leader = group.leader();
@@ -153,8 +146,7 @@ class SubmitTest {
 
         List<CompletionStage<String>> results = new ArrayList<>(submitMany(follower, "a"));
         CompletionStage<?> change =
-                ((SwitchableEngine) group.replica(first).engine())
-                        .changeEngine(EngineChange.to("paxos"));
+                ((SwitchableEngine) group.replica(first).engine()).changeEngine(EngineChange.to("paxos"));
         results.addAll(submitMany(follower, "b"));
         join(change);
         results.forEach(SubmitTest::join);
@@ -174,10 +166,9 @@ class SubmitTest {
         create(builder -> builder);
         group.start(1, 2, 3);
         int follower = group.leader() % 3 + 1;
-        List<String> commands =
-                IntStream.range(0, 300)
-                        .mapToObj(i -> i + "x".repeat(i % 50 == 0 ? 300_000 : 3_000))
-                        .toList();
+        List<String> commands = IntStream.range(0, 300)
+                .mapToObj(i -> i + "x".repeat(i % 50 == 0 ? 300_000 : 3_000))
+                .toList();
         List<CompletionStage<String>> results = new ArrayList<>();
 
         Burst.run(() -> commands.forEach(each -> results.add(group.at(follower).submit(each))));
@@ -187,8 +178,7 @@ class SubmitTest {
         assertThat(applied.size()).isEqualTo(commands.size());
         assertThat(IntStream.range(0, commands.size()))
                 .allMatch(i ->
-                        applied.get(Integer.parseInt(join(results.get(i))) - 1)
-                                .equals(commands.get(i)));
+                        applied.get(Integer.parseInt(join(results.get(i))) - 1).equals(commands.get(i)));
     }
 
     @Test
@@ -196,10 +186,9 @@ class SubmitTest {
         create(builder -> builder);
         group.start(1, 2, 3);
 
-        Burst.run(() ->
-                assertThat(group.at(1).submit("a"))
-                        .succeedsWithin(Duration.ofSeconds(60))
-                        .isEqualTo("1"));
+        Burst.run(() -> assertThat(group.at(1).submit("a"))
+                .succeedsWithin(Duration.ofSeconds(60))
+                .isEqualTo("1"));
     }
 
     @Test
@@ -210,10 +199,10 @@ class SubmitTest {
             var replica = group.at(id);
             join(replica.submit("opens the session"));
 
-            Burst.run(() ->
-                    assertThat(IntStream.range(0, 200).mapToObj(i -> replica.submit("a")).toList())
-                            .allSatisfy(result ->
-                                    assertThat(result).succeedsWithin(Duration.ofSeconds(60))));
+            Burst.run(() -> assertThat(IntStream.range(0, 200)
+                            .mapToObj(i -> replica.submit("a"))
+                            .toList())
+                    .allSatisfy(result -> assertThat(result).succeedsWithin(Duration.ofSeconds(60))));
         }
     }
 
@@ -223,8 +212,7 @@ class SubmitTest {
         group.start(1, 2, 3);
         assertThat(join(group.at(1).submit("k", "pay"))).isEqualTo("1");
         assertThat(join(group.at(2).submit("k", "pay"))).isEqualTo("1");
-        assertThat(failureOf(group.at(3).submit("k", "other")).error())
-                .isInstanceOf(ConsensusError.Invalid.class);
+        assertThat(failureOf(group.at(3).submit("k", "other")).error()).isInstanceOf(ConsensusError.Invalid.class);
         for (int id = 1; id <= 3; id++) {
             group.commandsAt(id);
             join(group.replica(id).engine().snapshot());
@@ -239,27 +227,21 @@ class SubmitTest {
 
     @Test
     void badInputIsRefusedAndStopsNothing() throws Exception {
-        create(builder ->
-                builder.limits(
-                        SubmitLimits.DEFAULT
-                                .withTimeout(Duration.ofSeconds(60))
-                                .withKeys(Duration.ofHours(1), 1)));
+        create(builder -> builder.limits(
+                SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(60)).withKeys(Duration.ofHours(1), 1)));
         group.start(1, 2, 3);
         int follower = group.leader() % 3 + 1;
         TypedReplica<String, String> replica = group.at(follower);
 
-        assertThat(failureOf(replica.submit("", "a")))
-                .hasMessageContaining("1 to 255 bytes, not 0");
+        assertThat(failureOf(replica.submit("", "a"))).hasMessageContaining("1 to 255 bytes, not 0");
         assertThat(failureOf(replica.submit("k".repeat(256), "a"))).hasMessageContaining("not 256");
-        assertThat(failureOf(replica.submit("x".repeat(4 << 20))).error())
-                .isInstanceOf(ConsensusError.TooLarge.class);
+        assertThat(failureOf(replica.submit("x".repeat(4 << 20))).error()).isInstanceOf(ConsensusError.TooLarge.class);
         assertThatThrownBy(() -> join(replica.submit("reject")))
                 .cause()
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessage("rejected on purpose");
         assertThat(join(replica.submit("é".repeat(127), "a"))).isEqualTo("1");
-        assertThat(failureOf(replica.submit("second key", "b")).error())
-                .isInstanceOf(ConsensusError.Overloaded.class);
+        assertThat(failureOf(replica.submit("second key", "b")).error()).isInstanceOf(ConsensusError.Overloaded.class);
         assertThat(join(replica.submit("large")).length())
                 .as("a result larger than an envelope")
                 .isEqualTo(9 << 20);
@@ -272,15 +254,12 @@ class SubmitTest {
         group.start(1);
         TypedReplica<String, String> replica = group.at(1);
 
-        assertThat(failureOf(replica.submit("a")).error())
-                .isInstanceOf(ConsensusError.Timeout.class);
-        assertThat(failureOf(replica.read(() -> 0)).error())
-                .isInstanceOf(ConsensusError.NotLeader.class);
+        assertThat(failureOf(replica.submit("a")).error()).isInstanceOf(ConsensusError.Timeout.class);
+        assertThat(failureOf(replica.read(() -> 0)).error()).isInstanceOf(ConsensusError.NotLeader.class);
         CompletionStage<String> pending = replica.submit("b");
         replica.close();
         assertThat(pending.toCompletableFuture()).isCompletedExceptionally();
-        assertThat(failureOf(replica.submit("c")).error())
-                .isInstanceOf(ConsensusError.Closed.class);
+        assertThat(failureOf(replica.submit("c")).error()).isInstanceOf(ConsensusError.Closed.class);
     }
 
     @ParameterizedTest
@@ -319,19 +298,14 @@ class SubmitTest {
         // Every attempt must fail. On a slow machine, one may time out before it learns why.
         await(
                 "the refusal",
-                () ->
-                        String.valueOf(failureOf(group.at(leader).submit("a")).getCause())
-                                .contains("node 3 does not answer"));
+                () -> String.valueOf(failureOf(group.at(leader).submit("a")).getCause())
+                        .contains("node 3 does not answer"));
         assertThat(group.replica(leader).writeProblem()).get().asString().contains("node 3");
 
         group.start(3);
         await(
                 "the first submit",
-                () ->
-                        join(
-                                group.at(leader)
-                                        .submit("k", "b")
-                                        .handle((result, failure) -> failure == null)));
+                () -> join(group.at(leader).submit("k", "b").handle((result, failure) -> failure == null)));
         assertThat(group.journal(leader).commands).containsExactly("old", "b");
         assertThat(group.replica(leader).writeProblem()).isEmpty();
     }
@@ -344,8 +318,7 @@ class SubmitTest {
         group.commandsAt(1);
         group.stop(1);
 
-        assertThatThrownBy(() -> group.start(1, group.journal(1)))
-                .hasMessageContaining("DurableStateMachine");
+        assertThatThrownBy(() -> group.start(1, group.journal(1))).hasMessageContaining("DurableStateMachine");
 
         group.start(1);
         assertThat(group.commandsAt(1)).containsExactly("a");
@@ -360,13 +333,11 @@ class SubmitTest {
         group.stop(1);
         group.start(1, group.journal(1));
 
-        assertThat(failureOf(group.at(1).submit("a")).error())
-                .isInstanceOf(ConsensusError.Invalid.class);
+        assertThat(failureOf(group.at(1).submit("a")).error()).isInstanceOf(ConsensusError.Invalid.class);
         await(
                 "the refusal",
-                () ->
-                        String.valueOf(failureOf(group.at(2).submit("b")).getCause())
-                                .contains("the state of node 1"));
+                () -> String.valueOf(failureOf(group.at(2).submit("b")).getCause())
+                        .contains("the state of node 1"));
     }
 
     @Test
@@ -386,13 +357,8 @@ class SubmitTest {
         create(builder -> builder.limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofHours(1))));
         group.start(1);
 
-        assertThat(
-                        failureOf(
-                                        group.replica(1)
-                                                .read(
-                                                        new ReadMode.Stale(Duration.ofMillis(100)),
-                                                        () -> 0))
-                                .error())
+        assertThat(failureOf(group.replica(1).read(new ReadMode.Stale(Duration.ofMillis(100)), () -> 0))
+                        .error())
                 .isInstanceOf(ConsensusError.NotLeader.class);
     }
 

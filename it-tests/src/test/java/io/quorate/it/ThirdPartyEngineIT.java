@@ -22,23 +22,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ThirdPartyEngineIT {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void anEngineInAnotherJarIsFoundAndRuns() throws IOException, InterruptedException {
         Path jar = jarOf(compile());
-        Quorate.Result result =
-                Quorate.run(
-                        directory,
-                        Map.of("QUORATE_PLUGINS", jar.toString()),
-                        "demo",
-                        "--engine",
-                        "solo",
-                        "--nodes",
-                        "1",
-                        "--ops",
-                        "200",
-                        "--json");
+        Quorate.Result result = Quorate.run(
+                directory,
+                Map.of("QUORATE_PLUGINS", jar.toString()),
+                "demo",
+                "--engine",
+                "solo",
+                "--nodes",
+                "1",
+                "--ops",
+                "200",
+                "--json");
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.lastLine())
                 .contains("\"engine\":\"solo\"")
@@ -48,14 +48,10 @@ class ThirdPartyEngineIT {
 
     @Test
     void itIsBenchmarkedAndItsStateIsRead() throws IOException, InterruptedException {
-        String words =
-                "bench --engines solo,raft --nodes 1 --sync 1ms --outstanding 4"
-                        + " --seconds 0.2 --warm-up 0 --rounds 1";
-        Quorate.Result result =
-                Quorate.run(
-                        directory,
-                        Map.of("QUORATE_PLUGINS", jarOf(compile()).toString()),
-                        words.split(" ", -1));
+        String words = "bench --engines solo,raft --nodes 1 --sync 1ms --outstanding 4"
+                + " --seconds 0.2 --warm-up 0 --rounds 1";
+        Quorate.Result result = Quorate.run(
+                directory, Map.of("QUORATE_PLUGINS", jarOf(compile()).toString()), words.split(" ", -1));
         assertThat(result.exit()).as(result.err()).isZero();
         assertThat(result.out()).contains("The replicas agreed after 2 of 2 cases.");
     }
@@ -70,20 +66,18 @@ class ThirdPartyEngineIT {
     private Path compile() throws IOException {
         Path classes = Files.createDirectory(directory.resolve("classes"));
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        int failed =
-                compiler.run(
-                        null,
-                        null,
-                        null,
-                        "-proc:none",
-                        "--release",
-                        "25",
-                        "-cp",
-                        Quorate.root().resolve("consensus-api/target/classes").toString(),
-                        "-d",
-                        classes.toString(),
-                        Path.of("src/test/resources/thirdparty/SoloEngineProvider.java")
-                                .toString());
+        int failed = compiler.run(
+                null,
+                null,
+                null,
+                "-proc:none",
+                "--release",
+                "25",
+                "-cp",
+                Quorate.root().resolve("consensus-api/target/classes").toString(),
+                "-d",
+                classes.toString(),
+                Path.of("src/test/resources/thirdparty/SoloEngineProvider.java").toString());
         assertThat(failed).isZero();
         return classes;
     }

@@ -23,13 +23,11 @@ import org.junit.jupiter.api.Test;
 class TidyTest {
 
     private static final Pattern PROTOCOL_WORD =
-            Pattern.compile(
-                    "(?i)\\b(terms?|ballots?|slots?|votes?|voted|raft|paxos|commitIndex"
-                            + "|appendEntries|prepare[sd]? ballot|candidate)\\b");
+            Pattern.compile("(?i)\\b(terms?|ballots?|slots?|votes?|voted|raft|paxos|commitIndex"
+                    + "|appendEntries|prepare[sd]? ballot|candidate)\\b");
 
     /** Folders of tools, of builds, and of {@code quorate up}. */
-    private static final Pattern NOT_OF_PROJECT =
-            Pattern.compile("(.*/)?(\\..*|target|quorate-cluster)");
+    private static final Pattern NOT_OF_PROJECT = Pattern.compile("(.*/)?(\\..*|target|quorate-cluster)");
 
     private static Path root;
     private static final TreeMap<String, List<String>> LINES = new TreeMap<>();
@@ -47,7 +45,8 @@ class TidyTest {
                 String name = root.relativize(entry).toString();
                 if (Files.isRegularFile(entry) && isText(name)) {
                     LINES.put(name, Files.readAllLines(entry, UTF_8));
-                } else if (Files.isDirectory(entry) && !NOT_OF_PROJECT.matcher(name).matches()) {
+                } else if (Files.isDirectory(entry)
+                        && !NOT_OF_PROJECT.matcher(name).matches()) {
                     read(entry);
                 }
             }
@@ -68,19 +67,13 @@ class TidyTest {
     /** The log is for people, who see "term" whatever the engine. */
     @Test
     void hostHasNoWordOfAnyProtocol() {
-        assertThat(
-                        linesWith(
-                                name ->
-                                        name.matches("runtime/consensus-(host|storage|runtime)/src/main/.*")
-                                                && !name.endsWith("/EventLog.java"),
-                                line ->
-                                        PROTOCOL_WORD.matcher(line).find()
-                                                && PROTOCOL_WORD
-                                                        .matcher(
-                                                                line.replaceAll(
-                                                                        "\\s*(import|package) .*",
-                                                                        ""))
-                                                        .find()))
+        assertThat(linesWith(
+                        name -> name.matches("runtime/consensus-(host|storage|runtime)/src/main/.*")
+                                && !name.endsWith("/EventLog.java"),
+                        line -> PROTOCOL_WORD.matcher(line).find()
+                                && PROTOCOL_WORD
+                                        .matcher(line.replaceAll("\\s*(import|package) .*", ""))
+                                        .find()))
                 .isEmpty();
     }
 
@@ -92,35 +85,30 @@ class TidyTest {
 
     @Test
     void noConflictOfAMergeIsLeft() {
-        assertThat(linesWith(name -> true, line -> line.startsWith("<".repeat(7) + " "))).isEmpty();
+        assertThat(linesWith(name -> true, line -> line.startsWith("<".repeat(7) + " ")))
+                .isEmpty();
     }
 
     @Test
     void nothingIsLeftForLaterWithoutAnIssue() {
-        assertThat(
-                        linesWith(
-                                TidyTest::isForeignToThisTest,
-                                line ->
-                                        (line.contains("TODO")
-                                                        || line.contains("FIXME")
-                                                        || line.contains("XXX"))
-                                                && line.matches(".*\\b(TODO|FIXME|XXX)\\b.*")
-                                                && !line.matches(".*\\(#\\d+\\).*")))
+        assertThat(linesWith(
+                        TidyTest::isForeignToThisTest,
+                        line -> (line.contains("TODO") || line.contains("FIXME") || line.contains("XXX"))
+                                && line.matches(".*\\b(TODO|FIXME|XXX)\\b.*")
+                                && !line.matches(".*\\(#\\d+\\).*")))
                 .isEmpty();
     }
 
     @Test
     void mainCodePrintsOnlyInTheCommandLine() {
-        assertThat(
-                        linesWith(
-                                name ->
-                                        name.contains("/src/main/java/")
-                                                && !name.startsWith("cli/")
-                                                && !name.endsWith("server/log/Logging.java")
-                                                && !name.startsWith("examples/")
-                                                && !name.contains("/testing/soak/")
-                                                && !name.startsWith("testing/testkit/"),
-                                line -> line.contains("System.out") || line.contains("System.err")))
+        assertThat(linesWith(
+                        name -> name.contains("/src/main/java/")
+                                && !name.startsWith("cli/")
+                                && !name.endsWith("server/log/Logging.java")
+                                && !name.startsWith("examples/")
+                                && !name.contains("/testing/soak/")
+                                && !name.startsWith("testing/testkit/"),
+                        line -> line.contains("System.out") || line.contains("System.err")))
                 .isEmpty();
     }
 
@@ -135,8 +123,7 @@ class TidyTest {
         List<String> found = new ArrayList<>();
         LINES.forEach((name, lines) -> {
             for (int i = 0; i < lines.size(); i++) {
-                if (lines.get(i).strip().startsWith("@SuppressWarnings")
-                        && !reasonAbove(lines, i)) {
+                if (lines.get(i).strip().startsWith("@SuppressWarnings") && !reasonAbove(lines, i)) {
                     found.add(name + ":" + (i + 1));
                 }
             }
@@ -207,11 +194,10 @@ class TidyTest {
 
     @Test
     void decisionRecordsHaveNumbersOfTheirOwnAndAreListed() {
-        List<String> records =
-                LINES.keySet().stream()
-                        .filter(name -> name.matches("docs/adr/\\d{4}-.*\\.md"))
-                        .map(name -> name.substring("docs/adr/".length()))
-                        .toList();
+        List<String> records = LINES.keySet().stream()
+                .filter(name -> name.matches("docs/adr/\\d{4}-.*\\.md"))
+                .map(name -> name.substring("docs/adr/".length()))
+                .toList();
         assertThat(records).isNotEmpty();
         assertThat(records.stream().map(name -> name.substring(0, 4))).doesNotHaveDuplicates();
         assertThat(String.join("\n", LINES.get("docs/adr/README.md"))).contains(records);
@@ -228,12 +214,8 @@ class TidyTest {
             String module = name.substring(0, name.indexOf("/src/"));
             Matcher matcher = provides.matcher(String.join("\n", lines));
             while (matcher.find()) {
-                List<String> services =
-                        LINES.getOrDefault(
-                                module
-                                        + "/src/main/resources/META-INF/services/"
-                                        + matcher.group(1),
-                                List.of());
+                List<String> services = LINES.getOrDefault(
+                        module + "/src/main/resources/META-INF/services/" + matcher.group(1), List.of());
                 for (String provider : matcher.group(2).split(",", -1)) {
                     if (!services.contains(provider.strip())) {
                         problems.add(module + " lacks " + provider.strip());

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The group's time and its timers, on real replicas. */
 @Tag("slow")
 class TimersTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final Map<Integer, Holds> holds = new TreeMap<>();
 
@@ -39,7 +40,8 @@ class TimersTest {
         await(
                 List.of(names) + " to expire",
                 () -> holds.values().stream().allMatch(h -> h.names().equals(List.of(names))));
-        assertThat(holds.values().stream().map(h -> List.copyOf(h.events)).distinct()).hasSize(1);
+        assertThat(holds.values().stream().map(h -> List.copyOf(h.events)).distinct())
+                .hasSize(1);
     }
 
     @ParameterizedTest
@@ -58,10 +60,7 @@ class TimersTest {
             awaitEverywhere("a", "b");
 
             submit(group.replica(1), 1, "hold c 500");
-            join(
-                    group.replica(1)
-                            .admin()
-                            .changeEngine(engine.equals("raft") ? "paxos" : "raft", Map.of()));
+            join(group.replica(1).admin().changeEngine(engine.equals("raft") ? "paxos" : "raft", Map.of()));
             awaitEverywhere("a", "b", "c");
             assertThat(submit(group.replica(1), 1, "release kept")).isEqualTo("true");
         }
@@ -107,10 +106,8 @@ class TimersTest {
     }
 
     @Test
-    void aGroupSleepsWithItsTimersAndWakesForThemAfterARestartOrWithoutItsLeader()
-            throws IOException {
-        try (NodeCluster cluster =
-                new NodeCluster(folder, 3, "inmemory", b -> b.balanceLeaders(false))) {
+    void aGroupSleepsWithItsTimersAndWakesForThemAfterARestartOrWithoutItsLeader() throws IOException {
+        try (NodeCluster cluster = new NodeCluster(folder, 3, "inmemory", b -> b.balanceLeaders(false))) {
             for (int id = 1; id <= 3; id++) {
                 cluster.node(id).add(7, cluster.members(1, 2, 3), newHolds(id));
             }

@@ -31,21 +31,21 @@ record TlsFixture(Path folder) {
 
     /** The settings of a transport or an admin port, to which the caller may add. */
     Map<String, String> settings() {
-        return new HashMap<>(
-                Map.of(
-                        "tls_certificate", folder.resolve("node-{node}.crt").toString(),
-                        "tls_key", folder.resolve("node-{node}.key").toString(),
-                        "tls_trust", trust().toString()));
+        return new HashMap<>(Map.of(
+                "tls_certificate", folder.resolve("node-{node}.crt").toString(),
+                "tls_key", folder.resolve("node-{node}.key").toString(),
+                "tls_trust", trust().toString()));
     }
 
     ManagedChannel connect(String address) throws IOException {
-        TlsChannelCredentials.Builder tls =
-                TlsChannelCredentials.newBuilder()
-                        .trustManager(trust().toFile())
-                        .keyManager(
-                                folder.resolve("node-1.crt").toFile(),
-                                folder.resolve("node-1.key").toFile());
-        return Grpc.newChannelBuilder(address, tls.build()).proxyDetector(target -> null).build();
+        TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder()
+                .trustManager(trust().toFile())
+                .keyManager(
+                        folder.resolve("node-1.crt").toFile(),
+                        folder.resolve("node-1.key").toFile());
+        return Grpc.newChannelBuilder(address, tls.build())
+                .proxyDetector(target -> null)
+                .build();
     }
 
     static MethodDescriptor<StatusRequest, StatusReply> statusMethod() {

@@ -54,7 +54,8 @@ class TransferRateTest {
         }
     }
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final Map<Integer, Replica> running = new TreeMap<>();
     private List<Member> members = List.of();
@@ -66,13 +67,9 @@ class TransferRateTest {
 
     @ParameterizedTest
     @CsvSource({"grpc, 1MiB, 0B", "thrift, 0B, 1MiB"})
-    void aSnapshotTakesAtLeastItsTime(String transport, String atSenders, String atReceiver)
-            throws IOException {
-        members =
-                Member.voters(
-                        UnusedPorts.find(3).stream()
-                                .map(port -> "127.0.0.1:" + port)
-                                .toArray(String[]::new));
+    void aSnapshotTakesAtLeastItsTime(String transport, String atSenders, String atReceiver) throws IOException {
+        members = Member.voters(
+                UnusedPorts.find(3).stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new));
         Padding first = start(1, transport, atSenders);
         start(2, transport, atSenders);
         start(3, transport, atReceiver);
@@ -91,8 +88,7 @@ class TransferRateTest {
         await("the snapshot", () -> late.isLoaded);
 
         // A first burst and the last chunk, of 256 KiB each, do not wait.
-        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-                .isGreaterThan(Duration.ofSeconds(4));
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(Duration.ofSeconds(4));
     }
 
     private Padding start(int id, String transport, String rate) {

@@ -49,7 +49,8 @@ class TransportChangeTest {
 
     private static final int OFFSET = 4;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final List<String> submitted = new ArrayList<>();
     private int step;
@@ -57,20 +58,16 @@ class TransportChangeTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"raft,thrift", "paxos,grpc"})
-    void aGroupTurnsOnTlsUndoesAStepAndGainsAMemberMeanwhile(String engine, String old)
-            throws IOException {
+    void aGroupTurnsOnTlsUndoesAStepAndGainsAMemberMeanwhile(String engine, String old) throws IOException {
         Map<String, String> tls = certificates();
         List<Member> four = Member.voters(AdjacentPorts.addresses(OFFSET).toArray(String[]::new));
-        try (ReplicaGroup group =
-                new ReplicaGroup(folder, engine, old, builder -> atStep(builder, tls))) {
+        try (ReplicaGroup group = new ReplicaGroup(folder, engine, old, builder -> atStep(builder, tls))) {
             for (int id = 1; id <= 3; id++) {
                 group.startListing(id, four.subList(0, 3));
             }
             roll(group, four.subList(0, 3), 1);
             await(() -> isSafe(2, group.replica(1).transportChange()));
-            assertThat(group.replica(1).concerns())
-                    .extracting(Concern::kind)
-                    .contains("transport-change");
+            assertThat(group.replica(1).concerns()).extracting(Concern::kind).contains("transport-change");
 
             roll(group, four.subList(0, 1), 2, four.subList(0, 3));
             group.startListing(4, four);
@@ -135,19 +132,14 @@ class TransportChangeTest {
     void aReplicaThatHasFailedIsUnknown() throws IOException {
         TransportChange change = new TransportChange(1, "inmemory", Map.of("seed", "2"), 30_000);
         try (ReplicaGroup group =
-                new ReplicaGroup(
-                        folder, "raft", "inmemory", builder -> builder.transportChange(change))) {
+                new ReplicaGroup(folder, "raft", "inmemory", builder -> builder.transportChange(change))) {
             group.start(1, 2, 3);
             await(() -> isSafe(2, group.replica(1).transportChange()));
 
             group.replica(3).engine().stopFor(new ConsensusError.Invalid("stopped on purpose"));
-            await(() ->
-                    group.replica(1)
-                            .transportChange()
-                            .orElseThrow()
-                            .steps()
-                            .containsValue(OptionalInt.empty()));
-            assertThat(group.replica(1).transportChange().orElseThrow().safeStep()).isEmpty();
+            await(() -> group.replica(1).transportChange().orElseThrow().steps().containsValue(OptionalInt.empty()));
+            assertThat(group.replica(1).transportChange().orElseThrow().safeStep())
+                    .isEmpty();
         }
     }
 
@@ -155,31 +147,25 @@ class TransportChangeTest {
     void theSecondPortUsesTheGivenNameService() throws Exception {
         CompletableFuture<String> asked = new CompletableFuture<>();
         TransportProvider main = Providers.transports().named("inmemory");
-        TransportContext context =
-                new TransportContext(
-                        new Handshake(
-                                new ClusterId("names"),
-                                NodeId.of(1),
-                                UUID.randomUUID(),
-                                "raft",
-                                1,
-                                TransportLimits.DEFAULT.payloadBytesMax()),
-                        AdjacentPorts.addresses(1).get(0),
-                        List.of(
-                                Member.voter(
-                                        NodeId.of(2),
-                                        AdjacentPorts.addresses(1)
-                                                .get(0)
-                                                .replace("127.0.0.1", "localhost"))),
-                        TransportLimits.DEFAULT,
-                        Settings.of(main, Map.of()),
-                        host -> {
-                            asked.complete(host);
-                            throw new UnknownHostException(host);
-                        });
+        TransportContext context = new TransportContext(
+                new Handshake(
+                        new ClusterId("names"),
+                        NodeId.of(1),
+                        UUID.randomUUID(),
+                        "raft",
+                        1,
+                        TransportLimits.DEFAULT.payloadBytesMax()),
+                AdjacentPorts.addresses(1).get(0),
+                List.of(Member.voter(
+                        NodeId.of(2), AdjacentPorts.addresses(1).get(0).replace("127.0.0.1", "localhost"))),
+                TransportLimits.DEFAULT,
+                Settings.of(main, Map.of()),
+                host -> {
+                    asked.complete(host);
+                    throw new UnknownHostException(host);
+                });
         try (Transport dual =
-                new DualTransportProvider(main, new TransportChange(1, "thrift", Map.of(), 1))
-                        .create(context)) {
+                new DualTransportProvider(main, new TransportChange(1, "thrift", Map.of(), 1)).create(context)) {
             dual.start();
             assertThat(asked.get(1, TimeUnit.MINUTES)).isEqualTo("localhost");
         }
@@ -188,19 +174,11 @@ class TransportChangeTest {
     @Tag("slow")
     @Test
     void aNodeWithManyGroupsTakesEachStepForAllOfThem() throws IOException {
-        try (NodeCluster nodes =
-                new NodeCluster(
-                        folder,
-                        3,
-                        "thrift",
-                        builder ->
-                                switch (step) {
-                                    case 0 -> builder;
-                                    case 3 -> builder.transport("grpc");
-                                    default ->
-                                            builder.transportChange(
-                                                    new TransportChange(step, "grpc", Map.of(), 3));
-                                })) {
+        try (NodeCluster nodes = new NodeCluster(folder, 3, "thrift", builder -> switch (step) {
+            case 0 -> builder;
+            case 3 -> builder.transport("grpc");
+            default -> builder.transportChange(new TransportChange(step, "grpc", Map.of(), 3));
+        })) {
             nodes.add(1, "raft", 1, 2, 3);
             nodes.add(2, "paxos", 1, 2, 3);
             for (step = 1; step <= 3; step++) {
@@ -220,17 +198,12 @@ class TransportChangeTest {
             }
             assertThat(nodes.commandsAt(1, 1)).isEqualTo(submitted);
             assertThat(nodes.commandsAt(2, 2)).isEqualTo(submitted);
-            assertThat(nodes.replica(1, 2).concerns())
-                    .extracting(Concern::kind)
-                    .doesNotContain("transport-change");
+            assertThat(nodes.replica(1, 2).concerns()).extracting(Concern::kind).doesNotContain("transport-change");
         }
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     grcp     | bind      | 100   | unknown transport 'grcp'
                     thrift   | tls_kye   | 100   | has no setting 'tls_kye'
                     thrift   | tls_key   | 100   | tls_certificate is missing
@@ -239,19 +212,15 @@ class TransportChangeTest {
                     thrift   |           | 1     | second port of node 1 at localhost:7002, an address of node 2
                     thrift   |           | 60000 | choose a lower port offset
                     """)
-    void aMistakeIsNamedBeforeAnythingIsWritten(
-            String to, @Nullable String key, int offset, String message) {
-        ReplicaBuilder builder =
-                Replica.builder(
-                                NodeId.of(1),
-                                Member.voters("localhost:7001", "localhost:7002"),
-                                folder,
-                                new ReplicaGroup.Journal())
-                        .engine("raft")
-                        .transport("grpc")
-                        .transportChange(
-                                new TransportChange(
-                                        1, to, key == null ? Map.of() : Map.of(key, "x"), offset));
+    void aMistakeIsNamedBeforeAnythingIsWritten(String to, @Nullable String key, int offset, String message) {
+        ReplicaBuilder builder = Replica.builder(
+                        NodeId.of(1),
+                        Member.voters("localhost:7001", "localhost:7002"),
+                        folder,
+                        new ReplicaGroup.Journal())
+                .engine("raft")
+                .transport("grpc")
+                .transportChange(new TransportChange(1, to, key == null ? Map.of() : Map.of(key, "x"), offset));
 
         assertThatThrownBy(builder::start)
                 .isInstanceOf(ConsensusException.class)

@@ -19,22 +19,21 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * A group with one voter, as a {@link Replica} or on a {@link ReplicaNode}. Its replicas are
- * started with a context class loader that no thread of the test or of the node has.
+ * A group with one voter, as a {@link Replica} or on a {@link ReplicaNode}. Its replicas are started with a context
+ * class loader that no thread of the test or of the node has.
  */
 final class TrialGroup implements AutoCloseable {
 
     /** A voter that leads at once, and keeps no log behind its snapshot. */
-    private static final Map<String, String> RAFT =
-            Map.of(
-                    "kept_entries",
-                    "0",
-                    "heartbeat_interval",
-                    "5ms",
-                    "election_timeout_min",
-                    "25ms",
-                    "election_timeout_max",
-                    "30ms");
+    private static final Map<String, String> RAFT = Map.of(
+            "kept_entries",
+            "0",
+            "heartbeat_interval",
+            "5ms",
+            "election_timeout_min",
+            "25ms",
+            "election_timeout_max",
+            "30ms");
 
     private static final Map<String, String> PAXOS =
             Map.of("kept_slots", "0", "heartbeat_interval", "5ms", "election_timeout", "25ms");
@@ -66,18 +65,16 @@ final class TrialGroup implements AutoCloseable {
 
     /** Starts the voter, or starts it again. */
     Replica start(StateMachine state) {
-        return withLoader(() ->
-                node == null
-                        ? startAlone(voter, List.of(voter), state)
-                        : node.add(0, List.of(voter), state, engine, settings));
+        return withLoader(() -> node == null
+                ? startAlone(voter, List.of(voter), state)
+                : node.add(0, List.of(voter), state, engine, settings));
     }
 
     /** Adds a replica that needs the voter's snapshot, and returns why it stops. */
     ConsensusError failureOfLearner(Replica leader, StateMachine state) {
         if (node != null) {
             ReplicaNode other = startNode(learner);
-            Supplier<Replica> joining =
-                    () -> other.join(0, List.of(voter), state, NodeCluster.PATIENCE);
+            Supplier<Replica> joining = () -> other.join(0, List.of(voter), state, NodeCluster.PATIENCE);
             return catchThrowableOfType(ConsensusException.class, () -> withLoader(joining))
                     .error();
         }
@@ -88,23 +85,21 @@ final class TrialGroup implements AutoCloseable {
     }
 
     private Replica startAlone(Member self, List<Member> members, StateMachine state) {
-        return parts.add(
-                Replica.builder(self.id(), members, folderOf(self), state)
-                        .engine(engine, settings)
-                        .transport("inmemory")
-                        .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
-                        .digestInterval(Duration.ZERO)
-                        .start());
+        return parts.add(Replica.builder(self.id(), members, folderOf(self), state)
+                .engine(engine, settings)
+                .transport("inmemory")
+                .storage("wal", ReplicaGroup.SMALL_SEGMENTS)
+                .digestInterval(Duration.ZERO)
+                .start());
     }
 
     private ReplicaNode startNode(Member self) {
         List<Member> nodes = List.of(voter, Member.voter(learner.id(), learner.address()));
-        return parts.add(
-                ReplicaNode.builder(self.id(), nodes, folderOf(self))
-                        .transport("inmemory")
-                        .storageSettings(ReplicaGroup.SMALL_SEGMENTS)
-                        .digestInterval(Duration.ZERO)
-                        .start());
+        return parts.add(ReplicaNode.builder(self.id(), nodes, folderOf(self))
+                .transport("inmemory")
+                .storageSettings(ReplicaGroup.SMALL_SEGMENTS)
+                .digestInterval(Duration.ZERO)
+                .start());
     }
 
     private Path folderOf(Member member) {

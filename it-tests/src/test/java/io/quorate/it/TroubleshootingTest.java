@@ -25,7 +25,8 @@ class TroubleshootingTest {
     @Test
     void oneClassHasAllFixedPartsOfEachMessage() throws IOException {
         String page = Files.readString(Quorate.root().resolve("docs/TROUBLESHOOTING.md"));
-        List<String> messages = QUOTE.matcher(page).results().map(each -> each.group(1)).toList();
+        List<String> messages =
+                QUOTE.matcher(page).results().map(each -> each.group(1)).toList();
         List<String> classes = literalsOfEachClass();
 
         assertThat(messages).isNotEmpty();
@@ -43,8 +44,7 @@ class TroubleshootingTest {
         List<String> classes = new ArrayList<>();
         for (Path sources : sourceFolders()) {
             try (Stream<Path> files = Files.walk(sources)) {
-                files.filter(file -> file.toString().endsWith(".java"))
-                        .forEach(file -> classes.add(literalsOf(file)));
+                files.filter(file -> file.toString().endsWith(".java")).forEach(file -> classes.add(literalsOf(file)));
             }
         }
         return classes;

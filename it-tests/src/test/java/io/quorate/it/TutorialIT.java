@@ -19,8 +19,7 @@ class TutorialIT {
     static final String PAGE = "docs/server/TUTORIAL.md";
 
     @Test
-    void everyCommandPrintsWhatThePageShows(@TempDir Path directory)
-            throws IOException, InterruptedException {
+    void everyCommandPrintsWhatThePageShows(@TempDir Path directory) throws IOException, InterruptedException {
         ManualShell manual = new ManualShell(directory, Duration.ofMinutes(10), Map.of());
         try {
             assertThat(String.join("\n", manual.run(PAGE, ManualPage.COMMANDS))).isEmpty();

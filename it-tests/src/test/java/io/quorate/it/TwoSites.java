@@ -37,15 +37,15 @@ final class TwoSites implements AutoCloseable {
      */
     TwoSites(Path folder, String name, String mainFile, String farFile) throws IOException {
         Files.createDirectories(folder);
-        links = IntStream.of(4, 5, 6).mapToObj(id -> TcpProxy.to(peerAddress(id))).toList();
+        links = IntStream.of(4, 5, 6)
+                .mapToObj(id -> TcpProxy.to(peerAddress(id)))
+                .toList();
         mainConfig = Files.writeString(folder.resolve(mainFile), config(name, 3));
         farConfig = Files.writeString(folder.resolve(farFile), config(name, 6));
     }
 
     private String config(String name, int members) {
-        StringBuilder text =
-                new StringBuilder(
-                        """
+        StringBuilder text = new StringBuilder("""
                         [server]
                         data_dir = "data"
                         admin = "local"
@@ -60,22 +60,15 @@ final class TwoSites implements AutoCloseable {
                                     segment_bytes = "1MiB"
                                     [cluster]
                                     name = "%s"
-                        """
-                                .formatted(name));
+                        """.formatted(name));
         for (int id = 1; id <= members; id++) {
-            text.append(
-                    """
+            text.append("""
                     [[cluster.members]]
                     id = %s
                     address = "%s"
                     client_address = "%s"
                     role = "%s"
-                    """
-                            .formatted(
-                                    id,
-                                    peerAddress(id),
-                                    clientAddress(id),
-                                    id <= 3 ? "voter" : "learner"));
+                    """.formatted(id, peerAddress(id), clientAddress(id), id <= 3 ? "voter" : "learner"));
         }
         return text.toString();
     }
@@ -95,8 +88,7 @@ final class TwoSites implements AutoCloseable {
 
     void start(int... ids) {
         for (int id : ids) {
-            Config config =
-                    new ConfigReader().read(id <= 3 ? mainConfig : farConfig, Map.of(), List.of());
+            Config config = new ConfigReader().read(id <= 3 ? mainConfig : farConfig, Map.of(), List.of());
             running.put(id, Node.start(NodeConfigs.of(config, NodeId.of(id))));
         }
     }
@@ -109,8 +101,7 @@ final class TwoSites implements AutoCloseable {
 
     /** The options with which a command reaches the running nodes. */
     List<String> connection() {
-        String endpoints =
-                running.keySet().stream().map(this::clientAddress).collect(Collectors.joining(","));
+        String endpoints = running.keySet().stream().map(this::clientAddress).collect(Collectors.joining(","));
         return List.of("--endpoints", endpoints, "--timeout", "60");
     }
 
@@ -120,13 +111,9 @@ final class TwoSites implements AutoCloseable {
     }
 
     double metric(int id, String name) {
-        URI page =
-                URI.create(
-                        "http://"
-                                + Objects.requireNonNull(running.get(id))
-                                        .httpAddress()
-                                        .orElseThrow()
-                                + "/metrics");
+        URI page = URI.create("http://"
+                + Objects.requireNonNull(running.get(id)).httpAddress().orElseThrow()
+                + "/metrics");
         try (InputStream in = page.toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()

@@ -40,7 +40,8 @@ class UpgradeIT {
 
     private static final Path NEW = Checkout.root();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** A run takes minutes, and has both engines. So only the soak also swaps them. */
     static Stream<Arguments> servers() {
@@ -50,8 +51,7 @@ class UpgradeIT {
 
     @ParameterizedTest
     @MethodSource("servers")
-    void releasedServersWorkBesideNewOnes(String engine, String transport, String otherEngine)
-            throws Exception {
+    void releasedServersWorkBesideNewOnes(String engine, String transport, String otherEngine) throws Exception {
         Path old = Release.last().checkout();
         try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport)) {
             cluster.up(old);
@@ -75,8 +75,7 @@ class UpgradeIT {
     }
 
     /** One node runs a build of its own, and the two others another. */
-    private static void exercise(MixedCluster cluster, int single, Path ofSingle, Path ofOthers)
-            throws Exception {
+    private static void exercise(MixedCluster cluster, int single, Path ofSingle, Path ofOthers) throws Exception {
         int other = 2;
         int killed = single == 1 ? 3 : 1;
 
@@ -115,14 +114,12 @@ class UpgradeIT {
     /** Node 4 is upgraded last, and node 1 holds the way back open, each without a replica. */
     @ParameterizedTest
     @CsvSource({"raft, grpc", "paxos, thrift"})
-    void aNamespaceMovesDuringAnUpgradeAndGoesBack(String engine, String transport)
-            throws Exception {
+    void aNamespaceMovesDuringAnUpgradeAndGoesBack(String engine, String transport) throws Exception {
         Path old = Release.last().checkout();
         try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport, 4)) {
             cluster.up(old);
             cluster.addNamespace("shop", engine);
-            assertThat(cluster.eventually("namespace", "list", "--json"))
-                    .contains("\"nodes\":[1,2,3]");
+            assertThat(cluster.eventually("namespace", "list", "--json")).contains("\"nodes\":[1,2,3]");
             cluster.addAt(4, "shop", "old");
 
             List.of(1, 2, 3).forEach(node -> cluster.down("--node=" + node));
@@ -139,8 +136,7 @@ class UpgradeIT {
 
             cluster.down();
             cluster.up(old);
-            assertThat(cluster.addAt(1, "shop", "back"))
-                    .containsOnly("old", "mixed", "moved", "new", "back");
+            assertThat(cluster.addAt(1, "shop", "back")).containsOnly("old", "mixed", "moved", "new", "back");
             cluster.checkAt(4);
         }
     }
@@ -148,8 +144,7 @@ class UpgradeIT {
     /** The refusal of a running peer is what no record can show. */
     @ParameterizedTest
     @CsvSource({"raft, grpc", "paxos, thrift"})
-    void aClusterOf030RefusesARollingUpgradeAndIsUpgradedAllAtOnce(String engine, String transport)
-            throws Exception {
+    void aClusterOf030RefusesARollingUpgradeAndIsUpgradedAllAtOnce(String engine, String transport) throws Exception {
         Path old = Release.of("0.3.0").checkout();
         try (MixedCluster cluster = new MixedCluster(directory, old, engine, transport)) {
             cluster.up(old);
@@ -182,10 +177,9 @@ class UpgradeIT {
     @CsvSource({"raft, thrift", "paxos, grpc"})
     void aReleasedReplicaWorksBesideANewOne(String engine, String transport) throws Exception {
         String[] arguments = argumentsOfTwo(engine, transport);
-        Process old =
-                new ProcessBuilder(commandOf(NotesProcess.class, arguments))
-                        .redirectError(directory.resolve("old.log").toFile())
-                        .start();
+        Process old = new ProcessBuilder(commandOf(NotesProcess.class, arguments))
+                .redirectError(directory.resolve("old.log").toFile())
+                .start();
         RecordedApplication.Notes notes = new RecordedApplication.Notes();
         try (Replica replica = NotesProcess.start(2, notes, arguments);
                 BufferedReader results = old.inputReader(UTF_8);
@@ -195,10 +189,15 @@ class UpgradeIT {
                 lead(replica, leader);
                 commands.append("old" + leader + "\n").flush();
                 expected.append("old" + leader + ";");
-                assertThat(results.lines().filter(line -> line.startsWith("old")).findFirst())
+                assertThat(results.lines()
+                                .filter(line -> line.startsWith("old"))
+                                .findFirst())
                         .contains(expected.toString());
                 expected.append("new" + leader + ";");
-                assertThat(replica.typed(notes).submit("new" + leader).toCompletableFuture().join())
+                assertThat(replica.typed(notes)
+                                .submit("new" + leader)
+                                .toCompletableFuture()
+                                .join())
                         .isEqualTo(expected.toString());
                 assertThat(replica.admin().digest().toCompletableFuture().join().isEqual())
                         .isTrue();
@@ -213,14 +212,12 @@ class UpgradeIT {
     void aCommandThatFailsBesideAReleasedReplicaStopsBothUntilTheCodeIsMended() throws Exception {
         String[] arguments = argumentsOfTwo("raft", "thrift");
         List<String> command = commandOf(NotesProcess.class, arguments);
-        ProcessBuilder mended =
-                new ProcessBuilder(List.copyOf(command))
-                        .redirectError(directory.resolve("mended.log").toFile());
+        ProcessBuilder mended = new ProcessBuilder(List.copyOf(command))
+                .redirectError(directory.resolve("mended.log").toFile());
         command.add(1, "-D" + NotesProcess.FAILING_NOTE + "=bad");
-        Process old =
-                new ProcessBuilder(command)
-                        .redirectError(directory.resolve("old.log").toFile())
-                        .start();
+        Process old = new ProcessBuilder(command)
+                .redirectError(directory.resolve("old.log").toFile())
+                .start();
         try {
             RecordedApplication.Notes failing = new RecordedApplication.Notes("bad");
             try (Replica replica = NotesProcess.start(2, failing, arguments)) {
@@ -236,8 +233,7 @@ class UpgradeIT {
             old.destroyForcibly().waitFor();
 
             old = mended.start();
-            try (Replica replica =
-                    NotesProcess.start(2, new RecordedApplication.Notes(), arguments)) {
+            try (Replica replica = NotesProcess.start(2, new RecordedApplication.Notes(), arguments)) {
                 assertThat(submitAt(old, "old2")).isEqualTo("old1;bad;old2;");
                 assertThat(join(replica.admin().digest()).isEqual()).isTrue();
             }
@@ -249,16 +245,14 @@ class UpgradeIT {
     /** Under the rules of 0.6.0, the last statement cascades, and a commit is refused. */
     @ParameterizedTest
     @CsvSource({"raft", "paxos"})
-    void aDatabaseKeepsTheReleasedRulesUntilTheLastMemberIsUpgraded(String engine)
-            throws Exception {
+    void aDatabaseKeepsTheReleasedRulesUntilTheLastMemberIsUpgraded(String engine) throws Exception {
         String[] arguments = argumentsOfTwo(engine, "thrift");
         String script =
                 "CREATE TABLE p (id PRIMARY KEY); CREATE TABLE IF NOT EXISTS c (p REFERENCES p ON DELETE CASCADE);"
                         + " INSERT INTO p VALUES (1); INSERT INTO c VALUES (1); DROP TABLE p";
-        Process old =
-                new ProcessBuilder(commandOf(SqlProcess.class, arguments))
-                        .redirectError(directory.resolve("old.log").toFile())
-                        .start();
+        Process old = new ProcessBuilder(commandOf(SqlProcess.class, arguments))
+                .redirectError(directory.resolve("old.log").toFile())
+                .start();
         try (SqlProcess.Scripts second = new SqlProcess.Scripts(2, arguments);
                 Replica replica = NotesProcess.start(2, second, arguments)) {
             String result = submitAt(old, script);
@@ -277,13 +271,11 @@ class UpgradeIT {
                 assertThat(join(replica.admin().digest()).isEqual()).isTrue();
             }
 
-            old =
-                    new ProcessBuilder(commandOf(SqlProcess.class, arguments))
-                            .redirectErrorStream(true)
-                            .start();
+            old = new ProcessBuilder(commandOf(SqlProcess.class, arguments))
+                    .redirectErrorStream(true)
+                    .start();
             old.getOutputStream().close();
-            assertThat(new String(old.getInputStream().readAllBytes(), UTF_8))
-                    .contains("format of sessions");
+            assertThat(new String(old.getInputStream().readAllBytes(), UTF_8)).contains("format of sessions");
         } finally {
             old.destroyForcibly().waitFor();
         }
@@ -293,29 +285,26 @@ class UpgradeIT {
     @ParameterizedTest
     @CsvSource({"grpc", "thrift"})
     void aReleasedNodeWithManyGroupsWorksBesideNewOnes(String transport) throws Exception {
-        String[] arguments =
-                Stream.concat(
-                                Stream.of(directory.toString(), transport),
-                                UnusedPorts.find(3).stream().map(port -> "127.0.0.1:" + port))
-                        .toArray(String[]::new);
+        String[] arguments = Stream.concat(
+                        Stream.of(directory.toString(), transport),
+                        UnusedPorts.find(3).stream().map(port -> "127.0.0.1:" + port))
+                .toArray(String[]::new);
         Path log = directory.resolve("old.log");
-        Process old =
-                new ProcessBuilder(commandOf(GroupsProcess.class, arguments))
-                        .redirectError(log.toFile())
-                        .start();
+        Process old = new ProcessBuilder(commandOf(GroupsProcess.class, arguments))
+                .redirectError(log.toFile())
+                .start();
         try (GroupsProcess second = new GroupsProcess(2, arguments);
                 GroupsProcess third = new GroupsProcess(3, arguments)) {
             for (int round = 0; round < 2; round++) {
                 leadInTurn(second, round);
                 loadBoth(old, second, 4 * round);
                 Thread.sleep(6_000);
-                await(
-                        "the groups to sleep",
-                        () -> second.node.status().asleep() == GroupsProcess.GROUPS);
+                await("the groups to sleep", () -> second.node.status().asleep() == GroupsProcess.GROUPS);
                 loadBoth(old, second, 4 * round + 2);
             }
             for (int group = 0; group < GroupsProcess.GROUPS; group++) {
-                assertThat(join(second.replica(group).admin().digest()).isEqual()).isTrue();
+                assertThat(join(second.replica(group).admin().digest()).isEqual())
+                        .isTrue();
             }
             assertThat(third.load()).containsOnly(9 * GroupsProcess.COMMANDS);
             assertThat(log).content().doesNotContain("invalid message");
@@ -331,25 +320,19 @@ class UpgradeIT {
         }
     }
 
-    private static void loadBoth(Process old, GroupsProcess beside, int loadsBefore)
-            throws IOException {
+    private static void loadBoth(Process old, GroupsProcess beside, int loadsBefore) throws IOException {
         assertThat(submitAt(old, "load"))
                 .isEqualTo(
-                        "old "
-                                + Collections.nCopies(
-                                        GroupsProcess.GROUPS,
-                                        (loadsBefore + 1) * GroupsProcess.COMMANDS));
+                        "old " + Collections.nCopies(GroupsProcess.GROUPS, (loadsBefore + 1) * GroupsProcess.COMMANDS));
         assertThat(beside.load()).containsOnly((loadsBefore + 2) * GroupsProcess.COMMANDS);
     }
 
     @ParameterizedTest
     @CsvSource({"raft, grpc", "paxos, thrift"})
-    void aReleasedReplicaAndANewOneReplaceEachOther(String engine, String transport)
-            throws Exception {
+    void aReleasedReplicaAndANewOneReplaceEachOther(String engine, String transport) throws Exception {
         String[] two = argumentsOfTwo(engine, transport);
-        ProcessBuilder released =
-                new ProcessBuilder(commandOf(NotesProcess.class, two))
-                        .redirectError(directory.resolve("old.log").toFile());
+        ProcessBuilder released = new ProcessBuilder(commandOf(NotesProcess.class, two))
+                .redirectError(directory.resolve("old.log").toFile());
         Process old = released.start();
         try {
             try (Replica lost = NotesProcess.start(2, new RecordedApplication.Notes(), two)) {
@@ -389,31 +372,25 @@ class UpgradeIT {
     private String[] argumentsOfTwo(String engine, String transport) throws IOException {
         List<Integer> ports = UnusedPorts.find(2);
         return new String[] {
-            directory.toString(),
-            engine,
-            transport,
-            "127.0.0.1:" + ports.get(0),
-            "127.0.0.1:" + ports.get(1)
+            directory.toString(), engine, transport, "127.0.0.1:" + ports.get(0), "127.0.0.1:" + ports.get(1)
         };
     }
 
     /** Runs a class of these tests on the jars of the last release. */
     private static List<String> commandOf(Class<?> main, String... arguments) throws Exception {
         Path old = Release.last().checkout();
-        String classPath =
-                String.join(
-                        File.pathSeparator,
-                        old + "/cli/target/quorate/lib/*",
-                        old + "/store-sqlite/target/classes",
-                        Path.of(
-                                        DriverManager.getDriver("jdbc:sqlite:")
-                                                .getClass()
-                                                .getProtectionDomain()
-                                                .getCodeSource()
-                                                .getLocation()
-                                                .toURI())
-                                .toString(),
-                        NEW + "/it-tests/target/test-classes");
+        String classPath = String.join(
+                File.pathSeparator,
+                old + "/cli/target/quorate/lib/*",
+                old + "/store-sqlite/target/classes",
+                Path.of(DriverManager.getDriver("jdbc:sqlite:")
+                                .getClass()
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toURI())
+                        .toString(),
+                NEW + "/it-tests/target/test-classes");
         List<String> command = OutsideProjects.java("-cp", classPath, main.getName());
         command.addAll(List.of(arguments));
         return command;

@@ -29,14 +29,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * A rejected command stays rejected wherever the history goes, also under code that would succeed.
- */
+/** A rejected command stays rejected wherever the history goes, also under code that would succeed. */
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class VerdictHistoryTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private BrittleGroup group;
     private int restores;
 
@@ -92,8 +92,7 @@ class VerdictHistoryTest {
 
     @ParameterizedTest
     @CsvSource({"raft, MEMORY, 0", "paxos, SQLITE, 0", "paxos, MEMORY, 300", "raft, MEMORY, 140"})
-    void aNewMemberSkipsItAndTellsTheNextOne(String engine, Brittle kind, int further)
-            throws IOException {
+    void aNewMemberSkipsItAndTellsTheNextOne(String engine, Brittle kind, int further) throws IOException {
         group = new BrittleGroup(folder, engine, kind);
         group.list(1);
         rejectOne(further == 0 ? withoutSnapshots(FAULTY) : FAULTY);
@@ -118,8 +117,7 @@ class VerdictHistoryTest {
 
     @ParameterizedTest
     @CsvSource({"paxos, MEMORY", "raft, SQLITE"})
-    void aReplacedMemberSkipsItAndTakesPartInTheNextVerdict(String engine, Brittle kind)
-            throws IOException {
+    void aReplacedMemberSkipsItAndTakesPartInTheNextVerdict(String engine, Brittle kind) throws IOException {
         group = new BrittleGroup(folder, engine, kind);
         // A replacement begins with a snapshot.
         rejectOne(FAULTY);
@@ -187,29 +185,16 @@ class VerdictHistoryTest {
 
         done("backup", "verify", store, "--identity", identity, "--max-age=1h");
         assertSkippedAfter(
-                kind,
-                restored ->
-                        done(
-                                "restore",
-                                store,
-                                "--at",
-                                position,
-                                "--identity",
-                                identity,
-                                "--data",
-                                restored));
+                kind, restored -> done("restore", store, "--at", position, "--identity", identity, "--data", restored));
     }
 
     private interface Restore {
         void into(Path folder) throws IOException;
     }
 
-    /**
-     * The restored group grows, so a replica that has never seen the verdict gets its state too.
-     */
+    /** The restored group grows, so a replica that has never seen the verdict gets its state too. */
     private void assertSkippedAfter(Brittle kind, Restore restore) throws IOException {
-        try (BrittleGroup restored =
-                new BrittleGroup(folder.resolve("restored-" + ++restores), "raft", kind)) {
+        try (BrittleGroup restored = new BrittleGroup(folder.resolve("restored-" + ++restores), "raft", kind)) {
             restore.into(restored.folder(1));
             restored.list(1);
             restored.start(MENDED, 1);
@@ -222,11 +207,7 @@ class VerdictHistoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "raft, paxos, MEMORY, false",
-        "paxos, raft, UNVERSIONED, true",
-        "raft, paxos, SQLITE, false"
-    })
+    @CsvSource({"raft, paxos, MEMORY, false", "paxos, raft, UNVERSIONED, true", "raft, paxos, SQLITE, false"})
     void commandsAreRejectedJustBeforeAndAfterAChangeOfEngine(
             String first, String second, Brittle kind, boolean isOnNodes) throws IOException {
         group = new BrittleGroup(folder, first, kind, isOnNodes);

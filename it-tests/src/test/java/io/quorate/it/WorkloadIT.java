@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the results that clients get while their leader dies. Raft and Paxos each meet every
- * workload of transactions, every transport, and every pair of storage and store.
+ * Checks the results that clients get while their leader dies. Raft and Paxos each meet every workload of transactions,
+ * every transport, and every pair of storage and store.
  */
 @Tag("slow")
 class WorkloadIT {
@@ -17,8 +17,7 @@ class WorkloadIT {
     private static final boolean SOAK = Boolean.getBoolean("quorate.soak");
 
     /** The engine, workload, transport, storage and store, and further options. */
-    private static final String ALWAYS =
-            """
+    private static final String ALWAYS = """
             raft list-append grpc wal rocksdb --tls
             raft bank inmemory memory rocksdb
             raft counter thrift wal memory
@@ -32,8 +31,7 @@ class WorkloadIT {
             mock writes thrift wal memory
             """;
 
-    private static final String IN_SOAK =
-            """
+    private static final String IN_SOAK = """
             raft writes grpc wal rocksdb --tls
             paxos writes thrift wal rocksdb --tls
             mock list-append inmemory memory memory
@@ -49,13 +47,11 @@ class WorkloadIT {
     @ParameterizedTest
     @MethodSource("runs")
     void everyEngineKeepsThePromisesOfEveryWorkload(String run) {
-        String options =
-                run.replaceFirst(
-                        "(\\S+) (\\S+) (\\S+) (\\S+) (\\S+)",
-                        "--engine=$1 --workload=$2 --transport=$3 --storage=$4 --store=$5");
-        String command =
-                "demo --kill-leader --json --set=storage.wal.segment_bytes=1MiB --ops=%s %s"
-                        .formatted(SOAK ? 1_000 : 300, options);
+        String options = run.replaceFirst(
+                "(\\S+) (\\S+) (\\S+) (\\S+) (\\S+)",
+                "--engine=$1 --workload=$2 --transport=$3 --storage=$4 --store=$5");
+        String command = "demo --kill-leader --json --set=storage.wal.segment_bytes=1MiB --ops=%s %s"
+                .formatted(SOAK ? 1_000 : 300, options);
         Quorate.Result result = Quorate.runHere(command.split(" ", -1));
         assertThat(result.exit()).as(result.out() + result.err()).isZero();
         assertThat(result.lastLine())

@@ -1,7 +1,4 @@
-/**
- * Tests of the whole project: the rules of its architecture, combinations of its parts, real
- * processes.
- */
+/** Tests of the whole project: the rules of its architecture, combinations of its parts, real processes. */
 @NullMarked
 package io.quorate.it;
 

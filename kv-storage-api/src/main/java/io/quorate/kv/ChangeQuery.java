@@ -18,8 +18,7 @@ public record ChangeQuery(String columnFamily, Bytes prefix, long fromVersion) {
      */
     public ChangeQuery {
         if (fromVersion < 1) {
-            throw new KvException(
-                    new KvError.Invalid("changes begin at version 1, not " + fromVersion));
+            throw new KvException(new KvError.Invalid("changes begin at version 1, not " + fromVersion));
         }
     }
 

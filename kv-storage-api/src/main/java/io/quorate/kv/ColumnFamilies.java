@@ -9,16 +9,15 @@ import java.util.regex.Pattern;
 public final class ColumnFamilies {
 
     /**
-     * The maximum length of a name, not counting {@link #HIDDEN_PREFIX}. Names are ASCII, so this
-     * is also their maximum size in bytes.
+     * The maximum length of a name, not counting {@link #HIDDEN_PREFIX}. Names are ASCII, so this is also their maximum
+     * size in bytes.
      */
     public static final int NAME_BYTES_MAX = 64;
 
     /** The first character of the names of column families that clients do not see. */
     public static final String HIDDEN_PREFIX = "~";
 
-    private static final Pattern NAME =
-            Pattern.compile(HIDDEN_PREFIX + "?[A-Za-z0-9_.-]{1," + NAME_BYTES_MAX + "}");
+    private static final Pattern NAME = Pattern.compile(HIDDEN_PREFIX + "?[A-Za-z0-9_.-]{1," + NAME_BYTES_MAX + "}");
 
     private ColumnFamilies() {}
 
@@ -28,8 +27,8 @@ public final class ColumnFamilies {
     }
 
     /**
-     * Validates an operation, given the names of all {@code existing} column families. Returns the
-     * error that the operation would get, or empty if it is valid.
+     * Validates an operation, given the names of all {@code existing} column families. Returns the error that the
+     * operation would get, or empty if it is valid.
      */
     public static Optional<KvError> problem(KvOperation operation, Set<String> existing) {
         return operation.dispatch(new Check(existing));
@@ -50,15 +49,10 @@ public final class ColumnFamilies {
         public Optional<KvError> onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
             String name = create.columnFamily();
             if (!NAME.matcher(name).matches()) {
-                return Optional.of(
-                        new KvError.Invalid(
-                                "column family '"
-                                        + name
-                                        + "' is not 1 to 64 letters, digits, '_', '.' or '-'"));
+                return Optional.of(new KvError.Invalid(
+                        "column family '" + name + "' is not 1 to 64 letters, digits, '_', '.' or '-'"));
             }
-            return existing.contains(name)
-                    ? Optional.of(new KvError.ColumnFamilyExists(name))
-                    : Optional.empty();
+            return existing.contains(name) ? Optional.of(new KvError.ColumnFamilyExists(name)) : Optional.empty();
         }
 
         @Override
@@ -71,15 +65,11 @@ public final class ColumnFamilies {
 
         private Optional<KvError> problemWithKey(String family, Bytes key) {
             Optional<KvError> unknown = unknown(family);
-            return unknown.isEmpty() && key.isEmpty()
-                    ? Optional.of(new KvError.EmptyKey())
-                    : unknown;
+            return unknown.isEmpty() && key.isEmpty() ? Optional.of(new KvError.EmptyKey()) : unknown;
         }
 
         private Optional<KvError> unknown(String family) {
-            return existing.contains(family)
-                    ? Optional.empty()
-                    : Optional.of(new KvError.UnknownColumnFamily(family));
+            return existing.contains(family) ? Optional.empty() : Optional.of(new KvError.UnknownColumnFamily(family));
         }
     }
 }

@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A fault that one node simulates for a limited time. It does not go through the log, so the
- * replicas stay equal.
+ * A fault that one node simulates for a limited time. It does not go through the log, so the replicas stay equal.
  *
  * @param kind the kind of fault
  * @param on the operations that it affects; absent for all that this kind can affect
@@ -48,16 +47,11 @@ public record Fault(Kind kind, Optional<Operation> on, double probability, Durat
      */
     public Fault {
         if (!(probability >= 0 && probability <= 1)) {
-            throw new KvException(
-                    new KvError.Invalid("probability " + probability + " is not from 0 to 1"));
+            throw new KvException(new KvError.Invalid("probability " + probability + " is not from 0 to 1"));
         }
         if (duration.isNegative() || duration.compareTo(DURATION_MAX) > 0) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "duration "
-                                    + duration.toMillis()
-                                    + " ms is not from 0 to "
-                                    + DURATION_MAX.toMillis()));
+            throw new KvException(new KvError.Invalid(
+                    "duration " + duration.toMillis() + " ms is not from 0 to " + DURATION_MAX.toMillis()));
         }
         boolean affectsCommits = on.isEmpty() || on.get() == Operation.COMMIT;
         if (kind == Kind.CONFLICT && !affectsCommits) {

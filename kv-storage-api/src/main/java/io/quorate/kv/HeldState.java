@@ -3,8 +3,8 @@ package io.quorate.kv;
 import java.util.function.Function;
 
 /**
- * A point-in-time view of a store, which does not change while operations are applied. It becomes
- * invalid when the store is closed or restored from a snapshot. Any thread may use it.
+ * A point-in-time view of a store, which does not change while operations are applied. It becomes invalid when the
+ * store is closed or restored from a snapshot. Any thread may use it.
  */
 public interface HeldState extends AutoCloseable {
 

@@ -5,8 +5,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A pinned version of the database. Ranges can be read at that version until this object is closed,
- * however much is written in the meantime.
+ * A pinned version of the database. Ranges can be read at that version until this object is closed, however much is
+ * written in the meantime.
  */
 public interface HeldVersion extends AutoCloseable {
 
@@ -18,11 +18,10 @@ public interface HeldVersion extends AutoCloseable {
     void close();
 
     /**
-     * Returns a wrapper that passes each read to {@code step}, which decides whether and when to
-     * start it. Closing the wrapper closes this object.
+     * Returns a wrapper that passes each read to {@code step}, which decides whether and when to start it. Closing the
+     * wrapper closes this object.
      */
-    default HeldVersion through(
-            Function<Supplier<CompletionStage<RangeResult>>, CompletionStage<RangeResult>> step) {
+    default HeldVersion through(Function<Supplier<CompletionStage<RangeResult>>, CompletionStage<RangeResult>> step) {
         HeldVersion held = this;
         return new HeldVersion() {
             @Override

@@ -9,10 +9,10 @@ import java.util.Optional;
  * A command that is proposed to the group, and applied in the same order on every replica.
  *
  * @param action what the command does
- * @param session the session that it belongs to, which ensures that it is executed only once;
- *     absent if the client does not need that guarantee
- * @param timeMillis the proposer's clock, in milliseconds since 1970. The group's time is the
- *     maximum over all applied commands, so all replicas expire the same sessions
+ * @param session the session that it belongs to, which ensures that it is executed only once; absent if the client does
+ *     not need that guarantee
+ * @param timeMillis the proposer's clock, in milliseconds since 1970. The group's time is the maximum over all applied
+ *     commands, so all replicas expire the same sessions
  */
 public record KvCommand(Action action, Optional<SessionCall> session, long timeMillis) {
 
@@ -61,8 +61,8 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
     /**
      * Opens a session. Its id is the version of this command.
      *
-     * @param leaseMillis the idle timeout: the session expires once the group's time is more than
-     *     this past its last command; from {@link #LEASE_MILLIS_MIN} to {@link #LEASE_MILLIS_MAX}
+     * @param leaseMillis the idle timeout: the session expires once the group's time is more than this past its last
+     *     command; from {@link #LEASE_MILLIS_MIN} to {@link #LEASE_MILLIS_MAX}
      */
     public record OpenSession(long leaseMillis) implements Action {
         @Override
@@ -83,11 +83,10 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
      * Runs a program. The leader creates this command from the {@link ProgramCall} of a client.
      *
      * @param limits the leader's limits, so that all replicas enforce the same ones
-     * @param members the members of the group, each of which has announced to the others that it
-     *     has the program installed
+     * @param members the members of the group, each of which has announced to the others that it has the program
+     *     installed
      */
-    public record Run(
-            ProgramId program, List<Bytes> arguments, KvLimits limits, List<NodeId> members)
+    public record Run(ProgramId program, List<Bytes> arguments, KvLimits limits, List<NodeId> members)
             implements Action {
 
         public Run {
@@ -102,8 +101,8 @@ public record KvCommand(Action action, Optional<SessionCall> session, long timeM
     }
 
     /**
-     * The command that expires keys, called a time tick. It advances the group's time, and deletes
-     * a bounded number of expired keys. Only the leader proposes it.
+     * The command that expires keys, called a time tick. It advances the group's time, and deletes a bounded number of
+     * expired keys. Only the leader proposes it.
      */
     public record Tick() implements Action {
         @Override

@@ -9,13 +9,11 @@ import java.util.OptionalLong;
 /**
  * The encoding of commands in the log.
  *
- * <p>The first byte is the format version, and the second the kind of command. Each command has
- * exactly one encoding.
+ * <p>The first byte is the format version, and the second the kind of command. Each command has exactly one encoding.
  *
- * <p>The format may grow only in ways that an older node detects as {@link UnknownFormatException}:
- * by a higher format version, a new kind of command, operation or mutation, a new value of a flag,
- * or extra trailing bytes. An older node would treat any other change, such as a wider limit, as a
- * malformed command, and would diverge.
+ * <p>The format may grow only in ways that an older node detects as {@link UnknownFormatException}: by a higher format
+ * version, a new kind of command, operation or mutation, a new value of a flag, or extra trailing bytes. An older node
+ * would treat any other change, such as a wider limit, as a malformed command, and would diverge.
  */
 public final class KvCommandCodec {
 
@@ -35,9 +33,7 @@ public final class KvCommandCodec {
         return command.action().dispatch(new Encoder(command));
     }
 
-    /**
-     * The {@link KvCommand#timeMillis} of an encoded command; empty if it is too short or has none.
-     */
+    /** The {@link KvCommand#timeMillis} of an encoded command; empty if it is too short or has none. */
     public static OptionalLong timeOf(Bytes command) {
         long millis = command.size() < 2 + Long.BYTES ? 0 : command.getLong(2);
         return millis > 0 ? OptionalLong.of(millis) : OptionalLong.empty();
@@ -104,9 +100,7 @@ public final class KvCommandCodec {
         out.put((byte) (command.session().isPresent() ? 1 : 0));
         command.session()
                 .ifPresent(call ->
-                        out.putLong(call.session())
-                                .putLong(call.sequence())
-                                .putLong(call.acknowledged()));
+                        out.putLong(call.session()).putLong(call.sequence()).putLong(call.acknowledged()));
         return out;
     }
 
@@ -120,8 +114,7 @@ public final class KvCommandCodec {
         try {
             return read(bytes);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException(
-                    "a command of " + bytes.size() + " bytes is cut short", e);
+            throw new IllegalArgumentException("a command of " + bytes.size() + " bytes is cut short", e);
         } catch (KvException e) {
             throw new IllegalArgumentException("a command is invalid: " + e.getMessage(), e);
         }
@@ -136,20 +129,15 @@ public final class KvCommandCodec {
             throw new UnknownFormatException("unknown command " + tag);
         }
         long timeMillis = in.getLong();
-        Optional<SessionCall> session =
-                TransactionCodec.flag(in)
-                        ? Optional.of(new SessionCall(in.getLong(), in.getLong(), in.getLong()))
-                        : Optional.empty();
+        Optional<SessionCall> session = TransactionCodec.flag(in)
+                ? Optional.of(new SessionCall(in.getLong(), in.getLong(), in.getLong()))
+                : Optional.empty();
         if (tag == WRITE) {
-            return new KvCommand(
-                    new KvCommand.Write(KvOperationCodec.decodeRest(bytes, in)),
-                    session,
-                    timeMillis);
+            return new KvCommand(new KvCommand.Write(KvOperationCodec.decodeRest(bytes, in)), session, timeMillis);
         }
         KvCommand.Action action = action(tag, in);
         if (in.hasRemaining()) {
-            throw new UnknownFormatException(
-                    in.remaining() + " bytes follow the end of the command");
+            throw new UnknownFormatException(in.remaining() + " bytes follow the end of the command");
         }
         return new KvCommand(action, session, timeMillis);
     }

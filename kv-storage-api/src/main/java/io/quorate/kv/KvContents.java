@@ -3,10 +3,7 @@ package io.quorate.kv;
 import io.quorate.api.Bytes;
 import java.io.IOException;
 
-/**
- * The complete contents of a store, in order: column families by name, and the entries of each by
- * key.
- */
+/** The complete contents of a store, in order: column families by name, and the entries of each by key. */
 public interface KvContents {
 
     /** The log position up to which operations are applied in this state. */

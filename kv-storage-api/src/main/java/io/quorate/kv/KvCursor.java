@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /**
- * Iterates over a point-in-time view of a column family. Keys compare as unsigned bytes. Methods
- * that need a current entry throw {@link IllegalStateException} if there is none.
+ * Iterates over a point-in-time view of a column family. Keys compare as unsigned bytes. Methods that need a current
+ * entry throw {@link IllegalStateException} if there is none.
  */
 public interface KvCursor {
 
@@ -13,8 +13,8 @@ public interface KvCursor {
     boolean seek(Bytes key);
 
     /**
-     * Goes to the largest key below {@code key}, or to the last key if no {@code key} is given, and
-     * returns whether there is such a key.
+     * Goes to the largest key below {@code key}, or to the last key if no {@code key} is given, and returns whether
+     * there is such a key.
      */
     boolean seekBelow(Optional<Bytes> key);
 

@@ -27,18 +27,17 @@ public final class KvDigest {
     public static StateDigest of(KvContents contents) {
         KvDigest digest = new KvDigest();
         try {
-            contents.forEach(
-                    new KvContents.Visitor() {
-                        @Override
-                        public void columnFamily(String name) {
-                            digest.add(FAMILY, Bytes.utf8(name), Bytes.EMPTY);
-                        }
+            contents.forEach(new KvContents.Visitor() {
+                @Override
+                public void columnFamily(String name) {
+                    digest.add(FAMILY, Bytes.utf8(name), Bytes.EMPTY);
+                }
 
-                        @Override
-                        public void entry(Bytes key, Bytes value) {
-                            digest.add(ENTRY, key, value);
-                        }
-                    });
+                @Override
+                public void entry(Bytes key, Bytes value) {
+                    digest.add(ENTRY, key, value);
+                }
+            });
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

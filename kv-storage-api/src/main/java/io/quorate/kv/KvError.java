@@ -78,13 +78,12 @@ public sealed interface KvError {
     record TooLarge(String what, long bytes, long limitBytes) implements KvError {
 
         /** Maps each value of {@code what} to the node setting that defines its limit. */
-        private static final Map<String, String> SETTINGS =
-                Map.of(
-                        "key", "kv.key_bytes_max",
-                        "value", "kv.value_bytes_max",
-                        "transaction", "consensus.command_bytes_max",
-                        "command", "consensus.command_bytes_max",
-                        "request", "consensus.command_bytes_max");
+        private static final Map<String, String> SETTINGS = Map.of(
+                "key", "kv.key_bytes_max",
+                "value", "kv.value_bytes_max",
+                "transaction", "consensus.command_bytes_max",
+                "command", "consensus.command_bytes_max",
+                "request", "consensus.command_bytes_max");
 
         @Override
         public String code() {
@@ -110,10 +109,7 @@ public sealed interface KvError {
         }
     }
 
-    /**
-     * The request is invalid, such as bytes that are not an operation, or a range that ends before
-     * it begins.
-     */
+    /** The request is invalid, such as bytes that are not an operation, or a range that ends before it begins. */
     record Invalid(String detail) implements KvError {
         @Override
         public String code() {
@@ -156,8 +152,8 @@ public sealed interface KvError {
     }
 
     /**
-     * The transaction read data that another command has written since. Nothing was changed; the
-     * transaction may be retried, starting with its reads.
+     * The transaction read data that another command has written since. Nothing was changed; the transaction may be
+     * retried, starting with its reads.
      *
      * @param readVersion the version of its reads
      * @param version a version after {@code readVersion} that wrote data that the transaction read
@@ -226,8 +222,8 @@ public sealed interface KvError {
     }
 
     /**
-     * The session has expired, was ended, or never existed. For its commands that have not returned
-     * an outcome, the client can no longer find out whether they were executed.
+     * The session has expired, was ended, or never existed. For its commands that have not returned an outcome, the
+     * client can no longer find out whether they were executed.
      */
     record SessionExpired(long session) implements KvError {
         @Override
@@ -247,8 +243,8 @@ public sealed interface KvError {
     }
 
     /**
-     * The session does not accept the sequence number: the client has already acknowledged its
-     * outcome, or it is too far above the highest acknowledged number. Nothing was changed.
+     * The session does not accept the sequence number: the client has already acknowledged its outcome, or it is too
+     * far above the highest acknowledged number. Nothing was changed.
      *
      * @param session the session
      * @param sequence the number

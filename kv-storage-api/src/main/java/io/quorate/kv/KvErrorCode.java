@@ -1,11 +1,10 @@
 package io.quorate.kv;
 
 /**
- * The error codes that applications can test for. They are the same in every protocol and in every
- * client.
+ * The error codes that applications can test for. They are the same in every protocol and in every client.
  *
- * <p>They are strings, not an enum, since a newer node may send one that is not listed here. Codes
- * that begin with {@link #INVALID} mean that the request itself is wrong.
+ * <p>They are strings, not an enum, since a newer node may send one that is not listed here. Codes that begin with
+ * {@link #INVALID} mean that the request itself is wrong.
  */
 public final class KvErrorCode {
 
@@ -37,18 +36,15 @@ public final class KvErrorCode {
     public static final String SESSION_EXPIRED = "SESSION_EXPIRED";
 
     /**
-     * The sequence number of a write in a session is already acknowledged, or is too far above the
-     * highest acknowledged number.
+     * The sequence number of a write in a session is already acknowledged, or is too far above the highest acknowledged
+     * number.
      */
     public static final String SEQUENCE_ERROR = "SEQUENCE_ERROR";
 
     /** The changes that a watch requests are no longer kept. */
     public static final String COMPACTED = "COMPACTED";
 
-    /**
-     * A member of the group does not have the called program, or has not announced to the others
-     * that it has it.
-     */
+    /** A member of the group does not have the called program, or has not announced to the others that it has it. */
     public static final String PROGRAM_MISSING = "PROGRAM_MISSING";
 
     /** Another node leads, or no leader is known. */

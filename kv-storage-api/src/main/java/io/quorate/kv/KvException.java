@@ -30,8 +30,8 @@ public final class KvException extends RuntimeException {
     }
 
     /**
-     * Whether a session has recorded this error as the outcome of a write. Then no attempt of that
-     * write has taken effect, and none will.
+     * Whether a session has recorded this error as the outcome of a write. Then no attempt of that write has taken
+     * effect, and none will.
      */
     public boolean isRecorded() {
         return recorded;

@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param keyBytesMax the largest key
  * @param valueBytesMax the largest value
- * @param commandBytesMax the largest command as encoded in the log, such as a transaction with its
- *     conflict ranges; large enough for a write of the largest key and value
+ * @param commandBytesMax the largest command as encoded in the log, such as a transaction with its conflict ranges;
+ *     large enough for a write of the largest key and value
  */
 public record KvLimits(int keyBytesMax, int valueBytesMax, int commandBytesMax) {
 
@@ -19,9 +19,7 @@ public record KvLimits(int keyBytesMax, int valueBytesMax, int commandBytesMax) 
     /** The most keys that a transaction's {@link Mutation.DeleteRange}s may remove together. */
     public static final int CLEARED_KEYS_MAX = 10_000;
 
-    /**
-     * The maximum total size of the keys and values that a transaction's range deletes may remove.
-     */
+    /** The maximum total size of the keys and values that a transaction's range deletes may remove. */
     public static final long CLEARED_BYTES_MAX = 16 << 20;
 
     private static final int COMMAND_BYTES = 2 << 20;
@@ -31,10 +29,7 @@ public record KvLimits(int keyBytesMax, int valueBytesMax, int commandBytesMax) 
 
     /** Limits with a command limit of 2 MiB, or more if the largest key and value need it. */
     public KvLimits(int keyBytesMax, int valueBytesMax) {
-        this(
-                keyBytesMax,
-                valueBytesMax,
-                Math.toIntExact(Math.max(COMMAND_BYTES, largest(keyBytesMax, valueBytesMax))));
+        this(keyBytesMax, valueBytesMax, Math.toIntExact(Math.max(COMMAND_BYTES, largest(keyBytesMax, valueBytesMax))));
     }
 
     private static long largest(int keyBytes, int valueBytes) {
@@ -44,17 +39,11 @@ public record KvLimits(int keyBytesMax, int valueBytesMax, int commandBytesMax) 
     public KvLimits {
         if (keyBytesMax < 1 || valueBytesMax < 0) {
             throw new IllegalArgumentException(
-                    "key limit "
-                            + keyBytesMax
-                            + " or value limit "
-                            + valueBytesMax
-                            + " is out of range");
+                    "key limit " + keyBytesMax + " or value limit " + valueBytesMax + " is out of range");
         }
         if (commandBytesMax < largest(keyBytesMax, valueBytesMax)) {
             throw new IllegalArgumentException(
-                    "command limit "
-                            + commandBytesMax
-                            + " is too small for the largest key and value");
+                    "command limit " + commandBytesMax + " is too small for the largest key and value");
         }
     }
 

@@ -35,10 +35,7 @@ public sealed interface KvOperation {
         }
     }
 
-    /**
-     * Removes a column family and all its keys. Dropping the default one fails with {@link
-     * KvError.Invalid}.
-     */
+    /** Removes a column family and all its keys. Dropping the default one fails with {@link KvError.Invalid}. */
     record DropColumnFamily(String columnFamily) implements KvOperation {
         @Override
         public <T> T dispatch(Handler<T> handler) {

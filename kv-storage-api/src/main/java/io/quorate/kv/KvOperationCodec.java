@@ -92,16 +92,14 @@ public final class KvOperationCodec {
             Bytes value = bytes.slice(in.position(), bytes.size());
             return operation(tag, family, key, value);
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException(
-                    "an operation of " + size + " bytes is cut short", e);
+            throw new IllegalArgumentException("an operation of " + size + " bytes is cut short", e);
         }
     }
 
     /** Decodes the name of a column family, and refuses invalid UTF-8. */
     static String family(byte[] utf8) {
         String family = new String(utf8, StandardCharsets.UTF_8);
-        if (family.indexOf(REPLACEMENT) >= 0
-                && !Arrays.equals(family.getBytes(StandardCharsets.UTF_8), utf8)) {
+        if (family.indexOf(REPLACEMENT) >= 0 && !Arrays.equals(family.getBytes(StandardCharsets.UTF_8), utf8)) {
             throw new IllegalArgumentException("the name of a column family is no UTF-8");
         }
         return family;
@@ -128,8 +126,7 @@ public final class KvOperationCodec {
 
     private static void absent(String what, Bytes bytes) {
         if (!bytes.isEmpty()) {
-            throw new UnknownFormatException(
-                    "an operation that has no " + what + " comes with " + bytes);
+            throw new UnknownFormatException("an operation that has no " + what + " comes with " + bytes);
         }
     }
 
@@ -150,12 +147,9 @@ public final class KvOperationCodec {
     static byte tag(ByteBuffer in) {
         byte version = in.get();
         if (version != VERSION) {
-            String message =
-                    "format version " + version + " is not " + VERSION + ", the one known here";
+            String message = "format version " + version + " is not " + VERSION + ", the one known here";
             // No release writes format version 0, so a 0 means malformed bytes, not a newer format.
-            throw version == 0
-                    ? new IllegalArgumentException(message)
-                    : new UnknownFormatException(message);
+            throw version == 0 ? new IllegalArgumentException(message) : new UnknownFormatException(message);
         }
         return in.get();
     }

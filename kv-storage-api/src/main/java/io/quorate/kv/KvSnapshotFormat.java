@@ -15,9 +15,8 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * The portable snapshot format, which every kind of store can write and read: a header with magic
- * number, version and position; column families and entries in order; and a trailer with their
- * count and a CRC32C of all preceding bytes.
+ * The portable snapshot format, which every kind of store can write and read: a header with magic number, version and
+ * position; column families and entries in order; and a trailer with their count and a CRC32C of all preceding bytes.
  */
 public final class KvSnapshotFormat {
 
@@ -40,23 +39,22 @@ public final class KvSnapshotFormat {
         data.writeInt(VERSION);
         data.writeLong(contents.position());
         long[] count = {0};
-        contents.forEach(
-                new KvContents.Visitor() {
-                    @Override
-                    public void columnFamily(String name) throws IOException {
-                        data.writeByte(FAMILY);
-                        write(data, Bytes.utf8(name));
-                        count[0]++;
-                    }
+        contents.forEach(new KvContents.Visitor() {
+            @Override
+            public void columnFamily(String name) throws IOException {
+                data.writeByte(FAMILY);
+                write(data, Bytes.utf8(name));
+                count[0]++;
+            }
 
-                    @Override
-                    public void entry(Bytes key, Bytes value) throws IOException {
-                        data.writeByte(ENTRY);
-                        write(data, key);
-                        write(data, value);
-                        count[0]++;
-                    }
-                });
+            @Override
+            public void entry(Bytes key, Bytes value) throws IOException {
+                data.writeByte(ENTRY);
+                write(data, key);
+                write(data, value);
+                count[0]++;
+            }
+        });
         data.writeByte(END);
         data.writeLong(count[0]);
         data.flush();
@@ -70,18 +68,16 @@ public final class KvSnapshotFormat {
     }
 
     /**
-     * Reads a state that {@link #write} wrote, to the end of the stream. The data that the visitor
-     * received is valid only once this method returns. The data then forms a valid state: column
-     * families in strictly increasing order of their names, {@link KvStore#DEFAULT_COLUMN_FAMILY}
-     * among them; within each column family, entries in strictly increasing order of their keys;
-     * and no empty key.
+     * Reads a state that {@link #write} wrote, to the end of the stream. The data that the visitor received is valid
+     * only once this method returns. The data then forms a valid state: column families in strictly increasing order of
+     * their names, {@link KvStore#DEFAULT_COLUMN_FAMILY} among them; within each column family, entries in strictly
+     * increasing order of their keys; and no empty key.
      *
      * @param position the expected position of the state
-     * @throws IOException if the stream is cut short or damaged, or is not a snapshot of this
-     *     position and of a known version
+     * @throws IOException if the stream is cut short or damaged, or is not a snapshot of this position and of a known
+     *     version
      */
-    public static void read(long position, InputStream in, KvContents.Visitor visitor)
-            throws IOException {
+    public static void read(long position, InputStream in, KvContents.Visitor visitor) throws IOException {
         Checked state = new Checked(visitor);
         CheckedInputStream checked = new CheckedInputStream(in, new CRC32C());
         DataInputStream data = new DataInputStream(checked);
@@ -104,9 +100,7 @@ public final class KvSnapshotFormat {
             int crc = (int) checked.getChecksum().getValue();
             if (announced != count || data.readInt() != crc) {
                 throw new IOException(
-                        "the snapshot is damaged: its count or checksum is wrong after "
-                                + count
-                                + " items");
+                        "the snapshot is damaged: its count or checksum is wrong after " + count + " items");
             }
             state.end();
             if (in.read() != -1) {
@@ -144,10 +138,7 @@ public final class KvSnapshotFormat {
         return Bytes.wrap(bytes);
     }
 
-    /**
-     * Forwards column families and entries to a visitor, and refuses any that are invalid or out of
-     * order.
-     */
+    /** Forwards column families and entries to a visitor, and refuses any that are invalid or out of order. */
     private static final class Checked implements KvContents.Visitor {
         private final KvContents.Visitor visitor;
         private String family = "";
@@ -160,18 +151,14 @@ public final class KvSnapshotFormat {
 
         @Override
         public void columnFamily(String name) throws IOException {
-            Optional<KvError> problem =
-                    ColumnFamilies.problem(new KvOperation.CreateColumnFamily(name), Set.of());
+            Optional<KvError> problem = ColumnFamilies.problem(new KvOperation.CreateColumnFamily(name), Set.of());
             if (problem.isPresent()) {
-                throw new IOException("the snapshot is damaged: " + problem.get().message());
+                throw new IOException(
+                        "the snapshot is damaged: " + problem.get().message());
             }
             if (name.compareTo(family) <= 0) {
                 throw new IOException(
-                        "the snapshot is damaged: column family '"
-                                + name
-                                + "' comes after '"
-                                + family
-                                + "'");
+                        "the snapshot is damaged: column family '" + name + "' comes after '" + family + "'");
             }
             family = name;
             key = Bytes.EMPTY;
@@ -185,13 +172,12 @@ public final class KvSnapshotFormat {
                 throw new IOException("the snapshot has an entry outside a column family");
             }
             if (nextKey.compareTo(key) <= 0) {
-                throw new IOException(
-                        "the snapshot is damaged: in column family '"
-                                + family
-                                + "' a key of "
-                                + nextKey
-                                + " comes after one of "
-                                + key);
+                throw new IOException("the snapshot is damaged: in column family '"
+                        + family
+                        + "' a key of "
+                        + nextKey
+                        + " comes after one of "
+                        + key);
             }
             key = nextKey;
             visitor.entry(nextKey, value);

@@ -6,8 +6,7 @@ package io.quorate.kv;
  * @param version the newest version it has applied
  * @param oldestVersion the oldest version that may be read
  * @param historyVersions how many versions have their writes recorded in the history
- * @param historyBytes the size of the history after the oldest version, as it counts towards the
- *     history's size limit
+ * @param historyBytes the size of the history after the oldest version, as it counts towards the history's size limit
  * @param conflictSegments how many writes of keys and ranges are kept for conflict checks
  * @param sessions how many sessions are open
  * @param timeMillis the time of the last command, as Unix time in milliseconds

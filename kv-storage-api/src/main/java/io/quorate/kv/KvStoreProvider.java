@@ -14,14 +14,14 @@ public interface KvStoreProvider extends Provider {
      * Opens a store, and creates it if there is none.
      *
      * @throws java.io.UncheckedIOException if it cannot be opened; the message names the directory
-     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt}
-     *     if its files are damaged
+     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt} if its files are
+     *     damaged
      */
     KvStore open(KvStoreContext context);
 
     /**
-     * As {@link #open}, for one of many stores that share the memory and the file descriptors of
-     * the node's {@code first} store, which this provider has opened. Internal.
+     * As {@link #open}, for one of many stores that share the memory and the file descriptors of the node's
+     * {@code first} store, which this provider has opened. Internal.
      *
      * @hidden
      */
@@ -30,8 +30,8 @@ public interface KvStoreProvider extends Provider {
     }
 
     /**
-     * Opens a store read-only, to check what a node would load at startup. Changes no file. Empty
-     * if the directory has no store of this kind.
+     * Opens a store read-only, to check what a node would load at startup. Changes no file. Empty if the directory has
+     * no store of this kind.
      *
      * @throws RuntimeException as {@link #open} does
      */

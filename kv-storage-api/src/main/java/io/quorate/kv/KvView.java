@@ -4,10 +4,7 @@ import io.quorate.api.Bytes;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A point-in-time view of a store. Only one thread may use it, and only while {@link KvStore#read}
- * runs.
- */
+/** A point-in-time view of a store. Only one thread may use it, and only while {@link KvStore#read} runs. */
 public interface KvView {
 
     /** A position up to which all operations are visible. The view may also contain later ones. */
@@ -31,8 +28,8 @@ public interface KvView {
     KvCursor cursor(String columnFamily);
 
     /**
-     * A cursor for the keys in {@code range} that is not positioned yet. It need not find keys
-     * outside the range, so a store can avoid scanning deleted keys there.
+     * A cursor for the keys in {@code range} that is not positioned yet. It need not find keys outside the range, so a
+     * store can avoid scanning deleted keys there.
      *
      * @throws KvException with {@link KvError.UnknownColumnFamily}
      */
@@ -47,9 +44,8 @@ public interface KvView {
      */
     default Optional<KvEntry> first(KeyRange range) {
         KvCursor cursor = cursor(range);
-        boolean inside =
-                cursor.seek(range.begin())
-                        && (range.end().isEmpty() || cursor.key().compareTo(range.end().get()) < 0);
+        boolean inside = cursor.seek(range.begin())
+                && (range.end().isEmpty() || cursor.key().compareTo(range.end().get()) < 0);
         return inside ? Optional.of(new KvEntry(cursor.key(), cursor.value())) : Optional.empty();
     }
 }

@@ -132,8 +132,7 @@ final class MemoryKvStore implements KvStore {
     @Override
     public RangeResult range(RangeQuery query) {
         return reading(() -> {
-            NavigableMap<Bytes, Bytes> part =
-                    family(query.columnFamily()).tailMap(query.begin(), true);
+            NavigableMap<Bytes, Bytes> part = family(query.columnFamily()).tailMap(query.begin(), true);
             if (query.end().isPresent()) {
                 part = part.headMap(query.end().get(), false);
             }
@@ -166,8 +165,7 @@ final class MemoryKvStore implements KvStore {
 
     @Override
     public StoreSize size(String columnFamily) {
-        return reading(() ->
-                new StoreSize(family(columnFamily).size(), bytes.getOrDefault(columnFamily, 0L)));
+        return reading(() -> new StoreSize(family(columnFamily).size(), bytes.getOrDefault(columnFamily, 0L)));
     }
 
     @Override
@@ -263,8 +261,7 @@ final class MemoryKvStore implements KvStore {
         }
     }
 
-    private record Contents(long position, TreeMap<String, TreeMap<Bytes, Bytes>> families)
-            implements KvContents {
+    private record Contents(long position, TreeMap<String, TreeMap<Bytes, Bytes>> families) implements KvContents {
         @Override
         public void forEach(Visitor visitor) throws IOException {
             for (Map.Entry<String, TreeMap<Bytes, Bytes>> family : families.entrySet()) {

@@ -9,8 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A view of sorted maps, valid until they change. */
-record MemoryView(long position, TreeMap<String, TreeMap<Bytes, Bytes>> families)
-        implements KvView {
+record MemoryView(long position, TreeMap<String, TreeMap<Bytes, Bytes>> families) implements KvView {
 
     @Override
     public List<String> columnFamilies() {

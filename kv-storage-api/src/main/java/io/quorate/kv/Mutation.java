@@ -12,31 +12,27 @@ public sealed interface Mutation {
 
     String columnFamily();
 
-    /**
-     * The key as the client sent it. It may end with a placeholder for a versionstamp, or be the
-     * start of a range.
-     */
+    /** The key as the client sent it. It may end with a placeholder for a versionstamp, or be the start of a range. */
     Bytes key();
 
     /**
-     * The value as the client sent it, before a versionstamp replaces any placeholder in it; empty
-     * if the mutation has no value.
+     * The value as the client sent it, before a versionstamp replaces any placeholder in it; empty if the mutation has
+     * no value.
      */
     default Bytes value() {
         return Bytes.EMPTY;
     }
 
     /**
-     * The key that is written if this is the mutation with index {@code order} in the transaction
-     * of {@code version}.
+     * The key that is written if this is the mutation with index {@code order} in the transaction of {@code version}.
      */
     default Bytes keyAt(long version, int order) {
         return key();
     }
 
     /**
-     * The value that is written if this is the mutation with index {@code order} in the transaction
-     * of {@code version}; absent if the key is removed.
+     * The value that is written if this is the mutation with index {@code order} in the transaction of {@code version};
+     * absent if the key is removed.
      */
     default Optional<Bytes> valueAt(long version, int order) {
         return Optional.of(value());
@@ -67,8 +63,8 @@ public sealed interface Mutation {
     }
 
     /**
-     * Removes all keys of a range, also those that earlier mutations of the transaction set. The
-     * whole range counts as written.
+     * Removes all keys of a range, also those that earlier mutations of the transaction set. The whole range counts as
+     * written.
      *
      * @param key the smallest key in the range; empty to begin at the first key
      * @param end the smallest key after the range; absent for no end
@@ -148,14 +144,8 @@ public sealed interface Mutation {
 
     private static void requireStampPlaceholder(String what, Bytes template) {
         if (template.size() < STAMP_BYTES) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "a versionstamped "
-                                    + what
-                                    + " has at least "
-                                    + STAMP_BYTES
-                                    + " bytes, not "
-                                    + template.size()));
+            throw new KvException(new KvError.Invalid(
+                    "a versionstamped " + what + " has at least " + STAMP_BYTES + " bytes, not " + template.size()));
         }
     }
 

@@ -33,72 +33,64 @@ final class OutcomeCodec {
                 : ((KvOutcome.Rejected) outcome).error().dispatch(ERRORS);
     }
 
-    private static final KvError.Handler<Bytes> ERRORS =
-            new KvError.Handler<>() {
-                @Override
-                public Bytes onUnknownColumnFamily(KvError.UnknownColumnFamily error) {
-                    return encode(UNKNOWN_FAMILY, error.name());
-                }
+    private static final KvError.Handler<Bytes> ERRORS = new KvError.Handler<>() {
+        @Override
+        public Bytes onUnknownColumnFamily(KvError.UnknownColumnFamily error) {
+            return encode(UNKNOWN_FAMILY, error.name());
+        }
 
-                @Override
-                public Bytes onColumnFamilyExists(KvError.ColumnFamilyExists error) {
-                    return encode(FAMILY_EXISTS, error.name());
-                }
+        @Override
+        public Bytes onColumnFamilyExists(KvError.ColumnFamilyExists error) {
+            return encode(FAMILY_EXISTS, error.name());
+        }
 
-                @Override
-                public Bytes onEmptyKey(KvError.EmptyKey error) {
-                    return encode(EMPTY_KEY, "");
-                }
+        @Override
+        public Bytes onEmptyKey(KvError.EmptyKey error) {
+            return encode(EMPTY_KEY, "");
+        }
 
-                @Override
-                public Bytes onTooLarge(KvError.TooLarge error) {
-                    return encode(TOO_LARGE, error.what(), error.bytes(), error.limitBytes());
-                }
+        @Override
+        public Bytes onTooLarge(KvError.TooLarge error) {
+            return encode(TOO_LARGE, error.what(), error.bytes(), error.limitBytes());
+        }
 
-                @Override
-                public Bytes onInvalid(KvError.Invalid error) {
-                    return encode(INVALID, error.detail());
-                }
+        @Override
+        public Bytes onInvalid(KvError.Invalid error) {
+            return encode(INVALID, error.detail());
+        }
 
-                @Override
-                public Bytes onTooMany(KvError.TooMany error) {
-                    return encode(TOO_MANY, error.what(), error.count(), error.limit());
-                }
+        @Override
+        public Bytes onTooMany(KvError.TooMany error) {
+            return encode(TOO_MANY, error.what(), error.count(), error.limit());
+        }
 
-                @Override
-                public Bytes onConflict(KvError.Conflict error) {
-                    return encode(CONFLICT, "", error.readVersion(), error.version());
-                }
+        @Override
+        public Bytes onConflict(KvError.Conflict error) {
+            return encode(CONFLICT, "", error.readVersion(), error.version());
+        }
 
-                @Override
-                public Bytes onVersionTooOld(KvError.VersionTooOld error) {
-                    return encode(TOO_OLD, "", error.version(), error.oldest());
-                }
+        @Override
+        public Bytes onVersionTooOld(KvError.VersionTooOld error) {
+            return encode(TOO_OLD, "", error.version(), error.oldest());
+        }
 
-                @Override
-                public Bytes onVersionAhead(KvError.VersionAhead error) {
-                    return encode(AHEAD, "", error.version(), error.newest());
-                }
+        @Override
+        public Bytes onVersionAhead(KvError.VersionAhead error) {
+            return encode(AHEAD, "", error.version(), error.newest());
+        }
 
-                @Override
-                public Bytes onSessionExpired(KvError.SessionExpired error) {
-                    return encode(SESSION_EXPIRED, "", error.session());
-                }
+        @Override
+        public Bytes onSessionExpired(KvError.SessionExpired error) {
+            return encode(SESSION_EXPIRED, "", error.session());
+        }
 
-                @Override
-                public Bytes onBadSequence(KvError.BadSequence error) {
-                    return encode(
-                            BAD_SEQUENCE,
-                            "",
-                            error.session(),
-                            error.sequence(),
-                            error.acknowledged());
-                }
-            };
+        @Override
+        public Bytes onBadSequence(KvError.BadSequence error) {
+            return encode(BAD_SEQUENCE, "", error.session(), error.sequence(), error.acknowledged());
+        }
+    };
 
-    /**
-     * Encodes the format version, the tag, the numbers, and then the text, which runs to the end.
-     */
+    /** Encodes the format version, the tag, the numbers, and then the text, which runs to the end. */
     private static Bytes encode(byte tag, String text, long... numbers) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         byte[] array = new byte[2 + Long.BYTES * numbers.length + utf8.length];
@@ -115,21 +107,15 @@ final class OutcomeCodec {
         try {
             byte tag = KvOperationCodec.tag(in);
             if (tag == REPLIED) {
-                return new KvOutcome.Replied(
-                        in.getLong(), bytes.slice(in.position(), bytes.size()));
+                return new KvOutcome.Replied(in.getLong(), bytes.slice(in.position(), bytes.size()));
             }
-            KvOutcome outcome =
-                    tag == DONE
-                            ? new KvOutcome.Done(in.getLong())
-                            : new KvOutcome.Rejected(error(tag, in));
+            KvOutcome outcome = tag == DONE ? new KvOutcome.Done(in.getLong()) : new KvOutcome.Rejected(error(tag, in));
             if (in.hasRemaining()) {
-                throw new IllegalArgumentException(
-                        in.remaining() + " bytes follow the end of an outcome");
+                throw new IllegalArgumentException(in.remaining() + " bytes follow the end of an outcome");
             }
             return outcome;
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException(
-                    "an outcome of " + bytes.size() + " bytes is cut short", e);
+            throw new IllegalArgumentException("an outcome of " + bytes.size() + " bytes is cut short", e);
         }
     }
 

@@ -2,10 +2,7 @@ package io.quorate.kv;
 
 import io.quorate.api.ConsensusError;
 
-/**
- * A write may have taken effect, or may still do so. Retrying it could overwrite a newer write of
- * another client.
- */
+/** A write may have taken effect, or may still do so. Retrying it could overwrite a newer write of another client. */
 public final class OutcomeUnknownException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -13,8 +13,7 @@ public record PositionedOperation(long position, KvOperation operation) {
     /**
      * Checks that operations can be applied after {@code applied}.
      *
-     * @throws IllegalArgumentException if the first position is not above {@code applied}, or the
-     *     positions decrease
+     * @throws IllegalArgumentException if the first position is not above {@code applied}, or the positions decrease
      */
     public static void requireOrder(long applied, List<PositionedOperation> operations) {
         long least = applied + 1;

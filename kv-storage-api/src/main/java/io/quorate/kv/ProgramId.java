@@ -10,12 +10,11 @@ public record ProgramId(String name, int version) {
 
     public ProgramId {
         if (!isName(name, 32) || name.charAt(0) < 'a' || version < 1) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "a program needs a name of 1 to 32 lower-case letters, digits or '-', and a version from 1 up, not '"
-                                    + name
-                                    + "' and "
-                                    + version));
+            throw new KvException(new KvError.Invalid(
+                    "a program needs a name of 1 to 32 lower-case letters, digits or '-', and a version from 1 up, not '"
+                            + name
+                            + "' and "
+                            + version));
         }
     }
 
@@ -28,10 +27,7 @@ public record ProgramId(String name, int version) {
         boolean isName = !text.isEmpty() && text.length() <= lengthMax;
         for (int i = 0; isName && i < text.length(); i++) {
             char letter = text.charAt(i);
-            isName =
-                    (letter >= 'a' && letter <= 'z')
-                            || (letter >= '0' && letter <= '9')
-                            || letter == '-';
+            isName = (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9') || letter == '-';
         }
         return isName;
     }

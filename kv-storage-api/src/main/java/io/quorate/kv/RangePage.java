@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fills a {@link RangeResult} up to the limit of its query, and up to {@link #BYTES_MAX}, so that a
- * response takes bounded memory however large the values are. The first entry always fits.
+ * Fills a {@link RangeResult} up to the limit of its query, and up to {@link #BYTES_MAX}, so that a response takes
+ * bounded memory however large the values are. The first entry always fits.
  */
 public final class RangePage {
 
@@ -26,8 +26,7 @@ public final class RangePage {
     }
 
     /**
-     * Adds the next entry of the range, in the order of the query, or skips it because of the
-     * offset.
+     * Adds the next entry of the range, in the order of the query, or skips it because of the offset.
      *
      * @param value ignored if the query wants keys only
      * @return false if the entry does not fit; the page then ends before this entry

@@ -38,12 +38,7 @@ public record RangeQuery(
 
     /** A query without an offset. */
     public RangeQuery(
-            String columnFamily,
-            Bytes begin,
-            Optional<Bytes> end,
-            int limit,
-            boolean reverse,
-            boolean keysOnly) {
+            String columnFamily, Bytes begin, Optional<Bytes> end, int limit, boolean reverse, boolean keysOnly) {
         this(columnFamily, begin, end, 0, limit, reverse, keysOnly);
     }
 

@@ -11,15 +11,16 @@ import java.util.function.Supplier;
 final class RunCodec {
 
     /**
-     * How many ints every encoding has: the version, three limits, the counts of members and of
-     * arguments, and the length of the name.
+     * How many ints every encoding has: the version, three limits, the counts of members and of arguments, and the
+     * length of the name.
      */
     private static final int FIXED_NUMBERS = 7;
 
     private RunCodec() {}
 
     static int bytesOf(KvCommand.Run run) {
-        long numbers = (long) FIXED_NUMBERS + run.members().size() + run.arguments().size();
+        long numbers =
+                (long) FIXED_NUMBERS + run.members().size() + run.arguments().size();
         long bytes = Integer.BYTES * numbers + run.program().name().length();
         for (Bytes argument : run.arguments()) {
             bytes += argument.size();
@@ -45,8 +46,7 @@ final class RunCodec {
         KvLimits limits = new KvLimits(in.getInt(), in.getInt(), in.getInt());
         List<NodeId> members = list(in, () -> NodeId.of(in.getInt()));
         ProgramId program = new ProgramId(TransactionCodec.bytes(in).toUtf8(), version);
-        return new KvCommand.Run(
-                program, list(in, () -> TransactionCodec.bytes(in)), limits, members);
+        return new KvCommand.Run(program, list(in, () -> TransactionCodec.bytes(in)), limits, members);
     }
 
     private static <T> List<T> list(ByteBuffer in, Supplier<T> item) {

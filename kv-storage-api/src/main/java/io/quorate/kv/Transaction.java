@@ -6,27 +6,19 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Changes that take effect all together or not at all, and the reads that they depend on. They take
- * effect if nothing in {@code reads} was written after {@code readVersion}: by a mutation, by
- * another transaction's {@code writeConflicts}, or because a column family was created or dropped.
- * Without reads they never conflict.
+ * Changes that take effect all together or not at all, and the reads that they depend on. They take effect if nothing
+ * in {@code reads} was written after {@code readVersion}: by a mutation, by another transaction's
+ * {@code writeConflicts}, or because a column family was created or dropped. Without reads they never conflict.
  *
  * @param readVersion the version at which the reads were made; may be absent without reads
  * @param reads the ranges that were read, whether they held keys or not
- * @param writeConflicts ranges that count as written for other transactions, in addition to the
- *     keys of the mutations
+ * @param writeConflicts ranges that count as written for other transactions, in addition to the keys of the mutations
  * @param mutations in order: a later one sees the effects of earlier ones
  */
 public record Transaction(
-        OptionalLong readVersion,
-        List<KeyRange> reads,
-        List<KeyRange> writeConflicts,
-        List<Mutation> mutations) {
+        OptionalLong readVersion, List<KeyRange> reads, List<KeyRange> writeConflicts, List<Mutation> mutations) {
 
-    /**
-     * The maximum number of mutations. A mutation's index must fit into the 2 bytes that a
-     * versionstamp has for it.
-     */
+    /** The maximum number of mutations. A mutation's index must fit into the 2 bytes that a versionstamp has for it. */
     public static final int MUTATIONS_MAX = 1 << 16;
 
     public Transaction {
@@ -34,18 +26,16 @@ public record Transaction(
         writeConflicts = List.copyOf(writeConflicts);
         mutations = List.copyOf(mutations);
         if (mutations.size() > MUTATIONS_MAX) {
-            throw new KvException(
-                    new KvError.TooMany("mutations", mutations.size(), MUTATIONS_MAX));
+            throw new KvException(new KvError.TooMany("mutations", mutations.size(), MUTATIONS_MAX));
         }
         if (readVersion.isEmpty() && !reads.isEmpty()) {
-            throw new KvException(
-                    new KvError.Invalid("a transaction that read names no read version"));
+            throw new KvException(new KvError.Invalid("a transaction that read names no read version"));
         }
     }
 
     /**
-     * The keys that the {@link Mutation.PutStampedKey} mutations write, in order and with their
-     * versionstamps filled in.
+     * The keys that the {@link Mutation.PutStampedKey} mutations write, in order and with their versionstamps filled
+     * in.
      *
      * @param version the version at which the transaction was committed
      */
@@ -60,8 +50,8 @@ public record Transaction(
     }
 
     /**
-     * The values that the {@link Mutation.PutStampedValue} mutations write, in order and with their
-     * versionstamps filled in.
+     * The values that the {@link Mutation.PutStampedValue} mutations write, in order and with their versionstamps
+     * filled in.
      *
      * @param version the version at which the transaction was committed
      */

@@ -19,10 +19,7 @@ final class TransactionCodec {
 
     private static final int RANGE_BYTES_MIN = 9;
 
-    /**
-     * The smallest encoded mutation is just its tag, since a mutation of an unknown kind may have
-     * no fields.
-     */
+    /** The smallest encoded mutation is just its tag, since a mutation of an unknown kind may have no fields. */
     private static final int MUTATION_BYTES_MIN = 1;
 
     private TransactionCodec() {}
@@ -44,10 +41,7 @@ final class TransactionCodec {
     }
 
     private static long bytesOf(KeyRange range) {
-        return 4L
-                + utf8(range.columnFamily()).length
-                + bytesOf(range.begin())
-                + bytesOfEnd(range.end());
+        return 4L + utf8(range.columnFamily()).length + bytesOf(range.begin()) + bytesOfEnd(range.end());
     }
 
     private static long bytesOfEnd(Optional<Bytes> end) {
@@ -58,33 +52,32 @@ final class TransactionCodec {
         return 4L + bytes.size();
     }
 
-    private static final Mutation.Handler<Long> BYTES_BEHIND_KEY =
-            new Mutation.Handler<>() {
-                @Override
-                public Long onPut(Mutation.Put put) {
-                    return bytesOf(put.value());
-                }
+    private static final Mutation.Handler<Long> BYTES_BEHIND_KEY = new Mutation.Handler<>() {
+        @Override
+        public Long onPut(Mutation.Put put) {
+            return bytesOf(put.value());
+        }
 
-                @Override
-                public Long onDelete(Mutation.Delete delete) {
-                    return 0L;
-                }
+        @Override
+        public Long onDelete(Mutation.Delete delete) {
+            return 0L;
+        }
 
-                @Override
-                public Long onDeleteRange(Mutation.DeleteRange delete) {
-                    return bytesOfEnd(delete.end());
-                }
+        @Override
+        public Long onDeleteRange(Mutation.DeleteRange delete) {
+            return bytesOfEnd(delete.end());
+        }
 
-                @Override
-                public Long onPutStampedKey(Mutation.PutStampedKey put) {
-                    return bytesOf(put.value());
-                }
+        @Override
+        public Long onPutStampedKey(Mutation.PutStampedKey put) {
+            return bytesOf(put.value());
+        }
 
-                @Override
-                public Long onPutStampedValue(Mutation.PutStampedValue put) {
-                    return bytesOf(put.value());
-                }
-            };
+        @Override
+        public Long onPutStampedValue(Mutation.PutStampedValue put) {
+            return bytesOf(put.value());
+        }
+    };
 
     static void put(ByteBuffer out, Transaction transaction) {
         OptionalLong readVersion = transaction.readVersion();
@@ -235,8 +228,7 @@ final class TransactionCodec {
     static byte[] array(ByteBuffer in) {
         int size = in.getInt();
         if (size < 0 || size > in.remaining()) {
-            throw new IllegalArgumentException(
-                    size + " bytes are announced where " + in.remaining() + " are left");
+            throw new IllegalArgumentException(size + " bytes are announced where " + in.remaining() + " are left");
         }
         byte[] array = new byte[size];
         in.get(array);
@@ -244,15 +236,14 @@ final class TransactionCodec {
     }
 
     /**
-     * Reads the name of a column family, and rejects a name with too many bytes. The log may
-     * contain such names, because the server's own length check counts characters, not bytes. Every
-     * release must treat such a command as malformed.
+     * Reads the name of a column family, and rejects a name with too many bytes. The log may contain such names,
+     * because the server's own length check counts characters, not bytes. Every release must treat such a command as
+     * malformed.
      */
     private static String text(ByteBuffer in) {
         byte[] utf8 = array(in);
         if (utf8.length > ColumnFamilies.NAME_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "the name of a column family has " + utf8.length + " bytes");
+            throw new IllegalArgumentException("the name of a column family has " + utf8.length + " bytes");
         }
         return KvOperationCodec.family(utf8);
     }

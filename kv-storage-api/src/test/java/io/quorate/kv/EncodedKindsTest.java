@@ -36,17 +36,12 @@ class EncodedKindsTest {
         kinds.put(
                 new KvCommand.Write(new KvOperation.Delete("cf", KEY)),
                 "01010000000000000005000102000000026366000000016b");
-        kinds.put(
-                new KvCommand.Commit(Transaction.blind()),
-                "010200000000000000050000000000000000000000000000");
+        kinds.put(new KvCommand.Commit(Transaction.blind()), "010200000000000000050000000000000000000000000000");
         kinds.put(new KvCommand.OpenSession(7), "01030000000000000005000000000000000007");
         kinds.put(new KvCommand.EndSession(7), "01040000000000000005000000000000000007");
         kinds.put(
-                new KvCommand.Run(
-                        new ProgramId("p", 1), List.of(KEY), new KvLimits(8, 8), List.of()),
-                "0105000000000000000500"
-                        + "00000001000000080000000800200000"
-                        + "00000000000000017000000001000000016b");
+                new KvCommand.Run(new ProgramId("p", 1), List.of(KEY), new KvLimits(8, 8), List.of()),
+                "0105000000000000000500" + "00000001000000080000000800200000" + "00000000000000017000000001000000016b");
         kinds.put(new KvCommand.Tick(), "0106000000000000000500");
         check(
                 KvCommand.Action.class,
@@ -63,9 +58,7 @@ class EncodedKindsTest {
         kinds.put(
                 new Mutation.DeleteRange("cf", KEY, Optional.of(Bytes.utf8("l"))),
                 "05000000026366000000016b01000000016c");
-        kinds.put(
-                new Mutation.DeleteRange("cf", KEY, Optional.empty()),
-                "05000000026366000000016b00");
+        kinds.put(new Mutation.DeleteRange("cf", KEY, Optional.empty()), "05000000026366000000016b00");
         kinds.put(
                 new Mutation.PutStampedKey("cf", WITH_PLACEHOLDER, VALUE),
                 "030000000263660000000a30313233343536373839000000027676");
@@ -77,17 +70,12 @@ class EncodedKindsTest {
         check(
                 Mutation.class,
                 kinds,
-                mutation ->
-                        KvCommandCodec.encode(
-                                new KvCommand(
-                                        new KvCommand.Commit(Transaction.blind(mutation)),
-                                        Optional.empty(),
-                                        5)),
-                bytes ->
-                        ((KvCommand.Commit) KvCommandCodec.decode(bytes).action())
-                                .transaction()
-                                .mutations()
-                                .get(0));
+                mutation -> KvCommandCodec.encode(
+                        new KvCommand(new KvCommand.Commit(Transaction.blind(mutation)), Optional.empty(), 5)),
+                bytes -> ((KvCommand.Commit) KvCommandCodec.decode(bytes).action())
+                        .transaction()
+                        .mutations()
+                        .get(0));
     }
 
     @Test
@@ -98,15 +86,12 @@ class EncodedKindsTest {
         kinds.put(new KvError.EmptyKey(), "0104");
         kinds.put(new KvError.TooLarge("key", 3, 2), "0105000000000000000300000000000000026b6579");
         kinds.put(new KvError.Invalid("no"), "01066e6f");
-        kinds.put(
-                new KvError.TooMany("keys", 3, 2), "0107000000000000000300000000000000026b657973");
+        kinds.put(new KvError.TooMany("keys", 3, 2), "0107000000000000000300000000000000026b657973");
         kinds.put(new KvError.Conflict(3, 4), "010800000000000000030000000000000004");
         kinds.put(new KvError.VersionTooOld(3, 4), "010900000000000000030000000000000004");
         kinds.put(new KvError.VersionAhead(4, 3), "010a00000000000000040000000000000003");
         kinds.put(new KvError.SessionExpired(5), "010b0000000000000005");
-        kinds.put(
-                new KvError.BadSequence(5, 3, 2),
-                "010c000000000000000500000000000000030000000000000002");
+        kinds.put(new KvError.BadSequence(5, 3, 2), "010c000000000000000500000000000000030000000000000002");
         check(
                 KvError.class,
                 kinds,
@@ -115,10 +100,7 @@ class EncodedKindsTest {
     }
 
     private static <T> void check(
-            Class<T> type,
-            Map<T, String> kinds,
-            Function<T, Bytes> encode,
-            Function<Bytes, T> decode) {
+            Class<T> type, Map<T, String> kinds, Function<T, Bytes> encode, Function<Bytes, T> decode) {
         Set<Class<?>> present = new HashSet<>();
         kinds.forEach((kind, hex) -> {
             assertThat(encode.apply(kind).toHex()).as("%s", kind).isEqualTo(hex);

@@ -36,9 +36,8 @@ final class KvArbitraries {
 
     static Arbitrary<KvCommand> commands() {
         Arbitrary<Long> numbers = Arbitraries.longs().between(0, 1L << 40);
-        Arbitrary<SessionCall> calls =
-                Combinators.combine(Arbitraries.longs(), numbers, numbers)
-                        .as((session, ack, more) -> new SessionCall(session, ack + more + 1, ack));
+        Arbitrary<SessionCall> calls = Combinators.combine(Arbitraries.longs(), numbers, numbers)
+                .as((session, ack, more) -> new SessionCall(session, ack + more + 1, ack));
         return Combinators.combine(actions(), calls.optional(), Arbitraries.longs())
                 .as(KvCommand::new);
     }
@@ -60,29 +59,30 @@ final class KvArbitraries {
                                 .as(ProgramId::new),
                         bytes().list().ofMaxSize(4),
                         Combinators.combine(positive, positive).as(KvLimits::new),
-                        Arbitraries.integers().between(1, 9).map(NodeId::of).list().ofMaxSize(5))
+                        Arbitraries.integers()
+                                .between(1, 9)
+                                .map(NodeId::of)
+                                .list()
+                                .ofMaxSize(5))
                 .as(KvCommand.Run::new);
     }
 
     private static Arbitrary<Transaction> transactions() {
         Arbitrary<List<KeyRange>> some = ranges().list().ofMaxSize(4);
-        return Combinators.combine(Arbitraries.longs(), some, some, mutations().list().ofMaxSize(5))
-                .as((version, reads, writes, mutations) ->
-                        new Transaction(
-                                reads.isEmpty() && version % 2 == 0
-                                        ? OptionalLong.empty()
-                                        : OptionalLong.of(version),
-                                reads,
-                                writes,
-                                mutations));
+        return Combinators.combine(
+                        Arbitraries.longs(), some, some, mutations().list().ofMaxSize(5))
+                .as((version, reads, writes, mutations) -> new Transaction(
+                        reads.isEmpty() && version % 2 == 0 ? OptionalLong.empty() : OptionalLong.of(version),
+                        reads,
+                        writes,
+                        mutations));
     }
 
     private static Arbitrary<KeyRange> ranges() {
         return Combinators.combine(text(), bytes(), bytes().optional())
-                .as((family, one, other) ->
-                        other.isPresent() && one.compareTo(other.get()) > 0
-                                ? new KeyRange(family, other.get(), Optional.of(one))
-                                : new KeyRange(family, one, other));
+                .as((family, one, other) -> other.isPresent() && one.compareTo(other.get()) > 0
+                        ? new KeyRange(family, other.get(), Optional.of(one))
+                        : new KeyRange(family, one, other));
     }
 
     private static Arbitrary<Mutation> mutations() {
@@ -91,13 +91,8 @@ final class KvArbitraries {
                 Combinators.combine(text(), bytes(), bytes()).as(Mutation.Put::new),
                 Combinators.combine(text(), bytes()).as(Mutation.Delete::new),
                 Combinators.combine(text(), bytes(), bytes())
-                        .as((family, begin, end) ->
-                                new Mutation.DeleteRange(
-                                        family,
-                                        begin,
-                                        begin.compareTo(end) <= 0
-                                                ? Optional.of(end)
-                                                : Optional.empty())),
+                        .as((family, begin, end) -> new Mutation.DeleteRange(
+                                family, begin, begin.compareTo(end) <= 0 ? Optional.of(end) : Optional.empty())),
                 Combinators.combine(text(), bytes().map(key -> key.concat(room)), bytes())
                         .as(Mutation.PutStampedKey::new),
                 Combinators.combine(text(), bytes(), bytes().map(value -> value.concat(room)))
@@ -121,12 +116,9 @@ final class KvArbitraries {
                 text().map(KvError.Invalid::new),
                 Combinators.combine(text(), Arbitraries.longs(), Arbitraries.longs())
                         .as(KvError.TooMany::new),
-                Combinators.combine(Arbitraries.longs(), Arbitraries.longs())
-                        .as(KvError.Conflict::new),
-                Combinators.combine(Arbitraries.longs(), Arbitraries.longs())
-                        .as(KvError.VersionTooOld::new),
-                Combinators.combine(Arbitraries.longs(), Arbitraries.longs())
-                        .as(KvError.VersionAhead::new),
+                Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(KvError.Conflict::new),
+                Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(KvError.VersionTooOld::new),
+                Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(KvError.VersionAhead::new),
                 Arbitraries.longs().map(KvError.SessionExpired::new),
                 Combinators.combine(Arbitraries.longs(), Arbitraries.longs(), Arbitraries.longs())
                         .as(KvError.BadSequence::new));

@@ -40,8 +40,11 @@ class KvCommandCodecTest {
     void anyBytesAreACommandOrRefused(@ForAll byte[] bytes) {
         decodesOrRefuses(bytes);
         for (byte tag = 1; tag <= 6; tag++) {
-            byte[] headed =
-                    ByteBuffer.allocate(2 + bytes.length).put((byte) 1).put(tag).put(bytes).array();
+            byte[] headed = ByteBuffer.allocate(2 + bytes.length)
+                    .put((byte) 1)
+                    .put(tag)
+                    .put(bytes)
+                    .array();
             decodesOrRefuses(headed);
         }
     }
@@ -50,20 +53,15 @@ class KvCommandCodecTest {
     @Property(tries = 500, seed = "1")
     void noColumnFamilyNameMakesACommandLookNewer(@ForAll("names") String name) {
         Bytes key = Bytes.utf8("k");
-        Transaction transaction =
-                new Transaction(
-                        OptionalLong.of(1),
-                        List.of(KeyRange.all(name)),
-                        List.of(KeyRange.all(name)),
-                        List.of(new Mutation.Delete(name, key)));
+        Transaction transaction = new Transaction(
+                OptionalLong.of(1),
+                List.of(KeyRange.all(name)),
+                List.of(KeyRange.all(name)),
+                List.of(new Mutation.Delete(name, key)));
         for (KvCommand.Action action :
-                List.of(
-                        new KvCommand.Write(new KvOperation.Delete(name, key)),
-                        new KvCommand.Commit(transaction))) {
+                List.of(new KvCommand.Write(new KvOperation.Delete(name, key)), new KvCommand.Commit(transaction))) {
             Bytes encoded = KvCommandCodec.encode(new KvCommand(action, Optional.empty(), 1));
-            assertThat(
-                            catchThrowable(() -> KvCommandCodec.decode(encoded))
-                                    instanceof UnknownFormatException)
+            assertThat(catchThrowable(() -> KvCommandCodec.decode(encoded)) instanceof UnknownFormatException)
                     .isFalse();
         }
     }
@@ -81,26 +79,20 @@ class KvCommandCodecTest {
 
     static Stream<KvCommand> samples() {
         KeyRange point = KeyRange.point("default", Bytes.utf8("a"));
-        Transaction transaction =
-                new Transaction(
-                        OptionalLong.of(7),
-                        List.of(point, KeyRange.all("users")),
-                        List.of(point),
-                        List.of(
-                                new Mutation.Put("default", Bytes.utf8("a"), Bytes.utf8("v")),
-                                new Mutation.Delete("users", Bytes.utf8("b")),
-                                new Mutation.PutStampedKey(
-                                        "c", Bytes.utf8("k0123456789"), Bytes.EMPTY),
-                                new Mutation.PutStampedValue(
-                                        "d", Bytes.utf8("k"), Bytes.utf8("0123456789"))));
+        Transaction transaction = new Transaction(
+                OptionalLong.of(7),
+                List.of(point, KeyRange.all("users")),
+                List.of(point),
+                List.of(
+                        new Mutation.Put("default", Bytes.utf8("a"), Bytes.utf8("v")),
+                        new Mutation.Delete("users", Bytes.utf8("b")),
+                        new Mutation.PutStampedKey("c", Bytes.utf8("k0123456789"), Bytes.EMPTY),
+                        new Mutation.PutStampedValue("d", Bytes.utf8("k"), Bytes.utf8("0123456789"))));
         Optional<SessionCall> session = Optional.of(new SessionCall(3, 5, 4));
         return Stream.of(
                 new KvCommand(new KvCommand.Commit(transaction), session, 9),
                 new KvCommand(new KvCommand.Commit(Transaction.blind()), Optional.empty(), 9),
-                new KvCommand(
-                        new KvCommand.Write(new KvOperation.Delete("default", Bytes.utf8("key"))),
-                        session,
-                        1),
+                new KvCommand(new KvCommand.Write(new KvOperation.Delete("default", Bytes.utf8("key"))), session, 1),
                 new KvCommand(
                         new KvCommand.Run(
                                 new ProgramId("p", 2),
@@ -136,9 +128,7 @@ class KvCommandCodecTest {
     @Test
     void countThatIsNotThereTakesNoMemory() {
         Bytes empty =
-                KvCommandCodec.encode(
-                        new KvCommand(
-                                new KvCommand.Commit(Transaction.blind()), Optional.empty(), 0));
+                KvCommandCodec.encode(new KvCommand(new KvCommand.Commit(Transaction.blind()), Optional.empty(), 0));
         for (int at : new int[] {12, 16, 20}) {
             for (int announced : new int[] {1, 1 << 30, Integer.MAX_VALUE, -1}) {
                 byte[] bytes = empty.toByteArray();
@@ -152,12 +142,8 @@ class KvCommandCodecTest {
 
     @Test
     void invalidCommandIsRefusedWithTheReason() {
-        Bytes encoded =
-                KvCommandCodec.encode(
-                        new KvCommand(
-                                new KvCommand.OpenSession(1),
-                                Optional.of(new SessionCall(1, 2, 1)),
-                                0));
+        Bytes encoded = KvCommandCodec.encode(
+                new KvCommand(new KvCommand.OpenSession(1), Optional.of(new SessionCall(1, 2, 1)), 0));
         byte[] bytes = encoded.toByteArray();
         ByteBuffer.wrap(bytes).putLong(11 + 16, 2);
         assertThatThrownBy(() -> KvCommandCodec.decode(Bytes.wrap(bytes)))
@@ -168,48 +154,42 @@ class KvCommandCodecTest {
     void laterVersionIsRefusedByItsNumber() {
         byte[] bytes = new byte[40];
         bytes[0] = 2;
-        assertThatThrownBy(() -> KvCommandCodec.decode(Bytes.wrap(bytes)))
-                .hasMessageContaining("version 2 is not 1");
+        assertThatThrownBy(() -> KvCommandCodec.decode(Bytes.wrap(bytes))).hasMessageContaining("version 2 is not 1");
     }
 
     @Test
     void bytesInTheLogStayWhatTheyAre() {
-        KvCommand command =
-                new KvCommand(
-                        new KvCommand.Commit(
-                                new Transaction(
-                                        OptionalLong.of(258),
-                                        List.of(KeyRange.point("cf", Bytes.utf8("k"))),
-                                        List.of(KeyRange.all("g")),
-                                        List.of(
-                                                new Mutation.Put(
-                                                        "cf", Bytes.utf8("k"), Bytes.utf8("vv"))))),
-                        Optional.of(new SessionCall(1, 3, 2)),
-                        5);
+        KvCommand command = new KvCommand(
+                new KvCommand.Commit(new Transaction(
+                        OptionalLong.of(258),
+                        List.of(KeyRange.point("cf", Bytes.utf8("k"))),
+                        List.of(KeyRange.all("g")),
+                        List.of(new Mutation.Put("cf", Bytes.utf8("k"), Bytes.utf8("vv"))))),
+                Optional.of(new SessionCall(1, 3, 2)),
+                5);
         assertThat(KvCommandCodec.encode(command).toHex())
-                .isEqualTo(
-                        "0102"
-                                + "0000000000000005"
-                                + "01"
-                                + "0000000000000001"
-                                + "0000000000000003"
-                                + "0000000000000002"
-                                + "01"
-                                + "0000000000000102"
-                                + "00000001"
-                                + "000000026366"
-                                + "000000016b"
-                                + "01"
-                                + "000000026b00"
-                                + "00000001"
-                                + "0000000167"
-                                + "00000000"
-                                + "00"
-                                + "00000001"
-                                + "01"
-                                + "000000026366"
-                                + "000000016b"
-                                + "000000027676");
+                .isEqualTo("0102"
+                        + "0000000000000005"
+                        + "01"
+                        + "0000000000000001"
+                        + "0000000000000003"
+                        + "0000000000000002"
+                        + "01"
+                        + "0000000000000102"
+                        + "00000001"
+                        + "000000026366"
+                        + "000000016b"
+                        + "01"
+                        + "000000026b00"
+                        + "00000001"
+                        + "0000000167"
+                        + "00000000"
+                        + "00"
+                        + "00000001"
+                        + "01"
+                        + "000000026366"
+                        + "000000016b"
+                        + "000000027676");
     }
 
     /** Decodes {@code bytes}; null if they are refused. Any other exception fails the test. */

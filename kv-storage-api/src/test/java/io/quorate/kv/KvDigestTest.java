@@ -20,13 +20,12 @@ class KvDigestTest {
     @Test
     void sameStateHasTheSameHashHoweverItCameAbout() {
         Bytes straight = hash(put("default", "a", "1"), put("default", "b", "2"));
-        Bytes detour =
-                hash(
-                        put("default", "b", "0"),
-                        put("default", "c", "3"),
-                        put("default", "b", "2"),
-                        new KvOperation.Delete("default", Bytes.utf8("c")),
-                        put("default", "a", "1"));
+        Bytes detour = hash(
+                put("default", "b", "0"),
+                put("default", "c", "3"),
+                put("default", "b", "2"),
+                new KvOperation.Delete("default", Bytes.utf8("c")),
+                put("default", "a", "1"));
         assertThat(detour).isEqualTo(straight);
     }
 

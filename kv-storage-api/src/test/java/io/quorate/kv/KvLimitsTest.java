@@ -13,8 +13,7 @@ class KvLimitsTest {
     @Test
     void keyAtTheLimitWillDoAndOneByteMoreWillNot() {
         assertThat(limits.problemWithKey(Bytes.wrap(new byte[3]))).isEmpty();
-        assertThat(limits.problemWithKey(Bytes.wrap(new byte[4])))
-                .contains(new KvError.TooLarge("key", 4, 3));
+        assertThat(limits.problemWithKey(Bytes.wrap(new byte[4]))).contains(new KvError.TooLarge("key", 4, 3));
     }
 
     @Test
@@ -26,8 +25,7 @@ class KvLimitsTest {
     @Test
     void valueAtTheLimitWillDoAndOneByteMoreWillNot() {
         assertThat(limits.problemWithValue(Bytes.wrap(new byte[5]))).isEmpty();
-        assertThat(limits.problemWithValue(Bytes.wrap(new byte[6])))
-                .contains(new KvError.TooLarge("value", 6, 5));
+        assertThat(limits.problemWithValue(Bytes.wrap(new byte[6]))).contains(new KvError.TooLarge("value", 6, 5));
     }
 
     @Test
@@ -37,9 +35,8 @@ class KvLimitsTest {
         assertThat(new KvError.TooLarge("key", 4, 3).message())
                 .isEqualTo("key of 4 bytes exceeds the limit of 3 bytes (kv.key_bytes_max)");
         assertThat(new KvError.TooLarge("transaction", 4, 3).message())
-                .isEqualTo(
-                        "transaction of 4 bytes exceeds the limit of 3 bytes"
-                                + " (consensus.command_bytes_max), nothing was written");
+                .isEqualTo("transaction of 4 bytes exceeds the limit of 3 bytes"
+                        + " (consensus.command_bytes_max), nothing was written");
     }
 
     @Test

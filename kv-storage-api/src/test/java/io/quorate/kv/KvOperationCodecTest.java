@@ -29,8 +29,7 @@ class KvOperationCodecTest {
 
     @Property(tries = 500)
     void operationComesBackAsItWas(@ForAll("operations") KvOperation operation) {
-        assertThat(KvOperationCodec.decode(KvOperationCodec.encode(operation)))
-                .isEqualTo(operation);
+        assertThat(KvOperationCodec.decode(KvOperationCodec.encode(operation))).isEqualTo(operation);
     }
 
     @Property(tries = 500)
@@ -40,12 +39,10 @@ class KvOperationCodecTest {
     }
 
     @Property(tries = 500)
-    void operationInTheMiddleOfOtherBytesIsReadToItsEnd(
-            @ForAll("operations") KvOperation operation) {
+    void operationInTheMiddleOfOtherBytesIsReadToItsEnd(@ForAll("operations") KvOperation operation) {
         Bytes encoded = KvOperationCodec.encode(operation);
         Bytes framed = Bytes.utf8("before").concat(encoded).concat(Bytes.utf8("after"));
-        assertThat(KvOperationCodec.decode(framed.slice(6, 6 + encoded.size())))
-                .isEqualTo(operation);
+        assertThat(KvOperationCodec.decode(framed.slice(6, 6 + encoded.size()))).isEqualTo(operation);
     }
 
     @Property(tries = 2_000)
@@ -112,12 +109,10 @@ class KvOperationCodecTest {
     @MethodSource("samples")
     void operationWithAnyByteChangedIsAnotherOneOrRefused(KvOperation operation) {
         byte[] encoded = KvOperationCodec.encode(operation).toByteArray();
-        everyChange(
-                encoded,
-                changed -> {
-                    KvOperation decoded = decodesOrRefuses(KvOperationCodec::decode, changed);
-                    assertThat(decoded).isNotEqualTo(operation);
-                });
+        everyChange(encoded, changed -> {
+            KvOperation decoded = decodesOrRefuses(KvOperationCodec::decode, changed);
+            assertThat(decoded).isNotEqualTo(operation);
+        });
     }
 
     @ParameterizedTest
@@ -126,14 +121,12 @@ class KvOperationCodecTest {
         byte[] encoded = KvOperationCodec.encode(outcome).toByteArray();
         for (int size = 0; size < encoded.length; size++) {
             byte[] cut = Bytes.wrap(encoded, 0, size).toByteArray();
-            assertThat(decodesOrRefuses(KvOperationCodec::decodeOutcome, cut))
-                    .isNotEqualTo(outcome);
+            assertThat(decodesOrRefuses(KvOperationCodec::decodeOutcome, cut)).isNotEqualTo(outcome);
         }
         everyChange(
                 encoded,
-                changed ->
-                        assertThat(decodesOrRefuses(KvOperationCodec::decodeOutcome, changed))
-                                .isNotEqualTo(outcome));
+                changed -> assertThat(decodesOrRefuses(KvOperationCodec::decodeOutcome, changed))
+                        .isNotEqualTo(outcome));
     }
 
     @Test
@@ -149,7 +142,8 @@ class KvOperationCodecTest {
 
     @Test
     void laterVersionIsRefusedByItsNumber() {
-        byte[] bytes = KvOperationCodec.encode(new KvOperation.DropColumnFamily("a")).toByteArray();
+        byte[] bytes =
+                KvOperationCodec.encode(new KvOperation.DropColumnFamily("a")).toByteArray();
         bytes[0] = 2;
         assertThatThrownBy(() -> KvOperationCodec.decode(Bytes.wrap(bytes)))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -158,21 +152,18 @@ class KvOperationCodecTest {
 
     @Test
     void operationThatHasNoValueTakesNone() {
-        for (KvOperation operation :
-                List.of(
-                        new KvOperation.Delete("default", Bytes.utf8("key")),
-                        new KvOperation.CreateColumnFamily("users"),
-                        new KvOperation.DropColumnFamily("users"))) {
+        for (KvOperation operation : List.of(
+                new KvOperation.Delete("default", Bytes.utf8("key")),
+                new KvOperation.CreateColumnFamily("users"),
+                new KvOperation.DropColumnFamily("users"))) {
             Bytes longer = KvOperationCodec.encode(operation).concat(Bytes.utf8("x"));
-            assertThatThrownBy(() -> KvOperationCodec.decode(longer))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> KvOperationCodec.decode(longer)).isInstanceOf(IllegalArgumentException.class);
         }
     }
 
     @Test
     void outcomeWithBytesBehindItsEndIsRefused() {
-        for (KvOutcome outcome :
-                List.of(new KvOutcome.Done(1), new KvOutcome.Rejected(new KvError.EmptyKey()))) {
+        for (KvOutcome outcome : List.of(new KvOutcome.Done(1), new KvOutcome.Rejected(new KvError.EmptyKey()))) {
             Bytes longer = KvOperationCodec.encode(outcome).concat(Bytes.utf8("x"));
             assertThatThrownBy(() -> KvOperationCodec.decodeOutcome(longer))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -182,14 +173,10 @@ class KvOperationCodecTest {
 
     @Test
     void bytesInTheLogStayWhatTheyAre() {
-        assertThat(
-                        KvOperationCodec.encode(
-                                        new KvOperation.Put(
-                                                "cf", Bytes.utf8("k"), Bytes.utf8("vv")))
-                                .toHex())
+        assertThat(KvOperationCodec.encode(new KvOperation.Put("cf", Bytes.utf8("k"), Bytes.utf8("vv")))
+                        .toHex())
                 .isEqualTo("0101" + "00000002" + "6366" + "00000001" + "6b" + "7676");
-        assertThat(KvOperationCodec.encode(new KvOutcome.Done(258)).toHex())
-                .isEqualTo("0101" + "0000000000000102");
+        assertThat(KvOperationCodec.encode(new KvOutcome.Done(258)).toHex()).isEqualTo("0101" + "0000000000000102");
     }
 
     private static void everyChange(byte[] encoded, java.util.function.Consumer<byte[]> check) {

@@ -58,8 +58,7 @@ class KvSnapshotFormatTest {
             for (int change = 1; change < 256; change++) {
                 byte[] changed = snapshot.clone();
                 changed[at] ^= (byte) change;
-                assertThatThrownBy(() -> store.restore(4, stream(changed)))
-                        .isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> store.restore(4, stream(changed))).isInstanceOf(IOException.class);
             }
         }
         assertThat(store.digest()).isEqualTo(before);
@@ -117,10 +116,7 @@ class KvSnapshotFormatTest {
         MemoryKvStore store = sample();
         byte[] expected = snapshotOf(store);
         try (StateSnapshot held = store.snapshot()) {
-            store.apply(
-                    List.of(
-                            new PositionedOperation(
-                                    5, new KvOperation.Delete("default", Bytes.utf8("a")))));
+            store.apply(List.of(new PositionedOperation(5, new KvOperation.Delete("default", Bytes.utf8("a")))));
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             held.writeTo(out);
             assertThat(out.toByteArray()).isEqualTo(expected);
@@ -152,28 +148,23 @@ class KvSnapshotFormatTest {
 
     private static MemoryKvStore sample() {
         MemoryKvStore store = new MemoryKvStore();
-        store.apply(
-                positioned(
-                        List.of(
-                                new KvOperation.Put("default", Bytes.utf8("a"), Bytes.utf8("1")),
-                                new KvOperation.CreateColumnFamily("users"),
-                                new KvOperation.Put("users", Bytes.utf8("u"), Bytes.EMPTY),
-                                new KvOperation.Put("default", Bytes.utf8("b"), Bytes.utf8("2")))));
+        store.apply(positioned(List.of(
+                new KvOperation.Put("default", Bytes.utf8("a"), Bytes.utf8("1")),
+                new KvOperation.CreateColumnFamily("users"),
+                new KvOperation.Put("users", Bytes.utf8("u"), Bytes.EMPTY),
+                new KvOperation.Put("default", Bytes.utf8("b"), Bytes.utf8("2")))));
         return store;
     }
 
     private static MemoryKvStore other() {
         MemoryKvStore store = new MemoryKvStore();
-        store.apply(
-                positioned(
-                        List.of(new KvOperation.Put("default", Bytes.utf8("x"), Bytes.utf8("y")))));
+        store.apply(positioned(List.of(new KvOperation.Put("default", Bytes.utf8("x"), Bytes.utf8("y")))));
         return store;
     }
 
     static List<PositionedOperation> positioned(List<KvOperation> operations) {
         List<PositionedOperation> positioned = new ArrayList<>();
-        operations.forEach(operation ->
-                positioned.add(new PositionedOperation(positioned.size() + 1, operation)));
+        operations.forEach(operation -> positioned.add(new PositionedOperation(positioned.size() + 1, operation)));
         return positioned;
     }
 

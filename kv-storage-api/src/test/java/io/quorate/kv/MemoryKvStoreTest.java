@@ -43,8 +43,8 @@ class MemoryKvStoreTest {
         long position = 0;
         for (KvOperation operation : history) {
             boolean expected = model.apply(operation);
-            KvOutcome outcome =
-                    tried.apply(List.of(new PositionedOperation(++position, operation))).get(0);
+            KvOutcome outcome = tried.apply(List.of(new PositionedOperation(++position, operation)))
+                    .get(0);
             assertThat(outcome instanceof KvOutcome.Done).as("%s", operation).isEqualTo(expected);
         }
         assertThat(tried.columnFamilies()).isEqualTo(List.copyOf(model.families.keySet()));
@@ -52,7 +52,9 @@ class MemoryKvStoreTest {
             List<KvEntry> all = new ArrayList<>();
             entries.forEach((key, value) -> all.add(new KvEntry(key, value)));
             assertThat(tried.range(all(family)).entries()).isEqualTo(all);
-            long bytes = all.stream().mapToLong(e -> e.key().size() + e.value().size()).sum();
+            long bytes = all.stream()
+                    .mapToLong(e -> e.key().size() + e.value().size())
+                    .sum();
             assertThat(tried.size(family)).isEqualTo(new StoreSize(all.size(), bytes));
         });
     }
@@ -61,30 +63,21 @@ class MemoryKvStoreTest {
     void batchWithABadPositionChangesNothing() {
         apply(5, put("a", "1"));
         StateDigest before = store.digest();
-        assertThatThrownBy(() ->
-                        store.apply(
-                                List.of(
-                                        new PositionedOperation(6, put("a", "2")),
-                                        new PositionedOperation(5, put("b", "2")))))
+        assertThatThrownBy(() -> store.apply(
+                        List.of(new PositionedOperation(6, put("a", "2")), new PositionedOperation(5, put("b", "2")))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("position 5 is not above 5");
-        assertThatThrownBy(() -> apply(5, put("a", "2")))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> apply(5, put("a", "2"))).isInstanceOf(IllegalArgumentException.class);
         assertThat(store.digest()).isEqualTo(before);
     }
 
     @Test
     void rejectedOperationTakesItsPositionAndThoseBehindItGoOn() {
-        List<KvOutcome> outcomes =
-                store.apply(
-                        List.of(
-                                new PositionedOperation(1, put("a", "1")),
-                                new PositionedOperation(
-                                        3,
-                                        new KvOperation.Put(
-                                                "nosuch", Bytes.utf8("k"), Bytes.EMPTY)),
-                                new PositionedOperation(4, put("", "x")),
-                                new PositionedOperation(9, put("b", "2"))));
+        List<KvOutcome> outcomes = store.apply(List.of(
+                new PositionedOperation(1, put("a", "1")),
+                new PositionedOperation(3, new KvOperation.Put("nosuch", Bytes.utf8("k"), Bytes.EMPTY)),
+                new PositionedOperation(4, put("", "x")),
+                new PositionedOperation(9, put("b", "2"))));
         assertThat(outcomes)
                 .containsExactly(
                         new KvOutcome.Done(1),
@@ -101,9 +94,7 @@ class MemoryKvStoreTest {
         apply(3, put("a", "3"));
         apply(4, put("b", "4"));
         assertThat(keys(all("default"))).containsExactly("a", "b", "\u007f", "é");
-        RangeQuery middle =
-                new RangeQuery(
-                        "default", Bytes.utf8("b"), Optional.of(Bytes.utf8("é")), 10, true, false);
+        RangeQuery middle = new RangeQuery("default", Bytes.utf8("b"), Optional.of(Bytes.utf8("é")), 10, true, false);
         assertThat(keys(middle)).containsExactly("\u007f", "b");
     }
 
@@ -112,13 +103,10 @@ class MemoryKvStoreTest {
         for (int i = 1; i <= 3; i++) {
             apply(i, put("k" + i, "v"));
         }
-        RangeResult last =
-                store.range(
-                        new RangeQuery("default", Bytes.EMPTY, Optional.empty(), 2, true, true));
+        RangeResult last = store.range(new RangeQuery("default", Bytes.EMPTY, Optional.empty(), 2, true, true));
         assertThat(last.entries())
                 .containsExactly(
-                        new KvEntry(Bytes.utf8("k3"), Bytes.EMPTY),
-                        new KvEntry(Bytes.utf8("k2"), Bytes.EMPTY));
+                        new KvEntry(Bytes.utf8("k3"), Bytes.EMPTY), new KvEntry(Bytes.utf8("k2"), Bytes.EMPTY));
         assertThat(last.hasMore()).isTrue();
         assertThat(store.range(RangeQuery.prefix("default", Bytes.utf8("k"), 3)).hasMore())
                 .isFalse();
@@ -130,14 +118,10 @@ class MemoryKvStoreTest {
         for (int i = 1; i <= 6; i++) {
             apply(i, new KvOperation.Put("default", Bytes.utf8("k" + i), large));
         }
-        apply(
-                7,
-                new KvOperation.Put(
-                        "default", Bytes.utf8("k0"), Bytes.wrap(new byte[RangePage.BYTES_MAX])));
+        apply(7, new KvOperation.Put("default", Bytes.utf8("k0"), Bytes.wrap(new byte[RangePage.BYTES_MAX])));
         assertThat(keys(all("default"))).containsExactly("k0");
         assertThat(store.range(all("default")).hasMore()).isTrue();
-        RangeQuery rest =
-                new RangeQuery("default", Bytes.utf8("k1"), Optional.empty(), 1000, false, false);
+        RangeQuery rest = new RangeQuery("default", Bytes.utf8("k1"), Optional.empty(), 1000, false, false);
         assertThat(keys(rest)).containsExactly("k1", "k2", "k3");
         assertThat(store.range(RangeQuery.prefix("default", Bytes.EMPTY, 1000)).hasMore())
                 .isFalse();
@@ -145,8 +129,7 @@ class MemoryKvStoreTest {
 
     @Test
     void defaultColumnFamilyStaysAndNamesAreChecked() {
-        assertThat(apply(1, new KvOperation.DropColumnFamily("default")))
-                .isInstanceOf(KvOutcome.Rejected.class);
+        assertThat(apply(1, new KvOperation.DropColumnFamily("default"))).isInstanceOf(KvOutcome.Rejected.class);
         for (String name : List.of("", "a b", "a/b", "é", "x".repeat(65))) {
             assertThat(apply(store.appliedPosition() + 1, new KvOperation.CreateColumnFamily(name)))
                     .as(name)
@@ -174,19 +157,15 @@ class MemoryKvStoreTest {
     void providerIsFoundByItsName() {
         KvStoreProvider provider = KvStoreProvider.all().named("memory");
         assertThat(provider.survivesProcess()).isFalse();
-        try (KvStore opened =
-                provider.open(
-                        new KvStoreContext(
-                                Path.of("unused"),
-                                KvLimits.DEFAULT,
-                                true,
-                                Settings.defaults(provider)))) {
+        try (KvStore opened = provider.open(
+                new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, true, Settings.defaults(provider)))) {
             assertThat(opened.columnFamilies()).containsExactly("default");
         }
     }
 
     private KvOutcome apply(long position, KvOperation operation) {
-        return store.apply(List.of(new PositionedOperation(position, operation))).get(0);
+        return store.apply(List.of(new PositionedOperation(position, operation)))
+                .get(0);
     }
 
     private List<String> keys(RangeQuery query) {

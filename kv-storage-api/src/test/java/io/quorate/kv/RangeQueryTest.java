@@ -24,12 +24,10 @@ class RangeQueryTest {
     }
 
     @Property(tries = 3_000)
-    void rangeOfAPrefixHoldsExactlyTheKeysThatStartWithIt(
-            @ForAll("keys") Bytes prefix, @ForAll("keys") Bytes key) {
+    void rangeOfAPrefixHoldsExactlyTheKeysThatStartWithIt(@ForAll("keys") Bytes prefix, @ForAll("keys") Bytes key) {
         RangeQuery query = RangeQuery.prefix("default", prefix, 1);
-        boolean within =
-                key.compareTo(query.begin()) >= 0
-                        && query.end().map(end -> key.compareTo(end) < 0).orElse(true);
+        boolean within = key.compareTo(query.begin()) >= 0
+                && query.end().map(end -> key.compareTo(end) < 0).orElse(true);
         assertThat(within).isEqualTo(key.startsWith(prefix));
     }
 

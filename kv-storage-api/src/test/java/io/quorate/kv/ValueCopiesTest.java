@@ -14,11 +14,8 @@ class ValueCopiesTest {
     private static final int VALUE_BYTES = 1 << 20;
 
     private final Bytes value = Bytes.wrap(new byte[VALUE_BYTES]);
-    private final KvCommand put =
-            new KvCommand(
-                    new KvCommand.Write(new KvOperation.Put("users", Bytes.utf8("key"), value)),
-                    Optional.empty(),
-                    1);
+    private final KvCommand put = new KvCommand(
+            new KvCommand.Write(new KvOperation.Put("users", Bytes.utf8("key"), value)), Optional.empty(), 1);
 
     @Test
     void encodingCopiesItOnce() {

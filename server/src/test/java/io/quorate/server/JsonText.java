@@ -170,7 +170,6 @@ public final class JsonText {
     }
 
     private IllegalArgumentException wrong(String expected) {
-        return new IllegalArgumentException(
-                "expected " + expected + " at character " + at + " of: " + text);
+        return new IllegalArgumentException("expected " + expected + " at character " + at + " of: " + text);
     }
 }

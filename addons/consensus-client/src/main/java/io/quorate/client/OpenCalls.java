@@ -28,12 +28,10 @@ final class OpenCalls {
             return new ConsensusError.TooLarge("a call of the client", size, bytesMax);
         }
         if (calls == callsMax) {
-            return new ConsensusError.Overloaded(
-                    "the number of the client's pending calls", callsMax);
+            return new ConsensusError.Overloaded("the number of the client's pending calls", callsMax);
         }
         if (bytes + size > bytesMax) {
-            return new ConsensusError.Overloaded(
-                    "the size of the client's pending calls", bytesMax);
+            return new ConsensusError.Overloaded("the size of the client's pending calls", bytesMax);
         }
         calls++;
         bytes += size;

@@ -8,18 +8,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A call that {@link OpenCalls} counts. It decodes its reply, and completes its user's future, on a
- * callback thread.
+ * A call that {@link OpenCalls} counts. It decodes its reply, and completes its user's future, on a callback thread.
  *
  * @param <A> the reply
  * @param <T> the user's result
  */
-record RemoteCall<A, T>(
-        ClientHost host,
-        OpenCalls calls,
-        int bytes,
-        Function<A, T> decode,
-        CompletableFuture<T> result)
+record RemoteCall<A, T>(ClientHost host, OpenCalls calls, int bytes, Function<A, T> decode, CompletableFuture<T> result)
         implements Receiver<A> {
 
     @Override

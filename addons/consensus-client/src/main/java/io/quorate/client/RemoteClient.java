@@ -1,9 +1,9 @@
 package io.quorate.client;
 
 import io.quorate.api.Codec;
-import io.quorate.support.TimedJoin;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.Groups;
+import io.quorate.support.TimedJoin;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The connections from a process without a replica to the client ports of an application's
- * replicas. It finds the other members and the leader through any of them.
+ * The connections from a process without a replica to the client ports of an application's replicas. It finds the other
+ * members and the leader through any of them.
  *
  * <pre>{@code
  * try (RemoteClient client = RemoteClient.builder("host1:7300").connect()) {
@@ -21,9 +21,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * }
  * }</pre>
  *
- * <p>Create one for a process, and share it: every method can be called by any thread, and only
- * {@link #close} blocks. Stages complete on callback threads. Functions that are chained to them
- * may block, and may wait for calls that they make.
+ * <p>Create one for a process, and share it: every method can be called by any thread, and only {@link #close} blocks.
+ * Stages complete on callback threads. Functions that are chained to them may block, and may wait for calls that they
+ * make.
  */
 public final class RemoteClient implements AutoCloseable {
 
@@ -35,12 +35,7 @@ public final class RemoteClient implements AutoCloseable {
     private final OpenCalls calls;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    RemoteClient(
-            ClientHost host,
-            List<String> endpoints,
-            String cluster,
-            Duration timeout,
-            OpenCalls calls) {
+    RemoteClient(ClientHost host, List<String> endpoints, String cluster, Duration timeout, OpenCalls calls) {
         this.host = host;
         this.groups = new Groups(host, endpoints, cluster, timeout);
         this.calls = calls;
@@ -54,9 +49,9 @@ public final class RemoteClient implements AutoCloseable {
     /**
      * Creates a builder.
      *
-     * @param endpoints {@code host:port} of the client ports of one or more replicas. Name several,
-     *     so that the client can start while one is down. The first also serves the queries and
-     *     feeds that need no leader, so put the nearest first
+     * @param endpoints {@code host:port} of the client ports of one or more replicas. Name several, so that the client
+     *     can start while one is down. The first also serves the queries and feeds that need no leader, so put the
+     *     nearest first
      */
     public static RemoteClientBuilder builder(List<String> endpoints) {
         return new RemoteClientBuilder(endpoints);
@@ -68,8 +63,8 @@ public final class RemoteClient implements AutoCloseable {
     }
 
     /**
-     * A group of a {@link io.quorate.api.ReplicaNode}, with the codecs of its state machine. All
-     * groups share one connection to each node.
+     * A group of a {@link io.quorate.api.ReplicaNode}, with the codecs of its state machine. All groups share one
+     * connection to each node.
      *
      * @throws IllegalArgumentException if the number is negative
      */
@@ -85,25 +80,24 @@ public final class RemoteClient implements AutoCloseable {
     }
 
     /**
-     * The client ports that this client knows: those that it was given, and those of the members of
-     * the groups that it has called. Never blocks.
+     * The client ports that this client knows: those that it was given, and those of the members of the groups that it
+     * has called. Never blocks.
      */
     public List<String> endpoints() {
         return groups.endpoints();
     }
 
     /**
-     * Refuses new calls, gives those in flight a moment to complete, fails the rest and the feeds,
-     * and closes the sessions and connections. Does nothing the second time. Afterwards no thread
-     * of this client is left, unless the application's code still runs on it.
+     * Refuses new calls, gives those in flight a moment to complete, fails the rest and the feeds, and closes the
+     * sessions and connections. Does nothing the second time. Afterwards no thread of this client is left, unless the
+     * application's code still runs on it.
      */
     @Override
     public void close() {
         if (isClosed.compareAndSet(false, true)) {
             TimedJoin.orElse(calls.drain(), CLOSE_STEP_MAX, false);
             CompletableFuture<Boolean> closed = new CompletableFuture<>();
-            host.execute(
-                    () -> groups.close().whenComplete((done, failure) -> closed.complete(true)));
+            host.execute(() -> groups.close().whenComplete((done, failure) -> closed.complete(true)));
             TimedJoin.orElse(closed, CLOSE_STEP_MAX, false);
             host.close();
         }

@@ -15,13 +15,13 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.TypedFeed;
 import io.quorate.api.TypedReplica;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.GroupClient;
 import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitReply;
+import io.quorate.support.TypedFeed;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,13 +32,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of replicas in other processes, with the types of its state machine. Its methods are
- * those of {@link TypedReplica}, with the same promises and errors. Get it from a {@link
- * RemoteClient}, and close that. Thread-safe.
+ * A group of replicas in other processes, with the types of its state machine. Its methods are those of
+ * {@link TypedReplica}, with the same promises and errors. Get it from a {@link RemoteClient}, and close that.
+ * Thread-safe.
  *
- * <p>A command or query that throws at the replicas completes with a {@link
- * CommandFailedException}. A caller without the right to a call gets {@link
- * ConsensusError.Invalid}.
+ * <p>A command or query that throws at the replicas completes with a {@link CommandFailedException}. A caller without
+ * the right to a call gets {@link ConsensusError.Invalid}.
  *
  * @param <C> the type of commands
  * @param <R> the type of results
@@ -54,12 +53,7 @@ public final class RemoteGroup<C, R> {
     private final Codec<C> commands;
     private final Codec<R> results;
 
-    RemoteGroup(
-            ClientHost host,
-            Supplier<GroupClient> group,
-            OpenCalls calls,
-            Codec<C> commands,
-            Codec<R> results) {
+    RemoteGroup(ClientHost host, Supplier<GroupClient> group, OpenCalls calls, Codec<C> commands, Codec<R> results) {
         this.host = host;
         this.group = group;
         this.calls = calls;
@@ -68,37 +62,33 @@ public final class RemoteGroup<C, R> {
     }
 
     /**
-     * Applies {@code command} exactly once. The client retries it through elections, changes of
-     * engine and failures of replicas, until its {@linkplain RemoteClientBuilder#timeout timeout}.
+     * Applies {@code command} exactly once. The client retries it through elections, changes of engine and failures of
+     * replicas, until its {@linkplain RemoteClientBuilder#timeout timeout}.
      *
-     * <p>The commands that one thread submits to a group through one client are applied in that
-     * order. One that fails does not stop the later ones: it takes effect before them, or never.
-     * Cancelling the stage's future ends the retries.
+     * <p>The commands that one thread submits to a group through one client are applied in that order. One that fails
+     * does not stop the later ones: it takes effect before them, or never. Cancelling the stage's future ends the
+     * retries.
      *
-     * @return completes with the state machine's result, or with a {@link ConsensusException}.
-     *     After {@link ConsensusError.Timeout} or {@link ConsensusError.LeadershipLost}, the
-     *     command takes effect once or never; after any other error, never
+     * @return completes with the state machine's result, or with a {@link ConsensusException}. After
+     *     {@link ConsensusError.Timeout} or {@link ConsensusError.LeadershipLost}, the command takes effect once or
+     *     never; after any other error, never
      */
     public CompletionStage<R> submit(C command) {
         return submit("", command, this::resultOf);
     }
 
     /**
-     * As {@link #submit(Object)}, for a caller who may repeat the call, also in another process.
-     * Within the replicas' {@link SubmitLimits#keyLifetime}, a call of the same user with the same
-     * key and command gets the first call's result. The same key with another command fails with
-     * {@link ConsensusError.Invalid}.
+     * As {@link #submit(Object)}, for a caller who may repeat the call, also in another process. Within the replicas'
+     * {@link SubmitLimits#keyLifetime}, a call of the same user with the same key and command gets the first call's
+     * result. The same key with another command fails with {@link ConsensusError.Invalid}.
      *
-     * @param key an idempotency key of 1 to {@link SubmitLimits#KEY_BYTES_MAX} bytes, such as a
-     *     UUID
+     * @param key an idempotency key of 1 to {@link SubmitLimits#KEY_BYTES_MAX} bytes, such as a UUID
      */
     public CompletionStage<R> submit(String key, C command) {
         return submitOnce(key, command, this::resultOf);
     }
 
-    /**
-     * As {@link #submit(Object)}, and also returns the command's position, for {@link #queryAt}.
-     */
+    /** As {@link #submit(Object)}, and also returns the command's position, for {@link #queryAt}. */
     public CompletionStage<Positioned<R>> submitWithPosition(C command) {
         return submit("", command, this::positionedOf);
     }
@@ -108,26 +98,17 @@ public final class RemoteGroup<C, R> {
         return submitOnce(key, command, this::positionedOf);
     }
 
-    private <T> CompletionStage<T> submitOnce(
-            String key, C command, Function<SubmitReply, T> decode) {
+    private <T> CompletionStage<T> submitOnce(String key, C command, Function<SubmitReply, T> decode) {
         int size = Bytes.utf8(key).size();
         return size == 0 || size > SubmitLimits.KEY_BYTES_MAX
-                ? CompletableFuture.failedStage(
-                        new ConsensusError.Invalid(
-                                        "an idempotency key has 1 to "
-                                                + SubmitLimits.KEY_BYTES_MAX
-                                                + " bytes, not "
-                                                + size)
-                                .asException())
+                ? CompletableFuture.failedStage(new ConsensusError.Invalid(
+                                "an idempotency key has 1 to " + SubmitLimits.KEY_BYTES_MAX + " bytes, not " + size)
+                        .asException())
                 : submit(key, command, decode);
     }
 
     private <T> CompletionStage<T> submit(String key, C command, Function<SubmitReply, T> decode) {
-        return call(
-                commands,
-                command,
-                decode,
-                (bytes, receiver) -> group.get().submit(key, bytes, receiver));
+        return call(commands, command, decode, (bytes, receiver) -> group.get().submit(key, bytes, receiver));
     }
 
     private R resultOf(SubmitReply reply) {
@@ -139,20 +120,19 @@ public final class RemoteGroup<C, R> {
     }
 
     /**
-     * Runs a query that the state machine has declared, on a state that contains every write
-     * acknowledged before this call. If you cancel or complete the returned future, or the call
-     * times out, the replica drops the query unless it has begun.
+     * Runs a query that the state machine has declared, on a state that contains every write acknowledged before this
+     * call. If you cancel or complete the returned future, or the call times out, the replica drops the query unless it
+     * has begun.
      *
      * @return completes with the query's result, or with a {@link ConsensusException}
      */
-    public <A extends @Nullable Object, V> CompletionStage<V> query(
-            NamedQuery<A, V> query, A argument) {
+    public <A extends @Nullable Object, V> CompletionStage<V> query(NamedQuery<A, V> query, A argument) {
         return ask(QueryRequest.newBuilder(), query, argument, reply -> answerOf(reply, query));
     }
 
     /**
-     * As {@link #query}, and also returns the position of exactly the state that the query saw. The
-     * {@link #feed} after that position has all that the state lacks.
+     * As {@link #query}, and also returns the position of exactly the state that the query saw. The {@link #feed} after
+     * that position has all that the state lacks.
      */
     public <A extends @Nullable Object, V> CompletionStage<Positioned<V>> queryWithPosition(
             NamedQuery<A, V> query, A argument) {
@@ -160,9 +140,9 @@ public final class RemoteGroup<C, R> {
     }
 
     /**
-     * As {@link #queryWithPosition(NamedQuery, Object)}, with the freshness of {@code mode}. A
-     * {@link ReadMode.Stale} query runs at the client's first endpoint, unless that has failed. All
-     * other modes count as {@link ReadMode#LINEARIZABLE}.
+     * As {@link #queryWithPosition(NamedQuery, Object)}, with the freshness of {@code mode}. A {@link ReadMode.Stale}
+     * query runs at the client's first endpoint, unless that has failed. All other modes count as
+     * {@link ReadMode#LINEARIZABLE}.
      */
     public <A extends @Nullable Object, V> CompletionStage<Positioned<V>> queryWithPosition(
             ReadMode mode, NamedQuery<A, V> query, A argument) {
@@ -174,14 +154,13 @@ public final class RemoteGroup<C, R> {
     }
 
     /**
-     * Runs a query on a state that contains {@code position}, at the client's first endpoint unless
-     * that has failed. It needs no leader, and no message between the replicas. A position of
-     * another group, or from before a restore, is refused as {@link ConsensusError.Invalid}.
+     * Runs a query on a state that contains {@code position}, at the client's first endpoint unless that has failed. It
+     * needs no leader, and no message between the replicas. A position of another group, or from before a restore, is
+     * refused as {@link ConsensusError.Invalid}.
      */
     public <A extends @Nullable Object, V> CompletionStage<Positioned<V>> queryAt(
             Position position, NamedQuery<A, V> query, A argument) {
-        return askWithPosition(
-                QueryRequest.newBuilder().setAtLeast(position.toString()), query, argument);
+        return askWithPosition(QueryRequest.newBuilder().setAtLeast(position.toString()), query, argument);
     }
 
     private <A extends @Nullable Object, V> CompletionStage<Positioned<V>> askWithPosition(
@@ -190,39 +169,26 @@ public final class RemoteGroup<C, R> {
                 request,
                 query,
                 argument,
-                reply ->
-                        new Positioned<>(
-                                answerOf(reply, query), Position.parse(reply.getPosition())));
+                reply -> new Positioned<>(answerOf(reply, query), Position.parse(reply.getPosition())));
     }
 
     private <A extends @Nullable Object, T> CompletionStage<T> ask(
-            QueryRequest.Builder request,
-            NamedQuery<A, ?> query,
-            A argument,
-            Function<QueryReply, T> decode) {
+            QueryRequest.Builder request, NamedQuery<A, ?> query, A argument, Function<QueryReply, T> decode) {
         request.setName(query.name());
-        return call(
-                query.arguments(),
-                argument,
-                decode,
-                (bytes, call) -> {
-                    Runnable withdraw = group.get().query(request.setArgument(bytes), call);
-                    call.result().whenComplete((value, failure) -> withdraw.run());
-                });
+        return call(query.arguments(), argument, decode, (bytes, call) -> {
+            Runnable withdraw = group.get().query(request.setArgument(bytes), call);
+            call.result().whenComplete((value, failure) -> withdraw.run());
+        });
     }
 
     /** Encodes a value on this thread, and starts a call with it on the loop. */
     private <V extends @Nullable Object, A, T> CompletionStage<T> call(
-            Codec<V> codec,
-            V value,
-            Function<A, T> decode,
-            BiConsumer<ByteString, RemoteCall<A, T>> start) {
+            Codec<V> codec, V value, Function<A, T> decode, BiConsumer<ByteString, RemoteCall<A, T>> start) {
         Bytes encoded;
         try {
             encoded = Objects.requireNonNull(codec.encode(value));
         } catch (Exception e) {
-            return CompletableFuture.failedStage(
-                    new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
+            return CompletableFuture.failedStage(new ConsensusException(new ConsensusError.Invalid(e.toString()), e));
         }
         ConsensusError refusal = calls.add(encoded.size());
         if (refusal != null) {
@@ -230,8 +196,7 @@ public final class RemoteGroup<C, R> {
         }
         // Copied only now, since what is too large may not fit into the heap twice.
         ByteString bytes = GroupMessages.toMessage(encoded);
-        RemoteCall<A, T> call =
-                new RemoteCall<>(host, calls, bytes.size(), decode, new CompletableFuture<>());
+        RemoteCall<A, T> call = new RemoteCall<>(host, calls, bytes.size(), decode, new CompletableFuture<>());
         host.execute(() -> start.accept(bytes, call));
         return call.result();
     }
@@ -241,21 +206,18 @@ public final class RemoteGroup<C, R> {
     }
 
     /**
-     * The commands and timers that take effect after a place, in order and each once, as {@link
-     * TypedReplica#feed} has them. If its replica fails or lacks the next event, the feed resumes
-     * at another. It fetches only a little more than its subscriber has requested.
+     * The commands and timers that take effect after a place, in order and each once, as {@link TypedReplica#feed} has
+     * them. If its replica fails or lacks the next event, the feed resumes at another. It fetches only a little more
+     * than its subscriber has requested.
      *
-     * <p>The feed never completes, and never skips an event. It ends with a {@link
-     * PlaceGoneException} if a replica lacks the next event, and no other serves it within the
-     * client's timeout; with {@link ConsensusError.Timeout} if none has served it for the client's
-     * timeout, after which you can subscribe again at the last place; and with another {@link
-     * ConsensusException} if it is refused, or the client is closed.
+     * <p>The feed never completes, and never skips an event. It ends with a {@link PlaceGoneException} if a replica
+     * lacks the next event, and no other serves it within the client's timeout; with {@link ConsensusError.Timeout} if
+     * none has served it for the client's timeout, after which you can subscribe again at the last place; and with
+     * another {@link ConsensusException} if it is refused, or the client is closed.
      */
     public Flow.Publisher<FeedEvent<C, R>> feed(FeedPlace after) {
         Objects.requireNonNull(after, "after");
         return new TypedFeed<>(
-                subscriber -> new RemoteSubscription(host, subscriber).start(group, after),
-                commands,
-                results);
+                subscriber -> new RemoteSubscription(host, subscriber).start(group, after), commands, results);
     }
 }

@@ -7,11 +7,11 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedEvent;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
-import io.quorate.support.SerialSubscription;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.FeedReader;
 import io.quorate.client.group.GroupClient;
 import io.quorate.group.v1.FeedEntry;
+import io.quorate.support.SerialSubscription;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -22,12 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One subscriber of a remote feed. It holds the reply that it is handing out, and at most one more.
- * Thread-safe.
- */
-final class RemoteSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
-        implements FeedReader.Sink {
+/** One subscriber of a remote feed. It holds the reply that it is handing out, and at most one more. Thread-safe. */
+final class RemoteSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>> implements FeedReader.Sink {
 
     private final ClientHost host;
     private final AtomicReference<@Nullable List<FeedEntry>> fetched = new AtomicReference<>();
@@ -41,8 +37,7 @@ final class RemoteSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes
     /** Only for the loop. */
     private @Nullable FeedReader reader;
 
-    RemoteSubscription(
-            ClientHost host, Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber) {
+    RemoteSubscription(ClientHost host, Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber) {
         super(subscriber, host::runCallback);
         this.host = host;
     }
@@ -88,11 +83,8 @@ final class RemoteSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes
         try {
             return eventOf(entries.next());
         } catch (IllegalArgumentException e) {
-            end(
-                    new ConsensusException(
-                            new ConsensusError.Invalid(
-                                    "a replica has sent a wrong place: " + e.getMessage()),
-                            e));
+            end(new ConsensusException(
+                    new ConsensusError.Invalid("a replica has sent a wrong place: " + e.getMessage()), e));
             return null;
         }
     }
@@ -101,10 +93,10 @@ final class RemoteSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes
         FeedPlace place = FeedPlace.parse(entry.getPlace());
         return switch (entry.getCauseCase()) {
             case COMMAND ->
-                    new FeedEvent.Command<>(
-                            place,
-                            GroupMessages.bytesOf(entry.getCommand()),
-                            GroupMessages.resultOf(entry.getResult()).stored());
+                new FeedEvent.Command<>(
+                        place,
+                        GroupMessages.bytesOf(entry.getCommand()),
+                        GroupMessages.resultOf(entry.getResult()).stored());
             case TIMER -> new FeedEvent.Timer<>(place, entry.getTimer());
             case CAUSE_NOT_SET -> new FeedEvent.Advance<>(place);
         };

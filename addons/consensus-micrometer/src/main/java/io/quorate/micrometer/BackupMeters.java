@@ -9,8 +9,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 
 /**
- * The gauges of the scheduled backups of one group, or of the worst of many. All are NaN without
- * backups.
+ * The gauges of the scheduled backups of one group, or of the worst of many. All are NaN without backups.
  *
  * @param groups the statuses of the groups that have backups
  */
@@ -45,8 +44,7 @@ record BackupMeters(MeterFactory meters, Supplier<List<BackupStatus>> groups) {
     }
 
     private double secondsSince(Instant time) {
-        return Math.max(0, meters.registry().config().clock().wallTime() - time.toEpochMilli())
-                / 1e3;
+        return Math.max(0, meters.registry().config().clock().wallTime() - time.toEpochMilli()) / 1e3;
     }
 
     private Meter greatest(String name, String description, ToDoubleFunction<BackupStatus> value) {

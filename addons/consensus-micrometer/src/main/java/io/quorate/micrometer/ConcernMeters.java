@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The gauges of concerns: their number, and that of each kind. Kinds are not known beforehand, so
- * the gauge of one is added when a read of the number first meets it, and then stays.
+ * The gauges of concerns: their number, and that of each kind. Kinds are not known beforehand, so the gauge of one is
+ * added when a read of the number first meets it, and then stays.
  */
 final class ConcernMeters {
 
@@ -30,8 +30,7 @@ final class ConcernMeters {
     }
 
     static Map<String, Long> countByKind(List<Concern> concerns) {
-        return concerns.stream()
-                .collect(Collectors.groupingBy(Concern::kind, Collectors.counting()));
+        return concerns.stream().collect(Collectors.groupingBy(Concern::kind, Collectors.counting()));
     }
 
     private double count() {
@@ -44,12 +43,11 @@ final class ConcernMeters {
     }
 
     private List<Meter> bindKind(String kind) {
-        return List.of(
-                meters.tagged("kind", kind)
-                        .gauge(
-                                "concerns",
-                                "The problems of this kind that need a person.",
-                                () -> byKind.get().getOrDefault(kind, 0L)));
+        return List.of(meters.tagged("kind", kind)
+                .gauge(
+                        "concerns",
+                        "The problems of this kind that need a person.",
+                        () -> byKind.get().getOrDefault(kind, 0L)));
     }
 
     void close() {

@@ -8,8 +8,8 @@ final class CounterDescriptions {
     private CounterDescriptions() {}
 
     /**
-     * Returns a counter's description. An unknown counter, such as one of a third-party engine,
-     * gets a generic description that contains its name.
+     * Returns a counter's description. An unknown counter, such as one of a third-party engine, gets a generic
+     * description that contains its name.
      */
     static String of(String counter) {
         return switch (counter) {
@@ -23,19 +23,18 @@ final class CounterDescriptions {
             case "messages_sent" -> "Messages that the engine has sent.";
             case "message_bytes_sent" -> "Bytes of the messages that the engine has sent.";
             case "messages_received" -> "Messages that the engine has received.";
-            case "messages_dropped" ->
-                    "Messages dropped: not understood, from another cluster, or too many at once.";
+            case "messages_dropped" -> "Messages dropped: not understood, from another cluster, or too many at once.";
             case "messages_withheld" ->
-                    "Messages not sent, because the peer has not yet acknowledged this start of the node.";
+                "Messages not sent, because the peer has not yet acknowledged this start of the node.";
             case "introductions" -> "Peers that have acknowledged this start of the node.";
             case "repairs" -> "Repairs of damaged files during and since the node's last start.";
             case "row_bytes_stored" -> "Bytes of the keys and values handed to the store.";
             case "rows_stored" -> "Puts and deletes handed to the key-value store.";
             case "scrubbed_bytes" -> "Bytes that the background scrub has checked for damage.";
             default ->
-                    counter.startsWith(EVENTS)
-                            ? "Events of the kind " + counter.substring(EVENTS.length()) + "."
-                            : "The engine's counter " + counter + ".";
+                counter.startsWith(EVENTS)
+                        ? "Events of the kind " + counter.substring(EVENTS.length()) + "."
+                        : "The engine's counter " + counter + ".";
         };
     }
 }

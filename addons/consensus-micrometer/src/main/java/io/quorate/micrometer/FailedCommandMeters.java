@@ -12,15 +12,13 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 
 /**
- * The meters of the commands that a group has rejected because they failed at all members. The
- * gauge of the last position has the exception's class as a tag. A read of the counter replaces
- * that gauge once its tags are outdated, so there is at most one.
+ * The meters of the commands that a group has rejected because they failed at all members. The gauge of the last
+ * position has the exception's class as a tag. A read of the counter replaces that gauge once its tags are outdated, so
+ * there is at most one.
  */
 final class FailedCommandMeters {
 
-    /**
-     * @param origin the tags that tell the group of the last rejection from other groups
-     */
+    /** @param origin the tags that tell the group of the last rejection from other groups */
     record Rejections(long count, Optional<FailedCommands.Failure> last, Tags origin) {
         static final Rejections NONE = new Rejections(0, Optional.empty(), Tags.empty());
 
@@ -41,28 +39,22 @@ final class FailedCommandMeters {
         this.meters = meters;
         this.rejections = rejections;
         this.positions = new KeyedMeters<>(meters.registry(), this::bindPosition);
-        fixed.add(
-                meters.counter(
-                        "failed.commands.rejected",
-                        "Commands and timers that were rejected after the members had compared their failures.",
-                        this::count));
+        fixed.add(meters.counter(
+                "failed.commands.rejected",
+                "Commands and timers that were rejected after the members had compared their failures.",
+                this::count));
     }
 
     /** The meters of a single replica, which include the position at which it waits. */
     static FailedCommandMeters ofReplica(MeterFactory meters, GroupAdmin admin) {
-        FailedCommandMeters all =
-                new FailedCommandMeters(
-                        meters,
-                        () -> {
-                            FailedCommands failed = admin.failedCommands();
-                            return new Rejections(
-                                    failed.rejected(), failed.lastRejected(), Tags.empty());
-                        });
-        all.fixed.add(
-                meters.gauge(
-                        "failed.commands.waiting.position",
-                        "The position of the failed command at which the replica waits; 0 if none.",
-                        () -> position(admin.failedCommands().pending())));
+        FailedCommandMeters all = new FailedCommandMeters(meters, () -> {
+            FailedCommands failed = admin.failedCommands();
+            return new Rejections(failed.rejected(), failed.lastRejected(), Tags.empty());
+        });
+        all.fixed.add(meters.gauge(
+                "failed.commands.waiting.position",
+                "The position of the failed command at which the replica waits; 0 if none.",
+                () -> position(admin.failedCommands().pending())));
         return all;
     }
 
@@ -85,19 +77,16 @@ final class FailedCommandMeters {
     }
 
     private List<Meter> bindPosition(Tags tags) {
-        return List.of(
-                meters.tagged(tags)
-                        .gauge(
-                                "failed.commands.rejected.position",
-                                "The position of the last failed command that was rejected.",
-                                () -> {
-                                    Rejections now = rejections.get();
-                                    // An outdated gauge must not blame its exception for a later
-                                    // position.
-                                    return now.series().contains(tags)
-                                            ? (double) position(now.last())
-                                            : Double.NaN;
-                                }));
+        return List.of(meters.tagged(tags)
+                .gauge(
+                        "failed.commands.rejected.position",
+                        "The position of the last failed command that was rejected.",
+                        () -> {
+                            Rejections now = rejections.get();
+                            // An outdated gauge must not blame its exception for a later
+                            // position.
+                            return now.series().contains(tags) ? (double) position(now.last()) : Double.NaN;
+                        }));
     }
 
     void close() {

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/**
- * The meters of the link to a peer. Until the link exists, its gauges are NaN and its counters 0.
- */
+/** The meters of the link to a peer. Until the link exists, its gauges are NaN and its counters 0. */
 record LinkMeters(MeterFactory meters, NodeId peer, Supplier<List<PeerLink>> links) {
 
     List<Meter> bind() {

@@ -15,9 +15,7 @@ record MeterFactory(MeterRegistry registry, String prefix, Tags tags) {
     /** Refuses a Micrometer that cannot remove meters. */
     static void checkLibrary() {
         LibraryCheck.of("the metrics", MeterFactory.class)
-                .needs(
-                        Library.MICROMETER,
-                        () -> MeterRegistry.class.getMethod("remove", Meter.class))
+                .needs(Library.MICROMETER, () -> MeterRegistry.class.getMethod("remove", Meter.class))
                 .enforce();
     }
 

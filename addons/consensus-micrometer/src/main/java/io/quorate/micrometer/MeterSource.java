@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Supplies the values of {@link ReplicaMeters}. Every method is quick, and any thread may call it.
- */
+/** Supplies the values of {@link ReplicaMeters}. Every method is quick, and any thread may call it. */
 public interface MeterSource {
 
     /** The status of the engine. */

@@ -27,11 +27,10 @@ final class NodeMeters {
         meters = new MeterFactory(registry, "quorate.node.", tags);
         peers = new KeyedMeters<>(registry, this::bindPeer);
         // A sample is taken while the registry reads a meter, when it may hold locks of its own.
-        sampler =
-                new NodeSampler(
-                        node,
-                        registry.config().clock(),
-                        sample -> ForkJoinPool.commonPool().execute(() -> update(sample)));
+        sampler = new NodeSampler(
+                node,
+                registry.config().clock(),
+                sample -> ForkJoinPool.commonPool().execute(() -> update(sample)));
         concerns = new ConcernMeters(meters, () -> sampler.sample().concernsByKind());
         failedCommands = new FailedCommandMeters(meters, () -> sampler.sample().rejections());
         bindStatus();
@@ -45,47 +44,39 @@ final class NodeMeters {
     }
 
     private void bindStatus() {
-        status(
-                "failed",
-                "1 if an error has stopped the node.",
-                s -> s.failure().isPresent() ? 1 : 0);
+        status("failed", "1 if an error has stopped the node.", s -> s.failure().isPresent() ? 1 : 0);
         status("groups.stored", "The groups that the node stores.", NodeStatus::groups);
         status("groups.open", "The groups that are open.", NodeStatus::open);
         status("groups.leading", "The groups that the node leads.", NodeStatus::leading);
         status("groups.leaderless", "Open groups without a known leader.", NodeStatus::leaderless);
         status("groups.asleep", "Open groups that are idle and paused.", NodeStatus::asleep);
         status("groups.failed", "Open groups that an error has stopped.", NodeStatus::failed);
-        fixed.add(
-                meters.gauge(
-                        "groups.waiting",
-                        "Open groups that wait at a failed command.",
-                        () -> sampler.sample().waiting()));
+        fixed.add(meters.gauge(
+                "groups.waiting",
+                "Open groups that wait at a failed command.",
+                () -> sampler.sample().waiting()));
         status("request.bytes", "The bytes of pending requests.", NodeStatus::requestBytes);
         status("log.bytes", "The size of the log.", NodeStatus::logBytes);
-        fixed.add(
-                meters.counter(
-                        "log.syncs",
-                        "Syncs of the log.",
-                        () -> sampler.sample().status().logSyncs()));
-        fixed.add(
-                meters.gauge(
-                        "apply.lag.positions",
-                        "The most positions that any group has decided but not applied.",
-                        () -> sampler.sample().applyLagMax()));
+        fixed.add(meters.counter(
+                "log.syncs",
+                "Syncs of the log.",
+                () -> sampler.sample().status().logSyncs()));
+        fixed.add(meters.gauge(
+                "apply.lag.positions",
+                "The most positions that any group has decided but not applied.",
+                () -> sampler.sample().applyLagMax()));
     }
 
     private void status(String name, String description, ToDoubleFunction<NodeStatus> value) {
-        fixed.add(
-                meters.gauge(
-                        name, description, () -> value.applyAsDouble(sampler.sample().status())));
+        fixed.add(meters.gauge(
+                name, description, () -> value.applyAsDouble(sampler.sample().status())));
     }
 
     private void bindCounter(String name) {
-        fixed.add(
-                meters.counter(
-                        "engine." + name.replace('_', '.'),
-                        CounterDescriptions.of(name),
-                        () -> sampler.sample().counters().getOrDefault(name, 0L)));
+        fixed.add(meters.counter(
+                "engine." + name.replace('_', '.'),
+                CounterDescriptions.of(name),
+                () -> sampler.sample().counters().getOrDefault(name, 0L)));
     }
 
     private List<Meter> bindPeer(NodeId peer) {

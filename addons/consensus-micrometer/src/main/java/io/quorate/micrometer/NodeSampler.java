@@ -20,25 +20,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the values of a node and of all its groups, at most once a second, so that the meters of
- * one scrape share one visit to each group. Thread-safe.
+ * Reads the values of a node and of all its groups, at most once a second, so that the meters of one scrape share one
+ * visit to each group. Thread-safe.
  */
 final class NodeSampler {
 
     /** The engines' counters that are summed over the groups. */
-    static final List<String> COUNTERS =
-            List.of(
-                    "proposals",
-                    "reads",
-                    "positions_decided",
-                    "record_bytes_appended",
-                    "messages_sent",
-                    "messages_received",
-                    "messages_dropped",
-                    "events_leader_changed",
-                    "events_snapshot_taken",
-                    "events_snapshot_installed",
-                    "events_snapshot_failed");
+    static final List<String> COUNTERS = List.of(
+            "proposals",
+            "reads",
+            "positions_decided",
+            "record_bytes_appended",
+            "messages_sent",
+            "messages_received",
+            "messages_dropped",
+            "events_leader_changed",
+            "events_snapshot_taken",
+            "events_snapshot_installed",
+            "events_snapshot_failed");
 
     private static final long AGE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
@@ -72,9 +71,7 @@ final class NodeSampler {
     private @Nullable Sample newest;
     private long newestNanos;
 
-    /**
-     * @param listener is told each new sample; it must not block
-     */
+    /** @param listener is told each new sample; it must not block */
     NodeSampler(ReplicaNode node, Clock clock, Consumer<Sample> listener) {
         this.node = node;
         this.clock = clock;
@@ -92,9 +89,7 @@ final class NodeSampler {
 
     private Sample read() {
         Map<Integer, Replica> open = new HashMap<>();
-        node.groups()
-                .forEach(group ->
-                        node.replica(group).ifPresent(replica -> open.put(group, replica)));
+        node.groups().forEach(group -> node.replica(group).ifPresent(replica -> open.put(group, replica)));
         Collection<Replica> replicas = open.values();
         int waiting = readFailedCommands(open);
         Map<Replica, long[]> present = new HashMap<>();
@@ -105,8 +100,9 @@ final class NodeSampler {
             applyLagMax = Math.max(applyLagMax, status.decided() - status.applied());
         }
         counted = present;
-        List<Concern> concerns =
-                replicas.stream().flatMap(replica -> replica.concerns().stream()).toList();
+        List<Concern> concerns = replicas.stream()
+                .flatMap(replica -> replica.concerns().stream())
+                .toList();
         return new Sample(
                 node.status(),
                 node.links(),
@@ -129,11 +125,10 @@ final class NodeSampler {
             present.put(group.getValue(), failed.rejected());
             long added = failed.rejected() - rejected.getOrDefault(group.getValue(), 0L);
             if (added > 0) {
-                rejections =
-                        new Rejections(
-                                rejections.count() + added,
-                                failed.lastRejected(),
-                                Tags.of("group", group.getKey().toString()));
+                rejections = new Rejections(
+                        rejections.count() + added,
+                        failed.lastRejected(),
+                        Tags.of("group", group.getKey().toString()));
             }
             waiting += failed.pending().isPresent() ? 1 : 0;
         }

@@ -14,9 +14,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * The meters of one replica in one registry: its status, its backups, its engine's counters, and
- * its peers. This class is for code that assembles a replica from its parts, as a server does;
- * applications use {@link ReplicaMetrics}.
+ * The meters of one replica in one registry: its status, its backups, its engine's counters, and its peers. This class
+ * is for code that assembles a replica from its parts, as a server does; applications use {@link ReplicaMetrics}.
  */
 public final class ReplicaMeters implements AutoCloseable {
 
@@ -28,8 +27,8 @@ public final class ReplicaMeters implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * Registers the gauges for the replica's status. The meters for engine counters and peers are
-     * registered by {@link #update}.
+     * Registers the gauges for the replica's status. The meters for engine counters and peers are registered by
+     * {@link #update}.
      */
     public ReplicaMeters(MeterRegistry registry, Tags common, MeterSource source) {
         this.meters = new MeterFactory(registry, "quorate.", common);
@@ -49,11 +48,10 @@ public final class ReplicaMeters implements AutoCloseable {
             return;
         }
         EngineStatus now = source.status();
-        Set<NodeId> others =
-                now.membership().members().stream()
-                        .map(Member::id)
-                        .filter(id -> !id.equals(now.node()))
-                        .collect(Collectors.toSet());
+        Set<NodeId> others = now.membership().members().stream()
+                .map(Member::id)
+                .filter(id -> !id.equals(now.node()))
+                .collect(Collectors.toSet());
         counters.follow(source.counters().keySet());
         peers.follow(others);
     }
@@ -64,23 +62,14 @@ public final class ReplicaMeters implements AutoCloseable {
                         "running",
                         "1 if the replica runs; 0 while it starts, and after it has failed.",
                         () -> source.isRunning() ? 1 : 0),
-                status(
-                        "leading",
-                        "1 if the node believes that it leads.",
-                        s -> s.leading() ? 1 : 0),
+                status("leading", "1 if the node believes that it leads.", s -> s.leading() ? 1 : 0),
                 status(
                         "leader",
                         "The ID of the leader, as far as the node knows; 0 if it knows none.",
                         s -> s.leader().map(NodeId::value).orElse(0)),
                 status("epoch", "The newest epoch that the node has seen.", EngineStatus::epoch),
-                status(
-                        "decided.position",
-                        "The newest position known to be decided.",
-                        EngineStatus::decided),
-                status(
-                        "applied.position",
-                        "The newest position that the state contains.",
-                        EngineStatus::applied),
+                status("decided.position", "The newest position known to be decided.", EngineStatus::decided),
+                status("applied.position", "The newest position that the state contains.", EngineStatus::applied),
                 status(
                         "snapshot.position",
                         "The position of the newest snapshot; 0 if none.",
@@ -88,7 +77,9 @@ public final class ReplicaMeters implements AutoCloseable {
                 status(
                         "voters",
                         "The number of members that vote.",
-                        s -> s.membership().members().stream().filter(Member::isVoter).count()));
+                        s -> s.membership().members().stream()
+                                .filter(Member::isVoter)
+                                .count()));
     }
 
     private Meter status(String name, String description, ToDoubleFunction<EngineStatus> value) {
@@ -96,26 +87,23 @@ public final class ReplicaMeters implements AutoCloseable {
     }
 
     private List<Meter> bindCounter(String name) {
-        return List.of(
-                meters.counter(
-                        "engine." + name.replace('_', '.'),
-                        CounterDescriptions.of(name),
-                        () -> source.counters().getOrDefault(name, 0L)));
+        return List.of(meters.counter(
+                "engine." + name.replace('_', '.'),
+                CounterDescriptions.of(name),
+                () -> source.counters().getOrDefault(name, 0L)));
     }
 
     private List<Meter> bindPeer(NodeId node) {
         MeterFactory ofPeer = meters.tagged("peer", node.toString());
         List<Meter> bound = new ArrayList<>(new LinkMeters(meters, node, source::links).bind());
-        bound.add(
-                ofPeer.gauge(
-                        "peer.lag.positions",
-                        "Decided positions that the peer is not known to have; NaN except at the leader.",
-                        () -> lag(node)));
-        bound.add(
-                ofPeer.gauge(
-                        "peer.since.contact.seconds",
-                        "The time since the last contact with the peer.",
-                        () -> secondsSinceContact(node)));
+        bound.add(ofPeer.gauge(
+                "peer.lag.positions",
+                "Decided positions that the peer is not known to have; NaN except at the leader.",
+                () -> lag(node)));
+        bound.add(ofPeer.gauge(
+                "peer.since.contact.seconds",
+                "The time since the last contact with the peer.",
+                () -> secondsSinceContact(node)));
         return bound;
     }
 

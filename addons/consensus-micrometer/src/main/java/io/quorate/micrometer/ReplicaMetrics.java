@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Binds the metrics of a {@link Replica} to a registry, under the same names as in Quorate's
- * server. Meters are added and removed when the membership or the engine changes.
+ * Binds the metrics of a {@link Replica} to a registry, under the same names as in Quorate's server. Meters are added
+ * and removed when the membership or the engine changes.
  *
  * <pre>{@code
  * new ReplicaMetrics(replica).bindTo(registry);
@@ -43,8 +43,7 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
         MeterFactory.checkLibrary();
         ReplicaMeters meters = new ReplicaMeters(registry, tags, new Source(replica));
         MeterFactory factory = new MeterFactory(registry, "quorate.", tags);
-        ConcernMeters concerns =
-                new ConcernMeters(factory, () -> ConcernMeters.countByKind(replica.concerns()));
+        ConcernMeters concerns = new ConcernMeters(factory, () -> ConcernMeters.countByKind(replica.concerns()));
         FailedCommandMeters failed = FailedCommandMeters.ofReplica(factory, replica.admin());
         closers.add(failed::close);
         closers.add(meters::close);
@@ -83,7 +82,8 @@ public final class ReplicaMetrics implements MeterBinder, AutoCloseable {
 
         @Override
         public boolean isRunning() {
-            return status().health() == EngineStatus.Health.RUNNING && replica.failure().isEmpty();
+            return status().health() == EngineStatus.Health.RUNNING
+                    && replica.failure().isEmpty();
         }
     }
 }

@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Binds the metrics of a {@link ReplicaNode} to a registry, under names that begin with {@code
- * quorate.node}. They cover all groups together, so their number does not grow with the groups. To
- * watch one group, add a {@link ReplicaMetrics} with a tag.
+ * Binds the metrics of a {@link ReplicaNode} to a registry, under names that begin with {@code quorate.node}. They
+ * cover all groups together, so their number does not grow with the groups. To watch one group, add a
+ * {@link ReplicaMetrics} with a tag.
  *
  * <pre>{@code
  * new ReplicaNodeMetrics(node).bindTo(registry);
  * }</pre>
  *
- * <p>Values are up to a second old, and reading them wakes no group. The meters of a new peer or a
- * new kind of concern appear once the others have been read again.
+ * <p>Values are up to a second old, and reading them wakes no group. The meters of a new peer or a new kind of concern
+ * appear once the others have been read again.
  */
 public final class ReplicaNodeMetrics implements MeterBinder, AutoCloseable {
 

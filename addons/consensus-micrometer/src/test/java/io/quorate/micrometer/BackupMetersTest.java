@@ -35,17 +35,9 @@ class BackupMetersTest {
         assertThat(values()).containsExactly(9.0, 60.0, 2.0, 300.0);
     }
 
-    private static BackupStatus group(
-            int ageSeconds, Optional<Instant> snapshot, Optional<String> problem) {
+    private static BackupStatus group(int ageSeconds, Optional<Instant> snapshot, Optional<String> problem) {
         return new BackupStatus(
-                "folder",
-                Duration.ofDays(7),
-                List.of(),
-                1,
-                Duration.ofSeconds(ageSeconds),
-                snapshot,
-                100,
-                problem);
+                "folder", Duration.ofDays(7), List.of(), 1, Duration.ofSeconds(ageSeconds), snapshot, 100, problem);
     }
 
     private List<Double> values() {

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ReplicaMetricsTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final MeterRegistry registry = new SimpleMeterRegistry();
     private Member self;
@@ -36,10 +37,9 @@ class ReplicaMetricsTest {
     @BeforeEach
     void startAlone() throws IOException {
         self = Member.voter(NodeId.of(1), address());
-        replica =
-                Replica.builder(self.id(), List.of(self), folder, Election.emptyStateMachine())
-                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
-                        .start();
+        replica = Replica.builder(self.id(), List.of(self), folder, Election.emptyStateMachine())
+                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
+                .start();
         replica.submit(Bytes.utf8("first")).toCompletableFuture().join();
     }
 
@@ -52,14 +52,14 @@ class ReplicaMetricsTest {
     void metersShowThePresentValues() throws InterruptedException {
         new ReplicaMetrics(replica).bindTo(registry);
         System.gc();
-        double proposals = registry.get("quorate.engine.proposals").functionCounter().count();
+        double proposals =
+                registry.get("quorate.engine.proposals").functionCounter().count();
 
-        long position =
-                replica.propose(Bytes.utf8("second"))
-                        .toCompletableFuture()
-                        .join()
-                        .orElseThrow()
-                        .position();
+        long position = replica.propose(Bytes.utf8("second"))
+                .toCompletableFuture()
+                .join()
+                .orElseThrow()
+                .position();
 
         await(() -> gauge("applied.position") >= position);
         assertThat(registry.get("quorate.engine.proposals").functionCounter().count())
@@ -78,7 +78,8 @@ class ReplicaMetricsTest {
 
         changeTo(self, new Member(NodeId.of(2), address(), "", Member.Role.LEARNER));
         await(this::hasPeer);
-        await(() -> registry.get("quorate.link.connected").tag("peer", "2").gauge().value() == 0);
+        await(() ->
+                registry.get("quorate.link.connected").tag("peer", "2").gauge().value() == 0);
 
         changeTo(self);
         await(() -> !hasPeer());

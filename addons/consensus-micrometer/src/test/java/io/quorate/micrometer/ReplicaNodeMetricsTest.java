@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class ReplicaNodeMetricsTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final MockClock clock = new MockClock();
     private final MeterRegistry registry = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
@@ -46,10 +47,9 @@ class ReplicaNodeMetricsTest {
     @BeforeEach
     void startAlone() throws IOException {
         self = member(1);
-        node =
-                ReplicaNode.builder(self.id(), List.of(self), folder)
-                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
-                        .start();
+        node = ReplicaNode.builder(self.id(), List.of(self), folder)
+                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
+                .start();
         metrics = new ReplicaNodeMetrics(node);
         metrics.bindTo(registry);
     }
@@ -118,7 +118,11 @@ class ReplicaNodeMetricsTest {
                 clock.addSeconds(1);
                 Thread.sleep(5);
             }
-            assertThat(registry.get(name).tag("kind", "snapshot-failure").gauge().value()).isOne();
+            assertThat(registry.get(name)
+                            .tag("kind", "snapshot-failure")
+                            .gauge()
+                            .value())
+                    .isOne();
         }
     }
 
@@ -129,9 +133,7 @@ class ReplicaNodeMetricsTest {
         new ReplicaMetrics(second).bindTo(registry);
 
         reject(first, "io");
-        awaitRejection(
-                "quorate.node.",
-                Tags.of("group", "1", "exception", "java.io.UncheckedIOException"));
+        awaitRejection("quorate.node.", Tags.of("group", "1", "exception", "java.io.UncheckedIOException"));
         node.destroy(1);
         reject(second, "io");
         awaitRejection("quorate.", Tags.of("exception", "java.io.UncheckedIOException"));
@@ -139,10 +141,8 @@ class ReplicaNodeMetricsTest {
 
         Tags error = Tags.of("exception", "java.lang.AssertionError");
         assertThat(awaitRejection("quorate.", error)).isEqualTo((double) position);
-        assertThat(awaitRejection("quorate.node.", error.and("group", "2")))
-                .isEqualTo((double) position);
-        assertThat(List.of(rejected("quorate."), rejected("quorate.node.")))
-                .containsExactly(2.0, 3.0);
+        assertThat(awaitRejection("quorate.node.", error.and("group", "2"))).isEqualTo((double) position);
+        assertThat(List.of(rejected("quorate."), rejected("quorate.node."))).containsExactly(2.0, 3.0);
         metrics.close();
         assertThat(registry.getMeters())
                 .noneMatch(meter -> meter.getId().getName().startsWith("quorate.node."));
@@ -162,7 +162,10 @@ class ReplicaNodeMetricsTest {
         while (gauge("groups.waiting") == 0) {
             Thread.sleep(5);
         }
-        replica.admin().rejectCommand((long) waiting.value()).toCompletableFuture().join();
+        replica.admin()
+                .rejectCommand((long) waiting.value())
+                .toCompletableFuture()
+                .join();
 
         result.handle((value, failure) -> "answered").join();
         assertThat(List.of(waiting.value(), gauge("groups.waiting"))).containsOnly(0.0);
@@ -189,7 +192,9 @@ class ReplicaNodeMetricsTest {
 
     private double rejected(String prefix) {
         clock.addSeconds(1);
-        return registry.get(prefix + "failed.commands.rejected").functionCounter().count();
+        return registry.get(prefix + "failed.commands.rejected")
+                .functionCounter()
+                .count();
     }
 
     private static final class Failing extends TypedStateMachine<String, String> {

@@ -44,18 +44,17 @@ record AdminRequest(
             case "remove" -> admin.remove(id()).thenApply(ReplicaJson::of);
             case "replace" -> admin.replace(id()).thenApply(ReplicaJson::of);
             case "transfer-leader" ->
-                    (node == null ? admin.transferLeadership() : admin.transferLeadership(id()))
-                            .thenApply(done -> ReplicaJson.of(replica));
+                (node == null ? admin.transferLeadership() : admin.transferLeadership(id()))
+                        .thenApply(done -> ReplicaJson.of(replica));
             case "switch-engine" ->
-                    admin.changeEngine(required("engine", engine), Map.of())
-                            .thenApply(done -> ReplicaJson.of(replica));
+                admin.changeEngine(required("engine", engine), Map.of()).thenApply(done -> ReplicaJson.of(replica));
             case "snapshot" -> admin.snapshot().thenApply(position -> Map.of("position", position));
             case "digest" -> admin.digest().thenApply(ReplicaJson::of);
             default ->
-                    throw invalid(
-                            "'"
-                                    + operation
-                                    + "' is none of the operations members, add, promote, demote, remove, replace, transfer-leader, switch-engine, snapshot and digest");
+                throw invalid(
+                        "'"
+                                + operation
+                                + "' is none of the operations members, add, promote, demote, remove, replace, transfer-leader, switch-engine, snapshot and digest");
         };
     }
 
@@ -99,10 +98,9 @@ record AdminRequest(
         } else if (error instanceof ConsensusError.Invalid) {
             status = WebEndpointResponse.STATUS_BAD_REQUEST;
         }
-        String cause =
-                error instanceof ConsensusError.Timeout && failure.getCause() != null
-                        ? ": " + failure.getCause().getMessage()
-                        : "";
+        String cause = error instanceof ConsensusError.Timeout && failure.getCause() != null
+                ? ": " + failure.getCause().getMessage()
+                : "";
         return new WebEndpointResponse<>(Map.of("error", error.message() + cause), status);
     }
 }

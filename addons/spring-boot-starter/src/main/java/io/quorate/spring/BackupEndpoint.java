@@ -21,8 +21,8 @@ import org.springframework.core.io.Resource;
 import org.springframework.lang.Nullable;
 
 /**
- * The Actuator's endpoint {@code quoratebackup}: it sends a {@linkplain GroupAdmin#backup backup}.
- * That has the whole state, so the endpoint is one of its own, and closed by default.
+ * The Actuator's endpoint {@code quoratebackup}: it sends a {@linkplain GroupAdmin#backup backup}. That has the whole
+ * state, so the endpoint is one of its own, and closed by default.
  */
 @WebEndpoint(id = "quoratebackup", defaultAccess = Access.NONE)
 public final class BackupEndpoint {
@@ -49,8 +49,7 @@ public final class BackupEndpoint {
         try {
             AdminRequest.await(replica.get().admin().backup(file));
             return new WebEndpointResponse<>(
-                    new InputStreamResource(
-                            Files.newInputStream(file, StandardOpenOption.DELETE_ON_CLOSE)));
+                    new InputStreamResource(Files.newInputStream(file, StandardOpenOption.DELETE_ON_CLOSE)));
         } catch (ConsensusException e) {
             return new WebEndpointResponse<>(
                     new ByteArrayResource(e.error().message().getBytes(StandardCharsets.UTF_8)),

@@ -5,8 +5,8 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 
 /**
- * A bean that makes the starter run a {@link ReplicaNode} with many groups, instead of one {@link
- * Replica}. The starter opens all groups that the node has stored; the application adds new ones.
+ * A bean that makes the starter run a {@link ReplicaNode} with many groups, instead of one {@link Replica}. The starter
+ * opens all groups that the node has stored; the application adds new ones.
  */
 @FunctionalInterface
 public interface GroupStateMachines {

@@ -9,9 +9,9 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Marks the application as broken when its replica fails, since only a restart recovers from that.
- * Reporting begins once the application is ready: Spring sets the liveness state to {@code CORRECT}
- * just before that, which would overwrite an earlier report.
+ * Marks the application as broken when its replica fails, since only a restart recovers from that. Reporting begins
+ * once the application is ready: Spring sets the liveness state to {@code CORRECT} just before that, which would
+ * overwrite an earlier report.
  */
 final class LivenessReporter implements ApplicationListener<ApplicationReadyEvent> {
 
@@ -26,8 +26,7 @@ final class LivenessReporter implements ApplicationListener<ApplicationReadyEven
         CompletableFuture<ConsensusError> failure = new CompletableFuture<>();
         replica.engine().addListener(event -> replica.failure().ifPresent(failure::complete));
         replica.failure().ifPresent(failure::complete);
-        failure.thenAccept(why ->
-                AvailabilityChangeEvent.publish(
-                        ready.getApplicationContext(), why, LivenessState.BROKEN));
+        failure.thenAccept(
+                why -> AvailabilityChangeEvent.publish(ready.getApplicationContext(), why, LivenessState.BROKEN));
     }
 }

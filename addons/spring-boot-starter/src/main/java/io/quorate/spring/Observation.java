@@ -12,8 +12,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * The beans for monitoring a replica: metrics, the Actuator endpoint and the health indicator. Each
- * exists only if the library that it needs is on the class path.
+ * The beans for monitoring a replica: metrics, the Actuator endpoint and the health indicator. Each exists only if the
+ * library that it needs is on the class path.
  */
 final class Observation {
 
@@ -66,8 +66,7 @@ final class Observation {
     static class HealthOfBoot3 {
         @Bean
         @ConditionalOnMissingBean(name = "quorateHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator quorateHealthIndicator(
-                Replicas replicas) {
+        org.springframework.boot.actuate.health.HealthIndicator quorateHealthIndicator(Replicas replicas) {
             return () -> {
                 ReplicaHealth health = replicas.health();
                 return org.springframework.boot.actuate.health.Health.status(health.status())
@@ -83,8 +82,7 @@ final class Observation {
     static class HealthOfBoot4 {
         @Bean
         @ConditionalOnMissingBean(name = "quorateHealthIndicator")
-        org.springframework.boot.health.contributor.HealthIndicator quorateHealthIndicator(
-                Replicas replicas) {
+        org.springframework.boot.health.contributor.HealthIndicator quorateHealthIndicator(Replicas replicas) {
             return () -> {
                 ReplicaHealth health = replicas.health();
                 return org.springframework.boot.health.contributor.Health.status(health.status())

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The properties of one kind of part: engines, transports or storages.
  *
- * @param kind the name of the property that selects the provider, such as {@code engine}; the
- *     providers' settings are under its plural, such as {@code engines}
+ * @param kind the name of the property that selects the provider, such as {@code engine}; the providers' settings are
+ *     under its plural, such as {@code engines}
  * @param written the settings by provider, with keys in any of Spring's notations
  */
 record PartProperties<P extends Provider>(
@@ -24,16 +24,14 @@ record PartProperties<P extends Provider>(
     PartProperties {
         Map<String, Map<String, String>> byName = new LinkedHashMap<>();
         // As for keys, the first of several spellings has the highest precedence.
-        written.forEach((name, settings) ->
-                settings.forEach(
-                        byName.computeIfAbsent(TypedText.word(name), any -> new LinkedHashMap<>())
-                                ::putIfAbsent));
+        written.forEach((name, settings) -> settings.forEach(
+                byName.computeIfAbsent(TypedText.word(name), any -> new LinkedHashMap<>())::putIfAbsent));
         written = byName;
     }
 
     /**
-     * Returns the provider called {@code name}. If that is null, returns the only provider on the
-     * class path, or else the default, {@code usual}.
+     * Returns the provider called {@code name}. If that is null, returns the only provider on the class path, or else
+     * the default, {@code usual}.
      */
     P select(@Nullable String name, String usual) {
         if (name == null && providers.all().size() == 1) {
@@ -47,9 +45,7 @@ record PartProperties<P extends Provider>(
         written.keySet().forEach(this::settings);
     }
 
-    /**
-     * As {@link #select}, but refuses settings of other providers, since they would have no effect.
-     */
+    /** As {@link #select}, but refuses settings of other providers, since they would have no effect. */
     P selectOnly(@Nullable String chosen, String usual) {
         P selected = select(chosen, usual);
         for (String name : written.keySet()) {
@@ -71,8 +67,7 @@ record PartProperties<P extends Provider>(
     /** The checked settings of a provider, under the provider's own keys. */
     Map<String, String> settings(String name) {
         return PropertyChecks.parsed(
-                kind + "s." + name,
-                () -> settings(providers.named(name), written.getOrDefault(name, Map.of())));
+                kind + "s." + name, () -> settings(providers.named(name), written.getOrDefault(name, Map.of())));
     }
 
     static Map<String, String> settings(Provider provider, Map<String, String> written) {

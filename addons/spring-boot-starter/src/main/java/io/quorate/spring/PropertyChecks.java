@@ -14,10 +14,7 @@ final class PropertyChecks {
         return new ConsensusError.Invalid("quorate." + property + ": " + problem).asException();
     }
 
-    /**
-     * Returns the result of {@code parse}. If parsing fails, throws an error that names the
-     * property.
-     */
+    /** Returns the result of {@code parse}. If parsing fails, throws an error that names the property. */
     static <T> T parsed(String property, Supplier<T> parse) {
         try {
             return parse.get();

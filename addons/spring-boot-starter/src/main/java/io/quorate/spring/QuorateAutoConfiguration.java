@@ -33,12 +33,11 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Starts a {@link Replica} of the application's {@link StateMachine} bean, or a {@link ReplicaNode}
- * if it has {@link GroupStateMachines}.
+ * Starts a {@link Replica} of the application's {@link StateMachine} bean, or a {@link ReplicaNode} if it has
+ * {@link GroupStateMachines}.
  *
- * <p>The order of the shutdown follows from the beans' dependencies. Spring first stops the web
- * server, which finishes its requests. It then closes the beans that use the replica, the replica,
- * and last the state machine.
+ * <p>The order of the shutdown follows from the beans' dependencies. Spring first stops the web server, which finishes
+ * its requests. It then closes the beans that use the replica, the replica, and last the state machine.
  */
 @AutoConfiguration
 @Conditional(QuorateAutoConfiguration.Enabled.class)
@@ -59,10 +58,8 @@ public class QuorateAutoConfiguration {
             QuorateProperties properties,
             Optional<StateMachine> stateMachine,
             ObjectProvider<ReplicaCustomizer> customizers) {
-        ReplicaBuilder builder =
-                new ReplicaSetup(properties)
-                        .builder(
-                                stateMachine.orElseThrow(QuorateAutoConfiguration::noStateMachine));
+        ReplicaBuilder builder = new ReplicaSetup(properties)
+                .builder(stateMachine.orElseThrow(QuorateAutoConfiguration::noStateMachine));
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         return builder.start();
     }
@@ -106,31 +103,25 @@ public class QuorateAutoConfiguration {
     @Bean(destroyMethod = "")
     @ConditionalOnBean(AbstractTypedStateMachine.class)
     @ConditionalOnMissingBean({TypedReplica.class, GroupStateMachines.class})
-    <C, R> TypedReplica<C, R> quorateTypedReplica(
-            Replica replica, AbstractTypedStateMachine<C, R> state) {
+    <C, R> TypedReplica<C, R> quorateTypedReplica(Replica replica, AbstractTypedStateMachine<C, R> state) {
         return replica.typed(state);
     }
 
-    /**
-     * Excludes {@link Election} beans from lazy initialization, so that they run even if no bean
-     * uses them.
-     */
+    /** Excludes {@link Election} beans from lazy initialization, so that they run even if no bean uses them. */
     @Bean
     static LazyInitializationExcludeFilter quorateEagerElections() {
         return LazyInitializationExcludeFilter.forBeanTypes(Election.class);
     }
 
     /**
-     * Closes the {@link Election} beans as soon as the shutdown begins. This transfers leadership
-     * without waiting for the web server, which may take long to finish its requests.
+     * Closes the {@link Election} beans as soon as the shutdown begins. This transfers leadership without waiting for
+     * the web server, which may take long to finish its requests.
      */
     @Bean
     ApplicationListener<ContextClosedEvent> quorateElectionCloser(ApplicationContext context) {
         return event -> {
             if (event.getApplicationContext().equals(context)) {
-                context.getBeansOfType(Election.class, false, false)
-                        .values()
-                        .forEach(Election::close);
+                context.getBeansOfType(Election.class, false, false).values().forEach(Election::close);
             }
         };
     }
@@ -150,18 +141,16 @@ public class QuorateAutoConfiguration {
     }
 
     /**
-     * Tests {@code quorate.enabled}. It binds the value as a boolean, as Spring does for
-     * configuration properties, so that a misspelled value is an error. By default, only an
-     * application that is just a client has no replica.
+     * Tests {@code quorate.enabled}. It binds the value as a boolean, as Spring does for configuration properties, so
+     * that a misspelled value is an error. By default, only an application that is just a client has no replica.
      */
     static final class Enabled implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return Binder.get(context.getEnvironment())
                     .bind("quorate.enabled", Boolean.class)
-                    .orElseGet(() ->
-                            isGiven(context, "quorate.members")
-                                    || !isGiven(context, "quorate.client.endpoints"));
+                    .orElseGet(
+                            () -> isGiven(context, "quorate.members") || !isGiven(context, "quorate.client.endpoints"));
         }
     }
 }

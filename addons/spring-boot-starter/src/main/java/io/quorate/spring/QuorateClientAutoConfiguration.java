@@ -26,8 +26,7 @@ public class QuorateClientAutoConfiguration {
     RemoteClient quorateClient(QuorateProperties properties) {
         QuorateProperties.Client given = properties.client();
         RemoteClientBuilder builder =
-                PropertyChecks.parsed(
-                        "client.endpoints", () -> RemoteClient.builder(given.endpoints()));
+                PropertyChecks.parsed("client.endpoints", () -> RemoteClient.builder(given.endpoints()));
         set("cluster", given.cluster(), builder::cluster);
         set("timeout", given.timeout(), builder::timeout);
         setTls(given, builder);
@@ -50,24 +49,18 @@ public class QuorateClientAutoConfiguration {
         String certificate = given.tlsCertificate();
         String key = given.tlsKey();
         if (certificate != null && key != null) {
-            set(
-                    "tls-certificate",
-                    certificate,
-                    file -> builder.certificate(Path.of(file), Path.of(key)));
+            set("tls-certificate", certificate, file -> builder.certificate(Path.of(file), Path.of(key)));
         } else if (certificate != null || key != null) {
-            throw PropertyChecks.invalid(
-                    "client.tls-certificate", "it and tls-key need each other");
+            throw PropertyChecks.invalid("client.tls-certificate", "it and tls-key need each other");
         }
     }
 
     private static <T> void set(String property, @Nullable T value, Consumer<T> setter) {
         if (value != null) {
-            PropertyChecks.parsed(
-                    "client." + property,
-                    () -> {
-                        setter.accept(value);
-                        return value;
-                    });
+            PropertyChecks.parsed("client." + property, () -> {
+                setter.accept(value);
+                return value;
+            });
         }
     }
 
@@ -75,9 +68,7 @@ public class QuorateClientAutoConfiguration {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             boolean isGiven = QuorateAutoConfiguration.isGiven(context, "quorate.client.endpoints");
-            if (isGiven
-                    && !ClassUtils.isPresent(
-                            "io.quorate.client.RemoteClient", context.getClassLoader())) {
+            if (isGiven && !ClassUtils.isPresent("io.quorate.client.RemoteClient", context.getClassLoader())) {
                 throw PropertyChecks.invalid(
                         "client.endpoints",
                         "the remote client is not on the class path; add the dependency io.quorate:consensus-client");

@@ -10,8 +10,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The properties below {@code quorate}, as they were written. {@code
- * META-INF/spring-configuration-metadata.json} describes each one.
+ * The properties below {@code quorate}, as they were written. {@code META-INF/spring-configuration-metadata.json}
+ * describes each one.
  */
 @ConfigurationProperties(prefix = "quorate", ignoreUnknownFields = false)
 record QuorateProperties(

@@ -29,9 +29,7 @@ public final class ReplicaEndpoint {
         return ReplicaJson.of(replica);
     }
 
-    /**
-     * The operation {@code switch-engine}, but with HTTP status 409 at once if no leader is known.
-     */
+    /** The operation {@code switch-engine}, but with HTTP status 409 at once if no leader is known. */
     @WriteOperation
     public WebEndpointResponse<Map<String, Object>> changeEngine(String engine) {
         return replica.engine().status().leader().isEmpty()
@@ -40,8 +38,8 @@ public final class ReplicaEndpoint {
     }
 
     /**
-     * Runs an operation of {@link GroupAdmin}, named as in {@code quorate cluster}. After HTTP
-     * status 400 it was refused; after 503 it may still take effect, and can be repeated.
+     * Runs an operation of {@link GroupAdmin}, named as in {@code quorate cluster}. After HTTP status 400 it was
+     * refused; after 503 it may still take effect, and can be repeated.
      */
     @WriteOperation
     public WebEndpointResponse<Map<String, Object>> run(

@@ -20,16 +20,13 @@ import java.util.TreeMap;
 /** The answers of the Actuator's endpoints, as maps for JSON. */
 final class ReplicaJson {
 
-    private static final Comparator<BackupStatus> BACKUP_TROUBLE =
-            Comparator.comparing((BackupStatus backup) -> backup.problem().isPresent())
-                    .thenComparing(BackupStatus::age);
+    private static final Comparator<BackupStatus> BACKUP_TROUBLE = Comparator.comparing(
+                    (BackupStatus backup) -> backup.problem().isPresent())
+            .thenComparing(BackupStatus::age);
 
     private ReplicaJson() {}
 
-    /**
-     * The engine's status, with the concerns if there are any; {@code leader} is absent if none is
-     * known.
-     */
+    /** The engine's status, with the concerns if there are any; {@code leader} is absent if none is known. */
     static Map<String, Object> details(Replica replica) {
         EngineStatus status = replica.engine().status();
         Map<String, Object> details = new LinkedHashMap<>();
@@ -89,14 +86,8 @@ final class ReplicaJson {
         return Map.of(
                 "members",
                 membership.members().stream()
-                        .map(member ->
-                                Map.of(
-                                        "node",
-                                        member.id().value(),
-                                        "address",
-                                        member.address(),
-                                        "votes",
-                                        member.isVoter()))
+                        .map(member -> Map.of(
+                                "node", member.id().value(), "address", member.address(), "votes", member.isVoter()))
                         .toList());
     }
 
@@ -108,16 +99,15 @@ final class ReplicaJson {
                 comparison.isEqual(),
                 "members",
                 comparison.members().stream()
-                        .map(member ->
-                                Map.of(
-                                        "node",
-                                        member.node().value(),
-                                        "verdict",
-                                        member.verdict().name().toLowerCase(Locale.ROOT),
-                                        "digest",
-                                        member.digest().toHex(),
-                                        "detail",
-                                        member.detail()))
+                        .map(member -> Map.of(
+                                "node",
+                                member.node().value(),
+                                "verdict",
+                                member.verdict().name().toLowerCase(Locale.ROOT),
+                                "digest",
+                                member.digest().toHex(),
+                                "detail",
+                                member.detail()))
                         .toList());
     }
 

@@ -10,10 +10,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 import org.springframework.lang.Nullable;
 
-/**
- * The Actuator's endpoint {@code quorate} of a {@link ReplicaNode}: a {@link ReplicaEndpoint} for
- * each group.
- */
+/** The Actuator's endpoint {@code quorate} of a {@link ReplicaNode}: a {@link ReplicaEndpoint} for each group. */
 @WebEndpoint(id = "quorate", defaultAccess = Access.READ_ONLY)
 public final class ReplicaNodeEndpoint {
 

@@ -2,7 +2,6 @@ package io.quorate.spring;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -16,11 +15,12 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportChange;
 import io.quorate.api.TransportProvider;
-import io.quorate.support.DigestInterval;
 import io.quorate.api.internal.TypedText;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngineFactory;
+import io.quorate.runtime.replica.AdminPortProvider;
+import io.quorate.support.DigestInterval;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -42,24 +42,17 @@ record ReplicaSetup(QuorateProperties properties) {
         StorageProvider storage = storages().selectOnly(properties.storage(), "wal");
         List<Member> members = MemberProperties.parse(properties, transport);
         String engine = firstEngine();
-        ReplicaBuilder builder =
-                Replica.builder(self(members), members, directory(), stateMachine)
-                        .founding(properties.founding())
-                        .engine(engine, engines().settings(engine))
-                        .engineFactory(
-                                new SwitchableEngineFactory(
-                                        Engines.onClassPath(engines()::settings)))
-                        .transport(transport.name(), transports().settings(transport.name()))
-                        .storage(storage.name(), storages().settings(storage.name()))
-                        .digestInterval(digestInterval())
-                        .limits(PropertyChecks.parsed("submit", this::submitLimits));
+        ReplicaBuilder builder = Replica.builder(self(members), members, directory(), stateMachine)
+                .founding(properties.founding())
+                .engine(engine, engines().settings(engine))
+                .engineFactory(new SwitchableEngineFactory(Engines.onClassPath(engines()::settings)))
+                .transport(transport.name(), transports().settings(transport.name()))
+                .storage(storage.name(), storages().settings(storage.name()))
+                .digestInterval(digestInterval())
+                .limits(PropertyChecks.parsed("submit", this::submitLimits));
         setCluster(builder::cluster);
         setPort(AdminPortProvider.ADMIN, "admin", properties.admin(), builder::admin);
-        setPort(
-                AdminPortProvider.CLIENT,
-                "client-port",
-                properties.clientPort(),
-                builder::clientPort);
+        setPort(AdminPortProvider.CLIENT, "client-port", properties.clientPort(), builder::clientPort);
         backups().ifPresent(builder::backups);
         transportChange().ifPresent(builder::transportChange);
         return builder;
@@ -72,25 +65,20 @@ record ReplicaSetup(QuorateProperties properties) {
         }
 
         List<Member> nodes = MemberProperties.parse(properties, transport);
-        ReplicaNodeBuilder builder =
-                ReplicaNode.builder(self(nodes), nodes, directory())
-                        .founding(properties.founding())
-                        .engine(firstEngine())
-                        .transport(transport.name(), transports().settings(transport.name()))
-                        .storageSettings(storages().settings("wal"))
-                        .digestInterval(digestInterval())
-                        .limits(PropertyChecks.parsed("submit", this::submitLimits));
+        ReplicaNodeBuilder builder = ReplicaNode.builder(self(nodes), nodes, directory())
+                .founding(properties.founding())
+                .engine(firstEngine())
+                .transport(transport.name(), transports().settings(transport.name()))
+                .storageSettings(storages().settings("wal"))
+                .digestInterval(digestInterval())
+                .limits(PropertyChecks.parsed("submit", this::submitLimits));
         engines()
                 .written()
                 .keySet()
                 .forEach(name -> builder.engineSettings(name, engines().settings(name)));
         setCluster(builder::cluster);
         setPort(AdminPortProvider.ADMIN, "admin", properties.admin(), builder::admin);
-        setPort(
-                AdminPortProvider.CLIENT,
-                "client-port",
-                properties.clientPort(),
-                builder::clientPort);
+        setPort(AdminPortProvider.CLIENT, "client-port", properties.clientPort(), builder::clientPort);
         backups().ifPresent(builder::backups);
         transportChange().ifPresent(builder::transportChange);
         return builder;
@@ -114,20 +102,14 @@ record ReplicaSetup(QuorateProperties properties) {
         String name = given.to();
         if (step == null || name == null) {
             throw PropertyChecks.invalid(
-                    "transport-change",
-                    "it needs both 'step', 1 or 2, and the new transport in 'to'");
+                    "transport-change", "it needs both 'step', 1 or 2, and the new transport in 'to'");
         }
-        TransportProvider to =
-                PropertyChecks.parsed(
-                        "transport-change.to", () -> Providers.transports().named(name));
+        TransportProvider to = PropertyChecks.parsed(
+                "transport-change.to", () -> Providers.transports().named(name));
         Map<String, String> settings =
-                PropertyChecks.parsed(
-                        "transport-change.settings",
-                        () -> PartProperties.settings(to, given.settings()));
-        return Optional.of(
-                PropertyChecks.parsed(
-                        "transport-change",
-                        () -> new TransportChange(step, to.name(), settings, given.portOffset())));
+                PropertyChecks.parsed("transport-change.settings", () -> PartProperties.settings(to, given.settings()));
+        return Optional.of(PropertyChecks.parsed(
+                "transport-change", () -> new TransportChange(step, to.name(), settings, given.portOffset())));
     }
 
     private PartProperties<StorageProvider> storages() {
@@ -157,41 +139,35 @@ record ReplicaSetup(QuorateProperties properties) {
         String address = written.remove(LISTEN);
         if (address != null && !address.isBlank()) {
             AdminPortProvider port =
-                    PropertyChecks.parsed(
-                            property + ".listen", () -> AdminPortProvider.named(provider));
+                    PropertyChecks.parsed(property + ".listen", () -> AdminPortProvider.named(provider));
             builder.accept(
                     TypedText.stripped(address),
                     PropertyChecks.parsed(property, () -> PartProperties.settings(port, written)));
         } else if (address == null && !written.isEmpty()) {
             throw PropertyChecks.invalid(
                     property + ".listen",
-                    "it is missing; without an address, the other settings of quorate."
-                            + property
-                            + " have no effect");
+                    "it is missing; without an address, the other settings of quorate." + property + " have no effect");
         }
     }
 
     /** A blank folder or URL turns the backups off, as a profile may need to. */
     private Optional<Map<String, String>> backups() {
         Map<String, String> written = properties.backup();
-        List<String> locations =
-                Stream.of("folder", "url").map(written::get).filter(Objects::nonNull).toList();
-        if (written.isEmpty()
-                || (!locations.isEmpty() && locations.stream().allMatch(String::isBlank))) {
+        List<String> locations = Stream.of("folder", "url")
+                .map(written::get)
+                .filter(Objects::nonNull)
+                .toList();
+        if (written.isEmpty() || (!locations.isEmpty() && locations.stream().allMatch(String::isBlank))) {
             return Optional.empty();
         }
         for (String location : locations) {
             requireResolved("backup", location);
         }
-        BackupSchedulerProvider provider =
-                Providers.services(BackupSchedulerProvider.class)
-                        .findFirst()
-                        .orElseThrow(() ->
-                                PropertyChecks.invalid(
-                                        "backup",
-                                        "add the module consensus-backup to the class path"));
-        return Optional.of(
-                PropertyChecks.parsed("backup", () -> PartProperties.settings(provider, written)));
+        BackupSchedulerProvider provider = Providers.services(BackupSchedulerProvider.class)
+                .findFirst()
+                .orElseThrow(
+                        () -> PropertyChecks.invalid("backup", "add the module consensus-backup to the class path"));
+        return Optional.of(PropertyChecks.parsed("backup", () -> PartProperties.settings(provider, written)));
     }
 
     private static void requireResolved(String property, String value) {
@@ -206,28 +182,25 @@ record ReplicaSetup(QuorateProperties properties) {
         return ids.stream()
                 .filter(id -> node != null && id.value() == node)
                 .findFirst()
-                .orElseThrow(() ->
-                        PropertyChecks.invalid(
-                                "node",
-                                (node == null ? "it is missing" : node + " is not a member")
-                                        + "; set it to this instance's ID, one of "
-                                        + ids));
+                .orElseThrow(() -> PropertyChecks.invalid(
+                        "node",
+                        (node == null ? "it is missing" : node + " is not a member")
+                                + "; set it to this instance's ID, one of "
+                                + ids));
     }
 
     private Path directory() {
         String directory = properties.directory();
         if (directory == null || directory.isBlank()) {
             throw PropertyChecks.invalid(
-                    "directory",
-                    "it is missing; name a directory for this instance's log that survives restarts");
+                    "directory", "it is missing; name a directory for this instance's log that survives restarts");
         }
         requireResolved("directory", directory);
         return PropertyChecks.parsed("directory", () -> Path.of(directory));
     }
 
     private Duration digestInterval() {
-        return PropertyChecks.parsed(
-                "digest-interval", () -> DigestInterval.checked(properties.digestInterval()));
+        return PropertyChecks.parsed("digest-interval", () -> DigestInterval.checked(properties.digestInterval()));
     }
 
     private SubmitLimits submitLimits() {

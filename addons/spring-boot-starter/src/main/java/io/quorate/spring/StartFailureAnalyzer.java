@@ -10,10 +10,9 @@ final class StartFailureAnalyzer extends AbstractFailureAnalyzer<ConsensusExcept
 
     @Override
     protected FailureAnalysis analyze(Throwable failure, ConsensusException cause) {
-        String action =
-                cause.error() instanceof ConsensusError.Invalid
-                        ? "Correct the application's properties or beans."
-                        : "Check the directory, the addresses, and the other replicas.";
+        String action = cause.error() instanceof ConsensusError.Invalid
+                ? "Correct the application's properties or beans."
+                : "Check the directory, the addresses, and the other replicas.";
         return new FailureAnalysis("Quorate failed: " + cause.getMessage(), action, cause);
     }
 }

@@ -1,18 +1,16 @@
 /**
- * Makes a {@link io.quorate.api.Replica} from an application's properties and its state machine
- * bean.
+ * Makes a {@link io.quorate.api.Replica} from an application's properties and its state machine bean.
  *
- * <p>Begin at {@link QuorateAutoConfiguration}. {@link QuorateClientAutoConfiguration} makes a
- * client of other processes' replicas.
+ * <p>Begin at {@link QuorateAutoConfiguration}. {@link QuorateClientAutoConfiguration} makes a client of other
+ * processes' replicas.
  *
  * <ul>
- *   <li>Beans that an application may add: {@link ReplicaCustomizer}, and for many groups {@link
- *       GroupStateMachines} and {@link ReplicaNodeCustomizer}.
- *   <li>The Actuator: {@link ReplicaEndpoint}, {@link ReplicaNodeEndpoint}, {@link BackupEndpoint}.
- *       An {@code AdminRequest} is one operation. {@code ReplicaHealth} and {@code
- *       LivenessReporter} report the health.
- *   <li>Properties: {@code ReplicaSetup} checks the {@code QuorateProperties}, and turns them into
- *       a builder. {@code StartFailureAnalyzer} explains a failed start.
+ *   <li>Beans that an application may add: {@link ReplicaCustomizer}, and for many groups {@link GroupStateMachines}
+ *       and {@link ReplicaNodeCustomizer}.
+ *   <li>The Actuator: {@link ReplicaEndpoint}, {@link ReplicaNodeEndpoint}, {@link BackupEndpoint}. An
+ *       {@code AdminRequest} is one operation. {@code ReplicaHealth} and {@code LivenessReporter} report the health.
+ *   <li>Properties: {@code ReplicaSetup} checks the {@code QuorateProperties}, and turns them into a builder.
+ *       {@code StartFailureAnalyzer} explains a failed start.
  * </ul>
  */
 @NullMarked

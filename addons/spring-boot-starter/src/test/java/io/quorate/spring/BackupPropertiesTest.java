@@ -31,7 +31,8 @@ import org.springframework.context.ApplicationContext;
 @Timeout(120)
 @Tag("slow")
 class BackupPropertiesTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private ApplicationContextRunner application;
     private String address;
@@ -39,59 +40,53 @@ class BackupPropertiesTest {
     @BeforeEach
     void configure() throws IOException {
         address = "127.0.0.1:" + UnusedPorts.find(1).get(0);
-        application =
-                new ApplicationContextRunner()
-                        .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
-                        .withConfiguration(AutoConfigurations.of(QuorateAutoConfiguration.class))
-                        .withPropertyValues(
-                                "quorate.node=1",
-                                "quorate.submit.timeout=1m",
-                                "quorate.members=" + address,
-                                "quorate.directory=" + folder.resolve("data"),
-                                "quorate.backup.folder=" + folder.resolve("store"),
-                                "quorate.backup.log-interval=20ms",
-                                "quorate.backup.recipients=" + Identities.generate().recipient());
+        application = new ApplicationContextRunner()
+                .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
+                .withConfiguration(AutoConfigurations.of(QuorateAutoConfiguration.class))
+                .withPropertyValues(
+                        "quorate.node=1",
+                        "quorate.submit.timeout=1m",
+                        "quorate.members=" + address,
+                        "quorate.directory=" + folder.resolve("data"),
+                        "quorate.backup.folder=" + folder.resolve("store"),
+                        "quorate.backup.log-interval=20ms",
+                        "quorate.backup.recipients=" + Identities.generate().recipient());
     }
 
     @Test
     void healthAndMetricsShowHowFarTheBackupsReach() {
-        application
-                .withBean(Sum.class)
-                .run(context -> {
-                    Replica replica = context.getBean(Replica.class);
-                    replica.typed(context.getBean(Sum.class))
-                            .submit(5L)
-                            .toCompletableFuture()
-                            .join();
-                    while (!backup(ReplicaHealth.of(replica)).containsKey("snapshotTime")) {
-                        Thread.sleep(10);
-                    }
-                    assertThat(gauge(context, "quorate.backup.position")).isPositive();
-                    assertThat(gauge(context, "quorate.backup.snapshot.age.seconds"))
-                            .isBetween(0.0, 120.0);
-                });
+        application.withBean(Sum.class).run(context -> {
+            Replica replica = context.getBean(Replica.class);
+            replica.typed(context.getBean(Sum.class))
+                    .submit(5L)
+                    .toCompletableFuture()
+                    .join();
+            while (!backup(ReplicaHealth.of(replica)).containsKey("snapshotTime")) {
+                Thread.sleep(10);
+            }
+            assertThat(gauge(context, "quorate.backup.position")).isPositive();
+            assertThat(gauge(context, "quorate.backup.snapshot.age.seconds")).isBetween(0.0, 120.0);
+        });
     }
 
     @Test
     void aNodeWhoseStoreFailsStaysUpAndNamesAGroup() throws IOException {
         Files.createFile(folder.resolve("store"));
-        application
-                .withBean(GroupStateMachines.class, () -> group -> new Sum())
-                .run(context -> {
-                    ReplicaNode node = context.getBean(ReplicaNode.class);
-                    Sum sum = new Sum();
-                    node.add(7, Member.voters(address), sum)
-                            .typed(sum)
-                            .submit(5L)
-                            .toCompletableFuture()
-                            .join();
-                    while (!backup(ReplicaHealth.of(node)).containsKey("problem")) {
-                        Thread.sleep(10);
-                    }
-                    assertThat(ReplicaHealth.of(node).status()).isEqualTo("UP");
-                    assertThat(backup(ReplicaHealth.of(node)).get("group")).isEqualTo(7);
-                    assertThat(gauge(context, "quorate.node.backup.failing")).isOne();
-                });
+        application.withBean(GroupStateMachines.class, () -> group -> new Sum()).run(context -> {
+            ReplicaNode node = context.getBean(ReplicaNode.class);
+            Sum sum = new Sum();
+            node.add(7, Member.voters(address), sum)
+                    .typed(sum)
+                    .submit(5L)
+                    .toCompletableFuture()
+                    .join();
+            while (!backup(ReplicaHealth.of(node)).containsKey("problem")) {
+                Thread.sleep(10);
+            }
+            assertThat(ReplicaHealth.of(node).status()).isEqualTo("UP");
+            assertThat(backup(ReplicaHealth.of(node)).get("group")).isEqualTo(7);
+            assertThat(gauge(context, "quorate.node.backup.failing")).isOne();
+        });
     }
 
     @Test
@@ -99,17 +94,12 @@ class BackupPropertiesTest {
         application
                 .withBean(Sum.class)
                 .withPropertyValues("quorate.backup.folder=")
-                .run(context ->
-                        assertThat(ReplicaJson.details(context.getBean(Replica.class)))
-                                .doesNotContainKey("backup"));
+                .run(context -> assertThat(ReplicaJson.details(context.getBean(Replica.class)))
+                        .doesNotContainKey("backup"));
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     recipients=nobody | recipients
                     intervall=1h | has no setting 'intervall'
                     folder=/mnt/${share} | a placeholder
@@ -118,10 +108,7 @@ class BackupPropertiesTest {
         application
                 .withBean(Sum.class)
                 .withPropertyValues("quorate.backup." + property)
-                .run(context ->
-                        assertThat(context)
-                                .getFailure()
-                                .hasMessageContainingAll("quorate.backup: ", message));
+                .run(context -> assertThat(context).getFailure().hasMessageContainingAll("quorate.backup: ", message));
         assertThat(folder).isEmptyDirectory();
     }
 

@@ -70,7 +70,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 @Timeout(120)
 class StarterTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private ApplicationContextRunner withoutState;
     private ApplicationContextRunner application;
@@ -80,15 +81,14 @@ class StarterTest {
     @BeforeEach
     void configure() throws IOException {
         address = "127.0.0.1:" + UnusedPorts.find(1).get(0);
-        withoutState =
-                new ApplicationContextRunner()
-                        .withClassLoader(loader)
-                        .withConfiguration(AutoConfigurations.of(QuorateAutoConfiguration.class))
-                        .withPropertyValues(
-                                "quorate.node=1",
-                                "quorate.submit.timeout=1m",
-                                "quorate.members=" + address,
-                                "quorate.directory=" + folder);
+        withoutState = new ApplicationContextRunner()
+                .withClassLoader(loader)
+                .withConfiguration(AutoConfigurations.of(QuorateAutoConfiguration.class))
+                .withPropertyValues(
+                        "quorate.node=1",
+                        "quorate.submit.timeout=1m",
+                        "quorate.members=" + address,
+                        "quorate.directory=" + folder);
         application = withoutState.withBean(Sum.class);
     }
 
@@ -107,12 +107,11 @@ class StarterTest {
             while (replica.admin().failedCommands().pending().isEmpty()) {
                 Thread.sleep(10);
             }
-            long position = replica.admin().failedCommands().pending().orElseThrow().position();
+            long position =
+                    replica.admin().failedCommands().pending().orElseThrow().position();
             assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
             assertThat(health(context).getDetails())
-                    .containsEntry(
-                            "problem",
-                            "the replica waits at the failed command at position " + position);
+                    .containsEntry("problem", "the replica waits at the failed command at position " + position);
 
             replica.admin().rejectCommand(position).toCompletableFuture().join();
             while (!health(context).getStatus().equals(Status.UP)) {
@@ -130,9 +129,7 @@ class StarterTest {
                 .withPropertyValues(
                         "quorate.engine=" + engine.toUpperCase(Locale.ROOT),
                         "quorate.transport=" + transport.toUpperCase(Locale.ROOT) + "\u00A0",
-                        "quorate.transports."
-                                + transport.toUpperCase(Locale.ROOT)
-                                + ".compression=NONE")
+                        "quorate.transports." + transport.toUpperCase(Locale.ROOT) + ".compression=NONE")
                 .run(context -> {
                     assertThat(add(context, 5)).isEqualTo(5);
                     while (!health(context).getStatus().equals(Status.UP)) {
@@ -148,11 +145,7 @@ class StarterTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     nodes=1 | quorate.nodes
                     submit.timout=1s | quorate.submit.timout
                     enabled=flase | quorate.enabled
@@ -210,12 +203,10 @@ class StarterTest {
 
     @Test
     void aStateMachineIsNeededUnlessTheStarterIsDisabled() {
-        withoutState.run(context ->
-                assertThat(
-                                new StartFailureAnalyzer()
-                                        .analyze(context.getStartupFailure())
-                                        .getDescription())
-                        .contains("no bean is a StateMachine"));
+        withoutState.run(context -> assertThat(new StartFailureAnalyzer()
+                        .analyze(context.getStartupFailure())
+                        .getDescription())
+                .contains("no bean is a StateMachine"));
         withoutState
                 .withPropertyValues("quorate.enabled=false")
                 .run(context -> assertThat(context).hasNotFailed().doesNotHaveBean(Replica.class));
@@ -223,8 +214,7 @@ class StarterTest {
 
     @Test
     void settingsHaveAnyOfSpringsNotationsAndItsPrecedence() {
-        Map<String, Object> variables =
-                Map.of("QUORATE_ENGINES_RAFT_KEPT_ENTRIES", "7", "QUORATE_JAVA_OPTS", "-Xmx1g");
+        Map<String, Object> variables = Map.of("QUORATE_ENGINES_RAFT_KEPT_ENTRIES", "7", "QUORATE_JAVA_OPTS", "-Xmx1g");
         application
                 .withPropertyValues(
                         "quorate.engines.raft.kept-entries=3",
@@ -233,19 +223,13 @@ class StarterTest {
                 .withInitializer(context -> {
                     context.getEnvironment()
                             .getPropertySources()
-                            .addFirst(
-                                    new SystemEnvironmentPropertySource(
-                                            "systemEnvironment", variables));
+                            .addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
                 })
-                .run(context ->
-                        assertThat(
-                                        ((SwitchableEngine) context.getBean(Replica.class).engine())
-                                                .settings()
-                                                .toString())
-                                .contains(
-                                        "kept_entries=7",
-                                        "snapshot_entries=30,",
-                                        "pre_vote=false"));
+                .run(context -> assertThat(((SwitchableEngine)
+                                        context.getBean(Replica.class).engine())
+                                .settings()
+                                .toString())
+                        .contains("kept_entries=7", "snapshot_entries=30,", "pre_vote=false"));
     }
 
     @Test
@@ -258,22 +242,18 @@ class StarterTest {
                         "quorate.learners=9=127.0.0.1:" + ports.get(1),
                         "quorate.submit.timeout=50ms")
                 .run(context -> {
-                    assertThat(
-                                    context.getBean(Replica.class)
-                                            .engine()
-                                            .status()
-                                            .membership()
-                                            .members())
+                    assertThat(context.getBean(Replica.class)
+                                    .engine()
+                                    .status()
+                                    .membership()
+                                    .members())
                             .extracting(member -> member.id() + " " + member.role())
-                            .containsExactlyInAnyOrder(
-                                    "2 VOTER", "4 VOTER", "9 " + Member.Role.LEARNER);
+                            .containsExactlyInAnyOrder("2 VOTER", "4 VOTER", "9 " + Member.Role.LEARNER);
                     assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-                    assertThat(health(context).getDetails())
-                            .containsEntry("problem", "the replica knows no leader");
-                    assertThat(
-                                    context.getBean(ReplicaEndpoint.class)
-                                            .changeEngine("paxos")
-                                            .getStatus())
+                    assertThat(health(context).getDetails()).containsEntry("problem", "the replica knows no leader");
+                    assertThat(context.getBean(ReplicaEndpoint.class)
+                                    .changeEngine("paxos")
+                                    .getStatus())
                             .isEqualTo(409);
                     assertThatThrownBy(() -> add(context, 1)).hasMessageContaining("50 ms");
                 });
@@ -281,99 +261,73 @@ class StarterTest {
 
     @Test
     void theEndpointChangesTheEngineAndARestartNeedsNoOtherProperty() {
-        application
-                .withPropertyValues("quorate.engines.paxos.priority=42")
-                .run(context -> {
-                    add(context, 5);
-                    ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
-                    assertThat(endpoint.changeEngine("zab").getStatus()).isEqualTo(400);
-                    assertThat(endpoint.changeEngine("paxos").getBody())
-                            .containsEntry("engine", "paxos");
-                    assertThat(
-                                    ((SwitchableEngine) context.getBean(Replica.class).engine())
-                                            .settings()
-                                            .number("priority"))
-                            .isEqualTo(42);
-                });
+        application.withPropertyValues("quorate.engines.paxos.priority=42").run(context -> {
+            add(context, 5);
+            ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
+            assertThat(endpoint.changeEngine("zab").getStatus()).isEqualTo(400);
+            assertThat(endpoint.changeEngine("paxos").getBody()).containsEntry("engine", "paxos");
+            assertThat(((SwitchableEngine) context.getBean(Replica.class).engine())
+                            .settings()
+                            .number("priority"))
+                    .isEqualTo(42);
+        });
         application.run(context -> {
             assertThat(add(context, 2)).isEqualTo(7);
-            assertThat(context.getBean(ReplicaEndpoint.class).status())
-                    .containsEntry("engine", "paxos");
+            assertThat(context.getBean(ReplicaEndpoint.class).status()).containsEntry("engine", "paxos");
         });
     }
 
     @Test
     void onePropertyOpensTheAdminPortAndItsSettingsAreChecked() throws IOException {
         int port = UnusedPorts.find(1).get(0);
-        ApplicationContextRunner open =
-                application.withPropertyValues("quorate.admin.listen=127.0.0.1:" + port);
+        ApplicationContextRunner open = application.withPropertyValues("quorate.admin.listen=127.0.0.1:" + port);
         open.run(context -> new Socket(InetAddress.getLoopbackAddress(), port).close());
         open.withPropertyValues("quorate.admin.tls-kye=key.pem")
-                .run(context ->
-                        assertThat(context)
-                                .getFailure()
-                                .hasStackTraceContaining("quorate.admin: ")
-                                .hasStackTraceContaining("tls-kye"));
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("quorate.admin: ")
+                        .hasStackTraceContaining("tls-kye"));
     }
 
     @Test
     void propertiesOpenTheClientPortAndMakeAClientWithoutAReplica() throws IOException {
         String port = "127.0.0.1:" + UnusedPorts.find(1).get(0);
-        ApplicationContextRunner client =
-                new ApplicationContextRunner()
-                        .withConfiguration(
-                                AutoConfigurations.of(
-                                        QuorateAutoConfiguration.class,
-                                        QuorateClientAutoConfiguration.class))
-                        .withPropertyValues(
-                                "quorate.client.endpoints[0]=" + port, "quorate.client.timeout=1m");
+        ApplicationContextRunner client = new ApplicationContextRunner()
+                .withConfiguration(
+                        AutoConfigurations.of(QuorateAutoConfiguration.class, QuorateClientAutoConfiguration.class))
+                .withPropertyValues("quorate.client.endpoints[0]=" + port, "quorate.client.timeout=1m");
 
         application
-                .withPropertyValues(
-                        "quorate.client-port.listen=" + port, "quorate.client-port.feeds-max=1")
-                .run(replica ->
-                        client.run(context -> {
-                            RemoteGroup<Long, Long> sum =
-                                    context.getBean(RemoteClient.class)
-                                            .typed(Codec.LONG, Codec.LONG);
-                            assertThat(sum.submit(5L).toCompletableFuture().join()).isEqualTo(5);
-                            assertThat(context).doesNotHaveBean(Replica.class);
-                        }));
+                .withPropertyValues("quorate.client-port.listen=" + port, "quorate.client-port.feeds-max=1")
+                .run(replica -> client.run(context -> {
+                    RemoteGroup<Long, Long> sum =
+                            context.getBean(RemoteClient.class).typed(Codec.LONG, Codec.LONG);
+                    assertThat(sum.submit(5L).toCompletableFuture().join()).isEqualTo(5);
+                    assertThat(context).doesNotHaveBean(Replica.class);
+                }));
         client.withClassLoader(new FilteredClassLoader(RemoteClient.class))
-                .run(context ->
-                        assertThat(context)
-                                .getFailure()
-                                .hasStackTraceContaining(
-                                        "add the dependency io.quorate:consensus-client"));
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("add the dependency io.quorate:consensus-client"));
         client.withPropertyValues("quorate.client.tls-key=key.pem")
                 .run(context ->
-                        assertThat(context)
-                                .getFailure()
-                                .hasStackTraceContaining("quorate.client.tls-certificate: "));
+                        assertThat(context).getFailure().hasStackTraceContaining("quorate.client.tls-certificate: "));
     }
 
     @Test
     void theEndpointNamesWhatARequestLacks() {
         application.run(context -> {
             ReplicaEndpoint endpoint = context.getBean(ReplicaEndpoint.class);
-            Map.of(
-                            "grow",
-                            "none of the operations",
-                            "add",
-                            "needs the field 'address'",
-                            "remove",
-                            "no member votes")
+            Map.of("grow", "none of the operations", "add", "needs the field 'address'", "remove", "no member votes")
                     .forEach((operation, problem) -> {
-                        WebEndpointResponse<Map<String, Object>> answer =
-                                endpoint.run(operation, 1, null, null, null);
+                        WebEndpointResponse<Map<String, Object>> answer = endpoint.run(operation, 1, null, null, null);
                         assertThat(answer.getStatus()).isEqualTo(400);
                         assertThat(answer.getBody().get("error")).asString().contains(problem);
                     });
             add(context, 1);
             assertThat(endpoint.run("snapshot", null, null, null, null).getBody())
                     .containsKey("position");
-            assertThat(endpoint.run("digest", null, null, null, null).getBody())
-                    .containsEntry("equal", true);
+            assertThat(endpoint.run("digest", null, null, null, null).getBody()).containsEntry("equal", true);
             try (InputStream backup =
                     context.getBean(BackupEndpoint.class).backup(null).getBody().getInputStream()) {
                 assertThat(backup).asString(StandardCharsets.ISO_8859_1).startsWith("QUORATEB");
@@ -384,10 +338,8 @@ class StarterTest {
     @Test
     void stateMachinesByGroupMakeANodeThatOpensItsGroupsAgain() {
         Map<Integer, Sum> sums = new TreeMap<>();
-        ApplicationContextRunner many =
-                withoutState.withBean(
-                        GroupStateMachines.class,
-                        () -> group -> sums.compute(group, (number, old) -> new Sum()));
+        ApplicationContextRunner many = withoutState.withBean(
+                GroupStateMachines.class, () -> group -> sums.compute(group, (number, old) -> new Sum()));
         many.run(context -> {
             Sum sum = new Sum();
             Replica added = context.getBean(ReplicaNode.class).add(7, Member.voters(address), sum);
@@ -395,43 +347,40 @@ class StarterTest {
         });
         many.run(context -> {
             Replica opened = context.getBean(ReplicaNode.class).replica(7).orElseThrow();
-            assertThat(opened.typed(sums.get(7)).submit(2L).toCompletableFuture().join())
+            assertThat(opened.typed(sums.get(7))
+                            .submit(2L)
+                            .toCompletableFuture()
+                            .join())
                     .isEqualTo(7);
 
             ReplicaNodeEndpoint endpoint = context.getBean(ReplicaNodeEndpoint.class);
-            assertThat(endpoint.run(7, "switch-engine", null, null, null, "paxos").getBody())
+            assertThat(endpoint.run(7, "switch-engine", null, null, null, "paxos")
+                            .getBody())
                     .containsEntry("engine", "paxos");
             assertThat(endpoint.run(8, "members", null, null, null, null).getStatus())
                     .isEqualTo(404);
             assertThat(health(context).getStatus()).isEqualTo(Status.UP);
-            assertThat(context)
-                    .hasSingleBean(ReplicaNodeMetrics.class)
-                    .doesNotHaveBean(Replica.class);
+            assertThat(context).hasSingleBean(ReplicaNodeMetrics.class).doesNotHaveBean(Replica.class);
         });
     }
 
     @Test
     void aFailedReplicaIsDownAndTheApplicationBroken() {
-        withOwnLoader(() ->
-                application.run(context -> {
-                    ConfigurableApplicationContext source = context.getSourceApplicationContext();
-                    CompletableFuture<Object> state = new CompletableFuture<>();
-                    source.addApplicationListener(event -> {
-                        if (event instanceof AvailabilityChangeEvent<?> change) {
-                            state.complete(
-                                    List.of(
-                                            change.getState(),
-                                            Thread.currentThread().getContextClassLoader()));
-                        }
-                    });
-                    source.publishEvent(
-                            new ApplicationReadyEvent(
-                                    new SpringApplication(), new String[0], source, Duration.ZERO));
-                    assertThatThrownBy(() -> add(context, Sum.FATAL));
-                    assertThat(state.get())
-                            .isEqualTo(List.of(LivenessState.BROKEN, source.getClassLoader()));
-                    assertThat(health(context).getStatus()).isEqualTo(Status.DOWN);
-                }));
+        withOwnLoader(() -> application.run(context -> {
+            ConfigurableApplicationContext source = context.getSourceApplicationContext();
+            CompletableFuture<Object> state = new CompletableFuture<>();
+            source.addApplicationListener(event -> {
+                if (event instanceof AvailabilityChangeEvent<?> change) {
+                    state.complete(
+                            List.of(change.getState(), Thread.currentThread().getContextClassLoader()));
+                }
+            });
+            source.publishEvent(
+                    new ApplicationReadyEvent(new SpringApplication(), new String[0], source, Duration.ZERO));
+            assertThatThrownBy(() -> add(context, Sum.FATAL));
+            assertThat(state.get()).isEqualTo(List.of(LivenessState.BROKEN, source.getClassLoader()));
+            assertThat(health(context).getStatus()).isEqualTo(Status.DOWN);
+        }));
     }
 
     @Test
@@ -441,13 +390,11 @@ class StarterTest {
                 .withUserConfiguration(LastWrite.class)
                 .withBean(
                         ReplicaCustomizer.class,
-                        () ->
-                                builder ->
-                                        builder.listener(event -> {
-                                            if (event.kind() == EngineEvent.Kind.CLOSED) {
-                                                closed.add("replica");
-                                            }
-                                        }))
+                        () -> builder -> builder.listener(event -> {
+                            if (event.kind() == EngineEvent.Kind.CLOSED) {
+                                closed.add("replica");
+                            }
+                        }))
                 .run(context -> context.getBean(Sum.class).log = closed);
         assertThat(closed).containsExactly("added 3", "replica", "state machine");
     }
@@ -456,14 +403,10 @@ class StarterTest {
     void theReplicaStartsWithoutActuatorAndMicrometerAndIsNeverLazy() {
         withoutState
                 .withBean(StateMachine.class, Election::emptyStateMachine)
-                .withClassLoader(
-                        new FilteredClassLoader(
-                                "org.springframework.boot.health",
-                                "org.springframework.boot.actuate",
-                                "io.micrometer"))
+                .withClassLoader(new FilteredClassLoader(
+                        "org.springframework.boot.health", "org.springframework.boot.actuate", "io.micrometer"))
                 .withInitializer(context ->
-                        context.addBeanFactoryPostProcessor(
-                                new LazyInitializationBeanFactoryPostProcessor()))
+                        context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
                 .run(context -> {
                     assertThat(folder).isNotEmptyDirectory();
                     assertThat(context)
@@ -478,9 +421,7 @@ class StarterTest {
         List<String> described = new ArrayList<>();
         Path file = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
         for (JsonElement property :
-                JsonParser.parseString(Files.readString(file))
-                        .getAsJsonObject()
-                        .getAsJsonArray("properties")) {
+                JsonParser.parseString(Files.readString(file)).getAsJsonObject().getAsJsonArray("properties")) {
             described.add(property.getAsJsonObject().get("name").getAsString());
         }
         assertThat(described).containsExactlyElementsOf(names("quorate.", QuorateProperties.class));
@@ -489,12 +430,8 @@ class StarterTest {
     private static List<String> names(String prefix, Class<?> type) {
         List<String> names = new ArrayList<>();
         for (RecordComponent field : type.getRecordComponents()) {
-            String name =
-                    prefix + field.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
-            names.addAll(
-                    field.getType().isRecord()
-                            ? names(name + ".", field.getType())
-                            : List.of(name));
+            String name = prefix + field.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+            names.addAll(field.getType().isRecord() ? names(name + ".", field.getType()) : List.of(name));
         }
         return names;
     }

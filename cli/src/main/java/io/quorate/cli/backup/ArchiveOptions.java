@@ -34,37 +34,31 @@ public final class ArchiveOptions {
     @Option(
             names = OF,
             paramLabel = "CLUSTER[/ID]",
-            description =
-                    "Whose backups, if the store has several. The beginning of an ID is enough.")
+            description = "Whose backups, if the store has several. The beginning of an ID is enough.")
     private String of = "";
 
     @Option(
             names = S3,
             paramLabel = "KEY=VALUE",
-            description =
-                    "Sets backup.s3_KEY, such as endpoint or region; see 'quorate config keys backup.s3'.")
+            description = "Sets backup.s3_KEY, such as endpoint or region; see 'quorate config keys backup.s3'.")
     private Map<String, String> s3 = new LinkedHashMap<>();
 
     @Option(
             names = "--scratch",
             paramLabel = "DIR",
-            description =
-                    "Takes temporary files, of up to four times the state (default: the system's folder).")
+            description = "Takes temporary files, of up to four times the state (default: the system's folder).")
     private @Nullable Path scratch;
 
-    /**
-     * @param location null for that in the config
-     */
+    /** @param location null for that in the config */
     public BackupStore store(@Nullable String location, Optional<Config> config) {
         Map<String, String> values = config.map(Config::values).orElse(Map.of());
         Map<String, String> settings = new HashMap<>(BackupConfig.given(values));
-        s3.forEach((key, value) ->
-                settings.put("s3_" + key.replaceFirst("^(backup\\.)?s3_", ""), value));
+        s3.forEach((key, value) -> settings.put("s3_" + key.replaceFirst("^(backup\\.)?s3_", ""), value));
         return BackupStore.open(
                 Optional.ofNullable(location)
                         .or(() -> BackupConfig.location(values))
-                        .orElseThrow(() ->
-                                new UsageException(
+                        .orElseThrow(
+                                () -> new UsageException(
                                         "name the folder or URL of the backups, or a --config with backup.folder or backup.url")),
                 settings);
     }
@@ -83,9 +77,7 @@ public final class ArchiveOptions {
 
     public OpenArchive open(Archive archive, PrintWriter err) throws IOException {
         if (identities.isEmpty()) {
-            throw new UsageException(
-                    "the backups are encrypted: name the file with their secret key by "
-                            + IDENTITY);
+            throw new UsageException("the backups are encrypted: name the file with their secret key by " + IDENTITY);
         }
         return new OpenArchive(archive, Identities.read(identities), scratch, err);
     }

@@ -32,12 +32,7 @@ public final class ArchivedCluster {
     private final NamespaceState first;
 
     /** Rebuilds {@code default}, or an application's group. */
-    public ArchivedCluster(
-            Archive ofDefault,
-            RestorePoint asked,
-            ArchiveOptions options,
-            Path scratch,
-            PrintWriter err)
+    public ArchivedCluster(Archive ofDefault, RestorePoint asked, ArchiveOptions options, Path scratch, PrintWriter err)
             throws IOException {
         this.ofDefault = ofDefault;
         this.asked = asked;
@@ -76,18 +71,13 @@ public final class ArchivedCluster {
         };
     }
 
-    /**
-     * A position counts in one group. For the others, it means the last moment at which that group
-     * stood there.
-     */
+    /** A position counts in one group. For the others, it means the last moment at which that group stood there. */
     private RestorePoint endOfFirst() throws IOException {
         List<LogName> next = new ArrayList<>();
-        ofDefault.listLog(
-                first.position() + 1,
-                name -> {
-                    next.add(name);
-                    return false;
-                });
+        ofDefault.listLog(first.position() + 1, name -> {
+            next.add(name);
+            return false;
+        });
         if (next.isEmpty()) {
             return RestorePoint.LATEST;
         }
@@ -97,21 +87,19 @@ public final class ArchivedCluster {
                 open.reader().readAll(next, object -> commands.addAll(object.commands()));
             }
         }
-        long millis =
-                commands.stream()
-                        .filter(each -> each.position() > first.position())
-                        .map(each -> each.timeMillis() - 1)
-                        .findFirst()
-                        .orElse(backup().info().timeMillis());
+        long millis = commands.stream()
+                .filter(each -> each.position() > first.position())
+                .map(each -> each.timeMillis() - 1)
+                .findFirst()
+                .orElse(backup().info().timeMillis());
         return new RestorePoint.Time(Instant.ofEpochMilli(millis));
     }
 
     /**
-     * Of a namespace's archives in a cluster, and in those from which that was restored, keeps the
-     * one for a point. A restore into any other cluster may be a trial, and so replaces nothing.
+     * Of a namespace's archives in a cluster, and in those from which that was restored, keeps the one for a point. A
+     * restore into any other cluster may be a trial, and so replaces nothing.
      */
-    public static List<Archive> current(List<Archive> archives, String cluster, RestorePoint point)
-            throws IOException {
+    public static List<Archive> current(List<Archive> archives, String cluster, RestorePoint point) throws IOException {
         List<Archive> kept = new ArrayList<>(archives);
         for (Archive own : archives) {
             if (own.id().cluster().equals(cluster)) {
@@ -148,8 +136,7 @@ public final class ArchivedCluster {
     }
 
     private static boolean hasSnapshotBy(Archive archive, RestorePoint point) throws IOException {
-        return archive.snapshots().stream()
-                .anyMatch(name -> point.includes(name.position(), name.timeMillis()));
+        return archive.snapshots().stream().anyMatch(name -> point.includes(name.position(), name.timeMillis()));
     }
 
     private NamespaceState rebuild(Archive archive, RestorePoint point) throws IOException {
@@ -161,12 +148,10 @@ public final class ArchivedCluster {
         }
         // A change of engine is no command, so it is neither in the log nor a reason for a
         // snapshot.
-        String engine =
-                Heartbeat.lastOf(archive)
-                        .filter(last -> last.timeMillis() >= result.snapshot().name().timeMillis())
-                        .map(Heartbeat::engine)
-                        .orElse(result.snapshot().engine());
-        return new NamespaceState(
-                BackupInput.verified(file, err), true, engine, Reach.of(archive, result, point));
+        String engine = Heartbeat.lastOf(archive)
+                .filter(last -> last.timeMillis() >= result.snapshot().name().timeMillis())
+                .map(Heartbeat::engine)
+                .orElse(result.snapshot().engine());
+        return new NamespaceState(BackupInput.verified(file, err), true, engine, Reach.of(archive, result, point));
     }
 }

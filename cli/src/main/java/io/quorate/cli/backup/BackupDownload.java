@@ -27,7 +27,8 @@ public final class BackupDownload implements KvAdmin.BackupReceiver {
         if (writer == null && next.hasHeader()) {
             writer = new BackupWriter(file, BackupInfo.decode(next.getHeader().toByteArray()));
         } else if (writer != null && next.hasState()) {
-            progress.update(writer.write(next.getState().toByteArray()), writer.info().size(), "");
+            progress.update(
+                    writer.write(next.getState().toByteArray()), writer.info().size(), "");
         } else if (writer != null && next.hasEnd()) {
             crc32c = OptionalInt.of(next.getEnd().getCrc32C());
         } else {

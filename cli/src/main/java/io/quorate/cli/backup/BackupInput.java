@@ -1,12 +1,12 @@
 package io.quorate.cli.backup;
 
-import io.quorate.support.OpenParts;
 import io.quorate.backup.store.ObjectStores;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.cli.command.UsageException;
 import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import io.quorate.runtime.backup.BackupBundle;
 import io.quorate.runtime.backup.BackupFile;
+import io.quorate.support.OpenParts;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -34,14 +34,13 @@ public record BackupInput(String name, BackupFile first, Map<String, BackupFile>
     }
 
     /**
-     * Verifies all checksums. A pipe, and a file with several namespaces, are copied to temporary
-     * files, since each state is read more than once.
+     * Verifies all checksums. A pipe, and a file with several namespaces, are copied to temporary files, since each
+     * state is read more than once.
      *
      * @param scratchParent as for {@link ScratchFolder}
      * @param temporary takes the folder of those files
      */
-    public static BackupInput open(
-            String argument, @Nullable Path scratchParent, OpenParts temporary, PrintWriter err)
+    public static BackupInput open(String argument, @Nullable Path scratchParent, OpenParts temporary, PrintWriter err)
             throws IOException {
         Path path = Path.of(argument);
         if (Files.isDirectory(path)) {
@@ -50,8 +49,7 @@ public record BackupInput(String name, BackupFile first, Map<String, BackupFile>
         boolean isStandard = BackupOutput.isPipe(path);
         boolean isPipe = isStandard || !Files.isRegularFile(path);
         String name = isPipe ? "the piped backup" : argument;
-        try (BufferedInputStream in =
-                new BufferedInputStream(isStandard ? System.in : streamOf(path))) {
+        try (BufferedInputStream in = new BufferedInputStream(isStandard ? System.in : streamOf(path))) {
             boolean isBundle = BackupBundle.isIn(in);
             if (!isBundle && !isPipe) {
                 return new BackupInput(name, verified(path, err), Map.of());
@@ -61,9 +59,7 @@ public record BackupInput(String name, BackupFile first, Map<String, BackupFile>
         }
     }
 
-    /**
-     * The stream of {@link Files} seeks when a buffer asks what is available, which no pipe can.
-     */
+    /** The stream of {@link Files} seeks when a buffer asks what is available, which no pipe can. */
     private static InputStream streamOf(Path path) throws IOException {
         return new FilterInputStream(Files.newInputStream(path)) {
             @Override
@@ -73,16 +69,10 @@ public record BackupInput(String name, BackupFile first, Map<String, BackupFile>
         };
     }
 
-    private static BackupInput unpack(InputStream in, String name, Path scratch, PrintWriter err)
-            throws IOException {
+    private static BackupInput unpack(InputStream in, String name, Path scratch, PrintWriter err) throws IOException {
         ProgressLine checking = new ProgressLine(err, "bytes checked");
-        Map<String, BackupFile> further =
-                new LinkedHashMap<>(
-                        BackupBundle.unpack(
-                                in,
-                                name,
-                                scratch,
-                                done -> checking.update(done, ProgressLine.UNKNOWN, "")));
+        Map<String, BackupFile> further = new LinkedHashMap<>(
+                BackupBundle.unpack(in, name, scratch, done -> checking.update(done, ProgressLine.UNKNOWN, "")));
         checking.clear();
         BackupFile first = further.remove(NamespaceRouter.DEFAULT);
         if (first == null) {
@@ -91,8 +81,7 @@ public record BackupInput(String name, BackupFile first, Map<String, BackupFile>
         return new BackupInput(name, first, further);
     }
 
-    private static BackupInput copy(InputStream in, String name, Path scratch, PrintWriter err)
-            throws IOException {
+    private static BackupInput copy(InputStream in, String name, Path scratch, PrintWriter err) throws IOException {
         Path copy = scratch.resolve("input");
         try {
             Files.copy(in, copy);
@@ -118,8 +107,7 @@ public record BackupInput(String name, BackupFile first, Map<String, BackupFile>
         }
         BackupFile found = further.get(namespace);
         if (found == null) {
-            throw new UsageException(
-                    name + " has no namespace " + namespace + "; it has " + names());
+            throw new UsageException(name + " has no namespace " + namespace + "; it has " + names());
         }
         return found;
     }

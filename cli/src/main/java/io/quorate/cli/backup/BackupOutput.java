@@ -23,13 +23,10 @@ public final class BackupOutput implements BackupWriter.Target, AutoCloseable {
     private final @Nullable StagedFile file;
     private final OutputStream out;
 
-    /**
-     * @param commandOut the command's standard output
-     */
+    /** @param commandOut the command's standard output */
     public BackupOutput(Path path, PrintWriter commandOut) throws IOException {
         if (isPipe(path) && Terminal.isTerminal(commandOut)) {
-            throw new UsageException(
-                    "a backup is not text: send standard output to a pipe or a file");
+            throw new UsageException("a backup is not text: send standard output to a pipe or a file");
         }
         StagedFile staged = isPipe(path) ? null : StagedFile.ofCommand(path);
         this.file = staged;
@@ -64,9 +61,7 @@ public final class BackupOutput implements BackupWriter.Target, AutoCloseable {
         return out instanceof FileOutputStream stream ? stream.getChannel().position() : 0;
     }
 
-    /**
-     * Takes back what was written after a {@link #size}. Returns false for a pipe, which cannot.
-     */
+    /** Takes back what was written after a {@link #size}. Returns false for a pipe, which cannot. */
     boolean cutTo(long size) throws IOException {
         if (out instanceof FileOutputStream stream) {
             stream.getChannel().truncate(size);
@@ -109,8 +104,7 @@ public final class BackupOutput implements BackupWriter.Target, AutoCloseable {
                 if (!StandardOutput.isRead(commandOut)) {
                     throw new OutputLostException();
                 }
-                throw new IOException(
-                        "standard output is closed or full, so the backup is incomplete");
+                throw new IOException("standard output is closed or full, so the backup is incomplete");
             }
         }
     }

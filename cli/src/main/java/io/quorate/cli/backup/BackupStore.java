@@ -19,9 +19,7 @@ import java.util.stream.Collectors;
 /** A store with scheduled backups, as a command has opened it. */
 public record BackupStore(String location, ObjectStore store) implements AutoCloseable {
 
-    /**
-     * @param settings as those of {@code [backup]}
-     */
+    /** @param settings as those of {@code [backup]} */
     public static BackupStore open(String location, Map<String, String> settings) {
         ObjectStores stores = new ObjectStores();
         if (ObjectStores.isUrl(location)) {
@@ -42,29 +40,20 @@ public record BackupStore(String location, ObjectStore store) implements AutoClo
      * @param name a cluster's name, or the beginning of an {@link ArchiveId} with it; or empty
      * @param namespace empty for {@code default}, and for applications
      */
-    public List<Archive> archives(String name, OptionalInt group, Optional<String> namespace)
-            throws IOException {
+    public List<Archive> archives(String name, OptionalInt group, Optional<String> namespace) throws IOException {
         List<ArchiveId> all = ArchiveId.allIn(store);
         if (all.isEmpty()) {
             throw new IOException(
-                    location
-                            + " has no backups; name the folder or url that the nodes' config has, and none below it");
+                    location + " has no backups; name the folder or url that the nodes' config has, and none below it");
         }
-        List<ArchiveId> matching =
-                all.stream()
-                        .filter(id -> isNamed(id, name))
-                        .filter(id ->
-                                NamespaceArchive.of(id)
-                                        .map(NamespaceArchive::name)
-                                        .equals(namespace))
-                        .filter(id ->
-                                group.isEmpty()
-                                        || id.history()
-                                                .contains("-group-" + group.getAsInt() + "-"))
-                        .toList();
+        List<ArchiveId> matching = all.stream()
+                .filter(id -> isNamed(id, name))
+                .filter(id ->
+                        NamespaceArchive.of(id).map(NamespaceArchive::name).equals(namespace))
+                .filter(id -> group.isEmpty() || id.history().contains("-group-" + group.getAsInt() + "-"))
+                .toList();
         if (matching.isEmpty()) {
-            throw new UsageException(
-                    location + " has no such backups; it has those of" + lines(all));
+            throw new UsageException(location + " has no such backups; it has those of" + lines(all));
         }
         return matching.stream().map(id -> new Archive(store, id)).toList();
     }
@@ -95,26 +84,22 @@ public record BackupStore(String location, ObjectStore store) implements AutoClo
     }
 
     /** As {@link #archives}, but never guesses between two. */
-    public Archive archive(String name, OptionalInt group, Optional<String> namespace)
-            throws IOException {
+    public Archive archive(String name, OptionalInt group, Optional<String> namespace) throws IOException {
         List<Archive> matching = archives(name, group, namespace);
         if (matching.size() > 1) {
-            throw new UsageException(
-                    location
-                            + " has the backups of several "
-                            + namespace.map(each -> "namespaces called " + each).orElse("clusters")
-                            + ", which 'quorate cluster backup list"
-                            + namespace.map(each -> " --namespace " + each).orElse("")
-                            + "' shows; choose by --of:"
-                            + lines(matching.stream().map(Archive::id).toList()));
+            throw new UsageException(location
+                    + " has the backups of several "
+                    + namespace.map(each -> "namespaces called " + each).orElse("clusters")
+                    + ", which 'quorate cluster backup list"
+                    + namespace.map(each -> " --namespace " + each).orElse("")
+                    + "' shows; choose by --of:"
+                    + lines(matching.stream().map(Archive::id).toList()));
         }
         return matching.get(0);
     }
 
     private static String lines(List<ArchiveId> ids) {
-        return ids.stream()
-                .map(id -> System.lineSeparator() + "  " + id)
-                .collect(Collectors.joining());
+        return ids.stream().map(id -> System.lineSeparator() + "  " + id).collect(Collectors.joining());
     }
 
     @Override

@@ -35,8 +35,7 @@ public final class ClusterArchives {
             try (StagedFile staged = new StagedFile(file)) {
                 open.save(RestorePoint.LATEST, staged);
             }
-            return new ClusterArchives(
-                    ofDefault, CatalogInBackup.read(BackupFile.open(file, done -> {})));
+            return new ClusterArchives(ofDefault, CatalogInBackup.read(BackupFile.open(file, done -> {})));
         }
     }
 
@@ -48,11 +47,8 @@ public final class ClusterArchives {
     /** Where the cluster puts a namespace's backups; there may be none. */
     public Archive placeOf(Namespace entry) {
         KeptWindow window = new KeptWindow(entry.getHistoryVersions(), entry.getHistoryBytes());
-        NamespaceArchive name =
-                new NamespaceArchive(
-                        ofDefault.id().history(), entry.getName(), entry.getId(), window);
-        return new Archive(
-                ofDefault.store(), new ArchiveId(ofDefault.id().cluster(), name.toString()));
+        NamespaceArchive name = new NamespaceArchive(ofDefault.id().history(), entry.getName(), entry.getId(), window);
+        return new Archive(ofDefault.store(), new ArchiveId(ofDefault.id().cluster(), name.toString()));
     }
 
     boolean has(Archive archive) {

@@ -24,13 +24,12 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Writes one backup with all namespaces from the files of stopped nodes. A namespace that is lost
- * does not keep the others from being saved.
+ * Writes one backup with all namespaces from the files of stopped nodes. A namespace that is lost does not keep the
+ * others from being saved.
  *
  * @param scratch an empty folder, with space for all states, and two more copies of the largest
  */
-public record ClusterSalvage(
-        List<NodeConfig> nodes, RestorePoint point, Path scratch, Consumer<String> warnings) {
+public record ClusterSalvage(List<NodeConfig> nodes, RestorePoint point, Path scratch, Consumer<String> warnings) {
 
     /**
      * What the file holds.
@@ -58,8 +57,7 @@ public record ClusterSalvage(
                 try {
                     further.put(entry.getName(), saveFurther(entry));
                 } catch (IllegalStateException | ConsensusException e) {
-                    warnings.accept(
-                            "namespace " + entry.getName() + " cannot be saved: " + e.getMessage());
+                    warnings.accept("namespace " + entry.getName() + " cannot be saved: " + e.getMessage());
                     leftOut.add(entry.getName());
                 }
             }

@@ -23,8 +23,7 @@ import java.util.TreeMap;
  *
  * @param listsAll whether to list every command, and not only the destructive ones
  */
-public record CommandListing(
-        RestorePoint since, RestorePoint until, boolean listsAll, boolean isApplication) {
+public record CommandListing(RestorePoint since, RestorePoint until, boolean listsAll, boolean isApplication) {
     private static final int LINES_MAX = 100_000;
 
     /** A command, or one request in it. The text is safe to print. */
@@ -33,15 +32,12 @@ public record CommandListing(
     /** The objects that may have such commands. Their names tell. */
     public List<LogName> objectsIn(Archive archive) throws IOException {
         List<LogName> names = new ArrayList<>();
-        archive.listLog(
-                0,
-                name -> {
-                    if (!since.includes(name.last(), name.timeMillis())
-                            && (listsAll || name.isDestructive())) {
-                        names.add(name);
-                    }
-                    return until.includes(name.last(), name.timeMillis());
-                });
+        archive.listLog(0, name -> {
+            if (!since.includes(name.last(), name.timeMillis()) && (listsAll || name.isDestructive())) {
+                names.add(name);
+            }
+            return until.includes(name.last(), name.timeMillis());
+        });
         return names;
     }
 
@@ -49,22 +45,18 @@ public record CommandListing(
     public List<Line> read(ArchiveReader reader, List<LogName> objects) throws IOException {
         DestructiveCommands destructive = new DestructiveCommands(Programs.onClassPath());
         SortedMap<Long, List<Line>> lines = new TreeMap<>();
-        reader.readAll(
-                objects,
-                object -> {
-                    for (LoggedCommand command : object.commands()) {
-                        List<Line> own = linesOf(command, destructive);
-                        if (!own.isEmpty()) {
-                            lines.putIfAbsent(command.position(), own);
-                        }
-                    }
-                    if (lines.size() > LINES_MAX) {
-                        throw new UsageException(
-                                "there are more than "
-                                        + LINES_MAX
-                                        + " commands; choose some by --since and --until");
-                    }
-                });
+        reader.readAll(objects, object -> {
+            for (LoggedCommand command : object.commands()) {
+                List<Line> own = linesOf(command, destructive);
+                if (!own.isEmpty()) {
+                    lines.putIfAbsent(command.position(), own);
+                }
+            }
+            if (lines.size() > LINES_MAX) {
+                throw new UsageException(
+                        "there are more than " + LINES_MAX + " commands; choose some by --since and --until");
+            }
+        });
         return lines.values().stream().flatMap(List::stream).toList();
     }
 
@@ -75,10 +67,9 @@ public record CommandListing(
             return List.of();
         }
         Bytes bytes = command.decision().command();
-        List<String> texts =
-                isApplication
-                        ? SubmittedCommands.contentOf(bytes).map(Grants::text).stream().toList()
-                        : destructive.in(bytes);
+        List<String> texts = isApplication
+                ? SubmittedCommands.contentOf(bytes).map(Grants::text).stream().toList()
+                : destructive.in(bytes);
         if (texts.isEmpty() && listsAll && !isApplication) {
             texts = List.of(Amount.of(bytes.size(), "bytes"));
         }

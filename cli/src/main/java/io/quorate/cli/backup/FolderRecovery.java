@@ -28,10 +28,9 @@ import java.util.function.Consumer;
 /**
  * Turns the cluster in a folder into a new one, with the state that its nodes still have.
  *
- * <p>Writing the new cluster name to the config commits the recovery. Until then, the old cluster
- * is unchanged. If the recovery is interrupted after that point, the next attempt restores the
- * nodes from the file {@link ClusterFolder#recoveryBackup}. The last step renames that file, which
- * marks the recovery as finished.
+ * <p>Writing the new cluster name to the config commits the recovery. Until then, the old cluster is unchanged. If the
+ * recovery is interrupted after that point, the next attempt restores the nodes from the file
+ * {@link ClusterFolder#recoveryBackup}. The last step renames that file, which marks the recovery as finished.
  */
 public final class FolderRecovery {
 
@@ -71,8 +70,7 @@ public final class FolderRecovery {
      * @param newName the name to take, unless the recovery {@link #isCommitted}
      * @param sources the nodes whose files are used; empty for all
      */
-    public Result run(ClusterId newName, List<NodeId> sources)
-            throws IOException, InterruptedException {
+    public Result run(ClusterId newName, List<NodeId> sources) throws IOException, InterruptedException {
         for (NodeId node : folder.started()) {
             folder.stop(node);
         }
@@ -85,8 +83,7 @@ public final class FolderRecovery {
         members.dropRemoved();
         members.issueCertificates().ifPresent(notices);
         List<NodeConfig> nodes = nodes();
-        RestorePlan plan =
-                RestorePlan.of(backup, saved -> salvaged(info, saved), members.config(), nodes);
+        RestorePlan plan = RestorePlan.of(backup, saved -> salvaged(info, saved), members.config(), nodes);
         List<Restoration> restorations =
                 nodes.stream().map(node -> new Restoration(node, plan)).toList();
         for (NodeConfig node : nodes) {
@@ -96,11 +93,7 @@ public final class FolderRecovery {
         Restoration.runAll(restorations, done -> {});
         plan.states()
                 .forEach((name, state) ->
-                        notices.accept(
-                                "namespace "
-                                        + name
-                                        + " continues from position "
-                                        + state.position()));
+                        notices.accept("namespace " + name + " continues from position " + state.position()));
         plan.warning().ifPresent(notices);
         Path kept = unusedName(info.cluster() + "-" + info.position());
         DurableFiles.move(file, kept);
@@ -111,10 +104,9 @@ public final class FolderRecovery {
         // The backup of an earlier attempt may be stale, since the nodes may have run after it was
         // written.
         DurableFiles.delete(file);
-        List<NodeConfig> survivors =
-                nodes().stream()
-                        .filter(node -> sources.isEmpty() || sources.contains(node.self()))
-                        .toList();
+        List<NodeConfig> survivors = nodes().stream()
+                .filter(node -> sources.isEmpty() || sources.contains(node.self()))
+                .toList();
         Salvage salvage = ServerBackups.salvage(file, survivors, Optional.empty(), notices);
         salvageNamespaces(BackupFile.open(file, done -> {}), survivors);
         try {
@@ -128,12 +120,8 @@ public final class FolderRecovery {
         notices.accept(salvage.summary());
     }
 
-    /**
-     * The new cluster cannot use the namespaces' old files, so their states are saved beside the
-     * config.
-     */
-    private void salvageNamespaces(BackupFile backup, List<NodeConfig> survivors)
-            throws IOException {
+    /** The new cluster cannot use the namespaces' old files, so their states are saved beside the config. */
+    private void salvageNamespaces(BackupFile backup, List<NodeConfig> survivors) throws IOException {
         Set<String> unlisted = new TreeSet<>(new NamespaceSalvage(survivors).names());
         for (Namespace entry : CatalogInBackup.read(backup).getNamespacesList()) {
             Path file = fileOf(backup.info(), entry);
@@ -151,47 +139,40 @@ public final class FolderRecovery {
     }
 
     private Path fileOf(BackupInfo ofDefault, Namespace entry) {
-        return folder.path()
-                .resolve(ofDefault.cluster() + "-namespace-" + entry.getName() + ".backup");
+        return folder.path().resolve(ofDefault.cluster() + "-namespace-" + entry.getName() + ".backup");
     }
 
-    private Optional<NamespaceState> salvaged(BackupInfo ofDefault, Namespace entry)
-            throws IOException {
+    private Optional<NamespaceState> salvaged(BackupInfo ofDefault, Namespace entry) throws IOException {
         Path file = fileOf(ofDefault, entry);
         return Files.exists(file) ? Optional.of(NamespaceState.inFile(file)) : Optional.empty();
     }
 
-    private void salvage(String namespace, List<NodeConfig> survivors, Path file)
-            throws IOException {
+    private void salvage(String namespace, List<NodeConfig> survivors, Path file) throws IOException {
         try {
             ServerBackups.salvage(file, survivors, Optional.of(namespace), notices);
             notices.accept("namespace " + namespace + " is saved in " + file);
         } catch (IllegalStateException | ConsensusException e) {
             notices.accept(
-                    "namespace "
-                            + namespace
-                            + " cannot be saved, and its files are only set aside: "
-                            + e.getMessage());
+                    "namespace " + namespace + " cannot be saved, and its files are only set aside: " + e.getMessage());
         }
     }
 
     private List<NodeConfig> nodes() {
         Config config = members.config();
-        return config.members().stream().map(node -> NodeConfigs.of(config, node.id())).toList();
+        return config.members().stream()
+                .map(node -> NodeConfigs.of(config, node.id()))
+                .toList();
     }
 
     /**
-     * Replaces the old cluster name in the users file. That file identifies nodes by their
-     * certificates, which contain the cluster name.
+     * Replaces the old cluster name in the users file. That file identifies nodes by their certificates, which contain
+     * the cluster name.
      */
     private static void renameInUsers(NodeConfig node, String oldName) throws IOException {
         Optional<Path> users = node.clients().users();
         if (users.isPresent()) {
             String text = Files.readString(users.get());
-            String renamed =
-                    text.replace(
-                            "quorate://" + oldName + "/node/",
-                            "quorate://" + node.cluster() + "/node/");
+            String renamed = text.replace("quorate://" + oldName + "/node/", "quorate://" + node.cluster() + "/node/");
             if (!renamed.equals(text)) {
                 DurableFiles.write(users.get().toRealPath(), renamed);
             }

@@ -56,8 +56,8 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
     }
 
     /**
-     * Saves all namespaces that have data, or fails. Each has a log of its own, so they are saved
-     * one after the other, and not at one moment.
+     * Saves all namespaces that have data, or fails. Each has a log of its own, so they are saved one after the other,
+     * and not at one moment.
      *
      * @param without those to leave out
      */
@@ -66,13 +66,13 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
         try (BackupOutput output = new BackupOutput(file, out)) {
             // Without a quorum, the download says what to do.
             List<NamespaceStatus> statuses = statuses(true);
-            List<Namespace> before = statuses.stream().map(NamespaceStatus::getEntry).toList();
+            List<Namespace> before =
+                    statuses.stream().map(NamespaceStatus::getEntry).toList();
             NamespaceChoices.requireKnown(without, before);
             int restoredGroups = restoredGroups(statuses, without, file);
             boolean hasSeveral = !chosen(before, without, restoredGroups).isEmpty();
             BackupBundle.Writer bundle = new BackupBundle.Writer(output, hasSeveral);
-            BackupInfo first =
-                    download(Optional.empty(), output, bundle.next(NamespaceRouter.DEFAULT));
+            BackupInfo first = download(Optional.empty(), output, bundle.next(NamespaceRouter.DEFAULT));
 
             // The state of default lists the namespaces, and may list one that is newer than
             // before.
@@ -87,7 +87,8 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
             }
             // Downloads go by name, which another namespace may have taken over.
             if (hasSeveral) {
-                List<Long> ids = namespaces(local).stream().map(Namespace::getId).toList();
+                List<Long> ids =
+                        namespaces(local).stream().map(Namespace::getId).toList();
                 if (Stream.concat(chosen(before, without, restoredGroups).stream(), chosen.stream())
                         .anyMatch(entry -> !ids.contains(entry.getId()))) {
                     throw changed();
@@ -110,8 +111,7 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
     }
 
     /** A namespace that is not ready has had no writes, but may have data from a backup. */
-    private static List<Namespace> chosen(
-            List<Namespace> all, List<String> without, int restoredGroups) {
+    private static List<Namespace> chosen(List<Namespace> all, List<String> without, int restoredGroups) {
         return all.stream()
                 .filter(entry -> entry.getGroup() > restoredGroups)
                 .filter(entry -> (entry.getReady() || entry.hasRestore()) && !entry.getEnding())
@@ -120,12 +120,11 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
     }
 
     /**
-     * The last group that a restore has left without data, or 0. Only the catalog in the state of
-     * {@code default} tells such a namespace from one that has lost its replicas, so that state is
-     * downloaded beforehand if a namespace has none.
+     * The last group that a restore has left without data, or 0. Only the catalog in the state of {@code default} tells
+     * such a namespace from one that has lost its replicas, so that state is downloaded beforehand if a namespace has
+     * none.
      */
-    private int restoredGroups(List<NamespaceStatus> all, List<String> without, Path file)
-            throws IOException {
+    private int restoredGroups(List<NamespaceStatus> all, List<String> without, Path file) throws IOException {
         if (all.stream()
                 .noneMatch(each ->
                         lacksReplicas(each) && !without.contains(each.getEntry().getName()))) {
@@ -154,10 +153,9 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
         try (KvAdmin admin = KvAdmin.create(endpoints.configAfresh())) {
             return admin
                     .namespaces()
-                    .list(
-                            ListNamespacesRequest.newBuilder()
-                                    .setMayBeOutdated(mayBeOutdated)
-                                    .build())
+                    .list(ListNamespacesRequest.newBuilder()
+                            .setMayBeOutdated(mayBeOutdated)
+                            .build())
                     .getNamespacesList()
                     .stream()
                     .sorted(Comparator.comparing(status -> status.getEntry().getName()))
@@ -172,8 +170,8 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
         }
     }
 
-    private BackupInfo downloadFurther(
-            Namespace entry, BackupOutput output, BackupBundle.Writer bundle) throws IOException {
+    private BackupInfo downloadFurther(Namespace entry, BackupOutput output, BackupBundle.Writer bundle)
+            throws IOException {
         String name = entry.getName();
         try {
             return download(Optional.of(name), output, bundle.next(name));
@@ -194,11 +192,8 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
                 .formatted(Failure.of(refusal).message(), name);
     }
 
-    /**
-     * @param target writes to {@code output}
-     */
-    private BackupInfo download(
-            Optional<String> namespace, BackupOutput output, BackupWriter.Target target)
+    /** @param target writes to {@code output} */
+    private BackupInfo download(Optional<String> namespace, BackupOutput output, BackupWriter.Target target)
             throws IOException {
         KvClientException refusal = Failure.nobodyAnswers();
         long start = output.size();
@@ -206,17 +201,14 @@ public record LiveBackup(Endpoints endpoints, boolean local, PrintWriter out, Pr
         for (String endpoint : endpoints.target().endpoints()) {
             // Nodes that hang share the timeout. One that answers may take longer.
             KvClientConfig config = endpoints.configForPart(left--);
-            BackupDownload download =
-                    new BackupDownload(target, new ProgressLine(err, "bytes").alsoInLogs());
-            try (KvAdmin admin = KvAdmin.create(namespace.map(config::inNamespace).orElse(config));
+            BackupDownload download = new BackupDownload(target, new ProgressLine(err, "bytes").alsoInLogs());
+            try (KvAdmin admin =
+                            KvAdmin.create(namespace.map(config::inNamespace).orElse(config));
                     NodeProgress progress = new NodeProgress(endpoints, err)) {
-                admin.longOperations(endpoint, progress.patience())
-                        .backup(
-                                local,
-                                part -> {
-                                    progress.clear();
-                                    download.onPart(part);
-                                });
+                admin.longOperations(endpoint, progress.patience()).backup(local, part -> {
+                    progress.clear();
+                    download.onPart(part);
+                });
                 endpoints.restartTimeout();
                 return download.finish();
             } catch (KvClientException e) {

@@ -30,8 +30,7 @@ public final class NamespaceChoices {
             names = WITHOUT,
             paramLabel = "NAME",
             split = ",",
-            description =
-                    "Leaves these namespaces without data, such as those whose backups are damaged.")
+            description = "Leaves these namespaces without data, such as those whose backups are damaged.")
     private List<String> leftOut = new ArrayList<>();
 
     /**
@@ -39,18 +38,15 @@ public final class NamespaceChoices {
      * @param others for the namespaces that no option names
      * @param open opens the file of {@code --with}
      */
-    public NamespaceState.Source before(
-            NamespaceState.Source others, BackupFile backup, Opener open) throws IOException {
+    public NamespaceState.Source before(NamespaceState.Source others, BackupFile backup, Opener open)
+            throws IOException {
         validate(backup);
         return saved -> {
             Path file = files.get(saved.getName());
             if (file != null) {
                 BackupInput input = open.read(file);
                 return Optional.of(
-                        NamespaceState.of(
-                                input.further().isEmpty()
-                                        ? input.first()
-                                        : input.stateOf(saved.getName())));
+                        NamespaceState.of(input.further().isEmpty() ? input.first() : input.stateOf(saved.getName())));
             }
             return leftOut.contains(saved.getName()) ? Optional.empty() : find(others, saved);
         };
@@ -62,27 +58,20 @@ public final class NamespaceChoices {
     }
 
     /**
-     * Refuses a restore that would leave a namespace without its data, unless {@code --without}
-     * names it.
+     * Refuses a restore that would leave a namespace without its data, unless {@code --without} names it.
      *
      * @param backup that of {@code default}
      * @param available the namespaces whose states the restore has
      * @param problem says why the others cannot be restored, and ends with a way out
      */
-    public void requireWhole(BackupFile backup, Set<String> available, String problem)
-            throws IOException {
+    public void requireWhole(BackupFile backup, Set<String> available, String problem) throws IOException {
         validate(backup);
         List<String> lacking = new ArrayList<>(ServerBackups.furtherNamespaces(backup));
-        lacking.removeIf(name ->
-                available.contains(name) || files.containsKey(name) || leftOut.contains(name));
+        lacking.removeIf(name -> available.contains(name) || files.containsKey(name) || leftOut.contains(name));
         if (!lacking.isEmpty()) {
             throw new IOException(
                     "the saved cluster had further namespaces: %s. No node was written, since %s; to go without their data, add %s %s"
-                            .formatted(
-                                    String.join(", ", lacking),
-                                    problem,
-                                    WITHOUT,
-                                    String.join(",", lacking)));
+                            .formatted(String.join(", ", lacking), problem, WITHOUT, String.join(",", lacking)));
         }
     }
 
@@ -105,14 +94,12 @@ public final class NamespaceChoices {
         List<String> known = all.stream().map(Namespace::getName).toList();
         for (String name : names) {
             if (!known.contains(name)) {
-                throw new UsageException(
-                        "the cluster has no further namespace " + name + "; it has " + known);
+                throw new UsageException("the cluster has no further namespace " + name + "; it has " + known);
             }
         }
     }
 
-    private static Optional<NamespaceState> find(NamespaceState.Source source, Namespace saved)
-            throws IOException {
+    private static Optional<NamespaceState> find(NamespaceState.Source source, Namespace saved) throws IOException {
         try {
             return source.find(saved);
         } catch (IOException e) {

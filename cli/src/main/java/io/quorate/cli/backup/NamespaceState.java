@@ -27,15 +27,12 @@ public record NamespaceState(BackupFile backup, boolean isTemporary, String engi
 
     static NamespaceState of(BackupFile backup) throws IOException {
         ServerBackups.checked(backup);
-        return new NamespaceState(
-                backup, false, backup.info().engine(), Reach.ofFile(backup.info()));
+        return new NamespaceState(backup, false, backup.info().engine(), Reach.ofFile(backup.info()));
     }
 
     /** Whether a namespace of a saved catalog has had data in that cluster. */
     static boolean hasServed(Namespace saved, NamespaceCatalog catalog) {
-        return saved.getReady()
-                && !saved.getEnding()
-                && saved.getGroup() > catalog.getRestoredGroups();
+        return saved.getReady() && !saved.getEnding() && saved.getGroup() > catalog.getRestoredGroups();
     }
 
     public long position() {

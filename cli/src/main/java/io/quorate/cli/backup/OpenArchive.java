@@ -28,11 +28,8 @@ public final class OpenArchive implements AutoCloseable {
     private final ArchiveProgress progress;
     private final ArchiveReader reader;
 
-    /**
-     * @param scratchParent as for {@link ScratchFolder}
-     */
-    public OpenArchive(
-            Archive archive, Identities keys, @Nullable Path scratchParent, PrintWriter err)
+    /** @param scratchParent as for {@link ScratchFolder} */
+    public OpenArchive(Archive archive, Identities keys, @Nullable Path scratchParent, PrintWriter err)
             throws IOException {
         this.scratch = new ScratchFolder(scratchParent);
         this.progress = new ArchiveProgress(err);
@@ -49,11 +46,9 @@ public final class OpenArchive implements AutoCloseable {
     }
 
     /** Writes the state at a point as a backup. */
-    public StateRestore.Result save(RestorePoint point, BackupWriter.Target file)
-            throws IOException {
+    public StateRestore.Result save(RestorePoint point, BackupWriter.Target file) throws IOException {
         if (point instanceof RestorePoint.Time time && time.last().isAfter(Instant.now())) {
-            throw new UsageException(
-                    point + " is in the future; check its time zone, or use --at latest");
+            throw new UsageException(point + " is in the future; check its time zone, or use --at latest");
         }
         StateRestore restore = new StateRestore(reader, point);
         StateRestore.Result result;
@@ -66,32 +61,32 @@ public final class OpenArchive implements AutoCloseable {
                 result = restore.save(state.machine(), file);
             }
         }
-        String subject =
-                NamespaceArchive.of(reader.archive().id())
-                        .map(each -> "namespace " + each.name())
-                        .orElse("the cluster");
+        String subject = NamespaceArchive.of(reader.archive().id())
+                .map(each -> "namespace " + each.name())
+                .orElse("the cluster");
         Reach reach = Reach.of(reader.archive(), result, point);
         if (reach.verdict() == Reach.Verdict.LOST) {
-            progress.onDamage(
-                    "%s was written after its backups end at %s; those writes are lost"
-                            .formatted(subject, reach.until()));
+            progress.onDamage("%s was written after its backups end at %s; those writes are lost"
+                    .formatted(subject, reach.until()));
         }
         return result;
     }
 
     /**
-     * Clients and the audit log see versions, which in a restored cluster are far above all of its
-     * positions. Only its state says how far.
+     * Clients and the audit log see versions, which in a restored cluster are far above all of its positions. Only its
+     * state says how far.
      */
     private RestorePoint inPositions(RestorePoint point) throws IOException {
-        if (!(point instanceof RestorePoint.Position position)
-                || position.last() < RESTORED_VERSION_MIN) {
+        if (!(point instanceof RestorePoint.Position position) || position.last() < RESTORED_VERSION_MIN) {
             return point;
         }
         try (ScratchFolder folder = new ScratchFolder(scratch.path());
                 ScratchState state = stateIn(folder.path())) {
-            long newest =
-                    SnapshotSurvey.of(reader.archive()).newest().orElseThrow().name().position();
+            long newest = SnapshotSurvey.of(reader.archive())
+                    .newest()
+                    .orElseThrow()
+                    .name()
+                    .position();
             new StateRestore(reader, new RestorePoint.Position(newest)).into(state.machine());
             if (state.versionOffset() == 0) {
                 // That snapshot is from before the cluster's first command.

@@ -46,10 +46,9 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Creates the data directory of a node of a new cluster from a backup. The directory may exist
- * already, for example as a link or a mount point. Everything is written into a staging folder
- * inside it, and moved into place only when it is complete. The log moves last, after the backups
- * of the namespaces that the node is to found.
+ * Creates the data directory of a node of a new cluster from a backup. The directory may exist already, for example as
+ * a link or a mount point. Everything is written into a staging folder inside it, and moved into place only when it is
+ * complete. The log moves last, after the backups of the namespaces that the node is to found.
  */
 public final class Restoration {
     private static final String STAGING = ".restoring";
@@ -67,9 +66,7 @@ public final class Restoration {
     private final Path staging;
     private final Consumer<Path> removeFolder;
 
-    /**
-     * @throws IllegalArgumentException if a node with this config cannot be restored
-     */
+    /** @throws IllegalArgumentException if a node with this config cannot be restored */
     public Restoration(NodeConfig config, RestorePlan plan) {
         this(config, plan, Folders::remove);
     }
@@ -95,18 +92,16 @@ public final class Restoration {
 
     private static void requirePersistent(String part, boolean survivesProcess) {
         if (!survivesProcess) {
-            throw new IllegalArgumentException(
-                    part + " keeps nothing, so a restored state would be lost");
+            throw new IllegalArgumentException(part + " keeps nothing, so a restored state would be lost");
         }
     }
 
     private void requireNewName() {
         if (config.cluster().name().equals(backup.info().cluster())) {
-            throw new IllegalArgumentException(
-                    "the backup is of a cluster that is also called '"
-                            + config.cluster()
-                            + "': give the new one another cluster.name, so that no node of"
-                            + " the old one can connect to it");
+            throw new IllegalArgumentException("the backup is of a cluster that is also called '"
+                    + config.cluster()
+                    + "': give the new one another cluster.name, so that no node of"
+                    + " the old one can connect to it");
         }
     }
 
@@ -120,9 +115,7 @@ public final class Restoration {
     /** Whether a directory has a restored log, on which no node has run yet. */
     public static boolean isUnused(Path directory) {
         NodeFolder folder = new NodeFolder(directory);
-        return folder.hasLog()
-                && !folder.hasMarker()
-                && !Files.exists(directory.resolve(NodeConfig.STORE_FOLDER));
+        return folder.hasLog() && !folder.hasMarker() && !Files.exists(directory.resolve(NodeConfig.STORE_FOLDER));
     }
 
     private KvStoreProvider stores() {
@@ -134,8 +127,8 @@ public final class Restoration {
     }
 
     /**
-     * Restores several nodes. If this is interrupted, the incomplete nodes refuse to start, and it
-     * can be repeated with the same backup.
+     * Restores several nodes. If this is interrupted, the incomplete nodes refuse to start, and it can be repeated with
+     * the same backup.
      *
      * @param progress receives the number of bytes of state written so far, for all nodes
      * @throws IllegalStateException if a directory is not empty; all are then unchanged
@@ -216,9 +209,8 @@ public final class Restoration {
     }
 
     /**
-     * Writes the node's storage, or a standalone node's store, in the staging folder, moves it into
-     * the data directory, and returns its final path. After a failure, deletes what this restore
-     * has created.
+     * Writes the node's storage, or a standalone node's store, in the staging folder, moves it into the data directory,
+     * and returns its final path. After a failure, deletes what this restore has created.
      */
     private Path stageAndPublish(boolean isNew, LongConsumer progress) throws IOException {
         Path node = staging.resolve("node");
@@ -264,8 +256,7 @@ public final class Restoration {
         Path staged = staging.resolve("node").resolve(NodeConfig.NAMESPACES_FOLDER);
         for (Map.Entry<Integer, Path> each : plan.filesOf(config.self()).entrySet()) {
             DurableFiles.createDirectories(staged);
-            try (StagedFile copy =
-                    new StagedFile(staged.resolve(each.getKey() + UploadedBackups.SUFFIX))) {
+            try (StagedFile copy = new StagedFile(staged.resolve(each.getKey() + UploadedBackups.SUFFIX))) {
                 Files.copy(each.getValue(), copy.out());
                 copy.publish();
             }
@@ -294,37 +285,29 @@ public final class Restoration {
 
     private IllegalStateException notEmpty() {
         return new IllegalStateException(
-                target
-                        + " is not empty, and stays as it is: a node is restored once,"
-                        + " into an empty directory");
+                target + " is not empty, and stays as it is: a node is restored once," + " into an empty directory");
     }
 
     private boolean isEmpty() throws IOException {
         boolean isRepeated = hasUnfinishedNamespaces();
         return !Files.exists(target)
                 || MoreFiles.listFiles(target).stream()
-                        .allMatch(file ->
-                                IGNORED.contains(file.getFileName().toString())
-                                        || SetAside.isSetAside(file)
-                                        || (isRepeated && file.equals(namespaces())));
+                        .allMatch(file -> IGNORED.contains(file.getFileName().toString())
+                                || SetAside.isSetAside(file)
+                                || (isRepeated && file.equals(namespaces())));
     }
 
     /** Writes the engine's first log records, and the {@link RestoredState} as a snapshot. */
     private void writeStorage(Path directory, LongConsumer progress) throws IOException {
         long position = backup.info().position();
         EngineProvider engine = Providers.engines().named(config.engine());
-        Beginning beginning =
-                engine.beginning(
-                        position,
-                        Membership.initial(config.members()),
-                        Settings.of(engine, config.settingsOf(Part.ENGINE)));
+        Beginning beginning = engine.beginning(
+                position, Membership.initial(config.members()), Settings.of(engine, config.settingsOf(Part.ENGINE)));
         Settings settings = Settings.of(storage(), config.settingsOf(Part.STORAGE));
         StorageContext context =
-                new StorageContext(
-                        config.cluster(), config.self(), config.engine(), directory, settings);
+                new StorageContext(config.cluster(), config.self(), config.engine(), directory, settings);
         try (Storage opened = storage().open(context)) {
-            new FirstStorage(Node.GROUP, position, beginning)
-                    .writeTo(opened, out -> writeState(out, progress));
+            new FirstStorage(Node.GROUP, position, beginning).writeTo(opened, out -> writeState(out, progress));
             RestoredFrom.write(opened, Node.GROUP, backup.info().origin());
         }
     }
@@ -337,10 +320,7 @@ public final class Restoration {
             writeState(out, progress);
         }
         Settings settings = Settings.of(stores(), config.settingsOf(Part.STORE));
-        try (KvStore store =
-                        stores().open(
-                                        new KvStoreContext(
-                                                directory, config.kvLimits(), true, settings));
+        try (KvStore store = stores().open(new KvStoreContext(directory, config.kvLimits(), true, settings));
                 InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             store.restore(backup.info().position(), in);
         }

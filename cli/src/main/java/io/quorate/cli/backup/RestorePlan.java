@@ -23,8 +23,7 @@ import java.util.TreeMap;
  * @param catalog takes the place of the one in that backup
  * @param states those of the namespaces that come back, by name
  */
-public record RestorePlan(
-        BackupFile backup, NamespaceCatalog catalog, Map<String, NamespaceState> states) {
+public record RestorePlan(BackupFile backup, NamespaceCatalog catalog, Map<String, NamespaceState> states) {
 
     /** Leaves all further namespaces without data. */
     public static RestorePlan ofDefault(BackupFile backup) throws IOException {
@@ -34,21 +33,19 @@ public record RestorePlan(
     /**
      * Finds each namespace's state, and gives it nodes.
      *
-     * @param here the nodes that are restored now. Temporary files that only others need are
-     *     deleted
+     * @param here the nodes that are restored now. Temporary files that only others need are deleted
      */
-    public static RestorePlan of(
-            BackupFile backup, NamespaceState.Source source, Config config, List<NodeConfig> here)
+    public static RestorePlan of(BackupFile backup, NamespaceState.Source source, Config config, List<NodeConfig> here)
             throws IOException {
         RestoredCatalog catalog =
-                new RestoredCatalog(
-                        CatalogInBackup.read(backup), here.get(0).cluster(), config.members());
+                new RestoredCatalog(CatalogInBackup.read(backup), here.get(0).cluster(), config.members());
         Map<String, NamespaceState> states = new TreeMap<>();
         for (Namespace saved : catalog.saved()) {
             NamespaceState state = source.find(saved).orElse(null);
             if (state != null) {
                 states.put(saved.getName(), state);
-                int founder = catalog.bringBack(saved, state.engine(), state.backup()).getFounder();
+                int founder =
+                        catalog.bringBack(saved, state.engine(), state.backup()).getFounder();
                 if (state.isTemporary()
                         && here.stream().noneMatch(node -> node.self().value() == founder)) {
                     Files.delete(state.backup().path());
@@ -67,9 +64,7 @@ public record RestorePlan(
         Map<Integer, Path> files = new TreeMap<>();
         for (Namespace entry : catalog.getNamespacesList()) {
             if (entry.getFounder() == node.value()) {
-                stateOf(entry)
-                        .map(NamespaceState::backup)
-                        .ifPresent(file -> files.put(entry.getGroup(), file.path()));
+                stateOf(entry).map(NamespaceState::backup).ifPresent(file -> files.put(entry.getGroup(), file.path()));
             }
         }
         return files;

@@ -30,9 +30,7 @@ public record RestoreReport(RestorePlan plan) {
 
     /** A phrase that follows a namespace's name. */
     public static String text(Reach reach) {
-        return "reaches "
-                + reach.until()
-                + (reach.verdict() == Reach.Verdict.LOST ? ", and LACKS later writes" : "");
+        return "reaches " + reach.until() + (reach.verdict() == Reach.Verdict.LOST ? ", and LACKS later writes" : "");
     }
 
     public List<Json> json() {
@@ -40,16 +38,14 @@ public record RestoreReport(RestorePlan plan) {
     }
 
     private Json json(Namespace entry) {
-        Json json =
-                new Json()
-                        .put("name", entry.getName())
-                        .put("restored", plan.stateOf(entry).isPresent());
+        Json json = new Json()
+                .put("name", entry.getName())
+                .put("restored", plan.stateOf(entry).isPresent());
         plan.stateOf(entry)
-                .ifPresent(state ->
-                        add(state.reach(), json)
-                                .put("position", state.position())
-                                .put("engine", entry.getEngine())
-                                .put("nodes", entry.getNodesList()));
+                .ifPresent(state -> add(state.reach(), json)
+                        .put("position", state.position())
+                        .put("engine", entry.getEngine())
+                        .put("nodes", entry.getNodesList()));
         return json;
     }
 

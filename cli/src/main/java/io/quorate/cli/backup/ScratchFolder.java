@@ -13,15 +13,10 @@ public final class ScratchFolder implements AutoCloseable {
     /** Also removes the folder if the user interrupts the command. */
     private final Thread onExit = new Thread(this::remove, "shutdown");
 
-    /**
-     * @param parent null for the system's folder for temporary files
-     */
+    /** @param parent null for the system's folder for temporary files */
     public ScratchFolder(@Nullable Path parent) throws IOException {
         String prefix = "quorate-restore-";
-        this.path =
-                parent == null
-                        ? Files.createTempDirectory(prefix)
-                        : Files.createTempDirectory(parent, prefix);
+        this.path = parent == null ? Files.createTempDirectory(prefix) : Files.createTempDirectory(parent, prefix);
         Runtime.getRuntime().addShutdownHook(onExit);
     }
 

@@ -20,18 +20,11 @@ public final class ScratchState implements AutoCloseable {
     private final VersionedStore versioned;
     private final StateMachine machine;
 
-    /**
-     * @param window that of the state whose commands are applied
-     */
+    /** @param window that of the state whose commands are applied */
     public ScratchState(Path scratch, KeptWindow window) {
         KvStoreProvider provider = KvStoreProvider.all().named(STORE);
-        this.store =
-                provider.open(
-                        new KvStoreContext(
-                                scratch.resolve(NodeConfig.STORE_FOLDER),
-                                KvLimits.DEFAULT,
-                                false,
-                                Settings.defaults(provider)));
+        this.store = provider.open(new KvStoreContext(
+                scratch.resolve(NodeConfig.STORE_FOLDER), KvLimits.DEFAULT, false, Settings.defaults(provider)));
         this.versioned = new VersionedStore(store, window);
         this.machine = new KvStateMachine(versioned);
     }

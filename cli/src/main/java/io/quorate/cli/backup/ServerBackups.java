@@ -25,8 +25,8 @@ public final class ServerBackups {
     private ServerBackups() {}
 
     /**
-     * Refuses a backup that a server cannot restore. A valid checksum is not enough, since another
-     * version of Quorate may have written the state in another format.
+     * Refuses a backup that a server cannot restore. A valid checksum is not enough, since another version of Quorate
+     * may have written the state in another format.
      */
     public static BackupFile checked(BackupFile backup) throws IOException {
         backup.requireKind(false);
@@ -49,15 +49,11 @@ public final class ServerBackups {
 
     /** Writes the newest state in the files of stopped nodes to a new file. */
     public static Salvage salvage(
-            Path file,
-            List<NodeConfig> configs,
-            Optional<String> namespace,
-            Consumer<String> warnings)
+            Path file, List<NodeConfig> configs, Optional<String> namespace, Consumer<String> warnings)
             throws IOException {
         try (StagedFile staged = StagedFile.ofCommand(file);
                 ScratchFolder scratch = new ScratchFolder(staged.folder())) {
-            return salvage(
-                    staged, scratch.path(), configs, namespace, RestorePoint.LATEST, warnings);
+            return salvage(staged, scratch.path(), configs, namespace, RestorePoint.LATEST, warnings);
         }
     }
 
@@ -76,14 +72,12 @@ public final class ServerBackups {
             RestorePoint point,
             Consumer<String> warnings)
             throws IOException {
-        SalvagedState state =
-                namespace.isPresent()
-                        ? new NamespaceSalvage(configs)
-                                .stateOf(namespace.get(), point, scratch, warnings)
-                        : SalvagedState.of(configs, point, scratch, warnings);
-        BackupOrigin origin = BackupOrigin.ofServer(configs.get(0).cluster(), state.nodes().get(0));
-        try (BackupSource source =
-                BackupSource.ofFile(origin, state.engine(), state.position(), state.file())) {
+        SalvagedState state = namespace.isPresent()
+                ? new NamespaceSalvage(configs).stateOf(namespace.get(), point, scratch, warnings)
+                : SalvagedState.of(configs, point, scratch, warnings);
+        BackupOrigin origin =
+                BackupOrigin.ofServer(configs.get(0).cluster(), state.nodes().get(0));
+        try (BackupSource source = BackupSource.ofFile(origin, state.engine(), state.position(), state.file())) {
             return new Salvage(
                     BackupWriter.save(source.withHistory(state.historyIds()), target),
                     state.applied(),

@@ -29,11 +29,7 @@ import java.util.Optional;
  * @param logInterval the time between two uploads, as far as it is known
  */
 public record Verification(
-        ArchiveOptions options,
-        Optional<RestorePoint> since,
-        Duration ageMax,
-        Duration logInterval,
-        PrintWriter err) {
+        ArchiveOptions options, Optional<RestorePoint> since, Duration ageMax, Duration logInterval, PrintWriter err) {
 
     /** Without a heartbeat for so long, no node is about to upload the end of a log. */
     private static final long SILENCE_MILLIS = 60_000;
@@ -50,18 +46,13 @@ public record Verification(
      * @param staleness why the archive is too old; empty if it is not
      */
     public record Result(
-            ArchiveId id,
-            Verifier.Report report,
-            List<Coverage.Range> ranges,
-            Optional<String> staleness) {
+            ArchiveId id, Verifier.Report report, List<Coverage.Range> ranges, Optional<String> staleness) {
         public boolean isGood() {
             return report.isIntact() && staleness.isEmpty();
         }
 
         public String namespace() {
-            return NamespaceArchive.of(id)
-                    .map(NamespaceArchive::name)
-                    .orElse(NamespaceRouter.DEFAULT);
+            return NamespaceArchive.of(id).map(NamespaceArchive::name).orElse(NamespaceRouter.DEFAULT);
         }
     }
 
@@ -81,13 +72,11 @@ public record Verification(
         if (freshness.isBehind()) {
             report = withMissingEnd(report, heartbeat.orElseThrow(), freshness.position(), begin);
         }
-        return new Result(
-                archive.id(), report, coverage.ranges(), freshness.staleness(begin, ageMax));
+        return new Result(archive.id(), report, coverage.ranges(), freshness.staleness(begin, ageMax));
     }
 
     /** The first write after an idle time makes an archive look old until it is uploaded. */
-    private Coverage coverageAfterUpload(Archive archive, Optional<Heartbeat> heartbeat)
-            throws IOException {
+    private Coverage coverageAfterUpload(Archive archive, Optional<Heartbeat> heartbeat) throws IOException {
         while (true) {
             Coverage coverage = Coverage.of(archive, SnapshotSurvey.of(archive));
             Freshness freshness = Freshness.of(coverage, heartbeat);
@@ -102,11 +91,9 @@ public record Verification(
         }
     }
 
-    private Verifier.Report withMissingEnd(
-            Verifier.Report report, Heartbeat heartbeat, long end, Instant readAt) {
-        String gap =
-                "%s ends at position %s, but was written up to %s"
-                        .formatted(heartbeat.archive(), end, heartbeat.position());
+    private Verifier.Report withMissingEnd(Verifier.Report report, Heartbeat heartbeat, long end, Instant readAt) {
+        String gap = "%s ends at position %s, but was written up to %s"
+                .formatted(heartbeat.archive(), end, heartbeat.position());
         if (heartbeat.stored() > end) {
             return report.withGap(gap + "; the store has lost objects that it had");
         }
@@ -126,20 +113,16 @@ public record Verification(
             return results;
         }
         // A position has a meaning only in one log.
-        Verification further =
-                new Verification(
-                        options,
-                        since.filter(point ->
-                                point.equals(RestorePoint.LATEST)
-                                        || point instanceof RestorePoint.Time),
-                        ageMax,
-                        logInterval,
-                        err);
+        Verification further = new Verification(
+                options,
+                since.filter(point -> point.equals(RestorePoint.LATEST) || point instanceof RestorePoint.Time),
+                ageMax,
+                logInterval,
+                err);
         ClusterArchives cluster = catalogOf(ofDefault, first);
         for (Namespace entry : cluster.namespaces()) {
             Archive archive = cluster.placeOf(entry);
-            results.add(
-                    cluster.has(archive) ? further.ofFurther(archive) : ofAbsent(archive, entry));
+            results.add(cluster.has(archive) ? further.ofFurther(archive) : ofAbsent(archive, entry));
         }
         cluster.unlisted().forEach(archive -> results.add(further.ofFurther(archive)));
         return results;
@@ -168,16 +151,13 @@ public record Verification(
     /** Each namespace that has served has an archive, even if no client has written to it. */
     private static Result ofAbsent(Archive archive, Namespace entry) throws IOException {
         if (entry.getReady() || Heartbeat.lastOf(archive).isPresent()) {
-            return unread(
-                    archive,
-                    List.of(archive.id() + " is missing, so the namespace cannot be restored"));
+            return unread(archive, List.of(archive.id() + " is missing, so the namespace cannot be restored"));
         }
         return unread(
                 archive,
                 entry.hasRestore()
-                        ? List.of(
-                                archive.id()
-                                        + " begins only once the namespace is restored; keep the backups that it comes from")
+                        ? List.of(archive.id()
+                                + " begins only once the namespace is restored; keep the backups that it comes from")
                         : List.of());
     }
 

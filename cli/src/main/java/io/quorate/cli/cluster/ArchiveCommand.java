@@ -20,7 +20,8 @@ import picocli.CommandLine.ParentCommand;
 /** A subcommand of {@code quorate cluster backup} that reads scheduled backups. */
 @Uses({Uses.JSON, Uses.NAMESPACE, "--group"})
 abstract class ArchiveCommand extends BaseCommand {
-    @Mixin ArchiveOptions options = new ArchiveOptions();
+    @Mixin
+    ArchiveOptions options = new ArchiveOptions();
 
     @Option(
             names = "--config",
@@ -28,14 +29,13 @@ abstract class ArchiveCommand extends BaseCommand {
             description = "A config, whose table [backup] says where the backups are.")
     private @Nullable Path configFile;
 
-    @ParentCommand private ClusterBackupCommand parent = new ClusterBackupCommand();
+    @ParentCommand
+    private ClusterBackupCommand parent = new ClusterBackupCommand();
 
     private Optional<Config> config = Optional.empty();
 
     final BackupStore store(@Nullable String location) {
-        config =
-                Optional.ofNullable(configFile)
-                        .map(file -> ConfigFiles.read(file, System.getenv(), List.of(), err()));
+        config = Optional.ofNullable(configFile).map(file -> ConfigFiles.read(file, System.getenv(), List.of(), err()));
         return options.store(location, config);
     }
 
@@ -46,10 +46,9 @@ abstract class ArchiveCommand extends BaseCommand {
 
     /** The one archive that is meant. A store that only the config names is its cluster's. */
     final Archive archiveIn(BackupStore store, @Nullable String location) throws IOException {
-        String own =
-                config.filter(any -> location == null)
-                        .map(read -> read.values().getOrDefault("cluster.name", ""))
-                        .orElse("");
+        String own = config.filter(any -> location == null)
+                .map(read -> read.values().getOrDefault("cluster.name", ""))
+                .orElse("");
         return store.archive(options.of().isEmpty() ? own : options.of(), group(), namespace());
     }
 

@@ -50,8 +50,7 @@ final class BackupFetchCommand extends ArchiveCommand {
             arity = "1..2",
             paramLabel = "[STORE] FILE",
             hideParamSyntax = true,
-            description =
-                    ArchiveOptions.STORE_DESCRIPTION + " " + ClusterBackupCommand.FILE_DESCRIPTION)
+            description = ArchiveOptions.STORE_DESCRIPTION + " " + ClusterBackupCommand.FILE_DESCRIPTION)
     private List<String> words = new ArrayList<>();
 
     @Option(
@@ -71,8 +70,7 @@ final class BackupFetchCommand extends ArchiveCommand {
                 BackupOutput output = new BackupOutput(file, out());
                 ScratchFolder scratch = new ScratchFolder(options.scratch())) {
             ArchivedCluster cluster =
-                    new ArchivedCluster(
-                            archiveIn(store, location), point, options, scratch.path(), err());
+                    new ArchivedCluster(archiveIn(store, location), point, options, scratch.path(), err());
             BackupFile first = cluster.backup();
             Map<String, BackupFile> further = new TreeMap<>();
             List<String> leftOut = new ArrayList<>();
@@ -81,10 +79,9 @@ final class BackupFetchCommand extends ArchiveCommand {
                 List<Namespace> all = CatalogInBackup.read(first).getNamespacesList();
                 NamespaceChoices.requireKnown(without, all);
                 for (Namespace saved : all) {
-                    Optional<NamespaceState> state =
-                            saved.getEnding() || without.contains(saved.getName())
-                                    ? Optional.empty()
-                                    : find(source, saved);
+                    Optional<NamespaceState> state = saved.getEnding() || without.contains(saved.getName())
+                            ? Optional.empty()
+                            : find(source, saved);
                     if (state.isPresent()) {
                         further.put(saved.getName(), state.get().backup());
                     } else {
@@ -98,8 +95,7 @@ final class BackupFetchCommand extends ArchiveCommand {
         return ExitCode.DONE;
     }
 
-    private static Optional<NamespaceState> find(NamespaceState.Source source, Namespace saved)
-            throws IOException {
+    private static Optional<NamespaceState> find(NamespaceState.Source source, Namespace saved) throws IOException {
         try {
             return source.find(saved);
         } catch (IOException e) {
@@ -110,19 +106,15 @@ final class BackupFetchCommand extends ArchiveCommand {
         }
     }
 
-    private void print(
-            Path file, BackupInfo info, Map<String, BackupInfo> further, List<String> leftOut) {
-        Json json =
-                ClusterBackupCommand.addFurther(
-                        ClusterBackupCommand.json(file, info), further, leftOut);
-        String text =
-                "saved %s as of position %s, of %s, in %s%s"
-                        .formatted(
-                                BackupText.subject(info.cluster(), namespace()),
-                                info.position(),
-                                Instant.ofEpochMilli(info.timeMillis()),
-                                file,
-                                BackupText.further(further, leftOut));
+    private void print(Path file, BackupInfo info, Map<String, BackupInfo> further, List<String> leftOut) {
+        Json json = ClusterBackupCommand.addFurther(ClusterBackupCommand.json(file, info), further, leftOut);
+        String text = "saved %s as of position %s, of %s, in %s%s"
+                .formatted(
+                        BackupText.subject(info.cluster(), namespace()),
+                        info.position(),
+                        Instant.ofEpochMilli(info.timeMillis()),
+                        file,
+                        BackupText.further(further, leftOut));
         (BackupOutput.isPipe(file) ? err() : out()).println(json() ? json : text);
     }
 }

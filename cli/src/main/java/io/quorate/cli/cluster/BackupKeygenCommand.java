@@ -21,10 +21,7 @@ import picocli.CommandLine.Parameters;
             "Creates a key for scheduled backups, as age-keygen does, and prints its public half for backup.recipients.",
             "Keep the file away from the nodes, and in two places: without it, no backup can be read."
         },
-        footer = {
-            "  quorate cluster backup keygen backup.key",
-            "  quorate cluster backup keygen backup.key --json"
-        })
+        footer = {"  quorate cluster backup keygen backup.key", "  quorate cluster backup keygen backup.key --json"})
 @Uses(Uses.JSON)
 final class BackupKeygenCommand extends BaseCommand {
     @Parameters(

@@ -46,10 +46,7 @@ import picocli.CommandLine.Parameters;
 final class BackupListCommand extends ArchiveCommand {
     private static final RestorePoint BEGINNING = new RestorePoint.Position(0);
 
-    @Parameters(
-            paramLabel = "STORE",
-            arity = "0..1",
-            description = ArchiveOptions.STORE_DESCRIPTION)
+    @Parameters(paramLabel = "STORE", arity = "0..1", description = ArchiveOptions.STORE_DESCRIPTION)
     private @Nullable String location;
 
     @Option(
@@ -77,10 +74,7 @@ final class BackupListCommand extends ArchiveCommand {
 
     /** What one archive holds. */
     private record Contents(
-            ArchiveId id,
-            SnapshotSurvey survey,
-            Coverage coverage,
-            Optional<List<CommandListing.Line>> commands) {
+            ArchiveId id, SnapshotSurvey survey, Coverage coverage, Optional<List<CommandListing.Line>> commands) {
 
         /** Empty for {@code default}, and for an application. */
         Optional<String> namespace() {
@@ -88,9 +82,7 @@ final class BackupListCommand extends ArchiveCommand {
         }
 
         List<String> problems() {
-            return Stream.concat(
-                            survey.damage().stream(),
-                            coverage.gapsAfter(0, System.currentTimeMillis()).stream())
+            return Stream.concat(survey.damage().stream(), coverage.gapsAfter(0, System.currentTimeMillis()).stream())
                     .toList();
         }
     }
@@ -101,24 +93,20 @@ final class BackupListCommand extends ArchiveCommand {
         List<String> namespaces;
         try (BackupStore store = store(location)) {
             namespaces = store.namespaces(options.of());
-            List<Archive> archives =
-                    new ArrayList<>(store.archives(options.of(), group(), namespace()));
+            List<Archive> archives = new ArrayList<>(store.archives(options.of(), group(), namespace()));
             if (!isNarrowed()) {
                 archives.addAll(store.furtherArchives(options.of()));
             }
             for (Archive archive : archives) {
                 SnapshotSurvey survey = SnapshotSurvey.of(archive);
-                all.add(
-                        new Contents(
-                                archive.id(),
-                                survey,
-                                Coverage.of(archive, survey),
-                                commandsIn(archive, survey)));
+                all.add(new Contents(archive.id(), survey, Coverage.of(archive, survey), commandsIn(archive, survey)));
             }
         }
         report(
                 new Json()
-                        .put("backups", all.stream().map(BackupListCommand::json).toList())
+                        .put(
+                                "backups",
+                                all.stream().map(BackupListCommand::json).toList())
                         .put("namespaces", namespaces)
                         .put("complete", !isIncomplete),
                 () -> {
@@ -133,20 +121,17 @@ final class BackupListCommand extends ArchiveCommand {
     }
 
     /** Empty if there may be some, but no key is given. */
-    private Optional<List<CommandListing.Line>> commandsIn(Archive archive, SnapshotSurvey survey)
-            throws IOException {
+    private Optional<List<CommandListing.Line>> commandsIn(Archive archive, SnapshotSurvey survey) throws IOException {
         boolean isApplication =
                 survey.readable().stream().anyMatch(index -> index.origin().isApplication());
         // A position has a meaning only in one log.
-        boolean isOtherLog = namespace().isEmpty() && NamespaceArchive.of(archive.id()).isPresent();
-        CommandListing listing =
-                new CommandListing(
-                        isOtherLog && since instanceof RestorePoint.Position ? BEGINNING : since,
-                        isOtherLog && until instanceof RestorePoint.Position
-                                ? RestorePoint.LATEST
-                                : until,
-                        listsAll,
-                        isApplication);
+        boolean isOtherLog =
+                namespace().isEmpty() && NamespaceArchive.of(archive.id()).isPresent();
+        CommandListing listing = new CommandListing(
+                isOtherLog && since instanceof RestorePoint.Position ? BEGINNING : since,
+                isOtherLog && until instanceof RestorePoint.Position ? RestorePoint.LATEST : until,
+                listsAll,
+                isApplication);
         List<LogName> objects = listing.objectsIn(archive);
         if (objects.isEmpty()) {
             return Optional.of(List.of());
@@ -162,9 +147,10 @@ final class BackupListCommand extends ArchiveCommand {
     }
 
     private void print(Contents contents) {
-        out().println(
-                        contents.namespace().map(name -> "namespace " + name + ": ").orElse("")
-                                + contents.id());
+        out().println(contents.namespace()
+                        .map(name -> "namespace " + name + ": ")
+                        .orElse("")
+                + contents.id());
         contents.coverage().ranges().forEach(range -> out().println(text(range)));
         if (contents.coverage().ranges().isEmpty()) {
             out().println("nothing can be restored: there is no complete snapshot");
@@ -198,16 +184,14 @@ final class BackupListCommand extends ArchiveCommand {
             return;
         }
         // 'cluster restore' would take a further namespace's position for one of default.
-        String undo = contents.namespace().map(name -> "--from " + name + " --at ").orElse("--at ");
+        String undo =
+                contents.namespace().map(name -> "--from " + name + " --at ").orElse("--at ");
         Table table = new Table("TIME", "POSITION", "UNDO WITH", "COMMAND");
-        lines.forEach(line ->
-                table.row(
-                        Instant.ofEpochMilli(line.timeMillis()),
-                        line.position(),
-                        contents.coverage().has(line.position() - 1)
-                                ? undo + (line.position() - 1)
-                                : "not restorable",
-                        line.text()));
+        lines.forEach(line -> table.row(
+                Instant.ofEpochMilli(line.timeMillis()),
+                line.position(),
+                contents.coverage().has(line.position() - 1) ? undo + (line.position() - 1) : "not restorable",
+                line.text()));
         table.print(out(), "UNDO WITH");
     }
 
@@ -229,24 +213,23 @@ final class BackupListCommand extends ArchiveCommand {
     }
 
     private static Json json(Contents contents) {
-        Json json =
-                new Json()
-                        .put("of", contents.id().toString())
-                        .put(
-                                "ranges",
-                                contents.coverage().ranges().stream()
-                                        .map(BackupListCommand::json)
-                                        .toList())
-                        .put(
-                                "snapshots",
-                                contents.survey().complete().stream()
-                                        .map(BackupListCommand::json)
-                                        .toList())
-                        .put("problems", contents.problems());
+        Json json = new Json()
+                .put("of", contents.id().toString())
+                .put(
+                        "ranges",
+                        contents.coverage().ranges().stream()
+                                .map(BackupListCommand::json)
+                                .toList())
+                .put(
+                        "snapshots",
+                        contents.survey().complete().stream()
+                                .map(BackupListCommand::json)
+                                .toList())
+                .put("problems", contents.problems());
         contents.namespace().ifPresent(name -> json.put("namespace", name));
         contents.commands()
-                .ifPresent(lines ->
-                        json.put("commands", lines.stream().map(BackupListCommand::json).toList()));
+                .ifPresent(lines -> json.put(
+                        "commands", lines.stream().map(BackupListCommand::json).toList()));
         return json;
     }
 

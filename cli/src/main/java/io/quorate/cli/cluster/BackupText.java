@@ -19,9 +19,7 @@ final class BackupText {
     /** The lines about backups in the output of {@code status}; none if no node has any. */
     static List<String> lines(Collection<StatusReply> nodes) {
         return BackupSummary.of(nodes).stream()
-                .flatMap(summary ->
-                        Stream.concat(
-                                Stream.of(line(summary.progress())), summary.notes().stream()))
+                .flatMap(summary -> Stream.concat(Stream.of(line(summary.progress())), summary.notes().stream()))
                 .toList();
     }
 
@@ -29,9 +27,7 @@ final class BackupText {
         Duration age = Duration.ofMillis(backup.getAgeMillis());
         String behind = Amount.ofShortTime(age) + " behind";
         if (!backup.hasSnapshotAgeMillis()) {
-            return age.isZero()
-                    ? "backups: no snapshot is known yet"
-                    : "backups: no snapshot is known; " + behind;
+            return age.isZero() ? "backups: no snapshot is known yet" : "backups: no snapshot is known; " + behind;
         }
         return "backups reach position %s, %s; last snapshot %s"
                 .formatted(
@@ -44,9 +40,8 @@ final class BackupText {
     static String further(Map<String, BackupInfo> saved, List<String> leftOut) {
         StringBuilder lines = new StringBuilder();
         for (Map.Entry<String, BackupInfo> each : saved.entrySet()) {
-            lines.append(
-                    "%nwith namespace %s as of position %s"
-                            .formatted(each.getKey(), each.getValue().position()));
+            lines.append("%nwith namespace %s as of position %s"
+                    .formatted(each.getKey(), each.getValue().position()));
         }
         if (!leftOut.isEmpty()) {
             lines.append("%nleft out: %s".formatted(String.join(", ", leftOut)));
@@ -56,8 +51,6 @@ final class BackupText {
 
     /** Whose state a backup has. */
     static String subject(String cluster, Optional<String> namespace) {
-        return namespace.map(name -> "namespace " + name + " of ").orElse("")
-                + "cluster "
-                + cluster;
+        return namespace.map(name -> "namespace " + name + " of ").orElse("") + "cluster " + cluster;
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.admin.json.Json;
-import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.archive.Sha256;
 import io.quorate.backup.restore.Verifier;
@@ -23,6 +22,7 @@ import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.server.config.BackupConfig;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -63,8 +63,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
     @Parameters(
             paramLabel = "STORE",
             arity = "0..1",
-            description =
-                    ArchiveOptions.STORE_DESCRIPTION + " Or a backup file; - is standard input.")
+            description = ArchiveOptions.STORE_DESCRIPTION + " Or a backup file; - is standard input.")
     private @Nullable String location;
 
     @Option(
@@ -86,22 +85,15 @@ final class BackupVerifyCommand extends ArchiveCommand {
     public Integer call() throws IOException {
         if (location != null && BackupInput.isFile(location)) {
             GivenOptions.of(spec)
-                    .refuse(
-                            "is for scheduled backups, not for a file",
-                            "--since",
-                            MAX_AGE,
-                            ArchiveOptions.OF);
+                    .refuse("is for scheduled backups, not for a file", "--since", MAX_AGE, ArchiveOptions.OF);
             return verifyFile(location);
         }
         try (BackupStore store = store(location)) {
             Archive archive = archiveIn(store, location);
             Verification verification =
-                    new Verification(
-                            options, Optional.ofNullable(since), ageMax(), logInterval(), err());
+                    new Verification(options, Optional.ofNullable(since), ageMax(), logInterval(), err());
             List<Verification.Result> results =
-                    isNarrowed()
-                            ? List.of(verification.of(archive))
-                            : verification.ofCluster(archive);
+                    isNarrowed() ? List.of(verification.of(archive)) : verification.ofCluster(archive);
             List<String> leftOut = new ArrayList<>(namespacesBeside(store, archive));
             results.forEach(result -> leftOut.remove(result.namespace()));
             report(json(results, leftOut), () -> print(results, leftOut));
@@ -125,19 +117,15 @@ final class BackupVerifyCommand extends ArchiveCommand {
             BackupInput input = BackupInput.open(name, options.scratch(), temporary, err());
             BackupInfo info = input.first().info();
             Json json = ClusterBackupCommand.json(Path.of(name), info).put("intact", true);
-            String text =
-                    "intact: cluster %s as of position %s"
-                            .formatted(info.cluster(), info.position());
+            String text = "intact: cluster %s as of position %s".formatted(info.cluster(), info.position());
             if (!info.isApplication()) {
                 String digest = restoredDigest(input.first(), input.name());
                 Map<String, BackupInfo> further = new LinkedHashMap<>();
                 for (Map.Entry<String, BackupFile> each : input.further().entrySet()) {
-                    restoredDigest(
-                            each.getValue(), "namespace " + each.getKey() + " in " + input.name());
+                    restoredDigest(each.getValue(), "namespace " + each.getKey() + " in " + input.name());
                     further.put(each.getKey(), each.getValue().info());
                 }
-                List<String> leftOut =
-                        new ArrayList<>(ServerBackups.furtherNamespaces(input.first()));
+                List<String> leftOut = new ArrayList<>(ServerBackups.furtherNamespaces(input.first()));
                 leftOut.removeAll(further.keySet());
                 ClusterBackupCommand.addFurther(json.put("digest", digest), further, leftOut);
                 text += ", digest " + digest + BackupText.further(further, leftOut);
@@ -156,9 +144,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
             String digest = Verifier.digestOf(state.machine());
             if (!digest.equals(Sha256.of(again::transferTo))) {
                 throw new IOException(
-                        "the state that is restored from "
-                                + name
-                                + " has another digest than the saved one");
+                        "the state that is restored from " + name + " has another digest than the saved one");
             }
             return digest;
         }
@@ -178,26 +164,24 @@ final class BackupVerifyCommand extends ArchiveCommand {
                         "namespaces",
                         results.stream()
                                 .skip(1)
-                                .map(each ->
-                                        json(each, each.isGood()).put("name", each.namespace()))
+                                .map(each -> json(each, each.isGood()).put("name", each.namespace()))
                                 .toList())
                 .put("leftOut", leftOut);
     }
 
     private static Json json(Verification.Result result, boolean isIntact) {
         Verifier.Report report = result.report();
-        Json json =
-                new Json()
-                        .put("of", result.id().toString())
-                        .put("intact", isIntact)
-                        .put("snapshots", report.snapshots())
-                        .put("logObjects", report.logObjects())
-                        .put("digestsCompared", report.digestsCompared())
-                        .put(
-                                "ranges",
-                                result.ranges().stream().map(BackupListCommand::json).toList())
-                        .put("gaps", report.gaps())
-                        .put("problems", report.problems());
+        Json json = new Json()
+                .put("of", result.id().toString())
+                .put("intact", isIntact)
+                .put("snapshots", report.snapshots())
+                .put("logObjects", report.logObjects())
+                .put("digestsCompared", report.digestsCompared())
+                .put(
+                        "ranges",
+                        result.ranges().stream().map(BackupListCommand::json).toList())
+                .put("gaps", report.gaps())
+                .put("problems", report.problems());
         result.staleness().ifPresent(why -> json.put("stale", why));
         report.digest()
                 .ifPresent(digest -> json.put("position", report.position()).put("digest", digest));
@@ -215,9 +199,8 @@ final class BackupVerifyCommand extends ArchiveCommand {
             }
         }
         if (!leftOut.isEmpty()) {
-            out().println(
-                            "left out, as deleted or not asked for; --namespace verifies each: "
-                                    + String.join(", ", leftOut));
+            out().println("left out, as deleted or not asked for; --namespace verifies each: "
+                    + String.join(", ", leftOut));
         }
         List<String> faulty = faulty(results);
         if (faulty.isEmpty()) {
@@ -228,11 +211,10 @@ final class BackupVerifyCommand extends ArchiveCommand {
                             faulty.size(), results.size(), String.join(", ", faulty));
         }
         if (results.stream().anyMatch(result -> result.staleness().isPresent())) {
-            out().println(
-                            TypedName.in(
-                                    "Stale backups can be restored. If the cluster runs, 'quorate status' says why its uploads fail; if their age is expected, raise "
-                                            + MAX_AGE
-                                            + "."));
+            out().println(TypedName.in(
+                    "Stale backups can be restored. If the cluster runs, 'quorate status' says why its uploads fail; if their age is expected, raise "
+                            + MAX_AGE
+                            + "."));
         }
     }
 
@@ -250,9 +232,7 @@ final class BackupVerifyCommand extends ArchiveCommand {
                         Amount.of(report.digestsCompared(), "digests"));
         report.digest()
                 .ifPresent(digest ->
-                        out().printf(
-                                        "the state at position %s has the digest %s%n",
-                                        report.position(), digest));
+                        out().printf("the state at position %s has the digest %s%n", report.position(), digest));
         if (report.problems().isEmpty()) {
             result.ranges().forEach(range -> out().println(BackupListCommand.text(range)));
             if (!report.isIntact()) {

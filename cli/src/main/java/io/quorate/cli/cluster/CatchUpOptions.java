@@ -12,16 +12,14 @@ final class CatchUpOptions {
 
     @Option(
             names = "--no-wait",
-            description =
-                    "Does not wait for the node to catch up; the engine itself waits only briefly.")
+            description = "Does not wait for the node to catch up; the engine itself waits only briefly.")
     private boolean noWait;
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description =
-                    "How long to wait for the node to catch up (default: ${DEFAULT-VALUE} s). "
-                            + "If it has not, nothing is changed.")
+            description = "How long to wait for the node to catch up (default: ${DEFAULT-VALUE} s). "
+                    + "If it has not, nothing is changed.")
     private double seconds = 600;
 
     /**

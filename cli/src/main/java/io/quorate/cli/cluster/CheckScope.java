@@ -27,27 +27,22 @@ import java.util.Set;
  */
 record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut) {
     static final CheckScope NONE = new CheckScope(List.of(), List.of());
-    static final CheckScope DENIED =
-            new CheckScope(
-                    List.of(),
-                    List.of(
-                            "any other namespaces, since this caller may not list them; --namespace names a single one"));
+    static final CheckScope DENIED = new CheckScope(
+            List.of(),
+            List.of("any other namespaces, since this caller may not list them; --namespace names a single one"));
 
     private static final Set<String> DENIALS =
-            Set.of(
-                    KvErrorCode.PERMISSION_DENIED,
-                    KvErrorCode.ADMIN_CLOSED,
-                    KvErrorCode.UNAUTHENTICATED);
+            Set.of(KvErrorCode.PERMISSION_DENIED, KvErrorCode.ADMIN_CLOSED, KvErrorCode.UNAUTHENTICATED);
 
     /** Asks the nodes that have replied, if they are servers of {@code default} in a cluster. */
     static CheckScope of(Endpoints endpoints, Map<String, StatusReply> replies) {
         List<String> servers =
                 List.copyOf(Maps.filterValues(replies, CheckScope::hasCatalog).keySet());
         // With server.admin = "local", only a given endpoint may answer.
-        List<String> given =
-                servers.stream().filter(endpoints.target().endpoints()::contains).toList();
-        CheckScope scope =
-                servers.isEmpty() ? NONE : of(endpoints, given.isEmpty() ? servers : given);
+        List<String> given = servers.stream()
+                .filter(endpoints.target().endpoints()::contains)
+                .toList();
+        CheckScope scope = servers.isEmpty() ? NONE : of(endpoints, given.isEmpty() ? servers : given);
         // Nodes of earlier releases do not say so, but have the same catalog.
         boolean isAlone = replies.values().stream().anyMatch(StatusReply::getOnlyNamespace);
         return scope.equals(DENIED) && isAlone ? NONE : scope;
@@ -70,10 +65,7 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut) {
             return DENIALS.contains(e.code())
                     ? DENIED
                     : new CheckScope(
-                            List.of(),
-                            List.of(
-                                    "any other namespaces, since they cannot be listed: "
-                                            + e.getMessage()));
+                            List.of(), List.of("any other namespaces, since they cannot be listed: " + e.getMessage()));
         }
     }
 
@@ -85,12 +77,7 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut) {
                         .toList(),
                 all.stream()
                         .filter(each -> !RunningQuorum.shouldServe(each))
-                        .map(each ->
-                                "namespace "
-                                        + each.getEntry().getName()
-                                        + " ("
-                                        + each.getState()
-                                        + ")")
+                        .map(each -> "namespace " + each.getEntry().getName() + " (" + each.getState() + ")")
                         .toList());
     }
 
@@ -101,11 +88,7 @@ record CheckScope(List<NamespaceStatus> namespaces, List<String> leftOut) {
     /** A copy of a config with other endpoints. */
     static KvClientConfig at(KvClientConfig config, List<String> endpoints) {
         return new KvClientConfig(
-                endpoints,
-                config.timeout(),
-                config.followLeader(),
-                config.protocol(),
-                config.security());
+                endpoints, config.timeout(), config.followLeader(), config.protocol(), config.security());
     }
 
     /** Adds the results of the namespaces, and the omissions, where there are any. */

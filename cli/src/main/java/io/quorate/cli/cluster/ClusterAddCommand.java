@@ -31,16 +31,14 @@ import picocli.CommandLine.Option;
             "  quorate cluster add 4 --voter",
             "  quorate cluster add 4 --address host4:7100 --voter --endpoints localhost:7200",
             "  quorate cluster add 4 --address localhost:7382 --client-address localhost:50054",
-            "  quorate cluster add 4 --address localhost:7382 --client-address localhost:50054"
-                    + " --voter"
+            "  quorate cluster add 4 --address localhost:7382 --client-address localhost:50054" + " --voter"
         })
 final class ClusterAddCommand extends MemberChangeCommand {
 
     @Option(
             names = "--address",
             paramLabel = "HOST:PORT",
-            description =
-                    "Its address for traffic between nodes (default: a free port, in a cluster of 'quorate up').")
+            description = "Its address for traffic between nodes (default: a free port, in a cluster of 'quorate up').")
     private String address = "";
 
     @Option(
@@ -52,14 +50,14 @@ final class ClusterAddCommand extends MemberChangeCommand {
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            description =
-                    "Its zone, in a cluster of 'quorate up'. Elsewhere, set it in the node's config.")
+            description = "Its zone, in a cluster of 'quorate up'. Elsewhere, set it in the node's config.")
     private String zone = "";
 
     @Option(names = "--voter", description = "Waits until it has caught up, then lets it vote.")
     private boolean voter;
 
-    @Mixin private CatchUpOptions catchUp = new CatchUpOptions();
+    @Mixin
+    private CatchUpOptions catchUp = new CatchUpOptions();
 
     @Override
     void validate() {
@@ -74,50 +72,39 @@ final class ClusterAddCommand extends MemberChangeCommand {
     }
 
     @Override
-    Result change(KvAdmin admin, NodeId id, OptionalLong ifVersion)
-            throws IOException, InterruptedException {
+    Result change(KvAdmin admin, NodeId id, OptionalLong ifVersion) throws IOException, InterruptedException {
         ClusterMembers members = add(admin, id, ifVersion);
         if (!KnownNamespaces.of(endpoints()).isEmpty()) {
-            err().println(
-                            TypedName.in(
-                                    "to give node "
-                                            + id
-                                            + " its share of the namespaces: quorate cluster rebalance"
-                                            + endpoints().again()));
+            err().println(TypedName.in("to give node "
+                    + id
+                    + " its share of the namespaces: quorate cluster rebalance"
+                    + endpoints().again()));
         }
         if (!voter) {
             return new Result(
-                    "is a learner; next: quorate cluster promote " + id + endpoints().again(),
+                    "is a learner; next: quorate cluster promote " + id
+                            + endpoints().again(),
                     members);
         }
         try {
             catchUp.await(admin, id, this);
             return new Result("is a voter", admin.promote(id, OptionalLong.empty()));
         } catch (KvClientException e) {
-            throw new IllegalStateException(
-                    "node " + id + " is a learner, and not a voter yet: " + e.getMessage(), e);
+            throw new IllegalStateException("node " + id + " is a learner, and not a voter yet: " + e.getMessage(), e);
         }
     }
 
     private ClusterMembers add(KvAdmin admin, NodeId id, OptionalLong ifVersion)
             throws IOException, InterruptedException {
-        Optional<ManagedNodes> managed =
-                ManagedNodes.of(this, spec).map(nodes -> nodes.inZone(zone));
+        Optional<ManagedNodes> managed = ManagedNodes.of(this, spec).map(nodes -> nodes.inZone(zone));
         if (address.isEmpty()) {
-            return managed.orElseThrow(() ->
-                            new UsageException(
-                                    "name the node's --address, or the --dir of a cluster"
-                                            + " that 'quorate up' has started"))
+            return managed.orElseThrow(() -> new UsageException(
+                            "name the node's --address, or the --dir of a cluster" + " that 'quorate up' has started"))
                     .add(admin, id, address, clientAddress, ifVersion);
         }
         try {
-            ClusterMembers members =
-                    admin.add(
-                            new Member(id, address, clientAddress, Member.Role.LEARNER), ifVersion);
-            endpoints()
-                    .target()
-                    .configWithout(clientAddress)
-                    .ifPresent(config -> printHowToStart(config, id));
+            ClusterMembers members = admin.add(new Member(id, address, clientAddress, Member.Role.LEARNER), ifVersion);
+            endpoints().target().configWithout(clientAddress).ifPresent(config -> printHowToStart(config, id));
             return members;
         } catch (KvClientException e) {
             if (managed.isEmpty() || !e.code().equals(KvErrorCode.PROGRAM_MISSING)) {

@@ -78,16 +78,14 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
         LiveBackup backup = new LiveBackup(endpoints(), local, out(), err());
         boolean isWhole = !endpoints().isNarrowed();
         List<String> leftOut = without();
-        LiveBackup.Saved saved =
-                isWhole ? backup.saveAll(leftOut, file) : backup.saveOne(namespace, file);
+        LiveBackup.Saved saved = isWhole ? backup.saveAll(leftOut, file) : backup.saveOne(namespace, file);
         BackupInfo info = saved.first();
-        String text =
-                "saved %s as of position %s in %s%s"
-                        .formatted(
-                                BackupText.subject(info.cluster(), namespace),
-                                info.position(),
-                                file,
-                                BackupText.further(saved.further(), saved.leftOut()));
+        String text = "saved %s as of position %s in %s%s"
+                .formatted(
+                        BackupText.subject(info.cluster(), namespace),
+                        info.position(),
+                        file,
+                        BackupText.further(saved.further(), saved.leftOut()));
         Json json = json(file, info);
         if (isWhole && !info.isApplication()) {
             addFurther(json, saved.further(), saved.leftOut());
@@ -99,8 +97,7 @@ final class ClusterBackupCommand extends ClusterCommand implements Subcommands.G
     /** The namespaces that {@code --without} names. */
     List<String> without() {
         if (!without.isEmpty() && endpoints().isNarrowed()) {
-            throw new UsageException(
-                    NamespaceChoices.WITHOUT + " is for a backup of all namespaces");
+            throw new UsageException(NamespaceChoices.WITHOUT + " is for a backup of all namespaces");
         }
         return without;
     }

@@ -16,7 +16,8 @@ import picocli.CommandLine.ParentCommand;
 /** A subcommand of {@code quorate cluster}. */
 @Uses({Uses.CONNECTION, Uses.JSON})
 abstract class ClusterCommand extends BaseCommand {
-    @ParentCommand private ClusterCommandGroup group = new ClusterCommandGroup();
+    @ParentCommand
+    private ClusterCommandGroup group = new ClusterCommandGroup();
 
     final GivenOptions given() {
         return GivenOptions.of(spec);
@@ -39,10 +40,8 @@ abstract class ClusterCommand extends BaseCommand {
             for (String endpoint : config.endpoints()) {
                 KvClient client = Endpoints.create(config.onlyAt(endpoint));
                 clients.add(client);
-                calls.add(
-                        client.status(false)
-                                .thenAccept(status ->
-                                        first.complete(Optional.of(new Answer(endpoint, status)))));
+                calls.add(client.status(false)
+                        .thenAccept(status -> first.complete(Optional.of(new Answer(endpoint, status)))));
             }
             CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((all, failure) -> first.complete(Optional.empty()));

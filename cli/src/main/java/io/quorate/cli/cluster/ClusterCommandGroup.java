@@ -13,8 +13,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Inspects and administers a running cluster: key-value servers, or the group of an"
                     + " application, through the admin port of any replica.",
-            "Servers allow changes only if their config does: see 'quorate"
-                    + " config keys server.admin'."
+            "Servers allow changes only if their config does: see 'quorate" + " config keys server.admin'."
         },
         footer = {
             "  quorate cluster status",
@@ -38,7 +37,8 @@ import picocli.CommandLine.Mixin;
         })
 public final class ClusterCommandGroup extends JsonCommand implements Subcommands.Group {
 
-    @Mixin private Endpoints endpoints = new Endpoints();
+    @Mixin
+    private Endpoints endpoints = new Endpoints();
 
     @Override
     public Subcommands subcommands() {

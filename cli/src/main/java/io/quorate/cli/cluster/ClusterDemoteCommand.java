@@ -9,12 +9,12 @@ import picocli.CommandLine.Mixin;
 /** {@code quorate cluster demote}. */
 @Command(
         name = "demote",
-        description =
-                "Turns a voter into a learner, which receives every command but does not vote.",
+        description = "Turns a voter into a learner, which receives every command but does not vote.",
         footer = {"  quorate cluster demote 4"})
 final class ClusterDemoteCommand extends MemberChangeCommand {
 
-    @Mixin private ForceOption force = new ForceOption();
+    @Mixin
+    private ForceOption force = new ForceOption();
 
     @Override
     Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) {

@@ -41,22 +41,17 @@ final class ClusterDigestCommand extends ClusterCommand {
     private static final Set<String> CONCERNS = Set.of("diverged", "states-differ");
 
     /**
-     * How many hex digits of a digest are shown in a terminal. The full digest would make a row
-     * wider than 80 columns.
+     * How many hex digits of a digest are shown in a terminal. The full digest would make a row wider than 80 columns.
      */
     private static final int TERMINAL_DIGITS = 32;
 
     @Override
     public Integer call() throws InterruptedException {
-        NodeReplies nodes =
-                new DigestRounds(endpoints(), err(), UnaryOperator.identity(), Map.of()).run();
-        Optional<StatusReply> compared =
-                nodes.replies().values().stream()
-                        .filter(reply -> reply.getMemberDigestsCount() > 0)
-                        .findFirst();
-        return compared.isPresent()
-                ? reportOfApplication(compared.get(), nodes)
-                : compareServers(nodes);
+        NodeReplies nodes = new DigestRounds(endpoints(), err(), UnaryOperator.identity(), Map.of()).run();
+        Optional<StatusReply> compared = nodes.replies().values().stream()
+                .filter(reply -> reply.getMemberDigestsCount() > 0)
+                .findFirst();
+        return compared.isPresent() ? reportOfApplication(compared.get(), nodes) : compareServers(nodes);
     }
 
     private static long count(StatusReply reply, String verdict) {
@@ -67,18 +62,16 @@ final class ClusterDigestCommand extends ClusterCommand {
 
     private int reportOfApplication(StatusReply reply, NodeReplies nodes) {
         long open = count(reply, NOT_COMPARED);
-        Verdict verdict =
-                open + count(reply, EQUAL) < reply.getMemberDigestsCount()
-                        ? Verdict.DIFFERENT
-                        : open > 0 ? Verdict.OPEN : Verdict.EQUAL;
-        List<Json> rows =
-                reply.getMemberDigestsList().stream().map(member -> json(reply, member)).toList();
-        report(
-                json(verdict).put("nodes", rows),
-                () -> {
-                    print(reply, verdict);
-                    printAdvice(nodes);
-                });
+        Verdict verdict = open + count(reply, EQUAL) < reply.getMemberDigestsCount()
+                ? Verdict.DIFFERENT
+                : open > 0 ? Verdict.OPEN : Verdict.EQUAL;
+        List<Json> rows = reply.getMemberDigestsList().stream()
+                .map(member -> json(reply, member))
+                .toList();
+        report(json(verdict).put("nodes", rows), () -> {
+            print(reply, verdict);
+            printAdvice(nodes);
+        });
         return verdict.exitCode();
     }
 
@@ -95,12 +88,8 @@ final class ClusterDigestCommand extends ClusterCommand {
         table.print(out());
         reply.getMemberDigestsList().stream()
                 .filter(member -> !member.getDetail().isEmpty())
-                .forEach(member ->
-                        out().println("node " + member.getNode() + ": " + member.getDetail()));
-        out().println(
-                        verdict == Verdict.OPEN
-                                ? "not all nodes could be compared"
-                                : verdict.sentence);
+                .forEach(member -> out().println("node " + member.getNode() + ": " + member.getDetail()));
+        out().println(verdict == Verdict.OPEN ? "not all nodes could be compared" : verdict.sentence);
     }
 
     private void printAdvice(NodeReplies nodes) {
@@ -114,22 +103,18 @@ final class ClusterDigestCommand extends ClusterCommand {
 
     private int compareServers(NodeReplies first) throws InterruptedException {
         if (first.replies().isEmpty()) {
-            return CommandRunner.failed(
-                    first.whyNoReply(), spec.commandLine(), json(first, Verdict.OPEN));
+            return CommandRunner.failed(first.whyNoReply(), spec.commandLine(), json(first, Verdict.OPEN));
         }
         CheckScope scope = CheckScope.of(endpoints(), first.replies());
         Map<String, NodeReplies> all = new LinkedHashMap<>(Map.of(NamespaceRouter.DEFAULT, first));
         for (NamespaceStatus namespace : scope.namespaces()) {
-            all.put(
-                    namespace.getEntry().getName(),
-                    DigestRounds.compare(endpoints(), err(), namespace, first));
+            all.put(namespace.getEntry().getName(), DigestRounds.compare(endpoints(), err(), namespace, first));
         }
-        Verdict worst =
-                all.values().stream()
-                        .map(DigestRounds::verdict)
-                        .reduce(
-                                scope.isComplete() ? Verdict.EQUAL : Verdict.OPEN,
-                                BinaryOperator.maxBy(Comparator.<Verdict>naturalOrder()));
+        Verdict worst = all.values().stream()
+                .map(DigestRounds::verdict)
+                .reduce(
+                        scope.isComplete() ? Verdict.EQUAL : Verdict.OPEN,
+                        BinaryOperator.maxBy(Comparator.<Verdict>naturalOrder()));
         List<Json> results = new ArrayList<>();
         all.forEach((name, nodes) ->
                 results.add(json(nodes, DigestRounds.verdict(nodes)).put("name", name)));
@@ -145,14 +130,13 @@ final class ClusterDigestCommand extends ClusterCommand {
             print(nodes);
         });
         scope.printLeftOut(out());
-        Set<String> names =
-                Maps.filterValues(all, nodes -> DigestRounds.verdict(nodes) == worst).keySet();
+        Set<String> names = Maps.filterValues(all, nodes -> DigestRounds.verdict(nodes) == worst)
+                .keySet();
         if (names.isEmpty()) {
             out().println("not all namespaces could be compared");
             return;
         }
-        String where =
-                worst == Verdict.EQUAL ? names.size() + " namespaces" : String.join(", ", names);
+        String where = worst == Verdict.EQUAL ? names.size() + " namespaces" : String.join(", ", names);
         out().println(worst.sentence + (all.size() > 1 ? " (in " + where + ")" : ""));
     }
 
@@ -164,11 +148,7 @@ final class ClusterDigestCommand extends ClusterCommand {
         Table table = new Table("node", "endpoint", "position", "digest");
         for (Map.Entry<String, StatusReply> node : nodes.replies().entrySet()) {
             StatusReply reply = node.getValue();
-            table.row(
-                    reply.getNode(),
-                    node.getKey(),
-                    reply.getDigestPosition(),
-                    shown(hex(reply.getDigest())));
+            table.row(reply.getNode(), node.getKey(), reply.getDigestPosition(), shown(hex(reply.getDigest())));
         }
         nodes.failures().forEach((endpoint, why) -> table.row("?", endpoint, "-", why));
         table.print(out());

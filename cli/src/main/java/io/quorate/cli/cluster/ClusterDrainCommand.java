@@ -32,11 +32,13 @@ final class ClusterDrainCommand extends ClusterCommand implements Endpoints.Whol
     @Option(names = "--undo", description = "Lets the node have replicas again, and rebalances.")
     private boolean undo;
 
-    @Mixin private MoveOptions moves = new MoveOptions();
+    @Mixin
+    private MoveOptions moves = new MoveOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<Integer> ids = nodes.stream().map(node -> OptionValues.node(node).value()).toList();
+        List<Integer> ids =
+                nodes.stream().map(node -> OptionValues.node(node).value()).toList();
         PlanMovesRequest.Builder request = PlanMovesRequest.newBuilder();
         return undo
                 ? moves.run(this, endpoints(), request.addAllUndrain(ids).build(), "")

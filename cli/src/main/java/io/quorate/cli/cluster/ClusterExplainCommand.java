@@ -61,39 +61,28 @@ final class ClusterExplainCommand extends ClusterCommand {
 
     private static List<String> problems(NamespaceStatus namespace) {
         return namespace.getReplicasList().stream()
-                .filter(replica -> !replica.getUp() || !replica.getState().getProblem().isEmpty())
-                .map(replica ->
-                        "node "
-                                + replica.getNode()
-                                + ": "
-                                + (replica.getUp()
-                                        ? replica.getState().getProblem()
-                                        : "it is down"))
+                .filter(replica ->
+                        !replica.getUp() || !replica.getState().getProblem().isEmpty())
+                .map(replica -> "node "
+                        + replica.getNode()
+                        + ": "
+                        + (replica.getUp() ? replica.getState().getProblem() : "it is down"))
                 .toList();
     }
 
-    /**
-     * A node does not know that {@code quorate up} has started it, for which one command does it
-     * all.
-     */
+    /** A node does not know that {@code quorate up} has started it, for which one command does it all. */
     private void print(List<String> lines) {
         String salvage = TypedName.in("'quorate cluster salvage'");
-        boolean isLocal =
-                lines.stream().anyMatch(line -> line.contains(salvage))
-                        && endpoints()
-                                .target()
-                                .ownFolder()
-                                .filter(folder -> new FolderMembers(folder).isManaged())
-                                .isPresent();
+        boolean isLocal = lines.stream().anyMatch(line -> line.contains(salvage))
+                && endpoints()
+                        .target()
+                        .ownFolder()
+                        .filter(folder -> new FolderMembers(folder).isManaged())
+                        .isPresent();
         String command =
-                isLocal
-                        ? TypedName.in("'quorate cluster recover" + endpoints().again() + "'")
-                        : salvage;
-        lines.forEach(line ->
-                out().println(
-                                line.replace(
-                                        salvage + " saves what the remaining",
-                                        command + " saves what the remaining")));
+                isLocal ? TypedName.in("'quorate cluster recover" + endpoints().again() + "'") : salvage;
+        lines.forEach(line -> out().println(
+                        line.replace(salvage + " saves what the remaining", command + " saves what the remaining")));
     }
 
     private static Json json(String endpoint, StatusReply reply) {
@@ -106,8 +95,8 @@ final class ClusterExplainCommand extends ClusterCommand {
     }
 
     /**
-     * The lines to print: first those of the nodes, ordered by ID, then one for each unreachable
-     * endpoint that belongs to no member.
+     * The lines to print: first those of the nodes, ordered by ID, then one for each unreachable endpoint that belongs
+     * to no member.
      */
     static List<String> lines(NodeReplies nodes) {
         TreeMap<Integer, List<String>> byNode = new TreeMap<>();
@@ -119,14 +108,12 @@ final class ClusterExplainCommand extends ClusterCommand {
             if (node == 0) {
                 nonMembers.add(why.contains(endpoint) ? why : endpoint + ": " + why);
             } else {
-                byNode.computeIfAbsent(node, id -> new ArrayList<>())
-                        .add("node " + node + ": " + why);
+                byNode.computeIfAbsent(node, id -> new ArrayList<>()).add("node " + node + ": " + why);
             }
         }
         Set<Integer> silent = Set.copyOf(byNode.keySet());
         for (StatusReply reply : nodes.replies().values()) {
-            byNode.computeIfAbsent(reply.getNode(), id -> new ArrayList<>())
-                    .add(TypedName.in(sentence(reply, silent)));
+            byNode.computeIfAbsent(reply.getNode(), id -> new ArrayList<>()).add(TypedName.in(sentence(reply, silent)));
         }
         List<String> lines = new ArrayList<>();
         byNode.values().forEach(lines::addAll);
@@ -135,16 +122,15 @@ final class ClusterExplainCommand extends ClusterCommand {
     }
 
     /**
-     * A node's explanation of its state. Leaves out its connection problems with the nodes in
-     * {@code silent}, since each of those gets its own error line.
+     * A node's explanation of its state. Leaves out its connection problems with the nodes in {@code silent}, since
+     * each of those gets its own error line.
      */
     private static String sentence(StatusReply reply, Set<Integer> silent) {
         String node = "node " + reply.getNode();
         String explanation = reply.getExplanation();
         for (LinkStatus link : reply.getLinksList()) {
             if (silent.contains(link.getNode())) {
-                String problem =
-                        "; no connection to node " + link.getNode() + ": " + link.getProblem();
+                String problem = "; no connection to node " + link.getNode() + ": " + link.getProblem();
                 explanation = explanation.replace(problem, "");
             }
         }

@@ -50,19 +50,16 @@ final class ClusterFoundCommand extends ClusterCommand implements Endpoints.Whol
             description = "The node's config (default: that of the cluster's folder).")
     private @Nullable Path configFile;
 
-    @Option(
-            names = "--node",
-            paramLabel = "N",
-            description = "A voter (default with --endpoints: the node there).")
+    @Option(names = "--node", paramLabel = "N", description = "A voter (default with --endpoints: the node there).")
     private @Nullable String node;
 
-    @Mixin private SetOption overrides = new SetOption();
+    @Mixin
+    private SetOption overrides = new SetOption();
 
     @Override
     public Integer call() throws IOException {
-        Optional<Path> file =
-                Optional.ofNullable(configFile)
-                        .or(() -> endpoints().target().ownFolder().map(ClusterFolder::config));
+        Optional<Path> file = Optional.ofNullable(configFile)
+                .or(() -> endpoints().target().ownFolder().map(ClusterFolder::config));
         if (file.isEmpty()) {
             return askRunningNode();
         }
@@ -78,8 +75,7 @@ final class ClusterFoundCommand extends ClusterCommand implements Endpoints.Whol
     private int askRunningNode() {
         List<String> named = endpoints().target().endpoints();
         if (!endpoints().target().areEndpointsListed() || named.size() != 1) {
-            throw new UsageException(
-                    "name one running node with --endpoints, or a server's --config or --dir");
+            throw new UsageException("name one running node with --endpoints, or a server's --config or --dir");
         }
         given().ignore("without a config", "--set");
         FoundReply reply;
@@ -98,19 +94,17 @@ final class ClusterFoundCommand extends ClusterCommand implements Endpoints.Whol
 
     private int leaveRequest(Path file, String voter) throws IOException {
         Config given = ConfigFiles.read(file, System.getenv(), overrides.all(), err());
-        NodeConfig config =
-                ConfigFiles.nodeConfig(
-                        given, UsageException.ifInvalid(() -> given.numbers().node(voter)));
+        NodeConfig config = ConfigFiles.nodeConfig(
+                given, UsageException.ifInvalid(() -> given.numbers().node(voter)));
         if (config.mode() != DeploymentMode.REPLICATED || !isVoter(config)) {
             throw new UsageException("node " + config.self() + " is not a voter of a cluster");
         }
         Path request = new FoundingFiles(config).request();
         report(
                 new Json().put("node", config.self().value()).put("request", request),
-                () ->
-                        out().printf(
-                                        "node %s may bootstrap cluster %s with a majority, until it stops; if it is not running, at its next start%n",
-                                        config.self(), config.cluster()));
+                () -> out().printf(
+                                "node %s may bootstrap cluster %s with a majority, until it stops; if it is not running, at its next start%n",
+                                config.self(), config.cluster()));
         return ExitCode.DONE;
     }
 

@@ -36,10 +36,7 @@ import picocli.CommandLine.Parameters;
             "Says whether every namespace keeps a quorum of replicas that run and have caught up if nodes stop. Exit code 1 if not.",
             "It changes nothing, and does not keep anybody from stopping another node."
         },
-        footer = {
-            "  quorate cluster may-stop 2",
-            "  quorate cluster may-stop 3 2 1 --in-turn --json"
-        })
+        footer = {"  quorate cluster may-stop 2", "  quorate cluster may-stop 3 2 1 --in-turn --json"})
 final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
     @Parameters(paramLabel = "NODE", arity = "1..*", description = "The numbers of the nodes.")
@@ -74,10 +71,7 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
                         .put("warnings", verdict.warnings()),
                 () -> {
                     verdict.warnings().forEach(warning -> Warning.print(err(), warning));
-                    out().println(
-                                    mayStop
-                                            ? "yes"
-                                            : "no; first bring back what does not run, or move or add replicas");
+                    out().println(mayStop ? "yes" : "no; first bring back what does not run, or move or add replicas");
                     verdict.refusals().forEach(out()::println);
                 });
         return mayStop ? ExitCode.DONE : ExitCode.FAILED;
@@ -87,7 +81,8 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
     private StopVerdict judge() throws InterruptedException {
         ReplicaLags lags = new ReplicaLags();
         StopVerdict verdict = look(lags);
-        if (lags.isAnyBehind() && !(verdict.refusals().isEmpty() && verdict.warnings().isEmpty())) {
+        if (lags.isAnyBehind()
+                && !(verdict.refusals().isEmpty() && verdict.warnings().isEmpty())) {
             Thread.sleep(ContactWatch.LAG_MAX.toMillis());
             endpoints().restartTimeout();
             verdict = look(lags);
@@ -100,10 +95,9 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
         Set<Integer> leavers = Set.copyOf(numbers(removed));
         Set<Integer> learners = Set.copyOf(numbers(demoted));
         NodeReplies replies = NodeReplies.ask(endpoints().configForPart(2));
-        StatusReply newest =
-                replies.replies().values().stream()
-                        .max(Comparator.comparingLong(StatusReply::getDecided))
-                        .orElseThrow(replies::whyNoReply);
+        StatusReply newest = replies.replies().values().stream()
+                .max(Comparator.comparingLong(StatusReply::getDecided))
+                .orElseThrow(replies::whyNoReply);
         if (replies.clusters().size() > 1) {
             throw new UsageException("the endpoints belong to several clusters; name those of one");
         }
@@ -111,33 +105,21 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
         Set<Integer> members = members(cluster, node -> true);
         for (int node : stopping) {
             if (!members.contains(node)) {
-                throw new UsageException(
-                        "node " + node + " is not a member; 'quorate cluster members' shows them");
+                throw new UsageException("node " + node + " is not a member; 'quorate cluster members' shows them");
             }
         }
         Set<Integer> up = members(cluster, node -> node.condition().isUp());
-        Set<Integer> voters =
-                Sets.difference(
-                        members(cluster, NodeVerdict::votes), Sets.union(leavers, learners));
+        Set<Integer> voters = Sets.difference(members(cluster, NodeVerdict::votes), Sets.union(leavers, learners));
         // A node with a stalled disk may apply what the others decide, but helps to decide nothing.
         Set<Integer> stalled = members(cluster, ClusterMayStopCommand::hasStalledDisk);
         Set<Integer> full = members(cluster, NodeVerdict::diskFull);
-        RunningQuorum ofDefault =
-                new RunningQuorum(NamespaceRouter.DEFAULT, newest.getQuorum(), voters, up);
-        lags.look(
-                ofDefault,
-                newest.getDecided(),
-                lagsOf(cluster),
-                Sets.union(stalled, fullIn(ofDefault, full)));
+        RunningQuorum ofDefault = new RunningQuorum(NamespaceRouter.DEFAULT, newest.getQuorum(), voters, up);
+        lags.look(ofDefault, newest.getDecided(), lagsOf(cluster), Sets.union(stalled, fullIn(ofDefault, full)));
         List<RunningQuorum> quorums = new ArrayList<>(List.of(ofDefault));
         for (NamespaceStatus namespace : furtherNamespaces()) {
             RunningQuorum quorum = RunningQuorum.of(namespace);
             Set<Integer> unable = Sets.union(stalled, fullIn(quorum, full));
-            lags.look(
-                    quorum,
-                    furthest(namespace),
-                    lagsOf(namespace),
-                    Sets.difference(unable, leavers));
+            lags.look(quorum, furthest(namespace), lagsOf(namespace), Sets.difference(unable, leavers));
             // A drain gives each replica of a leaver to a node that runs.
             quorums.add(quorum.withRunning(leavers));
         }
@@ -160,8 +142,7 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
     }
 
     private static boolean hasStalledDisk(NodeVerdict node) {
-        return node.concerns().stream()
-                .anyMatch(concern -> concern.kind().equals(ConcernKind.DISK_STALLED.word()));
+        return node.concerns().stream().anyMatch(concern -> concern.kind().equals(ConcernKind.DISK_STALLED.word()));
     }
 
     private static Map<Integer, Long> lagsOf(ClusterVerdict cluster) {
@@ -185,10 +166,7 @@ final class ClusterMayStopCommand extends ClusterCommand implements Endpoints.Wh
     }
 
     private static Set<Integer> members(ClusterVerdict cluster, Predicate<NodeVerdict> which) {
-        return cluster.nodes().stream()
-                .filter(which)
-                .map(NodeVerdict::node)
-                .collect(Collectors.toSet());
+        return cluster.nodes().stream().filter(which).map(NodeVerdict::node).collect(Collectors.toSet());
     }
 
     private static List<Integer> numbers(List<String> words) {

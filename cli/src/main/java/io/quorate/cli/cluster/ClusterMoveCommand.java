@@ -46,11 +46,7 @@ final class ClusterMoveCommand extends MemberChangeCommand {
     @Override
     Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) {
         ClusterMembers members =
-                admin.move(
-                        node,
-                        Optional.ofNullable(address),
-                        Optional.ofNullable(clientAddress),
-                        ifVersion);
+                admin.move(node, Optional.ofNullable(address), Optional.ofNullable(clientAddress), ifVersion);
         return new Result("has moved", members);
     }
 }

@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
         })
 final class ClusterPromoteCommand extends MemberChangeCommand {
 
-    @Mixin private CatchUpOptions catchUp = new CatchUpOptions();
+    @Mixin
+    private CatchUpOptions catchUp = new CatchUpOptions();
 
     @Override
     Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) throws InterruptedException {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Mixin;
         })
 final class ClusterRebalanceCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
-    @Mixin private MoveOptions moves = new MoveOptions();
+    @Mixin
+    private MoveOptions moves = new MoveOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {

@@ -61,8 +61,11 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
             description = "Uses only the files of these members (default: all).")
     private List<String> nodes = new ArrayList<>();
 
-    @Mixin private DataOption data = new DataOption();
-    @Mixin private LossConsent consent = new LossConsent();
+    @Mixin
+    private DataOption data = new DataOption();
+
+    @Mixin
+    private LossConsent consent = new LossConsent();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -73,8 +76,8 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
         ClusterFolder folder = folder();
         Config config = new FolderMembers(folder).config();
         ConfigFiles.refuse(config.mistakes());
-        List<NodeId> sources =
-                UsageException.ifInvalid(() -> nodes.stream().map(config.numbers()::node).toList());
+        List<NodeId> sources = UsageException.ifInvalid(
+                () -> nodes.stream().map(config.numbers()::node).toList());
         sources.forEach(node -> ConfigFiles.nodeConfig(config, node));
         FolderRecovery recovery = new FolderRecovery(folder, err()::println);
         ClusterId newName = recovery.isCommitted() ? committedName(recovery) : ask(recovery);
@@ -96,7 +99,9 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
         BackupInfo info = folders.recover(err()::println);
         report(
                 ClusterBackupCommand.json(info)
-                        .put("directories", data.paths().stream().map(Path::toString).toList()),
+                        .put(
+                                "directories",
+                                data.paths().stream().map(Path::toString).toList()),
                 () -> {
                     out().printf(
                                     "%s begin with the state of cluster %s as of position %s%n",
@@ -127,37 +132,31 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
                 .target()
                 .ownFolder()
                 .filter(folder -> new FolderMembers(folder).isManaged())
-                .orElseThrow(() ->
-                        new UsageException(
-                                "name the --dir of a cluster that 'quorate up' has started,"
-                                        + " or an application's --data; for any other, see 'quorate cluster salvage --help'"));
+                .orElseThrow(() -> new UsageException("name the --dir of a cluster that 'quorate up' has started,"
+                        + " or an application's --data; for any other, see 'quorate cluster salvage --help'"));
     }
 
     private ClusterId committedName(FolderRecovery recovery) {
         if (!nodes.isEmpty()) {
-            err().println(
-                            "warning: --node has no effect: the interrupted recovery has already saved its state");
+            err().println("warning: --node has no effect: the interrupted recovery has already saved its state");
         }
         if (name != null && !name.equals(recovery.name().name())) {
-            throw new UsageException(
-                    "an interrupted recovery has chosen the name "
-                            + recovery.name()
-                            + ": leave out --name to finish it");
+            throw new UsageException("an interrupted recovery has chosen the name "
+                    + recovery.name()
+                    + ": leave out --name to finish it");
         }
         return recovery.name();
     }
 
     private ClusterId ask(FolderRecovery recovery) throws IOException {
         ClusterId old = recovery.name();
-        ClusterId next =
-                UsageException.ifInvalid(() -> new ClusterId(name == null ? after(old) : name));
+        ClusterId next = UsageException.ifInvalid(() -> new ClusterId(name == null ? after(old) : name));
         if (next.equals(old)) {
             throw new UsageException("the new name must differ, to keep the old nodes out");
         }
         requireNoLeader(old);
         consent.require(
-                "This stops cluster %s, and makes a new cluster %s of what its nodes still have."
-                        .formatted(old, next),
+                "This stops cluster %s, and makes a new cluster %s of what its nodes still have.".formatted(old, next),
                 err());
         return next;
     }
@@ -167,9 +166,7 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
         if (!parts.matches()) {
             return old.name().substring(0, 50) + "-r1";
         }
-        return parts.group(1)
-                + "-r"
-                + (parts.group(2) == null ? 1 : Integer.parseInt(parts.group(2)) + 1);
+        return parts.group(1) + "-r" + (parts.group(2) == null ? 1 : Integer.parseInt(parts.group(2)) + 1);
     }
 
     private void requireNoLeader(ClusterId cluster) {
@@ -182,11 +179,10 @@ final class ClusterRecoverCommand extends ClusterCommand implements Endpoints.Wh
             }
             return;
         }
-        throw new IllegalStateException(
-                "cluster "
-                        + cluster
-                        + " has a quorum, and needs no recovery; nothing was changed."
-                        + " For a lost node, run: quorate cluster replace N"
-                        + endpoints().again());
+        throw new IllegalStateException("cluster "
+                + cluster
+                + " has a quorum, and needs no recovery; nothing was changed."
+                + " For a lost node, run: quorate cluster replace N"
+                + endpoints().again());
     }
 }

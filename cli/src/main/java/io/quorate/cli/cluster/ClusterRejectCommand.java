@@ -32,8 +32,7 @@ import picocli.CommandLine.Parameters;
         })
 final class ClusterRejectCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
-    private static final String RISKS =
-            """
+    private static final String RISKS = """
             Nobody can tell whether it has succeeded at %s. If it has:
             - Its caller may have got a result, and readers may have seen its effect.
               That effect is lost.
@@ -42,12 +41,11 @@ final class ClusterRejectCommand extends ClusterCommand implements Endpoints.Who
             command, do that instead: it loses nothing.\
             """;
 
-    @Parameters(
-            paramLabel = "POSITION",
-            description = "The command's position, as 'quorate status' shows it.")
+    @Parameters(paramLabel = "POSITION", description = "The command's position, as 'quorate status' shows it.")
     private long position;
 
-    @Mixin private LossConsent consent = new LossConsent();
+    @Mixin
+    private LossConsent consent = new LossConsent();
 
     @Override
     public Integer call() throws IOException {
@@ -56,21 +54,16 @@ final class ClusterRejectCommand extends ClusterCommand implements Endpoints.Who
         }
         NodeReplies nodes = NodeReplies.ask(endpoints().config());
         requireOneApplication(nodes);
-        Optional<Map.Entry<String, StatusReply>> waiting =
-                nodes.replies().entrySet().stream()
-                        .filter(node ->
-                                node.getValue().getFailedCommands().getWaitingPosition()
-                                        == position)
-                        .max(Comparator.comparing(node -> node.getValue().getLeading()));
+        Optional<Map.Entry<String, StatusReply>> waiting = nodes.replies().entrySet().stream()
+                .filter(node -> node.getValue().getFailedCommands().getWaitingPosition() == position)
+                .max(Comparator.comparing(node -> node.getValue().getLeading()));
         if (waiting.isPresent()) {
             reject(NodeRoute.parse(waiting.get().getKey()), waiting.get().getValue());
         } else {
             requireRejected(nodes.replies().values());
             report(
                     json(true, List.of()),
-                    "the command at position "
-                            + position
-                            + " is rejected already; nothing was changed");
+                    "the command at position " + position + " is rejected already; nothing was changed");
         }
         return ExitCode.DONE;
     }
@@ -85,15 +78,13 @@ final class ClusterRejectCommand extends ClusterCommand implements Endpoints.Who
                     "this is a key-value server, which never waits at a failed command; 'cluster reject' is for the admin port of an application");
         }
         if (nodes.clusters().size() > 1 || nodes.hasNamesakes()) {
-            throw new UsageException(
-                    "the endpoints belong to several groups; name only those of one");
+            throw new UsageException("the endpoints belong to several groups; name only those of one");
         }
         for (StatusReply reply : replies) {
             if (!reply.hasFailedCommands()) {
-                throw new IllegalStateException(
-                        "node "
-                                + reply.getNode()
-                                + " runs Quorate 0.6.0 or older, which cannot reject a failed command; upgrade all members");
+                throw new IllegalStateException("node "
+                        + reply.getNode()
+                        + " runs Quorate 0.6.0 or older, which cannot reject a failed command; upgrade all members");
             }
         }
     }
@@ -124,18 +115,11 @@ final class ClusterRejectCommand extends ClusterCommand implements Endpoints.Who
                 return;
             }
             if (failed.getWaitingPosition() > 0) {
-                other =
-                        "; node "
-                                + reply.getNode()
-                                + " waits at position "
-                                + failed.getWaitingPosition();
+                other = "; node " + reply.getNode() + " waits at position " + failed.getWaitingPosition();
             }
         }
         throw new IllegalStateException(
-                "no replica that answers waits at position "
-                        + position
-                        + other
-                        + "; nothing was changed");
+                "no replica that answers waits at position " + position + other + "; nothing was changed");
     }
 
     private Json json(boolean wasRejected, List<Integer> awaited) {

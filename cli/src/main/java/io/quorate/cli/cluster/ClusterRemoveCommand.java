@@ -16,13 +16,11 @@ import picocli.CommandLine.Mixin;
             "Stop its process afterwards; in a cluster of 'quorate up', the next 'quorate up' stops"
                     + " it, and drops it from the config. Never use its number again."
         },
-        footer = {
-            "  quorate cluster remove 1",
-            "  quorate cluster remove 1 --if-version 12 --json"
-        })
+        footer = {"  quorate cluster remove 1", "  quorate cluster remove 1 --if-version 12 --json"})
 final class ClusterRemoveCommand extends MemberChangeCommand {
 
-    @Mixin private ForceOption force = new ForceOption();
+    @Mixin
+    private ForceOption force = new ForceOption();
 
     @Override
     Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) {
@@ -32,16 +30,14 @@ final class ClusterRemoveCommand extends MemberChangeCommand {
                         .anyMatch(each -> each.getEntry().getNodesList().contains(node.value()))) {
             Warning.print(
                     err(),
-                    TypedName.in(
-                            "namespaces lack the replicas of node "
-                                    + node
-                                    + " until you run: quorate cluster rebalance"
-                                    + endpoints().again()));
+                    TypedName.in("namespaces lack the replicas of node "
+                            + node
+                            + " until you run: quorate cluster rebalance"
+                            + endpoints().again()));
         }
-        String next =
-                ManagedNodes.of(this, spec).isPresent()
-                        ? "quorate up" + endpoints().again() + " stops it, and updates the config"
-                        : "stop its process";
+        String next = ManagedNodes.of(this, spec).isPresent()
+                ? "quorate up" + endpoints().again() + " stops it, and updates the config"
+                : "stop its process";
         return new Result(
                 wasMember ? "was removed; next: " + next : "is not a member; nothing was changed",
                 admin.remove(node, ifVersion, force.isSet()));

@@ -22,8 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replace",
         description = {
-            "Replaces a node that has lost its data. It keeps its number, addresses, settings and"
-                    + " certificate.",
+            "Replaces a node that has lost its data. It keeps its number, addresses, settings and" + " certificate.",
             "The node becomes a learner, fetches a snapshot from the leader when it starts, and"
                     + " votes again once it has caught up. Files that it still has are set aside"
                     + " in its folder. It then gets its namespaces back from their other replicas.",
@@ -39,28 +38,23 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
 
     @Option(
             names = "--learner",
-            description =
-                    "Leaves the node a learner (default: only if the config of a cluster of"
-                            + " 'quorate up' lists it as one).")
+            description = "Leaves the node a learner (default: only if the config of a cluster of"
+                    + " 'quorate up' lists it as one).")
     private boolean learner;
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description =
-                    "How long to wait for the node to start and to catch up (default:"
-                            + " ${DEFAULT-VALUE} s).")
+            description = "How long to wait for the node to start and to catch up (default:" + " ${DEFAULT-VALUE} s).")
     private double seconds = 600;
 
     @Option(
             names = "--yes",
-            description =
-                    "Gives up replicas that their namespaces cannot do without, and does not ask.")
+            description = "Gives up replicas that their namespaces cannot do without, and does not ask.")
     private boolean yes;
 
     @Override
-    Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion)
-            throws IOException, InterruptedException {
+    Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) throws IOException, InterruptedException {
         Duration timeout = OptionValues.seconds("--wait", seconds);
         endpoints().limitEachCall();
         if (firstAnswer().filter(answer -> answer.status().hasGroup()).isPresent()) {
@@ -69,16 +63,15 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                             + node);
         }
         boolean votes = member(admin.members(), node).isVoter();
-        Optional<ManagedNodes> managed =
-                ManagedNodes.of(this, spec)
-                        .filter(nodes -> nodes.members().table(node).isPresent());
-        boolean staysLearner = learner || (!votes && managed.filter(isLearner(node)).isPresent());
+        Optional<ManagedNodes> managed = ManagedNodes.of(this, spec)
+                .filter(nodes -> nodes.members().table(node).isPresent());
+        boolean staysLearner =
+                learner || (!votes && managed.filter(isLearner(node)).isPresent());
         boolean isLost = !LearnerWait.answers(admin, node);
         NamespaceLog log = FurtherNamespaces.logOf(admin, node);
         boolean hasLostLog = !isLost && log.getLost();
         FurtherNamespaces namespaces = new FurtherNamespaces(endpoints(), err());
-        List<String> depending =
-                isLost || hasLostLog ? FurtherNamespaces.dependingOn(admin, node) : List.of();
+        List<String> depending = isLost || hasLostLog ? FurtherNamespaces.dependingOn(admin, node) : List.of();
         requireConsent(node, depending);
         if (hasLostLog) {
             admin.namespaces().replaceLog(node);
@@ -99,8 +92,7 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                                 .formatted(node, log.getProblem()));
             }
             return new Result(
-                    "runs and has its data; nothing was changed. To replace it, stop it first",
-                    admin.members());
+                    "runs and has its data; nothing was changed. To replace it, stop it first", admin.members());
         }
         new LearnerWait(this, timeout, isLost)
                 .await(
@@ -109,12 +101,9 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
                         "it stays a learner until you repeat this command",
                         () -> managed.ifPresent(nodes -> nodes.requireRunning(node)));
         String done = isLost ? "was replaced" : "runs with its data";
-        Result result =
-                staysLearner
-                        ? new Result(done + ", and is a learner", admin.members())
-                        : new Result(
-                                done + ", and is a voter",
-                                admin.promote(node, OptionalLong.empty()));
+        Result result = staysLearner
+                ? new Result(done + ", and is a learner", admin.members())
+                : new Result(done + ", and is a voter", admin.promote(node, OptionalLong.empty()));
         namespaces.awaitRebuilt(node, timeout);
         return result;
     }
@@ -135,16 +124,13 @@ final class ClusterReplaceCommand extends MemberChangeCommand {
     private static Member member(ClusterMembers members, NodeId node) {
         return members.membership()
                 .member(node)
-                .orElseThrow(() ->
-                        new UsageException(
-                                "node "
-                                        + node
-                                        + " is not a member; 'quorate cluster add'"
-                                        + " adds a node under a new number"));
+                .orElseThrow(() -> new UsageException("node "
+                        + node
+                        + " is not a member; 'quorate cluster add'"
+                        + " adds a node under a new number"));
     }
 
-    private void demoteAndRestart(
-            KvAdmin admin, NodeId node, OptionalLong ifVersion, Optional<ManagedNodes> managed)
+    private void demoteAndRestart(KvAdmin admin, NodeId node, OptionalLong ifVersion, Optional<ManagedNodes> managed)
             throws IOException, InterruptedException {
         // Stop the node only if it is a voter. A running learner may be left from an interrupted
         // replacement, and may still be fetching its snapshot.

@@ -29,25 +29,19 @@ import picocli.CommandLine.Parameters;
                     + " are removed first, then those with the highest numbers; their data stays."
                     + " If it is interrupted, repeat it."
         },
-        footer = {
-            "  quorate cluster resize 5",
-            "  quorate cluster resize 3 --dir my-cluster --json"
-        })
+        footer = {"  quorate cluster resize 5", "  quorate cluster resize 3 --dir my-cluster --json"})
 final class ClusterResizeCommand extends ClusterCommand implements Endpoints.WholeCluster {
 
     /** Each voter is a process on this machine, so a larger number is probably a typing error. */
     private static final int VOTERS_MAX = 31;
 
-    @Parameters(
-            paramLabel = "VOTERS",
-            description = "The number of voters, from 1 to " + VOTERS_MAX + ".")
+    @Parameters(paramLabel = "VOTERS", description = "The number of voters, from 1 to " + VOTERS_MAX + ".")
     private int voters;
 
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description =
-                    "How long to wait for each new node to catch up (default: ${DEFAULT-VALUE} s).")
+            description = "How long to wait for each new node to catch up (default: ${DEFAULT-VALUE} s).")
     private double seconds = 600;
 
     @Override
@@ -56,21 +50,17 @@ final class ClusterResizeCommand extends ClusterCommand implements Endpoints.Who
             throw new UsageException(voters + " voters are not between 1 and " + VOTERS_MAX);
         }
         Duration timeout = OptionValues.seconds("--wait", seconds);
-        ManagedNodes nodes =
-                ManagedNodes.of(this, spec)
-                        .orElseThrow(() ->
-                                new UsageException(
-                                        "name the --dir of a cluster that 'quorate up' has"
-                                                + " started; change any other with 'quorate"
-                                                + " cluster add' and 'quorate cluster remove'"));
+        ManagedNodes nodes = ManagedNodes.of(this, spec)
+                .orElseThrow(() -> new UsageException("name the --dir of a cluster that 'quorate up' has"
+                        + " started; change any other with 'quorate"
+                        + " cluster add' and 'quorate cluster remove'"));
         ClusterMembers members = resize(nodes, timeout);
         MembersText.warnOfTwoVoters(err(), members);
         report(MembersText.json(members), () -> MembersText.print(out(), members));
         return ExitCode.DONE;
     }
 
-    private ClusterMembers resize(ManagedNodes nodes, Duration timeout)
-            throws IOException, InterruptedException {
+    private ClusterMembers resize(ManagedNodes nodes, Duration timeout) throws IOException, InterruptedException {
         while (true) {
             endpoints().restartTimeout();
             // Each step uses a new client, since a step may add a certificate authority that the
@@ -92,11 +82,10 @@ final class ClusterResizeCommand extends ClusterCommand implements Endpoints.Who
     }
 
     /**
-     * Updates the cluster's folder to match the current membership. This also covers changes that
-     * an earlier command made before it was interrupted.
+     * Updates the cluster's folder to match the current membership. This also covers changes that an earlier command
+     * made before it was interrupted.
      */
-    private static void updateFolder(ManagedNodes nodes, Membership members)
-            throws IOException, InterruptedException {
+    private static void updateFolder(ManagedNodes nodes, Membership members) throws IOException, InterruptedException {
         FolderMembers folder = nodes.members();
         for (Config.MemberConfig table : folder.config().members()) {
             boolean wasRemoved = table.votes() && !members.contains(table.id());
@@ -129,8 +118,9 @@ final class ClusterResizeCommand extends ClusterCommand implements Endpoints.Who
     }
 
     private NodeId toRemove(KvAdmin admin, ClusterMembers members) throws InterruptedException {
-        List<NodeId> highestFirst =
-                members.membership().voters().stream().sorted(Comparator.reverseOrder()).toList();
+        List<NodeId> highestFirst = members.membership().voters().stream()
+                .sorted(Comparator.reverseOrder())
+                .toList();
         endpoints().limitEachCall();
         for (NodeId node : highestFirst) {
             // Prefer to remove a node that is down. A new leader may not have heard from a running

@@ -3,7 +3,6 @@ package io.quorate.cli.cluster;
 import io.quorate.admin.json.Json;
 import io.quorate.api.HostPort;
 import io.quorate.api.NodeId;
-import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Archive;
 import io.quorate.backup.restore.Reach;
 import io.quorate.cli.backup.ArchiveOptions;
@@ -32,6 +31,7 @@ import io.quorate.runtime.restore.DataFolders;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,7 +92,8 @@ final class ClusterRestoreCommand extends ClusterCommand {
             description = BackupFetchCommand.AT_DESCRIPTION)
     private @Nullable RestorePoint point;
 
-    @Mixin private ArchiveOptions archive = new ArchiveOptions();
+    @Mixin
+    private ArchiveOptions archive = new ArchiveOptions();
 
     @Option(
             names = "--config",
@@ -106,17 +107,18 @@ final class ClusterRestoreCommand extends ClusterCommand {
             description = "Only this member (default: all, if all are on this machine).")
     private @Nullable String node;
 
-    @Mixin private NamespaceChoices namespaces = new NamespaceChoices();
+    @Mixin
+    private NamespaceChoices namespaces = new NamespaceChoices();
 
-    @Mixin private SetOption overrides = new SetOption();
+    @Mixin
+    private SetOption overrides = new SetOption();
 
-    @Mixin private DataOption data = new DataOption();
+    @Mixin
+    private DataOption data = new DataOption();
 
     @Option(
             names = SET_ASIDE,
-            description =
-                    "With --data: moves a folder's present files into a subfolder, instead of"
-                            + " refusing it.")
+            description = "With --data: moves a folder's present files into a subfolder, instead of" + " refusing it.")
     private boolean setsAside;
 
     /** What the backup was read from, for the report. */
@@ -129,20 +131,12 @@ final class ClusterRestoreCommand extends ClusterCommand {
     public Integer call() throws IOException {
         try (OpenParts temporary = new OpenParts()) {
             if (data.isGiven()) {
-                DataFolders folders =
-                        data.folders(
-                                given(),
-                                "--config",
-                                "--node",
-                                "--set",
-                                NamespaceChoices.WITH,
-                                NamespaceChoices.WITHOUT);
+                DataFolders folders = data.folders(
+                        given(), "--config", "--node", "--set", NamespaceChoices.WITH, NamespaceChoices.WITHOUT);
                 restoreApplication(folders, read(Optional.empty(), temporary));
             } else if (configFile != null) {
                 given().refuse("is for an application's --data", SET_ASIDE, "--group");
-                restoreServer(
-                        ConfigFiles.read(configFile, System.getenv(), overrides.all(), err()),
-                        temporary);
+                restoreServer(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err()), temporary);
             } else {
                 throw DataOption.neitherThisNorConfig();
             }
@@ -170,8 +164,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
         return BackupInput.open(source, archive.scratch(), temporary, err());
     }
 
-    private ArchivedCluster rebuild(Optional<Config> config, OpenParts temporary)
-            throws IOException {
+    private ArchivedCluster rebuild(Optional<Config> config, OpenParts temporary) throws IOException {
         if (point == null) {
             throw new UsageException(
                     source == null
@@ -204,7 +197,9 @@ final class ClusterRestoreCommand extends ClusterCommand {
                 ClusterBackupCommand.json(info)
                         .put("file", origin)
                         .put("newGroup", group)
-                        .put("directories", data.paths().stream().map(Path::toString).toList()),
+                        .put(
+                                "directories",
+                                data.paths().stream().map(Path::toString).toList()),
                 () -> {
                     for (Path folder : data.paths()) {
                         out().printf(
@@ -220,15 +215,15 @@ final class ClusterRestoreCommand extends ClusterCommand {
 
     private void restoreServer(Config given, OpenParts temporary) throws IOException {
         List<NodeConfig> nodes = nodes(given);
-        if (point instanceof RestorePoint.Latest && nodes.size() < given.members().size()) {
+        if (point instanceof RestorePoint.Latest
+                && nodes.size() < given.members().size()) {
             err().println(
                             "warning: the latest state may change while the saved cluster runs; in that case, give --at one fixed time, and use that value for every node");
         }
         RestorePlan plan = plan(read(Optional.of(given), temporary), given, nodes, temporary);
         // Validate all nodes before the first one is written.
-        List<Restoration> restorations =
-                UsageException.ifInvalid(
-                        () -> nodes.stream().map(each -> new Restoration(each, plan)).toList());
+        List<Restoration> restorations = UsageException.ifInvalid(
+                () -> nodes.stream().map(each -> new Restoration(each, plan)).toList());
         if (nodes.stream().anyMatch(NodeConfig::allowsDowngrade)) {
             err().println(
                             "warning: releases before 0.4.0 cannot open a restored cluster, despite kv.allow_downgrade; to go back to one, restore with its own command");
@@ -246,35 +241,21 @@ final class ClusterRestoreCommand extends ClusterCommand {
         print(plan, nodes, nodes.size() >= given.members().size());
     }
 
-    private RestorePlan plan(
-            BackupInput input, Config given, List<NodeConfig> nodes, OpenParts temporary)
+    private RestorePlan plan(BackupInput input, Config given, List<NodeConfig> nodes, OpenParts temporary)
             throws IOException {
         BackupFile backup = ServerBackups.checked(input.first());
         if (nodes.get(0).mode() == DeploymentMode.STANDALONE) {
-            given().refuse(
-                            "is for a cluster: a standalone node has no further namespaces",
-                            NamespaceChoices.WITH);
-            namespaces.requireWhole(
-                    backup,
-                    Set.of(),
-                    "a standalone node cannot have them. Restore a cluster instead");
+            given().refuse("is for a cluster: a standalone node has no further namespaces", NamespaceChoices.WITH);
+            namespaces.requireWhole(backup, Set.of(), "a standalone node cannot have them. Restore a cluster instead");
             return RestorePlan.ofDefault(backup);
         }
         if (archived.isEmpty()) {
             namespaces.requireWhole(
-                    backup,
-                    input.further().keySet(),
-                    input.name() + " lacks them. Add --with NAME=FILE for each");
+                    backup, input.further().keySet(), input.name() + " lacks them. Add --with NAME=FILE for each");
         }
-        NamespaceState.Source stored =
-                archived.isPresent() ? archived.get().namespaces() : input.namespaces();
+        NamespaceState.Source stored = archived.isPresent() ? archived.get().namespaces() : input.namespaces();
         NamespaceChoices.Opener files =
-                file ->
-                        BackupInput.open(
-                                file.toAbsolutePath().toString(),
-                                archive.scratch(),
-                                temporary,
-                                err());
+                file -> BackupInput.open(file.toAbsolutePath().toString(), archive.scratch(), temporary, err());
         return RestorePlan.of(backup, namespaces.before(stored, backup, files), given, nodes);
     }
 
@@ -283,9 +264,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
         Reach reach = archived.map(ArchivedCluster::reach).orElse(Reach.ofFile(info));
         RestoreReport report = new RestoreReport(plan);
         if (json()) {
-            out().println(
-                            RestoreReport.add(reach, json(info, nodes))
-                                    .put("namespaces", report.json()));
+            out().println(RestoreReport.add(reach, json(info, nodes)).put("namespaces", report.json()));
             return;
         }
         for (NodeConfig each : nodes) {
@@ -305,10 +284,7 @@ final class ClusterRestoreCommand extends ClusterCommand {
     private Json json(BackupInfo info, List<NodeConfig> nodes) {
         List<Json> rows = new ArrayList<>();
         for (NodeConfig each : nodes) {
-            rows.add(
-                    new Json()
-                            .put("node", each.self().value())
-                            .put("directory", each.dataDirectory()));
+            rows.add(new Json().put("node", each.self().value()).put("directory", each.dataDirectory()));
         }
         NodeConfig first = nodes.get(0);
         return ClusterBackupCommand.json(info)
@@ -324,14 +300,12 @@ final class ClusterRestoreCommand extends ClusterCommand {
             return List.of(ConfigFiles.nodeConfig(given, number(given, node)));
         }
         if (given.members().isEmpty()) {
-            throw new UsageException(
-                    "the config lists no members: name a standalone node by --node N");
+            throw new UsageException("the config lists no members: name a standalone node by --node N");
         }
         for (Config.MemberConfig member : given.members()) {
             Optional<HostPort> address = HostPort.findLenient(member.address());
             if (address.isPresent() && !HostPort.isLoopback(address.get().host())) {
-                throw new UsageException(
-                        "the nodes are on several machines: name the one that is here by --node N");
+                throw new UsageException("the nodes are on several machines: name the one that is here by --node N");
             }
         }
         return given.members().stream()

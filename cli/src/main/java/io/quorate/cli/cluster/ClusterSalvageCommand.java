@@ -75,56 +75,53 @@ final class ClusterSalvageCommand extends ClusterCommand {
             names = "--at",
             paramLabel = "TIME|POSITION",
             converter = RestorePointConverter.class,
-            description =
-                    "Leaves out the first write after this time or position, and all later ones. A time"
-                            + " without an offset is local (default: the newest state).")
+            description = "Leaves out the first write after this time or position, and all later ones. A time"
+                    + " without an offset is local (default: the newest state).")
     private RestorePoint point = RestorePoint.LATEST;
 
-    @Mixin private SetOption overrides = new SetOption();
-    @Mixin private DataOption data = new DataOption();
-    @Mixin private LossConsent consent = new LossConsent();
+    @Mixin
+    private SetOption overrides = new SetOption();
+
+    @Mixin
+    private DataOption data = new DataOption();
+
+    @Mixin
+    private LossConsent consent = new LossConsent();
 
     @Override
     public Integer call() throws IOException {
         if (data.isGiven()) {
-            salvageApplication(
-                    data.folders(given(), Uses.NAMESPACE, "--config", "--node", "--set"));
+            salvageApplication(data.folders(given(), Uses.NAMESPACE, "--config", "--node", "--set"));
             return ExitCode.DONE;
         }
         if (configFile == null) {
             throw DataOption.neitherThisNorConfig();
         }
         given().refuse("is for an application's --data", "--group");
-        return salvageServer(
-                survivors(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err())));
+        return salvageServer(survivors(ConfigFiles.read(configFile, System.getenv(), overrides.all(), err())));
     }
 
     private void salvageApplication(DataFolders folders) throws IOException {
-        String plan =
-                "This saves what is left in %s, for a new group.".formatted(folders.survivors());
+        String plan = "This saves what is left in %s, for a new group.".formatted(folders.survivors());
         if (point.equals(RestorePoint.LATEST)) {
             consent.requireForApplication(plan, err());
         } else {
             consent.requireToGoBack(plan, point, err());
         }
         print(
-                save((target, scratch) ->
-                        ClusterSalvage.Result.ofOne(
-                                folders.salvage(
-                                        target, scratch, endpoints().group(), point, this::warn))),
+                save((target, scratch) -> ClusterSalvage.Result.ofOne(
+                        folders.salvage(target, scratch, endpoints().group(), point, this::warn))),
                 "next, for every member: " + restore() + " --data DIR --set-aside");
     }
 
     private int salvageServer(List<NodeConfig> survivors) throws IOException {
         Optional<String> namespace = endpoints().namespace();
         if (survivors.get(0).mode() == DeploymentMode.REPLICATED) {
-            String plan =
-                    "This saves what is left of %s in %s, for a new %s."
-                            .formatted(
-                                    BackupText.subject(
-                                            survivors.get(0).cluster().name(), namespace),
-                                    survivors.stream().map(NodeConfig::dataDirectory).toList(),
-                                    namespace.isEmpty() ? "cluster" : "namespace");
+            String plan = "This saves what is left of %s in %s, for a new %s."
+                    .formatted(
+                            BackupText.subject(survivors.get(0).cluster().name(), namespace),
+                            survivors.stream().map(NodeConfig::dataDirectory).toList(),
+                            namespace.isEmpty() ? "cluster" : "namespace");
             if (point.equals(RestorePoint.LATEST)) {
                 consent.require(plan, err());
             } else {
@@ -132,29 +129,17 @@ final class ClusterSalvageCommand extends ClusterCommand {
             }
         }
         // A standalone node has no further namespaces, whatever a restored catalog lists.
-        boolean isWhole =
-                !endpoints().isNarrowed() && survivors.get(0).mode() == DeploymentMode.REPLICATED;
-        ClusterSalvage.Result saved =
-                save((target, scratch) ->
-                        isWhole
-                                ? new ClusterSalvage(survivors, point, scratch, this::warn)
-                                        .writeTo(target)
-                                : ClusterSalvage.Result.ofOne(
-                                        ServerBackups.salvage(
-                                                target,
-                                                scratch,
-                                                survivors,
-                                                namespace,
-                                                point,
-                                                this::warn)));
+        boolean isWhole = !endpoints().isNarrowed() && survivors.get(0).mode() == DeploymentMode.REPLICATED;
+        ClusterSalvage.Result saved = save((target, scratch) -> isWhole
+                ? new ClusterSalvage(survivors, point, scratch, this::warn).writeTo(target)
+                : ClusterSalvage.Result.ofOne(
+                        ServerBackups.salvage(target, scratch, survivors, namespace, point, this::warn)));
         print(
                 saved,
                 namespace.isPresent()
                         ? "next, once the nodes run again: quorate namespace create NAME --from-file "
                                 + ShellWord.of(file)
-                        : "next, with the config of a new cluster: "
-                                + restore()
-                                + " --config NEW.toml");
+                        : "next, with the config of a new cluster: " + restore() + " --config NEW.toml");
         return saved.leftOut().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
@@ -181,35 +166,28 @@ final class ClusterSalvageCommand extends ClusterCommand {
     private void print(ClusterSalvage.Result saved, String next) {
         Salvage salvage = saved.first();
         String text = salvage.summary() + BackupText.further(saved.further(), saved.leftOut());
-        Json json =
-                ClusterBackupCommand.addFurther(
-                                ClusterBackupCommand.json(file, salvage.info()),
-                                saved.further(),
-                                saved.leftOut())
-                        .put("committed", salvage.applied())
-                        .put("nodes", salvage.nodes().stream().map(NodeId::value).toList());
+        Json json = ClusterBackupCommand.addFurther(
+                        ClusterBackupCommand.json(file, salvage.info()), saved.further(), saved.leftOut())
+                .put("committed", salvage.applied())
+                .put("nodes", salvage.nodes().stream().map(NodeId::value).toList());
         salvage.reachedMillis().ifPresent(millis -> json.put("reachedMillis", millis));
         if (BackupOutput.isPipe(file)) {
             err().println(json() ? json : text);
             return;
         }
-        report(
-                json,
-                () -> {
-                    out().println(text);
-                    printHint(next);
-                });
+        report(json, () -> {
+            out().println(text);
+            printHint(next);
+        });
     }
 
     private List<NodeConfig> survivors(Config config) {
-        List<NodeId> ids =
-                nodes.isEmpty()
-                        ? config.members().stream().map(Config.MemberConfig::id).toList()
-                        : UsageException.ifInvalid(() ->
-                                nodes.stream().map(config.numbers()::node).distinct().toList());
+        List<NodeId> ids = nodes.isEmpty()
+                ? config.members().stream().map(Config.MemberConfig::id).toList()
+                : UsageException.ifInvalid(() ->
+                        nodes.stream().map(config.numbers()::node).distinct().toList());
         if (ids.isEmpty()) {
-            throw new UsageException(
-                    "the config lists no members: name a standalone node by --node N");
+            throw new UsageException("the config lists no members: name a standalone node by --node N");
         }
         List<NodeConfig> found = new ArrayList<>();
         for (NodeId id : ids) {
@@ -223,8 +201,7 @@ final class ClusterSalvageCommand extends ClusterCommand {
             }
         }
         if (found.isEmpty()) {
-            throw new UsageException(
-                    "no member has files in " + config.values().get("server.data_dir"));
+            throw new UsageException("no member has files in " + config.values().get("server.data_dir"));
         }
         return found;
     }

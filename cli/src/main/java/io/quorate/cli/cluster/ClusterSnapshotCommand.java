@@ -29,8 +29,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "snapshot",
         description = {
-            "Makes nodes take snapshots of their state, so that older parts of their logs can"
-                    + " be deleted.",
+            "Makes nodes take snapshots of their state, so that older parts of their logs can" + " be deleted.",
             "It covers every namespace, unless --namespace names one. Exit code 1 if one of them could not, or was left out.",
             NodeProgress.HELP
         },
@@ -43,9 +42,7 @@ final class ClusterSnapshotCommand extends ClusterCommand {
     @Option(names = "--node", paramLabel = "N", description = "Only this node (default: all).")
     private @Nullable String node;
 
-    /**
-     * @param error empty if the node has taken a snapshot
-     */
+    /** @param error empty if the node has taken a snapshot */
     private record Outcome(NodeId node, long position, String error) {
         boolean hasFailed() {
             return !error.isEmpty();
@@ -63,11 +60,8 @@ final class ClusterSnapshotCommand extends ClusterCommand {
         Answer answer = firstAnswer().orElseThrow(Failure::nobodyAnswers);
         List<Outcome> first = snapshots(members, answer, answer.status().getNamespaceName());
         CheckScope scope = CheckScope.of(endpoints(), Map.of(answer.endpoint(), answer.status()));
-        Map<String, List<Outcome>> all =
-                new LinkedHashMap<>(Map.of(NamespaceRouter.DEFAULT, first));
-        scope.namespaces()
-                .forEach(each ->
-                        all.put(each.getEntry().getName(), ofFurther(each, members, answer)));
+        Map<String, List<Outcome>> all = new LinkedHashMap<>(Map.of(NamespaceRouter.DEFAULT, first));
+        scope.namespaces().forEach(each -> all.put(each.getEntry().getName(), ofFurther(each, members, answer)));
         List<Json> results = new ArrayList<>();
         all.forEach((name, outcomes) -> results.add(json(outcomes).put("name", name)));
         report(scope.addTo(json(first), results), () -> print(all, scope));
@@ -78,15 +72,13 @@ final class ClusterSnapshotCommand extends ClusterCommand {
     }
 
     /** Each node gets the whole timeout, so this does not wait for those that are down. */
-    private List<Outcome> ofFurther(
-            NamespaceStatus namespace, List<Member> members, Answer answer) {
+    private List<Outcome> ofFurther(NamespaceStatus namespace, List<Member> members, Answer answer) {
         List<Member> asked = new ArrayList<>();
         List<Outcome> outcomes = new ArrayList<>();
         for (Member member : members) {
             namespace.getReplicasList().stream()
-                    .filter(replica ->
-                            replica.getNode() == member.id().value()
-                                    && replica.getCourse() == ReplicaStatus.Course.STAYING)
+                    .filter(replica -> replica.getNode() == member.id().value()
+                            && replica.getCourse() == ReplicaStatus.Course.STAYING)
                     .forEach(replica -> {
                         if (replica.getUp()) {
                             asked.add(member);
@@ -108,8 +100,7 @@ final class ClusterSnapshotCommand extends ClusterCommand {
         List<Outcome> outcomes = new ArrayList<>();
         for (Member member : members) {
             NodeRoute route =
-                    NodeRoute.to(answer.endpoint())
-                            .toMember(answer.status(), member.id(), member.clientAddress());
+                    NodeRoute.to(answer.endpoint()).toMember(answer.status(), member.id(), member.clientAddress());
             outcomes.add(
                     route.endpoint().isEmpty()
                             ? new Outcome(member.id(), 0, NO_ADDRESS)
@@ -138,19 +129,14 @@ final class ClusterSnapshotCommand extends ClusterCommand {
     }
 
     private void print(Map<String, List<Outcome>> all, CheckScope scope) {
-        Maps.filterValues(all, outcomes -> !outcomes.isEmpty())
-                .forEach((name, outcomes) -> {
-                    if (all.size() > 1) {
-                        out().println("namespace " + name);
-                    }
-                    Table table = new Table("node", "snapshot at position", "");
-                    outcomes.forEach(each ->
-                            table.row(
-                                    each.node(),
-                                    each.hasFailed() ? "-" : each.position(),
-                                    each.error()));
-                    table.print(out());
-                });
+        Maps.filterValues(all, outcomes -> !outcomes.isEmpty()).forEach((name, outcomes) -> {
+            if (all.size() > 1) {
+                out().println("namespace " + name);
+            }
+            Table table = new Table("node", "snapshot at position", "");
+            outcomes.forEach(each -> table.row(each.node(), each.hasFailed() ? "-" : each.position(), each.error()));
+            table.print(out());
+        });
         scope.printLeftOut(out());
     }
 

@@ -49,17 +49,15 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description =
-                    "A setting of that engine for all nodes, until the next change; it overrides their own.")
+            description = "A setting of that engine for all nodes, until the next change; it overrides their own.")
     private Map<String, String> settings = new TreeMap<>();
 
     @Option(
             names = "--without",
             paramLabel = "NODE",
             split = ",",
-            description =
-                    "A member that is down, and so is left out of the check. It catches up when"
-                            + " it is started again.")
+            description = "A member that is down, and so is left out of the check. It catches up when"
+                    + " it is started again.")
     private List<String> without = new ArrayList<>();
 
     @Option(
@@ -89,8 +87,7 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
     private Map<String, String> engineSettings() {
         String prefix = "consensus." + engine + ".";
         Map<String, String> own = new TreeMap<>();
-        settings.forEach((key, value) ->
-                own.put(key.startsWith(prefix) ? key.substring(prefix.length()) : key, value));
+        settings.forEach((key, value) -> own.put(key.startsWith(prefix) ? key.substring(prefix.length()) : key, value));
         return own;
     }
 
@@ -102,10 +99,9 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
         Set<String> shown = new HashSet<>();
         while (true) {
             NodeReplies nodes = NodeReplies.ask(statusConfig);
-            List<String> steps =
-                    nodes.replies().values().stream()
-                            .flatMap(node -> EngineText.progress(node, after.generation()).stream())
-                            .toList();
+            List<String> steps = nodes.replies().values().stream()
+                    .flatMap(node -> EngineText.progress(node, after.generation()).stream())
+                    .toList();
             steps.stream().filter(shown::add).forEach(err()::println);
             if (steps.isEmpty() || !deadline.pause(PAUSE_MILLIS)) {
                 return nodes;
@@ -116,8 +112,7 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
     /** The members that have not reported that they have completed the change. */
     private static List<Integer> pending(Collection<StatusReply> nodes, int generation) {
         Set<Integer> pending = new TreeSet<>();
-        nodes.forEach(
-                node -> node.getMembersList().forEach(member -> pending.add(member.getNode())));
+        nodes.forEach(node -> node.getMembersList().forEach(member -> pending.add(member.getNode())));
         nodes.stream()
                 .filter(node -> EngineText.progress(node, generation).isEmpty())
                 .forEach(node -> pending.remove(node.getNode()));
@@ -128,27 +123,22 @@ final class ClusterSwitchEngineCommand extends ClusterCommand {
         boolean changed = after.generation() != before.generation();
         List<Integer> pending = pending(nodes.replies().values(), after.generation());
         if (json()) {
-            out().println(
-                            new Json()
-                                    .put("changed", changed)
-                                    .put("previousEngine", before.name())
-                                    .put("engine", after.name())
-                                    .put("generation", after.generation())
-                                    .put("position", after.start())
-                                    .put("pending", pending));
+            out().println(new Json()
+                    .put("changed", changed)
+                    .put("previousEngine", before.name())
+                    .put("engine", after.name())
+                    .put("generation", after.generation())
+                    .put("position", after.start())
+                    .put("pending", pending));
             return;
         }
         String engine = after.name() + ", generation " + after.generation();
         out().println(
                         changed
                                 ? "switched from " + before.name() + " to " + engine
-                                : "nothing to do: the engine is "
-                                        + engine
-                                        + "; --set changes its settings");
+                                : "nothing to do: the engine is " + engine + "; --set changes its settings");
         for (int node : pending) {
-            out().printf(
-                            "node %s has not confirmed it yet; it follows by itself when it runs%n",
-                            node);
+            out().printf("node %s has not confirmed it yet; it follows by itself when it runs%n", node);
         }
         EngineText.configAdvice(nodes.replies().values(), after.name()).ifPresent(out()::println);
     }

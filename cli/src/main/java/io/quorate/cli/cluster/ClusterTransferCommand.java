@@ -15,12 +15,8 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate cluster transfer-leader}. */
 @Command(
         name = "transfer-leader",
-        description =
-                "Transfers leadership to another voter: the most up-to-date one, if none is named.",
-        footer = {
-            "  quorate cluster transfer-leader",
-            "  quorate cluster transfer-leader 2 --json"
-        })
+        description = "Transfers leadership to another voter: the most up-to-date one, if none is named.",
+        footer = {"  quorate cluster transfer-leader", "  quorate cluster transfer-leader 2 --json"})
 final class ClusterTransferCommand extends ClusterCommand {
 
     @Parameters(paramLabel = "NODE", arity = "0..1", description = "The voter that takes over.")

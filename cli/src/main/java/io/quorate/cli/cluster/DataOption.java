@@ -19,9 +19,8 @@ final class DataOption {
             names = NAME,
             paramLabel = "DIR",
             arity = "1..*",
-            description =
-                    "For an application: the folders of its replicas on this machine, as their"
-                            + " builders are given them.")
+            description = "For an application: the folders of its replicas on this machine, as their"
+                    + " builders are given them.")
     private List<Path> paths = new ArrayList<>();
 
     boolean isGiven() {
@@ -32,18 +31,14 @@ final class DataOption {
         return List.copyOf(paths);
     }
 
-    /**
-     * @param ofServer the command's options that describe a server
-     */
+    /** @param ofServer the command's options that describe a server */
     DataFolders folders(GivenOptions given, String... ofServer) {
         given.refuse("is for the key-value server, and " + NAME + " for an application", ofServer);
         for (Path path : paths) {
             Path folder = path.toAbsolutePath().normalize();
             if (isOfServer(folder)
-                    || (folder.endsWith(NodeConfig.CONSENSUS_FOLDER)
-                            && isOfServer(folder.resolveSibling("")))) {
-                throw new UsageException(
-                        path + " belongs to the key-value server, which " + NAME + " is not for");
+                    || (folder.endsWith(NodeConfig.CONSENSUS_FOLDER) && isOfServer(folder.resolveSibling("")))) {
+                throw new UsageException(path + " belongs to the key-value server, which " + NAME + " is not for");
             }
         }
         return new DataFolders(paths);
@@ -56,7 +51,6 @@ final class DataOption {
 
     /** The refusal of a command that is given neither kind of nodes. */
     static UsageException neitherThisNorConfig() {
-        return new UsageException(
-                "name the server's --config, or the folders of an application by " + NAME);
+        return new UsageException("name the server's --config, or the folders of an application by " + NAME);
     }
 }

@@ -31,13 +31,9 @@ import java.util.function.UnaryOperator;
  * @param silent the endpoints that are not asked, each with the reason
  */
 record DigestRounds(
-        Endpoints endpoints,
-        PrintWriter err,
-        UnaryOperator<KvClientConfig> scope,
-        Map<String, String> silent) {
+        Endpoints endpoints, PrintWriter err, UnaryOperator<KvClientConfig> scope, Map<String, String> silent) {
     private static final int ATTEMPTS_MAX = 5;
-    private static final String UNASKED =
-            "no known address leads to it; add its own to --endpoints";
+    private static final String UNASKED = "no known address leads to it; add its own to --endpoints";
 
     /** How long the growth of the log is measured. */
     private static final long SAMPLE_MILLIS = 250;
@@ -45,10 +41,7 @@ record DigestRounds(
     /** As long as a node waits for the position of a digest. */
     private static final long LAG_MILLIS_MAX = 3_000;
 
-    /**
-     * From this much data on, finding out first whether the log grows costs less than a round in
-     * vain.
-     */
+    /** From this much data on, finding out first whether the log grows costs less than a round in vain. */
     private static final long LARGE_BYTES = 256 << 20;
 
     /**
@@ -56,47 +49,36 @@ record DigestRounds(
      *
      * @param cluster the replies for {@code default}
      */
-    static NodeReplies compare(
-            Endpoints endpoints, PrintWriter err, NamespaceStatus namespace, NodeReplies cluster)
+    static NodeReplies compare(Endpoints endpoints, PrintWriter err, NamespaceStatus namespace, NodeReplies cluster)
             throws InterruptedException {
-        List<Integer> holders =
-                namespace.getReplicasList().stream()
-                        .filter(replica -> replica.getCourse() != ReplicaStatus.Course.JOINING)
-                        .map(ReplicaStatus::getNode)
-                        .toList();
+        List<Integer> holders = namespace.getReplicasList().stream()
+                .filter(replica -> replica.getCourse() != ReplicaStatus.Course.JOINING)
+                .map(ReplicaStatus::getNode)
+                .toList();
         List<String> reachable =
-                List.copyOf(
-                        Maps.filterValues(
-                                        cluster.replies(),
-                                        reply -> holders.contains(reply.getNode()))
-                                .keySet());
+                List.copyOf(Maps.filterValues(cluster.replies(), reply -> holders.contains(reply.getNode()))
+                        .keySet());
         if (reachable.isEmpty()) {
             return new NodeReplies(
                     new TreeMap<>(),
-                    new TreeMap<>(
-                            Maps.filterKeys(
-                                    cluster.failures(),
-                                    endpoint -> holders.contains(cluster.nodeAt(endpoint)))));
+                    new TreeMap<>(Maps.filterKeys(
+                            cluster.failures(), endpoint -> holders.contains(cluster.nodeAt(endpoint)))));
         }
-        DigestRounds rounds =
-                new DigestRounds(
-                        endpoints,
-                        err,
-                        config ->
-                                CheckScope.at(config, reachable)
-                                        .inNamespace(namespace.getEntry().getName()),
-                        cluster.failures());
+        DigestRounds rounds = new DigestRounds(
+                endpoints,
+                err,
+                config -> CheckScope.at(config, reachable)
+                        .inNamespace(namespace.getEntry().getName()),
+                cluster.failures());
         NodeReplies nodes = rounds.run();
         // A replica that is being rebuilt is no member meanwhile.
-        cluster.replies()
-                .forEach((endpoint, node) -> {
-                    if (!namespace.getMoving()
-                            && holders.contains(node.getNode())
-                            && nodes.replies().values().stream()
-                                    .noneMatch(reply -> reply.getNode() == node.getNode())) {
-                        nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA);
-                    }
-                });
+        cluster.replies().forEach((endpoint, node) -> {
+            if (!namespace.getMoving()
+                    && holders.contains(node.getNode())
+                    && nodes.replies().values().stream().noneMatch(reply -> reply.getNode() == node.getNode())) {
+                nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA);
+            }
+        });
         return nodes;
     }
 
@@ -126,12 +108,9 @@ record DigestRounds(
     }
 
     /** Repeats a round while the digests are of different positions. */
-    private static NodeReplies ofServers(NodeDigests digests, NodeReplies statuses)
-            throws InterruptedException {
-        boolean isCostly =
-                statuses.replies().size() > 1
-                        && statuses.replies().values().stream()
-                                .anyMatch(reply -> reply.getDataBytes() >= LARGE_BYTES);
+    private static NodeReplies ofServers(NodeDigests digests, NodeReplies statuses) throws InterruptedException {
+        boolean isCostly = statuses.replies().size() > 1
+                && statuses.replies().values().stream().anyMatch(reply -> reply.getDataBytes() >= LARGE_BYTES);
         NodeReplies nodes = isCostly ? ahead(digests, statuses, 1) : digests.at(0, statuses);
         for (int attempt = 1; attempt < ATTEMPTS_MAX && isWorthRepeating(nodes); attempt++) {
             nodes = withoutLagging(nodes, asked -> digests.ask(asked, LongOperations::status));
@@ -147,18 +126,17 @@ record DigestRounds(
     }
 
     /**
-     * Leaves out the nodes that do not soon reach the furthest position of a round, since they
-     * would miss that of the next too.
+     * Leaves out the nodes that do not soon reach the furthest position of a round, since they would miss that of the
+     * next too.
      *
      * @param statuses asks nodes for their present status
      */
     static NodeReplies withoutLagging(NodeReplies round, UnaryOperator<NodeReplies> statuses)
             throws InterruptedException {
-        long target =
-                round.replies().values().stream()
-                        .mapToLong(StatusReply::getDigestPosition)
-                        .max()
-                        .orElse(0);
+        long target = round.replies().values().stream()
+                .mapToLong(StatusReply::getDigestPosition)
+                .max()
+                .orElse(0);
         Predicate<StatusReply> isBehind = status -> status.getApplied() < target;
         NodeReplies now = statuses.apply(round);
         for (long waited = 0;
@@ -168,21 +146,17 @@ record DigestRounds(
             now = statuses.apply(now);
         }
         NodeReplies kept = now.onlyFailures();
-        now.replies()
-                .forEach((route, status) -> {
-                    if (isBehind.test(status)) {
-                        kept.failures()
-                                .put(
-                                        route,
-                                        "node %d is behind: it has applied position %d, and another %d"
-                                                .formatted(
-                                                        status.getNode(),
-                                                        status.getApplied(),
-                                                        target));
-                    } else {
-                        kept.add(route, requireNonNull(round.replies().get(route)));
-                    }
-                });
+        now.replies().forEach((route, status) -> {
+            if (isBehind.test(status)) {
+                kept.failures()
+                        .put(
+                                route,
+                                "node %d is behind: it has applied position %d, and another %d"
+                                        .formatted(status.getNode(), status.getApplied(), target));
+            } else {
+                kept.add(route, requireNonNull(round.replies().get(route)));
+            }
+        });
         return kept;
     }
 
@@ -190,20 +164,17 @@ record DigestRounds(
     static NodeReplies withMissingReplicas(NodeReplies nodes) {
         if (nodes.replies().values().stream()
                 .anyMatch(reply -> !reply.getNamespaceName().isEmpty())) {
-            nodes.missingMembers()
-                    .forEach(endpoint ->
-                            nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA));
+            nodes.missingMembers().forEach(endpoint -> nodes.failures().putIfAbsent(endpoint, NodeReplies.NO_REPLICA));
         }
         nodes.unaskedMembers().forEach(node -> nodes.failures().put("node " + node, UNASKED));
         return nodes;
     }
 
     /**
-     * The digests at a position that the log will reach soon, further ahead in each attempt; at the
-     * present one if it rests.
+     * The digests at a position that the log will reach soon, further ahead in each attempt; at the present one if it
+     * rests.
      */
-    private static NodeReplies ahead(NodeDigests digests, NodeReplies nodes, int attempt)
-            throws InterruptedException {
+    private static NodeReplies ahead(NodeDigests digests, NodeReplies nodes, int attempt) throws InterruptedException {
         NodeReplies before = digests.ask(nodes, LongOperations::status);
         Thread.sleep(SAMPLE_MILLIS);
         NodeReplies after = digests.ask(before, LongOperations::status);
@@ -218,7 +189,10 @@ record DigestRounds(
     }
 
     private static long decided(NodeReplies nodes) {
-        return nodes.replies().values().stream().mapToLong(StatusReply::getDecided).max().orElse(0);
+        return nodes.replies().values().stream()
+                .mapToLong(StatusReply::getDecided)
+                .max()
+                .orElse(0);
     }
 
     /** What two digests must share to be comparable. */

@@ -32,39 +32,30 @@ final class EngineText {
     }
 
     /**
-     * Describes a node's progress in the engine change that begins this generation; empty if the
-     * node has completed the change.
+     * Describes a node's progress in the engine change that begins this generation; empty if the node has completed the
+     * change.
      */
     static Optional<String> progress(StatusReply node, int generation) {
-        String activity =
-                switch (node.getEngineChange()) {
-                    case "asking" -> "asks the members whether they can change the engine";
-                    case "sealed" ->
-                            "has sealed " + node.getEngine() + ", and waits for the next engine";
-                    case "fetching" -> "has missed a change of engine, and fetches the state";
-                    case "completing" ->
-                            "runs " + node.getEngine() + ", and takes its first snapshot";
-                    default ->
-                            node.getGeneration() < generation
-                                    ? "still runs %s, generation %s"
-                                            .formatted(node.getEngine(), node.getGeneration())
-                                    : "";
-                };
-        return activity.isEmpty()
-                ? Optional.empty()
-                : Optional.of("node " + node.getNode() + " " + activity);
+        String activity = switch (node.getEngineChange()) {
+            case "asking" -> "asks the members whether they can change the engine";
+            case "sealed" -> "has sealed " + node.getEngine() + ", and waits for the next engine";
+            case "fetching" -> "has missed a change of engine, and fetches the state";
+            case "completing" -> "runs " + node.getEngine() + ", and takes its first snapshot";
+            default ->
+                node.getGeneration() < generation
+                        ? "still runs %s, generation %s".formatted(node.getEngine(), node.getGeneration())
+                        : "";
+        };
+        return activity.isEmpty() ? Optional.empty() : Optional.of("node " + node.getNode() + " " + activity);
     }
 
-    /**
-     * Advice to update the config, if a node's config names another engine than the one running.
-     */
+    /** Advice to update the config, if a node's config names another engine than the one running. */
     static Optional<String> configAdvice(Collection<StatusReply> nodes, String engine) {
         for (StatusReply node : nodes) {
             String name = node.getConfiguredEngine();
             if (!name.isEmpty() && !name.equals(engine)) {
-                return Optional.of(
-                        "the config named %s at the start: set consensus.engine = \"%s\" there"
-                                .formatted(name, engine));
+                return Optional.of("the config named %s at the start: set consensus.engine = \"%s\" there"
+                        .formatted(name, engine));
             }
         }
         return Optional.empty();

@@ -7,9 +7,8 @@ final class ForceOption {
 
     @Option(
             names = "--force",
-            description =
-                    "Makes the change even if the remaining voters then have no quorum: the cluster"
-                            + " stops until enough of them are back.")
+            description = "Makes the change even if the remaining voters then have no quorum: the cluster"
+                    + " stops until enough of them are back.")
     private boolean forced;
 
     boolean isSet() {

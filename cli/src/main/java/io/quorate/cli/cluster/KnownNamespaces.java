@@ -18,7 +18,9 @@ final class KnownNamespaces {
     static List<NamespaceStatus> of(Endpoints endpoints) {
         try (KvAdmin admin = KvAdmin.create(endpoints.configForPart(CALLS_PER_TIMEOUT))) {
             return admin.namespaces()
-                    .list(ListNamespacesRequest.newBuilder().setMayBeOutdated(true).build())
+                    .list(ListNamespacesRequest.newBuilder()
+                            .setMayBeOutdated(true)
+                            .build())
                     .getNamespacesList();
         } catch (KvClientException e) {
             return List.of();

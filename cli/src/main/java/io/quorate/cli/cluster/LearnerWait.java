@@ -29,9 +29,8 @@ final class LearnerWait {
     }
 
     /**
-     * @param isRestarted whether the node was just restarted. If so, it must answer the leader
-     *     after this object was created, since until then the leader may report the progress of the
-     *     old process
+     * @param isRestarted whether the node was just restarted. If so, it must answer the leader after this object was
+     *     created, since until then the leader may report the progress of the old process
      */
     LearnerWait(ClusterCommand command, Duration timeout, boolean isRestarted) {
         this.isRestarted = isRestarted;
@@ -47,8 +46,7 @@ final class LearnerWait {
      * @throws UsageException if there is no such member
      * @throws IllegalStateException if it took too long
      */
-    void await(KvAdmin admin, NodeId node, String consequence, Runnable requireRunning)
-            throws InterruptedException {
+    void await(KvAdmin admin, NodeId node, String consequence, Runnable requireRunning) throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
         ClusterMembers members = admin.members();
         if (hasCaughtUp(members, node)) {
@@ -57,16 +55,10 @@ final class LearnerWait {
         ProgressLine progress = new ProgressLine(command.err(), "positions");
         do {
             requireRunning.run();
-            progress.update(
-                    matched(members, node), members.decided(), contactProblem(members, node));
+            progress.update(matched(members, node), members.decided(), contactProblem(members, node));
             if (!deadline.pause(PAUSE_MILLIS)) {
-                throw new IllegalStateException(
-                        "node %s has not caught up in %s s%s; %s"
-                                .formatted(
-                                        node,
-                                        timeout.toSeconds(),
-                                        contactProblem(members, node),
-                                        consequence));
+                throw new IllegalStateException("node %s has not caught up in %s s%s; %s"
+                        .formatted(node, timeout.toSeconds(), contactProblem(members, node), consequence));
             }
             // This loop has its own time limit, so each poll gets the command's full timeout.
             command.endpoints().restartTimeout();
@@ -80,17 +72,13 @@ final class LearnerWait {
         if (isRestarted && !hasAnswered(contact, members, node)) {
             return false;
         }
-        Member member =
-                members.membership()
-                        .member(node)
-                        .orElseThrow(() -> new UsageException("node " + node + " is not a member"));
+        Member member = members.membership()
+                .member(node)
+                .orElseThrow(() -> new UsageException("node " + node + " is not a member"));
         ClusterMembers.Progress progress = members.progress().get(node);
         return member.isVoter()
                 || (progress != null
-                        && contact.hasCaughtUp(
-                                progress.sinceContactMillis(),
-                                progress.matched(),
-                                members.decided()));
+                        && contact.hasCaughtUp(progress.sinceContactMillis(), progress.matched(), members.decided()));
     }
 
     /** Whether a node is the leader, or has recently answered the leader. */
@@ -102,9 +90,8 @@ final class LearnerWait {
     }
 
     /**
-     * Waits for a member to answer the leader, and returns whether it did. Earlier answers do not
-     * count, since the node may have been stopped a moment ago. Waits longer if the node's client
-     * port is open.
+     * Waits for a member to answer the leader, and returns whether it did. Earlier answers do not count, since the node
+     * may have been stopped a moment ago. Waits longer if the node's client port is open.
      */
     static boolean answers(KvAdmin admin, NodeId node) throws InterruptedException {
         ContactWatch contact = newWatch();
@@ -132,7 +119,8 @@ final class LearnerWait {
     }
 
     private static boolean serves(KvAdmin admin, ClusterMembers members, NodeId node) {
-        String endpoint = members.membership().member(node).map(Member::clientAddress).orElse("");
+        String endpoint =
+                members.membership().member(node).map(Member::clientAddress).orElse("");
         try {
             return !endpoint.isEmpty() && admin.membersAt(endpoint).node().equals(node);
         } catch (KvClientException e) {
@@ -152,10 +140,7 @@ final class LearnerWait {
 
     private static String contactProblem(ClusterMembers members, NodeId node) {
         return sinceContactMillis(members, node)
-                .map(age ->
-                        ContactWatch.isSilent(age)
-                                ? "; the last contact was " + age / 1_000 + " s ago"
-                                : "")
+                .map(age -> ContactWatch.isSilent(age) ? "; the last contact was " + age / 1_000 + " s ago" : "")
                 .orElse("; the leader has had no contact with it yet: is it running?");
     }
 }

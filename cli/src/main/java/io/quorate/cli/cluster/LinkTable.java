@@ -17,19 +17,18 @@ final class LinkTable {
     private LinkTable() {}
 
     static void print(PrintWriter out, Collection<StatusReply> replies) {
-        Table table =
-                new Table(
-                        "link",
-                        "address",
-                        "state",
-                        "round trip",
-                        "sent",
-                        "in a batch",
-                        "wire",
-                        "received",
-                        "queued",
-                        "dropped",
-                        "connects");
+        Table table = new Table(
+                "link",
+                "address",
+                "state",
+                "round trip",
+                "sent",
+                "in a batch",
+                "wire",
+                "received",
+                "queued",
+                "dropped",
+                "connects");
         List<String> problems = new ArrayList<>();
         for (StatusReply reply : replies) {
             for (LinkStatus link : reply.getLinksList()) {

@@ -7,10 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Option;
 
-/**
- * The option {@code --yes}, and the confirmation that is required before a step that may lose
- * acknowledged writes.
- */
+/** The option {@code --yes}, and the confirmation that is required before a step that may lose acknowledged writes. */
 final class LossConsent {
 
     @Option(names = "--yes", description = "Accepts that writes may be lost, without asking.")
@@ -31,17 +28,13 @@ final class LossConsent {
         require(plan, risks("positions", "their old files"), err);
     }
 
-    /**
-     * As {@link #require(String, PrintWriter)}, for a state that is older than the files' newest.
-     */
+    /** As {@link #require(String, PrintWriter)}, for a state that is older than the files' newest. */
     void requireToGoBack(String plan, RestorePoint point, PrintWriter err) throws IOException {
-        String risks =
-                """
+        String risks = """
                 It goes back to %s:
                 - All later writes are left out, so a lock may be granted twice.
                 - Once you restore it, never start the old nodes on their old files again.\
-                """
-                        .formatted(point);
+                """.formatted(point);
         require(plan, risks, err);
     }
 
@@ -54,8 +47,7 @@ final class LossConsent {
         - Nodes that return cannot join the new cluster. A quorum of them would
           continue the old one, so never start them with %s.
         If the lost nodes can still be started, do that instead: it loses nothing.\
-        """
-                .formatted(numbers, oldStart);
+        """.formatted(numbers, oldStart);
     }
 
     /** As {@link #require(String, PrintWriter)}, with other risks than those of a lost quorum. */

@@ -29,8 +29,7 @@ import java.util.OptionalLong;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Starts and stops node processes during membership changes, for a local cluster that {@code
- * quorate up} has started.
+ * Starts and stops node processes during membership changes, for a local cluster that {@code quorate up} has started.
  */
 final class ManagedNodes {
 
@@ -38,9 +37,9 @@ final class ManagedNodes {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     /**
-     * How long to retry adding a node while that is refused with {@code PROGRAM_MISSING}, as when
-     * the node has not reported its programs yet. Long enough for the leader to load a new
-     * certificate authority, and so to trust the new node.
+     * How long to retry adding a node while that is refused with {@code PROGRAM_MISSING}, as when the node has not
+     * reported its programs yet. Long enough for the leader to load a new certificate authority, and so to trust the
+     * new node.
      */
     private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(30);
 
@@ -52,8 +51,7 @@ final class ManagedNodes {
     private final FolderMembers members;
     private final String zone;
 
-    private ManagedNodes(
-            ClusterCommand command, CommandSpec root, ClusterFolder folder, String zone) {
+    private ManagedNodes(ClusterCommand command, CommandSpec root, ClusterFolder folder, String zone) {
         this.zone = zone;
         this.root = root;
         this.command = command;
@@ -62,8 +60,8 @@ final class ManagedNodes {
     }
 
     /**
-     * The nodes of the command's cluster; empty unless the command selects the cluster by its
-     * folder, and {@code quorate up} has started the nodes.
+     * The nodes of the command's cluster; empty unless the command selects the cluster by its folder, and
+     * {@code quorate up} has started the nodes.
      */
     static Optional<ManagedNodes> of(ClusterCommand command, CommandSpec spec) {
         return command.endpoints()
@@ -83,32 +81,22 @@ final class ManagedNodes {
     }
 
     /**
-     * Adds a node to the config, issues its certificate, starts it, and adds it to the cluster as a
-     * learner.
+     * Adds a node to the config, issues its certificate, starts it, and adds it to the cluster as a learner.
      *
      * @param address its address for peers; empty to choose one
      * @param clientAddress its address for clients; empty to choose one
      */
-    ClusterMembers add(
-            KvAdmin admin,
-            NodeId node,
-            String address,
-            String clientAddress,
-            OptionalLong ifVersion)
+    ClusterMembers add(KvAdmin admin, NodeId node, String address, String clientAddress, OptionalLong ifVersion)
             throws IOException, InterruptedException {
         Membership now = admin.members().membership();
         if (members.has(node, Mark.REMOVED) && !now.contains(node)) {
-            throw new UsageException(
-                    "node %s was removed: add node %s instead".formatted(node, members.next(now)));
+            throw new UsageException("node %s was removed: add node %s instead".formatted(node, members.next(now)));
         }
         Optional<Member> known = now.member(node);
         if (known.isEmpty() && ifVersion.isPresent() && ifVersion.getAsLong() != now.version()) {
             throw new KvClientException(
                     KvErrorCode.STALE_MEMBERSHIP,
-                    "the membership is at version "
-                            + now.version()
-                            + ", not "
-                            + ifVersion.getAsLong());
+                    "the membership is at version " + now.version() + ", not " + ifVersion.getAsLong());
         }
         Map<String, String> given = new LinkedHashMap<>();
         given.put("address", known.map(Member::address).orElse(address));
@@ -120,20 +108,16 @@ final class ManagedNodes {
         awaitAnswer(node, table.clientAddress());
         return addWhenReported(
                 admin,
-                known.orElse(
-                        new Member(
-                                node, table.address(), table.clientAddress(), Member.Role.LEARNER)),
+                known.orElse(new Member(node, table.address(), table.clientAddress(), Member.Role.LEARNER)),
                 ifVersion);
     }
 
-    private int prepare(NodeId node, Map<String, String> given)
-            throws IOException, InterruptedException {
+    private int prepare(NodeId node, Map<String, String> given) throws IOException, InterruptedException {
         dropRemovedLocked();
         boolean isNew = members.table(node).isEmpty();
         Config.MemberConfig table = members.addLearner(node, given, zone);
         if (!given.getOrDefault("address", table.address()).equals(table.address())) {
-            throw new UsageException(
-                    "%s lists node %s at %s".formatted(folder.config(), node, table.address()));
+            throw new UsageException("%s lists node %s at %s".formatted(folder.config(), node, table.address()));
         }
         if (isNew) {
             command.err().println("added node " + node + " to " + folder.config());
@@ -143,8 +127,8 @@ final class ManagedNodes {
     }
 
     /**
-     * Waits until the node answers. It must be running before it is added, since the leader asks it
-     * which programs (functions that every replica runs) it has.
+     * Waits until the node answers. It must be running before it is added, since the leader asks it which programs
+     * (functions that every replica runs) it has.
      */
     private void awaitAnswer(NodeId node, String endpoint) throws InterruptedException {
         Deadline deadline = Deadline.after(START_TIMEOUT);
@@ -163,8 +147,7 @@ final class ManagedNodes {
             }
         } while (deadline.pause(PAUSE_MILLIS));
         throw new IllegalStateException(
-                "node %s does not answer at %s; see %s"
-                        .formatted(node, endpoint, folder.log(node)));
+                "node %s does not answer at %s; see %s".formatted(node, endpoint, folder.log(node)));
     }
 
     private ClusterMembers addWhenReported(KvAdmin admin, Member member, OptionalLong ifVersion)
@@ -175,8 +158,7 @@ final class ManagedNodes {
             try {
                 return admin.add(member, ifVersion);
             } catch (KvClientException e) {
-                if (!e.code().equals(KvErrorCode.PROGRAM_MISSING)
-                        || !deadline.pause(PAUSE_MILLIS)) {
+                if (!e.code().equals(KvErrorCode.PROGRAM_MISSING) || !deadline.pause(PAUSE_MILLIS)) {
                     throw e;
                 }
             }
@@ -199,16 +181,12 @@ final class ManagedNodes {
         return root.userObject().getClass();
     }
 
-    /**
-     * Moves a node's data aside, and starts the node empty. Does nothing if it is already running.
-     */
+    /** Moves a node's data aside, and starts the node empty. Does nothing if it is already running. */
     void startEmpty(NodeId node) throws IOException, InterruptedException {
         if (folder.process(node).isEmpty()) {
             new NodeFolder(ConfigFiles.nodeConfig(members.config(), node).dataDirectory())
                     .setAside()
-                    .ifPresent(to ->
-                            command.err()
-                                    .println("the old files of node " + node + " are in " + to));
+                    .ifPresent(to -> command.err().println("the old files of node " + node + " are in " + to));
             start(node);
         }
     }
@@ -232,15 +210,12 @@ final class ManagedNodes {
         return 0;
     }
 
-    /**
-     * Throws {@link IllegalStateException} with a node's last output, if its process has exited.
-     */
+    /** Throws {@link IllegalStateException} with a node's last output, if its process has exited. */
     void requireRunning(NodeId node) {
         try {
             if (folder.wasStarted(node) && folder.process(node).isEmpty()) {
-                throw new IllegalStateException(
-                        "node %s has exited; its last output:%n%s"
-                                .formatted(node, ServerOutput.lastLines(folder.log(node))));
+                throw new IllegalStateException("node %s has exited; its last output:%n%s"
+                        .formatted(node, ServerOutput.lastLines(folder.log(node))));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(CommandRunner.message(e), e);

@@ -40,8 +40,7 @@ abstract class MemberChangeCommand extends ClusterCommand implements Endpoints.W
     /** Checks the command's own options, before any node is called. */
     void validate() {}
 
-    abstract Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion)
-            throws IOException, InterruptedException;
+    abstract Result change(KvAdmin admin, NodeId node, OptionalLong ifVersion) throws IOException, InterruptedException;
 
     @Override
     public final Integer call() throws IOException, InterruptedException {
@@ -49,11 +48,7 @@ abstract class MemberChangeCommand extends ClusterCommand implements Endpoints.W
         validate();
         Result result;
         try (KvAdmin admin = endpoints().connectAdmin()) {
-            result =
-                    change(
-                            admin,
-                            id,
-                            ifVersion == null ? OptionalLong.empty() : OptionalLong.of(ifVersion));
+            result = change(admin, id, ifVersion == null ? OptionalLong.empty() : OptionalLong.of(ifVersion));
         } catch (IllegalArgumentException e) {
             // The change does not fit the current membership.
             throw new UsageException(CommandRunner.message(e));
@@ -63,16 +58,11 @@ abstract class MemberChangeCommand extends ClusterCommand implements Endpoints.W
         if (!json()) {
             printHint("node " + id + " " + result.outcome());
         }
-        report(
-                MembersText.json(result.members()),
-                () -> MembersText.print(out(), result.members()));
+        report(MembersText.json(result.members()), () -> MembersText.print(out(), result.members()));
         return ExitCode.DONE;
     }
 
-    /**
-     * Updates the cluster's folder. A failure is only a warning, since the membership has already
-     * changed.
-     */
+    /** Updates the cluster's folder. A failure is only a warning, since the membership has already changed. */
     private void updateFolder(ClusterMembers members, NodeId changed) {
         Optional<ManagedNodes> nodes = ManagedNodes.of(this, spec);
         try {

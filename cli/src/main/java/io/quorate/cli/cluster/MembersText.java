@@ -68,19 +68,16 @@ final class MembersText {
         List<Json> rows = new ArrayList<>();
         for (Member member : members.membership().members()) {
             ClusterMembers.Progress progress = members.progress().get(member.id());
-            rows.add(
-                    new Json()
-                            .put("node", member.id().value())
-                            .put("role", role(member))
-                            .put("votes", member.isVoter())
-                            .put("leads", isLeader(members, member))
-                            .put("address", member.address())
-                            .put("clientAddress", member.clientAddress())
-                            .put("matched", known(progress == null ? -1 : progress.matched()))
-                            .put("lag", members.lag(member.id()).orElse(null))
-                            .put(
-                                    "sinceContactMillis",
-                                    known(progress == null ? -1 : progress.sinceContactMillis())));
+            rows.add(new Json()
+                    .put("node", member.id().value())
+                    .put("role", role(member))
+                    .put("votes", member.isVoter())
+                    .put("leads", isLeader(members, member))
+                    .put("address", member.address())
+                    .put("clientAddress", member.clientAddress())
+                    .put("matched", known(progress == null ? -1 : progress.matched()))
+                    .put("lag", members.lag(member.id()).orElse(null))
+                    .put("sinceContactMillis", known(progress == null ? -1 : progress.sinceContactMillis())));
         }
         return new Json()
                 .put("version", members.membership().version())

@@ -28,9 +28,7 @@ final class NodeDigests implements AutoCloseable {
     /** By route. They stay connected, so that a request arrives before its position. */
     private final Map<String, KvAdmin> clients = new HashMap<>();
 
-    /**
-     * @param progress is closed with this
-     */
+    /** @param progress is closed with this */
     NodeDigests(KvClientConfig config, NodeProgress progress) {
         this.config = config;
         this.progress = progress;
@@ -48,27 +46,19 @@ final class NodeDigests implements AutoCloseable {
     /** Calls each node that has replied. The result also has the earlier failures. */
     NodeReplies ask(NodeReplies nodes, Function<LongOperations, StatusReply> call) {
         Map<String, CompletableFuture<StatusReply>> calls = new TreeMap<>();
-        nodes.replies()
-                .forEach((route, status) -> {
-                    LongOperations node = callsTo(route);
-                    calls.put(
-                            route,
-                            CompletableFuture.supplyAsync(() -> call.apply(node), THREADS)
-                                    .whenComplete(
-                                            (reply, failure) -> progress.onDone(status.getNode())));
-                });
+        nodes.replies().forEach((route, status) -> {
+            LongOperations node = callsTo(route);
+            calls.put(
+                    route,
+                    CompletableFuture.supplyAsync(() -> call.apply(node), THREADS)
+                            .whenComplete((reply, failure) -> progress.onDone(status.getNode())));
+        });
         NodeReplies later = nodes.onlyFailures();
-        nodes.replies()
-                .forEach((route, before) ->
-                        add(later, route, before, requireNonNull(calls.get(route))));
+        nodes.replies().forEach((route, before) -> add(later, route, before, requireNonNull(calls.get(route))));
         return later;
     }
 
-    private void add(
-            NodeReplies nodes,
-            String route,
-            StatusReply before,
-            CompletableFuture<StatusReply> call) {
+    private void add(NodeReplies nodes, String route, StatusReply before, CompletableFuture<StatusReply> call) {
         try {
             StatusReply reply = call.join();
             if (reply.getNode() == before.getNode()) {
@@ -83,9 +73,7 @@ final class NodeDigests implements AutoCloseable {
 
     private LongOperations callsTo(String text) {
         NodeRoute route = NodeRoute.parse(text);
-        return clients.computeIfAbsent(
-                        text,
-                        any -> UsageException.ifInvalid(() -> KvAdmin.create(route.in(config))))
+        return clients.computeIfAbsent(text, any -> UsageException.ifInvalid(() -> KvAdmin.create(route.in(config))))
                 .longOperations(route.endpoint(), progress.patience());
     }
 

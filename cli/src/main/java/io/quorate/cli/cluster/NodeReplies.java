@@ -34,9 +34,7 @@ import java.util.function.Function;
  * @param refusals the errors of those among them that answered with one
  */
 public record NodeReplies(
-        TreeMap<String, StatusReply> replies,
-        TreeMap<String, String> failures,
-        List<KvClientException> refusals) {
+        TreeMap<String, StatusReply> replies, TreeMap<String, String> failures, List<KvClientException> refusals) {
 
     /** The failure of a node that has relayed a call which was meant for itself. */
     static final String NO_REPLICA = "its replica does not run; see 'quorate namespace describe'";
@@ -58,15 +56,15 @@ public record NodeReplies(
     }
 
     /**
-     * Finds out why a call failed, and returns an action that adds this reason to the replies.
-     * Blocks while it probes the node's port.
+     * Finds out why a call failed, and returns an action that adds this reason to the replies. Blocks while it probes
+     * the node's port.
      */
     static Consumer<NodeReplies> diagnosed(KvClientConfig config, String route, Throwable failure) {
-        String reason = Failure.of(failure).reason(config, NodeRoute.parse(route).endpoint());
+        String reason =
+                Failure.of(failure).reason(config, NodeRoute.parse(route).endpoint());
         return nodes -> {
             nodes.failures.put(route, reason);
-            if (FutureFailure.of(failure) instanceof KvClientException refusal
-                    && !refusal.isUnanswered()) {
+            if (FutureFailure.of(failure) instanceof KvClientException refusal && !refusal.isUnanswered()) {
                 nodes.refusals.add(refusal);
             }
         };
@@ -78,8 +76,8 @@ public record NodeReplies(
     }
 
     /**
-     * The {@link NodeRoute}s of members that have not replied. Members are matched by node ID,
-     * since the address that other nodes use for one may not be reachable from this machine.
+     * The {@link NodeRoute}s of members that have not replied. Members are matched by node ID, since the address that
+     * other nodes use for one may not be reachable from this machine.
      */
     Set<String> missingMembers() {
         Set<String> routes = new TreeSet<>();
@@ -89,12 +87,10 @@ public record NodeReplies(
                 NodeId id = NodeId.of(member.getNode());
                 // All replicas of an application relay, and one is enough.
                 if (!hasReplied(reply.getCluster(), id)
-                        && (!GroupStatus.isOfApplication(reply)
-                                || relayed.add(reply.getCluster() + "/" + id))) {
-                    routes.add(
-                            NodeRoute.parse(route)
-                                    .toMember(reply, id, member.getClientAddress())
-                                    .toString());
+                        && (!GroupStatus.isOfApplication(reply) || relayed.add(reply.getCluster() + "/" + id))) {
+                    routes.add(NodeRoute.parse(route)
+                            .toMember(reply, id, member.getClientAddress())
+                            .toString());
                 }
             }
         });
@@ -121,16 +117,15 @@ public record NodeReplies(
     }
 
     /**
-     * Groups the replies by cluster, since the endpoints may belong to several. A standalone node
-     * counts as a separate cluster, regardless of its name.
+     * Groups the replies by cluster, since the endpoints may belong to several. A standalone node counts as a separate
+     * cluster, regardless of its name.
      */
     Map<String, Map<String, StatusReply>> clusters() {
         Map<String, Map<String, StatusReply>> clusters = new TreeMap<>();
         replies.forEach((endpoint, reply) -> {
-            String name =
-                    reply.getMode().equals(DeploymentMode.STANDALONE.word())
-                            ? reply.getCluster() + " at " + endpoint
-                            : reply.getCluster();
+            String name = reply.getMode().equals(DeploymentMode.STANDALONE.word())
+                    ? reply.getCluster() + " at " + endpoint
+                    : reply.getCluster();
             clusters.computeIfAbsent(name, each -> new TreeMap<>()).put(endpoint, reply);
         });
         return clusters;
@@ -139,17 +134,11 @@ public record NodeReplies(
     /** Whether two nodes have the same cluster's name, but different histories. */
     boolean hasNamesakes() {
         return clusters().values().stream()
-                .anyMatch(nodes ->
-                        nodes.values().stream()
-                                .anyMatch(one ->
-                                        nodes.values().stream()
-                                                .anyMatch(other -> areOfTwoHistories(one, other))));
+                .anyMatch(nodes -> nodes.values().stream()
+                        .anyMatch(one -> nodes.values().stream().anyMatch(other -> areOfTwoHistories(one, other))));
     }
 
-    /**
-     * The node that serves clients at {@code endpoint}, according to the members; 0 if there is
-     * none.
-     */
+    /** The node that serves clients at {@code endpoint}, according to the members; 0 if there is none. */
     int nodeAt(String endpoint) {
         Optional<NodeId> behind = NodeRoute.parse(endpoint).behind();
         if (behind.isPresent()) {
@@ -167,8 +156,8 @@ public record NodeReplies(
     List<Json> toJson(BiFunction<String, StatusReply, Json> ofReply) {
         List<Json> rows = new ArrayList<>();
         replies.forEach((endpoint, reply) -> rows.add(ofReply.apply(endpoint, reply)));
-        failures.forEach((endpoint, why) ->
-                rows.add(new Json().put("endpoint", endpoint).put("error", why)));
+        failures.forEach(
+                (endpoint, why) -> rows.add(new Json().put("endpoint", endpoint).put("error", why)));
         return rows;
     }
 
@@ -186,8 +175,9 @@ public record NodeReplies(
     boolean serves() {
         return !replies.isEmpty()
                 && clusters().values().stream()
-                        .allMatch(each ->
-                                ClusterVerdict.of(each.values(), Instant.now()).state().serves());
+                        .allMatch(each -> ClusterVerdict.of(each.values(), Instant.now())
+                                .state()
+                                .serves());
     }
 
     void add(String endpoint, StatusReply answer) {
@@ -198,15 +188,14 @@ public record NodeReplies(
     }
 
     /**
-     * Refreshes the replies: while the command waited for a hanging node, the others may have
-     * detected its loss or elected a leader. If a refresh fails, the old reply stays.
+     * Refreshes the replies: while the command waited for a hanging node, the others may have detected its loss or
+     * elected a leader. If a refresh fails, the old reply stays.
      */
     void renew(Function<String, CompletableFuture<StatusReply>> ask) {
         Map<String, CompletableFuture<StatusReply>> again = new TreeMap<>();
-        replies.forEach((endpoint, old) ->
-                again.put(endpoint, ask.apply(endpoint).exceptionally(failure -> old)));
-        again.forEach(
-                (endpoint, reply) -> replies.put(endpoint, StoppedNodes.withoutRole(reply.join())));
+        replies.forEach(
+                (endpoint, old) -> again.put(endpoint, ask.apply(endpoint).exceptionally(failure -> old)));
+        again.forEach((endpoint, reply) -> replies.put(endpoint, StoppedNodes.withoutRole(reply.join())));
     }
 
     /** Whether two replies come from one node, which may be reachable at several addresses. */

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The way to one node: its own endpoint, or the admin port of another replica of its application,
- * which passes calls on. Its text is {@code HOST:PORT}, or {@code HOST:PORT/NODE}.
+ * The way to one node: its own endpoint, or the admin port of another replica of its application, which passes calls
+ * on. Its text is {@code HOST:PORT}, or {@code HOST:PORT/NODE}.
  *
  * @param behind the node to which the endpoint passes calls on; empty for the endpoint's own
  */
@@ -23,23 +23,19 @@ record NodeRoute(String endpoint, Optional<NodeId> behind) {
     }
 
     /**
-     * The route to a member of the group whose node has sent {@code reply} over this route. Its
-     * endpoint is empty if none is known.
+     * The route to a member of the group whose node has sent {@code reply} over this route. Its endpoint is empty if
+     * none is known.
      */
     NodeRoute toMember(StatusReply reply, NodeId member, String clientAddress) {
         // An application's client addresses, if it has any, speak its own protocol.
-        return GroupStatus.isOfApplication(reply)
-                ? new NodeRoute(endpoint, Optional.of(member))
-                : to(clientAddress);
+        return GroupStatus.isOfApplication(reply) ? new NodeRoute(endpoint, Optional.of(member)) : to(clientAddress);
     }
 
     /** Reads the text of a route. */
     static NodeRoute parse(String text) {
         Matcher relayed = RELAYED.matcher(text);
         return relayed.matches()
-                ? new NodeRoute(
-                        relayed.group(1),
-                        Optional.of(NodeId.of(Integer.parseInt(relayed.group(2)))))
+                ? new NodeRoute(relayed.group(1), Optional.of(NodeId.of(Integer.parseInt(relayed.group(2)))))
                 : to(text);
     }
 

@@ -22,18 +22,14 @@ final class ReplicaLags {
      */
     void look(RunningQuorum quorum, long decided, Map<Integer, Long> lags, Set<Integer> unable) {
         badDisks.put(quorum.namespace(), unable);
-        long goal =
-                watches.computeIfAbsent(
-                                quorum.namespace(),
-                                name -> new ContactWatch(System::nanoTime, ContactWatch.LAG_MAX))
-                        .goal(decided);
+        long goal = watches.computeIfAbsent(
+                        quorum.namespace(), name -> new ContactWatch(System::nanoTime, ContactWatch.LAG_MAX))
+                .goal(decided);
         behind.put(
                 quorum.namespace(),
                 quorum.running().stream()
                         .filter(node ->
-                                unable.contains(node)
-                                        || !lags.containsKey(node)
-                                        || decided - lags.get(node) < goal)
+                                unable.contains(node) || !lags.containsKey(node) || decided - lags.get(node) < goal)
                         .collect(Collectors.toSet()));
     }
 

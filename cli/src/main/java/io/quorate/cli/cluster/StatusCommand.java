@@ -45,15 +45,15 @@ public final class StatusCommand extends JsonCommand {
 
     static final String CLEAR_SCREEN = "\u001B[H\u001B[2J\u001B[3J";
 
-    @Mixin private Endpoints endpoints = new Endpoints();
+    @Mixin
+    private Endpoints endpoints = new Endpoints();
 
     @Option(names = "--watch", description = "Refreshes the status every 2 s, until Ctrl-C.")
     private boolean watch;
 
     @Option(
             names = "--digest",
-            description =
-                    "Also shows a digest of each node's state, which it must read completely.")
+            description = "Also shows a digest of each node's state, which it must read completely.")
     private boolean digest;
 
     @Option(names = "--links", description = "Also shows each node's links to the others.")
@@ -85,8 +85,7 @@ public final class StatusCommand extends JsonCommand {
         NodeReplies statuses = ask(config);
         NodeReplies nodes = digest ? withDigests(statuses) : statuses;
         if (nodes.replies().isEmpty() && !watch) {
-            return CommandRunner.failed(
-                    nodes.whyNoReply(), spec.commandLine(), json() ? json(nodes) : new Json());
+            return CommandRunner.failed(nodes.whyNoReply(), spec.commandLine(), json() ? json(nodes) : new Json());
         }
         out().print(prefix);
         if (json()) {
@@ -101,9 +100,7 @@ public final class StatusCommand extends JsonCommand {
         return nodes.serves() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
-    /**
-     * Clusters of different names are shown side by side. Of two with one name, only one can be.
-     */
+    /** Clusters of different names are shown side by side. Of two with one name, only one can be. */
     private NodeReplies ask(KvClientConfig config) {
         NodeReplies all = NodeReplies.ask(endpoints.inAnyCluster(config));
         return all.hasNamesakes() ? NodeReplies.ask(config) : all;
@@ -111,9 +108,7 @@ public final class StatusCommand extends JsonCommand {
 
     private NodeReplies withDigests(NodeReplies nodes) {
         try (NodeDigests digests =
-                new NodeDigests(
-                        endpoints.inAnyCluster(endpoints.configAfresh()),
-                        new NodeProgress(endpoints, err()))) {
+                new NodeDigests(endpoints.inAnyCluster(endpoints.configAfresh()), new NodeProgress(endpoints, err()))) {
             return digests.at(0, nodes);
         }
     }

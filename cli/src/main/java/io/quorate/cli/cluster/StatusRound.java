@@ -1,12 +1,12 @@
 package io.quorate.cli.cluster;
 
 import io.quorate.api.HostPort;
-import io.quorate.support.net.HostLookups;
 import io.quorate.cli.command.BackgroundTasks;
 import io.quorate.cli.command.SharedTimeout;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.support.net.HostLookups;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -24,16 +24,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Requests the status of the given nodes and of the members they list, within one timeout. The
- * members behind an application's admin port get a second one. A slow lookup of a name extends the
- * round too, to two timeouts in all.
+ * Requests the status of the given nodes and of the members they list, within one timeout. The members behind an
+ * application's admin port get a second one. A slow lookup of a name extends the round too, to two timeouts in all.
  */
 final class StatusRound implements AutoCloseable {
 
     /**
-     * If some nodes fail and collecting the statuses takes longer than this, the replies of the
-     * others may be stale, so they are requested again. This is also the timeout of that second
-     * request.
+     * If some nodes fail and collecting the statuses takes longer than this, the replies of the others may be stale, so
+     * they are requested again. This is also the timeout of that second request.
      */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
@@ -47,11 +45,8 @@ final class StatusRound implements AutoCloseable {
     private volatile boolean isExtended;
     private final List<KvClient> clients = new CopyOnWriteArrayList<>();
 
-    /**
-     * For each endpoint in the order of the calls, an action that adds its outcome to the result.
-     */
-    private final Map<String, CompletableFuture<Consumer<NodeReplies>>> outcomes =
-            new LinkedHashMap<>();
+    /** For each endpoint in the order of the calls, an action that adds its outcome to the result. */
+    private final Map<String, CompletableFuture<Consumer<NodeReplies>>> outcomes = new LinkedHashMap<>();
 
     StatusRound(KvClientConfig config) {
         this.config = config;
@@ -65,11 +60,9 @@ final class StatusRound implements AutoCloseable {
 
     /** Does not wait again for members that have just failed, given with their reasons. */
     StatusRound without(Map<String, String> failures) {
-        failures.forEach((endpoint, why) ->
-                outcomes.put(
-                        endpoint,
-                        CompletableFuture.completedFuture(
-                                nodes -> nodes.failures().put(endpoint, why))));
+        failures.forEach((endpoint, why) -> outcomes.put(
+                endpoint,
+                CompletableFuture.completedFuture(nodes -> nodes.failures().put(endpoint, why))));
         return this;
     }
 
@@ -84,7 +77,9 @@ final class StatusRound implements AutoCloseable {
             // newly discovered members. Without a wait, a node whose reply is pending could be
             // called again under another address. With a full wait, a hanging node would leave no
             // time to call the new members.
-            allDone().completeOnTimeout(null, left().toNanos() / 2, TimeUnit.NANOSECONDS).join();
+            allDone()
+                    .completeOnTimeout(null, left().toNanos() / 2, TimeUnit.NANOSECONDS)
+                    .join();
             isDone = allDone().isDone();
             next = uncalled();
             if (!isRelayed
@@ -108,11 +103,10 @@ final class StatusRound implements AutoCloseable {
     /** A slow name server must not make a healthy node look unreachable, nor hold up the others. */
     private CompletableFuture<StatusReply> statusAfterLookup(String route) {
         Duration extended = extendedLeft();
-        Optional<String> name =
-                HostPort.findLenient(NodeRoute.parse(route).endpoint())
-                        .map(HostPort::host)
-                        .filter(host ->
-                                HostLookups.isName(host) && LOOKUPS.addresses(host).isEmpty());
+        Optional<String> name = HostPort.findLenient(NodeRoute.parse(route).endpoint())
+                .map(HostPort::host)
+                .filter(host ->
+                        HostLookups.isName(host) && LOOKUPS.addresses(host).isEmpty());
         if (name.isEmpty()) {
             return status(route, this::left);
         }
@@ -136,16 +130,13 @@ final class StatusRound implements AutoCloseable {
     }
 
     private Duration left() {
-        return isExtended
-                ? Collections.min(List.of(config.timeout(), extendedLeft()))
-                : time.left(config.timeout());
+        return isExtended ? Collections.min(List.of(config.timeout(), extendedLeft())) : time.left(config.timeout());
     }
 
     private CompletableFuture<Consumer<NodeReplies>> call(String endpoint) {
         return statusAfterLookup(endpoint)
                 .<Consumer<NodeReplies>>thenApply(reply -> nodes -> nodes.add(endpoint, reply))
-                .exceptionallyAsync(
-                        failure -> NodeReplies.diagnosed(config, endpoint, failure), DIAGNOSES);
+                .exceptionallyAsync(failure -> NodeReplies.diagnosed(config, endpoint, failure), DIAGNOSES);
     }
 
     private CompletableFuture<StatusReply> status(String endpoint, Supplier<Duration> timeout) {

@@ -32,10 +32,7 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/**
- * Prints the text of {@code status} within 80 columns: a summary of the cluster's health, then a
- * table of nodes.
- */
+/** Prints the text of {@code status} within 80 columns: a summary of the cluster's health, then a table of nodes. */
 final class StatusText {
 
     private static final String UNKNOWN = "-";
@@ -46,9 +43,7 @@ final class StatusText {
     private final Instant now;
     private final boolean isApplication;
 
-    /**
-     * @param replies the replies from the nodes of one cluster, by endpoint
-     */
+    /** @param replies the replies from the nodes of one cluster, by endpoint */
     StatusText(Map<String, StatusReply> replies, Instant now) {
         this.verdict = ClusterVerdict.of(replies.values(), now);
         this.now = now;
@@ -56,9 +51,7 @@ final class StatusText {
         for (StatusReply reply : replies.values()) {
             for (MemberStatus member : reply.getMembersList()) {
                 // The replicas of an application have no address for clients.
-                addresses.put(
-                        member.getNode(),
-                        isApplication ? member.getAddress() : member.getClientAddress());
+                addresses.put(member.getNode(), isApplication ? member.getAddress() : member.getClientAddress());
             }
             this.replies.put(reply.getNode(), reply);
         }
@@ -92,11 +85,7 @@ final class StatusText {
         if (clusters.size() == 1) {
             Consumer<String> print = line -> out.println(TypedName.in(endpoints.inNamespace(line)));
             remedies(nodes, endpoints.sameCluster()).forEach(print);
-            advice(
-                            nodes,
-                            endpoints.target()::canRestart,
-                            endpoints.target()::isWiped,
-                            endpoints.sameCluster())
+            advice(nodes, endpoints.target()::canRestart, endpoints.target()::isWiped, endpoints.sameCluster())
                     .ifPresent(print);
         }
     }
@@ -114,44 +103,39 @@ final class StatusText {
     }
 
     /**
-     * Suggests the next command to run; empty if the cluster is healthy, or if it serves, all nodes
-     * are up, and {@link #remedies} has advice for the remaining problems.
+     * Suggests the next command to run; empty if the cluster is healthy, or if it serves, all nodes are up, and
+     * {@link #remedies} has advice for the remaining problems.
      *
      * @param canRestart whether {@code quorate up} can restart a node
      * @param isWiped whether a node has lost its data, and so must be replaced
      * @param again the options that select the cluster
      */
-    static Optional<String> advice(
-            NodeReplies nodes, IntPredicate canRestart, IntPredicate isWiped, String again) {
+    static Optional<String> advice(NodeReplies nodes, IntPredicate canRestart, IntPredicate isWiped, String again) {
         ClusterVerdict verdict = nodes.verdict();
-        boolean allUp = verdict.nodes().stream().allMatch(node -> node.condition().isUp());
+        boolean allUp =
+                verdict.nodes().stream().allMatch(node -> node.condition().isUp());
         // A group that waits has a quorum, and its concern says how to end the wait.
-        boolean isAdvised =
-                (verdict.state() == ClusterVerdict.State.WAITING
-                                || (verdict.state().serves() && allUp))
-                        && !verdict.concerns().isEmpty();
+        boolean isAdvised = (verdict.state() == ClusterVerdict.State.WAITING
+                        || (verdict.state().serves() && allUp))
+                && !verdict.concerns().isEmpty();
         if (verdict.state() == ClusterVerdict.State.HEALTHY || isAdvised) {
             return Optional.empty();
         }
-        List<Integer> down =
-                verdict.nodes().stream()
-                        .filter(node -> node.condition() == NodeVerdict.Condition.DOWN)
-                        .map(NodeVerdict::node)
-                        .toList();
+        List<Integer> down = verdict.nodes().stream()
+                .filter(node -> node.condition() == NodeVerdict.Condition.DOWN)
+                .map(NodeVerdict::node)
+                .toList();
         if (!down.isEmpty() && isApplication(nodes.replies().values())) {
             return Optional.of(applicationAdvice(nodes, down.get(0), again));
         }
         Optional<Integer> wiped = down.stream().filter(isWiped::test).findFirst();
         // A replacement changes the members, which needs a quorum.
         if (wiped.isPresent() && verdict.state().serves()) {
-            return Optional.of(
-                    "node %d has lost its data; replace it: quorate cluster replace %d%s"
-                            .formatted(wiped.get(), wiped.get(), again));
+            return Optional.of("node %d has lost its data; replace it: quorate cluster replace %d%s"
+                    .formatted(wiped.get(), wiped.get(), again));
         }
         boolean upHelps = down.stream().anyMatch(canRestart::test);
-        return Optional.of(
-                (upHelps ? "start what is down: quorate up" : "see why: quorate cluster explain")
-                        + again);
+        return Optional.of((upHelps ? "start what is down: quorate up" : "see why: quorate cluster explain") + again);
     }
 
     /** The command neither starts an application's replicas, nor sees their folders. */
@@ -165,10 +149,9 @@ final class StatusText {
                             : "quorate cluster recover --help (on one machine), or quorate cluster salvage --help (on several)");
         }
         // Only the application has the state machines of a node with many groups.
-        String remedy =
-                hasGroups
-                        ? ", call ReplicaNode.replace on a node with a new ID"
-                        : ": quorate cluster replace " + down + again;
+        String remedy = hasGroups
+                ? ", call ReplicaNode.replace on a node with a new ID"
+                : ": quorate cluster replace " + down + again;
         return "start node %s again; if it has lost its data%s".formatted(down, remedy);
     }
 
@@ -177,7 +160,8 @@ final class StatusText {
         Map<String, Function<NodeVerdict, String>> columns = columns();
         Table table = new Table(columns.keySet().toArray(String[]::new));
         for (NodeVerdict node : verdict.nodes()) {
-            table.row(columns.values().stream().map(column -> column.apply(node)).toArray());
+            table.row(
+                    columns.values().stream().map(column -> column.apply(node)).toArray());
         }
         table.print(
                 out,
@@ -203,11 +187,7 @@ final class StatusText {
         columns.put("heard", this::lastContact);
         if (verdict.nodes().stream().anyMatch(node -> applicationVersion(node) > 0)) {
             columns.put(
-                    "app",
-                    node ->
-                            applicationVersion(node) > 0
-                                    ? String.valueOf(applicationVersion(node))
-                                    : UNKNOWN);
+                    "app", node -> applicationVersion(node) > 0 ? String.valueOf(applicationVersion(node)) : UNKNOWN);
         }
         columns.put(isApplication ? "library" : "version", ofReply(StatusReply::getVersion));
         // The files of a node with many groups belong to all of them.
@@ -316,9 +296,7 @@ final class StatusText {
                 .orElse(UNKNOWN);
     }
 
-    /**
-     * The lag of a node. A node that is down never shows 0, which would suggest that it is fine.
-     */
+    /** The lag of a node. A node that is down never shows 0, which would suggest that it is fine. */
     private static String lag(NodeVerdict node) {
         long least = node.condition() == NodeVerdict.Condition.DOWN ? 1 : 0;
         long lag = node.lag().orElse(-1);

@@ -30,13 +30,12 @@ record StopVerdict(List<String> refusals, List<String> warnings) {
     }
 
     /**
-     * For nodes that restart one after the other. A namespace that is too small to spare a node, or
-     * has no quorum anyway, must not hold up the upgrade of all others.
+     * For nodes that restart one after the other. A namespace that is too small to spare a node, or has no quorum
+     * anyway, must not hold up the upgrade of all others.
      *
      * @param down the nodes that their turn brings back. It mends no replica of a node that is up
      */
-    static StopVerdict inTurn(
-            List<RunningQuorum> quorums, List<Integer> order, Set<Integer> down, ReplicaLags lags) {
+    static StopVerdict inTurn(List<RunningQuorum> quorums, List<Integer> order, Set<Integer> down, ReplicaLags lags) {
         List<String> refusals = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         for (RunningQuorum first : quorums) {
@@ -51,8 +50,8 @@ record StopVerdict(List<String> refusals, List<String> warnings) {
                 if (down.contains(node)) {
                     quorum = quorum.withRunning(one);
                 } else if (quorum.without(behind).needs(one)) {
-                    boolean isAvoidable =
-                            quorum.holds() && !quorum.withRunning(quorum.voters()).needs(one);
+                    boolean isAvoidable = quorum.holds()
+                            && !quorum.withRunning(quorum.voters()).needs(one);
                     (isAvoidable ? refusals : warnings).add(need(quorum, one, behind));
                 }
             }

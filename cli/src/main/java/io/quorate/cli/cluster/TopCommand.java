@@ -29,26 +29,22 @@ import picocli.CommandLine.Option;
             "It lists the busiest namespaces, and has the details of default, or of the one that --namespace names.",
             "In a terminal it refreshes every 2 s, until Ctrl-C. Keys and clients need the role read."
         },
-        footer = {
-            "  quorate top",
-            "  quorate top --once --rows 20",
-            "  quorate top --endpoints localhost:50051 --json"
+        footer = {"  quorate top", "  quorate top --once --rows 20", "  quorate top --endpoints localhost:50051 --json"
         })
 public final class TopCommand extends JsonCommand {
 
     private static final long REFRESH_MILLIS = 2_000;
     private static final int ROWS_MAX = 20;
-    private static final TopRequest REQUEST = TopRequest.newBuilder().setWithKeys(true).build();
+    private static final TopRequest REQUEST =
+            TopRequest.newBuilder().setWithKeys(true).build();
 
-    @Mixin private Endpoints endpoints = new Endpoints();
+    @Mixin
+    private Endpoints endpoints = new Endpoints();
 
     @Option(names = "--once", description = "Prints once, as it does with --json or into a pipe.")
     private boolean once;
 
-    @Option(
-            names = "--rows",
-            paramLabel = "N",
-            description = "The length of each table, up to 20; by default 5.")
+    @Option(names = "--rows", paramLabel = "N", description = "The length of each table, up to 20; by default 5.")
     private int rows = 5;
 
     private CheckScope lastScope = CheckScope.NONE;
@@ -63,13 +59,12 @@ public final class TopCommand extends JsonCommand {
             TopReply first = ask(client);
             if (json()) {
                 CheckScope scope = scope();
-                out().println(
-                                scope.addTo(
-                                        TopJson.of(first),
-                                        scope.namespaces().stream()
-                                                .sorted(NamespaceLoad.ORDER)
-                                                .map(TopCommand::json)
-                                                .toList()));
+                out().println(scope.addTo(
+                        TopJson.of(first),
+                        scope.namespaces().stream()
+                                .sorted(NamespaceLoad.ORDER)
+                                .map(TopCommand::json)
+                                .toList()));
             } else if (once || !Terminal.isTerminal(out())) {
                 print(first, scope());
             } else {
@@ -118,10 +113,7 @@ public final class TopCommand extends JsonCommand {
     }
 
     private void print(TopReply top, CheckScope scope) {
-        int keyLengthMax =
-                Terminal.isTerminal(out())
-                        ? Math.max(24, Terminal.columns() / 2)
-                        : Integer.MAX_VALUE;
+        int keyLengthMax = Terminal.isTerminal(out()) ? Math.max(24, Terminal.columns() / 2) : Integer.MAX_VALUE;
         new TopText(top, scope, rows, keyLengthMax).print(out());
     }
 
@@ -133,9 +125,7 @@ public final class TopCommand extends JsonCommand {
                 throw e;
             }
             throw failure.code().equals(KvErrorCode.UNIMPLEMENTED)
-                    ? new KvClientException(
-                            failure.code(),
-                            "this needs a key-value server; name one with --endpoints")
+                    ? new KvClientException(failure.code(), "this needs a key-value server; name one with --endpoints")
                     : failure;
         }
     }

@@ -86,13 +86,11 @@ record TopText(TopReply top, CheckScope scope, int rows, int keyLengthMax) {
                 + ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    private void printLoads(
-            PrintWriter out, String title, List<TopLoad> loads, Function<TopSubject, String> name) {
+    private void printLoads(PrintWriter out, String title, List<TopLoad> loads, Function<TopSubject, String> name) {
         if (loads.isEmpty()) {
             return;
         }
-        Table table =
-                new Table(title, "protocol", "requests", "per s", "errors", "mean time", "bytes");
+        Table table = new Table(title, "protocol", "requests", "per s", "errors", "mean time", "bytes");
         for (TopLoad load : first(loads)) {
             table.row(
                     name.apply(load.getSubject()),
@@ -109,16 +107,12 @@ record TopText(TopReply top, CheckScope scope, int rows, int keyLengthMax) {
 
     private void printStored(PrintWriter out) {
         out.println();
-        out.println(
-                "stored keys: "
-                        + top.getStoredList().stream()
-                                .map(TopText::count)
-                                .collect(Collectors.joining(", ")));
-        List<TopKeySize> largest =
-                top.getStoredList().stream()
-                        .flatMap(keys -> keys.getLargestList().stream())
-                        .sorted(Comparator.comparingLong(TopKeySize::getBytes).reversed())
-                        .toList();
+        out.println("stored keys: "
+                + top.getStoredList().stream().map(TopText::count).collect(Collectors.joining(", ")));
+        List<TopKeySize> largest = top.getStoredList().stream()
+                .flatMap(keys -> keys.getLargestList().stream())
+                .sorted(Comparator.comparingLong(TopKeySize::getBytes).reversed())
+                .toList();
         if (!largest.isEmpty()) {
             Table table = new Table("largest key", "protocol", "size", "");
             for (TopKeySize size : first(largest)) {
@@ -136,8 +130,7 @@ record TopText(TopReply top, CheckScope scope, int rows, int keyLengthMax) {
     }
 
     private static String count(TopStoredKeys keys) {
-        boolean isEstimate =
-                keys.getProtocol().equals("native") && keys.getCount() != keys.getScanned();
+        boolean isEstimate = keys.getProtocol().equals("native") && keys.getCount() != keys.getScanned();
         return keys.getProtocol()
                 + " "
                 + (!keys.hasCount() ? "unknown" : (isEstimate ? "about " : "") + keys.getCount());
@@ -146,39 +139,27 @@ record TopText(TopReply top, CheckScope scope, int rows, int keyLengthMax) {
     private static Optional<String> scanNote(TopStoredKeys keys) {
         String start = "the largest keys of " + keys.getProtocol();
         if (!keys.hasAgeMillis()) {
-            return Optional.of(
-                    start
-                            + " are among the "
-                            + keys.getScanned()
-                            + " read so far; ask again for more");
+            return Optional.of(start + " are among the " + keys.getScanned() + " read so far; ask again for more");
         }
         Duration age = Duration.ofMillis(keys.getAgeMillis());
-        return age.toSeconds() < 5
-                ? Optional.empty()
-                : Optional.of(start + " were read " + Amount.ago(age));
+        return age.toSeconds() < 5 ? Optional.empty() : Optional.of(start + " were read " + Amount.ago(age));
     }
 
     private void printSlow(
-            PrintWriter out,
-            String title,
-            List<TopSlowRequest> requests,
-            ToLongFunction<TopSlowRequest> micros) {
+            PrintWriter out, String title, List<TopSlowRequest> requests, ToLongFunction<TopSlowRequest> micros) {
         if (requests.isEmpty()) {
             return;
         }
         Table table = new Table(title, "protocol", "time", "when", "node", "key", "client");
         for (TopSlowRequest request : first(requests)) {
             TopSubject subject = request.getSubject();
-            boolean isOk = request.getOutcome().isEmpty() || request.getOutcome().equals("ok");
+            boolean isOk =
+                    request.getOutcome().isEmpty() || request.getOutcome().equals("ok");
             table.row(
                     subject.getCommand() + (isOk ? "" : " (" + request.getOutcome() + ")"),
                     subject.getProtocol(),
                     Amount.ofMicros(micros.applyAsLong(request)),
-                    Amount.ago(
-                            Duration.ofMillis(
-                                    Math.max(
-                                            0,
-                                            System.currentTimeMillis() - request.getAtMillis()))),
+                    Amount.ago(Duration.ofMillis(Math.max(0, System.currentTimeMillis() - request.getAtMillis()))),
                     request.getNode() == 0 ? NONE : request.getNode(),
                     key(subject),
                     client(subject));
@@ -195,10 +176,9 @@ record TopText(TopReply top, CheckScope scope, int rows, int keyLengthMax) {
         String key = subject.getKey();
         if (key.codePointCount(0, key.length()) > keyLengthMax) {
             int half = (keyLengthMax - 1) / 2;
-            key =
-                    key.substring(0, key.offsetByCodePoints(0, half))
-                            + "…"
-                            + key.substring(key.offsetByCodePoints(key.length(), -half));
+            key = key.substring(0, key.offsetByCodePoints(0, half))
+                    + "…"
+                    + key.substring(key.offsetByCodePoints(key.length(), -half));
         }
         return join(key, "in ", subject.getScope());
     }

@@ -43,8 +43,8 @@ public final class Amount {
     }
 
     /**
-     * Formats a duration, such as {@code 3 min}. Uses the largest of days, hours and minutes in
-     * which the number is at least 2, and otherwise seconds.
+     * Formats a duration, such as {@code 3 min}. Uses the largest of days, hours and minutes in which the number is at
+     * least 2, and otherwise seconds.
      */
     public static String ofTime(Duration time) {
         if (time.toDays() >= 2) {

@@ -7,12 +7,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * The base of the commands. {@link #call} returns the {@link ExitCode}; {@link CommandRunner}
- * reports any exception, and adds {@code --help} and the other common options.
+ * The base of the commands. {@link #call} returns the {@link ExitCode}; {@link CommandRunner} reports any exception,
+ * and adds {@code --help} and the other common options.
  */
 public abstract class BaseCommand implements Callable<Integer> {
     /** Set by picocli. */
-    @Spec protected CommandSpec spec = CommandSpec.create();
+    @Spec
+    protected CommandSpec spec = CommandSpec.create();
 
     /** Standard output: the result of the command. */
     public final PrintWriter out() {
@@ -51,8 +52,8 @@ public abstract class BaseCommand implements Callable<Integer> {
     }
 
     /**
-     * Prints a line that suggests commands. In them, {@code quorate} is replaced by the name that
-     * the user typed, such as {@code ./quorate}.
+     * Prints a line that suggests commands. In them, {@code quorate} is replaced by the name that the user typed, such
+     * as {@code ./quorate}.
      */
     protected final void printHint(String line) {
         out().println(TypedName.in(line));

@@ -9,8 +9,8 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 
 /**
- * Converts any bytes to a string and back without loss. Valid UTF-8 becomes text; each other byte
- * becomes a surrogate from U+DC80 to U+DCFF, which no valid text contains.
+ * Converts any bytes to a string and back without loss. Valid UTF-8 becomes text; each other byte becomes a surrogate
+ * from U+DC80 to U+DCFF, which no valid text contains.
  */
 public final class ByteText {
 

@@ -73,8 +73,7 @@ public final class CommandRunner {
             List<CommandLine> commands = parsed.asCommandLineList();
             CommandSpec command = commands.get(commands.size() - 1).getCommandSpec();
             try {
-                Endpoints.of(command)
-                        .ifPresent(endpoints -> endpoints.requireUseOfNamespace(command));
+                Endpoints.of(command).ifPresent(endpoints -> endpoints.requireUseOfNamespace(command));
             } catch (UsageException e) {
                 throw new CommandLine.ExecutionException(command.commandLine(), e.getMessage(), e);
             }
@@ -94,8 +93,7 @@ public final class CommandRunner {
 
     private static final class Failures implements IExecutionExceptionHandler {
         @Override
-        public int handleExecutionException(
-                Exception failure, CommandLine command, ParseResult parsed) {
+        public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) {
             return failed(failure, command);
         }
     }
@@ -119,8 +117,8 @@ public final class CommandRunner {
     }
 
     /**
-     * The message of a parse error. For an unexpected argument, it quotes the argument, whereas
-     * picocli's own message gives its index.
+     * The message of a parse error. For an unexpected argument, it quotes the argument, whereas picocli's own message
+     * gives its index.
      */
     private static String describe(ParameterException mistake) {
         if (!(mistake instanceof UnmatchedArgumentException unmatched)
@@ -141,12 +139,9 @@ public final class CommandRunner {
                 .orElse("");
     }
 
-    /**
-     * The subcommand that the user probably meant. For options, picocli has its own suggestions.
-     */
+    /** The subcommand that the user probably meant. For options, picocli has its own suggestions. */
     private static Optional<String> similar(ParameterException mistake) {
-        return mistake instanceof UnmatchedArgumentException unmatched
-                        && !unmatched.isUnknownOption()
+        return mistake instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()
                 ? Similar.among(
                         mistake.getCommandLine().getSubcommands().keySet(),
                         unmatched.getUnmatched().get(0))
@@ -170,11 +165,10 @@ public final class CommandRunner {
         CommandSpec spec = command.getCommandSpec();
         Failure failure = Failure.of(thrown);
         if (failure.unanswered()) {
-            failure =
-                    Endpoints.of(spec)
-                            .map(Endpoints::diagnose)
-                            .map(failure::withMessage)
-                            .orElse(failure);
+            failure = Endpoints.of(spec)
+                    .map(Endpoints::diagnose)
+                    .map(failure::withMessage)
+                    .orElse(failure);
         }
         print(failure, command, CommonOptions.isSet(spec, CommonOptions.JSON), known);
         if (isVerbose(spec)) {
@@ -198,9 +192,7 @@ public final class CommandRunner {
         }
     }
 
-    /**
-     * Converts an argument to a path. Rejects an empty one, which would be the working directory.
-     */
+    /** Converts an argument to a path. Rejects an empty one, which would be the working directory. */
     private static Path path(String text) {
         if (text.isEmpty()) {
             throw new TypeConversionException("the path is empty");
@@ -208,15 +200,12 @@ public final class CommandRunner {
         try {
             // Shells do not expand the tilde in arguments such as --dir=~/cluster.
             boolean isInHome = text.startsWith("~/") && !Files.exists(Path.of("~"));
-            return isInHome
-                    ? Path.of(System.getProperty("user.home"), text.substring(2))
-                    : Path.of(text);
+            return isInHome ? Path.of(System.getProperty("user.home"), text.substring(2)) : Path.of(text);
         } catch (InvalidPathException e) {
-            throw new TypeConversionException(
-                    "'"
-                            + text
-                            + "' cannot be a path here: choose a locale with UTF-8, such as"
-                            + " LC_ALL=en_US.UTF-8");
+            throw new TypeConversionException("'"
+                    + text
+                    + "' cannot be a path here: choose a locale with UTF-8, such as"
+                    + " LC_ALL=en_US.UTF-8");
         }
     }
 
@@ -248,8 +237,6 @@ public final class CommandRunner {
     /** The error for a command such as {@code kv} that was given no subcommand. */
     public static UsageException noCommandNamed(CommandSpec group) {
         return new UsageException(
-                "name a command: "
-                        + String.join(", ", group.subcommands().keySet())
-                        + "; see --help");
+                "name a command: " + String.join(", ", group.subcommands().keySet()) + "; see --help");
     }
 }

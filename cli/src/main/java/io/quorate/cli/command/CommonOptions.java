@@ -11,8 +11,8 @@ import picocli.CommandLine.Model.ISetter;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Adds the options that all commands have: {@code --help}, {@code --version}, {@code --verbose},
- * and {@code --output} wherever there is {@code --json}.
+ * Adds the options that all commands have: {@code --help}, {@code --version}, {@code --verbose}, and {@code --output}
+ * wherever there is {@code --json}.
  */
 final class CommonOptions {
 
@@ -29,8 +29,8 @@ final class CommonOptions {
     }
 
     /**
-     * Adds the common options to a command and its subcommands, except where a command already has
-     * an option of the same name.
+     * Adds the common options to a command and its subcommands, except where a command already has an option of the
+     * same name.
      */
     static void addTo(CommandLine command) {
         CommandSpec spec = command.getCommandSpec();
@@ -42,22 +42,20 @@ final class CommonOptions {
             spec.mixinStandardHelpOptions(true);
         }
         if (!names.contains(VERBOSE)) {
-            spec.addOption(
-                    OptionSpec.builder(VERBOSE)
-                            .type(boolean.class)
-                            .description("Prints the stack trace of an error.")
-                            .build());
+            spec.addOption(OptionSpec.builder(VERBOSE)
+                    .type(boolean.class)
+                    .description("Prints the stack trace of an error.")
+                    .build());
         }
         OptionSpec json = json(spec);
         if (json != null && !names.contains("-o") && !names.contains(OUTPUT)) {
-            spec.addOption(
-                    OptionSpec.builder("-o", OUTPUT)
-                            .paramLabel("FORM")
-                            .type(Form.class)
-                            .completionCandidates(List.of("table", "json"))
-                            .description("table, or json for the same as --json.")
-                            .setter(new Choice(json))
-                            .build());
+            spec.addOption(OptionSpec.builder("-o", OUTPUT)
+                    .paramLabel("FORM")
+                    .type(Form.class)
+                    .completionCandidates(List.of("table", "json"))
+                    .description("table, or json for the same as --json.")
+                    .setter(new Choice(json))
+                    .build());
         }
         command.getSubcommands().values().forEach(CommonOptions::addTo);
     }

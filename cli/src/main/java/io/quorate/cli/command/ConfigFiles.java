@@ -28,10 +28,7 @@ public final class ConfigFiles {
      * @throws UsageException that lists all mistakes, if there are any
      */
     public static Config read(
-            @Nullable Path file,
-            Map<String, String> environment,
-            List<String> sets,
-            PrintWriter err) {
+            @Nullable Path file, Map<String, String> environment, List<String> sets, PrintWriter err) {
         Config config = new ConfigReader().read(file, environment, sets);
         printWarnings(config.warnings(), err);
         refuse(config.mistakes());
@@ -62,8 +59,7 @@ public final class ConfigFiles {
     /** Throws a {@link UsageException} that lists all mistakes, if there are any. */
     public static void refuse(List<Mistake> mistakes) {
         if (!mistakes.isEmpty()) {
-            StringBuilder message =
-                    new StringBuilder(Amount.of(mistakes.size(), "mistakes") + " in the config:");
+            StringBuilder message = new StringBuilder(Amount.of(mistakes.size(), "mistakes") + " in the config:");
             for (Mistake mistake : mistakes) {
                 message.append(System.lineSeparator()).append("  ").append(mistake);
             }

@@ -23,9 +23,7 @@ public final class Confirmation {
         }
         err.print("Type yes to continue: ");
         err.flush();
-        String answer =
-                new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()))
-                        .readLine();
+        String answer = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
         if (answer == null || !answer.strip().equalsIgnoreCase("yes")) {
             throw new IllegalStateException("nothing was changed");
         }

@@ -1,12 +1,12 @@
 package io.quorate.cli.command;
 
 import io.quorate.api.HostPort;
+import io.quorate.kv.client.KvClientConfig;
+import io.quorate.kv.protocol.KvTls;
+import io.quorate.support.ThreadSet;
 import io.quorate.support.net.AddressRace;
 import io.quorate.support.net.BlockingSockets;
 import io.quorate.support.net.HostLookups;
-import io.quorate.support.ThreadSet;
-import io.quorate.kv.client.KvClientConfig;
-import io.quorate.kv.protocol.KvTls;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -34,8 +34,7 @@ final class ConnectionDiagnosis {
     private static final int CONNECT_MILLIS = 1_000;
     private static final int HANDSHAKE_MILLIS = 500;
 
-    private static final KvTls DEFAULT_TRUST =
-            new KvTls(Optional.empty(), Optional.empty(), Optional.empty());
+    private static final KvTls DEFAULT_TRUST = new KvTls(Optional.empty(), Optional.empty(), Optional.empty());
     private static final Executor PROBES = BackgroundTasks.named("probe");
 
     private static final HostLookups LOOKUPS = HostLookups.ofClients();
@@ -62,8 +61,9 @@ final class ConnectionDiagnosis {
         for (String endpoint : config.endpoints()) {
             causes.put(endpoint, CompletableFuture.supplyAsync(() -> cause(endpoint), PROBES));
         }
-        causes.forEach((endpoint, cause) ->
-                endpoints.computeIfAbsent(cause.join(), each -> new ArrayList<>()).add(endpoint));
+        causes.forEach((endpoint, cause) -> endpoints
+                .computeIfAbsent(cause.join(), each -> new ArrayList<>())
+                .add(endpoint));
     }
 
     /** The problem, in one line. */
@@ -99,17 +99,12 @@ final class ConnectionDiagnosis {
      */
     String advice(boolean startable, String again) {
         return switch (endpoints.keySet().iterator().next()) {
-            case SPEAKS_TLS ->
-                    "name the cluster's folder with --dir, or its authority with --tls-trust";
+            case SPEAKS_TLS -> "name the cluster's folder with --dir, or its authority with --tls-trust";
             case SPEAKS_NO_TLS -> "leave out the TLS options, or use another port";
             case UNTRUSTED -> "does --tls-trust name its authority? --verbose shows details";
-            case REFUSED ->
-                    startable
-                            ? "start the cluster: quorate up" + again
-                            : "is it started, and the port right?";
+            case REFUSED -> startable ? "start the cluster: quorate up" + again : "is it started, and the port right?";
             case UNKNOWN_HOST, UNREACHABLE -> "is the address right?";
-            case NO_LOOKUP ->
-                    "check the name server, or use IP addresses; --timeout gives it more time";
+            case NO_LOOKUP -> "check the name server, or use IP addresses; --timeout gives it more time";
             case SLOW -> "check it: quorate status" + again + "; --timeout gives it more time";
         };
     }
@@ -152,8 +147,7 @@ final class ConnectionDiagnosis {
         boolean clientUsesTls = tls.isPresent();
         SSLSocketFactory factory = tls.orElse(DEFAULT_TRUST).sslContext().getSocketFactory();
         socket.setSoTimeout(HANDSHAKE_MILLIS);
-        try (SSLSocket secured =
-                (SSLSocket) factory.createSocket(socket, node.host(), node.port(), true)) {
+        try (SSLSocket secured = (SSLSocket) factory.createSocket(socket, node.host(), node.port(), true)) {
             secured.startHandshake();
             return clientUsesTls ? Cause.SLOW : Cause.SPEAKS_TLS;
         } catch (SSLHandshakeException e) {

@@ -28,21 +28,20 @@ final class ConnectionOptions {
             names = "--endpoints",
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT",
-            description =
-                    "The nodes to connect to, separated by commas: servers, or admin ports of an"
-                            + " application (default: $QUORATE_ENDPOINTS, or else those of --dir).")
+            description = "The nodes to connect to, separated by commas: servers, or admin ports of an"
+                    + " application (default: $QUORATE_ENDPOINTS, or else those of --dir).")
     List<String> endpoints = new ArrayList<>();
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
             scope = ScopeType.INHERIT,
-            description =
-                    "The folder of a cluster, as 'quorate up' creates it. It supplies the endpoints,"
-                            + " the certificate authority and the admin token; other options take"
-                            + " precedence (default: $QUORATE_DIR, or else quorate-cluster, if it"
-                            + " exists, or else localhost).")
-    @Nullable Path directory;
+            description = "The folder of a cluster, as 'quorate up' creates it. It supplies the endpoints,"
+                    + " the certificate authority and the admin token; other options take"
+                    + " precedence (default: $QUORATE_DIR, or else quorate-cluster, if it"
+                    + " exists, or else localhost).")
+    @Nullable
+    Path directory;
 
     @Option(
             names = NAMESPACE,
@@ -50,22 +49,23 @@ final class ConnectionOptions {
             scope = ScopeType.INHERIT,
             description =
                     "The namespace (default: $QUORATE_NAMESPACE, or else that of the token, the certificate or the port).")
-    @Nullable String namespace;
+    @Nullable
+    String namespace;
 
     @Option(
             names = "--group",
             paramLabel = "N",
             scope = ScopeType.INHERIT,
             description = "The group, if the nodes are ReplicaNodes with several.")
-    @Nullable Integer group;
+    @Nullable
+    Integer group;
 
     @Option(
             names = "--protocol",
             paramLabel = "NAME",
             scope = ScopeType.INHERIT,
             completionCandidates = ProtocolNames.class,
-            description =
-                    "The client protocol: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description = "The client protocol: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     String protocol = KvClientConfig.DEFAULT_PROTOCOL;
 
     @Option(
@@ -73,7 +73,8 @@ final class ConnectionOptions {
             paramLabel = "SECONDS",
             scope = ScopeType.INHERIT,
             description = "How long to wait for nodes (default: " + TIMEOUT_SECONDS + " s).")
-    @Nullable Integer timeoutSeconds;
+    @Nullable
+    Integer timeoutSeconds;
 
     @Option(
             names = "--tls",
@@ -86,30 +87,33 @@ final class ConnectionOptions {
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
             description = "Uses TLS, and trusts the authorities in this file (PEM or DER).")
-    @Nullable Path tlsTrust;
+    @Nullable
+    Path tlsTrust;
 
     @Option(
             names = "--tls-certificate",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
             description = "Uses TLS, and presents this certificate (PEM or DER).")
-    @Nullable Path tlsCertificate;
+    @Nullable
+    Path tlsCertificate;
 
     @Option(
             names = "--tls-key",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
             description = "The private key of the certificate (PEM or DER), without a password.")
-    @Nullable Path tlsKey;
+    @Nullable
+    Path tlsKey;
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description =
-                    "The file with the token to send (default: $QUORATE_TOKEN_FILE, or the token in"
-                            + " $QUORATE_TOKEN).")
-    @Nullable Path tokenFile;
+            description = "The file with the token to send (default: $QUORATE_TOKEN_FILE, or the token in"
+                    + " $QUORATE_TOKEN).")
+    @Nullable
+    Path tokenFile;
 
     @Option(
             names = "--plain-token",
@@ -149,17 +153,14 @@ final class ConnectionOptions {
     /** The namespace that the option or else the environment names. */
     Optional<String> namespace(Map<String, String> environment) {
         Optional<String> name =
-                Optional.ofNullable(namespace)
-                        .or(() -> Variables.value(environment, NAMESPACE_VARIABLE));
+                Optional.ofNullable(namespace).or(() -> Variables.value(environment, NAMESPACE_VARIABLE));
         if (name.isPresent() && !NamespacePrefix.isName(name.get())) {
             throw new UsageException(
-                    namespaceSource()
-                            + " is not 1 to 63 lower case letters, digits and -, with no - at either end");
+                    namespaceSource() + " is not 1 to 63 lower case letters, digits and -, with no - at either end");
         }
         if (name.isPresent() && group != null) {
             throw new UsageException(
-                    namespaceSource()
-                            + " is for servers, and --group for applications: leave one out");
+                    namespaceSource() + " is for servers, and --group for applications: leave one out");
         }
         return name;
     }
@@ -174,8 +175,7 @@ final class ConnectionOptions {
             return OptionalInt.empty();
         }
         if (group < 0 || group > ReplicaNode.GROUP_MAX) {
-            throw new UsageException(
-                    "--group " + group + " is not from 0 to " + ReplicaNode.GROUP_MAX);
+            throw new UsageException("--group " + group + " is not from 0 to " + ReplicaNode.GROUP_MAX);
         }
         if (!protocol.equals(KvClientConfig.DEFAULT_PROTOCOL)) {
             throw new UsageException("--group is for admin ports, which speak only grpc");

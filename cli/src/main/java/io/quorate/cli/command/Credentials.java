@@ -11,19 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/**
- * Chooses the TLS files and the token of a command: from the options, the environment, or the
- * cluster's folder.
- */
-record Credentials(
-        ConnectionOptions options, Optional<FolderAccess> folder, Map<String, String> environment) {
+/** Chooses the TLS files and the token of a command: from the options, the environment, or the cluster's folder. */
+record Credentials(ConnectionOptions options, Optional<FolderAccess> folder, Map<String, String> environment) {
 
     static final String TOKEN = "QUORATE_TOKEN";
     static final String TOKEN_FILE = "QUORATE_TOKEN_FILE";
 
     KvSecurity security() {
         KvSecurity plain = new KvSecurity(tls(), token(), options.plainToken, false);
-        KvSecurity security = options.namespace(environment).map(plain::inNamespace).orElse(plain);
+        KvSecurity security =
+                options.namespace(environment).map(plain::inNamespace).orElse(plain);
         OptionalInt group = options.group();
         return group.isPresent() ? security.inGroup(group.getAsInt()) : security;
     }
@@ -37,9 +34,7 @@ record Credentials(
             warnings.add(TOKEN + " has no effect, since " + TOKEN_FILE + " is set");
         }
         if (options.plainToken && (tls().isPresent() || token().isEmpty())) {
-            warnings.add(
-                    "--plain-token has no effect "
-                            + (tls().isPresent() ? "with TLS" : "without a token"));
+            warnings.add("--plain-token has no effect " + (tls().isPresent() ? "with TLS" : "without a token"));
         }
         return warnings;
     }
@@ -48,15 +43,13 @@ record Credentials(
         String sent = "the admin token in " + folder.orElseThrow().path() + " is sent";
         List<String> warnings = new ArrayList<>();
         if (isSet(TOKEN_FILE) || isSet(TOKEN)) {
-            warnings.add(
-                    "%s has no effect: %s; to send your own, name that folder with --dir"
-                            .formatted(isSet(TOKEN_FILE) ? TOKEN_FILE : TOKEN, sent));
+            warnings.add("%s has no effect: %s; to send your own, name that folder with --dir"
+                    .formatted(isSet(TOKEN_FILE) ? TOKEN_FILE : TOKEN, sent));
         }
         if (options.tlsCertificate != null) {
-            warnings.add(
-                    "--tls-certificate does not identify you: "
-                            + sent
-                            + "; to send none, name the cluster with --endpoints and --tls-trust");
+            warnings.add("--tls-certificate does not identify you: "
+                    + sent
+                    + "; to send none, name the cluster with --endpoints and --tls-trust");
         }
         return warnings;
     }
@@ -70,14 +63,10 @@ record Credentials(
         if (!options.isTlsGiven()) {
             return ofFolder;
         }
-        Optional<Path> trust =
-                Optional.ofNullable(options.tlsTrust)
-                        .or(() -> options.tls ? Optional.empty() : ofFolder.flatMap(KvTls::trust));
+        Optional<Path> trust = Optional.ofNullable(options.tlsTrust)
+                .or(() -> options.tls ? Optional.empty() : ofFolder.flatMap(KvTls::trust));
         return Optional.of(
-                new KvTls(
-                        Optional.ofNullable(options.tlsCertificate),
-                        Optional.ofNullable(options.tlsKey),
-                        trust));
+                new KvTls(Optional.ofNullable(options.tlsCertificate), Optional.ofNullable(options.tlsKey), trust));
     }
 
     private Optional<KvToken> token() {
@@ -88,9 +77,8 @@ record Credentials(
     }
 
     /**
-     * Whether to use the token in the cluster's folder. A token in the environment may belong to
-     * another cluster, so it overrides the folder's token only if the user chose the folder
-     * explicitly with {@code --dir}.
+     * Whether to use the token in the cluster's folder. A token in the environment may belong to another cluster, so it
+     * overrides the folder's token only if the user chose the folder explicitly with {@code --dir}.
      */
     private boolean usesFolderToken() {
         boolean isOverridden = options.directory != null && (isSet(TOKEN_FILE) || isSet(TOKEN));

@@ -17,19 +17,18 @@ public final class EndedByShutdown {
     }
 
     /**
-     * Runs {@code work} on this thread. A shutdown of the JVM interrupts the thread, and then waits
-     * a limited time for the work to return.
+     * Runs {@code work} on this thread. A shutdown of the JVM interrupts the thread, and then waits a limited time for
+     * the work to return.
      */
     public static int run(Work work) throws IOException, InterruptedException {
         CountDownLatch finished = new CountDownLatch(1);
         Thread worker = Thread.currentThread();
-        Thread hook =
-                new Thread(
-                        () -> {
-                            worker.interrupt();
-                            await(finished);
-                        },
-                        "shutdown");
+        Thread hook = new Thread(
+                () -> {
+                    worker.interrupt();
+                    await(finished);
+                },
+                "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             return work.run();

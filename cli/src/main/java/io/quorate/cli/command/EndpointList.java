@@ -40,8 +40,7 @@ final class EndpointList {
         String bare = isHttp ? typed.substring(HTTP.length()) : typed;
         String endpoint = bare.endsWith("/") ? bare.substring(0, bare.length() - 1) : bare;
         if (HostPort.findLenient(endpoint).filter(address -> address.port() > 0).isEmpty()) {
-            throw new UsageException(
-                    "endpoint '" + typed + "' is not host:port, such as localhost:50051");
+            throw new UsageException("endpoint '" + typed + "' is not host:port, such as localhost:50051");
         }
         return endpoint;
     }

@@ -20,22 +20,20 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * Creates the clients of a command that calls a cluster. It is a picocli mixin that adds the {@link
- * ConnectionOptions} to the command. From those options it derives the {@link TargetCluster}, the
- * {@link Credentials} and the {@link SharedTimeout} of the clients.
+ * Creates the clients of a command that calls a cluster. It is a picocli mixin that adds the {@link ConnectionOptions}
+ * to the command. From those options it derives the {@link TargetCluster}, the {@link Credentials} and the
+ * {@link SharedTimeout} of the clients.
  */
 public final class Endpoints {
 
-    /**
-     * Marks a command that connects to a running cluster only if {@code --endpoints} or {@code
-     * --dir} is given.
-     */
+    /** Marks a command that connects to a running cluster only if {@code --endpoints} or {@code --dir} is given. */
     public interface AskedByNameOnly {}
 
     /** Marks a command that concerns all namespaces, and so refuses to be given one. */
     public interface WholeCluster {}
 
-    @Mixin private ConnectionOptions options = new ConnectionOptions();
+    @Mixin
+    private ConnectionOptions options = new ConnectionOptions();
 
     /** Set by picocli. */
     @Spec(Spec.Target.MIXEE)
@@ -93,8 +91,7 @@ public final class Endpoints {
 
     /** Whether any connection option was given. In a shell, only the current line counts. */
     public boolean isGiven() {
-        return options.isAnyGiven(
-                shell == null ? KvClientConfig.DEFAULT_PROTOCOL : shell.protocol());
+        return options.isAnyGiven(shell == null ? KvClientConfig.DEFAULT_PROTOCOL : shell.protocol());
     }
 
     public String protocol() {
@@ -108,10 +105,7 @@ public final class Endpoints {
 
     /** The further namespace that {@code --namespace} or the environment names. */
     public Optional<String> namespace() {
-        return effective()
-                .options
-                .namespace(System.getenv())
-                .filter(name -> !name.equals(NamespaceRouter.DEFAULT));
+        return effective().options.namespace(System.getenv()).filter(name -> !name.equals(NamespaceRouter.DEFAULT));
     }
 
     /** Whether the command was given one namespace, also {@code default}, or one group. */
@@ -122,9 +116,8 @@ public final class Endpoints {
     /** Refuses a command that would ignore the namespace, and act on all of them. */
     void requireUseOfNamespace(CommandSpec invoked) {
         OptionSpec option = invoked.findOption(ConnectionOptions.NAMESPACE);
-        boolean isIgnored =
-                invoked.userObject() instanceof WholeCluster
-                        || (option != null && InheritedOptions.isUnused(invoked, option));
+        boolean isIgnored = invoked.userObject() instanceof WholeCluster
+                || (option != null && InheritedOptions.isUnused(invoked, option));
         if (isIgnored && namespace().isPresent()) {
             throw new UsageException(
                     "'%s' is not for one namespace, but %s names %s: nothing was done; repeat it without that"
@@ -137,21 +130,17 @@ public final class Endpoints {
 
     public TargetCluster target() {
         if (target == null) {
-            target =
-                    TargetCluster.find(
-                            options.endpoints,
-                            options.directory,
-                            options.protocol,
-                            System.getenv(),
-                            new ClusterFolder(ClusterFolder.DEFAULT_PATH));
+            target = TargetCluster.find(
+                    options.endpoints,
+                    options.directory,
+                    options.protocol,
+                    System.getenv(),
+                    new ClusterFolder(ClusterFolder.DEFAULT_PATH));
         }
         return target;
     }
 
-    /**
-     * The options to append to a suggested command, so that it selects the same cluster and
-     * namespace.
-     */
+    /** The options to append to a suggested command, so that it selects the same cluster and namespace. */
     public String again() {
         return sameCluster() + sameNamespace();
     }
@@ -174,15 +163,12 @@ public final class Endpoints {
             return " --dir " + ShellWord.of(new ClusterFolder(options.directory).path());
         }
         String group = options.group == null ? "" : " --group " + options.group;
-        return nameCluster()
-                ? " --endpoints " + String.join(",", target().endpoints()) + group
-                : group;
+        return nameCluster() ? " --endpoints " + String.join(",", target().endpoints()) + group : group;
     }
 
     /** Explains why no node has answered the last calls, and what to do. Probes their ports. */
     String diagnose() {
-        ConnectionDiagnosis diagnosis =
-                new ConnectionDiagnosis(lastConfig == null ? config() : lastConfig);
+        ConnectionDiagnosis diagnosis = new ConnectionDiagnosis(lastConfig == null ? config() : lastConfig);
         return diagnosis.reason() + "; " + diagnosis.advice(target().isStartable(), sameCluster());
     }
 
@@ -202,8 +188,8 @@ public final class Endpoints {
     }
 
     /**
-     * Gives each call the full timeout, until {@link #restartTimeout} is called. For commands that
-     * make an unlimited number of calls.
+     * Gives each call the full timeout, until {@link #restartTimeout} is called. For commands that make an unlimited
+     * number of calls.
      */
     public void limitEachCall() {
         effective().time.applyToEachCall();
@@ -231,8 +217,8 @@ public final class Endpoints {
     }
 
     /**
-     * A config for one of several calls, which share what remains of {@code --timeout} equally.
-     * Without that option, they share the default timeout.
+     * A config for one of several calls, which share what remains of {@code --timeout} equally. Without that option,
+     * they share the default timeout.
      */
     public KvClientConfig configForPart(int calls) {
         KvClientConfig all = options.timeout().isEmpty() ? configWith(timeout()) : config();
@@ -247,17 +233,16 @@ public final class Endpoints {
             ConfigFiles.printWarnings(Variables.misspelled(System.getenv(), command), err);
             ConfigFiles.printWarnings(UsageException.ifInvalid(credentials::warnings), err);
         }
-        KvClientConfig own =
-                UsageException.ifInvalid(() ->
-                        new KvClientConfig(
-                                endpoints, timeout, true, protocol(), credentials.security()));
+        KvClientConfig own = UsageException.ifInvalid(
+                () -> new KvClientConfig(endpoints, timeout, true, protocol(), credentials.security()));
         lastConfig = own.as(own.security().naming(effective().cluster(own)));
         return lastConfig;
     }
 
     private Supplier<String> cluster(KvClientConfig first) {
         if (cluster == null) {
-            cluster = target().named(first).sharingCluster(this::warn).security().cluster();
+            cluster =
+                    target().named(first).sharingCluster(this::warn).security().cluster();
         }
         return cluster;
     }
@@ -270,23 +255,18 @@ public final class Endpoints {
 
     /** A copy of a config whose clients each take the cluster that their endpoints belong to. */
     public KvClientConfig inAnyCluster(KvClientConfig config) {
-        return target().named(
-                        new KvClientConfig(
-                                config.endpoints(),
-                                config.timeout(),
-                                config.followLeader(),
-                                config.protocol(),
-                                config.security().naming(() -> "")));
+        return target().named(new KvClientConfig(
+                config.endpoints(),
+                config.timeout(),
+                config.followLeader(),
+                config.protocol(),
+                config.security().naming(() -> "")));
     }
 
     /** A copy of a config with another timeout. */
     public static KvClientConfig withTimeout(KvClientConfig config, Duration timeout) {
         return new KvClientConfig(
-                config.endpoints(),
-                timeout,
-                config.followLeader(),
-                config.protocol(),
-                config.security());
+                config.endpoints(), timeout, config.followLeader(), config.protocol(), config.security());
     }
 
     /** A client whose calls share the command's timeout. */
@@ -310,8 +290,8 @@ public final class Endpoints {
     }
 
     /**
-     * Throws a {@link UsageException} if the endpoints come from a cluster's folder, but a
-     * different cluster answers at them.
+     * Throws a {@link UsageException} if the endpoints come from a cluster's folder, but a different cluster answers at
+     * them.
      */
     public void requireSameCluster(KvClient client) {
         target().requireExpectedName(client);

@@ -29,17 +29,15 @@ public final class ExitCode {
     public static final int UNKNOWN = 7;
 
     /** The description of each exit code, indexed by the code. */
-    public static final List<String> MEANINGS =
-            List.of(
-                    "done",
-                    "not found, or failed",
-                    "wrong usage or config",
-                    "conflict: data that a transaction read has been written since; of a node: Java has run out of memory, start it again",
-                    "the node has stopped by itself: start it again",
-                    "the node cannot continue until you follow the advice in its message",
-                    "no answer: the cluster was not reached, has no leader, or took too long; nothing"
-                            + " was changed",
-                    "no answer to a change, which may have taken effect: check before you repeat it");
+    public static final List<String> MEANINGS = List.of(
+            "done",
+            "not found, or failed",
+            "wrong usage or config",
+            "conflict: data that a transaction read has been written since; of a node: Java has run out of memory, start it again",
+            "the node has stopped by itself: start it again",
+            "the node cannot continue until you follow the advice in its message",
+            "no answer: the cluster was not reached, has no leader, or took too long; nothing" + " was changed",
+            "no answer to a change, which may have taken effect: check before you repeat it");
 
     private ExitCode() {}
 }

@@ -23,14 +23,13 @@ import java.util.regex.Pattern;
 public record Failure(int exit, String code, String message, boolean unanswered) {
 
     /** Errors after which a retry, perhaps at another node, may succeed. */
-    private static final Set<String> TRANSIENT =
-            Set.of(
-                    KvErrorCode.NOT_LEADER,
-                    KvErrorCode.NO_QUORUM,
-                    KvErrorCode.OVERLOADED,
-                    KvErrorCode.TIMEOUT,
-                    KvErrorCode.UNAVAILABLE,
-                    KvErrorCode.DEADLINE_EXCEEDED);
+    private static final Set<String> TRANSIENT = Set.of(
+            KvErrorCode.NOT_LEADER,
+            KvErrorCode.NO_QUORUM,
+            KvErrorCode.OVERLOADED,
+            KvErrorCode.TIMEOUT,
+            KvErrorCode.UNAVAILABLE,
+            KvErrorCode.DEADLINE_EXCEEDED);
 
     /** The network library's diagnostics in a message. They are hidden unless --verbose is set. */
     private static final Pattern NETWORK_DETAIL =
@@ -58,8 +57,7 @@ public record Failure(int exit, String code, String message, boolean unanswered)
     }
 
     private static boolean isInvalid(Throwable cause) {
-        return cause instanceof ConsensusException consensus
-                && consensus.error() instanceof ConsensusError.Invalid;
+        return cause instanceof ConsensusException consensus && consensus.error() instanceof ConsensusError.Invalid;
     }
 
     /** The exception for a command that has called every node without an answer. */

@@ -22,8 +22,7 @@ final class FolderAccess {
 
     private static final String ADMINISTRATOR = "root";
 
-    private static final List<String> TLS_FILES =
-            List.of("server.tls_certificate", "server.tls_trust");
+    private static final List<String> TLS_FILES = List.of("server.tls_certificate", "server.tls_trust");
 
     private final ClusterFolder folder;
     private final Config config;
@@ -56,11 +55,10 @@ final class FolderAccess {
     }
 
     /**
-     * The cluster in the default folder, which the user has not named; empty if there is no such
-     * folder.
+     * The cluster in the default folder, which the user has not named; empty if there is no such folder.
      *
-     * @throws UsageException if it cannot be read, or belongs to another user, who could have
-     *     created it to receive this user's tokens
+     * @throws UsageException if it cannot be read, or belongs to another user, who could have created it to receive
+     *     this user's tokens
      */
     static Optional<FolderAccess> defaultFolder(ClusterFolder folder) {
         if (Files.notExists(folder.config())) {
@@ -68,9 +66,7 @@ final class FolderAccess {
         }
         if (!isOwn(folder.path())) {
             throw new UsageException(
-                    folder.path()
-                            + " is another user's: name it with --dir if you mean it, or else"
-                            + " --endpoints");
+                    folder.path() + " is another user's: name it with --dir if you mean it, or else" + " --endpoints");
         }
         return Optional.of(new FolderAccess(folder));
     }
@@ -84,9 +80,7 @@ final class FolderAccess {
         }
     }
 
-    /**
-     * Whether {@code quorate up} has started a node on this machine, and its process has exited.
-     */
+    /** Whether {@code quorate up} has started a node on this machine, and its process has exited. */
     boolean hasExited(NodeId node) {
         try {
             return Files.exists(folder.log(node)) && folder.process(node).isEmpty();
@@ -96,9 +90,8 @@ final class FolderAccess {
     }
 
     /**
-     * Whether the process of a node has exited, and the node's log has been deleted. Returns false
-     * in case of doubt: the user is then advised to run {@code quorate up}, which is harmless and
-     * also reports lost data.
+     * Whether the process of a node has exited, and the node's log has been deleted. Returns false in case of doubt:
+     * the user is then advised to run {@code quorate up}, which is harmless and also reports lost data.
      */
     boolean isWiped(NodeId node) {
         if (!hasExited(node) || mayHaveFailedToStart(node)) {
@@ -117,8 +110,8 @@ final class FolderAccess {
     }
 
     /**
-     * Whether the node recorded an exit reason. If so, it may have failed before it created its
-     * log, for example because its port was taken, so a missing log does not prove data loss.
+     * Whether the node recorded an exit reason. If so, it may have failed before it created its log, for example
+     * because its port was taken, so a missing log does not prove data loss.
      */
     private boolean mayHaveFailedToStart(NodeId node) {
         try {
@@ -129,8 +122,8 @@ final class FolderAccess {
     }
 
     /**
-     * Whether any member has a log in its configured data directory. If none has, an environment
-     * variable may have put the data elsewhere, so a missing log does not prove data loss.
+     * Whether any member has a log in its configured data directory. If none has, an environment variable may have put
+     * the data elsewhere, so a missing log does not prove data loss.
      */
     private static boolean hasAnyLog(Config ofNodes) {
         return ofNodes.members().stream()
@@ -162,16 +155,12 @@ final class FolderAccess {
     List<String> requireEndpoints(String protocol) {
         List<String> endpoints = endpoints(protocol);
         if (endpoints.isEmpty()) {
-            throw new UsageException(
-                    folder.config() + " has no address for clients over " + protocol);
+            throw new UsageException(folder.config() + " has no address for clients over " + protocol);
         }
         return endpoints;
     }
 
-    /**
-     * The certificate authorities that a client must trust; empty if the cluster's nodes serve
-     * clients without TLS.
-     */
+    /** The certificate authorities that a client must trust; empty if the cluster's nodes serve clients without TLS. */
     Optional<KvTls> tls() {
         // A file that is named but unknown here must not turn into a connection without TLS.
         for (Mistake mistake : config.mistakes()) {
@@ -179,10 +168,9 @@ final class FolderAccess {
                 throw new UsageException(mistake.toString());
             }
         }
-        Optional<Path> trust =
-                Optional.of(value("server.tls_trust"))
-                        .filter(file -> !file.isEmpty())
-                        .map(Path::of);
+        Optional<Path> trust = Optional.of(value("server.tls_trust"))
+                .filter(file -> !file.isEmpty())
+                .map(Path::of);
         return value("server.tls_certificate").isEmpty()
                 ? Optional.empty()
                 : Optional.of(new KvTls(Optional.empty(), Optional.empty(), trust));

@@ -10,9 +10,9 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The options that the user has typed, for a command or for a group above it. Commands use this to
- * report options that do not apply: with a warning ({@link #ignore}) if the command still does what
- * the user wants, and otherwise with an error ({@link #refuse}).
+ * The options that the user has typed, for a command or for a group above it. Commands use this to report options that
+ * do not apply: with a warning ({@link #ignore}) if the command still does what the user wants, and otherwise with an
+ * error ({@link #refuse}).
  */
 public final class GivenOptions {
     private static final String SET = "--set";
@@ -54,8 +54,8 @@ public final class GivenOptions {
     }
 
     /**
-     * Refuses the options that were typed before this command's name. For commands that share no
-     * options with their parent.
+     * Refuses the options that were typed before this command's name. For commands that share no options with their
+     * parent.
      */
     public void refuseThoseOfParent() {
         CommandSpec parent = command.parent();
@@ -83,8 +83,8 @@ public final class GivenOptions {
     }
 
     /**
-     * Keeps a flag on if it is given both before and after a subcommand's name, where picocli would
-     * toggle it off again.
+     * Keeps a flag on if it is given both before and after a subcommand's name, where picocli would toggle it off
+     * again.
      */
     void keepRepeatedFlags() {
         List<String> typed = levels().get(0).originalArgs();
@@ -101,25 +101,21 @@ public final class GivenOptions {
     private boolean isAtSeveralLevels(OptionSpec option) {
         String name = option.longestName();
         return option.inherited()
-                && levels().stream().filter(parsed -> parsed.hasMatchedOption(name)).count() > 1;
+                && levels().stream()
+                                .filter(parsed -> parsed.hasMatchedOption(name))
+                                .count()
+                        > 1;
     }
 
-    /**
-     * Warns about ignored, conflicting and repeated options. These checks apply to every command.
-     */
+    /** Warns about ignored, conflicting and repeated options. These checks apply to every command. */
     void warnAboutIgnored() {
         for (OptionSpec option : InheritedOptions.unused(command)) {
             ignore("on '" + command.name() + "'", option.longestName());
         }
-        if (has(CommonOptions.JSON)
-                && has(CommonOptions.OUTPUT)
-                && command.findOption(CommonOptions.OUTPUT) != null) {
+        if (has(CommonOptions.JSON) && has(CommonOptions.OUTPUT) && command.findOption(CommonOptions.OUTPUT) != null) {
             boolean isJson = CommonOptions.isSet(command, CommonOptions.JSON);
             if (values(CommonOptions.OUTPUT).stream().anyMatch("table"::equalsIgnoreCase)) {
-                warn(
-                        isJson
-                                ? "--json overrides --output table"
-                                : "--output table overrides --json");
+                warn(isJson ? "--json overrides --output table" : "--output table overrides --json");
             }
         }
         warnAboutRepeated();
@@ -127,8 +123,8 @@ public final class GivenOptions {
     }
 
     /**
-     * Warns about an option that is given both before and after a subcommand's name. Picocli
-     * refuses all other repetitions itself.
+     * Warns about an option that is given both before and after a subcommand's name. Picocli refuses all other
+     * repetitions itself.
      */
     private void warnAboutRepeated() {
         for (OptionSpec option : command.options()) {

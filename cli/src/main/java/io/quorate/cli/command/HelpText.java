@@ -18,18 +18,10 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class HelpText {
 
     private static final Set<String> COMMON =
-            Set.of(
-                    CommonOptions.JSON,
-                    CommonOptions.OUTPUT,
-                    CommonOptions.VERBOSE,
-                    "--help",
-                    "--version");
+            Set.of(CommonOptions.JSON, CommonOptions.OUTPUT, CommonOptions.VERBOSE, "--help", "--version");
 
-    /**
-     * Matches the part of an option's description that names an environment variable as default.
-     */
-    private static final Pattern VARIABLE =
-            Pattern.compile(" \\(default: \\$QUORATE_(?!TOKEN)[^)]*\\)");
+    /** Matches the part of an option's description that names an environment variable as default. */
+    private static final Pattern VARIABLE = Pattern.compile(" \\(default: \\$QUORATE_(?!TOKEN)[^)]*\\)");
 
     private HelpText() {}
 
@@ -71,8 +63,8 @@ public final class HelpText {
     }
 
     /**
-     * Returns the option with its description adapted for the help. Copies the option only if the
-     * description changes, since a copy loses its link to the command.
+     * Returns the option with its description adapted for the help. Copies the option only if the description changes,
+     * since a copy loses its link to the command.
      */
     private static OptionSpec described(CommandSpec command, OptionSpec option) {
         String[] description = description(command, option);
@@ -84,8 +76,7 @@ public final class HelpText {
     private static String withList(OptionSpec option, String line) {
         return option.initialValue() instanceof List<?> values
                 ? line.replace(
-                        values.toString(),
-                        values.stream().map(Object::toString).collect(Collectors.joining(",")))
+                        values.toString(), values.stream().map(Object::toString).collect(Collectors.joining(",")))
                 : line;
     }
 
@@ -128,11 +119,11 @@ public final class HelpText {
         if (names.isEmpty()) {
             return "";
         }
-        StringBuilder text =
-                new StringBuilder(String.format("%nAccepted, but without effect here:%n"));
+        StringBuilder text = new StringBuilder(String.format("%nAccepted, but without effect here:%n"));
         StringBuilder line = new StringBuilder(" ");
         for (String name : names) {
-            if (line.length() + name.length() >= help.commandSpec().usageMessage().width()) {
+            if (line.length() + name.length()
+                    >= help.commandSpec().usageMessage().width()) {
                 text.append(line).append(System.lineSeparator());
                 line = new StringBuilder(" ");
             }
@@ -146,14 +137,10 @@ public final class HelpText {
             return "";
         }
         // Compute the column widths from all options, so that the groups are aligned.
-        Help.Layout layout =
-                help.createDefaultLayout(
-                        help.commandSpec().options(),
-                        help.commandSpec().positionalParameters(),
-                        help.colorScheme());
+        Help.Layout layout = help.createDefaultLayout(
+                help.commandSpec().options(), help.commandSpec().positionalParameters(), help.colorScheme());
         for (OptionSpec option : options) {
-            layout.addOption(
-                    described(help.commandSpec(), option), help.createDefaultParamLabelRenderer());
+            layout.addOption(described(help.commandSpec(), option), help.createDefaultParamLabelRenderer());
         }
         return String.format(heading) + layout;
     }

@@ -33,8 +33,7 @@ public final class NodeProgress implements LongOperations.Listener, AutoCloseabl
 
     @Override
     public synchronized void onProgress(int node, RunningOperation operation) {
-        String amount =
-                operation.getBytes() == 0 ? "" : ": " + Amount.ofBytes(operation.getBytes());
+        String amount = operation.getBytes() == 0 ? "" : ": " + Amount.ofBytes(operation.getBytes());
         texts.put(node, "node " + node + " " + operation.getStep() + amount);
         line.update(() -> String.join("; ", texts.values()));
     }

@@ -28,8 +28,7 @@ public final class OptionValues {
      */
     public static Duration seconds(String option, double seconds) {
         if (!(seconds >= 0 && seconds <= SECONDS_MAX)) {
-            throw new UsageException(
-                    option + " " + seconds + " is not between 0 and " + (long) SECONDS_MAX);
+            throw new UsageException(option + " " + seconds + " is not between 0 and " + (long) SECONDS_MAX);
         }
         return Duration.ofNanos(Math.round(seconds * 1e9));
     }
@@ -41,16 +40,12 @@ public final class OptionValues {
      */
     public static Duration time(String option, String text) {
         String typed = text.strip().toLowerCase(Locale.ROOT);
-        long millis =
-                Setting.parseDuration(typed.matches("[\\d.]+") ? typed + "s" : typed)
-                        .map(Duration::toMillis)
-                        .orElse(0L);
+        long millis = Setting.parseDuration(typed.matches("[\\d.]+") ? typed + "s" : typed)
+                .map(Duration::toMillis)
+                .orElse(0L);
         if (millis < 1) {
             throw new UsageException(
-                    option
-                            + " takes a time of at least 1ms, such as 500ms, 30s, 5m, 2h or 7d, not '"
-                            + text
-                            + "'");
+                    option + " takes a time of at least 1ms, such as 500ms, 30s, 5m, 2h or 7d, not '" + text + "'");
         }
         return Duration.ofMillis(millis);
     }
@@ -64,15 +59,12 @@ public final class OptionValues {
         Matcher parts = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
         if (parts.matches()) {
             int power = parts.group(2) == null ? 0 : "kmgt".indexOf(parts.group(2)) + 1;
-            double bytes =
-                    Double.parseDouble(parts.group(1))
-                            * Math.pow(parts.group(3) == null ? 1_000 : 1_024, power);
+            double bytes = Double.parseDouble(parts.group(1)) * Math.pow(parts.group(3) == null ? 1_000 : 1_024, power);
             if (bytes < Long.MAX_VALUE) {
                 return (long) Math.ceil(bytes);
             }
         }
-        throw new UsageException(
-                option + " takes a size, such as 4096, 500MB or 10GiB, not '" + text + "'");
+        throw new UsageException(option + " takes a size, such as 4096, 500MB or 10GiB, not '" + text + "'");
     }
 
     /** Parses a node ID, and throws a {@link UsageException} if it is invalid. */
@@ -88,7 +80,6 @@ public final class OptionValues {
         if (days < 1 || days > DAYS_MAX) {
             throw new UsageException("--days is not from 1 to " + DAYS_MAX);
         }
-        return Optional.of(
-                Instant.now().plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS));
+        return Optional.of(Instant.now().plus(Duration.ofDays(days)).truncatedTo(ChronoUnit.SECONDS));
     }
 }

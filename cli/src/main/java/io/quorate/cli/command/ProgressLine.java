@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Shows progress by redrawing one line on standard error. Prints nothing if that is a file or a
- * pipe, unless it is {@link #alsoInLogs}.
+ * Shows progress by redrawing one line on standard error. Prints nothing if that is a file or a pipe, unless it is
+ * {@link #alsoInLogs}.
  */
 public final class ProgressLine {
 
@@ -28,9 +28,7 @@ public final class ProgressLine {
     private int width;
     private boolean isLogged;
 
-    /**
-     * @param unit what is counted, in the plural, such as {@code bytes}
-     */
+    /** @param unit what is counted, in the plural, such as {@code bytes} */
     public ProgressLine(PrintWriter err, String unit) {
         this(err, unit, Terminal.showsProgress());
     }
@@ -72,20 +70,18 @@ public final class ProgressLine {
         double rate = nanos <= 0 ? 0 : (done - firstDone) * 1e9 / nanos;
         String speed = rate > 0 ? String.format(Locale.ROOT, ", %,.0f/s", rate) : "";
         if (all == UNKNOWN) {
-            return String.format(
-                    Locale.ROOT, "%,d %s%s%s", done, Amount.unit(done, unit), speed, suffix);
+            return String.format(Locale.ROOT, "%,d %s%s%s", done, Amount.unit(done, unit), speed, suffix);
         }
         double share = all <= 0 ? 1 : Math.min(1, Math.max(0, done / (double) all));
-        String figures =
-                String.format(
-                        Locale.ROOT,
-                        " %3.0f %% %,d of %,d %s%s%s",
-                        share * 100,
-                        done,
-                        all,
-                        Amount.unit(all, unit),
-                        speed,
-                        suffix);
+        String figures = String.format(
+                Locale.ROOT,
+                " %3.0f %% %,d of %,d %s%s%s",
+                share * 100,
+                done,
+                all,
+                Amount.unit(all, unit),
+                speed,
+                suffix);
         int bar = Math.max(0, Math.min(BAR, widthMax() - figures.length() - 2));
         int full = (int) Math.round(share * bar);
         return "[" + "#".repeat(full) + ".".repeat(bar - full) + "]" + figures;

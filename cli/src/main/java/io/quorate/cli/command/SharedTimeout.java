@@ -6,8 +6,8 @@ import java.time.Duration;
 public final class SharedTimeout {
 
     /**
-     * A call gets at least a tenth of the timeout, so that healthy nodes can still be called after
-     * a call to a hanging node has used up the shared timeout.
+     * A call gets at least a tenth of the timeout, so that healthy nodes can still be called after a call to a hanging
+     * node has used up the shared timeout.
      */
     private static final int MINIMUM_DIVISOR = 10;
 
@@ -22,8 +22,8 @@ public final class SharedTimeout {
     }
 
     /**
-     * Gives each call the full timeout, until {@link #restart} is called. For commands that make an
-     * unlimited number of calls.
+     * Gives each call the full timeout, until {@link #restart} is called. For commands that make an unlimited number of
+     * calls.
      */
     synchronized void applyToEachCall() {
         shared = false;

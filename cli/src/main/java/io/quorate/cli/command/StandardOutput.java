@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class StandardOutput extends PrintWriter {
 
     /** Any file that is not empty: Java 25 makes no system call to transfer an empty one. */
-    private static final Path SOME_FILE =
-            Path.of(System.getProperty("java.home"), "lib", "modules");
+    private static final Path SOME_FILE = Path.of(System.getProperty("java.home"), "lib", "modules");
 
     /** The size of the buffer, and of the chunks in which long texts are written. */
     private static final int CHUNK_BYTES = 8 << 10;
@@ -68,8 +67,8 @@ public final class StandardOutput extends PrintWriter {
     }
 
     /**
-     * Java reports the cause of a failed write only as the system's message, which may be
-     * translated. So this breaks a pipe of its own, and compares the messages.
+     * Java reports the cause of a failed write only as the system's message, which may be translated. So this breaks a
+     * pipe of its own, and compares the messages.
      */
     private static boolean isBrokenPipe(IOException failure) {
         try {
@@ -110,8 +109,7 @@ public final class StandardOutput extends PrintWriter {
             byte[] bytes = ByteText.bytes(text);
             for (int from = 0; from < bytes.length; from += CHUNK_BYTES) {
                 int part = from;
-                attempt(() ->
-                        buffer.write(bytes, part, Math.min(CHUNK_BYTES, bytes.length - part)));
+                attempt(() -> buffer.write(bytes, part, Math.min(CHUNK_BYTES, bytes.length - part)));
             }
         }
 
@@ -130,8 +128,8 @@ public final class StandardOutput extends PrintWriter {
         }
 
         /**
-         * Runs a write and records its failure. Does nothing after an earlier failure, since the
-         * output would have a gap.
+         * Runs a write and records its failure. Does nothing after an earlier failure, since the output would have a
+         * gap.
          */
         private void attempt(Attempt attempt) throws IOException {
             if (failure != null) {

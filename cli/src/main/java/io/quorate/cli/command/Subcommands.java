@@ -8,8 +8,8 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /**
- * The subcommands of a command, in the order of its help. Reflecting on the options of a class is
- * slow at startup, so only the subcommand that the arguments name is added to the parser.
+ * The subcommands of a command, in the order of its help. Reflecting on the options of a class is slow at startup, so
+ * only the subcommand that the arguments name is added to the parser.
  */
 public final class Subcommands {
 
@@ -46,8 +46,8 @@ public final class Subcommands {
     }
 
     /**
-     * Adds the subcommand that the arguments name, recursively, or all if they name none. If that
-     * name was really the value of an option, parsing fails, and the caller adds all subcommands.
+     * Adds the subcommand that the arguments name, recursively, or all if they name none. If that name was really the
+     * value of an option, parsing fails, and the caller adds all subcommands.
      *
      * @return whether only one subcommand was added
      */
@@ -57,9 +57,8 @@ public final class Subcommands {
         }
         Map<String, Object> known = group.subcommands().commands;
         Optional<String> name = words.stream().filter(known::containsKey).findFirst();
-        List<String> rest =
-                name.map(found -> words.subList(words.indexOf(found) + 1, words.size()))
-                        .orElse(List.of());
+        List<String> rest = name.map(found -> words.subList(words.indexOf(found) + 1, words.size()))
+                .orElse(List.of());
         known.forEach((each, definition) -> {
             if (name.isEmpty() || name.get().equals(each)) {
                 CommandLine below = new CommandLine(definition);

@@ -23,20 +23,18 @@ public final class TargetCluster {
     /** Whether the user listed the endpoints, so that they do not come from the folder. */
     private final boolean endpointsListed;
 
-    private TargetCluster(
-            Optional<List<String>> listed, Optional<FolderAccess> folder, String protocol) {
-        this.endpoints =
-                listed.or(() -> folder.map(found -> found.requireEndpoints(protocol)))
-                        .orElseGet(() ->
-                                List.of("localhost:" + KvProtocol.named(protocol).defaultPort()));
+    private TargetCluster(Optional<List<String>> listed, Optional<FolderAccess> folder, String protocol) {
+        this.endpoints = listed.or(() -> folder.map(found -> found.requireEndpoints(protocol)))
+                .orElseGet(
+                        () -> List.of("localhost:" + KvProtocol.named(protocol).defaultPort()));
         this.folder = folder;
         this.protocol = protocol;
         this.endpointsListed = listed.isPresent();
     }
 
     /**
-     * Finds the cluster. The first of these that names one wins: the options, the environment, the
-     * default folder. If none does, it is the node at the default port of this machine.
+     * Finds the cluster. The first of these that names one wins: the options, the environment, the default folder. If
+     * none does, it is the node at the default port of this machine.
      *
      * @param typed the values of {@code --endpoints}
      * @param directory the value of {@code --dir}
@@ -48,22 +46,17 @@ public final class TargetCluster {
             String protocol,
             Map<String, String> environment,
             ClusterFolder defaultFolder) {
-        Optional<List<String>> listed =
-                typed.isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(EndpointList.of("--endpoints", String.join(",", typed)));
+        Optional<List<String>> listed = typed.isEmpty()
+                ? Optional.empty()
+                : Optional.of(EndpointList.of("--endpoints", String.join(",", typed)));
         Optional<Path> folder = Optional.ofNullable(directory);
         if (listed.isEmpty() && folder.isEmpty()) {
-            listed =
-                    Variables.value(environment, ClusterFolder.ENDPOINTS_VARIABLE)
-                            .map(value -> EndpointList.of(ClusterFolder.ENDPOINTS_VARIABLE, value));
+            listed = Variables.value(environment, ClusterFolder.ENDPOINTS_VARIABLE)
+                    .map(value -> EndpointList.of(ClusterFolder.ENDPOINTS_VARIABLE, value));
             folder = Variables.value(environment, ClusterFolder.DIR_VARIABLE).map(Path::of);
             if (listed.isPresent() && folder.isPresent()) {
-                throw new UsageException(
-                        "%s and %s each name a cluster: unset one of them"
-                                .formatted(
-                                        ClusterFolder.ENDPOINTS_VARIABLE,
-                                        ClusterFolder.DIR_VARIABLE));
+                throw new UsageException("%s and %s each name a cluster: unset one of them"
+                        .formatted(ClusterFolder.ENDPOINTS_VARIABLE, ClusterFolder.DIR_VARIABLE));
             }
         }
         return listed.isEmpty() && folder.isEmpty()
@@ -105,13 +98,11 @@ public final class TargetCluster {
 
     /** Whether {@code quorate up} started a node that has exited and lost its data since. */
     public boolean isWiped(int node) {
-        return isStartable() && folder.filter(found -> found.isWiped(NodeId.of(node))).isPresent();
+        return isStartable()
+                && folder.filter(found -> found.isWiped(NodeId.of(node))).isPresent();
     }
 
-    /**
-     * The config file in the cluster's folder, if no member in it has this client address yet;
-     * otherwise empty.
-     */
+    /** The config file in the cluster's folder, if no member in it has this client address yet; otherwise empty. */
     public Optional<Path> configWithout(String clientAddress) {
         return folder.filter(found -> !clientAddress.isEmpty())
                 .filter(found -> !found.endpoints(protocol).contains(clientAddress))
@@ -120,19 +111,21 @@ public final class TargetCluster {
 
     /** Whether the endpoints come from a config that names the cluster. */
     boolean hasExpectedName() {
-        return !endpointsListed && folder.filter(found -> !found.cluster().isEmpty()).isPresent();
+        return !endpointsListed
+                && folder.filter(found -> !found.cluster().isEmpty()).isPresent();
     }
 
     /** A copy of a config that names the cluster, if the endpoints' folder does. */
     KvClientConfig named(KvClientConfig config) {
         return hasExpectedName()
-                ? UsageException.ifInvalid(() -> config.inCluster(folder.orElseThrow().cluster()))
+                ? UsageException.ifInvalid(
+                        () -> config.inCluster(folder.orElseThrow().cluster()))
                 : config;
     }
 
     /**
-     * Checks that the nodes belong to the folder that supplied their endpoints, since another
-     * cluster may use these ports by now.
+     * Checks that the nodes belong to the folder that supplied their endpoints, since another cluster may use these
+     * ports by now.
      *
      * @throws UsageException if they belong to another cluster
      */
@@ -147,21 +140,15 @@ public final class TargetCluster {
         } catch (CompletionException e) {
             if (e.getCause() instanceof KvClientException refusal
                     && refusal.code().equals(KvErrorCode.OTHER_CLUSTER)) {
-                throw new UsageException(
-                        "%s: nothing was done with the endpoints of %s"
-                                .formatted(refusal.getMessage(), expected.path()));
+                throw new UsageException("%s: nothing was done with the endpoints of %s"
+                        .formatted(refusal.getMessage(), expected.path()));
             }
             throw e;
         }
         // Nodes up to 0.6.0 serve a call whatever cluster it names.
         if (!found.equals(expected.cluster())) {
-            throw new UsageException(
-                    "at %s runs cluster %s, and not %s of %s: nothing was done"
-                            .formatted(
-                                    String.join(", ", endpoints),
-                                    found,
-                                    expected.cluster(),
-                                    expected.path()));
+            throw new UsageException("at %s runs cluster %s, and not %s of %s: nothing was done"
+                    .formatted(String.join(", ", endpoints), found, expected.cluster(), expected.path()));
         }
     }
 }

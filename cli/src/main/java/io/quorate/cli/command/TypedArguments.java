@@ -11,41 +11,36 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Gives the arguments of every command their canonical spelling: choices are put in lower case, and
- * addresses and amounts lose what was pasted with them. Keys, values and paths stay as they are.
+ * Gives the arguments of every command their canonical spelling: choices are put in lower case, and addresses and
+ * amounts lose what was pasted with them. Keys, values and paths stay as they are.
  */
 final class TypedArguments {
 
     /** The names of the options, and the labels of the parameters, that take a choice. */
-    private static final Set<String> CHOICES =
-            Set.of(
-                    "--engine",
-                    "--engines",
-                    "--transport",
-                    "--transports",
-                    "--storage",
-                    "--store",
-                    "--stores",
-                    "--protocol",
-                    "--workload",
-                    "--course",
-                    "--quorum",
-                    "--on",
-                    "ENGINE",
-                    "KIND");
+    private static final Set<String> CHOICES = Set.of(
+            "--engine",
+            "--engines",
+            "--transport",
+            "--transports",
+            "--storage",
+            "--store",
+            "--stores",
+            "--protocol",
+            "--workload",
+            "--course",
+            "--quorum",
+            "--on",
+            "ENGINE",
+            "KIND");
 
     /** The labels of arguments that never have an unusual space or an invisible character. */
-    private static final Set<String> PLAIN =
-            Set.of("HOST:PORT", "HOST", "N", "NODE", "SIZE", "TIME");
+    private static final Set<String> PLAIN = Set.of("HOST:PORT", "HOST", "N", "NODE", "SIZE", "TIME");
 
     private TypedArguments() {}
 
     static void respell(ParseResult parsed) {
         for (ArgSpec argument : parsed.matchedArgs()) {
-            String name =
-                    argument instanceof OptionSpec option
-                            ? option.longestName()
-                            : argument.paramLabel();
+            String name = argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
             if (CHOICES.contains(name)) {
                 respell(argument, TypedArguments::choice);
             } else if (PLAIN.contains(argument.paramLabel())) {

@@ -10,24 +10,20 @@ public final class TypedName {
     private static final String NAME = "quorate";
 
     /** Matches {@code quorate} only before a subcommand, since a cluster may have this name too. */
-    private static final Pattern CALL =
-            Pattern.compile(
-                    "(?<![\\w./-])quorate (?=(bench|cluster|completion|compare|config|demo|down|help"
-                            + "|init|kv|manual|migrate|namespace|policy|serve|sim|status|tls|token|top|up|user|version|wal)\\b)");
+    private static final Pattern CALL = Pattern.compile(
+            "(?<![\\w./-])quorate (?=(bench|cluster|completion|compare|config|demo|down|help"
+                    + "|init|kv|manual|migrate|namespace|policy|serve|sim|status|tls|token|top|up|user|version|wal)\\b)");
 
     private TypedName() {}
 
-    /**
-     * The name under which this program was invoked. The launcher script passes it in a system
-     * property.
-     */
+    /** The name under which this program was invoked. The launcher script passes it in a system property. */
     public static String get() {
         return System.getProperty("quorate.command", NAME);
     }
 
     /**
-     * Replaces {@code quorate} in the command lines within {@code text} by the name that the user
-     * typed, so that they can be copied and run.
+     * Replaces {@code quorate} in the command lines within {@code text} by the name that the user typed, so that they
+     * can be copied and run.
      */
     public static String in(String text) {
         return in(text, get());
@@ -37,7 +33,6 @@ public final class TypedName {
     public static String in(String text, String typed) {
         return typed.equals(NAME)
                 ? text
-                : CALL.matcher(text)
-                        .replaceAll(Matcher.quoteReplacement(ShellWord.of(typed) + " "));
+                : CALL.matcher(text).replaceAll(Matcher.quoteReplacement(ShellWord.of(typed) + " "));
     }
 }

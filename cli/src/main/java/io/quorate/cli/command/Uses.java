@@ -7,9 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares which options of its command group a subcommand uses. The subcommand still accepts the
- * others, since scripts pass the same options to all commands of a group. But those cause a
- * warning, and the help lists them separately.
+ * Declares which options of its command group a subcommand uses. The subcommand still accepts the others, since scripts
+ * pass the same options to all commands of a group. But those cause a warning, and the help lists them separately.
  */
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

@@ -16,22 +16,20 @@ public final class Variables {
     private static final String PREFIX = "QUORATE_";
 
     /** The variables that a client of a cluster reads, without the prefix. */
-    private static final List<String> OF_CLIENTS =
-            List.of("ENDPOINTS", "DIR", "NAMESPACE", "TOKEN", "TOKEN_FILE");
+    private static final List<String> OF_CLIENTS = List.of("ENDPOINTS", "DIR", "NAMESPACE", "TOKEN", "TOKEN_FILE");
 
     private Variables() {}
 
     /**
-     * A warning for each environment variable that looks like a misspelled variable of the client.
-     * Other unknown variables with the prefix get none, since they may be meant for nodes.
+     * A warning for each environment variable that looks like a misspelled variable of the client. Other unknown
+     * variables with the prefix get none, since they may be meant for nodes.
      */
     static List<String> misspelled(Map<String, String> environment, CommandSpec command) {
         List<String> warnings = new ArrayList<>();
         for (String variable : new TreeSet<>(environment.keySet())) {
             String name = variable.startsWith(PREFIX) ? variable.substring(PREFIX.length()) : "";
             if (!name.isEmpty() && !OF_CLIENTS.contains(name)) {
-                advice(name, command)
-                        .ifPresent(advice -> warnings.add(variable + " has no effect: " + advice));
+                advice(name, command).ifPresent(advice -> warnings.add(variable + " has no effect: " + advice));
             }
         }
         return warnings;

@@ -51,8 +51,7 @@ final class Demo {
      * Runs the demo.
      *
      * @throws IllegalArgumentException if the options are invalid
-     * @throws IllegalStateException if no leader is elected, the replicas do not converge, or the
-     *     load itself fails
+     * @throws IllegalStateException if no leader is elected, the replicas do not converge, or the load itself fails
      */
     DemoReport run() throws IOException, InterruptedException {
         Workload workload = Workload.all().named(options.workload);
@@ -67,11 +66,10 @@ final class Demo {
             return run(workload, load);
         } finally {
             HistoryFiles.write(history, folder);
-            log(
-                    "the history is in "
-                            + folder.resolve(HistoryFiles.ELLE)
-                            + " and "
-                            + folder.resolve(HistoryFiles.PORCUPINE));
+            log("the history is in "
+                    + folder.resolve(HistoryFiles.ELLE)
+                    + " and "
+                    + folder.resolve(HistoryFiles.PORCUPINE));
         }
     }
 
@@ -103,24 +101,22 @@ final class Demo {
             List<StatusReply> statuses = await("the replicas to converge", () -> settled(cluster));
             log("checking the outcome of " + Amount.of(options.ops, "operations"));
             Findings findings = check(cluster, load);
-            return new DemoReport(
-                    statuses, workload.promise(), load.tally(), findings, leaderChanges);
+            return new DemoReport(statuses, workload.promise(), load.tally(), findings, leaderChanges);
         }
     }
 
     private void start(DemoCluster cluster) {
         String replicas = Amount.of(options.nodes, "replicas");
         String transport = options.transport + (options.tls ? " with TLS" : "");
-        log(
-                "starting %s: engine %s, transport %s, storage %s, store %s, clients over %s, workload %s"
-                        .formatted(
-                                replicas,
-                                options.engine,
-                                transport,
-                                options.storage,
-                                options.store,
-                                options.protocol,
-                                options.workload));
+        log("starting %s: engine %s, transport %s, storage %s, store %s, clients over %s, workload %s"
+                .formatted(
+                        replicas,
+                        options.engine,
+                        transport,
+                        options.storage,
+                        options.store,
+                        options.protocol,
+                        options.workload));
         cluster.start();
     }
 
@@ -136,12 +132,11 @@ final class Demo {
             Thread.currentThread().setName("demo");
             logLeader(cluster);
             log("the cluster is up; Ctrl-C ends it. In another terminal, try:");
-            String endpoints =
-                    (options.protocol.equals(KvClientConfig.DEFAULT_PROTOCOL)
-                                    ? ""
-                                    : "--protocol " + options.protocol + " ")
-                            + "--endpoints "
-                            + String.join(",", cluster.clientAddresses());
+            String endpoints = (options.protocol.equals(KvClientConfig.DEFAULT_PROTOCOL)
+                            ? ""
+                            : "--protocol " + options.protocol + " ")
+                    + "--endpoints "
+                    + String.join(",", cluster.clientAddresses());
             log("  quorate kv " + endpoints + " put greeting hello");
             log("  quorate kv " + endpoints + " get greeting");
             log("  quorate status " + endpoints);
@@ -150,8 +145,7 @@ final class Demo {
     }
 
     private KvClient client(DemoCluster cluster) {
-        return KvClient.create(
-                new KvClientConfig(cluster.clientAddresses(), TIMEOUT, true, options.protocol));
+        return KvClient.create(new KvClientConfig(cluster.clientAddresses(), TIMEOUT, true, options.protocol));
     }
 
     private void run(Load load, KvClient client, CountDownLatch mayFinish) {
@@ -184,15 +178,14 @@ final class Demo {
     }
 
     /**
-     * Records the leader's epoch. Leader changes are counted as distinct epochs seen, since epoch
-     * numbers need not be consecutive.
+     * Records the leader's epoch. Leader changes are counted as distinct epochs seen, since epoch numbers need not be
+     * consecutive.
      */
     private void recordEpoch(DemoCluster cluster) {
         cluster.epochOfLeader().ifPresent(epochsSeen::add);
     }
 
-    private void killAndRestart(DemoCluster cluster, Load load, CountDownLatch mayFinish)
-            throws InterruptedException {
+    private void killAndRestart(DemoCluster cluster, Load load, CountDownLatch mayFinish) throws InterruptedException {
         NodeId dead = await("a leader to kill", cluster::leader);
         mayFinish.countDown();
         cluster.kill(dead);
@@ -211,10 +204,12 @@ final class Demo {
         if (appliedPositions(cluster) > 1) {
             return Optional.empty();
         }
-        List<StatusReply> statuses = cluster.clientAddresses().stream().map(this::status).toList();
+        List<StatusReply> statuses =
+                cluster.clientAddresses().stream().map(this::status).toList();
         // Compare the positions again: a write with an unknown outcome may have been applied
         // between two of these status calls.
-        long positions = statuses.stream().map(StatusReply::getDigestPosition).distinct().count();
+        long positions =
+                statuses.stream().map(StatusReply::getDigestPosition).distinct().count();
         return positions == 1 ? Optional.of(statuses) : Optional.empty();
     }
 
@@ -232,8 +227,7 @@ final class Demo {
     }
 
     private KvClient only(String address) {
-        return KvClient.create(
-                new KvClientConfig(List.of(address), TIMEOUT, false, options.protocol));
+        return KvClient.create(new KvClientConfig(List.of(address), TIMEOUT, false, options.protocol));
     }
 
     private Findings check(DemoCluster cluster, Load load) {
@@ -246,11 +240,8 @@ final class Demo {
         }
     }
 
-    private static <T> T await(String what, Supplier<Optional<T>> poll)
-            throws InterruptedException {
+    private static <T> T await(String what, Supplier<Optional<T>> poll) throws InterruptedException {
         String late = "waited " + TIMEOUT.toSeconds() + " s in vain for " + what;
-        return Deadline.after(TIMEOUT)
-                .poll(POLL_MILLIS, poll)
-                .orElseThrow(() -> new IllegalStateException(late));
+        return Deadline.after(TIMEOUT).poll(POLL_MILLIS, poll).orElseThrow(() -> new IllegalStateException(late));
     }
 }

@@ -58,14 +58,8 @@ final class DemoCluster implements AutoCloseable {
     }
 
     private void configure(DemoOptions options) throws IOException {
-        LocalClusterConfig local =
-                new LocalClusterConfig(
-                        "demo",
-                        options.engine,
-                        options.transport,
-                        options.storage,
-                        options.store,
-                        options.nodes);
+        LocalClusterConfig local = new LocalClusterConfig(
+                "demo", options.engine, options.transport, options.storage, options.store, options.nodes);
         String toml = local.toml(directory, true) + (options.tls ? tls(options) : "");
         List<String> sets = new ArrayList<>(options.sets);
         if (options.killLeader) {
@@ -80,12 +74,10 @@ final class DemoCluster implements AutoCloseable {
     /** Creates the certificates, and returns the lines of the config that name them. */
     private String tls(DemoOptions options) throws IOException {
         if (!NodeCertificates.isSupportedBy(options.transport)) {
-            throw new IllegalArgumentException(
-                    "transport '" + options.transport + "' has no TLS; leave out --tls");
+            throw new IllegalArgumentException("transport '" + options.transport + "' has no TLS; leave out --tls");
         }
         Path folder = directory.resolve("tls");
-        NodeCertificates.issue(
-                folder, "demo", Duration.ofDays(365), options.nodes, id -> List.of("localhost"));
+        NodeCertificates.issue(folder, "demo", Duration.ofDays(365), options.nodes, id -> List.of("localhost"));
         String settings = NodeCertificates.settings(folder.toString());
         return "[transport." + options.transport + "]\n" + settings + "\n";
     }

@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
         })
 public final class DemoCommand extends BaseCommand {
 
-    @Mixin private DemoOptions options = new DemoOptions();
+    @Mixin
+    private DemoOptions options = new DemoOptions();
 
     @Option(names = "--json", description = "The last line is one JSON object.")
     private boolean json;
@@ -41,14 +42,7 @@ public final class DemoCommand extends BaseCommand {
         options.takePartsFromSets(given);
         options.validate();
         if (options.ops == 0) {
-            given.ignore(
-                    "with --ops 0",
-                    "--workload",
-                    "--seed",
-                    "--kill-leader",
-                    "--history",
-                    "--json",
-                    "--output");
+            given.ignore("with --ops 0", "--workload", "--seed", "--kill-leader", "--history", "--json", "--output");
         }
         Demo demo = new Demo(options, err());
         try {

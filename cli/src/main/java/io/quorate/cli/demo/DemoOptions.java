@@ -19,19 +19,13 @@ final class DemoOptions {
     @Option(names = "--engine", description = "The consensus engine (default: ${DEFAULT-VALUE}).")
     String engine = "raft";
 
-    @Option(
-            names = "--transport",
-            description = "The transport between replicas (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--transport", description = "The transport between replicas (default: ${DEFAULT-VALUE}).")
     String transport = "grpc";
 
-    @Option(
-            names = "--storage",
-            description = "The storage of the engine's log (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--storage", description = "The storage of the engine's log (default: ${DEFAULT-VALUE}).")
     String storage = "wal";
 
-    @Option(
-            names = "--store",
-            description = "The store of keys and values (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--store", description = "The store of keys and values (default: ${DEFAULT-VALUE}).")
     String store = "rocksdb";
 
     @Option(
@@ -47,18 +41,13 @@ final class DemoOptions {
             })
     String workload = "writes";
 
-    @Option(
-            names = "--nodes",
-            paramLabel = "N",
-            description = "How many replicas (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--nodes", paramLabel = "N", description = "How many replicas (default: ${DEFAULT-VALUE}).")
     int nodes = 3;
 
     @Option(
             names = "--ops",
             paramLabel = "K",
-            description =
-                    "How many operations (default: ${DEFAULT-VALUE}); 0 keeps the cluster up until"
-                            + " Ctrl-C.")
+            description = "How many operations (default: ${DEFAULT-VALUE}); 0 keeps the cluster up until" + " Ctrl-C.")
     int ops = 10_000;
 
     @Option(
@@ -70,13 +59,10 @@ final class DemoOptions {
             names = "--protocol",
             paramLabel = "NAME",
             completionCandidates = ProtocolNames.class,
-            description =
-                    "The client protocol: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+            description = "The client protocol: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
     String protocol = KvClientConfig.DEFAULT_PROTOCOL;
 
-    @Option(
-            names = "--tls",
-            description = "Uses mutual TLS between replicas, with temporary certificates.")
+    @Option(names = "--tls", description = "Uses mutual TLS between replicas, with temporary certificates.")
     boolean tls;
 
     @Option(
@@ -88,16 +74,16 @@ final class DemoOptions {
     @Option(
             names = "--history",
             paramLabel = "DIR",
-            description =
-                    "Writes what the clients saw into this folder, for the checkers Elle and Porcupine.")
-    @Nullable Path history;
+            description = "Writes what the clients saw into this folder, for the checkers Elle and Porcupine.")
+    @Nullable
+    Path history;
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Overrides a config key.")
     List<String> sets = new ArrayList<>();
 
     /**
-     * Adopts the engine, transport, storage and store that {@code --set} chooses, so that the
-     * report names the ones that actually ran.
+     * Adopts the engine, transport, storage and store that {@code --set} chooses, so that the report names the ones
+     * that actually ran.
      */
     void takePartsFromSets(GivenOptions given) {
         engine = chosen(Part.ENGINE, "--engine", engine, given);

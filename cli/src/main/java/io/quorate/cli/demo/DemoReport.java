@@ -20,12 +20,7 @@ import java.util.Map;
  * @param findings the result of the workload's check
  * @param leaderChanges how many epochs with a leader were seen after the first
  */
-record DemoReport(
-        List<StatusReply> replicas,
-        String promise,
-        Tally tally,
-        Findings findings,
-        long leaderChanges) {
+record DemoReport(List<StatusReply> replicas, String promise, Tally tally, Findings findings, long leaderChanges) {
     private static final String UNKNOWN_TOOK_EFFECT = "unknownTookEffect";
 
     /** Whether the check found no violation, and all replicas have the same state. */
@@ -71,9 +66,7 @@ record DemoReport(
         int unknown = tally.unknownCount();
         totals.row(
                 "unknown",
-                unknown == 0 || tookEffect == null
-                        ? unknown
-                        : unknown + " (" + tookEffect + " took effect)");
+                unknown == 0 || tookEffect == null ? unknown : unknown + " (" + tookEffect + " took effect)");
         totals.row("refused", tally.refusedCount());
         totals.row("leader changes", leaderChanges);
         totals.row("throughput", Math.round(tally.opsPerSecond()) + " ops/s");
@@ -87,20 +80,19 @@ record DemoReport(
     }
 
     Json toJson(DemoOptions options) {
-        Json object =
-                new Json()
-                        .put("engine", options.engine)
-                        .put("transport", options.transport)
-                        .put("storage", options.storage)
-                        .put("store", options.store)
-                        .put("protocol", options.protocol)
-                        .put("workload", options.workload)
-                        .put("tls", options.tls)
-                        .put("nodes", options.nodes)
-                        .put("ops", options.ops)
-                        .put("acked", tally.ackedCount())
-                        .put("unknown", tally.unknownCount())
-                        .put("refused", tally.refusedCount());
+        Json object = new Json()
+                .put("engine", options.engine)
+                .put("transport", options.transport)
+                .put("storage", options.storage)
+                .put("store", options.store)
+                .put("protocol", options.protocol)
+                .put("workload", options.workload)
+                .put("tls", options.tls)
+                .put("nodes", options.nodes)
+                .put("ops", options.ops)
+                .put("acked", tally.ackedCount())
+                .put("unknown", tally.unknownCount())
+                .put("refused", tally.refusedCount());
         findings.figures().forEach(object::put);
         return object.put("violations", findings.violations())
                 .put("digestsEqual", digestsEqual())

@@ -13,9 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactions of a {@link Load} as its clients saw them, for checkers other than ours. No
- * value is written twice to one key, so a read tells which write it saw. Can be used by many
- * threads.
+ * The transactions of a {@link Load} as its clients saw them, for checkers other than ours. No value is written twice
+ * to one key, so a read tells which write it saw. Can be used by many threads.
  */
 public final class History {
 
@@ -25,9 +24,7 @@ public final class History {
     private final boolean isKept;
     private final List<Event> events = new ArrayList<>();
 
-    /**
-     * The clients that have no transaction under way. One whose outcome is unknown never returns.
-     */
+    /** The clients that have no transaction under way. One whose outcome is unknown never returns. */
     private final Deque<Integer> idleClients = new ArrayDeque<>();
 
     private int clients;
@@ -60,9 +57,7 @@ public final class History {
         }
     }
 
-    /**
-     * What has happened to a transaction, in Jepsen's words: {@code INFO} is an unknown outcome.
-     */
+    /** What has happened to a transaction, in Jepsen's words: {@code INFO} is an unknown outcome. */
     enum Type {
         INVOKE,
         OK,
@@ -80,9 +75,7 @@ public final class History {
 
         private Transaction() {}
 
-        /**
-         * Begins an attempt. The steps of the last one become a failed transaction of their own.
-         */
+        /** Begins an attempt. The steps of the last one become a failed transaction of their own. */
         public void retry() {
             if (!steps.isEmpty()) {
                 Transaction failed = begin();
@@ -119,11 +112,7 @@ public final class History {
             if (failure == null) {
                 add(Type.OK, this);
             } else {
-                add(
-                        FutureFailure.of(failure) instanceof KvClientException
-                                ? Type.FAIL
-                                : Type.INFO,
-                        this);
+                add(FutureFailure.of(failure) instanceof KvClientException ? Type.FAIL : Type.INFO, this);
             }
         }
 

@@ -42,23 +42,17 @@ final class HistoryFiles {
     private static void writeElle(List<Event> events, Writer out) throws IOException {
         for (int index = 0; index < events.size(); index++) {
             Event event = events.get(index);
-            String steps =
-                    event.transaction().steps().stream()
-                            .map(step ->
-                                    inEdn(
-                                            event.type() == History.Type.OK
-                                                    ? step
-                                                    : step.asInvoked()))
-                            .collect(Collectors.joining(" "));
-            out.write(
-                    String.format(
-                            Locale.ROOT,
-                            "{:index %d, :time %d, :type :%s, :process %d, :f :txn, :value [%s]}\n",
-                            index,
-                            index,
-                            name(event.type()),
-                            event.transaction().client(),
-                            steps));
+            String steps = event.transaction().steps().stream()
+                    .map(step -> inEdn(event.type() == History.Type.OK ? step : step.asInvoked()))
+                    .collect(Collectors.joining(" "));
+            out.write(String.format(
+                    Locale.ROOT,
+                    "{:index %d, :time %d, :type :%s, :process %d, :f :txn, :value [%s]}\n",
+                    index,
+                    index,
+                    name(event.type()),
+                    event.transaction().client(),
+                    steps));
         }
     }
 
@@ -77,15 +71,8 @@ final class HistoryFiles {
             Event event = events.get(index);
             Integer call = calls.putIfAbsent(event.transaction(), index);
             if (call != null && event.type() != History.Type.FAIL) {
-                out.write(
-                        separator
-                                + JSON.toJson(
-                                        operation(
-                                                event,
-                                                call,
-                                                event.type() == History.Type.OK
-                                                        ? index
-                                                        : events.size())));
+                out.write(separator
+                        + JSON.toJson(operation(event, call, event.type() == History.Type.OK ? index : events.size())));
                 separator = ",\n";
             }
         }
@@ -96,7 +83,8 @@ final class HistoryFiles {
         List<Step> steps = end.transaction().steps();
         Map<String, @Nullable Object> operation = new LinkedHashMap<>();
         operation.put("ClientId", end.transaction().client());
-        operation.put("Input", steps.stream().map(step -> inJson(step.asInvoked())).toList());
+        operation.put(
+                "Input", steps.stream().map(step -> inJson(step.asInvoked())).toList());
         operation.put("Call", call);
         operation.put(
                 "Output",

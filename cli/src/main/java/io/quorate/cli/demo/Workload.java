@@ -5,8 +5,8 @@ import io.quorate.api.Providers;
 import java.util.ServiceLoader;
 
 /**
- * A kind of client load for {@code quorate demo}, with a check of the guarantees that it tests.
- * Found by {@link ServiceLoader}.
+ * A kind of client load for {@code quorate demo}, with a check of the guarantees that it tests. Found by
+ * {@link ServiceLoader}.
  */
 public interface Workload extends Provider {
 
@@ -27,8 +27,7 @@ public interface Workload extends Provider {
      * @throws IllegalArgumentException if the workload records none
      */
     default Load load(int ops, long seed, History history) {
-        throw new IllegalArgumentException(
-                "the workload " + name() + " records no history; leave out --history");
+        throw new IllegalArgumentException("the workload " + name() + " records no history; leave out --history");
     }
 
     /** All workloads on the class path. */

@@ -47,9 +47,7 @@ final class WritesLoad implements Load {
         return Bytes.utf8(String.format("key-%08d-%d", op, seed));
     }
 
-    /**
-     * The value for operation number {@code op}, which differs from that of every other operation.
-     */
+    /** The value for operation number {@code op}, which differs from that of every other operation. */
     private Bytes value(int op) {
         SplittableRandom random = new SplittableRandom(seed * 31 + op);
         byte[] bytes = new byte[VALUE_BYTES];
@@ -73,12 +71,11 @@ final class WritesLoad implements Load {
             History.Transaction recorded = history.begin();
             recorded.write(key.toUtf8(), inBase64(value));
             long sent = System.nanoTime();
-            client.put(KvStore.DEFAULT_COLUMN_FAMILY, key, value)
-                    .whenComplete((version, failure) -> {
-                        recorded.end(failure);
-                        onCompleted(current, sent, failure);
-                        outstanding.release();
-                    });
+            client.put(KvStore.DEFAULT_COLUMN_FAMILY, key, value).whenComplete((version, failure) -> {
+                recorded.end(failure);
+                onCompleted(current, sent, failure);
+                outstanding.release();
+            });
             tally.started();
         }
         outstanding.acquire(OUTSTANDING);
@@ -141,12 +138,11 @@ final class WritesLoad implements Load {
 
     private CompletableFuture<Optional<Bytes>> read(KvClient replica, Bytes key) {
         History.Transaction recorded = history.begin();
-        return replica.get(KvStore.DEFAULT_COLUMN_FAMILY, key, LOCAL)
-                .thenApply(value -> {
-                    recorded.read(key.toUtf8(), value.map(WritesLoad::inBase64).orElse(null));
-                    recorded.end(null);
-                    return value;
-                });
+        return replica.get(KvStore.DEFAULT_COLUMN_FAMILY, key, LOCAL).thenApply(value -> {
+            recorded.read(key.toUtf8(), value.map(WritesLoad::inBase64).orElse(null));
+            recorded.end(null);
+            return value;
+        });
     }
 
     private static String inBase64(Bytes value) {

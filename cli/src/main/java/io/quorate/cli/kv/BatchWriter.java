@@ -22,9 +22,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes entries in order, in batches. One batch is in flight while the next is filled. The entries
- * of a batch are written in one transaction, except that each entry with an expiry time needs its
- * own call.
+ * Writes entries in order, in batches. One batch is in flight while the next is filled. The entries of a batch are
+ * written in one transaction, except that each entry with an expiry time needs its own call.
  */
 final class BatchWriter implements AutoCloseable {
     private static final int ENTRIES_MAX = 1_000;
@@ -42,8 +41,8 @@ final class BatchWriter implements AutoCloseable {
     private final Set<String> families;
 
     /**
-     * The next batch. It keeps only the last entry of each key, since the calls of a batch may take
-     * effect in any order.
+     * The next batch. It keeps only the last entry of each key, since the calls of a batch may take effect in any
+     * order.
      */
     private final Map<Place, EntryLine> next = new LinkedHashMap<>();
 
@@ -63,7 +62,8 @@ final class BatchWriter implements AutoCloseable {
     BatchWriter(KvClient client) {
         this.client = client;
         this.session = client.session();
-        this.families = new TreeSet<>(client.columnFamilies(ReadMode.LINEARIZABLE).join());
+        this.families =
+                new TreeSet<>(client.columnFamilies(ReadMode.LINEARIZABLE).join());
     }
 
     /** Adds an entry. If the batch is full, waits for the batch in flight first. */
@@ -112,10 +112,7 @@ final class BatchWriter implements AutoCloseable {
             entry.expiresAt()
                     .ifPresentOrElse(
                             at -> calls.add(putUntil(at, entry)),
-                            () ->
-                                    lasting.add(
-                                            new Mutation.Put(
-                                                    entry.family(), entry.key(), entry.value())));
+                            () -> lasting.add(new Mutation.Put(entry.family(), entry.key(), entry.value())));
         }
         if (!lasting.isEmpty()) {
             calls.add(commit(lasting));
@@ -131,12 +128,9 @@ final class BatchWriter implements AutoCloseable {
         int half = puts.size() / 2;
         return session.commit(Transaction.blind(puts.toArray(new Mutation[0])))
                 .thenApply(version -> confirmed.addAndGet(puts.size()))
-                .exceptionallyCompose(failure ->
-                        half > 0 && DeletionInParts.isTooLarge(failure)
-                                ? commit(puts.subList(0, half))
-                                        .thenCompose(
-                                                first -> commit(puts.subList(half, puts.size())))
-                                : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure -> half > 0 && DeletionInParts.isTooLarge(failure)
+                        ? commit(puts.subList(0, half)).thenCompose(first -> commit(puts.subList(half, puts.size())))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private CompletableFuture<Long> putUntil(Instant deadline, EntryLine entry) {

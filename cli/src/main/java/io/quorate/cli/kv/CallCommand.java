@@ -33,9 +33,7 @@ final class CallCommand extends KvSubcommand {
     @Parameters(index = "1..*", paramLabel = "ARGUMENT")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(
-            names = "--read-only",
-            description = "Runs it as a linearizable read at one node. It fails if it writes.")
+    @Option(names = "--read-only", description = "Runs it as a linearizable read at one node. It fails if it writes.")
     private boolean readOnly;
 
     @Override
@@ -44,11 +42,11 @@ final class CallCommand extends KvSubcommand {
         if (kv.isFamilyGiven()) {
             throw new UsageException("call takes no --cf: a program chooses its column families");
         }
-        ProgramCall call = new ProgramCall(program, arguments.stream().map(kv::bytes).toList());
-        Bytes reply =
-                readOnly
-                        ? kv.request(client -> client.query(call, ReadMode.LINEARIZABLE).join())
-                        : kv.write(client -> client.call(call).join());
+        ProgramCall call =
+                new ProgramCall(program, arguments.stream().map(kv::bytes).toList());
+        Bytes reply = readOnly
+                ? kv.request(client -> client.query(call, ReadMode.LINEARIZABLE).join())
+                : kv.write(client -> client.call(call).join());
         if (kv.json()) {
             kv.print(kv.put(new Json(), "reply", reply));
         } else {

@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "commit",
         description = {
-            "Commits a transaction atomically; exit code 3 if a key that it read was "
-                    + "written since.",
+            "Commits a transaction atomically; exit code 3 if a key that it read was " + "written since.",
             "",
             "FILE has one of these on each line. Writes are applied in their order:",
             "  read-version N                   the version at which the reads were made",
@@ -60,10 +59,7 @@ final class CommitCommand extends KvSubcommand {
         try (KvSession session = client.session()) {
             long version = session.commit(transaction).join();
             return new Committed<>(
-                    true,
-                    version,
-                    transaction.generatedKeys(version),
-                    transaction.generatedValues(version));
+                    true, version, transaction.generatedKeys(version), transaction.generatedValues(version));
         }
     }
 }

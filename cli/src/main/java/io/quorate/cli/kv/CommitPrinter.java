@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 record CommitPrinter(boolean json, PrintWriter out, PrintWriter err) {
 
     /**
-     * Commits, prints the outcome, and returns the exit code: {@code DONE} or {@code CONFLICT}.
-     * Throws any failure other than a conflict.
+     * Commits, prints the outcome, and returns the exit code: {@code DONE} or {@code CONFLICT}. Throws any failure
+     * other than a conflict.
      */
     int run(Supplier<Committed<Boolean>> commit) {
         try {
@@ -36,12 +36,11 @@ record CommitPrinter(boolean json, PrintWriter out, PrintWriter err) {
         List<String> keys = done.generatedKeys().stream().map(Bytes::toHex).toList();
         List<String> values = done.generatedValues().stream().map(Bytes::toHex).toList();
         if (json) {
-            out.println(
-                    new Json()
-                            .put("committed", true)
-                            .put("version", done.version())
-                            .put("generatedKeys", keys)
-                            .put("generatedValues", values));
+            out.println(new Json()
+                    .put("committed", true)
+                    .put("version", done.version())
+                    .put("generatedKeys", keys)
+                    .put("generatedValues", values));
         } else {
             out.println("OK, version " + done.version());
             keys.forEach(key -> out.println("generated key " + key));
@@ -51,12 +50,11 @@ record CommitPrinter(boolean json, PrintWriter out, PrintWriter err) {
 
     private void printConflict(KvClientException conflict) {
         if (json) {
-            out.println(
-                    new Json()
-                            .put("committed", false)
-                            .put("code", conflict.code())
-                            .put("message", conflict.getMessage())
-                            .put("error", Failure.of(conflict).json()));
+            out.println(new Json()
+                    .put("committed", false)
+                    .put("code", conflict.code())
+                    .put("message", conflict.getMessage())
+                    .put("error", Failure.of(conflict).json()));
         } else {
             err.println("quorate: conflict: " + conflict.getMessage());
         }

@@ -5,10 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate kv create-cf}. */
-@Command(
-        name = "create-cf",
-        description = "Creates a column family.",
-        footer = "  quorate kv create-cf users")
+@Command(name = "create-cf", description = "Creates a column family.", footer = "  quorate kv create-cf users")
 final class CreateColumnFamilyCommand extends KvSubcommand {
 
     @Parameters(index = "0", paramLabel = "NAME")

@@ -26,10 +26,7 @@ import picocli.CommandLine.Parameters;
                     + " 10,000, or any number with --in-parts. Without END, to the last key.",
             "Neither may be empty, so that an unset shell variable deletes nothing."
         },
-        footer = {
-            "  quorate kv delete-range user-a user-b",
-            "  quorate kv delete-range --all --in-parts"
-        })
+        footer = {"  quorate kv delete-range user-a user-b", "  quorate kv delete-range --all --in-parts"})
 @Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
 final class DeleteRangeCommand extends KvSubcommand {
 
@@ -42,17 +39,14 @@ final class DeleteRangeCommand extends KvSubcommand {
     @Option(names = "--all", description = "Removes all keys, in place of BEGIN and END.")
     private boolean all;
 
-    @Option(
-            names = "--in-parts",
-            description = "Deletes in batches of up to 10,000 keys, and so not atomically.")
+    @Option(names = "--in-parts", description = "Deletes in batches of up to 10,000 keys, and so not atomically.")
     private boolean inParts;
 
     /** Rejects an empty bound, since an unset shell variable could otherwise delete all keys. */
     static void requireKey(String word) {
         if (word.isEmpty()) {
-            throw new UsageException(
-                    "an empty argument is not a valid bound of a range to delete; leave out END"
-                            + " for the last key, and use 'quorate kv delete-range --all' for all keys");
+            throw new UsageException("an empty argument is not a valid bound of a range to delete; leave out END"
+                    + " for the last key, and use 'quorate kv delete-range --all' for all keys");
         }
     }
 
@@ -70,8 +64,7 @@ final class DeleteRangeCommand extends KvSubcommand {
         Bytes first = kv.bytes(begin());
         Optional<Bytes> last = Optional.ofNullable(end).map(kv::bytes);
         Mutation.DeleteRange range =
-                UsageException.ifInvalid(
-                        () -> new Mutation.DeleteRange(kv.columnFamily(), first, last));
+                UsageException.ifInvalid(() -> new Mutation.DeleteRange(kv.columnFamily(), first, last));
         Optional<KvTransaction> transaction = kv.transaction();
         if (transaction.isPresent()) {
             if (inParts) {
@@ -80,10 +73,9 @@ final class DeleteRangeCommand extends KvSubcommand {
             transaction.get().deleteRange(range.columnFamily(), range.key(), range.end());
             return ExitCode.DONE;
         }
-        long version =
-                inParts
-                        ? kv.writeInParts(client -> new DeletionInParts(client, range).run())
-                        : kv.write(client -> remove(client, range));
+        long version = inParts
+                ? kv.writeInParts(client -> new DeletionInParts(client, range).run())
+                : kv.write(client -> remove(client, range));
         return SingleWrite.done(kv, version);
     }
 
@@ -92,8 +84,7 @@ final class DeleteRangeCommand extends KvSubcommand {
             return client.commit(Transaction.blind(range)).join();
         } catch (CompletionException e) {
             if (DeletionInParts.isTooLarge(e)) {
-                throw new IllegalStateException(
-                        CommandRunner.message(e) + "; --in-parts removes any number", e);
+                throw new IllegalStateException(CommandRunner.message(e) + "; --in-parts removes any number", e);
             }
             throw e;
         }

@@ -28,7 +28,8 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
         while (true) {
             try {
                 Optional<Bytes> end = endOfPart(from, keysMax);
-                long version = client.deleteRange(range.columnFamily(), from, end).join();
+                long version =
+                        client.deleteRange(range.columnFamily(), from, end).join();
                 if (end.equals(range.end())) {
                     return version;
                 }
@@ -50,8 +51,7 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
     }
 
     private Optional<Bytes> endOfPart(Bytes from, int keysMax) {
-        RangeQuery query =
-                new RangeQuery(range.columnFamily(), from, range.end(), keysMax, false, true);
+        RangeQuery query = new RangeQuery(range.columnFamily(), from, range.end(), keysMax, false, true);
         RangeResult part = client.range(query, ReadMode.LINEARIZABLE).join();
         List<KvEntry> entries = part.entries();
         return part.hasMore()
@@ -60,9 +60,8 @@ record DeletionInParts(KvClient client, Mutation.DeleteRange range) {
     }
 
     /**
-     * Whether the node rejected a transaction because it has too many keys or bytes. A node returns
-     * the same error code for a malformed range, but {@link Mutation.DeleteRange} rejects such a
-     * range before it is sent.
+     * Whether the node rejected a transaction because it has too many keys or bytes. A node returns the same error code
+     * for a malformed range, but {@link Mutation.DeleteRange} rejects such a range before it is sent.
      */
     static boolean isTooLarge(Throwable failure) {
         return FutureFailure.of(failure) instanceof KvClientException refused

@@ -71,8 +71,8 @@ final class EntryFile {
     }
 
     /**
-     * Moves an entry to the target column family, if there is one. Refuses to merge two column
-     * families, since their keys could overwrite each other.
+     * Moves an entry to the target column family, if there is one. Refuses to merge two column families, since their
+     * keys could overwrite each other.
      */
     private EntryLine moved(EntryLine entry) {
         if (target.isEmpty()) {
@@ -92,10 +92,7 @@ final class EntryFile {
         return unknownFields.entrySet().stream()
                 .map(field ->
                         "%s:%s: the field '%s' is not imported; an entry has only cf, key, keyHex, value, valueHex and expiresAt"
-                                .formatted(
-                                        name,
-                                        field.getValue(),
-                                        LineTokenizer.shown(field.getKey())))
+                                .formatted(name, field.getValue(), LineTokenizer.shown(field.getKey())))
                 .toList();
     }
 }

@@ -25,9 +25,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry as a line of JSON, as {@code quorate kv export} writes it. The fields are {@code key}
- * and {@code value}; {@code keyHex} or {@code valueHex} for bytes that are not valid UTF-8; {@code
- * cf} unless it is the default column family; and {@code expiresAt} if the key has a deadline.
+ * An entry as a line of JSON, as {@code quorate kv export} writes it. The fields are {@code key} and {@code value};
+ * {@code keyHex} or {@code valueHex} for bytes that are not valid UTF-8; {@code cf} unless it is the default column
+ * family; and {@code expiresAt} if the key has a deadline.
  */
 record EntryLine(String family, Bytes key, Bytes value, Optional<Instant> expiresAt) {
     private static final String FAMILY = "cf";
@@ -35,8 +35,7 @@ record EntryLine(String family, Bytes key, Bytes value, Optional<Instant> expire
     private static final String VALUE = "value";
     private static final String HEX = "Hex";
     private static final String EXPIRES_AT = "expiresAt";
-    private static final Set<String> FIELDS =
-            Set.of(FAMILY, KEY, KEY + HEX, VALUE, VALUE + HEX, EXPIRES_AT);
+    private static final Set<String> FIELDS = Set.of(FAMILY, KEY, KEY + HEX, VALUE, VALUE + HEX, EXPIRES_AT);
 
     EntryLine in(String other) {
         return new EntryLine(other, key, value, expiresAt);
@@ -97,8 +96,7 @@ record EntryLine(String family, Bytes key, Bytes value, Optional<Instant> expire
                 Optional.ofNullable(fields.get(EXPIRES_AT)).map(EntryLine::deadline));
     }
 
-    private static void readField(
-            JsonReader reader, Map<String, String> fields, Consumer<String> onUnknown)
+    private static void readField(JsonReader reader, Map<String, String> fields, Consumer<String> onUnknown)
             throws IOException {
         String name = reader.nextName();
         if (reader.peek() == JsonToken.NULL) {
@@ -148,8 +146,7 @@ record EntryLine(String family, Bytes key, Bytes value, Optional<Instant> expire
         try {
             deadline = Instant.parse(text);
         } catch (DateTimeParseException e) {
-            throw new UsageException(
-                    EXPIRES_AT + " is not a time with its zone, such as 2030-01-31T12:00:00Z");
+            throw new UsageException(EXPIRES_AT + " is not a time with its zone, such as 2030-01-31T12:00:00Z");
         }
         if (deadline.isAfter(Instant.now().plus(TimeToLive.LONGEST))) {
             throw new UsageException(EXPIRES_AT + " is more than 100 years from now");

@@ -35,8 +35,7 @@ final class EntryPrinter {
     }
 
     /** Runs a range query and prints its entries. Uses the shell's transaction, if one is open. */
-    static int run(
-            KvCommandGroup kv, SnapshotVersionOption version, Supplier<RangeQuery> makeQuery) {
+    static int run(KvCommandGroup kv, SnapshotVersionOption version, Supplier<RangeQuery> makeQuery) {
         OptionalLong at = version.get();
         RangeQuery query = UsageException.ifInvalid(makeQuery);
         EntryPrinter printer = new EntryPrinter(kv, query.keysOnly());
@@ -52,16 +51,16 @@ final class EntryPrinter {
 
     /** A query for all entries whose keys start with a prefix. */
     static RangeQuery withPrefix(String family, Bytes prefix) {
-        return new RangeQuery(
-                family, prefix, RangeQuery.afterPrefix(prefix), Integer.MAX_VALUE, false, false);
+        return new RangeQuery(family, prefix, RangeQuery.afterPrefix(prefix), Integer.MAX_VALUE, false, false);
     }
 
     /**
-     * Prints the result of a query. Tries a single range call first, since that is faster than
-     * opening a streaming scan.
+     * Prints the result of a query. Tries a single range call first, since that is faster than opening a streaming
+     * scan.
      */
     private int print(KvClient client, RangeQuery query, OptionalLong at) {
-        RangeResult first = client.range(beginning(query), at, ReadMode.LINEARIZABLE).join();
+        RangeResult first =
+                client.range(beginning(query), at, ReadMode.LINEARIZABLE).join();
         if (!first.hasMore() || first.entries().size() == query.limit()) {
             print(first.entries(), first::hasMore);
         } else {
@@ -101,9 +100,7 @@ final class EntryPrinter {
             kv.requireOutput();
         }
         if (hasMore.getAsBoolean()) {
-            kv.err()
-                    .println(
-                            "there is more: raise --limit, or continue with 'range' from the last key");
+            kv.err().println("there is more: raise --limit, or continue with 'range' from the last key");
         }
     }
 

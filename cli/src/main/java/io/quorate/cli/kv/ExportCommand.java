@@ -39,10 +39,7 @@ import picocli.CommandLine.Parameters;
             "All are read at one version. Without --cf, it exports every column family."
                     + " Keys keep their deadlines. Empty column families and the tables of programs, such as the keys of Redis clients, are left out with a warning; a backup has them."
         },
-        footer = {
-            "  quorate kv export all.jsonl",
-            "  quorate kv export --prefix user- | gzip > users.jsonl.gz"
-        })
+        footer = {"  quorate kv export all.jsonl", "  quorate kv export --prefix user- | gzip > users.jsonl.gz"})
 @Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
 final class ExportCommand extends KvSubcommand {
 
@@ -51,16 +48,14 @@ final class ExportCommand extends KvSubcommand {
 
     private static final String REDIS_PROGRAM = "resp";
 
-    @Parameters(
-            paramLabel = "FILE",
-            arity = "0..1",
-            description = "The new file (default: standard output).")
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The new file (default: standard output).")
     private @Nullable Path file;
 
     @Option(names = "--prefix", paramLabel = "PREFIX", description = "Only keys with this prefix.")
     private String prefix = "";
 
-    @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
+    @Mixin
+    private SnapshotVersionOption version = new SnapshotVersionOption();
 
     private final List<String> warnings = new ArrayList<>();
     private long count;
@@ -79,9 +74,7 @@ final class ExportCommand extends KvSubcommand {
         progress.end(count, ProgressLine.UNKNOWN);
         warnings.forEach(kv::warn);
         if (file != null) {
-            kv.printDone(
-                    new Json().put("entries", count).put("warnings", warnings),
-                    Amount.of(count, "entries"));
+            kv.printDone(new Json().put("entries", count).put("warnings", warnings), Amount.of(count, "entries"));
         }
         return ExitCode.DONE;
     }
@@ -95,10 +88,9 @@ final class ExportCommand extends KvSubcommand {
     }
 
     private long write(KvClient client, OptionalLong at, PrintWriter out, ProgressLine progress) {
-        List<String> families =
-                kv.chosenFamily()
-                        .map(List::of)
-                        .orElseGet(() -> client.columnFamilies(ReadMode.LINEARIZABLE).join());
+        List<String> families = kv.chosenFamily()
+                .map(List::of)
+                .orElseGet(() -> client.columnFamilies(ReadMode.LINEARIZABLE).join());
         if (kv.chosenFamily().isEmpty()) {
             warnOfPrograms(client);
         }
@@ -106,35 +98,26 @@ final class ExportCommand extends KvSubcommand {
         for (String family : families) {
             long before = count;
             write(client, family, deadlines, out, progress);
-            if (count == before
-                    && isOfEverything()
-                    && !family.equals(KvStore.DEFAULT_COLUMN_FAMILY)) {
+            if (count == before && isOfEverything() && !family.equals(KvStore.DEFAULT_COLUMN_FAMILY)) {
                 warnings.add("column family '" + family + "' is left out, since it is empty");
             }
         }
         if (uncertain > 0) {
-            warnings.add(
-                    "old deadlines are not kept: %s written after version %s got the present deadline, or none"
-                            .formatted(Amount.of(uncertain, "keys"), deadlines.version()));
+            warnings.add("old deadlines are not kept: %s written after version %s got the present deadline, or none"
+                    .formatted(Amount.of(uncertain, "keys"), deadlines.version()));
         }
         requireOutput(out);
         return count;
     }
 
     private void write(
-            KvClient client,
-            String family,
-            ExportDeadlines deadlines,
-            PrintWriter out,
-            ProgressLine progress) {
+            KvClient client, String family, ExportDeadlines deadlines, PrintWriter out, ProgressLine progress) {
         RangeQuery query = EntryPrinter.withPrefix(family, kv.bytes(prefix));
         OptionalLong at = OptionalLong.of(deadlines.version());
         try (KvScan scan = client.scan(query, at, ReadMode.LINEARIZABLE)) {
             for (KvEntry entry : scan) {
                 Optional<Instant> deadline = deadlines.of(family, entry.key());
-                out.print(
-                        new EntryLine(family, entry.key(), entry.value(), deadline)
-                                .json(kv.isHex()));
+                out.print(new EntryLine(family, entry.key(), entry.value(), deadline).json(kv.isHex()));
                 out.print('\n');
                 uncertain += deadlines.isUncertain(family, entry.key()) ? 1 : 0;
                 count++;
@@ -150,13 +133,10 @@ final class ExportCommand extends KvSubcommand {
         return kv.chosenFamily().isEmpty() && prefix.isEmpty();
     }
 
-    /**
-     * Adds a warning for each program (a function that every replica runs) whose tables the export
-     * omits.
-     */
+    /** Adds a warning for each program (a function that every replica runs) whose tables the export omits. */
     private void warnOfPrograms(KvClient client) {
-        Bytes names =
-                client.query(DeadlineQueries.programsWithTables(), ReadMode.LINEARIZABLE).join();
+        Bytes names = client.query(DeadlineQueries.programsWithTables(), ReadMode.LINEARIZABLE)
+                .join();
         for (String name : names.toUtf8().lines().toList()) {
             warnings.add(leftOut(name) + "; 'quorate cluster backup' saves everything");
         }
@@ -173,8 +153,7 @@ final class ExportCommand extends KvSubcommand {
         if (out.equals(kv.out())) {
             kv.requireOutput();
         } else if (out.checkError()) {
-            throw new UncheckedIOException(
-                    new IOException(file + " cannot be written: is its disk full?"));
+            throw new UncheckedIOException(new IOException(file + " cannot be written: is its disk full?"));
         }
     }
 }

@@ -20,10 +20,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The deadlines (expiry times) of the exported keys, and the version at which they are valid. All
- * deadlines are read before the values. Otherwise a key that expires during the export would seem
- * to have no deadline. Deadlines are converted to this machine's clock, so they are right even if
- * the cluster's time is wrong.
+ * The deadlines (expiry times) of the exported keys, and the version at which they are valid. All deadlines are read
+ * before the values. Otherwise a key that expires during the export would seem to have no deadline. Deadlines are
+ * converted to this machine's clock, so they are right even if the cluster's time is wrong.
  */
 final class ExportDeadlines {
 
@@ -33,8 +32,8 @@ final class ExportDeadlines {
     private final Map<Place, Long> deadlines = new HashMap<>();
 
     /**
-     * The keys that were written after the version that the user has chosen to export, so that
-     * their deadlines at that version are unknown.
+     * The keys that were written after the version that the user has chosen to export, so that their deadlines at that
+     * version are unknown.
      */
     private final Set<Place> uncertain = new HashSet<>();
 
@@ -49,10 +48,10 @@ final class ExportDeadlines {
      *
      * @param at the version of the export; empty for the newest
      */
-    static ExportDeadlines read(
-            KvClient client, List<String> families, Bytes prefix, OptionalLong at) {
+    static ExportDeadlines read(KvClient client, List<String> families, Bytes prefix, OptionalLong at) {
         ExportDeadlines read = new ExportDeadlines(client);
-        read.version = at.orElseGet(() -> client.readVersion(ReadMode.LINEARIZABLE).join());
+        read.version =
+                at.orElseGet(() -> client.readVersion(ReadMode.LINEARIZABLE).join());
         families.forEach(family -> read.list(family, prefix));
         long since = read.version;
         Page page;
@@ -99,14 +98,10 @@ final class ExportDeadlines {
     }
 
     Optional<Instant> of(String family, Bytes key) {
-        return Optional.ofNullable(deadlines.get(new Place(family, key)))
-                .map(Instant::ofEpochMilli);
+        return Optional.ofNullable(deadlines.get(new Place(family, key))).map(Instant::ofEpochMilli);
     }
 
-    /**
-     * Whether a key's deadline may have been different at {@link #version}. Nodes keep only the
-     * current deadlines.
-     */
+    /** Whether a key's deadline may have been different at {@link #version}. Nodes keep only the current deadlines. */
     boolean isUncertain(String family, Bytes key) {
         return uncertain.contains(new Place(family, key));
     }

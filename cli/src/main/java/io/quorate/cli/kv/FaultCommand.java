@@ -36,18 +36,15 @@ final class FaultCommand extends KvSubcommand {
     @Option(
             names = "--on",
             paramLabel = "OPERATION",
-            description =
-                    "write, commit, get, range, read-version, column-families or watch (default:"
-                            + " all).")
+            description = "write, commit, get, range, read-version, column-families or watch (default:" + " all).")
     private @Nullable String operation;
 
     @Option(
             names = "--probability",
             paramLabel = "P",
             defaultValue = "1",
-            description =
-                    "The probability for each operation, from 0 to 1; 0 ends the fault"
-                            + " (default: ${DEFAULT-VALUE}).")
+            description = "The probability for each operation, from 0 to 1; 0 ends the fault"
+                    + " (default: ${DEFAULT-VALUE}).")
     private double probability;
 
     @Option(

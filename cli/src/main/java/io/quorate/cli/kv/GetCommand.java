@@ -26,11 +26,7 @@ import picocli.CommandLine.Parameters;
             "Several keys, or those that start with a prefix, are shown with their values, a line"
                     + " each, as of one version."
         },
-        footer = {
-            "  quorate kv get greeting --json",
-            "  quorate kv get alice bob",
-            "  quorate kv get --prefix user-"
-        })
+        footer = {"  quorate kv get greeting --json", "  quorate kv get alice bob", "  quorate kv get --prefix user-"})
 @Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
 final class GetCommand extends KvSubcommand {
 
@@ -40,7 +36,8 @@ final class GetCommand extends KvSubcommand {
     @Option(names = "--prefix", description = "Shows all keys that start with KEY.")
     private boolean prefix;
 
-    @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
+    @Mixin
+    private SnapshotVersionOption version = new SnapshotVersionOption();
 
     @Override
     public Integer call() {
@@ -49,8 +46,7 @@ final class GetCommand extends KvSubcommand {
         }
         String first = keys.get(0);
         if (prefix) {
-            return EntryPrinter.run(
-                    kv, version, () -> EntryPrinter.withPrefix(kv.columnFamily(), kv.bytes(first)));
+            return EntryPrinter.run(kv, version, () -> EntryPrinter.withPrefix(kv.columnFamily(), kv.bytes(first)));
         }
         return keys.size() == 1 ? one(first) : several();
     }
@@ -87,8 +83,7 @@ final class GetCommand extends KvSubcommand {
 
     private Json json(String key, Optional<Bytes> value) {
         Json object = kv.put(new Json(), "key", kv.bytes(key)).put("found", value.isPresent());
-        return value.map(found -> kv.put(object, "value", found))
-                .orElseGet(() -> object.put("value", null));
+        return value.map(found -> kv.put(object, "value", found)).orElseGet(() -> object.put("value", null));
     }
 
     /** Reads the values of all keys at one version. */

@@ -19,22 +19,19 @@ import picocli.CommandLine.Command;
 /** {@code quorate kv health}. */
 @Command(
         name = "health",
-        description =
-                "Shows the health of the cluster, and which members are up; exit code 1 if "
-                        + "it does not serve, and 6 if it does not answer.",
+        description = "Shows the health of the cluster, and which members are up; exit code 1 if "
+                + "it does not serve, and 6 if it does not answer.",
         footer = "  quorate kv health --json")
 final class HealthCommand extends KvSubcommand {
 
-    private static final Set<String> LEADERLESS =
-            Set.of(KvErrorCode.NOT_LEADER, KvErrorCode.NO_QUORUM);
+    private static final Set<String> LEADERLESS = Set.of(KvErrorCode.NOT_LEADER, KvErrorCode.NO_QUORUM);
 
     /** Requests the health from the leader. If there is no leader, the cluster is unhealthy. */
     private static ClusterHealthReply health(KvClient client) {
         try {
             return client.clusterHealth().join();
         } catch (CompletionException e) {
-            if (e.getCause() instanceof KvClientException refusal
-                    && LEADERLESS.contains(refusal.code())) {
+            if (e.getCause() instanceof KvClientException refusal && LEADERLESS.contains(refusal.code())) {
                 throw new IllegalStateException("unhealthy: " + refusal.getMessage(), e);
             }
             throw e;
@@ -51,18 +48,16 @@ final class HealthCommand extends KvSubcommand {
         if (kv.json()) {
             List<Json> members = new ArrayList<>();
             for (MemberHealth member : reply.getMembersList()) {
-                members.add(
-                        new Json()
-                                .put("node", member.getNode())
-                                .put("clientAddress", member.getClientAddress())
-                                .put("votes", member.getVotes())
-                                .put("up", member.getUp()));
+                members.add(new Json()
+                        .put("node", member.getNode())
+                        .put("clientAddress", member.getClientAddress())
+                        .put("votes", member.getVotes())
+                        .put("up", member.getUp()));
             }
-            kv.print(
-                    new Json()
-                            .put("health", health)
-                            .put("leader", reply.getLeader())
-                            .put("members", members));
+            kv.print(new Json()
+                    .put("health", health)
+                    .put("leader", reply.getLeader())
+                    .put("members", members));
         } else {
             kv.print(health + ", node " + reply.getLeader() + " leads");
             verdict.concerns().forEach(concern -> kv.print(concern.text()));
@@ -80,9 +75,7 @@ final class HealthCommand extends KvSubcommand {
     }
 
     private static String state(MemberHealth member, ClusterVerdict verdict) {
-        boolean isFull =
-                verdict.nodes().stream()
-                        .anyMatch(node -> node.node() == member.getNode() && node.diskFull());
+        boolean isFull = verdict.nodes().stream().anyMatch(node -> node.node() == member.getNode() && node.diskFull());
         return (member.getUp() ? "up" : "down") + (isFull ? ", disk full" : "");
     }
 }

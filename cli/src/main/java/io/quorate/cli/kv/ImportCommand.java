@@ -82,17 +82,14 @@ final class ImportCommand extends KvSubcommand {
         return ExitCode.DONE;
     }
 
-    private BatchWriter.Counts write(
-            KvClient client, EntryFile entries, InputStream in, long size) {
+    private BatchWriter.Counts write(KvClient client, EntryFile entries, InputStream in, long size) {
         ProgressLine progress = new ProgressLine(kv.err(), "bytes");
         CountingInputStream counted = new CountingInputStream(in);
         try (BatchWriter writer = new BatchWriter(client)) {
-            entries.read(
-                    counted,
-                    entry -> {
-                        writer.add(entry);
-                        progress.update(counted.getCount(), size, "");
-                    });
+            entries.read(counted, entry -> {
+                writer.add(entry);
+                progress.update(counted.getCount(), size, "");
+            });
             BatchWriter.Counts counts = writer.end();
             progress.end(counted.getCount(), size);
             return counts;

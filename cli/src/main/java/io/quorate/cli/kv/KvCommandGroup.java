@@ -51,7 +51,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
 
     private static final String VERBOSE = "--verbose";
 
-    @Mixin private Endpoints endpoints = new Endpoints();
+    @Mixin
+    private Endpoints endpoints = new Endpoints();
 
     @Option(
             names = KvSubcommand.FAMILY,
@@ -69,9 +70,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     @Option(
             names = "--json",
             scope = ScopeType.INHERIT,
-            description =
-                    "Prints one JSON object. A binary key or value is null there, and is given "
-                            + "in keyHex or valueHex instead.")
+            description = "Prints one JSON object. A binary key or value is null there, and is given "
+                    + "in keyHex or valueHex instead.")
     boolean json;
 
     /** The shell that runs this command as one of its lines; null on the command line. */
@@ -89,9 +89,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     }
 
     /**
-     * Applies the flags with which the shell was opened to one of its command lines. This runs
-     * after parsing: if a flag were already on, picocli would toggle it off when the line repeats
-     * it.
+     * Applies the flags with which the shell was opened to one of its command lines. This runs after parsing: if a flag
+     * were already on, picocli would toggle it off when the line repeats it.
      *
      * @throws UsageException if the line names other servers than the shell
      */
@@ -102,8 +101,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
             spec.findOption(VERBOSE).setValue(true);
         }
         if (endpoints.isGiven()) {
-            throw new UsageException(
-                    "the options that name the servers are given only once, when the shell is opened");
+            throw new UsageException("the options that name the servers are given only once, when the shell is opened");
         }
     }
 
@@ -122,8 +120,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     }
 
     /**
-     * Opens the connection of a shell. Checks that the nodes belong to the expected cluster, since
-     * the shell may write.
+     * Opens the connection of a shell. Checks that the nodes belong to the expected cluster, since the shell may write.
      */
     KvClient connectShell() {
         KvClient client = endpoints.connect();
@@ -138,8 +135,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     }
 
     /**
-     * Runs a shell line, whose calls share one timeout. Afterwards each call gets the full timeout
-     * again, which tab completion needs.
+     * Runs a shell line, whose calls share one timeout. Afterwards each call gets the full timeout again, which tab
+     * completion needs.
      */
     int underOneTimeout(IntSupplier line) {
         endpoints.restartTimeout();
@@ -165,12 +162,11 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     }
 
     /**
-     * The column family that {@code --cf} or the shell has selected; empty if {@code --cf} was not
-     * given and the default column family is in effect.
+     * The column family that {@code --cf} or the shell has selected; empty if {@code --cf} was not given and the
+     * default column family is in effect.
      */
     Optional<String> chosenFamily() {
-        return Optional.of(columnFamily)
-                .filter(name -> isFamilyGiven() || !name.equals(KvStore.DEFAULT_COLUMN_FAMILY));
+        return Optional.of(columnFamily).filter(name -> isFamilyGiven() || !name.equals(KvStore.DEFAULT_COLUMN_FAMILY));
     }
 
     @Override
@@ -211,8 +207,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     /** Throws a {@link UsageException} about {@code what} if the shell has an open transaction. */
     void requireNoTransaction(String what) {
         if (transaction().isPresent()) {
-            throw new UsageException(
-                    what + " is not possible in a transaction; commit or abort it first");
+            throw new UsageException(what + " is not possible in a transaction; commit or abort it first");
         }
     }
 
@@ -272,9 +267,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         out().println(line);
     }
 
-    /**
-     * Prints text as a line, and binary data unchanged. On a terminal, escapes what is invisible.
-     */
+    /** Prints text as a line, and binary data unchanged. On a terminal, escapes what is invisible. */
     void printValue(Bytes value) {
         String text = text(value);
         if (Terminal.isTerminal(out())) {
@@ -311,8 +304,7 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
         try {
             return Bytes.wrap(HexFormat.of().parseHex(text));
         } catch (IllegalArgumentException e) {
-            throw new UsageException(
-                    "'" + text + "' does not consist of pairs of hexadecimal digits");
+            throw new UsageException("'" + text + "' does not consist of pairs of hexadecimal digits");
         }
     }
 
@@ -327,8 +319,8 @@ public final class KvCommandGroup extends BaseCommand implements Subcommands.Gro
     }
 
     /**
-     * Adds a key or value to a JSON object, as the text field {@code name}. If it is not valid
-     * text, that field is null, and the field {@code name + "Hex"} holds it in hexadecimal.
+     * Adds a key or value to a JSON object, as the text field {@code name}. If it is not valid text, that field is
+     * null, and the field {@code name + "Hex"} holds it in hexadecimal.
      */
     Json put(Json object, String name, Bytes bytes) {
         String text = text(bytes);

@@ -12,5 +12,6 @@ abstract class KvSubcommand implements Callable<Integer> {
     static final String HEX = "--hex";
 
     /** The parent command, which picocli sets. */
-    @ParentCommand KvCommandGroup kv = new KvCommandGroup();
+    @ParentCommand
+    KvCommandGroup kv = new KvCommandGroup();
 }

@@ -10,8 +10,7 @@ final class LimitOption {
             paramLabel = "N",
             defaultValue = "1000",
             description =
-                    "The largest number of entries; 0 for all, as of one version (default:"
-                            + " ${DEFAULT-VALUE}).")
+                    "The largest number of entries; 0 for all, as of one version (default:" + " ${DEFAULT-VALUE}).")
     private int limit;
 
     int get() {

@@ -7,8 +7,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * Splits a line of the shell or of a transaction file into words, and quotes words. Words are
- * separated by white space, or enclosed in double quotes, which allow backslash escapes.
+ * Splits a line of the shell or of a transaction file into words, and quotes words. Words are separated by white space,
+ * or enclosed in double quotes, which allow backslash escapes.
  */
 final class LineTokenizer {
 
@@ -87,19 +87,16 @@ final class LineTokenizer {
             case 'n' -> '\n';
             case 't' -> '\t';
             case '"', '\\' -> c;
-            default ->
-                    throw new UsageException(
-                            "'\\" + c + "' is none of \\n, \\t, \\\", \\\\, \\xHH");
+            default -> throw new UsageException("'\\" + c + "' is none of \\n, \\t, \\\", \\\\, \\xHH");
         };
     }
 
     /** Quotes a word if that is needed to type it as one word. */
     static String quoted(String word) {
-        boolean isPlain =
-                !word.isEmpty()
-                        && word.charAt(0) != '#'
-                        && word.chars().noneMatch(c -> Character.isWhitespace(c) || c == '"')
-                        && isVisible(word);
+        boolean isPlain = !word.isEmpty()
+                && word.charAt(0) != '#'
+                && word.chars().noneMatch(c -> Character.isWhitespace(c) || c == '"')
+                && isVisible(word);
         return isPlain ? word : enclosed(word);
     }
 
@@ -123,10 +120,7 @@ final class LineTokenizer {
                         case "\n" -> "\\n";
                         case "\t" -> "\\t";
                         case "\"", "\\" -> "\\" + letter;
-                        default ->
-                                isVisible(letter)
-                                        ? letter
-                                        : ESCAPES.formatHex(ByteText.bytes(letter));
+                        default -> isVisible(letter) ? letter : ESCAPES.formatHex(ByteText.bytes(letter));
                     });
         }
         return enclosed.append('"').toString();

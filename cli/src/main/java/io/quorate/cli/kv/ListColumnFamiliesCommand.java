@@ -7,16 +7,13 @@ import java.util.List;
 import picocli.CommandLine.Command;
 
 /** {@code quorate kv list-cf}. */
-@Command(
-        name = "list-cf",
-        description = "Shows the column families.",
-        footer = "  quorate kv list-cf")
+@Command(name = "list-cf", description = "Shows the column families.", footer = "  quorate kv list-cf")
 final class ListColumnFamiliesCommand extends KvSubcommand {
 
     @Override
     public Integer call() {
-        List<String> names =
-                kv.request(client -> client.columnFamilies(ReadMode.LINEARIZABLE).join());
+        List<String> names = kv.request(
+                client -> client.columnFamilies(ReadMode.LINEARIZABLE).join());
         if (kv.json()) {
             kv.print(new Json().put("columnFamilies", names));
         } else {

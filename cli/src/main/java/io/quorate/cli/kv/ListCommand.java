@@ -17,15 +17,14 @@ final class ListCommand extends KvSubcommand {
     @Parameters(index = "0", paramLabel = "PREFIX", arity = "0..1")
     private String prefix = "";
 
-    @Mixin private LimitOption limit = new LimitOption();
+    @Mixin
+    private LimitOption limit = new LimitOption();
 
-    @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
+    @Mixin
+    private SnapshotVersionOption version = new SnapshotVersionOption();
 
     @Override
     public Integer call() {
-        return EntryPrinter.run(
-                kv,
-                version,
-                () -> RangeQuery.prefix(kv.columnFamily(), kv.bytes(prefix), limit.get()));
+        return EntryPrinter.run(kv, version, () -> RangeQuery.prefix(kv.columnFamily(), kv.bytes(prefix), limit.get()));
     }
 }

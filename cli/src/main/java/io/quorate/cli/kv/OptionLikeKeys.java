@@ -12,24 +12,18 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Allows keys and values that look like options, such as {@code -5}. An argument in the position of
- * a required key or value is treated as that key or value, unless it is an option of the command.
- * After {@code --}, no argument is treated as an option.
+ * Allows keys and values that look like options, such as {@code -5}. An argument in the position of a required key or
+ * value is treated as that key or value, unless it is an option of the command. After {@code --}, no argument is
+ * treated as an option.
  */
 public final class OptionLikeKeys {
 
     private static final Set<Class<?>> COMMANDS =
-            Set.of(
-                    GetCommand.class,
-                    PutCommand.class,
-                    DeleteCommand.class,
-                    DeleteRangeCommand.class);
+            Set.of(GetCommand.class, PutCommand.class, DeleteCommand.class, DeleteRangeCommand.class);
 
     private OptionLikeKeys() {}
 
-    /**
-     * Rearranges the arguments so that keys and values that look like options follow {@code --}.
-     */
+    /** Rearranges the arguments so that keys and values that look like options follow {@code --}. */
     public static String[] marked(CommandLine root, String... words) {
         CommandLine command = root;
         int at = 0;
@@ -63,9 +57,8 @@ public final class OptionLikeKeys {
     }
 
     /**
-     * The number of arguments that parse as keys or values. If there are more than the command
-     * requires, the caller treats the argument that looks like an option as a mistyped option
-     * rather than as a key.
+     * The number of arguments that parse as keys or values. If there are more than the command requires, the caller
+     * treats the argument that looks like an option as a mistyped option rather than as a key.
      */
     private static int keys(CommandLine root, String... words) {
         return Subcommands.parse(root, words).matchedPositionals().stream()
@@ -77,9 +70,7 @@ public final class OptionLikeKeys {
     private static boolean isRequest(CommandLine root, String... words) {
         try {
             ParseResult parsed = Subcommands.parse(root, words);
-            boolean isComplete =
-                    !(parsed.commandSpec().userObject() instanceof PutCommand put)
-                            || put.isComplete();
+            boolean isComplete = !(parsed.commandSpec().userObject() instanceof PutCommand put) || put.isComplete();
             return isComplete && !parsed.isUsageHelpRequested() && !parsed.isVersionHelpRequested();
         } catch (ParameterException e) {
             return false;
@@ -93,14 +84,13 @@ public final class OptionLikeKeys {
     }
 
     /**
-     * Whether the word at {@code first} must not be taken as a key. That is so if it is an option
-     * and the last word, such as {@code -h}, or if it starts with a dash in {@code delete-range},
-     * where a mistyped option must not become the start of the deleted range.
+     * Whether the word at {@code first} must not be taken as a key. That is so if it is an option and the last word,
+     * such as {@code -h}, or if it starts with a dash in {@code delete-range}, where a mistyped option must not become
+     * the start of the deleted range.
      */
     private static boolean mayBeMistake(CommandSpec spec, String[] words, int first) {
         return (words.length == first + 1 && option(spec, words[first]) != null)
-                || (spec.userObject() instanceof DeleteRangeCommand
-                        && words[first].startsWith("-"));
+                || (spec.userObject() instanceof DeleteRangeCommand && words[first].startsWith("-"));
     }
 
     /** How many arguments an option occupies, including its value. */

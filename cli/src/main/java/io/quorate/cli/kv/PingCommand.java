@@ -8,10 +8,7 @@ import io.quorate.kv.client.KvClient;
 import picocli.CommandLine.Command;
 
 /** {@code quorate kv ping}. */
-@Command(
-        name = "ping",
-        description = "Measures the round-trip time to a node.",
-        footer = "  quorate kv ping --json")
+@Command(name = "ping", description = "Measures the round-trip time to a node.", footer = "  quorate kv ping --json")
 final class PingCommand extends KvSubcommand {
 
     @Override

@@ -37,10 +37,7 @@ final class PutCommand extends KvSubcommand {
     @Parameters(index = "1", paramLabel = "VALUE", arity = "0..1")
     private @Nullable String value;
 
-    @Option(
-            names = "--from-file",
-            paramLabel = "FILE",
-            description = "Takes the bytes of this file for the value.")
+    @Option(names = "--from-file", paramLabel = "FILE", description = "Takes the bytes of this file for the value.")
     private @Nullable Path file;
 
     @Option(names = "--stdin", description = "Takes the bytes of standard input for the value.")
@@ -56,16 +53,15 @@ final class PutCommand extends KvSubcommand {
     @Override
     public Integer call() throws IOException {
         if (ttl == null) {
-            return SingleWrite.run(
-                    kv, new KvOperation.Put(kv.columnFamily(), kv.bytes(key), value()));
+            return SingleWrite.run(kv, new KvOperation.Put(kv.columnFamily(), kv.bytes(key), value()));
         }
         kv.requireNoTransaction("--ttl");
         Duration time = OptionValues.time("--ttl", ttl);
         Bytes bytes = value();
         return SingleWrite.done(
                 kv,
-                kv.write(client ->
-                        client.put(kv.columnFamily(), kv.bytes(key), bytes, time).join()));
+                kv.write(client -> client.put(kv.columnFamily(), kv.bytes(key), bytes, time)
+                        .join()));
     }
 
     /** Whether exactly one source of the value was given. */

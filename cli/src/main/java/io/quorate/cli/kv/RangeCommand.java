@@ -12,10 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "range",
         description = "Shows the entries from BEGIN (included) to END (excluded).",
-        footer = {
-            "  quorate kv range a z --limit 10 --reverse",
-            "  quorate kv range --limit 0 --json"
-        })
+        footer = {"  quorate kv range a z --limit 10 --reverse", "  quorate kv range --limit 0 --json"})
 @Uses({Uses.CONNECTION, Uses.JSON, KvSubcommand.FAMILY, KvSubcommand.HEX})
 final class RangeCommand extends KvSubcommand {
 
@@ -25,9 +22,11 @@ final class RangeCommand extends KvSubcommand {
     @Parameters(index = "1", paramLabel = "END", arity = "0..1")
     private String end = "";
 
-    @Mixin private LimitOption limit = new LimitOption();
+    @Mixin
+    private LimitOption limit = new LimitOption();
 
-    @Mixin private SnapshotVersionOption version = new SnapshotVersionOption();
+    @Mixin
+    private SnapshotVersionOption version = new SnapshotVersionOption();
 
     @Option(names = "--reverse", description = "In descending order of keys.")
     private boolean reverse;
@@ -37,13 +36,12 @@ final class RangeCommand extends KvSubcommand {
         return EntryPrinter.run(
                 kv,
                 version,
-                () ->
-                        new RangeQuery(
-                                kv.columnFamily(),
-                                kv.bytes(begin),
-                                end.isEmpty() ? Optional.empty() : Optional.of(kv.bytes(end)),
-                                limit.get(),
-                                reverse,
-                                false));
+                () -> new RangeQuery(
+                        kv.columnFamily(),
+                        kv.bytes(begin),
+                        end.isEmpty() ? Optional.empty() : Optional.of(kv.bytes(end)),
+                        limit.get(),
+                        reverse,
+                        false));
     }
 }

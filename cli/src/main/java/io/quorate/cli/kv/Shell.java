@@ -19,17 +19,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 
 /**
- * Runs the commands of {@code quorate kv} line by line, over one connection. All reads and writes
- * between {@code begin} and {@code commit} are one transaction.
+ * Runs the commands of {@code quorate kv} line by line, over one connection. All reads and writes between {@code begin}
+ * and {@code commit} are one transaction.
  */
 final class Shell implements AutoCloseable {
 
     /** The shell's own commands, beside those of {@code quorate kv}. */
-    static final List<String> OWN =
-            List.of("begin", "commit", "abort", "use", "help", "exit", "quit");
+    static final List<String> OWN = List.of("begin", "commit", "abort", "use", "help", "exit", "quit");
 
-    private static final String HELP =
-            """
+    private static final String HELP = """
             Commands are those of 'quorate kv'; 'help COMMAND' describes one.
               COMMANDS
             And only here:
@@ -124,10 +122,7 @@ final class Shell implements AutoCloseable {
         }
     }
 
-    /**
-     * Reports empty input as an error, since the program that pipes its output into this one may
-     * have failed.
-     */
+    /** Reports empty input as an error, since the program that pipes its output into this one may have failed. */
     private int empty() {
         return refuse("the input has no command");
     }
@@ -254,8 +249,7 @@ final class Shell implements AutoCloseable {
         CommandLine line = new CommandLine(group);
         Subcommands.addNamed(line, first);
         CommandRunner.prepare(line, out, err);
-        line.setParameterExceptionHandler(
-                (mistake, words) -> refuse(mistake.getMessage() + "; see 'help'"));
+        line.setParameterExceptionHandler((mistake, words) -> refuse(mistake.getMessage() + "; see 'help'"));
         IExecutionStrategy run = line.getExecutionStrategy();
         line.setExecutionStrategy(parsed -> {
             try {

@@ -29,8 +29,7 @@ final class ShellCommand extends KvSubcommand {
     @Override
     public Integer call() throws IOException {
         try (Shell shell = new Shell(kv, kv.out(), kv.err())) {
-            Optional<ShellTerminal> terminal =
-                    ShellTerminal.open(new ShellCompleter(shell), ShellHistory.file());
+            Optional<ShellTerminal> terminal = ShellTerminal.open(new ShellCompleter(shell), ShellHistory.file());
             if (terminal.isPresent()) {
                 try (ShellTerminal typed = terminal.get()) {
                     return shell.run(typed);

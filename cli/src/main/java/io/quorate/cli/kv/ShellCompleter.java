@@ -31,8 +31,7 @@ final class ShellCompleter implements Completer {
     private static final ReadMode STALE_READ = new ReadMode.Stale(Duration.ofMinutes(1));
 
     /** The commands whose arguments are keys. */
-    private static final Set<String> KEYS =
-            Set.of("get", "put", "delete", "list", "range", "watch");
+    private static final Set<String> KEYS = Set.of("get", "put", "delete", "list", "range", "watch");
 
     private final Shell shell;
 
@@ -67,9 +66,7 @@ final class ShellCompleter implements Completer {
         } else if (typed.startsWith("-")) {
             CommandLine command = commands.get(before.get(0));
             if (command != null) {
-                command.getCommandSpec()
-                        .options()
-                        .forEach(option -> found.add(option.longestName()));
+                command.getCommandSpec().options().forEach(option -> found.add(option.longestName()));
             }
         } else if (KEYS.contains(before.get(0)) && (before.size() == 1 || isRangeEnd(before))) {
             keys(typed, found);
@@ -91,9 +88,7 @@ final class ShellCompleter implements Completer {
             return;
         }
         RangeQuery query = RangeQuery.prefix(shell.family(), prefix, KEYS_MAX);
-        await(
-                        shell.client().range(query, STALE_READ).thenApply(RangeResult::entries),
-                        List.<KvEntry>of())
+        await(shell.client().range(query, STALE_READ).thenApply(RangeResult::entries), List.<KvEntry>of())
                 .forEach(entry -> found.add(LineTokenizer.quoted(shell.text(entry.key()))));
     }
 

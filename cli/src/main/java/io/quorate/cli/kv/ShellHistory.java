@@ -13,8 +13,7 @@ import org.jline.reader.impl.history.DefaultHistory;
 final class ShellHistory extends DefaultHistory {
 
     private static final Pattern SECRET =
-            Pattern.compile(
-                    "passw|secret|token|credential|private|api.?key", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("passw|secret|token|credential|private|api.?key", Pattern.CASE_INSENSITIVE);
 
     /** The history file, in the user's home directory. */
     static Path file() {
@@ -22,8 +21,8 @@ final class ShellHistory extends DefaultHistory {
     }
 
     /**
-     * Creates the history file if necessary; empty if it is not usable. Restricts its permissions
-     * to the owner, unless it is a symbolic link.
+     * Creates the history file if necessary; empty if it is not usable. Restricts its permissions to the owner, unless
+     * it is a symbolic link.
      */
     static Optional<Path> usable(Path file) {
         try {
@@ -33,8 +32,7 @@ final class ShellHistory extends DefaultHistory {
             if (!Files.isRegularFile(file) || !Files.isReadable(file) || !Files.isWritable(file)) {
                 return Optional.empty();
             }
-            if (!Files.isSymbolicLink(file)
-                    && Files.getFileStore(file).supportsFileAttributeView("posix")) {
+            if (!Files.isSymbolicLink(file) && Files.getFileStore(file).supportsFileAttributeView("posix")) {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
             }
             return Optional.of(file);

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 interface ShellLines extends AutoCloseable {
 
     /** The next line, or null at the end. Only a terminal shows the prompt. */
-    @Nullable String next(String prompt) throws IOException;
+    @Nullable
+    String next(String prompt) throws IOException;
 
     /** Whether the input is interactive, so that a failed command does not end the shell. */
     boolean isInteractive();

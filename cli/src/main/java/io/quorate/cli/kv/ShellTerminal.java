@@ -46,18 +46,16 @@ final class ShellTerminal implements ShellLines {
         DefaultParser parser = new DefaultParser();
         // Turn off JLine's escape handling: LineTokenizer handles quotes and escapes itself.
         parser.setEscapeChars(null);
-        LineReaderBuilder builder =
-                LineReaderBuilder.builder()
-                        .terminal(terminal)
-                        .completer(completer)
-                        .parser(parser)
-                        .variable(LineReader.HISTORY_SIZE, HISTORY_LINES_MAX)
-                        .variable(LineReader.HISTORY_FILE_SIZE, HISTORY_LINES_MAX)
-                        .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
-                        .option(LineReader.Option.HISTORY_TIMESTAMPED, false)
-                        .history(new ShellHistory());
-        ShellHistory.usable(history)
-                .ifPresent(file -> builder.variable(LineReader.HISTORY_FILE, file));
+        LineReaderBuilder builder = LineReaderBuilder.builder()
+                .terminal(terminal)
+                .completer(completer)
+                .parser(parser)
+                .variable(LineReader.HISTORY_SIZE, HISTORY_LINES_MAX)
+                .variable(LineReader.HISTORY_FILE_SIZE, HISTORY_LINES_MAX)
+                .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
+                .option(LineReader.Option.HISTORY_TIMESTAMPED, false)
+                .history(new ShellHistory());
+        ShellHistory.usable(history).ifPresent(file -> builder.variable(LineReader.HISTORY_FILE, file));
         return new ShellTerminal(terminal, builder.build());
     }
 

@@ -27,8 +27,7 @@ final class SingleWrite {
         } else if (operation instanceof KvOperation.Delete delete) {
             transaction.delete(delete.columnFamily(), delete.key());
         } else {
-            throw new UsageException(
-                    "column families cannot be created or dropped in a transaction");
+            throw new UsageException("column families cannot be created or dropped in a transaction");
         }
     }
 

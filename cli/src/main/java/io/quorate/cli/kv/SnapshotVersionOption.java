@@ -13,9 +13,8 @@ final class SnapshotVersionOption {
     @Option(
             names = NAME,
             paramLabel = "N",
-            description =
-                    "Reads the state of this version instead of the newest. Old versions are"
-                            + " not kept for ever; see 'quorate kv stats'.")
+            description = "Reads the state of this version instead of the newest. Old versions are"
+                    + " not kept for ever; see 'quorate kv stats'.")
     private @Nullable Long version;
 
     /** The requested version; empty for the latest. */

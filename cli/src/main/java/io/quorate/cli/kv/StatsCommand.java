@@ -10,8 +10,7 @@ import picocli.CommandLine.Command;
 /** {@code quorate kv stats}. */
 @Command(
         name = "stats",
-        description =
-                "Shows the size of one namespace at the node, and its transactions since the start.",
+        description = "Shows the size of one namespace at the node, and its transactions since the start.",
         footer = "  quorate kv stats --json")
 final class StatsCommand extends KvSubcommand {
 
@@ -19,19 +18,18 @@ final class StatsCommand extends KvSubcommand {
     public Integer call() {
         KvStatistics stats = kv.request(client -> client.statistics().join());
         if (kv.json()) {
-            kv.print(
-                    new Json()
-                            .put("version", stats.version())
-                            .put("oldestVersion", stats.oldestVersion())
-                            .put("historyVersions", stats.historyVersions())
-                            .put("historyBytes", stats.historyBytes())
-                            .put("conflictSegments", stats.conflictSegments())
-                            .put("sessions", stats.sessions())
-                            .put("timeMillis", stats.timeMillis())
-                            .put("keys", stats.size().keys())
-                            .put("bytes", stats.size().bytes())
-                            .put("committed", stats.committed())
-                            .put("aborted", stats.aborted()));
+            kv.print(new Json()
+                    .put("version", stats.version())
+                    .put("oldestVersion", stats.oldestVersion())
+                    .put("historyVersions", stats.historyVersions())
+                    .put("historyBytes", stats.historyBytes())
+                    .put("conflictSegments", stats.conflictSegments())
+                    .put("sessions", stats.sessions())
+                    .put("timeMillis", stats.timeMillis())
+                    .put("keys", stats.size().keys())
+                    .put("bytes", stats.size().bytes())
+                    .put("committed", stats.committed())
+                    .put("aborted", stats.aborted()));
         } else {
             Table table = new Table("what", "value");
             table.row("keys, about", stats.size().keys());

@@ -1,8 +1,8 @@
 package io.quorate.cli.kv;
 
-import io.quorate.support.SavedText;
 import io.quorate.cli.command.ByteText;
 import io.quorate.cli.command.UsageException;
+import io.quorate.support.SavedText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,8 +14,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads lines in UTF-8 or UTF-16, with or without a byte order mark, and with any line endings.
- * Detecting the encoding requires that the text starts with an ASCII character.
+ * Reads lines in UTF-8 or UTF-16, with or without a byte order mark, and with any line endings. Detecting the encoding
+ * requires that the text starts with an ASCII character.
  */
 final class TextLines {
 
@@ -38,8 +38,7 @@ final class TextLines {
         all.unread(start);
         Charset detected = SavedText.encoding(start);
         Charset encoding = detected.equals(StandardCharsets.UTF_8) ? BYTES : detected;
-        return new TextLines(
-                new BufferedReader(new InputStreamReader(all, encoding.newDecoder())), encoding);
+        return new TextLines(new BufferedReader(new InputStreamReader(all, encoding.newDecoder())), encoding);
     }
 
     /**
@@ -47,13 +46,13 @@ final class TextLines {
      *
      * @throws UsageException if it is in another encoding
      */
-    @Nullable String next() throws IOException {
+    @Nullable
+    String next() throws IOException {
         String line;
         try {
             line = lines.readLine();
         } catch (CharacterCodingException e) {
-            throw new UsageException(
-                    "this or a later line is not UTF-16, with which the text began: is it cut off?");
+            throw new UsageException("this or a later line is not UTF-16, with which the text began: is it cut off?");
         }
         if (line == null) {
             return null;
@@ -61,8 +60,7 @@ final class TextLines {
         String text = encoding.equals(BYTES) ? ByteText.of(line.getBytes(BYTES)) : line;
         if (!ByteText.isText(text)) {
             throw new UsageException(
-                    "the line is not UTF-8: save the text as UTF-8, or write bytes as \\xHH in"
-                            + " quotation marks");
+                    "the line is not UTF-8: save the text as UTF-8, or write bytes as \\xHH in" + " quotation marks");
         }
         return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
     }

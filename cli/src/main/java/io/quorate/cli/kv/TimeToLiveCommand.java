@@ -30,22 +30,18 @@ final class TimeToLiveCommand extends KvSubcommand {
     }
 
     private int show(KvClient client, Bytes asked) {
-        Optional<Duration> left =
-                client.timeToLive(kv.columnFamily(), asked, ReadMode.LINEARIZABLE).join();
-        boolean found =
-                left.isPresent()
-                        || client.get(kv.columnFamily(), asked, ReadMode.LINEARIZABLE)
-                                .join()
-                                .isPresent();
+        Optional<Duration> left = client.timeToLive(kv.columnFamily(), asked, ReadMode.LINEARIZABLE)
+                .join();
+        boolean found = left.isPresent()
+                || client.get(kv.columnFamily(), asked, ReadMode.LINEARIZABLE)
+                        .join()
+                        .isPresent();
         if (kv.json()) {
-            kv.print(
-                    kv.put(new Json(), "key", asked)
-                            .put("found", found)
-                            .put("ttlMillis", left.map(Duration::toMillis).orElse(null)));
+            kv.print(kv.put(new Json(), "key", asked)
+                    .put("found", found)
+                    .put("ttlMillis", left.map(Duration::toMillis).orElse(null)));
         } else if (found) {
-            kv.print(
-                    left.map(time -> "expires in " + Amount.ofShortTime(time))
-                            .orElse("does not expire"));
+            kv.print(left.map(time -> "expires in " + Amount.ofShortTime(time)).orElse("does not expire"));
         } else {
             kv.reportMissing(key);
         }

@@ -102,28 +102,22 @@ final class TransactionFile {
                 mutations.add(new Mutation.DeleteRange(family, range.begin(), range.end()));
             }
             case "put-stamped-key" ->
-                    mutations.add(
-                            new Mutation.PutStampedKey(
-                                    family, withStampPlaceholder(first(words)), second(words)));
+                mutations.add(new Mutation.PutStampedKey(family, withStampPlaceholder(first(words)), second(words)));
             case "put-stamped-value" ->
-                    mutations.add(
-                            new Mutation.PutStampedValue(
-                                    family, first(words), withStampPlaceholder(second(words))));
+                mutations.add(new Mutation.PutStampedValue(family, first(words), withStampPlaceholder(second(words))));
             default ->
-                    throw new UsageException(
-                            "'"
-                                    + verb
-                                    + "' is none of read-version, cf, read, read-range,"
-                                    + " write-conflict, put, delete, delete-range, put-stamped-key,"
-                                    + " put-stamped-value");
+                throw new UsageException("'"
+                        + verb
+                        + "' is none of read-version, cf, read, read-range,"
+                        + " write-conflict, put, delete, delete-range, put-stamped-key,"
+                        + " put-stamped-value");
         }
     }
 
     private void setReadVersion(long version) {
         if (readVersion.orElse(version) != version) {
             throw new UsageException(
-                    "a transaction has one read-version, and an earlier line gave "
-                            + readVersion.getAsLong());
+                    "a transaction has one read-version, and an earlier line gave " + readVersion.getAsLong());
         }
         readVersion = OptionalLong.of(version);
     }
@@ -151,8 +145,7 @@ final class TransactionFile {
     private static void requireWords(List<String> words, int least, int most) {
         if (words.size() < least || words.size() > most) {
             String wanted = least == most ? "" + (least - 1) : (least - 1) + " or " + (most - 1);
-            throw new UsageException(
-                    "'" + words.get(0) + "' takes " + wanted + " words, not " + (words.size() - 1));
+            throw new UsageException("'" + words.get(0) + "' takes " + wanted + " words, not " + (words.size() - 1));
         }
     }
 

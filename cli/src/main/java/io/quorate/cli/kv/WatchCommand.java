@@ -20,8 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "watch",
         description = {
-            "Shows what is written to keys that start with a prefix, all if none is given, until"
-                    + " Ctrl-C.",
+            "Shows what is written to keys that start with a prefix, all if none is given, until" + " Ctrl-C.",
             "Shows each change once and in order, even when nodes fail; exit code 1 if some"
                     + " changes are no longer kept."
         },
@@ -50,10 +49,9 @@ final class WatchCommand extends KvSubcommand {
         long changesMax = limit == null ? Long.MAX_VALUE : limit;
         Bytes start = kv.bytes(prefix);
         return kv.request(client -> {
-            try (KvWatch watch =
-                    from == null
-                            ? client.watch(kv.columnFamily(), start).join()
-                            : client.watch(kv.columnFamily(), start, from)) {
+            try (KvWatch watch = from == null
+                    ? client.watch(kv.columnFamily(), start).join()
+                    : client.watch(kv.columnFamily(), start, from)) {
                 return show(watch, changesMax);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -98,10 +98,7 @@ public final class ClusterFolder {
         return folder.resolve("log");
     }
 
-    /**
-     * The backup from which a recovery creates the new cluster. It exists only until the recovery
-     * ends.
-     */
+    /** The backup from which a recovery creates the new cluster. It exists only until the recovery ends. */
     public Path recoveryBackup() {
         return folder.resolve("recovery.backup");
     }
@@ -119,8 +116,8 @@ public final class ClusterFolder {
     }
 
     /**
-     * Returns those warnings that the previous start of the cluster did not have. Stores all given
-     * warnings, for the next start to compare with.
+     * Returns those warnings that the previous start of the cluster did not have. Stores all given warnings, for the
+     * next start to compare with.
      */
     public List<String> newWarnings(List<String> warnings) throws IOException {
         Path file = run().resolve("warnings");
@@ -137,8 +134,7 @@ public final class ClusterFolder {
      *
      * @throws IllegalStateException if another command holds the lock; the task was not started
      */
-    public int exclusively(Folders.Task<Integer, InterruptedException> task)
-            throws IOException, InterruptedException {
+    public int exclusively(Folders.Task<Integer, InterruptedException> task) throws IOException, InterruptedException {
         String busy = "another command starts or stops the nodes of " + folder + " at this moment";
         return Folders.locked(run(), busy, task);
     }

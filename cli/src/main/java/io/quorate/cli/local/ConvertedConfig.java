@@ -24,43 +24,34 @@ public final class ConvertedConfig {
     private final Path folder;
 
     /**
-     * @param file the original config file. If it is in the working directory, paths in the output
-     *     are relative, since the output will probably be saved there too.
+     * @param file the original config file. If it is in the working directory, paths in the output are relative, since
+     *     the output will probably be saved there too.
      */
     public ConvertedConfig(Config config, Path file) {
         this.config = config;
         Path parent = PlainPath.of(file).getParent();
         this.folder = parent == null ? PlainPath.of(file) : parent;
         TreeMap<String, TreeMap<String, String>> tables = new TreeMap<>();
-        config.values()
-                .forEach((key, value) -> {
-                    Setting setting = settings.get(key);
-                    if (setting != null
-                            && (!value.equals(setting.defaultValue()) || isGiven(key))) {
-                        int dot = key.lastIndexOf('.');
-                        tables.computeIfAbsent(key.substring(0, dot), name -> new TreeMap<>())
-                                .put(
-                                        key.substring(dot + 1),
-                                        reference(key).orElseGet(() -> tomlValue(setting, value)));
-                    }
-                });
-        tables.computeIfAbsent(CLUSTER, name -> new TreeMap<>())
-                .putIfAbsent("name", quoted("cluster.name"));
+        config.values().forEach((key, value) -> {
+            Setting setting = settings.get(key);
+            if (setting != null && (!value.equals(setting.defaultValue()) || isGiven(key))) {
+                int dot = key.lastIndexOf('.');
+                tables.computeIfAbsent(key.substring(0, dot), name -> new TreeMap<>())
+                        .put(key.substring(dot + 1), reference(key).orElseGet(() -> tomlValue(setting, value)));
+            }
+        });
+        tables.computeIfAbsent(CLUSTER, name -> new TreeMap<>()).putIfAbsent("name", quoted("cluster.name"));
         text.append(ConfigReader.RELATIVE_PATHS).append(".\n");
         config.numbers()
                 .own()
                 .map(config.numbers()::node)
-                .ifPresent(node ->
-                        text.append(
-                                "# The original named its node; pass it with --node "
-                                        + node
-                                        + ".\n"));
+                .ifPresent(node -> text.append("# The original named its node; pass it with --node " + node + ".\n"));
         tables.forEach(this::table);
     }
 
     /**
-     * Whether a setting was given explicitly. Giving a setting can have a different effect from
-     * omitting it, even if the given value is the default.
+     * Whether a setting was given explicitly. Giving a setting can have a different effect from omitting it, even if
+     * the given value is the default.
      */
     private boolean isGiven(String key) {
         return !config.origins().getOrDefault(key, "default").equals("default");
@@ -73,13 +64,11 @@ public final class ConvertedConfig {
     /** A warning for each variable of the original that the converted config does not name. */
     public List<String> warnings() {
         return config.references().variables().stream()
-                .filter(name ->
-                        text.indexOf("${" + name + "}") < 0 && text.indexOf("${" + name + ":-") < 0)
+                .filter(name -> text.indexOf("${" + name + "}") < 0 && text.indexOf("${" + name + ":-") < 0)
                 .sorted()
-                .map(name ->
-                        "the converted config does not name the variable "
-                                + name
-                                + ": what follows from it is written out")
+                .map(name -> "the converted config does not name the variable "
+                        + name
+                        + ": what follows from it is written out")
                 .toList();
     }
 
@@ -120,15 +109,14 @@ public final class ConvertedConfig {
             text.append("# Number 0 in the file from which this was converted.\n");
         }
         int index = config.members().indexOf(member);
-        line("id", reference(References.ofMember(index, "id")).orElse(member.id().toString()));
+        line(
+                "id",
+                reference(References.ofMember(index, "id")).orElse(member.id().toString()));
         memberLine(index, "address", member.address());
         memberLine(index, "client_address", member.clientAddress());
         ClientProtocols.further()
-                .forEach(protocol ->
-                        memberLine(
-                                index,
-                                ClientProtocols.addressKey(protocol.name()),
-                                member.clientAddress(protocol.name())));
+                .forEach(protocol -> memberLine(
+                        index, ClientProtocols.addressKey(protocol.name()), member.clientAddress(protocol.name())));
         memberLine(index, "http_address", member.httpAddress());
         memberLine(index, "zone", member.zone());
         memberLine(index, "role", member.votes() ? "" : "learner");
@@ -136,10 +124,7 @@ public final class ConvertedConfig {
 
     private void memberLine(int index, String key, String value) {
         reference(References.ofMember(index, key))
-                .or(() ->
-                        Optional.of(value)
-                                .filter(given -> !given.isEmpty())
-                                .map(LocalClusterConfig::quoted))
+                .or(() -> Optional.of(value).filter(given -> !given.isEmpty()).map(LocalClusterConfig::quoted))
                 .ifPresent(written -> line(key, written));
     }
 

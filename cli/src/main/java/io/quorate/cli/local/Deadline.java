@@ -37,8 +37,7 @@ public final class Deadline {
     }
 
     /** Polls until there is a result. Returns empty if the deadline passes first. */
-    public <T> Optional<T> poll(long pollMillis, Supplier<Optional<T>> attempt)
-            throws InterruptedException {
+    public <T> Optional<T> poll(long pollMillis, Supplier<Optional<T>> attempt) throws InterruptedException {
         Optional<T> result = attempt.get();
         while (result.isEmpty() && pause(pollMillis)) {
             result = attempt.get();

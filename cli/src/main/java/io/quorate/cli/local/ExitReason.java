@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The file in which a node that {@code quorate up} has started records why it exits. The next
- * {@code up} reports the reason. The file stays empty if the node is killed.
+ * The file in which a node that {@code quorate up} has started records why it exits. The next {@code up} reports the
+ * reason. The file stays empty if the node is killed.
  */
 public final class ExitReason implements AutoCloseable {
     private static final String FILE_PROPERTY = "quorate.exit.file";
@@ -21,23 +21,19 @@ public final class ExitReason implements AutoCloseable {
         this.file = new PrintWriter(file);
     }
 
-    /**
-     * Empties the file for a new process, and returns the JVM option that tells the process the
-     * file's path.
-     */
+    /** Empties the file for a new process, and returns the JVM option that tells the process the file's path. */
     static String prepare(Path file) throws IOException {
         Files.writeString(file, "");
         return "-D" + FILE_PROPERTY + "=" + file;
     }
 
     /**
-     * Opens the file of this process. It stays open, since its folder may be moved while the node
-     * runs. A process that {@code up} did not start records nothing.
+     * Opens the file of this process. It stays open, since its folder may be moved while the node runs. A process that
+     * {@code up} did not start records nothing.
      */
     public static ExitReason open() throws IOException {
         String file = System.getProperty(FILE_PROPERTY);
-        return new ExitReason(
-                file == null ? Writer.nullWriter() : Files.newBufferedWriter(Path.of(file)));
+        return new ExitReason(file == null ? Writer.nullWriter() : Files.newBufferedWriter(Path.of(file)));
     }
 
     /** Records the reason. A failure to write it is ignored, since the log has it too. */
@@ -48,7 +44,9 @@ public final class ExitReason implements AutoCloseable {
 
     /** The first line of the reason in a file; empty if none was recorded. */
     static Optional<String> read(Path file) throws IOException {
-        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().findFirst();
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                .lines()
+                .findFirst();
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.quorate.api.HostPort;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.support.SavedText;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.Config.MemberConfig;
@@ -13,6 +12,7 @@ import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.Mistake;
 import io.quorate.server.config.References;
 import io.quorate.server.config.SavedToml;
+import io.quorate.support.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +32,8 @@ import org.tomlj.TomlInvalidTypeException;
 import org.tomlj.TomlParseResult;
 
 /**
- * Updates the config and the certificates in a {@link ClusterFolder} to match the members of its
- * cluster. Every method can be repeated after a crash.
+ * Updates the config and the certificates in a {@link ClusterFolder} to match the members of its cluster. Every method
+ * can be repeated after a crash.
  */
 public final class FolderMembers {
 
@@ -46,10 +46,7 @@ public final class FolderMembers {
     public enum Mark {
         /** The node is being added, and will be a voter. */
         JOINING,
-        /**
-         * The node was removed from the cluster. It is deleted from the config, and its number is
-         * not reused.
-         */
+        /** The node was removed from the cluster. It is deleted from the config, and its number is not reused. */
         REMOVED
     }
 
@@ -74,14 +71,18 @@ public final class FolderMembers {
     }
 
     public boolean areOnOneMachine() {
-        List<String> hosts =
-                config().members().stream().flatMap(member -> hosts(member).stream()).toList();
+        List<String> hosts = config().members().stream()
+                .flatMap(member -> hosts(member).stream())
+                .toList();
         return hosts.stream().allMatch(HostPort::isLoopback)
                 || hosts.stream().distinct().count() == 1;
     }
 
     private static List<String> hosts(MemberConfig member) {
-        return NewAddresses.byKey(member).values().stream().map(HostPort::host).distinct().toList();
+        return NewAddresses.byKey(member).values().stream()
+                .map(HostPort::host)
+                .distinct()
+                .toList();
     }
 
     /** The node's entry in the config's {@code cluster.members}. */
@@ -90,7 +91,9 @@ public final class FolderMembers {
     }
 
     private static Optional<MemberConfig> table(Config config, NodeId node) {
-        return config.members().stream().filter(member -> member.id().equals(node)).findFirst();
+        return config.members().stream()
+                .filter(member -> member.id().equals(node))
+                .findFirst();
     }
 
     // ---- marks ----
@@ -108,10 +111,7 @@ public final class FolderMembers {
         return folder.run().resolve("node-" + node + "." + mark.name().toLowerCase(Locale.ROOT));
     }
 
-    /**
-     * The ID for the next new node: that of a node whose addition was interrupted, or else an
-     * unused one.
-     */
+    /** The ID for the next new node: that of a node whose addition was interrupted, or else an unused one. */
     public NodeId next(Membership members) throws IOException {
         List<NodeId> used = new ArrayList<>();
         members.members().forEach(member -> used.add(member.id()));
@@ -148,8 +148,7 @@ public final class FolderMembers {
      * @param given the addresses to use, by their keys; the others are chosen
      * @param zone empty for none
      */
-    public MemberConfig addLearner(NodeId node, Map<String, String> given, String zone)
-            throws IOException {
+    public MemberConfig addLearner(NodeId node, Map<String, String> given, String zone) throws IOException {
         Config config = config();
         if (table(config, node).isEmpty()) {
             Map<String, String> values = NewAddresses.of(node, config.members(), given);
@@ -167,10 +166,7 @@ public final class FolderMembers {
         return table(node).orElseThrow();
     }
 
-    /**
-     * Updates the folder after a membership change that added, removed or changed the node {@code
-     * changed}.
-     */
+    /** Updates the folder after a membership change that added, removed or changed the node {@code changed}. */
     public void follow(Membership members, NodeId changed) throws IOException {
         Optional<Member> member = members.member(changed);
         if (member.isEmpty() && table(changed).isPresent()) {
@@ -184,11 +180,10 @@ public final class FolderMembers {
         for (MemberConfig table : config().members()) {
             // Write the learner role to the config only for the changed node. Any other learner may
             // be a voter that is demoted temporarily, while it is being replaced.
-            boolean votes =
-                    members.member(table.id())
-                            .filter(known -> known.isVoter() || known.id().equals(changed))
-                            .map(Member::isVoter)
-                            .orElse(table.votes());
+            boolean votes = members.member(table.id())
+                    .filter(known -> known.isVoter() || known.id().equals(changed))
+                    .map(Member::isVoter)
+                    .orElse(table.votes());
             if (votes != table.votes()) {
                 edit(
                         "set the role of node " + table.id(),
@@ -212,15 +207,12 @@ public final class FolderMembers {
         return config().members().stream().map(MemberConfig::id).toList().indexOf(node);
     }
 
-    /**
-     * Stops the removed nodes, deletes them from the config, and returns them. Their data is kept.
-     */
+    /** Stops the removed nodes, deletes them from the config, and returns them. Their data is kept. */
     public List<NodeId> dropRemoved() throws IOException, InterruptedException {
-        List<NodeId> removed =
-                config().members().stream()
-                        .map(MemberConfig::id)
-                        .filter(node -> has(node, Mark.REMOVED))
-                        .toList();
+        List<NodeId> removed = config().members().stream()
+                .map(MemberConfig::id)
+                .filter(node -> has(node, Mark.REMOVED))
+                .toList();
         for (NodeId node : removed) {
             folder.stop(node);
             edit(
@@ -239,14 +231,12 @@ public final class FolderMembers {
                     toml.getOrCreateTable("cluster").set("name", name.name());
                     toml.getOrCreateTable("consensus").set("engine", engine);
                 },
-                edited ->
-                        name.name().equals(edited.values().get("cluster.name"))
-                                && engine.equals(edited.values().get("consensus.engine")));
+                edited -> name.name().equals(edited.values().get("cluster.name"))
+                        && engine.equals(edited.values().get("consensus.engine")));
     }
 
     /**
-     * Issues the certificates that members lack, if the config uses the certificates of {@code
-     * quorate init}.
+     * Issues the certificates that members lack, if the config uses the certificates of {@code quorate init}.
      *
      * @return a notice for the operator; empty if none was issued
      */
@@ -260,17 +250,15 @@ public final class FolderMembers {
         ClusterId cluster = new ClusterId(config.values().getOrDefault("cluster.name", ""));
         return NodeCertificates.issueMissing(folder.tls(), cluster, hosts)
                 ? Optional.of(
-                        folder.tls().resolve("ca.crt")
-                                + " has a new authority; clients with a copy need the new file")
+                        folder.tls().resolve("ca.crt") + " has a new authority; clients with a copy need the new file")
                 : Optional.empty();
     }
 
     /**
-     * Edits the config, and keeps its comments and layout. Replaces the file only if the new text
-     * is valid, and the edit has the intended effect.
+     * Edits the config, and keeps its comments and layout. Replaces the file only if the new text is valid, and the
+     * edit has the intended effect.
      */
-    private void edit(String what, Consumer<MutableTomlTable> change, Predicate<Config> isDone)
-            throws IOException {
+    private void edit(String what, Consumer<MutableTomlTable> change, Predicate<Config> isDone) throws IOException {
         SavedToml saved = SavedToml.read(folder.config());
         TomlParseResult toml = saved.parsed();
         // Writing would drop what the parser has skipped, or what could not be decoded.
@@ -307,8 +295,7 @@ public final class FolderMembers {
 
     private IOException refusal(String what, String why) {
         return new IOException(
-                "cannot %s in %s: %s; edit it by hand, and repeat the command"
-                        .formatted(what, folder.config(), why));
+                "cannot %s in %s: %s; edit it by hand, and repeat the command".formatted(what, folder.config(), why));
     }
 
     private static String describe(Mistake mistake) {

@@ -50,12 +50,11 @@ public final class Folders {
      *
      * @throws IllegalStateException with {@code busyMessage}, if the lock is taken
      */
-    public static <T, E extends Exception> T locked(
-            Path folder, String busyMessage, Task<T, E> task) throws IOException, E {
+    public static <T, E extends Exception> T locked(Path folder, String busyMessage, Task<T, E> task)
+            throws IOException, E {
         DurableFiles.createDirectories(folder);
         Path lock = folder.resolve("lock");
-        try (FileChannel channel =
-                FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             if (!tryLock(channel)) {
                 throw new IllegalStateException(busyMessage);
             }

@@ -48,16 +48,12 @@ public record LocalClusterConfig(
         toml.append("[log]\nlevel = \"warn\"\n[cluster]\n" + setting("name", name));
         boolean networked = Providers.transports().named(transport).crossesProcesses();
         List<KvFrontEndProvider> protocols = ClientProtocols.further();
-        Iterator<String> free =
-                UnusedPorts.find((3 + protocols.size()) * nodes).stream()
-                        .map(port -> "localhost:" + port)
-                        .iterator();
+        Iterator<String> free = UnusedPorts.find((3 + protocols.size()) * nodes).stream()
+                .map(port -> "localhost:" + port)
+                .iterator();
         for (int id = 1; id <= nodes; id++) {
             toml.append("[[cluster.members]]\nid = " + id + "\n");
-            toml.append(
-                    setting(
-                            "address",
-                            networked ? free.next() : directory.getFileName() + "/" + id));
+            toml.append(setting("address", networked ? free.next() : directory.getFileName() + "/" + id));
             toml.append(setting("client_address", free.next()));
             if (pages) {
                 toml.append(setting("http_address", free.next()));
@@ -69,7 +65,8 @@ public record LocalClusterConfig(
         return toml.append("[consensus]\n" + setting("engine", engine))
                 .append(setting("transport", transport) + setting("storage", storage))
                 .append("[kv]\n" + setting("store", store))
-                .append("[server]\n" + setting("data_dir", directory.resolve("data").toString()))
+                .append("[server]\n"
+                        + setting("data_dir", directory.resolve("data").toString()))
                 .toString();
     }
 
@@ -90,10 +87,9 @@ public record LocalClusterConfig(
         variables.keySet().removeIf(name -> name.startsWith("QUORATE_"));
         Config config = new ConfigReader().read(file, variables, sets);
         if (!config.mistakes().isEmpty()) {
-            throw new IllegalArgumentException(
-                    config.mistakes().stream()
-                            .map(mistake -> mistake.key() + " " + mistake.problem())
-                            .collect(Collectors.joining(System.lineSeparator())));
+            throw new IllegalArgumentException(config.mistakes().stream()
+                    .map(mistake -> mistake.key() + " " + mistake.problem())
+                    .collect(Collectors.joining(System.lineSeparator())));
         }
         return config;
     }

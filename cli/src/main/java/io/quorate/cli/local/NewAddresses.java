@@ -22,14 +22,13 @@ final class NewAddresses {
     private NewAddresses() {}
 
     /**
-     * Chooses an address of each kind that the last member has, and returns them by config key.
-     * Uses the ports that follow the last member's if they are all free, and otherwise any free
-     * ports.
+     * Chooses an address of each kind that the last member has, and returns them by config key. Uses the ports that
+     * follow the last member's if they are all free, and otherwise any free ports.
      *
      * @param given addresses that the operator has chosen
      */
-    static Map<String, String> of(
-            NodeId node, List<MemberConfig> members, Map<String, String> given) throws IOException {
+    static Map<String, String> of(NodeId node, List<MemberConfig> members, Map<String, String> given)
+            throws IOException {
         MemberConfig last =
                 members.stream().max(Comparator.comparing(MemberConfig::id)).orElseThrow();
         Set<Integer> taken = new HashSet<>();
@@ -38,8 +37,7 @@ final class NewAddresses {
         Map<String, HostPort> kinds = byKey(last);
         kinds.keySet().removeAll(given.keySet());
         int step = node.value() - last.id().value();
-        boolean continues =
-                kinds.values().stream().allMatch(at -> isAvailable(at.port() + step, taken));
+        boolean continues = kinds.values().stream().allMatch(at -> isAvailable(at.port() + step, taken));
         Map<String, String> addresses = new LinkedHashMap<>(given);
         for (Map.Entry<String, HostPort> kind : kinds.entrySet()) {
             HostPort at = kind.getValue();
@@ -69,8 +67,7 @@ final class NewAddresses {
         new TreeMap<>(member.furtherAddresses())
                 .forEach((protocol, at) -> all.put(ClientProtocols.addressKey(protocol), at));
         Map<String, HostPort> parsed = new LinkedHashMap<>();
-        all.forEach(
-                (key, at) -> HostPort.findLenient(at).ifPresent(found -> parsed.put(key, found)));
+        all.forEach((key, at) -> HostPort.findLenient(at).ifPresent(found -> parsed.put(key, found)));
         return parsed;
     }
 }

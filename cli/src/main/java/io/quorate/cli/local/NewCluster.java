@@ -35,14 +35,14 @@ import java.util.stream.Stream;
  * @param engine the engine's name
  * @param transport the transport's name
  * @param store the store's name
- * @param clientPort the port for clients of the first node; the other nodes on the same host take
- *     the next ports; 0 for free ports
+ * @param clientPort the port for clients of the first node; the other nodes on the same host take the next ports; 0 for
+ *     free ports
  * @param peerPort the same for the traffic between nodes
  * @param httpPort the same for the pages and metrics of nodes
  * @param otherPorts the same for each additional client protocol that is served, by its name
  * @param tls whether nodes authenticate each other by certificates
- * @param secure whether clients must authenticate, over TLS and with tokens of users; nodes then
- *     always authenticate each other by certificates
+ * @param secure whether clients must authenticate, over TLS and with tokens of users; nodes then always authenticate
+ *     each other by certificates
  * @param insecure whether clients may be served beyond this machine, without encryption
  */
 public record NewCluster(
@@ -67,8 +67,7 @@ public record NewCluster(
 
     /** A host name, whose first label may be a wildcard, or an IP address. */
     private static final Pattern TLS_NAME =
-            Pattern.compile(
-                    "(\\*\\.)?[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*|[0-9A-Fa-f]*(:[0-9A-Fa-f]*){2,7}");
+            Pattern.compile("(\\*\\.)?[A-Za-z0-9-]+(\\.[A-Za-z0-9-]+)*|[0-9A-Fa-f]*(:[0-9A-Fa-f]*){2,7}");
 
     public NewCluster {
         hosts = List.copyOf(hosts);
@@ -95,14 +94,12 @@ public record NewCluster(
         }
         if (nodes < 1 || spares < 0) {
             throw new IllegalArgumentException(
-                    "a cluster of %s nodes and %s spare ones makes no sense"
-                            .formatted(nodes, spares));
+                    "a cluster of %s nodes and %s spare ones makes no sense".formatted(nodes, spares));
         }
     }
 
     /**
-     * Writes the config, the certificates and the tokens. The config comes last, so if it exists,
-     * everything else does.
+     * Writes the config, the certificates and the tokens. The config comes last, so if it exists, everything else does.
      *
      * @param overwrite whether existing files may be replaced; the data of nodes is never touched
      * @return the config, as nodes will read it
@@ -111,13 +108,11 @@ public record NewCluster(
      */
     public Config writeTo(ClusterFolder folder, boolean overwrite) throws IOException {
         if (folder.hasConfig() && !overwrite) {
-            throw new IllegalStateException(
-                    folder.config() + " is there already, and stays as it is");
+            throw new IllegalStateException(folder.config() + " is there already, and stays as it is");
         }
         new ClusterId(name);
         if (!Providers.transports().named(transport).crossesProcesses()) {
-            throw new IllegalArgumentException(
-                    "transport '" + transport + "' does not cross processes");
+            throw new IllegalArgumentException("transport '" + transport + "' does not cross processes");
         }
         if (tls && !NodeCertificates.isSupportedBy(transport)) {
             throw new IllegalArgumentException("transport '" + transport + "' has no TLS");
@@ -133,8 +128,7 @@ public record NewCluster(
             String toml = toml(folder);
             Config config = LocalClusterConfig.read(temporary, toml, List.of());
             if (tls) {
-                NodeCertificates.issue(
-                        folder.tls(), name, CERTIFICATE_VALIDITY, nodes + spares, this::hostsOf);
+                NodeCertificates.issue(folder.tls(), name, CERTIFICATE_VALIDITY, nodes + spares, this::hostsOf);
             }
             if (secure) {
                 NewUsers.writeTo(folder, name);
@@ -162,15 +156,13 @@ public record NewCluster(
             Function<Integer, String> address =
                     first -> new HostPort(host, first == 0 ? free.next() : first + step).toString();
             Map<String, String> otherAddresses = new TreeMap<>();
-            otherPorts.forEach(
-                    (protocol, first) -> otherAddresses.put(protocol, address.apply(first)));
-            members.add(
-                    new NewClusterToml.MemberText(
-                            i + 1,
-                            address.apply(peerPort),
-                            address.apply(clientPort),
-                            address.apply(httpPort),
-                            otherAddresses));
+            otherPorts.forEach((protocol, first) -> otherAddresses.put(protocol, address.apply(first)));
+            members.add(new NewClusterToml.MemberText(
+                    i + 1,
+                    address.apply(peerPort),
+                    address.apply(clientPort),
+                    address.apply(httpPort),
+                    otherAddresses));
         }
         requireDistinctPorts(members);
         return new NewClusterToml(this, members, folder).toString();
@@ -181,10 +173,9 @@ public record NewCluster(
         for (NewClusterToml.MemberText member : members) {
             for (String address : member.addresses()) {
                 if (!taken.add(address)) {
-                    throw new IllegalArgumentException(
-                            address
-                                    + " would be taken twice: each node on a host takes the next port of each "
-                                    + "kind, so leave gaps between them");
+                    throw new IllegalArgumentException(address
+                            + " would be taken twice: each node on a host takes the next port of each "
+                            + "kind, so leave gaps between them");
                 }
             }
         }

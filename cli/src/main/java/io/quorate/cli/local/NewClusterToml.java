@@ -10,21 +10,13 @@ import java.util.stream.Stream;
 /** The text of a new cluster's {@code quorate.toml}, with comments for the operator. */
 final class NewClusterToml {
 
-    /**
-     * A member in the config; {@code otherAddresses} are those for client protocols besides gRPC.
-     */
+    /** A member in the config; {@code otherAddresses} are those for client protocols besides gRPC. */
     record MemberText(
-            int id,
-            String address,
-            String clientAddress,
-            String httpAddress,
-            Map<String, String> otherAddresses) {
+            int id, String address, String clientAddress, String httpAddress, Map<String, String> otherAddresses) {
 
         /** All addresses at which the member listens. */
         List<String> addresses() {
-            return Stream.concat(
-                            Stream.of(address, clientAddress, httpAddress),
-                            otherAddresses.values().stream())
+            return Stream.concat(Stream.of(address, clientAddress, httpAddress), otherAddresses.values().stream())
                     .toList();
         }
     }
@@ -42,14 +34,12 @@ final class NewClusterToml {
         line("# Keeps clusters apart: nodes and data of a cluster with another name are refused.");
         key("name", cluster.name());
 
-        line(
-                "# Written when the cluster has begun, so that it never begins again by itself without data.");
+        line("# Written when the cluster has begun, so that it never begins again by itself without data.");
         key("founded_file", "founded");
         members.forEach(member -> member(member, cluster.zones()));
         line("");
         line("# To add nodes on this machine:  quorate cluster resize N");
-        line(
-                "# For another machine, list the node here with role = \"learner\", start it, and run:");
+        line("# For another machine, list the node here with role = \"learner\", start it, and run:");
         line("#   quorate cluster add N --address HOST:PORT --client-address HOST:PORT --voter");
         line("# This list of members is used only until the cluster has formed; from then on");
         line("# 'quorate cluster' changes them.");
@@ -108,8 +98,7 @@ final class NewClusterToml {
         key("address", member.address());
         key("client_address", member.clientAddress());
         key("http_address", member.httpAddress());
-        member.otherAddresses()
-                .forEach((protocol, address) -> key(ClientProtocols.addressKey(protocol), address));
+        member.otherAddresses().forEach((protocol, address) -> key(ClientProtocols.addressKey(protocol), address));
         if (!zones.isEmpty()) {
             key("zone", zones.get((member.id() - 1) % zones.size()));
         }

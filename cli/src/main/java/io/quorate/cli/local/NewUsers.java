@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates the first users of a new cluster: an admin, a writer and a reader with a token each, and
- * one entry that identifies all nodes by their certificates.
+ * Creates the first users of a new cluster: an admin, a writer and a reader with a token each, and one entry that
+ * identifies all nodes by their certificates.
  */
 final class NewUsers {
 
@@ -24,8 +24,7 @@ final class NewUsers {
         for (Role role : List.of(Role.ADMIN, Role.WRITE, Role.READ)) {
             String token = TokenText.make(role.word());
             SecretFiles.write(folder.token(role), token + "\n");
-            text.append(UsersText.line(token, role, Optional.empty()))
-                    .append('\n');
+            text.append(UsersText.line(token, role, Optional.empty())).append('\n');
         }
         DurableFiles.write(folder.users(), text.toString());
     }
@@ -37,7 +36,6 @@ final class NewUsers {
         # To add a user:  quorate token new NAME --role ROLE --users %s
         # Running nodes notice changes.
         nodes node uri quorate://%s/node/*
-        """
-                .formatted(folder.relativePath(folder.users()), cluster);
+        """.formatted(folder.relativePath(folder.users()), cluster);
     }
 }

@@ -3,10 +3,10 @@ package io.quorate.cli.local;
 import io.quorate.api.CertificateIdentity;
 import io.quorate.api.ClusterId;
 import io.quorate.api.NodeId;
-import io.quorate.support.tls.PemFiles;
 import io.quorate.api.Providers;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.cli.tls.CertificateAuthority;
+import io.quorate.support.tls.PemFiles;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -34,12 +34,7 @@ public final class NodeCertificates {
      *
      * @param hosts the hosts of each node
      */
-    public static void issue(
-            Path folder,
-            String cluster,
-            Duration validity,
-            int nodes,
-            IntFunction<List<String>> hosts)
+    public static void issue(Path folder, String cluster, Duration validity, int nodes, IntFunction<List<String>> hosts)
             throws IOException {
         Folders.recreate(folder);
         CertificateAuthority authority = new CertificateAuthority("quorate " + cluster, validity);
@@ -49,8 +44,7 @@ public final class NodeCertificates {
         }
     }
 
-    private static void issue(
-            CertificateAuthority authority, Path folder, String cluster, int id, List<String> hosts)
+    private static void issue(CertificateAuthority authority, Path folder, String cluster, int id, List<String> hosts)
             throws IOException {
         Set<String> names = new LinkedHashSet<>(hosts);
         if (names.contains("localhost")) {
@@ -64,36 +58,30 @@ public final class NodeCertificates {
     }
 
     /**
-     * Issues a certificate for each node that has none for this cluster. The private key of the
-     * original certificate authority was not kept, so a new authority signs them, and is appended
-     * to {@code ca.crt}. Does nothing unless {@link #issue} has created the folder.
+     * Issues a certificate for each node that has none for this cluster. The private key of the original certificate
+     * authority was not kept, so a new authority signs them, and is appended to {@code ca.crt}. Does nothing unless
+     * {@link #issue} has created the folder.
      *
      * @param hosts the hosts of each node
      * @return whether a certificate was issued
      */
-    static boolean issueMissing(Path folder, ClusterId cluster, Map<NodeId, List<String>> hosts)
-            throws IOException {
+    static boolean issueMissing(Path folder, ClusterId cluster, Map<NodeId, List<String>> hosts) throws IOException {
         Path trust = folder.resolve("ca.crt");
-        List<NodeId> missing =
-                hosts.keySet().stream().filter(node -> !exists(folder, cluster, node)).toList();
+        List<NodeId> missing = hosts.keySet().stream()
+                .filter(node -> !exists(folder, cluster, node))
+                .toList();
         if (missing.isEmpty() || !isOurs(trust)) {
             return false;
         }
         int number = PemFiles.certificates(trust).size() + 1;
         CertificateAuthority authority =
-                new CertificateAuthority(
-                        "quorate " + number + " " + cluster, NewCluster.CERTIFICATE_VALIDITY);
+                new CertificateAuthority("quorate " + number + " " + cluster, NewCluster.CERTIFICATE_VALIDITY);
         Path added = folder.resolve("ca.crt.new");
         authority.writeTo(added);
         DurableFiles.write(trust, Files.readString(trust).strip() + "\n" + Files.readString(added));
         Files.delete(added);
         for (NodeId node : missing) {
-            issue(
-                    authority,
-                    folder,
-                    cluster.name(),
-                    node.value(),
-                    hosts.getOrDefault(node, List.of()));
+            issue(authority, folder, cluster.name(), node.value(), hosts.getOrDefault(node, List.of()));
         }
         return true;
     }
@@ -105,10 +93,7 @@ public final class NodeCertificates {
                         .equals(Optional.of(new CertificateIdentity(cluster, node)));
     }
 
-    /**
-     * Whether the first certificate authority in the file was created by Quorate, and not by the
-     * operator.
-     */
+    /** Whether the first certificate authority in the file was created by Quorate, and not by the operator. */
     private static boolean isOurs(Path trust) {
         return Files.exists(trust)
                 && PemFiles.certificates(trust)

@@ -8,9 +8,8 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 
 /**
- * The command line of a node that this process starts, with the JVM options of {@code quorate
- * serve}. The {@code quorate} script names them in system properties, and marks the options that
- * suit only this process.
+ * The command line of a node that this process starts, with the JVM options of {@code quorate serve}. The
+ * {@code quorate} script names them in system properties, and marks the options that suit only this process.
  */
 public final class NodeJvm {
 

@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Records the process of a node: its PID and its start time. A PID alone may have been reused by
- * another program, which must never be stopped.
+ * Records the process of a node: its PID and its start time. A PID alone may have been reused by another program, which
+ * must never be stopped.
  *
- * <p>If the OS exposes command lines, the process is identified by its command line, and the start
- * time need not match: on Linux the start time changes when the clock is set. The log file that the
- * process has open shows which cluster folder it belongs to, so a moved folder still finds its
- * processes, and a copied folder does not claim those of the original.
+ * <p>If the OS exposes command lines, the process is identified by its command line, and the start time need not match:
+ * on Linux the start time changes when the clock is set. The log file that the process has open shows which cluster
+ * folder it belongs to, so a moved folder still finds its processes, and a copied folder does not claim those of the
+ * original.
  */
 final class PidFile {
 
@@ -47,9 +47,7 @@ final class PidFile {
         this(file, config, log, node, PROCESSES);
     }
 
-    /**
-     * @param processes the root of the proc file system; tests pass a fake one
-     */
+    /** @param processes the root of the proc file system; tests pass a fake one */
     PidFile(Path file, Path config, Path log, NodeId node, Path processes) {
         this.file = file;
         this.config = config;
@@ -64,11 +62,10 @@ final class PidFile {
     }
 
     void write(ProcessHandle process) throws IOException {
-        String startMillis =
-                process.info()
-                        .startInstant()
-                        .map(at -> Long.toString(at.toEpochMilli()))
-                        .orElse("");
+        String startMillis = process.info()
+                .startInstant()
+                .map(at -> Long.toString(at.toEpochMilli()))
+                .orElse("");
         DurableFiles.write(file, process.pid() + "\n" + startMillis + "\n");
     }
 
@@ -81,17 +78,15 @@ final class PidFile {
         try {
             long pid = Long.parseLong(lines.get(0));
             String startMillis = lines.size() < 2 ? "" : lines.get(1);
-            return ProcessHandle.of(pid)
-                    .filter(PidFile::runs)
-                    .filter(process -> isOurs(process, startMillis));
+            return ProcessHandle.of(pid).filter(PidFile::runs).filter(process -> isOurs(process, startMillis));
         } catch (NumberFormatException | IndexOutOfBoundsException e) {
             throw new IOException(file + " does not name a process; check it, and remove it", e);
         }
     }
 
     /**
-     * Whether a process is running. Java reports a zombie as alive until its parent reaps it, which
-     * the init process of many containers never does.
+     * Whether a process is running. Java reports a zombie as alive until its parent reaps it, which the init process of
+     * many containers never does.
      */
     static boolean runs(ProcessHandle process) {
         return process.isAlive() && !isZombie(PROCESSES.resolve(Long.toString(process.pid())));
@@ -119,8 +114,7 @@ final class PidFile {
         Path output = procEntry.resolve("fd/1");
         // During exec, the command line of a starting process is empty or truncated, so also accept
         // a process whose log file and start time match.
-        return hasOurArguments(words, output)
-                || (isSame(output, log) && startedAt(process, startMillis));
+        return hasOurArguments(words, output) || (isSame(output, log) && startedAt(process, startMillis));
     }
 
     private boolean hasOurArguments(Path words, Path output) {
@@ -157,16 +151,15 @@ final class PidFile {
     private boolean isOfAnotherFolder(Path output) {
         try {
             Path written = Files.readSymbolicLink(output);
-            return Files.isRegularFile(written)
-                    && !isSame(written.resolveSibling(""), log.resolveSibling(""));
+            return Files.isRegularFile(written) && !isSame(written.resolveSibling(""), log.resolveSibling(""));
         } catch (IOException e) {
             return false;
         }
     }
 
     /**
-     * Whether an argument is a {@code --config} option that names this folder's config, by any
-     * path, or names a file that no longer exists.
+     * Whether an argument is a {@code --config} option that names this folder's config, by any path, or names a file
+     * that no longer exists.
      */
     private boolean namesConfig(String argument) {
         if (!argument.startsWith(CONFIG)) {
@@ -185,8 +178,7 @@ final class PidFile {
         if (now.isEmpty() || startMillis.isEmpty()) {
             return false;
         }
-        Duration apart =
-                Duration.between(Instant.ofEpochMilli(Long.parseLong(startMillis)), now.get());
+        Duration apart = Duration.between(Instant.ofEpochMilli(Long.parseLong(startMillis)), now.get());
         return apart.abs().compareTo(CLOCK_ERROR) <= 0;
     }
 

@@ -34,9 +34,7 @@ public final class ServerLaunch {
 
     private static ProcessBuilder builder(List<String> command, Path log) {
         ProcessBuilder builder =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(Redirect.appendTo(log.toFile()));
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(Redirect.appendTo(log.toFile()));
         // Do not let the node inherit the token of the user who starts it.
         builder.environment().remove("QUORATE_TOKEN");
         return builder;

@@ -4,11 +4,11 @@
  * <p>Begin at {@link ClusterFolder}, with which {@code quorate up} starts nodes.
  *
  * <ul>
- *   <li>A new cluster: {@link NewCluster}, {@code NewClusterToml}, {@link NewPorts}, {@code
- *       NewUsers}, {@link NodeCertificates}.
+ *   <li>A new cluster: {@link NewCluster}, {@code NewClusterToml}, {@link NewPorts}, {@code NewUsers},
+ *       {@link NodeCertificates}.
  *   <li>Its members: {@link FolderMembers}, {@code NewAddresses}.
- *   <li>Its processes: {@link NodeJvm}, {@link ServerLaunch}, {@code PidFile}, {@link
- *       ServerOutput}, {@link ExitReason}.
+ *   <li>Its processes: {@link NodeJvm}, {@link ServerLaunch}, {@code PidFile}, {@link ServerOutput},
+ *       {@link ExitReason}.
  * </ul>
  */
 @NullMarked

@@ -18,8 +18,7 @@ public final class FishCompletion {
     /** The script that completes the options and subcommands of a command, recursively. */
     public static String of(CommandLine command) {
         FishCompletion completion = new FishCompletion();
-        completion.script.append(
-                "# Completion of quorate for fish, by 'quorate completion fish'.\n");
+        completion.script.append("# Completion of quorate for fish, by 'quorate completion fish'.\n");
         completion.add(command, List.of());
         return completion.script.toString();
     }
@@ -27,13 +26,11 @@ public final class FishCompletion {
     private void add(CommandLine command, List<String> words) {
         Map<String, CommandLine> below = command.getSubcommands();
         String condition = condition(words, below);
-        below.forEach(
-                (name, each) -> line(condition, "-f -a " + name + " -d " + quoted(summary(each))));
+        below.forEach((name, each) -> line(condition, "-f -a " + name + " -d " + quoted(summary(each))));
         for (OptionSpec option : command.getCommandSpec().options()) {
             StringBuilder names = new StringBuilder();
             for (String name : option.names()) {
-                names.append(name.startsWith("--") ? " -l " : " -s ")
-                        .append(name.replaceFirst("^--?", ""));
+                names.append(name.startsWith("--") ? " -l " : " -s ").append(name.replaceFirst("^--?", ""));
             }
             String value = option.arity().max() > 0 ? " -r" : "";
             line(condition, names.substring(1) + value + " -d " + quoted(first(option)));

@@ -49,7 +49,8 @@ final class MigrateCommand extends BaseCommand {
     private final MigrationProvider provider;
     private final Endpoints endpoints;
 
-    @Mixin private MigrationSourceOptions options = new MigrationSourceOptions();
+    @Mixin
+    private MigrationSourceOptions options = new MigrationSourceOptions();
 
     @Option(
             names = "--no-users",
@@ -65,32 +66,26 @@ final class MigrateCommand extends BaseCommand {
     @Spec
     void describe(CommandSpec command) {
         command.usageMessage()
-                .description(
-                        Stream.concat(
-                                        Stream.of(provider.description()),
-                                        provider.details().stream())
-                                .toArray(String[]::new))
+                .description(Stream.concat(Stream.of(provider.description()), provider.details().stream())
+                        .toArray(String[]::new))
                 .footer(examples(provider).toArray(String[]::new));
         new TreeMap<>(provider.flags())
-                .forEach((name, description) ->
-                        command.addOption(
-                                OptionSpec.builder(name).description(description).build()));
+                .forEach((name, description) -> command.addOption(
+                        OptionSpec.builder(name).description(description).build()));
     }
 
     static Stream<String> examples(MigrationProvider provider) {
-        return provider.examples().stream()
-                .map(options -> "  quorate migrate " + provider.name() + " " + options);
+        return provider.examples().stream().map(options -> "  quorate migrate " + provider.name() + " " + options);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        MigrationSource source =
-                options.source(
-                        endpoints.timeout(),
-                        provider.flags().keySet().stream()
-                                .filter(flag ->
-                                        Boolean.TRUE.equals(spec.findOption(flag).getValue()))
-                                .collect(Collectors.toSet()));
+        MigrationSource source = options.source(
+                endpoints.timeout(),
+                provider.flags().keySet().stream()
+                        .filter(flag ->
+                                Boolean.TRUE.equals(spec.findOption(flag).getValue()))
+                        .collect(Collectors.toSet()));
         endpoints.limitEachCall();
         try (KvClient client = endpoints.connect()) {
             endpoints.requireSameCluster(client);
@@ -186,11 +181,7 @@ final class MigrateCommand extends BaseCommand {
         @Override
         public void begin(UnfinishedCopy copy) {
             record = Optional.of(Bytes.utf8(copy.key()));
-            client.now()
-                    .put(
-                            KvStore.DEFAULT_COLUMN_FAMILY,
-                            record.get(),
-                            Bytes.utf8(copy.description()));
+            client.now().put(KvStore.DEFAULT_COLUMN_FAMILY, record.get(), Bytes.utf8(copy.description()));
         }
 
         void end() {
@@ -207,8 +198,7 @@ final class MigrateCommand extends BaseCommand {
         @Override
         public OptionalLong requestBytesMax(String protocol) {
             return frontEnds().stream()
-                    .filter(each ->
-                            each.getProtocol().equals(protocol) && each.hasRequestBytesMax())
+                    .filter(each -> each.getProtocol().equals(protocol) && each.hasRequestBytesMax())
                     .mapToLong(FrontEndStatus::getRequestBytesMax)
                     .findFirst();
         }

@@ -19,15 +19,15 @@ import picocli.CommandLine.Spec;
         })
 public final class MigrateCommandGroup extends JsonCommand implements Subcommands.Group {
 
-    @Mixin private Endpoints endpoints = new Endpoints();
+    @Mixin
+    private Endpoints endpoints = new Endpoints();
 
     @Spec
     void addExamples(CommandSpec command) {
         command.usageMessage()
-                .footer(
-                        MigrationProvider.all().all().stream()
-                                .flatMap(provider -> MigrateCommand.examples(provider).limit(1))
-                                .toArray(String[]::new));
+                .footer(MigrationProvider.all().all().stream()
+                        .flatMap(provider -> MigrateCommand.examples(provider).limit(1))
+                        .toArray(String[]::new));
     }
 
     @Override

@@ -18,13 +18,10 @@ final class MigrationSourceOptions {
             names = "--from",
             required = true,
             paramLabel = "ADDRESS",
-            description =
-                    "The server to copy, as HOST:PORT or a URL; for etcd, also a snapshot file.")
+            description = "The server to copy, as HOST:PORT or a URL; for etcd, also a snapshot file.")
     private String address = "";
 
-    @Option(
-            names = "--from-tls",
-            description = "Uses TLS to the source, and trusts the JVM's default authorities.")
+    @Option(names = "--from-tls", description = "Uses TLS to the source, and trusts the JVM's default authorities.")
     private boolean tls;
 
     @Option(
@@ -61,17 +58,12 @@ final class MigrationSourceOptions {
         if ((certificate == null) != (key == null)) {
             throw new UsageException("--from-tls-certificate and --from-tls-key need each other");
         }
-        KvTls files =
-                new KvTls(
-                        Optional.ofNullable(certificate),
-                        Optional.ofNullable(key),
-                        Optional.ofNullable(trust));
+        KvTls files = new KvTls(Optional.ofNullable(certificate), Optional.ofNullable(key), Optional.ofNullable(trust));
         return new MigrationSource(
                 address,
                 tls || trust != null || certificate != null ? Optional.of(files) : Optional.empty(),
                 Optional.ofNullable(user),
-                Optional.ofNullable(passwordFile)
-                        .map(file -> PasswordFile.read("--from-password-file", file)),
+                Optional.ofNullable(passwordFile).map(file -> PasswordFile.read("--from-password-file", file)),
                 timeout,
                 flags);
     }

@@ -24,9 +24,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Adds the policies and users of a source to those of the cluster, one by one. It changes none that
- * the cluster has, and nothing for callers without credentials. So it can be repeated, and takes no
- * right from the operator.
+ * Adds the policies and users of a source to those of the cluster, one by one. It changes none that the cluster has,
+ * and nothing for callers without credentials. So it can be repeated, and takes no right from the operator.
  */
 final class UserCopy {
 
@@ -73,16 +72,15 @@ final class UserCopy {
     }
 
     /**
-     * Whether the cluster has all users and policies of the source, except the user {@code
-     * default}, which is never copied.
+     * Whether the cluster has all users and policies of the source, except the user {@code default}, which is never
+     * copied.
      */
     boolean isComplete() {
         return !source.lacksUsers()
                 && policies.size() == source.policies().size()
                 && source.users().stream()
                         .map(user -> user.rights().getName())
-                        .allMatch(name ->
-                                users.contains(name) || name.equals(AccessControl.DEFAULT_USER));
+                        .allMatch(name -> users.contains(name) || name.equals(AccessControl.DEFAULT_USER));
     }
 
     List<String> left() {
@@ -90,11 +88,7 @@ final class UserCopy {
     }
 
     /** The {@code edit} returns why it leaves the table as it is; empty if all is well. */
-    private void copy(
-            String kind,
-            String name,
-            List<String> copied,
-            Function<UserEditor, Optional<String>> edit) {
+    private void copy(String kind, String name, List<String> copied, Function<UserEditor, Optional<String>> edit) {
         obstacle.or(() -> store(edit))
                 .ifPresentOrElse(
                         why -> left.add(kind + " " + Grants.quote(Bytes.utf8(name)) + ": " + why),
@@ -138,8 +132,7 @@ final class UserCopy {
         if (existing.isEmpty()) {
             editor.put(policy);
         }
-        return existing.filter(own ->
-                        !Set.copyOf(own.getGrantsList()).equals(Set.copyOf(policy.getGrantsList())))
+        return existing.filter(own -> !Set.copyOf(own.getGrantsList()).equals(Set.copyOf(policy.getGrantsList())))
                 .map(own -> "the cluster has another policy of this name");
     }
 
@@ -149,15 +142,12 @@ final class UserCopy {
         Optional<StoredUser> existing = editor.user(rights.getName());
         if (problem.isEmpty() && existing.isEmpty()) {
             Secrets secrets = Passwords.newSecrets();
-            editor.put(
-                    rights.toBuilder()
-                            .setSecrets(
-                                    secrets.toBuilder().addAllPasswords(passwords(user, secrets)))
-                            .build());
+            editor.put(rights.toBuilder()
+                    .setSecrets(secrets.toBuilder().addAllPasswords(passwords(user, secrets)))
+                    .build());
         }
         return problem.or(() ->
-                existing.filter(own -> !isSame(user, own))
-                        .map(own -> "the cluster has another user of this name"));
+                existing.filter(own -> !isSame(user, own)).map(own -> "the cluster has another user of this name"));
     }
 
     private Optional<String> problem(StoredUser user, UserEditor editor) {
@@ -181,9 +171,7 @@ final class UserCopy {
 
     private static boolean isSame(SourceUsers.User user, StoredUser own) {
         return user.rights().toBuilder().setSecrets(own.getSecrets()).build().equals(own)
-                && own.getSecrets()
-                        .getPasswordsList()
-                        .containsAll(passwords(user, own.getSecrets()));
+                && own.getSecrets().getPasswordsList().containsAll(passwords(user, own.getSecrets()));
     }
 
     private static List<ByteString> passwords(SourceUsers.User user, Secrets secrets) {

@@ -1,8 +1,8 @@
 /**
  * The commands of {@code quorate migrate}.
  *
- * <p>{@code MigrateCommand} runs the provider of a protocol: {@code
- * resp.migrate.RespMigrationProvider} or {@code etcd.migrate.EtcdMigrationProvider}.
+ * <p>{@code MigrateCommand} runs the provider of a protocol: {@code resp.migrate.RespMigrationProvider} or
+ * {@code etcd.migrate.EtcdMigrationProvider}.
  */
 @NullMarked
 package io.quorate.cli.migrate;

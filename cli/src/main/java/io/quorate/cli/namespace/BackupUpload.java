@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Sends a backup to the founder of a new namespace, from where an earlier attempt has stopped. A
- * part that a node refuses is halved, since each has its own limit of requests.
+ * Sends a backup to the founder of a new namespace, from where an earlier attempt has stopped. A part that a node
+ * refuses is halved, since each has its own limit of requests.
  */
 record BackupUpload(KvNamespaces calls, Namespace namespace, Path file) {
     private static final int PART_BYTES_MAX = 512 << 10;
@@ -61,12 +61,11 @@ record BackupUpload(KvNamespaces calls, Namespace namespace, Path file) {
     }
 
     private long send(long offset, byte[] part) {
-        return calls.uploadBackup(
-                UploadBackupRequest.newBuilder()
-                        .setId(namespace.getId())
-                        .setOffset(offset)
-                        .setData(ByteString.copyFrom(part))
-                        .build());
+        return calls.uploadBackup(UploadBackupRequest.newBuilder()
+                .setId(namespace.getId())
+                .setOffset(offset)
+                .setData(ByteString.copyFrom(part))
+                .build());
     }
 
     private IllegalStateException interrupted(String why) {

@@ -23,7 +23,9 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
     public static NamespaceOverview overview(KvAdmin admin) {
         try {
             return admin.namespaces()
-                    .list(ListNamespacesRequest.newBuilder().setMayBeOutdated(true).build());
+                    .list(ListNamespacesRequest.newBuilder()
+                            .setMayBeOutdated(true)
+                            .build());
         } catch (KvClientException e) {
             if (e.code().equals(KvErrorCode.UNIMPLEMENTED)) {
                 return NamespaceOverview.getDefaultInstance();
@@ -63,32 +65,25 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
                 .toList();
     }
 
-    /**
-     * Waits until a node that has lost its disk votes again in each namespace that has other
-     * replicas.
-     */
+    /** Waits until a node that has lost its disk votes again in each namespace that has other replicas. */
     public void awaitRebuilt(NodeId node, Duration timeout) throws InterruptedException {
         if (isKnownToHaveNone()) {
             return;
         }
         err.println("node " + node + " gets its namespaces back from their other replicas");
         try (NamespaceClient client = new NamespaceClient(endpoints, err)) {
-            NamespaceOverview rebuilt =
-                    client.await(
-                            timeout,
-                            overview ->
-                                    logOf(overview, node).getLost()
-                                            ? List.of(
-                                                    "node " + node + " has yet to begin a new log")
-                                            : lacking(overview, node)
-                                                    .filter(each ->
-                                                            each.getEntry().getNodesCount() > 1)
-                                                    .map(NamespaceText::progress)
-                                                    .toList(),
-                            "the node is replaced, and goes on trying; 'quorate namespace list' shows how far it is");
+            NamespaceOverview rebuilt = client.await(
+                    timeout,
+                    overview -> logOf(overview, node).getLost()
+                            ? List.of("node " + node + " has yet to begin a new log")
+                            : lacking(overview, node)
+                                    .filter(each -> each.getEntry().getNodesCount() > 1)
+                                    .map(NamespaceText::progress)
+                                    .toList(),
+                    "the node is replaced, and goes on trying; 'quorate namespace list' shows how far it is");
             lacking(rebuilt, node)
-                    .forEach(each ->
-                            Warning.print(
+                    .forEach(
+                            each -> Warning.print(
                                     err,
                                     "namespace "
                                             + each.getEntry().getName()
@@ -106,13 +101,10 @@ public record FurtherNamespaces(Endpoints endpoints, PrintWriter err) {
 
     private static Stream<NamespaceStatus> lacking(NamespaceOverview overview, NodeId node) {
         return overview.getNamespacesList().stream()
-                .filter(each ->
-                        each.getEntry().getReady()
-                                && each.getEntry().getNodesList().contains(node.value()))
-                .filter(each ->
-                        each.getReplicasList().stream()
-                                .noneMatch(replica ->
-                                        replica.getNode() == node.value()
-                                                && replica.getState().getVotes()));
+                .filter(each -> each.getEntry().getReady()
+                        && each.getEntry().getNodesList().contains(node.value()))
+                .filter(each -> each.getReplicasList().stream()
+                        .noneMatch(replica -> replica.getNode() == node.value()
+                                && replica.getState().getVotes()));
     }
 }

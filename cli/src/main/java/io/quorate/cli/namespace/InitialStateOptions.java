@@ -3,7 +3,6 @@ package io.quorate.cli.namespace;
 import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceStatus;
-import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Archive;
 import io.quorate.cli.backup.ArchiveOptions;
 import io.quorate.cli.backup.ArchivedCluster;
@@ -28,6 +27,7 @@ import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.StagedFile;
 import io.quorate.server.backup.NamespaceArchive;
 import io.quorate.server.config.Config;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -74,11 +74,11 @@ final class InitialStateOptions {
     @Option(
             names = CONFIG,
             paramLabel = "FILE",
-            description =
-                    "A config, whose table [backup] says where the backups are (default: that of 'quorate up').")
+            description = "A config, whose table [backup] says where the backups are (default: that of 'quorate up').")
     private @Nullable Path configFile;
 
-    @Mixin private ArchiveOptions archive = new ArchiveOptions();
+    @Mixin
+    private ArchiveOptions archive = new ArchiveOptions();
 
     /** Refuses options that contradict each other, or would have no effect. */
     void validate(GivenOptions given) {
@@ -106,10 +106,7 @@ final class InitialStateOptions {
     /** Names the source, without a path of this machine. */
     String describe(BackupInfo info) {
         return "%s of cluster %s as of position %s"
-                .formatted(
-                        from == null ? "a backup" : "namespace " + from,
-                        info.cluster(),
-                        info.position());
+                .formatted(from == null ? "a backup" : "namespace " + from, info.cluster(), info.position());
     }
 
     /**
@@ -117,29 +114,24 @@ final class InitialStateOptions {
      *
      * @param temporary takes the folder of temporary files
      */
-    BackupFile read(
-            Endpoints endpoints, NamespaceOverview cluster, OpenParts temporary, PrintWriter err)
+    BackupFile read(Endpoints endpoints, NamespaceOverview cluster, OpenParts temporary, PrintWriter err)
             throws IOException {
         if (file != null) {
-            return ServerBackups.checked(
-                    chosenIn(BackupInput.open(file, archive.scratch(), temporary, err)));
+            return ServerBackups.checked(chosenIn(BackupInput.open(file, archive.scratch(), temporary, err)));
         }
-        Path built =
-                temporary.add(new ScratchFolder(archive.scratch())).path().resolve("source.backup");
-        Optional<Namespace> running =
-                cluster.getNamespacesList().stream()
-                        .map(NamespaceStatus::getEntry)
-                        .filter(each -> each.getName().equals(from))
-                        .findFirst();
+        Path built = temporary.add(new ScratchFolder(archive.scratch())).path().resolve("source.backup");
+        Optional<Namespace> running = cluster.getNamespacesList().stream()
+                .map(NamespaceStatus::getEntry)
+                .filter(each -> each.getName().equals(from))
+                .findFirst();
         if (point != null) {
             rebuild(point, running, endpoints, built, err);
         } else if (running.isPresent() || further().isEmpty()) {
             new LiveBackup(endpoints, false, err, err).saveOne(further(), built);
         } else {
-            throw new UsageException(
-                    "there is no namespace "
-                            + from
-                            + "; to restore a deleted one from its scheduled backups, add --at latest --identity FILE");
+            throw new UsageException("there is no namespace "
+                    + from
+                    + "; to restore a deleted one from its scheduled backups, add --at latest --identity FILE");
         }
         return ServerBackups.checked(BackupInput.verified(built, err));
     }
@@ -155,8 +147,7 @@ final class InitialStateOptions {
         }
         if (from == null) {
             throw new UsageException(
-                    "%s has the namespaces %s; choose one by %s"
-                            .formatted(input.name(), input.names(), FROM));
+                    "%s has the namespaces %s; choose one by %s".formatted(input.name(), input.names(), FROM));
         }
         return input.stateOf(from);
     }
@@ -167,37 +158,27 @@ final class InitialStateOptions {
 
     private Optional<Config> config(Endpoints endpoints, PrintWriter err) {
         return Optional.ofNullable(configFile)
-                .or(() ->
-                        endpoints
-                                .target()
-                                .ownFolder()
-                                .filter(ClusterFolder::hasConfig)
-                                .map(ClusterFolder::config))
+                .or(() -> endpoints
+                        .target()
+                        .ownFolder()
+                        .filter(ClusterFolder::hasConfig)
+                        .map(ClusterFolder::config))
                 .map(path -> ConfigFiles.read(path, System.getenv(), List.of(), err));
     }
 
     private void rebuild(
-            RestorePoint at,
-            Optional<Namespace> running,
-            Endpoints endpoints,
-            Path target,
-            PrintWriter err)
+            RestorePoint at, Optional<Namespace> running, Endpoints endpoints, Path target, PrintWriter err)
             throws IOException {
         try (BackupStore store = archive.store(location, config(endpoints, err));
                 StagedFile staged = new StagedFile(target);
-                OpenArchive open =
-                        archive.open(archiveIn(store, at, running, endpoints, err), err)) {
+                OpenArchive open = archive.open(archiveIn(store, at, running, endpoints, err), err)) {
             open.save(at, staged);
         }
     }
 
     /** Of several namespaces with the name, the running one is meant. */
     private Archive archiveIn(
-            BackupStore store,
-            RestorePoint at,
-            Optional<Namespace> running,
-            Endpoints endpoints,
-            PrintWriter err)
+            BackupStore store, RestorePoint at, Optional<Namespace> running, Endpoints endpoints, PrintWriter err)
             throws IOException {
         List<Archive> all = store.archives(archive.of(), OptionalInt.empty(), further());
         if (all.size() == 1) {
@@ -211,13 +192,10 @@ final class InitialStateOptions {
                             .formatted(from, named.get(0).id().cluster()));
             return named.get(0);
         }
-        List<Archive> own =
-                named.stream()
-                        .filter(each ->
-                                NamespaceArchive.of(each.id())
-                                        .map(NamespaceArchive::id)
-                                        .equals(running.map(Namespace::getId)))
-                        .toList();
+        List<Archive> own = named.stream()
+                .filter(each ->
+                        NamespaceArchive.of(each.id()).map(NamespaceArchive::id).equals(running.map(Namespace::getId)))
+                .toList();
         if (own.size() != 1) {
             return store.archive(archive.of(), OptionalInt.empty(), further());
         }

@@ -38,10 +38,7 @@ final class LimitOptions {
     @Option(names = "--etcd-port", paramLabel = "PORT", description = "The same for etcd clients.")
     private @Nullable Integer etcdPort;
 
-    @Option(
-            names = "--grpc-port",
-            paramLabel = "PORT",
-            description = "The same for Quorate's own clients.")
+    @Option(names = "--grpc-port", paramLabel = "PORT", description = "The same for Quorate's own clients.")
     private @Nullable Integer grpcPort;
 
     Optional<Integer> replicas() {
@@ -64,14 +61,12 @@ final class LimitOptions {
         return ports;
     }
 
-    private static void addPort(
-            Map<String, Integer> ports, String protocol, @Nullable Integer port) {
+    private static void addPort(Map<String, Integer> ports, String protocol, @Nullable Integer port) {
         if (port == null) {
             return;
         }
         if (port < 0 || port > PORT_MAX) {
-            throw new UsageException(
-                    "--%s-port %d is not from 0 to %d".formatted(protocol, port, PORT_MAX));
+            throw new UsageException("--%s-port %d is not from 0 to %d".formatted(protocol, port, PORT_MAX));
         }
         ports.put(protocol, port);
     }

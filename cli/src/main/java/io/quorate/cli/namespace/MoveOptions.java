@@ -27,7 +27,8 @@ public final class MoveOptions {
     @Option(names = "--yes", description = "Starts the moves without asking.")
     private boolean yes;
 
-    @Mixin private WaitOptions wait = new WaitOptions(86_400);
+    @Mixin
+    private WaitOptions wait = new WaitOptions(86_400);
 
     /**
      * Runs the command.
@@ -40,35 +41,28 @@ public final class MoveOptions {
         try (NamespaceClient client = new NamespaceClient(endpoints, command.err())) {
             PlanText plan = start(command, client, request);
             boolean follows = !isDryRun && timeout.isPresent();
-            NamespaceOverview after =
-                    follows
-                            ? client.await(
-                                    timeout.orElseThrow(),
-                                    new MoveProgress(command.err())::pending,
-                                    "the nodes go on by themselves; repeat this command to follow them")
-                            : plan.overview();
+            NamespaceOverview after = follows
+                    ? client.await(
+                            timeout.orElseThrow(),
+                            new MoveProgress(command.err())::pending,
+                            "the nodes go on by themselves; repeat this command to follow them")
+                    : plan.overview();
             if (command.json()) {
                 command.out()
-                        .println(
-                                plan.json(after)
-                                        .put("started", !isDryRun && plan.changesAnything())
-                                        .put("done", follows));
+                        .println(plan.json(after)
+                                .put("started", !isDryRun && plan.changesAnything())
+                                .put("done", follows));
             } else if (follows) {
                 command.out()
-                        .println(
-                                TypedName.in(
-                                        "all replicas are in place"
-                                                + (next.isEmpty() ? "" : "; next: " + next)));
+                        .println(TypedName.in("all replicas are in place" + (next.isEmpty() ? "" : "; next: " + next)));
             } else if (!isDryRun && plan.changesAnything()) {
-                command.out()
-                        .println("the plan is stored; repeat this command to follow the moves");
+                command.out().println("the plan is stored; repeat this command to follow the moves");
             }
         }
         return ExitCode.DONE;
     }
 
-    private PlanText start(BaseCommand command, NamespaceClient client, PlanMovesRequest request)
-            throws IOException {
+    private PlanText start(BaseCommand command, NamespaceClient client, PlanMovesRequest request) throws IOException {
         for (int attempt = 1; ; attempt++) {
             NamespaceOverview overview = client.overview();
             PlanText plan = new PlanText(overview, client.calls().planMoves(request));
@@ -86,7 +80,8 @@ public final class MoveOptions {
                 Confirmation.require(command.err());
             }
             try {
-                client.calls().startMoves(plan.plan().toBuilder().clearWarnings().build());
+                client.calls()
+                        .startMoves(plan.plan().toBuilder().clearWarnings().build());
                 return plan;
             } catch (KvClientException e) {
                 if (!e.isConflict() || attempt == PLANS_MAX) {

@@ -25,15 +25,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * A command's calls about namespaces. Once it has an overview it knows all nodes, and so outlives
- * any of them.
- */
+/** A command's calls about namespaces. Once it has an overview it knows all nodes, and so outlives any of them. */
 public final class NamespaceClient implements AutoCloseable {
 
     private static final long PAUSE_MILLIS = 200;
-    private static final ListNamespacesRequest CONFIRMED =
-            ListNamespacesRequest.getDefaultInstance();
+    private static final ListNamespacesRequest CONFIRMED = ListNamespacesRequest.getDefaultInstance();
 
     private final Endpoints endpoints;
     private final PrintWriter err;
@@ -63,7 +59,8 @@ public final class NamespaceClient implements AutoCloseable {
 
     /** Also without a quorum, but then with a warning. */
     NamespaceOverview anyOverview() {
-        NamespaceOverview overview = list(CONFIRMED.toBuilder().setMayBeOutdated(true).build());
+        NamespaceOverview overview =
+                list(CONFIRMED.toBuilder().setMayBeOutdated(true).build());
         if (!overview.getConfirmed()) {
             Warning.print(err, "no quorum confirms this, so it may be outdated");
         }
@@ -97,28 +94,19 @@ public final class NamespaceClient implements AutoCloseable {
     }
 
     private NamespaceOverview learn(NamespaceOverview overview) {
-        List<String> addresses =
-                overview.getNodesList().stream()
-                        .map(node -> node.getAddressesOrDefault(ClientProtocols.MAIN, ""))
-                        .filter(address -> HostPort.problem(address).isEmpty())
-                        .toList();
+        List<String> addresses = overview.getNodesList().stream()
+                .map(node -> node.getAddressesOrDefault(ClientProtocols.MAIN, ""))
+                .filter(address -> HostPort.problem(address).isEmpty())
+                .toList();
         KvClientConfig given = endpoints.config();
         // Through a tunnel or a proxy, the nodes' own addresses may lead to another cluster.
         if (!hasLearnt && !Collections.disjoint(given.endpoints(), addresses)) {
             hasLearnt = true;
-            List<String> all =
-                    Stream.concat(given.endpoints().stream(), addresses.stream())
-                            .distinct()
-                            .toList();
-            atAnyNode =
-                    Optional.of(
-                            KvAdmin.create(
-                                    new KvClientConfig(
-                                            all,
-                                            given.timeout(),
-                                            true,
-                                            given.protocol(),
-                                            given.security())));
+            List<String> all = Stream.concat(given.endpoints().stream(), addresses.stream())
+                    .distinct()
+                    .toList();
+            atAnyNode = Optional.of(
+                    KvAdmin.create(new KvClientConfig(all, given.timeout(), true, given.protocol(), given.security())));
         }
         return overview;
     }
@@ -130,8 +118,7 @@ public final class NamespaceClient implements AutoCloseable {
      * @param advice how to go on after the timeout
      * @throws IllegalStateException at the timeout
      */
-    public NamespaceOverview await(
-            Duration timeout, Function<NamespaceOverview, List<String>> pending, String advice)
+    public NamespaceOverview await(Duration timeout, Function<NamespaceOverview, List<String>> pending, String advice)
             throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
         List<String> left;
@@ -144,34 +131,25 @@ public final class NamespaceClient implements AutoCloseable {
                 }
             } catch (KvClientException e) {
                 if (Failure.of(e).exit() != ExitCode.UNANSWERED) {
-                    throw new IllegalStateException(
-                            "cannot follow the change: " + e.getMessage() + "; " + advice, e);
+                    throw new IllegalStateException("cannot follow the change: " + e.getMessage() + "; " + advice, e);
                 }
                 left = List.of(String.valueOf(e.getMessage()));
             }
         } while (deadline.pause(PAUSE_MILLIS));
-        throw new IllegalStateException(
-                "not done after %s:%n  %s%n%s"
-                        .formatted(
-                                Amount.ofTime(timeout),
-                                String.join(System.lineSeparator() + "  ", left),
-                                advice));
+        throw new IllegalStateException("not done after %s:%n  %s%n%s"
+                .formatted(Amount.ofTime(timeout), String.join(System.lineSeparator() + "  ", left), advice));
     }
 
     /** Fails if there is none of this name. */
     public static NamespaceStatus find(NamespaceOverview overview, String name) {
         if (name.equals("default")) {
-            throw new UsageException(
-                    "the namespace default is the cluster itself: use 'quorate cluster' for it");
+            throw new UsageException("the namespace default is the cluster itself: use 'quorate cluster' for it");
         }
         return overview.getNamespacesList().stream()
                 .filter(each -> each.getEntry().getName().equals(name))
                 .findFirst()
-                .orElseThrow(() ->
-                        new IllegalStateException(
-                                "there is no namespace "
-                                        + name
-                                        + "; 'quorate namespace list' shows all"));
+                .orElseThrow(() -> new IllegalStateException(
+                        "there is no namespace " + name + "; 'quorate namespace list' shows all"));
     }
 
     @Override

@@ -11,7 +11,8 @@ import picocli.CommandLine.ParentCommand;
 @Uses({Uses.CONNECTION, Uses.JSON})
 abstract class NamespaceCommand extends BaseCommand implements Endpoints.WholeCluster {
 
-    @ParentCommand private NamespaceCommandGroup group = new NamespaceCommandGroup();
+    @ParentCommand
+    private NamespaceCommandGroup group = new NamespaceCommandGroup();
 
     final Endpoints endpoints() {
         return group.endpoints();

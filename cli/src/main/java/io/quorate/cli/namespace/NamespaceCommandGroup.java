@@ -24,7 +24,8 @@ import picocli.CommandLine.Mixin;
         })
 public final class NamespaceCommandGroup extends JsonCommand implements Subcommands.Group {
 
-    @Mixin private Endpoints endpoints = new Endpoints();
+    @Mixin
+    private Endpoints endpoints = new Endpoints();
 
     @Override
     public Subcommands subcommands() {

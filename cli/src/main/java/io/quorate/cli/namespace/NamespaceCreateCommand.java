@@ -7,13 +7,13 @@ import io.quorate.admin.v1.Namespace;
 import io.quorate.admin.v1.NamespaceOverview;
 import io.quorate.admin.v1.NamespaceRestore;
 import io.quorate.admin.v1.NamespaceStatus;
-import io.quorate.support.OpenParts;
 import io.quorate.cli.command.ExitCode;
 import io.quorate.cli.command.GivenOptions;
 import io.quorate.cli.command.OptionValues;
 import io.quorate.cli.command.ProgressLine;
 import io.quorate.kv.state.RestoredState;
 import io.quorate.runtime.backup.BackupFile;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -50,10 +50,7 @@ final class NamespaceCreateCommand extends NamespaceCommand {
     @Parameters(paramLabel = "NAME", description = "Up to 63 lower case letters, digits and '-'.")
     private String name = "";
 
-    @Option(
-            names = "--engine",
-            paramLabel = "NAME",
-            description = "Its engine (default: the cluster's).")
+    @Option(names = "--engine", paramLabel = "NAME", description = "Its engine (default: the cluster's).")
     private String engine = "";
 
     @Option(
@@ -65,20 +62,23 @@ final class NamespaceCreateCommand extends NamespaceCommand {
     @Option(
             names = "--history-versions",
             paramLabel = "N",
-            description =
-                    "How many versions watches and reads can go back (default: 25000). It never changes.")
+            description = "How many versions watches and reads can go back (default: 25000). It never changes.")
     private @Nullable Long historyVersions;
 
     @Option(
             names = "--history-bytes",
             paramLabel = "SIZE",
-            description =
-                    "The most that those versions may take (default: 16MiB). It never changes.")
+            description = "The most that those versions may take (default: 16MiB). It never changes.")
     private @Nullable String historyBytes;
 
-    @Mixin private InitialStateOptions source = new InitialStateOptions();
-    @Mixin private LimitOptions limits = new LimitOptions();
-    @Mixin private WaitOptions wait = new WaitOptions(120);
+    @Mixin
+    private InitialStateOptions source = new InitialStateOptions();
+
+    @Mixin
+    private LimitOptions limits = new LimitOptions();
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions(120);
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -98,68 +98,52 @@ final class NamespaceCreateCommand extends NamespaceCommand {
                         this::pending,
                         "the nodes go on trying; 'quorate namespace delete " + name + "' gives up");
             }
-            NamespaceOverview overview =
-                    ReportedPorts.await(client, client.overviewAtAllNodes(), name);
+            NamespaceOverview overview = ReportedPorts.await(client, client.overviewAtAllNodes(), name);
             describe(overview, NamespaceClient.find(overview, name));
         }
         return ExitCode.DONE;
     }
 
-    private Namespace create(
-            NamespaceClient client, NamespaceOverview before, CreateNamespaceRequest request) {
+    private Namespace create(NamespaceClient client, NamespaceOverview before, CreateNamespaceRequest request) {
         Namespace created = client.calls().create(request);
-        err().println(
-                        (created.hasRestore() ? "restoring namespace " : "created namespace ")
-                                + name
-                                + " on "
-                                + NamespaceText.nodes(created.getNodesList()));
+        err().println((created.hasRestore() ? "restoring namespace " : "created namespace ")
+                + name
+                + " on "
+                + NamespaceText.nodes(created.getNodesList()));
         if (before.getRevision() == 0) {
             err().println("it is the first: from now on, no node can run 0.3.0 or older");
         }
         return created;
     }
 
-    private void restore(
-            NamespaceClient client, NamespaceOverview before, CreateNamespaceRequest request)
+    private void restore(NamespaceClient client, NamespaceOverview before, CreateNamespaceRequest request)
             throws IOException, InterruptedException {
-        Optional<Namespace> earlier =
-                before.getNamespacesList().stream()
-                        .map(NamespaceStatus::getEntry)
-                        .filter(each -> each.getName().equals(name))
-                        .findFirst();
+        Optional<Namespace> earlier = before.getNamespacesList().stream()
+                .map(NamespaceStatus::getEntry)
+                .filter(each -> each.getName().equals(name))
+                .findFirst();
         if (earlier.filter(each -> each.getReady() || !each.hasRestore()).isPresent()) {
             throw new IllegalStateException(
-                    "namespace "
-                            + name
-                            + " exists already; restore beside it under another name, or delete it first");
+                    "namespace " + name + " exists already; restore beside it under another name, or delete it first");
         }
         try (OpenParts temporary = new OpenParts()) {
             BackupFile backup = source.read(endpoints(), before, temporary, err());
             CreateNamespaceRequest.Builder restoring =
-                    request.toBuilder()
-                            .setExpectedBytes(backup.info().size())
-                            .putAllPrograms(programsOf(backup));
-            Namespace.Builder wanted =
-                    restoring
-                            .getNamespaceBuilder()
-                            .setRestore(
-                                    NamespaceRestore.newBuilder()
-                                            .setSha256(
-                                                    ByteString.copyFrom(
-                                                            backup.hash().asByteBuffer()))
-                                            .setSize(Files.size(backup.path()))
-                                            .setSource(source.describe(backup.info())));
-            earlier.filter(each ->
-                            each.getRestore().getSha256().equals(wanted.getRestore().getSha256()))
+                    request.toBuilder().setExpectedBytes(backup.info().size()).putAllPrograms(programsOf(backup));
+            Namespace.Builder wanted = restoring
+                    .getNamespaceBuilder()
+                    .setRestore(NamespaceRestore.newBuilder()
+                            .setSha256(ByteString.copyFrom(backup.hash().asByteBuffer()))
+                            .setSize(Files.size(backup.path()))
+                            .setSource(source.describe(backup.info())));
+            earlier.filter(each -> each.getRestore()
+                            .getSha256()
+                            .equals(wanted.getRestore().getSha256()))
                     .ifPresent(same -> {
-                        err().println(
-                                        "this continues the interrupted restore, with the options that it was given");
+                        err().println("this continues the interrupted restore, with the options that it was given");
                         wanted.setId(same.getId());
                     });
-            new BackupUpload(
-                            client.calls(),
-                            create(client, before, restoring.build()),
-                            backup.path())
+            new BackupUpload(client.calls(), create(client, before, restoring.build()), backup.path())
                     .run(new ProgressLine(err(), "bytes sent"));
         }
     }
@@ -172,32 +156,25 @@ final class NamespaceCreateCommand extends NamespaceCommand {
 
     private List<String> pending(NamespaceOverview overview) {
         NamespaceStatus namespace = NamespaceClient.find(overview, name);
-        boolean isReported =
-                namespace.getReplicasList().stream()
-                        .allMatch(replica -> !replica.getUp() || replica.getState().getVotes());
-        return namespace.getEntry().getReady() && isReported
-                ? List.of()
-                : List.of(NamespaceText.progress(namespace));
+        boolean isReported = namespace.getReplicasList().stream()
+                .allMatch(replica -> !replica.getUp() || replica.getState().getVotes());
+        return namespace.getEntry().getReady() && isReported ? List.of() : List.of(NamespaceText.progress(namespace));
     }
 
     private CreateNamespaceRequest request() {
-        Namespace.Builder namespace =
-                Namespace.newBuilder()
-                        .setName(name)
-                        .setId(new SecureRandom().nextLong(1, Long.MAX_VALUE))
-                        .setEngine(engine)
-                        .setQuotaBytes(limits.quotaBytes().orElse(0L))
-                        .putAllPorts(Maps.filterValues(limits.ports(), port -> port != 0));
+        Namespace.Builder namespace = Namespace.newBuilder()
+                .setName(name)
+                .setId(new SecureRandom().nextLong(1, Long.MAX_VALUE))
+                .setEngine(engine)
+                .setQuotaBytes(limits.quotaBytes().orElse(0L))
+                .putAllPorts(Maps.filterValues(limits.ports(), port -> port != 0));
         settings.forEach((key, value) ->
-                namespace.putSettings(
-                        key.replaceFirst("^" + Pattern.quote("consensus." + engine + "."), ""),
-                        value));
+                namespace.putSettings(key.replaceFirst("^" + Pattern.quote("consensus." + engine + "."), ""), value));
         if (historyVersions != null) {
             namespace.setHistoryVersions(Math.max(1, historyVersions));
         }
         if (historyBytes != null) {
-            namespace.setHistoryBytes(
-                    Math.max(1, OptionValues.size("--history-bytes", historyBytes)));
+            namespace.setHistoryBytes(Math.max(1, OptionValues.size("--history-bytes", historyBytes)));
         }
         return CreateNamespaceRequest.newBuilder()
                 .setNamespace(namespace)

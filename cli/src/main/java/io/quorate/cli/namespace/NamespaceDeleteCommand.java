@@ -24,10 +24,7 @@ import picocli.CommandLine.Parameters;
             "Deletes a namespace for good, with all its keys and users.",
             "A majority of its replicas must confirm that. A node that is down deletes its replica when it returns."
         },
-        footer = {
-            "  quorate namespace delete shop",
-            "  quorate namespace delete shop --yes --json"
-        })
+        footer = {"  quorate namespace delete shop", "  quorate namespace delete shop --yes --json"})
 final class NamespaceDeleteCommand extends NamespaceCommand {
 
     @Parameters(paramLabel = "NAME", description = "The namespace.")
@@ -42,7 +39,8 @@ final class NamespaceDeleteCommand extends NamespaceCommand {
                     "Deletes it even if its replicas cannot confirm that. Those that run out of reach may go on acknowledging writes and granting locks, which are lost. They keep their files.")
     private boolean force;
 
-    @Mixin private WaitOptions wait = new WaitOptions(120);
+    @Mixin
+    private WaitOptions wait = new WaitOptions(120);
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -60,9 +58,7 @@ final class NamespaceDeleteCommand extends NamespaceCommand {
             if (!yes) {
                 err().printf(
                                 "This deletes namespace %s for good: its users, and %s of keys and values on %s.%n",
-                                name,
-                                Amount.ofBytes(namespace.getBytes()),
-                                NamespaceText.nodes(entry.getNodesList()));
+                                name, Amount.ofBytes(namespace.getBytes()), NamespaceText.nodes(entry.getNodesList()));
                 Confirmation.require(err());
             }
             if (force) {
@@ -84,12 +80,11 @@ final class NamespaceDeleteCommand extends NamespaceCommand {
     private static List<String> pending(NamespaceOverview overview, Namespace deleted) {
         return overview.getNodesList().stream()
                 .filter(node -> node.getUp() && node.containsReplicas(deleted.getGroup()))
-                .map(node ->
-                        ("node "
-                                        + node.getNode()
-                                        + " still has its files. "
-                                        + node.getReplicasOrThrow(deleted.getGroup()).getProblem())
-                                .strip())
+                .map(node -> ("node "
+                                + node.getNode()
+                                + " still has its files. "
+                                + node.getReplicasOrThrow(deleted.getGroup()).getProblem())
+                        .strip())
                 .toList();
     }
 }

@@ -22,15 +22,13 @@ final class NamespaceListCommand extends NamespaceCommand {
         try (NamespaceClient client = connect()) {
             overview = client.anyOverview();
         }
-        List<NamespaceText> all =
-                overview.getNamespacesList().stream()
-                        .sorted(Comparator.comparing(each -> each.getEntry().getName()))
-                        .map(each -> new NamespaceText(overview, each))
-                        .toList();
-        Shares shares =
-                new Shares(
-                        overview,
-                        MovePlan.newBuilder().addAllDrained(overview.getDrainedList()).build());
+        List<NamespaceText> all = overview.getNamespacesList().stream()
+                .sorted(Comparator.comparing(each -> each.getEntry().getName()))
+                .map(each -> new NamespaceText(overview, each))
+                .toList();
+        Shares shares = new Shares(
+                overview,
+                MovePlan.newBuilder().addAllDrained(overview.getDrainedList()).build());
         report(
                 new Json()
                         .put("confirmed", overview.getConfirmed())
@@ -42,9 +40,8 @@ final class NamespaceListCommand extends NamespaceCommand {
 
     private void print(List<NamespaceText> all, Shares shares) {
         if (all.isEmpty()) {
-            printHint(
-                    "there is only the namespace default; next: quorate namespace create NAME"
-                            + endpoints().again());
+            printHint("there is only the namespace default; next: quorate namespace create NAME"
+                    + endpoints().again());
             return;
         }
         Table table = NamespaceText.newTable();

@@ -47,12 +47,12 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
                 .put("created", Instant.ofEpochMilli(entry().getCreatedMillis()).toString())
                 .put("source", entry().hasRestore() ? entry().getRestore().getSource() : null)
                 .put("nodes", entry().getNodesList())
-                .put(
-                        "chosenReplicas",
-                        entry().getChosenReplicas() == 0 ? null : entry().getChosenReplicas())
+                .put("chosenReplicas", entry().getChosenReplicas() == 0 ? null : entry().getChosenReplicas())
                 .put("whyOneCopy", status.getWhyOneCopy().isEmpty() ? null : status.getWhyOneCopy())
                 .put("leader", status.getLeader() == 0 ? null : status.getLeader())
-                .put("replicas", status.getReplicasList().stream().map(this::json).toList())
+                .put(
+                        "replicas",
+                        status.getReplicasList().stream().map(this::json).toList())
                 .put("ports", object(entry().getPortsMap()))
                 .put("ownAddresses", object(ownAddresses()))
                 .put("sharedAddresses", object(sharedAddresses()));
@@ -82,11 +82,10 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
     }
 
     void addRow(Table table) {
-        String ports =
-                new TreeMap<>(entry().getPortsMap())
-                        .entrySet().stream()
-                                .map(port -> port.getKey() + ":" + port.getValue())
-                                .collect(Collectors.joining(","));
+        String ports = new TreeMap<>(entry().getPortsMap())
+                .entrySet().stream()
+                        .map(port -> port.getKey() + ":" + port.getValue())
+                        .collect(Collectors.joining(","));
         table.row(
                 entry().getName(),
                 status.getState(),
@@ -103,9 +102,7 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
         out.printf(
                 "engine     %s%s%n",
                 status.getEngine(),
-                entry().getSettingsCount() == 0
-                        ? ""
-                        : ", created with " + new TreeMap<>(entry().getSettingsMap()));
+                entry().getSettingsCount() == 0 ? "" : ", created with " + new TreeMap<>(entry().getSettingsMap()));
         if (entry().hasRestore()) {
             out.printf("source     %s%n", entry().getRestore().getSource());
         }
@@ -134,58 +131,44 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
     private void printAddresses(PrintWriter out) {
         String name = entry().getName();
         ownAddresses()
-                .forEach((protocol, addresses) ->
-                        out.printf(
-                                "%-5s %s (its own)%n",
-                                protocol,
-                                addresses.isEmpty()
-                                        ? "open at no node"
-                                        : String.join(",", addresses)));
+                .forEach((protocol, addresses) -> out.printf(
+                        "%-5s %s (its own)%n",
+                        protocol, addresses.isEmpty() ? "open at no node" : String.join(",", addresses)));
         sharedAddresses()
-                .forEach((protocol, addresses) ->
-                        out.printf("%-5s %s%n", protocol, String.join(",", addresses)));
+                .forEach((protocol, addresses) -> out.printf("%-5s %s%n", protocol, String.join(",", addresses)));
         out.printf("At a shared address, its user USER logs in as %s.USER. Try:%n", name);
         out.println(TypedName.in("  quorate kv put greeting hello --namespace " + name));
-        out.println(
-                TypedName.in(
-                        "  quorate user add USER --role write --password-file FILE --namespace "
-                                + name));
+        out.println(TypedName.in("  quorate user add USER --role write --password-file FILE --namespace " + name));
     }
 
     private SortedMap<String, List<String>> sharedAddresses() {
         SortedMap<String, List<String>> all = new TreeMap<>();
         for (NamespaceNode node : overview.getNodesList()) {
             Maps.filterValues(node.getAddressesMap(), address -> !address.isEmpty())
-                    .forEach((protocol, address) ->
-                            all.computeIfAbsent(protocol, first -> new ArrayList<>()).add(address));
+                    .forEach((protocol, address) -> all.computeIfAbsent(protocol, first -> new ArrayList<>())
+                            .add(address));
         }
         return all;
     }
 
     private SortedMap<String, List<String>> ownAddresses() {
         SortedMap<String, List<String>> all = new TreeMap<>();
-        entry().getPortsMap()
-                .forEach((protocol, port) -> all.put(protocol, ownAddresses(protocol, port)));
+        entry().getPortsMap().forEach((protocol, port) -> all.put(protocol, ownAddresses(protocol, port)));
         return all;
     }
 
     private List<String> ownAddresses(String protocol, int port) {
         return overview.getNodesList().stream()
                 .filter(node -> ReportedPorts.state(node, entry(), protocol) == PortState.OPEN)
-                .flatMap(node ->
-                        HostPort.findLenient(node.getAddressesOrDefault(protocol, ""))
-                                .map(shared ->
-                                        new HostPort(shared.host(), port + node.getPortOffset())
-                                                .toString())
-                                .stream())
+                .flatMap(node -> HostPort.findLenient(node.getAddressesOrDefault(protocol, ""))
+                        .map(shared -> new HostPort(shared.host(), port + node.getPortOffset()).toString())
+                        .stream())
                 .toList();
     }
 
     private String size() {
         String used = Amount.ofBytes(status.getBytes());
-        return entry().getQuotaBytes() == 0
-                ? used
-                : used + " of " + Amount.ofBytes(entry().getQuotaBytes());
+        return entry().getQuotaBytes() == 0 ? used : used + " of " + Amount.ofBytes(entry().getQuotaBytes());
     }
 
     private String role(ReplicaStatus replica) {
@@ -210,9 +193,7 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
 
     private static String remark(ReplicaStatus replica) {
         Stream<String> move =
-                replica.getCourse() == ReplicaStatus.Course.STAYING
-                        ? Stream.empty()
-                        : Stream.of(course(replica));
+                replica.getCourse() == ReplicaStatus.Course.STAYING ? Stream.empty() : Stream.of(course(replica));
         return Stream.concat(move, problem(replica).stream()).collect(Collectors.joining(", "));
     }
 
@@ -232,9 +213,7 @@ record NamespaceText(NamespaceOverview overview, NamespaceStatus status) {
     /** What a namespace that starts or moves is waiting for. */
     static String progress(NamespaceStatus status) {
         String remarks = remarks(status);
-        return status.getEntry().getName()
-                + ": "
-                + (remarks.isEmpty() ? "its members have yet to settle" : remarks);
+        return status.getEntry().getName() + ": " + (remarks.isEmpty() ? "its members have yet to settle" : remarks);
     }
 
     /** Such as {@code nodes 1,2,3}. */

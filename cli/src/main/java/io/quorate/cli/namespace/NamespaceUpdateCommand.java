@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate namespace update}. */
 @Command(
         name = "update",
-        description =
-                "Changes the number of replicas, the quota or the ports of a namespace, while it serves.",
+        description = "Changes the number of replicas, the quota or the ports of a namespace, while it serves.",
         footer = {
             "  quorate namespace update shop --quota 20GiB",
             "  quorate namespace update shop --replicas 5",
@@ -28,8 +27,11 @@ final class NamespaceUpdateCommand extends NamespaceCommand {
     @Parameters(paramLabel = "NAME", description = "The namespace.")
     private String name = "";
 
-    @Mixin private LimitOptions limits = new LimitOptions();
-    @Mixin private WaitOptions wait = new WaitOptions(3_600);
+    @Mixin
+    private LimitOptions limits = new LimitOptions();
+
+    @Mixin
+    private WaitOptions wait = new WaitOptions(3_600);
 
     @Override
     public Integer call() throws InterruptedException {
@@ -43,19 +45,19 @@ final class NamespaceUpdateCommand extends NamespaceCommand {
         }
         try (NamespaceClient client = connect()) {
             NamespaceStatus before = NamespaceClient.find(client.overview(), name);
-            client.calls().update(request.setName(name).setId(before.getEntry().getId()).build());
+            client.calls()
+                    .update(request.setName(name)
+                            .setId(before.getEntry().getId())
+                            .build());
             if (request.getQuotaBytes() > 0 && before.getBytes() > request.getQuotaBytes()) {
-                Warning.print(
-                        err(),
-                        "namespace " + name + " is above this quota, and takes only deletions");
+                Warning.print(err(), "namespace " + name + " is above this quota, and takes only deletions");
             }
-            NamespaceOverview overview =
-                    request.hasReplicas() && timeout.isPresent()
-                            ? client.await(
-                                    timeout.get(),
-                                    this::pending,
-                                    "the nodes go on by themselves; repeat this command to follow them")
-                            : client.overview();
+            NamespaceOverview overview = request.hasReplicas() && timeout.isPresent()
+                    ? client.await(
+                            timeout.get(),
+                            this::pending,
+                            "the nodes go on by themselves; repeat this command to follow them")
+                    : client.overview();
             overview = ReportedPorts.await(client, overview, name);
             describe(overview, NamespaceClient.find(overview, name));
         }

@@ -21,49 +21,41 @@ record PlanText(NamespaceOverview overview, MovePlan plan) {
         return plan.getMovesCount() > 0 || !plan.getDrainedList().equals(overview.getDrainedList());
     }
 
-    /**
-     * @param now the newest overview
-     */
+    /** @param now the newest overview */
     Json json(NamespaceOverview now) {
-        List<Json> moves =
-                plan.getMovesList().stream()
-                        .map(move ->
-                                new Json()
-                                        .put("namespace", move.getName())
-                                        .put("from", from(move))
-                                        .put("to", to(move))
-                                        .put("bytes", move.getBytes()))
-                        .toList();
+        List<Json> moves = plan.getMovesList().stream()
+                .map(move -> new Json()
+                        .put("namespace", move.getName())
+                        .put("from", from(move))
+                        .put("to", to(move))
+                        .put("bytes", move.getBytes()))
+                .toList();
         return new Json()
                 .put("moves", moves)
-                .put("underWay", underWay().map(each -> each.getEntry().getName()).toList())
+                .put(
+                        "underWay",
+                        underWay().map(each -> each.getEntry().getName()).toList())
                 .put("warnings", List.copyOf(plan.getWarningsList()))
                 .put("nodes", new Shares(now, plan).json());
     }
 
     void print(PrintWriter out) {
         if (overview.getRevision() == 0) {
-            out.println(
-                    "there is only the namespace default, which is on every node; nothing was changed");
+            out.println("there is only the namespace default, which is on every node; nothing was changed");
             return;
         }
-        underWay()
-                .forEach(namespace ->
-                        out.println("under way: " + NamespaceText.progress(namespace)));
+        underWay().forEach(namespace -> out.println("under way: " + NamespaceText.progress(namespace)));
         if (plan.getMovesCount() == 0) {
             out.println(
-                    underWay().findAny().isPresent()
-                            ? "no further replica needs to move"
-                            : "no replica needs to move");
+                    underWay().findAny().isPresent() ? "no further replica needs to move" : "no replica needs to move");
         } else {
             Table table = new Table("NAMESPACE", "FROM", "TO", "SIZE");
             plan.getMovesList()
-                    .forEach(move ->
-                            table.row(
-                                    move.getName(),
-                                    NamespaceText.joined(from(move)),
-                                    NamespaceText.joined(to(move)),
-                                    Amount.ofBytes(move.getBytes())));
+                    .forEach(move -> table.row(
+                            move.getName(),
+                            NamespaceText.joined(from(move)),
+                            NamespaceText.joined(to(move)),
+                            Amount.ofBytes(move.getBytes())));
             table.print(out);
         }
         out.println();

@@ -30,8 +30,7 @@ final class ReportedPorts {
 
     private static boolean isPending(NamespaceOverview overview, String name) {
         Namespace namespace = NamespaceClient.find(overview, name).getEntry();
-        return overview.getNodesList().stream()
-                .anyMatch(node -> node.getUp() && isPending(node, namespace));
+        return overview.getNodesList().stream().anyMatch(node -> node.getUp() && isPending(node, namespace));
     }
 
     private static boolean isPending(NamespaceNode node, Namespace namespace) {

@@ -26,22 +26,16 @@ record Shares(NamespaceOverview overview, MovePlan plan) {
     }
 
     private Share after(NamespaceNode node) {
-        Map<String, List<Integer>> moved =
-                plan.getMovesList().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        MovePlan.Move::getName, MovePlan.Move::getAfterList));
-        return share(
-                node,
-                namespace -> moved.getOrDefault(namespace.getName(), namespace.getNodesList()));
+        Map<String, List<Integer>> moved = plan.getMovesList().stream()
+                .collect(Collectors.toMap(MovePlan.Move::getName, MovePlan.Move::getAfterList));
+        return share(node, namespace -> moved.getOrDefault(namespace.getName(), namespace.getNodesList()));
     }
 
     private Share share(NamespaceNode node, Function<Namespace, List<Integer>> nodes) {
-        LongSummaryStatistics sizes =
-                overview.getNamespacesList().stream()
-                        .filter(each -> nodes.apply(each.getEntry()).contains(node.getNode()))
-                        .mapToLong(NamespaceStatus::getBytes)
-                        .summaryStatistics();
+        LongSummaryStatistics sizes = overview.getNamespacesList().stream()
+                .filter(each -> nodes.apply(each.getEntry()).contains(node.getNode()))
+                .mapToLong(NamespaceStatus::getBytes)
+                .summaryStatistics();
         return new Share(sizes.getCount(), sizes.getSum());
     }
 
@@ -58,16 +52,15 @@ record Shares(NamespaceOverview overview, MovePlan plan) {
     /** The shares after the plan. */
     List<Json> json() {
         return overview.getNodesList().stream()
-                .map(node ->
-                        new Json()
-                                .put("node", node.getNode())
-                                .put("zone", node.getRoom().getZone())
-                                .put("up", node.getUp())
-                                .put("drained", isDrained(node))
-                                .put("diskFull", node.getRoom().getDiskFull())
-                                .put("replicas", after(node).replicas())
-                                .put("bytes", after(node).bytes())
-                                .put("leaders", leaders(node)))
+                .map(node -> new Json()
+                        .put("node", node.getNode())
+                        .put("zone", node.getRoom().getZone())
+                        .put("up", node.getUp())
+                        .put("drained", isDrained(node))
+                        .put("diskFull", node.getRoom().getDiskFull())
+                        .put("replicas", after(node).replicas())
+                        .put("bytes", after(node).bytes())
+                        .put("leaders", leaders(node)))
                 .toList();
     }
 

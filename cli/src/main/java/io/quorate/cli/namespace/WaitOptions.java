@@ -11,8 +11,7 @@ public final class WaitOptions {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description =
-                    "How long to wait for the nodes (default: ${DEFAULT-VALUE} s); they go on by themselves.")
+            description = "How long to wait for the nodes (default: ${DEFAULT-VALUE} s); they go on by themselves.")
     private double seconds;
 
     @Option(names = "--no-wait", description = "Returns once the change is stored.")

@@ -33,8 +33,8 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Signs certificates for the nodes of one cluster, on the curve P-256. The authority's private key
- * is never stored, since anyone with a copy could issue certificates for nodes.
+ * Signs certificates for the nodes of one cluster, on the curve P-256. The authority's private key is never stored,
+ * since anyone with a copy could issue certificates for nodes.
  */
 public final class CertificateAuthority {
 
@@ -55,11 +55,10 @@ public final class CertificateAuthority {
     public CertificateAuthority(String name, Duration validity) {
         this.name = nameOf(name);
         this.validity = validity;
-        this.certificate =
-                sign(
-                        builder(this.name, keys),
-                        new BasicConstraints(0),
-                        new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+        this.certificate = sign(
+                builder(this.name, keys),
+                new BasicConstraints(0),
+                new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
     }
 
     /** Writes the authority's own certificate, which all nodes must trust. */
@@ -75,8 +74,7 @@ public final class CertificateAuthority {
      * @param uri the name of the node for its peers, {@code quorate://CLUSTER/node/ID}
      * @param hosts the names and IP addresses it is reached at
      */
-    public void issue(Path certificateFile, Path keyFile, String uri, List<String> hosts)
-            throws IOException {
+    public void issue(Path certificateFile, Path keyFile, String uri, List<String> hosts) throws IOException {
         KeyPair own = newKeys();
         X509v3CertificateBuilder builder = builder(nameOf(uri), own);
         GeneralName[] names = new GeneralName[hosts.size() + 1];
@@ -86,15 +84,10 @@ public final class CertificateAuthority {
         }
         builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
         // A node is both a TLS server and, towards its peers, a TLS client.
-        builder.addExtension(
-                Extension.extendedKeyUsage,
-                false,
-                new ExtendedKeyUsage(
-                        new KeyPurposeId[] {
-                            KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
-                        }));
-        X509Certificate signed =
-                sign(builder, new BasicConstraints(false), new KeyUsage(KeyUsage.digitalSignature));
+        builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
+            KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth
+        }));
+        X509Certificate signed = sign(builder, new BasicConstraints(false), new KeyUsage(KeyUsage.digitalSignature));
         SecretFiles.write(keyFile, pem(new JcaPKCS8Generator(own.getPrivate(), null)));
         DurableFiles.write(certificateFile, pem(signed));
     }
@@ -109,19 +102,17 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Starts a certificate with the subject and authority key identifier extensions, which strict
-     * verifiers require.
+     * Starts a certificate with the subject and authority key identifier extensions, which strict verifiers require.
      */
     private X509v3CertificateBuilder builder(X500Name subject, KeyPair subjectKeys) {
         Instant now = Instant.now();
-        X509v3CertificateBuilder builder =
-                new JcaX509v3CertificateBuilder(
-                        name,
-                        new BigInteger(64, new SecureRandom()).setBit(63),
-                        Date.from(now.minus(CLOCK_ERROR)),
-                        Date.from(now.plus(validity)),
-                        subject,
-                        subjectKeys.getPublic());
+        X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
+                name,
+                new BigInteger(64, new SecureRandom()).setBit(63),
+                Date.from(now.minus(CLOCK_ERROR)),
+                Date.from(now.plus(validity)),
+                subject,
+                subjectKeys.getPublic());
         try {
             JcaX509ExtensionUtils identifiers = new JcaX509ExtensionUtils();
             return builder.addExtension(
@@ -137,16 +128,13 @@ public final class CertificateAuthority {
         }
     }
 
-    private X509Certificate sign(
-            X509v3CertificateBuilder builder, BasicConstraints constraints, KeyUsage usage) {
+    private X509Certificate sign(X509v3CertificateBuilder builder, BasicConstraints constraints, KeyUsage usage) {
         try {
             builder.addExtension(Extension.basicConstraints, true, constraints);
             builder.addExtension(Extension.keyUsage, true, usage);
             return new JcaX509CertificateConverter()
                     .getCertificate(
-                            builder.build(
-                                    new JcaContentSignerBuilder("SHA256withECDSA")
-                                            .build(keys.getPrivate())));
+                            builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate())));
         } catch (IOException | OperatorCreationException | GeneralSecurityException e) {
             throw new IllegalStateException("cannot sign", e);
         }

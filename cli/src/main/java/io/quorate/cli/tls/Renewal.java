@@ -2,8 +2,8 @@ package io.quorate.cli.tls;
 
 import io.quorate.admin.access.CertificateRenewal;
 import io.quorate.api.CertificateValidity;
-import io.quorate.support.tls.PemFiles;
 import io.quorate.api.internal.DurableFiles;
+import io.quorate.support.tls.PemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 import org.bouncycastle.asn1.x509.GeneralName;
 
 /**
- * Replaces the certificates in the folder {@code tls} of a cluster. The private key of their
- * certificate authority was not kept, so a new authority signs the new ones. The files change in
- * three steps: {@link #prepare}, {@link #install} and {@link #finish}. Two nodes accept each
- * other's certificates as long as the files that they have loaded are at most one step apart.
+ * Replaces the certificates in the folder {@code tls} of a cluster. The private key of their certificate authority was
+ * not kept, so a new authority signs the new ones. The files change in three steps: {@link #prepare}, {@link #install}
+ * and {@link #finish}. Two nodes accept each other's certificates as long as the files that they have loaded are at
+ * most one step apart.
  *
- * <p>The new files wait in {@code tls/next} until the end, so an interrupted renewal can be
- * repeated with the same authority.
+ * <p>The new files wait in {@code tls/next} until the end, so an interrupted renewal can be repeated with the same
+ * authority.
  */
 public final class Renewal {
 
@@ -33,10 +33,7 @@ public final class Renewal {
     private final Path folder;
     private final Path next;
 
-    /**
-     * The folder in which the new files are created. It is renamed to {@link #next} once they are
-     * complete.
-     */
+    /** The folder in which the new files are created. It is renamed to {@link #next} once they are complete. */
     private final Path draft;
 
     public Renewal(Path folder) {
@@ -52,13 +49,12 @@ public final class Renewal {
 
     /** The certificates of nodes that an authority of Quorate has signed. */
     public List<Path> renewable() throws IOException {
-        return certificatesIn(folder).stream().filter(file -> isOwn(first(file))).toList();
+        return certificatesIn(folder).stream()
+                .filter(file -> isOwn(first(file)))
+                .toList();
     }
 
-    /**
-     * Whether an earlier renewal has left new certificates that are still valid, and match the
-     * hosts of every node.
-     */
+    /** Whether an earlier renewal has left new certificates that are still valid, and match the hosts of every node. */
     public boolean isPrepared() throws IOException {
         if (!Files.isDirectory(next) || !notAfter().isAfter(Instant.now())) {
             return false;
@@ -75,22 +71,19 @@ public final class Renewal {
     /** Whether {@link #install} has replaced every certificate. */
     public boolean isInstalled() throws IOException {
         return isPrepared()
-                && renewable().stream()
-                        .allMatch(file ->
-                                first(file).equals(first(next.resolve(file.getFileName()))));
+                && renewable().stream().allMatch(file -> first(file).equals(first(next.resolve(file.getFileName()))));
     }
 
     /**
-     * Creates a new certificate authority and new node certificates, unless they are already
-     * prepared, and adds that authority to the trusted ones.
+     * Creates a new certificate authority and new node certificates, unless they are already prepared, and adds that
+     * authority to the trusted ones.
      */
     public void prepare(String cluster, Duration validity) throws IOException {
         if (!isPrepared()) {
             deleteNext();
             DurableFiles.createDirectories(draft);
-            CertificateAuthority authority =
-                    new CertificateAuthority(
-                            "quorate " + cluster + " " + Instant.now().getEpochSecond(), validity);
+            CertificateAuthority authority = new CertificateAuthority(
+                    "quorate " + cluster + " " + Instant.now().getEpochSecond(), validity);
             authority.writeTo(draft.resolve(AUTHORITIES));
             for (Path file : renewable()) {
                 X509Certificate old = first(file);
@@ -103,9 +96,7 @@ public final class Renewal {
             }
             DurableFiles.move(draft, next);
         }
-        trust(
-                Stream.concat(
-                        Stream.of(newAuthority()), PemFiles.certificates(authorities()).stream()));
+        trust(Stream.concat(Stream.of(newAuthority()), PemFiles.certificates(authorities()).stream()));
     }
 
     /** When the new certificates expire. */
@@ -127,8 +118,7 @@ public final class Renewal {
         Path copy = next.resolve("copy.tmp");
         Files.deleteIfExists(copy);
         SecretFiles.write(copy, text);
-        PosixFileAttributeView access =
-                Files.getFileAttributeView(copy, PosixFileAttributeView.class);
+        PosixFileAttributeView access = Files.getFileAttributeView(copy, PosixFileAttributeView.class);
         if (access != null && Files.exists(target)) {
             PosixFileAttributes old = Files.readAttributes(target, PosixFileAttributes.class);
             access.setOwner(old.owner());
@@ -138,19 +128,12 @@ public final class Renewal {
         DurableFiles.move(copy, target);
     }
 
-    /**
-     * Removes Quorate's old certificate authorities from the trusted ones. Those that an operator
-     * has added stay.
-     */
+    /** Removes Quorate's old certificate authorities from the trusted ones. Those that an operator has added stay. */
     public void finish() throws IOException {
-        List<X509Certificate> inUse = certificatesIn(folder).stream().map(Renewal::first).toList();
-        trust(
-                PemFiles.certificates(authorities()).stream()
-                        .filter(each ->
-                                !isOwn(each)
-                                        || inUse.stream()
-                                                .anyMatch(own ->
-                                                        CertificateValidity.signs(each, own))));
+        List<X509Certificate> inUse =
+                certificatesIn(folder).stream().map(Renewal::first).toList();
+        trust(PemFiles.certificates(authorities()).stream()
+                .filter(each -> !isOwn(each) || inUse.stream().anyMatch(own -> CertificateValidity.signs(each, own))));
         deleteNext();
     }
 
@@ -197,8 +180,7 @@ public final class Renewal {
     }
 
     private static Path keyOf(Path certificate) {
-        return certificate.resolveSibling(
-                certificate.getFileName().toString().replace(".crt", ".key"));
+        return certificate.resolveSibling(certificate.getFileName().toString().replace(".crt", ".key"));
     }
 
     private static X509Certificate first(Path file) {
@@ -206,15 +188,15 @@ public final class Renewal {
     }
 
     private static boolean isOwn(X509Certificate certificate) {
-        return CertificateRenewal.isOwnIssuer(certificate.getIssuerX500Principal().getName());
+        return CertificateRenewal.isOwnIssuer(
+                certificate.getIssuerX500Principal().getName());
     }
 
     private static List<String> hosts(X509Certificate certificate) throws IOException {
         return names(certificate, GeneralName.dNSName, GeneralName.iPAddress);
     }
 
-    private static List<String> names(X509Certificate certificate, Integer... types)
-            throws IOException {
+    private static List<String> names(X509Certificate certificate, Integer... types) throws IOException {
         try {
             return certificate.getSubjectAlternativeNames().stream()
                     .filter(name -> List.of(types).contains(name.get(0)))

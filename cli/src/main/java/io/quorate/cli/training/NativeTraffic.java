@@ -31,13 +31,13 @@ final class NativeTraffic implements Traffic {
 
     NativeTraffic(TrafficPlan plan) {
         this.plan = plan;
-        this.nodes =
-                plan.nodes().stream()
-                        .map(node ->
-                                new KvClientConfig(List.of(node.toString()), plan.timeout(), false))
-                        .map(KvClient::create)
-                        .toList();
-        this.watch = nodes.get(0).watch(DEFAULT_COLUMN_FAMILY, Bytes.utf8(plan.prefix())).join();
+        this.nodes = plan.nodes().stream()
+                .map(node -> new KvClientConfig(List.of(node.toString()), plan.timeout(), false))
+                .map(KvClient::create)
+                .toList();
+        this.watch = nodes.get(0)
+                .watch(DEFAULT_COLUMN_FAMILY, Bytes.utf8(plan.prefix()))
+                .join();
         BackgroundTasks.named("training-watch").execute(this::countEvents);
     }
 
@@ -62,9 +62,7 @@ final class NativeTraffic implements Traffic {
         return switch (step % 11) {
             case 0 -> node.delete(DEFAULT_COLUMN_FAMILY, key);
             case 1 ->
-                    node.range(
-                            RangeQuery.prefix(DEFAULT_COLUMN_FAMILY, Bytes.utf8(own), PAGE_KEYS),
-                            ReadMode.LINEARIZABLE);
+                node.range(RangeQuery.prefix(DEFAULT_COLUMN_FAMILY, Bytes.utf8(own), PAGE_KEYS), ReadMode.LINEARIZABLE);
             case 2, 6 -> replace(node.transaction(), key, value);
             case 3, 5, 8 -> node.get(DEFAULT_COLUMN_FAMILY, key, ReadMode.LINEARIZABLE);
             default -> node.put(DEFAULT_COLUMN_FAMILY, key, value);
@@ -72,12 +70,10 @@ final class NativeTraffic implements Traffic {
     }
 
     private static CompletableFuture<?> replace(KvTransaction transaction, Bytes key, Bytes value) {
-        return transaction
-                .get(DEFAULT_COLUMN_FAMILY, key)
-                .thenCompose(former -> {
-                    transaction.put(DEFAULT_COLUMN_FAMILY, key, value);
-                    return transaction.commit();
-                });
+        return transaction.get(DEFAULT_COLUMN_FAMILY, key).thenCompose(former -> {
+            transaction.put(DEFAULT_COLUMN_FAMILY, key, value);
+            return transaction.commit();
+        });
     }
 
     @Override

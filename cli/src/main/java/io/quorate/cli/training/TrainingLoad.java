@@ -21,9 +21,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sends the common requests of all client protocols to all nodes of a cluster. The protocols run
- * together, and light and heavy phases alternate, because the JVM stops profiling a method once it
- * has optimized it.
+ * Sends the common requests of all client protocols to all nodes of a cluster. The protocols run together, and light
+ * and heavy phases alternate, because the JVM stops profiling a method once it has optimized it.
  */
 public final class TrainingLoad {
 
@@ -50,8 +49,7 @@ public final class TrainingLoad {
      * @return the reasons of the requests that failed, as some may on a busy machine
      * @throws IOException also if all requests of a protocol have failed
      */
-    public static Set<String> run(Map<String, List<HostPort>> addresses, Duration length)
-            throws IOException {
+    public static Set<String> run(Map<String, List<HostPort>> addresses, Duration length) throws IOException {
         TrainingLoad load = new TrainingLoad();
         try (Closer closer = Closer.create()) {
             for (Map.Entry<String, List<HostPort>> protocol : addresses.entrySet()) {
@@ -76,8 +74,7 @@ public final class TrainingLoad {
         TrafficPlan plan = new TrafficPlan(nodes, "/training/", VALUE_BYTES, TIMEOUT);
         Optional<TrafficProvider> provider = TrafficProvider.all().find(protocol);
         if (provider.isPresent() || protocol.equals(ClientProtocols.MAIN)) {
-            Traffic traffic =
-                    provider.isPresent() ? provider.get().open(plan) : new NativeTraffic(plan);
+            Traffic traffic = provider.isPresent() ? provider.get().open(plan) : new NativeTraffic(plan);
             closer.register(traffic::close);
             protocols.put(protocol, traffic);
         }

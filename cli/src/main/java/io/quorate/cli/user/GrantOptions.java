@@ -46,30 +46,26 @@ final class GrantOptions {
 
     void requireSome() {
         if (named().isEmpty()) {
-            throw new UsageException(
-                    "name keys with --read, --write or --read-write, such as redis:shop:");
+            throw new UsageException("name keys with --read, --write or --read-write, such as redis:shop:");
         }
     }
 
     private static Grant.Builder parse(String text) {
         int colon = text.indexOf(':');
         String[] place = text.substring(0, Math.max(0, colon)).split("/", 2);
-        Optional<Space> space =
-                Stream.of(Space.KEYS, Space.REDIS, Space.CHANNELS, Space.ETCD, Space.PROGRAMS)
-                        .filter(each -> Grants.word(each).equalsIgnoreCase(place[0]))
-                        .findFirst();
+        Optional<Space> space = Stream.of(Space.KEYS, Space.REDIS, Space.CHANNELS, Space.ETCD, Space.PROGRAMS)
+                .filter(each -> Grants.word(each).equalsIgnoreCase(place[0]))
+                .findFirst();
         boolean hasFamily = place.length == 2;
         if (space.isEmpty() || (hasFamily && (space.get() != Space.KEYS || place[1].isEmpty()))) {
-            throw new UsageException(
-                    UsersCommand.quote(text)
-                            + " does not begin with keys:, keys/FAMILY:, redis:, channels:, etcd: or programs:");
+            throw new UsageException(UsersCommand.quote(text)
+                    + " does not begin with keys:, keys/FAMILY:, redis:, channels:, etcd: or programs:");
         }
         // People who know Redis's patterns end a prefix with a star.
         String prefix = text.substring(colon + 1, text.length() - (text.endsWith("*") ? 1 : 0));
         if (prefix.contains("*")) {
-            throw new UsageException(
-                    UsersCommand.quote(text)
-                            + " is a pattern, and rights are for prefixes: leave out all from the first *");
+            throw new UsageException(UsersCommand.quote(text)
+                    + " is a pattern, and rights are for prefixes: leave out all from the first *");
         }
         return Grants.ofPrefix(space.get(), Bytes.wrap(ByteText.bytes(prefix)))
                 .setColumnFamily(hasFamily ? place[1] : "");
@@ -80,8 +76,7 @@ final class GrantOptions {
         for (Grant added : named()) {
             Grant.Builder merged = added.toBuilder();
             for (Grant old : present(grants, added)) {
-                merged.setRead(merged.getRead() || old.getRead())
-                        .setWrite(merged.getWrite() || old.getWrite());
+                merged.setRead(merged.getRead() || old.getRead()).setWrite(merged.getWrite() || old.getWrite());
                 grants.remove(old);
             }
             grants.add(merged.build());
@@ -101,17 +96,14 @@ final class GrantOptions {
     List<Grant> removedFrom(List<Grant> present) {
         List<Grant> grants = present;
         for (Grant removed : named()) {
-            List<Grant> rest =
-                    grants.stream()
-                            .map(old -> contains(removed, old) ? without(old, removed) : old)
-                            .filter(old -> old.getRead() || old.getWrite())
-                            .toList();
+            List<Grant> rest = grants.stream()
+                    .map(old -> contains(removed, old) ? without(old, removed) : old)
+                    .filter(old -> old.getRead() || old.getWrite())
+                    .toList();
             requireGone(removed, rest, "");
             if (rest.equals(grants)) {
                 throw new UsageException(
-                        "no grant allows to "
-                                + Grants.describe(removed)
-                                + "; see 'quorate user list'");
+                        "no grant allows to " + Grants.describe(removed) + "; see 'quorate user list'");
             }
             grants = rest;
         }
@@ -141,20 +133,17 @@ final class GrantOptions {
     }
 
     private static boolean contains(Grant outer, Grant inner) {
-        return hasFamilyOf(outer, inner)
-                && keys(outer).covers(Grants.begin(inner), Grants.end(inner));
+        return hasFamilyOf(outer, inner) && keys(outer).covers(Grants.begin(inner), Grants.end(inner));
     }
 
     private static boolean overlap(Grant one, Grant other) {
         return (hasFamilyOf(one, other) || hasFamilyOf(other, one))
-                && (keys(one).contains(Grants.begin(other))
-                        || keys(other).contains(Grants.begin(one)));
+                && (keys(one).contains(Grants.begin(other)) || keys(other).contains(Grants.begin(one)));
     }
 
     private static boolean hasFamilyOf(Grant outer, Grant inner) {
         return outer.getSpace() == inner.getSpace()
-                && (outer.getColumnFamily().isEmpty()
-                        || outer.getColumnFamily().equals(inner.getColumnFamily()));
+                && (outer.getColumnFamily().isEmpty() || outer.getColumnFamily().equals(inner.getColumnFamily()));
     }
 
     private static KeyRanges keys(Grant grant) {

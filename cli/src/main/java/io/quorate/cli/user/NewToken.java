@@ -21,8 +21,7 @@ final class NewToken {
     @Option(
             names = "--save",
             paramLabel = "FILE",
-            description =
-                    "Writes the token to this new file, readable only by its owner, instead of printing it.")
+            description = "Writes the token to this new file, readable only by its owner, instead of printing it.")
     private @Nullable Path file;
 
     boolean isSaved() {
@@ -58,9 +57,7 @@ final class NewToken {
     }
 
     Json addTo(Json json, KvToken token) {
-        return file == null
-                ? json.put("token", token.secret())
-                : json.put("token_file", file.toString());
+        return file == null ? json.put("token", token.secret()) : json.put("token_file", file.toString());
     }
 
     String text(KvToken token) {

@@ -20,23 +20,18 @@ abstract class PolicyCommand extends UsersCommand {
 
     final int changePolicy(Function<Optional<Policy>, List<Grant>> grants) {
         if (name.equals(Rights.ROOT_POLICY)) {
-            throw new UsageException(
-                    "the policy root stands for the role admin, and has all rights");
+            throw new UsageException("the policy root stands for the role admin, and has all rights");
         }
-        UserTable table =
-                change(editor ->
-                        editor.put(
-                                Policy.newBuilder()
-                                        .setName(name)
-                                        .addAllGrants(grants.apply(editor.policy(name)))
-                                        .build()));
+        UserTable table = change(editor -> editor.put(Policy.newBuilder()
+                .setName(name)
+                .addAllGrants(grants.apply(editor.policy(name)))
+                .build()));
         Policy policy = new UserEditor(table).policy(name).orElseThrow();
         report(UserText.json(policy), UserText.text(policy));
         return ExitCode.DONE;
     }
 
     final UsageException missing() {
-        return new UsageException(
-                "there is no policy " + quote(name) + "; see 'quorate user list'");
+        return new UsageException("there is no policy " + quote(name) + "; see 'quorate user list'");
     }
 }

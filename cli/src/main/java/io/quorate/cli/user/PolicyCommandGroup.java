@@ -36,7 +36,8 @@ public final class PolicyCommandGroup extends UsersGroup {
             description = "Adds rights to a policy, and creates it if there is none.",
             footer = "  quorate policy grant patroni --read-write etcd:/service/")
     static final class Granting extends PolicyCommand {
-        @Mixin private GrantOptions grants = new GrantOptions();
+        @Mixin
+        private GrantOptions grants = new GrantOptions();
 
         @Override
         public Integer call() {
@@ -52,7 +53,8 @@ public final class PolicyCommandGroup extends UsersGroup {
             description = "Takes from a policy its rights within a prefix.",
             footer = "  quorate policy revoke patroni --write etcd:/service/")
     static final class Revoking extends PolicyCommand {
-        @Mixin private GrantOptions grants = new GrantOptions();
+        @Mixin
+        private GrantOptions grants = new GrantOptions();
 
         @Override
         public Integer call() {

@@ -20,10 +20,7 @@ import picocli.CommandLine.Parameters;
             "Refuses callers without a token, password or certificate in all protocols, or admits them again.",
             "A node with the file server.users always refuses them."
         },
-        footer = {
-            "  quorate user require-login on",
-            "  quorate user require-login off --token-file ops.token"
-        })
+        footer = {"  quorate user require-login on", "  quorate user require-login off --token-file ops.token"})
 final class RequireLoginCommand extends UsersCommand {
 
     enum Choice {
@@ -49,8 +46,7 @@ final class RequireLoginCommand extends UsersCommand {
     private static void require(UserEditor editor) {
         // Operators can administer any further namespace.
         if (editor.original().getNamespace().isEmpty()
-                && editor.original().getUsersList().stream()
-                        .noneMatch(RequireLoginCommand::administers)) {
+                && editor.original().getUsersList().stream().noneMatch(RequireLoginCommand::administers)) {
             throw new UsageException(
                     "no stored user could administer the cluster then; first run 'quorate user add NAME --role admin'");
         }
@@ -62,8 +58,7 @@ final class RequireLoginCommand extends UsersCommand {
         return !user.getDisabled()
                 && !user.getConfined()
                 && Rights.of(user, List.of()).has(Role.ADMIN)
-                && (secrets.getPasswordsCount() + secrets.getTokensCount() > 0
-                        || user.getByCertificate());
+                && (secrets.getPasswordsCount() + secrets.getTokensCount() > 0 || user.getByCertificate());
     }
 
     private static void waive(UserEditor editor) {

@@ -34,13 +34,11 @@ import picocli.CommandLine.Option;
         })
 final class UserAddCommand extends UserCommand {
 
-    @Option(
-            names = "--role",
-            paramLabel = "ROLE",
-            description = "Rights for all keys: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--role", paramLabel = "ROLE", description = "Rights for all keys: ${COMPLETION-CANDIDATES}.")
     private @Nullable Role role;
 
-    @Mixin private GrantOptions grants = new GrantOptions();
+    @Mixin
+    private GrantOptions grants = new GrantOptions();
 
     @Option(names = "--policy", paramLabel = "POLICY", description = "The rights of this policy.")
     private List<String> policies = new ArrayList<>();
@@ -48,18 +46,14 @@ final class UserAddCommand extends UserCommand {
     @Option(names = "--may-destroy", description = "It may flush or drop what it may write.")
     private boolean mayDestroy;
 
-    @Option(
-            names = "--password-file",
-            paramLabel = "FILE",
-            description = "The file whose first line is its password.")
+    @Option(names = "--password-file", paramLabel = "FILE", description = "The file whose first line is its password.")
     private @Nullable Path passwordFile;
 
-    @Option(
-            names = "--certificate",
-            description = "A trusted certificate whose common name is USER identifies it.")
+    @Option(names = "--certificate", description = "A trusted certificate whose common name is USER identifies it.")
     private boolean byCertificate;
 
-    @Mixin private NewToken newToken = new NewToken();
+    @Mixin
+    private NewToken newToken = new NewToken();
 
     @Override
     public Integer call() throws IOException {
@@ -81,13 +75,12 @@ final class UserAddCommand extends UserCommand {
     }
 
     private StoredUser.Builder described() {
-        StoredUser.Builder user =
-                UserEditor.newUser(name)
-                        .setRole(role == null ? "" : role.word())
-                        .addAllGrants(grants.addedTo(List.of()))
-                        .addAllPolicies(policies.stream().distinct().toList())
-                        .setMayDestroy(mayDestroy)
-                        .setByCertificate(byCertificate);
+        StoredUser.Builder user = UserEditor.newUser(name)
+                .setRole(role == null ? "" : role.word())
+                .addAllGrants(grants.addedTo(List.of()))
+                .addAllPolicies(policies.stream().distinct().toList())
+                .setMayDestroy(mayDestroy)
+                .setByCertificate(byCertificate);
         if (passwordFile != null) {
             Bytes password = Bytes.utf8(PasswordFile.read("--password-file", passwordFile));
             user.getSecretsBuilder().addPasswords(Passwords.stored(user.getSecrets(), password));
@@ -100,15 +93,12 @@ final class UserAddCommand extends UserCommand {
             throw new UsageException(
                     "the user default stands for callers without a login; take another name, or see 'quorate user require-login'");
         }
-        return user(
-                change(editor -> {
-                    if (editor.user(name).isPresent()) {
-                        throw new UsageException(
-                                "user "
-                                        + name
-                                        + " exists; see 'quorate user change' and 'quorate user grant'");
-                    }
-                    editor.put(user.build());
-                }));
+        return user(change(editor -> {
+            if (editor.user(name).isPresent()) {
+                throw new UsageException(
+                        "user " + name + " exists; see 'quorate user change' and 'quorate user grant'");
+            }
+            editor.put(user.build());
+        }));
     }
 }

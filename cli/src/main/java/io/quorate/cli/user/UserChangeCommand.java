@@ -15,10 +15,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "change",
         description = "Changes how a user logs in. It takes effect on open connections too.",
-        footer = {
-            "  quorate user change shop --password-file new.password",
-            "  quorate user change shop --disable"
-        })
+        footer = {"  quorate user change shop --password-file new.password", "  quorate user change shop --disable"})
 final class UserChangeCommand extends UserCommand {
 
     @Option(
@@ -33,9 +30,7 @@ final class UserChangeCommand extends UserCommand {
     @Option(names = "--no-tokens", description = "Removes its tokens.")
     private boolean removesTokens;
 
-    @Option(
-            names = "--certificate",
-            description = "A trusted certificate whose common name is USER identifies it.")
+    @Option(names = "--certificate", description = "A trusted certificate whose common name is USER identifies it.")
     private boolean addsCertificate;
 
     @Option(names = "--no-certificate", description = "No certificate does.")
@@ -50,9 +45,7 @@ final class UserChangeCommand extends UserCommand {
     @Override
     public Integer call() {
         boolean setsPassword = passwordFile != null;
-        if ((setsPassword && removesPasswords)
-                || (addsCertificate && removesCertificate)
-                || (disables && enables)) {
+        if ((setsPassword && removesPasswords) || (addsCertificate && removesCertificate) || (disables && enables)) {
             throw new UsageException("two options contradict each other; see --help");
         }
         if (!(setsPassword
@@ -66,8 +59,7 @@ final class UserChangeCommand extends UserCommand {
                     "name a change; see --help. Rights change with 'quorate user grant' and 'quorate user revoke'");
         }
         Optional<Bytes> password =
-                Optional.ofNullable(passwordFile)
-                        .map(file -> Bytes.utf8(PasswordFile.read("--password-file", file)));
+                Optional.ofNullable(passwordFile).map(file -> Bytes.utf8(PasswordFile.read("--password-file", file)));
         return changeUser((editor, user) -> apply(user, password));
     }
 
@@ -75,8 +67,7 @@ final class UserChangeCommand extends UserCommand {
         if (password.isPresent() || removesPasswords) {
             user.setAnyPassword(false).getSecretsBuilder().clearPasswords();
         }
-        password.ifPresent(text ->
-                user.getSecretsBuilder().addPasswords(Passwords.stored(user.getSecrets(), text)));
+        password.ifPresent(text -> user.getSecretsBuilder().addPasswords(Passwords.stored(user.getSecrets(), text)));
         if (removesTokens) {
             user.getSecretsBuilder().clearTokens();
         }

@@ -34,9 +34,8 @@ abstract class UserCommand extends UsersCommand {
     }
 
     final UsageException missing() {
-        return new UsageException(
-                "the cluster stores no user "
-                        + quote(name)
-                        + "; see 'quorate user list'. Users of the file server.users are changed there");
+        return new UsageException("the cluster stores no user "
+                + quote(name)
+                + "; see 'quorate user list'. Users of the file server.users are changed there");
     }
 }

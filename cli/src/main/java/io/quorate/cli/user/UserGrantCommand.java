@@ -22,12 +22,10 @@ import picocli.CommandLine.Option;
         })
 final class UserGrantCommand extends UserCommand {
 
-    @Mixin private GrantOptions grants = new GrantOptions();
+    @Mixin
+    private GrantOptions grants = new GrantOptions();
 
-    @Option(
-            names = "--role",
-            paramLabel = "ROLE",
-            description = "Replaces its role: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--role", paramLabel = "ROLE", description = "Replaces its role: ${COMPLETION-CANDIDATES}.")
     private @Nullable Role role;
 
     @Option(names = "--policy", paramLabel = "POLICY", description = "The rights of this policy.")
@@ -38,8 +36,7 @@ final class UserGrantCommand extends UserCommand {
 
     @Option(
             names = "--all-redis-commands",
-            description =
-                    "Lifts the limits on commands and databases that Redis's ACL SETUSER has set.")
+            description = "Lifts the limits on commands and databases that Redis's ACL SETUSER has set.")
     private boolean liftsRedisLimits;
 
     @Override

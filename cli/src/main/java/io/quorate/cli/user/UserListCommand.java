@@ -12,8 +12,7 @@ import picocli.CommandLine.Command;
 /** {@code quorate user list}. */
 @Command(
         name = "list",
-        description =
-                "Lists the stored users and policies. Users of the file server.users are not among them.",
+        description = "Lists the stored users and policies. Users of the file server.users are not among them.",
         footer = {"  quorate user list", "  quorate user list --json"})
 final class UserListCommand extends UsersCommand {
 
@@ -28,10 +27,16 @@ final class UserListCommand extends UsersCommand {
                         .put("revision", table.getRevision())
                         .put("login_required", table.getLoginRequired())
                         .put("operators", operators(table))
-                        .put("users", table.getUsersList().stream().map(UserText::json).toList())
+                        .put(
+                                "users",
+                                table.getUsersList().stream()
+                                        .map(UserText::json)
+                                        .toList())
                         .put(
                                 "policies",
-                                table.getPoliciesList().stream().map(UserText::json).toList()),
+                                table.getPoliciesList().stream()
+                                        .map(UserText::json)
+                                        .toList()),
                 () -> print(table));
         return ExitCode.DONE;
     }
@@ -51,9 +56,7 @@ final class UserListCommand extends UsersCommand {
         }
         List<String> operators = operators(table);
         if (!operators.isEmpty()) {
-            out().println(
-                            "operators, whose roles count in all namespaces: "
-                                    + String.join(", ", operators));
+            out().println("operators, whose roles count in all namespaces: " + String.join(", ", operators));
         }
         if (table.getLoginRequired()) {
             out().println("a login is required");

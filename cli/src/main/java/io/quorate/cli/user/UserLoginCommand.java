@@ -34,7 +34,8 @@ final class UserLoginCommand extends UserCommand {
             description = "The file whose first line is the password (default: ask for it).")
     private @Nullable Path passwordFile;
 
-    @Mixin private NewToken newToken = new NewToken();
+    @Mixin
+    private NewToken newToken = new NewToken();
 
     @Override
     public Integer call() throws IOException {
@@ -53,12 +54,9 @@ final class UserLoginCommand extends UserCommand {
         if (passwordFile != null) {
             return PasswordFile.read("--password-file", passwordFile);
         }
-        char[] typed =
-                Optional.ofNullable(System.console())
-                        .map(terminal -> terminal.readPassword("password of %s: ", name))
-                        .orElseThrow(() ->
-                                new UsageException(
-                                        "no password was typed; name a file with --password-file"));
+        char[] typed = Optional.ofNullable(System.console())
+                .map(terminal -> terminal.readPassword("password of %s: ", name))
+                .orElseThrow(() -> new UsageException("no password was typed; name a file with --password-file"));
         return new String(typed);
     }
 }

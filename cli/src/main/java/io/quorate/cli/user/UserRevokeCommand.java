@@ -20,13 +20,11 @@ import picocli.CommandLine.Option;
             "Takes rights from a user, also on its open connections and watches.",
             "It changes nothing if the user would keep them through its role, a policy or a shorter prefix."
         },
-        footer = {
-            "  quorate user revoke shop --write redis:shop:",
-            "  quorate user revoke db1 --policy patroni"
-        })
+        footer = {"  quorate user revoke shop --write redis:shop:", "  quorate user revoke db1 --policy patroni"})
 final class UserRevokeCommand extends UserCommand {
 
-    @Mixin private GrantOptions grants = new GrantOptions();
+    @Mixin
+    private GrantOptions grants = new GrantOptions();
 
     @Option(names = "--role", paramLabel = "ROLE", description = "Its role.")
     private @Nullable Role role;
@@ -49,31 +47,23 @@ final class UserRevokeCommand extends UserCommand {
         if (role != null) {
             require(user.getRole().equals(role.word()), "does not have the role " + role.word());
             user.clearRole()
-                    .setConfined(
-                            user.getConfined()
-                                    && user.getPoliciesList().contains(Rights.ROOT_POLICY));
+                    .setConfined(user.getConfined() && user.getPoliciesList().contains(Rights.ROOT_POLICY));
         }
         List<String> kept = new ArrayList<>(user.getPoliciesList());
-        policies.forEach(policy ->
-                require(kept.remove(policy), "does not have the policy " + quote(policy)));
+        policies.forEach(policy -> require(kept.remove(policy), "does not have the policy " + quote(policy)));
         user.clearPolicies().addAllPolicies(kept);
         user.setMayDestroy(user.getMayDestroy() && !mayDestroy);
         requireNotByRole(Rights.of(user.build(), List.of()));
         for (String policy : kept) {
-            editor.policy(policy)
-                    .ifPresent(found ->
-                            grants.requireNoneIn(found.getGrantsList(), "policy " + policy));
+            editor.policy(policy).ifPresent(found -> grants.requireNoneIn(found.getGrantsList(), "policy " + policy));
         }
         List<Grant> rest = grants.removedFrom(user.getGrantsList());
         user.clearGrants().addAllGrants(rest);
     }
 
     private void requireNotByRole(Rights rights) {
-        boolean keeps =
-                (mayDestroy && rights.mayDestroy())
-                        || grants.named().stream()
-                                .anyMatch(grant ->
-                                        rights.has(grant.getRead() ? Role.READ : Role.WRITE));
+        boolean keeps = (mayDestroy && rights.mayDestroy())
+                || grants.named().stream().anyMatch(grant -> rights.has(grant.getRead() ? Role.READ : Role.WRITE));
         require(
                 !keeps,
                 "would keep that right through the role "

@@ -55,9 +55,7 @@ final class UserText {
     }
 
     private static Optional<String> counted(int count, String thing) {
-        return count == 0
-                ? Optional.empty()
-                : Optional.of(count + " " + thing + (count == 1 ? "" : "s"));
+        return count == 0 ? Optional.empty() : Optional.of(count + " " + thing + (count == 1 ? "" : "s"));
     }
 
     static Json json(StoredUser user) {
@@ -79,7 +77,9 @@ final class UserText {
     static Json json(Policy policy) {
         return new Json()
                 .put("name", policy.getName())
-                .put("grants", policy.getGrantsList().stream().map(UserText::json).toList());
+                .put(
+                        "grants",
+                        policy.getGrantsList().stream().map(UserText::json).toList());
     }
 
     private static Json json(RedisLimits limits) {
@@ -91,9 +91,7 @@ final class UserText {
     private static Json json(Grant grant) {
         return new Json()
                 .put("space", Grants.word(grant.getSpace()))
-                .put(
-                        "column_family",
-                        grant.getColumnFamily().isEmpty() ? null : grant.getColumnFamily())
+                .put("column_family", grant.getColumnFamily().isEmpty() ? null : grant.getColumnFamily())
                 .put("prefix", Grants.isPrefix(grant) ? Grants.text(Grants.begin(grant)) : null)
                 .put("begin_hex", Grants.begin(grant).toHex())
                 .put("end_hex", Grants.end(grant).map(Bytes::toHex).orElse(null))

@@ -16,36 +16,28 @@ import picocli.CommandLine.Option;
 /** {@code quorate user token}. */
 @Command(
         name = "token",
-        description =
-                "Gives a user a further token. Redis and etcd clients send it as their password.",
-        footer = {
-            "  quorate user token shop --days 90 --save shop.token",
-            "  quorate user token shop --replace"
-        })
+        description = "Gives a user a further token. Redis and etcd clients send it as their password.",
+        footer = {"  quorate user token shop --days 90 --save shop.token", "  quorate user token shop --replace"})
 final class UserTokenCommand extends UserCommand {
 
-    @Option(
-            names = "--days",
-            paramLabel = "N",
-            description = "Days until it expires (default: never).")
+    @Option(names = "--days", paramLabel = "N", description = "Days until it expires (default: never).")
     private @Nullable Integer days;
 
     @Option(names = "--replace", description = "Removes the user's other tokens.")
     private boolean replaces;
 
-    @Mixin private NewToken newToken = new NewToken();
+    @Mixin
+    private NewToken newToken = new NewToken();
 
     @Override
     public Integer call() throws IOException {
         KvToken plain = NewToken.make(name);
-        Secrets.Token stored =
-                NewToken.stored(plain)
-                        .setUntilMillis(
-                                OptionValues.expiry(days).map(Instant::toEpochMilli).orElse(0L))
-                        .build();
+        Secrets.Token stored = NewToken.stored(plain)
+                .setUntilMillis(
+                        OptionValues.expiry(days).map(Instant::toEpochMilli).orElse(0L))
+                .build();
         KvToken token = withPrefix(plain);
-        newToken.saveAnd(
-                token, () -> changed((editor, user) -> add(user.getSecretsBuilder(), stored)));
+        newToken.saveAnd(token, () -> changed((editor, user) -> add(user.getSecretsBuilder(), stored)));
         report(newToken.addTo(new Json().put("name", name), token), newToken.text(token));
         requireOutput();
         return ExitCode.DONE;
@@ -53,13 +45,9 @@ final class UserTokenCommand extends UserCommand {
 
     private void add(Secrets.Builder secrets, Secrets.Token token) {
         long now = System.currentTimeMillis();
-        List<Secrets.Token> kept =
-                secrets.getTokensList().stream()
-                        .filter(old ->
-                                !replaces
-                                        && (old.getUntilMillis() == 0
-                                                || old.getUntilMillis() > now))
-                        .toList();
+        List<Secrets.Token> kept = secrets.getTokensList().stream()
+                .filter(old -> !replaces && (old.getUntilMillis() == 0 || old.getUntilMillis() > now))
+                .toList();
         secrets.clearTokens().addAllTokens(kept).addTokens(token);
     }
 }

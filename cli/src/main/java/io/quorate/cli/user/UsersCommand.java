@@ -18,7 +18,8 @@ import picocli.CommandLine.ParentCommand;
 @Uses({Uses.CONNECTION, Uses.JSON})
 abstract class UsersCommand extends BaseCommand {
 
-    @ParentCommand private UsersGroup group = new UserCommandGroup();
+    @ParentCommand
+    private UsersGroup group = new UserCommandGroup();
 
     final KvAdmin connect() {
         return group.endpoints().connectAdmin();
@@ -28,9 +29,7 @@ abstract class UsersCommand extends BaseCommand {
     final KvToken withPrefix(KvToken token) {
         try (KvAdmin admin = connect()) {
             String namespace = admin.users().getNamespace();
-            return namespace.isEmpty()
-                    ? token
-                    : KvToken.of(NamespacePrefix.add(namespace, token.secret()));
+            return namespace.isEmpty() ? token : KvToken.of(NamespacePrefix.add(namespace, token.secret()));
         }
     }
 

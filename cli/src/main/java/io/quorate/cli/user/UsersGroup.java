@@ -9,7 +9,8 @@ import picocli.CommandLine.Mixin;
 /** The options that the commands about users have in common. */
 abstract class UsersGroup extends JsonCommand implements Subcommands.Group {
 
-    @Mixin private Endpoints endpoints = new Endpoints();
+    @Mixin
+    private Endpoints endpoints = new Endpoints();
 
     @Override
     public final Integer call() {

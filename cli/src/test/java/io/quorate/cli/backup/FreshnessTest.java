@@ -14,12 +14,10 @@ import org.junit.jupiter.api.Test;
 
 /** The log of the archive ends at position 7, ten seconds after 1970. */
 class FreshnessTest {
-    private static final Coverage COVERAGE =
-            new Coverage(List.of(new Coverage.Range(1, 0, 7, 10_000)), 7);
+    private static final Coverage COVERAGE = new Coverage(List.of(new Coverage.Range(1, 0, 7, 10_000)), 7);
 
     private static Optional<Heartbeat> heartbeat(long position, long second) {
-        return Optional.of(
-                new Heartbeat(new ArchiveId("shop", "a"), position, 7, second * 1_000, "raft"));
+        return Optional.of(new Heartbeat(new ArchiveId("shop", "a"), position, 7, second * 1_000, "raft"));
     }
 
     private static String stalenessAt(long second, Optional<Heartbeat> heartbeat) {
@@ -48,8 +46,7 @@ class FreshnessTest {
 
     @Test
     void anIntactArchiveIsNotGoodIfItIsStale() {
-        Verifier.Report intact =
-                new Verifier.Report(1, 0, 0, 7, Optional.empty(), List.of(), List.of());
+        Verifier.Report intact = new Verifier.Report(1, 0, 0, 7, Optional.empty(), List.of(), List.of());
         ArchiveId id = new ArchiveId("shop", "a");
 
         assertThat(new Verification.Result(id, intact, List.of(), Optional.empty()).isGood())

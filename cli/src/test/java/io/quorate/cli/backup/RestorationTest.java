@@ -23,33 +23,20 @@ import org.junit.jupiter.api.io.TempDir;
 class RestorationTest {
 
     @Test
-    void aStagingFolderThatCannotBeRemovedDoesNotFailARestore(@TempDir Path directory)
-            throws IOException {
+    void aStagingFolderThatCannotBeRemovedDoesNotFailARestore(@TempDir Path directory) throws IOException {
         Path file = directory.resolve("state.backup");
         try (TestNodes nodes = TestNodes.replicated(directory, 1, "server.admin=local")) {
-            Cli saved =
-                    Cli.run(
-                            "cluster",
-                            "backup",
-                            file.toString(),
-                            "--endpoints",
-                            nodes.address(nodes.leader()));
+            Cli saved = Cli.run("cluster", "backup", file.toString(), "--endpoints", nodes.address(nodes.leader()));
             assertThat(saved.exit()).as(saved.err()).isZero();
         }
         Path folder = Files.createDirectory(directory.resolve("kept"));
-        LocalClusterConfig cluster =
-                new LocalClusterConfig("kept", "raft", "grpc", "wal", "memory", 1);
-        Config config =
-                LocalClusterConfig.read(
-                        folder.resolve("quorate.toml"), cluster.toml(folder), List.of());
+        LocalClusterConfig cluster = new LocalClusterConfig("kept", "raft", "grpc", "wal", "memory", 1);
+        Config config = LocalClusterConfig.read(folder.resolve("quorate.toml"), cluster.toml(folder), List.of());
         NodeConfig node = NodeConfigs.of(config, NodeId.of(1));
 
-        new Restoration(
-                        node,
-                        RestorePlan.ofDefault(BackupFile.open(file, done -> {})),
-                        staging -> {
-                            throw new UncheckedIOException(new IOException("in use"));
-                        })
+        new Restoration(node, RestorePlan.ofDefault(BackupFile.open(file, done -> {})), staging -> {
+                    throw new UncheckedIOException(new IOException("in use"));
+                })
                 .run(done -> {});
 
         assertThat(node.dataDirectory().resolve(".restoring")).exists();

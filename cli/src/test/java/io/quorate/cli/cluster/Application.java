@@ -11,9 +11,9 @@ import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.support.OpenParts;
 import io.quorate.cli.Cli;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -33,8 +33,7 @@ final class Application implements AutoCloseable {
     static final Map<String, String> SMALL_SEGMENTS = Map.of("segment_bytes", "1MiB");
 
     /** The first command also waits for the bootstrap and the election. */
-    private static final SubmitLimits PATIENT =
-            SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1));
+    private static final SubmitLimits PATIENT = SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1));
 
     private final Path folder;
     private final List<Integer> ports;
@@ -82,14 +81,13 @@ final class Application implements AutoCloseable {
     }
 
     ReplicaNode startNode(int node, int members) {
-        ReplicaNode started =
-                ReplicaNode.builder(NodeId.of(node), members(members), data(node))
-                        .engine("raft")
-                        .transport("grpc", Map.of("reconnect_max", "200ms"))
-                        .limits(PATIENT)
-                        .storageSettings(SMALL_SEGMENTS)
-                        .admin(adminPort(node))
-                        .start();
+        ReplicaNode started = ReplicaNode.builder(NodeId.of(node), members(members), data(node))
+                .engine("raft")
+                .transport("grpc", Map.of("reconnect_max", "200ms"))
+                .limits(PATIENT)
+                .storageSettings(SMALL_SEGMENTS)
+                .admin(adminPort(node))
+                .start();
         running.put(node, started);
         return started;
     }

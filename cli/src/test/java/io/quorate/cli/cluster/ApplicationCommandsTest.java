@@ -26,7 +26,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class ApplicationCommandsTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Application app;
 
     @BeforeEach
@@ -51,7 +53,8 @@ class ApplicationCommandsTest {
         app.done(2, "cluster promote 3");
 
         app.done(3, "cluster transfer-leader 2");
-        assertThat(app.await(3, "cluster members --json", "\"leader\":2").exit()).isZero();
+        assertThat(app.await(3, "cluster members --json", "\"leader\":2").exit())
+                .isZero();
         app.await(1, "status", "healthy: 3 of 3");
         assertThat(app.done(1, "status --json").out()).contains(app.adminPort(1) + "/3");
         assertThat(app.done(1, "cluster explain").lines()).hasSize(3);
@@ -95,13 +98,11 @@ class ApplicationCommandsTest {
         Files.move(app.data(3), folder.resolve("lost"));
 
         CompletableFuture<Cli> replacing =
-                CompletableFuture.supplyAsync(
-                        () -> app.done(1, "cluster replace 3"), task -> new Thread(task).start());
+                CompletableFuture.supplyAsync(() -> app.done(1, "cluster replace 3"), task -> new Thread(task).start());
         app.await(2, "cluster members", "learner");
         Replica replaced = app.start(3, 3, "raft");
 
-        assertThat(replacing.join().err() + replacing.join().out())
-                .contains("was replaced, and is a voter");
+        assertThat(replacing.join().err() + replacing.join().out()).contains("was replaced, and is a voter");
         app.stop(1);
         assertThat(Application.add(replaced, 1)).endsWith("6");
     }
@@ -114,10 +115,7 @@ class ApplicationCommandsTest {
         Application.add(first, 1);
 
         app.await(1, "cluster explain", "node 2 runs, but has no admin port open");
-        app.await(
-                1,
-                "cluster explain",
-                "node 3 does not answer node 1: no connection to " + app.address(3));
+        app.await(1, "cluster explain", "node 3 does not answer node 1: no connection to " + app.address(3));
         Cli snapshots = app.at(1, "cluster snapshot");
         assertThat(snapshots.exit()).isEqualTo(ExitCode.FAILED);
         assertThat(snapshots.out()).contains("no admin port", "node 3 does not answer");
@@ -169,8 +167,7 @@ class ApplicationCommandsTest {
         app.await(1, "status", "healthy");
 
         nodes.forEach(node -> node.add(9, app.members(2), new Application.Counter()));
-        assertThat(app.at(1, "cluster members").err())
-                .contains("groups 7, 9; choose one with --group");
+        assertThat(app.at(1, "cluster members").err()).contains("groups 7, 9; choose one with --group");
         assertThat(app.at(1, "status").toString()).contains("groups 7, 9");
         assertThat(app.at(1, "cluster members --group 8").err()).contains("group 8 is not open");
         app.done(2, "cluster switch-engine paxos --group 9");

@@ -34,8 +34,7 @@ class ApplicationDigestTest {
             state.apply(List.of(new Decision(state.lastApplied(), 1, Bytes.utf8("1"))));
             Cli differs = app.at(2, "cluster digest");
             assertThat(differs.exit()).isEqualTo(ExitCode.FAILED);
-            assertThat(differs.out())
-                    .contains("node 3: its snapshot differs", "quorate cluster replace 3");
+            assertThat(differs.out()).contains("node 3: its snapshot differs", "quorate cluster replace 3");
             assertThat(app.at(1, "cluster digest --json").out())
                     .contains("\"verdict\":\"different\"", "\"verdict\":\"suspected\"");
 

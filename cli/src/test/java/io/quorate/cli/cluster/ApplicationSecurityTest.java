@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * An admin port with the certificates of {@code quorate init}, and tokens of {@code quorate token}.
- */
+/** An admin port with the certificates of {@code quorate init}, and tokens of {@code quorate token}. */
 @Tag("slow")
 class ApplicationSecurityTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Application app;
 
     @BeforeEach
@@ -40,7 +40,8 @@ class ApplicationSecurityTest {
     }
 
     private void init(String name) {
-        assertThat(Cli.run("init", file(name), "--name", "seats", "--secure").exit()).isZero();
+        assertThat(Cli.run("init", file(name), "--name", "seats", "--secure").exit())
+                .isZero();
     }
 
     private void start(Map<String, String> more) {
@@ -61,45 +62,18 @@ class ApplicationSecurityTest {
 
     @Test
     void knowsCallersByTokensAndCertificates() throws Exception {
-        start(
-                Map.of(
-                        "users",
-                        file("a/users"),
-                        "tls_trust",
-                        file("a/tls/ca.crt"),
-                        "tls_clients",
-                        "optional"));
+        start(Map.of("users", file("a/users"), "tls_trust", file("a/tls/ca.crt"), "tls_clients", "optional"));
         String trust = file("a/tls/ca.crt");
 
-        app.done(
-                1,
-                "cluster members --tls-trust",
-                trust,
-                "--token-file",
-                file("a/tokens/admin.token"));
+        app.done(1, "cluster members --tls-trust", trust, "--token-file", file("a/tokens/admin.token"));
         assertThat(app.at(1, "cluster members --tls-trust", trust).err())
                 .contains("a token or a certificate is needed");
         assertThat(app.at(1, "cluster members", as("a", "a/tls/2")).err())
                 .contains("needs the role admin, and nodes has node");
         assertThat(app.await(1, "cluster members --timeout 1", "TLS").exit()).isNotZero();
 
-        Cli.run(
-                "token",
-                "new",
-                "eve",
-                "--role",
-                "admin",
-                "--users",
-                file("a/users"),
-                "--token-file",
-                file("eve"));
-        app.await(
-                1,
-                "cluster members --tls-trust",
-                "members at version",
-                trust,
-                "--token-file",
-                file("eve"));
+        Cli.run("token", "new", "eve", "--role", "admin", "--users", file("a/users"), "--token-file", file("eve"));
+        app.await(1, "cluster members --tls-trust", "members at version", trust, "--token-file", file("eve"));
     }
 
     @Test
@@ -108,10 +82,10 @@ class ApplicationSecurityTest {
         init("b");
 
         app.done(1, "cluster members", as("a", "a/tls/2"));
-        assertThat(app.at(1, "cluster members --timeout 1", as("a", "b/tls/2")).exit()).isNotZero();
-        assertThat(
-                        app.at(1, "cluster members --timeout 1 --tls-trust", file("a/tls/ca.crt"))
-                                .exit())
+        assertThat(app.at(1, "cluster members --timeout 1", as("a", "b/tls/2")).exit())
+                .isNotZero();
+        assertThat(app.at(1, "cluster members --timeout 1 --tls-trust", file("a/tls/ca.crt"))
+                        .exit())
                 .isNotZero();
     }
 
@@ -126,10 +100,6 @@ class ApplicationSecurityTest {
                     StandardCopyOption.REPLACE_EXISTING);
         }
 
-        app.await(
-                1,
-                "cluster members --timeout 2 --tls-trust",
-                "members at version",
-                file("b/tls/ca.crt"));
+        app.await(1, "cluster members --timeout 2 --tls-trust", "members at version", file("b/tls/ca.crt"));
     }
 }

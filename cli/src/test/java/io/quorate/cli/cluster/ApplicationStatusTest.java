@@ -10,7 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ApplicationStatusTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void exitCodeSaysWhetherThereIsALeaderAtWhicheverMemberIsAsked() throws Exception {
@@ -20,7 +21,9 @@ class ApplicationStatusTest {
             app.await(1, "status", "healthy: 2 of 2");
             for (int node = 1; node <= 2; node++) {
                 // Only the leader's answer lists the members that are up.
-                assertThat(app.await(node, "cluster status --json", "\"up\":true").exit()).isZero();
+                assertThat(app.await(node, "cluster status --json", "\"up\":true")
+                                .exit())
+                        .isZero();
             }
 
             app.stop(2);

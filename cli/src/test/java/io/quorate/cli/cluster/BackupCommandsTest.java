@@ -40,7 +40,8 @@ class BackupCommandsTest {
     /** A backup of one key, which the tests only read. */
     private static Path small;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @BeforeAll
     static void backUp(@TempDir Path folder) throws IOException {
@@ -76,8 +77,7 @@ class BackupCommandsTest {
     }
 
     /** Returns the newest version that the restored cluster has given out. */
-    private long restoreEachNodeAndWrite(Path file, String engine, long position, long seen)
-            throws IOException {
+    private long restoreEachNodeAndWrite(Path file, String engine, long position, long seen) throws IOException {
         Path folder = Files.createDirectory(directory.resolve(engine));
         Path config = folder.resolve("quorate.toml");
         Files.writeString(config, newCluster(folder, "new-" + engine, engine));
@@ -93,18 +93,16 @@ class BackupCommandsTest {
         for (int life = 1; life <= 2; life++) {
             List<Node> nodes = start(config);
             try {
-                String endpoints =
-                        nodes.stream().map(Node::clientAddress).collect(Collectors.joining(","));
+                String endpoints = nodes.stream().map(Node::clientAddress).collect(Collectors.joining(","));
                 Cli get = kv("get", "key7", "--endpoints", endpoints);
                 assertThat(get.out()).as(get.err()).contains("value7");
                 long version = put(endpoints, "life", "" + life);
                 assertThat(version).isGreaterThan(newest);
                 newest = version;
-                Cli watch =
-                        kv("watch", "--from", "" + seen, "--limit", "1", "--endpoints", endpoints);
+                Cli watch = kv("watch", "--from", "" + seen, "--limit", "1", "--endpoints", endpoints);
                 assertThat(watch.err()).as(watch.out()).contains("not all kept any more");
-                TestNodes.await(
-                        () -> Cli.run("cluster", "digest", "--endpoints", endpoints).exit() == 0);
+                TestNodes.await(() ->
+                        Cli.run("cluster", "digest", "--endpoints", endpoints).exit() == 0);
             } finally {
                 nodes.forEach(Node::close);
             }
@@ -118,14 +116,7 @@ class BackupCommandsTest {
     }
 
     private static Cli restore(Path file, Path config, String node) {
-        return Cli.run(
-                "cluster",
-                "restore",
-                file.toString(),
-                "--config",
-                config.toString(),
-                "--node",
-                node);
+        return Cli.run("cluster", "restore", file.toString(), "--config", config.toString(), "--node", node);
     }
 
     private static List<Node> start(Path file) {
@@ -162,8 +153,7 @@ class BackupCommandsTest {
 
         Files.writeString(config, newCluster(folder, "other", "raft"));
         assertThat(restore(small, config, "9").exit()).isEqualTo(2);
-        Cli asApplication =
-                Cli.run("cluster", "restore", small.toString(), "--data", folder + "/data");
+        Cli asApplication = Cli.run("cluster", "restore", small.toString(), "--data", folder + "/data");
         assertThat(asApplication.err()).contains("is a backup of the key-value server");
         byte[] whole = Files.readAllBytes(small);
         Path bad = directory.resolve("bad.backup");
@@ -199,15 +189,14 @@ class BackupCommandsTest {
             cluster.stop(1);
             Files.createFile(directory.resolve("state.backup.part"));
             String hanging = "localhost:" + silent.getLocalPort();
-            Cli saved =
-                    Cli.run(
-                            "cluster",
-                            "backup",
-                            file.toString(),
-                            "--endpoints",
-                            hanging + "," + cluster.endpoints(),
-                            "--timeout",
-                            "30");
+            Cli saved = Cli.run(
+                    "cluster",
+                    "backup",
+                    file.toString(),
+                    "--endpoints",
+                    hanging + "," + cluster.endpoints(),
+                    "--timeout",
+                    "30");
             assertThat(saved.exit()).as(saved.err()).isZero();
             assertThat(file).exists();
         }
@@ -255,14 +244,11 @@ class BackupCommandsTest {
             data.add(node.dataDirectory());
         }
         long first = backup.info().size();
-        assertThatThrownBy(() ->
-                        Restoration.runAll(
-                                nodes,
-                                done -> {
-                                    if (done > first) {
-                                        throw new IllegalStateException("cut short");
-                                    }
-                                }))
+        assertThatThrownBy(() -> Restoration.runAll(nodes, done -> {
+                    if (done > first) {
+                        throw new IllegalStateException("cut short");
+                    }
+                }))
                 .hasMessage("cut short");
         assertThat(data).extracting(Restoration::isUnfinished).containsExactly(false, true, true);
         String[] restore = {"cluster", "restore", small.toString(), "--config", config.toString()};
@@ -276,9 +262,7 @@ class BackupCommandsTest {
     void nodesAreNumberedAsInTheConfig() throws IOException {
         Path config = directory.resolve("other.toml");
         Files.writeString(
-                config,
-                "deployment.replica_endpoints = [\"localhost:1\", \"localhost:2\","
-                        + " \"localhost:3\"]\n");
+                config, "deployment.replica_endpoints = [\"localhost:1\", \"localhost:2\"," + " \"localhost:3\"]\n");
         Path none = directory.resolve("none.backup");
         assertThat(restore(none, config, "0").err()).contains(none + ": no such file");
         assertThat(restore(none, config, "3").exit()).isEqualTo(2);
@@ -289,8 +273,7 @@ class BackupCommandsTest {
         Path file = directory.resolve("none.backup");
         Cli nobody = Cli.run("cluster", "backup", file.toString(), "--endpoints", "localhost:1");
         assertThat(nobody.exit()).isEqualTo(6);
-        try (GrowingCluster cluster =
-                GrowingCluster.start(directory, "raft", "server.admin=closed")) {
+        try (GrowingCluster cluster = GrowingCluster.start(directory, "raft", "server.admin=closed")) {
             Cli closed = cluster.cluster("backup", file.toString());
             assertThat(closed.exit()).isEqualTo(1);
             assertThat(closed.err()).contains("administration is closed");

@@ -42,8 +42,7 @@ class BackupTextTest {
     @Test
     void withoutASnapshotNothingIsUpToDate() {
         assertThat(lines(node(1, 0, 0))).containsExactly("backups: no snapshot is known yet");
-        assertThat(lines(node(1, 0, 5_000)))
-                .containsExactly("backups: no snapshot is known; 5 s behind");
+        assertThat(lines(node(1, 0, 5_000))).containsExactly("backups: no snapshot is known; 5 s behind");
     }
 
     @Test
@@ -53,12 +52,7 @@ class BackupTextTest {
         nodes.get(1).addConcernsBuilder().setKind("backup");
         nodes.get(2).getBackupBuilder().setSettingsId("b");
 
-        assertThat(
-                        lines(
-                                StatusReply.newBuilder().setNode(4),
-                                nodes.get(2),
-                                nodes.get(1),
-                                nodes.get(0)))
+        assertThat(lines(StatusReply.newBuilder().setNode(4), nodes.get(2), nodes.get(1), nodes.get(0)))
                 .endsWith(
                         "at nodes 1, 3, it fails",
                         "backups are not set up at node 4",

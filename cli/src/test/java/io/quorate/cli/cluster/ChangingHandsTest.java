@@ -34,14 +34,12 @@ class ChangingHandsTest {
 
     private static final Bytes KEY = Bytes.utf8("key");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private TestNodes cluster(String name, int count) throws IOException {
         TestNodes nodes =
-                TestNodes.ledByFirst(
-                        Files.createDirectory(directory.resolve(name)),
-                        count,
-                        "server.admin=local");
+                TestNodes.ledByFirst(Files.createDirectory(directory.resolve(name)), count, "server.admin=local");
         // The mock engine leads before its nodes have a history.
         for (int id = 1; id <= count; id++) {
             try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(id))))) {
@@ -61,17 +59,15 @@ class ChangingHandsTest {
         try (TestNodes own = cluster("own", 3);
                 TestNodes other = cluster("other", 1)) {
             List<String> endpoints =
-                    List.of(
-                            other.address(1, protocol),
-                            own.address(2, protocol),
-                            own.address(1, protocol));
+                    List.of(other.address(1, protocol), own.address(2, protocol), own.address(1, protocol));
             KvClientConfig config = TestNodes.patient(endpoints).over(protocol);
             try (KvClient writer = KvClient.create(config);
                     KvClient watcher = KvClient.create(config)) {
                 writer.put("default", KEY, KEY).join();
 
                 try (KvWatch watch = watcher.watch("default", Bytes.EMPTY, 1)) {
-                    assertThat(watch.next(TestNodes.PATIENCE).orElseThrow().key()).isEqualTo(KEY);
+                    assertThat(watch.next(TestNodes.PATIENCE).orElseThrow().key())
+                            .isEqualTo(KEY);
                 }
             }
             assertThat(keysAt(other.address(1))).isEmpty();
@@ -80,12 +76,11 @@ class ChangingHandsTest {
 
     private TestNodes clusterFor(String name, KvToken token) throws IOException {
         KvToken ofNodes = KvToken.of(TokenText.make("node"));
-        Path users =
-                Files.write(
-                        directory.resolve(name + ".users"),
-                        List.of(
-                                UsersText.line(token.secret(), Role.WRITE, Optional.empty()),
-                                UsersText.line(ofNodes.secret(), Role.NODE, Optional.empty())));
+        Path users = Files.write(
+                directory.resolve(name + ".users"),
+                List.of(
+                        UsersText.line(token.secret(), Role.WRITE, Optional.empty()),
+                        UsersText.line(ofNodes.secret(), Role.NODE, Optional.empty())));
         Path file = directory.resolve(name + ".token");
         PrivateFiles.createFile(file);
         Files.writeString(file, ofNodes.secret());
@@ -101,10 +96,8 @@ class ChangingHandsTest {
         KvToken token = KvToken.of(TokenText.make("web"));
         try (TestNodes own = clusterFor("own", token);
                 TestNodes other = clusterFor("other", KvToken.of(TokenText.make("web")));
-                KvClient client =
-                        KvClient.create(
-                                TestNodes.patient(List.of(other.address(1), own.address(1)))
-                                        .showing(token))) {
+                KvClient client = KvClient.create(TestNodes.patient(List.of(other.address(1), own.address(1)))
+                        .showing(token))) {
             client.put("default", KEY, KEY).join();
 
             assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
@@ -121,15 +114,7 @@ class ChangingHandsTest {
             Cli put = succeeded(Cli.run("kv", "put", "key", "value", "--endpoints", all));
             Cli members = succeeded(Cli.run("cluster", "members", "--json", "--endpoints", all));
             Cli status = succeeded(Cli.run("status", "--endpoints", all));
-            Cli tie =
-                    Cli.run(
-                            "kv",
-                            "put",
-                            "a",
-                            "b",
-                            "--timeout=3",
-                            "--endpoints",
-                            stranger + "," + own.address(1));
+            Cli tie = Cli.run("kv", "put", "a", "b", "--timeout=3", "--endpoints", stranger + "," + own.address(1));
 
             assertThat(put.err()).contains("warning: " + stranger + " is passed over");
             assertThat((List<?>) members.json().get("members")).hasSize(3);
@@ -165,17 +150,10 @@ class ChangingHandsTest {
                 cluster.wipe(1);
                 Path config = cluster.folder().config();
                 Files.writeString(config, Files.readString(config).replace("\"one\"", "\"two\""));
-                succeeded(
-                        Cli.run(
-                                "cluster",
-                                "restore",
-                                backup,
-                                "--config",
-                                config.toString(),
-                                "--without",
-                                "shop"));
+                succeeded(Cli.run("cluster", "restore", backup, "--config", config.toString(), "--without", "shop"));
                 cluster.start(1);
-                assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
+                assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join())
+                        .contains(KEY);
             }
         }
     }

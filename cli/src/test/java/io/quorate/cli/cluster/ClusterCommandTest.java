@@ -31,21 +31,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ClusterCommandTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
     void aNodeJoinsLearnsAndVotesAndTheLeaderLeaves(String engine) throws IOException {
         try (GrowingCluster cluster = GrowingCluster.start(directory, engine)) {
             put(cluster, "before");
-            Cli added =
-                    cluster.cluster(
-                            "add",
-                            "4",
-                            "--address",
-                            cluster.address(4),
-                            "--client-address",
-                            cluster.endpoint(4));
+            Cli added = cluster.cluster(
+                    "add", "4", "--address", cluster.address(4), "--client-address", cluster.endpoint(4));
             assertThat(added.exit()).as(added.err()).isZero();
             assertThat(added.out()).contains("node 4 is a learner");
             cluster.start(4);
@@ -66,15 +61,7 @@ class ClusterCommandTest {
             assertThat(((Number) status.json().get("leader")).intValue())
                     .isNotZero()
                     .isNotEqualTo(leader);
-            Cli get =
-                    Cli.run(
-                            "kv",
-                            "get",
-                            "before",
-                            "--endpoints",
-                            cluster.endpoint(4),
-                            "--timeout",
-                            "60");
+            Cli get = Cli.run("kv", "get", "before", "--endpoints", cluster.endpoint(4), "--timeout", "60");
             assertThat(get.out()).as(get.err()).contains("value");
         }
     }
@@ -84,18 +71,9 @@ class ClusterCommandTest {
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
             put(cluster, "before");
             assertThat(cluster.cluster("members", "--group", "7").err()).contains("has no groups");
-            Cli status =
-                    Cli.run(
-                            "status",
-                            "--group",
-                            "7",
-                            "--endpoints",
-                            cluster.endpoint(1),
-                            "--timeout",
-                            "60");
+            Cli status = Cli.run("status", "--group", "7", "--endpoints", cluster.endpoint(1), "--timeout", "60");
             assertThat(status.err()).contains("has no groups");
-            assertThat(cluster.cluster("reject", "1", "--yes").err())
-                    .contains("this is a key-value server");
+            assertThat(cluster.cluster("reject", "1", "--yes").err()).contains("this is a key-value server");
             String leader = cluster.endpoint(cluster.leader());
             Cli found = Cli.run("cluster", "found", "--endpoints", leader, "--timeout", "60");
             assertThat(found.out()).as(found.err()).contains("nothing was changed");
@@ -105,15 +83,9 @@ class ClusterCommandTest {
     @Test
     void aNewNodeThatTheFolderLacksGetsItsLinesForTheConfig() throws IOException {
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft")) {
-            Path config =
-                    Files.copy(directory.resolve("node-1.toml"), directory.resolve("quorate.toml"));
+            Path config = Files.copy(directory.resolve("node-1.toml"), directory.resolve("quorate.toml"));
             String[] words = {
-                "4",
-                "--address",
-                cluster.address(4),
-                "--client-address",
-                cluster.endpoint(4),
-                "--dir=" + directory
+                "4", "--address", cluster.address(4), "--client-address", cluster.endpoint(4), "--dir=" + directory
             };
             String told = cluster.cluster("add", words).err();
             assertThat(told).contains("add these lines to " + config, "quorate up --dir");
@@ -124,16 +96,15 @@ class ClusterCommandTest {
     }
 
     private static void put(GrowingCluster cluster, String key) {
-        Cli put =
-                Cli.run(
-                        "kv",
-                        "put",
-                        key,
-                        "value",
-                        "--endpoints",
-                        cluster.endpoints() + "," + cluster.endpoint(4),
-                        "--timeout",
-                        "60");
+        Cli put = Cli.run(
+                "kv",
+                "put",
+                key,
+                "value",
+                "--endpoints",
+                cluster.endpoints() + "," + cluster.endpoint(4),
+                "--timeout",
+                "60");
         assertThat(put.exit()).as(put.err()).isZero();
     }
 
@@ -153,18 +124,12 @@ class ClusterCommandTest {
             assertThat(unknown.exit()).isNotZero();
             assertThat(unknown.err()).contains("has no engine 'paxso'", "paxos, raft");
 
-            Cli switched =
-                    cluster.cluster(
-                            "switch-engine", "PAXOS", "--set", "consensus.paxos.quorum=Simple:2,2");
+            Cli switched = cluster.cluster("switch-engine", "PAXOS", "--set", "consensus.paxos.quorum=Simple:2,2");
             assertThat(switched.out())
                     .as(switched.err())
-                    .contains(
-                            "switched from raft to paxos, generation 1",
-                            "consensus.engine = \"paxos\"");
+                    .contains("switched from raft to paxos, generation 1", "consensus.engine = \"paxos\"");
 
-            Cli again =
-                    cluster.cluster(
-                            "switch-engine", "paxos", "--set", "quorum=simple:2,2", "--json");
+            Cli again = cluster.cluster("switch-engine", "paxos", "--set", "quorum=simple:2,2", "--json");
             assertThat(again.out()).contains("\"changed\":false", "\"pending\":[]");
             assertThat(cluster.cluster("status").out()).contains("engine paxos, generation 1");
         }
@@ -211,19 +176,11 @@ class ClusterCommandTest {
     @ValueSource(strings = {"raft", "paxos"})
     void aRebuildFindsMembersThatAreNotInTheConfig(String engine) throws Exception {
         try (GrowingCluster cluster =
-                GrowingCluster.start(
-                        directory,
-                        engine,
-                        "consensus.storage=wal",
-                        "storage.wal.segment_bytes=1MiB")) {
+                GrowingCluster.start(directory, engine, "consensus.storage=wal", "storage.wal.segment_bytes=1MiB")) {
             cluster.start(4);
             try (KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(cluster.endpoint(1))))) {
                 admin.add(
-                        new Member(
-                                NodeId.of(4),
-                                cluster.address(4),
-                                cluster.endpoint(4),
-                                Member.Role.LEARNER),
+                        new Member(NodeId.of(4), cluster.address(4), cluster.endpoint(4), Member.Role.LEARNER),
                         OptionalLong.empty());
                 TestNodes.await(() -> cluster.cluster("digest").exit() == 0);
                 admin.promote(NodeId.of(4), OptionalLong.empty());
@@ -243,21 +200,18 @@ class ClusterCommandTest {
     void digestsAreComparedWhileClientsWrite() throws IOException {
         AtomicBoolean isOver = new AtomicBoolean();
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft");
-                KvClient client =
-                        KvClient.create(TestNodes.patient(List.of(cluster.endpoint(1))))) {
+                KvClient client = KvClient.create(TestNodes.patient(List.of(cluster.endpoint(1))))) {
             for (int writer = 0; writer < 16; writer++) {
                 writeUntil(isOver, client);
             }
             TestNodes.await(() -> cluster.node(1).engineStatus().orElseThrow().applied() > 500);
             TestNodes.await(() -> {
                 long ahead = cluster.node(1).engineStatus().orElseThrow().applied() + 300;
-                StatusReply reply =
-                        client.status(
-                                        StatusRequest.newBuilder()
-                                                .setDigest(true)
-                                                .setDigestPosition(ahead)
-                                                .build())
-                                .join();
+                StatusReply reply = client.status(StatusRequest.newBuilder()
+                                .setDigest(true)
+                                .setDigestPosition(ahead)
+                                .build())
+                        .join();
                 return reply.getDigestOfSnapshot() && reply.getDigestPosition() == ahead;
             });
             assertThat(cluster.cluster("digest").out()).contains("all nodes have the same state");
@@ -278,8 +232,7 @@ class ClusterCommandTest {
             Cli before = cluster.cluster("members", "--json");
             assertThat(cluster.cluster("promote", "9", "--no-wait").exit()).isEqualTo(2);
             assertThat(cluster.cluster("promote", "none").exit()).isEqualTo(2);
-            Cli unreachable =
-                    cluster.cluster("add", "4", "--address", "a", "--client-address", "b");
+            Cli unreachable = cluster.cluster("add", "4", "--address", "a", "--client-address", "b");
             assertThat(unreachable.exit()).isEqualTo(2);
             Cli other = cluster.cluster("add", "2", "--address", "elsewhere");
             assertThat(other.exit()).isEqualTo(2);
@@ -340,25 +293,22 @@ class ClusterCommandTest {
 
     @Test
     void closedNodeNamesTheSettingThatOpensItAndIsNotChanged() throws IOException {
-        try (GrowingCluster cluster =
-                GrowingCluster.start(directory, "raft", "server.admin=closed")) {
-            for (String[] command :
-                    List.of(
-                            new String[] {"members"},
-                            new String[] {"remove", "1"},
-                            new String[] {"transfer-leader"},
-                            new String[] {"snapshot"})) {
+        try (GrowingCluster cluster = GrowingCluster.start(directory, "raft", "server.admin=closed")) {
+            for (String[] command : List.of(
+                    new String[] {"members"},
+                    new String[] {"remove", "1"},
+                    new String[] {"transfer-leader"},
+                    new String[] {"snapshot"})) {
                 String[] args = java.util.Arrays.copyOfRange(command, 1, command.length);
                 Cli refused = cluster.cluster(command[0], args);
                 assertThat(refused.exit()).as(command[0]).isEqualTo(1);
                 assertThat(refused.err()).contains("server.admin = \"local\"");
             }
-            assertThat(
-                            cluster.node(cluster.leader())
-                                    .engineStatus()
-                                    .orElseThrow()
-                                    .membership()
-                                    .contains(NodeId.of(1)))
+            assertThat(cluster.node(cluster.leader())
+                            .engineStatus()
+                            .orElseThrow()
+                            .membership()
+                            .contains(NodeId.of(1)))
                     .isTrue();
             assertThat(cluster.cluster("status").exit()).isZero();
         }
@@ -369,19 +319,18 @@ class ClusterCommandTest {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory")) {
             Cli members = Cli.run("cluster", "members", "--endpoints", nodes.address(1));
             assertThat(members.exit()).isEqualTo(1);
-            assertThat(members.err())
-                    .contains("the server at this address takes no calls of" + " operators");
+            assertThat(members.err()).contains("the server at this address takes no calls of" + " operators");
         }
     }
 
     @Test
     void aStandaloneNodeSendsABackup() throws IOException {
         try (TestNodes nodes = TestNodes.standaloneForOperators(directory)) {
-            assertThat(Cli.run("kv", "put", "k", "v", "--endpoints", nodes.address(1)).exit())
+            assertThat(Cli.run("kv", "put", "k", "v", "--endpoints", nodes.address(1))
+                            .exit())
                     .isZero();
             Path file = directory.resolve("state.backup");
-            Cli saved =
-                    Cli.run("cluster", "backup", file.toString(), "--endpoints", nodes.address(1));
+            Cli saved = Cli.run("cluster", "backup", file.toString(), "--endpoints", nodes.address(1));
             assertThat(saved.exit()).as(saved.err()).isZero();
             assertThat(file).isNotEmptyFile();
             Cli members = Cli.run("cluster", "members", "--endpoints", nodes.address(1));

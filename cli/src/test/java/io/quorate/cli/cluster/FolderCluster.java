@@ -38,17 +38,13 @@ final class FolderCluster implements AutoCloseable {
         words.addAll(List.of(options));
         succeeded(Cli.run(words.toArray(String[]::new)));
         // Long enough that a busy machine does not change the leader by itself.
-        Files.writeString(
-                folder.config(),
-                """
+        Files.writeString(folder.config(), """
                 [consensus.raft]
                 election_timeout_min = "1s"
                 election_timeout_max = "1500ms"
                 [consensus.paxos]
                 election_timeout = "1s"
-                """
-                        + TestNodes.SMALL_SEGMENTS,
-                StandardOpenOption.APPEND);
+                """ + TestNodes.SMALL_SEGMENTS, StandardOpenOption.APPEND);
     }
 
     static Cli succeeded(Cli cli) {
@@ -112,16 +108,11 @@ final class FolderCluster implements AutoCloseable {
         return leader[0];
     }
 
-    /**
-     * Waits until all nodes in this process have applied the last put in default, and what any of
-     * them has.
-     */
+    /** Waits until all nodes in this process have applied the last put in default, and what any of them has. */
     void awaitApplied() {
         // A status trails the replies of its node by up to a tick.
         long newest =
-                running.values().stream()
-                        .mapToLong(FolderCluster::applied)
-                        .reduce(lastVersion, Math::max);
+                running.values().stream().mapToLong(FolderCluster::applied).reduce(lastVersion, Math::max);
         TestNodes.await(() -> running.values().stream().allMatch(node -> applied(node) >= newest));
     }
 
@@ -143,15 +134,12 @@ final class FolderCluster implements AutoCloseable {
     Cli ok(String... words) {
         Cli done = succeeded(run(words));
         List<String> given = List.of(words);
-        if (given.contains("put")
-                && (!given.contains("--namespace") || given.contains("default"))) {
-            lastVersion =
-                    Long.parseLong(
-                            VERSION.matcher(done.out())
-                                    .results()
-                                    .findFirst()
-                                    .orElseThrow()
-                                    .group(1));
+        if (given.contains("put") && (!given.contains("--namespace") || given.contains("default"))) {
+            lastVersion = Long.parseLong(VERSION.matcher(done.out())
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group(1));
         }
         return done;
     }
@@ -161,8 +149,7 @@ final class FolderCluster implements AutoCloseable {
         return ((List<?>) ok("cluster", "members", "--json").json().get("members"))
                 .stream()
                         .map(member -> (Map<?, ?>) member)
-                        .map(member ->
-                                ((Number) member.get("node")).intValue() + " " + member.get("role"))
+                        .map(member -> ((Number) member.get("node")).intValue() + " " + member.get("role"))
                         .toList();
     }
 

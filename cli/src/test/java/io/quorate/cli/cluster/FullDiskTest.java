@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class FullDiskTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** Lets some nodes say that their disks are full. */
     private record Full(Set<Integer> nodes) implements OtherNetwork.Calls {
@@ -58,16 +59,15 @@ class FullDiskTest {
 
     @Test
     void aNodeMayNotStopIfTheOthersThenLackSpaceForWrites() throws IOException {
-        try (TestNodes cluster =
-                TestNodes.replicated(directory, 3, "consensus.engine=raft", "server.admin=local")) {
+        try (TestNodes cluster = TestNodes.replicated(directory, 3, "consensus.engine=raft", "server.admin=local")) {
             String[] target = {"--endpoints", cluster.address(1), "--protocol", OtherNetwork.NAME};
             OtherNetwork.use(new Full(Set.of(3)));
             TestNodes.await(() -> Cli.run(all("cluster may-stop 3", target)).exit() == 0);
             assertThat(Cli.run(all("cluster may-stop 2", target)).out()).contains("or full: [3]");
 
             OtherNetwork.use(new Full(Set.of(1, 2, 3)));
-            TestNodes.await(
-                    () -> Cli.run(all("cluster may-stop 3 2 1 --in-turn", target)).exit() == 0);
+            TestNodes.await(() ->
+                    Cli.run(all("cluster may-stop 3 2 1 --in-turn", target)).exit() == 0);
         }
     }
 

@@ -29,8 +29,7 @@ class LaggingDigestTest {
         AtomicInteger polls = new AtomicInteger();
 
         NodeReplies kept =
-                DigestRounds.withoutLagging(
-                        at(9, 8, 3), asked -> at(9, polls.incrementAndGet() < 3 ? 8 : 9, 3));
+                DigestRounds.withoutLagging(at(9, 8, 3), asked -> at(9, polls.incrementAndGet() < 3 ? 8 : 9, 3));
 
         assertThat(kept.replies()).containsOnlyKeys("n1", "n2");
         assertThat(kept.failures().values())

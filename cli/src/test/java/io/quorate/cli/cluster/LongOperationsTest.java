@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class LongOperationsTest {
 
-    private static final class Slow extends TypedStateMachine<String, String>
-            implements BackgroundSave {
+    private static final class Slow extends TypedStateMachine<String, String> implements BackgroundSave {
 
         final AtomicInteger saves = new AtomicInteger();
         final CompletableFuture<Void> mayEnd = new CompletableFuture<>();
@@ -81,22 +80,24 @@ class LongOperationsTest {
     }
 
     private final Slow state = new Slow();
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
+
     private Application app;
     private Replica replica;
 
     @BeforeEach
     void start() throws IOException {
         app = new Application(folder);
-        replica =
-                app.start(
-                        1,
-                        Replica.builder(NodeId.of(1), app.members(1), app.data(1), state)
-                                .engine("raft")
-                                .transport("grpc")
-                                .storage("wal", Application.SMALL_SEGMENTS)
-                                .digestInterval(Duration.ZERO)
-                                .admin(app.adminPort(1)));
+        replica = app.start(
+                1,
+                Replica.builder(NodeId.of(1), app.members(1), app.data(1), state)
+                        .engine("raft")
+                        .transport("grpc")
+                        .storage("wal", Application.SMALL_SEGMENTS)
+                        .digestInterval(Duration.ZERO)
+                        .admin(app.adminPort(1)));
         Application.add(replica, 1);
         // Loads the client's classes, which would use up a short timeout.
         app.done(1, "cluster members");
@@ -124,8 +125,7 @@ class LongOperationsTest {
         assertThat(run.exit()).as(run.out() + run.err()).isZero();
         assertThat(run.lines()).hasSize(1);
         assertThat(run.out()).contains("\"position\":").doesNotContain("error", "no progress");
-        assertThat(run.err())
-                .containsPattern("node 1 .*(writes its snapshot|hashes its state): \\d+ B");
+        assertThat(run.err()).containsPattern("node 1 .*(writes its snapshot|hashes its state): \\d+ B");
     }
 
     @ParameterizedTest
@@ -135,10 +135,9 @@ class LongOperationsTest {
 
         assertThat(run.exit()).isNotZero();
         assertThat(run.out())
-                .containsPattern(
-                        "node 1 has made no progress with its "
-                                + command
-                                + " for 5 s: it .*(writes its snapshot|hashes its state)");
+                .containsPattern("node 1 has made no progress with its "
+                        + command
+                        + " for 5 s: it .*(writes its snapshot|hashes its state)");
     }
 
     @Test
@@ -151,8 +150,7 @@ class LongOperationsTest {
         caller.join();
 
         TestNodes.await(() ->
-                replica.admin().progress().stream()
-                        .noneMatch(each -> each.kind() == OperationProgress.Kind.BACKUP));
+                replica.admin().progress().stream().noneMatch(each -> each.kind() == OperationProgress.Kind.BACKUP));
     }
 
     @Test
@@ -178,7 +176,8 @@ class LongOperationsTest {
         TestNodes.await(() -> state.saves.get() == 1);
         CompletableFuture<Long> covered = snapshot();
         Application.add(replica, 2);
-        List<CompletableFuture<Long>> later = Stream.generate(this::snapshot).limit(5).toList();
+        List<CompletableFuture<Long>> later =
+                Stream.generate(this::snapshot).limit(5).toList();
 
         state.mayEnd.complete(null);
 

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class LostQuorumTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private FolderCluster cluster(String... options) throws IOException {
         FolderCluster cluster = new FolderCluster(directory.resolve("c"), options);
@@ -39,14 +40,12 @@ class LostQuorumTest {
     }
 
     private static long put(FolderCluster cluster, String key) {
-        return ((Number) cluster.ok("kv", "put", key, "v", "--json").json().get("version"))
-                .longValue();
+        return ((Number) cluster.ok("kv", "put", key, "v", "--json").json().get("version")).longValue();
     }
 
     @ParameterizedTest
     @CsvSource({"raft, --secure", "paxos, --nodes=3"})
-    void aRecoveryKeepsTheLogBeyondTheStoreAndKeepsOldNodesOut(String engine, String option)
-            throws IOException {
+    void aRecoveryKeepsTheLogBeyondTheStoreAndKeepsOldNodesOut(String engine, String option) throws IOException {
         try (FolderCluster cluster = cluster("--engine=" + engine, option)) {
             assertThat(cluster.run("cluster", "recover", "--yes").err()).contains("has a quorum");
             cluster.ok("cluster", "transfer-leader", "1");
@@ -74,8 +73,7 @@ class LostQuorumTest {
             Cli recovered = cluster.ok("cluster", "recover", "--yes", "--timeout", "1", "--json");
             assertThat(recovered.json()).containsEntry("newCluster", "c-r1");
             cluster.found(2, 3);
-            assertThat(cluster.ok("kv", "range", "a", "z").out())
-                    .contains("before", "acknowledged", "last");
+            assertThat(cluster.ok("kv", "range", "a", "z").out()).contains("before", "acknowledged", "last");
             assertThat(put(cluster, "new")).isGreaterThan(lost);
 
             cluster.kill(2);
@@ -97,23 +95,15 @@ class LostQuorumTest {
 
             String file = directory.resolve("saved").toString();
             String config = cluster.folder().config().toString();
-            assertThat(Cli.run("cluster", "salvage", file, "--config", config).exit()).isEqualTo(2);
+            assertThat(Cli.run("cluster", "salvage", file, "--config", config).exit())
+                    .isEqualTo(2);
             Cli saved =
-                    FolderCluster.succeeded(
-                            Cli.run(
-                                    "cluster",
-                                    "salvage",
-                                    file,
-                                    "--config",
-                                    config,
-                                    "--yes",
-                                    "--json"));
+                    FolderCluster.succeeded(Cli.run("cluster", "salvage", file, "--config", config, "--yes", "--json"));
             assertThat(saved.json()).containsEntry("engine", "paxos");
 
             try (FolderCluster next = new FolderCluster(directory.resolve("next"), "--nodes=1")) {
                 String nextConfig = next.folder().config().toString();
-                FolderCluster.succeeded(
-                        Cli.run("cluster", "restore", file, "--config", nextConfig));
+                FolderCluster.succeeded(Cli.run("cluster", "restore", file, "--config", nextConfig));
                 next.start(1);
                 assertThat(next.ok("kv", "range", "a", "z").out()).contains("before", "last");
             }
@@ -153,7 +143,8 @@ class LostQuorumTest {
             cluster.wipe(1);
             Files.move(realDisk, data);
 
-            assertThat(cluster.run("cluster", "recover", "--yes", "--timeout", "1").err())
+            assertThat(cluster.run("cluster", "recover", "--yes", "--timeout", "1")
+                            .err())
                     .contains("another history", "--node");
 
             cluster.ok("cluster", "recover", "--yes", "--timeout", "1", "--node", "1");
@@ -164,8 +155,7 @@ class LostQuorumTest {
         }
     }
 
-    private static void writeAnotherHistory(FolderCluster cluster, int... nodes)
-            throws IOException {
+    private static void writeAnotherHistory(FolderCluster cluster, int... nodes) throws IOException {
         cluster.wipe(2, 3);
         cluster.found(nodes);
         for (int i = 0; i < 5; i++) {
@@ -183,9 +173,7 @@ class LostQuorumTest {
                 String contents = Files.readString(file, StandardCharsets.ISO_8859_1);
                 if (contents.contains(text)) {
                     Files.writeString(
-                            file,
-                            contents.replace(text, "?".repeat(text.length())),
-                            StandardCharsets.ISO_8859_1);
+                            file, contents.replace(text, "?".repeat(text.length())), StandardCharsets.ISO_8859_1);
                 }
             }
         }

@@ -17,20 +17,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ManagedNodesTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aSecureClusterGrowsReplacesANodeAndShrinks() throws IOException {
         try (FolderCluster cluster =
-                new FolderCluster(
-                        directory.resolve("c"), "--nodes=1", "--secure", "--resp-port=0")) {
+                new FolderCluster(directory.resolve("c"), "--nodes=1", "--secure", "--resp-port=0")) {
             Path config = cluster.folder().config();
             Files.writeString(
                     config,
                     Files.readString(config)
-                            .replace(
-                                    "[transport.grpc]\n",
-                                    "[transport.grpc]\ntls_reload = \"200ms\"\n"));
+                            .replace("[transport.grpc]\n", "[transport.grpc]\ntls_reload = \"200ms\"\n"));
             cluster.ok("up");
             // From now on the cluster adds only nodes that run.
             cluster.ok("kv", "put", "lock", "mine", "--ttl", "1h");
@@ -41,13 +39,7 @@ class ManagedNodesTest {
             var second = members.addLearner(NodeId.of(2), Map.of(), "");
             assertThat(second.clientAddress("resp")).isNotEmpty();
             cluster.ok(
-                    "cluster",
-                    "add",
-                    "2",
-                    "--address",
-                    second.address(),
-                    "--client-address",
-                    second.clientAddress());
+                    "cluster", "add", "2", "--address", second.address(), "--client-address", second.clientAddress());
             cluster.ok("cluster", "resize", "3");
             assertThat(cluster.members()).containsExactly("1 voter", "2 voter", "3 voter");
             assertThat(Files.readString(config)).doesNotContain("\nrole");
@@ -61,8 +53,7 @@ class ManagedNodesTest {
             cluster.ok("cluster", "replace", "1");
 
             cluster.ok("cluster", "remove", "2");
-            assertThat(cluster.ok("up").err())
-                    .contains("node 2 was removed", "there are two voters");
+            assertThat(cluster.ok("up").err()).contains("node 2 was removed", "there are two voters");
             assertThat(cluster.run("cluster", "add", "2").err()).contains("add node 4 instead");
             cluster.ok("cluster", "resize", "1");
             assertThat(cluster.members()).containsExactly("1 voter");
@@ -78,11 +69,9 @@ class ManagedNodesTest {
             Path config = cluster.folder().config();
             String three = Files.readString(config);
             Files.writeString(config, three.replace("id = 3\n", "id = 4\nrole = \"learner\"\n"));
-            assertThat(check(config).out())
-                    .contains("warning: there are two voters", "no mistakes");
+            assertThat(check(config).out()).contains("warning: there are two voters", "no mistakes");
 
-            Files.writeString(
-                    config, three.replaceFirst("\\[\\[cluster.members]]\nid = 3\n(.+\n)+", ""));
+            Files.writeString(config, three.replaceFirst("\\[\\[cluster.members]]\nid = 3\n(.+\n)+", ""));
             assertThat(check(config).out()).contains("mistake: ", "has two voters");
             Files.createDirectories(cluster.folder().path().resolve("data/node-1/consensus"));
             assertThat(check(config).out()).contains("no mistakes");

@@ -25,17 +25,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** The backups of further namespaces, and the namespaces that begin with them. */
 @Tag("slow")
 class NamespaceBackupsTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private String endpoints = "";
     private String store = "";
     private String key = "";
 
     private Cli offline(String words) {
-        return Cli.run(
-                words.replace("STORE", store)
-                        .replace("KEY", key)
-                        .replace("DIR", directory.toString())
-                        .split(" "));
+        return Cli.run(words.replace("STORE", store)
+                .replace("KEY", key)
+                .replace("DIR", directory.toString())
+                .split(" "));
     }
 
     private Cli online(String words) {
@@ -43,15 +44,9 @@ class NamespaceBackupsTest {
     }
 
     private long put(String namespace, String name) {
-        return ((Number)
-                        succeeded(
-                                        online(
-                                                "kv put "
-                                                        + name
-                                                        + " value --json --namespace "
-                                                        + namespace))
-                                .json()
-                                .get("version"))
+        return ((Number) succeeded(online("kv put " + name + " value --json --namespace " + namespace))
+                        .json()
+                        .get("version"))
                 .longValue();
     }
 
@@ -76,8 +71,7 @@ class NamespaceBackupsTest {
     }
 
     private void awaitSnapshot(long position) {
-        TestNodes.await(
-                () -> snapshotsOfShop().stream().anyMatch(name -> name.position() >= position));
+        TestNodes.await(() -> snapshotsOfShop().stream().anyMatch(name -> name.position() >= position));
     }
 
     @Test
@@ -85,17 +79,16 @@ class NamespaceBackupsTest {
         store = directory.resolve("backups").toString();
         key = directory.resolve("backup.key").toString();
         String recipient = succeeded(offline("cluster backup keygen KEY")).out().strip();
-        try (GrowingCluster cluster =
-                GrowingCluster.start(
-                        directory,
-                        "raft",
-                        "backup.folder=" + store,
-                        "backup.recipients=" + recipient,
-                        "backup.log_interval=20ms",
-                        "backup.interval=1s",
-                        "storage.wal.segment_bytes=1MiB",
-                        "consensus.storage=wal",
-                        "kv.store=rocksdb")) {
+        try (GrowingCluster cluster = GrowingCluster.start(
+                directory,
+                "raft",
+                "backup.folder=" + store,
+                "backup.recipients=" + recipient,
+                "backup.log_interval=20ms",
+                "backup.interval=1s",
+                "storage.wal.segment_bytes=1MiB",
+                "consensus.storage=wal",
+                "kv.store=rocksdb")) {
             endpoints = cluster.endpoints();
             put("default", "of-default");
             succeeded(online("namespace create shop --history-bytes 1MiB"));
@@ -109,49 +102,37 @@ class NamespaceBackupsTest {
             succeeded(online("namespace update shop --replicas 1"));
             awaitSnapshot(put("shop", "third"));
 
-            succeeded(
-                    online(
-                            "namespace create before --from shop --backups STORE --identity KEY --engine paxos --at "
-                                    + second));
+            succeeded(online("namespace create before --from shop --backups STORE --identity KEY --engine paxos --at "
+                    + second));
             assertThat(keysOf("before")).contains("first", "second").doesNotContain("third");
             assertThat(put("before", "later")).isGreaterThan(1L << 44);
             succeeded(online("namespace create twin --from default --replicas 1"));
             assertThat(keysOf("twin")).contains("of-default");
             assertThat(succeeded(online("cluster backup DIR/all.backup")).out())
                     .contains("namespace before", "namespace shop", "namespace twin");
-            assertThat(online("namespace create copy --from-file DIR/all.backup").err())
+            assertThat(online("namespace create copy --from-file DIR/all.backup")
+                            .err())
                     .contains("default, before, shop, twin; choose one by --from");
-            succeeded(
-                    online(
-                            "namespace create copy --from-file DIR/all.backup --from shop --replicas 1"));
+            succeeded(online("namespace create copy --from-file DIR/all.backup --from shop --replicas 1"));
             assertThat(keysOf("copy")).contains("third").doesNotContain("of-default");
-            assertThat(online("namespace create twin --from shop").err())
-                    .contains("exists already");
+            assertThat(online("namespace create twin --from shop").err()).contains("exists already");
 
-            assertThat(
-                            succeeded(
-                                            offline(
-                                                    "cluster backup verify STORE --identity KEY --namespace shop"))
-                                    .out())
+            assertThat(succeeded(offline("cluster backup verify STORE --identity KEY --namespace shop"))
+                            .out())
                     .contains("intact")
                     .containsOnlyOnce("restorable from");
             put("shop", "last");
             succeeded(online("namespace delete shop --yes"));
-            assertThat(online("namespace create shop --from shop").err())
-                    .contains("--at latest --identity FILE");
-            succeeded(
-                    online(
-                            "namespace create shop --from shop --at latest --backups STORE --identity KEY --replicas 1"));
+            assertThat(online("namespace create shop --from shop").err()).contains("--at latest --identity FILE");
+            succeeded(online(
+                    "namespace create shop --from shop --at latest --backups STORE --identity KEY --replicas 1"));
             assertThat(keysOf("shop")).contains("third", "last");
         }
 
         assertThat(succeeded(offline("cluster backup list STORE")).out())
                 .contains("namespace before: ", "namespace shop: ");
-        assertThat(
-                        succeeded(
-                                        offline(
-                                                "cluster backup verify STORE --identity KEY --namespace before --max-age 1h"))
-                                .out())
+        assertThat(succeeded(offline("cluster backup verify STORE --identity KEY --namespace before --max-age 1h"))
+                        .out())
                 .contains("intact");
         succeeded(
                 offline(
@@ -177,14 +158,13 @@ class NamespaceBackupsTest {
         store = directory.resolve("backups").toString();
         key = directory.resolve("backup.key").toString();
         String recipient = succeeded(offline("cluster backup keygen KEY")).out().strip();
-        try (GrowingCluster cluster =
-                GrowingCluster.start(
-                        directory,
-                        "raft",
-                        "backup.folder=" + store,
-                        "backup.recipients=" + recipient,
-                        "backup.log_interval=20ms",
-                        "backup.interval=1h")) {
+        try (GrowingCluster cluster = GrowingCluster.start(
+                directory,
+                "raft",
+                "backup.folder=" + store,
+                "backup.recipients=" + recipient,
+                "backup.log_interval=20ms",
+                "backup.interval=1h")) {
             endpoints = cluster.endpoints();
             succeeded(online("namespace create jobs"));
             succeeded(online("namespace create shop --replicas 1"));
@@ -202,8 +182,7 @@ class NamespaceBackupsTest {
             awaitStatus("up to date");
         }
         String verify = "cluster backup verify STORE --identity KEY --since latest --max-age 1h";
-        assertThat(succeeded(offline(verify)).out())
-                .contains("namespace shop", "namespace jobs", "intact");
+        assertThat(succeeded(offline(verify)).out()).contains("namespace shop", "namespace jobs", "intact");
         try (Stream<Path> parts = Files.list(archiveOf("shop").resolve("parts"))) {
             for (Path part : parts.toList()) {
                 Files.write(part, new byte[(int) Files.size(part)]);
@@ -215,8 +194,7 @@ class NamespaceBackupsTest {
                 .contains("was changed", "1 of 3 namespaces: shop")
                 .doesNotContain("intact");
         assertThat(offline(verify + " --json").json().get("intact")).isEqualTo(false);
-        assertThat(succeeded(offline(verify + " --namespace default")).out())
-                .contains("verifies each: jobs, shop");
+        assertThat(succeeded(offline(verify + " --namespace default")).out()).contains("verifies each: jobs, shop");
 
         DurableFiles.deleteTree(archiveOf("shop"));
         assertThat(offline(verify).out()).contains("is missing, so", "1 of 3 namespaces: shop");

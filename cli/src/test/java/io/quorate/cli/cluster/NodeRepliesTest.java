@@ -16,38 +16,34 @@ class NodeRepliesTest {
 
     @Test
     void eachClusterAndEachStandaloneNodeIsJudgedAlone() {
-        StatusReply alone =
-                StatusReply.newBuilder()
-                        .setCluster("quorate")
-                        .setNode(1)
-                        .setMode("standalone")
-                        .build();
-        StatusReply member =
-                alone.toBuilder()
-                        .setMode("replicated")
-                        .addMembers(MemberStatus.newBuilder().setNode(1))
-                        .build();
+        StatusReply alone = StatusReply.newBuilder()
+                .setCluster("quorate")
+                .setNode(1)
+                .setMode("standalone")
+                .build();
+        StatusReply member = alone.toBuilder()
+                .setMode("replicated")
+                .addMembers(MemberStatus.newBuilder().setNode(1))
+                .build();
         NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
         nodes.replies().put("a:1", alone);
         assertThat(StatusCommand.verdicts(nodes.clusters()).toString()).startsWith("{\"verdict\"");
         nodes.replies().put("b:1", alone);
         nodes.replies().put("c:1", member);
         nodes.replies().put("d:1", member);
-        assertThat(nodes.clusters().keySet())
-                .containsExactly("quorate", "quorate at a:1", "quorate at b:1");
+        assertThat(nodes.clusters().keySet()).containsExactly("quorate", "quorate at a:1", "quorate at b:1");
         assertThat(StatusCommand.verdicts(nodes.clusters()).toString()).startsWith("{\"clusters\"");
     }
 
     @Test
     void aMemberThatAnswersIsNotSoughtUnderTheNameThatOnlyOthersKnow() {
-        StatusReply first =
-                StatusReply.newBuilder()
-                        .setCluster("quorate")
-                        .setNode(1)
-                        .addMembers(member(1, "quorate-1:50051"))
-                        .addMembers(member(2, "quorate-2:50051"))
-                        .addMembers(member(3, "quorate-3:50051"))
-                        .build();
+        StatusReply first = StatusReply.newBuilder()
+                .setCluster("quorate")
+                .setNode(1)
+                .addMembers(member(1, "quorate-1:50051"))
+                .addMembers(member(2, "quorate-2:50051"))
+                .addMembers(member(3, "quorate-3:50051"))
+                .build();
         NodeReplies nodes = new NodeReplies(new TreeMap<>(), new TreeMap<>());
         nodes.replies().put("localhost:50051", first);
         nodes.replies().put("localhost:50052", first.toBuilder().setNode(2).build());
@@ -82,12 +78,11 @@ class NodeRepliesTest {
                         .setQuorum("majority")
                         .addMembers(member(1, "a:1").toBuilder().setVotes(true))
                         .addMembers(member(2, "b:1").toBuilder().setVotes(true))
-                        .addLinks(
-                                LinkStatus.newBuilder()
-                                        .setNode(1)
-                                        .setAddress("a:2")
-                                        .setRoundTripNanos(5_000_000)
-                                        .setProblem("refused"))
+                        .addLinks(LinkStatus.newBuilder()
+                                .setNode(1)
+                                .setAddress("a:2")
+                                .setRoundTripNanos(5_000_000)
+                                .setProblem("refused"))
                         .setExplanation("waits; no connection to node 1: refused; alone")
                         .build());
         nodes.failures().put("a:1", "no server at a:1");
@@ -123,7 +118,8 @@ class NodeRepliesTest {
         nodes.add("a:1", alone.build());
 
         assertThat(StatusText.remedies(nodes, " --dir d")).containsExactly("look: date");
-        assertThat(StatusText.advice(nodes, node -> true, node -> false, " --dir d")).isEmpty();
+        assertThat(StatusText.advice(nodes, node -> true, node -> false, " --dir d"))
+                .isEmpty();
     }
 
     @Test
@@ -136,7 +132,8 @@ class NodeRepliesTest {
     @Test
     void newerRepliesReplaceOldOnesAndFailuresDoNot() {
         NodeReplies nodes = left();
-        StatusReply newer = nodes.replies().firstEntry().getValue().toBuilder().setEpoch(9).build();
+        StatusReply newer =
+                nodes.replies().firstEntry().getValue().toBuilder().setEpoch(9).build();
         nodes.renew(endpoint -> CompletableFuture.completedFuture(newer));
         nodes.renew(endpoint -> CompletableFuture.failedFuture(new IllegalStateException()));
         assertThat(nodes.replies()).containsExactly(Map.entry("b:1", newer));

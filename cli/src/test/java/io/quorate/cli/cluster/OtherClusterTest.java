@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A folder whose ports another cluster has by now. */
 class OtherClusterTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void itIsLeftAlone() throws IOException {
@@ -28,26 +29,22 @@ class OtherClusterTest {
             String text = Files.readString(config);
             Files.writeString(
                     config,
-                    text.replaceAll(
-                            "client_address = \"[^\"]*\"",
-                            "client_address = \"" + others.address(1) + "\""));
-            for (String command :
-                    List.of(
-                            "kv put key value",
-                            "kv delete-range a",
-                            "cluster remove 1",
-                            "cluster transfer-leader",
-                            "cluster snapshot",
-                            "cluster backup " + directory.resolve("backup"))) {
+                    text.replaceAll("client_address = \"[^\"]*\"", "client_address = \"" + others.address(1) + "\""));
+            for (String command : List.of(
+                    "kv put key value",
+                    "kv delete-range a",
+                    "cluster remove 1",
+                    "cluster transfer-leader",
+                    "cluster snapshot",
+                    "cluster backup " + directory.resolve("backup"))) {
                 List<String> words = new ArrayList<>(List.of(command.split(" ")));
                 words.addAll(List.of("--dir", folder.toString()));
                 Cli refused = Cli.run(words.toArray(new String[0]));
                 assertThat(refused.exit()).as(command + refused.err()).isEqualTo(ExitCode.USAGE);
-                assertThat(refused.err())
-                        .as(command)
-                        .contains("and not to cluster mine", folder.toString());
+                assertThat(refused.err()).as(command).contains("and not to cluster mine", folder.toString());
             }
-            assertThat(Cli.run("kv", "list", "--endpoints", others.address(1)).out()).isEmpty();
+            assertThat(Cli.run("kv", "list", "--endpoints", others.address(1)).out())
+                    .isEmpty();
         }
     }
 }

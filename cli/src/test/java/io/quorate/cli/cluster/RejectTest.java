@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RejectTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Application app;
 
     @BeforeEach
@@ -40,13 +42,12 @@ class RejectTest {
     private long failWithoutThird(List<Replica> replicas) throws Exception {
         Application.add(replicas.get(2), 5);
         // One transfer gives up after an election timeout.
-        TestNodes.await(() ->
-                replicas.get(0)
-                        .admin()
-                        .transferLeadership(NodeId.of(2))
-                        .handle((done, failure) -> failure == null)
-                        .toCompletableFuture()
-                        .join());
+        TestNodes.await(() -> replicas.get(0)
+                .admin()
+                .transferLeadership(NodeId.of(2))
+                .handle((done, failure) -> failure == null)
+                .toCompletableFuture()
+                .join());
         app.stop(3);
         Replica first = replicas.get(0);
         first.submit(Bytes.utf8(Integer.toString(Application.Counter.FAILING)));
@@ -70,10 +71,7 @@ class RejectTest {
         assertThat(status.exit()).isEqualTo(ExitCode.FAILED);
         assertThat(status.out()).startsWith("waiting: 2 of 3 nodes").doesNotContain("salvage");
         assertThat(app.at(1, "cluster status --json").out())
-                .contains(
-                        "\"health\":\"unhealthy\"",
-                        "\"kind\":\"command-failed\"",
-                        "\"waitingPosition\":" + position);
+                .contains("\"health\":\"unhealthy\"", "\"kind\":\"command-failed\"", "\"waitingPosition\":" + position);
 
         Cli other = app.at(1, "cluster reject " + (position + 1), "--yes");
         assertThat(other.exit()).isEqualTo(ExitCode.FAILED);
@@ -85,8 +83,7 @@ class RejectTest {
                 .contains("succeeded at node 3", "add --yes");
         assertThat(replicas.get(1).admin().failedCommands().pending()).isPresent();
 
-        assertThat(app.done(1, reject, "--yes", "--json").out())
-                .contains("\"wasRejected\":false,\"awaited\":[3]");
+        assertThat(app.done(1, reject, "--yes", "--json").out()).contains("\"wasRejected\":false,\"awaited\":[3]");
 
         assertThat(Application.add(replicas.get(0), 1)).endsWith("6");
         assertThat(app.await(1, reject, "rejected already").exit()).isZero();
@@ -101,22 +98,22 @@ class RejectTest {
         app.done(1, "cluster remove 3");
 
         assertThat(Application.add(replicas.get(0), 1)).endsWith("6");
-        assertThat(app.await(1, "cluster status --json", "\"health\":\"healthy\"").out())
+        assertThat(app.await(1, "cluster status --json", "\"health\":\"healthy\"")
+                        .out())
                 .contains("\"kind\":\"command-rejected\"");
     }
 
     @Test
     void rejectsInOneGroupOfANode() throws Exception {
-        List<ReplicaNode> nodes = Stream.of(1, 2, 3).map(node -> app.startNode(node, 3)).toList();
+        List<ReplicaNode> nodes =
+                Stream.of(1, 2, 3).map(node -> app.startNode(node, 3)).toList();
         nodes.forEach(node -> node.add(9, app.members(3), new Application.Counter()));
-        List<Replica> replicas =
-                nodes.stream()
-                        .map(node -> node.add(7, app.members(3), new Application.Counter()))
-                        .toList();
+        List<Replica> replicas = nodes.stream()
+                .map(node -> node.add(7, app.members(3), new Application.Counter()))
+                .toList();
         String reject = "cluster reject " + failWithoutThird(replicas);
 
-        app.await(
-                1, "status --group 7", reject + " --endpoints " + app.adminPort(1) + " --group 7");
+        app.await(1, "status --group 7", reject + " --endpoints " + app.adminPort(1) + " --group 7");
         assertThat(app.at(1, reject, "--yes").err()).contains("choose one with --group");
         assertThat(app.at(1, reject, "--yes", "--group", "9").exit()).isEqualTo(ExitCode.FAILED);
         app.done(1, reject, "--yes", "--group", "7");

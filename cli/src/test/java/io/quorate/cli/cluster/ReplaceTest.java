@@ -38,13 +38,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A node that has lost its data comes back under its own number, as a pod with a new volume does.
- */
+/** A node that has lost its data comes back under its own number, as a pod with a new volume does. */
 @Tag("slow")
 class ReplaceTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"default", "shop"})
@@ -85,11 +84,7 @@ class ReplaceTest {
     @Test
     void anOlderCopyRejoinsOverThePeerPortAloneAndIsSetAside() throws Exception {
         try (FolderCluster cluster =
-                new FolderCluster(
-                        directory.resolve("c"),
-                        "--secure",
-                        "--engine=paxos",
-                        "--transport=thrift")) {
+                new FolderCluster(directory.resolve("c"), "--secure", "--engine=paxos", "--transport=thrift")) {
             // Without this user, the client ports refuse the calls of nodes.
             Path users = cluster.folder().path().resolve("users");
             List<String> lines = new ArrayList<>(Files.readAllLines(users));
@@ -130,9 +125,7 @@ class ReplaceTest {
     void aRejoinThatReachesNobodyMayBeRepeated() throws Exception {
         try (FolderCluster cluster = new FolderCluster(directory.resolve("c"))) {
             try (Storage storage =
-                    Providers.storages()
-                            .named("wal")
-                            .open(cluster.config(3).storageContext("raft"))) {
+                    Providers.storages().named("wal").open(cluster.config(3).storageContext("raft"))) {
                 HistoryStore.reserveFor(UUID.randomUUID().toString(), storage);
             }
 
@@ -155,10 +148,8 @@ class ReplaceTest {
             for (Path file : list(data.resolve("consensus"), "*")) {
                 Folders.remove(file);
             }
-            assertThatThrownBy(() -> Node.rebuild(cluster.config(3)))
-                    .hasMessageContaining("replace it instead");
-            assertThatThrownBy(() -> Node.start(cluster.config(3)))
-                    .hasMessageContaining("the log is missing");
+            assertThatThrownBy(() -> Node.rebuild(cluster.config(3))).hasMessageContaining("replace it instead");
+            assertThatThrownBy(() -> Node.start(cluster.config(3))).hasMessageContaining("the log is missing");
             demoteByAnInterruptedCommand(cluster);
 
             cluster.start(3);
@@ -250,9 +241,7 @@ class ReplaceTest {
             awaitAdvice(cluster, "start what is down: quorate up --dir ");
 
             cluster.wipe(3);
-            awaitAdvice(
-                    cluster,
-                    "node 3 has lost its data; replace it: quorate cluster replace 3 --dir ");
+            awaitAdvice(cluster, "node 3 has lost its data; replace it: quorate cluster replace 3 --dir ");
         }
     }
 
@@ -312,13 +301,14 @@ class ReplaceTest {
     }
 
     private static void assertLeaderRefusesAVoter(FolderCluster cluster) {
-        KvConnection connection =
-                PeerConnections.open(
-                        cluster.config(3).clients().asClient(),
-                        cluster.node(cluster.leader()).clientAddress());
+        KvConnection connection = PeerConnections.open(
+                cluster.config(3).clients().asClient(),
+                cluster.node(cluster.leader()).clientAddress());
         try (BlockingSink<StateReply> replies = new BlockingSink<>()) {
             replies.open(
-                    connection, KvMethod.STATE, StateRequest.newBuilder().setLearner(3).build());
+                    connection,
+                    KvMethod.STATE,
+                    StateRequest.newBuilder().setLearner(3).build());
             assertThatThrownBy(() -> replies.next(TestNodes.PATIENCE, () -> {}))
                     .hasMessageContaining("node 3 is not a learner");
         } finally {
@@ -329,14 +319,12 @@ class ReplaceTest {
     private static void demoteByAnInterruptedCommand(FolderCluster cluster) {
         Cli waited = cluster.run("cluster", "replace", "3", "--wait", "0");
         assertThat(waited.exit()).as(waited.err()).isEqualTo(1);
-        assertThat(waited.err())
-                .contains("node 3 is a learner now", "until you repeat this command");
+        assertThat(waited.err()).contains("node 3 is a learner now", "until you repeat this command");
     }
 
     /** Node 3 has all data, and forms a quorum with one other node. */
     private static void assertVotesAgain(FolderCluster cluster, String name) {
-        assertThat(cluster.ok("cluster", "replace", "3").out())
-                .contains("node 3", ", and is a voter");
+        assertThat(cluster.ok("cluster", "replace", "3").out()).contains("node 3", ", and is a voter");
         cluster.awaitApplied();
         cluster.kill(1);
         cluster.ok("kv", "put", "later", "3", "--namespace", name);

@@ -26,7 +26,8 @@ class SalvageAtTest {
 
     private static final Pattern KEY = Pattern.compile("key-[a-z]");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private int files;
 
@@ -34,16 +35,19 @@ class SalvageAtTest {
         /** The keys that the file mentions anywhere. */
         List<String> keys() throws IOException {
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-            return KEY.matcher(text).results().map(MatchResult::group).distinct().sorted().toList();
+            return KEY.matcher(text)
+                    .results()
+                    .map(MatchResult::group)
+                    .distinct()
+                    .sorted()
+                    .toList();
         }
     }
 
     @ParameterizedTest
     @CsvSource({"raft,paxos", "paxos,raft"})
-    void aStaleNodeNeitherEndsTheReplayNorHidesAGap(String first, String second)
-            throws IOException {
-        try (FolderCluster cluster =
-                new FolderCluster(directory.resolve("c"), "--engine=" + first)) {
+    void aStaleNodeNeitherEndsTheReplayNorHidesAGap(String first, String second) throws IOException {
+        try (FolderCluster cluster = new FolderCluster(directory.resolve("c"), "--engine=" + first)) {
             cluster.start(1, 2, 3);
             long a = put(cluster, "key-a");
             long b = put(cluster, "key-b");
@@ -99,27 +103,21 @@ class SalvageAtTest {
             saved = salvage(old, b);
         }
         try (FolderCluster next = new FolderCluster(directory.resolve("next"), "--nodes=1")) {
-            FolderCluster.succeeded(
-                    Cli.run(
-                            "cluster",
-                            "restore",
-                            saved.file().toString(),
-                            "--config",
-                            next.folder().config().toString()));
+            FolderCluster.succeeded(Cli.run(
+                    "cluster",
+                    "restore",
+                    saved.file().toString(),
+                    "--config",
+                    next.folder().config().toString()));
             next.start(1);
-            assertThat(next.ok("kv", "range", "a", "z").out())
-                    .contains("key-b")
-                    .doesNotContain("key-c");
+            assertThat(next.ok("kv", "range", "a", "z").out()).contains("key-b").doesNotContain("key-c");
             put(next, "key-d");
             long version = put(next, "key-e");
             next.kill(1);
 
-            assertThat(salvage(next, version - 1).keys())
-                    .containsExactly("key-a", "key-b", "key-d");
+            assertThat(salvage(next, version - 1).keys()).containsExactly("key-a", "key-b", "key-d");
             assertThat(refusal(next, saved.position() - 1))
-                    .contains(
-                            "they cover position %s (%s) to"
-                                    .formatted(saved.position(), saved.time()));
+                    .contains("they cover position %s (%s) to".formatted(saved.position(), saved.time()));
         }
     }
 
@@ -138,10 +136,7 @@ class SalvageAtTest {
     private Saved salvage(FolderCluster cluster, Object point) {
         Path file = directory.resolve(++files + ".backup");
         Cli done = FolderCluster.succeeded(run(cluster, file, point, "--json"));
-        return new Saved(
-                file,
-                number(done, "position"),
-                Instant.ofEpochMilli(number(done, "reachedMillis")));
+        return new Saved(file, number(done, "position"), Instant.ofEpochMilli(number(done, "reachedMillis")));
     }
 
     private String refusal(FolderCluster cluster, Object point, String... options) {
@@ -153,8 +148,7 @@ class SalvageAtTest {
     }
 
     private static Cli run(FolderCluster cluster, Path file, Object point, String... options) {
-        List<String> words =
-                new ArrayList<>(List.of("cluster", "salvage", file.toString(), "--yes"));
+        List<String> words = new ArrayList<>(List.of("cluster", "salvage", file.toString(), "--yes"));
         words.addAll(List.of("--config", cluster.folder().config().toString(), "--at=" + point));
         words.addAll(List.of(options));
         return Cli.run(words.toArray(String[]::new));

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The server's scheduled backups in a folder, and the commands that read them. */
 @Tag("slow")
 class ScheduledBackupsTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private String store = "";
     private String key = "";
@@ -47,15 +48,15 @@ class ScheduledBackupsTest {
     void createKey() {
         store = directory.resolve("backups").toString();
         key = directory.resolve("backup.key").toString();
-        String recipient = succeeded(Cli.run("cluster", "backup", "keygen", key)).out().strip();
-        sets =
-                List.of(
-                        "backup.folder=" + store,
-                        "backup.recipients=" + recipient,
-                        "backup.log_interval=20ms",
-                        "backup.interval=1s",
-                        "kv.store=rocksdb",
-                        "kv.rocksdb.checkpoint_bytes_min=0");
+        String recipient =
+                succeeded(Cli.run("cluster", "backup", "keygen", key)).out().strip();
+        sets = List.of(
+                "backup.folder=" + store,
+                "backup.recipients=" + recipient,
+                "backup.log_interval=20ms",
+                "backup.interval=1s",
+                "kv.store=rocksdb",
+                "kv.rocksdb.checkpoint_bytes_min=0");
     }
 
     private static Cli kv(String endpoints, String... words) {
@@ -63,8 +64,7 @@ class ScheduledBackupsTest {
     }
 
     private static long put(String endpoints, String name) {
-        return ((Number) kv(endpoints, "put", name, "value", "--json").json().get("version"))
-                .longValue();
+        return ((Number) kv(endpoints, "put", name, "value", "--json").json().get("version")).longValue();
     }
 
     private static Cli run(Stream<String> first, String... rest) {
@@ -89,24 +89,19 @@ class ScheduledBackupsTest {
     }
 
     private void awaitSnapshot(String cluster, long position) {
-        TestNodes.await(() ->
-                snapshots().stream()
-                        .anyMatch(index ->
-                                index.origin().cluster().name().equals(cluster)
-                                        && index.name().position() >= position));
+        TestNodes.await(() -> snapshots().stream()
+                .anyMatch(index -> index.origin().cluster().name().equals(cluster)
+                        && index.name().position() >= position));
     }
 
     private Path standalone(String name) throws IOException {
-        return Files.writeString(
-                directory.resolve(name + ".toml"),
-                """
+        return Files.writeString(directory.resolve(name + ".toml"), """
                 deployment.mode = "standalone"
                 cluster.name = "%s"
                 server.data_dir = "%s"
                 server.listen = "localhost:0"
                 http.listen = "off"
-                """
-                        .formatted(name, name));
+                """.formatted(name, name));
     }
 
     private static Node start(Path config, List<String> overrides) {
@@ -145,14 +140,10 @@ class ScheduledBackupsTest {
     void aClusterGoesBackAcrossChangesOfLeaderAndEngine() throws IOException {
         long second;
         Instant beforeMistake;
-        String[] overrides =
-                Stream.concat(
-                                sets.stream(),
-                                Stream.of(
-                                        "consensus.storage=wal",
-                                        "storage.wal.segment_bytes=1MiB",
-                                        "kv.digest_interval=4"))
-                        .toArray(String[]::new);
+        String[] overrides = Stream.concat(
+                        sets.stream(),
+                        Stream.of("consensus.storage=wal", "storage.wal.segment_bytes=1MiB", "kv.digest_interval=4"))
+                .toArray(String[]::new);
         try (GrowingCluster cluster = GrowingCluster.start(directory, "raft", overrides)) {
             awaitSnapshot("quorate", put(cluster.endpoints(), "first"));
             succeeded(cluster.cluster("switch-engine", "paxos"));
@@ -173,8 +164,7 @@ class ScheduledBackupsTest {
         assertThat(succeeded(backup("list")).out())
                 .contains("drop column family 'orders'")
                 .containsOnlyOnce("restorable from");
-        assertThat(succeeded(Cli.run("cluster", "backup", "list", store)).out())
-                .contains("--identity lists them");
+        assertThat(succeeded(Cli.run("cluster", "backup", "list", store)).out()).contains("--identity lists them");
         assertThat(succeeded(backup("verify", "--json", "--max-age=1h")).json())
                 .containsEntry("intact", true)
                 .containsKey("digest");
@@ -188,10 +178,9 @@ class ScheduledBackupsTest {
         SnapshotIndex oldest = snapshots().get(0);
         Path part;
         try (Stream<Path> files = Files.walk(Path.of(store))) {
-            part =
-                    files.filter(file -> file.endsWith(oldest.parts().get(0).path()))
-                            .findFirst()
-                            .orElseThrow();
+            part = files.filter(file -> file.endsWith(oldest.parts().get(0).path()))
+                    .findFirst()
+                    .orElseThrow();
         }
         Files.write(part, new byte[(int) Files.size(part)]);
         Cli damaged = backup("verify");
@@ -242,15 +231,7 @@ class ScheduledBackupsTest {
             System.setIn(new ByteArrayInputStream(piped.toByteArray(), 0, piped.size() - 1));
             assertThat(Cli.run("cluster", "backup", "verify", "-").exit()).isEqualTo(1);
             System.setIn(new ByteArrayInputStream(piped.toByteArray()));
-            succeeded(
-                    Cli.run(
-                            "cluster",
-                            "restore",
-                            "-",
-                            "--config",
-                            config.toString(),
-                            "--node",
-                            "1"));
+            succeeded(Cli.run("cluster", "restore", "-", "--config", config.toString(), "--node", "1"));
         } finally {
             System.setOut(out);
             System.setIn(in);
@@ -265,10 +246,7 @@ class ScheduledBackupsTest {
     void aConfigWithoutAKeyIsRefusedAndAKeyIsNeverOverwritten() throws IOException {
         Config config = new ConfigReader().read(standalone("old"), Map.of(), sets.subList(0, 1));
 
-        assertThat(config.mistakes())
-                .singleElement()
-                .asString()
-                .contains("backup.recipients", "keygen");
+        assertThat(config.mistakes()).singleElement().asString().contains("backup.recipients", "keygen");
         assertThat(Cli.run("cluster", "backup", "keygen", key).err()).contains("exists already");
     }
 }

@@ -32,15 +32,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class StandaloneRestoreTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private NodeConfig config;
 
     @BeforeEach
     void writeConfig() throws IOException {
         Path file = directory.resolve("quorate.toml");
-        Files.writeString(
-                file,
-                """
+        Files.writeString(file, """
                 deployment.mode = "standalone"
                 server.data_dir = "data"
                 server.listen = "localhost:0"
@@ -56,8 +56,7 @@ class StandaloneRestoreTest {
     }
 
     private static Cli kv(Node node, String... words) {
-        Stream<String> command =
-                Stream.of("kv", "--endpoints", node.clientAddress(), "--timeout", "60");
+        Stream<String> command = Stream.of("kv", "--endpoints", node.clientAddress(), "--timeout", "60");
         return succeeded(run(command, Stream.of(words)));
     }
 
@@ -74,9 +73,7 @@ class StandaloneRestoreTest {
         String address = "127.0.0.1:" + UnusedPorts.find(1).get(0);
         NodeConfig own = configAt(address, "data");
         Bytes key = Bytes.utf8("key");
-        try (KvClient client =
-                KvClient.create(
-                        new KvClientConfig(List.of(address), Duration.ofSeconds(5), true))) {
+        try (KvClient client = KvClient.create(new KvClientConfig(List.of(address), Duration.ofSeconds(5), true))) {
             for (int start = 0; start < 2; start++) {
                 try (Node node = Node.start(own)) {
                     put(node, "saved");
@@ -86,7 +83,8 @@ class StandaloneRestoreTest {
             }
             try (Node node = Node.start(configAt(address, "other"))) {
                 put(node, "other");
-                assertThatThrownBy(() -> client.get("default", key, ReadMode.LINEARIZABLE).join())
+                assertThatThrownBy(() -> client.get("default", key, ReadMode.LINEARIZABLE)
+                                .join())
                         .hasMessageContaining(address + " belongs to cluster");
             }
 
@@ -102,11 +100,8 @@ class StandaloneRestoreTest {
     }
 
     private NodeConfig configAt(String address, String data) {
-        List<String> sets =
-                List.of("server.listen=" + address, "server.data_dir=" + directory.resolve(data));
-        return NodeConfigs.of(
-                new ConfigReader().read(directory.resolve("quorate.toml"), Map.of(), sets),
-                NodeId.of(1));
+        List<String> sets = List.of("server.listen=" + address, "server.data_dir=" + directory.resolve(data));
+        return NodeConfigs.of(new ConfigReader().read(directory.resolve("quorate.toml"), Map.of(), sets), NodeId.of(1));
     }
 
     @Test

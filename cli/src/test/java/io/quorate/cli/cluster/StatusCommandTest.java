@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class StatusCommandTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void standaloneNodeIsShown() throws IOException {
@@ -29,19 +30,16 @@ class StatusCommandTest {
         Cli table = Cli.run("status", "--endpoints", nodes.address(1));
         assertThat(table.exit()).isZero();
         assertThat(table.lines()).hasSize(5);
-        assertThat(table.lines().get(4))
-                .matches("thrift +1 +" + nodes.address(1, "thrift") + " +0 +0");
+        assertThat(table.lines().get(4)).matches("thrift +1 +" + nodes.address(1, "thrift") + " +0 +0");
         assertThat(table.lines().get(0)).isEqualTo("healthy: 1 of 1 node");
         assertThat(table.lines().get(2)).contains(nodes.address(1)).contains("standalone");
         Cli json = Cli.run("status", "--endpoints", nodes.address(1), "--digest", "--json");
         assertThat(json.lines()).hasSize(1);
-        assertThat((List<?>) json.json().get("nodes"))
-                .singleElement()
-                .satisfies(node -> {
-                    Map<?, ?> fields = (Map<?, ?>) node;
-                    assertThat(fields.get("mode")).isEqualTo("standalone");
-                    assertThat((String) fields.get("digest")).hasSize(64);
-                });
+        assertThat((List<?>) json.json().get("nodes")).singleElement().satisfies(node -> {
+            Map<?, ?> fields = (Map<?, ?>) node;
+            assertThat(fields.get("mode")).isEqualTo("standalone");
+            assertThat((String) fields.get("digest")).hasSize(64);
+        });
     }
 
     @Test
@@ -93,14 +91,11 @@ class StatusCommandTest {
                     .filteredOn(line -> line.matches("[123] -> [123] .*connected .*"))
                     .hasSize(6);
             Cli json = Cli.run("status", "--endpoints", one, "--json");
-            assertThat((List<?>) json.json().get("nodes"))
-                    .allSatisfy(node -> {
-                        List<?> links = (List<?>) ((Map<?, ?>) node).get("links");
-                        assertThat(links).hasSize(2);
-                        assertThat(links)
-                                .allMatch(link ->
-                                        Boolean.TRUE.equals(((Map<?, ?>) link).get("connected")));
-                    });
+            assertThat((List<?>) json.json().get("nodes")).allSatisfy(node -> {
+                List<?> links = (List<?>) ((Map<?, ?>) node).get("links");
+                assertThat(links).hasSize(2);
+                assertThat(links).allMatch(link -> Boolean.TRUE.equals(((Map<?, ?>) link).get("connected")));
+            });
         }
     }
 

@@ -15,24 +15,22 @@ import org.junit.jupiter.api.Test;
 class StatusTextTest {
 
     private static StatusReply.Builder replica(int node) {
-        StatusReply.Builder status =
-                StatusReply.newBuilder()
-                        .setNode(node)
-                        .setMode("application")
-                        .setHealth("running")
-                        .setRole(node == 1 ? "leader" : "follower")
-                        .setLeading(node == 1)
-                        .setLeader(1)
-                        .setQuorum("majority")
-                        .setVersion("0.4.0")
-                        .setDataBytes(2_000);
+        StatusReply.Builder status = StatusReply.newBuilder()
+                .setNode(node)
+                .setMode("application")
+                .setHealth("running")
+                .setRole(node == 1 ? "leader" : "follower")
+                .setLeading(node == 1)
+                .setLeader(1)
+                .setQuorum("majority")
+                .setVersion("0.4.0")
+                .setDataBytes(2_000);
         for (int id = 1; id <= 3; id++) {
-            status.addMembers(
-                    MemberStatus.newBuilder()
-                            .setNode(id)
-                            .setVotes(true)
-                            .setAddress("host" + id + ":7100")
-                            .setSinceContactMillis(id == 3 ? 60_000 : 1));
+            status.addMembers(MemberStatus.newBuilder()
+                    .setNode(id)
+                    .setVotes(true)
+                    .setAddress("host" + id + ":7100")
+                    .setSinceContactMillis(id == 3 ? 60_000 : 1));
         }
         return status;
     }
@@ -54,9 +52,7 @@ class StatusTextTest {
     @Test
     void replicasAreShownWithTheirPeerAddresses() {
         assertThat(lines(replies(replica(1), replica(2))))
-                .contains(
-                        "node role lag heard library data free address",
-                        "2 follower 0 now 0.4.0 2.0 kB - host2:7100")
+                .contains("node role lag heard library data free address", "2 follower 0 now 0.4.0 2.0 kB - host2:7100")
                 .anyMatch(line -> line.matches("3 down .* host3:7100"));
     }
 
@@ -85,15 +81,11 @@ class StatusTextTest {
 
     @Test
     void adviceNeverStartsAServer() {
-        assertThat(
-                        StatusText.advice(
-                                replies(replica(1), replica(2)), any -> true, any -> false, " --x"))
-                .contains(
-                        "start node 3 again; if it has lost its data: quorate cluster replace 3 --x");
+        assertThat(StatusText.advice(replies(replica(1), replica(2)), any -> true, any -> false, " --x"))
+                .contains("start node 3 again; if it has lost its data: quorate cluster replace 3 --x");
         assertThat(StatusText.advice(replies(replica(1)), any -> true, any -> false, ""))
-                .hasValueSatisfying(text ->
-                        assertThat(text)
-                                .startsWith("start the nodes that are down")
-                                .contains("cluster recover --help (on one machine)"));
+                .hasValueSatisfying(text -> assertThat(text)
+                        .startsWith("start the nodes that are down")
+                        .contains("cluster recover --help (on one machine)"));
     }
 }

@@ -19,35 +19,40 @@ class StopVerdictTest {
 
     @Test
     void nodesMayStopWhileTheOthersAreAQuorum() {
-        assertThat(StopVerdict.atOnce(running("majority", 1, 2, 3), Set.of(1, 4), lags).refusals())
+        assertThat(StopVerdict.atOnce(running("majority", 1, 2, 3), Set.of(1, 4), lags)
+                        .refusals())
                 .isEmpty();
         assertThat(StopVerdict.atOnce(running("majority", 1), Set.of(2), lags).refusals())
                 .isEmpty();
-        assertThat(StopVerdict.atOnce(running("majority", 1, 2, 3), Set.of(1, 2), lags).refusals())
+        assertThat(StopVerdict.atOnce(running("majority", 1, 2, 3), Set.of(1, 2), lags)
+                        .refusals())
                 .hasSize(1);
-        assertThat(StopVerdict.atOnce(running("simple:3,1", 1, 2, 3), Set.of(1), lags).refusals())
+        assertThat(StopVerdict.atOnce(running("simple:3,1", 1, 2, 3), Set.of(1), lags)
+                        .refusals())
                 .hasSize(1);
-        assertThat(StopVerdict.atOnce(running("majority", 1, 2), Set.of(1), lags).refusals())
+        assertThat(StopVerdict.atOnce(running("majority", 1, 2), Set.of(1), lags)
+                        .refusals())
                 .containsExactly(
                         "namespace shop has no quorum without node 1: its voters are [1, 2, 3], of which these do not run: [3]");
     }
 
     @Test
     void itsTurnBringsBackANodeButNotABrokenReplica() {
-        assertThat(StopVerdict.inTurn(running("majority", 1, 2), ORDER, Set.of(3), lags).refusals())
+        assertThat(StopVerdict.inTurn(running("majority", 1, 2), ORDER, Set.of(3), lags)
+                        .refusals())
                 .isEmpty();
-        assertThat(StopVerdict.inTurn(running("majority", 1, 3), ORDER, Set.of(2), lags).refusals())
+        assertThat(StopVerdict.inTurn(running("majority", 1, 3), ORDER, Set.of(2), lags)
+                        .refusals())
                 .hasSize(1);
-        assertThat(StopVerdict.inTurn(running("majority", 1, 2), ORDER, Set.of(), lags).refusals())
+        assertThat(StopVerdict.inTurn(running("majority", 1, 2), ORDER, Set.of(), lags)
+                        .refusals())
                 .hasSize(2);
     }
 
     @Test
     void anOutageThatCannotBeAvoidedHoldsUpNoRestart() {
         for (List<RunningQuorum> quorums :
-                List.of(
-                        running("majority", 1),
-                        List.of(new RunningQuorum("jobs", "majority", Set.of(2), Set.of(2))))) {
+                List.of(running("majority", 1), List.of(new RunningQuorum("jobs", "majority", Set.of(2), Set.of(2))))) {
             StopVerdict verdict = StopVerdict.inTurn(quorums, ORDER, Set.of(), lags);
             assertThat(verdict.refusals()).isEmpty();
             assertThat(verdict.warnings()).isNotEmpty();
@@ -65,7 +70,8 @@ class StopVerdictTest {
                 .asString()
                 .endsWith("[3]");
         assertThat(StopVerdict.inTurn(all, ORDER, Set.of(), lags).refusals()).isEmpty();
-        assertThat(StopVerdict.inTurn(all, List.of(2, 3, 1), Set.of(), lags).refusals()).hasSize(1);
+        assertThat(StopVerdict.inTurn(all, List.of(2, 3, 1), Set.of(), lags).refusals())
+                .hasSize(1);
     }
 
     @Test
@@ -74,8 +80,10 @@ class StopVerdictTest {
         lags.look(two.get(0), 9, Map.of(1, 0L, 2, 1L), Set.of());
 
         assertThat(StopVerdict.atOnce(two, Set.of(2), lags).refusals()).hasSize(1);
-        assertThat(StopVerdict.inTurn(two, List.of(1), Set.of(3), lags).refusals()).hasSize(1);
-        assertThat(StopVerdict.inTurn(two, List.of(2), Set.of(3), lags).refusals()).hasSize(1);
+        assertThat(StopVerdict.inTurn(two, List.of(1), Set.of(3), lags).refusals())
+                .hasSize(1);
+        assertThat(StopVerdict.inTurn(two, List.of(2), Set.of(3), lags).refusals())
+                .hasSize(1);
     }
 
     @Test
@@ -83,7 +91,8 @@ class StopVerdictTest {
         List<RunningQuorum> all = running("majority", 1, 2, 3);
         lags.look(all.get(0), 9, Map.of(1, 0L, 2, 0L, 3, 0L), Set.of(3));
 
-        assertThat(StopVerdict.inTurn(all, List.of(3), Set.of(), lags).refusals()).isEmpty();
+        assertThat(StopVerdict.inTurn(all, List.of(3), Set.of(), lags).refusals())
+                .isEmpty();
         assertThat(StopVerdict.inTurn(all, ORDER, Set.of(), lags).refusals())
                 .hasSize(2)
                 .allMatch(refusal -> refusal.endsWith("or full: [3]"));

@@ -14,30 +14,25 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TopCommandTest {
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void countsTheRequestsOfRedisAndEtcdButNotTheirBatches() throws IOException {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        1,
-                        "server.resp_listen=localhost:0",
-                        "server.etcd_listen=localhost:0")) {
+        try (TestNodes nodes = TestNodes.replicated(
+                directory, 1, "server.resp_listen=localhost:0", "server.etcd_listen=localhost:0")) {
             String put = "{\"key\":\"YQ==\",\"value\":\"Yg==\"}";
             assertThat(send(nodes.address(1, "resp"), "SET k v\r\n".repeat(100) + "QUIT\r\n"))
                     .isEqualTo("+OK\r\n".repeat(101));
-            assertThat(
-                            send(
-                                    nodes.address(1, "etcd"),
-                                    "POST /v3/kv/put HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: "
-                                            + put.length()
-                                            + "\r\n\r\n"
-                                            + put))
+            assertThat(send(
+                            nodes.address(1, "etcd"),
+                            "POST /v3/kv/put HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: "
+                                    + put.length()
+                                    + "\r\n\r\n"
+                                    + put))
                     .contains("revision");
 
-            TestNodes.await(
-                    () -> top(nodes).lines().contains("stored keys: etcd 1, native 0, resp 1"));
+            TestNodes.await(() -> top(nodes).lines().contains("stored keys: etcd 1, native 0, resp 1"));
             assertThat(top(nodes).lines())
                     .anyMatch(line -> line.matches("set +resp +100 .*"))
                     .anyMatch(line -> line.matches("Put +etcd +1 .*"))
@@ -61,10 +56,10 @@ class TopCommandTest {
     void printsOnceIntoAPipeAndKeepsKeysAsText() throws IOException {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory")) {
             String node = nodes.address(1);
-            assertThat(Cli.run("kv", "--endpoints", node, "put", "a\u001b[2J", "value").exit())
+            assertThat(Cli.run("kv", "--endpoints", node, "put", "a\u001b[2J", "value")
+                            .exit())
                     .isZero();
-            TestNodes.await(
-                    () -> Cli.run("top", "--endpoints", node).out().contains("largest key "));
+            TestNodes.await(() -> Cli.run("top", "--endpoints", node).out().contains("largest key "));
 
             Cli text = Cli.run("top", "--endpoints", node, "--rows", "20");
             assertThat(text.exit()).isZero();

@@ -30,18 +30,21 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster with the namespaces shop, solo and unused has lost all its disks. */
 @Tag("slow")
 class WholeClusterRestoreTest {
-    @TempDir static Path shared;
+    @TempDir
+    static Path shared;
 
     private static Instant idle = Instant.EPOCH;
     private static String recipient = "";
     private static long positionBeforeLast;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @BeforeAll
     static void loseACluster() throws IOException {
-        recipient =
-                succeeded(Cli.run("cluster", "backup", "keygen", shared + "/key")).out().strip();
+        recipient = succeeded(Cli.run("cluster", "backup", "keygen", shared + "/key"))
+                .out()
+                .strip();
         try (FolderCluster old = new FolderCluster(shared.resolve("old"))) {
             backUp(old, shared);
             old.start(1, 2, 3);
@@ -56,8 +59,7 @@ class WholeClusterRestoreTest {
             ok(old, "kv put only 1 --namespace solo");
             awaitBackups(shared, "old");
             positionBeforeLast =
-                    ((Number) ok(old, "kv put mistake 1 --json").json().get("version")).longValue()
-                            - 1;
+                    ((Number) ok(old, "kv put mistake 1 --json").json().get("version")).longValue() - 1;
             ok(old, "kv put last 1 --namespace shop");
             ok(old, "cluster switch-engine paxos --namespace shop");
             ok(old, "cluster backup " + shared + "/all.backup");
@@ -82,16 +84,14 @@ class WholeClusterRestoreTest {
         long now = System.currentTimeMillis();
         TestNodes.await(() -> {
             try (FolderStore store = new FolderStore(parent.resolve("store"))) {
-                List<ArchiveId> all =
-                        ArchiveId.allIn(store).stream()
-                                .filter(id -> id.cluster().equals(cluster))
-                                .toList();
+                List<ArchiveId> all = ArchiveId.allIn(store).stream()
+                        .filter(id -> id.cluster().equals(cluster))
+                        .toList();
                 for (ArchiveId id : all) {
                     Archive archive = new Archive(store, id);
                     Coverage coverage = Coverage.of(archive, SnapshotSurvey.of(archive));
                     if (Heartbeat.lastOf(archive)
-                            .filter(last ->
-                                    last.timeMillis() > now && coverage.has(last.position()))
+                            .filter(last -> last.timeMillis() > now && coverage.has(last.position()))
                             .isEmpty()) {
                         return false;
                     }
@@ -118,9 +118,7 @@ class WholeClusterRestoreTest {
 
     private void removeFromStore(String pattern) throws IOException {
         try (Stream<Path> files = Files.walk(directory.resolve("store"))) {
-            files.filter(file -> file.toString().matches(pattern))
-                    .toList()
-                    .forEach(Folders::remove);
+            files.filter(file -> file.toString().matches(pattern)).toList().forEach(Folders::remove);
         }
     }
 
@@ -133,19 +131,16 @@ class WholeClusterRestoreTest {
     }
 
     private Cli restore(FolderCluster cluster, String options) {
-        return Cli.run(
-                "cluster restore %s/store --identity %s/key --config %s %s"
-                        .formatted(directory, shared, cluster.folder().config(), options)
-                        .split(" "));
+        return Cli.run("cluster restore %s/store --identity %s/key --config %s %s"
+                .formatted(directory, shared, cluster.folder().config(), options)
+                .split(" "));
     }
 
     private static String keysOf(FolderCluster cluster, String namespace) {
-        TestNodes.await(() ->
-                "ready"
-                        .equals(
-                                ok(cluster, "namespace describe --json " + namespace)
-                                        .json()
-                                        .get("state")));
+        TestNodes.await(() -> "ready"
+                .equals(ok(cluster, "namespace describe --json " + namespace)
+                        .json()
+                        .get("state")));
         return ok(cluster, "kv export --namespace " + namespace).out();
     }
 
@@ -153,7 +148,8 @@ class WholeClusterRestoreTest {
     void nodesThatAreRestoredOneByOneServeAllAsItWas() throws IOException {
         try (FolderCluster next = next(3)) {
             for (int node = 1; node <= 3; node++) {
-                assertThat(succeeded(restore(next, "--node " + node + " --at " + idle)).err())
+                assertThat(succeeded(restore(next, "--node " + node + " --at " + idle))
+                                .err())
                         .doesNotContain("lost", "lacks");
             }
             next.start(1, 2, 3);
@@ -174,7 +170,8 @@ class WholeClusterRestoreTest {
             assertThat(holders).hasSize(1);
             next.kill(((Number) holders.get(0)).intValue());
             ok(next, "kv put greeting again");
-            assertThat(next.run("namespace", "delete", "solo", "--yes", "--timeout", "60").err())
+            assertThat(next.run("namespace", "delete", "solo", "--yes", "--timeout", "60")
+                            .err())
                     .contains("cannot confirm");
         }
     }
@@ -219,20 +216,13 @@ class WholeClusterRestoreTest {
             awaitBackups(directory, "next");
             ok(next, "namespace delete shop --yes");
 
-            String from =
-                    " --from shop --backups %s/store --identity %s/key --at "
-                            .formatted(directory, shared);
+            String from = " --from shop --backups %s/store --identity %s/key --at ".formatted(directory, shared);
 
             // For the original, that restore was only a trial.
             try (FolderCluster old = new FolderCluster(directory.resolve("old"), "--nodes=1")) {
                 old.start(1);
-                assertThat(
-                                old.run(
-                                                ("namespace create shop --timeout 60"
-                                                                + from
-                                                                + "latest")
-                                                        .split(" "))
-                                        .err())
+                assertThat(old.run(("namespace create shop --timeout 60" + from + "latest").split(" "))
+                                .err())
                         .contains("choose by --of");
             }
 
@@ -245,10 +235,9 @@ class WholeClusterRestoreTest {
     }
 
     private Cli verify(String cluster) {
-        return Cli.run(
-                "cluster backup verify %s/store --identity %s/key --of %s --max-age 1d"
-                        .formatted(directory, shared, cluster)
-                        .split(" "));
+        return Cli.run("cluster backup verify %s/store --identity %s/key --of %s --max-age 1d"
+                .formatted(directory, shared, cluster)
+                .split(" "));
     }
 
     @Test
@@ -272,11 +261,9 @@ class WholeClusterRestoreTest {
         assertThat(Cli.run((verify + " --json").split(" ")).json())
                 .containsEntry("intact", false)
                 .containsKey("stale");
-        succeeded(
-                Cli.run(
-                        "cluster backup fetch %s %s/file --at latest"
-                                .formatted(store, directory)
-                                .split(" ")));
+        succeeded(Cli.run("cluster backup fetch %s %s/file --at latest"
+                .formatted(store, directory)
+                .split(" ")));
     }
 
     @Test
@@ -314,8 +301,7 @@ class WholeClusterRestoreTest {
             assertThat(next.config(1).dataDirectory()).doesNotExist();
             assertThat(fetch("--at " + idle).exit()).isOne();
             assertThat(directory.resolve("fetched")).doesNotExist();
-            assertThat(succeeded(fetch("--without shop --at " + idle)).out())
-                    .contains("left out: shop");
+            assertThat(succeeded(fetch("--without shop --at " + idle)).out()).contains("left out: shop");
 
             assertThat(succeeded(restore(next, "--at latest")).out())
                     .containsPattern("shop reaches .* LACKS")
@@ -330,26 +316,25 @@ class WholeClusterRestoreTest {
     }
 
     private Cli fetch(String options) {
-        return Cli.run(
-                "cluster backup fetch %1$s/store %1$s/fetched --identity %2$s/key %3$s"
-                        .formatted(directory, shared, options)
-                        .split(" "));
+        return Cli.run("cluster backup fetch %1$s/store %1$s/fetched --identity %2$s/key %3$s"
+                .formatted(directory, shared, options)
+                .split(" "));
     }
 
     private static Cli restoreFile(FolderCluster cluster, Path file, String... options) {
-        return Cli.run(
-                Stream.concat(
-                                Stream.of(
-                                        "cluster",
-                                        "restore",
-                                        file.toString(),
-                                        "--config=" + cluster.folder().config()),
-                                Stream.of(options))
-                        .toArray(String[]::new));
+        return Cli.run(Stream.concat(
+                        Stream.of(
+                                "cluster",
+                                "restore",
+                                file.toString(),
+                                "--config=" + cluster.folder().config()),
+                        Stream.of(options))
+                .toArray(String[]::new));
     }
 
     private static String verified(Path file) {
-        return succeeded(Cli.run("cluster", "backup", "verify", file.toString())).out();
+        return succeeded(Cli.run("cluster", "backup", "verify", file.toString()))
+                .out();
     }
 
     @Test
@@ -366,10 +351,12 @@ class WholeClusterRestoreTest {
                     .contains("\"engine\":\"paxos\"", "\"quotaBytes\":" + (77 << 20));
 
             next.kill(1);
-            String salvage = "cluster salvage %s --yes --config " + next.folder().config();
+            String salvage =
+                    "cluster salvage %s --yes --config " + next.folder().config();
             succeeded(Cli.run(salvage.formatted(salvaged).split(" ")));
             Folders.remove(next.config(1).dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER));
-            Cli partial = Cli.run(salvage.formatted(directory.resolve("partial")).split(" "));
+            Cli partial =
+                    Cli.run(salvage.formatted(directory.resolve("partial")).split(" "));
             assertThat(partial.exit()).isOne();
             assertThat(partial.out()).contains("left out: shop, solo, unused");
         }
@@ -393,13 +380,8 @@ class WholeClusterRestoreTest {
                     .contains("--without shop,solo,unused");
             assertThat(next.config(1).dataDirectory()).doesNotExist();
 
-            assertThat(
-                            succeeded(
-                                            restoreFile(
-                                                    next,
-                                                    most,
-                                                    "--with=solo=" + shared + "/all.backup"))
-                                    .out())
+            assertThat(succeeded(restoreFile(next, most, "--with=solo=" + shared + "/all.backup"))
+                            .out())
                     .contains("namespace solo reaches");
         }
     }
@@ -421,16 +403,10 @@ class WholeClusterRestoreTest {
             ok(next, "user require-login on" + asBoss);
             Cli failed = next.run("cluster", "backup", file.toString());
             assertThat(failed.exit()).isOne();
-            assertThat(failed.err())
-                    .contains("requires a login", "token of an operator", "--without shop");
+            assertThat(failed.err()).contains("requires a login", "token of an operator", "--without shop");
             assertThat(file).doesNotExist();
-            assertThat(
-                            ok(
-                                            next,
-                                            "cluster backup "
-                                                    + directory
-                                                    + "/most --without shop --local --json")
-                                    .json())
+            assertThat(ok(next, "cluster backup " + directory + "/most --without shop --local --json")
+                            .json())
                     .containsEntry("leftOut", List.of("shop", "solo"));
 
             ok(next, "user require-login off" + asBoss);
@@ -445,9 +421,7 @@ class WholeClusterRestoreTest {
     void aClusterThatWasRestoredWithoutAnyNamespaceIsBackedUp() throws IOException {
         Path file = directory.resolve("file");
         try (FolderCluster next = next(1)) {
-            succeeded(
-                    restoreFile(
-                            next, shared.resolve("default.backup"), "--without=shop,solo,unused"));
+            succeeded(restoreFile(next, shared.resolve("default.backup"), "--without=shop,solo,unused"));
             next.start(1);
             ok(next, "kv get greeting");
             ok(next, "cluster backup " + file);
@@ -469,17 +443,13 @@ class WholeClusterRestoreTest {
             ok(next, "kv put first 1 --namespace late");
             next.kill(1);
             Folders.remove(early.resolve(NodeConfig.NAMESPACES_FOLDER));
-            Files.move(
-                    data.resolve(NodeConfig.NAMESPACES_FOLDER),
-                    early.resolve(NodeConfig.NAMESPACES_FOLDER));
+            Files.move(data.resolve(NodeConfig.NAMESPACES_FOLDER), early.resolve(NodeConfig.NAMESPACES_FOLDER));
             Folders.remove(data);
             Files.move(early, data);
 
-            Cli partial =
-                    Cli.run(
-                            "cluster salvage %s/file --yes --config %s"
-                                    .formatted(directory, next.folder().config())
-                                    .split(" "));
+            Cli partial = Cli.run("cluster salvage %s/file --yes --config %s"
+                    .formatted(directory, next.folder().config())
+                    .split(" "));
             assertThat(partial.out()).contains("left out: late");
             assertThat(partial.exit()).isOne();
         }
@@ -488,27 +458,19 @@ class WholeClusterRestoreTest {
     @Test
     void lostBackupsStopARestoreUntilTheOperatorChooses() throws IOException {
         Path file = directory.resolve("shop.backup");
-        succeeded(
-                Cli.run(
-                        "cluster backup fetch %1$s/store %2$s --namespace shop --at latest --identity %1$s/key"
-                                .formatted(shared, file)
-                                .split(" ")));
+        succeeded(Cli.run("cluster backup fetch %1$s/store %2$s --namespace shop --at latest --identity %1$s/key"
+                .formatted(shared, file)
+                .split(" ")));
         removeFromStore(".*_(shop|solo)_[^/]*");
         try (FolderCluster next = next(1)) {
             Cli refused = restore(next, "--at latest");
             assertThat(refused.exit()).isEqualTo(1);
             assertThat(refused.err()).contains("no complete snapshot", "--without shop");
-            assertThat(restore(next, "--at latest --without shpo").err())
-                    .contains("no further namespace shpo");
+            assertThat(restore(next, "--at latest --without shpo").err()).contains("no further namespace shpo");
             assertThat(next.config(1).dataDirectory()).doesNotExist();
 
-            assertThat(
-                            succeeded(
-                                            restore(
-                                                    next,
-                                                    "--at latest --without solo --with shop="
-                                                            + file))
-                                    .err())
+            assertThat(succeeded(restore(next, "--at latest --without solo --with shop=" + file))
+                            .err())
                     .contains("lacks: solo.");
             next.start(1);
             assertThat(keysOf(next, "shop")).contains("last");

@@ -14,12 +14,15 @@ import picocli.CommandLine;
 
 class CredentialsTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final ConnectionOptions options = new ConnectionOptions();
 
     private Optional<FolderAccess> secureFolder() {
-        assertThat(Cli.run("init", directory.toString(), "--secure", "--nodes=1").exit()).isZero();
+        assertThat(Cli.run("init", directory.toString(), "--secure", "--nodes=1")
+                        .exit())
+                .isZero();
         return Optional.of(FolderAccess.of(directory));
     }
 
@@ -28,8 +31,7 @@ class CredentialsTest {
         options.tlsCertificate = directory.resolve("tls/1.crt");
         options.tlsKey = directory.resolve("tls/1.key");
         Credentials credentials = new Credentials(options, secureFolder(), Map.of());
-        assertThat(credentials.security().tls().flatMap(KvTls::trust))
-                .contains(directory.resolve("tls/ca.crt"));
+        assertThat(credentials.security().tls().flatMap(KvTls::trust)).contains(directory.resolve("tls/ca.crt"));
         assertThat(credentials.warnings())
                 .singleElement()
                 .asString()
@@ -38,12 +40,8 @@ class CredentialsTest {
 
     @Test
     void aTokenInTheEnvironmentIsSentOrReported() {
-        Credentials credentials =
-                new Credentials(options, secureFolder(), Map.of("QUORATE_TOKEN", "mine"));
-        assertThat(credentials.warnings())
-                .singleElement()
-                .asString()
-                .startsWith("QUORATE_TOKEN has no effect");
+        Credentials credentials = new Credentials(options, secureFolder(), Map.of("QUORATE_TOKEN", "mine"));
+        assertThat(credentials.warnings()).singleElement().asString().startsWith("QUORATE_TOKEN has no effect");
         options.directory = directory;
         assertThat(credentials.warnings()).isEmpty();
         assertThat(credentials.security().token().orElseThrow().secret()).isEqualTo("mine");
@@ -58,22 +56,21 @@ class CredentialsTest {
 
     @Test
     void variablesThatSeemMeantForAClientAreReported() {
-        Map<String, String> environment =
-                Map.of(
-                        "QUORATE_ENDPOINT",
-                        "",
-                        "QUORATE_CF",
-                        "",
-                        "QUORATE_DIR",
-                        "",
-                        "QUORATE_UID",
-                        "",
-                        "QUORATE_VERSION",
-                        "",
-                        "QUORATE_LOG_LEVEL",
-                        "",
-                        "QUORATE_LIB",
-                        "");
+        Map<String, String> environment = Map.of(
+                "QUORATE_ENDPOINT",
+                "",
+                "QUORATE_CF",
+                "",
+                "QUORATE_DIR",
+                "",
+                "QUORATE_UID",
+                "",
+                "QUORATE_VERSION",
+                "",
+                "QUORATE_LOG_LEVEL",
+                "",
+                "QUORATE_LIB",
+                "");
         CommandLine kv = new CommandLine(KvCommandGroup.class);
         CommonOptions.addTo(kv);
         assertThat(Variables.misspelled(environment, kv.getCommandSpec()))

@@ -10,15 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EndpointListTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "a:1,b:2",
-                "a:1, b:2",
-                "a:1 b:2",
-                "a:1;b:2",
-                " a:1,,b:2,",
-                "http://a:1/,b:2"
-            })
+    @ValueSource(strings = {"a:1,b:2", "a:1, b:2", "a:1 b:2", "a:1;b:2", " a:1,,b:2,", "http://a:1/,b:2"})
     void whatIsPlainlyMeantIsTaken(String typed) {
         assertThat(EndpointList.of("--endpoints", typed)).containsExactly("a:1", "b:2");
     }

@@ -13,10 +13,6 @@ class ExitCodeTest {
     void systemdStartsANodeAgainUnlessAPersonMustActFirst() throws IOException {
         assertThat(Files.readAllLines(Path.of("../deploy/systemd/quorate@.service")))
                 .contains("Restart=on-failure")
-                .contains(
-                        "RestartPreventExitStatus="
-                                + ExitCode.USAGE
-                                + " "
-                                + ExitCode.NEEDS_OPERATOR);
+                .contains("RestartPreventExitStatus=" + ExitCode.USAGE + " " + ExitCode.NEEDS_OPERATOR);
     }
 }

@@ -13,7 +13,9 @@ class FailureTest {
     void aMissingAnswerIsRecognizedByItsFlagAndNotByItsText() {
         String code = KvErrorCode.UNAVAILABLE;
         String text = KvFailure.NO_ANSWER + " (UNAVAILABLE)";
-        assertThat(Failure.of(new KvClientException(code, "any text", true)).unanswered()).isTrue();
-        assertThat(Failure.of(new KvClientException(code, text, false)).unanswered()).isFalse();
+        assertThat(Failure.of(new KvClientException(code, "any text", true)).unanswered())
+                .isTrue();
+        assertThat(Failure.of(new KvClientException(code, text, false)).unanswered())
+                .isFalse();
     }
 }

@@ -19,7 +19,8 @@ class FolderAccessTest {
 
     private static final NodeId NODE = NodeId.of(3);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @BeforeEach
     void createAClusterWithAWipedNode() throws IOException {

@@ -28,11 +28,10 @@ class InheritedOptionsTest {
     @Test
     void everyCommandNamesTheOptionsOfItsGroupThatItUses() {
         for (CommandSpec command : commands()) {
-            List<String> inherited =
-                    command.options().stream()
-                            .filter(OptionSpec::inherited)
-                            .flatMap(option -> InheritedOptions.names(option).stream())
-                            .toList();
+            List<String> inherited = command.options().stream()
+                    .filter(OptionSpec::inherited)
+                    .flatMap(option -> InheritedOptions.names(option).stream())
+                    .toList();
             if (!inherited.isEmpty()) {
                 assertThat(InheritedOptions.declaration(command))
                         .as(command.qualifiedName())
@@ -47,8 +46,7 @@ class InheritedOptionsTest {
             for (CommandLine command : group.subcommands().values()) {
                 assertThat(group.options())
                         .as(command.getCommandSpec().qualifiedName())
-                        .allMatch(option ->
-                                command.getCommandSpec().findOption(option.longestName()) != null);
+                        .allMatch(option -> command.getCommandSpec().findOption(option.longestName()) != null);
             }
         }
     }

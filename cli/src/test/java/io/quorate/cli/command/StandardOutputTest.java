@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StandardOutputTest {
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void bytesArriveAsTheyAre() throws IOException {
@@ -43,7 +44,8 @@ class StandardOutputTest {
     @EnabledOnOs(OS.LINUX)
     void endOfTheReaderIsNoticedBeforeTheNextLine() throws IOException, InterruptedException {
         Path pipe = directory.resolve("pipe");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
         Process reader = new ProcessBuilder("head", "-1", pipe.toString()).start();
         try (StandardOutput out = StandardOutput.to(new FileOutputStream(pipe.toFile()))) {
             assertThat(out.hasReader()).isTrue();
@@ -60,7 +62,8 @@ class StandardOutputTest {
     @EnabledOnOs(OS.LINUX)
     void readerMayLeaveBeforeTheFirstLine() throws IOException, InterruptedException {
         Path pipe = directory.resolve("pipe");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
         Process reader = new ProcessBuilder("sh", "-c", ": <\"$0\"", pipe.toString()).start();
         try (StandardOutput out = StandardOutput.to(new FileOutputStream(pipe.toFile()))) {
             assertThat(reader.waitFor()).isZero();
@@ -73,7 +76,8 @@ class StandardOutputTest {
     @EnabledOnOs(OS.LINUX)
     void readerMayLeaveWithinALongText() throws IOException, InterruptedException {
         Path pipe = directory.resolve("pipe");
-        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
         Process reader = new ProcessBuilder("head", "-c1", pipe.toString()).start();
         try (StandardOutput out = StandardOutput.to(new FileOutputStream(pipe.toFile()))) {
             out.println("x".repeat(1 << 20));

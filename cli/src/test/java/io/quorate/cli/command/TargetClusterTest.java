@@ -19,7 +19,9 @@ class TargetClusterTest {
     private static final String ENDPOINTS = "QUORATE_ENDPOINTS";
     private static final String FOLDER = "QUORATE_DIR";
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
+
     private Path here = Path.of("");
     private Path other = Path.of("");
 
@@ -37,7 +39,8 @@ class TargetClusterTest {
     }
 
     private List<String> found(List<String> typed, Path folder, Map<String, String> variables) {
-        return TargetCluster.find(typed, folder, "grpc", variables, defaultFolder()).endpoints();
+        return TargetCluster.find(typed, folder, "grpc", variables, defaultFolder())
+                .endpoints();
     }
 
     @Test
@@ -47,8 +50,7 @@ class TargetClusterTest {
         assertThat(found(List.of("a:1"), null, both)).containsExactly("a:1");
         assertThat(found(List.of(), here, both))
                 .containsExactly("localhost:21000", "localhost:21001", "localhost:21002");
-        assertThat(found(List.of(), null, Map.of(ENDPOINTS, "b:1,c:1")))
-                .containsExactly("b:1", "c:1");
+        assertThat(found(List.of(), null, Map.of(ENDPOINTS, "b:1,c:1"))).containsExactly("b:1", "c:1");
         assertThat(found(List.of(), null, Map.of(FOLDER, other.toString())))
                 .containsExactly("localhost:22000", "localhost:22001", "localhost:22002");
         assertThat(found(List.of(), null, Map.of()))
@@ -69,8 +71,7 @@ class TargetClusterTest {
 
     @Test
     void anUnreadableDefaultClusterIsNotSkipped() throws IOException {
-        assertThatThrownBy(() ->
-                        TargetCluster.find(List.of(), null, "thrift", Map.of(), defaultFolder()))
+        assertThatThrownBy(() -> TargetCluster.find(List.of(), null, "thrift", Map.of(), defaultFolder()))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContaining("no address for clients over thrift");
         Files.writeString(here.resolve("quorate.toml"), "[cluster");

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HistoryFilesTest {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void eachOutcomeIsWrittenAsItsCheckerExpectsIt() throws IOException {
@@ -35,9 +36,7 @@ class HistoryFilesTest {
 
         HistoryFiles.write(history, folder);
 
-        assertThat(folder.resolve("elle.edn"))
-                .hasContent(
-                        """
+        assertThat(folder.resolve("elle.edn")).hasContent("""
                         {:index 0, :time 0, :type :invoke, :process 0, :f :txn, :value [[:r "a" nil] [:w "a" "1"]]}
                         {:index 1, :time 1, :type :invoke, :process 1, :f :txn, :value [[:append "list" 7]]}
                         {:index 2, :time 2, :type :info, :process 0, :f :txn, :value [[:r "a" nil] [:w "a" "1"]]}
@@ -49,9 +48,7 @@ class HistoryFilesTest {
                         {:index 8, :time 8, :type :invoke, :process 2, :f :txn, :value [[:w "c" "never answered"]]}
                         {:index 9, :time 9, :type :info, :process 2, :f :txn, :value [[:w "c" "never answered"]]}
                         """);
-        assertThat(folder.resolve("porcupine.json"))
-                .hasContent(
-                        """
+        assertThat(folder.resolve("porcupine.json")).hasContent("""
                         [
                         {"ClientId":0,"Input":[["r","a",null],["w","a","1"]],"Call":0,"Output":null,"Return":10},
                         {"ClientId":1,"Input":[["r","b",null],["r","list",null]],"Call":4,"Output":[["r","b",null],["r","list",[5,6]]],"Return":7},

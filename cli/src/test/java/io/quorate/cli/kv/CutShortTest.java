@@ -38,8 +38,7 @@ class CutShortTest extends StandaloneNode {
             int left = method == KvMethod.WRITE ? writes.getAndDecrement() : writes.get();
             return left > 0
                     ? node.call(method, request, timeoutNanos)
-                    : CompletableFuture.failedFuture(
-                            KvFailure.silence(KvErrorCode.UNAVAILABLE, "it is cut", false));
+                    : CompletableFuture.failedFuture(KvFailure.silence(KvErrorCode.UNAVAILABLE, "it is cut", false));
         }
     }
 
@@ -79,8 +78,7 @@ class CutShortTest extends StandaloneNode {
         Files.write(
                 file,
                 Stream.concat(
-                                IntStream.range(0, 1_001)
-                                        .mapToObj(i -> "{\"key\":\"k" + i + "\",\"value\":\"\"}"),
+                                IntStream.range(0, 1_001).mapToObj(i -> "{\"key\":\"k" + i + "\",\"value\":\"\"}"),
                                 Stream.of("{\"cf\":\"new\",\"key\":\"k\",\"value\":\"\"}"))
                         .toList());
         // The session is opened by a write, too.

@@ -28,14 +28,17 @@ class ExportImportTest extends StandaloneNode {
 
     private String file(String... lines) throws IOException {
         Path file = Files.createTempFile(directory, "export", ".jsonl");
-        return Files.write(file, Arrays.stream(lines).map(line -> line.replace('\'', '"')).toList())
+        return Files.write(
+                        file,
+                        Arrays.stream(lines)
+                                .map(line -> line.replace('\'', '"'))
+                                .toList())
                 .toString();
     }
 
     private String exported(String... options) throws IOException {
         Path file = Files.createTempFile(directory, "export", ".jsonl");
-        String[] words =
-                Stream.concat(Stream.of("export"), Stream.of(options)).toArray(String[]::new);
+        String[] words = Stream.concat(Stream.of("export"), Stream.of(options)).toArray(String[]::new);
         return Files.writeString(file, kv(words).out()).toString();
     }
 
@@ -80,16 +83,15 @@ class ExportImportTest extends StandaloneNode {
         kv("put", "a", "1");
         kv("create-cf", "locks");
         kv("put", "lock", "worker-1", "--ttl", "1h", "--cf", "locks");
-        StringWriter out =
-                new StringWriter() {
-                    @Override
-                    public void write(String text, int offset, int length) {
-                        if (getBuffer().length() == 0) {
-                            kv("delete", "lock", "--cf", "locks");
-                        }
-                        super.write(text, offset, length);
-                    }
-                };
+        StringWriter out = new StringWriter() {
+            @Override
+            public void write(String text, int offset, int length) {
+                if (getBuffer().length() == 0) {
+                    kv("delete", "lock", "--cf", "locks");
+                }
+                super.write(text, offset, length);
+            }
+        };
         PrintWriter both = new PrintWriter(out);
         Main.run(both, both, "kv", "export", "--endpoints", nodes.address(1));
         assertThat(kv("list", "--cf", "locks").out()).isEmpty();
@@ -102,30 +104,20 @@ class ExportImportTest extends StandaloneNode {
         try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             IntStream.range(0, 300)
                     .mapToObj(i -> Bytes.utf8(i + padding))
-                    .map(key ->
-                            client.put(
-                                    KvStore.DEFAULT_COLUMN_FAMILY,
-                                    key,
-                                    Bytes.EMPTY,
-                                    Duration.ofDays(1)))
+                    .map(key -> client.put(KvStore.DEFAULT_COLUMN_FAMILY, key, Bytes.EMPTY, Duration.ofDays(1)))
                     .toList()
                     .forEach(CompletableFuture::join);
         }
         kv("import", exported(), "--cf", "copy");
-        assertThat(
-                        kv("export", "--cf", "copy").lines().stream()
-                                .filter(line -> line.contains("expiresAt"))
-                                .count())
+        assertThat(kv("export", "--cf", "copy").lines().stream()
+                        .filter(line -> line.contains("expiresAt"))
+                        .count())
                 .isEqualTo(300);
     }
 
     @Test
     void whatHasExpiredDoesNotComeBack() throws IOException {
-        Cli imported =
-                kv(
-                        "import",
-                        file("{'key':'a','value':'1','expiresAt':'2020-01-01T01:00:00+01:00'}"),
-                        "--json");
+        Cli imported = kv("import", file("{'key':'a','value':'1','expiresAt':'2020-01-01T01:00:00+01:00'}"), "--json");
         assertThat(imported.json()).containsEntry("entries", 0.0).containsEntry("expired", 1.0);
         assertThat(imported.err()).contains("left out, since already expired: 1 entry");
         assertThat(kv("list").out()).isEmpty();
@@ -137,11 +129,7 @@ class ExportImportTest extends StandaloneNode {
         String lasting = "{'key':'%s','value':'2'}";
         kv(
                 "import",
-                file(
-                        expiring.formatted("a"),
-                        lasting.formatted("a"),
-                        lasting.formatted("b"),
-                        expiring.formatted("b")));
+                file(expiring.formatted("a"), lasting.formatted("a"), lasting.formatted("b"), expiring.formatted("b")));
         assertThat(kv("range").lines()).containsExactly("a\t2", "b\t1");
         assertThat(kv("ttl", "a").out()).contains("does not expire");
         assertThat(kv("ttl", "b").out()).contains("expires in");
@@ -163,8 +151,7 @@ class ExportImportTest extends StandaloneNode {
     @Test
     void hexadecimalDigitsAreExportedOnRequest() {
         kv("put", "a", "b");
-        assertThat(kv("export", "--hex").lines())
-                .containsExactly("{\"keyHex\":\"61\",\"valueHex\":\"62\"}");
+        assertThat(kv("export", "--hex").lines()).containsExactly("{\"keyHex\":\"61\",\"valueHex\":\"62\"}");
     }
 
     @Test
@@ -179,14 +166,13 @@ class ExportImportTest extends StandaloneNode {
 
     @Test
     void aLineThatCannotBeImportedAsWrittenIsRefused() throws IOException {
-        for (String line :
-                List.of(
-                        "{'cf':2024,'key':'a','value':'1'}",
-                        "{'key':'a','key':'b','value':'1'}",
-                        "{'key':'a','keyHex':'62','value':'1'}",
-                        "{'key':'a','value':'1','expiresAt':1900000000}",
-                        "{'key':'a','value':'1','expiresAt':'2030-01-01 10:00'}",
-                        "{'key':'a','value':'1','expiresAt':'2999-01-01T00:00:00Z'}")) {
+        for (String line : List.of(
+                "{'cf':2024,'key':'a','value':'1'}",
+                "{'key':'a','key':'b','value':'1'}",
+                "{'key':'a','keyHex':'62','value':'1'}",
+                "{'key':'a','value':'1','expiresAt':1900000000}",
+                "{'key':'a','value':'1','expiresAt':'2030-01-01 10:00'}",
+                "{'key':'a','value':'1','expiresAt':'2999-01-01T00:00:00Z'}")) {
             assertThat(kv("import", file(line)).exit()).as(line).isEqualTo(2);
         }
         byte[] broken = "{\"key\":\"a\",\"value\":\"X\"}\n".getBytes(UTF_16LE);

@@ -45,8 +45,7 @@ class KvSubcommandTest extends StandaloneNode {
         assertThat(refused.err()).contains("kv.fault_injection = true");
         Cli unknown = kv("fault", "flood");
         assertThat(unknown.exit()).isEqualTo(2);
-        assertThat(unknown.err())
-                .contains("'flood' is none of timeout, conflict, corruption, network");
+        assertThat(unknown.err()).contains("'flood' is none of timeout, conflict, corruption, network");
         assertThat(kv("fault", "conflict", "--on", "get").exit()).isEqualTo(2);
         assertThat(kv("fault", "network", "--probability", "2").exit()).isEqualTo(2);
     }
@@ -81,8 +80,7 @@ class KvSubcommandTest extends StandaloneNode {
         assertThat(refused.exit()).isEqualTo(1);
         assertThat(refused.err()).contains("limit of 10000; --in-parts removes any number");
 
-        assertThat(kv("delete-range", "k", "l", "--in-parts").out())
-                .isEqualTo(line("OK, version 7"));
+        assertThat(kv("delete-range", "k", "l", "--in-parts").out()).isEqualTo(line("OK, version 7"));
         assertThat(kv("list").out()).isEqualTo(line("z"));
     }
 
@@ -136,10 +134,8 @@ class KvSubcommandTest extends StandaloneNode {
         assertThat(single(kv("range", "--json")))
                 .containsEntry("hasMore", false)
                 .containsEntry("entries", List.of(Map.of("key", "a\"\n", "value", "1")));
-        assertThat(single(kv("list", "--json")))
-                .containsEntry("entries", List.of(Map.of("key", "a\"\n")));
-        assertThat(single(kv("list-cf", "--json")))
-                .containsEntry("columnFamilies", List.of("default"));
+        assertThat(single(kv("list", "--json"))).containsEntry("entries", List.of(Map.of("key", "a\"\n")));
+        assertThat(single(kv("list-cf", "--json"))).containsEntry("columnFamilies", List.of("default"));
         assertThat(single(kv("delete", "a\"\n", "--json"))).containsOnlyKeys("version");
     }
 
@@ -179,28 +175,21 @@ class KvSubcommandTest extends StandaloneNode {
     @Test
     void transactionOfAFileIsDoneAllAtOnceOrNotAtAll() throws IOException {
         kv("put", "a", "15");
-        Path file =
-                file(
-                        "# takes from a what goes to b",
-                        "read-version 1",
-                        "read a   # fifteen",
-                        "read-range b c",
-                        "put a 5",
-                        "put \"b \\\"1\\\"\" \"ten\\n\"",
-                        "put-stamped-key log/ x");
+        Path file = file(
+                "# takes from a what goes to b",
+                "read-version 1",
+                "read a   # fifteen",
+                "read-range b c",
+                "put a 5",
+                "put \"b \\\"1\\\"\" \"ten\\n\"",
+                "put-stamped-key log/ x");
 
         // Version 2 opened the session.
         assertThat(kv("commit", file.toString()))
-                .isEqualTo(
-                        new Cli(
-                                0,
-                                line("OK, version 3")
-                                        + line("generated key 6c6f672f00000000000000030002"),
-                                ""));
+                .isEqualTo(new Cli(0, line("OK, version 3") + line("generated key 6c6f672f00000000000000030002"), ""));
         assertThat(kv("get", "a").lines()).containsExactly("5");
         assertThat(kv("get", "b \"1\"", "--json").json()).containsEntry("value", "ten\n");
-        assertThat(kv("--hex", "list", "6c6f672f").lines())
-                .containsExactly("6c6f672f" + "0000000000000003" + "0002");
+        assertThat(kv("--hex", "list", "6c6f672f").lines()).containsExactly("6c6f672f" + "0000000000000003" + "0002");
 
         Cli again = kv("commit", file.toString());
         assertThat(again.exit()).isEqualTo(3);
@@ -208,32 +197,27 @@ class KvSubcommandTest extends StandaloneNode {
         assertThat(again.err()).startsWith("quorate: conflict: data read at version 1 was");
         Cli json = kv("commit", file.toString(), "--json");
         assertThat(json.exit()).isEqualTo(3);
-        assertThat(single(json))
-                .containsEntry("committed", false)
-                .containsEntry("code", "CONFLICT");
+        assertThat(single(json)).containsEntry("committed", false).containsEntry("code", "CONFLICT");
         assertThat(kv("list", "log/").lines()).hasSize(1);
     }
 
     @Test
     void everyMistakeInATransactionFileIsNamedWithItsLineAndNothingIsDone() throws IOException {
-        Map<String, String> mistakes =
-                Map.of(
-                        "set a 1", "'set' is none of read-version, cf, read,",
-                        "put a", "'put' takes 2 words, not 1",
-                        "read a b", "'read' takes 1 words, not 2",
-                        "read-range b a", "the range ends before it begins",
-                        "read-version -1", "'-1' is not a version",
-                        "read-version x", "'x' is not a version",
-                        "put \"a 1", "a closing quotation mark is missing",
-                        "put \"a\"b 1", "a blank is missing after a closing quotation mark",
-                        "put \"\\a\" 1", "'\\a' is none of");
+        Map<String, String> mistakes = Map.of(
+                "set a 1", "'set' is none of read-version, cf, read,",
+                "put a", "'put' takes 2 words, not 1",
+                "read a b", "'read' takes 1 words, not 2",
+                "read-range b a", "the range ends before it begins",
+                "read-version -1", "'-1' is not a version",
+                "read-version x", "'x' is not a version",
+                "put \"a 1", "a closing quotation mark is missing",
+                "put \"a\"b 1", "a blank is missing after a closing quotation mark",
+                "put \"\\a\" 1", "'\\a' is none of");
         for (Map.Entry<String, String> mistake : mistakes.entrySet()) {
             Path file = file("put z 1", "", mistake.getKey());
             Cli result = kv("commit", file.toString());
             assertThat(result.exit()).as(mistake.getKey()).isEqualTo(2);
-            assertThat(result.err())
-                    .startsWith("quorate: " + file + ":3: ")
-                    .contains(mistake.getValue());
+            assertThat(result.err()).startsWith("quorate: " + file + ":3: ").contains(mistake.getValue());
         }
         assertThat(kv("commit", file("read a", "put a 1").toString()).err())
                 .contains("a transaction that read names no read version");
@@ -248,14 +232,13 @@ class KvSubcommandTest extends StandaloneNode {
     void everyLineOfATransactionFileDoesWhatTheHelpSays() throws IOException {
         kv("create-cf", "users");
         kv("put", "gone", "1");
-        Path file =
-                file(
-                        "write-conflict a",
-                        "write-conflict a b",
-                        "delete gone",
-                        "put-stamped-value v at:",
-                        "cf users",
-                        "put k 1");
+        Path file = file(
+                "write-conflict a",
+                "write-conflict a b",
+                "delete gone",
+                "put-stamped-value v at:",
+                "cf users",
+                "put k 1");
         Cli done = kv("commit", file.toString(), "--json");
         assertThat(single(done))
                 .containsEntry("committed", true)
@@ -263,13 +246,10 @@ class KvSubcommandTest extends StandaloneNode {
                 .containsEntry("generatedKeys", List.of())
                 .containsEntry("generatedValues", List.of("61743a" + "0000000000000004" + "0001"));
         assertThat(kv("list").lines()).containsExactly("v");
-        assertThat(kv("--hex", "get", "76").lines())
-                .containsExactly("61743a" + "0000000000000004" + "0001");
+        assertThat(kv("--hex", "get", "76").lines()).containsExactly("61743a" + "0000000000000004" + "0001");
         assertThat(kv("--cf", "users", "list").lines()).containsExactly("k");
         Cli help = Cli.run("kv", "commit", "--help");
-        assertThat(help.out())
-                .contains("put-stamped-value KEY PREFIX")
-                .contains("\\n, \\t, \\\" and \\\\");
+        assertThat(help.out()).contains("put-stamped-value KEY PREFIX").contains("\\n, \\t, \\\" and \\\\");
     }
 
     private Path file(String... lines) throws IOException {
@@ -305,8 +285,7 @@ class KvSubcommandTest extends StandaloneNode {
                 .containsEntry("aborted", 0.0)
                 .containsKeys("bytes", "historyVersions", "historyBytes", "conflictSegments")
                 .containsKey("timeMillis");
-        assertThat(kv("stats").lines())
-                .anySatisfy(row -> assertThat(row).matches("newest version +1"));
+        assertThat(kv("stats").lines()).anySatisfy(row -> assertThat(row).matches("newest version +1"));
     }
 
     @Test
@@ -325,13 +304,9 @@ class KvSubcommandTest extends StandaloneNode {
             String[] get = {"kv", "get", "k", "--endpoints=" + server, "--timeout=1", "--json"};
             Cli result = Cli.run(get);
             assertThat(result.exit()).isEqualTo(6);
-            String message =
-                    "no server at "
-                            + server
-                            + " (connection refused); is it started, and the port right?";
+            String message = "no server at " + server + " (connection refused); is it started, and the port right?";
             assertThat(result.err()).isEqualTo(line("quorate: " + message));
-            assertThat(single(result))
-                    .containsEntry("error", Map.of("code", "UNAVAILABLE", "message", message));
+            assertThat(single(result)).containsEntry("error", Map.of("code", "UNAVAILABLE", "message", message));
             get[5] = "--verbose";
             assertThat(Cli.run(get).err()).contains("UNAVAILABLE: ");
         }
@@ -344,8 +319,7 @@ class KvSubcommandTest extends StandaloneNode {
         }
         assertThat(kv("get", "b", "a1").lines()).containsExactly("b\tv-b", "a1\tv-a1");
         Cli some = kv("get", "b", "nosuch");
-        assertThat(some)
-                .isEqualTo(new Cli(1, line("b\tv-b"), line("quorate: there is no key 'nosuch'")));
+        assertThat(some).isEqualTo(new Cli(1, line("b\tv-b"), line("quorate: there is no key 'nosuch'")));
         assertThat(single(kv("get", "b", "nosuch", "--json")))
                 .extractingByKey("entries")
                 .asInstanceOf(InstanceOfAssertFactories.LIST)
@@ -362,7 +336,8 @@ class KvSubcommandTest extends StandaloneNode {
         Path file = Files.write(directory.resolve("value"), bytes);
         assertThat(kv("put", "k", "--from-file", file.toString()).exit()).isZero();
         assertThat(kv("--hex", "get", "6b").lines()).containsExactly("00ff0a610a");
-        assertThat(withInput("hello\n".getBytes(UTF_8), "put", "k", "--stdin").exit()).isZero();
+        assertThat(withInput("hello\n".getBytes(UTF_8), "put", "k", "--stdin").exit())
+                .isZero();
         assertThat(kv("--hex", "get", "6b").lines()).containsExactly("68656c6c6f0a");
         Cli nothing = withInput(new byte[0], "put", "k", "--stdin");
         assertThat(nothing.exit()).isEqualTo(2);
@@ -408,8 +383,7 @@ class KvSubcommandTest extends StandaloneNode {
 
     @Test
     void mistakeInAnImportIsNamedWithItsLine() throws IOException {
-        for (String wrong :
-                List.of("{", "[]", "{\"key\":\"a\"}", "{\"keyHex\":\"0\",\"value\":\"\"}", "a b")) {
+        for (String wrong : List.of("{", "[]", "{\"key\":\"a\"}", "{\"keyHex\":\"0\",\"value\":\"\"}", "a b")) {
             Path file = file("{\"key\":\"a\",\"value\":\"1\",\"more\":[1]}", wrong);
             Cli result = kv("import", file.toString());
             assertThat(result.exit()).as(wrong).isEqualTo(2);

@@ -46,8 +46,7 @@ class ShellTest extends StandaloneNode {
     private static Cli piped(KvCommandGroup settings, byte[] input) throws IOException {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        try (Shell shell =
-                new Shell(settings, new PrintWriter(out, true), new PrintWriter(err, true))) {
+        try (Shell shell = new Shell(settings, new PrintWriter(out, true), new PrintWriter(err, true))) {
             int exit = shell.run(ShellLines.of(TextLines.of(new ByteArrayInputStream(input))));
             return new Cli(exit, out.toString(), err.toString());
         }
@@ -83,21 +82,13 @@ class ShellTest extends StandaloneNode {
     void theChosenColumnFamilyAppliesToImportsAndExports() throws IOException {
         Path file = Files.writeString(directory.resolve("one"), "{\"key\":\"a\",\"value\":\"1\"}");
         Cli cli = piped("put a live", "use staging", "import " + file, "export");
-        assertThat(cli.lines())
-                .hasSize(3)
-                .endsWith("{\"cf\":\"staging\",\"key\":\"a\",\"value\":\"1\"}");
+        assertThat(cli.lines()).hasSize(3).endsWith("{\"cf\":\"staging\",\"key\":\"a\",\"value\":\"1\"}");
         assertThat(kv("get", "a").lines()).containsExactly("live");
     }
 
     @Test
     void aFlagOfTheShellStaysOnIfALineRepeatsIt() throws IOException {
-        Cli cli =
-                piped(
-                        settings("--hex", "--json"),
-                        "put 61 62 --hex --json",
-                        "begin",
-                        "abort",
-                        "use");
+        Cli cli = piped(settings("--hex", "--json"), "put 61 62 --hex --json", "begin", "abort", "use");
         assertThat(cli.lines()).hasSize(3).allMatch(line -> line.startsWith("{"));
         assertThat(kv("get", "a").lines()).containsExactly("b");
     }
@@ -121,21 +112,20 @@ class ShellTest extends StandaloneNode {
 
     @Test
     void linesAreCommandsOverOneConnection() throws IOException {
-        Cli cli =
-                piped(
-                        "# a comment, and an empty line",
-                        "",
-                        "put greeting \"hello world\"",
-                        "get greeting",
-                        "put other 1 --json",
-                        "range",
-                        "list --limit 1",
-                        "create-cf users",
-                        "use users",
-                        "put a \"tab\\there\"",
-                        "get a",
-                        "get greeting --cf default",
-                        "list-cf");
+        Cli cli = piped(
+                "# a comment, and an empty line",
+                "",
+                "put greeting \"hello world\"",
+                "get greeting",
+                "put other 1 --json",
+                "range",
+                "list --limit 1",
+                "create-cf users",
+                "use users",
+                "put a \"tab\\there\"",
+                "get a",
+                "get greeting --cf default",
+                "list-cf");
         assertThat(cli.err()).contains("there is more");
         assertThat(cli.exit()).isZero();
         assertThat(cli.lines())
@@ -157,31 +147,27 @@ class ShellTest extends StandaloneNode {
     @Test
     void optionsOfTheCommandLineHoldForAllLines() throws IOException {
         Cli cli = piped(settings("--hex", "--json"), "put 6b 76", "get 6b");
-        assertThat(cli.lines().get(1))
-                .isEqualTo("{\"key\":\"6b\",\"found\":true,\"value\":\"76\"}");
+        assertThat(cli.lines().get(1)).isEqualTo("{\"key\":\"6b\",\"found\":true,\"value\":\"76\"}");
     }
 
     @Test
     void transactionSeesItsWritesAndIsDoneWhole() throws IOException {
-        Cli cli =
-                piped(
-                        "put a 1",
-                        "begin",
-                        "get a",
-                        "put a 2",
-                        "put b 3",
-                        "get a",
-                        "range",
-                        "put c 3",
-                        "delete-range b d",
-                        "list",
-                        "commit",
-                        "get a");
+        Cli cli = piped(
+                "put a 1",
+                "begin",
+                "get a",
+                "put a 2",
+                "put b 3",
+                "get a",
+                "range",
+                "put c 3",
+                "delete-range b d",
+                "list",
+                "commit",
+                "get a");
         assertThat(cli.err()).isEmpty();
         assertThat(cli.exit()).isZero();
-        assertThat(cli.lines())
-                .containsExactly(
-                        "OK, version 1", "1", "2", "a\t2", "b\t3", "a", "OK, version 3", "2");
+        assertThat(cli.lines()).containsExactly("OK, version 1", "1", "2", "a\t2", "b\t3", "a", "OK, version 3", "2");
     }
 
     @Test
@@ -196,16 +182,14 @@ class ShellTest extends StandaloneNode {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         String[] lines = {"begin", "get a", "put b 1", "OTHER", "commit", "put never 1"};
-        try (Shell shell =
-                new Shell(settings(), new PrintWriter(out, true), new PrintWriter(err, true))) {
+        try (Shell shell = new Shell(settings(), new PrintWriter(out, true), new PrintWriter(err, true))) {
             int exit = shell.run(new Script(lines, false));
             assertThat(exit).isEqualTo(ExitCode.FAILED);
         }
         // A key that is not there is a failure of its own: read a range instead.
         assertThat(err.toString()).contains("there is no key 'a'").contains("not committed");
         String[] ranges = {"begin", "list", "put b 1", "OTHER", "commit", "put never 1"};
-        try (Shell shell =
-                new Shell(settings(), new PrintWriter(out, true), new PrintWriter(err, true))) {
+        try (Shell shell = new Shell(settings(), new PrintWriter(out, true), new PrintWriter(err, true))) {
             assertThat(shell.run(new Script(ranges, false))).isEqualTo(ExitCode.CONFLICT);
         }
         assertThat(err.toString()).contains("quorate: conflict: ");
@@ -253,8 +237,7 @@ class ShellTest extends StandaloneNode {
         assertThat(piped("commit", "put a 1").exit()).isEqualTo(ExitCode.USAGE);
         assertThat(piped("abort now", "put a 1").exit()).isEqualTo(ExitCode.USAGE);
         assertThat(piped("shell", "put a 1").exit()).isEqualTo(ExitCode.USAGE);
-        assertThat(piped("get a --endpoints localhost:1", "put a 1").exit())
-                .isEqualTo(ExitCode.USAGE);
+        assertThat(piped("get a --endpoints localhost:1", "put a 1").exit()).isEqualTo(ExitCode.USAGE);
         assertThat(piped("begin", "create-cf x", "put a 1").exit()).isEqualTo(ExitCode.USAGE);
         assertThat(piped("begin", "begin", "put a 1").exit()).isEqualTo(ExitCode.USAGE);
         assertThat(piped("get missing", "put a 1").exit()).isEqualTo(ExitCode.FAILED);
@@ -272,8 +255,7 @@ class ShellTest extends StandaloneNode {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         String[] lines = {"nosuch", "get a", "put a 1", "get a"};
-        try (Shell shell =
-                new Shell(settings(), new PrintWriter(out, true), new PrintWriter(err, true))) {
+        try (Shell shell = new Shell(settings(), new PrintWriter(out, true), new PrintWriter(err, true))) {
             assertThat(shell.run(new Script(lines, true))).isZero();
         }
         assertThat(out.toString().lines()).containsExactly("OK, version 1", "1");
@@ -330,21 +312,16 @@ class ShellTest extends StandaloneNode {
     void wordsAreCompleted() throws IOException {
         piped("put user-1 a", "put user-2 a", "put \"two words\" a", "create-cf users");
         try (Shell shell =
-                new Shell(
-                        settings(),
-                        new PrintWriter(new StringWriter()),
-                        new PrintWriter(new StringWriter()))) {
+                new Shell(settings(), new PrintWriter(new StringWriter()), new PrintWriter(new StringWriter()))) {
             ShellCompleter completer = new ShellCompleter(shell);
             assertThat(completer.candidates(List.of(), "b")).containsExactly("begin");
             assertThat(completer.candidates(List.of(), "he")).containsExactly("health", "help");
             assertThat(completer.candidates(List.of(), "sh")).isEmpty();
             assertThat(completer.candidates(List.of("help"), "ra")).containsExactly("range");
-            assertThat(completer.candidates(List.of("get"), "user-"))
-                    .containsExactly("user-1", "user-2");
+            assertThat(completer.candidates(List.of("get"), "user-")).containsExactly("user-1", "user-2");
             assertThat(completer.candidates(List.of("delete"), "")).contains("\"two words\"");
             assertThat(completer.candidates(List.of("get", "user-1"), "u")).isEmpty();
-            assertThat(completer.candidates(List.of("range", "a"), "user-1"))
-                    .containsExactly("user-1");
+            assertThat(completer.candidates(List.of("range", "a"), "user-1")).containsExactly("user-1");
             assertThat(completer.candidates(List.of("range"), "--re")).containsExactly("--reverse");
             assertThat(completer.candidates(List.of("get", "--cf"), "u")).containsExactly("users");
             assertThat(completer.candidates(List.of("use"), "d")).containsExactly("default");
@@ -362,24 +339,13 @@ class ShellTest extends StandaloneNode {
         String typed = "put a 1\nput my-password x\n put hidden 1\nget a\nexit\n";
         ByteArrayOutputStream screen = new ByteArrayOutputStream();
         Terminal terminal =
-                new DumbTerminal(
-                        "test",
-                        "dumb",
-                        new ByteArrayInputStream(typed.getBytes(UTF_8)),
-                        screen,
-                        UTF_8);
+                new DumbTerminal("test", "dumb", new ByteArrayInputStream(typed.getBytes(UTF_8)), screen, UTF_8);
         StringWriter out = new StringWriter();
-        try (Shell shell =
-                        new Shell(
-                                settings(),
-                                new PrintWriter(out, true),
-                                new PrintWriter(new StringWriter()));
-                ShellTerminal lines =
-                        ShellTerminal.on(terminal, new ShellCompleter(shell), history)) {
+        try (Shell shell = new Shell(settings(), new PrintWriter(out, true), new PrintWriter(new StringWriter()));
+                ShellTerminal lines = ShellTerminal.on(terminal, new ShellCompleter(shell), history)) {
             assertThat(shell.run(lines)).isZero();
         }
-        assertThat(out.toString().lines())
-                .containsExactly("OK, version 1", "OK, version 2", "OK, version 3", "1");
+        assertThat(out.toString().lines()).containsExactly("OK, version 1", "OK, version 2", "OK, version 3", "1");
         assertThat(screen.toString(UTF_8)).contains("quorate> ");
         assertThat(Files.readAllLines(history)).containsExactly("put a 1", "get a", "exit");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(history)))

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests of commands that ask a node without replicas. */
 abstract class StandaloneNode {
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
+
     TestNodes nodes;
 
     @BeforeEach

@@ -66,14 +66,17 @@ class TypingTest extends StandaloneNode {
     void emptyWordNeverDeletesMoreThanOneKey() throws IOException {
         kv("put", "a", "1");
         kv("put", "b", "1");
-        for (List<String> range :
-                List.of(List.of("", ""), List.of("a", ""), List.of("", "b"), List.of(""))) {
+        for (List<String> range : List.of(List.of("", ""), List.of("a", ""), List.of("", "b"), List.of(""))) {
             List<String> words = new ArrayList<>(List.of("delete-range"));
             words.addAll(range);
-            assertThat(kv(words.toArray(new String[0])).exit()).as(range.toString()).isEqualTo(2);
+            assertThat(kv(words.toArray(new String[0])).exit())
+                    .as(range.toString())
+                    .isEqualTo(2);
             Path file = directory.resolve("transaction");
             Files.writeString(file, "delete-range \"" + String.join("\" \"", range) + "\"");
-            assertThat(kv("commit", file.toString()).exit()).as(range.toString()).isEqualTo(2);
+            assertThat(kv("commit", file.toString()).exit())
+                    .as(range.toString())
+                    .isEqualTo(2);
         }
         assertThat(kv("delete-range").exit()).isEqualTo(2);
         assertThat(kv("delete-range", "-v", "z").exit()).isEqualTo(2);
@@ -88,11 +91,8 @@ class TypingTest extends StandaloneNode {
         byte[] bytes = {(byte) 0xFF, (byte) 0xFE, 0, (byte) 0xC3};
         assertThat(kv("--hex", "put", "6b", "fffe00c3").exit()).isZero();
         assertThat(ByteText.bytes(kv("get", "k").out())).isEqualTo(bytes);
-        assertThat(kv("get", "k", "--json").json())
-                .containsEntry("value", null)
-                .containsEntry("valueHex", "fffe00c3");
-        assertThat(kv("range", "--json").out())
-                .contains("\"value\":null,\"valueHex\":\"fffe00c3\"");
+        assertThat(kv("get", "k", "--json").json()).containsEntry("value", null).containsEntry("valueHex", "fffe00c3");
+        assertThat(kv("range", "--json").out()).contains("\"value\":null,\"valueHex\":\"fffe00c3\"");
         assertThat(kv("watch", "--from", "1", "--limit", "1", "--json").json())
                 .containsEntry("deleted", false)
                 .containsEntry("valueHex", "fffe00c3");
@@ -111,10 +111,14 @@ class TypingTest extends StandaloneNode {
             byte[] bytes = new byte[random.nextInt(6)];
             random.nextBytes(bytes);
             String word = ByteText.of(bytes);
-            assertThat(ByteText.bytes(LineTokenizer.of("put " + LineTokenizer.quoted(word)).get(1)))
+            assertThat(ByteText.bytes(LineTokenizer.of("put " + LineTokenizer.quoted(word))
+                            .get(1)))
                     .isEqualTo(bytes);
             String shown = LineTokenizer.shown(word);
-            assertThat(shown.equals(word) ? bytes : ByteText.bytes(LineTokenizer.of(shown).get(0)))
+            assertThat(
+                            shown.equals(word)
+                                    ? bytes
+                                    : ByteText.bytes(LineTokenizer.of(shown).get(0)))
                     .isEqualTo(bytes);
         }
     }
@@ -122,15 +126,14 @@ class TypingTest extends StandaloneNode {
     @Test
     void transactionFileMayBeSavedByAnyEditor() throws IOException {
         String text = "put ключ \"a b\"\r\n\r\n  put b 2\r\n";
-        List<byte[]> files =
-                List.of(
-                        text.getBytes(UTF_8),
-                        ("\uFEFF" + text).getBytes(UTF_8),
-                        ("\uFEFF" + text).getBytes(UTF_16LE),
-                        ("\uFEFF" + text).getBytes(UTF_16BE),
-                        text.getBytes(UTF_16LE),
-                        text.getBytes(UTF_16BE),
-                        text.replace("\r\n", "\r").getBytes(UTF_8));
+        List<byte[]> files = List.of(
+                text.getBytes(UTF_8),
+                ("\uFEFF" + text).getBytes(UTF_8),
+                ("\uFEFF" + text).getBytes(UTF_16LE),
+                ("\uFEFF" + text).getBytes(UTF_16BE),
+                text.getBytes(UTF_16LE),
+                text.getBytes(UTF_16BE),
+                text.replace("\r\n", "\r").getBytes(UTF_8));
         for (byte[] content : files) {
             Path file = Files.write(directory.resolve("transaction"), content);
             Cli done = kv("commit", file.toString());
@@ -138,8 +141,7 @@ class TypingTest extends StandaloneNode {
             assertThat(kv("range").lines()).containsExactly("b\t2", "ключ\ta b");
             kv("delete-range", "--all");
         }
-        Path legacy =
-                Files.write(directory.resolve("legacy"), "put a 1\nput b ø\n".getBytes(ISO_8859_1));
+        Path legacy = Files.write(directory.resolve("legacy"), "put a 1\nput b ø\n".getBytes(ISO_8859_1));
         Cli refused = kv("commit", legacy.toString());
         assertThat(refused.exit()).isEqualTo(2);
         assertThat(refused.err()).contains("legacy:2: the line is not UTF-8");

@@ -15,10 +15,7 @@ class ConvertedConfigTest {
 
     @Test
     void keepsAGivenDefaultAndTheNumberOfTheNode(@TempDir Path directory) throws IOException {
-        Path file =
-                Files.writeString(
-                        directory.resolve("other.toml"),
-                        """
+        Path file = Files.writeString(directory.resolve("other.toml"), """
                         [consensus]
                         replica_id = 0
                         [consensus.replicas]
@@ -27,11 +24,7 @@ class ConvertedConfigTest {
         ConfigReader reader = new ConfigReader();
         String key = "consensus.command_bytes_max";
         String usual = reader.read(file, Map.of(), List.of()).values().getOrDefault(key, "");
-        assertThat(
-                        new ConvertedConfig(
-                                        reader.read(file, Map.of(), List.of(key + "=" + usual)),
-                                        file)
-                                .toString())
+        assertThat(new ConvertedConfig(reader.read(file, Map.of(), List.of(key + "=" + usual)), file).toString())
                 .contains("command_bytes_max = ", "--node 100");
     }
 }

@@ -27,7 +27,8 @@ class FolderMembersTest {
 
     private static final NodeId TWO = NodeId.of(2);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private FolderMembers members(String toml) throws IOException {
         Files.writeString(directory.resolve("quorate.toml"), toml);
@@ -36,8 +37,7 @@ class FolderMembersTest {
 
     @Test
     void aTableComesAndGoesWithoutTouchingOtherLines() throws Exception {
-        String toml =
-                """
+        String toml = """
                 [[ cluster.members ]] # the first
                   id=21 # not 2
                   address = "localhost:7001"
@@ -55,8 +55,7 @@ class FolderMembersTest {
     }
 
     static Stream<String> layouts() {
-        String tables =
-                """
+        String tables = """
                 # The cluster of the shop.
                 [cluster]
                 name   =   'shop'   # since May
@@ -74,10 +73,9 @@ class FolderMembersTest {
 
                 # level = "debug"
                 """;
-        String inline =
-                IntStream.of(1, 3, 4)
-                        .mapToObj(id -> "{id = %d, address = 'localhost:700%d'}".formatted(id, id))
-                        .collect(Collectors.joining(", "));
+        String inline = IntStream.of(1, 3, 4)
+                .mapToObj(id -> "{id = %d, address = 'localhost:700%d'}".formatted(id, id))
+                .collect(Collectors.joining(", "));
         return Stream.of(
                 tables,
                 tables.replace("\n", "\r\n"),
@@ -120,8 +118,7 @@ class FolderMembersTest {
 
     @Test
     void renamingChangesOnlyTheValues() throws IOException {
-        String toml =
-                """
+        String toml = """
                 cluster.name = "old" # ours
                 cluster.members = [{id = 1, address = "localhost:7001"}]
                 consensus = { engine = "raft" }
@@ -137,9 +134,8 @@ class FolderMembersTest {
     @ValueSource(strings = {"level = = 1\n", "# K\u00e4se\n"})
     void aConfigThatWritingWouldDamageStaysAsItIs(String line) throws IOException {
         FolderMembers members = members("");
-        byte[] saved =
-                ("[[cluster.members]]\nid = 1\naddress = \"localhost:7001\"\n" + line)
-                        .getBytes(StandardCharsets.ISO_8859_1);
+        byte[] saved = ("[[cluster.members]]\nid = 1\naddress = \"localhost:7001\"\n" + line)
+                .getBytes(StandardCharsets.ISO_8859_1);
         Path file = Files.write(directory.resolve("quorate.toml"), saved);
 
         assertThatThrownBy(() -> members.addLearner(TWO, Map.of(), ""))

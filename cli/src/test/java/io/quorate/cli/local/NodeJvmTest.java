@@ -38,13 +38,7 @@ class NodeJvmTest {
     @Test
     void optionsOfNodesReplaceThoseOfTheCommandButNotTheUsers() {
         assertThat(adapted(""))
-                .containsExactly(
-                        "java",
-                        "-Xms48m",
-                        "@my jvm/node.args",
-                        ARCHIVE,
-                        "-XX:TieredStopAtLevel=1",
-                        "Main");
+                .containsExactly("java", "-Xms48m", "@my jvm/node.args", ARCHIVE, "-XX:TieredStopAtLevel=1", "Main");
     }
 
     @Test

@@ -23,7 +23,8 @@ class PidFileTest {
 
     private static final NodeId NODE = NodeId.of(1);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Path config;
     private Path log;
@@ -44,8 +45,7 @@ class PidFileTest {
     private static Process startNode(Path config, Redirect output) throws IOException {
         // Not the shell's last command, so that the shell stays, with its arguments. The
         // subshell keeps the redirection away from the output by which the process is known.
-        List<String> command =
-                new ArrayList<>(List.of("sh", "-c", "(echo >&2); read line; exit", "java"));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "(echo >&2); read line; exit", "java"));
         command.addAll(PidFile.arguments(config, NODE));
         Process process = new ProcessBuilder(command).redirectOutput(output).start();
         assertThat(process.getErrorStream().read()).isEqualTo('\n');
@@ -114,10 +114,10 @@ class PidFileTest {
 
     @Test
     void aProcessThatEndedDoesNotRunThoughNobodyAskedHow() throws Exception {
-        Process parent =
-                new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start();
+        Process parent = new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; exec sleep 600").start();
         try (BufferedReader output = parent.inputReader()) {
-            ProcessHandle child = ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
+            ProcessHandle child =
+                    ProcessHandle.of(Long.parseLong(output.readLine())).orElseThrow();
             assertThat(PidFile.runs(child)).isTrue();
             child.destroyForcibly();
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
@@ -152,10 +152,9 @@ class PidFileTest {
     void aFolderThatWasMovedKeepsItsProcessAndACopyOfItHasNone() throws Exception {
         Path old = Files.createDirectory(directory.resolve("old"));
         Files.createFile(old.resolve("quorate.toml"));
-        Process running =
-                startNode(
-                        old.resolve("quorate.toml"),
-                        Redirect.to(old.resolve("node-1.log").toFile()));
+        Process running = startNode(
+                old.resolve("quorate.toml"),
+                Redirect.to(old.resolve("node-1.log").toFile()));
         try {
             in(old).write(running.toHandle());
             Path moved = Files.move(old, directory.resolve("moved"));
@@ -177,10 +176,7 @@ class PidFileTest {
 
     private static PidFile in(Path folder) {
         return new PidFile(
-                folder.resolve("node-1.pid"),
-                folder.resolve("quorate.toml"),
-                folder.resolve("node-1.log"),
-                NODE);
+                folder.resolve("node-1.pid"), folder.resolve("quorate.toml"), folder.resolve("node-1.log"), NODE);
     }
 
     private Path copy(Path folder, String name) throws IOException {
@@ -194,9 +190,7 @@ class PidFileTest {
     @Test
     void invalidPidFileIsAnErrorThatNamesIt() throws IOException {
         Files.writeString(file, "nonsense\n");
-        assertThatThrownBy(pid::process)
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining(file.toString());
+        assertThatThrownBy(pid::process).isInstanceOf(IOException.class).hasMessageContaining(file.toString());
         Files.writeString(file, "");
         assertThatThrownBy(pid::process).isInstanceOf(IOException.class);
     }

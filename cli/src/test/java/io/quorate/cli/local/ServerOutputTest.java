@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ServerOutputTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Path output(String text) throws IOException {
         return Files.writeString(directory.resolve("node-2.log"), text);

@@ -50,12 +50,10 @@ class UserCopyTest {
     }
 
     private static List<Policy> reading(String prefix) {
-        return List.of(
-                Policy.newBuilder()
-                        .setName("p")
-                        .addGrants(
-                                Grants.ofPrefix(Grant.Space.ETCD, Bytes.utf8(prefix)).setRead(true))
-                        .build());
+        return List.of(Policy.newBuilder()
+                .setName("p")
+                .addGrants(Grants.ofPrefix(Grant.Space.ETCD, Bytes.utf8(prefix)).setRead(true))
+                .build());
     }
 
     @Test
@@ -73,8 +71,7 @@ class UserCopyTest {
         Bytes sha256 = Passwords.sha256(Bytes.utf8("secret"));
         copy(List.of(), List.of(new SourceUsers.User(user("u").build(), List.of(sha256))));
         Secrets secrets = table.getUsers(0).getSecrets();
-        assertThat(secrets.getPasswordsList())
-                .containsExactly(Passwords.stored(secrets, Bytes.utf8("secret")));
+        assertThat(secrets.getPasswordsList()).containsExactly(Passwords.stored(secrets, Bytes.utf8("secret")));
     }
 
     @Test
@@ -82,14 +79,13 @@ class UserCopyTest {
         table = table.toBuilder().setLoginRequired(true).build();
         copy(reading(""), user("old"));
         UserTable before = table;
-        UserCopy copy =
-                copy(
-                        reading("a"),
-                        user("old").setRole("admin"),
-                        user("wider").addPolicies("p"),
-                        user("default"),
-                        user("open").setAnyPassword(true),
-                        user("two words"));
+        UserCopy copy = copy(
+                reading("a"),
+                user("old").setRole("admin"),
+                user("wider").addPolicies("p"),
+                user("default"),
+                user("open").setAnyPassword(true),
+                user("two words"));
         assertThat(table).isEqualTo(before);
         assertThat(copy.users()).isEmpty();
         assertThat(copy.left())

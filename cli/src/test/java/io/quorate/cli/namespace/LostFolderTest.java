@@ -23,20 +23,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** An operator's commands when the files of namespaces, or their node, are out of reach. */
 @Tag("slow")
 class LostFolderTest {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
+
     private TestNodes nodes;
     private TestNamespaces namespaces;
     private NodeConfig third;
 
     @BeforeEach
     void start() throws IOException {
-        nodes =
-                TestNodes.replicated(
-                        directory,
-                        3,
-                        "server.admin=local",
-                        "consensus.engine=raft",
-                        "consensus.storage=wal");
+        nodes = TestNodes.replicated(
+                directory, 3, "server.admin=local", "consensus.engine=raft", "consensus.storage=wal");
         namespaces = new TestNamespaces(nodes);
         third = nodes.node(3).config();
         namespaces.create("solo", "raft", 3);
@@ -85,16 +82,14 @@ class LostFolderTest {
         DurableFiles.deleteTree(folder().resolve("log"));
         nodes.start(3);
         awaitProblem("is missing");
-        TestNodes.await(() ->
-                Stream.of(1, 2)
-                        .allMatch(node ->
-                                namespaces
-                                        .part(node, Overviews.class)
-                                        .known()
-                                        .getNodes(2)
-                                        .getRoom()
-                                        .getLog()
-                                        .getLost()));
+        TestNodes.await(() -> Stream.of(1, 2)
+                .allMatch(node -> namespaces
+                        .part(node, Overviews.class)
+                        .known()
+                        .getNodes(2)
+                        .getRoom()
+                        .getLog()
+                        .getLost()));
         Cli asked = run("cluster replace 3", 3);
         assertThat(asked.err()).contains("only copy", ": solo.", "--yes");
         assertThat(folder().resolve("1")).exists();
@@ -138,26 +133,24 @@ class LostFolderTest {
     @Test
     void aReplicaThatHasMissedAForcedDeletionCanBeSalvaged() {
         nodes.stop(3);
-        assertThat(run("namespace delete solo --yes", 1).err())
-                .contains("do not answer: 3", "--force");
+        assertThat(run("namespace delete solo --yes", 1).err()).contains("do not answer: 3", "--force");
         done("namespace delete solo --yes --force");
 
         nodes.start(3);
         TestNodes.await(() -> Files.exists(folder().resolve("1-deleted")));
         nodes.stop(3);
         String file = directory.resolve("solo.backup").toString();
-        Cli saved =
-                Cli.run(
-                        "cluster",
-                        "salvage",
-                        file,
-                        "--yes",
-                        "--node",
-                        "3",
-                        "--namespace",
-                        "1-deleted",
-                        "--config",
-                        directory.resolve("replicated.toml").toString());
+        Cli saved = Cli.run(
+                "cluster",
+                "salvage",
+                file,
+                "--yes",
+                "--node",
+                "3",
+                "--namespace",
+                "1-deleted",
+                "--config",
+                directory.resolve("replicated.toml").toString());
         assertThat(saved.exit()).as(saved.err()).isZero();
 
         done("namespace create solo --replicas 1 --from-file " + file);

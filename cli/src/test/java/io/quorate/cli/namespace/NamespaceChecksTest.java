@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each check says so if a single further namespace is not in order. */
 @Tag("slow")
 class NamespaceChecksTest {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private TestNodes nodes;
     private TestNamespaces namespaces;
@@ -44,14 +45,13 @@ class NamespaceChecksTest {
 
     /** The namespaces shop and jobs get the groups 1 and 2. */
     private void start(int count, Integer... ofShop) throws IOException {
-        nodes =
-                TestNodes.replicated(
-                        directory,
-                        count,
-                        "server.admin=local",
-                        "consensus.engine=raft",
-                        "consensus.storage=wal",
-                        "kv.store=rocksdb");
+        nodes = TestNodes.replicated(
+                directory,
+                count,
+                "server.admin=local",
+                "consensus.engine=raft",
+                "consensus.storage=wal",
+                "kv.store=rocksdb");
         namespaces = new TestNamespaces(nodes);
         namespaces.create("shop", "paxos", ofShop);
         namespaces.create("jobs", "raft", 1);
@@ -65,9 +65,8 @@ class NamespaceChecksTest {
     }
 
     private Cli wal(String line) {
-        return Cli.run(
-                Stream.concat(Stream.of(("wal " + line).split(" ")), Stream.of(folder.toString()))
-                        .toArray(String[]::new));
+        return Cli.run(Stream.concat(Stream.of(("wal " + line).split(" ")), Stream.of(folder.toString()))
+                .toArray(String[]::new));
     }
 
     private static String done(Cli cli) {
@@ -89,20 +88,14 @@ class NamespaceChecksTest {
         TestNodes.await(() -> done(run("top --rows 1")).contains("shop"));
         assertThat(done(run("top --namespace default"))).doesNotContain("shop");
         assertThat(done(run("cluster snapshot --node 2"))).contains("shop").doesNotContain("jobs");
-        TestNodes.await(
-                () -> namespaces.replica(2, "shop").status().get().getSnapshotPosition() > 0);
+        TestNodes.await(() -> namespaces.replica(2, "shop").status().get().getSnapshotPosition() > 0);
         assertThat(done(run("cluster digest"))).contains("same state (in 3 namespaces)");
 
         for (int node : List.of(2, 3)) {
             KvStore store = namespaces.replica(node, "shop").store();
-            store.apply(
-                    List.of(
-                            new PositionedOperation(
-                                    store.appliedPosition() + 1,
-                                    new KvOperation.Put(
-                                            "default",
-                                            Bytes.utf8("node"),
-                                            Bytes.utf8("n" + node)))));
+            store.apply(List.of(new PositionedOperation(
+                    store.appliedPosition() + 1,
+                    new KvOperation.Put("default", Bytes.utf8("node"), Bytes.utf8("n" + node)))));
         }
         assertThat(failed(run("cluster digest"))).contains("DIFFER at the same position (in shop)");
         assertThat(run("cluster digest --json").json()).containsEntry("verdict", "different");
@@ -125,8 +118,7 @@ class NamespaceChecksTest {
 
         for (String command : List.of("cluster digest", "cluster snapshot")) {
             assertThat(failed(run(command))).contains("its replica does not run");
-            assertThat(failed(run(command + " --namespace shop")))
-                    .contains("its replica does not run");
+            assertThat(failed(run(command + " --namespace shop"))).contains("its replica does not run");
         }
         assertThat(namespaces.part(1, OpenNamespaces.class).damages(1)).isPositive();
         assertThat(namespaces.part(1, OpenNamespaces.class).damages(2)).isZero();
@@ -206,14 +198,12 @@ class NamespaceChecksTest {
     /** Changes a text in the files whose names contain {@code name}. */
     private void damage(String within, String name, String text) throws IOException {
         try (Stream<Path> files = Files.walk(folder.resolve(within))) {
-            for (Path file :
-                    files.filter(Files::isRegularFile)
-                            .filter(each -> each.getFileName().toString().contains(name))
-                            .toList()) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(each -> each.getFileName().toString().contains(name))
+                    .toList()) {
                 Files.writeString(
                         file,
-                        Files.readString(file, StandardCharsets.ISO_8859_1)
-                                .replace(text, "?".repeat(text.length())),
+                        Files.readString(file, StandardCharsets.ISO_8859_1).replace(text, "?".repeat(text.length())),
                         StandardCharsets.ISO_8859_1);
             }
         }

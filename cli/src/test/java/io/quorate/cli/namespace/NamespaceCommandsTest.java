@@ -26,7 +26,8 @@ class NamespaceCommandsTest {
 
     private static final String[] SETS = {"server.admin=local", "consensus.engine=raft"};
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private TestNodes nodes;
     private String endpoint = "";
@@ -37,11 +38,10 @@ class NamespaceCommandsTest {
     }
 
     private void start(int count, String... sets) throws IOException {
-        nodes =
-                TestNodes.replicated(
-                        directory,
-                        count,
-                        Stream.concat(Stream.of(SETS), Stream.of(sets)).toArray(String[]::new));
+        nodes = TestNodes.replicated(
+                directory,
+                count,
+                Stream.concat(Stream.of(SETS), Stream.of(sets)).toArray(String[]::new));
         endpoint = nodes.address(count);
     }
 
@@ -79,8 +79,7 @@ class NamespaceCommandsTest {
         assertThat(done("namespace create shop --engine paxos --quota 1GB"))
                 .contains("shop, ready", "paxos", "of 1.0 GB");
         refused("namespace create shop", 1, "exists already");
-        assertThat(done("namespace create jobs --replicas 1 --json"))
-                .contains("\"nodes\":[4]", "\"engine\":\"raft\"");
+        assertThat(done("namespace create jobs --replicas 1 --json")).contains("\"nodes\":[4]", "\"engine\":\"raft\"");
 
         refused("cluster remove 2", 1, "quorate cluster drain 2");
         refused("cluster remove 4 --force", 1, "jobs would lose its majority");
@@ -130,8 +129,7 @@ class NamespaceCommandsTest {
         TestNodes.await(() -> run("cluster may-stop 3 4").exit() == 0);
         assertThat(run("cluster may-stop 3 4 5").out()).contains("default has no quorum");
         assertThat(run("cluster may-stop 3 4 --demoted 5").out()).contains("default has no quorum");
-        assertThat(run("cluster may-stop 1 --json").out())
-                .contains("\"mayStop\":false", "jobs has no quorum");
+        assertThat(run("cluster may-stop 1 --json").out()).contains("\"mayStop\":false", "jobs has no quorum");
         done("cluster may-stop 5 4 3 2 1 --in-turn");
         refused("cluster may-stop 6", 2, "not a member");
 
@@ -149,17 +147,12 @@ class NamespaceCommandsTest {
     void importsAndCopiesFitIntoSmallCommands() throws IOException {
         start(1, "consensus.command_bytes_max=16KiB", "kv.value_bytes_max=4KiB");
         Random random = new Random(1);
-        String lines =
-                IntStream.range(100, 300)
-                        .mapToObj(key ->
-                                "{\"key\":\"k%d\",\"value\":\"%x\"}\n"
-                                        .formatted(key, new BigInteger(16_000, random)))
-                        .collect(Collectors.joining());
+        String lines = IntStream.range(100, 300)
+                .mapToObj(key -> "{\"key\":\"k%d\",\"value\":\"%x\"}\n".formatted(key, new BigInteger(16_000, random)))
+                .collect(Collectors.joining());
         done("kv import " + Files.writeString(directory.resolve("lines"), lines));
         done("namespace create copy --from default");
-        assertThat(done("kv export --namespace copy"))
-                .hasLineCount(200)
-                .isEqualTo(done("kv export"));
+        assertThat(done("kv export --namespace copy")).hasLineCount(200).isEqualTo(done("kv export"));
     }
 
     @Test

@@ -30,12 +30,13 @@ class CertificateAuthorityTest {
 
     private static final String URI = "quorate://orders/node/2";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Path certificateFile;
     private Path keyFile;
 
-    private final CertificateAuthority authority =
-            new CertificateAuthority("orders", Duration.ofDays(2));
+    private final CertificateAuthority authority = new CertificateAuthority("orders", Duration.ofDays(2));
 
     @BeforeEach
     void issue() throws IOException {
@@ -55,10 +56,8 @@ class CertificateAuthorityTest {
     void certificateIsSignedByItsAuthorityAndByNoOther() throws Exception {
         X509Certificate node = read(certificateFile);
         node.verify(ownCertificate(authority).getPublicKey());
-        X509Certificate other =
-                ownCertificate(new CertificateAuthority("orders", Duration.ofDays(2)));
-        assertThatThrownBy(() -> node.verify(other.getPublicKey()))
-                .isInstanceOf(SignatureException.class);
+        X509Certificate other = ownCertificate(new CertificateAuthority("orders", Duration.ofDays(2)));
+        assertThatThrownBy(() -> node.verify(other.getPublicKey())).isInstanceOf(SignatureException.class);
     }
 
     @Test
@@ -113,14 +112,12 @@ class CertificateAuthorityTest {
     @Test
     void existingKeyIsNotReplaced() throws IOException {
         String before = Files.readString(keyFile);
-        assertThatThrownBy(
-                        () -> authority.issue(certificateFile, keyFile, URI, List.of("localhost")))
+        assertThatThrownBy(() -> authority.issue(certificateFile, keyFile, URI, List.of("localhost")))
                 .isInstanceOf(FileAlreadyExistsException.class);
         assertThat(Files.readString(keyFile)).isEqualTo(before);
     }
 
-    private X509Certificate ownCertificate(CertificateAuthority from)
-            throws IOException, GeneralSecurityException {
+    private X509Certificate ownCertificate(CertificateAuthority from) throws IOException, GeneralSecurityException {
         Path file = directory.resolve("ca-" + System.identityHashCode(from) + ".crt");
         from.writeTo(file);
         return read(file);
@@ -128,8 +125,7 @@ class CertificateAuthorityTest {
 
     private static X509Certificate read(Path file) throws IOException, GeneralSecurityException {
         try (InputStream in = Files.newInputStream(file)) {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
         }
     }
 

@@ -20,32 +20,27 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class TrainingLoadTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void everyRequestOfTheTrainingSucceedsAndIsWatched() throws IOException {
         try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        folder,
-                        3,
-                        "server.etcd_listen=localhost:0",
-                        "server.resp_listen=localhost:0")) {
+                TestNodes.ledByFirst(folder, 3, "server.etcd_listen=localhost:0", "server.resp_listen=localhost:0")) {
             nodes.leader();
-            Map<String, List<HostPort>> all =
-                    Map.of(
-                            "grpc",
-                            addresses(nodes, "grpc"),
-                            "etcd",
-                            addresses(nodes, "etcd"),
-                            "resp",
-                            addresses(nodes, "resp"));
+            Map<String, List<HostPort>> all = Map.of(
+                    "grpc",
+                    addresses(nodes, "grpc"),
+                    "etcd",
+                    addresses(nodes, "etcd"),
+                    "resp",
+                    addresses(nodes, "resp"));
 
             assertThat(TrainingLoad.run(all, Duration.ZERO)).isEmpty();
 
             for (TrafficProvider provider : TrafficProvider.all().all()) {
                 String protocol = provider.name().replace("kubernetes", "etcd");
-                TrafficPlan plan =
-                        new TrafficPlan(all.get(protocol), "/test/", 10, Duration.ofMinutes(1));
+                TrafficPlan plan = new TrafficPlan(all.get(protocol), "/test/", 10, Duration.ofMinutes(1));
                 try (Traffic traffic = provider.open(plan)) {
                     IntStream.range(0, 16).forEach(step -> traffic.step(0).join());
                     TestNodes.await(() -> traffic.events() > 0);
@@ -56,8 +51,8 @@ class TrainingLoadTest {
 
     private static List<HostPort> addresses(TestNodes nodes, String protocol) {
         return IntStream.rangeClosed(1, 3)
-                .mapToObj(
-                        id -> HostPort.parse(nodes.node(id).clientAddress(protocol).orElseThrow()))
+                .mapToObj(id ->
+                        HostPort.parse(nodes.node(id).clientAddress(protocol).orElseThrow()))
                 .toList();
     }
 }

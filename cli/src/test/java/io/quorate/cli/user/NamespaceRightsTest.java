@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NamespaceRightsTest {
 
-    @TempDir private static Path directory;
+    @TempDir
+    private static Path directory;
 
     private static TestNodes nodes;
 
@@ -46,9 +47,7 @@ class NamespaceRightsTest {
 
     private static Cli run(String line) {
         String endpoint = nodes.address(1, line.contains("--protocol thrift") ? "thrift" : "grpc");
-        return Cli.run(
-                (line.replace("@", directory + "/") + " --timeout 90 --endpoints " + endpoint)
-                        .split(" ", -1));
+        return Cli.run((line.replace("@", directory + "/") + " --timeout 90 --endpoints " + endpoint).split(" ", -1));
     }
 
     private static String done(String line) {
@@ -87,16 +86,14 @@ class NamespaceRightsTest {
                 assertThat(refusal(command + " --namespace blog" + caller)).isEqualTo(unknown);
             }
         }
-        assertThat(refusal("kv put a b --namespace nosuch --token-file @ops"))
-                .contains("no such namespace");
+        assertThat(refusal("kv put a b --namespace nosuch --token-file @ops")).contains("no such namespace");
     }
 
     @Test
     void adminOfATenantHasNoPowerBeyondIt() {
         assertThat(done("user list --token-file @boss")).contains("alice").doesNotContain("ops");
         assertThat(refusal("kv get key --namespace blog --token-file @boss")).contains("not known");
-        assertThat(refusal("user list --namespace default --token-file @boss"))
-                .contains("not known");
+        assertThat(refusal("user list --namespace default --token-file @boss")).contains("not known");
         assertThat(refusal("cluster members --token-file @boss")).contains("operators");
         done("cluster members --namespace shop --token-file @ops");
     }
@@ -104,8 +101,7 @@ class NamespaceRightsTest {
     @Test
     void monitorSeesTheStatusAndNoKey() {
         done("kv stats --namespace shop --token-file @watcher");
-        assertThat(refusal("kv get key --namespace shop --token-file @watcher"))
-                .contains("needs the role read");
+        assertThat(refusal("kv get key --namespace shop --token-file @watcher")).contains("needs the role read");
     }
 
     @Test

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class UserCommandsTest {
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private TestNodes nodes;
 
@@ -34,10 +35,7 @@ class UserCommandsTest {
 
     private Cli run(String line) {
         return Cli.run(
-                (line.replace("@", directory + "/")
-                                + " --timeout 90 --endpoints "
-                                + nodes.address(1))
-                        .split(" ", -1));
+                (line.replace("@", directory + "/") + " --timeout 90 --endpoints " + nodes.address(1)).split(" ", -1));
     }
 
     private String done(String line) {
@@ -98,20 +96,16 @@ class UserCommandsTest {
         done("user revoke shop --write redis: --read keys:");
         done("policy remove prices");
         assertThat(done("user grant shop --write channels:").lines())
-                .containsExactly(
-                        "user shop (1 token)",
-                        "  read redis: prefix 'shop:'",
-                        "  write channels: all");
+                .containsExactly("user shop (1 token)", "  read redis: prefix 'shop:'", "  write channels: all");
         assertThat(run("user remove shop --json").json()).containsEntry("removed", "shop");
     }
 
     private void addConfinedRoot() {
         done("user add cache --policy root");
         try (KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
-            admin.changeUsers(table ->
-                    table.toBuilder()
-                            .setUsers(0, table.getUsers(0).toBuilder().setConfined(true))
-                            .build());
+            admin.changeUsers(table -> table.toBuilder()
+                    .setUsers(0, table.getUsers(0).toBuilder().setConfined(true))
+                    .build());
         }
     }
 
@@ -128,8 +122,7 @@ class UserCommandsTest {
     void theLastOperatorStaysUntilThereIsAnother() {
         done("user add ops --role admin --save @ops.token");
         done("user require-login on");
-        for (String change :
-                List.of("remove ops", "change ops --disable", "revoke ops --role admin")) {
+        for (String change : List.of("remove ops", "change ops --disable", "revoke ops --role admin")) {
             refused("user " + change + " --token-file @ops.token", 1, "would leave no operator");
         }
         done("user add next --role admin --token-file @ops.token");

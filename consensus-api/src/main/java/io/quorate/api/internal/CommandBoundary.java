@@ -3,8 +3,8 @@ package io.quorate.api.internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The point between two commands of a batch. There a replica sees that its state machine makes
- * progress, and ends a batch that has outlasted its closing. Internal.
+ * The point between two commands of a batch. There a replica sees that its state machine makes progress, and ends a
+ * batch that has outlasted its closing. Internal.
  *
  * @hidden
  */

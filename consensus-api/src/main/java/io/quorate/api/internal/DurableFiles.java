@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * File operations that survive a power failure. Each is durable when it returns. If one throws, its
- * effect may or may not be on disk, and the caller must not retry the sync.
+ * File operations that survive a power failure. Each is durable when it returns. If one throws, its effect may or may
+ * not be on disk, and the caller must not retry the sync.
  */
 public final class DurableFiles {
     private static final long RETRY_NANOS = 10_000_000;
@@ -27,8 +27,8 @@ public final class DurableFiles {
     private DurableFiles() {}
 
     /**
-     * Creates a directory and its parents, unless it exists. It may be a link to a directory. Only
-     * their owner may use the directories that this creates.
+     * Creates a directory and its parents, unless it exists. It may be a link to a directory. Only their owner may use
+     * the directories that this creates.
      *
      * @throws IOException if it cannot be created, or another kind of file has its name
      */
@@ -44,8 +44,7 @@ public final class DurableFiles {
         } catch (FileAlreadyExistsException e) {
             // Another process may have created it in the meantime.
             if (!Files.isDirectory(absolute)) {
-                throw new FileAlreadyExistsException(
-                        absolute.toString(), null, "is not a directory");
+                throw new FileAlreadyExistsException(absolute.toString(), null, "is not a directory");
             }
         }
         syncDirectory(parent);
@@ -78,10 +77,7 @@ public final class DurableFiles {
         move(temporary, file);
     }
 
-    /**
-     * Renames a file or directory atomically, replacing a file at the target. The caller has synced
-     * the content.
-     */
+    /** Renames a file or directory atomically, replacing a file at the target. The caller has synced the content. */
     public static void move(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         syncDirectory(parentOf(to));
@@ -98,9 +94,8 @@ public final class DurableFiles {
     }
 
     /**
-     * Makes the creations, renames and deletions in a directory durable. While the process has no
-     * free file descriptor, this waits: the caller has already changed the directory, and cannot
-     * undo that.
+     * Makes the creations, renames and deletions in a directory durable. While the process has no free file descriptor,
+     * this waits: the caller has already changed the directory, and cannot undo that.
      */
     public static void syncDirectory(Path directory) throws IOException {
         // Windows cannot open directories, and does not need to sync them.

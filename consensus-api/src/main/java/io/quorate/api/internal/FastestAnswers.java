@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The fastest answer that any transfer has lately had from each peer. It shows a transfer the queue
- * that others had built before it began. Thread-safe. Internal.
+ * The fastest answer that any transfer has lately had from each peer. It shows a transfer the queue that others had
+ * built before it began. Thread-safe. Internal.
  *
  * @hidden
  */

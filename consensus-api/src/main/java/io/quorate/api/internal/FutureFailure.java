@@ -16,17 +16,14 @@ public final class FutureFailure {
     /** The failure without the exceptions that futures wrap around it. */
     public static Throwable of(Throwable failure) {
         Throwable cause = failure.getCause();
-        boolean isWrapper =
-                failure instanceof CompletionException || failure instanceof ExecutionException;
+        boolean isWrapper = failure instanceof CompletionException || failure instanceof ExecutionException;
         return isWrapper && cause != null ? of(cause) : failure;
     }
 
     /** Fails a future, and wraps the failure as a dependent stage does. */
     public static void fail(CompletableFuture<?> future, Throwable failure) {
         future.completeExceptionally(
-                failure instanceof CompletionException
-                        ? failure
-                        : new CompletionException(failure));
+                failure instanceof CompletionException ? failure : new CompletionException(failure));
     }
 
     /** Unwraps a failure for rethrowing. An {@link Error} is thrown here. */
@@ -35,8 +32,6 @@ public final class FutureFailure {
         if (cause instanceof Error error) {
             throw error;
         }
-        return cause instanceof RuntimeException exception
-                ? exception
-                : new CompletionException(cause);
+        return cause instanceof RuntimeException exception ? exception : new CompletionException(cause);
     }
 }

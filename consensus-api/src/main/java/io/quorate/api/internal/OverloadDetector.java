@@ -5,22 +5,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Decides when a queue of unsent calls is overloaded, and how many it may then hold. Internal, and
- * not thread-safe.
+ * Decides when a queue of unsent calls is overloaded, and how many it may then hold. Internal, and not thread-safe.
  *
- * <p>A long queue is no overload: a burst drains, and callers who wait for their answers keep it at
- * one length. It is overloaded once its calls wait long <em>and</em> it keeps growing, or once they
- * are about to time out. It is judged only when calls succeed, so an outage is no overload either.
+ * <p>A long queue is no overload: a burst drains, and callers who wait for their answers keep it at one length. It is
+ * overloaded once its calls wait long <em>and</em> it keeps growing, or once they are about to time out. It is judged
+ * only when calls succeed, so an outage is no overload either.
  *
- * <p>An overloaded queue holds just enough to keep its server busy, until it has refused nothing
- * for a while, or has run dry. Either can be chance if calls are few. So a short queue that soon
- * grows again is overloaded again, before its calls have waited long and without refusing them.
+ * <p>An overloaded queue holds just enough to keep its server busy, until it has refused nothing for a while, or has
+ * run dry. Either can be chance if calls are few. So a short queue that soon grows again is overloaded again, before
+ * its calls have waited long and without refusing them.
  *
- * <p>In figures: an overload ends after 1.8 s without a refusal, or once the queue has been empty
- * for 0.5 s. If fewer than 16 calls fit into such a lull, only a second lull within 1.8 s ends it.
- * If the queue grows again within 10 s of the last refusal, the overload resumes after about 0.5 s,
- * and the calls that wait by then, at most 3 s of work, are still served. Those 10 s begin anew
- * only if the resumed overload lasts for 5 s.
+ * <p>In figures: an overload ends after 1.8 s without a refusal, or once the queue has been empty for 0.5 s. If fewer
+ * than 16 calls fit into such a lull, only a second lull within 1.8 s ends it. If the queue grows again within 10 s of
+ * the last refusal, the overload resumes after about 0.5 s, and the calls that wait by then, at most 3 s of work, are
+ * still served. Those 10 s begin anew only if the resumed overload lasts for 5 s.
  *
  * @hidden
  */
@@ -91,9 +89,7 @@ public final class OverloadDetector {
     /** When the queue last filled again after a lull. */
     private long lullNanos;
 
-    /**
-     * @param timeout that of the calls, from their arrival
-     */
+    /** @param timeout that of the calls, from their arrival */
     public OverloadDetector(Duration timeout, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.waitNanosMax = (long) (TIMEOUT_SHARE_MAX * timeout.toNanos());
@@ -118,9 +114,7 @@ public final class OverloadDetector {
         return !isOverloaded;
     }
 
-    /**
-     * Records the lull before the queue filled, if any, and returns whether it ends the overload.
-     */
+    /** Records the lull before the queue filled, if any, and returns whether it ends the overload. */
     private boolean endsWithLull(long nowNanos) {
         long lastedNanos = nowNanos - drainedNanos;
         if (!isDrained || lastedNanos < DRAINED_NANOS) {
@@ -145,14 +139,10 @@ public final class OverloadDetector {
     public int onSucceeded(int count, int length, long waitedNanos, long nowNanos) {
         perSecond.add(count, nowNanos);
         recordTimes(length, nowNanos);
-        lengthMax =
-                Math.max(
-                        OVERLOADED_LENGTH_MIN,
-                        (int) (OVERLOADED_SECONDS_OF_WORK * perSecond.get(nowNanos)));
+        lengthMax = Math.max(OVERLOADED_LENGTH_MIN, (int) (OVERLOADED_SECONDS_OF_WORK * perSecond.get(nowNanos)));
         boolean isGrowing = takesStep(length, nowNanos) && steps >= GROWTH_STEPS;
-        boolean waitsTooLong =
-                (waitedNanos > waitNanosMax && nowNanos - resumedNanos > waitNanosMax / 4)
-                        || (isGrowing && waitedNanos > LONG_WAIT_NANOS);
+        boolean waitsTooLong = (waitedNanos > waitNanosMax && nowNanos - resumedNanos > waitNanosMax / 4)
+                || (isGrowing && waitedNanos > LONG_WAIT_NANOS);
         if (length <= lengthMax || !(waitsTooLong || hasRelapsed(length, nowNanos))) {
             return 0;
         }

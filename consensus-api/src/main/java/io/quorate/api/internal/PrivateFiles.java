@@ -15,11 +15,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Internal: creates files and folders that only their owner may use, whatever the umask is. On a
- * file system without POSIX permissions, they get the rights that their folder passes on.
+ * Internal: creates files and folders that only their owner may use, whatever the umask is. On a file system without
+ * POSIX permissions, they get the rights that their folder passes on.
  *
- * <p>A folder is <em>open</em> if all users may enter it. Rights of its group do not count, since
- * somebody has chosen that group's members.
+ * <p>A folder is <em>open</em> if all users may enter it. Rights of its group do not count, since somebody has chosen
+ * that group's members.
  *
  * @hidden
  */
@@ -55,8 +55,7 @@ public final class PrivateFiles {
     private static FileAttribute<?>[] attributes(Path path, String permissions) {
         return isPosix(path)
                 ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString(permissions))
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
                 }
                 : new FileAttribute<?>[0];
     }
@@ -66,8 +65,8 @@ public final class PrivateFiles {
     }
 
     /**
-     * Makes an open folder private if it is still empty, as after {@code mkdir}. Any other folder
-     * stays as it is, since other programs may read what it holds.
+     * Makes an open folder private if it is still empty, as after {@code mkdir}. Any other folder stays as it is, since
+     * other programs may read what it holds.
      */
     public static void closeIfEmpty(Path folder) {
         try {
@@ -81,8 +80,8 @@ public final class PrivateFiles {
     }
 
     /**
-     * Whether a file, or a folder with data, is open; false if it is missing or cannot be read. A
-     * process cannot close another user's folder, so there the permissions of the entries count.
+     * Whether a file, or a folder with data, is open; false if it is missing or cannot be read. A process cannot close
+     * another user's folder, so there the permissions of the entries count.
      */
     public static boolean isOpen(Path path) {
         try {
@@ -106,14 +105,10 @@ public final class PrivateFiles {
     private static boolean isExposed(Path entry, Path folder) throws IOException {
         PosixFileAttributes found = Files.readAttributes(entry, PosixFileAttributes.class);
         return found.owner().equals(Files.getOwner(folder))
-                || (found.size() > 0
-                        && found.permissions().contains(PosixFilePermission.OTHERS_READ));
+                || (found.size() > 0 && found.permissions().contains(PosixFilePermission.OTHERS_READ));
     }
 
-    /**
-     * Whether all users may enter a folder, or may read a file and enter its folder. This reads
-     * only attributes.
-     */
+    /** Whether all users may enter a folder, or may read a file and enter its folder. This reads only attributes. */
     public static boolean admitsAll(Path path) throws IOException {
         if (!isPosix(path)) {
             return false;

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A limit on bytes per second, which its users get in the order in which they ask. It neither reads
- * a clock nor waits. Thread-safe. Internal.
+ * A limit on bytes per second, which its users get in the order in which they ask. It neither reads a clock nor waits.
+ * Thread-safe. Internal.
  *
  * @hidden
  */

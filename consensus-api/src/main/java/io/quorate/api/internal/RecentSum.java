@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A sum whose terms decay exponentially. At a steady rate, it equals what is added within one
- * horizon. Internal, and not thread-safe.
+ * A sum whose terms decay exponentially. At a steady rate, it equals what is added within one horizon. Internal, and
+ * not thread-safe.
  *
  * @hidden
  */

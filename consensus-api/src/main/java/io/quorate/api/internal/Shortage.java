@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A resource whose lack makes a file operation fail. Unlike after a failure of the disk, the
- * operation can succeed later, so the caller may wait.
+ * A resource whose lack makes a file operation fail. Unlike after a failure of the disk, the operation can succeed
+ * later, so the caller may wait.
  */
 public enum Shortage {
     /** The file system has no free blocks or inodes. */
@@ -29,8 +29,8 @@ public enum Shortage {
     }
 
     /**
-     * The shortage that caused a failure, if any. The JDK reports the operating system's error only
-     * as text, so this searches the messages of the failure and its causes.
+     * The shortage that caused a failure, if any. The JDK reports the operating system's error only as text, so this
+     * searches the messages of the failure and its causes.
      */
     public static Optional<Shortage> of(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -44,8 +44,8 @@ public enum Shortage {
     }
 
     /**
-     * Whether a failure is the operating system's own report of a shortage. Unlike {@link #of}, it
-     * takes no message that merely contains those words, as one that quotes a caller's text may.
+     * Whether a failure is the operating system's own report of a shortage. Unlike {@link #of}, it takes no message
+     * that merely contains those words, as one that quotes a caller's text may.
      */
     public static boolean isCertain(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -62,9 +62,7 @@ public enum Shortage {
             // The streams of java.io say "path (reason)".
             return message.substring(message.lastIndexOf('(') + 1, message.length() - 1);
         }
-        return failure instanceof FileSystemException named
-                ? String.valueOf(named.getReason())
-                : message;
+        return failure instanceof FileSystemException named ? String.valueOf(named.getReason()) : message;
     }
 
     /** Whether this shortage caused a failure. */

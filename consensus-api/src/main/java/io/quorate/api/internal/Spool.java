@@ -15,9 +15,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes of any length, which are first written and then read. Full blocks go to a file in the
- * {@link SpoolFolder}. Those that the disk refuses stay in the heap, and may take half of what is
- * free there. Used by one thread at a time. Internal.
+ * Bytes of any length, which are first written and then read. Full blocks go to a file in the {@link SpoolFolder}.
+ * Those that the disk refuses stay in the heap, and may take half of what is free there. Used by one thread at a time.
+ * Internal.
  *
  * @hidden
  */
@@ -26,9 +26,7 @@ public final class Spool extends OutputStream {
     /** Less than what garbage collectors treat as a huge object. */
     static final int BLOCK_BYTES = 1 << 18;
 
-    /**
-     * @param bytes null if they are in the file
-     */
+    /** @param bytes null if they are in the file */
     private record Block(@Nullable ByteBuffer bytes, long checksum) {}
 
     private final SpoolFolder folder = SpoolFolder.current();
@@ -136,8 +134,8 @@ public final class Spool extends OutputStream {
     }
 
     /**
-     * Applications may rely on what a stream over an array does: reads are never short, {@link
-     * #available} is exact up to 2 GiB, a mark has no limit, and closing has no effect.
+     * Applications may rely on what a stream over an array does: reads are never short, {@link #available} is exact up
+     * to 2 GiB, a mark has no limit, and closing has no effect.
      */
     private final class Content extends InputStream {
         private final long size;

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a {@link Spool} keeps its file. It reaches the state machine through the calling thread,
- * and so passes any wrapper of the application's. Internal.
+ * Where a {@link Spool} keeps its file. It reaches the state machine through the calling thread, and so passes any
+ * wrapper of the application's. Internal.
  *
  * @hidden
  */

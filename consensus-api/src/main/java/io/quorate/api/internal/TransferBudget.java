@@ -11,8 +11,7 @@ import java.time.Duration;
  * @param answers what the transfers know of their links
  * @hidden
  */
-public record TransferBudget(
-        RateLimit sent, RateLimit requested, long windowBytesMax, FastestAnswers answers) {
+public record TransferBudget(RateLimit sent, RateLimit requested, long windowBytesMax, FastestAnswers answers) {
 
     /** Longer than the pause between two polls of a transfer, which would else lower its rate. */
     private static final Duration BURST = Duration.ofMillis(250);

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads names and values as people type and paste them: in any letter case, and with the unusual
- * spaces and invisible characters of web pages and chats. Nothing depends on the locale.
+ * Reads names and values as people type and paste them: in any letter case, and with the unusual spaces and invisible
+ * characters of web pages and chats. Nothing depends on the locale.
  */
 public final class TypedText {
 
@@ -19,8 +19,7 @@ public final class TypedText {
     private static final Pattern UNIT = Pattern.compile("([0-9]+ *)(\\p{L}+)");
 
     /** Lacks {@code m}: a capital M may mean months, and is not taken for minutes. */
-    private static final List<String> UNITS =
-            List.of("ms", "s", "h", "d", "B", "KiB", "MiB", "GiB");
+    private static final List<String> UNITS = List.of("ms", "s", "h", "d", "B", "KiB", "MiB", "GiB");
 
     private TypedText() {}
 
@@ -60,12 +59,18 @@ public final class TypedText {
             return text;
         }
         String word = word(text);
-        return choices.stream().filter(each -> word(each).equals(word)).findFirst().orElse(text);
+        return choices.stream()
+                .filter(each -> word(each).equals(word))
+                .findFirst()
+                .orElse(text);
     }
 
     /** Names the first unusual space or invisible character, as in "U+00A0 (no-break space)". */
     public static Optional<String> firstUnusual(String text) {
-        return text.chars().filter(TypedText::isUnusual).mapToObj(TypedText::name).findFirst();
+        return text.chars()
+                .filter(TypedText::isUnusual)
+                .mapToObj(TypedText::name)
+                .findFirst();
     }
 
     private static String name(int character) {
@@ -75,8 +80,7 @@ public final class TypedText {
 
     private static boolean isUnusual(int character) {
         return character != ' '
-                && (Character.isSpaceChar(character)
-                        || Character.getType(character) == Character.FORMAT);
+                && (Character.isSpaceChar(character) || Character.getType(character) == Character.FORMAT);
     }
 
     /** Whether a setting or variable of this name holds a secret. */

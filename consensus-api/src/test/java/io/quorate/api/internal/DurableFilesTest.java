@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DurableFilesTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void writeReplacesTheTextAndLeavesNoOtherFile() throws IOException {

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OverloadDetectorTest {
 
     private long now;
-    private final OverloadDetector detector =
-            new OverloadDetector(Duration.ofSeconds(10), () -> now);
+    private final OverloadDetector detector = new OverloadDetector(Duration.ofSeconds(10), () -> now);
     private final Deque<Long> queue = new ArrayDeque<>();
     private int stepMillis = 10;
     private int capacity = 10;

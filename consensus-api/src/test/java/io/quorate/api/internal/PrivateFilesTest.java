@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PrivateFilesTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private static String modeOf(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
@@ -30,7 +31,8 @@ class PrivateFilesTest {
     void newFoldersAndFilesArePrivate() throws IOException {
         DurableFiles.createDirectories(directory.resolve("a/b"));
         Path file = directory.resolve("file");
-        PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+        PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                .close();
 
         assertThat(modeOf(directory.resolve("a"))).isEqualTo("rwx------");
         assertThat(modeOf(directory.resolve("a/b"))).isEqualTo("rwx------");

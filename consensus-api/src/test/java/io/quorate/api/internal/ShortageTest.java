@@ -13,24 +13,21 @@ class ShortageTest {
 
     @Test
     void theSystemsReasonIsCertainInEachFormThatJavaGivesIt() {
-        List<Throwable> failures =
-                List.of(
-                        new UncheckedIOException(new IOException("No space left on device")),
-                        new FileSystemException("/data/a", null, "Disk quota exceeded"),
-                        new FileNotFoundException("/data/a (1) (Too many open files)"));
+        List<Throwable> failures = List.of(
+                new UncheckedIOException(new IOException("No space left on device")),
+                new FileSystemException("/data/a", null, "Disk quota exceeded"),
+                new FileNotFoundException("/data/a (1) (Too many open files)"));
 
         assertThat(failures).allMatch(Shortage::isCertain);
     }
 
     @Test
     void aCallersTextIsNoShortage() {
-        List<Throwable> failures =
-                List.of(
-                        new IOException("cannot parse: No space left on device"),
-                        new IllegalStateException("No space left on device"),
-                        new FileSystemException("No space left on device"),
-                        new FileNotFoundException(
-                                "a (Too many open files) (No such file or directory)"));
+        List<Throwable> failures = List.of(
+                new IOException("cannot parse: No space left on device"),
+                new IllegalStateException("No space left on device"),
+                new FileSystemException("No space left on device"),
+                new FileNotFoundException("a (Too many open files) (No such file or directory)"));
 
         assertThat(failures).noneMatch(Shortage::isCertain);
     }

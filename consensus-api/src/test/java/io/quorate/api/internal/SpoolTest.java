@@ -18,7 +18,9 @@ class SpoolTest {
 
     private static final int BLOCK = Spool.BLOCK_BYTES;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private long spareBytes = Long.MAX_VALUE;
     private long freeHeapBytes;
 

@@ -20,9 +20,9 @@ import java.util.function.ToLongFunction;
 /**
  * The state of a leader in one epoch: it replicates the log and confirms linearizable reads.
  *
- * <p>Each heartbeat and each batch of reads starts a new <em>round</em>, which sends an append to
- * every follower. Replies from a majority confirm that this node still led when the round started.
- * A follower that has missed entries rejects the append, and the leader resends them.
+ * <p>Each heartbeat and each batch of reads starts a new <em>round</em>, which sends an append to every follower.
+ * Replies from a majority confirm that this node still led when the round started. A follower that has missed entries
+ * rejects the append, and the leader resends them.
  */
 final class Leader {
 
@@ -81,8 +81,7 @@ final class Leader {
         isRoundDue = false;
     }
 
-    private void replicate(
-            NodeId to, Progress follower, long committed, Effects<MockMessage> effects) {
+    private void replicate(NodeId to, Progress follower, long committed, Effects<MockMessage> effects) {
         for (boolean mustSend = isRoundDue; ; mustSend = false) {
             long previous = follower.next - 1;
             boolean hasCapacity = follower.inFlight < (follower.isProbing ? 1 : IN_FLIGHT_MAX);
@@ -93,9 +92,7 @@ final class Leader {
             follower.next += entries.size();
             follower.inFlight += entries.isEmpty() ? 0 : 1;
             long previousEpoch = log.epochAt(previous);
-            effects.send(
-                    to,
-                    new Append(log.epoch(), previous, previousEpoch, committed, round, entries));
+            effects.send(to, new Append(log.epoch(), previous, previousEpoch, committed, round, entries));
         }
     }
 
@@ -134,10 +131,7 @@ final class Leader {
         }
     }
 
-    /**
-     * The last position that is durable on a majority; 0 if the entry there is from an earlier
-     * epoch.
-     */
+    /** The last position that is durable on a majority; 0 if the entry there is from an earlier epoch. */
     long committed() {
         long position = majority(log.durablePosition(), follower -> follower.matched);
         return position >= openingPosition ? position : 0;

@@ -76,9 +76,7 @@ public final class MockCodec implements MessageCodec<MockMessage> {
             case VOTE_REQUEST -> new VoteRequest(epoch, natural(in), natural(in));
             case VOTE_REPLY -> new VoteReply(epoch, in.get() != 0);
             case APPEND_REPLY -> new AppendReply(epoch, in.get() != 0, natural(in), natural(in));
-            case APPEND ->
-                    new Append(
-                            epoch, natural(in), natural(in), natural(in), natural(in), entries(in));
+            case APPEND -> new Append(epoch, natural(in), natural(in), natural(in), natural(in), entries(in));
             default -> throw new IllegalArgumentException("unknown message type " + type);
         };
     }
@@ -93,7 +91,9 @@ public final class MockCodec implements MessageCodec<MockMessage> {
 
     /** Messages and log records share this encoding of an entry. */
     static void writeEntry(ByteBuffer out, Entry entry) {
-        out.putLong(entry.epoch()).put(flag(entry.internal())).putInt(entry.command().size());
+        out.putLong(entry.epoch())
+                .put(flag(entry.internal()))
+                .putInt(entry.command().size());
         entry.command().copyTo(out);
     }
 

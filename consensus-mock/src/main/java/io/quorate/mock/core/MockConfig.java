@@ -12,8 +12,4 @@ import java.time.Duration;
  * @param batchBytesMax the size limit for the entries of one message; a single entry may exceed it
  */
 public record MockConfig(
-        boolean immediate,
-        Duration heartbeat,
-        Duration electionMin,
-        Duration electionMax,
-        long batchBytesMax) {}
+        boolean immediate, Duration heartbeat, Duration electionMin, Duration electionMax, long batchBytesMax) {}

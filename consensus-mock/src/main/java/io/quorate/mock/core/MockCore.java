@@ -7,7 +7,6 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.support.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.mock.core.MockMessage.Append;
 import io.quorate.mock.core.MockMessage.AppendReply;
@@ -19,6 +18,7 @@ import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Effects;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.PlainCore;
+import io.quorate.support.QuorumRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The mock protocol: leader election and log replication in the manner of Raft, and nothing else.
  *
- * <p>In mode {@code quorum-ack}, a voter whose election timeout expires enters the next epoch and
- * requests votes. Each voter grants one vote per epoch, to a candidate whose log is at least as up
- * to date as its own. The leader commits the entries that are durable on a majority. In mode {@code
- * immediate}, the first voter always leads, and commits each entry as it appends it.
+ * <p>In mode {@code quorum-ack}, a voter whose election timeout expires enters the next epoch and requests votes. Each
+ * voter grants one vote per epoch, to a candidate whose log is at least as up to date as its own. The leader commits
+ * the entries that are durable on a majority. In mode {@code immediate}, the first voter always leads, and commits each
+ * entry as it appends it.
  *
  * <p>Invariant: votes and acknowledgements are sent only after their records are durable.
  *
@@ -143,10 +143,9 @@ public final class MockCore implements PlainCore<MockMessage> {
 
     private void onVoteRequest(NodeId from, VoteRequest request, Effects<MockMessage> effects) {
         long lastEpoch = log.epochAt(log.lastPosition());
-        boolean isUpToDate =
-                request.lastEpoch() == lastEpoch
-                        ? request.lastPosition() >= log.lastPosition()
-                        : request.lastEpoch() > lastEpoch;
+        boolean isUpToDate = request.lastEpoch() == lastEpoch
+                ? request.lastPosition() >= log.lastPosition()
+                : request.lastEpoch() > lastEpoch;
         boolean isCurrent = request.epoch() == log.epoch();
         if (isCurrent && isUpToDate && log.votedFor() == 0) {
             log.saveEpoch(log.epoch(), from.value(), effects);
@@ -157,7 +156,9 @@ public final class MockCore implements PlainCore<MockMessage> {
     }
 
     private void countVote(NodeId voter, Effects<MockMessage> effects) {
-        if (votes != null && votes.add(voter) && 2 * votes.size() > members.voters().size()) {
+        if (votes != null
+                && votes.add(voter)
+                && 2 * votes.size() > members.voters().size()) {
             lead(effects);
         }
     }
@@ -238,8 +239,8 @@ public final class MockCore implements PlainCore<MockMessage> {
     }
 
     /**
-     * The position from which the leader should resend: the end of this log if it is too short, or
-     * else the first uncommitted entry of the conflicting epoch.
+     * The position from which the leader should resend: the end of this log if it is too short, or else the first
+     * uncommitted entry of the conflicting epoch.
      */
     private long resendFrom(long rejected) {
         if (rejected > log.lastPosition()) {
@@ -357,10 +358,7 @@ public final class MockCore implements PlainCore<MockMessage> {
             NodeId id = member.id();
             if (!id.equals(self)) {
                 long silence = id.equals(leaderId) ? tick - leaderContactTick : -1;
-                peers.add(
-                        leader != null
-                                ? leader.status(id, tick)
-                                : new EngineStatus.Peer(id, -1, silence));
+                peers.add(leader != null ? leader.status(id, tick) : new EngineStatus.Peer(id, -1, silence));
             }
         }
         String role = leader != null ? "leader" : votes != null ? "candidate" : "follower";
@@ -370,9 +368,7 @@ public final class MockCore implements PlainCore<MockMessage> {
 
     @Override
     public String quorum() {
-        return config.immediate()
-                ? "weighted:" + members.voters().get(0) + "=1"
-                : QuorumRule.MAJORITY;
+        return config.immediate() ? "weighted:" + members.voters().get(0) + "=1" : QuorumRule.MAJORITY;
     }
 
     @Override

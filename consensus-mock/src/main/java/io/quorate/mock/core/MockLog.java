@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The persistent state of a node: its epoch, its vote and all entries. Only the newest entries stay
- * in memory; older ones are loaded from storage on demand.
+ * The persistent state of a node: its epoch, its vote and all entries. Only the newest entries stay in memory; older
+ * ones are loaded from storage on demand.
  *
- * <p>Invariant: positions have no gaps, and the LSNs of the entries grow with their positions. So
- * the durable entries are always a prefix of the log.
+ * <p>Invariant: positions have no gaps, and the LSNs of the entries grow with their positions. So the durable entries
+ * are always a prefix of the log.
  */
 final class MockLog {
 
@@ -122,10 +122,7 @@ final class MockLog {
         partOfRecent.clear();
     }
 
-    /**
-     * Advances the durable position. If too many entries are in memory, evicts the oldest durable
-     * entries.
-     */
+    /** Advances the durable position. If too many entries are in memory, evicts the oldest durable entries. */
     void onDurable(long lsn) {
         while (durablePosition < lastPosition() && lsnOf(durablePosition + 1) <= lsn) {
             durablePosition++;
@@ -159,7 +156,8 @@ final class MockLog {
     }
 
     /** The entry at a position, or null if the caller must {@link #load} it first. */
-    @Nullable Entry entry(long position) {
+    @Nullable
+    Entry entry(long position) {
         if (position >= firstRecent) {
             return recent.get((int) (position - firstRecent));
         }

@@ -20,24 +20,17 @@ public sealed interface MockMessage {
      *
      * @param round echoed in the reply, so that the leader can confirm its leadership for reads
      */
-    record Append(
-            long epoch,
-            long previous,
-            long previousEpoch,
-            long committed,
-            long round,
-            List<Entry> entries)
+    record Append(long epoch, long previous, long previousEpoch, long committed, long round, List<Entry> entries)
             implements MockMessage {}
 
     /**
      * The response to an {@link Append}.
      *
      * @param accepted whether the two logs match at the append's {@code previous}
-     * @param position if accepted, the last durable position that matches the leader's log;
-     *     otherwise the position from which the leader should resend
+     * @param position if accepted, the last durable position that matches the leader's log; otherwise the position from
+     *     which the leader should resend
      */
-    record AppendReply(long epoch, boolean accepted, long position, long round)
-            implements MockMessage {}
+    record AppendReply(long epoch, boolean accepted, long position, long round) implements MockMessage {}
 
     /**
      * One entry of the log.

@@ -64,16 +64,15 @@ class MockCodecTest {
 
     @Example
     void theBytesStayAsTheyAre() {
-        List<Entry> entries =
-                List.of(new Entry(3, true, Bytes.EMPTY), new Entry(3, false, Bytes.utf8("hi")));
-        Stream<MockMessage> messages =
-                Stream.of(
-                        new VoteRequest(3, 2, 1),
-                        new VoteReply(3, true),
-                        new Append(3, 2, 1, 2, 4, entries),
-                        new AppendReply(3, true, 2, 4));
+        List<Entry> entries = List.of(new Entry(3, true, Bytes.EMPTY), new Entry(3, false, Bytes.utf8("hi")));
+        Stream<MockMessage> messages = Stream.of(
+                new VoteRequest(3, 2, 1),
+                new VoteReply(3, true),
+                new Append(3, 2, 1, 2, 4, entries),
+                new AppendReply(3, true, 2, 4));
 
-        assertThat(messages.map(each -> HexFormat.of().formatHex(CODEC.encode(each).toByteArray())))
+        assertThat(messages.map(
+                        each -> HexFormat.of().formatHex(CODEC.encode(each).toByteArray())))
                 .containsExactly(
                         "01000000000000000300000000000000020000000000000001",
                         "02000000000000000301",

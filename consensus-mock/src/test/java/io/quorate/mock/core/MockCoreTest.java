@@ -25,15 +25,10 @@ class MockCoreTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final RecordedEffects host = new RecordedEffects();
-    private final MockCore core =
-            new MockCore(
-                    new CoreContext(
-                            SELF,
-                            new Membership(
-                                    0, List.of(Member.voter(LEADER, "a"), Member.voter(SELF, "b"))),
-                            1,
-                            SECOND),
-                    new MockConfig(false, SECOND, SECOND, SECOND, 100));
+    private final MockCore core = new MockCore(
+            new CoreContext(
+                    SELF, new Membership(0, List.of(Member.voter(LEADER, "a"), Member.voter(SELF, "b"))), 1, SECOND),
+            new MockConfig(false, SECOND, SECOND, SECOND, 100));
 
     private void receiveCommittedEntry(long epoch, long round) {
         List<Entry> entries = List.of(new Entry(epoch, false, Bytes.utf8("c")));
@@ -66,13 +61,11 @@ class MockCoreTest {
     void committedEntryIsNeverReplaced() {
         receiveCommittedEntry(1, 1);
 
-        assertThatThrownBy(() -> receiveCommittedEntry(2, 1))
-                .isInstanceOf(InvariantViolation.class);
+        assertThatThrownBy(() -> receiveCommittedEntry(2, 1)).isInstanceOf(InvariantViolation.class);
     }
 
     @Test
     void stateMachineAheadOfTheLogIsRefused() {
-        assertThatThrownBy(() -> core.start(1, host.effects))
-                .isInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> core.start(1, host.effects)).isInstanceOf(ConsensusException.class);
     }
 }

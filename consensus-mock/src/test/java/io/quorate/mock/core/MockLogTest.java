@@ -72,10 +72,8 @@ class MockLogTest {
         put(log, 1, "first");
         put(log, 2, "second");
 
-        assertThatThrownBy(() -> new MockLog().replay(2, host.records.get(0)))
-                .isInstanceOf(ConsensusException.class);
-        assertThatThrownBy(() -> new MockLog().replay(1, host.records.get(1)))
-                .isInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> new MockLog().replay(2, host.records.get(0))).isInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> new MockLog().replay(1, host.records.get(1))).isInstanceOf(ConsensusException.class);
     }
 
     private void put(MockLog log, int position, String command) {

@@ -22,16 +22,9 @@ class MockSimulationTest {
 
     private static Simulation<MockMessage> simulation(boolean immediate, Set<Fault> faults) {
         MockConfig config =
-                new MockConfig(
-                        immediate,
-                        Duration.ofMillis(30),
-                        Duration.ofMillis(150),
-                        Duration.ofMillis(300),
-                        200);
+                new MockConfig(immediate, Duration.ofMillis(30), Duration.ofMillis(150), Duration.ofMillis(300), 200);
         return Simulation.of(
-                SimOptions.DEFAULT.withFaults(faults),
-                context -> new MockCore(context, config),
-                new MockCodec());
+                SimOptions.DEFAULT.withFaults(faults), context -> new MockCore(context, config), new MockCodec());
     }
 
     @Test
@@ -43,32 +36,29 @@ class MockSimulationTest {
     @Test
     @Seeded
     void modeImmediateSurvivesFaultsOfTheNetworkAndOfClocks(Seeds seeds) {
-        Set<Fault> faults =
-                EnumSet.of(
-                        Fault.LOSS,
-                        Fault.DELAY,
-                        Fault.DUPLICATION,
-                        Fault.REPLAY,
-                        Fault.PARTITION,
-                        Fault.CLOG,
-                        Fault.ONE_WAY_CUT,
-                        Fault.PAUSE,
-                        Fault.CLOCK_RATE);
+        Set<Fault> faults = EnumSet.of(
+                Fault.LOSS,
+                Fault.DELAY,
+                Fault.DUPLICATION,
+                Fault.REPLAY,
+                Fault.PARTITION,
+                Fault.CLOG,
+                Fault.ONE_WAY_CUT,
+                Fault.PAUSE,
+                Fault.CLOCK_RATE);
 
         Simulation<MockMessage> simulation = simulation(true, faults);
-        seeds.each(
-                IS_SOAK ? 30 : 10,
-                seed -> {
-                    SimReport report = simulation.run(seed);
-                    if (!isLossOfUnsyncedWrites(simulation, report)) {
-                        assertThat(report.failure()).as("seed " + seed).isEmpty();
-                    }
-                });
+        seeds.each(IS_SOAK ? 30 : 10, seed -> {
+            SimReport report = simulation.run(seed);
+            if (!isLossOfUnsyncedWrites(simulation, report)) {
+                assertThat(report.failure()).as("seed " + seed).isEmpty();
+            }
+        });
     }
 
     /**
-     * Half of all worlds end with a power loss. Mode immediate applies before it syncs, so its
-     * leader may then refuse to start, as it should. Such a world has converged before.
+     * Half of all worlds end with a power loss. Mode immediate applies before it syncs, so its leader may then refuse
+     * to start, as it should. Such a world has converged before.
      */
     private static boolean isLossOfUnsyncedWrites(Simulation<?> simulation, SimReport report) {
         return report.failure()

@@ -19,12 +19,10 @@ final class RecordedEffects {
 
     // A proxy has only the raw type.
     @SuppressWarnings("unchecked")
-    final Effects<MockMessage> effects =
-            (Effects<MockMessage>)
-                    Proxy.newProxyInstance(
-                            Effects.class.getClassLoader(),
-                            new Class<?>[] {Effects.class},
-                            (proxy, method, arguments) -> handle(method.getName(), arguments));
+    final Effects<MockMessage> effects = (Effects<MockMessage>) Proxy.newProxyInstance(
+            Effects.class.getClassLoader(),
+            new Class<?>[] {Effects.class},
+            (proxy, method, arguments) -> handle(method.getName(), arguments));
 
     private long handle(String effect, Object[] arguments) {
         switch (effect) {

@@ -15,16 +15,14 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * The acceptor role: this node's promise and accepted values, which are the durable state of the
- * protocol.
+ * The acceptor role: this node's promise and accepted values, which are the durable state of the protocol.
  *
  * <p>Invariant: the promise never decreases, and nothing was accepted in a ballot above it.
  *
  * <p>Invariant: a slot has one value for one ballot.
  *
- * <p>Invariant: a slot is handed to the state machine only when no restart can bring back another
- * value in it. So after a restart, the values up to the state machine's position are the chosen
- * ones.
+ * <p>Invariant: a slot is handed to the state machine only when no restart can bring back another value in it. So after
+ * a restart, the values up to the state machine's position are the chosen ones.
  */
 final class Acceptor implements Records.Replay {
 
@@ -50,9 +48,7 @@ final class Acceptor implements Records.Replay {
     private long checkpointBytes;
     private long promisedBefore;
 
-    /**
-     * The records that are not durable yet, in order. They pile up while the disk is slow or full.
-     */
+    /** The records that are not durable yet, in order. They pile up while the disk is slow or full. */
     private final ArrayDeque<Unsynced> unsynced = new ArrayDeque<>();
 
     private long unsyncedBytes;
@@ -82,8 +78,7 @@ final class Acceptor implements Records.Replay {
         try {
             Records.read(record, this);
         } catch (IllegalArgumentException e) {
-            throw new ConsensusError.Corrupt("log record " + lsn, 0, String.valueOf(e.getMessage()))
-                    .asException();
+            throw new ConsensusError.Corrupt("log record " + lsn, 0, String.valueOf(e.getMessage())).asException();
         }
     }
 
@@ -139,8 +134,7 @@ final class Acceptor implements Records.Replay {
      *
      * @param snapshot the position of the current snapshot, 0 if there is none
      * @param applied the newest position in the state machine
-     * @param configurations receives the configurations that were decided between these two
-     *     positions
+     * @param configurations receives the configurations that were decided between these two positions
      */
     void recovered(long snapshot, long applied, Configurations configurations) {
         for (Slot slot : slots.between(snapshot + 1, applied)) {
@@ -229,23 +223,22 @@ final class Acceptor implements Records.Replay {
     /**
      * Accepts values in a ballot that is not below the promise.
      *
-     * @return the slots that are now accepted in this ballot, including ones that were before; they
-     *     may be confirmed only once the newest record is durable
+     * @return the slots that are now accepted in this ballot, including ones that were before; they may be confirmed
+     *     only once the newest record is durable
      */
     List<Long> accept(long ballot, List<Item> items, Effects<PaxosMessage> effects) {
         return accept(ballot, items, false, effects);
     }
 
     /**
-     * Like {@link #accept}, for this node's own proposals. It skips none for lack of capacity: a
-     * leader never resends a proposal to itself, so it would never accept a skipped one.
+     * Like {@link #accept}, for this node's own proposals. It skips none for lack of capacity: a leader never resends a
+     * proposal to itself, so it would never accept a skipped one.
      */
     List<Long> acceptOwn(long ballot, List<Item> items, Effects<PaxosMessage> effects) {
         return accept(ballot, items, true, effects);
     }
 
-    private List<Long> accept(
-            long ballot, List<Item> items, boolean isOwn, Effects<PaxosMessage> effects) {
+    private List<Long> accept(long ballot, List<Item> items, boolean isOwn, Effects<PaxosMessage> effects) {
         check(ballot >= promised, "promises only rise: accepts %d after %d", ballot, promised);
         List<Long> accepted = new ArrayList<>(items.size());
         List<Item> fresh = new ArrayList<>(items.size());
@@ -288,16 +281,16 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Whether another value is already chosen in the slot. That happens with a late proposal of an
-     * old leader, which is ignored.
+     * Whether another value is already chosen in the slot. That happens with a late proposal of an old leader, which is
+     * ignored.
      */
     private static boolean contradicts(Slot slot, Item item) {
         return slot.chosen && !slot.holds(item.value());
     }
 
     /**
-     * Whether accepting {@code item} would exceed this node's capacity. Always false for a value
-     * that fills a gap: the slots above the gap cannot be applied without it.
+     * Whether accepting {@code item} would exceed this node's capacity. Always false for a value that fills a gap: the
+     * slots above the gap cannot be applied without it.
      */
     private boolean exceedsCapacity(Item item) {
         return item.slot() > slots.newest() && (isFull() || isDiskBehind());
@@ -309,9 +302,8 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Whether the records that are not durable yet exceed their size limit. {@link #isFull} alone
-     * is not enough: it counts only undecided values, and other nodes can decide a value before
-     * this node's disk has synced it.
+     * Whether the records that are not durable yet exceed their size limit. {@link #isFull} alone is not enough: it
+     * counts only undecided values, and other nodes can decide a value before this node's disk has synced it.
      */
     boolean isDiskBehind() {
         return unsyncedBytes > 4 * config.windowBytes();
@@ -400,11 +392,7 @@ final class Acceptor implements Records.Replay {
             if (slot == null) {
                 slot = slots.getOrCreate(number);
             } else if (!slot.holds(item.value())) {
-                check(
-                        !slot.chosen,
-                        "chosen values stay: slot %d of ballot %d would change",
-                        slot.number,
-                        slot.ballot);
+                check(!slot.chosen, "chosen values stay: slot %d of ballot %d would change", slot.number, slot.ballot);
                 slot.settledLsn = newestLsn;
             }
             slots.setValue(slot, item.value());
@@ -416,8 +404,8 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Builds the {@link Promise} for a candidate. The promise reports what this acceptor has
-     * accepted in the slots that are above {@code decided} and not below {@code from}.
+     * Builds the {@link Promise} for a candidate. The promise reports what this acceptor has accepted in the slots that
+     * are above {@code decided} and not below {@code from}.
      *
      * @param decided all slots up to this one are chosen
      * @param inEffect the configuration that governs the slot after {@code decided}
@@ -436,13 +424,7 @@ final class Acceptor implements Records.Replay {
         }
         boolean isInitial = inEffect.version() == 0;
         return new Promise(
-                ballot,
-                from,
-                next,
-                decided,
-                inEffect.version(),
-                isInitial ? Bytes.EMPTY : inEffect.payload(),
-                reports);
+                ballot, from, next, decided, inEffect.version(), isInitial ? Bytes.EMPTY : inEffect.payload(), reports);
     }
 
     static Report reportOf(Slot slot) {
@@ -459,8 +441,8 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Drops all slots up to {@code upTo}, and logs a checkpoint record, so that the log records of
-     * the dropped slots can be released.
+     * Drops all slots up to {@code upTo}, and logs a checkpoint record, so that the log records of the dropped slots
+     * can be released.
      *
      * @param decided all slots up to this one are decided, and hold their chosen values
      */
@@ -470,22 +452,18 @@ final class Acceptor implements Records.Replay {
     }
 
     /**
-     * Writes a checkpoint record each time another {@link PaxosConfig#window} of slots is decided.
-     * This bounds the work after a crash: the state machine may then be far behind the log, and
-     * phase 1 must report and propose again every slot that is not known to be chosen.
+     * Writes a checkpoint record each time another {@link PaxosConfig#window} of slots is decided. This bounds the work
+     * after a crash: the state machine may then be far behind the log, and phase 1 must report and propose again every
+     * slot that is not known to be chosen.
      *
      * @param snapshot the position of the current snapshot
-     * @param configuration the slot of the last decided configuration. A new configuration also
-     *     triggers a checkpoint: a restart must know that it is chosen, since the previous members
-     *     may be gone
+     * @param configuration the slot of the last decided configuration. A new configuration also triggers a checkpoint:
+     *     a restart must know that it is chosen, since the previous members may be gone
      */
-    void checkpointIfDue(
-            long decided, long snapshot, long configuration, Effects<PaxosMessage> effects) {
-        boolean isDue =
-                configuration > Math.max(checkpointDecided, snapshot)
-                        || decided - Math.max(checkpointDecided, snapshot) >= config.window()
-                        || slots.decidedBytes() - checkpointBytes
-                                >= Math.min(config.windowBytes(), CHECKPOINT_BYTES_MAX);
+    void checkpointIfDue(long decided, long snapshot, long configuration, Effects<PaxosMessage> effects) {
+        boolean isDue = configuration > Math.max(checkpointDecided, snapshot)
+                || decided - Math.max(checkpointDecided, snapshot) >= config.window()
+                || slots.decidedBytes() - checkpointBytes >= Math.min(config.windowBytes(), CHECKPOINT_BYTES_MAX);
         // Recovery may have dropped applied slots above the snapshot. Write no checkpoint record
         // then: it would state that the log begins later than the snapshot ends, leaving a gap.
         if (isDue && decided > checkpointDecided && trimmed <= snapshot) {
@@ -525,11 +503,7 @@ final class Acceptor implements Records.Replay {
     }
 
     void checkInvariants() {
-        check(
-                promised >= promisedBefore,
-                "promises only rise: from %d to %d",
-                promisedBefore,
-                promised);
+        check(promised >= promisedBefore, "promises only rise: from %d to %d", promisedBefore, promised);
         promisedBefore = promised;
     }
 }

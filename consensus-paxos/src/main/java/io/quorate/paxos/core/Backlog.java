@@ -8,8 +8,8 @@ import java.util.List;
 /**
  * The proposals that the leader holds back from one peer, because the link to it is full.
  *
- * <p>Invariant: these are the leader's newest proposals, in the order of their slots. So the peer
- * gets its values in order, as if they had waited on the link, while heartbeats and answers pass.
+ * <p>Invariant: these are the leader's newest proposals, in the order of their slots. So the peer gets its values in
+ * order, as if they had waited on the link, while heartbeats and answers pass.
  */
 final class Backlog {
 
@@ -41,9 +41,7 @@ final class Backlog {
 
     /** Whether a new message with this many values and bytes may leave at once. */
     boolean admits(int values, long messageBytes) {
-        return held.isEmpty()
-                && linkQueue.hasRoom()
-                && (values == 1 || messageBytes <= linkQueue.messageBytesMax());
+        return held.isEmpty() && linkQueue.hasRoom() && (values == 1 || messageBytes <= linkQueue.messageBytesMax());
     }
 
     void hold(List<Item> items) {

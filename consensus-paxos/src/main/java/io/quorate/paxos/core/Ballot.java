@@ -5,8 +5,8 @@ import static io.quorate.runtime.Invariant.check;
 import io.quorate.api.NodeId;
 
 /**
- * Ballot numbers, packed into a long: the round in the upper 47 bits, and the proposer's node ID in
- * the lower 16. So no two nodes ever use the same ballot, and one comparison orders ballots.
+ * Ballot numbers, packed into a long: the round in the upper 47 bits, and the proposer's node ID in the lower 16. So no
+ * two nodes ever use the same ballot, and one comparison orders ballots.
  */
 public final class Ballot {
 
@@ -19,11 +19,7 @@ public final class Ballot {
     private Ballot() {}
 
     public static long of(long round, NodeId node) {
-        check(
-                round > 0 && round <= ROUND_MAX,
-                "promises only rise: round %d of %d",
-                round,
-                ROUND_MAX);
+        check(round > 0 && round <= ROUND_MAX, "promises only rise: round %d of %d", round, ROUND_MAX);
         return round << NODE_BITS | node.value();
     }
 

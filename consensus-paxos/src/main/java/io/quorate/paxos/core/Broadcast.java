@@ -12,11 +12,10 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Sends the leader's {@link Accept} messages to the other members. Each has a sequence number, so a
- * reply proves that its sender still followed this leader after the message was sent.
+ * Sends the leader's {@link Accept} messages to the other members. Each has a sequence number, so a reply proves that
+ * its sender still followed this leader after the message was sent.
  *
- * <p>Values for which the link to a peer has no room wait in that peer's {@link Backlog}.
- * Heartbeats never wait.
+ * <p>Values for which the link to a peer has no room wait in that peer's {@link Backlog}. Heartbeats never wait.
  */
 final class Broadcast {
 
@@ -42,9 +41,7 @@ final class Broadcast {
     /** Commits up to this slot are announced without waiting for a next value. */
     private long awaited;
 
-    /**
-     * @param base the leader proposes in this ballot only in slots above this one
-     */
+    /** @param base the leader proposes in this ballot only in slots above this one */
     Broadcast(long ballot, long base, PaxosConfig config, Peers peers, Clock clock) {
         this.ballot = ballot;
         this.base = base;
@@ -56,8 +53,8 @@ final class Broadcast {
     }
 
     /**
-     * Forces the commit position to be announced again. Called when a configuration takes effect,
-     * since its new members have not received that position.
+     * Forces the commit position to be announced again. Called when a configuration takes effect, since its new members
+     * have not received that position.
      */
     void announceAgain() {
         announced = -1;
@@ -156,8 +153,8 @@ final class Broadcast {
     }
 
     /**
-     * Sends new values in batches, and records in {@code flights} which message carried each. A
-     * batch for which a peer's link has no room joins that peer's backlog.
+     * Sends new values in batches, and records in {@code flights} which message carried each. A batch for which a
+     * peer's link has no room joins that peer's backlog.
      */
     void send(List<Item> items, Flights flights, Effects<PaxosMessage> effects) {
         int first = 0;
@@ -192,8 +189,7 @@ final class Broadcast {
             }
             LinkQueue link = backlog.link();
             while (!backlog.isEmpty() && link.hasRoom()) {
-                List<Item> batch =
-                        backlog.take(Math.min(config.batchBytes(), link.messageBytesMax()));
+                List<Item> batch = backlog.take(Math.min(config.batchBytes(), link.messageBytesMax()));
                 seq++;
                 sendTo(peer, accept(batch, flights.committed()), effects);
                 link.onSent(seq, Item.bytes(batch), clock.now(), clock.roundTripTicks(peer));
@@ -203,16 +199,14 @@ final class Broadcast {
     }
 
     /**
-     * Whether a peer must fetch the chosen values of its backlog by itself. They stay only while
-     * the peer replies, and while the cache of decided values would hold them too.
+     * Whether a peer must fetch the chosen values of its backlog by itself. They stay only while the peer replies, and
+     * while the cache of decided values would hold them too.
      */
     private boolean isLeftBehind(NodeId peer, Backlog backlog, Flights flights) {
-        long silenceTicks =
-                (long) SILENT_TIMEOUTS * config.electionTicks() + clock.roundTripTicks();
+        long silenceTicks = (long) SILENT_TIMEOUTS * config.electionTicks() + clock.roundTripTicks();
         return !peers.isInContact(peer, clock.now(), silenceTicks)
                 || backlog.bytes() - flights.bytes() > config.cacheBytes()
-                || flights.committed() - backlog.sentUpTo()
-                        > (long) BACKLOG_WINDOWS * config.window();
+                || flights.committed() - backlog.sentUpTo() > (long) BACKLOG_WINDOWS * config.window();
     }
 
     /** Sends a voter values that it has evidently missed, if its link has room. */
@@ -235,11 +229,7 @@ final class Broadcast {
 
     /** Numbers the next message to all peers, which announces this commit position. */
     private Accept nextForAll(List<Item> items, long committed) {
-        check(
-                committed >= announced,
-                "chosen values stay: up to %d, announced %d",
-                committed,
-                announced);
+        check(committed >= announced, "chosen values stay: up to %d, announced %d", committed, announced);
         seq++;
         announced = committed;
         notice.onSent(clock.now());
@@ -255,8 +245,7 @@ final class Broadcast {
     /** A peer hears of no commit within its backlog, since it would fetch those values too. */
     private void sendTo(NodeId peer, Accept accept, Effects<PaxosMessage> effects) {
         long sentUpTo = peers.backlog(peer).sentUpTo();
-        effects.send(
-                peer, accept.committed() <= sentUpTo ? accept : accept(accept.items(), sentUpTo));
+        effects.send(peer, accept.committed() <= sentUpTo ? accept : accept(accept.items(), sentUpTo));
     }
 
     private int batchEnd(List<Item> items, int first) {

@@ -16,30 +16,27 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of phase 1 for one ballot and one configuration: the promises received, the slots that
- * they report, and the values that still have to be fetched.
+ * The state of phase 1 for one ballot and one configuration: the promises received, the slots that they report, and the
+ * values that still have to be fetched.
  *
- * <p>Invariant: each attempt has a new ballot, which its node promised durably before it sent any
- * {@link Prepare}.
+ * <p>Invariant: each attempt has a new ballot, which its node promised durably before it sent any {@link Prepare}.
  *
  * <p>Invariant: a voter counts only when it has reported all requested slots.
  *
- * <p>Invariant: a value that was proposed under another configuration than the one that governs its
- * slot was not chosen, and never will be.
+ * <p>Invariant: a value that was proposed under another configuration than the one that governs its slot was not
+ * chosen, and never will be.
  */
 final class Candidate {
 
     /**
-     * Caps the extra time that phase 1 allows for the voters' disk syncs, as a multiple of its
-     * timeout. If this node's own sync took longer, that was a stall, which does not predict the
-     * next sync.
+     * Caps the extra time that phase 1 allows for the voters' disk syncs, as a multiple of its timeout. If this node's
+     * own sync took longer, that was a stall, which does not predict the next sync.
      */
     private static final int SYNC_TIMEOUTS_MAX = 5;
 
     /**
-     * What the voters have reported about one slot: the best report, the nodes that have its value,
-     * and the highest ballot of any report. A report of a chosen value is best; otherwise the
-     * report with the highest ballot is.
+     * What the voters have reported about one slot: the best report, the nodes that have its value, and the highest
+     * ballot of any report. A report of a chosen value is best; otherwise the report with the highest ballot is.
      */
     private static final class Best {
         private Report report;
@@ -68,38 +65,29 @@ final class Candidate {
     private int progressTick;
 
     /**
-     * How many ticks this node's own promise took to sync. The timeout of phase 1 is extended by
-     * this time, up to a cap, since the other voters must sync their promises too, on disks that
-     * are likely as slow.
+     * How many ticks this node's own promise took to sync. The timeout of phase 1 is extended by this time, up to a
+     * cap, since the other voters must sync their promises too, on disks that are likely as slow.
      */
     private int syncTicks;
 
     /**
-     * How many times the missing values were requested again. This count selects which of the nodes
-     * that have a value is asked, so that each retry goes to the next node.
+     * How many times the missing values were requested again. This count selects which of the nodes that have a value
+     * is asked, so that each retry goes to the next node.
      */
     private int fetchRetries;
 
     /**
-     * The slot at which the next search starts for values that voters have reported, but that this
-     * node has not fetched yet. The last search found none below this slot.
+     * The slot at which the next search starts for values that voters have reported, but that this node has not fetched
+     * yet. The last search found none below this slot.
      */
     private long searchFrom;
 
     /**
      * @param base all slots up to this one are decided; voters report the slots above it
-     * @param released the ballot of the leader that is transferring leadership to this node, or
-     *     {@link Ballot#NONE}
-     * @param configuration the configuration that governs the slots above, as far as this node
-     *     knows
+     * @param released the ballot of the leader that is transferring leadership to this node, or {@link Ballot#NONE}
+     * @param configuration the configuration that governs the slots above, as far as this node knows
      */
-    Candidate(
-            long ballot,
-            long base,
-            long promiseLsn,
-            long released,
-            Configuration configuration,
-            NodeId self) {
+    Candidate(long ballot, long base, long promiseLsn, long released, Configuration configuration, NodeId self) {
         this.ballot = ballot;
         this.released = released;
         this.base = base;
@@ -132,8 +120,8 @@ final class Candidate {
     }
 
     /**
-     * The newest configuration that any voter knows to be decided. If this attempt runs under an
-     * older configuration, phase 1 must restart.
+     * The newest configuration that any voter knows to be decided. If this attempt runs under an older configuration,
+     * phase 1 must restart.
      */
     Configuration newest() {
         return newest;
@@ -147,18 +135,15 @@ final class Candidate {
         syncTicks++;
     }
 
-    /**
-     * Whether too much time has passed since a part of a promise or a fetched value last arrived.
-     */
+    /** Whether too much time has passed since a part of a promise or a fetched value last arrived. */
     boolean isTimedOut(long timeoutTicks) {
-        return ticks - progressTick
-                > timeoutTicks + Math.min(syncTicks, SYNC_TIMEOUTS_MAX * timeoutTicks);
+        return ticks - progressTick > timeoutTicks + Math.min(syncTicks, SYNC_TIMEOUTS_MAX * timeoutTicks);
     }
 
     /**
-     * Sends each voter a {@link Prepare} that requests the next part of its promise, which reports
-     * its slots. If nothing more is needed from a voter, the {@code Prepare} requests an empty
-     * part, and only shows the voter that phase 1 is still running.
+     * Sends each voter a {@link Prepare} that requests the next part of its promise, which reports its slots. If
+     * nothing more is needed from a voter, the {@code Prepare} requests an empty part, and only shows the voter that
+     * phase 1 is still running.
      */
     void sendPrepare(boolean onceDurable, Effects<PaxosMessage> effects) {
         expected.forEach((voter, next) -> {
@@ -237,8 +222,8 @@ final class Candidate {
     }
 
     /**
-     * Completes the collection of promises if a prepare quorum has promised, and returns whether
-     * this call did so. Later promises are ignored.
+     * Completes the collection of promises if a prepare quorum has promised, and returns whether this call did so.
+     * Later promises are ignored.
      */
     boolean prepareIfPromised(Acceptor acceptor, Learner learner) {
         long own = acceptor.isDurable(promiseLsn) ? quorums.bit(self) : 0;
@@ -288,10 +273,7 @@ final class Candidate {
         return false;
     }
 
-    /**
-     * Makes {@link #missing} pick the next node that has each value, because the nodes asked last
-     * have not replied.
-     */
+    /** Makes {@link #missing} pick the next node that has each value, because the nodes asked last have not replied. */
     void changeHolders() {
         fetchRetries++;
     }
@@ -301,8 +283,8 @@ final class Candidate {
     }
 
     /**
-     * The next values that voters reported in their promises and that this node does not have yet,
-     * grouped by the node to fetch them from.
+     * The next values that voters reported in their promises and that this node does not have yet, grouped by the node
+     * to fetch them from.
      */
     Map<NodeId, List<Wanted>> missing(Acceptor acceptor) {
         Map<NodeId, List<Wanted>> missing = new TreeMap<>();
@@ -334,9 +316,8 @@ final class Candidate {
     }
 
     /**
-     * The values to propose in the slots above {@link #base}, in order. Call it only after all
-     * values are fetched. The list ends at the first new configuration, which governs the later
-     * slots.
+     * The values to propose in the slots above {@link #base}, in order. Call it only after all values are fetched. The
+     * list ends at the first new configuration, which governs the later slots.
      */
     List<Value> plan(Acceptor acceptor) {
         check(prepared, "prepared before proposing: ballot %d, base %d", ballot, base);
@@ -344,13 +325,8 @@ final class Candidate {
         long last = lastReported();
         for (long slot = base + 1; slot <= last; slot++) {
             Value value = valueOf(slot, acceptor);
-            check(
-                    value != null,
-                    "prepared before proposing: slot %d of ballot %d lacks a value",
-                    slot,
-                    ballot);
-            boolean changesMembers =
-                    value != null && value.kind() == Value.Kind.CONFIGURATION && !wasSkipped(slot);
+            check(value != null, "prepared before proposing: slot %d of ballot %d lacks a value", slot, ballot);
+            boolean changesMembers = value != null && value.kind() == Value.Kind.CONFIGURATION && !wasSkipped(slot);
             if (value == null || (value.kind() == Value.Kind.CONFIGURATION && !changesMembers)) {
                 value = Value.NOOP;
             }
@@ -363,10 +339,9 @@ final class Candidate {
     }
 
     /**
-     * Whether the configuration that voters reported in {@code slot} is proven not to be chosen,
-     * because a leader with a higher ballot has proposed in a higher slot. Had the configuration
-     * been chosen, that leader would have found it in phase 1, and would have proposed nothing
-     * above {@code slot}: a new configuration governs the later slots.
+     * Whether the configuration that voters reported in {@code slot} is proven not to be chosen, because a leader with
+     * a higher ballot has proposed in a higher slot. Had the configuration been chosen, that leader would have found it
+     * in phase 1, and would have proposed nothing above {@code slot}: a new configuration governs the later slots.
      */
     private boolean wasSkipped(long slot) {
         Best best = reported.get(slot);

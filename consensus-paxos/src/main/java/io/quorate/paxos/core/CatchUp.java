@@ -22,8 +22,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches chosen values that this node has missed from other nodes, and serves chosen values to
- * nodes that have missed them. It also takes, installs and offers snapshots.
+ * Fetches chosen values that this node has missed from other nodes, and serves chosen values to nodes that have missed
+ * them. It also takes, installs and offers snapshots.
  */
 final class CatchUp {
 
@@ -49,10 +49,7 @@ final class CatchUp {
     /** The ranges that the open {@link #request} stands for. */
     private final LearnWindow window;
 
-    /**
-     * The sender of the last message, which is asked first: it is alive, and has likely shown the
-     * gap.
-     */
+    /** The sender of the last message, which is asked first: it is alive, and has likely shown the gap. */
     private @Nullable NodeId lastSender;
 
     /** Whether a peer has failed to close the present gap, so that all are asked in turn. */
@@ -115,9 +112,7 @@ final class CatchUp {
         }
         List<NodeId> others = configurations.others(self);
         boolean awaitsReplies =
-                request.peer().isPresent()
-                        && window.hasSeveral()
-                        && learner.firstMissing() <= lastToRequest();
+                request.peer().isPresent() && window.hasSeveral() && learner.firstMissing() <= lastToRequest();
         if ((!awaitsReplies && !shouldRequest(learner.firstMissing())) || others.isEmpty()) {
             quietTicks = 0;
             isSearching = false;
@@ -169,9 +164,8 @@ final class CatchUp {
     }
 
     /**
-     * Sends a keep-alive to the peer whose snapshot this node has installed. While this node
-     * applies its backlog it requests nothing else, and without contact that peer would drop the
-     * slots that this node still needs.
+     * Sends a keep-alive to the peer whose snapshot this node has installed. While this node applies its backlog it
+     * requests nothing else, and without contact that peer would drop the slots that this node still needs.
      */
     private void remindOrigin(Effects<PaxosMessage> effects) {
         if (!origin.isInstalling() && clock.now() % config.electionTicks() == 0) {
@@ -184,20 +178,17 @@ final class CatchUp {
     }
 
     /**
-     * Whether to request the slots from {@code first} on. This node requests none while it installs
-     * a snapshot, or while its backlog is too large.
+     * Whether to request the slots from {@code first} on. This node requests none while it installs a snapshot, or
+     * while its backlog is too large.
      */
     private boolean shouldRequest(long first) {
         boolean hasCapacity = !acceptor.isFull() || first == learner.decided() + 1;
-        return first <= lastToRequest()
-                && !origin.isInstalling()
-                && hasCapacity
-                && !acceptor.isDiskBehind();
+        return first <= lastToRequest() && !origin.isInstalling() && hasCapacity && !acceptor.isDiskBehind();
     }
 
     /**
-     * The last slot that this node may have missed. A leader announces a commit behind the values
-     * that it covers, so later values may still be on their way, even if others know them chosen.
+     * The last slot that this node may have missed. A leader announces a commit behind the values that it covers, so
+     * later values may still be on their way, even if others know them chosen.
      */
     private long lastToRequest() {
         boolean follows = leader.isActive() && leader.own().isEmpty();
@@ -219,8 +210,8 @@ final class CatchUp {
 
     /** A leader needs no credit for a large reply, since the host reports that it is alive. */
     private int silenceTimeouts(NodeId peer) {
-        boolean leads =
-                acceptor.promised() != Ballot.NONE && Ballot.node(acceptor.promised()).equals(peer);
+        boolean leads = acceptor.promised() != Ballot.NONE
+                && Ballot.node(acceptor.promised()).equals(peer);
         return peer.equals(lastSender) && !leads ? ValueRequest.BUSY_PEER_TIMEOUTS : 1;
     }
 
@@ -248,10 +239,7 @@ final class CatchUp {
         }
     }
 
-    /**
-     * Keeps several requests open at a peer that has just answered one, and has decided up to
-     * {@code decided}.
-     */
+    /** Keeps several requests open at a peer that has just answered one, and has decided up to {@code decided}. */
     private void requestAhead(NodeId peer, long decided, Effects<PaxosMessage> effects) {
         long first = learner.firstMissing();
         if (shouldRequest(first)) {
@@ -264,9 +252,7 @@ final class CatchUp {
     }
 
     void onSnapshotOffered(NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
-        if (origin.admits(from)
-                && snapshot.position() > learner.decided()
-                && isReadable(snapshot)) {
+        if (origin.admits(from) && snapshot.position() > learner.decided() && isReadable(snapshot)) {
             origin.onOfferAccepted(from);
             effects.acceptSnapshot();
         }
@@ -311,8 +297,7 @@ final class CatchUp {
 
     void onLearn(NodeId from, Learn learn, Effects<PaxosMessage> effects) {
         keptLog.onContact(from, recent.add(from, learn.first()) - 1, clock.now());
-        if (learn.first() <= acceptor.trimmed()
-                || (learn.first() == 1 && configurations.lacksInitialData(from))) {
+        if (learn.first() <= acceptor.trimmed() || (learn.first() == 1 && configurations.lacksInitialData(from))) {
             offerSnapshot(from, learn.first(), effects);
             return;
         }
@@ -474,8 +459,8 @@ final class CatchUp {
     }
 
     /**
-     * Releases the records that no slot needs. If a disk read for another node is in progress, the
-     * release waits for it.
+     * Releases the records that no slot needs. If a disk read for another node is in progress, the release waits for
+     * it.
      */
     private void release(Effects<PaxosMessage> effects) {
         releaseAfterLoad = loadingFor != null;

@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The members of the group, and their quorums. It governs the slots after the one in which it was
- * decided, up to and including the slot of the next configuration.
+ * The members of the group, and their quorums. It governs the slots after the one in which it was decided, up to and
+ * including the slot of the next configuration.
  *
- * @param membership its version is the slot in which it was decided; 0 for the initial members of
- *     the group
+ * @param membership its version is the slot in which it was decided; 0 for the initial members of the group
  * @param previous the version of the previous configuration, under which this one was proposed
  * @param quorums the quorums among the voters
  */
@@ -29,29 +28,23 @@ public record Configuration(Membership membership, long previous, Quorums quorum
     /** The largest {@link #payload}. */
     static final int BYTES_MAX = 1 << 18;
 
-    /**
-     * Chooses the quorum specification for a set of voters, in the syntax of the {@code quorum}
-     * setting.
-     */
+    /** Chooses the quorum specification for a set of voters, in the syntax of the {@code quorum} setting. */
     @FunctionalInterface
     public interface QuorumRule {
         String among(List<NodeId> voters);
     }
 
     public Configuration {
-        check(
-                quorums.voters().equals(membership.voters()),
-                "only members count: the quorums have other voters");
+        check(quorums.voters().equals(membership.voters()), "only members count: the quorums have other voters");
     }
 
     /**
      * Creates a configuration.
      *
-     * @throws IllegalArgumentException if the members contradict each other or are too many, or the
-     *     quorums do not fit them
+     * @throws IllegalArgumentException if the members contradict each other or are too many, or the quorums do not fit
+     *     them
      */
-    public static Configuration of(
-            long version, long previous, List<Member> members, String quorum) {
+    public static Configuration of(long version, long previous, List<Member> members, String quorum) {
         Membership membership = new Membership(version, members);
         if (membership.members().size() > MEMBERS_MAX) {
             throw new IllegalArgumentException(members.size() + " members; at most " + MEMBERS_MAX);
@@ -90,10 +83,7 @@ public record Configuration(Membership membership, long previous, Quorums quorum
         return mask;
     }
 
-    /**
-     * Encodes everything but the version, which is the number of the slot that holds the
-     * configuration.
-     */
+    /** Encodes everything but the version, which is the number of the slot that holds the configuration. */
     public Bytes payload() {
         byte[] quorum = utf8(quorums.name());
         int size = Long.BYTES + Short.BYTES + quorum.length + Integer.BYTES;

@@ -16,11 +16,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configurations that this node knows to be decided, by their slots, and all members that it
- * has ever seen in a configuration.
+ * The configurations that this node knows to be decided, by their slots, and all members that it has ever seen in a
+ * configuration.
  *
- * <p>Invariant: which configuration governs a slot follows from the decided slots before it, and
- * from nothing else.
+ * <p>Invariant: which configuration governs a slot follows from the decided slots before it, and from nothing else.
  */
 final class Configurations {
 
@@ -50,8 +49,8 @@ final class Configurations {
     }
 
     /**
-     * Whether a node must get slot 1 within a snapshot. Only the founding voters have the state
-     * before that slot, and after a change of the members, an ID no longer tells who they are.
+     * Whether a node must get slot 1 within a snapshot. Only the founding voters have the state before that slot, and
+     * after a change of the members, an ID no longer tells who they are.
      */
     boolean lacksInitialData(NodeId node) {
         return mayHaveInitialData && (current().version() > 0 || !current().isVoter(node));
@@ -60,23 +59,13 @@ final class Configurations {
     /** Adds a configuration that was decided. Its version is its slot. */
     void decide(Configuration next) {
         long before = current().version();
-        check(
-                next.previous() == before,
-                "no members skipped: follows %d, not %d",
-                next.previous(),
-                before);
-        check(
-                next.version() > before,
-                "no members skipped: slot %d after %d",
-                next.version(),
-                before);
+        check(next.previous() == before, "no members skipped: follows %d, not %d", next.previous(), before);
+        check(next.version() > before, "no members skipped: slot %d after %d", next.version(), before);
         addMembers(next);
         decided.put(next.version(), next);
     }
 
-    /**
-     * Starts from the configuration of a snapshot, which governs the slot after {@code position}.
-     */
+    /** Starts from the configuration of a snapshot, which governs the slot after {@code position}. */
     void startAt(Configuration inEffect, long position) {
         long version = inEffect.version();
         long before = current().version();
@@ -106,8 +95,7 @@ final class Configurations {
     }
 
     /**
-     * If {@code value} is a configuration, records the addresses of its members. Returns whether
-     * any of them is new.
+     * If {@code value} is a configuration, records the addresses of its members. Returns whether any of them is new.
      */
     boolean addMembers(long slot, @Nullable Value value) {
         return value != null
@@ -123,8 +111,8 @@ final class Configurations {
     }
 
     /**
-     * Records the members of all configurations among the items, even of those that may never take
-     * effect, and passes any new addresses to the host.
+     * Records the members of all configurations among the items, even of those that may never take effect, and passes
+     * any new addresses to the host.
      */
     void registerMembers(List<Item> items, Effects<PaxosMessage> effects) {
         boolean anyNew = false;
@@ -149,8 +137,8 @@ final class Configurations {
     }
 
     /**
-     * The current members, plus all other known members whose address no current member uses. A
-     * node that is behind must be able to fetch values from former members.
+     * The current members, plus all other known members whose address no current member uses. A node that is behind
+     * must be able to fetch values from former members.
      */
     Membership reachable() {
         List<Member> all = new ArrayList<>(current().members());
@@ -172,7 +160,8 @@ final class Configurations {
         Configuration inEffect = after(position);
         long since = inEffect.version();
         check(since <= position, "no members skipped: slot %d at %d", since, position);
-        byte[] version = ByteBuffer.allocate(Long.BYTES).putLong(inEffect.version()).array();
+        byte[] version =
+                ByteBuffer.allocate(Long.BYTES).putLong(inEffect.version()).array();
         return Bytes.wrap(version).concat(inEffect.payload());
     }
 

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Decides when this node starts phase 1: after an election timeout without a leader, and only if a
- * prepare quorum grants its {@link Probe}, which works like Raft's pre-vote. The timeout counts
- * from the last message of a leader or candidate, and backs off while elections fail.
+ * Decides when this node starts phase 1: after an election timeout without a leader, and only if a prepare quorum
+ * grants its {@link Probe}, which works like Raft's pre-vote. The timeout counts from the last message of a leader or
+ * candidate, and backs off while elections fail.
  */
 final class ElectionTimer {
 
@@ -67,9 +67,7 @@ final class ElectionTimer {
         return Ballot.after(Math.max(highestSeen, node.acceptor().promised()), node.self());
     }
 
-    /**
-     * The number of upcoming ticks in which this timer has nothing to do, unless a message arrives.
-     */
+    /** The number of upcoming ticks in which this timer has nothing to do, unless a message arrives. */
     long quietTicks() {
 
         long most = 2L * config.heartbeatTicks();
@@ -116,8 +114,7 @@ final class ElectionTimer {
     }
 
     private boolean isSupported() {
-        return probed.quorums().canPrepare(probeGrants)
-                && support.isAllowed(node.self(), Ballot.NONE);
+        return probed.quorums().canPrepare(probeGrants) && support.isAllowed(node.self(), Ballot.NONE);
     }
 
     /**
@@ -146,8 +143,8 @@ final class ElectionTimer {
     }
 
     /**
-     * Restarts the election timeout if no leader is known. Called for each {@code Prepare} of the
-     * promised ballot, which shows that its candidate is still running phase 1.
+     * Restarts the election timeout if no leader is known. Called for each {@code Prepare} of the promised ballot,
+     * which shows that its candidate is still running phase 1.
      */
     void onPrepare() {
         if (leader.id().isEmpty()) {
@@ -156,23 +153,19 @@ final class ElectionTimer {
         }
     }
 
-    /**
-     * @param isPreparing whether this node is a candidate itself
-     */
+    /** @param isPreparing whether this node is a candidate itself */
     void onProbe(NodeId from, Probe probe, boolean isPreparing, Effects<PaxosMessage> effects) {
         long promised = node.acceptor().promised();
-        boolean awaitsCandidate =
-                isPreparing
-                        || (clock.now() < candidateExpiresAt
-                                && !Ballot.node(promised).equals(from));
-        boolean granted =
-                !leader.isActive()
-                        && !awaitsCandidate
-                        && support.isAllowed(from, Ballot.NONE)
-                        && probe.ballot() > promised
-                        && probe.era() >= node.configurations().current().version();
+        boolean awaitsCandidate = isPreparing
+                || (clock.now() < candidateExpiresAt && !Ballot.node(promised).equals(from));
+        boolean granted = !leader.isActive()
+                && !awaitsCandidate
+                && support.isAllowed(from, Ballot.NONE)
+                && probe.ballot() > promised
+                && probe.era() >= node.configurations().current().version();
         effects.send(
-                from, new ProbeReply(probe.ballot(), granted, promised, node.learner().decided()));
+                from,
+                new ProbeReply(probe.ballot(), granted, promised, node.learner().decided()));
     }
 
     /**
@@ -191,9 +184,9 @@ final class ElectionTimer {
     }
 
     /**
-     * Sends this node's decided position to the voters, with exponential back-off. A node that may
-     * not lead does this instead of starting an election: it may be the only node that knows the
-     * newest configuration, and the voters must find out that they are behind.
+     * Sends this node's decided position to the voters, with exponential back-off. A node that may not lead does this
+     * instead of starting an election: it may be the only node that knows the newest configuration, and the voters must
+     * find out that they are behind.
      */
     private void announcePosition(Effects<PaxosMessage> effects) {
         for (NodeId voter : node.configurations().current().quorums().voters()) {
@@ -206,20 +199,19 @@ final class ElectionTimer {
     }
 
     /**
-     * Ends any probe, and restarts the election timeout. The timeout is random, so that nodes
-     * rarely campaign at the same moment, and longer for a lower priority.
+     * Ends any probe, and restarts the election timeout. The timeout is random, so that nodes rarely campaign at the
+     * same moment, and longer for a lower priority.
      */
     void restart() {
         probing = Ballot.NONE;
         announcements = 0;
         long drawn = (long) node.contactTicks() + random.nextInt(node.contactTicks() + 1);
-        electionAt =
-                clock.now() + backoff.lengthen(Priority.electionTicks(drawn, config.priority()));
+        electionAt = clock.now() + backoff.lengthen(Priority.electionTicks(drawn, config.priority()));
     }
 
     /**
-     * Draws how many ticks a leader waits, after a voter has rejected its ballot, before it runs
-     * phase 1 again. The delay is random, so that two leaders rarely act at the same moment.
+     * Draws how many ticks a leader waits, after a voter has rejected its ballot, before it runs phase 1 again. The
+     * delay is random, so that two leaders rarely act at the same moment.
      */
     long drawPause() {
         int half = Math.max(1, node.contactTicks() / 2);

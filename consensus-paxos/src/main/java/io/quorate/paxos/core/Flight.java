@@ -13,10 +13,7 @@ final class Flight {
     /** The tick at which this proposal was last sent. */
     long sentAt;
 
-    /**
-     * The sequence number of the first message that carried this proposal; 0 if it was not sent
-     * yet.
-     */
+    /** The sequence number of the first message that carried this proposal; 0 if it was not sent yet. */
     long seq;
 
     Flight(Item item, long now) {

@@ -15,9 +15,7 @@ final class FlightQueue {
     private long first = 1;
     private long end = 1;
 
-    /**
-     * The slot of the oldest proposal or, if the queue is empty, of the next proposal to be added.
-     */
+    /** The slot of the oldest proposal or, if the queue is empty, of the next proposal to be added. */
     long first() {
         return first;
     }
@@ -38,7 +36,8 @@ final class FlightQueue {
     }
 
     /** The proposal in a slot; null if the queue has none for that slot. */
-    @Nullable Flight get(long slot) {
+    @Nullable
+    Flight get(long slot) {
         return slot >= first && slot < end ? ring[indexOf(slot)] : null;
     }
 

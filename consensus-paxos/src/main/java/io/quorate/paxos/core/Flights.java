@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The leader's proposals in flight, each with the voters that have accepted it. A proposal is
- * removed once it and all earlier ones are chosen.
+ * The leader's proposals in flight, each with the voters that have accepted it. A proposal is removed once it and all
+ * earlier ones are chosen.
  *
- * <p>Invariant: a slot is chosen when it is durable on an accept quorum in this ballot; each slot
- * is counted separately.
+ * <p>Invariant: a slot is chosen when it is durable on an accept quorum in this ballot; each slot is counted
+ * separately.
  */
 final class Flights {
 
@@ -39,8 +39,8 @@ final class Flights {
     }
 
     /**
-     * Starts to track the proposals above slot {@code base}. Each is chosen once an accept quorum
-     * of {@code deciding} has accepted it.
+     * Starts to track the proposals above slot {@code base}. Each is chosen once an accept quorum of {@code deciding}
+     * has accepted it.
      */
     void begin(long base, Quorums deciding) {
         check(open.isEmpty(), "proposals in bounds: %d open, base %d", open.first(), base);
@@ -73,8 +73,8 @@ final class Flights {
     }
 
     /**
-     * Records that the items were sent in the message with this sequence number, to all members
-     * whose links had room for them.
+     * Records that the items were sent in the message with this sequence number, to all members whose links had room
+     * for them.
      */
     void sent(List<Item> items, long seq) {
         for (Item item : items) {
@@ -104,8 +104,8 @@ final class Flights {
     }
 
     /**
-     * Returns the values that a voter has evidently missed, up to {@code bytesMax} of them. Records
-     * them as resent after message {@code seq}; the caller must send them.
+     * Returns the values that a voter has evidently missed, up to {@code bytesMax} of them. Records them as resent
+     * after message {@code seq}; the caller must send them.
      *
      * @param sentUpTo the slots above this one were not sent to the voter yet
      */
@@ -146,16 +146,14 @@ final class Flights {
     }
 
     /**
-     * What a voter has missed, if it has not accepted some open proposal within {@code
-     * timeoutTicks}. A learner fetches what it lacks by itself.
+     * What a voter has missed, if it has not accepted some open proposal within {@code timeoutTicks}. A learner fetches
+     * what it lacks by itself.
      */
     Optional<MissedProposals> overdueAt(NodeId voter, long now, int timeoutTicks) {
         long bit = quorums.bit(voter);
         for (long slot = open.first(); bit != 0 && slot < open.end(); slot++) {
             Flight flight = open.at(slot);
-            if (!flight.chosen
-                    && (flight.acceptedBy & bit) == 0
-                    && now - flight.sentAt >= timeoutTicks) {
+            if (!flight.chosen && (flight.acceptedBy & bit) == 0 && now - flight.sentAt >= timeoutTicks) {
                 return Optional.of(missedAt(voter));
             }
         }
@@ -177,10 +175,7 @@ final class Flights {
         commit();
     }
 
-    /**
-     * Records this node's own acceptance of the slots. It counts once the record {@code lsn} is
-     * durable.
-     */
+    /** Records this node's own acceptance of the slots. It counts once the record {@code lsn} is durable. */
     void acceptedHere(List<Long> slots, long lsn) {
         long before = ownVotes.isEmpty() ? 0 : ownVotes.getLast().lsn();
         check(lsn >= before, "durable before sent: record %d after %d", lsn, before);
@@ -228,9 +223,8 @@ final class Flights {
     /**
      * Marks as chosen each proposal that this node has learned from other nodes to be chosen.
      *
-     * @return false if another value than this leader's proposal was chosen in one of its slots,
-     *     which means that a later leader exists; also false if such a slot was already trimmed
-     *     from the log
+     * @return false if another value than this leader's proposal was chosen in one of its slots, which means that a
+     *     later leader exists; also false if such a slot was already trimmed from the log
      */
     boolean learned(Acceptor acceptor) {
         for (long number = open.first(); number < open.end(); number++) {
@@ -263,8 +257,8 @@ final class Flights {
     // ---- status ----
 
     /**
-     * Describes the oldest slot that is not chosen yet, and the voters that have not accepted it.
-     * Call it only while proposals are in flight.
+     * Describes the oldest slot that is not chosen yet, and the voters that have not accepted it. Call it only while
+     * proposals are in flight.
      */
     String stuck() {
         Flight oldest = open.at(open.first());

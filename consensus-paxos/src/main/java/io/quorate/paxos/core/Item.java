@@ -3,11 +3,9 @@ package io.quorate.paxos.core;
 import java.util.List;
 
 /**
- * A value in a slot, with the ballot it was proposed in. A slot and a ballot together identify at
- * most one value.
+ * A value in a slot, with the ballot it was proposed in. A slot and a ballot together identify at most one value.
  *
- * @param era the version of the configuration that governs the slot, according to the leader that
- *     proposed the value
+ * @param era the version of the configuration that governs the slot, according to the leader that proposed the value
  */
 public record Item(long slot, long ballot, long era, Value value) {
 

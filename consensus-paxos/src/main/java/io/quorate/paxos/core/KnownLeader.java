@@ -5,9 +5,7 @@ import io.quorate.api.NodeId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The current leader as far as this node knows, and the {@link Leadership} if that is this node.
- */
+/** The current leader as far as this node knows, and the {@link Leadership} if that is this node. */
 final class KnownLeader {
 
     private final NodeState node;
@@ -30,8 +28,7 @@ final class KnownLeader {
     }
 
     /**
-     * Whether {@code leadership} is this node's current leader state. Pass null to test that this
-     * node does not lead.
+     * Whether {@code leadership} is this node's current leader state. Pass null to test that this node does not lead.
      */
     boolean isOwn(@Nullable Leadership leadership) {
         return own == leadership;
@@ -42,21 +39,13 @@ final class KnownLeader {
         return node.clock().now() - lastContact;
     }
 
-    /**
-     * Whether there is a leader that has shown to be alive within an election timeout, or this node
-     * leads.
-     */
+    /** Whether there is a leader that has shown to be alive within an election timeout, or this node leads. */
     boolean isActive() {
         return own != null
-                || (id.isPresent()
-                        && node.clock().now() - Math.max(lastContact, aliveTick)
-                                < node.contactTicks());
+                || (id.isPresent() && node.clock().now() - Math.max(lastContact, aliveTick) < node.contactTicks());
     }
 
-    /**
-     * Whether {@code other} is the known leader, and {@code ballot} is the ballot that this node
-     * has promised.
-     */
+    /** Whether {@code other} is the known leader, and {@code ballot} is the ballot that this node has promised. */
     boolean is(NodeId other, long ballot) {
         return ballot == node.acceptor().promised() && id.equals(Optional.of(other));
     }
@@ -64,8 +53,7 @@ final class KnownLeader {
     /** The error for a request that only a leader can serve. */
     ConsensusError notLeader() {
         return new ConsensusError.NotLeader(
-                id.filter(leader -> !leader.equals(node.self()))
-                        .flatMap(node.configurations()::member));
+                id.filter(leader -> !leader.equals(node.self())).flatMap(node.configurations()::member));
     }
 
     /** Records that another node leads, or that no leader is known. */

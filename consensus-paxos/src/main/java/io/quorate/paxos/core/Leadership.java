@@ -20,11 +20,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of phase 2 for one ballot: the leader's proposals, its peers' progress, its reads and
- * its lease.
+ * The state of phase 2 for one ballot: the leader's proposals, its peers' progress, its reads and its lease.
  *
- * <p>Invariant: a slot gets one value in a ballot. No slot is proposed at or below {@link #floor},
- * or beyond the window of slots that may be in flight.
+ * <p>Invariant: a slot gets one value in a ballot. No slot is proposed at or below {@link #floor}, or beyond the window
+ * of slots that may be in flight.
  */
 final class Leadership {
 
@@ -48,8 +47,8 @@ final class Leadership {
     private long barrier;
 
     /**
-     * @param leasePromise checks whether a voter has promised not to elect another leader for long
-     *     enough to support a lease
+     * @param leasePromise checks whether a voter has promised not to elect another leader for long enough to support a
+     *     lease
      */
     Leadership(Candidate won, NodeState node, LeasePromise leasePromise) {
         this.ballot = won.ballot();
@@ -68,8 +67,8 @@ final class Leadership {
     }
 
     /**
-     * The highest slot that was known to be decided when phase 2 began under the current
-     * configuration. This leader proposes only in slots above it.
+     * The highest slot that was known to be decided when phase 2 began under the current configuration. This leader
+     * proposes only in slots above it.
      */
     long floor() {
         return floor;
@@ -88,32 +87,22 @@ final class Leadership {
     }
 
     /**
-     * Whether this leader's barrier is chosen: a marker value that it proposes before any new
-     * command, like the no-op of a new Raft leader. The leader then knows all slots that earlier
-     * leaders decided.
+     * Whether this leader's barrier is chosen: a marker value that it proposes before any new command, like the no-op
+     * of a new Raft leader. The leader then knows all slots that earlier leaders decided.
      */
     boolean isComplete() {
         return barrier > 0 && committed() >= barrier;
     }
 
     /**
-     * Starts phase 2 under a configuration whose prepare quorum has promised. Proposes again all
-     * values that may have been chosen before. Unless they end with a new configuration, it then
-     * proposes a barrier: a marker value, like the no-op of a new Raft leader. Once the barrier is
-     * decided, all earlier slots are recovered.
+     * Starts phase 2 under a configuration whose prepare quorum has promised. Proposes again all values that may have
+     * been chosen before. Unless they end with a new configuration, it then proposes a barrier: a marker value, like
+     * the no-op of a new Raft leader. Once the barrier is decided, all earlier slots are recovered.
      */
     void enter(Candidate won, List<Value> plan, long now) {
         long version = won.configuration().version();
-        check(
-                won.ballot() == ballot,
-                "prepared before proposing: won %d, leads %d",
-                won.ballot(),
-                ballot);
-        check(
-                won.base() >= version,
-                "proposals in bounds: base %d, members %d",
-                won.base(),
-                version);
+        check(won.ballot() == ballot, "prepared before proposing: won %d, leads %d", won.ballot(), ballot);
+        check(won.base() >= version, "proposals in bounds: base %d, members %d", won.base(), version);
         check(
                 next == null || next.version() == version,
                 "no members skipped: enters those of slot %d after those of slot %d",
@@ -140,19 +129,20 @@ final class Leadership {
     // ---- membership changes ----
 
     /**
-     * Proposes a new configuration. No later slot is proposed until it is chosen and its prepare
-     * quorum has promised. Read leases end, because once the configuration is chosen, another
-     * candidate could win phase 1 among the new members.
+     * Proposes a new configuration. No later slot is proposed until it is chosen and its prepare quorum has promised.
+     * Read leases end, because once the configuration is chosen, another candidate could win phase 1 among the new
+     * members.
      */
     void propose(List<Member> members, String quorum, long now, Effects<PaxosMessage> effects) {
         check(isComplete(), "no members skipped: chosen %d, barrier %d", committed(), barrier);
         effects.endLeases();
-        propose(Configuration.of(nextSlot, configuration.version(), members, quorum).value(), now);
+        propose(
+                Configuration.of(nextSlot, configuration.version(), members, quorum)
+                        .value(),
+                now);
     }
 
-    /**
-     * Whether a proposed configuration is not in effect yet, so that no later slot may be proposed.
-     */
+    /** Whether a proposed configuration is not in effect yet, so that no later slot may be proposed. */
     boolean isFenced() {
         return next != null;
     }
@@ -178,8 +168,8 @@ final class Leadership {
     }
 
     /**
-     * Sends the newest configuration to the members that lack it. They may be unable to fetch it
-     * themselves, because the nodes that have it may be known only from that configuration.
+     * Sends the newest configuration to the members that lack it. They may be unable to fetch it themselves, because
+     * the nodes that have it may be known only from that configuration.
      */
     void sendConfiguration(Acceptor acceptor, Effects<PaxosMessage> effects) {
         Configuration newest = chosenNext().orElse(configuration);
@@ -238,9 +228,8 @@ final class Leadership {
     }
 
     /**
-     * Accepts the unsent proposals at this node's own acceptor, and sends them to the peers. Reads
-     * get a heartbeat of their own, whose reply waits for no sync. So does a commit position that
-     * no value announces in time.
+     * Accepts the unsent proposals at this node's own acceptor, and sends them to the peers. Reads get a heartbeat of
+     * their own, whose reply waits for no sync. So does a commit position that no value announces in time.
      */
     void flush(Acceptor acceptor, Effects<PaxosMessage> effects) {
         broadcast.onCommitted(committed());
@@ -288,35 +277,25 @@ final class Leadership {
     }
 
     /**
-     * Probes each voter that has not accepted a value within {@code timeoutTicks}; see {@link
-     * MissedProposals}. Call it right after a heartbeat.
+     * Probes each voter that has not accepted a value within {@code timeoutTicks}; see {@link MissedProposals}. Call it
+     * right after a heartbeat.
      */
     void probe(long now, int timeoutTicks, Effects<PaxosMessage> effects) {
         for (NodeId peer : peers.ids()) {
             flights.overdueAt(peer, now, timeoutTicks)
                     .filter(missed -> missed.isProbeDue(now))
-                    .ifPresent(missed ->
-                            effects.send(
-                                    peer,
-                                    new Prepare(
-                                            ballot,
-                                            missed.probe(
-                                                    nextSlot + config.window(),
-                                                    broadcast.seq(),
-                                                    now,
-                                                    timeoutTicks))));
+                    .ifPresent(missed -> effects.send(
+                            peer,
+                            new Prepare(
+                                    ballot,
+                                    missed.probe(nextSlot + config.window(), broadcast.seq(), now, timeoutTicks))));
         }
     }
 
     // ---- replies ----
 
     /** Counts the acceptances of a peer, and sends it the values that it has missed. */
-    void accepted(
-            NodeId from,
-            Accepted message,
-            long now,
-            Acceptor acceptor,
-            Effects<PaxosMessage> effects) {
+    void accepted(NodeId from, Accepted message, long now, Acceptor acceptor, Effects<PaxosMessage> effects) {
         check(
                 message.ballot() == ballot,
                 "only accepted slots are confirmed: ballot %d counts in %d",
@@ -363,10 +342,7 @@ final class Leadership {
         return quorums.canAccept(peers.alive(configuration, now, ticks));
     }
 
-    /**
-     * The lowest slot that a peer may still request. Only peers that replied within the last {@code
-     * ticks} count.
-     */
+    /** The lowest slot that a peer may still request. Only peers that replied within the last {@code ticks} count. */
     long wantedFrom(long now, long ticks) {
         return peers.wantedFrom(now, ticks);
     }
@@ -388,8 +364,8 @@ final class Leadership {
     }
 
     /**
-     * Assigns the read index to the waiting reads. They are released once a quorum has acknowledged
-     * the next round of messages, which confirms that this node still leads.
+     * Assigns the read index to the waiting reads. They are released once a quorum has acknowledged the next round of
+     * messages, which confirms that this node still leads.
      */
     void startReads(long decided) {
         if (isComplete() && next == null) {
@@ -412,8 +388,8 @@ final class Leadership {
     }
 
     /**
-     * Revokes the lease and all reads under it, for the rest of this ballot. Called before any
-     * voter is released from its lease promise.
+     * Revokes the lease and all reads under it, for the rest of this ballot. Called before any voter is released from
+     * its lease promise.
      */
     void endLeases(Effects<PaxosMessage> effects) {
         lease.end();

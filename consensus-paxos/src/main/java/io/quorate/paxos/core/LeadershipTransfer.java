@@ -13,15 +13,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's side of a leadership transfer. While it is in progress, the leader assigns no slots
- * to new proposals. It sends {@link LeadNow} to the target once all proposals are chosen, so that
- * no client gets an unknown outcome.
+ * The leader's side of a leadership transfer. While it is in progress, the leader assigns no slots to new proposals. It
+ * sends {@link LeadNow} to the target once all proposals are chosen, so that no client gets an unknown outcome.
  */
 final class LeadershipTransfer {
 
-    /**
-     * @param id the ID of the request; null for an automatic transfer
-     */
+    /** @param id the ID of the request; null for an automatic transfer */
     private record Running(@Nullable Long id, NodeId target, long deadline) {}
 
     private final NodeState node;
@@ -63,11 +60,10 @@ final class LeadershipTransfer {
             effects.refuse(id, new ConsensusError.Overloaded("transfers of leadership", 1));
         } else {
             leading.endLeases(effects);
-            running =
-                    new Running(
-                            id,
-                            target,
-                            node.clock().now() + timeoutTicks + 3L * node.clock().roundTripTicks());
+            running = new Running(
+                    id,
+                    target,
+                    node.clock().now() + timeoutTicks + 3L * node.clock().roundTripTicks());
             sentLeadNow = false;
         }
     }
@@ -75,20 +71,17 @@ final class LeadershipTransfer {
     /** Starts a transfer that nobody has requested. */
     void begin(NodeId target) {
         check(running == null, "every request is answered: a transfer would be forgotten");
-        running =
-                new Running(
-                        null,
-                        target,
-                        node.clock().now()
-                                + node.contactTicks()
-                                + 2L * node.clock().roundTripTicks());
+        running = new Running(
+                null,
+                target,
+                node.clock().now() + node.contactTicks() + 2L * node.clock().roundTripTicks());
         sentLeadNow = false;
     }
 
     /**
-     * Sends {@link LeadNow} to the target, unless it was sent already. Called once all proposals
-     * are chosen and this leader's lease has ended. The message follows the target's backlog, so
-     * that the target does not begin to lead without those values.
+     * Sends {@link LeadNow} to the target, unless it was sent already. Called once all proposals are chosen and this
+     * leader's lease has ended. The message follows the target's backlog, so that the target does not begin to lead
+     * without those values.
      */
     void proposalsAreChosen(Leadership leading, Effects<PaxosMessage> effects) {
         long ballot = leading.ballot();

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The open requests for missed slots. Together they ask for about as much as a {@link LinkWindow}
- * holds, so they fill a long link, and keep only a short queue before a thin one.
+ * The open requests for missed slots. Together they ask for about as much as a {@link LinkWindow} holds, so they fill a
+ * long link, and keep only a short queue before a thin one.
  *
  * <p>A request names slots, not bytes, so the size of a slot is estimated from the last reply.
  */
@@ -24,9 +24,7 @@ final class LearnWindow {
     /** The size of a request before any reply has shown how large the values are. */
     private static final int FIRST_SLOTS = 8;
 
-    /**
-     * @param receivedBefore the value of {@link #receivedBytes} when the request was sent
-     */
+    /** @param receivedBefore the value of {@link #receivedBytes} when the request was sent */
     private record Request(Learn learn, long sentTick, long receivedBefore, int roundTripTicks) {}
 
     private final Clock clock;
@@ -108,8 +106,7 @@ final class LearnWindow {
     private void measure(Request answered, List<Item> items) {
         long bytes = Item.bytes(items);
         long aheadBytes = receivedBytes - answered.receivedBefore;
-        linkWindow.onDelivered(
-                bytes, aheadBytes, clock.now() - answered.sentTick, answered.roundTripTicks);
+        linkWindow.onDelivered(bytes, aheadBytes, clock.now() - answered.sentTick, answered.roundTripTicks);
         receivedBytes += bytes;
         slotBytes = bytes / items.size();
     }
@@ -128,16 +125,10 @@ final class LearnWindow {
         List<Learn> requests = new ArrayList<>();
         nextSlot = open.isEmpty() && holes.isEmpty() ? firstMissing : nextSlot;
         long slotsPerRequest = slotsFor(linkWindow.messageBytesMax());
-        while (open.size() < REQUESTS_MAX
-                && open.size() * slotsPerRequest * slotBytes < linkWindow.bytes()) {
+        while (open.size() < REQUESTS_MAX && open.size() * slotsPerRequest * slotBytes < linkWindow.bytes()) {
             Learn next = holes.pollFirst();
             if (next == null) {
-                next =
-                        new Learn(
-                                nextSlot,
-                                Math.min(
-                                        gapEnd.applyAsLong(nextSlot),
-                                        nextSlot + slotsPerRequest - 1));
+                next = new Learn(nextSlot, Math.min(gapEnd.applyAsLong(nextSlot), nextSlot + slotsPerRequest - 1));
                 if (next.last() < nextSlot) {
                     break;
                 }

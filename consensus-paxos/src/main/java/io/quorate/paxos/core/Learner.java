@@ -8,14 +8,13 @@ import io.quorate.runtime.Effects;
 import java.util.ArrayDeque;
 
 /**
- * The learner of Paxos, a role that every node has, voters included. It knows which slots are
- * chosen, and how far they were handed to the state machine.
+ * The learner of Paxos, a role that every node has, voters included. It knows which slots are chosen, and how far they
+ * were handed to the state machine.
  *
  * <p>Invariant: positions are handed to the state machine in order, without a gap.
  *
- * <p>Invariant: a slot is marked as chosen in only two cases: this node accepted its value in the
- * same ballot in which the leader reports the slot as chosen, or another node has sent the value as
- * a chosen one.
+ * <p>Invariant: a slot is marked as chosen in only two cases: this node accepted its value in the same ballot in which
+ * the leader reports the slot as chosen, or another node has sent the value as a chosen one.
  */
 final class Learner {
 
@@ -34,8 +33,7 @@ final class Learner {
     private long joinedAt;
 
     /**
-     * All slots up to this one are chosen. {@link #firstMissing} starts its search here instead of
-     * scanning them all.
+     * All slots up to this one are chosen. {@link #firstMissing} starts its search here instead of scanning them all.
      */
     private long chosen;
 
@@ -43,8 +41,8 @@ final class Learner {
     private long waitingConfiguration;
 
     /**
-     * The newest commit that a leader has announced: its proposals in {@code commitBallot} above
-     * {@code commitBase} and up to {@code commitUpTo} are chosen.
+     * The newest commit that a leader has announced: its proposals in {@code commitBallot} above {@code commitBase} and
+     * up to {@code commitUpTo} are chosen.
      */
     private long commitBallot;
 
@@ -115,8 +113,7 @@ final class Learner {
     }
 
     /**
-     * Records that the proposals of the leader of {@code ballot} above {@code base} and up to
-     * {@code upTo} are chosen.
+     * Records that the proposals of the leader of {@code ballot} above {@code base} and up to {@code upTo} are chosen.
      */
     void committed(long ballot, long base, long upTo) {
         observeDecided(upTo);
@@ -135,20 +132,13 @@ final class Learner {
         }
     }
 
-    /**
-     * Marks a newly accepted value as chosen, if the leader's commit announcement arrived before
-     * the value did.
-     */
+    /** Marks a newly accepted value as chosen, if the leader's commit announcement arrived before the value did. */
     void accepted(long number, long ballot) {
         Slot slot = acceptor.slots().get(number);
         if (slot == null) {
             throw violation("only accepted slots are confirmed: slot " + number + " is empty");
         }
-        check(
-                slot.ballot >= ballot,
-                "only accepted slots are confirmed: ballot %d, not %d",
-                slot.ballot,
-                ballot);
+        check(slot.ballot >= ballot, "only accepted slots are confirmed: ballot %d, not %d", slot.ballot, ballot);
         markIfCommitted(slot);
     }
 
@@ -159,11 +149,11 @@ final class Learner {
     }
 
     /**
-     * Hands chosen slots to the state machine, in order. Stops at the first slot that is not chosen
-     * or whose {@link #neededLsn} is not durable, or when too many bytes wait to be applied.
+     * Hands chosen slots to the state machine, in order. Stops at the first slot that is not chosen or whose
+     * {@link #neededLsn} is not durable, or when too many bytes wait to be applied.
      *
-     * <p>That limit never holds up a configuration, since the state machine may itself wait for the
-     * change of members. The acceptor's limit bounds the slots before it.
+     * <p>That limit never holds up a configuration, since the state machine may itself wait for the change of members.
+     * The acceptor's limit bounds the slots before it.
      */
     void advance(Effects<PaxosMessage> effects) {
         handOnChosen(effects);
@@ -193,9 +183,9 @@ final class Learner {
     }
 
     /**
-     * The LSN that must be durable before the slot is handed to the state machine. If the slot
-     * holds a configuration, this is the LSN of the record with that value, since a restart must
-     * find the configuration in the log until a snapshot contains it.
+     * The LSN that must be durable before the slot is handed to the state machine. If the slot holds a configuration,
+     * this is the LSN of the record with that value, since a restart must find the configuration in the log until a
+     * snapshot contains it.
      */
     private static long neededLsn(Slot slot) {
         return changesMembers(slot) ? slot.lsn : slot.settledLsn;
@@ -264,10 +254,9 @@ final class Learner {
     }
 
     /**
-     * The slot up to which this node knows all chosen values, so that phase 1 need not recover
-     * them. It includes chosen slots that were not handed to the state machine yet, but stops
-     * before the first of those that holds a configuration, since that configuration is not in
-     * effect yet.
+     * The slot up to which this node knows all chosen values, so that phase 1 need not recover them. It includes chosen
+     * slots that were not handed to the state machine yet, but stops before the first of those that holds a
+     * configuration, since that configuration is not in effect yet.
      */
     long settled() {
         for (Slot slot : acceptor.slots().between(decided + 1, chosen)) {
@@ -279,8 +268,8 @@ final class Learner {
     }
 
     /**
-     * The last slot of the run of slots from {@code first} on that are decided elsewhere, but not
-     * yet marked as chosen at this node.
+     * The last slot of the run of slots from {@code first} on that are decided elsewhere, but not yet marked as chosen
+     * at this node.
      */
     long gapEnd(long first) {
         for (Slot slot : acceptor.slots().from(first)) {
@@ -292,11 +281,7 @@ final class Learner {
     }
 
     void checkInvariants() {
-        check(
-                decided >= decidedBefore,
-                "no gaps: decided went from %d to %d",
-                decidedBefore,
-                decided);
+        check(decided >= decidedBefore, "no gaps: decided went from %d to %d", decidedBefore, decided);
         check(applied <= decided, "applied in order: applied %d, decided %d", applied, decided);
         check(
                 acceptor.trimmed() <= applied,

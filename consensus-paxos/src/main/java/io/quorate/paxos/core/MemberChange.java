@@ -16,28 +16,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a membership change on the leader, from the request until an accept quorum of the new voters
- * knows the new configuration. New voters join as learners, and are promoted when they have caught
- * up.
+ * Runs a membership change on the leader, from the request until an accept quorum of the new voters knows the new
+ * configuration. New voters join as learners, and are promoted when they have caught up.
  *
- * <p>Invariant: a member counts for a change only if it has answered a message that was sent after
- * the request. An earlier answer may be of any age, since a core that sleeps counts no ticks.
+ * <p>Invariant: a member counts for a change only if it has answered a message that was sent after the request. An
+ * earlier answer may be of any age, since a core that sleeps counts no ticks.
  */
 final class MemberChange {
 
     /** How many election timeouts a leader waits for new members to catch up. */
     private static final long CATCH_UP_TIMEOUTS = 20;
 
-    /**
-     * @param seq the sequence number of the first message after the request
-     */
+    /** @param seq the sequence number of the first message after the request */
     private record Request(
-            long id,
-            MembershipChange change,
-            String quorum,
-            long seq,
-            long deadline,
-            CatchUpWatch catchUp) {
+            long id, MembershipChange change, String quorum, long seq, long deadline, CatchUpWatch catchUp) {
 
         List<Member> members() {
             return change.members();
@@ -68,22 +60,11 @@ final class MemberChange {
         return CATCH_UP_TIMEOUTS * config.electionTicks();
     }
 
-    void begin(
-            long id,
-            MembershipChange change,
-            Leadership leading,
-            long now,
-            Effects<PaxosMessage> effects) {
+    void begin(long id, MembershipChange change, Leadership leading, long now, Effects<PaxosMessage> effects) {
         Configuration current = leading.configuration();
         List<NodeId> voters = new Membership(0, change.members()).voters();
-        Request wanted =
-                new Request(
-                        id,
-                        change,
-                        rule.among(voters),
-                        leading.nextSeq(),
-                        now + timeoutTicks(),
-                        new CatchUpWatch());
+        Request wanted = new Request(
+                id, change, rule.among(voters), leading.nextSeq(), now + timeoutTicks(), new CatchUpWatch());
         Optional<ConsensusError> refusal = refusal(wanted, leading, now);
         if (refusal.isPresent()) {
             effects.refuse(id, refusal.get());
@@ -105,9 +86,7 @@ final class MemberChange {
         }
         Configuration current = leading.configuration();
         if (change.expectedVersion() != current.version()) {
-            return Optional.of(
-                    new ConsensusError.StaleMembership(
-                            change.expectedVersion(), current.version()));
+            return Optional.of(new ConsensusError.StaleMembership(change.expectedVersion(), current.version()));
         }
         try {
             Configuration.of(
@@ -125,11 +104,8 @@ final class MemberChange {
         return leading.peers().inContact(leading.configuration(), now, config.electionTicks());
     }
 
-    /**
-     * @param responding the bit mask of the voters of {@code current} that respond
-     */
-    private static Optional<ConsensusError> tooFewLeft(
-            Request wanted, Configuration current, long responding) {
+    /** @param responding the bit mask of the voters of {@code current} that respond */
+    private static Optional<ConsensusError> tooFewLeft(Request wanted, Configuration current, long responding) {
         Quorums left = wanted.under(current.version()).quorums();
         return VotesLeft.refusal(
                 current.membership(),
@@ -151,12 +127,7 @@ final class MemberChange {
         List<Member> members = new ArrayList<>(current.members());
         for (Member member : wanted) {
             if (member.isVoter() && !current.contains(member.id())) {
-                members.add(
-                        new Member(
-                                member.id(),
-                                member.address(),
-                                member.clientAddress(),
-                                Member.Role.LEARNER));
+                members.add(new Member(member.id(), member.address(), member.clientAddress(), Member.Role.LEARNER));
             }
         }
         return new Membership(current.version(), members).members();
@@ -187,12 +158,10 @@ final class MemberChange {
         }
     }
 
-    private void propose(
-            Request wanted, Leadership leading, long now, Effects<PaxosMessage> effects) {
+    private void propose(Request wanted, Leadership leading, long now, Effects<PaxosMessage> effects) {
         Configuration current = leading.configuration();
         List<Member> first = withLearners(current, wanted.members());
-        long answered =
-                inContact(leading, now) & leading.peers().acknowledged(current, wanted.seq());
+        long answered = inContact(leading, now) & leading.peers().acknowledged(current, wanted.seq());
         if (tooFewLeft(wanted, current, answered).isPresent()) {
             refuseIfSilent(wanted, leading, now, effects);
         } else if (!first.equals(current.members())) {
@@ -203,12 +172,10 @@ final class MemberChange {
     }
 
     /**
-     * Ends the wait for the voters that will remain, once too many have been silent for an election
-     * timeout. A change that has added its learners has had an effect, and so waits for its
-     * deadline.
+     * Ends the wait for the voters that will remain, once too many have been silent for an election timeout. A change
+     * that has added its learners has had an effect, and so waits for its deadline.
      */
-    private void refuseIfSilent(
-            Request wanted, Leadership leading, long now, Effects<PaxosMessage> effects) {
+    private void refuseIfSilent(Request wanted, Leadership leading, long now, Effects<PaxosMessage> effects) {
         Configuration current = leading.configuration();
         Optional<ConsensusError> refusal = tooFewLeft(wanted, current, inContact(leading, now));
         if (current.version() == wanted.change().expectedVersion() && refusal.isPresent()) {
@@ -221,13 +188,7 @@ final class MemberChange {
         Configuration current = leading.configuration();
         long goal = wanted.catchUp().goal(leading.committed(), tick.toNanos() * now);
         return leading.peers()
-                .areReady(
-                        current,
-                        wanted.under(current.version()),
-                        goal,
-                        wanted.seq(),
-                        now,
-                        config.electionTicks());
+                .areReady(current, wanted.under(current.version()), goal, wanted.seq(), now, config.electionTicks());
     }
 
     /** Whether a change is running. */

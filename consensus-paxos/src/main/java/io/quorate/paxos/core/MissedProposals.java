@@ -10,14 +10,14 @@ import java.util.TreeMap;
 /**
  * The proposals that one voter has missed, as its later replies show.
  *
- * <p>A voter confirms proposals in the order of their arrival. So on a link that preserves order,
- * one newer confirmation proves a loss. On a link that reorders, a proposal that seemed lost may
- * still arrive. So a proposal is resent only after the voter has acknowledged a certain number of
- * newer messages, and that number doubles each time a resend turns out to be unnecessary.
+ * <p>A voter confirms proposals in the order of their arrival. So on a link that preserves order, one newer
+ * confirmation proves a loss. On a link that reorders, a proposal that seemed lost may still arrive. So a proposal is
+ * resent only after the voter has acknowledged a certain number of newer messages, and that number doubles each time a
+ * resend turns out to be unnecessary.
  *
- * <p>If no confirmation comes at all, the leader sends a probe: a {@code Prepare} of its own
- * ballot, for slots that it has not proposed. The {@code Promise} waits for the same syncs as the
- * confirmations, so it follows those of all earlier messages. A timeout alone resends nothing.
+ * <p>If no confirmation comes at all, the leader sends a probe: a {@code Prepare} of its own ballot, for slots that it
+ * has not proposed. The {@code Promise} waits for the same syncs as the confirmations, so it follows those of all
+ * earlier messages. A timeout alone resends nothing.
  */
 final class MissedProposals {
 
@@ -26,9 +26,7 @@ final class MissedProposals {
 
     static final int REORDERING_MAX = 64;
 
-    /**
-     * The sequence number of the message that last carried a slot, and whether that was a resend.
-     */
+    /** The sequence number of the message that last carried a slot, and whether that was a resend. */
     private record Missing(long seq, boolean wasResent) {}
 
     private final TreeMap<Long, Missing> missing = new TreeMap<>();
@@ -49,8 +47,8 @@ final class MissedProposals {
     private long nextProbeTick;
 
     /**
-     * Processes the voter's confirmation of one or more slots, which then do not count as missed. A
-     * late confirmation can show that a resend was unnecessary.
+     * Processes the voter's confirmation of one or more slots, which then do not count as missed. A late confirmation
+     * can show that a resend was unnecessary.
      */
     void onAccepted(Accepted reply) {
         ackedSeq = Math.max(ackedSeq, reply.seq());
@@ -78,8 +76,8 @@ final class MissedProposals {
     }
 
     /**
-     * Records a probe that follows message {@code seq}, and returns the slot to ask for, from
-     * {@code unproposed} on. A probe without an answer is repeated as it was.
+     * Records a probe that follows message {@code seq}, and returns the slot to ask for, from {@code unproposed} on. A
+     * probe without an answer is repeated as it was.
      */
     long probe(long unproposed, long seq, long now, int intervalTicks) {
         if (probeSeq == 0) {
@@ -108,8 +106,8 @@ final class MissedProposals {
     }
 
     /**
-     * Records whether the voter has missed {@code slot}. Call it in slot order, once the message
-     * {@code seq} that carried the slot is {@link #settled}.
+     * Records whether the voter has missed {@code slot}. Call it in slot order, once the message {@code seq} that
+     * carried the slot is {@link #settled}.
      */
     void check(long slot, long seq, boolean isMissing) {
         checkedUpTo = slot;
@@ -119,17 +117,14 @@ final class MissedProposals {
     }
 
     /**
-     * Records that a slot was sent to this voter later than to the others, in message {@code seq}.
-     * It counts as missed once that message is {@link #settled} without a confirmation.
+     * Records that a slot was sent to this voter later than to the others, in message {@code seq}. It counts as missed
+     * once that message is {@link #settled} without a confirmation.
      */
     void sentLate(long slot, long seq) {
         missing.put(slot, new Missing(seq, false));
     }
 
-    /**
-     * The missing slots to resend now: the voter has acknowledged enough newer messages that they
-     * count as lost.
-     */
+    /** The missing slots to resend now: the voter has acknowledged enough newer messages that they count as lost. */
     List<Long> due() {
         List<Long> due = new ArrayList<>();
         missing.forEach((slot, last) -> {
@@ -140,10 +135,7 @@ final class MissedProposals {
         return due;
     }
 
-    /**
-     * Records that a slot is being resent. {@code seq} is the newest message sent before the
-     * resend.
-     */
+    /** Records that a slot is being resent. {@code seq} is the newest message sent before the resend. */
     void sentAgain(long slot, long seq) {
         missing.replace(slot, new Missing(seq, true));
     }

@@ -3,10 +3,7 @@ package io.quorate.paxos.core;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.core.Priority;
 
-/**
- * The state that the parts of a node share: its identity, settings and time, and its stored and
- * learned slots.
- */
+/** The state that the parts of a node share: its identity, settings and time, and its stored and learned slots. */
 record NodeState(
         NodeId self,
         PaxosConfig config,
@@ -16,8 +13,8 @@ record NodeState(
         Configurations configurations) {
 
     /**
-     * The shortest election timeout over the present links, which is also the longest silence of a
-     * peer that counts as in contact.
+     * The shortest election timeout over the present links, which is also the longest silence of a peer that counts as
+     * in contact.
      */
     int contactTicks() {
         return config.electionTicks() + clock.roundTripTicks();

@@ -6,8 +6,7 @@ import io.quorate.runtime.core.Priority;
  * The configuration of a core. Durations are in ticks.
  *
  * @param heartbeatTicks the longest time between two messages of a leader that is not idle
- * @param electionTicks the minimum election timeout; each timeout is drawn between this and twice
- *     this
+ * @param electionTicks the minimum election timeout; each timeout is drawn between this and twice this
  * @param quorum the quorum specification; see {@link Quorums#of}
  * @param window the most slots that a leader has in flight
  * @param windowBytes how many bytes of values may be accepted and not decided
@@ -15,14 +14,12 @@ import io.quorate.runtime.core.Priority;
  * @param cacheBytes how many bytes of decided values stay in memory
  * @param applyAheadBytes how many bytes of values are handed to the state machine and not applied
  * @param snapshotSlots after how many applied slots a snapshot of a small state is taken
- * @param keptSlots how many slots that a snapshot contains stay in the log, for nodes that lag
- *     slightly
- * @param catchUpBytes how many bytes of slots stay in the log beyond {@code keptSlots}, so that a
- *     node that was sent a snapshot can catch up from there
- * @param priority 0 never leads; a higher priority, up to {@link Priority#MAX}, shortens the
- *     election timeout
- * @param leasePercent the length of a leader's lease, as a percentage of the time for which voters
- *     promise not to support another leader; 0 turns leases off
+ * @param keptSlots how many slots that a snapshot contains stay in the log, for nodes that lag slightly
+ * @param catchUpBytes how many bytes of slots stay in the log beyond {@code keptSlots}, so that a node that was sent a
+ *     snapshot can catch up from there
+ * @param priority 0 never leads; a higher priority, up to {@link Priority#MAX}, shortens the election timeout
+ * @param leasePercent the length of a leader's lease, as a percentage of the time for which voters promise not to
+ *     support another leader; 0 turns leases off
  */
 public record PaxosConfig(
         int heartbeatTicks,
@@ -40,8 +37,8 @@ public record PaxosConfig(
         int leasePercent) {
 
     /**
-     * The most slots whose accepted values an acceptor reports in one phase 1 reply, and the most
-     * that a candidate fetches in one request.
+     * The most slots whose accepted values an acceptor reports in one phase 1 reply, and the most that a candidate
+     * fetches in one request.
      */
     public static final int REPORTS_MAX = 4_096;
 

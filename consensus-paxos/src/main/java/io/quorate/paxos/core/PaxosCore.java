@@ -22,13 +22,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * A replica of Multi-Paxos: acceptor, learner, and at times candidate or proposer. This class
- * connects its parts, and passes each input to the part that handles it.
+ * A replica of Multi-Paxos: acceptor, learner, and at times candidate or proposer. This class connects its parts, and
+ * passes each input to the part that handles it.
  *
- * <p>A candidate first checks that it could win (a probe, like Raft's pre-vote). It then promises
- * its own new ballot durably, and collects promises from a prepare quorum, once for all slots. It
- * proposes the reported values again, fills holes with no-ops, and then decides each slot with an
- * accept quorum, in any order. The state machine gets the slots in order.
+ * <p>A candidate first checks that it could win (a probe, like Raft's pre-vote). It then promises its own new ballot
+ * durably, and collects promises from a prepare quorum, once for all slots. It proposes the reported values again,
+ * fills holes with no-ops, and then decides each slot with an accept quorum, in any order. The state machine gets the
+ * slots in order.
  */
 public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
@@ -54,23 +54,17 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         this(context, config, voters -> config.quorum());
     }
 
-    /**
-     * @param rule chooses the quorums, at the start and for each membership change that this node
-     *     proposes
-     */
+    /** @param rule chooses the quorums, at the start and for each membership change that this node proposes */
     PaxosCore(CoreContext context, PaxosConfig config, Configuration.QuorumRule rule) {
         Membership initial = context.initialMembers();
         SplittableRandom random = new SplittableRandom(context.seed());
         Duration tick = context.tick();
         long bootId = random.nextLong();
         this.configurations =
-                new Configurations(
-                        Configuration.of(0, 0, initial.members(), rule.among(initial.voters())));
+                new Configurations(Configuration.of(0, 0, initial.members(), rule.among(initial.voters())));
         this.acceptor = new Acceptor(config, tick);
         this.learner = new Learner(acceptor, configurations, config);
-        this.node =
-                new NodeState(
-                        context.self(), config, new Clock(), acceptor, learner, configurations);
+        this.node = new NodeState(context.self(), config, new Clock(), acceptor, learner, configurations);
         this.leader = new KnownLeader(node);
         this.catchUp = new CatchUp(node, leader, random, tick);
         this.leasePromise = new LeasePromise(tick, config.electionTicks(), config.leasePercent());
@@ -81,19 +75,18 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         this.memberChange = new MemberChange(config, rule, tick);
         this.reads = new Reads(node, leader, leasePromise, tick, bootId);
         PreparePhase preparing = new PreparePhase(node);
-        this.roles =
-                new Roles(
-                        node,
-                        leader,
-                        support,
-                        leasePromise,
-                        new HeartbeatPace(tick, config.heartbeatTicks(), config.electionTicks()),
-                        timer,
-                        preparing,
-                        transfer,
-                        takeover,
-                        memberChange,
-                        reads);
+        this.roles = new Roles(
+                node,
+                leader,
+                support,
+                leasePromise,
+                new HeartbeatPace(tick, config.heartbeatTicks(), config.electionTicks()),
+                timer,
+                preparing,
+                transfer,
+                takeover,
+                memberChange,
+                reads);
         Voting voting = new Voting(node, support, leasePromise, timer, roles);
         this.receiver = new Receiver(timer, voting, roles, takeover, catchUp, reads);
         this.report = new StatusReport(node, leader, timer, preparing, catchUp);
@@ -108,9 +101,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
             configurations.startAt(Configurations.fromHeader(snapshot.header()), snapshotAtStart);
         } catch (IllegalArgumentException e) {
             throw new ConsensusError.Corrupt(
-                            "the snapshot of position " + snapshot.position(),
-                            0,
-                            String.valueOf(e.getMessage()))
+                            "the snapshot of position " + snapshot.position(), 0, String.valueOf(e.getMessage()))
                     .asException();
         }
         acceptor.restored(snapshotAtStart);
@@ -186,15 +177,14 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
         return waits() || roles.hasWork()
                 ? Long.MAX_VALUE
                 : IdleTicks.beforeSleep(
-                        node.config().heartbeatTicks(), electionTicks(), node.config().priority());
+                        node.config().heartbeatTicks(),
+                        electionTicks(),
+                        node.config().priority());
     }
 
     @Override
     public boolean maySkipTicks() {
-        return roles.maySkipTicks()
-                && !waits()
-                && !roles.hasWork()
-                && acceptor.isDurable(acceptor.newestLsn());
+        return roles.maySkipTicks() && !waits() && !roles.hasWork() && acceptor.isDurable(acceptor.newestLsn());
     }
 
     @Override
@@ -274,9 +264,8 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     }
 
     /**
-     * The first slot whose value should stay in memory, because another node may need it soon.
-     * While there is no leader, that is every slot: a candidate may fetch any value that it has to
-     * propose again.
+     * The first slot whose value should stay in memory, because another node may need it soon. While there is no
+     * leader, that is every slot: a candidate may fetch any value that it has to propose again.
      */
     private long wantedFrom() {
         return leader.own()
@@ -307,8 +296,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     }
 
     @Override
-    public void onMembershipRequested(
-            long id, MembershipChange change, Effects<PaxosMessage> effects) {
+    public void onMembershipRequested(long id, MembershipChange change, Effects<PaxosMessage> effects) {
         Leadership leading = leader.own().orElse(null);
         if (leading == null) {
             effects.refuse(id, leader.notLeader());
@@ -348,24 +336,19 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public void onSnapshotOffered(
-            NodeId from,
-            PaxosMessage message,
-            SnapshotInfo snapshot,
-            Effects<PaxosMessage> effects) {
+            NodeId from, PaxosMessage message, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         catchUp.onSnapshotOffered(from, snapshot, effects);
     }
 
     @Override
-    public void onSnapshotInstalled(
-            NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
+    public void onSnapshotInstalled(NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         catchUp.onSnapshotInstalled(from, snapshot, effects);
         roles.onLearned();
         learner.advance(effects);
     }
 
     @Override
-    public void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<PaxosMessage> effects) {
+    public void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete, Effects<PaxosMessage> effects) {
         catchUp.onSnapshotSent(to);
     }
 
@@ -407,11 +390,7 @@ public final class PaxosCore implements ProtocolCore<PaxosMessage> {
     @Override
     public Bytes snapshotHeader(long position) {
         long decided = learner.decided();
-        check(
-                position <= decided,
-                "no members skipped: a header at %d, decided %d",
-                position,
-                decided);
+        check(position <= decided, "no members skipped: a header at %d, decided %d", position, decided);
         return configurations.header(position);
     }
 

@@ -15,8 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Interprets the log records of Multi-Paxos for the repair of a damaged log. A slot and a ballot
- * identify one value.
+ * Interprets the log records of Multi-Paxos for the repair of a damaged log. A slot and a ballot identify one value.
  */
 public final class PaxosLogFormat implements LogFormat {
 
@@ -45,18 +44,13 @@ public final class PaxosLogFormat implements LogFormat {
         outlines.forEach(outline -> Records.read(outline, replay));
         if (replay.trimmed > position) {
             throw new IllegalArgumentException(
-                    "the log begins after "
-                            + replay.trimmed
-                            + ", and the snapshot ends at "
-                            + position);
+                    "the log begins after " + replay.trimmed + ", and the snapshot ends at " + position);
         }
         List<Bytes> records = valuesAfter(position, outlines);
         // A record that valuesAfter omitted may have held the highest promised ballot, so append a
         // checkpoint record that preserves that ballot.
         if (records.size() < outlines.size()) {
-            records.add(
-                    Records.checkpoint(
-                            replay.promised, position, Math.max(position, replay.decided)));
+            records.add(Records.checkpoint(replay.promised, position, Math.max(position, replay.decided)));
         }
         return records;
     }
@@ -84,21 +78,18 @@ public final class PaxosLogFormat implements LogFormat {
 
     @Override
     public List<Membership> memberships(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
-        Stream<Configuration> logged =
-                outlines.stream()
-                        .flatMap(outline -> Records.items(outline).stream())
-                        .filter(item -> item.value().kind() == Value.Kind.CONFIGURATION)
-                        .map(item -> Configuration.decode(item.slot(), item.value().payload()));
-        return Stream.concat(
-                        snapshot.stream().map(info -> Configurations.fromHeader(info.header())),
-                        logged)
+        Stream<Configuration> logged = outlines.stream()
+                .flatMap(outline -> Records.items(outline).stream())
+                .filter(item -> item.value().kind() == Value.Kind.CONFIGURATION)
+                .map(item -> Configuration.decode(item.slot(), item.value().payload()));
+        return Stream.concat(snapshot.stream().map(info -> Configurations.fromHeader(info.header())), logged)
                 .map(Configuration::membership)
                 .toList();
     }
 
     /**
-     * Reduces the records to the last value of each slot after {@code position}, and omits the
-     * records that have no value left.
+     * Reduces the records to the last value of each slot after {@code position}, and omits the records that have no
+     * value left.
      */
     private static List<Bytes> valuesAfter(long position, List<Bytes> outlines) {
         List<Bytes> records = new ArrayList<>();

@@ -11,8 +11,7 @@ public sealed interface PaxosMessage {
     void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects);
 
     /**
-     * Checks whether the receiver would promise this ballot, like Raft's pre-vote. Changes no
-     * state.
+     * Checks whether the receiver would promise this ballot, like Raft's pre-vote. Changes no state.
      *
      * @param era the version of the newest configuration that the sender knows to be decided
      */
@@ -30,8 +29,7 @@ public sealed interface PaxosMessage {
      * @param promised the ballot that the sender has promised
      * @param decided the sender's decided position
      */
-    record ProbeReply(long ballot, boolean granted, long promised, long decided)
-            implements PaxosMessage {
+    record ProbeReply(long ballot, boolean granted, long promised, long decided) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
             handler.onProbeReply(from, this, effects);
@@ -39,12 +37,11 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * Phase 1a: requests a promise to accept nothing below {@code ballot}, and a report of all
-     * slots from {@code from} on.
+     * Phase 1a: requests a promise to accept nothing below {@code ballot}, and a report of all slots from {@code from}
+     * on.
      *
-     * @param released the ballot of a leader that is transferring leadership to the sender, which
-     *     releases the voters from their lease promise to that leader; otherwise {@link
-     *     Ballot#NONE}
+     * @param released the ballot of a leader that is transferring leadership to the sender, which releases the voters
+     *     from their lease promise to that leader; otherwise {@link Ballot#NONE}
      */
     record Prepare(long ballot, long from, long released) implements PaxosMessage {
         public Prepare(long ballot, long from) {
@@ -58,9 +55,8 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * Phase 1b: the promise, with reports of the values that the sender has accepted in the slots
-     * from {@code from} up to but excluding {@code next}. It omits the slots that the sender knows
-     * to be decided.
+     * Phase 1b: the promise, with reports of the values that the sender has accepted in the slots from {@code from} up
+     * to but excluding {@code next}. It omits the slots that the sender knows to be decided.
      *
      * @param next the first slot of the next part of the report; 0 if the report is complete
      * @param decided the sender has the chosen values of all slots up to this one
@@ -68,13 +64,7 @@ public sealed interface PaxosMessage {
      * @param configuration that configuration, encoded; empty for the group's initial one
      */
     record Promise(
-            long ballot,
-            long from,
-            long next,
-            long decided,
-            long version,
-            Bytes configuration,
-            List<Report> reports)
+            long ballot, long from, long next, long decided, long version, Bytes configuration, List<Report> reports)
             implements PaxosMessage {
         public Promise {
             reports = List.copyOf(reports);
@@ -89,9 +79,7 @@ public sealed interface PaxosMessage {
     /** The state of a slot on an acceptor, without the value. */
     record Report(long slot, long ballot, long era, long digest, boolean chosen) {}
 
-    /**
-     * Rejects {@code ballot}, because the sender has promised the higher ballot {@code promised}.
-     */
+    /** Rejects {@code ballot}, because the sender has promised the higher ballot {@code promised}. */
     record Nack(long ballot, long promised) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -99,10 +87,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /**
-     * The candidate of {@code ballot} requests values that the receiver has reported in its {@link
-     * Promise}.
-     */
+    /** The candidate of {@code ballot} requests values that the receiver has reported in its {@link Promise}. */
     record Fetch(long ballot, List<Wanted> wanted) implements PaxosMessage {
         public Fetch {
             wanted = List.copyOf(wanted);
@@ -135,14 +120,12 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * Phase 2a: proposes the values in {@code ballot}; without values it is a heartbeat. It also
-     * announces that this leader's proposals above {@code base} and up to {@code committed} are
-     * chosen.
+     * Phase 2a: proposes the values in {@code ballot}; without values it is a heartbeat. It also announces that this
+     * leader's proposals above {@code base} and up to {@code committed} are chosen.
      *
      * @param seq the message's sequence number, which the reply repeats
      */
-    record Accept(long ballot, long seq, long base, long committed, List<Item> items)
-            implements PaxosMessage {
+    record Accept(long ballot, long seq, long base, long committed, List<Item> items) implements PaxosMessage {
         public Accept {
             items = List.copyOf(items);
         }
@@ -169,22 +152,15 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * Phase 2b: confirms that the sender has durably accepted the slots in {@code ranges} in {@code
-     * ballot}. It implies nothing about other slots.
+     * Phase 2b: confirms that the sender has durably accepted the slots in {@code ranges} in {@code ballot}. It implies
+     * nothing about other slots.
      *
      * @param seq the sequence number of the {@link Accept} that this replies to
      * @param decided the sender's decided position
-     * @param promiseMillis how long from now the sender will not support another candidate; 0
-     *     without a lease promise
+     * @param promiseMillis how long from now the sender will not support another candidate; 0 without a lease promise
      * @param mayLead whether the sender would accept leadership now
      */
-    record Accepted(
-            long ballot,
-            long seq,
-            List<Range> ranges,
-            long decided,
-            long promiseMillis,
-            boolean mayLead)
+    record Accepted(long ballot, long seq, List<Range> ranges, long decided, long promiseMillis, boolean mayLead)
             implements PaxosMessage {
         public Accepted {
             ranges = List.copyOf(ranges);
@@ -237,11 +213,10 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * The leader of {@code ballot} makes the receiver start phase 1 at once, for a leadership
-     * transfer.
+     * The leader of {@code ballot} makes the receiver start phase 1 at once, for a leadership transfer.
      *
-     * @param requested whether the transfer was requested, by an operator or because of a full
-     *     disk; false if the protocol itself started it
+     * @param requested whether the transfer was requested, by an operator or because of a full disk; false if the
+     *     protocol itself started it
      */
     record LeadNow(long ballot, boolean requested) implements PaxosMessage {
         @Override
@@ -258,9 +233,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /**
-     * The reply to {@link PriorityQuery}: the sender has this priority, and is ready to take over.
-     */
+    /** The reply to {@link PriorityQuery}: the sender has this priority, and is ready to take over. */
     record PriorityReply(long ballot, int priority) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -269,11 +242,9 @@ public sealed interface PaxosMessage {
     }
 
     /**
-     * A follower's request for the read index: the position that it must apply before it serves a
-     * read.
+     * A follower's request for the read index: the position that it must apply before it serves a read.
      *
-     * @param bootId a random number for the sender's current boot, which makes {@code id} unique
-     *     across restarts
+     * @param bootId a random number for the sender's current boot, which makes {@code id} unique across restarts
      */
     record ReadIndex(long bootId, long id) implements PaxosMessage {
         @Override
@@ -282,9 +253,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /**
-     * @param position the read index; -1 if the sender cannot provide one
-     */
+    /** @param position the read index; -1 if the sender cannot provide one */
     record ReadIndexReply(long bootId, long id, long position) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -292,10 +261,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /**
-     * Requests the newest slot in which the receiver has accepted a value, for a read without a
-     * leader.
-     */
+    /** Requests the newest slot in which the receiver has accepted a value, for a read without a leader. */
     record QuorumRead(long bootId, long id) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {
@@ -303,10 +269,7 @@ public sealed interface PaxosMessage {
         }
     }
 
-    /**
-     * @param newest the newest slot in which the sender has accepted a value, or that it knows to
-     *     be decided
-     */
+    /** @param newest the newest slot in which the sender has accepted a value, or that it knows to be decided */
     record QuorumReadReply(long bootId, long id, long newest) implements PaxosMessage {
         @Override
         public void dispatch(Handler handler, NodeId from, Effects<PaxosMessage> effects) {

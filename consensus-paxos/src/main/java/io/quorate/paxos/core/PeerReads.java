@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The reads that wait for other nodes: for the leader's read index, or for a prepare quorum. A
- * prepare quorum shares a voter with every accept quorum, so it has seen every completed write.
+ * The reads that wait for other nodes: for the leader's read index, or for a prepare quorum. A prepare quorum shares a
+ * voter with every accept quorum, so it has seen every completed write.
  */
 final class PeerReads {
 
@@ -97,8 +97,7 @@ final class PeerReads {
     }
 
     /**
-     * Releases each quorum read once the newest slot that its voters reported is decided. That slot
-     * is the read index.
+     * Releases each quorum read once the newest slot that its voters reported is decided. That slot is the read index.
      *
      * @param current the configuration in effect after {@code decided}
      * @return the reads that went to the voters of an older configuration, and must be retried
@@ -125,8 +124,8 @@ final class PeerReads {
     }
 
     /**
-     * Removes and returns the quorum reads that have timed out, waiting either for a quorum or for
-     * a slot to be decided.
+     * Removes and returns the quorum reads that have timed out, waiting either for a quorum or for a slot to be
+     * decided.
      */
     List<Long> expireQuorumReads(long now) {
         List<Long> expired = new ArrayList<>();

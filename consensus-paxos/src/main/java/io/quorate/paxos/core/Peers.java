@@ -16,15 +16,12 @@ import java.util.function.Predicate;
 final class Peers {
 
     private static final class Progress {
-        /**
-         * The sequence number of the newest message that the peer has acknowledged; 0 if there is
-         * none.
-         */
+        /** The sequence number of the newest message that the peer has acknowledged; 0 if there is none. */
         private long seq;
 
         /**
-         * The sequence number of the newest message whose acknowledgement by the peer contained a
-         * lease promise: a promise to support no other candidate for some time.
+         * The sequence number of the newest message whose acknowledgement by the peer contained a lease promise: a
+         * promise to support no other candidate for some time.
          */
         private long boundSeq;
 
@@ -87,8 +84,7 @@ final class Peers {
     void add(List<Member> members, long now) {
         for (Member member : members) {
             if (!member.id().equals(self)) {
-                peers.computeIfAbsent(
-                        member.id(), id -> new Progress(new Backlog(heartbeatTicks), now));
+                peers.computeIfAbsent(member.id(), id -> new Progress(new Backlog(heartbeatTicks), now));
             }
         }
     }
@@ -101,8 +97,8 @@ final class Peers {
     /**
      * Records a peer's reply, which may arrive late.
      *
-     * @param isBound whether the peer promises in it to support no other candidate for long enough
-     *     to cover this leader's lease
+     * @param isBound whether the peer promises in it to support no other candidate for long enough to cover this
+     *     leader's lease
      */
     void onAccepted(NodeId from, Accepted reply, boolean isBound, long now) {
         Progress progress = peers.get(from);
@@ -159,16 +155,10 @@ final class Peers {
 
     /** As {@link #inContact}, and also with the voters that were reported to be alive. */
     long alive(Configuration configuration, long now, long ticks) {
-        return mask(
-                configuration,
-                true,
-                peer -> now - Math.max(peer.lastContact, peer.aliveTick) <= ticks);
+        return mask(configuration, true, peer -> now - Math.max(peer.lastContact, peer.aliveTick) <= ticks);
     }
 
-    /**
-     * The bit mask of this node and of the voters that have acknowledged message {@code seq} or a
-     * later one.
-     */
+    /** The bit mask of this node and of the voters that have acknowledged message {@code seq} or a later one. */
     long acknowledged(Configuration configuration, long seq) {
         return mask(configuration, true, peer -> peer.seq >= seq);
     }
@@ -179,17 +169,16 @@ final class Peers {
     }
 
     /**
-     * The bit mask of this node and of the voters that have acknowledged message {@code seq} or a
-     * later one with a lease promise: a promise to support no other candidate during the lease. Not
-     * every acknowledgement contains one.
+     * The bit mask of this node and of the voters that have acknowledged message {@code seq} or a later one with a
+     * lease promise: a promise to support no other candidate during the lease. Not every acknowledgement contains one.
      */
     long bound(Configuration configuration, long seq) {
         return mask(configuration, true, peer -> peer.boundSeq >= seq);
     }
 
     /**
-     * Whether an accept quorum of the configuration {@code chosen} knows that this configuration is
-     * decided. The old members are then no longer needed.
+     * Whether an accept quorum of the configuration {@code chosen} knows that this configuration is decided. The old
+     * members are then no longer needed.
      */
     boolean isKnownToQuorum(Configuration chosen, long ownDecided) {
         long version = chosen.version();
@@ -198,8 +187,8 @@ final class Peers {
     }
 
     /**
-     * Whether some peer that replied within the last {@code ticks} knows all slots up to {@code
-     * position} to be decided.
+     * Whether some peer that replied within the last {@code ticks} knows all slots up to {@code position} to be
+     * decided.
      */
     boolean isKnown(long position, long now, long ticks) {
         for (Progress peer : peers.values()) {
@@ -211,8 +200,8 @@ final class Peers {
     }
 
     /**
-     * The lowest slot that some peer does not know to be decided. Only peers that replied within
-     * the last {@code ticks} count.
+     * The lowest slot that some peer does not know to be decided. Only peers that replied within the last {@code ticks}
+     * count.
      */
     long wantedFrom(long now, long ticks) {
         long first = Long.MAX_VALUE;
@@ -236,18 +225,15 @@ final class Peers {
     }
 
     /**
-     * Picks the next leader: the voter of {@code chosen} with the highest decided position. The
-     * voter must have replied recently, know that configuration, and be allowed to lead.
+     * Picks the next leader: the voter of {@code chosen} with the highest decided position. The voter must have replied
+     * recently, know that configuration, and be allowed to lead.
      */
     Optional<NodeId> successor(Configuration chosen, long now, long ticks) {
         NodeId best = null;
         long most = chosen.version() - 1;
         for (Map.Entry<NodeId, Progress> peer : peers.entrySet()) {
             Progress progress = peer.getValue();
-            boolean fit =
-                    chosen.isVoter(peer.getKey())
-                            && now - progress.lastContact <= ticks
-                            && !progress.neverLeads;
+            boolean fit = chosen.isVoter(peer.getKey()) && now - progress.lastContact <= ticks && !progress.neverLeads;
             if (fit && progress.decided > most) {
                 best = peer.getKey();
                 most = progress.decided;
@@ -257,19 +243,12 @@ final class Peers {
     }
 
     /**
-     * Whether the voters are ready for a change from {@code current} to {@code wanted}: each added
-     * voter responds, and knows all slots up to {@code position} to be decided; and the responding
-     * voters of {@code wanted} form both a prepare quorum and an accept quorum. A peer responds if
-     * it has acknowledged message {@code seq} or a later one, and has replied within the last
-     * {@code ticks}.
+     * Whether the voters are ready for a change from {@code current} to {@code wanted}: each added voter responds, and
+     * knows all slots up to {@code position} to be decided; and the responding voters of {@code wanted} form both a
+     * prepare quorum and an accept quorum. A peer responds if it has acknowledged message {@code seq} or a later one,
+     * and has replied within the last {@code ticks}.
      */
-    boolean areReady(
-            Configuration current,
-            Configuration wanted,
-            long position,
-            long seq,
-            long now,
-            long ticks) {
+    boolean areReady(Configuration current, Configuration wanted, long position, long seq, long now, long ticks) {
         for (NodeId voter : wanted.quorums().voters()) {
             if (voter.equals(self) || current.isVoter(voter)) {
                 continue;

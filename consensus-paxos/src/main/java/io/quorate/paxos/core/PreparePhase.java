@@ -14,22 +14,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs phase 1: collects promises under the newest configuration that any voter knows, and then
- * fetches the values that must be proposed again.
+ * Runs phase 1: collects promises under the newest configuration that any voter knows, and then fetches the values that
+ * must be proposed again.
  */
 final class PreparePhase {
 
     /** The result of {@link #advance}. */
     enum Outcome {
         /**
-         * Phase 1 is not finished: the candidate still lacks promises, or some of the values that
-         * it must propose again. Also returned if no attempt is running.
+         * Phase 1 is not finished: the candidate still lacks promises, or some of the values that it must propose
+         * again. Also returned if no attempt is running.
          */
         OPEN,
-        /**
-         * A prepare quorum has promised, and the candidate has all the values that it must propose
-         * again.
-         */
+        /** A prepare quorum has promised, and the candidate has all the values that it must propose again. */
         WON,
         /** While this node was leading, another leader has decided a newer configuration. */
         OVERTAKEN,
@@ -42,8 +39,8 @@ final class PreparePhase {
     private @Nullable Candidate running;
 
     /**
-     * Whether the last request went to the only node that has the values, so that giving up would
-     * only fetch them again.
+     * Whether the last request went to the only node that has the values, so that giving up would only fetch them
+     * again.
      */
     private boolean awaitsSoleHolder;
 
@@ -64,29 +61,26 @@ final class PreparePhase {
     /**
      * Starts phase 1 for a ballot that this node has just promised itself.
      *
-     * @param released the ballot of the leader that is transferring leadership to this node, or
-     *     {@link Ballot#NONE}
+     * @param released the ballot of the leader that is transferring leadership to this node, or {@link Ballot#NONE}
      */
     void begin(long ballot, long released, Effects<PaxosMessage> effects) {
-        Candidate started =
-                new Candidate(
-                        ballot,
-                        node.learner().settled(),
-                        node.acceptor().newestLsn(),
-                        released,
-                        node.configurations().current(),
-                        node.self());
+        Candidate started = new Candidate(
+                ballot,
+                node.learner().settled(),
+                node.acceptor().newestLsn(),
+                released,
+                node.configurations().current(),
+                node.self());
         start(started);
         started.sendPrepare(true, effects);
     }
 
     /**
-     * Starts phase 1 among the voters of a newly chosen configuration, with the ballot that this
-     * node already leads with.
+     * Starts phase 1 among the voters of a newly chosen configuration, with the ballot that this node already leads
+     * with.
      */
     void beginUnder(Configuration chosen, long ballot, Effects<PaxosMessage> effects) {
-        Candidate started =
-                new Candidate(ballot, chosen.version(), 0, Ballot.NONE, chosen, node.self());
+        Candidate started = new Candidate(ballot, chosen.version(), 0, Ballot.NONE, chosen, node.self());
         start(started);
         started.sendPrepare(false, effects);
     }
@@ -94,11 +88,7 @@ final class PreparePhase {
     private void start(Candidate started) {
         long ballot = started.ballot();
         long promised = node.acceptor().promised();
-        check(
-                ballot == promised,
-                "own ballots are durable first: %d, promised %d",
-                ballot,
-                promised);
+        check(ballot == promised, "own ballots are durable first: %d, promised %d", ballot, promised);
         check(running == null, "prepared before proposing: two attempts at once");
         running = started;
         awaitsSoleHolder = false;
@@ -148,7 +138,8 @@ final class PreparePhase {
             if (newest.version() <= candidate.configuration().version()) {
                 return advance(candidate, effects);
             }
-            node.learner().observeDecided(Math.max(candidate.base(), node.learner().decided()));
+            node.learner()
+                    .observeDecided(Math.max(candidate.base(), node.learner().decided()));
             if (leads) {
                 return Outcome.OVERTAKEN;
             }
@@ -179,30 +170,23 @@ final class PreparePhase {
         return Outcome.OPEN;
     }
 
-    /**
-     * Restarts phase 1 with the same ballot, because a newer configuration governs the next slots.
-     */
-    private Candidate restartUnder(
-            Configuration newest, Candidate before, Effects<PaxosMessage> effects) {
+    /** Restarts phase 1 with the same ballot, because a newer configuration governs the next slots. */
+    private Candidate restartUnder(Configuration newest, Candidate before, Effects<PaxosMessage> effects) {
         node.configurations().registerMembers(newest, effects);
-        Candidate next =
-                new Candidate(
-                        before.ballot(),
-                        Math.max(before.base(), node.learner().decided()),
-                        before.promiseLsn(),
-                        before.released(),
-                        newest,
-                        node.self());
+        Candidate next = new Candidate(
+                before.ballot(),
+                Math.max(before.base(), node.learner().decided()),
+                before.promiseLsn(),
+                before.released(),
+                newest,
+                node.self());
         running = next;
         request.end();
         next.sendPrepare(true, effects);
         return next;
     }
 
-    /**
-     * Requests values that phase 1 still lacks from one node that has them, unless a request is
-     * open.
-     */
+    /** Requests values that phase 1 still lacks from one node that has them, unless a request is open. */
     void fetch(Effects<PaxosMessage> effects) {
         Candidate candidate = running;
         if (candidate == null || request.peer().isPresent()) {
@@ -211,9 +195,9 @@ final class PreparePhase {
         for (Map.Entry<NodeId, List<Wanted>> missing :
                 candidate.missing(node.acceptor()).entrySet()) {
             if (!missing.getKey().equals(node.self())) {
-                awaitsSoleHolder = candidate.hasOneHolder(missing.getValue().get(0).slot());
-                request.onSent(
-                        missing.getKey(), awaitsSoleHolder ? ValueRequest.BUSY_PEER_TIMEOUTS : 1);
+                awaitsSoleHolder =
+                        candidate.hasOneHolder(missing.getValue().get(0).slot());
+                request.onSent(missing.getKey(), awaitsSoleHolder ? ValueRequest.BUSY_PEER_TIMEOUTS : 1);
                 effects.send(missing.getKey(), new Fetch(candidate.ballot(), missing.getValue()));
                 return;
             }
@@ -222,8 +206,8 @@ final class PreparePhase {
     }
 
     /**
-     * Handles a tick: resends the requests of phase 1 at intervals. A repeated Prepare also keeps
-     * the voters from starting elections of their own.
+     * Handles a tick: resends the requests of phase 1 at intervals. A repeated Prepare also keeps the voters from
+     * starting elections of their own.
      *
      * @param timeoutTicks how long the attempt may go on without progress
      * @return false if the attempt has timed out
@@ -242,10 +226,7 @@ final class PreparePhase {
         }
         int ticks = candidate.tick();
         if (candidate.isTimedOut(
-                timeoutTicks
-                        + (awaitsSoleHolder
-                                ? (long) ValueRequest.BUSY_PEER_TIMEOUTS * node.contactTicks()
-                                : 0))) {
+                timeoutTicks + (awaitsSoleHolder ? (long) ValueRequest.BUSY_PEER_TIMEOUTS * node.contactTicks() : 0))) {
             return false;
         }
         if (ticks % Math.max(2, node.config().heartbeatTicks()) == 0) {

@@ -10,9 +10,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Transfers leadership to the node with the highest priority among those that can lead. A leader
- * whose priority is below the maximum polls its peers for a higher priority, and picks the peer
- * with the highest.
+ * Transfers leadership to the node with the highest priority among those that can lead. A leader whose priority is
+ * below the maximum polls its peers for a higher priority, and picks the peer with the highest.
  */
 final class PriorityTakeover {
 
@@ -32,8 +31,7 @@ final class PriorityTakeover {
     private @Nullable NodeId best;
     private int bestPriority;
 
-    PriorityTakeover(
-            NodeState node, KnownLeader leader, LeadershipTransfer transfer, Duration tick) {
+    PriorityTakeover(NodeState node, KnownLeader leader, LeadershipTransfer transfer, Duration tick) {
         this.tick = tick;
         this.node = node;
         this.leader = leader;
@@ -68,11 +66,7 @@ final class PriorityTakeover {
             best = null;
         }
         successorGoal =
-                catchUpWatch(ballot)
-                        .goalWithin(
-                                tick.multipliedBy(node.contactTicks()),
-                                leading.committed(),
-                                nanos());
+                catchUpWatch(ballot).goalWithin(tick.multipliedBy(node.contactTicks()), leading.committed(), nanos());
         if (transfer.isRunning()) {
             best = null;
             return;
@@ -101,8 +95,8 @@ final class PriorityTakeover {
     }
 
     /**
-     * Records the sender as the successor if it could take over and has the highest priority so
-     * far. The next tick begins the transfer of leadership to the successor.
+     * Records the sender as the successor if it could take over and has the highest priority so far. The next tick
+     * begins the transfer of leadership to the successor.
      */
     void onPriorityReply(NodeId from, PriorityReply reply) {
         Leadership leading = leader.own().orElse(null);

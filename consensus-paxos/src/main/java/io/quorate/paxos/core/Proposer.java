@@ -9,8 +9,8 @@ import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.HeartbeatPace;
 
 /**
- * The proposer role, while this node leads: it proposes values, sends heartbeats, and detects when
- * it cannot continue to lead. {@link Roles} then picks the next role.
+ * The proposer role, while this node leads: it proposes values, sends heartbeats, and detects when it cannot continue
+ * to lead. {@link Roles} then picks the next role.
  */
 final class Proposer {
 
@@ -26,8 +26,8 @@ final class Proposer {
     private long resumedAt;
 
     /**
-     * The tick at which to run phase 1 again, because a voter has promised a higher ballot; 0 if no
-     * such run is scheduled.
+     * The tick at which to run phase 1 again, because a voter has promised a higher ballot; 0 if no such run is
+     * scheduled.
      */
     private long prepareAgainAt;
 
@@ -37,10 +37,7 @@ final class Proposer {
     /** Whether {@link LeadNow} was sent to a new voter since the last heartbeat. */
     private boolean sentLeadNow;
 
-    /**
-     * Whether values were learned from other nodes that {@link #checkOvertaken} has not checked
-     * yet.
-     */
+    /** Whether values were learned from other nodes that {@link #checkOvertaken} has not checked yet. */
     private boolean learnedMeanwhile = true;
 
     Proposer(
@@ -67,17 +64,15 @@ final class Proposer {
 
     // ---- whether it can continue ----
 
-    /**
-     * Whether an accept quorum is alive. Always true while a chosen configuration is taking effect.
-     */
+    /** Whether an accept quorum is alive. Always true while a chosen configuration is taking effect. */
     boolean reachesQuorum(long timeoutTicks) {
         return leadership.chosenNext().isPresent()
                 || leadership.isQuorumAlive(node.clock().now(), timeoutTicks);
     }
 
     /**
-     * Whether phase 1 is due again, and a quorum has stayed in contact. Returns true at most once
-     * for each {@link #prepareAgainIn}.
+     * Whether phase 1 is due again, and a quorum has stayed in contact. Returns true at most once for each
+     * {@link #prepareAgainIn}.
      */
     boolean takePrepareDue() {
         if (prepareAgainAt == 0 || node.clock().now() < prepareAgainAt) {
@@ -88,9 +83,9 @@ final class Proposer {
     }
 
     /**
-     * Whether this leader must run phase 1 again to learn a slot: it lacks one of the slots that
-     * were decided before its phase 2 began, and no reachable peer is known to have all of them.
-     * The check runs only once every four election timeouts.
+     * Whether this leader must run phase 1 again to learn a slot: it lacks one of the slots that were decided before
+     * its phase 2 began, and no reachable peer is known to have all of them. The check runs only once every four
+     * election timeouts.
      */
     boolean isStuck() {
         long now = node.clock().now();
@@ -106,17 +101,14 @@ final class Proposer {
         return leadership.chosenNext().map(next -> !next.isVoter(node.self())).orElse(false);
     }
 
-    /**
-     * Whether this node was removed from the voters, and the deadline for a successor to take over
-     * has passed.
-     */
+    /** Whether this node was removed from the voters, and the deadline for a successor to take over has passed. */
     boolean isOverdue() {
         return leaveAt != 0 && node.clock().now() >= leaveAt;
     }
 
     /**
-     * Whether a slot learned since the last call holds another value than this leader proposed,
-     * which means that a later leader exists.
+     * Whether a slot learned since the last call holds another value than this leader proposed, which means that a
+     * later leader exists.
      */
     boolean checkOvertaken() {
         boolean overtaken = learnedMeanwhile && !leadership.learned(node.acceptor());
@@ -124,10 +116,7 @@ final class Proposer {
         return overtaken;
     }
 
-    /**
-     * Whether a configuration newer than this leader's is decided, and this leader did not propose
-     * it.
-     */
+    /** Whether a configuration newer than this leader's is decided, and this leader did not propose it. */
     boolean isUnderOldMembers() {
         long version = node.configurations().current().version();
         boolean own =
@@ -135,17 +124,14 @@ final class Proposer {
         return version > leadership.configuration().version() && !own;
     }
 
-    /**
-     * Whether this node is still leading, but will run phase 1 again because a voter has promised a
-     * higher ballot.
-     */
+    /** Whether this node is still leading, but will run phase 1 again because a voter has promised a higher ballot. */
     boolean willPrepareAgain() {
         return prepareAgainAt != 0;
     }
 
     /**
-     * Schedules a new phase 1, because a voter has promised a higher ballot. The phase runs only if
-     * no other node becomes leader first.
+     * Schedules a new phase 1, because a voter has promised a higher ballot. The phase runs only if no other node
+     * becomes leader first.
      */
     void prepareAgainIn(long ticks) {
         prepareAgainAt = node.clock().now() + ticks;
@@ -171,9 +157,9 @@ final class Proposer {
     }
 
     /**
-     * A leader decides without its stalled disk, until a backlog or a change of the members needs
-     * it. It hands over then, or once that disk counts as hung, if the other voters can decide and
-     * elect without it. Otherwise it stays, and still serves reads.
+     * A leader decides without its stalled disk, until a backlog or a change of the members needs it. It hands over
+     * then, or once that disk counts as hung, if the other voters can decide and elect without it. Otherwise it stays,
+     * and still serves reads.
      */
     private void handOverIfDiskStalled(long now) {
         Acceptor acceptor = node.acceptor();
@@ -181,8 +167,7 @@ final class Proposer {
         Peers peers = leadership.peers();
         Configuration configuration = leadership.chosenNext().orElse(leadership.configuration());
         // The learner hands a configuration on only once it is durable here.
-        boolean isBlocked =
-                acceptor.isBacklogged() || node.learner().decided() < configuration.version();
+        boolean isBlocked = acceptor.isBacklogged() || node.learner().decided() < configuration.version();
         boolean mustLeave = acceptor.isDiskHung() || (acceptor.isDiskStalled() && isBlocked);
         if (mustLeave
                 && peers.canElect(configuration, now, node.contactTicks())
@@ -192,16 +177,11 @@ final class Proposer {
         }
     }
 
-    /**
-     * The number of upcoming ticks in which the proposer has nothing to do, unless a message
-     * arrives.
-     */
+    /** The number of upcoming ticks in which the proposer has nothing to do, unless a message arrives. */
     long quietTicks() {
         long now = node.clock().now();
         int heartbeat = pace.intervalTicks(now);
-        return isChanging()
-                ? 0
-                : Math.min(heartbeat - 1 - (now - resumedAt) % heartbeat, leadership.quietTicks());
+        return isChanging() ? 0 : Math.min(heartbeat - 1 - (now - resumedAt) % heartbeat, leadership.quietTicks());
     }
 
     void onTicksSkipped(long count) {
@@ -226,9 +206,8 @@ final class Proposer {
     }
 
     /**
-     * A removed leader keeps leading until an accept quorum of the new voters knows the new
-     * configuration, and then transfers leadership to one of them. If none takes over in time, it
-     * steps down.
+     * A removed leader keeps leading until an accept quorum of the new voters knows the new configuration, and then
+     * transfers leadership to one of them. If none takes over in time, it steps down.
      */
     private void leave(long now, Effects<PaxosMessage> effects) {
         if (leaveAt == 0) {
@@ -240,12 +219,12 @@ final class Proposer {
     }
 
     /**
-     * Sends {@link LeadNow} to one of the new voters, as soon as an accept quorum of them knows the
-     * new configuration.
+     * Sends {@link LeadNow} to one of the new voters, as soon as an accept quorum of them knows the new configuration.
      */
     private void transferToSuccessor(Effects<PaxosMessage> effects) {
         Configuration chosen = leadership.chosenNext().orElseThrow();
-        if (sentLeadNow || !leadership.peers().isKnownToQuorum(chosen, node.learner().decided())) {
+        if (sentLeadNow
+                || !leadership.peers().isKnownToQuorum(chosen, node.learner().decided())) {
             return;
         }
         leadership.endLeases(effects);
@@ -289,9 +268,7 @@ final class Proposer {
     void batchEnded(Effects<PaxosMessage> effects) {
         Learner learner = node.learner();
         memberChange.advance(leadership, learner.decided(), node.clock().now(), effects);
-        leadership
-                .proposedNext()
-                .ifPresent(next -> node.configurations().registerMembers(next, effects));
+        leadership.proposedNext().ifPresent(next -> node.configurations().registerMembers(next, effects));
         assign(effects);
         if (hasWork()) {
             pace.busy(node.clock().now());

@@ -13,11 +13,10 @@ import java.util.Map;
 /**
  * Which sets of voters are quorums. A set is a mask with one bit for each voter.
  *
- * <p>Invariant: every prepare quorum shares a voter with every accept quorum. So a candidate learns
- * of every value that was chosen before.
+ * <p>Invariant: every prepare quorum shares a voter with every accept quorum. So a candidate learns of every value that
+ * was chosen before.
  *
- * <p>Electing a leader takes a prepare quorum. Choosing a value or confirming a leader takes an
- * accept quorum.
+ * <p>Electing a leader takes a prepare quorum. Choosing a value or confirming a leader takes an accept quorum.
  */
 public final class Quorums {
 
@@ -32,12 +31,7 @@ public final class Quorums {
     private final int columns;
 
     private Quorums(
-            List<NodeId> voters,
-            String name,
-            int[] weights,
-            long prepareWeight,
-            long acceptWeight,
-            int columns) {
+            List<NodeId> voters, String name, int[] weights, long prepareWeight, long acceptWeight, int columns) {
         this.voters = voters;
         this.name = name;
         this.weights = weights;
@@ -51,25 +45,23 @@ public final class Quorums {
 
     private void requireIntersection(String what, long total) {
         if (prepareWeight + acceptWeight <= total) {
-            throw new IllegalArgumentException(
-                    String.format(
-                            Locale.ROOT,
-                            "quorum '%s': a prepare quorum of %d and an accept quorum of %d may"
-                                    + " have no voter in common among %d",
-                            what,
-                            prepareWeight,
-                            acceptWeight,
-                            total));
+            throw new IllegalArgumentException(String.format(
+                    Locale.ROOT,
+                    "quorum '%s': a prepare quorum of %d and an accept quorum of %d may"
+                            + " have no voter in common among %d",
+                    what,
+                    prepareWeight,
+                    acceptWeight,
+                    total));
         }
         if (acceptWeight < 1 || prepareWeight > total || acceptWeight > prepareWeight) {
-            throw new IllegalArgumentException(
-                    String.format(
-                            Locale.ROOT,
-                            "quorum '%s': must be 1 <= accept %d <= prepare %d <= %d",
-                            what,
-                            acceptWeight,
-                            prepareWeight,
-                            total));
+            throw new IllegalArgumentException(String.format(
+                    Locale.ROOT,
+                    "quorum '%s': must be 1 <= accept %d <= prepare %d <= %d",
+                    what,
+                    acceptWeight,
+                    prepareWeight,
+                    total));
         }
     }
 
@@ -77,22 +69,20 @@ public final class Quorums {
      * Parses a quorum specification for these voters.
      *
      * <ul>
-     *   <li>{@code majority}: more than half; with an even number of voters, from four on, half of
-     *       them suffice to accept
-     *   <li>{@code simple:p,a}: any p voters are a prepare quorum, and any a voters an accept
-     *       quorum; a ≥ 2, since otherwise one lost disk would lose data
-     *   <li>{@code grid:RxC}: the voters in R ≥ 2 rows of C; any full row is a prepare quorum, any
-     *       full column an accept quorum
+     *   <li>{@code majority}: more than half; with an even number of voters, from four on, half of them suffice to
+     *       accept
+     *   <li>{@code simple:p,a}: any p voters are a prepare quorum, and any a voters an accept quorum; a ≥ 2, since
+     *       otherwise one lost disk would lose data
+     *   <li>{@code grid:RxC}: the voters in R ≥ 2 rows of C; any full row is a prepare quorum, any full column an
+     *       accept quorum
      *   <li>{@code weighted:id=w,…}: more than half of the weight
      * </ul>
      *
-     * @throws IllegalArgumentException if {@code spec} is not one of these, or does not fit the
-     *     voters
+     * @throws IllegalArgumentException if {@code spec} is not one of these, or does not fit the voters
      */
     public static Quorums of(String spec, List<NodeId> voters) {
         if (voters.isEmpty() || voters.size() > VOTERS_MAX) {
-            throw new IllegalArgumentException(
-                    voters.size() + " voters; there must be 1 to " + VOTERS_MAX);
+            throw new IllegalArgumentException(voters.size() + " voters; there must be 1 to " + VOTERS_MAX);
         }
         return QuorumRule.read(spec, new Among(List.copyOf(voters), spec));
     }
@@ -124,8 +114,7 @@ public final class Quorums {
         @Override
         public Quorums grid(int rows, int columns) {
             if (rows < 1 || columns < 1 || rows * columns != voters.size()) {
-                throw new IllegalArgumentException(
-                        "quorum '" + spec + "' does not fit " + voters.size() + " voters");
+                throw new IllegalArgumentException("quorum '" + spec + "' does not fit " + voters.size() + " voters");
             }
             if (rows == 1 && columns > 1) {
                 throw oneAlone();
@@ -134,8 +123,7 @@ public final class Quorums {
         }
 
         private IllegalArgumentException oneAlone() {
-            return new IllegalArgumentException(
-                    "quorum '" + spec + "': one voter alone must not accept for all");
+            return new IllegalArgumentException("quorum '" + spec + "': one voter alone must not accept for all");
         }
 
         @Override
@@ -144,8 +132,7 @@ public final class Quorums {
             byVoter.forEach((voter, weight) -> {
                 int index = voters.indexOf(voter);
                 if (index < 0) {
-                    throw new IllegalArgumentException(
-                            "quorum '" + spec + "': node " + voter + " does not vote");
+                    throw new IllegalArgumentException("quorum '" + spec + "': node " + voter + " does not vote");
                 }
                 weights[index] = weight;
             });
@@ -155,9 +142,9 @@ public final class Quorums {
     }
 
     /**
-     * Whether exactly half of this many voters form an accept quorum under the rule {@code
-     * majority}. With an even number, any half overlaps every majority, and so every prepare
-     * quorum. Two voters are an exception: both must accept.
+     * Whether exactly half of this many voters form an accept quorum under the rule {@code majority}. With an even
+     * number, any half overlaps every majority, and so every prepare quorum. Two voters are an exception: both must
+     * accept.
      */
     private static boolean isHalfEnough(int voters) {
         return voters % 2 == 0 && voters >= 4;
@@ -234,9 +221,7 @@ public final class Quorums {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Quorums quorums
-                && name.equals(quorums.name)
-                && voters.equals(quorums.voters);
+        return other instanceof Quorums quorums && name.equals(quorums.name) && voters.equals(quorums.voters);
     }
 
     @Override
@@ -245,9 +230,8 @@ public final class Quorums {
     }
 
     /**
-     * The specification in the notation of {@link QuorumRule}. There, {@code majority} always means
-     * more than half, so a group in which half of the voters suffice to accept is described as
-     * {@code simple}.
+     * The specification in the notation of {@link QuorumRule}. There, {@code majority} always means more than half, so
+     * a group in which half of the voters suffice to accept is described as {@code simple}.
      */
     String rule() {
         int count = voters.size();

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /**
  * The chosen values that a slow disk has delivered beyond those that a peer has requested.
  *
- * <p>A peer takes late replies for a thin link, and requests less. A smaller load is no faster, so
- * a slow disk is read in whole batches, from which the next requests are answered at once.
+ * <p>A peer takes late replies for a thin link, and requests less. A smaller load is no faster, so a slow disk is read
+ * in whole batches, from which the next requests are answered at once.
  */
 final class ReadAhead {
 
@@ -42,9 +42,7 @@ final class ReadAhead {
         loadTick = clock.now();
     }
 
-    /**
-     * @param further the chosen values that the load has delivered beyond the requested ones
-     */
+    /** @param further the chosen values that the load has delivered beyond the requested ones */
     void onLoaded(List<Item> further) {
         isDiskSlow = clock.now() - loadTick >= slowTicks;
         usedTick = clock.now();
@@ -58,7 +56,8 @@ final class ReadAhead {
         if (learn.first() > learn.last()) {
             return List.of();
         }
-        Collection<Item> found = items.subMap(learn.first(), true, learn.last(), true).values();
+        Collection<Item> found =
+                items.subMap(learn.first(), true, learn.last(), true).values();
         if (found.size() - 1 != learn.last() - learn.first()) {
             return List.of();
         }

@@ -11,16 +11,16 @@ import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
 /**
- * The reads that wait on the leader. Each waits for a round of messages that was sent after it
- * arrived, whose replies confirm that this node still led then.
+ * The reads that wait on the leader. Each waits for a round of messages that was sent after it arrived, whose replies
+ * confirm that this node still led then.
  */
 final class ReadRounds {
 
     /**
      * A read, and the node that requested it.
      *
-     * @param requester the follower that requested the read; absent for this node's own reads. The
-     *     follower identifies the read by {@code id} and by its own boot number, {@code bootId}
+     * @param requester the follower that requested the read; absent for this node's own reads. The follower identifies
+     *     the read by {@code id} and by its own boot number, {@code bootId}
      */
     record Reader(long id, Optional<NodeId> requester, long bootId) {}
 
@@ -46,17 +46,13 @@ final class ReadRounds {
     }
 
     /**
-     * Starts a round for the waiting reads. They are released with the read index {@code position}
-     * once a quorum has acknowledged message {@code seq} or a later one.
+     * Starts a round for the waiting reads. They are released with the read index {@code position} once a quorum has
+     * acknowledged message {@code seq} or a later one.
      */
     void begin(long position, long seq) {
         if (!waiting.isEmpty()) {
             Round last = rounds.isEmpty() ? NONE : rounds.getLast();
-            check(
-                    position >= last.position(),
-                    "barrier before reads: at %d after %d",
-                    position,
-                    last.position());
+            check(position >= last.position(), "barrier before reads: at %d after %d", position, last.position());
             check(seq >= last.seq(), "barrier before reads: message %d after %d", seq, last.seq());
             rounds.addLast(new Round(position, seq, waiting));
             waiting = new ArrayList<>();
@@ -64,16 +60,14 @@ final class ReadRounds {
     }
 
     /**
-     * Whether the leader must send another message to confirm its leadership for waiting reads,
-     * given that its newest message has sequence number {@code seq}.
+     * Whether the leader must send another message to confirm its leadership for waiting reads, given that its newest
+     * message has sequence number {@code seq}.
      */
     boolean needRound(long seq) {
         return !rounds.isEmpty() && rounds.getLast().seq() > seq;
     }
 
-    /**
-     * @param onConfirmed receives the sequence number of each released round
-     */
+    /** @param onConfirmed receives the sequence number of each released round */
     void release(LongPredicate isConfirmed, LongConsumer onConfirmed, Release release) {
         while (!rounds.isEmpty() && isConfirmed.test(rounds.getFirst().seq())) {
             Round round = rounds.removeFirst();

@@ -27,15 +27,8 @@ final class Reads {
     private final long bootId;
     private final PeerReads peerReads = new PeerReads();
 
-    /**
-     * @param bootId a random number that distinguishes this boot of the node from others
-     */
-    Reads(
-            NodeState node,
-            KnownLeader leader,
-            LeasePromise leasePromise,
-            Duration tick,
-            long bootId) {
+    /** @param bootId a random number that distinguishes this boot of the node from others */
+    Reads(NodeState node, KnownLeader leader, LeasePromise leasePromise, Duration tick, long bootId) {
         this.node = node;
         this.config = node.config();
         this.clock = node.clock();
@@ -97,8 +90,7 @@ final class Reads {
 
     void onReadIndex(NodeId from, ReadIndex request, Effects<PaxosMessage> effects) {
         Leadership leading = leader.own().orElse(null);
-        ReadRounds.Reader reader =
-                new ReadRounds.Reader(request.id(), Optional.of(from), request.bootId());
+        ReadRounds.Reader reader = new ReadRounds.Reader(request.id(), Optional.of(from), request.bootId());
         if (leading == null) {
             finish(reader, -1, effects);
         } else {
@@ -118,8 +110,7 @@ final class Reads {
     private void readFromQuorum(long id, Effects<PaxosMessage> effects) {
         Configuration current = node.configurations().current();
         Quorums quorums = current.quorums();
-        peerReads.askedQuorum(
-                id, clock.now() + node.contactTicks() + clock.roundTripTicks(), current);
+        peerReads.askedQuorum(id, clock.now() + node.contactTicks() + clock.roundTripTicks(), current);
         for (NodeId voter : quorums.voters()) {
             if (!voter.equals(node.self())) {
                 effects.send(voter, new QuorumRead(bootId, id));
@@ -155,10 +146,7 @@ final class Reads {
         }
     }
 
-    /**
-     * Whether this node had contact with the leader, or as the leader with an accept quorum, within
-     * {@code ticks}.
-     */
+    /** Whether this node had contact with the leader, or as the leader with an accept quorum, within {@code ticks}. */
     private boolean hadContactWithin(long ticks) {
         Leadership leading = leader.own().orElse(null);
         return leading != null
@@ -167,9 +155,7 @@ final class Reads {
     }
 
     void tick(Effects<PaxosMessage> effects) {
-        peerReads
-                .expireLeaderReads(clock.now())
-                .forEach(id -> effects.refuse(id, leader.notLeader()));
+        peerReads.expireLeaderReads(clock.now()).forEach(id -> effects.refuse(id, leader.notLeader()));
         peerReads.expireQuorumReads(clock.now()).forEach(id -> readFromLeader(id, effects));
     }
 
@@ -183,15 +169,11 @@ final class Reads {
     }
 
     /**
-     * Releases each read that asked a quorum for its read index, once this node has decided all
-     * slots up to that index.
+     * Releases each read that asked a quorum for its read index, once this node has decided all slots up to that index.
      */
     void release(Effects<PaxosMessage> effects) {
-        List<Long> again =
-                peerReads.release(
-                        node.learner().decided(),
-                        node.configurations().current(),
-                        effects::releaseRead);
+        List<Long> again = peerReads.release(
+                node.learner().decided(), node.configurations().current(), effects::releaseRead);
         again.forEach(id -> readFromQuorum(id, effects));
     }
 }

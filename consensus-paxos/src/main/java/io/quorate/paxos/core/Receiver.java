@@ -23,12 +23,7 @@ import io.quorate.runtime.Effects;
 
 /** Passes each message from another node to the part of the core that handles it. */
 record Receiver(
-        ElectionTimer timer,
-        Voting voting,
-        Roles roles,
-        PriorityTakeover takeover,
-        CatchUp catchUp,
-        Reads reads)
+        ElectionTimer timer, Voting voting, Roles roles, PriorityTakeover takeover, CatchUp catchUp, Reads reads)
         implements PaxosMessage.Handler {
 
     // ---- elections ----
@@ -126,8 +121,7 @@ record Receiver(
     }
 
     @Override
-    public void onQuorumReadReply(
-            NodeId from, QuorumReadReply reply, Effects<PaxosMessage> effects) {
+    public void onQuorumReadReply(NodeId from, QuorumReadReply reply, Effects<PaxosMessage> effects) {
         reads.onQuorumReadReply(from, reply, effects);
     }
 }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where the latest requests of each peer for missed slots began. A peer has several open, and asks
- * again for what a reply has left out, so one request does not show that it has all earlier slots.
+ * Where the latest requests of each peer for missed slots began. A peer has several open, and asks again for what a
+ * reply has left out, so one request does not show that it has all earlier slots.
  */
 final class RecentRequests {
 

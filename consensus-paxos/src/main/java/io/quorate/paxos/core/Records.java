@@ -31,8 +31,8 @@ final class Records {
         void chosen(Item item);
 
         /**
-         * A checkpoint record. It lets the log release earlier records, except those that hold the
-         * value of a slot after {@code trimmed}. It also tells a restart which values are chosen.
+         * A checkpoint record. It lets the log release earlier records, except those that hold the value of a slot
+         * after {@code trimmed}. It also tells a restart which values are chosen.
          *
          * @param trimmed the last slot that the acceptor has discarded
          * @param decided the stored values of the slots up to this one are chosen
@@ -41,8 +41,8 @@ final class Records {
     }
 
     /**
-     * A reader that rebuilds the acceptor's state, at a restart or for the repair of a log. Its
-     * default methods define which records raise the promised ballot.
+     * A reader that rebuilds the acceptor's state, at a restart or for the repair of a log. Its default methods define
+     * which records raise the promised ballot.
      */
     interface Replay extends Reader {
 
@@ -50,8 +50,8 @@ final class Records {
         void onValue(Item item, boolean isChosen);
 
         /**
-         * Receives the last discarded slot, and the slot up to which the stored values are chosen,
-         * from a checkpoint record; see {@link #checkpoint}.
+         * Receives the last discarded slot, and the slot up to which the stored values are chosen, from a checkpoint
+         * record; see {@link #checkpoint}.
          */
         void onCheckpoint(long trimmed, long decided);
 
@@ -76,8 +76,10 @@ final class Records {
     }
 
     static Bytes promised(long ballot) {
-        return Bytes.wrap(
-                ByteBuffer.allocate(1 + Long.BYTES).put(PROMISED).putLong(ballot).array());
+        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES)
+                .put(PROMISED)
+                .putLong(ballot)
+                .array());
     }
 
     static Bytes accepted(List<Item> items) {
@@ -89,18 +91,13 @@ final class Records {
     }
 
     static Bytes checkpoint(long promised, long trimmed, long decided) {
-        check(
-                trimmed <= decided,
-                "trimmed only below a snapshot: %d, decided %d",
-                trimmed,
-                decided);
-        return Bytes.wrap(
-                ByteBuffer.allocate(1 + 3 * Long.BYTES)
-                        .put(CHECKPOINT)
-                        .putLong(promised)
-                        .putLong(trimmed)
-                        .putLong(decided)
-                        .array());
+        check(trimmed <= decided, "trimmed only below a snapshot: %d, decided %d", trimmed, decided);
+        return Bytes.wrap(ByteBuffer.allocate(1 + 3 * Long.BYTES)
+                .put(CHECKPOINT)
+                .putLong(promised)
+                .putLong(trimmed)
+                .putLong(decided)
+                .array());
     }
 
     /** Encodes a record of the same kind as {@code record}, with other items. */
@@ -117,11 +114,7 @@ final class Records {
         for (Item item : items) {
             long slot = item.slot();
             check(item.era() < slot, "only members count: slot %d, those of %d", slot, item.era());
-            check(
-                    item.ballot() > 0,
-                    "one value per ballot: slot %d has ballot %d",
-                    slot,
-                    item.ballot());
+            check(item.ballot() > 0, "one value per ballot: slot %d has ballot %d", slot, item.ballot());
             Bytes payload = item.value().payload();
             out.putLong(item.slot()).putLong(item.ballot()).putLong(item.era());
             out.put((byte) item.value().kind().code()).putInt(payload.size());

@@ -22,16 +22,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The role of this node: it follows, prepares (phase 1) or leads (phase 2). Every change of role
- * happens here:
+ * The role of this node: it follows, prepares (phase 1) or leads (phase 2). Every change of role happens here:
  *
  * <ul>
  *   <li>to prepare: a prepare quorum has granted its probe, or the leader has sent {@link LeadNow}
- *   <li>to lead: a prepare quorum has promised its ballot, and this node has all the previously
- *       accepted values that it must propose again
+ *   <li>to lead: a prepare quorum has promised its ballot, and this node has all the previously accepted values that it
+ *       must propose again
  *   <li>to follow another node: that node proposes in a ballot not below the one promised here
- *   <li>to follow no leader: a higher ballot is promised, or this node cannot continue to prepare
- *       or lead
+ *   <li>to follow no leader: a higher ballot is promised, or this node cannot continue to prepare or lead
  * </ul>
  *
  * <p>Invariant: a node that leads has promised no ballot but its own.
@@ -112,8 +110,7 @@ final class Roles {
     /**
      * Promises a new ballot of this node, and starts phase 1.
      *
-     * @param released the ballot of the leader that is transferring leadership to this node, or
-     *     {@link Ballot#NONE}
+     * @param released the ballot of the leader that is transferring leadership to this node, or {@link Ballot#NONE}
      */
     private void prepare(long released, Effects<PaxosMessage> effects) {
         long ballot = timer.nextBallot();
@@ -201,8 +198,7 @@ final class Roles {
         }
         if (!leading.reachesQuorum(timer.timeoutTicks())) {
             stepDown("cannot reach a quorum", effects);
-        } else if (leading.takePrepareDue()
-                || (!preparing.isRunning() && !installing && leading.isStuck())) {
+        } else if (leading.takePrepareDue() || (!preparing.isRunning() && !installing && leading.isStuck())) {
             prepare(Ballot.NONE, effects);
         } else {
             leading.onTick(effects);
@@ -225,10 +221,7 @@ final class Roles {
         return preparing.isRunning() || (proposer != null && proposer.hasWork());
     }
 
-    /**
-     * The number of upcoming ticks in which the current role has nothing to do, unless a message
-     * arrives.
-     */
+    /** The number of upcoming ticks in which the current role has nothing to do, unless a message arrives. */
     long quietTicks() {
         if (preparing.isRunning()) {
             return 0;
@@ -241,8 +234,7 @@ final class Roles {
         PaxosConfig config = node.config();
         return proposer != null
                 ? IdleTicks.mayLeaderSkip(config.leasePercent() > 0, config.priority())
-                : leader.id().isPresent()
-                        && IdleTicks.mayFollowerSkip(leader.silence(), config.heartbeatTicks());
+                : leader.id().isPresent() && IdleTicks.mayFollowerSkip(leader.silence(), config.heartbeatTicks());
     }
 
     void onTicksSkipped(long count) {
@@ -310,10 +302,7 @@ final class Roles {
         }
     }
 
-    /**
-     * Handles a voter's report that it has promised a higher ballot than the one this node leads or
-     * prepares with.
-     */
+    /** Handles a voter's report that it has promised a higher ballot than the one this node leads or prepares with. */
     void onNack(Nack nack, Effects<PaxosMessage> effects) {
         timer.observeBallot(nack.promised());
         if (proposer != null && nack.ballot() == proposer.leadership().ballot()) {
@@ -328,16 +317,12 @@ final class Roles {
     }
 
     private boolean isPreparing(long ballot) {
-        return preparing.running().map(Candidate::ballot).orElse(Ballot.NONE) == ballot
-                && ballot != Ballot.NONE;
+        return preparing.running().map(Candidate::ballot).orElse(Ballot.NONE) == ballot && ballot != Ballot.NONE;
     }
 
     /** Starts phase 1 at once, if the current leader is transferring leadership to this node. */
     void onLeadNow(NodeId from, LeadNow request, Effects<PaxosMessage> effects) {
-        if (node.isVoter()
-                && node.mayLead()
-                && leader.is(from, request.ballot())
-                && !preparing.isRunning()) {
+        if (node.isVoter() && node.mayLead() && leader.is(from, request.ballot()) && !preparing.isRunning()) {
             transfer.accepted(from, request.requested());
             prepare(request.ballot(), effects);
         }
@@ -354,8 +339,8 @@ final class Roles {
     }
 
     /**
-     * Called when chosen values were learned from other nodes. If this node leads, those values may
-     * show that a leader with a higher ballot has replaced it.
+     * Called when chosen values were learned from other nodes. If this node leads, those values may show that a leader
+     * with a higher ballot has replaced it.
      */
     void onLearned() {
         if (proposer != null) {
@@ -387,8 +372,8 @@ final class Roles {
     }
 
     /**
-     * Called when a new configuration may have been decided. A candidate continues phase 1; a
-     * leader steps down if another node proposed that configuration.
+     * Called when a new configuration may have been decided. A candidate continues phase 1; a leader steps down if
+     * another node proposed that configuration.
      */
     void followMembers(Effects<PaxosMessage> effects) {
         if (proposer == null) {

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sparse array of slots, stored in pages. Neighbouring slots are found without a search, and a
- * slot far from all others costs only one page.
+ * A sparse array of slots, stored in pages. Neighbouring slots are found without a search, and a slot far from all
+ * others costs only one page.
  */
 final class SlotPages {
 
@@ -26,7 +26,8 @@ final class SlotPages {
 
     private @Nullable Slot[] near = {};
 
-    @Nullable Slot get(long number) {
+    @Nullable
+    Slot get(long number) {
         Slot slot = hasPage(number >> BITS) ? near[indexOf(number)] : null;
         check(
                 slot == null || slot.number == number,
@@ -74,10 +75,7 @@ final class SlotPages {
         return newest;
     }
 
-    /**
-     * The slots from {@code first} to {@code last}, in order. No slot may be added or dropped
-     * during the iteration.
-     */
+    /** The slots from {@code first} to {@code last}, in order. No slot may be added or dropped during the iteration. */
     Iterable<Slot> between(long first, long last) {
         return () -> new Walk(Math.max(first, 0), Math.min(last, newest));
     }

@@ -5,8 +5,8 @@ import static io.quorate.runtime.Invariant.check;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The slots that a node keeps; there may be holes between them. Values that were handed to the
- * state machine are evicted from memory when the cache is full, and stay in the log.
+ * The slots that a node keeps; there may be holes between them. Values that were handed to the state machine are
+ * evicted from memory when the cache is full, and stay in the log.
  */
 final class SlotTable {
 
@@ -25,7 +25,8 @@ final class SlotTable {
         this.cacheBytes = cacheBytes;
     }
 
-    @Nullable Slot get(long number) {
+    @Nullable
+    Slot get(long number) {
         return slots.get(number);
     }
 
@@ -100,9 +101,8 @@ final class SlotTable {
     }
 
     /**
-     * Evicts decided values below slot {@code number} from memory, since no node is known to need
-     * them, but keeps the newest {@link #RECENT_BYTES}. Long-lived values would slow down garbage
-     * collection.
+     * Evicts decided values below slot {@code number} from memory, since no node is known to need them, but keeps the
+     * newest {@link #RECENT_BYTES}. Long-lived values would slow down garbage collection.
      */
     void forgetBelow(long number) {
         while (cachedBytes > RECENT_BYTES && evictNext < Math.min(number, decided + 1)) {
@@ -117,10 +117,7 @@ final class SlotTable {
         }
     }
 
-    /**
-     * Records that all slots up to {@code number} are decided, including those that are missing
-     * here.
-     */
+    /** Records that all slots up to {@code number} are decided, including those that are missing here. */
     void decidedUpTo(long number) {
         for (Slot slot : between(decided + 1, number)) {
             if (slot.value != null) {
@@ -141,10 +138,7 @@ final class SlotTable {
         evictNext = Math.max(evictNext, number + 1);
     }
 
-    /**
-     * The LSN of the oldest record that any slot still needs, or {@code otherwise} if that is
-     * lower.
-     */
+    /** The LSN of the oldest record that any slot still needs, or {@code otherwise} if that is lower. */
     long oldestLsn(long otherwise) {
         long oldest = otherwise;
         for (Slot slot : from(0)) {

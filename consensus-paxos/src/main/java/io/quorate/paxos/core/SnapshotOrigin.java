@@ -6,16 +6,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peer whose snapshot this node is installing, or has installed and is catching up from. Only
- * that peer retains the slots after the snapshot for this node; any other peer would offer a new
- * snapshot instead. So this node keeps fetching from that peer as long as it responds.
+ * The peer whose snapshot this node is installing, or has installed and is catching up from. Only that peer retains the
+ * slots after the snapshot for this node; any other peer would offer a new snapshot instead. So this node keeps
+ * fetching from that peer as long as it responds.
  */
 final class SnapshotOrigin {
 
     /**
-     * The minimum time for which the snapshot's sender must be silent before this node gives up on
-     * it. It is several times the interval at which a sender repeats its snapshot offer during a
-     * transfer.
+     * The minimum time for which the snapshot's sender must be silent before this node gives up on it. It is several
+     * times the interval at which a sender repeats its snapshot offer during a transfer.
      */
     private static final Duration TIMEOUT_MIN = Duration.ofSeconds(3);
 
@@ -27,8 +26,7 @@ final class SnapshotOrigin {
     private long silentTicks;
 
     SnapshotOrigin(int electionTicks, Duration tick) {
-        this.timeoutTicks =
-                Math.max((long) ELECTION_TIMEOUTS_MIN * electionTicks, TIMEOUT_MIN.dividedBy(tick));
+        this.timeoutTicks = Math.max((long) ELECTION_TIMEOUTS_MIN * electionTicks, TIMEOUT_MIN.dividedBy(tick));
     }
 
     Optional<NodeId> peer() {
@@ -62,9 +60,7 @@ final class SnapshotOrigin {
         }
     }
 
-    /**
-     * @param isBehind whether this node still lacks decided slots
-     */
+    /** @param isBehind whether this node still lacks decided slots */
     void onTick(boolean isBehind) {
         if (peer != null && (++silentTicks > timeoutTicks || !(installing || isBehind))) {
             peer = null;

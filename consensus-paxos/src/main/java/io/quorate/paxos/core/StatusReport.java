@@ -18,12 +18,7 @@ final class StatusReport {
     private final PreparePhase preparing;
     private final CatchUp catchUp;
 
-    StatusReport(
-            NodeState node,
-            KnownLeader leader,
-            ElectionTimer timer,
-            PreparePhase preparing,
-            CatchUp catchUp) {
+    StatusReport(NodeState node, KnownLeader leader, ElectionTimer timer, PreparePhase preparing, CatchUp catchUp) {
         this.node = node;
         this.leader = leader;
         this.timer = timer;
@@ -108,7 +103,6 @@ final class StatusReport {
             return "no grant yet from nodes " + timer.silent();
         }
         String leads = leader.id().map(id -> "node " + id + " leads").orElse("nobody leads");
-        return leads
-                + (!Priority.mayLead(node.config().priority()) ? ", and this node never does" : "");
+        return leads + (!Priority.mayLead(node.config().priority()) ? ", and this node never does" : "");
     }
 }

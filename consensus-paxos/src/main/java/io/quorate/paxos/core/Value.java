@@ -13,10 +13,7 @@ public final class Value {
         NOOP(0),
         /** A client's command. */
         COMMAND(1),
-        /**
-         * The first new value of a leader. Once it is decided, the leader has recovered all earlier
-         * slots.
-         */
+        /** The first new value of a leader. Once it is decided, the leader has recovered all earlier slots. */
         BARRIER(2),
         /** A new configuration, which governs the following slots. */
         CONFIGURATION(3);
@@ -51,8 +48,8 @@ public final class Value {
     public static final Value NOOP = new Value(Kind.NOOP, Bytes.EMPTY);
 
     /**
-     * An estimate of the bytes that a message or record adds to a value, for its slot, ballot, kind
-     * and lengths. A record never adds more, so a batch's size bounds that of its record.
+     * An estimate of the bytes that a message or record adds to a value, for its slot, ballot, kind and lengths. A
+     * record never adds more, so a batch's size bounds that of its record.
      */
     static final int OVERHEAD_BYTES = 64;
 
@@ -78,8 +75,8 @@ public final class Value {
     }
 
     /**
-     * The first new value that a leader proposes after phase 1; see {@link Kind#BARRIER}. It
-     * contains the ballot, so it differs from the barrier of any other ballot.
+     * The first new value that a leader proposes after phase 1; see {@link Kind#BARRIER}. It contains the ballot, so it
+     * differs from the barrier of any other ballot.
      */
     public static Value barrier(long ballot) {
         byte[] bytes = new byte[Long.BYTES];

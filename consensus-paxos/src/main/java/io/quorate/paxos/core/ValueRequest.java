@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request for values, whose reply may be large. While it is late, the peer gets probes: requests
- * for no values. A peer replies in order, so the empty reply to a probe shows that the values will
- * not come. A timeout alone repeats the request only at another peer.
+ * A request for values, whose reply may be large. While it is late, the peer gets probes: requests for no values. A
+ * peer replies in order, so the empty reply to a probe shows that the values will not come. A timeout alone repeats the
+ * request only at another peer.
  */
 final class ValueRequest {
 
@@ -23,8 +23,8 @@ final class ValueRequest {
     private static final int PROBE_TICKS = 3;
 
     /**
-     * For how many election timeouts a peer may be silent if it has just spoken, and so is likely
-     * to be sending a large reply.
+     * For how many election timeouts a peer may be silent if it has just spoken, and so is likely to be sending a large
+     * reply.
      */
     static final int BUSY_PEER_TIMEOUTS = 8;
 
@@ -58,8 +58,8 @@ final class ValueRequest {
     private boolean isExtraProbeDue;
 
     /**
-     * Lengthens the silence that a peer is allowed. It doubles whenever one is given up, since the
-     * reply may just be slow.
+     * Lengthens the silence that a peer is allowed. It doubles whenever one is given up, since the reply may just be
+     * slow.
      */
     private int backoff = 1;
 
@@ -72,10 +72,7 @@ final class ValueRequest {
         return Optional.ofNullable(isOpen ? peer : null);
     }
 
-    /**
-     * @param silenceTimeouts for how many election timeouts that peer may be silent, before any
-     *     back-off
-     */
+    /** @param silenceTimeouts for how many election timeouts that peer may be silent, before any back-off */
     void onSent(NodeId to, int silenceTimeouts) {
         this.silenceTimeouts = silenceTimeouts;
         earlierProbes = to.equals(peer) ? earlierProbes : 0;
@@ -117,10 +114,10 @@ final class ValueRequest {
     /**
      * Ends the request, since values have come.
      *
-     * @param areOthersOpen whether the peer has further requests, behind which the replies to
-     *     earlier probes may still wait
-     * @param sentTick when the answered request was sent. The peer has answered or dropped all
-     *     probes up to then; it drops them while it reads its disk
+     * @param areOthersOpen whether the peer has further requests, behind which the replies to earlier probes may still
+     *     wait
+     * @param sentTick when the answered request was sent. The peer has answered or dropped all probes up to then; it
+     *     drops them while it reads its disk
      */
     void onAnswer(boolean areOthersOpen, long sentTick) {
         if (areOthersOpen) {
@@ -141,8 +138,7 @@ final class ValueRequest {
     }
 
     /**
-     * Handles a reply without values, and returns whether it ends the request: the peer lacks them,
-     * or they were lost.
+     * Handles a reply without values, and returns whether it ends the request: the peer lacks them, or they were lost.
      */
     boolean onEmptyReply(NodeId from) {
         if (!from.equals(peer)) {

@@ -17,9 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Handles the requests of candidates and leaders to this node's acceptor, and sends the replies.
- */
+/** Handles the requests of candidates and leaders to this node's acceptor, and sends the replies. */
 final class Voting {
 
     private final NodeState node;
@@ -32,12 +30,7 @@ final class Voting {
     private long lastBallot;
     private long lastSeq;
 
-    Voting(
-            NodeState node,
-            Support support,
-            LeasePromise leasePromise,
-            ElectionTimer timer,
-            Roles roles) {
+    Voting(NodeState node, Support support, LeasePromise leasePromise, ElectionTimer timer, Roles roles) {
         this.node = node;
         this.acceptor = node.acceptor();
         this.learner = node.learner();
@@ -74,10 +67,7 @@ final class Voting {
                         node.configurations().current()));
     }
 
-    /**
-     * Sends a candidate the values that it requests. This node's promise listed them without their
-     * payloads.
-     */
+    /** Sends a candidate the values that it requests. This node's promise listed them without their payloads. */
     void onFetch(NodeId from, Fetch fetch, Effects<PaxosMessage> effects) {
         List<Item> items = new ArrayList<>();
         long bytes = 0;
@@ -145,12 +135,7 @@ final class Voting {
                 accept.ballot(),
                 acceptor.promised());
         return new Accepted(
-                accept.ballot(),
-                accept.seq(),
-                ranges(accepted),
-                learner.decided(),
-                promiseMillis,
-                node.mayLead());
+                accept.ballot(), accept.seq(), ranges(accepted), learner.decided(), promiseMillis, node.mayLead());
     }
 
     private static List<Range> ranges(List<Long> slots) {

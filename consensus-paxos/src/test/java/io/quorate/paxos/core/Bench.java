@@ -142,11 +142,7 @@ final class Bench implements Effects<PaxosMessage> {
 
     private PaxosCore create() {
         CoreContext context =
-                new CoreContext(
-                        self,
-                        Membership.initial(voters(1, nodes)),
-                        6 + self.value(),
-                        Duration.ofMillis(10));
+                new CoreContext(self, Membership.initial(voters(1, nodes)), 6 + self.value(), Duration.ofMillis(10));
         return new PaxosCore(context, config);
     }
 
@@ -300,9 +296,7 @@ final class Bench implements Effects<PaxosMessage> {
     long lead() {
         long ballot = campaign();
         for (int i = 2; i <= nodes; i++) {
-            receive(
-                    NodeId.of(i),
-                    new PaxosMessage.Promise(ballot, 1, 0, 0, 0, Bytes.EMPTY, List.of()));
+            receive(NodeId.of(i), new PaxosMessage.Promise(ballot, 1, 0, 0, 0, Bytes.EMPTY, List.of()));
         }
         return ballot;
     }

@@ -35,9 +35,7 @@ class CoreChecksTest {
     }
 
     private static void breaks(String rule, ThrowingCallable mistake) {
-        assertThatThrownBy(mistake)
-                .isInstanceOf(InvariantViolation.class)
-                .hasMessageStartingWith(rule + ": ");
+        assertThatThrownBy(mistake).isInstanceOf(InvariantViolation.class).hasMessageStartingWith(rule + ": ");
     }
 
     // ---- the log ----

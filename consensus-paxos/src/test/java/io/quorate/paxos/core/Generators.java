@@ -45,12 +45,8 @@ public final class Generators {
                     List<Member> members = new ArrayList<>();
                     for (int id : ids) {
                         boolean votes = members.isEmpty() || (learners >> id & 1) == 0;
-                        members.add(
-                                new Member(
-                                        NodeId.of(id),
-                                        host + ":" + id,
-                                        host,
-                                        votes ? Member.Role.VOTER : Member.Role.LEARNER));
+                        members.add(new Member(
+                                NodeId.of(id), host + ":" + id, host, votes ? Member.Role.VOTER : Member.Role.LEARNER));
                     }
                     return members;
                 });
@@ -95,14 +91,13 @@ public final class Generators {
 
     /** Up to four values of any kind, each in a slot after its era. */
     public static Arbitrary<List<Item>> items() {
-        Arbitrary<Value> values =
-                Arbitraries.oneOf(
-                        Arbitraries.just(Value.NOOP),
-                        bytes().map(Value::command),
-                        ballots().map(Value::barrier),
-                        members()
-                                .map(members ->
-                                        Configuration.of(1, 0, members, "majority").value()));
+        Arbitrary<Value> values = Arbitraries.oneOf(
+                Arbitraries.just(Value.NOOP),
+                bytes().map(Value::command),
+                ballots().map(Value::barrier),
+                members()
+                        .map(members ->
+                                Configuration.of(1, 0, members, "majority").value()));
         return Combinators.combine(numbers().filter(slot -> slot > 0), ballots(), numbers(), values)
                 .as((slot, ballot, era, value) -> new Item(slot, ballot, era % slot, value))
                 .list()

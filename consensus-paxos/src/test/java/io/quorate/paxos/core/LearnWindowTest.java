@@ -20,10 +20,9 @@ class LearnWindowTest {
 
     private boolean reply(long first, long last) {
         Value value = Value.command(Bytes.wrap(new byte[10_000]));
-        return window.onReply(
-                LongStream.rangeClosed(first, last)
-                        .mapToObj(slot -> new Item(slot, 1, 0, value))
-                        .toList());
+        return window.onReply(LongStream.rangeClosed(first, last)
+                .mapToObj(slot -> new Item(slot, 1, 0, value))
+                .toList());
     }
 
     private List<Learn> begin(int roundTripTicks, long last) {

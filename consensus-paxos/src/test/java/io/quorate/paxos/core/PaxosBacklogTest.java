@@ -25,23 +25,22 @@ class PaxosBacklogTest {
     /** The slot of the command that fills the link. */
     private static final long LAST_SENT = 2;
 
-    private final Bench bench =
-            Bench.of(
-                    3,
-                    new PaxosConfig(
-                            2,
-                            ELECTION_TICKS,
-                            "majority",
-                            WINDOW,
-                            MANY,
-                            MANY,
-                            CACHE_BYTES,
-                            MANY,
-                            1_000,
-                            5,
-                            CatchUpLog.BYTES_MAX,
-                            Priority.MAX,
-                            0));
+    private final Bench bench = Bench.of(
+            3,
+            new PaxosConfig(
+                    2,
+                    ELECTION_TICKS,
+                    "majority",
+                    WINDOW,
+                    MANY,
+                    MANY,
+                    CACHE_BYTES,
+                    MANY,
+                    1_000,
+                    5,
+                    CatchUpLog.BYTES_MAX,
+                    Priority.MAX,
+                    0));
     private final long ballot = bench.lead();
     private long lastSlot = 1;
 

@@ -68,8 +68,7 @@ class PaxosHolesTest {
     }
 
     private static void answerProbe(Bench bench, Prepare probe) {
-        bench.receive(
-                N2, new Promise(probe.ballot(), probe.from(), 0, 0, 0, Bytes.EMPTY, List.of()));
+        bench.receive(N2, new Promise(probe.ballot(), probe.from(), 0, 0, 0, Bytes.EMPTY, List.of()));
     }
 
     @Test
@@ -118,15 +117,12 @@ class PaxosHolesTest {
         bench.receive(N2, new Accept(B2, 1, 0, 5, List.of())).take();
         List<Learn> requests = new ArrayList<>();
         for (int seq = 2; seq < 50; seq++) {
-            requests.addAll(
-                    bench.receive(N2, new Accept(B2, seq, 0, 5, List.of()))
-                            .tick(1)
-                            .take(Learn.class));
+            requests.addAll(bench.receive(N2, new Accept(B2, seq, 0, 5, List.of()))
+                    .tick(1)
+                    .take(Learn.class));
         }
         assertThat(requests.get(0)).isEqualTo(new Learn(1, 5));
-        assertThat(requests.subList(1, requests.size()))
-                .hasSizeBetween(2, 5)
-                .containsOnly(new Learn(1, 0));
+        assertThat(requests.subList(1, requests.size())).hasSizeBetween(2, 5).containsOnly(new Learn(1, 0));
         assertThat(bench.receive(N2, new Learned(List.of(), 5)).tick(3).take(Learn.class))
                 .containsExactly(new Learn(1, 5));
     }
@@ -134,7 +130,8 @@ class PaxosHolesTest {
     @Test
     void aGrantCountsHoweverLateItComes() {
         Bench bench = Bench.of(3);
-        Probe probe = bench.tick(2 * bench.core.electionTicks()).take(Probe.class).get(0);
+        Probe probe =
+                bench.tick(2 * bench.core.electionTicks()).take(Probe.class).get(0);
         bench.tick(bench.core.electionTicks() - 1).take();
         bench.receive(N2, new ProbeReply(probe.ballot(), true, 0, 0)).sync();
         assertThat(bench.take(Prepare.class)).isNotEmpty();
@@ -262,7 +259,10 @@ class PaxosHolesTest {
         long ballot = bench.lead();
         for (int i = 1; i <= 20; i++) {
             bench.propose(i, "x".repeat(9_000));
-            long seq = bench.take(Accept.class).stream().mapToLong(Accept::seq).max().orElse(99);
+            long seq = bench.take(Accept.class).stream()
+                    .mapToLong(Accept::seq)
+                    .max()
+                    .orElse(99);
             bench.receive(N2, new Accepted(ballot, seq, List.of(new Range(1, 50)), 0));
             bench.receive(N3, new Accepted(ballot, seq, List.of(new Range(1, 50)), 0));
         }

@@ -49,12 +49,10 @@ class PaxosIdleTest {
         int messages = 0;
         for (Bench.Sent sent : bench.take()) {
             if (sent.to().equals(N2) && sent.message() instanceof Accept accept) {
-                List<Range> slots =
-                        accept.items().stream()
-                                .map(item -> new Range(item.slot(), item.slot()))
-                                .toList();
-                bench.receive(
-                        N2, new Accepted(accept.ballot(), accept.seq(), slots, accept.committed()));
+                List<Range> slots = accept.items().stream()
+                        .map(item -> new Range(item.slot(), item.slot()))
+                        .toList();
+                bench.receive(N2, new Accepted(accept.ballot(), accept.seq(), slots, accept.committed()));
                 messages++;
             }
         }

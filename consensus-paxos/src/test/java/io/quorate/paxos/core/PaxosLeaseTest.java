@@ -131,32 +131,31 @@ class PaxosLeaseTest {
         try (EngineCluster cluster = made.engine("lease_reads", "true").startAll()) {
             List<BooleanSupplier> lasting = new ArrayList<>();
             List<NodeId> old = new ArrayList<>();
-            cluster.await(
-                    "a read of a leader that is cut off",
-                    () -> {
-                        cluster.heal();
-                        cluster.proposeUntilDecided("a");
-                        old.add(cluster.awaitLeader());
-                        NodeId leader = old.get(old.size() - 1);
-                        cluster.isolate(leader);
-                        return readUnderLease(cluster, leader, lasting);
-                    });
+            cluster.await("a read of a leader that is cut off", () -> {
+                cluster.heal();
+                cluster.proposeUntilDecided("a");
+                old.add(cluster.awaitLeader());
+                NodeId leader = old.get(old.size() - 1);
+                cluster.isolate(leader);
+                return readUnderLease(cluster, leader, lasting);
+            });
             NodeId cutOff = old.get(old.size() - 1);
             cluster.await(
                     "another leader",
-                    () ->
-                            cluster.ids().stream()
-                                    .filter(id -> !id.equals(cutOff))
-                                    .anyMatch(id -> cluster.node(id).engine().status().leading()));
+                    () -> cluster.ids().stream()
+                            .filter(id -> !id.equals(cutOff))
+                            .anyMatch(id -> cluster.node(id).engine().status().leading()));
             assertThat(lasting.get(0).getAsBoolean()).isFalse();
         }
     }
 
     /** Whether a node that cannot ask anybody lets a read go; if so, says how long that is good. */
-    private static boolean readUnderLease(
-            EngineCluster cluster, NodeId node, List<BooleanSupplier> lasting) {
-        ReadResult result =
-                cluster.node(node).engine().read(ReadMode.LEASE).toCompletableFuture().join();
+    private static boolean readUnderLease(EngineCluster cluster, NodeId node, List<BooleanSupplier> lasting) {
+        ReadResult result = cluster.node(node)
+                .engine()
+                .read(ReadMode.LEASE)
+                .toCompletableFuture()
+                .join();
         return result instanceof ReadResult.Ready ready && lasting.add(ready.stillValid());
     }
 
@@ -226,9 +225,7 @@ class PaxosLeaseTest {
         bench.receive(N2, new PaxosMessage.PriorityReply(ballot(bench), 80));
         List<LeadNow> told = new ArrayList<>();
         for (int i = 0; i < 3 * ELECTION && told.isEmpty(); i++) {
-            Accepted knowing =
-                    new Accepted(
-                            ballot(bench), newestSeq(bench), List.of(), 1, PROMISE_MILLIS, true);
+            Accepted knowing = new Accepted(ballot(bench), newestSeq(bench), List.of(), 1, PROMISE_MILLIS, true);
             bench.receive(N2, knowing).read(i, ReadMode.LEASE);
             bench.receive(N2, new PaxosMessage.PriorityReply(ballot(bench), 80));
             told.addAll(bench.tick(1).take(LeadNow.class));
@@ -264,18 +261,9 @@ class PaxosLeaseTest {
         bench.receive(N2, new Promise(ballot, 3, 0, 2, 2, next.payload(), List.of()));
         bench.sync();
         assertThat(bench.core.leadership().orElseThrow().isFenced()).isFalse();
-        bench.receive(
-                N2, new Accepted(ballot, seq, List.of(new Range(3, 3)), 2, PROMISE_MILLIS, true));
+        bench.receive(N2, new Accepted(ballot, seq, List.of(new Range(3, 3)), 2, PROMISE_MILLIS, true));
         assertNoLease(bench, 8);
-        bench.receive(
-                N2,
-                new Accepted(
-                        ballot,
-                        newestSeq(bench),
-                        List.of(new Range(3, 3)),
-                        2,
-                        PROMISE_MILLIS,
-                        true));
+        bench.receive(N2, new Accepted(ballot, newestSeq(bench), List.of(new Range(3, 3)), 2, PROMISE_MILLIS, true));
         bench.read(10, ReadMode.LEASE);
         assertThat(bench.leased).containsOnlyKeys(10L);
     }
@@ -283,8 +271,7 @@ class PaxosLeaseTest {
     @Test
     void readsUnderLeasesAreRefusedIfLeasesAreOff() {
         Bench bench = Bench.of(3).read(5, ReadMode.LEASE);
-        assertThat(bench.refused)
-                .containsEntry(5L, new ConsensusError.Unsupported("paxos", Capability.LEASE_READ));
+        assertThat(bench.refused).containsEntry(5L, new ConsensusError.Unsupported("paxos", Capability.LEASE_READ));
     }
 
     // ---- the voters ----
@@ -338,7 +325,8 @@ class PaxosLeaseTest {
 
     @Test
     void v23AVoterSupportsTheSuccessorOfItsLeaderAtOnce() {
-        Bench bench = follower().receive(N3, new Prepare(B3, 1, Ballot.of(1, N2))).sync();
+        Bench bench =
+                follower().receive(N3, new Prepare(B3, 1, Ballot.of(1, N2))).sync();
         assertThat(bench.take()).as("an older request").isEmpty();
         bench.receive(N3, new Prepare(B3, 1, B2)).sync();
         assertThat(bench.take(Promise.class)).hasSize(1);
@@ -347,8 +335,7 @@ class PaxosLeaseTest {
     @Test
     void v23ACandidateThatWasAskedToLeadNamesTheLeadersBallot() {
         Bench bench = follower().receive(N2, new LeadNow(B2, false)).sync();
-        assertThat(bench.take(Prepare.class))
-                .containsOnly(new Prepare(Ballot.after(B2, N1), 1, B2));
+        assertThat(bench.take(Prepare.class)).containsOnly(new Prepare(Ballot.after(B2, N1), 1, B2));
     }
 
     @Test

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class PaxosLogFormatTest {
 
-    private static final Optional<SnapshotInfo> AT_ONE =
-            Optional.of(new SnapshotInfo(1, Bytes.EMPTY, 0, 0));
+    private static final Optional<SnapshotInfo> AT_ONE = Optional.of(new SnapshotInfo(1, Bytes.EMPTY, 0, 0));
 
     private final PaxosLogFormat format = new PaxosLogFormat();
 
@@ -37,10 +36,7 @@ class PaxosLogFormatTest {
         SnapshotInfo snapshot = new SnapshotInfo(1, new Configurations(first).header(1), 0, 0);
         Bytes change = format.outline(Records.accepted(List.of(new Item(3, 5, 0, grown.value()))));
 
-        assertThat(
-                        format.memberships(
-                                List.of(Records.promised(5), accepted(2, 5), change),
-                                Optional.of(snapshot)))
+        assertThat(format.memberships(List.of(Records.promised(5), accepted(2, 5), change), Optional.of(snapshot)))
                 .containsExactly(first.membership(), grown.membership());
     }
 

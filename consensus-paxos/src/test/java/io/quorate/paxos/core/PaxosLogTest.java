@@ -46,11 +46,10 @@ class PaxosLogTest {
 
     @Test
     void v4AcceptedBeforeACrashIsConfirmedAfterIt() {
-        Bench bench = Bench.of(3).receive(N2, accept(B2, item(1, B2, "a"))).sync().crash(0);
+        Bench bench =
+                Bench.of(3).receive(N2, accept(B2, item(1, B2, "a"))).sync().crash(0);
         bench.receive(N2, accept(B2, item(1, B2, "a"))).sync();
-        assertThat(bench.take(Accepted.class))
-                .extracting(Accepted::ranges)
-                .containsExactly(List.of(new Range(1, 1)));
+        assertThat(bench.take(Accepted.class)).extracting(Accepted::ranges).containsExactly(List.of(new Range(1, 1)));
     }
 
     @Test
@@ -69,8 +68,7 @@ class PaxosLogTest {
         bench.take();
         bench.receive(N3, new Prepare(Ballot.of(9, N3), 1));
         assertThat(bench.take(Promise.class))
-                .containsExactly(
-                        promise(Ballot.of(9, N3), 100, report(101, B4, "x"), report(105, B4, "y")));
+                .containsExactly(promise(Ballot.of(9, N3), 100, report(101, B4, "x"), report(105, B4, "y")));
         bench.crash(100).receive(N2, accept(B5));
         assertThat(bench.take(Nack.class)).containsExactly(new Nack(B5, Ballot.of(9, N3)));
         assertThat(bench.core.acceptor().slots().get(90)).isNull();
@@ -78,7 +76,9 @@ class PaxosLogTest {
 
     @Test
     void v34ASnapshotBelowTheDecidedPositionIsNotTaken() {
-        Bench bench = Bench.of(3).receive(N2, new Learned(List.of(item(1, B2, "a")), 1)).sync();
+        Bench bench = Bench.of(3)
+                .receive(N2, new Learned(List.of(item(1, B2, "a")), 1))
+                .sync();
         bench.core.onSnapshotOffered(N2, new SnapshotNote(1), Bench.snapshot(1), bench);
         assertThat(bench.snapshotAccepted).isFalse();
     }
@@ -92,8 +92,8 @@ class PaxosLogTest {
         assertThat(promiseOf(offered.crash(0))).isEqualTo(old);
 
         Promise installed = promise(B9, 100, report(101, B4, "x"));
-        for (Bench bench :
-                List.of(holding(), holding().install(100), holding().install(100).sync())) {
+        for (Bench bench : List.of(
+                holding(), holding().install(100), holding().install(100).sync())) {
             assertThat(promiseOf(bench.crash(100, 100))).isEqualTo(installed);
             assertThat(bench.core.acceptor().slots().get(100)).isNull();
         }
@@ -208,9 +208,7 @@ class PaxosLogTest {
         Bench bench = Bench.of(3).receive(N3, accept(B3, item(1, B3, "new")));
         bench.receive(N3, new Accept(B3, 2, 0, 1, List.of()));
         assertThat(bench.decided).containsEntry(1L, "new");
-        assertThat(bench.take(Accepted.class))
-                .extracting(Accepted::ranges)
-                .containsExactly(List.of());
+        assertThat(bench.take(Accepted.class)).extracting(Accepted::ranges).containsExactly(List.of());
     }
 
     @Test
@@ -223,7 +221,9 @@ class PaxosLogTest {
 
     @Test
     void aLeaderThatIsFullOfUndecidedValuesAcceptsItsOwnBarrier() {
-        Bench bench = Bench.of(3).receive(N2, accept(B2, item(1, B2, "v".repeat(50_000)))).sync();
+        Bench bench = Bench.of(3)
+                .receive(N2, accept(B2, item(1, B2, "v".repeat(50_000))))
+                .sync();
         long ballot = bench.lead();
 
         bench.sync().receive(N2, new Accepted(ballot, 2, List.of(new Range(1, 2)), 0, 0, true));

@@ -40,10 +40,9 @@ class PaxosLostProbesTest {
         for (int i = 0; i < 100; i++) {
             pass(6, false);
             Learn learn = requests.remove();
-            List<Item> items =
-                    LongStream.rangeClosed(learn.first(), learn.last())
-                            .mapToObj(slot -> item(slot, B2, "x".repeat(400)))
-                            .toList();
+            List<Item> items = LongStream.rangeClosed(learn.first(), learn.last())
+                    .mapToObj(slot -> item(slot, B2, "x".repeat(400)))
+                    .toList();
             bench.receive(N2, new Learned(items, DECIDED)).sync().applied(learn.last());
         }
         pass(1, false);

@@ -144,8 +144,7 @@ class PaxosMembersTest {
         bench.receive(N2, promise(ballot, 3, 2)).sync();
         bench.receive(N2, accepted(ballot, 3, 3, 3));
         bench.receive(N4, accepted(ballot, 3, 3, 3)).receive(N5, accepted(ballot, 3, 3, 3));
-        assertThat(proposed(bench, N4))
-                .contains(new Item(4, ballot, 2, members(2, "majority", next)));
+        assertThat(proposed(bench, N4)).contains(new Item(4, ballot, 2, members(2, "majority", next)));
         bench.sync().receive(N2, accepted(ballot, 4, 4, 3)).take();
         bench.propose(1, "y");
         long older = B3;
@@ -194,9 +193,7 @@ class PaxosMembersTest {
             bench.tick(1).receive(N2, accepted(ballot, 100 + i, 0, 1));
         }
         change(bench, 0, Bench.voter(1), Bench.voter(3));
-        assertThat(bench.refused.get(CHANGE).message())
-                .contains("[1, 3]")
-                .contains("do not answer: [3]");
+        assertThat(bench.refused.get(CHANGE).message()).contains("[1, 3]").contains("do not answer: [3]");
         List<Member> withSilent = List.of(Bench.voter(1), Bench.voter(3));
         bench.take();
         bench.change(71, new MembershipChange(0, withSilent, true)).sync();
@@ -245,9 +242,7 @@ class PaxosMembersTest {
         lead(bench);
         change(bench, 0, Bench.voter(1), Bench.voter(2), Bench.voter(3), Bench.voter(4));
         assertThat(bench.refused.get(CHANGE).message())
-                .contains(
-                        "a prepare quorum of 2 and an accept quorum of 2 may have no voter in"
-                                + " common among 4");
+                .contains("a prepare quorum of 2 and an accept quorum of 2 may have no voter in" + " common among 4");
     }
 
     @Test
@@ -281,10 +276,10 @@ class PaxosMembersTest {
         bench.answer(N2).sync();
         bench.receive(N3, accepted(ballot, 2, 2, 1)).propose(1, "x").take();
         Configuration newer =
-                Configuration.of(
-                        40, 2, List.of(Bench.voter(1), Bench.voter(4), Bench.voter(5)), "majority");
+                Configuration.of(40, 2, List.of(Bench.voter(1), Bench.voter(4), Bench.voter(5)), "majority");
 
-        bench.receive(N2, new Promise(ballot, 3, 0, 60, 40, newer.payload(), List.of())).sync();
+        bench.receive(N2, new Promise(ballot, 3, 0, 60, 40, newer.payload(), List.of()))
+                .sync();
 
         assertThat(bench.core.status().role()).isEqualTo("follower");
         assertThat(bench.take(Prepare.class)).isEmpty();
@@ -337,7 +332,8 @@ class PaxosMembersTest {
     void v27MembersThatAMinorityAcceptedAreProposedAgainAndGovernTheSlotsBehind() {
         Bench bench = Bench.of(3);
         Value pair = members(Bench.voter(1), Bench.voter(2));
-        bench.receive(N2, new Accept(B2, 1, 0, 0, List.of(new Item(1, B2, 0, pair)))).sync();
+        bench.receive(N2, new Accept(B2, 1, 0, 0, List.of(new Item(1, B2, 0, pair))))
+                .sync();
         long ballot = bench.campaign();
         Value dead = value("of an older leader");
         bench.receive(N3, promise(ballot, 1, 0, report(2, Ballot.of(1, N3), 0, dead)));
@@ -348,8 +344,7 @@ class PaxosMembersTest {
         bench.receive(N3, accepted(ballot, 1, 1, 0));
         assertThat(bench.take(Prepare.class)).containsExactly(new Prepare(ballot, 2));
         bench.receive(N2, promise(ballot, 2, 1));
-        assertThat(proposed(bench, N2))
-                .containsExactly(new Item(2, ballot, 1, Value.barrier(ballot)));
+        assertThat(proposed(bench, N2)).containsExactly(new Item(2, ballot, 1, Value.barrier(ballot)));
         assertThat(voters(bench)).containsExactly(N1, N2);
     }
 
@@ -357,7 +352,8 @@ class PaxosMembersTest {
     void v27MembersThatALaterLeaderPassedOverAreNotBroughtBack() {
         Bench bench = Bench.of(3);
         Value pair = members(Bench.voter(1), Bench.voter(2));
-        bench.receive(N2, new Accept(B2, 1, 0, 0, List.of(new Item(1, B2, 0, pair)))).sync();
+        bench.receive(N2, new Accept(B2, 1, 0, 0, List.of(new Item(1, B2, 0, pair))))
+                .sync();
         long ballot = bench.campaign();
         bench.receive(N3, promise(ballot, 1, 0, report(2, B3, 0, value("x"))));
         bench.receive(N3, new Values(ballot, List.of(new Item(2, B3, 0, value("x")))));
@@ -385,13 +381,11 @@ class PaxosMembersTest {
         long ballot = bench.campaign();
         bench.take();
         Configuration next =
-                Configuration.of(
-                        40, 0, List.of(Bench.voter(1), Bench.voter(4), Bench.voter(5)), "majority");
+                Configuration.of(40, 0, List.of(Bench.voter(1), Bench.voter(4), Bench.voter(5)), "majority");
         bench.receive(N2, new Promise(ballot, 1, 0, 60, 40, next.payload(), List.of()));
         assertThat(bench.take())
                 .containsExactly(
-                        new Bench.Sent(N4, new Prepare(ballot, 61)),
-                        new Bench.Sent(N5, new Prepare(ballot, 61)));
+                        new Bench.Sent(N4, new Prepare(ballot, 61)), new Bench.Sent(N5, new Prepare(ballot, 61)));
         bench.receive(N3, promise(ballot, 1, 0));
         assertThat(bench.core.leadership()).isEmpty();
         bench.receive(N4, new Promise(ballot, 61, 0, 60, 40, next.payload(), List.of()));
@@ -402,8 +396,7 @@ class PaxosMembersTest {
     void aCandidateThatIsNoLongerAVoterStopsCampaigning() {
         Bench bench = Bench.of(3);
         long ballot = bench.campaign();
-        Configuration next =
-                Configuration.of(40, 0, List.of(Bench.voter(4), Bench.voter(5)), "majority");
+        Configuration next = Configuration.of(40, 0, List.of(Bench.voter(4), Bench.voter(5)), "majority");
         bench.receive(N2, new Promise(ballot, 1, 0, 60, 40, next.payload(), List.of()));
         assertThat(bench.core.status().role()).isEqualTo("follower");
         bench.receive(N3, promise(ballot, 1, 0));
@@ -414,21 +407,21 @@ class PaxosMembersTest {
     void aProbeOfANodeThatMissedAChangeIsRefusedAndTheNodeIsInformed() {
         Bench bench = Bench.of(3);
         Value next = members(Bench.voter(1), Bench.voter(2), Bench.voter(3), Bench.learner(4));
-        bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, next)), 1)).sync().take();
+        bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, next)), 1))
+                .sync()
+                .take();
         bench.receive(N3, new Probe(B5, 0));
-        assertThat(bench.take(ProbeReply.class))
-                .containsExactly(new ProbeReply(B5, false, Ballot.NONE, 1));
+        assertThat(bench.take(ProbeReply.class)).containsExactly(new ProbeReply(B5, false, Ballot.NONE, 1));
         bench.receive(N3, new Probe(B5, 1));
-        assertThat(bench.take(ProbeReply.class))
-                .containsExactly(new ProbeReply(B5, true, Ballot.NONE, 1));
+        assertThat(bench.take(ProbeReply.class)).containsExactly(new ProbeReply(B5, true, Ballot.NONE, 1));
     }
 
     @Test
     void membersThatDoNotFollowTheCurrentOnesStopTheNode() {
         Bench bench = Bench.of(3);
         Value next = members(7, "majority", Bench.voter(1), Bench.voter(2));
-        assertThatThrownBy(() ->
-                        bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, next)), 1)).sync())
+        assertThatThrownBy(() -> bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, next)), 1))
+                        .sync())
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("no members skipped");
     }
@@ -440,12 +433,13 @@ class PaxosMembersTest {
         bench.receive(N2, new Learned(List.of(new Item(1, B2, 0, now)), 1)).sync();
         long ballot = bench.campaign();
         bench.receive(N2, promise(ballot, 2, 1)).sync();
-        bench.receive(N2, accepted(ballot, 1, 2, 2)).receive(N3, accepted(ballot, 1, 2, 2)).take();
+        bench.receive(N2, accepted(ballot, 1, 2, 2))
+                .receive(N3, accepted(ballot, 1, 2, 2))
+                .take();
         Member[] same = {Bench.voter(1), Bench.voter(2), Bench.voter(3)};
         change(bench, 1, same);
         bench.answer(N2).sync();
-        assertThat(proposed(bench, N2))
-                .containsExactly(new Item(3, ballot, 1, members(1, "majority", same)));
+        assertThat(proposed(bench, N2)).containsExactly(new Item(3, ballot, 1, members(1, "majority", same)));
     }
 
     // ---- reads without a leader ----
@@ -526,9 +520,7 @@ class PaxosMembersTest {
                 .hasMessage("1025 members; at most 1024");
         assertThatThrownBy(() -> Configuration.of(0, 0, wordy, "majority"))
                 .hasMessageStartingWith("members take more than");
-        assertThatThrownBy(() -> Configuration.of(0, 0, one, "majority"))
-                .hasMessage("a text of 32769 bytes");
-        assertThatThrownBy(() -> Configuration.decode(1, huge))
-                .hasMessage("a configuration of 262145 bytes");
+        assertThatThrownBy(() -> Configuration.of(0, 0, one, "majority")).hasMessage("a text of 32769 bytes");
+        assertThatThrownBy(() -> Configuration.decode(1, huge)).hasMessage("a configuration of 262145 bytes");
     }
 }

@@ -83,7 +83,8 @@ class PaxosPriorityTest {
         do {
             bench.tick(1);
         } while (bench.core.quietTicks() == 0);
-        assertThat(bench.receive(N3, new PriorityReply(ballot, 80)).core.quietTicks()).isZero();
+        assertThat(bench.receive(N3, new PriorityReply(ballot, 80)).core.quietTicks())
+                .isZero();
     }
 
     @Test
@@ -153,7 +154,8 @@ class PaxosPriorityTest {
         bench.change(9, new MembershipChange(0, Bench.voters(1, 4))).sync();
         // Node 4 is a learner now, and does not answer: the change waits for it.
         bench.receive(N2, new Accepted(ballot, 2, List.of(new Range(2, 2)), 1));
-        bench.receive(N2, new Promise(ballot, 3, 0, 2, 0, Bytes.EMPTY, List.of())).sync();
+        bench.receive(N2, new Promise(ballot, 3, 0, 2, 0, Bytes.EMPTY, List.of()))
+                .sync();
         bench.receive(N2, new Accepted(ballot, 3, List.of(new Range(3, 3)), 3));
         assertThat(bench.core.leadership().orElseThrow().isComplete()).isTrue();
         assertThat(bench.core.leadership().orElseThrow().isFenced()).isFalse();
@@ -208,9 +210,7 @@ class PaxosPriorityTest {
         Map<NodeId, Bench> nodes = new TreeMap<>();
         Map.of(N1, 100, N2, 75, N3, 50)
                 .forEach((id, priority) ->
-                        nodes.put(
-                                id,
-                                Bench.of(id, 3, Bench.config("majority").withPriority(priority))));
+                        nodes.put(id, Bench.of(id, 3, Bench.config("majority").withPriority(priority))));
         assertThat(leadersWithin(nodes, 1_000)).endsWith(N1);
         nodes.get(N1).transfer(9, N3);
         assertThat(leadersWithin(nodes, 5_000)).containsExactly(N1, N3);
@@ -222,12 +222,7 @@ class PaxosPriorityTest {
     void aNodeThatHandsOverAtItsShutdownTakesOverWhenItIsBack() {
         Map<NodeId, Bench> nodes = new TreeMap<>();
         for (NodeId id : List.of(N1, N2, N3)) {
-            nodes.put(
-                    id,
-                    Bench.of(
-                            id,
-                            3,
-                            Bench.config("majority").withPriority(id.equals(N1) ? 100 : 50)));
+            nodes.put(id, Bench.of(id, 3, Bench.config("majority").withPriority(id.equals(N1) ? 100 : 50)));
         }
         assertThat(leadersWithin(nodes, 1_000)).endsWith(N1);
         nodes.get(N1).transfer(9, N3);
@@ -248,8 +243,11 @@ class PaxosPriorityTest {
                 for (Bench.Sent sent : bench.take()) {
                     nodes.get(sent.to()).receive(node.getKey(), sent.message());
                 }
-                boolean leads =
-                        bench.tick(1).core.leadership().filter(Leadership::isComplete).isPresent();
+                boolean leads = bench.tick(1)
+                        .core
+                        .leadership()
+                        .filter(Leadership::isComplete)
+                        .isPresent();
                 if (leads && (leaders.isEmpty() || !leaders.contains(node.getKey()))) {
                     leaders.add(node.getKey());
                 }
@@ -261,7 +259,10 @@ class PaxosPriorityTest {
     /** Node 2 sends a heartbeat with each of these numbers, one each tick. */
     private static void follow(Bench bench, int first, int end) {
         for (int seq = first; seq < end; seq++) {
-            bench.receive(N2, new Accept(B2, seq, 0, 0, List.of())).tick(1).sync().take();
+            bench.receive(N2, new Accept(B2, seq, 0, 0, List.of()))
+                    .tick(1)
+                    .sync()
+                    .take();
         }
     }
 
@@ -347,21 +348,18 @@ class PaxosPriorityTest {
             cluster.start(N1);
             cluster.await(
                     "the leader to hand over",
-                    () ->
-                            cluster.node(cluster.awaitLeader())
-                                    .engine()
-                                    .handOver()
-                                    .toCompletableFuture()
-                                    .join());
+                    () -> cluster.node(cluster.awaitLeader())
+                            .engine()
+                            .handOver()
+                            .toCompletableFuture()
+                            .join());
             assertThat(leads(cluster, N2)).isFalse();
         }
     }
 
     private static boolean refusesForPriority(EngineCluster cluster) {
         Throwable failure =
-                catchThrowable(
-                        cluster.node(N3).engine().transferLeadership(N1).toCompletableFuture()
-                                ::join);
+                catchThrowable(cluster.node(N3).engine().transferLeadership(N1).toCompletableFuture()::join);
         assertThat(failure).hasRootCauseInstanceOf(ConsensusException.class);
         return String.valueOf(failure.getMessage()).contains("priority 0");
     }
@@ -408,7 +406,8 @@ class PaxosPriorityTest {
                 cluster.proposeUntilDecided("c" + i);
             }
             cluster.engine("priority", "100").start(N3);
-            cluster.await("node 3 to lead", () -> cluster.leader().filter(N3::equals).isPresent());
+            cluster.await(
+                    "node 3 to lead", () -> cluster.leader().filter(N3::equals).isPresent());
             cluster.proposeUntilDecided("end");
             commands.add("end");
             cluster.awaitSameCommands(commands);

@@ -28,7 +28,9 @@ class PaxosReadRoundsTest {
         while (bench.core.now() % CONFIG.heartbeatTicks() != 0) {
             bench.tick(1);
         }
-        bench.sync().receive(N2, new Accepted(ballot, 1, List.of(new Range(1, 1)), 0)).take();
+        bench.sync()
+                .receive(N2, new Accepted(ballot, 1, List.of(new Range(1, 1)), 0))
+                .take();
         assertThat(read(1)).containsExactly(N2, N3);
         acknowledge(N3);
         acknowledge(N2);
@@ -42,8 +44,9 @@ class PaxosReadRoundsTest {
 
     /** The recipients of heartbeats since the last call. */
     private List<NodeId> asked() {
-        List<Bench.Sent> sent =
-                bench.take().stream().filter(each -> each.message() instanceof Accept).toList();
+        List<Bench.Sent> sent = bench.take().stream()
+                .filter(each -> each.message() instanceof Accept)
+                .toList();
         sent.forEach(each -> newestSeq = ((Accept) each.message()).seq());
         return sent.stream().map(Bench.Sent::to).toList();
     }

@@ -33,17 +33,16 @@ class PaxosRecoveryTest {
 
     /** Node 2 gets these slots accepted and chosen. */
     private static Bench decide(Bench bench, long first, long last) {
-        List<Item> items =
-                LongStream.rangeClosed(first, last).mapToObj(PaxosRecoveryTest::item).toList();
+        List<Item> items = LongStream.rangeClosed(first, last)
+                .mapToObj(PaxosRecoveryTest::item)
+                .toList();
         return bench.receive(N2, new Accept(B2, last, 0, last, items)).sync();
     }
 
     private static Promise part(long ballot, long from, long next, long last) {
-        List<Report> reports =
-                LongStream.rangeClosed(from, last)
-                        .mapToObj(
-                                slot -> new Report(slot, B2, 0, item(slot).value().digest(), false))
-                        .toList();
+        List<Report> reports = LongStream.rangeClosed(from, last)
+                .mapToObj(slot -> new Report(slot, B2, 0, item(slot).value().digest(), false))
+                .toList();
         return new Promise(ballot, from, next, 0, 0, Bytes.EMPTY, reports);
     }
 
@@ -56,11 +55,10 @@ class PaxosRecoveryTest {
         decide(bench, 401, 402).crash(0);
         assertThat(bench.core.learner().decided()).isBetween(1L, 399L);
 
-        Promise promise =
-                bench.receive(N3, new Prepare(Ballot.of(2, N3), 1))
-                        .sync()
-                        .take(Promise.class)
-                        .get(0);
+        Promise promise = bench.receive(N3, new Prepare(Ballot.of(2, N3), 1))
+                .sync()
+                .take(Promise.class)
+                .get(0);
 
         assertThat(promise.decided()).isEqualTo(400);
         assertThat(promise.reports()).extracting(Report::slot).containsExactly(401L, 402L);
@@ -74,11 +72,10 @@ class PaxosRecoveryTest {
         bench.receive(N2, new Accept(B2, 301, 0, 301, List.of(new Item(301, B2, 0, members))));
         assertThat(bench.core.learner().decided()).isLessThan(301);
 
-        Promise promise =
-                bench.receive(N3, new Prepare(Ballot.of(2, N3), 1))
-                        .sync()
-                        .take(Promise.class)
-                        .get(0);
+        Promise promise = bench.receive(N3, new Prepare(Ballot.of(2, N3), 1))
+                .sync()
+                .take(Promise.class)
+                .get(0);
 
         assertThat(promise.decided()).isEqualTo(300);
         assertThat(promise.reports()).extracting(Report::slot).containsExactly(301L);
@@ -89,7 +86,9 @@ class PaxosRecoveryTest {
 
     @Test
     void aLogThatLacksSlotsOfTheStateDoesNotBeginAfterItsSnapshot() {
-        Bench bench = Bench.of(3).receive(N2, new Accept(B2, 1, 0, 1, List.of(item(1)))).crash(1);
+        Bench bench = Bench.of(3)
+                .receive(N2, new Accept(B2, 1, 0, 1, List.of(item(1))))
+                .crash(1);
 
         decide(bench, 2, 20).crash(0);
 
@@ -101,11 +100,10 @@ class PaxosRecoveryTest {
     void aVoterNeitherCampaignsNorSupportsARivalWhileItsCandidateIsAtWork() {
         Bench bench = Bench.of(3);
         for (int part = 1; part < 20; part++) {
-            assertThat(
-                            bench.receive(N2, new Prepare(B2, part))
-                                    .sync()
-                                    .tick(ELECTION_TICKS / 2)
-                                    .take(Probe.class))
+            assertThat(bench.receive(N2, new Prepare(B2, part))
+                            .sync()
+                            .tick(ELECTION_TICKS / 2)
+                            .take(Probe.class))
                     .isEmpty();
         }
 
@@ -125,8 +123,7 @@ class PaxosRecoveryTest {
         Bench bench = Bench.of(3).receive(N2, new Prepare(B2, 1)).sync();
         long ballot = bench.campaign();
         for (long slot = 1; slot <= 5; slot++) {
-            bench.tick(2 * ELECTION_TICKS)
-                    .receive(N2, part(ballot, slot, slot == 5 ? 0 : slot + 1, slot));
+            bench.tick(2 * ELECTION_TICKS).receive(N2, part(ballot, slot, slot == 5 ? 0 : slot + 1, slot));
             assertThat(isGranted(bench, N3)).isFalse();
         }
         for (long slot = 1; slot <= 5; slot++) {
@@ -149,7 +146,8 @@ class PaxosRecoveryTest {
 
         Values first = new Values(ballot, List.of(item(1)));
 
-        assertThat(bench.receive(N2, first).receive(N2, first).take(Fetch.class)).hasSize(1);
+        assertThat(bench.receive(N2, first).receive(N2, first).take(Fetch.class))
+                .hasSize(1);
     }
 
     @Test
@@ -164,8 +162,7 @@ class PaxosRecoveryTest {
 
     private static boolean acceptsOffer(Bench bench, NodeId from, long position) {
         bench.snapshotAccepted = false;
-        bench.core.onSnapshotOffered(
-                from, new SnapshotNote(position), Bench.snapshot(position), bench);
+        bench.core.onSnapshotOffered(from, new SnapshotNote(position), Bench.snapshot(position), bench);
         return bench.snapshotAccepted;
     }
 

@@ -23,7 +23,8 @@ class PaxosSlowLoadsTest {
 
     private void serve(int loadTicks) {
         for (long slot = 1; slot <= 40; slot++) {
-            bench.receive(N2, new Accept(B2, slot, 0, slot - 1, List.of(itemAt(slot)))).sync();
+            bench.receive(N2, new Accept(B2, slot, 0, slot - 1, List.of(itemAt(slot))))
+                    .sync();
         }
         bench.receive(N2, new Accept(B2, 41, 0, 40, List.of())).applied(40);
         bench.core.acceptor().slots().forgetDecided();

@@ -32,8 +32,7 @@ class PaxosSnapshotsTest {
 
     private static PaxosCore unstarted() {
         return new PaxosCore(
-                new CoreContext(
-                        N1, Membership.initial(Bench.voters(1, 3)), 1, Duration.ofMillis(10)),
+                new CoreContext(N1, Membership.initial(Bench.voters(1, 3)), 1, Duration.ofMillis(10)),
                 Bench.config("majority"));
     }
 
@@ -47,9 +46,7 @@ class PaxosSnapshotsTest {
         bench.install(5);
 
         assertThat(bench.core.leadership()).isEmpty();
-        assertThat(bench.abandoned)
-                .singleElement()
-                .isInstanceOf(ConsensusError.LeadershipLost.class);
+        assertThat(bench.abandoned).singleElement().isInstanceOf(ConsensusError.LeadershipLost.class);
     }
 
     @Test
@@ -98,8 +95,7 @@ class PaxosSnapshotsTest {
     void aStoredSnapshotWithAnUnreadableHeaderIsCorrupt() {
         assertThatThrownBy(() -> unstarted().restore(UNREADABLE))
                 .isInstanceOfSatisfying(
-                        ConsensusException.class,
-                        e -> assertThat(e.error()).isInstanceOf(ConsensusError.Corrupt.class))
+                        ConsensusException.class, e -> assertThat(e.error()).isInstanceOf(ConsensusError.Corrupt.class))
                 .hasMessageContaining("the snapshot of position 5");
     }
 

@@ -45,12 +45,10 @@ class PaxosStalledDiskTest {
 
     private void confirm(NodeId... peers) {
         long decided = bench.core.learner().decided();
-        long seq =
-                bench.sent.stream()
-                        .mapToLong(
-                                sent -> sent.message() instanceof Accept accept ? accept.seq() : 0)
-                        .max()
-                        .orElse(0);
+        long seq = bench.sent.stream()
+                .mapToLong(sent -> sent.message() instanceof Accept accept ? accept.seq() : 0)
+                .max()
+                .orElse(0);
         for (NodeId peer : peers) {
             bench.receive(peer, new Accepted(ballot, seq, List.of(new Range(slot, slot)), decided));
         }

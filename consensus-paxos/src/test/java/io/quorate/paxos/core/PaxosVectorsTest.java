@@ -41,8 +41,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The protocol's test vectors, played on one core. The simulator plays those that need several
- * nodes with real disks, networks and clocks.
+ * The protocol's test vectors, played on one core. The simulator plays those that need several nodes with real disks,
+ * networks and clocks.
  */
 class PaxosVectorsTest {
 
@@ -70,16 +70,12 @@ class PaxosVectorsTest {
         Bench bench = Bench.of(3);
         long ballot = bench.campaign();
         bench.take();
-        bench.receive(
-                N2, new Promise(ballot, 1, 2, 0, 0, Bytes.EMPTY, List.of(report(1, B2, "a"))));
+        bench.receive(N2, new Promise(ballot, 1, 2, 0, 0, Bytes.EMPTY, List.of(report(1, B2, "a"))));
         assertThat(bench.take(Prepare.class)).containsExactly(new Prepare(ballot, 2));
-        bench.receive(
-                N2, new Promise(ballot, 4, 0, 0, 0, Bytes.EMPTY, List.of(report(4, B2, "d"))));
-        bench.receive(
-                N2, new Promise(ballot, 1, 2, 0, 0, Bytes.EMPTY, List.of(report(1, B2, "a"))));
+        bench.receive(N2, new Promise(ballot, 4, 0, 0, 0, Bytes.EMPTY, List.of(report(4, B2, "d"))));
+        bench.receive(N2, new Promise(ballot, 1, 2, 0, 0, Bytes.EMPTY, List.of(report(1, B2, "a"))));
         assertThat(bench.take(Fetch.class)).isEmpty();
-        bench.receive(
-                N2, new Promise(ballot, 2, 0, 0, 0, Bytes.EMPTY, List.of(report(3, B2, "c"))));
+        bench.receive(N2, new Promise(ballot, 2, 0, 0, 0, Bytes.EMPTY, List.of(report(3, B2, "c"))));
         assertThat(bench.take(Fetch.class).get(0).wanted())
                 .extracting(PaxosMessage.Wanted::slot)
                 .containsExactly(1L, 3L);
@@ -104,12 +100,10 @@ class PaxosVectorsTest {
         long ballot = bench.campaign();
         bench.receive(N2, promise(ballot, 0, report(1, B2, "v")));
         bench.receive(N3, promise(ballot, 0, report(1, B3, "w")));
-        assertThat(bench.take(Fetch.class).get(0).wanted())
-                .containsExactly(new PaxosMessage.Wanted(1, B3));
+        assertThat(bench.take(Fetch.class).get(0).wanted()).containsExactly(new PaxosMessage.Wanted(1, B3));
         bench.receive(N3, new Values(ballot, List.of(item(1, B3, "w"))));
         assertThat(proposed(bench, N2))
-                .containsExactly(
-                        item(1, ballot, "w"), new Item(2, ballot, 0, Value.barrier(ballot)));
+                .containsExactly(item(1, ballot, "w"), new Item(2, ballot, 0, Value.barrier(ballot)));
     }
 
     @Test
@@ -186,8 +180,7 @@ class PaxosVectorsTest {
         Bench bench = Bench.of(3);
         bench.receive(N2, new Accept(B2, 1, 999_000, 1_000_000, List.of(item(1_000_001, B2, "x"))))
                 .sync();
-        assertThat(bench.take(Accepted.class).get(0).ranges())
-                .containsExactly(new Range(1_000_001, 1_000_001));
+        assertThat(bench.take(Accepted.class).get(0).ranges()).containsExactly(new Range(1_000_001, 1_000_001));
         bench.tick(4);
         assertThat(bench.take(Learn.class)).contains(new Learn(1, 8));
     }
@@ -208,7 +201,8 @@ class PaxosVectorsTest {
 
     @Test
     void v17AValueThatAMinorityAcceptedDoesNotComeBackOverAnotherOne() {
-        Bench bench = Bench.of(3).receive(N2, accept(B2, item(1, B2, "phantom"))).sync();
+        Bench bench =
+                Bench.of(3).receive(N2, accept(B2, item(1, B2, "phantom"))).sync();
         bench.receive(N3, accept(B3, item(1, B3, "x"))).sync();
         long ballot = bench.campaign();
         bench.receive(N2, promise(ballot, 0, report(1, B2, "phantom")));
@@ -300,7 +294,8 @@ class PaxosVectorsTest {
         long ballot = bench.lead();
         bench.sync();
         long before = lastSeq(bench);
-        bench.receive(N2, new Accepted(ballot, before, List.of(new Range(1, 1)), 0)).take();
+        bench.receive(N2, new Accepted(ballot, before, List.of(new Range(1, 1)), 0))
+                .take();
         bench.core.onReadRequested(1, ReadMode.LINEARIZABLE, bench);
         bench.core.batchEnded(bench);
         long seq = lastSeq(bench);
@@ -336,9 +331,7 @@ class PaxosVectorsTest {
     void aStaleProposalForASlotWithAnotherChosenValueIsPassedOver() {
         Bench bench = Bench.of(3).receive(N2, new Learned(List.of(item(1, B5, "x")), 0));
         bench.receive(N3, accept(B3, item(1, B3, "y"))).sync();
-        assertThat(bench.take(Accepted.class))
-                .extracting(Accepted::ranges)
-                .containsExactly(List.of());
+        assertThat(bench.take(Accepted.class)).extracting(Accepted::ranges).containsExactly(List.of());
         assertThat(bench.decided).containsEntry(1L, "x");
     }
 

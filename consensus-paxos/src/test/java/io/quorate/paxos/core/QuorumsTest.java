@@ -81,10 +81,8 @@ class QuorumsTest {
 
     @Test
     void refusesNoVotersAndTooManyVoters() {
-        assertThatThrownBy(() -> Quorums.of("majority", List.of()))
-                .hasMessageContaining("0 voters");
-        assertThatThrownBy(() -> Quorums.of("majority", voters(64)))
-                .hasMessageContaining("64 voters");
+        assertThatThrownBy(() -> Quorums.of("majority", List.of())).hasMessageContaining("0 voters");
+        assertThatThrownBy(() -> Quorums.of("majority", voters(64))).hasMessageContaining("64 voters");
     }
 
     /** Those who watch a group judge it by {@link QuorumRule}. */

@@ -36,24 +36,19 @@ class RecordsPropertiesTest {
     Arbitrary<Written> records() {
         return Arbitraries.oneOf(
                 Generators.ballots()
-                        .map(ballot ->
-                                new Written(
-                                        Records.promised(ballot), List.of(new Promised(ballot)))),
+                        .map(ballot -> new Written(Records.promised(ballot), List.of(new Promised(ballot)))),
                 Generators.items()
-                        .map(items ->
-                                new Written(
-                                        Records.accepted(items),
-                                        items.stream().map(Accepted::new).toList())),
+                        .map(items -> new Written(
+                                Records.accepted(items),
+                                items.stream().map(Accepted::new).toList())),
                 Generators.items()
-                        .map(items ->
-                                new Written(
-                                        Records.chosen(items),
-                                        items.stream().map(Chosen::new).toList())),
+                        .map(items -> new Written(
+                                Records.chosen(items),
+                                items.stream().map(Chosen::new).toList())),
                 Combinators.combine(Generators.ballots(), numbers(), numbers())
-                        .as((ballot, trimmed, more) ->
-                                new Written(
-                                        Records.checkpoint(ballot, trimmed, trimmed + more),
-                                        List.of(new Checkpoint(ballot, trimmed, trimmed + more)))));
+                        .as((ballot, trimmed, more) -> new Written(
+                                Records.checkpoint(ballot, trimmed, trimmed + more),
+                                List.of(new Checkpoint(ballot, trimmed, trimmed + more)))));
     }
 
     @Provide
@@ -64,8 +59,7 @@ class RecordsPropertiesTest {
     @Provide
     Arbitrary<Configuration> configurations() {
         return Combinators.combine(numbers(), numbers(), members())
-                .as((version, previous, members) ->
-                        Configuration.of(version, previous, members, "majority"));
+                .as((version, previous, members) -> Configuration.of(version, previous, members, "majority"));
     }
 
     @Provide
@@ -99,8 +93,7 @@ class RecordsPropertiesTest {
 
     @Property(seed = "4", tries = 5_000)
     void aDamagedHeaderIsRefusedOrIsAValidOne(@ForAll("damagedHeaders") Bytes bytes) {
-        decodeOrRefuse(Configurations::fromHeader, bytes)
-                .ifPresent(this::aSnapshotHeaderSurvivesARoundTrip);
+        decodeOrRefuse(Configurations::fromHeader, bytes).ifPresent(this::aSnapshotHeaderSurvivesARoundTrip);
     }
 
     private static Bytes header(Configuration configuration) {
@@ -109,29 +102,27 @@ class RecordsPropertiesTest {
 
     private static List<Object> read(Bytes record) {
         List<Object> content = new ArrayList<>();
-        Records.read(
-                record,
-                new Records.Reader() {
-                    @Override
-                    public void promised(long ballot) {
-                        content.add(new Promised(ballot));
-                    }
+        Records.read(record, new Records.Reader() {
+            @Override
+            public void promised(long ballot) {
+                content.add(new Promised(ballot));
+            }
 
-                    @Override
-                    public void accepted(Item item) {
-                        content.add(new Accepted(item));
-                    }
+            @Override
+            public void accepted(Item item) {
+                content.add(new Accepted(item));
+            }
 
-                    @Override
-                    public void chosen(Item item) {
-                        content.add(new Chosen(item));
-                    }
+            @Override
+            public void chosen(Item item) {
+                content.add(new Chosen(item));
+            }
 
-                    @Override
-                    public void checkpoint(long promised, long trimmed, long decided) {
-                        content.add(new Checkpoint(promised, trimmed, decided));
-                    }
-                });
+            @Override
+            public void checkpoint(long promised, long trimmed, long decided) {
+                content.add(new Checkpoint(promised, trimmed, decided));
+            }
+        });
         return content;
     }
 }

@@ -21,12 +21,9 @@ class ReplayBacklogTest {
     private static Bench decideAll() {
         Bench bench = Bench.of(3);
         for (long last = 100; last <= SLOTS; last += 100) {
-            List<Item> items =
-                    LongStream.rangeClosed(last - 99, last)
-                            .mapToObj(slot ->
-                                    new Item(
-                                            slot, BALLOT, 0, Value.command(Bytes.utf8("v" + slot))))
-                            .toList();
+            List<Item> items = LongStream.rangeClosed(last - 99, last)
+                    .mapToObj(slot -> new Item(slot, BALLOT, 0, Value.command(Bytes.utf8("v" + slot))))
+                    .toList();
             bench.receive(N2, new Accept(BALLOT, last, 0, last, items)).sync();
             while (bench.core.learner().decided() < last) {
                 bench.applied(bench.core.learner().decided());

@@ -22,23 +22,22 @@ class SlotMemoryTest {
     private static final long LED_BY_N2 = Ballot.of(1, Bench.N2);
     private static final String COMMAND = "c".repeat(100_000);
 
-    private final Bench bench =
-            Bench.of(
-                    3,
-                    new PaxosConfig(
-                            2,
-                            ELECTION_TICKS,
-                            "majority",
-                            100,
-                            100 * MIB,
-                            100 * MIB,
-                            8 * MIB,
-                            100 * MIB,
-                            1_000,
-                            5,
-                            CatchUpLog.BYTES_MAX,
-                            Priority.MAX,
-                            0));
+    private final Bench bench = Bench.of(
+            3,
+            new PaxosConfig(
+                    2,
+                    ELECTION_TICKS,
+                    "majority",
+                    100,
+                    100 * MIB,
+                    100 * MIB,
+                    8 * MIB,
+                    100 * MIB,
+                    1_000,
+                    5,
+                    CatchUpLog.BYTES_MAX,
+                    Priority.MAX,
+                    0));
     private long ballot;
     private long seq;
 
@@ -57,9 +56,7 @@ class SlotMemoryTest {
     /** Node {@code from} has all that was sent, and knows so much to be decided. */
     private void answer(NodeId from, long decided) {
         bench.take(Accept.class).forEach(accept -> seq = Math.max(seq, accept.seq()));
-        bench.receive(
-                from,
-                new Accepted(ballot, seq, List.of(new PaxosMessage.Range(1, newest())), decided));
+        bench.receive(from, new Accepted(ballot, seq, List.of(new PaxosMessage.Range(1, newest())), decided));
     }
 
     private boolean isInMemory(long slot) {
@@ -72,8 +69,7 @@ class SlotMemoryTest {
         for (long slot = 1; slot <= newest(); slot++) {
             bytes += isInMemory(slot) ? bench.core.acceptor().slots().get(slot).size : 0;
         }
-        assertThat(bytes)
-                .isBetween((long) RECENT_BYTES - COMMAND.length() - 100, (long) RECENT_BYTES);
+        assertThat(bytes).isBetween((long) RECENT_BYTES - COMMAND.length() - 100, (long) RECENT_BYTES);
     }
 
     @Test

@@ -62,10 +62,9 @@ class SlotPagesTest {
         assertThat(pages.newest()).isEqualTo(model.isEmpty() ? 0 : model.last());
         assertThat(numbers(pages.between(0, Long.MAX_VALUE))).containsExactlyElementsOf(model);
         assertThat(numbers(pages.between(first, last)))
-                .isEqualTo(
-                        model.stream()
-                                .filter(number -> number >= first && number <= last)
-                                .toList());
+                .isEqualTo(model.stream()
+                        .filter(number -> number >= first && number <= last)
+                        .toList());
         for (long number : List.of(first, last, first + 1, last - 1)) {
             assertThat(pages.get(number) != null).isEqualTo(model.contains(number));
         }

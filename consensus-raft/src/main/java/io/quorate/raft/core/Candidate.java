@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The candidate role (§5.2). With pre-vote, the node is first a pre-candidate: it checks whether it
- * could win, without leaving its current term (§9.6 of the dissertation).
+ * The candidate role (§5.2). With pre-vote, the node is first a pre-candidate: it checks whether it could win, without
+ * leaving its current term (§9.6 of the dissertation).
  *
  * <p>Invariant: each voter counts once, and only with a vote that it cast in this term.
  */
@@ -52,16 +52,11 @@ final class Candidate implements Role {
 
     void requestVotes(boolean transfer, Effects<RaftMessage> effects) {
         RaftLog log = node.log();
-        RaftMessage question =
-                isPreVote
-                        ? new PreVote(node.term() + 1, log.lastIndex(), log.lastTerm())
-                        : new RequestVote(node.term(), log.lastIndex(), log.lastTerm(), transfer);
+        RaftMessage question = isPreVote
+                ? new PreVote(node.term() + 1, log.lastIndex(), log.lastTerm())
+                : new RequestVote(node.term(), log.lastIndex(), log.lastTerm(), transfer);
         long newTerm = isPreVote ? node.term() + 1 : node.term();
-        check(
-                log.lastTerm() < newTerm,
-                "campaigns for term %d with an entry of term %d",
-                newTerm,
-                log.lastTerm());
+        check(log.lastTerm() < newTerm, "campaigns for term %d with an entry of term %d", newTerm, log.lastTerm());
         for (NodeId voter : node.configuration().membership().voters()) {
             if (!voter.equals(node.self())) {
                 question.sendTo(voter, effects);
@@ -110,10 +105,7 @@ final class Candidate implements Role {
         countOwnVote(effects);
     }
 
-    /**
-     * Gives up, since this term has a leader. Only a message of that leader makes this node follow
-     * it.
-     */
+    /** Gives up, since this term has a leader. Only a message of that leader makes this node follow it. */
     @Override
     public void onPeerAlive(NodeId peer, Effects<RaftMessage> effects) {
         node.follow(Optional.empty(), effects);
@@ -125,8 +117,8 @@ final class Candidate implements Role {
     }
 
     /**
-     * Of two such pre-votes that cross, one ends, or both would succeed and split the vote. Any
-     * other goes on, since its rival may never reach a quorum.
+     * Of two such pre-votes that cross, one ends, or both would succeed and split the vote. Any other goes on, since
+     * its rival may never reach a quorum.
      */
     void onPreVoted(NodeId rival, boolean hasNewerLog, Effects<RaftMessage> effects) {
         if (mayYield && (hasNewerLog || rival.compareTo(node.self()) < 0)) {
@@ -144,8 +136,7 @@ final class Candidate implements Role {
     }
 
     @Override
-    public void onPreVoteReply(
-            NodeId from, RaftMessage.PreVoteReply reply, Effects<RaftMessage> effects) {
+    public void onPreVoteReply(NodeId from, RaftMessage.PreVoteReply reply, Effects<RaftMessage> effects) {
         boolean isCurrent = !reply.voteGranted() || reply.term() == node.term() + 1;
         if (isPreVote && isCurrent) {
             count(from, reply.voteGranted(), effects);
@@ -153,8 +144,7 @@ final class Candidate implements Role {
     }
 
     @Override
-    public void onRequestVoteReply(
-            NodeId from, RaftMessage.RequestVoteReply reply, Effects<RaftMessage> effects) {
+    public void onRequestVoteReply(NodeId from, RaftMessage.RequestVoteReply reply, Effects<RaftMessage> effects) {
         if (!isPreVote) {
             count(from, reply.voteGranted(), effects);
         }
@@ -183,9 +173,7 @@ final class Candidate implements Role {
 
     @Override
     public void checkInvariants() {
-        check(
-                isPreVote || node.terms().hasVotedFor(node.self()),
-                "a candidate has voted for another node in its term");
+        check(isPreVote || node.terms().hasVotedFor(node.self()), "a candidate has voted for another node in its term");
     }
 
     @Override
@@ -199,8 +187,7 @@ final class Candidate implements Role {
     }
 
     @Override
-    public void onMembershipRequested(
-            long id, MembershipChange change, Effects<RaftMessage> effects) {
+    public void onMembershipRequested(long id, MembershipChange change, Effects<RaftMessage> effects) {
         effects.refuse(id, node.notLeader());
     }
 

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The members of the group, as set by one log entry. While the voters change, the configuration is
- * joint: it has both the new and the old members (§6).
+ * The members of the group, as set by one log entry. While the voters change, the configuration is joint: it has both
+ * the new and the old members (§6).
  */
 final class Configuration {
 
@@ -29,8 +29,7 @@ final class Configuration {
      * @param index the index of its entry, 0 for the group's initial configuration
      * @param members the members, or the new members if it is joint
      * @param outgoing the old members; empty if it is not joint
-     * @throws IllegalArgumentException if these members contradict each other, or are too many for
-     *     a record
+     * @throws IllegalArgumentException if these members contradict each other, or are too many for a record
      */
     Configuration(long index, List<Member> members, List<Member> outgoing) {
         requireEncodable(members);
@@ -38,23 +37,18 @@ final class Configuration {
         this.members = new Membership(index, members).members();
         this.outgoing = outgoing.isEmpty() ? List.of() : new Membership(index, outgoing).members();
         this.membership = union(index, this.members, this.outgoing);
-        this.quorum =
-                new JointQuorum(
-                        new Quorum(voters(this.members)),
-                        this.outgoing.isEmpty() ? null : new Quorum(voters(this.outgoing)));
+        this.quorum = new JointQuorum(
+                new Quorum(voters(this.members)), this.outgoing.isEmpty() ? null : new Quorum(voters(this.outgoing)));
     }
 
     private static void requireEncodable(List<Member> members) {
         if (members.size() > MEMBERS_MAX) {
-            throw new IllegalArgumentException(
-                    members.size() + " members are more than " + MEMBERS_MAX);
+            throw new IllegalArgumentException(members.size() + " members are more than " + MEMBERS_MAX);
         }
         for (Member member : members) {
-            int bytes =
-                    Math.max(utf8(member.address()).length, utf8(member.clientAddress()).length);
+            int bytes = Math.max(utf8(member.address()).length, utf8(member.clientAddress()).length);
             if (bytes > ADDRESS_BYTES_MAX) {
-                throw new IllegalArgumentException(
-                        "member " + member.id() + " has an address of " + bytes + " bytes");
+                throw new IllegalArgumentException("member " + member.id() + " has an address of " + bytes + " bytes");
             }
         }
     }
@@ -67,10 +61,7 @@ final class Configuration {
                 all.add(old);
             } else if (old.isVoter() && !all.get(at).isVoter()) {
                 Member now = all.get(at);
-                all.set(
-                        at,
-                        new Member(
-                                now.id(), now.address(), now.clientAddress(), Member.Role.VOTER));
+                all.set(at, new Member(now.id(), now.address(), now.clientAddress(), Member.Role.VOTER));
             }
         }
         return new Membership(index, all);
@@ -114,18 +105,16 @@ final class Configuration {
     }
 
     /**
-     * Returns the members, plus each node of {@code others} whose ID and address no member uses. If
-     * this node's log is behind, its configuration may lack current members, and it must still be
-     * able to reply to those that its config file lists.
+     * Returns the members, plus each node of {@code others} whose ID and address no member uses. If this node's log is
+     * behind, its configuration may lack current members, and it must still be able to reply to those that its config
+     * file lists.
      */
     Membership reachable(List<Member> others) {
         List<Member> all = new ArrayList<>(membership.members());
         for (Member other : others) {
-            boolean free =
-                    all.stream()
-                            .noneMatch(member ->
-                                    member.id().equals(other.id())
-                                            || member.address().equals(other.address()));
+            boolean free = all.stream()
+                    .noneMatch(member ->
+                            member.id().equals(other.id()) || member.address().equals(other.address()));
             if (free) {
                 all.add(other);
             }
@@ -134,14 +123,13 @@ final class Configuration {
     }
 
     /**
-     * Whether every majority of this configuration has a member in common with every majority of
-     * the one before it (§6).
+     * Whether every majority of this configuration has a member in common with every majority of the one before it
+     * (§6).
      */
     boolean sharesMajoritiesWith(Configuration before) {
         Quorum incoming = quorum.incoming();
         return incoming.hasVotersOf(before.quorum.incoming())
-                || (quorum.outgoing() != null
-                        && quorum.outgoing().hasVotersOf(before.quorum.incoming()));
+                || (quorum.outgoing() != null && quorum.outgoing().hasVotersOf(before.quorum.incoming()));
     }
 
     JointQuorum quorum() {

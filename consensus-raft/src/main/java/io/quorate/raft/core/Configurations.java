@@ -7,8 +7,8 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 
 /**
- * The configurations of the log. A node always uses the newest one in its log, committed or not
- * (§6); if its entry is truncated, the previous one is in effect again.
+ * The configurations of the log. A node always uses the newest one in its log, committed or not (§6); if its entry is
+ * truncated, the previous one is in effect again.
  */
 final class Configurations {
 
@@ -27,8 +27,8 @@ final class Configurations {
     }
 
     /**
-     * The configuration in effect at {@code index}. The index must not be below the log's
-     * compaction point, since older configurations are forgotten.
+     * The configuration in effect at {@code index}. The index must not be below the log's compaction point, since older
+     * configurations are forgotten.
      */
     Configuration at(long index) {
         Iterator<Configuration> newestFirst = known.descendingIterator();
@@ -38,8 +38,8 @@ final class Configurations {
                 return candidate;
             }
         }
-        throw violation(
-                "the configuration at " + index + " is older than " + known.getFirst().index());
+        throw violation("the configuration at " + index + " is older than "
+                + known.getFirst().index());
     }
 
     void add(Configuration configuration) {
@@ -61,15 +61,11 @@ final class Configurations {
     }
 
     /**
-     * Drops all configurations up to {@code index}, and starts the list with {@code inEffect}, the
-     * configuration in effect at that index.
+     * Drops all configurations up to {@code index}, and starts the list with {@code inEffect}, the configuration in
+     * effect at that index.
      */
     void startAt(long index, Configuration inEffect) {
-        check(
-                inEffect.index() <= index,
-                "a configuration of entry %d is in force at %d",
-                inEffect.index(),
-                index);
+        check(inEffect.index() <= index, "a configuration of entry %d is in force at %d", inEffect.index(), index);
         while (!known.isEmpty() && known.getFirst().index() <= index) {
             known.removeFirst();
         }

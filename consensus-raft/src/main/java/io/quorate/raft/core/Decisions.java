@@ -6,14 +6,13 @@ import io.quorate.runtime.Effects;
 import java.util.List;
 
 /**
- * Hands committed entries to the state machine: in order, and only while the bytes that wait to be
- * applied stay within a limit.
+ * Hands committed entries to the state machine: in order, and only while the bytes that wait to be applied stay within
+ * a limit.
  *
- * <p>An entry must be durable on this node first, except on a leader whose no-op is durable: a
- * majority of others may commit its commands before its own sync, or without it. So after a crash,
- * a state machine is ahead of the log only by commands of one term, which this node led, and with
- * which its log ends. The node then fetches them as any follower does, and does not hand them over
- * again.
+ * <p>An entry must be durable on this node first, except on a leader whose no-op is durable: a majority of others may
+ * commit its commands before its own sync, or without it. So after a crash, a state machine is ahead of the log only by
+ * commands of one term, which this node led, and with which its log ends. The node then fetches them as any follower
+ * does, and does not hand them over again.
  *
  * <p>Invariant: {@code applied <= handed}, and every entry up to {@code handed} is committed.
  */
@@ -32,10 +31,7 @@ final class Decisions {
     /** While this node leads, the index of its no-op. */
     private long leadingFrom = Long.MAX_VALUE;
 
-    /**
-     * The size of the entries above {@link #countedDurable} that were handed over before they were
-     * durable.
-     */
+    /** The size of the entries above {@link #countedDurable} that were handed over before they were durable. */
     private long unsyncedBytes;
 
     private long countedDurable;
@@ -70,8 +66,8 @@ final class Decisions {
     }
 
     /**
-     * Records that the state machine contains everything up to {@code position}, from a snapshot or
-     * from its own storage.
+     * Records that the state machine contains everything up to {@code position}, from a snapshot or from its own
+     * storage.
      */
     void jumpTo(long position) {
         applied = Math.max(applied, position);
@@ -112,9 +108,9 @@ final class Decisions {
     }
 
     /**
-     * All entries wait while the newest configuration is not durable, since a restart finds the
-     * members, and so the quorum that has committed them, only in the log. The limit on bytes makes
-     * a slow disk hold the leader back, before its records fill the memory.
+     * All entries wait while the newest configuration is not durable, since a restart finds the members, and so the
+     * quorum that has committed them, only in the log. The limit on bytes makes a slow disk hold the leader back,
+     * before its records fill the memory.
      */
     private boolean mayHandOver(Entry entry) {
         return entry.index() <= log.durableIndex()
@@ -136,8 +132,7 @@ final class Decisions {
     }
 
     /**
-     * Hands the state machine the committed entries that had to be loaded from disk because they
-     * had left the cache.
+     * Hands the state machine the committed entries that had to be loaded from disk because they had left the cache.
      */
     void onLoaded(List<Entry> entries, long commitIndex, Effects<RaftMessage> effects) {
         long limit = Math.min(commitIndex, log.durableIndex());

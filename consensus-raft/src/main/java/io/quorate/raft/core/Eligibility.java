@@ -4,8 +4,8 @@ import io.quorate.runtime.core.CatchUpWatch;
 import io.quorate.runtime.core.Priority;
 
 /**
- * Decides whether this node may start an election, and which priority it reports to the leader for
- * a {@link PriorityTakeover}.
+ * Decides whether this node may start an election, and which priority it reports to the leader for a
+ * {@link PriorityTakeover}.
  */
 final class Eligibility {
 
@@ -17,8 +17,8 @@ final class Eligibility {
     private long joinedAt;
 
     /**
-     * The tick at which this node first turned down a candidate with an older log; -1 if it has not
-     * done so since a leader became known.
+     * The tick at which this node first turned down a candidate with an older log; -1 if it has not done so since a
+     * leader became known.
      */
     private long refusedTick = -1;
 
@@ -52,9 +52,8 @@ final class Eligibility {
     }
 
     /**
-     * Whether the group may need this node as a leader. A voter that is being removed stays
-     * electable until its removal is committed: it may be the only node that has the log entry of
-     * that removal (§4.2.2 of the dissertation).
+     * Whether the group may need this node as a leader. A voter that is being removed stays electable until its removal
+     * is committed: it may be the only node that has the log entry of that removal (§4.2.2 of the dissertation).
      */
     boolean isElectable() {
         Configuration latest = configurations.latest();
@@ -68,9 +67,7 @@ final class Eligibility {
         return isElectable() && !isApplyStalled;
     }
 
-    /**
-     * Whether this node may start an election now, without a {@code TimeoutNow} from the leader.
-     */
+    /** Whether this node may start an election now, without a {@code TimeoutNow} from the leader. */
     boolean mayCampaign() {
         return isElectable()
                 && node.log().lastIndex() >= joinedAt
@@ -81,8 +78,8 @@ final class Eligibility {
     }
 
     /**
-     * Whether no other node seems able to win. A node whose state machine is stalled then leads
-     * until another has its log, and hands over.
+     * Whether no other node seems able to win. A node whose state machine is stalled then leads until another has its
+     * log, and hands over.
      */
     private boolean isLastResort() {
         return isAlone()
@@ -92,25 +89,22 @@ final class Eligibility {
     }
 
     /**
-     * The priority that this node reports to its leader. A node with a nonzero priority reports
-     * {@code NO_CLAIM} instead while its state machine lags: if it became leader, clients would
-     * have to wait for it to catch up. It does the same for a while after it has given up
-     * leadership on request. While its state machine is stalled, it reports 0.
+     * The priority that this node reports to its leader. A node with a nonzero priority reports {@code NO_CLAIM}
+     * instead while its state machine lags: if it became leader, clients would have to wait for it to catch up. It does
+     * the same for a while after it has given up leadership on request. While its state machine is stalled, it reports
+     * 0.
      *
      * @param leaderCommit as in the message that is answered
      */
     int claim(long leaderCommit) {
         int priority = isApplyStalled ? 0 : node.config().elections().priority();
         boolean isReady = hasCaughtUp(leaderCommit) && node.takeoverPause().mayClaim(node.now());
-        return isReady || !Priority.mayLead(priority)
-                ? priority
-                : RaftMessage.AppendEntriesReply.NO_CLAIM;
+        return isReady || !Priority.mayLead(priority) ? priority : RaftMessage.AppendEntriesReply.NO_CLAIM;
     }
 
     /** A leader names no commit index to a member that needs a snapshot. */
     private boolean hasCaughtUp(long leaderCommit) {
         return leaderCommit > 0
-                && node.decisions().applied()
-                        >= catchUpWatch.goalOfRecentLooks(leaderCommit, node.nowNanos());
+                && node.decisions().applied() >= catchUpWatch.goalOfRecentLooks(leaderCommit, node.nowNanos());
     }
 }

@@ -6,9 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-memory index of the log. For each entry, a row holds its term, its log sequence number
- * (LSN) and its size, and the entry itself while it is cached. Rows are appended and truncated at
- * the end, and dropped at the beginning.
+ * The in-memory index of the log. For each entry, a row holds its term, its log sequence number (LSN) and its size, and
+ * the entry itself while it is cached. Rows are appended and truncated at the end, and dropped at the beginning.
  *
  * <p>The rows form a ring buffer, so that appending and compacting create no garbage.
  */
@@ -115,7 +114,8 @@ final class EntryIndex {
     }
 
     /** The entry, if it is in memory. */
-    @Nullable Entry entry(long index) {
+    @Nullable
+    Entry entry(long index) {
         return entries[row(index)];
     }
 
@@ -125,8 +125,7 @@ final class EntryIndex {
 
     private int row(long index) {
         if (index < first || index > last()) {
-            throw new IndexOutOfBoundsException(
-                    "entry " + index + " is not between " + first + " and " + last());
+            throw new IndexOutOfBoundsException("entry " + index + " is not between " + first + " and " + last());
         }
         return (int) (index & terms.length - 1);
     }

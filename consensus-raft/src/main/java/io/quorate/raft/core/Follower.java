@@ -18,9 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The follower role: it accepts entries from a leader, and starts an election if no message from a
- * leader arrives within the election timeout (§5.2). Learners and non-members are followers that
- * never start an election.
+ * The follower role: it accepts entries from a leader, and starts an election if no message from a leader arrives
+ * within the election timeout (§5.2). Learners and non-members are followers that never start an election.
  */
 final class Follower implements Role {
 
@@ -31,8 +30,8 @@ final class Follower implements Role {
     private long silentTicks;
 
     /**
-     * The ticks that count toward the election timeout. Unlike {@link #silentTicks}, they also
-     * restart when the leader is merely known to be alive.
+     * The ticks that count toward the election timeout. Unlike {@link #silentTicks}, they also restart when the leader
+     * is merely known to be alive.
      */
     private long elapsedTicks;
 
@@ -121,9 +120,7 @@ final class Follower implements Role {
                 && IdleTicks.mayFollowerSkip(silentTicks, node.config().timing().heartbeatTicks());
     }
 
-    /**
-     * Resets the election timer, since a message of any kind has arrived from this term's leader.
-     */
+    /** Resets the election timer, since a message of any kind has arrived from this term's leader. */
     void onLeaderContact(NodeId from, Effects<RaftMessage> effects) {
         silentTicks = 0;
         elapsedTicks = 0;
@@ -149,12 +146,11 @@ final class Follower implements Role {
     }
 
     /**
-     * Extends the election timeout after granting a pre-vote, so that the pre-candidate has time to
-     * sync its own vote; {@link RaftNode#syncTicks} estimates that time from this node's last sync.
-     * Otherwise all nodes with slow disks would become candidates of the same term. For the same
-     * reason, the timeout lasts until the pre-candidate's request for a vote can have arrived. Only
-     * the first pre-vote extends it, so a pre-candidate that never receives the reply cannot delay
-     * this node forever.
+     * Extends the election timeout after granting a pre-vote, so that the pre-candidate has time to sync its own vote;
+     * {@link RaftNode#syncTicks} estimates that time from this node's last sync. Otherwise all nodes with slow disks
+     * would become candidates of the same term. For the same reason, the timeout lasts until the pre-candidate's
+     * request for a vote can have arrived. Only the first pre-vote extends it, so a pre-candidate that never receives
+     * the reply cannot delay this node forever.
      */
     void preVoted() {
         if (grantedTicks == 0) {
@@ -164,10 +160,7 @@ final class Follower implements Role {
         }
     }
 
-    /**
-     * Handles AppendEntries: steps 2 to 5 of the receiver implementation in figure 2 of the Raft
-     * paper.
-     */
+    /** Handles AppendEntries: steps 2 to 5 of the receiver implementation in figure 2 of the Raft paper. */
     void onAppendEntries(NodeId from, AppendEntries append, Effects<RaftMessage> effects) {
         node.leasePromise().make(node.now());
         long prev = append.prevLogIndex();
@@ -193,9 +186,8 @@ final class Follower implements Role {
     }
 
     /**
-     * Whether the reply to a heartbeat need not wait for a sync, if it confirms only what is
-     * durable already. False after the stall timeout, so that a node with a dead disk confirms no
-     * leader.
+     * Whether the reply to a heartbeat need not wait for a sync, if it confirms only what is durable already. False
+     * after the stall timeout, so that a node with a dead disk confirms no leader.
      */
     private boolean mayReplyAtOnce() {
         return node.terms().isDurable()
@@ -217,8 +209,8 @@ final class Follower implements Role {
     }
 
     /**
-     * Checks that the leader's entry at {@code index} matches this node's, if that one is
-     * committed. A committed entry is the same on every node.
+     * Checks that the leader's entry at {@code index} matches this node's, if that one is committed. A committed entry
+     * is the same on every node.
      */
     private void checkCommitted(long index, long term) {
         boolean comparable = index > log.baseIndex() && index <= node.commitIndex();
@@ -254,8 +246,8 @@ final class Follower implements Role {
     }
 
     /**
-     * Rejects the entries. The reply names an index where the logs may match, so that the leader
-     * can skip an entire term (end of §5.3).
+     * Rejects the entries. The reply names an index where the logs may match, so that the leader can skip an entire
+     * term (end of §5.3).
      */
     private void reject(NodeId from, AppendEntries append, Effects<RaftMessage> effects) {
         long below = Math.min(append.prevLogIndex() - 1, log.lastIndex());
@@ -280,8 +272,7 @@ final class Follower implements Role {
     }
 
     @Override
-    public void onMembershipRequested(
-            long id, MembershipChange change, Effects<RaftMessage> effects) {
+    public void onMembershipRequested(long id, MembershipChange change, Effects<RaftMessage> effects) {
         effects.refuse(id, node.notLeader());
     }
 
@@ -309,8 +300,7 @@ final class Follower implements Role {
     }
 
     @Override
-    public void onReadIndexReply(
-            NodeId from, RaftMessage.ReadIndexReply reply, Effects<RaftMessage> effects) {
+    public void onReadIndexReply(NodeId from, RaftMessage.ReadIndexReply reply, Effects<RaftMessage> effects) {
         if (reply.bootCount() != node.bootCount() || forwardedReads.remove(reply.id()) == null) {
             return;
         }
@@ -328,8 +318,7 @@ final class Follower implements Role {
             if (read.getValue() > node.now()) {
                 return;
             }
-            effects.refuse(
-                    read.getKey(), new ConsensusError.Timeout(node.duration(node.timeoutTicks())));
+            effects.refuse(read.getKey(), new ConsensusError.Timeout(node.duration(node.timeoutTicks())));
             oldestFirst.remove();
         }
     }
@@ -352,8 +341,8 @@ final class Follower implements Role {
     }
 
     /**
-     * True once after that. The node then skips a turn, in which it could count the rival's earlier
-     * grant and split the vote; or it does not yield again after its timeout.
+     * True once after that. The node then skips a turn, in which it could count the rival's earlier grant and split the
+     * vote; or it does not yield again after its timeout.
      */
     boolean takeYielded() {
         boolean yielded = hasYielded;

@@ -4,13 +4,11 @@ import io.quorate.api.NodeId;
 import java.util.Optional;
 
 /**
- * A node's persistent state as in figure 2 of the Raft paper, without the log. It is stored as one
- * record.
+ * A node's persistent state as in figure 2 of the Raft paper, without the log. It is stored as one record.
  *
  * @param currentTerm the newest term that the node has seen
  * @param votedFor the node that got its vote in that term
- * @param bootCount how often the node was started; lets it ignore replies to requests that it sent
- *     before a restart
+ * @param bootCount how often the node was started; lets it ignore replies to requests that it sent before a restart
  */
 record HardState(long currentTerm, Optional<NodeId> votedFor, long bootCount) {
 

@@ -6,8 +6,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A majority of the new voters and, during a membership change, also a majority of the old ones.
- * The two are counted separately (§6).
+ * A majority of the new voters and, during a membership change, also a majority of the old ones. The two are counted
+ * separately (§6).
  *
  * @param incoming the voters; during a change, the new ones
  * @param outgoing the old voters; null without a change

@@ -7,8 +7,7 @@ import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.DiskProgress;
 
 /**
- * Writes this node's records, and tracks which of them are durable and whether the disk makes
- * progress.
+ * Writes this node's records, and tracks which of them are durable and whether the disk makes progress.
  *
  * <p>Invariant: log sequence numbers (LSNs) increase, and only written records become durable.
  */
@@ -46,9 +45,7 @@ final class Journal {
         return lsn <= durableLsn;
     }
 
-    /**
-     * The number of ticks for which written records have been waiting without any sync completing.
-     */
+    /** The number of ticks for which written records have been waiting without any sync completing. */
     long stalledTicks() {
         return progress.waitedTicks();
     }

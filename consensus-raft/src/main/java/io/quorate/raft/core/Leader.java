@@ -24,8 +24,8 @@ import java.util.function.ToLongFunction;
 /**
  * The leader role: it accepts commands and replicates its log to all other members (§5.3).
  *
- * <p>Invariant: a leader never truncates its log, and commits by counting replicas only for entries
- * of its own term (§5.4.2).
+ * <p>Invariant: a leader never truncates its log, and commits by counting replicas only for entries of its own term
+ * (§5.4.2).
  */
 final class Leader implements Role {
 
@@ -58,9 +58,7 @@ final class Leader implements Role {
         this.transfer = new LeadershipTransfer(node, replication, leasedReads);
         this.takeover = new PriorityTakeover(node, replication);
         RaftConfig.Timing timing = node.config().timing();
-        this.pace =
-                new HeartbeatPace(
-                        node.duration(1), timing.heartbeatTicks(), timing.electionTicksMin());
+        this.pace = new HeartbeatPace(node.duration(1), timing.heartbeatTicks(), timing.electionTicksMin());
         this.ownTerm = node.term();
         this.firstIndexOfTerm = log.lastIndex() + 1;
         long lastTerm = log.lastTerm();
@@ -70,10 +68,7 @@ final class Leader implements Role {
         }
     }
 
-    /**
-     * Begins the term with a no-op entry, whose commit also commits the entries of older terms
-     * (§8).
-     */
+    /** Begins the term with a no-op entry, whose commit also commits the entries of older terms (§8). */
     void begin(Effects<RaftMessage> effects) {
         replication.membersChanged();
         node.decisions().onLeading(firstIndexOfTerm);
@@ -103,9 +98,7 @@ final class Leader implements Role {
     }
 
     private long quorumOf(ToLongFunction<NodeId> number, long own) {
-        return node.configuration()
-                .quorum()
-                .reached(id -> id.equals(node.self()) ? own : number.applyAsLong(id));
+        return node.configuration().quorum().reached(id -> id.equals(node.self()) ? own : number.applyAsLong(id));
     }
 
     Replication replication() {
@@ -125,8 +118,7 @@ final class Leader implements Role {
             return;
         }
         transfer.onTick(effects);
-        boolean alone =
-                node.now() - quorumOf(replication::aliveTick, node.now()) > node.timeoutTicks();
+        boolean alone = node.now() - quorumOf(replication::aliveTick, node.now()) > node.timeoutTicks();
         if (node.config().elections().checkQuorum() && alone) {
             node.stepDown("has lost contact with a majority", effects);
             return;
@@ -182,8 +174,7 @@ final class Leader implements Role {
     @Override
     public boolean maySkipTicks() {
         RaftConfig.Elections elections = node.config().elections();
-        return !notice.isPending()
-                && IdleTicks.mayLeaderSkip(elections.leasePercent() > 0, elections.priority());
+        return !notice.isPending() && IdleTicks.mayLeaderSkip(elections.leasePercent() > 0, elections.priority());
     }
 
     @Override
@@ -210,8 +201,7 @@ final class Leader implements Role {
         }
         long limit = node.config().flow().uncommittedBytesMax();
         if (uncommittedBytes > 0 && uncommittedBytes + command.size() > limit) {
-            effects.refuse(
-                    id, new ConsensusError.Overloaded("bytes of uncommitted entries", limit));
+            effects.refuse(id, new ConsensusError.Overloaded("bytes of uncommitted entries", limit));
             return;
         }
         effects.assign(id, log.lastIndex() + 1, node.term());
@@ -226,8 +216,7 @@ final class Leader implements Role {
         node.add(entry, effects);
     }
 
-    void appendConfiguration(
-            List<Member> members, List<Member> outgoing, Effects<RaftMessage> effects) {
+    void appendConfiguration(List<Member> members, List<Member> outgoing, Effects<RaftMessage> effects) {
         Configuration current = node.configuration();
         Configuration next = new Configuration(log.lastIndex() + 1, members, outgoing);
         check(
@@ -251,8 +240,7 @@ final class Leader implements Role {
     }
 
     /**
-     * Commits entries that are durable on a majority, if the last of them is of this leader's own
-     * term (§5.3, §5.4.2).
+     * Commits entries that are durable on a majority, if the last of them is of this leader's own term (§5.3, §5.4.2).
      */
     private void commit(Effects<RaftMessage> effects) {
         long reached = quorumOf(replication::matchIndex, log.durableIndex());
@@ -274,8 +262,7 @@ final class Leader implements Role {
     }
 
     @Override
-    public void onAppendEntriesReply(
-            NodeId from, AppendEntriesReply reply, Effects<RaftMessage> effects) {
+    public void onAppendEntriesReply(NodeId from, AppendEntriesReply reply, Effects<RaftMessage> effects) {
         if (!replication.onReply(from, reply, effects)) {
             return;
         }
@@ -292,8 +279,7 @@ final class Leader implements Role {
     }
 
     @Override
-    public void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<RaftMessage> effects) {
+    public void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete, Effects<RaftMessage> effects) {
         replication.onSnapshotSent(to, snapshot, complete);
     }
 
@@ -333,13 +319,11 @@ final class Leader implements Role {
     }
 
     /**
-     * Serves a read under the lease, if possible. It never does during a leadership transfer, since
-     * the successor may commit entries before this node learns that the successor was elected.
+     * Serves a read under the lease, if possible. It never does during a leadership transfer, since the successor may
+     * commit entries before this node learns that the successor was elected.
      */
     private boolean releaseUnderLease(long id, Effects<RaftMessage> effects) {
-        return hasCommittedInTerm()
-                && transfer.target().isEmpty()
-                && leasedReads.release(id, effects);
+        return hasCommittedInTerm() && transfer.target().isEmpty() && leasedReads.release(id, effects);
     }
 
     void onReadIndex(NodeId from, RaftMessage.ReadIndex request) {
@@ -348,8 +332,7 @@ final class Leader implements Role {
     }
 
     private void sendReadRound(Effects<RaftMessage> effects) {
-        Collection<NodeId> recipients =
-                fastest.beginRound(replication.nextSequence(), replication.peers(), node.now());
+        Collection<NodeId> recipients = fastest.beginRound(replication.nextSequence(), replication.peers(), node.now());
         replication.sendEmpty(recipients, effects);
         if (!fastest.isPartial()) {
             notice.onSent(node.now());
@@ -359,27 +342,24 @@ final class Leader implements Role {
     private void confirmReads(Effects<RaftMessage> effects) {
         long round = quorumOf(replication::ackedSequence, Long.MAX_VALUE);
         if (reads.confirmed(round, effects)) {
-            fastest.onConfirmed(
-                    round, replication.peers(), id -> replication.ackedSequence(id) >= round);
+            fastest.onConfirmed(round, replication.peers(), id -> replication.ackedSequence(id) >= round);
         }
     }
 
     // ---- membership changes and stepping down ----
 
     @Override
-    public void onMembershipRequested(
-            long id, MembershipChange change, Effects<RaftMessage> effects) {
+    public void onMembershipRequested(long id, MembershipChange change, Effects<RaftMessage> effects) {
         membership.onRequested(id, change, effects);
     }
 
     /**
-     * Whether a voter has replied within an election timeout, and its replication is not stalled.
-     * Also true if this leader is so new that the voter had no time to reply.
+     * Whether a voter has replied within an election timeout, and its replication is not stalled. Also true if this
+     * leader is so new that the voter had no time to reply.
      */
     boolean isReachable(NodeId voter) {
         return voter.equals(node.self())
-                || (node.now() - replication.contactTick(voter) < node.contactTicks()
-                        && !replication.isStalled(voter));
+                || (node.now() - replication.contactTick(voter) < node.contactTicks() && !replication.isStalled(voter));
     }
 
     /** Steps down, since this node's removal is committed (end of §6). */
@@ -394,8 +374,7 @@ final class Leader implements Role {
         replication.heartbeat(effects);
         replication
                 .mostUpToDate()
-                .ifPresent(successor ->
-                        new RaftMessage.TimeoutNow(node.term(), false).sendTo(successor, effects));
+                .ifPresent(successor -> new RaftMessage.TimeoutNow(node.term(), false).sendTo(successor, effects));
         node.stepDown(why, effects);
     }
 
@@ -412,8 +391,7 @@ final class Leader implements Role {
         transfer.end();
         leasedReads.end(effects);
         effects.abandonProposals(
-                new ConsensusError.LeadershipLost(
-                        "node " + node.self() + " no longer leads term " + node.term()));
+                new ConsensusError.LeadershipLost("node " + node.self() + " no longer leads term " + node.term()));
         effects.event(EngineEvent.Kind.ROLE_CHANGED, node.commitIndex(), "no longer leads");
     }
 

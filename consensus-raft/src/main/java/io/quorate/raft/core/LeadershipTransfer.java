@@ -8,19 +8,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's side of a leadership transfer (§3.10 of the dissertation). The leader refuses new
- * proposals, brings the target's log up to date, and sends it {@code TimeoutNow} once all entries
- * are committed.
+ * The leader's side of a leadership transfer (§3.10 of the dissertation). The leader refuses new proposals, brings the
+ * target's log up to date, and sends it {@code TimeoutNow} once all entries are committed.
  */
 final class LeadershipTransfer {
 
     /** A requested transfer that is in progress. */
     record Request(long id, NodeId target, long deadlineTick) {}
 
-    /**
-     * @param id the ID of the request; null for an automatic transfer to a node with a higher
-     *     priority
-     */
+    /** @param id the ID of the request; null for an automatic transfer to a node with a higher priority */
     private record Running(@Nullable Long id, NodeId target, long deadlineTick) {}
 
     private final RaftNode node;
@@ -49,8 +45,7 @@ final class LeadershipTransfer {
      */
     void onRequested(long id, NodeId target, Effects<RaftMessage> effects) {
         if (!node.configuration().isVoter(target)) {
-            effects.refuse(
-                    id, new ConsensusError.Invalid("node " + target + " does not vote here"));
+            effects.refuse(id, new ConsensusError.Invalid("node " + target + " does not vote here"));
         } else if (target.equals(node.self())) {
             effects.complete(id);
         } else if (replication.isUnfitToLead(target)) {
@@ -76,15 +71,12 @@ final class LeadershipTransfer {
         if (late != null && late.deadlineTick() <= node.now()) {
             running = null;
             if (late.id() != null) {
-                effects.giveUp(
-                        late.id(), new ConsensusError.Timeout(node.duration(node.timeoutTicks())));
+                effects.giveUp(late.id(), new ConsensusError.Timeout(node.duration(node.timeoutTicks())));
             }
         }
     }
 
-    /**
-     * Allows {@code TimeoutNow} to be sent again with each heartbeat, since it may have been lost.
-     */
+    /** Allows {@code TimeoutNow} to be sent again with each heartbeat, since it may have been lost. */
     void heartbeat() {
         sentTimeoutNow = false;
     }
@@ -109,14 +101,13 @@ final class LeadershipTransfer {
         if (replication.matchIndex(open.target()) == last && node.commitIndex() == last) {
             sentTimeoutNow = true;
             leasedReads.end(effects);
-            new RaftMessage.TimeoutNow(node.term(), open.id() != null)
-                    .sendTo(open.target(), effects);
+            new RaftMessage.TimeoutNow(node.term(), open.id() != null).sendTo(open.target(), effects);
         }
     }
 
     /**
-     * Called when this node stops leading, possibly because of the transfer. {@link
-     * TransferOutcome} completes the request.
+     * Called when this node stops leading, possibly because of the transfer. {@link TransferOutcome} completes the
+     * request.
      */
     void end() {
         if (running != null && running.id() != null) {

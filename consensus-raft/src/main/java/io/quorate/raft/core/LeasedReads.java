@@ -6,8 +6,8 @@ import io.quorate.runtime.Effects;
 import io.quorate.runtime.core.LeaderLease;
 
 /**
- * Lease reads (§6.4.1 of the dissertation). A leader serves them without contacting other nodes,
- * while a majority of the voters has promised not to vote for another candidate.
+ * Lease reads (§6.4.1 of the dissertation). A leader serves them without contacting other nodes, while a majority of
+ * the voters has promised not to vote for another candidate.
  */
 final class LeasedReads {
 
@@ -32,10 +32,7 @@ final class LeasedReads {
         effects.endLeases();
     }
 
-    /**
-     * Lets read {@code id} proceed if the leader's lease is valid, and returns whether the lease is
-     * valid.
-     */
+    /** Lets read {@code id} proceed if the leader's lease is valid, and returns whether the lease is valid. */
     boolean release(long id, Effects<RaftMessage> effects) {
         long promised = promisedSequence();
         long sinceTick = lease.since(sequence -> sequence <= promised);
@@ -49,14 +46,10 @@ final class LeasedReads {
         return true;
     }
 
-    /**
-     * The sequence number of the newest message that a majority has acknowledged with a lease
-     * promise.
-     */
+    /** The sequence number of the newest message that a majority has acknowledged with a lease promise. */
     private long promisedSequence() {
         return node.configuration()
                 .quorum()
-                .reached(id ->
-                        id.equals(node.self()) ? Long.MAX_VALUE : replication.promisedSequence(id));
+                .reached(id -> id.equals(node.self()) ? Long.MAX_VALUE : replication.promisedSequence(id));
     }
 }

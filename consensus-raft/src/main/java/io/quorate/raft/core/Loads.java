@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The disk reads in progress, for entries that have left the cache. No log record may be released
- * for deletion until these reads finish.
+ * The disk reads in progress, for entries that have left the cache. No log record may be released for deletion until
+ * these reads finish.
  */
 final class Loads {
 
@@ -30,13 +30,7 @@ final class Loads {
         start(new Load(fromLsn, Optional.empty(), 0), toLsn, bytesMax, effects);
     }
 
-    void forPeer(
-            NodeId peer,
-            long session,
-            long fromLsn,
-            long toLsn,
-            long bytesMax,
-            Effects<?> effects) {
+    void forPeer(NodeId peer, long session, long fromLsn, long toLsn, long bytesMax, Effects<?> effects) {
         start(new Load(fromLsn, Optional.of(peer), session), toLsn, bytesMax, effects);
     }
 

@@ -15,28 +15,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs membership changes on the leader, one at a time (§6). New voters join as learners first.
- * When they have caught up, the group moves through a joint configuration to the new one.
+ * Runs membership changes on the leader, one at a time (§6). New voters join as learners first. When they have caught
+ * up, the group moves through a joint configuration to the new one.
  *
  * <p>Invariant: at most one configuration in the log is uncommitted.
  *
- * <p>Invariant: a member counts for a change only if it has answered a message that was sent after
- * the request. An earlier answer may be of any age, since a core that sleeps counts no ticks.
+ * <p>Invariant: a member counts for a change only if it has answered a message that was sent after the request. An
+ * earlier answer may be of any age, since a core that sleeps counts no ticks.
  */
 final class MembershipChanger {
 
     /** How many election timeouts a leader waits for new members to catch up. */
     private static final long CATCH_UP_TIMEOUTS = 20;
 
-    /**
-     * @param sequence the sequence number of the first message after the request
-     */
-    private record Change(
-            long id,
-            MembershipChange request,
-            long sequence,
-            long deadlineTick,
-            CatchUpWatch catchUp) {}
+    /** @param sequence the sequence number of the first message after the request */
+    private record Change(long id, MembershipChange request, long sequence, long deadlineTick, CatchUpWatch catchUp) {}
 
     private final RaftNode node;
     private final Leader leader;
@@ -75,8 +68,7 @@ final class MembershipChanger {
             return Optional.of(new ConsensusError.Overloaded("membership changes", 1));
         }
         if (request.expectedVersion() != current.index()) {
-            return Optional.of(
-                    new ConsensusError.StaleMembership(request.expectedVersion(), current.index()));
+            return Optional.of(new ConsensusError.StaleMembership(request.expectedVersion(), current.index()));
         }
         try {
             new Configuration(current.index(), withLearners(current, request.members()), List.of());
@@ -88,8 +80,7 @@ final class MembershipChanger {
 
     private static Optional<ConsensusError> tooFewLeft(
             Configuration current, MembershipChange request, Predicate<NodeId> isReachable) {
-        Configuration joint =
-                new Configuration(current.index(), request.members(), current.members());
+        Configuration joint = new Configuration(current.index(), request.members(), current.members());
         return VotesLeft.refusal(
                 current.membership(), request, isReachable, joint.quorum().incoming()::isReachedBy);
     }
@@ -98,9 +89,7 @@ final class MembershipChanger {
         return node.configuration().index() <= node.commitIndex();
     }
 
-    /**
-     * Takes the next step of a change if the configuration entry of the previous step is committed.
-     */
+    /** Takes the next step of a change if the configuration entry of the previous step is committed. */
     void advance(Effects<RaftMessage> effects) {
         if (!leader.hasCommittedInTerm() || !isCommitted()) {
             return;
@@ -137,16 +126,14 @@ final class MembershipChanger {
 
     private boolean hasAnswered(NodeId member, Change wanted) {
         return member.equals(node.self())
-                || (leader.isReachable(member)
-                        && leader.replication().ackedSequence(member) >= wanted.sequence());
+                || (leader.isReachable(member) && leader.replication().ackedSequence(member) >= wanted.sequence());
     }
 
     /**
-     * Ends the wait for the voters that will remain, once too many have been silent for an election
-     * timeout. Without them, the joint configuration would have no quorum, and could not be undone.
+     * Ends the wait for the voters that will remain, once too many have been silent for an election timeout. Without
+     * them, the joint configuration would have no quorum, and could not be undone.
      */
-    private void refuseIfSilent(
-            Change wanted, Configuration current, Effects<RaftMessage> effects) {
+    private void refuseIfSilent(Change wanted, Configuration current, Effects<RaftMessage> effects) {
         MembershipChange request = wanted.request();
         boolean isUntouched = current.index() == request.expectedVersion();
         Optional<ConsensusError> refusal = tooFewLeft(current, request, leader::isReachable);
@@ -169,24 +156,19 @@ final class MembershipChanger {
         List<Member> members = new ArrayList<>(current.members());
         for (Member member : target) {
             if (!current.contains(member.id())) {
-                members.add(
-                        new Member(
-                                member.id(),
-                                member.address(),
-                                member.clientAddress(),
-                                Member.Role.LEARNER));
+                members.add(new Member(member.id(), member.address(), member.clientAddress(), Member.Role.LEARNER));
             }
         }
         return new Membership(0, members).members();
     }
 
     private boolean haveCaughtUp(Configuration current, Change wanted) {
-        long goal = wanted.catchUp().goal(node.commitIndex(), node.duration(node.now()).toNanos());
+        long goal = wanted.catchUp()
+                .goal(node.commitIndex(), node.duration(node.now()).toNanos());
         for (Member member : wanted.request().members()) {
             NodeId id = member.id();
             boolean promoted = member.isVoter() && !current.isVoter(id);
-            if (promoted
-                    && !(hasAnswered(id, wanted) && leader.replication().hasReached(id, goal))) {
+            if (promoted && !(hasAnswered(id, wanted) && leader.replication().hasReached(id, goal))) {
                 return false;
             }
         }
@@ -209,9 +191,7 @@ final class MembershipChanger {
 
     void end(Effects<RaftMessage> effects) {
         if (change != null) {
-            effects.giveUp(
-                    change.id(),
-                    new ConsensusError.LeadershipLost("the leader changed with the members"));
+            effects.giveUp(change.id(), new ConsensusError.LeadershipLost("the leader changed with the members"));
         }
     }
 }

@@ -6,8 +6,8 @@ import io.quorate.runtime.core.Priority;
 import java.util.Optional;
 
 /**
- * Chooses the voter to which the leader should transfer leadership, because that voter has a higher
- * {@link Priority}. Followers report their priority in every AppendEntries reply.
+ * Chooses the voter to which the leader should transfer leadership, because that voter has a higher {@link Priority}.
+ * Followers report their priority in every AppendEntries reply.
  */
 final class PriorityTakeover {
 
@@ -25,20 +25,18 @@ final class PriorityTakeover {
     }
 
     /**
-     * The voter to transfer leadership to now, if any: the caught-up voter with the highest
-     * priority above this node's. After returning a voter, it returns none for {@link
-     * Priority#RETRY_TIMEOUTS} election timeouts.
+     * The voter to transfer leadership to now, if any: the caught-up voter with the highest priority above this node's.
+     * After returning a voter, it returns none for {@link Priority#RETRY_TIMEOUTS} election timeouts.
      */
     Optional<NodeId> takeSuccessor() {
         int toBeat = node.config().elections().priority();
         if (toBeat == Priority.MAX) {
             return Optional.empty();
         }
-        long goal =
-                catchUpWatch.goalWithin(
-                        node.duration(node.contactTicks()),
-                        node.commitIndex(),
-                        node.duration(node.now()).toNanos());
+        long goal = catchUpWatch.goalWithin(
+                node.duration(node.contactTicks()),
+                node.commitIndex(),
+                node.duration(node.now()).toNanos());
         if (node.now() < nextTick) {
             return Optional.empty();
         }
@@ -50,10 +48,8 @@ final class PriorityTakeover {
             }
         }
         if (best != null) {
-            nextTick =
-                    node.now()
-                            + (long) Priority.RETRY_TIMEOUTS
-                                    * node.config().timing().electionTicksMin();
+            nextTick = node.now()
+                    + (long) Priority.RETRY_TIMEOUTS * node.config().timing().electionTicksMin();
         }
         return Optional.ofNullable(best);
     }

@@ -9,10 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The leader's view of the replication to one peer.
  *
- * <p>A new peer is <em>probed</em>: it gets entries once, and then only empty heartbeats, until a
- * reply shows where the logs match. Then entries are <em>replicated</em>: pipelined without waiting
- * for replies, up to the in-flight limits and the room in the {@link LinkQueue}. A peer that needs
- * compacted entries gets a <em>snapshot</em>.
+ * <p>A new peer is <em>probed</em>: it gets entries once, and then only empty heartbeats, until a reply shows where the
+ * logs match. Then entries are <em>replicated</em>: pipelined without waiting for replies, up to the in-flight limits
+ * and the room in the {@link LinkQueue}. A peer that needs compacted entries gets a <em>snapshot</em>.
  *
  * <p>Invariant: {@code matchIndex < nextIndex}, and {@code matchIndex} never falls.
  */
@@ -49,8 +48,8 @@ final class Progress {
     private int priority = RaftMessage.AppendEntriesReply.NO_CLAIM;
 
     /**
-     * @param session identifies this instance in messages, so that replies to an earlier
-     *     replication session are ignored
+     * @param session identifies this instance in messages, so that replies to an earlier replication session are
+     *     ignored
      */
     Progress(long session, long nextIndex, int heartbeatTicks, long nowTick) {
         this.session = session;
@@ -86,8 +85,8 @@ final class Progress {
     }
 
     /**
-     * The sequence number of the newest message that the peer has acknowledged with a lease
-     * promise; 0 if there is none.
+     * The sequence number of the newest message that the peer has acknowledged with a lease promise; 0 if there is
+     * none.
      */
     long promisedSequence() {
         return promisedSequence;
@@ -126,10 +125,7 @@ final class Progress {
         linkQueue.onReply(sequence, nowTick);
     }
 
-    /**
-     * The ticks for which entries have been in flight without the peer confirming any; 0 if none
-     * are in flight.
-     */
+    /** The ticks for which entries have been in flight without the peer confirming any; 0 if none are in flight. */
     long waitedTicks(long nowTick) {
         return inflight.isEmpty() ? 0 : nowTick - unconfirmedSinceTick;
     }
@@ -160,10 +156,7 @@ final class Progress {
         }
     }
 
-    /**
-     * Records a reply that has accepted a message. The peer has the entries that it confirms
-     * durably.
-     */
+    /** Records a reply that has accepted a message. The peer has the entries that it confirms durably. */
     void matched(RaftMessage.AppendEntriesReply reply, long nowTick) {
         matchSequence = Math.max(matchSequence, reply.sequence());
         matchIndex = Math.max(matchIndex, reply.matchIndex());
@@ -178,8 +171,8 @@ final class Progress {
     }
 
     /**
-     * The reply to a heartbeat may overtake that to the probe, which waits for a sync. So the
-     * probe's entries stay in flight, until a rejection shows their loss.
+     * The reply to a heartbeat may overtake that to the probe, which waits for a sync. So the probe's entries stay in
+     * flight, until a rejection shows their loss.
      */
     private void endProbe(long prevLogIndex, long nowTick) {
         state = State.REPLICATE;
@@ -192,8 +185,8 @@ final class Progress {
     }
 
     /**
-     * Whether the rejection of message {@code sequence} proves that the peer has lost entries: it
-     * confirmed the entry at {@code prevLogIndex} in reply to an earlier message.
+     * Whether the rejection of message {@code sequence} proves that the peer has lost entries: it confirmed the entry
+     * at {@code prevLogIndex} in reply to an earlier message.
      */
     boolean hasLost(long prevLogIndex, long sequence) {
         return prevLogIndex <= matchIndex && matchIndex > 0 && sequence > matchSequence;
@@ -201,8 +194,7 @@ final class Progress {
 
     /** Whether a rejection at {@code prevLogIndex} is current, and not a stale or duplicate one. */
     boolean isCurrentRejection(long prevLogIndex) {
-        return prevLogIndex > matchIndex
-                && (state == State.REPLICATE || prevLogIndex == nextIndex - 1);
+        return prevLogIndex > matchIndex && (state == State.REPLICATE || prevLogIndex == nextIndex - 1);
     }
 
     /** Handles a rejection: probes again from {@code next} on. */

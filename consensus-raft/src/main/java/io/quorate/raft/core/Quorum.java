@@ -17,11 +17,7 @@ final class Quorum {
     Quorum(List<NodeId> voters) {
         this.voters = List.copyOf(voters);
         this.needed = voters.size() / 2 + 1;
-        check(
-                2 * needed > voters.size(),
-                "two majorities share a voter: %d of %d are none",
-                needed,
-                voters.size());
+        check(2 * needed > voters.size(), "two majorities share a voter: %d of %d are none", needed, voters.size());
     }
 
     boolean hasVotersOf(Quorum other) {

@@ -7,7 +7,6 @@ import io.quorate.api.Capability;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.support.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.runtime.CoreFactory.CoreContext;
@@ -17,12 +16,13 @@ import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.core.HeartbeatPace;
 import io.quorate.runtime.core.IdleTicks;
 import io.quorate.runtime.core.Priority;
+import io.quorate.support.QuorumRule;
 import java.time.Duration;
 import java.util.List;
 
 /**
- * One Raft node, as a {@link ProtocolCore} that the runtime drives. It passes each input to the
- * part that handles it, and checks all invariants after each step.
+ * One Raft node, as a {@link ProtocolCore} that the runtime drives. It passes each input to the part that handles it,
+ * and checks all invariants after each step.
  */
 public final class RaftCore implements ProtocolCore<RaftMessage> {
 
@@ -211,11 +211,10 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         switch (mode) {
             case ReadMode.Stale stale -> readStale(id, stale.bound(), effects);
             case ReadMode.Quorum _ ->
-                    effects.refuse(
-                            id, new ConsensusError.Unsupported("raft", Capability.QUORUM_READ));
-            case ReadMode.Lease _ when node.config().elections().leasePercent() == 0 ->
-                    effects.refuse(
-                            id, new ConsensusError.Unsupported("raft", Capability.LEASE_READ));
+                effects.refuse(id, new ConsensusError.Unsupported("raft", Capability.QUORUM_READ));
+            case ReadMode.Lease _
+            when node.config().elections().leasePercent() == 0 ->
+                effects.refuse(id, new ConsensusError.Unsupported("raft", Capability.LEASE_READ));
             default -> node.role().onReadRequested(id, mode, effects);
         }
     }
@@ -233,8 +232,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     }
 
     @Override
-    public void onMembershipRequested(
-            long id, MembershipChange change, Effects<RaftMessage> effects) {
+    public void onMembershipRequested(long id, MembershipChange change, Effects<RaftMessage> effects) {
         node.role().onMembershipRequested(id, change, effects);
     }
 
@@ -309,16 +307,14 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
     }
 
     @Override
-    public void onSnapshotInstalled(
-            NodeId from, SnapshotInfo snapshot, Effects<RaftMessage> effects) {
+    public void onSnapshotInstalled(NodeId from, SnapshotInfo snapshot, Effects<RaftMessage> effects) {
         snapshots.track(snapshot);
         node.installed(snapshot.position(), SnapshotHeader.decode(snapshot.header()), effects);
         snapshots.onNewSnapshot(snapshot, effects);
     }
 
     @Override
-    public void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<RaftMessage> effects) {
+    public void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete, Effects<RaftMessage> effects) {
         snapshots.onSent(to, node.now());
         node.role().onSnapshotSent(to, snapshot, complete, effects);
     }
@@ -336,11 +332,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
         log.checkInvariants();
         check(commitIndex >= commitBefore, "commit fell to %d from %d", commitIndex, commitBefore);
         check(commitIndex <= log.lastIndex(), "commit %d of %d", commitIndex, log.lastIndex());
-        check(
-                log.lastTerm() <= node.term(),
-                "an entry of term %d in term %d",
-                log.lastTerm(),
-                node.term());
+        check(log.lastTerm() <= node.term(), "an entry of term %d in term %d", log.lastTerm(), node.term());
         checkDecisions(commitIndex);
         node.terms().checkInvariants();
         node.role().checkInvariants();
@@ -349,11 +341,7 @@ public final class RaftCore implements ProtocolCore<RaftMessage> {
 
     private void checkDecisions(long commitIndex) {
         long handed = decisions.handed();
-        check(
-                handed <= Math.max(commitIndex, appliedAtStart),
-                "handed over %d of %d",
-                handed,
-                commitIndex);
+        check(handed <= Math.max(commitIndex, appliedAtStart), "handed over %d of %d", handed, commitIndex);
         check(decisions.applied() <= handed, "applied %d of %d", decisions.applied(), handed);
         check(log.baseIndex() <= handed, "base %d beyond %d", log.baseIndex(), handed);
         check(snapshots.index() <= handed, "snapshot %d beyond %d", snapshots.index(), handed);

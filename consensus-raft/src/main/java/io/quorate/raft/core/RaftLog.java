@@ -9,12 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one node, without the entries that were compacted. It keeps the term and the log
- * sequence number (LSN) of every entry in memory. The newest entries are cached too; older ones
- * must be read from disk.
+ * The log of one node, without the entries that were compacted. It keeps the term and the log sequence number (LSN) of
+ * every entry in memory. The newest entries are cached too; older ones must be read from disk.
  *
- * <p>The log on disk is never truncated. A later record with the same index replaces the earlier
- * entry and all that follow it, also during replay.
+ * <p>The log on disk is never truncated. A later record with the same index replaces the earlier entry and all that
+ * follow it, also during replay.
  *
  * <p>Invariant: LSNs increase with the index, and terms never decrease.
  */
@@ -67,9 +66,7 @@ final class RaftLog {
         return baseLsn;
     }
 
-    /**
-     * @param index from {@link #baseIndex} to {@link #lastIndex}
-     */
+    /** @param index from {@link #baseIndex} to {@link #lastIndex} */
     long term(long index) {
         return index == baseIndex ? baseTerm : entries.term(index);
     }
@@ -82,11 +79,9 @@ final class RaftLog {
         return entries.size(index);
     }
 
-    /**
-     * The entry at {@code index}, which must be above {@link #baseIndex}; null if it is not in
-     * memory.
-     */
-    @Nullable Entry cached(long index) {
+    /** The entry at {@code index}, which must be above {@link #baseIndex}; null if it is not in memory. */
+    @Nullable
+    Entry cached(long index) {
         return entries.entry(index);
     }
 
@@ -97,14 +92,12 @@ final class RaftLog {
 
     /** Whether another log with this last entry is at least as up-to-date (§5.4.1). */
     boolean isUpToDate(long otherLastTerm, long otherLastIndex) {
-        return otherLastTerm != lastTerm()
-                ? otherLastTerm > lastTerm()
-                : otherLastIndex >= lastIndex();
+        return otherLastTerm != lastTerm() ? otherLastTerm > lastTerm() : otherLastIndex >= lastIndex();
     }
 
     /**
-     * Finds the last entry, at or before {@code index}, whose term is at most {@code term}. The
-     * search stops at the base index, without comparing its term.
+     * Finds the last entry, at or before {@code index}, whose term is at most {@code term}. The search stops at the
+     * base index, without comparing its term.
      */
     long lastOfTermAtMost(long term, long index) {
         long low = Math.min(index, baseIndex);
@@ -121,10 +114,11 @@ final class RaftLog {
     }
 
     /**
-     * Entries from {@code from} on, at least one, and more as long as they fit into {@code
-     * bytesMax}; null if the first one is not in memory.
+     * Entries from {@code from} on, at least one, and more as long as they fit into {@code bytesMax}; null if the first
+     * one is not in memory.
      */
-    @Nullable List<Entry> slice(long from, long bytesMax) {
+    @Nullable
+    List<Entry> slice(long from, long bytesMax) {
         List<Entry> slice = new ArrayList<>();
         long bytes = 0;
         for (long index = from; index <= lastIndex(); index++) {
@@ -166,8 +160,8 @@ final class RaftLog {
     }
 
     /**
-     * Evicts cached entries below {@code index}, which no node is known to need, except for the
-     * newest ones. Long-lived entries would slow down garbage collection.
+     * Evicts cached entries below {@code index}, which no node is known to need, except for the newest ones. Long-lived
+     * entries would slow down garbage collection.
      */
     void forgetBelow(long index) {
         while (cachedBytes > RECENT_BYTES && cachedFrom < Math.min(index, lastIndex())) {
@@ -183,8 +177,8 @@ final class RaftLog {
     }
 
     /**
-     * Drops the entries from {@code index} on. The caller must append the replacing entries next:
-     * the truncation has no record of its own, and only those entries make it persistent.
+     * Drops the entries from {@code index} on. The caller must append the replacing entries next: the truncation has no
+     * record of its own, and only those entries make it persistent.
      */
     void truncateFrom(long index) {
         check(index > baseIndex, "entries from %d on are cut, below the base %d", index, baseIndex);
@@ -242,9 +236,8 @@ final class RaftLog {
     // ---- replay ----
 
     /**
-     * Adds an entry during replay. The first replayed entry may have any index, since older records
-     * were released. If that index is above 1, the entry becomes the log's base, and only its term
-     * is kept.
+     * Adds an entry during replay. The first replayed entry may have any index, since older records were released. If
+     * that index is above 1, the entry becomes the log's base, and only its term is kept.
      *
      * @throws IllegalArgumentException if it does not follow the entries before it
      */
@@ -268,10 +261,7 @@ final class RaftLog {
         add(entry, lsn);
     }
 
-    /**
-     * Decodes the loaded records from {@code firstLsn} on, and returns the entries that are still
-     * part of the log.
-     */
+    /** Decodes the loaded records from {@code firstLsn} on, and returns the entries that are still part of the log. */
     List<Entry> entriesAt(long firstLsn, List<Bytes> records) {
         List<Entry> entries = new ArrayList<>();
         for (int i = 0; i < records.size(); i++) {
@@ -282,11 +272,7 @@ final class RaftLog {
             long index = entry.index();
             boolean present = index > baseIndex && index <= lastIndex();
             if (present && lsn(index) == firstLsn + i) {
-                check(
-                        entry.term() == term(index),
-                        "entry %d has another term on disk: %d",
-                        index,
-                        entry.term());
+                check(entry.term() == term(index), "entry %d has another term on disk: %d", index, entry.term());
                 entries.add(entry);
             }
         }
@@ -298,8 +284,8 @@ final class RaftLog {
     }
 
     /**
-     * Ends the replay by resetting the durable index to the base. The replayed entries count as
-     * durable only once {@link #onDurable} reports them.
+     * Ends the replay by resetting the durable index to the base. The replayed entries count as durable only once
+     * {@link #onDurable} reports them.
      */
     void startAtBase() {
         durableIndex = baseIndex;

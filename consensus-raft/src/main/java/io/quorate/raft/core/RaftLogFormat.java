@@ -14,10 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Interprets Raft's log records for the repair of a damaged log. An index and a term identify one
- * entry (§5.3).
- */
+/** Interprets Raft's log records for the repair of a damaged log. An index and a term identify one entry (§5.3). */
 public final class RaftLogFormat implements LogFormat {
 
     private static final long BOOTS_PER_STORAGE_MAX = 1 << 20;
@@ -31,8 +28,7 @@ public final class RaftLogFormat implements LogFormat {
             return record;
         }
         Entry entry = Records.entry(record);
-        return outline(record)
-                .concat(substitution.of(entry.index(), entry.term(), entry.command()));
+        return outline(record).concat(substitution.of(entry.index(), entry.term(), entry.command()));
     }
 
     @Override
@@ -46,7 +42,8 @@ public final class RaftLogFormat implements LogFormat {
         outlines.forEach(outline -> Records.read(outline, replay));
         return replay.after(
                 snapshot.map(SnapshotInfo::position).orElse(0L),
-                snapshot.map(info -> SnapshotHeader.decode(info.header()).term()).orElse(0L));
+                snapshot.map(info -> SnapshotHeader.decode(info.header()).term())
+                        .orElse(0L));
     }
 
     @Override
@@ -56,7 +53,8 @@ public final class RaftLogFormat implements LogFormat {
         SortedMap<Long, Long> terms = new TreeMap<>();
         replay.entries.forEach((index, entry) -> terms.put(index, entry.term()));
         long index = snapshot.map(SnapshotInfo::position).orElse(0L);
-        long term = snapshot.map(info -> SnapshotHeader.decode(info.header()).term()).orElse(0L);
+        long term = snapshot.map(info -> SnapshotHeader.decode(info.header()).term())
+                .orElse(0L);
         // A peer's snapshot supersedes a log that neither contains its last entry nor follows it.
         if (replay.base < index && !Objects.equals(terms.get(index), term)) {
             terms.clear();
@@ -73,31 +71,30 @@ public final class RaftLogFormat implements LogFormat {
         long positionsMax = Records.NUMBER_MAX / BOOTS_PER_STORAGE_MAX - 1;
         long bootCount = ((snapshot.position() - 1) % positionsMax + 1) * BOOTS_PER_STORAGE_MAX;
         return List.of(
-                Records.hardState(
-                        new HardState(Math.max(term, epoch), Optional.empty(), bootCount)),
+                Records.hardState(new HardState(Math.max(term, epoch), Optional.empty(), bootCount)),
                 Records.beginning(snapshot.position(), term));
     }
 
     @Override
     public List<Membership> memberships(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
-        Stream<Configuration> logged =
-                outlines.stream()
-                        .filter(Records::isEntry)
-                        .map(Entry::decode)
-                        .filter(entry -> entry.kind() == Entry.Kind.CONFIGURATION)
-                        .map(entry -> Configuration.decode(entry.command()));
+        Stream<Configuration> logged = outlines.stream()
+                .filter(Records::isEntry)
+                .map(Entry::decode)
+                .filter(entry -> entry.kind() == Entry.Kind.CONFIGURATION)
+                .map(entry -> Configuration.decode(entry.command()));
         return Stream.concat(
                         snapshot.stream()
-                                .map(info -> SnapshotHeader.decode(info.header()).configuration()),
+                                .map(info ->
+                                        SnapshotHeader.decode(info.header()).configuration()),
                         logged)
                 .map(Configuration::membership)
                 .toList();
     }
 
     /**
-     * Replays outlines (records without their commands) to find the records that are still in
-     * effect. Unlike {@link Recovery}, it keeps the log's first entry, since the repair may start
-     * from a snapshot that ends just before it.
+     * Replays outlines (records without their commands) to find the records that are still in effect. Unlike
+     * {@link Recovery}, it keeps the log's first entry, since the repair may start from a snapshot that ends just
+     * before it.
      */
     private static final class Replay implements Records.Reader {
 
@@ -138,9 +135,8 @@ public final class RaftLogFormat implements LogFormat {
             }
             List<Bytes> records = new ArrayList<>();
             // The vote in the last entry's term shows whether the state may be ahead of the log.
-            HardState earlier =
-                    statesOfTerms.get(
-                            entries.isEmpty() ? term : entries.lastEntry().getValue().term());
+            HardState earlier = statesOfTerms.get(
+                    entries.isEmpty() ? term : entries.lastEntry().getValue().term());
             if (earlier != null
                     && earlier.currentTerm() < state.currentTerm()
                     && earlier.votedFor().isPresent()) {
@@ -158,9 +154,7 @@ public final class RaftLogFormat implements LogFormat {
             // never be committed.
             Entry last = entries.get(index);
             if (last == null || last.term() == term) {
-                entries.tailMap(index, false)
-                        .values()
-                        .forEach(entry -> records.add(entry.encoded()));
+                entries.tailMap(index, false).values().forEach(entry -> records.add(entry.encoded()));
             }
             return records;
         }

@@ -6,15 +6,12 @@ import io.quorate.runtime.Effects;
 import java.util.List;
 
 /**
- * The messages between nodes. The names follow the paper; {@code candidateId} and {@code leaderId}
- * are omitted, since the transport authenticates the sender.
+ * The messages between nodes. The names follow the paper; {@code candidateId} and {@code leaderId} are omitted, since
+ * the transport authenticates the sender.
  */
 public sealed interface RaftMessage {
 
-    /**
-     * A message that is sent at once, since it promises nothing that the sender must remember after
-     * a crash.
-     */
+    /** A message that is sent at once, since it promises nothing that the sender must remember after a crash. */
     sealed interface SentAtOnce extends RaftMessage {
         @Override
         default void sendTo(NodeId to, Effects<RaftMessage> effects) {
@@ -22,9 +19,7 @@ public sealed interface RaftMessage {
         }
     }
 
-    /**
-     * A message that is sent only when all records that the sender has written before are durable.
-     */
+    /** A message that is sent only when all records that the sender has written before are durable. */
     sealed interface SentWhenDurable extends RaftMessage {
         @Override
         default void sendTo(NodeId to, Effects<RaftMessage> effects) {
@@ -33,8 +28,8 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * The sender's term. In a {@link PreVote} and a granted {@link PreVoteReply}, it is instead the
-     * term of the proposed election.
+     * The sender's term. In a {@link PreVote} and a granted {@link PreVoteReply}, it is instead the term of the
+     * proposed election.
      */
     long term();
 
@@ -47,10 +42,7 @@ public sealed interface RaftMessage {
     /** Calls the handler's method for this type of message. */
     void dispatch(Handler handler, NodeId from, Effects<RaftMessage> effects);
 
-    /**
-     * Checks whether the sender could win an election in {@code term}. Changes no state on the
-     * receiver.
-     */
+    /** Checks whether the sender could win an election in {@code term}. Changes no state on the receiver. */
     record PreVote(long term, long lastLogIndex, long lastLogTerm) implements SentWhenDurable {
         @Override
         public Bytes encode(Encoder encoder) {
@@ -85,8 +77,7 @@ public sealed interface RaftMessage {
      *
      * @param transfer whether the leader triggered this election with {@link TimeoutNow}
      */
-    record RequestVote(long term, long lastLogIndex, long lastLogTerm, boolean transfer)
-            implements SentWhenDurable {
+    record RequestVote(long term, long lastLogIndex, long lastLogTerm, boolean transfer) implements SentWhenDurable {
         @Override
         public Bytes encode(Encoder encoder) {
             return encoder.encode(this);
@@ -145,10 +136,7 @@ public sealed interface RaftMessage {
             }
         }
 
-        /**
-         * The index up to which the receiver's log matches the leader's once it has accepted this
-         * message.
-         */
+        /** The index up to which the receiver's log matches the leader's once it has accepted this message. */
         long verifiedIndex() {
             return prevLogIndex + entries.size();
         }
@@ -165,21 +153,20 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * The reply to {@link AppendEntries}. It waits until the sender's records are durable, unless
-     * it answers a heartbeat: it then needs only a durable term, and confirms only durable entries.
+     * The reply to {@link AppendEntries}. It waits until the sender's records are durable, unless it answers a
+     * heartbeat: it then needs only a durable term, and confirms only durable entries.
      *
      * @param success whether the logs matched
      * @param prevLogIndex copied from the request
      * @param matchIndex on success, the last index up to which the logs are known to match
-     * @param conflictIndex on failure, an index from which the leader can search downwards for a
-     *     match
+     * @param conflictIndex on failure, an index from which the leader can search downwards for a match
      * @param conflictTerm the term of the sender's entry at {@code conflictIndex}
      * @param session copied from the request; 0 if the request was of an older term
      * @param sequence copied from the request; 0 if the request was of an older term
-     * @param promiseMillis how long after the request the sender will not vote for another
-     *     candidate; see {@link io.quorate.runtime.core.LeasePromise}
-     * @param priority the sender's priority, by which the leader decides whether to transfer
-     *     leadership to it; or {@link #NO_CLAIM}
+     * @param promiseMillis how long after the request the sender will not vote for another candidate; see
+     *     {@link io.quorate.runtime.core.LeasePromise}
+     * @param priority the sender's priority, by which the leader decides whether to transfer leadership to it; or
+     *     {@link #NO_CLAIM}
      */
     record AppendEntriesReply(
             long term,
@@ -195,8 +182,8 @@ public sealed interface RaftMessage {
             implements SentWhenDurable {
 
         /**
-         * The {@code priority} of a sender that makes no claim to leadership, because it is not
-         * ready to lead or runs an older release.
+         * The {@code priority} of a sender that makes no claim to leadership, because it is not ready to lead or runs
+         * an older release.
          */
         public static final int NO_CLAIM = -1;
 
@@ -236,8 +223,7 @@ public sealed interface RaftMessage {
     }
 
     /** Announces a snapshot. The host transfers its bytes separately. */
-    record InstallSnapshot(long term, long lastIncludedIndex, long lastIncludedTerm)
-            implements RaftMessage {
+    record InstallSnapshot(long term, long lastIncludedIndex, long lastIncludedTerm) implements RaftMessage {
         /** Sends this message as an offer of the snapshot, which the receiver then fetches. */
         @Override
         public void sendTo(NodeId to, Effects<RaftMessage> effects) {
@@ -258,8 +244,8 @@ public sealed interface RaftMessage {
     /**
      * Makes the receiver start an election at once, for a leadership transfer.
      *
-     * @param requested whether the transfer was requested, by an operator or because of a full
-     *     disk; false if the protocol itself started it
+     * @param requested whether the transfer was requested, by an operator or because of a full disk; false if the
+     *     protocol itself started it
      */
     record TimeoutNow(long term, boolean requested) implements SentAtOnce {
 
@@ -280,9 +266,8 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * A follower's request for the read index: the index that it must apply before it serves a
-     * read. If the follower's term and boot count are durable already, it sends the request without
-     * waiting for its log to sync.
+     * A follower's request for the read index: the index that it must apply before it serves a read. If the follower's
+     * term and boot count are durable already, it sends the request without waiting for its log to sync.
      *
      * @param bootCount the sender's boot count, which makes {@code id} unique across restarts
      */
@@ -301,11 +286,9 @@ public sealed interface RaftMessage {
     /**
      * The reply to {@link ReadIndex}.
      *
-     * @param confirmed whether a majority confirmed the sender as leader; if not, {@code index} has
-     *     no meaning
+     * @param confirmed whether a majority confirmed the sender as leader; if not, {@code index} has no meaning
      */
-    record ReadIndexReply(long term, long bootCount, long id, boolean confirmed, long index)
-            implements SentAtOnce {
+    record ReadIndexReply(long term, long bootCount, long id, boolean confirmed, long index) implements SentAtOnce {
         @Override
         public Bytes encode(Encoder encoder) {
             return encoder.encode(this);
@@ -348,13 +331,11 @@ public sealed interface RaftMessage {
 
         void onRequestVote(NodeId from, RequestVote message, Effects<RaftMessage> effects);
 
-        void onRequestVoteReply(
-                NodeId from, RequestVoteReply message, Effects<RaftMessage> effects);
+        void onRequestVoteReply(NodeId from, RequestVoteReply message, Effects<RaftMessage> effects);
 
         void onAppendEntries(NodeId from, AppendEntries message, Effects<RaftMessage> effects);
 
-        void onAppendEntriesReply(
-                NodeId from, AppendEntriesReply message, Effects<RaftMessage> effects);
+        void onAppendEntriesReply(NodeId from, AppendEntriesReply message, Effects<RaftMessage> effects);
 
         void onInstallSnapshot(NodeId from, InstallSnapshot message, Effects<RaftMessage> effects);
 

@@ -17,8 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The state of one node that its roles share. Every change of term, role, log and commit index
- * happens here:
+ * The state of one node that its roles share. Every change of term, role, log and commit index happens here:
  *
  * <ul>
  *   <li>any role to follower: a newer term is seen, or a leader of this term
@@ -26,8 +25,8 @@ import java.util.TreeMap;
  *   <li>pre-candidate to candidate: it wins the pre-vote
  *   <li>follower to candidate: the leader sends {@code TimeoutNow}
  *   <li>candidate to leader: it wins the election
- *   <li>leader to follower of the same term: it loses contact with a majority, its disk makes no
- *       progress, or it is no longer a member
+ *   <li>leader to follower of the same term: it loses contact with a majority, its disk makes no progress, or it is no
+ *       longer a member
  * </ul>
  *
  * <p>Invariant: the commit index never falls.
@@ -66,14 +65,10 @@ final class RaftNode {
         this.transferOutcome = new TransferOutcome(takeoverPause);
         this.log = new RaftLog(journal, config.retention().cachedBytesMax());
         this.configurations = new Configurations(initial);
-        this.decisions =
-                new Decisions(log, loads, configurations, config.flow().applyAheadBytesMax());
+        this.decisions = new Decisions(log, loads, configurations, config.flow().applyAheadBytesMax());
         this.snapshots = new SnapshotTracker(config, log, loads, configurations, terms, decisions);
-        this.leasePromise =
-                new LeasePromise(
-                        tick,
-                        config.timing().electionTicksMin(),
-                        config.elections().leasePercent());
+        this.leasePromise = new LeasePromise(
+                tick, config.timing().electionTicksMin(), config.elections().leasePercent());
         this.electionTimeout = new ElectionTimeout(config, context.seed());
         this.eligibility = new Eligibility(this, configurations);
         this.role = new Follower(this, Optional.empty());
@@ -210,8 +205,8 @@ final class RaftNode {
     }
 
     /**
-     * How many ticks a peer's sync is expected to take, judging by this node's last one. The
-     * estimate is capped at the timeout for a stalled disk.
+     * How many ticks a peer's sync is expected to take, judging by this node's last one. The estimate is capped at the
+     * timeout for a stalled disk.
      */
     int syncTicks() {
         return (int) Math.min(journal.syncTicks(), config.timing().stallTicks());
@@ -229,8 +224,8 @@ final class RaftNode {
     // ---- terms and roles ----
 
     /**
-     * Starts the node as a follower whose state machine contains the entries up to {@code applied}.
-     * The log may end before that; see {@link Decisions}.
+     * Starts the node as a follower whose state machine contains the entries up to {@code applied}. The log may end
+     * before that; see {@link Decisions}.
      */
     void start(long applied, Effects<RaftMessage> effects) {
         commitIndex = Math.min(applied, log.lastIndex());
@@ -283,24 +278,18 @@ final class RaftNode {
         } else if (config.elections().preVote() && !eligibility.isAlone()) {
             Candidate candidate = Candidate.forPreVote(this);
             // Timeouts that end within half a round trip cross.
-            if (roundTripTicks > 0
-                    && !(role() instanceof Follower follower && follower.takeYielded())) {
+            if (roundTripTicks > 0 && !(role() instanceof Follower follower && follower.takeYielded())) {
                 candidate.expectRival();
             }
             become(candidate, effects);
-            effects.event(
-                    EngineEvent.Kind.ROLE_CHANGED,
-                    commitIndex,
-                    "starts a pre-vote for term " + (term() + 1));
+            effects.event(EngineEvent.Kind.ROLE_CHANGED, commitIndex, "starts a pre-vote for term " + (term() + 1));
             candidate.requestVotes(false, effects);
         } else {
             elect(false, effects);
         }
     }
 
-    /**
-     * §5.2: enters a new term, votes for itself, and sends {@code RequestVote} to all other voters.
-     */
+    /** §5.2: enters a new term, votes for itself, and sends {@code RequestVote} to all other voters. */
     void elect(boolean transfer, Effects<RaftMessage> effects) {
         terms.enterNext(self, effects);
         electionTimeout.onNewTerm();
@@ -324,10 +313,9 @@ final class RaftNode {
     }
 
     ConsensusError notLeader() {
-        Optional<Member> known =
-                role.leader()
-                        .filter(id -> !id.equals(self))
-                        .flatMap(configuration().membership()::member);
+        Optional<Member> known = role.leader()
+                .filter(id -> !id.equals(self))
+                .flatMap(configuration().membership()::member);
         return new ConsensusError.NotLeader(known);
     }
 
@@ -364,10 +352,7 @@ final class RaftNode {
 
     private void reportMembers(Effects<RaftMessage> effects) {
         effects.membership(configuration().reachable(initialMembers));
-        effects.event(
-                EngineEvent.Kind.MEMBERSHIP_CHANGED,
-                configuration().index(),
-                "members " + configuration());
+        effects.event(EngineEvent.Kind.MEMBERSHIP_CHANGED, configuration().index(), "members " + configuration());
     }
 
     /** Advances the commit index to {@code index}. Ignores a lower index. */
@@ -384,10 +369,7 @@ final class RaftNode {
         role.onCommitted(before, effects);
     }
 
-    /**
-     * Called when a snapshot from another node is installed: everything that it contains is
-     * committed and applied.
-     */
+    /** Called when a snapshot from another node is installed: everything that it contains is committed and applied. */
     void installed(long position, SnapshotHeader header, Effects<RaftMessage> effects) {
         if (position > commitIndex && !log.matches(position, header.term())) {
             beginAfter(position, header, effects);

@@ -9,10 +9,9 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 
 /**
- * The reads that wait for a majority to confirm that this node still led when they arrived
- * (ReadIndex, §6.4 of the dissertation). Each read waits for a round of messages that were all sent
- * after its arrival. Sequence numbers are unique within a term, so no old reply can confirm a newer
- * read.
+ * The reads that wait for a majority to confirm that this node still led when they arrived (ReadIndex, §6.4 of the
+ * dissertation). Each read waits for a round of messages that were all sent after its arrival. Sequence numbers are
+ * unique within a term, so no old reply can confirm a newer read.
  */
 final class ReadQueue {
 
@@ -57,8 +56,8 @@ final class ReadQueue {
     }
 
     /**
-     * Gives the reads that have arrived since the last call {@code commitIndex} as their read
-     * index, and makes them wait until a majority acknowledges heartbeat round {@code round}.
+     * Gives the reads that have arrived since the last call {@code commitIndex} as their read index, and makes them
+     * wait until a majority acknowledges heartbeat round {@code round}.
      */
     void startRound(long commitIndex, long round) {
         long term = node.log().term(commitIndex);
@@ -70,8 +69,8 @@ final class ReadQueue {
     }
 
     /**
-     * Releases the reads that wait for a heartbeat round up to {@code round}. A majority has
-     * acknowledged that round, and so confirmed this node's leadership.
+     * Releases the reads that wait for a heartbeat round up to {@code round}. A majority has acknowledged that round,
+     * and so confirmed this node's leadership.
      *
      * @return whether any read was released
      */
@@ -97,11 +96,9 @@ final class ReadQueue {
         waiting.clear();
     }
 
-    private void finish(
-            Origin origin, boolean confirmed, long index, Effects<RaftMessage> effects) {
+    private void finish(Origin origin, boolean confirmed, long index, Effects<RaftMessage> effects) {
         if (origin.node().isPresent()) {
-            new RaftMessage.ReadIndexReply(
-                            node.term(), origin.bootCount(), origin.id(), confirmed, index)
+            new RaftMessage.ReadIndexReply(node.term(), origin.bootCount(), origin.id(), confirmed, index)
                     .sendTo(origin.node().get(), effects);
         } else if (confirmed) {
             effects.releaseRead(origin.id(), index);

@@ -7,8 +7,8 @@ import io.quorate.runtime.Effects;
 import java.util.Optional;
 
 /**
- * Handles each message that a node receives. It compares the terms, so that roles see only messages
- * of the node's own term.
+ * Handles each message that a node receives. It compares the terms, so that roles see only messages of the node's own
+ * term.
  */
 final class Receiver implements RaftMessage.Handler {
 
@@ -33,20 +33,17 @@ final class Receiver implements RaftMessage.Handler {
     }
 
     @Override
-    public void onPreVoteReply(
-            NodeId from, RaftMessage.PreVoteReply reply, Effects<RaftMessage> effects) {
+    public void onPreVoteReply(NodeId from, RaftMessage.PreVoteReply reply, Effects<RaftMessage> effects) {
         node.role().onPreVoteReply(from, reply, effects);
     }
 
     @Override
-    public void onRequestVote(
-            NodeId from, RaftMessage.RequestVote request, Effects<RaftMessage> effects) {
+    public void onRequestVote(NodeId from, RaftMessage.RequestVote request, Effects<RaftMessage> effects) {
         voting.onRequestVote(from, request, effects);
     }
 
     @Override
-    public void onRequestVoteReply(
-            NodeId from, RaftMessage.RequestVoteReply reply, Effects<RaftMessage> effects) {
+    public void onRequestVoteReply(NodeId from, RaftMessage.RequestVoteReply reply, Effects<RaftMessage> effects) {
         // A vote from an older term does not count in this one.
         if (reply.term() == node.term()) {
             node.role().onRequestVoteReply(from, reply, effects);
@@ -54,15 +51,13 @@ final class Receiver implements RaftMessage.Handler {
     }
 
     @Override
-    public void onAppendEntries(
-            NodeId from, RaftMessage.AppendEntries append, Effects<RaftMessage> effects) {
+    public void onAppendEntries(NodeId from, RaftMessage.AppendEntries append, Effects<RaftMessage> effects) {
         if (append.term() < node.term()) {
             // Reject the stale request. Its sender may since have become the leader of this node's
             // term, so reply with 0 instead of the request's replication session and sequence
             // number. Otherwise the sender could mistake this rejection for a reply to a request of
             // the newer term.
-            new RaftMessage.AppendEntriesReply(
-                            node.term(), false, append.prevLogIndex(), 0, 0, 0, 0, 0, 0)
+            new RaftMessage.AppendEntriesReply(node.term(), false, append.prevLogIndex(), 0, 0, 0, 0, 0, 0)
                     .sendTo(from, effects);
             return;
         }
@@ -84,24 +79,21 @@ final class Receiver implements RaftMessage.Handler {
     }
 
     @Override
-    public void onAppendEntriesReply(
-            NodeId from, RaftMessage.AppendEntriesReply reply, Effects<RaftMessage> effects) {
+    public void onAppendEntriesReply(NodeId from, RaftMessage.AppendEntriesReply reply, Effects<RaftMessage> effects) {
         if (reply.term() == node.term()) {
             node.role().onAppendEntriesReply(from, reply, effects);
         }
     }
 
     @Override
-    public void onInstallSnapshot(
-            NodeId from, RaftMessage.InstallSnapshot install, Effects<RaftMessage> effects) {
+    public void onInstallSnapshot(NodeId from, RaftMessage.InstallSnapshot install, Effects<RaftMessage> effects) {
         if (install.term() == node.term()) {
             following(from, effects);
         }
     }
 
     @Override
-    public void onTimeoutNow(
-            NodeId from, RaftMessage.TimeoutNow message, Effects<RaftMessage> effects) {
+    public void onTimeoutNow(NodeId from, RaftMessage.TimeoutNow message, Effects<RaftMessage> effects) {
         if (message.term() == node.term()
                 && node.role() instanceof Follower
                 && node.eligibility().acceptsTransfer()) {
@@ -111,8 +103,7 @@ final class Receiver implements RaftMessage.Handler {
     }
 
     @Override
-    public void onReadIndex(
-            NodeId from, RaftMessage.ReadIndex request, Effects<RaftMessage> effects) {
+    public void onReadIndex(NodeId from, RaftMessage.ReadIndex request, Effects<RaftMessage> effects) {
         if (node.role() instanceof Leader leader) {
             leader.onReadIndex(from, request);
         } else {
@@ -122,8 +113,7 @@ final class Receiver implements RaftMessage.Handler {
     }
 
     @Override
-    public void onReadIndexReply(
-            NodeId from, RaftMessage.ReadIndexReply reply, Effects<RaftMessage> effects) {
+    public void onReadIndexReply(NodeId from, RaftMessage.ReadIndexReply reply, Effects<RaftMessage> effects) {
         node.role().onReadIndexReply(from, reply, effects);
     }
 }

@@ -81,8 +81,7 @@ final class Records {
                 case ENTRY -> reader.onEntry(entry(record));
                 case HARD_STATE -> reader.onHardState(hardState(in));
                 case BEGINNING -> reader.onBeginning(number(in), number(in));
-                case BOOTSTRAP ->
-                        reader.onBootstrap(Configuration.decode(record.slice(1, record.size())));
+                case BOOTSTRAP -> reader.onBootstrap(Configuration.decode(record.slice(1, record.size())));
                 default -> throw new IllegalArgumentException("unknown record tag " + tag);
             }
         } catch (BufferUnderflowException e) {

@@ -45,9 +45,7 @@ final class Recovery implements Records.Reader {
             snapshot = SnapshotHeader.decode(info.header());
         } catch (IllegalArgumentException e) {
             throw new ConsensusError.Corrupt(
-                            "the snapshot of position " + info.position(),
-                            0,
-                            String.valueOf(e.getMessage()))
+                            "the snapshot of position " + info.position(), 0, String.valueOf(e.getMessage()))
                     .asException();
         }
         snapshotIndex = info.position();
@@ -144,18 +142,13 @@ final class Recovery implements Records.Reader {
             throw corrupt("term and vote are missing");
         }
         if (log.lastTerm() > Math.max(hardState.currentTerm(), snapshotTerm())) {
-            throw corrupt(
-                    "the log has an entry of term "
-                            + log.lastTerm()
-                            + ", and the newest term is "
-                            + hardState.currentTerm());
+            throw corrupt("the log has an entry of term "
+                    + log.lastTerm()
+                    + ", and the newest term is "
+                    + hardState.currentTerm());
         }
         if (log.baseIndex() > snapshotIndex) {
-            throw corrupt(
-                    "the log begins after "
-                            + log.baseIndex()
-                            + ", and the snapshot ends at "
-                            + snapshotIndex);
+            throw corrupt("the log begins after " + log.baseIndex() + ", and the snapshot ends at " + snapshotIndex);
         }
         if (snapshot == null) {
             preferGivenWhileEmpty();
@@ -173,21 +166,15 @@ final class Recovery implements Records.Reader {
         check(last >= snapshotIndex, "the log ends at %d, its snapshot at %d", last, snapshotIndex);
         configurations.tailMap(snapshotIndex, false).values().forEach(found::add);
         if (applied > log.lastIndex() && !mayHaveAppliedUnsynced(found.latest())) {
-            throw corrupt(
-                    "the state machine contains "
-                            + applied
-                            + ", and the log ends at "
-                            + log.lastIndex());
+            throw corrupt("the state machine contains " + applied + ", and the log ends at " + log.lastIndex());
         }
     }
 
     /**
-     * Whether this node may have led the log's last term, and others could commit without it; see
-     * {@link Decisions}.
+     * Whether this node may have led the log's last term, and others could commit without it; see {@link Decisions}.
      */
     private boolean mayHaveAppliedUnsynced(Configuration members) {
-        return ownTerms.contains(log.lastTerm())
-                && members.quorum().isReachedBy(voter -> !voter.equals(self));
+        return ownTerms.contains(log.lastTerm()) && members.quorum().isReachedBy(voter -> !voter.equals(self));
     }
 
     private static void require(boolean holds, String rule, long a, long b) {

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replicates the leader's log to all other members.
  *
- * <p>Messages leave in rounds, of at most one for each peer, which share a sequence number. Peers
- * that are equally far get the same message, which the host then encodes once.
+ * <p>Messages leave in rounds, of at most one for each peer, which share a sequence number. Peers that are equally far
+ * get the same message, which the host then encodes once.
  */
 final class Replication {
 
@@ -47,15 +47,12 @@ final class Replication {
         Configuration configuration = node.configuration();
         peers.keySet().removeIf(id -> !configuration.contains(id));
         sessions++;
-        configuration
-                .membership()
-                .members()
-                .forEach(member -> {
-                    NodeId id = member.id();
-                    if (!id.equals(node.self()) && !peers.containsKey(id)) {
-                        peers.put(id, newSession(log.lastIndex() + 1));
-                    }
-                });
+        configuration.membership().members().forEach(member -> {
+            NodeId id = member.id();
+            if (!id.equals(node.self()) && !peers.containsKey(id)) {
+                peers.put(id, newSession(log.lastIndex() + 1));
+            }
+        });
     }
 
     private Progress newSession(long nextIndex) {
@@ -101,10 +98,7 @@ final class Replication {
         return progress == null ? 0 : progress.promisedSequence();
     }
 
-    /**
-     * The election priority that a peer reported in its newest reply, or {@link
-     * AppendEntriesReply#NO_CLAIM}.
-     */
+    /** The election priority that a peer reported in its newest reply, or {@link AppendEntriesReply#NO_CLAIM}. */
     int priority(NodeId peer) {
         Progress progress = peers.get(peer);
         return progress == null ? AppendEntriesReply.NO_CLAIM : progress.priority();
@@ -115,9 +109,7 @@ final class Replication {
         return priority(peer) == 0
                 && peers.keySet().stream()
                         .anyMatch(other ->
-                                node.configuration().isVoter(other)
-                                        && priority(other) != 0
-                                        && isInContact(other));
+                                node.configuration().isVoter(other) && priority(other) != 0 && isInContact(other));
     }
 
     /** The sequence number of the next message. */
@@ -128,10 +120,7 @@ final class Replication {
     /** Whether a peer is in contact, and has the entries up to this index. */
     boolean hasReached(NodeId peer, long index) {
         Progress progress = peers.get(peer);
-        return progress != null
-                && progress.matchIndex() > 0
-                && progress.matchIndex() >= index
-                && isInContact(progress);
+        return progress != null && progress.matchIndex() > 0 && progress.matchIndex() >= index && isInContact(progress);
     }
 
     private boolean isInContact(NodeId peer) {
@@ -166,9 +155,7 @@ final class Replication {
         long bestMatch = 0;
         for (Map.Entry<NodeId, Progress> peer : peers.entrySet()) {
             long match = peer.getValue().matchIndex();
-            if (node.configuration().isVoter(peer.getKey())
-                    && !isUnfitToLead(peer.getKey())
-                    && match > bestMatch) {
+            if (node.configuration().isVoter(peer.getKey()) && !isUnfitToLead(peer.getKey()) && match > bestMatch) {
                 best = peer.getKey();
                 bestMatch = match;
             }
@@ -181,34 +168,28 @@ final class Replication {
         if (progress == null || !progress.hasReplied()) {
             return new EngineStatus.Peer(peer, matchIndex(peer), -1);
         }
-        return new EngineStatus.Peer(
-                peer, progress.matchIndex(), node.now() - progress.contactTick());
+        return new EngineStatus.Peer(peer, progress.matchIndex(), node.now() - progress.contactTick());
     }
 
     // ---- sending ----
 
     /**
-     * Sends each peer at least one message, which carries entries if the peer lacks some and its
-     * in-flight limits allow. A lost probe (an append that tests where the peer's log matches the
-     * leader's) is not repeated, since the reply to the heartbeat also shows whether the logs
-     * match.
+     * Sends each peer at least one message, which carries entries if the peer lacks some and its in-flight limits
+     * allow. A lost probe (an append that tests where the peer's log matches the leader's) is not repeated, since the
+     * reply to the heartbeat also shows whether the logs match.
      */
     void heartbeat(Effects<RaftMessage> effects) {
         peers.forEach((id, progress) -> send(id, progress, true, effects));
         endRound();
     }
 
-    /**
-     * As {@link #heartbeat}, but leaves out the peers whose next entries will tell them as much.
-     */
+    /** As {@link #heartbeat}, but leaves out the peers whose next entries will tell them as much. */
     void sendCommitNotice(Effects<RaftMessage> effects) {
         peers.forEach((id, progress) -> send(id, progress, !awaitsRoom(progress), effects));
         endRound();
     }
 
-    /**
-     * Whether a peer's next entries wait for its link, which more small messages would only fill.
-     */
+    /** Whether a peer's next entries wait for its link, which more small messages would only fill. */
     private boolean awaitsRoom(Progress progress) {
         return progress.nextIndex() <= log.lastIndex() && !progress.link().hasRoom();
     }
@@ -240,8 +221,8 @@ final class Replication {
     }
 
     /**
-     * Sends the entries that each peer lacks, as far as its in-flight limits allow, and returns
-     * whether every peer got some, except those whose links are full.
+     * Sends the entries that each peer lacks, as far as its in-flight limits allow, and returns whether every peer got
+     * some, except those whose links are full.
      */
     boolean sendNew(Effects<RaftMessage> effects) {
         int reachable = 0;
@@ -261,8 +242,7 @@ final class Replication {
         int sent = 0;
         for (Map.Entry<NodeId, Progress> peer : peers.entrySet()) {
             Progress progress = peer.getValue();
-            if (progress.nextIndex() <= log.lastIndex()
-                    && send(peer.getKey(), progress, false, effects)) {
+            if (progress.nextIndex() <= log.lastIndex() && send(peer.getKey(), progress, false, effects)) {
                 sent++;
             }
         }
@@ -276,8 +256,7 @@ final class Replication {
      * @param always whether to send a message even if there are no entries to send
      * @return whether entries were sent
      */
-    private boolean send(
-            NodeId to, Progress progress, boolean always, Effects<RaftMessage> effects) {
+    private boolean send(NodeId to, Progress progress, boolean always, Effects<RaftMessage> effects) {
         long prev = progress.nextIndex() - 1;
         if (needsSnapshot(to, progress)) {
             offerSnapshot(to, progress, effects);
@@ -296,23 +275,15 @@ final class Replication {
 
     private List<Entry> entriesFor(NodeId to, Progress progress, Effects<RaftMessage> effects) {
         long next = progress.nextIndex();
-        boolean may =
-                progress.maySend(
-                        config.flow().inflightMessagesMax(), config.flow().inflightBytesMax());
+        boolean may = progress.maySend(
+                config.flow().inflightMessagesMax(), config.flow().inflightBytesMax());
         if (!may || next > log.lastIndex()) {
             return List.of();
         }
         long bytesMax = Math.min(config.flow().batchBytesMax(), progress.link().messageBytesMax());
         @Nullable List<Entry> entries = log.slice(next, bytesMax);
         if (entries == null) {
-            node.loads()
-                    .forPeer(
-                            to,
-                            progress.session(),
-                            log.lsn(next),
-                            log.lsn(log.lastIndex()),
-                            bytesMax,
-                            effects);
+            node.loads().forPeer(to, progress.session(), log.lsn(next), log.lsn(log.lastIndex()), bytesMax, effects);
             return List.of();
         }
         return entries;
@@ -329,15 +300,8 @@ final class Replication {
         if (previous == null) {
             sequence++;
         }
-        AppendEntries append =
-                new AppendEntries(
-                        node.term(),
-                        prevIndex,
-                        prevTerm,
-                        leaderCommit,
-                        entries,
-                        progress.session(),
-                        sequence);
+        AppendEntries append = new AppendEntries(
+                node.term(), prevIndex, prevTerm, leaderCommit, entries, progress.session(), sequence);
         if (previous == null || !previous.equals(append)) {
             previous = append;
         }
@@ -361,23 +325,14 @@ final class Replication {
         }
         long first = entries.get(0).index();
         long last = entries.get(entries.size() - 1).index();
-        boolean wanted =
-                first == progress.nextIndex()
-                        && last - first == entries.size() - 1
-                        && progress.maySend(
-                                config.flow().inflightMessagesMax(),
-                                config.flow().inflightBytesMax())
-                        && log.matches(last, entries.get(entries.size() - 1).term())
-                        && node.snapshots().lastOnlyInSnapshot(to) < first;
+        boolean wanted = first == progress.nextIndex()
+                && last - first == entries.size() - 1
+                && progress.maySend(
+                        config.flow().inflightMessagesMax(), config.flow().inflightBytesMax())
+                && log.matches(last, entries.get(entries.size() - 1).term())
+                && node.snapshots().lastOnlyInSnapshot(to) < first;
         if (wanted) {
-            sendAppend(
-                    to,
-                    progress,
-                    first - 1,
-                    log.term(first - 1),
-                    node.commitIndex(),
-                    entries,
-                    effects);
+            sendAppend(to, progress, first - 1, log.term(first - 1), node.commitIndex(), entries, effects);
             endRound();
         }
     }
@@ -387,8 +342,8 @@ final class Replication {
     /**
      * Processes a peer's reply to AppendEntries.
      *
-     * @return false if the reply is stale: it answers a message from before this leader created its
-     *     current {@link Progress} for the peer, or the leader no longer replicates to that peer
+     * @return false if the reply is stale: it answers a message from before this leader created its current
+     *     {@link Progress} for the peer, or the leader no longer replicates to that peer
      */
     boolean onReply(NodeId from, AppendEntriesReply reply, Effects<RaftMessage> effects) {
         Progress progress = peers.get(from);
@@ -420,8 +375,7 @@ final class Replication {
             Progress restarted = newSession(Math.min(reply.conflictIndex(), log.lastIndex()) + 1);
             restarted.onReply(reply.sequence(), reply.priority(), node.now());
             peers.put(from, restarted);
-        } else if (progress.state() != State.SNAPSHOT
-                && progress.isCurrentRejection(reply.prevLogIndex())) {
+        } else if (progress.state() != State.SNAPSHOT && progress.isCurrentRejection(reply.prevLogIndex())) {
             long below = Math.min(reply.conflictIndex(), reply.prevLogIndex() - 1);
             progress.rejected(log.lastOfTermAtMost(reply.conflictTerm(), below) + 1);
         }
@@ -442,16 +396,14 @@ final class Replication {
         }
         progress.sendingSnapshot();
         snapshots.onOffered(to);
-        new RaftMessage.InstallSnapshot(node.term(), snapshots.index(), snapshots.term())
-                .sendTo(to, effects);
+        new RaftMessage.InstallSnapshot(node.term(), snapshots.index(), snapshots.term()).sendTo(to, effects);
     }
 
     void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete) {
         Progress progress = peers.get(to);
         if (progress != null && progress.state() == State.SNAPSHOT) {
             long next = complete ? snapshot.position() + 1 : progress.matchIndex() + 1;
-            progress.probe(
-                    Math.max(Math.min(next, log.lastIndex() + 1), progress.matchIndex() + 1));
+            progress.probe(Math.max(Math.min(next, log.lastIndex() + 1), progress.matchIndex() + 1));
         }
     }
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The current role of a node: follower, candidate or leader. {@link Receiver} compares a message's
- * term with the node's term before the role gets the message.
+ * The current role of a node: follower, candidate or leader. {@link Receiver} compares a message's term with the node's
+ * term before the role gets the message.
  */
 sealed interface Role permits Follower, Candidate, Leader {
 
@@ -22,8 +22,8 @@ sealed interface Role permits Follower, Candidate, Leader {
     void onTick(Effects<RaftMessage> effects);
 
     /**
-     * How many of the next ticks do nothing if no other input arrives, so that the host may delay
-     * them; zero or negative if none.
+     * How many of the next ticks do nothing if no other input arrives, so that the host may delay them; zero or
+     * negative if none.
      */
     default long quietTicks() {
         return 0;
@@ -57,10 +57,7 @@ sealed interface Role permits Follower, Candidate, Leader {
     /** Whether this node leads, or is in contact with a leader. It then rejects pre-votes. */
     boolean hasLiveLeader();
 
-    /**
-     * The ticks since the last contact with the leader or, on the leader, with a majority of the
-     * voters.
-     */
+    /** The ticks since the last contact with the leader or, on the leader, with a majority of the voters. */
     long silentTicks();
 
     /** See {@link io.quorate.runtime.Input.PeerAlive}. */
@@ -72,26 +69,20 @@ sealed interface Role permits Follower, Candidate, Leader {
     /** Called when the commit index has advanced from {@code before}. */
     default void onCommitted(long before, Effects<RaftMessage> effects) {}
 
-    default void onPreVoteReply(
-            NodeId from, RaftMessage.PreVoteReply reply, Effects<RaftMessage> effects) {}
+    default void onPreVoteReply(NodeId from, RaftMessage.PreVoteReply reply, Effects<RaftMessage> effects) {}
 
-    default void onRequestVoteReply(
-            NodeId from, RaftMessage.RequestVoteReply reply, Effects<RaftMessage> effects) {}
+    default void onRequestVoteReply(NodeId from, RaftMessage.RequestVoteReply reply, Effects<RaftMessage> effects) {}
 
     default void onAppendEntriesReply(
             NodeId from, RaftMessage.AppendEntriesReply reply, Effects<RaftMessage> effects) {}
 
-    default void onReadIndexReply(
-            NodeId from, RaftMessage.ReadIndexReply reply, Effects<RaftMessage> effects) {}
+    default void onReadIndexReply(NodeId from, RaftMessage.ReadIndexReply reply, Effects<RaftMessage> effects) {}
 
     default void onLoaded(Loads.Load load, List<Entry> entries, Effects<RaftMessage> effects) {}
 
-    default void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<RaftMessage> effects) {}
+    default void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete, Effects<RaftMessage> effects) {}
 
-    /**
-     * The lowest index of an entry that another node may need soon, and that should stay cached.
-     */
+    /** The lowest index of an entry that another node may need soon, and that should stay cached. */
     default long wantedFrom() {
         return Long.MAX_VALUE;
     }

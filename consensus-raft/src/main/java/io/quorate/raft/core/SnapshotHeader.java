@@ -26,14 +26,10 @@ record SnapshotHeader(long term, Configuration configuration) {
             throw new IllegalArgumentException("a snapshot header of " + bytes.size() + " bytes");
         }
         long term = Records.checked(bytes.asByteBuffer().getLong());
-        return new SnapshotHeader(
-                term, Configuration.decode(bytes.slice(Long.BYTES, bytes.size())));
+        return new SnapshotHeader(term, Configuration.decode(bytes.slice(Long.BYTES, bytes.size())));
     }
 
-    /**
-     * Whether {@link #decode} would succeed. A stored snapshot with another header stops every
-     * start.
-     */
+    /** Whether {@link #decode} would succeed. A stored snapshot with another header stops every start. */
     static boolean isReadable(Bytes bytes) {
         try {
             decode(bytes);

@@ -41,9 +41,8 @@ final class SnapshotTracker {
         this.configurations = configurations;
         this.terms = terms;
         this.interval = new SnapshotInterval(config.retention().snapshotEntries());
-        this.keptLog =
-                new CatchUpLog(
-                        config.retention().catchUpBytesMax(), config.timing().electionTicksMin());
+        this.keptLog = new CatchUpLog(
+                config.retention().catchUpBytesMax(), config.timing().electionTicksMin());
     }
 
     /** The last entry in the newest snapshot; 0 if there is none. */
@@ -61,8 +60,8 @@ final class SnapshotTracker {
     }
 
     /**
-     * The last entry that a peer can get only within a snapshot. Only the founding voters have the
-     * state before entry 1, and after a change of the members, an ID no longer tells who they are.
+     * The last entry that a peer can get only within a snapshot. Only the founding voters have the state before entry
+     * 1, and after a change of the members, an ID no longer tells who they are.
      */
     long lastOnlyInSnapshot(NodeId peer) {
         if (!mayHaveInitialData || log.baseIndex() > 0) {
@@ -126,8 +125,8 @@ final class SnapshotTracker {
     }
 
     /**
-     * Drops the entries that the snapshot contains (§7), but keeps the newest of them for peers
-     * that lag slightly, and any that a peer needs to catch up from a snapshot that it was sent.
+     * Drops the entries that the snapshot contains (§7), but keeps the newest of them for peers that lag slightly, and
+     * any that a peer needs to catch up from a snapshot that it was sent.
      */
     private void compact(Effects<RaftMessage> effects) {
         compactTo(lastUsuallyDropped(), effects);
@@ -153,9 +152,8 @@ final class SnapshotTracker {
     }
 
     /**
-     * Releases the disk records that the log no longer needs. This is postponed while entries are
-     * being read from disk, and while a restart needs this node's old vote to explain why the state
-     * machine is ahead of the log.
+     * Releases the disk records that the log no longer needs. This is postponed while entries are being read from disk,
+     * and while a restart needs this node's old vote to explain why the state machine is ahead of the log.
      */
     void release(Effects<RaftMessage> effects) {
         long base = log.baseIndex();
@@ -169,10 +167,7 @@ final class SnapshotTracker {
         }
     }
 
-    /**
-     * Called when a disk read has finished. Resumes any log release or compaction that was waiting
-     * for the read.
-     */
+    /** Called when a disk read has finished. Resumes any log release or compaction that was waiting for the read. */
     void onLoaded(Effects<RaftMessage> effects) {
         if (releaseDue) {
             release(effects);

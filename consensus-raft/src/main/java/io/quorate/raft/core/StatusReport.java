@@ -47,10 +47,7 @@ final class StatusReport {
         text.append("node ").append(node.self()).append(" is ").append(role.name());
         text.append(" in term ").append(node.term());
         if (!(role instanceof Leader)) {
-            text.append(
-                    role.leader()
-                            .map(id -> ", follows node " + id)
-                            .orElse(", and has no contact with a leader"));
+            text.append(role.leader().map(id -> ", follows node " + id).orElse(", and has no contact with a leader"));
         }
         text.append("; committed ").append(node.commitIndex());
         text.append(" of ").append(log.lastIndex());

@@ -79,15 +79,11 @@ final class Terms {
     }
 
     /**
-     * Writes the current term, vote and boot count to the log. Also called before older records are
-     * released for deletion, so that the log always contains this state.
+     * Writes the current term, vote and boot count to the log. Also called before older records are released for
+     * deletion, so that the log always contains this state.
      */
     void save(Effects<RaftMessage> effects) {
-        check(
-                state.bootCount() > 0,
-                "a state of boot %d is written in term %d",
-                state.bootCount(),
-                current());
+        check(state.bootCount() > 0, "a state of boot %d is written in term %d", state.bootCount(), current());
         writtenLsn = journal.write(Records.hardState(state), effects);
         if (!state.equals(written)) {
             changedLsn = writtenLsn;

@@ -7,8 +7,8 @@ import io.quorate.runtime.core.TakeoverPause;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes the request for a {@link LeadershipTransfer} after this node has stopped leading. The
- * transfer has succeeded if the next leader is its target.
+ * Completes the request for a {@link LeadershipTransfer} after this node has stopped leading. The transfer has
+ * succeeded if the next leader is its target.
  */
 final class TransferOutcome {
 
@@ -19,10 +19,7 @@ final class TransferOutcome {
         this.pause = pause;
     }
 
-    /**
-     * Keeps the request until the next leader is known. Called when this node stops leading during
-     * the transfer.
-     */
+    /** Keeps the request until the next leader is known. Called when this node stops leading during the transfer. */
     void await(LeadershipTransfer.Request request) {
         awaited = request;
     }
@@ -35,9 +32,7 @@ final class TransferOutcome {
         LeadershipTransfer.Request late = awaited;
         if (late != null && late.deadlineTick() <= now) {
             awaited = null;
-            effects.giveUp(
-                    late.id(),
-                    new ConsensusError.LeadershipLost("no leader is known after the transfer"));
+            effects.giveUp(late.id(), new ConsensusError.LeadershipLost("no leader is known after the transfer"));
         }
     }
 
@@ -52,8 +47,7 @@ final class TransferOutcome {
             pause.onGivenAway(now);
             effects.complete(open.id());
         } else {
-            effects.giveUp(
-                    open.id(), new ConsensusError.LeadershipLost("node " + leader + " leads"));
+            effects.giveUp(open.id(), new ConsensusError.LeadershipLost("node " + leader + " leads"));
         }
     }
 }

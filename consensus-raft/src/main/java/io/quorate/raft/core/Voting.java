@@ -7,10 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
 import java.util.Optional;
 
-/**
- * Decides whether a candidate gets this node's vote, and whether this node adopts the candidate's
- * term.
- */
+/** Decides whether a candidate gets this node's vote, and whether this node adopts the candidate's term. */
 final class Voting {
 
     private final RaftNode node;
@@ -29,18 +26,12 @@ final class Voting {
         if (message instanceof RaftMessage.PreVoteReply reply) {
             return reply.voteGranted();
         }
-        return message instanceof RaftMessage.RequestVote request
-                && !request.transfer()
-                && isSticky();
+        return message instanceof RaftMessage.RequestVote request && !request.transfer() && isSticky();
     }
 
-    /**
-     * Leader stickiness (§4.2.3 of the dissertation): a node in contact with a leader does not help
-     * to replace it.
-     */
+    /** Leader stickiness (§4.2.3 of the dissertation): a node in contact with a leader does not help to replace it. */
     private boolean isSticky() {
-        return (node.config().elections().checkQuorum() && node.role().hasLiveLeader())
-                || hasLeasePromise();
+        return (node.config().elections().checkQuorum() && node.role().hasLiveLeader()) || hasLeasePromise();
     }
 
     private boolean hasLeasePromise() {
@@ -48,17 +39,15 @@ final class Voting {
     }
 
     void onPreVote(NodeId from, RaftMessage.PreVote request, Effects<RaftMessage> effects) {
-        boolean granted =
-                request.term() > terms.current()
-                        && !node.role().hasLiveLeader()
-                        && !hasLeasePromise()
-                        && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex());
+        boolean granted = request.term() > terms.current()
+                && !node.role().hasLiveLeader()
+                && !hasLeasePromise()
+                && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex());
         if (granted && node.role() instanceof Follower follower) {
             follower.preVoted();
         } else if (granted && node.role() instanceof Candidate candidate) {
-            boolean hasNewerLog =
-                    request.lastLogTerm() != node.log().lastTerm()
-                            || request.lastLogIndex() != node.log().lastIndex();
+            boolean hasNewerLog = request.lastLogTerm() != node.log().lastTerm()
+                    || request.lastLogIndex() != node.log().lastIndex();
             candidate.onPreVoted(from, hasNewerLog, effects);
         }
         noteIfOlder(request.lastLogTerm(), request.lastLogIndex());
@@ -80,11 +69,10 @@ final class Voting {
         // RequestVote, receiver implementation (figure 2).
         boolean free = terms.votedFor().isEmpty() || terms.votedFor().equals(Optional.of(from));
         boolean bound = hasLeasePromise() && !request.transfer();
-        boolean granted =
-                request.term() == terms.current()
-                        && !bound
-                        && free
-                        && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex());
+        boolean granted = request.term() == terms.current()
+                && !bound
+                && free
+                && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex());
         if (granted && terms.votedFor().isEmpty()) {
             terms.vote(from, effects);
             if (node.role() instanceof Candidate) {

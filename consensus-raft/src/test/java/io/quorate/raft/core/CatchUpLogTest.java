@@ -17,12 +17,8 @@ class CatchUpLogTest {
     private static TestNode offering() {
         RaftConfig usual = TestNode.config(false, false);
         RaftConfig.Retention retention = new RaftConfig.Retention(100_000, 1_000, 2, 30 * 256);
-        TestNode node =
-                TestNode.of(
-                                3,
-                                new RaftConfig(
-                                        usual.timing(), usual.elections(), usual.flow(), retention))
-                        .leadAndCommit();
+        TestNode node = TestNode.of(3, new RaftConfig(usual.timing(), usual.elections(), usual.flow(), retention))
+                .leadAndCommit();
         snapshotAt(node, 11).tick(TestNode.HEARTBEAT);
         node.receive(3, reject(node.lastAppendTo(3), 0, 0)).tick(TestNode.HEARTBEAT);
         assertThat(node.effects.snapshotsSent).containsExactly(3);
@@ -37,8 +33,7 @@ class CatchUpLogTest {
     }
 
     private static TestNode transferEnds(TestNode node, long position) {
-        node.core.onSnapshotSent(
-                NodeId.of(3), new SnapshotInfo(position, Bytes.EMPTY, 1, 0), true, node.effects);
+        node.core.onSnapshotSent(NodeId.of(3), new SnapshotInfo(position, Bytes.EMPTY, 1, 0), true, node.effects);
         return node.tick(1);
     }
 
@@ -49,10 +44,7 @@ class CatchUpLogTest {
 
         AppendEntries sent = transferEnds(node, 11).lastAppendTo(3);
         assertThat(sent.prevLogIndex()).isEqualTo(11);
-        node.receive(
-                3,
-                new AppendEntriesReply(
-                        sent.term(), true, 11, 30, 0, 0, sent.session(), sent.sequence(), 0));
+        node.receive(3, new AppendEntriesReply(sent.term(), true, 11, 30, 0, 0, sent.session(), sent.sequence(), 0));
 
         assertThat(node.tick(1).raft.log().baseIndex()).isEqualTo(28);
     }
@@ -62,7 +54,8 @@ class CatchUpLogTest {
         TestNode node = transferEnds(snapshotAt(offering(), 30), 11);
 
         assertThat(node.tick(59 * TestNode.ELECTION_MIN).raft.log().baseIndex()).isEqualTo(11);
-        assertThat(node.durable().tick(TestNode.ELECTION_MIN).raft.log().baseIndex()).isEqualTo(28);
+        assertThat(node.durable().tick(TestNode.ELECTION_MIN).raft.log().baseIndex())
+                .isEqualTo(28);
     }
 
     @Test

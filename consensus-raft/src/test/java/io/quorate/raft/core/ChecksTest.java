@@ -18,15 +18,13 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
- * The checks that stay on in production stop a node before a mistake can lose data. Those that no
- * call can break from outside are shown by {@code PlantedBugsTest}.
+ * The checks that stay on in production stop a node before a mistake can lose data. Those that no call can break from
+ * outside are shown by {@code PlantedBugsTest}.
  */
 class ChecksTest {
 
     private static void assertStops(String rule, ThrowingCallable mistake) {
-        assertThatThrownBy(mistake)
-                .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining(rule);
+        assertThatThrownBy(mistake).isInstanceOf(InvariantViolation.class).hasMessageContaining(rule);
     }
 
     private static Entry entry(long index, long term) {
@@ -76,13 +74,9 @@ class ChecksTest {
         @Test
         void isNotReplacedByALeaderThatLacksWhatIsCommitted() {
             TestNode node = TestNode.of(3).following(2, 1, 1, 1);
-            assertStops(
-                    "the leader has another one there",
-                    () -> node.receive(3, append(2, 0, 0, 0, 2)));
+            assertStops("the leader has another one there", () -> node.receive(3, append(2, 0, 0, 0, 2)));
             TestNode other = TestNode.of(3).following(2, 1, 1, 1);
-            assertStops(
-                    "the leader has another one there",
-                    () -> other.receive(3, append(3, 1, 2, 0, 3)));
+            assertStops("the leader has another one there", () -> other.receive(3, append(3, 1, 2, 0, 3)));
         }
 
         @Test
@@ -123,9 +117,7 @@ class ChecksTest {
             TestNode node = TestNode.of(3).leadAndCommit();
             List<Member> next = TestNode.withLearners(3, 4);
             leader(node).appendConfiguration(next, List.of(), node.effects);
-            assertStops(
-                    "members change again",
-                    () -> leader(node).appendConfiguration(next, List.of(), node.effects));
+            assertStops("members change again", () -> leader(node).appendConfiguration(next, List.of(), node.effects));
         }
 
         @Test
@@ -133,10 +125,7 @@ class ChecksTest {
             TestNode node = TestNode.of(3).leadAndCommit();
             assertStops(
                     "without a joint configuration",
-                    () ->
-                            leader(node)
-                                    .appendConfiguration(
-                                            TestNode.members(4), List.of(), node.effects));
+                    () -> leader(node).appendConfiguration(TestNode.members(4), List.of(), node.effects));
         }
 
         @Test
@@ -154,14 +143,12 @@ class ChecksTest {
         void areThoseOfTheirEntry() {
             TestNode node = TestNode.of(3);
             Configuration other = new Configuration(9, TestNode.members(3), List.of());
-            assertStops(
-                    "is that of entry 9", () -> node.raft.add(entry(1, 1, other), node.effects));
+            assertStops("is that of entry 9", () -> node.raft.add(entry(1, 1, other), node.effects));
         }
 
         @Test
         void areNotGuessedForAPositionThatIsTooOld() {
-            Configurations known =
-                    new Configurations(new Configuration(5, TestNode.members(3), List.of()));
+            Configurations known = new Configurations(new Configuration(5, TestNode.members(3), List.of()));
             assertStops("is older than 5", () -> known.at(4));
             Configuration later = new Configuration(8, TestNode.members(3), List.of());
             assertStops("is in force at 7", () -> known.startAt(7, later));

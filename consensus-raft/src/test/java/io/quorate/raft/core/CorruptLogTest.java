@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A node does not start from records that are intact but contradict each other. */
 class CorruptLogTest {
 
-    private static final Configuration MEMBERS =
-            new Configuration(0, TestNode.members(3), List.of());
+    private static final Configuration MEMBERS = new Configuration(0, TestNode.members(3), List.of());
 
     private static Bytes state(long term, int vote, long boot) {
         Optional<NodeId> votedFor = vote == 0 ? Optional.empty() : Optional.of(NodeId.of(vote));
@@ -35,14 +34,11 @@ class CorruptLogTest {
         assertRefused(why, Optional.empty(), records);
     }
 
-    private static void assertRefused(
-            String why, Optional<SnapshotInfo> snapshot, Bytes... records) {
+    private static void assertRefused(String why, Optional<SnapshotInfo> snapshot, Bytes... records) {
         long applied = snapshot.map(SnapshotInfo::position).orElse(0L);
-        assertThatThrownBy(
-                        () -> TestNode.of(3).restartedWith(List.of(records), 1, snapshot, applied))
+        assertThatThrownBy(() -> TestNode.of(3).restartedWith(List.of(records), 1, snapshot, applied))
                 .isInstanceOfSatisfying(
-                        ConsensusException.class,
-                        e -> assertThat(e.error()).isInstanceOf(ConsensusError.Corrupt.class))
+                        ConsensusException.class, e -> assertThat(e.error()).isInstanceOf(ConsensusError.Corrupt.class))
                 .hasMessageContaining(why);
     }
 
@@ -65,8 +61,7 @@ class CorruptLogTest {
     @Test
     void neitherEntriesNorASnapshotComeWithoutTermAndVote() {
         assertRefused("term and vote are missing", entry(1, 1));
-        assertRefused(
-                "term and vote are missing", snapshot(new SnapshotHeader(1, MEMBERS).encode()));
+        assertRefused("term and vote are missing", snapshot(new SnapshotHeader(1, MEMBERS).encode()));
     }
 
     @Test
@@ -76,17 +71,12 @@ class CorruptLogTest {
 
     @Test
     void theLogHasNoGap() {
-        assertRefused(
-                "entry 3 follows a log from 0 to 1", state(1, 0, 1), entry(1, 1), entry(3, 1));
+        assertRefused("entry 3 follows a log from 0 to 1", state(1, 0, 1), entry(1, 1), entry(3, 1));
     }
 
     @Test
     void noEntryLiesBeforeTheBeginningOfTheLog() {
-        assertRefused(
-                "entry 5 follows a log from 5 to 5",
-                state(1, 0, 1),
-                Records.beginning(5, 1),
-                entry(5, 1));
+        assertRefused("entry 5 follows a log from 5 to 5", state(1, 0, 1), Records.beginning(5, 1), entry(5, 1));
     }
 
     @Test

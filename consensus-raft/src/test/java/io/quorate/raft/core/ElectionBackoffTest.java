@@ -25,8 +25,7 @@ class ElectionBackoffTest {
     void timeoutsDoubleUpToALimitUntilALeaderIsKnown() {
         TestNode node = TestNode.of(3);
         for (int factor : new int[] {1, 1, 2, 4, 8, 16, 16}) {
-            assertThat(ticksToNextTerm(node))
-                    .isBetween(factor * ELECTION_MIN, factor * ELECTION_MAX);
+            assertThat(ticksToNextTerm(node)).isBetween(factor * ELECTION_MIN, factor * ELECTION_MAX);
         }
 
         node.receive(2, append(node.raft.term(), 0, 0, 0));
@@ -50,8 +49,9 @@ class ElectionBackoffTest {
     void repeatedOffersOfASnapshotDoNotKeepALeaderAlive() {
         SnapshotInfo snapshot =
                 TestNode.of(3).following(2, 1, 5, 1, 1, 1, 1, 1).applied(5).snapshot(5);
-        TestNode node =
-                TestNode.of(3, TestNode.config(true, true)).following(2, 1, 1, 1).applied(1);
+        TestNode node = TestNode.of(3, TestNode.config(true, true))
+                .following(2, 1, 1, 1)
+                .applied(1);
 
         for (int i = 0; i < 2 * ELECTION_MAX; i++) {
             node.tick(1).offered(2, snapshot, 1);

@@ -45,7 +45,8 @@ class ElectionMistakesTest {
 
     @Test
     void aLeaderHelpsNobodyToTakeItsPlace() {
-        TestNode node = TestNode.of(3, TestNode.config(false, true)).leadAndCommit().forget();
+        TestNode node =
+                TestNode.of(3, TestNode.config(false, true)).leadAndCommit().forget();
         node.receive(3, new PreVote(node.raft.term() + 1, 99, 99));
         assertThat(node.lastSent(PreVoteReply.class).voteGranted()).isFalse();
         node.receive(3, new RequestVote(node.raft.term() + 1, 99, 99, false));
@@ -131,7 +132,9 @@ class ElectionMistakesTest {
     void aTransferWaitsUntilTheOutcomeOfEachEntryIsKnown() {
         TestNode node = TestNode.of(3).leadAndCommit().propose(1, "a");
         node.transfer(9, 2).accept(2);
-        assertThat(node.count(TimeoutNow.class)).as("one of three has it durably").isZero();
+        assertThat(node.count(TimeoutNow.class))
+                .as("one of three has it durably")
+                .isZero();
         node.durable();
         assertThat(node.effects.decided).contains(2L);
         assertThat(node.count(TimeoutNow.class)).isEqualTo(1);

@@ -16,9 +16,7 @@ class EntryIndexTest {
     private long lsn;
 
     private void add() {
-        Entry entry =
-                Entry.of(
-                        table.last() + 1, 1 + lsn / 100, Entry.Kind.COMMAND, Bytes.utf8("c" + lsn));
+        Entry entry = Entry.of(table.last() + 1, 1 + lsn / 100, Entry.Kind.COMMAND, Bytes.utf8("c" + lsn));
         table.add(entry, ++lsn);
         expected.addLast(entry);
     }
@@ -30,7 +28,8 @@ class EntryIndexTest {
             assertThat(table.entry(index)).isSameAs(entry);
             assertThat(table.term(index)).isEqualTo(entry.term());
             assertThat(table.size(index)).isEqualTo(entry.size());
-            assertThat(index == table.first() || table.lsn(index) > table.lsn(index - 1)).isTrue();
+            assertThat(index == table.first() || table.lsn(index) > table.lsn(index - 1))
+                    .isTrue();
             index++;
         }
     }

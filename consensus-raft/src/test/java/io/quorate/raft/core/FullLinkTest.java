@@ -11,14 +11,13 @@ class FullLinkTest {
     private static final int MIB = 1 << 20;
     private static final int COMMANDS = 20;
 
-    private final TestNode node =
-            TestNode.of(
-                    3,
-                    new RaftConfig(
-                            new RaftConfig.Timing(10, 50, 100, 200),
-                            new RaftConfig.Elections(false, false, 100, 0),
-                            new RaftConfig.Flow(MIB, 100, MIB, MIB, MIB),
-                            new RaftConfig.Retention(MIB, 1_000, 1_000)));
+    private final TestNode node = TestNode.of(
+            3,
+            new RaftConfig(
+                    new RaftConfig.Timing(10, 50, 100, 200),
+                    new RaftConfig.Elections(false, false, 100, 0),
+                    new RaftConfig.Flow(MIB, 100, MIB, MIB, MIB),
+                    new RaftConfig.Retention(MIB, 1_000, 1_000)));
 
     FullLinkTest() {
         node.leadAndCommit().accept(3).propose(1, "c".repeat(200_000)).durable().accept(2);

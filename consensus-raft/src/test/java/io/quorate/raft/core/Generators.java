@@ -45,12 +45,8 @@ public final class Generators {
                     List<Member> members = new ArrayList<>();
                     for (int id : ids) {
                         boolean votes = members.isEmpty() || (learners >> id & 1) == 0;
-                        members.add(
-                                new Member(
-                                        NodeId.of(id),
-                                        host + ":" + id,
-                                        host,
-                                        votes ? Member.Role.VOTER : Member.Role.LEARNER));
+                        members.add(new Member(
+                                NodeId.of(id), host + ":" + id, host, votes ? Member.Role.VOTER : Member.Role.LEARNER));
                     }
                     return members;
                 });

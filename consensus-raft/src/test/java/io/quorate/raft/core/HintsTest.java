@@ -42,8 +42,7 @@ class HintsTest {
 
     @Test
     void ofTwoPreVotesThatCrossOnlyOneGoesOn() {
-        TestNode node =
-                follower(USUAL).step(new Input.LeaderDown<>()).step(new Input.Campaign<>(0));
+        TestNode node = follower(USUAL).step(new Input.LeaderDown<>()).step(new Input.Campaign<>(0));
 
         assertThat(grantsPreVote(node)).isTrue();
         assertThat(node.role()).as("beside a higher ID").isEqualTo("pre-candidate");
@@ -89,10 +88,9 @@ class HintsTest {
 
     @Test
     void withoutPreVoteTheHintIsIgnored() {
-        TestNode node =
-                follower(TestNode.config(false, true))
-                        .step(new Input.LeaderDown<>())
-                        .step(new Input.Campaign<>(0));
+        TestNode node = follower(TestNode.config(false, true))
+                .step(new Input.LeaderDown<>())
+                .step(new Input.Campaign<>(0));
         assertThat(node.raft.role().leader()).contains(LEADER);
     }
 
@@ -116,7 +114,8 @@ class HintsTest {
 
     @Test
     void aFollowerThatIsAliveKeepsItsLeaderButConfirmsNoRead() {
-        TestNode node = TestNode.of(3, TestNode.config(false, true)).leadAndCommit().read(5);
+        TestNode node =
+                TestNode.of(3, TestNode.config(false, true)).leadAndCommit().read(5);
         for (int i = 0; i < 5 * TestNode.ELECTION_MAX; i++) {
             node.tick(1).step(new Input.PeerAlive<>(NodeId.of(2)));
         }
@@ -126,8 +125,7 @@ class HintsTest {
 
     @Test
     void timeoutsGrowWithTheRoundTrip() {
-        TestNode node =
-                TestNode.of(3, USUAL).step(new Input.RoundTrip<>(100)).following(2, 1, 1, 1);
+        TestNode node = TestNode.of(3, USUAL).step(new Input.RoundTrip<>(100)).following(2, 1, 1, 1);
         assertThat(node.tick(TestNode.ELECTION_MIN + 99).role()).isEqualTo("follower");
         assertThat(node.tick(TestNode.ELECTION_MAX + 100).role()).isEqualTo("pre-candidate");
     }

@@ -81,7 +81,8 @@ class IdleLeaderTest {
 
     @Test
     void aStaleReadAfterALongerSilenceIsRefused() {
-        TestNode node = TestNode.of(3).following(2, 1, 1, 1).tick(3 * HEARTBEAT + 1).read(5, STALE);
+        TestNode node =
+                TestNode.of(3).following(2, 1, 1, 1).tick(3 * HEARTBEAT + 1).read(5, STALE);
         assertThat(node.effects.refused.get(5L)).isInstanceOf(ConsensusError.NotLeader.class);
     }
 }

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three nodes whose clocks go at different rates. One leads until the others cannot hear it any
- * more; its lease has to be over, in true time, when another one leads.
+ * Three nodes whose clocks go at different rates. One leads until the others cannot hear it any more; its lease has to
+ * be over, in true time, when another one leads.
  */
 class LeaseClockTest {
 
@@ -98,9 +98,7 @@ class LeaseClockTest {
                 from.effects.sent.clear();
                 more |= !sent.isEmpty();
                 for (RecordedEffects.Sent message : sent) {
-                    boolean lost =
-                            firstIsCutOff
-                                    && (from.core.node().self().value() == 1 || message.to() == 1);
+                    boolean lost = firstIsCutOff && (from.core.node().self().value() == 1 || message.to() == 1);
                     if (!lost) {
                         Clocked to = nodes.get(message.to() - 1);
                         to.step(new Input.Received<>(from.core.node().self(), message.message()));
@@ -115,8 +113,7 @@ class LeaseClockTest {
         nodes.clear();
         double[] rates = {leaderRate, second, third};
         for (int i = 0; i < rates.length; i++) {
-            nodes.add(
-                    new Clocked(i + 1, seed * 3 + i, rates[i], ((seed * 7 + i * 3L) % 10) / 10.0));
+            nodes.add(new Clocked(i + 1, seed * 3 + i, rates[i], ((seed * 7 + i * 3L) % 10) / 10.0));
         }
         Clocked first = nodes.get(0);
         while (!first.leads()) {

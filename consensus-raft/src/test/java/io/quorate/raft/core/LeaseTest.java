@@ -136,9 +136,7 @@ class LeaseTest {
             int before = node.effects.leasesEnded;
             node.transfer(9, 2);
             assertThat(node.count(TimeoutNow.class)).isEqualTo(1);
-            assertThat(node.effects.leasesEnded)
-                    .as("ended before it said so")
-                    .isGreaterThan(before);
+            assertThat(node.effects.leasesEnded).as("ended before it said so").isGreaterThan(before);
             for (int i = 0; i < TestNode.ELECTION_MAX; i++) {
                 node.tick(TestNode.HEARTBEAT).accept(3);
             }
@@ -171,8 +169,7 @@ class LeaseTest {
         @Test
         void promisesWithEveryAnswerAndOnlyIfLeasesAreOn() {
             TestNode node = TestNode.of(3, LEASES).receive(2, append(1, 0, 0, 0, 1));
-            assertThat(node.lastSent(AppendEntriesReply.class).promiseMillis())
-                    .isEqualTo(PROMISE_MILLIS);
+            assertThat(node.lastSent(AppendEntriesReply.class).promiseMillis()).isEqualTo(PROMISE_MILLIS);
             TestNode plain = TestNode.of(3).receive(2, append(1, 0, 0, 0, 1));
             assertThat(plain.lastSent(AppendEntriesReply.class).promiseMillis()).isZero();
         }

@@ -21,11 +21,7 @@ class LogMemoryTest {
         return TestNode.of(
                 3,
                 new RaftConfig(
-                        new RaftConfig.Timing(
-                                TestNode.HEARTBEAT,
-                                TestNode.ELECTION_MIN,
-                                TestNode.ELECTION_MAX,
-                                200),
+                        new RaftConfig.Timing(TestNode.HEARTBEAT, TestNode.ELECTION_MIN, TestNode.ELECTION_MAX, 200),
                         new RaftConfig.Elections(false, false, 100, 0),
                         new RaftConfig.Flow(100 * MIB, 100, 100 * MIB, 100 * MIB, 100 * MIB),
                         new RaftConfig.Retention(8 * MIB, 1_000, 1_000)));

@@ -11,12 +11,8 @@ class MessageCostsTest {
     @Test
     void followersLearnOfALoneWriteAtOnceAndOfTheLastOfSeveralAfterTwoTicks() {
         RaftConfig usual = TestNode.config(false, false);
-        RaftConfig config =
-                new RaftConfig(
-                        new RaftConfig.Timing(10, 50, 100, 1_000),
-                        usual.elections(),
-                        usual.flow(),
-                        usual.retention());
+        RaftConfig config = new RaftConfig(
+                new RaftConfig.Timing(10, 50, 100, 1_000), usual.elections(), usual.flow(), usual.retention());
         TestNode leader = TestNode.of(3, config).leadAndCommit().tick(3);
 
         leader.propose(1, "lone").durable().accept(2);
@@ -39,7 +35,8 @@ class MessageCostsTest {
 
     @Test
     void followersThatAreEquallyFarShareOneMessage() {
-        TestNode leader = TestNode.of(3, TestNode.config(false, false)).leadAndCommit().accept(3);
+        TestNode leader =
+                TestNode.of(3, TestNode.config(false, false)).leadAndCommit().accept(3);
 
         leader.propose(1, "x");
 

@@ -61,7 +61,8 @@ class QuorumPropertiesTest {
         Configuration before = new Configuration(1, old, List.of());
         Configuration after = new Configuration(2, next, List.of());
 
-        assertThat(intersect(before, after) || !after.sharesMajoritiesWith(before)).isTrue();
+        assertThat(intersect(before, after) || !after.sharesMajoritiesWith(before))
+                .isTrue();
     }
 
     @Property(seed = "4")
@@ -74,8 +75,10 @@ class QuorumPropertiesTest {
 
         long index = quorum.reached(node -> matched.get(node.value() - 1));
 
-        assertThat(quorum.isReachedBy(node -> matched.get(node.value() - 1) >= index)).isTrue();
-        assertThat(quorum.isReachedBy(node -> matched.get(node.value() - 1) > index)).isFalse();
+        assertThat(quorum.isReachedBy(node -> matched.get(node.value() - 1) >= index))
+                .isTrue();
+        assertThat(quorum.isReachedBy(node -> matched.get(node.value() - 1) > index))
+                .isFalse();
     }
 
     @Property(seed = "5")
@@ -84,14 +87,12 @@ class QuorumPropertiesTest {
         Set<NodeId> voters = new HashSet<>(Membership.initial(old).voters());
         voters.addAll(Membership.initial(next).voters());
 
-        assertThat(new Configuration(2, next, old).membership().voters())
-                .containsExactlyInAnyOrderElementsOf(voters);
+        assertThat(new Configuration(2, next, old).membership().voters()).containsExactlyInAnyOrderElementsOf(voters);
     }
 
     /** Two disjoint quorums exist exactly if a quorum's complement is one. */
     private static boolean intersect(Configuration one, Configuration other) {
-        return IntStream.rangeClosed(0, ALL)
-                .noneMatch(nodes -> isQuorum(one, nodes) && isQuorum(other, ALL & ~nodes));
+        return IntStream.rangeClosed(0, ALL).noneMatch(nodes -> isQuorum(one, nodes) && isQuorum(other, ALL & ~nodes));
     }
 
     private static boolean isQuorum(Configuration configuration, int nodes) {

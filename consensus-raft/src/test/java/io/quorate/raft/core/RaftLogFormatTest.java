@@ -15,17 +15,13 @@ import org.junit.jupiter.api.Test;
 
 class RaftLogFormatTest {
 
-    private static final Bytes VOTE =
-            Records.hardState(new HardState(3, Optional.of(NodeId.of(2)), 1));
+    private static final Bytes VOTE = Records.hardState(new HardState(3, Optional.of(NodeId.of(2)), 1));
 
     private final RaftLogFormat format = new RaftLogFormat();
 
     @Test
     void aRepairKeepsTheVoteAndRevivesNoReplacedEntry() {
-        assertThat(
-                        format.compact(
-                                List.of(entry(1, 1), entry(2, 1), entry(3, 1), VOTE, entry(2, 3)),
-                                snapshot(1, 1)))
+        assertThat(format.compact(List.of(entry(1, 1), entry(2, 1), entry(3, 1), VOTE, entry(2, 3)), snapshot(1, 1)))
                 .containsExactly(VOTE, Records.beginning(1, 1), entry(2, 3));
     }
 
@@ -37,16 +33,14 @@ class RaftLogFormatTest {
 
     @Test
     void aSnapshotThatEndsBeforeTheLogIsRefused() {
-        assertThatThrownBy(() ->
-                        format.compact(List.of(VOTE, Records.beginning(2, 1)), snapshot(1, 1)))
+        assertThatThrownBy(() -> format.compact(List.of(VOTE, Records.beginning(2, 1)), snapshot(1, 1)))
                 .hasMessageContaining("begins after 2");
     }
 
     @Test
     void theSnapshotAndTheOutlinesNameTheMembers() {
         Configuration grown = new Configuration(3, Member.voters("a:1", "b:1"), List.of());
-        Bytes change =
-                format.outline(Records.entry(3, 1, Entry.Kind.CONFIGURATION, grown.encode()));
+        Bytes change = format.outline(Records.entry(3, 1, Entry.Kind.CONFIGURATION, grown.encode()));
 
         assertThat(format.memberships(List.of(VOTE, entry(2, 1), change), snapshot(1, 1)))
                 .containsExactly(new Membership(0, Member.voters("a:1")), grown.membership());
@@ -59,11 +53,8 @@ class RaftLogFormatTest {
         assertThat(format.entries(log, snapshot(2, 3)).epochs()).isEqualTo(Map.of(1L, 1L, 2L, 3L));
         assertThat(format.entries(log, snapshot(2, 4)).epochs()).isEmpty();
         assertThat(format.entries(log, snapshot(5, 3)).epochs()).isEmpty();
-        assertThat(
-                        format.entries(
-                                        List.of(Records.beginning(2, 1), entry(3, 1)),
-                                        snapshot(2, 1))
-                                .epochs())
+        assertThat(format.entries(List.of(Records.beginning(2, 1), entry(3, 1)), snapshot(2, 1))
+                        .epochs())
                 .containsOnlyKeys(3L);
     }
 
@@ -73,7 +64,6 @@ class RaftLogFormatTest {
 
     private static Optional<SnapshotInfo> snapshot(long index, long term) {
         Configuration members = new Configuration(0, Member.voters("a:1"), List.of());
-        return Optional.of(
-                new SnapshotInfo(index, new SnapshotHeader(term, members).encode(), 0, 0));
+        return Optional.of(new SnapshotInfo(index, new SnapshotHeader(term, members).encode(), 0, 0));
     }
 }

@@ -36,8 +36,7 @@ class RaftLogPropertiesTest {
 
     @Provide
     Arbitrary<List<Change>> changes() {
-        Arbitrary<Kind> kinds =
-                Arbitraries.oneOf(Arbitraries.just(Kind.APPEND), Arbitraries.of(Kind.class));
+        Arbitrary<Kind> kinds = Arbitraries.oneOf(Arbitraries.just(Kind.APPEND), Arbitraries.of(Kind.class));
         return Combinators.combine(kinds, Arbitraries.integers().between(0, 40))
                 .as(Change::new)
                 .list()
@@ -101,11 +100,9 @@ class RaftLogPropertiesTest {
             @ForAll("changes") List<Change> ours, @ForAll("changes") List<Change> theirs) {
         RaftLog log = Model.after(ours).log;
         RaftLog other = Model.after(theirs).log;
-        Comparator<RaftLog> order =
-                Comparator.comparingLong(RaftLog::lastTerm).thenComparingLong(RaftLog::lastIndex);
+        Comparator<RaftLog> order = Comparator.comparingLong(RaftLog::lastTerm).thenComparingLong(RaftLog::lastIndex);
 
-        assertThat(log.isUpToDate(other.lastTerm(), other.lastIndex()))
-                .isEqualTo(order.compare(other, log) >= 0);
+        assertThat(log.isUpToDate(other.lastTerm(), other.lastIndex())).isEqualTo(order.compare(other, log) >= 0);
     }
 
     /** A log, and the plain list that it must equal. */
@@ -157,12 +154,7 @@ class RaftLogPropertiesTest {
         }
 
         private void append(int commandBytes) {
-            Entry entry =
-                    Entry.of(
-                            last() + 1,
-                            term,
-                            Entry.Kind.COMMAND,
-                            Bytes.wrap(new byte[commandBytes]));
+            Entry entry = Entry.of(last() + 1, term, Entry.Kind.COMMAND, Bytes.wrap(new byte[commandBytes]));
             log.append(entry, effects);
             entries.add(entry);
         }

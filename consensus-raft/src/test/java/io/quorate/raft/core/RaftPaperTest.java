@@ -61,8 +61,7 @@ class RaftPaperTest {
             assertThat(reply.term()).isEqualTo(5);
             assertThat(node.terms()).containsExactly(5L);
             node.receive(3, vote(4, 9, 9));
-            assertThat(node.lastSent(RequestVoteReply.class))
-                    .isEqualTo(new RequestVoteReply(5, false));
+            assertThat(node.lastSent(RequestVoteReply.class)).isEqualTo(new RequestVoteReply(5, false));
         }
     }
 
@@ -117,8 +116,7 @@ class RaftPaperTest {
         @Test
         void aVoteThatIsGrantedTwiceCountsOnce() {
             TestNode node = TestNode.of(5).tick(TestNode.ELECTION_MAX).durable();
-            node.receive(2, new RequestVoteReply(1, true))
-                    .receive(2, new RequestVoteReply(1, true));
+            node.receive(2, new RequestVoteReply(1, true)).receive(2, new RequestVoteReply(1, true));
             assertThat(node.role()).isEqualTo("candidate");
         }
 
@@ -195,8 +193,7 @@ class RaftPaperTest {
                 timeouts.add(ticks);
             }
             assertThat(timeouts).hasSizeGreaterThan(8);
-            assertThat(timeouts)
-                    .allMatch(t -> t >= TestNode.ELECTION_MIN && t <= TestNode.ELECTION_MAX);
+            assertThat(timeouts).allMatch(t -> t >= TestNode.ELECTION_MIN && t <= TestNode.ELECTION_MAX);
         }
 
         @Test
@@ -351,8 +348,7 @@ class RaftPaperTest {
                 for (int myLength = 1; myLength <= 4; myLength++) {
                     for (long term = 1; term <= 4; term++) {
                         for (long index = 1; index <= 4; index++) {
-                            boolean expected =
-                                    term > myTerm || (term == myTerm && index >= myLength);
+                            boolean expected = term > myTerm || (term == myTerm && index >= myLength);
                             assertVote(myTerm, myLength, term, index, expected);
                         }
                     }
@@ -360,8 +356,7 @@ class RaftPaperTest {
             }
         }
 
-        private static void assertVote(
-                long myTerm, int myLength, long term, long index, boolean expected) {
+        private static void assertVote(long myTerm, int myLength, long term, long index, boolean expected) {
             long[] terms = new long[myLength];
             java.util.Arrays.fill(terms, myTerm);
             TestNode node = TestNode.of(3).following(2, 4, 0, terms);
@@ -379,10 +374,7 @@ class RaftPaperTest {
             AppendEntries toSecond = node.lastAppendTo(2);
             for (int peer = 2; peer <= 3; peer++) {
                 AppendEntries sent = node.lastAppendTo(peer);
-                node.receive(
-                        peer,
-                        new AppendEntriesReply(
-                                4, true, 2, 2, 0, 0, sent.session(), sent.sequence(), 0));
+                node.receive(peer, new AppendEntriesReply(4, true, 2, 2, 0, 0, sent.session(), sent.sequence(), 0));
             }
             assertThat(node.raft.commitIndex()).isEqualTo(1);
             assertThat(toSecond.verifiedIndex()).isEqualTo(3);
@@ -394,8 +386,7 @@ class RaftPaperTest {
         void anAcknowledgementOfAnOlderTermCountsForNothing() {
             TestNode node = TestNode.of(3).leadAndCommit().propose(1, "a").durable();
             AppendEntries sent = node.lastAppendTo(2);
-            AppendEntriesReply old =
-                    new AppendEntriesReply(0, true, 1, 2, 0, 0, sent.session(), sent.sequence(), 0);
+            AppendEntriesReply old = new AppendEntriesReply(0, true, 1, 2, 0, 0, sent.session(), sent.sequence(), 0);
             assertThat(node.receive(2, old).raft.commitIndex()).isEqualTo(1);
         }
     }
@@ -437,17 +428,18 @@ class RaftPaperTest {
             Entry entry = Entry.of(2, 1, Entry.Kind.CONFIGURATION, joint.encode());
             node.receive(2, new AppendEntries(1, 1, 1, 1, List.of(entry), 1, 2));
             assertThat(node.raft.configuration().isJoint()).isTrue();
-            assertThat(node.restarted(Optional.empty(), 1).raft.configuration().isJoint()).isTrue();
+            assertThat(node.restarted(Optional.empty(), 1).raft.configuration().isJoint())
+                    .isTrue();
             node.receive(3, append(2, 1, 1, 1, 2));
             assertThat(node.raft.configuration().index()).isZero();
-            assertThat(node.restarted(Optional.empty(), 1).raft.configuration().index()).isZero();
+            assertThat(node.restarted(Optional.empty(), 1).raft.configuration().index())
+                    .isZero();
         }
 
         @Test
         void aNewLeaderEndsAJointConfigurationThatAnotherBegan() {
             TestNode node = TestNode.of(3).following(2, 1, 1, 1);
-            Configuration joint =
-                    new Configuration(2, TestNode.members(3).subList(0, 1), TestNode.members(3));
+            Configuration joint = new Configuration(2, TestNode.members(3).subList(0, 1), TestNode.members(3));
             Entry entry = Entry.of(2, 1, Entry.Kind.CONFIGURATION, joint.encode());
             node.receive(2, new AppendEntries(1, 1, 1, 1, List.of(entry), 1, 2)).durable();
             node.lead().accept(2).durable();
@@ -474,8 +466,7 @@ class RaftPaperTest {
         @Test
         void aRemovedVoterIsElectableUntilItsRemovalIsCommitted() {
             TestNode node = TestNode.of(3).following(2, 1, 1, 1);
-            Configuration joint =
-                    new Configuration(2, TestNode.members(3).subList(2, 3), TestNode.members(3));
+            Configuration joint = new Configuration(2, TestNode.members(3).subList(2, 3), TestNode.members(3));
             Configuration last = new Configuration(3, joint.members(), List.of());
             Entry first = Entry.of(2, 1, Entry.Kind.CONFIGURATION, joint.encode());
             Entry second = Entry.of(3, 1, Entry.Kind.CONFIGURATION, last.encode());
@@ -496,8 +487,7 @@ class RaftPaperTest {
         @Test
         void aChangeFromAnotherVersionIsRefused() {
             TestNode node = TestNode.of(3).leadAndCommit().change(9, 4, TestNode.members(2));
-            assertThat(node.effects.refused.get(9L))
-                    .isEqualTo(new ConsensusError.StaleMembership(4, 0));
+            assertThat(node.effects.refused.get(9L)).isEqualTo(new ConsensusError.StaleMembership(4, 0));
         }
 
         @Test
@@ -536,7 +526,8 @@ class RaftPaperTest {
 
         @Test
         void aReadWaitsForTheFirstCommitOfTheTermAndForAMajority() {
-            TestNode node = TestNode.of(3).following(2, 1, 1, 1, 1).lead().forget().read(5);
+            TestNode node =
+                    TestNode.of(3).following(2, 1, 1, 1, 1).lead().forget().read(5);
             node.tick(TestNode.HEARTBEAT);
             assertThat(node.effects.reads).isEmpty();
             AppendEntries before = node.lastAppendTo(3);

@@ -68,7 +68,8 @@ class RaftPriorityTest {
 
     @Test
     void anEqualPriorityAndAPeerOfAnOlderReleaseChangeNothing() {
-        assertThat(told(replies(ofPriority(50).leadAndCommit(), 100, 50, NO_CLAIM))).isEmpty();
+        assertThat(told(replies(ofPriority(50).leadAndCommit(), 100, 50, NO_CLAIM)))
+                .isEmpty();
     }
 
     @Test
@@ -83,8 +84,7 @@ class RaftPriorityTest {
 
     @Test
     void aTakeoverThatFailsEndsAndIsNotTriedAgainAtOnce() {
-        TestNode node =
-                replies(ofPriority(10).leadAndCommit(), ELECTION_MIN + ELECTION_MAX + 1, 10, 80);
+        TestNode node = replies(ofPriority(10).leadAndCommit(), ELECTION_MIN + ELECTION_MAX + 1, 10, 80);
         node.forget().propose(1, "a").durable().tick(TestNode.HEARTBEAT);
         assertThat(node.effects.assigned).containsKey(1L);
 
@@ -123,8 +123,10 @@ class RaftPriorityTest {
     /** Node 2 claims leadership only after a restart, as when it has handed over at a shutdown. */
     @Test
     void leadershipThatWasReceivedOnRequestReturnsOnlyToItsGiver() {
-        TestNode node =
-                ofPriority(10).following(2, 1, 1, 1).receive(2, new TimeoutNow(1)).durable();
+        TestNode node = ofPriority(10)
+                .following(2, 1, 1, 1)
+                .receive(2, new TimeoutNow(1))
+                .durable();
         node.receive(2, new RequestVoteReply(2, true)).durable();
 
         assertThat(told(replies(node, 100, NO_CLAIM, 50))).isEmpty();

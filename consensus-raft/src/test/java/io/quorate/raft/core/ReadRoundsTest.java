@@ -12,14 +12,10 @@ import org.junit.jupiter.api.Test;
 class ReadRoundsTest {
 
     private final RaftConfig usual = TestNode.config(false, false);
-    private final TestNode leader =
-            TestNode.of(
-                    5,
-                    new RaftConfig(
-                            new RaftConfig.Timing(10, 50, 100, 1_000),
-                            usual.elections(),
-                            usual.flow(),
-                            usual.retention()));
+    private final TestNode leader = TestNode.of(
+            5,
+            new RaftConfig(
+                    new RaftConfig.Timing(10, 50, 100, 1_000), usual.elections(), usual.flow(), usual.retention()));
 
     @BeforeEach
     void confirmAReadThroughNodes4And5() {
@@ -66,10 +62,7 @@ class ReadRoundsTest {
     void repliesThatTakeLongerThanATickLeaveNobodyOut() {
         leader.tick(1).read(2);
         AppendEntries round = leader.lastAppendTo(4);
-        leader.tick(1)
-                .read(3)
-                .receive(4, TestNode.success(round))
-                .receive(5, TestNode.success(round));
+        leader.tick(1).read(3).receive(4, TestNode.success(round)).receive(5, TestNode.success(round));
         assertThat(leader.effects.reads).containsOnlyKeys(2L);
 
         leader.forget().read(4);

@@ -54,8 +54,7 @@ class RecordsPropertiesTest {
     }
 
     private static Arbitrary<Configuration> configurations() {
-        Arbitrary<List<Member>> outgoing =
-                Arbitraries.oneOf(members(), Arbitraries.just(List.of()));
+        Arbitrary<List<Member>> outgoing = Arbitraries.oneOf(members(), Arbitraries.just(List.of()));
         return Combinators.combine(numbers(), members(), outgoing).as(Configuration::new);
     }
 
@@ -97,8 +96,7 @@ class RecordsPropertiesTest {
 
     @Property(seed = "2", tries = 5_000)
     void aDamagedRecordIsRefusedOrIsAValidOne(@ForAll("damagedRecords") Bytes bytes) {
-        decodeOrRefuse(RecordsPropertiesTest::read, bytes)
-                .ifPresent(this::everyRecordSurvivesARoundTrip);
+        decodeOrRefuse(RecordsPropertiesTest::read, bytes).ifPresent(this::everyRecordSurvivesARoundTrip);
     }
 
     @Property(seed = "3")
@@ -106,48 +104,38 @@ class RecordsPropertiesTest {
         SnapshotHeader read = SnapshotHeader.decode(written.encode());
 
         assertThat(read.term()).isEqualTo(written.term());
-        assertThat(new Members(read.configuration()))
-                .isEqualTo(new Members(written.configuration()));
+        assertThat(new Members(read.configuration())).isEqualTo(new Members(written.configuration()));
     }
 
     @Property(seed = "4", tries = 5_000)
     void aDamagedHeaderIsRefusedOrIsAValidOne(@ForAll("damagedHeaders") Bytes bytes) {
-        decodeOrRefuse(SnapshotHeader::decode, bytes)
-                .ifPresent(this::aSnapshotHeaderSurvivesARoundTrip);
+        decodeOrRefuse(SnapshotHeader::decode, bytes).ifPresent(this::aSnapshotHeaderSurvivesARoundTrip);
     }
 
     /** Reads a record, and writes its content again. */
     private static Written read(Bytes record) {
         List<Written> read = new ArrayList<>();
-        Records.read(
-                record,
-                new Records.Reader() {
-                    @Override
-                    public void onEntry(Entry entry) {
-                        read.add(
-                                Written.of(
-                                        Entry.of(
-                                                entry.index(),
-                                                entry.term(),
-                                                entry.kind(),
-                                                entry.command())));
-                    }
+        Records.read(record, new Records.Reader() {
+            @Override
+            public void onEntry(Entry entry) {
+                read.add(Written.of(Entry.of(entry.index(), entry.term(), entry.kind(), entry.command())));
+            }
 
-                    @Override
-                    public void onHardState(HardState state) {
-                        read.add(Written.of(state));
-                    }
+            @Override
+            public void onHardState(HardState state) {
+                read.add(Written.of(state));
+            }
 
-                    @Override
-                    public void onBeginning(long index, long term) {
-                        read.add(Written.of(index, term));
-                    }
+            @Override
+            public void onBeginning(long index, long term) {
+                read.add(Written.of(index, term));
+            }
 
-                    @Override
-                    public void onBootstrap(Configuration configuration) {
-                        read.add(Written.of(configuration));
-                    }
-                });
+            @Override
+            public void onBootstrap(Configuration configuration) {
+                read.add(Written.of(configuration));
+            }
+        });
         assertThat(read).hasSize(1);
         return read.get(0);
     }

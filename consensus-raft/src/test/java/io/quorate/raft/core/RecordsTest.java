@@ -17,13 +17,10 @@ class RecordsTest {
             "00000000000000070000000200000001010003613a31000000000002000003623a320003633a33"
                     + "0000000100000001010003613a310000";
 
-    private static final Configuration CONFIGURATION =
-            new Configuration(
-                    7,
-                    List.of(
-                            Member.voter(NodeId.of(1), "a:1"),
-                            new Member(NodeId.of(2), "b:2", "c:3", Member.Role.LEARNER)),
-                    List.of(Member.voter(NodeId.of(1), "a:1")));
+    private static final Configuration CONFIGURATION = new Configuration(
+            7,
+            List.of(Member.voter(NodeId.of(1), "a:1"), new Member(NodeId.of(2), "b:2", "c:3", Member.Role.LEARNER)),
+            List.of(Member.voter(NodeId.of(1), "a:1")));
 
     private static String hex(Bytes bytes) {
         return HexFormat.of().formatHex(bytes.toByteArray());
@@ -41,7 +38,6 @@ class RecordsTest {
 
     @Test
     void theBytesOfASnapshotHeaderStayAsTheyAre() {
-        assertThat(hex(new SnapshotHeader(4, CONFIGURATION).encode()))
-                .isEqualTo("0000000000000004" + MEMBERS);
+        assertThat(hex(new SnapshotHeader(4, CONFIGURATION).encode())).isEqualTo("0000000000000004" + MEMBERS);
     }
 }

@@ -78,9 +78,7 @@ class ReplicationMistakesTest {
         }
         List<Member> withSilent = List.of(members(3).get(0), members(3).get(2));
         node.change(8, 0, withSilent);
-        assertThat(node.effects.refused.get(8L).message())
-                .contains("[1, 3]")
-                .contains("do not answer: [3]");
+        assertThat(node.effects.refused.get(8L).message()).contains("[1, 3]").contains("do not answer: [3]");
         assertThat(node.raft.configuration().index()).isZero();
         node.change(9, new MembershipChange(0, withSilent, true));
         assertThat(node.raft.configuration().isJoint()).as("forced").isTrue();
@@ -99,7 +97,11 @@ class ReplicationMistakesTest {
     @Test
     void aLearnerIsPromotedOnlyOnceItHasAnsweredAgain() {
         TestNode node = TestNode.of(3).leadAndCommit();
-        node.change(8, 0, withLearner()).durable().accept(2).tick(TestNode.HEARTBEAT).accept(4);
+        node.change(8, 0, withLearner())
+                .durable()
+                .accept(2)
+                .tick(TestNode.HEARTBEAT)
+                .accept(4);
         node.tick(TestNode.HEARTBEAT).accept(4);
         node.change(9, node.raft.configuration().index(), members(4)).accept(2);
         assertThat(node.raft.configuration().isJoint()).isFalse();
@@ -118,7 +120,8 @@ class ReplicationMistakesTest {
         assertThat(node.raft.configuration().index()).isZero();
         assertThat(node.effects.refused.get(8L).message()).contains("do not answer: [3]");
 
-        TestNode answered = TestNode.of(3).leadAndCommit().change(8, 0, withUnheard).accept(3);
+        TestNode answered =
+                TestNode.of(3).leadAndCommit().change(8, 0, withUnheard).accept(3);
         assertThat(answered.raft.configuration().isJoint()).isTrue();
         TestNode forced = TestNode.of(3).leadAndCommit();
         forced.change(8, new MembershipChange(0, withUnheard, true));
@@ -216,8 +219,7 @@ class ReplicationMistakesTest {
         JointQuorum joint = new JointQuorum(incoming, outgoing);
         for (int set = 0; set < 1 << 6; set++) {
             int agree = set;
-            boolean expected =
-                    Integer.bitCount(agree & 0b111100) >= 3 && Integer.bitCount(agree & 0b111) >= 2;
+            boolean expected = Integer.bitCount(agree & 0b111100) >= 3 && Integer.bitCount(agree & 0b111) >= 2;
             assertThat(joint.isReachedBy(id -> has(agree, id))).isEqualTo(expected);
             assertThat(joint.reached(id -> has(agree, id) ? 1 : 0)).isEqualTo(expected ? 1 : 0);
         }

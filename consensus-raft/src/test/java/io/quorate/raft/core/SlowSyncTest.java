@@ -59,7 +59,8 @@ class SlowSyncTest {
 
     @Test
     void aReadWaitsForTheSyncOfTheTerm() {
-        assertThat(requestsReadIndexAtOnce(syncing().receive(2, append(2, 2, 1, 1)))).isFalse();
+        assertThat(requestsReadIndexAtOnce(syncing().receive(2, append(2, 2, 1, 1))))
+                .isFalse();
     }
 
     @Test
@@ -83,7 +84,8 @@ class SlowSyncTest {
 
     @Test
     void aReadWaitsForTheSyncOfTheBootCount() {
-        assertThat(requestsReadIndexAtOnce(syncing().booted().receive(2, AFTER_ENTRY_2))).isFalse();
+        assertThat(requestsReadIndexAtOnce(syncing().booted().receive(2, AFTER_ENTRY_2)))
+                .isFalse();
     }
 
     @Test
@@ -91,10 +93,7 @@ class SlowSyncTest {
         TestNode node = TestNode.of(3).leadAndCommit().accept(3).propose(1, "x").durable();
         for (int i = 0; i < TestNode.ELECTION_MIN; i++) {
             AppendEntries last = node.tick(1).accept(3).lastAppendTo(2);
-            node.receive(
-                    2,
-                    new AppendEntriesReply(
-                            1, true, 2, 1, 0, 0, last.session(), last.sequence(), 0));
+            node.receive(2, new AppendEntriesReply(1, true, 2, 1, 0, 0, last.session(), last.sequence(), 0));
         }
         node.change(5, 0, TestNode.members(2));
         assertThat(node.effects.refused).containsKey(5L);
@@ -107,9 +106,7 @@ class SlowSyncTest {
     @Test
     void aDiskThatHasStalledForGoodSilencesTheNode() {
         TestNode node = syncing();
-        for (int ticks = HEARTBEAT;
-                ticks <= node.raft.config().timing().stallTicks();
-                ticks += HEARTBEAT) {
+        for (int ticks = HEARTBEAT; ticks <= node.raft.config().timing().stallTicks(); ticks += HEARTBEAT) {
             assertThat(confirmedAtOnce(node, AFTER_ENTRY_2)).containsExactly(1L);
         }
         assertThat(confirmedAtOnce(node, AFTER_ENTRY_2)).isEmpty();

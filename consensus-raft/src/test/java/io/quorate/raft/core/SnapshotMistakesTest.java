@@ -42,7 +42,10 @@ class SnapshotMistakesTest {
 
     @Test
     void anOlderSnapshotIsNotFetchedAndTakesNothingBack() {
-        TestNode node = TestNode.of(3).following(2, 3, 0, 3).installed(2, snapshot(9, 3)).durable();
+        TestNode node = TestNode.of(3)
+                .following(2, 3, 0, 3)
+                .installed(2, snapshot(9, 3))
+                .durable();
         node.offered(2, snapshot(7, 3), 3);
         assertThat(node.effects.accepted).isFalse();
         node.installed(2, snapshot(7, 3)).installed(2, snapshot(9, 3)).durable();
@@ -82,8 +85,10 @@ class SnapshotMistakesTest {
 
     @Test
     void aLoneNodeThatRestartsReadsNothingOlderThanItsSnapshot() {
-        TestNode node = TestNode.of(1).lead().propose(1, "a").durable().applied(2).snapshotTaken(2);
-        TestNode again = node.restarted(Optional.of(node.snapshot(2)), 2).tick(5).durable();
+        TestNode node =
+                TestNode.of(1).lead().propose(1, "a").durable().applied(2).snapshotTaken(2);
+        TestNode again =
+                node.restarted(Optional.of(node.snapshot(2)), 2).tick(5).durable();
         again.read(7).durable();
         assertThat(again.role()).isEqualTo("leader");
         assertThat(again.effects.reads.get(7L)).isGreaterThanOrEqualTo(2);

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One core that a test moves step by step: heartbeats after 2 ticks, elections after 12 to 24. The
- * test plays the other nodes.
+ * One core that a test moves step by step: heartbeats after 2 ticks, elections after 12 to 24. The test plays the other
+ * nodes.
  */
 final class TestNode {
 
@@ -39,10 +39,7 @@ final class TestNode {
     private TestNode(RaftConfig config, Membership initial, long seed) {
         this.config = config;
         this.initial = initial;
-        this.core =
-                new RaftCore(
-                        new CoreContext(NodeId.of(1), initial, seed, Duration.ofMillis(10)),
-                        config);
+        this.core = new RaftCore(new CoreContext(NodeId.of(1), initial, seed, Duration.ofMillis(10)), config);
         this.raft = core.node();
     }
 
@@ -91,8 +88,7 @@ final class TestNode {
         return restartedWith(effects.records, 1, snapshot, applied);
     }
 
-    TestNode restartedWith(
-            List<Bytes> records, long firstLsn, Optional<SnapshotInfo> snapshot, long applied) {
+    TestNode restartedWith(List<Bytes> records, long firstLsn, Optional<SnapshotInfo> snapshot, long applied) {
         return booted(records, firstLsn, snapshot, applied).durable();
     }
 
@@ -107,8 +103,7 @@ final class TestNode {
         return booted(effects.records, 1, Optional.empty(), 0);
     }
 
-    private TestNode booted(
-            List<Bytes> records, long firstLsn, Optional<SnapshotInfo> snapshot, long applied) {
+    private TestNode booted(List<Bytes> records, long firstLsn, Optional<SnapshotInfo> snapshot, long applied) {
         TestNode node = new TestNode(config, initial, 8);
         snapshot.ifPresent(node.core::restore);
         for (int i = 0; i < records.size(); i++) {
@@ -206,14 +201,13 @@ final class TestNode {
 
     TestNode offered(int from, SnapshotInfo snapshot, long term) {
         effects.accepted = false;
-        return step(
-                new Input.SnapshotOffered<>(
-                        NodeId.of(from),
-                        new RaftMessage.InstallSnapshot(
-                                term,
-                                snapshot.position(),
-                                SnapshotHeader.decode(snapshot.header()).term()),
-                        snapshot));
+        return step(new Input.SnapshotOffered<>(
+                NodeId.of(from),
+                new RaftMessage.InstallSnapshot(
+                        term,
+                        snapshot.position(),
+                        SnapshotHeader.decode(snapshot.header()).term()),
+                snapshot));
     }
 
     /** Makes it the leader of the next term, with the votes of nodes 2 up to a majority. */
@@ -302,7 +296,9 @@ final class TestNode {
     }
 
     long count(Class<? extends RaftMessage> kind) {
-        return effects.sent.stream().filter(sent -> kind.isInstance(sent.message())).count();
+        return effects.sent.stream()
+                .filter(sent -> kind.isInstance(sent.message()))
+                .count();
     }
 
     String role() {
@@ -319,8 +315,7 @@ final class TestNode {
     }
 
     /** A message of a leader with entries of these terms behind {@code prevIndex}. */
-    static AppendEntries append(
-            long term, long prevIndex, long prevTerm, long commit, long... terms) {
+    static AppendEntries append(long term, long prevIndex, long prevTerm, long commit, long... terms) {
         List<Entry> entries = new ArrayList<>();
         long index = prevIndex;
         for (long entryTerm : terms) {

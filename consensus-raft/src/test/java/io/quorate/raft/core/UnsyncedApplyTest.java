@@ -25,10 +25,7 @@ class UnsyncedApplyTest {
         return node.propose(node.raft.log().lastIndex(), command).accept(2).accept(3);
     }
 
-    /**
-     * A leader whose state machine has entries 2 and 3, after a crash that has left only entry 1 in
-     * its log.
-     */
+    /** A leader whose state machine has entries 2 and 3, after a crash that has left only entry 1 in its log. */
     private static TestNode crashed() {
         TestNode node = leader();
         List<Bytes> synced = List.copyOf(node.effects.records);
@@ -47,7 +44,8 @@ class UnsyncedApplyTest {
     @Test
     void theNodeVotesByItsLogAndNotByItsState() {
         TestNode node = crashed().receive(2, new RaftMessage.RequestVote(2, 1, 1, false));
-        assertThat(node.lastSent(RaftMessage.RequestVoteReply.class).voteGranted()).isTrue();
+        assertThat(node.lastSent(RaftMessage.RequestVoteReply.class).voteGranted())
+                .isTrue();
     }
 
     @Test
@@ -68,7 +66,8 @@ class UnsyncedApplyTest {
 
     @Test
     void aStateAheadOfTheLogOfAFollowerOrOfASoleVoterIsCorrupt() {
-        for (TestNode node : List.of(TestNode.of(3).following(2, 1, 1, 1), TestNode.of(1).lead())) {
+        for (TestNode node :
+                List.of(TestNode.of(3).following(2, 1, 1, 1), TestNode.of(1).lead())) {
             assertThatThrownBy(() -> node.restarted(Optional.empty(), 2))
                     .hasMessageContaining("the state machine contains 2");
         }
@@ -80,7 +79,10 @@ class UnsyncedApplyTest {
         while (node.raft.term() == 0) {
             node.tick(1);
         }
-        node.durable().receive(2, new RaftMessage.RequestVoteReply(1, true)).accept(2).accept(3);
+        node.durable()
+                .receive(2, new RaftMessage.RequestVoteReply(1, true))
+                .accept(2)
+                .accept(3);
         assertThat(decide(node, "a").raft.commitIndex()).isEqualTo(2);
         assertThat(node.effects.decided).isEmpty();
         assertThat(node.durable().effects.commands).containsExactly("a");
@@ -88,8 +90,10 @@ class UnsyncedApplyTest {
 
     @Test
     void aChangeOfMembersWaitsForTheSync() {
-        TestNode node =
-                leader().forget().change(7, 0, TestNode.withLearners(3, 4)).accept(2).accept(3);
+        TestNode node = leader().forget()
+                .change(7, 0, TestNode.withLearners(3, 4))
+                .accept(2)
+                .accept(3);
         assertThat(node.raft.commitIndex()).isEqualTo(2);
         assertThat(node.effects.decided).isEmpty();
         assertThat(node.durable().effects.decided).containsExactly(2L);
@@ -98,12 +102,11 @@ class UnsyncedApplyTest {
     /** The members that the log shows after a crash might not commit without this node. */
     @Test
     void commandsBeforeAChangeOfMembersWaitForItsSyncToo() {
-        TestNode node =
-                leader().forget()
-                        .propose(1, "a")
-                        .change(7, 0, TestNode.withLearners(3, 4))
-                        .accept(2)
-                        .accept(3);
+        TestNode node = leader().forget()
+                .propose(1, "a")
+                .change(7, 0, TestNode.withLearners(3, 4))
+                .accept(2)
+                .accept(3);
 
         assertThat(node.effects.decided).isEmpty();
         assertThat(node.durable().effects.commands).containsExactly("a");
@@ -113,27 +116,26 @@ class UnsyncedApplyTest {
     void aRepairOfItsLogKeepsTheVoteThatShowsItHasLed() {
         TestNode node = crashed().receive(2, TestNode.append(5, 1, 1, 1)).durable();
         RaftLogFormat format = new RaftLogFormat();
-        List<Bytes> repaired =
-                format.compact(
-                        node.effects.records.stream().map(format::outline).toList(),
-                        Optional.empty());
+        List<Bytes> repaired = format.compact(
+                node.effects.records.stream().map(format::outline).toList(), Optional.empty());
 
-        assertThat(node.restartedWith(repaired, 1, Optional.empty(), 3).core.status().decided())
+        assertThat(node.restartedWith(repaired, 1, Optional.empty(), 3)
+                        .core
+                        .status()
+                        .decided())
                 .isEqualTo(3);
     }
 
     @Test
     void aSlowDiskHoldsTheLeaderBackAtTheLimit() {
         RaftConfig usual = TestNode.config(false, false);
-        TestNode node =
-                leader(
-                                new RaftConfig(
-                                        usual.timing(),
-                                        usual.elections(),
-                                        new RaftConfig.Flow(400, 4, 1_000, 1_000, 100),
-                                        usual.retention()))
-                        .applied(1)
-                        .forget();
+        TestNode node = leader(new RaftConfig(
+                        usual.timing(),
+                        usual.elections(),
+                        new RaftConfig.Flow(400, 4, 1_000, 1_000, 100),
+                        usual.retention()))
+                .applied(1)
+                .forget();
         for (int i = 0; i < 5; i++) {
             decide(node, "x".repeat(32)).applied(node.raft.decisions().handed());
         }
@@ -143,10 +145,9 @@ class UnsyncedApplyTest {
 
     @Test
     void aLeaderWhoseDiskHasStalledForGoodNamesItsSuccessor() {
-        TestNode node =
-                decide(leader(), "a")
-                        .forget()
-                        .tick(TestNode.config(false, false).timing().stallTicks() + 1);
+        TestNode node = decide(leader(), "a")
+                .forget()
+                .tick(TestNode.config(false, false).timing().stallTicks() + 1);
         assertThat(node.role()).isEqualTo("follower");
         assertThat(node.count(RaftMessage.TimeoutNow.class)).isEqualTo(1);
     }

@@ -18,16 +18,10 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 public final class CommandReference {
 
     private static final Set<String> COMMON =
-            Set.of(
-                    CommonOptions.JSON,
-                    CommonOptions.OUTPUT,
-                    CommonOptions.VERBOSE,
-                    "--help",
-                    "--version");
+            Set.of(CommonOptions.JSON, CommonOptions.OUTPUT, CommonOptions.VERBOSE, "--help", "--version");
 
     /** The one default that differs between machines. */
-    private static final String TEMPORARY_FOLDER =
-            "(default: " + Path.of(System.getProperty("java.io.tmpdir")) + ")";
+    private static final String TEMPORARY_FOLDER = "(default: " + Path.of(System.getProperty("java.io.tmpdir")) + ")";
 
     private final StringBuilder page = new StringBuilder();
 
@@ -66,11 +60,10 @@ public final class CommandReference {
     }
 
     private void writeSubcommands(CommandLine command) {
-        List<String> links =
-                below(command).stream()
-                        .map(CommandLine::getCommandSpec)
-                        .map(spec -> link(spec.name(), spec))
-                        .toList();
+        List<String> links = below(command).stream()
+                .map(CommandLine::getCommandSpec)
+                .map(spec -> link(spec.name(), spec))
+                .toList();
         if (!links.isEmpty()) {
             page.append("Subcommands: ").append(String.join(", ", links)).append(".\n\n");
         }
@@ -144,8 +137,8 @@ public final class CommandReference {
             }
         }
         writeTable("argument", rows);
-        elsewhere.forEach((link, names) ->
-                page.append("As in %s: `%s`.\n\n".formatted(link, String.join("`, `", names))));
+        elsewhere.forEach(
+                (link, names) -> page.append("As in %s: `%s`.\n\n".formatted(link, String.join("`, `", names))));
     }
 
     private static Map<String, String> rowsByName(CommandSpec command) {

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The conformance kit fails an engine whose core ignores what the host says of new members. */
 class OmittedDutiesTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
@@ -42,26 +43,22 @@ class OmittedDutiesTest {
 
     private EngineTck kitFor(String engine, String ignored) {
         EngineProvider sound = Providers.engines().named(engine);
-        EngineProvider planted =
-                proxy(
-                        EngineProvider.class,
-                        (self, method, arguments) ->
-                                method.getName().equals("create")
-                                        ? create(sound, (EngineContext) arguments[0], ignored)
-                                        : method.invoke(sound, arguments));
-        EngineTck kit =
-                new EngineTck() {
-                    @Override
-                    protected EngineWorld world() {
-                        return new InMemoryWorld(planted, Map.of(), "memory");
-                    }
-                };
+        EngineProvider planted = proxy(
+                EngineProvider.class,
+                (self, method, arguments) -> method.getName().equals("create")
+                        ? create(sound, (EngineContext) arguments[0], ignored)
+                        : method.invoke(sound, arguments));
+        EngineTck kit = new EngineTck() {
+            @Override
+            protected EngineWorld world() {
+                return new InMemoryWorld(planted, Map.of(), "memory");
+            }
+        };
         kit.directory = directory;
         return kit;
     }
 
-    private static ConsensusEngine create(
-            EngineProvider sound, EngineContext context, String ignored) {
+    private static ConsensusEngine create(EngineProvider sound, EngineContext context, String ignored) {
         try (ReplicaEngine<?> unstarted = (ReplicaEngine<?>) sound.create(context)) {
             return ReplicaEngine.withThreads(ignoring(ignored, unstarted.spec()), context);
         }
@@ -77,9 +74,7 @@ class OmittedDutiesTest {
                     return proxy(
                             ProtocolCore.class,
                             (self, method, arguments) ->
-                                    method.getName().equals(ignored)
-                                            ? null
-                                            : method.invoke(core, arguments));
+                                    method.getName().equals(ignored) ? null : method.invoke(core, arguments));
                 },
                 spec.codec(),
                 spec.commandOverheadBytesMax(),
@@ -87,7 +82,6 @@ class OmittedDutiesTest {
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler calls) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
     }
 }

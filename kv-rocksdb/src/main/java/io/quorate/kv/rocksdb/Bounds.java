@@ -7,8 +7,8 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.Slice;
 
 /**
- * Read options for a range that is not empty. An iterator with these options stops at the end of
- * the range, instead of scanning all deleted keys after it.
+ * Read options for a range that is not empty. An iterator with these options stops at the end of the range, instead of
+ * scanning all deleted keys after it.
  */
 final class Bounds implements AutoCloseable {
 

@@ -16,17 +16,16 @@ record CompactionStep(List<String> files, int outputLevel) {
 
     /** The next step towards having all files in the last level; empty if none fits. */
     static Optional<CompactionStep> next(List<LevelMetaData> levels, long freeBytes) {
-        List<LevelMetaData> used =
-                levels.stream()
-                        .filter(level ->
-                                !level.files().isEmpty() || level.level() == levels.size() - 1)
-                        .toList();
+        List<LevelMetaData> used = levels.stream()
+                .filter(level -> !level.files().isEmpty() || level.level() == levels.size() - 1)
+                .toList();
         for (int i = 0; i + 1 < used.size(); i++) {
             LevelMetaData below = used.get(i + 1);
             for (List<SstFileMetaData> upper : choices(used.get(i))) {
                 // The log needs some of the space meanwhile.
                 if (outputBytes(upper, below.files()) <= freeBytes - freeBytes / 3) {
-                    List<String> names = upper.stream().map(SstFileMetaData::fileName).toList();
+                    List<String> names =
+                            upper.stream().map(SstFileMetaData::fileName).toList();
                     return Optional.of(new CompactionStep(names, below.level()));
                 }
             }
@@ -43,11 +42,10 @@ record CompactionStep(List<String> files, int outputLevel) {
 
     /** An estimate, which takes each deletion to free a value of average size. */
     private static long outputBytes(List<SstFileMetaData> upper, List<SstFileMetaData> lower) {
-        Bytes first =
-                Collections.min(
-                        upper.stream().map(file -> Bytes.wrap(file.smallestKey())).toList());
-        Bytes last =
-                Collections.max(upper.stream().map(file -> Bytes.wrap(file.largestKey())).toList());
+        Bytes first = Collections.min(
+                upper.stream().map(file -> Bytes.wrap(file.smallestKey())).toList());
+        Bytes last = Collections.max(
+                upper.stream().map(file -> Bytes.wrap(file.largestKey())).toList());
         long bytes = 0;
         long entries = 0;
         for (SstFileMetaData file : lower) {
@@ -59,6 +57,7 @@ record CompactionStep(List<String> files, int outputLevel) {
         }
         long deletions = upper.stream().mapToLong(SstFileMetaData::numDeletions).sum();
         double kept = entries == 0 ? 1 : Math.max(0, 1 - (double) deletions / entries);
-        return (long) (kept * bytes) + upper.stream().mapToLong(SstFileMetaData::size).sum();
+        return (long) (kept * bytes)
+                + upper.stream().mapToLong(SstFileMetaData::size).sum();
     }
 }

@@ -12,8 +12,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /**
- * Steers the compactions of a database when its disk is short of space. Callers hold the lock that
- * fixes the families, except for {@link #needsRescaling} and {@link #mayLackScale}.
+ * Steers the compactions of a database when its disk is short of space. Callers hold the lock that fixes the families,
+ * except for {@link #needsRescaling} and {@link #mayLackScale}.
  */
 final class Compactions {
 
@@ -36,10 +36,7 @@ final class Compactions {
 
     /** Chooses the scale for this much free space, and returns whether families may lack it. */
     boolean needsRescaling(long free) throws IOException {
-        scale =
-                FileScale.of(free / 2, 0).equals(FileScale.FULL)
-                        ? FileScale.FULL
-                        : scale.next(free, db.storedBytes());
+        scale = FileScale.of(free / 2, 0).equals(FileScale.FULL) ? FileScale.FULL : scale.next(free, db.storedBytes());
         return mayLackScale();
     }
 
@@ -69,8 +66,8 @@ final class Compactions {
     }
 
     /**
-     * Moves files of these families down for about a second, which brings deletions nearer to the
-     * values that they free. RocksDB would leave them where they are until more writes come.
+     * Moves files of these families down for about a second, which brings deletions nearer to the values that they
+     * free. RocksDB would leave them where they are until more writes come.
      *
      * @return whether nothing is left that can be compacted
      */
@@ -78,12 +75,8 @@ final class Compactions {
         long deadline = System.nanoTime() + ADVANCE_NANOS;
         try {
             for (ColumnFamilyHandle family : families) {
-                for (Optional<CompactionStep> step = next(family);
-                        step.isPresent();
-                        step = next(family)) {
-                    if (db.isClosing()
-                            || System.nanoTime() - deadline > 0
-                            || !run(family, step.get())) {
+                for (Optional<CompactionStep> step = next(family); step.isPresent(); step = next(family)) {
+                    if (db.isClosing() || System.nanoTime() - deadline > 0 || !run(family, step.get())) {
                         return false;
                     }
                 }
@@ -95,21 +88,18 @@ final class Compactions {
     }
 
     private Optional<CompactionStep> next(ColumnFamilyHandle family) {
-        return CompactionStep.next(
-                db.rocksDb().getColumnFamilyMetaData(family).levels(), db.freeBytes());
+        return CompactionStep.next(db.rocksDb().getColumnFamilyMetaData(family).levels(), db.freeBytes());
     }
 
     /** Returns false if RocksDB's own compactions have taken some of the files. */
     private boolean run(ColumnFamilyHandle family, CompactionStep step) throws RocksDBException {
-        try (CompactionOptions options =
-                new CompactionOptions()
-                        .setCompression(tuning.compression())
-                        .setOutputFileSizeLimit(scale.fileBytes())) {
+        try (CompactionOptions options = new CompactionOptions()
+                .setCompression(tuning.compression())
+                .setOutputFileSizeLimit(scale.fileBytes())) {
             db.rocksDb().compactFiles(options, family, step.files(), step.outputLevel(), 0, null);
             return true;
         } catch (RocksDBException e) {
-            if (RocksErrors.has(e, Status.Code.Aborted)
-                    || RocksErrors.has(e, Status.Code.InvalidArgument)) {
+            if (RocksErrors.has(e, Status.Code.Aborted) || RocksErrors.has(e, Status.Code.InvalidArgument)) {
                 return false;
             }
             throw e;

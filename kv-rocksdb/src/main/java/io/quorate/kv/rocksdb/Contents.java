@@ -11,19 +11,16 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Snapshot;
 
 /**
- * What a query reads: a database, overlaid with the {@link WriteBacklog} of writes that wait for
- * disk space, if there is one, and with the rows of its {@link WriteBuffers}.
+ * What a query reads: a database, overlaid with the {@link WriteBacklog} of writes that wait for disk space, if there
+ * is one, and with the rows of its {@link WriteBuffers}.
  */
 record Contents(NativeDatabase db, @Nullable WriteBacklog backlog, WriteBuffers.State buffered) {
 
     /** Contents with a snapshot of RocksDB that fits their buffered rows. */
     record Pinned(Contents contents, Snapshot snapshot) {}
 
-    /**
-     * @param reading null to read the newest state
-     */
-    byte @Nullable [] get(Family family, @Nullable ReadOptions reading, Bytes key)
-            throws IOException {
+    /** @param reading null to read the newest state */
+    byte @Nullable [] get(Family family, @Nullable ReadOptions reading, Bytes key) throws IOException {
         Row row = buffered.get(family.number(), key);
         if (row != null) {
             Bytes value = row.value();
@@ -43,16 +40,14 @@ record Contents(NativeDatabase db, @Nullable WriteBacklog backlog, WriteBuffers.
         }
     }
 
-    private byte @Nullable [] getStored(ColumnFamilyHandle family, ReadOptions reading, byte[] key)
-            throws IOException {
+    private byte @Nullable [] getStored(ColumnFamilyHandle family, ReadOptions reading, byte[] key) throws IOException {
         return backlog == null ? db.get(family, reading, key) : backlog.get(family, reading, key);
     }
 
     /**
      * Opens a cursor that need not find keys outside {@code range}.
      *
-     * @param reading read options with a RocksDB snapshot; they must stay open as long as the
-     *     cursor
+     * @param reading read options with a RocksDB snapshot; they must stay open as long as the cursor
      */
     Scan scan(Family family, ReadOptions reading, KeyRange range) {
         RocksCursor stored = new RocksCursor(db, () -> iterator(family.handle(), reading));

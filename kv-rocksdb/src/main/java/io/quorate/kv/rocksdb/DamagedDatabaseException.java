@@ -22,14 +22,13 @@ final class DamagedDatabaseException extends IOException {
     }
 
     /**
-     * Converts a failure to the unchecked exception that callers of the store get: a {@link
-     * ConsensusException} for damage, and an {@link UncheckedIOException} otherwise.
+     * Converts a failure to the unchecked exception that callers of the store get: a {@link ConsensusException} for
+     * damage, and an {@link UncheckedIOException} otherwise.
      */
     static RuntimeException unchecked(IOException failure) {
         return failure instanceof DamagedDatabaseException damage
                 ? new ConsensusException(
-                        new ConsensusError.Corrupt(damage.directory.toString(), 0, damage.problem),
-                        damage)
+                        new ConsensusError.Corrupt(damage.directory.toString(), 0, damage.problem), damage)
                 : new UncheckedIOException(failure);
     }
 }

@@ -12,12 +12,12 @@ import java.util.stream.LongStream;
 import org.rocksdb.ColumnFamilyHandle;
 
 /**
- * Fills a new database. Large families become complete table files, which need no compaction, and
- * small ones go through memtables. The data is valid and durable only after {@link #finish}.
+ * Fills a new database. Large families become complete table files, which need no compaction, and small ones go through
+ * memtables. The data is valid and durable only after {@link #finish}.
  *
- * <p>Each call that changes RocksDB's files takes several syncs, one after the other. So the first
- * tables are written while the database is created, what has been read is handed over in few calls,
- * and the last tables are ingested while the memtables are flushed.
+ * <p>Each call that changes RocksDB's files takes several syncs, one after the other. So the first tables are written
+ * while the database is created, what has been read is handed over in few calls, and the last tables are ingested while
+ * the memtables are flushed.
  */
 final class DatabaseLoader implements KvContents.Visitor, AutoCloseable {
 
@@ -147,17 +147,17 @@ final class DatabaseLoader implements KvContents.Visitor, AutoCloseable {
     }
 
     private void createFamilies(NativeDatabase db) throws IOException {
-        List<String> names =
-                waiting.stream().map(Part::family).filter(n -> !families.containsKey(n)).toList();
+        List<String> names = waiting.stream()
+                .map(Part::family)
+                .filter(n -> !families.containsKey(n))
+                .toList();
         if (names.isEmpty()) {
             return;
         }
         long firstId = families.size();
-        List<ColumnFamilyHandle> handles =
-                db.createFamilies(
-                        LongStream.range(firstId, firstId + names.size())
-                                .mapToObj(Family::nativeName)
-                                .toList());
+        List<ColumnFamilyHandle> handles = db.createFamilies(LongStream.range(firstId, firstId + names.size())
+                .mapToObj(Family::nativeName)
+                .toList());
         for (int i = 0; i < names.size(); i++) {
             families.put(names.get(i), new Family(names.get(i), firstId + i, handles.get(i)));
         }

@@ -12,8 +12,7 @@ import org.rocksdb.ReadTier;
 import org.rocksdb.RocksIterator;
 
 /**
- * The metadata of a database, which it keeps in the system family (RocksDB's {@code default} column
- * family).
+ * The metadata of a database, which it keeps in the system family (RocksDB's {@code default} column family).
  *
  * @param position the applied position
  * @param ids the names of the column families, with the ids of their RocksDB families
@@ -29,8 +28,7 @@ record DatabaseMetadata(long position, Map<String, Long> ids) {
     /**
      * Reads the metadata of a database.
      *
-     * @throws ForeignDatabaseException if this store did not create the database, or a newer
-     *     version did
+     * @throws ForeignDatabaseException if this store did not create the database, or a newer version did
      */
     static DatabaseMetadata read(NativeDatabase db) throws IOException {
         requireKnownFormat(db);
@@ -73,9 +71,7 @@ record DatabaseMetadata(long position, Map<String, Long> ids) {
     private static long number(NativeDatabase db, byte @Nullable [] value) throws IOException {
         if (value == null || value.length != Long.BYTES) {
             throw new DamagedDatabaseException(
-                    db.directory(),
-                    "is damaged: its catalog has no valid number where there should be one",
-                    null);
+                    db.directory(), "is damaged: its catalog has no valid number where there should be one", null);
         }
         return ByteBuffer.wrap(value).getLong();
     }

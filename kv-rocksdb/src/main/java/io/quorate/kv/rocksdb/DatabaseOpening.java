@@ -14,8 +14,8 @@ final class DatabaseOpening {
     private final RocksTuning tuning;
 
     /**
-     * The RocksDB column families that the store's {@link DatabaseMetadata} does not list, keyed by
-     * their names in RocksDB.
+     * The RocksDB column families that the store's {@link DatabaseMetadata} does not list, keyed by their names in
+     * RocksDB.
      */
     private final Map<String, ColumnFamilyHandle> unclaimed;
 
@@ -38,8 +38,7 @@ final class DatabaseOpening {
     /** Opens a database without changing its files. */
     static RocksDatabase readOnly(Path directory, RocksTuning tuning) throws IOException {
         ManifestMark.check(directory);
-        return new DatabaseOpening(NativeDatabase.openReadOnly(directory, tuning), tuning)
-                .open(false);
+        return new DatabaseOpening(NativeDatabase.openReadOnly(directory, tuning), tuning).open(false);
     }
 
     private RocksDatabase open(boolean writes) throws IOException {
@@ -70,9 +69,7 @@ final class DatabaseOpening {
             ColumnFamilyHandle handle = unclaimed.remove(Family.nativeName(entry.getValue()));
             if (handle == null) {
                 throw new DamagedDatabaseException(
-                        db.directory(),
-                        "is damaged: column family '" + entry.getKey() + "' is missing",
-                        null);
+                        db.directory(), "is damaged: column family '" + entry.getKey() + "' is missing", null);
             }
             families.put(entry.getKey(), new Family(entry.getKey(), entry.getValue(), handle));
         }
@@ -83,17 +80,15 @@ final class DatabaseOpening {
         for (String name : unclaimed.keySet()) {
             if (!Family.isNativeName(name)) {
                 throw new ForeignDatabaseException(
-                        db.directory(),
-                        "holds a column family '" + name + "' that this store did not create");
+                        db.directory(), "holds a column family '" + name + "' that this store did not create");
             }
         }
     }
 
     /**
-     * Keeps the empty column families that the {@link DatabaseMetadata} does not list as spares,
-     * for reuse when a column family is created. A crash has undone their creation, which the node
-     * will replay from its log. The replay can then use the spares, even if the disk is too full
-     * for new families.
+     * Keeps the empty column families that the {@link DatabaseMetadata} does not list as spares, for reuse when a
+     * column family is created. A crash has undone their creation, which the node will replay from its log. The replay
+     * can then use the spares, even if the disk is too full for new families.
      */
     private void adoptEmptyFamilies(FamilyPool spares) throws IOException {
         for (Map.Entry<String, ColumnFamilyHandle> family : db.found().entrySet()) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Entries to be written atomically, encoded in the format of RocksDB's {@code WriteBatch}. They are
- * encoded in Java, since that costs less than a native call for each entry.
+ * Entries to be written atomically, encoded in the format of RocksDB's {@code WriteBatch}. They are encoded in Java,
+ * since that costs less than a native call for each entry.
  */
 final class EncodedBatch {
 
@@ -43,8 +43,8 @@ final class EncodedBatch {
     }
 
     /**
-     * Adds rows in the order of their keys, since RocksDB inserts a row faster if it is near the
-     * previous one. Of several rows for one key, only the last is kept.
+     * Adds rows in the order of their keys, since RocksDB inserts a row faster if it is near the previous one. Of
+     * several rows for one key, only the last is kept.
      */
     void addSorted(List<Row> rows) {
         RowSort.forEachLast(rows, this::add);

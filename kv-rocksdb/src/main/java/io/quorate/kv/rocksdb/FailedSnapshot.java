@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * A snapshot that fails when it is written, because the store cannot be flushed to a full disk. The
- * failure is deferred, so that the applying thread does not have to wait for free space.
+ * A snapshot that fails when it is written, because the store cannot be flushed to a full disk. The failure is
+ * deferred, so that the applying thread does not have to wait for free space.
  */
 record FailedSnapshot(long position, StoreFullException cause) implements StateSnapshot {
 

@@ -39,9 +39,7 @@ record Family(String name, long id, ColumnFamilyHandle handle, int number) {
         return name.matches(PREFIX + "\\d{1,18}");
     }
 
-    /**
-     * Parses the id from a family's name in RocksDB. The name must satisfy {@link #isNativeName}.
-     */
+    /** Parses the id from a family's name in RocksDB. The name must satisfy {@link #isNativeName}. */
     static long idOf(String nativeName) {
         return Long.parseLong(nativeName.substring(PREFIX.length()));
     }

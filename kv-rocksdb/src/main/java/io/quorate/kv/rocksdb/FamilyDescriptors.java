@@ -13,10 +13,7 @@ import org.rocksdb.RocksDBException;
 final class FamilyDescriptors {
     private FamilyDescriptors() {}
 
-    /**
-     * The descriptors of all column families, beginning with the system family. A new database has
-     * only that one.
-     */
+    /** The descriptors of all column families, beginning with the system family. A new database has only that one. */
     static List<ColumnFamilyDescriptor> of(Path directory, boolean isNew, NativeOptions options)
             throws RocksDBException {
         List<ColumnFamilyDescriptor> families = new ArrayList<>();

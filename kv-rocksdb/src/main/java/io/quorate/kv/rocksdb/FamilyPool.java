@@ -16,13 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The RocksDB families of a database. Each is in use under a name, spare, or dropped. A spare
- * family is empty: it was created in advance, or emptied when its column family was dropped. A
- * dropped one waits to be removed. Creating and removing families is slow, since RocksDB rewrites
- * the options of all families each time, so both happen in batches.
+ * The RocksDB families of a database. Each is in use under a name, spare, or dropped. A spare family is empty: it was
+ * created in advance, or emptied when its column family was dropped. A dropped one waits to be removed. Creating and
+ * removing families is slow, since RocksDB rewrites the options of all families each time, so both happen in batches.
  *
- * <p>The callers of {@link #create} and {@link #removeDropped} exclude each other. Both may run
- * beside a write.
+ * <p>The callers of {@link #create} and {@link #removeDropped} exclude each other. Both may run beside a write.
  */
 final class FamilyPool {
 
@@ -71,7 +69,8 @@ final class FamilyPool {
     /** Creates spare families. */
     void create(int count) throws IOException {
         long id = allocateIds(count);
-        List<String> names = LongStream.range(id, id + count).mapToObj(Family::nativeName).toList();
+        List<String> names =
+                LongStream.range(id, id + count).mapToObj(Family::nativeName).toList();
         for (ColumnFamilyHandle handle : db.createFamilies(names)) {
             adopt(id++, handle);
         }
@@ -104,8 +103,8 @@ final class FamilyPool {
     }
 
     /**
-     * The families that a flush must cover, if RocksDB has accepted the writes up to a position:
-     * all but those that were dropped by then. A write during the flush may take any spare family.
+     * The families that a flush must cover, if RocksDB has accepted the writes up to a position: all but those that
+     * were dropped by then. A write during the flush may take any spare family.
      */
     synchronized List<ColumnFamilyHandle> toFlush(long acceptedPosition) {
         Map<Long, ColumnFamilyHandle> needed = new HashMap<>(all);
@@ -125,8 +124,9 @@ final class FamilyPool {
 
     /** Removes the dropped families that no crash brings back, and that no view reads. */
     void removeDropped(long durablePosition, Predicate<Family> isViewed) {
-        List<Family> unused =
-                droppedThrough(durablePosition).stream().filter(isViewed.negate()).toList();
+        List<Family> unused = droppedThrough(durablePosition).stream()
+                .filter(isViewed.negate())
+                .toList();
         unused.forEach(this::forget);
         try {
             db.dropFamilies(unused.stream().map(Family::handle).toList());

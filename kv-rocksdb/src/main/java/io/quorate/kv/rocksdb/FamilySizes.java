@@ -16,17 +16,17 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
 
 /**
- * Computes how many keys and bytes a column family has. RocksDB's estimate includes overwrites that
- * are not compacted yet and memory that is only reserved, so it can be many times too high for a
- * small family. Small families are therefore counted, and the result is cached until they change.
+ * Computes how many keys and bytes a column family has. RocksDB's estimate includes overwrites that are not compacted
+ * yet and memory that is only reserved, so it can be many times too high for a small family. Small families are
+ * therefore counted, and the result is cached until they change.
  */
 final class FamilySizes {
 
     private static final int COUNTED_MAX = 10_000;
 
     /**
-     * The time limit for counting. It suffices for {@link #COUNTED_MAX} keys, unless many deleted
-     * keys are between them.
+     * The time limit for counting. It suffices for {@link #COUNTED_MAX} keys, unless many deleted keys are between
+     * them.
      */
     private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -34,8 +34,8 @@ final class FamilySizes {
     private static final long DELETED_MAX = 100_000;
 
     /**
-     * An empty buffer, used to measure entries without copying them: RocksDB returns the full
-     * length of a key or value even if it copies nothing.
+     * An empty buffer, used to measure entries without copying them: RocksDB returns the full length of a key or value
+     * even if it copies nothing.
      */
     private static final byte[] NOTHING = {};
 
@@ -51,11 +51,7 @@ final class FamilySizes {
      * @param buffered the rows that RocksDB may not have yet
      */
     StoreSize of(
-            NativeDatabase db,
-            ColumnFamilyHandle family,
-            long changes,
-            StoreSize estimate,
-            WriteBuffers.State buffered)
+            NativeDatabase db, ColumnFamilyHandle family, long changes, StoreSize estimate, WriteBuffers.State buffered)
             throws IOException {
         Known last = known.get(family.getID());
         long version = buffered.versionOf(family.getID());
@@ -76,22 +72,17 @@ final class FamilySizes {
     }
 
     private static StoreSize sizeOf(Collection<Row> rows) {
-        LongSummaryStatistics present =
-                rows.stream()
-                        .filter(row -> row.value() != null)
-                        .mapToLong(Row::bytes)
-                        .summaryStatistics();
+        LongSummaryStatistics present = rows.stream()
+                .filter(row -> row.value() != null)
+                .mapToLong(Row::bytes)
+                .summaryStatistics();
         return new StoreSize(present.getCount(), present.getSum());
     }
 
-    private static StoreSize count(
-            NativeDatabase db, ColumnFamilyHandle family, StoreSize estimate, Set<Bytes> skipped)
+    private static StoreSize count(NativeDatabase db, ColumnFamilyHandle family, StoreSize estimate, Set<Bytes> skipped)
             throws IOException {
         long deadline = System.nanoTime() + NANOS_MAX;
-        try (ReadOptions reading =
-                        new ReadOptions()
-                                .setFillCache(false)
-                                .setMaxSkippableInternalKeys(DELETED_MAX);
+        try (ReadOptions reading = new ReadOptions().setFillCache(false).setMaxSkippableInternalKeys(DELETED_MAX);
                 RocksIterator entries = db.iterator(family, reading)) {
             long count = 0;
             long bytes = 0;

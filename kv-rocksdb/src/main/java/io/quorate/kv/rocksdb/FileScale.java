@@ -7,9 +7,9 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.MutableColumnFamilyOptions;
 
 /**
- * The sizes of RocksDB's memtables, files and levels. A flush or compaction needs free space for
- * all that it writes before it frees anything. So on a small or nearly full disk, these sizes
- * shrink until each such step fits into the space that a node keeps in reserve.
+ * The sizes of RocksDB's memtables, files and levels. A flush or compaction needs free space for all that it writes
+ * before it frees anything. So on a small or nearly full disk, these sizes shrink until each such step fits into the
+ * space that a node keeps in reserve.
  *
  * @param fileBytes the size of a table file; a power of two
  */
@@ -29,16 +29,11 @@ record FileScale(long fileBytes) {
     private static final int FILES_IN_FREE_SPACE = 16;
     private static final int FILES_IN_ALL_SPACE = 128;
 
-    /**
-     * @param storedBytes what the store takes already
-     */
+    /** @param storedBytes what the store takes already */
     static FileScale of(long freeBytes, long storedBytes) {
-        long bytes =
-                Math.min(
-                        freeBytes / FILES_IN_FREE_SPACE,
-                        freeBytes / FILES_IN_ALL_SPACE + storedBytes / FILES_IN_ALL_SPACE);
-        return new FileScale(
-                Long.highestOneBit(Math.max(FILE_BYTES_MIN, Math.min(FULL.fileBytes, bytes))));
+        long bytes = Math.min(
+                freeBytes / FILES_IN_FREE_SPACE, freeBytes / FILES_IN_ALL_SPACE + storedBytes / FILES_IN_ALL_SPACE);
+        return new FileScale(Long.highestOneBit(Math.max(FILE_BYTES_MIN, Math.min(FULL.fileBytes, bytes))));
     }
 
     /** The scale for a database that is about to be opened or created. */
@@ -46,7 +41,9 @@ record FileScale(long fileBytes) {
         File[] files = directory.toFile().listFiles();
         return files == null
                 ? of(freeBytes(directory.resolveSibling("")), 0)
-                : of(freeBytes(directory), Arrays.stream(files).mapToLong(File::length).sum());
+                : of(
+                        freeBytes(directory),
+                        Arrays.stream(files).mapToLong(File::length).sum());
     }
 
     /** The free space; {@link Long#MAX_VALUE} if the file system does not report it. */
@@ -84,9 +81,7 @@ record FileScale(long fileBytes) {
     }
 
     private long memtableBytes(RocksTuning tuning) {
-        return equals(FULL)
-                ? tuning.memtableBytes()
-                : Math.min(tuning.memtableBytes(), FILES_OF_MEMTABLE * fileBytes);
+        return equals(FULL) ? tuning.memtableBytes() : Math.min(tuning.memtableBytes(), FILES_OF_MEMTABLE * fileBytes);
     }
 
     private long compactionBytes() {

@@ -12,21 +12,18 @@ final class ForeignDatabaseException extends IOException {
 
     private final String found;
 
-    /**
-     * @param problem a phrase that follows the name of the database
-     */
+    /** @param problem a phrase that follows the name of the database */
     ForeignDatabaseException(Path directory, String problem) {
         super("the database " + directory + " " + problem);
         this.found = directory + ", which " + problem;
     }
 
     /**
-     * Converts this to the unchecked exception that callers of the store get. Opening the store
-     * again does not help, nor does a repair.
+     * Converts this to the unchecked exception that callers of the store get. Opening the store again does not help,
+     * nor does a repair.
      */
     ConsensusException asMismatch() {
         return new ConsensusException(
-                new ConsensusError.Mismatch("format", "a store of this or an older version", found),
-                this);
+                new ConsensusError.Mismatch("format", "a store of this or an older version", found), this);
     }
 }

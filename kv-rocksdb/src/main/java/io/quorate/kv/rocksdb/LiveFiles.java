@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The files of a database as of one flush, which RocksDB does not delete until this is closed.
  *
- * <p>RocksDB's own checkpoints are not used: they flush whatever has been written by then, so their
- * position is unknown beforehand unless all writes are blocked.
+ * <p>RocksDB's own checkpoints are not used: they flush whatever has been written by then, so their position is unknown
+ * beforehand unless all writes are blocked.
  */
 final class LiveFiles implements AutoCloseable {
 
@@ -62,8 +62,7 @@ final class LiveFiles implements AutoCloseable {
     /**
      * Waits for the flush, and lists the files.
      *
-     * @return empty if a later flush has completed too, so that the files contain writes newer than
-     *     this flush
+     * @return empty if a later flush has completed too, so that the files contain writes newer than this flush
      */
     Optional<List<Checkpoint.Part>> await(BooleanSupplier isCancelled) throws IOException {
         if (!isKept) {
@@ -72,15 +71,12 @@ final class LiveFiles implements AutoCloseable {
         }
         while (DatabaseMetadata.flushedPosition(db) < position) {
             if (isCancelled.getAsBoolean() || db.backgroundErrors() > errors) {
-                throw new IOException(
-                        "the flush of the database " + db.directory() + " has not finished");
+                throw new IOException("the flush of the database " + db.directory() + " has not finished");
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
         List<Checkpoint.Part> files = list();
-        return DatabaseMetadata.flushedPosition(db) == position
-                ? Optional.of(files)
-                : Optional.empty();
+        return DatabaseMetadata.flushedPosition(db) == position ? Optional.of(files) : Optional.empty();
     }
 
     private List<Checkpoint.Part> list() throws IOException {

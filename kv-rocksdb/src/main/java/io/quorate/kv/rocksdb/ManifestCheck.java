@@ -9,16 +9,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Checks that an open database still has its manifest, and the file {@code CURRENT} that names it.
- * RocksDB itself reads them only when it opens, but each checkpoint copies them.
+ * Checks that an open database still has its manifest, and the file {@code CURRENT} that names it. RocksDB itself reads
+ * them only when it opens, but each checkpoint copies them.
  */
 final class ManifestCheck {
 
     private static final Pattern CURRENT = Pattern.compile("MANIFEST-\\d+\n");
 
-    /**
-     * A failed check is repeated, because RocksDB may switch to a new manifest during the check.
-     */
+    /** A failed check is repeated, because RocksDB may switch to a new manifest during the check. */
     private static final int ATTEMPTS_MAX = 2;
 
     private ManifestCheck() {}
@@ -29,8 +27,7 @@ final class ManifestCheck {
                 return;
             }
         }
-        throw new DamagedDatabaseException(
-                directory, "has lost its manifest, or the file CURRENT that names it", null);
+        throw new DamagedDatabaseException(directory, "has lost its manifest, or the file CURRENT that names it", null);
     }
 
     private static boolean isPresent(Path directory) throws IOException {
@@ -45,8 +42,6 @@ final class ManifestCheck {
     /** The manifest that the file {@code CURRENT} names; empty if that file is damaged. */
     static Optional<Path> current(Path directory) throws IOException {
         String name = Files.readString(directory.resolve("CURRENT"), StandardCharsets.ISO_8859_1);
-        return CURRENT.matcher(name).matches()
-                ? Optional.of(directory.resolve(name.strip()))
-                : Optional.empty();
+        return CURRENT.matcher(name).matches() ? Optional.of(directory.resolve(name.strip())) : Optional.empty();
     }
 }

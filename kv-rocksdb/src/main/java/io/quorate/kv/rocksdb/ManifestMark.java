@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that the manifest of a database with its own write-ahead log has lost what the last start
- * wrote. A start turns the log into tables, and adds them to the manifest one family at a time. If
- * only the system family's part survives, the {@link WriteTrail} is whole, and keys are missing.
+ * Detects that the manifest of a database with its own write-ahead log has lost what the last start wrote. A start
+ * turns the log into tables, and adds them to the manifest one family at a time. If only the system family's part
+ * survives, the {@link WriteTrail} is whole, and keys are missing.
  *
- * <p>The file {@value #NAME} holds the manifest's name, its durable size after that start, and the
- * size's bitwise complement. It is never synced, and is ignored unless all three fit.
+ * <p>The file {@value #NAME} holds the manifest's name, its durable size after that start, and the size's bitwise
+ * complement. It is never synced, and is ignored unless all three fit.
  */
 final class ManifestMark {
 
@@ -25,9 +25,7 @@ final class ManifestMark {
 
     private ManifestMark() {}
 
-    /**
-     * Call it before RocksDB opens the database, which deletes the tables that it does not know.
-     */
+    /** Call it before RocksDB opens the database, which deletes the tables that it does not know. */
     static void check(Path directory) throws IOException {
         Path mark = directory.resolve(NAME);
         long marked;
@@ -59,8 +57,7 @@ final class ManifestMark {
                 // A compaction may have appended what RocksDB has not synced yet.
                 file.force(true);
             }
-            try (DataOutputStream out =
-                    new DataOutputStream(Files.newOutputStream(directory.resolve(NAME)))) {
+            try (DataOutputStream out = new DataOutputStream(Files.newOutputStream(directory.resolve(NAME)))) {
                 out.writeUTF(String.valueOf(manifest.getFileName()));
                 out.writeLong(size);
                 out.writeLong(~size);
@@ -71,7 +68,6 @@ final class ManifestMark {
     }
 
     private static Path current(Path directory) throws IOException {
-        return ManifestCheck.current(directory)
-                .orElseThrow(() -> new IOException("no manifest is named"));
+        return ManifestCheck.current(directory).orElseThrow(() -> new IOException("no manifest is named"));
     }
 }

@@ -27,8 +27,7 @@ final class MergedCursor implements KvCursor {
     /** The entry that the cursor is on, if that comes from the buffer. */
     private @Nullable Row buffered;
 
-    private MergedCursor(
-            KvCursor older, RowBuffer.Prefix buffer, int family, NavigableSet<Bytes> keys) {
+    private MergedCursor(KvCursor older, RowBuffer.Prefix buffer, int family, NavigableSet<Bytes> keys) {
         this.older = older;
         this.buffer = buffer;
         this.family = family;
@@ -38,10 +37,9 @@ final class MergedCursor implements KvCursor {
     /** A cursor that need not find keys outside {@code range}. */
     static KvCursor of(KvCursor older, RowBuffer.Prefix buffer, int family, KeyRange range) {
         NavigableSet<Bytes> all = buffer.keys(family);
-        NavigableSet<Bytes> keys =
-                range.end()
-                        .map(end -> all.subSet(range.begin(), true, end, false))
-                        .orElseGet(() -> all.tailSet(range.begin(), true));
+        NavigableSet<Bytes> keys = range.end()
+                .map(end -> all.subSet(range.begin(), true, end, false))
+                .orElseGet(() -> all.tailSet(range.begin(), true));
         return keys.isEmpty() ? older : new MergedCursor(older, buffer, family, keys);
     }
 
@@ -79,8 +77,7 @@ final class MergedCursor implements KvCursor {
     }
 
     private boolean isOlderBefore(Bytes key) {
-        return olderKey != null
-                && (isReverse ? olderKey.compareTo(key) > 0 : olderKey.compareTo(key) < 0);
+        return olderKey != null && (isReverse ? olderKey.compareTo(key) > 0 : olderKey.compareTo(key) < 0);
     }
 
     private void stepOlder() {

@@ -30,11 +30,10 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteBatchInterface;
 
 /**
- * A thin wrapper around an open RocksDB database. It turns RocksDB's errors into exceptions that
- * name the directory.
+ * A thin wrapper around an open RocksDB database. It turns RocksDB's errors into exceptions that name the directory.
  *
- * <p>Invariant: no native resource is used after {@link #close}. The owner must ensure that, since
- * RocksDB does not check.
+ * <p>Invariant: no native resource is used after {@link #close}. The owner must ensure that, since RocksDB does not
+ * check.
  */
 final class NativeDatabase {
 
@@ -45,14 +44,14 @@ final class NativeDatabase {
     private static final long DESCRIPTOR_NANOS = 20_000_000;
 
     /**
-     * The free disk space required to create column families. It exceeds the size of the options
-     * file that RocksDB writes each time it creates some.
+     * The free disk space required to create column families. It exceeds the size of the options file that RocksDB
+     * writes each time it creates some.
      */
     private static final long FAMILY_SPACE_BYTES = 8L << 20;
 
     /**
-     * A larger batch goes to RocksDB row by row. As one array it would be copied three times, and
-     * G1 would grow the heap for it.
+     * A larger batch goes to RocksDB row by row. As one array it would be copied three times, and G1 would grow the
+     * heap for it.
      */
     private static final int ENCODED_BYTES_MAX = 512 << 10;
 
@@ -65,9 +64,7 @@ final class NativeDatabase {
     private final RocksDB db;
     private final ColumnFamilyHandle system;
 
-    /**
-     * The families that existed at opening, by their names in RocksDB, without the system family.
-     */
+    /** The families that existed at opening, by their names in RocksDB, without the system family. */
     private final Map<String, ColumnFamilyHandle> found;
 
     /** All open families by their numbers. */
@@ -79,11 +76,7 @@ final class NativeDatabase {
     private volatile boolean hasFailedSinceWrite;
 
     private NativeDatabase(
-            Path directory,
-            NativeOptions options,
-            boolean isReadOnly,
-            RocksDB db,
-            List<ColumnFamilyHandle> handles)
+            Path directory, NativeOptions options, boolean isReadOnly, RocksDB db, List<ColumnFamilyHandle> handles)
             throws RocksDBException {
         this.directory = directory;
         this.options = options;
@@ -123,22 +116,17 @@ final class NativeDatabase {
         READ
     }
 
-    private static NativeDatabase open(Path directory, RocksTuning tuning, Mode mode)
-            throws IOException {
+    private static NativeDatabase open(Path directory, RocksTuning tuning, Mode mode) throws IOException {
         boolean create = mode == Mode.CREATE;
         NativeOptions options = new NativeOptions(tuning, FileScale.at(directory));
         options.database().setCreateIfMissing(create).setErrorIfExists(create);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         @Nullable RocksDB db = null;
         try {
-            List<ColumnFamilyDescriptor> families =
-                    FamilyDescriptors.of(directory, create, options);
-            db =
-                    mode == Mode.READ
-                            ? RocksDB.openReadOnly(
-                                    options.database(), directory.toString(), families, handles)
-                            : RocksDB.open(
-                                    options.database(), directory.toString(), families, handles);
+            List<ColumnFamilyDescriptor> families = FamilyDescriptors.of(directory, create, options);
+            db = mode == Mode.READ
+                    ? RocksDB.openReadOnly(options.database(), directory.toString(), families, handles)
+                    : RocksDB.open(options.database(), directory.toString(), families, handles);
             return new NativeDatabase(directory, options, mode == Mode.READ, db, handles);
         } catch (RocksDBException e) {
             if (db != null) {
@@ -148,8 +136,7 @@ final class NativeDatabase {
             if (String.valueOf(e.getMessage()).contains("Column families not opened")) {
                 // RocksDB found column families that listing them had not returned. So the listing
                 // must have failed, which RocksDB does not report as an error.
-                throw new IOException(
-                        "the families of " + directory + " cannot be listed; try again", e);
+                throw new IOException("the families of " + directory + " cannot be listed; try again", e);
             }
             throw create
                     ? RocksErrors.of(directory, "cannot be created", e)
@@ -189,16 +176,15 @@ final class NativeDatabase {
     }
 
     /**
-     * Whether there is enough free space to create families. If the disk fills up in the middle of
-     * their creation, the families exist but cannot be used.
+     * Whether there is enough free space to create families. If the disk fills up in the middle of their creation, the
+     * families exist but cannot be used.
      */
     boolean hasSpaceForFamilies() {
         return freeBytes() >= FAMILY_SPACE_BYTES;
     }
 
     /**
-     * Creates several families in one call, since each call makes RocksDB write and verify the
-     * options of all families.
+     * Creates several families in one call, since each call makes RocksDB write and verify the options of all families.
      */
     List<ColumnFamilyHandle> createFamilies(List<String> names) throws IOException {
         List<byte[]> encoded = new ArrayList<>();
@@ -210,10 +196,7 @@ final class NativeDatabase {
         }
     }
 
-    /**
-     * Drops several families in one call, which is cheaper than one call for each, and frees their
-     * handles.
-     */
+    /** Drops several families in one call, which is cheaper than one call for each, and frees their handles. */
     void dropFamilies(List<ColumnFamilyHandle> families) throws IOException {
         if (families.isEmpty()) {
             return;
@@ -267,11 +250,11 @@ final class NativeDatabase {
     /**
      * Writes all of {@code batch} atomically. It becomes durable with the next flush.
      *
-     * <p>While the memtables are full, this waits outside of RocksDB. A write that waited inside
-     * would keep RocksDB from recovering after a full disk, and would wait forever.
+     * <p>While the memtables are full, this waits outside of RocksDB. A write that waited inside would keep RocksDB
+     * from recovering after a full disk, and would wait forever.
      *
-     * @throws StoreFullException if RocksDB cannot write its files, or if this would wait while the
-     *     database is {@link #abortWaits closing}
+     * @throws StoreFullException if RocksDB cannot write its files, or if this would wait while the database is
+     *     {@link #abortWaits closing}
      */
     void writeUnlogged(EncodedBatch batch) throws IOException {
         try (WriteBatch encoded = toNative(batch)) {
@@ -279,9 +262,7 @@ final class NativeDatabase {
         }
     }
 
-    /**
-     * As {@link #writeUnlogged}, but returns false where that would wait, or find the disk full.
-     */
+    /** As {@link #writeUnlogged}, but returns false where that would wait, or find the disk full. */
     boolean tryWriteUnlogged(EncodedBatch batch) throws IOException {
         try (WriteBatch encoded = toNative(batch)) {
             return isWritten(encoded);
@@ -293,21 +274,16 @@ final class NativeDatabase {
     void writeUnlogged(WriteBatch encoded) throws IOException {
         while (!isWritten(encoded)) {
             if (closing) {
-                throw new StoreFullException(
-                        "the database " + directory + " closes, and cannot be written", null);
+                throw new StoreFullException("the database " + directory + " closes, and cannot be written", null);
             }
             if (backgroundErrors() > 0 && freeBytes() < storedBytes()) {
-                throw new StoreFullException(
-                        "the database " + directory + " has no space to compact its files", null);
+                throw new StoreFullException("the database " + directory + " has no space to compact its files", null);
             }
             LockSupport.parkNanos(STOPPED_NANOS);
         }
     }
 
-    /**
-     * Tries to write without blocking. Returns false if RocksDB has currently stopped writes (a
-     * write stall).
-     */
+    /** Tries to write without blocking. Returns false if RocksDB has currently stopped writes (a write stall). */
     private boolean isWritten(WriteBatch encoded) throws IOException {
         try {
             db.write(options.nonBlockingWrite(), encoded);
@@ -322,8 +298,8 @@ final class NativeDatabase {
     }
 
     /**
-     * Makes all earlier writes durable. RocksDB's atomic flush covers only the column families that
-     * it is given, so {@code all} must hold every family in use, including {@link #system}.
+     * Makes all earlier writes durable. RocksDB's atomic flush covers only the column families that it is given, so
+     * {@code all} must hold every family in use, including {@link #system}.
      */
     void flush(List<ColumnFamilyHandle> all) throws IOException {
         flush(closing ? options.promptFlush() : options.flush(), all);
@@ -356,10 +332,7 @@ final class NativeDatabase {
         }
     }
 
-    /**
-     * Prevents the deletion of files until {@link #releaseFiles} has been called as often as this
-     * method.
-     */
+    /** Prevents the deletion of files until {@link #releaseFiles} has been called as often as this method. */
     void keepFiles() throws IOException {
         try {
             db.disableFileDeletions();
@@ -386,8 +359,7 @@ final class NativeDatabase {
 
     /** Moves table files into a family that has none of their keys. Durable on return. */
     void ingest(ColumnFamilyHandle family, List<Path> tables) throws IOException {
-        try (IngestExternalFileOptions moving =
-                new IngestExternalFileOptions().setMoveFiles(true)) {
+        try (IngestExternalFileOptions moving = new IngestExternalFileOptions().setMoveFiles(true)) {
             db.ingestExternalFile(family, tables.stream().map(Path::toString).toList(), moving);
         } catch (RocksDBException e) {
             throw failure("cannot ingest table files", e);
@@ -398,8 +370,7 @@ final class NativeDatabase {
         return read(() -> db.get(family, key));
     }
 
-    byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions reading, byte[] key)
-            throws IOException {
+    byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions reading, byte[] key) throws IOException {
         return read(() -> db.get(family, reading, key));
     }
 
@@ -419,8 +390,8 @@ final class NativeDatabase {
     }
 
     /**
-     * Throws {@code failed}, unless the read failed only for lack of a file descriptor. In that
-     * case, pauses and returns, so that the caller can retry the read.
+     * Throws {@code failed}, unless the read failed only for lack of a file descriptor. In that case, pauses and
+     * returns, so that the caller can retry the read.
      */
     void pauseOrThrow(IOException failed) throws IOException {
         if (closing || !Shortage.FILES.caused(failed) || Thread.currentThread().isInterrupted()) {
@@ -434,8 +405,8 @@ final class NativeDatabase {
     }
 
     /**
-     * Throws if reading has failed. Call this after a loop over {@code iterator}, since a failure
-     * looks like the end of the data.
+     * Throws if reading has failed. Call this after a loop over {@code iterator}, since a failure looks like the end of
+     * the data.
      */
     void requireNoError(RocksIterator iterator) throws IOException {
         try {
@@ -461,12 +432,10 @@ final class NativeDatabase {
     StoreSize size(ColumnFamilyHandle family, WriteBuffers.State buffered) throws IOException {
         try {
             long changes = db.getLongProperty(family, "rocksdb.num-entries-active-mem-table");
-            StoreSize estimate =
-                    new StoreSize(
-                            db.getLongProperty(family, "rocksdb.estimate-num-keys"),
-                            db.getLongProperty(family, "rocksdb.estimate-live-data-size")
-                                    + db.getLongProperty(
-                                            family, "rocksdb.cur-size-all-mem-tables"));
+            StoreSize estimate = new StoreSize(
+                    db.getLongProperty(family, "rocksdb.estimate-num-keys"),
+                    db.getLongProperty(family, "rocksdb.estimate-live-data-size")
+                            + db.getLongProperty(family, "rocksdb.cur-size-all-mem-tables"));
             return sizes.of(this, family, changes, estimate, buffered);
         } catch (RocksDBException e) {
             throw failure("cannot estimate its size", e);
@@ -520,23 +489,18 @@ final class NativeDatabase {
         return failure;
     }
 
-    /**
-     * The sizes of the table files in use, by path. Throws if an earlier call has detected damage.
-     */
+    /** The sizes of the table files in use, by path. Throws if an earlier call has detected damage. */
     NavigableMap<String, Long> tables() throws DamagedDatabaseException {
         DamagedDatabaseException known = damage;
         if (known != null) {
             throw known;
         }
         NavigableMap<String, Long> tables = new TreeMap<>();
-        db.getLiveFilesMetaData()
-                .forEach(file -> tables.put(file.path() + file.fileName(), file.size()));
+        db.getLiveFilesMetaData().forEach(file -> tables.put(file.path() + file.fileName(), file.size()));
         return tables;
     }
 
-    /**
-     * Aborts all waits for free space, so that their threads release the locks that closing needs.
-     */
+    /** Aborts all waits for free space, so that their threads release the locks that closing needs. */
     void abortWaits() {
         closing = true;
     }

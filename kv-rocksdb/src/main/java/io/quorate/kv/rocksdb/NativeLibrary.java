@@ -8,9 +8,8 @@ import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /**
- * Loads RocksDB's native library. The operating system can load it only from a file, so the library
- * is copied from its jar to the temporary folder. It is deleted there as soon as it is loaded, so a
- * killed process leaves nothing behind.
+ * Loads RocksDB's native library. The operating system can load it only from a file, so the library is copied from its
+ * jar to the temporary folder. It is deleted there as soon as it is loaded, so a killed process leaves nothing behind.
  */
 final class NativeLibrary {
 

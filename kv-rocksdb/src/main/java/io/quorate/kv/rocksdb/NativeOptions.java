@@ -35,32 +35,26 @@ final class NativeOptions implements AutoCloseable {
     private static final double MEMTABLE_FILTER_SHARE = 0.005;
 
     /**
-     * The maximum number of memtables: one that takes writes, one that is being flushed, and one
-     * whose flush, started by a snapshot, is queued behind that flush.
+     * The maximum number of memtables: one that takes writes, one that is being flushed, and one whose flush, started
+     * by a snapshot, is queued behind that flush.
      */
     static final int MEMTABLES_MAX = 3;
 
-    /**
-     * Files are synced incrementally in chunks of this size, so that no large sync delays the syncs
-     * of the log.
-     */
+    /** Files are synced incrementally in chunks of this size, so that no large sync delays the syncs of the log. */
     private static final long SYNC_BYTES = 1 << 20;
 
     /**
-     * The size from which RocksDB rewrites its manifest. It is small, since each checkpoint copies
-     * the manifest, and each start replays it.
+     * The size from which RocksDB rewrites its manifest. It is small, since each checkpoint copies the manifest, and
+     * each start replays it.
      */
     private static final long MANIFEST_BYTES_MAX = 1 << 20;
 
-    /**
-     * A file with this number of successive deletions is compacted soon, since reads have to skip
-     * them.
-     */
+    /** A file with this number of successive deletions is compacted soon, since reads have to skip them. */
     private static final long DELETIONS_MAX = 4_096;
 
     /**
-     * A file in which this share of the entries are deletions is compacted soon, however small it
-     * is: each deletion may free a large old value.
+     * A file in which this share of the entries are deletions is compacted soon, however small it is: each deletion may
+     * free a large old value.
      */
     private static final double DELETIONS_SHARE_MAX = 0.4;
 
@@ -99,59 +93,55 @@ final class NativeOptions implements AutoCloseable {
         this.scale = scale;
         this.shared = tuning.shared();
         Cache cache = shared.acquireBlockCache();
-        family =
-                familyOptions()
-                        .setMaxWriteBufferNumber(MEMTABLES_MAX)
-                        .setMemtableWholeKeyFiltering(true)
-                        .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
-                        .setCompressionType(tuning.compression())
-                        // The slowdown and stop thresholds are equal, so writes are never slowed
-                        // down: a slowed write waits inside RocksDB, and would wait forever if
-                        // writes were then stopped.
-                        .setLevel0SlowdownWritesTrigger(STOP_FILES)
-                        .setLevel0StopWritesTrigger(STOP_FILES)
-                        .setSoftPendingCompactionBytesLimit(STOP_BYTES)
-                        .setHardPendingCompactionBytesLimit(STOP_BYTES)
-                        .setTableFormatConfig(
-                                new BlockBasedTableConfig()
-                                        .setBlockCache(cache)
-                                        .setBlockSize(BLOCK_BYTES)
-                                        .setDataBlockIndexType(
-                                                DataBlockIndexType.kDataBlockBinaryAndHash)
-                                        .setFilterPolicy(bloom)
-                                        // Partition the filters: a large file's whole filter would
-                                        // not fit into a cache shard, so each read would reload it.
-                                        .setIndexType(IndexType.kTwoLevelIndexSearch)
-                                        .setPartitionFilters(true)
-                                        .setCacheIndexAndFilterBlocks(true)
-                                        .setPinL0FilterAndIndexBlocksInCache(true));
+        family = familyOptions()
+                .setMaxWriteBufferNumber(MEMTABLES_MAX)
+                .setMemtableWholeKeyFiltering(true)
+                .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE)
+                .setCompressionType(tuning.compression())
+                // The slowdown and stop thresholds are equal, so writes are never slowed
+                // down: a slowed write waits inside RocksDB, and would wait forever if
+                // writes were then stopped.
+                .setLevel0SlowdownWritesTrigger(STOP_FILES)
+                .setLevel0StopWritesTrigger(STOP_FILES)
+                .setSoftPendingCompactionBytesLimit(STOP_BYTES)
+                .setHardPendingCompactionBytesLimit(STOP_BYTES)
+                .setTableFormatConfig(new BlockBasedTableConfig()
+                        .setBlockCache(cache)
+                        .setBlockSize(BLOCK_BYTES)
+                        .setDataBlockIndexType(DataBlockIndexType.kDataBlockBinaryAndHash)
+                        .setFilterPolicy(bloom)
+                        // Partition the filters: a large file's whole filter would
+                        // not fit into a cache shard, so each read would reload it.
+                        .setIndexType(IndexType.kTwoLevelIndexSearch)
+                        .setPartitionFilters(true)
+                        .setCacheIndexAndFilterBlocks(true)
+                        .setPinL0FilterAndIndexBlocksInCache(true));
         scale.applyTo(family, tuning);
-        database =
-                new DBOptions()
-                        .setDbWriteBufferSize(tuning.memtableBytes())
-                        .setMaxBackgroundJobs(tuning.backgroundJobs())
-                        .setMaxOpenFiles(tuning.openFilesMax())
-                        .setBytesPerSync(SYNC_BYTES)
-                        .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
-                        .setManifestPreallocationSize(MANIFEST_BYTES_MAX)
-                        // Without a write-ahead log, a crash loses all unflushed data. All column
-                        // families must lose the same writes, or they would not match the stored
-                        // position.
-                        .setAtomicFlush(true)
-                        // RocksDB need not flush at shutdown: the store does that itself when it
-                        // closes, unless a write failed.
-                        .setAvoidFlushDuringShutdown(true)
-                        // Synced data is never dropped silently: the database does not open if
-                        // anything but a torn last record is damaged.
-                        .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
-                        // Do not resume automatically after a failed write: the error stays until
-                        // the store is opened again. A full disk is the exception; see below.
-                        .setMaxBgErrorResumeCount(0)
-                        // Handles a full disk: waits for free space, and then writes new files.
-                        .setSstFileManager(space)
-                        .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
-                        .setMaxLogFileSize(INFO_LOG_BYTES)
-                        .setKeepLogFileNum(INFO_LOG_FILES);
+        database = new DBOptions()
+                .setDbWriteBufferSize(tuning.memtableBytes())
+                .setMaxBackgroundJobs(tuning.backgroundJobs())
+                .setMaxOpenFiles(tuning.openFilesMax())
+                .setBytesPerSync(SYNC_BYTES)
+                .setMaxManifestFileSize(MANIFEST_BYTES_MAX)
+                .setManifestPreallocationSize(MANIFEST_BYTES_MAX)
+                // Without a write-ahead log, a crash loses all unflushed data. All column
+                // families must lose the same writes, or they would not match the stored
+                // position.
+                .setAtomicFlush(true)
+                // RocksDB need not flush at shutdown: the store does that itself when it
+                // closes, unless a write failed.
+                .setAvoidFlushDuringShutdown(true)
+                // Synced data is never dropped silently: the database does not open if
+                // anything but a torn last record is damaged.
+                .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords)
+                // Do not resume automatically after a failed write: the error stays until
+                // the store is opened again. A full disk is the exception; see below.
+                .setMaxBgErrorResumeCount(0)
+                // Handles a full disk: waits for free space, and then writes new files.
+                .setSstFileManager(space)
+                .setInfoLogLevel(InfoLogLevel.INFO_LEVEL)
+                .setMaxLogFileSize(INFO_LOG_BYTES)
+                .setKeepLogFileNum(INFO_LOG_FILES);
         if (tuning.isFurther()) {
             makeSmall(tuning);
         }
@@ -171,9 +161,8 @@ final class NativeOptions implements AutoCloseable {
     }
 
     /**
-     * Creates the column family options, with the collector that triggers compactions after many
-     * deletions. RocksDB accepts that collector only through {@link Options}, so the result is
-     * derived from such an object.
+     * Creates the column family options, with the collector that triggers compactions after many deletions. RocksDB
+     * accepts that collector only through {@link Options}, so the result is derived from such an object.
      */
     private ColumnFamilyOptions familyOptions() {
         Properties hinted = new Properties();
@@ -182,8 +171,7 @@ final class NativeOptions implements AutoCloseable {
         hinted.setProperty("memtable_insert_with_hint_prefix_extractor", "rocksdb.CappedPrefix.0");
         try (DBOptions unused = new DBOptions();
                 ColumnFamilyOptions parsed =
-                        Objects.requireNonNull(
-                                ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hinted));
+                        Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hinted));
                 Options combined = new Options(unused, parsed)) {
             combined.setTablePropertiesCollectorFactory(List.of(deletions));
             return new ColumnFamilyOptions(combined);
@@ -210,10 +198,7 @@ final class NativeOptions implements AutoCloseable {
         return durableWrite;
     }
 
-    /**
-     * Options for a write without the write-ahead log, which fails instead of waiting if writes are
-     * stopped.
-     */
+    /** Options for a write without the write-ahead log, which fails instead of waiting if writes are stopped. */
     WriteOptions nonBlockingWrite() {
         return nonBlockingWrite;
     }
@@ -227,8 +212,8 @@ final class NativeOptions implements AutoCloseable {
     }
 
     /**
-     * Options for a flush that cannot wait, as at closing. Like {@link #flush} it waits for
-     * completion, but it starts at once, even if that stalls writes.
+     * Options for a flush that cannot wait, as at closing. Like {@link #flush} it waits for completion, but it starts
+     * at once, even if that stalls writes.
      */
     FlushOptions promptFlush() {
         return promptFlush;

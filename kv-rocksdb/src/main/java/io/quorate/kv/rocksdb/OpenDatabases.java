@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The open databases of a store: the current one, and those that a restore has replaced while
- * snapshots still read them.
+ * The open databases of a store: the current one, and those that a restore has replaced while snapshots still read
+ * them.
  */
 final class OpenDatabases {
 
@@ -47,9 +47,7 @@ final class OpenDatabases {
             OptionalLong existing = directory.recover();
             if (existing.isEmpty()) {
                 return new OpenDatabases(
-                        directory,
-                        tuning,
-                        build(directory, tuning, 0, DatabaseLoader::createDefaultFamily));
+                        directory, tuning, build(directory, tuning, 0, DatabaseLoader::createDefaultFamily));
             }
             long number = existing.getAsLong();
             RocksDatabase database = openExisting(directory.database(number), tuning);
@@ -62,8 +60,7 @@ final class OpenDatabases {
     }
 
     /**
-     * Opens an existing database. On a full disk, it is opened read-only, because opening it for
-     * writes creates files.
+     * Opens an existing database. On a full disk, it is opened read-only, because opening it for writes creates files.
      */
     private static RocksDatabase openExisting(Path path, RocksTuning tuning) throws IOException {
         try {
@@ -100,20 +97,14 @@ final class OpenDatabases {
     }
 
     /**
-     * Builds the next database from a snapshot. Once this returns, a restart opens the new
-     * database. If it throws, a restart opens the old one, unless {@link
-     * StoreDirectory#isAmbiguous}.
+     * Builds the next database from a snapshot. Once this returns, a restart opens the new database. If it throws, a
+     * restart opens the old one, unless {@link StoreDirectory#isAmbiguous}.
      */
     Numbered buildNext(long position, InputStream snapshot) throws IOException {
-        return build(
-                directory,
-                tuning,
-                position,
-                loader -> KvSnapshotFormat.read(position, snapshot, loader));
+        return build(directory, tuning, position, loader -> KvSnapshotFormat.read(position, snapshot, loader));
     }
 
-    private static Numbered build(
-            StoreDirectory directory, RocksTuning tuning, long position, Source source)
+    private static Numbered build(StoreDirectory directory, RocksTuning tuning, long position, Source source)
             throws IOException {
         long number = directory.begin();
         @Nullable RocksDatabase database = null;
@@ -143,11 +134,10 @@ final class OpenDatabases {
         // Abort the long-lived views that scans hold open. Otherwise a slow scan would keep the
         // replaced database on the disk.
         replaced.database().abortHeldViews();
-        replaced.database()
-                .retire(() -> {
-                    retired.remove(replaced.database());
-                    directory.deleteReplaced(replaced.number());
-                });
+        replaced.database().retire(() -> {
+            retired.remove(replaced.database());
+            directory.deleteReplaced(replaced.number());
+        });
     }
 
     /** Closes all databases without a flush, and unlocks the directory. */

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 /**
  * The open views of a database, and the moment at which that database is freed. Thread-safe.
  *
- * <p>Invariant: the database is freed once, and only when no view is open. A view calls {@link
- * #remove} under its own lock, so no view is aborted under the lock of this object.
+ * <p>Invariant: the database is freed once, and only when no view is open. A view calls {@link #remove} under its own
+ * lock, so no view is aborted under the lock of this object.
  *
  * @param <V> a view
  */
@@ -37,10 +37,7 @@ final class OpenViews<V> {
         this.free = free;
     }
 
-    /**
-     * Opens a view, as one step for {@link #anyMatch}. The caller excludes {@link #retire} and
-     * {@link #close}.
-     */
+    /** Opens a view, as one step for {@link #anyMatch}. The caller excludes {@link #retire} and {@link #close}. */
     synchronized V open(Supplier<V> opener, boolean isHeld) {
         V view = opener.get();
         views.put(view, isHeld);

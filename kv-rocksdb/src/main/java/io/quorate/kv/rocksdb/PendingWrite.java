@@ -28,8 +28,8 @@ final class PendingWrite {
     private final Reservation reservation;
 
     /**
-     * Operations that create a column family take it from the {@link FamilyPool}. One write
-     * reserves at most this many in advance, since a rejected operation leaves its family unused.
+     * Operations that create a column family take it from the {@link FamilyPool}. One write reserves at most this many
+     * in advance, since a rejected operation leaves its family unused.
      */
     private static final int RESERVED_MAX = 16;
 
@@ -60,13 +60,11 @@ final class PendingWrite {
 
     void addAll(List<PositionedOperation> operations) throws IOException {
         for (PositionedOperation positioned : operations) {
-            creationsLeft +=
-                    positioned.operation() instanceof KvOperation.CreateColumnFamily ? 1 : 0;
+            creationsLeft += positioned.operation() instanceof KvOperation.CreateColumnFamily ? 1 : 0;
         }
         for (PositionedOperation positioned : operations) {
             add(positioned);
-            creationsLeft -=
-                    positioned.operation() instanceof KvOperation.CreateColumnFamily ? 1 : 0;
+            creationsLeft -= positioned.operation() instanceof KvOperation.CreateColumnFamily ? 1 : 0;
         }
     }
 
@@ -86,8 +84,8 @@ final class PendingWrite {
     }
 
     /**
-     * The part of an operation that may throw an {@link IOException}. A {@link KvOperation.Handler}
-     * cannot throw that exception, so it returns this part for its caller to run.
+     * The part of an operation that may throw an {@link IOException}. A {@link KvOperation.Handler} cannot throw that
+     * exception, so it returns this part for its caller to run.
      */
     private interface Remainder {
         void run() throws IOException;
@@ -95,32 +93,31 @@ final class PendingWrite {
 
     private static final Remainder NOTHING = () -> {};
 
-    private final KvOperation.Handler<Remainder> writer =
-            new KvOperation.Handler<>() {
-                @Override
-                public Remainder onPut(KvOperation.Put put) {
-                    int family = existing(put.columnFamily()).number();
-                    addRow(new Row(family, put.key(), put.value()));
-                    return NOTHING;
-                }
+    private final KvOperation.Handler<Remainder> writer = new KvOperation.Handler<>() {
+        @Override
+        public Remainder onPut(KvOperation.Put put) {
+            int family = existing(put.columnFamily()).number();
+            addRow(new Row(family, put.key(), put.value()));
+            return NOTHING;
+        }
 
-                @Override
-                public Remainder onDelete(KvOperation.Delete delete) {
-                    int family = existing(delete.columnFamily()).number();
-                    addRow(new Row(family, delete.key(), null));
-                    return NOTHING;
-                }
+        @Override
+        public Remainder onDelete(KvOperation.Delete delete) {
+            int family = existing(delete.columnFamily()).number();
+            addRow(new Row(family, delete.key(), null));
+            return NOTHING;
+        }
 
-                @Override
-                public Remainder onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
-                    return () -> createFamily(create.columnFamily());
-                }
+        @Override
+        public Remainder onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
+            return () -> createFamily(create.columnFamily());
+        }
 
-                @Override
-                public Remainder onDropColumnFamily(KvOperation.DropColumnFamily drop) {
-                    return () -> dropFamily(drop.columnFamily());
-                }
-            };
+        @Override
+        public Remainder onDropColumnFamily(KvOperation.DropColumnFamily drop) {
+            return () -> dropFamily(drop.columnFamily());
+        }
+    };
 
     private void addRow(Row row) {
         rows.add(row);
@@ -147,10 +144,9 @@ final class PendingWrite {
     /** Empties a small family for its next use, and leaves any other one to be removed. */
     private void dropFamily(String name) throws IOException {
         Family family = existing(name);
-        Optional<Set<Bytes>> keys =
-                database.pool().spares() + emptied.size() < FamilyPool.SPARES_MAX
-                        ? SmallFamily.keysOf(database, family, rows)
-                        : Optional.empty();
+        Optional<Set<Bytes>> keys = database.pool().spares() + emptied.size() < FamilyPool.SPARES_MAX
+                ? SmallFamily.keysOf(database, family, rows)
+                : Optional.empty();
         if (keys.isPresent()) {
             for (Bytes key : keys.get()) {
                 addRow(new Row(family.number(), key, null));
@@ -223,10 +219,7 @@ final class PendingWrite {
         return emptied;
     }
 
-    /**
-     * The families of the other dropped column families, which can be deleted once this write is
-     * durable.
-     */
+    /** The families of the other dropped column families, which can be deleted once this write is durable. */
     List<Family> dropped() {
         return dropped;
     }

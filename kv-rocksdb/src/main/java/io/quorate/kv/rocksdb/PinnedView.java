@@ -23,16 +23,16 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 
 /**
- * A point-in-time view of a database that can stay open for long, for snapshots, digests and held
- * versions. Closing it waits until no thread reads from it.
+ * A point-in-time view of a database that can stay open for long, for snapshots, digests and held versions. Closing it
+ * waits until no thread reads from it.
  *
  * <p>Invariant: while it is open, its database stays open and keeps its families.
  */
 final class PinnedView implements KvContents, HeldState {
 
     /**
-     * An iterator keeps its table files on the disk, even after a compaction has replaced them. So
-     * a long read switches to a new iterator after this many bytes.
+     * An iterator keeps its table files on the disk, even after a compaction has replaced them. So a long read switches
+     * to a new iterator after this many bytes.
      */
     static final long ITERATOR_BYTES = 4 << 20;
 
@@ -50,8 +50,7 @@ final class PinnedView implements KvContents, HeldState {
     /**
      * Opens a view of the current state.
      *
-     * @param state what the view reads. Closing the view releases its snapshot, and closes its
-     *     {@link WriteBacklog}
+     * @param state what the view reads. Closing the view releases its snapshot, and closes its {@link WriteBacklog}
      * @param families in the order of their names
      * @param abortable whether {@link #abort} may interrupt a {@link #forEach}
      */
@@ -102,12 +101,10 @@ final class PinnedView implements KvContents, HeldState {
      *
      * @return the key to continue at; null at the end of the family
      */
-    private @Nullable Bytes visitFrom(Bytes first, Family family, Visitor visitor)
-            throws IOException {
+    private @Nullable Bytes visitFrom(Bytes first, Family family, Visitor visitor) throws IOException {
         try (ReadOptions reading =
                         new ReadOptions().setSnapshot(state.snapshot()).setFillCache(false);
-                Contents.Scan scan =
-                        state.contents().scan(family, reading, KeyRange.all(family.name()))) {
+                Contents.Scan scan = state.contents().scan(family, reading, KeyRange.all(family.name()))) {
             KvCursor entries = scan.cursor();
             Runnable step = entries::next;
             long bytes = 0;
@@ -136,8 +133,8 @@ final class PinnedView implements KvContents, HeldState {
     }
 
     /**
-     * Waits for a RocksDB flush that was started when this view was opened, and lists the
-     * database's files; see {@link LiveFiles#await}. The view takes over closing {@code files}.
+     * Waits for a RocksDB flush that was started when this view was opened, and lists the database's files; see
+     * {@link LiveFiles#await}. The view takes over closing {@code files}.
      */
     synchronized Optional<List<Checkpoint.Part>> await(LiveFiles files) throws IOException {
         requireUsable();
@@ -145,10 +142,7 @@ final class PinnedView implements KvContents, HeldState {
         return files.await(() -> cancelled);
     }
 
-    /**
-     * The contents in the portable form of snapshots and digests, which is the same for every kind
-     * of store.
-     */
+    /** The contents in the portable form of snapshots and digests, which is the same for every kind of store. */
     KvContents portable() {
         return UnpackedContents.withDeferredWrites(this, this);
     }

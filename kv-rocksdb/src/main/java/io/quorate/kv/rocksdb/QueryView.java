@@ -15,9 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.Snapshot;
 
-/**
- * A point-in-time view of a database, for one query. No column family is deleted while it is open.
- */
+/** A point-in-time view of a database, for one query. No column family is deleted while it is open. */
 final class QueryView implements KvView, AutoCloseable {
 
     private final Contents contents;
@@ -26,29 +24,22 @@ final class QueryView implements KvView, AutoCloseable {
     private final Snapshot snapshot;
     private final ReadOptions reading;
 
-    /**
-     * The row cache; null if this view reads a {@link PinnedView}, whose state may be older than
-     * the cached values.
-     */
+    /** The row cache; null if this view reads a {@link PinnedView}, whose state may be older than the cached values. */
     private final @Nullable RowCache cache;
 
     /**
-     * The cleanup tasks, the newest first. They close the iterators and their options, and the
-     * snapshot if this view owns it.
+     * The cleanup tasks, the newest first. They close the iterators and their options, and the snapshot if this view
+     * owns it.
      */
     private final Deque<Runnable> opened = new ArrayDeque<>();
 
-    /**
-     * The names of the column families. They are cached, since each read by a program checks that
-     * its table exists.
-     */
+    /** The names of the column families. They are cached, since each read by a program checks that its table exists. */
     private @Nullable List<String> names;
 
     /**
      * Opens a view of the current state.
      *
-     * @param position the position that the view reports; it must have been applied before this
-     *     call
+     * @param position the position that the view reports; it must have been applied before this call
      */
     QueryView(RocksDatabase database, long position) {
         this(database.pin(), database.cache(), database.families(), position);
@@ -61,10 +52,7 @@ final class QueryView implements KvView, AutoCloseable {
     }
 
     private QueryView(
-            Contents.Pinned state,
-            @Nullable RowCache cache,
-            TreeMap<String, Family> families,
-            long position) {
+            Contents.Pinned state, @Nullable RowCache cache, TreeMap<String, Family> families, long position) {
         this.contents = state.contents();
         this.cache = cache;
         this.families = families;

@@ -23,8 +23,7 @@ final class RangeReader {
         } else {
             entries.seek(query.begin());
         }
-        while (entries.isValid()
-                && page.add(entries.key(), query.keysOnly() ? Bytes.EMPTY : entries.value())) {
+        while (entries.isValid() && page.add(entries.key(), query.keysOnly() ? Bytes.EMPTY : entries.value())) {
             if (query.reverse()) {
                 entries.previous();
             } else {

@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a store whose writes are paused should be opened again. RocksDB resumes by itself
- * after a full disk, but not after an exhausted quota or a lack of file descriptors, nor if it was
- * opened read-only. Reopening too early would only fail again while the log is replayed. The file
- * system does not report quotas, so this class first tests whether it can write a trial file.
+ * Decides when a store whose writes are paused should be opened again. RocksDB resumes by itself after a full disk, but
+ * not after an exhausted quota or a lack of file descriptors, nor if it was opened read-only. Reopening too early would
+ * only fail again while the log is replayed. The file system does not report quotas, so this class first tests whether
+ * it can write a trial file.
  *
  * <p>Used by one thread at a time.
  */
@@ -26,16 +26,16 @@ final class Reopening {
     private static final Logger LOG = LoggerFactory.getLogger(Reopening.class);
 
     /**
-     * Extra free space that is required for the files that RocksDB writes when it opens, and for
-     * the first writes after that.
+     * Extra free space that is required for the files that RocksDB writes when it opens, and for the first writes after
+     * that.
      */
     private static final long MARGIN_BYTES = 8L << 20;
 
     private static final long TRIAL_BYTES_MAX = 1L << 30;
 
     /**
-     * The number of files that a test for free space opens. Opening a database creates several
-     * files, each of which needs an inode and a descriptor.
+     * The number of files that a test for free space opens. Opening a database creates several files, each of which
+     * needs an inode and a descriptor.
      */
     private static final int TRIAL_FILES = 16;
 
@@ -58,8 +58,8 @@ final class Reopening {
     }
 
     /**
-     * Whether the store, whose writes were paused for lack of disk space or file descriptors,
-     * should be opened again because the shortage is over.
+     * Whether the store, whose writes were paused for lack of disk space or file descriptors, should be opened again
+     * because the shortage is over.
      *
      * @param mayResume whether RocksDB may still resume by itself
      * @param unwrittenBytes what the store will write once it can
@@ -84,24 +84,18 @@ final class Reopening {
         return fits;
     }
 
-    /**
-     * Restarts the wait for free space. Called when writes have resumed, or space is still short.
-     */
+    /** Restarts the wait for free space. Called when writes have resumed, or space is still short. */
     void reset() {
         hasSeenSpace = false;
     }
 
-    /**
-     * Whether this many files can be open at the same time, and this many bytes can be written to
-     * one of them.
-     */
+    /** Whether this many files can be open at the same time, and this many bytes can be written to one of them. */
     private boolean fits(long bytes, int files) {
-        try (FileChannel out =
-                FileChannel.open(
-                        files == 1 ? file : file.resolveSibling(TRIAL_FILE + "-" + files),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.DELETE_ON_CLOSE)) {
+        try (FileChannel out = FileChannel.open(
+                files == 1 ? file : file.resolveSibling(TRIAL_FILE + "-" + files),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
             if (files > 1) {
                 return fits(bytes, files - 1);
             }

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import org.rocksdb.RocksIterator;
 
 /**
- * A cursor over a RocksDB iterator. It throws on a read failure, which the iterator would report as
- * the end of the data. If the read failed only for lack of a file descriptor, the cursor creates a
- * new iterator, and repeats the last seek and the steps since then.
+ * A cursor over a RocksDB iterator. It throws on a read failure, which the iterator would report as the end of the
+ * data. If the read failed only for lack of a file descriptor, the cursor creates a new iterator, and repeats the last
+ * seek and the steps since then.
  */
 final class RocksCursor implements KvCursor, AutoCloseable {
 
@@ -25,9 +25,7 @@ final class RocksCursor implements KvCursor, AutoCloseable {
     /** The steps since the last seek; negative if they went backward. */
     private long steps;
 
-    /**
-     * @param iterators creates iterators that all see the same state
-     */
+    /** @param iterators creates iterators that all see the same state */
     RocksCursor(NativeDatabase db, Supplier<RocksIterator> iterators) {
         this.db = db;
         this.iterators = iterators;
@@ -44,8 +42,7 @@ final class RocksCursor implements KvCursor, AutoCloseable {
         if (key.isEmpty()) {
             return seekWith(RocksIterator::seekToLast);
         }
-        if (seekWith(iterator -> iterator.seekForPrev(key.get().toByteArray()))
-                && key().equals(key.get())) {
+        if (seekWith(iterator -> iterator.seekForPrev(key.get().toByteArray())) && key().equals(key.get())) {
             previous();
         }
         return isValid();
@@ -81,8 +78,8 @@ final class RocksCursor implements KvCursor, AutoCloseable {
     }
 
     /**
-     * Whether the invalid iterator has reached the end of the data. Returns false after a read
-     * failure that may be retried.
+     * Whether the invalid iterator has reached the end of the data. Returns false after a read failure that may be
+     * retried.
      */
     private boolean isAtEnd() throws IOException {
         try {
@@ -136,8 +133,8 @@ final class RocksCursor implements KvCursor, AutoCloseable {
     }
 
     /**
-     * Throws unless the cursor is on an entry. RocksDB does not check that an iterator is valid,
-     * and would read invalid memory.
+     * Throws unless the cursor is on an entry. RocksDB does not check that an iterator is valid, and would read invalid
+     * memory.
      */
     private void requireEntry() {
         if (!isValid) {

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 
 /**
- * One database of a store, with its column families and open views. It is either the current one,
- * or one that a restore has replaced while snapshots still read it.
+ * One database of a store, with its column families and open views. It is either the current one, or one that a restore
+ * has replaced while snapshots still read it.
  *
- * <p>Invariant: {@link #families}, the {@link DatabaseMetadata} and the applied position always
- * agree, as seen by other threads and after a crash.
+ * <p>Invariant: {@link #families}, the {@link DatabaseMetadata} and the applied position always agree, as seen by other
+ * threads and after a crash.
  */
 final class RocksDatabase {
 
@@ -31,10 +31,7 @@ final class RocksDatabase {
     private final Compactions compactions;
     private final WriteBuffers buffers;
 
-    /**
-     * The row cache. It is replaced by an empty cache when queries stop using this database, to
-     * free its memory.
-     */
+    /** The row cache. It is replaced by an empty cache when queries stop using this database, to free its memory. */
     private volatile RowCache cache;
 
     private final OpenViews<PinnedView> views = new OpenViews<>(PinnedView::abort, this::free);
@@ -49,8 +46,8 @@ final class RocksDatabase {
     private volatile long acceptedPosition;
 
     /**
-     * The writes that wait until RocksDB can write its files again; null if there are none. It is
-     * set, changed and removed only while no query runs.
+     * The writes that wait until RocksDB can write its files again; null if there are none. It is set, changed and
+     * removed only while no query runs.
      */
     private volatile @Nullable WriteBacklog backlog;
 
@@ -73,10 +70,8 @@ final class RocksDatabase {
         this.compactions = new Compactions(db, tuning);
         this.trail = trail;
         this.buffers = new WriteBuffers(tuning.shared());
-        this.cache =
-                new RowCache(
-                        tuning.rowCacheBytes(),
-                        tuning.isFurther() ? RowCache.FEW_WRITE_MARKS : RowCache.WRITE_MARKS);
+        this.cache = new RowCache(
+                tuning.rowCacheBytes(), tuning.isFurther() ? RowCache.FEW_WRITE_MARKS : RowCache.WRITE_MARKS);
         this.pool = new FamilyPool(db, families.values());
         this.families = families;
         this.position = position;
@@ -89,15 +84,10 @@ final class RocksDatabase {
      *
      * @throws DamagedDatabaseException if it uses a write-ahead log, and has lost writes
      */
-    static RocksDatabase of(
-            NativeDatabase db, RocksTuning tuning, TreeMap<String, Family> families, long position)
+    static RocksDatabase of(NativeDatabase db, RocksTuning tuning, TreeMap<String, Family> families, long position)
             throws IOException {
         return new RocksDatabase(
-                db,
-                tuning.logged() ? WriteTrail.check(db, position) : null,
-                tuning,
-                families,
-                position);
+                db, tuning.logged() ? WriteTrail.check(db, position) : null, tuning, families, position);
     }
 
     /** Makes all writes to RocksDB fail, because the disk was too full to open it for writing. */
@@ -105,13 +95,14 @@ final class RocksDatabase {
         readOnlyCause = cause;
     }
 
-    @Nullable StoreFullException readOnlyCause() {
+    @Nullable
+    StoreFullException readOnlyCause() {
         return readOnlyCause;
     }
 
     /**
-     * The data that queries read: RocksDB together with the buffers and the backlog. Valid only
-     * while the caller holds the lock for queries or the lock for writes.
+     * The data that queries read: RocksDB together with the buffers and the backlog. Valid only while the caller holds
+     * the lock for queries or the lock for writes.
      */
     private Contents contents() {
         return new Contents(db, backlog, buffers.state());
@@ -168,8 +159,8 @@ final class RocksDatabase {
     }
 
     /**
-     * Creates spare column families in advance, so that {@code count} families can be added to the
-     * store without another call to RocksDB. The caller holds the lock that fixes the families.
+     * Creates spare column families in advance, so that {@code count} families can be added to the store without
+     * another call to RocksDB. The caller holds the lock that fixes the families.
      */
     void reserveFamilies(int count) throws IOException {
         int missing = count - pool.spares();
@@ -177,9 +168,7 @@ final class RocksDatabase {
             requireWritable();
             if (trail == null && !db.hasSpaceForFamilies()) {
                 throw new StoreFullException(
-                        "the database "
-                                + db.directory()
-                                + " has too little free space for another column family",
+                        "the database " + db.directory() + " has too little free space for another column family",
                         null);
             }
             pool.create(missing + families.size() / SPARE_PART);
@@ -198,9 +187,7 @@ final class RocksDatabase {
         }
         if (backlog != null) {
             throw new StoreFullException(
-                    "the database "
-                            + db.directory()
-                            + " cannot write its files, and keeps its newest writes in memory",
+                    "the database " + db.directory() + " cannot write its files, and keeps its newest writes in memory",
                     null);
         }
     }
@@ -232,9 +219,7 @@ final class RocksDatabase {
     }
 
     private boolean mayBuffer(PendingWrite change) {
-        return !change.changesFamilies()
-                && !db.mayRefuseWrites()
-                && buffers.accepts(change.rows(), change.rowBytes());
+        return !change.changesFamilies() && !db.mayRefuseWrites() && buffers.accepts(change.rows(), change.rowBytes());
     }
 
     /** Hands the buffered writes to RocksDB, and waits while that has stopped writes. */
@@ -256,17 +241,14 @@ final class RocksDatabase {
         return isWritten;
     }
 
-    /**
-     * Hands the sealed buffer to RocksDB, if that needs no wait. The caller holds any of the
-     * store's locks.
-     */
+    /** Hands the sealed buffer to RocksDB, if that needs no wait. The caller holds any of the store's locks. */
     void tryWriteSealed() throws IOException {
         buffers.tryWriteSealed(this::tryWriteUnlogged);
     }
 
     /**
-     * Hands the buffered writes to RocksDB, and returns false if that has stopped writes. The
-     * caller holds any of the store's locks.
+     * Hands the buffered writes to RocksDB, and returns false if that has stopped writes. The caller holds any of the
+     * store's locks.
      */
     boolean tryDrainBuffers() throws IOException {
         return buffers.tryDrain(this::tryWriteUnlogged);
@@ -303,8 +285,8 @@ final class RocksDatabase {
     }
 
     /**
-     * Writes the backlog to RocksDB. If there is no backlog, only checks that RocksDB accepts
-     * writes. Call {@link #removeBacklog} before the next write.
+     * Writes the backlog to RocksDB. If there is no backlog, only checks that RocksDB accepts writes. Call
+     * {@link #removeBacklog} before the next write.
      *
      * @throws StoreFullException if RocksDB takes no writes
      */
@@ -329,8 +311,8 @@ final class RocksDatabase {
     }
 
     /**
-     * Makes the writes up to a position durable. The caller holds the lock that fixes the families;
-     * writes may continue.
+     * Makes the writes up to a position durable. The caller holds the lock that fixes the families; writes may
+     * continue.
      */
     void flushThrough(long needed) throws IOException {
         if (durablePosition >= needed) {
@@ -348,8 +330,8 @@ final class RocksDatabase {
     }
 
     /**
-     * Flushes all that RocksDB has accepted, which also frees its write-ahead log. The caller holds
-     * the lock that fixes the families.
+     * Flushes all that RocksDB has accepted, which also frees its write-ahead log. The caller holds the lock that fixes
+     * the families.
      */
     void flush() throws IOException {
         long covered = acceptedPosition;
@@ -358,10 +340,7 @@ final class RocksDatabase {
         flushed(covered);
     }
 
-    /**
-     * Starts a flush of all writes, without waiting for it. Nothing may be written during this
-     * call.
-     */
+    /** Starts a flush of all writes, without waiting for it. Nothing may be written during this call. */
     void beginFlush() throws IOException {
         if (durablePosition < position) {
             drainBuffers();
@@ -370,8 +349,8 @@ final class RocksDatabase {
     }
 
     /**
-     * Records that the writes up to position {@code covered} are durable, and removes the families
-     * that they have dropped. The caller holds the lock that fixes the families.
+     * Records that the writes up to position {@code covered} are durable, and removes the families that they have
+     * dropped. The caller holds the lock that fixes the families.
      */
     void flushed(long covered) {
         if (trail == null) {
@@ -396,13 +375,12 @@ final class RocksDatabase {
     }
 
     /**
-     * Opens a view of the current state. If a write runs concurrently, the view may contain
-     * operations above its position.
+     * Opens a view of the current state. If a write runs concurrently, the view may contain operations above its
+     * position.
      *
-     * @param shownPosition the position that the view reports: {@link #position}, or a higher one
-     *     if the positions in between were skipped
-     * @param abortable whether closing this database may interrupt a reader of the view, instead of
-     *     waiting for it
+     * @param shownPosition the position that the view reports: {@link #position}, or a higher one if the positions in
+     *     between were skipped
+     * @param abortable whether closing this database may interrupt a reader of the view, instead of waiting for it
      */
     PinnedView view(long shownPosition, boolean abortable) throws IOException {
         WriteBacklog waiting = backlog;
@@ -411,8 +389,8 @@ final class RocksDatabase {
     }
 
     /**
-     * Opens an abortable {@link #view} that {@link #abortHeldViews} closes. There may be many of
-     * these, so they read RocksDB alone, and keep no buffer or backlog in memory.
+     * Opens an abortable {@link #view} that {@link #abortHeldViews} closes. There may be many of these, so they read
+     * RocksDB alone, and keep no buffer or backlog in memory.
      *
      * @return empty while RocksDB does not take the newest writes
      */
@@ -421,19 +399,12 @@ final class RocksDatabase {
             return Optional.empty();
         }
         Contents stored = new Contents(db, null, WriteBuffers.State.EMPTY);
-        return Optional.of(
-                views.open(
-                        () ->
-                                viewOf(
-                                        new Contents.Pinned(stored, db.snapshot()),
-                                        shownPosition,
-                                        true),
-                        true));
+        return Optional.of(views.open(
+                () -> viewOf(new Contents.Pinned(stored, db.snapshot()), shownPosition, true), true));
     }
 
     private PinnedView viewOf(Contents.Pinned state, long shownPosition, boolean abortable) {
-        return new PinnedView(
-                state, shownPosition, List.copyOf(families.values()), abortable, views::remove);
+        return new PinnedView(state, shownPosition, List.copyOf(families.values()), abortable, views::remove);
     }
 
     /** Closes the views from {@link #hold}, after waiting for their readers. */
@@ -448,9 +419,7 @@ final class RocksDatabase {
         views.retire(afterwards);
     }
 
-    /**
-     * Closes this database and its views, after waiting for their readers. Makes nothing durable.
-     */
+    /** Closes this database and its views, after waiting for their readers. Makes nothing durable. */
     void close() {
         views.close();
     }

@@ -30,8 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A store in RocksDB. Queries run concurrently with writes.
  *
- * <p>Invariant: native resources are only used under one of the {@link StoreLocks}, or through a
- * {@link PinnedView}.
+ * <p>Invariant: native resources are only used under one of the {@link StoreLocks}, or through a {@link PinnedView}.
  */
 final class RocksKvStore implements KvStore {
 
@@ -45,10 +44,7 @@ final class RocksKvStore implements KvStore {
     private final TableScrub scrub;
     private final StoreUpkeep upkeep;
 
-    /**
-     * The applied position. After {@link #skipTo} it is ahead of the position stored in the
-     * database.
-     */
+    /** The applied position. After {@link #skipTo} it is ahead of the position stored in the database. */
     private volatile long position;
 
     private RocksKvStore(OpenDatabases databases, RocksTuning tuning) {
@@ -68,12 +64,11 @@ final class RocksKvStore implements KvStore {
     }
 
     /**
-     * Opens the store of a directory for reading only; empty if there is none. Changes no file. No
-     * other store of this directory may be open at the same time.
+     * Opens the store of a directory for reading only; empty if there is none. Changes no file. No other store of this
+     * directory may be open at the same time.
      */
     static Optional<KvStore> openReadOnly(Path path, RocksTuning tuning) throws IOException {
-        return OpenDatabases.openReadOnly(path, tuning)
-                .map(found -> new RocksKvStore(found, tuning));
+        return OpenDatabases.openReadOnly(path, tuning).map(found -> new RocksKvStore(found, tuning));
     }
 
     @Override
@@ -109,16 +104,13 @@ final class RocksKvStore implements KvStore {
     private PendingWrite newWrite(RocksDatabase current) {
         return new PendingWrite(
                 current,
-                count ->
-                        locks.withFixedFamilies(() -> {
-                            current.reserveFamilies(count);
-                            return current;
-                        }));
+                count -> locks.withFixedFamilies(() -> {
+                    current.reserveFamilies(count);
+                    return current;
+                }));
     }
 
-    /**
-     * A query must not look up a family before a write, and read it after the write has reused it.
-     */
+    /** A query must not look up a family before a write, and read it after the write has reused it. */
     private void write(PendingWrite change) throws IOException {
         if (change.changesFamilies()) {
             locks.withoutQueries(() -> {
@@ -138,11 +130,10 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public Optional<WritePause> resumeWrites() {
-        if (!locks.read(
-                () -> {
-                    upkeep.check(database().freeBytes());
-                    return writes.mayBePaused();
-                })) {
+        if (!locks.read(() -> {
+            upkeep.check(database().freeBytes());
+            return writes.mayBePaused();
+        })) {
             reopening.reset();
             return Optional.empty();
         }
@@ -150,8 +141,8 @@ final class RocksKvStore implements KvStore {
     }
 
     /**
-     * Tries to resume writes. If they stay paused, returns a task that describes the pause. That
-     * task may take long, so the caller runs it without a lock.
+     * Tries to resume writes. If they stay paused, returns a task that describes the pause. That task may take long, so
+     * the caller runs it without a lock.
      */
     private Optional<Supplier<WritePause>> tryToResume() throws IOException {
         writes.resume();
@@ -161,14 +152,11 @@ final class RocksKvStore implements KvStore {
         }
         RocksDatabase current = databases.current();
         boolean mayResume =
-                current.readOnlyCause() == null
-                        && Shortage.of(cause).orElse(Shortage.SPACE) == Shortage.SPACE;
+                current.readOnlyCause() == null && Shortage.of(cause).orElse(Shortage.SPACE) == Shortage.SPACE;
         long unwritten = database().unwrittenBytes() + current.backlogBytes();
         long free = database().freeBytes();
-        return Optional.of(() ->
-                new WritePause(
-                        String.valueOf(cause.getMessage()),
-                        reopening.isDue(mayResume, unwritten, free)));
+        return Optional.of(
+                () -> new WritePause(String.valueOf(cause.getMessage()), reopening.isDue(mayResume, unwritten, free)));
     }
 
     @Override
@@ -248,8 +236,8 @@ final class RocksKvStore implements KvStore {
 
     @Override
     public StoreSize size(String columnFamily) {
-        return locks.read(
-                () -> database().size(handle(columnFamily), databases.current().buffers().state()));
+        return locks.read(() -> database()
+                .size(handle(columnFamily), databases.current().buffers().state()));
     }
 
     ColumnFamilyHandle handle(String columnFamily) {
@@ -413,9 +401,7 @@ final class RocksKvStore implements KvStore {
             if (!locks.isRetryable(e)) {
                 throw e;
             }
-            LOG.warn(
-                    "the newest writes are not flushed, and will be replayed from the log: {}",
-                    e.getMessage());
+            LOG.warn("the newest writes are not flushed, and will be replayed from the log: {}", e.getMessage());
         } finally {
             databases.close();
         }

@@ -77,13 +77,12 @@ public final class RocksKvStoreProvider implements KvStoreProvider {
         return e instanceof DamagedDatabaseException
                 ? DamagedDatabaseException.unchecked(e)
                 : new UncheckedIOException(
-                        "the store in " + context.directory() + " cannot be opened: " + reason(e),
-                        e);
+                        "the store in " + context.directory() + " cannot be opened: " + reason(e), e);
     }
 
     /**
-     * The reason for an error message. For a file system exception it includes the class, since the
-     * exception's message is often only the path.
+     * The reason for an error message. For a file system exception it includes the class, since the exception's message
+     * is often only the path.
      */
     private static String reason(IOException e) {
         return e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage());

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot of the store. It is either streamed from a pinned view of the database, or copied as a
- * checkpoint from the files that the database has after a flush.
+ * A snapshot of the store. It is either streamed from a pinned view of the database, or copied as a checkpoint from the
+ * files that the database has after a flush.
  */
 final class RocksSnapshot implements StateSnapshot {
 
@@ -21,8 +21,8 @@ final class RocksSnapshot implements StateSnapshot {
         /**
          * Makes the store durable up to {@code position}.
          *
-         * @param isFlushed whether the memtable flush that started when the snapshot was taken is
-         *     known to have finished
+         * @param isFlushed whether the memtable flush that started when the snapshot was taken is known to have
+         *     finished
          */
         void ensure(long position, boolean isFlushed) throws IOException;
     }
@@ -32,8 +32,8 @@ final class RocksSnapshot implements StateSnapshot {
     private final Durability durability;
 
     /**
-     * @param files the database's files as of the flush that began when {@code view} was opened;
-     *     null if this snapshot offers no checkpoint
+     * @param files the database's files as of the flush that began when {@code view} was opened; null if this snapshot
+     *     offers no checkpoint
      */
     RocksSnapshot(PinnedView view, @Nullable LiveFiles files, Durability durability) {
         this.view = view;

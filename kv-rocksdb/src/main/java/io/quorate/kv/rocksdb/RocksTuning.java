@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
  * @param backgroundJobs how many threads may write and merge files
  * @param openFilesMax how many files one database may have open
  * @param backlogBytesMax memory for writes that wait while the disk is full; 0 if {@code logged}
- * @param checkpointBytesMin the store size at and above which snapshots are checkpoints, which copy
- *     only the changed files
- * @param logged whether each write goes to RocksDB's write-ahead log and is durable when it
- *     returns; otherwise it is durable with the next flush
+ * @param checkpointBytesMin the store size at and above which snapshots are checkpoints, which copy only the changed
+ *     files
+ * @param logged whether each write goes to RocksDB's write-ahead log and is durable when it returns; otherwise it is
+ *     durable with the next flush
  * @param shared what the stores of the node have in common
  * @param isFurther whether the store is one of many beside the first, and so begins small
  */
@@ -48,19 +48,18 @@ record RocksTuning(
     private static final long LITTLE_FREE_BYTES = 512L << 20;
 
     /** Small buffers, for reading a checkpoint once. */
-    static final RocksTuning FOR_CHECKPOINTS =
-            new RocksTuning(
-                    8 << 20,
-                    0,
-                    1 << 20,
-                    CompressionType.NO_COMPRESSION,
-                    1,
-                    CHECKPOINT_FILES,
-                    0,
-                    0,
-                    false,
-                    new SharedResources(8 << 20, 0, 1 << 20, CHECKPOINT_FILES),
-                    false);
+    static final RocksTuning FOR_CHECKPOINTS = new RocksTuning(
+            8 << 20,
+            0,
+            1 << 20,
+            CompressionType.NO_COMPRESSION,
+            1,
+            CHECKPOINT_FILES,
+            0,
+            0,
+            false,
+            new SharedResources(8 << 20, 0, 1 << 20, CHECKPOINT_FILES),
+            false);
 
     /** The value of a setting that means "derive it from the limits of the process". */
     private static final long AUTOMATIC = 0;
@@ -71,9 +70,7 @@ record RocksTuning(
     /** A {@link RowBuffer} takes the size of the write buffers divided by this number. */
     static final int ROW_BUFFER_DIVISOR = 32;
 
-    /**
-     * Larger batches are hardly faster to insert. With its header, the array fills regions of G1.
-     */
+    /** Larger batches are hardly faster to insert. With its header, the array fills regions of G1. */
     private static final int ROW_BUFFER_BYTES_MAX = (4 << 20) - 64;
 
     static final long CACHE_BYTES_MIN = 1L << 20;
@@ -81,8 +78,8 @@ record RocksTuning(
     private static final long BUFFER_BYTES_MIN = 64L << 10;
 
     /**
-     * The largest memtable size that is chosen automatically. Larger memtables make each write
-     * slower, and the replay after a crash longer.
+     * The largest memtable size that is chosen automatically. Larger memtables make each write slower, and the replay
+     * after a crash longer.
      */
     private static final long AUTOMATIC_BUFFER_BYTES_MAX = 128L << 20;
 
@@ -91,64 +88,49 @@ record RocksTuning(
 
     private static final int AUTOMATIC_FILES_MAX = 1_024;
 
-    static final List<Setting> SETTINGS =
-            List.of(
-                    Setting.size(
-                            "block_cache_bytes",
-                            AUTOMATIC,
-                            0,
-                            1L << 40,
-                            "The size of the block cache, at least 1 MiB. All namespaces of the node share it. 0 takes a sixteenth of the memory of the machine or container."),
-                    Setting.size(
-                            "row_cache_bytes",
-                            AUTOMATIC,
-                            0,
-                            ROW_CACHE_BYTES_MAX,
-                            "The size of the cache for single keys that have at most 4 KiB with their"
-                                    + " value. It is part of the Java heap, and grows as keys are read."
-                                    + " All namespaces of the node share it."
-                                    + " It must be at least 1 MiB, and is lowered to half of the heap. 0 takes"
-                                    + " a sixteenth of the heap."),
-                    Setting.size(
-                            "write_buffer_bytes",
-                            AUTOMATIC,
-                            0,
-                            16L << 30,
-                            "The memory for unflushed changes, at least 64 KiB. When it is full, all column families are flushed. In a cluster, an eighth of it, at most 16 MiB, is for buffers in the Java heap. All namespaces of the node share it: beyond it, the one with the most changes is flushed. It is no limit: up to three times as much is in use during flushes, and up to six times on a full disk. 0 takes a 32nd of the memory of the machine or container, at most 128 MiB."),
-                    Setting.choice(
-                            "compression", "How files are compressed.", "lz4", "zstd", "none"),
-                    Setting.number(
-                            "background_jobs",
-                            2,
-                            1,
-                            64,
-                            "How many threads may write and compact files."),
-                    Setting.number(
-                            "open_files_max",
-                            AUTOMATIC,
-                            0,
-                            1_000_000,
-                            "How many files the database of each namespace may have open, at least 20. Installing a snapshot opens a further database. With 0, all namespaces of the node share a quarter of the process's limit of open files, with at most 1024 each."),
-                    Setting.size(
-                            "checkpoint_bytes_min",
-                            32L << 20,
-                            0,
-                            1L << 50,
-                            "The size of the store from which a snapshot copies only the files that have changed. A smaller store is written whole."));
+    static final List<Setting> SETTINGS = List.of(
+            Setting.size(
+                    "block_cache_bytes",
+                    AUTOMATIC,
+                    0,
+                    1L << 40,
+                    "The size of the block cache, at least 1 MiB. All namespaces of the node share it. 0 takes a sixteenth of the memory of the machine or container."),
+            Setting.size(
+                    "row_cache_bytes",
+                    AUTOMATIC,
+                    0,
+                    ROW_CACHE_BYTES_MAX,
+                    "The size of the cache for single keys that have at most 4 KiB with their"
+                            + " value. It is part of the Java heap, and grows as keys are read."
+                            + " All namespaces of the node share it."
+                            + " It must be at least 1 MiB, and is lowered to half of the heap. 0 takes"
+                            + " a sixteenth of the heap."),
+            Setting.size(
+                    "write_buffer_bytes",
+                    AUTOMATIC,
+                    0,
+                    16L << 30,
+                    "The memory for unflushed changes, at least 64 KiB. When it is full, all column families are flushed. In a cluster, an eighth of it, at most 16 MiB, is for buffers in the Java heap. All namespaces of the node share it: beyond it, the one with the most changes is flushed. It is no limit: up to three times as much is in use during flushes, and up to six times on a full disk. 0 takes a 32nd of the memory of the machine or container, at most 128 MiB."),
+            Setting.choice("compression", "How files are compressed.", "lz4", "zstd", "none"),
+            Setting.number("background_jobs", 2, 1, 64, "How many threads may write and compact files."),
+            Setting.number(
+                    "open_files_max",
+                    AUTOMATIC,
+                    0,
+                    1_000_000,
+                    "How many files the database of each namespace may have open, at least 20. Installing a snapshot opens a further database. With 0, all namespaces of the node share a quarter of the process's limit of open files, with at most 1024 each."),
+            Setting.size(
+                    "checkpoint_bytes_min",
+                    32L << 20,
+                    0,
+                    1L << 50,
+                    "The size of the store from which a snapshot copies only the files that have changed. A smaller store is written whole."));
 
     static RocksTuning of(Settings settings, boolean logged) {
-        OperatingSystemMXBean system =
-                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        long filesMax =
-                system instanceof UnixOperatingSystemMXBean unix
-                        ? unix.getMaxFileDescriptorCount()
-                        : 0;
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        long filesMax = system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : 0;
         // In a container, getTotalMemorySize returns the container's memory limit.
-        return of(
-                settings,
-                logged,
-                system.getTotalMemorySize(),
-                filesMax > 0 ? filesMax : Long.MAX_VALUE);
+        return of(settings, logged, system.getTotalMemorySize(), filesMax > 0 ? filesMax : Long.MAX_VALUE);
     }
 
     /** Reports values that are set explicitly, but too small. */
@@ -167,36 +149,27 @@ record RocksTuning(
         return size == AUTOMATIC || size >= least
                 ? Optional.empty()
                 : Optional.of(
-                        new SettingProblem(
-                                key,
-                                "must be 0 or at least "
-                                        + (least >> 10)
-                                        + "KiB, not "
-                                        + size
-                                        + "B"));
+                        new SettingProblem(key, "must be 0 or at least " + (least >> 10) + "KiB, not " + size + "B"));
     }
 
     private static Optional<SettingProblem> tooFewFiles(long files) {
         return files == AUTOMATIC || files >= FILES_MIN
                 ? Optional.empty()
                 : Optional.of(
-                        new SettingProblem(
-                                "open_files_max",
-                                "must be 0 or at least " + FILES_MIN + ", not " + files));
+                        new SettingProblem("open_files_max", "must be 0 or at least " + FILES_MIN + ", not " + files));
     }
 
     /**
-     * Derives the tuning from {@code settings}. With the default settings, the block cache, the
-     * memtables and the backlog (writes held while the disk is full) together stay within a quarter
-     * of {@code memoryBytes}, and the open files within a quarter of {@code filesMax}.
+     * Derives the tuning from {@code settings}. With the default settings, the block cache, the memtables and the
+     * backlog (writes held while the disk is full) together stay within a quarter of {@code memoryBytes}, and the open
+     * files within a quarter of {@code filesMax}.
      */
     static RocksTuning of(Settings settings, boolean logged, long memoryBytes, long filesMax) {
         SettingProblem.refuse(problems(settings));
         long buffer = bufferBytes(settings.size("write_buffer_bytes"), memoryBytes);
         // The backlog, which holds writes while the disk is full, must be as large as the
         // memtables: a restart on a full disk replays the unflushed writes into it.
-        long backlog =
-                NativeOptions.MEMTABLES_MAX * Math.max(buffer, bufferBytes(AUTOMATIC, memoryBytes));
+        long backlog = NativeOptions.MEMTABLES_MAX * Math.max(buffer, bufferBytes(AUTOMATIC, memoryBytes));
         long blocks = cacheBytes(settings.size("block_cache_bytes"), memoryBytes);
         long rows = rowCacheBytes(settings.size("row_cache_bytes"));
         long files = settings.number("open_files_max");
@@ -211,16 +184,13 @@ record RocksTuning(
                 settings.size("checkpoint_bytes_min"),
                 logged,
                 new SharedResources(
-                        blocks,
-                        rows,
-                        buffer,
-                        files == AUTOMATIC ? filesMax / 4 - CHECKPOINT_FILES : Long.MAX_VALUE),
+                        blocks, rows, buffer, files == AUTOMATIC ? filesMax / 4 - CHECKPOINT_FILES : Long.MAX_VALUE),
                 false);
     }
 
     /**
-     * The part of the write buffers that is left for memtables. The rest is for two {@link
-     * RowBuffer}s, and for the batch that is made of one.
+     * The part of the write buffers that is left for memtables. The rest is for two {@link RowBuffer}s, and for the
+     * batch that is made of one.
      */
     long memtableBytes() {
         return logged ? writeBufferBytes : writeBufferBytes - 4L * rowBufferBytes(writeBufferBytes);
@@ -248,9 +218,9 @@ record RocksTuning(
     }
 
     /**
-     * Whether the snapshot of a store of this size is a checkpoint. It always is on a disk with
-     * little free space, since a checkpoint is compressed. A store with a write-ahead log belongs
-     * to a standalone node, which takes no checkpoints.
+     * Whether the snapshot of a store of this size is a checkpoint. It always is on a disk with little free space,
+     * since a checkpoint is compressed. A store with a write-ahead log belongs to a standalone node, which takes no
+     * checkpoints.
      */
     boolean takesCheckpoint(long storedBytes, long freeBytes) {
         return !logged && (storedBytes >= checkpointBytesMin || freeBytes < LITTLE_FREE_BYTES);
@@ -261,8 +231,8 @@ record RocksTuning(
     }
 
     /**
-     * The size of the row cache, lowered to half of the heap. {@link #problems} cannot check that,
-     * since it is also called by command-line tools, whose heap differs from the node's.
+     * The size of the row cache, lowered to half of the heap. {@link #problems} cannot check that, since it is also
+     * called by command-line tools, whose heap differs from the node's.
      */
     private static long rowCacheBytes(long configured) {
         long heapBytes = Runtime.getRuntime().maxMemory();
@@ -277,17 +247,12 @@ record RocksTuning(
     }
 
     private static long bufferBytes(long configured, long memoryBytes) {
-        return configured == AUTOMATIC
-                ? Math.min(AUTOMATIC_BUFFER_BYTES_MAX, memoryBytes / 32)
-                : configured;
+        return configured == AUTOMATIC ? Math.min(AUTOMATIC_BUFFER_BYTES_MAX, memoryBytes / 32) : configured;
     }
 
     private static int openFiles(long configured, long filesMax) {
         long share = (filesMax / 4 - CHECKPOINT_FILES) / 2;
-        return (int)
-                (configured == AUTOMATIC
-                        ? Math.max(FILES_MIN, Math.min(AUTOMATIC_FILES_MAX, share))
-                        : configured);
+        return (int) (configured == AUTOMATIC ? Math.max(FILES_MIN, Math.min(AUTOMATIC_FILES_MAX, share)) : configured);
     }
 
     private static CompressionType compression(String word) {

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows in the order of their writes, with a hash index of their keys. They are packed into one
- * array, which the garbage collector does not copy once it is large. Thread-safe.
+ * Rows in the order of their writes, with a hash index of their keys. They are packed into one array, which the garbage
+ * collector does not copy once it is large. Thread-safe.
  *
  * <p>Invariant: a row never changes, so a {@link Prefix} stays the same while rows are added.
  */
@@ -43,8 +43,8 @@ final class RowBuffer {
     private ByteBuffer data;
 
     /**
-     * A table with linear probing, at most half full. A used slot has a key's hash in its upper
-     * half, and the address of the key's newest row plus 1 in its lower half.
+     * A table with linear probing, at most half full. A used slot has a key's hash in its upper half, and the address
+     * of the key's newest row plus 1 in its lower half.
      */
     private long[] slots = new long[SLOTS_MIN];
 
@@ -69,10 +69,9 @@ final class RowBuffer {
         int needed = Math.toIntExact(data.position() + bytesOf(rows, rowBytes));
         if (needed > data.capacity()) {
             int capacity = Math.max(needed, Math.min(bytesMax, 4 * data.capacity()));
-            data =
-                    ByteBuffer.allocate(capacity)
-                            .put(0, data, 0, data.position())
-                            .position(data.position());
+            data = ByteBuffer.allocate(capacity)
+                    .put(0, data, 0, data.position())
+                    .position(data.position());
         }
         for (Row row : rows) {
             add(row);
@@ -201,7 +200,8 @@ final class RowBuffer {
         }
 
         /** The newest row of a key; null if there is none. */
-        @Nullable Row get(int family, Bytes key) {
+        @Nullable
+        Row get(int family, Bytes key) {
             int address = findKey(family, key, end);
             return address == NONE ? null : rowAt(address);
         }
@@ -210,10 +210,7 @@ final class RowBuffer {
             Bytes key = keyAt(rows, address);
             int size = rows.getInt(address + VALUE_SIZE);
             int valueAt = address + HEADER_BYTES + key.size();
-            return new Row(
-                    rows.getInt(address + FAMILY),
-                    key,
-                    size == NONE ? null : part(rows, valueAt, size));
+            return new Row(rows.getInt(address + FAMILY), key, size == NONE ? null : part(rows, valueAt, size));
         }
 
         /** 0 if a family has no row; higher after each further one. */

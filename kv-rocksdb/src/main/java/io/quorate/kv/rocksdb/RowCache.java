@@ -10,13 +10,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of the current values of recently used keys, including keys that do not exist. A read
- * adds its key. A write updates the keys that are cached, and counts as a use of them. One thread
- * writes at a time, and any thread may read.
+ * A cache of the current values of recently used keys, including keys that do not exist. A read adds its key. A write
+ * updates the keys that are cached, and counts as a use of them. One thread writes at a time, and any thread may read.
  *
- * <p>Invariant: a read uses or adds a row only if no write of that key has begun above the reader's
- * position. So the reader gets what the database would return, even if it reads from a RocksDB
- * snapshot.
+ * <p>Invariant: a read uses or adds a row only if no write of that key has begun above the reader's position. So the
+ * reader gets what the database would return, even if it reads from a RocksDB snapshot.
  */
 final class RowCache {
 
@@ -32,9 +30,9 @@ final class RowCache {
     private final Shard[] shards = new Shard[1 << SHARD_BITS];
 
     /**
-     * For each bucket of key hashes, the log position of the last write that has begun. Readers at
-     * earlier positions bypass the cache. Keys in the same bucket share this position, which only
-     * makes a few more reads bypass the cache.
+     * For each bucket of key hashes, the log position of the last write that has begun. Readers at earlier positions
+     * bypass the cache. Keys in the same bucket share this position, which only makes a few more reads bypass the
+     * cache.
      */
     private final AtomicLongArray writeMarks;
 
@@ -46,9 +44,7 @@ final class RowCache {
         this(bytesMax, WRITE_MARKS);
     }
 
-    /**
-     * @param marks a power of two
-     */
+    /** @param marks a power of two */
     RowCache(long bytesMax, int marks) {
         this.bytesMax = bytesMax;
         this.writeMarks = new AtomicLongArray(marks);
@@ -83,8 +79,7 @@ final class RowCache {
     /**
      * The value of a key, from the cache or else from the loader.
      *
-     * @param position the reader's position; {@link #endWrite} must have returned for all writes up
-     *     to it
+     * @param position the reader's position; {@link #endWrite} must have returned for all writes up to it
      */
     Optional<Bytes> get(int family, Bytes key, long position, Loader loader) throws IOException {
         if (!wasRead) {
@@ -102,8 +97,8 @@ final class RowCache {
     }
 
     /**
-     * Marks the keys as being written, so that readers at earlier positions bypass the cache. Call
-     * this before the rows can be read from the database. The write may still fail.
+     * Marks the keys as being written, so that readers at earlier positions bypass the cache. Call this before the rows
+     * can be read from the database. The write may still fail.
      */
     void beginWrite(List<Row> rows, long position) {
         for (Row row : rows) {
@@ -112,8 +107,8 @@ final class RowCache {
     }
 
     /**
-     * Updates the rows that are cached. Call this once the rows are written, and before a reader
-     * learns of their position.
+     * Updates the rows that are cached. Call this once the rows are written, and before a reader learns of their
+     * position.
      */
     void endWrite(List<Row> rows) {
         for (Row row : rows) {
@@ -142,10 +137,9 @@ final class RowCache {
     }
 
     /**
-     * A part of the cache with its own lock, and two generations of rows that approximate LRU
-     * eviction. Rows that are added or used go into {@code newer}. When that table is full, the
-     * rows in {@code older} are evicted, and the two tables swap roles. A hash is in at most one of
-     * the two.
+     * A part of the cache with its own lock, and two generations of rows that approximate LRU eviction. Rows that are
+     * added or used go into {@code newer}. When that table is full, the rows in {@code older} are evicted, and the two
+     * tables swap roles. A hash is in at most one of the two.
      */
     private final class Shard {
         private RowTable newer;

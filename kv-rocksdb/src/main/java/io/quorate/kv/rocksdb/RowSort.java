@@ -6,9 +6,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /**
- * Sorts rows by family and key, and keeps only the last row of each key. It is a multikey quicksort
- * on <em>digits</em> of seven bytes, which it caches in one array. A sort that compares the rows
- * would follow three pointers to each key for each comparison, and compare common prefixes again.
+ * Sorts rows by family and key, and keeps only the last row of each key. It is a multikey quicksort on <em>digits</em>
+ * of seven bytes, which it caches in one array. A sort that compares the rows would follow three pointers to each key
+ * for each comparison, and compare common prefixes again.
  */
 final class RowSort {
     private static final int DIGIT_BYTES = Long.BYTES - 1;

@@ -8,32 +8,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table of small rows, with at most one row for each key hash. The rows are packed into a
- * few arrays, so the garbage collector need not trace an object for each row. Memory is allocated
- * as the table fills. Not thread-safe.
+ * A hash table of small rows, with at most one row for each key hash. The rows are packed into a few arrays, so the
+ * garbage collector need not trace an object for each row. Memory is allocated as the table fills. Not thread-safe.
  */
 final class RowTable {
 
     /**
-     * The largest row that is stored. Caching a larger row gains little, since the lookup in
-     * RocksDB is then only a small part of the cost of a read.
+     * The largest row that is stored. Caching a larger row gains little, since the lookup in RocksDB is then only a
+     * small part of the cost of a read.
      */
     private static final int ROW_BYTES_MAX = 4 << 10;
 
     private static final int CHUNK_BYTES = 16 << 10;
 
-    /**
-     * A row begins with its family, the size of its key, and the size of its value (-1 if it has
-     * none).
-     */
+    /** A row begins with its family, the size of its key, and the size of its value (-1 if it has none). */
     private static final int HEADER_BYTES = Integer.BYTES + 2 * Short.BYTES;
 
     private static final int KEY_SIZE_AT = Integer.BYTES;
     private static final int VALUE_SIZE_AT = KEY_SIZE_AT + Short.BYTES;
 
     /**
-     * The maximum number of slots that a search probes, which bounds the cost of keys that were
-     * chosen to collide. A row that finds no slot within this many is not stored.
+     * The maximum number of slots that a search probes, which bounds the cost of keys that were chosen to collide. A
+     * row that finds no slot within this many is not stored.
      */
     private static final int PROBES_MAX = 32;
 
@@ -41,8 +37,8 @@ final class RowTable {
     private static final long FREE = 0;
 
     /**
-     * The marker that replaces the address in a slot whose row was removed. The slot stays reserved
-     * for that row's hash.
+     * The marker that replaces the address in a slot whose row was removed. The slot stays reserved for that row's
+     * hash.
      */
     private static final int REMOVED = 1;
 
@@ -59,9 +55,7 @@ final class RowTable {
     /** The address after the last row. No row crosses the end of a chunk. */
     private int end = FIRST_ADDRESS;
 
-    /**
-     * @param bytesMax at most 1 GiB
-     */
+    /** @param bytesMax at most 1 GiB */
     RowTable(long bytesMax) {
         this.bytesMax = bytesMax;
     }
@@ -80,7 +74,8 @@ final class RowTable {
     }
 
     /** A copy of the row with this hash; null if there is none. */
-    @Nullable Row get(int hash) {
+    @Nullable
+    Row get(int hash) {
         int address = addressIn(slotOf(hash));
         if (address < FIRST_ADDRESS) {
             return null;
@@ -131,11 +126,12 @@ final class RowTable {
     }
 
     /**
-     * Removes all rows, and frees the memory chunks that were unused even before this call. That
-     * leaves room within the memory limit for the array of slots to grow.
+     * Removes all rows, and frees the memory chunks that were unused even before this call. That leaves room within the
+     * memory limit for the array of slots to grow.
      */
     void clear() {
-        chunks.subList(Math.min(chunks.size(), end / CHUNK_BYTES + 1), chunks.size()).clear();
+        chunks.subList(Math.min(chunks.size(), end / CHUNK_BYTES + 1), chunks.size())
+                .clear();
         Arrays.fill(slots, FREE);
         usedSlots = 0;
         end = FIRST_ADDRESS;
@@ -146,8 +142,7 @@ final class RowTable {
     }
 
     /**
-     * The slot that has this hash, or else a free one for it; -1 if neither is found within {@link
-     * #PROBES_MAX} probes.
+     * The slot that has this hash, or else a free one for it; -1 if neither is found within {@link #PROBES_MAX} probes.
      */
     private int slotOf(int hash) {
         for (int probe = 0; probe < PROBES_MAX; probe++) {
@@ -190,9 +185,7 @@ final class RowTable {
         return true;
     }
 
-    /**
-     * Reserves space for a new row, and returns its address; {@link #REMOVED} if the table is full.
-     */
+    /** Reserves space for a new row, and returns its address; {@link #REMOVED} if the table is full. */
     private int allocate(int size) {
         int left = CHUNK_BYTES - end % CHUNK_BYTES;
         int address = size <= left ? end : end + left;
@@ -209,17 +202,14 @@ final class RowTable {
     private int sizeAt(int address) {
         ByteBuffer chunk = chunks.get(address / CHUNK_BYTES);
         int at = address % CHUNK_BYTES;
-        return HEADER_BYTES
-                + chunk.getShort(at + KEY_SIZE_AT)
-                + Math.max(0, chunk.getShort(at + VALUE_SIZE_AT));
+        return HEADER_BYTES + chunk.getShort(at + KEY_SIZE_AT) + Math.max(0, chunk.getShort(at + VALUE_SIZE_AT));
     }
 
     private void write(int address, Row row) {
         Bytes value = row.value();
         ByteBuffer chunk = chunks.get(address / CHUNK_BYTES).position(address % CHUNK_BYTES);
-        chunk.putInt(row.family())
-                .putShort((short) row.key().size())
-                .putShort((short) (value == null ? -1 : value.size()));
+        chunk.putInt(row.family()).putShort((short) row.key().size()).putShort((short)
+                (value == null ? -1 : value.size()));
         row.key().copyTo(chunk);
         if (value != null) {
             value.copyTo(chunk);

@@ -11,12 +11,11 @@ import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;
 
 /**
- * The memory and the file descriptors of all stores of a node: one block cache, and limits for row
- * caches, row buffers, memtables and open files, of which each store has a {@link StoreShare}.
- * Thread-safe.
+ * The memory and the file descriptors of all stores of a node: one block cache, and limits for row caches, row buffers,
+ * memtables and open files, of which each store has a {@link StoreShare}. Thread-safe.
  *
- * <p>RocksDB's own limit for the memtables of several databases would flush the one that writes
- * next, however little it holds, and so let a busy store stall a quiet one.
+ * <p>RocksDB's own limit for the memtables of several databases would flush the one that writes next, however little it
+ * holds, and so let a busy store stall a quiet one.
  */
 final class SharedResources {
 
@@ -33,8 +32,7 @@ final class SharedResources {
 
     private int databases;
 
-    SharedResources(
-            long blockCacheBytes, long rowCacheBytes, long memtableBytesMax, long filesMax) {
+    SharedResources(long blockCacheBytes, long rowCacheBytes, long memtableBytesMax, long filesMax) {
         this.blockCacheBytes = blockCacheBytes;
         this.rowCacheBytes = rowCacheBytes;
         this.memtableBytesMax = memtableBytesMax;
@@ -70,7 +68,8 @@ final class SharedResources {
 
     /** The size of the row cache of each store that needs one. */
     long rowCacheBytesOfOne() {
-        return rowCacheBytes / parts(stores.stream().filter(StoreShare::needsRowCache).count());
+        return rowCacheBytes
+                / parts(stores.stream().filter(StoreShare::needsRowCache).count());
     }
 
     /** The size at which a {@link RowBuffer} is full. Those that take writes share one limit. */

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.rocksdb.ReadOptions;
 
 /**
- * Finds the keys of a family that is cheaper to empty than to replace. Deleted and overwritten keys
- * count towards its size, since scans have to skip them. So a family that is emptied again and
- * again is replaced before it slows them down.
+ * Finds the keys of a family that is cheaper to empty than to replace. Deleted and overwritten keys count towards its
+ * size, since scans have to skip them. So a family that is emptied again and again is replaced before it slows them
+ * down.
  */
 final class SmallFamily {
 
@@ -24,11 +24,8 @@ final class SmallFamily {
 
     private SmallFamily() {}
 
-    /**
-     * The keys that a family may have once {@code unwritten} is written; empty if it is too large.
-     */
-    static Optional<Set<Bytes>> keysOf(RocksDatabase database, Family family, List<Row> unwritten)
-            throws IOException {
+    /** The keys that a family may have once {@code unwritten} is written; empty if it is too large. */
+    static Optional<Set<Bytes>> keysOf(RocksDatabase database, Family family, List<Row> unwritten) throws IOException {
         Set<Bytes> keys = new HashSet<>();
         for (Row row : unwritten) {
             if (row.family() == family.number()) {
@@ -36,14 +33,12 @@ final class SmallFamily {
             }
         }
         FamilyLoad load = FamilyLoad.of(database.rocks(), family.handle());
-        if (load.memtableEntries() + keys.size() > ENTRIES_MAX
-                || load.tableBytes() > TABLE_BYTES_MAX) {
+        if (load.memtableEntries() + keys.size() > ENTRIES_MAX || load.tableBytes() > TABLE_BYTES_MAX) {
             return Optional.empty();
         }
         Contents.Pinned state = database.pin();
         try (ReadOptions reading = new ReadOptions().setSnapshot(state.snapshot());
-                Contents.Scan scan =
-                        state.contents().scan(family, reading, KeyRange.all(family.name()))) {
+                Contents.Scan scan = state.contents().scan(family, reading, KeyRange.all(family.name()))) {
             KvCursor stored = scan.cursor();
             long bytes = 0;
             for (stored.seek(Bytes.EMPTY); stored.isValid(); stored.next()) {

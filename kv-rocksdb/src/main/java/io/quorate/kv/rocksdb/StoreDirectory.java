@@ -2,9 +2,9 @@ package io.quorate.kv.rocksdb;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import io.quorate.support.DirectoryLock;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.api.internal.PrivateFiles;
+import io.quorate.support.DirectoryLock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,8 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directory of a store. It holds numbered databases; the store uses the highest one that is not
- * still being built.
+ * The directory of a store. It holds numbered databases; the store uses the highest one that is not still being built.
  *
  * <p>Invariant: a database is only deleted if it is marked as being built, or has a successor.
  */
@@ -49,8 +48,7 @@ final class StoreDirectory implements AutoCloseable {
             throw new DamagedDatabaseException(directory, "is not a directory", null);
         }
         if (Files.isDirectory(lockFile)) {
-            throw new DamagedDatabaseException(
-                    directory, "has a directory for its lock file", null);
+            throw new DamagedDatabaseException(directory, "has a directory for its lock file", null);
         }
         PrivateFiles.closeIfEmpty(directory);
         DurableFiles.createDirectories(directory);
@@ -72,10 +70,7 @@ final class StoreDirectory implements AutoCloseable {
         return databases.isEmpty() ? OptionalLong.empty() : OptionalLong.of(databases.last());
     }
 
-    /**
-     * Deletes databases that were not finished, and returns the number of the store's database, if
-     * there is one.
-     */
+    /** Deletes databases that were not finished, and returns the number of the store's database, if there is one. */
     OptionalLong recover() throws IOException {
         for (long number : numbers(BUILDING)) {
             discard(number);
@@ -160,10 +155,7 @@ final class StoreDirectory implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether a {@link #commit} failed so late that a restart may open either the old database or
-     * the new one.
-     */
+    /** Whether a {@link #commit} failed so late that a restart may open either the old database or the new one. */
     boolean isAmbiguous() {
         return ambiguous;
     }

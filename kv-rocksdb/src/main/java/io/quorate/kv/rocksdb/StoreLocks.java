@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The locks of a {@link RocksKvStore}, and the state that they guard: whether the store is closed,
- * and whether a write has failed.
+ * The locks of a {@link RocksKvStore}, and the state that they guard: whether the store is closed, and whether a write
+ * has failed.
  *
  * <p>The locks are always taken in the order of their fields.
  */
@@ -39,8 +39,7 @@ final class StoreLocks {
     private final Lock familiesFixed = new ReentrantLock();
 
     /**
-     * Shared by queries. Held exclusively to create or drop column families, to replace the
-     * database, and to close it.
+     * Shared by queries. Held exclusively to create or drop column families, to replace the database, and to close it.
      */
     private final ReadWriteLock access = new ReentrantReadWriteLock();
 
@@ -62,42 +61,38 @@ final class StoreLocks {
 
     /** Runs a query. Other queries and plain writes may run at the same time. */
     <T> T read(Action<T> query) {
-        return unchecked(
-                access.readLock(),
-                () -> {
-                    requireOpen();
-                    return query.run();
-                });
+        return unchecked(access.readLock(), () -> {
+            requireOpen();
+            return query.run();
+        });
     }
 
     /** Runs a write. If it fails and is not {@link #isRetryable}, all later writes are refused. */
     <T> T write(Action<T> write) {
-        return unchecked(
-                writing,
-                () -> {
-                    requireWritable();
-                    try {
-                        return write.run();
-                    } catch (IOException e) {
-                        if (!isRetryable(e)) {
-                            failure = e;
-                        }
-                        throw e;
-                    }
-                });
+        return unchecked(writing, () -> {
+            requireWritable();
+            try {
+                return write.run();
+            } catch (IOException e) {
+                if (!isRetryable(e)) {
+                    failure = e;
+                }
+                throw e;
+            }
+        });
     }
 
     /**
-     * As {@link #write}, but does nothing if an earlier write has failed. Reporting that failure is
-     * left to the caller of the earlier write.
+     * As {@link #write}, but does nothing if an earlier write has failed. Reporting that failure is left to the caller
+     * of the earlier write.
      */
     <T> Optional<T> writeUnlessFailed(Action<Optional<T>> write) {
         return unchecked(writing, () -> hasFailed() ? Optional.empty() : write(write));
     }
 
     /**
-     * As {@link #write}, but retries while the disk is full, until the store is closed or the
-     * thread is interrupted. Holds no lock while it waits.
+     * As {@link #write}, but retries while the disk is full, until the store is closed or the thread is interrupted.
+     * Holds no lock while it waits.
      */
     <T> T writeWhenSpaceIsFree(Action<T> write) {
         for (boolean isFirst = true; ; isFirst = false) {
@@ -118,9 +113,8 @@ final class StoreLocks {
     }
 
     /**
-     * Whether a failed write may be retried. That is so for a full disk if RocksDB's write-ahead
-     * log is off: nothing of the write was stored, and earlier writes stay in memory until they are
-     * flushed.
+     * Whether a failed write may be retried. That is so for a full disk if RocksDB's write-ahead log is off: nothing of
+     * the write was stored, and earlier writes stay in memory until they are flushed.
      */
     boolean isRetryable(IOException failed) {
         return failed instanceof StoreFullException && !logged;
@@ -132,17 +126,14 @@ final class StoreLocks {
     }
 
     /**
-     * Runs an action while no other thread flushes, or creates or removes RocksDB's families.
-     * Writes continue, unless they need a new family.
+     * Runs an action while no other thread flushes, or creates or removes RocksDB's families. Writes continue, unless
+     * they need a new family.
      */
     <T> T withFixedFamilies(Action<T> action) throws IOException {
         return holding(familiesFixed, action);
     }
 
-    /**
-     * Runs an action while no query or flush runs. The caller must already hold the lock for
-     * writes.
-     */
+    /** Runs an action while no query or flush runs. The caller must already hold the lock for writes. */
     <T> T exclusively(Action<T> action) throws IOException {
         return holding(familiesFixed, () -> holding(access.writeLock(), action));
     }
@@ -152,21 +143,17 @@ final class StoreLocks {
         return holding(access.writeLock(), action);
     }
 
-    /**
-     * Marks the store as closed, and closes its resources under all locks. Does nothing if it is
-     * closed already.
-     */
+    /** Marks the store as closed, and closes its resources under all locks. Does nothing if it is closed already. */
     void closeOnce(Closeable resources) {
         unchecked(
                 writing,
-                () ->
-                        exclusively(() -> {
-                            if (!closed) {
-                                closed = true;
-                                resources.close();
-                            }
-                            return closed;
-                        }));
+                () -> exclusively(() -> {
+                    if (!closed) {
+                        closed = true;
+                        resources.close();
+                    }
+                    return closed;
+                }));
     }
 
     /** Makes all later writes fail. The caller must hold the lock for writes. */
@@ -189,10 +176,7 @@ final class StoreLocks {
 
         if (failure != null) {
             throw new IOException(
-                    "the store in "
-                            + directory
-                            + " takes no writes since one failed: "
-                            + failure.getMessage(),
+                    "the store in " + directory + " takes no writes since one failed: " + failure.getMessage(),
                     failure);
         }
     }

@@ -7,8 +7,8 @@ import org.rocksdb.MutableDBOptions;
 import org.rocksdb.RocksDBException;
 
 /**
- * Keeps one store within its part of the {@link SharedResources}, and gives its memory back when it
- * is no longer used. A store that is alone is left as it is.
+ * Keeps one store within its part of the {@link SharedResources}, and gives its memory back when it is no longer used.
+ * A store that is alone is left as it is.
  */
 final class StoreShare {
     /** After this many checks without a write or a read, that memory counts as unused. */
@@ -32,9 +32,7 @@ final class StoreShare {
     private int checksWithoutWrite;
     private int checksWithoutRead;
 
-    /**
-     * @param startRound makes the store's upkeep call {@link #tidy} soon
-     */
+    /** @param startRound makes the store's upkeep call {@link #tidy} soon */
     StoreShare(RocksTuning tuning, Runnable startRound) {
         this.tuning = tuning;
         this.shared = tuning.shared();
@@ -89,8 +87,7 @@ final class StoreShare {
     private void fitRowCache(RowCache cache) {
         if (tuning.isFurther()) {
             checksWithoutRead = cache.takeWasRead() ? 0 : checksWithoutRead + 1;
-            needsRowCache =
-                    checksWithoutRead < IDLE_CHECKS && (needsRowCache || cache.hasOverflowed());
+            needsRowCache = checksWithoutRead < IDLE_CHECKS && (needsRowCache || cache.hasOverflowed());
         }
         long least = Math.min(tuning.rowCacheBytes(), RocksTuning.CACHE_BYTES_MIN);
         long bytes = needsRowCache ? Math.max(least, shared.rowCacheBytesOfOne()) : least;
@@ -100,9 +97,7 @@ final class StoreShare {
     }
 
     private int fittingFiles() {
-        return isShared()
-                ? (int) Math.min(tuning.openFilesMax(), shared.filesOfOne())
-                : tuning.openFilesMax();
+        return isShared() ? (int) Math.min(tuning.openFilesMax(), shared.filesOfOne()) : tuning.openFilesMax();
     }
 
     /** Called after some writes. The caller holds the lock that fixes the families. */
@@ -132,7 +127,9 @@ final class StoreShare {
 
     private static void limitOpenFiles(NativeDatabase db, int files) throws IOException {
         try {
-            db.rocksDb().setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(files).build());
+            db.rocksDb()
+                    .setDBOptions(
+                            MutableDBOptions.builder().setMaxOpenFiles(files).build());
         } catch (RocksDBException e) {
             throw db.failure("cannot limit its open files", e);
         }

@@ -12,9 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The slow work of a store, which runs on a thread of its own so that no write waits for it:
- * handing buffered rows to RocksDB, creating spare families, removing dropped ones, and adapting to
- * a disk that is short of space.
+ * The slow work of a store, which runs on a thread of its own so that no write waits for it: handing buffered rows to
+ * RocksDB, creating spare families, removing dropped ones, and adapting to a disk that is short of space.
  */
 final class StoreUpkeep {
 
@@ -27,8 +26,8 @@ final class StoreUpkeep {
     static final int SPARES_MIN = 2;
 
     /**
-     * Removing dropped families takes a flush of all others. So they wait until there are this
-     * many, or until they take {@link #DROPPED_BYTES_MAX}.
+     * Removing dropped families takes a flush of all others. So they wait until there are this many, or until they take
+     * {@link #DROPPED_BYTES_MAX}.
      */
     static final int DROPPED_MAX = 8;
 
@@ -42,18 +41,17 @@ final class StoreUpkeep {
     private final long unflushedBytesMax;
 
     /** Has a thread only while there is work, and at most one round that waits. */
-    private final ThreadPoolExecutor thread =
-            new ThreadPoolExecutor(
-                    0,
-                    1,
-                    10,
-                    TimeUnit.SECONDS,
-                    new ArrayBlockingQueue<>(1),
-                    new ThreadFactoryBuilder()
-                            .setDaemon(true)
-                            .setNameFormat("store-upkeep")
-                            .build(),
-                    new ThreadPoolExecutor.DiscardPolicy());
+    private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
+            0,
+            1,
+            10,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(1),
+            new ThreadFactoryBuilder()
+                    .setDaemon(true)
+                    .setNameFormat("store-upkeep")
+                    .build(),
+            new ThreadPoolExecutor.DiscardPolicy());
 
     /** The number of calls of {@link #check} in a row that have found dropped families. */
     private final AtomicInteger checksWithDropped = new AtomicInteger();
@@ -67,10 +65,7 @@ final class StoreUpkeep {
     /** Guarded by the lock that fixes the families. */
     private long flushedPosition;
 
-    /**
-     * False until the store has taken enough writes to have a family that is too large to be
-     * emptied.
-     */
+    /** False until the store has taken enough writes to have a family that is too large to be emptied. */
     private volatile boolean wantsSpares;
 
     StoreUpkeep(OpenDatabases databases, StoreLocks locks, RocksTuning tuning) {
@@ -94,10 +89,7 @@ final class StoreUpkeep {
         }
     }
 
-    /**
-     * False for the only store of a node, on a large disk, while no buffer is sealed and no family
-     * comes or goes.
-     */
+    /** False for the only store of a node, on a large disk, while no buffer is sealed and no family comes or goes. */
     boolean mayHaveWork() {
         RocksDatabase database = databases.current();
         return database.buffers().hasSealed()
@@ -108,19 +100,15 @@ final class StoreUpkeep {
     }
 
     /**
-     * Called once a second, under the lock for queries. Starts a round if the free space or a
-     * sealed buffer calls for one, or if dropped families have waited for long, however few they
-     * are.
+     * Called once a second, under the lock for queries. Starts a round if the free space or a sealed buffer calls for
+     * one, or if dropped families have waited for long, however few they are.
      */
     void check(long freeBytes) throws IOException {
         RocksDatabase current = databases.current();
         share.check(current);
-        int checks =
-                checksWithDropped.updateAndGet(
-                        before -> current.removableFamilies().isEmpty() ? 0 : before + 1);
-        if (current.compactions().needsRescaling(freeBytes)
-                || current.buffers().hasSealed()
-                || checks >= CHECKS_MAX) {
+        int checks = checksWithDropped.updateAndGet(
+                before -> current.removableFamilies().isEmpty() ? 0 : before + 1);
+        if (current.compactions().needsRescaling(freeBytes) || current.buffers().hasSealed() || checks >= CHECKS_MAX) {
             thread.execute(this::run);
         }
     }
@@ -178,8 +166,8 @@ final class StoreUpkeep {
     }
 
     /**
-     * Rows that are overwritten in a buffer fill no memtable. But a restart applies them again, on
-     * a full disk into the {@link WriteBacklog}, so they must lead to a flush too.
+     * Rows that are overwritten in a buffer fill no memtable. But a restart applies them again, on a full disk into the
+     * {@link WriteBacklog}, so they must lead to a flush too.
      */
     private void limitUnflushedWrites(RocksDatabase database) throws IOException {
         long flushed = DatabaseMetadata.flushedPosition(database.rocks());

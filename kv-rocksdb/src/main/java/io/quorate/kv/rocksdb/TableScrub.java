@@ -9,9 +9,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
-/**
- * Checks the checksums in the table files of a store. It holds no lock of the store while it reads.
- */
+/** Checks the checksums in the table files of a store. It holds no lock of the store while it reads. */
 final class TableScrub {
 
     private static final long STEP_BYTES = 16 << 20;
@@ -20,14 +18,12 @@ final class TableScrub {
     private String last = "";
 
     /**
-     * The file that was newest when the current pass began. The pass ends at this file, since new
-     * files could otherwise prolong it forever.
+     * The file that was newest when the current pass began. The pass ends at this file, since new files could otherwise
+     * prolong it forever.
      */
     private String end = "";
 
-    /**
-     * @param tables the sizes of the files in use, by path
-     */
+    /** @param tables the sizes of the files in use, by path */
     TableScrub(Supplier<NavigableMap<String, Long>> tables) {
         this.tables = tables;
     }

@@ -19,9 +19,7 @@ final class TableWriter implements AutoCloseable {
     private int finished;
     private long bytes;
 
-    /**
-     * @param directory of the database, which need not be created yet
-     */
+    /** @param directory of the database, which need not be created yet */
     TableWriter(Path directory, RocksTuning tuning) {
         this.directory = directory;
         this.databaseOptions = new NativeOptions(tuning, FileScale.at(directory));

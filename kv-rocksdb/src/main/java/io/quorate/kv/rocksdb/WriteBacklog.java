@@ -14,12 +14,11 @@ import org.rocksdb.WBWIRocksIterator;
 import org.rocksdb.WriteBatchWithIndex;
 
 /**
- * Writes that wait in native memory while RocksDB cannot write its files. Queries see them on top
- * of the database, so a node with a full disk still applies committed commands, and serves reads.
- * The node's log has these writes, so a crash loses nothing.
+ * Writes that wait in native memory while RocksDB cannot write its files. Queries see them on top of the database, so a
+ * node with a full disk still applies committed commands, and serves reads. The node's log has these writes, so a crash
+ * loses nothing.
  *
- * <p>Any number of threads may read, but none while another one calls {@link #add} or {@link
- * #close}.
+ * <p>Any number of threads may read, but none while another one calls {@link #add} or {@link #close}.
  */
 final class WriteBacklog implements AutoCloseable {
 
@@ -85,9 +84,7 @@ final class WriteBacklog implements AutoCloseable {
         }
     }
 
-    /**
-     * @param slice null for an empty value
-     */
+    /** @param slice null for an empty value */
     private static Bytes bytesOf(@Nullable DirectSlice slice) {
         byte[] copy = new byte[slice == null ? 0 : slice.size()];
         if (slice != null && copy.length > 0) {
@@ -96,8 +93,7 @@ final class WriteBacklog implements AutoCloseable {
         return Bytes.wrap(copy);
     }
 
-    byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions reading, byte[] key)
-            throws IOException {
+    byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions reading, byte[] key) throws IOException {
         return db.read(() -> writes.getFromBatchAndDB(db.rocksDb(), family, reading, key));
     }
 
@@ -106,8 +102,8 @@ final class WriteBacklog implements AutoCloseable {
     }
 
     /**
-     * Writes all entries to the database atomically. Queries may go on, since they see the same
-     * contents before and after.
+     * Writes all entries to the database atomically. Queries may go on, since they see the same contents before and
+     * after.
      *
      * @throws StoreFullException if the database still refuses writes
      */

@@ -16,16 +16,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest writes of a database, which wait in the heap until RocksDB can take thousands of rows
- * as one sorted batch. Its memtable inserts those several times faster than a few scattered ones,
- * and never gets a row that was overwritten meanwhile.
+ * The newest writes of a database, which wait in the heap until RocksDB can take thousands of rows as one sorted batch.
+ * Its memtable inserts those several times faster than a few scattered ones, and never gets a row that was overwritten
+ * meanwhile.
  *
- * <p>Writes go to the <em>open</em> buffer. When that is full it is <em>sealed</em>, and another
- * thread hands it to RocksDB while the next one fills. One thread adds writes at a time; any thread
- * may call the other methods.
+ * <p>Writes go to the <em>open</em> buffer. When that is full it is <em>sealed</em>, and another thread hands it to
+ * RocksDB while the next one fills. One thread adds writes at a time; any thread may call the other methods.
  *
- * <p>Invariant: RocksDB gets the buffers in their order, each atomically with its position. So a
- * crash loses only the newest writes, as it does those in a memtable.
+ * <p>Invariant: RocksDB gets the buffers in their order, each atomically with its position. So a crash loses only the
+ * newest writes, as it does those in a memtable.
  */
 final class WriteBuffers {
 
@@ -38,15 +37,16 @@ final class WriteBuffers {
     /**
      * The buffered rows at one moment.
      *
-     * @param epoch changes when a buffer is sealed or removed. While it is the same, RocksDB has no
-     *     write that is newer than these rows, unless there are none
+     * @param epoch changes when a buffer is sealed or removed. While it is the same, RocksDB has no write that is newer
+     *     than these rows, unless there are none
      */
     record State(RowBuffer.@Nullable Prefix open, RowBuffer.@Nullable Prefix sealed, long epoch) {
 
         static final State EMPTY = new State(null, null, 0);
 
         /** The newest row of a key; null if there is none. */
-        @Nullable Row get(int family, Bytes key) {
+        @Nullable
+        Row get(int family, Bytes key) {
             Row row = open == null ? null : open.get(family, key);
             return row != null || sealed == null ? row : sealed.get(family, key);
         }
@@ -143,12 +143,8 @@ final class WriteBuffers {
         requireNoFailure();
         RowBuffer.Prefix open = state.open;
         int bytesMax = shared.rowBufferBytesOfOne();
-        boolean isFull =
-                open != null
-                        && !fits(
-                                open.bytes() + RowBuffer.bytesOf(rows, rowBytes),
-                                open.count() + rows.size(),
-                                bytesMax);
+        boolean isFull = open != null
+                && !fits(open.bytes() + RowBuffer.bytesOf(rows, rowBytes), open.count() + rows.size(), bytesMax);
         if (isFull) {
             draining.lock();
             try {
@@ -161,13 +157,10 @@ final class WriteBuffers {
         append(rows, rowBytes, position, isFull ? bytesMax : 0, bytesMax);
     }
 
-    private synchronized void append(
-            List<Row> rows, long rowBytes, long position, int initialBytes, int bytesMax) {
+    private synchronized void append(List<Row> rows, long rowBytes, long position, int initialBytes, int bytesMax) {
         RowBuffer.Prefix open = state.open;
         RowBuffer buffer = open == null ? new RowBuffer(initialBytes) : open.buffer();
-        state =
-                new State(
-                        buffer.add(rows, rowBytes, position, bytesMax), state.sealed, state.epoch);
+        state = new State(buffer.add(rows, rowBytes, position, bytesMax), state.sealed, state.epoch);
         if (open == null) {
             shared.onRowBufferOpened();
         }
@@ -186,8 +179,8 @@ final class WriteBuffers {
     }
 
     /**
-     * Writes all that was added before this call. No other thread writes a buffer in between, since
-     * its target may be another one.
+     * Writes all that was added before this call. No other thread writes a buffer in between, since its target may be
+     * another one.
      *
      * @param target waits until it can write
      */
@@ -200,10 +193,7 @@ final class WriteBuffers {
         }
     }
 
-    /**
-     * As {@link #drain}, but returns false if the target cannot write, or another thread waits for
-     * it.
-     */
+    /** As {@link #drain}, but returns false if the target cannot write, or another thread waits for it. */
     boolean tryDrain(Target target) throws IOException {
         if (!Uninterruptibles.tryLockUninterruptibly(draining, DRAIN_WAIT)) {
             return false;

@@ -14,16 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that a database with its own write-ahead log has lost acknowledged writes. RocksDB treats
- * a truncated log or manifest as the result of a crash, and opens with what is left. A store
- * without a write-ahead log needs no such check, since the node's log replays whatever it lacks.
+ * Detects that a database with its own write-ahead log has lost acknowledged writes. RocksDB treats a truncated log or
+ * manifest as the result of a crash, and opens with what is left. A store without a write-ahead log needs no such
+ * check, since the node's log replays whatever it lacks.
  *
- * <p>Lost writes at the end are detected with the file {@value #NAME}, which holds the position of
- * the last write and, as a check, its bitwise complement. The file is written after the write is
- * durable, and never synced, so it may be behind the database, but is never ahead of it.
+ * <p>Lost writes at the end are detected with the file {@value #NAME}, which holds the position of the last write and,
+ * as a check, its bitwise complement. The file is written after the write is durable, and never synced, so it may be
+ * behind the database, but is never ahead of it.
  *
- * <p>Lost writes in the middle are detected in the system family. Each write deletes the key {@code
- * trail/POSITION} of the previous write and adds its own, so a gap leaves two such keys.
+ * <p>Lost writes in the middle are detected in the system family. Each write deletes the key {@code trail/POSITION} of
+ * the previous write and adds its own, so a gap leaves two such keys.
  */
 final class WriteTrail implements AutoCloseable {
 
@@ -37,8 +37,8 @@ final class WriteTrail implements AutoCloseable {
     private @Nullable RandomAccessFile file;
 
     /**
-     * The key {@code trail/POSITION} that marks the last write; null if the database was written by
-     * an older release, which wrote no such keys.
+     * The key {@code trail/POSITION} that marks the last write; null if the database was written by an older release,
+     * which wrote no such keys.
      */
     private @Nullable Bytes last;
 
@@ -69,8 +69,7 @@ final class WriteTrail implements AutoCloseable {
         }
         List<Bytes> keys = keys(db);
         if (keys.size() > 1) {
-            throw new DamagedDatabaseException(
-                    db.directory(), "has lost writes before position " + position, null);
+            throw new DamagedDatabaseException(db.directory(), "has lost writes before position " + position, null);
         }
         return new WriteTrail(path, keys.isEmpty() ? null : keys.get(0));
     }
@@ -90,9 +89,7 @@ final class WriteTrail implements AutoCloseable {
         try (ReadOptions reading = new ReadOptions();
                 RocksIterator entries = db.iterator(db.system(), reading)) {
             entries.seek(Bytes.utf8(PREFIX).toByteArray());
-            for (;
-                    entries.isValid() && Bytes.wrap(entries.key()).toUtf8().startsWith(PREFIX);
-                    entries.next()) {
+            for (; entries.isValid() && Bytes.wrap(entries.key()).toUtf8().startsWith(PREFIX); entries.next()) {
                 keys.add(Bytes.wrap(entries.key()));
             }
             db.requireNoError(entries);
@@ -101,8 +98,7 @@ final class WriteTrail implements AutoCloseable {
     }
 
     /**
-     * Adds the key {@code trail/POSITION}, which marks the latest write, to the batch of a new
-     * database's first write.
+     * Adds the key {@code trail/POSITION}, which marks the latest write, to the batch of a new database's first write.
      */
     static void begin(EncodedBatch batch, long position) {
         batch.put(NativeDatabase.SYSTEM, key(position), Bytes.EMPTY);
@@ -113,8 +109,8 @@ final class WriteTrail implements AutoCloseable {
     }
 
     /**
-     * Adds the key {@code trail/POSITION}, which marks the latest write, to a write's batch, and
-     * deletes the key that marked the previous write.
+     * Adds the key {@code trail/POSITION}, which marks the latest write, to a write's batch, and deletes the key that
+     * marked the previous write.
      */
     void extend(EncodedBatch batch, long position) {
         if (last != null) {
@@ -131,8 +127,10 @@ final class WriteTrail implements AutoCloseable {
                 file = new RandomAccessFile(path.toFile(), "rw");
             }
             file.seek(0);
-            file.write(
-                    ByteBuffer.allocate(FILE_BYTES).putLong(position).putLong(~position).array());
+            file.write(ByteBuffer.allocate(FILE_BYTES)
+                    .putLong(position)
+                    .putLong(~position)
+                    .array());
         } catch (IOException e) {
             LOG.debug("{} stays behind the database", path, e);
         }

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes to the current database of a store, or to its {@link WriteBacklog} while RocksDB cannot
- * write its files. All methods but {@link #mayBePaused} run under the store's lock for writes.
+ * Writes to the current database of a store, or to its {@link WriteBacklog} while RocksDB cannot write its files. All
+ * methods but {@link #mayBePaused} run under the store's lock for writes.
  */
 final class Writes {
 
@@ -21,8 +21,8 @@ final class Writes {
     private volatile @Nullable StoreFullException pause;
 
     /**
-     * RocksDB's count of failed flushes and compactions when {@link #resume} last found that it
-     * accepts writes. A higher count means that it may have stopped accepting them.
+     * RocksDB's count of failed flushes and compactions when {@link #resume} last found that it accepts writes. A
+     * higher count means that it may have stopped accepting them.
      */
     private volatile long checkedErrors;
 
@@ -65,7 +65,8 @@ final class Writes {
     }
 
     /** The reason why writes are paused, as of the last attempt; null if they are not. */
-    @Nullable StoreFullException pause() {
+    @Nullable
+    StoreFullException pause() {
         return pause;
     }
 

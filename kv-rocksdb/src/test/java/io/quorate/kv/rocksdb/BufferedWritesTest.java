@@ -38,7 +38,8 @@ final class BufferedWritesTest {
     private static final String OTHER = "other";
     private static final int KEYS = 60;
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private final KvStore model = Stores.openInMemory();
     private final Random random = new Random(1);
@@ -69,10 +70,9 @@ final class BufferedWritesTest {
         for (int i = 0; i < operations.length; i++) {
             String family = random.nextBoolean() ? Stores.MAIN : OTHER;
             Bytes value = Bytes.utf8(Long.toString(random.nextLong()).repeat(random.nextInt(3)));
-            operations[i] =
-                    random.nextInt(3) == 0
-                            ? new KvOperation.Delete(family, key(random))
-                            : new KvOperation.Put(family, key(random), value);
+            operations[i] = random.nextInt(3) == 0
+                    ? new KvOperation.Delete(family, key(random))
+                    : new KvOperation.Put(family, key(random), value);
         }
         apply(operations);
     }
@@ -105,14 +105,13 @@ final class BufferedWritesTest {
                     .isEqualTo(model.read(view -> walk(view, seed)));
             Bytes one = key(random);
             Bytes two = key(random);
-            RangeQuery query =
-                    new RangeQuery(
-                            OTHER,
-                            one.compareTo(two) < 0 ? one : two,
-                            Optional.of(one.compareTo(two) < 0 ? two : one),
-                            7,
-                            random.nextBoolean(),
-                            false);
+            RangeQuery query = new RangeQuery(
+                    OTHER,
+                    one.compareTo(two) < 0 ? one : two,
+                    Optional.of(one.compareTo(two) < 0 ? two : one),
+                    7,
+                    random.nextBoolean(),
+                    false);
             assertThat(store.range(query)).isEqualTo(model.range(query));
             assertThat(store.get(OTHER, one)).isEqualTo(model.get(OTHER, one));
             assertThat(store.size(OTHER)).isEqualTo(model.size(OTHER));
@@ -148,8 +147,7 @@ final class BufferedWritesTest {
             fillAllLayers();
             long seed = round;
             List<Object> expected = model.read(view -> walk(view, seed));
-            try (HeldState held =
-                    (isForExport ? store.holdForExport() : store.hold()).orElseThrow()) {
+            try (HeldState held = (isForExport ? store.holdForExport() : store.hold()).orElseThrow()) {
                 assertThat(store.current().buffers().hasSealed()).isEqualTo(isForExport);
                 for (int i = 0; i < 10; i++) {
                     advance();
@@ -178,8 +176,7 @@ final class BufferedWritesTest {
     }
 
     private KvStore crashAndOpen(String name) {
-        return Stores.open(
-                Stores.crashed(store, scratch.resolve("store"), scratch.resolve(name)), false);
+        return Stores.open(Stores.crashed(store, scratch.resolve("store"), scratch.resolve(name)), false);
     }
 
     @Test
@@ -199,8 +196,7 @@ final class BufferedWritesTest {
         try (StateSnapshot snapshot = store.snapshot()) {
             assertThat(store.current().buffers().state().open()).isNull();
             assertThat(snapshot.checkpoint()).isPresent();
-            assertThat(DatabaseMetadata.flushedPosition(store.database()))
-                    .isEqualTo(model.appliedPosition());
+            assertThat(DatabaseMetadata.flushedPosition(store.database())).isEqualTo(model.appliedPosition());
         }
     }
 
@@ -263,8 +259,6 @@ final class BufferedWritesTest {
     }
 
     private long rowsInMemtable() throws RocksDBException {
-        return store.database()
-                .rocksDb()
-                .getLongProperty(store.handle(OTHER), "rocksdb.num-entries-active-mem-table");
+        return store.database().rocksDb().getLongProperty(store.handle(OTHER), "rocksdb.num-entries-active-mem-table");
     }
 }

@@ -20,9 +20,7 @@ final class ChildProcess implements AutoCloseable {
         this(List.of(), main, arguments);
     }
 
-    /**
-     * @param launcher a command that runs the JVM's command line, which follows it
-     */
+    /** @param launcher a command that runs the JVM's command line, which follows it */
     ChildProcess(List<String> launcher, Class<?> main, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(launcher);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -35,13 +33,12 @@ final class ChildProcess implements AutoCloseable {
         command.add(main.getName());
         command.addAll(List.of(arguments));
         process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        output =
-                new BufferedReader(
-                        new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        output = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     }
 
     /** The next line it prints; null when it has ended. */
-    @Nullable String line() throws IOException {
+    @Nullable
+    String line() throws IOException {
         return output.readLine();
     }
 

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * A process that writes to a store until it is killed. It prints {@code applied N} after each
- * write, and {@code snapshot N} after each snapshot.
+ * A process that writes to a store until it is killed. It prints {@code applied N} after each write, and
+ * {@code snapshot N} after each snapshot.
  */
 final class CrashingWriter {
 

@@ -25,19 +25,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whatever happens to one file, a store reports damage, or opens with a state that it has had. A
- * store with its own log opens with its last state only.
+ * Whatever happens to one file, a store reports damage, or opens with a state that it has had. A store with its own log
+ * opens with its last state only.
  */
 final class DamagedFilesTest {
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private final List<StateDigest> states = new ArrayList<>();
     private int copies;
 
-    /**
-     * A store that was restarted twice, so that it has tables, a manifest with edits, and a log.
-     */
+    /** A store that was restarted twice, so that it has tables, a manifest with edits, and a log. */
     private Path filled(boolean logged) {
         Path directory = scratch.resolve("original");
         for (int run = 0; run < 3; run++) {
@@ -63,21 +62,17 @@ final class DamagedFilesTest {
     private static Map<String, Damage> damages(int size, int places) {
         Map<String, Damage> all = new LinkedHashMap<>();
         all.put("deleted", Files::delete);
-        all.put(
-                "a directory",
-                file -> {
-                    Files.delete(file);
-                    Files.createDirectory(file);
-                });
+        all.put("a directory", file -> {
+            Files.delete(file);
+            Files.createDirectory(file);
+        });
         for (int place = 0; place < places && size > 0; place++) {
             int at = (size - 1) * place / (places - 1);
             all.put("cut at " + at, rewrite(bytes -> Arrays.copyOf(bytes, at)));
-            all.put(
-                    "flipped at " + at,
-                    rewrite(bytes -> {
-                        bytes[at] ^= 0x10;
-                        return bytes;
-                    }));
+            all.put("flipped at " + at, rewrite(bytes -> {
+                bytes[at] ^= 0x10;
+                return bytes;
+            }));
         }
         return all;
     }
@@ -93,16 +88,12 @@ final class DamagedFilesTest {
                 continue;
             }
             int size = (int) Files.size(original.resolve("db-1").resolve(name));
-            int places =
-                    Integer.getInteger(
-                            "quorate.damage.places", name.startsWith("MANIFEST") ? 6 : 2);
+            int places = Integer.getInteger("quorate.damage.places", name.startsWith("MANIFEST") ? 6 : 2);
             for (Map.Entry<String, Damage> damage : damages(size, places).entrySet()) {
                 Path copy = scratch.resolve("copy-" + ++copies);
                 Stores.copyTree(original, copy);
                 damage.getValue().apply(copy.resolve("db-1").resolve(name));
-                problem(copy, logged)
-                        .ifPresent(problem ->
-                                wrong.add(name + " " + damage.getKey() + ": " + problem));
+                problem(copy, logged).ifPresent(problem -> wrong.add(name + " " + damage.getKey() + ": " + problem));
             }
         }
         assertThat(kinds).contains("CURRENT", "MANIFEST-", "OPTIONS-", "IDENTITY", ".sst", ".log");
@@ -113,8 +104,7 @@ final class DamagedFilesTest {
         try (KvStore store = Stores.open(directory, logged)) {
             store.verify();
             StateDigest state = store.digest();
-            boolean isRight =
-                    logged ? state.equals(states.get(states.size() - 1)) : states.contains(state);
+            boolean isRight = logged ? state.equals(states.get(states.size() - 1)) : states.contains(state);
             return isRight ? Optional.empty() : Optional.of("opens with " + state);
         } catch (RuntimeException e) {
             return isDamage(e) ? Optional.empty() : Optional.of(e.toString());
@@ -122,13 +112,12 @@ final class DamagedFilesTest {
     }
 
     private static boolean isDamage(Throwable failure) {
-        return failure instanceof ConsensusException known
-                && known.error() instanceof ConsensusError.Corrupt;
+        return failure instanceof ConsensusException known && known.error() instanceof ConsensusError.Corrupt;
     }
 
     /**
-     * A start adds the tables from its log to the manifest one family at a time. RocksDB notices a
-     * cut between them only if a compaction has removed one of the tables since.
+     * A start adds the tables from its log to the manifest one family at a time. RocksDB notices a cut between them
+     * only if a compaction has removed one of the tables since.
      */
     @Test
     void manifestThatIsShorterThanAfterTheLastStartIsDamage() throws IOException {

@@ -27,7 +27,8 @@ final class DatabaseLoaderTest {
     /** A table file ends after about this many entries. */
     private static final int TABLE = 3 * SMALL;
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private Path directory;
     private RocksTuning tuning;

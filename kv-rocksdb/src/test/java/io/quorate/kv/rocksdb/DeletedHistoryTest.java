@@ -26,15 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.PerfLevel;
 import org.rocksdb.RocksDB;
 
-/**
- * What was deleted long ago costs readers nothing: RocksDB counts the deleted entries that a read
- * passes over.
- */
+/** What was deleted long ago costs readers nothing: RocksDB counts the deleted entries that a read passes over. */
 class DeletedHistoryTest {
 
     private static final int KEYS = 3_000;
 
-    @TempDir Path scratch = Path.of("");
+    @TempDir
+    Path scratch = Path.of("");
+
     private RocksKvStore store;
     private VersionedStore versions;
 
@@ -47,9 +46,7 @@ class DeletedHistoryTest {
             // Keys under 'a' first, then others behind them.
             String key = (i < KEYS ? "a" : "b") + (10_000 + i);
             KvOperation put = Stores.put(Stores.MAIN, key, "value");
-            commands.add(
-                    new PositionedCommand(
-                            i + 1, new KvCommand(new KvCommand.Write(put), Optional.empty(), 0)));
+            commands.add(new PositionedCommand(i + 1, new KvCommand(new KvCommand.Write(put), Optional.empty(), 0)));
         }
         // A snapshot has no packs, so each of these versions is deleted entry by entry.
         VersionedStore unpacked = new VersionedStore(store);
@@ -80,10 +77,8 @@ class DeletedHistoryTest {
     void readOfAKeyAtAVersionPassesOverNoHistoryOfOthers() {
         long version = versions.appliedPosition() - 5;
 
-        long passed =
-                passedOver(() ->
-                        assertThat(versions.get("default", Bytes.utf8("a10000"), version))
-                                .contains(Bytes.utf8("value")));
+        long passed = passedOver(() -> assertThat(versions.get("default", Bytes.utf8("a10000"), version))
+                .contains(Bytes.utf8("value")));
 
         assertThat(passed).isLessThan(10);
     }
@@ -91,14 +86,12 @@ class DeletedHistoryTest {
     @Test
     void readOfARangeAtAVersionPassesOverNoDeletedHistory() {
         long version = versions.appliedPosition() - 5;
-        RangeQuery query =
-                new RangeQuery("default", Bytes.EMPTY, Optional.empty(), 10, false, false);
+        RangeQuery query = new RangeQuery("default", Bytes.EMPTY, Optional.empty(), 10, false, false);
 
-        long passed =
-                passedOver(() -> {
-                    RangeResult result = versions.range(query, version);
-                    assertThat(result.entries()).hasSize(10);
-                });
+        long passed = passedOver(() -> {
+            RangeResult result = versions.range(query, version);
+            assertThat(result.entries()).hasSize(10);
+        });
 
         assertThat(passed).isLessThan(10);
     }

@@ -25,7 +25,8 @@ class DeletedKeysTest {
 
     private static final int KEYS = 20_000;
 
-    @TempDir private Path scratch;
+    @TempDir
+    private Path scratch;
 
     @Test
     void readAfterAMassDeleteAndARestartPassesOverLittle() throws InterruptedException {
@@ -47,8 +48,7 @@ class DeletedKeysTest {
 
     private static long passedOver(RocksKvStore store, RocksDB db) {
         db.getPerfContext().reset();
-        RangeQuery all =
-                new RangeQuery(Stores.MAIN, Bytes.EMPTY, Optional.empty(), 10, false, false);
+        RangeQuery all = new RangeQuery(Stores.MAIN, Bytes.EMPTY, Optional.empty(), 10, false, false);
         assertThat(store.range(all).entries()).isEmpty();
         return db.getPerfContext().getInternalDeleteSkippedCount();
     }

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FamilySizesTest {
 
-    @TempDir private Path scratch;
+    @TempDir
+    private Path scratch;
 
     @Test
     void fewKeysAreCountedHoweverOftenTheyWereWritten() {
@@ -43,9 +44,7 @@ class FamilySizesTest {
             long position = store.appliedPosition();
             for (int i = 0; i < deleted; i++) {
                 Bytes key = Bytes.utf8("k" + i);
-                deletions.add(
-                        new PositionedOperation(
-                                ++position, new KvOperation.Delete(Stores.MAIN, key)));
+                deletions.add(new PositionedOperation(++position, new KvOperation.Delete(Stores.MAIN, key)));
             }
             store.apply(deletions);
             assertThat(store.size(Stores.MAIN).keys()).isBetween(0L, 2L * deleted);
@@ -56,9 +55,7 @@ class FamilySizesTest {
         List<PositionedOperation> puts = new ArrayList<>();
         long position = store.appliedPosition();
         for (int i = 0; i < times; i++) {
-            puts.add(
-                    new PositionedOperation(
-                            ++position, Stores.put(Stores.MAIN, "k" + i % keys, "v")));
+            puts.add(new PositionedOperation(++position, Stores.put(Stores.MAIN, "k" + i % keys, "v")));
         }
         store.apply(puts);
     }

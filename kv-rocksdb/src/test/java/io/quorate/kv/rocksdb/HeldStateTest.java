@@ -26,7 +26,9 @@ class HeldStateTest {
 
     private static final Bytes KEY = Bytes.utf8("key");
 
-    @TempDir Path scratch = Path.of("");
+    @TempDir
+    Path scratch = Path.of("");
+
     private RocksKvStore store;
 
     @BeforeEach

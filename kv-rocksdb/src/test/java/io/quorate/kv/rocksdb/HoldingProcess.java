@@ -11,8 +11,7 @@ final class HoldingProcess {
 
     public static void main(String[] arguments) throws Exception {
         try (RocksKvStore store = Stores.open(Path.of(arguments[0]), false)) {
-            new PrintStream(System.out, true, StandardCharsets.UTF_8)
-                    .println("open at " + store.appliedPosition());
+            new PrintStream(System.out, true, StandardCharsets.UTF_8).println("open at " + store.appliedPosition());
             Thread.sleep(Long.MAX_VALUE);
         }
     }

@@ -21,7 +21,8 @@ class LoadedFiltersTest {
     /** Less than half of the filter for all keys. */
     private static final long LOADED_MAX = KEYS / 2;
 
-    @TempDir Path scratch = Path.of("");
+    @TempDir
+    Path scratch = Path.of("");
 
     @Test
     void readOfAKeyLoadsNoFilterOfAllKeys() throws RocksDBException {

@@ -31,40 +31,43 @@ final class PinnedViewTest {
         RocksTuning tuning = RocksTuning.of(Settings.defaults(new RocksKvStoreProvider()), false);
         RocksDatabase database = DatabaseOpening.writable(directory.resolve("db-1"), tuning);
         RocksDB db = database.rocks().rocksDb();
-        ColumnFamilyHandle family = Family.find(database.families(), Stores.MAIN).handle();
-        Path table =
-                Path.of(
-                        db.getColumnFamilyMetaData(family).levels().get(0).files().get(0).path(),
-                        db.getColumnFamilyMetaData(family)
-                                .levels()
-                                .get(0)
-                                .files()
-                                .get(0)
-                                .fileName());
+        ColumnFamilyHandle family =
+                Family.find(database.families(), Stores.MAIN).handle();
+        Path table = Path.of(
+                db.getColumnFamilyMetaData(family)
+                        .levels()
+                        .get(0)
+                        .files()
+                        .get(0)
+                        .path(),
+                db.getColumnFamilyMetaData(family)
+                        .levels()
+                        .get(0)
+                        .files()
+                        .get(0)
+                        .fileName());
         List<String> seen = new ArrayList<>();
         try (PinnedView view = database.view(5, false)) {
-            view.forEach(
-                    new KvContents.Visitor() {
-                        @Override
-                        public void columnFamily(String name) {}
+            view.forEach(new KvContents.Visitor() {
+                @Override
+                public void columnFamily(String name) {}
 
-                        @Override
-                        public void entry(Bytes key, Bytes stored) throws IOException {
-                            if (seen.isEmpty()) {
-                                overwriteAndCompact(db, family);
-                            }
-                            seen.add(key.toUtf8() + (Files.exists(table) ? " kept" : " freed"));
-                            assertThat(stored.size()).isEqualTo(value.length());
-                        }
-                    });
+                @Override
+                public void entry(Bytes key, Bytes stored) throws IOException {
+                    if (seen.isEmpty()) {
+                        overwriteAndCompact(db, family);
+                    }
+                    seen.add(key.toUtf8() + (Files.exists(table) ? " kept" : " freed"));
+                    assertThat(stored.size()).isEqualTo(value.length());
+                }
+            });
         } finally {
             database.close();
         }
         assertThat(seen).hasSize(5).startsWith("k0 kept").endsWith("k4 freed");
     }
 
-    private static void overwriteAndCompact(RocksDB db, ColumnFamilyHandle family)
-            throws IOException {
+    private static void overwriteAndCompact(RocksDB db, ColumnFamilyHandle family) throws IOException {
         try {
             db.put(family, Bytes.utf8("k3").toByteArray(), new byte[1]);
             db.compactRange(family);

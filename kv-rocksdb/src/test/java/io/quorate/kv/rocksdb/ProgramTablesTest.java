@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ProgramTablesTest {
 
-    @TempDir Path scratch = Path.of("");
+    @TempDir
+    Path scratch = Path.of("");
 
     @Test
     void programsGetTheSameRepliesAndStateAsInMemoryAcrossRestarts() throws IOException {
@@ -35,8 +36,7 @@ class ProgramTablesTest {
                     List<Bytes> expected = new ArrayList<>();
                     for (int i = 0; i <= batch; i++) {
                         long position = reference.lastApplied() + 1;
-                        decisions.add(
-                                new Decision(position, 1, workload.command(random, 20 * position)));
+                        decisions.add(new Decision(position, 1, workload.command(random, 20 * position)));
                         expected.addAll(reference.apply(decisions.subList(i, i + 1)));
                         assertThat(workload.decided(decisions.get(i).command(), expected.get(i)))
                                 .isEmpty();

@@ -22,7 +22,8 @@ final class ReclaimTest {
 
     private static final long MIB = 1 << 20;
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     /** Overwriting leaves no deletions, which would make RocksDB compact by itself. */
     @ParameterizedTest
@@ -33,8 +34,7 @@ final class ReclaimTest {
             byte[] noise = new byte[(int) MIB];
             new Random(1).nextBytes(noise);
             Bytes key = Bytes.utf8("k");
-            Stores.apply(
-                    store, Stores.create("b"), new KvOperation.Put("b", key, Bytes.wrap(noise)));
+            Stores.apply(store, Stores.create("b"), new KvOperation.Put("b", key, Bytes.wrap(noise)));
             Stores.apply(store, new KvOperation.Put(Stores.MAIN, key, Bytes.wrap(noise)));
             store.database().rocksDb().compactRange(store.database().handles().get(1));
             store.reclaimSpace();
@@ -51,7 +51,9 @@ final class ReclaimTest {
     }
 
     private static long tableBytes(RocksKvStore store) throws IOException {
-        return store.database().tables().values().stream().mapToLong(Long::longValue).sum();
+        return store.database().tables().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     @Test

@@ -35,7 +35,8 @@ final class RepeatedDropsTest {
 
     private static final int LARGE = SmallFamily.ENTRIES_MAX + 1;
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private RocksKvStore open(boolean logged) {
         return Stores.open(scratch.resolve("store"), logged, Map.of());
@@ -128,13 +129,11 @@ final class RepeatedDropsTest {
         try (RocksKvStore store = open(logged)) {
             for (int batch = 1; batch <= 300; batch++) {
                 KvOperation[] operations = randomOperations(random);
-                assertThat(Stores.apply(store, operations))
-                        .isEqualTo(Stores.apply(model, operations));
+                assertThat(Stores.apply(store, operations)).isEqualTo(Stores.apply(model, operations));
                 digests.put(model.appliedPosition(), model.digest());
                 assertThat(store.digest()).isEqualTo(model.digest());
                 for (String family : model.columnFamilies()) {
-                    assertThat(Stores.get(store, family, "k0"))
-                            .isEqualTo(Stores.get(model, family, "k0"));
+                    assertThat(Stores.get(store, family, "k0")).isEqualTo(Stores.get(model, family, "k0"));
                 }
                 if (batch % 25 == 20) {
                     Stores.written(store);
@@ -142,8 +141,7 @@ final class RepeatedDropsTest {
                     Path copy = scratch.resolve("crash-" + batch);
                     Stores.crashed(store, scratch.resolve("store"), copy);
                     try (KvStore survivor = Stores.open(copy, logged)) {
-                        assertThat(survivor.digest())
-                                .isEqualTo(digests.get(survivor.appliedPosition()));
+                        assertThat(survivor.digest()).isEqualTo(digests.get(survivor.appliedPosition()));
                     }
                 }
             }

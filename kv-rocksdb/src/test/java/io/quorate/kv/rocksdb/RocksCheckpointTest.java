@@ -37,7 +37,8 @@ class RocksCheckpointTest {
     private static final Map<String, String> ALWAYS = Map.of("checkpoint_bytes_min", "0B");
     private static final String MAIN = Stores.MAIN;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final CheckpointFormat format = Providers.checkpointFormats().named("rocksdb");
 
@@ -50,9 +51,7 @@ class RocksCheckpointTest {
         Map<String, Path> copies = new TreeMap<>();
         for (Checkpoint.Part part : snapshot.checkpoint().orElseThrow().files()) {
             byte[] bytes = Arrays.copyOf(Files.readAllBytes(part.path()), (int) part.size());
-            copies.put(
-                    part.path().toFile().getName(),
-                    Files.write(folder.resolve("file-" + copies.size()), bytes));
+            copies.put(part.path().toFile().getName(), Files.write(folder.resolve("file-" + copies.size()), bytes));
         }
         return copies;
     }
@@ -65,11 +64,8 @@ class RocksCheckpointTest {
     }
 
     private static void apply(VersionedStore versions, KvCommand.Action action) {
-        versions.apply(
-                List.of(
-                        new PositionedCommand(
-                                versions.appliedPosition() + 1,
-                                new KvCommand(action, Optional.empty(), 0))));
+        versions.apply(List.of(
+                new PositionedCommand(versions.appliedPosition() + 1, new KvCommand(action, Optional.empty(), 0))));
     }
 
     @Test
@@ -77,25 +73,15 @@ class RocksCheckpointTest {
         try (RocksKvStore store = open();
                 KvStore memory = Stores.openInMemory()) {
             KeptWindow window = new KeptWindow(5, Long.MAX_VALUE);
-            List<VersionedStore> both =
-                    List.of(new VersionedStore(store, window), new VersionedStore(memory, window));
+            List<VersionedStore> both = List.of(new VersionedStore(store, window), new VersionedStore(memory, window));
             Consumer<KvOperation> write =
-                    operation ->
-                            both.forEach(
-                                    versions -> apply(versions, new KvCommand.Write(operation)));
+                    operation -> both.forEach(versions -> apply(versions, new KvCommand.Write(operation)));
             both.forEach(versions ->
-                    apply(
-                            versions,
-                            new KvCommand.Run(
-                                    VersionedStore.UPGRADE,
-                                    List.of(),
-                                    KvLimits.DEFAULT,
-                                    List.of())));
+                    apply(versions, new KvCommand.Run(VersionedStore.UPGRADE, List.of(), KvLimits.DEFAULT, List.of())));
             for (int round = 0; round < 3; round++) {
                 write.accept(Stores.create("other"));
                 for (int i = 0; i < 12; i++) {
-                    write.accept(
-                            Stores.put(i % 2 == 0 ? MAIN : "other", "k" + i % 3, round + "-" + i));
+                    write.accept(Stores.put(i % 2 == 0 ? MAIN : "other", "k" + i % 3, round + "-" + i));
                 }
                 byte[] expected = Stores.written(memory);
                 try (StateSnapshot snapshot = store.snapshot()) {
@@ -139,9 +125,7 @@ class RocksCheckpointTest {
     }
 
     private KvStore afterCrash(RocksKvStore store) {
-        return Stores.open(
-                Stores.crashed(store, directory.resolve("store"), directory.resolve("crashed")),
-                false);
+        return Stores.open(Stores.crashed(store, directory.resolve("store"), directory.resolve("crashed")), false);
     }
 
     @Test
@@ -162,7 +146,8 @@ class RocksCheckpointTest {
         try (RocksKvStore store = open()) {
             Stores.apply(store, Stores.put(MAIN, "k", "v"));
             try (StateSnapshot snapshot = store.snapshot()) {
-                List<Checkpoint.Part> files = snapshot.checkpoint().orElseThrow().files();
+                List<Checkpoint.Part> files =
+                        snapshot.checkpoint().orElseThrow().files();
                 Stores.apply(store, Stores.put(MAIN, "k", "later"));
                 store.makeDurable(2, null);
                 store.database().rocksDb().compactRange();
@@ -188,10 +173,9 @@ class RocksCheckpointTest {
                 Map<String, Path> files = copy(snapshot);
                 assertThatThrownBy(() -> format.verify(7, files, Set.of()))
                         .hasMessageContaining("at position 1000, not 7");
-                Path largest =
-                        Collections.max(
-                                files.values(),
-                                Comparator.comparingLong(file -> file.toFile().length()));
+                Path largest = Collections.max(
+                        files.values(),
+                        Comparator.comparingLong(file -> file.toFile().length()));
                 byte[] bytes = Files.readAllBytes(largest);
                 bytes[bytes.length / 3] ^= 1;
                 Files.write(largest, bytes);

@@ -34,7 +34,8 @@ final class RocksCrashTest {
 
     private static final List<String> FAMILIES = List.of(Stores.MAIN, "b", "c", "d");
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private final List<KvStore> opened = new ArrayList<>();
     private int copies;
@@ -88,8 +89,8 @@ final class RocksCrashTest {
 
         /** Applies the operations above the position again, as a log does after a crash. */
         void replay(KvStore store) {
-            List<PositionedOperation> missing =
-                    List.copyOf(operations.tailMap(store.appliedPosition(), false).values());
+            List<PositionedOperation> missing = List.copyOf(
+                    operations.tailMap(store.appliedPosition(), false).values());
             store.apply(missing);
             store.skipTo(reference.appliedPosition());
             assertThat(store.digest()).isEqualTo(reference.digest());
@@ -276,17 +277,15 @@ final class RocksCrashTest {
         StateDigest before = store.digest();
         List<Path> crashed = new ArrayList<>();
 
-        store.restore(
-                2,
-                new ByteArrayInputStream(bytes) {
-                    @Override
-                    public synchronized int read(byte[] into, int offset, int size) {
-                        awaitCreation();
-                        Stores.copyTree(directory, copy());
-                        crashed.add(lastCopy());
-                        return super.read(into, offset, Math.min(size, 7));
-                    }
-                });
+        store.restore(2, new ByteArrayInputStream(bytes) {
+            @Override
+            public synchronized int read(byte[] into, int offset, int size) {
+                awaitCreation();
+                Stores.copyTree(directory, copy());
+                crashed.add(lastCopy());
+                return super.read(into, offset, Math.min(size, 7));
+            }
+        });
 
         assertThat(crashed).hasSizeGreaterThan(5);
         for (Path copy : crashed) {

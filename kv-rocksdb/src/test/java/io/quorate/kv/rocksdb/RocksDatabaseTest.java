@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class RocksDatabaseTest {
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private static void write(RocksDatabase database, KvOperation operation) throws IOException {
         PendingWrite change = new PendingWrite(database, database::reserveFamilies);
@@ -35,15 +36,14 @@ final class RocksDatabaseTest {
         write(database, Stores.drop("b"));
 
         CompletableFuture<Void> flushed = new CompletableFuture<>();
-        Thread flush =
-                new Thread(() -> {
-                    try {
-                        database.flushThrough(database.position());
-                        flushed.complete(null);
-                    } catch (IOException | RuntimeException e) {
-                        flushed.completeExceptionally(e);
-                    }
-                });
+        Thread flush = new Thread(() -> {
+            try {
+                database.flushThrough(database.position());
+                flushed.complete(null);
+            } catch (IOException | RuntimeException e) {
+                flushed.completeExceptionally(e);
+            }
+        });
         // Who looks whether a view reads a family waits for this lock.
         synchronized (database.views()) {
             flush.start();

@@ -38,14 +38,13 @@ final class RocksFullDiskTest {
 
     private static final Path FULL = Path.of("/dev/full");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final KvStore model = Stores.openInMemory();
     private final Random random = new Random(1);
 
-    /**
-     * RocksDB replaces a missing IDENTITY when it opens for writes, through this temporary file.
-     */
+    /** RocksDB replaces a missing IDENTITY when it opens for writes, through this temporary file. */
     private void fillBeforeOpening() throws IOException {
         Files.delete(directory.resolve("db-1/IDENTITY"));
         Files.createSymbolicLink(directory.resolve("db-1/000000.dbtmp"), FULL);
@@ -75,13 +74,9 @@ final class RocksFullDiskTest {
             KvOperation[] operations = new KvOperation[1 + random.nextInt(30)];
             for (int i = 0; i < operations.length; i++) {
                 String family = random.nextBoolean() ? Stores.MAIN : "b";
-                operations[i] =
-                        random.nextInt(3) == 0
-                                ? new KvOperation.Delete(family, key())
-                                : new KvOperation.Put(
-                                        family,
-                                        key(),
-                                        Bytes.utf8("v".repeat(random.nextInt(3) * 150)));
+                operations[i] = random.nextInt(3) == 0
+                        ? new KvOperation.Delete(family, key())
+                        : new KvOperation.Put(family, key(), Bytes.utf8("v".repeat(random.nextInt(3) * 150)));
             }
             apply(store, operations);
         }
@@ -112,8 +107,7 @@ final class RocksFullDiskTest {
     private void assertReadsUncachedKeysFromTheBacklog(KvStore store) {
         apply(store, Stores.put("b", "for get", "1"), Stores.put("b", "for a view", "2"));
         assertThat(Stores.get(store, "b", "for get")).contains("1");
-        assertThat(around(store, Bytes.utf8("for a view")))
-                .startsWith(Optional.of(Bytes.utf8("2")));
+        assertThat(around(store, Bytes.utf8("for a view"))).startsWith(Optional.of(Bytes.utf8("2")));
     }
 
     private static List<Object> around(KvStore store, Bytes key) {
@@ -168,8 +162,7 @@ final class RocksFullDiskTest {
     }
 
     @Test
-    void aFamilyThatACrashTookBackIsCreatedAgainOnAFullDisk(@TempDir Path other)
-            throws IOException {
+    void aFamilyThatACrashTookBackIsCreatedAgainOnAFullDisk(@TempDir Path other) throws IOException {
         Files.delete(directory);
         try (RocksKvStore store = Stores.open(other, false)) {
             Stores.apply(store, Stores.create("b"), Stores.put("b", "lost", "v"));
@@ -233,9 +226,7 @@ final class RocksFullDiskTest {
         now.addAndGet(TimeUnit.MINUTES.toNanos(1));
         assertThat(reopening.isDue(true, 1 << 20, 1 << 30)).isTrue();
         assertThat(directory).isEmptyDirectory();
-        assertThat(
-                        new Reopening(directory.resolve("unwritable"), now::get)
-                                .isDue(false, 0, 1 << 30))
+        assertThat(new Reopening(directory.resolve("unwritable"), now::get).isDue(false, 0, 1 << 30))
                 .isFalse();
     }
 
@@ -246,18 +237,12 @@ final class RocksFullDiskTest {
         String start = "ulimit -n 512 && exec \"$0\" -XX:-UseDynamicNumberOfCompilerThreads \"$@\"";
         List<String> limited = List.of("/bin/sh", "-c", start);
         List<String> lines = new ArrayList<>();
-        try (ChildProcess child =
-                new ChildProcess(limited, WithoutDescriptors.class, directory.toString())) {
+        try (ChildProcess child = new ChildProcess(limited, WithoutDescriptors.class, directory.toString())) {
             for (String line = child.line(); line != null; line = child.line()) {
                 lines.add(line);
             }
         }
         assertThat(lines)
-                .containsSubsequence(
-                        "get: 100",
-                        "range: 200",
-                        "cursor: 200",
-                        "written: v",
-                        "needs reopening: true");
+                .containsSubsequence("get: 100", "range: 200", "cursor: 200", "written: v", "needs reopening: true");
     }
 }

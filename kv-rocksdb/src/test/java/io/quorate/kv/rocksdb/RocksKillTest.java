@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class RocksKillTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -23,8 +24,7 @@ final class RocksKillTest {
         long lastSnapshot = 0;
         for (int lines : new int[] {30, 101, 250}) {
             try (ChildProcess writer =
-                    new ChildProcess(
-                            CrashingWriter.class, directory.toString(), String.valueOf(logged))) {
+                    new ChildProcess(CrashingWriter.class, directory.toString(), String.valueOf(logged))) {
                 for (int i = 0; i < lines; i++) {
                     String line = writer.line();
                     assertThat(line).matches("(open|applied|snapshot) \\d+");
@@ -53,8 +53,7 @@ final class RocksKillTest {
             return;
         }
         assertThat(store.columnFamilies()).containsExactly("b", "c", "d", Stores.MAIN);
-        Optional<String> count =
-                position == 3 ? Optional.empty() : Optional.of(String.valueOf(position));
+        Optional<String> count = position == 3 ? Optional.empty() : Optional.of(String.valueOf(position));
         assertThat(Stores.get(store, Stores.MAIN, "count")).isEqualTo(count);
         assertThat(Stores.get(store, "b", "count")).isEqualTo(count);
         assertThat(Stores.get(store, "c", "filler" + position % 50).map(RocksKillTest::digits))

@@ -37,21 +37,19 @@ import org.rocksdb.RocksDB;
 @Tag("slow")
 final class RocksLifecycleTest {
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private static void fill(KvStore store) {
         Stores.apply(store, Stores.create("b"));
         for (int i = 0; i < 300; i++) {
-            Stores.apply(
-                    store,
-                    Stores.put(Stores.MAIN, "k" + i, "v".repeat(200)),
-                    Stores.put("b", "k" + i, "w"));
+            Stores.apply(store, Stores.put(Stores.MAIN, "k" + i, "v".repeat(200)), Stores.put("b", "k" + i, "w"));
         }
     }
 
     /**
-     * RocksDB writes the options of all column families when it makes some, and numbers its files:
-     * one at a time would take two numbers each.
+     * RocksDB writes the options of all column families when it makes some, and numbers its files: one at a time would
+     * take two numbers each.
      */
     @Test
     void manyColumnFamiliesAreCreatedTogether() {
@@ -99,10 +97,8 @@ final class RocksLifecycleTest {
         try {
             List<Future<Integer>> reads = new ArrayList<>();
             reads.add(readers.submit(() -> untilClosed(() -> store.get("b", Bytes.utf8("k1")))));
-            reads.add(
-                    readers.submit(() ->
-                            untilClosed(() ->
-                                    store.range(RangeQuery.prefix("b", Bytes.utf8("k"), 99)))));
+            reads.add(readers.submit(
+                    () -> untilClosed(() -> store.range(RangeQuery.prefix("b", Bytes.utf8("k"), 99)))));
             reads.add(readers.submit(() -> untilClosed(store::digest)));
             reads.add(readers.submit(() -> untilClosed(store::columnFamilies)));
             for (int i = 0; i < 20 * round; i++) {
@@ -138,17 +134,16 @@ final class RocksLifecycleTest {
         fill(store);
         int whole = Stores.written(store).length;
         Thread closing = new Thread(store::close);
-        ByteArrayOutputStream out =
-                new ByteArrayOutputStream() {
-                    @Override
-                    public synchronized void write(byte[] bytes, int offset, int size) {
-                        super.write(bytes, offset, size);
-                        if (size() > 100 && closing.getState() == Thread.State.NEW) {
-                            closing.start();
-                            awaitBlocked(closing);
-                        }
-                    }
-                };
+        ByteArrayOutputStream out = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int size) {
+                super.write(bytes, offset, size);
+                if (size() > 100 && closing.getState() == Thread.State.NEW) {
+                    closing.start();
+                    awaitBlocked(closing);
+                }
+            }
+        };
 
         try (StateSnapshot snapshot = store.snapshot()) {
             assertThatThrownBy(() -> snapshot.writeTo(out)).isInstanceOf(IOException.class);
@@ -232,8 +227,7 @@ final class RocksLifecycleTest {
         Path directory = scratch.resolve("a");
         try (RocksKvStore store = Stores.open(directory, false)) {
             fill(store);
-            assertThatThrownBy(
-                            () -> store.restore(5, new ByteArrayInputStream(new byte[] {1, 2, 3})))
+            assertThatThrownBy(() -> store.restore(5, new ByteArrayInputStream(new byte[] {1, 2, 3})))
                     .isInstanceOf(IOException.class);
 
             assertThat(Stores.names(directory)).containsExactly("LOCK", "db-1");
@@ -261,14 +255,16 @@ final class RocksLifecycleTest {
             digest = store.digest();
         }
         try (Options options = new Options()) {
-            assertThat(RocksDB.listColumnFamilies(options, directory.resolve("db-1").toString()))
+            assertThat(RocksDB.listColumnFamilies(
+                            options, directory.resolve("db-1").toString()))
                     .hasSizeLessThanOrEqualTo(3);
         }
         try (RocksKvStore store = Stores.open(directory, logged)) {
             assertThat(store.digest()).isEqualTo(digest);
         }
         try (Options options = new Options()) {
-            assertThat(RocksDB.listColumnFamilies(options, directory.resolve("db-1").toString()))
+            assertThat(RocksDB.listColumnFamilies(
+                            options, directory.resolve("db-1").toString()))
                     .hasSize(2);
         }
     }
@@ -298,8 +294,8 @@ final class RocksLifecycleTest {
     }
 
     /**
-     * Damage of the log before its last block is never mistaken for its end. Within the last block
-     * a damaged length looks like a record that a crash cut short.
+     * Damage of the log before its last block is never mistaken for its end. Within the last block a damaged length
+     * looks like a record that a crash cut short.
      */
     @Test
     void damagedLogIsReportedAndLosesNothingSilently() throws IOException {

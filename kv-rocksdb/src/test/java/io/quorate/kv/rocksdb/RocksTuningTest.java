@@ -11,18 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RocksTuningTest {
 
     @ParameterizedTest
-    @CsvSource({
-        "512, 0B, 32, 16",
-        "2048, 0B, 128, 64",
-        "65536, 0B, 4096, 128",
-        "512, 300MiB, 300, 300"
-    })
-    void cacheAndBufferFollowTheMemoryUnlessTheyAreSet(
-            long memory, String set, long cache, long buffer) {
+    @CsvSource({"512, 0B, 32, 16", "2048, 0B, 128, 64", "65536, 0B, 4096, 128", "512, 300MiB, 300, 300"})
+    void cacheAndBufferFollowTheMemoryUnlessTheyAreSet(long memory, String set, long cache, long buffer) {
         Settings settings =
-                Settings.of(
-                        new RocksKvStoreProvider(),
-                        Map.of("block_cache_bytes", set, "write_buffer_bytes", set));
+                Settings.of(new RocksKvStoreProvider(), Map.of("block_cache_bytes", set, "write_buffer_bytes", set));
 
         RocksTuning tuning = RocksTuning.of(settings, false, memory << 20, 65_536);
 
@@ -39,21 +31,16 @@ class RocksTuningTest {
     }
 
     private static RocksTuning withRowCache(long bytes) {
-        return RocksTuning.of(
-                Settings.of(new RocksKvStoreProvider(), Map.of("row_cache_bytes", bytes + "B")),
-                false);
+        return RocksTuning.of(Settings.of(new RocksKvStoreProvider(), Map.of("row_cache_bytes", bytes + "B")), false);
     }
 
     @ParameterizedTest
     @CsvSource({"512, 1024", "1024, 4096", "65536, 1048576"})
     void theDefaultsTakeAtMostAQuarterOfTheMemoryAndOfTheOpenFiles(long memory, long files) {
-        RocksTuning tuning =
-                RocksTuning.of(
-                        Settings.defaults(new RocksKvStoreProvider()), false, memory << 20, files);
-        assertThat(
-                        tuning.blockCacheBytes()
-                                + NativeOptions.MEMTABLES_MAX * tuning.writeBufferBytes()
-                                + tuning.backlogBytesMax())
+        RocksTuning tuning = RocksTuning.of(Settings.defaults(new RocksKvStoreProvider()), false, memory << 20, files);
+        assertThat(tuning.blockCacheBytes()
+                        + NativeOptions.MEMTABLES_MAX * tuning.writeBufferBytes()
+                        + tuning.backlogBytesMax())
                 .isLessThanOrEqualTo((memory << 20) / 4);
         assertThat(2L * tuning.openFilesMax() + RocksTuning.FOR_CHECKPOINTS.openFilesMax())
                 .isLessThanOrEqualTo(files / 4);

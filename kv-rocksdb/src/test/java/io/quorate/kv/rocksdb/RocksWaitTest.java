@@ -22,7 +22,8 @@ import org.rocksdb.RocksDBException;
 /** Writes that RocksDB has stopped, as it does on a full disk. Here it pauses its own work. */
 final class RocksWaitTest {
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private RocksKvStore store;
     private RocksDB db;
@@ -79,8 +80,7 @@ final class RocksWaitTest {
         await(() -> isClosed(store));
         db.continueBackgroundWork();
         closing.get(30, TimeUnit.SECONDS);
-        assertThatThrownBy(() -> writer.get(30, TimeUnit.SECONDS))
-                .hasCause(new ConsensusError.Closed().asException());
+        assertThatThrownBy(() -> writer.get(30, TimeUnit.SECONDS)).hasCause(new ConsensusError.Closed().asException());
     }
 
     /** Then RocksDB stops writes now and then, and does not let them go on. */
@@ -92,8 +92,7 @@ final class RocksWaitTest {
         CompletableFuture<Void> writer = inOwnThread(this::writeUntilThatFails);
         await(this::isStopped);
         inOwnThread(store::close).get(30, TimeUnit.SECONDS);
-        assertThatThrownBy(() -> writer.get(30, TimeUnit.SECONDS))
-                .hasCause(new ConsensusError.Closed().asException());
+        assertThatThrownBy(() -> writer.get(30, TimeUnit.SECONDS)).hasCause(new ConsensusError.Closed().asException());
     }
 
     @Test
@@ -133,9 +132,7 @@ final class RocksWaitTest {
     /** A thread that is interrupted does not try again. */
     private static void assertDiskIsFull(ThrowingCallable write) {
         Thread.currentThread().interrupt();
-        assertThatThrownBy(write)
-                .isInstanceOf(UncheckedIOException.class)
-                .hasCauseInstanceOf(StoreFullException.class);
+        assertThatThrownBy(write).isInstanceOf(UncheckedIOException.class).hasCauseInstanceOf(StoreFullException.class);
         assertThat(Thread.interrupted()).isTrue();
     }
 }

@@ -34,15 +34,10 @@ class RowCacheTest {
 
     private Optional<Bytes> read(View view, Key key) throws IOException {
         Optional<Bytes> stored = Optional.ofNullable(view.values().get(key));
-        Optional<Bytes> found =
-                cache.get(
-                        key.family(),
-                        key.key(),
-                        view.position(),
-                        () -> {
-                            loads++;
-                            return stored.map(Bytes::toByteArray).orElse(null);
-                        });
+        Optional<Bytes> found = cache.get(key.family(), key.key(), view.position(), () -> {
+            loads++;
+            return stored.map(Bytes::toByteArray).orElse(null);
+        });
         assertThat(found).isEqualTo(stored);
         return found;
     }
@@ -169,7 +164,8 @@ class RowCacheTest {
         CRC32C checksum = new CRC32C();
         Bytes.utf8(text).update(checksum);
         ByteBuffer end = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-        return Bytes.utf8(text).concat(Bytes.wrap(end.putInt((int) checksum.getValue()).array()));
+        return Bytes.utf8(text)
+                .concat(Bytes.wrap(end.putInt((int) checksum.getValue()).array()));
     }
 
     @Test
@@ -178,16 +174,10 @@ class RowCacheTest {
             Stores.apply(store, Stores.put(MAIN, "cached", "old"), Stores.put(MAIN, "not", "old"));
             assertThat(Stores.get(store, MAIN, "cached")).contains("old");
 
-            List<Optional<Bytes>> seen =
-                    store.read(view -> {
-                        Stores.apply(
-                                store,
-                                Stores.put(MAIN, "cached", "new"),
-                                Stores.put(MAIN, "not", "new"));
-                        return List.of(
-                                view.get(MAIN, Bytes.utf8("cached")),
-                                view.get(MAIN, Bytes.utf8("not")));
-                    });
+            List<Optional<Bytes>> seen = store.read(view -> {
+                Stores.apply(store, Stores.put(MAIN, "cached", "new"), Stores.put(MAIN, "not", "new"));
+                return List.of(view.get(MAIN, Bytes.utf8("cached")), view.get(MAIN, Bytes.utf8("not")));
+            });
 
             assertThat(seen).containsOnly(Optional.of(Bytes.utf8("old")));
             assertThat(Stores.get(store, MAIN, "cached")).contains("new");

@@ -32,18 +32,16 @@ final class RowSortTest {
     void givesTheLastRowOfEachKeyInOrder(int count, int prefixBytes, int letters) {
         Random random = new Random(1);
         List<Row> rows = new ArrayList<>();
-        Map<Row, Row> last =
-                new TreeMap<>(Comparator.comparingInt(Row::family).thenComparing(Row::key));
+        Map<Row, Row> last = new TreeMap<>(Comparator.comparingInt(Row::family).thenComparing(Row::key));
         for (int i = 0; i < count; i++) {
             byte[] key = new byte[prefixBytes + random.nextInt(17)];
             for (int at = prefixBytes; at < key.length; at++) {
                 key[at] = LETTERS[random.nextInt(letters)];
             }
-            Row row =
-                    new Row(
-                            FAMILIES[random.nextInt(FAMILIES.length)],
-                            Bytes.wrap(key),
-                            i % 5 == 0 ? null : Bytes.utf8("v" + i));
+            Row row = new Row(
+                    FAMILIES[random.nextInt(FAMILIES.length)],
+                    Bytes.wrap(key),
+                    i % 5 == 0 ? null : Bytes.utf8("v" + i));
             rows.add(row);
             last.put(row, row);
         }

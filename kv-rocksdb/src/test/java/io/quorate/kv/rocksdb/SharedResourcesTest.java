@@ -16,18 +16,17 @@ import org.rocksdb.RocksDBException;
 class SharedResourcesTest {
     private static final String VALUE = "v".repeat(2_000);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private final List<RocksKvStore> stores = new ArrayList<>();
 
     private RocksKvStore open() throws IOException {
-        Settings settings =
-                Settings.of(
-                        new RocksKvStoreProvider(),
-                        Map.of("write_buffer_bytes", "16MiB", "row_cache_bytes", "16MiB"));
-        RocksTuning tuning =
-                stores.isEmpty()
-                        ? RocksTuning.of(settings, false, 1L << 30, 1_152)
-                        : stores.get(0).tuning().ofFurtherStore(false);
+        Settings settings = Settings.of(
+                new RocksKvStoreProvider(), Map.of("write_buffer_bytes", "16MiB", "row_cache_bytes", "16MiB"));
+        RocksTuning tuning = stores.isEmpty()
+                ? RocksTuning.of(settings, false, 1L << 30, 1_152)
+                : stores.get(0).tuning().ofFurtherStore(false);
         RocksKvStore store = RocksKvStore.open(directory.resolve("store-" + stores.size()), tuning);
         stores.add(store);
         return store;

@@ -18,7 +18,8 @@ import org.rocksdb.RocksDBException;
 /** When writes start a round of the upkeep. */
 final class StoreUpkeepTest {
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
 
     private RocksKvStore store;
 
@@ -69,10 +70,7 @@ final class StoreUpkeepTest {
     /** As RocksDB has recorded it, in the newest file of its options. */
     private long familiesWithSmallFiles() throws IOException, RocksDBException {
         String directory = store.database().rocksDb().getName();
-        Path options =
-                Path.of(
-                        directory,
-                        OptionsUtil.getLatestOptionsFileName(directory, Env.getDefault()));
+        Path options = Path.of(directory, OptionsUtil.getLatestOptionsFileName(directory, Env.getDefault()));
         String setting = "target_file_size_base=" + FileScale.FILE_BYTES_MIN;
         return Files.readAllLines(options).stream()
                 .map(String::strip)

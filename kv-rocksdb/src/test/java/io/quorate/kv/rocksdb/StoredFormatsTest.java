@@ -53,17 +53,17 @@ class StoredFormatsTest {
     /** The sizes are around the limits of a varint of one and of two bytes. */
     @Provide
     Arbitrary<List<Entry>> entries() {
-        Arbitrary<Bytes> bytes =
-                Combinators.combine(
-                                Arbitraries.of(0, 1, 127, 128, 16_383, 16_384),
-                                Arbitraries.of("a", "b"))
-                        .as((size, letter) -> Bytes.utf8(letter.repeat(size)));
-        return Combinators.combine(bytes, bytes.optional()).as(Entry::new).list().ofMaxSize(6);
+        Arbitrary<Bytes> bytes = Combinators.combine(
+                        Arbitraries.of(0, 1, 127, 128, 16_383, 16_384), Arbitraries.of("a", "b"))
+                .as((size, letter) -> Bytes.utf8(letter.repeat(size)));
+        return Combinators.combine(bytes, bytes.optional())
+                .as(Entry::new)
+                .list()
+                .ofMaxSize(6);
     }
 
     @Property(tries = 100, seed = "1")
-    void batchHasTheBytesThatRocksDbWouldWrite(
-            @ForAll("entries") List<Entry> entries, @ForAll boolean inSystem)
+    void batchHasTheBytesThatRocksDbWouldWrite(@ForAll("entries") List<Entry> entries, @ForAll boolean inSystem)
             throws RocksDBException {
         ColumnFamilyHandle family = inSystem ? db.system() : other;
         EncodedBatch batch = new EncodedBatch();
@@ -72,7 +72,9 @@ class StoredFormatsTest {
                 if (entry.value().isPresent()) {
                     batch.put(family.getID(), entry.key(), entry.value().get());
                     expected.put(
-                            family, entry.key().toByteArray(), entry.value().get().toByteArray());
+                            family,
+                            entry.key().toByteArray(),
+                            entry.value().get().toByteArray());
                 } else {
                     batch.delete(family.getID(), entry.key());
                     expected.delete(family, entry.key().toByteArray());
@@ -85,14 +87,12 @@ class StoredFormatsTest {
     @Property(tries = 100, seed = "1")
     void catalogSurvivesARoundTrip(
             @ForAll long position,
-            @ForAll @Size(max = 5)
-                    Map<@AlphaChars @StringLength(min = 1, max = 64) String, Long> ids)
+            @ForAll @Size(max = 5) Map<@AlphaChars @StringLength(min = 1, max = 64) String, Long> ids)
             throws IOException {
         EncodedBatch batch = new EncodedBatch();
         DatabaseMetadata.putFormat(batch);
         DatabaseMetadata.putPosition(batch, position);
-        ids.forEach(
-                (name, id) -> DatabaseMetadata.putFamily(batch, new Family(name, id, db.system())));
+        ids.forEach((name, id) -> DatabaseMetadata.putFamily(batch, new Family(name, id, db.system())));
         db.writeUnlogged(batch);
 
         assertThat(DatabaseMetadata.read(db)).isEqualTo(new DatabaseMetadata(position, ids));
@@ -103,15 +103,13 @@ class StoredFormatsTest {
     }
 
     @Property(tries = 20, seed = "1")
-    void catalogWithANumberOfAnotherSizeIsDamaged(@ForAll @IntRange(max = 16) int size)
-            throws IOException {
+    void catalogWithANumberOfAnotherSizeIsDamaged(@ForAll @IntRange(max = 16) int size) throws IOException {
         Assume.that(size != Long.BYTES);
         EncodedBatch batch = new EncodedBatch();
         DatabaseMetadata.putFormat(batch);
         batch.put(NativeDatabase.SYSTEM, Bytes.utf8("position"), Bytes.wrap(new byte[size]));
         db.writeUnlogged(batch);
 
-        assertThatThrownBy(() -> DatabaseMetadata.read(db))
-                .isInstanceOf(DamagedDatabaseException.class);
+        assertThatThrownBy(() -> DatabaseMetadata.read(db)).isInstanceOf(DamagedDatabaseException.class);
     }
 }

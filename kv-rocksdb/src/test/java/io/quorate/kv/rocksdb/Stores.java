@@ -47,13 +47,8 @@ final class Stores {
     }
 
     private static KvStore open(
-            KvStoreProvider provider,
-            Path directory,
-            boolean logged,
-            Map<String, String> settings) {
-        return provider.open(
-                new KvStoreContext(
-                        directory, KvLimits.DEFAULT, logged, Settings.of(provider, settings)));
+            KvStoreProvider provider, Path directory, boolean logged, Map<String, String> settings) {
+        return provider.open(new KvStoreContext(directory, KvLimits.DEFAULT, logged, Settings.of(provider, settings)));
     }
 
     static List<KvOutcome> apply(KvStore store, KvOperation... operations) {

@@ -38,8 +38,7 @@ final class WithoutDescriptors {
             // The two runs read different keys, since the cache of rows would answer the second.
             AtomicInteger runs = new AtomicInteger();
             process.count("get", () -> countEveryOtherKey(store, runs.getAndIncrement()));
-            RangeQuery all =
-                    new RangeQuery(Stores.MAIN, Bytes.EMPTY, Optional.empty(), 1_000, false, false);
+            RangeQuery all = new RangeQuery(Stores.MAIN, Bytes.EMPTY, Optional.empty(), 1_000, false, false);
             process.count("range", () -> store.range(all).entries().size());
             process.count("cursor", () -> store.read(WithoutDescriptors::scan));
             process.write(store);
@@ -50,8 +49,7 @@ final class WithoutDescriptors {
     private static void loadClasses() throws IOException, ClassNotFoundException {
         for (ClassPath.ClassInfo type :
                 ClassPath.from(RocksKvStore.class.getClassLoader()).getAllClasses()) {
-            if (type.getPackageName()
-                    .matches("io\\.quorate\\.(api|api\\.support|kv|kv\\.rocksdb|kv\\.state)")) {
+            if (type.getPackageName().matches("io\\.quorate\\.(api|api\\.support|kv|kv\\.rocksdb|kv\\.state)")) {
                 Class.forName(type.getName(), false, RocksKvStore.class.getClassLoader());
             }
         }
@@ -73,18 +71,15 @@ final class WithoutDescriptors {
     }
 
     private static int countEveryOtherKey(RocksKvStore store, int first) {
-        return (int)
-                IntStream.iterate(first, i -> i < KEYS, i -> i + 2)
-                        .filter(i -> store.get(Stores.MAIN, key(i)).isPresent())
-                        .count();
+        return (int) IntStream.iterate(first, i -> i < KEYS, i -> i + 2)
+                .filter(i -> store.get(Stores.MAIN, key(i)).isPresent())
+                .count();
     }
 
     private static int scan(KvView view) {
         KvCursor cursor = view.cursor(Stores.MAIN);
         int count = 0;
-        for (cursor.seek(Bytes.EMPTY);
-                cursor.isValid() && cursor.key().equals(key(count));
-                cursor.next()) {
+        for (cursor.seek(Bytes.EMPTY); cursor.isValid() && cursor.key().equals(key(count)); cursor.next()) {
             count++;
         }
         return count;
@@ -114,7 +109,8 @@ final class WithoutDescriptors {
             Stores.apply(store, Stores.put(Stores.MAIN, "second", "v"));
         }
         release();
-        System.out.println("written: " + Stores.get(store, Stores.MAIN, "second").orElse(""));
+        System.out.println(
+                "written: " + Stores.get(store, Stores.MAIN, "second").orElse(""));
         System.out.println(
                 "needs reopening: " + store.resumeWrites().orElseThrow().needsReopening());
     }

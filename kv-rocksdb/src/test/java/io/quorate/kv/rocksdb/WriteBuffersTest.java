@@ -26,8 +26,7 @@ final class WriteBuffersTest {
         return new Row(FAMILY, key(position), Bytes.wrap(new byte[1_000]));
     }
 
-    private static void add(WriteBuffers to, Row row, long position, WriteBuffers.Target target)
-            throws IOException {
+    private static void add(WriteBuffers to, Row row, long position, WriteBuffers.Target target) throws IOException {
         to.add(List.of(row), row.bytes(), position, target);
     }
 

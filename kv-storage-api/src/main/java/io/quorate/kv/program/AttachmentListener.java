@@ -4,16 +4,15 @@ import io.quorate.api.Bytes;
 import java.util.List;
 
 /**
- * A listener that also receives what its program {@linkplain ProgramContext#attach attaches}.
- * Internal.
+ * A listener that also receives what its program {@linkplain ProgramContext#attach attaches}. Internal.
  *
  * @hidden
  */
 public interface AttachmentListener extends ProgramListener {
 
     /**
-     * Receives an attachment of a call, on the applying thread, or of a query, on that query's
-     * thread and before it replies.
+     * Receives an attachment of a call, on the applying thread, or of a query, on that query's thread and before it
+     * replies.
      *
      * @param version the {@link ProgramContext#version} of the run
      */

@@ -9,17 +9,15 @@ import java.util.function.Function;
 /**
  * The program of a front end that batches the requests of its clients. Internal.
  *
- * <p>The last argument of a call is a sequence of requests, so a leader can merge calls whose other
- * arguments are equal by concatenating it. The program runs the requests in order, and may stop
- * early. Both methods are part of the program's version, and must be deterministic.
+ * <p>The last argument of a call is a sequence of requests, so a leader can merge calls whose other arguments are equal
+ * by concatenating it. The program runs the requests in order, and may stop early. Both methods are part of the
+ * program's version, and must be deterministic.
  *
  * @hidden
  */
 public interface BatchProgram extends KvProgram {
 
-    /**
-     * Whether each call and query of this version gets its {@link CallLimits} as a first argument.
-     */
+    /** Whether each call and query of this version gets its {@link CallLimits} as a first argument. */
     default boolean takesLimits() {
         return false;
     }
@@ -40,9 +38,9 @@ public interface BatchProgram extends KvProgram {
     List<Bytes> split(Bytes reply, List<Integer> counts);
 
     /**
-     * The requests in a call that delete or replace many keys at once, each as a short line for an
-     * operator. Runs on any thread, without the state, and for every call in a backup, so it must
-     * be quick. It is no part of the version, and may throw for a malformed call.
+     * The requests in a call that delete or replace many keys at once, each as a short line for an operator. Runs on
+     * any thread, without the state, and for every call in a backup, so it must be quick. It is no part of the version,
+     * and may throw for a malformed call.
      *
      * @param arguments as {@link #run} gets them
      */
@@ -51,8 +49,8 @@ public interface BatchProgram extends KvProgram {
     }
 
     /**
-     * Whether a call may run a client's code, whose growth neither its size nor its {@link #tryOut
-     * trial} tells. It is no part of the version.
+     * Whether a call may run a client's code, whose growth neither its size nor its {@link #tryOut trial} tells. It is
+     * no part of the version.
      *
      * @param arguments as {@link #run} gets them; they may be malformed
      */
@@ -78,8 +76,7 @@ public interface BatchProgram extends KvProgram {
     }
 
     /** Implements {@link #split} for a reply that has one result for each request that has run. */
-    static <R> List<Bytes> shares(
-            List<R> results, List<Integer> counts, Function<List<R>, Bytes> encoder) {
+    static <R> List<Bytes> shares(List<R> results, List<Integer> counts, Function<List<R>, Bytes> encoder) {
         List<Bytes> shares = new ArrayList<>(counts.size());
         int begin = 0;
         do {

@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits of one request to a program that {@linkplain BatchProgram#takesLimits takes them}. The
- * leader writes them into each call, so all replicas stop at the same point. Internal.
+ * The limits of one request to a program that {@linkplain BatchProgram#takesLimits takes them}. The leader writes them
+ * into each call, so all replicas stop at the same point. Internal.
  *
- * @param bytesMax the heap that each of these may take: the request, its changes, its reply, and
- *     the data that it works on
+ * @param bytesMax the heap that each of these may take: the request, its changes, its reply, and the data that it works
+ *     on
  * @param stepsMax its {@link Work}
  * @param valueBytesMax the limit that an operator has set on values; {@link #NOT_SET} if none
  * @hidden
@@ -47,7 +47,8 @@ public record CallLimits(int bytesMax, long stepsMax, int valueBytesMax) {
 
     private Bytes encode() {
         ByteBuffer out = ByteBuffer.allocate(ENCODED_BYTES);
-        return Bytes.wrap(out.putInt(bytesMax).putLong(stepsMax).putInt(valueBytesMax).array());
+        return Bytes.wrap(
+                out.putInt(bytesMax).putLong(stepsMax).putInt(valueBytesMax).array());
     }
 
     /** Reads the first argument of a call. */
@@ -63,21 +64,18 @@ public record CallLimits(int bytesMax, long stepsMax, int valueBytesMax) {
 
     /** As {@link #tooLarge(String)}, for a limit that has a minimum above {@link #bytesMax}. */
     public static KvException tooLarge(String what, long bytesMax) {
-        return new KvException(
-                new KvError.Invalid(
-                        what
-                                + " needs more than "
-                                + bytesMax
-                                + " bytes of memory, so nothing was changed; handle less at once, or give every node more memory or a higher "
-                                + BYTES_SETTING));
+        return new KvException(new KvError.Invalid(what
+                + " needs more than "
+                + bytesMax
+                + " bytes of memory, so nothing was changed; handle less at once, or give every node more memory or a higher "
+                + BYTES_SETTING));
     }
 
     public KvException tooMuchWork() {
-        return new KvException(
-                new KvError.Invalid(
-                        "the command needs too much work at once, so nothing was changed; split it, or raise "
-                                + STEPS_SETTING
-                                + " from "
-                                + stepsMax));
+        return new KvException(new KvError.Invalid(
+                "the command needs too much work at once, so nothing was changed; split it, or raise "
+                        + STEPS_SETTING
+                        + " from "
+                        + stepsMax));
     }
 }

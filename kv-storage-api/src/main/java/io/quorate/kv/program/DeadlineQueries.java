@@ -9,14 +9,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The queries that read what a scan does not show: the deadlines (expiry times) of keys in client
- * column families, and which programs have data in tables. They are addressed to the program {@code
- * ttl}, but the node answers them itself. They run only as queries, never through the log, so they
- * are not part of that program's versioned behaviour.
+ * The queries that read what a scan does not show: the deadlines (expiry times) of keys in client column families, and
+ * which programs have data in tables. They are addressed to the program {@code ttl}, but the node answers them itself.
+ * They run only as queries, never through the log, so they are not part of that program's versioned behaviour.
  *
- * <p>Deadlines cannot be read at an old version. To get a consistent set, first {@link #list} them.
- * Then call {@link #changedSince}, starting at the version of the first page, until no more pages
- * follow. The merged deadlines are those at the version of the last page.
+ * <p>Deadlines cannot be read at an old version. To get a consistent set, first {@link #list} them. Then call
+ * {@link #changedSince}, starting at the version of the first page, until no more pages follow. The merged deadlines
+ * are those at the version of the last page.
  */
 public final class DeadlineQueries {
 
@@ -43,9 +42,9 @@ public final class DeadlineQueries {
     }
 
     /**
-     * A reply: the version as 8 bytes, 1 byte that is 1 if more pages follow, and the entries. An
-     * entry consists of the column family and the key, both prefixed with a 4-byte length, and then
-     * the time to live as 8 bytes. Numbers are big-endian.
+     * A reply: the version as 8 bytes, 1 byte that is 1 if more pages follow, and the entries. An entry consists of the
+     * column family and the key, both prefixed with a 4-byte length, and then the time to live as 8 bytes. Numbers are
+     * big-endian.
      *
      * @param version the version that was read, or up to which changes are included
      */
@@ -71,9 +70,7 @@ public final class DeadlineQueries {
             field.copyTo(out.putInt(field.size()));
         }
 
-        /**
-         * @throws IllegalArgumentException if the reply is malformed
-         */
+        /** @throws IllegalArgumentException if the reply is malformed */
         public static Page decode(Bytes reply) {
             try {
                 return readFrom(reply.asByteBuffer());
@@ -106,22 +103,21 @@ public final class DeadlineQueries {
     private DeadlineQueries() {}
 
     /**
-     * Asks for a {@link Page} of the keys that have a deadline and start with {@code prefix},
-     * beginning at the key {@code first}.
+     * Asks for a {@link Page} of the keys that have a deadline and start with {@code prefix}, beginning at the key
+     * {@code first}.
      */
     public static ProgramCall list(String columnFamily, Bytes prefix, Bytes first) {
         return query(Stream.of(LIST, Bytes.utf8(columnFamily), prefix, first));
     }
 
     /**
-     * Asks for a {@link Page} of the keys with a prefix that were written after a version. It omits
-     * the column families in which no key has ever had a deadline.
+     * Asks for a {@link Page} of the keys with a prefix that were written after a version. It omits the column families
+     * in which no key has ever had a deadline.
      */
     public static ProgramCall changedSince(long version, Bytes prefix, List<String> families) {
-        return query(
-                Stream.concat(
-                        Stream.of(CHANGED, Bytes.utf8(Long.toString(version)), prefix),
-                        families.stream().map(Bytes::utf8)));
+        return query(Stream.concat(
+                Stream.of(CHANGED, Bytes.utf8(Long.toString(version)), prefix),
+                families.stream().map(Bytes::utf8)));
     }
 
     /** Asks for the names of the programs that have keys in their tables, one on each line. */

@@ -3,8 +3,8 @@ package io.quorate.kv.program;
 import io.quorate.kv.KvError;
 
 /**
- * Checks of a program's stored state, which stay on in production. They read no row, so they change
- * no charge. Only a bug or a broken store can violate one, never a client. Internal.
+ * Checks of a program's stored state, which stay on in production. They read no row, so they change no charge. Only a
+ * bug or a broken store can violate one, never a client. Internal.
  *
  * <p>A violation is no refusal of one request: it undoes the whole call, and the node logs it.
  *
@@ -35,12 +35,11 @@ public final class Invariant {
     }
 
     /**
-     * Whether a call has failed for a violation. Sessions store the error with the class's name in
-     * it, so that is part of the stored format, and cannot be reworded.
+     * Whether a call has failed for a violation. Sessions store the error with the class's name in it, so that is part
+     * of the stored format, and cannot be reworded.
      */
     public static boolean hasCaused(KvError error) {
-        return error instanceof KvError.Invalid invalid
-                && invalid.detail().contains(Violation.class.getName());
+        return error instanceof KvError.Invalid invalid && invalid.detail().contains(Violation.class.getName());
     }
 
     public static Violation violation(String problem) {

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import java.util.List;
 
 /**
- * A listener that also learns which keys of its program's {@link ProgramTable}s are written,
- * deleted or expired. Unlike an event, that costs the program no work. Internal.
+ * A listener that also learns which keys of its program's {@link ProgramTable}s are written, deleted or expired. Unlike
+ * an event, that costs the program no work. Internal.
  *
  * @hidden
  */

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * A set of keys, as ranges. Internal.
  *
- * @param bounds ascending; the first key of a range and the first key after it take turns, and the
- *     last range may have no end
+ * @param bounds ascending; the first key of a range and the first key after it take turns, and the last range may have
+ *     no end
  * @hidden
  */
 public record KeyRanges(List<Bytes> bounds) {
@@ -68,8 +68,7 @@ public record KeyRanges(List<Bytes> bounds) {
     public boolean covers(Bytes begin, Optional<Bytes> end) {
         int passed = boundsThrough(begin);
         return isInside(passed)
-                && (passed == bounds.size()
-                        || (end.isPresent() && end.get().compareTo(bounds.get(passed)) <= 0));
+                && (passed == bounds.size() || (end.isPresent() && end.get().compareTo(bounds.get(passed)) <= 0));
     }
 
     public boolean coversPrefix(Bytes prefix) {

@@ -5,11 +5,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Ordered keys with values and deadlines (expiry times). A key is gone once the group's time
- * reaches its deadline.
+ * Ordered keys with values and deadlines (expiry times). A key is gone once the group's time reaches its deadline.
  *
- * <p>A write throws a {@link io.quorate.kv.KvException} if the program runs as a query, or if the
- * write exceeds a limit. Every method throws it if the run exceeds the limit of its {@link Work}.
+ * <p>A write throws a {@link io.quorate.kv.KvException} if the program runs as a query, or if the write exceeds a
+ * limit. Every method throws it if the run exceeds the limit of its {@link Work}.
  */
 public interface Keyspace {
 
@@ -37,14 +36,14 @@ public interface Keyspace {
     void delete(Bytes key);
 
     /**
-     * Visits the keys from {@code first} on in order, while the visitor returns true. The visitor
-     * may write or delete the key that it is visiting.
+     * Visits the keys from {@code first} on in order, while the visitor returns true. The visitor may write or delete
+     * the key that it is visiting.
      */
     void scan(Bytes first, Predicate<Item> visitor);
 
     /**
-     * Visits keys as {@link #scan(Bytes, Predicate)} does, but within the bounds and in the
-     * direction that {@code scan} gives.
+     * Visits keys as {@link #scan(Bytes, Predicate)} does, but within the bounds and in the direction that {@code scan}
+     * gives.
      */
     void scan(Scan scan, Predicate<Item> visitor);
 }

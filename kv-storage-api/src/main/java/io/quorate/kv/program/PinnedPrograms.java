@@ -10,8 +10,8 @@ import java.util.function.Function;
 public interface PinnedPrograms {
 
     /**
-     * Runs a function on the data of a program, as a query at the time of the state's last command.
-     * It may block, and delays the closing of the store, so read a bounded part each time.
+     * Runs a function on the data of a program, as a query at the time of the state's last command. It may block, and
+     * delays the closing of the store, so read a bounded part each time.
      *
      * @throws java.io.UncheckedIOException if the state is gone, or nobody needs it any more
      */

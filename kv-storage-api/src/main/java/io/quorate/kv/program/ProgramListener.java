@@ -4,14 +4,13 @@ import io.quorate.api.Bytes;
 import java.util.List;
 
 /**
- * Receives the events that a program {@linkplain ProgramContext#emit emits}, at one node. Every
- * node gets the same events in the order of the log, once their changes are visible to its queries.
+ * Receives the events that a program {@linkplain ProgramContext#emit emits}, at one node. Every node gets the same
+ * events in the order of the log, once their changes are visible to its queries.
  *
- * <p>A node that lags, or replays its log after a restart, gets old events. To ignore those,
- * compare their version with the {@link ProgramContext#version} of a linearizable query.
+ * <p>A node that lags, or replays its log after a restart, gets old events. To ignore those, compare their version with
+ * the {@link ProgramContext#version} of a linearizable query.
  *
- * <p>The applying thread calls the methods, so they must return quickly. Their exceptions are
- * logged and ignored.
+ * <p>The applying thread calls the methods, so they must return quickly. Their exceptions are logged and ignored.
  */
 public interface ProgramListener {
 

@@ -1,9 +1,6 @@
 package io.quorate.kv.program;
 
-/**
- * The private keys of a program. No history is kept for them, so they are cheap to write. A key may
- * be empty.
- */
+/** The private keys of a program. No history is kept for them, so they are cheap to write. A key may be empty. */
 public interface ProgramTable extends Keyspace {
 
     /** The number of keys. It includes expired keys that are not deleted yet. */

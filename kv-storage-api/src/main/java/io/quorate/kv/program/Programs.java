@@ -17,26 +17,26 @@ import java.util.ServiceConfigurationError;
 public final class Programs {
 
     /**
-     * The reserved program name that nodes announce to each other to show which format of the state
-     * they support. No real program may have this name.
+     * The reserved program name that nodes announce to each other to show which format of the state they support. No
+     * real program may have this name.
      */
     public static final String RESERVED_NAME = "state-format";
 
     /**
-     * The reserved program name that nodes announce to each other to show that they can limit the
-     * {@link Work} of calls. No real program may have this name.
+     * The reserved program name that nodes announce to each other to show that they can limit the {@link Work} of
+     * calls. No real program may have this name.
      */
     public static final String LIMITED_CALL = "limited-call";
 
     /**
-     * The reserved program name that nodes announce to each other to show that they can apply
-     * merged calls of a {@link BatchProgram}.
+     * The reserved program name that nodes announce to each other to show that they can apply merged calls of a
+     * {@link BatchProgram}.
      */
     public static final String MERGED_CALL = "merged-batch-call";
 
     /**
-     * The reserved program name that nodes announce to each other to show that they can bound what
-     * a call adds to the state.
+     * The reserved program name that nodes announce to each other to show that they can bound what a call adds to the
+     * state.
      */
     public static final String BOUNDED_CALL = "bounded-batch-call";
 
@@ -54,8 +54,7 @@ public final class Programs {
     /**
      * Creates a set of the given programs.
      *
-     * @throws IllegalArgumentException if a name or version is invalid, or two programs have the
-     *     same name and version
+     * @throws IllegalArgumentException if a name or version is invalid, or two programs have the same name and version
      */
     public static Programs of(KvProgram... programs) {
         return new Programs(List.of(programs));
@@ -64,8 +63,8 @@ public final class Programs {
     /**
      * The programs on the class path or module path.
      *
-     * @throws io.quorate.api.ConsensusException if one cannot be loaded, or is refused as by {@link
-     *     #of}; the message names the class
+     * @throws io.quorate.api.ConsensusException if one cannot be loaded, or is refused as by {@link #of}; the message
+     *     names the class
      */
     public static Programs onClassPath() {
         try {
@@ -85,25 +84,17 @@ public final class Programs {
             throw new IllegalArgumentException(type + ": " + e.getMessage(), e);
         }
         if (isReserved(id.name())) {
-            throw new IllegalArgumentException(
-                    type + ": the name '" + id.name() + "' is reserved; choose another");
+            throw new IllegalArgumentException(type + ": the name '" + id.name() + "' is reserved; choose another");
         }
         newestVersions.merge(id.name(), id.version(), Math::max);
         KvProgram other = programs.putIfAbsent(id, program);
         if (other != null) {
             throw new IllegalArgumentException(
-                    other.getClass().getName()
-                            + " and "
-                            + type
-                            + " are both "
-                            + id
-                            + "; remove one of them");
+                    other.getClass().getName() + " and " + type + " are both " + id + "; remove one of them");
         }
     }
 
-    /**
-     * Whether a name stands for a feature of the nodes, and not for a program that clients call.
-     */
+    /** Whether a name stands for a feature of the nodes, and not for a program that clients call. */
     public static boolean isReserved(String name) {
         return name.equals(RESERVED_NAME)
                 || name.equals(LIMITED_CALL)

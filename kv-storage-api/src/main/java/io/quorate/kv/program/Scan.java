@@ -4,12 +4,11 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /**
- * The keys that a scan visits, and its direction. Use the tightest bounds that you know: until a
- * compaction, a store has to skip over every deleted key between them.
+ * The keys that a scan visits, and its direction. Use the tightest bounds that you know: until a compaction, a store
+ * has to skip over every deleted key between them.
  *
  * @param first the smallest key
- * @param end the smallest key after the range; absent for no end. The range is empty unless it is
- *     above {@code first}
+ * @param end the smallest key after the range; absent for no end. The range is empty unless it is above {@code first}
  * @param isBackward whether the scan begins at the largest key
  */
 public record Scan(Bytes first, Optional<Bytes> end, boolean isBackward) {

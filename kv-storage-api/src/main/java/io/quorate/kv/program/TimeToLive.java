@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The program {@code ttl}, which gives keys in client column families a time to live. Times are
- * milliseconds, written as decimal numbers.
+ * The program {@code ttl}, which gives keys in client column families a time to live. Times are milliseconds, written
+ * as decimal numbers.
  *
  * <ul>
  *   <li>{@code put FAMILY KEY VALUE MILLIS} sets a key that expires.
- *   <li>{@code left FAMILY KEY} replies with the time that a key has left. The reply is empty if
- *       the key does not exist or does not expire.
+ *   <li>{@code left FAMILY KEY} replies with the time that a key has left. The reply is empty if the key does not exist
+ *       or does not expire.
  * </ul>
  */
 public final class TimeToLive implements KvProgram {
@@ -33,8 +33,7 @@ public final class TimeToLive implements KvProgram {
 
     /** The call that sets a key with a time to live. */
     public static ProgramCall put(String columnFamily, Bytes key, Bytes value, long millis) {
-        return new ProgramCall(
-                ID.name(), List.of(PUT, Bytes.utf8(columnFamily), key, value, decimal(millis)));
+        return new ProgramCall(ID.name(), List.of(PUT, Bytes.utf8(columnFamily), key, value, decimal(millis)));
     }
 
     /** The query for the time that a key has left. */
@@ -44,9 +43,7 @@ public final class TimeToLive implements KvProgram {
 
     /** Reads the reply to {@link #left}. */
     public static Optional<Duration> timeOf(Bytes reply) {
-        return reply.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Duration.ofMillis(Long.parseLong(reply.toUtf8())));
+        return reply.isEmpty() ? Optional.empty() : Optional.of(Duration.ofMillis(Long.parseLong(reply.toUtf8())));
     }
 
     @Override
@@ -58,9 +55,7 @@ public final class TimeToLive implements KvProgram {
     public Bytes run(ProgramContext context, List<Bytes> arguments) {
         boolean puts = arguments.size() == 5 && arguments.get(0).equals(PUT);
         if (!puts && !(arguments.size() == 3 && arguments.get(0).equals(LEFT))) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "ttl takes 'put FAMILY KEY VALUE MILLIS' or 'left FAMILY KEY'"));
+            throw new KvException(new KvError.Invalid("ttl takes 'put FAMILY KEY VALUE MILLIS' or 'left FAMILY KEY'"));
         }
         Keyspace family = context.columnFamily(arguments.get(1).toUtf8());
         Bytes key = arguments.get(2);
@@ -69,9 +64,7 @@ public final class TimeToLive implements KvProgram {
             return Bytes.EMPTY;
         }
         long deadline = family.get(key).map(Keyspace.Item::deadlineMillis).orElse(Keyspace.NEVER);
-        return deadline == Keyspace.NEVER
-                ? Bytes.EMPTY
-                : decimal(Math.max(0, deadline - context.timeMillis()));
+        return deadline == Keyspace.NEVER ? Bytes.EMPTY : decimal(Math.max(0, deadline - context.timeMillis()));
     }
 
     private static long millis(Bytes decimal) {
@@ -82,8 +75,7 @@ public final class TimeToLive implements KvProgram {
             millis = 0;
         }
         if (millis < 1 || millis > LONGEST.toMillis()) {
-            throw new KvException(
-                    new KvError.Invalid("a time to live must be from 1 ms to 100 years"));
+            throw new KvException(new KvError.Invalid("a time to live must be from 1 ms to 100 years"));
         }
         return millis;
     }

@@ -4,18 +4,17 @@ import io.quorate.kv.KvError;
 import io.quorate.kv.KvException;
 
 /**
- * Counts the work of one run of a program, and stops the run at a limit. Work is counted in steps
- * instead of time, so that all replicas stop at the same point. A step is about the cost of
- * handling one byte.
+ * Counts the work of one run of a program, and stops the run at a limit. Work is counted in steps instead of time, so
+ * that all replicas stop at the same point. A step is about the cost of handling one byte.
  *
- * <p>Every use of a {@link Keyspace} is counted automatically. A program must count its own long
- * computations by calling {@link #charge}.
+ * <p>Every use of a {@link Keyspace} is counted automatically. A program must count its own long computations by
+ * calling {@link #charge}.
  */
 public final class Work {
 
     /**
-     * The step limit with which a program call begins, if it is a {@code LimitedCall}. Other calls
-     * and read-only queries begin without a limit.
+     * The step limit with which a program call begins, if it is a {@code LimitedCall}. Other calls and read-only
+     * queries begin without a limit.
      */
     public static final long CALL_STEPS_MAX = 1L << 29;
 
@@ -39,9 +38,8 @@ public final class Work {
         steps = plus(more);
         if (isExhausted()) {
             throw new KvException(
-                    new KvError.Invalid(
-                            "the call needs too much work at once, and changed nothing; split it"
-                                    + " into calls that read and write fewer keys"));
+                    new KvError.Invalid("the call needs too much work at once, and changed nothing; split it"
+                            + " into calls that read and write fewer keys"));
         }
     }
 

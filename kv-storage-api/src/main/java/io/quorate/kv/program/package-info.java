@@ -6,8 +6,7 @@
  * <ul>
  *   <li>Data: {@link Keyspace}, {@link ProgramTable}, {@link PlainTable}, {@link Scan}.
  *   <li>Limits and checks: {@link Work}, {@link CallLimits}, {@link Growth}, {@link Invariant}.
- *   <li>Events at a node: {@link ProgramListener}, {@link KeyListener}, {@link TableListener},
- *       {@link EarlyListener}.
+ *   <li>Events at a node: {@link ProgramListener}, {@link KeyListener}, {@link TableListener}, {@link EarlyListener}.
  *   <li>For front ends: {@link BatchProgram}, {@link PinnedPrograms}.
  *   <li>Installed programs: {@link Programs}, and the program {@link TimeToLive}.
  * </ul>

@@ -4,8 +4,8 @@ import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvOutcome;
 
 /**
- * Follows the applying thread of a {@link VersionedStore}, which reads no clock itself. The methods
- * must return quickly, and must not throw. Internal.
+ * Follows the applying thread of a {@link VersionedStore}, which reads no clock itself. The methods must return
+ * quickly, and must not throw. Internal.
  *
  * @hidden
  */

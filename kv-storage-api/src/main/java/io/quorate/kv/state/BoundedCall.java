@@ -13,12 +13,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The command for a call that may add only so many bytes to the keys and values. A call that would
- * add more changes nothing, and no session records it, so it can be proposed again. Internal.
+ * The command for a call that may add only so many bytes to the keys and values. A call that would add more changes
+ * nothing, and no session records it, so it can be proposed again. Internal.
  *
- * <p>It is a run of the pseudo-program {@link #ID}, at which older releases stop. Its first
- * argument has the bound (8 bytes), and whether the call is merged (1 byte). The arguments of the
- * call follow.
+ * <p>It is a run of the pseudo-program {@link #ID}, at which older releases stop. Its first argument has the bound (8
+ * bytes), and whether the call is merged (1 byte). The arguments of the call follow.
  *
  * @param call a {@link LimitedCall} or a {@link MergedCall}
  * @hidden
@@ -40,12 +39,10 @@ public record BoundedCall(KvCommand.Run call, long growthBytesMax) {
     public KvCommand.Run encode() {
         byte isMerged = (byte) (call.program().equals(MergedCall.ID) ? 1 : 0);
         List<Bytes> arguments = new ArrayList<>(1 + call.arguments().size());
-        arguments.add(
-                Bytes.wrap(
-                        ByteBuffer.allocate(HEADER_BYTES)
-                                .putLong(growthBytesMax)
-                                .put(isMerged)
-                                .array()));
+        arguments.add(Bytes.wrap(ByteBuffer.allocate(HEADER_BYTES)
+                .putLong(growthBytesMax)
+                .put(isMerged)
+                .array()));
         arguments.addAll(call.arguments());
         return new KvCommand.Run(ID, arguments, call.limits(), call.members());
     }
@@ -53,22 +50,14 @@ public record BoundedCall(KvCommand.Run call, long growthBytesMax) {
     /** Empty unless the command is a well-formed run of {@link #ID}. */
     public static Optional<BoundedCall> decode(KvCommand.Run run) {
         List<Bytes> arguments = run.arguments();
-        if (!run.program().equals(ID)
-                || arguments.isEmpty()
-                || arguments.get(0).size() != HEADER_BYTES) {
+        if (!run.program().equals(ID) || arguments.isEmpty() || arguments.get(0).size() != HEADER_BYTES) {
             return Optional.empty();
         }
         ByteBuffer in = arguments.get(0).asByteBuffer();
         long bound = in.getLong();
         ProgramId form = in.get() == 0 ? LimitedCall.ID : MergedCall.ID;
-        return Optional.of(
-                new BoundedCall(
-                        new KvCommand.Run(
-                                form,
-                                arguments.subList(1, arguments.size()),
-                                run.limits(),
-                                run.members()),
-                        bound));
+        return Optional.of(new BoundedCall(
+                new KvCommand.Run(form, arguments.subList(1, arguments.size()), run.limits(), run.members()), bound));
     }
 
     /** The bytes that a call would have added, if it has failed for its bound. */

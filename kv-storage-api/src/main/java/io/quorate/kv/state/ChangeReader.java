@@ -31,8 +31,7 @@ final class ChangeReader {
 
     private boolean needsStore;
 
-    private ChangeReader(
-            ChangeQuery query, long incarnation, Function<Write, Optional<Bytes>> storedValue) {
+    private ChangeReader(ChangeQuery query, long incarnation, Function<Write, Optional<Bytes>> storedValue) {
         this.query = query;
         this.incarnation = incarnation;
         this.storedValue = storedValue;
@@ -42,8 +41,8 @@ final class ChangeReader {
     /**
      * Reads the changes that fit into a page; the changes of one version are never split.
      *
-     * @throws KvException if the history does not reach back to the state just before the query's
-     *     {@code fromVersion}, or the column family did not exist then
+     * @throws KvException if the history does not reach back to the state just before the query's {@code fromVersion},
+     *     or the column family did not exist then
      */
     static ChangePage read(StateView state, ChangeQuery query) {
         long before = query.fromVersion() - 1;
@@ -59,8 +58,7 @@ final class ChangeReader {
     }
 
     /** All changes up to a version; empty if they fill more than a page, or need the store. */
-    static Optional<ChangePage> readAll(
-            Window window, long incarnation, ChangeQuery query, long newest) {
+    static Optional<ChangePage> readAll(Window window, long incarnation, ChangeQuery query, long newest) {
         ChangeReader reader = new ChangeReader(query, incarnation, write -> Optional.empty());
         ChangePage page = reader.read(window, newest);
         return reader.isCut || reader.needsStore ? Optional.empty() : Optional.of(page);
@@ -73,10 +71,7 @@ final class ChangeReader {
 
     private boolean add(Write write) {
         if (write.version() > through) {
-            isCut =
-                    changes.size() >= CHANGES_MAX
-                            || bytes >= CHANGED_BYTES_MAX
-                            || versions >= VERSIONS_MAX;
+            isCut = changes.size() >= CHANGES_MAX || bytes >= CHANGED_BYTES_MAX || versions >= VERSIONS_MAX;
             if (isCut) {
                 return false;
             }

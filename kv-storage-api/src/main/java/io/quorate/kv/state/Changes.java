@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of a batch of commands that are not stored yet. Later commands of the batch see these
- * changes on top of the stored state.
+ * The changes of a batch of commands that are not stored yet. Later commands of the batch see these changes on top of
+ * the stored state.
  */
 final class Changes {
 
@@ -39,11 +39,7 @@ final class Changes {
 
     /** Assigns the following changes to the command at {@code newPosition}. */
     void moveTo(long newPosition) {
-        StateInvariant.check(
-                newPosition > position,
-                "a batch goes from position %d to %d",
-                position,
-                newPosition);
+        StateInvariant.check(newPosition > position, "a batch goes from position %d to %d", position, newPosition);
         position = newPosition;
     }
 
@@ -51,8 +47,7 @@ final class Changes {
         Long incarnation = deferringIncarnation(family);
         return incarnation == null
                 ? getStored(family, key)
-                : history.window()
-                        .valueAt(Long.MAX_VALUE, incarnation, key, () -> getStored(family, key));
+                : history.window().valueAt(Long.MAX_VALUE, incarnation, key, () -> getStored(family, key));
     }
 
     private Optional<Bytes> getStored(String family, Bytes key) {
@@ -60,8 +55,8 @@ final class Changes {
     }
 
     /**
-     * The incarnation of a client column family, which is the version that created it. Null if the
-     * column family does not exist, or if writes are not deferred.
+     * The incarnation of a client column family, which is the version that created it. Null if the column family does
+     * not exist, or if writes are not deferred.
      */
     private @Nullable Long deferringIncarnation(String family) {
         return history.defersWrites() ? clientFamilies.find(family) : null;
@@ -80,12 +75,10 @@ final class Changes {
             return;
         }
         Window window = history.window();
-        WindowMerge merge =
-                new WindowMerge(
-                        window.keys(window.droppedThrough(), incarnation, range, reverse),
-                        (key, stored) ->
-                                window.valueAt(Long.MAX_VALUE, incarnation, key, () -> stored),
-                        visitor);
+        WindowMerge merge = new WindowMerge(
+                window.keys(window.droppedThrough(), incarnation, range, reverse),
+                (key, stored) -> window.valueAt(Long.MAX_VALUE, incarnation, key, () -> stored),
+                visitor);
         forEachStored(range, reverse, merge);
         merge.finish();
     }
@@ -95,11 +88,10 @@ final class Changes {
                 .forEach(
                         range,
                         reverse,
-                        stored ->
-                                store.read(view -> {
-                                    StateRecords.scan(view, range, reverse, stored);
-                                    return range;
-                                }),
+                        stored -> store.read(view -> {
+                            StateRecords.scan(view, range, reverse, stored);
+                            return range;
+                        }),
                         (key, value) -> value.isEmpty() || visitor.entry(key, value.get()));
     }
 
@@ -111,10 +103,7 @@ final class Changes {
 
     /** As {@link #write}, for a key that no later command of the batch reads. */
     void writeUnread(String family, Bytes key, Optional<Bytes> value) {
-        add(
-                value.isPresent()
-                        ? new KvOperation.Put(family, key, value.get())
-                        : new KvOperation.Delete(family, key));
+        add(value.isPresent() ? new KvOperation.Put(family, key, value.get()) : new KvOperation.Delete(family, key));
     }
 
     /** Sets a record of the hidden column family that later commands of the batch may read. */
@@ -140,10 +129,7 @@ final class Changes {
 
     void dropFamily(String name) {
 
-        StateInvariant.check(
-                !name.equals(Layout.FAMILY),
-                "version %d drops the history and the sessions",
-                position);
+        StateInvariant.check(!name.equals(Layout.FAMILY), "version %d drops the history and the sessions", position);
         add(new KvOperation.DropColumnFamily(name));
         families.put(name, new Overlay(true));
     }
@@ -179,10 +165,7 @@ final class Changes {
         return rowBytes;
     }
 
-    /**
-     * Counts bytes in {@link #heldBytes} in advance, for changes that will not be added until the
-     * batch ends.
-     */
+    /** Counts bytes in {@link #heldBytes} in advance, for changes that will not be added until the batch ends. */
     void reserve(long bytes) {
         StateInvariant.check(bytes >= 0, "a batch reserves %d bytes", bytes);
         heldBytes += bytes;

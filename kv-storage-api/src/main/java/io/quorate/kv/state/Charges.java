@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Charges the operations of a {@link Draft} to its {@link Work}.
  *
- * <p>Invariant: a charge depends on the commands alone, never on the store, its caches or the
- * batches. The prices decide which calls fail, so changing a price requires a new version of {@link
- * LimitedCall} and of every program that sets its own limit.
+ * <p>Invariant: a charge depends on the commands alone, never on the store, its caches or the batches. The prices
+ * decide which calls fail, so changing a price requires a new version of {@link LimitedCall} and of every program that
+ * sets its own limit.
  */
 final class Charges {
 
@@ -23,8 +23,8 @@ final class Charges {
     private static final int SCAN_STEPS = 4_096;
 
     /**
-     * The price of creating or clearing a table. It is high, because a store syncs several files
-     * when it creates or drops a column family.
+     * The price of creating or clearing a table. It is high, because a store syncs several files when it creates or
+     * drops a column family.
      */
     private static final int TABLE_STEPS = 1 << 23;
 
@@ -34,14 +34,12 @@ final class Charges {
     private final Work work = new Work();
     private final Set<String> tables = new HashSet<>();
 
-    /**
-     * Whether the run is a query. A query delays no other command, so its scans are charged less.
-     */
+    /** Whether the run is a query. A query delays no other command, so its scans are charged less. */
     private final boolean isQuery;
 
     /**
-     * The error with which the work limit interrupted an operation, which may have made only some
-     * of its changes; null if that has not happened.
+     * The error with which the work limit interrupted an operation, which may have made only some of its changes; null
+     * if that has not happened.
      */
     private @Nullable KvException interruption;
 
@@ -73,11 +71,7 @@ final class Charges {
 
     /** Charges a key that a scan visits, whether the program receives it or not. */
     void scanned(Bytes key, long valueBytes) {
-        charge(
-                KEY_STEPS
-                        + key.size()
-                        + valueBytes
-                                / (isQuery ? SCANNED_BYTES_PER_STEP_OF_QUERY : BYTES_PER_STEP));
+        charge(KEY_STEPS + key.size() + valueBytes / (isQuery ? SCANNED_BYTES_PER_STEP_OF_QUERY : BYTES_PER_STEP));
     }
 
     /** Charges extra for an expired or deleted key that a scan skips. */
@@ -86,8 +80,8 @@ final class Charges {
     }
 
     /**
-     * Charges the creation or clearing of a table. The full price applies once for each table and
-     * command, since the store does the work only once.
+     * Charges the creation or clearing of a table. The full price applies once for each table and command, since the
+     * store does the work only once.
      */
     void resetTable(String table) {
         charge(tables.add(table) ? TABLE_STEPS : ACCESS_STEPS);
@@ -102,10 +96,7 @@ final class Charges {
         }
     }
 
-    /**
-     * Throws if the work limit has interrupted an operation, even if the program has caught the
-     * exception.
-     */
+    /** Throws if the work limit has interrupted an operation, even if the program has caught the exception. */
     void requireUninterrupted() {
         if (interruption != null) {
             throw interruption;

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Finds out what a command would do to the size of the state, by trying it on a view of that state.
- * It changes nothing, so its result is only a forecast: other commands may be applied first.
+ * Finds out what a command would do to the size of the state, by trying it on a view of that state. It changes nothing,
+ * so its result is only a forecast: other commands may be applied first.
  */
 final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
 
@@ -78,21 +78,17 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
 
     private void count(KeyRange range) {
         if (exists(range.columnFamily()) && !range.isEmpty() && isWithinLimits()) {
-            state.forEach(
-                    range,
-                    false,
-                    (key, value) -> {
-                        clearedKeys++;
-                        clearedBytes += (long) key.size() + value.size();
-                        return isWithinLimits();
-                    });
+            state.forEach(range, false, (key, value) -> {
+                clearedKeys++;
+                clearedBytes += (long) key.size() + value.size();
+                return isWithinLimits();
+            });
         }
     }
 
     /** A transaction that clears more than this is rejected, and frees nothing. */
     private boolean isWithinLimits() {
-        return clearedKeys <= KvLimits.CLEARED_KEYS_MAX
-                && clearedBytes <= KvLimits.CLEARED_BYTES_MAX;
+        return clearedKeys <= KvLimits.CLEARED_KEYS_MAX && clearedBytes <= KvLimits.CLEARED_BYTES_MAX;
     }
 
     private static SpaceForecast freesIf(boolean frees) {
@@ -132,8 +128,7 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
         }
         Draft draft = new Draft(state, Draft.Mode.COMMAND);
         draft.charges().work().allow(Work.CALL_STEPS_MAX);
-        ProgramRun run =
-                runs.ofCommand(program, draft, state.version() + 1, timeMillis, call.limits());
+        ProgramRun run = runs.ofCommand(program, draft, state.version() + 1, timeMillis, call.limits());
         Optional<Growth> growth = wakes ? wake(run) : call(run, call.arguments());
         return growth.map(known -> effectOf(known, new SizeChange(state, draft)))
                 .orElse(SpaceForecast.of(SpaceEffect.NONE));
@@ -168,7 +163,6 @@ final class CommandTrial implements KvCommand.Action.Handler<SpaceForecast> {
                     ? new SpaceForecast(SpaceEffect.FREES, Math.min(0, bytes))
                     : new SpaceForecast(SpaceEffect.NONE, bytes);
         }
-        return new SpaceForecast(
-                SpaceEffect.FREES, growth == Growth.RELEASES ? Integer.MIN_VALUE : bytes);
+        return new SpaceForecast(SpaceEffect.FREES, growth == Growth.RELEASES ? Integer.MIN_VALUE : bytes);
     }
 }

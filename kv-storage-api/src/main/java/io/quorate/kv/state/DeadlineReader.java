@@ -58,14 +58,13 @@ final class DeadlineReader {
     }
 
     private Bytes programsWithTables() {
-        return Bytes.utf8(
-                state.store().columnFamilies().stream()
-                        .filter(StoredTable::isTable)
-                        .filter(name -> !StoredTable.holdsDeadlines(name))
-                        .filter(this::hasRows)
-                        .map(StoredTable::programOf)
-                        .distinct()
-                        .collect(Collectors.joining("\n")));
+        return Bytes.utf8(state.store().columnFamilies().stream()
+                .filter(StoredTable::isTable)
+                .filter(name -> !StoredTable.holdsDeadlines(name))
+                .filter(this::hasRows)
+                .map(StoredTable::programOf)
+                .distinct()
+                .collect(Collectors.joining("\n")));
     }
 
     private boolean hasRows(String table) {
@@ -77,16 +76,14 @@ final class DeadlineReader {
     private void list(String family, Bytes prefix, Bytes first) {
         through = state.version();
         StoredTable.ofDeadlines(draft, incarnation(family, Long.MAX_VALUE))
-                .scan(
-                        Scan.from(first.compareTo(prefix) > 0 ? first : prefix),
-                        item -> {
-                            boolean isWanted = item.key().startsWith(prefix);
-                            isCut = isWanted && bytes >= PAGE_BYTES;
-                            if (isWanted && !isCut) {
-                                add(family, item.key(), item.deadlineMillis());
-                            }
-                            return isWanted && !isCut;
-                        });
+                .scan(Scan.from(first.compareTo(prefix) > 0 ? first : prefix), item -> {
+                    boolean isWanted = item.key().startsWith(prefix);
+                    isCut = isWanted && bytes >= PAGE_BYTES;
+                    if (isWanted && !isCut) {
+                        add(family, item.key(), item.deadlineMillis());
+                    }
+                    return isWanted && !isCut;
+                });
     }
 
     private void changed(long since, Bytes prefix, List<Bytes> names) {
@@ -101,17 +98,14 @@ final class DeadlineReader {
                 throw new KvException(new KvError.VersionTooOld(since, oldest));
             }
             through = since;
-            state.window()
-                    .forEachAbove(
-                            since,
-                            write -> write.version() <= newest && add(write, prefix, families));
+            state.window().forEachAbove(since, write -> write.version() <= newest && add(write, prefix, families));
         }
         through = isCut ? through : newest;
     }
 
     /**
-     * Those of the named column families in which a key has ever had a deadline, each keyed by the
-     * version that created it.
+     * Those of the named column families in which a key has ever had a deadline, each keyed by the version that created
+     * it.
      */
     private Map<Long, String> withDeadlines(List<Bytes> names, long since) {
         Map<Long, String> families = new HashMap<>();
@@ -125,8 +119,8 @@ final class DeadlineReader {
     }
 
     /**
-     * Adds the written key, with its deadline, to the reply if the key matches the query. Returns
-     * false if the reply is full. A reply never ends between two writes of one version.
+     * Adds the written key, with its deadline, to the reply if the key matches the query. Returns false if the reply is
+     * full. A reply never ends between two writes of one version.
      */
     private boolean add(Write write, Bytes prefix, Map<Long, String> families) {
         isCut = write.version() > through && bytes >= PAGE_BYTES;
@@ -144,15 +138,14 @@ final class DeadlineReader {
 
     private void add(String family, Bytes key, long deadline) {
         long left = deadline == Keyspace.NEVER ? deadline : Math.max(0, deadline - nowMillis);
-        DeadlineQueries.Entry entry =
-                new DeadlineQueries.Entry(family, Bytes.wrap(key.toByteArray()), left);
+        DeadlineQueries.Entry entry = new DeadlineQueries.Entry(family, Bytes.wrap(key.toByteArray()), left);
         entries.add(entry);
         bytes += entry.size();
     }
 
     /**
-     * The incarnation of a column family: the version that created it. Throws if the column family
-     * does not exist, or was created after the version {@code since}.
+     * The incarnation of a column family: the version that created it. Throws if the column family does not exist, or
+     * was created after the version {@code since}.
      */
     private long incarnation(String family, long since) {
         return state.incarnation(family)

@@ -12,18 +12,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the before-images (the replaced values) of deferred writes. These images are not stored;
- * see {@code KvStore.defersWrites}. Emits them in the order that their keys would have in the
- * hidden column family.
+ * Computes the before-images (the replaced values) of deferred writes. These images are not stored; see
+ * {@code KvStore.defersWrites}. Emits them in the order that their keys would have in the hidden column family.
  */
 final class DeferredImages {
 
     private final StateView state;
 
-    /**
-     * The column families that are not processed yet, by incarnation (the version that created
-     * them).
-     */
+    /** The column families that are not processed yet, by incarnation (the version that created them). */
     private final TreeMap<Long, String> families = new TreeMap<>();
 
     /** The images of the current key that are not emitted yet. */
@@ -33,17 +29,15 @@ final class DeferredImages {
 
     DeferredImages(StateView state) {
         this.state = state;
-        StateRecords.families(state.store())
-                .forEach((name, incarnation) -> families.put(incarnation, name));
+        StateRecords.families(state.store()).forEach((name, incarnation) -> families.put(incarnation, name));
     }
 
     /**
-     * Passes to {@code target} the before-images (replaced values) whose keys are below {@code
-     * limit}, or all remaining ones if {@code limit} is absent.
+     * Passes to {@code target} the before-images (replaced values) whose keys are below {@code limit}, or all remaining
+     * ones if {@code limit} is absent.
      */
     void emitBelow(Optional<Bytes> limit, KvContents.Visitor target) throws IOException {
-        while (hasNext()
-                && (limit.isEmpty() || ready.getFirst().key().compareTo(limit.get()) < 0)) {
+        while (hasNext() && (limit.isEmpty() || ready.getFirst().key().compareTo(limit.get()) < 0)) {
             KvEntry image = ready.removeFirst();
             target.entry(image.key(), image.value());
         }
@@ -53,13 +47,8 @@ final class DeferredImages {
         while (ready.isEmpty() && !families.isEmpty()) {
             Map.Entry<Long, String> family = families.firstEntry();
             if (keys == null) {
-                keys =
-                        state.window()
-                                .keys(
-                                        state.meta().storedThrough(),
-                                        family.getKey(),
-                                        KeyRange.all(family.getValue()),
-                                        false);
+                keys = state.window()
+                        .keys(state.meta().storedThrough(), family.getKey(), KeyRange.all(family.getValue()), false);
             }
             Bytes key = keys.next();
             if (key != null) {

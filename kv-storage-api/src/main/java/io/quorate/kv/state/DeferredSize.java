@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * How much the store will grow once the deferred writes, which only the history holds so far, reach
- * their column families. Computing this reads each key, so it uses a sample if there are many.
+ * How much the store will grow once the deferred writes, which only the history holds so far, reach their column
+ * families. Computing this reads each key, so it uses a sample if there are many.
  *
  * @param newest the version of the newest write that is counted
  * @param oldest the oldest readable version when the size was computed
@@ -23,8 +23,8 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
     private static final int SAMPLES = 1_000;
 
     /**
-     * How much the store will grow once the deferred writes of {@code state} reach their column
-     * families. Returns this object, as a cached result, if the state has not changed.
+     * How much the store will grow once the deferred writes of {@code state} reach their column families. Returns this
+     * object, as a cached result, if the state has not changed.
      */
     DeferredSize in(StateView state) {
         PackedMeta meta = state.meta();
@@ -64,29 +64,24 @@ record DeferredSize(long newest, long oldest, StoreSize size) {
             sum = reader == null ? sum : sum.plus(growth(first, reader));
             samples++;
         }
-        return new StoreSize(
-                sum.keys() * firstWrites.length / samples,
-                sum.bytes() * firstWrites.length / samples);
+        return new StoreSize(sum.keys() * firstWrites.length / samples, sum.bytes() * firstWrites.length / samples);
     }
 
     /**
-     * How much the store grows by the deferred writes to one key in one {@link WindowSegment} of
-     * the history. {@code first} is the first of these writes.
+     * How much the store grows by the deferred writes to one key in one {@link WindowSegment} of the history.
+     * {@code first} is the first of these writes.
      */
     private static StoreSize growth(Write first, FamilyReader reader) {
         PackedMeta meta = reader.state().meta();
         Bytes key = first.key();
-        int last =
-                first.segment()
-                        .newest(KeyHash.of(first.incarnation(), key), first.incarnation(), key);
+        int last = first.segment().newest(KeyHash.of(first.incarnation(), key), first.incarnation(), key);
         long from = Math.max(first.version() - 1, meta.storedThrough());
         long to = Math.min(first.segment().version(last), meta.newestPacked());
         if (from >= to) {
             return StoreSize.NONE;
         }
         StoreSize before = sizeOf(key, reader.at(from).get(key));
-        return sizeOf(key, reader.at(to).get(key))
-                .plus(new StoreSize(-before.keys(), -before.bytes()));
+        return sizeOf(key, reader.at(to).get(key)).plus(new StoreSize(-before.keys(), -before.bytes()));
     }
 
     private static StoreSize sizeOf(Bytes key, Optional<Bytes> value) {

@@ -18,14 +18,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tentative changes of one program call or time tick, which can still be discarded. Reads
- * through the draft see them.
+ * The tentative changes of one program call or time tick, which can still be discarded. Reads through the draft see
+ * them.
  */
 final class Draft {
 
     /**
-     * The bytes that each changed key adds to the draft's size, so that many tiny changes also
-     * reach the size limit.
+     * The bytes that each changed key adds to the draft's size, so that many tiny changes also reach the size limit.
      */
     private static final int OVERHEAD_BYTES = 32;
 
@@ -38,10 +37,7 @@ final class Draft {
     /** What the program run that uses this draft may do. */
     enum Mode {
         QUERY,
-        /**
-         * A program run that tells the program of expired keys. It may read and emit events, but
-         * not write.
-         */
+        /** A program run that tells the program of expired keys. It may read and emit events, but not write. */
         NOTICE,
         COMMAND
     }
@@ -52,9 +48,8 @@ final class Draft {
     private final Charges charges;
 
     /**
-     * Caches values from the underlying state, since a write to a table reads its key's old value
-     * again, and each call of a script reads its text. The cache affects neither results nor the
-     * work that a call is charged.
+     * Caches values from the underlying state, since a write to a table reads its key's old value again, and each call
+     * of a script reads its text. The cache affects neither results nor the work that a call is charged.
      */
     private final Map<WriteSet.QualifiedKey, Optional<Bytes>> reads = new HashMap<>();
 
@@ -147,22 +142,17 @@ final class Draft {
     private void forEach(KeyRange range, boolean reverse, Changes.Visitor visitor) {
         // An exception of the visitor must not count as a failure of the store.
         List<RuntimeException> thrown = new ArrayList<>();
-        Overlay.Visitor catching =
-                (key, value) -> {
-                    try {
-                        return visit(key, value, visitor);
-                    } catch (RuntimeException e) {
-                        thrown.add(e);
-                        return false;
-                    }
-                };
+        Overlay.Visitor catching = (key, value) -> {
+            try {
+                return visit(key, value, visitor);
+            } catch (RuntimeException e) {
+                thrown.add(e);
+                return false;
+            }
+        };
         try {
             overlay(range.columnFamily())
-                    .forEach(
-                            range,
-                            reverse,
-                            stored -> forEachBelow(range, reverse, stored),
-                            catching);
+                    .forEach(range, reverse, stored -> forEachBelow(range, reverse, stored), catching);
         } catch (RuntimeException e) {
             storeFailure = e;
             throw e;
@@ -188,17 +178,16 @@ final class Draft {
         scans.forEach(
                 range,
                 reverse,
-                row ->
-                        visitor.entry(
-                                row.key(),
-                                row.value()
-                                        .or(() -> below.get(range.columnFamily(), row.key()))
-                                        .orElseThrow()));
+                row -> visitor.entry(
+                        row.key(),
+                        row.value()
+                                .or(() -> below.get(range.columnFamily(), row.key()))
+                                .orElseThrow()));
     }
 
     /**
-     * Rethrows a failure of the store, even if the program has caught it. Such a failure is local
-     * to this replica, so it must not become the outcome of the call.
+     * Rethrows a failure of the store, even if the program has caught it. Such a failure is local to this replica, so
+     * it must not become the outcome of the call.
      */
     void rethrowStoreFailure() {
         if (storeFailure != null) {
@@ -221,9 +210,7 @@ final class Draft {
             changedBytes += sizeOf(get(family, key));
         }
         Optional<Bytes> replaced = values.put(key, value);
-        changedBytes +=
-                sizeOf(value)
-                        + (replaced == null ? overheadBytes() + key.size() : -sizeOf(replaced));
+        changedBytes += sizeOf(value) + (replaced == null ? overheadBytes() + key.size() : -sizeOf(replaced));
     }
 
     private int overheadBytes() {
@@ -305,8 +292,7 @@ final class Draft {
     /** Throws unless the draft is writable and within the size limit. */
     void requireCapacity() {
         if (!isWritable()) {
-            throw new KvException(
-                    new KvError.Invalid("the program writes, so it cannot run as a query"));
+            throw new KvException(new KvError.Invalid("the program writes, so it cannot run as a query"));
         }
         if (changedBytes > changedBytesMax) {
             throw heapLimits == null
@@ -316,9 +302,8 @@ final class Draft {
     }
 
     /**
-     * Checks the limit on the size of the changes right after a write, if the program's run has a
-     * limit on its {@code Work}. Such a run fails at the write that exceeds the size limit, so the
-     * program knows which write it was.
+     * Checks the limit on the size of the changes right after a write, if the program's run has a limit on its
+     * {@code Work}. Such a run fails at the write that exceeds the size limit, so the program knows which write it was.
      */
     void requireCapacityIfLimited() {
         if (isWritable() && charges.work().isLimited()) {
@@ -331,8 +316,7 @@ final class Draft {
         return changedBytesMax >= ProgramContext.CHANGED_BYTES_MAX
                 ? error
                 : new KvError.Invalid(
-                        error.message()
-                                + "; split the call, or give the nodes more memory, which raises this limit");
+                        error.message() + "; split the call, or give the nodes more memory, which raises this limit");
     }
 
     void limitChanges(long bytesMax) {

@@ -21,9 +21,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exact size of the keys and values in a store, without its history and sessions. It costs a
- * read for each write, so it is kept only once {@link #countMore} is called. That reads the
- * existing keys in steps, while writes go on. It affects no result. Thread-safe.
+ * The exact size of the keys and values in a store, without its history and sessions. It costs a read for each write,
+ * so it is kept only once {@link #countMore} is called. That reads the existing keys in steps, while writes go on. It
+ * affects no result. Thread-safe.
  *
  * <p>Invariant: a family's count covers exactly its keys below {@link Count#next}.
  */
@@ -36,7 +36,8 @@ final class ExactSize {
         long bytes;
 
         /** The first key that is not counted; null if all are. */
-        @Nullable Bytes next;
+        @Nullable
+        Bytes next;
 
         Count(@Nullable Bytes next) {
             this.next = next;
@@ -77,18 +78,14 @@ final class ExactSize {
         }
         try {
             if (counts.isEmpty()) {
-                store.columnFamilies()
-                        .forEach(family -> counts.put(family, new Count(Bytes.EMPTY)));
+                store.columnFamilies().forEach(family -> counts.put(family, new Count(Bytes.EMPTY)));
                 counts.remove(Layout.FAMILY);
             }
             for (Map.Entry<String, Count> family : counts.entrySet()) {
                 Bytes next = family.getValue().next;
                 if (next != null) {
                     store.read(view ->
-                            countFrom(
-                                    view,
-                                    new KeyRange(family.getKey(), next, Optional.empty()),
-                                    family.getValue()));
+                            countFrom(view, new KeyRange(family.getKey(), next, Optional.empty()), family.getValue()));
                     publish();
                     return false;
                 }
@@ -152,12 +149,11 @@ final class ExactSize {
         Written written = batch.computeIfAbsent(family, name -> new Written(false));
         Long before = written.sizes().put(key, size);
         if (before == null) {
-            before =
-                    written.isFresh()
-                            ? 0L
-                            : store.get(family, key)
-                                    .map(value -> (long) key.size() + value.size())
-                                    .orElse(0L);
+            before = written.isFresh()
+                    ? 0L
+                    : store.get(family, key)
+                            .map(value -> (long) key.size() + value.size())
+                            .orElse(0L);
         }
         count.bytes += size - before;
     }

@@ -18,11 +18,7 @@ final class ExpiredKeys {
     private final ProgramEvents events;
 
     ExpiredKeys(
-            ProgramVersions versions,
-            RunFactory runs,
-            Transactions transactions,
-            Tables tables,
-            ProgramEvents events) {
+            ProgramVersions versions, RunFactory runs, Transactions transactions, Tables tables, ProgramEvents events) {
         this.versions = versions;
         this.runs = runs;
         this.transactions = transactions;
@@ -41,9 +37,9 @@ final class ExpiredKeys {
     }
 
     /**
-     * Lets programs emit events for the expired keys that {@code draft} removes. Emitting them
-     * changes no state and counts toward no call's work limit, so a node on which nobody listens
-     * for these events can skip it without diverging.
+     * Lets programs emit events for the expired keys that {@code draft} removes. Emitting them changes no state and
+     * counts toward no call's work limit, so a node on which nobody listens for these events can skip it without
+     * diverging.
      */
     void announce(long version, Draft draft, long groupMillis, Changes changes) {
         for (Map.Entry<String, List<Bytes>> expired : draft.expired().entrySet()) {
@@ -61,9 +57,8 @@ final class ExpiredKeys {
     }
 
     /**
-     * Repeats the deletion of the expired keys that a call encountered, after the call's changes
-     * were discarded. The call's outcome may reveal that such a key is gone, so the key must stay
-     * gone.
+     * Repeats the deletion of the expired keys that a call encountered, after the call's changes were discarded. The
+     * call's outcome may reveal that such a key is gone, so the key must stay gone.
      */
     static void deleteAgain(Draft draft, RunClock clock) {
         for (WriteSet.QualifiedKey place : clock.expired()) {

@@ -7,9 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client column families, each with its incarnation: the version that created it. The applying
- * thread changes this before it writes to the store, so other threads may see it ahead of the
- * store.
+ * The client column families, each with its incarnation: the version that created it. The applying thread changes this
+ * before it writes to the store, so other threads may see it ahead of the store.
  */
 final class Families {
 
@@ -24,13 +23,8 @@ final class Families {
 
     void add(String name, long incarnation) {
         StateInvariant.check(
-                !incarnations.containsKey(name),
-                "version %d creates a column family that exists",
-                incarnation);
-        StateInvariant.check(
-                !names.containsKey(incarnation),
-                "version %d creates two column families",
-                incarnation);
+                !incarnations.containsKey(name), "version %d creates a column family that exists", incarnation);
+        StateInvariant.check(!names.containsKey(incarnation), "version %d creates two column families", incarnation);
         incarnations.put(name, incarnation);
         names.put(incarnation, name);
     }
@@ -38,8 +32,7 @@ final class Families {
     void remove(String name) {
         Long incarnation = incarnations.remove(name);
         StateInvariant.check(
-                incarnation != null && incarnation > 0,
-                "a missing or the default column family is dropped");
+                incarnation != null && incarnation > 0, "a missing or the default column family is dropped");
         names.remove(incarnation);
     }
 
@@ -47,11 +40,9 @@ final class Families {
         return incarnations.keySet();
     }
 
-    /**
-     * The version that created a column family; null if the column family does not exist. Any
-     * thread may call this.
-     */
-    @Nullable Long find(String name) {
+    /** The version that created a column family; null if the column family does not exist. Any thread may call this. */
+    @Nullable
+    Long find(String name) {
         return incarnations.get(name);
     }
 
@@ -59,17 +50,14 @@ final class Families {
     long incarnation(String name) {
         Long incarnation = incarnations.get(name);
         if (incarnation == null) {
-            throw new IllegalStateException(
-                    "column family '" + name + "' is used, but does not exist");
+            throw new IllegalStateException("column family '" + name + "' is used, but does not exist");
         }
         return incarnation;
     }
 
-    /**
-     * The name of the column family that was created at the version {@code incarnation}; null if it
-     * was dropped.
-     */
-    @Nullable String name(long incarnation) {
+    /** The name of the column family that was created at the version {@code incarnation}; null if it was dropped. */
+    @Nullable
+    String name(long incarnation) {
         return names.get(incarnation);
     }
 }

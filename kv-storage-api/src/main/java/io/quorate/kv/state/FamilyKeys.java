@@ -12,12 +12,11 @@ import java.util.function.Predicate;
 /**
  * One of the clients' column families, as a program sees it.
  *
- * <p>Invariant: an expired key disappears only when it is deleted, so reads by clients, reads of
- * old versions and watches agree with programs. A program call, which can write, deletes the
- * expired keys that it encounters; a read-only query still returns them.
+ * <p>Invariant: an expired key disappears only when it is deleted, so reads by clients, reads of old versions and
+ * watches agree with programs. A program call, which can write, deletes the expired keys that it encounters; a
+ * read-only query still returns them.
  */
-record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits limits)
-        implements Keyspace {
+record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits limits) implements Keyspace {
 
     private Draft draft() {
         return deadlines.draft();
@@ -67,10 +66,7 @@ record FamilyKeys(String family, StoredTable deadlines, RunClock clock, KvLimits
         deadlines.delete(key);
     }
 
-    /**
-     * Copies a key. The history keeps it in memory, and a slice would retain its larger backing
-     * array.
-     */
+    /** Copies a key. The history keeps it in memory, and a slice would retain its larger backing array. */
     private static Bytes copy(Bytes key) {
         return Bytes.wrap(key.toByteArray());
     }

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reads a client column family at a version. The value of a key comes from its newest deferred
- * write up to that version. If there is none, it is the old value (before-image) saved by the key's
- * first later write. Failing that, it is the stored value.
+ * Reads a client column family at a version. The value of a key comes from its newest deferred write up to that
+ * version. If there is none, it is the old value (before-image) saved by the key's first later write. Failing that, it
+ * is the stored value.
  *
  * @param incarnation the version that created the column family
  */
@@ -35,31 +35,24 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
     }
 
     /**
-     * The old value that was saved by the first write after {@link #version} that changed the key's
-     * value, whether it is stored in a {@link HistoryPack} or as a separate entry.
+     * The old value that was saved by the first write after {@link #version} that changed the key's value, whether it
+     * is stored in a {@link HistoryPack} or as a separate entry.
      */
     private Optional<Bytes> beforeImage(Bytes key) {
         Write newest = state.window().newest(incarnation, key);
         if (newest == null || newest.version() <= version || !StateRecords.exist(state.store())) {
             return Optional.empty();
         }
-        Write packed =
-                state.window().firstPacked(version, state.meta().newestPacked(), incarnation, key);
-        KeyRange earlier =
-                new KeyRange(
-                        Layout.FAMILY,
-                        Layout.before(incarnation, key, version + 1),
-                        Optional.of(
-                                Layout.before(
-                                        incarnation,
-                                        key,
-                                        packed == null ? Long.MAX_VALUE : packed.version())));
+        Write packed = state.window().firstPacked(version, state.meta().newestPacked(), incarnation, key);
+        KeyRange earlier = new KeyRange(
+                Layout.FAMILY,
+                Layout.before(incarnation, key, version + 1),
+                Optional.of(Layout.before(incarnation, key, packed == null ? Long.MAX_VALUE : packed.version())));
         return state.store()
                 .first(earlier)
                 .map(KvEntry::value)
-                .or(() ->
-                        Optional.ofNullable(packed)
-                                .map(write -> Bytes.wrap(write.image().toByteArray())));
+                .or(() -> Optional.ofNullable(packed)
+                        .map(write -> Bytes.wrap(write.image().toByteArray())));
     }
 
     RangeResult range(RangeQuery query) {
@@ -77,8 +70,8 @@ record FamilyReader(StateView state, String family, long incarnation, long versi
     }
 
     /**
-     * Returns a visitor that receives the stored entries of a range, merges them with the history,
-     * and passes the entries as of {@link #version} on to {@code visitor}.
+     * Returns a visitor that receives the stored entries of a range, merges them with the history, and passes the
+     * entries as of {@link #version} on to {@code visitor}.
      */
     WindowMerge merge(KeyRange range, boolean reverse, Changes.Visitor visitor) {
         long above = Math.min(version, state.meta().storedThrough());

@@ -37,11 +37,7 @@ public final class HeldPrograms implements PinnedPrograms, AutoCloseable {
     @Override
     public <T> T read(String program, Function<ProgramContext, T> reader) {
         return state.read(view ->
-                programs.read(
-                        program,
-                        new StateView(view, StateRecords.packedMeta(view), window),
-                        limits,
-                        reader));
+                programs.read(program, new StateView(view, StateRecords.packedMeta(view), window), limits, reader));
     }
 
     @Override

@@ -13,8 +13,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
 /**
- * A {@link HeldVersion} that reads from a pinned state of the store. The pinned state retains the
- * history that is needed to read at that version.
+ * A {@link HeldVersion} that reads from a pinned state of the store. The pinned state retains the history that is
+ * needed to read at that version.
  */
 final class HeldRanges implements HeldVersion {
 
@@ -24,14 +24,12 @@ final class HeldRanges implements HeldVersion {
     private final Function<KvView, StateView> opener;
 
     /**
-     * The in-memory index of the pinned state's recent writes. Every long scan has one, so the
-     * reference is soft: if memory runs short, the index is freed, and later reloaded from the
-     * pinned state.
+     * The in-memory index of the pinned state's recent writes. Every long scan has one, so the reference is soft: if
+     * memory runs short, the index is freed, and later reloaded from the pinned state.
      */
     private volatile SoftReference<Window> window = new SoftReference<>(null);
 
-    HeldRanges(
-            HeldState state, Function<KvView, StateView> opener, long version, Executor readers) {
+    HeldRanges(HeldState state, Function<KvView, StateView> opener, long version, Executor readers) {
         this.opener = opener;
         this.state = state;
         this.version = version;
@@ -41,7 +39,8 @@ final class HeldRanges implements HeldVersion {
     @Override
     public CompletionStage<RangeResult> range(RangeQuery query) {
         return CompletableFuture.supplyAsync(
-                () -> state.read(view -> open(view).at(query.columnFamily(), version).range(query)),
+                () -> state.read(
+                        view -> open(view).at(query.columnFamily(), version).range(query)),
                 readers);
     }
 

@@ -7,9 +7,7 @@ import io.quorate.kv.KvView;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Iterates over the stored history above a given version, whether the versions are packed or not.
- */
+/** Iterates over the stored history above a given version, whether the versions are packed or not. */
 final class HistoryCursor {
 
     private static final Bytes END = Layout.history(Long.MAX_VALUE);
@@ -18,8 +16,8 @@ final class HistoryCursor {
     private final long after;
 
     /**
-     * The versions in the store entry at the cursor. They include before-images only if the entry
-     * is a {@link HistoryPack}.
+     * The versions in the store entry at the cursor. They include before-images only if the entry is a
+     * {@link HistoryPack}.
      */
     private List<HistoryPack.Version> versions = List.of();
 
@@ -48,11 +46,9 @@ final class HistoryCursor {
         }
         Bytes stored = entries.value();
         packed = HistoryPack.isPack(stored);
-        versions =
-                packed
-                        ? HistoryPack.decode(stored, after)
-                        : List.of(
-                                new HistoryPack.Version(Layout.versionOf(key), stored, List.of()));
+        versions = packed
+                ? HistoryPack.decode(stored, after)
+                : List.of(new HistoryPack.Version(Layout.versionOf(key), stored, List.of()));
         StateInvariant.check(
                 !versions.isEmpty() && lastInEntry() == Layout.versionOf(key),
                 "the pack stored under version %d ends at another version",
@@ -70,17 +66,15 @@ final class HistoryCursor {
         return VersionRecord.decode(versions.get(at).record());
     }
 
-    /**
-     * The current version as it is stored in its {@link HistoryPack}; empty if it is not in one.
-     */
+    /** The current version as it is stored in its {@link HistoryPack}; empty if it is not in one. */
     Optional<HistoryPack.Version> packed() {
         return packed ? Optional.of(versions.get(at)) : Optional.empty();
     }
 
     /**
-     * One value for each key that the current version wrote: the key's new value if the write is
-     * deferred (kept only in the history so far), or else its previous value (see {@link
-     * HistoryPack.Version}). Empty if the version is not in a {@link HistoryPack}.
+     * One value for each key that the current version wrote: the key's new value if the write is deferred (kept only in
+     * the history so far), or else its previous value (see {@link HistoryPack.Version}). Empty if the version is not in
+     * a {@link HistoryPack}.
      */
     List<Bytes> images() {
         return versions.get(at).images();

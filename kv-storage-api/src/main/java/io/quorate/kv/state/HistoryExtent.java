@@ -10,5 +10,4 @@ package io.quorate.kv.state;
  * @param versionsUntilFirstLeaves after how many more versions {@code first} is too old; at least 1
  * @hidden
  */
-public record HistoryExtent(
-        int versions, long bytes, long first, long newest, long versionsUntilFirstLeaves) {}
+public record HistoryExtent(int versions, long bytes, long first, long newest, long versionsUntilFirstLeaves) {}

@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * The history records and images of consecutive versions, encoded as one entry of the store. It is
- * stored under the history key of its last version. An image is an encoded old or new value of a
- * key; see {@link Version}.
+ * The history records and images of consecutive versions, encoded as one entry of the store. It is stored under the
+ * history key of its last version. An image is an encoded old or new value of a key; see {@link Version}.
  *
- * <p>Format: the byte FF, with which no single history record begins. Then for each version its
- * number, its history record, the number of its keys, and an image for each key. Records and images
- * are length-prefixed.
+ * <p>Format: the byte FF, with which no single history record begins. Then for each version its number, its history
+ * record, the number of its keys, and an image for each key. Records and images are length-prefixed.
  */
 final class HistoryPack {
 
@@ -24,8 +22,8 @@ final class HistoryPack {
      * One version in a pack.
      *
      * @param record its encoded {@link VersionRecord}
-     * @param images one for each key of the record: the new value of a deferred write, or else the
-     *     before-image, which is empty if the write did not change the value
+     * @param images one for each key of the record: the new value of a deferred write, or else the before-image, which
+     *     is empty if the write did not change the value
      */
     record Version(long number, Bytes record, List<Bytes> images) {
 
@@ -38,8 +36,8 @@ final class HistoryPack {
         }
 
         /**
-         * Visits each before-image (the value that a key had before this version), with the store
-         * key that it would have if it were stored as a separate entry.
+         * Visits each before-image (the value that a key had before this version), with the store key that it would
+         * have if it were stored as a separate entry.
          */
         void forEachImage(BiConsumer<Bytes, Bytes> visitor) {
             VersionRecord.decode(record).forEachImage(number, images, visitor);

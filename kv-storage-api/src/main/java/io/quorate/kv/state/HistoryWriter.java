@@ -6,26 +6,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes history records and images (the old or new values of keys) to the store, and deletes them
- * again. If the store permits it, the small versions of a batch share a {@link HistoryPack}.
- * Deferred writes are always in packs.
+ * Writes history records and images (the old or new values of keys) to the store, and deletes them again. If the store
+ * permits it, the small versions of a batch share a {@link HistoryPack}. Deferred writes are always in packs.
  *
- * <p>Invariant: versions are added and deleted in their order, and a pack contains all versions
- * between its first and its last one. Packs depend on how commands were batched, so they differ
- * between replicas; {@link UnpackedContents} hides that difference.
+ * <p>Invariant: versions are added and deleted in their order, and a pack contains all versions between its first and
+ * its last one. Packs depend on how commands were batched, so they differ between replicas; {@link UnpackedContents}
+ * hides that difference.
  */
 final class HistoryWriter {
 
     /**
-     * The size in bytes at which a {@link HistoryPack} is full. A version that is larger than this
-     * is stored as separate entries, unless its writes are deferred.
+     * The size in bytes at which a {@link HistoryPack} is full. A version that is larger than this is stored as
+     * separate entries, unless its writes are deferred.
      */
     private static final long PACK_WEIGHT = 32 << 10;
 
     /**
-     * The total size of all {@link HistoryPack}s, in bytes, above which before-images (the old
-     * values of keys) are stored outside packs. The {@link Window} holds packed images in memory,
-     * so this bounds their heap size.
+     * The total size of all {@link HistoryPack}s, in bytes, above which before-images (the old values of keys) are
+     * stored outside packs. The {@link Window} holds packed images in memory, so this bounds their heap size.
      */
     private static final long TOTAL_WEIGHT_MAX = 32 << 20;
 
@@ -53,10 +51,7 @@ final class HistoryWriter {
         this.mayPack = mayPack;
     }
 
-    /**
-     * Resets this writer to the metadata of a stored state. Call {@link #load} for each stored
-     * version afterwards.
-     */
+    /** Resets this writer to the metadata of a stored state. Call {@link #load} for each stored version afterwards. */
     void reset(PackedMeta meta) {
         hasPackedFormat = meta.newestPacked() > 0;
         deletedThrough = meta.deletedThrough();
@@ -67,12 +62,11 @@ final class HistoryWriter {
     }
 
     /**
-     * Rebuilds the list of packs at load time: adds the stored version at the cursor, if it is
-     * packed. The caller has already decoded its record.
+     * Rebuilds the list of packs at load time: adds the stored version at the cursor, if it is packed. The caller has
+     * already decoded its record.
      */
     void load(HistoryCursor stored, VersionRecord record) {
-        stored.packed()
-                .ifPresent(version -> addToOpenPack(version, weight(record, version.images())));
+        stored.packed().ifPresent(version -> addToOpenPack(version, weight(record, version.images())));
         if (!open.isEmpty() && stored.version() == stored.lastInEntry()) {
             closePack();
         }
@@ -83,29 +77,20 @@ final class HistoryWriter {
      *
      * @param isDeferred whether {@code images} holds the keys' new values instead of their old ones
      */
-    Write.Kind add(
-            long version,
-            VersionRecord record,
-            List<Bytes> images,
-            boolean isDeferred,
-            Changes changes) {
+    Write.Kind add(long version, VersionRecord record, List<Bytes> images, boolean isDeferred, Changes changes) {
         StateInvariant.check(
                 version > Math.max(deletedThrough, newestPacked),
                 "version %d is stored after version %d",
                 version,
                 Math.max(deletedThrough, newestPacked));
-        StateInvariant.check(
-                mayPack || !isDeferred, "version %d is deferred in a store without packs", version);
+        StateInvariant.check(mayPack || !isDeferred, "version %d is deferred in a store without packs", version);
         StateInvariant.check(
                 isDeferred || firstDeferred == 0,
                 "version %d is not deferred, although the writes from version %d on are",
                 version,
                 firstDeferred);
         long weight = weight(record, images);
-        if (!isDeferred
-                && !(mayPack
-                        && weight <= PACK_WEIGHT
-                        && totalWeight + weight <= TOTAL_WEIGHT_MAX)) {
+        if (!isDeferred && !(mayPack && weight <= PACK_WEIGHT && totalWeight + weight <= TOTAL_WEIGHT_MAX)) {
             writePack(changes);
             record.forEachImage(version, images, changes::put);
             changes.putReadable(Layout.history(version), record.encode());
@@ -122,8 +107,8 @@ final class HistoryWriter {
     }
 
     /**
-     * The approximate size of a version in bytes: that of its keys and ranges, plus that of the
-     * images (the old or new values of its keys) that are actually stored.
+     * The approximate size of a version in bytes: that of its keys and ranges, plus that of the images (the old or new
+     * values of its keys) that are actually stored.
      */
     private static long weight(VersionRecord record, List<Bytes> images) {
         long weight = record.weight() - record.imageBytes();
@@ -182,11 +167,8 @@ final class HistoryWriter {
     }
 
     private static VersionRecord read(long version, Changes changes) {
-        return VersionRecord.decode(
-                changes.get(Layout.FAMILY, Layout.history(version))
-                        .orElseThrow(() ->
-                                new IllegalStateException(
-                                        "the store lacks the history of version " + version)));
+        return VersionRecord.decode(changes.get(Layout.FAMILY, Layout.history(version))
+                .orElseThrow(() -> new IllegalStateException("the store lacks the history of version " + version)));
     }
 
     private static void deleteEntries(long version, VersionRecord record, Changes changes) {
@@ -196,9 +178,7 @@ final class HistoryWriter {
         changes.delete(Layout.history(version));
     }
 
-    /**
-     * Ends a batch of commands: stores the unfinished {@link HistoryPack} and the state's metadata.
-     */
+    /** Ends a batch of commands: stores the unfinished {@link HistoryPack} and the state's metadata. */
     void finish(Meta meta, Changes changes) {
         writePack(changes);
         StateInvariant.check(
@@ -211,9 +191,7 @@ final class HistoryWriter {
             changes.put(Layout.META, PackedMeta.FORMAT);
         }
         if (hasPackedFormat) {
-            changes.put(
-                    Layout.PACKED_META,
-                    new PackedMeta(meta, deletedThrough, newestPacked, firstDeferred).encode());
+            changes.put(Layout.PACKED_META, new PackedMeta(meta, deletedThrough, newestPacked, firstDeferred).encode());
         } else {
             changes.put(Layout.META, meta.encode());
         }

@@ -1,8 +1,8 @@
 package io.quorate.kv.state;
 
 /**
- * A queue of the readable versions that wrote keys or ranges, oldest first. Each has a weight: the
- * bytes that it counts towards {@link KeptWindow#bytesMax}.
+ * A queue of the readable versions that wrote keys or ranges, oldest first. Each has a weight: the bytes that it counts
+ * towards {@link KeptWindow#bytesMax}.
  */
 final class KeptVersions {
 
@@ -23,10 +23,8 @@ final class KeptVersions {
     }
 
     void add(long version, long versionWeight) {
-        StateInvariant.check(
-                size == 0 || version > last(), "version %d is kept out of order", version);
-        StateInvariant.check(
-                versionWeight >= 0, "version %d weighs %d bytes", version, versionWeight);
+        StateInvariant.check(size == 0 || version > last(), "version %d is kept out of order", version);
+        StateInvariant.check(versionWeight >= 0, "version %d weighs %d bytes", version, versionWeight);
         if (2 * size == ring.length) {
             long[] larger = new long[2 * ring.length];
             System.arraycopy(ring, head, larger, 0, ring.length - head);

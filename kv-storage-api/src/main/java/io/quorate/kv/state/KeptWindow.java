@@ -1,14 +1,13 @@
 package io.quorate.kv.state;
 
 /**
- * The limits of the history window, within which old versions stay readable. They must be the same
- * on every replica at all times, since conflict checks depend on them.
+ * The limits of the history window, within which old versions stay readable. They must be the same on every replica at
+ * all times, since conflict checks depend on them.
  *
  * @param versionsMax how far below the newest version a version may be read
- * @param bytesMax the maximum size of all changes above the oldest readable version, including the
- *     values that they wrote or deleted. Until the state has applied the {@link
- *     VersionedStore#UPGRADE} command, the values that they replaced count instead. If the limit is
- *     exceeded, the oldest readable version moves up
+ * @param bytesMax the maximum size of all changes above the oldest readable version, including the values that they
+ *     wrote or deleted. Until the state has applied the {@link VersionedStore#UPGRADE} command, the values that they
+ *     replaced count instead. If the limit is exceeded, the oldest readable version moves up
  */
 public record KeptWindow(long versionsMax, long bytesMax) {
 
@@ -18,11 +17,7 @@ public record KeptWindow(long versionsMax, long bytesMax) {
     public KeptWindow {
         if (versionsMax < 1 || bytesMax < 1) {
             throw new IllegalArgumentException(
-                    "a window of "
-                            + versionsMax
-                            + " versions and "
-                            + bytesMax
-                            + " bytes keeps nothing");
+                    "a window of " + versionsMax + " versions and " + bytesMax + " bytes keeps nothing");
         }
     }
 }

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Hashes keys for tables in memory. Each process has its own seed, so that clients cannot choose
- * keys that collide; no result may depend on a hash. Internal.
+ * Hashes keys for tables in memory. Each process has its own seed, so that clients cannot choose keys that collide; no
+ * result may depend on a hash. Internal.
  *
  * @hidden
  */

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A sorted index of the keys in one {@link WindowSegment} of the history. Range reads update it
- * lazily, so it adds no cost to writes.
+ * A sorted index of the keys in one {@link WindowSegment} of the history. Range reads update it lazily, so it adds no
+ * cost to writes.
  */
 final class KeyOrder {
 
@@ -21,8 +21,8 @@ final class KeyOrder {
     }
 
     /**
-     * Brings the index up to date, and returns it: for each key, in key order, the index of its
-     * first write in the segment. The caller must not change the array.
+     * Brings the index up to date, and returns it: for each key, in key order, the index of its first write in the
+     * segment. The caller must not change the array.
      */
     synchronized int[] current() {
         int size = segment.size();
@@ -33,8 +33,7 @@ final class KeyOrder {
             }
         }
         if (!added.isEmpty()) {
-            added.sort((one, other) ->
-                    segment.compare(one, segment.incarnation(other), segment.key(other)));
+            added.sort((one, other) -> segment.compare(one, segment.incarnation(other), segment.key(other)));
             sorted = merged(added);
         }
         covered = size;
@@ -55,9 +54,7 @@ final class KeyOrder {
         return merged;
     }
 
-    /**
-     * The number of keys in {@code sorted} that come before {@code key}, found by binary search.
-     */
+    /** The number of keys in {@code sorted} that come before {@code key}, found by binary search. */
     static int search(WindowSegment segment, int[] sorted, long incarnation, Bytes key) {
         int low = 0;
         int high = sorted.length;

@@ -16,13 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The replicated state machine of the key-value store: decodes commands, applies them to a {@link
- * VersionedStore} and encodes their outcomes. Does not own the store.
+ * The replicated state machine of the key-value store: decodes commands, applies them to a {@link VersionedStore} and
+ * encodes their outcomes. Does not own the store.
  *
- * <p>Invariant: no replica skips a command that another replica executes. A malformed command is
- * rejected on every replica, and changes nothing. A command of a newer version makes {@link #apply}
- * throw {@link UnknownFormatException} before it applies any command of the batch, which stops the
- * node.
+ * <p>Invariant: no replica skips a command that another replica executes. A malformed command is rejected on every
+ * replica, and changes nothing. A command of a newer version makes {@link #apply} throw {@link UnknownFormatException}
+ * before it applies any command of the batch, which stops the node.
  */
 public final class KvStateMachine implements StateMachine {
 
@@ -44,21 +43,16 @@ public final class KvStateMachine implements StateMachine {
         for (int i = 0; i < decisions.size(); i++) {
             Decision decision = decisions.get(i);
             try {
-                commands.add(
-                        new PositionedCommand(
-                                decision.position(), KvCommandCodec.decode(decision.command())));
+                commands.add(new PositionedCommand(decision.position(), KvCommandCodec.decode(decision.command())));
             } catch (UnknownFormatException e) {
-                throw new UnknownFormatException(
-                        "the command at position "
-                                + decision.position()
-                                + " needs a newer version ("
-                                + e.getMessage()
-                                + "); upgrade this node, and it continues where it stopped");
+                throw new UnknownFormatException("the command at position "
+                        + decision.position()
+                        + " needs a newer version ("
+                        + e.getMessage()
+                        + "); upgrade this node, and it continues where it stopped");
             } catch (IllegalArgumentException e) {
-                results[i] =
-                        KvOperationCodec.encode(
-                                new KvOutcome.Rejected(
-                                        new KvError.Invalid("the command is no operation")));
+                results[i] = KvOperationCodec.encode(
+                        new KvOutcome.Rejected(new KvError.Invalid("the command is no operation")));
             }
         }
         List<KvOutcome> outcomes = store.applyInSteps(commands);

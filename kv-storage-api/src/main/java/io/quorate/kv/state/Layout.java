@@ -6,13 +6,11 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The keys of the hidden column family, which holds the history, the sessions and the metadata of
- * the state.
+ * The keys of the hidden column family, which holds the history, the sessions and the metadata of the state.
  *
- * <p>A before-image is the value that a key had before a version changed it. Its key is the
- * incarnation of the column family (the version that created it), then the client's key in an
- * order-preserving encoding (a zero byte becomes {@code 00 FF}, and {@code 00 00} ends the key),
- * then the version.
+ * <p>A before-image is the value that a key had before a version changed it. Its key is the incarnation of the column
+ * family (the version that created it), then the client's key in an order-preserving encoding (a zero byte becomes
+ * {@code 00 FF}, and {@code 00 00} ends the key), then the version.
  */
 final class Layout {
 
@@ -20,8 +18,8 @@ final class Layout {
     static final String FAMILY = ColumnFamilies.HIDDEN_PREFIX + "state";
 
     /**
-     * The key of the {@link PackedMeta}. It sorts before all other keys, because a scan of this
-     * column family needs that metadata to expand the {@link HistoryPack}s that follow.
+     * The key of the {@link PackedMeta}. It sorts before all other keys, because a scan of this column family needs
+     * that metadata to expand the {@link HistoryPack}s that follow.
      */
     static final Bytes PACKED_META = Bytes.utf8("a");
 
@@ -89,8 +87,8 @@ final class Layout {
     }
 
     /**
-     * The storage key of a before-image: of the value that the client's {@code key} had before
-     * {@code version} changed it.
+     * The storage key of a before-image: of the value that the client's {@code key} had before {@code version} changed
+     * it.
      */
     static Bytes before(long incarnation, Bytes key, long version) {
         int zeros = 0;

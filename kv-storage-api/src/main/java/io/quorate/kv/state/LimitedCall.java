@@ -15,28 +15,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The command for a call that fails once it exceeds {@link Work#CALL_STEPS_MAX}, or changes more
- * than the leader has allowed.
+ * The command for a call that fails once it exceeds {@link Work#CALL_STEPS_MAX}, or changes more than the leader has
+ * allowed.
  *
- * <p>A plain {@link KvCommand.Run} has no such limit, so that replaying an old log gives the same
- * outcomes. A limited call is encoded as a run of the pseudo-program {@link #ID}, not as a new kind
- * of command: older releases would skip an unknown kind of command and diverge, but they stop at a
- * program that they lack. The first argument holds the version of the real program (4 bytes), the
- * most bytes that the call may change (4 bytes), and the name of the real program. The arguments of
- * the real program follow.
+ * <p>A plain {@link KvCommand.Run} has no such limit, so that replaying an old log gives the same outcomes. A limited
+ * call is encoded as a run of the pseudo-program {@link #ID}, not as a new kind of command: older releases would skip
+ * an unknown kind of command and diverge, but they stop at a program that they lack. The first argument holds the
+ * version of the real program (4 bytes), the most bytes that the call may change (4 bytes), and the name of the real
+ * program. The arguments of the real program follow.
  */
 public final class LimitedCall {
 
     /**
-     * The pseudo-program that marks a call as subject to limits on its work and its changes. All
-     * members must support it before such a call is proposed.
+     * The pseudo-program that marks a call as subject to limits on its work and its changes. All members must support
+     * it before such a call is proposed.
      */
     public static final ProgramId ID = new ProgramId(Programs.LIMITED_CALL, 1);
 
     /**
-     * The pseudo-program that a {@link #wakeUp} command names instead of {@link #ID}. A node whose
-     * build does not support wake-ups lacks this program, so it stops at such a command instead of
-     * skipping it.
+     * The pseudo-program that a {@link #wakeUp} command names instead of {@link #ID}. A node whose build does not
+     * support wake-ups lacks this program, so it stops at such a command instead of skipping it.
      */
     static final ProgramId WAKE_UP = new ProgramId(Programs.LIMITED_CALL, 2);
 
@@ -45,25 +43,21 @@ public final class LimitedCall {
     private LimitedCall() {}
 
     /**
-     * Wraps a call in a limited call. A call of {@link TimeToLive} is returned unchanged: it needs
-     * no limit, since it touches only one key.
+     * Wraps a call in a limited call. A call of {@link TimeToLive} is returned unchanged: it needs no limit, since it
+     * touches only one key.
      */
     public static KvCommand.Run of(KvCommand.Run run) {
         return of(run, ProgramContext.CHANGED_BYTES_MAX);
     }
 
-    /**
-     * As {@link #of(KvCommand.Run)}, with another limit than {@link
-     * ProgramContext#CHANGED_BYTES_MAX}.
-     */
+    /** As {@link #of(KvCommand.Run)}, with another limit than {@link ProgramContext#CHANGED_BYTES_MAX}. */
     public static KvCommand.Run of(KvCommand.Run run, int changedBytesMax) {
         ProgramId program = run.program();
         return program.equals(TimeToLive.ID) ? run : wrap(ID, run, changedBytesMax);
     }
 
     /**
-     * The command that runs {@link KvProgram#wake} if the program's wake time has passed, and
-     * otherwise does nothing.
+     * The command that runs {@link KvProgram#wake} if the program's wake time has passed, and otherwise does nothing.
      */
     public static KvCommand.Run wakeUp(KvCommand.Run run, int changedBytesMax) {
         return wrap(WAKE_UP, run, changedBytesMax);
@@ -80,9 +74,8 @@ public final class LimitedCall {
     }
 
     /**
-     * Unwraps a limited call, a wake-up, a {@link MergedCall} or a {@link BoundedCall} to the call
-     * of the real program. Returns any other command unchanged, and empty if the wrapper is
-     * malformed.
+     * Unwraps a limited call, a wake-up, a {@link MergedCall} or a {@link BoundedCall} to the call of the real program.
+     * Returns any other command unchanged, and empty if the wrapper is malformed.
      */
     public static Optional<KvCommand.Run> callIn(KvCommand.Run run) {
         if (run.program().equals(BoundedCall.ID)) {
@@ -98,12 +91,8 @@ public final class LimitedCall {
         return arguments.isEmpty()
                 ? Optional.empty()
                 : program(arguments.get(0))
-                        .map(program ->
-                                new KvCommand.Run(
-                                        program,
-                                        arguments.subList(1, arguments.size()),
-                                        run.limits(),
-                                        run.members()));
+                        .map(program -> new KvCommand.Run(
+                                program, arguments.subList(1, arguments.size()), run.limits(), run.members()));
     }
 
     /** The most bytes that a well-formed limited call may change. */

@@ -16,10 +16,9 @@ import java.util.Optional;
 /**
  * The command that runs a {@link BatchProgram} once for the calls of several sessions. Internal.
  *
- * <p>It is a run of the pseudo-program {@link #ID}, at which older releases stop. Its first
- * argument has, for each part, the session and the sequence number (8 bytes each), and the number
- * and size of its requests (4 bytes each). The arguments of a {@link LimitedCall} follow, and the
- * last of them has the requests of all parts.
+ * <p>It is a run of the pseudo-program {@link #ID}, at which older releases stop. Its first argument has, for each
+ * part, the session and the sequence number (8 bytes each), and the number and size of its requests (4 bytes each). The
+ * arguments of a {@link LimitedCall} follow, and the last of them has the requests of all parts.
  *
  * @param call the limited call
  * @hidden
@@ -91,9 +90,7 @@ public record MergedCall(KvCommand.Run call, List<Part> parts) {
             parts.add(new Part(session, sequence, count, rest.slice(0, size)));
             rest = rest.slice(size, rest.size());
         }
-        return rest.isEmpty()
-                ? Optional.of(new MergedCall(limitedCallIn(run), parts))
-                : Optional.empty();
+        return rest.isEmpty() ? Optional.of(new MergedCall(limitedCallIn(run), parts)) : Optional.empty();
     }
 
     static KvCommand.Run limitedCallIn(KvCommand.Run run) {
@@ -119,20 +116,18 @@ public record MergedCall(KvCommand.Run call, List<Part> parts) {
         List<Bytes> encoded = new ArrayList<>(outcomes.size());
         int size = 0;
         for (Optional<KvOutcome> outcome : outcomes) {
-            Bytes bytes =
-                    outcome.isPresent() ? KvOperationCodec.encode(outcome.get()) : Bytes.EMPTY;
+            Bytes bytes = outcome.isPresent() ? KvOperationCodec.encode(outcome.get()) : Bytes.EMPTY;
             encoded.add(bytes);
             size += Integer.BYTES + bytes.size();
         }
         ByteBuffer out = ByteBuffer.allocate(size);
-        encoded.forEach(
-                bytes -> bytes.copyTo(out.putInt(bytes.isEmpty() ? NOT_RUN : bytes.size())));
+        encoded.forEach(bytes -> bytes.copyTo(out.putInt(bytes.isEmpty() ? NOT_RUN : bytes.size())));
         return Bytes.wrap(out.array());
     }
 
     /**
-     * Reads the reply to such a command: the outcome of each part. A part without one has changed
-     * nothing because of the other parts, and must be proposed again alone.
+     * Reads the reply to such a command: the outcome of each part. A part without one has changed nothing because of
+     * the other parts, and must be proposed again alone.
      */
     public static List<Optional<KvOutcome>> decodeOutcomes(Bytes reply) {
         List<Optional<KvOutcome>> outcomes = new ArrayList<>();
@@ -145,9 +140,7 @@ public record MergedCall(KvCommand.Run call, List<Part> parts) {
                 outcomes.add(Optional.empty());
             } else {
                 int begin = in.position();
-                outcomes.add(
-                        Optional.of(
-                                KvOperationCodec.decodeOutcome(reply.slice(begin, begin + size))));
+                outcomes.add(Optional.of(KvOperationCodec.decodeOutcome(reply.slice(begin, begin + size))));
                 in.position(begin + size);
             }
         }

@@ -15,8 +15,8 @@ import java.util.Set;
 /**
  * Applies a {@link MergedCall}. Runs on the applying thread.
  *
- * <p>Invariant: the requests of a part run at most once. Its session records only that they have,
- * and a small reply stays in {@link RecentReplies}.
+ * <p>Invariant: the requests of a part run at most once. Its session records only that they have, and a small reply
+ * stays in {@link RecentReplies}.
  */
 final class MergedRunner {
     private static final KvOutcome MALFORMED =
@@ -32,10 +32,9 @@ final class MergedRunner {
 
     KvOutcome run(long version, KvCommand.Run command, long growthBytesMax, Changes changes) {
         MergedCall merged = MergedCall.decode(command).orElse(null);
-        KvProgram named =
-                LimitedCall.callIn(command)
-                        .map(run -> programs.available().all().get(run.program()))
-                        .orElse(null);
+        KvProgram named = LimitedCall.callIn(command)
+                .map(run -> programs.available().all().get(run.program()))
+                .orElse(null);
         if (merged == null || !(named instanceof BatchProgram program)) {
             return MALFORMED;
         }
@@ -46,8 +45,7 @@ final class MergedRunner {
         Set<Long> seen = new HashSet<>();
         for (MergedCall.Part part : merged.parts()) {
             boolean isFirstOfSession = seen.add(part.session());
-            Optional<KvOutcome> known =
-                    isFirstOfSession ? sessions.begin(part.call(), changes) : Optional.empty();
+            Optional<KvOutcome> known = isFirstOfSession ? sessions.begin(part.call(), changes) : Optional.empty();
             if (isFirstOfSession && known.isEmpty()) {
                 due.add(part);
                 places.add(outcomes.size());
@@ -56,12 +54,7 @@ final class MergedRunner {
         }
         if (!due.isEmpty()) {
             KvOutcome outcome =
-                    programs.run(
-                            version,
-                            merged.callOf(due),
-                            growthBytesMax,
-                            sessions.nowMillis(),
-                            changes);
+                    programs.run(version, merged.callOf(due), growthBytesMax, sessions.nowMillis(), changes);
             if (BoundedCall.isExceeded(outcome)) {
                 return outcome;
             }
@@ -75,11 +68,10 @@ final class MergedRunner {
     }
 
     /**
-     * The outcomes of the first parts, as far as they have run. A rejection has changed nothing,
-     * and may be due to any part, so it is the outcome only of a part that has run alone.
+     * The outcomes of the first parts, as far as they have run. A rejection has changed nothing, and may be due to any
+     * part, so it is the outcome only of a part that has run alone.
      */
-    private static List<KvOutcome> shares(
-            BatchProgram program, KvOutcome outcome, List<MergedCall.Part> parts) {
+    private static List<KvOutcome> shares(BatchProgram program, KvOutcome outcome, List<MergedCall.Part> parts) {
         if (parts.size() == 1) {
             return List.of(outcome);
         }

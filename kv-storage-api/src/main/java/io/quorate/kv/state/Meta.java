@@ -9,16 +9,15 @@ import java.nio.ByteBuffer;
  * @param oldest the oldest version that may be read
  * @param nowMillis the group's time
  * @param hasPrograms whether a program was ever called
- * @param isUpgraded whether the state has the newer format, in which a put need not read the old
- *     value; see {@link VersionedStore#UPGRADE}
+ * @param isUpgraded whether the state has the newer format, in which a put need not read the old value; see
+ *     {@link VersionedStore#UPGRADE}
  * @param numbering stored only in a state that was ever restored from a backup
  */
-record Meta(
-        long oldest, long nowMillis, boolean hasPrograms, boolean isUpgraded, Numbering numbering) {
+record Meta(long oldest, long nowMillis, boolean hasPrograms, boolean isUpgraded, Numbering numbering) {
 
     /**
-     * The first byte of the encoded metadata is this value plus the flags below. A release rejects
-     * any store, snapshot or backup that has a flag it does not know.
+     * The first byte of the encoded metadata is this value plus the flags below. A release rejects any store, snapshot
+     * or backup that has a flag it does not know.
      */
     private static final int FORMAT = 1;
 
@@ -33,10 +32,7 @@ record Meta(
 
     Bytes encode() {
         boolean isRestored = !numbering.equals(Numbering.NEVER_RESTORED);
-        int flags =
-                (hasPrograms ? PROGRAMS : 0)
-                        | (isUpgraded ? UPGRADED : 0)
-                        | (isRestored ? RESTORED : 0);
+        int flags = (hasPrograms ? PROGRAMS : 0) | (isUpgraded ? UPGRADED : 0) | (isRestored ? RESTORED : 0);
         ByteBuffer out = ByteBuffer.allocate(size(flags));
         out.put((byte) (FORMAT | flags)).putLong(oldest).putLong(nowMillis);
         if (isRestored) {
@@ -65,7 +61,6 @@ record Meta(
     }
 
     static IllegalStateException unknownFormat(Bytes metadata) {
-        return new IllegalStateException(
-                "the state of the store has a format that is not known here: " + metadata);
+        return new IllegalStateException("the state of the store has a format that is not known here: " + metadata);
     }
 }

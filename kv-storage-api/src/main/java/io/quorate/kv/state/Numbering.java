@@ -4,9 +4,8 @@ import io.quorate.support.SavedCounter;
 import java.nio.ByteBuffer;
 
 /**
- * How a state turns log positions into versions. They are equal until a backup is restored. The
- * {@link RestoredState} is suspended, and the command that resumes it lets the versions skip all
- * those that clients may have seen.
+ * How a state turns log positions into versions. They are equal until a backup is restored. The {@link RestoredState}
+ * is suspended, and the command that resumes it lets the versions skip all those that clients may have seen.
  *
  * @param offset how far versions are ahead of positions
  * @param restoredVersion the version of the last command that resumed the state; 0 if none has

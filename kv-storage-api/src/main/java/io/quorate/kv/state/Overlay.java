@@ -11,18 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The changes to one column family that are not stored yet. Reads see them on top of the stored
- * keys.
- */
+/** The changes to one column family that are not stored yet. Reads see them on top of the stored keys. */
 final class Overlay {
 
     /** Whether the column family is new, so that stored data under its name is not part of it. */
     private final boolean fresh;
 
-    /**
-     * The new values by key; empty for a removed key. Becomes a sorted map at the first range read.
-     */
+    /** The new values by key; empty for a removed key. Becomes a sorted map at the first range read. */
     private Map<Bytes, Optional<Bytes>> values = new LinkedHashMap<>();
 
     Overlay(boolean fresh) {
@@ -33,9 +28,7 @@ final class Overlay {
         return fresh;
     }
 
-    /**
-     * The changes. Their order depends only on the calls to this object, so it is deterministic.
-     */
+    /** The changes. Their order depends only on the calls to this object, so it is deterministic. */
     Map<Bytes, Optional<Bytes>> values() {
         return values;
     }
@@ -55,17 +48,14 @@ final class Overlay {
     }
 
     /**
-     * Visits the entries of a range with this overlay's changes applied. A key that the overlay
-     * removes is visited too, without a value. The visitor may make changes meanwhile.
+     * Visits the entries of a range with this overlay's changes applied. A key that the overlay removes is visited too,
+     * without a value. The visitor may make changes meanwhile.
      *
      * @param stored passes the stored entries of the same range to the visitor that it is given
      */
-    void forEach(
-            KeyRange range, boolean reverse, Consumer<Changes.Visitor> stored, Visitor visitor) {
+    void forEach(KeyRange range, boolean reverse, Consumer<Changes.Visitor> stored, Visitor visitor) {
         TreeMap<Bytes, Optional<Bytes>> ordered =
-                values instanceof TreeMap<Bytes, Optional<Bytes>> already
-                        ? already
-                        : new TreeMap<>(values);
+                values instanceof TreeMap<Bytes, Optional<Bytes>> already ? already : new TreeMap<>(values);
         values = ordered;
         Merge merge = new Merge(inOrder(ordered, range, reverse), reverse, visitor);
         if (!fresh && !range.isEmpty()) {
@@ -75,19 +65,14 @@ final class Overlay {
     }
 
     /** A view of the keys in a range, in the order of a scan. */
-    static <V> NavigableMap<Bytes, V> inOrder(
-            NavigableMap<Bytes, V> all, KeyRange range, boolean reverse) {
-        NavigableMap<Bytes, V> inRange =
-                range.end().isPresent()
-                        ? all.subMap(range.begin(), true, range.end().get(), false)
-                        : all.tailMap(range.begin(), true);
+    static <V> NavigableMap<Bytes, V> inOrder(NavigableMap<Bytes, V> all, KeyRange range, boolean reverse) {
+        NavigableMap<Bytes, V> inRange = range.end().isPresent()
+                ? all.subMap(range.begin(), true, range.end().get(), false)
+                : all.tailMap(range.begin(), true);
         return reverse ? inRange.descendingMap() : inRange;
     }
 
-    /**
-     * Merges the stored entries that it receives with the changes, and emits them in the order of
-     * the scan.
-     */
+    /** Merges the stored entries that it receives with the changes, and emits them in the order of the scan. */
     private static final class Merge implements Changes.Visitor {
 
         private final NavigableMap<Bytes, Optional<Bytes>> changes;
@@ -121,8 +106,7 @@ final class Overlay {
                         last == null ? changes.firstEntry() : changes.higherEntry(last);
                 if (change == null
                         || (key != null
-                                && direction * Integer.signum(change.getKey().compareTo(key))
-                                        >= 0)) {
+                                && direction * Integer.signum(change.getKey().compareTo(key)) >= 0)) {
                     return;
                 }
                 visit(change.getKey(), change.getValue());

@@ -6,17 +6,15 @@ import io.quorate.api.Bytes;
  * The metadata of a state whose history may contain {@link HistoryPack}s.
  *
  * @param common the metadata that is the same on all replicas
- * @param deletedThrough versions up to this one count as deleted, even if a pack still contains
- *     them
+ * @param deletedThrough versions up to this one count as deleted, even if a pack still contains them
  * @param newestPacked the newest version that was put into a pack; 0 if none was
- * @param firstDeferred the first version whose writes are deferred, as are those of all later ones:
- *     they reach the client column families only when they leave the history; 0 if there is none
+ * @param firstDeferred the first version whose writes are deferred, as are those of all later ones: they reach the
+ *     client column families only when they leave the history; 0 if there is none
  */
 record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firstDeferred) {
 
     /**
-     * The marker that is stored in place of the {@link Meta}, so that builds that cannot read packs
-     * refuse the store.
+     * The marker that is stored in place of the {@link Meta}, so that builds that cannot read packs refuse the store.
      */
     static final Bytes FORMAT = Bytes.wrap(new byte[] {2});
 
@@ -34,8 +32,8 @@ record PackedMeta(Meta common, long deletedThrough, long newestPacked, long firs
     }
 
     /**
-     * The client column families contain exactly the writes up to this version. Later writes are
-     * deferred, and exist only in the history.
+     * The client column families contain exactly the writes up to this version. Later writes are deferred, and exist
+     * only in the history.
      */
     long storedThrough() {
         return hasDeferred() ? Math.max(firstDeferred - 1, common.oldest()) : Long.MAX_VALUE;

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * A program's private keys, as a {@link PlainTable}. It stores rows as a {@link StoredTable} does,
- * but without deadlines and without a {@link TableSummary}.
+ * A program's private keys, as a {@link PlainTable}. It stores rows as a {@link StoredTable} does, but without
+ * deadlines and without a {@link TableSummary}.
  */
 record PlainKeys(Draft draft, String family) implements PlainTable {
 

@@ -11,12 +11,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a store as if no write had been deferred (stored only in the history so far): the
- * column families have the current values, and each write that changed a value has its
- * before-image.
+ * The contents of a store as if no write had been deferred (stored only in the history so far): the column families
+ * have the current values, and each write that changed a value has its before-image.
  *
- * @param unpacked the stored contents without {@link HistoryPack}s; lacks the images of deferred
- *     writes
+ * @param unpacked the stored contents without {@link HistoryPack}s; lacks the images of deferred writes
  * @param held the same state, for reads by key
  */
 record PresentContents(KvContents unpacked, HeldState held) implements KvContents {
@@ -55,15 +53,14 @@ record PresentContents(KvContents unpacked, HeldState held) implements KvContent
         private final Visitor target;
 
         /**
-         * Merges the values of deferred writes (those stored only in the history so far) into the
-         * column family that is being visited; null unless that is a client column family.
+         * Merges the values of deferred writes (those stored only in the history so far) into the column family that is
+         * being visited; null unless that is a client column family.
          */
         private @Nullable WindowMerge values;
 
         /**
-         * Supplies the before-images (replaced values) of deferred writes, which are merged into
-         * the hidden column family, {@link Layout#FAMILY}; null while any other column family is
-         * visited.
+         * Supplies the before-images (replaced values) of deferred writes, which are merged into the hidden column
+         * family, {@link Layout#FAMILY}; null while any other column family is visited.
          */
         private @Nullable DeferredImages images;
 

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Hands the events of programs to this node's listeners. Any thread may add and remove listeners;
- * the applying thread does the rest.
+ * Hands the events of programs to this node's listeners. Any thread may add and remove listeners; the applying thread
+ * does the rest.
  *
- * <p>Invariant: an event is delivered only after the changes of its command are stored, except to
- * an {@link EarlyListener}.
+ * <p>Invariant: an event is delivered only after the changes of its command are stored, except to an
+ * {@link EarlyListener}.
  */
 final class ProgramEvents {
 
@@ -51,8 +51,7 @@ final class ProgramEvents {
     /** Queues the rows of one run of a program for its {@link TableListener}s. */
     void addRows(String program, Draft draft) {
         for (Subscription each : subscriptions) {
-            if (each.program().equals(program)
-                    && each.listener() instanceof TableListener listener) {
+            if (each.program().equals(program) && each.listener() instanceof TableListener listener) {
                 listener.table().ifPresent(table -> addRows(listener, program, table, draft));
             }
         }
@@ -63,8 +62,7 @@ final class ProgramEvents {
         Overlay written = draft.families().get(family);
         if (written != null && !written.values().isEmpty()) {
             List<KvEntry> rows = rowsOf(written);
-            pending.add(
-                    () -> listener.onRows(rows, key -> store.get(family, StoredTable.rowKey(key))));
+            pending.add(() -> listener.onRows(rows, key -> store.get(family, StoredTable.rowKey(key))));
         }
     }
 
@@ -73,7 +71,8 @@ final class ProgramEvents {
         List<KvEntry> rows = new ArrayList<>(written.values().size());
         for (Map.Entry<Bytes, Optional<Bytes>> row : written.values().entrySet()) {
             if (row.getValue().isPresent()) {
-                rows.add(new KvEntry(StoredTable.keyOf(row.getKey()), row.getValue().get()));
+                rows.add(new KvEntry(
+                        StoredTable.keyOf(row.getKey()), row.getValue().get()));
             }
         }
         return rows;
@@ -83,15 +82,13 @@ final class ProgramEvents {
     void addKeys(long version, Draft draft) {
         for (Subscription each : subscriptions) {
             if (each.listener() instanceof KeyListener listener && listener.wantsKeys()) {
-                draft.families()
-                        .forEach((family, written) -> {
-                            if (StoredTable.isProgramTable(family, each.program())) {
-                                List<Bytes> keys =
-                                        StoredTable.keysOfRows(written.values().keySet());
-                                pending.add(() ->
-                                        listener.onKeys(version, StoredTable.nameOf(family), keys));
-                            }
-                        });
+                draft.families().forEach((family, written) -> {
+                    if (StoredTable.isProgramTable(family, each.program())) {
+                        List<Bytes> keys =
+                                StoredTable.keysOfRows(written.values().keySet());
+                        pending.add(() -> listener.onKeys(version, StoredTable.nameOf(family), keys));
+                    }
+                });
             }
         }
     }
@@ -109,8 +106,7 @@ final class ProgramEvents {
 
     private void deliver(String program, long version, List<Bytes> events, boolean isEarly) {
         for (Subscription each : subscriptions) {
-            if (each.program().equals(program)
-                    && each.listener() instanceof EarlyListener == isEarly) {
+            if (each.program().equals(program) && each.listener() instanceof EarlyListener == isEarly) {
                 call(() -> each.listener().onEvents(version, events));
             }
         }
@@ -131,8 +127,7 @@ final class ProgramEvents {
 
     private void deliver(ProgramRun run, List<Bytes> pieces) {
         for (Subscription each : subscriptions) {
-            if (each.program().equals(run.program().name())
-                    && each.listener() instanceof AttachmentListener listener) {
+            if (each.program().equals(run.program().name()) && each.listener() instanceof AttachmentListener listener) {
                 call(() -> listener.onAttachment(run.version(), pieces));
             }
         }

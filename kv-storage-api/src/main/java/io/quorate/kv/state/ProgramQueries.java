@@ -28,8 +28,7 @@ final class ProgramQueries {
 
     private volatile Function<String, Optional<ProgramId>> nextVersions = name -> Optional.empty();
 
-    ProgramQueries(
-            Queries queries, ProgramVersions versions, RunFactory runs, ProgramEvents events) {
+    ProgramQueries(Queries queries, ProgramVersions versions, RunFactory runs, ProgramEvents events) {
         this.events = events;
         this.queries = queries;
         this.versions = versions;
@@ -49,18 +48,14 @@ final class ProgramQueries {
             return queries.read(state -> DeadlineReader.answer(state, nodeMillis, call));
         }
         KvOutcome outcome =
-                queries.read(state ->
-                        outcome(
-                                runs.ofQuery(reader(call.program()), state, nodeMillis, limits),
-                                call));
+                queries.read(state -> outcome(runs.ofQuery(reader(call.program()), state, nodeMillis, limits), call));
         if (outcome instanceof KvOutcome.Rejected rejected) {
             throw new KvException(rejected.error());
         }
         return ((KvOutcome.Replied) outcome).reply();
     }
 
-    <T> T read(
-            String program, StateView state, KvLimits limits, Function<ProgramContext, T> reader) {
+    <T> T read(String program, StateView state, KvLimits limits, Function<ProgramContext, T> reader) {
         ProgramRun run = runs.ofQuery(reader(program), state, 0, limits);
         T result = reader.apply(run);
         run.draft().rethrowStoreFailure();
@@ -82,20 +77,17 @@ final class ProgramQueries {
             return Objects.requireNonNull(available.all().get(last.program()));
         }
         int lastVersion = last == null ? 0 : last.program().version();
-        List<ProgramId> readers =
-                available.named(name).stream().filter(id -> id.version() >= lastVersion).toList();
+        List<ProgramId> readers = available.named(name).stream()
+                .filter(id -> id.version() >= lastVersion)
+                .toList();
         Optional<ProgramId> next =
-                readers.size() > 1
-                        ? nextVersions.apply(name).filter(readers::contains)
-                        : Optional.empty();
-        return next.or(() -> readers.stream().filter(id -> id.version() == lastVersion).findFirst())
+                readers.size() > 1 ? nextVersions.apply(name).filter(readers::contains) : Optional.empty();
+        return next.or(() -> readers.stream()
+                        .filter(id -> id.version() == lastVersion)
+                        .findFirst())
                 .or(() -> readers.stream().findFirst())
                 .map(available.all()::get)
-                .orElseThrow(() ->
-                        new ProgramMissingException(
-                                "this node lacks "
-                                        + (last == null
-                                                ? "program '" + name + "'"
-                                                : last.program())));
+                .orElseThrow(() -> new ProgramMissingException(
+                        "this node lacks " + (last == null ? "program '" + name + "'" : last.program())));
     }
 }

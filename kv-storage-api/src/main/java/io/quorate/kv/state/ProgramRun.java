@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One run of a program, as a call or as a query. Its changes are only collected in {@code draft},
- * where they can still be discarded.
+ * One run of a program, as a call or as a query. Its changes are only collected in {@code draft}, where they can still
+ * be discarded.
  */
 record ProgramRun(
         KvProgram program,
@@ -36,8 +36,8 @@ record ProgramRun(
     private static final System.Logger LOG = System.getLogger(ProgramRun.class.getName());
 
     /**
-     * Runs the program. Throws if the store has failed, or a query has encountered an overdue key
-     * (see {@link OverdueException}).
+     * Runs the program. Throws if the store has failed, or a query has encountered an overdue key (see
+     * {@link OverdueException}).
      */
     KvOutcome outcome(List<Bytes> arguments) {
         return outcomeOf(() -> program.run(this, arguments));
@@ -61,14 +61,11 @@ record ProgramRun(
             LOG.log(System.Logger.Level.WARNING, "program '" + program.name() + "' failed", e);
             // Sessions store this text in the replicated state, so it must be the same on all
             // replicas. It omits the exception's message, which can differ between JVMs.
-            outcome =
-                    new KvOutcome.Rejected(
-                            new KvError.Invalid(
-                                    "program '"
-                                            + program.name()
-                                            + "' failed with "
-                                            + e.getClass().getName()
-                                            + " and changed nothing; the node's log has details"));
+            outcome = new KvOutcome.Rejected(new KvError.Invalid("program '"
+                    + program.name()
+                    + "' failed with "
+                    + e.getClass().getName()
+                    + " and changed nothing; the node's log has details"));
         }
         draft.rethrowStoreFailure();
         clock.requireNoneOverdue();
@@ -78,13 +75,10 @@ record ProgramRun(
     private Bytes checked(Bytes reply) {
         draft.charges().requireUninterrupted();
         int bytesMax =
-                isQuery() && program instanceof BatchProgram batch
-                        ? batch.queryReplyBytesMax()
-                        : REPLY_BYTES_MAX;
+                isQuery() && program instanceof BatchProgram batch ? batch.queryReplyBytesMax() : REPLY_BYTES_MAX;
         // The reply of a query has room for the largest value with its framing.
         if (reply.size() > bytesMax + (isQuery() ? 1 << 10 : 0)) {
-            throw new KvException(
-                    new KvError.TooLarge("a program's reply", reply.size(), bytesMax));
+            throw new KvException(new KvError.TooLarge("a program's reply", reply.size(), bytesMax));
         }
         if (draft.isWritable()) {
             draft.requireCapacity();
@@ -104,8 +98,7 @@ record ProgramRun(
 
     @Override
     public ProgramTable table(String name) {
-        return new TableKeys(
-                StoredTable.ofProgram(draft, program.name(), checkedName(name)), clock);
+        return new TableKeys(StoredTable.ofProgram(draft, program.name(), checkedName(name)), clock);
     }
 
     @Override
@@ -116,10 +109,7 @@ record ProgramRun(
     private static String checkedName(String name) {
         if (!ProgramId.isName(name, 24)) {
             throw new KvException(
-                    new KvError.Invalid(
-                            "table '"
-                                    + name
-                                    + "' is not 1 to 24 lower-case letters, digits or '-'"));
+                    new KvError.Invalid("table '" + name + "' is not 1 to 24 lower-case letters, digits or '-'"));
         }
         return name;
     }
@@ -127,8 +117,7 @@ record ProgramRun(
     @Override
     public Keyspace columnFamily(String name) {
         long incarnation =
-                draft.incarnation(name)
-                        .orElseThrow(() -> new KvException(new KvError.UnknownColumnFamily(name)));
+                draft.incarnation(name).orElseThrow(() -> new KvException(new KvError.UnknownColumnFamily(name)));
         return new FamilyKeys(name, StoredTable.ofDeadlines(draft, incarnation), clock, limits);
     }
 

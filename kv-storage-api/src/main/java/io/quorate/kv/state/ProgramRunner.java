@@ -37,12 +37,7 @@ final class ProgramRunner {
         this.events = events;
     }
 
-    KvOutcome run(
-            long version,
-            KvCommand.Run command,
-            long growthBytesMax,
-            long groupMillis,
-            Changes changes) {
+    KvOutcome run(long version, KvCommand.Run command, long growthBytesMax, long groupMillis, Changes changes) {
         KvCommand.Run run = LimitedCall.callIn(command).orElse(null);
         if (run == null) {
             return new KvOutcome.Rejected(new KvError.Invalid("the command names no program"));
@@ -68,11 +63,9 @@ final class ProgramRunner {
         KvProgram program = Objects.requireNonNull(versions.available().all().get(run.program()));
         ProgramRun context = runs.ofCommand(program, draft, version, groupMillis, run.limits());
         runningVersion = version;
-        KvOutcome outcome =
-                wakes
-                        ? wake(context, changes)
-                        : BoundedCall.checked(
-                                context.outcome(run.arguments()), draft, growthBytesMax);
+        KvOutcome outcome = wakes
+                ? wake(context, changes)
+                : BoundedCall.checked(context.outcome(run.arguments()), draft, growthBytesMax);
         finish(context, outcome, changes);
         runningVersion = 0;
         return outcome;
@@ -87,15 +80,12 @@ final class ProgramRunner {
         KvOutcome outcome = context.perform(context.program()::wake);
         boolean failed = outcome instanceof KvOutcome.Rejected;
         wakeTimes.set(
-                context.program().name(),
-                failed ? context.timeMillis() + WAKE_RETRY_MILLIS : Keyspace.NEVER,
-                changes);
+                context.program().name(), failed ? context.timeMillis() + WAKE_RETRY_MILLIS : Keyspace.NEVER, changes);
         return failed ? outcome : new KvOutcome.Done(context.version());
     }
 
     /**
-     * Adds the writes, the events and the wake time of a program call to {@code changes}, unless
-     * the call has failed.
+     * Adds the writes, the events and the wake time of a program call to {@code changes}, unless the call has failed.
      */
     private void finish(ProgramRun context, KvOutcome outcome, Changes changes) {
         Draft draft = context.draft();

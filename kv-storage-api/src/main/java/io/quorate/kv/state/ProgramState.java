@@ -23,8 +23,8 @@ import java.util.function.Function;
  * The programs and deadlines of a {@link VersionedStore}. Any thread may call the public methods.
  *
  * <p>Some methods take {@code nodeMillis}, the node's estimate of the group's time. They throw an
- * {@link OverdueException} if a key that they read has expired by that time, and is not deleted
- * yet. Pass 0 to disable that check.
+ * {@link OverdueException} if a key that they read has expired by that time, and is not deleted yet. Pass 0 to disable
+ * that check.
  */
 public final class ProgramState {
 
@@ -41,19 +41,13 @@ public final class ProgramState {
     private volatile Map<String, Long> storedWakeTimes = Map.of();
     private volatile Deadlines deadlines = new Deadlines(0, Keyspace.NEVER, Keyspace.NEVER);
 
-    ProgramState(
-            KvStore store,
-            Queries queries,
-            Programs available,
-            Tables tables,
-            Transactions transactions) {
+    ProgramState(KvStore store, Queries queries, Programs available, Tables tables, Transactions transactions) {
         this.events = new ProgramEvents(store);
         this.queries = queries;
         this.tables = tables;
         this.versions = new ProgramVersions(available);
         this.expiredKeys = new ExpiredKeys(versions, runs, transactions, tables, events);
-        this.runner =
-                new ProgramRunner(versions, runs, transactions, expiredKeys, wakeTimes, events);
+        this.runner = new ProgramRunner(versions, runs, transactions, expiredKeys, wakeTimes, events);
         this.programQueries = new ProgramQueries(queries, versions, runs, events);
     }
 
@@ -72,9 +66,9 @@ public final class ProgramState {
     }
 
     /**
-     * Sets the function that maps a program's name to the program version that a call would run
-     * now, if that is known. This lets queries use a new version as soon as all members have it,
-     * instead of only after a command has called that version.
+     * Sets the function that maps a program's name to the program version that a call would run now, if that is known.
+     * This lets queries use a new version as soon as all members have it, instead of only after a command has called
+     * that version.
      */
     public void setNextVersions(Function<String, Optional<ProgramId>> byName) {
         programQueries.setNextVersions(byName);
@@ -112,8 +106,8 @@ public final class ProgramState {
     }
 
     /**
-     * The program that a committed command calls and that this node lacks, if any. The node cannot
-     * apply that command or any later one.
+     * The program that a committed command calls and that this node lacks, if any. The node cannot apply that command
+     * or any later one.
      */
     public Optional<ProgramId> awaited() {
         return versions.awaited();
@@ -124,10 +118,7 @@ public final class ProgramState {
         return deadlines;
     }
 
-    /**
-     * The time at which each program has asked to be woken, by program name, as of the stored
-     * state.
-     */
+    /** The time at which each program has asked to be woken, by program name, as of the stored state. */
     public Map<String, Long> wakeTimes() {
         return storedWakeTimes;
     }
@@ -142,16 +133,13 @@ public final class ProgramState {
     }
 
     /**
-     * Publishes the key deadlines and the programs' wake times to other threads. Call this after
-     * the changes are stored, when queries can see them.
+     * Publishes the key deadlines and the programs' wake times to other threads. Call this after the changes are
+     * stored, when queries can see them.
      */
     void publish(long groupMillis) {
         storedWakeTimes = wakeTimes.all();
-        deadlines =
-                new Deadlines(
-                        groupMillis,
-                        tables.nextDeadline(name -> true),
-                        tables.nextDeadline(StoredTable::holdsDeadlines));
+        deadlines = new Deadlines(
+                groupMillis, tables.nextDeadline(name -> true), tables.nextDeadline(StoredTable::holdsDeadlines));
     }
 
     void requireAvailable(PositionedCommand command) {
@@ -162,12 +150,7 @@ public final class ProgramState {
         versions.record(use, changes);
     }
 
-    KvOutcome run(
-            long version,
-            KvCommand.Run command,
-            long growthBytesMax,
-            long groupMillis,
-            Changes changes) {
+    KvOutcome run(long version, KvCommand.Run command, long growthBytesMax, long groupMillis, Changes changes) {
         return runner.run(version, command, growthBytesMax, groupMillis, changes);
     }
 
@@ -176,9 +159,9 @@ public final class ProgramState {
     }
 
     /**
-     * Runs a program as a read-only query. Uses the program version that the next call would run,
-     * or else the version that the last call ran. If this node has neither, it uses its newest
-     * version, provided that this is newer than the version of the last call.
+     * Runs a program as a read-only query. Uses the program version that the next call would run, or else the version
+     * that the last call ran. If this node has neither, it uses its newest version, provided that this is newer than
+     * the version of the last call.
      *
      * @throws KvException if the program fails
      * @throws ProgramMissingException if this node has no version that can read the program's data
@@ -197,8 +180,8 @@ public final class ProgramState {
     }
 
     /**
-     * Throws an {@link OverdueException} if any client column family may have a key that has
-     * expired by {@code nodeMillis}, but is not deleted yet.
+     * Throws an {@link OverdueException} if any client column family may have a key that has expired by
+     * {@code nodeMillis}, but is not deleted yet.
      */
     public void requireNoneOverdue(long nodeMillis) {
         if (deadlines.nextPlain() <= nodeMillis) {
@@ -207,8 +190,8 @@ public final class ProgramState {
     }
 
     /**
-     * Throws an {@link OverdueException} if the column family may have a key that has expired by
-     * {@code nodeMillis}, but is not deleted yet.
+     * Throws an {@link OverdueException} if the column family may have a key that has expired by {@code nodeMillis},
+     * but is not deleted yet.
      */
     public void requireNoneOverdue(String columnFamily, long nodeMillis) {
         if (dueDeadline(columnFamily, table -> table.summary().nextDeadline(), nodeMillis)
@@ -217,10 +200,7 @@ public final class ProgramState {
         }
     }
 
-    /**
-     * Throws an {@link OverdueException} if the key has expired by {@code nodeMillis}, but is not
-     * deleted yet.
-     */
+    /** Throws an {@link OverdueException} if the key has expired by {@code nodeMillis}, but is not deleted yet. */
     public void requireNotOverdue(String columnFamily, Bytes key, long nodeMillis) {
         Optional<Long> due = dueDeadline(columnFamily, table -> table.deadline(key), nodeMillis);
         if (due.isPresent()) {
@@ -228,13 +208,12 @@ public final class ProgramState {
         }
     }
 
-    private Optional<Long> dueDeadline(
-            String columnFamily, Function<StoredTable, Long> which, long nodeMillis) {
+    private Optional<Long> dueDeadline(String columnFamily, Function<StoredTable, Long> which, long nodeMillis) {
         if (deadlines.nextPlain() > nodeMillis) {
             return Optional.empty();
         }
-        return queries.read(state ->
-                        StoredTable.deadlinesOf(Draft.ofQuery(state), columnFamily).map(which))
+        return queries.read(state -> StoredTable.deadlinesOf(Draft.ofQuery(state), columnFamily)
+                        .map(which))
                 .filter(deadline -> deadline <= nodeMillis);
     }
 }

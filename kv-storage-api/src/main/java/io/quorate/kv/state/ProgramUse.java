@@ -11,8 +11,8 @@ import java.util.List;
  * What the state records about the last call of a program.
  *
  * @param program the program version that ran; older versions of it never run again
- * @param members the members that had announced that they have the program. They are stored so that
- *     a later leader need not wait for a member that is down to announce it again
+ * @param members the members that had announced that they have the program. They are stored so that a later leader need
+ *     not wait for a member that is down to announce it again
  */
 public record ProgramUse(ProgramId program, List<NodeId> members) {
 

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of programs that this node has, and the ones that the group has called. Only the
- * applying thread records calls; any thread may read.
+ * The versions of programs that this node has, and the ones that the group has called. Only the applying thread records
+ * calls; any thread may read.
  */
 final class ProgramVersions {
 
@@ -33,8 +33,7 @@ final class ProgramVersions {
             StateRecords.forEach(
                     view,
                     Layout.PROGRAMS,
-                    (name, use) ->
-                            stored.put(name.toUtf8(), ProgramUse.decode(name.toUtf8(), use)));
+                    (name, use) -> stored.put(name.toUtf8(), ProgramUse.decode(name.toUtf8(), use)));
         }
         used = Map.copyOf(stored);
     }
@@ -57,8 +56,8 @@ final class ProgramVersions {
     }
 
     /**
-     * Checks that this node has the program that a committed command calls. Skipping the command
-     * would make this replica diverge.
+     * Checks that this node has the program that a committed command calls. Skipping the command would make this
+     * replica diverge.
      */
     void requireAvailable(PositionedCommand command) {
         if (!(command.command().action() instanceof KvCommand.Run run)
@@ -69,12 +68,11 @@ final class ProgramVersions {
         ProgramId program = LimitedCall.callIn(run).map(KvCommand.Run::program).orElse(null);
         if (program != null && !available.all().containsKey(program)) {
             awaited = program;
-            throw new ProgramMissingException(
-                    "this node lacks "
-                            + program
-                            + ", which the command at position "
-                            + command.position()
-                            + " calls; install the program or upgrade this node");
+            throw new ProgramMissingException("this node lacks "
+                    + program
+                    + ", which the command at position "
+                    + command.position()
+                    + " calls; install the program or upgrade this node");
         }
     }
 

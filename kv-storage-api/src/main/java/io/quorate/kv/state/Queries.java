@@ -13,16 +13,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 
-/**
- * Runs queries from any thread, each on a view of the store and a {@link Window} that matches the
- * view.
- */
+/** Runs queries from any thread, each on a view of the store and a {@link Window} that matches the view. */
 final class Queries {
 
     /**
-     * The applied positions at which the in-memory window matches the store. Each phase of a
-     * restore replaces this object, so a query detects a concurrent restore by comparing the object
-     * before and after it reads.
+     * The applied positions at which the in-memory window matches the store. Each phase of a restore replaces this
+     * object, so a query detects a concurrent restore by comparing the object before and after it reads.
      */
     private static final class Validity {
         private final LongPredicate positions;
@@ -49,10 +45,7 @@ final class Queries {
         validity = new Validity(position -> position == present);
     }
 
-    /**
-     * Called when the store has the restored state, but the in-memory {@link Window} of recent
-     * writes does not yet.
-     */
+    /** Called when the store has the restored state, but the in-memory {@link Window} of recent writes does not yet. */
     void restored() {
         validity = new Validity(position -> false);
     }
@@ -70,27 +63,24 @@ final class Queries {
     private StateView open(KvView view, Validity before) {
         Window shared = history.window();
         PackedMeta meta = StateRecords.packedMeta(view);
-        boolean fits =
-                validity == before
-                        && before.positions.test(view.position())
-                        && shared.droppedThrough() <= meta.common().oldest();
+        boolean fits = validity == before
+                && before.positions.test(view.position())
+                && shared.droppedThrough() <= meta.common().oldest();
         return fits ? new StateView(view, meta, shared) : StateView.load(view);
     }
 
     /**
-     * The current value of a key. Usually reads the store directly; opens a consistent {@link
-     * StateView} only if a write of the key or a restore is in progress.
+     * The current value of a key. Usually reads the store directly; opens a consistent {@link StateView} only if a
+     * write of the key or a restore is in progress.
      */
     Optional<Bytes> get(String family, Bytes key) {
         Validity before = validity;
         Long incarnation = families.find(family);
         if (incarnation != null) {
             Write newest = history.window().newest(incarnation, key);
-            boolean isStored =
-                    Math.max(incarnation, newest == null ? 0 : newest.version())
-                            <= history.numbering().versionAt(store.appliedPosition());
-            Optional<Bytes> value =
-                    newest != null && newest.isDeferred() ? newest.value() : store.get(family, key);
+            boolean isStored = Math.max(incarnation, newest == null ? 0 : newest.version())
+                    <= history.numbering().versionAt(store.appliedPosition());
+            Optional<Bytes> value = newest != null && newest.isDeferred() ? newest.value() : store.get(family, key);
             if (isStored && before.positions.test(store.appliedPosition()) && validity == before) {
                 return value;
             }
@@ -125,8 +115,7 @@ final class Queries {
     /** Pins an applied version for later queries; see {@link VersionedStore#hold}. */
     Optional<HeldVersion> hold(long version, Executor readers) {
         Validity before = validity;
-        return store.hold()
-                .map(held -> new HeldRanges(held, view -> open(view, before), version, readers));
+        return store.hold().map(held -> new HeldRanges(held, view -> open(view, before), version, readers));
     }
 
     /** See {@link ProgramState#pin}. */
@@ -134,9 +123,7 @@ final class Queries {
         Validity before = validity;
         Optional<HeldState> state = store.holdForExport();
         try {
-            return state.map(held ->
-                    new HeldPrograms(
-                            held, view -> open(view, before), programs, limits, nodeMillis));
+            return state.map(held -> new HeldPrograms(held, view -> open(view, before), programs, limits, nodeMillis));
         } catch (RuntimeException e) {
             state.ifPresent(HeldState::close);
             throw e;

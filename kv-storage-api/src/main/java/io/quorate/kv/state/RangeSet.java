@@ -15,8 +15,7 @@ import java.util.TreeMap;
 final class RangeSet {
 
     /**
-     * The first or last part of a range. The part lies either entirely inside the set or entirely
-     * outside.
+     * The first or last part of a range. The part lies either entirely inside the set or entirely outside.
      *
      * @param rest the remainder of the range, which may be empty
      */
@@ -61,13 +60,8 @@ final class RangeSet {
         String family = range.columnFamily();
         return at.isPresent() && isBelow(at.get(), range.end())
                 ? new Piece(
-                        new KeyRange(family, range.begin(), at),
-                        isInside,
-                        new KeyRange(family, at.get(), range.end()))
-                : new Piece(
-                        range,
-                        isInside,
-                        new KeyRange(family, Bytes.EMPTY, Optional.of(Bytes.EMPTY)));
+                        new KeyRange(family, range.begin(), at), isInside, new KeyRange(family, at.get(), range.end()))
+                : new Piece(range, isInside, new KeyRange(family, Bytes.EMPTY, Optional.of(Bytes.EMPTY)));
     }
 
     void add(KeyRange range) {
@@ -76,10 +70,7 @@ final class RangeSet {
         }
         TreeMap<Bytes, Optional<Bytes>> ends = endsOf(range);
         Map.Entry<Bytes, Optional<Bytes>> below = ends.floorEntry(range.begin());
-        Bytes begin =
-                below != null && reaches(below.getValue(), range.begin())
-                        ? below.getKey()
-                        : range.begin();
+        Bytes begin = below != null && reaches(below.getValue(), range.begin()) ? below.getKey() : range.begin();
         Optional<Bytes> end = range.end();
         for (Map.Entry<Bytes, Optional<Bytes>> next = ends.ceilingEntry(begin);
                 next != null && reaches(end, next.getKey());

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The reply to the last merged call of each session, for a retry of that call. It is not part of
- * the state: a replica has only replies that it has computed since its start, and drops the oldest
- * when they take too much memory. Thread-safe.
+ * The reply to the last merged call of each session, for a retry of that call. It is not part of the state: a replica
+ * has only replies that it has computed since its start, and drops the oldest when they take too much memory.
+ * Thread-safe.
  */
 final class RecentReplies {
     /** Larger replies are stored in their session. This limit is part of the state's format. */

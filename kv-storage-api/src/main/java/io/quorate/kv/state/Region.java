@@ -3,8 +3,8 @@ package io.quorate.kv.state;
 import io.quorate.api.Bytes;
 
 /**
- * A fixed number of bytes for the history, at first all zero. One thread writes, and any thread
- * reads what was published to it. Numbers lie at multiples of their size. Internal.
+ * A fixed number of bytes for the history, at first all zero. One thread writes, and any thread reads what was
+ * published to it. Numbers lie at multiples of their size. Internal.
  *
  * @hidden
  */

@@ -19,13 +19,12 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * The state with which a new cluster begins from a backup: its data, without its sessions and its
- * history of versions.
+ * The state with which a new cluster begins from a backup: its data, without its sessions and its history of versions.
  *
- * <p>That state is <i>suspended</i>: it refuses all commands until the leader {@linkplain #resume
- * resumes} it, which raises the versions above all that a client may have seen. The state itself
- * depends on the backup alone, so nodes can be restored on different machines at different times.
- * Earlier releases cannot open it, so every replica that has it can apply that command.
+ * <p>That state is <i>suspended</i>: it refuses all commands until the leader {@linkplain #resume resumes} it, which
+ * raises the versions above all that a client may have seen. The state itself depends on the backup alone, so nodes can
+ * be restored on different machines at different times. Earlier releases cannot open it, so every replica that has it
+ * can apply that command.
  */
 public final class RestoredState {
 
@@ -47,8 +46,7 @@ public final class RestoredState {
      * @throws IOException if the backup is damaged, or is not of this position
      * @throws IllegalStateException if a newer release has written it
      */
-    public static void write(long position, InputStream backup, OutputStream out)
-            throws IOException {
+    public static void write(long position, InputStream backup, OutputStream out) throws IOException {
         write(position, backup, (family, value) -> value, out);
     }
 
@@ -57,11 +55,7 @@ public final class RestoredState {
      *
      * @hidden
      */
-    public static void write(
-            long position,
-            InputStream backup,
-            BiFunction<String, Bytes, Bytes> edit,
-            OutputStream out)
+    public static void write(long position, InputStream backup, BiFunction<String, Bytes, Bytes> edit, OutputStream out)
             throws IOException {
         KvSnapshotFormat.write(new Contents(position, backup, edit), out);
     }
@@ -71,8 +65,7 @@ public final class RestoredState {
      *
      * @hidden
      */
-    public static Map<String, Integer> programs(long position, InputStream backup)
-            throws IOException {
+    public static Map<String, Integer> programs(long position, InputStream backup) throws IOException {
         ProgramSearch search = new ProgramSearch();
         KvSnapshotFormat.read(position, backup, search);
         return search.found;
@@ -88,8 +81,7 @@ public final class RestoredState {
     }
 
     /**
-     * Writes a suspended state without data, for a group that takes the place of an earlier one.
-     * Internal.
+     * Writes a suspended state without data, for a group that takes the place of an earlier one. Internal.
      *
      * @hidden
      */
@@ -100,8 +92,8 @@ public final class RestoredState {
     /**
      * The command that resumes a suspended state. It changes nothing in any other.
      *
-     * @param nowMillis the Unix time by the nodes' clocks. The group's time would not do: it never
-     *     goes back, so after a backup with wrong clocks it would be the same at each restore
+     * @param nowMillis the Unix time by the nodes' clocks. The group's time would not do: it never goes back, so after
+     *     a backup with wrong clocks it would be the same at each restore
      */
     public static KvCommand.Run resume(long nowMillis, KvLimits limits) {
         return new KvCommand.Run(RESUME, List.of(Layout.number(nowMillis)), limits, List.of());
@@ -126,8 +118,7 @@ public final class RestoredState {
         }
     }
 
-    private record Contents(
-            long position, InputStream backup, BiFunction<String, Bytes, Bytes> edit)
+    private record Contents(long position, InputStream backup, BiFunction<String, Bytes, Bytes> edit)
             implements KvContents {
         @Override
         public void forEach(Visitor visitor) throws IOException {
@@ -219,13 +210,12 @@ public final class RestoredState {
 
         private void addMeta(Meta saved) throws IOException {
             hasMeta = true;
-            Meta suspended =
-                    new Meta(
-                            saved.numbering().versionAt(position),
-                            saved.nowMillis(),
-                            saved.hasPrograms(),
-                            saved.isUpgraded(),
-                            saved.numbering().suspended());
+            Meta suspended = new Meta(
+                    saved.numbering().versionAt(position),
+                    saved.nowMillis(),
+                    saved.hasPrograms(),
+                    saved.isUpgraded(),
+                    saved.numbering().suspended());
             target.entry(Layout.META, suspended.encode());
         }
     }

@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The clock of one run of a program. It also records the keys that the run has found expired or
- * overdue. An overdue key has expired by this node's clock, but no replicated command has expired
- * it yet; see {@link OverdueException}.
+ * The clock of one run of a program. It also records the keys that the run has found expired or overdue. An overdue key
+ * has expired by this node's clock, but no replicated command has expired it yet; see {@link OverdueException}.
  */
 final class RunClock {
 
@@ -20,8 +19,8 @@ final class RunClock {
     /**
      * Begins a run of a program.
      *
-     * @param nodeMillis the node's estimate of the group's time; a key that is read although its
-     *     deadline is not after this time is overdue. 0 if no key counts as overdue
+     * @param nodeMillis the node's estimate of the group's time; a key that is read although its deadline is not after
+     *     this time is overdue. 0 if no key counts as overdue
      * @param offsetMillis how far the group's time is ahead of Unix time
      */
     RunClock(long groupMillis, long nodeMillis, long offsetMillis) {

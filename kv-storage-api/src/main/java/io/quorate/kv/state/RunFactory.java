@@ -23,17 +23,14 @@ final class RunFactory {
     }
 
     /** Creates a run of a program as part of a command. It has the same result on every replica. */
-    ProgramRun ofCommand(
-            KvProgram program, Draft draft, long version, long groupMillis, KvLimits limits) {
+    ProgramRun ofCommand(KvProgram program, Draft draft, long version, long groupMillis, KvLimits limits) {
         RunClock clock = new RunClock(groupMillis, 0, timeOffsetMillis);
-        return new ProgramRun(
-                program, draft, clock, version, restoredVersion, limits, random(version));
+        return new ProgramRun(program, draft, clock, version, restoredVersion, limits, random(version));
     }
 
     /** Creates a read-only run of a program, for a query on this node. */
     ProgramRun ofQuery(KvProgram program, StateView state, long nodeMillis, KvLimits limits) {
-        RunClock clock =
-                new RunClock(state.meta().common().nowMillis(), nodeMillis, timeOffsetMillis);
+        RunClock clock = new RunClock(state.meta().common().nowMillis(), nodeMillis, timeOffsetMillis);
         return new ProgramRun(
                 program,
                 Draft.ofQuery(state),
@@ -45,8 +42,8 @@ final class RunFactory {
     }
 
     /**
-     * The random numbers of a call. Java specifies the algorithm of {@link Random}, so all replicas
-     * get the same ones. Consecutive seeds give similar first numbers, so the seed is mixed.
+     * The random numbers of a call. Java specifies the algorithm of {@link Random}, so all replicas get the same ones.
+     * Consecutive seeds give similar first numbers, so the seed is mixed.
      */
     private static Random random(long version) {
         long spread = version * 0x9E3779B97F4A7C15L;

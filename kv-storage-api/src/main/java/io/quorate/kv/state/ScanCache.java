@@ -10,22 +10,19 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Caches the ranges that one command has scanned in the underlying state, which does not change
- * during the command. The cache affects no result.
+ * Caches the ranges that one command has scanned in the underlying state, which does not change during the command. The
+ * cache affects no result.
  *
- * <p>A store has to skip over deleted keys until it compacts them. That work cannot count towards a
- * program's work limit, since it differs between replicas. With this cache, a command that scans a
- * range many times causes that work only once.
+ * <p>A store has to skip over deleted keys until it compacts them. That work cannot count towards a program's work
+ * limit, since it differs between replicas. With this cache, a command that scans a range many times causes that work
+ * only once.
  */
 final class ScanCache {
 
     private static final long BYTES_MAX = 8 << 20;
     private static final int VALUE_BYTES_MAX = 1 << 10;
 
-    /**
-     * The maximum number of rows that one scan adds to the cache, so that caching hardly slows a
-     * long scan.
-     */
+    /** The maximum number of rows that one scan adds to the cache, so that caching hardly slows a long scan. */
     private static final int ROWS_OF_READ_MAX = 2_048;
 
     /** The approximate heap size of a row or range, excluding its bytes. */
@@ -57,8 +54,8 @@ final class ScanCache {
     private final Source source;
 
     /**
-     * The cached data. When it is full, it is replaced instead of cleared, so that a scan in
-     * progress can still use the old object.
+     * The cached data. When it is full, it is replaced instead of cleared, so that a scan in progress can still use the
+     * old object.
      */
     private Contents contents = new Contents();
 
@@ -66,30 +63,22 @@ final class ScanCache {
         this.source = source;
     }
 
-    /**
-     * Visits the rows of a range in order, while the visitor returns true. The visitor may start a
-     * nested scan.
-     */
+    /** Visits the rows of a range in order, while the visitor returns true. The visitor may start a nested scan. */
     void forEach(KeyRange range, boolean reverse, Predicate<Row> visitor) {
         KeyRange rest = range;
         boolean continues = true;
         while (continues && !rest.isEmpty()) {
-            RangeSet.Piece piece =
-                    reverse ? contents.ranges.lastPiece(rest) : contents.ranges.firstPiece(rest);
-            continues =
-                    piece.isInside()
-                            ? replay(contents, piece.range(), reverse, visitor)
-                            : new Reading(piece.range(), reverse, visitor).run();
+            RangeSet.Piece piece = reverse ? contents.ranges.lastPiece(rest) : contents.ranges.firstPiece(rest);
+            continues = piece.isInside()
+                    ? replay(contents, piece.range(), reverse, visitor)
+                    : new Reading(piece.range(), reverse, visitor).run();
             rest = piece.rest();
         }
     }
 
-    private static boolean replay(
-            Contents cached, KeyRange range, boolean reverse, Predicate<Row> visitor) {
+    private static boolean replay(Contents cached, KeyRange range, boolean reverse, Predicate<Row> visitor) {
         NavigableMap<Bytes, Row> rows = Overlay.inOrder(cached.rowsOf(range), range, reverse);
-        for (Map.Entry<Bytes, Row> next = rows.firstEntry();
-                next != null;
-                next = rows.higherEntry(next.getKey())) {
+        for (Map.Entry<Bytes, Row> next = rows.firstEntry(); next != null; next = rows.higherEntry(next.getKey())) {
             if (!visitor.test(next.getValue())) {
                 return false;
             }
@@ -118,8 +107,7 @@ final class ScanCache {
             source.forEach(range, reverse, this);
             boolean isComplete = continues && rows <= ROWS_OF_READ_MAX;
             Bytes begin = isComplete || !reverse ? range.begin() : lastCached;
-            Optional<Bytes> end =
-                    isComplete || reverse ? range.end() : Optional.of(KeyRange.after(lastCached));
+            Optional<Bytes> end = isComplete || reverse ? range.end() : Optional.of(KeyRange.after(lastCached));
             if (reserve(begin.size() + end.map(Bytes::size).orElse(0))) {
                 target.ranges.add(new KeyRange(range.columnFamily(), begin, end));
             }
@@ -132,8 +120,7 @@ final class ScanCache {
             boolean isSmall = value.size() <= VALUE_BYTES_MAX;
             if (++rows <= ROWS_OF_READ_MAX && reserve(key.size() + (isSmall ? value.size() : 0))) {
                 lastCached = key;
-                target.rowsOf(range)
-                        .put(key, isSmall ? row : new Row(key, value.size(), Optional.empty()));
+                target.rowsOf(range).put(key, isSmall ? row : new Row(key, value.size(), Optional.empty()));
             }
             continues = visitor.test(row);
             return continues;

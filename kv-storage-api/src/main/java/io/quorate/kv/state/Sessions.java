@@ -1,14 +1,14 @@
 package io.quorate.kv.state;
 
 import io.quorate.api.Bytes;
-import io.quorate.support.session.SessionTable;
-import io.quorate.support.session.SessionTable.Session;
 import io.quorate.kv.KvCommand;
 import io.quorate.kv.KvError;
 import io.quorate.kv.KvOperationCodec;
 import io.quorate.kv.KvOutcome;
 import io.quorate.kv.KvView;
 import io.quorate.kv.SessionCall;
+import io.quorate.support.session.SessionTable;
+import io.quorate.support.session.SessionTable.Session;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +17,8 @@ import java.util.Optional;
 final class Sessions {
 
     /**
-     * The largest outcome that is kept in memory. Larger ones, such as long replies of programs,
-     * are kept only in the store.
+     * The largest outcome that is kept in memory. Larger ones, such as long replies of programs, are kept only in the
+     * store.
      */
     private static final int IN_MEMORY_BYTES_MAX = 256;
 
@@ -53,8 +53,8 @@ final class Sessions {
     private final RecentReplies recent = new RecentReplies();
 
     /**
-     * The sessions in memory. An empty outcome in this table is a placeholder for an outcome that
-     * is kept only in the store.
+     * The sessions in memory. An empty outcome in this table is a placeholder for an outcome that is kept only in the
+     * store.
      */
     private final SessionTable table = new SessionTable(SessionCall.SEQUENCES_OPEN_MAX);
 
@@ -72,21 +72,16 @@ final class Sessions {
         table.reset(storedMillis);
         if (StateRecords.exist(view)) {
             StateRecords.forEach(
-                    view,
-                    Layout.SESSIONS,
-                    (key, value) -> table.loadSession(Layout.number(key, 0), value));
+                    view, Layout.SESSIONS, (key, value) -> table.loadSession(Layout.number(key, 0), value));
             StateRecords.forEach(
                     view,
                     Layout.OUTCOMES,
-                    (key, value) ->
-                            addOutcome(
-                                    Layout.number(key, 0), Layout.number(key, Long.BYTES), value));
+                    (key, value) -> addOutcome(Layout.number(key, 0), Layout.number(key, Long.BYTES), value));
         }
     }
 
     private void addOutcome(long id, long sequence, Bytes outcome) {
-        table.addOutcome(
-                id, sequence, outcome.size() > IN_MEMORY_BYTES_MAX ? Bytes.EMPTY : outcome);
+        table.addOutcome(id, sequence, outcome.size() > IN_MEMORY_BYTES_MAX ? Bytes.EMPTY : outcome);
     }
 
     /** Advances the group's time, and removes some of the expired sessions. */
@@ -95,21 +90,17 @@ final class Sessions {
     }
 
     KvOutcome open(long id, long timeoutMillis, Changes changes) {
-        if (timeoutMillis < KvCommand.LEASE_MILLIS_MIN
-                || timeoutMillis > KvCommand.LEASE_MILLIS_MAX) {
-            return new KvOutcome.Rejected(
-                    new KvError.Invalid(
-                            "a lease of "
-                                    + timeoutMillis
-                                    + " ms is not within "
-                                    + KvCommand.LEASE_MILLIS_MIN
-                                    + " and "
-                                    + KvCommand.LEASE_MILLIS_MAX));
+        if (timeoutMillis < KvCommand.LEASE_MILLIS_MIN || timeoutMillis > KvCommand.LEASE_MILLIS_MAX) {
+            return new KvOutcome.Rejected(new KvError.Invalid("a lease of "
+                    + timeoutMillis
+                    + " ms is not within "
+                    + KvCommand.LEASE_MILLIS_MIN
+                    + " and "
+                    + KvCommand.LEASE_MILLIS_MAX));
         }
         return table.open(id, timeoutMillis, new Rows(changes))
                 ? new KvOutcome.Done(id)
-                : new KvOutcome.Rejected(
-                        new KvError.TooMany("sessions", size() + 1, SessionTable.SESSIONS_MAX));
+                : new KvOutcome.Rejected(new KvError.TooMany("sessions", size() + 1, SessionTable.SESSIONS_MAX));
     }
 
     void end(long id, Changes changes) {
@@ -117,9 +108,8 @@ final class Sessions {
     }
 
     /**
-     * Begins a call: renews its session, and deletes the stored outcomes that the client
-     * acknowledges with this call. Returns an outcome if the command must not be executed: the
-     * stored one for a retry, or an error.
+     * Begins a call: renews its session, and deletes the stored outcomes that the client acknowledges with this call.
+     * Returns an outcome if the command must not be executed: the stored one for a retry, or an error.
      */
     Optional<KvOutcome> begin(SessionCall call, Changes changes) {
         Session session = table.renew(call.session(), call.acknowledged(), new Rows(changes));
@@ -129,18 +119,13 @@ final class Sessions {
         Bytes outcome = session.outcome(call.sequence());
         if (outcome != null) {
             Bytes key = Layout.outcome(session.id(), call.sequence());
-            return Optional.of(
-                    KvOperationCodec.decodeOutcome(
-                            outcome.isEmpty()
-                                    ? changes.get(Layout.FAMILY, key).orElseThrow()
-                                    : outcome));
+            return Optional.of(KvOperationCodec.decodeOutcome(
+                    outcome.isEmpty() ? changes.get(Layout.FAMILY, key).orElseThrow() : outcome));
         }
         return table.isInWindow(session, call.sequence())
                 ? Optional.empty()
-                : Optional.of(
-                        new KvOutcome.Rejected(
-                                new KvError.BadSequence(
-                                        session.id(), call.sequence(), session.acknowledged())));
+                : Optional.of(new KvOutcome.Rejected(
+                        new KvError.BadSequence(session.id(), call.sequence(), session.acknowledged())));
     }
 
     /** Stores the outcome of a call that was executed, unless the command ended its own session. */
@@ -153,12 +138,11 @@ final class Sessions {
     }
 
     /**
-     * Ends a part of a {@link MergedCall} that has run. A small reply is not stored: the call
-     * counts as acknowledged, so the session rejects a retry, whose reply is in {@link #recent}.
+     * Ends a part of a {@link MergedCall} that has run. A small reply is not stored: the call counts as acknowledged,
+     * so the session rejects a retry, whose reply is in {@link #recent}.
      */
     void finishMerged(SessionCall call, KvOutcome outcome, Changes changes) {
-        if (outcome instanceof KvOutcome.Replied replied
-                && replied.reply().size() <= RecentReplies.REPLY_BYTES_MAX) {
+        if (outcome instanceof KvOutcome.Replied replied && replied.reply().size() <= RecentReplies.REPLY_BYTES_MAX) {
             table.renew(call.session(), call.sequence(), new Rows(changes));
             recent.put(call, replied);
         } else {

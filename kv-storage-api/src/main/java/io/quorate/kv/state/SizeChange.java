@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a {@link Draft} changes the size of the keys and values of the state below it. The outcome of
- * a {@link BoundedCall} depends on {@link #bytes}.
+ * How a {@link Draft} changes the size of the keys and values of the state below it. The outcome of a
+ * {@link BoundedCall} depends on {@link #bytes}.
  */
 final class SizeChange {
 
@@ -27,14 +27,11 @@ final class SizeChange {
     private void add(String family, Overlay overlay) {
         long before = bytes;
         if (overlay.isFresh()) {
-            state.forEach(
-                    KeyRange.all(family),
-                    false,
-                    (key, value) -> {
-                        isAny = true;
-                        bytes -= sizeOf(key, Optional.of(value));
-                        return before - bytes < CLEARED_BYTES_MAX;
-                    });
+            state.forEach(KeyRange.all(family), false, (key, value) -> {
+                isAny = true;
+                bytes -= sizeOf(key, Optional.of(value));
+                return before - bytes < CLEARED_BYTES_MAX;
+            });
         }
         for (Map.Entry<Bytes, Optional<Bytes>> row : overlay.values().entrySet()) {
             Bytes key = row.getKey();

@@ -67,23 +67,16 @@ final class StateRecords {
         TreeMap<String, Long> families = new TreeMap<>();
         families.put(KvStore.DEFAULT_COLUMN_FAMILY, 0L);
         if (exist(view)) {
-            forEach(
-                    view,
-                    Layout.FAMILIES,
-                    (name, created) -> families.put(name.toUtf8(), Layout.number(created, 0)));
+            forEach(view, Layout.FAMILIES, (name, created) -> families.put(name.toUtf8(), Layout.number(created, 0)));
         }
         return families;
     }
 
     static void forEach(KvView view, Bytes prefix, Visitor visitor) {
-        scan(
-                view,
-                new KeyRange(Layout.FAMILY, prefix, RangeQuery.afterPrefix(prefix)),
-                false,
-                (key, value) -> {
-                    visitor.record(key.slice(prefix.size(), key.size()), value);
-                    return true;
-                });
+        scan(view, new KeyRange(Layout.FAMILY, prefix, RangeQuery.afterPrefix(prefix)), false, (key, value) -> {
+            visitor.record(key.slice(prefix.size(), key.size()), value);
+            return true;
+        });
     }
 
     /** Visits the entries of a range, until the visitor returns false. */
@@ -92,10 +85,9 @@ final class StateRecords {
         boolean isValid = reverse ? cursor.seekBelow(range.end()) : cursor.seek(range.begin());
         while (isValid) {
             Bytes key = cursor.key();
-            boolean isInside =
-                    reverse
-                            ? key.compareTo(range.begin()) >= 0
-                            : range.end().isEmpty() || key.compareTo(range.end().get()) < 0;
+            boolean isInside = reverse
+                    ? key.compareTo(range.begin()) >= 0
+                    : range.end().isEmpty() || key.compareTo(range.end().get()) < 0;
             if (!isInside || !visitor.entry(key, cursor.value())) {
                 return;
             }
@@ -124,9 +116,7 @@ final class StateRecords {
         boolean written = !exist(view) && entries.seek(Bytes.EMPTY);
         if (written || !others.keySet().equals(families.keySet())) {
             throw new IllegalStateException(
-                    "the store holds column families "
-                            + others.keySet()
-                            + " that were not written with versions");
+                    "the store holds column families " + others.keySet() + " that were not written with versions");
         }
     }
 }

@@ -25,10 +25,7 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
                 meta.common().oldest());
     }
 
-    /**
-     * A view that loads its own {@link Window} of recent writes from the store, instead of using
-     * the shared one.
-     */
+    /** A view that loads its own {@link Window} of recent writes from the store, instead of using the shared one. */
     static StateView load(KvView store) {
         return new StateView(store, StateRecords.packedMeta(store), Window.load(store));
     }
@@ -47,8 +44,7 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
         long oldest = meta.common().oldest();
         if (meta.common().numbering().isSuspended()) {
             // This state has given out no version yet, so the reader has one of the saved cluster.
-            throw new KvException(
-                    new KvError.VersionTooOld(version, Math.max(version, oldest) + 1));
+            throw new KvException(new KvError.VersionTooOld(version, Math.max(version, oldest) + 1));
         }
         if (version > version()) {
             throw new KvException(new KvError.VersionAhead(version, version()));
@@ -60,8 +56,7 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
     }
 
     /**
-     * A column family with all writes that this view contains, including any above the view's
-     * position.
+     * A column family with all writes that this view contains, including any above the view's position.
      *
      * @throws KvException if it does not exist
      */
@@ -82,7 +77,9 @@ record StateView(KvView store, PackedMeta meta, Window window) implements StateR
         if (!exists(family)) {
             return Optional.empty();
         }
-        return ColumnFamilies.isHidden(family) ? store.get(family, key) : present(family).get(key);
+        return ColumnFamilies.isHidden(family)
+                ? store.get(family, key)
+                : present(family).get(key);
     }
 
     @Override

@@ -25,11 +25,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
- * The write side of a {@link VersionedStore}: executes commands, stores their changes, and keeps
- * the in-memory part of the state in step with the store.
+ * The write side of a {@link VersionedStore}: executes commands, stores their changes, and keeps the in-memory part of
+ * the state in step with the store.
  *
- * <p>Only the applying thread calls the methods that change the state. Any thread may call the
- * accessors.
+ * <p>Only the applying thread calls the methods that change the state. Any thread may call the accessors.
  */
 final class StateWriter {
 
@@ -53,9 +52,8 @@ final class StateWriter {
     private TimeOffset timeOffset = TimeOffset.NONE;
 
     /**
-     * The copy of {@link #timeOffset} that other threads read. When a command changes the offset,
-     * the group's time is made visible to them first, so that they never combine the new offset
-     * with a time from before that command.
+     * The copy of {@link #timeOffset} that other threads read. When a command changes the offset, the group's time is
+     * made visible to them first, so that they never combine the new offset with a time from before that command.
      */
     private volatile TimeOffset publishedOffset = TimeOffset.NONE;
 
@@ -65,9 +63,7 @@ final class StateWriter {
     private long committed;
     private long aborted;
 
-    /**
-     * False while the in-memory state may be ahead of the store. It stays false after a failure.
-     */
+    /** False while the in-memory state may be ahead of the store. It stays false after a failure. */
     private boolean isInSync = true;
 
     /** Whether {@link Layout#FAMILY} exists. The first command creates it. */
@@ -90,10 +86,7 @@ final class StateWriter {
     private Meta load(KvView view) {
         try {
             return loadRecords(view);
-        } catch (BufferUnderflowException
-                | IndexOutOfBoundsException
-                | IllegalArgumentException
-                | KvException e) {
+        } catch (BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException | KvException e) {
             throw new IllegalStateException("a record of the state is damaged: " + e, e);
         }
     }
@@ -136,8 +129,7 @@ final class StateWriter {
         long last = store.appliedPosition();
         for (PositionedCommand command : commands) {
             if (command.position() <= last) {
-                throw new IllegalArgumentException(
-                        "position " + command.position() + " is not above " + last);
+                throw new IllegalArgumentException("position " + command.position() + " is not above " + last);
             }
             last = command.position();
         }
@@ -146,22 +138,17 @@ final class StateWriter {
 
     private void requireInSync() {
         if (!isInSync) {
-            throw new IllegalStateException(
-                    "the store failed; nothing is applied until it is opened again");
+            throw new IllegalStateException("the store failed; nothing is applied until it is opened again");
         }
     }
 
     /**
-     * Executes commands until their changes reach {@code stepBytes}, and stores these changes
-     * atomically.
+     * Executes commands until their changes reach {@code stepBytes}, and stores these changes atomically.
      *
      * @param outcomes receives one outcome for each command that was taken
      */
     void applyStep(
-            Iterator<PositionedCommand> commands,
-            long stepBytes,
-            List<KvOutcome> outcomes,
-            ApplyObserver observer) {
+            Iterator<PositionedCommand> commands, long stepBytes, List<KvOutcome> outcomes, ApplyObserver observer) {
         observer.onBegin();
         isInSync = false;
         Changes changes = new Changes(store, families, history);
@@ -284,16 +271,12 @@ final class StateWriter {
                     : programs.run(version, run, growthBytesMax, sessions.nowMillis(), changes);
         }
 
-        /**
-         * Executes {@link VersionedStore#UPGRADE}, and sets the time offset if an argument holds
-         * one.
-         */
+        /** Executes {@link VersionedStore#UPGRADE}, and sets the time offset if an argument holds one. */
         private KvOutcome upgrade(List<Bytes> arguments) {
             if (!arguments.isEmpty()) {
                 Optional<TimeOffset> offset = TimeOffset.decode(arguments.get(0));
                 if (offset.isEmpty()) {
-                    return new KvOutcome.Rejected(
-                            new KvError.Invalid("the time offset is malformed"));
+                    return new KvOutcome.Rejected(new KvError.Invalid("the time offset is malformed"));
                 }
                 changes.put(Layout.TIME_OFFSET, offset.get().encode());
                 setTimeOffset(offset.get());
@@ -320,9 +303,8 @@ final class StateWriter {
                 changes.operations().size());
         for (KvOutcome outcome : outcomes) {
             if (outcome instanceof KvOutcome.Rejected rejected) {
-                throw new IllegalStateException(
-                        "the store rejects an operation that was checked: "
-                                + rejected.error().message());
+                throw new IllegalStateException("the store rejects an operation that was checked: "
+                        + rejected.error().message());
             }
         }
         checkStoredPosition(changes.position());
@@ -330,8 +312,7 @@ final class StateWriter {
 
     private void checkStoredPosition(long expected) {
         long stored = store.appliedPosition();
-        StateInvariant.check(
-                stored == expected, "the store is at position %d instead of %d", stored, expected);
+        StateInvariant.check(stored == expected, "the store is at position %d instead of %d", stored, expected);
     }
 
     /** As {@link KvStore#restore}. */
@@ -358,18 +339,17 @@ final class StateWriter {
         upgraded = history.isUpgraded();
         publishedNumbering = history.numbering();
         historyExtent = history.extent(publishedNumbering.versionAt(store.appliedPosition()));
-        statistics =
-                new KvStatistics(
-                        publishedNumbering.versionAt(store.appliedPosition()),
-                        history.oldest(),
-                        history.size(),
-                        history.keptWeight(),
-                        history.writes(),
-                        sessions.size(),
-                        sessions.nowMillis() - timeOffset.millis(),
-                        StoreSize.NONE,
-                        committed,
-                        aborted);
+        statistics = new KvStatistics(
+                publishedNumbering.versionAt(store.appliedPosition()),
+                history.oldest(),
+                history.size(),
+                history.keptWeight(),
+                history.writes(),
+                sessions.size(),
+                sessions.nowMillis() - timeOffset.millis(),
+                StoreSize.NONE,
+                committed,
+                aborted);
     }
 
     void watch(WatchedPrefix prefix) {
@@ -406,8 +386,7 @@ final class StateWriter {
     }
 
     /**
-     * The number of versions that are too old to be read, but are still stored; see {@link
-     * VersionedStore#outdated}.
+     * The number of versions that are too old to be read, but are still stored; see {@link VersionedStore#outdated}.
      */
     int outdated() {
         return outdated;

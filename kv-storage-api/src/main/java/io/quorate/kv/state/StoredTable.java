@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A table in a hidden column family, including its expired keys. A one-letter prefix distinguishes
- * the stored keys: {@code "r" + key} holds the deadline and the value of a key, {@code "d" +
- * deadline + key} indexes the keys that expire, and {@code "m"} holds the {@link TableSummary}.
+ * A table in a hidden column family, including its expired keys. A one-letter prefix distinguishes the stored keys:
+ * {@code "r" + key} holds the deadline and the value of a key, {@code "d" + deadline + key} indexes the keys that
+ * expire, and {@code "m"} holds the {@link TableSummary}.
  *
- * <p>A table either belongs to a program, or holds the deadlines of one client column family. In
- * the second case, each value is the name of that column family.
+ * <p>A table either belongs to a program, or holds the deadlines of one client column family. In the second case, each
+ * value is the name of that column family.
  */
 record StoredTable(Draft draft, String family) {
 
@@ -30,16 +30,14 @@ record StoredTable(Draft draft, String family) {
         return new StoredTable(draft, OF_PROGRAM + program + "." + name);
     }
 
-    /**
-     * The column family of a {@link PlainKeys plain table}. No other table's name has this suffix.
-     */
+    /** The column family of a {@link PlainKeys plain table}. No other table's name has this suffix. */
     static String plainFamily(String program, String name) {
         return OF_PROGRAM + program + "." + name + "_";
     }
 
     /**
-     * The program that a table belongs to, taken from the name of the table's column family, which
-     * ends with {@code .PROGRAM.TABLE}.
+     * The program that a table belongs to, taken from the name of the table's column family, which ends with
+     * {@code .PROGRAM.TABLE}.
      */
     static String programOf(String family) {
         return family.substring(OF_PROGRAM.length(), family.lastIndexOf('.'));
@@ -76,17 +74,11 @@ record StoredTable(Draft draft, String family) {
     static void forEachRow(Draft draft, String family, Scan scan, Changes.Visitor visitor) {
         draft.forEach(
                 family,
-                new Scan(
-                        rowKey(scan.first()),
-                        scan.end().map(StoredTable::rowKey),
-                        scan.isBackward()),
+                new Scan(rowKey(scan.first()), scan.end().map(StoredTable::rowKey), scan.isBackward()),
                 (storedKey, row) -> visitor.entry(keyOf(storedKey), row));
     }
 
-    /**
-     * The table of deadlines for the client column family that was created at the version {@code
-     * incarnation}.
-     */
+    /** The table of deadlines for the client column family that was created at the version {@code incarnation}. */
     static StoredTable ofDeadlines(Draft draft, long incarnation) {
         return new StoredTable(draft, deadlinesFamily(incarnation));
     }
@@ -162,7 +154,9 @@ record StoredTable(Draft draft, String family) {
         draft.put(
                 family,
                 TableSummary.KEY,
-                TableSummary.decode(summary).changed(addedKeys, oldDeadline, newDeadline).encode());
+                TableSummary.decode(summary)
+                        .changed(addedKeys, oldDeadline, newDeadline)
+                        .encode());
     }
 
     private static Bytes byDeadline(long deadline, Bytes key) {
@@ -178,36 +172,31 @@ record StoredTable(Draft draft, String family) {
     }
 
     /**
-     * Deletes expired keys, the oldest first, until the draft's changes reach {@code
-     * draftBytesMax}. If this table holds the deadlines of a client column family, the keys are
-     * deleted from that column family too.
+     * Deletes expired keys, the oldest first, until the draft's changes reach {@code draftBytesMax}. If this table
+     * holds the deadlines of a client column family, the keys are deleted from that column family too.
      */
     void expire(long nowMillis, long draftBytesMax) {
         // Start at the summary's lower bound for the deadlines, so that the scan need not skip over
         // the index entries that were deleted earlier.
         Bytes first = byDeadline(summary().nextDeadline(), Bytes.EMPTY);
-        draft.forEach(
-                family,
-                Scan.between(first, DEADLINES_END),
-                (storedKey, nothing) -> {
-                    long deadline = Layout.number(storedKey, DEADLINES.size());
-                    if (deadline > nowMillis || draft.changedBytes() >= draftBytesMax) {
-                        TableSummary left = summary();
-                        draft.put(
-                                family,
-                                TableSummary.KEY,
-                                new TableSummary(left.size(), left.withDeadline(), deadline)
-                                        .encode());
-                        return false;
-                    }
-                    Bytes key = storedKey.slice(first.size(), storedKey.size());
-                    if (holdsDeadlines(family)) {
-                        draft.delete(get(key).orElseThrow().value().toUtf8(), key);
-                    } else {
-                        draft.noteExpired(family, key);
-                    }
-                    delete(new Item(key, Bytes.EMPTY, deadline));
-                    return true;
-                });
+        draft.forEach(family, Scan.between(first, DEADLINES_END), (storedKey, nothing) -> {
+            long deadline = Layout.number(storedKey, DEADLINES.size());
+            if (deadline > nowMillis || draft.changedBytes() >= draftBytesMax) {
+                TableSummary left = summary();
+                draft.put(
+                        family,
+                        TableSummary.KEY,
+                        new TableSummary(left.size(), left.withDeadline(), deadline).encode());
+                return false;
+            }
+            Bytes key = storedKey.slice(first.size(), storedKey.size());
+            if (holdsDeadlines(family)) {
+                draft.delete(get(key).orElseThrow().value().toUtf8(), key);
+            } else {
+                draft.noteExpired(family, key);
+            }
+            delete(new Item(key, Bytes.EMPTY, deadline));
+            return true;
+        });
     }
 }

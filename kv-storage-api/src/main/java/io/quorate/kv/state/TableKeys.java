@@ -25,11 +25,7 @@ record TableKeys(StoredTable table, RunClock clock) implements ProgramTable {
     @Override
     public void put(Bytes key, Bytes value, long deadlineMillis) {
         table.draft().requireCapacity();
-        replaced(
-                key,
-                clock.hasPassed(deadlineMillis)
-                        ? table.delete(key)
-                        : table.put(key, value, deadlineMillis));
+        replaced(key, clock.hasPassed(deadlineMillis) ? table.delete(key) : table.put(key, value, deadlineMillis));
     }
 
     private void replaced(Bytes key, long oldDeadline) {
@@ -52,15 +48,13 @@ record TableKeys(StoredTable table, RunClock clock) implements ProgramTable {
 
     @Override
     public void scan(Scan scan, Predicate<Item> visitor) {
-        table.scan(
-                scan,
-                item -> {
-                    if (show(item)) {
-                        return visitor.test(item);
-                    }
-                    table.draft().charges().skipped();
-                    return true;
-                });
+        table.scan(scan, item -> {
+            if (show(item)) {
+                return visitor.test(item);
+            }
+            table.draft().charges().skipped();
+            return true;
+        });
     }
 
     @Override

@@ -31,18 +31,13 @@ record TableSummary(long size, long withDeadline, long nextDeadline) {
     }
 
     /**
-     * The summary after one key was added, removed or given another deadline. {@code addedKeys} is
-     * the change in the number of keys. A key that does not exist has the deadline {@link
-     * Keyspace#NEVER}.
+     * The summary after one key was added, removed or given another deadline. {@code addedKeys} is the change in the
+     * number of keys. A key that does not exist has the deadline {@link Keyspace#NEVER}.
      */
     TableSummary changed(int addedKeys, long oldDeadline, long newDeadline) {
         long expiring =
-                withDeadline
-                        + (newDeadline == Keyspace.NEVER ? 0 : 1)
-                        - (oldDeadline == Keyspace.NEVER ? 0 : 1);
+                withDeadline + (newDeadline == Keyspace.NEVER ? 0 : 1) - (oldDeadline == Keyspace.NEVER ? 0 : 1);
         return new TableSummary(
-                size + addedKeys,
-                expiring,
-                expiring == 0 ? Keyspace.NEVER : Math.min(nextDeadline, newDeadline));
+                size + addedKeys, expiring, expiring == 0 ? Keyspace.NEVER : Math.min(nextDeadline, newDeadline));
     }
 }

@@ -16,10 +16,7 @@ import java.util.function.Predicate;
  */
 final class Tables {
 
-    /**
-     * A time tick stops deleting once its changes reach this size, so that it hardly delays other
-     * commands.
-     */
+    /** A time tick stops deleting once its changes reach this size, so that it hardly delays other commands. */
     private static final long TICK_BYTES_MAX = 256 << 10;
 
     private final TreeMap<String, Long> nextDeadlines = new TreeMap<>();
@@ -49,12 +46,11 @@ final class Tables {
     }
 
     /**
-     * Whether any key of a column family ever had a deadline. {@code incarnation} is the version
-     * that created the column family.
+     * Whether any key of a column family ever had a deadline. {@code incarnation} is the version that created the
+     * column family.
      */
     boolean hasDeadlines(long incarnation) {
-        return !nextDeadlines.isEmpty()
-                && nextDeadlines.containsKey(StoredTable.deadlinesFamily(incarnation));
+        return !nextDeadlines.isEmpty() && nextDeadlines.containsKey(StoredTable.deadlinesFamily(incarnation));
     }
 
     /** A reader of the stored state with the batch's {@code changes} so far on top. */
@@ -86,12 +82,11 @@ final class Tables {
 
     /** Adds a draft's changes of tables to the changes of the batch. */
     void write(Draft draft, Changes changes) {
-        draft.families()
-                .forEach((family, overlay) -> {
-                    if (StoredTable.isTable(family)) {
-                        write(family, overlay, changes);
-                    }
-                });
+        draft.families().forEach((family, overlay) -> {
+            if (StoredTable.isTable(family)) {
+                write(family, overlay, changes);
+            }
+        });
     }
 
     private void write(String table, Overlay overlay, Changes changes) {
@@ -111,22 +106,15 @@ final class Tables {
         }
     }
 
-    /**
-     * Deletes a bounded number of expired keys in a draft, beginning with the table that has the
-     * oldest deadline.
-     */
+    /** Deletes a bounded number of expired keys in a draft, beginning with the table that has the oldest deadline. */
     void expire(long nowMillis, Draft draft) {
         nextDeadlines.entrySet().stream()
                 .filter(table -> table.getValue() <= nowMillis)
                 .sorted(Map.Entry.comparingByValue())
-                .forEachOrdered(table ->
-                        new StoredTable(draft, table.getKey()).expire(nowMillis, TICK_BYTES_MAX));
+                .forEachOrdered(table -> new StoredTable(draft, table.getKey()).expire(nowMillis, TICK_BYTES_MAX));
     }
 
-    /**
-     * The earliest deadline in the tables whose names match; {@link Keyspace#NEVER} if there is
-     * none.
-     */
+    /** The earliest deadline in the tables whose names match; {@link Keyspace#NEVER} if there is none. */
     long nextDeadline(Predicate<String> names) {
         long next = Keyspace.NEVER;
         for (Map.Entry<String, Long> table : nextDeadlines.entrySet()) {

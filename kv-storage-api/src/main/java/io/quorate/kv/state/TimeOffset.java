@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far the group's time is ahead of Unix time. The group's time never goes back, so when the
- * nodes' clocks are stepped, this offset changes instead. It is used only to convert absolute
- * times: no key or session expires earlier or later because it changes.
+ * How far the group's time is ahead of Unix time. The group's time never goes back, so when the nodes' clocks are
+ * stepped, this offset changes instead. It is used only to convert absolute times: no key or session expires earlier or
+ * later because it changes.
  *
  * @param millis the current offset
- * @param earlier smaller offsets that applied before, in ascending order. They are kept because the
- *     step that replaced them may have been a mistake, and the clocks may be stepped forward again.
+ * @param earlier smaller offsets that applied before, in ascending order. They are kept because the step that replaced
+ *     them may have been a mistake, and the clocks may be stepped forward again.
  */
 public record TimeOffset(long millis, List<Long> earlier) {
 
@@ -26,8 +26,8 @@ public record TimeOffset(long millis, List<Long> earlier) {
     private static final int EARLIER_MAX = 8;
 
     /**
-     * The tolerance for recognizing that the clocks, after being stepped back, were stepped forward
-     * again: they may remain this far behind their original time, and still count as restored.
+     * The tolerance for recognizing that the clocks, after being stepped back, were stepped forward again: they may
+     * remain this far behind their original time, and still count as restored.
      */
     private static final long DRIFT_MILLIS_MAX = 60_000;
 
@@ -36,10 +36,9 @@ public record TimeOffset(long millis, List<Long> earlier) {
     }
 
     /**
-     * The offset to add to a node's clock to get the timestamp of a command. Normally this is
-     * {@link #millis()}. But if clocks that were stepped back have jumped forward again, it is the
-     * earlier offset that applied before the step: keeping the larger offset would make the group's
-     * time jump ahead, and keys expire early.
+     * The offset to add to a node's clock to get the timestamp of a command. Normally this is {@link #millis()}. But if
+     * clocks that were stepped back have jumped forward again, it is the earlier offset that applied before the step:
+     * keeping the larger offset would make the group's time jump ahead, and keys expire early.
      *
      * @param leadMillis how far the group's time is ahead of the clocks now
      */
@@ -54,8 +53,8 @@ public record TimeOffset(long millis, List<Long> earlier) {
     }
 
     /**
-     * Returns an offset of {@code newMillis}, whose {@code earlier} list is made of those of this
-     * object's offsets, current or earlier, that are smaller than {@code newMillis}.
+     * Returns an offset of {@code newMillis}, whose {@code earlier} list is made of those of this object's offsets,
+     * current or earlier, that are smaller than {@code newMillis}.
      *
      * @param toleranceMillis an earlier offset within this distance of the new one is forgotten
      */
@@ -88,9 +87,8 @@ public record TimeOffset(long millis, List<Long> earlier) {
     }
 
     /**
-     * The command that sets this offset. It is a {@link VersionedStore#UPGRADE} command with an
-     * argument, and so also upgrades the state. Propose it only once all replicas support the
-     * upgrade.
+     * The command that sets this offset. It is a {@link VersionedStore#UPGRADE} command with an argument, and so also
+     * upgrades the state. Propose it only once all replicas support the upgrade.
      */
     public KvCommand.Run command(KvLimits limits, List<NodeId> members) {
         return new KvCommand.Run(VersionedStore.UPGRADE, List.of(encode()), limits, members);

@@ -18,14 +18,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Executes writes and transactions: checks them for errors and conflicts, and records their changes
- * and their history.
+ * Executes writes and transactions: checks them for errors and conflicts, and records their changes and their history.
  */
 final class Transactions {
 
     /**
-     * Up to this number of reads, checking overlapping ranges twice is cheaper than tracking which
-     * ranges were checked.
+     * Up to this number of reads, checking overlapping ranges twice is cheaper than tracking which ranges were checked.
      */
     private static final int FEW_READS = 8;
 
@@ -49,13 +47,9 @@ final class Transactions {
     }
 
     private Optional<KvError> problem(KvOperation operation) {
-        if (operation instanceof KvOperation.CreateColumnFamily
-                && ColumnFamilies.isHidden(operation.columnFamily())) {
-            return Optional.of(
-                    new KvError.Invalid(
-                            "column family '"
-                                    + operation.columnFamily()
-                                    + "' would be hidden from clients"));
+        if (operation instanceof KvOperation.CreateColumnFamily && ColumnFamilies.isHidden(operation.columnFamily())) {
+            return Optional.of(new KvError.Invalid(
+                    "column family '" + operation.columnFamily() + "' would be hidden from clients"));
         }
         return ColumnFamilies.problem(operation, families.names());
     }
@@ -117,15 +111,13 @@ final class Transactions {
     }
 
     private KvOutcome write(
-            long version,
-            Map<QualifiedKey, Optional<Bytes>> values,
-            List<KeyRange> writeConflicts,
-            Changes changes) {
+            long version, Map<QualifiedKey, Optional<Bytes>> values, List<KeyRange> writeConflicts, Changes changes) {
         List<WrittenKey> keys = new ArrayList<>(values.size());
         List<Bytes> images = new ArrayList<>(values.size());
         long imageBytes = 0;
         for (Map.Entry<QualifiedKey, Optional<Bytes>> entry : values.entrySet()) {
-            WrittenKey written = written(entry.getKey().columnFamily(), entry.getKey().key());
+            WrittenKey written =
+                    written(entry.getKey().columnFamily(), entry.getKey().key());
             keys.add(written);
             Image image = setKey(written, entry.getValue(), changes);
             images.add(image.bytes());
@@ -135,30 +127,21 @@ final class Transactions {
         return new KvOutcome.Done(version);
     }
 
-    /**
-     * Creates a {@link Draft}, which collects the tentative changes of a program call or a time
-     * tick.
-     */
+    /** Creates a {@link Draft}, which collects the tentative changes of a program call or a time tick. */
     Draft draft(Changes changes, Draft.Mode mode) {
         return new Draft(tables.reader(changes, families), mode);
     }
 
-    /**
-     * Writes all changes of a draft. The changes to client column families become one version of
-     * the history.
-     */
+    /** Writes all changes of a draft. The changes to client column families become one version of the history. */
     void write(long version, Draft draft, Changes changes) {
         StateInvariant.check(draft.isWritable(), "version %d stores the draft of a query", version);
         tables.write(draft, changes);
         Map<QualifiedKey, Optional<Bytes>> values = new LinkedHashMap<>();
-        draft.families()
-                .forEach((family, overlay) -> {
-                    if (!ColumnFamilies.isHidden(family)) {
-                        overlay.values()
-                                .forEach((key, value) ->
-                                        values.put(new QualifiedKey(family, key), value));
-                    }
-                });
+        draft.families().forEach((family, overlay) -> {
+            if (!ColumnFamilies.isHidden(family)) {
+                overlay.values().forEach((key, value) -> values.put(new QualifiedKey(family, key), value));
+            }
+        });
         if (!values.isEmpty()) {
             write(version, values, List.of(), changes);
         }
@@ -183,20 +166,16 @@ final class Transactions {
     /**
      * What the history keeps of a write.
      *
-     * @param bytes the encoded old value, empty if the value is unchanged; the new value if writes
-     *     are deferred
-     * @param weight the bytes that count towards the history's size limit. A deletion counts the
-     *     size of the deleted value, so that the history keeps little deleted data on disk
+     * @param bytes the encoded old value, empty if the value is unchanged; the new value if writes are deferred
+     * @param weight the bytes that count towards the history's size limit. A deletion counts the size of the deleted
+     *     value, so that the history keeps little deleted data on disk
      */
     private record Image(Bytes bytes, long weight) {}
 
-    /**
-     * Sets or removes a key. A deferred write reaches its column family later, from the history.
-     */
+    /** Sets or removes a key. A deferred write reaches its column family later, from the history. */
     private Image setKey(WrittenKey key, Optional<Bytes> value, Changes changes) {
         if (history.defersWrites()) {
-            Optional<Bytes> counted =
-                    value.isPresent() ? value : changes.get(key.columnFamily(), key.key());
+            Optional<Bytes> counted = value.isPresent() ? value : changes.get(key.columnFamily(), key.key());
             return new Image(Layout.image(value), Layout.imageSize(counted));
         }
         Optional<Bytes> old = changes.get(key.columnFamily(), key.key());
@@ -205,10 +184,7 @@ final class Transactions {
             changes.write(key.columnFamily(), key.key(), value);
             image = Layout.image(old);
         }
-        long weight =
-                history.isUpgraded()
-                        ? Layout.imageSize(value.isPresent() ? value : old)
-                        : image.size();
+        long weight = history.isUpgraded() ? Layout.imageSize(value.isPresent() ? value : old) : image.size();
         return new Image(image, weight);
     }
 
@@ -224,8 +200,7 @@ final class Transactions {
         }
         writes.values()
                 .keySet()
-                .forEach(qualified ->
-                        removeDeadline(qualified.columnFamily(), qualified.key(), changes));
+                .forEach(qualified -> removeDeadline(qualified.columnFamily(), qualified.key(), changes));
         return writes.isEmpty()
                 ? new KvOutcome.Done(version)
                 : write(version, writes.values(), writes.ranges(), changes);
@@ -270,15 +245,11 @@ final class Transactions {
         }
         RangeSet checked = transaction.reads().size() > FEW_READS ? new RangeSet() : null;
         for (KeyRange range : transaction.reads()) {
-            long newest =
-                    checked == null
-                            ? history.newestIn(range, readVersion)
-                            : newestInUnchecked(range, readVersion, checked);
+            long newest = checked == null
+                    ? history.newestIn(range, readVersion)
+                    : newestInUnchecked(range, readVersion, checked);
             StateInvariant.check(
-                    newest < version,
-                    "the transaction of version %d sees a write of version %d",
-                    version,
-                    newest);
+                    newest < version, "the transaction of version %d sees a write of version %d", version, newest);
             if (newest > readVersion) {
                 return Optional.of(new KvError.Conflict(readVersion, newest));
             }
@@ -287,10 +258,9 @@ final class Transactions {
     }
 
     /**
-     * The newest version that wrote into {@code range}, as {@link VersionHistory#newestIn} returns
-     * it, but skipping the parts in {@code checked}, to which it then adds {@code range}. Earlier
-     * reads of the transaction found no conflict in those parts, so the result is the same, and
-     * many reads of one range cost no more than one read.
+     * The newest version that wrote into {@code range}, as {@link VersionHistory#newestIn} returns it, but skipping the
+     * parts in {@code checked}, to which it then adds {@code range}. Earlier reads of the transaction found no conflict
+     * in those parts, so the result is the same, and many reads of one range cost no more than one read.
      */
     private long newestInUnchecked(KeyRange range, long readVersion, RangeSet checked) {
         long newest = 0;

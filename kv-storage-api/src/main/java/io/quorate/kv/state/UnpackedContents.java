@@ -13,9 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a store that {@link KvStore#packsHistory packs its history}, in the portable form
- * that every other store has: each history record and each before-image is a separate entry.
- * Reading the contents sorts up to 32 MiB of before-images in memory.
+ * The contents of a store that {@link KvStore#packsHistory packs its history}, in the portable form that every other
+ * store has: each history record and each before-image is a separate entry. Reading the contents sorts up to 32 MiB of
+ * before-images in memory.
  */
 public final class UnpackedContents implements KvContents {
 
@@ -27,12 +27,11 @@ public final class UnpackedContents implements KvContents {
     }
 
     /**
-     * The contents of a store that {@link KvStore#defersWrites defers writes}, in the form that
-     * other stores have: each key with its current value, and the old values (before-images) in the
-     * history. Reading the contents loads the history into memory.
+     * The contents of a store that {@link KvStore#defersWrites defers writes}, in the form that other stores have: each
+     * key with its current value, and the old values (before-images) in the history. Reading the contents loads the
+     * history into memory.
      *
-     * @param held a pinned view of the same state; {@code stored} is read while a query on this
-     *     view runs
+     * @param held a pinned view of the same state; {@code stored} is read while a query on this view runs
      */
     public static KvContents withDeferredWrites(KvContents stored, HeldState held) {
         return new PresentContents(new UnpackedContents(stored), held);
@@ -51,16 +50,15 @@ public final class UnpackedContents implements KvContents {
     }
 
     /**
-     * Expands each {@link HistoryPack} in a stream of entries into separate entries. It relies on
-     * the key order in {@link Layout#FAMILY}: packed metadata, column families, history, metadata,
-     * and finally before-images.
+     * Expands each {@link HistoryPack} in a stream of entries into separate entries. It relies on the key order in
+     * {@link Layout#FAMILY}: packed metadata, column families, history, metadata, and finally before-images.
      */
     private static final class Unpacker implements Visitor {
         private final Visitor target;
 
         /**
-         * The old values (before-images) that were taken out of history packs, and not yet passed
-         * to the visitor. Once sorted, the smallest key is last.
+         * The old values (before-images) that were taken out of history packs, and not yet passed to the visitor. Once
+         * sorted, the smallest key is last.
          */
         private final List<KvEntry> images = new ArrayList<>();
 
@@ -70,8 +68,7 @@ public final class UnpackedContents implements KvContents {
         private boolean inState;
 
         /**
-         * The metadata of the packed history; null unless the current column family may contain
-         * {@link HistoryPack}s.
+         * The metadata of the packed history; null unless the current column family may contain {@link HistoryPack}s.
          */
         private @Nullable PackedMeta meta;
 
@@ -106,20 +103,17 @@ public final class UnpackedContents implements KvContents {
 
         private void unpack(Bytes key, Bytes value, PackedMeta packed) throws IOException {
             if (key.startsWith(Layout.HISTORY) && HistoryPack.isPack(value)) {
-                for (HistoryPack.Version version :
-                        HistoryPack.decode(value, packed.deletedThrough())) {
+                for (HistoryPack.Version version : HistoryPack.decode(value, packed.deletedThrough())) {
                     target.entry(Layout.history(version.number()), version.record());
                     if (!packed.isDeferred(version.number())) {
-                        version.forEachImage(
-                                (imageKey, image) -> addImage(imageKey, image, packed));
+                        version.forEachImage((imageKey, image) -> addImage(imageKey, image, packed));
                     }
                 }
             } else if (key.equals(Layout.META)) {
                 images.sort((one, other) -> other.key().compareTo(one.key()));
                 target.entry(key, packed.common().encode());
             } else {
-                while (!images.isEmpty()
-                        && images.get(images.size() - 1).key().compareTo(key) < 0) {
+                while (!images.isEmpty() && images.get(images.size() - 1).key().compareTo(key) < 0) {
                     emitNextImage();
                 }
                 if (key.startsWith(Layout.FAMILIES)) {
@@ -130,8 +124,7 @@ public final class UnpackedContents implements KvContents {
         }
 
         private void addImage(Bytes imageKey, Bytes image, PackedMeta packed) {
-            if (!packed.common().isUpgraded()
-                    || incarnations.contains(Layout.number(imageKey, Layout.BEFORE.size()))) {
+            if (!packed.common().isUpgraded() || incarnations.contains(Layout.number(imageKey, Layout.BEFORE.size()))) {
                 images.add(new KvEntry(imageKey, image));
             }
         }

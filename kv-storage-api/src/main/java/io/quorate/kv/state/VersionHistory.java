@@ -12,16 +12,14 @@ import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
 
 /**
- * The history above the oldest readable version, as the applying thread sees it. It advances the
- * window, and answers conflict checks.
+ * The history above the oldest readable version, as the applying thread sees it. It advances the window, and answers
+ * conflict checks.
  *
- * <p>The weight of a write is the number of bytes that it counts towards {@link
- * KeptWindow#bytesMax}. Before the {@link #upgrade}, that is the size of the replaced value, which
- * the write has to read. Afterwards a put counts the size of its new value, so a store that {@link
- * KvStore#defersWrites defers writes} needs no read.
+ * <p>The weight of a write is the number of bytes that it counts towards {@link KeptWindow#bytesMax}. Before the
+ * {@link #upgrade}, that is the size of the replaced value, which the write has to read. Afterwards a put counts the
+ * size of its new value, so a store that {@link KvStore#defersWrites defers writes} needs no read.
  *
- * <p>Invariant: weights and conflicts depend on the applied commands alone, and can be rebuilt from
- * the store.
+ * <p>Invariant: weights and conflicts depend on the applied commands alone, and can be rebuilt from the store.
  */
 final class VersionHistory {
 
@@ -45,8 +43,7 @@ final class VersionHistory {
     /** The value of {@link #oldest} when the last batch ended. */
     private long oldestStored;
 
-    VersionHistory(
-            KeptWindow bounds, Families families, KvStore store, IntFunction<Region> memory) {
+    VersionHistory(KeptWindow bounds, Families families, KvStore store, IntFunction<Region> memory) {
         this.memory = memory;
         this.bounds = bounds;
         this.families = families;
@@ -77,11 +74,7 @@ final class VersionHistory {
     HistoryExtent extent(long newest) {
         long first = kept.size() == 0 ? 0 : kept.first();
         return new HistoryExtent(
-                kept.size(),
-                kept.weight(),
-                first,
-                newest,
-                Math.max(1, bounds.versionsMax() - (newest - first)));
+                kept.size(), kept.weight(), first, newest, Math.max(1, bounds.versionsMax() - (newest - first)));
     }
 
     long keptWeight() {
@@ -110,10 +103,7 @@ final class VersionHistory {
         return upgraded;
     }
 
-    /**
-     * Whether writes are deferred: new values go to the history first, and to their column families
-     * later.
-     */
+    /** Whether writes are deferred: new values go to the history first, and to their column families later. */
     boolean defersWrites() {
         return upgraded && mayDefer;
     }
@@ -127,10 +117,7 @@ final class VersionHistory {
         numbering = meta.common().numbering();
         long newest = numbering.versionAt(view.position());
         StateInvariant.check(
-                oldest <= newest,
-                "the oldest readable version %d is above the stored position %d",
-                oldest,
-                newest);
+                oldest <= newest, "the oldest readable version %d is above the stored position %d", oldest, newest);
         StateInvariant.check(
                 !meta.hasDeferred() || defersWrites(),
                 "the state has deferred writes since version %d, but its store does not defer writes",
@@ -194,15 +181,11 @@ final class VersionHistory {
     /**
      * Adds the writes of the newest version.
      *
-     * @param images the old or new value of each written key, as described at {@link
-     *     HistoryPack.Version}
+     * @param images the old or new value of each written key, as described at {@link HistoryPack.Version}
      */
     void add(long version, VersionRecord record, List<Bytes> images, Changes changes) {
         StateInvariant.check(
-                version > oldest,
-                "version %d is added, but only those above %d are kept",
-                version,
-                oldest);
+                version > oldest, "version %d is added, but only those above %d are kept", version, oldest);
         Write.Kind kind = writer.add(version, record, images, defersWrites(), changes);
         Window longer = window.add(version, record, kind, images);
         if (longer != window) {
@@ -214,10 +197,7 @@ final class VersionHistory {
         }
     }
 
-    /**
-     * The newest version that wrote into a range. The result is only exact if it is above {@code
-     * readVersion}.
-     */
+    /** The newest version that wrote into a range. The result is only exact if it is above {@code readVersion}. */
     long newestIn(KeyRange range, long readVersion) {
         StateInvariant.check(
                 readVersion >= oldest,
@@ -244,26 +224,20 @@ final class VersionHistory {
         return write == null ? 0 : write.version();
     }
 
-    /**
-     * Resumes a suspended state, which has no history. No earlier version can be read afterwards.
-     */
+    /** Resumes a suspended state, which has no history. No earlier version can be read afterwards. */
     void resume(Numbering resumed) {
-        StateInvariant.check(
-                size() == 0, "a suspended state has %d versions in its history", size());
+        StateInvariant.check(size() == 0, "a suspended state has %d versions in its history", size());
         numbering = resumed;
         oldest = resumed.restoredVersion() - 1;
     }
 
     /**
-     * Advances the oldest readable version for the command at {@code version}, and deletes history
-     * that is too old to be read.
+     * Advances the oldest readable version for the command at {@code version}, and deletes history that is too old to
+     * be read.
      */
     void advance(long version, Changes changes) {
         StateInvariant.check(
-                version > oldest,
-                "version %d is applied, but the oldest readable one is %d",
-                version,
-                oldest);
+                version > oldest, "version %d is applied, but the oldest readable one is %d", version, oldest);
         long weight = kept.weight();
         oldest = Math.max(oldest, version - bounds.versionsMax());
         while (kept.size() > 0 && (kept.first() <= oldest || kept.weight() > bounds.bytesMax())) {
@@ -288,9 +262,8 @@ final class VersionHistory {
     }
 
     /**
-     * Applies the {@link VersionedStore#UPGRADE}: from then on, a put counts the size of its new
-     * value towards the history's size limit, instead of the size of the replaced value. Does
-     * nothing the second time.
+     * Applies the {@link VersionedStore#UPGRADE}: from then on, a put counts the size of its new value towards the
+     * history's size limit, instead of the size of the replaced value. Does nothing the second time.
      */
     void upgrade(Changes changes) {
         if (!upgraded) {
@@ -301,11 +274,10 @@ final class VersionHistory {
     }
 
     /**
-     * Deletes the old values that the history keeps for a dropped column family, if {@link
-     * #upgrade} has been applied. A store that defers writes derives old values from the column
-     * family itself, and so loses them when it is dropped. Other stores must delete them, so that
-     * all stores have the same contents. Old values in a {@link HistoryPack} stay stored, but
-     * {@link UnpackedContents} omits them.
+     * Deletes the old values that the history keeps for a dropped column family, if {@link #upgrade} has been applied.
+     * A store that defers writes derives old values from the column family itself, and so loses them when it is
+     * dropped. Other stores must delete them, so that all stores have the same contents. Old values in a
+     * {@link HistoryPack} stay stored, but {@link UnpackedContents} omits them.
      */
     void familyDropped(long incarnation, Changes changes) {
         if (upgraded) {
@@ -314,27 +286,21 @@ final class VersionHistory {
     }
 
     private void deleteImages(LongPredicate incarnations, Changes changes) {
-        window.forEachAbove(
-                oldest,
-                write -> {
-                    if (write.kind() == Write.Kind.UNPACKED
-                            && incarnations.test(write.incarnation())) {
-                        changes.delete(
-                                Layout.before(write.incarnation(), write.key(), write.version()));
-                    }
-                    return true;
-                });
+        window.forEachAbove(oldest, write -> {
+            if (write.kind() == Write.Kind.UNPACKED && incarnations.test(write.incarnation())) {
+                changes.delete(Layout.before(write.incarnation(), write.key(), write.version()));
+            }
+            return true;
+        });
     }
 
     /**
-     * Ends a batch of commands: stores the metadata, and writes the deferred writes that have left
-     * the history to their column families.
+     * Ends a batch of commands: stores the metadata, and writes the deferred writes that have left the history to their
+     * column families.
      */
     void finish(long nowMillis, boolean hasPrograms, Changes changes) {
         StateInvariant.check(
-                !upgraded || expired.isEmpty(),
-                "an upgraded state still stores %d expired versions",
-                expired.size());
+                !upgraded || expired.isEmpty(), "an upgraded state still stores %d expired versions", expired.size());
         if (defersWrites()) {
             window.forEachAbove(oldestStored, write -> storeIfExpired(write, changes));
         }
@@ -354,8 +320,8 @@ final class VersionHistory {
     }
 
     /**
-     * Called once the batch is stored. Frees the writes that have left the history, since readers
-     * then find them in the store.
+     * Called once the batch is stored. Frees the writes that have left the history, since readers then find them in the
+     * store.
      */
     void stored() {
         replace(window.dropThrough(oldest));

@@ -18,8 +18,8 @@ import java.util.function.BiConsumer;
  *
  * @param keys the keys that it wrote
  * @param ranges additional ranges that count as written, for conflict checks
- * @param imageBytes the size of the before-images (the replaced values); after the {@link
- *     VersionedStore#UPGRADE}, a put counts the size of its new value instead
+ * @param imageBytes the size of the before-images (the replaced values); after the {@link VersionedStore#UPGRADE}, a
+ *     put counts the size of its new value instead
  */
 record VersionRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageBytes) {
 
@@ -45,15 +45,16 @@ record VersionRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
             weight += OVERHEAD_BYTES + written.key().size();
         }
         for (KeyRange range : ranges) {
-            weight +=
-                    OVERHEAD_BYTES + range.begin().size() + range.end().map(Bytes::size).orElse(0);
+            weight += OVERHEAD_BYTES
+                    + range.begin().size()
+                    + range.end().map(Bytes::size).orElse(0);
         }
         return weight;
     }
 
     /**
-     * Visits each before-image (the value that a write replaced), with the key under which the
-     * hidden column family stores it.
+     * Visits each before-image (the value that a write replaced), with the key under which the hidden column family
+     * stores it.
      *
      * @param images one for each key; empty if the write did not change the value
      */
@@ -61,9 +62,7 @@ record VersionRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
         for (int i = 0; i < images.size(); i++) {
             if (!images.get(i).isEmpty()) {
                 WrittenKey written = keys.get(i);
-                visitor.accept(
-                        Layout.before(written.incarnation(), written.key(), version),
-                        images.get(i));
+                visitor.accept(Layout.before(written.incarnation(), written.key(), version), images.get(i));
             }
         }
     }
@@ -88,9 +87,7 @@ record VersionRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
         for (KeyRange range : ranges) {
             write(out, range.columnFamily());
             write(out, range.begin());
-            write(
-                    out.put((byte) (range.end().isPresent() ? 1 : 0)),
-                    range.end().orElse(Bytes.EMPTY));
+            write(out.put((byte) (range.end().isPresent() ? 1 : 0)), range.end().orElse(Bytes.EMPTY));
         }
         return Bytes.wrap(bytes);
     }
@@ -112,10 +109,7 @@ record VersionRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
         bytes.copyTo(out.putInt(bytes.size()));
     }
 
-    /**
-     * Decodes the bytes of {@link #encode}. Throws an {@link UncheckedIOException} if they are
-     * damaged.
-     */
+    /** Decodes the bytes of {@link #encode}. Throws an {@link UncheckedIOException} if they are damaged. */
     static VersionRecord decode(Bytes record) {
         ByteBuffer in = record.asByteBuffer();
         try {
@@ -139,8 +133,7 @@ record VersionRecord(List<WrittenKey> keys, List<KeyRange> ranges, long imageByt
     }
 
     static UncheckedIOException damaged(RuntimeException cause) {
-        return new UncheckedIOException(
-                "a record of the history is damaged", new IOException(cause));
+        return new UncheckedIOException("a record of the history is damaged", new IOException(cause));
     }
 
     /** Reads a length, and refuses one that exceeds the remaining bytes. */

@@ -34,32 +34,31 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
- * A {@link KvStore} with versions, transactions, sessions and programs. A command's version is its
- * position, plus a constant in a state that comes from a backup; see {@link RestoredState}.
+ * A {@link KvStore} with versions, transactions, sessions and programs. A command's version is its position, plus a
+ * constant in a state that comes from a backup; see {@link RestoredState}.
  *
- * <p>{@link #apply}, {@link #applyInSteps}, {@link #skipTo}, {@link #snapshot} and {@link #restore}
- * are called by one thread at a time; queries by any thread at the same time. Exceptions of the
- * store propagate. This class does not own the store, but nothing else may write to it.
+ * <p>{@link #apply}, {@link #applyInSteps}, {@link #skipTo}, {@link #snapshot} and {@link #restore} are called by one
+ * thread at a time; queries by any thread at the same time. Exceptions of the store propagate. This class does not own
+ * the store, but nothing else may write to it.
  *
- * <p>Invariant: outcomes and contents depend on the commands and their positions alone. Everything
- * that they depend on is stored atomically with the data, so they are the same after a restart, and
- * on a store that was restored from a snapshot.
+ * <p>Invariant: outcomes and contents depend on the commands and their positions alone. Everything that they depend on
+ * is stored atomically with the data, so they are the same after a restart, and on a store that was restored from a
+ * snapshot.
  */
 public final class VersionedStore {
 
     /**
-     * A {@link KvCommand.Run} of this name upgrades the state: from then on, a put counts the size
-     * of its new value towards the history's size limit, not the size of the replaced value, so it
-     * need not read the old value. Clients cannot call it. It has the form of a program call
-     * because older releases would skip an unknown kind of command and diverge, but they stop at a
-     * program that they lack. Propose it only once all replicas support it. With an argument, it
-     * also sets the {@link TimeOffset}.
+     * A {@link KvCommand.Run} of this name upgrades the state: from then on, a put counts the size of its new value
+     * towards the history's size limit, not the size of the replaced value, so it need not read the old value. Clients
+     * cannot call it. It has the form of a program call because older releases would skip an unknown kind of command
+     * and diverge, but they stop at a program that they lack. Propose it only once all replicas support it. With an
+     * argument, it also sets the {@link TimeOffset}.
      */
     public static final ProgramId UPGRADE = new ProgramId(Programs.RESERVED_NAME, 2);
 
     /**
-     * The maximum number of versions that one command deletes from the history once they are no
-     * longer readable. Applies only before the {@link #UPGRADE}.
+     * The maximum number of versions that one command deletes from the history once they are no longer readable.
+     * Applies only before the {@link #UPGRADE}.
      */
     public static final int DELETED_PER_COMMAND = 4;
 
@@ -85,10 +84,7 @@ public final class VersionedStore {
         this(store, KeptWindow.DEFAULT);
     }
 
-    /**
-     * Opens the state with custom limits for its history, which must be the same on every replica
-     * at all times.
-     */
+    /** Opens the state with custom limits for its history, which must be the same on every replica at all times. */
     public VersionedStore(KvStore store, KeptWindow window) {
         this(store, window, Programs.onClassPath());
     }
@@ -103,8 +99,7 @@ public final class VersionedStore {
      *
      * @hidden
      */
-    public VersionedStore(
-            KvStore store, KeptWindow window, Programs available, IntFunction<Region> memory) {
+    public VersionedStore(KvStore store, KeptWindow window, Programs available, IntFunction<Region> memory) {
         this.store = store;
         this.writer = new StateWriter(store, window, available, memory);
         this.queries = writer.queries();
@@ -117,8 +112,8 @@ public final class VersionedStore {
     }
 
     /**
-     * The reply to a part of a {@link MergedCall}, if this replica has applied it since its start,
-     * and its session has made no later call. Internal.
+     * The reply to a part of a {@link MergedCall}, if this replica has applied it since its start, and its session has
+     * made no later call. Internal.
      *
      * @hidden
      */
@@ -142,8 +137,7 @@ public final class VersionedStore {
     }
 
     /**
-     * Whether a version was written by a cluster from whose backup this state was restored.
-     * Internal.
+     * Whether a version was written by a cluster from whose backup this state was restored. Internal.
      *
      * @hidden
      */
@@ -154,14 +148,13 @@ public final class VersionedStore {
     }
 
     /**
-     * Applies commands in order. Their changes and the position of the last one are stored
-     * atomically.
+     * Applies commands in order. Their changes and the position of the last one are stored atomically.
      *
      * @param commands with strictly increasing positions above {@link #appliedPosition}
      * @return one outcome for each, in their order
      * @throws IllegalArgumentException if the positions do not increase; nothing is applied then
-     * @throws io.quorate.kv.ProgramMissingException if a command needs a program that is missing
-     *     here; nothing is applied then
+     * @throws io.quorate.kv.ProgramMissingException if a command needs a program that is missing here; nothing is
+     *     applied then
      * @throws IllegalStateException if the store failed before
      */
     public List<KvOutcome> apply(List<PositionedCommand> commands) {
@@ -169,9 +162,9 @@ public final class VersionedStore {
     }
 
     /**
-     * As {@link #apply}, but stores the changes in several steps to bound the memory use, since
-     * even a small command may delete thousands of keys or a large value. Each step stores complete
-     * commands, so a crash or a failure of the store may leave only the first commands applied.
+     * As {@link #apply}, but stores the changes in several steps to bound the memory use, since even a small command
+     * may delete thousands of keys or a large value. Each step stores complete commands, so a crash or a failure of the
+     * store may leave only the first commands applied.
      */
     public List<KvOutcome> applyInSteps(List<PositionedCommand> commands) {
         return apply(commands, STEP_BYTES);
@@ -189,10 +182,7 @@ public final class VersionedStore {
         return outcomes;
     }
 
-    /**
-     * The number of versions that are too old to be read, but are still stored. Each command
-     * deletes a few of them.
-     */
+    /** The number of versions that are too old to be read, but are still stored. Each command deletes a few of them. */
     public int outdated() {
         return writer.outdated();
     }
@@ -203,14 +193,8 @@ public final class VersionedStore {
      * @hidden
      */
     public SpaceForecast tryOut(KvCommand command) {
-        return queries.read(state ->
-                command.action()
-                        .dispatch(
-                                new CommandTrial(
-                                        state,
-                                        programs.available(),
-                                        timeOffset(),
-                                        command.timeMillis())));
+        return queries.read(state -> command.action()
+                .dispatch(new CommandTrial(state, programs.available(), timeOffset(), command.timeMillis())));
     }
 
     /**
@@ -243,13 +227,12 @@ public final class VersionedStore {
         for (String family : columnFamilies()) {
             size = size.plus(sizeOf(() -> store.size(family)));
         }
-        return writer.statistics()
-                .withSize(new StoreSize(Math.max(0, size.keys()), Math.max(0, size.bytes())));
+        return writer.statistics().withSize(new StoreSize(Math.max(0, size.keys()), Math.max(0, size.bytes())));
     }
 
     /**
-     * The size of all current keys and values, those of programs included, as far as {@link
-     * #countData} has counted them. Only the newest writes are estimated. Internal.
+     * The size of all current keys and values, those of programs included, as far as {@link #countData} has counted
+     * them. Only the newest writes are estimated. Internal.
      *
      * @hidden
      */
@@ -258,8 +241,8 @@ public final class VersionedStore {
     }
 
     /**
-     * Counts some more of the keys for {@link #dataBytes}, and returns whether all are counted.
-     * From the first call on, each write keeps that size current, at the cost of a read. Internal.
+     * Counts some more of the keys for {@link #dataBytes}, and returns whether all are counted. From the first call on,
+     * each write keeps that size current, at the cost of a read. Internal.
      *
      * @hidden
      */
@@ -293,7 +276,9 @@ public final class VersionedStore {
     public long estimateDataBytes() {
         long bytes = deferredBytes();
         for (String family : store.columnFamilies()) {
-            bytes += family.equals(Layout.FAMILY) ? 0 : sizeOf(() -> store.size(family)).bytes();
+            bytes += family.equals(Layout.FAMILY)
+                    ? 0
+                    : sizeOf(() -> store.size(family)).bytes();
         }
         return Math.max(0, bytes);
     }
@@ -308,8 +293,8 @@ public final class VersionedStore {
     }
 
     /**
-     * The puts and deletes that commands have handed to the store since the opening, and the size
-     * of their keys and values, by the names of a node's counters. Internal.
+     * The puts and deletes that commands have handed to the store since the opening, and the size of their keys and
+     * values, by the names of a node's counters. Internal.
      *
      * @hidden
      */
@@ -336,10 +321,7 @@ public final class VersionedStore {
         }
     }
 
-    /**
-     * Advances {@link #appliedPosition} over positions that have no commands; see {@link
-     * KvStore#skipTo}.
-     */
+    /** Advances {@link #appliedPosition} over positions that have no commands; see {@link KvStore#skipTo}. */
     public void skipTo(long position) {
         store.skipTo(position);
     }
@@ -357,8 +339,8 @@ public final class VersionedStore {
     /**
      * The value that a key had at a version.
      *
-     * @throws KvException with {@link KvError.UnknownColumnFamily}, {@link KvError.VersionTooOld}
-     *     or {@link KvError.VersionAhead}
+     * @throws KvException with {@link KvError.UnknownColumnFamily}, {@link KvError.VersionTooOld} or
+     *     {@link KvError.VersionAhead}
      */
     public Optional<Bytes> get(String columnFamily, Bytes key, long version) {
         requireVisible(columnFamily);
@@ -378,8 +360,8 @@ public final class VersionedStore {
     /**
      * Reads a range as it was at a version.
      *
-     * @throws KvException with {@link KvError.UnknownColumnFamily}, {@link KvError.VersionTooOld}
-     *     or {@link KvError.VersionAhead}
+     * @throws KvException with {@link KvError.UnknownColumnFamily}, {@link KvError.VersionTooOld} or
+     *     {@link KvError.VersionAhead}
      */
     public RangeResult range(RangeQuery query, long version) {
         requireVisible(query.columnFamily());
@@ -387,8 +369,7 @@ public final class VersionedStore {
     }
 
     /**
-     * Pins the state at a version that was applied, for later queries; empty if this kind of store
-     * cannot pin states.
+     * Pins the state at a version that was applied, for later queries; empty if this kind of store cannot pin states.
      *
      * @param readers runs the queries of the pinned version
      */
@@ -397,12 +378,11 @@ public final class VersionedStore {
     }
 
     /**
-     * Reads one page of changes. The changes are the same on every replica that has applied them.
-     * If the query's first version does not exist yet, the page is empty.
+     * Reads one page of changes. The changes are the same on every replica that has applied them. If the query's first
+     * version does not exist yet, the page is empty.
      *
-     * @throws KvException with {@link KvError.VersionTooOld} if the state before the first version
-     *     is no longer kept; with {@link KvError.UnknownColumnFamily} if the column family did not
-     *     exist then, or does not exist now
+     * @throws KvException with {@link KvError.VersionTooOld} if the state before the first version is no longer kept;
+     *     with {@link KvError.UnknownColumnFamily} if the column family did not exist then, or does not exist now
      */
     public ChangePage changes(ChangeQuery query) {
         requireVisible(query.columnFamily());
@@ -410,9 +390,9 @@ public final class VersionedStore {
     }
 
     /**
-     * As {@link #changes}, for a watch that keeps up: all changes up to the newest version, from
-     * what the applying thread has left in memory. Empty if that takes more than a page, or a read
-     * of the store, or if the query fails. Never blocks. Internal.
+     * As {@link #changes}, for a watch that keeps up: all changes up to the newest version, from what the applying
+     * thread has left in memory. Empty if that takes more than a page, or a read of the store, or if the query fails.
+     * Never blocks. Internal.
      *
      * @hidden
      */
@@ -423,16 +403,16 @@ public final class VersionedStore {
     }
 
     /**
-     * Adds a listener, which the applying thread calls after each {@link #apply} and {@link
-     * #restore}, so it must return quickly. Exceptions that it throws are logged and ignored.
+     * Adds a listener, which the applying thread calls after each {@link #apply} and {@link #restore}, so it must
+     * return quickly. Exceptions that it throws are logged and ignored.
      */
     public void addListener(Runnable listener) {
         listeners.add(listener);
     }
 
     /**
-     * As {@link #addListener(Runnable)}, but only after a write of a key with this prefix, and
-     * after a {@link #restore}. Dropping the column family writes no key. Internal.
+     * As {@link #addListener(Runnable)}, but only after a write of a key with this prefix, and after a
+     * {@link #restore}. Dropping the column family writes no key. Internal.
      *
      * @hidden
      */
@@ -474,16 +454,16 @@ public final class VersionedStore {
     }
 
     /**
-     * The current state, to be written as a snapshot; see {@link KvStore#snapshot}. It contains
-     * everything that the outcomes of later commands depend on.
+     * The current state, to be written as a snapshot; see {@link KvStore#snapshot}. It contains everything that the
+     * outcomes of later commands depend on.
      */
     public StateSnapshot snapshot() {
         return store.snapshot();
     }
 
     /**
-     * The current state, for reading only, as {@link KvStore#view} returns it. It contains
-     * everything that the outcomes of later commands depend on.
+     * The current state, for reading only, as {@link KvStore#view} returns it. It contains everything that the outcomes
+     * of later commands depend on.
      */
     public StateSnapshot view() {
         return store.view();

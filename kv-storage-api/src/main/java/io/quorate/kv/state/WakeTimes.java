@@ -14,9 +14,7 @@ final class WakeTimes {
         Map<String, Long> stored = new HashMap<>();
         if (StateRecords.exist(view)) {
             StateRecords.forEach(
-                    view,
-                    Layout.WAKE_TIMES,
-                    (name, time) -> stored.put(name.toUtf8(), Layout.number(time, 0)));
+                    view, Layout.WAKE_TIMES, (name, time) -> stored.put(name.toUtf8(), Layout.number(time, 0)));
         }
         times = Map.copyOf(stored);
     }

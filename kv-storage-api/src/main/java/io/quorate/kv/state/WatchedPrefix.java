@@ -3,8 +3,8 @@ package io.quorate.kv.state;
 import io.quorate.api.Bytes;
 
 /**
- * Notes whether a key with a prefix was written, so that a listener need not read all changes to
- * find that none was. Only the applying thread uses it.
+ * Notes whether a key with a prefix was written, so that a listener need not read all changes to find that none was.
+ * Only the applying thread uses it.
  */
 final class WatchedPrefix {
 

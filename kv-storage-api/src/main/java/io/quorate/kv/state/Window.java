@@ -13,14 +13,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An in-memory index of the recent writes to client column families. It serves conflict checks,
- * reads and watches.
+ * An in-memory index of the recent writes to client column families. It serves conflict checks, reads and watches.
  *
- * <p>The list of segments is immutable, and only the last segment grows. So any thread may read a
- * window, and may find writes that the store does not have yet.
+ * <p>The list of segments is immutable, and only the last segment grows. So any thread may read a window, and may find
+ * writes that the store does not have yet.
  *
- * <p>Invariant: the window contains every write above {@link #droppedThrough}, up to its newest
- * one.
+ * <p>Invariant: the window contains every write above {@link #droppedThrough}, up to its newest one.
  */
 final class Window {
 
@@ -54,12 +52,7 @@ final class Window {
         if (StateRecords.exist(view)) {
             HistoryCursor stored = new HistoryCursor(view, meta.common().oldest());
             while (stored.next()) {
-                window =
-                        window.add(
-                                stored.version(),
-                                stored.record(),
-                                stored.kind(meta),
-                                stored.images());
+                window = window.add(stored.version(), stored.record(), stored.kind(meta), stored.images());
             }
         }
         return window;
@@ -68,15 +61,12 @@ final class Window {
     /**
      * Appends the writes of the newest version. The caller must continue with the returned window.
      *
-     * @param images for each written key, its new value if the writes are deferred, or else its old
-     *     value; ignored for {@link Write.Kind#UNPACKED}
+     * @param images for each written key, its new value if the writes are deferred, or else its old value; ignored for
+     *     {@link Write.Kind#UNPACKED}
      */
     Window add(long version, VersionRecord record, Write.Kind kind, List<Bytes> images) {
         StateInvariant.check(
-                version > lastVersion(),
-                "version %d is added to a window that ends at %d",
-                version,
-                lastVersion());
+                version > lastVersion(), "version %d is added to a window that ends at %d", version, lastVersion());
         StateInvariant.check(
                 kind == Write.Kind.UNPACKED || images.size() == record.keys().size(),
                 "%d keys come with %d images",
@@ -84,12 +74,8 @@ final class Window {
                 images.size());
         Window window = this;
         for (int i = 0; i < record.keys().size(); i++) {
-            window =
-                    window.add(
-                            version,
-                            record.keys().get(i),
-                            kind,
-                            kind == Write.Kind.UNPACKED ? Bytes.EMPTY : images.get(i));
+            window = window.add(
+                    version, record.keys().get(i), kind, kind == Write.Kind.UNPACKED ? Bytes.EMPTY : images.get(i));
         }
         return window;
     }
@@ -100,14 +86,12 @@ final class Window {
                 : segments.get(segments.size() - 1).lastVersion();
     }
 
-    private Window add(
-            long version, VersionRecord.WrittenKey written, Write.Kind kind, Bytes image) {
+    private Window add(long version, VersionRecord.WrittenKey written, Write.Kind kind, Bytes image) {
         int bytes = written.key().size() + image.size();
         WindowSegment last = segments.isEmpty() ? null : segments.get(segments.size() - 1);
-        WindowSegment target =
-                last == null
-                        ? WindowSegment.first(bytes, memory)
-                        : last.hasCapacityFor(bytes) ? last : last.next(bytes);
+        WindowSegment target = last == null
+                ? WindowSegment.first(bytes, memory)
+                : last.hasCapacityFor(bytes) ? last : last.next(bytes);
         target.add(version, written.incarnation(), written.key(), kind, image);
         if (target == last) {
             return this;
@@ -118,9 +102,8 @@ final class Window {
     }
 
     /**
-     * Returns a window without the segments that end at or below {@code version}. The newest such
-     * segment is kept, because a reader that has just opened a view of the store may still need its
-     * writes.
+     * Returns a window without the segments that end at or below {@code version}. The newest such segment is kept,
+     * because a reader that has just opened a view of the store may still need its writes.
      */
     Window dropThrough(long version) {
         StateInvariant.check(
@@ -129,8 +112,7 @@ final class Window {
                 version,
                 droppedThrough);
         int dropped = 0;
-        while (dropped + 1 < segments.size()
-                && segments.get(dropped + 1).lastVersion() <= version) {
+        while (dropped + 1 < segments.size() && segments.get(dropped + 1).lastVersion() <= version) {
             dropped++;
         }
         return dropped == 0
@@ -143,9 +125,7 @@ final class Window {
 
     /** Releases the segments that the window which takes this one's place does not have. */
     void releaseFor(Window next) {
-        segments.stream()
-                .takeWhile(each -> !next.segments.contains(each))
-                .forEach(WindowSegment::release);
+        segments.stream().takeWhile(each -> !next.segments.contains(each)).forEach(WindowSegment::release);
     }
 
     /** Whether the writes above a version can be read without a disk. */
@@ -167,19 +147,18 @@ final class Window {
     }
 
     /** The newest write of a key; null if there is none. */
-    @Nullable Write newest(long incarnation, Bytes key) {
+    @Nullable
+    Write newest(long incarnation, Bytes key) {
         return newestThrough(Long.MAX_VALUE, incarnation, key);
     }
 
     /** The newest write of a key up to a version; null if there is none. */
-    @Nullable Write newestThrough(long version, long incarnation, Bytes key) {
+    @Nullable
+    Write newestThrough(long version, long incarnation, Bytes key) {
         int hash = KeyHash.of(incarnation, key);
         for (int i = segments.size() - 1; i >= 0; i--) {
             WindowSegment segment = segments.get(i);
-            int index =
-                    segment.version(0) > version
-                            ? WindowSegment.NONE
-                            : segment.newest(hash, incarnation, key);
+            int index = segment.version(0) > version ? WindowSegment.NONE : segment.newest(hash, incarnation, key);
             while (index != WindowSegment.NONE && segment.version(index) > version) {
                 index = segment.previous(index);
             }
@@ -191,29 +170,25 @@ final class Window {
     }
 
     /**
-     * The value of a key at a version, in a state that defers writes. If the key's newest write up
-     * to that version is deferred, this is the value of that write. Otherwise it is the stored
-     * value.
+     * The value of a key at a version, in a state that defers writes. If the key's newest write up to that version is
+     * deferred, this is the value of that write. Otherwise it is the stored value.
      */
-    Optional<Bytes> valueAt(
-            long version, long incarnation, Bytes key, Supplier<Optional<Bytes>> stored) {
+    Optional<Bytes> valueAt(long version, long incarnation, Bytes key, Supplier<Optional<Bytes>> stored) {
         Write newest = newestThrough(version, incarnation, key);
         return newest != null && newest.isDeferred() ? newest.value() : stored.get();
     }
 
     /**
-     * The first write of a key above version {@code above}, up to and including {@code through},
-     * whose before-image is stored in a {@link HistoryPack}; null if there is none.
+     * The first write of a key above version {@code above}, up to and including {@code through}, whose before-image is
+     * stored in a {@link HistoryPack}; null if there is none.
      */
-    @Nullable Write firstPacked(long above, long through, long incarnation, Bytes key) {
+    @Nullable
+    Write firstPacked(long above, long through, long incarnation, Bytes key) {
         int hash = KeyHash.of(incarnation, key);
-        for (WindowSegment segment :
-                through > above ? segmentsAbove(above) : List.<WindowSegment>of()) {
+        for (WindowSegment segment : through > above ? segmentsAbove(above) : List.<WindowSegment>of()) {
             int first = WindowSegment.NONE;
             int index = segment.newest(hash, incarnation, key);
-            for (;
-                    index != WindowSegment.NONE && segment.version(index) > above;
-                    index = segment.previous(index)) {
+            for (; index != WindowSegment.NONE && segment.version(index) > above; index = segment.previous(index)) {
                 if (segment.version(index) <= through
                         && segment.kind(index) == Write.Kind.PACKED
                         && !segment.image(index).isEmpty()) {

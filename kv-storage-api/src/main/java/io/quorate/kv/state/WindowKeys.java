@@ -8,8 +8,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Iterates in order over the distinct keys of a range that were written in any of the given {@link
- * WindowSegment}s of the history.
+ * Iterates in order over the distinct keys of a range that were written in any of the given {@link WindowSegment}s of
+ * the history.
  */
 final class WindowKeys {
 
@@ -22,10 +22,7 @@ final class WindowKeys {
         private int left;
         private Bytes key;
 
-        /**
-         * Covers the sorted keys at the indexes [{@code low}, {@code high}), which must not be
-         * empty.
-         */
+        /** Covers the sorted keys at the indexes [{@code low}, {@code high}), which must not be empty. */
         Run(WindowSegment segment, int[] sorted, int low, int high, boolean reverse) {
             this.segment = segment;
             this.sorted = sorted;
@@ -53,10 +50,9 @@ final class WindowKeys {
         for (WindowSegment segment : segments) {
             int[] sorted = segment.sortedKeys();
             int low = KeyOrder.search(segment, sorted, incarnation, range.begin());
-            int high =
-                    range.end().isPresent()
-                            ? KeyOrder.search(segment, sorted, incarnation, range.end().get())
-                            : KeyOrder.search(segment, sorted, incarnation + 1, Bytes.EMPTY);
+            int high = range.end().isPresent()
+                    ? KeyOrder.search(segment, sorted, incarnation, range.end().get())
+                    : KeyOrder.search(segment, sorted, incarnation + 1, Bytes.EMPTY);
             if (low < high) {
                 runs.add(new Run(segment, sorted, low, high, reverse));
             }
@@ -64,7 +60,8 @@ final class WindowKeys {
     }
 
     /** Takes the next key; null if none is left. */
-    @Nullable Bytes next() {
+    @Nullable
+    Bytes next() {
         Run first = runs.peek();
         if (first == null) {
             return null;
@@ -80,7 +77,8 @@ final class WindowKeys {
     }
 
     /** Takes the next key; null if none is left, or if it comes after {@code limit}. */
-    @Nullable Bytes nextThrough(Bytes limit) {
+    @Nullable
+    Bytes nextThrough(Bytes limit) {
         return runs.isEmpty() || order.compare(runs.element().key, limit) > 0 ? null : next();
     }
 }

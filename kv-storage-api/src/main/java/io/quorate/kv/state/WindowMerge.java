@@ -4,14 +4,14 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /**
- * Merges the stored entries of a range with the keys of that range that occur in a {@link Window},
- * and emits the result in order.
+ * Merges the stored entries of a range with the keys of that range that occur in a {@link Window}, and emits the result
+ * in order.
  */
 final class WindowMerge implements Changes.Visitor {
 
     /**
-     * Determines which value to emit for a key that the {@link Window} has a write of, given the
-     * key's value in the store. An empty result omits the key.
+     * Determines which value to emit for a key that the {@link Window} has a write of, given the key's value in the
+     * store. An empty result omits the key.
      */
     interface Resolver {
         Optional<Bytes> value(Bytes key, Optional<Bytes> stored);
@@ -30,9 +30,7 @@ final class WindowMerge implements Changes.Visitor {
 
     @Override
     public boolean entry(Bytes key, Bytes value) {
-        for (Bytes written = keys.nextThrough(key);
-                written != null;
-                written = keys.nextThrough(key)) {
+        for (Bytes written = keys.nextThrough(key); written != null; written = keys.nextThrough(key)) {
             if (written.equals(key)) {
                 return visit(key, Optional.of(value));
             }

@@ -8,12 +8,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
- * Consecutive writes of the {@link Window}, stored in two {@link Region}s with a hash index of
- * their keys. If each write were a separate object, it would live just long enough for the garbage
- * collector to copy it several times.
+ * Consecutive writes of the {@link Window}, stored in two {@link Region}s with a hash index of their keys. If each
+ * write were a separate object, it would live just long enough for the garbage collector to copy it several times.
  *
- * <p>One thread appends, and any thread reads without a lock: an appended write never changes, and
- * it becomes visible through {@link #slots} and {@link #size} only after all its data is in place.
+ * <p>One thread appends, and any thread reads without a lock: an appended write never changes, and it becomes visible
+ * through {@link #slots} and {@link #size} only after all its data is in place.
  */
 final class WindowSegment {
 
@@ -24,15 +23,12 @@ final class WindowSegment {
     private static final int BYTES_MIN = 256;
 
     /**
-     * The size limit of a segment's data, unless a single write is larger. It is slightly below 4
-     * MiB, so that the array with its header fills complete heap regions.
+     * The size limit of a segment's data, unless a single write is larger. It is slightly below 4 MiB, so that the
+     * array with its header fills complete heap regions.
      */
     private static final int BYTES_MAX = (4 << 20) - 64;
 
-    /**
-     * The bits of a hash slot that hold the index of a write plus 1. The other bits come from the
-     * key's hash.
-     */
+    /** The bits of a hash slot that hold the index of a write plus 1. The other bits come from the key's hash. */
     private static final int INDEX_MASK = (1 << 15) - 1;
 
     private static final List<Write.Kind> KINDS = List.of(Write.Kind.values());
@@ -58,8 +54,8 @@ final class WindowSegment {
     private final Region data;
 
     /**
-     * A hash table with linear probing, which maps each key to its newest write; 0 marks a free
-     * slot. At most half of the slots are used.
+     * A hash table with linear probing, which maps each key to its newest write; 0 marks a free slot. At most half of
+     * the slots are used.
      */
     private final AtomicIntegerArray slots;
 
@@ -85,14 +81,13 @@ final class WindowSegment {
     }
 
     /**
-     * Creates the next segment. It is sized for writes like those in this segment, and has room for
-     * at least one write of {@code bytes} bytes.
+     * Creates the next segment. It is sized for writes like those in this segment, and has room for at least one write
+     * of {@code bytes} bytes.
      */
     WindowSegment next(int bytes) {
         int writes = Math.min(WRITES_MAX, Math.max(WRITES_MIN, 4 * size()));
         long average = 1 + ((long) begin(size()) + bytes) / (size() + 1);
-        return new WindowSegment(
-                writes, (int) Math.max(bytes, Math.min(BYTES_MAX, writes * average)), memory);
+        return new WindowSegment(writes, (int) Math.max(bytes, Math.min(BYTES_MAX, writes * average)), memory);
     }
 
     boolean hasCapacityFor(int bytes) {
@@ -103,14 +98,9 @@ final class WindowSegment {
     void add(long version, long incarnation, Bytes key, Write.Kind kind, Bytes image) {
         int index = size();
         int begin = begin(index);
+        StateInvariant.check(hasCapacityFor(key.size() + image.size()), "a segment with %d writes is full", index);
         StateInvariant.check(
-                hasCapacityFor(key.size() + image.size()),
-                "a segment with %d writes is full",
-                index);
-        StateInvariant.check(
-                index == 0 || lastVersion() <= version,
-                "a write of version %d follows a newer one",
-                version);
+                index == 0 || lastVersion() <= version, "a write of version %d follows a newer one", version);
         StateInvariant.check(
                 kind != Write.Kind.DEFERRED || !image.isEmpty(),
                 "a deferred write of version %d has no value",
@@ -134,10 +124,7 @@ final class WindowSegment {
         int at = hash & (slots.length() - 1);
         int previous = newest(hash, incarnation, key);
         rows.putInt(index * ROW_BYTES + PREVIOUS, previous);
-        StateInvariant.check(
-                previous == NONE || version(previous) < version,
-                "version %d writes a key twice",
-                version);
+        StateInvariant.check(previous == NONE || version(previous) < version, "version %d writes a key twice", version);
         while (indexIn(slots.get(at)) != previous) {
             at = (at + 1) & (slots.length() - 1);
         }
@@ -152,9 +139,7 @@ final class WindowSegment {
         for (int at = hash & mask; ; at = (at + 1) & mask) {
             int slot = slots.get(at);
             int index = indexIn(slot);
-            if (index == NONE
-                    || (((slot ^ hash) & ~INDEX_MASK) == 0
-                            && compare(index, incarnation, key) == 0)) {
+            if (index == NONE || (((slot ^ hash) & ~INDEX_MASK) == 0 && compare(index, incarnation, key) == 0)) {
                 return index;
             }
         }
@@ -165,9 +150,8 @@ final class WindowSegment {
     }
 
     /**
-     * Compares the key of the write at {@code index} with {@code key}, whose column family is
-     * identified by {@code incarnation}, the version that created it. Orders by column family, then
-     * by bytes.
+     * Compares the key of the write at {@code index} with {@code key}, whose column family is identified by
+     * {@code incarnation}, the version that created it. Orders by column family, then by bytes.
      */
     int compare(int index, long incarnation, Bytes key) {
         int byFamily = Long.compare(incarnation(index), incarnation);
@@ -189,10 +173,7 @@ final class WindowSegment {
         return low;
     }
 
-    /**
-     * The index of the first write of each key, in the order of the keys. The caller must not
-     * change the array.
-     */
+    /** The index of the first write of each key, in the order of the keys. The caller must not change the array. */
     int[] sortedKeys() {
         return order.current();
     }

@@ -15,15 +15,12 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The write set of a transaction: keys with their new values, and additional ranges that count as
- * written.
- */
+/** The write set of a transaction: keys with their new values, and additional ranges that count as written. */
 final class WriteSet implements Mutation.Handler<WriteSet> {
 
     /**
-     * A key in its column family. It is comparable, which keeps hash maps fast even if clients
-     * choose keys with colliding hashes.
+     * A key in its column family. It is comparable, which keeps hash maps fast even if clients choose keys with
+     * colliding hashes.
      */
     record QualifiedKey(String columnFamily, Bytes key) implements Comparable<QualifiedKey> {
 
@@ -50,8 +47,8 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     private final List<KeyRange> ranges;
 
     /**
-     * The keys that this transaction has set, and that no later range delete has removed; null
-     * until its first range delete.
+     * The keys that this transaction has set, and that no later range delete has removed; null until its first range
+     * delete.
      */
     private @Nullable TreeSet<QualifiedKey> uncleared;
 
@@ -118,8 +115,7 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     }
 
     private WriteSet set(Mutation mutation) {
-        QualifiedKey qualified =
-                new QualifiedKey(mutation.columnFamily(), mutation.keyAt(version, order));
+        QualifiedKey qualified = new QualifiedKey(mutation.columnFamily(), mutation.keyAt(version, order));
         values.put(qualified, mutation.valueAt(version, order));
         if (uncleared != null) {
             uncleared.add(qualified);
@@ -135,15 +131,12 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
         if (stored == null) {
             stored = new ScanCache(changes::forEach);
         }
-        stored.forEach(
-                range,
-                false,
-                row -> {
-                    clearedKeys++;
-                    clearedBytes += (long) row.key().size() + row.valueBytes();
-                    values.put(new QualifiedKey(range.columnFamily(), row.key()), Optional.empty());
-                    return problem().isEmpty();
-                });
+        stored.forEach(range, false, row -> {
+            clearedKeys++;
+            clearedBytes += (long) row.key().size() + row.valueBytes();
+            values.put(new QualifiedKey(range.columnFamily(), row.key()), Optional.empty());
+            return problem().isEmpty();
+        });
         return this;
     }
 
@@ -151,7 +144,8 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
         if (uncleared == null) {
             uncleared = new TreeSet<>(values.keySet());
         }
-        Iterator<QualifiedKey> keys = uncleared.tailSet(QualifiedKey.beginOf(range)).iterator();
+        Iterator<QualifiedKey> keys =
+                uncleared.tailSet(QualifiedKey.beginOf(range)).iterator();
         while (keys.hasNext()) {
             QualifiedKey key = keys.next();
             if (!key.isIn(range)) {
@@ -165,16 +159,11 @@ final class WriteSet implements Mutation.Handler<WriteSet> {
     /** The error if the cleared ranges have more keys than a transaction may clear. */
     Optional<KvError> problem() {
         if (clearedKeys > KvLimits.CLEARED_KEYS_MAX) {
-            return Optional.of(
-                    new KvError.TooMany(
-                            "keys in cleared ranges", clearedKeys, KvLimits.CLEARED_KEYS_MAX));
+            return Optional.of(new KvError.TooMany("keys in cleared ranges", clearedKeys, KvLimits.CLEARED_KEYS_MAX));
         }
         return clearedBytes > KvLimits.CLEARED_BYTES_MAX
                 ? Optional.of(
-                        new KvError.TooLarge(
-                                "what stands in cleared ranges",
-                                clearedBytes,
-                                KvLimits.CLEARED_BYTES_MAX))
+                        new KvError.TooLarge("what stands in cleared ranges", clearedBytes, KvLimits.CLEARED_BYTES_MAX))
                 : Optional.empty();
     }
 }

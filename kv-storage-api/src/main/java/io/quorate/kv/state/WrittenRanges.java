@@ -11,9 +11,8 @@ import java.util.TreeMap;
 /**
  * Tracks which version last wrote each key range, for conflict checks within the window.
  *
- * <p>Invariant: the boundaries of a column family divide its keys into intervals. Each boundary
- * starts an interval, and maps to the newest version that wrote it. No range covers the keys before
- * the first boundary.
+ * <p>Invariant: the boundaries of a column family divide its keys into intervals. Each boundary starts an interval, and
+ * maps to the newest version that wrote it. No range covers the keys before the first boundary.
  */
 final class WrittenRanges {
 
@@ -22,8 +21,8 @@ final class WrittenRanges {
     private record Written(long version, KeyRange range) {}
 
     /**
-     * For each column family, the keys at which its intervals start, each with the newest version
-     * that wrote into that interval.
+     * For each column family, the keys at which its intervals start, each with the newest version that wrote into that
+     * interval.
      */
     private final Map<String, TreeMap<Bytes, Long>> boundaries = new HashMap<>();
 
@@ -38,8 +37,7 @@ final class WrittenRanges {
                 version > NEVER && (byAge.isEmpty() || byAge.getLast().version() <= version),
                 "a range of version %d is added out of order",
                 version);
-        TreeMap<Bytes, Long> family =
-                boundaries.computeIfAbsent(range.columnFamily(), name -> new TreeMap<>());
+        TreeMap<Bytes, Long> family = boundaries.computeIfAbsent(range.columnFamily(), name -> new TreeMap<>());
         long behind = range.end().map(end -> versionAt(family, end)).orElse(NEVER);
         within(family, range).clear();
         family.put(range.begin(), version);
@@ -47,10 +45,7 @@ final class WrittenRanges {
         byAge.add(new Written(version, range));
     }
 
-    /**
-     * The newest version that wrote into {@code range}, or 0 if none did. The range must not be
-     * empty.
-     */
+    /** The newest version that wrote into {@code range}, or 0 if none did. The range must not be empty. */
     long newestIn(KeyRange range) {
         TreeMap<Bytes, Long> family = boundaries.get(range.columnFamily());
         if (family == null) {
@@ -78,10 +73,7 @@ final class WrittenRanges {
         }
     }
 
-    /**
-     * Removes the boundary between two key intervals if the last writes to both are too old to
-     * cause conflicts.
-     */
+    /** Removes the boundary between two key intervals if the last writes to both are too old to cause conflicts. */
     private static void forgetBoundary(TreeMap<Bytes, Long> family, Bytes at, long oldest) {
         Long above = family.get(at);
         Map.Entry<Bytes, Long> below = family.lowerEntry(at);

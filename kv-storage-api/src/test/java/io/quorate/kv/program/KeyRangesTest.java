@@ -46,8 +46,7 @@ class KeyRangesTest {
                             .isEqualTo(IntStream.range(begin, end).allMatch(each -> model[each]));
                 }
             }
-            assertThat(ranges.isAll())
-                    .isEqualTo(IntStream.range(0, KEYS).allMatch(each -> model[each]));
+            assertThat(ranges.isAll()).isEqualTo(IntStream.range(0, KEYS).allMatch(each -> model[each]));
         }
     }
 

@@ -36,17 +36,15 @@ final class CommandTrialTest implements KvProgram {
     private static final KvCommand.Run CALL =
             new KvCommand.Run(new ProgramId("test", 1), List.of(), KvLimits.DEFAULT, List.of());
 
-    private final VersionedStore store =
-            new VersionedStore(
-                    new MemoryKvStoreProvider()
-                            .open(
-                                    new KvStoreContext(
-                                            Path.of("unused"),
-                                            KvLimits.DEFAULT,
-                                            false,
-                                            Settings.defaults(new MemoryKvStoreProvider()))),
-                    KeptWindow.DEFAULT,
-                    Programs.of(this));
+    private final VersionedStore store = new VersionedStore(
+            new MemoryKvStoreProvider()
+                    .open(new KvStoreContext(
+                            Path.of("unused"),
+                            KvLimits.DEFAULT,
+                            false,
+                            Settings.defaults(new MemoryKvStoreProvider()))),
+            KeptWindow.DEFAULT,
+            Programs.of(this));
     private Consumer<ProgramContext> body = context -> context.plainTable("t").put(KEY, VALUE);
     private Growth growth = Growth.MEASURED;
 
@@ -94,9 +92,7 @@ final class CommandTrialTest implements KvProgram {
 
     private SpaceEffect commit(Mutation... mutations) {
         return effect(
-                new KvCommand.Commit(
-                        new Transaction(
-                                OptionalLong.empty(), List.of(), List.of(), List.of(mutations))));
+                new KvCommand.Commit(new Transaction(OptionalLong.empty(), List.of(), List.of(), List.of(mutations))));
     }
 
     private SpaceEffect call(Growth declared, Consumer<ProgramContext> program) {
@@ -113,10 +109,8 @@ final class CommandTrialTest implements KvProgram {
         assertThat(effect(write(new KvOperation.Delete(MAIN, KEY)))).isEqualTo(SpaceEffect.FREES);
         assertThat(effect(write(new KvOperation.Delete(MAIN, OTHER)))).isEqualTo(SpaceEffect.NONE);
         assertThat(effect(write(new KvOperation.Delete("none", KEY)))).isEqualTo(SpaceEffect.NONE);
-        assertThat(effect(write(new KvOperation.DropColumnFamily("b"))))
-                .isEqualTo(SpaceEffect.FREES);
-        assertThat(effect(write(new KvOperation.DropColumnFamily(MAIN))))
-                .isEqualTo(SpaceEffect.NONE);
+        assertThat(effect(write(new KvOperation.DropColumnFamily("b")))).isEqualTo(SpaceEffect.FREES);
+        assertThat(effect(write(new KvOperation.DropColumnFamily(MAIN)))).isEqualTo(SpaceEffect.NONE);
         assertThat(commit(new Mutation.DeleteRange(MAIN, KEY, Optional.empty())))
                 .isEqualTo(SpaceEffect.FREES);
         assertThat(commit(new Mutation.DeleteRange(MAIN, OTHER, Optional.empty())))
@@ -125,12 +119,7 @@ final class CommandTrialTest implements KvProgram {
 
     @Test
     void aRangeThatIsTooLargeToClearFreesNothing() {
-        apply(
-                write(
-                        new KvOperation.Put(
-                                MAIN,
-                                OTHER,
-                                Bytes.wrap(new byte[(int) KvLimits.CLEARED_BYTES_MAX]))));
+        apply(write(new KvOperation.Put(MAIN, OTHER, Bytes.wrap(new byte[(int) KvLimits.CLEARED_BYTES_MAX]))));
 
         assertThat(commit(new Mutation.DeleteRange(MAIN, KEY, Optional.empty())))
                 .isEqualTo(SpaceEffect.NONE);
@@ -138,14 +127,9 @@ final class CommandTrialTest implements KvProgram {
 
     @Test
     void aPutAddsEvenBesideADeletion() {
-        assertThat(effect(write(new KvOperation.Put(MAIN, KEY, Bytes.EMPTY))))
-                .isEqualTo(SpaceEffect.ADDS);
-        assertThat(effect(write(new KvOperation.CreateColumnFamily("c"))))
-                .isEqualTo(SpaceEffect.ADDS);
-        assertThat(
-                        commit(
-                                new Mutation.Delete(MAIN, KEY),
-                                new Mutation.Put(MAIN, OTHER, Bytes.EMPTY)))
+        assertThat(effect(write(new KvOperation.Put(MAIN, KEY, Bytes.EMPTY)))).isEqualTo(SpaceEffect.ADDS);
+        assertThat(effect(write(new KvOperation.CreateColumnFamily("c")))).isEqualTo(SpaceEffect.ADDS);
+        assertThat(commit(new Mutation.Delete(MAIN, KEY), new Mutation.Put(MAIN, OTHER, Bytes.EMPTY)))
                 .isEqualTo(SpaceEffect.ADDS);
     }
 
@@ -154,13 +138,10 @@ final class CommandTrialTest implements KvProgram {
         Growth measured = Growth.MEASURED;
         assertThat(call(measured, c -> c.plainTable("t").delete(KEY))).isEqualTo(SpaceEffect.FREES);
         assertThat(call(measured, c -> c.plainTable("t").clear())).isEqualTo(SpaceEffect.FREES);
-        assertThat(call(measured, c -> c.columnFamily(MAIN).delete(KEY)))
-                .isEqualTo(SpaceEffect.FREES);
-        assertThat(call(measured, c -> c.plainTable("t").delete(OTHER)))
-                .isEqualTo(SpaceEffect.NONE);
+        assertThat(call(measured, c -> c.columnFamily(MAIN).delete(KEY))).isEqualTo(SpaceEffect.FREES);
+        assertThat(call(measured, c -> c.plainTable("t").delete(OTHER))).isEqualTo(SpaceEffect.NONE);
         assertThat(call(measured, c -> c.plainTable("u").clear())).isEqualTo(SpaceEffect.NONE);
-        assertThat(call(measured, c -> c.plainTable("t").put(OTHER, VALUE)))
-                .isEqualTo(SpaceEffect.ADDS);
+        assertThat(call(measured, c -> c.plainTable("t").put(OTHER, VALUE))).isEqualTo(SpaceEffect.ADDS);
         assertThat(effect(LimitedCall.wakeUp(CALL, 1 << 20))).isEqualTo(SpaceEffect.ADDS);
     }
 
@@ -168,8 +149,7 @@ final class CommandTrialTest implements KvProgram {
     void aProgramMayDeclareWhatItsGrowthMeans() {
         Consumer<ProgramContext> note = c -> c.plainTable("notes").put(OTHER, VALUE);
         Consumer<ProgramContext> delete = c -> c.plainTable("t").delete(KEY);
-        Consumer<ProgramContext> upload =
-                c -> c.plainTable("notes").put(OTHER, Bytes.wrap(new byte[1 << 17]));
+        Consumer<ProgramContext> upload = c -> c.plainTable("notes").put(OTHER, Bytes.wrap(new byte[1 << 17]));
 
         assertThat(call(Growth.ADDS, delete)).isEqualTo(SpaceEffect.ADDS);
         assertThat(call(Growth.SLIGHT, note)).isEqualTo(SpaceEffect.NONE);

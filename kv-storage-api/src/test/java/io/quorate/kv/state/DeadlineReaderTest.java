@@ -34,8 +34,7 @@ class DeadlineReaderTest {
     }
 
     private Page changedSince(long version) {
-        return Page.decode(
-                reply(DeadlineQueries.changedSince(version, Bytes.EMPTY, List.of(MAIN))));
+        return Page.decode(reply(DeadlineQueries.changedSince(version, Bytes.EMPTY, List.of(MAIN))));
     }
 
     private void write(KvOperation operation) {
@@ -64,14 +63,13 @@ class DeadlineReaderTest {
         rig.tickAt(rig.now + 100);
         rig.putFor(MAIN, C, 70);
         assertThat(changedSince(listed))
-                .isEqualTo(
-                        new Page(
-                                rig.versions.appliedPosition(),
-                                false,
-                                List.of(
-                                        new Entry(MAIN, A, Keyspace.NEVER),
-                                        new Entry(MAIN, B, Keyspace.NEVER),
-                                        new Entry(MAIN, C, 70))));
+                .isEqualTo(new Page(
+                        rig.versions.appliedPosition(),
+                        false,
+                        List.of(
+                                new Entry(MAIN, A, Keyspace.NEVER),
+                                new Entry(MAIN, B, Keyspace.NEVER),
+                                new Entry(MAIN, C, 70))));
     }
 
     @Test

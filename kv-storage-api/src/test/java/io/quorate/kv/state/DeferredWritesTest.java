@@ -46,14 +46,12 @@ class DeferredWritesTest {
     private static final int STRIDE = Boolean.getBoolean("quorate.soak") ? 1 : 8;
     private static final KeptWindow WINDOW = new KeptWindow(40, 12_000);
     private static final KvCommand.Action UPGRADE = run(VersionedStore.UPGRADE, List.of());
-    private static final RangeQuery ALL =
-            new RangeQuery(MAIN, Bytes.EMPTY, Optional.empty(), 1_000, false, false);
+    private static final RangeQuery ALL = new RangeQuery(MAIN, Bytes.EMPTY, Optional.empty(), 1_000, false, false);
 
     private Consumer<String> beforeStoreCall = method -> {};
     private final KvStore raw = MemoryStores.open();
     private final KvStore store =
-            MemoryStores.observed(
-                    MemoryStores.deferring(raw), method -> beforeStoreCall.accept(method));
+            MemoryStores.observed(MemoryStores.deferring(raw), method -> beforeStoreCall.accept(method));
     private long position;
 
     private static KvCommand.Action run(ProgramId program, List<Bytes> arguments) {
@@ -65,11 +63,9 @@ class DeferredWritesTest {
     }
 
     private void apply(VersionedStore versions, Stream<KvCommand.Action> actions) {
-        versions.apply(
-                actions.map(action ->
-                                new PositionedCommand(
-                                        ++position, new KvCommand(action, Optional.empty(), 0)))
-                        .toList());
+        versions.apply(actions.map(
+                        action -> new PositionedCommand(++position, new KvCommand(action, Optional.empty(), 0)))
+                .toList());
     }
 
     private VersionedStore upgraded(KeptWindow window) {
@@ -90,32 +86,24 @@ class DeferredWritesTest {
         "7, 77373d4f",
         "8, 43d18d45"
     })
-    void outcomesReadsAndDigestsAreThoseOfAPlainStore(long seed, String expected)
-            throws IOException {
+    void outcomesReadsAndDigestsAreThoseOfAPlainStore(long seed, String expected) throws IOException {
         RandomCommands random = new RandomCommands(seed);
         VersionedStore plain = new VersionedStore(MemoryStores.open(), WINDOW);
-        VersionedStore packing =
-                new VersionedStore(MemoryStores.packing(MemoryStores.open()), WINDOW);
+        VersionedStore packing = new VersionedStore(MemoryStores.packing(MemoryStores.open()), WINDOW);
         VersionedStore deferring = new VersionedStore(store, WINDOW);
         int chain = 0;
         for (int batch = 0; batch < 300; batch++) {
-            List<PositionedCommand> commands =
-                    new ArrayList<>(random.next(batch % 10 == 0 ? 60 : 8));
+            List<PositionedCommand> commands = new ArrayList<>(random.next(batch % 10 == 0 ? 60 : 8));
             if (batch == 5 * seed || batch == 200) {
                 commands.add(random.next(UPGRADE));
             }
-            commands.add(
-                    random.next(
-                            random.once(2)
-                                    ? new KvCommand.Tick()
-                                    : run(
-                                            TimeToLive.ID,
-                                            TimeToLive.put(
-                                                            random.family(),
-                                                            random.key(),
-                                                            Layout.number(batch),
-                                                            500)
-                                                    .arguments())));
+            commands.add(random.next(
+                    random.once(2)
+                            ? new KvCommand.Tick()
+                            : run(
+                                    TimeToLive.ID,
+                                    TimeToLive.put(random.family(), random.key(), Layout.number(batch), 500)
+                                            .arguments())));
             commands.addAll(random.next(4));
             List<KvOutcome> outcomes = plain.apply(commands);
             StateDigest digest = plain.digest();
@@ -135,46 +123,33 @@ class DeferredWritesTest {
         assertThat(Integer.toHexString(chain)).isEqualTo(expected);
     }
 
-    private static void assertSameReads(
-            RandomCommands random, VersionedStore one, VersionedStore other) {
+    private static void assertSameReads(RandomCommands random, VersionedStore one, VersionedStore other) {
         assertThat(one.stats().size()).isEqualTo(other.stats().size());
-        for (long version = other.stats().oldestVersion() - 1;
-                version <= other.appliedPosition();
-                version++) {
+        for (long version = other.stats().oldestVersion() - 1; version <= other.appliedPosition(); version++) {
             long at = version;
             Bytes key = random.key();
             KeyRange range = random.range();
             String family = range.columnFamily();
-            RangeQuery query =
-                    new RangeQuery(family, range.begin(), range.end(), 7, random.once(2), false);
+            RangeQuery query = new RangeQuery(family, range.begin(), range.end(), 7, random.once(2), false);
             if (!isCompared(at, other)) {
                 continue;
             }
-            List<Function<VersionedStore, Object>> reads =
-                    List.of(
-                            versions -> versions.get(family, key),
-                            versions -> versions.get(family, key, at),
-                            versions -> versions.range(query),
-                            versions -> versions.range(query, at),
-                            versions ->
-                                    versions.programs()
-                                            .query(
-                                                    TimeToLive.left(family, key),
-                                                    KvLimits.DEFAULT,
-                                                    0),
-                            versions ->
-                                    versions.changes(new ChangeQuery(family, Bytes.EMPTY, at + 1)));
+            List<Function<VersionedStore, Object>> reads = List.of(
+                    versions -> versions.get(family, key),
+                    versions -> versions.get(family, key, at),
+                    versions -> versions.range(query),
+                    versions -> versions.range(query, at),
+                    versions -> versions.programs().query(TimeToLive.left(family, key), KvLimits.DEFAULT, 0),
+                    versions -> versions.changes(new ChangeQuery(family, Bytes.EMPTY, at + 1)));
             reads.forEach(read -> assertThat(result(read, one)).isEqualTo(result(read, other)));
             ChangeQuery live = new ChangeQuery(family, Bytes.EMPTY, Math.max(1, at + 1));
-            one.appliedChanges(live)
-                    .ifPresent(page -> assertThat(page).isEqualTo(other.changes(live)));
+            one.appliedChanges(live).ifPresent(page -> assertThat(page).isEqualTo(other.changes(live)));
         }
     }
 
     /** The ends of the window are always compared, and some of the versions between them. */
     private static boolean isCompared(long version, VersionedStore versions) {
-        return version <= versions.stats().oldestVersion()
-                || (versions.appliedPosition() - version) % STRIDE == 0;
+        return version <= versions.stats().oldestVersion() || (versions.appliedPosition() - version) % STRIDE == 0;
     }
 
     private static Object result(Function<VersionedStore, Object> read, VersionedStore versions) {
@@ -192,9 +167,7 @@ class DeferredWritesTest {
         beforeStoreCall = calls::add;
 
         for (int round = 0; round < 3; round++) {
-            apply(
-                    versions,
-                    IntStream.range(0, 100).mapToObj(key -> put(key, Layout.number(position))));
+            apply(versions, IntStream.range(0, 100).mapToObj(key -> put(key, Layout.number(position))));
         }
 
         assertThat(calls).containsOnly("apply", "appliedPosition");
@@ -204,16 +177,12 @@ class DeferredWritesTest {
     @Test
     void deletedValuesLeaveTheStoreOnceTheyOutweighTheWindow() {
         VersionedStore versions = upgraded(WINDOW);
-        apply(
-                versions,
-                IntStream.range(0, 20).mapToObj(key -> put(key, Bytes.wrap(new byte[5_000]))));
+        apply(versions, IntStream.range(0, 20).mapToObj(key -> put(key, Bytes.wrap(new byte[5_000]))));
 
         apply(
                 versions,
                 IntStream.range(0, 20)
-                        .mapToObj(key ->
-                                new KvCommand.Write(
-                                        new KvOperation.Delete(MAIN, Layout.number(key)))));
+                        .mapToObj(key -> new KvCommand.Write(new KvOperation.Delete(MAIN, Layout.number(key)))));
 
         assertThat(raw.size(MAIN).keys()).isEqualTo(3);
     }
@@ -225,12 +194,11 @@ class DeferredWritesTest {
             apply(versions, Stream.of(put(1, Bytes.utf8("old"))).limit(stored));
             Optional<Bytes> old = versions.get(MAIN, Layout.number(1));
             RangeResult all = versions.range(ALL);
-            beforeStoreCall =
-                    method -> {
-                        if (method.equals("apply")) {
-                            throw new IllegalStateException("disk full");
-                        }
-                    };
+            beforeStoreCall = method -> {
+                if (method.equals("apply")) {
+                    throw new IllegalStateException("disk full");
+                }
+            };
 
             assertThatThrownBy(() -> apply(versions, Stream.of(put(1, Bytes.utf8("new")))))
                     .hasMessage("disk full");
@@ -239,10 +207,9 @@ class DeferredWritesTest {
             assertThat(versions.range(ALL)).isEqualTo(all);
             assertThat(versions.changes(new ChangeQuery(MAIN, Bytes.EMPTY, 1)).changes())
                     .hasSize(stored);
-            assertThat(
-                            versions.appliedChanges(new ChangeQuery(MAIN, Bytes.EMPTY, 1))
-                                    .orElseThrow()
-                                    .changes())
+            assertThat(versions.appliedChanges(new ChangeQuery(MAIN, Bytes.EMPTY, 1))
+                            .orElseThrow()
+                            .changes())
                     .hasSize(stored);
             beforeStoreCall = method -> {};
         }
@@ -255,15 +222,13 @@ class DeferredWritesTest {
         KvStore ahead = MemoryStores.open();
         apply(new VersionedStore(ahead), Stream.of(put(1, Bytes.utf8("new"))));
         List<Object> whileLoading = new ArrayList<>();
-        beforeStoreCall =
-                method -> {
-                    if (method.equals("read")) {
-                        beforeStoreCall = next -> {};
-                        whileLoading.add(versions.get(MAIN, Layout.number(1)).orElseThrow());
-                        whileLoading.add(
-                                versions.get(MAIN, Layout.number(1), position).orElseThrow());
-                    }
-                };
+        beforeStoreCall = method -> {
+            if (method.equals("read")) {
+                beforeStoreCall = next -> {};
+                whileLoading.add(versions.get(MAIN, Layout.number(1)).orElseThrow());
+                whileLoading.add(versions.get(MAIN, Layout.number(1), position).orElseThrow());
+            }
+        };
 
         versions.restore(position, MemoryStores.snapshotOf(ahead));
 
@@ -274,33 +239,19 @@ class DeferredWritesTest {
     @Test
     void readersBesideTheWriterSeeWholeVersionsThatNeverGoBack() {
         VersionedStore versions = upgraded(new KeptWindow(3, Long.MAX_VALUE));
-        Supplier<KvCommand.Action> all =
-                () ->
-                        new KvCommand.Commit(
-                                Transaction.blind(
-                                        IntStream.range(0, 20)
-                                                .mapToObj(key ->
-                                                        new Mutation.Put(
-                                                                MAIN,
-                                                                Layout.number(key),
-                                                                Layout.number(position)
-                                                                        .concat(
-                                                                                Bytes.wrap(
-                                                                                        new byte
-                                                                                                [20_000]))))
-                                                .toArray(Mutation[]::new)));
+        Supplier<KvCommand.Action> all = () -> new KvCommand.Commit(Transaction.blind(IntStream.range(0, 20)
+                .mapToObj(key -> new Mutation.Put(
+                        MAIN, Layout.number(key), Layout.number(position).concat(Bytes.wrap(new byte[20_000]))))
+                .toArray(Mutation[]::new)));
         apply(versions, Stream.of(all.get()));
-        CompletableFuture<Void> writer =
-                CompletableFuture.runAsync(() ->
-                        IntStream.range(0, 200)
-                                .forEach(i -> apply(versions, Stream.of(all.get()))));
+        CompletableFuture<Void> writer = CompletableFuture.runAsync(() ->
+                IntStream.range(0, 200).forEach(i -> apply(versions, Stream.of(all.get()))));
 
         long seen = 0;
         do {
-            List<Long> page =
-                    versions.range(ALL).entries().stream()
-                            .map(entry -> Layout.number(entry.value(), 0))
-                            .toList();
+            List<Long> page = versions.range(ALL).entries().stream()
+                    .map(entry -> Layout.number(entry.value(), 0))
+                    .toList();
             assertThat(page).hasSize(20).containsOnly(page.get(0));
             assertThat(page.get(0)).isGreaterThanOrEqualTo(seen);
             seen = Layout.number(versions.get(MAIN, Layout.number(19)).orElseThrow(), 0);

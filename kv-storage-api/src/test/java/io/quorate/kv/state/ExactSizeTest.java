@@ -33,26 +33,22 @@ class ExactSizeTest {
             operations.add(
                     random.nextInt(4) == 0
                             ? new KvOperation.Delete(family, key)
-                            : new KvOperation.Put(
-                                    family, key, Bytes.wrap(new byte[random.nextInt(40_000)])));
+                            : new KvOperation.Put(family, key, Bytes.wrap(new byte[random.nextInt(40_000)])));
         }
         long position = store.appliedPosition() + 1;
-        size.apply(
-                operations.stream().map(each -> new PositionedOperation(position, each)).toList());
+        size.apply(operations.stream()
+                .map(each -> new PositionedOperation(position, each))
+                .toList());
     }
 
     private long scanned() {
         long[] bytes = {0};
         for (String family : store.columnFamilies()) {
             store.read(view -> {
-                StateRecords.scan(
-                        view,
-                        KeyRange.all(family),
-                        false,
-                        (key, value) -> {
-                            bytes[0] += key.size() + value.size();
-                            return true;
-                        });
+                StateRecords.scan(view, KeyRange.all(family), false, (key, value) -> {
+                    bytes[0] += key.size() + value.size();
+                    return true;
+                });
                 return view;
             });
         }

@@ -55,28 +55,20 @@ class ExpiryTest {
     void expiryConflictsWithATransactionThatReadTheKey() {
         rig.putFor(MAIN, A, 100);
         rig.tickAt(2_000);
-        Transaction late =
-                new Transaction(
-                        OptionalLong.of(1),
-                        List.of(KeyRange.point(MAIN, A)),
-                        List.of(),
-                        List.of(new Mutation.Put(MAIN, B, B)));
+        Transaction late = new Transaction(
+                OptionalLong.of(1), List.of(KeyRange.point(MAIN, A)), List.of(), List.of(new Mutation.Put(MAIN, B, B)));
 
-        assertThat(rig.apply(new KvCommand.Commit(late)))
-                .isEqualTo(new KvOutcome.Rejected(new KvError.Conflict(1, 2)));
+        assertThat(rig.apply(new KvCommand.Commit(late))).isEqualTo(new KvOutcome.Rejected(new KvError.Conflict(1, 2)));
     }
 
     @Test
     void everyPlainWriteRemovesTheDeadline() {
-        for (KvCommand.Action write :
-                List.of(
-                        new KvCommand.Write(new KvOperation.Put("f", A, A)),
-                        new KvCommand.Write(new KvOperation.Delete("f", A)),
-                        new KvCommand.Commit(Transaction.blind(new Mutation.Put("f", A, B))),
-                        new KvCommand.Commit(
-                                Transaction.blind(
-                                        new Mutation.DeleteRange("f", A, Optional.empty()))),
-                        new KvCommand.Write(new KvOperation.DropColumnFamily("f")))) {
+        for (KvCommand.Action write : List.of(
+                new KvCommand.Write(new KvOperation.Put("f", A, A)),
+                new KvCommand.Write(new KvOperation.Delete("f", A)),
+                new KvCommand.Commit(Transaction.blind(new Mutation.Put("f", A, B))),
+                new KvCommand.Commit(Transaction.blind(new Mutation.DeleteRange("f", A, Optional.empty()))),
+                new KvCommand.Write(new KvOperation.DropColumnFamily("f")))) {
             rig.apply(new KvCommand.Write(new KvOperation.CreateColumnFamily("f")));
             assertThat(rig.putFor("f", A, 100)).isEmpty();
 
@@ -126,11 +118,11 @@ class ExpiryTest {
     @Test
     void aQueryNeverHidesAKeyByTheClockOfItsNode() {
         rig.change(context -> context.table("t").put(A, A, 1_100));
-        Function<ProgramContext, Boolean> exists = context -> context.table("t").get(A).isPresent();
+        Function<ProgramContext, Boolean> exists =
+                context -> context.table("t").get(A).isPresent();
         assertThat(rig.query(1_099, exists)).isEqualTo("true");
 
-        OverdueException overdue =
-                catchThrowableOfType(OverdueException.class, () -> rig.query(9_000, exists));
+        OverdueException overdue = catchThrowableOfType(OverdueException.class, () -> rig.query(9_000, exists));
 
         assertThat(overdue.isSettledBy(rig.deadlines())).isFalse();
         rig.now = 1_100;
@@ -142,8 +134,7 @@ class ExpiryTest {
     @Test
     void manyKeysExpireInBoundedSteps() {
         rig.change(context ->
-                IntStream.range(0, 5_000)
-                        .forEach(i -> context.table("t").put(Layout.number(i), A, 1_001 + i % 7)));
+                IntStream.range(0, 5_000).forEach(i -> context.table("t").put(Layout.number(i), A, 1_001 + i % 7)));
 
         rig.tickAt(2_000);
         assertThat(Long.parseLong(rig.query(0, context -> context.table("t").size())))
@@ -168,7 +159,8 @@ class ExpiryTest {
         other.versions.restore(1, new ByteArrayInputStream(out.toByteArray()));
 
         assertThat(other.deadlines()).isEqualTo(new Deadlines(1_000, 1_100, 1_100));
-        assertThat(other.versions.programs().used()).isEqualTo(rig.versions.programs().used());
+        assertThat(other.versions.programs().used())
+                .isEqualTo(rig.versions.programs().used());
         other.tickAt(1_100);
         assertThat(other.versions.get(MAIN, A)).isEmpty();
     }

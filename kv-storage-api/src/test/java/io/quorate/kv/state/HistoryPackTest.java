@@ -32,8 +32,7 @@ class HistoryPackTest {
         byte[] value = new byte[valueBytes];
         Arrays.fill(value, (byte) ++position);
         KvOperation put = new KvOperation.Put(MAIN, key(key), Bytes.wrap(value));
-        return new PositionedCommand(
-                position, new KvCommand(new KvCommand.Write(put), Optional.empty(), 7));
+        return new PositionedCommand(position, new KvCommand(new KvCommand.Write(put), Optional.empty(), 7));
     }
 
     private static Bytes key(int number) {
@@ -47,8 +46,7 @@ class HistoryPackTest {
     private List<KvEntry> stored(Bytes prefix) {
         List<KvEntry> entries = new ArrayList<>();
         return raw.read(view -> {
-            StateRecords.forEach(
-                    view, prefix, (key, value) -> entries.add(new KvEntry(key, value)));
+            StateRecords.forEach(view, prefix, (key, value) -> entries.add(new KvEntry(key, value)));
             return entries;
         });
     }
@@ -57,12 +55,7 @@ class HistoryPackTest {
     void theFormatStaysAsItIs() {
         new VersionedStore(packing).apply(puts(2, 1));
 
-        String keys =
-                "00000001"
-                        + "000764656661756c74"
-                        + "0000000000000000"
-                        + "000000026b31"
-                        + "00000000";
+        String keys = "00000001" + "000764656661756c74" + "0000000000000000" + "000000026b31" + "00000000";
         assertThat(stored(Bytes.EMPTY))
                 .map(entry -> entry.key().toHex() + "=" + entry.value().toHex())
                 .containsExactly(
@@ -89,12 +82,11 @@ class HistoryPackTest {
         new VersionedStore(packing).apply(puts(1_000, 20_000));
         new VersionedStore(packing).apply(puts(1_000, 20_000));
 
-        int packedBytes =
-                stored(Layout.HISTORY).stream()
-                        .map(KvEntry::value)
-                        .filter(HistoryPack::isPack)
-                        .mapToInt(Bytes::size)
-                        .sum();
+        int packedBytes = stored(Layout.HISTORY).stream()
+                .map(KvEntry::value)
+                .filter(HistoryPack::isPack)
+                .mapToInt(Bytes::size)
+                .sum();
         assertThat(packedBytes).isBetween(31 << 20, 32 << 20);
     }
 
@@ -102,9 +94,7 @@ class HistoryPackTest {
     void deletedPacksFreeCapacityForNewOnes() {
         new VersionedStore(packing, WINDOW).apply(puts(2_000, 20_000));
 
-        assertThat(stored(Layout.HISTORY))
-                .isNotEmpty()
-                .allMatch(entry -> HistoryPack.isPack(entry.value()));
+        assertThat(stored(Layout.HISTORY)).isNotEmpty().allMatch(entry -> HistoryPack.isPack(entry.value()));
     }
 
     /** The store begins without packs, and large values keep getting entries of their own. */
@@ -117,17 +107,13 @@ class HistoryPackTest {
             if (batch % 15 == 0) {
                 mixed = new VersionedStore(packing, WINDOW);
             }
-            List<PositionedCommand> commands =
-                    Stream.generate(() ->
-                                    put(
-                                            random.nextInt(4),
-                                            random.nextInt(12) == 0 ? 40_000 : random.nextInt(3)))
-                            .limit(1 + random.nextInt(batch % 10 == 0 ? 150 : 10))
-                            .toList();
+            List<PositionedCommand> commands = Stream.generate(
+                            () -> put(random.nextInt(4), random.nextInt(12) == 0 ? 40_000 : random.nextInt(3)))
+                    .limit(1 + random.nextInt(batch % 10 == 0 ? 150 : 10))
+                    .toList();
             assertThat(mixed.apply(commands)).isEqualTo(plain.apply(commands));
             assertThat(mixed.digest()).isEqualTo(plain.digest());
-            assertSameAt(
-                    random.nextLong(plain.stats().oldestVersion(), position + 1), mixed, plain);
+            assertSameAt(random.nextLong(plain.stats().oldestVersion(), position + 1), mixed, plain);
         }
     }
 
@@ -149,11 +135,9 @@ class HistoryPackTest {
         Window later = packing.read(Window::load);
 
         for (KvStore store : List.of(packing, older)) {
-            Optional<Bytes> value =
-                    store.read(view ->
-                            new StateView(view, StateRecords.packedMeta(view), later)
-                                    .at(MAIN, 1)
-                                    .get(key(1)));
+            Optional<Bytes> value = store.read(view -> new StateView(view, StateRecords.packedMeta(view), later)
+                    .at(MAIN, 1)
+                    .get(key(1)));
             assertThat(value.map(Bytes::size)).contains(40_000);
         }
     }

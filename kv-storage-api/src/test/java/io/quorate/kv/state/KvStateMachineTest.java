@@ -41,8 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KvStateMachineTest {
 
     private static final Bytes NO_OPERATION =
-            KvOperationCodec.encode(
-                    new KvOutcome.Rejected(new KvError.Invalid("the command is no operation")));
+            KvOperationCodec.encode(new KvOutcome.Rejected(new KvError.Invalid("the command is no operation")));
 
     private final KvStore store = MemoryStores.open();
     private final KvStateMachine machine = machine(store);
@@ -52,8 +51,7 @@ class KvStateMachineTest {
     }
 
     private static Bytes command(KvOperation operation) {
-        return KvCommandCodec.encode(
-                new KvCommand(new KvCommand.Write(operation), Optional.empty(), 7));
+        return KvCommandCodec.encode(new KvCommand(new KvCommand.Write(operation), Optional.empty(), 7));
     }
 
     private static Bytes put(String key, String value) {
@@ -79,8 +77,7 @@ class KvStateMachineTest {
 
     @Property(tries = 300)
     void replicasAgreeHoweverDecisionsAreBatched(
-            @ForAll("commands") List<Bytes> commands,
-            @ForAll @IntRange(min = 1, max = 30) int batch)
+            @ForAll("commands") List<Bytes> commands, @ForAll @IntRange(min = 1, max = 30) int batch)
             throws IOException {
         KvStore oneByOne = MemoryStores.open();
         KvStore batched = MemoryStores.open();
@@ -126,29 +123,25 @@ class KvStateMachineTest {
 
     @Test
     void batchThatWasCutBetweenTwoStepsContinuesAfterARestart() {
-        List<Bytes> commands =
-                IntStream.range(0, 12).mapToObj(i -> fill(i % 3, 1, 1_000_000 + i)).toList();
+        List<Bytes> commands = IntStream.range(0, 12)
+                .mapToObj(i -> fill(i % 3, 1, 1_000_000 + i))
+                .toList();
         KvStore uncut = MemoryStores.open();
         results(machine(uncut), commands, 1);
         AtomicInteger steps = new AtomicInteger();
-        KvStore failing =
-                MemoryStores.observed(
-                        store,
-                        method -> {
-                            if (method.equals("apply") && steps.incrementAndGet() == 2) {
-                                throw new IllegalStateException("the power fails");
-                            }
-                        });
-        assertThatThrownBy(() -> results(machine(failing), commands, 12))
-                .hasMessage("the power fails");
+        KvStore failing = MemoryStores.observed(store, method -> {
+            if (method.equals("apply") && steps.incrementAndGet() == 2) {
+                throw new IllegalStateException("the power fails");
+            }
+        });
+        assertThatThrownBy(() -> results(machine(failing), commands, 12)).hasMessage("the power fails");
         int stored = Math.toIntExact(store.appliedPosition());
         assertThat(stored).isBetween(1, 11);
 
         machine(store)
-                .apply(
-                        IntStream.range(stored, 12)
-                                .mapToObj(i -> new Decision(i + 1, 1, commands.get(i)))
-                                .toList());
+                .apply(IntStream.range(stored, 12)
+                        .mapToObj(i -> new Decision(i + 1, 1, commands.get(i)))
+                        .toList());
 
         assertThat(store.digest()).isEqualTo(uncut.digest());
     }
@@ -169,8 +162,7 @@ class KvStateMachineTest {
 
     private static Bytes commit(List<Mutation> mutations) {
         Transaction blind = new Transaction(OptionalLong.empty(), List.of(), List.of(), mutations);
-        return KvCommandCodec.encode(
-                new KvCommand(new KvCommand.Commit(blind), Optional.empty(), 7));
+        return KvCommandCodec.encode(new KvCommand(new KvCommand.Commit(blind), Optional.empty(), 7));
     }
 
     @Test
@@ -211,18 +203,14 @@ class KvStateMachineTest {
         "01 02 HEAD TX 02 00000001 63 00000001 6b 00, 1 bytes follow the end",
     })
     void commandOfANewerVersionIsNeverSkipped(String hex, String reason) {
-        String digits =
-                hex.replace("HEAD", "0000000000000007 00")
-                        .replace("TX", "00 00000000 00000000 00000001")
-                        .replace(" ", "");
+        String digits = hex.replace("HEAD", "0000000000000007 00")
+                .replace("TX", "00 00000000 00000000 00000001")
+                .replace(" ", "");
         Bytes newer = Bytes.wrap(HexFormat.of().parseHex(digits));
         apply(1, put("a", "1"));
         StateDigest before = store.digest();
-        List<Decision> batch =
-                List.of(
-                        new Decision(2, 1, put("a", "2")),
-                        new Decision(3, 1, newer),
-                        new Decision(4, 1, put("a", "4")));
+        List<Decision> batch = List.of(
+                new Decision(2, 1, put("a", "2")), new Decision(3, 1, newer), new Decision(4, 1, put("a", "4")));
 
         assertThatThrownBy(() -> machine.apply(batch))
                 .isInstanceOf(UnknownFormatException.class)
@@ -236,32 +224,23 @@ class KvStateMachineTest {
     @Test
     void columnFamilyNameWithTooManyBytesIsRejectedAndStopsNoNode() {
         String name = "\u00e9".repeat(40);
-        Transaction read =
-                new Transaction(
-                        OptionalLong.of(0), List.of(KeyRange.all(name)), List.of(), List.of());
+        Transaction read = new Transaction(OptionalLong.of(0), List.of(KeyRange.all(name)), List.of(), List.of());
 
         assertThat(apply(1, commit(List.of(new Mutation.Delete(name, Bytes.utf8("k"))))))
                 .isEqualTo(NO_OPERATION);
-        assertThat(
-                        apply(
-                                2,
-                                KvCommandCodec.encode(
-                                        new KvCommand(
-                                                new KvCommand.Commit(read), Optional.empty(), 7))))
+        assertThat(apply(2, KvCommandCodec.encode(new KvCommand(new KvCommand.Commit(read), Optional.empty(), 7))))
                 .isEqualTo(NO_OPERATION);
         assertThat(machine.lastApplied()).isEqualTo(2);
     }
 
     @Test
     void resultsStandInTheOrderOfTheirDecisions() {
-        List<Bytes> results =
-                machine.apply(
-                        List.of(
-                                new Decision(3, 1, Bytes.utf8("\0garbage")),
-                                new Decision(5, 1, put("a", "1")),
-                                new Decision(6, 1, Bytes.EMPTY),
-                                new Decision(9, 1, put("b", "2")),
-                                new Decision(12, 1, Bytes.EMPTY)));
+        List<Bytes> results = machine.apply(List.of(
+                new Decision(3, 1, Bytes.utf8("\0garbage")),
+                new Decision(5, 1, put("a", "1")),
+                new Decision(6, 1, Bytes.EMPTY),
+                new Decision(9, 1, put("b", "2")),
+                new Decision(12, 1, Bytes.EMPTY)));
         assertThat(results)
                 .containsExactly(
                         NO_OPERATION,

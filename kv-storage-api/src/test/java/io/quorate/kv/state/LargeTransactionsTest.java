@@ -25,15 +25,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The work of a transaction grows with its size, not with the square of it. The limit on a test's
- * processor time is far above the first, and below the second.
+ * The work of a transaction grows with its size, not with the square of it. The limit on a test's processor time is far
+ * above the first, and below the second.
  */
 @Timeout(120)
 class LargeTransactionsTest {
 
     private final List<String> storeCalls = new ArrayList<>();
-    private final ProgramRig rig =
-            new ProgramRig(MemoryStores.observed(MemoryStores.open(), storeCalls::add));
+    private final ProgramRig rig = new ProgramRig(MemoryStores.observed(MemoryStores.open(), storeCalls::add));
 
     private final long startNanos = processorNanos();
 
@@ -43,8 +42,7 @@ class LargeTransactionsTest {
 
     @AfterEach
     void assertThatTheWorkWasLinear() {
-        assertThat(Duration.ofNanos(processorNanos() - startNanos))
-                .isLessThan(Duration.ofSeconds(20));
+        assertThat(Duration.ofNanos(processorNanos() - startNanos)).isLessThan(Duration.ofSeconds(20));
     }
 
     private static Mutation put(Bytes key) {
@@ -60,15 +58,12 @@ class LargeTransactionsTest {
     }
 
     private KvOutcome commit(Stream<Mutation> mutations) {
-        return rig.apply(
-                new KvCommand.Commit(Transaction.blind(mutations.toArray(Mutation[]::new))));
+        return rig.apply(new KvCommand.Commit(Transaction.blind(mutations.toArray(Mutation[]::new))));
     }
 
     private KvOutcome commitReads(long readVersion, List<KeyRange> reads) {
         return rig.apply(
-                new KvCommand.Commit(
-                        new Transaction(
-                                OptionalLong.of(readVersion), reads, List.of(), List.of())));
+                new KvCommand.Commit(new Transaction(OptionalLong.of(readVersion), reads, List.of(), List.of())));
     }
 
     @Test
@@ -76,10 +71,9 @@ class LargeTransactionsTest {
         int half = Transaction.MUTATIONS_MAX / 2;
         storeCalls.clear();
 
-        commit(
-                Stream.concat(
-                        IntStream.range(0, half).mapToObj(i -> put(Layout.number(i))),
-                        Collections.nCopies(half, clear(range(1, half))).stream()));
+        commit(Stream.concat(
+                IntStream.range(0, half).mapToObj(i -> put(Layout.number(i))),
+                Collections.nCopies(half, clear(range(1, half))).stream()));
 
         assertThat(storeCalls).containsOnlyOnce("read");
         assertThat(rig.versions.get(MAIN, Layout.number(0))).isPresent();
@@ -88,14 +82,10 @@ class LargeTransactionsTest {
 
     @Test
     void keysWithTheSameHashCodeAreNoSlower() {
-        Stream<Mutation> colliding =
-                IntStream.range(0, Transaction.MUTATIONS_MAX)
-                        .mapToObj(bits ->
-                                put(
-                                        Bytes.utf8(
-                                                Integer.toBinaryString(bits | 1 << 16)
-                                                        .replace("0", "Aa")
-                                                        .replace("1", "BB"))));
+        Stream<Mutation> colliding = IntStream.range(0, Transaction.MUTATIONS_MAX)
+                .mapToObj(bits -> put(Bytes.utf8(Integer.toBinaryString(bits | 1 << 16)
+                        .replace("0", "Aa")
+                        .replace("1", "BB"))));
 
         assertThat(commit(colliding)).isInstanceOf(KvOutcome.Done.class);
     }
@@ -119,24 +109,18 @@ class LargeTransactionsTest {
         }
         for (int round = 0; round < 200; round++) {
             long readVersion = 30L + random.nextInt(10);
-            List<KeyRange> reads =
-                    random.ints(20, 0, 2_000)
-                            .mapToObj(at -> range(at, at + (long) random.nextInt(300)))
-                            .toList();
+            List<KeyRange> reads = random.ints(20, 0, 2_000)
+                    .mapToObj(at -> range(at, at + (long) random.nextInt(300)))
+                    .toList();
 
             assertThat(errorOf(commitReads(readVersion, reads)))
-                    .isEqualTo(
-                            reads.stream()
-                                    .flatMap(read ->
-                                            errorOf(commitReads(readVersion, List.of(read)))
-                                                    .stream())
-                                    .findFirst());
+                    .isEqualTo(reads.stream()
+                            .flatMap(read -> errorOf(commitReads(readVersion, List.of(read))).stream())
+                            .findFirst());
         }
     }
 
     private static Optional<KvError> errorOf(KvOutcome outcome) {
-        return outcome instanceof KvOutcome.Rejected rejected
-                ? Optional.of(rejected.error())
-                : Optional.empty();
+        return outcome instanceof KvOutcome.Rejected rejected ? Optional.of(rejected.error()) : Optional.empty();
     }
 }

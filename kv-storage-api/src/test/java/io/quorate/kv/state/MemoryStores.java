@@ -38,15 +38,12 @@ final class MemoryStores {
     }
 
     private static KvStore packing(KvStore raw, boolean defers) {
-        InvocationHandler handler =
-                (proxy, method, arguments) ->
-                        switch (method.getName()) {
-                            case "packsHistory" -> true;
-                            case "defersWrites" -> defers;
-                            case "digest", "snapshot", "view" ->
-                                    method.invoke(unpacked(raw, defers));
-                            default -> invoke(method, raw, arguments);
-                        };
+        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
+            case "packsHistory" -> true;
+            case "defersWrites" -> defers;
+            case "digest", "snapshot", "view" -> method.invoke(unpacked(raw, defers));
+            default -> invoke(method, raw, arguments);
+        };
         return proxy(handler);
     }
 
@@ -60,8 +57,7 @@ final class MemoryStores {
 
     private static KvStore proxy(InvocationHandler handler) {
         return (KvStore)
-                Proxy.newProxyInstance(
-                        KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, handler);
+                Proxy.newProxyInstance(KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, handler);
     }
 
     private static Object invoke(Method method, KvStore raw, Object[] arguments) throws Throwable {
@@ -77,10 +73,7 @@ final class MemoryStores {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Contents stored = new Contents(raw.appliedPosition(), raw);
         KvSnapshotFormat.write(
-                defers
-                        ? UnpackedContents.withDeferredWrites(stored, stored)
-                        : new UnpackedContents(stored),
-                out);
+                defers ? UnpackedContents.withDeferredWrites(stored, stored) : new UnpackedContents(stored), out);
         KvStore copy = open();
         copy.restore(raw.appliedPosition(), new ByteArrayInputStream(out.toByteArray()));
         return copy;
@@ -112,7 +105,6 @@ final class MemoryStores {
     static KvStore open() {
         MemoryKvStoreProvider provider = new MemoryKvStoreProvider();
         return provider.open(
-                new KvStoreContext(
-                        Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(provider)));
+                new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(provider)));
     }
 }

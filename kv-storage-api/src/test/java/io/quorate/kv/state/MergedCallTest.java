@@ -31,8 +31,8 @@ class MergedCallTest {
     private static final long NOW = 1_000;
 
     /**
-     * Each request is a letter, which it appends to a row, and answers in upper case. It stops
-     * before a '.', and fails at a '!'.
+     * Each request is a letter, which it appends to a row, and answers in upper case. It stops before a '.', and fails
+     * at a '!'.
      */
     private static final class Letters implements BatchProgram {
         @Override
@@ -63,9 +63,9 @@ class MergedCallTest {
 
         @Override
         public List<Bytes> split(Bytes reply, List<Integer> counts) {
-            List<String> letters = reply.toUtf8().chars().mapToObj(Character::toString).toList();
-            return BatchProgram.shares(
-                    letters, counts, share -> Bytes.utf8(String.join("", share)));
+            List<String> letters =
+                    reply.toUtf8().chars().mapToObj(Character::toString).toList();
+            return BatchProgram.shares(letters, counts, share -> Bytes.utf8(String.join("", share)));
         }
     }
 
@@ -79,13 +79,11 @@ class MergedCallTest {
     }
 
     private long openSession() {
-        return ((KvOutcome.Done) apply(new KvCommand.OpenSession(60_000), Optional.empty()))
-                .version();
+        return ((KvOutcome.Done) apply(new KvCommand.OpenSession(60_000), Optional.empty())).version();
     }
 
     private KvOutcome apply(KvCommand.Action action, Optional<SessionCall> session) {
-        KvCommand stored =
-                KvCommandCodec.decode(KvCommandCodec.encode(new KvCommand(action, session, NOW)));
+        KvCommand stored = KvCommandCodec.decode(KvCommandCodec.encode(new KvCommand(action, session, NOW)));
         return state.apply(List.of(new PositionedCommand(state.appliedPosition() + 1, stored)))
                 .get(0);
     }
@@ -99,15 +97,11 @@ class MergedCallTest {
     }
 
     private static KvCommand.Run command(MergedCall.Part... parts) {
-        return new MergedCall(
-                        call("letters", MergedCall.requestsOf(List.of(parts))), List.of(parts))
-                .encode();
+        return new MergedCall(call("letters", MergedCall.requestsOf(List.of(parts))), List.of(parts)).encode();
     }
 
     private List<String> merged(MergedCall.Part... parts) {
-        return MergedCall.decodeOutcomes(
-                        ((KvOutcome.Replied) apply(command(parts), Optional.empty())).reply())
-                .stream()
+        return MergedCall.decodeOutcomes(((KvOutcome.Replied) apply(command(parts), Optional.empty())).reply()).stream()
                 .map(outcome -> outcome.map(MergedCallTest::text).orElse("not run"))
                 .toList();
     }
@@ -123,7 +117,9 @@ class MergedCallTest {
     }
 
     private String written() {
-        return state.programs().query(ProgramCall.of("letters"), KvLimits.DEFAULT, 0).toUtf8();
+        return state.programs()
+                .query(ProgramCall.of("letters"), KvLimits.DEFAULT, 0)
+                .toUtf8();
     }
 
     private Optional<String> recent(MergedCall.Part part) {
@@ -151,7 +147,9 @@ class MergedCallTest {
         assertThat(written()).isEqualTo("a");
 
         assertThat(text(bounded(call, 3, Optional.of(next.call())))).isEqualTo("BCD");
-        assertThat(text(bounded(call, 0, Optional.of(next.call())))).as("a retry").isEqualTo("BCD");
+        assertThat(text(bounded(call, 0, Optional.of(next.call()))))
+                .as("a retry")
+                .isEqualTo("BCD");
         bounded(command(part(two, 1, "e")), 1, Optional.empty());
         assertThat(written()).isEqualTo("abcde");
         assertThat(open().programs().used()).containsKey("bounded-batch-call");
@@ -165,11 +163,7 @@ class MergedCallTest {
         assertThat(run.program()).isEqualTo(new ProgramId("bounded-batch-call", 1));
         assertThat(run.arguments().get(0).toHex()).isEqualTo("000000000000010201");
         assertThat(BoundedCall.decode(run)).contains(new BoundedCall(merged, 258));
-        assertThat(
-                        text(
-                                apply(
-                                        ProgramRig.command(BoundedCall.ID, List.of(Bytes.EMPTY)),
-                                        Optional.empty())))
+        assertThat(text(apply(ProgramRig.command(BoundedCall.ID, List.of(Bytes.EMPTY)), Optional.empty())))
                 .isEqualTo("Invalid");
     }
 
@@ -252,8 +246,7 @@ class MergedCallTest {
         merged(part(one, 1, "a"));
         apply(new KvCommand.EndSession(one), Optional.empty());
 
-        assertThat(merged(part(one, 2, "b"), part(two, 1, "c")))
-                .containsExactly("SessionExpired", "C");
+        assertThat(merged(part(one, 2, "b"), part(two, 1, "c"))).containsExactly("SessionExpired", "C");
         assertThat(recent(part(one, 1, "a"))).isEmpty();
         assertThat(written()).isEqualTo("ac");
     }
@@ -275,20 +268,17 @@ class MergedCallTest {
     @Test
     void aMalformedCommandIsRejectedAndOneOfAMissingProgramStopsTheNode() {
         List<Bytes> good = command(part(one, 1, "ab")).arguments();
-        for (List<Bytes> arguments :
-                List.of(
-                        List.<Bytes>of(),
-                        good.subList(0, 2),
-                        List.of(good.get(0), good.get(1), Bytes.utf8("a")),
-                        List.of(good.get(0).slice(0, 23), good.get(1), good.get(2)))) {
+        for (List<Bytes> arguments : List.of(
+                List.<Bytes>of(),
+                good.subList(0, 2),
+                List.of(good.get(0), good.get(1), Bytes.utf8("a")),
+                List.of(good.get(0).slice(0, 23), good.get(1), good.get(2)))) {
             assertThat(text(apply(ProgramRig.command(MergedCall.ID, arguments), Optional.empty())))
                     .isEqualTo("Invalid");
         }
-        MergedCall unknown =
-                new MergedCall(call("other", Bytes.utf8("a")), List.of(part(one, 1, "a")));
+        MergedCall unknown = new MergedCall(call("other", Bytes.utf8("a")), List.of(part(one, 1, "a")));
 
-        assertThatThrownBy(() -> apply(unknown.encode(), Optional.empty()))
-                .isInstanceOf(ProgramMissingException.class);
+        assertThatThrownBy(() -> apply(unknown.encode(), Optional.empty())).isInstanceOf(ProgramMissingException.class);
     }
 
     @Test

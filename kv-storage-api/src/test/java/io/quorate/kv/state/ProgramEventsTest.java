@@ -56,8 +56,7 @@ class ProgramEventsTest implements ProgramListener {
 
     @Test
     void expiredKeyIsAnnouncedOnceWhetherATimeTickOrAWriteRemovesIt() {
-        rig.change(
-                context -> List.of(A, B).forEach(key -> context.table("t").put(key, key, 2_000)));
+        rig.change(context -> List.of(A, B).forEach(key -> context.table("t").put(key, key, 2_000)));
         rig.now = 2_000;
         rig.change(context -> {
             context.table("t").put(B, B);
@@ -72,19 +71,15 @@ class ProgramEventsTest implements ProgramListener {
     @Test
     void earlyListenerGetsAnEventOnceAndBeforeItIsStored() {
         stopListening.run();
-        rig.versions
-                .programs()
-                .listen(
-                        "test",
-                        new EarlyListener() {
-                            @Override
-                            public void onEvents(long version, List<Bytes> events) {
-                                ProgramEventsTest.this.onEvents(version, events);
-                            }
+        rig.versions.programs().listen("test", new EarlyListener() {
+            @Override
+            public void onEvents(long version, List<Bytes> events) {
+                ProgramEventsTest.this.onEvents(version, events);
+            }
 
-                            @Override
-                            public void onGap(long version) {}
-                        });
+            @Override
+            public void onGap(long version) {}
+        });
         rig.change(context -> context.emit(A));
         assertThat(seen).containsExactly("too early");
     }
@@ -118,13 +113,10 @@ class ProgramEventsTest implements ProgramListener {
 
     @Test
     void queryCannotEmit() {
-        assertThatThrownBy(() ->
-                        rig.query(
-                                0,
-                                context -> {
-                                    context.emit(A);
-                                    return "";
-                                }))
+        assertThatThrownBy(() -> rig.query(0, context -> {
+                    context.emit(A);
+                    return "";
+                }))
                 .hasMessageContaining("cannot run as a query");
     }
 
@@ -140,16 +132,15 @@ class ProgramEventsTest implements ProgramListener {
     @Test
     void listenerThatFailsAffectsNeitherTheCallNorLaterListeners() {
         stopListening.run();
-        ProgramListener failing =
-                new ProgramListener() {
-                    @Override
-                    public void onEvents(long version, List<Bytes> events) {
-                        throw new IllegalStateException("the listener fails");
-                    }
+        ProgramListener failing = new ProgramListener() {
+            @Override
+            public void onEvents(long version, List<Bytes> events) {
+                throw new IllegalStateException("the listener fails");
+            }
 
-                    @Override
-                    public void onGap(long version) {}
-                };
+            @Override
+            public void onGap(long version) {}
+        };
         rig.versions.programs().listen("test", failing);
         rig.versions.programs().listen("test", this);
 

@@ -18,9 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * A state whose program {@code test} does what a test gives it, at the times that the test sets.
- */
+/** A state whose program {@code test} does what a test gives it, at the times that the test sets. */
 final class ProgramRig implements KvProgram {
 
     static final String MAIN = KvStore.DEFAULT_COLUMN_FAMILY;
@@ -62,16 +60,12 @@ final class ProgramRig implements KvProgram {
     }
 
     static KvCommand.Run command(ProgramId program, List<Bytes> arguments) {
-        return new KvCommand.Run(
-                program, arguments, new KvLimits(8, 8), List.of(NodeId.of(1), NodeId.of(2)));
+        return new KvCommand.Run(program, arguments, new KvLimits(8, 8), List.of(NodeId.of(1), NodeId.of(2)));
     }
 
     KvOutcome apply(KvCommand.Action action) {
-        return versions.apply(
-                        List.of(
-                                new PositionedCommand(
-                                        versions.appliedPosition() + 1,
-                                        new KvCommand(action, Optional.empty(), now))))
+        return versions.apply(List.of(new PositionedCommand(
+                        versions.appliedPosition() + 1, new KvCommand(action, Optional.empty(), now))))
                 .get(0);
     }
 
@@ -102,11 +96,8 @@ final class ProgramRig implements KvProgram {
     }
 
     String putFor(String family, Bytes key, long millis) {
-        return text(
-                apply(
-                        command(
-                                TimeToLive.ID,
-                                TimeToLive.put(family, key, key, millis).arguments())));
+        return text(apply(
+                command(TimeToLive.ID, TimeToLive.put(family, key, key, millis).arguments())));
     }
 
     void tickAt(long time) {

@@ -26,13 +26,12 @@ class ProgramScanTest {
     @Test
     void allKindsOfKeysScanLikeASortedMapInCallsAndQueries() {
         for (int call = 0; call < 300; call++) {
-            assertThat(
-                            rig.change(context -> {
-                                for (int step = 0; step < 6; step++) {
-                                    change(context);
-                                    compare(context);
-                                }
-                            }))
+            assertThat(rig.change(context -> {
+                        for (int step = 0; step < 6; step++) {
+                            change(context);
+                            compare(context);
+                        }
+                    }))
                     .isEqualTo("done");
             assertThat(rig.query(0, this::compare)).isEqualTo("true");
         }
@@ -60,26 +59,19 @@ class ProgramScanTest {
 
     private boolean compare(ProgramContext context) {
         Scan scan =
-                new Scan(
-                        anyKey(),
-                        Optional.of(anyKey()).filter(end -> random.nextInt(4) > 0),
-                        random.nextBoolean());
+                new Scan(anyKey(), Optional.of(anyKey()).filter(end -> random.nextInt(4) > 0), random.nextBoolean());
         int limit = 1 + random.nextInt(8);
-        List<Map.Entry<Bytes, Bytes>> expected =
-                (scan.isBackward() ? model.descendingMap() : model)
-                        .entrySet().stream()
-                                .filter(entry -> scan.includes(entry.getKey()))
-                                .limit(limit)
-                                .toList();
+        List<Map.Entry<Bytes, Bytes>> expected = (scan.isBackward() ? model.descendingMap() : model)
+                .entrySet().stream()
+                        .filter(entry -> scan.includes(entry.getKey()))
+                        .limit(limit)
+                        .toList();
         List<Map.Entry<Bytes, Bytes>> seen = new ArrayList<>();
-        context.plainTable("t")
-                .scan(scan, (key, value) -> seen.add(Map.entry(key, value)) && seen.size() < limit);
+        context.plainTable("t").scan(scan, (key, value) -> seen.add(Map.entry(key, value)) && seen.size() < limit);
         assertThat(seen).isEqualTo(expected);
         for (Keyspace keys : List.of(context.table("t"), context.columnFamily(ProgramRig.MAIN))) {
             seen.clear();
-            keys.scan(
-                    scan,
-                    item -> seen.add(Map.entry(item.key(), item.value())) && seen.size() < limit);
+            keys.scan(scan, item -> seen.add(Map.entry(item.key(), item.value())) && seen.size() < limit);
             assertThat(seen).isEqualTo(expected);
         }
         return true;
@@ -87,28 +79,23 @@ class ProgramScanTest {
 
     @Test
     void prefixThatEndsWithTheLargestByteEndsAtTheNextPrefix() {
-        assertThat(Scan.prefix(Bytes.wrap(new byte[] {1, -1})).end())
-                .contains(Bytes.wrap(new byte[] {2}));
+        assertThat(Scan.prefix(Bytes.wrap(new byte[] {1, -1})).end()).contains(Bytes.wrap(new byte[] {2}));
         assertThat(Scan.prefix(Bytes.wrap(new byte[] {-1})).end()).isEmpty();
     }
 
     @Test
     void sweepDeletesABoundedNumberOfKeysAndSaysWhereToContinue() {
-        rig.change(context ->
-                Stream.of("a", "b1", "b2", "b3", "c")
-                        .forEach(key -> context.plainTable("t").put(Bytes.utf8(key), Bytes.EMPTY)));
-        Function<ProgramContext, String> step =
-                context ->
-                        context.plainTable("t")
-                                .sweep(Scan.prefix(Bytes.utf8("b")), 2)
-                                .map(Bytes::toUtf8)
-                                .orElse("end");
+        rig.change(context -> Stream.of("a", "b1", "b2", "b3", "c")
+                .forEach(key -> context.plainTable("t").put(Bytes.utf8(key), Bytes.EMPTY)));
+        Function<ProgramContext, String> step = context -> context.plainTable("t")
+                .sweep(Scan.prefix(Bytes.utf8("b")), 2)
+                .map(Bytes::toUtf8)
+                .orElse("end");
 
         assertThat(List.of(rig.call(step), rig.call(step))).containsExactly("b3", "end");
         List<String> left = new ArrayList<>();
         rig.change(context ->
-                context.plainTable("t")
-                        .scan(Scan.from(Bytes.EMPTY), (key, value) -> left.add(key.toUtf8())));
+                context.plainTable("t").scan(Scan.from(Bytes.EMPTY), (key, value) -> left.add(key.toUtf8())));
         assertThat(left).containsExactly("a", "c");
     }
 
@@ -116,14 +103,11 @@ class ProgramScanTest {
     void sweepOfLargeValuesTakesFewAtATime() {
         Bytes large = Bytes.wrap(new byte[PlainTable.SWEEP_BYTES_MAX / 2]);
         rig.change(context ->
-                Stream.of("a", "b", "c")
-                        .forEach(key -> context.plainTable("t").put(Bytes.utf8(key), large)));
-        assertThat(
-                        rig.call(context ->
-                                context.plainTable("t")
-                                        .sweep(Scan.from(Bytes.EMPTY), 100)
-                                        .orElseThrow()
-                                        .toUtf8()))
+                Stream.of("a", "b", "c").forEach(key -> context.plainTable("t").put(Bytes.utf8(key), large)));
+        assertThat(rig.call(context -> context.plainTable("t")
+                        .sweep(Scan.from(Bytes.EMPTY), 100)
+                        .orElseThrow()
+                        .toUtf8()))
                 .isEqualTo("c");
     }
 

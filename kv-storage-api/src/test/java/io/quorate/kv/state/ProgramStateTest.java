@@ -42,16 +42,12 @@ class ProgramStateTest {
             rig.tickAt(rig.now + 1);
             model.values().removeIf(item -> item.deadlineMillis() <= rig.now);
 
-            assertThat(
-                            rig.change(context ->
-                                    IntStream.range(0, 4)
-                                            .forEach(step -> changeAndCompare(context, model))))
+            assertThat(rig.change(context -> IntStream.range(0, 4).forEach(step -> changeAndCompare(context, model))))
                     .isEqualTo("done");
         }
     }
 
-    private static void changeAndCompare(
-            ProgramContext context, TreeMap<Bytes, Keyspace.Item> model) {
+    private static void changeAndCompare(ProgramContext context, TreeMap<Bytes, Keyspace.Item> model) {
         ProgramTable table = context.table("t");
         Bytes key = Bytes.wrap(new byte[context.random().nextInt(12)]);
         int choice = context.random().nextInt(60);
@@ -59,11 +55,8 @@ class ProgramStateTest {
             table.clear();
             model.clear();
         } else if (choice < 40) {
-            Keyspace.Item item =
-                    new Keyspace.Item(
-                            key,
-                            Layout.number(choice),
-                            choice < 20 ? context.timeMillis() + choice : Keyspace.NEVER);
+            Keyspace.Item item = new Keyspace.Item(
+                    key, Layout.number(choice), choice < 20 ? context.timeMillis() + choice : Keyspace.NEVER);
             table.put(key, item.value(), item.deadlineMillis());
             model.put(key, item);
         } else {
@@ -72,59 +65,46 @@ class ProgramStateTest {
         }
         List<Keyspace.Item> scanned = new ArrayList<>();
         table.scan(key, item -> scanned.add(item) && scanned.size() < 4);
-        assertThat(scanned).isEqualTo(model.tailMap(key).values().stream().limit(4).toList());
+        assertThat(scanned)
+                .isEqualTo(model.tailMap(key).values().stream().limit(4).toList());
         assertThat(table.size()).isEqualTo(model.size());
         assertThat(table.sizeWithDeadline())
-                .isEqualTo(
-                        model.values().stream()
-                                .filter(item -> item.deadlineMillis() != Keyspace.NEVER)
-                                .count());
+                .isEqualTo(model.values().stream()
+                        .filter(item -> item.deadlineMillis() != Keyspace.NEVER)
+                        .count());
     }
 
     @Test
     void aProgramThatThrowsChangesNothing() {
         rig.change(context -> context.table("t").put(A, A));
 
-        String error =
-                rig.change(context -> {
-                    context.columnFamily(MAIN).put(B, B);
-                    context.table("t")
-                            .scan(
-                                    Bytes.EMPTY,
-                                    item -> {
-                                        context.table("t").delete(A);
-                                        throw new IllegalStateException("local detail");
-                                    });
-                });
+        String error = rig.change(context -> {
+            context.columnFamily(MAIN).put(B, B);
+            context.table("t").scan(Bytes.EMPTY, item -> {
+                context.table("t").delete(A);
+                throw new IllegalStateException("local detail");
+            });
+        });
 
-        assertThat(error)
-                .contains("java.lang.IllegalStateException")
-                .doesNotContain("local detail");
+        assertThat(error).contains("java.lang.IllegalStateException").doesNotContain("local detail");
         assertThat(rig.versions.get(MAIN, B)).isEmpty();
         assertThat(rig.query(0, context -> context.table("t").size())).isEqualTo("1");
     }
 
     @Test
     void aFailureOfTheStoreIsNoOutcomeEvenIfTheProgramCatchesIt() {
-        KvStore failing =
-                (KvStore)
-                        Proxy.newProxyInstance(
-                                KvStore.class.getClassLoader(),
-                                new Class<?>[] {KvStore.class},
-                                (proxy, method, arguments) -> {
-                                    if (method.getName().equals("get")) {
-                                        throw new UncheckedIOException(
-                                                new IOException("bad sector"));
-                                    }
-                                    return method.invoke(store, arguments);
-                                });
+        KvStore failing = (KvStore) Proxy.newProxyInstance(
+                KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("get")) {
+                        throw new UncheckedIOException(new IOException("bad sector"));
+                    }
+                    return method.invoke(store, arguments);
+                });
 
-        assertThatThrownBy(() ->
-                        new ProgramRig(failing)
-                                .call(context ->
-                                        catchThrowableOfType(
-                                                UncheckedIOException.class,
-                                                () -> context.columnFamily(MAIN).get(A))))
+        assertThatThrownBy(() -> new ProgramRig(failing)
+                        .call(context -> catchThrowableOfType(
+                                UncheckedIOException.class,
+                                () -> context.columnFamily(MAIN).get(A))))
                 .hasMessageContaining("bad sector");
         assertThat(store.appliedPosition()).isZero();
     }
@@ -133,11 +113,8 @@ class ProgramStateTest {
     void limitsOfChangesAndRepliesHold() {
         Bytes large = Bytes.wrap(new byte[1 << 20]);
 
-        assertThat(
-                        rig.change(context ->
-                                IntStream.range(0, 64)
-                                        .forEach(i ->
-                                                context.table("t").put(Layout.number(i), large))))
+        assertThat(rig.change(context ->
+                        IntStream.range(0, 64).forEach(i -> context.table("t").put(Layout.number(i), large))))
                 .startsWith("a program's change of");
         assertThat(rig.call(context -> "x".repeat(ProgramContext.REPLY_BYTES_MAX + 1)))
                 .startsWith("a program's reply of");
@@ -146,13 +123,10 @@ class ProgramStateTest {
 
     @Test
     void aQueryCannotWrite() {
-        assertThatThrownBy(() ->
-                        rig.query(
-                                0,
-                                context -> {
-                                    context.table("t").put(A, A);
-                                    return "";
-                                }))
+        assertThatThrownBy(() -> rig.query(0, context -> {
+                    context.table("t").put(A, A);
+                    return "";
+                }))
                 .hasMessageContaining("cannot run as a query");
     }
 
@@ -162,8 +136,7 @@ class ProgramStateTest {
 
         assertThatThrownBy(() -> rig.apply(ProgramRig.command(newer, List.of())))
                 .isInstanceOf(ProgramMissingException.class)
-                .hasMessageContainingAll(
-                        "program 'test' (version 2)", "at position 1", "upgrade this node");
+                .hasMessageContainingAll("program 'test' (version 2)", "at position 1", "upgrade this node");
 
         assertThat(store.appliedPosition()).isZero();
         assertThat(rig.versions.programs().awaited()).contains(newer);
@@ -171,28 +144,23 @@ class ProgramStateTest {
 
     @Test
     void anOlderVersionNeitherWritesNorReadsAfterANewerOne() {
-        KvProgram second =
-                new KvProgram() {
-                    @Override
-                    public String name() {
-                        return "test";
-                    }
+        KvProgram second = new KvProgram() {
+            @Override
+            public String name() {
+                return "test";
+            }
 
-                    @Override
-                    public int version() {
-                        return 2;
-                    }
+            @Override
+            public int version() {
+                return 2;
+            }
 
-                    @Override
-                    public Bytes run(ProgramContext context, List<Bytes> arguments) {
-                        return B;
-                    }
-                };
-        KvCommand call =
-                new KvCommand(
-                        ProgramRig.command(new ProgramId("test", 2), List.of()),
-                        Optional.empty(),
-                        0);
+            @Override
+            public Bytes run(ProgramContext context, List<Bytes> arguments) {
+                return B;
+            }
+        };
+        KvCommand call = new KvCommand(ProgramRig.command(new ProgramId("test", 2), List.of()), Optional.empty(), 0);
         new VersionedStore(store, KeptWindow.DEFAULT, Programs.of(second))
                 .apply(List.of(new PositionedCommand(1, call)));
         ProgramRig older = new ProgramRig(store);
@@ -204,17 +172,13 @@ class ProgramStateTest {
 
     @Test
     void twoProgramsOfOneNameAndVersionAreRefused() {
-        assertThatThrownBy(() -> Programs.of(rig, rig))
-                .hasMessageContaining("are both program 'test'");
+        assertThatThrownBy(() -> Programs.of(rig, rig)).hasMessageContaining("are both program 'test'");
     }
 
     @Test
     void theFormatsStayAsTheyAre() {
         KvCommand command =
-                new KvCommand(
-                        ProgramRig.command(ProgramRig.ID, List.of(A, Bytes.EMPTY)),
-                        Optional.empty(),
-                        7);
+                new KvCommand(ProgramRig.command(ProgramRig.ID, List.of(A, Bytes.EMPTY)), Optional.empty(), 7);
         Bytes encoded = KvCommandCodec.encode(command);
         rig.putFor(MAIN, A, 100);
         rig.putFor(MAIN, B, 200);
@@ -223,12 +187,11 @@ class ProgramStateTest {
         rig.tickAt(1_100);
 
         assertThat(encoded.toHex())
-                .isEqualTo(
-                        "0105000000000000000700"
-                                + "00000001000000080000000800200000"
-                                + "000000020000000100000002"
-                                + "0000000474657374"
-                                + "00000002000000016100000000");
+                .isEqualTo("0105000000000000000700"
+                        + "00000001000000080000000800200000"
+                        + "000000020000000100000002"
+                        + "0000000474657374"
+                        + "00000002000000016100000000");
         assertThat(KvCommandCodec.decode(encoded)).isEqualTo(command);
         assertThat(store.get(Layout.FAMILY, Layout.META).orElseThrow().get(0))
                 .as("a format that older builds refuse")
@@ -237,8 +200,7 @@ class ProgramStateTest {
                 .isEqualTo("bcca3c7298398a4380e74c3e5a6d31b5710555c2f0774bd0e2e461be85cc6277");
         for (int size = 0; size < encoded.size(); size++) {
             Bytes cut = encoded.slice(0, size);
-            assertThatThrownBy(() -> KvCommandCodec.decode(cut))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> KvCommandCodec.decode(cut)).isInstanceOf(IllegalArgumentException.class);
         }
     }
 }

@@ -15,8 +15,8 @@ import java.util.OptionalLong;
 import java.util.Random;
 
 /**
- * Random commands that touch few keys, overlap in ranges, and leave a small window often. The same
- * seed gives the same commands for ever, since digests of what they lead to are written down.
+ * Random commands that touch few keys, overlap in ranges, and leave a small window often. The same seed gives the same
+ * commands for ever, since digests of what they lead to are written down.
  */
 final class RandomCommands {
 
@@ -39,16 +39,14 @@ final class RandomCommands {
             position += random.nextInt(12) == 0 ? 2 : 1;
             timeMillis += random.nextInt(60) - 10;
             KvCommand.Action action = action();
-            commands.add(
-                    new PositionedCommand(position, new KvCommand(action, session(), timeMillis)));
+            commands.add(new PositionedCommand(position, new KvCommand(action, session(), timeMillis)));
         }
         return commands;
     }
 
     /** An action at the next position. */
     PositionedCommand next(KvCommand.Action action) {
-        return new PositionedCommand(
-                ++position, new KvCommand(action, Optional.empty(), timeMillis));
+        return new PositionedCommand(++position, new KvCommand(action, Optional.empty(), timeMillis));
     }
 
     /** Whether something happens that does so once in {@code times}. */
@@ -85,10 +83,9 @@ final class RandomCommands {
     }
 
     private Transaction transaction() {
-        OptionalLong readVersion =
-                random.nextInt(5) == 0
-                        ? OptionalLong.empty()
-                        : OptionalLong.of(Math.max(0, position - random.nextInt(45)));
+        OptionalLong readVersion = random.nextInt(5) == 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(0, position - random.nextInt(45)));
         List<KeyRange> reads = new ArrayList<>();
         for (int count = readVersion.isPresent() ? random.nextInt(3) : 0; count > 0; count--) {
             reads.add(random.nextBoolean() ? KeyRange.point(family(), key()) : range());

@@ -25,8 +25,7 @@ class RangesAtVersionsTest {
     private static final int KEYS = 900;
 
     private final Random random = new Random(1);
-    private final VersionedStore store =
-            new VersionedStore(MemoryStores.packing(MemoryStores.open()));
+    private final VersionedStore store = new VersionedStore(MemoryStores.packing(MemoryStores.open()));
     private final TreeMap<Bytes, Bytes> present = new TreeMap<>();
     private final TreeMap<Long, TreeMap<Bytes, Bytes>> past = new TreeMap<>();
 
@@ -39,9 +38,7 @@ class RangesAtVersionsTest {
             Bytes value = Bytes.utf8("v" + random.nextInt(3));
             boolean put = random.nextInt(3) > 0;
             KvOperation operation =
-                    put
-                            ? new KvOperation.Put("default", key, value)
-                            : new KvOperation.Delete("default", key);
+                    put ? new KvOperation.Put("default", key, value) : new KvOperation.Delete("default", key);
             if (put) {
                 present.put(key, value);
             } else {
@@ -55,10 +52,7 @@ class RangesAtVersionsTest {
     }
 
     private List<KvEntry> read(long version, boolean reverse) {
-        return store.range(
-                        new RangeQuery(
-                                "default", Bytes.EMPTY, Optional.empty(), KEYS, reverse, false),
-                        version)
+        return store.range(new RangeQuery("default", Bytes.EMPTY, Optional.empty(), KEYS, reverse, false), version)
                 .entries();
     }
 
@@ -69,8 +63,7 @@ class RangesAtVersionsTest {
             boolean reverse = random.nextBoolean();
             TreeMap<Bytes, Bytes> then = past.get(version);
             List<KvEntry> expected = new ArrayList<>();
-            (reverse ? then.descendingMap() : then)
-                    .forEach((key, value) -> expected.add(new KvEntry(key, value)));
+            (reverse ? then.descendingMap() : then).forEach((key, value) -> expected.add(new KvEntry(key, value)));
             assertThat(read(version, reverse)).as("version %s", version).isEqualTo(expected);
         }
     }

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Random commands have the same outcomes and lead to the same stored state, batch by batch, as in
- * b3a0566. Replicas of that version are members of the same groups, and compare their digests.
+ * Random commands have the same outcomes and lead to the same stored state, batch by batch, as in b3a0566. Replicas of
+ * that version are members of the same groups, and compare their digests.
  */
 class ReleasedStateTest {
 
@@ -35,8 +35,7 @@ class ReleasedStateTest {
         "7, 20a5587154c467f71ae0a1692cade82f",
         "8, 3995444e14cefc8bfe311bfaeeba5033",
     })
-    void outcomesAndStatesAreThoseOfTheReleasedVersion(long seed, String expected)
-            throws IOException {
+    void outcomesAndStatesAreThoseOfTheReleasedVersion(long seed, String expected) throws IOException {
         assertThat(chain(seed, MemoryStores::open)).isEqualTo(expected);
         assertThat(chain(seed, () -> MemoryStores.packing(MemoryStores.open())))
                 .as("with packs")

@@ -57,8 +57,7 @@ class RestoredStateTest {
         KvOutcome apply(KvCommand.Action action, Optional<SessionCall> session) {
             rig.now = ++nowMillis;
             KvCommand command = new KvCommand(action, session, nowMillis);
-            return state().apply(
-                            List.of(new PositionedCommand(store.appliedPosition() + 1, command)))
+            return state().apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)))
                     .get(0);
         }
 
@@ -110,10 +109,9 @@ class RestoredStateTest {
         old.rig.callLimited(ProgramContext::version);
         Backup backup = old.backUp();
 
-        assertThat(
-                        RestoredState.programs(
-                                backup.position(),
-                                new ByteArrayInputStream(backup.state().toByteArray())))
+        assertThat(RestoredState.programs(
+                        backup.position(),
+                        new ByteArrayInputStream(backup.state().toByteArray())))
                 .isEqualTo(Map.of(ProgramRig.ID.name(), ProgramRig.ID.version()));
     }
 
@@ -127,8 +125,7 @@ class RestoredStateTest {
     private static void assertTooOld(ThrowingCallable read) {
         assertThatThrownBy(read)
                 .isInstanceOfSatisfying(
-                        KvException.class,
-                        e -> assertThat(e.error()).isInstanceOf(KvError.VersionTooOld.class));
+                        KvException.class, e -> assertThat(e.error()).isInstanceOf(KvError.VersionTooOld.class));
     }
 
     @Test
@@ -158,12 +155,11 @@ class RestoredStateTest {
         for (long version : List.of(saved, lost, newest - 22)) {
             assertTooOld(() -> next.state().get(MAIN, KEY, version));
             assertTooOld(() -> next.state().changes(new ChangeQuery(MAIN, KEY, version + 1)));
-            Transaction read =
-                    new Transaction(
-                            OptionalLong.of(version),
-                            List.of(KeyRange.point(MAIN, Bytes.utf8("unchanged"))),
-                            List.of(),
-                            List.of());
+            Transaction read = new Transaction(
+                    OptionalLong.of(version),
+                    List.of(KeyRange.point(MAIN, Bytes.utf8("unchanged"))),
+                    List.of(),
+                    List.of());
             assertThat(next.apply(new KvCommand.Commit(read), Optional.empty()))
                     .isInstanceOfSatisfying(
                             KvOutcome.Rejected.class,
@@ -237,12 +233,7 @@ class RestoredStateTest {
     void allKindsOfStoresKeepTheDataAndStayEqual(boolean isUpgraded) throws IOException {
         RandomCommands random = new RandomCommands(1);
         if (isUpgraded) {
-            old.state()
-                    .apply(
-                            List.of(
-                                    random.next(
-                                            ProgramRig.command(
-                                                    VersionedStore.UPGRADE, List.of()))));
+            old.state().apply(List.of(random.next(ProgramRig.command(VersionedStore.UPGRADE, List.of()))));
         }
         for (int i = 0; i < 10; i++) {
             old.state().apply(random.next(60));
@@ -251,8 +242,7 @@ class RestoredStateTest {
         Cluster packed = suspended(old.backUp(), MemoryStores.deferring(MemoryStores.open()));
         assertThat(dataOf(packed)).isEqualTo(dataOf(old));
 
-        List<PositionedCommand> commands =
-                List.of(random.next(RestoredState.resume(nowMillis, KvLimits.DEFAULT)));
+        List<PositionedCommand> commands = List.of(random.next(RestoredState.resume(nowMillis, KvLimits.DEFAULT)));
         for (int i = 0; i < 30; i++, commands = random.next(30)) {
             assertThat(packed.state().apply(commands)).isEqualTo(plain.state().apply(commands));
             assertThat(packed.state().digest()).isEqualTo(plain.state().digest());

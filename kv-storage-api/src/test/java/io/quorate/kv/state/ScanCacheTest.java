@@ -50,8 +50,7 @@ class ScanCacheTest {
         for (int i = 0; i < KEYS; i++) {
             store.put(
                     Layout.number(i).concat(Bytes.wrap(new byte[padding])),
-                    Optional.of(Bytes.wrap(new byte[random.nextInt(2_000)]))
-                            .filter(value -> random.nextBoolean()));
+                    Optional.of(Bytes.wrap(new byte[random.nextInt(2_000)])).filter(value -> random.nextBoolean()));
         }
         for (int i = 0; i < 2_000; i++) {
             compare(anyRange(), 1 + random.nextInt(30));
@@ -61,20 +60,14 @@ class ScanCacheTest {
     private void compare(KeyRange range, int limit) {
         List<String> expected = new ArrayList<>();
         boolean reverse = random.nextBoolean();
-        scan(
-                range,
-                reverse,
-                (key, value) -> expected.add(key + " " + value.size()) && expected.size() < limit);
+        scan(range, reverse, (key, value) -> expected.add(key + " " + value.size()) && expected.size() < limit);
         List<String> actual = new ArrayList<>();
-        cache.forEach(
-                range,
-                reverse,
-                row -> {
-                    if (random.nextInt(50) == 0) {
-                        compare(anyRange(), 5);
-                    }
-                    return actual.add(row.key() + " " + row.valueBytes()) && actual.size() < limit;
-                });
+        cache.forEach(range, reverse, row -> {
+            if (random.nextInt(50) == 0) {
+                compare(anyRange(), 5);
+            }
+            return actual.add(row.key() + " " + row.valueBytes()) && actual.size() < limit;
+        });
         assertThat(actual).isEqualTo(expected);
     }
 

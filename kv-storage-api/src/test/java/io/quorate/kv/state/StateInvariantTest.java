@@ -49,24 +49,17 @@ class StateInvariantTest {
     }
 
     private static void assertViolates(String message, ThrowingCallable action) {
-        assertThatThrownBy(action)
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining(message);
+        assertThatThrownBy(action).isInstanceOf(IllegalStateException.class).hasMessageContaining(message);
     }
 
     @Test
     void segment() {
         WindowSegment segment = WindowSegment.first(0, HeapRegion::new);
         segment.add(5, 0, KEY, Write.Kind.PACKED, IMAGE);
-        assertViolates(
-                "is full",
-                () -> segment.add(6, 0, KEY, Write.Kind.PACKED, Bytes.wrap(new byte[999])));
-        assertViolates(
-                "follows a newer one", () -> segment.add(4, 1, KEY, Write.Kind.PACKED, IMAGE));
-        assertViolates(
-                "has no value", () -> segment.add(6, 0, KEY, Write.Kind.DEFERRED, Bytes.EMPTY));
-        assertViolates(
-                "writes a key twice", () -> segment.add(5, 0, KEY, Write.Kind.PACKED, IMAGE));
+        assertViolates("is full", () -> segment.add(6, 0, KEY, Write.Kind.PACKED, Bytes.wrap(new byte[999])));
+        assertViolates("follows a newer one", () -> segment.add(4, 1, KEY, Write.Kind.PACKED, IMAGE));
+        assertViolates("has no value", () -> segment.add(6, 0, KEY, Write.Kind.DEFERRED, Bytes.EMPTY));
+        assertViolates("writes a key twice", () -> segment.add(5, 0, KEY, Write.Kind.PACKED, IMAGE));
         assertViolates("does not hold the new value", new Write(segment, 0)::value);
     }
 
@@ -74,15 +67,11 @@ class StateInvariantTest {
     void window() {
         Window window = Window.above(3).add(5, RECORD, Write.Kind.PACKED, IMAGES);
         assertViolates("ends at 5", () -> window.add(5, RECORD, Write.Kind.PACKED, IMAGES));
-        assertViolates(
-                "1 keys come with 0 images",
-                () -> window.add(6, RECORD, Write.Kind.PACKED, List.of()));
+        assertViolates("1 keys come with 0 images", () -> window.add(6, RECORD, Write.Kind.PACKED, List.of()));
         assertViolates("cannot move back", () -> window.dropThrough(2));
         assertViolates(
                 "version 0 is readable",
-                () ->
-                        store.read(view ->
-                                new StateView(view, PackedMeta.withoutPacks(Meta.NEW), window)));
+                () -> store.read(view -> new StateView(view, PackedMeta.withoutPacks(Meta.NEW), window)));
     }
 
     @Test
@@ -113,16 +102,13 @@ class StateInvariantTest {
         assertViolates("drops the history", () -> changes.dropFamily(Layout.FAMILY));
         Draft ofQuery = store.read(view -> Draft.ofQuery(StateView.load(view)));
         assertViolates(
-                "draft of a query",
-                () -> new Transactions(history, new Tables(), families).write(1, ofQuery, changes));
+                "draft of a query", () -> new Transactions(history, new Tables(), families).write(1, ofQuery, changes));
         assertViolates("no command", () -> new Changes(store, families, history).put(KEY, KEY));
     }
 
     @Test
     void historyWriter() {
-        assertViolates(
-                "without packs",
-                () -> new HistoryWriter(false).add(1, RECORD, IMAGES, true, changes));
+        assertViolates("without packs", () -> new HistoryWriter(false).add(1, RECORD, IMAGES, true, changes));
         HistoryWriter writer = new HistoryWriter(true);
         writer.add(5, RECORD, IMAGES, true, changes);
         writer.finish(UPGRADED, changes);
@@ -144,14 +130,10 @@ class StateInvariantTest {
     @Test
     void transactionNeverSeesALaterWrite() {
         history.add(5, RECORD, IMAGES, changes);
-        Transaction reading =
-                new Transaction(
-                        OptionalLong.of(1), List.of(KeyRange.all(MAIN)), List.of(), List.of());
+        Transaction reading = new Transaction(OptionalLong.of(1), List.of(KeyRange.all(MAIN)), List.of(), List.of());
         assertViolates(
                 "sees a write of version 5",
-                () ->
-                        new Transactions(history, new Tables(), families)
-                                .commit(4, reading, changes));
+                () -> new Transactions(history, new Tables(), families).commit(4, reading, changes));
     }
 
     @Test
@@ -163,13 +145,9 @@ class StateInvariantTest {
         SessionCall second = new SessionCall(1, 2, 1);
         sessions.begin(second, changes);
         sessions.finish(second, done, changes);
-        assertViolates(
-                "too far above",
-                () -> sessions.finish(new SessionCall(1, 2_000, 1), done, changes));
+        assertViolates("too far above", () -> sessions.finish(new SessionCall(1, 2_000, 1), done, changes));
         assertViolates("command 2 twice", () -> sessions.finish(second, done, changes));
-        assertViolates(
-                "acknowledged outcome 1",
-                () -> sessions.finish(new SessionCall(1, 1, 0), done, changes));
+        assertViolates("acknowledged outcome 1", () -> sessions.finish(new SessionCall(1, 1, 0), done, changes));
     }
 
     @Test
@@ -179,26 +157,17 @@ class StateInvariantTest {
                 "above the stored position",
                 put(state, Layout.META, new Meta(10, 0, false, false, NEVER_RESTORED).encode()));
         assertRefused("is at position 9", put(state, Layout.history(10), RECORD.encode()));
+        assertRefused("does not defer", put(state, Layout.PACKED_META, new PackedMeta(UPGRADED, 0, 3, 3).encode()));
         assertRefused(
-                "does not defer",
-                put(state, Layout.PACKED_META, new PackedMeta(UPGRADED, 0, 3, 3).encode()));
+                "begins above version 3", put(state, Layout.PACKED_META, new PackedMeta(Meta.NEW, 3, 3, 0).encode()));
         assertRefused(
-                "begins above version 3",
-                put(state, Layout.PACKED_META, new PackedMeta(Meta.NEW, 3, 3, 0).encode()));
-        assertRefused(
-                "0 records of programs",
-                put(state, Layout.META, new Meta(0, 0, true, false, NEVER_RESTORED).encode()));
+                "0 records of programs", put(state, Layout.META, new Meta(0, 0, true, false, NEVER_RESTORED).encode()));
         assertRefused(
                 "version 10 has created",
                 new KvOperation.CreateColumnFamily("a"),
                 put(state, Layout.family("a"), Layout.number(10)));
-        KvStore deferring =
-                MemoryStores.deferring(
-                        storeWith(
-                                put(
-                                        state,
-                                        Layout.PACKED_META,
-                                        new PackedMeta(UPGRADED, 0, 3, 4).encode())));
+        KvStore deferring = MemoryStores.deferring(
+                storeWith(put(state, Layout.PACKED_META, new PackedMeta(UPGRADED, 0, 3, 4).encode())));
         assertViolates("packs end at version 3", () -> new VersionedStore(deferring));
         assertRefused("ends at another version", put(state, Layout.history(4), pack(3)));
         assertRefused(
@@ -206,8 +175,7 @@ class StateInvariantTest {
                 put(
                         state,
                         Layout.PACKED_META,
-                        new PackedMeta(new Meta(8, 0, false, false, NEVER_RESTORED), 0, 4, 0)
-                                .encode()),
+                        new PackedMeta(new Meta(8, 0, false, false, NEVER_RESTORED), 0, 4, 0).encode()),
                 put(state, Layout.history(3), pack(3)),
                 put(state, Layout.history(4), pack(3, 4)));
         assertRefused(
@@ -216,23 +184,15 @@ class StateInvariantTest {
                         state,
                         Layout.session(1),
                         Layout.number(1_000).concat(Layout.number(5)).concat(Layout.number(0))));
-        assertRefused(
-                "counts 2 with a deadline",
-                put("~p.a.t", TableSummary.KEY, new TableSummary(1, 2, 5).encode()));
-        assertRefused(
-                "has the next one at 5",
-                put("~p.a.t", TableSummary.KEY, new TableSummary(1, 0, 5).encode()));
+        assertRefused("counts 2 with a deadline", put("~p.a.t", TableSummary.KEY, new TableSummary(1, 2, 5).encode()));
+        assertRefused("has the next one at 5", put("~p.a.t", TableSummary.KEY, new TableSummary(1, 0, 5).encode()));
     }
 
     @Test
     void upgradedStateStoresNoExpiredHistory() {
-        KvStore stale =
-                storeWith(
-                        put(
-                                Layout.FAMILY,
-                                Layout.META,
-                                new Meta(5, 0, false, true, NEVER_RESTORED).encode()),
-                        put(Layout.FAMILY, Layout.history(4), RECORD.encode()));
+        KvStore stale = storeWith(
+                put(Layout.FAMILY, Layout.META, new Meta(5, 0, false, true, NEVER_RESTORED).encode()),
+                put(Layout.FAMILY, Layout.history(4), RECORD.encode()));
         stale.read(view -> {
             history.load(view);
             return view;
@@ -243,14 +203,10 @@ class StateInvariantTest {
     @Test
     void storeThatLosesItsPositionOrOutcomesIsDetected() throws IOException {
         List<PositionedCommand> tick =
-                List.of(
-                        new PositionedCommand(
-                                1, new KvCommand(new KvCommand.Tick(), Optional.empty(), 0)));
+                List.of(new PositionedCommand(1, new KvCommand(new KvCommand.Tick(), Optional.empty(), 0)));
+        assertViolates("0 outcomes", () -> new VersionedStore(stubbed("apply", List.of())).apply(tick));
         assertViolates(
-                "0 outcomes", () -> new VersionedStore(stubbed("apply", List.of())).apply(tick));
-        assertViolates(
-                "at position 0 instead of 1",
-                () -> new VersionedStore(stubbed("appliedPosition", 0L)).apply(tick));
+                "at position 0 instead of 1", () -> new VersionedStore(stubbed("appliedPosition", 0L)).apply(tick));
         store.skipTo(7);
         InputStream snapshot = MemoryStores.snapshotOf(store);
         assertViolates(
@@ -261,22 +217,16 @@ class StateInvariantTest {
     /** An empty store, one of whose methods does nothing but return a constant. */
     private static KvStore stubbed(String name, Object constant) {
         KvStore raw = MemoryStores.open();
-        return (KvStore)
-                Proxy.newProxyInstance(
-                        KvStore.class.getClassLoader(),
-                        new Class<?>[] {KvStore.class},
-                        (proxy, method, arguments) ->
-                                method.getName().equals(name)
-                                        ? constant
-                                        : method.invoke(raw, arguments));
+        return (KvStore) Proxy.newProxyInstance(
+                KvStore.class.getClassLoader(),
+                new Class<?>[] {KvStore.class},
+                (proxy, method, arguments) -> method.getName().equals(name) ? constant : method.invoke(raw, arguments));
     }
 
     private static Bytes pack(long... versions) {
-        return HistoryPack.encode(
-                LongStream.of(versions)
-                        .mapToObj(
-                                number -> new HistoryPack.Version(number, RECORD.encode(), IMAGES))
-                        .toList());
+        return HistoryPack.encode(LongStream.of(versions)
+                .mapToObj(number -> new HistoryPack.Version(number, RECORD.encode(), IMAGES))
+                .toList());
     }
 
     private static KvOperation put(String family, Bytes key, Bytes value) {
@@ -291,12 +241,10 @@ class StateInvariantTest {
     /** A store at position 9 with the given records. */
     private static KvStore storeWith(KvOperation... records) {
         KvStore raw = MemoryStores.open();
-        Stream<KvOperation> creations =
-                Stream.of(Layout.FAMILY, "~p.a.t").map(KvOperation.CreateColumnFamily::new);
-        raw.apply(
-                Stream.concat(creations, Stream.of(records))
-                        .map(operation -> new PositionedOperation(9, operation))
-                        .toList());
+        Stream<KvOperation> creations = Stream.of(Layout.FAMILY, "~p.a.t").map(KvOperation.CreateColumnFamily::new);
+        raw.apply(Stream.concat(creations, Stream.of(records))
+                .map(operation -> new PositionedOperation(9, operation))
+                .toList());
         return raw;
     }
 }

@@ -21,9 +21,7 @@ final class StateRecordsTest {
         try (KvStore store = MemoryStores.open()) {
             store.read(view -> StateRecords.families(new EmptyState(view, opened)));
         }
-        assertThat(opened)
-                .containsExactly(
-                        new KeyRange(Layout.FAMILY, Bytes.utf8("f"), Optional.of(Bytes.utf8("g"))));
+        assertThat(opened).containsExactly(new KeyRange(Layout.FAMILY, Bytes.utf8("f"), Optional.of(Bytes.utf8("g"))));
     }
 
     /** A state without entries, which records the ranges of its cursors. */

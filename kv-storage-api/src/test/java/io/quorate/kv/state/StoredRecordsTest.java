@@ -48,10 +48,8 @@ class StoredRecordsTest {
     @Provide
     Arbitrary<VersionRecord> records() {
         Arbitrary<String> families = Arbitraries.of("default", "a", "x".repeat(64));
-        Arbitrary<KeyRange> ranges =
-                Combinators.combine(families, bytes(), bytes().optional())
-                        .as((family, begin, more) ->
-                                new KeyRange(family, begin, more.map(begin::concat)));
+        Arbitrary<KeyRange> ranges = Combinators.combine(families, bytes(), bytes().optional())
+                .as((family, begin, more) -> new KeyRange(family, begin, more.map(begin::concat)));
         return Combinators.combine(
                         Combinators.combine(families, numbers(), bytes())
                                 .as(VersionRecord.WrittenKey::new)
@@ -77,12 +75,11 @@ class StoredRecordsTest {
     @Provide
     Arbitrary<PackedMeta> metadata() {
         Arbitrary<Boolean> flags = Arbitraries.of(false, true);
-        Arbitrary<Numbering> numberings =
-                Arbitraries.oneOf(
-                        Arbitraries.just(Numbering.NEVER_RESTORED),
-                        Combinators.combine(numbers(), numbers(), flags).as(Numbering::new));
-        Arbitrary<Meta> common =
-                Combinators.combine(numbers(), numbers(), flags, flags, numberings).as(Meta::new);
+        Arbitrary<Numbering> numberings = Arbitraries.oneOf(
+                Arbitraries.just(Numbering.NEVER_RESTORED),
+                Combinators.combine(numbers(), numbers(), flags).as(Numbering::new));
+        Arbitrary<Meta> common = Combinators.combine(numbers(), numbers(), flags, flags, numberings)
+                .as(Meta::new);
         return Combinators.combine(common, numbers(), numbers(), numbers()).as(PackedMeta::new);
     }
 
@@ -97,20 +94,20 @@ class StoredRecordsTest {
         Bytes encoded = record.encode();
         for (int size = 0; size < encoded.size(); size++) {
             Bytes cut = encoded.slice(0, size);
-            assertThatThrownBy(() -> VersionRecord.decode(cut))
-                    .isInstanceOf(UncheckedIOException.class);
+            assertThatThrownBy(() -> VersionRecord.decode(cut)).isInstanceOf(UncheckedIOException.class);
         }
         assertDecodedOrIoError(encoded, VersionRecord::decode);
     }
 
     @Property(seed = SEED)
     void packYieldsItsVersionsAboveAGivenOne(
-            @ForAll("packs") List<HistoryPack.Version> versions,
-            @ForAll @LongRange(max = 20) long after) {
+            @ForAll("packs") List<HistoryPack.Version> versions, @ForAll @LongRange(max = 20) long after) {
         Bytes pack = HistoryPack.encode(versions);
         assertThat(HistoryPack.isPack(pack)).isTrue();
         assertThat(HistoryPack.decode(pack, after))
-                .isEqualTo(versions.stream().filter(version -> version.number() > after).toList());
+                .isEqualTo(versions.stream()
+                        .filter(version -> version.number() > after)
+                        .toList());
     }
 
     @Property(seed = SEED, tries = 20)
@@ -152,8 +149,7 @@ class StoredRecordsTest {
             assertThatThrownBy(() -> Meta.decode(bad)).isInstanceOf(IllegalStateException.class);
         }
         for (Bytes bad : List.of(meta.encode().slice(0, size), meta.encode().concat(common))) {
-            assertThatThrownBy(() -> PackedMeta.decode(bad))
-                    .isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> PackedMeta.decode(bad)).isInstanceOf(IllegalStateException.class);
         }
     }
 
@@ -161,9 +157,8 @@ class StoredRecordsTest {
     void programUseSurvivesARoundTripUnlessItIsCut(
             @ForAll @IntRange(min = 1) int version,
             @ForAll @Size(max = 7) List<@IntRange(min = 1, max = 99) Integer> members) {
-        ProgramUse use =
-                new ProgramUse(
-                        new ProgramId("p", version), members.stream().map(NodeId::of).toList());
+        ProgramUse use = new ProgramUse(
+                new ProgramId("p", version), members.stream().map(NodeId::of).toList());
         Bytes encoded = use.encode();
         assertThat(ProgramUse.decode("p", encoded)).isEqualTo(use);
         assertThatThrownBy(() -> ProgramUse.decode("p", encoded.slice(0, encoded.size() - 1)))
@@ -172,13 +167,11 @@ class StoredRecordsTest {
 
     @Property(seed = SEED)
     void tableSummarySurvivesARoundTripUnlessItIsCut(
-            @ForAll long size,
-            @ForAll long withDeadline,
-            @ForAll long next,
-            @ForAll @IntRange(max = 23) int cut) {
+            @ForAll long size, @ForAll long withDeadline, @ForAll long next, @ForAll @IntRange(max = 23) int cut) {
         TableSummary summary = new TableSummary(size, withDeadline, next);
         assertThat(TableSummary.decode(Optional.of(summary.encode()))).isEqualTo(summary);
-        assertThatThrownBy(() -> TableSummary.decode(Optional.of(summary.encode().slice(0, cut))))
+        assertThatThrownBy(
+                        () -> TableSummary.decode(Optional.of(summary.encode().slice(0, cut))))
                 .isInstanceOf(BufferUnderflowException.class);
     }
 
@@ -194,12 +187,8 @@ class StoredRecordsTest {
             @ForAll("numbers") long version,
             @ForAll("bytes") Bytes otherKey,
             @ForAll("numbers") long otherVersion) {
-        int expected =
-                key.equals(otherKey)
-                        ? Long.compare(version, otherVersion)
-                        : key.compareTo(otherKey);
-        int actual =
-                Layout.before(3, key, version).compareTo(Layout.before(3, otherKey, otherVersion));
+        int expected = key.equals(otherKey) ? Long.compare(version, otherVersion) : key.compareTo(otherKey);
+        int actual = Layout.before(3, key, version).compareTo(Layout.before(3, otherKey, otherVersion));
         assertThat(Integer.signum(actual)).isEqualTo(Integer.signum(expected));
     }
 }

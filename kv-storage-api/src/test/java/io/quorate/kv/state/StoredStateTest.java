@@ -17,16 +17,15 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same commands lead to the same stored state in every version of this code: replicas of
- * different versions compare their digests.
+ * The same commands lead to the same stored state in every version of this code: replicas of different versions compare
+ * their digests.
  *
- * <p>Sessions store the outcomes of their commands, and these contain the texts of errors. So the
- * texts that applying a command can give must never change.
+ * <p>Sessions store the outcomes of their commands, and these contain the texts of errors. So the texts that applying a
+ * command can give must never change.
  */
 class StoredStateTest {
 
-    private static final String DIGEST =
-            "adc1ab69004fc6c702f795d4400b02c181e0d4f4b7654fbd75958b5b1b7bb6bc";
+    private static final String DIGEST = "adc1ab69004fc6c702f795d4400b02c181e0d4f4b7654fbd75958b5b1b7bb6bc";
 
     private static final int SESSIONS_MAX = 10_000;
 
@@ -44,9 +43,7 @@ class StoredStateTest {
 
     private void read(long version) {
         List<KeyRange> reads = List.of(KeyRange.all("default"));
-        actions.add(
-                new KvCommand.Commit(
-                        new Transaction(OptionalLong.of(version), reads, List.of(), List.of())));
+        actions.add(new KvCommand.Commit(new Transaction(OptionalLong.of(version), reads, List.of(), List.of())));
     }
 
     @Test
@@ -85,8 +82,7 @@ class StoredStateTest {
 
     /** Applies each action as a command of the same session, with room for one more session. */
     private static String digestOf(List<KvCommand.Action> actions) {
-        VersionedStore store =
-                new VersionedStore(MemoryStores.open(), new KeptWindow(20, 1L << 40));
+        VersionedStore store = new VersionedStore(MemoryStores.open(), new KeptWindow(20, 1L << 40));
         KvCommand open = new KvCommand(new KvCommand.OpenSession(60_000), Optional.empty(), 0);
         List<PositionedCommand> opens = new ArrayList<>();
         for (int i = 1; i < SESSIONS_MAX; i++) {
@@ -94,8 +90,7 @@ class StoredStateTest {
         }
         store.apply(opens);
         for (int i = 1; i <= actions.size(); i++) {
-            KvCommand command =
-                    new KvCommand(actions.get(i - 1), Optional.of(new SessionCall(1, i, 0)), i);
+            KvCommand command = new KvCommand(actions.get(i - 1), Optional.of(new SessionCall(1, i, 0)), i);
             store.apply(List.of(new PositionedCommand(SESSIONS_MAX + i, command)));
         }
         return store.digest().hash().toHex();

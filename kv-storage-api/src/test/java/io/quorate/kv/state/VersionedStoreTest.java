@@ -22,9 +22,7 @@ class VersionedStoreTest {
 
     private Consumer<String> beforeStoreCall = method -> {};
     private final VersionedStore versions =
-            new VersionedStore(
-                    MemoryStores.observed(
-                            MemoryStores.open(), method -> beforeStoreCall.accept(method)));
+            new VersionedStore(MemoryStores.observed(MemoryStores.open(), method -> beforeStoreCall.accept(method)));
 
     private Optional<Bytes> get() {
         return versions.get("default", Bytes.utf8("k"));
@@ -35,8 +33,7 @@ class VersionedStoreTest {
                 position,
                 new KvCommand(
                         new KvCommand.Write(
-                                new KvOperation.Put(
-                                        "default", Bytes.utf8("k"), Bytes.utf8("v" + position))),
+                                new KvOperation.Put("default", Bytes.utf8("k"), Bytes.utf8("v" + position))),
                         Optional.empty(),
                         0));
     }
@@ -59,13 +56,12 @@ class VersionedStoreTest {
     @Test
     void valueIsNotReadBeforeItIsStoredNorAfterTheStoreFailed() {
         versions.apply(List.of(put(1)));
-        beforeStoreCall =
-                method -> {
-                    if (method.equals("apply")) {
-                        assertThat(get()).contains(Bytes.utf8("v1"));
-                        throw new IllegalStateException("disk full");
-                    }
-                };
+        beforeStoreCall = method -> {
+            if (method.equals("apply")) {
+                assertThat(get()).contains(Bytes.utf8("v1"));
+                throw new IllegalStateException("disk full");
+            }
+        };
 
         assertThatThrownBy(() -> versions.apply(List.of(put(2)))).hasMessage("disk full");
         assertThat(get()).contains(Bytes.utf8("v1"));
@@ -79,13 +75,12 @@ class VersionedStoreTest {
         new VersionedStore(ahead).apply(List.of(put(1), put(2)));
         versions.apply(List.of(put(1)));
         List<Optional<Bytes>> whileLoading = new ArrayList<>();
-        beforeStoreCall =
-                method -> {
-                    if (method.equals("read")) {
-                        beforeStoreCall = next -> {};
-                        whileLoading.add(get());
-                    }
-                };
+        beforeStoreCall = method -> {
+            if (method.equals("read")) {
+                beforeStoreCall = next -> {};
+                whileLoading.add(get());
+            }
+        };
 
         versions.restore(2, MemoryStores.snapshotOf(ahead));
 

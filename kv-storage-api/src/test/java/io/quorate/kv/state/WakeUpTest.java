@@ -38,17 +38,15 @@ class WakeUpTest {
         rig.change(context -> context.wakeAt(2_000));
         rig.wakeUpAt(2_500);
 
-        assertThat(new ProgramRig(store).versions.programs().wakeTimes())
-                .isEqualTo(Map.of("test", 5_000L));
+        assertThat(new ProgramRig(store).versions.programs().wakeTimes()).isEqualTo(Map.of("test", 5_000L));
     }
 
     @Test
     void failedWakeUpChangesNothingAndRunsAgainASecondLater() {
-        rig.onWake =
-                context -> {
-                    context.table("t").put(Bytes.EMPTY, Bytes.EMPTY);
-                    throw new KvException(new KvError.Invalid("no"));
-                };
+        rig.onWake = context -> {
+            context.table("t").put(Bytes.EMPTY, Bytes.EMPTY);
+            throw new KvException(new KvError.Invalid("no"));
+        };
         rig.change(context -> context.wakeAt(2_000));
 
         assertThat(rig.wakeUpAt(2_000)).isInstanceOf(KvOutcome.Rejected.class);
@@ -63,13 +61,10 @@ class WakeUpTest {
             context.discardChanges();
         });
 
-        assertThatThrownBy(() ->
-                        rig.query(
-                                0,
-                                context -> {
-                                    context.wakeAt(1);
-                                    return "";
-                                }))
+        assertThatThrownBy(() -> rig.query(0, context -> {
+                    context.wakeAt(1);
+                    return "";
+                }))
                 .hasMessageContaining("cannot run as a query");
         assertThat(rig.versions.programs().wakeTimes()).isEmpty();
     }

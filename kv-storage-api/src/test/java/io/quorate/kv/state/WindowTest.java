@@ -34,23 +34,15 @@ class WindowTest {
 
     private void add(int count, int imageBytes) {
         for (int i = 0; i < count; i++) {
-            Made write =
-                    new Made(
-                            made.size() + 1,
-                            random.nextInt(3),
-                            key(),
-                            Layout.number(made.size()).concat(Bytes.wrap(new byte[imageBytes])));
+            Made write = new Made(
+                    made.size() + 1,
+                    random.nextInt(3),
+                    key(),
+                    Layout.number(made.size()).concat(Bytes.wrap(new byte[imageBytes])));
             made.add(write);
-            VersionRecord record =
-                    new VersionRecord(
-                            List.of(
-                                    new VersionRecord.WrittenKey(
-                                            "any", write.incarnation(), write.key())),
-                            List.of(),
-                            0);
-            window =
-                    window.add(
-                            write.version(), record, Write.Kind.DEFERRED, List.of(write.image()));
+            VersionRecord record = new VersionRecord(
+                    List.of(new VersionRecord.WrittenKey("any", write.incarnation(), write.key())), List.of(), 0);
+            window = window.add(write.version(), record, Write.Kind.DEFERRED, List.of(write.image()));
         }
     }
 
@@ -68,16 +60,10 @@ class WindowTest {
                     assertThat(window.writes(first.incarnation(), first.key()))
                             .map(Made::of)
                             .isEqualTo(writes);
-                    assertThat(
-                                    window.newestThrough(
-                                            first.version() - 1, first.incarnation(), first.key()))
+                    assertThat(window.newestThrough(first.version() - 1, first.incarnation(), first.key()))
                             .isNull();
-                    writes.forEach(write ->
-                            assertThat(
-                                            window.newestThrough(
-                                                    write.version(),
-                                                    write.incarnation(),
-                                                    write.key()))
+                    writes.forEach(
+                            write -> assertThat(window.newestThrough(write.version(), write.incarnation(), write.key()))
                                     .extracting(Made::of)
                                     .isEqualTo(write));
                 });
@@ -93,26 +79,16 @@ class WindowTest {
             boolean reverse = random.nextBoolean();
             boolean ends = random.nextBoolean();
             WindowKeys keys =
-                    window.keys(
-                            0,
-                            1,
-                            new KeyRange("any", begin, ends ? Optional.of(end) : Optional.empty()),
-                            reverse);
+                    window.keys(0, 1, new KeyRange("any", begin, ends ? Optional.of(end) : Optional.empty()), reverse);
 
             assertThat(Stream.generate(keys::next).takeWhile(Objects::nonNull).toList())
-                    .isEqualTo(
-                            made.stream()
-                                    .filter(write -> write.incarnation() == 1)
-                                    .map(Made::key)
-                                    .filter(key ->
-                                            key.compareTo(begin) >= 0
-                                                    && (!ends || key.compareTo(end) < 0))
-                                    .distinct()
-                                    .sorted(
-                                            reverse
-                                                    ? Comparator.reverseOrder()
-                                                    : Comparator.naturalOrder())
-                                    .toList());
+                    .isEqualTo(made.stream()
+                            .filter(write -> write.incarnation() == 1)
+                            .map(Made::key)
+                            .filter(key -> key.compareTo(begin) >= 0 && (!ends || key.compareTo(end) < 0))
+                            .distinct()
+                            .sorted(reverse ? Comparator.reverseOrder() : Comparator.naturalOrder())
+                            .toList());
         }
     }
 

@@ -33,8 +33,7 @@ class WorkLimitTest {
 
     private final ProgramRig rig = new ProgramRig(MemoryStores.open());
 
-    private static Function<ProgramContext, String> repeat(
-            int times, Consumer<ProgramContext> step) {
+    private static Function<ProgramContext, String> repeat(int times, Consumer<ProgramContext> step) {
         return context -> {
             for (int i = 0; i < times; i++) {
                 step.accept(context);
@@ -66,17 +65,14 @@ class WorkLimitTest {
     void keysThatTheCallHasDeletedAreCharged() {
         rig.change(context -> fill(context, Long.MAX_VALUE));
 
-        String reply =
-                rig.callLimited(context -> {
-                    ProgramTable table = context.table("t");
-                    table.scan(
-                            Bytes.EMPTY,
-                            item -> {
-                                table.delete(item.key());
-                                return true;
-                            });
-                    return repeat(1_100, WorkLimitTest::scan).apply(context);
-                });
+        String reply = rig.callLimited(context -> {
+            ProgramTable table = context.table("t");
+            table.scan(Bytes.EMPTY, item -> {
+                table.delete(item.key());
+                return true;
+            });
+            return repeat(1_100, WorkLimitTest::scan).apply(context);
+        });
 
         assertThat(reply).startsWith(REFUSAL);
         assertThat(rig.query(0, context -> context.table("t").size())).isEqualTo("1000");
@@ -85,28 +81,26 @@ class WorkLimitTest {
     @ParameterizedTest
     @ValueSource(strings = {"get", "size", "family", "tables", "own"})
     void aLoopWithoutAnEndIsStopped(String kind) {
-        Consumer<ProgramContext> step =
-                switch (kind) {
-                    case "get" -> context -> context.table("t").get(A);
-                    case "size" -> context -> context.table("t").size();
-                    case "family" -> context -> context.columnFamily(MAIN).scan(A, item -> true);
-                    case "tables" ->
-                            context -> context.table("t" + context.work().steps()).put(A, A);
-                    default -> context -> context.work().charge(1_000);
-                };
+        Consumer<ProgramContext> step = switch (kind) {
+            case "get" -> context -> context.table("t").get(A);
+            case "size" -> context -> context.table("t").size();
+            case "family" -> context -> context.columnFamily(MAIN).scan(A, item -> true);
+            case "tables" ->
+                context -> context.table("t" + context.work().steps()).put(A, A);
+            default -> context -> context.work().charge(1_000);
+        };
 
         assertThat(rig.callLimited(repeat(2_000_000, step))).startsWith(REFUSAL);
     }
 
     @Test
     void aWriteThatTheLimitHasInterruptedFailsTheCallEvenIfTheProgramCatchesIt() {
-        String reply =
-                rig.callLimited(context -> {
-                    context.work().allow(1_000);
-                    Throwable caught = catchThrowable(() -> context.table("t").put(A, A));
-                    context.work().allow(Work.CALL_STEPS_MAX);
-                    return caught;
-                });
+        String reply = rig.callLimited(context -> {
+            context.work().allow(1_000);
+            Throwable caught = catchThrowable(() -> context.table("t").put(A, A));
+            context.work().allow(Work.CALL_STEPS_MAX);
+            return caught;
+        });
 
         assertThat(reply).startsWith(REFUSAL);
         assertThat(rig.query(0, context -> context.table("t").get(A).isPresent()))
@@ -120,14 +114,13 @@ class WorkLimitTest {
         rig.putFor(MAIN, B, 1);
         rig.now++;
 
-        String reply =
-                rig.callLimited(context -> {
-                    context.columnFamily(MAIN).scan(A, item -> true);
-                    context.columnFamily(MAIN).put(c, c);
-                    context.discardChanges();
-                    context.columnFamily(MAIN).put(B, c);
-                    return "done";
-                });
+        String reply = rig.callLimited(context -> {
+            context.columnFamily(MAIN).scan(A, item -> true);
+            context.columnFamily(MAIN).put(c, c);
+            context.discardChanges();
+            context.columnFamily(MAIN).put(B, c);
+            return "done";
+        });
 
         assertThat(reply).isEqualTo("done");
         assertThat(rig.versions.get(MAIN, A)).isEmpty();
@@ -137,8 +130,7 @@ class WorkLimitTest {
 
     @Test
     void theChargesStayAsTheyAreInEveryKindOfStore() {
-        for (KvStore store :
-                List.of(MemoryStores.open(), MemoryStores.deferring(MemoryStores.open()))) {
+        for (KvStore store : List.of(MemoryStores.open(), MemoryStores.deferring(MemoryStores.open()))) {
             ProgramRig each = new ProgramRig(store);
             each.apply(ProgramRig.command(VersionedStore.UPGRADE, List.of()));
             each.change(context -> fill(context, each.now + 5));
@@ -146,27 +138,25 @@ class WorkLimitTest {
             each.putFor(MAIN, A, 5);
             each.putFor(MAIN, B, 500);
             each.now += 5;
-            List<Consumer<ProgramContext>> steps =
-                    List.of(
-                            context -> context.table("t").get(B),
-                            WorkLimitTest::scan,
-                            WorkLimitTest::scan,
-                            context -> context.table("t").put(A, A, each.now + 1),
-                            context -> context.table("t").delete(B),
-                            context -> context.table("t").clear(),
-                            context -> context.columnFamily(MAIN).scan(A, item -> true),
-                            context -> context.columnFamily(MAIN).put(B, A));
+            List<Consumer<ProgramContext>> steps = List.of(
+                    context -> context.table("t").get(B),
+                    WorkLimitTest::scan,
+                    WorkLimitTest::scan,
+                    context -> context.table("t").put(A, A, each.now + 1),
+                    context -> context.table("t").delete(B),
+                    context -> context.table("t").clear(),
+                    context -> context.columnFamily(MAIN).scan(A, item -> true),
+                    context -> context.columnFamily(MAIN).put(B, A));
 
-            String charged =
-                    each.callLimited(context -> {
-                        List<Long> charges = new ArrayList<>();
-                        for (Consumer<ProgramContext> step : steps) {
-                            long before = context.work().steps();
-                            step.accept(context);
-                            charges.add(context.work().steps() - before);
-                        }
-                        return charges;
-                    });
+            String charged = each.callLimited(context -> {
+                List<Long> charges = new ArrayList<>();
+                for (Consumer<ProgramContext> step : steps) {
+                    long before = context.work().steps();
+                    step.accept(context);
+                    charges.add(context.work().steps() - before);
+                }
+                return charges;
+            });
 
             assertThat(charged)
                     .as("other charges need a new version of the limited call")
@@ -180,14 +170,12 @@ class WorkLimitTest {
         KvCommand.Run limited = LimitedCall.of(ProgramRig.command(missing, List.of(A)));
 
         assertThat(limited.program()).isEqualTo(new ProgramId("limited-call", 1));
-        assertThat(limited.arguments())
-                .extracting(Bytes::toHex)
-                .containsExactly("000000020400000070", "61");
+        assertThat(limited.arguments()).extracting(Bytes::toHex).containsExactly("000000020400000070", "61");
         assertThatThrownBy(() -> rig.apply(limited)).isInstanceOf(ProgramMissingException.class);
         assertThat(rig.versions.programs().awaited()).contains(missing);
-        assertThat(Stream.of(List.<Bytes>of(), List.of(A), List.of(Layout.number(-1).concat(A))))
-                .allSatisfy(malformed ->
-                        assertThat(rig.apply(ProgramRig.command(LimitedCall.ID, malformed)))
-                                .isInstanceOf(KvOutcome.Rejected.class));
+        assertThat(Stream.of(
+                        List.<Bytes>of(), List.of(A), List.of(Layout.number(-1).concat(A))))
+                .allSatisfy(malformed -> assertThat(rig.apply(ProgramRig.command(LimitedCall.ID, malformed)))
+                        .isInstanceOf(KvOutcome.Rejected.class));
     }
 }

@@ -23,8 +23,8 @@ import java.util.Map;
 
 /**
  * An application whose commands are its own Protobuf messages. Its arguments are groups such as
- * {@code raft-grpc-3-tls-admin}; it runs each in turn, and prints a line with the outcome. A group
- * with an admin port runs until the input ends.
+ * {@code raft-grpc-3-tls-admin}; it runs each in turn, and prints a line with the outcome. A group with an admin port
+ * runs until the input ends.
  */
 final class Application {
 
@@ -77,18 +77,14 @@ final class Application {
     }
 
     private void start() throws IOException {
-        List<Member> members =
-                Member.voters(
-                        UnusedPorts.find(size).stream()
-                                .map(port -> "localhost:" + port)
-                                .toArray(String[]::new));
+        List<Member> members = Member.voters(
+                UnusedPorts.find(size).stream().map(port -> "localhost:" + port).toArray(String[]::new));
         for (Member member : members) {
             NodeId id = member.id();
-            ReplicaBuilder builder =
-                    Replica.builder(id, members, folder.resolve("node-" + id), new Sum())
-                            .engine(engine)
-                            .transport(transport, settings(id))
-                            .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
+            ReplicaBuilder builder = Replica.builder(id, members, folder.resolve("node-" + id), new Sum())
+                    .engine(engine)
+                    .transport(transport, settings(id))
+                    .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE));
             if (hasAdmin && id.value() == size) {
                 builder.admin(
                         "127.0.0.1:" + Integer.getInteger("admin.port"),
@@ -115,7 +111,8 @@ final class Application {
     private long add(long number) {
         Sum codecs = new Sum();
         Bytes command = codecs.encodeCommand(Int64Value.of(number));
-        return codecs.decodeResult(replicas.get(0).submit(command).toCompletableFuture().join());
+        return codecs.decodeResult(
+                replicas.get(0).submit(command).toCompletableFuture().join());
     }
 
     private static final class Sum extends TypedStateMachine<Int64Value, Long> {

@@ -50,16 +50,14 @@ final class Launch {
         command.add(Application.class.getName());
         command.addAll(List.of(groups));
         Path output = folder.resolve("output.txt");
-        Process process =
-                new ProcessBuilder(command)
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(output.toFile())
-                        .start();
+        Process process = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
         try {
             long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-            while (!read(output).contains(Application.WAITING)
-                    && !process.waitFor(50, TimeUnit.MILLISECONDS)) {
+            while (!read(output).contains(Application.WAITING) && !process.waitFor(50, TimeUnit.MILLISECONDS)) {
                 assertThat(System.nanoTime() - deadline).as(read(output)).isNegative();
             }
             visit.make(ports.get(0), ports.get(1));

@@ -14,19 +14,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OldLibrariesIT {
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void protobuf3IsRefusedUnlessNoMessageIsEverSent() throws Exception {
-        String said =
-                run(
-                        List.of("protobuf-java-3.25.5"),
-                        "raft-thrift-3",
-                        "paxos-thrift-3",
-                        "raft-grpc-1",
-                        "raft-thrift-1",
-                        "raft-thrift-1-admin",
-                        "paxos-thrift-1");
+        String said = run(
+                List.of("protobuf-java-3.25.5"),
+                "raft-thrift-3",
+                "paxos-thrift-3",
+                "raft-grpc-1",
+                "raft-thrift-1",
+                "raft-thrift-1-admin",
+                "paxos-thrift-1");
 
         assertRefused(said, "raft-thrift-3", "Protobuf 4.34.0", "protobuf-java-3.25.5");
         assertRefused(said, "paxos-thrift-3", "Protobuf 4.34.0", "protobuf-java-3.25.5");
@@ -37,11 +37,10 @@ class OldLibrariesIT {
 
     @Test
     void eachTransportNamesAllOfItsOwnOldLibraries() throws Exception {
-        String said =
-                run(
-                        List.of("grpc-api-1.60.0", "netty-buffer-4.1.51.Final", "libthrift-0.13.0"),
-                        "raft-grpc-3",
-                        "raft-thrift-3");
+        String said = run(
+                List.of("grpc-api-1.60.0", "netty-buffer-4.1.51.Final", "libthrift-0.13.0"),
+                "raft-grpc-3",
+                "raft-thrift-3");
 
         assertRefused(said, "raft-grpc-3", "gRPC 1.68.1", "grpc-api-1.60.0");
         assertRefused(said, "raft-grpc-3", "Netty 4.1.72", "netty-buffer-4.1.51.Final");
@@ -57,18 +56,11 @@ class OldLibrariesIT {
     }
 
     /** Runs the application with these jars, and SLF4J 1.7, in place of those of the build. */
-    private String run(List<String> jars, String... groups)
-            throws IOException, InterruptedException {
-        List<String> old =
-                Stream.concat(jars.stream(), Stream.of("slf4j-api-1.7.36", "slf4j-simple-1.7.36"))
-                        .toList();
-        Stream<String> others =
-                Launch.plain().filter(path -> old.stream().noneMatch(jar -> replaces(jar, path)));
-        return Launch.run(
-                folder,
-                Stream.concat(old.stream().map(Launch::old), others),
-                (admin, page) -> {},
-                groups);
+    private String run(List<String> jars, String... groups) throws IOException, InterruptedException {
+        List<String> old = Stream.concat(jars.stream(), Stream.of("slf4j-api-1.7.36", "slf4j-simple-1.7.36"))
+                .toList();
+        Stream<String> others = Launch.plain().filter(path -> old.stream().noneMatch(jar -> replaces(jar, path)));
+        return Launch.run(folder, Stream.concat(old.stream().map(Launch::old), others), (admin, page) -> {}, groups);
     }
 
     private static boolean replaces(String jar, String path) {

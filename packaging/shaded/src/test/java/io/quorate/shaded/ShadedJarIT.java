@@ -32,24 +32,22 @@ class ShadedJarIT {
 
     private static final String JAR = System.getProperty("quorate.shaded");
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void anApplicationWithProtobuf3AndSlf4j17RunsOnIt() throws Exception {
-        Stream<String> own =
-                Stream.of("protobuf-java-3.25.5", "slf4j-api-1.7.36", "slf4j-simple-1.7.36")
-                        .map(Launch::old);
+        Stream<String> own = Stream.of("protobuf-java-3.25.5", "slf4j-api-1.7.36", "slf4j-simple-1.7.36")
+                .map(Launch::old);
         Stream<String> others =
-                Launch.plain()
-                        .filter(path -> path.matches(".*(zstd-jni|test-classes|process.target).*"));
+                Launch.plain().filter(path -> path.matches(".*(zstd-jni|test-classes|process.target).*"));
 
-        String said =
-                Launch.run(
-                        folder,
-                        Stream.of(own, Stream.of(JAR), others).flatMap(part -> part),
-                        ShadedJarIT::askForStatus,
-                        "raft-grpc-3-tls-admin",
-                        "paxos-thrift-3");
+        String said = Launch.run(
+                folder,
+                Stream.of(own, Stream.of(JAR), others).flatMap(part -> part),
+                ShadedJarIT::askForStatus,
+                "raft-grpc-3-tls-admin",
+                "paxos-thrift-3");
 
         assertThat(said)
                 .contains("raft-grpc-3-tls-admin: the sum is 42", "paxos-thrift-3: the sum is 42")
@@ -65,20 +63,19 @@ class ShadedJarIT {
 
     /** Asks as the command does, with the plain gRPC, and then as a browser does. */
     private static void askForStatus(int adminPort, int pagePort) throws IOException {
-        MethodDescriptor<StatusRequest, StatusReply> status =
-                MethodDescriptor.newBuilder(
-                                ProtoUtils.marshaller(StatusRequest.getDefaultInstance()),
-                                ProtoUtils.marshaller(StatusReply.getDefaultInstance()))
-                        .setType(MethodDescriptor.MethodType.UNARY)
-                        .setFullMethodName("quorate.kv.v1.KvService/Status")
-                        .build();
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", adminPort).usePlaintext().build();
+        MethodDescriptor<StatusRequest, StatusReply> status = MethodDescriptor.newBuilder(
+                        ProtoUtils.marshaller(StatusRequest.getDefaultInstance()),
+                        ProtoUtils.marshaller(StatusReply.getDefaultInstance()))
+                .setType(MethodDescriptor.MethodType.UNARY)
+                .setFullMethodName("quorate.kv.v1.KvService/Status")
+                .build();
+        ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", adminPort)
+                .usePlaintext()
+                .build();
         try {
             CallOptions patient = CallOptions.DEFAULT.withDeadlineAfter(2, TimeUnit.MINUTES);
             StatusReply reply =
-                    ClientCalls.blockingUnaryCall(
-                            channel, status, patient, StatusRequest.getDefaultInstance());
+                    ClientCalls.blockingUnaryCall(channel, status, patient, StatusRequest.getDefaultInstance());
             assertThat(reply.getNode()).isEqualTo(3);
         } finally {
             channel.shutdownNow();
@@ -114,19 +111,21 @@ class ShadedJarIT {
 
     @Test
     void itsPomBringsNothingThatItContains() throws IOException {
-        List<String> brought =
-                Pattern.compile("(?s)<dependency>.*?<artifactId>(.*?)<.*?</dependency>")
-                        .matcher(Files.readString(Path.of("target", ".flattened-pom.xml")))
-                        .results()
-                        .filter(found -> !found.group().matches("(?s).*(optional>true|>test<).*"))
-                        .map(found -> found.group(1))
-                        .toList();
+        List<String> brought = Pattern.compile("(?s)<dependency>.*?<artifactId>(.*?)<.*?</dependency>")
+                .matcher(Files.readString(Path.of("target", ".flattened-pom.xml")))
+                .results()
+                .filter(found -> !found.group().matches("(?s).*(optional>true|>test<).*"))
+                .map(found -> found.group(1))
+                .toList();
         assertThat(brought).containsExactlyInAnyOrder("slf4j-api", "jspecify", "zstd-jni");
     }
 
     private static List<String> files() throws IOException {
         try (JarFile jar = new JarFile(JAR)) {
-            return jar.stream().filter(each -> !each.isDirectory()).map(JarEntry::getName).toList();
+            return jar.stream()
+                    .filter(each -> !each.isDirectory())
+                    .map(JarEntry::getName)
+                    .toList();
         }
     }
 }

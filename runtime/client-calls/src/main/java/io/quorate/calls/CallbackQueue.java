@@ -11,12 +11,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks that may block, such as the callbacks of completed calls, off the event loop. One
- * worker thread runs all tasks in order. If a task blocks, a new worker takes over the tasks behind
- * it.
+ * Runs tasks that may block, such as the callbacks of completed calls, off the event loop. One worker thread runs all
+ * tasks in order. If a task blocks, a new worker takes over the tasks behind it.
  *
- * <p>A task can defer follow-up work with {@link #afterwards}, such as flushing the calls that it
- * made. That work then runs once for many tasks.
+ * <p>A task can defer follow-up work with {@link #afterwards}, such as flushing the calls that it made. That work then
+ * runs once for many tasks.
  */
 public final class CallbackQueue {
 
@@ -62,15 +61,13 @@ public final class CallbackQueue {
     }
 
     /**
-     * Defers work of the current task until the queue is empty, or until a bounded number of
-     * further tasks have run.
+     * Defers work of the current task until the queue is empty, or until a bounded number of further tasks have run.
      *
-     * @return false if this thread is not running a task, or no other task is queued; the caller
-     *     must then run the work itself
+     * @return false if this thread is not running a task, or no other task is queued; the caller must then run the work
+     *     itself
      */
     public static boolean afterwards(Runnable deferred) {
-        CallbackQueue own =
-                Thread.currentThread() instanceof CallbackThread thread ? thread.runs : null;
+        CallbackQueue own = Thread.currentThread() instanceof CallbackThread thread ? thread.runs : null;
         return own != null && own.afterQueuedTasks(deferred);
     }
 
@@ -106,9 +103,7 @@ public final class CallbackQueue {
 
     private boolean replace(@Nullable Worker worker) {
         Worker next = new Worker();
-        boolean started =
-                current.compareAndSet(worker, next)
-                        || (worker != null && current.compareAndSet(null, next));
+        boolean started = current.compareAndSet(worker, next) || (worker != null && current.compareAndSet(null, next));
         return started && start(next);
     }
 
@@ -168,19 +163,15 @@ public final class CallbackQueue {
 
     private final class Worker implements Runnable {
 
-        /**
-         * Whether the worker has started. A worker that is still waiting for its thread does not
-         * count as blocked.
-         */
+        /** Whether the worker has started. A worker that is still waiting for its thread does not count as blocked. */
         private volatile boolean runs;
 
         /** When the current task started. */
         private volatile long taskStartNanos;
 
         /**
-         * The number of tasks since deferred work last ran. It starts at the maximum, so that a new
-         * worker runs deferred work first: the previous worker's blocked task may be waiting for
-         * that work.
+         * The number of tasks since deferred work last ran. It starts at the maximum, so that a new worker runs
+         * deferred work first: the previous worker's blocked task may be waiting for that work.
          */
         private int consecutiveTasks = CONSECUTIVE_TASKS_MAX;
 
@@ -219,9 +210,8 @@ public final class CallbackQueue {
         }
 
         private @Nullable Runnable next() {
-            boolean isDeferredDue =
-                    consecutiveTasks == CONSECUTIVE_TASKS_MAX
-                            || taskStartNanos - consecutiveSinceNanos >= CONSECUTIVE_NANOS_MAX;
+            boolean isDeferredDue = consecutiveTasks == CONSECUTIVE_TASKS_MAX
+                    || taskStartNanos - consecutiveSinceNanos >= CONSECUTIVE_NANOS_MAX;
             Runnable task = isDeferredDue ? null : tasks.poll();
             if (task != null) {
                 consecutiveTasks++;

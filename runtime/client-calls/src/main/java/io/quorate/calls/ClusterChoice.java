@@ -19,19 +19,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster with which a client stays. Every call names it, and the {@link ClusterCheck} of any
- * other cluster's node refuses the call. Thread-safe.
+ * The cluster with which a client stays. Every call names it, and the {@link ClusterCheck} of any other cluster's node
+ * refuses the call. Thread-safe.
  *
  * <ol>
  *   <li>The first call asks for the node's cluster, and is refused with the answer.
- *   <li>A {@link Survey} asks the other endpoints. The cluster with the most of them is chosen, and
- *       the call is repeated. After a tie, none is. Nodes that know no check serve the client
- *       meanwhile, and have a vote too.
- *   <li>A restore begins a new history. The client moves to it only if it comes from a backup of
- *       the chosen cluster, was restored after that last served the client, has most of the listed
- *       endpoints, and no endpoint answers for the chosen one any more. So a copy that runs beside
- *       its original gets no calls. The name may change with a restore, unless the client was given
- *       one.
+ *   <li>A {@link Survey} asks the other endpoints. The cluster with the most of them is chosen, and the call is
+ *       repeated. After a tie, none is. Nodes that know no check serve the client meanwhile, and have a vote too.
+ *   <li>A restore begins a new history. The client moves to it only if it comes from a backup of the chosen cluster,
+ *       was restored after that last served the client, has most of the listed endpoints, and no endpoint answers for
+ *       the chosen one any more. So a copy that runs beside its original gets no calls. The name may change with a
+ *       restore, unless the client was given one.
  * </ol>
  */
 public final class ClusterChoice implements Supplier<String> {
@@ -47,9 +45,7 @@ public final class ClusterChoice implements Supplier<String> {
             return endpoints();
         }
 
-        /**
-         * Makes a call without effect that names this cluster, and ends within {@link #probeNanos}.
-         */
+        /** Makes a call without effect that names this cluster, and ends within {@link #probeNanos}. */
         CompletableFuture<Unchecked> probe(String endpoint, String expected);
 
         Failure failureOf(Throwable thrown);
@@ -66,15 +62,14 @@ public final class ClusterChoice implements Supplier<String> {
     /**
      * What a node that knows no {@link ClusterCheck} tells when it serves a probe.
      *
-     * @param key begins with its {@link ClusterIdentity#key}, or ends before the history, which the
-     *     status of a namespace lacks; empty if the reply has neither
+     * @param key begins with its {@link ClusterIdentity#key}, or ends before the history, which the status of a
+     *     namespace lacks; empty if the reply has neither
      * @param leader the endpoint of its leader; empty if the reply has none
      */
     public record Unchecked(String key, String leader) {
 
         boolean tells(ClusterIdentity cluster) {
-            return !cluster.history().isEmpty()
-                    && (key.startsWith(cluster.key()) || key.equals(cluster.name() + "/"));
+            return !cluster.history().isEmpty() && (key.startsWith(cluster.key()) || key.equals(cluster.name() + "/"));
         }
     }
 
@@ -85,8 +80,7 @@ public final class ClusterChoice implements Supplier<String> {
 
     /**
      * @param atNanos when the identity arrived
-     * @param kin the origins of this cluster's restores, and of restores from an earlier backup of
-     *     its line
+     * @param kin the origins of this cluster's restores, and of restores from an earlier backup of its line
      */
     private record Chosen(ClusterIdentity cluster, String key, long atNanos, Set<String> kin) {}
 
@@ -114,8 +108,7 @@ public final class ClusterChoice implements Supplier<String> {
      * @param name the name that the cluster must have; empty for any
      * @param warnings told once about each endpoint that is passed over
      */
-    public ClusterChoice(
-            String name, Protocol protocol, LongSupplier nanoTime, Consumer<String> warnings) {
+    public ClusterChoice(String name, Protocol protocol, LongSupplier nanoTime, Consumer<String> warnings) {
         this.name = name;
         this.question = name + ClusterCheck.ASK;
         this.protocol = protocol;
@@ -125,8 +118,7 @@ public final class ClusterChoice implements Supplier<String> {
 
     /** How long a probe may take, so that a call with this timeout can still be repeated. */
     public static long probeNanos(Duration timeout) {
-        long attemptNanos =
-                Math.min(timeout.toNanos(), Routes.attemptTimeoutNanos(timeout.toNanos()));
+        long attemptNanos = Math.min(timeout.toNanos(), Routes.attemptTimeoutNanos(timeout.toNanos()));
         return Math.min(PROBE_NANOS_MAX, attemptNanos / 5 * 3);
     }
 
@@ -171,15 +163,11 @@ public final class ClusterChoice implements Supplier<String> {
      * Makes one attempt at an endpoint, and repeats it if its refusal has led to a choice.
      *
      * @param isAboutData whether only a node that has joined a cluster serves the call
-     * @param attempt sends the call with {@link #get}, and gets the time that is left of the
-     *     timeout
+     * @param attempt sends the call with {@link #get}, and gets the time that is left of the timeout
      * @return whoever completes it first cancels the attempt
      */
     public <A> CompletableFuture<A> call(
-            String endpoint,
-            boolean isAboutData,
-            long timeoutNanos,
-            LongFunction<CompletableFuture<A>> attempt) {
+            String endpoint, boolean isAboutData, long timeoutNanos, LongFunction<CompletableFuture<A>> attempt) {
         CompletableFuture<A> result = new CompletableFuture<>();
         send(endpoint, isAboutData, timeoutNanos, attempt, result);
         return result;
@@ -208,13 +196,12 @@ public final class ClusterChoice implements Supplier<String> {
                 passedOver.onServed(endpoint);
                 result.complete(reply);
             } else if (!result.isDone()) {
-                Runnable repeat =
-                        () -> {
-                            long left = timeoutNanos - (nanoTime.getAsLong() - sentNanos);
-                            if (!result.isDone()) {
-                                send(endpoint, isAboutData, Math.max(1, left), attempt, result);
-                            }
-                        };
+                Runnable repeat = () -> {
+                    long left = timeoutNanos - (nanoTime.getAsLong() - sentNanos);
+                    if (!result.isDone()) {
+                        send(endpoint, isAboutData, Math.max(1, left), attempt, result);
+                    }
+                };
                 onFailure(endpoint, expected, thrown, repeat, result::completeExceptionally);
             }
         });
@@ -226,17 +213,12 @@ public final class ClusterChoice implements Supplier<String> {
     }
 
     /**
-     * Handles the failure of an attempt: runs either {@code repeat} or {@code fail}, now or after a
-     * survey.
+     * Handles the failure of an attempt: runs either {@code repeat} or {@code fail}, now or after a survey.
      *
      * @param expected the cluster that the attempt has named
      */
     public void onFailure(
-            String endpoint,
-            String expected,
-            Throwable thrown,
-            Runnable repeat,
-            Consumer<Throwable> fail) {
+            String endpoint, String expected, Throwable thrown, Runnable repeat, Consumer<Throwable> fail) {
         Failure failure = protocol.failureOf(thrown);
         ClusterIdentity found = failure.cluster();
         if (found == null) {
@@ -246,14 +228,13 @@ public final class ClusterChoice implements Supplier<String> {
             fail.accept(thrown);
             return;
         }
-        reconsider(endpoint, expected, found)
-                .whenComplete((done, never) -> {
-                    if (!get().equals(expected) && hasName(found)) {
-                        repeat.run();
-                    } else {
-                        fail.accept(protocol.reworded(failure, passOver(endpoint, found)));
-                    }
-                });
+        reconsider(endpoint, expected, found).whenComplete((done, never) -> {
+            if (!get().equals(expected) && hasName(found)) {
+                repeat.run();
+            } else {
+                fail.accept(protocol.reworded(failure, passOver(endpoint, found)));
+            }
+        });
     }
 
     /** Records an endpoint of another cluster, and returns what to tell the user. */
@@ -264,17 +245,15 @@ public final class ClusterChoice implements Supplier<String> {
                     + tie.describe()
                     + "; correct the endpoints, or name the cluster";
         }
-        String problem =
-                "belongs to "
-                        + found.describe()
-                        + ", and not to "
-                        + (own == null ? "cluster " + wantedName() : own.cluster.describe());
+        String problem = "belongs to "
+                + found.describe()
+                + ", and not to "
+                + (own == null ? "cluster " + wantedName() : own.cluster.describe());
         passedOver.onRefused(endpoint, problem);
         return endpoint + " " + problem;
     }
 
-    private CompletableFuture<?> reconsider(
-            String endpoint, String expected, ClusterIdentity found) {
+    private CompletableFuture<?> reconsider(String endpoint, String expected, ClusterIdentity found) {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         Chosen own;
         synchronized (this) {
@@ -313,8 +292,7 @@ public final class ClusterChoice implements Supplier<String> {
         }
         // By the clock of the chosen cluster, since that of this machine may be wrong.
         long servedMillis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(servedNanos - own.atNanos));
-        return found.wasRestoredAfter(
-                own.cluster.clockMillis() + servedMillis - servedMillis / DRIFT_PARTS);
+        return found.wasRestoredAfter(own.cluster.clockMillis() + servedMillis - servedMillis / DRIFT_PARTS);
     }
 
     private synchronized void choose(Survey.Votes votes) {
@@ -324,8 +302,7 @@ public final class ClusterChoice implements Supplier<String> {
             return;
         }
         Optional<ClusterIdentity> winner =
-                votes.winner(this::mayChoose)
-                        .filter(best -> own == null || votes.isAtMostOf(protocol.listed(), best));
+                votes.winner(this::mayChoose).filter(best -> own == null || votes.isAtMostOf(protocol.listed(), best));
         if (winner.isEmpty()) {
             tie = votes;
             return;

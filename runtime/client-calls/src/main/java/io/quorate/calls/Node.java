@@ -3,9 +3,8 @@ package io.quorate.calls;
 import java.util.function.LongSupplier;
 
 /**
- * A node as a client sees it: how long it has left calls unanswered. A suspended process, or one
- * behind a dead link, does not refuse connections, so only its silence reveals it. A subclass adds
- * the connections. Thread-safe.
+ * A node as a client sees it: how long it has left calls unanswered. A suspended process, or one behind a dead link,
+ * does not refuse connections, so only its silence reveals it. A subclass adds the connections. Thread-safe.
  */
 public abstract class Node {
 

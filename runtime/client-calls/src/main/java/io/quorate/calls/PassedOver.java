@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * The endpoints that turn a client away. Each is named once, when another endpoint serves the
- * client; until then, the errors of the calls name it. Thread-safe.
+ * The endpoints that turn a client away. Each is named once, when another endpoint serves the client; until then, the
+ * errors of the calls name it. Thread-safe.
  */
 final class PassedOver {
 
@@ -29,9 +29,7 @@ final class PassedOver {
         this.warnings = warnings;
     }
 
-    /**
-     * @param problem a clause whose subject is the endpoint
-     */
+    /** @param problem a clause whose subject is the endpoint */
     void onRefused(String endpoint, String problem) {
         if (refusedNanos.put(endpoint, nanoTime.getAsLong()) == null) {
             unnamed.put(endpoint, problem);

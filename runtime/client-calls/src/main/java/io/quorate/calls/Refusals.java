@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides when a call or a stream that is {@linkplain Failure#isTurnedAway turned away} gives up.
- * One endpoint that refuses the credentials may belong to another cluster. So they count as wrong
- * only once most endpoints have refused them, and the others have not answered. Not thread-safe.
+ * Decides when a call or a stream that is {@linkplain Failure#isTurnedAway turned away} gives up. One endpoint that
+ * refuses the credentials may belong to another cluster. So they count as wrong only once most endpoints have refused
+ * them, and the others have not answered. Not thread-safe.
  */
 public final class Refusals {
 
@@ -32,15 +32,15 @@ public final class Refusals {
         }
         refusing.add(endpoint);
         List<String> listed = routes.endpoints();
-        List<String> others = listed.stream().filter(at -> !refusing.contains(at)).toList();
+        List<String> others =
+                listed.stream().filter(at -> !refusing.contains(at)).toList();
         if (others.isEmpty()) {
             return failure;
         }
         boolean isFinal = 2 * others.size() < listed.size() && silent.containsAll(others);
-        Failure named =
-                failure.kind() == Failure.Kind.UNKNOWN_CALLER
-                        ? failure.withMessage(endpoint + ": " + failure.message())
-                        : failure;
+        Failure named = failure.kind() == Failure.Kind.UNKNOWN_CALLER
+                ? failure.withMessage(endpoint + ": " + failure.message())
+                : failure;
         return isFinal ? named : named.retryable();
     }
 

@@ -3,14 +3,12 @@ package io.quorate.calls;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides where and when a stream that follows a group's changes is opened again, and when to give
- * up. Its owner keeps the place from which the stream goes on. Not thread-safe.
+ * Decides where and when a stream that follows a group's changes is opened again, and when to give up. Its owner keeps
+ * the place from which the stream goes on. Not thread-safe.
  */
 public final class Resumption {
 
-    /**
-     * How long a node may be silent before a stream moves on. Nodes send a heartbeat every second.
-     */
+    /** How long a node may be silent before a stream moves on. Nodes send a heartbeat every second. */
     public static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Routes<?> routes;
@@ -30,8 +28,8 @@ public final class Resumption {
     private long retryAtNanos;
 
     /**
-     * @param timeoutNanos how long streams may fail, one after the other, without any reply. Each
-     *     node is tried even so, since a silent one may use up that time
+     * @param timeoutNanos how long streams may fail, one after the other, without any reply. Each node is tried even
+     *     so, since a silent one may use up that time
      */
     public Resumption(Routes<?> routes, Retries retries, long timeoutNanos) {
         this.routes = routes;
@@ -82,15 +80,14 @@ public final class Resumption {
         }
         endpoint = routes.followsLeader() ? routes.after(endpoint) : endpoint;
         // The first failure may have ended a stream that worked, so that node is tried again too.
-        boolean hasTriedAll = !routes.followsLeader() || failedAttempts > routes.endpoints().size();
-        if (!retries.allowsRetry(failedAttempts)
-                || (hasTriedAll && now - failingSinceNanos > timeoutNanos)) {
+        boolean hasTriedAll =
+                !routes.followsLeader() || failedAttempts > routes.endpoints().size();
+        if (!retries.allowsRetry(failedAttempts) || (hasTriedAll && now - failingSinceNanos > timeoutNanos)) {
             failedAttempts = 0;
             return false;
         }
         failuresWithoutProgress++;
-        retryAtNanos =
-                now + TimeUnit.MILLISECONDS.toNanos(retries.delayMillis(failuresWithoutProgress));
+        retryAtNanos = now + TimeUnit.MILLISECONDS.toNanos(retries.delayMillis(failuresWithoutProgress));
         return true;
     }
 }

@@ -13,9 +13,7 @@ public record Retries(int attemptsMax, IntToLongFunction delays) {
 
     /** Exponential backoff with jitter, and no limit on the number of attempts. */
     public static Retries exponential(long initialMillis, long millisMax, RandomGenerator random) {
-        return new Retries(
-                Integer.MAX_VALUE,
-                failures -> shorten(doubled(initialMillis, millisMax, failures), random));
+        return new Retries(Integer.MAX_VALUE, failures -> shorten(doubled(initialMillis, millisMax, failures), random));
     }
 
     /** A delay of at most a day, which doubles with each failure after the first. */
@@ -24,9 +22,7 @@ public record Retries(int attemptsMax, IntToLongFunction delays) {
         return Math.min(millisMax, initialMillis << Math.min(failures - 1, 30));
     }
 
-    /**
-     * Shortens a delay by up to half, so that clients that failed together do not retry together.
-     */
+    /** Shortens a delay by up to half, so that clients that failed together do not retry together. */
     public static long shorten(long millis, RandomGenerator random) {
         return random.nextLong((millis + 1) / 2, millis + 1);
     }

@@ -6,10 +6,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call with all its attempts. It goes to the presumed leader first, then to the leader that a
- * refusal names, then to the other endpoints in turn. It stops at a reply, at an error that is not
- * retryable, at its deadline, at the attempt limit of the {@link Retries}, or when its future is
- * cancelled.
+ * One call with all its attempts. It goes to the presumed leader first, then to the leader that a refusal names, then
+ * to the other endpoints in turn. It stops at a reply, at an error that is not retryable, at its deadline, at the
+ * attempt limit of the {@link Retries}, or when its future is cancelled.
  *
  * <p>Attempts never overlap, so the mutable fields need no lock.
  *
@@ -46,24 +45,16 @@ public final class RetryingCall<N extends Node, A> {
     /** The most informative failure so far; null until an attempt has failed. */
     private @Nullable Failure reported;
 
-    /**
-     * A suffix for the error message: why the client could not reach the leader that it was
-     * redirected to.
-     */
+    /** A suffix for the error message: why the client could not reach the leader that it was redirected to. */
     private String leaderProblem = "";
 
-    /**
-     * The error message of an attempt whose outcome is unknown; null if there was no such attempt.
-     */
+    /** The error message of an attempt whose outcome is unknown; null if there was no such attempt. */
     private @Nullable String unknownOutcome;
 
     private volatile boolean cancelled;
 
     public RetryingCall(
-            Client<N> client,
-            Request<N, A> request,
-            OnUnknownOutcome onUnknownOutcome,
-            long deadlineNanos) {
+            Client<N> client, Request<N, A> request, OnUnknownOutcome onUnknownOutcome, long deadlineNanos) {
         this.client = client;
         this.routes = client.routes();
         this.request = request;
@@ -73,9 +64,8 @@ public final class RetryingCall<N extends Node, A> {
     }
 
     /**
-     * How long before the call's deadline the client stops retrying a refused write. A later
-     * attempt would have no time to get its reply, and would turn a definite refusal into an
-     * unknown outcome.
+     * How long before the call's deadline the client stops retrying a refused write. A later attempt would have no time
+     * to get its reply, and would turn a definite refusal into an unknown outcome.
      */
     public static long reserveNanos(long timeoutNanos) {
         return Math.min(RESERVE_NANOS_MAX, Math.max(0, timeoutNanos) / 10);
@@ -122,8 +112,8 @@ public final class RetryingCall<N extends Node, A> {
     }
 
     /**
-     * Sends one attempt. Failures are returned in the future, never thrown, because retries run on
-     * another thread, where an exception would be lost.
+     * Sends one attempt. Failures are returned in the future, never thrown, because retries run on another thread,
+     * where an exception would be lost.
      */
     private CompletableFuture<A> send(N node, Route route) {
         try {
@@ -134,8 +124,8 @@ public final class RetryingCall<N extends Node, A> {
     }
 
     /**
-     * The timeout of one attempt. An attempt that can be repeated at another node gets only a part
-     * of the remaining time. A write that cannot be repeated gets all of it.
+     * The timeout of one attempt. An attempt that can be repeated at another node gets only a part of the remaining
+     * time. A write that cannot be repeated gets all of it.
      */
     private long attemptTimeoutNanos() {
         long nanos = deadlineNanos - routes.nanoTime();
@@ -194,11 +184,10 @@ public final class RetryingCall<N extends Node, A> {
         long backoffMillis = request.retries().delayMillis(pauses + 1);
         String leader = failure.leader();
         boolean canForward = request.canBeForwarded();
-        boolean redirectFailed =
-                (!failure.isAnswer() || failure.isTurnedAway())
-                        && !failure.isOutcomeUnknown()
-                        && !routes.isListed(failed.endpoint())
-                        && !lastListed.isEmpty();
+        boolean redirectFailed = (!failure.isAnswer() || failure.isTurnedAway())
+                && !failure.isOutcomeUnknown()
+                && !routes.isListed(failed.endpoint())
+                && !lastListed.isEmpty();
         if (routes.isReachable(leader)) {
             // Back off at every other redirect, so that two nodes that name each other as leader
             // cause no busy loop.
@@ -225,24 +214,22 @@ public final class RetryingCall<N extends Node, A> {
             retry(next, error);
         } else {
             pauses++;
-            client.pause(delayMillis)
-                    .whenComplete((elapsed, closed) -> {
-                        if (closed == null) {
-                            retry(next, error);
-                        } else {
-                            fail(null);
-                        }
-                    });
+            client.pause(delayMillis).whenComplete((elapsed, closed) -> {
+                if (closed == null) {
+                    retry(next, error);
+                } else {
+                    fail(null);
+                }
+            });
         }
     }
 
     /**
-     * Starts a scheduled retry, or fails with {@code error} if too little time is left. The
-     * deadline is checked again here, since the retry's timer may fire late.
+     * Starts a scheduled retry, or fails with {@code error} if too little time is left. The deadline is checked again
+     * here, since the retry's timer may fire late.
      */
     private void retry(Route next, Failure error) {
-        boolean isRefusedWrite =
-                onUnknownOutcome != OnUnknownOutcome.IGNORE && unknownOutcome == null;
+        boolean isRefusedWrite = onUnknownOutcome != OnUnknownOutcome.IGNORE && unknownOutcome == null;
         long reserve = isRefusedWrite ? reserveNanos(deadlineNanos - startNanos) : 0;
         if (cancelled || result.isDone()) {
             fail(null);
@@ -254,9 +241,9 @@ public final class RetryingCall<N extends Node, A> {
     }
 
     /**
-     * The error to report if this attempt is the last. A node's refusal is more informative than
-     * another node's silence. Any earlier failure is more informative than an exceeded deadline,
-     * since the last attempt may have had almost no time.
+     * The error to report if this attempt is the last. A node's refusal is more informative than another node's
+     * silence. Any earlier failure is more informative than an exceeded deadline, since the last attempt may have had
+     * almost no time.
      */
     private Failure errorAfter(Route route, Failure failure) {
         if (failure.isTurnedAway()
@@ -273,9 +260,7 @@ public final class RetryingCall<N extends Node, A> {
             leaderProblem = "; " + failure.message();
         }
         String suffix = reported.kind() == Failure.Kind.NOT_LEADER ? leaderProblem : "";
-        return reported.isTurnedAway()
-                ? reported
-                : reported.withMessage(reported.message() + suffix + passedOver);
+        return reported.isTurnedAway() ? reported : reported.withMessage(reported.message() + suffix + passedOver);
     }
 
     /** Fails the call; without an error, because the client is closed. */

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
- * The endpoints of one group, and the route to its leader: directly, or through a node that
- * forwards, if this machine cannot reach the leader. Thread-safe.
+ * The endpoints of one group, and the route to its leader: directly, or through a node that forwards, if this machine
+ * cannot reach the leader. Thread-safe.
  *
  * @param <N> a node with its connections
  */
@@ -17,10 +17,7 @@ public final class Routes<N extends Node> {
     /** How long a node may leave all its calls unanswered before other nodes are preferred. */
     public static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    /**
-     * How long calls go through a forwarding node before the client tries to reach the leader
-     * directly again.
-     */
+    /** How long calls go through a forwarding node before the client tries to reach the leader directly again. */
     private static final long FORWARDED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /**
@@ -116,21 +113,17 @@ public final class Routes<N extends Node> {
         }
     }
 
-    /**
-     * As {@link #avoid}, if the failure suggests that the node is in trouble, or not the client's.
-     */
+    /** As {@link #avoid}, if the failure suggests that the node is in trouble, or not the client's. */
     public void avoidAfter(String endpoint, Failure failure) {
         // The node may time out before the client does, so treat its timeout like no response.
-        if (!failure.isAnswer()
-                || failure.kind() == Failure.Kind.TIMED_OUT
-                || failure.isTurnedAway()) {
+        if (!failure.isAnswer() || failure.kind() == Failure.Kind.TIMED_OUT || failure.isTurnedAway()) {
             avoid(endpoint);
         }
     }
 
     /**
-     * The next listed endpoint, skipping those that have left their calls unanswered for {@link
-     * #SILENCE_NANOS_MAX}; if all have, simply the next one.
+     * The next listed endpoint, skipping those that have left their calls unanswered for {@link #SILENCE_NANOS_MAX}; if
+     * all have, simply the next one.
      */
     String after(String endpoint) {
         List<String> listed = endpoints;
@@ -170,8 +163,8 @@ public final class Routes<N extends Node> {
     }
 
     /**
-     * Whether it is worth following a redirect to this leader. Nodes keep naming a failed leader
-     * until they elect a new one.
+     * Whether it is worth following a redirect to this leader. Nodes keep naming a failed leader until they elect a new
+     * one.
      */
     boolean isReachable(String leader) {
         return isCallable(leader) && !nodes.isSilent(leader) && !node(leader).isLost();

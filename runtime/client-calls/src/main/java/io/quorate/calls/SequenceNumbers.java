@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns sequence numbers to the commands of one session, and keeps the unfinished ones within the
- * window that the servers allow. Thread-safe.
+ * Assigns sequence numbers to the commands of one session, and keeps the unfinished ones within the window that the
+ * servers allow. Thread-safe.
  */
 public final class SequenceNumbers {
 
@@ -22,9 +22,7 @@ public final class SequenceNumbers {
     private long acknowledged;
     private boolean assigning;
 
-    /**
-     * @param windowSize how far a number may be above {@link #acknowledged}
-     */
+    /** @param windowSize how far a number may be above {@link #acknowledged} */
     public SequenceNumbers(int windowSize) {
         this.windowSize = windowSize;
     }
@@ -40,8 +38,7 @@ public final class SequenceNumbers {
     }
 
     /**
-     * Takes the next number, for an owner who has found {@linkplain #hasRoom room}, and never waits
-     * in {@link #next}.
+     * Takes the next number, for an owner who has found {@linkplain #hasRoom room}, and never waits in {@link #next}.
      */
     public synchronized long take() {
         if (!hasRoom() || !queue.isEmpty()) {
@@ -78,8 +75,8 @@ public final class SequenceNumbers {
     }
 
     /**
-     * Completes waiting futures. Only one thread does so at a time, in a loop, because a callback
-     * may finish a command and would otherwise recurse.
+     * Completes waiting futures. Only one thread does so at a time, in a loop, because a callback may finish a command
+     * and would otherwise recurse.
      */
     private void assignNumbers() {
         synchronized (this) {

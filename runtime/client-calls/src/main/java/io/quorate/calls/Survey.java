@@ -1,7 +1,7 @@
 package io.quorate.calls;
 
-import io.quorate.support.session.ClusterIdentity;
 import io.quorate.calls.ClusterChoice.Unchecked;
+import io.quorate.support.session.ClusterIdentity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +18,8 @@ final class Survey {
     /**
      * The answers by their endpoints. Those that are down, or refuse the credentials, are left out.
      *
-     * <p>During an upgrade, a cluster has nodes of both kinds. So an unchecked node votes for the
-     * one cluster that fits what it tells, or for that of its leader. All other unchecked nodes
-     * count as one cluster, which cannot be chosen.
+     * <p>During an upgrade, a cluster has nodes of both kinds. So an unchecked node votes for the one cluster that fits
+     * what it tells, or for that of its leader. All other unchecked nodes count as one cluster, which cannot be chosen.
      */
     record Votes(Map<String, ClusterIdentity> identified, Map<String, Unchecked> unchecked) {
 
@@ -31,7 +30,8 @@ final class Survey {
             if (node == null) {
                 return Optional.ofNullable(identified.get(endpoint));
             }
-            List<ClusterIdentity> told = identified.values().stream().filter(node::tells).toList();
+            List<ClusterIdentity> told =
+                    identified.values().stream().filter(node::tells).toList();
             return told.stream().map(ClusterIdentity::key).distinct().count() == 1
                     ? Optional.of(told.get(0))
                     : Optional.ofNullable(identified.get(node.leader()));
@@ -63,7 +63,8 @@ final class Survey {
         Optional<ClusterIdentity> winner(Predicate<ClusterIdentity> isCandidate) {
             List<ClusterIdentity> candidates =
                     identified.values().stream().filter(isCandidate).toList();
-            long unidentified = endpoints().filter(endpoint -> at(endpoint).isEmpty()).count();
+            long unidentified =
+                    endpoints().filter(endpoint -> at(endpoint).isEmpty()).count();
             return candidates.stream()
                     .filter(one -> count(one) > unidentified)
                     .filter(one -> candidates.stream().allMatch(other -> beats(one, other)))
@@ -81,9 +82,7 @@ final class Survey {
         private String describe(String endpoint) {
             return endpoint
                     + " to "
-                    + at(endpoint)
-                            .map(ClusterIdentity::describe)
-                            .orElse("a cluster of an older release");
+                    + at(endpoint).map(ClusterIdentity::describe).orElse("a cluster of an older release");
         }
     }
 
@@ -98,8 +97,8 @@ final class Survey {
     private int ended;
 
     /**
-     * @param earlier the votes that count for endpoints which are too slow now. A tie would
-     *     otherwise be decided by the first late answer
+     * @param earlier the votes that count for endpoints which are too slow now. A tie would otherwise be decided by the
+     *     first late answer
      * @param settles whether the other endpoints do not matter once most answer for a cluster
      */
     Survey(
@@ -117,36 +116,24 @@ final class Survey {
 
     /** Begins with the answer of one endpoint. */
     CompletableFuture<Votes> start(String first, ClusterIdentity found) {
-        List<String> others = endpoints.stream().filter(other -> !other.equals(first)).toList();
+        List<String> others =
+                endpoints.stream().filter(other -> !other.equals(first)).toList();
         int count = others.size() + 1;
         onEnded(first, found, null, count);
         for (String endpoint : others) {
-            protocol.probe(endpoint, question)
-                    .whenComplete((reply, thrown) -> {
-                        Failure failure = thrown == null ? null : protocol.failureOf(thrown);
-                        if (failure != null && failure.kind() == Failure.Kind.SILENT) {
-                            onEnded(
-                                    endpoint,
-                                    earlier.identified.get(endpoint),
-                                    earlier.unchecked.get(endpoint),
-                                    count);
-                        } else {
-                            onEnded(
-                                    endpoint,
-                                    failure == null ? null : failure.cluster(),
-                                    reply,
-                                    count);
-                        }
-                    });
+            protocol.probe(endpoint, question).whenComplete((reply, thrown) -> {
+                Failure failure = thrown == null ? null : protocol.failureOf(thrown);
+                if (failure != null && failure.kind() == Failure.Kind.SILENT) {
+                    onEnded(endpoint, earlier.identified.get(endpoint), earlier.unchecked.get(endpoint), count);
+                } else {
+                    onEnded(endpoint, failure == null ? null : failure.cluster(), reply, count);
+                }
+            });
         }
         return result;
     }
 
-    private void onEnded(
-            String endpoint,
-            @Nullable ClusterIdentity found,
-            @Nullable Unchecked reply,
-            int count) {
+    private void onEnded(String endpoint, @Nullable ClusterIdentity found, @Nullable Unchecked reply, int count) {
         Votes votes;
         synchronized (this) {
             ended++;

@@ -3,10 +3,10 @@ package io.quorate.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.ClusterId;
+import io.quorate.api.internal.FutureFailure;
 import io.quorate.support.SavedCounter;
 import io.quorate.support.session.ClusterCheck;
 import io.quorate.support.session.ClusterIdentity;
-import io.quorate.api.internal.FutureFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,18 +49,13 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
     private ClusterChoice choice = choiceOf("");
 
     private ClusterChoice choiceOf(String name) {
-        return new ClusterChoice(
-                name, this, () -> TimeUnit.MILLISECONDS.toNanos(millis), warnings::add);
+        return new ClusterChoice(name, this, () -> TimeUnit.MILLISECONDS.toNanos(millis), warnings::add);
     }
 
-    private void put(
-            String name, List<String> ids, String origin, long counter, String... endpoints) {
+    private void put(String name, List<String> ids, String origin, long counter, String... endpoints) {
         for (String endpoint : endpoints) {
             older.remove(endpoint);
-            nodes.put(
-                    endpoint,
-                    new ClusterCheck(
-                            new ClusterId(name), () -> ids, origin, () -> counter, () -> millis));
+            nodes.put(endpoint, new ClusterCheck(new ClusterId(name), () -> ids, origin, () -> counter, () -> millis));
         }
     }
 
@@ -70,12 +65,7 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
 
     private void restore(String name, String history, String origin, String... endpoints) {
         millis += 1_000;
-        put(
-                name,
-                List.of(history),
-                origin,
-                new SavedCounter(7, millis).resumeAt(millis),
-                endpoints);
+        put(name, List.of(history), origin, new SavedCounter(7, millis).resumeAt(millis), endpoints);
         millis += 1_000;
     }
 
@@ -201,14 +191,7 @@ class ClusterChoiceTest implements ClusterChoice.Protocol {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "'early,own', true",
-        "@shop, true",
-        "parent, true",
-        "staging, false",
-        "@staging, false",
-        "'', false"
-    })
+    @CsvSource({"'early,own', true", "@shop, true", "parent, true", "staging, false", "@staging, false", "'', false"})
     void followsOnlyARestoreOfItsOwnLine(String origin, boolean isFollowed) {
         endpoints = List.of("a");
         restore("shop", "own", "parent", "a");

@@ -23,8 +23,7 @@ public interface CoreFactory<M> {
      * @param tick the time between two {@link Input.Tick} inputs
      * @param recordBytesMax the largest record that the core may append to its log
      */
-    record CoreContext(
-            NodeId self, Membership initialMembers, long seed, Duration tick, int recordBytesMax) {
+    record CoreContext(NodeId self, Membership initialMembers, long seed, Duration tick, int recordBytesMax) {
 
         /** The context of a core whose log takes records of any size. */
         public CoreContext(NodeId self, Membership initialMembers, long seed, Duration tick) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The status of a core. In {@code peers}, the core reports {@code sinceContactMillis} in ticks; the
- * host converts the value to milliseconds.
+ * The status of a core. In {@code peers}, the core reports {@code sinceContactMillis} in ticks; the host converts the
+ * value to milliseconds.
  *
  * @param role the node's role, named as the protocol names it
  * @param leading whether this node believes that it is the leader

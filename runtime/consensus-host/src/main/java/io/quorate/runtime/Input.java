@@ -25,9 +25,7 @@ public sealed interface Input<M> {
         }
     }
 
-    /**
-     * A message has arrived. It may be stale, duplicated or out of order, but it is never forged.
-     */
+    /** A message has arrived. It may be stale, duplicated or out of order, but it is never forged. */
     record Received<M>(NodeId from, M message) implements Input<M> {
         @Override
         public void dispatch(Handler<M> handler, Effects<M> effects) {
@@ -36,8 +34,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A client proposes {@code command}. The core responds with {@link Effects#assign} or {@link
-     * Effects#refuse}, in this step or a later one.
+     * A client proposes {@code command}. The core responds with {@link Effects#assign} or {@link Effects#refuse}, in
+     * this step or a later one.
      *
      * @param id unique among all requests since the replica started
      */
@@ -49,8 +47,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A client requests a read. The core responds with {@link Effects#releaseRead} or {@link
-     * Effects#refuse}, in this step or a later one.
+     * A client requests a read. The core responds with {@link Effects#releaseRead} or {@link Effects#refuse}, in this
+     * step or a later one.
      *
      * @param id unique among all requests since the replica started
      */
@@ -78,9 +76,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * The state machine has stopped making progress, or makes progress again. While it is stalled,
-     * a core should neither seek nor accept leadership; the host requests the transfer of a
-     * leadership that it has.
+     * The state machine has stopped making progress, or makes progress again. While it is stalled, a core should
+     * neither seek nor accept leadership; the host requests the transfer of a leadership that it has.
      */
     record ApplyStalled<M>(boolean isStalled) implements Input<M> {
         @Override
@@ -90,8 +87,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * The longest round trip to a voter has changed; it is 0 until the first such input. A core
-     * lengthens its timeouts by it, and must be safe with any value.
+     * The longest round trip to a voter has changed; it is 0 until the first such input. A core lengthens its timeouts
+     * by it, and must be safe with any value.
      */
     record RoundTrip<M>(int ticks) implements Input<M> {
         @Override
@@ -101,9 +98,9 @@ public sealed interface Input<M> {
     }
 
     /**
-     * The round trip to one member, which may be a learner, has changed; it is 0 until the first
-     * such input, and a second if the transport measures none. A core takes it as an upper bound
-     * when it sizes what it sends ahead, and must be safe with any value.
+     * The round trip to one member, which may be a learner, has changed; it is 0 until the first such input, and a
+     * second if the transport measures none. A core takes it as an upper bound when it sizes what it sends ahead, and
+     * must be safe with any value.
      */
     record PeerRoundTrip<M>(NodeId peer, int ticks) implements Input<M> {
         @Override
@@ -113,10 +110,9 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A peer is running in this node's epoch, although its messages are late, as behind a large
-     * one. If this node leads, the peer is one of its members; otherwise the peer is the leader. It
-     * may postpone an election or a step-down, but confirms no read, lease or state. Only a core
-     * with {@link ProtocolCore#electionTicks} gets it.
+     * A peer is running in this node's epoch, although its messages are late, as behind a large one. If this node
+     * leads, the peer is one of its members; otherwise the peer is the leader. It may postpone an election or a
+     * step-down, but confirms no read, lease or state. Only a core with {@link ProtocolCore#electionTicks} gets it.
      */
     record PeerAlive<M>(NodeId peer) implements Input<M> {
         @Override
@@ -126,8 +122,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * The connections to the leader have closed, and cannot be reopened. A core should forget its
-     * leader, so that it supports another. This may be wrong, so it must keep its lease promise.
+     * The connections to the leader have closed, and cannot be reopened. A core should forget its leader, so that it
+     * supports another. This may be wrong, so it must keep its lease promise.
      */
     record LeaderDown<M>() implements Input<M> {
         @Override
@@ -137,9 +133,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * After {@link LeaderDown}, it is this node's turn to seek leadership without waiting for its
-     * timeout. A core that does so must first check, without a new epoch, that a quorum has lost
-     * the leader too.
+     * After {@link LeaderDown}, it is this node's turn to seek leadership without waiting for its timeout. A core that
+     * does so must first check, without a new epoch, that a quorum has lost the leader too.
      *
      * @param round how many turns it has had since a voter last lost the leader
      */
@@ -150,10 +145,7 @@ public sealed interface Input<M> {
         }
     }
 
-    /**
-     * The result of {@link Effects#load}: consecutive records, at least one, but possibly fewer
-     * than requested.
-     */
+    /** The result of {@link Effects#load}: consecutive records, at least one, but possibly fewer than requested. */
     record Loaded<M>(long firstLsn, List<Bytes> records) implements Input<M> {
         public Loaded {
             records = List.copyOf(records);
@@ -165,10 +157,7 @@ public sealed interface Input<M> {
         }
     }
 
-    /**
-     * A snapshot of this node's own state is durable, so the core may release the log up to its
-     * position.
-     */
+    /** A snapshot of this node's own state is durable, so the core may release the log up to its position. */
     record SnapshotTaken<M>(SnapshotInfo snapshot) implements Input<M> {
         @Override
         public void dispatch(Handler<M> handler, Effects<M> effects) {
@@ -177,9 +166,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A peer offers a snapshot; {@code message} is what its core passed to {@link
-     * Effects#sendSnapshot}. The offer is declined unless the core calls {@link
-     * Effects#acceptSnapshot}.
+     * A peer offers a snapshot; {@code message} is what its core passed to {@link Effects#sendSnapshot}. The offer is
+     * declined unless the core calls {@link Effects#acceptSnapshot}.
      */
     record SnapshotOffered<M>(NodeId from, M message, SnapshotInfo snapshot) implements Input<M> {
         @Override
@@ -189,8 +177,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * A peer's snapshot has replaced this node's state and snapshot. Everything up to its position
-     * is now decided, applied and durable.
+     * A peer's snapshot has replaced this node's state and snapshot. Everything up to its position is now decided,
+     * applied and durable.
      */
     record SnapshotInstalled<M>(NodeId from, SnapshotInfo snapshot) implements Input<M> {
         @Override
@@ -219,8 +207,8 @@ public sealed interface Input<M> {
     }
 
     /**
-     * An operator requests a transfer of leadership to {@code target}. The core responds with
-     * {@link Effects#complete} or {@link Effects#refuse}, in this step or a later one.
+     * An operator requests a transfer of leadership to {@code target}. The core responds with {@link Effects#complete}
+     * or {@link Effects#refuse}, in this step or a later one.
      */
     record TransferRequested<M>(long id, NodeId target) implements Input<M> {
         @Override

@@ -64,8 +64,8 @@ public final class Invariant {
     }
 
     /**
-     * Throws if {@code holds} is false. Each call allocates a varargs array, so hot paths use the
-     * overloads with {@code long} parameters instead.
+     * Throws if {@code holds} is false. Each call allocates a varargs array, so hot paths use the overloads with
+     * {@code long} parameters instead.
      *
      * @param template the message, as a pattern of {@link String#format}
      */

@@ -14,8 +14,8 @@ public interface MessageCodec<M> {
     /**
      * Decodes a message.
      *
-     * @throws IllegalArgumentException if the bytes are not a valid message. No other exception is
-     *     thrown, and memory use is at most a small multiple of the input size
+     * @throws IllegalArgumentException if the bytes are not a valid message. No other exception is thrown, and memory
+     *     use is at most a small multiple of the input size
      */
     M decode(Bytes bytes);
 }

@@ -8,11 +8,11 @@ import io.quorate.api.SnapshotInfo;
 import java.util.List;
 
 /**
- * A core that supports neither snapshot transfer, nor membership changes, nor leadership transfer.
- * Its engine must not declare the corresponding {@link io.quorate.api.Capability capabilities}.
+ * A core that supports neither snapshot transfer, nor membership changes, nor leadership transfer. Its engine must not
+ * declare the corresponding {@link io.quorate.api.Capability capabilities}.
  *
- * <p>The host may still take snapshots of the state machine. The core ignores them: it keeps its
- * entire log, and replays it at a restart.
+ * <p>The host may still take snapshots of the state machine. The core ignores them: it keeps its entire log, and
+ * replays it at a restart.
  *
  * @param <M> the core's messages
  */
@@ -37,15 +37,13 @@ public interface PlainCore<M> extends ProtocolCore<M> {
     default void onSnapshotTaken(SnapshotInfo snapshot, Effects<M> effects) {}
 
     @Override
-    default void onSnapshotOffered(
-            NodeId from, M message, SnapshotInfo snapshot, Effects<M> effects) {}
+    default void onSnapshotOffered(NodeId from, M message, SnapshotInfo snapshot, Effects<M> effects) {}
 
     @Override
     default void onSnapshotInstalled(NodeId from, SnapshotInfo snapshot, Effects<M> effects) {}
 
     @Override
-    default void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<M> effects) {}
+    default void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete, Effects<M> effects) {}
 
     @Override
     default void onMembershipRequested(long id, MembershipChange change, Effects<M> effects) {

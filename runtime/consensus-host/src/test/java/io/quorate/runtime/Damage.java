@@ -27,9 +27,7 @@ public record Damage(Kind kind, int index, byte value) {
         public Arbitrary<Damage> get() {
             return Combinators.combine(
                             Arbitraries.of(Kind.class),
-                            Arbitraries.integers()
-                                    .between(0, 1 << 16)
-                                    .withDistribution(RandomDistribution.uniform()),
+                            Arbitraries.integers().between(0, 1 << 16).withDistribution(RandomDistribution.uniform()),
                             Arbitraries.bytes().filter(value -> value != 0))
                     .as(Damage::new);
         }
@@ -40,17 +38,15 @@ public record Damage(Kind kind, int index, byte value) {
         int at = index % valid.size();
         Bytes head = valid.slice(0, at);
         return switch (kind) {
-            case FLIP ->
-                    head.concat(single(valid.get(at) ^ value))
-                            .concat(valid.slice(at + 1, valid.size()));
+            case FLIP -> head.concat(single(valid.get(at) ^ value)).concat(valid.slice(at + 1, valid.size()));
             case TRUNCATE -> head;
             case INSERT -> head.concat(single(value)).concat(valid.slice(at, valid.size()));
         };
     }
 
     /**
-     * Decodes damaged bytes, and fails if the decoder throws anything but {@code refusal}, or
-     * accepts a truncated encoding.
+     * Decodes damaged bytes, and fails if the decoder throws anything but {@code refusal}, or accepts a truncated
+     * encoding.
      */
     public void assertHandled(Bytes valid, Class<? extends Exception> refusal, Decoder decoder) {
         Throwable thrown = catchThrowable(() -> decoder.decode(applyTo(valid)));

@@ -24,8 +24,7 @@ class InvariantTest {
         assertThatThrownBy(() -> Invariant.check(false, "%d %d %d", 1, 2, 3)).hasMessage("1 2 3");
         assertThatThrownBy(() -> Invariant.check(false, "%d %d %d %d", 1, 2, 3, 4))
                 .hasMessage("1 2 3 4");
-        assertThatThrownBy(() -> Invariant.check(false, "%s of %d", "node", 5))
-                .hasMessage("node of 5");
+        assertThatThrownBy(() -> Invariant.check(false, "%s of %d", "node", 5)).hasMessage("node of 5");
         assertThat(Invariant.violation("never")).hasMessage("never");
     }
 }

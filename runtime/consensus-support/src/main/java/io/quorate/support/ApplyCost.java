@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures how long the state machine takes for a command, and derives how many keep it busy. The
- * apply thread records batches, and any may read it. Internal.
+ * Measures how long the state machine takes for a command, and derives how many keep it busy. The apply thread records
+ * batches, and any may read it. Internal.
  *
  * @hidden
  */
@@ -24,8 +24,8 @@ public final class ApplyCost {
     private double recentCommands;
 
     /**
-     * The most that a batch may cost whatever its size, as for a sync. Without it, each smaller
-     * batch would raise the cost of a command, and shrink the next.
+     * The most that a batch may cost whatever its size, as for a sync. Without it, each smaller batch would raise the
+     * cost of a command, and shrink the next.
      */
     private long fixedNanos;
 

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scope in which one thread submits several requests or results, such as all those of one network
- * message. Follow-up work, such as waking another thread, is deferred to the end of the scope and
- * done once, so the receiver processes the requests as one batch.
+ * A scope in which one thread submits several requests or results, such as all those of one network message. Follow-up
+ * work, such as waking another thread, is deferred to the end of the scope and done once, so the receiver processes the
+ * requests as one batch.
  *
  * <p>The thread must not block during a burst: it could wait for work that it has deferred itself.
  */
@@ -35,9 +35,7 @@ public final class Burst {
         this.depth = outer == null ? 0 : outer.depth + 1;
     }
 
-    /**
-     * Runs {@code calls} as a burst. If this thread is already in a burst, they become part of it.
-     */
+    /** Runs {@code calls} as a burst. If this thread is already in a burst, they become part of it. */
     public static void run(Runnable calls) {
         Burst outer = CURRENT.get();
         if (outer != null && !outer.hasEnded) {
@@ -59,8 +57,8 @@ public final class Burst {
     }
 
     /**
-     * Internal. Runs calls that may block as a burst of their own. They get a task by which another
-     * thread can end it early.
+     * Internal. Runs calls that may block as a burst of their own. They get a task by which another thread can end it
+     * early.
      *
      * @hidden
      */
@@ -93,8 +91,7 @@ public final class Burst {
     }
 
     /**
-     * Defers {@code task} to the end of this thread's burst. Deferred tasks run in the order of
-     * these calls.
+     * Defers {@code task} to the end of this thread's burst. Deferred tasks run in the order of these calls.
      *
      * @return false if this thread is not in a burst; the task is then not run
      */
@@ -104,8 +101,8 @@ public final class Burst {
     }
 
     /**
-     * Internal. As {@link #atEnd}, for the work of one group. All such tasks run last, and together
-     * as a further burst: one <em>pass</em> over the groups. They must not block.
+     * Internal. As {@link #atEnd}, for the work of one group. All such tasks run last, and together as a further burst:
+     * one <em>pass</em> over the groups. They must not block.
      *
      * @hidden
      */
@@ -115,8 +112,8 @@ public final class Burst {
     }
 
     /**
-     * Internal. Runs a task that wakes another thread: now, or within a burst at its end, and then
-     * once, however often the same object is passed.
+     * Internal. Runs a task that wakes another thread: now, or within a burst at its end, and then once, however often
+     * the same object is passed.
      *
      * @hidden
      */

@@ -12,8 +12,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * An exclusive lock on a directory, in this process and among all processes of the machine. The
- * operating system releases it when the process ends.
+ * An exclusive lock on a directory, in this process and among all processes of the machine. The operating system
+ * releases it when the process ends.
  */
 public final class DirectoryLock implements Closeable {
 
@@ -21,8 +21,8 @@ public final class DirectoryLock implements Closeable {
     public static final String NAME = "LOCK";
 
     /**
-     * The directories in use by this process. Checked before the file is opened: closing any
-     * channel to the file would release the lock of the whole process.
+     * The directories in use by this process. Checked before the file is opened: closing any channel to the file would
+     * release the lock of the whole process.
      */
     private static final Set<Path> IN_USE = new HashSet<>();
 
@@ -58,10 +58,7 @@ public final class DirectoryLock implements Closeable {
 
     private static FileChannel lock(Path directory) throws IOException {
         FileChannel channel =
-                FileChannel.open(
-                        directory.resolve(NAME),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE);
+                FileChannel.open(directory.resolve(NAME), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
             FileLock lock = channel.tryLock();
             if (lock == null) {
@@ -93,10 +90,7 @@ public final class DirectoryLock implements Closeable {
         }
     }
 
-    /**
-     * Whether the directory is locked, not counting a lock that this process took with {@link
-     * #acquire}.
-     */
+    /** Whether the directory is locked, not counting a lock that this process took with {@link #acquire}. */
     public static boolean isTakenByAnotherProcess(Path path) throws IOException {
         Path directory = path.toRealPath();
         synchronized (IN_USE) {

@@ -7,8 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the open parts of a replica, and closes them in the reverse order of their opening.
- * Internal.
+ * Holds the open parts of a replica, and closes them in the reverse order of their opening. Internal.
  *
  * @hidden
  */
@@ -81,9 +80,7 @@ public final class OpenParts implements AutoCloseable {
             throw error;
         }
         if (failure != null) {
-            throw failure instanceof RuntimeException known
-                    ? known
-                    : new IllegalStateException(failure);
+            throw failure instanceof RuntimeException known ? known : new IllegalStateException(failure);
         }
     }
 }

@@ -10,18 +10,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which sets of voters can elect a leader, and which can decide its proposals. Engines implement
- * their own quorums; this class is for tools that assess the health of a group.
+ * Which sets of voters can elect a leader, and which can decide its proposals. Engines implement their own quorums;
+ * this class is for tools that assess the health of a group.
  *
  * <p>The notation:
  *
  * <ul>
  *   <li>{@code majority}: more than half of the voters
  *   <li>{@code simple:e,d}: any e to elect, any d to decide
- *   <li>{@code grid:RxC}: the voters in R rows of C; a complete row to elect, a complete column to
- *       decide
- *   <li>{@code weighted:id=w,…}: more than half of the weight to elect, at least half to decide;
- *       voters that are not named have no weight
+ *   <li>{@code grid:RxC}: the voters in R rows of C; a complete row to elect, a complete column to decide
+ *   <li>{@code weighted:id=w,…}: more than half of the weight to elect, at least half to decide; voters that are not
+ *       named have no weight
  * </ul>
  */
 public final class QuorumRule {
@@ -62,8 +61,7 @@ public final class QuorumRule {
     /** The length of a row of the grid; 0 for all other rules, which use weights. */
     private final int columns;
 
-    private QuorumRule(
-            List<NodeId> voters, Map<NodeId, Integer> weights, int elect, int decide, int columns) {
+    private QuorumRule(List<NodeId> voters, Map<NodeId, Integer> weights, int elect, int decide, int columns) {
         this.voters = List.copyOf(voters);
         this.weights = weights;
         this.elect = elect;
@@ -92,9 +90,7 @@ public final class QuorumRule {
             return meaning.weighted(weights(words));
         }
         throw new IllegalArgumentException(
-                "quorum '"
-                        + words
-                        + "' is none of majority, simple:p,a, grid:RxC and weighted:id=w,...");
+                "quorum '" + words + "' is none of majority, simple:p,a, grid:RxC and weighted:id=w,...");
     }
 
     private static Map<NodeId, Integer> weights(String words) {
@@ -153,8 +149,7 @@ public final class QuorumRule {
         @Override
         public Optional<QuorumRule> weighted(Map<NodeId, Integer> weights) {
             int total = weights.values().stream().mapToInt(Integer::intValue).sum();
-            return Optional.of(
-                    new QuorumRule(voters, weights, total / 2 + 1, total - total / 2, 0));
+            return Optional.of(new QuorumRule(voters, weights, total / 2 + 1, total - total / 2, 0));
         }
     }
 
@@ -169,8 +164,8 @@ public final class QuorumRule {
     }
 
     /**
-     * How many of these nodes can fail, in the worst case, while the rest can still elect a leader
-     * and decide. Returns 0 if they are already too few.
+     * How many of these nodes can fail, in the worst case, while the rest can still elect a leader and decide. Returns
+     * 0 if they are already too few.
      */
     public int bearableLosses(Set<NodeId> up) {
         if (columns > 0) {
@@ -225,9 +220,7 @@ public final class QuorumRule {
         return full;
     }
 
-    /**
-     * As {@link #find}, but a majority of the voters if the rule is unknown. There must be a voter.
-     */
+    /** As {@link #find}, but a majority of the voters if the rule is unknown. There must be a voter. */
     public static QuorumRule orMajority(String words, List<NodeId> voters) {
         return find(words, voters).or(() -> find(MAJORITY, voters)).orElseThrow();
     }

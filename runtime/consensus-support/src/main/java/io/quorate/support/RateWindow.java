@@ -4,9 +4,8 @@ import io.quorate.api.internal.RecentSum;
 import java.time.Duration;
 
 /**
- * Bounds the commands or bytes in flight by those that have succeeded within a horizon. So they
- * fill a long link, but queue before any bottleneck for only about that horizon. Internal, and not
- * thread-safe.
+ * Bounds the commands or bytes in flight by those that have succeeded within a horizon. So they fill a long link, but
+ * queue before any bottleneck for only about that horizon. Internal, and not thread-safe.
  *
  * @hidden
  */
@@ -22,9 +21,7 @@ public final class RateWindow {
         this.horizonNanos = horizon.toNanos();
     }
 
-    /**
-     * @param floor what may be in flight although nothing has succeeded
-     */
+    /** @param floor what may be in flight although nothing has succeeded */
     public boolean hasRoom(long floor, long nowNanos) {
         return inFlight < floor || inFlight < size(nowNanos);
     }

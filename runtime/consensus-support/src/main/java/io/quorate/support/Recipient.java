@@ -5,9 +5,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Takes the outcome of one call, on any thread. A replica's parts pass it down instead of each
- * returning a future of its own. Of several outcomes, the first counts. Its methods neither block
- * nor throw. Internal.
+ * Takes the outcome of one call, on any thread. A replica's parts pass it down instead of each returning a future of
+ * its own. Of several outcomes, the first counts. Its methods neither block nor throw. Internal.
  *
  * @hidden
  */
@@ -23,23 +22,22 @@ public interface Recipient<T> {
     /** Makes a call, and returns its outcome as a stage. Completing that gives up the call. */
     static <T> CompletionStage<T> stageOf(Consumer<Recipient<T>> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        call.accept(
-                new Recipient<>() {
-                    @Override
-                    public void complete(T value) {
-                        result.complete(value);
-                    }
+        call.accept(new Recipient<>() {
+            @Override
+            public void complete(T value) {
+                result.complete(value);
+            }
 
-                    @Override
-                    public void fail(Throwable failure) {
-                        result.completeExceptionally(failure);
-                    }
+            @Override
+            public void fail(Throwable failure) {
+                result.completeExceptionally(failure);
+            }
 
-                    @Override
-                    public boolean isDone() {
-                        return result.isDone();
-                    }
-                });
+            @Override
+            public boolean isDone() {
+                return result.isDone();
+            }
+        });
         return result;
     }
 }

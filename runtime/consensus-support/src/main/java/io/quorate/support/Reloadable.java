@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * A value that is read from files which may change while a node runs, such as certificates. If the
- * changed files cannot be used, it keeps the previous value, and remembers why. Thread-safe.
+ * A value that is read from files which may change while a node runs, such as certificates. If the changed files cannot
+ * be used, it keeps the previous value, and remembers why. Thread-safe.
  *
  * @param <T> the parsed content of the files
  */
@@ -25,8 +25,8 @@ public final class Reloadable<T> implements Supplier<T> {
     /** What a {@link #reload} has found. */
     public enum Outcome {
         /**
-         * The value was not replaced, and there is no new problem: the files are unchanged, are
-         * still being written, or were refused for the same reason as before.
+         * The value was not replaced, and there is no new problem: the files are unchanged, are still being written, or
+         * were refused for the same reason as before.
          */
         UNCHANGED,
         /** The files have changed, and the value was reloaded from them. */
@@ -45,8 +45,8 @@ public final class Reloadable<T> implements Supplier<T> {
      * Reads the files for the first time.
      *
      * @param first reads them; its exception is passed on
-     * @param next reads them again, given the present value. It throws a {@link RuntimeException}
-     *     that names the file if they cannot be used
+     * @param next reads them again, given the present value. It throws a {@link RuntimeException} that names the file
+     *     if they cannot be used
      */
     public Reloadable(List<Path> files, Supplier<T> first, UnaryOperator<T> next) {
         this.files = List.copyOf(files);
@@ -62,16 +62,16 @@ public final class Reloadable<T> implements Supplier<T> {
     }
 
     /**
-     * Why {@link #reload} refused the changed files and kept the previous value; empty if there is
-     * no such problem. Never blocks.
+     * Why {@link #reload} refused the changed files and kept the previous value; empty if there is no such problem.
+     * Never blocks.
      */
     public Optional<String> problem() {
         return problem;
     }
 
     /**
-     * Reads the files if they have changed. Refused files are tried again each time, since the
-     * cause of the refusal may disappear although the files stay the same.
+     * Reads the files if they have changed. Refused files are tried again each time, since the cause of the refusal may
+     * disappear although the files stay the same.
      */
     public synchronized Outcome reload() {
         List<Object> now = state();
@@ -97,8 +97,8 @@ public final class Reloadable<T> implements Supplier<T> {
     }
 
     /**
-     * The content and permissions of the files, which are compared to detect a change. Comparing
-     * modification times and sizes would not suffice, since copying a file can preserve both.
+     * The content and permissions of the files, which are compared to detect a change. Comparing modification times and
+     * sizes would not suffice, since copying a file can preserve both.
      */
     private List<Object> state() {
         List<Object> state = new ArrayList<>();

@@ -1,8 +1,8 @@
 package io.quorate.support;
 
 /**
- * Bounds the commands in flight by the size of recent results, so that their session rarely lacks
- * the room to keep theirs. Internal, and not thread-safe.
+ * Bounds the commands in flight by the size of recent results, so that their session rarely lacks the room to keep
+ * theirs. Internal, and not thread-safe.
  *
  * @hidden
  */

@@ -9,8 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads text as editors and shells save it: in UTF-8 or UTF-16, with a byte order mark or without.
- * The mark is removed.
+ * Reads text as editors and shells save it: in UTF-8 or UTF-16, with a byte order mark or without. The mark is removed.
  */
 public final class SavedText {
 
@@ -33,14 +32,14 @@ public final class SavedText {
      * @throws CharacterCodingException if they are in another encoding
      */
     public static String decode(byte[] bytes) throws CharacterCodingException {
-        String text = encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+        String text =
+                encoding(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
     }
 
     /**
-     * Detects the encoding of {@code bytes}: UTF-16 or, by default, UTF-8. Without a byte order
-     * mark, a zero byte next to the first letter means UTF-16, since text never contains the
-     * character NUL.
+     * Detects the encoding of {@code bytes}: UTF-16 or, by default, UTF-8. Without a byte order mark, a zero byte next
+     * to the first letter means UTF-16, since text never contains the character NUL.
      */
     public static Charset encoding(byte[] bytes) {
         if (bytes.length < 2 || bytes.length % 2 != 0) {

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the items of a subclass to a subscriber, by the rules of Reactive Streams. It never
- * completes. Thread-safe. Internal.
+ * Hands the items of a subclass to a subscriber, by the rules of Reactive Streams. It never completes. Thread-safe.
+ * Internal.
  *
  * <p>Invariant: at most one {@link #drain} is queued or runs, and only it calls the subscriber.
  *
@@ -45,9 +45,7 @@ public abstract class SerialSubscription<T> implements Flow.Subscription {
         this.executor = executor;
     }
 
-    /**
-     * Takes the next item, on the executor; null if there is none now. It may call {@link #end}.
-     */
+    /** Takes the next item, on the executor; null if there is none now. It may call {@link #end}. */
     protected abstract @Nullable T next();
 
     /** Called when the subscription has ended, perhaps more than once. */

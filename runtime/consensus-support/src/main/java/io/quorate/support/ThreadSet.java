@@ -11,11 +11,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads of one part of a replica, which waits for them when it closes. An executor's own
- * {@code awaitTermination} returns while its last thread still runs. Thread-safe. Internal.
+ * The threads of one part of a replica, which waits for them when it closes. An executor's own {@code awaitTermination}
+ * returns while its last thread still runs. Thread-safe. Internal.
  *
- * <p>The threads have the context class loader of the thread that has created this set, and not
- * that of whichever thread happens to submit the first task.
+ * <p>The threads have the context class loader of the thread that has created this set, and not that of whichever
+ * thread happens to submit the first task.
  *
  * @hidden
  */
@@ -53,14 +53,13 @@ public final class ThreadSet {
     }
 
     /**
-     * Creates a timer that has a thread only while it is in use, and drops its tasks once it is
-     * shut down. The JDK's own timer, which {@code CompletableFuture} uses, never ends, and keeps
-     * the class loader of the application that has used it first.
+     * Creates a timer that has a thread only while it is in use, and drops its tasks once it is shut down. The JDK's
+     * own timer, which {@code CompletableFuture} uses, never ends, and keeps the class loader of the application that
+     * has used it first.
      */
     public ScheduledThreadPoolExecutor newTimer(String name) {
         ScheduledThreadPoolExecutor timer =
-                new ScheduledThreadPoolExecutor(
-                        1, factory(name), new ThreadPoolExecutor.DiscardPolicy());
+                new ScheduledThreadPoolExecutor(1, factory(name), new ThreadPoolExecutor.DiscardPolicy());
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         timer.setKeepAliveTime(TIMER_IDLE_SECONDS, TimeUnit.SECONDS);

@@ -8,8 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Waits for a stage with a timeout, without {@linkplain ThreadSet#newTimer the JDK's timer}.
- * Internal.
+ * Waits for a stage with a timeout, without {@linkplain ThreadSet#newTimer the JDK's timer}. Internal.
  *
  * @hidden
  */

@@ -1,23 +1,22 @@
 package io.quorate.support;
 
-import io.quorate.api.FeedEvent;
-import io.quorate.api.EncodedResult;
-import io.quorate.api.ConsensusException;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.Codec;
 import io.quorate.api.Bytes;
+import io.quorate.api.Codec;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.EncodedResult;
+import io.quorate.api.FeedEvent;
 import java.util.Objects;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the feed of a typed state machine, on the thread that delivers it. If a codec fails, the
- * feed ends with its exception. Internal.
+ * Decodes the feed of a typed state machine, on the thread that delivers it. If a codec fails, the feed ends with its
+ * exception. Internal.
  *
  * @hidden
  */
-public record TypedFeed<C, R>(
-        Flow.Publisher<FeedEvent<Bytes, Bytes>> encoded, Codec<C> commands, Codec<R> results)
+public record TypedFeed<C, R>(Flow.Publisher<FeedEvent<Bytes, Bytes>> encoded, Codec<C> commands, Codec<R> results)
         implements Flow.Publisher<FeedEvent<C, R>> {
 
     @Override
@@ -31,8 +30,7 @@ public record TypedFeed<C, R>(
             return new FeedEvent.Command<>(
                     event.place(),
                     commands.decode(applied.command()),
-                    (result.kind() == EncodedResult.Kind.LOST ? EncodedResult.NULL : result)
-                            .decode(results));
+                    (result.kind() == EncodedResult.Kind.LOST ? EncodedResult.NULL : result).decode(results));
         }
         return event instanceof FeedEvent.Timer<Bytes, Bytes> timer
                 ? new FeedEvent.Timer<>(event.place(), timer.name())

@@ -37,13 +37,12 @@ class BurstTest {
 
     @Test
     void runsWhatFollowsAlsoAfterAFailure() {
-        assertThatThrownBy(() ->
-                        Burst.run(() -> {
-                            Burst.atEnd(() -> {
-                                throw new IllegalStateException("first");
-                            });
-                            call("b");
-                        }))
+        assertThatThrownBy(() -> Burst.run(() -> {
+                    Burst.atEnd(() -> {
+                        throw new IllegalStateException("first");
+                    });
+                    call("b");
+                }))
                 .hasMessage("first");
         assertThat(done).containsExactly("b", "after b");
     }
@@ -77,11 +76,10 @@ class BurstTest {
 
     private void passOver(int groups) {
         Runnable log = note("log");
-        Runnable group =
-                () -> {
-                    Burst.wake(log);
-                    done.add("group");
-                };
+        Runnable group = () -> {
+            Burst.wake(log);
+            done.add("group");
+        };
         Burst.run(() -> IntStream.range(0, groups).forEach(_ -> Burst.atEndInPass(group)));
     }
 
@@ -109,16 +107,14 @@ class BurstTest {
 
     @Test
     void aFailingGroupCostsTheOthersNeitherTheirTurnNorTheirWakeUps() {
-        Runnable failing =
-                () -> {
-                    Burst.wake(note("wake"));
-                    throw new IllegalStateException("group");
-                };
-        assertThatThrownBy(() ->
-                        Burst.run(() -> {
-                            Burst.atEndInPass(failing);
-                            Burst.atEndInPass(note("other"));
-                        }))
+        Runnable failing = () -> {
+            Burst.wake(note("wake"));
+            throw new IllegalStateException("group");
+        };
+        assertThatThrownBy(() -> Burst.run(() -> {
+                    Burst.atEndInPass(failing);
+                    Burst.atEndInPass(note("other"));
+                }))
                 .hasMessage("group");
         assertThat(done).containsExactly("other", "wake");
         assertThat(Burst.isOpen()).isFalse();
@@ -126,11 +122,10 @@ class BurstTest {
 
     @Test
     void failingCallsStillWake() {
-        assertThatThrownBy(() ->
-                        Burst.call(() -> {
-                            Burst.wake(note("wake"));
-                            throw new IllegalStateException("call");
-                        }))
+        assertThatThrownBy(() -> Burst.call(() -> {
+                    Burst.wake(note("wake"));
+                    throw new IllegalStateException("call");
+                }))
                 .hasMessage("call");
         assertThat(done).containsExactly("wake");
     }

@@ -37,14 +37,13 @@ class OpenPartsTest {
     void aFailedOpeningKeepsItsOwnFailure() {
         RuntimeException failure = new IllegalStateException();
 
-        assertThatThrownBy(() ->
-                        OpenParts.open(parts -> {
-                            parts.add(() -> closed.add("first"));
-                            parts.add(() -> {
-                                throw error;
-                            });
-                            throw failure;
-                        }))
+        assertThatThrownBy(() -> OpenParts.open(parts -> {
+                    parts.add(() -> closed.add("first"));
+                    parts.add(() -> {
+                        throw error;
+                    });
+                    throw failure;
+                }))
                 .isSameAs(failure);
 
         assertThat(closed).containsExactly("first");

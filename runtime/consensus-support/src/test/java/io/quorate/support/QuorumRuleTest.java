@@ -48,8 +48,7 @@ class QuorumRuleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", "most", "simple:2", "grid:2x2", "grid:0x0", "weighted:", "weighted:a=1"})
+    @ValueSource(strings = {"", "most", "simple:2", "grid:2x2", "grid:0x0", "weighted:", "weighted:a=1"})
     void wordsThatItDoesNotKnowAreNoRule(String words) {
         assertThat(QuorumRule.find(words, voters(3))).isEmpty();
     }

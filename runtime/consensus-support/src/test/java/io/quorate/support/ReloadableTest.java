@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReloadableTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private static int read(Path file) {
         try {
@@ -26,8 +27,7 @@ class ReloadableTest {
     @Test
     void followsTheContentAndKeepsTheLastThatWasUsable() throws IOException {
         Path file = Files.writeString(directory.resolve("number"), "1");
-        Reloadable<Integer> number =
-                new Reloadable<>(List.of(file), () -> read(file), previous -> read(file));
+        Reloadable<Integer> number = new Reloadable<>(List.of(file), () -> read(file), previous -> read(file));
         assertThat(number.reload()).isEqualTo(Outcome.UNCHANGED);
 
         FileTime time = Files.getLastModifiedTime(file);
@@ -48,19 +48,15 @@ class ReloadableTest {
     @Test
     void filesThatChangeWhileTheyAreReadAreReadAgain() throws IOException {
         Path file = Files.writeString(directory.resolve("number"), "1");
-        Reloadable<Integer> number =
-                new Reloadable<>(
-                        List.of(file),
-                        () -> read(file),
-                        previous -> {
-                            int seen = read(file);
-                            try {
-                                Files.writeString(file, "25");
-                            } catch (IOException e) {
-                                throw new UncheckedIOException(e);
-                            }
-                            return seen;
-                        });
+        Reloadable<Integer> number = new Reloadable<>(List.of(file), () -> read(file), previous -> {
+            int seen = read(file);
+            try {
+                Files.writeString(file, "25");
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return seen;
+        });
         Files.writeString(file, "2");
 
         assertThat(number.reload()).isEqualTo(Outcome.UNCHANGED);

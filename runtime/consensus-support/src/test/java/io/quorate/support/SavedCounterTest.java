@@ -43,8 +43,7 @@ class SavedCounterTest {
         long first = saved.resumeAt(wrong.toEpochMilli());
 
         assertThat(first).isBetween(saved.resumeAt(MONDAY + 365 * 24 * HOUR), 1L << 53);
-        assertThat(saved.resumeAt(wrong.toEpochMilli() + HOUR))
-                .isEqualTo(first + COUNTS_IN_AN_HOUR);
+        assertThat(saved.resumeAt(wrong.toEpochMilli() + HOUR)).isEqualTo(first + COUNTS_IN_AN_HOUR);
     }
 
     @ParameterizedTest

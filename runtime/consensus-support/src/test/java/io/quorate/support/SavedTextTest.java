@@ -15,11 +15,7 @@ class SavedTextTest {
 
     @Test
     void isTheSameInEachEncodingWithAndWithoutAMark() throws Exception {
-        List<Charset> encodings =
-                List.of(
-                        StandardCharsets.UTF_8,
-                        StandardCharsets.UTF_16LE,
-                        StandardCharsets.UTF_16BE);
+        List<Charset> encodings = List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE);
         for (Charset encoding : encodings) {
             assertThat(SavedText.decode(TEXT.getBytes(encoding))).isEqualTo(TEXT);
             assertThat(SavedText.decode(("\uFEFF" + TEXT).getBytes(encoding))).isEqualTo(TEXT);

@@ -42,8 +42,10 @@ public final class CallAudit {
 
     private final AuditLog log;
     private final Past past;
-    private final Cache<List<Object>, Boolean> recentPrograms =
-            CacheBuilder.newBuilder().expireAfterWrite(PROGRAM_PERIOD).maximumSize(1_000).build();
+    private final Cache<List<Object>, Boolean> recentPrograms = CacheBuilder.newBuilder()
+            .expireAfterWrite(PROGRAM_PERIOD)
+            .maximumSize(1_000)
+            .build();
 
     public CallAudit(AuditLog log, Past past) {
         this.log = log;
@@ -73,16 +75,13 @@ public final class CallAudit {
             Message request,
             @Nullable Message reply,
             @Nullable Throwable failure) {
-        if (failure != null
-                && KvFailure.of(failure).detail().getCode().equals(KvErrorCode.NOT_LEADER)) {
+        if (failure != null && KvFailure.of(failure).detail().getCode().equals(KvErrorCode.NOT_LEADER)) {
             return;
         }
         Outcome outcome = Outcome.of(failure);
         if (request instanceof WriteRequest write) {
             OptionalLong version =
-                    reply instanceof WriteReply done
-                            ? OptionalLong.of(done.getVersion())
-                            : OptionalLong.empty();
+                    reply instanceof WriteReply done ? OptionalLong.of(done.getVersion()) : OptionalLong.empty();
             record(who, write, outcome, version);
         } else {
             String target = TextFormat.printer().emittingSingleLine(true).printToString(request);
@@ -94,28 +93,19 @@ public final class CallAudit {
         OptionalLong unknown = OptionalLong.empty();
         if (write.hasDropColumnFamily()) {
             String family = quote(write.getDropColumnFamily().getName());
-            log.record(
-                    who,
-                    new AuditEvent(
-                            Kind.FLUSH, "DropColumnFamily", family, outcome, unknown, version));
+            log.record(who, new AuditEvent(Kind.FLUSH, "DropColumnFamily", family, outcome, unknown, version));
         } else if (write.hasProgramCall()) {
             String program = write.getProgramCall().getProgram();
             if (recentPrograms.asMap().putIfAbsent(List.of(who, program), true) == null) {
-                log.record(
-                        who,
-                        new AuditEvent(
-                                Kind.ADMIN, "ProgramCall", program, outcome, unknown, version));
+                log.record(who, new AuditEvent(Kind.ADMIN, "ProgramCall", program, outcome, unknown, version));
             }
         } else if (outcome != Outcome.FAILED) {
-            AuditEvent event =
-                    new AuditEvent(
-                            Kind.DELETION, "Commit", deleted(write), outcome, unknown, version);
-            isLargeDeletion(write, version)
-                    .thenAccept(isLarge -> {
-                        if (isLarge) {
-                            log.record(who, event);
-                        }
-                    });
+            AuditEvent event = new AuditEvent(Kind.DELETION, "Commit", deleted(write), outcome, unknown, version);
+            isLargeDeletion(write, version).thenAccept(isLarge -> {
+                if (isLarge) {
+                    log.record(who, event);
+                }
+            });
         }
     }
 
@@ -125,13 +115,11 @@ public final class CallAudit {
         if (!ranges.isEmpty() && (version.isEmpty() || ranges.size() > COUNTED_RANGES_MAX)) {
             return CompletableFuture.completedFuture(true);
         }
-        CompletionStage<Integer> keys =
-                CompletableFuture.completedFuture(mutations(write, Mutation.Kind.DELETE).size());
+        CompletionStage<Integer> keys = CompletableFuture.completedFuture(
+                mutations(write, Mutation.Kind.DELETE).size());
         for (Mutation range : ranges) {
-            keys =
-                    keys.thenCompose(sum ->
-                            past.range(firstKeys(range), version.getAsLong() - 1)
-                                    .thenApply(held -> sum + held.entries().size()));
+            keys = keys.thenCompose(sum -> past.range(firstKeys(range), version.getAsLong() - 1)
+                    .thenApply(held -> sum + held.entries().size()));
         }
         return keys.handle((sum, failure) -> sum == null || sum >= AuditLog.LARGE_DELETION_KEYS);
     }
@@ -151,12 +139,11 @@ public final class CallAudit {
         List<Mutation> keys = mutations(write, Mutation.Kind.DELETE);
         if (!keys.isEmpty()) {
             Mutation first = keys.get(0);
-            parts.add(
-                    "%d keys, the first %s in %s"
-                            .formatted(
-                                    keys.size(),
-                                    Grants.quote(DataRules.bytes(first.getKey())),
-                                    quote(first.getColumnFamily())));
+            parts.add("%d keys, the first %s in %s"
+                    .formatted(
+                            keys.size(),
+                            Grants.quote(DataRules.bytes(first.getKey())),
+                            quote(first.getColumnFamily())));
         }
         mutations(write, Mutation.Kind.DELETE_RANGE).stream()
                 .limit(COUNTED_RANGES_MAX)
@@ -166,9 +153,7 @@ public final class CallAudit {
     }
 
     private static String describe(Mutation range) {
-        return Grants.describe(
-                        DataRules.bytes(range.getKey()),
-                        DataRules.end(range.hasEnd(), range.getEnd()))
+        return Grants.describe(DataRules.bytes(range.getKey()), DataRules.end(range.hasEnd(), range.getEnd()))
                 + " in "
                 + quote(range.getColumnFamily());
     }

@@ -29,8 +29,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Checks a call of Quorate's own protocol against the grants of a user who lacks the method's role.
- * What it does not know, it refuses.
+ * Checks a call of Quorate's own protocol against the grants of a user who lacks the method's role. What it does not
+ * know, it refuses.
  */
 final class DataRules {
 
@@ -56,9 +56,8 @@ final class DataRules {
     /** What no role allows, or not to this user; empty if the request is no such call. */
     static Optional<Lack> closedProgram(Rights rights, Message request) {
         String program = programOf(request);
-        boolean isClosed =
-                Features.NODE_PROGRAMS.contains(program)
-                        || (program.equals("resp") && rights.redisLimits().isPresent());
+        boolean isClosed = Features.NODE_PROGRAMS.contains(program)
+                || (program.equals("resp") && rights.redisLimits().isPresent());
         return isClosed ? lacksProgram(program) : Optional.empty();
     }
 
@@ -76,35 +75,29 @@ final class DataRules {
         } else if (request instanceof GetRequest get) {
             return key(false, get.getColumnFamily(), get.getKey());
         } else if (request instanceof RangeRequest range) {
-            return range(
-                    false,
-                    range.getColumnFamily(),
-                    bytes(range.getBegin()),
-                    end(range.hasEnd(), range.getEnd()));
+            return range(false, range.getColumnFamily(), bytes(range.getBegin()), end(range.hasEnd(), range.getEnd()));
         } else if (request instanceof WatchRequest watch) {
             return prefix(false, watch.getColumnFamily(), bytes(watch.getPrefix()));
         } else if (request instanceof QueryRequest query) {
             return program(false, query.getProgramCall());
         }
-        boolean isAboutNoKey =
-                request instanceof ReadVersionRequest
-                        || request instanceof ListColumnFamiliesRequest;
-        return unless(
-                isAboutNoKey && (rights.mayReadSome(Space.KEYS) || writes()), "make this call");
+        boolean isAboutNoKey = request instanceof ReadVersionRequest || request instanceof ListColumnFamiliesRequest;
+        return unless(isAboutNoKey && (rights.mayReadSome(Space.KEYS) || writes()), "make this call");
     }
 
     private Optional<Lack> check(WriteRequest write) {
         return switch (write.getOperationCase()) {
-            case PUT -> key(true, write.getPut().getColumnFamily(), write.getPut().getKey());
+            case PUT ->
+                key(true, write.getPut().getColumnFamily(), write.getPut().getKey());
             case DELETE ->
-                    key(true, write.getDelete().getColumnFamily(), write.getDelete().getKey());
+                key(true, write.getDelete().getColumnFamily(), write.getDelete().getKey());
             case EXPIRING_PUT ->
-                    key(
-                            true,
-                            write.getExpiringPut().getColumnFamily(),
-                            write.getExpiringPut().getKey());
+                key(
+                        true,
+                        write.getExpiringPut().getColumnFamily(),
+                        write.getExpiringPut().getKey());
             case CREATE_COLUMN_FAMILY ->
-                    prefix(true, write.getCreateColumnFamily().getName(), Bytes.EMPTY);
+                prefix(true, write.getCreateColumnFamily().getName(), Bytes.EMPTY);
             case DROP_COLUMN_FAMILY -> destruction(write.getDropColumnFamily().getName());
             case COMMIT -> commit(write.getCommit());
             case PROGRAM_CALL -> program(true, write.getProgramCall());
@@ -133,19 +126,17 @@ final class DataRules {
         Bytes key = bytes(mutation.getKey());
         return switch (mutation.getKind()) {
             case PUT, DELETE, PUT_STAMPED_VALUE -> key(true, family, mutation.getKey());
-            case PUT_STAMPED_KEY ->
-                    prefix(true, family, key.slice(0, Math.max(0, key.size() - STAMP_BYTES)));
+            case PUT_STAMPED_KEY -> prefix(true, family, key.slice(0, Math.max(0, key.size() - STAMP_BYTES)));
             case DELETE_RANGE ->
-                    key.isEmpty() && !mutation.hasEnd()
-                            ? destruction(family)
-                            : range(true, family, key, end(mutation.hasEnd(), mutation.getEnd()));
+                key.isEmpty() && !mutation.hasEnd()
+                        ? destruction(family)
+                        : range(true, family, key, end(mutation.hasEnd(), mutation.getEnd()));
             case UNRECOGNIZED -> unless(false, "make this call");
         };
     }
 
     private Optional<Lack> destruction(String family) {
-        return prefix(true, family, Bytes.EMPTY)
-                .or(() -> unless(rights.mayDestroy(), "destroy " + quote(family)));
+        return prefix(true, family, Bytes.EMPTY).or(() -> unless(rights.mayDestroy(), "destroy " + quote(family)));
     }
 
     private Optional<Lack> program(boolean writes, ProgramCall call) {
@@ -153,8 +144,7 @@ final class DataRules {
         if (name.equals(TimeToLive.ID.name())) {
             return timeToLive(call.getArgumentsList());
         }
-        KeyRanges allowed =
-                writes ? rights.writable(Space.PROGRAMS) : rights.readable(Space.PROGRAMS);
+        KeyRanges allowed = writes ? rights.writable(Space.PROGRAMS) : rights.readable(Space.PROGRAMS);
         return allowed.contains(Bytes.utf8(name)) && !FRONT_END_PROGRAMS.contains(name)
                 ? Optional.empty()
                 : lacksProgram(name);
@@ -174,9 +164,7 @@ final class DataRules {
 
     private Optional<Lack> key(boolean writes, String family, ByteString key) {
         Bytes only = bytes(key);
-        return allowed(writes, family).contains(only)
-                ? Optional.empty()
-                : lacks(writes, family, Grants.quote(only));
+        return allowed(writes, family).contains(only) ? Optional.empty() : lacks(writes, family, Grants.quote(only));
     }
 
     private Optional<Lack> prefix(boolean writes, String family, Bytes prefix) {
@@ -184,11 +172,7 @@ final class DataRules {
     }
 
     private Optional<Lack> range(boolean writes, KeyRange range) {
-        return range(
-                writes,
-                range.getColumnFamily(),
-                bytes(range.getBegin()),
-                end(range.hasEnd(), range.getEnd()));
+        return range(writes, range.getColumnFamily(), bytes(range.getBegin()), end(range.hasEnd(), range.getEnd()));
     }
 
     private Optional<Lack> range(boolean writes, String family, Bytes begin, Optional<Bytes> end) {
@@ -207,10 +191,7 @@ final class DataRules {
     }
 
     private static Optional<Lack> lacks(boolean writes, String family, String keys) {
-        return Optional.of(
-                new Lack(
-                        Refusal.Reason.KEY,
-                        (writes ? "write " : "read ") + keys + " in " + quote(family)));
+        return Optional.of(new Lack(Refusal.Reason.KEY, (writes ? "write " : "read ") + keys + " in " + quote(family)));
     }
 
     private static Optional<Lack> unless(boolean isAllowed, String what) {

@@ -8,7 +8,6 @@ import io.quorate.admin.access.UserLookup;
 import io.quorate.admin.v1.RedisLimits;
 import io.quorate.admin.wire.CallFailure;
 import io.quorate.admin.wire.Role;
-import io.quorate.support.session.ClusterCheck;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvAdmission;
 import io.quorate.kv.protocol.KvCaller;
@@ -23,6 +22,7 @@ import io.quorate.kv.v1.StatusRequest;
 import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.users.CallerLookup;
 import io.quorate.server.users.CurrentUsers;
+import io.quorate.support.session.ClusterCheck;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorizes every call of Quorate's own protocols. A node's call must also come from a node of the
- * same history, and a client's call must be meant for this cluster.
+ * Authorizes every call of Quorate's own protocols. A node's call must also come from a node of the same history, and a
+ * client's call must be meant for this cluster.
  */
 public final class Gate {
 
@@ -52,8 +52,7 @@ public final class Gate {
      *
      * @param pages finds the users of the HTTP pages
      */
-    public record UserSources(
-            CallerLookup callers, CurrentUsers current, AccessControl access, UserLookup pages) {}
+    public record UserSources(CallerLookup callers, CurrentUsers current, AccessControl access, UserLookup pages) {}
 
     private final UserSources users;
     private final Guard guard;
@@ -77,12 +76,7 @@ public final class Gate {
         this.audit = audit;
         this.isOtherHistory = isOtherHistory;
         Supplier<UserLookup> lookup = users::pages;
-        this.guard =
-                new Guard(
-                        Optional.of(lookup),
-                        access,
-                        "server.admin = \"local\" in its config",
-                        Instant::now);
+        this.guard = new Guard(Optional.of(lookup), access, "server.admin = \"local\" in its config", Instant::now);
     }
 
     /** The guard of the pages. */
@@ -100,14 +94,9 @@ public final class Gate {
      * @param service serves the calls of clients
      * @param administration serves the calls of operators; absent if {@code service} answers them
      */
-    public KvAdmission before(
-            String protocol, KvService service, Optional<KvService> administration) {
-        return (caller, method) ->
-                new GuardedCalls(
-                        this,
-                        protocol,
-                        caller,
-                        ADMINISTRATION.contains(method) ? administration.orElse(service) : service);
+    public KvAdmission before(String protocol, KvService service, Optional<KvService> administration) {
+        return (caller, method) -> new GuardedCalls(
+                this, protocol, caller, ADMINISTRATION.contains(method) ? administration.orElse(service) : service);
     }
 
     /**
@@ -121,10 +110,9 @@ public final class Gate {
 
     /** The rights of a page's viewer, by users that are current if a quorum can confirm that. */
     public CompletionStage<Rights> identifyViewer(Caller viewer) {
-        CompletionStage<Void> confirmed =
-                current().isCurrent()
-                        ? CompletableFuture.completedStage(null)
-                        : current().tryToConfirm();
+        CompletionStage<Void> confirmed = current().isCurrent()
+                ? CompletableFuture.completedStage(null)
+                : current().tryToConfirm();
         return confirmed.thenApply(now -> users.callers().identify(viewer));
     }
 
@@ -164,11 +152,7 @@ public final class Gate {
 
     /** The reason for refusing a call, which it also records; empty if the call is allowed. */
     Optional<KvFailure> refusal(
-            String protocol,
-            KvCaller caller,
-            Rights rights,
-            KvMethod<?, ?> method,
-            Message request) {
+            String protocol, KvCaller caller, Rights rights, KvMethod<?, ?> method, Message request) {
         Optional<Denial> denial = byRights(caller, rights, method, request);
         // A caller without valid credentials learns nothing about the cluster.
         if (denial.isEmpty() || rights.isKnown()) {
@@ -181,10 +165,9 @@ public final class Gate {
             denial = Optional.of(new Denial(denied(OTHER_HISTORY), Refusal.Reason.LOGIN, ""));
         }
         if (denial.isEmpty() && ADMINISTRATION.contains(method) && method != KvMethod.LOGIN) {
-            denial =
-                    guard.closedTo(CallerLookup.of(caller))
-                            .map(closed -> KvFailure.answer(closed.detail()))
-                            .map(failure -> new Denial(failure, Refusal.Reason.COMMAND, ""));
+            denial = guard.closedTo(CallerLookup.of(caller))
+                    .map(closed -> KvFailure.answer(closed.detail()))
+                    .map(failure -> new Denial(failure, Refusal.Reason.COMMAND, ""));
         }
         denial.ifPresent(why -> record(Requester.of(caller, rights, protocol), method, why));
         return denial.map(Denial::failure);
@@ -192,19 +175,14 @@ public final class Gate {
 
     private record Denial(KvFailure failure, Refusal.Reason reason, String object) {}
 
-    private Optional<Denial> byRights(
-            KvCaller caller, Rights rights, KvMethod<?, ?> method, Message request) {
+    private Optional<Denial> byRights(KvCaller caller, Rights rights, KvMethod<?, ?> method, Message request) {
         if (MethodRules.of(method).scope() == MethodRules.Scope.CLUSTER && !rights.isOperator()) {
             return lacking(rights, method.needs(), method.name())
-                    .or(() ->
-                            Optional.of(
-                                    denial(
-                                            rights,
-                                            new DataRules.Lack(
-                                                    Refusal.Reason.COMMAND,
-                                                    "call "
-                                                            + method.name()
-                                                            + ", which is for the cluster's operators"))));
+                    .or(() -> Optional.of(denial(
+                            rights,
+                            new DataRules.Lack(
+                                    Refusal.Reason.COMMAND,
+                                    "call " + method.name() + ", which is for the cluster's operators"))));
         }
         if (method == KvMethod.LOGIN
                 || (isAboutStatus(method, request) && users.callers().showsStatusTo(caller))) {
@@ -240,10 +218,7 @@ public final class Gate {
     }
 
     private static Denial denial(Rights rights, DataRules.Lack lack) {
-        return new Denial(
-                denied("user " + rights.user() + " may not " + lack.what()),
-                lack.reason(),
-                lack.what());
+        return new Denial(denied("user " + rights.user() + " may not " + lack.what()), lack.reason(), lack.what());
     }
 
     private static KvFailure denied(String why) {

@@ -25,30 +25,25 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The calls of one caller, behind the {@link Gate}. A stream is checked again before each reply,
- * since it may outlive the rights of its caller.
+ * The calls of one caller, behind the {@link Gate}. A stream is checked again before each reply, since it may outlive
+ * the rights of its caller.
  */
-record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService target)
-        implements KvService {
+record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService target) implements KvService {
 
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
-        if (gate.current().isCurrent()
-                || (Gate.isAboutStatus(method, request) && !asksForNames(request))) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
+        if (gate.current().isCurrent() || (Gate.isAboutStatus(method, request) && !asksForNames(request))) {
             return checked(method, request);
         }
-        CompletionStage<Void> confirmed =
-                needsQuorum(method, request)
-                        ? gate.current().confirmOnce()
-                        : gate.current().tryToConfirm();
+        CompletionStage<Void> confirmed = needsQuorum(method, request)
+                ? gate.current().confirmOnce()
+                : gate.current().tryToConfirm();
         return confirmed.thenCompose(now -> checked(method, request));
     }
 
     /** The names of keys and of namespaces are not as open as the status. */
     private static boolean asksForNames(Message request) {
-        return request instanceof ListNamespacesRequest
-                || (request instanceof TopRequest top && top.getWithKeys());
+        return request instanceof ListNamespacesRequest || (request instanceof TopRequest top && top.getWithKeys());
     }
 
     /** The other calls concern only this node, whose users are as new as its data. */
@@ -70,8 +65,7 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
 
     // The casts are safe: each reply and each changed request has the type of the original.
     @SuppressWarnings("unchecked")
-    private <Q extends Message, A extends Message> CompletionStage<A> checked(
-            KvMethod<Q, A> method, Q request) {
+    private <Q extends Message, A extends Message> CompletionStage<A> checked(KvMethod<Q, A> method, Q request) {
         Rights rights = gate.identify(caller);
         Optional<KvFailure> refusal = gate.refusal(protocol, caller, rights, method, request);
         if (refusal.isPresent()) {
@@ -83,16 +77,14 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
         }
         if (MethodRules.of(method).scope() == MethodRules.Scope.USERS) {
             return (CompletionStage<A>)
-                    new UserMethods(gate.access(), gate.namespace(), caller, requester(rights))
-                            .call(request);
+                    new UserMethods(gate.access(), gate.namespace(), caller, requester(rights)).call(request);
         }
-        CompletionStage<A> reply =
-                rights.isStored() && !rights.has(method.needs())
-                        ? (CompletionStage<A>) restricted(rights, method, request)
-                        : target.call(method, request);
+        CompletionStage<A> reply = rights.isStored() && !rights.has(method.needs())
+                ? (CompletionStage<A>) restricted(rights, method, request)
+                : target.call(method, request);
         return CallAudit.concerns(method, request)
-                ? reply.whenComplete((answer, failure) ->
-                        gate.audit().record(requester(rights), method, request, answer, failure))
+                ? reply.whenComplete(
+                        (answer, failure) -> gate.audit().record(requester(rights), method, request, answer, failure))
                 : reply;
     }
 
@@ -105,9 +97,11 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
         if (request instanceof ListColumnFamiliesRequest list) {
             DataRules rules = new DataRules(rights);
             return target.call(KvMethod.LIST_COLUMN_FAMILIES, list)
-                    .thenApply(all -> all.getNamesList().stream().filter(rules::sees).toList())
-                    .thenApply(
-                            seen -> ListColumnFamiliesReply.newBuilder().addAllNames(seen).build());
+                    .thenApply(all ->
+                            all.getNamesList().stream().filter(rules::sees).toList())
+                    .thenApply(seen -> ListColumnFamiliesReply.newBuilder()
+                            .addAllNames(seen)
+                            .build());
         }
         return target.call(method, request);
     }
@@ -115,14 +109,14 @@ record GuardedCalls(Gate gate, String protocol, KvCaller caller, KvService targe
     private CompletionStage<WriteReply> inOwnSessions(SessionSeal seal, WriteRequest write) {
         CompletionStage<WriteReply> reply = target.call(KvMethod.WRITE, seal.open(write));
         return write.hasOpenSession()
-                ? reply.thenApply(opened ->
-                        opened.toBuilder().setVersion(seal.seal(opened.getVersion())).build())
+                ? reply.thenApply(opened -> opened.toBuilder()
+                        .setVersion(seal.seal(opened.getVersion()))
+                        .build())
                 : reply;
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         DeferredStream stream = new DeferredStream();
         if (gate.current().isCurrent()) {
             open(method, request, sink, stream);

@@ -17,10 +17,7 @@ import io.quorate.kv.protocol.KvMethod;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * How a node treats the calls of a {@link KvMethod}. This class fails to load if a method has no
- * row.
- */
+/** How a node treats the calls of a {@link KvMethod}. This class fails to load if a method has no row. */
 public record MethodRules(Scope scope, Effect effect, Need need, Audit audit, Metering metering) {
 
     /** What a method acts on. */
@@ -48,8 +45,8 @@ public record MethodRules(Scope scope, Effect effect, Need need, Audit audit, Me
     }
 
     /**
-     * Whether {@link CallAudit} records every call. It judges writes by their content, and changes
-     * of users are recorded where they are made, for all protocols.
+     * Whether {@link CallAudit} records every call. It judges writes by their content, and changes of users are
+     * recorded where they are made, for all protocols.
      */
     public enum Audit {
         AUDITED,
@@ -104,12 +101,7 @@ public record MethodRules(Scope scope, Effect effect, Need need, Audit audit, Me
     }
 
     private static void add(
-            KvMethod<?, ?> method,
-            Scope scope,
-            Effect effect,
-            Need need,
-            Audit audit,
-            Metering metering) {
+            KvMethod<?, ?> method, Scope scope, Effect effect, Need need, Audit audit, Metering metering) {
         TABLE.put(method, new MethodRules(scope, effect, need, audit, metering));
     }
 

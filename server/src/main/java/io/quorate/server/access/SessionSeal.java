@@ -6,9 +6,9 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.v1.WriteRequest;
 
 /**
- * Hides the numbers of sessions from a user who may write only some keys. They are versions, and so
- * easy to guess, and whoever knows one can end that session or read its replies. Such a user sees
- * each number encrypted by a key of its own, with a Feistel network over 63 bits.
+ * Hides the numbers of sessions from a user who may write only some keys. They are versions, and so easy to guess, and
+ * whoever knows one can end that session or read its replies. Such a user sees each number encrypted by a key of its
+ * own, with a Feistel network over 63 bits.
  */
 final class SessionSeal {
 
@@ -29,7 +29,8 @@ final class SessionSeal {
             opened.getSessionBuilder().setSession(open(request.getSession().getSession()));
         }
         if (request.hasEndSession()) {
-            opened.getEndSessionBuilder().setSession(open(request.getEndSession().getSession()));
+            opened.getEndSessionBuilder()
+                    .setSession(open(request.getEndSession().getSession()));
         }
         return opened.build();
     }
@@ -53,7 +54,8 @@ final class SessionSeal {
     /** Changes one half by a hash of the other, and so is its own inverse. */
     private long mix(long bits, int round) {
         long changed = round % 2 == 0 ? LOW : HIGH;
-        long hash = keyed.newHasher().putInt(round).putLong(bits & ~changed).hash().asLong();
+        long hash =
+                keyed.newHasher().putInt(round).putLong(bits & ~changed).hash().asLong();
         return bits ^ (hash & changed);
     }
 }

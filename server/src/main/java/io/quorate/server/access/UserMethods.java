@@ -16,8 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Serves the calls of Quorate's own protocol that read and change users, to one caller. */
-record UserMethods(
-        AccessControl access, Optional<String> namespace, KvCaller caller, Requester who) {
+record UserMethods(AccessControl access, Optional<String> namespace, KvCaller caller, Requester who) {
 
     CompletionStage<? extends Message> call(Message request) {
         if (request instanceof LoginRequest login) {
@@ -26,19 +25,18 @@ record UserMethods(
         }
         if (request instanceof UserTable table) {
             return access.changeUsers(who, editor -> replace(editor, table))
-                    .thenApply(stored ->
-                            SetUsersReply.newBuilder().setRevision(stored.getRevision()).build());
+                    .thenApply(stored -> SetUsersReply.newBuilder()
+                            .setRevision(stored.getRevision())
+                            .build());
         }
         return access.readUsers()
-                .thenApply(table -> table.toBuilder().setNamespace(namespace.orElse("")).build());
+                .thenApply(table ->
+                        table.toBuilder().setNamespace(namespace.orElse("")).build());
     }
 
     private LoginReply reply(KvToken token) {
         if (namespace.isEmpty() && access.users().getRevision() == 0 && !access.hasUsersFile()) {
-            throw KvFailure.answer(
-                    KvErrorCode.UNAUTHENTICATED,
-                    "this cluster has no users, and needs no login",
-                    false);
+            throw KvFailure.answer(KvErrorCode.UNAUTHENTICATED, "this cluster has no users, and needs no login", false);
         }
         return LoginReply.newBuilder().setToken(token.secret()).build();
     }
@@ -47,9 +45,7 @@ record UserMethods(
         if (editor.original().getRevision() != table.getRevision()) {
             throw KvFailure.answer(
                     KvErrorCode.CONFLICT,
-                    "the users have changed since revision "
-                            + table.getRevision()
-                            + "; read them again",
+                    "the users have changed since revision " + table.getRevision() + "; read them again",
                     false);
         }
         editor.replaceWith(table);

@@ -9,8 +9,8 @@ import io.quorate.server.kv.MethodTable;
 import io.quorate.server.program.NewcomerCheck;
 
 /**
- * Serves the calls of operators at a node of a cluster. It does no authorization: the {@code Gate}
- * has done that before a call gets here. A follower redirects to the leader.
+ * Serves the calls of operators at a node of a cluster. It does no authorization: the {@code Gate} has done that before
+ * a call gets here. A follower redirects to the leader.
  */
 public final class AdminService {
 

@@ -44,19 +44,15 @@ public final class Backups {
         this.group = group;
         this.store = store;
         this.sender = sender;
-        this.taker =
-                BackupTaker.ofServer(
-                        BackupOrigin.ofServer(config.cluster(), config.self()),
-                        historyIds,
-                        config.dataDirectory(),
-                        consensus.engine(),
-                        consensus.generations(),
-                        () ->
-                                group.database()
-                                        .readVersion(ReadMode.LINEARIZABLE)
-                                        .thenApply(version -> store.appliedPosition()),
-                        store::appliedPosition,
-                        store::view);
+        this.taker = BackupTaker.ofServer(
+                BackupOrigin.ofServer(config.cluster(), config.self()),
+                historyIds,
+                config.dataDirectory(),
+                consensus.engine(),
+                consensus.generations(),
+                () -> group.database().readVersion(ReadMode.LINEARIZABLE).thenApply(version -> store.appliedPosition()),
+                store::appliedPosition,
+                store::view);
     }
 
     /** The backups that are being taken or sent. Never blocks. */
@@ -67,9 +63,7 @@ public final class Backups {
     void addTo(MethodTable table) {
         table.onStream(
                 KvMethod.BACKUP,
-                (request, sink) ->
-                        sender.begin(
-                                limit, sink, table.failures(), new BackupSender(taker, request)));
+                (request, sink) -> sender.begin(limit, sink, table.failures(), new BackupSender(taker, request)));
     }
 
     /** See {@link io.quorate.kv.protocol.KvNode#export}. */
@@ -87,14 +81,12 @@ public final class Backups {
     public KvService ofStandalone() {
         MethodTable table = new MethodTable(new Failures(Member::clientAddress));
         for (KvMethod<?, ?> method : KvMethod.administration()) {
-            table.onCall(
-                    method,
-                    request -> {
-                        throw KvFailure.answer(
-                                KvErrorCode.UNIMPLEMENTED,
-                                "the server at this address takes no calls of operators but backups",
-                                false);
-                    });
+            table.onCall(method, request -> {
+                throw KvFailure.answer(
+                        KvErrorCode.UNIMPLEMENTED,
+                        "the server at this address takes no calls of operators but backups",
+                        false);
+            });
         }
         addTo(table);
         return table;

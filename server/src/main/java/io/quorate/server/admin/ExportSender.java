@@ -16,8 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /** Sends a {@link StateExport} in chunks, straight from a pinned state. It needs no file. */
-record ExportSender(KvGroup group, VersionedStore store, StateExport export)
-        implements Transfers.Transfer<ByteString> {
+record ExportSender(KvGroup group, VersionedStore store, StateExport export) implements Transfers.Transfer<ByteString> {
 
     @Override
     public void sendTo(OutgoingStream<ByteString> stream) throws IOException, InterruptedException {
@@ -33,11 +32,12 @@ record ExportSender(KvGroup group, VersionedStore store, StateExport export)
 
     private void awaitAcknowledged() throws InterruptedException {
         try {
-            group.database().readVersion(ReadMode.LINEARIZABLE).toCompletableFuture().get();
+            group.database()
+                    .readVersion(ReadMode.LINEARIZABLE)
+                    .toCompletableFuture()
+                    .get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException known
-                    ? known
-                    : new CompletionException(e);
+            throw e.getCause() instanceof RuntimeException known ? known : new CompletionException(e);
         }
     }
 

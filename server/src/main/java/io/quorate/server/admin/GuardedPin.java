@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * The state of an export, which fails its next read once the export is no longer wanted, or the
- * disk has run short. A pinned state keeps what is overwritten on the disk, for as long as a slow
- * receiver likes. An export may still begin on a full disk, as a way to save its data.
+ * The state of an export, which fails its next read once the export is no longer wanted, or the disk has run short. A
+ * pinned state keeps what is overwritten on the disk, for as long as a slow receiver likes. An export may still begin
+ * on a full disk, as a way to save its data.
  */
 final class GuardedPin implements PinnedPrograms {
 

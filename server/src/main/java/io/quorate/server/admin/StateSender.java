@@ -16,8 +16,7 @@ public final class StateSender implements NodeService {
     private final Transfers transfers = new Transfers();
 
     /** As {@link Transfers#begin}, for the sink of a client protocol. */
-    public <A> KvStream begin(
-            Limit limit, KvSink<A> sink, Failures failures, Transfer<A> transfer) {
+    public <A> KvStream begin(Limit limit, KvSink<A> sink, Failures failures, Transfer<A> transfer) {
         return streamOf(transfers.begin(limit, new ClientSink<>(sink, failures), transfer));
     }
 

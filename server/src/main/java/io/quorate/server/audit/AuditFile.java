@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Appends lines to the audit log's file, and syncs them. It opens the file for each write, so
- * another program may rotate it too. Not thread-safe.
+ * Appends lines to the audit log's file, and syncs them. It opens the file for each write, so another program may
+ * rotate it too. Not thread-safe.
  */
 final class AuditFile {
 
@@ -41,8 +41,7 @@ final class AuditFile {
         }
         boolean isNew = Files.notExists(file);
         String text = (endsInLine(file) ? "\n" : "") + String.join("\n", lines) + "\n";
-        try (FileChannel out =
-                PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (FileChannel out = PrivateFiles.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
             while (bytes.hasRemaining()) {
                 out.write(bytes);

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the audit lines of all namespaces to the node's one file. Each line also goes to the
- * node's log, as a warning if the file could not take it.
+ * Writes the audit lines of all namespaces to the node's one file. Each line also goes to the node's log, as a warning
+ * if the file could not take it.
  */
 @Singleton
 public final class AuditWriter {

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Limits what each user adds to the audit log in a period, so that nobody can push out the records
- * of others by many cheap flushes. Thread-safe.
+ * Limits what each user adds to the audit log in a period, so that nobody can push out the records of others by many
+ * cheap flushes. Thread-safe.
  */
 final class LineBudgets {
 
@@ -28,12 +28,11 @@ final class LineBudgets {
         leftOut.merge(
                 user,
                 new LeftOut(user, 1, position, position),
-                (old, next) ->
-                        new LeftOut(
-                                user,
-                                old.count() + 1,
-                                Math.min(old.firstPosition(), position),
-                                Math.max(old.lastPosition(), position)));
+                (old, next) -> new LeftOut(
+                        user,
+                        old.count() + 1,
+                        Math.min(old.firstPosition(), position),
+                        Math.max(old.lastPosition(), position)));
         return false;
     }
 

@@ -35,28 +35,20 @@ public final class NodeAudit implements AuditLog, NodeService {
     private final RefusalCounts refusals = new RefusalCounts();
     private final LineBudgets budgets = new LineBudgets();
 
-    /**
-     * In a further namespace, limits all its users together, since its admin can add any number.
-     */
+    /** In a further namespace, limits all its users together, since its admin can add any number. */
     private final Optional<LineBudgets> tenantBudget;
 
     private final AtomicBoolean isPeriodOpen = new AtomicBoolean();
 
     public NodeAudit(
-            NodeConfig config,
-            VersionedStore store,
-            Scheduler scheduler,
-            AuditWriter writer,
-            String namespace) {
+            NodeConfig config, VersionedStore store, Scheduler scheduler, AuditWriter writer, String namespace) {
         this.self = config.self();
         this.version = store::version;
         this.scheduler = scheduler;
         this.writer = writer;
         this.namespace = namespace;
         this.tenantBudget =
-                namespace.equals(NamespaceRouter.DEFAULT)
-                        ? Optional.empty()
-                        : Optional.of(new LineBudgets());
+                namespace.equals(NamespaceRouter.DEFAULT) ? Optional.empty() : Optional.of(new LineBudgets());
     }
 
     @Override
@@ -86,10 +78,9 @@ public final class NodeAudit implements AuditLog, NodeService {
     }
 
     private Json line(Requester who, AuditEvent event) {
-        Json line =
-                line(word(event.kind()), who, event.action(), event.position())
-                        .put("target", bounded(event.target()))
-                        .put("outcome", word(event.outcome()));
+        Json line = line(word(event.kind()), who, event.action(), event.position())
+                .put("target", bounded(event.target()))
+                .put("outcome", word(event.outcome()));
         event.keys().ifPresent(keys -> line.put("keys", keys));
         return line;
     }
@@ -117,20 +108,18 @@ public final class NodeAudit implements AuditLog, NodeService {
         List<LineBudgets.LeftOut> leftOut = new ArrayList<>(budgets.endPeriod());
         tenantBudget.ifPresent(budget -> leftOut.addAll(budget.endPeriod()));
         for (LineBudgets.LeftOut each : leftOut) {
-            write(
-                    line("records-left-out")
-                            .put("user", each.user())
-                            .put("count", each.count())
-                            .put("first_position", each.firstPosition())
-                            .put("last_position", each.lastPosition()));
+            write(line("records-left-out")
+                    .put("user", each.user())
+                    .put("count", each.count())
+                    .put("first_position", each.firstPosition())
+                    .put("last_position", each.lastPosition()));
         }
         if (unwritten.others() > 0) {
             write(line("refusals-left-out").put("count", unwritten.others()));
         }
     }
 
-    private Json refusal(
-            Requester who, Refusal.Reason reason, String action, String object, long count) {
+    private Json refusal(Requester who, Refusal.Reason reason, String action, String object, long count) {
         return line("refusal", who, action, OptionalLong.empty())
                 .put("target", bounded(object))
                 .put("reason", word(reason))

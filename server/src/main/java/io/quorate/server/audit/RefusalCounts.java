@@ -10,16 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts refused requests by kind, and hands out a bounded number of them for each period. So
- * nobody can push other records out of the audit log by being refused. Thread-safe.
+ * Counts refused requests by kind, and hands out a bounded number of them for each period. So nobody can push other
+ * records out of the audit log by being refused. Thread-safe.
  */
 final class RefusalCounts {
 
     static final int KINDS_MAX = 128;
     static final int LINES_PER_PERIOD = 20;
 
-    private record Kind(
-            String user, String protocol, Refusal.Reason reason, String action, String object) {}
+    private record Kind(String user, String protocol, Refusal.Reason reason, String action, String object) {}
 
     private record Source(Kind kind, String host) {}
 
@@ -41,8 +40,7 @@ final class RefusalCounts {
     private long nextId;
 
     /** Counts a refusal, and returns whether to write it now. */
-    synchronized boolean add(
-            Requester who, Refusal.Reason reason, String action, String object, long millis) {
+    synchronized boolean add(Requester who, Refusal.Reason reason, String action, String object, long millis) {
         Kind kind = new Kind(who.user(), who.protocol(), reason, action, object);
         Refusal known = latest.remove(kind);
         Refusal none = new Refusal(nextId, who, reason, action, object, 0, millis, millis);
@@ -79,10 +77,8 @@ final class RefusalCounts {
     }
 
     synchronized Unwritten endPeriod() {
-        Unwritten unwritten =
-                new Unwritten(
-                        ofPeriod.values().stream().filter(each -> each.count() > 0).toList(),
-                        others);
+        Unwritten unwritten = new Unwritten(
+                ofPeriod.values().stream().filter(each -> each.count() > 0).toList(), others);
         ofPeriod.clear();
         others = 0;
         return unwritten;

@@ -43,11 +43,10 @@ public final class BackupService implements NodeService, StatusPart {
         FurtherBackups further = backups.further();
         further.concernAt(consensus.engine().status().node().value())
                 .ifPresent(concern -> StatusNotes.concern(status, concern));
-        backups.backup()
-                .ifPresent(backup -> {
-                    backup.concerns().forEach(concern -> StatusNotes.concern(status, concern));
-                    BackupReport.addTo(status, further.worstWith(backup.status()), Instant.now());
-                    status.getBackupBuilder().setFurtherAgeMillis(further.age().toMillis());
-                });
+        backups.backup().ifPresent(backup -> {
+            backup.concerns().forEach(concern -> StatusNotes.concern(status, concern));
+            BackupReport.addTo(status, further.worstWith(backup.status()), Instant.now());
+            status.getBackupBuilder().setFurtherAgeMillis(further.age().toMillis());
+        });
     }
 }

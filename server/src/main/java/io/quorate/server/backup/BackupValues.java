@@ -15,12 +15,8 @@ public final class BackupValues {
 
     public BackupValues(NodeBackups backups, NodeConfig config) {
         this.backups = backups;
-        this.settings =
-                BackupConfig.location(config.values())
-                        .map(any ->
-                                Settings.of(
-                                        new SchedulerProvider(),
-                                        BackupConfig.given(config.values())));
+        this.settings = BackupConfig.location(config.values())
+                .map(any -> Settings.of(new SchedulerProvider(), BackupConfig.given(config.values())));
     }
 
     /** For {@code default}, the worst of the node's namespaces. Empty without backups. */

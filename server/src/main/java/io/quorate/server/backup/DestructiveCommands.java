@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the requests in a logged command that delete or replace many keys at once. It has no state,
- * so it also finds those that were refused, or had nothing to delete. Thread-safe.
+ * Finds the requests in a logged command that delete or replace many keys at once. It has no state, so it also finds
+ * those that were refused, or had nothing to delete. Thread-safe.
  */
 public final class DestructiveCommands implements KvCommand.Action.Handler<List<String>> {
     private final Programs programs;
@@ -46,14 +46,13 @@ public final class DestructiveCommands implements KvCommand.Action.Handler<List<
         int deletions = 0;
         for (Mutation mutation : commit.transaction().mutations()) {
             if (mutation instanceof Mutation.DeleteRange range) {
-                lines.add(
-                        "delete the keys of %s from '%s' to %s"
-                                .formatted(
-                                        familyOf(range.columnFamily()),
-                                        Grants.text(range.key()),
-                                        range.end()
-                                                .map(end -> "'" + Grants.text(end) + "'")
-                                                .orElse("the end")));
+                lines.add("delete the keys of %s from '%s' to %s"
+                        .formatted(
+                                familyOf(range.columnFamily()),
+                                Grants.text(range.key()),
+                                range.end()
+                                        .map(end -> "'" + Grants.text(end) + "'")
+                                        .orElse("the end")));
             } else if (mutation instanceof Mutation.Delete) {
                 deletions++;
             }

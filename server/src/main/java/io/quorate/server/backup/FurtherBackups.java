@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The backups of a node's further namespaces, as part of the node's own report. It names none,
- * since any client of the node may read that.
+ * The backups of a node's further namespaces, as part of the node's own report. It names none, since any client of the
+ * node may read that.
  */
 record FurtherBackups(List<BackupReporter> groups) {
 
@@ -27,8 +27,8 @@ record FurtherBackups(List<BackupReporter> groups) {
 
     /** The worst of these and of {@code default}, whose position stays. */
     BackupStatus worstWith(BackupStatus own) {
-        List<BackupStatus> all =
-                Stream.concat(Stream.of(own), groups.stream().map(BackupReporter::status)).toList();
+        List<BackupStatus> all = Stream.concat(Stream.of(own), groups.stream().map(BackupReporter::status))
+                .toList();
         long failing = all.stream().filter(each -> each.problem().isPresent()).count();
         return new BackupStatus(
                 own.location(),
@@ -41,9 +41,7 @@ record FurtherBackups(List<BackupReporter> groups) {
                 own.problem().isPresent() || failing == 0
                         ? own.problem()
                         : Optional.of(subject(failing) + " fail; the node's log says why"),
-                all.stream()
-                        .flatMap(each -> each.oldKeyUntil().stream())
-                        .max(Comparator.naturalOrder()));
+                all.stream().flatMap(each -> each.oldKeyUntil().stream()).max(Comparator.naturalOrder()));
     }
 
     private Instant oldestSnapshotWith(Instant own) {
@@ -57,19 +55,18 @@ record FurtherBackups(List<BackupReporter> groups) {
 
     /** One concern for all of them. */
     Optional<Concern> concernAt(int node) {
-        long count = groups.stream().filter(group -> !group.concerns().isEmpty()).count();
+        long count =
+                groups.stream().filter(group -> !group.concerns().isEmpty()).count();
         return count == 0
                 ? Optional.empty()
-                : Optional.of(
-                        new Concern(
-                                "backup",
-                                "at node " + node + ", " + subject(count) + " fail or lag",
-                                "the node's log and the status of each namespace say why",
-                                "quorate cluster status --namespace NAME"));
+                : Optional.of(new Concern(
+                        "backup",
+                        "at node " + node + ", " + subject(count) + " fail or lag",
+                        "the node's log and the status of each namespace say why",
+                        "quorate cluster status --namespace NAME"));
     }
 
     private static String subject(long count) {
-        return "the backups of "
-                + (count == 1 ? "a further namespace" : count + " further namespaces");
+        return "the backups of " + (count == 1 ? "a further namespace" : count + " further namespaces");
     }
 }

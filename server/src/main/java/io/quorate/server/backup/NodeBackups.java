@@ -5,7 +5,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.internal.DurableFiles;
-import io.quorate.support.OpenParts;
 import io.quorate.kv.KvCommandCodec;
 import io.quorate.kv.state.KeptWindow;
 import io.quorate.kv.state.VersionedStore;
@@ -21,6 +20,7 @@ import io.quorate.server.clock.Clocks;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.LatestDigests;
 import io.quorate.server.group.Consensus;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,11 +58,8 @@ public final class NodeBackups implements AutoCloseable {
     private volatile @Nullable StateMachine recorded;
     private volatile String storage = "";
 
-    /**
-     * @param scheduler is closed with this object
-     */
-    public NodeBackups(
-            NodeConfig config, Optional<BackupScheduler> scheduler, VersionedStore store) {
+    /** @param scheduler is closed with this object */
+    public NodeBackups(NodeConfig config, Optional<BackupScheduler> scheduler, VersionedStore store) {
         this(config, scheduler, store, Optional.empty());
         scheduler.ifPresent(parts::add);
     }
@@ -79,9 +76,7 @@ public final class NodeBackups implements AutoCloseable {
         this.namespace = namespace;
     }
 
-    /**
-     * The backups of a further namespace, which share the threads and the spool's space of these.
-     */
+    /** The backups of a further namespace, which share the threads and the spool's space of these. */
     public NodeBackups forNamespace(Supplier<Namespace> entry, VersionedStore itsStore) {
         NodeBackups added = new NodeBackups(config, scheduler, itsStore, Optional.of(entry));
         further.add(added);
@@ -110,8 +105,9 @@ public final class NodeBackups implements AutoCloseable {
      * @param incarnation that of the node's log storage
      */
     public StateMachine record(StateMachine machine, UUID incarnation) {
-        String owner =
-                namespace.map(entry -> "-" + Long.toHexString(entry.get().getId())).orElse("");
+        String owner = namespace
+                .map(entry -> "-" + Long.toHexString(entry.get().getId()))
+                .orElse("");
         return scheduler.isEmpty() ? machine : record(machine, incarnation + owner);
     }
 
@@ -132,14 +128,8 @@ public final class NodeBackups implements AutoCloseable {
 
     private StateMachine record(StateMachine machine, String id) {
         int group = namespace.map(entry -> entry.get().getGroup()).orElse(0);
-        ScheduledBackup added =
-                parts.add(
-                        scheduler
-                                .orElseThrow()
-                                .add(
-                                        new BackupOrigin(
-                                                config.cluster(), config.self(), false, group),
-                                        () -> id));
+        ScheduledBackup added = parts.add(
+                scheduler.orElseThrow().add(new BackupOrigin(config.cluster(), config.self(), false, group), () -> id));
         StateMachine wrapped = added.record(machine, this::unixTimeOf);
         storage = id;
         backup = added;
@@ -159,8 +149,7 @@ public final class NodeBackups implements AutoCloseable {
      *
      * @param gate empty on a standalone node
      */
-    void start(
-            Consensus consensus, Optional<HistoryGate> gate, LatestDigests digests, Clocks time) {
+    void start(Consensus consensus, Optional<HistoryGate> gate, LatestDigests digests, Clocks time) {
         backup().ifPresent(added -> added.start(new Subject(consensus, gate, digests, time)));
     }
 
@@ -184,11 +173,7 @@ public final class NodeBackups implements AutoCloseable {
         /** Outlasts the namespace's deletion, after which its last commands are uploaded. */
         private volatile Optional<Namespace> readyEntry = Optional.empty();
 
-        Subject(
-                Consensus consensus,
-                Optional<HistoryGate> gate,
-                LatestDigests digests,
-                Clocks time) {
+        Subject(Consensus consensus, Optional<HistoryGate> gate, LatestDigests digests, Clocks time) {
             this.consensus = consensus;
             this.gate = gate;
             this.digests = digests;
@@ -202,8 +187,7 @@ public final class NodeBackups implements AutoCloseable {
 
         @Override
         public Optional<String> history() {
-            Optional<String> cluster =
-                    gate.isPresent() ? gate.get().status().id() : Optional.of(storage);
+            Optional<String> cluster = gate.isPresent() ? gate.get().status().id() : Optional.of(storage);
             return namespace.isEmpty()
                     ? cluster
                     : cluster.flatMap(id -> archiveOf(id, namespace.get().get()));
@@ -214,14 +198,12 @@ public final class NodeBackups implements AutoCloseable {
             if (entry.getReady()) {
                 readyEntry = Optional.of(entry);
             }
-            return readyEntry.map(ready ->
-                    new NamespaceArchive(
-                                    history,
-                                    ready.getName(),
-                                    ready.getId(),
-                                    new KeptWindow(
-                                            ready.getHistoryVersions(), ready.getHistoryBytes()))
-                            .toString());
+            return readyEntry.map(ready -> new NamespaceArchive(
+                            history,
+                            ready.getName(),
+                            ready.getId(),
+                            new KeptWindow(ready.getHistoryVersions(), ready.getHistoryBytes()))
+                    .toString());
         }
 
         @Override

@@ -12,12 +12,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/**
- * Reads and replaces the catalog in a backup of {@code default}. It is the only row of its table.
- */
+/** Reads and replaces the catalog in a backup of {@code default}. It is the only row of its table. */
 public final class CatalogInBackup {
-    private static final String FAMILY =
-            RestoredState.plainFamily(Features.CATALOG_PROGRAM, CatalogProgram.TABLE);
+    private static final String FAMILY = RestoredState.plainFamily(Features.CATALOG_PROGRAM, CatalogProgram.TABLE);
 
     private CatalogInBackup() {}
 
@@ -31,8 +28,7 @@ public final class CatalogInBackup {
     }
 
     /** Writes the {@link RestoredState} of a backup, with another catalog if it has one. */
-    public static void restore(
-            long position, InputStream backup, NamespaceCatalog catalog, OutputStream out)
+    public static void restore(long position, InputStream backup, NamespaceCatalog catalog, OutputStream out)
             throws IOException {
         Bytes body = Bytes.wrap(catalog.toByteArray());
         RestoredState.write(
@@ -55,9 +51,8 @@ public final class CatalogInBackup {
         @Override
         public void entry(Bytes key, Bytes value) throws IOException {
             if (inTable) {
-                found =
-                        NamespaceCatalog.parseFrom(
-                                StoredRecord.decode(value.asByteBuffer()).body());
+                found = NamespaceCatalog.parseFrom(
+                        StoredRecord.decode(value.asByteBuffer()).body());
             }
         }
     }

@@ -20,8 +20,7 @@ public final class CatalogPlan implements Plan {
 
     private final LocalCatalog catalog;
     private final Supplier<Membership> cluster;
-    private volatile Assignments cached =
-            new Assignments(NamespaceCatalog.getDefaultInstance(), List.of());
+    private volatile Assignments cached = new Assignments(NamespaceCatalog.getDefaultInstance(), List.of());
 
     public CatalogPlan(LocalCatalog catalog, Supplier<Membership> cluster) {
         this.catalog = catalog;
@@ -46,12 +45,11 @@ public final class CatalogPlan implements Plan {
     }
 
     private static Assignment assignmentOf(Namespace namespace) {
-        Assignment.Phase phase =
-                switch (namespace.getPhase()) {
-                    case FOUNDING -> Assignment.Phase.FOUNDING;
-                    case MOVING, UNRECOGNIZED -> Assignment.Phase.MOVING;
-                    case SETTLED -> Assignment.Phase.SETTLED;
-                };
+        Assignment.Phase phase = switch (namespace.getPhase()) {
+            case FOUNDING -> Assignment.Phase.FOUNDING;
+            case MOVING, UNRECOGNIZED -> Assignment.Phase.MOVING;
+            case SETTLED -> Assignment.Phase.SETTLED;
+        };
         return new Assignment(
                 namespace.getGroup(),
                 namespace.getEnding() ? Assignment.Phase.ENDING : phase,
@@ -67,23 +65,21 @@ public final class CatalogPlan implements Plan {
     @Override
     public CompletionStage<Optional<Assignment>> read(int group) {
         return catalog.read()
-                .thenApply(current ->
-                        assignments(current).filter(each -> each.group() == group).findFirst());
+                .thenApply(current -> assignments(current)
+                        .filter(each -> each.group() == group)
+                        .findFirst());
     }
 
     @Override
     public CompletionStage<?> advance(Assignment seen, Assignment.Phase next) {
-        return catalog.change(current ->
-                current.getNamespacesBuilderList().stream()
-                        .filter(each ->
-                                each.getGroup() == seen.group()
-                                        && assignmentOf(each.build()).equals(seen))
-                        .findFirst()
-                        .ifPresent(namespace -> enter(next, namespace, current)));
+        return catalog.change(current -> current.getNamespacesBuilderList().stream()
+                .filter(each -> each.getGroup() == seen.group()
+                        && assignmentOf(each.build()).equals(seen))
+                .findFirst()
+                .ifPresent(namespace -> enter(next, namespace, current)));
     }
 
-    private static void enter(
-            Assignment.Phase next, Namespace.Builder namespace, NamespaceCatalog.Builder catalog) {
+    private static void enter(Assignment.Phase next, Namespace.Builder namespace, NamespaceCatalog.Builder catalog) {
         if (next == Assignment.Phase.DELETED) {
             Tombstones.delete(catalog, namespace.getId());
             return;

@@ -32,10 +32,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * This node's copy of the catalog of namespaces, and its way to read and change the stored one.
- * Thread-safe.
- */
+/** This node's copy of the catalog of namespaces, and its way to read and change the stored one. Thread-safe. */
 @Singleton
 @Replicated
 public final class LocalCatalog implements NodeService, NodeInfoPart {
@@ -59,10 +56,7 @@ public final class LocalCatalog implements NodeService, NodeInfoPart {
     /** The newest catalog that was applied, read or written since the start. Guarded by this. */
     private NamespaceCatalog seen = NamespaceCatalog.getDefaultInstance();
 
-    /**
-     * The deletions that peers have reported, which count before this node has applied them.
-     * Guarded by this.
-     */
+    /** The deletions that peers have reported, which count before this node has applied them. Guarded by this. */
     private final Map<Integer, UnconfirmedDeletion> reported = new TreeMap<>();
 
     private volatile boolean isConfirmed;
@@ -73,11 +67,8 @@ public final class LocalCatalog implements NodeService, NodeInfoPart {
         this(group, store, report::missingVoters);
     }
 
-    /**
-     * @param whyNobodyLeads explains the lack of a leader, for errors
-     */
-    public LocalCatalog(
-            KvGroup group, VersionedStore store, Supplier<Optional<String>> whyNobodyLeads) {
+    /** @param whyNobodyLeads explains the lack of a leader, for errors */
+    public LocalCatalog(KvGroup group, VersionedStore store, Supplier<Optional<String>> whyNobodyLeads) {
         this.feed = new RecordFeed(Features.CATALOG_PROGRAM, group, store, this::onApplied);
         this.calls = new RecordCalls(Features.CATALOG_PROGRAM, group, whyNobodyLeads);
         this.edits = new CatalogEdits(this::read, this::write);
@@ -111,9 +102,7 @@ public final class LocalCatalog implements NodeService, NodeInfoPart {
         return isConfirmed;
     }
 
-    /**
-     * Whether this node has asked another for the deletions that it has missed while it was down.
-     */
+    /** Whether this node has asked another for the deletions that it has missed while it was down. */
     public boolean hasAsked() {
         return isConfirmed || hasPeerReported;
     }
@@ -132,8 +121,8 @@ public final class LocalCatalog implements NodeService, NodeInfoPart {
     }
 
     /**
-     * Adds a callback that runs on the scheduler after this node's copy has changed. Returns the
-     * action that removes it.
+     * Adds a callback that runs on the scheduler after this node's copy has changed. Returns the action that removes
+     * it.
      */
     public Runnable onChange(Runnable listener) {
         listeners.add(listener);
@@ -148,8 +137,8 @@ public final class LocalCatalog implements NodeService, NodeInfoPart {
     /**
      * Changes the stored catalog, and returns it as it is afterwards.
      *
-     * @param edit must not block. It runs again after a concurrent change. If it throws, it changes
-     *     nothing, and the stage fails with that exception
+     * @param edit must not block. It runs again after a concurrent change. If it throws, it changes nothing, and the
+     *     stage fails with that exception
      */
     public CompletionStage<NamespaceCatalog> change(Consumer<NamespaceCatalog.Builder> edit) {
         return edits.add(edit);
@@ -162,14 +151,11 @@ public final class LocalCatalog implements NodeService, NodeInfoPart {
 
     private CompletionStage<Optional<NamespaceCatalog>> write(NamespaceCatalog next) {
         return calls.write(next.getRevision(), next.toBuilder().clearRevision().build())
-                .thenApply(revision ->
-                        revision.isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(
-                                        adopt(
-                                                next.toBuilder()
-                                                        .setRevision(revision.getAsLong())
-                                                        .build())));
+                .thenApply(revision -> revision.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(adopt(next.toBuilder()
+                                .setRevision(revision.getAsLong())
+                                .build())));
     }
 
     private void onApplied(StoredRecord record) {
@@ -183,25 +169,21 @@ public final class LocalCatalog implements NodeService, NodeInfoPart {
     private NamespaceCatalog decode(StoredRecord record) {
         try {
             NamespaceCatalog.Builder catalog =
-                    NamespaceCatalog.parseFrom(record.body()).toBuilder()
-                            .setRevision(record.revision());
+                    NamespaceCatalog.parseFrom(record.body()).toBuilder().setRevision(record.revision());
             if (store.isFromBackup(record.revision())) {
                 // The next change stores it.
                 catalog.clearLogs().clearReplaced();
                 // An entry that is not ready may yet serve here.
-                catalog.setRestoredGroups(
-                        catalog.getNamespacesList().stream()
-                                .takeWhile(Namespace::getReady)
-                                .mapToInt(Namespace::getGroup)
-                                .max()
-                                .orElse(0));
+                catalog.setRestoredGroups(catalog.getNamespacesList().stream()
+                        .takeWhile(Namespace::getReady)
+                        .mapToInt(Namespace::getGroup)
+                        .max()
+                        .orElse(0));
             }
             return catalog.build();
         } catch (InvalidProtocolBufferException e) {
             throw KvFailure.answer(
-                    KvErrorCode.UNAVAILABLE,
-                    "the catalog of namespaces cannot be read: " + e.getMessage(),
-                    false);
+                    KvErrorCode.UNAVAILABLE, "the catalog of namespaces cannot be read: " + e.getMessage(), false);
         }
     }
 

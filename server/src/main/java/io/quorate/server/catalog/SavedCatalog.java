@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's copy of the catalog in a file. A restarted node applies the end of its log only
- * once {@code default} has a leader, and its namespaces must not wait for that.
+ * Keeps this node's copy of the catalog in a file. A restarted node applies the end of its log only once
+ * {@code default} has a leader, and its namespaces must not wait for that.
  *
  * <p>The file has one line: the catalog in Base64, a space, and the CRC-32C of that text.
  */
@@ -44,16 +44,10 @@ public final class SavedCatalog implements NodeService {
     public SavedCatalog(NodeConfig config, LocalCatalog catalog, Scheduler scheduler) {
         this.folder = config.dataDirectory();
         this.catalog = catalog;
-        this.saving =
-                new RecurringTask(
-                        scheduler,
-                        RETRY_MILLIS,
-                        () -> CompletableFuture.supplyAsync(this::save, scheduler::blocking));
-        this.confirming =
-                new RecurringTask(
-                        scheduler,
-                        RETRY_MILLIS,
-                        () -> catalog.read().thenApply(current -> RecurringTask.IDLE));
+        this.saving = new RecurringTask(
+                scheduler, RETRY_MILLIS, () -> CompletableFuture.supplyAsync(this::save, scheduler::blocking));
+        this.confirming = new RecurringTask(
+                scheduler, RETRY_MILLIS, () -> catalog.read().thenApply(current -> RecurringTask.IDLE));
     }
 
     /** It comes before the other readers of the catalog. */
@@ -68,11 +62,10 @@ public final class SavedCatalog implements NodeService {
             saving.runWithin(0);
             confirm();
         });
-        load(folder.resolve(FILE))
-                .ifPresent(saved -> {
-                    loaded = saved;
-                    catalog.assume(saved);
-                });
+        load(folder.resolve(FILE)).ifPresent(saved -> {
+            loaded = saved;
+            catalog.assume(saved);
+        });
     }
 
     /** Has the catalog read, with retries, unless it {@link LocalCatalog#isConfirmed}. */
@@ -124,10 +117,7 @@ public final class SavedCatalog implements NodeService {
             }
             return Optional.of(NamespaceCatalog.parseFrom(Base64.getDecoder().decode(encoded)));
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn(
-                    "{} cannot be read ({}), so namespaces may wait until default has a leader",
-                    file,
-                    e.getMessage());
+            LOG.warn("{} cannot be read ({}), so namespaces may wait until default has a leader", file, e.getMessage());
             return Optional.empty();
         }
     }

@@ -29,9 +29,7 @@ public final class Tombstones {
                                 catalog.getDeletedNamesOrDefault(group, name).equals(name));
     }
 
-    /**
-     * Whether a group was deleted while a node was out of reach, which may have served it since.
-     */
+    /** Whether a group was deleted while a node was out of reach, which may have served it since. */
     public static boolean wasAbsent(NamespaceCatalog catalog, int group, NodeId node) {
         return catalog.containsUnconfirmed(group)
                 && catalog.getUnconfirmedOrThrow(group).getAbsentList().contains(node.value());

@@ -6,8 +6,6 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.support.session.ClockReadings;
-import io.quorate.support.session.GroupTime;
 import io.quorate.kv.state.TimeOffset;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.kv.v1.StatusReply;
@@ -16,6 +14,8 @@ import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.status.ConcernKind;
 import io.quorate.server.status.StatusPart;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.support.session.ClockReadings;
+import io.quorate.support.session.GroupTime;
 import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -26,24 +26,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node's clock with those of its peers, and provides the timestamps of proposed
- * commands.
+ * Compares this node's clock with those of its peers, and provides the timestamps of proposed commands.
  *
- * <p>The <i>group's time</i> is the time in those timestamps, by which keys and sessions expire. It
- * never goes back. The <i>cluster's time</i> is the group's time converted to Unix time, by
- * subtracting the replicated {@link TimeOffset}.
+ * <p>The <i>group's time</i> is the time in those timestamps, by which keys and sessions expire. It never goes back.
+ * The <i>cluster's time</i> is the group's time converted to Unix time, by subtracting the replicated
+ * {@link TimeOffset}.
  *
- * <p>Invariant: while at most one clock is wrong, no timestamp is later than the true time plus the
- * offset that is in effect for it. {@link DeadlineGate} keeps deadlines from being set with an
- * earlier one.
+ * <p>Invariant: while at most one clock is wrong, no timestamp is later than the true time plus the offset that is in
+ * effect for it. {@link DeadlineGate} keeps deadlines from being set with an earlier one.
  */
 public final class Clocks implements NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(Clocks.class);
 
-    /**
-     * The cluster's time is corrected if it differs from the wall clocks of most nodes by more than
-     * this.
-     */
+    /** The cluster's time is corrected if it differs from the wall clocks of most nodes by more than this. */
     static final long TOLERANCE_MILLIS = 2_000;
 
     /** Clocks within this of each other count as equal, so the group's time may jump by as much. */
@@ -60,34 +55,32 @@ public final class Clocks implements NodeService, StatusPart {
     private final GroupTime time;
     private final Takeover takeover;
 
-    /**
-     * The peers whose clocks are in {@link #readings}, with their leads over the monotonic clock.
-     */
+    /** The peers whose clocks are in {@link #readings}, with their leads over the monotonic clock. */
     private final Map<NodeId, Long> known = new ConcurrentHashMap<>();
 
     /**
-     * Whether this node's wall clock disagreed with the other nodes' clocks at the last comparison.
-     * Only the scheduler's thread uses it.
+     * Whether this node's wall clock disagreed with the other nodes' clocks at the last comparison. Only the
+     * scheduler's thread uses it.
      */
     private boolean wasWrong;
 
     /**
-     * Whether the cluster's time needs a correction that has taken too long. Calls of programs then
-     * stop waiting for that correction.
+     * Whether the cluster's time needs a correction that has taken too long. Calls of programs then stop waiting for
+     * that correction.
      */
     private volatile boolean correctionIsLate;
 
     /**
-     * The last {@link TimeOffset} under which this node's estimate of the group's time had caught
-     * up with every clock that may be right. Until then, the estimate may lag just because this
-     * node was down, so the lag is not treated as a forward jump of the clocks. A flag would not
-     * do: log replay may still change the offset, and the estimate must then catch up again.
+     * The last {@link TimeOffset} under which this node's estimate of the group's time had caught up with every clock
+     * that may be right. Until then, the estimate may lag just because this node was down, so the lag is not treated as
+     * a forward jump of the clocks. A flag would not do: log replay may still change the offset, and the estimate must
+     * then catch up again.
      */
     private volatile @Nullable TimeOffset caughtUpWith;
 
     /**
-     * The {@link TimeOffset} that was in effect when {@link #time} took its samples of the group's
-     * time. They are discarded when the offset changes.
+     * The {@link TimeOffset} that was in effect when {@link #time} took its samples of the group's time. They are
+     * discarded when the offset changes.
      */
     private volatile TimeOffset sampledWith = TimeOffset.NONE;
 
@@ -97,12 +90,7 @@ public final class Clocks implements NodeService, StatusPart {
     /** The last {@link TimeOffset} that this node has proposed. */
     private volatile @Nullable TimeOffset proposed;
 
-    public Clocks(
-            NodeId self,
-            ConsensusEngine engine,
-            VersionedStore store,
-            PeerDirectory peers,
-            Scheduler scheduler) {
+    public Clocks(NodeId self, ConsensusEngine engine, VersionedStore store, PeerDirectory peers, Scheduler scheduler) {
         this.self = self;
         this.engine = engine;
         this.takeover = new Takeover(engine);
@@ -138,8 +126,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * Samples the group's time. If this node's wall clock was stepped, also adopts its new reading,
-     * unless that would advance the group's time.
+     * Samples the group's time. If this node's wall clock was stepped, also adopts its new reading, unless that would
+     * advance the group's time.
      */
     private void sample() {
         readings.adoptOwnClock(clusterMillis() + TOLERANCE_MILLIS);
@@ -152,8 +140,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * The {@link TimeOffset} in the applied state. When it changes, this node restarts its estimate
-     * of the group's time from the leader's timestamp.
+     * The {@link TimeOffset} in the applied state. When it changes, this node restarts its estimate of the group's time
+     * from the leader's timestamp.
      */
     private TimeOffset offset() {
         TimeOffset offset = store.timeOffset();
@@ -175,8 +163,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * If a new offset shows that the clocks were set back, forgets the readings that still have the
-     * earlier time. A peer that has been silent since would else count as a second wrong clock.
+     * If a new offset shows that the clocks were set back, forgets the readings that still have the earlier time. A
+     * peer that has been silent since would else count as a second wrong clock.
      */
     private void forgetReadingsBefore(TimeOffset next) {
         long stepMillis = next.millis() - sampledWith.millis();
@@ -192,17 +180,17 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * The group's time according to the wall clocks. If the clocks jump forward while this node
-     * runs, they may just be undoing earlier backward jumps. So the group's time advances only by
-     * the part of the forward jump that exceeds those backward jumps.
+     * The group's time according to the wall clocks. If the clocks jump forward while this node runs, they may just be
+     * undoing earlier backward jumps. So the group's time advances only by the part of the forward jump that exceeds
+     * those backward jumps.
      */
     private long groupMillis(TimeOffset offset) {
         return withinHold(time.withOffset(leadMillis -> offsetInEffect(offset, leadMillis)));
     }
 
     /**
-     * Of two clocks that disagree, the earlier gives the time and the later selects the offset,
-     * which is safe whichever is right.
+     * Of two clocks that disagree, the earlier gives the time and the later selects the offset, which is safe whichever
+     * is right.
      */
     private long offsetInEffect(TimeOffset offset, long leadMillis) {
         if (offset.earlier().isEmpty()) {
@@ -234,8 +222,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * Keeps the group's time from jumping to the clocks, until another leader changes the time
-     * offset. A gap to the clocks is then left for {@link TimeCorrection}.
+     * Keeps the group's time from jumping to the clocks, until another leader changes the time offset. A gap to the
+     * clocks is then left for {@link TimeCorrection}.
      */
     synchronized void hold(EngineStatus status) {
         TimeOffset offset = offset();
@@ -264,9 +252,7 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     private TimeLead lead(long groupMillis) {
-        return new TimeLead(
-                groupMillis - readings.lowerMedianMillis(),
-                groupMillis - readings.upperMedianMillis());
+        return new TimeLead(groupMillis - readings.lowerMedianMillis(), groupMillis - readings.upperMedianMillis());
     }
 
     boolean knows(NodeId peer) {
@@ -294,9 +280,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * The time for a command that this node proposes, in milliseconds since 1970. A node that may
-     * be a new leader does not advance the group's time, since the log may hold a time offset that
-     * it has yet to apply.
+     * The time for a command that this node proposes, in milliseconds since 1970. A node that may be a new leader does
+     * not advance the group's time, since the log may hold a time offset that it has yet to apply.
      */
     public long commandMillis() {
         EngineStatus status = engine.status();
@@ -307,8 +292,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * The group's time as reads see it. It advances also without a leader, but never by this node's
-     * wall clock alone while others count.
+     * The group's time as reads see it. It advances also without a leader, but never by this node's wall clock alone
+     * while others count.
      */
     public long readMillis() {
         return trustedMillis(!readings.knowsOthers() && isBlind(engine.status()));
@@ -327,9 +312,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * The group's time against which deadlines are checked. While peers are connected but none has
-     * reported its clock, this node does not trust its own wall clock, and advances the time by the
-     * monotonic clock instead.
+     * The group's time against which deadlines are checked. While peers are connected but none has reported its clock,
+     * this node does not trust its own wall clock, and advances the time by the monotonic clock instead.
      */
     public long comparedMillis() {
         TimeOffset offset = offset();
@@ -337,8 +321,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * Whether a call of a program should wait, because the clocks are not compared yet, or the
-     * cluster's time is about to be corrected.
+     * Whether a call of a program should wait, because the clocks are not compared yet, or the cluster's time is about
+     * to be corrected.
      */
     public boolean awaitsComparison() {
         return isUncompared() || (!correctionIsLate && gap().isConfirmed());
@@ -366,8 +350,8 @@ public final class Clocks implements NodeService, StatusPart {
     }
 
     /**
-     * Whether this node has peers, but knows none of their clocks yet. Its own clock may be wrong,
-     * and could then expire keys early.
+     * Whether this node has peers, but knows none of their clocks yet. Its own clock may be wrong, and could then
+     * expire keys early.
      */
     private boolean isUncompared() {
         return !readings.knowsOthers() && peers.isAnyConnected();
@@ -382,8 +366,7 @@ public final class Clocks implements NodeService, StatusPart {
     public void addTo(StatusReply.Builder status) {
         long ahead = aheadMillis().orElse(0);
         if (Math.abs(ahead) > WRONG_MILLIS) {
-            status.setClockAheadMillis(Math.max(0, ahead))
-                    .setClockBehindMillis(Math.max(0, -ahead));
+            status.setClockAheadMillis(Math.max(0, ahead)).setClockBehindMillis(Math.max(0, -ahead));
             StatusPart.explain(status, problem(ahead));
         } else if (readings.count() == 2 && !readings.isConfirmed()) {
             StatusPart.concern(

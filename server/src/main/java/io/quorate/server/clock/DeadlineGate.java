@@ -18,21 +18,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a command set a deadline only if the group's time will not jump afterwards, since a jump
- * would shorten that deadline.
+ * Lets a command set a deadline only if the group's time will not jump afterwards, since a jump would shorten that
+ * deadline.
  *
- * <p>The time may lag, and so have a jump ahead of it, if the leader knows no other clock, or only
- * one that disagrees with its own. The leader then {@linkplain Clocks#hold holds} the time to its
- * pace, and has {@link TimeCorrection} record the lag for later leaders. Commands wait for that, in
- * their order. Thread-safe.
+ * <p>The time may lag, and so have a jump ahead of it, if the leader knows no other clock, or only one that disagrees
+ * with its own. The leader then {@linkplain Clocks#hold holds} the time to its pace, and has {@link TimeCorrection}
+ * record the lag for later leaders. Commands wait for that, in their order. Thread-safe.
  */
 public final class DeadlineGate implements WriteGate, NodeService {
 
     private static final long PAUSE_MILLIS = 2;
 
     /**
-     * How long a leader in doubt waits for the clocks of connected peers. They spare it a lag,
-     * which would delay all existing deadlines.
+     * How long a leader in doubt waits for the clocks of connected peers. They spare it a lag, which would delay all
+     * existing deadlines.
      */
     private static final long READINGS_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -52,11 +51,7 @@ public final class DeadlineGate implements WriteGate, NodeService {
     private volatile boolean stopped;
 
     public DeadlineGate(
-            Duration timeout,
-            ConsensusEngine engine,
-            Clocks clocks,
-            TimeCorrection correction,
-            Scheduler scheduler) {
+            Duration timeout, ConsensusEngine engine, Clocks clocks, TimeCorrection correction, Scheduler scheduler) {
         this.timeout = timeout;
         this.engine = engine;
         this.clocks = clocks;

@@ -7,8 +7,8 @@ import io.quorate.api.ReadResult;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Finds out when a new leader has applied the commands of all earlier leaders. Until then, its
- * stored time and time offset are outdated. Thread-safe.
+ * Finds out when a new leader has applied the commands of all earlier leaders. Until then, its stored time and time
+ * offset are outdated. Thread-safe.
  */
 final class Takeover {
     private static final long NONE = -1;
@@ -25,8 +25,8 @@ final class Takeover {
     }
 
     /**
-     * Whether this node leads, and its state is up to date. If a leader does not know that yet, it
-     * starts a linearizable read, so a later call does.
+     * Whether this node leads, and its state is up to date. If a leader does not know that yet, it starts a
+     * linearizable read, so a later call does.
      */
     boolean isComplete(EngineStatus status) {
         if (!status.leading()) {
@@ -34,14 +34,13 @@ final class Takeover {
         }
         long epoch = status.epoch();
         if (completed.get() < epoch && begun.getAndAccumulate(epoch, Math::max) < epoch) {
-            engine.read(ReadMode.LINEARIZABLE)
-                    .whenComplete((read, failure) -> {
-                        if (read instanceof ReadResult.Ready) {
-                            completed.accumulateAndGet(epoch, Math::max);
-                        } else {
-                            begun.compareAndSet(epoch, NONE);
-                        }
-                    });
+            engine.read(ReadMode.LINEARIZABLE).whenComplete((read, failure) -> {
+                if (read instanceof ReadResult.Ready) {
+                    completed.accumulateAndGet(epoch, Math::max);
+                } else {
+                    begun.compareAndSet(epoch, NONE);
+                }
+            });
         }
         return completed.get() == epoch;
     }

@@ -1,7 +1,7 @@
 package io.quorate.server.clock;
 
-import static io.quorate.support.session.ClockReadings.WRONG_MILLIS;
 import static io.quorate.server.clock.Clocks.TOLERANCE_MILLIS;
+import static io.quorate.support.session.ClockReadings.WRONG_MILLIS;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
@@ -33,10 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the cluster's time in line with the clocks of most nodes. When those clocks are stepped,
- * the leader proposes a new {@link TimeOffset}. As long as it cannot do so, it reports a concern.
- * It also proposes one to record a {@link TimeLead}, when deadlines are set with a time that may
- * lag.
+ * Keeps the cluster's time in line with the clocks of most nodes. When those clocks are stepped, the leader proposes a
+ * new {@link TimeOffset}. As long as it cannot do so, it reports a concern. It also proposes one to record a
+ * {@link TimeLead}, when deadlines are set with a time that may lag.
  *
  * <p>An offset waits for no member: every release that this one accepts as a peer can apply it.
  */
@@ -49,22 +48,18 @@ public final class TimeCorrection implements NodeService, StatusPart {
     private static final long CALLS_WAIT_MILLIS = 750;
 
     /**
-     * Once a gap between the cluster's time and the nodes' clocks has lasted this long, delayed
-     * clock readings from peers cannot be its cause. The gap is then corrected even if this node's
-     * own clock disagrees with most clocks.
+     * Once a gap between the cluster's time and the nodes' clocks has lasted this long, delayed clock readings from
+     * peers cannot be its cause. The gap is then corrected even if this node's own clock disagrees with most clocks.
      */
     private static final long LASTING_MILLIS = 5_000;
 
     /**
-     * {@link #isStoredTimeStale} ignores earlier time offsets that differ from the current one by
-     * less than this, since they could delay the expiry of keys only a little.
+     * {@link #isStoredTimeStale} ignores earlier time offsets that differ from the current one by less than this, since
+     * they could delay the expiry of keys only a little.
      */
     private static final long HARMLESS_MILLIS = 60_000;
 
-    /**
-     * The last observed gap between the cluster's time and the clocks, and the monotonic time at
-     * which it began.
-     */
+    /** The last observed gap between the cluster's time and the clocks, and the monotonic time at which it began. */
     private record Observed(TimeGap gap, long sinceNanos) {}
 
     private record Proposal(long epoch, TimeOffset offset) {}
@@ -79,8 +74,8 @@ public final class TimeCorrection implements NodeService, StatusPart {
     private final RecurringTask proposals;
 
     /**
-     * The current gap between the cluster's time and the clocks; null unless this node is the
-     * leader and has observed one.
+     * The current gap between the cluster's time and the clocks; null unless this node is the leader and has observed
+     * one.
      */
     private volatile @Nullable Observed observed;
 
@@ -114,24 +109,19 @@ public final class TimeCorrection implements NodeService, StatusPart {
         EngineStatus status = engine.status();
         TimeGap gap = clocks.gap();
         Observed before = observed;
-        Observed now =
-                status.leading() && gap.exceedsTolerance()
-                        ? new Observed(
-                                gap, before == null ? scheduler.nanoTime() : before.sinceNanos())
-                        : null;
+        Observed now = status.leading() && gap.exceedsTolerance()
+                ? new Observed(gap, before == null ? scheduler.nanoTime() : before.sinceNanos())
+                : null;
         observed = now;
         clocks.setCorrectionLate(now != null && hasLasted(now, CALLS_WAIT_MILLIS));
-        if (isCorrectable(gap)
-                || (clocks.hasTakenOver(status)
-                        && (hasLagToRecord(status) || isStoredTimeStale()))) {
+        if (isCorrectable(gap) || (clocks.hasTakenOver(status) && (hasLagToRecord(status) || isStoredTimeStale()))) {
             proposals.runWithin(0);
         }
     }
 
     /** Whether a connected peer has not reported its clock. */
     boolean lacksReadings() {
-        return transport.links().stream()
-                .anyMatch(link -> link.connected() && !clocks.knows(link.peer()));
+        return transport.links().stream().anyMatch(link -> link.connected() && !clocks.knows(link.peer()));
     }
 
     /** Starts to record the lag of a held time, and returns whether that is still under way. */
@@ -149,9 +139,8 @@ public final class TimeCorrection implements NodeService, StatusPart {
         }
         // An offset of an earlier leader may fit by chance, although other nodes have a later time.
         TimeOffset offset = store.timeOffset();
-        boolean isRecorded =
-                new Proposal(status.epoch(), offset).equals(lastProposal)
-                        && clocks.lead().isRecordedIn(offset);
+        boolean isRecorded = new Proposal(status.epoch(), offset).equals(lastProposal)
+                && clocks.lead().isRecordedIn(offset);
         return !isRecorded;
     }
 
@@ -185,10 +174,10 @@ public final class TimeCorrection implements NodeService, StatusPart {
     }
 
     /**
-     * Whether the timestamp of the last applied command is so old that the leader should refresh it
-     * with a time tick. Otherwise a node that restarts after a long idle period would find the
-     * clocks far ahead of that timestamp. It could conclude that they were stepped forward, and
-     * return to an earlier, smaller time offset, so that keys would expire late.
+     * Whether the timestamp of the last applied command is so old that the leader should refresh it with a time tick.
+     * Otherwise a node that restarts after a long idle period would find the clocks far ahead of that timestamp. It
+     * could conclude that they were stepped forward, and return to an earlier, smaller time offset, so that keys would
+     * expire late.
      */
     private boolean isStoredTimeStale() {
         TimeOffset offset = store.timeOffset();
@@ -200,16 +189,14 @@ public final class TimeCorrection implements NodeService, StatusPart {
     }
 
     /**
-     * Proposes a correction of the cluster's time if one is needed. It first does a linearizable
-     * read, because a new leader's stored time and time offset are outdated until it has applied
-     * its log.
+     * Proposes a correction of the cluster's time if one is needed. It first does a linearizable read, because a new
+     * leader's stored time and time offset are outdated until it has applied its log.
      */
     private CompletionStage<Long> propose() {
         return engine.read(ReadMode.LINEARIZABLE)
-                .thenCompose(read ->
-                        read instanceof ReadResult.Ready
-                                ? proposeIfNeeded()
-                                : RecurringTask.againAfter(RecurringTask.IDLE));
+                .thenCompose(read -> read instanceof ReadResult.Ready
+                        ? proposeIfNeeded()
+                        : RecurringTask.againAfter(RecurringTask.IDLE));
     }
 
     private CompletionStage<Long> proposeIfNeeded() {
@@ -225,8 +212,7 @@ public final class TimeCorrection implements NodeService, StatusPart {
             return recordLag(status);
         }
         return isStoredTimeStale()
-                ? database.execute(new KvCommand.Tick(), Optional.empty())
-                        .thenApply(version -> RecurringTask.IDLE)
+                ? database.execute(new KvCommand.Tick(), Optional.empty()).thenApply(version -> RecurringTask.IDLE)
                 : RecurringTask.againAfter(RecurringTask.IDLE);
     }
 
@@ -237,27 +223,25 @@ public final class TimeCorrection implements NodeService, StatusPart {
         // milliseconds. Round it to 0.
         long millis = Math.abs(exact) < TOLERANCE_MILLIS / 4 ? 0 : exact;
         TimeOffset next = present.changedTo(millis, TOLERANCE_MILLIS / 2);
-        return change(status, next)
-                .thenApply(version -> {
-                    LOG.warn(
-                            "the cluster's time was {}, and follows them from version {} on; existing keys and sessions keep the time that they had left",
-                            gap.text(),
-                            version);
-                    return RecurringTask.IDLE;
-                });
+        return change(status, next).thenApply(version -> {
+            LOG.warn(
+                    "the cluster's time was {}, and follows them from version {} on; existing keys and sessions keep the time that they had left",
+                    gap.text(),
+                    version);
+            return RecurringTask.IDLE;
+        });
     }
 
     private CompletionStage<Long> recordLag(EngineStatus status) {
         TimeOffset present = store.timeOffset();
         TimeLead lead = clocks.lead();
-        return change(status, lead.addedTo(present))
-                .thenApply(version -> {
-                    LOG.warn(
-                            "the cluster's time is {} s behind a clock that may be right; from version {} on, keys and sessions keep their time whichever clock is",
-                            Math.round((present.millis() - lead.overUpperMillis()) / 1e3),
-                            version);
-                    return RecurringTask.IDLE;
-                });
+        return change(status, lead.addedTo(present)).thenApply(version -> {
+            LOG.warn(
+                    "the cluster's time is {} s behind a clock that may be right; from version {} on, keys and sessions keep their time whichever clock is",
+                    Math.round((present.millis() - lead.overUpperMillis()) / 1e3),
+                    version);
+            return RecurringTask.IDLE;
+        });
     }
 
     private CompletionStage<Long> change(EngineStatus status, TimeOffset next) {

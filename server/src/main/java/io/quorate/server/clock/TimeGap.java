@@ -27,8 +27,8 @@ record TimeGap(long aheadMillis, long clocksMillis, long ownMillis, int clocks) 
     }
 
     /**
-     * Whether the gap exceeds the tolerance, and this node's own clock agrees with most clocks. A
-     * gap that only other nodes' clocks show may be caused by delayed messages.
+     * Whether the gap exceeds the tolerance, and this node's own clock agrees with most clocks. A gap that only other
+     * nodes' clocks show may be caused by delayed messages.
      */
     boolean isConfirmed() {
         return exceedsTolerance() && Math.abs(ownMillis - clocksMillis) <= TOLERANCE_MILLIS;

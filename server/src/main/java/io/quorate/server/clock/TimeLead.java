@@ -5,9 +5,9 @@ import static io.quorate.server.clock.Clocks.AGREED_MILLIS;
 import io.quorate.kv.state.TimeOffset;
 
 /**
- * How far the group's time is ahead of the two middle clocks, which are the same clock if an odd
- * number is known. With one wrong clock, at least one of the two is right. So one of these leads is
- * the time offset under which the group's time would continue without a jump.
+ * How far the group's time is ahead of the two middle clocks, which are the same clock if an odd number is known. With
+ * one wrong clock, at least one of the two is right. So one of these leads is the time offset under which the group's
+ * time would continue without a jump.
  */
 record TimeLead(long overLowerMillis, long overUpperMillis) {
 
@@ -23,18 +23,16 @@ record TimeLead(long overLowerMillis, long overUpperMillis) {
     }
 
     /**
-     * An offset that {@linkplain #isRecordedIn records} these leads. That over the upper clock
-     * becomes an earlier offset, which takes effect only once most clocks confirm that clock.
-     * Absolute times thus never follow a single clock that is ahead.
+     * An offset that {@linkplain #isRecordedIn records} these leads. That over the upper clock becomes an earlier
+     * offset, which takes effect only once most clocks confirm that clock. Absolute times thus never follow a single
+     * clock that is ahead.
      *
-     * <p>If the group's time {@linkplain #mayLag may lag}, the result differs from {@code present},
-     * since only a change makes running nodes discard their samples of that time.
+     * <p>If the group's time {@linkplain #mayLag may lag}, the result differs from {@code present}, since only a change
+     * makes running nodes discard their samples of that time.
      */
     TimeOffset addedTo(TimeOffset present) {
         TimeOffset lowered =
-                present.millis() - overLowerMillis > AGREED_MILLIS
-                        ? present.changedTo(overLowerMillis, 0)
-                        : present;
+                present.millis() - overLowerMillis > AGREED_MILLIS ? present.changedTo(overLowerMillis, 0) : present;
         if (!mayLag(lowered)) {
             return lowered;
         }

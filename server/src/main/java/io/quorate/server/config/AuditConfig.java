@@ -5,8 +5,8 @@ import java.nio.file.Path;
 /**
  * The settings of a node's audit log.
  *
- * @param isInNodeFolder whether the file is in the node's folder, which a node that keeps
- *     everything in memory does not have
+ * @param isInNodeFolder whether the file is in the node's folder, which a node that keeps everything in memory does not
+ *     have
  */
 public record AuditConfig(Path file, boolean isInNodeFolder, long bytesMax) {
 

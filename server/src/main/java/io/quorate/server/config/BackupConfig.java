@@ -47,10 +47,7 @@ public final class BackupConfig {
     public static Map<String, String> given(Map<String, String> values) {
         return values.entrySet().stream()
                 .filter(value -> value.getKey().startsWith(PREFIX))
-                .collect(
-                        Collectors.toMap(
-                                value -> value.getKey().substring(PREFIX.length()),
-                                Map.Entry::getValue));
+                .collect(Collectors.toMap(value -> value.getKey().substring(PREFIX.length()), Map.Entry::getValue));
     }
 
     /** The contradictions among values that are each valid, by keys without the prefix. */
@@ -58,15 +55,12 @@ public final class BackupConfig {
         if (location(values).isEmpty()) {
             return List.of();
         }
-        List<SettingProblem> problems =
-                new ArrayList<>(PROVIDER.problems(Settings.of(PROVIDER, given(values))));
+        List<SettingProblem> problems = new ArrayList<>(PROVIDER.problems(Settings.of(PROVIDER, given(values))));
         String folder = values.getOrDefault(PREFIX + "folder", "");
         Path data = PlainPath.of(Path.of(values.getOrDefault(ConfigSchema.DATA_DIR, "")));
         if (!folder.isEmpty() && PlainPath.of(Path.of(folder)).startsWith(data)) {
             problems.add(
-                    new SettingProblem(
-                            "folder",
-                            "lies in " + ConfigSchema.DATA_DIR + ", and would be lost with it"));
+                    new SettingProblem("folder", "lies in " + ConfigSchema.DATA_DIR + ", and would be lost with it"));
         }
         return problems;
     }
@@ -74,10 +68,7 @@ public final class BackupConfig {
     /** The scheduler of a node; empty if its config has no backups. */
     public static Optional<BackupScheduler> open(NodeConfig config) {
         return location(config.values())
-                .map(any ->
-                        PROVIDER.open(
-                                config.self(),
-                                config.dataDirectory(),
-                                Settings.of(PROVIDER, given(config.values()))));
+                .map(any -> PROVIDER.open(
+                        config.self(), config.dataDirectory(), Settings.of(PROVIDER, given(config.values()))));
     }
 }

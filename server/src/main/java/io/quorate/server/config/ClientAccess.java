@@ -12,8 +12,7 @@ import java.util.Optional;
  * How a node and its clients identify each other.
  *
  * @param tls TLS with clients; absent for none
- * @param certificates whether clients must present certificates, if {@code tls} has authorities for
- *     them
+ * @param certificates whether clients must present certificates, if {@code tls} has authorities for them
  * @param users the file with the users; absent if every caller is admitted
  * @param nodeToken the file with the token that this node sends to other nodes; absent for none
  * @param plainTokens whether the token may be sent to other machines without TLS
@@ -28,8 +27,7 @@ public record ClientAccess(
     /**
      * How this node identifies itself to other nodes, as their client.
      *
-     * @throws IllegalArgumentException if the file of its token cannot be used; the message names
-     *     it
+     * @throws IllegalArgumentException if the file of its token cannot be used; the message names it
      */
     public KvSecurity asClient() {
         return new KvSecurity(tls, nodeToken.map(KvToken::read), plainTokens, false);
@@ -37,7 +35,6 @@ public record ClientAccess(
 
     /** Whether the clients' ports admit only callers with a certificate. */
     public boolean needsCertificate() {
-        return tls.flatMap(KvTls::trust).isPresent()
-                && certificates == FrontEndContext.ClientCertificates.REQUIRED;
+        return tls.flatMap(KvTls::trust).isPresent() && certificates == FrontEndContext.ClientCertificates.REQUIRED;
     }
 }

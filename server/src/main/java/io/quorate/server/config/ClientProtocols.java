@@ -17,8 +17,7 @@ public final class ClientProtocols {
     private ClientProtocols() {}
 
     /**
-     * All protocols on the class path except {@link #MAIN}. A node serves those for which its
-     * config has an address.
+     * All protocols on the class path except {@link #MAIN}. A node serves those for which its config has an address.
      */
     public static List<KvFrontEndProvider> further() {
         return KvFrontEndProvider.all().all().stream()
@@ -47,8 +46,8 @@ public final class ClientProtocols {
     }
 
     /**
-     * The key for a member's address of this protocol, within the member's {@code
-     * [[cluster.members]]} table in the config.
+     * The key for a member's address of this protocol, within the member's {@code [[cluster.members]]} table in the
+     * config.
      */
     public static String addressKey(String protocol) {
         return protocol.equals(MAIN) ? "client_address" : protocol + "_address";

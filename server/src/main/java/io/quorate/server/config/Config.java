@@ -63,9 +63,7 @@ public record Config(
 
         /** The member's address for clients over a protocol; empty if not given. */
         public String clientAddress(String protocol) {
-            return protocol.equals(ClientProtocols.MAIN)
-                    ? clientAddress
-                    : furtherAddresses.getOrDefault(protocol, "");
+            return protocol.equals(ClientProtocols.MAIN) ? clientAddress : furtherAddresses.getOrDefault(protocol, "");
         }
 
         /** The member as the consensus API represents it. */

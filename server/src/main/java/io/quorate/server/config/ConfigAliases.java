@@ -15,16 +15,14 @@ import java.util.TreeSet;
  */
 final class ConfigAliases {
 
-    private static final Map<String, String> KEYS =
-            Map.of(
-                    "consensus.storage_type", ConfigSchema.STORAGE,
-                    "consensus.transport_type", ConfigSchema.TRANSPORT,
-                    "consensus.performance.max_concurrent_requests", ConfigSchema.PENDING,
-                    "consensus.max_outstanding_proposals", ConfigSchema.PENDING,
-                    "database.base_path", ConfigSchema.DATA_DIR);
+    private static final Map<String, String> KEYS = Map.of(
+            "consensus.storage_type", ConfigSchema.STORAGE,
+            "consensus.transport_type", ConfigSchema.TRANSPORT,
+            "consensus.performance.max_concurrent_requests", ConfigSchema.PENDING,
+            "consensus.max_outstanding_proposals", ConfigSchema.PENDING,
+            "database.base_path", ConfigSchema.DATA_DIR);
 
-    private static final Map<String, String> TRANSPORTS =
-            Map.of("memory", "inmemory", "tcp", "grpc");
+    private static final Map<String, String> TRANSPORTS = Map.of("memory", "inmemory", "tcp", "grpc");
 
     private final Set<String> keys;
     private final Set<String> transports;
@@ -40,10 +38,7 @@ final class ConfigAliases {
         this.transports = Set.copyOf(transports);
     }
 
-    /**
-     * Translates a key that another program uses to its name in Quorate. Returns any other key
-     * unchanged.
-     */
+    /** Translates a key that another program uses to its name in Quorate. Returns any other key unchanged. */
     String key(String key) {
         String known = keys.contains(key) ? null : KEYS.get(key);
         if (known == null) {
@@ -54,8 +49,8 @@ final class ConfigAliases {
     }
 
     /**
-     * Translates a value of {@code key} that another program uses to its name in Quorate. Returns
-     * any other value unchanged.
+     * Translates a value of {@code key} that another program uses to its name in Quorate. Returns any other value
+     * unchanged.
      */
     String value(String key, String value) {
         boolean isOther = key.equals(ConfigSchema.TRANSPORT) && !transports.contains(value);

@@ -21,8 +21,8 @@ final class ConfigPaths {
     }
 
     /**
-     * The folder that contains a file. For a symbolic link, this is the folder of its target. For a
-     * path that is not a regular file, such as a pipe, it is the working directory.
+     * The folder that contains a file. For a symbolic link, this is the folder of its target. For a path that is not a
+     * regular file, such as a pipe, it is the working directory.
      */
     static Path folderOf(Path file) {
         Path found = PlainPath.of(file);
@@ -49,8 +49,8 @@ final class ConfigPaths {
     /**
      * Resolves {@code server.data_dir}.
      *
-     * @throws IllegalArgumentException if the config's nodes have data elsewhere; the message is
-     *     worded to follow the setting's name
+     * @throws IllegalArgumentException if the config's nodes have data elsewhere; the message is worded to follow the
+     *     setting's name
      */
     String data(String given) {
         Path resolved = resolve(given);
@@ -64,8 +64,8 @@ final class ConfigPaths {
     }
 
     /**
-     * Resolves the path in a setting other than {@code server.data_dir}. The path may contain
-     * {@code {node}} for a node's ID.
+     * Resolves the path in a setting other than {@code server.data_dir}. The path may contain {@code {node}} for a
+     * node's ID.
      */
     String file(String given) {
         return given.isEmpty() ? "" : resolve(given).toString();

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigReader {
 
     /**
-     * A comment line for config files. For a file that has it, data in the working directory are
-     * not taken for {@link MisplacedData}.
+     * A comment line for config files. For a file that has it, data in the working directory are not taken for
+     * {@link MisplacedData}.
      */
     public static final String RELATIVE_PATHS = "# Paths are relative to this file";
 
@@ -54,23 +54,18 @@ public final class ConfigReader {
     /**
      * Reads a config.
      *
-     * @param protocol the protocol of the client addresses, if the file is in another program's
-     *     dialect, which does not name it
+     * @param protocol the protocol of the client addresses, if the file is in another program's dialect, which does not
+     *     name it
      */
-    public Config read(
-            @Nullable Path file,
-            Map<String, String> environment,
-            List<String> sets,
-            String protocol) {
+    public Config read(@Nullable Path file, Map<String, String> environment, List<String> sets, String protocol) {
         return read(file, environment, sets, protocol, config -> List.of());
     }
 
     /**
-     * Reads a config in two passes, where the result of the first can add overrides for the second.
-     * The file is read only once, since it may be a pipe.
+     * Reads a config in two passes, where the result of the first can add overrides for the second. The file is read
+     * only once, since it may be a pipe.
      *
-     * @param moreSets given the config of the first pass, returns further overrides in the form of
-     *     {@code sets}
+     * @param moreSets given the config of the first pass, returns further overrides in the form of {@code sets}
      */
     public Config read(
             @Nullable Path file,
@@ -130,14 +125,11 @@ public final class ConfigReader {
             if (sources.paths != null) {
                 // The default data directory is relative to the config file too.
                 sources.values.putIfAbsent(
-                        ConfigSchema.DATA_DIR,
-                        new ConfigValue(text(ConfigSchema.DATA_DIR), "default", true));
+                        ConfigSchema.DATA_DIR, new ConfigValue(text(ConfigSchema.DATA_DIR), "default", true));
             }
             sources.values.forEach(this::take);
             boolean standalone = text(ConfigSchema.MODE).equals(DeploymentMode.STANDALONE.word());
-            if (sources.paths != null
-                    && !standalone
-                    && !sources.values.containsKey(ConfigSchema.FOUNDED_FILE)) {
+            if (sources.paths != null && !standalone && !sources.values.containsKey(ConfigSchema.FOUNDED_FILE)) {
                 takePath(ConfigSchema.FOUNDED_FILE, sources.fileName + ".founded");
             }
             warnings.addAll(sources.warnings);
@@ -149,10 +141,7 @@ public final class ConfigReader {
             Map<String, ListenCheck> ofMembers = checkListenAddresses();
             new SecurityChecks(this::text, this::mistake, warnings::add).run(standalone, insecure);
             MemberTables members =
-                    new MemberTables(
-                            schema,
-                            mistakes,
-                            standalone ? address -> Optional.empty() : addressProblem());
+                    new MemberTables(schema, mistakes, standalone ? address -> Optional.empty() : addressProblem());
 
             sources.members.forEach(table -> members.read(table, ofMembers));
             schema.protocols.forEach(protocol -> fitCommands(protocol, standalone));
@@ -200,11 +189,9 @@ public final class ConfigReader {
             Settings settings = part.settings(provider, values);
             List<SettingProblem> problems = new ArrayList<>(provider.problems(settings));
             if (provider instanceof EngineProvider engine) {
-                members.membership()
-                        .ifPresent(group -> problems.addAll(engine.problems(settings, group)));
+                members.membership().ifPresent(group -> problems.addAll(engine.problems(settings, group)));
             }
-            problems.forEach(
-                    problem -> mistake(part.key(provider, problem.key()), problem.problem()));
+            problems.forEach(problem -> mistake(part.key(provider, problem.key()), problem.problem()));
         }
 
         /** After a change of engine, a node runs another one than its config names. */
@@ -213,12 +200,8 @@ public final class ConfigReader {
                 return;
             }
             for (SettingProblem problem : engine.problems(Part.ENGINE.settings(engine, values))) {
-                warnings.add(
-                        "%s %s; a node does not start with it if the cluster has changed to the engine '%s'"
-                                .formatted(
-                                        Part.ENGINE.key(engine, problem.key()),
-                                        problem.problem(),
-                                        engine.name()));
+                warnings.add("%s %s; a node does not start with it if the cluster has changed to the engine '%s'"
+                        .formatted(Part.ENGINE.key(engine, problem.key()), problem.problem(), engine.name()));
             }
         }
 
@@ -234,10 +217,10 @@ public final class ConfigReader {
             if (faulty.stream().anyMatch(key -> key.startsWith("transport"))) {
                 return;
             }
-            List<Member> all = members.members().stream().map(Config.MemberConfig::member).toList();
+            List<Member> all =
+                    members.members().stream().map(Config.MemberConfig::member).toList();
             chosen(Part.TRANSPORT)
-                    .map(old ->
-                            TransportChangeConfig.problems(values, (TransportProvider) old, all))
+                    .map(old -> TransportChangeConfig.problems(values, (TransportProvider) old, all))
                     .orElse(List.of())
                     .forEach(problem -> mistake(problem.key(), problem.problem()));
         }
@@ -245,8 +228,7 @@ public final class ConfigReader {
         private void checkBackups() {
             if (faulty.stream().noneMatch(key -> key.startsWith(BackupConfig.PREFIX))) {
                 BackupConfig.problems(values)
-                        .forEach(problem ->
-                                mistake(BackupConfig.PREFIX + problem.key(), problem.problem()));
+                        .forEach(problem -> mistake(BackupConfig.PREFIX + problem.key(), problem.problem()));
             }
         }
 
@@ -267,10 +249,7 @@ public final class ConfigReader {
             }
             Optional<String> problem = setting.problem(value.text());
             if (problem.isPresent()) {
-                String advice =
-                        key.equals(TransportChangeConfig.STEP)
-                                ? TransportChangeConfig.LAST_STEP
-                                : "";
+                String advice = key.equals(TransportChangeConfig.STEP) ? TransportChangeConfig.LAST_STEP : "";
                 mistake(key, problem.get() + ", not '" + value.text() + "'" + advice);
             } else if (setting.type() == Setting.Type.PATH && startsWithHome(value.text())) {
                 mistake(key, "begins with '~', which only a shell knows: write the full path");
@@ -308,8 +287,7 @@ public final class ConfigReader {
                 mistake(
                         part.key(),
                         "'%s' is unknown; on the class path: %s"
-                                .formatted(
-                                        name, known.isEmpty() ? "none" : String.join(", ", known)));
+                                .formatted(name, known.isEmpty() ? "none" : String.join(", ", known)));
             }
         }
 
@@ -332,11 +310,7 @@ public final class ConfigReader {
             checkListen(ConfigSchema.LISTEN, "client_address", clients, ofMembers);
             for (KvFrontEndProvider protocol : schema.protocols) {
                 String name = protocol.name();
-                checkListen(
-                        ClientProtocols.listenKey(name),
-                        ClientProtocols.addressKey(name),
-                        clients,
-                        ofMembers);
+                checkListen(ClientProtocols.listenKey(name), ClientProtocols.addressKey(name), clients, ofMembers);
             }
             if (!text(ConfigSchema.HTTP_LISTEN).equals(NodeConfigs.OFF)) {
                 ListenCheck pages = ListenCheck.ofPages(this::text);
@@ -360,15 +334,10 @@ public final class ConfigReader {
         }
 
         /**
-         * Checks the listen address in the setting {@code key}. If that is not set, the node
-         * listens at the address under {@code addressKey} in its member table, so the check is
-         * added to {@code ofMembers}.
+         * Checks the listen address in the setting {@code key}. If that is not set, the node listens at the address
+         * under {@code addressKey} in its member table, so the check is added to {@code ofMembers}.
          */
-        private void checkListen(
-                String key,
-                String addressKey,
-                ListenCheck check,
-                Map<String, ListenCheck> ofMembers) {
+        private void checkListen(String key, String addressKey, ListenCheck check, Map<String, ListenCheck> ofMembers) {
             if (text(key).isEmpty()) {
                 ofMembers.put(addressKey, check);
             } else {
@@ -378,31 +347,28 @@ public final class ConfigReader {
 
         /** Returns the mistake that the chosen transport finds in an address, if there is one. */
         private Function<String, Optional<String>> addressProblem() {
-            Optional<TransportProvider> chosen =
-                    chosen(Part.TRANSPORT).map(TransportProvider.class::cast);
+            Optional<TransportProvider> chosen = chosen(Part.TRANSPORT).map(TransportProvider.class::cast);
             return address -> chosen.flatMap(transport -> transport.addressProblem(address));
         }
 
         private void checkStandalone() {
             String store = text(ConfigSchema.STORE);
             if (!storeSurvives(true)) {
-                warnings.add(
-                        "store '" + store + "' forgets everything when a standalone node stops");
+                warnings.add("store '" + store + "' forgets everything when a standalone node stops");
             }
         }
 
         /**
-         * Warns if the store survives a restart but the log does not: a node cannot start with a
-         * state that is ahead of its log.
+         * Warns if the store survives a restart but the log does not: a node cannot start with a state that is ahead of
+         * its log.
          */
         private void checkReplicated() {
             String storage = text(ConfigSchema.STORAGE);
             String store = text(ConfigSchema.STORE);
-            boolean logIsLost =
-                    chosen(Part.STORAGE)
-                            .map(StorageProvider.class::cast)
-                            .map(provider -> !provider.survivesProcess())
-                            .orElse(false);
+            boolean logIsLost = chosen(Part.STORAGE)
+                    .map(StorageProvider.class::cast)
+                    .map(provider -> !provider.survivesProcess())
+                    .orElse(false);
             if (logIsLost && storeSurvives(false)) {
                 warnings.add(
                         "storage '%s' loses the log when a node stops, and store '%s' keeps the state: the node will refuse to start on it again; use storage 'wal'"
@@ -423,37 +389,32 @@ public final class ConfigReader {
         }
 
         /**
-         * Makes room in a command for the largest request of a protocol, if the config sets its
-         * size. A standalone node takes a given limit of commands only as a minimum.
+         * Makes room in a command for the largest request of a protocol, if the config sets its size. A standalone node
+         * takes a given limit of commands only as a minimum.
          */
         private void fitCommands(KvFrontEndProvider protocol, boolean standalone) {
             String prefix = ClientProtocols.settingKey(protocol, "");
-            if (!areValid(ConfigSchema.COMMAND_BYTES)
-                    || faulty.stream().anyMatch(key -> key.startsWith(prefix))) {
+            if (!areValid(ConfigSchema.COMMAND_BYTES) || faulty.stream().anyMatch(key -> key.startsWith(prefix))) {
                 return;
             }
-            KvFrontEndProvider.CommandNeed need =
-                    protocol.commandNeed(ClientProtocols.settings(protocol, values)).orElse(null);
+            KvFrontEndProvider.CommandNeed need = protocol.commandNeed(ClientProtocols.settings(protocol, values))
+                    .orElse(null);
             if (need == null) {
                 return;
             }
-            Optional<String> cause =
-                    need.settings().stream()
-                            .map(prefix::concat)
-                            .filter(sources.values::containsKey)
-                            .findFirst();
+            Optional<String> cause = need.settings().stream()
+                    .map(prefix::concat)
+                    .filter(sources.values::containsKey)
+                    .findFirst();
             long command = schema.typed(values).size(ConfigSchema.COMMAND_BYTES);
             if (sources.values.containsKey(ConfigSchema.COMMAND_BYTES) && !standalone) {
                 cause.filter(key -> command < need.bytes())
-                        .ifPresent(key ->
-                                mistake(
-                                        key,
-                                        "contradicts another: %s must be at least %d for the largest request; raise it, or leave it out"
-                                                .formatted(
-                                                        ConfigSchema.COMMAND_BYTES, need.bytes())));
+                        .ifPresent(key -> mistake(
+                                key,
+                                "contradicts another: %s must be at least %d for the largest request; raise it, or leave it out"
+                                        .formatted(ConfigSchema.COMMAND_BYTES, need.bytes())));
             } else if (cause.isPresent() && need.bytes() > KvLimits.DEFAULT.commandBytesMax()) {
-                values.put(
-                        ConfigSchema.COMMAND_BYTES, Long.toString(Math.max(command, need.bytes())));
+                values.put(ConfigSchema.COMMAND_BYTES, Long.toString(Math.max(command, need.bytes())));
                 origins.put(ConfigSchema.COMMAND_BYTES, cause.get());
             }
         }
@@ -467,25 +428,15 @@ public final class ConfigReader {
                 mistake(
                         given(ConfigSchema.PENDING_BYTES, ConfigSchema.COMMAND_BYTES),
                         "contradicts the other: %s must be at least %s, %s"
-                                .formatted(
-                                        ConfigSchema.PENDING_BYTES,
-                                        ConfigSchema.COMMAND_BYTES,
-                                        command));
+                                .formatted(ConfigSchema.PENDING_BYTES, ConfigSchema.COMMAND_BYTES, command));
             }
-            long largest =
-                    typed.size(ConfigSchema.KEY_BYTES)
-                            + typed.size(ConfigSchema.VALUE_BYTES)
-                            + KvCommandCodec.OVERHEAD_BYTES_MAX;
-            if (areValid(
-                            ConfigSchema.COMMAND_BYTES,
-                            ConfigSchema.KEY_BYTES,
-                            ConfigSchema.VALUE_BYTES)
+            long largest = typed.size(ConfigSchema.KEY_BYTES)
+                    + typed.size(ConfigSchema.VALUE_BYTES)
+                    + KvCommandCodec.OVERHEAD_BYTES_MAX;
+            if (areValid(ConfigSchema.COMMAND_BYTES, ConfigSchema.KEY_BYTES, ConfigSchema.VALUE_BYTES)
                     && command < largest) {
                 mistake(
-                        given(
-                                ConfigSchema.VALUE_BYTES,
-                                ConfigSchema.KEY_BYTES,
-                                ConfigSchema.COMMAND_BYTES),
+                        given(ConfigSchema.VALUE_BYTES, ConfigSchema.KEY_BYTES, ConfigSchema.COMMAND_BYTES),
                         "contradicts others: %s must be at least %s for the largest key with the largest value"
                                 .formatted(ConfigSchema.COMMAND_BYTES, largest));
             }

@@ -15,8 +15,7 @@ import java.util.stream.Collectors;
 /** The reference of all settings as a page in Markdown, generated from their declarations. */
 public final class ConfigReference {
 
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             # Configuration reference
 
             `quorate config reference` generates this page; do not edit it.
@@ -61,8 +60,7 @@ public final class ConfigReference {
             may contain `${` only as one whole reference.
             """;
 
-    private static final String MEMBERS =
-            """
+    private static final String MEMBERS = """
 
             ## cluster.members
 
@@ -77,24 +75,19 @@ public final class ConfigReference {
     private final Map<String, String> names = new LinkedHashMap<>();
 
     /**
-     * Maps a setting's declaration (name, accepted values, default, description) to the first table
-     * on the page that lists it.
+     * Maps a setting's declaration (name, accepted values, default, description) to the first table on the page that
+     * lists it.
      */
     private final Map<List<String>, String> tables = new LinkedHashMap<>();
 
     private final StringBuilder page = new StringBuilder(HEAD);
 
-    /**
-     * Creates the reference from the settings that the server and all providers on the class path
-     * declare.
-     */
+    /** Creates the reference from the settings that the server and all providers on the class path declare. */
     public ConfigReference() {
         for (Part part : Part.values()) {
             names.put(
                     part.key(),
-                    part.providers().names().stream()
-                            .map(ConfigReference::code)
-                            .collect(Collectors.joining(", ")));
+                    part.providers().names().stream().map(ConfigReference::code).collect(Collectors.joining(", ")));
         }
     }
 
@@ -132,13 +125,14 @@ public final class ConfigReference {
     }
 
     /**
-     * The providers of a part, with the default provider first, so that the page lists shared
-     * settings in the default provider's table and the other providers link to it.
+     * The providers of a part, with the default provider first, so that the page lists shared settings in the default
+     * provider's table and the other providers link to it.
      */
     private List<? extends Provider> defaultFirst(Part part) {
         String name = Objects.requireNonNull(schema.settings().get(part.key())).defaultValue();
         return part.providers().all().stream()
-                .sorted(Comparator.comparing((Provider provider) -> !provider.name().equals(name)))
+                .sorted(Comparator.comparing(
+                        (Provider provider) -> !provider.name().equals(name)))
                 .toList();
     }
 
@@ -159,8 +153,8 @@ public final class ConfigReference {
     }
 
     /**
-     * Appends a table of settings. A setting that an earlier table lists with the same declaration
-     * is not repeated, but linked to.
+     * Appends a table of settings. A setting that an earlier table lists with the same declaration is not repeated, but
+     * linked to.
      */
     private void table(List<Setting> settings) {
         List<Setting> own = new ArrayList<>();
@@ -168,14 +162,13 @@ public final class ConfigReference {
         for (Setting setting : settings) {
             String key = setting.key();
             int dot = key.lastIndexOf('.');
-            String first =
-                    tables.putIfAbsent(
-                            List.of(
-                                    key.substring(dot),
-                                    acceptedValuesOf(setting),
-                                    setting.defaultValue(),
-                                    setting.description()),
-                            key.substring(0, dot));
+            String first = tables.putIfAbsent(
+                    List.of(
+                            key.substring(dot),
+                            acceptedValuesOf(setting),
+                            setting.defaultValue(),
+                            setting.description()),
+                    key.substring(0, dot));
             if (first == null) {
                 own.add(setting);
             } else {
@@ -210,12 +203,9 @@ public final class ConfigReference {
 
     private String acceptedValuesOf(Setting setting) {
         return Optional.ofNullable(names.get(setting.key()))
-                .orElseGet(() ->
-                        setting.type() == Setting.Type.CHOICE
-                                ? setting.choices().stream()
-                                        .map(ConfigReference::code)
-                                        .collect(Collectors.joining(", "))
-                                : setting.taken().replaceFirst("^an? (.* from )?", ""));
+                .orElseGet(() -> setting.type() == Setting.Type.CHOICE
+                        ? setting.choices().stream().map(ConfigReference::code).collect(Collectors.joining(", "))
+                        : setting.taken().replaceFirst("^an? (.* from )?", ""));
     }
 
     private static String code(String text) {

@@ -78,9 +78,7 @@ final class ConfigSchema {
 
     static final String MEMBERS = "cluster.members";
 
-    /**
-     * Matches an unknown config key that looks like the setting for a client protocol's address.
-     */
+    /** Matches an unknown config key that looks like the setting for a client protocol's address. */
     private static final Pattern PROTOCOL_KEY =
             Pattern.compile("(?:server\\.|quorate_server_)?([a-z][a-z0-9-]*)_(?:listen|address)");
 
@@ -105,17 +103,16 @@ final class ConfigSchema {
                 .flatMap(List::stream)
                 .forEach(this::add);
         for (KvFrontEndProvider protocol : protocols) {
-            add(
-                    Setting.text(
-                            ClientProtocols.listenKey(protocol.name()),
-                            "",
-                            "The address at which clients are served over "
-                                    + protocol.title()
-                                    + " too, host:port, such as localhost:"
-                                    + protocol.defaultPort()
-                                    + "; if empty, the member's "
-                                    + ClientProtocols.addressKey(protocol.name())
-                                    + ", if it has one."));
+            add(Setting.text(
+                    ClientProtocols.listenKey(protocol.name()),
+                    "",
+                    "The address at which clients are served over "
+                            + protocol.title()
+                            + " too, host:port, such as localhost:"
+                            + protocol.defaultPort()
+                            + "; if empty, the member's "
+                            + ClientProtocols.addressKey(protocol.name())
+                            + ", if it has one."));
             for (Setting setting : protocol.settings()) {
                 add(setting.withKey(ClientProtocols.settingKey(protocol, setting.key())));
             }
@@ -136,14 +133,8 @@ final class ConfigSchema {
         EngineLimits limits = EngineLimits.DEFAULT;
         return List.of(
                 Setting.choice(
-                        MODE,
-                        "Whether the node is a member of a cluster, or runs alone.",
-                        "replicated",
-                        "standalone"),
-                Setting.text(
-                        CLUSTER,
-                        "quorate",
-                        "The name of the cluster; nodes refuse those of other clusters."),
+                        MODE, "Whether the node is a member of a cluster, or runs alone.", "replicated", "standalone"),
+                Setting.text(CLUSTER, "quorate", "The name of the cluster; nodes refuse those of other clusters."),
                 Setting.choice(
                         FOUNDING,
                         "When nodes without data bootstrap a new cluster: once all voters are up, once a majority is, or only after 'quorate cluster found'. With majority, empty nodes bootstrap a second cluster while those with the data are down.",
@@ -230,18 +221,12 @@ final class ConfigSchema {
                         0,
                         1_000_000_000,
                         "The number of log positions between two comparisons of the replicas' states; 0 for never."),
-                Setting.bool(
-                        FAULT_INJECTION,
-                        false,
-                        "Lets clients simulate faults on the node; for tests."));
+                Setting.bool(FAULT_INJECTION, false, "Lets clients simulate faults on the node; for tests."));
     }
 
     private static List<Setting> serverSettings() {
         return List.of(
-                Setting.path(
-                        DATA_DIR,
-                        "data",
-                        "The directory in which each node has its folder, node-ID."),
+                Setting.path(DATA_DIR, "data", "The directory in which each node has its folder, node-ID."),
                 Setting.text(
                         ZONE,
                         "",
@@ -286,10 +271,7 @@ final class ConfigSchema {
 
     private static List<Setting> securitySettings() {
         return List.of(
-                Setting.bool(
-                        HTTP_TLS,
-                        false,
-                        "Serves the pages over HTTPS, with the certificate for clients."),
+                Setting.bool(HTTP_TLS, false, "Serves the pages over HTTPS, with the certificate for clients."),
                 Setting.bool(
                         INSECURE,
                         false,
@@ -299,10 +281,7 @@ final class ConfigSchema {
                         "",
                         "The node's certificate for its clients, PEM or DER; {node} stands for the"
                                 + " node's number. With it, clients are served over TLS alone."),
-                Setting.path(
-                        TLS_KEY,
-                        "",
-                        "The private key of the certificate, PEM or DER, without a password."),
+                Setting.path(TLS_KEY, "", "The private key of the certificate, PEM or DER, without a password."),
                 Setting.path(
                         TLS_TRUST,
                         "",
@@ -343,8 +322,7 @@ final class ConfigSchema {
                         List.of("error", "warn", "info", "debug"),
                         0,
                         0,
-                        "The least severe level logged; libraries log only warnings and"
-                                + " errors."),
+                        "The least severe level logged; libraries log only warnings and" + " errors."),
                 Setting.choice(LOG_FORMAT, "The format of log lines.", "text", "json"),
                 Setting.number(
                         LOG_LINES,
@@ -367,52 +345,31 @@ final class ConfigSchema {
     }
 
     private void addMemberSettings() {
-        addMember(
-                new Setting(
-                        "id",
-                        Setting.Type.NUMBER,
-                        "",
-                        List.of(),
-                        1,
-                        NodeId.MAX,
-                        "Its node ID, which no other member has or has had. Required."));
-        addMember(
-                Setting.text(
-                        "address",
-                        "",
-                        "Its address for other nodes, usually host:port. Required."));
-        addMember(
-                Setting.text(
-                        "client_address",
-                        "",
-                        "Its address for clients, host:port; it listens there unless"
-                                + " server.listen is set."));
+        addMember(new Setting(
+                "id",
+                Setting.Type.NUMBER,
+                "",
+                List.of(),
+                1,
+                NodeId.MAX,
+                "Its node ID, which no other member has or has had. Required."));
+        addMember(Setting.text("address", "", "Its address for other nodes, usually host:port. Required."));
+        addMember(Setting.text(
+                "client_address",
+                "",
+                "Its address for clients, host:port; it listens there unless" + " server.listen is set."));
         for (KvFrontEndProvider protocol : protocols) {
-            addMember(
-                    Setting.text(
-                            ClientProtocols.addressKey(protocol.name()),
-                            "",
-                            "Its address for clients over "
-                                    + protocol.title()
-                                    + ", host:port; if empty, it has none."));
+            addMember(Setting.text(
+                    ClientProtocols.addressKey(protocol.name()),
+                    "",
+                    "Its address for clients over " + protocol.title() + ", host:port; if empty, it has none."));
         }
-        addMember(
-                Setting.text(
-                        "http_address",
-                        "",
-                        "The address of its pages over HTTP, host:port; if empty, it"
-                                + " has none."));
-        addMember(
-                Setting.text(
-                        "zone",
-                        "",
-                        "Its zone, unless server.zone is set. All nodes without one count as one zone."));
-        addMember(
-                Setting.choice(
-                        "role",
-                        "Whether it votes; a learner only replicates until it is promoted.",
-                        "voter",
-                        "learner"));
+        addMember(Setting.text(
+                "http_address", "", "The address of its pages over HTTP, host:port; if empty, it" + " has none."));
+        addMember(Setting.text(
+                "zone", "", "Its zone, unless server.zone is set. All nodes without one count as one zone."));
+        addMember(Setting.choice(
+                "role", "Whether it votes; a learner only replicates until it is promoted.", "voter", "learner"));
     }
 
     private void addMember(Setting setting) {
@@ -425,10 +382,9 @@ final class ConfigSchema {
 
     private static void addOnce(Map<String, Setting> all, Setting setting) {
         if (all.putIfAbsent(setting.key(), setting) != null) {
-            throw new IllegalStateException(
-                    "two settings are called "
-                            + setting.key()
-                            + ": a client protocol on the class path needs another name");
+            throw new IllegalStateException("two settings are called "
+                    + setting.key()
+                    + ": a client protocol on the class path needs another name");
         }
     }
 

@@ -29,13 +29,9 @@ import org.tomlj.TomlTable;
 /** The values of a config, by full key: from a file, then the environment, then --set. */
 final class ConfigSources {
 
-    /**
-     * The error for an unsupported key in another program's config, if that key may restrict
-     * access.
-     */
-    private static final String MAY_PROTECT =
-            "is not supported, and may be a setting of security; set server.tls_*,"
-                    + " transport.grpc.tls_* and server.users instead";
+    /** The error for an unsupported key in another program's config, if that key may restrict access. */
+    private static final String MAY_PROTECT = "is not supported, and may be a setting of security; set server.tls_*,"
+            + " transport.grpc.tls_* and server.users instead";
 
     /** The origin of the values of {@code --set}. */
     static final String SET = "--set";
@@ -49,13 +45,15 @@ final class ConfigSources {
     final List<String> warnings = new ArrayList<>();
 
     /** Resolves the paths in the file; null without a file. */
-    @Nullable ConfigPaths paths;
+    @Nullable
+    ConfigPaths paths;
 
     /** How the config file's member numbers map to node IDs. */
     Numbers numbers = Numbers.OWN;
 
     /** The name of the file that was read; null without a file. */
-    @Nullable String fileName;
+    @Nullable
+    String fileName;
 
     private final ConfigSchema schema;
     private final String protocol;
@@ -64,24 +62,21 @@ final class ConfigSources {
     private boolean isDialect;
 
     /**
-     * @param protocol the protocol to serve at the client addresses, if the file is in another
-     *     program's config dialect
+     * @param protocol the protocol to serve at the client addresses, if the file is in another program's config dialect
      */
     ConfigSources(ConfigSchema schema, String protocol, Map<String, String> environment) {
         this.environment = environment;
         this.typed = new TypedValues(schema, environment, this::exists);
         this.schema = schema;
         this.protocol = protocol;
-        this.aliases =
-                new ConfigAliases(
-                        schema.settings().keySet(), schema.providers(Part.TRANSPORT).names());
+        this.aliases = new ConfigAliases(
+                schema.settings().keySet(), schema.providers(Part.TRANSPORT).names());
     }
 
     /** Whether a path exists, beside the file or in the working directory. */
     private boolean exists(String path) {
         try {
-            return Files.exists(Path.of(path))
-                    || (paths != null && Files.exists(paths.resolve(path)));
+            return Files.exists(Path.of(path)) || (paths != null && Files.exists(paths.resolve(path)));
         } catch (InvalidPathException e) {
             return false;
         }
@@ -92,11 +87,7 @@ final class ConfigSources {
         try {
             readToml(file);
         } catch (InvalidPathException e) {
-            mistakes.add(
-                    new Mistake(
-                            file.toString(),
-                            "the file",
-                            "names an invalid path: " + e.getMessage()));
+            mistakes.add(new Mistake(file.toString(), "the file", "names an invalid path: " + e.getMessage()));
         }
     }
 
@@ -134,22 +125,19 @@ final class ConfigSources {
             member.forEach((key, given) -> table.put(key, inFile(given)));
             members.add(table);
         }
-        translation
-                .problems()
-                .forEach(p -> mistakes.add(new Mistake(p.origin(), p.key(), p.problem())));
+        translation.problems().forEach(p -> mistakes.add(new Mistake(p.origin(), p.key(), p.problem())));
         warnings.addAll(translation.remarks());
         List<String> meaningless = new ArrayList<>();
-        new TreeMap<>(translation.rest())
-                .forEach((key, given) -> {
-                    if (schema.settings().containsKey(aliases.key(key))) {
-                        put(key, inFile(given));
-                    } else if (SecurityChecks.isProtection(key, given.text())) {
-                        mistakes.add(new Mistake(given.origin(), key, MAY_PROTECT));
-                    } else {
-                        meaningless.add(key);
-                        typed.forget(key, given.origin());
-                    }
-                });
+        new TreeMap<>(translation.rest()).forEach((key, given) -> {
+            if (schema.settings().containsKey(aliases.key(key))) {
+                put(key, inFile(given));
+            } else if (SecurityChecks.isProtection(key, given.text())) {
+                mistakes.add(new Mistake(given.origin(), key, MAY_PROTECT));
+            } else {
+                meaningless.add(key);
+                typed.forget(key, given.origin());
+            }
+        });
         if (!meaningless.isEmpty()) {
             warnings.add("has no meaning here: " + String.join(", ", meaningless));
         }
@@ -163,15 +151,11 @@ final class ConfigSources {
         if (e instanceof AccessDeniedException) {
             return "permission denied";
         }
-        return e instanceof NoSuchFileException
-                ? "it does not exist"
-                : String.valueOf(e.getMessage());
+        return e instanceof NoSuchFileException ? "it does not exist" : String.valueOf(e.getMessage());
     }
 
     private static String at(Path file, @Nullable TomlPosition position) {
-        return position == null
-                ? file.toString()
-                : file + ":" + position.line() + ":" + position.column();
+        return position == null ? file.toString() : file + ":" + position.line() + ":" + position.column();
     }
 
     private void readTable(Path file, TomlTable table, String prefix) {
@@ -182,11 +166,7 @@ final class ConfigSources {
             if (key.equals(ConfigSchema.MEMBERS) && value instanceof TomlArray tables) {
                 readMembers(file, tables);
             } else if (key.equals(ConfigSchema.MEMBERS)) {
-                mistakes.add(
-                        new Mistake(
-                                origin,
-                                key,
-                                "must be a list of tables, each under [[" + key + "]]"));
+                mistakes.add(new Mistake(origin, key, "must be a list of tables, each under [[" + key + "]]"));
             } else if (value instanceof TomlTable nested) {
                 readTable(file, nested, key + ".");
             } else if (value instanceof TomlArray) {
@@ -211,10 +191,7 @@ final class ConfigSources {
                 String written = String.valueOf(table.get(List.of(name)));
                 String text = typed.expanded(ConfigSchema.MEMBERS + "." + name, written, place);
                 Setting setting = schema.memberSettings().get(name);
-                member.put(
-                        name,
-                        new ConfigValue(
-                                setting == null ? text : setting.canonical(text), place, true));
+                member.put(name, new ConfigValue(setting == null ? text : setting.canonical(text), place, true));
             }
             members.add(member);
         }
@@ -223,51 +200,39 @@ final class ConfigSources {
     void readEnvironment() {
         String named = environment.getOrDefault(OtherVariables.CONFIG, "");
         if (!named.isEmpty() && (fileName == null || !named.endsWith(fileName))) {
-            warnings.add(
-                    OtherVariables.CONFIG
-                            + " has no effect: name the file with --config or CONFIG_PATH");
+            warnings.add(OtherVariables.CONFIG + " has no effect: name the file with --config or CONFIG_PATH");
         }
         Map<String, String> keys = new TreeMap<>();
         schema.settings().keySet().forEach(key -> keys.put(ConfigSchema.environmentName(key), key));
-        new TreeMap<>(environment)
-                .forEach((name, value) -> {
-                    String key = keys.get(name);
-                    if (key != null) {
-                        readVariable(name, key, value);
-                    } else if (OtherVariables.isMistake(name, value, keys.keySet())) {
-                        mistakes.add(
-                                new Mistake(
-                                        ENVIRONMENT,
-                                        name,
-                                        ConfigSchema.unknown(name, keys.keySet())));
-                    }
-                });
+        new TreeMap<>(environment).forEach((name, value) -> {
+            String key = keys.get(name);
+            if (key != null) {
+                readVariable(name, key, value);
+            } else if (OtherVariables.isMistake(name, value, keys.keySet())) {
+                mistakes.add(new Mistake(ENVIRONMENT, name, ConfigSchema.unknown(name, keys.keySet())));
+            }
+        });
     }
 
     /**
-     * Reads one environment variable. An empty value is probably an accident, so it is reported as
-     * a mistake if it would clear a setting.
+     * Reads one environment variable. An empty value is probably an accident, so it is reported as a mistake if it
+     * would clear a setting.
      */
     private void readVariable(String name, String key, String value) {
         String origin = "environment " + name;
-        String other =
-                Optional.ofNullable(values.get(key))
-                        .map(ConfigValue::text)
-                        .or(() ->
-                                Optional.ofNullable(schema.settings().get(key))
-                                        .map(Setting::defaultValue))
-                        .orElse("");
+        String other = Optional.ofNullable(values.get(key))
+                .map(ConfigValue::text)
+                .or(() -> Optional.ofNullable(schema.settings().get(key)).map(Setting::defaultValue))
+                .orElse("");
         if (TypedText.stripped(value).isEmpty() && !other.isEmpty()) {
-            mistakes.add(
-                    new Mistake(
-                            origin,
-                            key,
-                            "is empty, and would replace "
-                                    + (SecurityChecks.isMisplacedToken(key, other)
-                                                    || TypedText.isSecret(key)
-                                            ? "the value in the file"
-                                            : "'" + other + "'")
-                                    + ": give the variable a value, or unset it"));
+            mistakes.add(new Mistake(
+                    origin,
+                    key,
+                    "is empty, and would replace "
+                            + (SecurityChecks.isMisplacedToken(key, other) || TypedText.isSecret(key)
+                                    ? "the value in the file"
+                                    : "'" + other + "'")
+                            + ": give the variable a value, or unset it"));
         } else {
             putTyped(key, value, origin, false);
         }
@@ -296,8 +261,7 @@ final class ConfigSources {
     private void put(String given, ConfigValue value) {
         String key = aliases.key(given);
         String text = aliases.value(key, typed.canonical(key, value.text(), value.origin()));
-        ConfigValue before =
-                values.put(key, new ConfigValue(text, value.origin(), value.isInFile()));
+        ConfigValue before = values.put(key, new ConfigValue(text, value.origin(), value.isInFile()));
         if (before != null && !before.origin().equals(value.origin())) {
             typed.forget(key, before.origin());
         }
@@ -313,26 +277,18 @@ final class ConfigSources {
     boolean isUnexpanded(String key, String origin) {
         return typed.mistakes.stream()
                 .anyMatch(mistake ->
-                        mistake.origin().equals(origin)
-                                && (mistake.key().equals(key) || !origin.equals(SET)));
+                        mistake.origin().equals(origin) && (mistake.key().equals(key) || !origin.equals(SET)));
     }
 
     /**
-     * All mistakes in reading order, without secrets. Of a value that could not be expanded,
-     * nothing else is reported; and a variable that a value names is no misspelled setting.
+     * All mistakes in reading order, without secrets. Of a value that could not be expanded, nothing else is reported;
+     * and a variable that a value names is no misspelled setting.
      */
     List<Mistake> reported(List<Mistake> found) {
-        Stream<Mistake> others =
-                found.stream()
-                        .filter(mistake -> !isUnexpanded(mistake.key(), mistake.origin()))
-                        .filter(mistake ->
-                                !(mistake.origin().equals(ENVIRONMENT)
-                                        && typed.variables.contains(mistake.key())))
-                        .map(mistake ->
-                                new Mistake(
-                                        mistake.origin(),
-                                        mistake.key(),
-                                        typed.withoutSecrets(mistake.problem())));
+        Stream<Mistake> others = found.stream()
+                .filter(mistake -> !isUnexpanded(mistake.key(), mistake.origin()))
+                .filter(mistake -> !(mistake.origin().equals(ENVIRONMENT) && typed.variables.contains(mistake.key())))
+                .map(mistake -> new Mistake(mistake.origin(), mistake.key(), typed.withoutSecrets(mistake.problem())));
         return Stream.concat(typed.mistakes.stream(), others)
                 .distinct()
                 .sorted(Mistake.IN_READING_ORDER)
@@ -348,10 +304,11 @@ final class ConfigSources {
 
     References references() {
         Map<String, String> written = new TreeMap<>();
-        values.forEach(
-                (key, value) -> written(key, value, "").ifPresent(text -> written.put(key, text)));
+        values.forEach((key, value) -> written(key, value, "").ifPresent(text -> written.put(key, text)));
         for (int i = 0; i < members.size(); i++) {
-            String table = members.get(i).getOrDefault("", new ConfigValue("", "", true)).origin();
+            String table = members.get(i)
+                    .getOrDefault("", new ConfigValue("", "", true))
+                    .origin();
             for (Map.Entry<String, ConfigValue> entry : members.get(i).entrySet()) {
                 String key = References.ofMember(i, entry.getKey());
                 String host = entry.getKey().endsWith("address") ? table : "";
@@ -361,12 +318,11 @@ final class ConfigSources {
         return new References(written, typed.variables);
     }
 
-    /**
-     * @param host the origin of the host, where a dialect writes it apart from the port
-     */
+    /** @param host the origin of the host, where a dialect writes it apart from the port */
     private Optional<String> written(String key, ConfigValue value, String host) {
         return isDialect && value.isInFile()
-                ? typed.restored(value.text(), Stream.of(value.origin(), host).distinct().toList())
+                ? typed.restored(
+                        value.text(), Stream.of(value.origin(), host).distinct().toList())
                 : typed.written(key, value);
     }
 }

@@ -7,8 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A value whose references to environment variables were replaced. What a variable holds is not
- * expanded again.
+ * A value whose references to environment variables were replaced. What a variable holds is not expanded again.
  *
  * @param written the value with its references
  * @param text the value without them
@@ -19,8 +18,7 @@ record Expansion(String written, String text, Map<String, String> variables) {
     static final String OPENING = "${";
 
     private static final String ESCAPE = "$" + OPENING;
-    private static final Pattern REFERENCE =
-            Pattern.compile("\\$\\{([A-Za-z_]\\w*)(?::-([^${}]*))?}");
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([A-Za-z_]\\w*)(?::-([^${}]*))?}");
     private static final Pattern TOKEN = Pattern.compile("\\$\\$\\{|" + REFERENCE + "|\\$\\{");
 
     /**
@@ -69,8 +67,8 @@ record Expansion(String written, String text, Map<String, String> variables) {
     }
 
     /**
-     * Puts the references back into a value that a dialect has derived from this one: by adding to
-     * it, or by cutting off its end. Any other value is returned as it is.
+     * Puts the references back into a value that a dialect has derived from this one: by adding to it, or by cutting
+     * off its end. Any other value is returned as it is.
      */
     String restoreIn(String derived) {
         int at = text.isEmpty() ? -1 : derived.indexOf(text);

@@ -11,21 +11,17 @@ final class HeapDefaults {
     /** The settings for the sizes of queues that must have room for the largest command. */
     private static final Set<String> QUEUES = Set.of("pending_bytes_max", "uncommitted_bytes_max");
 
-    private static final Set<String> BUFFERS =
-            Set.of(
-                    "inflight_bytes_max",
-                    "window_bytes_max",
-                    "apply_ahead_bytes_max",
-                    "log_cache_bytes",
-                    "cache_bytes",
-                    "catch_up_bytes_max");
+    private static final Set<String> BUFFERS = Set.of(
+            "inflight_bytes_max",
+            "window_bytes_max",
+            "apply_ahead_bytes_max",
+            "log_cache_bytes",
+            "cache_bytes",
+            "catch_up_bytes_max");
 
     private HeapDefaults() {}
 
-    /**
-     * Returns the config with default sizes that fit this process's heap. Sizes that an operator
-     * has set are kept.
-     */
+    /** Returns the config with default sizes that fit this process's heap. Sizes that an operator has set are kept. */
     static Config fit(Config config, ProcessLimits process) {
         Settings typed = new ConfigSchema().typed(config.values());
         long commandBytes = typed.size(ConfigSchema.COMMAND_BYTES);
@@ -35,9 +31,7 @@ final class HeapDefaults {
             boolean isSize = QUEUES.contains(name) || BUFFERS.contains(name);
             if (isSize && key.startsWith("consensus.") && !config.origins().containsKey(key)) {
                 long full = typed.size(key);
-                long fitting =
-                        Math.max(
-                                process.scaled(full), QUEUES.contains(name) ? 2 * commandBytes : 0);
+                long fitting = Math.max(process.scaled(full), QUEUES.contains(name) ? 2 * commandBytes : 0);
                 if (fitting < full) {
                     values.put(key, Long.toString(fitting));
                 }

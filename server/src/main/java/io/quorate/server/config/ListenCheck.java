@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Checks the addresses at which a node listens. Beyond loopback, a port needs both encryption and
- * authentication, unless {@code server.insecure} is set.
+ * Checks the addresses at which a node listens. Beyond loopback, a port needs both encryption and authentication,
+ * unless {@code server.insecure} is set.
  *
  * @param lack what the port lacks for that, and the settings that supply it; empty if nothing
  */
@@ -16,15 +16,14 @@ record ListenCheck(String lack) {
     static final ListenCheck ANYWHERE = new ListenCheck("");
 
     /**
-     * The check for the ports of clients, including the own ports of namespaces. Stored users do
-     * not count, since a new or restored cluster may have none.
+     * The check for the ports of clients, including the own ports of namespaces. Stored users do not count, since a new
+     * or restored cluster may have none.
      *
      * @param text returns the value of a key
      */
     static ListenCheck ofClients(UnaryOperator<String> text) {
-        boolean needsCertificates =
-                !text.apply(ConfigSchema.TLS_TRUST).isEmpty()
-                        && !text.apply(ConfigSchema.TLS_CLIENTS).equals(ConfigSchema.OPTIONAL);
+        boolean needsCertificates = !text.apply(ConfigSchema.TLS_TRUST).isEmpty()
+                && !text.apply(ConfigSchema.TLS_CLIENTS).equals(ConfigSchema.OPTIONAL);
         if (isInsecure(text)) {
             return ANYWHERE;
         }
@@ -33,9 +32,8 @@ record ListenCheck(String lack) {
         }
         return hasUsers(text) || needsCertificates
                 ? ANYWHERE
-                : new ListenCheck(
-                        "and admits everybody; set %s, require certificates with %s"
-                                .formatted(ConfigSchema.USERS, ConfigSchema.TLS_TRUST));
+                : new ListenCheck("and admits everybody; set %s, require certificates with %s"
+                        .formatted(ConfigSchema.USERS, ConfigSchema.TLS_TRUST));
     }
 
     /** The check for the pages, which only a users file closes. */
@@ -48,16 +46,12 @@ record ListenCheck(String lack) {
         }
         return hasUsers(text)
                 ? ANYWHERE
-                : new ListenCheck(
-                        "and shows the pages to everybody; set %s, give %s a loopback address"
-                                .formatted(ConfigSchema.USERS, ConfigSchema.HTTP_LISTEN));
+                : new ListenCheck("and shows the pages to everybody; set %s, give %s a loopback address"
+                        .formatted(ConfigSchema.USERS, ConfigSchema.HTTP_LISTEN));
     }
 
     private static ListenCheck withoutEncryption(String key, UnaryOperator<String> text) {
-        return new ListenCheck(
-                "without encryption; set "
-                        + key
-                        + (hasUsers(text) ? "" : " and " + ConfigSchema.USERS));
+        return new ListenCheck("without encryption; set " + key + (hasUsers(text) ? "" : " and " + ConfigSchema.USERS));
     }
 
     private static boolean isInsecure(UnaryOperator<String> text) {
@@ -68,10 +62,7 @@ record ListenCheck(String lack) {
         return !text.apply(ConfigSchema.USERS).isEmpty();
     }
 
-    /**
-     * The mistake in an address, as a phrase to print after the setting's key; empty if there is
-     * none.
-     */
+    /** The mistake in an address, as a phrase to print after the setting's key; empty if there is none. */
     Optional<String> problem(String text) {
         Optional<HostPort> address = HostPort.findLenient(text);
         if (address.isEmpty()) {
@@ -88,8 +79,7 @@ record ListenCheck(String lack) {
     private Optional<String> exposure(String host, String shown) {
         return lack.isEmpty() || HostPort.isLoopback(host)
                 ? Optional.empty()
-                : Optional.of(
-                        "'%s' can be reached from other machines, %s, or set %s = true if that is meant"
-                                .formatted(shown, lack, ConfigSchema.INSECURE));
+                : Optional.of("'%s' can be reached from other machines, %s, or set %s = true if that is meant"
+                        .formatted(shown, lack, ConfigSchema.INSECURE));
     }
 }

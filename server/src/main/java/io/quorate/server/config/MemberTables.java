@@ -36,10 +36,7 @@ final class MemberTables {
      * @param mistakes the list that gets the mistakes
      * @param addressProblem returns the mistake in a member's transport address, if there is one
      */
-    MemberTables(
-            ConfigSchema schema,
-            List<Mistake> mistakes,
-            Function<String, Optional<String>> addressProblem) {
+    MemberTables(ConfigSchema schema, List<Mistake> mistakes, Function<String, Optional<String>> addressProblem) {
         this.schema = schema;
         this.mistakes = mistakes;
         this.addressProblem = addressProblem;
@@ -55,8 +52,8 @@ final class MemberTables {
         if (!complete || members.stream().noneMatch(Config.MemberConfig::votes)) {
             return Optional.empty();
         }
-        return Optional.of(
-                Membership.initial(members.stream().map(Config.MemberConfig::member).toList()));
+        return Optional.of(Membership.initial(
+                members.stream().map(Config.MemberConfig::member).toList()));
     }
 
     /**
@@ -90,16 +87,15 @@ final class MemberTables {
             complete = false;
             return;
         }
-        members.add(
-                new Config.MemberConfig(
-                        id,
-                        address.text().strip(),
-                        textOf(clientAddress),
-                        furtherAddresses,
-                        textOf(httpAddress),
-                        textOf(table.get("zone")),
-                        votes,
-                        origin));
+        members.add(new Config.MemberConfig(
+                id,
+                address.text().strip(),
+                textOf(clientAddress),
+                furtherAddresses,
+                textOf(httpAddress),
+                textOf(table.get("zone")),
+                votes,
+                origin));
     }
 
     private static String textOf(@Nullable ConfigValue value) {
@@ -130,8 +126,7 @@ final class MemberTables {
         }
     }
 
-    private @Nullable ConfigValue required(
-            Map<String, ConfigValue> table, String name, String origin) {
+    private @Nullable ConfigValue required(Map<String, ConfigValue> table, String name, String origin) {
         ConfigValue value = table.get(name);
         if (value == null || value.text().isBlank()) {
             mistake(value == null ? origin : value.origin(), name, "is missing");
@@ -142,18 +137,13 @@ final class MemberTables {
 
     private void checkAddress(@Nullable ConfigValue value) {
         if (value != null) {
-            addressProblem
-                    .apply(value.text().strip())
-                    .ifPresent(what -> mistake(value.origin(), "address", what));
+            addressProblem.apply(value.text().strip()).ifPresent(what -> mistake(value.origin(), "address", what));
             unique(addresses, "address", value);
         }
     }
 
     private void checkServed(
-            String name,
-            @Nullable ConfigValue value,
-            TreeSet<String> seen,
-            Map<String, ListenCheck> listening) {
+            String name, @Nullable ConfigValue value, TreeSet<String> seen, Map<String, ListenCheck> listening) {
         if (value == null || value.text().isBlank()) {
             return;
         }
@@ -172,10 +162,7 @@ final class MemberTables {
 
     private boolean votes(@Nullable ConfigValue role) {
         if (role != null && !List.of("voter", "learner").contains(role.text())) {
-            mistake(
-                    role.origin(),
-                    "role",
-                    "must be one of voter, learner, not '" + role.text() + "'");
+            mistake(role.origin(), "role", "must be one of voter, learner, not '" + role.text() + "'");
         }
         return role == null || role.text().equals("voter");
     }
@@ -187,8 +174,7 @@ final class MemberTables {
     /**
      * Checks the number of voters, unless one of the members could not be read.
      *
-     * @param hasData whether a node of this config has files, which means that the cluster already
-     *     exists
+     * @param hasData whether a node of this config has files, which means that the cluster already exists
      */
     void checkVoters(String modeOrigin, BooleanSupplier hasData, List<String> warnings) {
         if (!complete) {
@@ -202,17 +188,12 @@ final class MemberTables {
             // replaces a node.
             warnings.add("there are two voters: the loss of either stops both");
         } else if (voters == 2) {
-            mistakes.add(
-                    new Mistake(
-                            members.get(members.size() - 1).origin(),
-                            ConfigSchema.MEMBERS,
-                            "has two voters: the loss of either stops both; take one or three"));
+            mistakes.add(new Mistake(
+                    members.get(members.size() - 1).origin(),
+                    ConfigSchema.MEMBERS,
+                    "has two voters: the loss of either stops both; take one or three"));
         } else if (voters % 2 == 0) {
-            warnings.add(
-                    voters
-                            + " voters survive the loss of no more nodes than "
-                            + (voters - 1)
-                            + " would");
+            warnings.add(voters + " voters survive the loss of no more nodes than " + (voters - 1) + " would");
         } else if (voters == 1) {
             warnings.add("one voter is for trying things out: nothing survives its loss");
         }
@@ -220,16 +201,14 @@ final class MemberTables {
 
     private void checkAbsent(String modeOrigin) {
         if (!members.isEmpty()) {
-            mistakes.add(
-                    new Mistake(members.get(0).origin(), ConfigSchema.MEMBERS, "has no voter"));
+            mistakes.add(new Mistake(members.get(0).origin(), ConfigSchema.MEMBERS, "has no voter"));
         } else if (mistakes.isEmpty()) {
             // Missing members are reported only if there is no other mistake.
-            mistakes.add(
-                    new Mistake(
-                            modeOrigin,
-                            ConfigSchema.MEMBERS,
-                            "is missing: a replicated node needs a [[cluster.members]] table for"
-                                    + " each node, or deployment.mode = \"standalone\""));
+            mistakes.add(new Mistake(
+                    modeOrigin,
+                    ConfigSchema.MEMBERS,
+                    "is missing: a replicated node needs a [[cluster.members]] table for"
+                            + " each node, or deployment.mode = \"standalone\""));
         }
     }
 }

@@ -9,19 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the data of a config of 0.1.0 where {@code server.data_dir} does not lead, so that no node
- * starts empty beside them. That release took relative paths from the working directory. Its {@code
- * init} wrote absolute ones, which stay behind when the cluster's folder is moved or copied.
+ * Finds the data of a config of 0.1.0 where {@code server.data_dir} does not lead, so that no node starts empty beside
+ * them. That release took relative paths from the working directory. Its {@code init} wrote absolute ones, which stay
+ * behind when the cluster's folder is moved or copied.
  *
  * @param text the content of the file {@code config}
  */
 record MisplacedData(Path config, String text, Path workingDirectory) {
 
     /** The comment in which that {@code init} named the folder of the config. */
-    private static final Pattern OWN_FOLDER =
-            Pattern.compile(
-                    "(?m)^# .*quorate (?:serve --config|config check) (/.*)/quorate\\.toml"
-                            + "(?: --node 1)?\\s*$");
+    private static final Pattern OWN_FOLDER = Pattern.compile(
+            "(?m)^# .*quorate (?:serve --config|config check) (/.*)/quorate\\.toml" + "(?: --node 1)?\\s*$");
 
     /**
      * Another directory with nodes of this config; empty if there is none.
@@ -46,12 +44,8 @@ record MisplacedData(Path config, String text, Path workingDirectory) {
 
     private Optional<Path> inWorkingDirectory(Path given) {
         boolean isRuledOut =
-                text.lines()
-                        .map(TypedText::plain)
-                        .anyMatch(line -> line.startsWith(ConfigReader.RELATIVE_PATHS));
-        return isRuledOut
-                ? Optional.empty()
-                : Optional.of(PlainPath.of(workingDirectory.resolve(given)));
+                text.lines().map(TypedText::plain).anyMatch(line -> line.startsWith(ConfigReader.RELATIVE_PATHS));
+        return isRuledOut ? Optional.empty() : Optional.of(PlainPath.of(workingDirectory.resolve(given)));
     }
 
     private boolean hasOwnNodes(Path directory) {

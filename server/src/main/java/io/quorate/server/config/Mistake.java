@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
 public record Mistake(String origin, String key, String problem) {
 
     /**
-     * Orders mistakes by their line and column in the config file. Mistakes from other sources,
-     * such as environment variables, come last.
+     * Orders mistakes by their line and column in the config file. Mistakes from other sources, such as environment
+     * variables, come last.
      */
-    static final Comparator<Mistake> IN_READING_ORDER =
-            Comparator.comparing((Mistake mistake) -> !place(mistake).matches())
-                    .thenComparingInt(mistake -> numberOf(mistake, 1))
-                    .thenComparingInt(mistake -> numberOf(mistake, 2));
+    static final Comparator<Mistake> IN_READING_ORDER = Comparator.comparing(
+                    (Mistake mistake) -> !place(mistake).matches())
+            .thenComparingInt(mistake -> numberOf(mistake, 1))
+            .thenComparingInt(mistake -> numberOf(mistake, 2));
 
     private static final Pattern PLACE = Pattern.compile(".*:(\\d{1,9}):(\\d{1,9})");
 

@@ -30,10 +30,9 @@ import java.util.TreeMap;
  * @param transport the name of the transport at the member's address
  * @param storage the name of the storage for the consensus log
  * @param store the name of the key-value store
- * @param settings the settings given to these parts, by {@code engine}, {@code transport}, {@code
- *     storage} and {@code store}
- * @param engines the settings given to each engine, by engine name, since the cluster may switch to
- *     any engine
+ * @param settings the settings given to these parts, by {@code engine}, {@code transport}, {@code storage} and
+ *     {@code store}
+ * @param engines the settings given to each engine, by engine name, since the cluster may switch to any engine
  * @param dataDirectory the folder of its files
  * @param clientAddress its address for clients, {@code host:port}
  * @param frontEnds the additional protocols over which it serves clients, by their names
@@ -96,8 +95,8 @@ public record NodeConfig(
     }
 
     /**
-     * The node's address for clients over a protocol, {@code host:port}; empty if the node does not
-     * serve that protocol.
+     * The node's address for clients over a protocol, {@code host:port}; empty if the node does not serve that
+     * protocol.
      */
     public Optional<String> clientAddress(String protocol) {
         return protocol.equals(ClientProtocols.MAIN)
@@ -181,9 +180,8 @@ public record NodeConfig(
 
     /** When this node begins a new cluster, if it has no data. */
     public FoundingRule founding() {
-        return FoundingRule.valueOf(
-                values.getOrDefault(ConfigSchema.FOUNDING, FoundingRule.DEFAULT.name())
-                        .toUpperCase(Locale.ROOT));
+        return FoundingRule.valueOf(values.getOrDefault(ConfigSchema.FOUNDING, FoundingRule.DEFAULT.name())
+                .toUpperCase(Locale.ROOT));
     }
 
     /** The file that says that the cluster was founded; empty if the config names none. */

@@ -34,9 +34,7 @@ public final class NodeConfigs {
     /** At least what a call of a program adds to a key and a value. */
     private static final int CALL_OVERHEAD_BYTES = 4 << 10;
 
-    /**
-     * The least that an engine admits: the node's own commands, such as a change of engine, fit.
-     */
+    /** The least that an engine admits: the node's own commands, such as a change of engine, fit. */
     private static final long ENGINE_COMMAND_BYTES_MIN = 1 << 20;
 
     private NodeConfigs() {}
@@ -51,13 +49,12 @@ public final class NodeConfigs {
     }
 
     private static NodeConfig ofFitted(Config config, NodeId self) {
-        DeploymentMode mode =
-                config.isStandalone() ? DeploymentMode.STANDALONE : DeploymentMode.REPLICATED;
-        List<Member> members = config.members().stream().map(Config.MemberConfig::member).toList();
+        DeploymentMode mode = config.isStandalone() ? DeploymentMode.STANDALONE : DeploymentMode.REPLICATED;
+        List<Member> members =
+                config.members().stream().map(Config.MemberConfig::member).toList();
         if (mode == DeploymentMode.REPLICATED
                 && members.stream().noneMatch(member -> member.id().equals(self))) {
-            throw new IllegalArgumentException(
-                    "node " + self + " is not among the members; add it to cluster.members");
+            throw new IllegalArgumentException("node " + self + " is not among the members; add it to cluster.members");
         }
         Settings typed = new ConfigSchema().typed(config.values());
         Map<Part, Map<String, String>> settings = new EnumMap<>(Part.class);
@@ -101,8 +98,8 @@ public final class NodeConfigs {
     private static Map<String, String> withZone(Config config, NodeId self) {
         Map<String, String> values = new HashMap<>(config.values());
         config.members().stream()
-                .filter(member ->
-                        member.id().equals(self) && config.text(ConfigSchema.ZONE).isEmpty())
+                .filter(member -> member.id().equals(self)
+                        && config.text(ConfigSchema.ZONE).isEmpty())
                 .forEach(member -> values.put(ConfigSchema.ZONE, member.zone()));
         return values;
     }
@@ -124,21 +121,20 @@ public final class NodeConfigs {
     private static String clientAddress(Config config, List<Member> members, NodeId self) {
         String listen = config.text(ConfigSchema.LISTEN);
         if (listen.isEmpty()) {
-            listen =
-                    members.stream()
-                            .filter(member -> member.id().equals(self))
-                            .map(Member::clientAddress)
-                            .filter(address -> !address.isEmpty())
-                            .findFirst()
-                            .map(address -> bound(config, address))
-                            .orElse(STANDALONE_LISTEN);
+            listen = members.stream()
+                    .filter(member -> member.id().equals(self))
+                    .map(Member::clientAddress)
+                    .filter(address -> !address.isEmpty())
+                    .findFirst()
+                    .map(address -> bound(config, address))
+                    .orElse(STANDALONE_LISTEN);
         }
         return listen;
     }
 
     /**
-     * The listen address for a member's address: that address, with its host replaced by {@code
-     * server.bind} if that is set.
+     * The listen address for a member's address: that address, with its host replaced by {@code server.bind} if that is
+     * set.
      */
     private static String bound(Config config, String address) {
         String host = config.text(ConfigSchema.BIND);
@@ -183,11 +179,10 @@ public final class NodeConfigs {
         Optional<Path> certificate = file(config, ConfigSchema.TLS_CERTIFICATE, self);
         return certificate.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new KvTls(
-                                certificate,
-                                file(config, ConfigSchema.TLS_KEY, self),
-                                file(config, ConfigSchema.TLS_TRUST, self)));
+                : Optional.of(new KvTls(
+                        certificate,
+                        file(config, ConfigSchema.TLS_KEY, self),
+                        file(config, ConfigSchema.TLS_TRUST, self)));
     }
 
     /** The file that {@code key} names for node {@code self}, if it names one. */
@@ -214,9 +209,9 @@ public final class NodeConfigs {
     }
 
     /**
-     * The limits of keys, values and commands. Every leader must accept the same commands, even in
-     * a cluster of mixed releases, or a client's retry could fail after an election. So, unless an
-     * operator sets it, the size limit for commands is the one that earlier releases use.
+     * The limits of keys, values and commands. Every leader must accept the same commands, even in a cluster of mixed
+     * releases, or a client's retry could fail after an election. So, unless an operator sets it, the size limit for
+     * commands is the one that earlier releases use.
      */
     private static KvLimits kvLimits(Config config, Settings typed, DeploymentMode mode) {
         int key = Math.toIntExact(typed.size(ConfigSchema.KEY_BYTES));
@@ -231,8 +226,7 @@ public final class NodeConfigs {
     }
 
     private static EngineLimits engineLimits(Settings typed) {
-        long commandBytes =
-                Math.max(ENGINE_COMMAND_BYTES_MIN, typed.size(ConfigSchema.COMMAND_BYTES));
+        long commandBytes = Math.max(ENGINE_COMMAND_BYTES_MIN, typed.size(ConfigSchema.COMMAND_BYTES));
         return new EngineLimits(
                 Math.toIntExact(commandBytes),
                 Math.toIntExact(typed.number(ConfigSchema.PENDING)),

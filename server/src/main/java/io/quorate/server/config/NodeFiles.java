@@ -29,10 +29,7 @@ public final class NodeFiles {
     private final NodeId self;
     private final List<Mistake> mistakes = new ArrayList<>();
 
-    /**
-     * The certificates and authorities that could be read, each with the config key that names its
-     * file.
-     */
+    /** The certificates and authorities that could be read, each with the config key that names its file. */
     private final Map<CertificateValidity, String> certificates = new LinkedHashMap<>();
 
     private NodeFiles(Config config, NodeId self) {
@@ -41,8 +38,8 @@ public final class NodeFiles {
     }
 
     /**
-     * The mistakes in the files that the config names. Reads all certificates, keys, tokens and
-     * users that node {@code self} would read.
+     * The mistakes in the files that the config names. Reads all certificates, keys, tokens and users that node
+     * {@code self} would read.
      */
     public static List<Mistake> mistakes(Config config, NodeId self) {
         NodeFiles files = new NodeFiles(config, self);
@@ -54,8 +51,8 @@ public final class NodeFiles {
     }
 
     /**
-     * Warnings about the certificates and authorities of these nodes that are not valid, or expire
-     * soon. Files that cannot be read are left out.
+     * Warnings about the certificates and authorities of these nodes that are not valid, or expire soon. Files that
+     * cannot be read are left out.
      */
     public static List<String> warnings(Config config, Collection<NodeId> nodes) {
         Instant now = Instant.now();
@@ -74,12 +71,13 @@ public final class NodeFiles {
     private static Optional<String> problem(CertificateValidity certificate, Instant now) {
         return certificate
                 .problem(now)
-                .map(problem -> problem + "; " + CertificateRenewal.of(certificate).text());
+                .map(problem ->
+                        problem + "; " + CertificateRenewal.of(certificate).text());
     }
 
     /**
-     * Reports each expired certificate as a mistake. An expired CA certificate is not a mistake,
-     * since some TLS implementations accept it.
+     * Reports each expired certificate as a mistake. An expired CA certificate is not a mistake, since some TLS
+     * implementations accept it.
      */
     private void checkExpiry(Instant now) {
         certificates.forEach((certificate, key) -> {
@@ -98,26 +96,15 @@ public final class NodeFiles {
         if (hasCertificate && hasKey && file(ConfigSchema.TLS_KEY).isPresent()) {
             check(
                     ConfigSchema.TLS_CERTIFICATE,
-                    file ->
-                            new KvTls(
-                                            Optional.of(file),
-                                            file(ConfigSchema.TLS_KEY),
-                                            Optional.empty())
-                                    .keyManagers());
+                    file -> new KvTls(Optional.of(file), file(ConfigSchema.TLS_KEY), Optional.empty()).keyManagers());
         }
         check(ConfigSchema.TLS_TRUST, file -> KvTls.trusting(file).trustManagers());
         if (mistakes.size() == known
                 && file(ConfigSchema.TLS_CERTIFICATE).isPresent()
                 && file(ConfigSchema.TLS_KEY).isPresent()) {
-            KvTls tls =
-                    new KvTls(
-                            file(ConfigSchema.TLS_CERTIFICATE),
-                            file(ConfigSchema.TLS_KEY),
-                            file(ConfigSchema.TLS_TRUST));
-            tls.load()
-                    .get()
-                    .certificates()
-                    .forEach(each -> certificates.put(each, ConfigSchema.TLS_CERTIFICATE));
+            KvTls tls = new KvTls(
+                    file(ConfigSchema.TLS_CERTIFICATE), file(ConfigSchema.TLS_KEY), file(ConfigSchema.TLS_TRUST));
+            tls.load().get().certificates().forEach(each -> certificates.put(each, ConfigSchema.TLS_CERTIFICATE));
         }
     }
 
@@ -147,25 +134,18 @@ public final class NodeFiles {
 
     private void checkPeers() {
 
-        Optional<TransportProvider> transport =
-                Providers.transports().find(config.text(ConfigSchema.TRANSPORT));
+        Optional<TransportProvider> transport = Providers.transports().find(config.text(ConfigSchema.TRANSPORT));
         if (config.isStandalone() || transport.isEmpty() || !hasClusterName()) {
             return;
         }
         Optional<TransportChange> change = TransportChangeConfig.of(config.values());
         if (change.isEmpty() || change.get().step() == 1) {
             TransportProvider old = transport.get();
-            checkPeers(
-                    old,
-                    Part.TRANSPORT.settings(old, config.values()),
-                    Part.TRANSPORT.key(old, ""));
+            checkPeers(old, Part.TRANSPORT.settings(old, config.values()), Part.TRANSPORT.key(old, ""));
         }
         if (change.isPresent()) {
             TransportProvider to = Providers.transports().named(change.get().transport());
-            checkPeers(
-                    to,
-                    Settings.of(to, change.get().settings()),
-                    TransportChangeConfig.prefixOf(to.name()));
+            checkPeers(to, Settings.of(to, change.get().settings()), TransportChangeConfig.prefixOf(to.name()));
         }
     }
 
@@ -178,8 +158,7 @@ public final class NodeFiles {
     }
 
     private boolean hasClusterName() {
-        return config.mistakes().stream()
-                .noneMatch(mistake -> mistake.key().equals(ConfigSchema.CLUSTER));
+        return config.mistakes().stream().noneMatch(mistake -> mistake.key().equals(ConfigSchema.CLUSTER));
     }
 
     private void mistake(String key, String problem) {

@@ -19,8 +19,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder of a node's files. A marker file in it records the config with which the node was last
- * started, and the folder's own path at that time, which distinguishes a copy from the original.
+ * The folder of a node's files. A marker file in it records the config with which the node was last started, and the
+ * folder's own path at that time, which distinguishes a copy from the original.
  */
 public final class NodeFolder {
 
@@ -44,8 +44,8 @@ public final class NodeFolder {
     }
 
     /**
-     * Whether the folder is known to hold no log. False if the log may only be out of reach: in a
-     * folder that cannot be read, or behind a link to a disk that is not mounted.
+     * Whether the folder is known to hold no log. False if the log may only be out of reach: in a folder that cannot be
+     * read, or behind a link to a disk that is not mounted.
      */
     public boolean lacksLog() {
         Path nearest = folder.resolve(NodeConfig.CONSENSUS_FOLDER).toAbsolutePath();
@@ -56,8 +56,8 @@ public final class NodeFolder {
     }
 
     /**
-     * Moves the files of a stopped node into a new subfolder, since the folder itself may be a
-     * mount point. The log moves last, so an interruption never leaves a store without its log.
+     * Moves the files of a stopped node into a new subfolder, since the folder itself may be a mount point. The log
+     * moves last, so an interruption never leaves a store without its log.
      *
      * @return the subfolder; empty if there was nothing to move
      * @throws IOException also if the node runs, or keeps its log or store on another disk
@@ -66,15 +66,11 @@ public final class NodeFolder {
         return setAside(SetAside.dataIn(folder));
     }
 
-    /**
-     * As {@link #setAside()}, but the further namespaces stay: they may be intact, and have no
-     * other copy.
-     */
+    /** As {@link #setAside()}, but the further namespaces stay: they may be intact, and have no other copy. */
     public Optional<Path> setDefaultAside() throws IOException {
-        return setAside(
-                SetAside.dataIn(folder).stream()
-                        .filter(entry -> !entry.endsWith(NodeConfig.NAMESPACES_FOLDER))
-                        .toList());
+        return setAside(SetAside.dataIn(folder).stream()
+                .filter(entry -> !entry.endsWith(NodeConfig.NAMESPACES_FOLDER))
+                .toList());
     }
 
     private Optional<Path> setAside(List<Path> data) throws IOException {
@@ -104,9 +100,7 @@ public final class NodeFolder {
             for (Path file : files.filter(Files::isDirectory).toList()) {
                 Matcher name = NAME.matcher(file.getFileName().toString());
                 NodeFolder folder = new NodeFolder(file);
-                if (name.matches()
-                        && Integer.parseInt(name.group(1)) <= NodeId.MAX
-                        && !folder.isEmpty()) {
+                if (name.matches() && Integer.parseInt(name.group(1)) <= NodeId.MAX && !folder.isEmpty()) {
                     nodes.put(NodeId.parse(name.group(1)), folder);
                 }
             }
@@ -116,10 +110,7 @@ public final class NodeFolder {
         return nodes;
     }
 
-    /**
-     * Whether the folder has the marker file that {@link #startedBy} writes. Older releases do not
-     * write it.
-     */
+    /** Whether the folder has the marker file that {@link #startedBy} writes. Older releases do not write it. */
     public boolean hasMarker() {
         return Files.exists(marker());
     }
@@ -129,17 +120,15 @@ public final class NodeFolder {
     }
 
     /**
-     * The config file with which the node was last started in this folder. Empty if that file is
-     * {@code config} or no longer exists, or if this folder is a copy.
+     * The config file with which the node was last started in this folder. Empty if that file is {@code config} or no
+     * longer exists, or if this folder is a copy.
      */
     public Optional<Path> otherConfig(Path config) {
         try {
             List<String> lines = Files.readAllLines(marker());
             Path other = Path.of(lines.get(0));
             boolean isCopy = !Files.isSameFile(Path.of(lines.get(1)), folder);
-            return isCopy || Files.isSameFile(other, config)
-                    ? Optional.empty()
-                    : Optional.of(other);
+            return isCopy || Files.isSameFile(other, config) ? Optional.empty() : Optional.of(other);
         } catch (IOException | RuntimeException e) {
             // There is no marker file, or the paths in it no longer exist.
             return Optional.empty();
@@ -147,8 +136,8 @@ public final class NodeFolder {
     }
 
     /**
-     * Records in the folder's marker file that the node was started with {@code config}, unless the
-     * node keeps no files.
+     * Records in the folder's marker file that the node was started with {@code config}, unless the node keeps no
+     * files.
      *
      * @param config the node's config file; the working directory if it has none
      */

@@ -24,22 +24,18 @@ public final class NodePorts {
     }
 
     private static Optional<NodePorts> of(Config config, NodeId self) {
-        boolean isKnown =
-                config.isStandalone()
-                        || config.members().stream().anyMatch(member -> member.id().equals(self));
-        return isKnown && config.mistakes().isEmpty()
-                ? Optional.of(new NodePorts(config, self))
-                : Optional.empty();
+        boolean isKnown = config.isStandalone()
+                || config.members().stream().anyMatch(member -> member.id().equals(self));
+        return isKnown && config.mistakes().isEmpty() ? Optional.of(new NodePorts(config, self)) : Optional.empty();
     }
 
     /** The ports that a node cannot open; none if the config has other mistakes. */
     public static List<Mistake> mistakes(Config config, NodeId self) {
         List<Mistake> mistakes = new ArrayList<>();
-        of(config, self)
-                .ifPresent(ports -> {
-                    ports.exposure(true).ifPresent(mistakes::add);
-                    mistakes.addAll(ports.collisions());
-                });
+        of(config, self).ifPresent(ports -> {
+            ports.exposure(true).ifPresent(mistakes::add);
+            mistakes.addAll(ports.collisions());
+        });
         return mistakes;
     }
 
@@ -66,24 +62,19 @@ public final class NodePorts {
     }
 
     /**
-     * @param ofNumericHost whether to look at an IP address, or else at a name, which only the
-     *     node's own machine can resolve
+     * @param ofNumericHost whether to look at an IP address, or else at a name, which only the node's own machine can
+     *     resolve
      */
     private Optional<Mistake> exposure(boolean ofNumericHost) {
         Optional<TransportChange> change = TransportChangeConfig.of(config.values());
         // At step 2, the main port has the settings of the second, which name the right keys.
-        return change.flatMap(to ->
-                        exposure(
-                                secondPort(),
-                                to.settings(),
-                                TransportChangeConfig.prefixOf(to.transport()),
-                                ofNumericHost))
-                .or(() ->
-                        exposure(
-                                peerAddress(),
-                                node.settingsOf(Part.TRANSPORT),
-                                "transport." + node.transport() + ".",
-                                ofNumericHost));
+        return change.flatMap(to -> exposure(
+                        secondPort(), to.settings(), TransportChangeConfig.prefixOf(to.transport()), ofNumericHost))
+                .or(() -> exposure(
+                        peerAddress(),
+                        node.settingsOf(Part.TRANSPORT),
+                        "transport." + node.transport() + ".",
+                        ofNumericHost));
     }
 
     private Optional<HostPort> secondPort() {
@@ -91,10 +82,7 @@ public final class NodePorts {
     }
 
     private Optional<Mistake> exposure(
-            Optional<HostPort> port,
-            Map<String, String> transport,
-            String prefix,
-            boolean ofNumericHost) {
+            Optional<HostPort> port, Map<String, String> transport, String prefix, boolean ofNumericHost) {
         if (!transport.getOrDefault("tls_certificate", "").isEmpty()
                 || !transport.containsKey("insecure")
                 || "true".equals(transport.get("insecure"))) {
@@ -104,11 +92,10 @@ public final class NodePorts {
         return port.map(HostPort::host)
                 .filter(host -> !HostPort.isLoopback(host))
                 .filter(host -> host.matches("[0-9.]+|.*:.*") == ofNumericHost)
-                .map(host ->
-                        mistake(
-                                key,
-                                "'%s' can be reached from other machines, so the node does not listen there without TLS; set %2$stls_certificate, or %2$sinsecure = true if that is meant"
-                                        .formatted(host, prefix)));
+                .map(host -> mistake(
+                        key,
+                        "'%s' can be reached from other machines, so the node does not listen there without TLS; set %2$stls_certificate, or %2$sinsecure = true if that is meant"
+                                .formatted(host, prefix)));
     }
 
     private List<Mistake> collisions() {
@@ -116,17 +103,11 @@ public final class NodePorts {
         peerAddress().ifPresent(address -> addresses.put(PEER_ADDRESS, address.toString()));
         addresses.put(keyOf(ConfigSchema.LISTEN, "client_address"), node.clientAddress());
         node.frontEnds()
-                .forEach((protocol, at) ->
-                        addresses.put(
-                                keyOf(
-                                        ClientProtocols.listenKey(protocol),
-                                        ClientProtocols.addressKey(protocol)),
-                                at.listen()));
+                .forEach((protocol, at) -> addresses.put(
+                        keyOf(ClientProtocols.listenKey(protocol), ClientProtocols.addressKey(protocol)), at.listen()));
         addresses.put(keyOf(ConfigSchema.HTTP_LISTEN, "http_address"), node.httpAddress());
 
-        secondPort()
-                .ifPresent(address ->
-                        addresses.put(TransportChangeConfig.PORT_OFFSET, address.toString()));
+        secondPort().ifPresent(address -> addresses.put(TransportChangeConfig.PORT_OFFSET, address.toString()));
         Map<String, String> owners = new HashMap<>();
         List<Mistake> mistakes = new ArrayList<>();
         addresses.forEach((key, address) -> {
@@ -139,19 +120,16 @@ public final class NodePorts {
     }
 
     private String keyOf(String listenKey, String memberKey) {
-        return config.text(listenKey).isEmpty()
-                ? ConfigSchema.MEMBERS + "." + memberKey
-                : listenKey;
+        return config.text(listenKey).isEmpty() ? ConfigSchema.MEMBERS + "." + memberKey : listenKey;
     }
 
     private Mistake mistake(String key, String problem) {
-        String origin =
-                config.members().stream()
-                        .filter(member -> key.startsWith(ConfigSchema.MEMBERS))
-                        .filter(member -> member.id().equals(node.self()))
-                        .map(Config.MemberConfig::origin)
-                        .findFirst()
-                        .orElse(config.origin(key));
+        String origin = config.members().stream()
+                .filter(member -> key.startsWith(ConfigSchema.MEMBERS))
+                .filter(member -> member.id().equals(node.self()))
+                .map(Config.MemberConfig::origin)
+                .findFirst()
+                .orElse(config.origin(key));
         return new Mistake(origin, key, problem);
     }
 }

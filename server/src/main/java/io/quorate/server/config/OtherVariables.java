@@ -5,55 +5,48 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Classifies environment variables that start with {@code QUORATE_} but name no setting: other
- * programs set some of them, and the rest are probably misspelled settings.
+ * Classifies environment variables that start with {@code QUORATE_} but name no setting: other programs set some of
+ * them, and the rest are probably misspelled settings.
  */
 final class OtherVariables {
 
     private static final String PREFIX = "QUORATE_";
 
-    /**
-     * Quorate does not read this variable, but a script may keep the value of {@code --config} in
-     * it.
-     */
+    /** Quorate does not read this variable, but a script may keep the value of {@code --config} in it. */
     static final String CONFIG = "QUORATE_CONFIG";
 
     /** The variables of the {@code quorate} command itself, and of scripts that start it. */
-    private static final Set<String> OF_THE_COMMAND =
-            Set.of(
-                    "QUORATE_PLUGINS",
-                    "QUORATE_NO_BUILD",
-                    "QUORATE_LIB",
-                    "QUORATE_CLASSES",
-                    "QUORATE_JAVA_OPTS",
-                    CONFIG,
-                    "QUORATE_HOME",
-                    "QUORATE_ENDPOINTS",
-                    "QUORATE_DIR",
-                    "QUORATE_NAMESPACE",
-                    "QUORATE_TOKEN",
-                    "QUORATE_TOKEN_FILE");
+    private static final Set<String> OF_THE_COMMAND = Set.of(
+            "QUORATE_PLUGINS",
+            "QUORATE_NO_BUILD",
+            "QUORATE_LIB",
+            "QUORATE_CLASSES",
+            "QUORATE_JAVA_OPTS",
+            CONFIG,
+            "QUORATE_HOME",
+            "QUORATE_ENDPOINTS",
+            "QUORATE_DIR",
+            "QUORATE_NAMESPACE",
+            "QUORATE_TOKEN",
+            "QUORATE_TOKEN_FILE");
 
     /**
-     * The variables that Kubernetes sets for a Service, or Docker for a container link, if the name
-     * of the Service or link begins with "quorate".
+     * The variables that Kubernetes sets for a Service, or Docker for a container link, if the name of the Service or
+     * link begins with "quorate".
      */
     private static final Pattern OF_A_SERVICE =
-            Pattern.compile(
-                    "QUORATE_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|ENV_\\w+"
-                            + "|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
+            Pattern.compile("QUORATE_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|ENV_\\w+"
+                    + "|PORT_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
     /**
-     * The value that Kubernetes or Docker gives a variable ending in {@code _PORT} or {@code
-     * _NAME}: the address of a Service, or the name of a container link.
+     * The value that Kubernetes or Docker gives a variable ending in {@code _PORT} or {@code _NAME}: the address of a
+     * Service, or the name of a container link.
      */
     private static final Pattern ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*|/\\S+/\\S+");
 
     /** The variables that container images commonly set as metadata, such as their version. */
     private static final Pattern OF_AN_IMAGE =
-            Pattern.compile(
-                    "QUORATE_(VERSION|REVISION|RELEASE|COMMIT|SHA\\d*|CHECKSUM|URL|UID|GID"
-                            + "|USER|GROUP)");
+            Pattern.compile("QUORATE_(VERSION|REVISION|RELEASE|COMMIT|SHA\\d*|CHECKSUM|URL|UID|GID" + "|USER|GROUP)");
 
     private OtherVariables() {}
 

@@ -34,8 +34,8 @@ public enum Part {
     }
 
     /**
-     * The settings of {@code provider} as text, by their keys without the config's prefix. They are
-     * taken from the config's {@code values}, which must contain all of them.
+     * The settings of {@code provider} as text, by their keys without the config's prefix. They are taken from the
+     * config's {@code values}, which must contain all of them.
      */
     Map<String, String> given(Provider provider, Map<String, String> values) {
         Map<String, String> given = new LinkedHashMap<>();

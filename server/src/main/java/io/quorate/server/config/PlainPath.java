@@ -5,27 +5,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Normalizes paths as the operating system resolves them. Unlike {@link Path#normalize}, it handles
- * {@code ..} after a symbolic link correctly.
+ * Normalizes paths as the operating system resolves them. Unlike {@link Path#normalize}, it handles {@code ..} after a
+ * symbolic link correctly.
  */
 public final class PlainPath {
 
     private PlainPath() {}
 
     /**
-     * The absolute path without {@code .} and {@code ..}. A symbolic link is resolved only if
-     * {@code ..} follows it.
+     * The absolute path without {@code .} and {@code ..}. A symbolic link is resolved only if {@code ..} follows it.
      */
     public static Path of(Path path) {
         Path absolute = path.toAbsolutePath();
         Path plain = absolute.getRoot();
         for (Path name : absolute) {
-            plain =
-                    switch (name.toString()) {
-                        case "", "." -> plain;
-                        case ".." -> parent(plain);
-                        default -> plain.resolve(name);
-                    };
+            plain = switch (name.toString()) {
+                case "", "." -> plain;
+                case ".." -> parent(plain);
+                default -> plain.resolve(name);
+            };
         }
         return plain;
     }

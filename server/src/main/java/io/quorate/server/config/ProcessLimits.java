@@ -22,10 +22,7 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
 
     private static final long MIB = 1 << 20;
 
-    /**
-     * The heap that is reserved for the store's history of recent writes, and for the node's own
-     * objects.
-     */
+    /** The heap that is reserved for the store's history of recent writes, and for the node's own objects. */
     private static final long FIXED_HEAP_BYTES = 128 * MIB;
 
     /** With at least this much heap, queues and caches have their full default size. */
@@ -45,8 +42,8 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
     private static final int FILES_MIN = 1_024;
 
     /**
-     * The file descriptors that are reserved for jars, and for peer connections that have not
-     * completed their handshake.
+     * The file descriptors that are reserved for jars, and for peer connections that have not completed their
+     * handshake.
      */
     private static final int FIXED_FILES = 192;
 
@@ -61,11 +58,10 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
     private static final int HTTP_CONNECTIONS_MAX = 256;
 
     private static final class Current {
-        static final ProcessLimits LIMITS =
-                new ProcessLimits(
-                        Runtime.getRuntime().maxMemory(),
-                        fileLimit(),
-                        Runtime.getRuntime().availableProcessors());
+        static final ProcessLimits LIMITS = new ProcessLimits(
+                Runtime.getRuntime().maxMemory(),
+                fileLimit(),
+                Runtime.getRuntime().availableProcessors());
     }
 
     /** The limits of this process. */
@@ -75,11 +71,9 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
 
     private static long fileLimit() {
         try {
-            long limit =
-                    ManagementFactory.getOperatingSystemMXBean()
-                                    instanceof UnixOperatingSystemMXBean unix
-                            ? unix.getMaxFileDescriptorCount()
-                            : -1;
+            long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                    ? unix.getMaxFileDescriptorCount()
+                    : -1;
             return limit > 0 ? Math.min(limit, Integer.MAX_VALUE) : Integer.MAX_VALUE;
         } catch (RuntimeException | InternalError e) {
             // Java cannot create this bean under some cgroup layouts.
@@ -87,19 +81,15 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
         }
     }
 
-    /**
-     * The size of a queue or cache, scaled to this heap: between an eighth of {@code fullBytes} and
-     * all of it.
-     */
+    /** The size of a queue or cache, scaled to this heap: between an eighth of {@code fullBytes} and all of it. */
     public long scaled(long fullBytes) {
-        double share =
-                (double) (heapBytes - FIXED_HEAP_BYTES) / (FULL_HEAP_BYTES - FIXED_HEAP_BYTES);
+        double share = (double) (heapBytes - FIXED_HEAP_BYTES) / (FULL_HEAP_BYTES - FIXED_HEAP_BYTES);
         return share >= 1 ? fullBytes : Math.max(fullBytes / 8, (long) (fullBytes * share));
     }
 
     /**
-     * The file descriptors that are left for sockets. A quarter of all descriptors is reserved for
-     * the store, and an eighth for the log and the peers.
+     * The file descriptors that are left for sockets. A quarter of all descriptors is reserved for the store, and an
+     * eighth for the log and the peers.
      */
     private long sockets() {
         return files - files / 4 - files / 8 - FIXED_FILES - (long) FILES_PER_CORE * cores;
@@ -130,9 +120,7 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
         return new CallLimits(
                 (int) Math.max(bytes, 2L * sizes.commandBytesMax()),
                 settings.number(CallLimits.STEPS_SETTING),
-                config.origins().containsKey(ConfigSchema.VALUE_BYTES)
-                        ? sizes.valueBytesMax()
-                        : CallLimits.NOT_SET);
+                config.origins().containsKey(ConfigSchema.VALUE_BYTES) ? sizes.valueBytesMax() : CallLimits.NOT_SET);
     }
 
     /** Creates the budget that the front ends of a node share. */
@@ -140,18 +128,12 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
         Settings settings = new ConfigSchema().typed(config.values());
         FrontEndLimits usual = FrontEndLimits.DEFAULT;
         long given = settings.number(ConfigSchema.CONNECTIONS);
-        long byHeap =
-                Math.min(
-                        (long) CLIENT_PORTS * usual.connectionsMax(),
-                        heapBytes / HEAP_BYTES_PER_CONNECTION);
+        long byHeap = Math.min((long) CLIENT_PORTS * usual.connectionsMax(), heapBytes / HEAP_BYTES_PER_CONNECTION);
         int connections = (int) Math.min(connectionsByFiles(), given > 0 ? given : byHeap);
         long givenBytes = settings.size(ConfigSchema.BUFFER_BYTES);
-        long buffers =
-                Math.max(
-                        givenBytes > 0
-                                ? givenBytes
-                                : Math.min(usual.bufferedBytesMax(), heapBytes / 8),
-                        Math.max(BUFFER_BYTES_MIN, 2L * config.kvLimits().commandBytesMax() + MIB));
+        long buffers = Math.max(
+                givenBytes > 0 ? givenBytes : Math.min(usual.bufferedBytesMax(), heapBytes / 8),
+                Math.max(BUFFER_BYTES_MIN, 2L * config.kvLimits().commandBytesMax() + MIB));
         return ClientBudget.of(
                 new FrontEndLimits(
                         given > 0 ? connections : Math.min(connections, usual.connectionsMax()),
@@ -164,32 +146,23 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
     }
 
     /**
-     * A warning for each resource (heap, file descriptors) of which this process has too little for
-     * a node with this config. Each warning is a clause that includes the remedy.
+     * A warning for each resource (heap, file descriptors) of which this process has too little for a node with this
+     * config. Each warning is a clause that includes the remedy.
      */
     public List<String> shortages(NodeConfig config) {
         List<String> found = new ArrayList<>();
-        long forCommands =
-                HEAP_BYTES_MIN
-                        + COPIES_OF_A_COMMAND
-                                * Math.max(
-                                        0,
-                                        config.kvLimits().commandBytesMax()
-                                                - KvLimits.DEFAULT.commandBytesMax());
+        long forCommands = HEAP_BYTES_MIN
+                + COPIES_OF_A_COMMAND
+                        * Math.max(0, config.kvLimits().commandBytesMax() - KvLimits.DEFAULT.commandBytesMax());
         if (heapBytes < HEAP_BYTES_MIN) {
-            found.add(
-                    "its heap of %d MiB may run out; give it 512 MiB of memory, or a heap of %d MiB"
-                            .formatted(heapBytes / MIB, HEAP_BYTES_MIN / MIB));
+            found.add("its heap of %d MiB may run out; give it 512 MiB of memory, or a heap of %d MiB"
+                    .formatted(heapBytes / MIB, HEAP_BYTES_MIN / MIB));
         } else if (heapBytes < forCommands) {
             found.add(
                     "its heap of %d MiB may run out with the largest commands; give every member a heap of %d MiB, or lower %s"
-                            .formatted(
-                                    heapBytes / MIB,
-                                    forCommands / MIB,
-                                    ConfigSchema.COMMAND_BYTES));
+                            .formatted(heapBytes / MIB, forCommands / MIB, ConfigSchema.COMMAND_BYTES));
         }
-        if (new ConfigSchema().typed(config.values()).size(CallLimits.BYTES_SETTING)
-                > heapBytes / 4) {
+        if (new ConfigSchema().typed(config.values()).size(CallLimits.BYTES_SETTING) > heapBytes / 4) {
             found.add(
                     "its heap of %d MiB may run out with the largest Redis commands; give it four times %s, or lower that"
                             .formatted(heapBytes / MIB, CallLimits.BYTES_SETTING));
@@ -202,9 +175,8 @@ public record ProcessLimits(long heapBytes, long files, int cores) {
         }
         long segments = segmentsOfFullLog(config);
         if (files >= FILES_MIN && segments > files / 8) {
-            found.add(
-                    "its log may need %d of its %d open files; raise %s, or the limit (ulimit -n, LimitNOFILE)"
-                            .formatted(segments, files, SEGMENT_BYTES));
+            found.add("its log may need %d of its %d open files; raise %s, or the limit (ulimit -n, LimitNOFILE)"
+                    .formatted(segments, files, SEGMENT_BYTES));
         }
         return found;
     }

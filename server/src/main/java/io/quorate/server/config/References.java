@@ -30,7 +30,8 @@ public record References(Map<String, String> written, Set<String> variables) {
 
     /** What may be printed for a value: its reference, if that stands for a secret. */
     public String printable(String key, String value) {
-        return of(key).filter(text -> TypedText.isSecret(key) || namesSecret(text)).orElse(value);
+        return of(key).filter(text -> TypedText.isSecret(key) || namesSecret(text))
+                .orElse(value);
     }
 
     private boolean namesSecret(String text) {

@@ -1,7 +1,7 @@
 package io.quorate.server.config;
 
-import io.quorate.support.SavedText;
 import io.quorate.api.internal.TypedText;
+import io.quorate.support.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -15,8 +15,8 @@ import org.tomlj.TomlParseError;
 import org.tomlj.TomlParseResult;
 
 /**
- * A TOML file, read leniently enough for what editors save. Its comments may be in any encoding;
- * the rest must be UTF-8.
+ * A TOML file, read leniently enough for what editors save. Its comments may be in any encoding; the rest must be
+ * UTF-8.
  *
  * @param text the text
  * @param parsed the parsed text
@@ -26,25 +26,19 @@ public record SavedToml(String text, TomlParseResult parsed) {
     /** The character that decoding substitutes for invalid UTF-8. */
     private static final String UNKNOWN = "\uFFFD";
 
-    /**
-     * The largest file that is read. A larger one is unlikely to be a config, and would use too
-     * much memory.
-     */
+    /** The largest file that is read. A larger one is unlikely to be a config, and would use too much memory. */
     private static final int BYTES_MAX = 2 << 20;
 
     /** A string that is never closed matches too, so that no text is scanned twice. */
-    private static final Pattern STRING_OR_COMMENT =
-            Pattern.compile(
-                    String.join(
-                            "|",
-                            "(?s)\"{3}(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"{0,5}",
-                            "'{3}(?:[^']++|'(?!''))*+'{0,5}",
-                            "\"(?:[^\"\\\\\n]++|\\\\.)*+\"?",
-                            "'[^'\n]*+'?",
-                            "#[^\n]*+"));
+    private static final Pattern STRING_OR_COMMENT = Pattern.compile(String.join(
+            "|",
+            "(?s)\"{3}(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"{0,5}",
+            "'{3}(?:[^']++|'(?!''))*+'{0,5}",
+            "\"(?:[^\"\\\\\n]++|\\\\.)*+\"?",
+            "'[^'\n]*+'?",
+            "#[^\n]*+"));
 
-    private static final Pattern TYPOGRAPHIC_QUOTE =
-            Pattern.compile("[\\p{Pi}\\p{Pf}\\u201A\\u201E]");
+    private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\\p{Pi}\\p{Pf}\\u201A\\u201E]");
 
     public static SavedToml read(Path file) throws IOException {
         byte[] content;
@@ -59,9 +53,7 @@ public record SavedToml(String text, TomlParseResult parsed) {
         } catch (CharacterCodingException e) {
             SavedToml read = of(new String(content, StandardCharsets.UTF_8));
             if (read.parsed.hasErrors() || read.parsed.toJson().contains(UNKNOWN)) {
-                throw new IOException(
-                        "line " + read.lineWithUnknown() + " is not UTF-8: save the file as UTF-8",
-                        e);
+                throw new IOException("line " + read.lineWithUnknown() + " is not UTF-8: save the file as UTF-8", e);
             }
             return read;
         }
@@ -74,8 +66,7 @@ public record SavedToml(String text, TomlParseResult parsed) {
             return new SavedToml(text, Toml.parse(withPlainSpaces(text)));
         } catch (AssertionError e) {
             // With -ea, the parser can fail while it skips a mistake.
-            throw new IOException(
-                    "it is not valid TOML: look for a table's header without its ']'", e);
+            throw new IOException("it is not valid TOML: look for a table's header without its ']'", e);
         }
     }
 
@@ -93,7 +84,8 @@ public record SavedToml(String text, TomlParseResult parsed) {
 
     /** The message for an error of syntax, with its likely cause. */
     String explain(TomlParseError error) {
-        String line = text.lines().skip(error.position().line() - 1L).findFirst().orElse("");
+        String line =
+                text.lines().skip(error.position().line() - 1L).findFirst().orElse("");
         String bare = STRING_OR_COMMENT.matcher(line).replaceAll("");
         if (TYPOGRAPHIC_QUOTE.matcher(line.replaceFirst("#.*", "")).find()) {
             return "has typographic quotes: write plain ones, as in engine = \"raft\"";

@@ -10,15 +10,13 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Checks the settings for the access of clients: for contradictions, and for access that is more
- * open than it looks.
+ * Checks the settings for the access of clients: for contradictions, and for access that is more open than it looks.
  */
 final class SecurityChecks {
 
     private static final Pattern PROTECTION =
-            Pattern.compile(
-                    "(?i)(^|[._])(tls|ssl|certs?|certificates?|auth|password|token|encrypt"
-                            + "|secret|secure|credential|api_?key|private_?key|ca_(file|cert|path))");
+            Pattern.compile("(?i)(^|[._])(tls|ssl|certs?|certificates?|auth|password|token|encrypt"
+                    + "|secret|secure|credential|api_?key|private_?key|ca_(file|cert|path))");
 
     private final UnaryOperator<String> text;
     private final BiConsumer<String, String> mistake;
@@ -31,10 +29,7 @@ final class SecurityChecks {
      * @param mistake takes a key and its problem
      * @param warning takes the text of a warning
      */
-    SecurityChecks(
-            UnaryOperator<String> text,
-            BiConsumer<String, String> mistake,
-            Consumer<String> warning) {
+    SecurityChecks(UnaryOperator<String> text, BiConsumer<String, String> mistake, Consumer<String> warning) {
         this.text = text;
         this.mistake = mistake;
         this.warning = warning;
@@ -52,17 +47,15 @@ final class SecurityChecks {
 
     /** Whether a setting that takes a file name was given a token instead. */
     static boolean isMisplacedToken(String key, String value) {
-        return List.of(ConfigSchema.USERS, ConfigSchema.NODE_TOKEN_FILE).contains(key)
-                && TokenText.isToken(value);
+        return List.of(ConfigSchema.USERS, ConfigSchema.NODE_TOKEN_FILE).contains(key) && TokenText.isToken(value);
     }
 
     /**
-     * Whether a setting from another product's config file looks as if it restricts access, as one
-     * for TLS or a password does.
+     * Whether a setting from another product's config file looks as if it restricts access, as one for TLS or a
+     * password does.
      */
     static boolean isProtection(String key, String value) {
-        return PROTECTION.matcher(key).find()
-                && !List.of("", "false", "none").contains(TypedText.word(value));
+        return PROTECTION.matcher(key).find() && !List.of("", "false", "none").contains(TypedText.word(value));
     }
 
     private void checkTls() {
@@ -70,21 +63,15 @@ final class SecurityChecks {
         if (certificate != isGiven(ConfigSchema.TLS_KEY)) {
             mistake.accept(
                     certificate ? ConfigSchema.TLS_CERTIFICATE : ConfigSchema.TLS_KEY,
-                    "needs "
-                            + (certificate ? ConfigSchema.TLS_KEY : ConfigSchema.TLS_CERTIFICATE)
-                            + " too");
+                    "needs " + (certificate ? ConfigSchema.TLS_KEY : ConfigSchema.TLS_CERTIFICATE) + " too");
         } else if (!certificate && isGiven(ConfigSchema.TLS_TRUST)) {
-            mistake.accept(
-                    ConfigSchema.TLS_TRUST,
-                    "has no effect without " + ConfigSchema.TLS_CERTIFICATE);
+            mistake.accept(ConfigSchema.TLS_TRUST, "has no effect without " + ConfigSchema.TLS_CERTIFICATE);
         }
         if (!certificate && text.apply(ConfigSchema.HTTP_TLS).equals("true")) {
             mistake.accept(ConfigSchema.HTTP_TLS, "needs " + ConfigSchema.TLS_CERTIFICATE);
         }
-        if (text.apply(ConfigSchema.TLS_CLIENTS).equals(ConfigSchema.OPTIONAL)
-                && !isGiven(ConfigSchema.TLS_TRUST)) {
-            mistake.accept(
-                    ConfigSchema.TLS_CLIENTS, "has no effect without " + ConfigSchema.TLS_TRUST);
+        if (text.apply(ConfigSchema.TLS_CLIENTS).equals(ConfigSchema.OPTIONAL) && !isGiven(ConfigSchema.TLS_TRUST)) {
+            mistake.accept(ConfigSchema.TLS_CLIENTS, "has no effect without " + ConfigSchema.TLS_TRUST);
         }
     }
 
@@ -103,11 +90,10 @@ final class SecurityChecks {
                             + ConfigSchema.NODE_TOKEN_FILE);
         }
         if (insecure && !isGiven(ConfigSchema.TLS_CERTIFICATE)) {
-            warning.accept(
-                    "tokens are sent as plain text, and can be read in transit: "
-                            + ConfigSchema.USERS
-                            + " without "
-                            + ConfigSchema.TLS_CERTIFICATE);
+            warning.accept("tokens are sent as plain text, and can be read in transit: "
+                    + ConfigSchema.USERS
+                    + " without "
+                    + ConfigSchema.TLS_CERTIFICATE);
         }
     }
 

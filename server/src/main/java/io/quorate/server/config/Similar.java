@@ -39,10 +39,7 @@ public final class Similar {
             row[0] = i;
             for (int j = 1; j <= b.length(); j++) {
                 int change = a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1;
-                row[j] =
-                        Math.min(
-                                previous[j - 1] + change,
-                                Math.min(previous[j] + 1, row[j - 1] + 1));
+                row[j] = Math.min(previous[j - 1] + change, Math.min(previous[j] + 1, row[j - 1] + 1));
             }
             previous = row;
         }

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What tells the folder of a standalone node, which has no history, from all others. Its file has a
- * random ID in the first line, and the origin in the second.
+ * What tells the folder of a standalone node, which has no history, from all others. Its file has a random ID in the
+ * first line, and the origin in the second.
  *
  * @param ids that ID; none if the folder has no usable file
  * @param origin see {@link io.quorate.support.session.ClusterIdentity#origin}
@@ -28,13 +28,8 @@ public record StandaloneIdentity(List<String> ids, String origin) {
     public static StandaloneIdentity read(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
         Matcher lines =
-                TEXT.matcher(
-                        Files.exists(file)
-                                ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                                : "");
-        return lines.matches()
-                ? new StandaloneIdentity(List.of(lines.group(1)), lines.group(2))
-                : NONE;
+                TEXT.matcher(Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "");
+        return lines.matches() ? new StandaloneIdentity(List.of(lines.group(1)), lines.group(2)) : NONE;
     }
 
     /** Gives a folder a new ID. */

@@ -34,13 +34,8 @@ public final class TransportChangeConfig {
     /** The settings, by their keys in a config. */
     static List<Setting> settings(Providers<? extends Provider> transports) {
         List<Setting> all = new ArrayList<>();
-        all.add(
-                Setting.choice(
-                        STEP,
-                        "The node's step in a change of the transport or of its TLS; 0 for no change.",
-                        "0",
-                        "1",
-                        "2"));
+        all.add(Setting.choice(
+                STEP, "The node's step in a change of the transport or of its TLS; 0 for no change.", "0", "1", "2"));
         all.add(
                 Setting.text(
                         TO,
@@ -77,12 +72,8 @@ public final class TransportChangeConfig {
         }
         return Providers.transports()
                 .find(values.getOrDefault(TO, ""))
-                .map(to ->
-                        new TransportChange(
-                                step,
-                                to.name(),
-                                given(to, values),
-                                Integer.parseInt(values.getOrDefault(PORT_OFFSET, ""))));
+                .map(to -> new TransportChange(
+                        step, to.name(), given(to, values), Integer.parseInt(values.getOrDefault(PORT_OFFSET, ""))));
     }
 
     private static Map<String, String> given(Provider transport, Map<String, String> values) {
@@ -99,21 +90,18 @@ public final class TransportChangeConfig {
      *
      * @param old the transport that {@code consensus.transport} selects
      */
-    static List<SettingProblem> problems(
-            Map<String, String> values, TransportProvider old, List<Member> members) {
+    static List<SettingProblem> problems(Map<String, String> values, TransportProvider old, List<Member> members) {
         Optional<TransportChange> change = of(values);
         if (change.isEmpty() && step(values) > 0) {
             String given = values.getOrDefault(TO, "");
-            return List.of(
-                    new SettingProblem(
-                            TO,
-                            "must name the new transport%s; on the class path: %s"
-                                    .formatted(
-                                            given.isEmpty() ? "" : ", not '" + given + "'",
-                                            String.join(", ", Providers.transports().names()))));
+            return List.of(new SettingProblem(
+                    TO,
+                    "must name the new transport%s; on the class path: %s"
+                            .formatted(
+                                    given.isEmpty() ? "" : ", not '" + given + "'",
+                                    String.join(", ", Providers.transports().names()))));
         }
-        return change.map(present ->
-                        problems(present, old, Part.TRANSPORT.settings(old, values), members))
+        return change.map(present -> problems(present, old, Part.TRANSPORT.settings(old, values), members))
                 .orElse(List.of());
     }
 
@@ -129,8 +117,7 @@ public final class TransportChangeConfig {
         members.stream()
                 .flatMap(member -> dual.addressProblem(member.address()).stream())
                 .findFirst()
-                .ifPresent(problem ->
-                        problems.add(new SettingProblem("to", "cannot be used: " + problem)));
+                .ifPresent(problem -> problems.add(new SettingProblem("to", "cannot be used: " + problem)));
         return below(PREFIX, problems);
     }
 

@@ -13,11 +13,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Turns the values of one config, as they were typed, into those that a node uses: it expands
- * variables, and gives choices their canonical spelling.
+ * Turns the values of one config, as they were typed, into those that a node uses: it expands variables, and gives
+ * choices their canonical spelling.
  *
- * <p>Invariant: no secret loses a character, and no path does without a warning. A path that exists
- * as it is written stays, since earlier releases took every path so.
+ * <p>Invariant: no secret loses a character, and no path does without a warning. A path that exists as it is written
+ * stays, since earlier releases took every path so.
  */
 final class TypedValues {
 
@@ -41,9 +41,7 @@ final class TypedValues {
     private final Map<String, String> environment;
     private final Predicate<String> exists;
 
-    /**
-     * @param exists whether there is a file or folder at a path of the config
-     */
+    /** @param exists whether there is a file or folder at a path of the config */
     TypedValues(ConfigSchema schema, Map<String, String> environment, Predicate<String> exists) {
         this.schema = schema;
         this.environment = environment;
@@ -79,17 +77,12 @@ final class TypedValues {
         }
         Expansion expansion = Expansion.of(written, environment);
         variables.addAll(expansion.variables().keySet());
-        if (isPath(key)
-                && expansion.hasSecret()
-                && Expansion.isReference(written)
-                && !exists.test(expansion.text())) {
+        if (isPath(key) && expansion.hasSecret() && Expansion.isReference(written) && !exists.test(expansion.text())) {
             throw new IllegalArgumentException(
-                    "must be the name of a file, not its content, and %s names none"
-                            .formatted(written));
+                    "must be the name of a file, not its content, and %s names none".formatted(written));
         }
         expansion.variables().entrySet().stream()
-                .filter(variable ->
-                        TypedText.isSecret(key) || TypedText.isSecret(variable.getKey()))
+                .filter(variable -> TypedText.isSecret(key) || TypedText.isSecret(variable.getKey()))
                 .filter(variable -> !variable.getValue().isBlank())
                 .forEach(variable -> secrets.put(variable.getValue().strip(), variable.getKey()));
         return expansion;
@@ -103,22 +96,19 @@ final class TypedValues {
 
     /** Forgets a value that has no effect, so that its variables need not be set. */
     void forget(String key, String origin) {
-        mistakes.removeIf(mistake -> mistake.key().equals(key) && mistake.origin().equals(origin));
+        mistakes.removeIf(
+                mistake -> mistake.key().equals(key) && mistake.origin().equals(origin));
         expansions.remove(place(key, origin));
     }
 
-    /**
-     * A place in the file has one value, under whichever key; all of {@code --set} is one origin.
-     */
+    /** A place in the file has one value, under whichever key; all of {@code --set} is one origin. */
     private static List<String> place(String key, String origin) {
         return List.of(origin, origin.equals(ConfigSources.SET) ? key : "");
     }
 
     private boolean isPath(String key) {
         Setting setting = schema.settings().get(key);
-        return setting == null
-                ? PATH_KEY.matcher(key).matches()
-                : setting.type() == Setting.Type.PATH;
+        return setting == null ? PATH_KEY.matcher(key).matches() : setting.type() == Setting.Type.PATH;
     }
 
     /** A path up to the end of its first name that has a reference. */
@@ -156,8 +146,7 @@ final class TypedValues {
 
     /** A value as it was written; empty if it has no reference. */
     Optional<String> written(String key, ConfigValue value) {
-        return Optional.ofNullable(expansions.get(place(key, value.origin())))
-                .map(Expansion::written);
+        return Optional.ofNullable(expansions.get(place(key, value.origin()))).map(Expansion::written);
     }
 
     /** A value that a dialect has derived from those at {@code origins}, with their references. */

@@ -24,8 +24,7 @@ final class CredentialReport implements StatusPart {
     private final NodeCredentials credentials;
     private final Transport transport;
 
-    CredentialReport(
-            NodeId self, NodeCredentials credentials, Transport transport, MeterRegistry registry) {
+    CredentialReport(NodeId self, NodeCredentials credentials, Transport transport, MeterRegistry registry) {
         this.self = self;
         this.credentials = credentials;
         this.transport = transport;
@@ -36,11 +35,8 @@ final class CredentialReport implements StatusPart {
     private static void bind(MeterRegistry registry, String port, Supplier<TlsStatus> tls) {
         for (boolean isAuthority : List.of(false, true)) {
             if (!tls.get().certificates().isEmpty()) {
-                Gauge.builder(
-                                "quorate.certificate.expiry.seconds",
-                                () -> secondsLeft(tls.get(), isAuthority))
-                        .description(
-                                "The time until the first certificate in use expires; negative after that.")
+                Gauge.builder("quorate.certificate.expiry.seconds", () -> secondsLeft(tls.get(), isAuthority))
+                        .description("The time until the first certificate in use expires; negative after that.")
                         .tags("port", port, "kind", isAuthority ? "authority" : "node")
                         .register(registry);
             }
@@ -64,9 +60,7 @@ final class CredentialReport implements StatusPart {
                 .forEach(concern -> StatusNotes.concern(status, concern));
         credentials
                 .tokenProblem()
-                .map(why ->
-                        CredentialConcerns.refused(
-                                self, ConcernKind.NODE_TOKEN.word(), "token", why))
+                .map(why -> CredentialConcerns.refused(self, ConcernKind.NODE_TOKEN.word(), "token", why))
                 .ifPresent(concern -> StatusNotes.concern(status, concern));
     }
 }

@@ -4,7 +4,6 @@ import io.quorate.admin.access.Caller;
 import io.quorate.admin.access.UsersFile;
 import io.quorate.admin.wire.TlsContent;
 import io.quorate.api.TlsStatus;
-import io.quorate.support.Reloadable;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
@@ -12,6 +11,7 @@ import io.quorate.kv.protocol.WriteObstacle;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.support.Reloadable;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -22,9 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS files, token and users that this node uses on its client ports, and when it calls the
- * client ports of other nodes. The files are checked once a second. If a changed file cannot be
- * used, its previous content stays in use.
+ * The TLS files, token and users that this node uses on its client ports, and when it calls the client ports of other
+ * nodes. The files are checked once a second. If a changed file cannot be used, its previous content stays in use.
  */
 @Singleton
 public final class NodeCredentials implements NodeService {
@@ -44,36 +43,29 @@ public final class NodeCredentials implements NodeService {
         this.scheduler = scheduler;
         this.users = config.clients().users().map(UsersFile::open);
         this.tls = config.clients().tls().map(KvTls::load);
-        this.token =
-                config.clients()
-                        .nodeToken()
-                        .map(file ->
-                                new Reloadable<>(
-                                        List.of(file),
-                                        () -> KvToken.read(file),
-                                        previous -> nextToken(file, previous)));
+        this.token = config.clients()
+                .nodeToken()
+                .map(file -> new Reloadable<>(
+                        List.of(file), () -> KvToken.read(file), previous -> nextToken(file, previous)));
     }
 
     /**
-     * Reads the token file again, and refuses the new token if the users file knows the previous
-     * token but not the new one. That is the only way to detect a half-written file, since a
-     * truncated token still has a valid format.
+     * Reads the token file again, and refuses the new token if the users file knows the previous token but not the new
+     * one. That is the only way to detect a half-written file, since a truncated token still has a valid format.
      */
     private KvToken nextToken(Path file, KvToken previous) {
         KvToken next = KvToken.read(file);
         if (isKnown(previous) && !isKnown(next)) {
             throw new IllegalArgumentException(
-                    "no user in "
-                            + config.clients().users().orElseThrow()
-                            + " has the token in "
-                            + file);
+                    "no user in " + config.clients().users().orElseThrow() + " has the token in " + file);
         }
         return next;
     }
 
     private boolean isKnown(KvToken shown) {
         Caller caller = new Caller(Optional.empty(), Optional.empty(), Optional.of(shown.secret()));
-        return users.flatMap(file -> file.get().find(caller, Instant.now()).user()).isPresent();
+        return users.flatMap(file -> file.get().find(caller, Instant.now()).user())
+                .isPresent();
     }
 
     @Override
@@ -111,17 +103,15 @@ public final class NodeCredentials implements NodeService {
         return config.clients().tls().map(files -> files.from(tls.orElseThrow()));
     }
 
-    /**
-     * The current TLS files and token with which this node calls the client ports of other nodes.
-     */
+    /** The current TLS files and token with which this node calls the client ports of other nodes. */
     public KvSecurity asClient() {
         return new KvSecurity(
                 tls(), token.map(Reloadable::get), config.clients().plainTokens(), false);
     }
 
     /**
-     * Why other nodes would refuse the certificate that this node shows at their client ports;
-     * empty if they ask for none, or it is fit for that.
+     * Why other nodes would refuse the certificate that this node shows at their client ports; empty if they ask for
+     * none, or it is fit for that.
      */
     public Optional<WriteObstacle> certificateProblem() {
         return config.clients()
@@ -129,15 +119,14 @@ public final class NodeCredentials implements NodeService {
                 .filter(files ->
                         files.trust().isPresent() && tls.orElseThrow().get().lacksClientAuth())
                 .flatMap(KvTls::certificate)
-                .map(file ->
-                        new WriteObstacle(
-                                WriteObstacle.Kind.FORWARDING,
-                                "node "
-                                        + config.self()
-                                        + " cannot call the client ports of other nodes, as to add one, since its certificate "
-                                        + file
-                                        + " lacks the extended key usage clientAuth",
-                                "replace it with one for serverAuth and clientAuth; a running node reloads it"));
+                .map(file -> new WriteObstacle(
+                        WriteObstacle.Kind.FORWARDING,
+                        "node "
+                                + config.self()
+                                + " cannot call the client ports of other nodes, as to add one, since its certificate "
+                                + file
+                                + " lacks the extended key usage clientAuth",
+                        "replace it with one for serverAuth and clientAuth; a running node reloads it"));
     }
 
     TlsStatus tlsStatus() {

@@ -12,22 +12,21 @@ import org.tomlj.TomlTable;
 public interface Form {
 
     /**
-     * For each short table name, such as {@code node}, the keys that the {@link InitialMembers}
-     * dialect accepts both in that table and in its long form, such as {@code node_config}.
+     * For each short table name, such as {@code node}, the keys that the {@link InitialMembers} dialect accepts both in
+     * that table and in its long form, such as {@code node_config}.
      */
-    Map<String, List<String>> SHORTER =
-            Map.of(
-                    "node",
-                    List.of("id", "client_addr", "internal_addr", "data_dir"),
-                    "cluster",
-                    List.of("initial_members", "replication_factor", "bootstrap"),
-                    "raft",
-                    List.of(
-                            "heartbeat_interval_ms",
-                            "election_timeout_min_ms",
-                            "election_timeout_max_ms",
-                            "raft_rpc_timeout_secs",
-                            "snapshot_interval_entries"));
+    Map<String, List<String>> SHORTER = Map.of(
+            "node",
+            List.of("id", "client_addr", "internal_addr", "data_dir"),
+            "cluster",
+            List.of("initial_members", "replication_factor", "bootstrap"),
+            "raft",
+            List.of(
+                    "heartbeat_interval_ms",
+                    "election_timeout_min_ms",
+                    "election_timeout_max_ms",
+                    "raft_rpc_timeout_secs",
+                    "snapshot_interval_entries"));
 
     /** Whether a file is written in this dialect. */
     boolean matches(GivenKeys keys);
@@ -52,11 +51,9 @@ public interface Form {
             // This is the InitialMembers dialect with short table names. Rename them to the long
             // names.
             SHORTER.forEach((table, names) ->
-                    names.forEach(
-                            name -> keys.rename(table + "." + name, table + "_config." + name)));
+                    names.forEach(name -> keys.rename(table + "." + name, table + "_config." + name)));
         }
-        for (Form form :
-                List.of(new NumberedReplicas(), new ReplicaEndpoints(), new InitialMembers())) {
+        for (Form form : List.of(new NumberedReplicas(), new ReplicaEndpoints(), new InitialMembers())) {
             if (form.matches(keys)) {
                 keys.replaceAll(typed);
                 Translation translation = new Translation();

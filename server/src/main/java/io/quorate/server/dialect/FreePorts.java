@@ -9,9 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses ports for addresses that Quorate needs but a config dialect does not specify, by shifting
- * the ports that the file does specify. All nodes read the same file, so they derive the same
- * ports.
+ * Chooses ports for addresses that Quorate needs but a config dialect does not specify, by shifting the ports that the
+ * file does specify. All nodes read the same file, so they derive the same ports.
  */
 final class FreePorts {
 
@@ -31,24 +30,21 @@ final class FreePorts {
      */
     FreePorts(List<HostPort> known, List<HostPort> others) {
         this.known = known;
-        this.taken =
-                Stream.concat(known.stream(), others.stream())
-                        .map(HostPort::port)
-                        .collect(Collectors.toCollection(TreeSet::new));
+        this.taken = Stream.concat(known.stream(), others.stream())
+                .map(HostPort::port)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /**
-     * For each known address, an address on the same host with a port that is not taken; empty if
-     * no shift fits all.
+     * For each known address, an address on the same host with a port that is not taken; empty if no shift fits all.
      */
     Optional<List<HostPort>> next() {
         for (int sign : new int[] {1, -1}) {
             for (int distance = STEP; distance < PORT_MAX; distance += STEP) {
                 int shift = sign * distance;
-                List<HostPort> found =
-                        known.stream()
-                                .map(at -> new HostPort(at.host(), shifted(at, shift)))
-                                .toList();
+                List<HostPort> found = known.stream()
+                        .map(at -> new HostPort(at.host(), shifted(at, shift)))
+                        .toList();
                 if (found.stream().allMatch(at -> at.port() > 0 && !taken.contains(at.port()))) {
                     return Optional.of(found);
                 }

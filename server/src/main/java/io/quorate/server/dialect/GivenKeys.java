@@ -15,18 +15,15 @@ import org.tomlj.TomlPosition;
 import org.tomlj.TomlTable;
 
 /**
- * The keys of a config file, flattened to dotted names such as {@code cluster.name}; the elements
- * of a list are numbered from 0. Taking a key removes it, so the remaining keys are those that no
- * dialect understood.
+ * The keys of a config file, flattened to dotted names such as {@code cluster.name}; the elements of a list are
+ * numbered from 0. Taking a key removes it, so the remaining keys are those that no dialect understood.
  */
 final class GivenKeys {
 
     private final Map<String, Given> left = new LinkedHashMap<>();
     private final List<String> overridden = new ArrayList<>();
 
-    /**
-     * @param place formats a position in the file as {@code file:line:column}
-     */
+    /** @param place formats a position in the file as {@code file:line:column} */
     GivenKeys(TomlTable file, Function<TomlPosition, String> place) {
         add("", file, place);
     }
@@ -34,16 +31,11 @@ final class GivenKeys {
     private void add(String prefix, TomlTable table, Function<TomlPosition, String> place) {
         for (String name : table.keySet()) {
             TomlPosition position = table.inputPositionOf(List.of(name));
-            add(
-                    prefix + name,
-                    table.get(List.of(name)),
-                    position == null ? "" : place.apply(position),
-                    place);
+            add(prefix + name, table.get(List.of(name)), position == null ? "" : place.apply(position), place);
         }
     }
 
-    private void add(
-            String key, Object value, String origin, Function<TomlPosition, String> place) {
+    private void add(String key, Object value, String origin, Function<TomlPosition, String> place) {
         if (value instanceof TomlTable table) {
             add(key + ".", table, place);
         } else if (value instanceof TomlArray array) {
@@ -55,12 +47,9 @@ final class GivenKeys {
         }
     }
 
-    /**
-     * Whether {@code key} is a key that has not been consumed yet, or a table that contains one.
-     */
+    /** Whether {@code key} is a key that has not been consumed yet, or a table that contains one. */
     boolean has(String key) {
-        return left.containsKey(key)
-                || left.keySet().stream().anyMatch(k -> k.startsWith(key + "."));
+        return left.containsKey(key) || left.keySet().stream().anyMatch(k -> k.startsWith(key + "."));
     }
 
     Optional<Given> take(String key) {
@@ -93,8 +82,7 @@ final class GivenKeys {
                 Given value = take(key).orElseThrow();
                 Given before = left.put(renamed, value);
                 if (before != null && !before.text().equals(value.text())) {
-                    overridden.add(
-                            Translation.overridden(renamed, before.origin(), value.origin()));
+                    overridden.add(Translation.overridden(renamed, before.origin(), value.origin()));
                 }
             }
         }

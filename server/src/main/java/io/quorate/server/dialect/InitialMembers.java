@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The dialect with one file for each node, which lists the members' peer addresses in {@code
- * cluster_config.initial_members}. It has no client addresses of other members; nodes learn those
- * from each other.
+ * The dialect with one file for each node, which lists the members' peer addresses in
+ * {@code cluster_config.initial_members}. It has no client addresses of other members; nodes learn those from each
+ * other.
  */
 final class InitialMembers implements Form {
 
@@ -46,21 +46,20 @@ final class InitialMembers implements Form {
                     "has " + places.size() + " members, and needs at least " + MEMBERS_MIN);
         }
         keys.take("node_config.client_addr").ifPresent(at -> into.set("server.listen", at));
-        keys.take("node_config.internal_addr")
-                .ifPresent(at -> bind(at, own.map(id -> addresses.get(id.text())), into));
+        keys.take("node_config.internal_addr").ifPresent(at -> bind(at, own.map(id -> addresses.get(id.text())), into));
         keys.take(FACTOR).ifPresent(factor -> check(factor, places.size(), into));
         keys.takeWord("cluster_config.bootstrap")
                 .filter(given -> given.text().equals("false"))
-                .ifPresent(given ->
-                        into.remark(
-                                "a node joins a running cluster once 'quorate cluster add'"
-                                        + " has named it there"));
+                .ifPresent(given -> into.remark(
+                        "a node joins a running cluster once 'quorate cluster add'" + " has named it there"));
     }
 
     private static void bind(Given internal, Optional<Given> own, Translation into) {
         Optional<HostPort> bound = HostPort.findLenient(internal.text().strip());
-        Optional<HostPort> named = own.flatMap(at -> HostPort.findLenient(at.text().strip()));
-        if (bound.isEmpty() || (named.isPresent() && named.get().port() != bound.get().port())) {
+        Optional<HostPort> named =
+                own.flatMap(at -> HostPort.findLenient(at.text().strip()));
+        if (bound.isEmpty()
+                || (named.isPresent() && named.get().port() != bound.get().port())) {
             into.problem(
                     "node_config.internal_addr",
                     internal,

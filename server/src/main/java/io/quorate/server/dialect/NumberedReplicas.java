@@ -31,27 +31,18 @@ final class NumberedReplicas implements Form {
             String replica = table + "." + place;
             numbers.put(replica, keys.take(replica + ".id").map(Given::text).orElse(place));
         }
-        into.numbers(
-                new Numbers(
-                        numbers.containsValue("0"),
-                        keys.take("consensus.replica_id").map(Given::text)));
+        into.numbers(new Numbers(
+                numbers.containsValue("0"), keys.take("consensus.replica_id").map(Given::text)));
         Set<String> peerPorts = new TreeSet<>();
-        numbers.forEach(
-                (replica, number) -> member(keys, replica, number, into).ifPresent(peerPorts::add));
+        numbers.forEach((replica, number) -> member(keys, replica, number, into).ifPresent(peerPorts::add));
         keys.take(CLUSTER + ".size")
                 .filter(size -> !size.text().equals(Integer.toString(numbers.size())))
-                .ifPresent(size ->
-                        into.problem(
-                                CLUSTER + ".size",
-                                size,
-                                "is "
-                                        + size.text()
-                                        + ", but there are "
-                                        + numbers.size()
-                                        + " replicas"));
+                .ifPresent(size -> into.problem(
+                        CLUSTER + ".size",
+                        size,
+                        "is " + size.text() + ", but there are " + numbers.size() + " replicas"));
         transport(keys, into);
-        keys.take("consensus.network.bind_address")
-                .ifPresent(address -> bind(address, peerPorts, into));
+        keys.take("consensus.network.bind_address").ifPresent(address -> bind(address, peerPorts, into));
         data(keys, into);
         keys.takeWord("consensus.performance.enable_message_batching")
                 .filter(given -> given.text().equals("false"))
@@ -59,8 +50,7 @@ final class NumberedReplicas implements Form {
     }
 
     /** Adds a replica, and returns its port for other nodes. */
-    private static Optional<String> member(
-            GivenKeys keys, String table, String number, Translation into) {
+    private static Optional<String> member(GivenKeys keys, String table, String number, Translation into) {
         Optional<Given> host = keys.take(table + ".host");
         Optional<Given> peerPort = keys.take(table + ".consensus_port");
         Optional<Given> clientPort = keys.take(table + ".client_port");
@@ -85,23 +75,17 @@ final class NumberedReplicas implements Form {
     }
 
     private static void transport(GivenKeys keys, Translation into) {
-        keys.takeWord("consensus.transport_type")
-                .ifPresent(type -> {
-                    boolean isMemory = type.text().equals("memory");
-                    boolean isNamed = !isMemory && !type.text().equals("tcp");
-                    into.set("consensus.transport", isNamed ? type : type.with("grpc"));
-                    if (isMemory) {
-                        into.remark(
-                                "nodes in processes of their own share no memory, so they"
-                                        + " talk over TCP");
-                    }
-                });
+        keys.takeWord("consensus.transport_type").ifPresent(type -> {
+            boolean isMemory = type.text().equals("memory");
+            boolean isNamed = !isMemory && !type.text().equals("tcp");
+            into.set("consensus.transport", isNamed ? type : type.with("grpc"));
+            if (isMemory) {
+                into.remark("nodes in processes of their own share no memory, so they" + " talk over TCP");
+            }
+        });
     }
 
-    /**
-     * Translates the bind address. Only its host is used; each node listens at the ports of its own
-     * replica entry.
-     */
+    /** Translates the bind address. Only its host is used; each node listens at the ports of its own replica entry. */
     private static void bind(Given address, Set<String> peerPorts, Translation into) {
         Optional<HostPort> bound = HostPort.findLenient(address.text().strip());
         if (bound.isEmpty() || !peerPorts.contains(Integer.toString(bound.get().port()))) {
@@ -116,8 +100,8 @@ final class NumberedReplicas implements Form {
     }
 
     /**
-     * Sets {@code server.data_dir} to the common parent of the log's and the store's path, since
-     * Quorate has one directory for both.
+     * Sets {@code server.data_dir} to the common parent of the log's and the store's path, since Quorate has one
+     * directory for both.
      */
     private static void data(GivenKeys keys, Translation into) {
         Optional<Given> log = keys.take("consensus.storage.wal_path");
@@ -131,10 +115,9 @@ final class NumberedReplicas implements Form {
             Path above = folder.getParent();
             if (above == null || above.equals(above.getRoot())) {
                 folder = parent(given.get());
-                into.remark(
-                        "the log is beside the store, in "
-                                + folder
-                                + ": for a disk of its own, make its folder there a link");
+                into.remark("the log is beside the store, in "
+                        + folder
+                        + ": for a disk of its own, make its folder there a link");
                 break;
             }
             folder = above;

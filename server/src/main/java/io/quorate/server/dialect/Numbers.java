@@ -4,13 +4,12 @@ import io.quorate.api.NodeId;
 import java.util.Optional;
 
 /**
- * How a config file of another program numbers its members. Node IDs in Quorate begin at 1, so a
- * member 0 becomes node {@value #ZERO}. All other members keep their numbers, so that a number
- * never means two nodes.
+ * How a config file of another program numbers its members. Node IDs in Quorate begin at 1, so a member 0 becomes node
+ * {@value #ZERO}. All other members keep their numbers, so that a number never means two nodes.
  *
  * @param fromZero whether the file has a member 0
- * @param own the number, as written in the file, of the member that this file configures; empty if
- *     the file does not say
+ * @param own the number, as written in the file, of the member that this file configures; empty if the file does not
+ *     say
  */
 public record Numbers(boolean fromZero, Optional<String> own) {
 

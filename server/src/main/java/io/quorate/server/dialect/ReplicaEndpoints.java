@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The config dialect of another program that lists only client addresses, in {@code
- * deployment.replica_endpoints}. A replica's number is its index in that list, and its peer port is
- * derived from its client port.
+ * The config dialect of another program that lists only client addresses, in {@code deployment.replica_endpoints}. A
+ * replica's number is its index in that list, and its peer port is derived from its client port.
  */
 final class ReplicaEndpoints implements Form {
 
@@ -41,9 +40,7 @@ final class ReplicaEndpoints implements Form {
             Optional<HostPort> endpoint = HostPort.findLenient(bare);
             if (endpoint.isEmpty()) {
                 into.problem(
-                        ENDPOINTS,
-                        given,
-                        "must have host:port, such as localhost:50051, not '" + given.text() + "'");
+                        ENDPOINTS, given, "must have host:port, such as localhost:50051, not '" + given.text() + "'");
                 return;
             }
             places.add(given);

@@ -50,10 +50,7 @@ public final class Translation {
         return "%s has no effect, since %s sets %s too".formatted(ignored, counts, setting);
     }
 
-    /**
-     * Adds a member, given as a map with the same keys as a {@code cluster.members} table of the
-     * config.
-     */
+    /** Adds a member, given as a map with the same keys as a {@code cluster.members} table of the config. */
     void member(Map<String, Given> member) {
         Given id = member.get("id");
         if (id != null) {
@@ -67,23 +64,20 @@ public final class Translation {
     }
 
     /**
-     * Makes the client addresses in the config file serve {@code protocol}. Nodes still call each
-     * other over the default client protocol, which therefore gets separate ports.
+     * Makes the client addresses in the config file serve {@code protocol}. Nodes still call each other over the
+     * default client protocol, which therefore gets separate ports.
      */
     void serveOver(String protocol) {
         if (protocol.equals(KvProtocol.DEFAULT)) {
             return;
         }
-        Optional.ofNullable(values.get("server.listen"))
-                .ifPresent(listen -> {
-                    set("server." + protocol + "_listen", listen);
-                    set("server.listen", withDerivedPorts(List.of(listen)).get(0));
-                });
-        List<Given> served =
-                members.stream()
-                        .flatMap(member ->
-                                Optional.ofNullable(member.get("client_address")).stream())
-                        .toList();
+        Optional.ofNullable(values.get("server.listen")).ifPresent(listen -> {
+            set("server." + protocol + "_listen", listen);
+            set("server.listen", withDerivedPorts(List.of(listen)).get(0));
+        });
+        List<Given> served = members.stream()
+                .flatMap(member -> Optional.ofNullable(member.get("client_address")).stream())
+                .toList();
         if (served.size() == members.size()) {
             List<Given> derived = withDerivedPorts(served);
             for (int i = 0; i < served.size(); i++) {
@@ -97,10 +91,9 @@ public final class Translation {
         List<HostPort> known = new ArrayList<>();
         addresses.forEach(at -> HostPort.findLenient(at.text()).ifPresent(known::add));
         List<HostPort> peers = new ArrayList<>();
-        members.forEach(member ->
-                Optional.ofNullable(member.get("address"))
-                        .flatMap(at -> HostPort.findLenient(at.text()))
-                        .ifPresent(peers::add));
+        members.forEach(member -> Optional.ofNullable(member.get("address"))
+                .flatMap(at -> HostPort.findLenient(at.text()))
+                .ifPresent(peers::add));
         List<HostPort> free = new FreePorts(known, peers).next().orElse(null);
         if (free == null) {
             problem("the file", addresses.get(0), FreePorts.NONE);
@@ -132,15 +125,13 @@ public final class Translation {
     }
 
     /**
-     * Moves the translated settings from {@code transport.grpc} to the section of the transport
-     * that the config selects with {@code consensus.transport}.
+     * Moves the translated settings from {@code transport.grpc} to the section of the transport that the config selects
+     * with {@code consensus.transport}.
      */
     void useTransport() {
         Given named = values.getOrDefault(TRANSPORT, rest.get(TRANSPORT));
-        Optional<TransportProvider> chosen =
-                Optional.ofNullable(named)
-                        .flatMap(
-                                given -> Providers.transports().find(TypedText.word(given.text())));
+        Optional<TransportProvider> chosen = Optional.ofNullable(named)
+                .flatMap(given -> Providers.transports().find(TypedText.word(given.text())));
         if (chosen.isEmpty()) {
             return;
         }
@@ -176,9 +167,7 @@ public final class Translation {
         return numbers;
     }
 
-    /**
-     * The entries of the file that the translation has not used; they may be settings of Quorate.
-     */
+    /** The entries of the file that the translation has not used; they may be settings of Quorate. */
     public Map<String, Given> rest() {
         return rest;
     }

@@ -67,12 +67,10 @@ public final class DigestThread implements DigestWorker, NodeService {
             return;
         }
         try {
-            progress.during(
-                    "hashes its state",
-                    () -> {
-                        task.run();
-                        return task;
-                    });
+            progress.during("hashes its state", () -> {
+                task.run();
+                return task;
+            });
         } finally {
             progress.end();
             turns.release();

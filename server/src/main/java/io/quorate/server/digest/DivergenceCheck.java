@@ -1,10 +1,10 @@
 package io.quorate.server.digest;
 
-import io.quorate.runtime.digest.DigestTally;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.digest.DigestTally;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the {@link IntervalDigests} of this replica with those of its peers, position by
- * position. A position is settled once a majority of the voters has the same digest; if this
- * replica's digest differs from it, this replica has diverged. Used by one thread.
+ * Compares the {@link IntervalDigests} of this replica with those of its peers, position by position. A position is
+ * settled once a majority of the voters has the same digest; if this replica's digest differs from it, this replica has
+ * diverged. Used by one thread.
  */
 public final class DivergenceCheck {
     private static final Logger LOG = LoggerFactory.getLogger(DivergenceCheck.class);
@@ -38,17 +38,11 @@ public final class DivergenceCheck {
     /** Positions up to this one are not compared again: they have a result, or were skipped. */
     private long settled;
 
-    /**
-     * The position since which no majority of replicas has had the same digest; 0 if a majority
-     * agrees.
-     */
+    /** The position since which no majority of replicas has had the same digest; 0 if a majority agrees. */
     private volatile long splitSince;
 
     public DivergenceCheck(
-            NodeId self,
-            Supplier<Membership> membership,
-            Supplier<SortedMap<Long, Bytes>> own,
-            PeerDigests peers) {
+            NodeId self, Supplier<Membership> membership, Supplier<SortedMap<Long, Bytes>> own, PeerDigests peers) {
         this.self = self;
         this.membership = membership;
         this.own = own;
@@ -56,13 +50,12 @@ public final class DivergenceCheck {
     }
 
     /**
-     * Compares this replica's digests with its peers' at the positions that have no result yet, and
-     * returns the first position at which this replica has diverged.
+     * Compares this replica's digests with its peers' at the positions that have no result yet, and returns the first
+     * position at which this replica has diverged.
      */
     public Optional<ConsensusError.Diverged> run() {
         for (Map.Entry<Long, Bytes> digest : own.get().tailMap(settled + 1).entrySet()) {
-            Optional<ConsensusError.Diverged> diverged =
-                    compare(digest.getKey(), digest.getValue());
+            Optional<ConsensusError.Diverged> diverged = compare(digest.getKey(), digest.getValue());
             if (diverged.isPresent()) {
                 return diverged;
             }
@@ -95,10 +88,7 @@ public final class DivergenceCheck {
                 .map(majority -> new ConsensusError.Diverged(position, mine, majority));
     }
 
-    /**
-     * The position since which no majority of replicas has had the same digest. Any thread may call
-     * this.
-     */
+    /** The position since which no majority of replicas has had the same digest. Any thread may call this. */
     public OptionalLong splitSince() {
         long position = splitSince;
         return position == 0 ? OptionalLong.empty() : OptionalLong.of(position);

@@ -16,8 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Runs the {@link DivergenceCheck} once a second. Once this replica has diverged, its database
- * refuses every request.
+ * Runs the {@link DivergenceCheck} once a second. Once this replica has diverged, its database refuses every request.
  */
 public final class DivergenceMonitor implements NodeService, StatusPart {
     private static final long PERIOD_MILLIS = 1_000;
@@ -34,9 +33,7 @@ public final class DivergenceMonitor implements NodeService, StatusPart {
             PeerDirectory peers,
             ReplicatedDatabase database,
             Scheduler scheduler) {
-        this.check =
-                new DivergenceCheck(
-                        self, () -> engine.status().membership(), own::kept, peers::digest);
+        this.check = new DivergenceCheck(self, () -> engine.status().membership(), own::kept, peers::digest);
         this.database = database;
         this.scheduler = scheduler;
     }
@@ -48,11 +45,10 @@ public final class DivergenceMonitor implements NodeService, StatusPart {
 
     private void compare() {
         if (!found.isDone()) {
-            check.run()
-                    .ifPresent(divergence -> {
-                        database.refuse(divergence);
-                        found.complete(divergence);
-                    });
+            check.run().ifPresent(divergence -> {
+                database.refuse(divergence);
+                found.complete(divergence);
+            });
         }
     }
 
@@ -69,18 +65,13 @@ public final class DivergenceMonitor implements NodeService, StatusPart {
     @Override
     public void addTo(StatusReply.Builder status) {
         check.splitSince()
-                .ifPresent(position ->
-                        StatusPart.concern(
-                                status,
-                                ConcernKind.STATES_DIFFER,
-                                "the states of the replicas differ since position "
-                                        + position
-                                        + ", and no majority agrees",
-                                "compare them, and rebuild the wrong ones",
-                                "quorate cluster digest"));
+                .ifPresent(position -> StatusPart.concern(
+                        status,
+                        ConcernKind.STATES_DIFFER,
+                        "the states of the replicas differ since position " + position + ", and no majority agrees",
+                        "compare them, and rebuild the wrong ones",
+                        "quorate cluster digest"));
         divergence()
-                .ifPresent(error ->
-                        status.setHealth(NodeHealth.DIVERGED.word())
-                                .setExplanation(error.message()));
+                .ifPresent(error -> status.setHealth(NodeHealth.DIVERGED.word()).setExplanation(error.message()));
     }
 }

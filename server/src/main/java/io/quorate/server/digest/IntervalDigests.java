@@ -1,9 +1,9 @@
 package io.quorate.server.digest;
 
-import io.quorate.runtime.digest.StateHash;
-import io.quorate.runtime.digest.DigestPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.digest.DigestPositions;
+import io.quorate.runtime.digest.StateHash;
 import java.io.IOException;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,12 +15,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Digests of a replica's state at positions that are the same on every replica: multiples of an
- * interval. The apply thread takes a view of the state, and a worker hashes it.
+ * Digests of a replica's state at positions that are the same on every replica: multiples of an interval. The apply
+ * thread takes a view of the state, and a worker hashes it.
  *
- * <p>Hashing may use at most 2 % of the time. If it needs more, only every second, fourth, eighth
- * ... multiple is used. Slow and fast replicas still have positions in common, since a position
- * that is used at a wider spacing is also used at every narrower one.
+ * <p>Hashing may use at most 2 % of the time. If it needs more, only every second, fourth, eighth ... multiple is used.
+ * Slow and fast replicas still have positions in common, since a position that is used at a wider spacing is also used
+ * at every narrower one.
  */
 public final class IntervalDigests implements DigestPositions {
 
@@ -30,8 +30,8 @@ public final class IntervalDigests implements DigestPositions {
     private static final int REPORTED = 8;
 
     /**
-     * The number of digests kept for comparison. A peer's report is up to a second old, and a busy
-     * replica with a small state takes hundreds of digests in that time.
+     * The number of digests kept for comparison. A peer's report is up to a second old, and a busy replica with a small
+     * state takes hundreds of digests in that time.
      */
     private static final int KEPT = 1_024;
 
@@ -45,8 +45,8 @@ public final class IntervalDigests implements DigestPositions {
     private final TreeMap<Long, Bytes> kept = new TreeMap<>();
 
     /**
-     * The number of intervals between two digests, always a power of two. Digests are taken only at
-     * positions that are multiples of {@code interval * step}.
+     * The number of intervals between two digests, always a power of two. Digests are taken only at positions that are
+     * multiples of {@code interval * step}.
      */
     private long step = 1;
 
@@ -62,8 +62,7 @@ public final class IntervalDigests implements DigestPositions {
      * @param worker hashes states, one after the other
      * @param nanoTime the clock, as {@link System#nanoTime}
      */
-    public IntervalDigests(
-            long interval, Supplier<StateSnapshot> state, Executor worker, LongSupplier nanoTime) {
+    public IntervalDigests(long interval, Supplier<StateSnapshot> state, Executor worker, LongSupplier nanoTime) {
         this.interval = interval;
         this.state = state;
         this.worker = worker;
@@ -141,8 +140,7 @@ public final class IntervalDigests implements DigestPositions {
     }
 
     /**
-     * This replica's recent digests by position, for comparison with those that peers report. Any
-     * thread may call it.
+     * This replica's recent digests by position, for comparison with those that peers report. Any thread may call it.
      */
     public SortedMap<Long, Bytes> kept() {
         synchronized (kept) {

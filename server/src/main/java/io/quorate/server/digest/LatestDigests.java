@@ -22,9 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 
-/**
- * The digests of this replica's state: on request, and at intervals unless the node is standalone.
- */
+/** The digests of this replica's state: on request, and at intervals unless the node is standalone. */
 public final class LatestDigests implements NodeInfoPart {
 
     private static final long WAIT_MILLIS_MAX = 3_000;
@@ -37,33 +35,22 @@ public final class LatestDigests implements NodeInfoPart {
     private final VersionedStore store;
     private final Scheduler scheduler;
 
-    public LatestDigests(
-            NodeConfig config, VersionedStore store, DigestWorker worker, Scheduler scheduler) {
+    public LatestDigests(NodeConfig config, VersionedStore store, DigestWorker worker, Scheduler scheduler) {
         this.worker = worker;
         this.present = new SharedRun<>(this::hashPresent);
         this.requested = new RequestedDigests(store::view, worker);
         this.store = store;
         this.scheduler = scheduler;
-        this.digests =
-                config.digestInterval() == 0
-                        ? Optional.empty()
-                        : Optional.of(
-                                new IntervalDigests(
-                                        config.digestInterval(),
-                                        store::view,
-                                        worker,
-                                        scheduler::nanoTime));
+        this.digests = config.digestInterval() == 0
+                ? Optional.empty()
+                : Optional.of(new IntervalDigests(config.digestInterval(), store::view, worker, scheduler::nanoTime));
         worker.onStop(() -> results.failAll(new ConsensusError.Closed()));
     }
 
-    /**
-     * Wraps {@code machine} so that digests of its state are taken at regular and at requested
-     * positions.
-     */
+    /** Wraps {@code machine} so that digests of its state are taken at regular and at requested positions. */
     public StateMachine takenFrom(StateMachine machine) {
         return new DigestedStateMachine(
-                digests.isPresent() ? new DigestedStateMachine(machine, digests.get()) : machine,
-                requested);
+                digests.isPresent() ? new DigestedStateMachine(machine, digests.get()) : machine, requested);
     }
 
     /** The digest of a state with all that is applied now. Requests that overlap share the work. */
@@ -108,7 +95,6 @@ public final class LatestDigests implements NodeInfoPart {
 
     @Override
     public void addTo(NodeInfo.Builder info) {
-        recent().forEach((position, digest) ->
-                info.putDigests(position, ByteString.copyFrom(digest.asByteBuffer())));
+        recent().forEach((position, digest) -> info.putDigests(position, ByteString.copyFrom(digest.asByteBuffer())));
     }
 }

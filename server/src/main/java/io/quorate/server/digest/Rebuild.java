@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces the state of a stopped node with that of another replica. The node's log and votes do
- * not change, and its old store is renamed and kept.
+ * Replaces the state of a stopped node with that of another replica. The node's log and votes do not change, and its
+ * old store is renamed and kept.
  */
 public final class Rebuild {
 
@@ -54,8 +54,8 @@ public final class Rebuild {
     }
 
     /**
-     * Stores the new state, and sets the old one aside. When this returns, the node can be started;
-     * if it throws, the node's store is unchanged or set aside, and the rebuild can be repeated.
+     * Stores the new state, and sets the old one aside. When this returns, the node can be started; if it throws, the
+     * node's store is unchanged or set aside, and the rebuild can be repeated.
      *
      * @return the position of the new state
      */
@@ -78,12 +78,8 @@ public final class Rebuild {
     }
 
     private static long write(State state, Path part) throws IOException {
-        try (FileChannel out =
-                FileChannel.open(
-                        part,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.TRUNCATE_EXISTING)) {
+        try (FileChannel out = FileChannel.open(
+                part, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
             long position = state.writeTo(Channels.newOutputStream(out));
             out.force(true);
             return position;
@@ -151,8 +147,7 @@ public final class Rebuild {
             check(position, state);
         } catch (IOException e) {
             throw new ConsensusException(
-                    new ConsensusError.Corrupt(state.toString(), 0, String.valueOf(e.getMessage())),
-                    e);
+                    new ConsensusError.Corrupt(state.toString(), 0, String.valueOf(e.getMessage())), e);
         }
     }
 
@@ -184,21 +179,16 @@ public final class Rebuild {
     }
 
     /**
-     * If this node's state is being rebuilt from another replica's, arranges to delete the file
-     * received from that replica once {@code engine} has taken a snapshot that includes the
-     * received state.
+     * If this node's state is being rebuilt from another replica's, arranges to delete the file received from that
+     * replica once {@code engine} has taken a snapshot that includes the received state.
      *
      * @param snapshots its stored one is of the old state, so no peer gets that
      * @param files runs the deletion
      */
     public void finishWith(
-            StateMachine machine,
-            ConsensusEngine engine,
-            Optional<SnapshotStore> snapshots,
-            Executor files) {
+            StateMachine machine, ConsensusEngine engine, Optional<SnapshotStore> snapshots, Executor files) {
         if (machine instanceof RebuiltStateMachine rebuilt) {
-            snapshots.ifPresent(
-                    store -> store.current().ifPresent(old -> store.withholdUpTo(old.position())));
+            snapshots.ifPresent(store -> store.current().ifPresent(old -> store.withholdUpTo(old.position())));
             rebuilt.engineStarted();
             long received = position().orElse(0L);
             // During a change of engine, the snapshot request below does nothing. So also listen
@@ -209,8 +199,7 @@ public final class Rebuild {
                 }
             });
             // A snapshot at the received position may be the one of the old state.
-            rebuilt.onCaughtUp(
-                    () -> engine.snapshot().thenAccept(taken -> doneIf(taken > received, files)));
+            rebuilt.onCaughtUp(() -> engine.snapshot().thenAccept(taken -> doneIf(taken > received, files)));
         }
     }
 

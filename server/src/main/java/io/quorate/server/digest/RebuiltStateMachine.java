@@ -12,12 +12,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A state machine whose state came from another replica, and is ahead of this node's log. Until the
- * log has caught up with the state, it skips the log's decisions and this node's own snapshots,
- * which the state already contains.
+ * A state machine whose state came from another replica, and is ahead of this node's log. Until the log has caught up
+ * with the state, it skips the log's decisions and this node's own snapshots, which the state already contains.
  *
- * <p>Invariant: until then, {@link #lastApplied} reports the position that the log has reached,
- * starting at 0.
+ * <p>Invariant: until then, {@link #lastApplied} reports the position that the log has reached, starting at 0.
  */
 public final class RebuiltStateMachine implements StateMachine {
 
@@ -40,10 +38,7 @@ public final class RebuiltStateMachine implements StateMachine {
         }
     }
 
-    /**
-     * Called when the engine has started. Any snapshot that is restored after that comes from
-     * another replica.
-     */
+    /** Called when the engine has started. Any snapshot that is restored after that comes from another replica. */
     public void engineStarted() {
         started = true;
     }
@@ -93,20 +88,16 @@ public final class RebuiltStateMachine implements StateMachine {
         return caughtUp
                 ? machine.prepareSnapshot()
                 : new UnavailableSnapshot(
-                        logPosition,
-                        "the rebuilt state is ahead of position "
-                                + logPosition
-                                + "; try again later");
+                        logPosition, "the rebuilt state is ahead of position " + logPosition + "; try again later");
     }
 
     @Override
     public void restore(long position, InputStream in) throws IOException {
         if (caughtUp || position > machine.lastApplied()) {
             if (!started) {
-                throw new IOException(
-                        "the state that this node was given, at position "
-                                + machine.lastApplied()
-                                + ", is older than this node's own snapshot; rebuild it again");
+                throw new IOException("the state that this node was given, at position "
+                        + machine.lastApplied()
+                        + ", is older than this node's own snapshot; rebuild it again");
             }
             machine.restore(position, in);
         }

@@ -1,10 +1,10 @@
 package io.quorate.server.digest;
 
-import io.quorate.runtime.digest.StateHash;
-import io.quorate.runtime.digest.DigestPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.StateSnapshot;
+import io.quorate.runtime.digest.DigestPositions;
+import io.quorate.runtime.digest.StateHash;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,17 +27,15 @@ public final class RequestedDigests implements DigestPositions {
     private final Semaphore open = new Semaphore(OPEN_MAX);
     private final TreeMap<Long, CompletableFuture<Optional<Bytes>>> waiting = new TreeMap<>();
 
-    /**
-     * @param state takes a view of the present state; equal states must write equal bytes
-     */
+    /** @param state takes a view of the present state; equal states must write equal bytes */
     public RequestedDigests(Supplier<StateSnapshot> state, Executor worker) {
         this.state = state;
         this.worker = worker;
     }
 
     /**
-     * The digest at a position; empty if too many are open, or after {@link #giveUp}. The caller
-     * must call that in time, since the position may have passed, or never come.
+     * The digest at a position; empty if too many are open, or after {@link #giveUp}. The caller must call that in
+     * time, since the position may have passed, or never come.
      */
     public synchronized CompletionStage<Optional<Bytes>> at(long position) {
         CompletableFuture<Optional<Bytes>> digest = waiting.get(position);

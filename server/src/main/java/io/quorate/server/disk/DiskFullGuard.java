@@ -27,18 +27,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the {@link DiskFullPolicy} at least once a second while this node leads: it screens
- * writes, or transfers leadership to a voter with space. Reports this node's disk to its peers. A
- * full quota screens writes in the same way.
+ * Applies the {@link DiskFullPolicy} at least once a second while this node leads: it screens writes, or transfers
+ * leadership to a voter with space. Reports this node's disk to its peers. A full quota screens writes in the same way.
  */
 public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskFullGuard.class);
     private static final long PERIOD_MILLIS = 1_000;
 
-    /**
-     * A voter that has not reported whether its disk is full counts as down after this long without
-     * a message.
-     */
+    /** A voter that has not reported whether its disk is full counts as down after this long without a message. */
     private static final long DOWN_MILLIS = 3_000;
 
     /** The period while a voter's disk {@link LocalDisk#isTight}. */
@@ -53,11 +49,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
      * @param hasLog false for a standalone node
      */
     public record NodeParts(
-            LocalDisk disk,
-            PeerDirectory peers,
-            Readers readers,
-            Scheduler scheduler,
-            boolean hasLog) {}
+            LocalDisk disk, PeerDirectory peers, Readers readers, Scheduler scheduler, boolean hasLog) {}
 
     private final ConsensusEngine engine;
     private final ReplicatedDatabase database;
@@ -84,26 +76,16 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
     private volatile Optional<DiskFullPolicy.Refusal> ofQuota = Optional.empty();
     private volatile Optional<ConsensusException> refusal = Optional.empty();
 
-    public DiskFullGuard(
-            ConsensusEngine engine,
-            ReplicatedDatabase database,
-            VersionedStore store,
-            NodeParts node) {
+    public DiskFullGuard(ConsensusEngine engine, ReplicatedDatabase database, VersionedStore store, NodeParts node) {
         this.engine = engine;
         this.database = database;
         this.disk = node.disk();
         this.peers = node.peers();
         this.scheduler = node.scheduler();
         this.hasLog = node.hasLog();
-        this.history =
-                new HistoryFlush(
-                        store::historyExtent, this::proposeNoOp, () -> leadsFullVoter, scheduler);
-        this.screen =
-                new FullDiskScreen(
-                        store::tryOut,
-                        history::onRemoval,
-                        node.readers().forQueries(),
-                        scheduler::nanoTime);
+        this.history = new HistoryFlush(store::historyExtent, this::proposeNoOp, () -> leadsFullVoter, scheduler);
+        this.screen = new FullDiskScreen(
+                store::tryOut, history::onRemoval, node.readers().forQueries(), scheduler::nanoTime);
         this.task = new RecurringTask(scheduler, PERIOD_MILLIS, this::check);
     }
 
@@ -115,15 +97,10 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
 
     @Override
     public void addTo(NodeInfo.Builder info) {
-        info.setDiskFull(disk.isFull())
-                .setDiskExhausted(disk.isExhausted())
-                .setDiskTight(disk.isTight());
+        info.setDiskFull(disk.isFull()).setDiskExhausted(disk.isExhausted()).setDiskTight(disk.isTight());
     }
 
-    /**
-     * The error with which this node refuses to add data while it leads; empty if it takes all
-     * writes.
-     */
+    /** The error with which this node refuses to add data while it leads; empty if it takes all writes. */
     public Optional<ConsensusException> refusal() {
         return refusal;
     }
@@ -155,9 +132,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
             mayHaveMissedRemovals = true;
             refuseWrites(Optional.empty());
         }
-        if (!hasLog
-                || (ofQuota.isPresent() && !refusesForDisks)
-                || status.snapshotPosition() != snapshotPosition) {
+        if (!hasLog || (ofQuota.isPresent() && !refusesForDisks) || status.snapshotPosition() != snapshotPosition) {
             snapshotPosition = status.snapshotPosition();
             screen.renewAllowance();
         }
@@ -166,44 +141,36 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
             return RecurringTask.againAfter(RecurringTask.IDLE);
         }
         boolean isTight =
-                disk.isTight()
-                        || status.membership().voters().stream().anyMatch(peers::isDiskTight);
+                disk.isTight() || status.membership().voters().stream().anyMatch(peers::isDiskTight);
         return RecurringTask.againAfter(isTight ? TIGHT_PERIOD_MILLIS : PERIOD_MILLIS);
     }
 
     private void decide(EngineStatus status) {
-        List<Voter> voters =
-                status.membership().voters().stream()
-                        .map(id -> new Voter(id, diskOf(id, status), !unwilling.contains(id)))
-                        .toList();
-        DiskFullPolicy policy =
-                DiskFullPolicy.of(
-                        status.node(), voters, engine.quorum(), id -> matched(status, id));
+        List<Voter> voters = status.membership().voters().stream()
+                .map(id -> new Voter(id, diskOf(id, status), !unwilling.contains(id)))
+                .toList();
+        DiskFullPolicy policy = DiskFullPolicy.of(status.node(), voters, engine.quorum(), id -> matched(status, id));
         refuseWrites(policy.refusal());
         leadsFullVoter = voters.stream().anyMatch(voter -> voter.disk() == Disk.FULL);
         if (policy.refusal().isPresent() && mayHaveMissedRemovals) {
             history.onRemoval();
             mayHaveMissedRemovals = false;
-        } else if (policy.refusal().isEmpty()
-                && voters.stream().noneMatch(voter -> voter.disk() == Disk.UNKNOWN)) {
+        } else if (policy.refusal().isEmpty() && voters.stream().noneMatch(voter -> voter.disk() == Disk.UNKNOWN)) {
             if (ofQuota.isEmpty()) {
                 screen.forgetGrowth();
             }
             mayHaveMissedRemovals = false;
         }
         if (policy.successor().isEmpty()
-                && scheduler.nanoTime() - retriedNanos
-                        >= TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {
+                && scheduler.nanoTime() - retriedNanos >= TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS)) {
             retry();
         }
-        policy.successor()
-                .filter(next -> transfer.isDone())
-                .ifPresent(next -> transferTo(next, status.node()));
+        policy.successor().filter(next -> transfer.isDone()).ifPresent(next -> transferTo(next, status.node()));
     }
 
     /**
-     * Gives unwilling voters another chance. Also proposes a no-op for the {@link SpaceRecovery} of
-     * full voters, since a snapshot replaces only one of an earlier position.
+     * Gives unwilling voters another chance. Also proposes a no-op for the {@link SpaceRecovery} of full voters, since
+     * a snapshot replaces only one of an earlier position.
      */
     private void retry() {
         retriedNanos = scheduler.nanoTime();
@@ -224,9 +191,7 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
             return isInContact(status, voter) ? Disk.UNKNOWN : Disk.DOWN;
         }
         if (isFull.get()) {
-            return (isSelf ? disk.isExhausted() : peers.isDiskExhausted(voter))
-                    ? Disk.EXHAUSTED
-                    : Disk.FULL;
+            return (isSelf ? disk.isExhausted() : peers.isDiskExhausted(voter)) ? Disk.EXHAUSTED : Disk.FULL;
         }
         return Disk.HAS_SPACE;
     }
@@ -248,18 +213,11 @@ public final class DiskFullGuard implements NodeService, NodeInfoPart {
 
     private void transferTo(NodeId successor, NodeId self) {
         LOG.info("node {} lets node {} lead, which has more disk space", self, successor);
-        transfer =
-                engine.transferLeadership(successor)
-                        .toCompletableFuture()
-                        .whenComplete((done, failure) -> {
-                            if (failure != null) {
-                                unwilling.add(successor);
-                                LOG.warn(
-                                        "node {} could not let node {} lead: {}",
-                                        self,
-                                        successor,
-                                        failure.getMessage());
-                            }
-                        });
+        transfer = engine.transferLeadership(successor).toCompletableFuture().whenComplete((done, failure) -> {
+            if (failure != null) {
+                unwilling.add(successor);
+                LOG.warn("node {} could not let node {} lead: {}", self, successor, failure.getMessage());
+            }
+        });
     }
 }

@@ -3,8 +3,8 @@ package io.quorate.server.disk;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.support.QuorumRule;
 import io.quorate.server.kv.QuotaFullException;
+import io.quorate.support.QuorumRule;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,16 +14,14 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * What a leader does about full disks: accept writes, accept only deletions, refuse all, or
- * transfer leadership.
+ * What a leader does about full disks: accept writes, accept only deletions, refuse all, or transfer leadership.
  *
  * @param refusal why it refuses writes; empty if it accepts them
  * @param successor a voter with free space to which it transfers leadership; empty for no transfer
  */
 record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
 
-    private static final DiskFullPolicy ACCEPT_WRITES =
-            new DiskFullPolicy(Optional.empty(), Optional.empty());
+    private static final DiskFullPolicy ACCEPT_WRITES = new DiskFullPolicy(Optional.empty(), Optional.empty());
 
     /** The state of a voter's disk, according to its last report. */
     enum Disk {
@@ -33,10 +31,7 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
         FULL,
 
         EXHAUSTED,
-        /**
-         * The voter is in contact, but has not reported whether its disk is full. It counts as
-         * having space.
-         */
+        /** The voter is in contact, but has not reported whether its disk is full. It counts as having space. */
         UNKNOWN,
         /** The voter is not in contact, so it cannot store new writes. */
         DOWN
@@ -48,9 +43,7 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
      * @param subject the beginning of a sentence, such as "nodes 2, 3 have no disk space"
      */
     record Refusal(String subject, boolean isOfQuota, boolean allowsDeletions) {
-        /**
-         * @param nodes such as "nodes 2, 3 have"
-         */
+        /** @param nodes such as "nodes 2, 3 have" */
         Refusal(String nodes, boolean allowsDeletions) {
             this(nodes + " no disk space", false, allowsDeletions);
         }
@@ -73,8 +66,7 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
         private ConsensusException errorOf(String beginning) {
             return isOfQuota
                     ? new ConsensusException(
-                            new ConsensusError.DiskFull(beginning + "raised the quota"),
-                            new QuotaFullException())
+                            new ConsensusError.DiskFull(beginning + "raised the quota"), new QuotaFullException())
                     : new ConsensusError.DiskFull(beginning + "enlarged the disk").asException();
         }
     }
@@ -87,15 +79,13 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
     record Voter(NodeId id, Disk disk, boolean isWilling) {}
 
     /**
-     * Chooses the policy for the leader {@code self}. Writes continue as long as the voters that
-     * are up and not known to be full form a commit quorum, and deletions as long as those do whose
-     * disks are not exhausted.
+     * Chooses the policy for the leader {@code self}. Writes continue as long as the voters that are up and not known
+     * to be full form a commit quorum, and deletions as long as those do whose disks are not exhausted.
      *
      * @param quorum the rule in the notation of {@link QuorumRule}; a majority if it is unknown
      * @param matched the last position that the log of a voter is known to have
      */
-    static DiskFullPolicy of(
-            NodeId self, List<Voter> voters, String quorum, ToLongFunction<NodeId> matched) {
+    static DiskFullPolicy of(NodeId self, List<Voter> voters, String quorum, ToLongFunction<NodeId> matched) {
         List<NodeId> full = ids(voters, disk -> disk == Disk.FULL || disk == Disk.EXHAUSTED);
         if (full.isEmpty()) {
             return ACCEPT_WRITES;
@@ -109,15 +99,11 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
             Predicate<Disk> mayLead = disk -> disk == Disk.HAS_SPACE || disk == worst;
             List<NodeId> able = ids(voters, mayLead.or(disk -> disk == Disk.UNKNOWN));
             Optional<NodeId> successor =
-                    canElect
-                            ? ids(willing, mayLead).stream().max(Comparator.comparingLong(matched))
-                            : Optional.empty();
+                    canElect ? ids(willing, mayLead).stream().max(Comparator.comparingLong(matched)) : Optional.empty();
             boolean keepsLead = able.contains(self) || !full.contains(self);
             if (rule.canDecide(Set.copyOf(able)) && (keepsLead || successor.isPresent())) {
                 return new DiskFullPolicy(
-                        worst == Disk.FULL
-                                ? Optional.of(refusal(full, keepsLead))
-                                : Optional.empty(),
+                        worst == Disk.FULL ? Optional.of(refusal(full, keepsLead)) : Optional.empty(),
                         keepsLead ? Optional.empty() : successor);
             }
         }
@@ -125,13 +111,14 @@ record DiskFullPolicy(Optional<Refusal> refusal, Optional<NodeId> successor) {
     }
 
     private static List<NodeId> ids(List<Voter> voters, Predicate<Disk> which) {
-        return voters.stream().filter(voter -> which.test(voter.disk())).map(Voter::id).toList();
+        return voters.stream()
+                .filter(voter -> which.test(voter.disk()))
+                .map(Voter::id)
+                .toList();
     }
 
     private static Refusal refusal(List<NodeId> full, boolean allowsDeletions) {
         String nodes = full.stream().map(NodeId::toString).collect(Collectors.joining(", "));
-        return new Refusal(
-                full.size() == 1 ? "node " + nodes + " has" : "nodes " + nodes + " have",
-                allowsDeletions);
+        return new Refusal(full.size() == 1 ? "node " + nodes + " has" : "nodes " + nodes + " have", allowsDeletions);
     }
 }

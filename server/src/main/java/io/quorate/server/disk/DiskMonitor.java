@@ -26,10 +26,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Checks the free space of this node's disk at least once a second, and maintains its {@link
- * Reserve}.
- */
+/** Checks the free space of this node's disk at least once a second, and maintains its {@link Reserve}. */
 public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
 
@@ -66,18 +63,16 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     private volatile OptionalLong dataBytes = OptionalLong.empty();
 
     /**
-     * Checks the disk for the first time. Call it before the node opens any file: if the disk is
-     * full, this check deletes the reserve file to make room.
+     * Checks the disk for the first time. Call it before the node opens any file: if the disk is full, this check
+     * deletes the reserve file to make room.
      */
     public DiskMonitor(NodeConfig config, Scheduler scheduler) {
         this.config = config;
         this.scheduler = scheduler;
-        this.data =
-                new DataFiles(
-                        List.of(
-                                config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
-                                config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
-                                config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER)));
+        this.data = new DataFiles(List.of(
+                config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER),
+                config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
+                config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER)));
         this.folder = new FolderConcern(config.self(), config.dataDirectory());
         this.folderConcerns = folder.concerns();
         this.reserve = new Reserve(new FileVolume(config.dataDirectory()), segmentBytes(config));
@@ -104,8 +99,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
 
     private void checkAndRepeat() {
         try {
-            boolean hasNamespaces =
-                    Files.isDirectory(config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER));
+            boolean hasNamespaces = Files.isDirectory(config.dataDirectory().resolve(NodeConfig.NAMESPACES_FOLDER));
             reserve.setLogCount(hasNamespaces ? 2 : 1);
             check(() -> reserve.check(dataBytes.orElse(0)));
             folderConcerns = folder.concerns();
@@ -134,19 +128,15 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
     }
 
     /**
-     * Sets the reason why a log or a store cannot write; empty if both can. With a reason, the disk
-     * counts as full, whatever the file system reports.
+     * Sets the reason why a log or a store cannot write; empty if both can. With a reason, the disk counts as full,
+     * whatever the file system reports.
      */
     synchronized void setRefusedWrite(Object finder, Optional<String> found) {
         refusals.compute(finder, (same, before) -> found.orElse(null));
         Optional<String> reason = refusals.values().stream().findFirst();
         if (reason.isPresent() != refusedWrite.isPresent() && !space.full()) {
             reason.ifPresentOrElse(
-                    why ->
-                            LOG.error(
-                                    "node {} counts its disk as full, since {}",
-                                    config.self(),
-                                    why),
+                    why -> LOG.error("node {} counts its disk as full, since {}", config.self(), why),
                     () -> LOG.info("node {} can write its files again", config.self()));
         }
         refusedWrite = reason;
@@ -168,9 +158,7 @@ public final class DiskMonitor implements LocalDisk, NodeService, StatusPart {
         Optional<String> full = whyFull();
         full.ifPresent(why -> StatusPart.explain(status, "its disk is full: " + why));
         dataBytes.ifPresent(status::setDataBytes);
-        status.setDiskSize(now.sizeBytes())
-                .setDiskFree(now.freeBytes())
-                .setDiskFull(full.isPresent());
+        status.setDiskSize(now.sizeBytes()).setDiskFree(now.freeBytes()).setDiskFull(full.isPresent());
         addConcerns(status, now);
         folderConcerns.forEach(concern -> StatusNotes.concern(status, concern));
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * The file systems of a node's log and store, which may be on different disks: the one with the
- * least free space counts. The reserve file is in the node's folder.
+ * The file systems of a node's log and store, which may be on different disks: the one with the least free space
+ * counts. The reserve file is in the node's folder.
  */
 final class FileVolume implements Volume {
 
@@ -28,8 +28,8 @@ final class FileVolume implements Volume {
     private final Path file;
 
     /**
-     * For each folder, whether it is on the same disk as {@link #file}, which reserves space.
-     * Cached, since a folder in use does not move.
+     * For each folder, whether it is on the same disk as {@link #file}, which reserves space. Cached, since a folder in
+     * use does not move.
      */
     private final Map<Path, Boolean> besideFile = new HashMap<>();
 
@@ -37,15 +37,15 @@ final class FileVolume implements Volume {
     FileVolume(Path folder) {
         this.folder = folder;
         this.dataFolders =
-                List.of(
-                        folder.resolve(NodeConfig.CONSENSUS_FOLDER),
-                        folder.resolve(NodeConfig.STORE_FOLDER));
+                List.of(folder.resolve(NodeConfig.CONSENSUS_FOLDER), folder.resolve(NodeConfig.STORE_FOLDER));
         this.file = folder.resolve(NAME);
     }
 
     /** The data folders whose file systems report a size above 0. */
     private List<Path> withKnownSize() {
-        return dataFolders.stream().filter(path -> path.toFile().getTotalSpace() > 0).toList();
+        return dataFolders.stream()
+                .filter(path -> path.toFile().getTotalSpace() > 0)
+                .toList();
     }
 
     @Override
@@ -80,10 +80,7 @@ final class FileVolume implements Volume {
         return 0;
     }
 
-    /**
-     * The usable bytes at a path. Retries once after 0, which Java also returns if the system call
-     * fails.
-     */
+    /** The usable bytes at a path. Retries once after 0, which Java also returns if the system call fails. */
     static long usable(Path path) {
         long bytes = path.toFile().getUsableSpace();
         return bytes == 0 ? path.toFile().getUsableSpace() : bytes;
@@ -104,8 +101,8 @@ final class FileVolume implements Volume {
     }
 
     /**
-     * Appends random bytes, which a compressing file system cannot store in less space. Each chunk
-     * is synced, because writing back the whole file at once would delay the log's syncs.
+     * Appends random bytes, which a compressing file system cannot store in less space. Each chunk is synced, because
+     * writing back the whole file at once would delay the log's syncs.
      */
     @Override
     public void reserve(long moreBytes) throws IOException {
@@ -113,8 +110,7 @@ final class FileVolume implements Volume {
         ByteBuffer numbers = ByteBuffer.wrap(chunk);
         SplittableRandom random = new SplittableRandom(reservedBytes());
         random.nextBytes(chunk);
-        try (FileChannel out =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             for (long left = moreBytes; left > 0; left -= chunk.length) {
                 // One new number makes each sector unique, for a fraction of the work.
                 for (int at = 0; at < chunk.length; at += SECTOR_BYTES) {

@@ -20,9 +20,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Lets through the commands that lead out of a full disk. It tries each command before it is
- * proposed, so one that adds data takes no space even in the log. Commands that free nothing share
- * an allowance of log space, so that a flood of them leaves the reserve to those that do.
+ * Lets through the commands that lead out of a full disk. It tries each command before it is proposed, so one that adds
+ * data takes no space even in the log. Commands that free nothing share an allowance of log space, so that a flood of
+ * them leaves the reserve to those that do.
  */
 final class FullDiskScreen implements WriteScreen {
 
@@ -51,14 +51,9 @@ final class FullDiskScreen implements WriteScreen {
     private long allowance = ALLOWANCE_BYTES;
     private long sessionNanos;
 
-    /**
-     * @param onRemoval runs for each command that frees space
-     */
+    /** @param onRemoval runs for each command that frees space */
     FullDiskScreen(
-            Function<KvCommand, SpaceForecast> trial,
-            Runnable onRemoval,
-            Executor readers,
-            LongSupplier nanoTime) {
+            Function<KvCommand, SpaceForecast> trial, Runnable onRemoval, Executor readers, LongSupplier nanoTime) {
         this.trial = trial;
         this.onRemoval = onRemoval;
         this.trials = MoreExecutors.newSequentialExecutor(readers);
@@ -81,8 +76,7 @@ final class FullDiskScreen implements WriteScreen {
     }
 
     @Override
-    public <T> CompletionStage<T> pass(
-            KvCommand command, int bytes, Supplier<CompletionStage<T>> proposal) {
+    public <T> CompletionStage<T> pass(KvCommand command, int bytes, Supplier<CompletionStage<T>> proposal) {
         DiskFullPolicy.Refusal now = refusal;
         if (!now.allowsDeletions()) {
             return CompletableFuture.failedStage(now.error());
@@ -113,8 +107,7 @@ final class FullDiskScreen implements WriteScreen {
             return;
         }
         // Revoking access may add bytes. The users have a limit of their own, but the log has none.
-        if (program.equals(Features.USERS_PROGRAM)
-                && (now.isOfQuota() || spend(bytes + (long) ENTRY_BYTES))) {
+        if (program.equals(Features.USERS_PROGRAM) && (now.isOfQuota() || spend(bytes + (long) ENTRY_BYTES))) {
             return;
         }
         SpaceForecast forecast = trial.apply(command);
@@ -149,8 +142,7 @@ final class FullDiskScreen implements WriteScreen {
     private synchronized void admitSession() {
         long now = nanoTime.getAsLong();
         if (now - sessionNanos < SESSION_PAUSE_NANOS) {
-            throw new ConsensusError.Overloaded("new sessions at a time on full disks", 1)
-                    .asException();
+            throw new ConsensusError.Overloaded("new sessions at a time on full disks", 1).asException();
         }
         sessionNanos = now;
     }

@@ -11,27 +11,24 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Pushes deleted values out of the history while disks are full. Old versions stay readable until
- * enough newer ones exist, and no client creates any then. So the leader proposes no-op commands.
- * They also push old commands out of the part of the log that is kept behind a snapshot.
+ * Pushes deleted values out of the history while disks are full. Old versions stay readable until enough newer ones
+ * exist, and no client creates any then. So the leader proposes no-op commands. They also push old commands out of the
+ * part of the log that is kept behind a snapshot.
  */
 final class HistoryFlush {
 
     /** A smaller history frees too little to pay for the no-ops' space in the log. */
     private static final long HISTORY_BYTES_MIN = 16 << 20;
 
-    /**
-     * Twice the entries that engines keep behind a snapshot by default, so that a snapshot falls
-     * among them.
-     */
+    /** Twice the entries that engines keep behind a snapshot by default, so that a snapshot falls among them. */
     static final int LOG_ENTRIES = 20_000;
 
     private static final long DELAY_MILLIS = 2_000;
     static final int BATCH_MAX = 512;
 
     /**
-     * A value that leaves the history is written to its column family before its old place is
-     * freed. So about this many bytes leave at a time, with a pause for the store's compaction.
+     * A value that leaves the history is written to its column family before its old place is freed. So about this many
+     * bytes leave at a time, with a pause for the store's compaction.
      */
     private static final long STEP_BYTES = 1 << 20;
 
@@ -92,16 +89,13 @@ final class HistoryFlush {
         long leaving = Math.max(1, STEP_BYTES * now.versions() / Math.max(1, now.bytes()));
         return propose(Math.min(BATCH_MAX, now.versionsUntilFirstLeaves() - 1 + leaving))
                 .thenApply(done ->
-                        STEP_MILLIS
-                                * Math.max(0, now.bytes() - history.get().bytes())
-                                / STEP_BYTES);
+                        STEP_MILLIS * Math.max(0, now.bytes() - history.get().bytes()) / STEP_BYTES);
     }
 
     private CompletionStage<Void> propose(long count) {
-        return CompletableFuture.allOf(
-                Stream.generate(noOp)
-                        .limit(count)
-                        .map(CompletionStage::toCompletableFuture)
-                        .toArray(CompletableFuture[]::new));
+        return CompletableFuture.allOf(Stream.generate(noOp)
+                .limit(count)
+                .map(CompletionStage::toCompletableFuture)
+                .toArray(CompletableFuture[]::new));
     }
 }

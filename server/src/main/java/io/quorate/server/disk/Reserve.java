@@ -8,13 +8,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reserves disk space in advance, and decides when the disk is too full for clients' writes. What
- * the node must still write after that fits into the reserve: commands already committed, votes,
- * deletions, compactions and a snapshot.
+ * Reserves disk space in advance, and decides when the disk is too full for clients' writes. What the node must still
+ * write after that fits into the reserve: commands already committed, votes, deletions, compactions and a snapshot.
  *
- * <p>Other programs may fill the disk too, and suddenly. So the reserve is a file, which is deleted
- * when the disk is full or little other space is left, and created again when there is enough. Used
- * by one thread.
+ * <p>Other programs may fill the disk too, and suddenly. So the reserve is a file, which is deleted when the disk is
+ * full or little other space is left, and created again when there is enough. Used by one thread.
  */
 final class Reserve {
 
@@ -25,10 +23,7 @@ final class Reserve {
     /** The reserve is at most the size of the disk divided by this number. */
     private static final int DISK_DIVISOR = 10;
 
-    /**
-     * The most that the reserve grows in one check. It is small, so that clients are not slowed
-     * down.
-     */
+    /** The most that the reserve grows in one check. It is small, so that clients are not slowed down. */
     private static final long STEP_BYTES = 8L << 20;
 
     private static final long LOW_BYTES_MAX = 10L << 30;
@@ -37,8 +32,8 @@ final class Reserve {
     private static final int EXHAUSTED_DIVISOR = 4;
 
     /**
-     * The reserve is deleted only once the free space has not fallen fast for this many checks.
-     * Otherwise a program that writes until the disk is full would take it too.
+     * The reserve is deleted only once the free space has not fallen fast for this many checks. Otherwise a program
+     * that writes until the disk is full would take it too.
      */
     static final int CALM_CHECKS = 10;
 
@@ -48,8 +43,8 @@ final class Reserve {
     private static final long TIGHT_BYTES = 512L << 20;
 
     /**
-     * The number of disk checks to wait before growing the reserve file again after a failure. The
-     * failure may last, since a disk quota may leave no space for a reserve.
+     * The number of disk checks to wait before growing the reserve file again after a failure. The failure may last,
+     * since a disk quota may leave no space for a reserve.
      */
     private static final int CHECKS_AFTER_FAILURE = 3_600;
 
@@ -57,8 +52,7 @@ final class Reserve {
      * The state of the disk at one check.
      *
      * @param sizeBytes its size
-     * @param freeBytes the bytes that the node can write, including those that the reserve file
-     *     holds
+     * @param freeBytes the bytes that the node can write, including those that the reserve file holds
      * @param neededBytes the bytes that must be free for clients to write
      * @param full whether clients may not write
      * @param low whether an operator should act soon
@@ -68,10 +62,7 @@ final class Reserve {
         /** The result for a node that stores nothing on disk. */
         static final Space UNLIMITED = new Space(0, 0, 0, false, false);
 
-        /**
-         * Whether the disk is not full yet, but has less than twice the free space that writes
-         * need.
-         */
+        /** Whether the disk is not full yet, but has less than twice the free space that writes need. */
         boolean isNearlyFull() {
             return !full && freeBytes < 2 * neededBytes;
         }
@@ -88,10 +79,7 @@ final class Reserve {
         /** The free and the needed space, as a phrase for messages. */
         String figures() {
             return String.format(
-                    Locale.ROOT,
-                    "%d MiB are left, and writes need %d",
-                    freeBytes >> 20,
-                    neededBytes >> 20);
+                    Locale.ROOT, "%d MiB are left, and writes need %d", freeBytes >> 20, neededBytes >> 20);
         }
     }
 
@@ -106,9 +94,7 @@ final class Reserve {
     private long lastFreeBytes;
     private int checksUntilCalm;
 
-    /**
-     * @param segmentBytes the size of a log segment, which the log allocates all at once
-     */
+    /** @param segmentBytes the size of a log segment, which the log allocates all at once */
     Reserve(Volume volume, long segmentBytes) {
         this.volume = volume;
         this.bytesOfSegment = segmentBytes;
@@ -120,8 +106,8 @@ final class Reserve {
     }
 
     /**
-     * Checks the disk before the node opens its files, and frees the reserve if the disk is full.
-     * Does not create a reserve, because the folder may belong to another node.
+     * Checks the disk before the node opens its files, and frees the reserve if the disk is full. Does not create a
+     * reserve, because the folder may belong to another node.
      */
     Space open() throws IOException {
         // check() lowers this to 1, and grows the reserve only at 0, so the reserve does not grow
@@ -142,13 +128,9 @@ final class Reserve {
         }
         long wanted = wantedBytes(size);
         long free = volume.freeBytes();
-        checksUntilCalm =
-                lastFreeBytes - free > FAST_FALL_BYTES
-                        ? CALM_CHECKS
-                        : Math.max(0, checksUntilCalm - 1);
+        checksUntilCalm = lastFreeBytes - free > FAST_FALL_BYTES ? CALM_CHECKS : Math.max(0, checksUntilCalm - 1);
         lastFreeBytes = free;
-        long compaction =
-                Math.min(FreeSpace.COMPACTION_BYTES_MAX, dataBytes / FreeSpace.COMPACTION_DIVISOR);
+        long compaction = Math.min(FreeSpace.COMPACTION_BYTES_MAX, dataBytes / FreeSpace.COMPACTION_DIVISOR);
         long needed = wanted + Math.max(Math.max(wanted, compaction), segmentBytes);
         // Hysteresis: without it, a temporary file would switch writes off and on.
         needed += full ? wanted / 2 : 0;
@@ -164,8 +146,8 @@ final class Reserve {
     }
 
     /**
-     * Grows or deletes the reserve file. A failure is only logged, since the free space that {@link
-     * #check} has measured and reports is valid anyway.
+     * Grows or deletes the reserve file. A failure is only logged, since the free space that {@link #check} has
+     * measured and reports is valid anyway.
      */
     private void adjust(long wanted) {
         checksToWait = Math.max(0, checksToWait - 1);
@@ -175,10 +157,7 @@ final class Reserve {
             long reserved = volume.reservedBytes();
             if (reserved > 0 && checksUntilCalm == 0 && (full || usable < least)) {
                 volume.release();
-            } else if (!full
-                    && checksToWait == 0
-                    && reserved < wanted
-                    && usable - STEP_BYTES >= 2 * least) {
+            } else if (!full && checksToWait == 0 && reserved < wanted && usable - STEP_BYTES >= 2 * least) {
                 reserve(Math.min(STEP_BYTES, wanted - reserved));
             }
         } catch (IOException e) {

@@ -13,9 +13,9 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 
 /**
- * Asks the log and the store once a second whether they can write. That reveals what the free space
- * does not: an exhausted quota, or a lack of inodes. Stops the node with {@link
- * ConsensusError.DiskFull} when the store needs a restart to write again.
+ * Asks the log and the store once a second whether they can write. That reveals what the free space does not: an
+ * exhausted quota, or a lack of inodes. Stops the node with {@link ConsensusError.DiskFull} when the store needs a
+ * restart to write again.
  */
 public final class ShortageWatch implements NodeService {
 
@@ -28,11 +28,7 @@ public final class ShortageWatch implements NodeService {
     private final StopSignal stop;
 
     public ShortageWatch(
-            KvStore store,
-            Optional<StoredGroup> log,
-            DiskMonitor disk,
-            Scheduler scheduler,
-            StopSignal stop) {
+            KvStore store, Optional<StoredGroup> log, DiskMonitor disk, Scheduler scheduler, StopSignal stop) {
         this.store = store;
         this.log = log;
         this.disk = disk;
@@ -41,8 +37,8 @@ public final class ShortageWatch implements NodeService {
     }
 
     /**
-     * Starts in the first phase of the node's startup, so that writes are refused from the
-     * beginning if the store could only be opened read-only.
+     * Starts in the first phase of the node's startup, so that writes are refused from the beginning if the store could
+     * only be opened read-only.
      */
     @Override
     public Phase phase() {
@@ -66,9 +62,8 @@ public final class ShortageWatch implements NodeService {
             disk.setRefusedWrite(this, pause.map(WritePause::reason).or(this::logShortage));
             if (pause.isPresent() && pause.get().needsReopening()) {
                 stop.raise(
-                        new ConsensusError.DiskFull(
-                                "the shortage is over, but the store writes only after a restart: "
-                                        + pause.get().reason()));
+                        new ConsensusError.DiskFull("the shortage is over, but the store writes only after a restart: "
+                                + pause.get().reason()));
             }
         } catch (ConsensusException e) {
             stop.raise(e.error());

@@ -21,8 +21,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a concern if this node's snapshots fail, or will fail for lack of space, since its log
- * then grows until the disk is full. A damaged snapshot is reported too, and replaced.
+ * Reports a concern if this node's snapshots fail, or will fail for lack of space, since its log then grows until the
+ * disk is full. A damaged snapshot is reported too, and replaced.
  */
 public final class SnapshotWatch implements NodeService, StatusPart {
 
@@ -31,8 +31,8 @@ public final class SnapshotWatch implements NodeService, StatusPart {
     private static final long SIZE_PERIOD_MILLIS = 10_000;
 
     /**
-     * Measuring a busy store reads thousands of its entries. So while it has room to double, and to
-     * grow by {@link #AMPLE_BYTES} too, it is measured only in one period of this many.
+     * Measuring a busy store reads thousands of its entries. So while it has room to double, and to grow by
+     * {@link #AMPLE_BYTES} too, it is measured only in one period of this many.
      */
     private static final int AMPLE_PERIODS = 12;
 
@@ -56,12 +56,7 @@ public final class SnapshotWatch implements NodeService, StatusPart {
     private volatile boolean isDamaged;
     private volatile @Nullable Failure failure;
 
-    public SnapshotWatch(
-            NodeId self,
-            SwitchableEngine engine,
-            StoredGroup log,
-            KvStore store,
-            Scheduler scheduler) {
+    public SnapshotWatch(NodeId self, SwitchableEngine engine, StoredGroup log, KvStore store, Scheduler scheduler) {
         this(
                 self,
                 engine,
@@ -116,8 +111,7 @@ public final class SnapshotWatch implements NodeService, StatusPart {
         scheduler.everyBlocking(SIZE_PERIOD_MILLIS, this::measureState);
         // The next snapshot may need room for the entire store: after the store has compacted its
         // files, even a checkpoint shares none with the previous checkpoint.
-        scheduler.everyBlocking(
-                SPACE_PERIOD_MILLIS, () -> isCramped = spareBytes.getAsLong() < knownStateBytes);
+        scheduler.everyBlocking(SPACE_PERIOD_MILLIS, () -> isCramped = spareBytes.getAsLong() < knownStateBytes);
         scheduler.everyBlocking(DAMAGE_PERIOD_MILLIS, this::checkForDamage);
     }
 
@@ -160,9 +154,7 @@ public final class SnapshotWatch implements NodeService, StatusPart {
             StatusPart.concern(
                     status,
                     ConcernKind.SNAPSHOT_ROOM,
-                    "node "
-                            + self
-                            + " has no room for a snapshot, without which its log keeps growing",
+                    "node " + self + " has no room for a snapshot, without which its log keeps growing",
                     "free as much disk space as its store takes, or enlarge the disk; then take a snapshot",
                     COMMAND);
         }

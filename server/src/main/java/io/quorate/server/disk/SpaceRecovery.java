@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns deletions into free space while this node's disk is full. Deleted data lies in the store's
- * files, in the snapshot and in the log. So the store is compacted first, and then a new snapshot
- * replaces the old one and the log.
+ * Turns deletions into free space while this node's disk is full. Deleted data lies in the store's files, in the
+ * snapshot and in the log. So the store is compacted first, and then a new snapshot replaces the old one and the log.
  */
 public final class SpaceRecovery implements NodeService {
 
@@ -32,9 +31,7 @@ public final class SpaceRecovery implements NodeService {
     /** A snapshot waits at most this many rounds for the compaction, which deletions prolong. */
     private static final int UNSETTLED_ROUNDS_MAX = 30;
 
-    /**
-     * Another snapshot is worth a try once this much space was freed, or this many entries came.
-     */
+    /** Another snapshot is worth a try once this much space was freed, or this many entries came. */
     private static final long FREED_BYTES_MIN = 1 << 20;
 
     private static final long ENTRIES_MIN = 10_000;
@@ -56,22 +53,11 @@ public final class SpaceRecovery implements NodeService {
     private boolean isSnapshotDue;
 
     public SpaceRecovery(
-            NodeConfig config,
-            DiskMonitor disk,
-            KvStore store,
-            ConsensusEngine engine,
-            Scheduler scheduler) {
-        this(
-                disk::space,
-                store::reclaimSpace,
-                engine,
-                config.mode() != DeploymentMode.STANDALONE,
-                scheduler);
+            NodeConfig config, DiskMonitor disk, KvStore store, ConsensusEngine engine, Scheduler scheduler) {
+        this(disk::space, store::reclaimSpace, engine, config.mode() != DeploymentMode.STANDALONE, scheduler);
     }
 
-    /**
-     * @param compaction advances the store's compaction, and returns whether it has finished
-     */
+    /** @param compaction advances the store's compaction, and returns whether it has finished */
     SpaceRecovery(
             Supplier<Reserve.Space> disk,
             BooleanSupplier compaction,
@@ -119,8 +105,7 @@ public final class SpaceRecovery implements NodeService {
     private void snapshotIfDue(long freeBytes) {
         EngineStatus status = engine.status();
         isSnapshotDue |=
-                freeBytes - leastFreeBytes >= FREED_BYTES_MIN
-                        || status.applied() - triedPosition >= ENTRIES_MIN;
+                freeBytes - leastFreeBytes >= FREED_BYTES_MIN || status.applied() - triedPosition >= ENTRIES_MIN;
         if (isSnapshotDue && status.applied() > status.snapshotPosition()) {
             isSnapshotDue = false;
             leastFreeBytes = freeBytes;

@@ -3,8 +3,8 @@ package io.quorate.server.disk;
 import java.io.IOException;
 
 /**
- * The disk of a node, and its reserve file: a file that occupies space, so that deleting it frees
- * that space when the disk is full.
+ * The disk of a node, and its reserve file: a file that occupies space, so that deleting it frees that space when the
+ * disk is full.
  */
 interface Volume {
 
@@ -14,10 +14,7 @@ interface Volume {
     /** How many more bytes the node can write, including those that the reserve file reserves. */
     long freeBytes() throws IOException;
 
-    /**
-     * The bytes by which the reserve file can grow; 0 if that file is on another disk than the
-     * node's data.
-     */
+    /** The bytes by which the reserve file can grow; 0 if that file is on another disk than the node's data. */
     long usableBytes() throws IOException;
 
     /** The size of the reserve file. */

@@ -1,12 +1,12 @@
 package io.quorate.server.forward;
 
-import io.quorate.runtime.forward.Run;
-import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.forward.ForwardLink;
+import io.quorate.runtime.forward.Run;
 import io.quorate.support.session.SequenceWindow;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,13 +24,12 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls over a {@link ForwardLink} for a group whose commands need not belong to a session, so that
- * the receiver cannot detect a second copy in its state. A call is sent once, and is not retried.
- * While its answer is late, small probes ask after it, so that it fails soon if it or its answer
- * was lost. Thread-safe.
+ * Calls over a {@link ForwardLink} for a group whose commands need not belong to a session, so that the receiver cannot
+ * detect a second copy in its state. A call is sent once, and is not retried. While its answer is late, small probes
+ * ask after it, so that it fails soon if it or its answer was lost. Thread-safe.
  *
- * <p>Invariant: a handler runs at most once for a call, although the transport may duplicate it. A
- * call names the boot of its receiver, and that boot remembers which calls it has served.
+ * <p>Invariant: a handler runs at most once for a call, although the transport may duplicate it. A call names the boot
+ * of its receiver, and that boot remembers which calls it has served.
  */
 public final class ForwardedCalls implements AutoCloseable {
     /** How often the open calls are checked for timeouts and lost connections. */
@@ -128,9 +127,7 @@ public final class ForwardedCalls implements AutoCloseable {
     private boolean isPolling;
     private boolean isClosed;
 
-    /**
-     * @param openBytesMax the total size of the open requests above which calls are refused
-     */
+    /** @param openBytesMax the total size of the open requests above which calls are refused */
     public ForwardedCalls(ForwardLink link, Host host, long openBytesMax, Handler handler) {
         this.link = link;
         this.host = host;
@@ -152,19 +149,15 @@ public final class ForwardedCalls implements AutoCloseable {
     /**
      * Calls the handler of a peer.
      *
-     * @return fails with {@link NoAnswer}, or with a {@link ConsensusException} if the call exceeds
-     *     a limit and was not sent
+     * @return fails with {@link NoAnswer}, or with a {@link ConsensusException} if the call exceeds a limit and was not
+     *     sent
      */
     public CompletableFuture<Bytes> call(NodeId to, Bytes request, long timeoutNanos) {
         return call(to, request, timeoutNanos, () -> false);
     }
 
-    /**
-     * As {@link #call(NodeId, Bytes, long)}, but also stops waiting once {@code isObsolete}, which
-     * must not block.
-     */
-    public CompletableFuture<Bytes> call(
-            NodeId to, Bytes request, long timeoutNanos, BooleanSupplier isObsolete) {
+    /** As {@link #call(NodeId, Bytes, long)}, but also stops waiting once {@code isObsolete}, which must not block. */
+    public CompletableFuture<Bytes> call(NodeId to, Bytes request, long timeoutNanos, BooleanSupplier isObsolete) {
         long now = host.nanoTime();
         Call call = new Call(request.size(), now, timeoutNanos, isObsolete);
         List<Runnable> actions = new ArrayList<>(1);
@@ -204,17 +197,14 @@ public final class ForwardedCalls implements AutoCloseable {
 
     private Optional<ConsensusError> problem(Outgoing peer, Call call) {
         if (call.bytes > bytesMax()) {
-            return Optional.of(
-                    new ConsensusError.TooLarge("a forwarded call", call.bytes, bytesMax()));
+            return Optional.of(new ConsensusError.TooLarge("a forwarded call", call.bytes, bytesMax()));
         }
         if (openBytes > 0 && openBytes + call.bytes > openBytesMax) {
-            return Optional.of(
-                    new ConsensusError.Overloaded("the size of forwarded calls", openBytesMax));
+            return Optional.of(new ConsensusError.Overloaded("the size of forwarded calls", openBytesMax));
         }
         return lastNumber - ended(peer) < WINDOW
                 ? Optional.empty()
-                : Optional.of(
-                        new ConsensusError.Overloaded("the number of forwarded calls", WINDOW));
+                : Optional.of(new ConsensusError.Overloaded("the number of forwarded calls", WINDOW));
     }
 
     /** The number up to which no call to this peer is open. */
@@ -237,10 +227,7 @@ public final class ForwardedCalls implements AutoCloseable {
     private void send(Outgoing peer, long number, long ended, Bytes request) {
         ByteBuffer body = ByteBuffer.allocate(HEADER_BYTES + request.size());
         request.copyTo(body.putLong(peer.connection.boot()).putLong(ended));
-        link.send(
-                peer.to,
-                ForwardLink.Kind.COMMAND,
-                Run.of(host.boot(), number, Bytes.wrap(body.array())));
+        link.send(peer.to, ForwardLink.Kind.COMMAND, Run.of(host.boot(), number, Bytes.wrap(body.array())));
     }
 
     private void poll() {
@@ -268,10 +255,7 @@ public final class ForwardedCalls implements AutoCloseable {
             return false;
         }
         openBytes -= call.bytes;
-        fail(
-                call,
-                new NoAnswer(isLate ? "timed out" : "it is no longer known to lead", true),
-                actions);
+        fail(call, new NoAnswer(isLate ? "timed out" : "it is no longer known to lead", true), actions);
         return true;
     }
 
@@ -317,17 +301,13 @@ public final class ForwardedCalls implements AutoCloseable {
         if (body.size() >= HEADER_BYTES
                 && body.getLong(0) == host.boot()
                 && isNew(from, number, body.getLong(Long.BYTES))) {
-            handler.answer(body.slice(HEADER_BYTES, body.size()))
-                    .thenAccept(answer -> answer(from, number, answer));
+            handler.answer(body.slice(HEADER_BYTES, body.size())).thenAccept(answer -> answer(from, number, answer));
         }
     }
 
     private void answer(Boot to, long number, Bytes answer) {
         link.send(to.node(), ForwardLink.Kind.OUTCOME, Run.of(to.number(), number, answer));
-        Served state =
-                link.channelOf(answer.size()) == Channel.BULK
-                        ? Served.ANSWERED_IN_BULK
-                        : Served.ANSWERED;
+        Served state = link.channelOf(answer.size()) == Channel.BULK ? Served.ANSWERED_IN_BULK : Served.ANSWERED;
         synchronized (served) {
             SequenceWindow<Served> known = Objects.requireNonNull(served.get(to));
             if (number > known.floor()) {
@@ -354,13 +334,9 @@ public final class ForwardedCalls implements AutoCloseable {
 
     private boolean isNew(Boot from, long number, long ended) {
         synchronized (served) {
-            SequenceWindow<Served> known =
-                    served.computeIfAbsent(from, boot -> new SequenceWindow<>(ended));
+            SequenceWindow<Served> known = served.computeIfAbsent(from, boot -> new SequenceWindow<>(ended));
             known.raiseFloor(ended, forgotten -> {});
-            boolean isNew =
-                    number > known.floor()
-                            && number - known.floor() <= WINDOW
-                            && known.get(number) == null;
+            boolean isNew = number > known.floor() && number - known.floor() <= WINDOW && known.get(number) == null;
             if (isNew) {
                 known.put(number, Served.RUNNING);
             }
@@ -370,8 +346,7 @@ public final class ForwardedCalls implements AutoCloseable {
 
     private static void complete(Call call, Bytes answer) {
         if (answer.isEmpty()) {
-            call.answer.completeExceptionally(
-                    new NoAnswer("the call or its answer was lost", true));
+            call.answer.completeExceptionally(new NoAnswer("the call or its answer was lost", true));
         } else {
             call.answer.complete(answer);
         }
@@ -391,8 +366,7 @@ public final class ForwardedCalls implements AutoCloseable {
     }
 
     private synchronized Optional<Call> take(NodeId to, long number) {
-        Optional<Call> call =
-                Optional.ofNullable(outgoing.get(to)).map(peer -> peer.open.remove(number));
+        Optional<Call> call = Optional.ofNullable(outgoing.get(to)).map(peer -> peer.open.remove(number));
         openBytes -= call.isPresent() ? call.get().bytes : 0;
         return call;
     }

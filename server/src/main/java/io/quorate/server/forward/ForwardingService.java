@@ -35,16 +35,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Forwards a call to the leader, once, if this node would refuse it because it does not lead. The
- * caller gets the leader's answer. Streams are never forwarded.
+ * Forwards a call to the leader, once, if this node would refuse it because it does not lead. The caller gets the
+ * leader's answer. Streams are never forwarded.
  *
- * <p>While this node is behind, {@link #to} and {@link #merging} also let the leader answer reads,
- * which would wait here until the node has caught up.
+ * <p>While this node is behind, {@link #to} and {@link #merging} also let the leader answer reads, which would wait
+ * here until the node has caught up.
  */
 public final class ForwardingService implements KvService {
     /**
-     * Limits the text of a failure that is quoted in an error message, so that the message fits
-     * into a protocol header.
+     * Limits the text of a failure that is quoted in an error message, so that the message fits into a protocol header.
      */
     private static final int REASON_LENGTH_MAX = 300;
 
@@ -80,11 +79,10 @@ public final class ForwardingService implements KvService {
 
     /**
      * @param own serves the calls at this node
-     * @param callersAddress returns the address at which this service's callers can reach a member,
-     *     over their own protocol
+     * @param callersAddress returns the address at which this service's callers can reach a member, over their own
+     *     protocol
      */
-    public ForwardingService(
-            GroupParts group, MethodTable own, IntFunction<String> callersAddress) {
+    public ForwardingService(GroupParts group, MethodTable own, IntFunction<String> callersAddress) {
         this.group = group;
         this.own = own;
         this.ownBatches = group.batches().service(own.failures());
@@ -97,24 +95,21 @@ public final class ForwardingService implements KvService {
     }
 
     /**
-     * Returns a view of this service for {@code caller}, which forwards no call after that caller
-     * has given up, or its timeout has expired.
+     * Returns a view of this service for {@code caller}, which forwards no call after that caller has given up, or its
+     * timeout has expired.
      */
     public KvService to(KvCaller caller, BooleanSupplier hasGivenUp) {
         Duration longest = Duration.ofNanos(group.timeoutNanos());
-        long patience =
-                caller.patience()
-                        .filter(timeout -> timeout.compareTo(longest) < 0)
-                        .orElse(longest)
-                        .toNanos();
+        long patience = caller.patience()
+                .filter(timeout -> timeout.compareTo(longest) < 0)
+                .orElse(longest)
+                .toNanos();
         Scheduler scheduler = group.scheduler();
         long deadline = scheduler.nanoTime() + patience;
-        LongSupplier nanosLeft =
-                () -> hasGivenUp.getAsBoolean() ? 0 : deadline - scheduler.nanoTime();
+        LongSupplier nanosLeft = () -> hasGivenUp.getAsBoolean() ? 0 : deadline - scheduler.nanoTime();
         return new KvService() {
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
                 return isForLeader(request)
                         ? readAtLeader(method, request, nanosLeft)
                         : new Call<>(method, request, nanosLeft, false).start(own);
@@ -130,23 +125,18 @@ public final class ForwardingService implements KvService {
 
     /** Makes a call for a front end, which repeats a write in a session until it has an outcome. */
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         boolean isRepeated = request instanceof WriteRequest write && write.hasSession();
         return new Call<>(method, request, group::timeoutNanos, isRepeated).start(own);
     }
 
-    /**
-     * Returns a view of this service in which the leader merges batches; see {@link
-     * KvNode#batchService}.
-     */
+    /** Returns a view of this service in which the leader merges batches; see {@link KvNode#batchService}. */
     public KvService merging() {
         return new KvService() {
             // The cast is safe: only the method WRITE has a WriteRequest.
             @SuppressWarnings("unchecked")
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
                 if (request instanceof WriteRequest write && group.batches().isBatch(write)) {
                     return (CompletionStage<A>) writeBatch(write);
                 }
@@ -166,17 +156,14 @@ public final class ForwardingService implements KvService {
     private CompletionStage<WriteReply> writeBatch(WriteRequest write) {
         return new BatchCall(write)
                 .start(ownBatches)
-                .exceptionallyCompose(
-                        failure -> group.batches().recover(write, KvFailure.of(failure)));
+                .exceptionallyCompose(failure -> group.batches().recover(write, KvFailure.of(failure)));
     }
 
     private boolean isForLeader(Message request) {
         return isFreshRead(request) && group.isBehind().getAsBoolean();
     }
 
-    /**
-     * A read version is not among them, since its caller may go on with stale reads at this node.
-     */
+    /** A read version is not among them, since its caller may go on with stale reads at this node. */
     private static boolean isFreshRead(Message request) {
         if (request instanceof GetRequest get) {
             return isFresh(get.getFreshness());
@@ -235,13 +222,9 @@ public final class ForwardingService implements KvService {
                     method == KvMethod.WRITE ? group.redirectsTo().get() : Optional.empty();
             if (leader.isPresent()) {
                 return forward(
-                        leader.get().id(),
-                        () ->
-                                own.failures()
-                                        .of(new ConsensusError.NotLeader(leader).asException()));
+                        leader.get().id(), () -> own.failures().of(new ConsensusError.NotLeader(leader).asException()));
             }
-            return local.call(method, request)
-                    .exceptionallyCompose(failure -> onRefusal(KvFailure.of(failure)));
+            return local.call(method, request).exceptionallyCompose(failure -> onRefusal(KvFailure.of(failure)));
         }
 
         private CompletableFuture<A> onRefusal(KvFailure refusal) {
@@ -258,21 +241,18 @@ public final class ForwardingService implements KvService {
             }
             return send(leader, timeout)
                     .thenApply(ForwardingService.this::forCaller)
-                    .exceptionallyCompose(
-                            failure -> onFailure(leader, refusal, KvFailure.of(failure)));
+                    .exceptionallyCompose(failure -> onFailure(leader, refusal, KvFailure.of(failure)));
         }
 
         /**
-         * A call that could not be sent before the leader's report waits for that. One that its
-         * front end repeats does not: it comes again without the requests whose clients have left.
+         * A call that could not be sent before the leader's report waits for that. One that its front end repeats does
+         * not: it comes again without the requests whose clients have left.
          */
-        private CompletionStage<A> onFailure(
-                NodeId leader, Supplier<KvFailure> refusal, KvFailure failure) {
+        private CompletionStage<A> onFailure(NodeId leader, Supplier<KvFailure> refusal, KvFailure failure) {
             boolean isUnsent = !failure.isAnswer() && !failure.detail().getOutcomeUnknown();
-            Optional<CompletionStage<Void>> next =
-                    isUnsent && !isRepeated && ++reportPolls <= REPORT_POLLS_MAX
-                            ? group.peers().nextAttempt(leader)
-                            : Optional.empty();
+            Optional<CompletionStage<Void>> next = isUnsent && !isRepeated && ++reportPolls <= REPORT_POLLS_MAX
+                    ? group.peers().nextAttempt(leader)
+                    : Optional.empty();
             if (next.isPresent()) {
                 return next.get().thenCompose(due -> forward(leader, refusal));
             }
@@ -280,13 +260,12 @@ public final class ForwardingService implements KvService {
         }
 
         CompletableFuture<A> send(NodeId leader, long timeoutNanos) {
-            return group.peers()
-                    .call(leader, method, request, timeoutNanos, () -> isObsoleteAt(leader));
+            return group.peers().call(leader, method, request, timeoutNanos, () -> isObsoleteAt(leader));
         }
 
         /**
-         * A call that is repeated goes to a new leader at once. Any other waits for the former,
-         * which may still know its outcome.
+         * A call that is repeated goes to a new leader at once. Any other waits for the former, which may still know
+         * its outcome.
          */
         final boolean isObsoleteAt(NodeId leader) {
             return isRepeated && !leads(leader);
@@ -300,14 +279,11 @@ public final class ForwardingService implements KvService {
 
         @Override
         CompletableFuture<WriteReply> send(NodeId leader, long timeoutNanos) {
-            return group.peers()
-                    .writeBatch(leader, request, timeoutNanos, () -> isObsoleteAt(leader));
+            return group.peers().writeBatch(leader, request, timeoutNanos, () -> isObsoleteAt(leader));
         }
     }
 
-    /**
-     * The leader's reply, with the members' addresses replaced by those for the caller's protocol.
-     */
+    /** The leader's reply, with the members' addresses replaced by those for the caller's protocol. */
     // The cast is safe: the translated reply has the same type as the original.
     @SuppressWarnings("unchecked")
     private <A extends Message> A forCaller(A reply) {
@@ -322,12 +298,10 @@ public final class ForwardingService implements KvService {
     }
 
     /**
-     * The failure to return to the caller. If the leader did not answer, or no longer leads, the
-     * caller gets a refusal that names the leader to try next. If a write may have taken effect,
-     * the caller gets an unknown outcome instead.
+     * The failure to return to the caller. If the leader did not answer, or no longer leads, the caller gets a refusal
+     * that names the leader to try next. If a write may have taken effect, the caller gets an unknown outcome instead.
      */
-    private static KvFailure failureForCaller(
-            KvMethod<?, ?> method, KvFailure refusal, KvFailure failure) {
+    private static KvFailure failureForCaller(KvMethod<?, ?> method, KvFailure refusal, KvFailure failure) {
         ErrorDetail detail = failure.detail();
         boolean mayHaveWritten = method == KvMethod.WRITE && detail.getOutcomeUnknown();
         boolean leadsNoMore = detail.getCode().equals(KvErrorCode.NOT_LEADER);
@@ -337,28 +311,23 @@ public final class ForwardingService implements KvService {
         if (mayHaveWritten) {
             return KvFailure.answer(
                     KvErrorCode.OUTCOME_UNKNOWN,
-                    "the write was passed to the leader, and its outcome is unknown: "
-                            + bounded(detail),
+                    "the write was passed to the leader, and its outcome is unknown: " + bounded(detail),
                     true);
         }
         return leadsNoMore ? refusal : notForwarded(refusal, bounded(detail));
     }
 
     private static KvFailure notForwarded(KvFailure refusal, String reason) {
-        return refusal.withMessage(
-                refusal.getMessage() + "; this node could not forward the call: " + reason);
+        return refusal.withMessage(refusal.getMessage() + "; this node could not forward the call: " + reason);
     }
 
     private static String bounded(ErrorDetail detail) {
         String message = detail.getMessage();
-        return message.length() <= REASON_LENGTH_MAX
-                ? message
-                : message.substring(0, REASON_LENGTH_MAX) + "…";
+        return message.length() <= REASON_LENGTH_MAX ? message : message.substring(0, REASON_LENGTH_MAX) + "…";
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         return own.open(method, request, sink);
     }
 }

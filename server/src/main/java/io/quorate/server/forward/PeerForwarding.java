@@ -7,7 +7,6 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
@@ -24,6 +23,7 @@ import io.quorate.server.kv.Failures;
 import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
@@ -37,12 +37,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards the calls of one group to its leader over the peer transport, and serves those of the
- * peers. Thread-safe.
+ * Forwards the calls of one group to its leader over the peer transport, and serves those of the peers. Thread-safe.
  *
- * <p>A request is the length of a name (1 byte), that name, and the message. The name is that of a
- * {@link KvMethod}, or {@value #BATCH}. An answer is the byte 0 and the reply, or the byte 1 and an
- * {@link ErrorDetail}.
+ * <p>A request is the length of a name (1 byte), that name, and the message. The name is that of a {@link KvMethod}, or
+ * {@value #BATCH}. An answer is the byte 0 and the reply, or the byte 1 and an {@link ErrorDetail}.
  */
 public final class PeerForwarding implements NodeService {
     /** The name for a write that goes to {@link BatchWrites}. */
@@ -53,10 +51,9 @@ public final class PeerForwarding implements NodeService {
     private static final byte REPLY = 0;
     private static final byte FAILURE = 1;
 
-    private static final Map<String, KvMethod<?, ?>> METHODS =
-            KvMethod.all().stream()
-                    .filter(method -> !method.isStream())
-                    .collect(Collectors.toMap(KvMethod::name, method -> method));
+    private static final Map<String, KvMethod<?, ?>> METHODS = KvMethod.all().stream()
+            .filter(method -> !method.isStream())
+            .collect(Collectors.toMap(KvMethod::name, method -> method));
 
     /** Needs no addresses, since the forwarding node names the leader to its caller itself. */
     private static final Failures FAILURES = new Failures(member -> "");
@@ -64,8 +61,7 @@ public final class PeerForwarding implements NodeService {
     /** What serves the forwarded calls at the leader. None of them forwards a call again. */
     public record Services(KvService calls, KvService batches, KvService dryRuns) {}
 
-    private record Host(Transport transport, PeerDirectory peers, Scheduler scheduler)
-            implements ForwardedCalls.Host {
+    private record Host(Transport transport, PeerDirectory peers, Scheduler scheduler) implements ForwardedCalls.Host {
         @Override
         public long boot() {
             return peers.ownBoot();
@@ -75,8 +71,7 @@ public final class PeerForwarding implements NodeService {
         public Optional<ForwardedCalls.Connection> connectionTo(NodeId peer) {
             for (PeerLink link : transport.links()) {
                 if (link.peer().equals(peer) && link.connected()) {
-                    return peers.bootOver(link)
-                            .map(boot -> new ForwardedCalls.Connection(boot, link.connects()));
+                    return peers.bootOver(link).map(boot -> new ForwardedCalls.Connection(boot, link.connects()));
                 }
             }
             return Optional.empty();
@@ -106,37 +101,23 @@ public final class PeerForwarding implements NodeService {
 
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
-    public PeerForwarding(
-            NodeConfig config,
-            int group,
-            Transport transport,
-            PeerDirectory peers,
-            Scheduler scheduler) {
+    public PeerForwarding(NodeConfig config, int group, Transport transport, PeerDirectory peers, Scheduler scheduler) {
         this(
-                new PeerCalls.Route(
-                        config.cluster(),
-                        config.self(),
-                        transport,
-                        ReservedGroups.FORWARDED_CALLS + group),
+                new PeerCalls.Route(config.cluster(), config.self(), transport, ReservedGroups.FORWARDED_CALLS + group),
                 config.engineLimits().pendingBytesMax(),
                 peers,
                 scheduler);
     }
 
-    PeerForwarding(
-            PeerCalls.Route route, long pendingBytesMax, PeerDirectory peers, Scheduler scheduler) {
+    PeerForwarding(PeerCalls.Route route, long pendingBytesMax, PeerDirectory peers, Scheduler scheduler) {
         Transport transport = route.transport();
         this.peers = peers;
         this.scheduler = scheduler;
-        this.calls =
-                new ForwardedCalls(
-                        new ForwardLink(
-                                route,
-                                new ForwardLink.Sizes(
-                                        transport.carriedBytesMax(), MESSAGE_BYTES_MAX)),
-                        new Host(transport, peers, scheduler),
-                        pendingBytesMax,
-                        this::answer);
+        this.calls = new ForwardedCalls(
+                new ForwardLink(route, new ForwardLink.Sizes(transport.carriedBytesMax(), MESSAGE_BYTES_MAX)),
+                new Host(transport, peers, scheduler),
+                pendingBytesMax,
+                this::answer);
     }
 
     @Override
@@ -164,8 +145,8 @@ public final class PeerForwarding implements NodeService {
     }
 
     /**
-     * Completes when a call that could not be sent may be tried again. Empty unless the peer has
-     * yet to report its boot, which a call must name.
+     * Completes when a call that could not be sent may be tried again. Empty unless the peer has yet to report its
+     * boot, which a call must name.
      */
     synchronized Optional<CompletionStage<Void>> nextAttempt(NodeId peer) {
         if (isStopped || !peers.isReportPending(peer)) {
@@ -185,15 +166,9 @@ public final class PeerForwarding implements NodeService {
         return call(leader, method, request, timeoutNanos, () -> false);
     }
 
-    /**
-     * @param isObsolete whether to stop waiting for that leader
-     */
+    /** @param isObsolete whether to stop waiting for that leader */
     <Q extends Message, A extends Message> CompletableFuture<A> call(
-            NodeId leader,
-            KvMethod<Q, A> method,
-            Q request,
-            long timeoutNanos,
-            BooleanSupplier isObsolete) {
+            NodeId leader, KvMethod<Q, A> method, Q request, long timeoutNanos, BooleanSupplier isObsolete) {
         return call(leader, method.name(), request, method.reply(), timeoutNanos, isObsolete);
     }
 
@@ -204,23 +179,12 @@ public final class PeerForwarding implements NodeService {
     }
 
     private <A extends Message> CompletableFuture<A> call(
-            NodeId leader,
-            String name,
-            Message request,
-            A type,
-            long timeoutNanos,
-            BooleanSupplier isObsolete) {
-        return calls.call(
-                        leader,
-                        encode((byte) name.length(), name, request),
-                        timeoutNanos,
-                        isObsolete)
+            NodeId leader, String name, Message request, A type, long timeoutNanos, BooleanSupplier isObsolete) {
+        return calls.call(leader, encode((byte) name.length(), name, request), timeoutNanos, isObsolete)
                 .handle((answer, failure) -> {
                     if (failure instanceof NoAnswer silence) {
                         throw KvFailure.silence(
-                                KvErrorCode.UNAVAILABLE,
-                                String.valueOf(silence.getMessage()),
-                                silence.wasSent());
+                                KvErrorCode.UNAVAILABLE, String.valueOf(silence.getMessage()), silence.wasSent());
                     }
                     if (failure != null) {
                         throw FAILURES.of(failure);
@@ -251,8 +215,7 @@ public final class PeerForwarding implements NodeService {
         }
         KvMethod<?, ?> method = METHODS.get(name);
         if (method == null) {
-            throw new ConsensusError.Invalid("the leader does not serve " + name + "; upgrade it")
-                    .asException();
+            throw new ConsensusError.Invalid("the leader does not serve " + name + "; upgrade it").asException();
         }
         if (method != KvMethod.WRITE) {
             return call(local.calls(), method, request, begin);
@@ -269,20 +232,19 @@ public final class PeerForwarding implements NodeService {
     private Bytes encodeAnswer(@Nullable Message reply, @Nullable Throwable failure) {
         onAnswered();
         if (reply == null) {
-            return encode(FAILURE, "", FAILURES.of(Objects.requireNonNull(failure)).detail());
+            return encode(
+                    FAILURE, "", FAILURES.of(Objects.requireNonNull(failure)).detail());
         }
         if (reply.getSerializedSize() < calls.bytesMax()) {
             return encode(REPLY, "", reply);
         }
-        String problem =
-                "the reply has "
-                        + reply.getSerializedSize()
-                        + " bytes, more than the transport between the nodes carries; call the leader itself";
+        String problem = "the reply has "
+                + reply.getSerializedSize()
+                + " bytes, more than the transport between the nodes carries; call the leader itself";
         return encode(
                 FAILURE,
                 "",
-                KvFailure.answer(
-                                KvErrorCode.INVALID_OPERATION, problem, reply instanceof WriteReply)
+                KvFailure.answer(KvErrorCode.INVALID_OPERATION, problem, reply instanceof WriteReply)
                         .detail());
     }
 
@@ -303,9 +265,8 @@ public final class PeerForwarding implements NodeService {
     @SuppressWarnings("unchecked")
     private static <M extends Message> M parse(M type, Bytes bytes, int begin) {
         try {
-            return (M)
-                    type.getParserForType()
-                            .parseFrom(bytes.slice(begin, bytes.size()).toByteArray());
+            return (M) type.getParserForType()
+                    .parseFrom(bytes.slice(begin, bytes.size()).toByteArray());
         } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException(e);
         }

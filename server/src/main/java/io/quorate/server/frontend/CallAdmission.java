@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 /**
- * Counts and meters the calls of one front end, and gives each its path, behind the access check.
- * Dry runs are not counted.
+ * Counts and meters the calls of one front end, and gives each its path, behind the access check. Dry runs are not
+ * counted.
  *
  * @param forwards whether this node forwards the calls of clients, instead of redirecting them
  */
@@ -42,13 +42,10 @@ record CallAdmission(
         }
         return new KvService() {
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> write, Q request) {
-                KvService service =
-                        request instanceof WriteRequest given && given.hasDryRun()
-                                ? gate.before(protocol, path.dryRuns(), administration)
-                                        .servedTo(caller, method)
-                                : counted(caller, method, hasGivenUp);
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> write, Q request) {
+                KvService service = request instanceof WriteRequest given && given.hasDryRun()
+                        ? gate.before(protocol, path.dryRuns(), administration).servedTo(caller, method)
+                        : counted(caller, method, hasGivenUp);
                 return service.call(write, request);
             }
 
@@ -64,8 +61,7 @@ record CallAdmission(
         calls.increment();
         // A call is forwarded at most once.
         boolean mayForward = forwards && !caller.forwarded();
-        KvService service =
-                mayForward ? path.forwardingFor().apply(caller, hasGivenUp) : path.redirecting();
+        KvService service = mayForward ? path.forwardingFor().apply(caller, hasGivenUp) : path.redirecting();
         return metering.ofCaller(
                 protocol,
                 caller,

@@ -10,9 +10,8 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /**
- * Builds the chain of services that a call passes through, for each client protocol: forwarding to
- * the leader, then the handlers. {@link CallAdmission} puts the meters and the access check in
- * front of that chain.
+ * Builds the chain of services that a call passes through, for each client protocol: forwarding to the leader, then the
+ * handlers. {@link CallAdmission} puts the meters and the access check in front of that chain.
  */
 public final class CallPaths {
 

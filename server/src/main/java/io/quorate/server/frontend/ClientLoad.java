@@ -15,10 +15,7 @@ import jakarta.inject.Singleton;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Monitors the clients' resource budget: evicts stalled clients, and reports limits that are
- * reached.
- */
+/** Monitors the clients' resource budget: evicts stalled clients, and reports limits that are reached. */
 @Singleton
 final class ClientLoad implements NodeService, StatusPart {
 
@@ -26,8 +23,8 @@ final class ClientLoad implements NodeService, StatusPart {
     private static final long PERIOD_MILLIS = 5_000;
 
     /**
-     * After this many consecutive checks that find requests refused for lack of memory, the node
-     * reports a concern. A shorter lack is ordinary backpressure.
+     * After this many consecutive checks that find requests refused for lack of memory, the node reports a concern. A
+     * shorter lack is ordinary backpressure.
      */
     private static final int LASTING_PERIODS = 12;
 
@@ -37,8 +34,7 @@ final class ClientLoad implements NodeService, StatusPart {
     private long refusedBefore;
     private volatile int refusingPeriods;
 
-    ClientLoad(
-            NodeConfig config, ClientBudget budget, Scheduler scheduler, MeterRegistry registry) {
+    ClientLoad(NodeConfig config, ClientBudget budget, Scheduler scheduler, MeterRegistry registry) {
         this.config = config;
         this.budget = budget;
         this.scheduler = scheduler;
@@ -51,16 +47,12 @@ final class ClientLoad implements NodeService, StatusPart {
         Gauge.builder("quorate.client.buffer.limit.bytes", budget.buffers()::bytesMax)
                 .description("The limit of that memory.")
                 .register(registry);
-        FunctionCounter.builder(
-                        "quorate.client.refused.connections",
-                        budget,
-                        all -> (double) all.connections().refused())
+        FunctionCounter.builder("quorate.client.refused.connections", budget, all ->
+                        (double) all.connections().refused())
                 .description("Connections that arrived beyond the limit.")
                 .register(registry);
-        FunctionCounter.builder(
-                        "quorate.client.refused.requests",
-                        budget,
-                        all -> (double) all.buffers().refused())
+        FunctionCounter.builder("quorate.client.refused.requests", budget, all ->
+                        (double) all.buffers().refused())
                 .description("Requests and replies that were refused for lack of memory.")
                 .register(registry);
     }

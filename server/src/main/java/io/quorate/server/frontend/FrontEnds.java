@@ -70,10 +70,9 @@ public final class FrontEnds implements NodeService {
         this.credentials = credentials;
         this.budget = budget;
         this.paths = paths;
-        this.administration =
-                administration.isEmpty() && config.admin() != AdminAccess.CLOSED
-                        ? Optional.of(backups.ofStandalone())
-                        : administration.map(AdminService::calls);
+        this.administration = administration.isEmpty() && config.admin() != AdminAccess.CLOSED
+                ? Optional.of(backups.ofStandalone())
+                : administration.map(AdminService::calls);
         this.peers = group.node().peers();
         this.ports = ports;
         this.health = health;
@@ -89,15 +88,10 @@ public final class FrontEnds implements NodeService {
         ports.setAdmission(gate.access()::admitsAnonymous);
         MemberAddresses main = addressesOf(ClientProtocols.MAIN);
         CallPaths.CallPath path = paths.create(main);
-        group.peerForwarding()
-                .serve(new PeerForwarding.Services(path.local(), path.batches(), path.dryRuns()));
+        group.peerForwarding().serve(new PeerForwarding.Services(path.local(), path.batches(), path.dryRuns()));
         config.frontEnds()
                 .forEach((protocol, configured) ->
-                        open(
-                                protocol,
-                                configured.listen(),
-                                paths.create(addressesOf(protocol)),
-                                Optional.empty()));
+                        open(protocol, configured.listen(), paths.create(addressesOf(protocol)), Optional.empty()));
         // Last, so that a node that answers here has opened the ports of its other protocols.
         open(
                 ClientProtocols.MAIN,
@@ -113,35 +107,22 @@ public final class FrontEnds implements NodeService {
         return new MemberAddresses(engine, member -> opener.addressOf(member, protocol));
     }
 
-    private void open(
-            String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
-        KvNode node =
-                new ServedNode(
-                        protocol,
-                        path,
-                        metering,
-                        gate,
-                        health,
-                        config,
-                        group,
-                        backups,
-                        opener.router(),
-                        new LongAdder());
+    private void open(String protocol, String address, CallPaths.CallPath path, Optional<KvService> admin) {
+        KvNode node = new ServedNode(
+                protocol, path, metering, gate, health, config, group, backups, opener.router(), new LongAdder());
         KvAdmission admission =
-                new CallAdmission(
-                        protocol, gate, path, admin, config.forwards(), node.calls(), metering);
-        KvFrontEnd frontEnd =
-                opener.open(
-                        protocol,
-                        new FrontEndContext(
-                                address,
-                                credentials.tls(),
-                                config.clients().certificates(),
-                                config.kvLimits().commandBytesMax() + OVERHEAD_BYTES_MAX,
-                                admission,
-                                admin.isPresent(),
-                                Optional.of(node),
-                                budget));
+                new CallAdmission(protocol, gate, path, admin, config.forwards(), node.calls(), metering);
+        KvFrontEnd frontEnd = opener.open(
+                protocol,
+                new FrontEndContext(
+                        address,
+                        credentials.tls(),
+                        config.clients().certificates(),
+                        config.kvLimits().commandBytesMax() + OVERHEAD_BYTES_MAX,
+                        admission,
+                        admin.isPresent(),
+                        Optional.of(node),
+                        budget));
         ports.add(protocol, frontEnd, node.calls());
     }
 

@@ -12,16 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Reports to the front ends whether this node serves clients, for the health checks of their
- * protocols.
- */
+/** Reports to the front ends whether this node serves clients, for the health checks of their protocols. */
 public final class HealthReports {
 
-    /**
-     * The interval of polls. Polling is needed, because the engine emits no event when a leader
-     * stops responding.
-     */
+    /** The interval of polls. Polling is needed, because the engine emits no event when a leader stops responding. */
     private static final long PERIOD_MILLIS = 500;
 
     /** How long a further namespace keeps up its dry runs after a health check. */
@@ -59,8 +53,7 @@ public final class HealthReports {
     void start() {
         engine.addListener(event -> {
             switch (event.kind()) {
-                case STARTED, LEADER_CHANGED, MEMBERSHIP_CHANGED, FAILED, CLOSED ->
-                        scheduler.after(0, this::update);
+                case STARTED, LEADER_CHANGED, MEMBERSHIP_CHANGED, FAILED, CLOSED -> scheduler.after(0, this::update);
                 default -> {}
             }
         });
@@ -118,9 +111,7 @@ public final class HealthReports {
             }
             boolean serving = state.isServing();
             for (String protocol : ports.protocols()) {
-                ports.frontEnd(protocol)
-                        .orElseThrow()
-                        .setServing(serving && writes.passes(protocol));
+                ports.frontEnd(protocol).orElseThrow().setServing(serving && writes.passes(protocol));
             }
         }
     }

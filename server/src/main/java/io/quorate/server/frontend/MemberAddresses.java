@@ -6,8 +6,7 @@ import io.quorate.api.NodeId;
 import java.util.function.Function;
 
 /**
- * The addresses at which the members serve one client protocol. An unknown address is the empty
- * string.
+ * The addresses at which the members serve one client protocol. An unknown address is the empty string.
  *
  * @param lookup returns the address of a member
  */

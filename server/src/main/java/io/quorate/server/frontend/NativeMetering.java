@@ -29,12 +29,7 @@ public final class NativeMetering {
     }
 
     /** Meters a call that has arrived at a port. */
-    KvService ofCaller(
-            String protocol,
-            KvCaller caller,
-            KvMethod<?, ?> method,
-            boolean forwards,
-            KvService service) {
+    KvService ofCaller(String protocol, KvCaller caller, KvMethod<?, ?> method, boolean forwards, KvService service) {
         // The meters would show the keys of another namespace to the users of this one.
         if (isUnmetered(method)
                 || gate.isOfAnotherNamespace(caller)
@@ -49,18 +44,16 @@ public final class NativeMetering {
     }
 
     /**
-     * Meters the calls of a front end, unless it meters its clients' requests itself. It may ask
-     * for its meter after it has got this service.
+     * Meters the calls of a front end, unless it meters its clients' requests itself. It may ask for its meter after it
+     * has got this service.
      */
     KvService ofFrontEnd(String protocol, KvService service) {
         Requester unknown = new Requester("", "", protocol, "");
         KvService metered = new MeteredCalls(service, meters.ofNative(), () -> unknown, true);
         return new KvService() {
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
-                return (meters.has(protocol) || isUnmetered(method) ? service : metered)
-                        .call(method, request);
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
+                return (meters.has(protocol) || isUnmetered(method) ? service : metered).call(method, request);
             }
 
             @Override

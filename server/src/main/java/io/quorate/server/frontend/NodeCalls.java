@@ -50,46 +50,39 @@ public final class NodeCalls {
         this.states = states;
     }
 
-    /**
-     * Creates the method table for the callers of one protocol, and registers this class's handlers
-     * in it.
-     */
+    /** Creates the method table for the callers of one protocol, and registers this class's handlers in it. */
     MethodTable newTable(MemberAddresses addresses) {
         MethodTable table = new MethodTable(new Failures(addresses::of, report::missingVoters));
         table.onCall(KvMethod.STATUS, request -> status(request, addresses));
-        table.onCall(
-                KvMethod.STATISTICS,
-                request -> database.countStatistics().thenApply(NodeCalls::statistics));
-        table.onImmediateCall(
-                KvMethod.CLUSTER_HEALTH, request -> report.clusterHealth(addresses::of));
+        table.onCall(KvMethod.STATISTICS, request -> database.countStatistics().thenApply(NodeCalls::statistics));
+        table.onImmediateCall(KvMethod.CLUSTER_HEALTH, request -> report.clusterHealth(addresses::of));
         table.onCall(KvMethod.TOP, top::answer);
         table.onImmediateCall(KvMethod.SET_FAULT, this::setFault);
         table.onImmediateCall(
                 KvMethod.PING,
-                request -> PingReply.newBuilder().setPayload(request.getPayload()).build());
-        table.onStream(
-                KvMethod.STATE, (request, sink) -> states.answer(request, sink, table.failures()));
+                request ->
+                        PingReply.newBuilder().setPayload(request.getPayload()).build());
+        table.onStream(KvMethod.STATE, (request, sink) -> states.answer(request, sink, table.failures()));
         return table;
     }
 
     private CompletionStage<StatusReply> status(StatusRequest request, MemberAddresses addresses) {
         if (!request.getDigest()) {
-            return CompletableFuture.completedFuture(withoutDigest(request, addresses).build());
+            return CompletableFuture.completedFuture(
+                    withoutDigest(request, addresses).build());
         }
         return digest(request.getDigestPosition())
-                .thenApply(digest -> withoutDigest(request, addresses).mergeFrom(digest).build());
+                .thenApply(digest ->
+                        withoutDigest(request, addresses).mergeFrom(digest).build());
     }
 
     private CompletionStage<StatusReply> digest(long position) {
-        return digests.at(position)
-                .thenCompose(requested -> {
-                    if (requested.isPresent()) {
-                        return CompletableFuture.completedStage(
-                                digestFields(position, requested.get(), true));
-                    }
-                    return digests.ofPresent()
-                            .thenApply(now -> digestFields(now.position(), now.hash(), false));
-                });
+        return digests.at(position).thenCompose(requested -> {
+            if (requested.isPresent()) {
+                return CompletableFuture.completedStage(digestFields(position, requested.get(), true));
+            }
+            return digests.ofPresent().thenApply(now -> digestFields(now.position(), now.hash(), false));
+        });
     }
 
     private static StatusReply digestFields(long position, Bytes hash, boolean isOfSnapshot) {
@@ -102,11 +95,8 @@ public final class NodeCalls {
 
     private StatusReply.Builder withoutDigest(StatusRequest request, MemberAddresses addresses) {
         StatusReply.Builder reply = status.get();
-        reply.getMembersBuilderList()
-                .forEach(member -> member.setClientAddress(addresses.of(member.getNode())));
-        return request.hasPastAfterMillis()
-                ? reply.setPast(history.after(request.getPastAfterMillis()))
-                : reply;
+        reply.getMembersBuilderList().forEach(member -> member.setClientAddress(addresses.of(member.getNode())));
+        return request.hasPastAfterMillis() ? reply.setPast(history.after(request.getPastAfterMillis())) : reply;
     }
 
     private SetFaultReply setFault(SetFaultRequest request) {

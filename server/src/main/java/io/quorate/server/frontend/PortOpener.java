@@ -26,8 +26,7 @@ public final class PortOpener implements FrontEndOpener {
     private final NamespaceAddresses addresses;
     private final Optional<OwnPorts> ownPorts;
 
-    PortOpener(
-            NodeId self, Router router, NamespaceAddresses addresses, Optional<OwnPorts> ownPorts) {
+    PortOpener(NodeId self, Router router, NamespaceAddresses addresses, Optional<OwnPorts> ownPorts) {
         this.self = self;
         this.router = router;
         this.addresses = addresses;
@@ -36,16 +35,15 @@ public final class PortOpener implements FrontEndOpener {
 
     @Override
     public KvFrontEnd open(String protocol, FrontEndContext context) {
-        FrontEndContext routed =
-                new FrontEndContext(
-                        context.address(),
-                        context.tls(),
-                        context.certificates(),
-                        context.messageBytesMax(),
-                        router.before(protocol, context.admission()),
-                        context.administers(),
-                        context.node(),
-                        context.budget());
+        FrontEndContext routed = new FrontEndContext(
+                context.address(),
+                context.tls(),
+                context.certificates(),
+                context.messageBytesMax(),
+                router.before(protocol, context.admission()),
+                context.administers(),
+                context.node(),
+                context.budget());
         KvFrontEnd frontEnd = KvFrontEndProvider.all().named(protocol).serve(routed);
         ownPorts.ifPresent(ports -> ports.addHost(protocol, frontEnd, routed));
         LOG.info("node {} serves clients at {} over {}", self, frontEnd.address(), protocol);

@@ -61,20 +61,14 @@ public final class PortSharer implements FrontEndOpener, NodeService {
         this.engine = engine;
         this.health = health;
 
-        this.switching =
-                new RecurringTask(
-                        scheduler,
-                        RETRY_MILLIS,
-                        () ->
-                                CompletableFuture.supplyAsync(
-                                        this::switchClients, scheduler::blocking));
+        this.switching = new RecurringTask(
+                scheduler, RETRY_MILLIS, () -> CompletableFuture.supplyAsync(this::switchClients, scheduler::blocking));
     }
 
     @Override
     public KvFrontEnd open(String protocol, FrontEndContext context) {
         KvFrontEnd port = node.open().frontEnd(protocol).orElseThrow();
-        ServedReplica replica =
-                new ServedReplica(namespace.name(), port, context, node.scheduler());
+        ServedReplica replica = new ServedReplica(namespace.name(), port, context, node.scheduler());
         byProtocol.put(protocol, replica);
         return replica;
     }
@@ -128,13 +122,10 @@ public final class PortSharer implements FrontEndOpener, NodeService {
                         .isPresent();
     }
 
-    /**
-     * A learner may be far behind. A voter that has missed its removal learns it from the catalog.
-     */
+    /** A learner may be far behind. A voter that has missed its removal learns it from the catalog. */
     public static boolean isInService(Namespace entry, NodeId self, Membership members) {
-        boolean hasLeft =
-                entry.getPhase() == Namespace.Phase.SETTLED
-                        && !entry.getNodesList().contains(self.value());
+        boolean hasLeft = entry.getPhase() == Namespace.Phase.SETTLED
+                && !entry.getNodesList().contains(self.value());
         return entry.getReady()
                 && !entry.getEnding()
                 && !hasLeft
@@ -143,15 +134,14 @@ public final class PortSharer implements FrontEndOpener, NodeService {
     }
 
     /**
-     * Whether a sole voter lacks members that its group has had, as an old copy of its folder may.
-     * It needs no peer to decide, so none would stop it in time.
+     * Whether a sole voter lacks members that its group has had, as an old copy of its folder may. It needs no peer to
+     * decide, so none would stop it in time.
      */
     private static boolean isAloneByMistake(Namespace entry, Membership members) {
         return members.voters().size() == 1
                 && entry.getNodesList().stream()
-                        .anyMatch(node ->
-                                !entry.getJoiningList().contains(node)
-                                        && !members.voters().contains(NodeId.of(node)));
+                        .anyMatch(node -> !entry.getJoiningList().contains(node)
+                                && !members.voters().contains(NodeId.of(node)));
     }
 
     private long switchClients() {

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Passes the writes of this node's own clients through an {@link AdmissionQueue}, before they are
- * proposed or forwarded. Thread-safe.
+ * Passes the writes of this node's own clients through an {@link AdmissionQueue}, before they are proposed or
+ * forwarded. Thread-safe.
  */
 final class WriteAdmission {
 
@@ -34,21 +34,19 @@ final class WriteAdmission {
 
     WriteAdmission(KvGroup group) {
         EngineLimits limits = group.node().config().engineLimits();
-        this.queue =
-                new AdmissionQueue<>(
-                        group.engine(),
-                        limits,
-                        new PendingLimit(limits),
-                        AdmissionQueue.Gate.OPEN,
-                        group.node().scheduler()::nanoTime,
-                        (reply, failure) ->
-                                failure == null || wasApplied(KvFailure.of(failure).detail()));
-        group.engine()
-                .addListener(event -> {
-                    if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
-                        queue.onLeaderChanged();
-                    }
-                });
+        this.queue = new AdmissionQueue<>(
+                group.engine(),
+                limits,
+                new PendingLimit(limits),
+                AdmissionQueue.Gate.OPEN,
+                group.node().scheduler()::nanoTime,
+                (reply, failure) ->
+                        failure == null || wasApplied(KvFailure.of(failure).detail()));
+        group.engine().addListener(event -> {
+            if (event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
+                queue.onLeaderChanged();
+            }
+        });
     }
 
     private static boolean wasApplied(ErrorDetail why) {
@@ -65,8 +63,7 @@ final class WriteAdmission {
             // The cast is safe: only the method WRITE has a WriteRequest.
             @SuppressWarnings("unchecked")
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
                 return request instanceof WriteRequest write && mayWait(write)
                         ? (CompletionStage<A>) admit(write, service)
                         : service.call(method, request);
@@ -82,10 +79,7 @@ final class WriteAdmission {
 
     private CompletionStage<WriteReply> admit(WriteRequest write, KvService service) {
         return queue.pass(write.getSerializedSize(), () -> service.call(KvMethod.WRITE, write))
-                .exceptionallyCompose(failure ->
-                        CompletableFuture.failedStage(
-                                FutureFailure.of(failure) instanceof ConsensusException
-                                        ? REFUSALS.of(failure)
-                                        : failure));
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(
+                        FutureFailure.of(failure) instanceof ConsensusException ? REFUSALS.of(failure) : failure));
     }
 }

@@ -12,8 +12,7 @@ import java.util.Optional;
  *
  * @param group empty on a standalone node
  */
-public record Consensus(
-        ConsensusEngine engine, Optional<Group> group, Runnable start, Runnable stop) {
+public record Consensus(ConsensusEngine engine, Optional<Group> group, Runnable start, Runnable stop) {
     public static Consensus of(Group group, Runnable start, Runnable stop) {
         return new Consensus(group.engine(), Optional.of(group), start, stop);
     }

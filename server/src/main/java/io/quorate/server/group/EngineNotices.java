@@ -8,10 +8,7 @@ import io.quorate.server.meter.NodeHistory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Records each change of engine, and warns if the configured engine is not the one recorded in the
- * node's data.
- */
+/** Records each change of engine, and warns if the configured engine is not the one recorded in the node's data. */
 public final class EngineNotices implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(EngineNotices.class);
 
@@ -21,11 +18,8 @@ public final class EngineNotices implements NodeService {
     private final boolean isConfigured;
     private int reportedGeneration;
 
-    /**
-     * @param isConfigured whether the config names this group's engine
-     */
-    public EngineNotices(
-            NodeConfig config, SwitchableEngine engine, NodeHistory history, boolean isConfigured) {
+    /** @param isConfigured whether the config names this group's engine */
+    public EngineNotices(NodeConfig config, SwitchableEngine engine, NodeHistory history, boolean isConfigured) {
         this.config = config;
         this.engine = engine;
         this.history = history;

@@ -65,19 +65,15 @@ public final class EngineService implements NodeService {
     }
 
     /**
-     * Handles a failure of the engine by stopping the node. If the cause is a committed call of a
-     * program that this node lacks, the node stays up instead, so that its status can name the
-     * program.
+     * Handles a failure of the engine by stopping the node. If the cause is a committed call of a program that this
+     * node lacks, the node stays up instead, so that its status can name the program.
      */
     private void failed(EngineEvent event) {
         Optional<String> waiting = programs.waiting();
         if (waiting.isPresent()) {
             LOG.error("node {} {}", event.node(), waiting.get());
         } else {
-            stop.raise(
-                    engine.status()
-                            .failure()
-                            .orElseGet(() -> new ConsensusError.InvariantBroken(event.detail())));
+            stop.raise(engine.status().failure().orElseGet(() -> new ConsensusError.InvariantBroken(event.detail())));
         }
     }
 

@@ -53,12 +53,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The key-value parts of one group at one node, above the group's engine and store: the database
- * and the handlers of its calls, its time, its programs and its expiry. A real node and the
- * simulator both build them here.
+ * The key-value parts of one group at one node, above the group's engine and store: the database and the handlers of
+ * its calls, its time, its programs and its expiry. A real node and the simulator both build them here.
  *
- * <p>The parts have no thread, clock or connection but those of the {@link SharedParts}, and no
- * static state. So a process may have many groups, and a simulated one depends on its seed alone.
+ * <p>The parts have no thread, clock or connection but those of the {@link SharedParts}, and no static state. So a
+ * process may have many groups, and a simulated one depends on its seed alone.
  */
 public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     private static final Logger LOG = LoggerFactory.getLogger(KvGroup.class);
@@ -101,65 +100,46 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
         store.programs().setQueryLimits(config.callLimits());
         this.clocks = new Clocks(config.self(), engine, store, peers, scheduler);
         this.database = database(node, engine, store, clocks);
-        this.correction =
-                new TimeCorrection(
-                        config, engine, store, database, clocks, node.transport(), scheduler);
+        this.correction = new TimeCorrection(config, engine, store, database, clocks, node.transport(), scheduler);
         DeadlineGate gate =
-                new DeadlineGate(
-                        config.engineLimits().proposalTimeout(),
-                        engine,
-                        clocks,
-                        correction,
-                        scheduler);
+                new DeadlineGate(config.engineLimits().proposalTimeout(), engine, clocks, correction, scheduler);
         this.members = new MemberPrograms(peers, store);
         this.programs = new ProgramCommands(config, engine, members, clocks, scheduler);
         this.missing = new MissingPrograms(engine, store, members, peers, scheduler);
         this.resumption = new StateResumption(config, engine, store, database, peers, scheduler);
-        this.disks =
-                new DiskFullGuard(
-                        engine,
-                        database,
-                        store,
-                        new DiskFullGuard.NodeParts(
-                                node.disk(),
-                                peers,
-                                node.readers(),
-                                scheduler,
-                                config.mode() != DeploymentMode.STANDALONE));
+        this.disks = new DiskFullGuard(
+                engine,
+                database,
+                store,
+                new DiskFullGuard.NodeParts(
+                        node.disk(), peers, node.readers(), scheduler, config.mode() != DeploymentMode.STANDALONE));
         this.clientDatabase = config.faultInjection() ? withFaults(node, database) : database;
-        this.watches =
-                new Watches(
-                        clientDatabase,
-                        ProcessLimits.current(),
-                        node.readers().forWakingWatches(),
-                        scheduler);
-        this.calls =
-                new DatabaseService(
-                        clientDatabase, watches, programs::of, gate, node.readers().forQueries());
-        this.batches =
-                new BatchWrites(
-                        database,
-                        clientDatabase,
-                        store.programs().available(),
-                        config.kvLimits(),
-                        new BatchWrites.Proposing(programs::of, members::mayMergeCalls, gate),
-                        scheduler);
+        this.watches = new Watches(
+                clientDatabase, ProcessLimits.current(), node.readers().forWakingWatches(), scheduler);
+        this.calls = new DatabaseService(
+                clientDatabase, watches, programs::of, gate, node.readers().forQueries());
+        this.batches = new BatchWrites(
+                database,
+                clientDatabase,
+                store.programs().available(),
+                config.kvLimits(),
+                new BatchWrites.Proposing(programs::of, members::mayMergeCalls, gate),
+                scheduler);
         this.forwarding = new PeerForwarding(config, number, node.transport(), peers, scheduler);
         this.lag = new ReplicaLag(engine, peers, scheduler);
-        this.services =
-                List.of(
-                        forwarding,
-                        clocks,
-                        correction,
-                        gate,
-                        missing,
-                        resumption,
-                        disks,
-                        new QueryVersions(engine, store, members),
-                        new KeyExpiry(engine, store, database, members, clocks, scheduler),
-                        new WakeUps(store, database, gate, programs, clocks, scheduler),
-                        new StateUpgrade(config, engine, store, database, peers, scheduler),
-                        new HistoryRelease(store, database, engine, scheduler));
+        this.services = List.of(
+                forwarding,
+                clocks,
+                correction,
+                gate,
+                missing,
+                resumption,
+                disks,
+                new QueryVersions(engine, store, members),
+                new KeyExpiry(engine, store, database, members, clocks, scheduler),
+                new WakeUps(store, database, gate, programs, clocks, scheduler),
+                new StateUpgrade(config, engine, store, database, peers, scheduler),
+                new HistoryRelease(store, database, engine, scheduler));
     }
 
     private static ReplicatedDatabase database(
@@ -205,15 +185,13 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     /**
      * Registers the handlers in a table, and returns the service that forwards what they refuse.
      *
-     * @param callersAddress returns the address at which a member serves the protocol of the
-     *     service's callers
+     * @param callersAddress returns the address at which a member serves the protocol of the service's callers
      */
     public ForwardingService forwardingFor(MethodTable table, IntFunction<String> callersAddress) {
         addTo(table);
         NodeConfig config = node.config();
         // Injected faults hit a follower's writes too, so these must pass its handlers.
-        Supplier<Optional<Member>> redirectsTo =
-                config.faultInjection() ? Optional::empty : database::redirectsTo;
+        Supplier<Optional<Member>> redirectsTo = config.faultInjection() ? Optional::empty : database::redirectsTo;
         return new ForwardingService(
                 new ForwardingService.GroupParts(
                         redirectsTo,
@@ -248,8 +226,7 @@ public final class KvGroup implements NodeService, StatusPart, NodeInfoPart {
     /** See {@link KvNode#queryLocally}. */
     public CompletionStage<Bytes> queryLocally(ProgramCall call, KvNode.QueryPool pool) {
         return database.queryLocally(call, pool == KvNode.QueryPool.WATCHES)
-                .exceptionallyCompose(
-                        failure -> CompletableFuture.failedStage(LOCAL_FAILURES.of(failure)));
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(LOCAL_FAILURES.of(failure)));
     }
 
     /** See {@link KvNode#runningCall}. */

@@ -17,24 +17,17 @@ public final class LeadershipHandover {
 
     private LeadershipHandover() {}
 
-    /**
-     * If this node leads, transfers leadership to any voter, and waits up to {@value #SECONDS_MAX}
-     * s for that.
-     */
+    /** If this node leads, transfers leadership to any voter, and waits up to {@value #SECONDS_MAX} s for that. */
     public static void from(NodeId self, ConsensusEngine engine) {
         if (!engine.status().leading()) {
             return;
         }
         try {
-            boolean done =
-                    engine.handOver()
-                            .toCompletableFuture()
-                            .completeOnTimeout(false, SECONDS_MAX, TimeUnit.SECONDS)
-                            .get();
-            LOG.info(
-                    "node {} {}",
-                    self,
-                    done ? "has handed leadership over" : "leads until it stops");
+            boolean done = engine.handOver()
+                    .toCompletableFuture()
+                    .completeOnTimeout(false, SECONDS_MAX, TimeUnit.SECONDS)
+                    .get();
+            LOG.info("node {} {}", self, done ? "has handed leadership over" : "leads until it stops");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {

@@ -17,10 +17,10 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.StateMachine;
-import io.quorate.support.ApplyCost;
 import io.quorate.api.internal.Shortage;
 import io.quorate.kv.protocol.SharedTask;
 import io.quorate.server.thread.DaemonThreads;
+import io.quorate.support.ApplyCost;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine of a standalone node. It applies each proposal at once, without a log, so the state
- * machine must be durable by itself. One thread applies, and each batch takes all proposals that
- * arrived during the previous one.
+ * The engine of a standalone node. It applies each proposal at once, without a log, so the state machine must be
+ * durable by itself. One thread applies, and each batch takes all proposals that arrived during the previous one.
  */
 public final class StandaloneEngine implements ConsensusEngine, ApplyCost.Source {
     private static final Logger LOG = LoggerFactory.getLogger(StandaloneEngine.class);
@@ -61,11 +60,7 @@ public final class StandaloneEngine implements ConsensusEngine, ApplyCost.Source
     private volatile Optional<ConsensusError> failure = Optional.empty();
 
     public StandaloneEngine(NodeId self, int group, StateMachine machine) {
-        this(
-                self,
-                group,
-                machine,
-                Executors.newSingleThreadExecutor(DaemonThreads.named("standalone-apply")));
+        this(self, group, machine, Executors.newSingleThreadExecutor(DaemonThreads.named("standalone-apply")));
     }
 
     StandaloneEngine(NodeId self, int group, StateMachine machine, ExecutorService thread) {
@@ -146,15 +141,13 @@ public final class StandaloneEngine implements ConsensusEngine, ApplyCost.Source
         for (int i = 0; i < batch.size(); i++) {
             batch.get(i)
                     .result()
-                    .complete(
-                            new ProposalResult.Decided(
-                                    decisions.get(i).position(), 0, results.get(i)));
+                    .complete(new ProposalResult.Decided(decisions.get(i).position(), 0, results.get(i)));
         }
     }
 
     /**
-     * Stops this engine after a failure of the store. Nothing more is applied, since the store's
-     * state is unknown until it is reopened.
+     * Stops this engine after a failure of the store. Nothing more is applied, since the store's state is unknown until
+     * it is reopened.
      */
     private void fail(List<Proposal> batch, Throwable thrown) {
         LOG.error("the store failed; nothing is written until a restart", thrown);
@@ -162,20 +155,12 @@ public final class StandaloneEngine implements ConsensusEngine, ApplyCost.Source
         failure = Optional.of(error);
         batch.forEach(proposal -> proposal.result().complete(new ProposalResult.Unknown(error)));
         EngineEvent event =
-                new EngineEvent(
-                        EngineEvent.Kind.FAILED,
-                        self,
-                        group,
-                        0,
-                        applied,
-                        Optional.empty(),
-                        error.message());
+                new EngineEvent(EngineEvent.Kind.FAILED, self, group, 0, applied, Optional.empty(), error.message());
         listeners.forEach(listener -> listener.onEvent(event));
     }
 
     private static ConsensusError errorOf(Throwable thrown) {
-        if (thrown instanceof ConsensusException known
-                && known.error() instanceof ConsensusError.Corrupt damage) {
+        if (thrown instanceof ConsensusException known && known.error() instanceof ConsensusError.Corrupt damage) {
             return damage;
         }
         return Shortage.of(thrown).isPresent()
@@ -206,8 +191,7 @@ public final class StandaloneEngine implements ConsensusEngine, ApplyCost.Source
 
     private static <T> CompletionStage<T> unsupported() {
         return CompletableFuture.failedStage(
-                new ConsensusError.Invalid("a standalone node has no log and no members")
-                        .asException());
+                new ConsensusError.Invalid("a standalone node has no log and no members").asException());
     }
 
     @Override
@@ -232,9 +216,7 @@ public final class StandaloneEngine implements ConsensusEngine, ApplyCost.Source
 
     @Override
     public String explain() {
-        return failure.isEmpty()
-                ? "executes at once, without consensus"
-                : "has stopped permanently: the store failed";
+        return failure.isEmpty() ? "executes at once, without consensus" : "has stopped permanently: the store failed";
     }
 
     @Override

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The two files that change when a node founds a cluster. The <em>request</em>, in the node's
- * folder, lets it found once with a majority. The <em>marker</em>, outside the data, keeps it from
- * founding again by itself when all data is gone.
+ * The two files that change when a node founds a cluster. The <em>request</em>, in the node's folder, lets it found
+ * once with a majority. The <em>marker</em>, outside the data, keeps it from founding again by itself when all data is
+ * gone.
  */
 public record FoundingFiles(NodeConfig config) {
 
@@ -29,9 +29,7 @@ public record FoundingFiles(NodeConfig config) {
         return requestFile();
     }
 
-    /**
-     * Whether there is a request. It is deleted, so that it counts for this run of the node only.
-     */
+    /** Whether there is a request. It is deleted, so that it counts for this run of the node only. */
     boolean takeRequest() throws IOException {
         boolean isRequested = Files.exists(requestFile());
         if (isRequested) {
@@ -54,14 +52,15 @@ public record FoundingFiles(NodeConfig config) {
     }
 
     /**
-     * The rule for this start. A node that cannot write the marker cannot tell a new cluster from
-     * one that has lost all data, and so waits for a request too.
+     * The rule for this start. A node that cannot write the marker cannot tell a new cluster from one that has lost all
+     * data, and so waits for a request too.
      *
      * @param isEmpty whether the node's storage is new, and was not restored
      */
     public FoundingRule rule(boolean isEmpty) {
-        boolean mayHaveLostAll =
-                isEmpty && keepsData() && (marker().isPresent() || unwritableMarker().isPresent());
+        boolean mayHaveLostAll = isEmpty
+                && keepsData()
+                && (marker().isPresent() || unwritableMarker().isPresent());
         return mayHaveLostAll ? FoundingRule.MANUAL : config.founding();
     }
 
@@ -78,11 +77,10 @@ public record FoundingFiles(NodeConfig config) {
     /** Says why the marker holds the node back, as the end of a clause; empty if it does not. */
     String markerClause() {
         return marker().map(", although %s says that the cluster was bootstrapped"::formatted)
-                .or(() ->
-                        unwritableMarker()
-                                .map(
-                                        ", since it cannot write %s (cluster.founded_file), and so cannot tell whether the cluster is new"
-                                                ::formatted))
+                .or(() -> unwritableMarker()
+                        .map(
+                                ", since it cannot write %s (cluster.founded_file), and so cannot tell whether the cluster is new"
+                                        ::formatted))
                 .orElse("");
     }
 

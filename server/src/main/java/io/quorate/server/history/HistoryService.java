@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes an operator's request to found a cluster to the gate, and reports what the gate knows in
- * the status: the node's history, its problems, and a change of the transport.
+ * Passes an operator's request to found a cluster to the gate, and reports what the gate knows in the status: the
+ * node's history, its problems, and a change of the transport.
  */
 @Singleton
 @Replicated
@@ -43,17 +43,13 @@ final class HistoryService implements NodeService, StatusPart {
     private volatile boolean isMarked;
     private volatile boolean hasWarned;
 
-    HistoryService(
-            NodeConfig config, HistoryGate gate, PeerConnections connections, Scheduler scheduler) {
+    HistoryService(NodeConfig config, HistoryGate gate, PeerConnections connections, Scheduler scheduler) {
         this.connections = connections;
         this.config = config;
         this.gate = gate;
         this.files = new FoundingFiles(config);
-        this.task =
-                new RecurringTask(
-                        scheduler,
-                        FOUNDED_POLL_MILLIS,
-                        () -> CompletableFuture.supplyAsync(this::check, scheduler::blocking));
+        this.task = new RecurringTask(
+                scheduler, FOUNDED_POLL_MILLIS, () -> CompletableFuture.supplyAsync(this::check, scheduler::blocking));
     }
 
     @Override
@@ -101,63 +97,56 @@ final class HistoryService implements NodeService, StatusPart {
         for (Problem problem : history.problems()) {
             Advice advice = adviceFor(problem);
             String suffix = problem.kind() == HistoryStatus.Kind.NOT_FOUNDED ? markerClause : "";
-            StatusPart.concern(
-                    status,
-                    advice.kind,
-                    problem.description() + suffix,
-                    advice.remedy,
-                    advice.command);
+            StatusPart.concern(status, advice.kind, problem.description() + suffix, advice.remedy, advice.command);
         }
-        gate.transportChange()
-                .ifPresent(change -> {
-                    StatusNotes.transportChange(status, change);
-                    StatusNotes.concern(status, change.concern());
-                });
+        gate.transportChange().ifPresent(change -> {
+            StatusNotes.transportChange(status, change);
+            StatusNotes.concern(status, change.concern());
+        });
     }
 
     private record Advice(ConcernKind kind, String remedy, String command) {}
 
     private Advice adviceFor(Problem problem) {
         return switch (problem.kind()) {
-            case NOT_FOUNDED ->
-                    new Advice(ConcernKind.FOUNDING, "start all nodes; " + files.remedy(), "");
+            case NOT_FOUNDED -> new Advice(ConcernKind.FOUNDING, "start all nodes; " + files.remedy(), "");
             case FOUNDERS_DIFFER ->
-                    new Advice(
-                            ConcernKind.FOUNDING,
-                            "give all nodes the same cluster.members; after a restore, empty the"
-                                    + " folder of each node that lacks the backup, and restore it"
-                                    + " from the same file",
-                            "");
+                new Advice(
+                        ConcernKind.FOUNDING,
+                        "give all nodes the same cluster.members; after a restore, empty the"
+                                + " folder of each node that lacks the backup, and restore it"
+                                + " from the same file",
+                        "");
             case NOT_ADDED ->
-                    new Advice(
-                            ConcernKind.MEMBER_LIST,
-                            "check the addresses, and add it to the running cluster",
-                            "quorate cluster add " + problem.node());
+                new Advice(
+                        ConcernKind.MEMBER_LIST,
+                        "check the addresses, and add it to the running cluster",
+                        "quorate cluster add " + problem.node());
             case MEMBER_LIST ->
-                    new Advice(
-                            ConcernKind.MEMBER_LIST,
-                            "a config changes no running cluster: run 'quorate cluster add' or"
-                                    + " 'remove', or correct cluster.members and restart the node",
-                            "quorate cluster members");
+                new Advice(
+                        ConcernKind.MEMBER_LIST,
+                        "a config changes no running cluster: run 'quorate cluster add' or"
+                                + " 'remove', or correct cluster.members and restart the node",
+                        "quorate cluster members");
             case OTHER_HISTORY ->
-                    new Advice(
-                            ConcernKind.OTHER_HISTORY,
-                            "if that is a node of another cluster, correct the addresses;"
-                                    + " otherwise save both with 'quorate cluster backup --local',"
-                                    + " and keep one: 'quorate cluster replace' the other's nodes,"
-                                    + " or restore its backup",
-                            "");
+                new Advice(
+                        ConcernKind.OTHER_HISTORY,
+                        "if that is a node of another cluster, correct the addresses;"
+                                + " otherwise save both with 'quorate cluster backup --local',"
+                                + " and keep one: 'quorate cluster replace' the other's nodes,"
+                                + " or restore its backup",
+                        "");
             case DATA_LOST ->
-                    new Advice(
-                            ConcernKind.OTHER_HISTORY,
-                            "if that is a node of another cluster, correct the addresses;"
-                                    + " otherwise put its data back, or replace it",
-                            "quorate cluster replace " + problem.node());
+                new Advice(
+                        ConcernKind.OTHER_HISTORY,
+                        "if that is a node of another cluster, correct the addresses;"
+                                + " otherwise put its data back, or replace it",
+                        "quorate cluster replace " + problem.node());
             case OLD_RELEASE ->
-                    new Advice(
-                            ConcernKind.OLD_RELEASE,
-                            "stop all nodes and upgrade them together; or, to avoid that outage, upgrade each node to 0.6.0 first, and from 0.3.0 or older to 0.4.0 before that",
-                            "");
+                new Advice(
+                        ConcernKind.OLD_RELEASE,
+                        "stop all nodes and upgrade them together; or, to avoid that outage, upgrade each node to 0.6.0 first, and from 0.3.0 or older to 0.4.0 before that",
+                        "");
         };
     }
 }

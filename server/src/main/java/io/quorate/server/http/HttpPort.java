@@ -39,8 +39,7 @@ public final class HttpPort {
      *
      * @throws IllegalStateException if the node cannot listen there
      */
-    public static HttpFrontEnd open(
-            NodeConfig config, Optional<KvTls> clientTls, Function<Request, Reply> pages) {
+    public static HttpFrontEnd open(NodeConfig config, Optional<KvTls> clientTls, Function<Request, Reply> pages) {
         try {
             return new HttpFrontEnd(
                     config.httpAddress(),

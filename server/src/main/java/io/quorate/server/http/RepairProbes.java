@@ -20,10 +20,7 @@ public final class RepairProbes {
         this.config = config;
     }
 
-    /**
-     * Starts to listen, unless it already does. If the address is taken, the repair continues
-     * without probes.
-     */
+    /** Starts to listen, unless it already does. If the address is taken, the repair continues without probes. */
     public void start() {
         if (http != null || config.httpAddress().isEmpty()) {
             return;

@@ -1,9 +1,9 @@
 package io.quorate.server.kv;
 
-import io.quorate.support.Burst;
 import io.quorate.kv.protocol.batch.BatchPacer;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,21 +14,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Decides at the leader which batches of the front ends, of any node, share a log entry. While a
- * round of entries is on its way, further batches are held, and then form the next round, with one
- * entry for each program. A batch that finds no round in flight or held waits for nothing.
- * Thread-safe.
+ * Decides at the leader which batches of the front ends, of any node, share a log entry. While a round of entries is on
+ * its way, further batches are held, and then form the next round, with one entry for each program. A batch that finds
+ * no round in flight or held waits for nothing. Thread-safe.
  *
- * <p>Held batches show that clients are busy, and those of the last round are about to send again.
- * So, as in a front end's {@link BatchPacer}, the next round lingers for them, for at most half the
- * time that the last one took.
+ * <p>Held batches show that clients are busy, and those of the last round are about to send again. So, as in a front
+ * end's {@link BatchPacer}, the next round lingers for them, for at most half the time that the last one took.
  *
  * @param <T> a batch
  */
 final class BatchMerger<T> {
     /**
-     * The longest hold after the start of a round, so that a slow round trip between the nodes is
-     * not waited for twice.
+     * The longest hold after the start of a round, so that a slow round trip between the nodes is not waited for twice.
      */
     static final long HOLD_MILLIS_MAX = 10;
 
@@ -57,9 +54,7 @@ final class BatchMerger<T> {
     private int lastRoundCount;
     private long lastRoundNanos;
 
-    /**
-     * @param proposer proposes batches as one entry; its stage completes when that has an outcome
-     */
+    /** @param proposer proposes batches as one entry; its stage completes when that has an outcome */
     BatchMerger(Scheduler scheduler, Function<List<T>, CompletionStage<?>> proposer) {
         this.scheduler = scheduler;
         this.proposer = proposer;
@@ -77,9 +72,7 @@ final class BatchMerger<T> {
             }
             heldCount++;
             held.computeIfAbsent(kind, same -> new ArrayList<>()).add(batch);
-            isIdle =
-                    (entriesInFlight == 0 && heldCount >= expected)
-                            || (isFirst && holdMillisLeft() <= 0);
+            isIdle = (entriesInFlight == 0 && heldCount >= expected) || (isFirst && holdMillisLeft() <= 0);
 
             heldBytes += bytes;
             if (heldBytes >= FULL_BYTES) {
@@ -138,10 +131,7 @@ final class BatchMerger<T> {
                 return;
             }
             long now = scheduler.nanoTime();
-            lingerMillis =
-                    Math.min(
-                            LINGER_MILLIS_MAX,
-                            TimeUnit.NANOSECONDS.toMillis(now - lastRoundNanos) / 2);
+            lingerMillis = Math.min(LINGER_MILLIS_MAX, TimeUnit.NANOSECONDS.toMillis(now - lastRoundNanos) / 2);
             dueNanos = now + TimeUnit.MILLISECONDS.toNanos(lingerMillis);
             expected = heldCount + lastRoundCount;
         }
@@ -161,8 +151,6 @@ final class BatchMerger<T> {
     }
 
     private synchronized long holdMillisLeft() {
-        return held.isEmpty()
-                ? RecurringTask.IDLE
-                : TimeUnit.NANOSECONDS.toMillis(dueNanos - scheduler.nanoTime());
+        return held.isEmpty() ? RecurringTask.IDLE : TimeUnit.NANOSECONDS.toMillis(dueNanos - scheduler.nanoTime());
     }
 }

@@ -41,24 +41,22 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the writes in which front ends send the requests of their clients. It proposes several as
- * one {@link MergedCall}, and others like any call of a program. Thread-safe.
+ * Handles the writes in which front ends send the requests of their clients. It proposes several as one
+ * {@link MergedCall}, and others like any call of a program. Thread-safe.
  *
- * <p>The state does not keep a small reply to a merged write. A retry gets it from the memory of
- * the leader, or else from that of the front end's own node, which applies the write too.
+ * <p>The state does not keep a small reply to a merged write. A retry gets it from the memory of the leader, or else
+ * from that of the front end's own node, which applies the write too.
  */
 public final class BatchWrites {
     private static final int PART_BYTES_MAX = 2 * BatchMerger.FULL_BYTES;
 
     /** The outcome of a write that has run, if neither node has its reply any more. */
-    private static final ErrorDetail REPLY_LOST =
-            ErrorDetail.newBuilder()
-                    .setCode(KvErrorCode.OUTCOME_UNKNOWN)
-                    .setMessage(
-                            "the write has run, but its reply was lost with a change of the leader")
-                    .setOutcomeUnknown(true)
-                    .setRecorded(true)
-                    .build();
+    private static final ErrorDetail REPLY_LOST = ErrorDetail.newBuilder()
+            .setCode(KvErrorCode.OUTCOME_UNKNOWN)
+            .setMessage("the write has run, but its reply was lost with a change of the leader")
+            .setOutcomeUnknown(true)
+            .setRecorded(true)
+            .build();
 
     /**
      * How a call becomes a command.
@@ -72,10 +70,7 @@ public final class BatchWrites {
             WriteGate gate) {}
 
     private record Write(
-            BatchProgram program,
-            ProgramCall call,
-            SessionCall session,
-            CompletableFuture<KvOutcome.Replied> outcome) {
+            BatchProgram program, ProgramCall call, SessionCall session, CompletableFuture<KvOutcome.Replied> outcome) {
         Bytes requests() {
             return call.arguments().get(call.arguments().size() - 1);
         }
@@ -107,9 +102,7 @@ public final class BatchWrites {
     /** The size above which a write is not merged. An entry has less than twice as much. */
     private final int bytesMax;
 
-    /**
-     * @param database the replica as clients see it
-     */
+    /** @param database the replica as clients see it */
     public BatchWrites(
             ReplicatedDatabase replica,
             KvDatabase database,
@@ -145,12 +138,11 @@ public final class BatchWrites {
 
     private CompletionStage<WriteReply> write(WriteRequest request) {
         ProgramCall call = CommandConversion.call(request.getProgramCall());
-        Write write =
-                new Write(
-                        Objects.requireNonNull(programs.get(call.program())),
-                        call,
-                        CommandConversion.session(request).orElseThrow(),
-                        new CompletableFuture<>());
+        Write write = new Write(
+                Objects.requireNonNull(programs.get(call.program())),
+                call,
+                CommandConversion.session(request).orElseThrow(),
+                new CompletableFuture<>());
         int bytes = request.getSerializedSize();
         if (bytes > bytesMax) {
             proposeAlone(write);
@@ -175,8 +167,8 @@ public final class BatchWrites {
     }
 
     /**
-     * Handles the failure of a batch at the node of its front end: if the leader has lost the
-     * reply, this node looks for its own, once it has applied the write.
+     * Handles the failure of a batch at the node of its front end: if the leader has lost the reply, this node looks
+     * for its own, once it has applied the write.
      */
     public CompletionStage<WriteReply> recover(WriteRequest request, KvFailure failure) {
         if (!failure.detail().getCode().equals(KvErrorCode.OUTCOME_UNKNOWN)
@@ -184,12 +176,12 @@ public final class BatchWrites {
             return CompletableFuture.failedStage(failure);
         }
         SessionCall call = CommandConversion.session(request).orElseThrow();
-        KvFailure behind = KvFailure.answer(REPLY_LOST.toBuilder().setRecorded(false).build());
+        KvFailure behind =
+                KvFailure.answer(REPLY_LOST.toBuilder().setRecorded(false).build());
         return replica.readVersion(ReadMode.LINEARIZABLE)
-                .handle((version, unread) ->
-                        replica.recentReply(call)
-                                .map(DatabaseService::reply)
-                                .orElseThrow(() -> unread == null ? failure : behind));
+                .handle((version, unread) -> replica.recentReply(call)
+                        .map(DatabaseService::reply)
+                        .orElseThrow(() -> unread == null ? failure : behind));
     }
 
     private CompletionStage<?> propose(List<Write> writes) {
@@ -223,16 +215,14 @@ public final class BatchWrites {
         for (Write write : writes) {
             SessionCall call = write.session();
             int count = writes.size() == 1 ? 0 : write.program().count(write.requests());
-            parts.add(
-                    new MergedCall.Part(call.session(), call.sequence(), count, write.requests()));
+            parts.add(new MergedCall.Part(call.session(), call.sequence(), count, write.requests()));
         }
         return parts;
     }
 
     private CompletionStage<Void> proposeMerged(MergedCall merged, List<Write> writes) {
-        boolean isAllowed =
-                merged.call().program().equals(LimitedCall.ID)
-                        && proposing.mayMerge().test(merged.call().members());
+        boolean isAllowed = merged.call().program().equals(LimitedCall.ID)
+                && proposing.mayMerge().test(merged.call().members());
         isMerging = isAllowed;
         return isAllowed
                 ? run(merged.encode(), Optional.empty())
@@ -251,12 +241,10 @@ public final class BatchWrites {
     }
 
     private CompletionStage<Void> proposeEachAlone(List<Write> writes) {
-        return CompletableFuture.allOf(
-                writes.stream().map(this::proposeAlone).toArray(CompletableFuture[]::new));
+        return CompletableFuture.allOf(writes.stream().map(this::proposeAlone).toArray(CompletableFuture[]::new));
     }
 
-    private CompletionStage<KvOutcome.Replied> run(
-            KvCommand.Run command, Optional<SessionCall> session) {
+    private CompletionStage<KvOutcome.Replied> run(KvCommand.Run command, Optional<SessionCall> session) {
         return proposing.gate().pass(() -> database.run(command, session));
     }
 

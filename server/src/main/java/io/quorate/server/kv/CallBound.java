@@ -10,11 +10,7 @@ public interface CallBound {
 
     CallBound NONE = (call, proposal) -> proposal.apply(call);
 
-    /**
-     * Gives {@code proposal} the call or a bounded form of it, and again if that had no effect.
-     * Must not block.
-     */
+    /** Gives {@code proposal} the call or a bounded form of it, and again if that had no effect. Must not block. */
     CompletionStage<KvOutcome.Replied> pass(
-            KvCommand.Run call,
-            Function<KvCommand.Run, CompletionStage<KvOutcome.Replied>> proposal);
+            KvCommand.Run call, Function<KvCommand.Run, CompletionStage<KvOutcome.Replied>> proposal);
 }

@@ -28,9 +28,7 @@ public final class CommandCheck {
     private final ActionCheck actions = new ActionCheck();
     private final MutationCheck mutations = new MutationCheck();
 
-    /**
-     * @param unableToReceive finds a member that cannot receive a payload of the given size
-     */
+    /** @param unableToReceive finds a member that cannot receive a payload of the given size */
     CommandCheck(KvLimits limits, IntFunction<Optional<NodeId>> unableToReceive) {
         this.limits = limits;
         this.unableToReceive = unableToReceive;
@@ -45,13 +43,10 @@ public final class CommandCheck {
         require(command.action().dispatch(actions));
         Bytes encoded = KvCommandCodec.encode(command);
         if (encoded.size() > limits.commandBytesMax()) {
-            throw new KvException(
-                    new KvError.TooLarge(
-                            command.action() instanceof KvCommand.Commit
-                                    ? "transaction"
-                                    : "command",
-                            encoded.size(),
-                            limits.commandBytesMax()));
+            throw new KvException(new KvError.TooLarge(
+                    command.action() instanceof KvCommand.Commit ? "transaction" : "command",
+                    encoded.size(),
+                    limits.commandBytesMax()));
         }
         require(problemWithMembers(encoded.size()));
         return encoded;
@@ -65,10 +60,9 @@ public final class CommandCheck {
         }
         return unableToReceive
                 .apply(payloadBytes)
-                .map(member ->
-                        new KvError.Invalid(
-                                "a command of %d bytes is too large for node %s, which runs an older release; upgrade it first"
-                                        .formatted(commandBytes, member)));
+                .map(member -> new KvError.Invalid(
+                        "a command of %d bytes is too large for node %s, which runs an older release; upgrade it first"
+                                .formatted(commandBytes, member)));
     }
 
     private static void require(Optional<KvError> problem) {
@@ -80,26 +74,22 @@ public final class CommandCheck {
     private Optional<KvError> problem(Transaction transaction) {
         int ranges = transaction.reads().size() + transaction.writeConflicts().size();
         if (ranges > KvLimits.CONFLICT_RANGES_MAX) {
-            return Optional.of(
-                    new KvError.TooMany("conflict ranges", ranges, KvLimits.CONFLICT_RANGES_MAX));
+            return Optional.of(new KvError.TooMany("conflict ranges", ranges, KvLimits.CONFLICT_RANGES_MAX));
         }
         for (Mutation mutation : transaction.mutations()) {
-            Optional<KvError> problem =
-                    problemWithName(mutation.columnFamily()).or(() -> mutation.dispatch(mutations));
+            Optional<KvError> problem = problemWithName(mutation.columnFamily()).or(() -> mutation.dispatch(mutations));
             if (problem.isPresent()) {
                 return problem;
             }
         }
-        return problemWithRanges(transaction.reads())
-                .or(() -> problemWithRanges(transaction.writeConflicts()));
+        return problemWithRanges(transaction.reads()).or(() -> problemWithRanges(transaction.writeConflicts()));
     }
 
     private Optional<KvError> problemWithRanges(List<KeyRange> ranges) {
         for (KeyRange range : ranges) {
-            Optional<KvError> problem =
-                    problemWithName(range.columnFamily())
-                            .or(() -> problemWithBound(range.begin()))
-                            .or(() -> range.end().flatMap(this::problemWithBound));
+            Optional<KvError> problem = problemWithName(range.columnFamily())
+                    .or(() -> problemWithBound(range.begin()))
+                    .or(() -> range.end().flatMap(this::problemWithBound));
             if (problem.isPresent()) {
                 return problem;
             }
@@ -107,31 +97,23 @@ public final class CommandCheck {
         return Optional.empty();
     }
 
-    /**
-     * The bound of a range may be one byte longer than a key, so that it can sort just after the
-     * longest key.
-     */
+    /** The bound of a range may be one byte longer than a key, so that it can sort just after the longest key. */
     private Optional<KvError> problemWithBound(Bytes end) {
         int limit = limits.keyBytesMax() + 1;
-        return end.size() > limit
-                ? Optional.of(new KvError.TooLarge("key", end.size(), limit))
-                : Optional.empty();
+        return end.size() > limit ? Optional.of(new KvError.TooLarge("key", end.size(), limit)) : Optional.empty();
     }
 
     private static Optional<KvError> problemWithName(String name) {
         return name.length() > ColumnFamilies.NAME_BYTES_MAX
-                ? Optional.of(
-                        new KvError.Invalid(
-                                "the name of a column family has at most "
-                                        + ColumnFamilies.NAME_BYTES_MAX
-                                        + " letters, not "
-                                        + name.length()))
+                ? Optional.of(new KvError.Invalid("the name of a column family has at most "
+                        + ColumnFamilies.NAME_BYTES_MAX
+                        + " letters, not "
+                        + name.length()))
                 : Optional.empty();
     }
 
     private final class ActionCheck
-            implements KvCommand.Action.Handler<Optional<KvError>>,
-                    KvOperation.Handler<Optional<KvError>> {
+            implements KvCommand.Action.Handler<Optional<KvError>>, KvOperation.Handler<Optional<KvError>> {
         @Override
         public Optional<KvError> onWrite(KvCommand.Write write) {
             return problemWithName(write.operation().columnFamily())
@@ -197,8 +179,7 @@ public final class CommandCheck {
 
         @Override
         public Optional<KvError> onDeleteRange(Mutation.DeleteRange delete) {
-            return problemWithBound(delete.key())
-                    .or(() -> delete.end().flatMap(CommandCheck.this::problemWithBound));
+            return problemWithBound(delete.key()).or(() -> delete.end().flatMap(CommandCheck.this::problemWithBound));
         }
 
         @Override

@@ -36,49 +36,38 @@ public final class CommandConversion {
     static KvCommand.Action action(WriteRequest request) {
         return switch (request.getOperationCase()) {
             case PUT ->
-                    new KvCommand.Write(
-                            new KvOperation.Put(
-                                    request.getPut().getColumnFamily(),
-                                    bytes(request.getPut().getKey()),
-                                    bytes(request.getPut().getValue())));
+                new KvCommand.Write(new KvOperation.Put(
+                        request.getPut().getColumnFamily(),
+                        bytes(request.getPut().getKey()),
+                        bytes(request.getPut().getValue())));
             case DELETE ->
-                    new KvCommand.Write(
-                            new KvOperation.Delete(
-                                    request.getDelete().getColumnFamily(),
-                                    bytes(request.getDelete().getKey())));
+                new KvCommand.Write(new KvOperation.Delete(
+                        request.getDelete().getColumnFamily(),
+                        bytes(request.getDelete().getKey())));
             case CREATE_COLUMN_FAMILY ->
-                    new KvCommand.Write(
-                            new KvOperation.CreateColumnFamily(
-                                    request.getCreateColumnFamily().getName()));
+                new KvCommand.Write(new KvOperation.CreateColumnFamily(
+                        request.getCreateColumnFamily().getName()));
             case DROP_COLUMN_FAMILY ->
-                    new KvCommand.Write(
-                            new KvOperation.DropColumnFamily(
-                                    request.getDropColumnFamily().getName()));
+                new KvCommand.Write(new KvOperation.DropColumnFamily(
+                        request.getDropColumnFamily().getName()));
             case COMMIT -> new KvCommand.Commit(transaction(request.getCommit()));
             case OPEN_SESSION ->
-                    new KvCommand.OpenSession(request.getOpenSession().getLeaseMillis());
+                new KvCommand.OpenSession(request.getOpenSession().getLeaseMillis());
             case END_SESSION -> new KvCommand.EndSession(request.getEndSession().getSession());
             default -> throw new KvException(new KvError.Invalid("the request names no operation"));
         };
     }
 
     /**
-     * The program call that a request makes; empty if it makes none. An expiring put is a call of
-     * {@link TimeToLive}.
+     * The program call that a request makes; empty if it makes none. An expiring put is a call of {@link TimeToLive}.
      */
     static Optional<ProgramCall> call(WriteRequest request) {
         if (request.hasExpiringPut()) {
             ExpiringPut put = request.getExpiringPut();
-            return Optional.of(
-                    TimeToLive.put(
-                            put.getColumnFamily(),
-                            bytes(put.getKey()),
-                            bytes(put.getValue()),
-                            put.getTtlMillis()));
+            return Optional.of(TimeToLive.put(
+                    put.getColumnFamily(), bytes(put.getKey()), bytes(put.getValue()), put.getTtlMillis()));
         }
-        return request.hasProgramCall()
-                ? Optional.of(call(request.getProgramCall()))
-                : Optional.empty();
+        return request.hasProgramCall() ? Optional.of(call(request.getProgramCall())) : Optional.empty();
     }
 
     static ProgramCall call(io.quorate.kv.v1.ProgramCall call) {
@@ -92,34 +81,30 @@ public final class CommandConversion {
         if (!request.hasSession()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new SessionCall(
-                        request.getSession().getSession(),
-                        request.getSession().getSequence(),
-                        request.getSession().getAcknowledged()));
+        return Optional.of(new SessionCall(
+                request.getSession().getSession(),
+                request.getSession().getSequence(),
+                request.getSession().getAcknowledged()));
     }
 
     private static Transaction transaction(Commit commit) {
 
         return new Transaction(
-                commit.hasReadVersion()
-                        ? OptionalLong.of(commit.getReadVersion())
-                        : OptionalLong.empty(),
+                commit.hasReadVersion() ? OptionalLong.of(commit.getReadVersion()) : OptionalLong.empty(),
                 ranges(commit.getReadsList()),
                 ranges(commit.getWriteConflictsList()),
-                commit.getMutationsList().stream().map(CommandConversion::mutation).toList());
+                commit.getMutationsList().stream()
+                        .map(CommandConversion::mutation)
+                        .toList());
     }
 
     private static List<KeyRange> ranges(List<io.quorate.kv.v1.KeyRange> messages) {
         List<KeyRange> ranges = new ArrayList<>(messages.size());
         for (io.quorate.kv.v1.KeyRange range : messages) {
-            ranges.add(
-                    new KeyRange(
-                            range.getColumnFamily(),
-                            bytes(range.getBegin()),
-                            range.hasEnd()
-                                    ? Optional.of(bytes(range.getEnd()))
-                                    : Optional.empty()));
+            ranges.add(new KeyRange(
+                    range.getColumnFamily(),
+                    bytes(range.getBegin()),
+                    range.hasEnd() ? Optional.of(bytes(range.getEnd())) : Optional.empty()));
         }
         return ranges;
     }
@@ -132,17 +117,11 @@ public final class CommandConversion {
             case PUT -> new Mutation.Put(family, key, value);
             case DELETE -> new Mutation.Delete(family, key);
             case DELETE_RANGE ->
-                    new Mutation.DeleteRange(
-                            family,
-                            key,
-                            mutation.hasEnd()
-                                    ? Optional.of(bytes(mutation.getEnd()))
-                                    : Optional.empty());
+                new Mutation.DeleteRange(
+                        family, key, mutation.hasEnd() ? Optional.of(bytes(mutation.getEnd())) : Optional.empty());
             case PUT_STAMPED_KEY -> new Mutation.PutStampedKey(family, key, value);
             case PUT_STAMPED_VALUE -> new Mutation.PutStampedValue(family, key, value);
-            default ->
-                    throw new KvException(
-                            new KvError.Invalid("a mutation's kind is not known here"));
+            default -> throw new KvException(new KvError.Invalid("a mutation's kind is not known here"));
         };
     }
 

@@ -39,8 +39,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Handles the calls that read or write data, over every client protocol: limits, sessions,
- * freshness and errors are the same for all.
+ * Handles the calls that read or write data, over every client protocol: limits, sessions, freshness and errors are the
+ * same for all.
  */
 public final class DatabaseService {
     private static final int RANGE_ENTRIES_MAX = 10_000;
@@ -79,30 +79,21 @@ public final class DatabaseService {
         table.onCall(KvMethod.GET, request -> get(request).thenApply(DatabaseService::found));
         table.onCall(KvMethod.RANGE, request -> range(request).thenApply(DatabaseService::entries));
         table.onCall(KvMethod.LIST_COLUMN_FAMILIES, this::columnFamilies);
-        table.onStream(
-                KvMethod.RANGE_STREAM,
-                (request, sink) -> rangeStream(request, sink, table.failures()));
-        table.onStream(
-                KvMethod.WATCH,
-                (request, sink) -> WatchReplies.begin(watches, table.failures(), request, sink));
+        table.onStream(KvMethod.RANGE_STREAM, (request, sink) -> rangeStream(request, sink, table.failures()));
+        table.onStream(KvMethod.WATCH, (request, sink) -> WatchReplies.begin(watches, table.failures(), request, sink));
     }
 
     private KvStream rangeStream(RangeRequest request, KvSink<RangeReply> sink, Failures failures) {
-        RangeStream stream =
-                new RangeStream(
-                        database,
-                        query(request),
-                        request.getLimit() == 0
-                                ? Long.MAX_VALUE
-                                : Integer.toUnsignedLong(request.getLimit()),
-                        request.hasVersion()
-                                ? OptionalLong.of(request.getVersion())
-                                : OptionalLong.empty(),
-                        mode(request.getFreshness()),
-                        sink,
-                        failures,
-                        new HoldDeadline(System::nanoTime),
-                        readers);
+        RangeStream stream = new RangeStream(
+                database,
+                query(request),
+                request.getLimit() == 0 ? Long.MAX_VALUE : Integer.toUnsignedLong(request.getLimit()),
+                request.hasVersion() ? OptionalLong.of(request.getVersion()) : OptionalLong.empty(),
+                mode(request.getFreshness()),
+                sink,
+                failures,
+                new HoldDeadline(System::nanoTime),
+                readers);
         stream.wake();
         return stream;
     }
@@ -116,14 +107,12 @@ public final class DatabaseService {
         Optional<SessionCall> session = CommandConversion.session(request);
         boolean setsDeadline = session.isPresent() || action instanceof KvCommand.OpenSession;
         CompletionStage<Long> done =
-                setsDeadline
-                        ? gate.pass(() -> database.execute(action, session))
-                        : database.execute(action, session);
-        return done.thenApply(version -> WriteReply.newBuilder().setVersion(version).build());
+                setsDeadline ? gate.pass(() -> database.execute(action, session)) : database.execute(action, session);
+        return done.thenApply(
+                version -> WriteReply.newBuilder().setVersion(version).build());
     }
 
-    private CompletionStage<WriteReply> programCall(
-            ProgramCall call, Optional<SessionCall> session) {
+    private CompletionStage<WriteReply> programCall(ProgramCall call, Optional<SessionCall> session) {
         return programs.apply(call)
                 .thenCompose(run -> gate.pass(() -> database.run(run, session)))
                 .thenApply(DatabaseService::reply);
@@ -137,15 +126,15 @@ public final class DatabaseService {
     }
 
     private CompletionStage<QueryReply> programQuery(QueryRequest request) {
-        return database.query(
-                        CommandConversion.call(request.getProgramCall()),
-                        mode(request.getFreshness()))
-                .thenApply(reply -> QueryReply.newBuilder().setReply(proto(reply)).build());
+        return database.query(CommandConversion.call(request.getProgramCall()), mode(request.getFreshness()))
+                .thenApply(
+                        reply -> QueryReply.newBuilder().setReply(proto(reply)).build());
     }
 
     private CompletionStage<ReadVersionReply> readVersion(ReadVersionRequest request) {
         return database.readVersion(mode(request.getFreshness()))
-                .thenApply(version -> ReadVersionReply.newBuilder().setVersion(version).build());
+                .thenApply(version ->
+                        ReadVersionReply.newBuilder().setVersion(version).build());
     }
 
     private CompletionStage<Optional<Bytes>> get(GetRequest request) {
@@ -158,8 +147,10 @@ public final class DatabaseService {
     }
 
     private static GetReply found(Optional<Bytes> value) {
-        return value.map(bytes ->
-                        GetReply.newBuilder().setFound(true).setValue(proto(bytes)).build())
+        return value.map(bytes -> GetReply.newBuilder()
+                        .setFound(true)
+                        .setValue(proto(bytes))
+                        .build())
                 .orElseGet(GetReply::getDefaultInstance);
     }
 
@@ -176,9 +167,7 @@ public final class DatabaseService {
         return new RangeQuery(
                 request.getColumnFamily(),
                 CommandConversion.bytes(request.getBegin()),
-                request.hasEnd()
-                        ? Optional.of(CommandConversion.bytes(request.getEnd()))
-                        : Optional.empty(),
+                request.hasEnd() ? Optional.of(CommandConversion.bytes(request.getEnd())) : Optional.empty(),
                 request.getOffset() < 0 ? Integer.MAX_VALUE : request.getOffset(),
                 limit == 0 ? RANGE_ENTRIES_DEFAULT : Math.min(limit, RANGE_ENTRIES_MAX),
                 request.getReverse(),
@@ -188,17 +177,15 @@ public final class DatabaseService {
     static RangeReply entries(RangeResult result) {
         RangeReply.Builder reply = RangeReply.newBuilder().setHasMore(result.hasMore());
         for (KvEntry entry : result.entries()) {
-            reply.addEntries(
-                    Entry.newBuilder().setKey(proto(entry.key())).setValue(proto(entry.value())));
+            reply.addEntries(Entry.newBuilder().setKey(proto(entry.key())).setValue(proto(entry.value())));
         }
         return reply.build();
     }
 
-    private CompletionStage<ListColumnFamiliesReply> columnFamilies(
-            ListColumnFamiliesRequest request) {
+    private CompletionStage<ListColumnFamiliesReply> columnFamilies(ListColumnFamiliesRequest request) {
         return database.columnFamilies(mode(request.getFreshness()))
-                .thenApply(
-                        names -> ListColumnFamiliesReply.newBuilder().addAllNames(names).build());
+                .thenApply(names ->
+                        ListColumnFamiliesReply.newBuilder().addAllNames(names).build());
     }
 
     private static ReadMode mode(Freshness freshness) {
@@ -207,8 +194,7 @@ public final class DatabaseService {
             case LEASE -> ReadMode.LEASE;
             case QUORUM -> ReadMode.QUORUM;
             case STALE -> new ReadMode.Stale(staleness(freshness.getStalenessMillis()));
-            default ->
-                    throw new KvException(new KvError.Invalid("the freshness is not known here"));
+            default -> throw new KvException(new KvError.Invalid("the freshness is not known here"));
         };
     }
 

@@ -29,12 +29,10 @@ public final class Failures {
     /**
      * Creates the mapping for the clients of one protocol.
      *
-     * @param clientAddress returns the address at which a member serves these clients; empty if it
-     *     is unknown
+     * @param clientAddress returns the address at which a member serves these clients; empty if it is unknown
      * @param whyNobodyLeads returns why there is no leader; empty during an ordinary election
      */
-    public Failures(
-            Function<Member, String> clientAddress, Supplier<Optional<String>> whyNobodyLeads) {
+    public Failures(Function<Member, String> clientAddress, Supplier<Optional<String>> whyNobodyLeads) {
         this.general = new CallFailures(clientAddress, whyNobodyLeads);
     }
 
@@ -46,13 +44,10 @@ public final class Failures {
 
     private ErrorDetail detail(Throwable cause) {
         if (cause instanceof KvException invalid) {
-            ErrorDetail detail =
-                    detail(invalid.error().code(), invalid.error().message()).toBuilder()
-                            .setRecorded(invalid.isRecorded())
-                            .build();
-            return Invariant.hasCaused(invalid.error())
-                    ? ErrorReason.INVARIANT_VIOLATED.addTo(detail)
-                    : detail;
+            ErrorDetail detail = detail(invalid.error().code(), invalid.error().message()).toBuilder()
+                    .setRecorded(invalid.isRecorded())
+                    .build();
+            return Invariant.hasCaused(invalid.error()) ? ErrorReason.INVARIANT_VIOLATED.addTo(detail) : detail;
         }
         if (cause instanceof ProgramMissingException) {
             return detail(KvErrorCode.PROGRAM_MISSING, String.valueOf(cause.getMessage()));
@@ -63,12 +58,13 @@ public final class Failures {
                     .build();
         }
         ErrorDetail detail = general.of(cause).detail();
-        return cause.getCause() instanceof QuotaFullException
-                ? ErrorReason.QUOTA_FULL.addTo(detail)
-                : detail;
+        return cause.getCause() instanceof QuotaFullException ? ErrorReason.QUOTA_FULL.addTo(detail) : detail;
     }
 
     private static ErrorDetail detail(String code, String text) {
-        return ErrorDetail.newBuilder().setCode(code).setMessage(CallFailure.bounded(text)).build();
+        return ErrorDetail.newBuilder()
+                .setCode(code)
+                .setMessage(CallFailure.bounded(text))
+                .build();
     }
 }

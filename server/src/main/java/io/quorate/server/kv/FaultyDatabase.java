@@ -64,58 +64,45 @@ public final class FaultyDatabase implements KvDatabase {
     @Override
     public CompletionStage<Long> execute(KvCommand.Action action, Optional<SessionCall> session) {
         boolean isCommit = action instanceof KvCommand.Commit;
-        Optional<Fault.Kind> fault =
-                faults.next(isCommit ? Fault.Operation.COMMIT : Fault.Operation.WRITE);
-        if (fault.equals(Optional.of(Fault.Kind.CONFLICT))
-                && action instanceof KvCommand.Commit commit) {
+        Optional<Fault.Kind> fault = faults.next(isCommit ? Fault.Operation.COMMIT : Fault.Operation.WRITE);
+        if (fault.equals(Optional.of(Fault.Kind.CONFLICT)) && action instanceof KvCommand.Commit commit) {
             long read = commit.transaction().readVersion().orElse(0);
             long now = database.statistics().version();
-            return CompletableFuture.failedStage(
-                    new KvException(new KvError.Conflict(read, Math.max(read + 1, now))));
+            return CompletableFuture.failedStage(new KvException(new KvError.Conflict(read, Math.max(read + 1, now))));
         }
         return writing(fault, () -> database.execute(action, session), version -> version);
     }
 
     @Override
-    public CompletionStage<KvOutcome.Replied> run(
-            KvCommand.Run run, Optional<SessionCall> session) {
+    public CompletionStage<KvOutcome.Replied> run(KvCommand.Run run, Optional<SessionCall> session) {
         return writing(
-                faults.next(Fault.Operation.WRITE),
-                () -> database.run(run, session),
-                KvOutcome.Replied::version);
+                faults.next(Fault.Operation.WRITE), () -> database.run(run, session), KvOutcome.Replied::version);
     }
 
     /** A simulated timeout lets the write happen, and then reports an unknown outcome. */
     private static <T> CompletionStage<T> writing(
-            Optional<Fault.Kind> fault,
-            Supplier<CompletionStage<T>> write,
-            ToLongFunction<T> version) {
+            Optional<Fault.Kind> fault, Supplier<CompletionStage<T>> write, ToLongFunction<T> version) {
         if (fault.isEmpty()) {
             return write.get();
         }
         if (fault.get() != Fault.Kind.TIMEOUT) {
             return CompletableFuture.failedStage(failure(fault.get()));
         }
-        return write.get()
-                .thenApply(done -> {
-                    throw new OutcomeUnknownException(
-                            "a simulated loss of the answer of version "
-                                    + version.applyAsLong(done));
-                });
+        return write.get().thenApply(done -> {
+            throw new OutcomeUnknownException("a simulated loss of the answer of version " + version.applyAsLong(done));
+        });
     }
 
     private static RuntimeException failure(Fault.Kind kind) {
         return switch (kind) {
             case TIMEOUT -> new ConsensusError.Timeout(Duration.ZERO).asException();
             case CORRUPTION ->
-                    new ConsensusError.Corrupt("a simulated file", 0, "the damage is simulated")
-                            .asException();
+                new ConsensusError.Corrupt("a simulated file", 0, "the damage is simulated").asException();
             default -> new ConsensusError.Closed().asException();
         };
     }
 
-    private <T> CompletionStage<T> reading(
-            Fault.Operation operation, Supplier<CompletionStage<T>> read) {
+    private <T> CompletionStage<T> reading(Fault.Operation operation, Supplier<CompletionStage<T>> read) {
         Optional<Fault.Kind> fault = faults.next(operation);
         return fault.isEmpty() ? read.get() : CompletableFuture.failedStage(failure(fault.get()));
     }
@@ -136,10 +123,8 @@ public final class FaultyDatabase implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<Optional<Bytes>> snapshotGet(
-            String columnFamily, Bytes key, long version, ReadMode mode) {
-        return reading(
-                Fault.Operation.GET, () -> database.snapshotGet(columnFamily, key, version, mode));
+    public CompletionStage<Optional<Bytes>> snapshotGet(String columnFamily, Bytes key, long version, ReadMode mode) {
+        return reading(Fault.Operation.GET, () -> database.snapshotGet(columnFamily, key, version, mode));
     }
 
     @Override
@@ -148,15 +133,11 @@ public final class FaultyDatabase implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<RangeResult> snapshotRange(
-            RangeQuery query, long version, ReadMode mode) {
+    public CompletionStage<RangeResult> snapshotRange(RangeQuery query, long version, ReadMode mode) {
         return reading(Fault.Operation.RANGE, () -> database.snapshotRange(query, version, mode));
     }
 
-    /**
-     * Never pins a version, so that each page of a scan is read through this class and can hit a
-     * fault.
-     */
+    /** Never pins a version, so that each page of a scan is read through this class and can hit a fault. */
     @Override
     public Optional<HeldVersion> hold(long version) {
         return Optional.empty();

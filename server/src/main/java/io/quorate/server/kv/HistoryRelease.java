@@ -14,9 +14,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Makes sure that versions too old to be read are deleted. Each applied command deletes a few of
- * them, the same ones on every replica. If a backlog remains, as when a few large values push many
- * small ones out of the history, the leader proposes no-op commands.
+ * Makes sure that versions too old to be read are deleted. Each applied command deletes a few of them, the same ones on
+ * every replica. If a backlog remains, as when a few large values push many small ones out of the history, the leader
+ * proposes no-op commands.
  */
 public final class HistoryRelease implements NodeService {
     /** A no-op command that every build understands: it ends session 0, which never exists. */
@@ -33,15 +33,11 @@ public final class HistoryRelease implements NodeService {
     private final RecurringTask task;
 
     public HistoryRelease(
-            VersionedStore store,
-            ReplicatedDatabase database,
-            ConsensusEngine engine,
-            Scheduler scheduler) {
+            VersionedStore store, ReplicatedDatabase database, ConsensusEngine engine, Scheduler scheduler) {
         this(store, database, () -> engine.status().leading(), scheduler);
     }
 
-    HistoryRelease(
-            VersionedStore store, KvDatabase database, BooleanSupplier leads, Scheduler scheduler) {
+    HistoryRelease(VersionedStore store, KvDatabase database, BooleanSupplier leads, Scheduler scheduler) {
         this.store = store;
         this.database = database;
         this.leads = leads;
@@ -61,8 +57,8 @@ public final class HistoryRelease implements NodeService {
     }
 
     /**
-     * Proposes one batch of no-op commands, each of which deletes some outdated versions when it is
-     * applied. Completes with the delay until the next batch, in milliseconds.
+     * Proposes one batch of no-op commands, each of which deletes some outdated versions when it is applied. Completes
+     * with the delay until the next batch, in milliseconds.
      */
     CompletionStage<Long> release() {
         int left = store.outdated();
@@ -70,12 +66,10 @@ public final class HistoryRelease implements NodeService {
             return RecurringTask.againAfter(left == 0 ? RecurringTask.IDLE : PERIOD_MILLIS);
         }
         int needed = 1 + (left - 1) / VersionedStore.DELETED_PER_COMMAND;
-        return CompletableFuture.allOf(
-                        Stream.generate(() ->
-                                        database.execute(NO_OP, Optional.empty())
-                                                .toCompletableFuture())
-                                .limit(Math.min(BATCH_MAX, needed))
-                                .toArray(CompletableFuture[]::new))
+        return CompletableFuture.allOf(Stream.generate(
+                                () -> database.execute(NO_OP, Optional.empty()).toCompletableFuture())
+                        .limit(Math.min(BATCH_MAX, needed))
+                        .toArray(CompletableFuture[]::new))
                 .thenApply(done -> 0L);
     }
 }

@@ -6,9 +6,9 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /**
- * The time by which a scan must release the version that it holds. While it is held, the disk keeps
- * all values overwritten since. Each part sent to the client extends the deadline, so a scan of any
- * length keeps its version while it makes steady progress. Not thread-safe.
+ * The time by which a scan must release the version that it holds. While it is held, the disk keeps all values
+ * overwritten since. Each part sent to the client extends the deadline, so a scan of any length keeps its version while
+ * it makes steady progress. Not thread-safe.
  */
 final class HoldDeadline {
 
@@ -19,20 +19,12 @@ final class HoldDeadline {
     private final LongFunction<CompletableFuture<Void>> timer;
     private long deadline;
 
-    /**
-     * @param clock the time in nanoseconds
-     */
+    /** @param clock the time in nanoseconds */
     HoldDeadline(LongSupplier clock) {
-        this(
-                clock,
-                nanos ->
-                        new CompletableFuture<Void>()
-                                .completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS));
+        this(clock, nanos -> new CompletableFuture<Void>().completeOnTimeout(null, nanos, TimeUnit.NANOSECONDS));
     }
 
-    /**
-     * @param timer creates a future that completes after so many nanoseconds
-     */
+    /** @param timer creates a future that completes after so many nanoseconds */
     HoldDeadline(LongSupplier clock, LongFunction<CompletableFuture<Void>> timer) {
         this.clock = clock;
         this.timer = timer;

@@ -9,9 +9,7 @@ import java.util.Optional;
 final class LeaderLookup {
     private final ConsensusEngine engine;
 
-    /**
-     * Whether this node leads. Only a hint: the engine refuses the proposals of a former leader.
-     */
+    /** Whether this node leads. Only a hint: the engine refuses the proposals of a former leader. */
     private volatile boolean leads;
 
     LeaderLookup(ConsensusEngine engine) {
@@ -28,8 +26,6 @@ final class LeaderLookup {
             return Optional.empty();
         }
         EngineStatus status = engine.status();
-        return status.leader()
-                .filter(leader -> !leader.equals(status.node()))
-                .flatMap(status.membership()::member);
+        return status.leader().filter(leader -> !leader.equals(status.node())).flatMap(status.membership()::member);
     }
 }

@@ -14,8 +14,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * A service that dispatches each call to the handler of its method, and maps the handler's failures
- * to errors for clients.
+ * A service that dispatches each call to the handler of its method, and maps the handler's failures to errors for
+ * clients.
  */
 public final class MethodTable implements KvService {
     private final Failures failures;
@@ -39,8 +39,7 @@ public final class MethodTable implements KvService {
     }
 
     /** Adds a handler that has its reply at once. */
-    public <Q extends Message, A extends Message> void onImmediateCall(
-            KvMethod<Q, A> method, Function<Q, A> handler) {
+    public <Q extends Message, A extends Message> void onImmediateCall(KvMethod<Q, A> method, Function<Q, A> handler) {
         onCall(method, request -> CompletableFuture.completedFuture(handler.apply(request)));
     }
 
@@ -54,13 +53,11 @@ public final class MethodTable implements KvService {
     // types.
     @SuppressWarnings("unchecked")
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         try {
             return ((Function<Q, CompletionStage<A>>) handler(calls, method))
                     .apply(request)
-                    .exceptionallyCompose(
-                            failure -> CompletableFuture.failedStage(failures.of(failure)));
+                    .exceptionallyCompose(failure -> CompletableFuture.failedStage(failures.of(failure)));
         } catch (RuntimeException e) {
             return CompletableFuture.failedStage(failures.of(e));
         }
@@ -70,11 +67,9 @@ public final class MethodTable implements KvService {
     // types.
     @SuppressWarnings("unchecked")
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         try {
-            return ((BiFunction<Q, KvSink<A>, KvStream>) handler(streams, method))
-                    .apply(request, sink);
+            return ((BiFunction<Q, KvSink<A>, KvStream>) handler(streams, method)).apply(request, sink);
         } catch (RuntimeException e) {
             sink.fail(failures.of(e));
             return KvStream.NOTHING;

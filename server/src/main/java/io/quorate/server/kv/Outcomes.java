@@ -8,17 +8,15 @@ import io.quorate.kv.KvOutcome;
 import io.quorate.kv.state.RestoredState;
 import java.util.Optional;
 
-/**
- * Converts the outcome of an applied command to its result, or throws if the command was rejected.
- */
+/** Converts the outcome of an applied command to its result, or throws if the command was rejected. */
 final class Outcomes {
 
     private Outcomes() {}
 
     /**
-     * Returns the outcome of a command in a session. If the command was rejected and the session
-     * has recorded that as its outcome, throws the error instead. A rejection by the session itself
-     * (expired, or a wrong sequence number) is returned.
+     * Returns the outcome of a command in a session. If the command was rejected and the session has recorded that as
+     * its outcome, throws the error instead. A rejection by the session itself (expired, or a wrong sequence number) is
+     * returned.
      */
     static KvOutcome inSession(KvOutcome outcome) {
         requireResumed(outcome);
@@ -31,7 +29,9 @@ final class Outcomes {
     }
 
     static Long version(KvOutcome outcome) {
-        return outcome instanceof KvOutcome.Done done ? done.version() : reply(outcome).version();
+        return outcome instanceof KvOutcome.Done done
+                ? done.version()
+                : reply(outcome).version();
     }
 
     static KvOutcome.Replied reply(KvOutcome outcome) {
@@ -42,20 +42,18 @@ final class Outcomes {
         throw new KvException(
                 outcome instanceof KvOutcome.Rejected rejected
                         ? rejected.error()
-                        : new KvError.Invalid(
-                                "the session has used this sequence number for another command"));
+                        : new KvError.Invalid("the session has used this sequence number for another command"));
     }
 
     private static void requireResumed(KvOutcome outcome) {
-        if (outcome instanceof KvOutcome.Rejected rejected
-                && rejected.error().equals(RestoredState.SUSPENDED)) {
+        if (outcome instanceof KvOutcome.Rejected rejected && rejected.error().equals(RestoredState.SUSPENDED)) {
             throw notResumed();
         }
     }
 
     /**
-     * The refusal of a call by a {@link RestoredState} that is still suspended. That ends just
-     * after the first election, so clients are told to retry as they do during it.
+     * The refusal of a call by a {@link RestoredState} that is still suspended. That ends just after the first
+     * election, so clients are told to retry as they do during it.
      */
     static ConsensusException notResumed() {
         return new ConsensusError.NotLeader(Optional.empty()).asException();

@@ -20,10 +20,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scan: streams a range of keys at one version. It reads the next part whenever the client has
- * capacity for it, and keeps only that part in memory. From the second part on, it pins (holds) the
- * version, so that the store keeps it readable. After the {@link HoldDeadline}, it continues only
- * as long as the version is still in the history.
+ * A scan: streams a range of keys at one version. It reads the next part whenever the client has capacity for it, and
+ * keeps only that part in memory. From the second part on, it pins (holds) the version, so that the store keeps it
+ * readable. After the {@link HoldDeadline}, it continues only as long as the version is still in the history.
  *
  * <p>Invariant: one part is read at a time, and each begins after the last one.
  */
@@ -32,8 +31,8 @@ final class RangeStream implements KvStream {
     private static final int PART_ENTRIES_MAX = 1_000;
 
     /**
-     * The read mode for all parts of the range but the first. This node has already applied the
-     * scanned version by then, so it can read locally, without a read index.
+     * The read mode for all parts of the range but the first. This node has already applied the scanned version by
+     * then, so it can read locally, without a read index.
      */
     private static final ReadMode ALREADY_APPLIED = new ReadMode.Stale(Duration.ofDays(365));
 
@@ -64,8 +63,7 @@ final class RangeStream implements KvStream {
      * Creates a stream. It begins with the first {@link #wake}.
      *
      * @param limit the most entries to send
-     * @param version the version to read; absent for the current one, as fresh as {@code mode}
-     *     requires
+     * @param version the version to read; absent for the current one, as fresh as {@code mode} requires
      * @param readers pins the version, which may wait for the store
      */
     RangeStream(
@@ -103,14 +101,13 @@ final class RangeStream implements KvStream {
         if (version.isPresent()) {
             read(version.getAsLong());
         } else {
-            database.readVersion(mode)
-                    .whenComplete((now, failure) -> {
-                        if (failure == null) {
-                            begin(now);
-                        } else {
-                            fail(failure);
-                        }
-                    });
+            database.readVersion(mode).whenComplete((now, failure) -> {
+                if (failure == null) {
+                    begin(now);
+                } else {
+                    fail(failure);
+                }
+            });
         }
     }
 
@@ -129,21 +126,19 @@ final class RangeStream implements KvStream {
         synchronized (this) {
             fresh = mode;
             source = held;
-            part =
-                    new RangeQuery(
-                            query.columnFamily(),
-                            rest.begin(),
-                            rest.end(),
-                            offset,
-                            (int) Math.min(left, PART_ENTRIES_MAX),
-                            query.reverse(),
-                            query.keysOnly());
+            part = new RangeQuery(
+                    query.columnFamily(),
+                    rest.begin(),
+                    rest.end(),
+                    offset,
+                    (int) Math.min(left, PART_ENTRIES_MAX),
+                    query.reverse(),
+                    query.keysOnly());
         }
         CompletableFuture<RangeResult> result;
         try {
-            result =
-                    (source == null ? database.snapshotRange(part, at, fresh) : source.range(part))
-                            .toCompletableFuture();
+            result = (source == null ? database.snapshotRange(part, at, fresh) : source.range(part))
+                    .toCompletableFuture();
         } catch (RuntimeException e) {
             fail(e);
             return;
@@ -158,8 +153,8 @@ final class RangeStream implements KvStream {
     }
 
     /**
-     * Retries a failed read, this time without the view that pins the scanned version. The read has
-     * failed because that view was released, or the store's state was replaced.
+     * Retries a failed read, this time without the view that pins the scanned version. The read has failed because that
+     * view was released, or the store's state was replaced.
      */
     private void readWithoutHold() {
         release();
@@ -205,9 +200,8 @@ final class RangeStream implements KvStream {
     }
 
     /**
-     * The version is pinned only after the first part: a short range needs no pin, and by then this
-     * node has applied the version. Without a pin the scan goes on, and the next read reports a
-     * lasting error.
+     * The version is pinned only after the first part: a short range needs no pin, and by then this node has applied
+     * the version. Without a pin the scan goes on, and the next read reports a lasting error.
      */
     private void onHeld(Optional<HeldVersion> pinned) {
         synchronized (this) {
@@ -219,8 +213,8 @@ final class RangeStream implements KvStream {
     }
 
     /**
-     * Stops pinning the scanned version if the scan has ended or its deadline has passed; otherwise
-     * schedules the next check.
+     * Stops pinning the scanned version if the scan has ended or its deadline has passed; otherwise schedules the next
+     * check.
      */
     synchronized void checkHold() {
         long nanos = deadline.nanosLeft();
@@ -232,10 +226,7 @@ final class RangeStream implements KvStream {
         }
     }
 
-    /**
-     * Stops pinning the version that this scan reads. The rest of the range is then read from the
-     * store's history.
-     */
+    /** Stops pinning the version that this scan reads. The rest of the range is then read from the store's history. */
     private synchronized void release() {
         if (held != null) {
             held.close();
@@ -255,10 +246,9 @@ final class RangeStream implements KvStream {
         left -= entries.size();
         if (!entries.isEmpty()) {
             Bytes last = entries.get(entries.size() - 1).key();
-            rest =
-                    query.reverse()
-                            ? new KeyRange(rest.columnFamily(), rest.begin(), Optional.of(last))
-                            : new KeyRange(rest.columnFamily(), KeyRange.after(last), rest.end());
+            rest = query.reverse()
+                    ? new KeyRange(rest.columnFamily(), rest.begin(), Optional.of(last))
+                    : new KeyRange(rest.columnFamily(), KeyRange.after(last), rest.end());
         }
     }
 

@@ -40,8 +40,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The database of a node: proposes writes to its engine, and serves reads once the engine has
- * confirmed a read index.
+ * The database of a node: proposes writes to its engine, and serves reads once the engine has confirmed a read index.
  */
 public final class ReplicatedDatabase implements KvDatabase {
 
@@ -80,9 +79,7 @@ public final class ReplicatedDatabase implements KvDatabase {
         this.check = new CommandCheck(limits, unableToReceive);
         this.reads = new ExpiryReads(store, limits, readMillis, scheduler);
         this.readers = threads.forQueries();
-        this.linearizable =
-                new SharedReads(
-                        () -> engine.read(ReadMode.LINEARIZABLE), readers, scheduler::nanoTime);
+        this.linearizable = new SharedReads(() -> engine.read(ReadMode.LINEARIZABLE), readers, scheduler::nanoTime);
         this.watchers = threads.forWatches();
         this.clockMillis = clockMillis;
     }
@@ -135,8 +132,7 @@ public final class ReplicatedDatabase implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<KvOutcome.Replied> run(
-            KvCommand.Run run, Optional<SessionCall> session) {
+    public CompletionStage<KvOutcome.Replied> run(KvCommand.Run run, Optional<SessionCall> session) {
         return bound.pass(run, call -> propose(call, session, Outcomes::reply));
     }
 
@@ -148,8 +144,7 @@ public final class ReplicatedDatabase implements KvDatabase {
         }
         Optional<Member> leader = leadership.otherLeader();
         if (leader.isPresent()) {
-            return CompletableFuture.failedStage(
-                    new ConsensusError.NotLeader(leader).asException());
+            return CompletableFuture.failedStage(new ConsensusError.NotLeader(leader).asException());
         }
         KvCommand command = new KvCommand(action, session, clockMillis.getAsLong());
         Bytes encoded;
@@ -158,12 +153,10 @@ public final class ReplicatedDatabase implements KvDatabase {
         } catch (KvException e) {
             return CompletableFuture.failedStage(e);
         }
-        return proposeIfAdmitted(command, encoded)
-                .thenApply(result -> {
-                    KvOutcome outcome = outcome(result);
-                    return answer.apply(
-                            session.isPresent() ? Outcomes.inSession(outcome) : outcome);
-                });
+        return proposeIfAdmitted(command, encoded).thenApply(result -> {
+            KvOutcome outcome = outcome(result);
+            return answer.apply(session.isPresent() ? Outcomes.inSession(outcome) : outcome);
+        });
     }
 
     private CompletionStage<ProposalResult> proposeIfAdmitted(KvCommand command, Bytes encoded) {
@@ -181,13 +174,11 @@ public final class ReplicatedDatabase implements KvDatabase {
     /**
      * Runs a query on the applied state, without asking the engine how fresh that is.
      *
-     * @param isOfWatch true to run it on the thread pool for watches, instead of the one for
-     *     queries
+     * @param isOfWatch true to run it on the thread pool for watches, instead of the one for queries
      */
     public CompletionStage<Bytes> queryLocally(ProgramCall call, boolean isOfWatch) {
         Executor threads = isOfWatch ? watchers : readers;
-        return whileServing(
-                () -> CompletableFuture.supplyAsync(() -> reads.queryApplied(call), threads));
+        return whileServing(() -> CompletableFuture.supplyAsync(() -> reads.queryApplied(call), threads));
     }
 
     @Override
@@ -211,14 +202,12 @@ public final class ReplicatedDatabase implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<Optional<Bytes>> snapshotGet(
-            String columnFamily, Bytes key, long version, ReadMode mode) {
+    public CompletionStage<Optional<Bytes>> snapshotGet(String columnFamily, Bytes key, long version, ReadMode mode) {
         return readPoint(mode, () -> store.get(columnFamily, key, version));
     }
 
     @Override
-    public CompletionStage<RangeResult> snapshotRange(
-            RangeQuery query, long version, ReadMode mode) {
+    public CompletionStage<RangeResult> snapshotRange(RangeQuery query, long version, ReadMode mode) {
         return read(mode, () -> store.range(query, version));
     }
 
@@ -232,11 +221,10 @@ public final class ReplicatedDatabase implements KvDatabase {
     private <T> CompletionStage<T> whileServing(Supplier<CompletionStage<T>> read) {
         ConsensusError error = refusal;
         return error == null
-                ? read.get()
-                        .thenApply(answer -> {
-                            requireServing();
-                            return answer;
-                        })
+                ? read.get().thenApply(answer -> {
+                    requireServing();
+                    return answer;
+                })
                 : CompletableFuture.failedStage(error.asException());
     }
 
@@ -247,9 +235,7 @@ public final class ReplicatedDatabase implements KvDatabase {
 
     @Override
     public CompletionStage<ChangePage> changes(ChangeQuery query, ReadMode mode) {
-        return engine.read(mode)
-                .thenApplyAsync(
-                        readIndex -> answer(readIndex, () -> store.changes(query)), watchers);
+        return engine.read(mode).thenApplyAsync(readIndex -> answer(readIndex, () -> store.changes(query)), watchers);
     }
 
     @Override
@@ -268,8 +254,8 @@ public final class ReplicatedDatabase implements KvDatabase {
     }
 
     /**
-     * Reads a single value. Linearizable reads are handed to a reader thread in batches, since a
-     * hand-off costs more than the read itself.
+     * Reads a single value. Linearizable reads are handed to a reader thread in batches, since a hand-off costs more
+     * than the read itself.
      */
     private <T> CompletionStage<T> readPoint(ReadMode mode, Supplier<T> query) {
         return mode.equals(ReadMode.LINEARIZABLE)
@@ -289,8 +275,7 @@ public final class ReplicatedDatabase implements KvDatabase {
         T answer = query.get();
         requireServing();
         if (!((ReadResult.Ready) readIndex).stillValid().getAsBoolean()) {
-            throw new ConsensusError.LeadershipLost("the lease ran out during the read")
-                    .asException();
+            throw new ConsensusError.LeadershipLost("the lease ran out during the read").asException();
         }
         return answer;
     }

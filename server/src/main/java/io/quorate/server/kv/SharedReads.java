@@ -1,8 +1,8 @@
 package io.quorate.server.kv;
 
-import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadResult;
+import io.quorate.support.Burst;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -16,10 +16,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches short linearizable reads, so that they share a read index and the hand-off to a reader
- * thread. Only a few read indexes are requested at a time, unless they take long, as over a long
- * link; reads that arrive meanwhile wait for the next request. A read's index is therefore always
- * requested after the read arrived, as linearizability requires.
+ * Batches short linearizable reads, so that they share a read index and the hand-off to a reader thread. Only a few
+ * read indexes are requested at a time, unless they take long, as over a long link; reads that arrive meanwhile wait
+ * for the next request. A read's index is therefore always requested after the read arrived, as linearizability
+ * requires.
  */
 final class SharedReads {
 
@@ -31,9 +31,8 @@ final class SharedReads {
     private static final int WAITING_MAX = 100_000;
 
     /**
-     * The most replies that are sent in one {@link Burst}. The limit bounds their memory, since
-     * each reply can be as large as a stored value. It also lets the network's thread send the
-     * first replies while the others are read.
+     * The most replies that are sent in one {@link Burst}. The limit bounds their memory, since each reply can be as
+     * large as a stored value. It also lets the network's thread send the first replies while the others are read.
      */
     private static final int BURST_MAX = 16;
 
@@ -56,8 +55,7 @@ final class SharedReads {
      * @param engine requests a read index
      * @param readers runs the reads
      */
-    SharedReads(
-            Supplier<CompletionStage<ReadResult>> engine, Executor readers, LongSupplier nanoTime) {
+    SharedReads(Supplier<CompletionStage<ReadResult>> engine, Executor readers, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.engine = engine;
         this.readers = readers;
@@ -72,9 +70,7 @@ final class SharedReads {
                         new ConsensusError.Overloaded("waiting reads", WAITING_MAX).asException());
             }
             waiting.add(read);
-            if (requestScheduled
-                    || (inFlight >= IN_FLIGHT_MAX
-                            && nanoTime.getAsLong() - requestedNanos < GAP_NANOS)) {
+            if (requestScheduled || (inFlight >= IN_FLIGHT_MAX && nanoTime.getAsLong() - requestedNanos < GAP_NANOS)) {
                 return read.outcome;
             }
             inFlight++;
@@ -103,14 +99,13 @@ final class SharedReads {
             requestedNanos = nanoTime.getAsLong();
             requested += batch.size();
         }
-        requestReadIndex()
-                .whenComplete((readIndex, failure) -> {
-                    synchronized (this) {
-                        requested -= batch.size();
-                    }
-                    requestForWaiting();
-                    answer(batch, readIndex, failure);
-                });
+        requestReadIndex().whenComplete((readIndex, failure) -> {
+            synchronized (this) {
+                requested -= batch.size();
+            }
+            requestForWaiting();
+            answer(batch, readIndex, failure);
+        });
     }
 
     private CompletionStage<ReadResult> requestReadIndex() {
@@ -130,11 +125,10 @@ final class SharedReads {
     }
 
     /**
-     * Completes the reads that share a read index. Each is removed from the queue as it is
-     * answered, so that its reply can be freed: all the replies together may not fit into the heap.
+     * Completes the reads that share a read index. Each is removed from the queue as it is answered, so that its reply
+     * can be freed: all the replies together may not fit into the heap.
      */
-    private static void end(
-            Queue<Read<?>> batch, ReadResult readIndex, @Nullable Throwable failure) {
+    private static void end(Queue<Read<?>> batch, ReadResult readIndex, @Nullable Throwable failure) {
         while (!batch.isEmpty()) {
             Burst.run(() -> {
                 for (int i = 0; i < BURST_MAX && !batch.isEmpty(); i++) {

@@ -18,36 +18,29 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's stream of changes. It reads the next page whenever the client has capacity for it,
- * and keeps only that page in memory. A slow client falls behind, and fails once the changes that
- * it has not seen have left the history. While the group has no leader, the watch waits up to a
- * timeout for a new one.
+ * One client's stream of changes. It reads the next page whenever the client has capacity for it, and keeps only that
+ * page in memory. A slow client falls behind, and fails once the changes that it has not seen have left the history.
+ * While the group has no leader, the watch waits up to a timeout for a new one.
  *
  * <p>Invariant: one page is read at a time, and each begins where the last one ended.
  */
 final class Watch implements KvStream {
 
     /**
-     * The read mode of watches. A node that has been out of contact with the leader for longer than
-     * this staleness bound ends its watches, since it gets no new changes.
+     * The read mode of watches. A node that has been out of contact with the leader for longer than this staleness
+     * bound ends its watches, since it gets no new changes.
      */
     private static final ReadMode IN_CONTACT = new ReadMode.Stale(Duration.ofSeconds(10));
 
     /** How long a watch retries while the engine refuses its reads. */
     static final long REFUSAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /**
-     * Pages above this size, which come from large transactions, count against a memory limit for
-     * all watches.
-     */
+    /** Pages above this size, which come from large transactions, count against a memory limit for all watches. */
     static final int LARGE_PAGE_BYTES = 128 << 10;
 
     /** The receiver of the changes. */
     interface Client {
-        /**
-         * Whether the client accepts another page now. If not, it calls {@link Watch#wake} once it
-         * does.
-         */
+        /** Whether the client accepts another page now. If not, it calls {@link Watch#wake} once it does. */
         boolean hasRoom();
 
         void send(ChangePage page);
@@ -85,8 +78,7 @@ final class Watch implements KvStream {
     private long refusedSinceNanos;
 
     /**
-     * The bytes that this watch's last page has taken from the memory budget that all watches share
-     * for large pages.
+     * The bytes that this watch's last page has taken from the memory budget that all watches share for large pages.
      */
     private int heldBytes;
 
@@ -98,10 +90,7 @@ final class Watch implements KvStream {
         this.client = client;
     }
 
-    /**
-     * Sends a page even if it is empty, so that the client learns the current version. Called once
-     * a second.
-     */
+    /** Sends a page even if it is empty, so that the client learns the current version. Called once a second. */
     void heartbeat() {
         synchronized (this) {
             heartbeatDue = true;
@@ -110,15 +99,14 @@ final class Watch implements KvStream {
     }
 
     /**
-     * Sends the changes that were just applied. If the watch keeps up, they are in memory, and only
-     * its heartbeats check that the node is in contact with a leader.
+     * Sends the changes that were just applied. If the watch keeps up, they are in memory, and only its heartbeats
+     * check that the node is in contact with a leader.
      */
     void onApplied() {
         synchronized (this) {
-            Optional<ChangePage> page =
-                    ended || reading || refused || heartbeatDue || !client.hasRoom()
-                            ? Optional.empty()
-                            : shared.database().appliedChanges(query);
+            Optional<ChangePage> page = ended || reading || refused || heartbeatDue || !client.hasRoom()
+                    ? Optional.empty()
+                    : shared.database().appliedChanges(query);
             if (page.isPresent() && bytes(page.get()) <= LARGE_PAGE_BYTES) {
                 release();
                 send(page.get());
@@ -136,9 +124,7 @@ final class Watch implements KvStream {
         query = query.from(page.throughVersion() + 1);
     }
 
-    /**
-     * Reads the next page. Called when there may be more changes, or the client has more capacity.
-     */
+    /** Reads the next page. Called when there may be more changes, or the client has more capacity. */
     @Override
     public void wake() {
         ChangeQuery next;
@@ -161,11 +147,8 @@ final class Watch implements KvStream {
         }
         int bytes = bytes(page);
         if (!take(bytes)) {
-            failed(
-                    new ConsensusError.Overloaded(
-                                    "bytes of large changes in flight to watches",
-                                    shared.largeBytesMax())
-                            .asException());
+            failed(new ConsensusError.Overloaded("bytes of large changes in flight to watches", shared.largeBytesMax())
+                    .asException());
             return;
         }
         boolean hasMore;
@@ -210,10 +193,7 @@ final class Watch implements KvStream {
         heldBytes = 0;
     }
 
-    /**
-     * Retries at the next heartbeat or change, unless the failure is permanent or has outlasted the
-     * timeout.
-     */
+    /** Retries at the next heartbeat or change, unless the failure is permanent or has outlasted the timeout. */
     private void failed(Throwable failure) {
         synchronized (this) {
             if (isTransient(failure) && mayRetry()) {

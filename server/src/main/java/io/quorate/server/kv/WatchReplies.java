@@ -20,13 +20,9 @@ final class WatchReplies implements Watch.Client {
         this.failures = failures;
     }
 
-    static KvStream begin(
-            Watches watches, Failures failures, WatchRequest request, KvSink<WatchReply> sink) {
-        ChangeQuery query =
-                new ChangeQuery(
-                        request.getColumnFamily(),
-                        CommandConversion.bytes(request.getPrefix()),
-                        request.getFromVersion());
+    static KvStream begin(Watches watches, Failures failures, WatchRequest request, KvSink<WatchReply> sink) {
+        ChangeQuery query = new ChangeQuery(
+                request.getColumnFamily(), CommandConversion.bytes(request.getPrefix()), request.getFromVersion());
 
         Watch watch = watches.create(query, new WatchReplies(sink, failures));
         watches.begin(watch);
@@ -43,9 +39,7 @@ final class WatchReplies implements Watch.Client {
         WatchReply.Builder reply = WatchReply.newBuilder().setThroughVersion(page.throughVersion());
         for (KvChange change : page.changes()) {
             Change.Builder message =
-                    Change.newBuilder()
-                            .setVersion(change.version())
-                            .setKey(DatabaseService.proto(change.key()));
+                    Change.newBuilder().setVersion(change.version()).setKey(DatabaseService.proto(change.key()));
             change.value().map(DatabaseService::proto).ifPresent(message::setValue);
             reply.addChanges(message);
         }

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The watches that a node serves, over all protocols. Each reads its next page after a command was
- * applied, when its client has capacity again, and once a second. Watches need no leader, since
- * applied changes are committed. The apply thread only signals a separate thread, which wakes them.
+ * The watches that a node serves, over all protocols. Each reads its next page after a command was applied, when its
+ * client has capacity again, and once a second. Watches need no leader, since applied changes are committed. The apply
+ * thread only signals a separate thread, which wakes them.
  */
 public final class Watches implements NodeService, AutoCloseable {
 
@@ -57,17 +57,11 @@ public final class Watches implements NodeService, AutoCloseable {
      *
      * @param waker runs its tasks one at a time
      */
-    public Watches(
-            KvDatabase database, ProcessLimits process, Executor waker, Scheduler scheduler) {
+    public Watches(KvDatabase database, ProcessLimits process, Executor waker, Scheduler scheduler) {
         this.watchesMax = process.watches();
         int largeBytes = (int) process.scaled(LARGE_PAGES_BYTES_MAX);
         this.shared =
-                new Watch.Shared(
-                        database,
-                        new Semaphore(largeBytes),
-                        largeBytes,
-                        scheduler::nanoTime,
-                        open::remove);
+                new Watch.Shared(database, new Semaphore(largeBytes), largeBytes, scheduler::nanoTime, open::remove);
         this.waker = waker;
         this.largeBytesOfNamespaces = new Semaphore(largeBytes);
         this.heartbeats = new RecurringTask(scheduler, HEARTBEAT_MILLIS, this::sendHeartbeats);
@@ -77,13 +71,12 @@ public final class Watches implements NodeService, AutoCloseable {
     /** Makes these the watches of a further namespace, within the limits of its node. */
     public void shareLimitsWith(Watches node) {
         int bytes = shared.largeBytesMax() / LARGE_PAGES_DIVISOR;
-        shared =
-                new Watch.Shared(
-                        shared.database(),
-                        new NestedSemaphore(bytes, node.largeBytesOfNamespaces),
-                        bytes,
-                        shared.nanoTime(),
-                        shared.onEnd());
+        shared = new Watch.Shared(
+                shared.database(),
+                new NestedSemaphore(bytes, node.largeBytesOfNamespaces),
+                bytes,
+                shared.nanoTime(),
+                shared.onEnd());
         ofNode = node.ofNode;
         ofNode.add(this);
     }
@@ -141,7 +134,8 @@ public final class Watches implements NodeService, AutoCloseable {
 
     /** Adds a watch, or returns why it is refused. */
     private synchronized Optional<ConsensusError> admit(Watch watch) {
-        int free = watchesMax - ofNode.stream().mapToInt(each -> each.open.items().size()).sum();
+        int free = watchesMax
+                - ofNode.stream().mapToInt(each -> each.open.items().size()).sum();
         if (free <= 0 || (ofNode.size() > 1 && open.items().size() >= SHARE_FACTOR * free)) {
             return Optional.of(new ConsensusError.Overloaded("watches", watchesMax));
         }

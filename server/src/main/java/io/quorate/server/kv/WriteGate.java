@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 public interface WriteGate {
 
     /**
-     * Calls {@code proposal} at once or later, and returns its result. If the result fails without
-     * that call, the command had no effect.
+     * Calls {@code proposal} at once or later, and returns its result. If the result fails without that call, the
+     * command had no effect.
      */
     <T> CompletionStage<T> pass(Supplier<CompletionStage<T>> proposal);
 }

@@ -8,11 +8,10 @@ import java.util.function.Supplier;
 public interface WriteScreen {
 
     /**
-     * Calls {@code proposal} at once or later, and returns its result. If the result fails without
-     * that call, the command had no effect.
+     * Calls {@code proposal} at once or later, and returns its result. If the result fails without that call, the
+     * command had no effect.
      *
      * @param bytes the size of the encoded command
      */
-    <T> CompletionStage<T> pass(
-            KvCommand command, int bytes, Supplier<CompletionStage<T>> proposal);
+    <T> CompletionStage<T> pass(KvCommand command, int bytes, Supplier<CompletionStage<T>> proposal);
 }

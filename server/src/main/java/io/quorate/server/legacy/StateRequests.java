@@ -29,17 +29,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers a {@link StateRequest}: with a {@link JoinPoint} and its state for a learner that has
- * lost its data, or else with the present state, for a rebuild.
+ * Answers a {@link StateRequest}: with a {@link JoinPoint} and its state for a learner that has lost its data, or else
+ * with the present state, for a rebuild.
  */
 public final class StateRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateRequests.class);
 
-    /**
-     * The interval of the empty replies that keep the learner from timing out while a snapshot is
-     * being written.
-     */
+    /** The interval of the empty replies that keep the learner from timing out while a snapshot is being written. */
     private static final long KEEPALIVE_SECONDS = 10;
 
     private final Limit limit = new Limit("states being sent", 1);
@@ -48,14 +45,9 @@ public final class StateRequests {
     private final Optional<SwitchableEngine> engine;
     private final Engines engines;
 
-    /**
-     * @param engine empty on a standalone node
-     */
+    /** @param engine empty on a standalone node */
     public StateRequests(
-            StateSender sender,
-            ReplicatedDatabase database,
-            Optional<SwitchableEngine> engine,
-            Engines engines) {
+            StateSender sender, ReplicatedDatabase database, Optional<SwitchableEngine> engine, Engines engines) {
         this.sender = sender;
         this.database = database;
         this.engine = engine;
@@ -67,14 +59,9 @@ public final class StateRequests {
             return sender.begin(limit, sink, failures, this::sendPresent);
         }
         SwitchableEngine leader =
-                engine.orElseThrow(
-                        new ConsensusError.Invalid("a standalone node has no learners")
-                                ::asException);
+                engine.orElseThrow(new ConsensusError.Invalid("a standalone node has no learners")::asException);
         return sender.begin(
-                limit,
-                sink,
-                failures,
-                stream -> sendJoinPoint(leader, NodeId.of(request.getLearner()), stream));
+                limit, sink, failures, stream -> sendJoinPoint(leader, NodeId.of(request.getLearner()), stream));
     }
 
     private void sendPresent(OutgoingStream<StateReply> stream) throws IOException {
@@ -85,16 +72,16 @@ public final class StateRequests {
         }
     }
 
-    private void sendJoinPoint(
-            SwitchableEngine leader, NodeId learner, OutgoingStream<StateReply> stream)
+    private void sendJoinPoint(SwitchableEngine leader, NodeId learner, OutgoingStream<StateReply> stream)
             throws IOException, InterruptedException {
-        JoinPoint point =
-                await(JoinPoint.take(leader, engines, learner).toCompletableFuture(), stream);
+        JoinPoint point = await(JoinPoint.take(leader, engines, learner).toCompletableFuture(), stream);
         long position = point.snapshot().position();
         try (InputStream state = leader.snapshots(point.generation()).open(point.snapshot())) {
             ByteString encoded = ByteString.copyFrom(point.encode().asByteBuffer());
-            stream.send(
-                    StateReply.newBuilder().setPosition(position).setJoinPoint(encoded).build());
+            stream.send(StateReply.newBuilder()
+                    .setPosition(position)
+                    .setJoinPoint(encoded)
+                    .build());
             OutputStream out = chunks(position, stream);
             state.transferTo(out);
             out.flush();
@@ -103,12 +90,11 @@ public final class StateRequests {
     }
 
     private static OutputStream chunks(long position, OutgoingStream<StateReply> stream) {
-        return stream.chunks(
-                chunk -> StateReply.newBuilder().setPosition(position).setPiece(chunk).build());
+        return stream.chunks(chunk ->
+                StateReply.newBuilder().setPosition(position).setPiece(chunk).build());
     }
 
-    private static JoinPoint await(
-            CompletableFuture<JoinPoint> point, OutgoingStream<StateReply> stream)
+    private static JoinPoint await(CompletableFuture<JoinPoint> point, OutgoingStream<StateReply> stream)
             throws IOException, InterruptedException {
         while (true) {
             try {

@@ -10,9 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the parts that a node has once, as Micronaut beans, and starts them with its {@link
- * Services}. After those have stopped, Micronaut closes the remaining resources, each before those
- * that it depends on.
+ * Creates the parts that a node has once, as Micronaut beans, and starts them with its {@link Services}. After those
+ * have stopped, Micronaut closes the remaining resources, each before those that it depends on.
  */
 public final class Container implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Container.class);
@@ -21,9 +20,7 @@ public final class Container implements AutoCloseable {
     private final Services services;
     private final ApplicationContext context;
 
-    /**
-     * @param given the parts that are created outside the container
-     */
+    /** @param given the parts that are created outside the container */
     public Container(NodeConfig config, List<Object> given) {
         this.name = "node " + config.self();
         this.services = new Services(name);
@@ -31,15 +28,14 @@ public final class Container implements AutoCloseable {
                 .filter(NodeService.class::isInstance)
                 .map(NodeService.class::cast)
                 .forEach(services::add);
-        this.context =
-                ApplicationContext.builder()
-                        .singletons(config, config.self(), services)
-                        .singletons(given.toArray())
-                        .properties(Map.of(Replicated.MODE, config.mode().name()))
-                        .enableDefaultPropertySources(false)
-                        .deduceEnvironment(false)
-                        .banner(false)
-                        .build();
+        this.context = ApplicationContext.builder()
+                .singletons(config, config.self(), services)
+                .singletons(given.toArray())
+                .properties(Map.of(Replicated.MODE, config.mode().name()))
+                .enableDefaultPropertySources(false)
+                .deduceEnvironment(false)
+                .banner(false)
+                .build();
     }
 
     /** For tests. A part gets the others through its constructor. */
@@ -60,8 +56,7 @@ public final class Container implements AutoCloseable {
             services.start();
             return bean;
         } catch (RuntimeException | Error e) {
-            context.getActiveBeanRegistrations(NodeService.class)
-                    .forEach(created -> services.add(created.bean()));
+            context.getActiveBeanRegistrations(NodeService.class).forEach(created -> services.add(created.bean()));
             close();
             throw withoutWrappers(e);
         }
@@ -72,9 +67,7 @@ public final class Container implements AutoCloseable {
         while (cause instanceof BeanContextException && cause.getCause() != null) {
             cause = cause.getCause();
         }
-        return cause instanceof RuntimeException unchecked
-                ? unchecked
-                : new IllegalStateException(cause);
+        return cause instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(cause);
     }
 
     @Override

@@ -1,8 +1,6 @@
 package io.quorate.server.lifecycle;
 
-/**
- * A part of a node or a replica that does work of its own. {@link Services} starts and stops it.
- */
+/** A part of a node or a replica that does work of its own. {@link Services} starts and stops it. */
 public interface NodeService {
 
     /** The phases of a node's start, in their order. */
@@ -15,10 +13,7 @@ public interface NodeService {
         BACKGROUND,
         /** The ports for clients. */
         FRONT_ENDS,
-        /**
-         * Watches and backups. They are stopped before the front ends, which wait for running calls
-         * when they stop.
-         */
+        /** Watches and backups. They are stopped before the front ends, which wait for running calls when they stop. */
         STREAMS,
         /** The replicas of further namespaces, which use the front ends. */
         NAMESPACES,

@@ -8,9 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The parts of a node or a replica that must be started or closed. Services start by their phase,
- * and within one in the order in which they were added. They stop in the reverse order, and then
- * the resources close, the newest first.
+ * The parts of a node or a replica that must be started or closed. Services start by their phase, and within one in the
+ * order in which they were added. They stop in the reverse order, and then the resources close, the newest first.
  */
 public final class Services implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Services.class);
@@ -19,9 +18,7 @@ public final class Services implements AutoCloseable {
     private final List<NodeService> services = new CopyOnWriteArrayList<>();
     private final List<AutoCloseable> resources = new CopyOnWriteArrayList<>();
 
-    /**
-     * @param owner its name, for the log
-     */
+    /** @param owner its name, for the log */
     public Services(String owner) {
         this.owner = owner;
     }

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports the fatal failure of a component: first to the node, which stops serving clients, and
- * then to the code that started the node.
+ * Reports the fatal failure of a component: first to the node, which stops serving clients, and then to the code that
+ * started the node.
  */
 public final class StopSignal {
     private static final Logger LOG = LoggerFactory.getLogger(StopSignal.class);
@@ -23,10 +23,9 @@ public final class StopSignal {
     }
 
     /**
-     * Sets the callback that runs after a failure, before {@link #stopped} completes. It also runs
-     * if the failure was raised earlier. The callback runs, and {@link #stopped} completes, on an
-     * executor that may block, because code that reacts by closing the node would deadlock on the
-     * thread of the failed component.
+     * Sets the callback that runs after a failure, before {@link #stopped} completes. It also runs if the failure was
+     * raised earlier. The callback runs, and {@link #stopped} completes, on an executor that may block, because code
+     * that reacts by closing the node would deadlock on the thread of the failed component.
      */
     public void handle(Runnable stopServing, Executor executor) {
         failure.thenAcceptAsync(

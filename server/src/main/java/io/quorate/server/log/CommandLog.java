@@ -9,10 +9,9 @@ import io.quorate.server.config.LogConfig;
 import java.util.stream.Stream;
 
 /**
- * The log with which the {@code quorate} command begins: the warnings of Quorate and the errors of
- * libraries. Commands report their own failures, and a node then applies the settings of its
- * config. The command's jar registers this class with logback, which is slow to read the same from
- * XML.
+ * The log with which the {@code quorate} command begins: the warnings of Quorate and the errors of libraries. Commands
+ * report their own failures, and a node then applies the settings of its config. The command's jar registers this class
+ * with logback, which is slow to read the same from XML.
  */
 public final class CommandLog extends ContextAwareBase implements Configurator {
 
@@ -32,7 +31,6 @@ public final class CommandLog extends ContextAwareBase implements Configurator {
     private static boolean hasLogbackFile() {
         ClassLoader loader = CommandLog.class.getClassLoader();
         return System.getProperty(Logging.OWN_FILE) != null
-                || Stream.of("logback-test.xml", "logback.xml")
-                        .anyMatch(file -> loader.getResource(file) != null);
+                || Stream.of("logback-test.xml", "logback.xml").anyMatch(file -> loader.getResource(file) != null);
     }
 }

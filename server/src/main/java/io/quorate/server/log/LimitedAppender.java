@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.event.KeyValuePair;
 
 /**
- * A rate-limiting appender: drops log lines beyond a {@link LineLimit}, and later logs how many it
- * dropped. Debug lines are never dropped, since an operator has turned them on.
+ * A rate-limiting appender: drops log lines beyond a {@link LineLimit}, and later logs how many it dropped. Debug lines
+ * are never dropped, since an operator has turned them on.
  */
 final class LimitedAppender extends AppenderBase<ILoggingEvent> {
 
@@ -35,11 +35,7 @@ final class LimitedAppender extends AppenderBase<ILoggingEvent> {
      * @param clock the monotonic clock, in nanoseconds
      */
     LimitedAppender(
-            LoggerContext context,
-            Appender<ILoggingEvent> delegate,
-            LineLimit limit,
-            LongSupplier clock,
-            Later later) {
+            LoggerContext context, Appender<ILoggingEvent> delegate, LineLimit limit, LongSupplier clock, Later later) {
         this.delegate = delegate;
         this.limit = limit;
         this.clock = clock;
@@ -55,13 +51,12 @@ final class LimitedAppender extends AppenderBase<ILoggingEvent> {
             delegate.doAppend(event);
             return;
         }
-        boolean isWritten =
-                limit.admits(
-                        event.getLoggerName(),
-                        event.getLevel().toString(),
-                        String.valueOf(event.getMessage()),
-                        kind(event),
-                        clock.getAsLong());
+        boolean isWritten = limit.admits(
+                event.getLoggerName(),
+                event.getLevel().toString(),
+                String.valueOf(event.getMessage()),
+                kind(event),
+                clock.getAsLong());
         if (isWritten) {
             delegate.doAppend(event);
         } else if (!reportScheduled) {
@@ -71,8 +66,8 @@ final class LimitedAppender extends AppenderBase<ILoggingEvent> {
     }
 
     /**
-     * The kind of engine event that a line reports; empty for other lines. All events are logged
-     * with the same format string, so the rate limit needs the kind to count them separately.
+     * The kind of engine event that a line reports; empty for other lines. All events are logged with the same format
+     * string, so the rate limit needs the kind to count them separately.
      */
     private static String kind(ILoggingEvent event) {
         List<KeyValuePair> pairs = event.getKeyValuePairs();
@@ -99,14 +94,13 @@ final class LimitedAppender extends AppenderBase<ILoggingEvent> {
 
     private void reportDropped(LineLimit.LeftOut dropped) {
         Logger logger = ((LoggerContext) getContext()).getLogger(dropped.logger());
-        delegate.doAppend(
-                new LoggingEvent(
-                        LimitedAppender.class.getName(),
-                        logger,
-                        Level.toLevel(dropped.level()),
-                        "{} more lines like this were left out: {}",
-                        null,
-                        new Object[] {dropped.count(), dropped.text()}));
+        delegate.doAppend(new LoggingEvent(
+                LimitedAppender.class.getName(),
+                logger,
+                Level.toLevel(dropped.level()),
+                "{} more lines like this were left out: {}",
+                null,
+                new Object[] {dropped.count(), dropped.text()}));
     }
 
     @Override

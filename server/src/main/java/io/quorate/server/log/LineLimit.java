@@ -8,10 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Limits the log lines of each kind in a time window, and counts the dropped ones. Lines are of one
- * kind if they have the same level, format string and event kind. At most {@value #KINDS_MAX} kinds
- * are tracked per logger. All its other lines count as one kind, so that a logger that concatenates
- * values into its messages is limited too. Not thread-safe.
+ * Limits the log lines of each kind in a time window, and counts the dropped ones. Lines are of one kind if they have
+ * the same level, format string and event kind. At most {@value #KINDS_MAX} kinds are tracked per logger. All its other
+ * lines count as one kind, so that a logger that concatenates values into its messages is limited too. Not thread-safe.
  */
 final class LineLimit {
 
@@ -109,17 +108,11 @@ final class LineLimit {
     private List<LeftOut> drain(Predicate<Window> isDue) {
         List<LeftOut> drained = new ArrayList<>();
         for (Map.Entry<String, Map<Kind, Window>> logger : windows.entrySet()) {
-            logger.getValue()
-                    .forEach((kind, window) -> {
-                        if (isDue.test(window) && window.leftOut > 0) {
-                            drained.add(
-                                    new LeftOut(
-                                            logger.getKey(),
-                                            kind.level(),
-                                            kind.text(),
-                                            window.leftOut));
-                        }
-                    });
+            logger.getValue().forEach((kind, window) -> {
+                if (isDue.test(window) && window.leftOut > 0) {
+                    drained.add(new LeftOut(logger.getKey(), kind.level(), kind.text(), window.leftOut));
+                }
+            });
             logger.getValue().values().removeIf(isDue);
         }
         return drained;

@@ -23,14 +23,13 @@ public final class Logging {
 
     static final String OWN = "io.quorate";
     static final String OWN_FILE = "logback.configurationFile";
-    private static final String PATTERN =
-            "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %msg%n";
+    private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %msg%n";
 
     private Logging() {}
 
     /**
-     * Applies the log settings of a config, for all nodes of this process. Does nothing if the
-     * process was given a logback file of its own, or does not log through logback.
+     * Applies the log settings of a config, for all nodes of this process. Does nothing if the process was given a
+     * logback file of its own, or does not log through logback.
      */
     public static void apply(LogConfig config) {
         ILoggerFactory factory = LoggerFactory.getILoggerFactory();
@@ -82,8 +81,8 @@ public final class Logging {
     }
 
     /**
-     * Turns the log off. Does nothing if the process was given a logback file of its own, or does
-     * not log through logback.
+     * Turns the log off. Does nothing if the process was given a logback file of its own, or does not log through
+     * logback.
      */
     public static void silence() {
         ILoggerFactory factory = LoggerFactory.getILoggerFactory();
@@ -94,8 +93,8 @@ public final class Logging {
     }
 
     /**
-     * Redirects the output of libraries that use {@link java.util.logging}, such as gRPC, to this
-     * log and nowhere else. Lines below {@code INFO} are dropped.
+     * Redirects the output of libraries that use {@link java.util.logging}, such as gRPC, to this log and nowhere else.
+     * Lines below {@code INFO} are dropped.
      */
     public static void bridge() {
         if (!SLF4JBridgeHandler.isInstalled()) {
@@ -109,15 +108,12 @@ public final class Logging {
         if (config.linesMax() == 0) {
             return lines;
         }
-        LimitedAppender limited =
-                new LimitedAppender(
-                        context,
-                        lines,
-                        new LineLimit(config.linesMax()),
-                        System::nanoTime,
-                        (task, nanos) ->
-                                context.getScheduledExecutorService()
-                                        .schedule(task, nanos, TimeUnit.NANOSECONDS));
+        LimitedAppender limited = new LimitedAppender(
+                context,
+                lines,
+                new LineLimit(config.linesMax()),
+                System::nanoTime,
+                (task, nanos) -> context.getScheduledExecutorService().schedule(task, nanos, TimeUnit.NANOSECONDS));
         limited.start();
         return limited;
     }

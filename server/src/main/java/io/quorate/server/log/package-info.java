@@ -1,8 +1,8 @@
 /**
  * The diagnostic logging of a process.
  *
- * <p>{@link Logging} sets it up, and {@code LineLimit} limits the rate of repeated lines. The
- * command begins with a {@link CommandLog}.
+ * <p>{@link Logging} sets it up, and {@code LineLimit} limits the rate of repeated lines. The command begins with a
+ * {@link CommandLog}.
  */
 @NullMarked
 package io.quorate.server.log;

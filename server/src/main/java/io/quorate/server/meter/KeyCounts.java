@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The number of keys of each front end that has keys of its own. It counts in the background, at
- * most once a second, and only after a change. Thread-safe.
+ * The number of keys of each front end that has keys of its own. It counts in the background, at most once a second,
+ * and only after a change. Thread-safe.
  */
 public final class KeyCounts implements StatusPart {
 
@@ -45,9 +45,7 @@ public final class KeyCounts implements StatusPart {
         long due = dueNanos.get();
         long now = scheduler.nanoTime();
         if (now - due >= 0 && dueNanos.compareAndSet(due, now + PAUSE_NANOS)) {
-            meters.all().stream()
-                    .filter(meter -> meter != meters.ofNative())
-                    .forEach(meter -> refresh(meter, applied));
+            meters.all().stream().filter(meter -> meter != meters.ofNative()).forEach(meter -> refresh(meter, applied));
         }
     }
 

@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param forwards whether this node forwards a call that only the leader can serve
  */
-public record MeteredCalls(
-        KvService target, RequestMeter meter, Supplier<Requester> sender, boolean forwards)
+public record MeteredCalls(KvService target, RequestMeter meter, Supplier<Requester> sender, boolean forwards)
         implements KvService {
 
     public static RequestKind kindOf(KvMethod<?, ?> method) {
@@ -37,39 +36,31 @@ public record MeteredCalls(
     }
 
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         long startNanos = meter.nanoTime();
         return target.call(method, request)
-                .whenComplete((reply, failure) ->
-                        record(
-                                method,
-                                new NativeRequest(sender, request, reply),
-                                outcome(method, forwards, failure),
-                                startNanos));
+                .whenComplete((reply, failure) -> record(
+                        method,
+                        new NativeRequest(sender, request, reply),
+                        outcome(method, forwards, failure),
+                        startNanos));
     }
 
-    private static RequestOutcome outcome(
-            KvMethod<?, ?> method, boolean forwards, @Nullable Throwable failure) {
-        RequestOutcome outcome =
-                failure == null ? RequestOutcome.OK : RequestOutcome.of(KvFailure.of(failure));
+    private static RequestOutcome outcome(KvMethod<?, ?> method, boolean forwards, @Nullable Throwable failure) {
+        RequestOutcome outcome = failure == null ? RequestOutcome.OK : RequestOutcome.of(KvFailure.of(failure));
         // A node that forwards names the leader only if it has not reached it.
-        return outcome == RequestOutcome.REDIRECTED
-                        && forwards
-                        && kindOf(method) != RequestKind.OTHER
+        return outcome == RequestOutcome.REDIRECTED && forwards && kindOf(method) != RequestKind.OTHER
                 ? RequestOutcome.REFUSED
                 : outcome;
     }
 
-    private void record(
-            KvMethod<?, ?> method, NativeRequest request, RequestOutcome outcome, long startNanos) {
+    private void record(KvMethod<?, ?> method, NativeRequest request, RequestOutcome outcome, long startNanos) {
         meter.command(NativeRequest.command(method, request.request()))
                 .record(request, kindOf(method), outcome, "", startNanos);
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         MeteredSink<A> metered = new MeteredSink<>(method, request, sink);
         KvStream stream = target.open(method, request, metered);
         if (kindOf(method) == RequestKind.WAIT) {
@@ -94,11 +85,7 @@ public record MeteredCalls(
 
         void recordOnce(@Nullable A reply, @Nullable KvFailure failure) {
             if (!isRecorded.getAndSet(true)) {
-                record(
-                        method,
-                        new NativeRequest(sender, request, reply),
-                        outcome(method, false, failure),
-                        startNanos);
+                record(method, new NativeRequest(sender, request, reply), outcome(method, false, failure), startNanos);
             }
         }
 

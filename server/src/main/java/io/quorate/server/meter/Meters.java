@@ -22,9 +22,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
-/**
- * The {@link RequestMeter} of each protocol, and the times of the node's own writing. Thread-safe.
- */
+/** The {@link RequestMeter} of each protocol, and the times of the node's own writing. Thread-safe. */
 public final class Meters implements NodeService {
 
     /** The protocol of the column families, over gRPC, Thrift or any other carrier. */
@@ -40,12 +38,7 @@ public final class Meters implements NodeService {
     private final RequestMeter ofNative;
     private volatile Optional<Supplier<List<NodeMetrics.Sample>>> samples = Optional.empty();
 
-    public Meters(
-            NodeConfig node,
-            VersionedStore store,
-            Durations logSyncs,
-            Readers readers,
-            Scheduler scheduler) {
+    public Meters(NodeConfig node, VersionedStore store, Durations logSyncs, Readers readers, Scheduler scheduler) {
         this.logSyncs = logSyncs;
         this.config = MeterConfig.of(node);
         this.store = store;
@@ -114,17 +107,11 @@ public final class Meters implements NodeService {
     }
 
     private NodeMetrics readMetrics() {
-        Distribution failed =
-                times((kind, outcome) ->
-                        kind == RequestKind.WRITE
-                                && (outcome == RequestOutcome.REFUSED
-                                        || outcome == RequestOutcome.UNKNOWN
-                                        || outcome == RequestOutcome.FAILED));
-        return new NodeMetrics(
-                samples.map(Supplier::get).orElse(List.of()),
-                logSyncs(),
-                applies(),
-                failed.count());
+        Distribution failed = times((kind, outcome) -> kind == RequestKind.WRITE
+                && (outcome == RequestOutcome.REFUSED
+                        || outcome == RequestOutcome.UNKNOWN
+                        || outcome == RequestOutcome.FAILED));
+        return new NodeMetrics(samples.map(Supplier::get).orElse(List.of()), logSyncs(), applies(), failed.count());
     }
 
     private final class ThisNode implements RequestMeter.Host {

@@ -30,10 +30,9 @@ record NativeKeys(VersionedStore store, Executor readers) implements StoredKeys 
     }
 
     private Page read(Bytes cursor) {
-        for (String family :
-                store.columnFamilies().stream()
-                        .sorted(Comparator.comparing(Bytes::utf8))
-                        .toList()) {
+        for (String family : store.columnFamilies().stream()
+                .sorted(Comparator.comparing(Bytes::utf8))
+                .toList()) {
             Bytes prefix = Bytes.utf8(family).concat(ZERO);
             if (cursor.startsWith(prefix)) {
                 return read(family, prefix, cursor.slice(prefix.size(), cursor.size()));
@@ -46,21 +45,19 @@ record NativeKeys(VersionedStore store, Executor readers) implements StoredKeys 
     }
 
     private Page read(String family, Bytes prefix, Bytes begin) {
-        RangeResult range =
-                store.range(
-                        new RangeQuery(family, begin, Optional.empty(), PAGE_KEYS, false, false));
+        RangeResult range = store.range(new RangeQuery(family, begin, Optional.empty(), PAGE_KEYS, false, false));
         List<KvEntry> entries = range.entries();
         return new Page(
                 entries.stream()
-                        .map(entry ->
-                                new Size(
-                                        NativeRequest.keyName(family, entry.key()),
-                                        (long) entry.key().size() + entry.value().size(),
-                                        ""))
+                        .map(entry -> new Size(
+                                NativeRequest.keyName(family, entry.key()),
+                                (long) entry.key().size() + entry.value().size(),
+                                ""))
                         .toList(),
                 range.hasMore()
                         ? Optional.of(
-                                prefix.concat(entries.get(entries.size() - 1).key()).concat(ZERO))
+                                prefix.concat(entries.get(entries.size() - 1).key())
+                                        .concat(ZERO))
                         : RangeQuery.afterPrefix(prefix));
     }
 }

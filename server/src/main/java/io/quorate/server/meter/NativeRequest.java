@@ -23,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reply null if there is none
  */
-record NativeRequest(Supplier<Requester> sender, Message request, @Nullable Message reply)
-        implements MeteredRequest {
+record NativeRequest(
+        Supplier<Requester> sender,
+        Message request,
+        @Nullable Message reply) implements MeteredRequest {
 
     /** The scope in which the name of a program stands for the keys of its call. */
     static final String PROGRAM = "(program)";
@@ -49,8 +51,7 @@ record NativeRequest(Supplier<Requester> sender, Message request, @Nullable Mess
     }
 
     static KeyName keyName(String columnFamily, Bytes key) {
-        return new KeyName(
-                columnFamily.equals(KvStore.DEFAULT_COLUMN_FAMILY) ? "" : columnFamily, key);
+        return new KeyName(columnFamily.equals(KvStore.DEFAULT_COLUMN_FAMILY) ? "" : columnFamily, key);
     }
 
     @Override
@@ -81,14 +82,16 @@ record NativeRequest(Supplier<Requester> sender, Message request, @Nullable Mess
         return switch (write.getOperationCase()) {
             case PUT -> name(write.getPut().getColumnFamily(), write.getPut().getKey());
             case EXPIRING_PUT ->
-                    name(write.getExpiringPut().getColumnFamily(), write.getExpiringPut().getKey());
-            case DELETE -> name(write.getDelete().getColumnFamily(), write.getDelete().getKey());
+                name(
+                        write.getExpiringPut().getColumnFamily(),
+                        write.getExpiringPut().getKey());
+            case DELETE ->
+                name(write.getDelete().getColumnFamily(), write.getDelete().getKey());
             case COMMIT ->
-                    write.getCommit().getMutationsCount() == 0
-                            ? KeyName.NONE
-                            : name(write.getCommit().getMutations(0));
-            case CREATE_COLUMN_FAMILY ->
-                    keyName(write.getCreateColumnFamily().getName(), Bytes.EMPTY);
+                write.getCommit().getMutationsCount() == 0
+                        ? KeyName.NONE
+                        : name(write.getCommit().getMutations(0));
+            case CREATE_COLUMN_FAMILY -> keyName(write.getCreateColumnFamily().getName(), Bytes.EMPTY);
             case DROP_COLUMN_FAMILY -> keyName(write.getDropColumnFamily().getName(), Bytes.EMPTY);
             case PROGRAM_CALL -> name(write.getProgramCall());
             case OPEN_SESSION, END_SESSION, DRY_RUN, OPERATION_NOT_SET -> KeyName.NONE;

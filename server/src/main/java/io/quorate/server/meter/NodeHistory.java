@@ -68,15 +68,12 @@ public final class NodeHistory implements NodeService {
 
     private PastSecond.Builder callsWithin(long nanos) {
         Calls before = sampled;
-        sampled =
-                new Calls(
-                        succeeded(RequestKind.WRITE),
-                        succeeded(RequestKind.READ),
-                        meters.times((kind, outcome) ->
-                                        outcome.isError()
-                                                && (kind == RequestKind.READ
-                                                        || kind == RequestKind.WRITE))
-                                .count());
+        sampled = new Calls(
+                succeeded(RequestKind.WRITE),
+                succeeded(RequestKind.READ),
+                meters.times((kind, outcome) ->
+                                outcome.isError() && (kind == RequestKind.READ || kind == RequestKind.WRITE))
+                        .count());
         Distribution writes = sampled.writes().minus(before.writes());
         Distribution reads = sampled.reads().minus(before.reads());
         return PastSecond.newBuilder()

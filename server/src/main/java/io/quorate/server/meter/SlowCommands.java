@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the request in a command that took long to apply, and adds it to the slow log of its
- * protocol. A native request gets the command and key that {@link NativeRequest} gives it.
+ * Finds the request in a command that took long to apply, and adds it to the slow log of its protocol. A native request
+ * gets the command and key that {@link NativeRequest} gives it.
  */
 final class SlowCommands {
 
@@ -32,21 +32,16 @@ final class SlowCommands {
     }
 
     void report(long position, KvCommand.Action action, KvOutcome outcome, long nanos) {
-        RequestMeter meter =
-                callIn(action)
-                        .map(call -> meters.get(call.program().name()))
-                        .orElseGet(() -> meters.get(Meters.NATIVE));
+        RequestMeter meter = callIn(action)
+                .map(call -> meters.get(call.program().name()))
+                .orElseGet(() -> meters.get(Meters.NATIVE));
         if (meter.slowLog().isSlow(nanos)) {
             meter.slowLog()
-                    .addCulprit(
-                            askFrontEnd(meter, action, outcome).orElseGet(() -> describe(action)),
-                            position,
-                            nanos);
+                    .addCulprit(askFrontEnd(meter, action, outcome).orElseGet(() -> describe(action)), position, nanos);
         }
     }
 
-    private static Optional<Culprit> askFrontEnd(
-            RequestMeter meter, KvCommand.Action action, KvOutcome outcome) {
+    private static Optional<Culprit> askFrontEnd(RequestMeter meter, KvCommand.Action action, KvOutcome outcome) {
         try {
             return meter.culpritFinder().flatMap(finder -> find(finder, action, outcome));
         } catch (RuntimeException e) {
@@ -60,15 +55,12 @@ final class SlowCommands {
         return action instanceof KvCommand.Run run ? LimitedCall.callIn(run) : Optional.empty();
     }
 
-    private static Optional<Culprit> find(
-            Culprit.Finder finder, KvCommand.Action action, KvOutcome outcome) {
+    private static Optional<Culprit> find(Culprit.Finder finder, KvCommand.Action action, KvOutcome outcome) {
         if (action instanceof KvCommand.Run run && run.program().equals(BoundedCall.ID)) {
-            return BoundedCall.decode(run)
-                    .flatMap(bounded -> find(finder, bounded.call(), outcome));
+            return BoundedCall.decode(run).flatMap(bounded -> find(finder, bounded.call(), outcome));
         }
         if (action instanceof KvCommand.Run run && run.program().equals(MergedCall.ID)) {
-            return MergedCall.decode(run)
-                    .flatMap(merged -> findInLastPart(finder, merged, outcome));
+            return MergedCall.decode(run).flatMap(merged -> findInLastPart(finder, merged, outcome));
         }
         List<Bytes> arguments = callIn(action).map(KvCommand.Run::arguments).orElse(List.of());
         return arguments.isEmpty()
@@ -77,13 +69,13 @@ final class SlowCommands {
     }
 
     /** A program stops after much work, so that was done for the last part that has run. */
-    private static Optional<Culprit> findInLastPart(
-            Culprit.Finder finder, MergedCall merged, KvOutcome outcome) {
+    private static Optional<Culprit> findInLastPart(Culprit.Finder finder, MergedCall merged, KvOutcome outcome) {
         List<Optional<KvOutcome>> outcomes = MergedCall.decodeOutcomes(replyOf(outcome));
         for (int part = outcomes.size() - 1; part >= 0; part--) {
             if (outcomes.get(part).isPresent()) {
                 return finder.find(
-                        merged.parts().get(part).requests(), replyOf(outcomes.get(part).get()));
+                        merged.parts().get(part).requests(),
+                        replyOf(outcomes.get(part).get()));
             }
         }
         return Optional.empty();
@@ -101,21 +93,22 @@ final class SlowCommands {
             List<Mutation> mutations = commit.transaction().mutations();
             return mutations.isEmpty()
                     ? new Culprit("Commit", KeyName.NONE, 0)
-                    : culprit("Commit", mutations.get(0).columnFamily(), mutations.get(0).key());
+                    : culprit(
+                            "Commit",
+                            mutations.get(0).columnFamily(),
+                            mutations.get(0).key());
         }
         return callIn(action)
-                .map(call ->
-                        culprit(
-                                "ProgramCall",
-                                NativeRequest.PROGRAM,
-                                Bytes.utf8(call.program().name())))
-                .orElseGet(() ->
-                        new Culprit(
-                                action instanceof KvCommand.Tick
-                                        ? "Expiry"
-                                        : action.getClass().getSimpleName(),
-                                KeyName.NONE,
-                                0));
+                .map(call -> culprit(
+                        "ProgramCall",
+                        NativeRequest.PROGRAM,
+                        Bytes.utf8(call.program().name())))
+                .orElseGet(() -> new Culprit(
+                        action instanceof KvCommand.Tick
+                                ? "Expiry"
+                                : action.getClass().getSimpleName(),
+                        KeyName.NONE,
+                        0));
     }
 
     private static Culprit describe(KvOperation operation) {

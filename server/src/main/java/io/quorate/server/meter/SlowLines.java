@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names slow requests in the node's log, without their values. Culprits have a limit of their own,
- * so that their victims do not crowd them out. Thread-safe.
+ * Names slow requests in the node's log, without their values. Culprits have a limit of their own, so that their
+ * victims do not crowd them out. Thread-safe.
  */
 final class SlowLines {
 
@@ -62,24 +62,22 @@ final class SlowLines {
     void log(SlowRequest request) {
         if (request.isCulprit()) {
             culprits.admit()
-                    .ifPresent(note ->
-                            LOG.info(
-                                    "node {} held up all writes for {} ms, to apply {} at position {}{}",
-                                    self,
-                                    millis(request.applyNanos()),
-                                    describe(request),
-                                    request.position(),
-                                    note));
+                    .ifPresent(note -> LOG.info(
+                            "node {} held up all writes for {} ms, to apply {} at position {}{}",
+                            self,
+                            millis(request.applyNanos()),
+                            describe(request),
+                            request.position(),
+                            note));
         } else {
             others.admit()
-                    .ifPresent(note ->
-                            LOG.info(
-                                    "node {} took {} ms to answer {}, with the outcome {}{}",
-                                    self,
-                                    millis(request.nanos()),
-                                    describe(request),
-                                    request.outcome().word(),
-                                    note));
+                    .ifPresent(note -> LOG.info(
+                            "node {} took {} ms to answer {}, with the outcome {}{}",
+                            self,
+                            millis(request.nanos()),
+                            describe(request),
+                            request.outcome().word(),
+                            note));
         }
     }
 

@@ -13,7 +13,10 @@ public final class Subjects {
     private Subjects() {}
 
     public static TopSubject ofCommand(String protocol, String command) {
-        return TopSubject.newBuilder().setProtocol(protocol).setCommand(text(command)).build();
+        return TopSubject.newBuilder()
+                .setProtocol(protocol)
+                .setCommand(text(command))
+                .build();
     }
 
     public static TopSubject ofKey(String protocol, KeyName key) {
@@ -34,11 +37,9 @@ public final class Subjects {
     }
 
     public static TopSubject of(SlowRequest request) {
-        TopSubject.Builder subject =
-                ofCommand(request.protocol(), request.command()).toBuilder()
-                        .mergeFrom(ofKey(request.protocol(), request.key()));
-        request.requester()
-                .ifPresent(client -> subject.mergeFrom(ofClient(request.protocol(), client)));
+        TopSubject.Builder subject = ofCommand(request.protocol(), request.command()).toBuilder()
+                .mergeFrom(ofKey(request.protocol(), request.key()));
+        request.requester().ifPresent(client -> subject.mergeFrom(ofClient(request.protocol(), client)));
         return subject.build();
     }
 

@@ -1,9 +1,8 @@
 /**
- * The meters of the clients' requests, slow requests, and the number of keys of each protocol.
- * Begin at {@link io.quorate.server.meter.Meters}.
+ * The meters of the clients' requests, slow requests, and the number of keys of each protocol. Begin at
+ * {@link io.quorate.server.meter.Meters}.
  *
- * <p>{@link MeteredCalls} meters native calls, and {@code ApplyTimer} finds the commands that hold
- * up others.
+ * <p>{@link MeteredCalls} meters native calls, and {@code ApplyTimer} finds the commands that hold up others.
  */
 @NullMarked
 package io.quorate.server.meter;

@@ -1,6 +1,5 @@
 package io.quorate.server.namespace;
 
-import io.quorate.runtime.node.NodePlan;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.Member;
 import io.quorate.api.NodeLimits;
@@ -12,6 +11,7 @@ import io.quorate.api.SubmitLimits;
 import io.quorate.runtime.backup.SetAside;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.node.NestedNode;
+import io.quorate.runtime.node.NodePlan;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
@@ -46,8 +46,7 @@ record DiskLogFiles(NodeConfig config, HistoryGate transport) implements LogFile
     public void setAside() throws IOException {
         Path folder = ReplicaFolder.parentOf(config);
         SetAside.move(folder, SetAside.dataIn(folder))
-                .ifPresent(
-                        to -> LOG.warn("node {} keeps its old replicas in {}", config.self(), to));
+                .ifPresent(to -> LOG.warn("node {} keeps its old replicas in {}", config.self(), to));
     }
 
     private NodePlan plan() {
@@ -60,26 +59,18 @@ record DiskLogFiles(NodeConfig config, HistoryGate transport) implements LogFile
                 self,
                 List.of(self),
                 ReplicaFolder.logOf(config),
-                Settings.of(
-                        wal,
-                        config.storage().equals(wal.name())
-                                ? config.settingsOf(Part.STORAGE)
-                                : Map.of()),
+                Settings.of(wal, config.storage().equals(wal.name()) ? config.settingsOf(Part.STORAGE) : Map.of()),
                 engineSettings(config),
                 NestedNode.transportsOn(transport),
                 config.engineLimits(),
                 SubmitLimits.DEFAULT,
-                usual.withRequestBytes(
-                        Math.max(
-                                usual.requestBytesMax(),
-                                4L * config.engineLimits().commandBytesMax())),
+                usual.withRequestBytes(Math.max(
+                        usual.requestBytesMax(), 4L * config.engineLimits().commandBytesMax())),
                 true,
                 Set.of());
     }
 
-    /**
-     * The node's settings, without its quorums and priorities, which are meant for the first group.
-     */
+    /** The node's settings, without its quorums and priorities, which are meant for the first group. */
     private static Map<String, Map<String, String>> engineSettings(NodeConfig config) {
         Map<String, Map<String, String>> byEngine = new TreeMap<>();
         for (EngineProvider engine : Providers.engines().all()) {

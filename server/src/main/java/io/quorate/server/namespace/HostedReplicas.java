@@ -11,10 +11,10 @@ import io.quorate.kv.state.RestoredState;
 import io.quorate.runtime.digest.DivergenceMark;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.node.NestedNode;
-import io.quorate.server.placement.moves.LocalReplicas;
 import io.quorate.server.catalog.LocalCatalog;
 import io.quorate.server.catalog.Tombstones;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.server.placement.moves.LocalReplicas;
 import io.quorate.server.repair.DamagedStore;
 import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.replica.ReplicaHome;
@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicas of further namespaces on this node: their folders, and their parts while they run.
- * Thread-safe; all work on a group's files runs in one sequence.
+ * The replicas of further namespaces on this node: their folders, and their parts while they run. Thread-safe; all work
+ * on a group's files runs in one sequence.
  */
 final class HostedReplicas implements LocalReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(HostedReplicas.class);
@@ -63,10 +63,7 @@ final class HostedReplicas implements LocalReplicas {
     /** The groups whose folder {@link ReplicaFolder#hasEnded}. */
     private final Set<Integer> ended = ConcurrentHashMap.newKeySet();
 
-    /**
-     * The deleted groups whose folder is {@link ReplicaFolder#kept}. Their records stay in the log
-     * for as long.
-     */
+    /** The deleted groups whose folder is {@link ReplicaFolder#kept}. Their records stay in the log for as long. */
     private final Set<Integer> kept = ConcurrentHashMap.newKeySet();
 
     /** The group whose store was scrubbed last. */
@@ -80,8 +77,7 @@ final class HostedReplicas implements LocalReplicas {
         this.open = open;
         this.log = ReplicaHome.Log.of(new StoredGroup(node.storage(), config.engine(), Map.of()));
         this.tasks = new ReplicaTasks(opener.scheduler()::blocking);
-        this.failures =
-                new ReplicaFailures(node, config, opener.scheduler()::nanoTime, open::countDamage);
+        this.failures = new ReplicaFailures(node, config, opener.scheduler()::nanoTime, open::countDamage);
         this.uploads = new UploadedBackups(node, config);
         kept.addAll(ReplicaFolder.groups(config, ReplicaFolder.KEPT_SUFFIX));
         for (int group : ReplicaFolder.groups(config)) {
@@ -105,9 +101,7 @@ final class HostedReplicas implements LocalReplicas {
             return Holding.ENDED;
         }
         if (node.stores(group)) {
-            return isHalfFounded(group) || failures.isBeyondRepair(group)
-                    ? Holding.REMAINS
-                    : Holding.CLOSED;
+            return isHalfFounded(group) || failures.isBeyondRepair(group) ? Holding.REMAINS : Holding.CLOSED;
         }
         return folders.containsKey(group)
                         || (uploads.has(group) && catalog.known().containsDeleted(group))
@@ -155,24 +149,22 @@ final class HostedReplicas implements LocalReplicas {
 
     @Override
     public CompletionStage<?> found(int group) {
-        return tasks.run(
-                group,
-                () -> {
-                    Namespace namespace = entry(group);
+        return tasks.run(group, () -> {
+            Namespace namespace = entry(group);
 
-                    if (namespace.hasRestore()) {
-                        uploads.found(namespace, tasks::requireOpen);
-                    } else {
-                        foundEmpty(namespace);
-                    }
-                    createFolder(namespace);
-                    uploads.delete(group);
-                });
+            if (namespace.hasRestore()) {
+                uploads.found(namespace, tasks::requireOpen);
+            } else {
+                foundEmpty(namespace);
+            }
+            createFolder(namespace);
+            uploads.delete(group);
+        });
     }
 
     /**
-     * Sessions, leases and watches are numbered by versions. So a successor continues above all
-     * earlier ones, as after a restore.
+     * Sessions, leases and watches are numbered by versions. So a successor continues above all earlier ones, as after
+     * a restore.
      */
     private void foundEmpty(Namespace namespace) {
         node.found(namespace.getGroup(), namespace.getEngine(), namespace.getSettingsMap());
@@ -183,12 +175,10 @@ final class HostedReplicas implements LocalReplicas {
 
     @Override
     public CompletionStage<?> reserve(int group) {
-        return tasks.run(
-                group,
-                () -> {
-                    uploads.delete(group);
-                    createFolder(entry(group));
-                });
+        return tasks.run(group, () -> {
+            uploads.delete(group);
+            createFolder(entry(group));
+        });
     }
 
     private void createFolder(Namespace namespace) throws IOException {
@@ -198,19 +188,17 @@ final class HostedReplicas implements LocalReplicas {
 
     @Override
     public CompletionStage<?> open(int group) {
-        return tasks.run(
-                group,
-                () -> {
-                    Namespace namespace = entry(group);
-                    failures.requireDue(group);
-                    createFolder(namespace);
-                    try {
-                        start(namespace);
-                    } catch (ConsensusException e) {
-                        failures.add(namespace, e.error());
-                        throw e;
-                    }
-                });
+        return tasks.run(group, () -> {
+            Namespace namespace = entry(group);
+            failures.requireDue(group);
+            createFolder(namespace);
+            try {
+                start(namespace);
+            } catch (ConsensusException e) {
+                failures.add(namespace, e.error());
+                throw e;
+            }
+        });
     }
 
     private void start(Namespace namespace) throws IOException {
@@ -286,37 +274,32 @@ final class HostedReplicas implements LocalReplicas {
 
     @Override
     public CompletionStage<?> end(int group) {
-        return tasks.run(
-                group,
-                () -> {
-                    stop(group);
-                    ReplicaFolder.of(config, group).markEnded();
-                    ended.add(group);
-                });
+        return tasks.run(group, () -> {
+            stop(group);
+            ReplicaFolder.of(config, group).markEnded();
+            ended.add(group);
+        });
     }
 
     @Override
     public CompletionStage<?> delete(int group) {
-        return tasks.run(
-                group,
-                () -> {
-                    NamespaceCatalog known = catalog.known();
-                    boolean isDeleted = known.containsDeleted(group);
-                    requireOwner(
-                            group,
-                            isDeleted ? known.getDeletedOrThrow(group) : entry(group).getId());
-                    if (Tombstones.wasAbsent(known, group, config.self())
-                            && folders.containsKey(group)) {
-                        keep(group);
-                        return;
-                    }
-                    discard(group);
-                    if (isDeleted) {
-                        ReplicaFolder.of(config, group).delete();
-                        uploads.delete(group);
-                    }
-                    LOG.info("node {} has deleted its replica of group {}", config.self(), group);
-                });
+        return tasks.run(group, () -> {
+            NamespaceCatalog known = catalog.known();
+            boolean isDeleted = known.containsDeleted(group);
+            requireOwner(
+                    group,
+                    isDeleted ? known.getDeletedOrThrow(group) : entry(group).getId());
+            if (Tombstones.wasAbsent(known, group, config.self()) && folders.containsKey(group)) {
+                keep(group);
+                return;
+            }
+            discard(group);
+            if (isDeleted) {
+                ReplicaFolder.of(config, group).delete();
+                uploads.delete(group);
+            }
+            LOG.info("node {} has deleted its replica of group {}", config.self(), group);
+        });
     }
 
     private void keep(int group) throws IOException {
@@ -350,9 +333,7 @@ final class HostedReplicas implements LocalReplicas {
 
     /** The namespace of a group, if this node's files under that number belong to no other. */
     private Namespace entry(int group) {
-        Namespace namespace =
-                listed(group)
-                        .orElseThrow(() -> new IllegalStateException("its namespace was deleted"));
+        Namespace namespace = listed(group).orElseThrow(() -> new IllegalStateException("its namespace was deleted"));
         requireOwner(group, namespace.getId());
         return namespace;
     }
@@ -366,13 +347,12 @@ final class HostedReplicas implements LocalReplicas {
     private void requireOwner(int group, long id) {
         long owner = folders.getOrDefault(group, UNKNOWN);
         if (owner != UNKNOWN && owner != id) {
-            throw new IllegalStateException(
-                    ReplicaFolder.of(config, group).path()
-                            + " belongs to a namespace that the catalog does not have; stop the node, move "
-                            + ReplicaFolder.parentOf(config)
-                            + " away, start it, and run 'quorate cluster replace "
-                            + config.self()
-                            + "'");
+            throw new IllegalStateException(ReplicaFolder.of(config, group).path()
+                    + " belongs to a namespace that the catalog does not have; stop the node, move "
+                    + ReplicaFolder.parentOf(config)
+                    + " away, start it, and run 'quorate cluster replace "
+                    + config.self()
+                    + "'");
         }
     }
 

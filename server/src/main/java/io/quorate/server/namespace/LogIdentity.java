@@ -14,12 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the shared log a part of its node's identity: the file {@value #FILE} beside the first log
- * says which one the node uses, and how far that has got. So a log that is missing, another or
- * older is refused before anything is written to it. The methods block.
+ * Makes the shared log a part of its node's identity: the file {@value #FILE} beside the first log says which one the
+ * node uses, and how far that has got. So a log that is missing, another or older is refused before anything is written
+ * to it. The methods block.
  *
- * <p>The file has one line: the log's incarnation and its count of writes, or {@code none} while
- * the node may begin one.
+ * <p>The file has one line: the log's incarnation and its count of writes, or {@code none} while the node may begin
+ * one.
  */
 final class LogIdentity {
     static final String FILE = "namespaces-log";
@@ -31,9 +31,7 @@ final class LogIdentity {
     static final class LostException extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
-        /**
-         * @param how a phrase that follows the log's name
-         */
+        /** @param how a phrase that follows the log's name */
         LostException(String how) {
             super(how);
         }
@@ -58,23 +56,18 @@ final class LogIdentity {
         return Files.exists(file) ? !read().equals(NONE) : unlessRecorded;
     }
 
-    /**
-     * @param number for a new log; empty if the node must not begin one
-     */
+    /** @param number for a new log; empty if the node must not begin one */
     NestedNode.LogCheck check(OptionalLong number) throws IOException {
         Matcher fields = FORMAT.matcher(read());
         return new Check(
                 fields.matches()
-                        ? Optional.of(
-                                new NestedNode.LogMark(
-                                        UUID.fromString(fields.group(1)),
-                                        Long.parseLong(fields.group(2))))
+                        ? Optional.of(new NestedNode.LogMark(
+                                UUID.fromString(fields.group(1)), Long.parseLong(fields.group(2))))
                         : Optional.empty(),
                 number);
     }
 
-    private record Check(Optional<NestedNode.LogMark> expected, OptionalLong ofNew)
-            implements NestedNode.LogCheck {
+    private record Check(Optional<NestedNode.LogMark> expected, OptionalLong ofNew) implements NestedNode.LogCheck {
         @Override
         public void accept(NestedNode.LogMark found) {
             NestedNode.LogMark known = expected.orElse(found);

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Reports in the node's own status that the log of its namespaces has stalled. That hits all their
- * replicas, but those that sleep cannot tell. Thread-safe.
+ * Reports in the node's own status that the log of its namespaces has stalled. That hits all their replicas, but those
+ * that sleep cannot tell. Thread-safe.
  */
 final class LogStall implements StatusPart {
 

@@ -9,10 +9,6 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.runtime.node.NestedNode;
-import io.quorate.server.placement.moves.Assignment;
-import io.quorate.server.placement.moves.LocalReplicas;
-import io.quorate.server.placement.moves.LocalReplicas.Holding;
-import io.quorate.server.placement.moves.ReplicaMover;
 import io.quorate.server.catalog.CatalogPlan;
 import io.quorate.server.catalog.ReplicaReports;
 import io.quorate.server.config.NodeConfig;
@@ -22,6 +18,10 @@ import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NamespaceInfo;
 import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.placement.BackupUploads;
+import io.quorate.server.placement.moves.Assignment;
+import io.quorate.server.placement.moves.LocalReplicas;
+import io.quorate.server.placement.moves.LocalReplicas.Holding;
+import io.quorate.server.placement.moves.ReplicaMover;
 import io.quorate.server.repair.ScrubPace;
 import io.quorate.server.replica.OpenNamespaces;
 import io.quorate.server.status.ConcernKind;
@@ -45,9 +45,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this node's replicas of further namespaces, on a {@link NestedNode} that a {@link
- * ReplicaMover} keeps in line with the catalog. {@link SharedLog} says when that node is needed,
- * and when replicas may run.
+ * Runs this node's replicas of further namespaces, on a {@link NestedNode} that a {@link ReplicaMover} keeps in line
+ * with the catalog. {@link SharedLog} says when that node is needed, and when replicas may run.
  */
 @Singleton
 @Replicated
@@ -70,8 +69,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
 
     private static final long HANDOVER_SECONDS_MAX = 2;
 
-    private record Running(
-            NestedNode node, HostedReplicas replicas, ReplicaMover mover, LogStall stall) {}
+    private record Running(NestedNode node, HostedReplicas replicas, ReplicaMover mover, LogStall stall) {}
 
     private final ReplicaOpener opener;
     private final NodeConfig config;
@@ -103,19 +101,15 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
     private long waits;
 
     /**
-     * Whether the present log is a replacement that has not run yet. If it fails too, the disk may
-     * be broken. Guarded by this.
+     * Whether the present log is a replacement that has not run yet. If it fails too, the disk may be broken. Guarded
+     * by this.
      */
     private boolean hasGivenUp;
 
     private UnaryOperator<LocalReplicas> observer = UnaryOperator.identity();
 
     NamespaceHost(
-            ReplicaOpener opener,
-            SharedLog log,
-            ConsensusEngine cluster,
-            OpenNamespaces open,
-            ReplicaReports reports) {
+            ReplicaOpener opener, SharedLog log, ConsensusEngine cluster, OpenNamespaces open, ReplicaReports reports) {
         this.opener = opener;
         this.config = opener.config();
         this.log = log;
@@ -128,8 +122,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
         this.restartNanos = scheduler.nanoTime();
         this.pace = ScrubPace.of(config);
         this.scrub = new RecurringTask(scheduler, ScrubPace.PAUSE_MILLIS_MIN, this::scrubNext);
-        this.recording =
-                new RecurringTask(scheduler, RECORD_MILLIS, () -> blocking(this::recordLog));
+        this.recording = new RecurringTask(scheduler, RECORD_MILLIS, () -> blocking(this::recordLog));
         reports.setOwn(this::states);
     }
 
@@ -159,8 +152,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             if (millisSince(startedNanos) > RESTART_MILLIS_MAX) {
                 restartMillis = RESTART_MILLIS;
             }
-            if (failure.get() instanceof ConsensusError.Corrupt
-                    && millisSince(startedNanos) > RESTART_MILLIS) {
+            if (failure.get() instanceof ConsensusError.Corrupt && millisSince(startedNanos) > RESTART_MILLIS) {
                 // The start confines the damage, and the intact replicas should not wait for that.
                 return blocking(() -> {
                     stopNode();
@@ -174,8 +166,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
         if (!isConfirmed) {
             return blocking(() -> confirm(now.node()));
         }
-        return RecurringTask.againAfter(
-                now.mover().poll() ? BUSY_PERIOD_MILLIS : IDLE_PERIOD_MILLIS);
+        return RecurringTask.againAfter(now.mover().poll() ? BUSY_PERIOD_MILLIS : IDLE_PERIOD_MILLIS);
     }
 
     private long millisSince(long nanos) {
@@ -201,9 +192,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
             }
             Optional<NestedNode> node = openLog();
             if (node.isEmpty()) {
-                return awaitStart(
-                        SharedLog.problem(
-                                "it begins a log for namespaces only while default has a quorum"));
+                return awaitStart(SharedLog.problem("it begins a log for namespaces only while default has a quorum"));
             }
             host(node.get());
             return 0;
@@ -214,15 +203,11 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
 
     private Optional<NestedNode> openLog() throws IOException {
         AtomicBoolean hasEnded = new AtomicBoolean();
-        scheduler.after(
-                START_MILLIS_MAX,
-                () -> {
-                    if (!hasEnded.get()) {
-                        report(
-                                SharedLog.problem(
-                                        "the log of its namespaces is still being opened or repaired"));
-                    }
-                });
+        scheduler.after(START_MILLIS_MAX, () -> {
+            if (!hasEnded.get()) {
+                report(SharedLog.problem("the log of its namespaces is still being opened or repaired"));
+            }
+        });
         try {
             return log.open();
         } finally {
@@ -233,13 +218,11 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
     private void host(NestedNode node) throws IOException {
         try {
             HostedReplicas replicas = new HostedReplicas(node, opener, open);
-            running =
-                    new Running(
-                            node,
-                            replicas,
-                            new ReplicaMover(
-                                    node, plan, observer.apply(replicas), scheduler::nanoTime),
-                            new LogStall(config.self(), scheduler::nanoTime));
+            running = new Running(
+                    node,
+                    replicas,
+                    new ReplicaMover(node, plan, observer.apply(replicas), scheduler::nanoTime),
+                    new LogStall(config.self(), scheduler::nanoTime));
             startedNanos = scheduler.nanoTime();
         } catch (IOException | RuntimeException e) {
             node.close();
@@ -315,17 +298,13 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
         long begun = scheduler.nanoTime();
         return now == null
                 ? RecurringTask.againAfter(RecurringTask.IDLE)
-                : now.replicas()
-                        .scrubNext()
-                        .thenApply(done -> pace.pauseMillis(scheduler.nanoTime() - begun));
+                : now.replicas().scrubNext().thenApply(done -> pace.pauseMillis(scheduler.nanoTime() - begun));
     }
 
     @Override
     public long append(Namespace namespace, long offset, ByteString data) throws IOException {
         Running now = running;
-        return now == null || !isConfirmed
-                ? 0
-                : now.replicas().uploads().append(namespace, offset, data);
+        return now == null || !isConfirmed ? 0 : now.replicas().uploads().append(namespace, offset, data);
     }
 
     /** Lets the simulator see what the mover does. Call it before the start. */
@@ -356,18 +335,16 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
     /** The replicas that this node has, or should have. */
     private Map<Integer, ReplicaState> states() {
         Running now = running;
-        Set<Integer> groups = new TreeSet<>(now == null ? Set.of() : now.replicas().groups());
-        plan.known().stream()
-                .filter(each -> each.involves(config.self()))
-                .forEach(each -> groups.add(each.group()));
+        Set<Integer> groups =
+                new TreeSet<>(now == null ? Set.of() : now.replicas().groups());
+        plan.known().stream().filter(each -> each.involves(config.self())).forEach(each -> groups.add(each.group()));
         return Maps.toMap(
                 groups,
-                group ->
-                        now == null || !isConfirmed
-                                ? ReplicaState.newBuilder()
-                                        .setProblem(reports.ownLog().getProblem())
-                                        .build()
-                                : state(now, group));
+                group -> now == null || !isConfirmed
+                        ? ReplicaState.newBuilder()
+                                .setProblem(reports.ownLog().getProblem())
+                                .build()
+                        : state(now, group));
     }
 
     private ReplicaState state(Running now, int group) {
@@ -390,19 +367,17 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
         }
         Holding holding = now.replicas().holding(group);
         Optional<String> ofStep = now.mover().problem(group);
-        boolean needsOthers =
-                (holding == Holding.NOTHING || holding == Holding.REMAINS)
-                        && ofStep.isPresent()
-                        && (planned.get().phase() == Assignment.Phase.MOVING
-                                || planned.get().phase() == Assignment.Phase.SETTLED);
+        boolean needsOthers = (holding == Holding.NOTHING || holding == Holding.REMAINS)
+                && ofStep.isPresent()
+                && (planned.get().phase() == Assignment.Phase.MOVING
+                        || planned.get().phase() == Assignment.Phase.SETTLED);
         return now.replicas()
                 .problem(group)
                 .or(() -> ofStep)
-                .map(text ->
-                        needsOthers
-                                ? text
-                                        + "; the node has no usable replica, and gets one only from a quorum of the others. If that is lost for good, salvage or restore the namespace"
-                                : text);
+                .map(text -> needsOthers
+                        ? text
+                                + "; the node has no usable replica, and gets one only from a quorum of the others. If that is lost for good, salvage or restore the namespace"
+                        : text);
     }
 
     @Override
@@ -410,8 +385,7 @@ final class NamespaceHost implements NodeService, NodeInfoPart, StatusPart, Back
         Optional<HostedReplicas> replicas = Optional.ofNullable(running).map(Running::replicas);
         states().forEach((group, state) -> {
             NamespaceInfo.Builder namespace = NamespaceInfo.newBuilder().setState(state);
-            replicas.flatMap(all -> all.replica(group))
-                    .ifPresent(replica -> namespace.setGroup(replica.info()));
+            replicas.flatMap(all -> all.replica(group)).ifPresent(replica -> namespace.setGroup(replica.info()));
             info.putNamespaces(group, namespace.build());
         });
     }

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Makes a status that of a further namespace: it adds the name, gives the members their real
- * addresses, and leaves out the concerns that only the node's own status should have.
+ * Makes a status that of a further namespace: it adds the name, gives the members their real addresses, and leaves out
+ * the concerns that only the node's own status should have.
  */
 final class NamespaceReport implements StatusFilter {
 
@@ -46,13 +46,11 @@ final class NamespaceReport implements StatusFilter {
         Membership nodes = cluster.status().membership();
         status.getMembersBuilderList()
                 .forEach(member ->
-                        nodes.member(NodeId.of(member.getNode()))
-                                .ifPresent(node -> member.setAddress(node.address())));
-        List<ConcernStatus> own =
-                status.getConcernsList().stream()
-                        .filter(concern -> !OF_THE_NODE.contains(concern.getKind()))
-                        .map(this::named)
-                        .toList();
+                        nodes.member(NodeId.of(member.getNode())).ifPresent(node -> member.setAddress(node.address())));
+        List<ConcernStatus> own = status.getConcernsList().stream()
+                .filter(concern -> !OF_THE_NODE.contains(concern.getKind()))
+                .map(this::named)
+                .toList();
         status.clearConcerns().addAllConcerns(own);
         if (status.hasBackup()) {
             status.getBackupBuilder().setProblem(withoutPaths(status.getBackup().getProblem()));

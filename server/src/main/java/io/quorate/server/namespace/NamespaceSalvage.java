@@ -50,36 +50,29 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
                 deleted.add(entry.getId());
             }
         }
-        return Maps.filterValues(newestByName(), found -> !deleted.contains(found.owner().id()))
+        return Maps.filterValues(
+                        newestByName(), found -> !deleted.contains(found.owner().id()))
                 .keySet();
     }
 
-    /**
-     * Whether the files under a namespace's name are its own, and not those of a deleted or a later
-     * one.
-     */
+    /** Whether the files under a namespace's name are its own, and not those of a deleted or a later one. */
     public boolean has(Namespace entry) throws IOException {
         return find(entry.getName())
                 .filter(found -> found.owner().id() == entry.getId())
                 .isPresent();
     }
 
-    /**
-     * A node that was down may still have a deleted namespace of the same name, whose group is
-     * lower.
-     */
+    /** A node that was down may still have a deleted namespace of the same name, whose group is lower. */
     private Map<String, Found> newestByName() throws IOException {
         Map<String, Found> found = new TreeMap<>();
         for (NodeConfig node : nodes) {
             for (int group : ReplicaFolder.groups(node)) {
                 ReplicaFolder.of(node, group)
                         .owner()
-                        .ifPresent(owner ->
-                                found.merge(
-                                        owner.name(),
-                                        new Found(group, owner, false),
-                                        BinaryOperator.maxBy(
-                                                Comparator.comparingInt(Found::group))));
+                        .ifPresent(owner -> found.merge(
+                                owner.name(),
+                                new Found(group, owner, false),
+                                BinaryOperator.maxBy(Comparator.comparingInt(Found::group))));
             }
         }
         return found;
@@ -90,10 +83,7 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
         for (NodeConfig node : nodes) {
             for (int group : ReplicaFolder.groups(node, ReplicaFolder.KEPT_SUFFIX)) {
                 if (name.equals(group + ReplicaFolder.KEPT_SUFFIX)) {
-                    return ReplicaFolder.of(node, group)
-                            .kept()
-                            .owner()
-                            .map(owner -> new Found(group, owner, true));
+                    return ReplicaFolder.of(node, group).kept().owner().map(owner -> new Found(group, owner, true));
                 }
             }
         }
@@ -101,25 +91,22 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
     }
 
     /** As {@link SalvagedState#of(List, RestorePoint, Path, Consumer)}, for a further namespace. */
-    public SalvagedState stateOf(
-            String name, RestorePoint point, Path scratch, Consumer<String> warnings)
+    public SalvagedState stateOf(String name, RestorePoint point, Path scratch, Consumer<String> warnings)
             throws IOException {
         Found namespace = find(name).orElse(null);
         if (namespace == null) {
             throw new IllegalStateException(
-                    "these nodes have no files of namespace "
-                            + name
-                            + "; they have those of "
-                            + names());
+                    "these nodes have no files of namespace " + name + "; they have those of " + names());
         }
         List<NodeConfig> replicas = new ArrayList<>();
         List<StoppedReplica> opened = new ArrayList<>();
         try (SurvivingLogs logs =
-                new SurvivingLogs(
-                        namespace.group(), Engines.onClassPath(engine -> Map.of()), warnings)) {
+                new SurvivingLogs(namespace.group(), Engines.onClassPath(engine -> Map.of()), warnings)) {
             for (NodeConfig node : nodes) {
                 ReplicaFolder folder = namespace.folderAt(node);
-                if (folder.owner().filter(owner -> !owner.equals(namespace.owner())).isPresent()) {
+                if (folder.owner()
+                        .filter(owner -> !owner.equals(namespace.owner()))
+                        .isPresent()) {
                     throw apart(node, name);
                 }
                 Optional<StoppedReplica> log = openLog(node, namespace.group(), warnings);
@@ -132,13 +119,12 @@ public record NamespaceSalvage(List<NodeConfig> nodes) {
                 }
                 replicas.add(node.forNamespace(folder.path(), node.engine()));
             }
-            return SalvagedState.of(
-                    replicas, logs, namespace.owner().window(), point, scratch, warnings);
+            return SalvagedState.of(replicas, logs, namespace.owner().window(), point, scratch, warnings);
         }
     }
 
-    private static Optional<StoppedReplica> openLog(
-            NodeConfig node, int group, Consumer<String> warnings) throws IOException {
+    private static Optional<StoppedReplica> openLog(NodeConfig node, int group, Consumer<String> warnings)
+            throws IOException {
 
         try {
             return StoppedReplica.in(ReplicaFolder.logOf(node), group);

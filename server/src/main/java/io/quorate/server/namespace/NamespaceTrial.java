@@ -70,11 +70,10 @@ public final class NamespaceTrial implements AutoCloseable {
     }
 
     private static IllegalStateException lost(Path log, @Nullable String how) {
-        return new IllegalStateException(
-                log
-                        + " "
-                        + how
-                        + "; put the right files back, or start the node and give them up with 'quorate cluster replace'");
+        return new IllegalStateException(log
+                + " "
+                + how
+                + "; put the right files back, or start the node and give them up with 'quorate cluster replace'");
     }
 
     public Path logFolder() {
@@ -84,9 +83,7 @@ public final class NamespaceTrial implements AutoCloseable {
     /** Leaves out what remains of deleted namespaces. */
     public List<Replica> replicas() throws IOException {
         Set<Integer> groups = new TreeSet<>(log.groups());
-        catalog.getNamespacesList().stream()
-                .filter(this::isSettledHere)
-                .forEach(each -> groups.add(each.getGroup()));
+        catalog.getNamespacesList().stream().filter(this::isSettledHere).forEach(each -> groups.add(each.getGroup()));
         groups.removeAll(catalog.getDeletedMap().keySet());
         List<Replica> replicas = new ArrayList<>();
         for (int group : groups) {
@@ -126,8 +123,7 @@ public final class NamespaceTrial implements AutoCloseable {
     public Map<Integer, String> engines(Replica replica) {
         if (!log.groups().contains(replica.group())) {
             throw new IllegalStateException(
-                    logFolder()
-                            + " lacks its replica, which the node gets only from a quorum of the others");
+                    logFolder() + " lacks its replica, which the node gets only from a quorum of the others");
         }
         log.requireNoGaps(replica.group());
         return log.engines(replica.group());
@@ -144,8 +140,7 @@ public final class NamespaceTrial implements AutoCloseable {
         if (folder.owner()
                 .flatMap(owner -> entry(group).filter(entry -> entry.getId() != owner.id()))
                 .isPresent()) {
-            throw new IllegalStateException(
-                    folder.path() + " belongs to another namespace; put the right files back");
+            throw new IllegalStateException(folder.path() + " belongs to another namespace; put the right files back");
         }
         EngineTrial.run(
                 log.group(group),

@@ -19,11 +19,7 @@ import java.util.TreeMap;
 
 /** A running replica of a further namespace, as its node sees it. */
 record OpenReplica(
-        Namespace namespace,
-        KvReplica replica,
-        NestedNode.Hosted hosted,
-        Quota quota,
-        RecentCount requests) {
+        Namespace namespace, KvReplica replica, NestedNode.Hosted hosted, Quota quota, RecentCount requests) {
     OpenReplica(Namespace namespace, KvReplica replica, NestedNode.Hosted hosted, Quota quota) {
         this(
                 namespace,
@@ -31,11 +27,9 @@ record OpenReplica(
                 hosted,
                 quota,
                 new RecentCount(
-                        () ->
-                                replica.meters()
-                                        .times((kind, outcome) ->
-                                                outcome != RequestOutcome.REDIRECTED)
-                                        .count(),
+                        () -> replica.meters()
+                                .times((kind, outcome) -> outcome != RequestOutcome.REDIRECTED)
+                                .count(),
                         replica.home().threads().scheduler()::nanoTime));
     }
 
@@ -50,24 +44,21 @@ record OpenReplica(
                 .setRecentRequests(requests.get())
                 .setApplied(status.applied())
                 .setLeading(status.leading())
-                .setVotes(
-                        status.failure().isEmpty()
-                                && status.membership().voters().contains(status.node()))
+                .setVotes(status.failure().isEmpty()
+                        && status.membership().voters().contains(status.node()))
                 .setAsleep(hosted.isAsleep())
                 .setQuorum(replica.engine().quorum())
                 .putAllPrograms(programs())
-                .setEngine(
-                        replica.consensus()
-                                .switchable()
-                                .flatMap(SwitchableEngine::generation)
-                                .map(Generation::engine)
-                                .orElse(""));
+                .setEngine(replica.consensus()
+                        .switchable()
+                        .flatMap(SwitchableEngine::generation)
+                        .map(Generation::engine)
+                        .orElse(""));
     }
 
     private Map<String, Integer> programs() {
         return Maps.transformValues(
-                Maps.filterKeys(
-                        replica.versions().programs().used(), name -> !Programs.isReserved(name)),
+                Maps.filterKeys(replica.versions().programs().used(), name -> !Programs.isReserved(name)),
                 use -> use.program().version());
     }
 

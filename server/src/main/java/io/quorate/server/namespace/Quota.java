@@ -16,9 +16,8 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Measures the data of a further namespace, and has its {@link DiskFullGuard} refuse the writes
- * that add data while it is above its quota. Every replica does so, since any may lead next. It
- * runs only after a change.
+ * Measures the data of a further namespace, and has its {@link DiskFullGuard} refuse the writes that add data while it
+ * is above its quota. Every replica does so, since any may lead next. It runs only after a change.
  */
 final class Quota implements NodeService, StatusPart {
     private static final long PERIOD_MILLIS = 2_000;
@@ -38,8 +37,7 @@ final class Quota implements NodeService, StatusPart {
      * @param quota the quota at that time; 0 for none
      * @param written the store's {@link VersionedStore#writtenBytes} before it
      * @param uncounted the part of the size that {@link VersionedStore#countedBytes} lacks
-     * @param lowest the smallest exact size since the data exceed this quota; {@link
-     *     Long#MAX_VALUE} if there is none
+     * @param lowest the smallest exact size since the data exceed this quota; {@link Long#MAX_VALUE} if there is none
      */
     private record Usage(long bytes, long quota, long written, long uncounted, long lowest) {
         Usage(long bytes, long quota, long written) {
@@ -70,9 +68,7 @@ final class Quota implements NodeService, StatusPart {
                 scheduler);
     }
 
-    /**
-     * @param listenToCatalog adds a listener, and returns the action that removes it
-     */
+    /** @param listenToCatalog adds a listener, and returns the action that removes it */
     Quota(
             String name,
             LongSupplier quotaBytes,
@@ -85,13 +81,10 @@ final class Quota implements NodeService, StatusPart {
         this.listenToCatalog = listenToCatalog;
         this.store = store;
         this.setFullQuota = setFullQuota;
-        this.task =
-                new RecurringTask(
-                        scheduler,
-                        PERIOD_MILLIS,
-                        () ->
-                                CompletableFuture.supplyAsync(
-                                        this::measure, scheduler::blockingInTurn));
+        this.task = new RecurringTask(
+                scheduler,
+                PERIOD_MILLIS,
+                () -> CompletableFuture.supplyAsync(this::measure, scheduler::blockingInTurn));
     }
 
     @Override
@@ -121,9 +114,7 @@ final class Quota implements NodeService, StatusPart {
         return last.quota() - store.countedBytes() - last.uncounted();
     }
 
-    /**
-     * Whether the data have grown by more than {@link #OVERRUN_BYTES} while they were too large.
-     */
+    /** Whether the data have grown by more than {@link #OVERRUN_BYTES} while they were too large. */
     boolean isOverrun() {
         Usage last = usage;
         return last.bytes() - last.lowest() > OVERRUN_BYTES;
@@ -169,11 +160,7 @@ final class Quota implements NodeService, StatusPart {
             record(new Usage(bytes, quota, written, bytes - counted, lowest));
         } else {
             // An unfinished count is too low, so it may only raise the size.
-            record(
-                    new Usage(
-                            Math.max(usage.quota() > 0 ? usage.bytes() : 0, store.countedBytes()),
-                            quota,
-                            written));
+            record(new Usage(Math.max(usage.quota() > 0 ? usage.bytes() : 0, store.countedBytes()), quota, written));
             return 0;
         }
         if (quotaBytes.getAsLong() != quota) {
@@ -213,10 +200,7 @@ final class Quota implements NodeService, StatusPart {
                     status,
                     ConcernKind.QUOTA,
                     "namespace %s has %s its quota of %s"
-                            .formatted(
-                                    name,
-                                    now.isFull() ? "used up" : "nearly used up",
-                                    size(now.quota())),
+                            .formatted(name, now.isFull() ? "used up" : "nearly used up", size(now.quota())),
                     "delete some of its keys, or raise its quota",
                     "");
         }

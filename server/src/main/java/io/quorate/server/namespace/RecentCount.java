@@ -5,10 +5,7 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * How much a counter that began at 0 has grown in about the last minute. Ask it every few seconds.
- * Thread-safe.
- */
+/** How much a counter that began at 0 has grown in about the last minute. Ask it every few seconds. Thread-safe. */
 final class RecentCount {
     private static final long SPAN_NANOS = TimeUnit.MINUTES.toNanos(1);
 

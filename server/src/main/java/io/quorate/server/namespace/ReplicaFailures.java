@@ -26,10 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Why replicas have stopped, and their repair. A damaged store is built again from the replica's
- * own snapshot and log, and a damaged snapshot or command is fetched from a peer. Only what neither
- * mends is {@linkplain #isBeyondRepair beyond repair}. Thread-safe; the calls for one group that
- * block must come one at a time.
+ * Why replicas have stopped, and their repair. A damaged store is built again from the replica's own snapshot and log,
+ * and a damaged snapshot or command is fetched from a peer. Only what neither mends is {@linkplain #isBeyondRepair
+ * beyond repair}. Thread-safe; the calls for one group that block must come one at a time.
  */
 final class ReplicaFailures {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFailures.class);
@@ -43,14 +42,12 @@ final class ReplicaFailures {
     private static final long FORGOTTEN_NANOS = TimeUnit.MINUTES.toNanos(30);
 
     /**
-     * After this long, a replica that waits for its peers is rebuilt if the others have a quorum.
-     * They cannot supply what it lacks if they have changed their engine since.
+     * After this long, a replica that waits for its peers is rebuilt if the others have a quorum. They cannot supply
+     * what it lacks if they have changed their engine since.
      */
     private static final long FETCH_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
 
-    /**
-     * @param repair until it ends, the replica stays closed
-     */
+    /** @param repair until it ends, the replica stays closed */
     private record Failure(String problem, boolean isBeyondRepair, Future<?> repair) {
         Failure(String problem, boolean isBeyondRepair) {
             this(problem, isBeyondRepair, CompletableFuture.allOf());
@@ -72,11 +69,8 @@ final class ReplicaFailures {
     /** Outlasts a replica, since the one that takes its place may fail in the same way. */
     private final Map<Integer, Series> series = new ConcurrentHashMap<>();
 
-    /**
-     * @param onDamage receives the group of each replica that is damaged or diverged
-     */
-    ReplicaFailures(
-            NestedNode node, NodeConfig config, LongSupplier nanoTime, IntConsumer onDamage) {
+    /** @param onDamage receives the group of each replica that is damaged or diverged */
+    ReplicaFailures(NestedNode node, NodeConfig config, LongSupplier nanoTime, IntConsumer onDamage) {
         this.node = node;
         this.config = config;
         this.nanoTime = nanoTime;
@@ -91,9 +85,7 @@ final class ReplicaFailures {
                 group,
                 new Series(1, now),
                 (earlier, first) ->
-                        now - earlier.lastNanos() > FORGOTTEN_NANOS
-                                ? first
-                                : new Series(earlier.count() + 1, now));
+                        now - earlier.lastNanos() > FORGOTTEN_NANOS ? first : new Series(earlier.count() + 1, now));
         if (why instanceof ConsensusError.Corrupt || why instanceof ConsensusError.Diverged) {
             onDamage.accept(group);
         }
@@ -137,8 +129,7 @@ final class ReplicaFailures {
         if (node.hasGaps(namespace.getGroup())) {
             return repairLog(namespace);
         }
-        return new NodeParts(config.forNamespace(folder.path(), namespace.getEngine()))
-                        .isInStore(damage)
+        return new NodeParts(config.forNamespace(folder.path(), namespace.getEngine())).isInStore(damage)
                 ? repairStore(folder, damage)
                 : repairSnapshot(namespace.getGroup(), damage);
     }
@@ -154,9 +145,7 @@ final class ReplicaFailures {
     private static Failure repairStore(ReplicaFolder folder, ConsensusError.Corrupt damage) {
         try {
             new DamagedStore(folder.path()).setAside();
-            return new Failure(
-                    damage.message() + "; the store is built again from the snapshot and the log",
-                    false);
+            return new Failure(damage.message() + "; the store is built again from the snapshot and the log", false);
         } catch (ConsensusException e) {
             return new Failure(e.error().message(), false);
         }
@@ -164,23 +153,15 @@ final class ReplicaFailures {
 
     private Failure repairSnapshot(int group, ConsensusError.Corrupt damage) {
         return node.repair(group)
-                .map(fetch ->
-                        new Failure(
-                                damage.message() + "; it waits for a peer's snapshot",
-                                false,
-                                fetch))
-                .orElseGet(() ->
-                        new Failure(
-                                damage.message() + "; it is rebuilt once the others have a quorum",
-                                true));
+                .map(fetch -> new Failure(damage.message() + "; it waits for a peer's snapshot", false, fetch))
+                .orElseGet(() -> new Failure(damage.message() + "; it is rebuilt once the others have a quorum", true));
     }
 
     /** Throws while a replica must stay closed. */
     void requireDue(int group) {
         Failure failure = failures.get(group);
         if ((failure != null && !failure.repair().isDone()) || isPaused(series.get(group))) {
-            throw new IllegalStateException(
-                    "it has failed several times, and starts again within a minute");
+            throw new IllegalStateException("it has failed several times, and starts again within a minute");
         }
     }
 

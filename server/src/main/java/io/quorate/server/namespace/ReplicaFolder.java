@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder of a replica's own files, named by its group. Its file {@value #OWNER} describes its
- * namespace, so that the folder can be used without a catalog.
+ * The folder of a replica's own files, named by its group. Its file {@value #OWNER} describes its namespace, so that
+ * the folder can be used without a catalog.
  */
 record ReplicaFolder(Path path) {
     private static final String OWNER = "namespace";
@@ -71,19 +71,13 @@ record ReplicaFolder(Path path) {
     /** Empty if the folder does not say. */
     Optional<Owner> owner() throws IOException {
         Path file = path.resolve(OWNER);
-        Matcher fields =
-                OWNER_FORMAT.matcher(
-                        Files.exists(file)
-                                ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
-                                : "");
+        Matcher fields = OWNER_FORMAT.matcher(
+                Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "");
         return fields.matches()
-                ? Optional.of(
-                        new Owner(
-                                HexFormat.fromHexDigitsToLong(fields.group(1)),
-                                fields.group(2),
-                                new KeptWindow(
-                                        Long.parseLong(fields.group(3)),
-                                        Long.parseLong(fields.group(4)))))
+                ? Optional.of(new Owner(
+                        HexFormat.fromHexDigitsToLong(fields.group(1)),
+                        fields.group(2),
+                        new KeptWindow(Long.parseLong(fields.group(3)), Long.parseLong(fields.group(4)))))
                 : Optional.empty();
     }
 

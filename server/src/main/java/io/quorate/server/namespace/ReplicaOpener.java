@@ -39,8 +39,7 @@ import java.util.concurrent.Executor;
 @Singleton
 @Replicated
 final class ReplicaOpener {
-    private static final Bytes BLANK =
-            KvCommandCodec.encode(new KvCommand(HistoryRelease.NO_OP, Optional.empty(), 0));
+    private static final Bytes BLANK = KvCommandCodec.encode(new KvCommand(HistoryRelease.NO_OP, Optional.empty(), 0));
 
     /** The most threads for the periodic tasks of all further namespaces. */
     private static final int ROUNDS_AT_ONCE = 8;
@@ -60,11 +59,7 @@ final class ReplicaOpener {
         this.ports = ports;
         this.pages = pages;
         this.rounds = new LimitedExecutor(scheduler()::blocking, ROUNDS_AT_ONCE);
-        ofDefault
-                .home()
-                .budget()
-                .connections()
-                .shareAmong(() -> catalog.known().getNamespacesCount());
+        ofDefault.home().budget().connections().shareAmong(() -> catalog.known().getNamespacesCount());
     }
 
     NodeConfig config() {
@@ -85,37 +80,29 @@ final class ReplicaOpener {
 
     /** Builds and starts a replica. If one of its parts fails, the others are closed. Blocks. */
     OpenReplica open(Namespace namespace, NestedNode node, ReplicaHome.Log log) throws IOException {
-        Services services =
-                new Services("namespace " + namespace.getName() + " at node " + config().self());
+        Services services = new Services("namespace " + namespace.getName() + " at node " + config().self());
         try {
             ScopedScheduler scheduler = services.add(new ScopedScheduler(scheduler(), rounds));
             CatalogEntry entry = new CatalogEntry(namespace, catalog);
             StoredState state = openState(entry, home(namespace, services, scheduler, log));
             NestedNode.Hosted hosted = node.prepare(namespace.getGroup(), state.machine(), BLANK);
-            KvReplica replica =
-                    new KvReplica(
-                            state, Consensus.of(hosted.group(), hosted::start, hosted::close));
+            KvReplica replica = new KvReplica(state, Consensus.of(hosted.group(), hosted::start, hosted::close));
             // A full disk needs the periodic tasks to get space back.
-            scheduler.follow(() -> hosted.isAsleep() && !replica.home().node().disk().isFull());
+            scheduler.follow(
+                    () -> hosted.isAsleep() && !replica.home().node().disk().isFull());
             hosted.onAwake(scheduler::wake);
             hosted.checkJoiners(replica.group().memberPrograms()::obstacleToJoin);
-            Quota quota =
-                    services.add(
-                            new Quota(
-                                    entry,
-                                    replica.versions(),
-                                    replica.group().diskFullGuard(),
-                                    scheduler));
+            Quota quota = services.add(
+                    new Quota(entry, replica.versions(), replica.group().diskFullGuard(), scheduler));
             replica.status().add(quota);
             replica.group()
                     .database()
-                    .boundCalls(
-                            new ScriptQuota(
-                                    new ReplicaRoom(
-                                            quota,
-                                            replica.group(),
-                                            replica.versions().programs().available()),
-                                    config().callLimits().bytesMax()));
+                    .boundCalls(new ScriptQuota(
+                            new ReplicaRoom(
+                                    quota,
+                                    replica.group(),
+                                    replica.versions().programs().available()),
+                            config().callLimits().bytesMax()));
             joinNode(entry, replica);
             services.start();
             return new OpenReplica(namespace, replica, hosted, quota);
@@ -125,40 +112,30 @@ final class ReplicaOpener {
         }
     }
 
-    private ReplicaHome home(
-            Namespace namespace, Services services, Scheduler scheduler, ReplicaHome.Log log) {
+    private ReplicaHome home(Namespace namespace, Services services, Scheduler scheduler, ReplicaHome.Log log) {
         ReplicaHome first = ofDefault.home();
         return new ReplicaHome(
                 first.node(),
                 namespace.getGroup(),
                 config().forNamespace(
-                                ReplicaFolder.of(config(), namespace.getGroup()).path(),
-                                namespace.getEngine()),
+                                ReplicaFolder.of(config(), namespace.getGroup()).path(), namespace.getEngine()),
                 services,
                 Optional.of(log),
                 new ReplicaHome.Threads(
-                        scheduler,
-                        first.threads().readers().ofNamespace(),
-                        services.add(new DigestThread(digests))),
+                        scheduler, first.threads().readers().ofNamespace(), services.add(new DigestThread(digests))),
                 first.budget().ofNamespace(namespace.getName()),
-                new UserScope.Further(
-                        new CatalogEntry(namespace, catalog), ofDefault.users(), scheduler));
+                new UserScope.Further(new CatalogEntry(namespace, catalog), ofDefault.users(), scheduler));
     }
 
     /** The programs, and so their caches, are those of the node. */
     private StoredState openState(CatalogEntry entry, ReplicaHome home) throws IOException {
-        KvStore store =
-                home.services()
-                        .addResource(
-                                new NodeParts(home.config()).openStoreBeside(ofDefault.store()));
-        VersionedStore versions =
-                new VersionedStore(
-                        store,
-                        new KeptWindow(
-                                entry.created().getHistoryVersions(),
-                                entry.created().getHistoryBytes()),
-                        ofDefault.versions().programs().available(),
-                        home.services().addResource(new PagedMemory(pages))::allocate);
+        KvStore store = home.services().addResource(new NodeParts(home.config()).openStoreBeside(ofDefault.store()));
+        VersionedStore versions = new VersionedStore(
+                store,
+                new KeptWindow(
+                        entry.created().getHistoryVersions(), entry.created().getHistoryBytes()),
+                ofDefault.versions().programs().available(),
+                home.services().addResource(new PagedMemory(pages))::allocate);
         return new StoredState(home, store, versions, backups().forNamespace(entry::get, versions));
     }
 
@@ -166,14 +143,12 @@ final class ReplicaOpener {
     private void joinNode(CatalogEntry entry, KvReplica replica) {
         ReplicaHome home = replica.home();
         Runnable stopFollowing = replica.peers().follow(ofDefault.peers(), home.group());
-        home.services()
-                .add(
-                        new NodeService() {
-                            @Override
-                            public void stop() {
-                                stopFollowing.run();
-                            }
-                        });
+        home.services().add(new NodeService() {
+            @Override
+            public void stop() {
+                stopFollowing.run();
+            }
+        });
         replica.group()
                 .memberPrograms()
                 .follow(

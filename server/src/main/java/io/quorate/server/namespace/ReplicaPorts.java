@@ -17,15 +17,13 @@ interface ReplicaPorts {
         @Override
         public void serve(CatalogEntry entry, KvReplica replica) {
             ReplicaHome home = replica.home();
-            replica.serveThrough(
-                    home.services()
-                            .add(
-                                    new PortSharer(
-                                            ports,
-                                            entry,
-                                            replica.engine(),
-                                            replica.health(),
-                                            home.threads().scheduler())));
+            replica.serveThrough(home.services()
+                    .add(new PortSharer(
+                            ports,
+                            entry,
+                            replica.engine(),
+                            replica.health(),
+                            home.threads().scheduler())));
         }
     }
 }

@@ -16,8 +16,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the blocking work on a node's replicas: that of one group in order, and that of several
- * groups side by side, so that a slow one holds up no other. Thread-safe.
+ * Runs the blocking work on a node's replicas: that of one group in order, and that of several groups side by side, so
+ * that a slow one holds up no other. Thread-safe.
  */
 final class ReplicaTasks {
     private static final int THREADS_MAX = 6;
@@ -47,8 +47,7 @@ final class ReplicaTasks {
     CompletionStage<?> run(int group, Work task) {
         return CompletableFuture.runAsync(
                 () -> runUnlessClosed(task),
-                sequences.computeIfAbsent(
-                        group, any -> MoreExecutors.newSequentialExecutor(this::enqueue)));
+                sequences.computeIfAbsent(group, any -> MoreExecutors.newSequentialExecutor(this::enqueue)));
     }
 
     private synchronized void enqueue(Runnable sequence) {

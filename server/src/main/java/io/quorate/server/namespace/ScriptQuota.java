@@ -15,10 +15,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Keeps scripts within a namespace's quota. What a script adds is known only when it is applied, so
- * the leader gives each call a share of the room, as a {@link BoundedCall}. A call that needs more
- * is proposed again with that much, or refused. While a node cannot take such calls, scripts are
- * refused once the quota is overrun. Thread-safe.
+ * Keeps scripts within a namespace's quota. What a script adds is known only when it is applied, so the leader gives
+ * each call a share of the room, as a {@link BoundedCall}. A call that needs more is proposed again with that much, or
+ * refused. While a node cannot take such calls, scripts are refused once the quota is overrun. Thread-safe.
  *
  * <p>Invariant: the shares of the calls under way never add up to more than the room.
  */
@@ -66,9 +65,7 @@ final class ScriptQuota implements CallBound {
     /** The most room that a script has found since the namespace takes only deletions. */
     private OptionalLong bestRoom = OptionalLong.empty();
 
-    /**
-     * @param callBytesMax no call changes more than this
-     */
+    /** @param callBytesMax no call changes more than this */
     ScriptQuota(Room room, long callBytesMax) {
         this.room = room;
         this.callBytesMax = callBytesMax;
@@ -76,8 +73,7 @@ final class ScriptQuota implements CallBound {
 
     @Override
     public CompletionStage<KvOutcome.Replied> pass(
-            KvCommand.Run call,
-            Function<KvCommand.Run, CompletionStage<KvOutcome.Replied>> proposal) {
+            KvCommand.Run call, Function<KvCommand.Run, CompletionStage<KvOutcome.Replied>> proposal) {
         if (!room.mustBound(call)) {
             return proposal.apply(call);
         }
@@ -96,8 +92,7 @@ final class ScriptQuota implements CallBound {
             Function<KvCommand.Run, CompletionStage<KvOutcome.Replied>> proposal,
             long share,
             int number) {
-        return CompletableFuture.completedFuture(
-                        share < callBytesMax ? new BoundedCall(call, share).encode() : call)
+        return CompletableFuture.completedFuture(share < callBytesMax ? new BoundedCall(call, share).encode() : call)
                 .thenCompose(proposal)
                 .whenComplete((reply, failure) -> release(share))
                 .exceptionallyCompose(failure -> {
@@ -105,10 +100,7 @@ final class ScriptQuota implements CallBound {
                     if (needed.isEmpty()) {
                         return CompletableFuture.failedStage(failure);
                     }
-                    OptionalLong more =
-                            number < ATTEMPTS_MAX
-                                    ? reserve(needed.getAsLong())
-                                    : OptionalLong.empty();
+                    OptionalLong more = number < ATTEMPTS_MAX ? reserve(needed.getAsLong()) : OptionalLong.empty();
                     return more.isPresent()
                             ? attempt(call, proposal, more.getAsLong(), number + 1)
                             : CompletableFuture.failedStage(refusal(needed.getAsLong()));
@@ -172,7 +164,6 @@ final class ScriptQuota implements CallBound {
     }
 
     private ConsensusException refusal(String rest) {
-        return new ConsensusException(
-                new ConsensusError.DiskFull(room.subject() + rest), new QuotaFullException());
+        return new ConsensusException(new ConsensusError.DiskFull(room.subject() + rest), new QuotaFullException());
     }
 }

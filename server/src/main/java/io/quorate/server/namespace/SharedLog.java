@@ -28,12 +28,10 @@ import org.jspecify.annotations.Nullable;
  * Opens the log that a node's further namespaces share, and decides when replicas may run on it.
  *
  * <ul>
- *   <li>A node begins a log only if it has had none, or an operator has given the old one up. Once
- *       its first log has been replaced, it also may if each of its namespaces has a running quorum
- *       without it.
- *   <li>No replica runs before a peer has acknowledged this boot, and has named the namespaces that
- *       were deleted meanwhile. A node cannot see alone that all its files are outdated, and a sole
- *       replica needs no peer to decide.
+ *   <li>A node begins a log only if it has had none, or an operator has given the old one up. Once its first log has
+ *       been replaced, it also may if each of its namespaces has a running quorum without it.
+ *   <li>No replica runs before a peer has acknowledged this boot, and has named the namespaces that were deleted
+ *       meanwhile. A node cannot see alone that all its files are outdated, and a sole replica needs no peer to decide.
  * </ul>
  *
  * <p>The methods that throw {@link IOException} block, and are called one at a time.
@@ -41,9 +39,7 @@ import org.jspecify.annotations.Nullable;
 @Singleton
 @Replicated
 final class SharedLog {
-    /**
-     * The peers have reported their replicas by this attempt to open, after about three seconds.
-     */
+    /** The peers have reported their replicas by this attempt to open, after about three seconds. */
     private static final int ATTEMPTS_FOR_REPORTS = 60;
 
     private final NodeConfig config;
@@ -64,12 +60,7 @@ final class SharedLog {
     private int attemptsWithoutQuorums;
 
     @Inject
-    SharedLog(
-            NodeConfig config,
-            LogFiles files,
-            LocalCatalog catalog,
-            SavedCatalog saved,
-            Overviews overviews) {
+    SharedLog(NodeConfig config, LogFiles files, LocalCatalog catalog, SavedCatalog saved, Overviews overviews) {
         this(config, files, catalog, saved, overviews::known);
     }
 
@@ -89,18 +80,14 @@ final class SharedLog {
         this.mayServeAlone = config.mayServeAlone();
     }
 
-    /**
-     * Whether the node has had a log, or needs one. A sole replica makes all nodes its witnesses.
-     * Blocks.
-     */
+    /** Whether the node has had a log, or needs one. A sole replica makes all nodes its witnesses. Blocks. */
     boolean isNeeded() {
         NamespaceCatalog known = catalog.known();
         return known.containsLogs(self)
                 || known.getNamespacesList().stream()
-                        .anyMatch(each ->
-                                each.getNodesCount() == 1
-                                        || each.getFounder() == self
-                                        || each.getNodesList().contains(self))
+                        .anyMatch(each -> each.getNodesCount() == 1
+                                || each.getFounder() == self
+                                || each.getNodesList().contains(self))
                 || files.exists();
     }
 
@@ -121,10 +108,7 @@ final class SharedLog {
         if (!catalog.isConfirmed()) {
             return Optional.empty();
         }
-        if (numbering == null
-                && !files.exists()
-                && catalog.known().containsLogs(self)
-                && !mayGiveUp()) {
+        if (numbering == null && !files.exists() && catalog.known().containsLogs(self) && !mayGiveUp()) {
             if (++attemptsWithoutQuorums < ATTEMPTS_FOR_REPORTS) {
                 return Optional.empty();
             }
@@ -152,9 +136,8 @@ final class SharedLog {
         return before.containsLogs(self)
                 && (files.exists()
                         || before.getNamespacesList().stream()
-                                .anyMatch(each ->
-                                        each.getNodesList().contains(self)
-                                                || each.getLeavingList().contains(self)));
+                                .anyMatch(each -> each.getNodesList().contains(self)
+                                        || each.getLeavingList().contains(self)));
     }
 
     /** Whether a lost log may be given up, by this node's copy of the catalog. */
@@ -169,10 +152,7 @@ final class SharedLog {
         return catalog.known().getReplacedList().contains(self);
     }
 
-    /**
-     * Sets a lost log aside, once the stored catalog confirms {@link #mayGiveUp}. Call it until it
-     * returns true.
-     */
+    /** Sets a lost log aside, once the stored catalog confirms {@link #mayGiveUp}. Call it until it returns true. */
     boolean giveUp() throws IOException {
         if (replacing == null) {
             replacing = catalog.read().toCompletableFuture();
@@ -191,9 +171,7 @@ final class SharedLog {
     }
 
     private static <T> Optional<T> resultOf(CompletableFuture<T> call) {
-        return call.isDone() && !call.isCompletedExceptionally()
-                ? Optional.of(call.join())
-                : Optional.empty();
+        return call.isDone() && !call.isCompletedExceptionally() ? Optional.of(call.join()) : Optional.empty();
     }
 
     private void withdrawReplacement(NamespaceCatalog.Builder next) {
@@ -215,10 +193,7 @@ final class SharedLog {
         return peer.getNode() != self && catalog.known().containsLogs(peer.getNode());
     }
 
-    /**
-     * Records how far the log has got. One that was put back must not be given up at its next
-     * mishap.
-     */
+    /** Records how far the log has got. One that was put back must not be given up at its next mishap. */
     void record(NestedNode node) throws IOException {
         if (isReplaced() && (replacing == null || replacing.isDone())) {
             replacing = catalog.change(this::withdrawReplacement).toCompletableFuture();

@@ -21,12 +21,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The backups with which this node is to found namespaces, each in a file {@code GROUP.backup}. A
- * client uploads it, or a restore of the cluster has put it there. Thread-safe.
+ * The backups with which this node is to found namespaces, each in a file {@code GROUP.backup}. A client uploads it, or
+ * a restore of the cluster has put it there. Thread-safe.
  *
- * <p>Invariant: the file is durable before the group is stored, and is deleted once the group's log
- * has the state and its folder exists. So a group that has both has never run, and must be founded
- * again.
+ * <p>Invariant: the file is durable before the group is stored, and is deleted once the group's log has the state and
+ * its folder exists. So a group that has both has never run, and must be founded again.
  */
 public final class UploadedBackups {
     public static final String SUFFIX = ".backup";
@@ -79,12 +78,11 @@ public final class UploadedBackups {
     /** The file is copied into a snapshot, and that into the store. */
     private void requireSpace(long size, long received) {
         if (node.storage().spareBytes() - size < size - received) {
-            throw new IllegalArgumentException(
-                    "node "
-                            + config.self()
-                            + " lacks the disk space for two copies of the backup, of "
-                            + size
-                            + " bytes each");
+            throw new IllegalArgumentException("node "
+                    + config.self()
+                    + " lacks the disk space for two copies of the backup, of "
+                    + size
+                    + " bytes each");
         }
     }
 
@@ -99,14 +97,11 @@ public final class UploadedBackups {
         BackupFile backup = verified(namespace, progress);
         long position = backup.info().position();
         node.found(group, namespace.getEngine(), namespace.getSettingsMap());
-        node.beginWith(
-                group,
-                position,
-                out -> {
-                    try (InputStream state = backup.state(done -> progress.run())) {
-                        RestoredState.write(position, state, out);
-                    }
-                });
+        node.beginWith(group, position, out -> {
+            try (InputStream state = backup.state(done -> progress.run())) {
+                RestoredState.write(position, state, out);
+            }
+        });
     }
 
     private BackupFile verified(Namespace namespace, Runnable progress) throws IOException {

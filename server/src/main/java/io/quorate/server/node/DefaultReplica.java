@@ -54,10 +54,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What is special about the replica of {@code default}. It lies in the node's own folder, has a log
- * and threads of its own, and starts and stops with the node. Its members are the cluster's nodes,
- * so it guards the transport, and speaks for the node: it has the ports, the node's status and the
- * calls about namespaces.
+ * What is special about the replica of {@code default}. It lies in the node's own folder, has a log and threads of its
+ * own, and starts and stops with the node. Its members are the cluster's nodes, so it guards the transport, and speaks
+ * for the node: it has the ports, the node's status and the calls about namespaces.
  */
 @Factory
 final class DefaultReplica {
@@ -86,17 +85,12 @@ final class DefaultReplica {
     }
 
     @Singleton
-    KvReplica replica(ReplicaHome home, NodeRepair.Parts files, Opening opening)
-            throws IOException {
+    KvReplica replica(ReplicaHome home, NodeRepair.Parts files, Opening opening) throws IOException {
         NodeConfig config = home.config();
         KvStore store = home.services().addResource(files.openStore());
         VersionedStore versions = new VersionedStore(store);
         StoredState state =
-                new StoredState(
-                        home,
-                        store,
-                        versions,
-                        new NodeBackups(config, BackupConfig.open(config), versions));
+                new StoredState(home, store, versions, new NodeBackups(config, BackupConfig.open(config), versions));
         return new KvReplica(
                 state,
                 home.log().isPresent()
@@ -116,25 +110,23 @@ final class DefaultReplica {
         Engines engines = home.node().engines();
         StoredGroup log = home.log().orElseThrow().stored();
         String first = log.firstEngine();
-        EngineContext context =
-                new EngineContext(
-                        config.cluster(),
-                        home.group(),
-                        0,
-                        config.self(),
-                        transport.initialMembers(),
-                        transport,
-                        log.storage(),
-                        machine,
-                        config.engineLimits(),
-                        Settings.of(engines.needed(first), config.engineSettings(first)),
-                        Objects.hash(log.storage().incarnation(), System.nanoTime()));
-        Group group =
-                GroupBuilder.of(context, first, engines)
-                        .addresses(TransportChangeConfig.provider(config)::addressProblem)
-                        .housekeeping(housekeeping)
-                        .joinPoints(transport::belongsTo)
-                        .build();
+        EngineContext context = new EngineContext(
+                config.cluster(),
+                home.group(),
+                0,
+                config.self(),
+                transport.initialMembers(),
+                transport,
+                log.storage(),
+                machine,
+                config.engineLimits(),
+                Settings.of(engines.needed(first), config.engineSettings(first)),
+                Objects.hash(log.storage().incarnation(), System.nanoTime()));
+        Group group = GroupBuilder.of(context, first, engines)
+                .addresses(TransportChangeConfig.provider(config)::addressProblem)
+                .housekeeping(housekeeping)
+                .joinPoints(transport::belongsTo)
+                .build();
         opening.guard(transport, group);
         return Consensus.of(group, group::start, group::close);
     }
@@ -152,9 +144,7 @@ final class DefaultReplica {
             calls.addTo(replica.adminCalls().orElseThrow());
             group(replica).leader().checkLeavers(calls::checkLeaver);
         });
-        replica.consensus()
-                .group()
-                .ifPresent(group -> group.serveRebuilds(() -> doubt(replica, config)));
+        replica.consensus().group().ifPresent(group -> group.serveRebuilds(() -> doubt(replica, config)));
         return new Joined(replica);
     }
 

@@ -9,7 +9,6 @@ import io.quorate.api.Providers;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
-import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.server.config.NodeConfig;
@@ -17,6 +16,7 @@ import io.quorate.server.config.NodeFolder;
 import io.quorate.server.http.RepairProbes;
 import io.quorate.server.trial.EngineTrial;
 import io.quorate.server.trial.TrialState;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder of a node that rejoins. Its old files are set aside, except those of further
- * namespaces, which come back on their own.
+ * The folder of a node that rejoins. Its old files are set aside, except those of further namespaces, which come back
+ * on their own.
  */
 final class LostFolder implements RejoinHost {
 
@@ -81,8 +81,7 @@ final class LostFolder implements RejoinHost {
 
         probes.start();
         return parts.connect(
-                boot,
-                oldLog.get().map(EngineTrial.Found::firstEngine).orElseGet(parts::askFirstEngine));
+                boot, oldLog.get().map(EngineTrial.Found::firstEngine).orElseGet(parts::askFirstEngine));
     }
 
     @Override
@@ -110,8 +109,6 @@ final class LostFolder implements RejoinHost {
 
     @Override
     public Storage openStorage(String firstEngine) {
-        return Providers.storages()
-                .named(config.storage())
-                .open(config.storageContext(firstEngine));
+        return Providers.storages().named(config.storage()).open(config.storageContext(firstEngine));
     }
 }

@@ -33,8 +33,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Creates those parts that belong to the node and not to one group: its log storage, transport,
- * users, connections and thread pools.
+ * Creates those parts that belong to the node and not to one group: its log storage, transport, users, connections and
+ * thread pools.
  */
 @Factory
 final class NodeFactory {
@@ -56,34 +56,24 @@ final class NodeFactory {
     @Replicated
     @Bean(preDestroy = "close")
     HistoryGate transport(
-            NodeConfig config,
-            NodeRepair.Parts parts,
-            StoredGroup stored,
-            Engines engines,
-            Opening opening) {
+            NodeConfig config, NodeRepair.Parts parts, StoredGroup stored, Engines engines, Opening opening) {
         EngineProvider first = engines.needed(stored.firstEngine());
         Settings settings = Settings.of(first, config.engineSettings(first.name()));
-        HistoryStore store =
-                HistoryStore.ofGroup(
-                        config.self(), stored.storage(), stored.enginesByLog().keySet(), true);
+        HistoryStore store = HistoryStore.ofGroup(
+                config.self(), stored.storage(), stored.enginesByLog().keySet(), true);
         opening.check(stored.storage(), store);
-        store.followBoots(() ->
-                StoredEngines.read(stored.firstEngine(), stored.storage()::note, Node.GROUP)
-                        .byLog()
-                        .keySet());
+        store.followBoots(() -> StoredEngines.read(stored.firstEngine(), stored.storage()::note, Node.GROUP)
+                .byLog()
+                .keySet());
         // The status has the problems, and its concerns are logged.
-        HistoryGate.Setup setup =
-                new HistoryGate.Setup(
-                        config.cluster(),
-                        config.members(),
-                        GroupSettings.of(first, settings),
-                        new FoundingFiles(config).rule(store.isEmpty()),
-                        problem -> {});
+        HistoryGate.Setup setup = new HistoryGate.Setup(
+                config.cluster(),
+                config.members(),
+                GroupSettings.of(first, settings),
+                new FoundingFiles(config).rule(store.isEmpty()),
+                problem -> {});
         return HistoryGate.onPool(
-                parts.housekeeping(),
-                setup,
-                store,
-                boot -> parts.connect(boot, stored.firstEngine()));
+                parts.housekeeping(), setup, store, boot -> parts.connect(boot, stored.firstEngine()));
     }
 
     @Singleton
@@ -99,18 +89,15 @@ final class NodeFactory {
 
     @Singleton
     @Bean(preDestroy = "close")
-    PeerConnections connections(
-            NodeCredentials credentials, Optional<HistoryGate> history, Scheduler scheduler) {
-        Supplier<KvSecurity> own =
-                () ->
-                        credentials
-                                .asClient()
-                                .withHistory(history.flatMap(gate -> gate.status().id()));
+    PeerConnections connections(NodeCredentials credentials, Optional<HistoryGate> history, Scheduler scheduler) {
+        Supplier<KvSecurity> own = () -> credentials
+                .asClient()
+                .withHistory(history.flatMap(gate -> gate.status().id()));
         // A thread for each new connection: a blocked disk check must not delay forwarding.
-        Executor connector = task -> DaemonThreads.named("peer-connector").newThread(task).start();
+        Executor connector =
+                task -> DaemonThreads.named("peer-connector").newThread(task).start();
         PeerConnections connections =
-                new PeerConnections(
-                        address -> PeerConnections.open(own.get(), address), connector, scheduler);
+                new PeerConnections(address -> PeerConnections.open(own.get(), address), connector, scheduler);
         scheduler.everyBlocking(IDLE_CONNECTIONS_PERIOD_MILLIS, connections::closeIdle);
         credentials.onChange(connections::renew);
         return connections;

@@ -33,9 +33,7 @@ final class NodeHost implements ReplicaStart.Host<Node> {
         this.parts = new NodeParts(config);
         this.repair = new NodeRepair(config, parts);
         this.lost =
-                mayRejoin && config.keepsLog()
-                        ? Optional.of(new LostFolder(parts, repair.probes()))
-                        : Optional.empty();
+                mayRejoin && config.keepsLog() ? Optional.of(new LostFolder(parts, repair.probes())) : Optional.empty();
     }
 
     Node start() {
@@ -48,7 +46,9 @@ final class NodeHost implements ReplicaStart.Host<Node> {
         Optional<ConsensusError.Diverged> known = new DivergenceMark(config.dataDirectory()).read();
         if (isDivergedWithoutLog()) {
             throw new ConsensusError.Corrupt(
-                            config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER).toString(),
+                            config.dataDirectory()
+                                    .resolve(NodeConfig.CONSENSUS_FOLDER)
+                                    .toString(),
                             0,
                             "the log is missing, and the state has diverged")
                     .asException();
@@ -61,8 +61,7 @@ final class NodeHost implements ReplicaStart.Host<Node> {
         DiskMonitor disk = new DiskMonitor(config, scheduler);
         return new Node(
                 config,
-                new Container(
-                        config, List.of(scheduler, repair, repair.probes(), parts, disk, opening)),
+                new Container(config, List.of(scheduler, repair, repair.probes(), parts, disk, opening)),
                 opening::mayRejoinLater);
     }
 

@@ -62,14 +62,13 @@ public record NodeParts(NodeConfig config, Housekeeping housekeeping) implements
         if (provider.survivesProcess()) {
             createFolder();
         }
-        KvStore store =
-                opening.apply(
-                        provider,
-                        new KvStoreContext(
-                                config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
-                                config.kvLimits(),
-                                config.mode() == DeploymentMode.STANDALONE,
-                                Settings.of(provider, config.settingsOf(Part.STORE))));
+        KvStore store = opening.apply(
+                provider,
+                new KvStoreContext(
+                        config.dataDirectory().resolve(NodeConfig.STORE_FOLDER),
+                        config.kvLimits(),
+                        config.mode() == DeploymentMode.STANDALONE,
+                        Settings.of(provider, config.settingsOf(Part.STORE))));
         try {
             if (NodeRepair.isOn(config)) {
                 store.verify();
@@ -88,9 +87,7 @@ public record NodeParts(NodeConfig config, Housekeeping housekeeping) implements
             DurableFiles.createDirectories(config.dataDirectory());
         } catch (IOException e) {
             throw new ConsensusException(
-                    new ConsensusError.StorageFailed(
-                            "cannot create " + config.dataDirectory() + ": " + e),
-                    e);
+                    new ConsensusError.StorageFailed("cannot create " + config.dataDirectory() + ": " + e), e);
         }
     }
 
@@ -101,26 +98,19 @@ public record NodeParts(NodeConfig config, Housekeeping housekeeping) implements
 
     @Override
     public StorageContext storageContext() {
-        boolean isNew =
-                (config.keepsLog() || isLearner())
-                        && !new NodeFolder(config.dataDirectory()).hasLog();
+        boolean isNew = (config.keepsLog() || isLearner()) && !new NodeFolder(config.dataDirectory()).hasLog();
         return config.storageContext(isNew ? askFirstEngine() : config.engine());
     }
 
     private boolean isLearner() {
-        return config.members().stream()
-                .anyMatch(member -> member.id().equals(config.self()) && !member.isVoter());
+        return config.members().stream().anyMatch(member -> member.id().equals(config.self()) && !member.isVoter());
     }
 
     /** The engine that the cluster began with. The config may name a later one. */
     String askFirstEngine() {
-        Optional<String> first =
-                new FirstEngine(
-                                config.cluster(),
-                                config.self(),
-                                Membership.initial(config.members()),
-                                this::connect)
-                        .ask(config.engine(), Providers.engines().names());
+        Optional<String> first = new FirstEngine(
+                        config.cluster(), config.self(), Membership.initial(config.members()), this::connect)
+                .ask(config.engine(), Providers.engines().names());
         if (first.isEmpty() && isLearner()) {
             LOG.warn(
                     "node {} could not get the cluster's first engine from any member, so it takes {}; if the others refuse it for its engine, empty its folder and start it again while they are up",
@@ -147,13 +137,12 @@ public record NodeParts(NodeConfig config, Housekeeping housekeeping) implements
         if (!new NodeFolder(config.dataDirectory()).hasLog()) {
             return Optional.empty();
         }
-        return Optional.of(
-                EngineTrial.run(
-                        storages,
-                        context,
-                        config.members(),
-                        config::engineSettings,
-                        new RebuiltStateMachine(new TrialState(Long.MAX_VALUE))));
+        return Optional.of(EngineTrial.run(
+                storages,
+                context,
+                config.members(),
+                config::engineSettings,
+                new RebuiltStateMachine(new TrialState(Long.MAX_VALUE))));
     }
 
     @Override
@@ -176,25 +165,21 @@ public record NodeParts(NodeConfig config, Housekeeping housekeeping) implements
         TransportLimits usual = TransportLimits.DEFAULT;
         long queueBytes = ProcessLimits.current().scaled(usual.queueBytesMax());
         TransportLimits limits =
-                new TransportLimits(
-                        payloadBytesMax,
-                        usual.queueEnvelopesMax(),
-                        Math.max(payloadBytesMax, queueBytes));
-        return provider.create(
-                new TransportContext(
-                        new Handshake(
-                                config.cluster(),
-                                config.self(),
-                                incarnation,
-                                firstEngine,
-                                engines.needed(firstEngine).protocolVersion(),
-                                limits.payloadBytesMax()),
-                        Membership.initial(config.members())
-                                .member(config.self())
-                                .orElseThrow()
-                                .address(),
-                        config.members(),
-                        limits,
-                        Settings.of(provider, config.settingsOf(Part.TRANSPORT))));
+                new TransportLimits(payloadBytesMax, usual.queueEnvelopesMax(), Math.max(payloadBytesMax, queueBytes));
+        return provider.create(new TransportContext(
+                new Handshake(
+                        config.cluster(),
+                        config.self(),
+                        incarnation,
+                        firstEngine,
+                        engines.needed(firstEngine).protocolVersion(),
+                        limits.payloadBytesMax()),
+                Membership.initial(config.members())
+                        .member(config.self())
+                        .orElseThrow()
+                        .address(),
+                config.members(),
+                limits,
+                Settings.of(provider, config.settingsOf(Part.TRANSPORT))));
     }
 }

@@ -49,8 +49,7 @@ final class NodeRebuild {
         try {
             return fetch(log).orElseThrow(this::noState);
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "node " + config.self() + " could not be rebuilt: " + e.getMessage(), e);
+            throw new UncheckedIOException("node " + config.self() + " could not be rebuilt: " + e.getMessage(), e);
         }
     }
 
@@ -59,12 +58,8 @@ final class NodeRebuild {
         StorageContext context = downloadContext(log.firstEngine());
         OptionalLong position = OptionalLong.empty();
         try (Storage download = storages.open(context);
-                StateCopy copy =
-                        new StateCopy(
-                                config.cluster(),
-                                config.self(),
-                                wishOf(log),
-                                boot -> parts.connect(boot, log.firstEngine()))) {
+                StateCopy copy = new StateCopy(
+                        config.cluster(), config.self(), wishOf(log), boot -> parts.connect(boot, log.firstEngine()))) {
             SnapshotStore store = download.snapshots(Node.GROUP);
             Optional<SnapshotInfo> state = copy.fetch(log.members(), store, problems::add);
             if (state.isPresent()) {
@@ -89,14 +84,12 @@ final class NodeRebuild {
 
     /** A state from after the divergence spares the node the command at which it went wrong. */
     private StateCopy.Wish wishOf(EngineTrial.Found log) {
-        long diverged =
-                new DivergenceMark(config.dataDirectory())
-                        .read()
-                        .map(mark -> mark.position())
-                        .orElse(0L);
+        long diverged = new DivergenceMark(config.dataDirectory())
+                .read()
+                .map(mark -> mark.position())
+                .orElse(0L);
         long snapshot = log.snapshotPosition();
-        return new StateCopy.Wish(
-                log.history().orElseThrow(), snapshot, Math.max(snapshot + 1, diverged));
+        return new StateCopy.Wish(log.history().orElseThrow(), snapshot, Math.max(snapshot + 1, diverged));
     }
 
     private long begin(SnapshotStore store, SnapshotInfo state) throws IOException {
@@ -122,10 +115,7 @@ final class NodeRebuild {
     }
 
     private IllegalStateException noState() {
-        return new IllegalStateException(
-                "no other member gives its state"
-                        + (problems.isEmpty()
-                                ? ": there is none"
-                                : "; " + String.join("; ", problems)));
+        return new IllegalStateException("no other member gives its state"
+                + (problems.isEmpty() ? ": there is none" : "; " + String.join("; ", problems)));
     }
 }

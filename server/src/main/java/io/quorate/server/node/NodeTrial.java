@@ -1,6 +1,5 @@
 package io.quorate.server.node;
 
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StorageContext;
@@ -11,6 +10,7 @@ import io.quorate.server.digest.Rebuild;
 import io.quorate.server.digest.RebuiltStateMachine;
 import io.quorate.server.trial.EngineTrial;
 import io.quorate.server.trial.TrialState;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -19,8 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A dry run of a stopped node's start: checks whether it can start on the files in its folder,
- * without changing them.
+ * A dry run of a stopped node's start: checks whether it can start on the files in its folder, without changing them.
  */
 public final class NodeTrial {
 
@@ -43,38 +42,27 @@ public final class NodeTrial {
                 state(folder));
     }
 
-    /**
-     * Maps the group number of each log in use to the name of the engine that writes it; the newest
-     * log comes last.
-     */
-    public static SortedMap<Integer, String> engines(
-            StorageProvider storages, Path log, StorageReport owner) {
+    /** Maps the group number of each log in use to the name of the engine that writes it; the newest log comes last. */
+    public static SortedMap<Integer, String> engines(StorageProvider storages, Path log, StorageReport owner) {
         if (!owner.engine().equals(StoredGroup.CHANGED)) {
             return new TreeMap<>(Map.of(ReservedGroups.SERVER_STATE, owner.engine()));
         }
         try (StoredGroup stored =
-                StoredGroup.open(
-                        storages::openForTrial,
-                        context(storages, log, owner),
-                        ReservedGroups.SERVER_STATE)) {
+                StoredGroup.open(storages::openForTrial, context(storages, log, owner), ReservedGroups.SERVER_STATE)) {
             return new TreeMap<>(stored.enginesByLog());
         }
     }
 
     private static StorageContext context(StorageProvider storages, Path log, StorageReport owner) {
-        return new StorageContext(
-                owner.cluster(), owner.node(), owner.engine(), log, Settings.defaults(storages));
+        return new StorageContext(owner.cluster(), owner.node(), owner.engine(), log, Settings.defaults(storages));
     }
 
     private static StateMachine state(Path folder) {
         StateMachine machine = TrialState.in(folder);
         try {
-            return new Rebuild(folder).loadInto(machine)
-                    ? new RebuiltStateMachine(machine)
-                    : machine;
+            return new Rebuild(folder).loadInto(machine) ? new RebuiltStateMachine(machine) : machine;
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "the state that this node was given cannot be read: " + e.getMessage(), e);
+            throw new UncheckedIOException("the state that this node was given cannot be read: " + e.getMessage(), e);
         }
     }
 }

@@ -3,12 +3,12 @@ package io.quorate.server.node;
 import io.quorate.admin.status.ShellWord;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
-import io.quorate.support.DirectoryLock;
 import io.quorate.server.config.DeploymentMode;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.repair.FilePermissions;
 import io.quorate.server.repair.StoreFolder;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,15 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Recovery advice for a node whose files are damaged, lost or wrong. Its shell commands are filled
- * in for this node, so that an operator can run them as printed. Only the advice to restore a
- * backup has placeholders.
+ * Recovery advice for a node whose files are damaged, lost or wrong. Its shell commands are filled in for this node, so
+ * that an operator can run them as printed. Only the advice to restore a backup has placeholders.
  */
 public final class RecoveryAdvice {
 
     /**
-     * Tells the operator which user should run a command. If root ran it and created files in a
-     * node's folder, the node's service could no longer start.
+     * Tells the operator which user should run a command. If root ran it and created files in a node's folder, the
+     * node's service could no longer start.
      */
     private static final String AS_OWNER = "as the user who owns its data";
 
@@ -34,8 +33,8 @@ public final class RecoveryAdvice {
 
     /**
      * @param serve the command that starts this node
-     * @param folder the cluster's folder, which the suggested commands pass as {@code --dir}; if
-     *     empty, they list the cluster's endpoints instead
+     * @param folder the cluster's folder, which the suggested commands pass as {@code --dir}; if empty, they list the
+     *     cluster's endpoints instead
      */
     public RecoveryAdvice(NodeConfig config, String serve, Optional<Path> folder) {
         this.config = config;
@@ -61,12 +60,11 @@ public final class RecoveryAdvice {
 
     /** The advice for damage in the folder of a node whose config is not known. */
     public static String withoutConfig(Path directory, ConsensusError.Corrupt damage) {
-        String advice =
-                isInStore(directory, damage)
-                        ? "start the node with 'quorate serve --rebuild' and its usual options, "
-                                + AS_OWNER
-                                + ", or call Node.rebuild if it is embedded"
-                        : "replace the node with 'quorate cluster replace'";
+        String advice = isInStore(directory, damage)
+                ? "start the node with 'quorate serve --rebuild' and its usual options, "
+                        + AS_OWNER
+                        + ", or call Node.rebuild if it is embedded"
+                : "replace the node with 'quorate cluster replace'";
         return "a member tries to repair this when it starts; otherwise "
                 + advice
                 + "; if it is the only node, restore a backup instead";
@@ -97,8 +95,7 @@ public final class RecoveryAdvice {
         if (FilePermissions.areLacking(config.dataDirectory())) {
             return Optional.of(ownerAdvice(config.dataDirectory()));
         }
-        return Stream.of(NodeConfig.CONSENSUS_FOLDER, NodeConfig.STORE_FOLDER)
-                        .anyMatch(this::isLocked)
+        return Stream.of(NodeConfig.CONSENSUS_FOLDER, NodeConfig.STORE_FOLDER).anyMatch(this::isLocked)
                 ? Optional.of("node " + config.self() + " runs already: stop it first")
                 : Optional.empty();
     }
@@ -116,15 +113,11 @@ public final class RecoveryAdvice {
         return error.message() + of(error).map(text -> "; " + text).orElse("");
     }
 
-    /**
-     * Returns {@code error} with the recovery advice appended to its message, if the error concerns
-     * files.
-     */
+    /** Returns {@code error} with the recovery advice appended to its message, if the error concerns files. */
     public ConsensusError addedTo(ConsensusError error) {
         String advice = of(error).map(text -> "; " + text).orElse("");
         if (error instanceof ConsensusError.Corrupt damage) {
-            return new ConsensusError.Corrupt(
-                    damage.file(), damage.offset(), damage.detail() + advice);
+            return new ConsensusError.Corrupt(damage.file(), damage.offset(), damage.detail() + advice);
         }
         return error instanceof ConsensusError.StorageFailed failed
                 ? new ConsensusError.StorageFailed(failed.detail() + advice)
@@ -153,19 +146,14 @@ public final class RecoveryAdvice {
     private String rebuildAdvice() {
         return isAlone()
                 ? restoreAdvice()
-                : "to give the node the state of another one, run "
-                        + AS_OWNER
-                        + ": "
-                        + serve
-                        + " --rebuild";
+                : "to give the node the state of another one, run " + AS_OWNER + ": " + serve + " --rebuild";
     }
 
     private String replacementAdvice() {
         if (isAlone()) {
             return restoreAdvice();
         }
-        return "this node may have forgotten votes, and the others have all its data; run: "
-                + replaceCommand();
+        return "this node may have forgotten votes, and the others have all its data; run: " + replaceCommand();
     }
 
     private String replaceCommand() {
@@ -173,12 +161,11 @@ public final class RecoveryAdvice {
         if (folder.isPresent()) {
             return command + " --dir " + ShellWord.of(folder.get());
         }
-        String others =
-                config.members().stream()
-                        .filter(member -> !member.id().equals(config.self()))
-                        .map(Member::clientAddress)
-                        .filter(address -> !address.isEmpty())
-                        .collect(Collectors.joining(","));
+        String others = config.members().stream()
+                .filter(member -> !member.id().equals(config.self()))
+                .map(Member::clientAddress)
+                .filter(address -> !address.isEmpty())
+                .collect(Collectors.joining(","));
         return command + (others.isEmpty() ? "" : " --endpoints " + others);
     }
 

@@ -30,9 +30,7 @@ final class SalvageStore implements SalvageTarget, AutoCloseable {
     private KvStore store;
     private VersionedStore state;
 
-    /**
-     * @param folder holds the store that {@code context} names, and nothing else
-     */
+    /** @param folder holds the store that {@code context} names, and nothing else */
     SalvageStore(KvStoreProvider stores, KvStoreContext context, Path folder, KeptWindow window) {
         this.window = window;
         this.stores = stores;
@@ -45,9 +43,7 @@ final class SalvageStore implements SalvageTarget, AutoCloseable {
     /** The Unix time of a state's last command; empty if it has had none. */
     static OptionalLong timeOf(VersionedStore state) {
         long millis = state.timeMillis();
-        return millis > 0
-                ? OptionalLong.of(millis - state.timeOffset().millis())
-                : OptionalLong.empty();
+        return millis > 0 ? OptionalLong.of(millis - state.timeOffset().millis()) : OptionalLong.empty();
     }
 
     @Override

@@ -44,12 +44,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state from the files of stopped nodes: one of their stores and snapshots, and later commands in
- * their logs.
+ * A state from the files of stopped nodes: one of their stores and snapshots, and later commands in their logs.
  *
  * @param file the state, in the format of snapshots
- * @param applied the position up to which a node had applied the commands, so that they are known
- *     to be decided
+ * @param applied the position up to which a node had applied the commands, so that they are known to be decided
  * @param position the position of the state
  * @param timeMillis the Unix time of its last command
  * @param engine the engine that served the cluster last
@@ -76,8 +74,7 @@ public record SalvagedState(
      * @throws ConsensusException if a node runs, or its files belong to another cluster or node
      */
     public static SalvagedState of(
-            List<NodeConfig> configs, RestorePoint point, Path scratch, Consumer<String> warnings)
-            throws IOException {
+            List<NodeConfig> configs, RestorePoint point, Path scratch, Consumer<String> warnings) throws IOException {
         if (configs.get(0).mode() == DeploymentMode.STANDALONE) {
             if (!point.equals(RestorePoint.LATEST)) {
                 throw new IllegalStateException(
@@ -122,21 +119,16 @@ public record SalvagedState(
     }
 
     /**
-     * A completely unreadable log is tolerated only if no other node is being salvaged, since
-     * without its log this node's history cannot be compared with theirs.
+     * A completely unreadable log is tolerated only if no other node is being salvaged, since without its log this
+     * node's history cannot be compared with theirs.
      */
-    private static void openLog(
-            SurvivingLogs logs, NodeConfig config, boolean isAlone, Consumer<String> warnings) {
+    private static void openLog(SurvivingLogs logs, NodeConfig config, boolean isAlone, Consumer<String> warnings) {
         try {
-            logs.open(
-                    Providers.storages().named(config.storage()),
-                    config.storageContext(config.engine()));
+            logs.open(Providers.storages().named(config.storage()), config.storageContext(config.engine()));
         } catch (SurvivingLogs.UnreadableLogException e) {
             if (!isAlone) {
                 throw new IllegalStateException(
-                        e.getMessage()
-                                + "; by --node, choose either the other nodes, or this node's store alone",
-                        e);
+                        e.getMessage() + "; by --node, choose either the other nodes, or this node's store alone", e);
             }
             warnings.accept(String.valueOf(e.getMessage()));
         }
@@ -158,11 +150,10 @@ public record SalvagedState(
             throws IOException {
         NodeConfig first = configs.get(0);
         Survivors survivors = logs.survivors();
-        List<Store> found =
-                configs.stream()
-                        .filter(config -> !logs.isLeftOut(config.self(), survivors))
-                        .flatMap(config -> inspect(config, window, warnings).stream())
-                        .toList();
+        List<Store> found = configs.stream()
+                .filter(config -> !logs.isLeftOut(config.self(), survivors))
+                .flatMap(config -> inspect(config, window, warnings).stream())
+                .toList();
         RestorePoint point = inPositions(typed, found);
         Path file = scratch.resolve("state");
         Set<NodeId> nodes = new TreeSet<>(survivors.nodes());
@@ -173,20 +164,12 @@ public record SalvagedState(
             applied.put(store.config().self(), store.position());
             if (store.position() > 0
                     && point.includes(store.position(), store.timeMillis().orElse(0))) {
-                usable.add(
-                        new SurvivingState(
-                                store.position(),
-                                state -> copy(store.config(), state, file, warnings)));
+                usable.add(new SurvivingState(store.position(), state -> copy(store.config(), state, file, warnings)));
             }
         }
-        try (SalvageStore state =
-                new SalvageStore(
-                        stores(first),
-                        storeContext(first, scratch),
-                        scratch.resolve(NodeConfig.STORE_FOLDER),
-                        window)) {
-            SalvageReplay.Reached reached =
-                    new SalvageReplay(survivors, state, usable, applied, warnings).upTo(point);
+        try (SalvageStore state = new SalvageStore(
+                stores(first), storeContext(first, scratch), scratch.resolve(NodeConfig.STORE_FOLDER), window)) {
+            SalvageReplay.Reached reached = new SalvageReplay(survivors, state, usable, applied, warnings).upTo(point);
             return new SalvagedState(
                     file,
                     reached.decided(),
@@ -203,12 +186,10 @@ public record SalvagedState(
      *
      * @param versionOffset how far its versions are ahead of its positions
      */
-    private record Store(
-            NodeConfig config, long position, long versionOffset, OptionalLong timeMillis) {}
+    private record Store(NodeConfig config, long position, long versionOffset, OptionalLong timeMillis) {}
 
     /** Empty if the node has no usable store. */
-    private static Optional<Store> inspect(
-            NodeConfig config, KeptWindow window, Consumer<String> warnings) {
+    private static Optional<Store> inspect(NodeConfig config, KeptWindow window, Consumer<String> warnings) {
         if (new DivergenceMark(config.dataDirectory()).read().isPresent()) {
             warnings.accept(leftOut(config) + "it has diverged");
             return Optional.empty();
@@ -219,12 +200,7 @@ public record SalvagedState(
             }
             VersionedStore state = new VersionedStore(store, window);
             long position = state.appliedPosition();
-            return Optional.of(
-                    new Store(
-                            config,
-                            position,
-                            state.version() - position,
-                            SalvageStore.timeOf(state)));
+            return Optional.of(new Store(config, position, state.version() - position, SalvageStore.timeOf(state)));
         } catch (ConsensusException | UncheckedIOException e) {
             warnings.accept(leftOut(config) + e.getMessage());
             return Optional.empty();
@@ -240,8 +216,7 @@ public record SalvagedState(
     }
 
     /** Copies a node's store into a state, by way of a file. Returns false if it is unreadable. */
-    private static boolean copy(
-            NodeConfig config, StateMachine state, Path file, Consumer<String> warnings)
+    private static boolean copy(NodeConfig config, StateMachine state, Path file, Consumer<String> warnings)
             throws IOException {
         long position;
         try (KvStore store = Objects.requireNonNull(openStore(config))) {

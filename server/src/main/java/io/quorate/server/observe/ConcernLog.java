@@ -15,18 +15,15 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs each concern in this node's status when it begins, changes and ends, and keeps {@link
- * OwnHealth} current.
- */
+/** Logs each concern in this node's status when it begins, changes and ends, and keeps {@link OwnHealth} current. */
 public final class ConcernLog implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(ConcernLog.class);
 
     private static final long PERIOD_MILLIS = 2_000;
 
     /**
-     * The minimum time between two warnings of one kind. Without it, a problem whose message
-     * contains changing numbers would be logged at every check.
+     * The minimum time between two warnings of one kind. Without it, a problem whose message contains changing numbers
+     * would be logged at every check.
      */
     private static final long REPEAT_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
@@ -62,8 +59,7 @@ public final class ConcernLog implements NodeService {
     private void logChanges() {
         StatusReply now = status.get();
         health.record(now);
-        Map<String, List<Concern>> present =
-                Concern.allOf(now).stream().collect(Collectors.groupingBy(Concern::kind));
+        Map<String, List<Concern>> present = Concern.allOf(now).stream().collect(Collectors.groupingBy(Concern::kind));
         logged.forEach((kind, last) -> {
             if (!present.containsKey(kind)) {
                 last.concerns().forEach(each -> LOG.info("no longer reported: {}", each.problem()));
@@ -76,9 +72,7 @@ public final class ConcernLog implements NodeService {
     private void warnIfNew(String kind, List<Concern> concerns) {
         long now = scheduler.nanoTime();
         Logged last = logged.get(kind);
-        if (last == null
-                || (!last.concerns().equals(concerns)
-                        && now - last.atNanos() >= REPEAT_NANOS_MIN)) {
+        if (last == null || (!last.concerns().equals(concerns) && now - last.atNanos() >= REPEAT_NANOS_MIN)) {
             concerns.forEach(each -> LOG.warn("{}", each.text()));
             logged.put(kind, new Logged(concerns, now));
         }

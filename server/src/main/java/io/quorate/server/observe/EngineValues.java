@@ -24,9 +24,7 @@ final class EngineValues implements MeterSource {
     private List<PeerLink> links = List.of();
     private Optional<BackupStatus> backup = Optional.empty();
 
-    /**
-     * @param transport empty on a standalone node
-     */
+    /** @param transport empty on a standalone node */
     EngineValues(ConsensusEngine engine, Optional<Transport> transport, BackupValues backups) {
         this.backups = backups;
         this.engine = engine;

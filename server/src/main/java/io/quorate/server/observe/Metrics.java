@@ -34,10 +34,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The metrics of a node in the format of Prometheus. All values of a reply come from one reading of
- * the node.
- */
+/** The metrics of a node in the format of Prometheus. All values of a reply come from one reading of the node. */
 final class Metrics implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Metrics.class);
@@ -159,9 +156,7 @@ final class Metrics implements AutoCloseable {
 
     private static NodeMetrics.Sample sample(Matcher line) {
         Map<String, String> labels = new HashMap<>();
-        LABEL.matcher(line.group(2))
-                .results()
-                .forEach(label -> labels.put(label.group(1), label.group(2)));
+        LABEL.matcher(line.group(2)).results().forEach(label -> labels.put(label.group(1), label.group(2)));
         return new NodeMetrics.Sample(line.group(1), labels, Double.parseDouble(line.group(3)));
     }
 
@@ -175,18 +170,14 @@ final class Metrics implements AutoCloseable {
     }
 
     /**
-     * Binds optional metrics of the system. Java cannot read them under some cgroup layouts, and
-     * the node then runs without them.
+     * Binds optional metrics of the system. Java cannot read them under some cgroup layouts, and the node then runs
+     * without them.
      */
-    static void bindIfReadable(
-            PrometheusMeterRegistry registry, String subject, Supplier<MeterBinder> metrics) {
+    static void bindIfReadable(PrometheusMeterRegistry registry, String subject, Supplier<MeterBinder> metrics) {
         try {
             metrics.get().bindTo(registry);
         } catch (RuntimeException | InternalError e) {
-            LOG.warn(
-                    "there are no metrics of {}, since Java cannot read them here: {}",
-                    subject,
-                    e.toString());
+            LOG.warn("there are no metrics of {}, since Java cannot read them here: {}", subject, e.toString());
         }
     }
 
@@ -217,10 +208,7 @@ final class Metrics implements AutoCloseable {
                 "disk.free.bytes",
                 "The free space of the node's fullest disk, including its reserve.",
                 StatusReply::getDiskFree);
-        node(
-                "disk.full",
-                "1 if the disk has too little space for writes.",
-                s -> s.getDiskFull() ? 1 : 0);
+        node("disk.full", "1 if the disk has too little space for writes.", s -> s.getDiskFull() ? 1 : 0);
         node(
                 "program.missing",
                 "1 if a member lacks a program that is in use.",
@@ -236,10 +224,9 @@ final class Metrics implements AutoCloseable {
                 "concerns",
                 "The problems of this kind that need a person; /status has the remedies.",
                 Tags.of("kind", kind),
-                () ->
-                        status.getConcernsList().stream()
-                                .filter(each -> each.getKind().equals(kind))
-                                .count());
+                () -> status.getConcernsList().stream()
+                        .filter(each -> each.getKind().equals(kind))
+                        .count());
     }
 
     private void bindStore() {
@@ -248,8 +235,14 @@ final class Metrics implements AutoCloseable {
         store("history.versions", "Versions with a history.", KvStatistics::historyVersions);
         store("history.bytes", "The bytes of old versions.", KvStatistics::historyBytes);
         store("sessions", "Sessions that are open.", KvStatistics::sessions);
-        store("keys", "The approximate number of native keys.", stats -> stats.size().keys());
-        store("bytes", "The approximate bytes of keys and values.", stats -> stats.size().bytes());
+        store(
+                "keys",
+                "The approximate number of native keys.",
+                stats -> stats.size().keys());
+        store(
+                "bytes",
+                "The approximate bytes of keys and values.",
+                stats -> stats.size().bytes());
     }
 
     private void store(String name, String description, ToDoubleFunction<KvStatistics> value) {
@@ -262,10 +255,7 @@ final class Metrics implements AutoCloseable {
                 "frontend.connections",
                 "Open connections of clients.",
                 tags,
-                () ->
-                        frontEnd(protocol).hasConnections()
-                                ? frontEnd(protocol).getConnections()
-                                : Double.NaN);
+                () -> frontEnd(protocol).hasConnections() ? frontEnd(protocol).getConnections() : Double.NaN);
         FunctionCounter.builder(
                         "quorate.frontend.calls",
                         this,

@@ -109,7 +109,9 @@ public final class NodeView implements ShownNode {
     }
 
     List<FrontEndGauge> frontEndGauges() {
-        return ports.frontEnds().stream().flatMap(frontEnd -> frontEnd.gauges().stream()).toList();
+        return ports.frontEnds().stream()
+                .flatMap(frontEnd -> frontEnd.gauges().stream())
+                .toList();
     }
 
     KvStatistics statistics() {
@@ -126,10 +128,7 @@ public final class NodeView implements ShownNode {
         return clocks.clusterMillis();
     }
 
-    /**
-     * How far the group's time (the timestamps of commands) is ahead of Unix time; see {@link
-     * Clocks}.
-     */
+    /** How far the group's time (the timestamps of commands) is ahead of Unix time; see {@link Clocks}. */
     long timeOffsetMillis() {
         return clocks.offsetMillis();
     }
@@ -148,10 +147,9 @@ public final class NodeView implements ShownNode {
     public CompletionStage<Optional<String>> readProblem() {
         // The read may have been on its way to a leader that was lost just then.
         return checkReads()
-                .thenCompose(problem ->
-                        problem.isEmpty()
-                                ? CompletableFuture.completedFuture(problem)
-                                : serving.settledState().thenCompose(state -> checkReads()))
+                .thenCompose(problem -> problem.isEmpty()
+                        ? CompletableFuture.completedFuture(problem)
+                        : serving.settledState().thenCompose(state -> checkReads()))
                 .thenApply(problem -> problem.or(nodeProblem));
     }
 

@@ -25,8 +25,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Pages} and metrics of one replica. They are created at their first use, which must
- * follow the replica's start. Thread-safe.
+ * The {@link Pages} and metrics of one replica. They are created at their first use, which must follow the replica's
+ * start. Thread-safe.
  */
 public final class ReplicaPages implements NodeService {
     private final NodeView view;
@@ -40,29 +40,18 @@ public final class ReplicaPages implements NodeService {
     private @Nullable Pages pages;
     private boolean isStopped;
 
-    public ReplicaPages(
-            NodeView view,
-            KvGroup group,
-            Meters meters,
-            BackupValues backups,
-            ClusterTop top,
-            Gate gate) {
+    public ReplicaPages(NodeView view, KvGroup group, Meters meters, BackupValues backups, ClusterTop top, Gate gate) {
         this.view = view;
         this.meters = meters;
         this.gate = gate;
         this.top = new TopPage(group.node().config(), top, gate);
-        this.newMetrics =
-                () ->
-                        new Metrics(
-                                registry.get(),
-                                view,
-                                new EngineValues(
-                                        group.engine(),
-                                        Optional.of(group.node().transport()),
-                                        backups),
-                                meters,
-                                group.lag(),
-                                backups);
+        this.newMetrics = () -> new Metrics(
+                registry.get(),
+                view,
+                new EngineValues(group.engine(), Optional.of(group.node().transport()), backups),
+                meters,
+                group.lag(),
+                backups);
     }
 
     public NodeView view() {
@@ -98,11 +87,10 @@ public final class ReplicaPages implements NodeService {
         created.add(
                 "/metrics",
                 Role.MONITOR,
-                request ->
-                        new Reply(
-                                200,
-                                "text/plain; version=0.0.4; charset=utf-8",
-                                Bytes.utf8(own.scrape() + further.apply(request))));
+                request -> new Reply(
+                        200,
+                        "text/plain; version=0.0.4; charset=utf-8",
+                        Bytes.utf8(own.scrape() + further.apply(request))));
         created.add("/top", Role.MONITOR, top::answer);
         created.add("/login", Role.MONITOR, top::logIn);
         return created;
@@ -129,14 +117,16 @@ public final class ReplicaPages implements NodeService {
     }
 
     /**
-     * Whether a request comes from this machine, and names it. With DNS rebinding, another site can
-     * point its own name here.
+     * Whether a request comes from this machine, and names it. With DNS rebinding, another site can point its own name
+     * here.
      */
     public static boolean isLocal(Request request) {
         // The header has no port if the client used the default port.
-        String host =
-                HostPort.findLenient(request.host()).map(HostPort::host).orElse(request.host());
+        String host = HostPort.findLenient(request.host()).map(HostPort::host).orElse(request.host());
         return HostPort.isLoopback(host)
-                && request.caller().address().filter(InetAddress::isLoopbackAddress).isPresent();
+                && request.caller()
+                        .address()
+                        .filter(InetAddress::isLoopbackAddress)
+                        .isPresent();
     }
 }

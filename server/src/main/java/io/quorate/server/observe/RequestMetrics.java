@@ -17,36 +17,33 @@ import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 
 /**
- * Writes the metrics of requests and of the node's own writing. They bypass the registry, since the
- * meters already have the counts. Guarded by {@link Metrics}.
+ * Writes the metrics of requests and of the node's own writing. They bypass the registry, since the meters already have
+ * the counts. Guarded by {@link Metrics}.
  */
 final class RequestMetrics {
 
-    private static final List<Long> FINE =
-            micros(
-                    100,
-                    250,
-                    500,
-                    1_000,
-                    2_500,
-                    5_000,
-                    10_000,
-                    25_000,
-                    50_000,
-                    100_000,
-                    250_000,
-                    500_000,
-                    1_000_000,
-                    2_500_000,
-                    5_000_000,
-                    10_000_000);
+    private static final List<Long> FINE = micros(
+            100,
+            250,
+            500,
+            1_000,
+            2_500,
+            5_000,
+            10_000,
+            25_000,
+            50_000,
+            100_000,
+            250_000,
+            500_000,
+            1_000_000,
+            2_500_000,
+            5_000_000,
+            10_000_000);
 
     /** There are hundreds of commands. */
-    private static final List<Long> COARSE =
-            micros(1_000, 5_000, 25_000, 100_000, 500_000, 2_500_000);
+    private static final List<Long> COARSE = micros(1_000, 5_000, 25_000, 100_000, 500_000, 2_500_000);
 
-    private static final String CALLS_HELP =
-            "Reads and writes of clients of all protocols, by kind and outcome.";
+    private static final String CALLS_HELP = "Reads and writes of clients of all protocols, by kind and outcome.";
     private static final long MAX_PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Meters meters;
@@ -70,16 +67,10 @@ final class RequestMetrics {
         addCalls(text);
         addCommands(text);
         text.family("quorate_keys", "gauge", "The keys of a protocol; for native, an estimate.");
-        text.value(
-                Map.of("protocol", Meters.NATIVE),
-                status.hasKeys() ? (double) status.getKeys() : Double.NaN);
+        text.value(Map.of("protocol", Meters.NATIVE), status.hasKeys() ? (double) status.getKeys() : Double.NaN);
         status.getProtocolKeysMap()
-                .forEach((protocol, keys) ->
-                        text.value(Map.of("protocol", protocol), keys.doubleValue()));
-        text.family(
-                        "quorate_log_sync_seconds",
-                        "histogram",
-                        "Writes of the log, each with its sync.")
+                .forEach((protocol, keys) -> text.value(Map.of("protocol", protocol), keys.doubleValue()));
+        text.family("quorate_log_sync_seconds", "histogram", "Writes of the log, each with its sync.")
                 .histogram(Map.of(), meters.logSyncs(), FINE);
         text.family(
                         "quorate_kv_apply_seconds",
@@ -99,12 +90,9 @@ final class RequestMetrics {
         text.family("quorate_kv_calls_seconds", "histogram", CALLS_HELP);
         calls.forEach((labels, times) -> text.histogram(labels, times, FINE));
         text.family("quorate_kv_calls_seconds_max", "gauge", CALLS_HELP);
-        calls.forEach((labels, times) ->
-                text.value(
-                        labels,
-                        times.minus(older.getOrDefault(labels, Distribution.EMPTY))
-                                        .percentileNanos(100)
-                                / 1e9));
+        calls.forEach((labels, times) -> text.value(
+                labels,
+                times.minus(older.getOrDefault(labels, Distribution.EMPTY)).percentileNanos(100) / 1e9));
     }
 
     private Map<Map<String, String>, Distribution> calls() {
@@ -116,8 +104,7 @@ final class RequestMetrics {
                                 "call",
                                 call.name().toLowerCase(Locale.ROOT),
                                 "outcome",
-                                (each == RequestOutcome.REJECTED ? RequestOutcome.INVALID : each)
-                                        .word()),
+                                (each == RequestOutcome.REJECTED ? RequestOutcome.INVALID : each).word()),
                         meters.times((kind, outcome) -> kind == call && outcome == each),
                         Distribution::plus);
             }
@@ -126,22 +113,13 @@ final class RequestMetrics {
     }
 
     private void addCommands(MetricsText text) {
-        text.family(
-                "quorate_requests_total",
-                "counter",
-                "Requests of clients, by command and outcome.");
+        text.family("quorate_requests_total", "counter", "Requests of clients, by command and outcome.");
         forEachCommand((protocol, command) -> {
             for (RequestOutcome outcome : RequestOutcome.values()) {
                 long count = command.count(outcome);
                 if (count > 0) {
                     text.value(
-                            Map.of(
-                                    "protocol",
-                                    protocol,
-                                    "command",
-                                    command.name(),
-                                    "outcome",
-                                    outcome.word()),
+                            Map.of("protocol", protocol, "command", command.name(), "outcome", outcome.word()),
                             (double) count);
                 }
             }
@@ -153,8 +131,7 @@ final class RequestMetrics {
         forEachCommand((protocol, command) -> {
             Distribution times = command.times((kind, outcome) -> kind != RequestKind.WAIT);
             if (times.count() > 0) {
-                text.histogram(
-                        Map.of("protocol", protocol, "command", command.name()), times, COARSE);
+                text.histogram(Map.of("protocol", protocol, "command", command.name()), times, COARSE);
             }
         });
     }

@@ -22,13 +22,12 @@ import java.util.stream.Collectors;
 final class ServerCommands {
 
     /**
-     * Matches the command line of a node whose only options are its config and ID. If this node was
-     * started with further options, the cluster page offers no start command: a node restarted
-     * without those options may use another, empty data folder, and so lose its vote.
+     * Matches the command line of a node whose only options are its config and ID. If this node was started with
+     * further options, the cluster page offers no start command: a node restarted without those options may use
+     * another, empty data folder, and so lose its vote.
      */
     private static final Pattern SERVE =
-            Pattern.compile(
-                    " serve(?: --config[= ](?<config>(?:(?! --).)+)| --node(?:_id)?[= ]\\S+)+$");
+            Pattern.compile(" serve(?: --config[= ](?<config>(?:(?! --).)+)| --node(?:_id)?[= ]\\S+)+$");
 
     private ServerCommands() {}
 
@@ -37,16 +36,14 @@ final class ServerCommands {
      *
      * @param isOperator whether the viewer may see paths on the node's machine
      */
-    static OperatorCommands of(
-            NodeView self, NodeConfig settings, List<StatusReply> replies, boolean isOperator) {
+    static OperatorCommands of(NodeView self, NodeConfig settings, List<StatusReply> replies, boolean isOperator) {
         String namespace = self.status().getNamespaceName();
         if (namespace.isEmpty()) {
             return ofNode(self, settings, replies, isOperator);
         }
         // The admin of a namespace need not be an operator of its nodes.
         OperatorCommands ofNode = ofNode(self, settings, replies, false);
-        return OperatorCommands.withAccess(
-                ofNode.program(), ofNode.access() + " --namespace " + namespace);
+        return OperatorCommands.withAccess(ofNode.program(), ofNode.access() + " --namespace " + namespace);
     }
 
     private static OperatorCommands ofNode(
@@ -56,13 +53,11 @@ final class ServerCommands {
                 isOperator && !isSetByVariables(settings.values().keySet(), System.getenv())
                         ? config(System.getProperty("sun.java.command", ""))
                         : Optional.empty();
-        String members =
-                own.getMembersList().stream()
-                        .filter(member ->
-                                replies.stream().anyMatch(one -> one.getNode() == member.getNode()))
-                        .map(MemberStatus::getClientAddress)
-                        .filter(address -> !address.isEmpty())
-                        .collect(Collectors.joining(","));
+        String members = own.getMembersList().stream()
+                .filter(member -> replies.stream().anyMatch(one -> one.getNode() == member.getNode()))
+                .map(MemberStatus::getClientAddress)
+                .filter(address -> !address.isEmpty())
+                .collect(Collectors.joining(","));
         String name = OperatorCommands.NAME;
         return of(
                 program(isOperator ? System.getProperty("quorate.command", name) : name),
@@ -70,51 +65,34 @@ final class ServerCommands {
                 config.flatMap(file -> folder(file, own.getNode())),
                 OperatorCommands.access(
                         members.isEmpty() ? self.endpoint() : members,
-                        settings.clients()
-                                .tls()
-                                .map(tls ->
-                                        new TlsFiles(tls.certificate(), tls.key(), tls.trust())),
+                        settings.clients().tls().map(tls -> new TlsFiles(tls.certificate(), tls.key(), tls.trust())),
                         isOperator));
     }
 
     /**
      * Commands for nodes that were started in this way.
      *
-     * @param config the config that starts nodes; empty if other options are needed too, or the
-     *     viewer may not see its path
+     * @param config the config that starts nodes; empty if other options are needed too, or the viewer may not see its
+     *     path
      * @param folder the folder of a cluster that {@code quorate up} started
      */
-    static OperatorCommands of(
-            String program, Optional<Path> config, Optional<Path> folder, String access) {
+    static OperatorCommands of(String program, Optional<Path> config, Optional<Path> folder, String access) {
         if (folder.isPresent()) {
             String dir = " --dir " + ShellWord.of(folder.get());
             return new OperatorCommands(
-                    program,
-                    dir,
-                    node -> Optional.of(program + " up" + dir),
-                    program + " cluster recover" + dir);
+                    program, dir, node -> Optional.of(program + " up" + dir), program + " cluster recover" + dir);
         }
-        IntFunction<Optional<String>> serve =
-                node ->
-                        config.map(file ->
-                                "%s serve --config %s --node %s"
-                                        .formatted(program, ShellWord.of(file), node));
+        IntFunction<Optional<String>> serve = node ->
+                config.map(file -> "%s serve --config %s --node %s".formatted(program, ShellWord.of(file), node));
         return new OperatorCommands(program, access, serve, program + " cluster salvage --help");
     }
 
-    /**
-     * Whether environment variables supply settings, which a start from another shell would lack.
-     */
+    /** Whether environment variables supply settings, which a start from another shell would lack. */
     static boolean isSetByVariables(Set<String> settings, Map<String, String> environment) {
-        return settings.stream()
-                .map(ConfigReader::environmentName)
-                .anyMatch(environment::containsKey);
+        return settings.stream().map(ConfigReader::environmentName).anyMatch(environment::containsKey);
     }
 
-    /**
-     * The command's name as typed, made absolute if it is a path, since the viewer may be in
-     * another directory.
-     */
+    /** The command's name as typed, made absolute if it is a path, since the viewer may be in another directory. */
     static String program(String typed) {
         return typed.contains("/")
                 ? ShellWord.of(Path.of(typed).toAbsolutePath().normalize())
@@ -130,8 +108,8 @@ final class ServerCommands {
     }
 
     /**
-     * The config's folder, if {@code quorate up} started this node, which is detected by the node's
-     * PID file in that folder.
+     * The config's folder, if {@code quorate up} started this node, which is detected by the node's PID file in that
+     * folder.
      */
     static Optional<Path> folder(Path config, int self) {
         return Optional.ofNullable(config.getParent())

@@ -25,7 +25,8 @@ final class TopPage {
     }
 
     Reply answer(Request request) {
-        TopRequest wanted = TopRequest.newBuilder().setWithKeys(maySeeKeys(request)).build();
+        TopRequest wanted =
+                TopRequest.newBuilder().setWithKeys(maySeeKeys(request)).build();
         return Reply.json(TopJson.of(top.answer(wanted).toCompletableFuture().join()));
     }
 
@@ -34,8 +35,7 @@ final class TopPage {
         return maySeeKeys(request)
                 ? withHeader(Reply.text(303, "logged in"), "Location", "./")
                 : withHeader(
-                        Reply.text(
-                                401, "give the token of a user with the role read as the password"),
+                        Reply.text(401, "give the token of a user with the role read as the password"),
                         "WWW-Authenticate",
                         "Basic realm=\"quorate\"");
     }
@@ -45,14 +45,14 @@ final class TopPage {
     }
 
     /**
-     * A viewer without credentials must be at this machine, since the HTTP port may be open to
-     * callers that a firewall or a certificate keeps from the clients' ports.
+     * A viewer without credentials must be at this machine, since the HTTP port may be open to callers that a firewall
+     * or a certificate keeps from the clients' ports.
      */
     private boolean maySeeKeys(Request request) {
-        Rights rights = gate.identifyViewer(request.caller()).toCompletableFuture().join();
-        boolean isAnonymous =
-                rights.user().equals(AccessControl.DEFAULT_USER) && !gate.access().hasUsersFile();
-        return Gate.maySeeAllKeys(rights)
-                && (!isAnonymous || (ReplicaPages.isLocal(request) && !needsCertificate));
+        Rights rights =
+                gate.identifyViewer(request.caller()).toCompletableFuture().join();
+        boolean isAnonymous = rights.user().equals(AccessControl.DEFAULT_USER)
+                && !gate.access().hasUsersFile();
+        return Gate.maySeeAllKeys(rights) && (!isAnonymous || (ReplicaPages.isLocal(request) && !needsCertificate));
     }
 }

@@ -1,8 +1,7 @@
 /**
  * The pages of a replica over HTTP: health, metrics, status, and the cluster page.
  *
- * <p>Begin at {@link ReplicaPages}, which has the paths that only a server has, and at {@code
- * Metrics}.
+ * <p>Begin at {@link ReplicaPages}, which has the paths that only a server has, and at {@code Metrics}.
  *
  * <ul>
  *   <li>Serving: {@code NodeView}, {@code TopPage}, {@code ServerCommands}.

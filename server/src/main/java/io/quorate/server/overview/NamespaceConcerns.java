@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells operators in the node's own status that further namespaces need them. It gives numbers and
- * no names, since the tenants of {@code default} see this status too. Thread-safe.
+ * Tells operators in the node's own status that further namespaces need them. It gives numbers and no names, since the
+ * tenants of {@code default} see this status too. Thread-safe.
  */
 @Singleton
 @Replicated
@@ -60,17 +60,12 @@ final class NamespaceConcerns implements StatusPart {
 
     @Inject
     NamespaceConcerns(
-            NodeId self,
-            LocalCatalog catalog,
-            Overviews overviews,
-            OpenNamespaces open,
-            Scheduler scheduler) {
+            NodeId self, LocalCatalog catalog, Overviews overviews, OpenNamespaces open, Scheduler scheduler) {
         this(
                 self,
-                () ->
-                        catalog.known().getNamespacesCount() == 0
-                                ? List.of()
-                                : overviews.known().getNamespacesList(),
+                () -> catalog.known().getNamespacesCount() == 0
+                        ? List.of()
+                        : overviews.known().getNamespacesList(),
                 () -> catalog.known().getNamespacesCount() == 0,
                 overviews::awaitsUpgrade,
                 name -> open.get(name).filter(KvReplica::needsPerson).isPresent(),
@@ -115,33 +110,22 @@ final class NamespaceConcerns implements StatusPart {
         long now = nanoTime.getAsLong();
         if (now - countedNanos >= FRESH_NANOS) {
             countedNanos = now;
-            problems =
-                    problemsOf(
-                            namespaces.get().stream().filter(RunningQuorum::shouldServe).toList());
+            problems = problemsOf(
+                    namespaces.get().stream().filter(RunningQuorum::shouldServe).toList());
         }
         return problems;
     }
 
     /** Each node reports every outage, since the nodes of that namespace may all be down. */
     private List<String> problemsOf(List<NamespaceStatus> all) {
-        Set<Long> stopped =
-                Sets.union(
-                        ids(
-                                all,
-                                each ->
-                                        each.getReplicasList().stream()
-                                                .noneMatch(ReplicaStatus::getUp)),
-                        lasting(
-                                ids(all, NamespaceConcerns::seemsStopped),
-                                stoppedSinceNanos,
-                                OUTAGE_NANOS));
+        Set<Long> stopped = Sets.union(
+                ids(all, each -> each.getReplicasList().stream().noneMatch(ReplicaStatus::getUp)),
+                lasting(ids(all, NamespaceConcerns::seemsStopped), stoppedSinceNanos, OUTAGE_NANOS));
         Set<Long> single =
                 Sets.difference(ids(all, each -> !each.getWhyOneCopy().isEmpty()), stopped);
         Set<Long> missing = ids(all, this::lacksOwnReplica);
         Set<Long> troubled =
-                Sets.difference(
-                        lasting(ids(all, this::isTroubled), troubledSinceNanos, TROUBLE_NANOS),
-                        missing);
+                Sets.difference(lasting(ids(all, this::isTroubled), troubledSinceNanos, TROUBLE_NANOS), missing);
         List<String> found = new ArrayList<>();
         if (!stopped.isEmpty()) {
             found.add(count(stopped) + " cannot serve");
@@ -165,20 +149,15 @@ final class NamespaceConcerns implements StatusPart {
     }
 
     private static Set<Long> ids(List<NamespaceStatus> all, Predicate<NamespaceStatus> which) {
-        return all.stream()
-                .filter(which)
-                .map(each -> each.getEntry().getId())
-                .collect(Collectors.toSet());
+        return all.stream().filter(which).map(each -> each.getEntry().getId()).collect(Collectors.toSet());
     }
 
-    /**
-     * Notes since when each namespace is among {@code ids}, and returns those that have been for
-     * long.
-     */
+    /** Notes since when each namespace is among {@code ids}, and returns those that have been for long. */
     private Set<Long> lasting(Set<Long> ids, Map<Long, Long> sinceNanos, long nanosMin) {
         sinceNanos.keySet().retainAll(ids);
         ids.forEach(id -> sinceNanos.putIfAbsent(id, countedNanos));
-        return Maps.filterValues(sinceNanos, since -> countedNanos - since >= nanosMin).keySet();
+        return Maps.filterValues(sinceNanos, since -> countedNanos - since >= nanosMin)
+                .keySet();
     }
 
     /** The voters are known exactly only outside a move. */
@@ -189,20 +168,17 @@ final class NamespaceConcerns implements StatusPart {
 
     private boolean lacksOwnReplica(NamespaceStatus namespace) {
         return own(namespace)
-                .anyMatch(replica ->
-                        replica.getCourse() == ReplicaStatus.Course.STAYING
-                                && !replica.getState().getVotes());
+                .anyMatch(replica -> replica.getCourse() == ReplicaStatus.Course.STAYING
+                        && !replica.getState().getVotes());
     }
 
     private boolean isTroubled(NamespaceStatus namespace) {
         return own(namespace)
-                .anyMatch(replica ->
-                        !replica.getState().getProblem().isEmpty()
-                                || hasConcerns.test(namespace.getEntry().getName()));
+                .anyMatch(replica -> !replica.getState().getProblem().isEmpty()
+                        || hasConcerns.test(namespace.getEntry().getName()));
     }
 
     private Stream<ReplicaStatus> own(NamespaceStatus namespace) {
-        return namespace.getReplicasList().stream()
-                .filter(replica -> replica.getNode() == self.value());
+        return namespace.getReplicasList().stream().filter(replica -> replica.getNode() == self.value());
     }
 }

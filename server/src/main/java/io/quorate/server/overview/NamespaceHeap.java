@@ -37,11 +37,10 @@ final class NamespaceHeap implements StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {
-        long reserved =
-                catalog.get().getNamespacesList().stream()
-                        .filter(each -> each.getNodesList().contains(self.value()))
-                        .mapToLong(ReplicaHeap::of)
-                        .sum();
+        long reserved = catalog.get().getNamespacesList().stream()
+                .filter(each -> each.getNodesList().contains(self.value()))
+                .mapToLong(ReplicaHeap::of)
+                .sum();
         if (reserved > ReplicaHeap.limitOf(heapBytes)) {
             warn(
                     status,
@@ -50,12 +49,11 @@ final class NamespaceHeap implements StatusPart {
                     "give the node more memory, or add nodes and rebalance");
         }
         pages.overflow()
-                .ifPresent(overflow ->
-                        warn(
-                                status,
-                                "the histories of namespaces take",
-                                overflow.bytes(),
-                                "let the node write to its folder again: " + overflow.why()));
+                .ifPresent(overflow -> warn(
+                        status,
+                        "the histories of namespaces take",
+                        overflow.bytes(),
+                        "let the node write to its folder again: " + overflow.why()));
     }
 
     private void warn(StatusReply.Builder status, String subject, long bytes, String advice) {

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A few metrics for each further namespace, among those of the node. All others are on the
- * namespace's own page of metrics.
+ * A few metrics for each further namespace, among those of the node. All others are on the namespace's own page of
+ * metrics.
  */
 record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open) {
 
@@ -37,11 +37,7 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
                 "ready",
                 "1 once the namespace has been created.",
                 each -> flag(each.getEntry().getReady()));
-        gauge(
-                text,
-                "has_leader",
-                "1 if a node that is up reports that it leads.",
-                each -> flag(each.getLeader() != 0));
+        gauge(text, "has_leader", "1 if a node that is up reports that it leads.", each -> flag(each.getLeader() != 0));
         gauge(text, "leading", "1 if this node leads.", each -> flag(each.getLeader() == self));
         gauge(
                 text,
@@ -59,10 +55,9 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
                 text,
                 "quota_bytes",
                 "Its quota; NaN if it has none.",
-                each ->
-                        each.getEntry().getQuotaBytes() == 0
-                                ? Double.NaN
-                                : (double) each.getEntry().getQuotaBytes());
+                each -> each.getEntry().getQuotaBytes() == 0
+                        ? Double.NaN
+                        : (double) each.getEntry().getQuotaBytes());
     }
 
     private static long votersUp(NamespaceStatus namespace) {
@@ -72,13 +67,8 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
     }
 
     private void addReplicas(MetricsText text) {
-        text.family(
-                "quorate_namespace_needs_attention",
-                "gauge",
-                "1 if this node's replica reports a concern.");
-        open.all()
-                .forEach((name, replica) ->
-                        text.value(Map.of("name", name), flag(replica.needsPerson())));
+        text.family("quorate_namespace_needs_attention", "gauge", "1 if this node's replica reports a concern.");
+        open.all().forEach((name, replica) -> text.value(Map.of("name", name), flag(replica.needsPerson())));
         text.family(
                 "quorate_namespace_requests_total",
                 "counter",
@@ -92,14 +82,11 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
                 "histogram",
                 "The writes that have succeeded at this node's replica.");
         open.all()
-                .forEach((name, replica) ->
-                        text.histogram(
-                                Map.of("name", name),
-                                replica.meters()
-                                        .times((kind, outcome) ->
-                                                kind == RequestKind.WRITE
-                                                        && outcome == RequestOutcome.OK),
-                                WRITE_BOUNDS_NANOS));
+                .forEach((name, replica) -> text.histogram(
+                        Map.of("name", name),
+                        replica.meters()
+                                .times((kind, outcome) -> kind == RequestKind.WRITE && outcome == RequestOutcome.OK),
+                        WRITE_BOUNDS_NANOS));
     }
 
     private void addDamages(MetricsText text) {
@@ -107,30 +94,26 @@ record NamespaceMetrics(int self, List<NamespaceStatus> all, OpenNamespaces open
                 "quorate_namespace_damages_total",
                 "counter",
                 "How often this node has found its replica damaged or diverged.");
-        all.forEach(each ->
-                text.value(
-                        Map.of("name", each.getEntry().getName()),
-                        open.damages(each.getEntry().getGroup())));
+        all.forEach(each -> text.value(
+                Map.of("name", each.getEntry().getName()),
+                open.damages(each.getEntry().getGroup())));
     }
 
     private static void addRequests(MetricsText text, String name, Meters meters) {
         for (RequestOutcome outcome : RequestOutcome.values()) {
-            long count =
-                    meters.all().stream()
-                            .flatMap(meter -> meter.commands().stream())
-                            .mapToLong(command -> command.count(outcome))
-                            .sum();
+            long count = meters.all().stream()
+                    .flatMap(meter -> meter.commands().stream())
+                    .mapToLong(command -> command.count(outcome))
+                    .sum();
             if (count > 0) {
                 text.value(Map.of("name", name, "outcome", outcome.word()), (double) count);
             }
         }
     }
 
-    private void gauge(
-            MetricsText text, String name, String help, ToDoubleFunction<NamespaceStatus> value) {
+    private void gauge(MetricsText text, String name, String help, ToDoubleFunction<NamespaceStatus> value) {
         text.family("quorate_namespace_" + name, "gauge", help);
-        all.forEach(each ->
-                text.value(Map.of("name", each.getEntry().getName()), value.applyAsDouble(each)));
+        all.forEach(each -> text.value(Map.of("name", each.getEntry().getName()), value.applyAsDouble(each)));
     }
 
     private static double flag(boolean isSet) {

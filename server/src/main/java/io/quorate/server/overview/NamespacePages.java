@@ -36,11 +36,8 @@ final class NamespacePages {
     private final Gate gate;
     private final NodeView view;
 
-    /**
-     * @param overviews empty on a standalone node
-     */
-    NamespacePages(
-            NodeId self, Optional<Overviews> overviews, OpenNamespaces open, KvReplica ofDefault) {
+    /** @param overviews empty on a standalone node */
+    NamespacePages(NodeId self, Optional<Overviews> overviews, OpenNamespaces open, KvReplica ofDefault) {
         this.self = self;
         this.overviews = overviews;
         this.open = open;
@@ -64,11 +61,10 @@ final class NamespacePages {
     }
 
     Reply list(Request request) {
-        return Reply.json(
-                new Json()
-                        .put(
-                                "namespaces",
-                                visibleTo(request).stream().map(NamespacePages::json).toList()));
+        return Reply.json(new Json()
+                .put(
+                        "namespaces",
+                        visibleTo(request).stream().map(NamespacePages::json).toList()));
     }
 
     private static Json json(NamespaceStatus namespace) {
@@ -125,25 +121,20 @@ final class NamespacePages {
     private Reply redirect(NamespaceStatus namespace, Request request) {
         return namespace.getReplicasList().stream()
                 .filter(replica -> replica.hasLag() && replica.getNode() != self.value())
-                .map(replica ->
-                        view.statusOf(replica.getNode(), StatusRequest.getDefaultInstance())
-                                .thenApply(StatusReply::getPage)
-                                .exceptionally(failure -> "")
-                                .toCompletableFuture()
-                                .join())
+                .map(replica -> view.statusOf(replica.getNode(), StatusRequest.getDefaultInstance())
+                        .thenApply(StatusReply::getPage)
+                        .exceptionally(failure -> "")
+                        .toCompletableFuture()
+                        .join())
                 .filter(page -> !page.isEmpty())
                 .findFirst()
-                .map(page ->
-                        page
-                                + "/namespaces/"
-                                + namespace.getEntry().getName()
-                                + request.path()
-                                + (request.query() == null ? "" : "?" + request.query()))
+                .map(page -> page
+                        + "/namespaces/"
+                        + namespace.getEntry().getName()
+                        + request.path()
+                        + (request.query() == null ? "" : "?" + request.query()))
                 .map(url ->
-                        Reply.text(307, "this node has no replica; see " + url)
-                                .with("Location", url))
-                .orElseGet(() ->
-                        Reply.text(
-                                503, "no node that serves pages runs a replica of that namespace"));
+                        Reply.text(307, "this node has no replica; see " + url).with("Location", url))
+                .orElseGet(() -> Reply.text(503, "no node that serves pages runs a replica of that namespace"));
     }
 }

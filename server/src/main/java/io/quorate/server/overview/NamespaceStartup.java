@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Keeps a node from being ready until its replicas of further namespaces are back after its start.
- * Otherwise a rolling restart would stop the next node too early, and cost them their quorums.
+ * Keeps a node from being ready until its replicas of further namespaces are back after its start. Otherwise a rolling
+ * restart would stop the next node too early, and cost them their quorums.
  *
- * <p>Their log and the build belong to the node, and are awaited without limit. A single replica is
- * not, since one tenant's damage must not take the node from the others. Thread-safe.
+ * <p>Their log and the build belong to the node, and are awaited without limit. A single replica is not, since one
+ * tenant's damage must not take the node from the others. Thread-safe.
  */
 @Singleton
 @Replicated
@@ -46,8 +46,7 @@ final class NamespaceStartup {
     private boolean isOver;
 
     @Inject
-    NamespaceStartup(
-            NodeId self, Overviews overviews, ReplicaReports reports, Scheduler scheduler) {
+    NamespaceStartup(NodeId self, Overviews overviews, ReplicaReports reports, Scheduler scheduler) {
         this(
                 self,
                 () -> overviews.known().getNamespacesList(),
@@ -68,8 +67,8 @@ final class NamespaceStartup {
     }
 
     /**
-     * What the node still waits for, as a phrase that follows "the node". Call it only once the
-     * node has caught up in {@code default}, and so knows its replicas.
+     * What the node still waits for, as a phrase that follows "the node". Call it only once the node has caught up in
+     * {@code default}, and so knows its replicas.
      */
     synchronized Optional<String> problem() {
         if (hasLogProblem.getAsBoolean() && own().findAny().isPresent()) {
@@ -88,8 +87,8 @@ final class NamespaceStartup {
 
     private boolean isUnsupported(NamespaceStatus namespace) {
         return namespace.getReplicasList().stream()
-                .anyMatch(
-                        each -> each.getNode() == self.value() && each.getState().getUnsupported());
+                .anyMatch(each ->
+                        each.getNode() == self.value() && each.getState().getUnsupported());
     }
 
     private Stream<NamespaceStatus> own() {
@@ -99,11 +98,10 @@ final class NamespaceStartup {
     }
 
     private boolean isAwaited(NamespaceStatus namespace) {
-        ReplicaStatus replica =
-                namespace.getReplicasList().stream()
-                        .filter(each -> each.getNode() == self.value())
-                        .findFirst()
-                        .orElseThrow();
+        ReplicaStatus replica = namespace.getReplicasList().stream()
+                .filter(each -> each.getNode() == self.value())
+                .findFirst()
+                .orElseThrow();
         if (replica.getState().getVotes() && replica.hasLag() && hasCaughtUp(namespace, replica)) {
             return false;
         }

@@ -12,10 +12,7 @@ import io.quorate.server.log.Logging;
 import io.quorate.server.observe.ReplicaPages;
 import java.util.Locale;
 
-/**
- * The pages of a node: those of {@code default}, of the node as a whole, and of its further
- * namespaces.
- */
+/** The pages of a node: those of {@code default}, of the node as a whole, and of its further namespaces. */
 final class NodePages {
     private final NodeConfig config;
     private final Pages pages;
@@ -36,8 +33,7 @@ final class NodePages {
 
     private Reply config() {
         Json json = new Json();
-        config.values()
-                .forEach((key, value) -> json.put(key, isSecret(key, value) ? "***" : value));
+        config.values().forEach((key, value) -> json.put(key, isSecret(key, value) ? "***" : value));
         return Reply.json(json);
     }
 
@@ -55,8 +51,7 @@ final class NodePages {
             return Reply.text(200, Logging.level().orElse("unknown"));
         }
         if (!ReplicaPages.isLocal(request)) {
-            return Reply.text(
-                    403, "the level is changed from the node's own machine, at localhost");
+            return Reply.text(403, "the level is changed from the node's own machine, at localhost");
         }
         String requested = request.parameter("level").orElse("").toUpperCase(Locale.ROOT);
         for (LogConfig.Level level : LogConfig.Level.values()) {

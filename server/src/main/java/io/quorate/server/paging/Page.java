@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part of a {@link PagedRegion}. Its monitor keeps writes apart from its eviction. Readers need
- * no lock, since an evicted array is never used again.
+ * A part of a {@link PagedRegion}. Its monitor keeps writes apart from its eviction. Readers need no lock, since an
+ * evicted array is never used again.
  */
 final class Page {
     static final int BYTES = 8 << 10;

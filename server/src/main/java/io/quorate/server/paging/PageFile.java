@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The evicted pages. The file has no name while it is in use, so it never outlasts the process. It
- * is no channel, which the interrupt of one reader would close for all. Not thread-safe.
+ * The evicted pages. The file has no name while it is in use, so it never outlasts the process. It is no channel, which
+ * the interrupt of one reader would close for all. Not thread-safe.
  */
 final class PageFile {
     private static final Logger LOG = LoggerFactory.getLogger(PageFile.class);
@@ -48,10 +48,7 @@ final class PageFile {
         } catch (IOException e) {
             throw new ConsensusException(
                     new ConsensusError.StorageFailed(
-                            path
-                                    + " cannot be read: "
-                                    + e
-                                    + "; check the disk, and restart the node"),
+                            path + " cannot be read: " + e + "; check the disk, and restart the node"),
                     e);
         }
     }

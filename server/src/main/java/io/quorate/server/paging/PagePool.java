@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The pages in the heap. A thread that brings one in evicts another, by the clock algorithm. If the
- * file takes no more, the pool exceeds its limit, since a history must lose nothing. Thread-safe;
- * its monitor is taken before that of a page.
+ * The pages in the heap. A thread that brings one in evicts another, by the clock algorithm. If the file takes no more,
+ * the pool exceeds its limit, since a history must lose nothing. Thread-safe; its monitor is taken before that of a
+ * page.
  */
 @Singleton
 @Replicated

@@ -18,8 +18,9 @@ final class PagedRegion implements Region {
     PagedRegion(PagePool pool, int size, Consumer<PagedRegion> onReleased) {
         this.pool = pool;
         this.onReleased = onReleased;
-        this.pages =
-                Stream.generate(() -> new Page(evicted)).limit(size / Page.BYTES + 1L).toList();
+        this.pages = Stream.generate(() -> new Page(evicted))
+                .limit(size / Page.BYTES + 1L)
+                .toList();
     }
 
     private HeapRegion contentsAt(int at) {

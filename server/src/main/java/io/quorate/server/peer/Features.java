@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The features of one node. A feature changes the result of applying a command, so it may be used
- * only once every member has it: a version of a program, the {@link LimitedCall}, the {@link
- * MergedCall}, the {@link BoundedCall}, or the {@link VersionedStore#UPGRADE}.
+ * The features of one node. A feature changes the result of applying a command, so it may be used only once every
+ * member has it: a version of a program, the {@link LimitedCall}, the {@link MergedCall}, the {@link BoundedCall}, or
+ * the {@link VersionedStore#UPGRADE}.
  *
  * @param jars for each feature, the name of the jar that provides it; empty if there is none
  */
@@ -48,10 +48,9 @@ public record Features(Map<ProgramId, String> jars) {
 
     private static String jarOf(KvProgram program) {
         CodeSource source = program.getClass().getProtectionDomain().getCodeSource();
-        String path =
-                source == null || source.getLocation() == null
-                        ? ""
-                        : source.getLocation().getPath();
+        String path = source == null || source.getLocation() == null
+                ? ""
+                : source.getLocation().getPath();
         return path.endsWith(".jar") ? path.substring(path.lastIndexOf('/') + 1) : "";
     }
 
@@ -63,33 +62,32 @@ public record Features(Map<ProgramId, String> jars) {
     public static Features of(StatusReply status) {
         Map<ProgramId, String> jars = new LinkedHashMap<>();
         status.getProgramsList()
-                .forEach(each ->
-                        jars.put(new ProgramId(each.getName(), each.getVersion()), each.getJar()));
+                .forEach(each -> jars.put(new ProgramId(each.getName(), each.getVersion()), each.getJar()));
         return new Features(jars);
     }
 
     static Features of(FeatureList list) {
         Map<ProgramId, String> jars = new LinkedHashMap<>();
         list.getFeaturesList()
-                .forEach(each ->
-                        jars.put(new ProgramId(each.getName(), each.getVersion()), each.getJar()));
+                .forEach(each -> jars.put(new ProgramId(each.getName(), each.getVersion()), each.getJar()));
         return new Features(jars);
     }
 
     /** Adds these features to a status reply. */
     public StatusReply.Builder addTo(StatusReply.Builder status) {
-        jars.forEach((id, jar) ->
-                status.addProgramsBuilder()
-                        .setName(id.name())
-                        .setVersion(id.version())
-                        .setJar(jar));
+        jars.forEach((id, jar) -> status.addProgramsBuilder()
+                .setName(id.name())
+                .setVersion(id.version())
+                .setJar(jar));
         return status;
     }
 
     FeatureList toMessage() {
         FeatureList.Builder list = FeatureList.newBuilder();
-        jars.forEach((id, jar) ->
-                list.addFeaturesBuilder().setName(id.name()).setVersion(id.version()).setJar(jar));
+        jars.forEach((id, jar) -> list.addFeaturesBuilder()
+                .setName(id.name())
+                .setVersion(id.version())
+                .setJar(jar));
         return list.build();
     }
 

@@ -20,9 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The connections of this node to the client ports of other nodes, one for each address. They carry
- * the polls for the cluster's status page, and other requests to nodes that do not go over the peer
- * transport. Thread-safe.
+ * The connections of this node to the client ports of other nodes, one for each address. They carry the polls for the
+ * cluster's status page, and other requests to nodes that do not go over the peer transport. Thread-safe.
  */
 public final class PeerConnections implements AutoCloseable {
     /** An idle connection, such as one to a removed member, is closed after this time. */
@@ -52,8 +51,7 @@ public final class PeerConnections implements AutoCloseable {
      *
      * @param connector runs {@code connect}, which may block
      */
-    public PeerConnections(
-            Function<String, KvConnection> connect, Executor connector, Scheduler scheduler) {
+    public PeerConnections(Function<String, KvConnection> connect, Executor connector, Scheduler scheduler) {
         this.connect = connect;
         this.connector = connector;
         this.scheduler = scheduler;
@@ -64,16 +62,12 @@ public final class PeerConnections implements AutoCloseable {
         return KvProtocol.all().named(KvProtocol.DEFAULT).connectionTo(address, own.forwarding());
     }
 
-    /**
-     * The connection to an address. If the connection is backing off after a failure, it reconnects
-     * at once.
-     */
+    /** The connection to an address. If the connection is backing off after a failure, it reconnects at once. */
     CompletableFuture<KvConnection> to(String address) {
-        return entry(address)
-                .thenApply(connection -> {
-                    connection.reconnect();
-                    return connection;
-                });
+        return entry(address).thenApply(connection -> {
+            connection.reconnect();
+            return connection;
+        });
     }
 
     private synchronized CompletableFuture<KvConnection> entry(String address) {
@@ -83,9 +77,7 @@ public final class PeerConnections implements AutoCloseable {
         }
         Entry entry = byAddress.get(address);
         if (entry == null || entry.connection.isCompletedExceptionally()) {
-            entry =
-                    new Entry(
-                            CompletableFuture.supplyAsync(() -> connect.apply(address), connector));
+            entry = new Entry(CompletableFuture.supplyAsync(() -> connect.apply(address), connector));
             byAddress.put(address, entry);
         }
         entry.usedNanos = scheduler.nanoTime();
@@ -95,8 +87,7 @@ public final class PeerConnections implements AutoCloseable {
     /** Makes one call at an address. Never blocks. */
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
             String address, KvMethod<Q, A> method, Q request, long timeoutNanos) {
-        return to(address)
-                .thenCompose(connection -> connection.call(method, request, timeoutNanos));
+        return to(address).thenCompose(connection -> connection.call(method, request, timeoutNanos));
     }
 
     /** Makes later calls open new connections, which present the node's new credentials. */
@@ -114,10 +105,9 @@ public final class PeerConnections implements AutoCloseable {
     private void closeIf(Predicate<Entry> condition) {
         List<Entry> removed;
         synchronized (this) {
-            removed =
-                    Stream.concat(byAddress.values().stream(), retired.stream())
-                            .filter(condition)
-                            .toList();
+            removed = Stream.concat(byAddress.values().stream(), retired.stream())
+                    .filter(condition)
+                    .toList();
             retired.removeAll(removed);
             byAddress.values().removeAll(removed);
         }

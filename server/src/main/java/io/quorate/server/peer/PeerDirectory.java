@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the peers have reported about themselves. {@link PeerExchange} fills it, and every other
- * part of the server reads it instead of sending its own requests. Thread-safe.
+ * What the peers have reported about themselves. {@link PeerExchange} fills it, and every other part of the server
+ * reads it instead of sending its own requests. Thread-safe.
  */
 public final class PeerDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
@@ -39,9 +39,7 @@ public final class PeerDirectory {
 
     private static final int ADDRESS_LENGTH_MAX = 300;
 
-    /**
-     * The latest {@link NodeInfo} from a peer, kept for the fields that change while the peer runs.
-     */
+    /** The latest {@link NodeInfo} from a peer, kept for the fields that change while the peer runs. */
     private record Report(NodeInfo info, long receivedNanos) {}
 
     private final NodeId self;
@@ -52,8 +50,8 @@ public final class PeerDirectory {
     private final Map<NodeId, Features> features = new ConcurrentHashMap<>();
 
     /**
-     * For each peer, the connection over which it reported its features, identified by the link's
-     * connection count ({@link PeerLink#connects}).
+     * For each peer, the connection over which it reported its features, identified by the link's connection count
+     * ({@link PeerLink#connects}).
      */
     private final Map<NodeId, Long> featuresConnection = new ConcurrentHashMap<>();
 
@@ -89,8 +87,8 @@ public final class PeerDirectory {
     }
 
     /**
-     * Makes this the directory of a further namespace, which gets its reports from that of its
-     * node. Returns the action that ends this.
+     * Makes this the directory of a further namespace, which gets its reports from that of its node. Returns the action
+     * that ends this.
      */
     public Runnable follow(PeerDirectory node, int group) {
         isFollower = true;
@@ -98,16 +96,13 @@ public final class PeerDirectory {
         node.followers.put(group, this);
         scheduler.after(
                 0,
-                () ->
-                        node.featuresConnection.forEach((peer, connection) ->
-                                node.latest(peer)
-                                        .ifPresent(info ->
-                                                record(
-                                                        peer,
-                                                        connection,
-                                                        forGroup(ofNode(info), info, group)
-                                                                .clearClockMillis()
-                                                                .build()))));
+                () -> node.featuresConnection.forEach((peer, connection) -> node.latest(peer)
+                        .ifPresent(info -> record(
+                                peer,
+                                connection,
+                                forGroup(ofNode(info), info, group)
+                                        .clearClockMillis()
+                                        .build()))));
         return () -> node.followers.remove(group, this);
     }
 
@@ -126,9 +121,8 @@ public final class PeerDirectory {
 
     private static NodeInfo.Builder forGroup(NodeInfo ofNode, NodeInfo info, int group) {
         return ofNode.toBuilder()
-                .mergeFrom(
-                        info.getNamespacesOrDefault(group, NamespaceInfo.getDefaultInstance())
-                                .getGroup());
+                .mergeFrom(info.getNamespacesOrDefault(group, NamespaceInfo.getDefaultInstance())
+                        .getGroup());
     }
 
     /** Adds what this directory knows of its own node. */
@@ -144,24 +138,20 @@ public final class PeerDirectory {
     }
 
     /**
-     * Whether all these members are running with a feature right now. A member that is down counts
-     * as lacking it, since it may restart with an older build.
+     * Whether all these members are running with a feature right now. A member that is down counts as lacking it, since
+     * it may restart with an older build.
      */
     public boolean allSupport(ProgramId feature, List<NodeId> members) {
         List<PeerLink> links = transport.links();
         return members.stream()
-                .allMatch(member ->
-                        isCurrent(member, links)
-                                && features(member).filter(has -> has.has(feature)).isPresent());
+                .allMatch(member -> isCurrent(member, links)
+                        && features(member).filter(has -> has.has(feature)).isPresent());
     }
 
     private boolean isCurrent(NodeId member, List<PeerLink> links) {
         return member.equals(self)
                 || links.stream()
-                        .anyMatch(link ->
-                                link.peer().equals(member)
-                                        && link.connected()
-                                        && hasReportedOver(link));
+                        .anyMatch(link -> link.peer().equals(member) && link.connected() && hasReportedOver(link));
     }
 
     /** A number that differs between the starts of this node. */
@@ -172,8 +162,7 @@ public final class PeerDirectory {
     /** Whether a peer is connected, and has yet to report over that connection. */
     public boolean isReportPending(NodeId peer) {
         return transport.links().stream()
-                .anyMatch(link ->
-                        link.peer().equals(peer) && link.connected() && !hasReportedOver(link));
+                .anyMatch(link -> link.peer().equals(peer) && link.connected() && !hasReportedOver(link));
     }
 
     private boolean hasReportedOver(PeerLink link) {
@@ -181,8 +170,8 @@ public final class PeerDirectory {
     }
 
     /**
-     * The boot that a peer has reported over the connection that a link has now. If it has not yet,
-     * it is asked at once.
+     * The boot that a peer has reported over the connection that a link has now. If it has not yet, it is asked at
+     * once.
      */
     public Optional<Long> bootOver(PeerLink link) {
         if (!hasReportedOver(link)) {
@@ -245,8 +234,7 @@ public final class PeerDirectory {
     /** Whether a node is this one, or a peer that is connected. */
     public boolean isConnected(NodeId node) {
         return node.equals(self)
-                || transport.links().stream()
-                        .anyMatch(link -> link.peer().equals(node) && link.connected());
+                || transport.links().stream().anyMatch(link -> link.peer().equals(node) && link.connected());
     }
 
     /** Whether at least one peer is connected. */
@@ -256,14 +244,12 @@ public final class PeerDirectory {
 
     /** The address at which a member serves clients over the main protocol; empty if unknown. */
     public String clientAddress(Member member) {
-        return member.clientAddress().isEmpty()
-                ? clientAddress(member.id())
-                : member.clientAddress();
+        return member.clientAddress().isEmpty() ? clientAddress(member.id()) : member.clientAddress();
     }
 
     /**
-     * The address at which a node serves an additional client protocol, as it has last announced
-     * it; empty if it does not serve the protocol.
+     * The address at which a node serves an additional client protocol, as it has last announced it; empty if it does
+     * not serve the protocol.
      *
      * @param fallback the address for a node that has announced none yet
      */
@@ -282,8 +268,7 @@ public final class PeerDirectory {
     }
 
     /**
-     * The own ports of namespaces at a node. A peer that is not connected has none, since others
-     * may have taken them.
+     * The own ports of namespaces at a node. A peer that is not connected has none, since others may have taken them.
      */
     public OwnPortList ownPorts(NodeId node) {
         if (node.equals(self)) {
@@ -352,8 +337,8 @@ public final class PeerDirectory {
     }
 
     /**
-     * Adds a callback that receives each clock reading that a peer reports, with that peer's ID.
-     * The callback runs on the scheduler.
+     * Adds a callback that receives each clock reading that a peer reports, with that peer's ID. The callback runs on
+     * the scheduler.
      */
     public void onClock(BiConsumer<NodeId, Long> listener) {
         clockListeners.add(listener);
@@ -365,8 +350,7 @@ public final class PeerDirectory {
     }
 
     /**
-     * Records the fields that a peer has reported in {@code info}. Fields that it lacks keep their
-     * earlier values.
+     * Records the fields that a peer has reported in {@code info}. Fields that it lacks keep their earlier values.
      *
      * @param connection the {@link PeerLink#connects} of the connection that carried the request
      * @throws io.quorate.kv.KvException if a feature is invalid; nothing is recorded then
@@ -376,9 +360,7 @@ public final class PeerDirectory {
             features.put(peer, Features.of(info.getFeatures()));
             boots.compute(peer, (same, former) -> info.hasBoot() ? info.getBoot() : null);
             featuresConnection.put(peer, connection);
-            carriedBytes.put(
-                    peer,
-                    Math.max(info.getCarriedBytesMax(), TransportLimits.DEFAULT.payloadBytesMax()));
+            carriedBytes.put(peer, Math.max(info.getCarriedBytesMax(), TransportLimits.DEFAULT.payloadBytesMax()));
         }
         usersRevision.accumulateAndGet(info.getUsersRevision(), Math::max);
         if (info.getCallBytesMax() > 0) {
@@ -405,11 +387,10 @@ public final class PeerDirectory {
         latest.put(peer, info);
         if (!followers.isEmpty()) {
             NodeInfo ofNode = ofNode(info);
-            followers.forEach((group, follower) ->
-                    follower.record(peer, connection, forGroup(ofNode, info, group).build()));
+            followers.forEach((group, follower) -> follower.record(
+                    peer, connection, forGroup(ofNode, info, group).build()));
         }
-        if (!info.getBuild().isEmpty()
-                && !info.getBuild().equals(builds.put(peer, info.getBuild()))) {
+        if (!info.getBuild().isEmpty() && !info.getBuild().equals(builds.put(peer, info.getBuild()))) {
             LOG.info("node {} sees that node {} runs version {}", self, peer, info.getBuild());
         }
     }

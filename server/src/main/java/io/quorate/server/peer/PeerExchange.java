@@ -1,16 +1,15 @@
 package io.quorate.server.peer;
 
-import io.quorate.runtime.peer.Founder;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.kv.KvException;
 import io.quorate.kv.state.BoundedCall;
 import io.quorate.runtime.history.HistoryGate;
+import io.quorate.runtime.peer.Founder;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.Version;
 import io.quorate.server.lifecycle.NodeService;
@@ -19,6 +18,7 @@ import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.peer.v1.NodeInfoRequest;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.support.ReservedGroups;
 import jakarta.inject.Singleton;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -30,12 +30,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls each connected peer for its {@link NodeInfo} once a second, and answers the peers' polls.
- * Only the scheduler's thread uses this state.
+ * Polls each connected peer for its {@link NodeInfo} once a second, and answers the peers' polls. Only the scheduler's
+ * thread uses this state.
  *
- * <p>Invariant: a response counts only if its request was sent over the present connection, and is
- * newer than the request of the last accepted response. So a delayed or duplicated message never
- * brings back an old clock reading, or the features of a build that the peer no longer runs.
+ * <p>Invariant: a response counts only if its request was sent over the present connection, and is newer than the
+ * request of the last accepted response. So a delayed or duplicated message never brings back an old clock reading, or
+ * the features of a build that the peer no longer runs.
  */
 @Singleton
 @Replicated
@@ -45,23 +45,21 @@ public final class PeerExchange implements NodeService {
     private static final long PERIOD_MILLIS = 1_000;
 
     /**
-     * The poll interval while a peer is down or has just connected. It is short, because program
-     * calls wait until the peer has reported which programs it has.
+     * The poll interval while a peer is down or has just connected. It is short, because program calls wait until the
+     * peer has reported which programs it has.
      */
     private static final long SHORT_PERIOD_MILLIS = 200;
 
     /**
-     * The number of polls at the short interval after which a peer that does not answer is polled
-     * at the normal interval.
+     * The number of polls at the short interval after which a peer that does not answer is polled at the normal
+     * interval.
      */
     private static final int SHORT_POLLS_MAX = 10;
 
     /** How long the changes of replicas are gathered for one announcement. */
     private static final long ANNOUNCEMENT_MILLIS = 10;
 
-    /**
-     * The reading of a clock counts only if the poll took less. A queue would make it seem behind.
-     */
+    /** The reading of a clock counts only if the poll took less. A queue would make it seem behind. */
     private static final long CLOCK_POLL_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
     /** The polls over one connection to a peer. */
@@ -118,14 +116,12 @@ public final class PeerExchange implements NodeService {
         }
         transport.listen(
                 ReservedGroups.NODE_INFO,
-                EnvelopeListener.prompt(
-                        (channel, envelope) -> scheduler.after(0, () -> receive(envelope))));
+                EnvelopeListener.prompt((channel, envelope) -> scheduler.after(0, () -> receive(envelope))));
     }
 
     /** Every node since 0.6.0 has the {@link BoundedCall}, whatever its settings. */
     static boolean isOfOldRelease(Envelope envelope) {
-        if (envelope.group() != ReservedGroups.NODE_INFO
-                || envelope.kind() != PeerSender.RESPONSE) {
+        if (envelope.group() != ReservedGroups.NODE_INFO || envelope.kind() != PeerSender.RESPONSE) {
             return false;
         }
         try {
@@ -140,8 +136,7 @@ public final class PeerExchange implements NodeService {
     @Override
     public void start() {
         directory.onNewConnection(() -> scheduler.after(0, this::pollNewConnections));
-        RecurringTask announcement =
-                new RecurringTask(scheduler, PERIOD_MILLIS, this::announceChange);
+        RecurringTask announcement = new RecurringTask(scheduler, PERIOD_MILLIS, this::announceChange);
         directory.onChange(() -> announcement.runWithin(ANNOUNCEMENT_MILLIS));
         scheduler.after(0, this::pollAll);
     }
@@ -228,17 +223,19 @@ public final class PeerExchange implements NodeService {
     }
 
     private void respond(NodeId peer, NodeInfoRequest request) {
-        NodeInfo.Builder info =
-                NodeInfo.newBuilder()
-                        .setRequestId(request.getId())
-                        .setBuild(Version.TEXT)
-                        .setFeatures(directory.ownFeatures().toMessage())
-                        .setCarriedBytesMax(transport.carriedBytesMax())
-                        .setClockMillis(scheduler.wallMillis());
+        NodeInfo.Builder info = NodeInfo.newBuilder()
+                .setRequestId(request.getId())
+                .setBuild(Version.TEXT)
+                .setFeatures(directory.ownFeatures().toMessage())
+                .setCarriedBytesMax(transport.carriedBytesMax())
+                .setClockMillis(scheduler.wallMillis());
         directory.describeSelf(info);
         parts.forEach(part -> part.addTo(info));
         sender.send(
-                ReservedGroups.NODE_INFO, peer, PeerSender.RESPONSE, info.build().toByteArray());
+                ReservedGroups.NODE_INFO,
+                peer,
+                PeerSender.RESPONSE,
+                info.build().toByteArray());
         // The requester may just have restarted.
         pollNewConnections();
         Polls over = polls.get(peer);
@@ -258,9 +255,7 @@ public final class PeerExchange implements NodeService {
 
     private void accept(NodeId from, NodeInfo info) {
         Polls peer = polls.get(from);
-        if (peer != null
-                && info.getRequestId() > peer.acceptedId
-                && info.getRequestId() <= peer.sentId) {
+        if (peer != null && info.getRequestId() > peer.acceptedId && info.getRequestId() <= peer.sentId) {
             peer.forgetOld(scheduler.nanoTime());
             boolean isPrompt = peer.recent.containsKey(info.getRequestId());
             directory.record(

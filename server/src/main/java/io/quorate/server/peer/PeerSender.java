@@ -10,8 +10,8 @@ import io.quorate.server.config.NodeConfig;
 /** Sends the server's own messages, outside any consensus group. */
 record PeerSender(NodeConfig config, Transport transport) {
     /**
-     * The envelope kind of a request. The server sends its own messages under reserved group
-     * numbers, and uses the same kinds under all of them.
+     * The envelope kind of a request. The server sends its own messages under reserved group numbers, and uses the same
+     * kinds under all of them.
      */
     static final int REQUEST = 0;
 
@@ -20,7 +20,6 @@ record PeerSender(NodeConfig config, Transport transport) {
     void send(int group, NodeId to, int kind, byte[] payload) {
         transport.send(
                 Channel.MESSAGES,
-                new Envelope(
-                        config.cluster(), group, 0, config.self(), to, kind, Bytes.wrap(payload)));
+                new Envelope(config.cluster(), group, 0, config.self(), to, kind, Bytes.wrap(payload)));
     }
 }

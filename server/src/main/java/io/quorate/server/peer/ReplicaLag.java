@@ -12,10 +12,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far this replica is behind its leader. The leader tells its peers each second what it has
- * decided, beside the log, which may wait for a slow link. The replica was up to date at the time
- * of the last such report whose position it has applied. So the lag stays small in an idle cluster,
- * grows without reports, and depends on no wall clock. Thread-safe.
+ * How far this replica is behind its leader. The leader tells its peers each second what it has decided, beside the
+ * log, which may wait for a slow link. The replica was up to date at the time of the last such report whose position it
+ * has applied. So the lag stays small in an idle cluster, grows without reports, and depends on no wall clock.
+ * Thread-safe.
  */
 public final class ReplicaLag implements NodeInfoPart {
 
@@ -42,10 +42,7 @@ public final class ReplicaLag implements NodeInfoPart {
     /** The applied position at the last mark. */
     private long markedApplied;
 
-    /**
-     * The fewest positions that were missing at any mark, since the replica last had them all, or
-     * got a snapshot.
-     */
+    /** The fewest positions that were missing at any mark, since the replica last had them all, or got a snapshot. */
     private long smallestGap;
 
     /** Whether it applies its log, but has a wider gap than before. */
@@ -102,9 +99,9 @@ public final class ReplicaLag implements NodeInfoPart {
     }
 
     /**
-     * Whether a fresh read would have to wait here, so that the leader should answer it. Not while
-     * the replica loses ground: the answers would take the link from its log, and it might never
-     * catch up. Cheap enough to call for each read.
+     * Whether a fresh read would have to wait here, so that the leader should answer it. Not while the replica loses
+     * ground: the answers would take the link from its log, and it might never catch up. Cheap enough to call for each
+     * read.
      */
     public boolean needsLeaderForReads() {
         if (!isOverdue(oldest)) {
@@ -135,9 +132,7 @@ public final class ReplicaLag implements NodeInfoPart {
         EngineStatus status = engine.get();
         synchronized (this) {
             long reported = marks.isEmpty() ? 0 : marks.getLast().position();
-            return isLearner(status)
-                    ? (double) Math.max(0, reported - status.applied())
-                    : Double.NaN;
+            return isLearner(status) ? (double) Math.max(0, reported - status.applied()) : Double.NaN;
         }
     }
 

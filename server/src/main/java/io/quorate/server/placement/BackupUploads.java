@@ -63,25 +63,23 @@ public final class BackupUploads implements NodeService {
             throw invalid("a part of a backup has at most " + DATA_BYTES_MAX + " bytes");
         }
         return restored(request.getId())
-                .thenCompose(namespace ->
-                        namespace.getPhase() == Namespace.Phase.FOUNDING
-                                ? calls.call(
-                                                NodeId.of(namespace.getFounder()),
-                                                TOPIC,
-                                                Bytes.wrap(request.toByteArray()),
-                                                TIMEOUT)
-                                        .thenApply(answer -> answer.getLong(0))
-                                : CompletableFuture.completedFuture(
-                                        namespace.getRestore().getSize()))
-                .thenApply(
-                        received -> UploadBackupReply.newBuilder().setReceived(received).build());
+                .thenCompose(namespace -> namespace.getPhase() == Namespace.Phase.FOUNDING
+                        ? calls.call(
+                                        NodeId.of(namespace.getFounder()),
+                                        TOPIC,
+                                        Bytes.wrap(request.toByteArray()),
+                                        TIMEOUT)
+                                .thenApply(answer -> answer.getLong(0))
+                        : CompletableFuture.completedFuture(
+                                namespace.getRestore().getSize()))
+                .thenApply(received ->
+                        UploadBackupReply.newBuilder().setReceived(received).build());
     }
 
     private CompletionStage<Bytes> receive(UploadBackupRequest request) {
         return restored(request.getId())
                 .thenApplyAsync(
-                        namespace -> Bytes.wrap(Longs.toByteArray(append(namespace, request))),
-                        scheduler::blocking);
+                        namespace -> Bytes.wrap(Longs.toByteArray(append(namespace, request))), scheduler::blocking);
     }
 
     private long append(Namespace namespace, UploadBackupRequest request) {
@@ -99,13 +97,9 @@ public final class BackupUploads implements NodeService {
     private CompletionStage<Namespace> restored(long id) {
         return find(catalog.known(), id)
                 .<CompletionStage<Namespace>>map(CompletableFuture::completedFuture)
-                .orElseGet(() ->
-                        catalog.read()
-                                .thenApply(current ->
-                                        find(current, id)
-                                                .orElseThrow(() ->
-                                                        invalid(
-                                                                "the namespace was deleted, or waits for no backup"))));
+                .orElseGet(() -> catalog.read()
+                        .thenApply(current -> find(current, id)
+                                .orElseThrow(() -> invalid("the namespace was deleted, or waits for no backup"))));
     }
 
     private static Optional<Namespace> find(NamespaceCatalog catalog, long id) {

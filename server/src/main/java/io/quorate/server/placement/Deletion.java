@@ -13,15 +13,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Chooses how a namespace is deleted. Its name is free only once none of its replicas can
- * acknowledge a write, unless the operator accepts that risk.
+ * Chooses how a namespace is deleted. Its name is free only once none of its replicas can acknowledge a write, unless
+ * the operator accepts that risk.
  *
  * @param nodes the members of the cluster; those count as up that have just answered
  */
 record Deletion(Namespace entry, List<NamespaceNode> nodes) {
-    /**
-     * @param index that of the entry
-     */
+    /** @param index that of the entry */
     void enter(NamespaceCatalog.Builder catalog, int index, boolean force) {
         boolean neverServed = !entry.getReady() || entry.getGroup() <= catalog.getRestoredGroups();
         if (neverServed) {
@@ -70,9 +68,8 @@ record Deletion(Namespace entry, List<NamespaceNode> nodes) {
     /** The present nodes whose replica runs, or is about to. */
     private Stream<NamespaceNode> working() {
         return present()
-                .filter(node ->
-                        !stateAt(node).getEngine().isEmpty()
-                                || stateAt(node).getProblem().isEmpty());
+                .filter(node -> !stateAt(node).getEngine().isEmpty()
+                        || stateAt(node).getProblem().isEmpty());
     }
 
     private ReplicaState stateAt(NamespaceNode node) {
@@ -81,25 +78,18 @@ record Deletion(Namespace entry, List<NamespaceNode> nodes) {
 
     /** During a move it is a guess, but then the group itself has the last word. */
     private boolean canDecide() {
-        long voters =
-                working()
-                        .filter(node ->
-                                stateAt(node).getVotes()
-                                        || !entry.getJoiningList().contains(node.getNode()))
-                        .count();
+        long voters = working()
+                .filter(node ->
+                        stateAt(node).getVotes() || !entry.getJoiningList().contains(node.getNode()))
+                .count();
         return 2 * voters > holders().size() - entry.getJoiningCount();
     }
 
-    /**
-     * Only a settled group with the engine's own settings is known to need a majority of its nodes.
-     */
+    /** Only a settled group with the engine's own settings is known to need a majority of its nodes. */
     private boolean mayServeElsewhere() {
         boolean needsMajority =
-                entry.getPhase() == Namespace.Phase.SETTLED
-                        && !entry.getEnding()
-                        && entry.getSettingsCount() == 0;
+                entry.getPhase() == Namespace.Phase.SETTLED && !entry.getEnding() && entry.getSettingsCount() == 0;
         return !absent().isEmpty()
-                && (!needsMajority
-                        || 2 * (working().count() + absent().size()) > entry.getNodesCount());
+                && (!needsMajority || 2 * (working().count() + absent().size()) > entry.getNodesCount());
     }
 }

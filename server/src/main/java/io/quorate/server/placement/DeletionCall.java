@@ -15,15 +15,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** One call to delete a namespace. It ends once the name is free. */
-record DeletionCall(
-        LocalCatalog catalog, Overviews overviews, KvGroup group, DeleteNamespaceRequest request) {
+record DeletionCall(LocalCatalog catalog, Overviews overviews, KvGroup group, DeleteNamespaceRequest request) {
     private static final long PING_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long END_MILLIS_MAX = 5_000;
 
     CompletionStage<DeleteNamespaceReply> run() {
         return pingedNodes()
-                .thenCompose(nodes ->
-                        catalog.change(next -> new NamespaceEdits(nodes).delete(next, request)))
+                .thenCompose(nodes -> catalog.change(next -> new NamespaceEdits(nodes).delete(next, request)))
                 .thenCompose(stored -> awaitEnd())
                 .thenCompose(ended -> catalog.awaitMembers())
                 .thenApply(applied -> DeleteNamespaceReply.getDefaultInstance());
@@ -44,30 +42,28 @@ record DeletionCall(
         }
         return group.peerForwarding()
                 .call(id, KvMethod.PING, KvMethod.PING.request(), PING_NANOS)
-                .handle((reply, failure) -> node.toBuilder().setUp(failure == null).build());
+                .handle((reply, failure) ->
+                        node.toBuilder().setUp(failure == null).build());
     }
 
     private CompletionStage<Void> awaitEnd() {
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        Runnable check =
-                () -> {
-                    if (catalog.known().getDeletedMap().containsValue(request.getId())) {
-                        ended.complete(null);
-                    }
-                };
+        Runnable check = () -> {
+            if (catalog.known().getDeletedMap().containsValue(request.getId())) {
+                ended.complete(null);
+            }
+        };
         Runnable stopListening = catalog.onChange(check);
         check.run();
         group.node()
                 .scheduler()
                 .after(
                         END_MILLIS_MAX,
-                        () ->
-                                ended.completeExceptionally(
-                                        KvFailure.answer(
-                                                KvErrorCode.TIMEOUT,
-                                                "namespace %s serves no more, and is deleted once its replicas have confirmed that. If they cannot, make sure that those out of reach are stopped, and repeat this with --force"
-                                                        .formatted(request.getName()),
-                                                true)));
+                        () -> ended.completeExceptionally(KvFailure.answer(
+                                KvErrorCode.TIMEOUT,
+                                "namespace %s serves no more, and is deleted once its replicas have confirmed that. If they cannot, make sure that those out of reach are stopped, and repeat this with --force"
+                                        .formatted(request.getName()),
+                                true)));
         return ended.whenComplete((done, failure) -> stopListening.run());
     }
 }

@@ -31,12 +31,9 @@ final class EngineCheck {
      */
     static Namespace require(Namespace namespace, NodeConfig config) {
         EngineProvider engine = Providers.engines().named(namespace.getEngine());
-        if (!engine.capabilities()
-                .containsAll(Set.of(Capability.SNAPSHOT, Capability.MEMBERSHIP_CHANGE))) {
+        if (!engine.capabilities().containsAll(Set.of(Capability.SNAPSHOT, Capability.MEMBERSHIP_CHANGE))) {
             throw NamespaceChecks.invalid(
-                    "the engine '"
-                            + engine.name()
-                            + "' cannot add replicas to a group; choose another");
+                    "the engine '" + engine.name() + "' cannot add replicas to a group; choose another");
         }
         Map<String, String> values = new HashMap<>(config.engineSettings(engine.name()));
         values.keySet().removeAll(engine.groupSettings());
@@ -44,8 +41,7 @@ final class EngineCheck {
         Settings settings = Settings.of(engine, values);
         SettingProblem.refuse(engine.problems(settings));
         if (namespace.containsSettings("priority")) {
-            throw NamespaceChecks.invalid(
-                    "a namespace takes no priority: the nodes share out the leaders evenly");
+            throw NamespaceChecks.invalid("a namespace takes no priority: the nodes share out the leaders evenly");
         }
         List<Member> voters = new ArrayList<>();
         while (voters.size() < VOTERS_MAX) {
@@ -62,10 +58,7 @@ final class EngineCheck {
             }
         }
         Namespace.Builder spelled = namespace.toBuilder().setEngine(engine.name());
-        namespace
-                .getSettingsMap()
-                .keySet()
-                .forEach(key -> spelled.putSettings(key, settings.text(key)));
+        namespace.getSettingsMap().keySet().forEach(key -> spelled.putSettings(key, settings.text(key)));
         return spelled.build();
     }
 }

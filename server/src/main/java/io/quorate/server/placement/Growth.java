@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds further nodes for the namespaces that have fewer replicas than they should, since they were
- * created or restored in a smaller cluster. A namespace should have the number that an operator has
- * chosen, or else three. Its functions are pure.
+ * Finds further nodes for the namespaces that have fewer replicas than they should, since they were created or restored
+ * in a smaller cluster. A namespace should have the number that an operator has chosen, or else three. Its functions
+ * are pure.
  *
  * <p>Invariant: a namespace keeps its nodes, and grows only to an odd number of them.
  *
@@ -39,9 +39,7 @@ record Growth(List<NamespaceNode> nodes) {
         return namespace.getNodesCount() < wantedReplicas(namespace);
     }
 
-    /**
-     * Enters the new nodes of all namespaces that can grow. Each counts for the room of the next.
-     */
+    /** Enters the new nodes of all namespaces that can grow. Each counts for the room of the next. */
     void enter(NamespaceCatalog.Builder catalog) {
         for (int i = 0; i < catalog.getNamespacesCount(); i++) {
             if (outlook(catalog, catalog.getNamespaces(i)) instanceof Outlook.Grows grows) {
@@ -61,9 +59,8 @@ record Growth(List<NamespaceNode> nodes) {
             return new Outlook.Stays("its further replicas have yet to catch up");
         }
         if (next > nodes.size()) {
-            return new Outlook.Stays(
-                    "it grows once the cluster has %d nodes; add a node, or choose --replicas %d"
-                            .formatted(next, namespace.getNodesCount()));
+            return new Outlook.Stays("it grows once the cluster has %d nodes; add a node, or choose --replicas %d"
+                    .formatted(next, namespace.getNodesCount()));
         }
         if (!isSettledAndLed(namespace)) {
             return new Outlook.Stays("it grows once it is ready");
@@ -76,8 +73,7 @@ record Growth(List<NamespaceNode> nodes) {
 
     /** Whether a member would let an operator choose a number of replicas, and not record it. */
     boolean awaitsUpgrade() {
-        return nodes.stream()
-                .anyMatch(node -> node.hasRoom() && !node.getRoom().getRecordsChosenReplicas());
+        return nodes.stream().anyMatch(node -> node.hasRoom() && !node.getRoom().getRecordsChosenReplicas());
     }
 
     /** Replicas join through the group's leader. An entry that a restore left behind has none. */
@@ -86,16 +82,15 @@ record Growth(List<NamespaceNode> nodes) {
                 && !namespace.getEnding()
                 && nodes.stream()
                         .filter(NamespaceNode::getUp)
-                        .map(node ->
-                                node.getReplicasOrDefault(
-                                        namespace.getGroup(), ReplicaState.getDefaultInstance()))
+                        .map(node -> node.getReplicasOrDefault(namespace.getGroup(), ReplicaState.getDefaultInstance()))
                         .anyMatch(ReplicaState::getLeading);
     }
 
     private Outlook place(NamespaceCatalogOrBuilder catalog, Namespace namespace, int replicas) {
         SortedMap<Integer, String> unfit = unfitNodes(namespace);
-        List<NamespaceNode> fit =
-                nodes.stream().filter(node -> !unfit.containsKey(node.getNode())).toList();
+        List<NamespaceNode> fit = nodes.stream()
+                .filter(node -> !unfit.containsKey(node.getNode()))
+                .toList();
         Sites sites = new Sites(catalog, fit, catalog.getDrainedList());
         List<Integer> after = sites.find(namespace, replicas);
         if (after.size() == replicas) {
@@ -104,8 +99,7 @@ record Growth(List<NamespaceNode> nodes) {
         List<String> reasons = new ArrayList<>(sites.obstacles(namespace, after));
         reasons.addAll(unfit.values());
         return new Outlook.Stays(
-                "it grows once %d nodes can have it, but %s"
-                        .formatted(replicas, String.join(", ", reasons)));
+                "it grows once %d nodes can have it, but %s".formatted(replicas, String.join(", ", reasons)));
     }
 
     /** The nodes that could not run a new replica even if they had room, each with the reason. */

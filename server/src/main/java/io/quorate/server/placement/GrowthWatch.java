@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Enters the {@link Growth} of namespaces into the catalog, while this node leads {@code default}.
- * The new nodes then fetch their replicas as in any move.
+ * Enters the {@link Growth} of namespaces into the catalog, while this node leads {@code default}. The new nodes then
+ * fetch their replicas as in any move.
  */
 @Singleton
 @Replicated
@@ -27,11 +27,7 @@ final class GrowthWatch implements NodeService {
     private final Scheduler scheduler;
     private final RecurringTask task;
 
-    GrowthWatch(
-            ConsensusEngine cluster,
-            LocalCatalog catalog,
-            Overviews overviews,
-            Scheduler scheduler) {
+    GrowthWatch(ConsensusEngine cluster, LocalCatalog catalog, Overviews overviews, Scheduler scheduler) {
         this.cluster = cluster;
         this.catalog = catalog;
         this.overviews = overviews;
@@ -53,13 +49,11 @@ final class GrowthWatch implements NodeService {
             return RecurringTask.againAfter(PERIOD_MILLIS);
         }
         return CompletableFuture.supplyAsync(
-                        () -> new Growth(overviews.nodes()).isDue(catalog.known()),
-                        scheduler::blocking)
+                        () -> new Growth(overviews.nodes()).isDue(catalog.known()), scheduler::blocking)
                 .thenCompose(isDue -> isDue ? grow() : RecurringTask.againAfter(PERIOD_MILLIS));
     }
 
     private CompletionStage<Long> grow() {
-        return catalog.change(next -> new Growth(overviews.nodes()).enter(next))
-                .thenApply(stored -> PERIOD_MILLIS);
+        return catalog.change(next -> new Growth(overviews.nodes()).enter(next)).thenApply(stored -> PERIOD_MILLIS);
     }
 }

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Plans the moves of replicas, and enters them into a catalog. Its functions are pure, and refuse
- * with a {@link KvFailure}.
+ * Plans the moves of replicas, and enters them into a catalog. Its functions are pure, and refuse with a
+ * {@link KvFailure}.
  *
  * @param nodes the members of the cluster
  */
@@ -38,24 +38,22 @@ public record MovePlans(List<NamespaceNode> nodes) {
             return MovePlan.getDefaultInstance();
         }
         SortedSet<Integer> drained = new TreeSet<>(catalog.getDrainedList());
-        drained.removeIf(node -> member(node).isEmpty() || request.getUndrainList().contains(node));
+        drained.removeIf(
+                node -> member(node).isEmpty() || request.getUndrainList().contains(node));
         drained.addAll(request.getDrainList());
         Sites sites = new Sites(catalog, nodes, drained);
         Map<Integer, List<Integer>> moved = sites.rebalance();
         MovePlan.Builder plan =
                 MovePlan.newBuilder().setRevision(catalog.getRevision()).addAllDrained(drained);
         for (Namespace namespace : catalog.getNamespacesList()) {
-            List<Integer> after =
-                    moved.getOrDefault(namespace.getGroup(), namespace.getNodesList());
-            List<Integer> staying =
-                    after.stream()
-                            .filter(node -> member(node).isPresent() && !drained.contains(node))
-                            .toList();
+            List<Integer> after = moved.getOrDefault(namespace.getGroup(), namespace.getNodesList());
+            List<Integer> staying = after.stream()
+                    .filter(node -> member(node).isPresent() && !drained.contains(node))
+                    .toList();
             if (!staying.equals(after)) {
-                String why =
-                        namespace.getReady()
-                                ? sites.lack(namespace, after.size(), staying)
-                                : NamespaceEdits.notReady(namespace);
+                String why = namespace.getReady()
+                        ? sites.lack(namespace, after.size(), staying)
+                        : NamespaceEdits.notReady(namespace);
                 if (!Collections.disjoint(after, request.getDrainList())) {
                     throw invalid(why);
                 }
@@ -70,10 +68,9 @@ public record MovePlans(List<NamespaceNode> nodes) {
         warnOfSingleCopies(plan, catalog);
         nodes.stream()
                 .filter(node -> !node.getUp() && !drained.contains(node.getNode()))
-                .forEach(node ->
-                        plan.addWarnings(
-                                "node %d is down, and keeps its replicas; if it is lost: quorate cluster drain %1$d"
-                                        .formatted(node.getNode())));
+                .forEach(node -> plan.addWarnings(
+                        "node %d is down, and keeps its replicas; if it is lost: quorate cluster drain %1$d"
+                                .formatted(node.getNode())));
         return plan.build();
     }
 
@@ -85,17 +82,14 @@ public record MovePlans(List<NamespaceNode> nodes) {
                 .addAllAfter(after)
                 .setBytes(Sites.bytes(namespace, nodes));
         if (zones(after) < zones(before)) {
-            plan.addWarnings(
-                    "namespace %s will span %d zones instead of %d"
-                            .formatted(namespace.getName(), zones(after), zones(before)));
+            plan.addWarnings("namespace %s will span %d zones instead of %d"
+                    .formatted(namespace.getName(), zones(after), zones(before)));
         }
     }
 
     private void warnOfBlockedMoves(MovePlan.Builder plan, NamespaceCatalog catalog) {
         Set<String> moved =
-                plan.getMovesList().stream()
-                        .map(MovePlan.Move::getName)
-                        .collect(Collectors.toSet());
+                plan.getMovesList().stream().map(MovePlan.Move::getName).collect(Collectors.toSet());
         for (RunningQuorum quorum : RunningQuorum.allOf(Overviews.of(catalog, nodes))) {
             if (moved.contains(quorum.namespace()) && !quorum.holds()) {
                 plan.addWarnings(
@@ -108,9 +102,8 @@ public record MovePlans(List<NamespaceNode> nodes) {
     private void warnOfSingleCopies(MovePlan.Builder plan, NamespaceCatalog catalog) {
         for (NamespaceStatus status : Overviews.of(catalog, nodes).getNamespacesList()) {
             if (!status.getWhyOneCopy().isEmpty() && !status.getMoving()) {
-                plan.addWarnings(
-                        "namespace %s has only one copy: %s"
-                                .formatted(status.getEntry().getName(), status.getWhyOneCopy()));
+                plan.addWarnings("namespace %s has only one copy: %s"
+                        .formatted(status.getEntry().getName(), status.getWhyOneCopy()));
             }
         }
     }
@@ -135,9 +128,7 @@ public record MovePlans(List<NamespaceNode> nodes) {
         }
         if (plan.getRevision() != read.getRevision() || !catalog.build().equals(read)) {
             throw KvFailure.answer(
-                    KvErrorCode.CONFLICT,
-                    "the namespaces have changed since this plan was made; plan again",
-                    false);
+                    KvErrorCode.CONFLICT, "the namespaces have changed since this plan was made; plan again", false);
         }
         if (read.getRevision() == 0) {
             throw invalid("this cluster has no namespaces");
@@ -145,67 +136,46 @@ public record MovePlans(List<NamespaceNode> nodes) {
         plan.getDrainedList().forEach(this::requireMember);
         catalog.clearDrained().addAllDrained(new TreeSet<>(plan.getDrainedList()));
         for (MovePlan.Move move : plan.getMovesList()) {
-            Namespace.Builder namespace =
-                    catalog.getNamespacesBuilderList().stream()
-                            .filter(each ->
-                                    each.getName().equals(move.getName())
-                                            && each.getNodesList().equals(move.getBeforeList()))
-                            .findFirst()
-                            .orElseThrow(() ->
-                                    invalid(
-                                            "there is no namespace "
-                                                    + move.getName()
-                                                    + " on the nodes "
-                                                    + move.getBeforeList()));
+            Namespace.Builder namespace = catalog.getNamespacesBuilderList().stream()
+                    .filter(each -> each.getName().equals(move.getName())
+                            && each.getNodesList().equals(move.getBeforeList()))
+                    .findFirst()
+                    .orElseThrow(() -> invalid(
+                            "there is no namespace " + move.getName() + " on the nodes " + move.getBeforeList()));
             SortedSet<Integer> after = new TreeSet<>(move.getAfterList());
             if (after.size() != move.getBeforeCount()) {
-                throw invalid(
-                        "a move keeps the number of replicas, and that of "
-                                + move.getName()
-                                + " does not");
+                throw invalid("a move keeps the number of replicas, and that of " + move.getName() + " does not");
             }
-            after.stream()
-                    .filter(node -> !move.getBeforeList().contains(node))
-                    .forEach(this::requireMember);
+            after.stream().filter(node -> !move.getBeforeList().contains(node)).forEach(this::requireMember);
             NamespaceChecks.requireSupport(namespace, move.getAfterList(), nodes);
             NamespaceEdits.replan(namespace, List.copyOf(after));
         }
     }
 
     private static boolean isEntered(NamespaceCatalog.Builder catalog, MovePlan plan) {
-        Map<String, Namespace> byName =
-                Maps.uniqueIndex(catalog.getNamespacesList(), Namespace::getName);
-        boolean hasMoves =
-                plan.getMovesList().stream()
-                        .allMatch(move ->
-                                byName.getOrDefault(move.getName(), Namespace.getDefaultInstance())
-                                        .getNodesList()
-                                        .equals(move.getAfterList()));
+        Map<String, Namespace> byName = Maps.uniqueIndex(catalog.getNamespacesList(), Namespace::getName);
+        boolean hasMoves = plan.getMovesList().stream()
+                .allMatch(move -> byName.getOrDefault(move.getName(), Namespace.getDefaultInstance())
+                        .getNodesList()
+                        .equals(move.getAfterList()));
         return hasMoves && catalog.getDrainedList().equals(plan.getDrainedList());
     }
 
     /** Refuses unless no namespace has, or is to have, a replica at a node. */
     public void requireUnused(NamespaceCatalog catalog, int node) {
-        List<String> names =
-                catalog.getNamespacesList().stream()
-                        .filter(namespace -> uses(namespace, node))
-                        .map(Namespace::getName)
-                        .toList();
+        List<String> names = catalog.getNamespacesList().stream()
+                .filter(namespace -> uses(namespace, node))
+                .map(Namespace::getName)
+                .toList();
         if (!names.isEmpty()) {
-            throw invalid(
-                    "node %d has replicas of %s%s; move them first: quorate cluster drain %1$d"
-                            .formatted(
-                                    node,
-                                    names.get(0),
-                                    names.size() == 1
-                                            ? ""
-                                            : " and " + (names.size() - 1) + " more"));
+            throw invalid("node %d has replicas of %s%s; move them first: quorate cluster drain %1$d"
+                    .formatted(node, names.get(0), names.size() == 1 ? "" : " and " + (names.size() - 1) + " more"));
         }
     }
 
     /**
-     * Refuses if a node that could still be drained is needed for the majority of a namespace. Once
-     * it is no member, its replica cannot be reached.
+     * Refuses if a node that could still be drained is needed for the majority of a namespace. Once it is no member,
+     * its replica cannot be reached.
      *
      * @param staying the members after the change, which may remove several
      */
@@ -238,10 +208,9 @@ public record MovePlans(List<NamespaceNode> nodes) {
 
     private void requireMember(int node) {
         if (member(node).isEmpty()) {
-            throw invalid(
-                    "node "
-                            + node
-                            + " is not a member; 'quorate cluster rebalance' replaces the replicas of removed nodes");
+            throw invalid("node "
+                    + node
+                    + " is not a member; 'quorate cluster rebalance' replaces the replicas of removed nodes");
         }
     }
 

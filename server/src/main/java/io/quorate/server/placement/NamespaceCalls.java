@@ -83,23 +83,20 @@ public final class NamespaceCalls {
 
     /** Fills the table of a further namespace, whose administrators must not learn of others. */
     public static void refuseIn(MethodTable table) {
-        for (KvMethod<?, ?> method :
-                List.of(
-                        KvMethod.LIST_NAMESPACES,
-                        KvMethod.CREATE_NAMESPACE,
-                        KvMethod.UPDATE_NAMESPACE,
-                        KvMethod.DELETE_NAMESPACE,
-                        KvMethod.PLAN_MOVES,
-                        KvMethod.START_MOVES,
-                        KvMethod.UPLOAD_BACKUP)) {
-            table.onCall(
-                    method,
-                    request -> {
-                        throw KvFailure.answer(
-                                KvErrorCode.PERMISSION_DENIED,
-                                "only the operators of the namespace default administer namespaces",
-                                false);
-                    });
+        for (KvMethod<?, ?> method : List.of(
+                KvMethod.LIST_NAMESPACES,
+                KvMethod.CREATE_NAMESPACE,
+                KvMethod.UPDATE_NAMESPACE,
+                KvMethod.DELETE_NAMESPACE,
+                KvMethod.PLAN_MOVES,
+                KvMethod.START_MOVES,
+                KvMethod.UPLOAD_BACKUP)) {
+            table.onCall(method, request -> {
+                throw KvFailure.answer(
+                        KvErrorCode.PERMISSION_DENIED,
+                        "only the operators of the namespace default administer namespaces",
+                        false);
+            });
         }
     }
 
@@ -109,18 +106,12 @@ public final class NamespaceCalls {
             return CompletableFuture.completedStage(null);
         }
         if (!change.forced()) {
-            return catalog.read()
-                    .thenAccept(now ->
-                            new MovePlans(overviews.nodes()).requireUnused(now, node.value()));
+            return catalog.read().thenAccept(now -> new MovePlans(overviews.nodes()).requireUnused(now, node.value()));
         }
         Set<Integer> staying =
-                change.members().stream()
-                        .map(member -> member.id().value())
-                        .collect(Collectors.toSet());
+                change.members().stream().map(member -> member.id().value()).collect(Collectors.toSet());
         return CompletableFuture.completedStage(catalog.known())
-                .thenAccept(known ->
-                        new MovePlans(reportedNodes())
-                                .requireDispensable(known, node.value(), staying));
+                .thenAccept(known -> new MovePlans(reportedNodes()).requireDispensable(known, node.value(), staying));
     }
 
     /** Reads the catalog, also while some members lack its program. */
@@ -130,25 +121,18 @@ public final class NamespaceCalls {
         }
         return group.database()
                 .readVersion(ReadMode.LINEARIZABLE)
-                .thenCompose(version ->
-                        store.programs().used().containsKey(Features.CATALOG_PROGRAM)
-                                ? catalog.read()
-                                : CompletableFuture.completedStage(
-                                        NamespaceCatalog.getDefaultInstance()));
+                .thenCompose(version -> store.programs().used().containsKey(Features.CATALOG_PROGRAM)
+                        ? catalog.read()
+                        : CompletableFuture.completedStage(NamespaceCatalog.getDefaultInstance()));
     }
 
     private CompletionStage<NamespaceOverview> list(ListNamespacesRequest request) {
-        CompletableFuture<NamespaceOverview> confirmed =
-                current()
-                        .thenCompose(now ->
-                                request.getAtAllNodes()
-                                        ? atAllNodes(now)
-                                        : CompletableFuture.completedStage(now))
-                        .thenApply(now ->
-                                Overviews.of(now, overviews.nodes()).toBuilder()
-                                        .setConfirmed(true)
-                                        .build())
-                        .toCompletableFuture();
+        CompletableFuture<NamespaceOverview> confirmed = current()
+                .thenCompose(now -> request.getAtAllNodes() ? atAllNodes(now) : CompletableFuture.completedStage(now))
+                .thenApply(now -> Overviews.of(now, overviews.nodes()).toBuilder()
+                        .setConfirmed(true)
+                        .build())
+                .toCompletableFuture();
         if (!request.getMayBeOutdated()) {
             return confirmed;
         }
@@ -165,9 +149,8 @@ public final class NamespaceCalls {
         NamespaceChecks.requireName(wanted.getName());
         // Finding an engine reads jars.
         return CompletableFuture.runAsync(
-                        () ->
-                                request.setNamespace(
-                                        EngineCheck.require(wanted, group.node().config())),
+                        () -> request.setNamespace(
+                                EngineCheck.require(wanted, group.node().config())),
                         scheduler::blocking)
                 .thenCompose(checked -> current())
                 .thenCompose(now -> {
@@ -176,8 +159,7 @@ public final class NamespaceCalls {
                     }
                     given.getProgramsMap().forEach(this::requireRestorable);
                     return change(next ->
-                            new NamespaceEdits(reportedNodes())
-                                    .create(next, request.build(), scheduler.wallMillis()));
+                            new NamespaceEdits(reportedNodes()).create(next, request.build(), scheduler.wallMillis()));
                 })
                 .thenApply(stored -> entry(stored, wanted.getName(), wanted.getId()));
     }
@@ -185,12 +167,11 @@ public final class NamespaceCalls {
     /** A namespace that begins with the data of a version begins that version. */
     private void requireRestorable(String program, int version) {
         ProgramId id = new ProgramId(program, version);
-        Optional<String> obstacle =
-                group.memberPrograms()
-                        .obstacleToRestore(
-                                id,
-                                NamespaceChecks.isInUse(id, overviews.nodes()),
-                                MemberPrograms.idsOf(group.engine().status()));
+        Optional<String> obstacle = group.memberPrograms()
+                .obstacleToRestore(
+                        id,
+                        NamespaceChecks.isInUse(id, overviews.nodes()),
+                        MemberPrograms.idsOf(group.engine().status()));
         if (obstacle.isPresent()) {
             throw NamespaceChecks.invalid("these data need " + id + ", but " + obstacle.get());
         }
@@ -199,8 +180,7 @@ public final class NamespaceCalls {
     private CompletionStage<Namespace> update(UpdateNamespaceRequest request) {
         return current()
                 .thenApply(now -> entry(now, request.getName(), request.getId()))
-                .thenCompose(found ->
-                        change(next -> new NamespaceEdits(reportedNodes()).update(next, request)))
+                .thenCompose(found -> change(next -> new NamespaceEdits(reportedNodes()).update(next, request)))
                 .thenApply(stored -> entry(stored, request.getName(), request.getId()));
     }
 
@@ -209,22 +189,17 @@ public final class NamespaceCalls {
     }
 
     private CompletionStage<MovePlan> plan(PlanMovesRequest request) {
-        return current()
-                .thenApplyAsync(
-                        now -> new MovePlans(reportedNodes()).plan(now, request),
-                        scheduler::blocking);
+        return current().thenApplyAsync(now -> new MovePlans(reportedNodes()).plan(now, request), scheduler::blocking);
     }
 
     private CompletionStage<StartMovesReply> start(MovePlan plan) {
         if (plan.getReplacedCount() > 0) {
             NamespaceEdits edits = new NamespaceEdits(overviews.nodes());
-            return change(next ->
-                            plan.getReplacedList().forEach(node -> edits.replaceLog(next, node)))
+            return change(next -> plan.getReplacedList().forEach(node -> edits.replaceLog(next, node)))
                     .thenApply(stored -> StartMovesReply.getDefaultInstance());
         }
         return current()
-                .thenCompose(read ->
-                        change(next -> new MovePlans(overviews.nodes()).start(next, read, plan)))
+                .thenCompose(read -> change(next -> new MovePlans(overviews.nodes()).start(next, read, plan)))
                 .thenApply(stored -> StartMovesReply.getDefaultInstance());
     }
 

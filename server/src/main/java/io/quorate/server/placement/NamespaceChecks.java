@@ -19,9 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * The checks of what an operator asks for. Each throws a {@link KvFailure} that names the way out.
- */
+/** The checks of what an operator asks for. Each throws a {@link KvFailure} that names the way out. */
 final class NamespaceChecks {
 
     private static final Set<Integer> REPLICAS = Set.of(1, 3, 5);
@@ -40,20 +38,16 @@ final class NamespaceChecks {
 
     static void requireName(String name) {
         if (!NamespacePrefix.isName(name)) {
-            throw invalid(
-                    "a namespace's name has 1 to 63 lower case letters, digits and '-', with no '-' at its ends");
+            throw invalid("a namespace's name has 1 to 63 lower case letters, digits and '-', with no '-' at its ends");
         }
         if (name.equals("default")) {
-            throw invalid(
-                    "the namespace default is the cluster itself: it cannot be created, changed or deleted");
+            throw invalid("the namespace default is the cluster itself: it cannot be created, changed or deleted");
         }
     }
 
     static void requireReplicas(int replicas) {
         if (!REPLICAS.contains(replicas)) {
-            throw invalid(
-                    "a namespace has 1, 3 or 5 replicas, not "
-                            + Integer.toUnsignedString(replicas));
+            throw invalid("a namespace has 1, 3 or 5 replicas, not " + Integer.toUnsignedString(replicas));
         }
     }
 
@@ -66,12 +60,10 @@ final class NamespaceChecks {
     /** The catalog's first write is one that earlier releases cannot apply. */
     static void requireUpgraded(List<NamespaceNode> nodes) {
         for (NamespaceNode node : nodes) {
-            String start =
-                    "the first namespace ends downgrades for good, so all members must agree, and node "
-                            + node.getNode();
+            String start = "the first namespace ends downgrades for good, so all members must agree, and node "
+                    + node.getNode();
             if (!node.getUp()) {
-                throw KvFailure.answer(
-                        KvErrorCode.UNAVAILABLE, start + " is down; start it, or remove it", false);
+                throw KvFailure.answer(KvErrorCode.UNAVAILABLE, start + " is down; start it, or remove it", false);
             }
             if (!node.hasRoom()) {
                 throw invalid(start + " runs a release without namespaces; upgrade it");
@@ -87,37 +79,26 @@ final class NamespaceChecks {
         for (NamespaceNode node : nodes) {
             List<String> engines = node.getRoom().getEnginesList();
             if (node.hasRoom() && !engines.contains(namespace.getEngine())) {
-                throw invalid(
-                        "node %d has no engine '%s', only %s"
-                                .formatted(
-                                        node.getNode(),
-                                        namespace.getEngine(),
-                                        String.join(", ", engines)));
+                throw invalid("node %d has no engine '%s', only %s"
+                        .formatted(node.getNode(), namespace.getEngine(), String.join(", ", engines)));
             }
         }
     }
 
     /** The nodes that are to get a replica must have what the running replicas use. */
-    static void requireSupport(
-            NamespaceOrBuilder namespace, List<Integer> after, List<NamespaceNode> nodes) {
+    static void requireSupport(NamespaceOrBuilder namespace, List<Integer> after, List<NamespaceNode> nodes) {
         for (NamespaceNode node : nodes) {
-            if (after.contains(node.getNode())
-                    && !namespace.getNodesList().contains(node.getNode())) {
+            if (after.contains(node.getNode()) && !namespace.getNodesList().contains(node.getNode())) {
                 Optional<String> why = lack(namespace, node, nodes);
                 if (why.isPresent()) {
-                    throw invalid(
-                            "namespace "
-                                    + namespace.getName()
-                                    + " cannot move, since "
-                                    + why.get());
+                    throw invalid("namespace " + namespace.getName() + " cannot move, since " + why.get());
                 }
             }
         }
     }
 
     /** What a node lacks of the engine and the programs that the running replicas use. */
-    static Optional<String> lack(
-            NamespaceOrBuilder namespace, NamespaceNode node, List<NamespaceNode> nodes) {
+    static Optional<String> lack(NamespaceOrBuilder namespace, NamespaceNode node, List<NamespaceNode> nodes) {
         return nodes.stream()
                 .filter(each -> each.getUp() && each.containsReplicas(namespace.getGroup()))
                 .flatMap(each -> lack(node, each.getReplicasOrThrow(namespace.getGroup())).stream())
@@ -129,9 +110,8 @@ final class NamespaceChecks {
         return !engine.isEmpty()
                         && node.hasRoom()
                         && !node.getRoom().getEnginesList().contains(engine)
-                ? Optional.of(
-                        "node %d has no engine '%s': restart it with that engine's jar"
-                                .formatted(node.getNode(), engine))
+                ? Optional.of("node %d has no engine '%s': restart it with that engine's jar"
+                        .formatted(node.getNode(), engine))
                 : Optional.ofNullable(replica.getLackingNodesMap().get(node.getNode()));
     }
 
@@ -139,13 +119,11 @@ final class NamespaceChecks {
     static boolean isInUse(ProgramId program, List<NamespaceNode> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.getReplicasMap().values().stream())
-                .anyMatch(replica ->
-                        replica.getProgramsOrDefault(program.name(), 0) >= program.version());
+                .anyMatch(replica -> replica.getProgramsOrDefault(program.name(), 0) >= program.version());
     }
 
     static void requireHistory(Namespace namespace, List<NamespaceNode> nodes) {
-        if (namespace.getHistoryVersions() < HISTORY_VERSIONS_MIN
-                || namespace.getHistoryBytes() < HISTORY_BYTES_MIN) {
+        if (namespace.getHistoryVersions() < HISTORY_VERSIONS_MIN || namespace.getHistoryBytes() < HISTORY_BYTES_MIN) {
             throw invalid("a history has at least " + HISTORY_VERSIONS_MIN + " versions and 1 MiB");
         }
         for (NamespaceNode node : nodes) {
@@ -153,22 +131,17 @@ final class NamespaceChecks {
             if (node.hasRoom()
                     && (namespace.getHistoryBytes() > half
                             || namespace.getHistoryVersions() > half / VERSION_HEAP_BYTES)) {
-                throw invalid(
-                        "the history may take half of the heap of node %d: at most %d versions and %d MiB"
-                                .formatted(node.getNode(), half / VERSION_HEAP_BYTES, half >> 20));
+                throw invalid("the history may take half of the heap of node %d: at most %d versions and %d MiB"
+                        .formatted(node.getNode(), half / VERSION_HEAP_BYTES, half >> 20));
             }
         }
     }
 
     static void requirePorts(
-            NamespaceOrBuilder namespace,
-            NamespaceCatalogOrBuilder catalog,
-            List<NamespaceNode> nodes) {
+            NamespaceOrBuilder namespace, NamespaceCatalogOrBuilder catalog, List<NamespaceNode> nodes) {
         Map<Integer, String> owners = new HashMap<>();
         nodes.forEach(node ->
-                node.getRoom()
-                        .getPortsList()
-                        .forEach(port -> owners.putIfAbsent(port, "node " + node.getNode())));
+                node.getRoom().getPortsList().forEach(port -> owners.putIfAbsent(port, "node " + node.getNode())));
         for (Namespace other : catalog.getNamespacesList()) {
             if (other.getGroup() != namespace.getGroup()) {
                 other.getPortsMap().values().stream()
@@ -176,40 +149,32 @@ final class NamespaceChecks {
                         .forEach(port -> owners.put(port, "namespace " + other.getName()));
             }
         }
-        new TreeMap<>(namespace.getPortsMap())
-                .forEach((protocol, port) -> {
-                    if (nodes.stream().noneMatch(node -> node.containsAddresses(protocol))) {
-                        throw invalid(
-                                "no node serves the protocol '%s'; give the nodes an address for it first: see 'quorate config keys server.%1$s_listen'"
-                                        .formatted(protocol));
-                    }
-                    claimPorts(protocol, opened(port, nodes), owners);
-                });
+        new TreeMap<>(namespace.getPortsMap()).forEach((protocol, port) -> {
+            if (nodes.stream().noneMatch(node -> node.containsAddresses(protocol))) {
+                throw invalid(
+                        "no node serves the protocol '%s'; give the nodes an address for it first: see 'quorate config keys server.%1$s_listen'"
+                                .formatted(protocol));
+            }
+            claimPorts(protocol, opened(port, nodes), owners);
+        });
     }
 
     /** The ports that the nodes open for a port of a namespace. */
     private static SortedSet<Integer> opened(int port, List<NamespaceNode> nodes) {
-        return nodes.stream()
-                .map(node -> port + node.getPortOffset())
-                .collect(Collectors.toCollection(TreeSet::new));
+        return nodes.stream().map(node -> port + node.getPortOffset()).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static void claimPorts(
-            String protocol, SortedSet<Integer> ports, Map<Integer, String> owners) {
-        String hint =
-                ports.size() == 1
-                        ? ""
-                        : " (nodes on one machine take the ports from %d to %d)"
-                                .formatted(ports.first(), ports.last());
+    private static void claimPorts(String protocol, SortedSet<Integer> ports, Map<Integer, String> owners) {
+        String hint = ports.size() == 1
+                ? ""
+                : " (nodes on one machine take the ports from %d to %d)".formatted(ports.first(), ports.last());
         for (int port : ports) {
             if (port < 1 || port > PORT_MAX) {
                 throw invalid("the port for " + protocol + " is not from 1 to " + PORT_MAX + hint);
             }
             String owner = owners.putIfAbsent(port, "its clients of " + protocol);
             if (owner != null) {
-                throw invalid(
-                        "port %d is taken by %s%s; choose another for %s"
-                                .formatted(port, owner, hint, protocol));
+                throw invalid("port %d is taken by %s%s; choose another for %s".formatted(port, owner, hint, protocol));
             }
         }
     }

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Creates, changes and deletes the entries of a catalog. The edits are pure, change nothing more if
- * they are repeated, and refuse with a {@link KvFailure}.
+ * Creates, changes and deletes the entries of a catalog. The edits are pure, change nothing more if they are repeated,
+ * and refuse with a {@link KvFailure}.
  *
  * @param nodes the members of the cluster
  */
@@ -30,8 +30,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
     private static final long HISTORY_BYTES = 16 << 20;
 
     /** Adds a namespace. The request must name the engine. */
-    public void create(
-            NamespaceCatalog.Builder catalog, CreateNamespaceRequest request, long nowMillis) {
+    public void create(NamespaceCatalog.Builder catalog, CreateNamespaceRequest request, long nowMillis) {
         Namespace wanted = withDefaults(request.getNamespace());
         dropInterruptedRestore(catalog, wanted);
         if (isCreated(catalog, wanted)) {
@@ -45,19 +44,17 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
         NamespaceChecks.requireEngine(wanted, nodes);
         NamespaceChecks.requireHistory(wanted, nodes);
         NamespaceChecks.requirePorts(numbered, catalog, nodes);
-        List<Integer> placed =
-                sites(catalog).place(numbered, Math.max(0, request.getExpectedBytes()), replicas);
-        catalog.addNamespaces(
-                numbered.toBuilder()
-                        .clearReady()
-                        .clearJoining()
-                        .clearLeaving()
-                        .clearNodes()
-                        .addAllNodes(placed)
-                        .setChosenReplicas(request.getReplicas())
-                        .setFounder(placed.get(numbered.getGroup() % placed.size()))
-                        .setPhase(Namespace.Phase.FOUNDING)
-                        .setCreatedMillis(nowMillis));
+        List<Integer> placed = sites(catalog).place(numbered, Math.max(0, request.getExpectedBytes()), replicas);
+        catalog.addNamespaces(numbered.toBuilder()
+                .clearReady()
+                .clearJoining()
+                .clearLeaving()
+                .clearNodes()
+                .addAllNodes(placed)
+                .setChosenReplicas(request.getReplicas())
+                .setFounder(placed.get(numbered.getGroup() % placed.size()))
+                .setPhase(Namespace.Phase.FOUNDING)
+                .setCreatedMillis(nowMillis));
     }
 
     /** A restore takes the place of one that still waits for its backup, and so has no data. */
@@ -75,12 +72,8 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
 
     private static Namespace withDefaults(Namespace given) {
         return given.toBuilder()
-                .setHistoryVersions(
-                        given.getHistoryVersions() == 0
-                                ? HISTORY_VERSIONS
-                                : given.getHistoryVersions())
-                .setHistoryBytes(
-                        given.getHistoryBytes() == 0 ? HISTORY_BYTES : given.getHistoryBytes())
+                .setHistoryVersions(given.getHistoryVersions() == 0 ? HISTORY_VERSIONS : given.getHistoryVersions())
+                .setHistoryBytes(given.getHistoryBytes() == 0 ? HISTORY_BYTES : given.getHistoryBytes())
                 .build();
     }
 
@@ -91,8 +84,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
             throw invalid("a new namespace needs a random ID that is not 0");
         }
         if (catalog.getDeletedMap().containsValue(wanted.getId())) {
-            throw invalid(
-                    "namespace " + wanted.getName() + " was created, and has been deleted since");
+            throw invalid("namespace " + wanted.getName() + " was created, and has been deleted since");
         }
         for (Namespace other : catalog.getNamespacesList()) {
             boolean hasName = other.getName().equals(wanted.getName());
@@ -101,9 +93,8 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
                 return true;
             }
             if (hasName || hasId) {
-                throw invalid(
-                        "namespace %s exists already%s; see 'quorate namespace describe %1$s'"
-                                .formatted(other.getName(), hasId ? " with this ID" : ""));
+                throw invalid("namespace %s exists already%s; see 'quorate namespace describe %1$s'"
+                        .formatted(other.getName(), hasId ? " with this ID" : ""));
             }
         }
         return false;
@@ -111,17 +102,14 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
 
     /** The nodes' groups count too, since the catalog may come from an older backup. */
     int nextGroup(NamespaceCatalog.Builder catalog) {
-        int highest =
-                Stream.of(
-                                catalog.getNamespacesList().stream().map(Namespace::getGroup),
-                                catalog.getDeletedMap().keySet().stream(),
-                                nodes.stream()
-                                        .flatMap(node -> node.getReplicasMap().keySet().stream()))
-                        .flatMap(groups -> groups)
-                        .reduce(0, Math::max);
+        int highest = Stream.of(
+                        catalog.getNamespacesList().stream().map(Namespace::getGroup),
+                        catalog.getDeletedMap().keySet().stream(),
+                        nodes.stream().flatMap(node -> node.getReplicasMap().keySet().stream()))
+                .flatMap(groups -> groups)
+                .reduce(0, Math::max);
         if (highest >= ReplicaNode.GROUP_MAX) {
-            throw invalid(
-                    "this cluster has created " + highest + " namespaces, and can create no more");
+            throw invalid("this cluster has created " + highest + " namespaces, and can create no more");
         }
         return highest + 1;
     }
@@ -135,9 +123,7 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
         }
         if (request.getPortsCount() > 0) {
             namespace.putAllPorts(request.getPortsMap());
-            Maps.filterValues(request.getPortsMap(), port -> port == 0)
-                    .keySet()
-                    .forEach(namespace::removePorts);
+            Maps.filterValues(request.getPortsMap(), port -> port == 0).keySet().forEach(namespace::removePorts);
             NamespaceChecks.requirePorts(namespace, catalog, nodes);
         }
         if (request.hasReplicas() && request.getReplicas() != namespace.getNodesCount()) {
@@ -151,25 +137,20 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
         }
     }
 
-    /**
-     * Gives a namespace other nodes. One that is not ready keeps its nodes, since its founder must
-     * not change.
-     */
+    /** Gives a namespace other nodes. One that is not ready keeps its nodes, since its founder must not change. */
     public static void replan(Namespace.Builder namespace, List<Integer> after) {
         if (!namespace.getReady()) {
             throw invalid(notReady(namespace));
         }
         List<Integer> before = List.copyOf(namespace.getNodesList());
-        List<Integer> joining =
-                after.stream()
-                        .filter(node ->
-                                !before.contains(node) || namespace.getJoiningList().contains(node))
-                        .toList();
-        List<Integer> leaving =
-                Stream.concat(before.stream(), namespace.getLeavingList().stream())
-                        .filter(node -> !after.contains(node))
-                        .sorted()
-                        .toList();
+        List<Integer> joining = after.stream()
+                .filter(node ->
+                        !before.contains(node) || namespace.getJoiningList().contains(node))
+                .toList();
+        List<Integer> leaving = Stream.concat(before.stream(), namespace.getLeavingList().stream())
+                .filter(node -> !after.contains(node))
+                .sorted()
+                .toList();
         namespace
                 .clearNodes()
                 .addAllNodes(after)
@@ -181,23 +162,20 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
     }
 
     static String notReady(NamespaceOrBuilder namespace) {
-        return "namespace "
-                + namespace.getName()
-                + " is not ready, and so cannot move; wait until it is, or delete it";
+        return "namespace " + namespace.getName() + " is not ready, and so cannot move; wait until it is, or delete it";
     }
 
     /** Deletes a namespace, or asks its group to end; see {@link Deletion}. */
     public void delete(NamespaceCatalog.Builder catalog, DeleteNamespaceRequest request) {
         if (!catalog.getDeletedMap().containsValue(request.getId())) {
             int index = indexOf(catalog, request.getName(), request.getId());
-            new Deletion(catalog.getNamespaces(index), nodes)
-                    .enter(catalog, index, request.getForce());
+            new Deletion(catalog.getNamespaces(index), nodes).enter(catalog, index, request.getForce());
         }
     }
 
     /**
-     * Lets a node give up the log that it has lost, and get its replicas from the others. A node
-     * with a sound log withdraws that.
+     * Lets a node give up the log that it has lost, and get its replicas from the others. A node with a sound log
+     * withdraws that.
      */
     public void replaceLog(NamespaceCatalog.Builder catalog, int node) {
         if (nodes.stream().anyMatch(each -> each.getNode() == node)
@@ -208,16 +186,14 @@ public record NamespaceEdits(List<NamespaceNode> nodes) {
 
     static int indexOf(NamespaceCatalogOrBuilder catalog, String name, long id) {
         NamespaceChecks.requireName(name);
-        int index =
-                Iterables.indexOf(catalog.getNamespacesList(), each -> each.getName().equals(name));
+        int index = Iterables.indexOf(
+                catalog.getNamespacesList(), each -> each.getName().equals(name));
         if (index < 0) {
             throw invalid("there is no namespace " + name + "; 'quorate namespace list' shows all");
         }
         if (catalog.getNamespaces(index).getId() != id) {
             throw invalid(
-                    "namespace "
-                            + name
-                            + " has another ID: it was deleted and created again; nothing was changed");
+                    "namespace " + name + " has another ID: it was deleted and created again; nothing was changed");
         }
         return index;
     }

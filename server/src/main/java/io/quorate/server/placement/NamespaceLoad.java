@@ -7,9 +7,9 @@ import java.util.Optional;
 /** How busy a namespace is, by the reports of its replicas. */
 public final class NamespaceLoad {
     /** The busiest first, and otherwise by name. */
-    public static final Comparator<NamespaceStatus> ORDER =
-            Comparator.comparingLong((NamespaceStatus each) -> -recentRequests(each).orElse(0L))
-                    .thenComparing(each -> each.getEntry().getName());
+    public static final Comparator<NamespaceStatus> ORDER = Comparator.comparingLong(
+                    (NamespaceStatus each) -> -recentRequests(each).orElse(0L))
+            .thenComparing(each -> each.getEntry().getName());
 
     private NamespaceLoad() {}
 

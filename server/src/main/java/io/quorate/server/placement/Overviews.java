@@ -38,11 +38,7 @@ public final class Overviews {
     private final OwnRoom room;
 
     Overviews(
-            LocalCatalog catalog,
-            ReplicaReports reports,
-            PeerDirectory peers,
-            ConsensusEngine cluster,
-            OwnRoom room) {
+            LocalCatalog catalog, ReplicaReports reports, PeerDirectory peers, ConsensusEngine cluster, OwnRoom room) {
         this.catalog = catalog;
         this.reports = reports;
         this.peers = peers;
@@ -63,25 +59,23 @@ public final class Overviews {
     /** The members of the cluster. */
     List<NamespaceNode> nodes() {
         EngineStatus status = cluster.status();
-        return status.membership().members().stream().map(member -> node(member, status)).toList();
+        return status.membership().members().stream()
+                .map(member -> node(member, status))
+                .toList();
     }
 
     private NamespaceNode node(Member member, EngineStatus status) {
         NodeId id = member.id();
-        NodeInfo info =
-                id.equals(status.node())
-                        ? ownInfo()
-                        : peers.latest(id).orElse(NodeInfo.getDefaultInstance());
-        NamespaceNode.Builder node =
-                NamespaceNode.newBuilder()
-                        .setNode(id.value())
-                        // The last report of a stopped node expires at another moment on each peer.
-                        .setUp(reports.isUp(id) && peers.isConnected(id))
-                        .putAllAddresses(info.getFrontEnds().getAddressesMap())
-                        .putAddresses(ClientProtocols.MAIN, peers.clientAddress(member))
-                        .setPortOffset(NamespaceAddresses.offset(id, status.membership().members()))
-                        .putAllReplicas(reports.of(id))
-                        .setOwnPorts(peers.ownPorts(id));
+        NodeInfo info = id.equals(status.node()) ? ownInfo() : peers.latest(id).orElse(NodeInfo.getDefaultInstance());
+        NamespaceNode.Builder node = NamespaceNode.newBuilder()
+                .setNode(id.value())
+                // The last report of a stopped node expires at another moment on each peer.
+                .setUp(reports.isUp(id) && peers.isConnected(id))
+                .putAllAddresses(info.getFrontEnds().getAddressesMap())
+                .putAddresses(ClientProtocols.MAIN, peers.clientAddress(member))
+                .setPortOffset(NamespaceAddresses.offset(id, status.membership().members()))
+                .putAllReplicas(reports.of(id))
+                .setOwnPorts(peers.ownPorts(id));
         if (info.hasRoom()) {
             node.setRoom(info.getRoom());
         }
@@ -96,11 +90,10 @@ public final class Overviews {
     }
 
     public static NamespaceOverview of(NamespaceCatalog catalog, List<NamespaceNode> nodes) {
-        NamespaceOverview.Builder overview =
-                NamespaceOverview.newBuilder()
-                        .setRevision(catalog.getRevision())
-                        .addAllNodes(nodes)
-                        .addAllDrained(catalog.getDrainedList());
+        NamespaceOverview.Builder overview = NamespaceOverview.newBuilder()
+                .setRevision(catalog.getRevision())
+                .addAllNodes(nodes)
+                .addAllDrained(catalog.getDrainedList());
         Growth growth = new Growth(nodes);
         for (Namespace namespace : catalog.getNamespacesList()) {
             overview.addNamespaces(status(namespace, nodes, growth.outlook(catalog, namespace)));
@@ -108,53 +101,43 @@ public final class Overviews {
         return overview.build();
     }
 
-    private static NamespaceStatus status(
-            Namespace namespace, List<NamespaceNode> nodes, Growth.Outlook outlook) {
+    private static NamespaceStatus status(Namespace namespace, List<NamespaceNode> nodes, Growth.Outlook outlook) {
         List<ReplicaStatus.Builder> replicas = replicas(namespace, nodes);
-        List<ReplicaStatus.Builder> running =
-                replicas.stream()
-                        .filter(each -> each.getUp() && !each.getState().getEngine().isEmpty())
-                        .sorted(Comparator.comparingLong(each -> -each.getState().getApplied()))
-                        .toList();
-        running.forEach(each ->
-                each.setLag(running.get(0).getState().getApplied() - each.getState().getApplied()));
-        NamespaceStatus.Builder status =
-                NamespaceStatus.newBuilder()
-                        .setEntry(namespace)
-                        .setBytes(Sites.bytes(namespace, nodes))
-                        .setLeader(
-                                running.stream()
-                                        .filter(each -> each.getState().getLeading())
-                                        .mapToInt(ReplicaStatus.Builder::getNode)
-                                        .findFirst()
-                                        .orElse(0))
-                        .setEngine(
-                                running.isEmpty()
-                                        ? namespace.getEngine()
-                                        : running.get(0).getState().getEngine())
-                        .setMoving(
-                                namespace.getPhase() != Namespace.Phase.SETTLED
-                                        || outlook instanceof Growth.Outlook.Grows
-                                        || replicas.size() > namespace.getNodesCount())
-                        .addAllReplicas(
-                                replicas.stream().map(ReplicaStatus.Builder::build).toList());
+        List<ReplicaStatus.Builder> running = replicas.stream()
+                .filter(each -> each.getUp() && !each.getState().getEngine().isEmpty())
+                .sorted(Comparator.comparingLong(each -> -each.getState().getApplied()))
+                .toList();
+        running.forEach(each -> each.setLag(
+                running.get(0).getState().getApplied() - each.getState().getApplied()));
+        NamespaceStatus.Builder status = NamespaceStatus.newBuilder()
+                .setEntry(namespace)
+                .setBytes(Sites.bytes(namespace, nodes))
+                .setLeader(running.stream()
+                        .filter(each -> each.getState().getLeading())
+                        .mapToInt(ReplicaStatus.Builder::getNode)
+                        .findFirst()
+                        .orElse(0))
+                .setEngine(
+                        running.isEmpty()
+                                ? namespace.getEngine()
+                                : running.get(0).getState().getEngine())
+                .setMoving(namespace.getPhase() != Namespace.Phase.SETTLED
+                        || outlook instanceof Growth.Outlook.Grows
+                        || replicas.size() > namespace.getNodesCount())
+                .addAllReplicas(
+                        replicas.stream().map(ReplicaStatus.Builder::build).toList());
         if (nodes.size() > 1 && Growth.wantedReplicas(namespace) > 1 && hasOneCopy(status)) {
-            status.setWhyOneCopy(
-                    outlook instanceof Growth.Outlook.Stays stays
-                            ? stays.why()
-                            : "it is about to grow");
+            status.setWhyOneCopy(outlook instanceof Growth.Outlook.Stays stays ? stays.why() : "it is about to grow");
         }
         return status.setState(state(status)).build();
     }
 
     /** A joining replica has the data once it votes. */
     private static boolean hasOneCopy(NamespaceStatus.Builder status) {
-        long copies =
-                status.getReplicasList().stream()
-                        .filter(each ->
-                                each.getCourse() != ReplicaStatus.Course.JOINING
-                                        || each.getState().getVotes())
-                        .count();
+        long copies = status.getReplicasList().stream()
+                .filter(each -> each.getCourse() != ReplicaStatus.Course.JOINING
+                        || each.getState().getVotes())
+                .count();
         return copies == 1 && status.getEntry().getReady() && !status.getEntry().getEnding();
     }
 
@@ -179,8 +162,7 @@ public final class Overviews {
                 && !(replica.getUp() && replica.getState().getVotes());
     }
 
-    private static List<ReplicaStatus.Builder> replicas(
-            Namespace namespace, List<NamespaceNode> nodes) {
+    private static List<ReplicaStatus.Builder> replicas(Namespace namespace, List<NamespaceNode> nodes) {
         int group = namespace.getGroup();
         SortedMap<Integer, ReplicaStatus.Builder> replicas = new TreeMap<>();
         Function<Integer, ReplicaStatus.Builder> blank =
@@ -188,12 +170,10 @@ public final class Overviews {
         Stream.concat(namespace.getNodesList().stream(), namespace.getLeavingList().stream())
                 .forEach(node -> replicas.put(node, blank.apply(node)));
         for (NamespaceNode node : nodes) {
-            if (replicas.containsKey(node.getNode())
-                    || (node.getUp() && node.containsReplicas(group))) {
-                ReplicaStatus.Builder replica =
-                        replicas.computeIfAbsent(node.getNode(), blank)
-                                .setUp(node.getUp())
-                                .setZone(node.getRoom().getZone());
+            if (replicas.containsKey(node.getNode()) || (node.getUp() && node.containsReplicas(group))) {
+                ReplicaStatus.Builder replica = replicas.computeIfAbsent(node.getNode(), blank)
+                        .setUp(node.getUp())
+                        .setZone(node.getRoom().getZone());
                 Optional.ofNullable(node.getReplicasMap().get(group)).ifPresent(replica::setState);
             }
         }

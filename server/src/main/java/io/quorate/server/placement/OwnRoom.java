@@ -37,14 +37,13 @@ final class OwnRoom implements NodeInfoPart {
         this.config = config;
         this.disk = disk;
         this.ports = ports;
-        this.fixed =
-                NodeRoom.newBuilder()
-                        .setZone(config.zone())
-                        .setHeapBytes(Runtime.getRuntime().maxMemory())
-                        .setRecordsChosenReplicas(true)
-                        .setAllowsDowngrade(config.allowsDowngrade())
-                        .addAllEngines(new TreeSet<>(config.engines().keySet()))
-                        .build();
+        this.fixed = NodeRoom.newBuilder()
+                .setZone(config.zone())
+                .setHeapBytes(Runtime.getRuntime().maxMemory())
+                .setRecordsChosenReplicas(true)
+                .setAllowsDowngrade(config.allowsDowngrade())
+                .addAllEngines(new TreeSet<>(config.engines().keySet()))
+                .build();
     }
 
     @Override
@@ -65,8 +64,7 @@ final class OwnRoom implements NodeInfoPart {
                         config.members().stream()
                                 .filter(member -> member.id().equals(config.self()))
                                 .map(Member::address),
-                        ports.protocols().stream()
-                                .flatMap(protocol -> ports.clientAddress(protocol).stream()),
+                        ports.protocols().stream().flatMap(protocol -> ports.clientAddress(protocol).stream()),
                         ports.httpAddress().stream())
                 .flatMap(addresses -> addresses)
                 .flatMap(address -> HostPort.findLenient(address).stream())

@@ -2,10 +2,7 @@ package io.quorate.server.placement;
 
 import io.quorate.admin.v1.NamespaceOrBuilder;
 
-/**
- * The heap that is reserved for replicas of further namespaces, beside the pages that their
- * histories share.
- */
+/** The heap that is reserved for replicas of further namespaces, beside the pages that their histories share. */
 public final class ReplicaHeap {
 
     /** An idle replica with a short history. */
@@ -16,10 +13,7 @@ public final class ReplicaHeap {
     /** Its weight, and its place in the store. */
     private static final long VERSION_BYTES = 64;
 
-    /**
-     * A write counts at least 128 bytes in a history, and takes about 12 in the indexes of its
-     * keys.
-     */
+    /** A write counts at least 128 bytes in a history, and takes about 12 in the indexes of its keys. */
     private static final int HISTORY_PER_INDEX = 10;
 
     private ReplicaHeap() {}

@@ -17,13 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The voters of a namespace, and those of them that run. It is the rule for whether the namespace
- * can serve, and whether a node may stop, leave or lose its files.
+ * The voters of a namespace, and those of them that run. It is the rule for whether the namespace can serve, and
+ * whether a node may stop, leave or lose its files.
  *
  * @param rule in the notation of {@link QuorumRule}
  */
-public record RunningQuorum(
-        String namespace, String rule, Set<Integer> voters, Set<Integer> running) {
+public record RunningQuorum(String namespace, String rule, Set<Integer> voters, Set<Integer> running) {
 
     public RunningQuorum {
         voters = ImmutableSortedSet.copyOf(voters);
@@ -75,10 +74,10 @@ public record RunningQuorum(
         return switch (replica.getCourse()) {
             case JOINING -> votes;
             case LEAVING ->
-                    entry.getLeavingList().contains(replica.getNode())
-                            && (votes
-                                    || replica.getState().getEngine().isEmpty()
-                                    || !replica.getState().getProblem().isEmpty());
+                entry.getLeavingList().contains(replica.getNode())
+                        && (votes
+                                || replica.getState().getEngine().isEmpty()
+                                || !replica.getState().getProblem().isEmpty());
             case STAYING, UNRECOGNIZED -> true;
         };
     }
@@ -88,7 +87,8 @@ public record RunningQuorum(
         if (running.isEmpty()) {
             return false;
         }
-        QuorumRule quorum = QuorumRule.orMajority(rule, voters.stream().map(NodeId::of).toList());
+        QuorumRule quorum =
+                QuorumRule.orMajority(rule, voters.stream().map(NodeId::of).toList());
         Set<NodeId> up = running.stream().map(NodeId::of).collect(Collectors.toSet());
         return quorum.canElect(up) && quorum.canDecide(up);
     }
@@ -113,9 +113,7 @@ public record RunningQuorum(
         Set<Integer> missing = Sets.difference(voters, running);
         return "its voters are "
                 + voters
-                + (rule.equals(QuorumRule.MAJORITY) || rule.isEmpty()
-                        ? ""
-                        : " with the quorum " + rule)
+                + (rule.equals(QuorumRule.MAJORITY) || rule.isEmpty() ? "" : " with the quorum " + rule)
                 + (missing.isEmpty() ? "" : ", of which these do not run: " + missing);
     }
 }

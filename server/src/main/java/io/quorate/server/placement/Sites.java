@@ -28,14 +28,12 @@ final class Sites {
     private final List<PlacedGroup> groups;
     private final List<Site> sites;
 
-    Sites(
-            NamespaceCatalogOrBuilder catalog,
-            List<NamespaceNode> nodes,
-            Collection<Integer> drained) {
+    Sites(NamespaceCatalogOrBuilder catalog, List<NamespaceNode> nodes, Collection<Integer> drained) {
         this.nodes = nodes;
         this.groups = catalog.getNamespacesList().stream().map(this::placed).toList();
-        this.sites =
-                nodes.stream().map(node -> site(node, drained.contains(node.getNode()))).toList();
+        this.sites = nodes.stream()
+                .map(node -> site(node, drained.contains(node.getNode())))
+                .toList();
     }
 
     static long bytes(Namespace namespace, List<NamespaceNode> nodes) {
@@ -46,7 +44,8 @@ final class Sites {
     }
 
     private static long bytesAt(NamespaceNode node, int group) {
-        return node.getReplicasOrDefault(group, ReplicaState.getDefaultInstance()).getBytes();
+        return node.getReplicasOrDefault(group, ReplicaState.getDefaultInstance())
+                .getBytes();
     }
 
     private PlacedGroup placed(Namespace namespace) {
@@ -62,11 +61,10 @@ final class Sites {
     private Site site(NamespaceNode node, boolean isDrained) {
         NodeId id = NodeId.of(node.getNode());
         NodeRoom room = node.getRoom();
-        long coming =
-                groups.stream()
-                        .filter(group -> group.joining().contains(id))
-                        .mapToLong(group -> group.bytes() - bytesAt(node, group.group()))
-                        .sum();
+        long coming = groups.stream()
+                .filter(group -> group.joining().contains(id))
+                .mapToLong(group -> group.bytes() - bytesAt(node, group.group()))
+                .sum();
         long free = room.hasDiskBytes() ? room.getDiskBytes() / COPIES - coming : Long.MAX_VALUE;
         return new Site(
                 id,
@@ -86,14 +84,7 @@ final class Sites {
     /** The nodes for a new namespace; refuses if there are too few. */
     List<Integer> place(Namespace namespace, long bytes, int replicas) {
         List<PlacedGroup> all = new ArrayList<>(groups);
-        all.add(
-                new PlacedGroup(
-                        namespace.getGroup(),
-                        bytes,
-                        ReplicaHeap.of(namespace),
-                        List.of(),
-                        Set.of(),
-                        false));
+        all.add(new PlacedGroup(namespace.getGroup(), bytes, ReplicaHeap.of(namespace), List.of(), Set.of(), false));
         return resize(all, namespace, replicas);
     }
 
@@ -111,16 +102,12 @@ final class Sites {
         List<Integer> found = numbers(Placement.resize(sites, all, namespace.getGroup(), replicas));
         if (found.size() < replicas) {
             // A node that has just started reports in a moment, so the caller should try again.
-            long down =
-                    sites.stream()
-                            .filter(site ->
-                                    site.state() == Site.State.DOWN
-                                            && !found.contains(site.node().value()))
-                            .count();
+            long down = sites.stream()
+                    .filter(site -> site.state() == Site.State.DOWN
+                            && !found.contains(site.node().value()))
+                    .count();
             throw KvFailure.answer(
-                    found.size() + down >= replicas
-                            ? KvErrorCode.UNAVAILABLE
-                            : KvErrorCode.INVALID_OPERATION,
+                    found.size() + down >= replicas ? KvErrorCode.UNAVAILABLE : KvErrorCode.INVALID_OPERATION,
                     lack(namespace, replicas, found),
                     false);
         }
@@ -132,9 +119,7 @@ final class Sites {
         String reasons = String.join(", ", obstacles(namespace, found));
         return "namespace %s needs %d nodes, and %s; add a node, or give it fewer replicas"
                 .formatted(
-                        namespace.getName(),
-                        replicas,
-                        reasons.isEmpty() ? "the cluster has " + sites.size() : reasons);
+                        namespace.getName(), replicas, reasons.isEmpty() ? "the cluster has " + sites.size() : reasons);
     }
 
     /** For each node but these, why it cannot have a replica. */
@@ -151,15 +136,14 @@ final class Sites {
             case DOWN -> "is down";
             case FULL -> "has a full disk";
             case OPEN ->
-                    groups.stream()
-                                                    .filter(group ->
-                                                            group.nodes().contains(site.node()))
-                                                    .mapToLong(PlacedGroup::heapBytes)
-                                                    .sum()
-                                            + ReplicaHeap.of(namespace)
-                                    > site.heapBytes()
-                            ? "has no heap left for a replica with this history"
-                            : "has too little room";
+                groups.stream()
+                                                .filter(group -> group.nodes().contains(site.node()))
+                                                .mapToLong(PlacedGroup::heapBytes)
+                                                .sum()
+                                        + ReplicaHeap.of(namespace)
+                                > site.heapBytes()
+                        ? "has no heap left for a replica with this history"
+                        : "has too little room";
         };
     }
 

@@ -11,26 +11,23 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Runs a given step, which proposes a command, whenever a deadline in the replicated state is due
- * according to the group's time (see {@link Clocks}).
+ * Runs a given step, which proposes a command, whenever a deadline in the replicated state is due according to the
+ * group's time (see {@link Clocks}).
  */
 final class DeadlineTask {
 
-    /**
-     * The pause between two runs of {@link #step}, so that a single run handles deadlines that are
-     * close together.
-     */
+    /** The pause between two runs of {@link #step}, so that a single run handles deadlines that are close together. */
     private static final long PAUSE_MILLIS = 5;
 
     /**
-     * The delay before {@link #step} is retried after it has proposed no command, for example
-     * because this node is not the leader.
+     * The delay before {@link #step} is retried after it has proposed no command, for example because this node is not
+     * the leader.
      */
     private static final long RETRY_MILLIS = 25;
 
     /**
-     * The longest sleep before the time is checked again. The estimate of the group's time can jump
-     * when the clocks of other nodes become known.
+     * The longest sleep before the time is checked again. The estimate of the group's time can jump when the clocks of
+     * other nodes become known.
      */
     private static final long SLEEP_MILLIS_MAX = 500;
 
@@ -90,8 +87,8 @@ final class DeadlineTask {
     }
 
     /**
-     * The pause before {@link #step} runs again. One run handles a bounded number of deadlines, so
-     * there is no pause if more are already due.
+     * The pause before {@link #step} runs again. One run handles a bounded number of deadlines, so there is no pause if
+     * more are already due.
      */
     private long pauseAfterStep() {
         return nextDeadline.getAsLong() <= store.timeMillis() ? 0 : PAUSE_MILLIS;

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Proposes a time tick, the command that deletes expired keys, whenever a deadline is due. Only the
- * leader proposes it, and only if every member can apply it.
+ * Proposes a time tick, the command that deletes expired keys, whenever a deadline is due. Only the leader proposes it,
+ * and only if every member can apply it.
  */
 public final class KeyExpiry implements NodeService {
     private final ConsensusEngine engine;
@@ -32,13 +32,8 @@ public final class KeyExpiry implements NodeService {
         this.engine = engine;
         this.database = database;
         this.members = members;
-        this.task =
-                new DeadlineTask(
-                        store,
-                        clocks,
-                        scheduler,
-                        () -> store.programs().deadlines().next(),
-                        this::proposeTimeTick);
+        this.task = new DeadlineTask(
+                store, clocks, scheduler, () -> store.programs().deadlines().next(), this::proposeTimeTick);
     }
 
     @Override

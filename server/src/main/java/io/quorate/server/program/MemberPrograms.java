@@ -31,16 +31,15 @@ import java.util.stream.Stream;
 /**
  * Decides which version of a program the members can run. Thread-safe.
  *
- * <p>A member has the programs that it last reported. If it has not reported, it is assumed to have
- * a program if, according to the replicated state, it was a member during an earlier call of that
- * program. So programs can still be called while a minority is down.
+ * <p>A member has the programs that it last reported. If it has not reported, it is assumed to have a program if,
+ * according to the replicated state, it was a member during an earlier call of that program. So programs can still be
+ * called while a minority is down.
  *
  * <p>In a further namespace, the first call of a version also needs the {@link ClusterPrograms}.
  */
 public final class MemberPrograms {
     /** The jars whose programs come with a release, and cannot be added to an older one. */
-    private static final Pattern RELEASED_JAR =
-            Pattern.compile("(server|kv-(resp|etcd|storage-api))-\\d.*\\.jar");
+    private static final Pattern RELEASED_JAR = Pattern.compile("(server|kv-(resp|etcd|storage-api))-\\d.*\\.jar");
 
     private final PeerDirectory peers;
     private final Programs own;
@@ -88,10 +87,9 @@ public final class MemberPrograms {
     }
 
     /**
-     * Whether calls may be proposed as a {@link LimitedCall}, which caps their steps and changes.
-     * The first such call requires all members to be running, since a member that is down may
-     * restart with an older build, which cannot apply the call. Every build with further namespaces
-     * can.
+     * Whether calls may be proposed as a {@link LimitedCall}, which caps their steps and changes. The first such call
+     * requires all members to be running, since a member that is down may restart with an older build, which cannot
+     * apply the call. Every build with further namespaces can.
      */
     boolean mayLimitCalls(List<NodeId> members) {
         return cluster.isPresent() || mayUse(LimitedCall.ID, members);
@@ -102,9 +100,7 @@ public final class MemberPrograms {
         return mayUse(MergedCall.ID, members);
     }
 
-    /**
-     * Whether calls may be bounded. The first {@link BoundedCall} ends the way back for all nodes.
-     */
+    /** Whether calls may be bounded. The first {@link BoundedCall} ends the way back for all nodes. */
     public boolean mayBoundCalls(List<NodeId> members) {
         return allHave(BoundedCall.ID, members)
                 && (used.get().containsKey(BoundedCall.ID.name())
@@ -117,12 +113,8 @@ public final class MemberPrograms {
                 && (used.get().containsKey(feature.name()) || peers.allSupport(feature, members));
     }
 
-    /**
-     * The arguments of a call, with limits that every member can afford if the program takes
-     * limits.
-     */
-    List<Bytes> arguments(
-            ProgramId program, ProgramCall call, CallLimits ofLeader, List<NodeId> members) {
+    /** The arguments of a call, with limits that every member can afford if the program takes limits. */
+    List<Bytes> arguments(ProgramId program, ProgramCall call, CallLimits ofLeader, List<NodeId> members) {
         CallLimits limits = ofLeader;
         for (NodeId member : members) {
             limits = limits.within(peers.callBytesMax(member));
@@ -154,8 +146,8 @@ public final class MemberPrograms {
     }
 
     /**
-     * The newest version of a program that all members have; empty if there is none, or if a newer
-     * version has already been called.
+     * The newest version of a program that all members have; empty if there is none, or if a newer version has already
+     * been called.
      */
     Optional<ProgramId> common(String name, List<NodeId> members) {
         ProgramUse last = used.get().get(name);
@@ -173,9 +165,9 @@ public final class MemberPrograms {
     }
 
     /**
-     * Whether a version may be called for the first time. One that makes a downgrade impossible
-     * waits while any node sets {@code kv.allow_downgrade}. A node with that setting does not
-     * announce the {@link LimitedCall} feature, so {@link #mayLimitCalls} serves as the test.
+     * Whether a version may be called for the first time. One that makes a downgrade impossible waits while any node
+     * sets {@code kv.allow_downgrade}. A node with that setting does not announce the {@link LimitedCall} feature, so
+     * {@link #mayLimitCalls} serves as the test.
      */
     private boolean mayBegin(ProgramId version, List<NodeId> members) {
         return cluster.map(nodes -> nodes.mayBegin(version))
@@ -192,8 +184,8 @@ public final class MemberPrograms {
     }
 
     /**
-     * The versions of program {@code name} that at least one node has, plus the version that its
-     * latest call used, newest first. Versions older than that one are left out.
+     * The versions of program {@code name} that at least one node has, plus the version that its latest call used,
+     * newest first. Versions older than that one are left out.
      */
     private TreeSet<ProgramId> versions(String name) {
         TreeSet<ProgramId> versions = new TreeSet<>(Comparator.comparingInt(id -> -id.version()));
@@ -210,8 +202,8 @@ public final class MemberPrograms {
     }
 
     /**
-     * Explains why there is no version of program {@code name} that all {@code members} can run
-     * (see {@link #common}), and what to do about it.
+     * Explains why there is no version of program {@code name} that all {@code members} can run (see {@link #common}),
+     * and what to do about it.
      */
     String problem(String name, List<NodeId> members) {
         TreeSet<ProgramId> versions = versions(name);
@@ -230,37 +222,34 @@ public final class MemberPrograms {
                         cluster.stream().flatMap(nodes -> nodes.without(newest).stream()))
                 .map(member -> problem(member, peers.features(member), newest))
                 .findFirst()
-                .orElse(
-                        "the first call of "
-                                + newest
-                                + " needs every member to be up, upgraded, and started without kv.allow_downgrade");
+                .orElse("the first call of "
+                        + newest
+                        + " needs every member to be up, upgraded, and started without kv.allow_downgrade");
     }
 
     /**
-     * Why a node cannot get a replica of this further namespace; empty if it has all programs in
-     * use. While a member lacks one, all calls of it are refused.
+     * Why a node cannot get a replica of this further namespace; empty if it has all programs in use. While a member
+     * lacks one, all calls of it are refused.
      */
     public Optional<String> obstacleToJoin(NodeId node) {
         Optional<Features> reported = peers.features(node);
         return used.get().values().stream()
                 .map(ProgramUse::program)
                 .filter(program -> own.all().containsKey(program) || program.equals(BoundedCall.ID))
-                .filter(program ->
-                        !reported.map(features -> features.has(program))
-                                .orElseGet(() -> ClusterPrograms.isBaseline(program)))
+                .filter(program -> !reported.map(features -> features.has(program))
+                        .orElseGet(() -> ClusterPrograms.isBaseline(program)))
                 .min(Comparator.comparing(ProgramId::name))
                 .map(program -> problem(node, reported, program));
     }
 
     /**
-     * Why a further namespace must not begin with a state that has called a version; empty if it
-     * may. Ask {@code default}.
+     * Why a further namespace must not begin with a state that has called a version; empty if it may. Ask
+     * {@code default}.
      *
-     * @param hasBegun whether a further namespace uses that version. If any namespace does, the way
-     *     back has ended, and only a node that is known to lack it is an obstacle
+     * @param hasBegun whether a further namespace uses that version. If any namespace does, the way back has ended, and
+     *     only a node that is known to lack it is an obstacle
      */
-    public Optional<String> obstacleToRestore(
-            ProgramId version, boolean hasBegun, List<NodeId> nodes) {
+    public Optional<String> obstacleToRestore(ProgramId version, boolean hasBegun, List<NodeId> nodes) {
         if (hasOnlyOlder(version)) {
             return Optional.of("this node has only older versions: upgrade all nodes first");
         }
@@ -268,17 +257,14 @@ public final class MemberPrograms {
             return Optional.empty();
         }
         ProgramUse last = used.get().get(version.name());
-        boolean isInUse =
-                hasBegun || (last != null && last.program().version() >= version.version());
+        boolean isInUse = hasBegun || (last != null && last.program().version() >= version.version());
         return without(version, nodes).stream()
                 .filter(node -> !isInUse || peers.features(node).isPresent())
                 .findFirst()
                 .map(node -> problem(node, peers.features(node), version))
-                .or(() ->
-                        isInUse || mayBegin(version, nodes)
-                                ? Optional.empty()
-                                : Optional.of(
-                                        "a node has kv.allow_downgrade: restart it without that"));
+                .or(() -> isInUse || mayBegin(version, nodes)
+                        ? Optional.empty()
+                        : Optional.of("a node has kv.allow_downgrade: restart it without that"));
     }
 
     /** Whether this node has a program, but no version that can read the data of this one. */
@@ -311,12 +297,11 @@ public final class MemberPrograms {
         if (Programs.isReserved(program.name())) {
             return "upgrade it";
         }
-        String jar =
-                peers.allFeatures().stream()
-                        .map(each -> each.jars().getOrDefault(program, ""))
-                        .filter(file -> !file.isEmpty())
-                        .findFirst()
-                        .orElse("the program's jar");
+        String jar = peers.allFeatures().stream()
+                .map(each -> each.jars().getOrDefault(program, ""))
+                .filter(file -> !file.isEmpty())
+                .findFirst()
+                .orElse("the program's jar");
         return RELEASED_JAR.matcher(jar).matches()
                 ? "upgrade it to the release that has " + jar
                 : "restart it with " + jar + " in QUORATE_PLUGINS";

@@ -52,24 +52,22 @@ public final class MissingPrograms implements NodeService, StatusPart {
     }
 
     /**
-     * Describes the missing program that this node waits for; empty unless the node has stopped at
-     * a committed call of a program that it lacks. The text continues a sentence that begins with
-     * the node's name, such as "node 1".
+     * Describes the missing program that this node waits for; empty unless the node has stopped at a committed call of
+     * a program that it lacks. The text continues a sentence that begins with the node's name, such as "node 1".
      */
     public Optional<String> waiting() {
         return state.awaited()
-                .map(program ->
-                        "waits for "
-                                + program
-                                + ", which the cluster has called: "
-                                + members.advice(program)
-                                + ", and it continues where it stopped");
+                .map(program -> "waits for "
+                        + program
+                        + ", which the cluster has called: "
+                        + members.advice(program)
+                        + ", and it continues where it stopped");
     }
 
     /**
-     * Why this build cannot run the replica: it is {@link #waiting}, or has only older versions of
-     * a program than the state needs. A program of which it has no version may be one that is being
-     * removed from all nodes. The text continues a sentence that begins with the node's name.
+     * Why this build cannot run the replica: it is {@link #waiting}, or has only older versions of a program than the
+     * state needs. A program of which it has no version may be one that is being removed from all nodes. The text
+     * continues a sentence that begins with the node's name.
      */
     public Optional<String> unsupported() {
         return waiting().or(this::outdated);
@@ -84,8 +82,8 @@ public final class MissingPrograms implements NodeService, StatusPart {
     }
 
     /**
-     * Why a program that the cluster uses cannot be called. The leader checks that all members have
-     * the programs; a follower checks only itself.
+     * Why a program that the cluster uses cannot be called. The leader checks that all members have the programs; a
+     * follower checks only itself.
      */
     private Optional<String> problem() {
         if (state.used().isEmpty()) {
@@ -93,10 +91,9 @@ public final class MissingPrograms implements NodeService, StatusPart {
         }
         EngineStatus status = engine.status();
         List<NodeId> ids = status.leading() ? MemberPrograms.idsOf(status) : List.of(status.node());
-        String effect =
-                members.allHave(TimeToLive.ID, ids)
-                        ? "calls of a program are refused"
-                        : "calls of programs are refused and keys do not expire";
+        String effect = members.allHave(TimeToLive.ID, ids)
+                ? "calls of a program are refused"
+                : "calls of programs are refused and keys do not expire";
         return members.inUse().stream()
                 .map(ProgramId::name)
                 .filter(name -> members.common(name, ids).isEmpty())
@@ -117,9 +114,8 @@ public final class MissingPrograms implements NodeService, StatusPart {
         peers.ownFeatures().addTo(status);
         problem().ifPresent(text -> StatusPart.explain(status.setProgramProblem(text), text));
         waiting()
-                .ifPresent(text ->
-                        status.setHealth(NodeHealth.WAITING.word())
-                                .setExplanation(text)
-                                .setProgramProblem("node " + status.getNode() + " " + text));
+                .ifPresent(text -> status.setHealth(NodeHealth.WAITING.word())
+                        .setExplanation(text)
+                        .setProgramProblem("node " + status.getNode() + " " + text));
     }
 }

@@ -26,13 +26,13 @@ import java.util.concurrent.CompletionStage;
 /**
  * Turns a client's call of a program into a command.
  *
- * <p>Invariant: a call is proposed only with a version of the program, and in a form of command,
- * that every member can apply.
+ * <p>Invariant: a call is proposed only with a version of the program, and in a form of command, that every member can
+ * apply.
  */
 public final class ProgramCommands {
     /**
-     * How long a program call waits for members that have not yet reported to this node which
-     * programs they have, or what their clocks read.
+     * How long a program call waits for members that have not yet reported to this node which programs they have, or
+     * what their clocks read.
      */
     private static final Duration REPORT_TIMEOUT = Duration.ofMillis(1_500);
 
@@ -42,8 +42,8 @@ public final class ProgramCommands {
     private final CallLimits callLimits;
 
     /**
-     * The most bytes that one call may change. It depends on the heap size, because several copies
-     * of the changes are on the heap while the call is applied.
+     * The most bytes that one call may change. It depends on the heap size, because several copies of the changes are
+     * on the heap while the call is applied.
      */
     private final int changedBytesMax;
 
@@ -53,19 +53,12 @@ public final class ProgramCommands {
     private final Scheduler scheduler;
 
     public ProgramCommands(
-            NodeConfig config,
-            ConsensusEngine engine,
-            MemberPrograms members,
-            Clocks clocks,
-            Scheduler scheduler) {
+            NodeConfig config, ConsensusEngine engine, MemberPrograms members, Clocks clocks, Scheduler scheduler) {
         this.limits = config.kvLimits();
         this.callLimits = config.callLimits();
         long affordable = ProcessLimits.current().scaled(ProgramContext.CHANGED_BYTES_MAX);
         this.changedBytesMax =
-                (int)
-                        Math.min(
-                                ProgramContext.CHANGED_BYTES_MAX,
-                                Math.max(2L * limits.commandBytesMax(), affordable));
+                (int) Math.min(ProgramContext.CHANGED_BYTES_MAX, Math.max(2L * limits.commandBytesMax(), affordable));
         this.engine = engine;
         this.members = members;
         this.clocks = clocks;
@@ -75,17 +68,14 @@ public final class ProgramCommands {
     /**
      * The command for a call.
      *
-     * @return completes exceptionally with {@link ProgramMissingException} if a member may lack the
-     *     program, or with a {@link io.quorate.api.ConsensusException} if the call can be retried
+     * @return completes exceptionally with {@link ProgramMissingException} if a member may lack the program, or with a
+     *     {@link io.quorate.api.ConsensusException} if the call can be retried
      */
     public CompletionStage<KvCommand.Run> of(ProgramCall call) {
         return attempt(call, scheduler.nanoTime());
     }
 
-    /**
-     * The command that wakes a program; empty unless this node leads, and all members have the
-     * program.
-     */
+    /** The command that wakes a program; empty unless this node leads, and all members have the program. */
     Optional<KvCommand.Run> wakeUp(String name) {
         EngineStatus status = engine.status();
         if (!status.leading() || clocks.awaitsComparison()) {
@@ -94,18 +84,14 @@ public final class ProgramCommands {
         List<NodeId> ids = MemberPrograms.idsOf(status);
         return members.common(name, ids)
                 .map(program ->
-                        LimitedCall.wakeUp(
-                                new KvCommand.Run(program, List.of(), limits, ids),
-                                changedBytesMax));
+                        LimitedCall.wakeUp(new KvCommand.Run(program, List.of(), limits, ids), changedBytesMax));
     }
 
     private CompletionStage<KvCommand.Run> attempt(ProgramCall call, long startNanos) {
         EngineStatus status = engine.status();
         if (!status.leading()) {
             return CompletableFuture.failedStage(
-                    new ConsensusError.NotLeader(
-                                    status.leader().flatMap(status.membership()::member))
-                            .asException());
+                    new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member)).asException());
         }
         List<NodeId> ids = MemberPrograms.idsOf(status);
         Optional<ProgramId> program = members.common(call.program(), ids);
@@ -118,9 +104,7 @@ public final class ProgramCommands {
         boolean mayChange = program.isPresent() || !members.haveAllReported(ids);
         if (mayChange && scheduler.nanoTime() - startNanos < REPORT_TIMEOUT.toNanos()) {
             return CompletableFuture.completedFuture(call)
-                    .thenComposeAsync(
-                            same -> attempt(same, startNanos),
-                            retry -> scheduler.after(RETRY_MILLIS, retry));
+                    .thenComposeAsync(same -> attempt(same, startNanos), retry -> scheduler.after(RETRY_MILLIS, retry));
         }
         return CompletableFuture.failedStage(
                 program.isPresent()

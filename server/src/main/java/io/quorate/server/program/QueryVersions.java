@@ -6,8 +6,8 @@ import io.quorate.kv.state.VersionedStore;
 import io.quorate.server.lifecycle.NodeService;
 
 /**
- * Lets queries use a new version of a program as soon as all members have it. Program calls that go
- * through the log switch to it on the same condition.
+ * Lets queries use a new version of a program as soon as all members have it. Program calls that go through the log
+ * switch to it on the same condition.
  */
 public final class QueryVersions implements NodeService {
 

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Chooses the time from which the versions of a restored cluster continue. A time that is too early
- * could repeat the versions of an earlier restore, and one that is too late would let a later
- * restore fall below this one. So the leader does not trust its own clock alone.
+ * Chooses the time from which the versions of a restored cluster continue. A time that is too early could repeat the
+ * versions of an earlier restore, and one that is too late would let a later restore fall below this one. So the leader
+ * does not trust its own clock alone.
  */
 final class ResumptionTime {
 

@@ -2,7 +2,6 @@ package io.quorate.server.program;
 
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineStatus;
-import io.quorate.support.session.ClockReadings;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.state.RestoredState;
 import io.quorate.kv.state.VersionedStore;
@@ -12,6 +11,7 @@ import io.quorate.server.lifecycle.NodeService;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.RecurringTask;
 import io.quorate.server.thread.Scheduler;
+import io.quorate.support.session.ClockReadings;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -83,14 +83,11 @@ public final class StateResumption implements NodeService {
         }
         EngineStatus status = engine.status();
         OptionalLong nowMillis =
-                status.leading()
-                        ? time.millis(status.membership().members().size())
-                        : OptionalLong.empty();
+                status.leading() ? time.millis(status.membership().members().size()) : OptionalLong.empty();
         if (nowMillis.isEmpty()) {
             return RecurringTask.againAfter(RETRY_MILLIS);
         }
-        return database.execute(
-                        RestoredState.resume(nowMillis.getAsLong(), limits), Optional.empty())
+        return database.execute(RestoredState.resume(nowMillis.getAsLong(), limits), Optional.empty())
                 .thenApply(version -> {
                     LOG.info("the restored cluster continues at version {}", version);
                     return RecurringTask.IDLE;

@@ -21,20 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes the {@link VersionedStore#UPGRADE upgrade of the state} once every member supports it.
- * The upgrade rules out a downgrade, since older builds cannot read the new state. So a cluster
- * that is hardly used, with fewer than {@link #POSITION_MIN} applied positions, is left as it is,
- * unless it has keys that expire.
+ * Proposes the {@link VersionedStore#UPGRADE upgrade of the state} once every member supports it. The upgrade rules out
+ * a downgrade, since older builds cannot read the new state. So a cluster that is hardly used, with fewer than
+ * {@link #POSITION_MIN} applied positions, is left as it is, unless it has keys that expire.
  */
 public final class StateUpgrade implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(StateUpgrade.class);
 
     static final long POSITION_MIN = 1_000;
 
-    /**
-     * The delay between checks while commands are being applied but the upgrade is not possible
-     * yet.
-     */
+    /** The delay between checks while commands are being applied but the upgrade is not possible yet. */
     private static final long PAUSE_MILLIS = 100;
 
     private final KvLimits limits;
@@ -85,9 +81,7 @@ public final class StateUpgrade implements NodeService {
                 || !peers.allSupport(VersionedStore.UPGRADE, members)) {
             return RecurringTask.againAfter(RecurringTask.IDLE);
         }
-        return database.execute(
-                        new KvCommand.Run(VersionedStore.UPGRADE, List.of(), limits, members),
-                        Optional.empty())
+        return database.execute(new KvCommand.Run(VersionedStore.UPGRADE, List.of(), limits, members), Optional.empty())
                 .thenApply(version -> {
                     LOG.info(
                             "the state has format {} from version {} on; older builds cannot read it",

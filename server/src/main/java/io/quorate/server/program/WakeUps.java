@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes a wake-up for each program whose wake time is due. Only the leader proposes it, and only
- * if every member has the program.
+ * Proposes a wake-up for each program whose wake time is due. Only the leader proposes it, and only if every member has
+ * the program.
  */
 public final class WakeUps implements NodeService {
 
@@ -44,9 +44,7 @@ public final class WakeUps implements NodeService {
         this.gate = gate;
         this.commands = commands;
         this.clocks = clocks;
-        this.task =
-                new DeadlineTask(
-                        store, clocks, scheduler, this::nextWakeTime, this::wakeDuePrograms);
+        this.task = new DeadlineTask(store, clocks, scheduler, this::nextWakeTime, this::wakeDuePrograms);
     }
 
     @Override
@@ -54,10 +52,7 @@ public final class WakeUps implements NodeService {
         task.start();
     }
 
-    /**
-     * The earliest wake time of any program. Ignores programs whose jars were removed, since
-     * nothing can wake them.
-     */
+    /** The earliest wake time of any program. Ignores programs whose jars were removed, since nothing can wake them. */
     private long nextWakeTime() {
         long next = Keyspace.NEVER;
         for (Map.Entry<String, Long> wake : state.wakeTimes().entrySet()) {
@@ -70,20 +65,13 @@ public final class WakeUps implements NodeService {
 
     private Optional<CompletionStage<?>> wakeDuePrograms() {
         long now = clocks.comparedMillis();
-        CompletableFuture<?>[] proposed =
-                state.wakeTimes().entrySet().stream()
-                        .filter(wake -> wake.getValue() <= now)
-                        .map(Map.Entry::getKey)
-                        .sorted()
-                        .flatMap(program ->
-                                commands
-                                        .wakeUp(program)
-                                        .map(command -> propose(program, command))
-                                        .stream())
-                        .toArray(CompletableFuture<?>[]::new);
-        return proposed.length == 0
-                ? Optional.empty()
-                : Optional.of(CompletableFuture.allOf(proposed));
+        CompletableFuture<?>[] proposed = state.wakeTimes().entrySet().stream()
+                .filter(wake -> wake.getValue() <= now)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .flatMap(program -> commands.wakeUp(program).map(command -> propose(program, command)).stream())
+                .toArray(CompletableFuture<?>[]::new);
+        return proposed.length == 0 ? Optional.empty() : Optional.of(CompletableFuture.allOf(proposed));
     }
 
     private CompletableFuture<Long> propose(String program, KvCommand.Run command) {

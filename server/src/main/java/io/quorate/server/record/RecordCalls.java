@@ -41,15 +41,12 @@ public final class RecordCalls {
     private final ProgramCalls retrying;
 
     public RecordCalls(String program, KvGroup group, Supplier<Optional<String>> whyNobodyLeads) {
-        this.query =
-                QueryRequest.newBuilder()
-                        .setProgramCall(ProgramCall.newBuilder().setProgram(program))
-                        .build();
+        this.query = QueryRequest.newBuilder()
+                .setProgramCall(ProgramCall.newBuilder().setProgram(program))
+                .build();
         this.self = group.node().config().self();
         this.group = group;
-        this.own =
-                group.forwardingFor(
-                        new MethodTable(new Failures(member -> "", whyNobodyLeads)), member -> "");
+        this.own = group.forwardingFor(new MethodTable(new Failures(member -> "", whyNobodyLeads)), member -> "");
         this.loop = new SchedulerLoop(group.node().scheduler());
         this.retrying = new ProgramCalls(new LeaderFirst(), loop);
     }
@@ -75,40 +72,35 @@ public final class RecordCalls {
     }
 
     /**
-     * Replaces the record of a revision, and returns the new one; empty if another change came
-     * first. Only one write may run at a time.
+     * Replaces the record of a revision, and returns the new one; empty if another change came first. Only one write
+     * may run at a time.
      */
     public CompletionStage<OptionalLong> write(long revision, Message body) {
-        ProgramCall call =
-                query.getProgramCall().toBuilder()
-                        .addArguments(
-                                ByteString.copyFrom(
-                                        RecordProgram.revision(revision).asByteBuffer()))
-                        .addArguments(body.toByteString())
-                        .build();
+        ProgramCall call = query.getProgramCall().toBuilder()
+                .addArguments(
+                        ByteString.copyFrom(RecordProgram.revision(revision).asByteBuffer()))
+                .addArguments(body.toByteString())
+                .build();
         return onLoop(() -> retrying.write(call))
-                .thenApply(reply ->
-                        reply.isEmpty()
-                                ? OptionalLong.empty()
-                                : OptionalLong.of(reply.asReadOnlyByteBuffer().getLong()));
+                .thenApply(reply -> reply.isEmpty()
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(reply.asReadOnlyByteBuffer().getLong()));
     }
 
     /** Completes once each member has applied all earlier changes, or has failed to answer. */
     public CompletableFuture<Void> awaitMembers() {
-        return CompletableFuture.allOf(
-                group.engine().status().membership().members().stream()
-                        .map(Member::id)
-                        .filter(this::isPeer)
-                        .map(peer -> queryAt(peer).handle((reply, failure) -> peer))
-                        .toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(group.engine().status().membership().members().stream()
+                .map(Member::id)
+                .filter(this::isPeer)
+                .map(peer -> queryAt(peer).handle((reply, failure) -> peer))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Asks the leader first, so that a node that lags need not catch up before it serves. */
     private CompletionStage<QueryReply> query() {
         Optional<NodeId> leader = group.engine().status().leader().filter(this::isPeer);
         return leader.isPresent()
-                ? queryAt(leader.get())
-                        .exceptionallyCompose(failure -> own.call(KvMethod.QUERY, query))
+                ? queryAt(leader.get()).exceptionallyCompose(failure -> own.call(KvMethod.QUERY, query))
                 : own.call(KvMethod.QUERY, query);
     }
 
@@ -133,16 +125,12 @@ public final class RecordCalls {
         // The cast is safe: the only query is that of the record.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
-            return method == KvMethod.QUERY
-                    ? (CompletionStage<A>) query()
-                    : own.call(method, request);
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
+            return method == KvMethod.QUERY ? (CompletionStage<A>) query() : own.call(method, request);
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             return own.open(method, request, sink);
         }
     }

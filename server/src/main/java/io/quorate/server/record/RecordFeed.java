@@ -17,11 +17,8 @@ public final class RecordFeed implements EarlyListener {
     private final Consumer<StoredRecord> consumer;
     private Runnable stopListening = () -> {};
 
-    /**
-     * @param consumer may get an older record after a newer one, and must not block
-     */
-    public RecordFeed(
-            String program, KvGroup group, VersionedStore store, Consumer<StoredRecord> consumer) {
+    /** @param consumer may get an older record after a newer one, and must not block */
+    public RecordFeed(String program, KvGroup group, VersionedStore store, Consumer<StoredRecord> consumer) {
         this.program = program;
         this.group = group;
         this.store = store;
@@ -50,12 +47,11 @@ public final class RecordFeed implements EarlyListener {
 
     private void loadApplied() {
         if (store.programs().used().containsKey(program)) {
-            Bytes record =
-                    store.programs()
-                            .query(
-                                    new ProgramCall(program, List.of()),
-                                    group.node().config().kvLimits(),
-                                    group.node().scheduler().wallMillis());
+            Bytes record = store.programs()
+                    .query(
+                            new ProgramCall(program, List.of()),
+                            group.node().config().kvLimits(),
+                            group.node().scheduler().wallMillis());
             consumer.accept(StoredRecord.decode(record.asByteBuffer()));
         }
     }

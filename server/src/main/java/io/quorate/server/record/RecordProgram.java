@@ -10,13 +10,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Stores one record: its revision in 8 bytes, then a body that this program does not interpret. So
- * no rule about the body is replicated code.
+ * Stores one record: its revision in 8 bytes, then a body that this program does not interpret. So no rule about the
+ * body is replicated code.
  *
  * <ul>
  *   <li>Without arguments, it replies with the record, which is empty if none was stored.
- *   <li>With a revision and a body, it stores the body if that revision is the stored one. It then
- *       emits the record, and replies with the new revision. Otherwise the reply is empty.
+ *   <li>With a revision and a body, it stores the body if that revision is the stored one. It then emits the record,
+ *       and replies with the new revision. Otherwise the reply is empty.
  * </ul>
  */
 public abstract class RecordProgram implements KvProgram {

@@ -11,9 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A marker file that names a damaged file until its repair has been reported. Without the marker,
- * the damage could go unreported: the next start finds no damage if, for example, the damaged log
- * segment was deleted after a snapshot.
+ * A marker file that names a damaged file until its repair has been reported. Without the marker, the damage could go
+ * unreported: the next start finds no damage if, for example, the damaged log segment was deleted after a snapshot.
  */
 final class DamageMark {
 
@@ -26,8 +25,8 @@ final class DamageMark {
     }
 
     /**
-     * Writes the marker file if {@code error} reports a damaged file. A failure to write it is only
-     * logged, since no repair depends on the marker.
+     * Writes the marker file if {@code error} reports a damaged file. A failure to write it is only logged, since no
+     * repair depends on the marker.
      */
     void set(ConsensusError error) {
         if (error instanceof ConsensusError.Corrupt damage) {

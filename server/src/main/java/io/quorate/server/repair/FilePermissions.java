@@ -1,7 +1,7 @@
 package io.quorate.server.repair;
 
-import io.quorate.support.DirectoryLock;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -20,8 +20,7 @@ public final class FilePermissions {
     /** This folder is at the root of some file systems, and only root may access it. */
     private static final String LOST_AND_FOUND = "lost+found";
 
-    private static final FilePermissions OF_THIS_PROCESS =
-            new FilePermissions(FilePermissions::isDeniedToThisProcess);
+    private static final FilePermissions OF_THIS_PROCESS = new FilePermissions(FilePermissions::isDeniedToThisProcess);
 
     private final BiPredicate<Path, AccessMode> isDenied;
 
@@ -56,9 +55,7 @@ public final class FilePermissions {
         return parent != null && Files.notExists(path) ? nearestExisting(parent) : path;
     }
 
-    /**
-     * @param isWritten whether a file must be writable; folders always must
-     */
+    /** @param isWritten whether a file must be writable; folders always must */
     private Optional<Path> firstDenied(Path path, Predicate<Path> isWritten) {
         boolean isFolder = Files.isDirectory(path);
         if (isDenied.test(path, AccessMode.READ)

@@ -3,7 +3,6 @@ package io.quorate.server.repair;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Providers;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
@@ -20,6 +19,7 @@ import io.quorate.server.config.NodeFolder;
 import io.quorate.server.config.Part;
 import io.quorate.server.digest.Rebuild;
 import io.quorate.server.http.RepairProbes;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,10 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Repairs the damaged files that keep a node from starting. {@link ScrubService} takes over once
- * the node runs.
- */
+/** Repairs the damaged files that keep a node from starting. {@link ScrubService} takes over once the node runs. */
 public final class NodeRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRepair.class);
@@ -39,10 +36,7 @@ public final class NodeRepair {
     /** Opens the parts of the node that a repair needs. */
     public interface Parts extends RepairableGroup.Connector {
 
-        /**
-         * The context for opening the storage. The engine named in it matters only if the storage
-         * is new.
-         */
+        /** The context for opening the storage. The engine named in it matters only if the storage is new. */
         StorageContext storageContext();
 
         /** Opens the store, and checks its files if repair is enabled for this node. */
@@ -80,13 +74,12 @@ public final class NodeRepair {
             return false;
         }
         StorageProvider provider = Providers.storages().named(config.storage());
-        return RepairableGroup.isOn(
-                provider, Settings.of(provider, config.settingsOf(Part.STORAGE)));
+        return RepairableGroup.isOn(provider, Settings.of(provider, config.settingsOf(Part.STORAGE)));
     }
 
     /**
-     * Runs the start of the node, and again while it fails for lack of disk space. Answers probes
-     * once the start is held up.
+     * Runs the start of the node, and again while it fails for lack of disk space. Answers probes once the start is
+     * held up.
      */
     public <T> T start(Supplier<T> node) {
         StoreFolder store = new StoreFolder(config.dataDirectory());
@@ -106,8 +99,8 @@ public final class NodeRepair {
     }
 
     /**
-     * Repairs the log and the snapshot, before a {@link Rebuild} fetches another member's state. In
-     * this order, that state is not older than a snapshot that the repair has fetched.
+     * Repairs the log and the snapshot, before a {@link Rebuild} fetches another member's state. In this order, that
+     * state is not older than a snapshot that the repair has fetched.
      */
     public void repairBeforeRebuild() {
         if (!isOn(config) || !new NodeFolder(config.dataDirectory()).hasLog()) {
@@ -148,8 +141,7 @@ public final class NodeRepair {
                 throw new ConsensusError.Corrupt(
                                 damage.file(),
                                 damage.offset(),
-                                damage.detail()
-                                        + "; it cannot be repaired: the log is empty, and there is no peer")
+                                damage.detail() + "; it cannot be repaired: the log is empty, and there is no peer")
                         .asException();
             }
             damagedStore.setAside();
@@ -159,8 +151,7 @@ public final class NodeRepair {
         try (KvStore store = parts.openStore()) {
             applied = store.appliedPosition();
         } catch (ConsensusException e) {
-            if (!(e.error() instanceof ConsensusError.Corrupt storeDamage)
-                    || !parts.isInStore(storeDamage)) {
+            if (!(e.error() instanceof ConsensusError.Corrupt storeDamage) || !parts.isInStore(storeDamage)) {
                 throw e;
             }
             repair(storeDamage);
@@ -174,10 +165,7 @@ public final class NodeRepair {
         try {
             files().repair(damage, applied, config.members(), parts, report::progress)
                     .ifPresent(took ->
-                            report.repaired(
-                                    damage.file()
-                                            + " was damaged or missing, and the repair took "
-                                            + took));
+                            report.repaired(damage.file() + " was damaged or missing, and the repair took " + took));
         } catch (ConsensusException e) {
             if (e.error() instanceof ConsensusError.Corrupt cause && !cause.equals(damage)) {
                 throw new ConsensusException(
@@ -193,12 +181,11 @@ public final class NodeRepair {
 
     RepairableGroup files() {
         if (files == null) {
-            files =
-                    new RepairableGroup(
-                            parts.storageContext(),
-                            ReservedGroups.SERVER_STATE,
-                            Engines.onClassPath(config::engineSettings),
-                            parts.housekeeping());
+            files = new RepairableGroup(
+                    parts.storageContext(),
+                    ReservedGroups.SERVER_STATE,
+                    Engines.onClassPath(config::engineSettings),
+                    parts.housekeeping());
         }
         return files;
     }
@@ -223,21 +210,18 @@ public final class NodeRepair {
     }
 
     /**
-     * Removes what a repair has left behind (the damaged store, and the {@link DamageMark}), and
-     * reports the repair. Called once the node has started.
+     * Removes what a repair has left behind (the damaged store, and the {@link DamageMark}), and reports the repair.
+     * Called once the node has started.
      */
     void finish() {
         try {
             if (damagedStore.delete()) {
-                report.repaired(
-                        "the store was damaged, and is built again from the snapshot and the log");
+                report.repaired("the store was damaged, and is built again from the snapshot and the log");
             }
             mark.take()
                     .filter(file -> report.isEmpty())
                     .ifPresent(file ->
-                            report.repaired(
-                                    file
-                                            + " was damaged or missing, and all files in use are intact again"));
+                            report.repaired(file + " was damaged or missing, and all files in use are intact again"));
         } catch (IOException e) {
             LOG.warn("node {} cannot clean up after its repair", config.self(), e);
         }

@@ -9,10 +9,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Reports the repairs of a node since its start: in the log, as events, and in its status.
- * Thread-safe.
- */
+/** Reports the repairs of a node since its start: in the log, as events, and in its status. Thread-safe. */
 final class RepairReport {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepairReport.class);
@@ -40,8 +37,8 @@ final class RepairReport {
     }
 
     /**
-     * Passes all past and future repairs to {@code next}. It replaces the previous listener, which
-     * belonged to a failed attempt to start the node.
+     * Passes all past and future repairs to {@code next}. It replaces the previous listener, which belonged to a failed
+     * attempt to start the node.
      */
     synchronized void subscribe(Consumer<String> next) {
         repairs.forEach(next);

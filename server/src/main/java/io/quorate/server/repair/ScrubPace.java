@@ -22,8 +22,7 @@ public record ScrubPace(double share) {
     public static ScrubPace of(NodeConfig config) {
         StorageProvider provider = Providers.storages().named(config.storage());
         Settings settings = Settings.of(provider, config.settingsOf(Part.STORAGE));
-        return new ScrubPace(
-                settings.keys().contains(SCRUB_SHARE) ? settings.fraction(SCRUB_SHARE) : 0);
+        return new ScrubPace(settings.keys().contains(SCRUB_SHARE) ? settings.fraction(SCRUB_SHARE) : 0);
     }
 
     public boolean isOn() {

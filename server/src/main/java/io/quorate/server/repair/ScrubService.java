@@ -19,8 +19,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Scrubs the files of a running node and answers its peers' repair requests, if repair is enabled.
- * Stops the node at damage that only a restart can repair.
+ * Scrubs the files of a running node and answers its peers' repair requests, if repair is enabled. Stops the node at
+ * damage that only a restart can repair.
  */
 @Singleton
 @Replicated
@@ -74,9 +74,8 @@ final class ScrubService implements NodeService, StatusPart, Scrubber.Owner {
     }
 
     /**
-     * Cuts the node off from clients and peers at once, because of {@code damage}. A leader does
-     * not transfer leadership first, since its damaged log would count in quorums during the
-     * transfer.
+     * Cuts the node off from clients and peers at once, because of {@code damage}. A leader does not transfer
+     * leadership first, since its damaged log would count in quorums during the transfer.
      */
     @Override
     public void withdraw(ConsensusError damage) {

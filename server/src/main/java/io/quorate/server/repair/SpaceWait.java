@@ -14,8 +14,8 @@ final class SpaceWait {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceWait.class);
 
     /**
-     * The backoff between attempts. Its maximum is long, because each attempt may restore most of a
-     * snapshot before it fails.
+     * The backoff between attempts. Its maximum is long, because each attempt may restore most of a snapshot before it
+     * fails.
      */
     private static final Backoff BACKOFF =
             new Backoff(Duration.ofMillis(250), Duration.ofSeconds(15), false, Integer.MAX_VALUE);
@@ -23,12 +23,10 @@ final class SpaceWait {
     private SpaceWait() {}
 
     /**
-     * Calls {@code start} until it succeeds, with a pause after each attempt that fails on a full
-     * disk.
+     * Calls {@code start} until it succeeds, with a pause after each attempt that fails on a full disk.
      *
      * @param beforePause runs before each such pause
-     * @throws RuntimeException if {@code start} fails for another reason, or the wait is
-     *     interrupted
+     * @throws RuntimeException if {@code start} fails for another reason, or the wait is interrupted
      */
     static <T> T start(NodeId self, Supplier<T> start, Runnable beforePause) {
         for (int attempt = 1; ; attempt++) {

@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the store of a standalone node at its start and in the background. That store has no peers
- * to repair it from. So damage stops the node at once, while the operator may still have a recent
- * copy of its folder.
+ * Checks the store of a standalone node at its start and in the background. That store has no peers to repair it from.
+ * So damage stops the node at once, while the operator may still have a recent copy of its folder.
  */
 @Singleton
 @Standalone
@@ -58,11 +57,9 @@ final class StandaloneScrub implements NodeService {
     /** The store would go on writing to its open files. */
     private void checkExists(Path folder) {
         if (Files.notExists(folder)) {
-            stop.raise(
-                    new ConsensusError.StorageFailed(
-                            "the folder "
-                                    + folder
-                                    + " was deleted or moved while it was in use; put it back and restart, or else restore a backup"));
+            stop.raise(new ConsensusError.StorageFailed("the folder "
+                    + folder
+                    + " was deleted or moved while it was in use; put it back and restart, or else restore a backup"));
         }
     }
 

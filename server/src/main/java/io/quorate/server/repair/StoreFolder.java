@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 public final class StoreFolder {
 
     /**
-     * A file that records that a standalone node has had a store. Such a node has no log that would
-     * reveal the loss of its store.
+     * A file that records that a standalone node has had a store. Such a node has no log that would reveal the loss of
+     * its store.
      */
     private static final String MARKER = "has-store";
 
@@ -35,37 +35,30 @@ public final class StoreFolder {
     }
 
     /**
-     * Throws {@link ConsensusError.Corrupt} if a permission is missing. No repair follows: the
-     * files may be intact, and in use by another user's process.
+     * Throws {@link ConsensusError.Corrupt} if a permission is missing. No repair follows: the files may be intact, and
+     * in use by another user's process.
      */
     void requireAccess() {
         Optional<Path> denied = firstDenied();
         if (denied.isPresent()) {
-            throw new ConsensusError.Corrupt(denied.get().toString(), 0, "permission is denied")
-                    .asException();
+            throw new ConsensusError.Corrupt(denied.get().toString(), 0, "permission is denied").asException();
         }
     }
 
     /**
-     * Throws {@link ConsensusError.Corrupt} if the store is gone, although {@link #mark} has
-     * recorded that it existed.
+     * Throws {@link ConsensusError.Corrupt} if the store is gone, although {@link #mark} has recorded that it existed.
      */
     void requireNotLost() {
         if (Files.exists(marker) && !hasDatabase()) {
             throw new ConsensusError.Corrupt(
                             store.toString(),
                             0,
-                            "the store is missing (to start with an empty one, delete "
-                                    + marker
-                                    + ")")
+                            "the store is missing (to start with an empty one, delete " + marker + ")")
                     .asException();
         }
     }
 
-    /**
-     * Whether the store has a database, which is always in a subfolder. A lock file or a stray file
-     * does not count.
-     */
+    /** Whether the store has a database, which is always in a subfolder. A lock file or a stray file does not count. */
     private boolean hasDatabase() {
         return FilePermissions.entries(store).stream().anyMatch(Files::isDirectory);
     }

@@ -40,9 +40,9 @@ import io.quorate.server.users.StoredUsers;
 import java.util.Optional;
 
 /**
- * One node's replica of a namespace, be it {@code default}, a further one or a simulated one. The
- * constructor builds all its parts, and adds them to the {@link ReplicaHome#services}. The owner
- * then adds what only its kind of replica has, and starts those.
+ * One node's replica of a namespace, be it {@code default}, a further one or a simulated one. The constructor builds
+ * all its parts, and adds them to the {@link ReplicaHome#services}. The owner then adds what only its kind of replica
+ * has, and starts those.
  */
 public final class KvReplica implements NodeInfoPart {
     private final StoredState state;
@@ -55,46 +55,33 @@ public final class KvReplica implements NodeInfoPart {
     private final ReplicaPages pages;
     private final Shutdown shutdown;
 
-    /**
-     * @param consensus applies its commands to the machine of {@code state}
-     */
+    /** @param consensus applies its commands to the machine of {@code state} */
     public KvReplica(StoredState state, Consensus consensus) {
         ReplicaHome home = state.home;
         this.state = state;
         this.consensus = consensus;
         home.services().addResource(consensus.stop()::run);
         this.group =
-                home.services()
-                        .add(
-                                new KvGroup(
-                                        sharedParts(state),
-                                        home.group(),
-                                        consensus.engine(),
-                                        state.versions));
-        this.divergence =
-                home.services()
-                        .add(
-                                new DivergenceMonitor(
-                                        home.config().self(),
-                                        consensus.engine(),
-                                        state.digests,
-                                        peers(),
-                                        group.database(),
-                                        home.scheduler()));
+                home.services().add(new KvGroup(sharedParts(state), home.group(), consensus.engine(), state.versions));
+        this.divergence = home.services()
+                .add(new DivergenceMonitor(
+                        home.config().self(),
+                        consensus.engine(),
+                        state.digests,
+                        peers(),
+                        group.database(),
+                        home.scheduler()));
         this.status = new ReplicaStatusParts(state, consensus, group, divergence);
         this.clients = new ReplicaClients(state, consensus, group, status);
-        this.pages =
-                home.services()
-                        .add(
-                                new ReplicaPages(
-                                        status.view,
-                                        group,
-                                        status.meters,
-                                        new BackupValues(state.backups, home.config()),
-                                        status.top,
-                                        clients.gate));
-        this.shutdown =
-                new Shutdown(group, consensus, status.health, status.ports, stop, divergence);
+        this.pages = home.services()
+                .add(new ReplicaPages(
+                        status.view,
+                        group,
+                        status.meters,
+                        new BackupValues(state.backups, home.config()),
+                        status.top,
+                        clients.gate));
+        this.shutdown = new Shutdown(group, consensus, status.health, status.ports, stop, divergence);
         addUpkeep(home);
     }
 
@@ -102,8 +89,7 @@ public final class KvReplica implements NodeInfoPart {
         ReplicaHome home = state.home;
         NodeConfig config = home.config();
         Transport transport = home.node().transport();
-        Features features =
-                Features.of(state.versions.programs().available(), !config.allowsDowngrade());
+        Features features = Features.of(state.versions.programs().available(), !config.allowsDowngrade());
         return new SharedParts(
                 config,
                 transport,
@@ -121,34 +107,15 @@ public final class KvReplica implements NodeInfoPart {
         DiskMonitor disk = home.node().disk();
         Optional<StoredGroup> log = home.log().map(ReplicaHome.Log::stored);
         services.add(new ShortageWatch(state.store, log, disk, scheduler, stop));
-        services.add(
-                new EngineService(
-                        config.dataDirectory(),
-                        consensus,
-                        state.machine(),
-                        group.missingPrograms(),
-                        stop,
-                        scheduler));
+        services.add(new EngineService(
+                config.dataDirectory(), consensus, state.machine(), group.missingPrograms(), stop, scheduler));
         services.add(new SpaceRecovery(config, disk, state.store, engine(), scheduler));
-        status().add(
-                        services.add(
-                                new BackupService(
-                                        state.backups,
-                                        consensus,
-                                        home.node().history(),
-                                        state.digests,
-                                        group.clocks())));
+        status().add(services.add(
+                new BackupService(state.backups, consensus, home.node().history(), state.digests, group.clocks())));
         consensus
                 .switchable()
-                .ifPresent(engine ->
-                        status().add(
-                                        services.add(
-                                                new SnapshotWatch(
-                                                        config.self(),
-                                                        engine,
-                                                        log.orElseThrow(),
-                                                        state.store,
-                                                        scheduler))));
+                .ifPresent(engine -> status().add(services.add(
+                        new SnapshotWatch(config.self(), engine, log.orElseThrow(), state.store, scheduler))));
     }
 
     /** Gives the replica a front end for each protocol. Call it once, before the start. */

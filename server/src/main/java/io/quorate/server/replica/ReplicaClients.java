@@ -1,7 +1,6 @@
 package io.quorate.server.replica;
 
 import io.quorate.api.ReadMode;
-import io.quorate.support.session.ClusterCheck;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.state.VersionedStore;
 import io.quorate.runtime.history.HistoryGate;
@@ -25,6 +24,7 @@ import io.quorate.server.lifecycle.Services;
 import io.quorate.server.program.NewcomerCheck;
 import io.quorate.server.users.NodeAccess;
 import io.quorate.server.users.StoredUsers;
+import io.quorate.support.session.ClusterCheck;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -32,9 +32,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The parts of a {@link KvReplica} that admit clients and operators, and that answer their calls.
- */
+/** The parts of a {@link KvReplica} that admit clients and operators, and that answer their calls. */
 final class ReplicaClients {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaClients.class);
 
@@ -50,56 +48,49 @@ final class ReplicaClients {
     private final Backups backups;
     private final CallPaths paths;
 
-    ReplicaClients(
-            StoredState state, Consensus consensus, KvGroup group, ReplicaStatusParts status) {
+    ReplicaClients(StoredState state, Consensus consensus, KvGroup group, ReplicaStatusParts status) {
         this.home = state.home;
         this.group = group;
         this.status = status;
         Services services = home.services();
         // A service of its own, since watches must end before the front ends stop.
         services.add(group.watches());
-        this.users =
-                services.add(new StoredUsers(group, state.versions, status.report, home.users()));
+        this.users = services.add(new StoredUsers(group, state.versions, status.report, home.users()));
         Optional<HistoryGate> history = home.node().history();
-        StandaloneIdentity alone =
-                history.isEmpty() ? standalone(home.config()) : StandaloneIdentity.NONE;
+        StandaloneIdentity alone = history.isEmpty() ? standalone(home.config()) : StandaloneIdentity.NONE;
         Supplier<List<String>> ids = () -> history.map(HistoryGate::historyIds).orElse(alone.ids());
-        this.gate =
-                newGate(
-                        state.versions,
-                        new ClusterCheck(
-                                home.config().cluster(),
-                                history.isEmpty() && alone.ids().isEmpty() ? () -> STANDALONE : ids,
-                                history.map(HistoryGate::restoredFrom).orElse(alone.origin()),
-                                state.versions::version,
-                                System::currentTimeMillis));
+        this.gate = newGate(
+                state.versions,
+                new ClusterCheck(
+                        home.config().cluster(),
+                        history.isEmpty() && alone.ids().isEmpty() ? () -> STANDALONE : ids,
+                        history.map(HistoryGate::restoredFrom).orElse(alone.origin()),
+                        state.versions::version,
+                        System::currentTimeMillis));
         StateSender sender = services.add(new StateSender());
         this.backups = new Backups(home.config(), ids, consensus, state.versions, group, sender);
         status.all.add(new RunningOperations(group.engine(), state.digests, backups));
-        NewcomerCheck newcomers =
-                new NewcomerCheck(
-                        state.versions,
-                        group.memberPrograms(),
-                        group.node().peers(),
-                        home.node().connections());
-        this.admin =
-                consensus.group().map(members -> new AdminService(members, backups, newcomers));
-        this.paths =
-                new CallPaths(
-                        group,
-                        new NodeCalls(
-                                status.all,
-                                status.report,
-                                status.history,
-                                group.clientDatabase(),
-                                state.digests,
-                                new StateRequests(
-                                        sender,
-                                        group.database(),
-                                        consensus.switchable(),
-                                        home.node().engines()),
-                                status.top),
-                        status.dryRuns);
+        NewcomerCheck newcomers = new NewcomerCheck(
+                state.versions,
+                group.memberPrograms(),
+                group.node().peers(),
+                home.node().connections());
+        this.admin = consensus.group().map(members -> new AdminService(members, backups, newcomers));
+        this.paths = new CallPaths(
+                group,
+                new NodeCalls(
+                        status.all,
+                        status.report,
+                        status.history,
+                        group.clientDatabase(),
+                        state.digests,
+                        new StateRequests(
+                                sender,
+                                group.database(),
+                                consensus.switchable(),
+                                home.node().engines()),
+                        status.top),
+                status.dryRuns);
     }
 
     /** A node starts on a full disk too, so it can do without the file. */
@@ -109,9 +100,7 @@ final class ReplicaClients {
         }
         try {
             StandaloneIdentity stored = StandaloneIdentity.read(config.dataDirectory());
-            return stored.ids().isEmpty()
-                    ? StandaloneIdentity.create(config.dataDirectory(), "")
-                    : stored;
+            return stored.ids().isEmpty() ? StandaloneIdentity.create(config.dataDirectory(), "") : stored;
         } catch (IOException e) {
             LOG.warn("clients know this node by its name alone: {}", e.toString());
             return StandaloneIdentity.NONE;
@@ -120,50 +109,38 @@ final class ReplicaClients {
 
     private Gate newGate(VersionedStore store, ClusterCheck cluster) {
         NodeResources node = home.node();
-        NodeAudit audit =
-                home.services()
-                        .add(
-                                new NodeAudit(
-                                        home.config(),
-                                        store,
-                                        home.scheduler(),
-                                        node.audit(),
-                                        home.users().namespace()));
+        NodeAudit audit = home.services()
+                .add(new NodeAudit(
+                        home.config(),
+                        store,
+                        home.scheduler(),
+                        node.audit(),
+                        home.users().namespace()));
         NodeAccess access =
-                home.services()
-                        .add(
-                                new NodeAccess(
-                                        node.credentials(),
-                                        users,
-                                        audit,
-                                        home.users(),
-                                        node.userThreads()));
+                home.services().add(new NodeAccess(node.credentials(), users, audit, home.users(), node.userThreads()));
         return new Gate(
                 new Gate.UserSources(access.callers(), users, access, access.forPages()),
                 home.config().admin(),
                 new CallAudit(
                         audit,
-                        (query, version) ->
-                                group.database()
-                                        .snapshotRange(query, version, ReadMode.LINEARIZABLE)),
+                        (query, version) -> group.database().snapshotRange(query, version, ReadMode.LINEARIZABLE)),
                 id -> node.history().map(own -> own.isOther(id)).orElse(true),
                 cluster);
     }
 
     void serveThrough(FrontEndOpener opener) {
         home.services()
-                .add(
-                        new FrontEnds(
-                                gate,
-                                home.node().credentials(),
-                                home.budget(),
-                                paths,
-                                admin,
-                                backups,
-                                status.ports,
-                                status.health,
-                                group,
-                                new NativeMetering(status.meters, gate),
-                                opener));
+                .add(new FrontEnds(
+                        gate,
+                        home.node().credentials(),
+                        home.budget(),
+                        paths,
+                        admin,
+                        backups,
+                        status.ports,
+                        status.health,
+                        group,
+                        new NativeMetering(status.meters, gate),
+                        opener));
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.server.replica;
 
-import io.quorate.support.ReservedGroups;
 import io.quorate.kv.protocol.ClientBudget;
 import io.quorate.kv.protocol.meter.Durations;
 import io.quorate.runtime.generation.StoredGroup;
@@ -10,6 +9,7 @@ import io.quorate.server.lifecycle.Services;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.users.UserScope;
+import io.quorate.support.ReservedGroups;
 import java.util.Optional;
 
 /**
@@ -40,9 +40,7 @@ public record ReplicaHome(
         }
     }
 
-    /**
-     * @param hashing computes digests, one at a time
-     */
+    /** @param hashing computes digests, one at a time */
     public record Threads(Scheduler scheduler, Readers readers, DigestWorker hashing) {}
 
     Scheduler scheduler() {

@@ -52,8 +52,7 @@ final class ReplicaStatusParts implements NodeInfoPart {
     final NodeView view;
     private final Optional<DifferingSettings> settings;
 
-    ReplicaStatusParts(
-            StoredState state, Consensus consensus, KvGroup group, DivergenceMonitor divergence) {
+    ReplicaStatusParts(StoredState state, Consensus consensus, KvGroup group, DivergenceMonitor divergence) {
         ReplicaHome home = state.home;
         NodeConfig config = home.config();
         Services services = home.services();
@@ -61,78 +60,60 @@ final class ReplicaStatusParts implements NodeInfoPart {
         ConsensusEngine engine = group.engine();
         PeerDirectory peers = group.node().peers();
 
-        this.report =
-                consensus
-                        .group()
-                        .<EngineReport>map(
-                                members -> new ReplicatedReport(config, members, peers, own))
-                        .orElseGet(() -> new StandaloneReport(engine, own));
+        this.report = consensus
+                .group()
+                .<EngineReport>map(members -> new ReplicatedReport(config, members, peers, own))
+                .orElseGet(() -> new StandaloneReport(engine, own));
         // A divergence or a missing program overrides the engine's health.
         this.all = new StatusAssembler(config, report, List.of(divergence, group));
         this.ports = all.add(new OpenPorts(config));
-        this.settings =
-                consensus
-                        .switchable()
-                        .map(present -> all.add(new DifferingSettings(present, peers)));
+        this.settings = consensus.switchable().map(present -> all.add(new DifferingSettings(present, peers)));
         consensus.group().map(ProgressConcerns::new).ifPresent(all::add);
         all.add(services.add(new UnfinishedCopies(state.versions, scheduler, home.readers())));
         services.add(new ConcernLog(all, own, scheduler));
 
-        this.meters =
-                services.add(
-                        new Meters(
-                                config,
-                                state.versions,
-                                home.log().map(ReplicaHome.Log::syncs).orElseGet(Durations::new),
-                                home.readers(),
-                                scheduler));
+        this.meters = services.add(new Meters(
+                config,
+                state.versions,
+                home.log().map(ReplicaHome.Log::syncs).orElseGet(Durations::new),
+                home.readers(),
+                scheduler));
         KeyCounts keys = all.add(new KeyCounts(meters, scheduler));
-        Footprint footprint =
-                all.add(new Footprint(group.clientDatabase(), home.readers(), scheduler));
-        this.history =
-                services.add(
-                        new NodeHistory(
-                                engine, report, config, meters, keys, footprint, scheduler));
+        Footprint footprint = all.add(new Footprint(group.clientDatabase(), home.readers(), scheduler));
+        this.history = services.add(new NodeHistory(engine, report, config, meters, keys, footprint, scheduler));
         this.top = new ClusterTop(meters, keys, all, group, state.versions);
         consensus
                 .switchable()
                 .map(present -> new EngineNotices(config, present, history, home.isDefault()))
                 .ifPresent(services::add);
 
-        this.dryRuns =
-                new DryRuns(
-                        config,
-                        engine,
-                        divergence,
-                        group.missingPrograms(),
-                        group.resumption(),
-                        group.diskFullGuard(),
-                        group.programCommands(),
-                        peers);
-        ServingCheck serving =
-                new ServingCheck(
-                        engine,
-                        () ->
-                                consensus
-                                        .group()
-                                        .map(present ->
-                                                ClusterHealth.downAfter(present.engineSettings()))
-                                        .orElse(Duration.ofMillis(Long.MAX_VALUE)),
-                        home.node().transport(),
-                        scheduler);
-        WriteCheck writes =
-                all.add(
-                        new WriteCheck(
-                                config,
-                                engine,
-                                serving,
-                                new WriteRoute(config, dryRuns, group.peerForwarding()),
-                                ports,
-                                state.versions,
-                                home.node().credentials(),
-                                scheduler));
-        this.health =
-                new HealthReports(engine, serving, writes, ports, scheduler, home.isDefault());
+        this.dryRuns = new DryRuns(
+                config,
+                engine,
+                divergence,
+                group.missingPrograms(),
+                group.resumption(),
+                group.diskFullGuard(),
+                group.programCommands(),
+                peers);
+        ServingCheck serving = new ServingCheck(
+                engine,
+                () -> consensus
+                        .group()
+                        .map(present -> ClusterHealth.downAfter(present.engineSettings()))
+                        .orElse(Duration.ofMillis(Long.MAX_VALUE)),
+                home.node().transport(),
+                scheduler);
+        WriteCheck writes = all.add(new WriteCheck(
+                config,
+                engine,
+                serving,
+                new WriteRoute(config, dryRuns, group.peerForwarding()),
+                ports,
+                state.versions,
+                home.node().credentials(),
+                scheduler));
+        this.health = new HealthReports(engine, serving, writes, ports, scheduler, home.isDefault());
         this.view = new NodeView(group, all, ports, divergence, serving, writes, history);
     }
 

@@ -9,8 +9,7 @@ import io.quorate.server.digest.LatestDigests;
 import io.quorate.server.status.StatusPart;
 
 /** Adds the progress of a replica's snapshot, digest and backups to its status. */
-record RunningOperations(ConsensusEngine engine, LatestDigests digests, Backups backups)
-        implements StatusPart {
+record RunningOperations(ConsensusEngine engine, LatestDigests digests, Backups backups) implements StatusPart {
 
     @Override
     public void addTo(StatusReply.Builder status) {

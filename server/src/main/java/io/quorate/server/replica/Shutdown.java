@@ -23,8 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a running replica out of service before it is closed: after a failure, a divergence, a
- * normal stop or a kill.
+ * Takes a running replica out of service before it is closed: after a failure, a divergence, a normal stop or a kill.
  */
 public final class Shutdown {
     private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
@@ -58,8 +57,8 @@ public final class Shutdown {
     }
 
     /**
-     * Arranges for the replica to stop serving clients when one of its components fails. Call it
-     * once the replica has started.
+     * Arranges for the replica to stop serving clients when one of its components fails. Call it once the replica has
+     * started.
      *
      * @param executor may block
      * @return completes when the replica has stopped serving
@@ -75,8 +74,8 @@ public final class Shutdown {
     }
 
     /**
-     * Stops this replica because its state has diverged, and marks its data so that the node
-     * refuses to start on that data again.
+     * Stops this replica because its state has diverged, and marks its data so that the node refuses to start on that
+     * data again.
      */
     private void leaveAfter(ConsensusError.Diverged divergence) {
         LOG.error("node {}: {}", config.self(), divergence.message());

@@ -20,24 +20,18 @@ public final class StoredState {
     final LatestDigests digests;
     private final StateMachine machine;
 
-    /**
-     * @param versions on {@code store}
-     */
-    public StoredState(
-            ReplicaHome home, KvStore store, VersionedStore versions, NodeBackups backups)
+    /** @param versions on {@code store} */
+    public StoredState(ReplicaHome home, KvStore store, VersionedStore versions, NodeBackups backups)
             throws IOException {
         this.home = home;
         this.store = store;
         this.versions = versions;
         this.backups = home.services().addResource(backups);
-        this.digests =
-                new LatestDigests(
-                        home.config(), versions, home.threads().hashing(), home.scheduler());
+        this.digests = new LatestDigests(home.config(), versions, home.threads().hashing(), home.scheduler());
         StateMachine plain = new KvStateMachine(versions);
-        this.machine =
-                home.log().isEmpty()
-                        ? backups.recordStandalone(plain)
-                        : replicated(plain, home.log().get().stored().storage().incarnation());
+        this.machine = home.log().isEmpty()
+                ? backups.recordStandalone(plain)
+                : replicated(plain, home.log().get().stored().storage().incarnation());
     }
 
     private StateMachine replicated(StateMachine plain, UUID incarnation) throws IOException {

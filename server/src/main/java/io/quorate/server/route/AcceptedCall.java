@@ -3,7 +3,6 @@ package io.quorate.server.route;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BufferLimit;
@@ -20,6 +19,7 @@ import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.tunnel.v1.RelayedAnswer;
 import io.quorate.server.tunnel.v1.RelayedRequest;
+import io.quorate.support.Burst;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A native call that another node has relayed to this node's replica. Thread-safe. */
 final class AcceptedCall implements Tunnel.Listener {
-    private static final Map<String, KvMethod<?, ?>> METHODS =
-            Stream.concat(KvMethod.all().stream(), KvMethod.administration().stream())
-                    .collect(Collectors.toUnmodifiableMap(KvMethod::name, Function.identity()));
+    private static final Map<String, KvMethod<?, ?>> METHODS = Stream.concat(
+                    KvMethod.all().stream(), KvMethod.administration().stream())
+            .collect(Collectors.toUnmodifiableMap(KvMethod::name, Function.identity()));
 
     private final Tunnel tunnel;
     private final KvCaller caller;
@@ -47,12 +47,7 @@ final class AcceptedCall implements Tunnel.Listener {
     private volatile boolean isAnswered;
     private volatile boolean hasEnded;
 
-    AcceptedCall(
-            Tunnel tunnel,
-            KvCaller caller,
-            KvAdmission admission,
-            BufferLimit buffers,
-            Scheduler scheduler) {
+    AcceptedCall(Tunnel tunnel, KvCaller caller, KvAdmission admission, BufferLimit buffers, Scheduler scheduler) {
         this.tunnel = tunnel;
         this.caller = caller;
         this.admission = admission;
@@ -67,8 +62,7 @@ final class AcceptedCall implements Tunnel.Listener {
             KvMethod<?, ?> method = METHODS.get(request.getMethod());
             if (method == null) {
                 refuse("the replica's node does not serve " + request.getMethod() + "; upgrade it");
-            } else if (memory.tryAdd(
-                    message.size() + (method.isStream() ? 0L : BufferLimit.CALL_BYTES))) {
+            } else if (memory.tryAdd(message.size() + (method.isStream() ? 0L : BufferLimit.CALL_BYTES))) {
                 serve(method, request.getRequest());
             } else {
                 fail(Overload.MEMORY.detail());
@@ -78,8 +72,8 @@ final class AcceptedCall implements Tunnel.Listener {
         }
     }
 
-    private <Q extends Message, A extends Message> void serve(
-            KvMethod<Q, A> method, ByteString encoded) throws InvalidProtocolBufferException {
+    private <Q extends Message, A extends Message> void serve(KvMethod<Q, A> method, ByteString encoded)
+            throws InvalidProtocolBufferException {
         Q request = RelayedCalls.parse(method.request(), encoded);
         KvService service = admission.servedTo(caller, method, () -> hasEnded);
         if (method.isStream()) {

@@ -19,13 +19,11 @@ final class CallerCodec {
     static Caller encode(KvCaller caller) {
         Caller.Builder encoded =
                 Caller.newBuilder().setForwarded(caller.forwarded()).setCluster(caller.cluster());
-        caller.address()
-                .ifPresent(
-                        address -> encoded.setAddress(ByteString.copyFrom(address.getAddress())));
+        caller.address().ifPresent(address -> encoded.setAddress(ByteString.copyFrom(address.getAddress())));
         caller.certificate()
-                .ifPresent(names ->
-                        encoded.setSubject(ByteString.copyFrom(names.subject().getEncoded()))
-                                .addAllUris(names.uris()));
+                .ifPresent(names -> encoded.setSubject(
+                                ByteString.copyFrom(names.subject().getEncoded()))
+                        .addAllUris(names.uris()));
         caller.token().map(KvToken::secret).ifPresent(encoded::setToken);
         caller.patience().map(TimeUnit.NANOSECONDS::convert).ifPresent(encoded::setPatienceNanos);
         caller.history().ifPresent(encoded::setHistory);
@@ -33,17 +31,13 @@ final class CallerCodec {
         return encoded.build();
     }
 
-    /**
-     * @throws IllegalArgumentException if the address or the subject is malformed
-     */
+    /** @throws IllegalArgumentException if the address or the subject is malformed */
     static KvCaller decode(Caller caller) {
         return new KvCaller(
                 when(caller.hasAddress(), caller.getAddress()).map(CallerCodec::address),
                 when(caller.hasSubject(), caller.getSubject())
                         .map(subject ->
-                                new CertificateOwner(
-                                        new X500Principal(subject.toByteArray()),
-                                        caller.getUrisList())),
+                                new CertificateOwner(new X500Principal(subject.toByteArray()), caller.getUrisList())),
                 when(caller.hasToken(), caller.getToken()).map(KvToken::shown),
                 caller.getForwarded(),
                 when(caller.hasPatienceNanos(), caller.getPatienceNanos()).map(Duration::ofNanos),

@@ -14,10 +14,7 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The addresses at which the nodes serve the clients of a namespace. An unknown one is empty.
- * Thread-safe.
- */
+/** The addresses at which the nodes serve the clients of a namespace. An unknown one is empty. Thread-safe. */
 @Singleton
 public final class NamespaceAddresses {
     private final NodeConfig config;
@@ -25,8 +22,7 @@ public final class NamespaceAddresses {
     private final PeerDirectory peers;
     private final OpenPorts ports;
 
-    NamespaceAddresses(
-            NodeConfig config, ConsensusEngine cluster, PeerDirectory peers, OpenPorts ports) {
+    NamespaceAddresses(NodeConfig config, ConsensusEngine cluster, PeerDirectory peers, OpenPorts ports) {
         this.config = config;
         this.cluster = cluster;
         this.peers = peers;
@@ -34,24 +30,20 @@ public final class NamespaceAddresses {
     }
 
     /**
-     * A node's address for a namespace: that of the namespace's own port if it has one, and then
-     * none unless the node has opened that.
+     * A node's address for a namespace: that of the namespace's own port if it has one, and then none unless the node
+     * has opened that.
      */
     public String of(Namespace namespace, String protocol, NodeId node) {
-        String shared =
-                members().stream()
-                        .filter(member -> member.id().equals(node))
-                        .map(member -> shared(member, protocol))
-                        .findFirst()
-                        .orElse("");
+        String shared = members().stream()
+                .filter(member -> member.id().equals(node))
+                .map(member -> shared(member, protocol))
+                .findFirst()
+                .orElse("");
         if (!namespace.containsPorts(protocol)) {
             return shared;
         }
-        PortState state =
-                PortState.of(peers.ownPorts(node), namespace, protocol, offset(node, members()));
-        return state == PortState.OPEN
-                ? withPort(shared, namespace.getPortsOrThrow(protocol), node)
-                : "";
+        PortState state = PortState.of(peers.ownPorts(node), namespace, protocol, offset(node, members()));
+        return state == PortState.OPEN ? withPort(shared, namespace.getPortsOrThrow(protocol), node) : "";
     }
 
     /** The address of a member's shared port. The only member falls back to its listen address. */
@@ -60,9 +52,7 @@ public final class NamespaceAddresses {
         if (protocol.equals(ClientProtocols.MAIN)) {
             return peers.clientAddress(member);
         }
-        String address =
-                peers.frontEndAddress(
-                        member.id(), protocol, configured == null ? "" : configured.of(member));
+        String address = peers.frontEndAddress(member.id(), protocol, configured == null ? "" : configured.of(member));
         return address.isEmpty() && cluster.status().membership().members().size() == 1
                 ? ports.clientAddress(protocol).orElse("")
                 : address;
@@ -72,25 +62,20 @@ public final class NamespaceAddresses {
     String withPort(String address, int port, NodeId node) {
         int own = port + offset(node, members());
         return HostPort.findLenient(address)
-                .map(at ->
-                        (at.host().contains(":") ? "[" + at.host() + "]" : at.host()) + ":" + own)
+                .map(at -> (at.host().contains(":") ? "[" + at.host() + "]" : at.host()) + ":" + own)
                 .orElse("");
     }
 
-    /**
-     * What a node adds to own ports. It goes by the ID, so that no port moves when a node leaves.
-     */
+    /** What a node adds to own ports. It goes by the ID, so that no port moves when a node leaves. */
     public static int offset(NodeId node, List<Member> members) {
-        Optional<String> host =
-                members.stream()
-                        .filter(member -> member.id().equals(node))
-                        .findFirst()
-                        .flatMap(NamespaceAddresses::hostOf);
-        boolean isShared =
-                host.map(HostPort::isLoopback).orElse(true)
-                        || members.stream()
-                                .anyMatch(other ->
-                                        !other.id().equals(node) && hostOf(other).equals(host));
+        Optional<String> host = members.stream()
+                .filter(member -> member.id().equals(node))
+                .findFirst()
+                .flatMap(NamespaceAddresses::hostOf);
+        boolean isShared = host.map(HostPort::isLoopback).orElse(true)
+                || members.stream()
+                        .anyMatch(other ->
+                                !other.id().equals(node) && hostOf(other).equals(host));
         return isShared ? node.value() - 1 : 0;
     }
 
@@ -101,8 +86,6 @@ public final class NamespaceAddresses {
     /** The config knows a node that has yet to join, and all before the engine has recovered. */
     private List<Member> members() {
         List<Member> stored = cluster.status().membership().members();
-        return stored.stream().anyMatch(member -> member.id().equals(config.self()))
-                ? stored
-                : config.members();
+        return stored.stream().anyMatch(member -> member.id().equals(config.self())) ? stored : config.members();
     }
 }

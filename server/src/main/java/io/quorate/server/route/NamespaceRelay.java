@@ -20,10 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/**
- * Opens tunnels to the replicas of namespaces, and gives those of other nodes to this node's
- * replicas.
- */
+/** Opens tunnels to the replicas of namespaces, and gives those of other nodes to this node's replicas. */
 @Singleton
 @Replicated
 final class NamespaceRelay implements NodeService {
@@ -49,34 +46,25 @@ final class NamespaceRelay implements NodeService {
         network.deliverTo(tunnels);
     }
 
-    Tunnel open(
-            Namespace namespace, String protocol, KvCaller caller, BooleanSupplier isAbandoned) {
-        Destination destination =
-                Destination.newBuilder()
-                        .setNamespaceId(namespace.getId())
-                        .setProtocol(protocol)
-                        .setCaller(CallerCodec.encode(caller))
-                        .build();
-        return tunnels.open(
-                new Tunnels.Route(
-                        namespace.getId(),
-                        destination.toByteString(),
-                        () -> targets.of(namespace, protocol),
-                        isAbandoned));
+    Tunnel open(Namespace namespace, String protocol, KvCaller caller, BooleanSupplier isAbandoned) {
+        Destination destination = Destination.newBuilder()
+                .setNamespaceId(namespace.getId())
+                .setProtocol(protocol)
+                .setCaller(CallerCodec.encode(caller))
+                .build();
+        return tunnels.open(new Tunnels.Route(
+                namespace.getId(), destination.toByteString(), () -> targets.of(namespace, protocol), isAbandoned));
     }
 
     /** The service that relays a native call. */
-    KvService calls(
-            Namespace namespace, String protocol, KvCaller caller, BooleanSupplier hasGivenUp) {
+    KvService calls(Namespace namespace, String protocol, KvCaller caller, BooleanSupplier hasGivenUp) {
         long startNanos = scheduler.nanoTime();
         long patienceNanos =
                 caller.patience().map(TimeUnit.NANOSECONDS::convert).orElse(Long.MAX_VALUE);
         BooleanSupplier isAbandoned =
-                () ->
-                        hasGivenUp.getAsBoolean()
-                                || scheduler.nanoTime() - startNanos > patienceNanos;
-        return new RelayedCalls(method ->
-                open(namespace, protocol, caller, method.isStream() ? hasGivenUp : isAbandoned));
+                () -> hasGivenUp.getAsBoolean() || scheduler.nanoTime() - startNanos > patienceNanos;
+        return new RelayedCalls(
+                method -> open(namespace, protocol, caller, method.isStream() ? hasGivenUp : isAbandoned));
     }
 
     private Optional<String> accept(ByteString encoded, Tunnel tunnel) {
@@ -87,17 +75,12 @@ final class NamespaceRelay implements NodeService {
             return Optional.of("node " + self + " cannot read the request: " + e.getMessage());
         }
         KvCaller caller = CallerCodec.decode(destination.getCaller());
-        boolean isTaken =
-                replicas.get(destination.getNamespaceId(), destination.getProtocol())
-                        .filter(replica -> replica.accept(tunnel, caller))
-                        .isPresent();
+        boolean isTaken = replicas.get(destination.getNamespaceId(), destination.getProtocol())
+                .filter(replica -> replica.accept(tunnel, caller))
+                .isPresent();
         return isTaken
                 ? Optional.empty()
-                : Optional.of(
-                        "node "
-                                + self
-                                + " has no replica that serves "
-                                + destination.getProtocol());
+                : Optional.of("node " + self + " has no replica that serves " + destination.getProtocol());
     }
 
     @Override

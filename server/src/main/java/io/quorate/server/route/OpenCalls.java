@@ -16,8 +16,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The native calls and streams that a replica serves, so that they can be ended while the node's
- * ports stay open. Thread-safe.
+ * The native calls and streams that a replica serves, so that they can be ended while the node's ports stay open.
+ * Thread-safe.
  */
 final class OpenCalls {
     private static final String STOPPED = "this node no longer serves the namespace; connect again";
@@ -31,15 +31,12 @@ final class OpenCalls {
     KvService around(KvService service) {
         return new KvService() {
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
                 CompletableFuture<A> answer = new CompletableFuture<>();
                 OpenCall call = new OpenCall(method, answer);
                 calls.add(call);
                 CompletionStage<A> served =
-                        hasEnded
-                                ? CompletableFuture.failedStage(stopped(false))
-                                : service.call(method, request);
+                        hasEnded ? CompletableFuture.failedStage(stopped(false)) : service.call(method, request);
                 served.whenComplete((reply, failure) -> {
                     calls.remove(call);
                     if (failure == null) {
@@ -77,15 +74,12 @@ final class OpenCalls {
             stream.fail(stopped(false));
             stream.cancel();
         });
-        CompletableFuture.allOf(
-                        calls.stream().map(OpenCall::answer).toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(calls.stream().map(OpenCall::answer).toArray(CompletableFuture<?>[]::new))
                 .exceptionally(failure -> null)
                 .completeOnTimeout(null, graceMillis, TimeUnit.MILLISECONDS)
                 .join();
-        calls.forEach(call ->
-                call.answer()
-                        .completeExceptionally(
-                                RelayedCalls.unanswered(call.method(), stopped(true))));
+        calls.forEach(
+                call -> call.answer().completeExceptionally(RelayedCalls.unanswered(call.method(), stopped(true))));
     }
 
     /** Calls its sink one thread at a time, and without a lock: a sink may call the stream. */

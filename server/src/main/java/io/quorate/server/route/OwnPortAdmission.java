@@ -16,21 +16,14 @@ import java.util.function.BooleanSupplier;
  * @param exists false once the namespace is deleted; the port's connections may still be open
  * @param routed the admission of the shared port
  */
-record OwnPortAdmission(String namespace, BooleanSupplier exists, KvAdmission routed)
-        implements KvAdmission {
-    private static final KvService OTHER_NAMESPACE =
-            new RefusedCalls(
-                    KvFailure.answer(
-                            KvErrorCode.INVALID_OPERATION,
-                            "this port belongs to one namespace; name none, or use the node's shared port",
-                            false));
+record OwnPortAdmission(String namespace, BooleanSupplier exists, KvAdmission routed) implements KvAdmission {
+    private static final KvService OTHER_NAMESPACE = new RefusedCalls(KvFailure.answer(
+            KvErrorCode.INVALID_OPERATION,
+            "this port belongs to one namespace; name none, or use the node's shared port",
+            false));
 
-    private static final KvService DELETED =
-            new RefusedCalls(
-                    KvFailure.answer(
-                            KvErrorCode.UNAVAILABLE,
-                            "the namespace of this port was deleted; see 'quorate namespace list'",
-                            false));
+    private static final KvService DELETED = new RefusedCalls(KvFailure.answer(
+            KvErrorCode.UNAVAILABLE, "the namespace of this port was deleted; see 'quorate namespace list'", false));
 
     @Override
     public KvService servedTo(KvCaller caller, KvMethod<?, ?> method) {

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node listening at the own ports of all namespaces in its copy of the catalog, and
- * reports which of them it has opened.
+ * Keeps this node listening at the own ports of all namespaces in its copy of the catalog, and reports which of them it
+ * has opened.
  */
 @Singleton
 @Replicated
@@ -46,9 +46,7 @@ public final class OwnPorts implements NodeService, StatusPart {
 
     private record Binding(String namespace, long namespaceId, String protocol, String address) {}
 
-    /**
-     * @param updateHealth tells the port's health checks whether its namespace takes writes
-     */
+    /** @param updateHealth tells the port's health checks whether its namespace takes writes */
     private record OpenPort(Runnable closing, Runnable updateHealth) {}
 
     private final NodeId self;
@@ -77,11 +75,8 @@ public final class OwnPorts implements NodeService, StatusPart {
         this.addresses = addresses;
         this.targets = targets;
         this.peers = peers;
-        this.task =
-                new RecurringTask(
-                        scheduler,
-                        PERIOD_MILLIS,
-                        () -> CompletableFuture.supplyAsync(this::follow, scheduler::blocking));
+        this.task = new RecurringTask(
+                scheduler, PERIOD_MILLIS, () -> CompletableFuture.supplyAsync(this::follow, scheduler::blocking));
     }
 
     /** Registers the node's front end of a protocol, whose threads serve the own ports too. */
@@ -102,9 +97,7 @@ public final class OwnPorts implements NodeService, StatusPart {
         }
     }
 
-    /**
-     * Returns the delay until the next run, which retries, and follows the members and the leaders.
-     */
+    /** Returns the delay until the next run, which retries, and follows the members and the leaders. */
     private synchronized long follow() {
         Set<Binding> wanted = isStopped ? Set.of() : wanted();
         Set<Binding> unwanted = Sets.difference(open.keySet(), wanted).immutableCopy();
@@ -134,7 +127,9 @@ public final class OwnPorts implements NodeService, StatusPart {
             list.addPortsBuilder()
                     .setNamespaceId(binding.namespaceId())
                     .setProtocol(binding.protocol())
-                    .setPort(HostPort.findLenient(binding.address()).map(HostPort::port).orElse(0))
+                    .setPort(HostPort.findLenient(binding.address())
+                            .map(HostPort::port)
+                            .orElse(0))
                     .setOpen(open.containsKey(binding));
         }
         peers.setOwnPorts(list.build());
@@ -146,12 +141,8 @@ public final class OwnPorts implements NodeService, StatusPart {
             byProtocol.forEach((protocol, shared) -> {
                 if (namespace.containsPorts(protocol)) {
                     String address =
-                            addresses.withPort(
-                                    shared.context().address(),
-                                    namespace.getPortsOrThrow(protocol),
-                                    self);
-                    wanted.add(
-                            new Binding(namespace.getName(), namespace.getId(), protocol, address));
+                            addresses.withPort(shared.context().address(), namespace.getPortsOrThrow(protocol), self);
+                    wanted.add(new Binding(namespace.getName(), namespace.getId(), protocol, address));
                 }
             });
         }
@@ -160,8 +151,7 @@ public final class OwnPorts implements NodeService, StatusPart {
 
     /** Empty once the namespace is deleted, even if another has got its name. */
     private Optional<Namespace> entryOf(Binding binding) {
-        return catalog.known(binding.namespace())
-                .filter(entry -> entry.getId() == binding.namespaceId());
+        return catalog.known(binding.namespace()).filter(entry -> entry.getId() == binding.namespaceId());
     }
 
     private boolean takesWrites(Binding binding) {
@@ -175,16 +165,12 @@ public final class OwnPorts implements NodeService, StatusPart {
         SharedPort shared = Objects.requireNonNull(byProtocol.get(binding.protocol()));
         OpenPort port;
         if (shared.frontEnd() instanceof SharedFrontEnd frontEnd) {
-            port =
-                    new OpenPort(
-                            frontEnd.listen(binding.namespace(), binding.address())::close,
-                            () -> {});
+            port = new OpenPort(frontEnd.listen(binding.namespace(), binding.address())::close, () -> {});
         } else if (shared.frontEnd() instanceof PortHost host) {
             KvFrontEnd own = host.openPort(contextOf(binding, shared.context()));
             port = new OpenPort(own::close, () -> own.setServing(takesWrites(binding)));
         } else {
-            throw new IllegalStateException(
-                    "the protocol " + binding.protocol() + " has no further ports");
+            throw new IllegalStateException("the protocol " + binding.protocol() + " has no further ports");
         }
         LOG.info(
                 "node {} serves the namespace {} at {} over {}",
@@ -202,10 +188,7 @@ public final class OwnPorts implements NodeService, StatusPart {
                 shared.tls(),
                 shared.certificates(),
                 shared.messageBytesMax(),
-                new OwnPortAdmission(
-                        binding.namespace(),
-                        () -> entryOf(binding).isPresent(),
-                        shared.admission()),
+                new OwnPortAdmission(binding.namespace(), () -> entryOf(binding).isPresent(), shared.admission()),
                 shared.administers(),
                 Optional.empty(),
                 shared.budget());

@@ -6,12 +6,12 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.peer.PeerDirectory;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.tunnel.Tunnels;
+import io.quorate.support.ReservedGroups;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -34,15 +34,9 @@ final class PeerNetwork implements Tunnels.Network {
     }
 
     void deliverTo(Tunnels tunnels) {
-        receiver =
-                envelope ->
-                        tunnels.receive(
-                                envelope.from(),
-                                envelope.kind() == FROM_OPENER,
-                                envelope.payload());
+        receiver = envelope -> tunnels.receive(envelope.from(), envelope.kind() == FROM_OPENER, envelope.payload());
         transport.listen(
-                ReservedGroups.RELAY,
-                EnvelopeListener.prompt((channel, envelope) -> receiver.accept(envelope)));
+                ReservedGroups.RELAY, EnvelopeListener.prompt((channel, envelope) -> receiver.accept(envelope)));
     }
 
     @Override
@@ -52,9 +46,7 @@ final class PeerNetwork implements Tunnels.Network {
 
     @Override
     public Optional<Long> bootOf(NodeId node) {
-        return node.equals(config.self())
-                ? Optional.of(boot())
-                : linkTo(node).flatMap(peers::bootOver);
+        return node.equals(config.self()) ? Optional.of(boot()) : linkTo(node).flatMap(peers::bootOver);
     }
 
     @Override
@@ -70,15 +62,14 @@ final class PeerNetwork implements Tunnels.Network {
 
     @Override
     public void send(NodeId to, boolean isFromOpener, Bytes payload) {
-        Envelope envelope =
-                new Envelope(
-                        config.cluster(),
-                        ReservedGroups.RELAY,
-                        0,
-                        config.self(),
-                        to,
-                        isFromOpener ? FROM_OPENER : FROM_ACCEPTOR,
-                        payload);
+        Envelope envelope = new Envelope(
+                config.cluster(),
+                ReservedGroups.RELAY,
+                0,
+                config.self(),
+                to,
+                isFromOpener ? FROM_OPENER : FROM_ACCEPTOR,
+                payload);
         if (to.equals(config.self())) {
             scheduler.after(0, () -> receiver.accept(envelope));
         } else {

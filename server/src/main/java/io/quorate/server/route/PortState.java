@@ -17,8 +17,7 @@ public enum PortState {
      *
      * @param offset see {@link NamespaceAddresses#offset}
      */
-    public static PortState of(
-            OwnPortList report, Namespace namespace, String protocol, int offset) {
+    public static PortState of(OwnPortList report, Namespace namespace, String protocol, int offset) {
         int number = namespace.getPortsOrThrow(protocol) + offset;
         return report.getPortsList().stream()
                 .filter(port -> port.getNamespaceId() == namespace.getId())

@@ -12,14 +12,12 @@ import java.util.concurrent.CompletionStage;
 /** A service that fails every call. */
 record RefusedCalls(KvFailure failure) implements KvService {
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         return CompletableFuture.failedStage(failure);
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         sink.fail(failure);
         return KvStream.NOTHING;
     }

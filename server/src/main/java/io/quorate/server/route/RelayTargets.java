@@ -35,8 +35,7 @@ final class RelayTargets {
     private final ServedReplicas replicas;
     private final Set<NodeId> nodes = new CopyOnWriteArraySet<>();
 
-    RelayTargets(
-            NodeId self, PeerDirectory peers, ReplicaReports reports, ServedReplicas replicas) {
+    RelayTargets(NodeId self, PeerDirectory peers, ReplicaReports reports, ServedReplicas replicas) {
         this.self = self;
         this.reports = reports;
         this.replicas = replicas;
@@ -58,10 +57,8 @@ final class RelayTargets {
     boolean takeWrites(Namespace namespace, String protocol) {
         return servingHere(namespace, protocol)
                 .map(ServedReplica::takesWrites)
-                .orElseGet(() ->
-                        nodes.stream()
-                                .anyMatch(node ->
-                                        prospect(node, namespace, protocol) == Prospect.LEADS));
+                .orElseGet(
+                        () -> nodes.stream().anyMatch(node -> prospect(node, namespace, protocol) == Prospect.LEADS));
     }
 
     private Optional<ServedReplica> servingHere(Namespace namespace, String protocol) {
@@ -74,9 +71,7 @@ final class RelayTargets {
         }
         ReplicaState state = reports.of(node).get(namespace.getGroup());
         if (state == null) {
-            return namespace.getNodesList().contains(node.value())
-                    ? Prospect.DOUBTFUL
-                    : Prospect.NONE;
+            return namespace.getNodesList().contains(node.value()) ? Prospect.DOUBTFUL : Prospect.NONE;
         }
         if (!reports.isUp(node) || !state.getVotes()) {
             return Prospect.DOUBTFUL;

@@ -3,7 +3,6 @@ package io.quorate.server.route;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
@@ -16,47 +15,41 @@ import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.server.access.MethodRules;
 import io.quorate.server.tunnel.v1.RelayedAnswer;
 import io.quorate.server.tunnel.v1.RelayedRequest;
+import io.quorate.support.Burst;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/**
- * Makes native calls at another node, each through a tunnel of its own, to an {@link AcceptedCall}.
- */
+/** Makes native calls at another node, each through a tunnel of its own, to an {@link AcceptedCall}. */
 record RelayedCalls(Function<KvMethod<?, ?>, Tunnel> tunnels) implements KvService {
 
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         CompletableFuture<A> answer = new CompletableFuture<>();
-        open(
-                method,
-                request,
-                new KvSink<A>() {
-                    @Override
-                    public boolean hasRoom() {
-                        return true;
-                    }
+        open(method, request, new KvSink<A>() {
+            @Override
+            public boolean hasRoom() {
+                return true;
+            }
 
-                    @Override
-                    public void send(A reply) {
-                        answer.complete(reply);
-                    }
+            @Override
+            public void send(A reply) {
+                answer.complete(reply);
+            }
 
-                    @Override
-                    public void end() {}
+            @Override
+            public void end() {}
 
-                    @Override
-                    public void fail(KvFailure failure) {
-                        answer.completeExceptionally(failure);
-                    }
-                });
+            @Override
+            public void fail(KvFailure failure) {
+                answer.completeExceptionally(failure);
+            }
+        });
         return answer;
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         Exchange<A> exchange = new Exchange<>(method, tunnels.apply(method), sink);
         Burst.run(() -> exchange.begin(request));
         return exchange;
@@ -67,16 +60,14 @@ record RelayedCalls(Function<KvMethod<?, ?>, Tunnel> tunnels) implements KvServi
         boolean mayChange = MethodRules.of(method).effect() == MethodRules.Effect.CHANGES;
         return mayChange && why.detail().getOutcomeUnknown()
                 ? KvFailure.answer(
-                        KvErrorCode.OUTCOME_UNKNOWN,
-                        "the outcome of the call is unknown: " + why.getMessage(),
-                        true)
-                : KvFailure.answer(why.detail().toBuilder().setOutcomeUnknown(false).build());
+                        KvErrorCode.OUTCOME_UNKNOWN, "the outcome of the call is unknown: " + why.getMessage(), true)
+                : KvFailure.answer(
+                        why.detail().toBuilder().setOutcomeUnknown(false).build());
     }
 
     // The cast is safe: the parser of a message creates messages of the same type.
     @SuppressWarnings("unchecked")
-    static <M extends Message> M parse(M type, ByteString bytes)
-            throws InvalidProtocolBufferException {
+    static <M extends Message> M parse(M type, ByteString bytes) throws InvalidProtocolBufferException {
         return (M) type.getParserForType().parseFrom(bytes);
     }
 
@@ -86,13 +77,11 @@ record RelayedCalls(Function<KvMethod<?, ?>, Tunnel> tunnels) implements KvServi
         void begin(Message request) {
             tunnel.start(this);
             pauseIfFull();
-            tunnel.send(
-                    Bytes.wrap(
-                            RelayedRequest.newBuilder()
-                                    .setMethod(method.name())
-                                    .setRequest(request.toByteString())
-                                    .build()
-                                    .toByteArray()));
+            tunnel.send(Bytes.wrap(RelayedRequest.newBuilder()
+                    .setMethod(method.name())
+                    .setRequest(request.toByteString())
+                    .build()
+                    .toByteArray()));
         }
 
         private void pauseIfFull() {
@@ -121,11 +110,8 @@ record RelayedCalls(Function<KvMethod<?, ?>, Tunnel> tunnels) implements KvServi
                 onAnswer(RelayedAnswer.parseFrom(message.asByteBuffer()));
             } catch (InvalidProtocolBufferException e) {
                 tunnel.close();
-                onFailure(
-                        KvFailure.answer(
-                                KvErrorCode.INTERNAL,
-                                "the replica's answer cannot be read: " + e.getMessage(),
-                                true));
+                onFailure(KvFailure.answer(
+                        KvErrorCode.INTERNAL, "the replica's answer cannot be read: " + e.getMessage(), true));
             }
         }
 
@@ -152,9 +138,7 @@ record RelayedCalls(Function<KvMethod<?, ?>, Tunnel> tunnels) implements KvServi
 
         @Override
         public void onClose() {
-            onFailure(
-                    KvFailure.answer(
-                            KvErrorCode.UNAVAILABLE, "the replica has ended the call", true));
+            onFailure(KvFailure.answer(KvErrorCode.UNAVAILABLE, "the replica has ended the call", true));
         }
 
         @Override

@@ -16,8 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /** Gives each native call at one of the node's ports the service of its caller's namespace. */
-record RoutedAdmission(Router router, String protocol, KvAdmission ofDefault)
-        implements KvAdmission {
+record RoutedAdmission(Router router, String protocol, KvAdmission ofDefault) implements KvAdmission {
     @Override
     public KvService servedTo(KvCaller caller, KvMethod<?, ?> method) {
         return servedTo(caller, method, () -> false);
@@ -35,26 +34,22 @@ record RoutedAdmission(Router router, String protocol, KvAdmission ofDefault)
         return router.budgetOf(caller);
     }
 
-    private KvService in(
-            String namespace, KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
+    private KvService in(String namespace, KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
         if (namespace.equals(NamespaceRouter.DEFAULT)) {
             return ofDefault.servedTo(caller, method, hasGivenUp);
         }
         // The gate of default refuses a caller of another namespace as it does wrong credentials.
         return router.serviceOf(namespace, protocol, caller, method, hasGivenUp)
-                .orElseGet(() ->
-                        ofDefault.servedTo(caller.inNamespace(namespace), method, hasGivenUp));
+                .orElseGet(() -> ofDefault.servedTo(caller.inNamespace(namespace), method, hasGivenUp));
     }
 
     private KvService byLogin(KvCaller caller, BooleanSupplier hasGivenUp) {
         return new KvService() {
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
                 LoginRequest login = (LoginRequest) request;
-                String namespace =
-                        router.namespaceOfLogin(
-                                login.getUser(), Bytes.wrap(login.getPassword().toByteArray()));
+                String namespace = router.namespaceOfLogin(
+                        login.getUser(), Bytes.wrap(login.getPassword().toByteArray()));
                 return in(namespace, caller, method, hasGivenUp).call(method, request);
             }
 

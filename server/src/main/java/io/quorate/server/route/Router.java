@@ -72,37 +72,23 @@ public final class Router implements NamespaceRouter {
         return entry(namespace)
                 .filter(Namespace::getReady)
                 .map(entry -> relay.orElseThrow().open(entry, protocol, caller, () -> false))
-                .orElseGet(() ->
-                        new RefusedTunnel(
-                                absence(namespace, caller).orElseGet(Router::wrongCredentials)));
+                .orElseGet(() -> new RefusedTunnel(absence(namespace, caller).orElseGet(Router::wrongCredentials)));
     }
 
     private static KvFailure wrongCredentials() {
-        return KvFailure.answer(
-                KvErrorCode.UNAUTHENTICATED, "the credentials are not known here", false);
+        return KvFailure.answer(KvErrorCode.UNAUTHENTICATED, "the credentials are not known here", false);
     }
 
-    /**
-     * Sends the calls at a shared port to their namespaces, and those of {@code default} to its own
-     * admission.
-     */
+    /** Sends the calls at a shared port to their namespaces, and those of {@code default} to its own admission. */
     public KvAdmission before(String protocol, KvAdmission ofDefault) {
         return new RoutedAdmission(this, protocol, ofDefault);
     }
 
-    /**
-     * The service for a native call to a further namespace; empty if its caller must not learn why
-     * there is none.
-     */
+    /** The service for a native call to a further namespace; empty if its caller must not learn why there is none. */
     Optional<KvService> serviceOf(
-            String namespace,
-            String protocol,
-            KvCaller caller,
-            KvMethod<?, ?> method,
-            BooleanSupplier hasGivenUp) {
+            String namespace, String protocol, KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
         Optional<Namespace> entry = entry(namespace);
-        Optional<ServedReplica> local =
-                entry.flatMap(known -> replicas.get(known.getId(), protocol));
+        Optional<ServedReplica> local = entry.flatMap(known -> replicas.get(known.getId(), protocol));
         // A node means the very node that it calls.
         if (caller.history().isPresent()) {
             return local.map(replica -> replica.servedTo(caller, method, hasGivenUp))
@@ -111,11 +97,8 @@ public final class Router implements NamespaceRouter {
         if (entry.isEmpty() || !entry.get().getReady()) {
             return refusal(namespace, caller, method);
         }
-        return Optional.of(
-                local.flatMap(replica -> replica.servedIfServing(caller, method, hasGivenUp))
-                        .orElseGet(() ->
-                                relay.orElseThrow()
-                                        .calls(entry.get(), protocol, caller, hasGivenUp)));
+        return Optional.of(local.flatMap(replica -> replica.servedIfServing(caller, method, hasGivenUp))
+                .orElseGet(() -> relay.orElseThrow().calls(entry.get(), protocol, caller, hasGivenUp)));
     }
 
     /** Empty while the cluster has no further namespaces, and for a caller of an unknown one. */
@@ -147,25 +130,13 @@ public final class Router implements NamespaceRouter {
         }
         Optional<Namespace> entry = entry(namespace);
         if (entry.isEmpty()) {
-            return Optional.of(
-                    KvFailure.answer(
-                            KvErrorCode.INVALID_OPERATION,
-                            "there is no such namespace; see 'quorate namespace list'",
-                            false));
+            return Optional.of(KvFailure.answer(
+                    KvErrorCode.INVALID_OPERATION, "there is no such namespace; see 'quorate namespace list'", false));
         }
-        String problem =
-                entry.get().getReady()
-                        ? " has no running replica at this node"
-                        : " is not ready yet";
-        return Optional.of(
-                KvFailure.answer(
-                        KvErrorCode.UNAVAILABLE,
-                        "the namespace "
-                                + namespace
-                                + problem
-                                + "; see 'quorate namespace describe "
-                                + namespace
-                                + "'",
-                        false));
+        String problem = entry.get().getReady() ? " has no running replica at this node" : " is not ready yet";
+        return Optional.of(KvFailure.answer(
+                KvErrorCode.UNAVAILABLE,
+                "the namespace " + namespace + problem + "; see 'quorate namespace describe " + namespace + "'",
+                false));
     }
 }

@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * A replica's part of one of the node's ports. It takes clients only while the replica can serve
- * them, and ends them when it no longer can. Thread-safe.
+ * A replica's part of one of the node's ports. It takes clients only while the replica can serve them, and ends them
+ * when it no longer can. Thread-safe.
  */
 public final class ServedReplica implements KvFrontEnd, KvAdmission {
 
@@ -52,8 +52,7 @@ public final class ServedReplica implements KvFrontEnd, KvAdmission {
      * @param port the node's front end
      * @param scheduler the node's, since calls end after the replica has stopped
      */
-    public ServedReplica(
-            String namespace, KvFrontEnd port, FrontEndContext context, Scheduler scheduler) {
+    public ServedReplica(String namespace, KvFrontEnd port, FrontEndContext context, Scheduler scheduler) {
         this.namespace = namespace;
         this.port = port;
         this.address = port.address();
@@ -100,8 +99,7 @@ public final class ServedReplica implements KvFrontEnd, KvAdmission {
     }
 
     /** Empty if the replica does not serve the method now. */
-    Optional<KvService> servedIfServing(
-            KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
+    Optional<KvService> servedIfServing(KvCaller caller, KvMethod<?, ?> method, BooleanSupplier hasGivenUp) {
         // Read first, or a stream could join the calls that replace these, and outlast the serving.
         OpenCalls open = calls;
         return isServing || MethodRules.of(method).need() == MethodRules.Need.REPLICA
@@ -119,10 +117,7 @@ public final class ServedReplica implements KvFrontEnd, KvAdmission {
         return calls.around(context.admission().servedTo(caller, method, hasGivenUp));
     }
 
-    /**
-     * Serves a relayed client. Returns false, and leaves the tunnel alone, if the replica does not
-     * serve.
-     */
+    /** Serves a relayed client. Returns false, and leaves the tunnel alone, if the replica does not serve. */
     boolean accept(Tunnel tunnel, KvCaller caller) {
         if (port instanceof SharedFrontEnd) {
             Optional<NamespaceFrontEnd> present = part;
@@ -165,9 +160,7 @@ public final class ServedReplica implements KvFrontEnd, KvAdmission {
     @Override
     public List<FrontEndGauge> gauges() {
         return port.gauges().stream()
-                .map(gauge ->
-                        new FrontEndGauge(
-                                gauge.name(), gauge.description(), () -> valueOf(gauge.name())))
+                .map(gauge -> new FrontEndGauge(gauge.name(), gauge.description(), () -> valueOf(gauge.name())))
                 .toList();
     }
 

@@ -25,8 +25,8 @@ public final class ServedReplicas {
     }
 
     /**
-     * @param check runs on the scheduler, periodically and after each change of the catalog. One
-     *     timer serves all replicas
+     * @param check runs on the scheduler, periodically and after each change of the catalog. One timer serves all
+     *     replicas
      */
     public void add(long namespaceId, Map<String, ServedReplica> byProtocol, Runnable check) {
         byNamespaceId.put(namespaceId, new Entry(Map.copyOf(byProtocol), check));
@@ -44,7 +44,6 @@ public final class ServedReplicas {
 
     private CompletionStage<Long> checkAll() {
         byNamespaceId.values().forEach(entry -> entry.check().run());
-        return RecurringTask.againAfter(
-                byNamespaceId.isEmpty() ? RecurringTask.IDLE : PERIOD_MILLIS);
+        return RecurringTask.againAfter(byNamespaceId.isEmpty() ? RecurringTask.IDLE : PERIOD_MILLIS);
     }
 }

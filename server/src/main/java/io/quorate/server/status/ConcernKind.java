@@ -2,9 +2,7 @@ package io.quorate.server.status;
 
 import java.util.Locale;
 
-/**
- * The kinds of lasting problems that need an operator's attention. Alert rules rely on their names.
- */
+/** The kinds of lasting problems that need an operator's attention. Alert rules rely on their names. */
 public enum ConcernKind {
     /** A certificate in use has expired, or will soon. */
     CERTIFICATE_EXPIRY,
@@ -12,10 +10,7 @@ public enum ConcernKind {
     TLS_FILES,
     /** The changed users file cannot be used, so the node keeps the previous users. */
     USERS_FILE,
-    /**
-     * The file with this node's token has changed and cannot be used, so the node keeps the
-     * previous token.
-     */
+    /** The file with this node's token has changed and cannot be used, so the node keeps the previous token. */
     NODE_TOKEN,
     /** The node cannot pass writes to the leader, or could not if it followed. */
     FORWARDING,
@@ -56,10 +51,7 @@ public enum ConcernKind {
 
     /** A change of the transport, or of its TLS, is not complete. */
     TRANSPORT_CHANGE,
-    /**
-     * A running member stays behind its leader, or applies commands far more slowly than they are
-     * decided.
-     */
+    /** A running member stays behind its leader, or applies commands far more slowly than they are decided. */
     MEMBER_BEHIND,
     /** The cluster's time differs from the clocks of its nodes. */
     CLUSTER_TIME,
@@ -70,8 +62,8 @@ public enum ConcernKind {
     /** Scheduled backups fail, or are overdue. */
     BACKUP,
     /**
-     * Further namespaces have a replica that does not run, no leader, a single copy that nobody has
-     * chosen, or concerns of their own.
+     * Further namespaces have a replica that does not run, no leader, a single copy that nobody has chosen, or concerns
+     * of their own.
      */
     NAMESPACES;
 

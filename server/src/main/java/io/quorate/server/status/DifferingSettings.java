@@ -15,16 +15,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reports the members that differ from this node in a setting that safety needs equal. No member is
- * refused for it, since an operator changes settings one node at a time.
+ * Reports the members that differ from this node in a setting that safety needs equal. No member is refused for it,
+ * since an operator changes settings one node at a time.
  */
 public final class DifferingSettings implements NodeInfoPart, StatusPart {
     private static final String QUORUM = "quorum";
     private static final String LEASE_READS = "lease_reads";
 
     /** A voter that restarts keeps its promise of a lease only for its own timeout. */
-    private static final List<String> LEASE_TIMEOUTS =
-            List.of("election_timeout", "election_timeout_min");
+    private static final List<String> LEASE_TIMEOUTS = List.of("election_timeout", "election_timeout_min");
 
     private final SwitchableEngine engine;
     private final PeerDirectory peers;
@@ -49,8 +48,7 @@ public final class DifferingSettings implements NodeInfoPart, StatusPart {
         if (settings.keys().contains(LEASE_READS) && settings.bool(LEASE_READS)) {
             LEASE_TIMEOUTS.stream()
                     .filter(settings.keys()::contains)
-                    .forEach(
-                            key -> own.put(prefix + key, settings.duration(key).toMillis() + "ms"));
+                    .forEach(key -> own.put(prefix + key, settings.duration(key).toMillis() + "ms"));
         }
         return own;
     }
@@ -66,13 +64,12 @@ public final class DifferingSettings implements NodeInfoPart, StatusPart {
         Map<String, String> own = own(status);
         for (Member member : status.membership().members()) {
             firstDifference(status.node(), own, member.id())
-                    .ifPresent(problem ->
-                            StatusPart.concern(
-                                    reply,
-                                    ConcernKind.SETTINGS_DIFFER,
-                                    problem,
-                                    "give all nodes the value that the cluster has run with, and restart those that you change",
-                                    ""));
+                    .ifPresent(problem -> StatusPart.concern(
+                            reply,
+                            ConcernKind.SETTINGS_DIFFER,
+                            problem,
+                            "give all nodes the value that the cluster has run with, and restart those that you change",
+                            ""));
         }
     }
 
@@ -81,8 +78,7 @@ public final class DifferingSettings implements NodeInfoPart, StatusPart {
         return own.keySet().stream()
                 .filter(key -> theirs.containsKey(key) && !theirs.get(key).equals(own.get(key)))
                 .findFirst()
-                .map(key ->
-                        "%s is '%s' at node %s, but '%s' at node %s"
-                                .formatted(key, own.get(key), self, theirs.get(key), peer));
+                .map(key -> "%s is '%s' at node %s, but '%s' at node %s"
+                        .formatted(key, own.get(key), self, theirs.get(key), peer));
     }
 }

@@ -10,8 +10,8 @@ import java.util.function.Function;
 public interface EngineReport extends StatusPart {
 
     /**
-     * A partial status, with only the log positions, the leader, the epoch, the members and the
-     * links to peers. It is cheap enough to be sampled every second.
+     * A partial status, with only the log positions, the leader, the epoch, the members and the links to peers. It is
+     * cheap enough to be sampled every second.
      */
     StatusReply progress();
 
@@ -19,9 +19,8 @@ public interface EngineReport extends StatusPart {
      * The health of the whole cluster.
      *
      * @param clientAddress returns the address at which a member serves clients; empty if unknown
-     * @throws io.quorate.api.ConsensusException with {@link
-     *     io.quorate.api.ConsensusError.NotLeader} if this node is in a cluster and is not its
-     *     leader
+     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.NotLeader} if this node is in
+     *     a cluster and is not its leader
      */
     ClusterHealthReply clusterHealth(Function<Member, String> clientAddress);
 

@@ -15,14 +15,12 @@ import java.util.function.LongSupplier;
 /** The size of a node: its keys, and its use of memory and disk. */
 public final class Footprint implements StatusPart {
 
-    /**
-     * The usual time between two counts of the keys. Each count makes the store read all its files.
-     */
+    /** The usual time between two counts of the keys. Each count makes the store read all its files. */
     private static final long COUNTED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * The time between two counts of keys while a small store changes. It is short, because users
-     * notice when a small count is out of date, and counting few keys is cheap.
+     * The time between two counts of keys while a small store changes. It is short, because users notice when a small
+     * count is out of date, and counting few keys is cheap.
      */
     private static final long SMALL_COUNTED_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
@@ -59,8 +57,8 @@ public final class Footprint implements StatusPart {
     }
 
     /**
-     * Starts to count the keys in the background, if a count is due. The store may be slow, and a
-     * status must not wait for it.
+     * Starts to count the keys in the background, if a count is due. The store may be slow, and a status must not wait
+     * for it.
      */
     public void count(long applied) {
         boolean isUrgent = applied != countedApplied && keys.orElse(0) < SMALL_KEYS;

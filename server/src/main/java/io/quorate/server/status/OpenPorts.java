@@ -19,10 +19,7 @@ import java.util.function.BooleanSupplier;
 /** The ports that this node has opened, with the addresses at which they listen. Thread-safe. */
 public final class OpenPorts implements StatusPart {
 
-    /**
-     * A front end with its call counter. Its address is kept here, since a closed front end may no
-     * longer know it.
-     */
+    /** A front end with its call counter. Its address is kept here, since a closed front end may no longer know it. */
     private record ClientPort(KvFrontEnd frontEnd, String address, LongAdder calls) {}
 
     private final NodeConfig config;
@@ -78,8 +75,8 @@ public final class OpenPorts implements StatusPart {
     }
 
     /**
-     * The address at which other machines reach a port. A wildcard host is replaced by the host of
-     * this node's peer address.
+     * The address at which other machines reach a port. A wildcard host is replaced by the host of this node's peer
+     * address.
      */
     public String advertised(String listening) {
         return AdvertisedAddress.of(listening, config.self(), config.members());
@@ -87,8 +84,7 @@ public final class OpenPorts implements StatusPart {
 
     /** The URL of the node's page; empty if it has none. */
     public Optional<String> page() {
-        return http.map(
-                address -> (config.httpTls() ? "https://" : "http://") + advertised(address));
+        return http.map(address -> (config.httpTls() ? "https://" : "http://") + advertised(address));
     }
 
     private boolean isOpen() {
@@ -100,13 +96,12 @@ public final class OpenPorts implements StatusPart {
     @Override
     public void addTo(StatusReply.Builder status) {
         byProtocol.forEach((protocol, port) -> {
-            FrontEndStatus.Builder frontEnd =
-                    status.addFrontEndsBuilder()
-                            .setProtocol(protocol)
-                            .setAddress(port.address())
-                            .setTls(config.clients().tls().isPresent())
-                            .setOpen(isOpen())
-                            .setCalls(port.calls().sum());
+            FrontEndStatus.Builder frontEnd = status.addFrontEndsBuilder()
+                    .setProtocol(protocol)
+                    .setAddress(port.address())
+                    .setTls(config.clients().tls().isPresent())
+                    .setOpen(isOpen())
+                    .setCalls(port.calls().sum());
             port.frontEnd().requestBytesMax().ifPresent(frontEnd::setRequestBytesMax);
             port.frontEnd().openConnections().ifPresent(frontEnd::setConnections);
         });

@@ -6,19 +6,18 @@ import io.quorate.server.peer.NodeInfoPart;
 import io.quorate.server.peer.v1.NodeInfo;
 
 /**
- * Whether this node had a concern at its last health check. The node includes this flag in the
- * information about itself that it sends to its peers. Thread-safe.
+ * Whether this node had a concern at its last health check. The node includes this flag in the information about itself
+ * that it sends to its peers. Thread-safe.
  */
 public final class OwnHealth implements NodeInfoPart {
     private volatile boolean needsPerson;
 
     /** Records whether this node's status shows a problem that needs a person. */
     public void record(StatusReply status) {
-        needsPerson =
-                Concern.allOf(status).stream().anyMatch(Concern::degrades)
-                        || status.getDiskFull()
-                        || status.getClockAheadMillis() + status.getClockBehindMillis() > 0
-                        || !status.getProgramProblem().isEmpty();
+        needsPerson = Concern.allOf(status).stream().anyMatch(Concern::degrades)
+                || status.getDiskFull()
+                || status.getClockAheadMillis() + status.getClockBehindMillis() > 0
+                || !status.getProgramProblem().isEmpty();
     }
 
     public boolean needsPerson() {

@@ -20,8 +20,7 @@ public final class ReplicatedReport implements EngineReport {
     public ReplicatedReport(NodeConfig config, Group group, PeerDirectory peers, OwnHealth health) {
 
         this.config = config;
-        this.member =
-                new MemberReport(group, group.context().transport()::links, peers::clientAddress);
+        this.member = new MemberReport(group, group.context().transport()::links, peers::clientAddress);
         this.peers = peers;
         this.health = health;
     }
@@ -29,9 +28,7 @@ public final class ReplicatedReport implements EngineReport {
     @Override
     public void addTo(StatusReply.Builder reply) {
         member.addTo(reply);
-        reply.setTransport(config.transport())
-                .setStorage(config.storage())
-                .setConfiguredEngine(config.engine());
+        reply.setTransport(config.transport()).setStorage(config.storage()).setConfiguredEngine(config.engine());
     }
 
     @Override
@@ -42,11 +39,7 @@ public final class ReplicatedReport implements EngineReport {
     @Override
     public ClusterHealthReply clusterHealth(Function<Member, String> clientAddress) {
         return member.clusterHealth(
-                clientAddress,
-                node ->
-                        node.equals(config.self())
-                                ? health.needsPerson()
-                                : peers.needsPerson(node));
+                clientAddress, node -> node.equals(config.self()) ? health.needsPerson() : peers.needsPerson(node));
     }
 
     @Override

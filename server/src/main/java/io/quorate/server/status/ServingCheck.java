@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Decides whether this node reports itself as able to serve clients. All client protocols and
- * health checks use this decision; the checks also ask whether writes work. Thread-safe.
+ * Decides whether this node reports itself as able to serve clients. All client protocols and health checks use this
+ * decision; the checks also ask whether writes work. Thread-safe.
  */
 public final class ServingCheck {
 
@@ -37,18 +37,11 @@ public final class ServingCheck {
     private volatile boolean stopped;
 
     /** Completes with the state after the present election; complete while nobody waits for one. */
-    private CompletableFuture<ServingState> settled =
-            CompletableFuture.completedFuture(ServingState.ELECTING);
+    private CompletableFuture<ServingState> settled = CompletableFuture.completedFuture(ServingState.ELECTING);
 
-    /**
-     * @param downAfter how long a peer may be silent before it counts as down; not asked without
-     *     peers
-     */
+    /** @param downAfter how long a peer may be silent before it counts as down; not asked without peers */
     public ServingCheck(
-            ConsensusEngine engine,
-            Supplier<Duration> downAfter,
-            Transport transport,
-            Scheduler scheduler) {
+            ConsensusEngine engine, Supplier<Duration> downAfter, Transport transport, Scheduler scheduler) {
         this.engine = engine;
         this.downAfter = downAfter;
         this.transport = transport;
@@ -64,9 +57,7 @@ public final class ServingCheck {
     public ServingState state() {
         EngineStatus status = engine.status();
         EngineStatus.Health health = status.health();
-        if (stopped
-                || health == EngineStatus.Health.FAILED
-                || health == EngineStatus.Health.CLOSED) {
+        if (stopped || health == EngineStatus.Health.FAILED || health == EngineStatus.Health.CLOSED) {
             return ServingState.STOPPED;
         }
         boolean runs = health == EngineStatus.Health.RUNNING;
@@ -104,41 +95,32 @@ public final class ServingCheck {
     private synchronized CompletableFuture<ServingState> awaitElection() {
         if (settled.isDone()) {
             // The scheduler drops its tasks when the node stops.
-            settled =
-                    new CompletableFuture<ServingState>()
-                            .completeOnTimeout(
-                                    ServingState.NO_LEADER,
-                                    2 * ELECTION_NANOS,
-                                    TimeUnit.NANOSECONDS);
+            settled = new CompletableFuture<ServingState>()
+                    .completeOnTimeout(ServingState.NO_LEADER, 2 * ELECTION_NANOS, TimeUnit.NANOSECONDS);
             poll(settled);
         }
         return settled;
     }
 
     private void poll(CompletableFuture<ServingState> outcome) {
-        scheduler.after(
-                POLL_MILLIS,
-                () -> {
-                    ServingState state = state();
-                    if (state == ServingState.ELECTING) {
-                        poll(outcome);
-                    } else {
-                        outcome.complete(state);
-                    }
-                });
+        scheduler.after(POLL_MILLIS, () -> {
+            ServingState state = state();
+            if (state == ServingState.ELECTING) {
+                poll(outcome);
+            } else {
+                outcome.complete(state);
+            }
+        });
     }
 
     /**
-     * Whether this node is in contact with its leader. Knowing a leader is not enough: a node that
-     * starts no elections, such as a learner, keeps naming a leader long after losing contact.
+     * Whether this node is in contact with its leader. Knowing a leader is not enough: a node that starts no elections,
+     * such as a learner, keeps naming a leader long after losing contact.
      */
     private boolean isInContact(EngineStatus status, NodeId leader) {
         return status.peers().stream().noneMatch(peer -> peer.id().equals(leader) && isSilent(peer))
                 && transport.links().stream()
-                        .noneMatch(link ->
-                                link.peer().equals(leader)
-                                        && !link.connected()
-                                        && link.lostMillis() >= 0);
+                        .noneMatch(link -> link.peer().equals(leader) && !link.connected() && link.lostMillis() >= 0);
     }
 
     private boolean isSilent(EngineStatus.Peer peer) {

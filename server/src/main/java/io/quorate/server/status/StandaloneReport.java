@@ -11,9 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The engine's part of a standalone node's status, which has no members and no consensus details.
- */
+/** The engine's part of a standalone node's status, which has no members and no consensus details. */
 public final class StandaloneReport implements EngineReport {
     private final ConsensusEngine engine;
     private final OwnHealth health;
@@ -40,11 +38,10 @@ public final class StandaloneReport implements EngineReport {
     @Override
     public ClusterHealthReply clusterHealth(Function<Member, String> clientAddress) {
         EngineStatus own = engine.status();
-        ClusterHealthReply reply =
-                ClusterHealth.standalone(
-                        own.node(),
-                        clientAddress.apply(own.membership().members().get(0)),
-                        own.failure().isPresent());
+        ClusterHealthReply reply = ClusterHealth.standalone(
+                own.node(),
+                clientAddress.apply(own.membership().members().get(0)),
+                own.failure().isPresent());
         return ClusterHealth.considering(reply, node -> health.needsPerson());
     }
 

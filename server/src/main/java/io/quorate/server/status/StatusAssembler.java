@@ -14,9 +14,7 @@ public final class StatusAssembler {
     private final List<StatusPart> last;
     private volatile StatusFilter filter = status -> {};
 
-    /**
-     * @param last the parts that come after all that are added
-     */
+    /** @param last the parts that come after all that are added */
     public StatusAssembler(NodeConfig config, StatusPart first, List<StatusPart> last) {
         this.config = config;
         this.last = last;
@@ -34,13 +32,12 @@ public final class StatusAssembler {
 
     /** The present status, with the members' addresses for the main client protocol. */
     public StatusReply.Builder get() {
-        StatusReply.Builder status =
-                StatusReply.newBuilder()
-                        .setNode(config.self().value())
-                        .setCluster(config.cluster().name())
-                        .setMode(config.mode().word())
-                        .setStore(config.store())
-                        .setVersion(Version.TEXT);
+        StatusReply.Builder status = StatusReply.newBuilder()
+                .setNode(config.self().value())
+                .setCluster(config.cluster().name())
+                .setMode(config.mode().word())
+                .setStore(config.store())
+                .setVersion(Version.TEXT);
         parts.forEach(part -> part.addTo(status));
         last.forEach(part -> part.addTo(status));
         filter.adapt(status);

@@ -16,22 +16,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Reports each {@link UnfinishedCopy}. A status must not wait for the store, so the records are
- * read shortly after each change of one.
+ * Reports each {@link UnfinishedCopy}. A status must not wait for the store, so the records are read shortly after each
+ * change of one.
  */
 public final class UnfinishedCopies implements NodeService, StatusPart {
     private static final long DELAY_MILLIS = 200;
     private static final int REPORTED_MAX = 16;
     private static final int DESCRIPTION_BYTES_MAX = 300;
     private static final Bytes PREFIX = Bytes.utf8(UnfinishedCopy.KEY_PREFIX);
-    private static final RangeQuery RECORDS =
-            new RangeQuery(
-                    KvStore.DEFAULT_COLUMN_FAMILY,
-                    PREFIX,
-                    RangeQuery.afterPrefix(PREFIX),
-                    REPORTED_MAX,
-                    false,
-                    false);
+    private static final RangeQuery RECORDS = new RangeQuery(
+            KvStore.DEFAULT_COLUMN_FAMILY, PREFIX, RangeQuery.afterPrefix(PREFIX), REPORTED_MAX, false, false);
 
     private final VersionedStore store;
 
@@ -44,8 +38,7 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
 
     public UnfinishedCopies(VersionedStore store, Scheduler scheduler, Readers readers) {
         this.store = store;
-        this.reading =
-                new SharedTask(task -> scheduler.after(DELAY_MILLIS, task), this::startReading);
+        this.reading = new SharedTask(task -> scheduler.after(DELAY_MILLIS, task), this::startReading);
         this.readers = readers.forQueries();
     }
 
@@ -65,7 +58,9 @@ public final class UnfinishedCopies implements NodeService, StatusPart {
 
     private synchronized void read() {
         try {
-            copies = store.range(RECORDS).entries().stream().map(UnfinishedCopies::decode).toList();
+            copies = store.range(RECORDS).entries().stream()
+                    .map(UnfinishedCopies::decode)
+                    .toList();
             hasFailed = false;
         } catch (RuntimeException unreadable) {
             // Other parts of the status report a store that is being restored, or has failed.

@@ -34,14 +34,8 @@ public final class DaemonThreads {
 
     /** A pool whose threads end when they are idle. */
     static ExecutorService whileNeeded(String name, int threadsMax) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(
-                        threadsMax,
-                        threadsMax,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        named(name));
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(
+                threadsMax, threadsMax, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }
@@ -49,8 +43,7 @@ public final class DaemonThreads {
     /** Waits for the tasks of a pool that was shut down, and interrupts them after a timeout. */
     public static void awaitTermination(ExecutorService pool) {
         if (!Uninterruptibles.awaitTerminationUninterruptibly(pool, STOP_TIMEOUT)) {
-            LOG.warn(
-                    "a task is still running {} s after the node's stop", STOP_TIMEOUT.toSeconds());
+            LOG.warn("a task is still running {} s after the node's stop", STOP_TIMEOUT.toSeconds());
             pool.shutdownNow();
         }
     }

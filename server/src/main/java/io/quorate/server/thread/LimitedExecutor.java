@@ -7,8 +7,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs at most a number of its tasks at a time on another executor. Each task queues there again,
- * so several of these on one pool take turns. Thread-safe.
+ * Runs at most a number of its tasks at a time on another executor. Each task queues there again, so several of these
+ * on one pool take turns. Thread-safe.
  */
 public final class LimitedExecutor implements Executor {
     private final Executor pool;

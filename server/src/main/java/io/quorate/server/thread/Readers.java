@@ -6,15 +6,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * The threads that run queries of the store. Watches read on separate threads, so they delay no
- * query.
+ * The threads that run queries of the store. Watches read on separate threads, so they delay no query.
  *
  * <p>Further namespaces share pools of their own, of which each may occupy only a part.
  */
 public final class Readers implements AutoCloseable {
     private static final int WATCH_THREADS = 2;
-    private static final int QUERY_THREADS =
-            Math.max(2, Runtime.getRuntime().availableProcessors());
+    private static final int QUERY_THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
 
     /** How many further namespaces it takes to occupy all their threads. */
     private static final int BUSY_NAMESPACES = 6;
@@ -35,10 +33,8 @@ public final class Readers implements AutoCloseable {
         this.queries = ofQueries;
         this.watches = ofWatches;
         this.waker = ofWaker;
-        ExecutorService moreQueries =
-                DaemonThreads.whileNeeded("reader", BUSY_NAMESPACES * QUERY_THREADS);
-        ExecutorService moreWatches =
-                DaemonThreads.whileNeeded("watch-reader", BUSY_NAMESPACES * WATCH_THREADS);
+        ExecutorService moreQueries = DaemonThreads.whileNeeded("reader", BUSY_NAMESPACES * QUERY_THREADS);
+        ExecutorService moreWatches = DaemonThreads.whileNeeded("watch-reader", BUSY_NAMESPACES * WATCH_THREADS);
         this.queriesOfNamespaces = moreQueries;
         this.watchesOfNamespaces = moreWatches;
         this.pools = List.of(ofWaker, ofWatches, ofQueries, moreWatches, moreQueries);

@@ -37,16 +37,14 @@ public final class RecurringTask {
      * @param retryMillis the delay after a failed run
      * @param step one run; completes with the milliseconds until the next, or with {@link #IDLE}
      */
-    public RecurringTask(
-            Scheduler scheduler, long retryMillis, Supplier<CompletionStage<Long>> step) {
+    public RecurringTask(Scheduler scheduler, long retryMillis, Supplier<CompletionStage<Long>> step) {
         this.scheduler = scheduler;
         this.retryMillis = retryMillis;
         this.step = step;
     }
 
     /**
-     * The value for a run to return if it has finished synchronously, and the task should run again
-     * after this delay.
+     * The value for a run to return if it has finished synchronously, and the task should run again after this delay.
      */
     public static CompletionStage<Long> againAfter(long delayMillis) {
         return CompletableFuture.completedFuture(delayMillis);
@@ -67,9 +65,7 @@ public final class RecurringTask {
 
     private void run(long id) {
         if (begin(id)) {
-            CompletableFuture.completedFuture(step)
-                    .thenCompose(Supplier::get)
-                    .whenComplete(this::finish);
+            CompletableFuture.completedFuture(step).thenCompose(Supplier::get).whenComplete(this::finish);
         }
     }
 

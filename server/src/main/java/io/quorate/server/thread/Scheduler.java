@@ -3,8 +3,8 @@ package io.quorate.server.thread;
 import java.util.concurrent.Executor;
 
 /**
- * The timers and clocks of a node. The server's protocols use nothing else for time and threads, so
- * the simulator can run them in virtual time.
+ * The timers and clocks of a node. The server's protocols use nothing else for time and threads, so the simulator can
+ * run them in virtual time.
  *
  * <p>Tasks run one at a time, and must not block. After the node's stop, new tasks are dropped.
  */
@@ -14,8 +14,8 @@ public interface Scheduler {
     void after(long delayMillis, Runnable task);
 
     /**
-     * Runs a task that may block, such as on a file. Such tasks may run concurrently, so one that
-     * hangs delays no other.
+     * Runs a task that may block, such as on a file. Such tasks may run concurrently, so one that hangs delays no
+     * other.
      */
     void blocking(Runnable task);
 
@@ -31,16 +31,14 @@ public interface Scheduler {
     }
 
     /**
-     * As {@link #after}, for the next round of a periodic task. While the group {@link #isIdle},
-     * the delay is much longer, and ends when the group wakes.
+     * As {@link #after}, for the next round of a periodic task. While the group {@link #isIdle}, the delay is much
+     * longer, and ends when the group wakes.
      */
     default void afterPeriod(long periodMillis, Runnable task) {
         after(periodMillis, task);
     }
 
-    /**
-     * As {@link #blocking}, for a round of a periodic task, which may have to wait for its turn.
-     */
+    /** As {@link #blocking}, for a round of a periodic task, which may have to wait for its turn. */
     default void blockingInTurn(Runnable task) {
         blocking(task);
     }
@@ -56,13 +54,12 @@ public interface Scheduler {
     }
 
     private Runnable repeating(long periodMillis, Runnable task, Executor executor) {
-        return () ->
-                executor.execute(() -> {
-                    try {
-                        task.run();
-                    } finally {
-                        afterPeriod(periodMillis, repeating(periodMillis, task, executor));
-                    }
-                });
+        return () -> executor.execute(() -> {
+            try {
+                task.run();
+            } finally {
+                afterPeriod(periodMillis, repeating(periodMillis, task, executor));
+            }
+        });
     }
 }

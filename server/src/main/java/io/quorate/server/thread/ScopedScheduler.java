@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * A node's scheduler for parts that stop before the node does. After its stop, their tasks are
- * dropped. Their periodic tasks slow down while their group is idle.
+ * A node's scheduler for parts that stop before the node does. After its stop, their tasks are dropped. Their periodic
+ * tasks slow down while their group is idle.
  */
 public final class ScopedScheduler implements Scheduler, NodeService {
 
@@ -41,9 +41,7 @@ public final class ScopedScheduler implements Scheduler, NodeService {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean isStopped;
 
-    /**
-     * @param rounds runs the periodic tasks that may block, for all scopes of the node
-     */
+    /** @param rounds runs the periodic tasks that may block, for all scopes of the node */
     public ScopedScheduler(Scheduler node, Executor rounds) {
         this.node = node;
         this.rounds = new LimitedExecutor(rounds, ROUNDS_AT_ONCE);

@@ -8,29 +8,25 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The scheduler of a real node: one thread for timers, and one for each running task that blocks.
- */
+/** The scheduler of a real node: one thread for timers, and one for each running task that blocks. */
 public final class ThreadScheduler implements Scheduler, NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadScheduler.class);
 
     private static final long IDLE_SECONDS = 5;
 
     private final ScheduledThreadPoolExecutor timers = thread("timers");
-    private final ThreadPoolExecutor blocking =
-            new ThreadPoolExecutor(
-                    0,
-                    Integer.MAX_VALUE,
-                    IDLE_SECONDS,
-                    TimeUnit.SECONDS,
-                    new SynchronousQueue<>(),
-                    DaemonThreads.named("blocking-tasks"),
-                    new ThreadPoolExecutor.DiscardPolicy());
+    private final ThreadPoolExecutor blocking = new ThreadPoolExecutor(
+            0,
+            Integer.MAX_VALUE,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            DaemonThreads.named("blocking-tasks"),
+            new ThreadPoolExecutor.DiscardPolicy());
 
     private static ScheduledThreadPoolExecutor thread(String name) {
         ScheduledThreadPoolExecutor thread =
-                new ScheduledThreadPoolExecutor(
-                        1, DaemonThreads.named(name), new ThreadPoolExecutor.DiscardPolicy());
+                new ScheduledThreadPoolExecutor(1, DaemonThreads.named(name), new ThreadPoolExecutor.DiscardPolicy());
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         return thread;
     }

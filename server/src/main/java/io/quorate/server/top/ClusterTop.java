@@ -30,9 +30,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Answers {@code quorate top}, with the requests of all members and the keys of this node's state.
- * It asks the members over the peer transport, so it needs no credentials and no leader. Its
- * callers check the right to see keys.
+ * Answers {@code quorate top}, with the requests of all members and the keys of this node's state. It asks the members
+ * over the peer transport, so it needs no credentials and no leader. Its callers check the right to see keys.
  */
 public final class ClusterTop {
 
@@ -51,12 +50,7 @@ public final class ClusterTop {
     private final Executor readers;
     private final Map<String, LargestKeys> scans = new ConcurrentHashMap<>();
 
-    public ClusterTop(
-            Meters meters,
-            KeyCounts counts,
-            StatusAssembler status,
-            KvGroup group,
-            VersionedStore store) {
+    public ClusterTop(Meters meters, KeyCounts counts, StatusAssembler status, KvGroup group, VersionedStore store) {
         this.self = group.node().config().self();
         this.meters = meters;
         this.counts = counts;
@@ -70,16 +64,14 @@ public final class ClusterTop {
     public CompletionStage<TopReply> answer(TopRequest request) {
         boolean withKeys = request.getWithKeys();
         CompletableFuture<TopReply> own =
-                CompletableFuture.supplyAsync(
-                        () -> TopReplies.ofNode(self.value(), meters.all(), withKeys), readers);
+                CompletableFuture.supplyAsync(() -> TopReplies.ofNode(self.value(), meters.all(), withKeys), readers);
         if (request.getLocal()) {
             return own;
         }
         List<CompletableFuture<TopReply>> parts = new ArrayList<>(List.of(own));
-        parts.add(
-                CompletableFuture.supplyAsync(() -> refreshKeys(withKeys), readers)
-                        .thenCompose(Function.identity())
-                        .thenApply(done -> storedKeys(withKeys)));
+        parts.add(CompletableFuture.supplyAsync(() -> refreshKeys(withKeys), readers)
+                .thenCompose(Function.identity())
+                .thenApply(done -> storedKeys(withKeys)));
         for (Member member : group.engine().status().membership().members()) {
             if (!member.id().equals(self)) {
                 parts.add(ask(member.id(), request.toBuilder().setLocal(true).build()));
@@ -87,9 +79,8 @@ public final class ClusterTop {
         }
         return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
                 .thenApplyAsync(
-                        done ->
-                                TopReplies.merge(
-                                        parts.stream().map(CompletableFuture::join).toList()),
+                        done -> TopReplies.merge(
+                                parts.stream().map(CompletableFuture::join).toList()),
                         readers);
     }
 
@@ -110,19 +101,15 @@ public final class ClusterTop {
                 scanOf(meter).ifPresent(scan -> work.add(scan.refresh().toCompletableFuture()));
             }
         }
-        CompletableFuture<Void> done =
-                CompletableFuture.allOf(work.toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<Void> done = CompletableFuture.allOf(work.toArray(CompletableFuture<?>[]::new));
         scheduler.after(KEYS_WAIT_MILLIS, () -> done.complete(null));
         return done;
     }
 
     private Optional<LargestKeys> scanOf(RequestMeter meter) {
         return meter.storedKeys()
-                .map(keys ->
-                        scans.computeIfAbsent(
-                                meter.protocol(),
-                                absent ->
-                                        new LargestKeys(keys, store::appliedPosition, scheduler)));
+                .map(keys -> scans.computeIfAbsent(
+                        meter.protocol(), absent -> new LargestKeys(keys, store::appliedPosition, scheduler)));
     }
 
     private TopReply storedKeys(boolean withKeys) {
@@ -133,26 +120,21 @@ public final class ClusterTop {
         }
         TopReply.Builder reply = TopReply.newBuilder();
         for (RequestMeter meter : meters.all()) {
-            scanOf(meter)
-                    .ifPresent(scan -> {
-                        TopStoredKeys.Builder stored =
-                                reply.addStoredBuilder().setProtocol(meter.protocol());
-                        Optional.ofNullable(known.get(meter.protocol()))
-                                .ifPresent(stored::setCount);
-                        if (withKeys) {
-                            addLargest(stored, scan.found());
-                        }
-                    });
+            scanOf(meter).ifPresent(scan -> {
+                TopStoredKeys.Builder stored = reply.addStoredBuilder().setProtocol(meter.protocol());
+                Optional.ofNullable(known.get(meter.protocol())).ifPresent(stored::setCount);
+                if (withKeys) {
+                    addLargest(stored, scan.found());
+                }
+            });
         }
         return reply.build();
     }
 
     private static void addLargest(TopStoredKeys.Builder stored, LargestKeys.Found found) {
         stored.setScanned(found.scanned());
-        found.ageNanos()
-                .ifPresent(nanos -> stored.setAgeMillis(TimeUnit.NANOSECONDS.toMillis(nanos)));
-        if (found.ageNanos().equals(OptionalLong.of(0))
-                && stored.getProtocol().equals(Meters.NATIVE)) {
+        found.ageNanos().ifPresent(nanos -> stored.setAgeMillis(TimeUnit.NANOSECONDS.toMillis(nanos)));
+        if (found.ageNanos().equals(OptionalLong.of(0)) && stored.getProtocol().equals(Meters.NATIVE)) {
             // The scan is exact, and the store's count is an estimate.
             stored.setCount(found.scanned());
         }

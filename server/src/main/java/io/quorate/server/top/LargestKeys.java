@@ -14,16 +14,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the largest keys of one protocol by reading all of them. It reads only while somebody asks,
- * and after a short start only for a tenth of the time. Thread-safe.
+ * Finds the largest keys of one protocol by reading all of them. It reads only while somebody asks, and after a short
+ * start only for a tenth of the time. Thread-safe.
  */
 final class LargestKeys {
 
     /**
      * What a scan has found.
      *
-     * @param ageNanos the time since it ended; 0 if the state has not changed since it began; empty
-     *     if it is not complete
+     * @param ageNanos the time since it ended; 0 if the state has not changed since it began; empty if it is not
+     *     complete
      */
     record Found(List<StoredKeys.Size> largest, long scanned, OptionalLong ageNanos) {}
 
@@ -104,14 +104,11 @@ final class LargestKeys {
         long startNanos = scheduler.nanoTime();
         CompletableFuture.completedStage(cursor)
                 .thenCompose(keys::page)
-                .whenComplete((page, failure) ->
-                        scheduler.after(
-                                0,
-                                () -> {
-                                    if (onPage(scan, page, scheduler.nanoTime() - startNanos)) {
-                                        scan.ended.complete(null);
-                                    }
-                                }));
+                .whenComplete((page, failure) -> scheduler.after(0, () -> {
+                    if (onPage(scan, page, scheduler.nanoTime() - startNanos)) {
+                        scan.ended.complete(null);
+                    }
+                }));
     }
 
     /**
@@ -126,12 +123,11 @@ final class LargestKeys {
         }
         scan.scanned += page.sizes().size();
         scan.busyNanos += nanos;
-        scan.largest =
-                Stream.concat(scan.largest.stream(), page.sizes().stream())
-                        .sorted(Comparator.comparingLong(StoredKeys.Size::bytes).reversed())
-                        .distinct()
-                        .limit(KEYS_MAX)
-                        .toList();
+        scan.largest = Stream.concat(scan.largest.stream(), page.sizes().stream())
+                .sorted(Comparator.comparingLong(StoredKeys.Size::bytes).reversed())
+                .distinct()
+                .limit(KEYS_MAX)
+                .toList();
         if (page.next().isEmpty()) {
             scan.endNanos = scheduler.nanoTime();
             complete = scan;

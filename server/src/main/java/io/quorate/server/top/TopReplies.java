@@ -44,19 +44,14 @@ final class TopReplies {
     }
 
     private static void addLoad(TopReply.Builder reply, String protocol, RecentLoad.Report load) {
-        reply.setSpanMillis(
-                Math.max(reply.getSpanMillis(), TimeUnit.NANOSECONDS.toMillis(load.nanos())));
+        reply.setSpanMillis(Math.max(reply.getSpanMillis(), TimeUnit.NANOSECONDS.toMillis(load.nanos())));
         reply.setSampled(reply.getSampled() || load.isSampled());
         load.commands()
-                .forEach((command, tally) ->
-                        reply.addCommands(load(Subjects.ofCommand(protocol, command), tally)));
+                .forEach((command, tally) -> reply.addCommands(load(Subjects.ofCommand(protocol, command), tally)));
         if (reply.getWithKeys()) {
             load.clients()
-                    .forEach((client, tally) ->
-                            reply.addClients(load(Subjects.ofClient(protocol, client), tally)));
-            load.keys()
-                    .forEach((key, tally) ->
-                            reply.addKeys(load(Subjects.ofKey(protocol, key), tally)));
+                    .forEach((client, tally) -> reply.addClients(load(Subjects.ofClient(protocol, client), tally)));
+            load.keys().forEach((key, tally) -> reply.addKeys(load(Subjects.ofKey(protocol, key), tally)));
         }
     }
 
@@ -73,10 +68,7 @@ final class TopReplies {
     private static TopSlowRequest slow(int node, SlowRequest request, boolean withKeys) {
         boolean hasClient = request.requester().isPresent();
         return TopSlowRequest.newBuilder()
-                .setSubject(
-                        withKeys
-                                ? Subjects.of(request)
-                                : Subjects.ofCommand(request.protocol(), request.command()))
+                .setSubject(withKeys ? Subjects.of(request) : Subjects.ofCommand(request.protocol(), request.command()))
                 .setNode(hasClient ? node : 0)
                 .setAtMillis(request.endMillis())
                 .setMicros(request.nanos() / 1_000)
@@ -89,7 +81,8 @@ final class TopReplies {
     static TopReply merge(List<TopReply> replies) {
         TopReply.Builder all = TopReply.newBuilder();
         replies.forEach(all::mergeFrom);
-        all.setSpanMillis(replies.stream().mapToLong(TopReply::getSpanMillis).max().orElse(0));
+        all.setSpanMillis(
+                replies.stream().mapToLong(TopReply::getSpanMillis).max().orElse(0));
         return cut(all, LINES_MAX);
     }
 
@@ -114,10 +107,9 @@ final class TopReplies {
         Map<TopSubject, TopLoad> sums = new HashMap<>();
         loads.forEach(load -> sums.merge(load.getSubject(), load, TopReplies::sum));
         return sums.values().stream()
-                .sorted(
-                        Comparator.comparingLong(TopLoad::getRequests)
-                                .thenComparingLong(TopLoad::getMicros)
-                                .reversed())
+                .sorted(Comparator.comparingLong(TopLoad::getRequests)
+                        .thenComparingLong(TopLoad::getMicros)
+                        .reversed())
                 .limit(linesMax)
                 .toList();
     }
@@ -135,10 +127,7 @@ final class TopReplies {
     private static Collection<TopSlowRequest> onceEach(List<TopSlowRequest> culprits) {
         Map<Long, TopSlowRequest> byPosition = new HashMap<>();
         culprits.forEach(culprit ->
-                byPosition.merge(
-                        culprit.getPosition(),
-                        culprit,
-                        (one, other) -> one.getNode() != 0 ? one : other));
+                byPosition.merge(culprit.getPosition(), culprit, (one, other) -> one.getNode() != 0 ? one : other));
         return byPosition.values();
     }
 

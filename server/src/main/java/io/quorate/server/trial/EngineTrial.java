@@ -6,7 +6,6 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.StateMachine;
@@ -18,6 +17,7 @@ import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.server.peer.NoTransport;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A dry run of a stopped node's engine: starts it on its storage, as the node would, and stops it
- * at once. The engine reaches no other node, and its files do not change.
+ * A dry run of a stopped node's engine: starts it on its storage, as the node would, and stops it at once. The engine
+ * reaches no other node, and its files do not change.
  */
 public final class EngineTrial {
 
@@ -36,21 +36,16 @@ public final class EngineTrial {
      * @param history the ID of its history, if it has one
      * @param members those of the log, and those that the trial was given
      */
-    public record Found(
-            Optional<String> history,
-            String firstEngine,
-            List<Member> members,
-            long snapshotPosition) {
+    public record Found(Optional<String> history, String firstEngine, List<Member> members, long snapshotPosition) {
 
         /** What a storage says without its engine, which alone knows the members. */
         public static Found in(StoredGroup stored, List<Member> members) {
             Storage storage = stored.storage();
-            long snapshot =
-                    stored.enginesByLog().keySet().stream()
-                            .flatMap(log -> storage.snapshots(log).current().stream())
-                            .mapToLong(SnapshotInfo::position)
-                            .max()
-                            .orElse(0);
+            long snapshot = stored.enginesByLog().keySet().stream()
+                    .flatMap(log -> storage.snapshots(log).current().stream())
+                    .mapToLong(SnapshotInfo::position)
+                    .max()
+                    .orElse(0);
             return new Found(HistoryStore.idIn(storage), stored.firstEngine(), members, snapshot);
         }
     }
@@ -69,8 +64,7 @@ public final class EngineTrial {
      * @param members the members that the group began with
      * @param settings returns the configured settings of an engine, by its name
      * @param state the state from which it would continue
-     * @throws RuntimeException the exception that a real start of the engine or its storage would
-     *     throw
+     * @throws RuntimeException the exception that a real start of the engine or its storage would throw
      */
     public static Found run(
             StorageProvider storages,
@@ -78,8 +72,7 @@ public final class EngineTrial {
             List<Member> members,
             Function<String, Map<String, String>> settings,
             StateMachine state) {
-        try (StoredGroup stored =
-                StoredGroup.open(storages::openForTrial, context, ReservedGroups.SERVER_STATE)) {
+        try (StoredGroup stored = StoredGroup.open(storages::openForTrial, context, ReservedGroups.SERVER_STATE)) {
             return run(stored, ReservedGroups.SERVER_STATE, context, members, settings, state);
         }
     }
@@ -93,24 +86,21 @@ public final class EngineTrial {
             Function<String, Map<String, String>> settings,
             StateMachine state) {
         Engines engines = Engines.onClassPath(settings);
-        try (ConsensusEngine engine =
-                SwitchableEngine.create(
-                        new EngineContext(
-                                context.cluster(),
-                                group,
-                                0,
-                                context.node(),
-                                Membership.initial(members),
-                                new NoTransport(),
-                                stored.storage(),
-                                state,
-                                EngineLimits.DEFAULT,
-                                Settings.of(
-                                        engines.needed(stored.firstEngine()),
-                                        settings.apply(stored.firstEngine())),
-                                0),
-                        stored.firstEngine(),
-                        engines)) {
+        try (ConsensusEngine engine = SwitchableEngine.create(
+                new EngineContext(
+                        context.cluster(),
+                        group,
+                        0,
+                        context.node(),
+                        Membership.initial(members),
+                        new NoTransport(),
+                        stored.storage(),
+                        state,
+                        EngineLimits.DEFAULT,
+                        Settings.of(engines.needed(stored.firstEngine()), settings.apply(stored.firstEngine())),
+                        0),
+                stored.firstEngine(),
+                engines)) {
             engine.start();
             return Found.in(stored, merge(members, engine.status().membership().members()));
         }
@@ -122,8 +112,7 @@ public final class EngineTrial {
         for (Member member : second) {
             if (first.stream()
                     .noneMatch(known ->
-                            known.id().equals(member.id())
-                                    || known.address().equals(member.address()))) {
+                            known.id().equals(member.id()) || known.address().equals(member.address()))) {
                 all.add(member);
             }
         }

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state machine of a dry run: it has a position, but no contents. Restoring a snapshot checks
- * its format, and discards the data.
+ * The state machine of a dry run: it has a position, but no contents. Restoring a snapshot checks its format, and
+ * discards the data.
  */
 public final class TrialState implements StateMachine {
 
@@ -47,16 +47,11 @@ public final class TrialState implements StateMachine {
         return new TrialState(applied(folder.resolve(NodeConfig.STORE_FOLDER)));
     }
 
-    /**
-     * The applied position of the store in a directory, whichever provider wrote it; 0 if there is
-     * no store.
-     */
+    /** The applied position of the store in a directory, whichever provider wrote it; 0 if there is no store. */
     private static long applied(Path directory) {
         for (KvStoreProvider stores : KvStoreProvider.all().all()) {
-            Optional<KvStore> found =
-                    stores.openForTrial(
-                            new KvStoreContext(
-                                    directory, KvLimits.DEFAULT, false, Settings.defaults(stores)));
+            Optional<KvStore> found = stores.openForTrial(
+                    new KvStoreContext(directory, KvLimits.DEFAULT, false, Settings.defaults(stores)));
             if (found.isPresent()) {
                 try (KvStore store = found.get()) {
                     store.verify();
@@ -80,16 +75,13 @@ public final class TrialState implements StateMachine {
 
     @Override
     public void restore(long newPosition, InputStream in) throws IOException {
-        KvSnapshotFormat.read(
-                newPosition,
-                in,
-                new KvContents.Visitor() {
-                    @Override
-                    public void columnFamily(String name) {}
+        KvSnapshotFormat.read(newPosition, in, new KvContents.Visitor() {
+            @Override
+            public void columnFamily(String name) {}
 
-                    @Override
-                    public void entry(Bytes key, Bytes value) {}
-                });
+            @Override
+            public void entry(Bytes key, Bytes value) {}
+        });
         position = newPosition;
     }
 

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Numbers, acknowledges and repeats the batches of one session, so that each arrives once and in
- * order. It counts time in ticks, so a pause of this node is not taken for the peer's silence.
+ * Numbers, acknowledges and repeats the batches of one session, so that each arrives once and in order. It counts time
+ * in ticks, so a pause of this node is not taken for the peer's silence.
  */
 final class BatchSequence {
     /** The limits of what is not acknowledged, far below those of the transport's queue. */
@@ -40,9 +40,7 @@ final class BatchSequence {
     private int ticksSinceHeard;
     private int ticksSinceProgress;
 
-    /**
-     * @param header has the fields that name the session
-     */
+    /** @param header has the fields that name the session */
     BatchSequence(Batch header, Consumer<Batch> wire) {
         this.header = header;
         this.wire = wire;
@@ -69,8 +67,7 @@ final class BatchSequence {
     /** Passes on the frames that are now in order. */
     void receive(Batch batch, Consumer<Frame> receiver) {
         ticksSinceHeard = 0;
-        while (!unacknowledged.isEmpty()
-                && unacknowledged.element().getNumber() <= batch.getAcknowledged()) {
+        while (!unacknowledged.isEmpty() && unacknowledged.element().getNumber() <= batch.getAcknowledged()) {
             unacknowledgedBytes -= unacknowledged.remove().getSerializedSize();
             ticksSinceProgress = 0;
         }
@@ -81,9 +78,7 @@ final class BatchSequence {
             early.put(batch.getNumber(), batch);
         }
         owedBatches++;
-        for (Batch next = early.remove(received + 1);
-                next != null;
-                next = early.remove(received + 1)) {
+        for (Batch next = early.remove(received + 1); next != null; next = early.remove(received + 1)) {
             received++;
             owedBytes += next.getSerializedSize();
             next.getFramesList().forEach(receiver);

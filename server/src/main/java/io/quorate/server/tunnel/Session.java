@@ -1,9 +1,9 @@
 package io.quorate.server.tunnel;
 
-import io.quorate.support.Burst;
 import io.quorate.api.NodeId;
 import io.quorate.server.tunnel.v1.Batch;
 import io.quorate.server.tunnel.v1.Frame;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One side of the tunnels that one node opens to another. They take turns, a frame at a time, and
- * share batches. The lock of its {@link Tunnels} guards it.
+ * One side of the tunnels that one node opens to another. They take turns, a frame at a time, and share batches. The
+ * lock of its {@link Tunnels} guards it.
  */
 final class Session {
     /** A batch is complete once it has this many bytes. */
@@ -128,9 +128,7 @@ final class Session {
         wasConnected = isConnected;
         batches.tick();
         List.copyOf(ends.values()).forEach(TunnelEnd::tick);
-        return batches.isSilent()
-                ? Optional.of("node " + id.peer() + " does not answer")
-                : Optional.empty();
+        return batches.isSilent() ? Optional.of("node " + id.peer() + " does not answer") : Optional.empty();
     }
 
     boolean isIdle() {

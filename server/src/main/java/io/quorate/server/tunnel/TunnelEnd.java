@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One end of a tunnel. The methods of {@link Tunnel} take the lock of its {@link Tunnels}; the
- * callers of the others hold it.
+ * One end of a tunnel. The methods of {@link Tunnel} take the lock of its {@link Tunnels}; the callers of the others
+ * hold it.
  *
  * <p>Invariant: messages go to a second node only if the first has refused them, or has got none.
  */
@@ -190,7 +190,7 @@ final class TunnelEnd implements Tunnel {
             }
             case ABORT -> onLost(frame.getAbort());
             case OPEN, REFUSAL, BODY_NOT_SET ->
-                    abort(KvErrorCode.INTERNAL, "the other node has sent an unexpected frame");
+                abort(KvErrorCode.INTERNAL, "the other node has sent an unexpected frame");
         }
     }
 
@@ -263,15 +263,13 @@ final class TunnelEnd implements Tunnel {
                 event.run();
             } catch (RuntimeException e) {
                 LOG.error("a relayed client could not be served", e);
-                lock.run(() ->
-                        abort(KvErrorCode.INTERNAL, "a relayed message could not be handled"));
+                lock.run(() -> abort(KvErrorCode.INTERNAL, "a relayed message could not be handled"));
             }
         }
     }
 
     private boolean findEvent() {
-        Optional<Runnable> next =
-                isMute || listener == null ? Optional.empty() : nextEvent(listener);
+        Optional<Runnable> next = isMute || listener == null ? Optional.empty() : nextEvent(listener);
         event = next.orElse(() -> {});
         isDelivering = next.isPresent();
         return isDelivering;

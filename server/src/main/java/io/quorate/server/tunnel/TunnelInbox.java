@@ -8,9 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * The pieces that one end of a tunnel has received and not delivered, and the credit that it owes.
- */
+/** The pieces that one end of a tunnel has received and not delivered, and the credit that it owes. */
 final class TunnelInbox {
     /** The bytes in all inboxes of a node. */
     static final class Total {
@@ -28,8 +26,7 @@ final class TunnelInbox {
         }
 
         private boolean isExceededBy(long namespace) {
-            return bytes > BYTES_MAX
-                    && byNamespace.getOrDefault(namespace, 0L) > BYTES_MAX / byNamespace.size();
+            return bytes > BYTES_MAX && byNamespace.getOrDefault(namespace, 0L) > BYTES_MAX / byNamespace.size();
         }
     }
 
@@ -58,10 +55,7 @@ final class TunnelInbox {
         return pieces.isEmpty();
     }
 
-    /**
-     * The next whole message. The pieces of an incomplete one earn credit too, so it may exceed the
-     * window.
-     */
+    /** The next whole message. The pieces of an incomplete one earn credit too, so it may exceed the window. */
     Optional<ByteString> take() {
         while (!pieces.isEmpty()) {
             Frame piece = remove();

@@ -44,9 +44,7 @@ final class TunnelOutbox {
             ByteString bytes =
                     UnsafeByteOperations.unsafeWrap(message.slice(begin, end).asByteBuffer());
             Frame.Builder piece = Frame.newBuilder().setTunnel(tunnel);
-            waiting.add(
-                    (end < message.size() ? piece.setPiece(bytes) : piece.setLastPiece(bytes))
-                            .build());
+            waiting.add((end < message.size() ? piece.setPiece(bytes) : piece.setLastPiece(bytes)).build());
             waitingBytes += costOf(waiting.getLast());
             begin = end;
         } while (begin < message.size());

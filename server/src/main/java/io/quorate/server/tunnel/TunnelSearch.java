@@ -7,9 +7,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.Optional;
 
-/**
- * Finds a node that takes a tunnel. It tries all targets in a round, and begins one for each tick.
- */
+/** Finds a node that takes a tunnel. It tries all targets in a round, and begins one for each tick. */
 final class TunnelSearch {
     private static final int ROUNDS_MAX = 20;
 

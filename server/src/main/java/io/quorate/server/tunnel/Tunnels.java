@@ -2,7 +2,6 @@ package io.quorate.server.tunnel;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
 import io.quorate.kv.KvErrorCode;
@@ -10,6 +9,7 @@ import io.quorate.kv.protocol.namespace.Tunnel;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.tunnel.v1.Batch;
 import io.quorate.server.tunnel.v1.Frame;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,11 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tunnels of a node, in one {@link Session} to and one from each peer. It has a timer only
- * while a session is at work. Thread-safe.
+ * The tunnels of a node, in one {@link Session} to and one from each peer. It has a timer only while a session is at
+ * work. Thread-safe.
  *
- * <p>Invariant: a session is accepted at most once, although the transport may duplicate its first
- * batch. It names the boot of its acceptor, and that boot remembers the opener's highest number.
+ * <p>Invariant: a session is accepted at most once, although the transport may duplicate its first batch. It names the
+ * boot of its acceptor, and that boot remembers the opener's highest number.
  */
 public final class Tunnels {
     static final long TICK_MILLIS = 100;
@@ -63,10 +63,7 @@ public final class Tunnels {
      * @param isAbandoned whether to break the tunnel off; it is polled
      */
     public record Route(
-            long namespaceId,
-            ByteString destination,
-            Supplier<List<NodeId>> targets,
-            BooleanSupplier isAbandoned) {}
+            long namespaceId, ByteString destination, Supplier<List<NodeId>> targets, BooleanSupplier isAbandoned) {}
 
     private record Boot(NodeId node, long number) {}
 
@@ -106,12 +103,8 @@ public final class Tunnels {
         if (isClosed || opened.containsKey(node)) {
             return Optional.ofNullable(opened.get(node));
         }
-        Optional<Session> session =
-                network.bootOf(node)
-                        .map(boot ->
-                                begin(
-                                        new Session.Id(
-                                                node, true, network.boot(), boot, ++lastSession)));
+        Optional<Session> session = network.bootOf(node)
+                .map(boot -> begin(new Session.Id(node, true, network.boot(), boot, ++lastSession)));
         session.ifPresent(begun -> opened.put(node, begun));
         return session;
     }
@@ -144,22 +137,13 @@ public final class Tunnels {
             return;
         }
         Session.Id id =
-                new Session.Id(
-                        from,
-                        !isFromOpener,
-                        batch.getOpenerBoot(),
-                        batch.getAcceptorBoot(),
-                        batch.getSession());
+                new Session.Id(from, !isFromOpener, batch.getOpenerBoot(), batch.getAcceptorBoot(), batch.getSession());
         Burst.run(() -> lock.run(() -> receive(id, batch)));
     }
 
     private void receive(Session.Id id, Batch batch) {
         if (batch.getReset()) {
-            end(
-                    id,
-                    "node "
-                            + id.peer()
-                            + " has restarted, or has lost its connection to this node");
+            end(id, "node " + id.peer() + " has restarted, or has lost its connection to this node");
             return;
         }
         Session session = isNew(id) ? acceptSession(id) : sessions.get(id);
@@ -193,11 +177,7 @@ public final class Tunnels {
 
     void accept(Session session, Frame open) {
         TunnelEnd end =
-                new TunnelEnd(
-                        open.getTunnel(),
-                        lock,
-                        new TunnelInbox(held, open.getNamespaceId()),
-                        Optional.empty());
+                new TunnelEnd(open.getTunnel(), lock, new TunnelInbox(held, open.getNamespaceId()), Optional.empty());
         end.join(session);
         lock.defer(() -> offer(open.getOpen(), end));
     }
@@ -207,10 +187,7 @@ public final class Tunnels {
             acceptor.accept(destination, end).ifPresent(why -> lock.run(() -> end.refuse(why)));
         } catch (RuntimeException e) {
             LOG.error("a relayed client could not be accepted", e);
-            lock.run(() ->
-                    end.abort(
-                            KvErrorCode.INTERNAL,
-                            "the node with the replica could not accept the client"));
+            lock.run(() -> end.abort(KvErrorCode.INTERNAL, "the node with the replica could not accept the client"));
         }
     }
 
@@ -239,8 +216,7 @@ public final class Tunnels {
 
     private void tick(Session session) {
         Session.Id id = session.id();
-        Optional<String> failure =
-                session.isIdle() ? Optional.empty() : session.tick(network.isConnected(id.peer()));
+        Optional<String> failure = session.isIdle() ? Optional.empty() : session.tick(network.isConnected(id.peer()));
         if (failure.isPresent()) {
             reset(id);
             end(id, failure.get());

@@ -19,9 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the callers of one namespace, in all protocols and pages: first by the users file,
- * then by its stored users, and last as operators of {@code default}. If a caller sends a token,
- * its certificate is ignored. Thread-safe.
+ * Identifies the callers of one namespace, in all protocols and pages: first by the users file, then by its stored
+ * users, and last as operators of {@code default}. If a caller sends a token, its certificate is ignored. Thread-safe.
  */
 public final class CallerLookup {
 
@@ -46,10 +45,7 @@ public final class CallerLookup {
     private volatile @Nullable FileLoad lastLoad;
 
     /** Creates the callers of a cluster without further namespaces. */
-    public CallerLookup(
-            Optional<? extends Supplier<Users>> file,
-            Supplier<UserIndex> stored,
-            Supplier<Instant> clock) {
+    public CallerLookup(Optional<? extends Supplier<Users>> file, Supplier<UserIndex> stored, Supplier<Instant> clock) {
         this(file, stored, clock, CredentialPrefixes.NONE, null);
     }
 
@@ -69,11 +65,7 @@ public final class CallerLookup {
     /** The callers of {@code default}, in a cluster that may have further namespaces. */
     CallerLookup besideNamespaces(BooleanSupplier areInUse, BooleanSupplier anyRequiresLogin) {
         return new CallerLookup(
-                file,
-                stored,
-                clock,
-                new CredentialPrefixes(Optional.empty(), areInUse, anyRequiresLogin),
-                null);
+                file, stored, clock, new CredentialPrefixes(Optional.empty(), areInUse, anyRequiresLogin), null);
     }
 
     /** The callers of a further namespace, given those of {@code default}. */
@@ -90,8 +82,7 @@ public final class CallerLookup {
     public static Caller of(KvCaller caller) {
         return new Caller(
                 caller.address(),
-                caller.certificate()
-                        .map(names -> new CertificateOwner(names.subject(), names.uris())),
+                caller.certificate().map(names -> new CertificateOwner(names.subject(), names.uris())),
                 caller.token().map(KvToken::secret));
     }
 
@@ -104,14 +95,9 @@ public final class CallerLookup {
         return prefixes;
     }
 
-    /**
-     * A caller that names another namespace is refused in the words that that one has for
-     * strangers.
-     */
+    /** A caller that names another namespace is refused in the words that that one has for strangers. */
     public Rights identify(KvCaller caller) {
-        return namesAnother(caller)
-                ? Rights.ofUnknown(problem(of(caller), caller.namespace()))
-                : identify(of(caller));
+        return namesAnother(caller) ? Rights.ofUnknown(problem(of(caller), caller.namespace())) : identify(of(caller));
     }
 
     /** Whether a caller names another namespace than this one. */
@@ -122,8 +108,7 @@ public final class CallerLookup {
 
     public Rights identify(Caller caller) {
         UserIndex users = stored.get();
-        Optional<Rights> anonymous =
-                anonymous(users).filter(rights -> !prefixes.isForeign(caller, users));
+        Optional<Rights> anonymous = anonymous(users).filter(rights -> !prefixes.isForeign(caller, users));
         if (anonymous.isPresent() && ignoresCredentials(caller, anonymous.get())) {
             return anonymous.get();
         }
@@ -133,9 +118,8 @@ public final class CallerLookup {
     }
 
     /**
-     * A cluster that has never stored a user ignores tokens, unless a namespace requires a login.
-     * One that is open to all ignores certificates, so that operators do not lose their rights
-     * halfway through creating their own user.
+     * A cluster that has never stored a user ignores tokens, unless a namespace requires a login. One that is open to
+     * all ignores certificates, so that operators do not lose their rights halfway through creating their own user.
      */
     private boolean ignoresCredentials(Caller caller, Rights anonymous) {
         return caller.token().isEmpty() ? anonymous.has(Role.ADMIN) : ignoresTokens();
@@ -158,7 +142,8 @@ public final class CallerLookup {
     }
 
     private Optional<Rights> inFile(Caller caller) {
-        return file.flatMap(lines -> lines.get().find(caller, clock.get(), namespace()).user())
+        return file.flatMap(lines ->
+                        lines.get().find(caller, clock.get(), namespace()).user())
                 .map(user -> Rights.ofRole(user.name(), user.role()));
     }
 
@@ -166,9 +151,7 @@ public final class CallerLookup {
         UserIndex users = stored.get();
         if (caller.token().isEmpty()) {
             return caller.certificate()
-                    .flatMap(names ->
-                            users.withCertificate(
-                                    storedName(UserIndex.commonName(names.subject()))));
+                    .flatMap(names -> users.withCertificate(storedName(UserIndex.commonName(names.subject()))));
         }
         String token = caller.token().get();
         return token.startsWith(UserIndex.ANY_PASSWORD)
@@ -186,25 +169,23 @@ public final class CallerLookup {
 
     /** An operator's rights in another namespace. A name alone is no proof there. */
     private Optional<Rights> visitor(Caller caller) {
-        return caller.token().filter(token -> token.startsWith(UserIndex.ANY_PASSWORD)).isPresent()
+        return caller.token()
+                        .filter(token -> token.startsWith(UserIndex.ANY_PASSWORD))
+                        .isPresent()
                 ? Optional.empty()
                 : inFile(caller)
                         .or(() -> inStore(caller))
                         .filter(Rights::isOperator)
-                        .map(rights ->
-                                rights.asVisitor(
-                                        NamespacePrefix.add(
-                                                NamespaceRouter.DEFAULT, rights.user())));
+                        .map(rights -> rights.asVisitor(NamespacePrefix.add(NamespaceRouter.DEFAULT, rights.user())));
     }
 
     /** The token, without the prefix, for a login that needs no slow hash. */
     Optional<KvToken> logInAtOnce(String user, String password) {
         Caller withToken = new Caller(Optional.empty(), Optional.empty(), Optional.of(password));
-        Optional<Caller> known =
-                Stream.concat(prefixes.strip(password).stream(), Stream.of(password))
-                        .map(token -> withToken.withToken(Optional.of(token)))
-                        .filter(caller -> findExactly(caller).filter(Rights::isKnown).isPresent())
-                        .findFirst();
+        Optional<Caller> known = Stream.concat(prefixes.strip(password).stream(), Stream.of(password))
+                .map(token -> withToken.withToken(Optional.of(token)))
+                .filter(caller -> findExactly(caller).filter(Rights::isKnown).isPresent())
+                .findFirst();
         return known.flatMap(Caller::token)
                 .or(() -> withAnyPassword(user, password))
                 .map(KvToken::shown);
@@ -215,14 +196,13 @@ public final class CallerLookup {
             return stored.get().withAnyPassword(user).map(rights -> UserIndex.ANY_PASSWORD + user);
         }
         // The password itself would stop working as a token once the first user is stored.
-        return admitsAnonymous() && !prefixes.isForeignSecret(password)
-                ? Optional.of(ANONYMOUS)
-                : Optional.empty();
+        return admitsAnonymous() && !prefixes.isForeignSecret(password) ? Optional.of(ANONYMOUS) : Optional.empty();
     }
 
     private String problem(Caller caller, Optional<String> namespace) {
         if (file.isPresent()) {
-            String problem = file.get().get().find(caller, clock.get(), namespace).problem();
+            String problem =
+                    file.get().get().find(caller, clock.get(), namespace).problem();
             return problem.isEmpty() ? UNKNOWN : problem;
         }
         return caller.token().isPresent()
@@ -240,9 +220,7 @@ public final class CallerLookup {
                 ? inCluster.flatMap(rights -> users.anonymous()).map(Rights::asTenant)
                 : inCluster
                         .filter(rights -> rights.has(Role.ADMIN))
-                        .flatMap(rights ->
-                                users.anonymous()
-                                        .map(own -> rights.isOperator() ? own : own.asTenant()));
+                        .flatMap(rights -> users.anonymous().map(own -> rights.isOperator() ? own : own.asTenant()));
     }
 
     public boolean admitsAnonymous() {
@@ -256,10 +234,7 @@ public final class CallerLookup {
                         : cluster.ignoresTokens());
     }
 
-    /**
-     * Whether a caller gets the status without being known to this namespace; see {@link
-     * #forStatus}.
-     */
+    /** Whether a caller gets the status without being known to this namespace; see {@link #forStatus}. */
     public boolean showsStatusTo(KvCaller caller) {
         return !hasFile()
                 && !namesAnother(caller)
@@ -282,8 +257,7 @@ public final class CallerLookup {
 
     private synchronized long countLoad() {
         FileLoad last = lastLoad;
-        FileLoad next =
-                new FileLoad(file.orElseThrow().get(), last == null ? 1 : last.number() + 1);
+        FileLoad next = new FileLoad(file.orElseThrow().get(), last == null ? 1 : last.number() + 1);
         lastLoad = next;
         return next.number();
     }
@@ -293,8 +267,8 @@ public final class CallerLookup {
     }
 
     /**
-     * The rights that count for the status and the metrics. Only a users file closes those, since
-     * without one the nodes have no credentials to ask each other with.
+     * The rights that count for the status and the metrics. Only a users file closes those, since without one the nodes
+     * have no credentials to ask each other with.
      */
     public Rights forStatus(Rights rights) {
         return rights.isKnown() || hasFile() || cluster != null ? rights : STRANGER;
@@ -308,8 +282,7 @@ public final class CallerLookup {
         return counted.role()
                 .map(role -> isConfined ? Role.WRITE : role)
                 .map(role -> Users.Finding.of(new User(counted.user(), role)))
-                .orElseGet(() ->
-                        Users.Finding.nobody(
-                                counted.refusal().orElseThrow().detail().getMessage()));
+                .orElseGet(() -> Users.Finding.nobody(
+                        counted.refusal().orElseThrow().detail().getMessage()));
     }
 }

@@ -12,32 +12,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Keeps a caller of {@code default} who has not proved to be an operator from becoming one by a
- * change of users.
- */
+/** Keeps a caller of {@code default} who has not proved to be an operator from becoming one by a change of users. */
 final class Confinement {
 
     private Confinement() {}
 
     /**
-     * Whether a change is confined. That of a user who was removed while it waited is too. Where
-     * callers without credentials are operators, there is nothing to gain.
+     * Whether a change is confined. That of a user who was removed while it waited is too. Where callers without
+     * credentials are operators, there is nothing to gain.
      */
     static boolean holdsFor(String user, UserTable before, CallerLookup callers) {
         if (callers.namespace().isPresent()) {
             return false;
         }
         UserIndex users = new UserIndex(before);
-        boolean isOpen =
-                !callers.hasFile()
-                        && users.anonymous()
-                                .filter(rights -> rights.isOperator() && rights.has(Role.ADMIN))
-                                .isPresent();
-        return !isOpen
-                && !users.user(user)
-                        .map(Operators::includes)
-                        .orElseGet(() -> callers.isInFile(user));
+        boolean isOpen = !callers.hasFile()
+                && users.anonymous()
+                        .filter(rights -> rights.isOperator() && rights.has(Role.ADMIN))
+                        .isPresent();
+        return !isOpen && !users.user(user).map(Operators::includes).orElseGet(() -> callers.isInFile(user));
     }
 
     /**
@@ -59,8 +52,7 @@ final class Confinement {
                 next.put(user.toBuilder().setConfined(true).build());
             }
         }
-        boolean keepsDefault =
-                old.user(AccessControl.DEFAULT_USER).equals(next.user(AccessControl.DEFAULT_USER));
+        boolean keepsDefault = old.user(AccessControl.DEFAULT_USER).equals(next.user(AccessControl.DEFAULT_USER));
         if (isOpen(after) && !(isOpen(before) && keepsDefault)) {
             throw denied("give rights to callers without a login");
         }
@@ -68,19 +60,17 @@ final class Confinement {
     }
 
     /**
-     * An operator may enter every namespace. So while one of them requires a login, those who get
-     * into {@code default} without a secret must not add an operator, or give one a new secret.
+     * An operator may enter every namespace. So while one of them requires a login, those who get into {@code default}
+     * without a secret must not add an operator, or give one a new secret.
      *
      * @throws KvFailure if the change does, and its author has not proved to be an operator
      */
-    static void protectNamespaces(
-            String user, UserTable before, UserTable after, CallerLookup callers) {
-        boolean isProved =
-                callers.isInFile(user)
-                        || new UserIndex(before)
-                                .user(user)
-                                .filter(own -> Operators.includes(own) && !own.getAnyPassword())
-                                .isPresent();
+    static void protectNamespaces(String user, UserTable before, UserTable after, CallerLookup callers) {
+        boolean isProved = callers.isInFile(user)
+                || new UserIndex(before)
+                        .user(user)
+                        .filter(own -> Operators.includes(own) && !own.getAnyPassword())
+                        .isPresent();
         if (!isProved
                 && callers.prefixes().areRequired().getAsBoolean()
                 && !operatorsIn(before).equals(operatorsIn(after))) {
@@ -92,9 +82,7 @@ final class Confinement {
     }
 
     private static Set<StoredUser> operatorsIn(UserTable table) {
-        return table.getUsersList().stream()
-                .filter(Operators::includes)
-                .collect(Collectors.toSet());
+        return table.getUsersList().stream().filter(Operators::includes).collect(Collectors.toSet());
     }
 
     private static boolean isOpen(UserTable table) {

@@ -8,20 +8,17 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Recognizes the prefixes of namespaces on the credentials that one namespace is shown. Where no
- * login is needed, wrong credentials are ignored; those of another namespace must not be, or their
- * owner would write to the wrong one.
+ * Recognizes the prefixes of namespaces on the credentials that one namespace is shown. Where no login is needed, wrong
+ * credentials are ignored; those of another namespace must not be, or their owner would write to the wrong one.
  *
  * @param own empty for {@code default}
  * @param areInUse whether the cluster has ever had a further namespace
- * @param areRequired whether a further namespace requires a login, so that an unknown name may be
- *     one of its users without the prefix
+ * @param areRequired whether a further namespace requires a login, so that an unknown name may be one of its users
+ *     without the prefix
  */
-record CredentialPrefixes(
-        Optional<String> own, BooleanSupplier areInUse, BooleanSupplier areRequired) {
+record CredentialPrefixes(Optional<String> own, BooleanSupplier areInUse, BooleanSupplier areRequired) {
 
-    static final CredentialPrefixes NONE =
-            new CredentialPrefixes(Optional.empty(), () -> false, () -> false);
+    static final CredentialPrefixes NONE = new CredentialPrefixes(Optional.empty(), () -> false, () -> false);
 
     /** Whether a token has a form that only namespaces give out: a prefix, and then a token. */
     static boolean isOnToken(String token) {
@@ -33,7 +30,8 @@ record CredentialPrefixes(
 
     /** Whether a certificate's name has a prefix. One with more dots is taken for a host's. */
     static boolean isOnCommonName(String name) {
-        return name.indexOf('.') == name.lastIndexOf('.') && NamespacePrefix.of(name).isPresent();
+        return name.indexOf('.') == name.lastIndexOf('.')
+                && NamespacePrefix.of(name).isPresent();
     }
 
     /** The text without the own prefix; empty if it does not have that. */
@@ -54,8 +52,8 @@ record CredentialPrefixes(
     }
 
     /**
-     * Whether a token, or a password that is sent alone, is of another namespace. That namespace
-     * need not exist yet. A token of {@code default} has a dot too, after the name of its user.
+     * Whether a token, or a password that is sent alone, is of another namespace. That namespace need not exist yet. A
+     * token of {@code default} has a dot too, after the name of its user.
      */
     boolean isForeignSecret(String secret) {
         return looksForeign(secret) && (isOnToken(secret) || !TokenText.isToken(secret));

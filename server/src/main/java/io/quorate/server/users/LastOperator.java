@@ -31,11 +31,10 @@ record LastOperator(Optional<Users> file, boolean takesCertificates, Instant now
     }
 
     /**
-     * A table that had no admin may change, since its confined admins still manage their users. One
-     * whose admins had only expiring tokens may renew them.
+     * A table that had no admin may change, since its confined admins still manage their users. One whose admins had
+     * only expiring tokens may renew them.
      *
-     * @throws KvFailure if the change takes away the last admin among the operators, now or when a
-     *     token expires
+     * @throws KvFailure if the change takes away the last admin among the operators, now or when a token expires
      */
     void requireKept(UserTable before, UserTable after) {
         if (hasAdmin(before, now) && !hasAdmin(after, now)) {
@@ -59,14 +58,11 @@ record LastOperator(Optional<Users> file, boolean takesCertificates, Instant now
 
     private boolean canLogIn(StoredUser user, UserTable table, Instant time) {
         boolean isRefused =
-                user.getName().equals(AccessControl.DEFAULT_USER)
-                        && (file.isPresent() || table.getLoginRequired());
+                user.getName().equals(AccessControl.DEFAULT_USER) && (file.isPresent() || table.getLoginRequired());
         return (user.getAnyPassword() && !isRefused)
                 || (user.getByCertificate() && takesCertificates)
                 || user.getSecrets().getPasswordsCount() > 0
                 || user.getSecrets().getTokensList().stream()
-                        .anyMatch(token ->
-                                token.getUntilMillis() == 0
-                                        || time.toEpochMilli() < token.getUntilMillis());
+                        .anyMatch(token -> token.getUntilMillis() == 0 || time.toEpochMilli() < token.getUntilMillis());
     }
 }

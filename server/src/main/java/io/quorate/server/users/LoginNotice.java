@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Notes in the catalog whether a further namespace requires a login, so that the nodes without a
- * replica know it too. Every replica does so whenever it sees a difference. Thread-safe.
+ * Notes in the catalog whether a further namespace requires a login, so that the nodes without a replica know it too.
+ * Every replica does so whenever it sees a difference. Thread-safe.
  */
 final class LoginNotice implements NodeService {
 
@@ -31,11 +31,7 @@ final class LoginNotice implements NodeService {
         this.entry = entry;
         this.users = users;
         this.scheduler = scheduler;
-        this.task =
-                new RecurringTask(
-                        scheduler,
-                        RETRY_MILLIS,
-                        () -> update().thenApply(done -> RecurringTask.IDLE));
+        this.task = new RecurringTask(scheduler, RETRY_MILLIS, () -> update().thenApply(done -> RecurringTask.IDLE));
     }
 
     /** Whether any further namespace requires a login, by this node's copy of the catalog. */

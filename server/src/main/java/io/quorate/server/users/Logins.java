@@ -25,15 +25,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the passwords of all namespaces of a node, and slows guessing. Only the scheduler's thread
- * uses this state.
+ * Checks the passwords of all namespaces of a node, and slows guessing. Only the scheduler's thread uses this state.
  *
- * <p>The logins of one user from one address form a queue, which pauses after each guess: a wrong
- * password that is new. A password that was hashed before, right or wrong, needs no second hash and
- * no pause.
+ * <p>The logins of one user from one address form a queue, which pauses after each guess: a wrong password that is new.
+ * A password that was hashed before, right or wrong, needs no second hash and no pause.
  *
- * <p>Invariant: nothing tells one password from another before its turn in the queue, or guesses
- * could be tried without a pause.
+ * <p>Invariant: nothing tells one password from another before its turn in the queue, or guesses could be tried without
+ * a pause.
  */
 final class Logins {
 
@@ -78,8 +76,7 @@ final class Logins {
     /** All unknown users of a namespace share the name "". */
     private record Source(Bytes address, String namespace, String user) {}
 
-    private record Attempt(
-            Account account, Bytes sha256, long startNanos, CompletableFuture<KvToken> result) {}
+    private record Attempt(Account account, Bytes sha256, long startNanos, CompletableFuture<KvToken> result) {}
 
     private static final class LoginQueue {
         final Deque<Attempt> waiting = new ArrayDeque<>();
@@ -111,11 +108,7 @@ final class Logins {
     /** Returns the login token for a password. Any thread may call it. */
     CompletableFuture<KvToken> check(Optional<InetAddress> from, Account account, Bytes password) {
         Attempt attempt =
-                new Attempt(
-                        account,
-                        Passwords.sha256(password),
-                        scheduler.nanoTime(),
-                        new CompletableFuture<>());
+                new Attempt(account, Passwords.sha256(password), scheduler.nanoTime(), new CompletableFuture<>());
         scheduler.after(0, () -> enqueue(network(from), attempt));
         return attempt.result();
     }
@@ -128,10 +121,7 @@ final class Logins {
     private void enqueue(Bytes address, Attempt attempt) {
         Account account = attempt.account();
         Source source =
-                new Source(
-                        address,
-                        account.namespace(),
-                        account.stored().isPresent() ? account.user() : "");
+                new Source(address, account.namespace(), account.stored().isPresent() ? account.user() : "");
         if (queues.size() >= QUEUES_MAX && !queues.containsKey(source)) {
             queues.values().removeIf(queue -> !queue.isBusy);
         }
@@ -169,18 +159,17 @@ final class Logins {
     }
 
     /**
-     * One address has one hash at a time, so that many names from it delay no other address.
-     * Namespaces take turns, so that many users or addresses of one delay no other.
+     * One address has one hash at a time, so that many names from it delay no other address. Namespaces take turns, so
+     * that many users or addresses of one delay no other.
      */
     private CompletableFuture<KvToken> hashInTurn(Bytes address, Secrets secrets, Attempt attempt) {
         String namespace = attempt.account().namespace();
         Supplier<CompletionStage<KvToken>> task = () -> hashOnce(secrets, attempt);
-        CompletableFuture<KvToken> hashed =
-                byAddress
-                        .computeIfAbsent(address, same -> new Turns())
-                        .take(namespace, () -> ofNode.take(namespace, task));
-        hashed.whenComplete((token, failure) ->
-                scheduler.after(0, () -> byAddress.values().removeIf(Turns::isIdle)));
+        CompletableFuture<KvToken> hashed = byAddress
+                .computeIfAbsent(address, same -> new Turns())
+                .take(namespace, () -> ofNode.take(namespace, task));
+        hashed.whenComplete(
+                (token, failure) -> scheduler.after(0, () -> byAddress.values().removeIf(Turns::isIdle)));
         return hashed;
     }
 
@@ -191,16 +180,14 @@ final class Logins {
         if (token != null) {
             return CompletableFuture.completedFuture(token);
         }
-        return hash.of(secrets, attempt.sha256(), () -> isTooLate(attempt))
-                .thenApply(derived -> {
-                    known.put(fingerprint, derived);
-                    return derived;
-                });
+        return hash.of(secrets, attempt.sha256(), () -> isTooLate(attempt)).thenApply(derived -> {
+            known.put(fingerprint, derived);
+            return derived;
+        });
     }
 
     /** The token is null if the attempt was not hashed, which must pause the queue too. */
-    private void onHashed(
-            Source source, LoginQueue queue, Attempt attempt, @Nullable KvToken token) {
+    private void onHashed(Source source, LoginQueue queue, Attempt attempt, @Nullable KvToken token) {
         if (token == null) {
             attempt.result().completeExceptionally(tooMany());
         } else if (answer(attempt, token)) {
@@ -215,8 +202,7 @@ final class Logins {
         long now = scheduler.nanoTime();
         long lastMillis = now - queue.pausedNanos > FORGET_NANOS ? 0 : queue.pauseMillis;
         queue.pausedNanos = now;
-        queue.pauseMillis =
-                Math.min(PAUSE_MILLIS_MAX, Math.max(FIRST_PAUSE_MILLIS, 2 * lastMillis));
+        queue.pauseMillis = Math.min(PAUSE_MILLIS_MAX, Math.max(FIRST_PAUSE_MILLIS, 2 * lastMillis));
         if (queue.pauseMillis >= LONG_PAUSE_MILLIS) {
             queue.waitingMax = WAITING_IN_LONG_PAUSE_MAX;
             queue.refuseExcess();
@@ -226,17 +212,15 @@ final class Logins {
 
     /** Returns whether the password is right. */
     private static boolean answer(Attempt attempt, KvToken token) {
-        boolean isRight =
-                attempt.account().secrets().getPasswordsList().contains(Passwords.digest(token));
+        boolean isRight = attempt.account().secrets().getPasswordsList().contains(Passwords.digest(token));
         if (isRight) {
             attempt.result().complete(token);
         } else {
             attempt.result()
-                    .completeExceptionally(
-                            KvFailure.answer(
-                                    KvErrorCode.UNAUTHENTICATED,
-                                    "the name or the password is wrong, or the user is disabled",
-                                    false));
+                    .completeExceptionally(KvFailure.answer(
+                            KvErrorCode.UNAUTHENTICATED,
+                            "the name or the password is wrong, or the user is disabled",
+                            false));
         }
         return isRight;
     }
@@ -249,16 +233,13 @@ final class Logins {
     private static Bytes fingerprint(Secrets secrets, Attempt attempt) {
         Account account = attempt.account();
         String owner = secrets.getIterations() + " " + account.namespace() + " " + account.user();
-        return Passwords.sha256(
-                Bytes.wrap(secrets.getSalt().toByteArray())
-                        .concat(attempt.sha256())
-                        .concat(Bytes.utf8(owner)));
+        return Passwords.sha256(Bytes.wrap(secrets.getSalt().toByteArray())
+                .concat(attempt.sha256())
+                .concat(Bytes.utf8(owner)));
     }
 
     private static KvFailure tooMany() {
         return KvFailure.answer(
-                KvErrorCode.OVERLOADED,
-                "too many logins are waiting or have failed; try again in some seconds",
-                false);
+                KvErrorCode.OVERLOADED, "too many logins are waiting or have failed; try again in some seconds", false);
     }
 }

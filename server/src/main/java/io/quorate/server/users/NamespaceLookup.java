@@ -26,9 +26,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Finds the namespace of a client at a shared port, as {@link NamespaceRouter} describes. What
- * {@code default} or the users file knows stays theirs, so a new namespace captures no user.
- * Thread-safe; no method blocks.
+ * Finds the namespace of a client at a shared port, as {@link NamespaceRouter} describes. What {@code default} or the
+ * users file knows stays theirs, so a new namespace captures no user. Thread-safe; no method blocks.
  */
 @Singleton
 public final class NamespaceLookup {
@@ -68,12 +67,9 @@ public final class NamespaceLookup {
     /** A node whose copy of the catalog lags learns of namespaces from its peers' reports. */
     private static BooleanSupplier use(LocalCatalog catalog, PeerDirectory peers) {
         AtomicBoolean isReported = new AtomicBoolean();
-        peers.onReport(
-                (peer, info) -> isReported.compareAndSet(false, info.getNamespacesCount() > 0));
+        peers.onReport((peer, info) -> isReported.compareAndSet(false, info.getNamespacesCount() > 0));
         return () ->
-                catalog.known().getNamespacesCount() > 0
-                        || catalog.known().getDeletedCount() > 0
-                        || isReported.get();
+                catalog.known().getNamespacesCount() > 0 || catalog.known().getDeletedCount() > 0 || isReported.get();
     }
 
     /** Whether the cluster is known to have, or to have had, a further namespace. */
@@ -91,10 +87,9 @@ public final class NamespaceLookup {
         }
         Caller shown = CallerLookup.of(caller);
         return byFile(shown)
-                .or(() ->
-                        caller.token().isPresent()
-                                ? byToken(caller.token().get().secret())
-                                : caller.certificate().flatMap(this::byCertificate))
+                .or(() -> caller.token().isPresent()
+                        ? byToken(caller.token().get().secret())
+                        : caller.certificate().flatMap(this::byCertificate))
                 .orElse(DEFAULT);
     }
 
@@ -111,9 +106,8 @@ public final class NamespaceLookup {
     }
 
     private Optional<String> byPassword(String user, String password) {
-        boolean mayHavePrefix =
-                CredentialPrefixes.isOnToken(password)
-                        || (user.equals(AccessControl.DEFAULT_USER) && !defaultHasPassword());
+        boolean mayHavePrefix = CredentialPrefixes.isOnToken(password)
+                || (user.equals(AccessControl.DEFAULT_USER) && !defaultHasPassword());
         return byFile(new Caller(Optional.empty(), Optional.empty(), Optional.of(password)))
                 .or(() -> mayHavePrefix ? byToken(password) : Optional.empty());
     }

@@ -38,22 +38,15 @@ public final class NodeAccess implements AccessControl, NodeService {
     private final Optional<LoginNotice> notice;
 
     public NodeAccess(
-            NodeCredentials credentials,
-            StoredUsers stored,
-            NodeAudit audit,
-            UserScope scope,
-            UserThreads threads) {
+            NodeCredentials credentials, StoredUsers stored, NodeAudit audit, UserScope scope, UserThreads threads) {
         this.stored = stored;
         this.callers = scope.callers(credentials.users(), stored);
         this.audit = audit;
         this.logins = threads.logins();
-        this.updates =
-                new UserUpdates(
-                        stored, callers, () -> LastOperator.at(credentials), audit, threads);
-        this.notice =
-                scope instanceof UserScope.Further further
-                        ? Optional.of(new LoginNotice(further.entry(), stored, further.scheduler()))
-                        : Optional.empty();
+        this.updates = new UserUpdates(stored, callers, () -> LastOperator.at(credentials), audit, threads);
+        this.notice = scope instanceof UserScope.Further further
+                ? Optional.of(new LoginNotice(further.entry(), stored, further.scheduler()))
+                : Optional.empty();
     }
 
     public CallerLookup callers() {
@@ -65,9 +58,9 @@ public final class NodeAccess implements AccessControl, NodeService {
         return (caller, now) -> {
             Rights rights = callers.identify(caller);
             if (!rights.isKnown() && caller.token().isPresent()) {
-                String address = caller.address().map(InetAddress::getHostAddress).orElse("");
-                audit.refuse(
-                        new Requester("", address, "http", ""), Refusal.Reason.LOGIN, "page", "");
+                String address =
+                        caller.address().map(InetAddress::getHostAddress).orElse("");
+                audit.refuse(new Requester("", address, "http", ""), Refusal.Reason.LOGIN, "page", "");
             }
             return callers.finding(rights);
         };
@@ -93,7 +86,8 @@ public final class NodeAccess implements AccessControl, NodeService {
 
     @Override
     public boolean mayBeOfAnotherNamespace(String user) {
-        return callers.prefixes().areRequired().getAsBoolean() && !stored.index().has(user);
+        return callers.prefixes().areRequired().getAsBoolean()
+                && !stored.index().has(user);
     }
 
     @Override
@@ -117,24 +111,18 @@ public final class NodeAccess implements AccessControl, NodeService {
     }
 
     @Override
-    public CompletionStage<KvToken> logIn(
-            Requester from, KvCaller caller, String user, Bytes password) {
+    public CompletionStage<KvToken> logIn(Requester from, KvCaller caller, String user, Bytes password) {
         // A login may wait, so it must not hold a name of any length.
         String bare = callers.storedName(user);
-        String name =
-                bare.length() <= UserRules.NAME_BYTES_MAX && !callers.namesAnother(caller)
-                        ? bare
-                        : "";
+        String name = bare.length() <= UserRules.NAME_BYTES_MAX && !callers.namesAnother(caller) ? bare : "";
         boolean hasOnlyPassword = user.equals(DEFAULT_USER);
-        CompletionStage<Void> confirmed =
-                isCurrent() ? CompletableFuture.completedFuture(null) : stored.tryToConfirm();
+        CompletionStage<Void> confirmed = isCurrent() ? CompletableFuture.completedFuture(null) : stored.tryToConfirm();
         return confirmed
                 .thenCompose(tried -> {
                     boolean wasCurrent = isCurrent();
-                    return check(caller, name, password, hasOnlyPassword)
-                            .exceptionally(failure -> {
-                                throw refusal(from, name, failure, wasCurrent);
-                            });
+                    return check(caller, name, password, hasOnlyPassword).exceptionally(failure -> {
+                        throw refusal(from, name, failure, wasCurrent);
+                    });
                 })
                 .thenApply(callers.prefixes()::addTo);
     }
@@ -158,11 +146,9 @@ public final class NodeAccess implements AccessControl, NodeService {
     }
 
     /** A password that is sent alone may carry the prefix, or begin with the same letters. */
-    private CompletionStage<KvToken> check(
-            KvCaller caller, String user, Bytes password, boolean isAlone) {
+    private CompletionStage<KvToken> check(KvCaller caller, String user, Bytes password, boolean isAlone) {
         String text = password.toUtf8();
-        Optional<KvToken> token =
-                callers.namesAnother(caller) ? Optional.empty() : callers.logInAtOnce(user, text);
+        Optional<KvToken> token = callers.namesAnother(caller) ? Optional.empty() : callers.logInAtOnce(user, text);
         if (token.isPresent()) {
             return CompletableFuture.completedFuture(token.get());
         }
@@ -171,23 +157,18 @@ public final class NodeAccess implements AccessControl, NodeService {
         if (!isAlone || callers.prefixes().strip(text).isEmpty()) {
             return logins.check(caller.address(), account, password);
         }
-        return logins.check(
-                        caller.address(),
-                        account,
-                        password.slice(namespace.length() + 1, password.size()))
-                .exceptionallyCompose(failure ->
-                        isWrong(failure)
-                                ? logins.check(caller.address(), account, password)
-                                : CompletableFuture.failedFuture(failure));
+        return logins.check(caller.address(), account, password.slice(namespace.length() + 1, password.size()))
+                .exceptionallyCompose(failure -> isWrong(failure)
+                        ? logins.check(caller.address(), account, password)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** A name that no user has is left out, since it may be a password in the wrong field. */
     private void recordRefusal(Requester from, String user) {
-        boolean exists =
-                user.equals(DEFAULT_USER)
-                        || callers.isInFile(user)
-                        || users().getUsersList().stream()
-                                .anyMatch(each -> each.getName().equals(user));
+        boolean exists = user.equals(DEFAULT_USER)
+                || callers.isInFile(user)
+                || users().getUsersList().stream()
+                        .anyMatch(each -> each.getName().equals(user));
         audit.refuse(
                 new Requester(exists ? user : "", from.address(), from.protocol(), from.client()),
                 Refusal.Reason.LOGIN,

@@ -16,9 +16,8 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Keeps the revision of the users of {@code default} in a file, if the cluster has namespaces. A
- * restarted node serves those before it has applied the end of its log, and must not take the users
- * that it lacks for an open cluster.
+ * Keeps the revision of the users of {@code default} in a file, if the cluster has namespaces. A restarted node serves
+ * those before it has applied the end of its log, and must not take the users that it lacks for an open cluster.
  */
 @Singleton
 @Replicated
@@ -35,16 +34,12 @@ final class SavedUsersRevision implements NodeService {
 
     private volatile long saved;
 
-    SavedUsersRevision(
-            NodeConfig config, StoredUsers users, LocalCatalog catalog, Scheduler scheduler) {
+    SavedUsersRevision(NodeConfig config, StoredUsers users, LocalCatalog catalog, Scheduler scheduler) {
         this.folder = config.dataDirectory();
         this.users = users;
         this.catalog = catalog;
-        this.saving =
-                new RecurringTask(
-                        scheduler,
-                        RETRY_MILLIS,
-                        () -> CompletableFuture.supplyAsync(this::save, scheduler::blocking));
+        this.saving = new RecurringTask(
+                scheduler, RETRY_MILLIS, () -> CompletableFuture.supplyAsync(this::save, scheduler::blocking));
     }
 
     /** It comes before the namespaces, and before the first read of the users. */

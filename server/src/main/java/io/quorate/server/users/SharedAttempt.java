@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets all callers that arrive while an attempt runs wait for that one, and completes their futures
- * in the order of their calls. Thread-safe.
+ * Lets all callers that arrive while an attempt runs wait for that one, and completes their futures in the order of
+ * their calls. Thread-safe.
  */
 final class SharedAttempt {
 

@@ -23,9 +23,8 @@ import java.util.function.Supplier;
 /**
  * This node's copy of the users in the replicated state. Thread-safe.
  *
- * <p>Invariant: the copy is never older than a command that a watch can see. It may be older than
- * the cluster's state, which a request reaches through the leader; {@link #isCurrent} says whether
- * that is to be feared.
+ * <p>Invariant: the copy is never older than a command that a watch can see. It may be older than the cluster's state,
+ * which a request reaches through the leader; {@link #isCurrent} says whether that is to be feared.
  */
 public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPart {
 
@@ -56,9 +55,7 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
 
     public StoredUsers(KvGroup group, VersionedStore store, EngineReport report, UserScope scope) {
         this.ofDefault = scope.operators();
-        this.feed =
-                new RecordFeed(
-                        Features.USERS_PROGRAM, group, store, record -> adopt(tableOf(record)));
+        this.feed = new RecordFeed(Features.USERS_PROGRAM, group, store, record -> adopt(tableOf(record)));
         this.peers = group.node().peers();
         this.scheduler = group.node().scheduler();
         this.calls = new RecordCalls(Features.USERS_PROGRAM, group, report::missingVoters);
@@ -79,8 +76,8 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
     }
 
     /**
-     * Runs after each report of a peer. So the open watches of a node that lags lose their rights
-     * long before it has caught up, or has installed a snapshot.
+     * Runs after each report of a peer. So the open watches of a node that lags lose their rights long before it has
+     * caught up, or has installed a snapshot.
      */
     private void followPeers() {
         if (confirmedFor.get() != NEVER && !isConfirmed()) {
@@ -161,26 +158,20 @@ public final class StoredUsers implements CurrentUsers, NodeService, NodeInfoPar
     }
 
     /**
-     * The copy that other namespaces rely on. It admits nobody while it is known to be outdated,
-     * and could not be renewed.
+     * The copy that other namespaces rely on. It admits nobody while it is known to be outdated, and could not be
+     * renewed.
      */
     UserIndex indexUnlessOutdated() {
         long ofPeers = peers.usersRevision();
-        boolean lagsPeers =
-                Math.max(confirmedFor.get(), revision()) < ofPeers && triedFor.get() >= ofPeers;
-        return lagsPeers || (confirmedFor.get() == NEVER && revision() < beforeStart)
-                ? UserIndex.CLOSED
-                : index();
+        boolean lagsPeers = Math.max(confirmedFor.get(), revision()) < ofPeers && triedFor.get() >= ofPeers;
+        return lagsPeers || (confirmedFor.get() == NEVER && revision() < beforeStart) ? UserIndex.CLOSED : index();
     }
 
     void remember(long revisionBeforeStart) {
         beforeStart = revisionBeforeStart;
     }
 
-    /**
-     * Sets what runs when the copy or {@link #revisionToRemember} may have changed. It must not
-     * block.
-     */
+    /** Sets what runs when the copy or {@link #revisionToRemember} may have changed. It must not block. */
     void onChange(Runnable action) {
         listener = action;
     }

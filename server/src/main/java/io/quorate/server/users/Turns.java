@@ -10,14 +10,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs tasks one at a time: those of one namespace in order, and the namespaces in rotation.
- * Thread-safe.
- */
+/** Runs tasks one at a time: those of one namespace in order, and the namespaces in rotation. Thread-safe. */
 final class Turns {
 
-    private final Map<String, Queue<Supplier<CompletableFuture<?>>>> waiting =
-            new LinkedHashMap<>();
+    private final Map<String, Queue<Supplier<CompletableFuture<?>>>> waiting = new LinkedHashMap<>();
 
     /** The namespace whose task runs; null if none does. */
     private @Nullable String running;
@@ -28,11 +24,10 @@ final class Turns {
         CompletableFuture<T> result = turn.thenCompose(now -> task.get());
         boolean isFirst;
         synchronized (this) {
-            waiting.computeIfAbsent(namespace, same -> new ArrayDeque<>())
-                    .add(() -> {
-                        turn.complete(null);
-                        return result;
-                    });
+            waiting.computeIfAbsent(namespace, same -> new ArrayDeque<>()).add(() -> {
+                turn.complete(null);
+                return result;
+            });
             isFirst = running == null;
             if (isFirst) {
                 running = namespace;
@@ -65,6 +60,8 @@ final class Turns {
             waiting.put(running, last);
         }
         running = waiting.keySet().stream().findFirst().orElse(null);
-        return running == null ? null : Objects.requireNonNull(waiting.get(running)).remove();
+        return running == null
+                ? null
+                : Objects.requireNonNull(waiting.get(running)).remove();
     }
 }

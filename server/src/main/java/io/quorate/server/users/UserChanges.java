@@ -26,10 +26,9 @@ final class UserChanges {
         for (Policy policy : after.getPoliciesList()) {
             Policy old = policies.remove(policy.getName());
             if (!policy.equals(old)) {
-                changes.add(
-                        new Change(
-                                old == null ? "add policy" : "change policy",
-                                text(policy.getName(), describe(policy.getGrantsList()))));
+                changes.add(new Change(
+                        old == null ? "add policy" : "change policy",
+                        text(policy.getName(), describe(policy.getGrantsList()))));
             }
         }
         policies.keySet().forEach(name -> changes.add(new Change("remove policy", name)));
@@ -57,9 +56,7 @@ final class UserChanges {
         if (old == null) {
             return "add user";
         }
-        return old.getSecrets().equals(user.getSecrets())
-                ? "change user"
-                : "change user and its secrets";
+        return old.getSecrets().equals(user.getSecrets()) ? "change user" : "change user and its secrets";
     }
 
     private static String text(String name, List<String> rights) {

@@ -31,8 +31,8 @@ public final class UserIndex {
 
     public static final UserIndex EMPTY = new UserIndex(UserTable.getDefaultInstance());
 
-    static final UserIndex CLOSED =
-            new UserIndex(UserTable.newBuilder().setRevision(1).setLoginRequired(true).build());
+    static final UserIndex CLOSED = new UserIndex(
+            UserTable.newBuilder().setRevision(1).setLoginRequired(true).build());
 
     /** Followed by its name, this is the token of a user who logs in with any password. */
     static final String ANY_PASSWORD = "any-password:";
@@ -73,22 +73,18 @@ public final class UserIndex {
                 add(user, policies);
             }
         }
-        Optional<Rights> ofDefault =
-                has(AccessControl.DEFAULT_USER)
-                        ? withAnyPassword(AccessControl.DEFAULT_USER)
-                        : Optional.of(Rights.ofRole(AccessControl.DEFAULT_USER, Role.ADMIN));
+        Optional<Rights> ofDefault = has(AccessControl.DEFAULT_USER)
+                ? withAnyPassword(AccessControl.DEFAULT_USER)
+                : Optional.of(Rights.ofRole(AccessControl.DEFAULT_USER, Role.ADMIN));
         this.anonymous = table.getLoginRequired() ? Optional.empty() : ofDefault;
     }
 
     private void add(StoredUser user, Map<String, List<Grant>> policies) {
-        Supplier<Rights> rights =
-                Suppliers.memoize(() ->
-                        Rights.of(
-                                user,
-                                user.getPoliciesList().stream()
-                                        .flatMap(name ->
-                                                policies.getOrDefault(name, List.of()).stream())
-                                        .toList()));
+        Supplier<Rights> rights = Suppliers.memoize(() -> Rights.of(
+                user,
+                user.getPoliciesList().stream()
+                        .flatMap(name -> policies.getOrDefault(name, List.of()).stream())
+                        .toList()));
         Entry entry = new Entry(user, rights);
         byName.put(user.getName(), entry);
         for (ByteString digest : user.getSecrets().getPasswordsList()) {
@@ -134,14 +130,12 @@ public final class UserIndex {
 
     /** The rights of a token's user, or its refusal if the token has expired. */
     Optional<Rights> withToken(String text, long nowMillis) {
-        Token token =
-                byDigest.isEmpty() ? null : byDigest.get(Passwords.digest(KvToken.shown(text)));
+        Token token = byDigest.isEmpty() ? null : byDigest.get(Passwords.digest(KvToken.shown(text)));
         if (token == null) {
             return Optional.empty();
         }
         boolean isValid = token.untilMillis() == 0 || nowMillis < token.untilMillis();
-        return Optional.of(
-                isValid ? token.owner().rights() : Rights.ofUnknown("the token has expired"));
+        return Optional.of(isValid ? token.owner().rights() : Rights.ofUnknown("the token has expired"));
     }
 
     Optional<Rights> withCertificate(String name) {
@@ -157,11 +151,10 @@ public final class UserIndex {
 
     private static String parseCommonName(X500Principal subject) {
         try {
-            List<Rdn> names =
-                    new LdapName(subject.getName())
-                            .getRdns().stream()
-                                    .filter(part -> part.getType().equalsIgnoreCase("CN"))
-                                    .toList();
+            List<Rdn> names = new LdapName(subject.getName())
+                    .getRdns().stream()
+                            .filter(part -> part.getType().equalsIgnoreCase("CN"))
+                            .toList();
             return names.size() == 1 && names.get(0).getValue() instanceof String name ? name : "";
         } catch (InvalidNameException e) {
             return "";

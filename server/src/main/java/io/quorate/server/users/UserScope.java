@@ -9,10 +9,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/**
- * How the users of a namespace relate to those of the others. The users of {@code default} decide
- * who operates all.
- */
+/** How the users of a namespace relate to those of the others. The users of {@code default} decide who operates all. */
 public sealed interface UserScope {
     String namespace();
 
@@ -45,14 +42,12 @@ public sealed interface UserScope {
         @Override
         public CallerLookup callers(Optional<UsersFile> file, StoredUsers own) {
             return new CallerLookup(file, own::index, Instant::now)
-                    .besideNamespaces(
-                            () -> hasNamespaces.getAsBoolean(), () -> hasLogins.getAsBoolean());
+                    .besideNamespaces(() -> hasNamespaces.getAsBoolean(), () -> hasLogins.getAsBoolean());
         }
     }
 
     /** The scope of a further namespace. */
-    record Further(CatalogEntry entry, StoredUsers ofDefault, Scheduler scheduler)
-            implements UserScope {
+    record Further(CatalogEntry entry, StoredUsers ofDefault, Scheduler scheduler) implements UserScope {
         @Override
         public String namespace() {
             return entry.name();

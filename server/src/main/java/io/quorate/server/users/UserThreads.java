@@ -44,16 +44,13 @@ public final class UserThreads implements NodeService {
         return logins;
     }
 
-    private CompletionStage<KvToken> hash(
-            Secrets secrets, Bytes sha256, BooleanSupplier isTooLate) {
-        return on(
-                hashing,
-                () -> {
-                    if (isTooLate.getAsBoolean()) {
-                        throw new CancellationException();
-                    }
-                    return Passwords.loginToken(secrets, sha256);
-                });
+    private CompletionStage<KvToken> hash(Secrets secrets, Bytes sha256, BooleanSupplier isTooLate) {
+        return on(hashing, () -> {
+            if (isTooLate.getAsBoolean()) {
+                throw new CancellationException();
+            }
+            return Passwords.loginToken(secrets, sha256);
+        });
     }
 
     /** Runs a step of a change. It may hash passwords, but must not wait for a group. */
@@ -64,8 +61,7 @@ public final class UserThreads implements NodeService {
     /** As {@link #update}, and interrupts a step that takes long. */
     <T> CompletionStage<T> updateBriefly(Supplier<T> step) {
         return update(() -> {
-            AtomicReference<@Nullable Thread> worker =
-                    new AtomicReference<>(Thread.currentThread());
+            AtomicReference<@Nullable Thread> worker = new AtomicReference<>(Thread.currentThread());
             scheduler.after(EDIT_MILLIS_MAX, () -> end(worker, Thread::interrupt));
             try {
                 return step.get();
@@ -77,8 +73,7 @@ public final class UserThreads implements NodeService {
     }
 
     /** Under the lock, so that no interrupt reaches the thread's next step. */
-    private synchronized void end(
-            AtomicReference<@Nullable Thread> worker, Consumer<Thread> action) {
+    private synchronized void end(AtomicReference<@Nullable Thread> worker, Consumer<Thread> action) {
         Optional.ofNullable(worker.getAndSet(null)).ifPresent(action);
     }
 
@@ -86,8 +81,7 @@ public final class UserThreads implements NodeService {
         try {
             return CompletableFuture.supplyAsync(task, thread);
         } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(
-                    KvFailure.answer(KvErrorCode.CLOSED, "this node is stopping", false));
+            return CompletableFuture.failedFuture(KvFailure.answer(KvErrorCode.CLOSED, "this node is stopping", false));
         }
     }
 

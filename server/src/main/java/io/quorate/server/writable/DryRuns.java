@@ -24,10 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Answers dry runs of writes: it makes the checks that come before a proposal, and proposes
- * nothing. Thread-safe.
- */
+/** Answers dry runs of writes: it makes the checks that come before a proposal, and proposes nothing. Thread-safe. */
 public final class DryRuns {
 
     private final NodeConfig config;
@@ -71,16 +68,14 @@ public final class DryRuns {
         }
         Optional<String> waiting = missing.waiting();
         if (waiting.isPresent()) {
-            throw KvFailure.answer(
-                    KvErrorCode.UNAVAILABLE, "node " + config.self() + " " + waiting.get(), false);
+            throw KvFailure.answer(KvErrorCode.UNAVAILABLE, "node " + config.self() + " " + waiting.get(), false);
         }
         if (divergence.divergence().isPresent()) {
             throw divergence.divergence().get().asException();
         }
         EngineStatus status = engine.status();
         if (!status.leading()) {
-            throw new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member))
-                    .asException();
+            throw new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member)).asException();
         }
         Optional<ConsensusException> noSpace = disks.refusal();
         if (noSpace.isPresent()) {

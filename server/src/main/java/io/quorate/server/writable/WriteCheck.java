@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Knows whether writes at this node would work, for the health checks and the status. It keeps a
- * {@link WriteProbe} for plain writes, and one for the program of each front end. Thread-safe.
+ * Knows whether writes at this node would work, for the health checks and the status. It keeps a {@link WriteProbe} for
+ * plain writes, and one for the program of each front end. Thread-safe.
  */
 public final class WriteCheck implements StatusPart {
 
@@ -70,7 +70,8 @@ public final class WriteCheck implements StatusPart {
     /** Whether the writes of a protocol are known to work. */
     public boolean passes(String protocol) {
         WriteProbe probe = probe(programOf(protocol));
-        return probe.hasVerdict() && probe.known().or(() -> ownObstacle(protocol)).isEmpty();
+        return probe.hasVerdict()
+                && probe.known().or(() -> ownObstacle(protocol)).isEmpty();
     }
 
     /** Starts the dry runs that are due. For the scheduler's thread only. */
@@ -87,17 +88,13 @@ public final class WriteCheck implements StatusPart {
 
     private WriteProbe probe(String program) {
         return byProgram.computeIfAbsent(
-                program,
-                name ->
-                        new WriteProbe(
-                                () -> dryRun(name), this::leader, scheduler, () -> onChange.run()));
+                program, name -> new WriteProbe(() -> dryRun(name), this::leader, scheduler, () -> onChange.run()));
     }
 
     private CompletionStage<Optional<Finding>> dryRun(String program) {
         // A node that redirects its clients forwards only the calls of programs' front ends.
         boolean forwards = config.forwards() || !program.equals(PLAIN);
-        Predicate<Finding> counts =
-                finding -> forwards || finding.obstacle().kind() != Kind.FORWARDING;
+        Predicate<Finding> counts = finding -> forwards || finding.obstacle().kind() != Kind.FORWARDING;
         return route.obstacle(program).thenApply(found -> found.filter(counts));
     }
 
@@ -107,9 +104,7 @@ public final class WriteCheck implements StatusPart {
 
     /** See {@link KvNode#writeObstacle}. */
     public CompletableFuture<Optional<WriteObstacle>> obstacle(String protocol) {
-        return probe(programOf(protocol))
-                .verdict()
-                .thenApply(found -> found.or(() -> ownObstacle(protocol)));
+        return probe(programOf(protocol)).verdict().thenApply(found -> found.or(() -> ownObstacle(protocol)));
     }
 
     private Optional<WriteObstacle> ownObstacle(String protocol) {
@@ -117,12 +112,11 @@ public final class WriteCheck implements StatusPart {
     }
 
     /**
-     * What stops the writes of any protocol. A program that was never called is left out: the
-     * members may get it by a rolling restart, which waits for each node to be ready.
+     * What stops the writes of any protocol. A program that was never called is left out: the members may get it by a
+     * rolling restart, which waits for each node to be ready.
      */
     public CompletableFuture<Optional<WriteObstacle>> obstacle() {
-        CompletableFuture<Optional<WriteObstacle>> first =
-                CompletableFuture.completedFuture(Optional.empty());
+        CompletableFuture<Optional<WriteObstacle>> first = CompletableFuture.completedFuture(Optional.empty());
         for (String protocol : ports.protocols()) {
             first = first.thenCombine(unlessNew(protocol), (found, next) -> found.or(() -> next));
         }
@@ -132,17 +126,14 @@ public final class WriteCheck implements StatusPart {
     private CompletableFuture<Optional<WriteObstacle>> unlessNew(String protocol) {
         String program = programOf(protocol);
         boolean isNew = !program.equals(PLAIN) && !programs.used().containsKey(program);
-        return obstacle(protocol)
-                .thenApply(found -> found.filter(each -> !isNew || each.kind() != Kind.REFUSED));
+        return obstacle(protocol).thenApply(found -> found.filter(each -> !isNew || each.kind() != Kind.REFUSED));
     }
 
     @Override
     public void addTo(StatusReply.Builder status) {
         // Without a leader, the status has a better explanation than the last dry run.
         Stream<Optional<WriteObstacle>> found =
-                serving.state().isServing()
-                        ? byProgram.values().stream().map(WriteProbe::known)
-                        : Stream.empty();
+                serving.state().isServing() ? byProgram.values().stream().map(WriteProbe::known) : Stream.empty();
         Stream<Optional<WriteObstacle>> own = ports.protocols().stream().map(this::ownObstacle);
         // A leader's certificate is reported too, since the leader may follow at any time.
         Optional<WriteObstacle> certificate =
@@ -156,10 +147,7 @@ public final class WriteCheck implements StatusPart {
     }
 
     private static void report(StatusReply.Builder status, WriteObstacle obstacle) {
-        ConcernKind kind =
-                obstacle.kind() == Kind.FORWARDING
-                        ? ConcernKind.FORWARDING
-                        : ConcernKind.WRITES_REFUSED;
+        ConcernKind kind = obstacle.kind() == Kind.FORWARDING ? ConcernKind.FORWARDING : ConcernKind.WRITES_REFUSED;
         StatusPart.concern(status, kind, obstacle.problem(), obstacle.remedy(), "");
     }
 }

@@ -11,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Repeats the dry run of one kind of write, and keeps a verdict that does not flap. An obstacle
- * that is not certain counts once it has lasted under one leader, and ends with the first dry run
- * that passes.
+ * Repeats the dry run of one kind of write, and keeps a verdict that does not flap. An obstacle that is not certain
+ * counts once it has lasted under one leader, and ends with the first dry run that passes.
  *
  * <p>Any thread may read the verdict; all else runs on the scheduler.
  */
@@ -28,11 +27,10 @@ final class WriteProbe {
     private static final long RETRY_MILLIS = 200;
 
     private static final long FIRST_VERDICT_SECONDS_MAX = 5;
-    private static final WriteObstacle UNCHECKED =
-            new WriteObstacle(
-                    WriteObstacle.Kind.REFUSED,
-                    "no check of writes has finished since the node's start",
-                    "ask again in a few seconds");
+    private static final WriteObstacle UNCHECKED = new WriteObstacle(
+            WriteObstacle.Kind.REFUSED,
+            "no check of writes has finished since the node's start",
+            "ask again in a few seconds");
 
     private final Supplier<CompletionStage<Optional<Finding>>> dryRun;
     private final Supplier<Optional<NodeId>> leader;
@@ -54,9 +52,7 @@ final class WriteProbe {
     /** When the first of the dry runs ended that have failed in a row; empty if the last passed. */
     private OptionalLong failingSinceNanos = OptionalLong.empty();
 
-    /**
-     * @param leader the leader; empty unless this node leads or is in contact with it
-     */
+    /** @param leader the leader; empty unless this node leads or is in contact with it */
     WriteProbe(
             Supplier<CompletionStage<Optional<Finding>>> dryRun,
             Supplier<Optional<NodeId>> leader,
@@ -73,11 +69,7 @@ final class WriteProbe {
         CompletableFuture<Optional<WriteObstacle>> now = verdict;
         return now.isDone()
                 ? now
-                : now.copy()
-                        .completeOnTimeout(
-                                Optional.of(UNCHECKED),
-                                FIRST_VERDICT_SECONDS_MAX,
-                                TimeUnit.SECONDS);
+                : now.copy().completeOnTimeout(Optional.of(UNCHECKED), FIRST_VERDICT_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
     boolean hasVerdict() {
@@ -113,11 +105,8 @@ final class WriteProbe {
     }
 
     private static Optional<Finding> broken(Throwable failure) {
-        WriteObstacle obstacle =
-                new WriteObstacle(
-                        WriteObstacle.Kind.REFUSED,
-                        "the check of writes has failed: " + failure,
-                        "report this as a bug");
+        WriteObstacle obstacle = new WriteObstacle(
+                WriteObstacle.Kind.REFUSED, "the check of writes has failed: " + failure, "report this as a bug");
         return Optional.of(new Finding(obstacle, false));
     }
 
@@ -141,13 +130,11 @@ final class WriteProbe {
         if (obstacle.isCertain() || now - since >= LASTING_NANOS) {
             decide(Optional.of(obstacle.obstacle()));
         } else {
-            scheduler.after(
-                    RETRY_MILLIS,
-                    () -> {
-                        if (own == round) {
-                            run();
-                        }
-                    });
+            scheduler.after(RETRY_MILLIS, () -> {
+                if (own == round) {
+                    run();
+                }
+            });
         }
     }
 

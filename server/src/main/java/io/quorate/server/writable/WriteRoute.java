@@ -17,8 +17,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends a dry run the way that a write goes: to this node, and from a follower to the leader. It
- * explains what has stopped it. Thread-safe.
+ * Sends a dry run the way that a write goes: to this node, and from a follower to the leader. It explains what has
+ * stopped it. Thread-safe.
  */
 public final class WriteRoute {
 
@@ -40,10 +40,9 @@ public final class WriteRoute {
      * @param program the program that the write calls; empty for a plain write
      */
     CompletionStage<Optional<Finding>> obstacle(String program) {
-        WriteRequest request =
-                WriteRequest.newBuilder()
-                        .setDryRun(DryRun.newBuilder().setProgram(program))
-                        .build();
+        WriteRequest request = WriteRequest.newBuilder()
+                .setDryRun(DryRun.newBuilder().setProgram(program))
+                .build();
         return dryRuns.service()
                 .call(KvMethod.WRITE, request)
                 .thenApply(reply -> Optional.<Finding>empty())
@@ -58,21 +57,18 @@ public final class WriteRoute {
     private CompletionStage<Optional<Finding>> askLeader(NodeId leader, WriteRequest request) {
         return peers.call(leader, KvMethod.WRITE, request, TIMEOUT_NANOS)
                 .handle((reply, failure) ->
-                        failure == null
-                                ? Optional.empty()
-                                : onFailure(leader, KvFailure.of(failure)));
+                        failure == null ? Optional.empty() : onFailure(leader, KvFailure.of(failure)));
     }
 
     private Optional<Finding> onFailure(NodeId leader, KvFailure failure) {
         if (failure.isAnswer()) {
             return refusal(failure.detail());
         }
-        return suspected(
-                new WriteObstacle(
-                        WriteObstacle.Kind.FORWARDING,
-                        "node %s cannot forward writes to its leader, node %s: %s"
-                                .formatted(config.self(), leader, failure.detail().getMessage()),
-                        "check the network to the leader's peer address in 'quorate cluster members'"));
+        return suspected(new WriteObstacle(
+                WriteObstacle.Kind.FORWARDING,
+                "node %s cannot forward writes to its leader, node %s: %s"
+                        .formatted(config.self(), leader, failure.detail().getMessage()),
+                "check the network to the leader's peer address in 'quorate cluster members'"));
     }
 
     private static Optional<Finding> refusal(ErrorDetail why) {
@@ -80,19 +76,17 @@ public final class WriteRoute {
             // Overload passes, and would only grow at the other nodes if this one were left out.
             case KvErrorCode.INVALID_OPERATION, KvErrorCode.OVERLOADED -> Optional.empty();
             case KvErrorCode.DISK_FULL ->
-                    certain(
-                            new WriteObstacle(
-                                    WriteObstacle.Kind.DISK_FULL,
-                                    why.getMessage(),
-                                    ErrorReason.QUOTA_FULL.isReasonOf(why)
-                                            ? "delete some of its keys, or raise its quota"
-                                            : "enlarge the disks, or delete other files on them"));
+                certain(new WriteObstacle(
+                        WriteObstacle.Kind.DISK_FULL,
+                        why.getMessage(),
+                        ErrorReason.QUOTA_FULL.isReasonOf(why)
+                                ? "delete some of its keys, or raise its quota"
+                                : "enlarge the disks, or delete other files on them"));
             default ->
-                    suspected(
-                            new WriteObstacle(
-                                    WriteObstacle.Kind.REFUSED,
-                                    "writes are refused: " + why.getMessage(),
-                                    "remove that cause, and writes resume by themselves"));
+                suspected(new WriteObstacle(
+                        WriteObstacle.Kind.REFUSED,
+                        "writes are refused: " + why.getMessage(),
+                        "remove that cause, and writes resume by themselves"));
         };
     }
 

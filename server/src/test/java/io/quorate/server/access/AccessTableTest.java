@@ -46,65 +46,60 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Every call over every protocol, with every role: it is answered, or refused with the right code.
- */
+/** Every call over every protocol, with every role: it is answered, or refused with the right code. */
 @Tag("slow")
 class AccessTableTest {
 
     private static final String DONE = "done";
 
     /** The expected role of each call, written out so that a change by mistake is noticed. */
-    private static final Map<String, Role> TABLE =
-            Map.ofEntries(
-                    Map.entry("Write", Role.WRITE),
-                    Map.entry("ReadVersion", Role.READ),
-                    Map.entry("Get", Role.READ),
-                    Map.entry("Query", Role.READ),
-                    Map.entry("Range", Role.READ),
-                    Map.entry("RangeStream", Role.READ),
-                    Map.entry("ListColumnFamilies", Role.READ),
-                    Map.entry("Watch", Role.READ),
-                    Map.entry("Status", Role.MONITOR),
-                    Map.entry("Statistics", Role.MONITOR),
-                    Map.entry("ClusterHealth", Role.MONITOR),
-                    Map.entry("Ping", Role.MONITOR),
-                    Map.entry("Top", Role.MONITOR),
-                    Map.entry("SetFault", Role.ADMIN),
-                    Map.entry("State", Role.NODE),
-                    Map.entry("Members", Role.ADMIN),
-                    Map.entry("ChangeMembers", Role.ADMIN),
-                    Map.entry("TransferLeadership", Role.ADMIN),
-                    Map.entry("ChangeEngine", Role.ADMIN),
-                    Map.entry("TakeSnapshot", Role.ADMIN),
-                    Map.entry("Backup", Role.ADMIN),
-                    Map.entry("Found", Role.ADMIN),
-                    Map.entry("RejectCommand", Role.ADMIN),
-                    Map.entry("GetUsers", Role.ADMIN),
-                    Map.entry("SetUsers", Role.ADMIN),
-                    Map.entry("ListNamespaces", Role.MONITOR),
-                    Map.entry("CreateNamespace", Role.ADMIN),
-                    Map.entry("UpdateNamespace", Role.ADMIN),
-                    Map.entry("DeleteNamespace", Role.ADMIN),
-                    Map.entry("PlanMoves", Role.ADMIN),
-                    Map.entry("StartMoves", Role.ADMIN),
-                    Map.entry("UploadBackup", Role.ADMIN),
-                    Map.entry("Login", Role.MONITOR));
+    private static final Map<String, Role> TABLE = Map.ofEntries(
+            Map.entry("Write", Role.WRITE),
+            Map.entry("ReadVersion", Role.READ),
+            Map.entry("Get", Role.READ),
+            Map.entry("Query", Role.READ),
+            Map.entry("Range", Role.READ),
+            Map.entry("RangeStream", Role.READ),
+            Map.entry("ListColumnFamilies", Role.READ),
+            Map.entry("Watch", Role.READ),
+            Map.entry("Status", Role.MONITOR),
+            Map.entry("Statistics", Role.MONITOR),
+            Map.entry("ClusterHealth", Role.MONITOR),
+            Map.entry("Ping", Role.MONITOR),
+            Map.entry("Top", Role.MONITOR),
+            Map.entry("SetFault", Role.ADMIN),
+            Map.entry("State", Role.NODE),
+            Map.entry("Members", Role.ADMIN),
+            Map.entry("ChangeMembers", Role.ADMIN),
+            Map.entry("TransferLeadership", Role.ADMIN),
+            Map.entry("ChangeEngine", Role.ADMIN),
+            Map.entry("TakeSnapshot", Role.ADMIN),
+            Map.entry("Backup", Role.ADMIN),
+            Map.entry("Found", Role.ADMIN),
+            Map.entry("RejectCommand", Role.ADMIN),
+            Map.entry("GetUsers", Role.ADMIN),
+            Map.entry("SetUsers", Role.ADMIN),
+            Map.entry("ListNamespaces", Role.MONITOR),
+            Map.entry("CreateNamespace", Role.ADMIN),
+            Map.entry("UpdateNamespace", Role.ADMIN),
+            Map.entry("DeleteNamespace", Role.ADMIN),
+            Map.entry("PlanMoves", Role.ADMIN),
+            Map.entry("StartMoves", Role.ADMIN),
+            Map.entry("UploadBackup", Role.ADMIN),
+            Map.entry("Login", Role.MONITOR));
 
     /** Answers every call, and counts them. */
     private static final class Everything implements KvService {
         private final AtomicInteger asked = new AtomicInteger();
 
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             asked.incrementAndGet();
             return CompletableFuture.completedFuture(method.reply());
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             asked.incrementAndGet();
             sink.end();
             return new KvStream() {
@@ -143,7 +138,8 @@ class AccessTableTest {
         }
     }
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Everything service = new Everything();
     private final Map<Role, KvToken> tokens = new EnumMap<>(Role.class);
@@ -155,10 +151,7 @@ class AccessTableTest {
         for (Role role : Role.values()) {
             KvToken token = KvToken.of(TokenText.make(role.word()));
             tokens.put(role, token);
-            users.append(
-                            UsersText.line(
-                                    token.secret(), role, Optional.empty()))
-                    .append('\n');
+            users.append(UsersText.line(token.secret(), role, Optional.empty())).append('\n');
             users.append(role.word() + "-c " + role.word() + " uri quorate://t/" + role + "\n");
         }
         users.append(UsersText.line(expired.secret(), Role.ADMIN, Optional.of(Instant.EPOCH)));
@@ -174,31 +167,27 @@ class AccessTableTest {
 
     private KvFrontEnd serve(String protocol, Optional<KvTls> tls) {
         Users known = UsersText.read(users.toString());
-        Gate gate =
-                Gates.of(
-                        new CallerLookup(
-                                Optional.of(() -> known), () -> UserIndex.EMPTY, Instant::now),
-                        AdminAccess.LOCAL,
-                        service.asked::incrementAndGet);
+        Gate gate = Gates.of(
+                new CallerLookup(Optional.of(() -> known), () -> UserIndex.EMPTY, Instant::now),
+                AdminAccess.LOCAL,
+                service.asked::incrementAndGet);
         return KvProtocol.all()
                 .named(protocol)
-                .serve(
-                        new FrontEndContext(
-                                "localhost:0",
-                                tls.map(files -> files.from(files.load())),
-                                ClientCertificates.OPTIONAL,
-                                1 << 20,
-                                gate.before(protocol, service, Optional.of(service)),
-                                true,
-                                Optional.empty(),
-                                ClientBudget.of(FrontEndLimits.DEFAULT)));
+                .serve(new FrontEndContext(
+                        "localhost:0",
+                        tls.map(files -> files.from(files.load())),
+                        ClientCertificates.OPTIONAL,
+                        1 << 20,
+                        gate.before(protocol, service, Optional.of(service)),
+                        true,
+                        Optional.empty(),
+                        ClientBudget.of(FrontEndLimits.DEFAULT)));
     }
 
     /** The outcome of each call, by the name of its method. */
-    private static Map<String, String> outcomes(
-            String protocol, KvFrontEnd frontEnd, KvSecurity security) throws Exception {
-        KvConnection connection =
-                KvProtocol.all().named(protocol).connect(frontEnd.address(), security);
+    private static Map<String, String> outcomes(String protocol, KvFrontEnd frontEnd, KvSecurity security)
+            throws Exception {
+        KvConnection connection = KvProtocol.all().named(protocol).connect(frontEnd.address(), security);
         try {
             Map<String, String> outcomes = new LinkedHashMap<>();
             for (KvMethod<?, ?> method : methods(protocol)) {
@@ -211,15 +200,17 @@ class AccessTableTest {
         }
     }
 
-    private static <Q extends Message, A extends Message> String outcome(
-            KvConnection connection, KvMethod<Q, A> method) throws Exception {
+    private static <Q extends Message, A extends Message> String outcome(KvConnection connection, KvMethod<Q, A> method)
+            throws Exception {
         if (method.isStream()) {
             Ending<A> ending = new Ending<>();
             connection.open(method, method.request(), 1, ending);
             return ending.how.get(60, TimeUnit.SECONDS);
         }
         try {
-            connection.call(method, method.request(), TimeUnit.SECONDS.toNanos(60)).join();
+            connection
+                    .call(method, method.request(), TimeUnit.SECONDS.toNanos(60))
+                    .join();
             return DONE;
         } catch (CompletionException e) {
             return KvFailure.of(e).detail().getCode();
@@ -233,9 +224,7 @@ class AccessTableTest {
             assertThat(needed).as("the role that " + method + " needs").isNotNull();
             boolean isTenant = role == Role.READ || role == Role.WRITE;
             boolean isAllowed =
-                    needed != null
-                            && role.includes(needed)
-                            && !(isTenant && method == KvMethod.LIST_NAMESPACES);
+                    needed != null && role.includes(needed) && !(isTenant && method == KvMethod.LIST_NAMESPACES);
             expected.put(method.name(), isAllowed ? DONE : "PERMISSION_DENIED");
         }
         return expected;
@@ -253,9 +242,8 @@ class AccessTableTest {
                 assertThat(outcomes(protocol, frontEnd, KvSecurity.NONE.showing(token)))
                         .as(role.word())
                         .isEqualTo(expected);
-                assertThat(service.asked.get())
-                        .as("calls that came through")
-                        .isEqualTo((int) expected.values().stream().filter(DONE::equals).count());
+                assertThat(service.asked.get()).as("calls that came through").isEqualTo((int)
+                        expected.values().stream().filter(DONE::equals).count());
             }
         }
     }
@@ -264,13 +252,12 @@ class AccessTableTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void unknownCallersAreRefused(String protocol) throws Exception {
         try (KvFrontEnd frontEnd = serve(protocol, Optional.empty())) {
-            List<KvSecurity> nobodies =
-                    List.of(
-                            KvSecurity.NONE,
-                            KvSecurity.NONE.showing(KvToken.of(TokenText.make("admin"))),
-                            KvSecurity.NONE.showing(KvToken.of(TokenText.make("stranger"))),
-                            KvSecurity.NONE.showing(KvToken.of("admin")),
-                            KvSecurity.NONE.showing(expired));
+            List<KvSecurity> nobodies = List.of(
+                    KvSecurity.NONE,
+                    KvSecurity.NONE.showing(KvToken.of(TokenText.make("admin"))),
+                    KvSecurity.NONE.showing(KvToken.of(TokenText.make("stranger"))),
+                    KvSecurity.NONE.showing(KvToken.of("admin")),
+                    KvSecurity.NONE.showing(expired));
             for (KvSecurity nobody : nobodies) {
                 mayOnlyLogIn(protocol, frontEnd, nobody);
             }
@@ -295,13 +282,11 @@ class AccessTableTest {
             mayOnlyLogIn(protocol, frontEnd, KvSecurity.NONE.over(own));
             KvToken writer = tokens.get(Role.WRITE);
             assertThat(writer).isNotNull();
-            assertThat(outcomes(protocol, frontEnd, plain.showing(writer)))
-                    .isEqualTo(expected(protocol, Role.WRITE));
+            assertThat(outcomes(protocol, frontEnd, plain.showing(writer))).isEqualTo(expected(protocol, Role.WRITE));
         }
     }
 
-    private void mayOnlyLogIn(String protocol, KvFrontEnd frontEnd, KvSecurity nobody)
-            throws Exception {
+    private void mayOnlyLogIn(String protocol, KvFrontEnd frontEnd, KvSecurity nobody) throws Exception {
         service.asked.set(0);
         Map<String, String> outcomes = outcomes(protocol, frontEnd, nobody);
         assertThat(outcomes).hasSize(methods(protocol).size());
@@ -313,9 +298,7 @@ class AccessTableTest {
     private KvTls issue(CertificateAuthority authority, String name, String uri) {
         CertificateAuthority.Issued issued = authority.issue(directory, name, uri);
         return new KvTls(
-                Optional.of(issued.certificate()),
-                Optional.of(issued.key()),
-                Optional.of(directory.resolve("ca.crt")));
+                Optional.of(issued.certificate()), Optional.of(issued.key()), Optional.of(directory.resolve("ca.crt")));
     }
 
     @Test

@@ -36,9 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * The user {@code shop} may write {@code shop/} and read {@code prices/} in the family {@code f}.
- */
+/** The user {@code shop} may write {@code shop/} and read {@code prices/} in the family {@code f}. */
 class DataRulesTest {
 
     private static final KvToken TOKEN = KvToken.of("shop.secret");
@@ -49,48 +47,41 @@ class DataRulesTest {
     @BeforeEach
     void grant() {
         shop.getSecretsBuilder().addTokensBuilder().setDigest(Passwords.digest(TOKEN));
-        shop.addGrants(
-                        Grants.ofPrefix(Space.KEYS, Bytes.utf8("shop/"))
-                                .setColumnFamily("f")
-                                .setRead(true)
-                                .setWrite(true))
+        shop.addGrants(Grants.ofPrefix(Space.KEYS, Bytes.utf8("shop/"))
+                        .setColumnFamily("f")
+                        .setRead(true)
+                        .setWrite(true))
                 .addGrants(Grants.ofPrefix(Space.KEYS, Bytes.utf8("prices/")).setRead(true))
+                .addGrants(Grants.ofPrefix(Space.KEYS, Bytes.EMPTY)
+                        .setColumnFamily("own")
+                        .setWrite(true))
                 .addGrants(
-                        Grants.ofPrefix(Space.KEYS, Bytes.EMPTY)
-                                .setColumnFamily("own")
-                                .setWrite(true))
-                .addGrants(Grants.ofPrefix(Space.REDIS, Bytes.EMPTY).setRead(true).setWrite(true))
+                        Grants.ofPrefix(Space.REDIS, Bytes.EMPTY).setRead(true).setWrite(true))
                 .addGrants(Grants.ofPrefix(Space.PROGRAMS, Bytes.EMPTY).setRead(true));
     }
 
-    private final KvService behind =
-            new KvService() {
-                @Override
-                public <Q extends Message, A extends Message> CompletionStage<A> call(
-                        KvMethod<Q, A> method, Q request) {
-                    served.add(request);
-                    return CompletableFuture.completedFuture(method.reply());
-                }
+    private final KvService behind = new KvService() {
+        @Override
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
+            served.add(request);
+            return CompletableFuture.completedFuture(method.reply());
+        }
 
-                @Override
-                public <Q extends Message, A extends Message> KvStream open(
-                        KvMethod<Q, A> method, Q request, KvSink<A> sink) {
-                    served.add(request);
-                    return KvStream.NOTHING;
-                }
-            };
+        @Override
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+            served.add(request);
+            return KvStream.NOTHING;
+        }
+    };
 
     // The cast is safe: the request is built from the method's own.
     @SuppressWarnings("unchecked")
-    private <Q extends Message, A extends Message> boolean isServed(
-            KvMethod<Q, A> method, Message request) {
+    private <Q extends Message, A extends Message> boolean isServed(KvMethod<Q, A> method, Message request) {
         UserIndex users = new UserIndex(UserTable.newBuilder().addUsers(shop).build());
         CallerLookup callers = new CallerLookup(Optional.empty(), () -> users, Instant::now);
-        KvService service =
-                Gates.of(callers, AdminAccess.OPEN, () -> served.add(request))
-                        .before("grpc", behind, Optional.of(behind))
-                        .servedTo(
-                                KvCaller.ofPeer(null, null).withToken(Optional.of(TOKEN)), method);
+        KvService service = Gates.of(callers, AdminAccess.OPEN, () -> served.add(request))
+                .before("grpc", behind, Optional.of(behind))
+                .servedTo(KvCaller.ofPeer(null, null).withToken(Optional.of(TOKEN)), method);
         served.clear();
         if (method.isStream()) {
             try (BlockingSink<A> sink = new BlockingSink<>()) {
@@ -103,22 +94,17 @@ class DataRulesTest {
     }
 
     private boolean isServed(String name, String text) throws TextFormat.ParseException {
-        KvMethod<?, ?> method =
-                KvMethod.all().stream()
-                        .filter(each -> each.name().equals(name))
-                        .findFirst()
-                        .orElseThrow();
+        KvMethod<?, ?> method = KvMethod.all().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
         Message.Builder request = method.request().toBuilder();
         TextFormat.merge(text.replace("@", "column_family: 'f' "), request);
         return isServed(method, request.build());
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
                     false | Status | digest: true
                     true  | Get | @key: 'prices/a'
                     false | Get | @key: 'blog/a'
@@ -158,8 +144,7 @@ class DataRulesTest {
                     false | Query | program_call { program: 'etcd' }
                     false | Query | program_call { program: 'quorate-users' }
                     """)
-    void grantsDecide(boolean isAllowed, String method, String request)
-            throws TextFormat.ParseException {
+    void grantsDecide(boolean isAllowed, String method, String request) throws TextFormat.ParseException {
         assertThat(isServed(method, request)).isEqualTo(isAllowed);
     }
 
@@ -174,7 +159,8 @@ class DataRulesTest {
     void noRoleOpensTheProgramsThatWouldBypassRights() throws TextFormat.ParseException {
         shop.setRole("admin");
         assertThat(isServed("Write", "program_call { program: 'resp' }")).isTrue();
-        assertThat(isServed("Query", "program_call { program: 'quorate-users' }")).isFalse();
+        assertThat(isServed("Query", "program_call { program: 'quorate-users' }"))
+                .isFalse();
         shop.getRedisLimitsBuilder().addCommands("-@all");
         assertThat(isServed("Write", "program_call { program: 'resp' }")).isFalse();
     }
@@ -190,28 +176,25 @@ class DataRulesTest {
                 WriteRequest.getDescriptor().getOneofs().get(0).getFields()) {
             WriteRequest.Builder write = WriteRequest.newBuilder();
             if (isServed(
-                    KvMethod.WRITE, write.setField(operation, write.getField(operation)).build())) {
+                    KvMethod.WRITE,
+                    write.setField(operation, write.getField(operation)).build())) {
                 allowed.add(operation.getName());
             }
         }
         assertThat(allowed)
-                .filteredOn(name ->
-                        KvMethod.administration().stream()
-                                .noneMatch(method ->
-                                        method.name().equals(name)
-                                                && method.needs() == Role.MONITOR))
-                .containsExactlyInAnyOrder(
-                        "Status", "Statistics", "ClusterHealth", "Ping", "Top", "dry_run");
+                .filteredOn(name -> KvMethod.administration().stream()
+                        .noneMatch(method -> method.name().equals(name) && method.needs() == Role.MONITOR))
+                .containsExactlyInAnyOrder("Status", "Statistics", "ClusterHealth", "Ping", "Top", "dry_run");
     }
 
     @Test
     void sessionsOfOthersCannotBeNamed() throws TextFormat.ParseException {
-        SessionSeal seal = new SessionSeal(Bytes.wrap(shop.getSecrets().getSalt().toByteArray()));
+        SessionSeal seal =
+                new SessionSeal(Bytes.wrap(shop.getSecrets().getSalt().toByteArray()));
         for (long session = 1; session < 50; session++) {
             isServed(
                     "Write",
-                    "end_session { session: %d } session { session: %d }"
-                            .formatted(session, seal.seal(session)));
+                    "end_session { session: %d } session { session: %d }".formatted(session, seal.seal(session)));
             WriteRequest passed = (WriteRequest) served.get(0);
             assertThat(passed.getSession().getSession()).isEqualTo(session);
             assertThat(passed.getEndSession().getSession()).isGreaterThan(1_000);

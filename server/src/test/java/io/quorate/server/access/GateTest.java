@@ -46,8 +46,7 @@ class GateTest {
         private @Nullable KvSink<WatchReply> sink;
 
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             return CompletableFuture.completedFuture(method.reply());
         }
 
@@ -99,9 +98,7 @@ class GateTest {
     private KvService served(AdminAccess access, Optional<InetAddress> address) {
         return Gates.of(Optional.empty(), access, () -> NOW)
                 .before("grpc", behind, Optional.of(behind))
-                .servedTo(
-                        new KvCaller(address, Optional.empty(), Optional.empty(), false),
-                        KvMethod.MEMBERS);
+                .servedTo(new KvCaller(address, Optional.empty(), Optional.empty(), false), KvMethod.MEMBERS);
     }
 
     private KvService served(AdminAccess access, String address) throws UnknownHostException {
@@ -114,11 +111,10 @@ class GateTest {
     }
 
     private static void refused(KvService service, String code, String because) {
-        KvFailure refusal =
-                service.call(KvMethod.MEMBERS, MembersRequest.getDefaultInstance())
-                        .handle((reply, failure) -> KvFailure.of(Objects.requireNonNull(failure)))
-                        .toCompletableFuture()
-                        .join();
+        KvFailure refusal = service.call(KvMethod.MEMBERS, MembersRequest.getDefaultInstance())
+                .handle((reply, failure) -> KvFailure.of(Objects.requireNonNull(failure)))
+                .toCompletableFuture()
+                .join();
         assertThat(refusal.detail().getCode()).isEqualTo(code);
         assertThat(refusal.getMessage()).contains(because);
     }
@@ -136,10 +132,7 @@ class GateTest {
 
     @Test
     void aClosedGateIsClosedToEveryoneAndAnOpenOneToNobody() throws UnknownHostException {
-        refused(
-                served(AdminAccess.CLOSED, "127.0.0.1"),
-                "ADMIN_CLOSED",
-                "server.admin = \"local\"");
+        refused(served(AdminAccess.CLOSED, "127.0.0.1"), "ADMIN_CLOSED", "server.admin = \"local\"");
         admitted(served(AdminAccess.OPEN, "10.0.0.1"));
     }
 
@@ -147,11 +140,9 @@ class GateTest {
     void adminNeedsTheRightAddressToo() throws UnknownHostException {
         KvToken admin = KvToken.of(TokenText.make("a"));
         KvToken writer = KvToken.of(TokenText.make("w"));
-        Users users =
-                UsersText.read(
-                        UsersText.line(admin.secret(), Role.ADMIN, Optional.empty())
-                                + "\n"
-                                + UsersText.line(writer.secret(), Role.WRITE, Optional.empty()));
+        Users users = UsersText.read(UsersText.line(admin.secret(), Role.ADMIN, Optional.empty())
+                + "\n"
+                + UsersText.line(writer.secret(), Role.WRITE, Optional.empty()));
         for (AdminAccess access : AdminAccess.values()) {
             Gate gate = Gates.of(Optional.of(() -> users), access, () -> NOW);
             KvService remote = served(gate, "10.0.0.1", admin);
@@ -178,14 +169,10 @@ class GateTest {
     @Test
     void aStreamEndsWhenItsCallerMayReadNoMore() {
         KvToken token = KvToken.of(TokenText.make("r"));
-        Users[] users = {
-            UsersText.read(
-                    UsersText.line(token.secret(), Role.READ, Optional.of(NOW.plusSeconds(9))))
-        };
+        Users[] users = {UsersText.read(UsersText.line(token.secret(), Role.READ, Optional.of(NOW.plusSeconds(9))))};
         Instant[] now = {NOW};
         Gate gate = Gates.of(Optional.of(() -> users[0]), AdminAccess.CLOSED, () -> now[0]);
-        KvCaller caller =
-                new KvCaller(Optional.empty(), Optional.empty(), Optional.of(token), false);
+        KvCaller caller = new KvCaller(Optional.empty(), Optional.empty(), Optional.of(token), false);
 
         Notes expired = watch(gate, caller);
         behind().send(WatchReply.getDefaultInstance());
@@ -207,88 +194,75 @@ class GateTest {
 
     @Test
     void noChangeGetsThroughIfTheUsersCannotBeRead() {
-        CurrentUsers unknown =
-                new CurrentUsers() {
-                    @Override
-                    public boolean isCurrent() {
-                        return false;
-                    }
+        CurrentUsers unknown = new CurrentUsers() {
+            @Override
+            public boolean isCurrent() {
+                return false;
+            }
 
-                    @Override
-                    public CompletionStage<Void> confirmOnce() {
-                        return CompletableFuture.failedFuture(
-                                KvFailure.answer("NO_QUORUM", "", false));
-                    }
+            @Override
+            public CompletionStage<Void> confirmOnce() {
+                return CompletableFuture.failedFuture(KvFailure.answer("NO_QUORUM", "", false));
+            }
 
-                    @Override
-                    public CompletionStage<Void> tryToConfirm() {
-                        return CompletableFuture.completedFuture(null);
-                    }
-                };
-        KvAdmission admission =
-                Gates.of(
-                                new CallerLookup(
-                                        Optional.empty(), () -> UserIndex.EMPTY, () -> NOW),
-                                unknown,
-                                AdminAccess.OPEN,
-                                () -> {})
-                        .before("grpc", behind, Optional.of(behind));
-        for (KvMethod<?, ?> method :
-                List.of(
-                        KvMethod.WRITE,
-                        KvMethod.GET,
-                        KvMethod.CHANGE_MEMBERS,
-                        KvMethod.CHANGE_ENGINE,
-                        KvMethod.TRANSFER_LEADERSHIP,
-                        KvMethod.SET_USERS)) {
+            @Override
+            public CompletionStage<Void> tryToConfirm() {
+                return CompletableFuture.completedFuture(null);
+            }
+        };
+        KvAdmission admission = Gates.of(
+                        new CallerLookup(Optional.empty(), () -> UserIndex.EMPTY, () -> NOW),
+                        unknown,
+                        AdminAccess.OPEN,
+                        () -> {})
+                .before("grpc", behind, Optional.of(behind));
+        for (KvMethod<?, ?> method : List.of(
+                KvMethod.WRITE,
+                KvMethod.GET,
+                KvMethod.CHANGE_MEMBERS,
+                KvMethod.CHANGE_ENGINE,
+                KvMethod.TRANSFER_LEADERSHIP,
+                KvMethod.SET_USERS)) {
             assertThat(call(admission, method)).as("%s", method).isCompletedExceptionally();
         }
         assertThat(call(admission, KvMethod.FOUND)).isCompleted();
     }
 
-    private static <Q extends Message> CompletionStage<?> call(
-            KvAdmission admission, KvMethod<Q, ?> method) {
-        return admission
-                .servedTo(KvCaller.ofPeer(null, null), method)
-                .call(method, method.request());
+    private static <Q extends Message> CompletionStage<?> call(KvAdmission admission, KvMethod<Q, ?> method) {
+        return admission.servedTo(KvCaller.ofPeer(null, null), method).call(method, method.request());
     }
 
     @Test
     void callsWaitUntilTheUsersAreCurrent() {
         CompletableFuture<Void> confirmed = new CompletableFuture<>();
-        CurrentUsers current =
-                new CurrentUsers() {
-                    @Override
-                    public boolean isCurrent() {
-                        return confirmed.isDone();
-                    }
+        CurrentUsers current = new CurrentUsers() {
+            @Override
+            public boolean isCurrent() {
+                return confirmed.isDone();
+            }
 
-                    @Override
-                    public CompletionStage<Void> confirmOnce() {
-                        return confirmed;
-                    }
+            @Override
+            public CompletionStage<Void> confirmOnce() {
+                return confirmed;
+            }
 
-                    @Override
-                    public CompletionStage<Void> tryToConfirm() {
-                        return confirmed;
-                    }
-                };
+            @Override
+            public CompletionStage<Void> tryToConfirm() {
+                return confirmed;
+            }
+        };
         UserIndex[] users = {UserIndex.EMPTY};
-        Gate gate =
-                Gates.of(
-                        new CallerLookup(Optional.empty(), () -> users[0], () -> NOW),
-                        current,
-                        AdminAccess.OPEN,
-                        () -> {});
+        Gate gate = Gates.of(
+                new CallerLookup(Optional.empty(), () -> users[0], () -> NOW), current, AdminAccess.OPEN, () -> {});
         KvCaller nobody = KvCaller.ofPeer(null, null);
-        KvService service =
-                gate.before("grpc", behind, Optional.empty()).servedTo(nobody, KvMethod.WRITE);
+        KvService service = gate.before("grpc", behind, Optional.empty()).servedTo(nobody, KvMethod.WRITE);
         CompletionStage<?> write = service.call(KvMethod.WRITE, KvMethod.WRITE.request());
         Notes watch = watch(gate, nobody);
         assertThat(service.call(KvMethod.STATUS, KvMethod.STATUS.request())).isCompleted();
         assertThat(write).isNotDone();
         assertThat(service.call(KvMethod.TOP, KvMethod.TOP.request())).isCompleted();
-        assertThat(service.call(KvMethod.TOP, TopRequest.newBuilder().setWithKeys(true).build()))
+        assertThat(service.call(
+                        KvMethod.TOP, TopRequest.newBuilder().setWithKeys(true).build()))
                 .isNotDone();
 
         assertThat(service.call(KvMethod.LIST_NAMESPACES, KvMethod.LIST_NAMESPACES.request()))

@@ -4,13 +4,13 @@ import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.access.Users;
 import io.quorate.admin.v1.UserTable;
 import io.quorate.api.ClusterId;
-import io.quorate.support.session.ClusterCheck;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.access.AccessControl;
 import io.quorate.kv.protocol.access.AuditLog;
 import io.quorate.server.users.CallerLookup;
 import io.quorate.server.users.CurrentUsers;
 import io.quorate.server.users.UserIndex;
+import io.quorate.support.session.ClusterCheck;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
@@ -22,23 +22,22 @@ import java.util.function.Supplier;
 /** Gates without a node behind them, whose users are always current. */
 final class Gates {
 
-    private static final CurrentUsers CURRENT =
-            new CurrentUsers() {
-                @Override
-                public boolean isCurrent() {
-                    return true;
-                }
+    private static final CurrentUsers CURRENT = new CurrentUsers() {
+        @Override
+        public boolean isCurrent() {
+            return true;
+        }
 
-                @Override
-                public CompletionStage<Void> confirmOnce() {
-                    throw new AssertionError();
-                }
+        @Override
+        public CompletionStage<Void> confirmOnce() {
+            throw new AssertionError();
+        }
 
-                @Override
-                public CompletionStage<Void> tryToConfirm() {
-                    throw new AssertionError();
-                }
-            };
+        @Override
+        public CompletionStage<Void> tryToConfirm() {
+            throw new AssertionError();
+        }
+    };
 
     private Gates() {}
 
@@ -51,33 +50,22 @@ final class Gates {
         return of(callers, CURRENT, access, onUserCall);
     }
 
-    static Gate of(
-            CallerLookup callers, CurrentUsers current, AdminAccess access, Runnable onUserCall) {
-        AccessControl users =
-                (AccessControl)
-                        Proxy.newProxyInstance(
-                                Gates.class.getClassLoader(),
-                                new Class<?>[] {AccessControl.class},
-                                (proxy, method, arguments) -> {
-                                    if (method.getName().equals("users")) {
-                                        return UserTable.newBuilder().setRevision(1).build();
-                                    }
-                                    onUserCall.run();
-                                    return CompletableFuture.completedFuture(
-                                            method.getName().equals("logIn")
-                                                    ? KvToken.of("token")
-                                                    : UserTable.getDefaultInstance());
-                                });
+    static Gate of(CallerLookup callers, CurrentUsers current, AdminAccess access, Runnable onUserCall) {
+        AccessControl users = (AccessControl) Proxy.newProxyInstance(
+                Gates.class.getClassLoader(), new Class<?>[] {AccessControl.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("users")) {
+                        return UserTable.newBuilder().setRevision(1).build();
+                    }
+                    onUserCall.run();
+                    return CompletableFuture.completedFuture(
+                            method.getName().equals("logIn") ? KvToken.of("token") : UserTable.getDefaultInstance());
+                });
         return new Gate(
                 new Gate.UserSources(
-                        callers,
-                        current,
-                        users,
-                        (caller, now) -> callers.finding(callers.identify(caller))),
+                        callers, current, users, (caller, now) -> callers.finding(callers.identify(caller))),
                 access,
                 new CallAudit(AuditLog.NONE, (query, version) -> new CompletableFuture<>()),
                 history -> true,
-                new ClusterCheck(
-                        new ClusterId("test"), () -> List.of("own"), "", () -> 0, () -> 0));
+                new ClusterCheck(new ClusterId("test"), () -> List.of("own"), "", () -> 0, () -> 0));
     }
 }

@@ -36,12 +36,7 @@ class GuardedPinTest implements LocalDisk, PinnedPrograms {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "enough,enough,tight",
-        "enough,enough,full",
-        "tight,tight,full",
-        "full,enough,full"
-    })
+    @CsvSource({"enough,enough,tight", "enough,enough,full", "tight,tight,full", "full,enough,full"})
     void readsUntilTheDiskGetsFuller(String first, String second, String last) {
         space = first;
         GuardedPin pin = new GuardedPin(this, () -> false, this);
@@ -51,14 +46,12 @@ class GuardedPinTest implements LocalDisk, PinnedPrograms {
 
         space = last;
 
-        assertThatThrownBy(() -> pin.read("any", context -> "piece"))
-                .hasMessageContaining("running full");
+        assertThatThrownBy(() -> pin.read("any", context -> "piece")).hasMessageContaining("running full");
     }
 
     @Test
     void readsNothingForAReceiverThatHasGone() {
-        assertThatThrownBy(() ->
-                        new GuardedPin(this, () -> true, this).read("any", context -> "piece"))
+        assertThatThrownBy(() -> new GuardedPin(this, () -> true, this).read("any", context -> "piece"))
                 .hasMessageContaining("has gone");
     }
 }

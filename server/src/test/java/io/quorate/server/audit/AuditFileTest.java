@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AuditFileTest {
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void cutLineIsEndedAndAFullFileIsKeptOnce() throws IOException {
@@ -22,7 +23,6 @@ class AuditFileTest {
         assertThat(Files.readAllLines(path)).containsExactly("cut", "1", "2");
         file.append(List.of("3"));
         assertThat(Files.readAllLines(path)).containsExactly("3");
-        assertThat(Files.readAllLines(directory.resolve("audit.1")))
-                .containsExactly("cut", "1", "2");
+        assertThat(Files.readAllLines(directory.resolve("audit.1"))).containsExactly("cut", "1", "2");
     }
 }

@@ -13,11 +13,7 @@ class RefusalCountsTest {
 
     private boolean refuse(int port, String key) {
         return refusals.add(
-                new Requester("shop", "10.0.0.1:" + port, "resp", ""),
-                Refusal.Reason.KEY,
-                "get",
-                key,
-                port);
+                new Requester("shop", "10.0.0.1:" + port, "resp", ""), Refusal.Reason.KEY, "get", key, port);
     }
 
     @Test

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a node shows of its scheduled backups. */
 @Tag("slow")
 class BackupServiceTest {
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void aStoreThatIsAwayDegradesTheNodeButLeavesItReady() throws IOException {
@@ -32,9 +33,7 @@ class BackupServiceTest {
             assertThat(page(nodes, "/status")).contains("\"backup\":null");
             assertThat(page(nodes, "/cluster")).contains("\"backups\":null");
             assertThat(page(nodes, "/metrics"))
-                    .contains(
-                            "quorate_backup_age_seconds NaN",
-                            "quorate_backup_interval_seconds NaN");
+                    .contains("quorate_backup_age_seconds NaN", "quorate_backup_interval_seconds NaN");
             nodes.stop(1);
             nodes.start(
                     1,
@@ -44,10 +43,10 @@ class BackupServiceTest {
             try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
                 client.now().put("default", Bytes.utf8("k"), Bytes.utf8("v"));
 
-                TestNodes.await(() ->
-                        status(client).getConcernsList().stream()
-                                .anyMatch(concern -> concern.getKind().equals("backup")));
-                assertThat(ClusterVerdict.of(List.of(status(client)), Instant.now()).state())
+                TestNodes.await(() -> status(client).getConcernsList().stream()
+                        .anyMatch(concern -> concern.getKind().equals("backup")));
+                assertThat(ClusterVerdict.of(List.of(status(client)), Instant.now())
+                                .state())
                         .isEqualTo(ClusterVerdict.State.DEGRADED);
                 assertThat(status(client).getBackup().getAgeMillis()).isPositive();
                 assertThat(page(nodes, "/status"))
@@ -67,8 +66,7 @@ class BackupServiceTest {
                 assertThat(status(client).getBackup().getPosition()).isPositive();
                 assertThat(status(client).getBackup().hasSnapshotAgeMillis()).isTrue();
                 assertThat(page(nodes, "/cluster")).contains("\"backups\":{");
-                assertThat(page(nodes, "/metrics"))
-                        .containsPattern("quorate_backup_position [1-9]");
+                assertThat(page(nodes, "/metrics")).containsPattern("quorate_backup_position [1-9]");
             }
         }
     }

@@ -10,11 +10,11 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.support.OpenParts;
 import io.quorate.backup.archive.Identities;
 import io.quorate.process.UnusedPorts;
 import io.quorate.runtime.group.Group;
 import io.quorate.server.node.TestNodes;
+import io.quorate.support.OpenParts;
 import io.quorate.testing.ExternalProgram;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -32,7 +32,8 @@ class ApplicationPageTest {
 
     private static final String TEXT = "document.body.innerText";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void pageShowsVersionsAndConcernsAsTextAndNothingAboutKeys() throws Exception {
@@ -43,27 +44,17 @@ class ApplicationPageTest {
         try (OpenParts parts = new OpenParts();
                 Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")))) {
             for (int id = 1; id <= 2; id++) {
-                ReplicaNode node =
-                        parts.add(
-                                ReplicaNode.builder(
-                                                NodeId.of(id),
-                                                members,
-                                                folder.resolve("node-" + id))
-                                        .engine("raft")
-                                        .transport("grpc")
-                                        .admin(
-                                                addresses.get(3 + id),
-                                                Map.of("http_listen", addresses.get(1 + id)))
-                                        .start());
+                ReplicaNode node = parts.add(ReplicaNode.builder(NodeId.of(id), members, folder.resolve("node-" + id))
+                        .engine("raft")
+                        .transport("grpc")
+                        .admin(addresses.get(3 + id), Map.of("http_listen", addresses.get(1 + id)))
+                        .start());
                 Replica replica = node.add(7, members, new Echo(id));
-                Group.of(replica)
-                        .addConcerns(() ->
-                                List.of(new Concern("own", "a <b>bold</b> problem", "look", "")));
+                Group.of(replica).addConcerns(() -> List.of(new Concern("own", "a <b>bold</b> problem", "look", "")));
             }
             try (Tab page = browser.open("http://" + addresses.get(2) + "/groups/7")) {
                 page.await(TEXT + ".includes('2 of 2 nodes') && " + TEXT + ".includes('group 7')");
-                page.await(
-                        "/app version1.*app version2/.test(document.getElementById('nodes').textContent)");
+                page.await("/app version1.*app version2/.test(document.getElementById('nodes').textContent)");
                 page.await("/committed: \\d/.test(document.getElementById('plots').textContent)");
                 page.value("document.getElementById('own').open = true");
                 page.show(1400, 900, false);
@@ -71,13 +62,7 @@ class ApplicationPageTest {
 
                 assertThat(page.value(TEXT).replace("arrow keys", ""))
                         .contains("a <b>bold</b> problem", "Positions committed per second")
-                        .doesNotContain(
-                                "keys",
-                                "store",
-                                "config",
-                                "Client protocols",
-                                "unknown",
-                                "Backups");
+                        .doesNotContain("keys", "store", "config", "Client protocols", "unknown", "Backups");
                 assertThat(page.problems()).isEmpty();
             }
         }
@@ -90,41 +75,34 @@ class ApplicationPageTest {
                 UnusedPorts.find(3).stream().map(port -> "localhost:" + port).toList();
         Path store = Files.createFile(folder.resolve("store"));
         Echo echo = new Echo(1);
-        try (Replica replica =
-                        Replica.builder(
-                                        NodeId.of(1),
-                                        Member.voters(addresses.get(0)),
-                                        folder.resolve("node"),
-                                        echo)
-                                .engine("raft")
-                                .transport("grpc")
-                                .limits(SubmitLimits.DEFAULT.withTimeout(TestNodes.PATIENCE))
-                                .admin(addresses.get(1), Map.of("http_listen", addresses.get(2)))
-                                .backups(
-                                        Map.of(
-                                                "folder",
-                                                store.toString(),
-                                                "log_interval",
-                                                "20ms",
-                                                "recipients",
-                                                Identities.generate().recipient()))
-                                .start();
+        try (Replica replica = Replica.builder(
+                                NodeId.of(1), Member.voters(addresses.get(0)), folder.resolve("node"), echo)
+                        .engine("raft")
+                        .transport("grpc")
+                        .limits(SubmitLimits.DEFAULT.withTimeout(TestNodes.PATIENCE))
+                        .admin(addresses.get(1), Map.of("http_listen", addresses.get(2)))
+                        .backups(Map.of(
+                                "folder",
+                                store.toString(),
+                                "log_interval",
+                                "20ms",
+                                "recipients",
+                                Identities.generate().recipient()))
+                        .start();
                 Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
                 Tab page = browser.open("http://" + addresses.get(2) + "/")) {
             replica.typed(echo).submit("first").toCompletableFuture().join();
-            page.await(
-                    "/no position yet[^]*none known/.test("
-                            + TEXT
-                            + ") && "
-                            + TEXT
-                            + ".includes('cannot be backed up')");
+            page.await("/no position yet[^]*none known/.test("
+                    + TEXT
+                    + ") && "
+                    + TEXT
+                    + ".includes('cannot be backed up')");
             page.show(1400, 900, false);
             page.picture(Path.of("target/pages/backups.png"));
             assertThat(page.value(TEXT)).doesNotContain(store.toString());
 
             Files.delete(store);
-            page.await(
-                    "/reachposition \\d+behindnothing/.test(document.getElementById('backups').textContent)");
+            page.await("/reachposition \\d+behindnothing/.test(document.getElementById('backups').textContent)");
             assertThat(page.problems()).isEmpty();
         }
     }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Chromium without a window, driven by its DevTools protocol. It finds no host but this machine, so
- * a page that needs another one fails.
+ * Chromium without a window, driven by its DevTools protocol. It finds no host but this machine, so a page that needs
+ * another one fails.
  */
 public final class Browser implements AutoCloseable {
 
@@ -41,42 +41,37 @@ public final class Browser implements AutoCloseable {
     public static Browser start(Path folder) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(ExternalProgram.CHROMIUM.require());
-        command.addAll(
-                List.of(
-                        "--headless=new",
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--disable-background-networking",
-                        "--disable-component-update",
-                        "--disable-dev-shm-usage",
-                        "--hide-scrollbars",
-                        "--no-first-run",
-                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
-                        "--remote-debugging-port=0",
-                        "--user-data-dir=" + folder,
-                        "about:blank"));
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("output").toFile())
-                        .start();
+        command.addAll(List.of(
+                "--headless=new",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-dev-shm-usage",
+                "--hide-scrollbars",
+                "--no-first-run",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
+                "--remote-debugging-port=0",
+                "--user-data-dir=" + folder,
+                "about:blank"));
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("output").toFile())
+                .start();
         try {
-            return new Browser(
-                    process, folder, address(process, folder.resolve("DevToolsActivePort")));
+            return new Browser(process, folder, address(process, folder.resolve("DevToolsActivePort")));
         } catch (IOException | InterruptedException | RuntimeException e) {
             process.destroyForcibly();
             throw e;
         }
     }
 
-    private static String address(Process process, Path port)
-            throws IOException, InterruptedException {
+    private static String address(Process process, Path port) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
         while (!Files.exists(port) || Files.readAllLines(port).size() < 2) {
             if (!process.isAlive() || System.nanoTime() > deadline) {
                 throw new IllegalStateException(
-                        "Chromium does not start: "
-                                + Files.readString(port.resolveSibling("output")));
+                        "Chromium does not start: " + Files.readString(port.resolveSibling("output")));
             }
             Thread.sleep(20);
         }
@@ -85,12 +80,11 @@ public final class Browser implements AutoCloseable {
 
     /** Opens a page in a tab of its own. */
     public Tab open(String url) throws IOException, InterruptedException {
-        HttpResponse<String> made =
-                http.send(
-                        HttpRequest.newBuilder(URI.create(address + "/json/new?about:blank"))
-                                .PUT(HttpRequest.BodyPublishers.noBody())
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> made = http.send(
+                HttpRequest.newBuilder(URI.create(address + "/json/new?about:blank"))
+                        .PUT(HttpRequest.BodyPublishers.noBody())
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
         Object socket = JsonText.object(made.body()).get("webSocketDebuggerUrl");
         return new Tab(http, URI.create(String.valueOf(socket)), url);
     }

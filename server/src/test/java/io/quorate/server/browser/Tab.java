@@ -30,8 +30,7 @@ public final class Tab implements AutoCloseable {
     private static final Set<String> PROBLEMS = Set.of("Runtime.exceptionThrown", "Log.entryAdded");
 
     private final AtomicInteger calls = new AtomicInteger();
-    private final Map<Integer, CompletableFuture<Map<String, @Nullable Object>>> answers =
-            new ConcurrentHashMap<>();
+    private final Map<Integer, CompletableFuture<Map<String, @Nullable Object>>> answers = new ConcurrentHashMap<>();
     private final List<String> problems = new CopyOnWriteArrayList<>();
     private final WebSocket socket;
 
@@ -52,22 +51,18 @@ public final class Tab implements AutoCloseable {
                         .put("height", height)
                         .put("deviceScaleFactor", 1)
                         .put("mobile", width < 600));
-        Json scheme =
-                new Json()
-                        .put("name", "prefers-color-scheme")
-                        .put("value", dark ? "dark" : "light");
+        Json scheme = new Json().put("name", "prefers-color-scheme").put("value", dark ? "dark" : "light");
         call("Emulation.setEmulatedMedia", new Json().put("features", List.of(scheme)));
     }
 
     /** The value of a JavaScript expression, as text. */
     public String value(String expression) {
-        Map<String, @Nullable Object> reply =
-                call(
-                        "Runtime.evaluate",
-                        new Json()
-                                .put("expression", "String(" + expression + ")")
-                                .put("awaitPromise", true)
-                                .put("userGesture", true));
+        Map<String, @Nullable Object> reply = call(
+                "Runtime.evaluate",
+                new Json()
+                        .put("expression", "String(" + expression + ")")
+                        .put("awaitPromise", true)
+                        .put("userGesture", true));
         return String.valueOf(part(reply, "result").get("value"));
     }
 
@@ -77,9 +72,7 @@ public final class Tab implements AutoCloseable {
         while (!value(expression).equals("true")) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError(
-                        expression
-                                + " stays false; the page says: "
-                                + value("document.body.innerText"));
+                        expression + " stays false; the page says: " + value("document.body.innerText"));
             }
             Thread.sleep(50);
         }
@@ -94,17 +87,15 @@ public final class Tab implements AutoCloseable {
 
     /** Saves a picture of the whole page, not only of what the window shows. */
     public void picture(Path file) throws IOException {
-        Json clip =
-                new Json()
-                        .put("x", 0)
-                        .put("y", 0)
-                        .put("width", pixels("innerWidth"))
-                        .put("height", pixels("document.documentElement.scrollHeight"))
-                        .put("scale", 1);
-        Map<String, @Nullable Object> reply =
-                call(
-                        "Page.captureScreenshot",
-                        new Json().put("captureBeyondViewport", true).put("clip", clip));
+        Json clip = new Json()
+                .put("x", 0)
+                .put("y", 0)
+                .put("width", pixels("innerWidth"))
+                .put("height", pixels("document.documentElement.scrollHeight"))
+                .put("scale", 1);
+        Map<String, @Nullable Object> reply = call(
+                "Page.captureScreenshot",
+                new Json().put("captureBeyondViewport", true).put("clip", clip));
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.write(file, Base64.getDecoder().decode(String.valueOf(reply.get("data"))));
     }
@@ -122,8 +113,11 @@ public final class Tab implements AutoCloseable {
         int id = calls.incrementAndGet();
         CompletableFuture<Map<String, @Nullable Object>> answer = new CompletableFuture<>();
         answers.put(id, answer);
-        String text =
-                new Json().put("id", id).put("method", method).put("params", parameters).toString();
+        String text = new Json()
+                .put("id", id)
+                .put("method", method)
+                .put("params", parameters)
+                .toString();
         socket.sendText(text, true).join();
         Map<String, @Nullable Object> reply =
                 answer.orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join();
@@ -135,8 +129,7 @@ public final class Tab implements AutoCloseable {
 
     // JsonText turns an object into a map from names.
     @SuppressWarnings("unchecked")
-    private static Map<String, @Nullable Object> part(
-            Map<String, @Nullable Object> object, String name) {
+    private static Map<String, @Nullable Object> part(Map<String, @Nullable Object> object, String name) {
         return (Map<String, @Nullable Object>) object.getOrDefault(name, Map.of());
     }
 
@@ -156,8 +149,7 @@ public final class Tab implements AutoCloseable {
         private final StringBuilder parts = new StringBuilder();
 
         @Override
-        public @Nullable CompletionStage<?> onText(
-                WebSocket from, CharSequence part, boolean last) {
+        public @Nullable CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
             parts.append(part);
             if (last) {
                 String message = parts.toString();

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class SavedCatalogTest {
-    private static final NamespaceCatalog CATALOG =
-            NamespaceCatalog.newBuilder()
-                    .setRevision(1_000)
-                    .addNamespaces(Namespace.newBuilder().setName("shop").setGroup(1).setFounder(2))
-                    .build();
+    private static final NamespaceCatalog CATALOG = NamespaceCatalog.newBuilder()
+            .setRevision(1_000)
+            .addNamespaces(Namespace.newBuilder().setName("shop").setGroup(1).setFounder(2))
+            .build();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void damagedFileIsIgnored() throws IOException {

@@ -33,13 +33,12 @@ class ClocksTest {
         List<Clocks> clocks = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
             TestPeers.Peer peer = peers.start(id, id == 3 ? 1_000 : 1_000 + HOUR);
-            clocks.add(
-                    new Clocks(
-                            NodeId.of(id),
-                            new FakeEngine(),
-                            new VersionedStore(new FakeKvStore()),
-                            peer.directory(),
-                            peer.scheduler()));
+            clocks.add(new Clocks(
+                    NodeId.of(id),
+                    new FakeEngine(),
+                    new VersionedStore(new FakeKvStore()),
+                    peer.directory(),
+                    peer.scheduler()));
         }
         peers.advance(500);
 
@@ -60,13 +59,12 @@ class ClocksTest {
     void twoClocksThatDisagreeAreAConcern(@TempDir Path directory) throws IOException {
         TestPeers peers = new TestPeers(directory);
         TestPeers.Peer first = peers.start(1, 1_000);
-        Clocks clocks =
-                new Clocks(
-                        NodeId.of(1),
-                        new FakeEngine(),
-                        new VersionedStore(new FakeKvStore()),
-                        first.directory(),
-                        first.scheduler());
+        Clocks clocks = new Clocks(
+                NodeId.of(1),
+                new FakeEngine(),
+                new VersionedStore(new FakeKvStore()),
+                first.directory(),
+                first.scheduler());
         peers.start(2, 1_000 + HOUR);
         peers.advance(500);
 
@@ -74,19 +72,12 @@ class ClocksTest {
     }
 
     @Test
-    void downtimeCountsIfTheOffsetIsOnlyReplayedFromTheLog(@TempDir Path directory)
-            throws IOException {
+    void downtimeCountsIfTheOffsetIsOnlyReplayedFromTheLog(@TempDir Path directory) throws IOException {
         TestPeers peers = new TestPeers(directory);
         TestPeers.Peer first = peers.start(1, 2 * HOUR);
         VersionedStore store = new VersionedStore(new FakeKvStore());
         apply(store, HistoryRelease.NO_OP, 9 * HOUR);
-        Clocks clocks =
-                new Clocks(
-                        NodeId.of(1),
-                        new FakeEngine(),
-                        store,
-                        first.directory(),
-                        first.scheduler());
+        Clocks clocks = new Clocks(NodeId.of(1), new FakeEngine(), store, first.directory(), first.scheduler());
         clocks.start();
         peers.start(2, 2 * HOUR);
         peers.start(3, 2 * HOUR);
@@ -109,13 +100,7 @@ class ClocksTest {
         TestPeers.Peer first = peers.start(1, HOUR);
         VersionedStore store = new VersionedStore(new FakeKvStore());
         apply(store, EIGHT_HOURS_BACK, 9 * HOUR);
-        Clocks clocks =
-                new Clocks(
-                        NodeId.of(1),
-                        new FakeEngine(),
-                        store,
-                        first.directory(),
-                        first.scheduler());
+        Clocks clocks = new Clocks(NodeId.of(1), new FakeEngine(), store, first.directory(), first.scheduler());
         clocks.start();
         peers.start(2, HOUR);
         peers.start(3, HOUR);
@@ -141,17 +126,8 @@ class ClocksTest {
         TestPeers.Peer ahead = peers.start(1, 1_000 + HOUR);
         peers.startSilent(2, 1_000);
         VersionedStore store = new VersionedStore(new FakeKvStore());
-        store.apply(
-                List.of(
-                        new PositionedCommand(
-                                1, new KvCommand(HistoryRelease.NO_OP, Optional.empty(), 1_000))));
-        Clocks clocks =
-                new Clocks(
-                        NodeId.of(1),
-                        new FakeEngine(),
-                        store,
-                        ahead.directory(),
-                        ahead.scheduler());
+        store.apply(List.of(new PositionedCommand(1, new KvCommand(HistoryRelease.NO_OP, Optional.empty(), 1_000))));
+        Clocks clocks = new Clocks(NodeId.of(1), new FakeEngine(), store, ahead.directory(), ahead.scheduler());
 
         assertThat(clocks.awaitsComparison()).isTrue();
         assertThat(clocks.comparedMillis()).isEqualTo(1_000);

@@ -49,18 +49,16 @@ final class LoneNode extends FakeEngine implements Scheduler {
         Features features = Features.of(store.programs().available(), !config.allowsDowngrade());
         PeerDirectory peers = new PeerDirectory(SELF, features, transport, this);
         this.clocks = new Clocks(SELF, this, store, peers, this);
-        this.database =
-                new ReplicatedDatabase(
-                        this,
-                        store,
-                        config.kvLimits(),
-                        new Readers(Runnable::run),
-                        this,
-                        clocks::commandMillis,
-                        clocks::commandMillis,
-                        bytes -> Optional.empty());
-        this.correction =
-                new TimeCorrection(config, this, store, database, clocks, transport, this);
+        this.database = new ReplicatedDatabase(
+                this,
+                store,
+                config.kvLimits(),
+                new Readers(Runnable::run),
+                this,
+                clocks::commandMillis,
+                clocks::commandMillis,
+                bytes -> Optional.empty());
+        this.correction = new TimeCorrection(config, this, store, database, clocks, transport, this);
         clocks.start();
         correction.start();
     }
@@ -86,12 +84,8 @@ final class LoneNode extends FakeEngine implements Scheduler {
     @Override
     public CompletionStage<ProposalResult> propose(Bytes command) {
         long position = store.appliedPosition() + 1;
-        KvOutcome outcome =
-                store.apply(
-                                List.of(
-                                        new PositionedCommand(
-                                                position, KvCommandCodec.decode(command))))
-                        .get(0);
+        KvOutcome outcome = store.apply(List.of(new PositionedCommand(position, KvCommandCodec.decode(command))))
+                .get(0);
         return CompletableFuture.completedFuture(
                 new ProposalResult.Decided(position, 1, KvOperationCodec.encode(outcome)));
     }

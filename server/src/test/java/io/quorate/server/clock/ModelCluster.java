@@ -26,8 +26,8 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Servers in virtual time, around one log that takes the place of consensus. Unlike in the
- * simulator, a test says who runs and who leads, and an outage of days costs nothing.
+ * Servers in virtual time, around one log that takes the place of consensus. Unlike in the simulator, a test says who
+ * runs and who leads, and an outage of days costs nothing.
  */
 final class ModelCluster {
     static final long START = 1_800_000_000_000L;
@@ -74,16 +74,13 @@ final class ModelCluster {
     ModelCluster(int size, IntFunction<NodeConfig> configs) {
         this.configs = configs;
         this.clockErrors = new long[size + 1];
-        this.members =
-                Membership.initial(
-                        IntStream.rangeClosed(1, size)
-                                .mapToObj(id -> Member.voter(NodeId.of(id), "n" + id))
-                                .toList());
+        this.members = Membership.initial(IntStream.rangeClosed(1, size)
+                .mapToObj(id -> Member.voter(NodeId.of(id), "n" + id))
+                .toList());
     }
 
     private static VersionedStore newStore() {
-        return new VersionedStore(
-                new FakeKvStore(), new KeptWindow(1_000, 1 << 20), Programs.of(new Idle()));
+        return new VersionedStore(new FakeKvStore(), new KeptWindow(1_000, 1 << 20), Programs.of(new Idle()));
     }
 
     long trueMillis() {
@@ -167,8 +164,8 @@ final class ModelCluster {
     }
 
     /**
-     * The most that any deadline has lost, of whatever kind and length: how much more the group's
-     * time has advanced than the true time, since some command that may have set one.
+     * The most that any deadline has lost, of whatever kind and length: how much more the group's time has advanced
+     * than the true time, since some command that may have set one.
      */
     long shortenedMillis() {
         return shortenedMillis;

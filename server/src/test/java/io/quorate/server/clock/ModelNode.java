@@ -67,13 +67,8 @@ final class ModelNode implements Scheduler {
         Wire wire = new Wire();
         Features features = Features.of(store.programs().available(), !config.allowsDowngrade());
         PeerDirectory peers = new PeerDirectory(id, features, wire, this);
-        KvGroup group =
-                new KvGroup(
-                        new SharedParts(
-                                config, wire, peers, () -> false, new Readers(Runnable::run), this),
-                        0,
-                        engine,
-                        store);
+        KvGroup group = new KvGroup(
+                new SharedParts(config, wire, peers, () -> false, new Readers(Runnable::run), this), 0, engine, store);
         this.clocks = group.clocks();
         this.database = group.database();
         group.addTo(calls);
@@ -97,19 +92,18 @@ final class ModelNode implements Scheduler {
         while (cluster.isConnected(this) && store.appliedPosition() < cluster.log.size()) {
             long position = store.appliedPosition() + 1;
             outcomes.put(
-                    position, store.apply(List.of(cluster.log.get((int) position - 1))).get(0));
+                    position,
+                    store.apply(List.of(cluster.log.get((int) position - 1))).get(0));
         }
     }
 
     @Override
     public void after(long delayMillis, Runnable task) {
-        cluster.timers.after(
-                delayMillis,
-                () -> {
-                    if (cluster.isRunning(this)) {
-                        task.run();
-                    }
-                });
+        cluster.timers.after(delayMillis, () -> {
+            if (cluster.isRunning(this)) {
+                task.run();
+            }
+        });
     }
 
     @Override
@@ -134,8 +128,7 @@ final class ModelNode implements Scheduler {
         }
 
         private CompletionStage<Void> applied() {
-            return CompletableFuture.runAsync(
-                    ModelNode.this::applyLog, task -> after(APPLY_MILLIS, task));
+            return CompletableFuture.runAsync(ModelNode.this::applyLog, task -> after(APPLY_MILLIS, task));
         }
 
         @Override
@@ -145,23 +138,18 @@ final class ModelNode implements Scheduler {
             }
             long position = cluster.append(command);
             return applied()
-                    .thenApply(done ->
-                            outcomes.containsKey(position)
-                                    ? new ProposalResult.Decided(
-                                            position,
-                                            cluster.epoch(),
-                                            KvOperationCodec.encode(outcomes.get(position)))
-                                    : new ProposalResult.Unknown(
-                                            new ConsensusError.LeadershipLost("cut off")));
+                    .thenApply(done -> outcomes.containsKey(position)
+                            ? new ProposalResult.Decided(
+                                    position, cluster.epoch(), KvOperationCodec.encode(outcomes.get(position)))
+                            : new ProposalResult.Unknown(new ConsensusError.LeadershipLost("cut off")));
         }
 
         @Override
         public CompletionStage<ReadResult> read(ReadMode mode) {
             return applied()
-                    .thenApply(done ->
-                            leads()
-                                    ? ReadResult.Ready.at(store.appliedPosition())
-                                    : new ReadResult.Refused(notLeader()));
+                    .thenApply(done -> leads()
+                            ? ReadResult.Ready.at(store.appliedPosition())
+                            : new ReadResult.Refused(notLeader()));
         }
 
         private ConsensusError notLeader() {
@@ -192,8 +180,7 @@ final class ModelNode implements Scheduler {
     private final class Wire implements Transport {
 
         private Optional<ModelNode> reach(NodeId peer) {
-            return cluster.connected(peer.value())
-                    .filter(node -> cluster.isConnected(ModelNode.this));
+            return cluster.connected(peer.value()).filter(node -> cluster.isConnected(ModelNode.this));
         }
 
         @Override
@@ -217,22 +204,7 @@ final class ModelNode implements Scheduler {
             Optional<ModelNode> node = reach(peer);
             long connection = node.map(reached -> reached.boot).orElse(0L);
             return new PeerLink(
-                    peer,
-                    "",
-                    node.isPresent(),
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
-                    connection,
-                    0,
-                    Optional.empty(),
-                    -1);
+                    peer, "", node.isPresent(), 0, 0, 0, 0, 0, 0, 0, 0, 0, connection, 0, Optional.empty(), -1);
         }
 
         @Override

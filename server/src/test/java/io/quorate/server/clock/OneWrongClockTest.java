@@ -56,55 +56,42 @@ class OneWrongClockTest {
     void configure(@TempDir Path directory) throws IOException {
         StringBuilder toml = new StringBuilder();
         for (int id = 1; id <= 5; id++) {
-            toml.append(
-                    "[[cluster.members]]\nid = %d\naddress = \"localhost:%d\"\n".formatted(id, id));
+            toml.append("[[cluster.members]]\nid = %d\naddress = \"localhost:%d\"\n".formatted(id, id));
         }
         file = Files.writeString(directory.resolve("quorate.toml"), toml);
     }
 
     private NodeConfig config(int id) {
         return configs.computeIfAbsent(
-                id,
-                key ->
-                        NodeConfigs.of(
-                                new ConfigReader().read(file, Map.of(), settings), NodeId.of(id)));
+                id, key -> NodeConfigs.of(new ConfigReader().read(file, Map.of(), settings), NodeId.of(id)));
     }
 
     @Test
     @Seeded
     void noDeadlineEndsBeforeItsDurationHasPassed(Seeds seeds) {
         AtomicInteger lagging = new AtomicInteger();
-        seeds.each(
-                WORLDS,
-                seed -> {
-                    SplittableRandom random = new SplittableRandom(seed);
-                    int size = new int[] {3, 3, 3, 2, 5}[random.nextInt(5)];
-                    int[] all = IntStream.rangeClosed(1, size).toArray();
-                    configs.clear();
-                    settings = List.of("kv.allow_downgrade=" + (seed % 2 == 0));
-                    begin(
-                            size,
-                            error(random),
-                            random.nextBoolean() ? expiringPut(1) : programCall());
-                    for (int step = 0; step < 60; step++) {
-                        act(random, all);
-                        pass(pick(random, PAUSES));
-                    }
-                    cluster.clockErrors[1] = size == 2 ? 0 : cluster.clockErrors[1];
-                    cluster.start(all);
-                    cluster.elect(1 + random.nextInt(size));
-                    pass(8_000);
-                    succeed(expiringPut(1));
+        seeds.each(WORLDS, seed -> {
+            SplittableRandom random = new SplittableRandom(seed);
+            int size = new int[] {3, 3, 3, 2, 5}[random.nextInt(5)];
+            int[] all = IntStream.rangeClosed(1, size).toArray();
+            configs.clear();
+            settings = List.of("kv.allow_downgrade=" + (seed % 2 == 0));
+            begin(size, error(random), random.nextBoolean() ? expiringPut(1) : programCall());
+            for (int step = 0; step < 60; step++) {
+                act(random, all);
+                pass(pick(random, PAUSES));
+            }
+            cluster.clockErrors[1] = size == 2 ? 0 : cluster.clockErrors[1];
+            cluster.start(all);
+            cluster.elect(1 + random.nextInt(size));
+            pass(8_000);
+            succeed(expiringPut(1));
 
-                    assertThat(cluster.shortenedMillis())
-                            .as("seed " + seed)
-                            .isLessThan(SHORTENED_MAX);
-                    assertThat(timeErrorMillis()).as("seed " + seed).isBetween(-2_100L, 2_100L);
-                    lagging.addAndGet(cluster.state.timeOffset().millis() < 0 ? 1 : 0);
-                });
-        assertThat(lagging.get())
-                .as("worlds in which the time fell behind")
-                .isGreaterThan(WORLDS / 10);
+            assertThat(cluster.shortenedMillis()).as("seed " + seed).isLessThan(SHORTENED_MAX);
+            assertThat(timeErrorMillis()).as("seed " + seed).isBetween(-2_100L, 2_100L);
+            lagging.addAndGet(cluster.state.timeOffset().millis() < 0 ? 1 : 0);
+        });
+        assertThat(lagging.get()).as("worlds in which the time fell behind").isGreaterThan(WORLDS / 10);
     }
 
     @Test
@@ -139,7 +126,8 @@ class OneWrongClockTest {
                 // One node may run on by itself, and so keep its estimate of the time.
                 boolean isOneLeft = random.nextInt(3) == 0;
                 cluster.cutOff(node);
-                cluster.stop(IntStream.of(all).filter(id -> !isOneLeft || id != node).toArray());
+                cluster.stop(
+                        IntStream.of(all).filter(id -> !isOneLeft || id != node).toArray());
                 pass(isOneLeft ? pick(random, PAUSES) : pick(random, OUTAGES));
                 cluster.start(IntStream.of(all).filter(id -> id != node).toArray());
             }
@@ -333,28 +321,22 @@ class OneWrongClockTest {
 
     private static WriteRequest.Builder plainPut() {
         return WriteRequest.newBuilder()
-                .setPut(
-                        Put.newBuilder()
-                                .setColumnFamily("default")
-                                .setKey(ByteString.copyFromUtf8("plain")));
+                .setPut(Put.newBuilder().setColumnFamily("default").setKey(ByteString.copyFromUtf8("plain")));
     }
 
     private static WriteRequest.Builder programCall() {
-        return WriteRequest.newBuilder()
-                .setProgramCall(ProgramCall.newBuilder().setProgram(ModelCluster.PROGRAM));
+        return WriteRequest.newBuilder().setProgramCall(ProgramCall.newBuilder().setProgram(ModelCluster.PROGRAM));
     }
 
     private static WriteRequest.Builder openSession() {
-        return WriteRequest.newBuilder()
-                .setOpenSession(OpenSession.newBuilder().setLeaseMillis(60_000));
+        return WriteRequest.newBuilder().setOpenSession(OpenSession.newBuilder().setLeaseMillis(60_000));
     }
 
     private static WriteRequest.Builder expiringPut(long millis) {
         return WriteRequest.newBuilder()
-                .setExpiringPut(
-                        ExpiringPut.newBuilder()
-                                .setColumnFamily("default")
-                                .setKey(ByteString.copyFromUtf8("lock"))
-                                .setTtlMillis(millis));
+                .setExpiringPut(ExpiringPut.newBuilder()
+                        .setColumnFamily("default")
+                        .setKey(ByteString.copyFromUtf8("lock"))
+                        .setTtlMillis(millis));
     }
 }

@@ -47,9 +47,7 @@ class TimeCorrectionTest {
     private void startWithAKey(long clockError, long timeToLive) {
         node = new LoneNode(config, store, START, clockError);
         List<Bytes> put = TimeToLive.put("default", KEY, KEY, timeToLive).arguments();
-        node.execute(
-                new KvCommand.Run(TimeToLive.ID, put, KvLimits.DEFAULT, List.of()),
-                Optional.empty());
+        node.execute(new KvCommand.Run(TimeToLive.ID, put, KvLimits.DEFAULT, List.of()), Optional.empty());
     }
 
     private void restart(long downMillis, long clockError) {
@@ -121,9 +119,7 @@ class TimeCorrectionTest {
         configs.start(3, START);
         TimeOffset corrected = TimeOffset.NONE.changedTo(5 * MINUTE, 0);
         apply(corrected, START + 5 * MINUTE);
-        Clocks running =
-                new Clocks(
-                        NodeId.of(2), new FakeEngine(), store, peer.directory(), peer.scheduler());
+        Clocks running = new Clocks(NodeId.of(2), new FakeEngine(), store, peer.directory(), peer.scheduler());
         running.start();
         configs.advance(6 * MINUTE);
 
@@ -134,9 +130,7 @@ class TimeCorrectionTest {
     }
 
     private void apply(TimeOffset offset, long timeMillis) {
-        KvCommand command =
-                new KvCommand(
-                        offset.command(KvLimits.DEFAULT, List.of()), Optional.empty(), timeMillis);
+        KvCommand command = new KvCommand(offset.command(KvLimits.DEFAULT, List.of()), Optional.empty(), timeMillis);
         store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)));
     }
 

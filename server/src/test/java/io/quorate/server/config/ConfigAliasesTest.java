@@ -44,10 +44,7 @@ class ConfigAliasesTest {
 
     private static Config read() {
         return new ConfigReader()
-                .read(
-                        null,
-                        Map.of(),
-                        List.of("deployment.mode=standalone", "consensus.transport=tcp"));
+                .read(null, Map.of(), List.of("deployment.mode=standalone", "consensus.transport=tcp"));
     }
 
     @Test
@@ -60,9 +57,7 @@ class ConfigAliasesTest {
     @Test
     void aProviderKeepsItsName(@TempDir Path plugin) throws IOException {
         Path services = Files.createDirectories(plugin.resolve("META-INF/services"));
-        Files.writeString(
-                services.resolve(TransportProvider.class.getName()),
-                TcpTransportProvider.class.getName());
+        Files.writeString(services.resolve(TransportProvider.class.getName()), TcpTransportProvider.class.getName());
         Thread thread = Thread.currentThread();
         ClassLoader usual = thread.getContextClassLoader();
         try (URLClassLoader withPlugin =
@@ -70,8 +65,7 @@ class ConfigAliasesTest {
             thread.setContextClassLoader(withPlugin);
             Config config = read();
             assertThat(config.text("consensus.transport")).isEqualTo("tcp");
-            assertThat(config.warnings())
-                    .containsExactly("consensus.transport has no effect on a standalone node");
+            assertThat(config.warnings()).containsExactly("consensus.transport has no effect on a standalone node");
         } finally {
             thread.setContextClassLoader(usual);
         }

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConfigPathsTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Path folder;
     private Path workingDirectory;
 
@@ -32,9 +34,7 @@ class ConfigPathsTest {
     private ConfigPaths writtenFor(Path original) throws IOException {
         return paths(
                 folder.resolve("quorate.toml"),
-                "# Start a node:  quorate serve --config "
-                        + original
-                        + "/quorate.toml --node 1\n# Every key\n");
+                "# Start a node:  quorate serve --config " + original + "/quorate.toml --node 1\n# Every key\n");
     }
 
     private static void begin(Path data) throws IOException {
@@ -45,7 +45,8 @@ class ConfigPathsTest {
     void relativePathsAreRelativeToTheFileByEachLinkToIt() throws IOException {
         ConfigPaths paths = paths(folder.resolve("quorate.toml"), "");
         assertThat(paths.data("data")).isEqualTo(folder.resolve("data").toString());
-        assertThat(paths.data("./x/../../data")).isEqualTo(directory.resolve("data").toString());
+        assertThat(paths.data("./x/../../data"))
+                .isEqualTo(directory.resolve("data").toString());
         assertThat(paths.file("users")).isEqualTo(folder + "/users");
         assertThat(paths.file("")).isEmpty();
         assertThat(paths.data("/data")).isEqualTo("/data");
@@ -83,8 +84,7 @@ class ConfigPathsTest {
         begin(folder.resolve("data"));
         Files.createSymbolicLink(workingDirectory.resolve("data"), folder.resolve("data"));
 
-        assertThat(paths(folder.resolve("quorate.toml"), "").data("data"))
-                .isEqualTo(folder + "/data");
+        assertThat(paths(folder.resolve("quorate.toml"), "").data("data")).isEqualTo(folder + "/data");
         assertThat(writtenFor(folder).data(folder + "/data")).isEqualTo(folder + "/data");
     }
 
@@ -93,8 +93,7 @@ class ConfigPathsTest {
         Path other = Files.writeString(workingDirectory.resolve("other.toml"), "");
         begin(workingDirectory.resolve("data"));
         new NodeFolder(workingDirectory.resolve("data/node-1")).startedBy(other);
-        assertThat(paths(folder.resolve("quorate.toml"), "").data("data"))
-                .isEqualTo(folder + "/data");
+        assertThat(paths(folder.resolve("quorate.toml"), "").data("data")).isEqualTo(folder + "/data");
     }
 
     @Test
@@ -112,8 +111,7 @@ class ConfigPathsTest {
         Files.writeString(data.resolve("node-1.tgz"), "");
         Files.writeString(data.resolve("node-2"), "");
         Files.createDirectories(data.resolve("node-exporter/textfile"));
-        assertThat(paths(folder.resolve("quorate.toml"), "").data("data"))
-                .isEqualTo(folder + "/data");
+        assertThat(paths(folder.resolve("quorate.toml"), "").data("data")).isEqualTo(folder + "/data");
     }
 
     @Test

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ConfigReaderTest {
 
-    private static final String MEMBERS =
-            """
+    private static final String MEMBERS = """
             [[cluster.members]]
             id = 1
             address = "a:1"
@@ -35,7 +34,9 @@ class ConfigReaderTest {
             client_address = "localhost:50053"
             """;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private Path file;
 
     @BeforeEach
@@ -49,15 +50,12 @@ class ConfigReaderTest {
 
         assertThat(new ConfigReader().read(file, Map.of(), List.of()).mistakes())
                 .extracting(Mistake::problem)
-                .anySatisfy(problem ->
-                        assertThat(problem).contains("more than the 2 MiB that a config may have"));
+                .anySatisfy(problem -> assertThat(problem).contains("more than the 2 MiB that a config may have"));
     }
 
     @Test
     void fiveMistakesOfFiveKindsAreFiveMessagesWithTheirLines() throws IOException {
-        Config config =
-                read(
-                        """
+        Config config = read("""
                         [consensus]
                         engine = "nosuch"
                         proposal_timeout = "soon"
@@ -66,32 +64,23 @@ class ConfigReaderTest {
                         value_bytes_max = "1GiB"
                         [deployment]
                         mode = "replikated"
-                        """
-                                + MEMBERS);
+                        """ + MEMBERS);
         assertThat(messages(config))
                 .containsExactly(
-                        file
-                                + ":2:1: consensus.engine 'nosuch' is unknown; on the class path: "
-                                + known(Part.ENGINE),
+                        file + ":2:1: consensus.engine 'nosuch' is unknown; on the class path: " + known(Part.ENGINE),
                         file
                                 + ":3:1: consensus.proposal_timeout must be a duration from 10ms to"
                                 + " 10m, such as 250ms or 5s, not 'soon'",
-                        file
-                                + ":5:1: kv.key_bytes_maxx is no setting; did you mean"
-                                + " kv.key_bytes_max?",
+                        file + ":5:1: kv.key_bytes_maxx is no setting; did you mean" + " kv.key_bytes_max?",
                         file
                                 + ":6:1: kv.value_bytes_max must be a size from 0B to 8MiB,"
                                 + " such as 4096 or 64MiB, not '1GiB'",
-                        file
-                                + ":8:1: deployment.mode must be one of replicated, standalone, not"
-                                + " 'replikated'");
+                        file + ":8:1: deployment.mode must be one of replicated, standalone, not" + " 'replikated'");
     }
 
     @Test
     void fiveMistakesAmongMembersAreFiveMessagesWithTheirLines() throws IOException {
-        Config config =
-                read(
-                        """
+        Config config = read("""
                         [[cluster.members]]
                         id = "one"
                         address = "a:1"
@@ -111,49 +100,39 @@ class ConfigReaderTest {
                         file + ":4:1: cluster.members.address is missing",
                         file + ":7:1: cluster.members.id 2 occurs twice",
                         file + ":9:1: cluster.members.adress is no setting; did you mean address?",
-                        file
-                                + ":10:1: cluster.members.role must be one of voter, learner, not"
-                                + " 'observer'");
+                        file + ":10:1: cluster.members.role must be one of voter, learner, not" + " 'observer'");
     }
 
     @Test
     void anAddressIsInTheNotationOfTheTransport() throws IOException {
-        String members =
-                """
+        String members = """
                 [[cluster.members]]
                 id = 1
                 address = "one"
                 """;
         for (String transport : List.of("grpc", "thrift")) {
             assertThat(messages(read("consensus.transport = \"" + transport + "\"\n" + members)))
-                    .containsExactly(
-                            file
-                                    + ":4:1: cluster.members.address 'one' is not host:port,"
-                                    + " such as localhost:7001 or [::1]:7001");
+                    .containsExactly(file
+                            + ":4:1: cluster.members.address 'one' is not host:port,"
+                            + " such as localhost:7001 or [::1]:7001");
         }
-        assertThat(messages(read("consensus.transport = \"inmemory\"\n" + members))).isEmpty();
-        assertThat(messages(read("deployment.mode = \"standalone\"\n" + members))).isEmpty();
+        assertThat(messages(read("consensus.transport = \"inmemory\"\n" + members)))
+                .isEmpty();
+        assertThat(messages(read("deployment.mode = \"standalone\"\n" + members)))
+                .isEmpty();
     }
 
     @Test
     void fiveMistakesFromFiveSourcesAreFiveMessages() throws IOException {
         Files.writeString(file, "[kv]\nstore = \"nosuch\"\nstore2 = [1, 2]\n" + MEMBERS);
-        Config config =
-                new ConfigReader()
-                        .read(
-                                file,
-                                Map.of("QUORATE_KV_STOR", "x", "QUORATE_SERVER_INSECURE", "yes"),
-                                List.of("nonsense"));
+        Config config = new ConfigReader()
+                .read(file, Map.of("QUORATE_KV_STOR", "x", "QUORATE_SERVER_INSECURE", "yes"), List.of("nonsense"));
         assertThat(messages(config))
                 .containsExactlyInAnyOrder(
-                        file
-                                + ":2:1: kv.store 'nosuch' is unknown; on the class path: "
-                                + known(Part.STORE),
+                        file + ":2:1: kv.store 'nosuch' is unknown; on the class path: " + known(Part.STORE),
                         file + ":3:1: kv.store2 is a list where one value is expected",
-                        "environment: QUORATE_KV_STOR is no setting; did you mean"
-                                + " QUORATE_KV_STORE?",
-                        "environment QUORATE_SERVER_INSECURE: server.insecure must be true or"
-                                + " false, not 'yes'",
+                        "environment: QUORATE_KV_STOR is no setting; did you mean" + " QUORATE_KV_STORE?",
+                        "environment QUORATE_SERVER_INSECURE: server.insecure must be true or" + " false, not 'yes'",
                         "--set: 'nonsense' is not key=value");
     }
 
@@ -171,10 +150,7 @@ class ConfigReaderTest {
                 .containsExactly(file + ": the file cannot be read: it does not exist");
         Files.write(file, "x = \"\u00e9\"".getBytes(StandardCharsets.ISO_8859_1));
         assertThat(messages(new ConfigReader().read(file, Map.of(), List.of())))
-                .containsExactly(
-                        file
-                                + ": the file cannot be read: line 1 is not UTF-8: save the file"
-                                + " as UTF-8");
+                .containsExactly(file + ": the file cannot be read: line 1 is not UTF-8: save the file" + " as UTF-8");
     }
 
     @Test
@@ -201,26 +177,20 @@ class ConfigReaderTest {
     @Test
     void keyInTheWrongSectionIsSentToTheRightOne() throws IOException {
         assertThat(messages(read("data_dir = \"x\"\n" + MEMBERS)))
-                .containsExactly(
-                        file + ":1:1: data_dir is no setting; did you mean server.data_dir?");
+                .containsExactly(file + ":1:1: data_dir is no setting; did you mean server.data_dir?");
     }
 
     @Test
     void keyLikeNoOtherIsSentToTheList() throws IOException {
         assertThat(messages(read("[zebra]\nstripes = 4\n" + MEMBERS)))
-                .containsExactly(
-                        file
-                                + ":2:1: zebra.stripes is no setting; 'quorate config keys' lists"
-                                + " them all");
+                .containsExactly(file + ":2:1: zebra.stripes is no setting; 'quorate config keys' lists" + " them all");
     }
 
     @Test
     void membersThatAreNoListOfTablesAreOneMessage() throws IOException {
         assertThat(messages(read("[cluster.members]\nid = 1\naddress = \"a:1\"\n")))
                 .containsExactly(
-                        file
-                                + ":1:1: cluster.members must be a list of tables, each under"
-                                + " [[cluster.members]]");
+                        file + ":1:1: cluster.members must be a list of tables, each under" + " [[cluster.members]]");
         assertThat(messages(read("[cluster]\nmembers = 3\n"))).hasSize(1);
         assertThat(messages(read("[cluster]\nmembers = [1]\n")))
                 .containsExactly(file + ":2:12: cluster.members must be a list of tables");
@@ -235,12 +205,7 @@ class ConfigReaderTest {
         for (String bad : List.of("0", "10000001", "-1", "1.5", "", "99999999999999999999")) {
             assertThat(messages(readSet(key + "=" + bad)))
                     .as(bad)
-                    .containsExactly(
-                            "--set: "
-                                    + key
-                                    + " must be a whole number from 1 to 10000000, not '"
-                                    + bad
-                                    + "'");
+                    .containsExactly("--set: " + key + " must be a whole number from 1 to 10000000, not '" + bad + "'");
         }
     }
 
@@ -248,19 +213,16 @@ class ConfigReaderTest {
     void setWinsOverEnvironmentWhichWinsOverTheFile() throws IOException {
         Files.writeString(
                 file,
-                "[cluster]\nname = \"file\"\n[server]\ndata_dir = \"file\"\n"
-                        + "[kv]\nkey_bytes_max = 1\n"
-                        + MEMBERS);
-        Config config =
-                new ConfigReader()
-                        .read(
-                                file,
-                                Map.of(
-                                        "QUORATE_SERVER_DATA_DIR", "environment",
-                                        "QUORATE_CLUSTER_NAME", "environment",
-                                        "QUORATE_PLUGINS", "no setting",
-                                        "HOME", "no setting"),
-                                List.of("cluster.name=set"));
+                "[cluster]\nname = \"file\"\n[server]\ndata_dir = \"file\"\n" + "[kv]\nkey_bytes_max = 1\n" + MEMBERS);
+        Config config = new ConfigReader()
+                .read(
+                        file,
+                        Map.of(
+                                "QUORATE_SERVER_DATA_DIR", "environment",
+                                "QUORATE_CLUSTER_NAME", "environment",
+                                "QUORATE_PLUGINS", "no setting",
+                                "HOME", "no setting"),
+                        List.of("cluster.name=set"));
         assertThat(config.mistakes()).isEmpty();
         assertThat(config.text("cluster.name")).isEqualTo("set");
         assertThat(config.text("server.data_dir")).isEqualTo("environment");
@@ -271,12 +233,10 @@ class ConfigReaderTest {
     @Test
     void anEmptyVariableTakesNothingAway() throws IOException {
         Files.writeString(file, MEMBERS + "[server]\nusers = \"users\"\n");
-        Map<String, String> empty =
-                Map.of("QUORATE_SERVER_USERS", "", "QUORATE_SERVER_ROUTING", " ");
+        Map<String, String> empty = Map.of("QUORATE_SERVER_USERS", "", "QUORATE_SERVER_ROUTING", " ");
         assertThat(messages(new ConfigReader().read(file, empty, List.of())))
-                .contains(
-                        "environment QUORATE_SERVER_USERS: server.users is empty, and would replace"
-                                + " 'users': give the variable a value, or unset it")
+                .contains("environment QUORATE_SERVER_USERS: server.users is empty, and would replace"
+                        + " 'users': give the variable a value, or unset it")
                 .anyMatch(message -> message.startsWith("environment QUORATE_SERVER_ROUTING: "));
         assertThat(readWith(Map.of("QUORATE_SERVER_LISTEN", "")).mistakes()).isEmpty();
     }
@@ -309,7 +269,8 @@ class ConfigReaderTest {
             assertThat(config.members()).hasSize(3);
         }
         Files.writeString(file, MEMBERS.replace('\n', '\r'));
-        assertThat(new ConfigReader().read(file, Map.of(), List.of()).mistakes()).isEmpty();
+        assertThat(new ConfigReader().read(file, Map.of(), List.of()).mistakes())
+                .isEmpty();
     }
 
     @Test
@@ -322,9 +283,7 @@ class ConfigReaderTest {
     @Test
     void namesOfOtherSystemsAreUnderstoodReportedAndOverriddenAsUsual() throws IOException {
         Files.writeString(
-                file,
-                "[consensus]\ntransport_type = \"memory\"\n[database]\nbase_path = \"file\"\n"
-                        + MEMBERS);
+                file, "[consensus]\ntransport_type = \"memory\"\n[database]\nbase_path = \"file\"\n" + MEMBERS);
         Config config = new ConfigReader().read(file, Map.of(), List.of("server.data_dir=set"));
         assertThat(config.mistakes()).isEmpty();
         assertThat(config.text("consensus.transport")).isEqualTo("inmemory");
@@ -335,21 +294,19 @@ class ConfigReaderTest {
                                 + " consensus.transport; database.base_path is server.data_dir",
                         "no transport is called memory here; taking inmemory");
         Files.writeString(file, "[server]\ndata_dir = \"file\"\n" + MEMBERS);
-        assertThat(
-                        new ConfigReader()
-                                .read(file, Map.of(), List.of("database.base_path=set"))
-                                .text("server.data_dir"))
+        assertThat(new ConfigReader()
+                        .read(file, Map.of(), List.of("database.base_path=set"))
+                        .text("server.data_dir"))
                 .isEqualTo("set");
     }
 
     @Test
     void limitsThatContradictEachOtherAreMistakes() throws IOException {
         assertThat(messages(read(MEMBERS + "[consensus]\npending_bytes_max = \"1MiB\"\n")))
-                .containsExactly(
-                        file
-                                + ":14:1: consensus.pending_bytes_max contradicts the other:"
-                                + " consensus.pending_bytes_max must be at least"
-                                + " consensus.command_bytes_max, 4194304");
+                .containsExactly(file
+                        + ":14:1: consensus.pending_bytes_max contradicts the other:"
+                        + " consensus.pending_bytes_max must be at least"
+                        + " consensus.command_bytes_max, 4194304");
         assertThat(messages(read(MEMBERS + "[kv]\nvalue_bytes_max = \"8MiB\"\n")))
                 .singleElement()
                 .asString()
@@ -362,10 +319,7 @@ class ConfigReaderTest {
         for (String bad : List.of("host", "host:", ":1", "host:65536", "host:x")) {
             assertThat(messages(readSet("server.listen=" + bad)))
                     .containsExactly(
-                            "--set: server.listen must be host:port, such as localhost:50051, not"
-                                    + " '"
-                                    + bad
-                                    + "'");
+                            "--set: server.listen must be host:port, such as localhost:50051, not" + " '" + bad + "'");
             String members = MEMBERS.replace("localhost:50052", bad);
             assertThat(messages(read(members)))
                     .singleElement()
@@ -373,10 +327,7 @@ class ConfigReaderTest {
                     .startsWith(file + ":8:1: cluster.members.client_address must be host:port");
         }
         assertThat(messages(read(MEMBERS.replace("50052", "50051"))))
-                .containsExactly(
-                        file
-                                + ":8:1: cluster.members.client_address 'localhost:50051' occurs"
-                                + " twice");
+                .containsExactly(file + ":8:1: cluster.members.client_address 'localhost:50051' occurs" + " twice");
     }
 
     @Test
@@ -407,9 +358,7 @@ class ConfigReaderTest {
         assertThat(kept.mistakes()).isEmpty();
         assertThat(kept.warnings())
                 .anySatisfy(warning ->
-                        assertThat(warning)
-                                .startsWith("storage 'memory' loses")
-                                .contains("store 'rocksdb'"));
+                        assertThat(warning).startsWith("storage 'memory' loses").contains("store 'rocksdb'"));
         assertThat(read(MEMBERS).warnings()).noneMatch(warning -> warning.contains("loses"));
     }
 
@@ -435,8 +384,7 @@ class ConfigReaderTest {
                 .singleElement()
                 .asString()
                 .startsWith(file + ":5:1: cluster.members has two voters");
-        assertThat(read(four).warnings())
-                .containsExactly("4 voters survive the loss of no more nodes than 3 would");
+        assertThat(read(four).warnings()).containsExactly("4 voters survive the loss of no more nodes than 3 would");
         assertThat(read(four + "role = \"learner\"\n").warnings()).isEmpty();
         assertThat(messages(read("[[cluster.members]]\nid=1\naddress=\"a:1\"\nrole=\"learner\"\n")))
                 .containsExactly(file + ":1:1: cluster.members has no voter");
@@ -454,10 +402,7 @@ class ConfigReaderTest {
 
     @Test
     void nodeGetsTheValuesOfTheConfig() throws IOException {
-        Config config =
-                read(
-                        MEMBERS
-                                + """
+        Config config = read(MEMBERS + """
                                 [[cluster.members]]
                                 id = 4
                                 address = "d:1"
@@ -486,26 +431,20 @@ class ConfigReaderTest {
         assertThat(node.settingsOf(Part.ENGINE)).containsEntry("mode", "immediate");
         assertThat(node.members().get(3).isVoter()).isFalse();
         assertThat(LogConfig.of(config))
-                .isEqualTo(
-                        new LogConfig(
-                                LogConfig.Level.DEBUG, LogConfig.Format.JSON, LogConfig.LINES_MAX));
+                .isEqualTo(new LogConfig(LogConfig.Level.DEBUG, LogConfig.Format.JSON, LogConfig.LINES_MAX));
     }
 
     @Test
     void thriftIsServedAtItsAddress() throws IOException {
         assertThat(NodeConfigs.of(read(MEMBERS), NodeId.of(1)).frontEnds()).isEmpty();
-        String members =
-                MEMBERS.replace(
-                        "client_address = \"localhost:50052\"",
-                        "client_address = \"localhost:50052\"\n"
-                                + "thrift_address = \"localhost:9091\"");
+        String members = MEMBERS.replace(
+                "client_address = \"localhost:50052\"",
+                "client_address = \"localhost:50052\"\n" + "thrift_address = \"localhost:9091\"");
         NodeConfig second = NodeConfigs.of(read(members), NodeId.of(2));
         assertThat(second.clientAddress("thrift")).contains("localhost:9091");
-        assertThat(second.frontEnds().get("thrift").members())
-                .isEqualTo(Map.of(NodeId.of(2), "localhost:9091"));
+        assertThat(second.frontEnds().get("thrift").members()).isEqualTo(Map.of(NodeId.of(2), "localhost:9091"));
         Config set = readSet("server.thrift_listen=localhost:9090");
-        assertThat(NodeConfigs.of(set, NodeId.of(1)).clientAddress("thrift"))
-                .contains("localhost:9090");
+        assertThat(NodeConfigs.of(set, NodeId.of(1)).clientAddress("thrift")).contains("localhost:9090");
 
         assertThat(messages(readSet("server.thrift_listen=9090")))
                 .singleElement()
@@ -551,20 +490,12 @@ class ConfigReaderTest {
     }
 
     @Test
-    void aFileIsReadOnceAlsoIfAdditionalSettingsDependOnIt(@TempDir Path folder)
-            throws IOException {
+    void aFileIsReadOnceAlsoIfAdditionalSettingsDependOnIt(@TempDir Path folder) throws IOException {
         Path pipe = Files.writeString(folder.resolve("pipe"), MEMBERS);
-        Config config =
-                new ConfigReader()
-                        .read(
-                                pipe,
-                                Map.of(),
-                                List.of(),
-                                "grpc",
-                                first -> {
-                                    assertThat(pipe.toFile().delete()).isTrue();
-                                    return List.of("log.level=debug");
-                                });
+        Config config = new ConfigReader().read(pipe, Map.of(), List.of(), "grpc", first -> {
+            assertThat(pipe.toFile().delete()).isTrue();
+            return List.of("log.level=debug");
+        });
         assertThat(config.mistakes()).isEmpty();
         assertThat(config.members()).hasSize(3);
         assertThat(config.text("log.level")).isEqualTo("debug");

@@ -15,16 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 class IgnoredSettingsTest {
     private static final String STANDALONE = "[deployment]\nmode = \"standalone\"\n";
-    private static final String REPLICAS =
-            """
+    private static final String REPLICAS = """
             [consensus.replicas]
             1 = { host = "localhost", consensus_port = 7001, client_port = 8001 }
             """;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
-    private String warnings(String toml, Map<String, String> environment, String... sets)
-            throws IOException {
+    private String warnings(String toml, Map<String, String> environment, String... sets) throws IOException {
         Path file = Files.writeString(directory.resolve("q.toml"), toml);
         Config config = new ConfigReader().read(file, environment, List.of(sets));
         assertThat(config.mistakes()).isEmpty();
@@ -43,11 +42,11 @@ class IgnoredSettingsTest {
                 for (Setting setting : provider.settings()) {
                     String key = part.key(provider, setting.key());
                     Map<String, String> values = new HashMap<>();
-                    schema.settings()
-                            .forEach((name, each) -> values.put(name, each.defaultValue()));
+                    schema.settings().forEach((name, each) -> values.put(name, each.defaultValue()));
                     values.put(key, "changed");
                     values.put(part.key(), provider.name());
-                    assertThat(IgnoredSettings.warnings(schema, values, List.of())).isEmpty();
+                    assertThat(IgnoredSettings.warnings(schema, values, List.of()))
+                            .isEmpty();
                     values.put(part.key(), "other");
                     assertThat(IgnoredSettings.warnings(schema, values, List.of()))
                             .singleElement()
@@ -67,8 +66,7 @@ class IgnoredSettingsTest {
 
     @Test
     void aHostToBindNeedsTheAddressOfAMember() throws IOException {
-        assertThat(warnings(STANDALONE, "server.bind=127.0.0.1"))
-                .startsWith("server.bind has no effect");
+        assertThat(warnings(STANDALONE, "server.bind=127.0.0.1")).startsWith("server.bind has no effect");
         assertThat(warnings(REPLICAS, "server.bind=127.0.0.1")).doesNotContain("server.bind");
     }
 
@@ -76,12 +74,8 @@ class IgnoredSettingsTest {
     void twoKeysOfAFileForOneSettingAreReported() throws IOException {
         String both = "[database]\nbase_path = \"a\"\n[server]\ndata_dir = \"b\"\n";
         assertThat(warnings(both + STANDALONE))
-                .containsPattern(
-                        "FILE:\\d:1 has no effect, since FILE:\\d:1 sets server.data_dir too");
-        assertThat(
-                        warnings(
-                                "[database]\nbase_path = \"a\"\n[consensus.storage]\nkv_data_path = \"b/kv\"\n"
-                                        + REPLICAS))
+                .containsPattern("FILE:\\d:1 has no effect, since FILE:\\d:1 sets server.data_dir too");
+        assertThat(warnings("[database]\nbase_path = \"a\"\n[consensus.storage]\nkv_data_path = \"b/kv\"\n" + REPLICAS))
                 .contains("FILE:2:1 has no effect, since FILE:4:1 sets server.data_dir too");
     }
 

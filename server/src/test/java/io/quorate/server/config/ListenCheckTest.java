@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which ports a node with a certificate may open beyond loopback. No node starts. */
 class ListenCheckTest {
 
-    private static final String WITH_CERTIFICATE =
-            """
+    private static final String WITH_CERTIFICATE = """
             [[cluster.members]]
             id = 1
             address = "localhost:7001"
@@ -27,18 +26,18 @@ class ListenCheckTest {
             node_token_file = "node.token"
             """;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private List<Mistake> mistakes(String settings) throws IOException {
         Path file = Files.writeString(directory.resolve("quorate.toml"), WITH_CERTIFICATE);
-        return new ConfigReader().read(file, Map.of(), List.of(settings.split(" ", -1))).mistakes();
+        return new ConfigReader()
+                .read(file, Map.of(), List.of(settings.split(" ", -1)))
+                .mistakes();
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     server.listen=0.0.0.0:1 | admits everybody
                     server.thrift_listen=db:1 | admits everybody
                     server.bind=0.0.0.0 http.listen=off | admits everybody
@@ -49,10 +48,7 @@ class ListenCheckTest {
                     server.bind=0.0.0.0 server.users=users | without encryption; set http.tls
                     """)
     void openPortIsRefusedUntilItIsMeant(String settings, String problem) throws IOException {
-        assertThat(mistakes(settings))
-                .singleElement()
-                .asString()
-                .contains(problem, "server.insecure = true");
+        assertThat(mistakes(settings)).singleElement().asString().contains(problem, "server.insecure = true");
         assertThat(mistakes(settings + " server.insecure=true")).isEmpty();
     }
 

@@ -15,7 +15,8 @@ class NodeConfigsTest {
 
     private static final int USUAL = 2 << 20;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** The largest command of a node with these settings. */
     private int commandBytesMax(String... settings) throws IOException {
@@ -35,7 +36,8 @@ class NodeConfigsTest {
     @Test
     void nodeOnItsOwnTakesTheUsualCommandsWhateverTheLimitOfEngines() throws IOException {
         String alone = "deployment.mode=standalone";
-        assertThat(commandBytesMax(alone, "consensus.command_bytes_max=1100KiB")).isEqualTo(USUAL);
+        assertThat(commandBytesMax(alone, "consensus.command_bytes_max=1100KiB"))
+                .isEqualTo(USUAL);
         assertThat(commandBytesMax(alone, "consensus.command_bytes_max=3MiB")).isEqualTo(3 << 20);
     }
 }

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Configs in the forms of other programs. */
 class OtherFormsTest {
 
-    private static final String TABLE =
-            """
+    private static final String TABLE = """
             [consensus]
             replica_id = 0
             storage_type = "memory"
@@ -30,12 +29,9 @@ class OtherFormsTest {
             2 = { host = "127.0.0.1", consensus_port = 21002, client_port = 21102 }
             """;
 
-    private static final String INSECURE =
-            "[server]\ninsecure = true\n[transport.grpc]\ninsecure = true\n";
+    private static final String INSECURE = "[server]\ninsecure = true\n[transport.grpc]\ninsecure = true\n";
 
-    private static final String PRODUCTION =
-            INSECURE
-                    + """
+    private static final String PRODUCTION = INSECURE + """
                     [consensus]
                     replica_id = 1
                     storage_type = "wal"
@@ -54,8 +50,7 @@ class OtherFormsTest {
                     2 = { host = "db2.example", consensus_port = 21202, client_port = 21302 }
                     """;
 
-    private static final String ENDPOINTS =
-            """
+    private static final String ENDPOINTS = """
             [deployment]
             mode = "replicated"
             instance_id = 0
@@ -66,9 +61,7 @@ class OtherFormsTest {
             base_path = "./data/replicated"
             """;
 
-    private static final String OF_ONE_NODE =
-            INSECURE
-                    + """
+    private static final String OF_ONE_NODE = INSECURE + """
                     [node_config]
                     id = 2
                     client_addr = "0.0.0.0:21500"
@@ -86,7 +79,8 @@ class OtherFormsTest {
                     heartbeat_interval_ms = 50
                     """;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Config read(String toml, String protocol) throws IOException {
         Path file = Files.writeString(directory.resolve("cluster.toml"), toml);
@@ -107,7 +101,8 @@ class OtherFormsTest {
         assertThat(node.members().get(2).address()).isEqualTo("127.0.0.1:21002");
         assertThat(node.clientAddress()).isEqualTo("127.0.0.1:21101");
         assertThat(read(TABLE, "grpc").warnings()).anyMatch(text -> text.contains("over TCP"));
-        assertThat(read(TABLE.replace("size = 3", "size = 5"), "grpc").mistakes()).hasSize(1);
+        assertThat(read(TABLE.replace("size = 3", "size = 5"), "grpc").mistakes())
+                .hasSize(1);
     }
 
     @Test
@@ -166,12 +161,11 @@ class OtherFormsTest {
         assertThat(read(OF_ONE_NODE, "grpc").numbers().own()).contains("2");
         String shorter = OF_ONE_NODE.replaceAll("\\[(\\w+)_config]", "[$1]");
         assertThat(node(shorter, 2)).isEqualTo(node);
-        Map<String, String> wrong =
-                Map.of(
-                        "id = 2\nclient", "id = 4\nclient",
-                        "factor = 3", "factor = 2",
-                        "{ id = 3,", "{ id = 1,",
-                        "  { id = 3, addr = \"localhost:21602\" },\n", "");
+        Map<String, String> wrong = Map.of(
+                "id = 2\nclient", "id = 4\nclient",
+                "factor = 3", "factor = 2",
+                "{ id = 3,", "{ id = 1,",
+                "  { id = 3, addr = \"localhost:21602\" },\n", "");
         wrong.forEach((right, other) -> {
             try {
                 assertThat(read(OF_ONE_NODE.replace(right, other), "grpc").mistakes())
@@ -219,8 +213,7 @@ class OtherFormsTest {
 
     @Test
     void settingsOfTheTransportAreThoseOfTheNamedOne() throws IOException {
-        NodeConfig node =
-                node(PRODUCTION.replace("\"tcp\"", "\"thrift\"").replace("grpc]", "thrift]"), 2);
+        NodeConfig node = node(PRODUCTION.replace("\"tcp\"", "\"thrift\"").replace("grpc]", "thrift]"), 2);
         assertThat(node.transport()).isEqualTo("thrift");
         assertThat(node.settingsOf(Part.TRANSPORT))
                 .containsEntry("bind", "0.0.0.0")
@@ -238,14 +231,9 @@ class OtherFormsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "secret = \"x\"",
-                "credentials = \"x\"",
-                "api_key = \"x\"",
-                "ca_file = \"x\"",
-                "secure = true"
-            })
+            strings = {"secret = \"x\"", "credentials = \"x\"", "api_key = \"x\"", "ca_file = \"x\"", "secure = true"})
     void everyKeyThatMayProtectIsRefused(String line) throws IOException {
-        assertThat(read(ENDPOINTS + "[security]\n" + line + "\n", "grpc").mistakes()).hasSize(1);
+        assertThat(read(ENDPOINTS + "[security]\n" + line + "\n", "grpc").mistakes())
+                .hasSize(1);
     }
 }

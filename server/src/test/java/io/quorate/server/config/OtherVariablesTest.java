@@ -19,11 +19,10 @@ class OtherVariablesTest {
     @Test
     void variablesOfTheScriptsAndTheManualAreNoMistakes() throws IOException {
         Set<String> names = new TreeSet<>();
-        for (String script :
-                List.of(
-                        "quorate",
-                        "packaging/distribution/src/bin/quorate",
-                        "packaging/distribution/src/bin/quorate-prepare")) {
+        for (String script : List.of(
+                "quorate",
+                "packaging/distribution/src/bin/quorate",
+                "packaging/distribution/src/bin/quorate-prepare")) {
             Pattern.compile("QUORATE_[A-Z_]+")
                     .matcher(Files.readString(ROOT.resolve(script)))
                     .results()

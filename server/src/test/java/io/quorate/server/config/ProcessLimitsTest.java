@@ -37,8 +37,9 @@ class ProcessLimitsTest {
     @ValueSource(ints = {1_024, 4_096, 65_536})
     void allSocketsLeaveTheStoreAndTheLogTheirFiles(int files) {
         ProcessLimits process = new ProcessLimits(8_192 * MIB, files, 4);
-        int clients =
-                process.clientBudget(node("server.connections_max=1000000")).connections().max();
+        int clients = process.clientBudget(node("server.connections_max=1000000"))
+                .connections()
+                .max();
         assertThat(clients).isGreaterThan(files / 4);
         assertThat(clients + process.httpConnections() + 3 * ConnectionLimit.SURPLUS_MAX)
                 .isLessThan(files * 5 / 8 - 128);
@@ -63,13 +64,9 @@ class ProcessLimitsTest {
 
     @Test
     void theLargestRequestAlwaysFits() {
-        assertThat(
-                        SMALL.clientBudget(
-                                        node(
-                                                "consensus.command_bytes_max=16MiB",
-                                                "server.buffer_bytes_max=1MiB"))
-                                .buffers()
-                                .bytesMax())
+        assertThat(SMALL.clientBudget(node("consensus.command_bytes_max=16MiB", "server.buffer_bytes_max=1MiB"))
+                        .buffers()
+                        .bytesMax())
                 .isGreaterThan(32 * MIB);
     }
 
@@ -92,10 +89,7 @@ class ProcessLimitsTest {
 
     @Test
     void segmentsThatWouldUseUpTheFilesAreAShortage(@TempDir Path folder) throws IOException {
-        Path file =
-                Files.writeString(
-                        folder.resolve("q.toml"),
-                        "[[cluster.members]]\nid = 1\naddress = \"a:1\"\n");
+        Path file = Files.writeString(folder.resolve("q.toml"), "[[cluster.members]]\nid = 1\naddress = \"a:1\"\n");
         assertThat(shortagesWithSegments(file, "4MiB")).isEmpty();
         assertThat(shortagesWithSegments(file, "16KiB"))
                 .singleElement()
@@ -104,9 +98,7 @@ class ProcessLimitsTest {
     }
 
     private static List<String> shortagesWithSegments(Path file, String size) {
-        Config config =
-                new ConfigReader()
-                        .read(file, Map.of(), List.of("storage.wal.segment_bytes=" + size));
+        Config config = new ConfigReader().read(file, Map.of(), List.of("storage.wal.segment_bytes=" + size));
         return SMALL.shortages(NodeConfigs.of(config, NodeId.of(1)));
     }
 

@@ -19,8 +19,7 @@ class TransportChangeConfigTest {
 
     private static final NodeId ONE = NodeId.of(1);
 
-    private static final String STEP_1 =
-            """
+    private static final String STEP_1 = """
             [consensus]
             transport = "thrift"
 
@@ -35,7 +34,8 @@ class TransportChangeConfigTest {
             http_address = "localhost:9001"
             """;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Config read(String sets) throws IOException {
         Path file = Files.writeString(directory.resolve("q.toml"), STEP_1);
@@ -43,7 +43,9 @@ class TransportChangeConfigTest {
                 .read(
                         file,
                         Map.of(),
-                        Stream.of(sets.split(" ")).map("transport_change."::concat).toList());
+                        Stream.of(sets.split(" "))
+                                .map("transport_change."::concat)
+                                .toList());
     }
 
     @Test
@@ -55,16 +57,11 @@ class TransportChangeConfigTest {
         assertThat(first.settingsOf(Part.TRANSPORT)).doesNotContainEntry("keepalive", "2s");
         assertThat(second.transport()).isEqualTo("grpc");
         assertThat(second.settingsOf(Part.TRANSPORT)).containsEntry("keepalive", "2s");
-        assertThat(TransportChangeConfig.secondPort(second))
-                .contains(new HostPort("localhost", 7101));
+        assertThat(TransportChangeConfig.secondPort(second)).contains(new HostPort("localhost", 7101));
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     step=3 | step | for step 3, set consensus.transport
                     to= | to | must name the new transport
                     to=grcp | to | not 'grcp'; on the class path
@@ -80,12 +77,8 @@ class TransportChangeConfigTest {
                     """)
     void aMistakeIsNamed(String sets, String key, String problem) throws IOException {
         Config config = read(sets);
-        assertThat(
-                        Stream.of(
-                                        config.mistakes(),
-                                        NodeFiles.mistakes(config, ONE),
-                                        NodePorts.mistakes(config, ONE))
-                                .flatMap(List::stream))
+        assertThat(Stream.of(config.mistakes(), NodeFiles.mistakes(config, ONE), NodePorts.mistakes(config, ONE))
+                        .flatMap(List::stream))
                 .anySatisfy(mistake -> {
                     assertThat(mistake.key()).isEqualTo("transport_change." + key);
                     assertThat(mistake.problem()).contains(problem);
@@ -97,7 +90,6 @@ class TransportChangeConfigTest {
         assertThat(read("step=0").warnings())
                 .contains("transport_change.to has no effect while transport_change.step is 0");
         assertThat(read("thrift.keepalive=2s").warnings())
-                .contains(
-                        "transport_change.thrift.keepalive has no effect while the new transport is 'grpc'");
+                .contains("transport_change.thrift.keepalive has no effect while the new transport is 'grpc'");
     }
 }

@@ -17,8 +17,7 @@ class TypedValuesTest {
 
     private static final String STANDALONE = "deployment.mode = 'standalone'\n";
     private static final String MEMBER = "[[cluster.members]]\nid = 1\naddress = 'localhost:1'\n";
-    private static final String DIALECT =
-            """
+    private static final String DIALECT = """
             [consensus]
             type = "paxos"
             storage_type = "memory"
@@ -30,7 +29,8 @@ class TypedValuesTest {
 
     private final ConfigReader reader = new ConfigReader();
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void everyChoiceHasAnyLetterCaseInEverySource() throws IOException {
@@ -47,14 +47,10 @@ class TypedValuesTest {
                 String upper = word.toUpperCase(Locale.ROOT);
                 String turkish = word.toUpperCase(Locale.forLanguageTag("tr"));
                 Map<String, String> variable = Map.of(ConfigReader.environmentName(key), turkish);
-                assertThat(
-                                List.of(
-                                        read(key + " = '" + upper + "'", Map.of()),
-                                        reader.read(null, variable, List.of()),
-                                        reader.read(
-                                                null,
-                                                Map.of(),
-                                                List.of(key + "=" + upper + "\u00A0"))))
+                assertThat(List.of(
+                                read(key + " = '" + upper + "'", Map.of()),
+                                reader.read(null, variable, List.of()),
+                                reader.read(null, Map.of(), List.of(key + "=" + upper + "\u00A0"))))
                         .allSatisfy(config -> assertThat(config.values()).containsEntry(key, word))
                         .flatMap(Config::mistakes)
                         .noneMatch(mistake -> mistake.problem().contains(", not '"));
@@ -73,11 +69,10 @@ class TypedValuesTest {
 
     @Test
     void dialectHasAnyLetterCaseAndPastedSpaces() throws IOException {
-        String typed =
-                DIALECT.replace("paxos", "PAXOS")
-                        .replace("memory", "Memory")
-                        .replace("tcp", "TCP")
-                        .replace("localhost", "local\u200Bhost\u00A0");
+        String typed = DIALECT.replace("paxos", "PAXOS")
+                .replace("memory", "Memory")
+                .replace("tcp", "TCP")
+                .replace("localhost", "local\u200Bhost\u00A0");
         Config plain = valid(DIALECT, Map.of());
         Config config = valid(typed, Map.of());
 
@@ -87,8 +82,7 @@ class TypedValuesTest {
 
     @Test
     void pastedSpacesDoNoHarmBetweenTokensOrInValues() throws IOException {
-        String toml =
-                "consensus.proposal_timeout = '7 s' # it's slow\n" + MEMBER.replace(":1'", ":1 '");
+        String toml = "consensus.proposal_timeout = '7 s' # it's slow\n" + MEMBER.replace(":1'", ":1 '");
         for (String space : List.of("\u00A0", "\u202F", "\u3000", " \u200B", "\uFEFF ")) {
             Config config = valid(toml.replace(" ", space), Map.of());
 
@@ -99,12 +93,8 @@ class TypedValuesTest {
 
     @Test
     void unitsHaveAnyLetterCaseButCapitalMIsNoMinute() throws IOException {
-        assertThat(
-                        valid(
-                                        STANDALONE
-                                                + "kv.key_bytes_max = '2kib'\nbackup.keep = '3D'",
-                                        Map.of())
-                                .values())
+        assertThat(valid(STANDALONE + "kv.key_bytes_max = '2kib'\nbackup.keep = '3D'", Map.of())
+                        .values())
                 .containsEntry("kv.key_bytes_max", "2KiB")
                 .containsEntry("backup.keep", "3d");
         assertThat(mistake(STANDALONE + "backup.keep = '3M'", Map.of())).contains("not '3M'");
@@ -112,13 +102,12 @@ class TypedValuesTest {
 
     @Test
     void pastedSpacesStayInEveryKindOfString() throws IOException {
-        Map<String, String> values =
-                Map.of(
-                        "\"a\\\"\u00A0\"", "a\"\u00A0",
-                        "'a\\'", "a\\",
-                        "\"\"\"a\\\"\"\"\u00A0\n\"\"\"", "a\"\"\"\u00A0\n",
-                        "\"\"\"\u00A0\"\"\"\"", "\u00A0\"",
-                        "'''\u00A0''''", "\u00A0'");
+        Map<String, String> values = Map.of(
+                "\"a\\\"\u00A0\"", "a\"\u00A0",
+                "'a\\'", "a\\",
+                "\"\"\"a\\\"\"\"\u00A0\n\"\"\"", "a\"\"\"\u00A0\n",
+                "\"\"\"\u00A0\"\"\"\"", "\u00A0\"",
+                "'''\u00A0''''", "\u00A0'");
         for (Map.Entry<String, String> value : values.entrySet()) {
             Path file = folder.resolve("strings.toml");
             Files.writeString(file, "a\u00A0= [" + value.getKey() + ",\u00A0'\u00A0'] # it's");
@@ -147,26 +136,16 @@ class TypedValuesTest {
 
     @Test
     void likelyCausesOfErrorsOfSyntaxAreNamed() throws IOException {
-        assertThat(mistake("consensus.engine = \u201Craft\u201D", Map.of()))
-                .contains(":1:", "typographic quotes");
+        assertThat(mistake("consensus.engine = \u201Craft\u201D", Map.of())).contains(":1:", "typographic quotes");
         assertThat(mistake("kv.key_bytes_max = ${N}", Map.of())).contains("outside of quotes");
     }
 
     @Test
     void variablesAreExpandedOnceInEverySource() throws IOException {
-        Path file =
-                write(
-                        "server.data_dir = '${STATE}/q'\nconsensus.engine = '${QUORATE_E}'\n[[cluster.members]]\nid = '${ID}'\naddress = '${HOST:-localhost}:1'\nzone = '$${A}$B'");
+        Path file = write(
+                "server.data_dir = '${STATE}/q'\nconsensus.engine = '${QUORATE_E}'\n[[cluster.members]]\nid = '${ID}'\naddress = '${HOST:-localhost}:1'\nzone = '$${A}$B'");
         Map<String, String> variables =
-                Map.of(
-                        "STATE",
-                        "/var/${ID}",
-                        "QUORATE_E",
-                        "Paxos",
-                        "ID",
-                        "7",
-                        "QUORATE_SERVER_ZONE",
-                        "z${ID}");
+                Map.of("STATE", "/var/${ID}", "QUORATE_E", "Paxos", "ID", "7", "QUORATE_SERVER_ZONE", "z${ID}");
 
         Config config = reader.read(file, variables, List.of("cluster.name=c${ID}"));
 
@@ -188,8 +167,7 @@ class TypedValuesTest {
                 .asString()
                 .contains(":2:1: server.listen names the variable AT, which is not set", "$${");
         assertThat(mistake("server.data_dir = '${D}/data'", Map.of("D", ""))).contains("is empty");
-        assertThat(mistake(MEMBER + "zone = '${ZONE'", Map.of()))
-                .contains(":4:1", "begins neither");
+        assertThat(mistake(MEMBER + "zone = '${ZONE'", Map.of())).contains(":4:1", "begins neither");
         assertThat(mistake(DIALECT.replace("7379", "'${P}'"), Map.of())).contains("variable P");
     }
 
@@ -214,8 +192,7 @@ class TypedValuesTest {
 
     @Test
     void secretIsAWholeReferenceOrTakenAsItIs() {
-        TypedValues typed =
-                new TypedValues(new ConfigSchema(), Map.of("P", " a${b\u00A0"), path -> false);
+        TypedValues typed = new TypedValues(new ConfigSchema(), Map.of("P", " a${b\u00A0"), path -> false);
 
         assertThat(typed.expanded("kv.other.password", "${P}", "1")).isEqualTo(" a${b\u00A0");
         assertThat(typed.mistakes).isEmpty();
@@ -227,22 +204,19 @@ class TypedValuesTest {
     @Test
     void expandedSecretIsNotPrinted() throws IOException {
         Map<String, String> variables = Map.of("S3_SECRET", "hidden");
-        Config config =
-                read(
-                        STANDALONE
-                                + "backup.s3_secret_key_file = '${S3_SECRET}'\nlog.level = '${S3_SECRET}'\nserver.zone = '${S3_SECRET}'",
-                        variables);
+        Config config = read(
+                STANDALONE
+                        + "backup.s3_secret_key_file = '${S3_SECRET}'\nlog.level = '${S3_SECRET}'\nserver.zone = '${S3_SECRET}'",
+                variables);
 
         assertThat(config.mistakes()).hasSize(2).asString().doesNotContain("hidden");
-        assertThat(config.references().printable("server.zone", "hidden"))
-                .isEqualTo("${S3_SECRET}");
+        assertThat(config.references().printable("server.zone", "hidden")).isEqualTo("${S3_SECRET}");
     }
 
     @Test
     void referencesOfADialectAreKeptInWhatIsDerivedFromThem() throws IOException {
-        String toml =
-                DIALECT.replace("localhost", "${HOST}").replace("7379", "'${PORT}'")
-                        + "[consensus.storage]\nwal_path = '${STATE}/wal'";
+        String toml = DIALECT.replace("localhost", "${HOST}").replace("7379", "'${PORT}'")
+                + "[consensus.storage]\nwal_path = '${STATE}/wal'";
 
         Config config = valid(toml, Map.of("HOST", "localhost", "PORT", "7000", "STATE", "/var/q"));
 

@@ -34,10 +34,8 @@ class DigestedStateMachineTest {
 
     private final class Replica {
         final VersionedStore store = new VersionedStore(new FakeKvStore());
-        final IntervalDigests digests =
-                new IntervalDigests(INTERVAL, store::view, Runnable::run, clock::get);
-        final DigestedStateMachine machine =
-                new DigestedStateMachine(new KvStateMachine(store), digests);
+        final IntervalDigests digests = new IntervalDigests(INTERVAL, store::view, Runnable::run, clock::get);
+        final DigestedStateMachine machine = new DigestedStateMachine(new KvStateMachine(store), digests);
 
         SortedMap<Long, Bytes> recent() {
             return digests.recent();
@@ -54,12 +52,10 @@ class DigestedStateMachineTest {
     }
 
     private static Bytes put(String key, String value) {
-        return KvCommandCodec.encode(
-                new KvCommand(
-                        new KvCommand.Write(
-                                new KvOperation.Put("default", Bytes.utf8(key), Bytes.utf8(value))),
-                        Optional.empty(),
-                        7));
+        return KvCommandCodec.encode(new KvCommand(
+                new KvCommand.Write(new KvOperation.Put("default", Bytes.utf8(key), Bytes.utf8(value))),
+                Optional.empty(),
+                7));
     }
 
     private static void apply(Replica replica, Random random, long upTo) {
@@ -97,10 +93,9 @@ class DigestedStateMachineTest {
 
         assertThat(other.recent()).containsKeys(10L, 20L, 30L, 70L, 80L);
         other.recent()
-                .forEach((position, digest) ->
-                        assertThat(digest)
-                                .as("at %d", position)
-                                .isEqualTo(one.recent().get(position)));
+                .forEach((position, digest) -> assertThat(digest)
+                        .as("at %d", position)
+                        .isEqualTo(one.recent().get(position)));
         assertThat(other.store.digest()).isEqualTo(one.store.digest());
     }
 
@@ -114,8 +109,12 @@ class DigestedStateMachineTest {
         apply(other, new Random(1), 34);
 
         assertThat(other.recent().get(10L)).isEqualTo(one.recent().get(10L));
-        assertThat(other.recent().get(20L)).isNotNull().isNotEqualTo(one.recent().get(20L));
-        assertThat(other.recent().get(30L)).isNotNull().isNotEqualTo(one.recent().get(30L));
+        assertThat(other.recent().get(20L))
+                .isNotNull()
+                .isNotEqualTo(one.recent().get(20L));
+        assertThat(other.recent().get(30L))
+                .isNotNull()
+                .isNotEqualTo(one.recent().get(30L));
     }
 
     @Test

@@ -47,15 +47,11 @@ class DivergenceCheckTest {
             members.add(Member.voter(NodeId.of(id), "n" + id));
         }
         Membership membership = Membership.initial(members);
-        return new DivergenceCheck(
-                NodeId.of(1),
-                () -> membership,
-                () -> own,
-                (peer, position) -> {
-                    asked.add(peer.value());
-                    return Optional.ofNullable(
-                            peers.getOrDefault(peer.value(), Map.of()).get(position));
-                });
+        return new DivergenceCheck(NodeId.of(1), () -> membership, () -> own, (peer, position) -> {
+            asked.add(peer.value());
+            return Optional.ofNullable(
+                    peers.getOrDefault(peer.value(), Map.of()).get(position));
+        });
     }
 
     @Test

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RebuildTest {
 
     @Test
-    void ofTheStatesOfTwoRebuildsTheNewerCountsAndBothAreDeleted(@TempDir Path data)
-            throws IOException {
+    void ofTheStatesOfTwoRebuildsTheNewerCountsAndBothAreDeleted(@TempDir Path data) throws IOException {
         Files.createFile(data.resolve("rebuild-9.state"));
         Files.createFile(data.resolve("rebuild-10.state"));
         Rebuild rebuild = new Rebuild(data);
@@ -24,8 +23,7 @@ class RebuildTest {
     }
 
     @Test
-    void storeBehindALinkIsRefusedBeforeAnythingIsWritten(@TempDir Path data, @TempDir Path disk)
-            throws IOException {
+    void storeBehindALinkIsRefusedBeforeAnythingIsWritten(@TempDir Path data, @TempDir Path disk) throws IOException {
         Path link = Files.createSymbolicLink(data.resolve("kv"), disk);
 
         assertThatThrownBy(() -> new Rebuild(data).begin(out -> 1))

@@ -33,15 +33,11 @@ class RebuiltStateMachineTest {
         return new Decision(
                 position,
                 1,
-                KvCommandCodec.encode(
-                        new KvCommand(
-                                new KvCommand.Write(
-                                        new KvOperation.Put(
-                                                "default",
-                                                Bytes.utf8("k" + position % 3),
-                                                Bytes.utf8("v" + position))),
-                                Optional.empty(),
-                                7)));
+                KvCommandCodec.encode(new KvCommand(
+                        new KvCommand.Write(new KvOperation.Put(
+                                "default", Bytes.utf8("k" + position % 3), Bytes.utf8("v" + position))),
+                        Optional.empty(),
+                        7)));
     }
 
     private static byte[] snapshot(KvStateMachine machine) throws IOException {
@@ -116,8 +112,7 @@ class RebuiltStateMachineTest {
         machine.apply(List.of(put(1)));
         try (StateSnapshot none = machine.prepareSnapshot()) {
             assertThat(none.position()).isEqualTo(1);
-            assertThatThrownBy(() -> none.writeTo(new ByteArrayOutputStream()))
-                    .isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> none.writeTo(new ByteArrayOutputStream())).isInstanceOf(IOException.class);
         }
         machine.skipTo(30);
         try (StateSnapshot some = machine.prepareSnapshot()) {

@@ -54,9 +54,7 @@ class DiskFullPolicyTest {
                 .get()
                 .isInstanceOfSatisfying(
                         ConsensusError.DiskFull.class,
-                        full ->
-                                assertThat(full.message())
-                                        .contains("nodes 2, 3 have no disk space"));
+                        full -> assertThat(full.message()).contains("nodes 2, 3 have no disk space"));
         assertThat(led(Disk.FULL, Disk.FULL, Disk.FULL).refusal()).isPresent();
         assertThat(led(Disk.FULL).refusal()).isPresent();
     }
@@ -93,12 +91,8 @@ class DiskFullPolicyTest {
             })
     void theQuorumOfTheEngineDecides(String quorum, String disks, String expected) {
         Map<Character, Disk> kinds = Map.of('+', Disk.HAS_SPACE, 'F', Disk.FULL, '-', Disk.DOWN);
-        DiskFullPolicy policy =
-                led(
-                        quorum,
-                        disks.chars()
-                                .mapToObj(sign -> kinds.get((char) sign))
-                                .toArray(Disk[]::new));
+        DiskFullPolicy policy = led(
+                quorum, disks.chars().mapToObj(sign -> kinds.get((char) sign)).toArray(Disk[]::new));
         assertThat(policy.refusal().isPresent()).isEqualTo(expected.equals("refuses"));
         assertThat(policy.successor().isPresent()).isEqualTo(expected.equals("transfers"));
     }
@@ -109,7 +103,8 @@ class DiskFullPolicyTest {
         assertThat(allowsDeletions(led(Disk.FULL, Disk.FULL, Disk.EXHAUSTED))).isTrue();
         assertThat(allowsDeletions(led(Disk.HAS_SPACE, Disk.FULL, Disk.DOWN))).isTrue();
         assertThat(allowsDeletions(led(Disk.EXHAUSTED))).isFalse();
-        assertThat(allowsDeletions(led(Disk.HAS_SPACE, Disk.EXHAUSTED, Disk.EXHAUSTED))).isFalse();
+        assertThat(allowsDeletions(led(Disk.HAS_SPACE, Disk.EXHAUSTED, Disk.EXHAUSTED)))
+                .isFalse();
         assertThat(allowsDeletions(led(Disk.FULL, Disk.EXHAUSTED, Disk.DOWN))).isFalse();
     }
 

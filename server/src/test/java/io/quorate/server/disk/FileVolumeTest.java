@@ -13,7 +13,8 @@ class FileVolumeTest {
 
     private static final long MIB = 1L << 20;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** The disk of the node's folder may hold neither the log nor the store. */
     @Test

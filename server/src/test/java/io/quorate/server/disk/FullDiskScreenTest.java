@@ -24,12 +24,8 @@ final class FullDiskScreenTest {
     private long grownBytes;
     private long nanos;
     private int removals;
-    private final FullDiskScreen screen =
-            new FullDiskScreen(
-                    command -> new SpaceForecast(effect, grownBytes),
-                    () -> removals++,
-                    Runnable::run,
-                    () -> nanos);
+    private final FullDiskScreen screen = new FullDiskScreen(
+            command -> new SpaceForecast(effect, grownBytes), () -> removals++, Runnable::run, () -> nanos);
 
     @BeforeEach
     void fill() {
@@ -59,8 +55,7 @@ final class FullDiskScreenTest {
 
     @Test
     void aWriteThatAddsDataGetsAnErrorThatNamesTheWayOut() {
-        assertThat(pass(SpaceEffect.ADDS))
-                .contains("disk full", "deletions and backups still work");
+        assertThat(pass(SpaceEffect.ADDS)).contains("disk full", "deletions and backups still work");
         assertThat(pass(SpaceEffect.FREES)).isEqualTo(PROPOSED);
         assertThat(removals).isOne();
     }
@@ -131,8 +126,6 @@ final class FullDiskScreenTest {
     }
 
     private static KvCommand.Run callOf(String program) {
-        return LimitedCall.of(
-                new KvCommand.Run(
-                        new ProgramId(program, 1), List.of(), KvLimits.DEFAULT, List.of()));
+        return LimitedCall.of(new KvCommand.Run(new ProgramId(program, 1), List.of(), KvLimits.DEFAULT, List.of()));
     }
 }

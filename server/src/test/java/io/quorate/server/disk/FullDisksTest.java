@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FullDisksTest {
     private static final Bytes KEY = Bytes.utf8("key");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @CsvSource({"default, raft", "shop, raft", "shop, paxos"})
@@ -37,7 +38,8 @@ class FullDisksTest {
                 awaitPut(client, "");
                 setFull(nodes, 2, true);
                 awaitPut(client, KvErrorCode.DISK_FULL);
-                assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
+                assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join())
+                        .contains(KEY);
                 setFull(nodes, 1, false);
                 awaitPut(client, "");
             }

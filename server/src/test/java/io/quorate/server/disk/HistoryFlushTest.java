@@ -29,22 +29,12 @@ final class HistoryFlushTest {
 
     private final ManualScheduler scheduler = new ManualScheduler(0);
     private final KvStoreProvider memory = new MemoryKvStoreProvider();
-    private final VersionedStore store =
-            new VersionedStore(
-                    memory.open(
-                            new KvStoreContext(
-                                    Path.of("unused"),
-                                    KvLimits.DEFAULT,
-                                    false,
-                                    Settings.defaults(memory))),
-                    new KeptWindow(VERSIONS, 64 << 20));
+    private final VersionedStore store = new VersionedStore(
+            memory.open(new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory))),
+            new KeptWindow(VERSIONS, 64 << 20));
     private boolean isFull = true;
     private final HistoryFlush flush =
-            new HistoryFlush(
-                    store::historyExtent,
-                    () -> apply(HistoryRelease.NO_OP),
-                    () -> isFull,
-                    scheduler);
+            new HistoryFlush(store::historyExtent, () -> apply(HistoryRelease.NO_OP), () -> isFull, scheduler);
 
     private CompletionStage<Long> apply(KvCommand.Action action) {
         KvCommand command = new KvCommand(action, Optional.empty(), 1);
@@ -55,12 +45,8 @@ final class HistoryFlushTest {
     private void putAndDelete(int mebibytes) {
         Bytes key = Bytes.utf8("k");
         for (int i = 0; i < mebibytes; i++) {
-            apply(
-                    new KvCommand.Write(
-                            new KvOperation.Put(
-                                    KvStore.DEFAULT_COLUMN_FAMILY,
-                                    key,
-                                    Bytes.wrap(new byte[1 << 20]))));
+            apply(new KvCommand.Write(
+                    new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, key, Bytes.wrap(new byte[1 << 20]))));
             apply(new KvCommand.Write(new KvOperation.Delete(KvStore.DEFAULT_COLUMN_FAMILY, key)));
         }
         flush.onRemoval();
@@ -107,8 +93,6 @@ final class HistoryFlushTest {
         }
 
         assertThat(store.version())
-                .isBetween(
-                        (long) HistoryFlush.LOG_ENTRIES,
-                        (long) HistoryFlush.LOG_ENTRIES + HistoryFlush.BATCH_MAX);
+                .isBetween((long) HistoryFlush.LOG_ENTRIES, (long) HistoryFlush.LOG_ENTRIES + HistoryFlush.BATCH_MAX);
     }
 }

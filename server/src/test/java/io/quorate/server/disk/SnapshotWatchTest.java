@@ -26,13 +26,7 @@ class SnapshotWatchTest {
     private int measurements;
     private boolean isDamaged;
     private final SnapshotWatch watch =
-            new SnapshotWatch(
-                    NodeId.of(1),
-                    engine(),
-                    () -> spareBytes,
-                    this::measure,
-                    () -> isDamaged,
-                    scheduler);
+            new SnapshotWatch(NodeId.of(1), engine(), () -> spareBytes, this::measure, () -> isDamaged, scheduler);
 
     private long measure() {
         measurements++;
@@ -41,17 +35,15 @@ class SnapshotWatchTest {
 
     /** An engine that only collects listeners and requests for snapshots. */
     private ConsensusEngine engine() {
-        return Reflection.newProxy(
-                ConsensusEngine.class,
-                (self, method, arguments) -> {
-                    if (method.getName().equals("addListener")) {
-                        listeners.add((EngineListener) arguments[0]);
-                        return null;
-                    }
-                    assertThat(method.getName()).isEqualTo("snapshot");
-                    requests.add(new CompletableFuture<>());
-                    return requests.get(requests.size() - 1);
-                });
+        return Reflection.newProxy(ConsensusEngine.class, (self, method, arguments) -> {
+            if (method.getName().equals("addListener")) {
+                listeners.add((EngineListener) arguments[0]);
+                return null;
+            }
+            assertThat(method.getName()).isEqualTo("snapshot");
+            requests.add(new CompletableFuture<>());
+            return requests.get(requests.size() - 1);
+        });
     }
 
     @BeforeEach
@@ -61,17 +53,15 @@ class SnapshotWatchTest {
     }
 
     private void happens(EngineEvent.Kind kind) {
-        listeners
-                .get(0)
-                .onEvent(
-                        new EngineEvent(
-                                kind, NodeId.of(1), 0, 1, 1, Optional.empty(), "the cause"));
+        listeners.get(0).onEvent(new EngineEvent(kind, NodeId.of(1), 0, 1, 1, Optional.empty(), "the cause"));
     }
 
     private List<String> concerns() {
         StatusReply.Builder status = StatusReply.newBuilder();
         watch.addTo(status);
-        return status.getConcernsList().stream().map(concern -> concern.getKind()).toList();
+        return status.getConcernsList().stream()
+                .map(concern -> concern.getKind())
+                .toList();
     }
 
     @Test

@@ -51,8 +51,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the samples of the page on the Java client. {@link ExamplesTest} checks that the page shows
- * the lines between the marks, in this order.
+ * Runs the samples of the page on the Java client. {@link ExamplesTest} checks that the page shows the lines between
+ * the marks, in this order.
  */
 @Tag("slow")
 class ClientCallsTest {
@@ -63,13 +63,8 @@ class ClientCallsTest {
 
     @BeforeAll
     static void startNode(@TempDir Path directory) throws IOException {
-        nodes =
-                TestNodes.replicated(
-                        directory,
-                        1,
-                        "consensus.engine=raft",
-                        "server.admin=local",
-                        "kv.fault_injection=true");
+        nodes = TestNodes.replicated(
+                directory, 1, "consensus.engine=raft", "server.admin=local", "kv.fault_injection=true");
         endpoints = List.of(nodes.address(1));
         client = KvClient.create(KvClientConfig.of(endpoints));
     }
@@ -102,8 +97,8 @@ class ClientCallsTest {
         client.put("default", key, Bytes.utf8("blue")).join();
 
         Optional<Bytes> blue = client.get("default", key, ReadMode.LINEARIZABLE).join();
-        Optional<Bytes> red =
-                client.get("default", key, OptionalLong.of(first), ReadMode.LINEARIZABLE).join();
+        Optional<Bytes> red = client.get("default", key, OptionalLong.of(first), ReadMode.LINEARIZABLE)
+                .join();
         ReadMode stale = new ReadMode.Stale(Duration.ofSeconds(5));
         Optional<Bytes> recent = client.get("default", key, stale).join();
 
@@ -119,7 +114,8 @@ class ClientCallsTest {
         // begin docs/server/JAVA_CLIENT.md
         Bytes key = Bytes.utf8("login-7");
         client.put("default", key, Bytes.utf8("alice"), Duration.ofMinutes(30)).join();
-        Optional<Duration> left = client.timeToLive("default", key, ReadMode.LINEARIZABLE).join();
+        Optional<Duration> left =
+                client.timeToLive("default", key, ReadMode.LINEARIZABLE).join();
         // end
         assertThat(left.orElseThrow()).isPositive().isLessThan(Duration.ofMinutes(31));
     }
@@ -141,7 +137,8 @@ class ClientCallsTest {
         Bytes prefix = Bytes.utf8("user-");
         RangeQuery firstTwo = RangeQuery.prefix("default", prefix, 2);
         RangeResult users = client.range(firstTwo, ReadMode.LINEARIZABLE).join();
-        RangeResult keys = client.listKeys("default", prefix, 100, ReadMode.LINEARIZABLE).join();
+        RangeResult keys =
+                client.listKeys("default", prefix, 100, ReadMode.LINEARIZABLE).join();
 
         client.deleteRange("default", prefix, RangeQuery.afterPrefix(prefix)).join();
         // end
@@ -170,16 +167,15 @@ class ClientCallsTest {
         // begin docs/server/JAVA_CLIENT.md
         Bytes alice = Bytes.utf8("user-alice");
         Bytes bob = Bytes.utf8("user-bob");
-        Committed<Long> done =
-                client.runNow(transaction -> {
-                    Bytes from = transaction.get("default", alice).join().orElseThrow();
-                    Bytes to = transaction.get("default", bob).join().orElseThrow();
-                    long left = Long.parseLong(from.toUtf8()) - 10;
-                    long sum = Long.parseLong(to.toUtf8()) + 10;
-                    transaction.put("default", alice, Bytes.utf8(Long.toString(left)));
-                    transaction.put("default", bob, Bytes.utf8(Long.toString(sum)));
-                    return left;
-                });
+        Committed<Long> done = client.runNow(transaction -> {
+            Bytes from = transaction.get("default", alice).join().orElseThrow();
+            Bytes to = transaction.get("default", bob).join().orElseThrow();
+            long left = Long.parseLong(from.toUtf8()) - 10;
+            long sum = Long.parseLong(to.toUtf8()) + 10;
+            transaction.put("default", alice, Bytes.utf8(Long.toString(left)));
+            transaction.put("default", bob, Bytes.utf8(Long.toString(sum)));
+            return left;
+        });
         // end
         assertThat(done.result()).isEqualTo(90);
         assertThat(stored("user-bob")).contains("110");
@@ -189,16 +185,15 @@ class ClientCallsTest {
     void aTransactionRunsWithoutBlocking() {
         // begin docs/server/JAVA_CLIENT.md
         Bytes owner = Bytes.utf8("owner");
-        Function<KvTransaction, CompletableFuture<Boolean>> claimIfFree =
-                transaction -> {
-                    CompletableFuture<Optional<Bytes>> read = transaction.get("default", owner);
-                    return read.thenApply(present -> {
-                        if (present.isEmpty()) {
-                            transaction.put("default", owner, Bytes.utf8("me"));
-                        }
-                        return present.isEmpty();
-                    });
-                };
+        Function<KvTransaction, CompletableFuture<Boolean>> claimIfFree = transaction -> {
+            CompletableFuture<Optional<Bytes>> read = transaction.get("default", owner);
+            return read.thenApply(present -> {
+                if (present.isEmpty()) {
+                    transaction.put("default", owner, Bytes.utf8("me"));
+                }
+                return present.isEmpty();
+            });
+        };
         Committed<Boolean> claimed = client.run(claimIfFree).join();
         // end
         assertThat(claimed.result()).isTrue();
@@ -214,8 +209,7 @@ class ClientCallsTest {
         long version = transaction.commit().join();
         Bytes key = transaction.done("", version).generatedKeys().get(0);
         // end
-        assertThat(client.now().get("default", key, ReadMode.LINEARIZABLE))
-                .contains(Bytes.utf8("signed up"));
+        assertThat(client.now().get("default", key, ReadMode.LINEARIZABLE)).contains(Bytes.utf8("signed up"));
     }
 
     @Test
@@ -223,12 +217,11 @@ class ClientCallsTest {
         // begin docs/server/JAVA_CLIENT.md
         Bytes key = Bytes.utf8("user-carol");
         long seen = client.readVersion(ReadMode.LINEARIZABLE).join();
-        Transaction ifUnchanged =
-                new Transaction(
-                        OptionalLong.of(seen),
-                        List.of(KeyRange.point("default", key)),
-                        List.of(),
-                        List.of(new Mutation.Delete("default", key)));
+        Transaction ifUnchanged = new Transaction(
+                OptionalLong.of(seen),
+                List.of(KeyRange.point("default", key)),
+                List.of(),
+                List.of(new Mutation.Delete("default", key)));
         client.commit(ifUnchanged).join();
         // end
         assertThat(stored("user-carol")).isEmpty();
@@ -248,10 +241,10 @@ class ClientCallsTest {
     @Test
     void aRepeatedCommandGetsItsFirstOutcome() {
         // begin docs/server/JAVA_CLIENT.md
-        long session = client.execute(new KvCommand.OpenSession(60_000), Optional.empty()).join();
+        long session = client.execute(new KvCommand.OpenSession(60_000), Optional.empty())
+                .join();
         Optional<SessionCall> number = Optional.of(new SessionCall(session, 1, 0));
-        KvCommand.Action put =
-                new KvCommand.Write(new KvOperation.Put("default", Bytes.utf8("a"), Bytes.EMPTY));
+        KvCommand.Action put = new KvCommand.Write(new KvOperation.Put("default", Bytes.utf8("a"), Bytes.EMPTY));
         long version = client.execute(put, number).join();
         long sameVersion = client.execute(put, number).join();
         // end
@@ -302,11 +295,9 @@ class ClientCallsTest {
     void aConfigSetsTimeoutAndRetries() {
         // begin docs/server/JAVA_CLIENT.md
         Backoff backoff = Backoff.exponential(Duration.ofMillis(50), Duration.ofSeconds(1));
-        RetryPolicy fiveAttempts =
-                RetryPolicy.DEFAULT.with(RetryPolicy.Operation.CALL, backoff.withAttemptsMax(5));
+        RetryPolicy fiveAttempts = RetryPolicy.DEFAULT.with(RetryPolicy.Operation.CALL, backoff.withAttemptsMax(5));
         KvClientConfig config =
-                new KvClientConfig(endpoints, Duration.ofSeconds(30), true)
-                        .withRetryPolicy(fiveAttempts);
+                new KvClientConfig(endpoints, Duration.ofSeconds(30), true).withRetryPolicy(fiveAttempts);
         // end
         try (KvClient other = KvClient.create(config)) {
             assertThat(other.now().columnFamilies(ReadMode.LINEARIZABLE)).contains("default");
@@ -331,12 +322,13 @@ class ClientCallsTest {
     void aFaultIsInjectedAndCleared() {
         // begin docs/server/JAVA_CLIENT.md
         Duration minute = Duration.ofMinutes(1);
-        client.setFault(new Fault(Fault.Kind.CONFLICT, Optional.empty(), 0.5, minute)).join();
+        client.setFault(new Fault(Fault.Kind.CONFLICT, Optional.empty(), 0.5, minute))
+                .join();
         // Half of the commits now conflict. A probability of 0 ends that.
-        client.setFault(new Fault(Fault.Kind.CONFLICT, Optional.empty(), 0, minute)).join();
+        client.setFault(new Fault(Fault.Kind.CONFLICT, Optional.empty(), 0, minute))
+                .join();
         // end
-        client.now()
-                .commit(Transaction.blind(new Mutation.Delete("default", Bytes.utf8("user-bob"))));
+        client.now().commit(Transaction.blind(new Mutation.Delete("default", Bytes.utf8("user-bob"))));
         assertThat(stored("user-bob")).isEmpty();
     }
 

@@ -30,19 +30,17 @@ class EmbeddedNodeTest {
 
     private static Optional<Bytes> writeAndRead(Path folder) {
         // begin docs/server/EMBEDDING.md
-        List<String> settings =
-                List.of(
-                        "deployment.mode=standalone",
-                        "server.data_dir=" + folder,
-                        "server.listen=localhost:0",
-                        "http.listen=off");
+        List<String> settings = List.of(
+                "deployment.mode=standalone",
+                "server.data_dir=" + folder,
+                "server.listen=localhost:0",
+                "http.listen=off");
         Config config = new ConfigReader().read(null, Map.of(), settings);
         if (!config.mistakes().isEmpty()) {
             throw new IllegalArgumentException(config.mistakes().toString());
         }
         try (Node node = Node.start(NodeConfigs.of(config, NodeId.of(1)));
-                KvClient client =
-                        KvClient.create(KvClientConfig.of(List.of(node.clientAddress())))) {
+                KvClient client = KvClient.create(KvClientConfig.of(List.of(node.clientAddress())))) {
             client.now().put("default", Bytes.utf8("greeting"), Bytes.utf8("hello"));
             return client.now().get("default", Bytes.utf8("greeting"), ReadMode.LINEARIZABLE);
         }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The examples of the documentation. The lines between two marks also stand in the file that the
- * first mark names, letter for letter. {@link ExamplesTest} checks that, and runs them.
+ * The examples of the documentation. The lines between two marks also stand in the file that the first mark names,
+ * letter for letter. {@link ExamplesTest} checks that, and runs them.
  */
 final class Examples {
 
@@ -29,7 +29,8 @@ final class Examples {
         KvClientConfig config = KvClientConfig.of(endpoints); // List.of("localhost:50051")
         try (KvClient client = KvClient.create(config)) {
             client.put("default", Bytes.utf8("greeting"), Bytes.utf8("hello")).join();
-            return client.get("default", Bytes.utf8("greeting"), ReadMode.LINEARIZABLE).join();
+            return client.get("default", Bytes.utf8("greeting"), ReadMode.LINEARIZABLE)
+                    .join();
         }
         // end
     }
@@ -38,24 +39,24 @@ final class Examples {
         // begin kv-protocols/kv-thrift/README.md
         KvClientConfig config = KvClientConfig.of(endpoints).over("thrift"); // localhost:9090
         try (KvClient client = KvClient.create(config)) {
-            return client.put("default", Bytes.utf8("greeting"), Bytes.utf8("hello")).join();
+            return client.put("default", Bytes.utf8("greeting"), Bytes.utf8("hello"))
+                    .join();
         }
         // end
     }
 
     static Committed<Long> transfer(KvClient client, Bytes a, Bytes b) {
         // begin kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvTransaction.java
-        Committed<Long> done =
-                client.runNow(transaction -> {
-                    long from = amount(transaction.get("default", a).join());
-                    long to = amount(transaction.get("default", b).join());
-                    if (from < 10) {
-                        throw new IllegalStateException("only " + from + " are left");
-                    }
-                    transaction.put("default", a, Bytes.utf8("" + (from - 10)));
-                    transaction.put("default", b, Bytes.utf8("" + (to + 10)));
-                    return from - 10;
-                });
+        Committed<Long> done = client.runNow(transaction -> {
+            long from = amount(transaction.get("default", a).join());
+            long to = amount(transaction.get("default", b).join());
+            if (from < 10) {
+                throw new IllegalStateException("only " + from + " are left");
+            }
+            transaction.put("default", a, Bytes.utf8("" + (from - 10)));
+            transaction.put("default", b, Bytes.utf8("" + (to + 10)));
+            return from - 10;
+        });
         // end
         return done;
     }
@@ -92,15 +93,13 @@ final class Examples {
     static CompletableFuture<Integer> count(KvScan scan) {
         // begin kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvScan.java
         return scan.next()
-                .thenCompose(part ->
-                        part.isEmpty()
-                                ? CompletableFuture.completedFuture(0)
-                                : count(scan).thenApply(rest -> part.size() + rest));
+                .thenCompose(part -> part.isEmpty()
+                        ? CompletableFuture.completedFuture(0)
+                        : count(scan).thenApply(rest -> part.size() + rest));
         // end
     }
 
-    static List<KvChange> follow(KvClient client, long from, int count)
-            throws InterruptedException {
+    static List<KvChange> follow(KvClient client, long from, int count) throws InterruptedException {
         List<KvChange> seen = new ArrayList<>();
         // begin kv-protocols/kv-client/src/main/java/io/quorate/kv/client/KvWatch.java
         try (KvWatch watch = client.watch("default", Bytes.utf8("user-"), from)) {

@@ -35,13 +35,12 @@ class ExamplesTest {
     private static final Path HERE = Path.of("src/test/java/io/quorate/server/examples");
     private static final List<String> SOURCES =
             List.of("Examples.java", "ClientCallsTest.java", "EmbeddedNodeTest.java");
-    private static final Pattern MARKED =
-            Pattern.compile("(?ms)^ *// begin (\\S+)\\n(.*?)^ *// end\\n");
+    private static final Pattern MARKED = Pattern.compile("(?ms)^ *// begin (\\S+)\\n(.*?)^ *// end\\n");
     private static final Pattern FENCED = Pattern.compile("(?ms)^```java\\n(.*?)^```\\n");
-    private static final Pattern JAVADOC =
-            Pattern.compile("(?ms)^ *\\* <pre>\\{@code\\n(.*?)^ *\\* }</pre>\\n");
+    private static final Pattern JAVADOC = Pattern.compile("(?ms)^ *\\* <pre>\\{@code\\n(.*?)^ *\\* }</pre>\\n");
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void documentationShowsTheseExamplesAndNoOthers() throws IOException {
@@ -52,8 +51,7 @@ class ExamplesTest {
         }
         Matcher marked = MARKED.matcher(sources);
         while (marked.find()) {
-            here.computeIfAbsent(marked.group(1), file -> new ArrayList<>())
-                    .add(unindented(marked.group(2)));
+            here.computeIfAbsent(marked.group(1), file -> new ArrayList<>()).add(unindented(marked.group(2)));
         }
         assertThat(here).hasSizeGreaterThan(5);
         for (Map.Entry<String, List<String>> file : here.entrySet()) {
@@ -81,8 +79,7 @@ class ExamplesTest {
     @Test
     void aServerIsUsed() throws IOException {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory")) {
-            assertThat(Examples.useAServer(List.of(nodes.address(1))))
-                    .contains(Bytes.utf8("hello"));
+            assertThat(Examples.useAServer(List.of(nodes.address(1)))).contains(Bytes.utf8("hello"));
             assertThat(Examples.useAServerOverThrift(List.of(nodes.address(1, "thrift"))))
                     .isEqualTo(2);
         }
@@ -92,18 +89,15 @@ class ExamplesTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void examplesInTheJavadocOfTheClientWork(String protocol) throws Exception {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
-                KvClient client =
-                        KvClient.create(
-                                KvClientConfig.of(List.of(nodes.address(1, protocol)))
-                                        .over(protocol))) {
+                KvClient client = KvClient.create(
+                        KvClientConfig.of(List.of(nodes.address(1, protocol))).over(protocol))) {
             List<KvEntry> orders = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
                 orders.add(new KvEntry(Bytes.utf8("user-" + i), Bytes.utf8("" + i)));
             }
             List<Long> versions = Examples.writeOnce(client, orders);
             assertThat(versions).hasSize(5).isSorted();
-            assertThat(Examples.users(client))
-                    .containsExactly("user-0", "user-1", "user-2", "user-3", "user-4");
+            assertThat(Examples.users(client)).containsExactly("user-0", "user-1", "user-2", "user-3", "user-4");
             RangeQuery all = RangeQuery.prefix("default", Bytes.EMPTY, Integer.MAX_VALUE);
             try (KvScan scan = client.scan(all, ReadMode.LINEARIZABLE)) {
                 assertThat(Examples.count(scan).get(30, TimeUnit.SECONDS)).isEqualTo(5);
@@ -116,7 +110,8 @@ class ExamplesTest {
             Bytes b = Bytes.utf8("b");
             client.put("default", a, Bytes.utf8("15")).get(30, TimeUnit.SECONDS);
             assertThat(Examples.transfer(client, a, b).result()).isEqualTo(5);
-            assertThat(Examples.amount(client.get("default", b, ReadMode.LINEARIZABLE).join()))
+            assertThat(Examples.amount(
+                            client.get("default", b, ReadMode.LINEARIZABLE).join()))
                     .isEqualTo(10);
             assertThatThrownBy(() -> Examples.transfer(client, a, b)).hasMessage("only 5 are left");
         }

@@ -2,18 +2,18 @@ package io.quorate.server.forward;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.runtime.forward.ForwardLink;
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.peer.HandDelivered;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.support.Burst;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,31 +55,17 @@ class ForwardedCallsTest {
     private ForwardedCalls boot(NodeId self) {
         long boot = ++lastBoot;
         connectedBoots.put(self, boot);
-        Transport transport =
-                new HandDelivered(
-                        self,
-                        listeners,
-                        (channel, envelope) -> {
-                            channels.add(channel);
-                            return !isRefused.test(envelope) && travelling.add(envelope);
-                        });
-        ForwardLink link =
-                new ForwardLink(
-                        new PeerCalls.Route(
-                                new ClusterId("test"),
-                                self,
-                                transport,
-                                ReservedGroups.FORWARDED_CALLS),
-                        new ForwardLink.Sizes(1 << 20, 1 << 10));
-        ForwardedCalls calls =
-                new ForwardedCalls(
-                        link,
-                        new Host(boot),
-                        OPEN_BYTES_MAX,
-                        request -> {
-                            handled.add(request.toUtf8());
-                            return served.thenApply(now -> request);
-                        });
+        Transport transport = new HandDelivered(self, listeners, (channel, envelope) -> {
+            channels.add(channel);
+            return !isRefused.test(envelope) && travelling.add(envelope);
+        });
+        ForwardLink link = new ForwardLink(
+                new PeerCalls.Route(new ClusterId("test"), self, transport, ReservedGroups.FORWARDED_CALLS),
+                new ForwardLink.Sizes(1 << 20, 1 << 10));
+        ForwardedCalls calls = new ForwardedCalls(link, new Host(boot), OPEN_BYTES_MAX, request -> {
+            handled.add(request.toUtf8());
+            return served.thenApply(now -> request);
+        });
         calls.start();
         return calls;
     }
@@ -238,7 +224,8 @@ class ForwardedCallsTest {
         isRefused = envelope -> true;
         assertThat(wasSent(call("a"))).isFalse();
 
-        isRefused = envelope -> envelope.from().equals(LEADER) && envelope.payload().size() > 100;
+        isRefused =
+                envelope -> envelope.from().equals(LEADER) && envelope.payload().size() > 100;
         CompletableFuture<Bytes> large = call("x".repeat(100));
         deliverAll();
         assertThat(wasSent(large)).isTrue();
@@ -253,9 +240,7 @@ class ForwardedCallsTest {
         for (int i = 0; i < 90; i++) {
             pass(TIMEOUT_NANOS / 100);
         }
-        assertThat(travelling)
-                .hasSize(5)
-                .allMatch(probe -> probe.payload().size() == ForwardLink.ITEM_HEADER_BYTES);
+        assertThat(travelling).hasSize(5).allMatch(probe -> probe.payload().size() == ForwardLink.ITEM_HEADER_BYTES);
         assertThat(channels).as("behind the call").containsOnly(Channel.BULK);
         deliverAll();
         assertThat(answer).isNotDone();
@@ -294,8 +279,7 @@ class ForwardedCallsTest {
     @Test
     void aCallEndsOnceItsReceiverNoLongerLeads() {
         AtomicBoolean isReplaced = new AtomicBoolean();
-        CompletableFuture<Bytes> answer =
-                follower.call(LEADER, Bytes.utf8("a"), TIMEOUT_NANOS, isReplaced::get);
+        CompletableFuture<Bytes> answer = follower.call(LEADER, Bytes.utf8("a"), TIMEOUT_NANOS, isReplaced::get);
         pass(1);
         assertThat(answer).isNotDone();
 
@@ -312,8 +296,7 @@ class ForwardedCallsTest {
 
         assertThat(failureOf(call(large))).hasMessageContaining("the size of forwarded calls");
         deliverAll();
-        assertThat(failureOf(call("x".repeat(follower.bytesMax() + 1))))
-                .hasMessageContaining("a forwarded call");
+        assertThat(failureOf(call("x".repeat(follower.bytesMax() + 1)))).hasMessageContaining("a forwarded call");
         CompletableFuture<Bytes> largest = call("x".repeat(follower.bytesMax()));
         deliverAll();
         assertThat(largest).isCompleted().isNotCompletedExceptionally();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.kv.KvLimits;
 import io.quorate.kv.program.Programs;
 import io.quorate.kv.protocol.KvCaller;
@@ -20,6 +19,7 @@ import io.quorate.server.kv.BatchWrites;
 import io.quorate.server.kv.Failures;
 import io.quorate.server.kv.MethodTable;
 import io.quorate.server.peer.TestPeers;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,8 +39,7 @@ class ForwardingServiceTest {
     private static final String DONE = "done";
     private static final String NOT_LEADER = "NOT_LEADER";
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final KvCaller CALLER =
-            new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
+    private static final KvCaller CALLER = new KvCaller(Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     private final List<String> asked = new ArrayList<>();
     private TestPeers peers;
@@ -57,31 +56,23 @@ class ForwardingServiceTest {
         peers = new TestPeers(directory);
         TestPeers.Peer node = peers.start(1, 0);
         forwarding = forwardingOf(node);
-        service =
-                new ForwardingService(
-                        new ForwardingService.GroupParts(
-                                () -> redirectsTo,
-                                () -> isBehind,
-                                new BatchWrites(
-                                        null,
-                                        null,
-                                        Programs.of(),
-                                        KvLimits.DEFAULT,
-                                        null,
-                                        node.scheduler()),
-                                forwarding,
-                                TIMEOUT.toNanos(),
-                                node.scheduler()),
-                        handlers("own"),
-                        member -> "");
+        service = new ForwardingService(
+                new ForwardingService.GroupParts(
+                        () -> redirectsTo,
+                        () -> isBehind,
+                        new BatchWrites(null, null, Programs.of(), KvLimits.DEFAULT, null, node.scheduler()),
+                        forwarding,
+                        TIMEOUT.toNanos(),
+                        node.scheduler()),
+                handlers("own"),
+                member -> "");
         startLeader();
         peers.advance(500);
     }
 
     private void startLeader() {
         MethodTable handlers = handlers("leader");
-        forwardingOf(peers.start(2, 0))
-                .serve(new PeerForwarding.Services(handlers, handlers, handlers));
+        forwardingOf(peers.start(2, 0)).serve(new PeerForwarding.Services(handlers, handlers, handlers));
     }
 
     private void restartLeaderWithoutItsReport() {
@@ -91,8 +82,7 @@ class ForwardingServiceTest {
 
     private static PeerForwarding forwardingOf(TestPeers.Peer node) {
         PeerForwarding forwarding =
-                new PeerForwarding(
-                        node.config(), 0, node.wire(), node.directory(), node.scheduler());
+                new PeerForwarding(node.config(), 0, node.wire(), node.directory(), node.scheduler());
         forwarding.start();
         return forwarding;
     }
@@ -100,20 +90,14 @@ class ForwardingServiceTest {
     private MethodTable handlers(String name) {
         MethodTable table = new MethodTable(new Failures(member -> ""));
         table.onCall(KvMethod.WRITE, request -> answer(name, KvMethod.WRITE));
-        for (KvMethod<?, ?> read :
-                List.of(
-                        KvMethod.GET,
-                        KvMethod.RANGE,
-                        KvMethod.QUERY,
-                        KvMethod.LIST_COLUMN_FAMILIES,
-                        KvMethod.READ_VERSION)) {
+        for (KvMethod<?, ?> read : List.of(
+                KvMethod.GET, KvMethod.RANGE, KvMethod.QUERY, KvMethod.LIST_COLUMN_FAMILIES, KvMethod.READ_VERSION)) {
             serve(table, name, read);
         }
         return table;
     }
 
-    private <Q extends Message, A extends Message> void serve(
-            MethodTable table, String name, KvMethod<Q, A> method) {
+    private <Q extends Message, A extends Message> void serve(MethodTable table, String name, KvMethod<Q, A> method) {
         table.onCall(method, request -> answer(name, method));
     }
 
@@ -122,16 +106,13 @@ class ForwardingServiceTest {
         String code = name.equals("own") ? ownAnswer : leadersAnswer;
         return code.equals(DONE)
                 ? CompletableFuture.completedFuture(method.reply())
-                : CompletableFuture.failedFuture(
-                        KvFailure.answer(
-                                ErrorDetail.newBuilder()
-                                        .setCode(code)
-                                        .setLeader(knownLeader)
-                                        .build()));
+                : CompletableFuture.failedFuture(KvFailure.answer(ErrorDetail.newBuilder()
+                        .setCode(code)
+                        .setLeader(knownLeader)
+                        .build()));
     }
 
-    private static <Q extends Message> CompletableFuture<String> call(
-            KvService at, KvMethod<Q, ?> method, Q request) {
+    private static <Q extends Message> CompletableFuture<String> call(KvService at, KvMethod<Q, ?> method, Q request) {
         return at.call(method, request)
                 .handle((reply, failure) ->
                         failure == null ? DONE : KvFailure.of(failure).detail().getCode())
@@ -275,8 +256,7 @@ class ForwardingServiceTest {
         return service.to(CALLER, () -> false);
     }
 
-    private static <Q extends Message> CompletableFuture<String> call(
-            KvService at, KvMethod<Q, ?> method) {
+    private static <Q extends Message> CompletableFuture<String> call(KvService at, KvMethod<Q, ?> method) {
         return call(at, method, method.request());
     }
 
@@ -319,10 +299,9 @@ class ForwardingServiceTest {
     void onlySomeReadsWaitForTheLeaderAndOnlyWhileItLeads() {
         KvService client = fallBehind();
         peers.lost = envelope -> true;
-        List<CompletableFuture<String>> reads =
-                Stream.generate(() -> call(client, KvMethod.GET))
-                        .limit(ForwardingService.LEADER_READS_MAX)
-                        .toList();
+        List<CompletableFuture<String>> reads = Stream.generate(() -> call(client, KvMethod.GET))
+                .limit(ForwardingService.LEADER_READS_MAX)
+                .toList();
         assertThat(asked).isEmpty();
         assertThat(call(client, KvMethod.GET)).isCompletedWithValue(DONE);
 
@@ -340,9 +319,7 @@ class ForwardingServiceTest {
     void fewerRangesWaitForTheLeader() {
         KvService client = fallBehind();
         peers.lost = envelope -> true;
-        for (int i = 0;
-                i < ForwardingService.LEADER_READS_MAX;
-                i += ForwardingService.READS_PER_RANGE) {
+        for (int i = 0; i < ForwardingService.LEADER_READS_MAX; i += ForwardingService.READS_PER_RANGE) {
             assertThat(call(client, KvMethod.RANGE)).isNotDone();
         }
         assertThat(call(client, KvMethod.RANGE)).isCompletedWithValue(DONE);

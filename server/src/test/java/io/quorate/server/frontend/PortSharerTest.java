@@ -11,13 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PortSharerTest {
-    private static final Membership MEMBERS =
-            new Membership(
-                    1,
-                    List.of(
-                            member(1, Member.Role.VOTER),
-                            member(2, Member.Role.VOTER),
-                            member(3, Member.Role.LEARNER)));
+    private static final Membership MEMBERS = new Membership(
+            1, List.of(member(1, Member.Role.VOTER), member(2, Member.Role.VOTER), member(3, Member.Role.LEARNER)));
 
     private static Member member(int id, Member.Role role) {
         return new Member(NodeId.of(id), "node-" + id, "", role);
@@ -26,9 +21,7 @@ class PortSharerTest {
     @Test
     void onlyVotersOfAReadyNamespaceServeAndOnlyUntilTheirMoveHasSettled() {
         Namespace.Builder entry =
-                Namespace.newBuilder()
-                        .addAllNodes(List.of(2, 3, 4))
-                        .setPhase(Namespace.Phase.MOVING);
+                Namespace.newBuilder().addAllNodes(List.of(2, 3, 4)).setPhase(Namespace.Phase.MOVING);
 
         assertThat(inService(entry)).isEmpty();
         assertThat(inService(entry.setReady(true))).containsExactly(1, 2);

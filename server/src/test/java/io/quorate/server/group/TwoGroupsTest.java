@@ -9,7 +9,6 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.Handshake;
 import io.quorate.api.Membership;
 import io.quorate.api.Providers;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
@@ -18,7 +17,6 @@ import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.TransportProvider;
-import io.quorate.support.OpenParts;
 import io.quorate.kv.KvStoreContext;
 import io.quorate.kv.KvStoreProvider;
 import io.quorate.kv.ProgramCall;
@@ -43,6 +41,8 @@ import io.quorate.server.peer.PeerExchange;
 import io.quorate.server.peer.TestPeers;
 import io.quorate.server.thread.Readers;
 import io.quorate.server.thread.ThreadScheduler;
+import io.quorate.support.OpenParts;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -69,7 +69,8 @@ class TwoGroupsTest {
     private final OpenParts open = new OpenParts();
     private final Map<String, Hosted> hosted = new HashMap<>();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @BeforeEach
     void startNodes() throws IOException {
@@ -97,8 +98,7 @@ class TwoGroupsTest {
         WriteRequest.Builder expiring = WriteRequest.newBuilder();
         ProgramCall call = TimeToLive.put("default", KEY, KEY, 1);
         expiring.getProgramCallBuilder().setProgram(call.program());
-        call.arguments()
-                .forEach(each -> expiring.getProgramCallBuilder().addArguments(proto(each)));
+        call.arguments().forEach(each -> expiring.getProgramCallBuilder().addArguments(proto(each)));
         write(2, SECOND, expiring);
         awaitValue(SECOND, Optional.empty());
         awaitValue(FIRST, Optional.of("first at 3"));
@@ -117,87 +117,60 @@ class TwoGroupsTest {
         open.add((AutoCloseable) scheduler::stop);
         StorageProvider memory = Providers.storages().named("memory");
         Path folder = directory.resolve("log-" + config.self());
-        Storage storage =
-                open.add(
-                        memory.open(
-                                new StorageContext(
-                                        config.cluster(),
-                                        config.self(),
-                                        "raft",
-                                        folder,
-                                        Settings.defaults(memory))));
+        Storage storage = open.add(memory.open(
+                new StorageContext(config.cluster(), config.self(), "raft", folder, Settings.defaults(memory))));
         Transport transport = open.add(transport(config, storage));
-        PeerDirectory peers =
-                new PeerDirectory(
-                        config.self(), Features.of(Programs.of(), true), transport, scheduler);
-        SharedParts node =
-                new SharedParts(
-                        config, transport, peers, () -> false, open.add(new Readers()), scheduler);
+        PeerDirectory peers = new PeerDirectory(config.self(), Features.of(Programs.of(), true), transport, scheduler);
+        SharedParts node = new SharedParts(config, transport, peers, () -> false, open.add(new Readers()), scheduler);
 
         Hosted first = host(node, storage, FIRST);
         Hosted second = host(node, storage, SECOND);
 
-        new PeerExchange(
-                        config, transport, peers, List.of(first.parts(), second.parts()), scheduler)
-                .start();
+        new PeerExchange(config, transport, peers, List.of(first.parts(), second.parts()), scheduler).start();
         transport.start();
     }
 
     private static Transport transport(NodeConfig config, Storage storage) {
         TransportProvider provider = Providers.transports().named("inmemory");
         TransportLimits limits = TransportLimits.DEFAULT;
-        return provider.create(
-                new TransportContext(
-                        new Handshake(
-                                config.cluster(),
-                                config.self(),
-                                storage.incarnation(),
-                                "raft",
-                                1,
-                                limits.payloadBytesMax()),
-                        config.members().get(config.self().value() - 1).address(),
-                        config.members(),
-                        limits,
-                        Settings.defaults(provider)));
+        return provider.create(new TransportContext(
+                new Handshake(
+                        config.cluster(), config.self(), storage.incarnation(), "raft", 1, limits.payloadBytesMax()),
+                config.members().get(config.self().value() - 1).address(),
+                config.members(),
+                limits,
+                Settings.defaults(provider)));
     }
 
     private Hosted host(SharedParts node, Storage storage, int number) {
         NodeConfig config = node.config();
         Engines engines = Engines.onClassPath(config::engineSettings);
         KvStoreProvider memory = KvStoreProvider.all().named("memory");
-        VersionedStore store =
-                new VersionedStore(
-                        memory.open(
-                                new KvStoreContext(
-                                        directory.resolve(address(config.self().value(), number)),
-                                        config.kvLimits(),
-                                        false,
-                                        Settings.defaults(memory))));
-        Group group =
-                open.add(
-                        GroupBuilder.of(
-                                        new EngineContext(
-                                                config.cluster(),
-                                                number,
-                                                0,
-                                                config.self(),
-                                                Membership.initial(config.members()),
-                                                node.transport(),
-                                                storage,
-                                                new KvStateMachine(store),
-                                                config.engineLimits(),
-                                                Settings.of(
-                                                        engines.needed("raft"),
-                                                        config.engineSettings("raft")),
-                                                Objects.hash(config.self(), number)),
-                                        "raft",
-                                        engines)
-                                .build());
+        VersionedStore store = new VersionedStore(memory.open(new KvStoreContext(
+                directory.resolve(address(config.self().value(), number)),
+                config.kvLimits(),
+                false,
+                Settings.defaults(memory))));
+        Group group = open.add(GroupBuilder.of(
+                        new EngineContext(
+                                config.cluster(),
+                                number,
+                                0,
+                                config.self(),
+                                Membership.initial(config.members()),
+                                node.transport(),
+                                storage,
+                                new KvStateMachine(store),
+                                config.engineLimits(),
+                                Settings.of(engines.needed("raft"), config.engineSettings("raft")),
+                                Objects.hash(config.self(), number)),
+                        "raft",
+                        engines)
+                .build());
         KvGroup parts = new KvGroup(node, number, group.engine(), store);
         MethodTable handlers = new MethodTable(new Failures(member -> ""));
         ForwardingService service = parts.forwardingFor(handlers, member -> "");
-        parts.peerForwarding()
-                .serve(new PeerForwarding.Services(handlers, service.localBatches(), handlers));
+        parts.peerForwarding().serve(new PeerForwarding.Services(handlers, service.localBatches(), handlers));
         group.start();
         parts.start();
         open.add((AutoCloseable) parts::stop);
@@ -217,10 +190,7 @@ class TwoGroupsTest {
 
     private void put(int node, int group, String value) {
         WriteRequest.Builder request = WriteRequest.newBuilder();
-        request.getPutBuilder()
-                .setColumnFamily("default")
-                .setKey(proto(KEY))
-                .setValue(ByteString.copyFromUtf8(value));
+        request.getPutBuilder().setColumnFamily("default").setKey(proto(KEY)).setValue(ByteString.copyFromUtf8(value));
         write(node, group, request);
     }
 
@@ -230,13 +200,18 @@ class TwoGroupsTest {
     }
 
     private static boolean succeeds(CompletionStage<?> call) {
-        return call.handle((reply, failure) -> failure == null).toCompletableFuture().join();
+        return call.handle((reply, failure) -> failure == null)
+                .toCompletableFuture()
+                .join();
     }
 
     private void awaitValue(int group, Optional<String> value) {
         for (int node : NODES) {
-            await(() ->
-                    at(node, group).store().get("default", KEY).map(Bytes::toUtf8).equals(value));
+            await(() -> at(node, group)
+                    .store()
+                    .get("default", KEY)
+                    .map(Bytes::toUtf8)
+                    .equals(value));
         }
     }
 

@@ -2,8 +2,8 @@ package io.quorate.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.Burst;
 import io.quorate.server.thread.ManualScheduler;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

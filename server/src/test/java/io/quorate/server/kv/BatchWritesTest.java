@@ -3,7 +3,6 @@ package io.quorate.server.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -39,6 +38,7 @@ import io.quorate.kv.v1.WriteRequest;
 import io.quorate.server.group.StandaloneEngine;
 import io.quorate.server.thread.ManualScheduler;
 import io.quorate.server.thread.Readers;
+import io.quorate.support.Burst;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,14 +79,12 @@ class BatchWritesTest {
             }
             PlainTable table = context.plainTable("t");
             Bytes key = Bytes.utf8("count");
-            int count =
-                    Integer.parseInt(table.get(key).map(Bytes::toUtf8).orElse("0"))
-                            + arguments.get(0).size();
+            int count = Integer.parseInt(table.get(key).map(Bytes::toUtf8).orElse("0"))
+                    + arguments.get(0).size();
             table.put(key, Bytes.utf8("" + count));
-            return Bytes.utf8(
-                    IntStream.rangeClosed(count - arguments.get(0).size() + 1, count)
-                            .mapToObj(each -> "" + each)
-                            .collect(Collectors.joining(",")));
+            return Bytes.utf8(IntStream.rangeClosed(count - arguments.get(0).size() + 1, count)
+                    .mapToObj(each -> "" + each)
+                    .collect(Collectors.joining(",")));
         }
 
         @Override
@@ -97,9 +95,7 @@ class BatchWritesTest {
         @Override
         public List<Bytes> split(Bytes reply, List<Integer> counts) {
             return BatchProgram.shares(
-                    List.of(reply.toUtf8().split(",", -1)),
-                    counts,
-                    share -> Bytes.utf8(String.join(",", share)));
+                    List.of(reply.toUtf8().split(",", -1)), counts, share -> Bytes.utf8(String.join(",", share)));
         }
     }
 
@@ -114,32 +110,28 @@ class BatchWritesTest {
             VersionedStore state = new VersionedStore(store, KeptWindow.DEFAULT, programs);
             this.store = store;
             this.machine = new KvStateMachine(state);
-            this.database =
-                    new ReplicatedDatabase(
-                            engine(),
-                            state,
-                            KvLimits.DEFAULT,
-                            new Readers(Runnable::run),
-                            scheduler,
-                            () -> 1,
-                            () -> 1,
-                            bytes -> Optional.empty());
-            WriteGate open =
-                    new WriteGate() {
-                        @Override
-                        public <T> CompletionStage<T> pass(Supplier<CompletionStage<T>> proposal) {
-                            return proposal.get();
-                        }
-                    };
-            this.writes =
-                    new BatchWrites(
-                            database,
-                            database,
-                            programs,
-                            KvLimits.DEFAULT,
-                            new BatchWrites.Proposing(
-                                    BatchWritesTest::command, members -> mayMerge, open),
-                            scheduler);
+            this.database = new ReplicatedDatabase(
+                    engine(),
+                    state,
+                    KvLimits.DEFAULT,
+                    new Readers(Runnable::run),
+                    scheduler,
+                    () -> 1,
+                    () -> 1,
+                    bytes -> Optional.empty());
+            WriteGate open = new WriteGate() {
+                @Override
+                public <T> CompletionStage<T> pass(Supplier<CompletionStage<T>> proposal) {
+                    return proposal.get();
+                }
+            };
+            this.writes = new BatchWrites(
+                    database,
+                    database,
+                    programs,
+                    KvLimits.DEFAULT,
+                    new BatchWrites.Proposing(BatchWritesTest::command, members -> mayMerge, open),
+                    scheduler);
             running.add(this);
         }
 
@@ -151,35 +143,25 @@ class BatchWritesTest {
 
     private static KvStore emptyStore() {
         KvStoreProvider memory = new MemoryKvStoreProvider();
-        return memory.open(
-                new KvStoreContext(
-                        Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
+        return memory.open(new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
     }
 
     private static CompletionStage<KvCommand.Run> command(ProgramCall call) {
-        return CompletableFuture.completedStage(
-                LimitedCall.of(
-                        new KvCommand.Run(
-                                new ProgramId(call.program(), 1),
-                                call.arguments(),
-                                KvLimits.DEFAULT,
-                                List.of())));
+        return CompletableFuture.completedStage(LimitedCall.of(
+                new KvCommand.Run(new ProgramId(call.program(), 1), call.arguments(), KvLimits.DEFAULT, List.of())));
     }
 
     private ConsensusEngine engine() {
         ConsensusEngine rest =
-                new StandaloneEngine(
-                        NodeId.of(1), 0, new KvStateMachine(new VersionedStore(emptyStore())));
+                new StandaloneEngine(NodeId.of(1), 0, new KvStateMachine(new VersionedStore(emptyStore())));
         rest.start();
         engines.add(rest);
-        return (ConsensusEngine)
-                Proxy.newProxyInstance(
-                        getClass().getClassLoader(),
-                        new Class<?>[] {ConsensusEngine.class},
-                        (proxy, method, arguments) ->
-                                method.getName().equals("propose")
-                                        ? decide((Bytes) arguments[0])
-                                        : method.invoke(rest, arguments));
+        return (ConsensusEngine) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ConsensusEngine.class},
+                (proxy, method, arguments) -> method.getName().equals("propose")
+                        ? decide((Bytes) arguments[0])
+                        : method.invoke(rest, arguments));
     }
 
     @AfterEach
@@ -190,25 +172,21 @@ class BatchWritesTest {
     private CompletionStage<ProposalResult> decide(Bytes command) {
         log.add(KvCommandCodec.decode(command));
         List<Decision> decision = List.of(new Decision(log.size(), 1, command));
-        List<Bytes> results =
-                running.stream().map(node -> node.machine.apply(decision).get(0)).toList();
+        List<Bytes> results = running.stream()
+                .map(node -> node.machine.apply(decision).get(0))
+                .toList();
         assertThat(results).containsOnly(results.get(0));
-        return CompletableFuture.completedStage(
-                new ProposalResult.Decided(log.size(), 1, results.get(0)));
+        return CompletableFuture.completedStage(new ProposalResult.Decided(log.size(), 1, results.get(0)));
     }
 
     private WriteRequest firstOfNewSession(String requests) {
-        long session =
-                leader.database
-                        .execute(new KvCommand.OpenSession(60_000), Optional.empty())
-                        .toCompletableFuture()
-                        .join();
-        WriteRequest.Builder write =
-                WriteRequest.newBuilder()
-                        .setSession(SessionCall.newBuilder().setSession(session).setSequence(1));
-        write.getProgramCallBuilder()
-                .setProgram("counter")
-                .addArguments(ByteString.copyFromUtf8(requests));
+        long session = leader.database
+                .execute(new KvCommand.OpenSession(60_000), Optional.empty())
+                .toCompletableFuture()
+                .join();
+        WriteRequest.Builder write = WriteRequest.newBuilder()
+                .setSession(SessionCall.newBuilder().setSession(session).setSequence(1));
+        write.getProgramCallBuilder().setProgram("counter").addArguments(ByteString.copyFromUtf8(requests));
         return write.build();
     }
 
@@ -217,19 +195,15 @@ class BatchWritesTest {
         return leader.writes
                 .service(new Failures(member -> ""))
                 .call(KvMethod.WRITE, request)
-                .exceptionallyCompose(
-                        failure -> origin.writes.recover(request, KvFailure.of(failure)))
-                .handle((reply, failure) ->
-                        failure == null
-                                ? reply.getReply().toStringUtf8()
-                                : describe(KvFailure.of(failure).detail()))
+                .exceptionallyCompose(failure -> origin.writes.recover(request, KvFailure.of(failure)))
+                .handle((reply, failure) -> failure == null
+                        ? reply.getReply().toStringUtf8()
+                        : describe(KvFailure.of(failure).detail()))
                 .toCompletableFuture();
     }
 
     private static String describe(ErrorDetail why) {
-        return why.getCode()
-                + (why.getOutcomeUnknown() ? ", unknown" : "")
-                + (why.getRecorded() ? ", final" : "");
+        return why.getCode() + (why.getOutcomeUnknown() ? ", unknown" : "") + (why.getRecorded() ? ", final" : "");
     }
 
     private List<String> together(WriteRequest... requests) {
@@ -237,8 +211,7 @@ class BatchWritesTest {
         write(follower, firstOfNewSession("")).join();
         firstMeasured = log.size();
         List<CompletableFuture<String>> replies = new ArrayList<>();
-        Burst.run(() ->
-                Stream.of(requests).forEach(request -> replies.add(write(follower, request))));
+        Burst.run(() -> Stream.of(requests).forEach(request -> replies.add(write(follower, request))));
         return replies.stream().map(CompletableFuture::join).toList();
     }
 
@@ -253,8 +226,7 @@ class BatchWritesTest {
 
     @Test
     void writesThatArriveTogetherShareAnEntry() {
-        assertThat(together(firstOfNewSession("ab"), firstOfNewSession("c")))
-                .containsExactly("1,2", "3");
+        assertThat(together(firstOfNewSession("ab"), firstOfNewSession("c"))).containsExactly("1,2", "3");
         assertThat(proposedPrograms()).containsExactly(MergedCall.ID);
     }
 
@@ -262,8 +234,7 @@ class BatchWritesTest {
     void nothingIsMergedUntilAllMembersCanApplyIt() {
         mayMerge = false;
 
-        assertThat(together(firstOfNewSession("ab"), firstOfNewSession("c")))
-                .containsExactly("1,2", "3");
+        assertThat(together(firstOfNewSession("ab"), firstOfNewSession("c"))).containsExactly("1,2", "3");
         assertThat(proposedPrograms()).containsExactly(LimitedCall.ID, LimitedCall.ID);
     }
 
@@ -292,32 +263,24 @@ class BatchWritesTest {
         write(follower, request).join();
         leader = leader.restarted();
 
-        assertThat(write(follower.restarted(), request).join())
-                .isEqualTo("OUTCOME_UNKNOWN, unknown, final");
+        assertThat(write(follower.restarted(), request).join()).isEqualTo("OUTCOME_UNKNOWN, unknown, final");
         assertThat(write(leader, firstOfNewSession("b")).join()).isEqualTo("2");
     }
 
     @Test
     void aFullDiskRefusesOnlyTheMergedWriteThatAddsData() {
-        leader.database.screenWrites(
-                Optional.of(
-                        new WriteScreen() {
-                            @Override
-                            public <T> CompletionStage<T> pass(
-                                    KvCommand command,
-                                    int bytes,
-                                    Supplier<CompletionStage<T>> proposal) {
-                                return command.action() instanceof KvCommand.Run run
-                                                && run.arguments()
-                                                        .get(run.arguments().size() - 1)
-                                                        .toUtf8()
-                                                        .contains("+")
-                                        ? CompletableFuture.failedStage(
-                                                new ConsensusError.DiskFull("no space")
-                                                        .asException())
-                                        : proposal.get();
-                            }
-                        }));
+        leader.database.screenWrites(Optional.of(new WriteScreen() {
+            @Override
+            public <T> CompletionStage<T> pass(KvCommand command, int bytes, Supplier<CompletionStage<T>> proposal) {
+                return command.action() instanceof KvCommand.Run run
+                                && run.arguments()
+                                        .get(run.arguments().size() - 1)
+                                        .toUtf8()
+                                        .contains("+")
+                        ? CompletableFuture.failedStage(new ConsensusError.DiskFull("no space").asException())
+                        : proposal.get();
+            }
+        }));
 
         assertThat(together(firstOfNewSession("a"), firstOfNewSession("+"), firstOfNewSession("b")))
                 .containsExactly("1", "DISK_FULL", "2");

@@ -56,8 +56,7 @@ class CommandCheckTest {
     @ValueSource(ints = {-1, 0, 1})
     void bytesOfATransactionHaveTheirLimit(int above) {
         List<Mutation> mutations =
-                new ArrayList<>(
-                        Collections.nCopies(12, new Mutation.Put("default", bytes(8), bytes(8))));
+                new ArrayList<>(Collections.nCopies(12, new Mutation.Put("default", bytes(8), bytes(8))));
         int present = check.encoded(command(blind(mutations))).size();
         int overhead = 1 + 4 + "default".length() + 4 + 1 + 4;
         int bytesLeft = LIMITS.commandBytesMax() - present - overhead;
@@ -70,10 +69,8 @@ class CommandCheckTest {
     void aCommandAboveTheUsualPayloadNeedsAllMembersToReceiveIt() {
         KvLimits largest = new KvLimits(8, 8 << 20, 16 << 20);
         CommandCheck mixed = new CommandCheck(largest, bytes -> Optional.of(NodeId.of(3)));
-        KvCommand fitting =
-                command(Transaction.blind(new Mutation.Put("cf", bytes(1), bytes(7 << 20))));
-        KvCommand larger =
-                command(Transaction.blind(new Mutation.Put("cf", bytes(1), bytes(8 << 20))));
+        KvCommand fitting = command(Transaction.blind(new Mutation.Put("cf", bytes(1), bytes(7 << 20))));
+        KvCommand larger = command(Transaction.blind(new Mutation.Put("cf", bytes(1), bytes(8 << 20))));
 
         assertThat(mixed.encoded(fitting).size()).isGreaterThan(7 << 20);
         assertThatThrownBy(() -> mixed.encoded(larger))
@@ -83,16 +80,14 @@ class CommandCheckTest {
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1})
     void rangesOfATransactionHaveTheirLimit(int above) {
-        CommandCheck generous =
-                new CommandCheck(new KvLimits(8, 16, 1 << 20), bytes -> Optional.empty());
+        CommandCheck generous = new CommandCheck(new KvLimits(8, 16, 1 << 20), bytes -> Optional.empty());
         KeyRange range = KeyRange.point("cf", bytes(1));
         int half = KvLimits.CONFLICT_RANGES_MAX / 2;
-        Transaction transaction =
-                new Transaction(
-                        OptionalLong.of(1),
-                        Collections.nCopies(half, range),
-                        Collections.nCopies(half + above, range),
-                        List.of());
+        Transaction transaction = new Transaction(
+                OptionalLong.of(1),
+                Collections.nCopies(half, range),
+                Collections.nCopies(half + above, range),
+                List.of());
         if (above <= 0) {
             assertThat(generous.encoded(command(transaction)).isEmpty()).isFalse();
         } else {

@@ -27,8 +27,7 @@ class ExpiryReadsTest {
     /** The clock of the node is an hour past the key's deadline. */
     private final ManualScheduler scheduler = new ManualScheduler(0);
 
-    private final ExpiryReads reads =
-            new ExpiryReads(store, KvLimits.DEFAULT, () -> 3_600_100, scheduler);
+    private final ExpiryReads reads = new ExpiryReads(store, KvLimits.DEFAULT, () -> 3_600_100, scheduler);
 
     @BeforeEach
     void putAKeyThatExpires() {
@@ -45,9 +44,8 @@ class ExpiryReadsTest {
     void readsOfAnOverdueKeyWaitForTheTick() {
         assertThat(get(Bytes.utf8("other"))).isDone();
         CompletableFuture<Optional<Bytes>> value = get(KEY);
-        CompletableFuture<Long> version =
-                reads.readVersion(ReadMode.LINEARIZABLE, ExpiryReadsTest::atOnce)
-                        .toCompletableFuture();
+        CompletableFuture<Long> version = reads.readVersion(ReadMode.LINEARIZABLE, ExpiryReadsTest::atOnce)
+                .toCompletableFuture();
 
         apply(new KvCommand.EndSession(0), 100);
         apply(new KvCommand.Tick(), 100);
@@ -77,10 +75,7 @@ class ExpiryReadsTest {
     }
 
     private void apply(KvCommand.Action action, long time) {
-        store.apply(
-                List.of(
-                        new PositionedCommand(
-                                store.appliedPosition() + 1,
-                                new KvCommand(action, Optional.empty(), time))));
+        store.apply(List.of(
+                new PositionedCommand(store.appliedPosition() + 1, new KvCommand(action, Optional.empty(), time))));
     }
 }

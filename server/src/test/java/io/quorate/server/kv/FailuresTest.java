@@ -13,8 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class FailuresTest {
 
-    private static final Member LEADER =
-            new Member(NodeId.of(3), "db3:7001", "db3:50051", Member.Role.VOTER);
+    private static final Member LEADER = new Member(NodeId.of(3), "db3:7001", "db3:50051", Member.Role.VOTER);
 
     @Test
     void onlyAViolatedInvariantHasThatReason() {
@@ -33,7 +32,8 @@ class FailuresTest {
     @Test
     void clientsGetTheAddressForClients() {
         ConsensusError error = new ConsensusError.NotLeader(Optional.of(LEADER));
-        ErrorDetail detail = new Failures(Member::clientAddress).of(error.asException()).detail();
+        ErrorDetail detail =
+                new Failures(Member::clientAddress).of(error.asException()).detail();
         assertThat(detail.getLeaderClientAddress()).isEqualTo("db3:50051");
         assertThat(detail.getMessage()).contains("node 3 at db3:50051").doesNotContain("7001");
     }

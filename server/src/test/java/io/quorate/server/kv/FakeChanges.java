@@ -25,10 +25,9 @@ import java.util.function.Function;
 final class FakeChanges implements KvDatabase {
 
     private final List<Runnable> listeners = new ArrayList<>();
-    private Function<ChangeQuery, CompletionStage<ChangePage>> answer =
-            query -> {
-                throw new AssertionError("the test has prepared no answer");
-            };
+    private Function<ChangeQuery, CompletionStage<ChangePage>> answer = query -> {
+        throw new AssertionError("the test has prepared no answer");
+    };
 
     /** What the applying thread has left in memory. */
     Optional<ChangePage> inMemory = Optional.empty();
@@ -73,8 +72,7 @@ final class FakeChanges implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<Optional<Bytes>> snapshotGet(
-            String columnFamily, Bytes key, long version, ReadMode mode) {
+    public CompletionStage<Optional<Bytes>> snapshotGet(String columnFamily, Bytes key, long version, ReadMode mode) {
         throw new UnsupportedOperationException();
     }
 
@@ -84,8 +82,7 @@ final class FakeChanges implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<RangeResult> snapshotRange(
-            RangeQuery query, long version, ReadMode mode) {
+    public CompletionStage<RangeResult> snapshotRange(RangeQuery query, long version, ReadMode mode) {
         throw new UnsupportedOperationException();
     }
 
@@ -108,8 +105,7 @@ final class FakeChanges implements KvDatabase {
     public void close() {}
 
     @Override
-    public CompletionStage<KvOutcome.Replied> run(
-            KvCommand.Run run, Optional<SessionCall> session) {
+    public CompletionStage<KvOutcome.Replied> run(KvCommand.Run run, Optional<SessionCall> session) {
         throw new UnsupportedOperationException();
     }
 

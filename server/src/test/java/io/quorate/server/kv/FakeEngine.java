@@ -80,10 +80,7 @@ public class FakeEngine implements ConsensusEngine {
                 0,
                 0,
                 0,
-                Membership.initial(
-                        List.of(
-                                Member.voter(NodeId.of(1), "n1"),
-                                Member.voter(NodeId.of(2), "n2"))),
+                Membership.initial(List.of(Member.voter(NodeId.of(1), "n1"), Member.voter(NodeId.of(2), "n2"))),
                 List.of(),
                 Optional.empty());
     }

@@ -41,13 +41,8 @@ public final class FakeKvStore implements KvStore {
 
     public FakeKvStore() {
         KvStoreProvider provider = KvStoreProvider.all().named("memory");
-        memory =
-                provider.open(
-                        new KvStoreContext(
-                                Path.of("unused"),
-                                KvLimits.DEFAULT,
-                                true,
-                                Settings.defaults(provider)));
+        memory = provider.open(
+                new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, true, Settings.defaults(provider)));
     }
 
     @Override
@@ -95,20 +90,19 @@ public final class FakeKvStore implements KvStore {
             throw new UncheckedIOException(e);
         }
         held.incrementAndGet();
-        return Optional.of(
-                new HeldState() {
-                    @Override
-                    public <T> T read(Function<KvView, T> query) {
-                        beforeHeldRead.run();
-                        return copy.read(query);
-                    }
+        return Optional.of(new HeldState() {
+            @Override
+            public <T> T read(Function<KvView, T> query) {
+                beforeHeldRead.run();
+                return copy.read(query);
+            }
 
-                    @Override
-                    public void close() {
-                        copy.close();
-                        held.decrementAndGet();
-                    }
-                });
+            @Override
+            public void close() {
+                copy.close();
+                held.decrementAndGet();
+            }
+        });
     }
 
     @Override

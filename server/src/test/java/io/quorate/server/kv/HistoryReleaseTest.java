@@ -20,8 +20,7 @@ class HistoryReleaseTest {
 
     private static final int SMALL = 5_000;
 
-    private final VersionedStore store =
-            new VersionedStore(new FakeKvStore(), new KeptWindow(1 << 20, 1 << 20));
+    private final VersionedStore store = new VersionedStore(new FakeKvStore(), new KeptWindow(1 << 20, 1 << 20));
     private final StandaloneStore standalone = StandaloneStore.of(store, KvLimits.DEFAULT);
     private final ReplicatedDatabase database = standalone.database();
     private final ThreadScheduler scheduler = new ThreadScheduler();
@@ -34,17 +33,17 @@ class HistoryReleaseTest {
 
     /** Overwrites a few keys many times. */
     private void write(int times, int size) {
-        CompletableFuture.allOf(
-                        IntStream.range(0, times)
-                                .mapToObj(i -> put("k" + i % 10, (byte) i, size))
-                                .toArray(CompletableFuture[]::new))
+        CompletableFuture.allOf(IntStream.range(0, times)
+                        .mapToObj(i -> put("k" + i % 10, (byte) i, size))
+                        .toArray(CompletableFuture[]::new))
                 .join();
     }
 
     private CompletableFuture<Long> put(String key, byte fill, int size) {
         byte[] value = new byte[size];
         Arrays.fill(value, fill);
-        return database.write(new KvOperation.Put("default", Bytes.utf8(key), Bytes.wrap(value))).toCompletableFuture();
+        return database.write(new KvOperation.Put("default", Bytes.utf8(key), Bytes.wrap(value)))
+                .toCompletableFuture();
     }
 
     /** Large values push all small ones out of the window at once. */

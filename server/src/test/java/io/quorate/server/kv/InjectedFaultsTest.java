@@ -53,8 +53,7 @@ class InjectedFaultsTest {
         faults.set(fault(Fault.Kind.CONFLICT, null, 1));
 
         for (Fault.Operation operation : Fault.Operation.values()) {
-            assertThat(faults.next(operation).isPresent())
-                    .isEqualTo(operation == Fault.Operation.COMMIT);
+            assertThat(faults.next(operation).isPresent()).isEqualTo(operation == Fault.Operation.COMMIT);
         }
         assertThatThrownBy(() -> fault(Fault.Kind.CONFLICT, Fault.Operation.GET, 1))
                 .isInstanceOf(KvException.class)

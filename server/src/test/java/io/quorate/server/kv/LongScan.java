@@ -34,8 +34,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process in which a client reads many keys, which the node generates as they are read. So its
- * memory is that of the parts in transit.
+ * A process in which a client reads many keys, which the node generates as they are read. So its memory is that of the
+ * parts in transit.
  */
 final class LongScan {
 
@@ -63,14 +63,9 @@ final class LongScan {
 
     private String over(String protocol) {
         KvFrontEnd node =
-                KvProtocol.all()
-                        .named(protocol)
-                        .serve(new FrontEndContext("localhost:0", 1 << 20, new Service()));
-        KvClientConfig config =
-                new KvClientConfig(List.of(node.address()), Duration.ofSeconds(60), true, protocol);
-        RangeQuery all =
-                new RangeQuery(
-                        "default", key(0), Optional.of(key(KEYS)), Integer.MAX_VALUE, false, false);
+                KvProtocol.all().named(protocol).serve(new FrontEndContext("localhost:0", 1 << 20, new Service()));
+        KvClientConfig config = new KvClientConfig(List.of(node.address()), Duration.ofSeconds(60), true, protocol);
+        RangeQuery all = new RangeQuery("default", key(0), Optional.of(key(KEYS)), Integer.MAX_VALUE, false, false);
         long count = 0;
         long bytes = 0;
         try (KvClient client = KvClient.create(config);
@@ -127,15 +122,11 @@ final class LongScan {
 
     /** A database with all keys, each made when it is read. */
     private KvDatabase database() {
-        return (KvDatabase)
-                Proxy.newProxyInstance(
-                        LongScan.class.getClassLoader(),
-                        new Class<?>[] {KvDatabase.class},
-                        (self, method, values) -> {
-                            require(method.getName().equals("snapshotRange"), method.getName());
-                            return CompletableFuture.supplyAsync(
-                                    () -> range((RangeQuery) values[0]));
-                        });
+        return (KvDatabase) Proxy.newProxyInstance(
+                LongScan.class.getClassLoader(), new Class<?>[] {KvDatabase.class}, (self, method, values) -> {
+                    require(method.getName().equals("snapshotRange"), method.getName());
+                    return CompletableFuture.supplyAsync(() -> range((RangeQuery) values[0]));
+                });
     }
 
     private final class Service implements KvService {
@@ -143,40 +134,34 @@ final class LongScan {
         // The only call asks for a version.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             require(method == KvMethod.READ_VERSION, method.name());
-            return (CompletionStage<A>)
-                    CompletableFuture.completedFuture(
-                            ReadVersionReply.newBuilder().setVersion(1).build());
+            return (CompletionStage<A>) CompletableFuture.completedFuture(
+                    ReadVersionReply.newBuilder().setVersion(1).build());
         }
 
         // The only streams are ranges.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             require(method == KvMethod.RANGE_STREAM, method.name());
             RangeRequest range = (RangeRequest) request;
-            RangeStream stream =
-                    new RangeStream(
-                            database(),
-                            new RangeQuery(
-                                    range.getColumnFamily(),
-                                    Bytes.wrap(range.getBegin().toByteArray()),
-                                    Optional.of(Bytes.wrap(range.getEnd().toByteArray())),
-                                    1_000,
-                                    false,
-                                    false),
-                            range.getLimit() == 0
-                                    ? Long.MAX_VALUE
-                                    : Integer.toUnsignedLong(range.getLimit()),
-                            OptionalLong.of(range.getVersion()),
-                            ReadMode.LINEARIZABLE,
-                            (KvSink<RangeReply>) sink,
-                            new Failures(member -> ""),
-                            new HoldDeadline(System::nanoTime),
-                            Runnable::run);
+            RangeStream stream = new RangeStream(
+                    database(),
+                    new RangeQuery(
+                            range.getColumnFamily(),
+                            Bytes.wrap(range.getBegin().toByteArray()),
+                            Optional.of(Bytes.wrap(range.getEnd().toByteArray())),
+                            1_000,
+                            false,
+                            false),
+                    range.getLimit() == 0 ? Long.MAX_VALUE : Integer.toUnsignedLong(range.getLimit()),
+                    OptionalLong.of(range.getVersion()),
+                    ReadMode.LINEARIZABLE,
+                    (KvSink<RangeReply>) sink,
+                    new Failures(member -> ""),
+                    new HoldDeadline(System::nanoTime),
+                    Runnable::run);
             stream.wake();
             return stream;
         }

@@ -61,8 +61,7 @@ class RangeStreamTest {
 
     private final FakeKvStore store = new FakeKvStore();
     private final StandaloneStore standalone =
-            StandaloneStore.of(
-                    new VersionedStore(store, new KeptWindow(100, 1 << 20)), KvLimits.DEFAULT);
+            StandaloneStore.of(new VersionedStore(store, new KeptWindow(100, 1 << 20)), KvLimits.DEFAULT);
     private final ReplicatedDatabase database = standalone.database();
     private final Room sink = new Room();
     private final AtomicLong clock = new AtomicLong();
@@ -74,7 +73,9 @@ class RangeStreamTest {
 
     private void write(int count) {
         for (int i = 0; i < count; i++) {
-            database.write(new KvOperation.Put("default", Bytes.utf8("k" + i), Bytes.EMPTY)).toCompletableFuture().join();
+            database.write(new KvOperation.Put("default", Bytes.utf8("k" + i), Bytes.EMPTY))
+                    .toCompletableFuture()
+                    .join();
         }
     }
 
@@ -114,9 +115,7 @@ class RangeStreamTest {
         assertThat(sink.parts).hasSize(3);
         assertThat(sink.ended).isTrue();
         assertThat(sink.parts).extracting(RangeReply::getVersion).containsOnly(2_500L);
-        assertThat(sink.parts)
-                .extracting(RangeReply::getHasMore)
-                .containsExactly(true, true, false);
+        assertThat(sink.parts).extracting(RangeReply::getHasMore).containsExactly(true, true, false);
         stream.wake();
         assertThat(sink.parts).hasSize(3);
     }
@@ -127,16 +126,16 @@ class RangeStreamTest {
         sink.capacity = 1;
         stream.wake();
         for (int i = 0; i < 2_500; i++) {
-            database.write(new KvOperation.Delete("default", Bytes.utf8("k" + i))).toCompletableFuture().join();
+            database.write(new KvOperation.Delete("default", Bytes.utf8("k" + i)))
+                    .toCompletableFuture()
+                    .join();
         }
         assertThat(store.held).hasValue(1);
         sink.capacity = 5;
         stream.wake();
 
         assertThat(sink.ended).isTrue();
-        assertThat(sink.parts)
-                .extracting(RangeReply::getEntriesCount)
-                .containsExactly(1_000, 1_000, 500);
+        assertThat(sink.parts).extracting(RangeReply::getEntriesCount).containsExactly(1_000, 1_000, 500);
         assertThat(sink.parts).extracting(RangeReply::getVersion).containsOnly(2_500L);
         assertThat(store.held).hasValue(0);
     }
@@ -147,10 +146,9 @@ class RangeStreamTest {
         RangeStream stream = stream();
         sink.capacity = 1;
         stream.wake();
-        store.beforeHeldRead =
-                () -> {
-                    throw new UncheckedIOException(new IOException("it has ended"));
-                };
+        store.beforeHeldRead = () -> {
+            throw new UncheckedIOException(new IOException("it has ended"));
+        };
         requireTheRest(stream);
     }
 
@@ -199,9 +197,7 @@ class RangeStreamTest {
         sink.capacity = 5;
         stream.wake();
         assertThat(sink.ended).isTrue();
-        assertThat(sink.parts)
-                .extracting(RangeReply::getEntriesCount)
-                .containsExactly(1_000, 1_000, 500);
+        assertThat(sink.parts).extracting(RangeReply::getEntriesCount).containsExactly(1_000, 1_000, 500);
         assertThat(store.held).hasValue(0);
     }
 

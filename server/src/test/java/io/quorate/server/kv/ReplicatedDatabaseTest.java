@@ -40,8 +40,7 @@ import org.junit.jupiter.api.Test;
 
 class ReplicatedDatabaseTest {
 
-    private static final KvOperation PUT =
-            new KvOperation.Put("default", Bytes.utf8("key"), Bytes.utf8("value"));
+    private static final KvOperation PUT = new KvOperation.Put("default", Bytes.utf8("key"), Bytes.utf8("value"));
 
     private final FakeEngine engine = new FakeEngine();
     private final FakeKvStore store = new FakeKvStore();
@@ -72,15 +71,13 @@ class ReplicatedDatabaseTest {
     void writesOfAStandaloneNodeBuildNoStatus() {
         AtomicInteger statuses = new AtomicInteger();
         try (StandaloneStore standalone = StandaloneStore.of(versions, KvLimits.DEFAULT)) {
-            LeaderLookup leadership =
-                    new LeaderLookup(
-                            new FakeEngine() {
-                                @Override
-                                public EngineStatus status() {
-                                    statuses.incrementAndGet();
-                                    return standalone.engine().status();
-                                }
-                            });
+            LeaderLookup leadership = new LeaderLookup(new FakeEngine() {
+                @Override
+                public EngineStatus status() {
+                    statuses.incrementAndGet();
+                    return standalone.engine().status();
+                }
+            });
             statuses.set(0);
 
             assertThat(leadership.otherLeader()).isEmpty();
@@ -124,14 +121,13 @@ class ReplicatedDatabaseTest {
 
     @Test
     void commandBeyondALimitIsNotProposed() {
-        for (KvOperation operation :
-                List.of(
-                        new KvOperation.Put("default", Bytes.EMPTY, Bytes.EMPTY),
-                        new KvOperation.Put("default", Bytes.utf8("too long!"), Bytes.EMPTY),
-                        new KvOperation.Put("default", Bytes.utf8("k"), Bytes.utf8("too long!")),
-                        new KvOperation.Delete("default", Bytes.EMPTY),
-                        new KvOperation.Put("x".repeat(65), Bytes.utf8("k"), Bytes.EMPTY),
-                        new KvOperation.DropColumnFamily("x".repeat(65)))) {
+        for (KvOperation operation : List.of(
+                new KvOperation.Put("default", Bytes.EMPTY, Bytes.EMPTY),
+                new KvOperation.Put("default", Bytes.utf8("too long!"), Bytes.EMPTY),
+                new KvOperation.Put("default", Bytes.utf8("k"), Bytes.utf8("too long!")),
+                new KvOperation.Delete("default", Bytes.EMPTY),
+                new KvOperation.Put("x".repeat(65), Bytes.utf8("k"), Bytes.EMPTY),
+                new KvOperation.DropColumnFamily("x".repeat(65)))) {
             assertThat(failureOf(database.write(operation))).isInstanceOf(KvException.class);
         }
         assertThat(engine.proposed).isEmpty();
@@ -167,10 +163,9 @@ class ReplicatedDatabaseTest {
             assertThat(held.range(all).toCompletableFuture().join().entries()).hasSize(1);
             store.beforeHeldRead = () -> database.refuse(new ConsensusError.Closed());
             assertThat(failureOf(held.range(all))).as("refused meanwhile").isNotNull();
-            store.beforeHeldRead =
-                    () -> {
-                        throw new AssertionError("it is read");
-                    };
+            store.beforeHeldRead = () -> {
+                throw new AssertionError("it is read");
+            };
             assertThat(failureOf(held.range(all))).isInstanceOf(ConsensusException.class);
         }
     }
@@ -185,7 +180,8 @@ class ReplicatedDatabaseTest {
 
     private static Throwable failureOf(CompletionStage<?> stage) {
         try {
-            throw new AssertionError("it succeeded with " + stage.toCompletableFuture().join());
+            throw new AssertionError(
+                    "it succeeded with " + stage.toCompletableFuture().join());
         } catch (CompletionException e) {
             return e.getCause();
         }
@@ -194,11 +190,10 @@ class ReplicatedDatabaseTest {
     @Test
     void followerNamesTheLeaderWithoutProposing() {
         engine.leader = Optional.of(NodeId.of(2));
-        assertThat(
-                        database.write(PUT)
-                                .toCompletableFuture()
-                                .handle((version, failure) -> failure)
-                                .join())
+        assertThat(database.write(PUT)
+                        .toCompletableFuture()
+                        .handle((version, failure) -> failure)
+                        .join())
                 .hasMessageContaining("node 2");
         assertThat(engine.proposed).isEmpty();
     }

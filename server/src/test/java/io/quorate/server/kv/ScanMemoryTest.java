@@ -16,13 +16,8 @@ class ScanMemoryTest {
     /** The data is larger than the memory of the process. */
     @Test
     void manyKeysGoThroughASmallHeap() throws IOException, InterruptedException {
-        List<String> command =
-                SameJava.command(
-                        LongScan.class,
-                        "-Xms40m",
-                        "-Xmx40m",
-                        "-XX:MaxDirectMemorySize=32m",
-                        "-XX:+ExitOnOutOfMemoryError");
+        List<String> command = SameJava.command(
+                LongScan.class, "-Xms40m", "-Xmx40m", "-XX:MaxDirectMemorySize=32m", "-XX:+ExitOnOutOfMemoryError");
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();

@@ -2,9 +2,9 @@ package io.quorate.server.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadResult;
+import io.quorate.support.Burst;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,9 +31,8 @@ class SharedReadsTest {
     private List<CompletableFuture<Long>> read(int count) {
         List<CompletableFuture<Long>> begun = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            begun.add(
-                    reads.read(readIndex -> ((ReadResult.Ready) readIndex).position())
-                            .toCompletableFuture());
+            begun.add(reads.read(readIndex -> ((ReadResult.Ready) readIndex).position())
+                    .toCompletableFuture());
         }
         return begun;
     }
@@ -65,9 +64,7 @@ class SharedReadsTest {
         Burst.run(() -> together.addAll(read(10)));
         asked.remove().complete(ReadResult.Ready.at(1));
 
-        assertThat(together)
-                .hasSize(10)
-                .allSatisfy(read -> assertThat(read).isCompletedWithValue(1L));
+        assertThat(together).hasSize(10).allSatisfy(read -> assertThat(read).isCompletedWithValue(1L));
         assertThat(asked).isEmpty();
     }
 
@@ -99,12 +96,10 @@ class SharedReadsTest {
 
     @Test
     void eachReadFailsByItself() {
-        CompletableFuture<?> broken =
-                reads.read(
-                                readIndex -> {
-                                    throw new ConsensusError.Closed().asException();
-                                })
-                        .toCompletableFuture();
+        CompletableFuture<?> broken = reads.read(readIndex -> {
+                    throw new ConsensusError.Closed().asException();
+                })
+                .toCompletableFuture();
         asked.remove().complete(ReadResult.Ready.at(1));
         assertThat(broken).isCompletedExceptionally();
         CompletableFuture<Long> next = read(1).get(0);
@@ -114,28 +109,25 @@ class SharedReadsTest {
 
     @Test
     void readsFailWhenTheEngineCannotBeAsked() {
-        SharedReads broken =
-                new SharedReads(
-                        () -> {
-                            throw new IllegalStateException("closed");
-                        },
-                        Runnable::run,
-                        () -> 0);
+        SharedReads broken = new SharedReads(
+                () -> {
+                    throw new IllegalStateException("closed");
+                },
+                Runnable::run,
+                () -> 0);
         for (int i = 0; i < 10; i++) {
-            assertThat(broken.read(readIndex -> 1).toCompletableFuture())
-                    .isCompletedExceptionally();
+            assertThat(broken.read(readIndex -> 1).toCompletableFuture()).isCompletedExceptionally();
         }
     }
 
     @Test
     void readsEndWhenThereAreNoThreadsForThemAnyMore() {
-        SharedReads late =
-                new SharedReads(
-                        () -> CompletableFuture.completedFuture(ReadResult.Ready.at(1)),
-                        task -> {
-                            throw new RejectedExecutionException("closed");
-                        },
-                        () -> 0);
+        SharedReads late = new SharedReads(
+                () -> CompletableFuture.completedFuture(ReadResult.Ready.at(1)),
+                task -> {
+                    throw new RejectedExecutionException("closed");
+                },
+                () -> 0);
         assertThat(late.read(readIndex -> 1).toCompletableFuture()).isCompletedExceptionally();
     }
 
@@ -143,16 +135,13 @@ class SharedReadsTest {
     void aGroupKeepsNoReplyThatItHasSent() {
         AtomicReference<WeakReference<Object>> sent = new AtomicReference<>();
         read(4);
-        reads.read(readIndex -> new Object())
-                .thenAccept(reply -> sent.set(new WeakReference<>(reply)));
+        reads.read(readIndex -> new Object()).thenAccept(reply -> sent.set(new WeakReference<>(reply)));
         read(40);
-        CompletableFuture<Boolean> collected =
-                reads.read(
-                                readIndex -> {
-                                    System.gc();
-                                    return sent.get().get() == null;
-                                })
-                        .toCompletableFuture();
+        CompletableFuture<Boolean> collected = reads.read(readIndex -> {
+                    System.gc();
+                    return sent.get().get() == null;
+                })
+                .toCompletableFuture();
         while (!asked.isEmpty()) {
             asked.remove().complete(ReadResult.Ready.at(1));
         }

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.Test;
 class StandaloneEngineTest {
 
     private final FakeKvStore store = new FakeKvStore();
-    private final StandaloneStore standalone =
-            StandaloneStore.of(new VersionedStore(store), new KvLimits(8, 8));
+    private final StandaloneStore standalone = StandaloneStore.of(new VersionedStore(store), new KvLimits(8, 8));
     private final ReplicatedDatabase database = standalone.database();
 
     @AfterEach
@@ -39,10 +38,8 @@ class StandaloneEngineTest {
         for (int i = 1; i <= 100; i++) {
             assertThat(get(put("k" + i, "v" + i))).isEqualTo(i);
         }
-        assertThat(
-                        get(
-                                database.get("default", Bytes.utf8("k7"), ReadMode.LINEARIZABLE)
-                                        .toCompletableFuture()))
+        assertThat(get(database.get("default", Bytes.utf8("k7"), ReadMode.LINEARIZABLE)
+                        .toCompletableFuture()))
                 .isEqualTo(Optional.of(Bytes.utf8("v7")));
     }
 
@@ -61,8 +58,7 @@ class StandaloneEngineTest {
     @Test
     void largeWritesOfOneBatchAreStoredInSteps() throws Exception {
         FakeKvStore large = new FakeKvStore();
-        try (StandaloneStore unlimited =
-                StandaloneStore.of(new VersionedStore(large), KvLimits.DEFAULT)) {
+        try (StandaloneStore unlimited = StandaloneStore.of(new VersionedStore(large), KvLimits.DEFAULT)) {
             CountDownLatch goOn = new CountDownLatch(1);
             large.beforeApply = () -> await(goOn);
             Bytes value = Bytes.wrap(new byte[1_000_000]);
@@ -94,12 +90,11 @@ class StandaloneEngineTest {
     void storeThatFailsLeavesItsBatchUnknownAndIsNotWrittenAgain() {
         CountDownLatch writing = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        store.beforeApply =
-                () -> {
-                    writing.countDown();
-                    await(goOn);
-                    throw new IllegalStateException("disk full");
-                };
+        store.beforeApply = () -> {
+            writing.countDown();
+            await(goOn);
+            throw new IllegalStateException("disk full");
+        };
         CompletableFuture<Long> failing = put("a", "1");
         await(writing);
         CompletableFuture<Long> waiting = put("b", "2");
@@ -118,20 +113,18 @@ class StandaloneEngineTest {
     @Test
     void damageOfTheStoreIsReportedAsSuch() {
         ConsensusError damage = new ConsensusError.Corrupt("store", 7, "is damaged");
-        store.beforeApply =
-                () -> {
-                    throw damage.asException();
-                };
+        store.beforeApply = () -> {
+            throw damage.asException();
+        };
         assertThat(failureOf(put("a", "1"))).isInstanceOf(OutcomeUnknownException.class);
         assertThat(standalone.engine().status().failure().orElseThrow()).isEqualTo(damage);
     }
 
     @Test
     void storeThatCannotReportItsPositionEndsWritesToo() {
-        store.beforePosition =
-                () -> {
-                    throw new IllegalStateException("broken");
-                };
+        store.beforePosition = () -> {
+            throw new IllegalStateException("broken");
+        };
         assertThat(failureOf(put("a", "1"))).isInstanceOf(OutcomeUnknownException.class);
         assertRefused(put("b", "1"), ConsensusError.Closed.class);
     }
@@ -203,8 +196,7 @@ class StandaloneEngineTest {
         }
     }
 
-    private static void assertRefused(
-            CompletableFuture<?> future, Class<? extends ConsensusError> error) {
+    private static void assertRefused(CompletableFuture<?> future, Class<? extends ConsensusError> error) {
         assertThat(failureOf(future))
                 .isInstanceOfSatisfying(
                         ConsensusException.class, e -> assertThat(e.error()).isInstanceOf(error));

@@ -10,8 +10,7 @@ import io.quorate.server.thread.Readers;
 import java.util.Optional;
 
 /** A database on a {@link StandaloneEngine}, whose queries run on the caller's thread. */
-public record StandaloneStore(StandaloneEngine engine, ReplicatedDatabase database)
-        implements AutoCloseable {
+public record StandaloneStore(StandaloneEngine engine, ReplicatedDatabase database) implements AutoCloseable {
     public static StandaloneStore of(VersionedStore store, KvLimits limits) {
         StandaloneEngine engine = new StandaloneEngine(NodeId.of(1), 0, new KvStateMachine(store));
         return new StandaloneStore(

@@ -24,30 +24,25 @@ class SuspendedDatabaseTest {
         try (StandaloneStore node = StandaloneStore.of(SuspendedStore.create(), KvLimits.DEFAULT)) {
             node.engine().start();
             ReplicatedDatabase database = node.database();
-            for (CompletionStage<?> early :
-                    List.of(
-                            database.execute(new KvCommand.Tick(), Optional.empty()),
-                            database.execute(
-                                    new KvCommand.Tick(), Optional.of(new SessionCall(1, 1, 0))),
-                            database.readVersion(ReadMode.LINEARIZABLE),
-                            database.query(ProgramCall.of("ttl"), ReadMode.LINEARIZABLE))) {
+            for (CompletionStage<?> early : List.of(
+                    database.execute(new KvCommand.Tick(), Optional.empty()),
+                    database.execute(new KvCommand.Tick(), Optional.of(new SessionCall(1, 1, 0))),
+                    database.readVersion(ReadMode.LINEARIZABLE),
+                    database.query(ProgramCall.of("ttl"), ReadMode.LINEARIZABLE))) {
                 assertThatThrownBy(early.toCompletableFuture()::join)
                         .cause()
                         .isInstanceOfSatisfying(
                                 ConsensusException.class,
-                                e ->
-                                        assertThat(e.error())
-                                                .isInstanceOf(ConsensusError.NotLeader.class));
+                                e -> assertThat(e.error()).isInstanceOf(ConsensusError.NotLeader.class));
             }
 
-            long first =
-                    database.execute(
-                                    RestoredState.resume(1_800_000_000_000L, KvLimits.DEFAULT),
-                                    Optional.empty())
-                            .toCompletableFuture()
-                            .join();
+            long first = database.execute(RestoredState.resume(1_800_000_000_000L, KvLimits.DEFAULT), Optional.empty())
+                    .toCompletableFuture()
+                    .join();
 
-            assertThat(database.readVersion(ReadMode.LINEARIZABLE).toCompletableFuture().join())
+            assertThat(database.readVersion(ReadMode.LINEARIZABLE)
+                            .toCompletableFuture()
+                            .join())
                     .isEqualTo(first);
         }
     }

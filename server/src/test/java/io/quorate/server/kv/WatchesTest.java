@@ -22,8 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class WatchesTest {
-    private static final long REFUSAL_TIMEOUT_MILLIS =
-            TimeUnit.NANOSECONDS.toMillis(Watch.REFUSAL_TIMEOUT_NANOS);
+    private static final long REFUSAL_TIMEOUT_MILLIS = TimeUnit.NANOSECONDS.toMillis(Watch.REFUSAL_TIMEOUT_NANOS);
 
     private static CompletionStage<ChangePage> nothing(ChangeQuery query) {
         return CompletableFuture.completedStage(new ChangePage(List.of(), query.fromVersion() - 1));
@@ -31,8 +30,7 @@ class WatchesTest {
 
     /** Refuses every query. */
     private static CompletionStage<ChangePage> refusal(ChangeQuery unanswered) {
-        return CompletableFuture.failedStage(
-                new ConsensusError.NotLeader(Optional.empty()).asException());
+        return CompletableFuture.failedStage(new ConsensusError.NotLeader(Optional.empty()).asException());
     }
 
     private final FakeChanges database = new FakeChanges();
@@ -72,19 +70,11 @@ class WatchesTest {
         watches.close();
     }
 
-    private static Function<ChangeQuery, CompletionStage<ChangePage>> through(
-            long version, Bytes value) {
-        return query ->
-                query.fromVersion() > version
-                        ? nothing(query)
-                        : CompletableFuture.completedStage(
-                                new ChangePage(
-                                        List.of(
-                                                new KvChange(
-                                                        version,
-                                                        Bytes.utf8("k"),
-                                                        Optional.of(value))),
-                                        version));
+    private static Function<ChangeQuery, CompletionStage<ChangePage>> through(long version, Bytes value) {
+        return query -> query.fromVersion() > version
+                ? nothing(query)
+                : CompletableFuture.completedStage(
+                        new ChangePage(List.of(new KvChange(version, Bytes.utf8("k"), Optional.of(value))), version));
     }
 
     private Watch begin(FakeClient to) {
@@ -102,8 +92,7 @@ class WatchesTest {
             asked.add(query.fromVersion());
             return nothing(query);
         });
-        ChangePage page =
-                new ChangePage(List.of(new KvChange(8, Bytes.utf8("k"), Optional.empty())), 9);
+        ChangePage page = new ChangePage(List.of(new KvChange(8, Bytes.utf8("k"), Optional.empty())), 9);
         database.inMemory = Optional.of(page);
 
         database.applied();
@@ -155,8 +144,7 @@ class WatchesTest {
 
     @Test
     void permanentFailureEndsAWatchAtOnce() {
-        database.answer(
-                query -> CompletableFuture.failedStage(new IllegalStateException("it broke")));
+        database.answer(query -> CompletableFuture.failedStage(new IllegalStateException("it broke")));
         begin(client);
 
         assertThat(client.ends).hasSize(1);
@@ -223,12 +211,7 @@ class WatchesTest {
 
     @Test
     void namespaceGetsOnlyAShareOfTheWatchesOfItsNode() {
-        try (Watches shop =
-                new Watches(
-                        database,
-                        new ProcessLimits(1L << 30, 65_536, 2),
-                        wakeUps::add,
-                        scheduler)) {
+        try (Watches shop = new Watches(database, new ProcessLimits(1L << 30, 65_536, 2), wakeUps::add, scheduler)) {
             shop.shareLimitsWith(watches);
             assertThat(openUntilRefused(shop)).isEqualTo(800);
             assertThat(openUntilRefused(watches)).isEqualTo(160);

@@ -18,6 +18,7 @@ class StopSignalTest {
                 },
                 Runnable::run);
         signal.raise(why);
-        assertThat(signal.stopped().toCompletableFuture().get(30, TimeUnit.SECONDS)).isEqualTo(why);
+        assertThat(signal.stopped().toCompletableFuture().get(30, TimeUnit.SECONDS))
+                .isEqualTo(why);
     }
 }

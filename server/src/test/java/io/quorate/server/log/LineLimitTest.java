@@ -30,8 +30,7 @@ class LineLimitTest {
         assertThat(admitted("a", "x {}", 5, 8)).isZero();
         assertThat(limit.hasLeftOut()).isTrue();
         assertThat(limit.leftOut(7 + LATER - 1)).as("the window is not over").isEmpty();
-        assertThat(limit.leftOut(7 + LATER))
-                .containsExactly(new LineLimit.LeftOut("a", "WARN", "x {}", 5));
+        assertThat(limit.leftOut(7 + LATER)).containsExactly(new LineLimit.LeftOut("a", "WARN", "x {}", 5));
         assertThat(limit.leftOut(7 + LATER)).as("reported once").isEmpty();
         assertThat(admitted("a", "x {}", 9, 8 + LATER)).isEqualTo(3);
     }

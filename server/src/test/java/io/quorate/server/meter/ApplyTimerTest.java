@@ -25,8 +25,7 @@ class ApplyTimerTest {
     private long nowNanos;
     private long position;
     private final ApplyTimer timer =
-            new ApplyTimer(
-                    new SlowCommands(Map.of(Meters.NATIVE, own, "resp", resp)), () -> nowNanos);
+            new ApplyTimer(new SlowCommands(Map.of(Meters.NATIVE, own, "resp", resp)), () -> nowNanos);
 
     private void apply(KvCommand.Action action, long millis) {
         nowNanos += millis * 1_000_000;
@@ -35,31 +34,29 @@ class ApplyTimerTest {
     }
 
     private static KvCommand.Run call(String program) {
-        return LimitedCall.of(
-                new KvCommand.Run(
-                        new ProgramId(program, 1),
-                        List.of(Bytes.utf8("limits"), Bytes.utf8("requests")),
-                        KvLimits.DEFAULT,
-                        List.of()));
+        return LimitedCall.of(new KvCommand.Run(
+                new ProgramId(program, 1),
+                List.of(Bytes.utf8("limits"), Bytes.utf8("requests")),
+                KvLimits.DEFAULT,
+                List.of()));
     }
 
     private static List<String> entries(RequestMeter meter) {
         return meter.slowLog().entries().stream()
-                .map(entry ->
-                        entry.position()
-                                + " "
-                                + entry.command()
-                                + " "
-                                + entry.key().text()
-                                + " "
-                                + entry.applyNanos() / 1_000_000)
+                .map(entry -> entry.position()
+                        + " "
+                        + entry.command()
+                        + " "
+                        + entry.key().text()
+                        + " "
+                        + entry.applyNanos() / 1_000_000)
                 .toList();
     }
 
     @Test
     void onlyTheLongCommandsOfAStepAreCulprits() {
-        resp.setCulpritFinder((requests, reply) ->
-                Optional.of(new Culprit(requests.toUtf8(), new KeyName("", reply), 0)));
+        resp.setCulpritFinder(
+                (requests, reply) -> Optional.of(new Culprit(requests.toUtf8(), new KeyName("", reply), 0)));
         timer.onBegin();
         apply(call("resp"), 99);
         apply(call("resp"), 300);
@@ -67,9 +64,7 @@ class ApplyTimerTest {
         apply(call("other"), 200);
         apply(
                 new KvCommand.Commit(
-                        Transaction.blind(
-                                new Mutation.DeleteRange(
-                                        "default", Bytes.utf8("old/"), Optional.empty()))),
+                        Transaction.blind(new Mutation.DeleteRange("default", Bytes.utf8("old/"), Optional.empty()))),
                 400);
         timer.onStored();
 

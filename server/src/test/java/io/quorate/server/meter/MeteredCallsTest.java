@@ -31,23 +31,23 @@ class MeteredCallsTest {
         "false, NOT_LEADER, 0, REFUSED",
         "true, OUTCOME_UNKNOWN, 0, UNKNOWN"
     })
-    void writeCountsOnceAsItsClientSeesIt(
-            boolean forwards, String code, int leader, RequestOutcome expected) {
+    void writeCountsOnceAsItsClientSeesIt(boolean forwards, String code, int leader, RequestOutcome expected) {
         MethodTable table = new MethodTable(new Failures(Member::clientAddress));
-        KvFailure failure =
-                KvFailure.answer(ErrorDetail.newBuilder().setCode(code).setLeader(leader).build());
+        KvFailure failure = KvFailure.answer(
+                ErrorDetail.newBuilder().setCode(code).setLeader(leader).build());
         table.onCall(
                 KvMethod.WRITE,
-                request ->
-                        code.isEmpty()
-                                ? CompletableFuture.completedFuture(WriteReply.getDefaultInstance())
-                                : CompletableFuture.failedFuture(failure));
+                request -> code.isEmpty()
+                        ? CompletableFuture.completedFuture(WriteReply.getDefaultInstance())
+                        : CompletableFuture.failedFuture(failure));
         RequestMeter meter = new RequestMeter(Meters.NATIVE, RequestMeter.Host.NONE);
 
         new MeteredCalls(table, meter, () -> new Requester("", "", "grpc", ""), forwards)
                 .call(
                         KvMethod.WRITE,
-                        WriteRequest.newBuilder().setPut(Put.getDefaultInstance()).build());
+                        WriteRequest.newBuilder()
+                                .setPut(Put.getDefaultInstance())
+                                .build());
 
         assertThat(meter.commands()).extracting(CommandMeter::name).containsExactly("Put");
         assertThat(meter.command("Put").times().count()).isEqualTo(1);

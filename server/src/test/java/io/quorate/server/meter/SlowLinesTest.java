@@ -57,17 +57,11 @@ class SlowLinesTest {
             logger.setLevel(null);
         }
 
-        String what =
-                "resp eval of key 'a\\x0ab' in 'db1' by user 'app' from client '\\x1b[2J' at '10.0.0.1:4000'";
-        assertThat(
-                        log.list.stream()
-                                .map(ILoggingEvent::getFormattedMessage)
-                                .filter(line -> line.startsWith("node 77")))
+        String what = "resp eval of key 'a\\x0ab' in 'db1' by user 'app' from client '\\x1b[2J' at '10.0.0.1:4000'";
+        assertThat(log.list.stream().map(ILoggingEvent::getFormattedMessage).filter(line -> line.startsWith("node 77")))
                 .hasSize(5)
                 .endsWith(
-                        "node 77 held up all writes for 2000 ms, to apply "
-                                + what
-                                + " at position 42",
+                        "node 77 held up all writes for 2000 ms, to apply " + what + " at position 42",
                         "node 77 took 3000 ms to answer "
                                 + what
                                 + ", with the outcome ok; 997 before it were not logged");

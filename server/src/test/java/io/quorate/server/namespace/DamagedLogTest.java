@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DamagedLogTest {
     private static final String DAMAGED = "a value to be damaged";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void onlyTheDamagedReplicasWait() throws IOException {
@@ -51,9 +52,7 @@ class DamagedLogTest {
             for (Path segment : segments) {
                 String bytes = Files.readString(segment, StandardCharsets.ISO_8859_1);
                 Files.writeString(
-                        segment,
-                        bytes.replace(DAMAGED, DAMAGED.replace('a', 'b')),
-                        StandardCharsets.ISO_8859_1);
+                        segment, bytes.replace(DAMAGED, DAMAGED.replace('a', 'b')), StandardCharsets.ISO_8859_1);
             }
         }
     }

@@ -34,7 +34,8 @@ class QuotaTest {
     private static final int VALUE_BYTES = 16 << 10;
     private static final long QUOTA = 1 << 20;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void fullNamespaceRefusesOnlyItsOwnAdditions() throws IOException {
@@ -51,13 +52,14 @@ class QuotaTest {
             for (int key = 40; key < 64; key++) {
                 awaitPut(shop, key);
             }
-            TestNodes.await(
-                    () -> put(shop, 0).contains("'shop' has no room in its quota of 1 MiB"));
+            TestNodes.await(() -> put(shop, 0).contains("'shop' has no room in its quota of 1 MiB"));
             assertThat(put(shop, 0)).startsWith("QUOTA_FULL: ");
             assertThat(Concern.allOf(status.get().build()))
                     .anyMatch(each -> each.problem().contains("quota"));
-            assertThat(put(namespaces.replica(1, "default").group().database(), 0)).isEmpty();
-            assertThat(namespaces.replica(1, "default").status().get().getDiskFull()).isFalse();
+            assertThat(put(namespaces.replica(1, "default").group().database(), 0))
+                    .isEmpty();
+            assertThat(namespaces.replica(1, "default").status().get().getDiskFull())
+                    .isFalse();
 
             assertThat(status.get().getQuotaBytes()).isEqualTo(QUOTA);
             assertThat(status.get().getNamespaceBytes()).isGreaterThan(QUOTA);
@@ -65,8 +67,7 @@ class QuotaTest {
                     .replica(1, "shop")
                     .gate()
                     .access()
-                    .changeUsers(
-                            new Requester("", "", "", ""), users -> users.setLoginRequired(true))
+                    .changeUsers(new Requester("", "", "", ""), users -> users.setLoginRequired(true))
                     .toCompletableFuture()
                     .join();
 
@@ -84,19 +85,12 @@ class QuotaTest {
     @Test
     void growthAboveTheQuotaCountsFromTheSmallestSize() {
         MemoryKvStoreProvider memory = new MemoryKvStoreProvider();
-        VersionedStore store =
-                new VersionedStore(
-                        memory.open(
-                                new KvStoreContext(
-                                        directory,
-                                        KvLimits.DEFAULT,
-                                        false,
-                                        Settings.defaults(memory))),
-                        KeptWindow.DEFAULT,
-                        Programs.of());
+        VersionedStore store = new VersionedStore(
+                memory.open(new KvStoreContext(directory, KvLimits.DEFAULT, false, Settings.defaults(memory))),
+                KeptWindow.DEFAULT,
+                Programs.of());
         ManualScheduler scheduler = new ManualScheduler(0);
-        Quota quota =
-                new Quota("shop", () -> QUOTA, listener -> () -> {}, store, state -> {}, scheduler);
+        Quota quota = new Quota("shop", () -> QUOTA, listener -> () -> {}, store, state -> {}, scheduler);
         quota.start();
         List<Boolean> overruns = new ArrayList<>();
 
@@ -112,10 +106,9 @@ class QuotaTest {
     private static void fill(VersionedStore store, int mebibytes) {
         Bytes value = Bytes.wrap(new byte[VALUE_BYTES]);
         for (int key = 0; key < (40 << 20) / VALUE_BYTES; key++) {
-            KvOperation operation =
-                    key < (mebibytes << 20) / VALUE_BYTES
-                            ? new KvOperation.Put("default", key(key), value)
-                            : new KvOperation.Delete("default", key(key));
+            KvOperation operation = key < (mebibytes << 20) / VALUE_BYTES
+                    ? new KvOperation.Put("default", key(key), value)
+                    : new KvOperation.Delete("default", key(key));
             KvCommand command = new KvCommand(new KvCommand.Write(operation), Optional.empty(), 0);
             store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)));
         }
@@ -130,9 +123,7 @@ class QuotaTest {
     }
 
     private static String put(ReplicatedDatabase database, int key) {
-        return run(
-                database,
-                new KvOperation.Put("default", key(key), Bytes.wrap(new byte[VALUE_BYTES])));
+        return run(database, new KvOperation.Put("default", key(key), Bytes.wrap(new byte[VALUE_BYTES])));
     }
 
     /** Returns the error, or nothing. */

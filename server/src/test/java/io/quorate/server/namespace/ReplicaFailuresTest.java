@@ -13,11 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplicaFailuresTest {
 
     @Test
-    void aMissingFormatOrEngineIsTheNodesFaultButAFailedCommandIsNot(@TempDir Path folder)
-            throws IOException {
+    void aMissingFormatOrEngineIsTheNodesFaultButAFailedCommandIsNot(@TempDir Path folder) throws IOException {
         Namespace shop = Namespace.newBuilder().setName("shop").setGroup(1).build();
-        ReplicaFailures failures =
-                new ReplicaFailures(null, new TestPeers(folder).config(1), () -> 0, group -> {});
+        ReplicaFailures failures = new ReplicaFailures(null, new TestPeers(folder).config(1), () -> 0, group -> {});
 
         failures.add(shop, new ConsensusError.Mismatch("format", "1", "2"));
         assertThat(failures.isUnsupported(1)).isTrue();

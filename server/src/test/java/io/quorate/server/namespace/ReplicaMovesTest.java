@@ -30,7 +30,8 @@ class ReplicaMovesTest {
 
     private static final Bytes KEY = Bytes.utf8("key");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void dataFollowsTheCatalogAndSurvivesALostFolder() throws IOException {
@@ -57,9 +58,8 @@ class ReplicaMovesTest {
 
             namespaces.change(
                     1,
-                    catalog ->
-                            catalog.putDeleted(1, catalog.getNamespaces(0).getId())
-                                    .removeNamespaces(0));
+                    catalog -> catalog.putDeleted(1, catalog.getNamespaces(0).getId())
+                            .removeNamespaces(0));
             TestNodes.await(() -> !Files.exists(folderOf(nodes, 4).resolve("1")));
             awaitValue(namespaces, 4, "jobs", "j");
         }
@@ -67,8 +67,7 @@ class ReplicaMovesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void aNamespaceWithoutAChosenSizeGrowsAndOutlivesItsFirstNode(String engine)
-            throws IOException {
+    void aNamespaceWithoutAChosenSizeGrowsAndOutlivesItsFirstNode(String engine) throws IOException {
         try (TestNodes nodes = TestNodes.replicated(directory, 3)) {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             nodes.leader();
@@ -94,30 +93,26 @@ class ReplicaMovesTest {
 
     /** Retries through changes of the leader, which balancing causes. */
     private static void put(TestNamespaces namespaces, int node, String namespace, String value) {
-        KvService service =
-                namespaces
-                        .replica(node, namespace)
-                        .group()
-                        .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
+        KvService service = namespaces
+                .replica(node, namespace)
+                .group()
+                .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
         WriteRequest.Builder write = WriteRequest.newBuilder();
         write.getPutBuilder()
                 .setColumnFamily("default")
                 .setKey(ByteString.copyFromUtf8("key"))
                 .setValue(ByteString.copyFromUtf8(value));
-        TestNodes.await(() ->
-                service.call(KvMethod.WRITE, write.build())
-                        .handle((reply, failure) -> failure == null)
-                        .toCompletableFuture()
-                        .join());
+        TestNodes.await(() -> service.call(KvMethod.WRITE, write.build())
+                .handle((reply, failure) -> failure == null)
+                .toCompletableFuture()
+                .join());
     }
 
-    private static void awaitValue(
-            TestNamespaces namespaces, int node, String namespace, String value) {
-        TestNodes.await(() ->
-                namespaces
-                        .replica(node, namespace)
-                        .versions()
-                        .get("default", KEY)
-                        .equals(Optional.of(Bytes.utf8(value))));
+    private static void awaitValue(TestNamespaces namespaces, int node, String namespace, String value) {
+        TestNodes.await(() -> namespaces
+                .replica(node, namespace)
+                .versions()
+                .get("default", KEY)
+                .equals(Optional.of(Bytes.utf8(value))));
     }
 }

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class ReplicaRepairTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void replacingALostLogKeepsTheOnlyCopy() throws IOException {
@@ -46,21 +47,17 @@ class ReplicaRepairTest {
             cluster.awaitValue(3, "shop", "a value to be damaged");
             Path log = ReplicaFolder.logOf(cluster.config(3));
             Path copy = directory.resolve("copy");
-            cluster.whileStopped(
-                    3,
-                    () -> {
-                        copy(log, copy);
-                        overwrite(log, "", "a value to be damaged");
-                    });
+            cluster.whileStopped(3, () -> {
+                copy(log, copy);
+                overwrite(log, "", "a value to be damaged");
+            });
             cluster.put(1, "shop", "later");
             cluster.awaitValue(3, "shop", "later");
 
-            cluster.whileStopped(
-                    3,
-                    () -> {
-                        DurableFiles.deleteTree(log);
-                        copy(copy, log);
-                    });
+            cluster.whileStopped(3, () -> {
+                DurableFiles.deleteTree(log);
+                copy(copy, log);
+            });
             cluster.awaitProblem(3, "shop", log + " is an older copy");
             cluster.namespaces.replaceLog(3);
             cluster.awaitVoter(3, "shop");

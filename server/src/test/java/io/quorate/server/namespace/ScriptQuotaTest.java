@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Test;
 class ScriptQuotaTest {
     private static final long MIB = 1 << 20;
     private static final KvCommand.Run CALL =
-            LimitedCall.of(
-                    new KvCommand.Run(
-                            new ProgramId("p", 1), List.of(), KvLimits.DEFAULT, List.of()));
+            LimitedCall.of(new KvCommand.Run(new ProgramId("p", 1), List.of(), KvLimits.DEFAULT, List.of()));
 
     private final Queue<Runnable> log = new ArrayDeque<>();
     private final ScriptQuota quota = new ScriptQuota(new FakeRoom(), 64 * MIB);
@@ -66,34 +64,27 @@ class ScriptQuotaTest {
 
     /** Proposes a script that adds so many bytes. The result says whether it has run. */
     private CompletableFuture<Boolean> propose(long growth) {
-        return quota.pass(
-                        CALL,
-                        call -> {
-                            CompletableFuture<KvOutcome.Replied> outcome =
-                                    new CompletableFuture<>();
-                            log.add(() -> apply(call, growth, outcome));
-                            return outcome;
-                        })
+        return quota.pass(CALL, call -> {
+                    CompletableFuture<KvOutcome.Replied> outcome = new CompletableFuture<>();
+                    log.add(() -> apply(call, growth, outcome));
+                    return outcome;
+                })
                 .handle((reply, failure) -> {
                     if (failure != null) {
                         assertThat(failure)
-                                .hasMessageContaining(
-                                        canBound ? "no room for the " + growth : "runs no scripts");
+                                .hasMessageContaining(canBound ? "no room for the " + growth : "runs no scripts");
                     }
                     return failure == null;
                 })
                 .toCompletableFuture();
     }
 
-    private void apply(
-            KvCommand.Run call, long growth, CompletableFuture<KvOutcome.Replied> outcome) {
-        long bound =
-                BoundedCall.decode(call).map(BoundedCall::growthBytesMax).orElse(Long.MAX_VALUE);
+    private void apply(KvCommand.Run call, long growth, CompletableFuture<KvOutcome.Replied> outcome) {
+        long bound = BoundedCall.decode(call).map(BoundedCall::growthBytesMax).orElse(Long.MAX_VALUE);
         boundedCalls += bound == Long.MAX_VALUE ? 0 : 1;
         if (growth > bound) {
             outcome.completeExceptionally(
-                    new KvException(
-                            new KvError.TooLarge("the growth of a bounded call", growth, bound)));
+                    new KvException(new KvError.TooLarge("the growth of a bounded call", growth, bound)));
         } else {
             room -= growth;
             outcome.complete(new KvOutcome.Replied(1, Bytes.EMPTY));

@@ -28,14 +28,13 @@ final class Tenants implements AutoCloseable {
     }
 
     Tenants(Path directory, int count) throws IOException {
-        nodes =
-                TestNodes.replicated(
-                        directory,
-                        count,
-                        "consensus.engine=raft",
-                        "consensus.storage=wal",
-                        "kv.store=rocksdb",
-                        "storage.wal.scrub_share=0.5");
+        nodes = TestNodes.replicated(
+                directory,
+                count,
+                "consensus.engine=raft",
+                "consensus.storage=wal",
+                "kv.store=rocksdb",
+                "storage.wal.scrub_share=0.5");
         namespaces = new TestNamespaces(nodes);
     }
 
@@ -44,7 +43,11 @@ final class Tenants implements AutoCloseable {
     }
 
     int group(String namespace) {
-        return namespaces.part(1, LocalCatalog.class).known(namespace).orElseThrow().getGroup();
+        return namespaces
+                .part(1, LocalCatalog.class)
+                .known(namespace)
+                .orElseThrow()
+                .getGroup();
     }
 
     ReplicaFolder folder(int node, String namespace) {
@@ -53,21 +56,19 @@ final class Tenants implements AutoCloseable {
 
     /** Retries through changes of the leader, which balancing causes. */
     void put(int node, String namespace, String value) {
-        KvService service =
-                namespaces
-                        .replica(node, namespace)
-                        .group()
-                        .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
+        KvService service = namespaces
+                .replica(node, namespace)
+                .group()
+                .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
         WriteRequest.Builder write = WriteRequest.newBuilder();
         write.getPutBuilder()
                 .setColumnFamily("default")
                 .setKey(ByteString.copyFromUtf8("key"))
                 .setValue(ByteString.copyFromUtf8(value));
-        TestNodes.await(() ->
-                service.call(KvMethod.WRITE, write.build())
-                        .handle((reply, failure) -> failure == null)
-                        .toCompletableFuture()
-                        .join());
+        TestNodes.await(() -> service.call(KvMethod.WRITE, write.build())
+                .handle((reply, failure) -> failure == null)
+                .toCompletableFuture()
+                .join());
     }
 
     void awaitValue(int node, String namespace, String value) {

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class UploadedBackupsTest {
     private static final long ID = 77;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aFounderBeginsOnlyWithTheWholeBackupDespiteRestartsAndDamage() throws IOException {
@@ -38,8 +39,7 @@ class UploadedBackupsTest {
             cluster.put(3, "shop", "saved");
             BackupFile backup = backupOf(cluster);
             ByteString bytes = ByteString.copyFrom(Files.readAllBytes(backup.path()));
-            cluster.namespaces.change(
-                    1, catalog -> catalog.addNamespaces(copyOf(backup, bytes.size())));
+            cluster.namespaces.change(1, catalog -> catalog.addNamespaces(copyOf(backup, bytes.size())));
 
             assertThat(upload(cluster, 0, bytes.substring(0, 50))).isEqualTo(50);
             assertThat(upload(cluster, 0, bytes.substring(0, 50))).isEqualTo(50);
@@ -50,21 +50,16 @@ class UploadedBackupsTest {
 
             // As after a crash between storing the group and its state.
             upload(cluster, 0, bytes.substring(0, 50));
-            cluster.namespaces
-                    .part(3, NamespaceHost.class)
-                    .node()
-                    .orElseThrow()
-                    .found(2, "paxos", Map.of());
+            cluster.namespaces.part(3, NamespaceHost.class).node().orElseThrow().found(2, "paxos", Map.of());
             cluster.whileStopped(3, () -> {});
             cluster.awaitProblem(3, "copy", "it has 50 of the");
             upload(cluster, 50, bytes.substring(50));
 
-            TestNodes.await(() ->
-                    cluster.namespaces
-                            .part(1, LocalCatalog.class)
-                            .known("copy")
-                            .orElseThrow()
-                            .getReady());
+            TestNodes.await(() -> cluster.namespaces
+                    .part(1, LocalCatalog.class)
+                    .known("copy")
+                    .orElseThrow()
+                    .getReady());
             cluster.awaitValue(1, "copy", "saved");
             cluster.put(1, "copy", "changed");
             cluster.awaitValue(3, "copy", "changed");
@@ -77,12 +72,10 @@ class UploadedBackupsTest {
         Path file = directory.resolve("shop.backup");
         NodeConfig node = cluster.config(3);
         try (StagedFile staged = new StagedFile(file);
-                StateSnapshot state = cluster.namespaces.replica(3, "shop").versions().view()) {
+                StateSnapshot state =
+                        cluster.namespaces.replica(3, "shop").versions().view()) {
             BackupWriter.save(
-                    BackupOrigin.ofServer(node.cluster(), node.self()),
-                    "raft",
-                    BackupSource.Content.of(state),
-                    staged);
+                    BackupOrigin.ofServer(node.cluster(), node.self()), "raft", BackupSource.Content.of(state), staged);
         }
         return BackupFile.open(file, done -> {});
     }
@@ -97,16 +90,18 @@ class UploadedBackupsTest {
                 .addAllNodes(List.of(1, 2, 3))
                 .setHistoryVersions(100)
                 .setHistoryBytes(1 << 20)
-                .setRestore(
-                        NamespaceRestore.newBuilder()
-                                .setSha256(ByteString.copyFrom(backup.hash().asByteBuffer()))
-                                .setSize(size));
+                .setRestore(NamespaceRestore.newBuilder()
+                        .setSha256(ByteString.copyFrom(backup.hash().asByteBuffer()))
+                        .setSize(size));
     }
 
     /** Goes through a node that is not the founder. */
     private static long upload(Tenants cluster, long offset, ByteString data) {
-        UploadBackupRequest request =
-                UploadBackupRequest.newBuilder().setId(ID).setOffset(offset).setData(data).build();
+        UploadBackupRequest request = UploadBackupRequest.newBuilder()
+                .setId(ID)
+                .setOffset(offset)
+                .setData(data)
+                .build();
         return cluster.namespaces
                 .part(1, BackupUploads.class)
                 .upload(request)

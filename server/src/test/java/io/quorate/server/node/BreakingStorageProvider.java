@@ -56,8 +56,7 @@ public final class BreakingStorageProvider implements StorageProvider {
 
     @Override
     public Storage open(StorageContext context) {
-        return new BreakingStorage(
-                whole().open(context), context.directory().resolveSibling(ORDER));
+        return new BreakingStorage(whole().open(context), context.directory().resolveSibling(ORDER));
     }
 
     @Override

@@ -28,36 +28,31 @@ class CancelledWritesTest {
     private static final String FAMILY = "default";
     private static final Bytes VALUE = Bytes.utf8("v");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"grpc", "thrift"})
     void cancelledWritesAreNotRetriedOnceThereIsALeader(String protocol) throws IOException {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
+        try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
             int lone = nodes.follower();
             List<Integer> others =
                     IntStream.rangeClosed(1, 3).filter(id -> id != lone).boxed().toList();
             others.forEach(nodes::stop);
-            TestNodes.await(() -> nodes.node(lone).engineStatus().orElseThrow().leader().isEmpty());
-            KvClientConfig config =
-                    new KvClientConfig(
-                                    List.of(nodes.address(lone, protocol)),
-                                    Duration.ofSeconds(90),
-                                    true,
-                                    protocol)
-                            .withRetryPolicy(RetryPolicy.of(Backoff.fixed(Duration.ofMillis(10))));
+            TestNodes.await(
+                    () -> nodes.node(lone).engineStatus().orElseThrow().leader().isEmpty());
+            KvClientConfig config = new KvClientConfig(
+                            List.of(nodes.address(lone, protocol)), Duration.ofSeconds(90), true, protocol)
+                    .withRetryPolicy(RetryPolicy.of(Backoff.fixed(Duration.ofMillis(10))));
             try (KvClient client = KvClient.create(config);
                     KvSession session = client.session()) {
-                List<CompletableFuture<?>> writes =
-                        List.of(
-                                client.put(FAMILY, Bytes.utf8("plain"), VALUE),
-                                session.put(FAMILY, Bytes.utf8("in a session"), VALUE),
-                                client.run(transaction -> {
-                                    transaction.put(FAMILY, Bytes.utf8("in a transaction"), VALUE);
-                                    return CompletableFuture.completedFuture(0);
-                                }));
+                List<CompletableFuture<?>> writes = List.of(
+                        client.put(FAMILY, Bytes.utf8("plain"), VALUE),
+                        session.put(FAMILY, Bytes.utf8("in a session"), VALUE),
+                        client.run(transaction -> {
+                            transaction.put(FAMILY, Bytes.utf8("in a transaction"), VALUE);
+                            return CompletableFuture.completedFuture(0);
+                        }));
                 CompletableFuture<Long> awaited = session.put(FAMILY, Bytes.utf8("awaited"), VALUE);
 
                 writes.forEach(write -> write.cancel(false));
@@ -65,10 +60,9 @@ class CancelledWritesTest {
 
                 awaited.join();
                 client.now().deleteRange(FAMILY, Bytes.utf8("z"), Optional.empty());
-                assertThat(
-                                client.listKeys(FAMILY, Bytes.EMPTY, 10, ReadMode.LINEARIZABLE)
-                                        .join()
-                                        .entries())
+                assertThat(client.listKeys(FAMILY, Bytes.EMPTY, 10, ReadMode.LINEARIZABLE)
+                                .join()
+                                .entries())
                         .extracting(entry -> entry.key().toUtf8())
                         .containsExactly("awaited");
             }

@@ -34,21 +34,20 @@ class CheckpointsTest {
     /** More than the positions after which the state is upgraded. */
     private static final int KEYS = 1_100;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private TestNodes start(int count, String engine, String... sets) throws IOException {
-        List<String> all =
-                new ArrayList<>(
-                        List.of(
-                                "consensus.engine=" + engine,
-                                "consensus.storage=wal",
-                                "kv.store=rocksdb",
-                                "kv.rocksdb.checkpoint_bytes_min=0B",
-                                "kv.digest_interval=500",
-                                "consensus.raft.kept_entries=0",
-                                "consensus.paxos.kept_slots=0",
-                                "server.admin=local",
-                                "storage.wal.scrub_share=1"));
+        List<String> all = new ArrayList<>(List.of(
+                "consensus.engine=" + engine,
+                "consensus.storage=wal",
+                "kv.store=rocksdb",
+                "kv.rocksdb.checkpoint_bytes_min=0B",
+                "kv.digest_interval=500",
+                "consensus.raft.kept_entries=0",
+                "consensus.paxos.kept_slots=0",
+                "server.admin=local",
+                "storage.wal.scrub_share=1"));
         all.addAll(List.of(sets));
         return TestNodes.ledByFirst(directory, count, all.toArray(String[]::new));
     }
@@ -91,7 +90,9 @@ class CheckpointsTest {
     private List<Path> files(int node, String folder, String part) throws IOException {
         try (Stream<Path> files =
                 Files.walk(directory.resolve("data/node-" + node).resolve(folder))) {
-            return files.filter(file -> file.toFile().getName().contains(part)).sorted().toList();
+            return files.filter(file -> file.toFile().getName().contains(part))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -104,20 +105,12 @@ class CheckpointsTest {
     }
 
     private static void assertHas(TestNodes nodes, int id, String value) {
-        KvClientConfig alone =
-                new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
+        KvClientConfig alone = new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
         TestNodes.await(() -> nodes.leader() > 0);
         long decided = nodes.node(nodes.leader()).engineStatus().orElseThrow().decided();
-        TestNodes.await(() ->
-                nodes.node(id).engineStatus().orElseThrow().applied() >= Math.max(decided, KEYS));
+        TestNodes.await(() -> nodes.node(id).engineStatus().orElseThrow().applied() >= Math.max(decided, KEYS));
         RangeQuery all =
-                new RangeQuery(
-                        "default",
-                        Bytes.utf8("key"),
-                        Optional.of(Bytes.utf8("l")),
-                        2 * KEYS,
-                        false,
-                        false);
+                new RangeQuery("default", Bytes.utf8("key"), Optional.of(Bytes.utf8("l")), 2 * KEYS, false, false);
         try (KvClient client = KvClient.create(alone);
                 KvScan scan = client.scan(all, ReadMode.LINEARIZABLE)) {
             List<KvEntry> entries = new ArrayList<>();
@@ -128,8 +121,7 @@ class CheckpointsTest {
 
     @ParameterizedTest
     @CsvSource({"raft, rocksdb", "paxos, memory"})
-    void aLaggingNodeWithAnyStoreCatchesUpFromAnExport(String engine, String store)
-            throws IOException {
+    void aLaggingNodeWithAnyStoreCatchesUpFromAnExport(String engine, String store) throws IOException {
         try (TestNodes nodes = start(3, engine)) {
             write(nodes, "first");
             TestNodes.await(() -> isUpgraded(nodes));
@@ -150,13 +142,12 @@ class CheckpointsTest {
     @CsvSource({"raft, 1GiB, true", "paxos, 0B, false"})
     void aLaggingNodeCatchesUpAlthoughNoScrubFindsTheDamageOfTheSnapshots(
             String engine, String checkpointBytesMin, boolean repairs) throws IOException {
-        try (TestNodes nodes =
-                start(
-                        3,
-                        engine,
-                        "kv.rocksdb.checkpoint_bytes_min=" + checkpointBytesMin,
-                        "storage.wal.repair=" + repairs,
-                        "storage.wal.scrub_share=0")) {
+        try (TestNodes nodes = start(
+                3,
+                engine,
+                "kv.rocksdb.checkpoint_bytes_min=" + checkpointBytesMin,
+                "storage.wal.repair=" + repairs,
+                "storage.wal.scrub_share=0")) {
             write(nodes, "first");
             TestNodes.await(() -> isUpgraded(nodes));
             int lagging = nodes.follower();

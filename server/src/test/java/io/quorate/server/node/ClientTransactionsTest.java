@@ -32,7 +32,8 @@ class ClientTransactionsTest {
 
     private static final ReadMode FRESH = ReadMode.LINEARIZABLE;
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void writeWhoseLeaderDiesBetweenCommitAndReplyIsDoneOnce() throws Exception {
@@ -43,26 +44,20 @@ class ClientTransactionsTest {
             for (int id = 1; id <= 3; id++) {
                 addresses.add(nodes.address(id));
             }
-            try (LosingRelay relay =
-                    new LosingRelay(nodes.address(leader), WriteRequest::hasCommit)) {
+            try (LosingRelay relay = new LosingRelay(nodes.address(leader), WriteRequest::hasCommit)) {
                 addresses.add(0, relay.address());
                 try (KvClient client = client(addresses)) {
-                    CompletableFuture<Committed<Integer>> run =
-                            client.run(transaction -> {
-                                transaction.putStampedKey(
-                                        "default", utf8("log/0123456789"), utf8("once"));
-                                return CompletableFuture.completedFuture(1);
-                            });
+                    CompletableFuture<Committed<Integer>> run = client.run(transaction -> {
+                        transaction.putStampedKey("default", utf8("log/0123456789"), utf8("once"));
+                        return CompletableFuture.completedFuture(1);
+                    });
                     long done = get(relay.lost);
                     nodes.stop(leader);
                     relay.die();
 
                     assertThat(get(run).version()).isEqualTo(done);
-                    assertThat(
-                                    get(client.range(
-                                                    RangeQuery.prefix("default", utf8("log/"), 9),
-                                                    FRESH))
-                                            .entries())
+                    assertThat(get(client.range(RangeQuery.prefix("default", utf8("log/"), 9), FRESH))
+                                    .entries())
                             .hasSize(1);
                 }
             }
@@ -81,14 +76,11 @@ class ClientTransactionsTest {
             transaction.delete("default", utf8("c"));
             assertThat(keys(get(transaction.range(all(2))).entries())).containsExactly("a", "b");
             assertThat(get(transaction.range(all(2))).hasMore()).isTrue();
-            assertThat(keys(get(transaction.range(all(9))).entries()))
-                    .containsExactly("a", "b", "e");
+            assertThat(keys(get(transaction.range(all(9))).entries())).containsExactly("a", "b", "e");
             assertThat(get(transaction.get("default", utf8("c")))).isEmpty();
-            assertThat(keys(get(client.range(all(9), FRESH)).entries()))
-                    .containsExactly("a", "c", "e");
+            assertThat(keys(get(client.range(all(9), FRESH)).entries())).containsExactly("a", "c", "e");
             get(transaction.commit());
-            assertThat(keys(get(client.range(all(9), FRESH)).entries()))
-                    .containsExactly("a", "b", "e");
+            assertThat(keys(get(client.range(all(9), FRESH)).entries())).containsExactly("a", "b", "e");
         }
     }
 
@@ -103,16 +95,14 @@ class ClientTransactionsTest {
             transaction.put("default", utf8("d"), utf8("before"));
             transaction.deleteRange("default", utf8("b"), Optional.of(utf8("f")));
             transaction.put("default", utf8("cc"), utf8("behind"));
-            assertThat(keys(get(transaction.range(all(9))).entries()))
-                    .containsExactly("a", "cc", "g");
+            assertThat(keys(get(transaction.range(all(9))).entries())).containsExactly("a", "cc", "g");
             assertThat(get(transaction.get("default", utf8("c")))).isEmpty();
             assertThat(get(transaction.get("default", utf8("d")))).isEmpty();
             get(client.put("default", utf8("bb"), utf8("in the cleared range")));
 
             get(transaction.commit());
 
-            assertThat(keys(get(client.range(all(9), FRESH)).entries()))
-                    .containsExactly("a", "cc", "g");
+            assertThat(keys(get(client.range(all(9), FRESH)).entries())).containsExactly("a", "cc", "g");
             KvTransaction conflicting = client.transaction();
             get(conflicting.range(all(9)));
             get(client.deleteRange("default", utf8("x"), Optional.empty()));
@@ -134,37 +124,38 @@ class ClientTransactionsTest {
             for (String key : List.of("a", "c", "e", "g")) {
                 get(client.put("default", utf8(key), utf8("old")));
             }
-            assertThat(isConflict(client, t -> t.get("default", utf8("a")), "a")).isTrue();
-            assertThat(isConflict(client, t -> t.get("default", utf8("a")), "d")).isFalse();
-            assertThat(isConflict(client, t -> t.get("default", utf8("x")), "x")).isTrue();
-            assertThat(isConflict(client, t -> t.snapshotGet("default", utf8("a")), "a")).isFalse();
+            assertThat(isConflict(client, t -> t.get("default", utf8("a")), "a"))
+                    .isTrue();
+            assertThat(isConflict(client, t -> t.get("default", utf8("a")), "d"))
+                    .isFalse();
+            assertThat(isConflict(client, t -> t.get("default", utf8("x")), "x"))
+                    .isTrue();
+            assertThat(isConflict(client, t -> t.snapshotGet("default", utf8("a")), "a"))
+                    .isFalse();
             assertThat(isConflict(client, t -> t.snapshotRange(all(9)), "a")).isFalse();
             // The first two are a and c.
             assertThat(isConflict(client, t -> t.range(all(2)), "c")).isTrue();
             assertThat(isConflict(client, t -> t.range(all(2)), "bb")).isTrue();
             assertThat(isConflict(client, t -> t.range(all(1)), "e")).isFalse();
-            RangeQuery lastOne =
-                    new RangeQuery("default", utf8("c"), Optional.of(utf8("h")), 1, true, false);
+            RangeQuery lastOne = new RangeQuery("default", utf8("c"), Optional.of(utf8("h")), 1, true, false);
             assertThat(isConflict(client, t -> t.range(lastOne), "gg")).isTrue();
             assertThat(isConflict(client, t -> t.range(lastOne), "e")).isFalse();
             // A transaction that reads its own write sees nothing of others.
-            assertThat(
-                            isConflict(
-                                    client,
-                                    t -> {
-                                        t.put("default", utf8("c"), utf8("mine"));
-                                        return t.range(all(9));
-                                    },
-                                    "c"))
+            assertThat(isConflict(
+                            client,
+                            t -> {
+                                t.put("default", utf8("c"), utf8("mine"));
+                                return t.range(all(9));
+                            },
+                            "c"))
                     .isFalse();
-            assertThat(
-                            isConflict(
-                                    client,
-                                    t -> {
-                                        t.put("default", utf8("c"), utf8("mine"));
-                                        return t.range(all(9));
-                                    },
-                                    "d"))
+            assertThat(isConflict(
+                            client,
+                            t -> {
+                                t.put("default", utf8("c"), utf8("mine"));
+                                return t.range(all(9));
+                            },
+                            "d"))
                     .isTrue();
         }
     }
@@ -196,16 +187,15 @@ class ClientTransactionsTest {
                 KvClient client = client(List.of(nodes.address(1)))) {
             get(client.put("default", utf8("n"), utf8("0")));
             List<Long> seen = new ArrayList<>();
-            Committed<Long> done =
-                    client.runNow(transaction -> {
-                        long n = amount(transaction.get("default", utf8("n")).join());
-                        seen.add(n);
-                        if (seen.size() <= 3) {
-                            client.put("default", utf8("n"), utf8("" + (n + 10))).join();
-                        }
-                        transaction.put("default", utf8("n"), utf8("" + (n + 1)));
-                        return n + 1;
-                    });
+            Committed<Long> done = client.runNow(transaction -> {
+                long n = amount(transaction.get("default", utf8("n")).join());
+                seen.add(n);
+                if (seen.size() <= 3) {
+                    client.put("default", utf8("n"), utf8("" + (n + 10))).join();
+                }
+                transaction.put("default", utf8("n"), utf8("" + (n + 1)));
+                return n + 1;
+            });
             assertThat(seen).containsExactly(0L, 10L, 20L, 30L);
             assertThat(done.result()).isEqualTo(31);
             assertThat(get(client.get("default", utf8("n"), FRESH))).contains(utf8("31"));
@@ -219,17 +209,14 @@ class ClientTransactionsTest {
             AtomicInteger attempts = new AtomicInteger();
             List<CompletableFuture<?>> runs = new ArrayList<>();
             for (int i = 0; i < 12; i++) {
-                runs.add(
-                        client.run(transaction -> {
-                            attempts.incrementAndGet();
-                            return transaction
-                                    .get("default", utf8("n"))
-                                    .thenApply(value -> {
-                                        long n = value.isEmpty() ? 0 : amount(value);
-                                        transaction.put("default", utf8("n"), utf8("" + (n + 1)));
-                                        return n;
-                                    });
-                        }));
+                runs.add(client.run(transaction -> {
+                    attempts.incrementAndGet();
+                    return transaction.get("default", utf8("n")).thenApply(value -> {
+                        long n = value.isEmpty() ? 0 : amount(value);
+                        transaction.put("default", utf8("n"), utf8("" + (n + 1)));
+                        return n;
+                    });
+                }));
             }
             for (CompletableFuture<?> run : runs) {
                 get(run);
@@ -249,17 +236,16 @@ class ClientTransactionsTest {
             get(client.put("default", a, utf8("15")));
             get(client.put("default", b, utf8("1")));
             // begin of the example
-            Committed<Long> done =
-                    client.runNow(transaction -> {
-                        long from = amount(transaction.get("default", a).join());
-                        long to = amount(transaction.get("default", b).join());
-                        if (from < 10) {
-                            throw new IllegalStateException("only " + from + " are left");
-                        }
-                        transaction.put("default", a, Bytes.utf8("" + (from - 10)));
-                        transaction.put("default", b, Bytes.utf8("" + (to + 10)));
-                        return from - 10;
-                    });
+            Committed<Long> done = client.runNow(transaction -> {
+                long from = amount(transaction.get("default", a).join());
+                long to = amount(transaction.get("default", b).join());
+                if (from < 10) {
+                    throw new IllegalStateException("only " + from + " are left");
+                }
+                transaction.put("default", a, Bytes.utf8("" + (from - 10)));
+                transaction.put("default", b, Bytes.utf8("" + (to + 10)));
+                return from - 10;
+            });
             // end of the example
             assertThat(done.result()).isEqualTo(5);
             assertThat(get(client.get("default", a, FRESH))).contains(utf8("5"));

@@ -18,10 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The page for people in a real browser, through the losses of a cluster. Leaves pictures in {@code
- * target/pages}.
- */
+/** The page for people in a real browser, through the losses of a cluster. Leaves pictures in {@code target/pages}. */
 @Tag("slow")
 class ClusterPageTest {
 
@@ -30,18 +27,16 @@ class ClusterPageTest {
 
     private static final String TOP = "document.getElementById('top')";
 
-    private static final String PLOT_VALUE =
-            "document.querySelector('#plots svg').getAttribute('aria-valuetext')";
+    private static final String PLOT_VALUE = "document.querySelector('#plots svg').getAttribute('aria-valuetext')";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void pageReportsTheTruthWhileNodesComeAndGo() throws Exception {
         ExternalProgram.CHROMIUM.require();
         Path profile = Files.createDirectory(folder.resolve("browser"));
-        try (TestNodes nodes =
-                        TestNodes.replicated(
-                                folder, 3, "http.listen=localhost:0", "consensus.engine=raft");
+        try (TestNodes nodes = TestNodes.replicated(folder, 3, "http.listen=localhost:0", "consensus.engine=raft");
                 Browser browser = Browser.start(profile)) {
             write(nodes);
             int first = nodes.leader();
@@ -57,25 +52,19 @@ class ClusterPageTest {
                 page.await("document.querySelectorAll('#events li').length >= 1");
                 page.value("document.querySelector('#plots svg').focus()");
                 page.press("ArrowLeft");
-                page.await(
-                        PLOT_VALUE
-                                + ".includes(', writes: ') && !"
-                                + PLOT_VALUE
-                                + ".includes('now')");
+                page.await(PLOT_VALUE + ".includes(', writes: ') && !" + PLOT_VALUE + ".includes('now')");
                 page.press("Escape");
                 page.await(PLOT_VALUE + ".startsWith('now, writes: ')");
                 page.await(card(asked) + ".textContent.includes('keys100')");
                 page.await(TOP + ".textContent.includes('Stored keys: native 100')");
                 page.await(TOP + ".textContent.includes('Largest keyskeysize<b>k99</b>')");
                 page.await(TOP + ".textContent.includes('Busiest clients')");
-                page.await(
-                        "document.querySelector('.legend .line-bad').nextSibling.data === 'failed: '");
+                page.await("document.querySelector('.legend .line-bad').nextSibling.data === 'failed: '");
                 fits(page, "3-of-3");
 
-                page.value(
-                        "import('./history.js').then(({ History }) => { const past = new History();"
-                                + " past.add({ node: 2, atMillis: [5000], writesPerSecond: [0], epoch:"
-                                + " [1], leader: [1] }); window.gap = past.seconds()[0].writes; })");
+                page.value("import('./history.js').then(({ History }) => { const past = new History();"
+                        + " past.add({ node: 2, atMillis: [5000], writesPerSecond: [0], epoch:"
+                        + " [1], leader: [1] }); window.gap = past.seconds()[0].writes; })");
                 page.await("window.gap === null");
 
                 nodes.stop(first);
@@ -85,8 +74,7 @@ class ClusterPageTest {
                 page.await(REASONS + ".includes('one more loss stops it')");
                 page.await(card(nodes.leader()) + ".textContent.includes('leader')");
                 page.await(card(first) + ".dataset.tone === 'bad'");
-                page.await(
-                        "document.querySelector('#advice code').textContent.includes('quorate')");
+                page.await("document.querySelector('#advice code').textContent.includes('quorate')");
                 page.value("document.querySelector('#advice button').click()");
                 page.await("document.querySelector('#advice button').textContent === 'Copied'");
                 page.await("document.querySelectorAll('#plots .mark').length >= 1");
@@ -97,8 +85,7 @@ class ClusterPageTest {
                 page.await("document.title.startsWith('✕ No quorum')");
                 page.await("document.querySelector('#advice a').textContent.startsWith('Page of')");
                 page.await(card(asked) + ".textContent.includes('last contactjust now')");
-                page.await(
-                        "!/behindnothing|candidate/.test(document.getElementById('nodes').textContent)");
+                page.await("!/behindnothing|candidate/.test(document.getElementById('nodes').textContent)");
                 fits(page, "1-of-3");
                 assertThat(page.problems()).isEmpty();
 
@@ -112,13 +99,8 @@ class ClusterPageTest {
     @Test
     void pageFollowsAChangeOfEngine() throws Exception {
         ExternalProgram.CHROMIUM.require();
-        try (TestNodes nodes =
-                        TestNodes.replicated(
-                                folder,
-                                3,
-                                "http.listen=localhost:0",
-                                "consensus.engine=paxos",
-                                "server.admin=local");
+        try (TestNodes nodes = TestNodes.replicated(
+                        folder, 3, "http.listen=localhost:0", "consensus.engine=paxos", "server.admin=local");
                 Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
                 Tab page = browser.open("http://" + nodes.node(1).httpAddress().orElseThrow());
                 KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {

@@ -30,40 +30,29 @@ class ConcernsTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void concernAppearsEverywhereAndTheNodeStaysReady() throws IOException {
         try (TestNodes nodes =
-                        TestNodes.ledByFirst(
-                                directory,
-                                4,
-                                HTTP,
-                                "kv.store=flipping-memory",
-                                "kv.digest_interval=5");
-                KvClient client =
-                        KvClient.create(
-                                TestNodes.patient(List.of(nodes.address(1, "thrift")))
-                                        .over("thrift"))) {
+                        TestNodes.ledByFirst(directory, 4, HTTP, "kv.store=flipping-memory", "kv.digest_interval=5");
+                KvClient client = KvClient.create(
+                        TestNodes.patient(List.of(nodes.address(1, "thrift"))).over("thrift"))) {
             Node node = nodes.node(1);
             assertThat(get(node, "/metrics").body()).contains("{kind=\"states-differ\"} 0.0");
             for (int id : List.of(3, 4)) {
-                FlippingKvStoreProvider.ERRING.add(nodes.config(id).dataDirectory().toString());
+                FlippingKvStoreProvider.ERRING.add(
+                        nodes.config(id).dataDirectory().toString());
             }
             for (int i = 0; i < 10; i++) {
-                client.now()
-                        .put(
-                                "default",
-                                Bytes.utf8(i == 0 ? FlippingKvStoreProvider.KEY : "k"),
-                                Bytes.utf8("v"));
+                client.now().put("default", Bytes.utf8(i == 0 ? FlippingKvStoreProvider.KEY : "k"), Bytes.utf8("v"));
             }
 
-            TestNodes.await(
-                    () -> get(node, "/metrics").body().contains("{kind=\"states-differ\"} 1.0"));
+            TestNodes.await(() -> get(node, "/metrics").body().contains("{kind=\"states-differ\"} 1.0"));
             TestNodes.await(() -> client.clusterHealth().join().getHealth().equals("degraded"));
             TestNodes.await(() -> !Concern.allOf(client.status(false).join()).isEmpty());
-            assertThat(get(node, "/status").body())
-                    .contains("\"command\":\"quorate cluster digest\"");
+            assertThat(get(node, "/status").body()).contains("\"command\":\"quorate cluster digest\"");
             assertThat(get(node, "/cluster").body())
                     .contains(
                             "\"state\":\"degraded\"",
@@ -75,9 +64,7 @@ class ConcernsTest {
 
     @Test
     void removedMemberLeavesTheMetricsAndIsNotReady() throws IOException {
-        try (TestNodes nodes =
-                        TestNodes.replicated(
-                                directory, 4, HTTP, "consensus.engine=raft", "server.admin=local");
+        try (TestNodes nodes = TestNodes.replicated(directory, 4, HTTP, "consensus.engine=raft", "server.admin=local");
                 KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
             int removed = nodes.follower();
             Node other = nodes.node(removed % 4 + 1);
@@ -114,15 +101,13 @@ class ConcernsTest {
     @Test
     void manualListsEveryKind() throws IOException {
         String manual = Files.readString(Path.of("../docs/server/MONITORING.md"));
-        assertThat(ConcernKind.values())
-                .allSatisfy(kind -> assertThat(manual).contains("| `" + kind.word() + "` |"));
+        assertThat(ConcernKind.values()).allSatisfy(kind -> assertThat(manual).contains("| `" + kind.word() + "` |"));
     }
 
     private HttpResponse<String> get(Node node, String path) {
         URI uri = URI.create("http://" + node.httpAddress().orElseThrow() + path);
         try {
-            return http.send(
-                    HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+            return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

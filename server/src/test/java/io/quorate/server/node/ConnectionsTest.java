@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ConnectionsTest {
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aLeakAtOnePortIsBoundedAndReportedAtAnother() throws Exception {
@@ -31,9 +32,7 @@ class ConnectionsTest {
             try {
                 TestNodes.await(() -> !Concern.allOf(status(client)).isEmpty());
                 StatusReply status = status(client);
-                assertThat(Concern.allOf(status))
-                        .map(Concern::kind)
-                        .containsExactly("client-limit");
+                assertThat(Concern.allOf(status)).map(Concern::kind).containsExactly("client-limit");
                 assertThat(status.getFrontEndsList())
                         .map(port -> port.getProtocol() + " " + port.getConnections())
                         .containsExactly("grpc 1", "thrift 30");

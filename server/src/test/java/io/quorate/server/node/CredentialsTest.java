@@ -7,7 +7,6 @@ import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.HostPort;
-import io.quorate.support.tls.PemFiles;
 import io.quorate.kv.health.Concern;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
@@ -17,6 +16,7 @@ import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.v1.Put;
 import io.quorate.kv.v1.WriteRequest;
+import io.quorate.support.tls.PemFiles;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,7 +45,9 @@ import org.junit.jupiter.api.io.TempDir;
 class CredentialsTest {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private final CertificateAuthority authority = new CertificateAuthority("first");
     private final KvToken alice = KvToken.of(TokenText.make("alice"));
 
@@ -61,14 +63,13 @@ class CredentialsTest {
 
     private TestNodes start(int count, String... more) throws IOException {
         List<String> sets = new ArrayList<>(List.of(more));
-        sets.addAll(
-                List.of(
-                        "http.listen=localhost:0",
-                        "http.tls=true",
-                        "server.tls_clients=optional",
-                        "server.tls_certificate=" + file("node.crt"),
-                        "server.tls_key=" + file("node.key"),
-                        "server.tls_trust=" + file("ca.crt")));
+        sets.addAll(List.of(
+                "http.listen=localhost:0",
+                "http.tls=true",
+                "server.tls_clients=optional",
+                "server.tls_certificate=" + file("node.crt"),
+                "server.tls_key=" + file("node.key"),
+                "server.tls_trust=" + file("ca.crt")));
         return TestNodes.ledByFirst(directory, count, sets.toArray(String[]::new));
     }
 
@@ -81,10 +82,9 @@ class CredentialsTest {
     private List<Concern> concerns(Node node, KvTls tls) {
         KvConnection connection = connect(node.clientAddress(), "grpc", tls);
         try {
-            return Concern.allOf(
-                    connection
-                            .call(KvMethod.STATUS, KvMethod.STATUS.request(), TIMEOUT_NANOS)
-                            .join());
+            return Concern.allOf(connection
+                    .call(KvMethod.STATUS, KvMethod.STATUS.request(), TIMEOUT_NANOS)
+                    .join());
         } finally {
             connection.close();
         }
@@ -92,13 +92,9 @@ class CredentialsTest {
 
     private static boolean writes(KvConnection connection) {
         connection.reconnect();
-        WriteRequest put =
-                WriteRequest.newBuilder()
-                        .setPut(
-                                Put.newBuilder()
-                                        .setColumnFamily("default")
-                                        .setKey(ByteString.copyFromUtf8("k")))
-                        .build();
+        WriteRequest put = WriteRequest.newBuilder()
+                .setPut(Put.newBuilder().setColumnFamily("default").setKey(ByteString.copyFromUtf8("k")))
+                .build();
         return connection
                 .call(KvMethod.WRITE, put, TIMEOUT_NANOS)
                 .handle((reply, failure) -> failure == null)
@@ -108,14 +104,12 @@ class CredentialsTest {
     /** The certificates that the ports present to a client, which resumes sessions if it can. */
     private static List<Certificate> shown(Node node, SSLContext client) {
         List<Certificate> shown = new ArrayList<>();
-        for (String address :
-                List.of(
-                        node.clientAddress(),
-                        node.clientAddress("thrift").orElseThrow(),
-                        node.httpAddress().orElseThrow())) {
+        for (String address : List.of(
+                node.clientAddress(),
+                node.clientAddress("thrift").orElseThrow(),
+                node.httpAddress().orElseThrow())) {
             HostPort at = HostPort.parse(address);
-            try (SSLSocket socket =
-                    (SSLSocket) client.getSocketFactory().createSocket(at.host(), at.port())) {
+            try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket(at.host(), at.port())) {
                 SSLParameters parameters = socket.getSSLParameters();
                 parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
                 socket.setSSLParameters(parameters);
@@ -144,7 +138,8 @@ class CredentialsTest {
             TestNodes.await(() -> shown(node, client).stream().allMatch(renewed::equals));
 
             Files.writeString(
-                    file("node.key"), Files.readString(authority.issue(directory, "other").key()));
+                    file("node.key"),
+                    Files.readString(authority.issue(directory, "other").key()));
             awaitConcern(node, trust, "tls-files", "is not the key of");
             authority.validFor(Duration.ofMinutes(-1)).issue(directory, "node");
             awaitConcern(node, trust, "tls-files", "expired at");
@@ -161,10 +156,8 @@ class CredentialsTest {
     }
 
     private void awaitConcern(Node node, KvTls trust, String kind, String text) {
-        TestNodes.await(() ->
-                concerns(node, trust).stream()
-                        .anyMatch(
-                                each -> each.kind().equals(kind) && each.problem().contains(text)));
+        TestNodes.await(() -> concerns(node, trust).stream()
+                .anyMatch(each -> each.kind().equals(kind) && each.problem().contains(text)));
     }
 
     @Test
@@ -173,18 +166,13 @@ class CredentialsTest {
         KvToken second = KvToken.of(TokenText.make("nodes"));
         writeUsers(first);
         Files.writeString(file("token"), first.secret());
-        try (TestNodes nodes =
-                start(
-                        3,
-                        "server.users=" + file("users"),
-                        "server.node_token_file=" + file("token"))) {
+        try (TestNodes nodes = start(3, "server.users=" + file("users"), "server.node_token_file=" + file("token"))) {
             int follower = nodes.follower();
             KvTls following = KvTls.trusting(file("ca.crt"));
             KvConnection before = connect(nodes.address(follower), "grpc", following);
-            List<KvConnection> later =
-                    List.of(
-                            connect(nodes.address(follower), "grpc", following),
-                            connect(nodes.address(follower, "thrift"), "thrift", following));
+            List<KvConnection> later = List.of(
+                    connect(nodes.address(follower), "grpc", following),
+                    connect(nodes.address(follower, "thrift"), "thrift", following));
             try {
                 TestNodes.await(() -> writes(before));
                 Files.writeString(file("token"), second.secret().substring(0, 20));
@@ -197,11 +185,8 @@ class CredentialsTest {
                 writeUsers(second);
                 Files.writeString(file("token"), second.secret());
                 later.forEach(connection -> TestNodes.await(() -> writes(connection)));
-                TestNodes.await(() ->
-                        page(nodes.node(follower), "/cluster")
-                                        .split("\"health\":\"running\"", -1)
-                                        .length
-                                == 4);
+                TestNodes.await(
+                        () -> page(nodes.node(follower), "/cluster").split("\"health\":\"running\"", -1).length == 4);
             } finally {
                 before.close();
                 later.forEach(KvConnection::close);
@@ -218,11 +203,10 @@ class CredentialsTest {
     }
 
     private String page(Node node, String path) {
-        HttpRequest request =
-                HttpRequest.newBuilder(
-                                URI.create("https://" + node.httpAddress().orElseThrow() + path))
-                        .header("Authorization", "Bearer " + alice.secret())
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("https://" + node.httpAddress().orElseThrow() + path))
+                .header("Authorization", "Bearer " + alice.secret())
+                .build();
         return HttpClient.newBuilder()
                 .sslContext(fixedTrust().sslContext())
                 .build()
@@ -238,21 +222,16 @@ class CredentialsTest {
                 file("ca.crt"),
                 Files.readString(file("ca.crt"))
                         + Files.readString(
-                                new CertificateAuthority("clients", Duration.ofDays(2))
-                                        .writeTo(file("clients.crt")))
-                        + Files.readString(
-                                new CertificateAuthority("unused", Duration.ofMinutes(-1))
-                                        .writeTo(file("unused.crt"))));
+                                new CertificateAuthority("clients", Duration.ofDays(2)).writeTo(file("clients.crt")))
+                        + Files.readString(new CertificateAuthority("unused", Duration.ofMinutes(-1))
+                                .writeTo(file("unused.crt"))));
         try (TestNodes nodes = start(1)) {
             List<Concern> concerns = concerns(nodes.node(1), fixedTrust());
-            assertThat(concerns)
-                    .map(Concern::kind)
-                    .containsExactly("certificate-expiry", "certificate-expiry");
+            assertThat(concerns).map(Concern::kind).containsExactly("certificate-expiry", "certificate-expiry");
             assertThat(concerns.get(0).problem()).contains(file("node.crt") + " expires at");
             assertThat(concerns.get(1).problem()).contains("CN=clients");
             assertThat(page(nodes.node(1), "/metrics"))
-                    .containsPattern(
-                            "quorate_certificate_expiry_seconds.kind=\"node\",port=\"clients\". 250\\d{4}[.]");
+                    .containsPattern("quorate_certificate_expiry_seconds.kind=\"node\",port=\"clients\". 250\\d{4}[.]");
         }
     }
 }

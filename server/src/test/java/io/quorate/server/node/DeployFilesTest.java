@@ -31,7 +31,8 @@ class DeployFilesTest {
     private static final Path DEPLOY = Path.of("../deploy");
     private static final Pattern METRIC = Pattern.compile("\\b(quorate|jvm|process)_[a-z0-9_]+");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void manifestsAreYamlWithoutRepeatedKeys() throws IOException {
@@ -50,36 +51,23 @@ class DeployFilesTest {
         named.addAll(metricsIn(Files.readString(DEPLOY.resolve("prometheus/alerts.yaml"))));
         named.addAll(metricsIn(tables(Path.of("../docs/server/MONITORING.md"))));
         assertThat(named).hasSizeGreaterThan(20);
-        try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        directory, 3, "http.listen=localhost:0", "consensus.engine=raft")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0", "consensus.engine=raft")) {
             new TestNamespaces(nodes).create("shop", "raft", 1);
-            URI metrics =
-                    URI.create(
-                            "http://"
-                                    + nodes.node(nodes.leader()).httpAddress().orElseThrow()
-                                    + "/metrics");
-            String output =
-                    HttpClient.newHttpClient()
-                            .send(
-                                    HttpRequest.newBuilder(metrics).build(),
-                                    HttpResponse.BodyHandlers.ofString())
-                            .body();
+            URI metrics = URI.create(
+                    "http://" + nodes.node(nodes.leader()).httpAddress().orElseThrow() + "/metrics");
+            String output = HttpClient.newHttpClient()
+                    .send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString())
+                    .body();
             assertThat(metricsIn(output)).containsAll(named);
         }
     }
 
     @Test
     void alertsFireAsTheirTestsSay() throws Exception {
-        Process process =
-                new ProcessBuilder(
-                                ExternalProgram.PROMTOOL.require(),
-                                "test",
-                                "rules",
-                                "alerts-test.yaml")
-                        .directory(DEPLOY.resolve("prometheus").toFile())
-                        .redirectErrorStream(true)
-                        .start();
+        Process process = new ProcessBuilder(ExternalProgram.PROMTOOL.require(), "test", "rules", "alerts-test.yaml")
+                .directory(DEPLOY.resolve("prometheus").toFile())
+                .redirectErrorStream(true)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
     }
@@ -87,7 +75,8 @@ class DeployFilesTest {
     /** The lines of tables alone: prose speaks of prefixes. */
     private static String tables(Path file) throws IOException {
         return String.join(
-                "\n", Files.readAllLines(file).stream().filter(l -> l.startsWith("|")).toList());
+                "\n",
+                Files.readAllLines(file).stream().filter(l -> l.startsWith("|")).toList());
     }
 
     private static TreeSet<String> metricsIn(String text) {

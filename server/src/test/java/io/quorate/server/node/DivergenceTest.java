@@ -41,7 +41,9 @@ class DivergenceTest {
 
     private static final String MAIN = "default";
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
+
     private TestedNamespace namespace = new TestedNamespace("default");
 
     private static void put(KvClient client, String key, String value) throws Exception {
@@ -59,31 +61,27 @@ class DivergenceTest {
         "shop, paxos, wal, flipping-rocksdb, false"
     })
     void replicaWithAFlippedValueIsFoundStopsAndIsRebuiltWhileTheOthersGoOn(
-            String name, String engine, String storage, String store, boolean leaderErrs)
-            throws Exception {
+            String name, String engine, String storage, String store, boolean leaderErrs) throws Exception {
         namespace = new TestedNamespace(name);
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        3,
-                        "consensus.engine=" + engine,
-                        "consensus.storage=" + storage,
-                        "kv.store=" + store,
-                        "kv.digest_interval=20")) {
+        try (TestNodes nodes = TestNodes.replicated(
+                directory,
+                3,
+                "consensus.engine=" + engine,
+                "consensus.storage=" + storage,
+                "kv.store=" + store,
+                "kv.digest_interval=20")) {
             namespace.create(nodes, 3, engine);
-            try (KvClient client =
-                    namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
+            try (KvClient client = namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
                 put(client, "first", "1");
                 int erring = awaitNode(nodes, leaderErrs);
-                List<KvReplica> others =
-                        List.of(
-                                namespace.replica(nodes, erring % 3 + 1),
-                                namespace.replica(nodes, (erring + 1) % 3 + 1));
+                List<KvReplica> others = List.of(
+                        namespace.replica(nodes, erring % 3 + 1), namespace.replica(nodes, (erring + 1) % 3 + 1));
                 KvReplica diverged = diverge(nodes, erring, client, "precious");
                 for (int i = 0; i < 30; i++) {
                     put(client, "later" + i, "v");
                 }
-                assertThat(others).allMatch(other -> other.divergence().divergence().isEmpty());
+                assertThat(others)
+                        .allMatch(other -> other.divergence().divergence().isEmpty());
 
                 if (namespace.isDefault()) {
                     rebuildOnRequest(nodes, erring);
@@ -112,8 +110,7 @@ class DivergenceTest {
     }
 
     /** Flips a value in a replica, and writes until that is found. */
-    private KvReplica diverge(TestNodes nodes, int erring, KvClient client, String value)
-            throws Exception {
+    private KvReplica diverge(TestNodes nodes, int erring, KvClient client, String value) throws Exception {
         KvReplica replica = namespace.replica(nodes, erring);
         FlippingKvStoreProvider.ERRING.add(
                 namespace.folder(nodes.config(erring).dataDirectory()).toString());
@@ -131,23 +128,23 @@ class DivergenceTest {
         assertThatThrownBy(() -> nodes.start(erring))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
-                        refusal ->
-                                assertThat(refusal.error())
-                                        .isInstanceOf(ConsensusError.Diverged.class));
+                        refusal -> assertThat(refusal.error()).isInstanceOf(ConsensusError.Diverged.class));
         Node.rebuild(nodes.config(erring));
         nodes.start(erring);
     }
 
-    private void assertThatOnlyTheFirstRebuildIsAutomatic(
-            TestNodes nodes, int erring, KvClient client, String store) throws Exception {
-        Path evidence =
-                namespace.folder(nodes.config(erring).dataDirectory()).resolveSibling("1-diverged");
-        assertThat(Files.exists(evidence.resolve("kv")))
-                .isEqualTo(store.equals("flipping-rocksdb"));
-        namespace.replica(nodes, erring).engine().snapshot().toCompletableFuture().join();
+    private void assertThatOnlyTheFirstRebuildIsAutomatic(TestNodes nodes, int erring, KvClient client, String store)
+            throws Exception {
+        Path evidence = namespace.folder(nodes.config(erring).dataDirectory()).resolveSibling("1-diverged");
+        assertThat(Files.exists(evidence.resolve("kv"))).isEqualTo(store.equals("flipping-rocksdb"));
+        namespace
+                .replica(nodes, erring)
+                .engine()
+                .snapshot()
+                .toCompletableFuture()
+                .join();
         diverge(nodes, erring, client, "another");
-        TestNodes.await(
-                () -> TestedNamespace.problem(nodes, erring).contains("it has diverged before"));
+        TestNodes.await(() -> TestedNamespace.problem(nodes, erring).contains("it has diverged before"));
         if (store.equals("flipping-rocksdb")) {
             assertThatItsSnapshotIsWithheldAfterARestart(nodes, erring);
         }
@@ -159,9 +156,8 @@ class DivergenceTest {
         nodes.stop(erring);
         assertThat(namespace.refusalAtStart(nodes, erring)).contains("diverged");
 
-        assertThat(
-                        SharedSnapshots.of(
-                                nodes, erring, namespace.log(nodes.config(erring).dataDirectory())))
+        assertThat(SharedSnapshots.of(
+                        nodes, erring, namespace.log(nodes.config(erring).dataDirectory())))
                 .isNotEmpty()
                 .allMatch(store -> store.transferable().isEmpty());
     }
@@ -171,8 +167,7 @@ class DivergenceTest {
         assertThat(why.position()).isPositive();
         assertThat(why.position() % 20).isZero();
         assertThat(why.own()).isNotEqualTo(why.majority());
-        KvClientConfig alone =
-                new KvClientConfig(List.of(nodes.address(erring)), TestNodes.PATIENCE, false);
+        KvClientConfig alone = new KvClientConfig(List.of(nodes.address(erring)), TestNodes.PATIENCE, false);
         try (KvClient client = KvClient.create(alone)) {
             ReadMode any = new ReadMode.Stale(Duration.ofDays(1));
             assertThatThrownBy(() -> client.get(MAIN, Bytes.utf8("victim"), any).join())
@@ -190,8 +185,7 @@ class DivergenceTest {
     }
 
     /** The rebuilt replica reaches the same digest as another one, at the same position. */
-    private void assertThatItIsLikeTheOthers(TestNodes nodes, int rebuilt, KvClient client)
-            throws Exception {
+    private void assertThatItIsLikeTheOthers(TestNodes nodes, int rebuilt, KvClient client) throws Exception {
         namespace.awaitReplica(nodes.node(rebuilt));
         for (int i = 0; i < 50; i++) {
             put(client, "again" + i, "v");
@@ -207,18 +201,15 @@ class DivergenceTest {
     }
 
     private StatusReply status(TestNodes nodes, int id) {
-        KvClientConfig alone =
-                new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
+        KvClientConfig alone = new KvClientConfig(List.of(nodes.address(id)), TestNodes.PATIENCE, false);
         try (KvClient client = KvClient.create(alone.inNamespace(namespace.name()))) {
             return client.status(true).join();
         }
     }
 
-    private static void assertThatTheOldStateIsSetAside(TestNodes nodes, int id, String store)
-            throws Exception {
+    private static void assertThatTheOldStateIsSetAside(TestNodes nodes, int id, String store) throws Exception {
         Path folder = nodes.config(id).dataDirectory();
-        assertThat(Files.exists(folder.resolve("kv-set-aside-1")))
-                .isEqualTo(store.equals("flipping-rocksdb"));
+        assertThat(Files.exists(folder.resolve("kv-set-aside-1"))).isEqualTo(store.equals("flipping-rocksdb"));
         TestNodes.await(() -> new Rebuild(folder).position().isEmpty());
         assertThat(folder.resolve("diverged")).doesNotExist();
     }
@@ -238,16 +229,14 @@ class DivergenceTest {
     /** The diverged node is asked first, and the third one gives its state without a quorum. */
     @Test
     void noStateIsTakenFromADivergedPeer() throws Exception {
-        try (TestNodes nodes =
-                        TestNodes.replicated(
-                                directory,
-                                3,
-                                "consensus.engine=raft",
-                                "consensus.storage=wal",
-                                "kv.store=flipping-rocksdb",
-                                "kv.digest_interval=20");
-                KvClient client =
-                        namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
+        try (TestNodes nodes = TestNodes.replicated(
+                        directory,
+                        3,
+                        "consensus.engine=raft",
+                        "consensus.storage=wal",
+                        "kv.store=flipping-rocksdb",
+                        "kv.digest_interval=20");
+                KvClient client = namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
             KvReplica first = namespace.replica(nodes, 1);
             FlippingKvStoreProvider.ERRING.add(nodes.config(1).dataDirectory().toString());
             put(client, FlippingKvStoreProvider.KEY, "precious");
@@ -271,7 +260,8 @@ class DivergenceTest {
             nodes.start(2);
             assertThat(Node.rebuild(nodes.config(3))).isGreaterThan(wrong);
             nodes.start(3);
-            assertThat(nodes.config(3).dataDirectory().resolve("rebuild-download")).doesNotExist();
+            assertThat(nodes.config(3).dataDirectory().resolve("rebuild-download"))
+                    .doesNotExist();
             nodes.stop(1);
             Node.rebuild(nodes.config(1));
             nodes.start(1);
@@ -288,8 +278,7 @@ class DivergenceTest {
     }
 
     private TestNodes onDisk() throws IOException {
-        return TestNodes.ledByFirst(
-                directory, 3, "consensus.engine=raft", "consensus.storage=wal", "kv.store=rocksdb");
+        return TestNodes.ledByFirst(directory, 3, "consensus.engine=raft", "consensus.storage=wal", "kv.store=rocksdb");
     }
 
     @Test
@@ -297,7 +286,12 @@ class DivergenceTest {
         try (TestNodes nodes = onDisk();
                 KvClient client = namespace.client(nodes.address(1))) {
             nodes.awaitApplied(3, client.now().put(MAIN, Bytes.utf8("old"), Bytes.EMPTY));
-            namespace.replica(nodes, 3).engine().snapshot().toCompletableFuture().join();
+            namespace
+                    .replica(nodes, 3)
+                    .engine()
+                    .snapshot()
+                    .toCompletableFuture()
+                    .join();
             nodes.stop(3);
             put(client, "newer", "than the log of node 3");
             Node.rebuild(nodes.config(3));
@@ -322,7 +316,12 @@ class DivergenceTest {
             nodes.awaitApplied(2, client.now().put(MAIN, Bytes.utf8("old"), Bytes.EMPTY));
             nodes.stop(2);
             nodes.awaitApplied(3, client.now().put(MAIN, Bytes.utf8("new"), Bytes.EMPTY));
-            namespace.replica(nodes, 3).engine().snapshot().toCompletableFuture().join();
+            namespace
+                    .replica(nodes, 3)
+                    .engine()
+                    .snapshot()
+                    .toCompletableFuture()
+                    .join();
             nodes.stop(3);
             nodes.stop(1);
             nodes.start(2);
@@ -341,23 +340,17 @@ class DivergenceTest {
             nodes.stop(3);
             NodeConfig config = nodes.config(3);
             Path folder = config.dataDirectory();
-            Path obstacle =
-                    Files.createSymbolicLink(
-                            folder.resolve("kv-set-aside-1"), folder.resolve("absent"));
+            Path obstacle = Files.createSymbolicLink(folder.resolve("kv-set-aside-1"), folder.resolve("absent"));
 
-            assertThatThrownBy(() -> Node.rebuild(config))
-                    .hasMessageContaining("could not be rebuilt");
+            assertThatThrownBy(() -> Node.rebuild(config)).hasMessageContaining("could not be rebuilt");
             assertThat(new Rebuild(folder).position()).isEmpty();
             assertThat(folder.resolve("rebuild.part")).doesNotExist();
             assertThat(folder.resolve("kv")).isDirectory();
 
             String[] downloaded =
-                    folder.resolve("rebuild-download")
-                            .toFile()
-                            .list((any, name) -> name.startsWith("snapshot-"));
+                    folder.resolve("rebuild-download").toFile().list((any, name) -> name.startsWith("snapshot-"));
             assertThat(downloaded).hasSize(1);
-            assertThatThrownBy(() -> Node.rebuild(config))
-                    .hasMessageContaining("could not be rebuilt");
+            assertThatThrownBy(() -> Node.rebuild(config)).hasMessageContaining("could not be rebuilt");
             assertThat(folder.resolve("rebuild-download").resolve(downloaded[0]))
                     .as("the first download")
                     .exists();
@@ -371,37 +364,31 @@ class DivergenceTest {
 
     @Test
     void aRemovedNodeGetsNoState() throws Exception {
-        try (TestNodes nodes =
-                        TestNodes.ledByFirst(
-                                directory, 3, "consensus.engine=raft", "server.admin=local");
+        try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "consensus.engine=raft", "server.admin=local");
                 KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
             nodes.stop(3);
             admin.remove(NodeId.of(3), OptionalLong.empty(), true);
-            TestNodes.await(() ->
-                    nodes.ids().stream()
-                            .noneMatch(id ->
-                                    nodes.node(id)
-                                            .engineStatus()
-                                            .orElseThrow()
-                                            .membership()
-                                            .contains(NodeId.of(3))));
+            TestNodes.await(() -> nodes.ids().stream()
+                    .noneMatch(id -> nodes.node(id)
+                            .engineStatus()
+                            .orElseThrow()
+                            .membership()
+                            .contains(NodeId.of(3))));
 
-            assertThatThrownBy(() -> Node.rebuild(nodes.config(3)))
-                    .hasMessageContaining("node 3 is not a member");
+            assertThatThrownBy(() -> Node.rebuild(nodes.config(3))).hasMessageContaining("node 3 is not a member");
         }
     }
 
     /** A state does not replace the votes in a log. */
     @Test
     void nodeWhoseLogIsDamagedIsRefusedBeforeAnythingIsFetched() throws Exception {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        3,
-                        "consensus.engine=raft",
-                        "consensus.storage=wal",
-                        "storage.wal.repair=false",
-                        "kv.store=rocksdb")) {
+        try (TestNodes nodes = TestNodes.replicated(
+                directory,
+                3,
+                "consensus.engine=raft",
+                "consensus.storage=wal",
+                "storage.wal.repair=false",
+                "kv.store=rocksdb")) {
             int damaged = nodes.follower();
             nodes.stop(damaged);
             Path folder = nodes.config(damaged).dataDirectory();
@@ -412,9 +399,7 @@ class DivergenceTest {
             assertThatThrownBy(() -> Node.rebuild(nodes.config(damaged)))
                     .isInstanceOfSatisfying(
                             ConsensusException.class,
-                            refusal ->
-                                    assertThat(refusal.error())
-                                            .isInstanceOf(ConsensusError.Corrupt.class));
+                            refusal -> assertThat(refusal.error()).isInstanceOf(ConsensusError.Corrupt.class));
             assertThat(new Rebuild(folder).position()).isEmpty();
             assertThat(folder.resolve("kv")).exists();
             assertThat(folder.resolve("kv-set-aside-1")).doesNotExist();

@@ -42,8 +42,8 @@ class FailoverTransactionsTest {
 
     @ParameterizedTest
     @CsvSource({"default, raft", "shop, raft", "shop, paxos"})
-    void eachCountsOnceAndSeesAllThatEndedBeforeIt(
-            String name, String engine, @TempDir Path directory) throws IOException {
+    void eachCountsOnceAndSeesAllThatEndedBeforeIt(String name, String engine, @TempDir Path directory)
+            throws IOException {
         TestedNamespace namespace = new TestedNamespace(name);
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=" + engine)) {
             namespace.create(nodes, 3, engine);
@@ -57,8 +57,11 @@ class FailoverTransactionsTest {
             loops.forEach(CompletableFuture::join);
 
             assertThat(countsByVersion())
-                    .isEqualTo(LongStream.rangeClosed(1, increments.size()).boxed().toList());
-            assertThat(count(clients.get(0).get("default", KEY, ReadMode.LINEARIZABLE).join()))
+                    .isEqualTo(
+                            LongStream.rangeClosed(1, increments.size()).boxed().toList());
+            assertThat(count(clients.get(0)
+                            .get("default", KEY, ReadMode.LINEARIZABLE)
+                            .join()))
                     .isEqualTo(increments.size());
         } finally {
             clients.forEach(KvClient::close);
@@ -91,8 +94,7 @@ class FailoverTransactionsTest {
     /** Ends early if a client has failed. */
     private void awaitIncrements() {
         int goal = increments.size() + INCREMENTS_PER_LEADER;
-        TestNodes.await(() ->
-                increments.size() >= goal || loops.stream().anyMatch(CompletableFuture::isDone));
+        TestNodes.await(() -> increments.size() >= goal || loops.stream().anyMatch(CompletableFuture::isDone));
     }
 
     private List<Long> countsByVersion() {

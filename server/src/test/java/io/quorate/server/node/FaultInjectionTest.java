@@ -34,7 +34,8 @@ class FaultInjectionTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final ReadMode LOCAL = new ReadMode.Stale(Duration.ofDays(1));
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     private static KvClient alone(String address) {
         return KvClient.create(new KvClientConfig(List.of(address), TestNodes.PATIENCE, false));
@@ -104,7 +105,8 @@ class FaultInjectionTest {
                 get(leader.setFault(fault(Fault.Kind.CORRUPTION, Fault.Operation.WRITE, 1)));
                 assertFails(leader.delete("default", KEY), "CORRUPT");
                 get(leader.setFault(fault(Fault.Kind.CORRUPTION, Fault.Operation.WRITE, 0)));
-                assertThat(get(leader.get("default", KEY, ReadMode.LINEARIZABLE))).contains(KEY);
+                assertThat(get(leader.get("default", KEY, ReadMode.LINEARIZABLE)))
+                        .contains(KEY);
             }
         }
     }
@@ -123,20 +125,12 @@ class FaultInjectionTest {
             try (KvClient client = KvClient.create(all);
                     KvSession session = client.session()) {
                 for (int i = 0; i < 12; i++) {
-                    get(
-                            session.commit(
-                                    Transaction.blind(
-                                            new Mutation.PutStampedKey(
-                                                    "default",
-                                                    Bytes.utf8("log/0123456789"),
-                                                    KEY))));
+                    get(session.commit(Transaction.blind(
+                            new Mutation.PutStampedKey("default", Bytes.utf8("log/0123456789"), KEY))));
                 }
-                assertThat(
-                                get(client.range(
-                                                RangeQuery.prefix(
-                                                        "default", Bytes.utf8("log/"), 100),
-                                                ReadMode.LINEARIZABLE))
-                                        .entries())
+                assertThat(get(client.range(
+                                        RangeQuery.prefix("default", Bytes.utf8("log/"), 100), ReadMode.LINEARIZABLE))
+                                .entries())
                         .hasSize(12);
             }
         }

@@ -46,15 +46,10 @@ public final class FileKvStoreProvider implements KvStoreProvider {
         KvStoreProvider memory = KvStoreProvider.all().named("memory");
         try {
             Files.createDirectories(context.directory());
-            FileKvStore store =
-                    new FileKvStore(
-                            context.directory(),
-                            memory.open(
-                                    new KvStoreContext(
-                                            context.directory(),
-                                            context.limits(),
-                                            context.selfDurable(),
-                                            Settings.defaults(memory))));
+            FileKvStore store = new FileKvStore(
+                    context.directory(),
+                    memory.open(new KvStoreContext(
+                            context.directory(), context.limits(), context.selfDurable(), Settings.defaults(memory))));
             store.load();
             return store;
         } catch (IOException e) {
@@ -66,11 +61,10 @@ public final class FileKvStoreProvider implements KvStoreProvider {
 
         void load() throws IOException {
             try (var files = Files.list(directory)) {
-                long newest =
-                        files.map(file -> file.getFileName().toString())
-                                .mapToLong(Long::parseLong)
-                                .max()
-                                .orElse(0);
+                long newest = files.map(file -> file.getFileName().toString())
+                        .mapToLong(Long::parseLong)
+                        .max()
+                        .orElse(0);
                 if (newest > 0) {
                     try (InputStream in = Files.newInputStream(file(newest))) {
                         memory.restore(newest, in);

@@ -25,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * A store that corrupts one value when a test requests it: the next one written to {@link #KEY}. A
- * real store does everything else.
+ * A store that corrupts one value when a test requests it: the next one written to {@link #KEY}. A real store does
+ * everything else.
  */
 public abstract class FlippingKvStoreProvider implements KvStoreProvider {
 
@@ -35,10 +35,7 @@ public abstract class FlippingKvStoreProvider implements KvStoreProvider {
     /** The folders of nodes whose store will corrupt one value. */
     static final Set<String> ERRING = ConcurrentHashMap.newKeySet();
 
-    /**
-     * What the store of a node runs after each digest, before it returns that; by the node's
-     * folder.
-     */
+    /** What the store of a node runs after each digest, before it returns that; by the node's folder. */
     static final Map<String, Runnable> AFTER_DIGEST = new ConcurrentHashMap<>();
 
     private final String kind;
@@ -81,12 +78,8 @@ public abstract class FlippingKvStoreProvider implements KvStoreProvider {
         KvStoreProvider real = KvStoreProvider.all().named(kind);
         return new Flipping(
                 context.directory().getParent().toString(),
-                real.open(
-                        new KvStoreContext(
-                                context.directory(),
-                                context.limits(),
-                                context.selfDurable(),
-                                Settings.defaults(real))));
+                real.open(new KvStoreContext(
+                        context.directory(), context.limits(), context.selfDurable(), Settings.defaults(real))));
     }
 
     private record Flipping(String node, KvStore real) implements KvStore {
@@ -95,10 +88,7 @@ public abstract class FlippingKvStoreProvider implements KvStoreProvider {
         public List<KvOutcome> apply(List<PositionedOperation> operations) {
             List<PositionedOperation> done = new ArrayList<>(operations.size());
             for (PositionedOperation positioned : operations) {
-                done.add(
-                        isVictim(positioned) && ERRING.remove(node)
-                                ? wrong(positioned)
-                                : positioned);
+                done.add(isVictim(positioned) && ERRING.remove(node) ? wrong(positioned) : positioned);
             }
             return real.apply(done);
         }
@@ -113,8 +103,7 @@ public abstract class FlippingKvStoreProvider implements KvStoreProvider {
             byte[] value = put.value().toByteArray();
             value[0] ^= 1;
             return new PositionedOperation(
-                    positioned.position(),
-                    new KvOperation.Put(put.columnFamily(), put.key(), Bytes.wrap(value)));
+                    positioned.position(), new KvOperation.Put(put.columnFamily(), put.key(), Bytes.wrap(value)));
         }
 
         @Override

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ForeignDirectoryTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Path file;
 
@@ -37,8 +38,7 @@ class ForeignDirectoryTest {
     void makeData() throws IOException {
         file = directory.resolve("quorate.toml");
         Files.writeString(
-                file,
-                """
+                file, """
                 [cluster]
                 name = "mine"
                 [[cluster.members]]
@@ -49,11 +49,7 @@ class ForeignDirectoryTest {
                 transport = "inmemory"
                 [server]
                 data_dir = "%s"
-                """
-                        .formatted(
-                                directory.getFileName(),
-                                TestNodes.freePort(),
-                                directory.resolve("data")));
+                """.formatted(directory.getFileName(), TestNodes.freePort(), directory.resolve("data")));
         start(1).close();
     }
 
@@ -85,8 +81,7 @@ class ForeignDirectoryTest {
     @Test
     void ofANewerFormat() throws IOException {
         Path manifest = directory.resolve("data/node-1/consensus/manifest");
-        ByteBuffer bytes =
-                ByteBuffer.wrap(Files.readAllBytes(manifest)).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(manifest)).order(ByteOrder.LITTLE_ENDIAN);
         int known = bytes.getInt(8);
         bytes.putInt(8, known + 1);
         int end = bytes.capacity() - Integer.BYTES;
@@ -97,8 +92,7 @@ class ForeignDirectoryTest {
         refused("format", "" + known, "" + (known + 1), 1);
     }
 
-    private void refused(String what, String expected, String actual, int id, String... sets)
-            throws IOException {
+    private void refused(String what, String expected, String actual, int id, String... sets) throws IOException {
         Map<Path, Object> before = everything();
         Throwable refusal = catchThrowable(() -> start(id, sets).close());
         assertThat(refusal).isInstanceOf(ConsensusException.class);
@@ -116,11 +110,7 @@ class ForeignDirectoryTest {
         TreeMap<Path, Object> all = new TreeMap<>();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path path : files.filter(Files::isRegularFile).toList()) {
-                all.put(
-                        path,
-                        Files.getLastModifiedTime(path)
-                                + " "
-                                + Arrays.hashCode(Files.readAllBytes(path)));
+                all.put(path, Files.getLastModifiedTime(path) + " " + Arrays.hashCode(Files.readAllBytes(path)));
             }
         }
         return all;

@@ -29,15 +29,14 @@ import org.junit.jupiter.api.io.TempDir;
 class FoundingTest {
     private static final Bytes KEY = Bytes.utf8("k");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private TestNodes cluster(int count, String... sets) throws IOException {
         return TestNodes.configured(
                 directory,
                 count,
-                Stream.concat(
-                                Stream.of("consensus.engine=raft", "consensus.storage=wal"),
-                                Stream.of(sets))
+                Stream.concat(Stream.of("consensus.engine=raft", "consensus.storage=wal"), Stream.of(sets))
                         .toArray(String[]::new));
     }
 
@@ -47,8 +46,7 @@ class FoundingTest {
 
     private static KvClient at(TestNodes nodes, int node, KvSecurity security) {
         return KvClient.create(
-                new KvClientConfig(List.of(nodes.address(node)), Duration.ofSeconds(30), false)
-                        .as(security));
+                new KvClientConfig(List.of(nodes.address(node)), Duration.ofSeconds(30), false).as(security));
     }
 
     private static StatusReply status(TestNodes nodes, int node) {
@@ -100,8 +98,7 @@ class FoundingTest {
             await(() -> Files.exists(marker()));
             wipe(nodes, 1);
             nodes.start(1);
-            assertThat(awaitConcern(nodes, 1, "founding").getRemedy())
-                    .contains("quorate cluster found");
+            assertThat(awaitConcern(nodes, 1, "founding").getRemedy()).contains("quorate cluster found");
             assertThat(nodes.leader()).isZero();
 
             new FoundingFiles(nodes.config(1)).request();
@@ -114,8 +111,7 @@ class FoundingTest {
         Path unwritable = directory.resolve("missing").resolve("founded");
         try (TestNodes nodes = cluster(1, "cluster.founded_file=" + unwritable)) {
             nodes.start(1);
-            assertThat(awaitConcern(nodes, 1, "founding").getProblem())
-                    .contains("cannot write " + unwritable);
+            assertThat(awaitConcern(nodes, 1, "founding").getProblem()).contains("cannot write " + unwritable);
             assertThat(nodes.leader()).isZero();
 
             new FoundingFiles(nodes.config(1)).request();
@@ -129,10 +125,9 @@ class FoundingTest {
             nodes.start(1);
             nodes.start(2);
 
-            await(() ->
-                    concern(nodes, 1, "founding")
-                            .filter(each -> each.getProblem().contains("waits for the nodes [3]"))
-                            .isPresent());
+            await(() -> concern(nodes, 1, "founding")
+                    .filter(each -> each.getProblem().contains("waits for the nodes [3]"))
+                    .isPresent());
             assertThat(nodes.leader()).isZero();
         }
     }
@@ -162,8 +157,7 @@ class FoundingTest {
                         .contains(Bytes.utf8("forwarded"));
             }
             nodes.start(1);
-            assertThat(awaitConcern(nodes, 3, "other-history").getProblem())
-                    .contains("node 1 at", first.orElseThrow());
+            assertThat(awaitConcern(nodes, 3, "other-history").getProblem()).contains("node 1 at", first.orElseThrow());
         }
     }
 }

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FurtherProtocolTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final ClassLoader before = Thread.currentThread().getContextClassLoader();
     private URLClassLoader plugins;
@@ -41,10 +42,9 @@ class FurtherProtocolTest {
     @BeforeEach
     void putOnClassPath() throws IOException {
         Path services = Files.createDirectories(directory.resolve("plugin/META-INF/services"));
-        Files.writeString(
-                services.resolve(KvFrontEndProvider.class.getName()), LineProtocol.class.getName());
-        plugins =
-                new URLClassLoader(new URL[] {directory.resolve("plugin").toUri().toURL()}, before);
+        Files.writeString(services.resolve(KvFrontEndProvider.class.getName()), LineProtocol.class.getName());
+        plugins = new URLClassLoader(
+                new URL[] {directory.resolve("plugin").toUri().toURL()}, before);
         Thread.currentThread().setContextClassLoader(plugins);
     }
 
@@ -56,9 +56,7 @@ class FurtherProtocolTest {
 
     private Config config(String furtherLine) throws IOException {
         Path file = directory.resolve("quorate.toml");
-        Files.writeString(
-                file,
-                """
+        Files.writeString(file, """
                 [[cluster.members]]
                 id = 1
                 address = "only"
@@ -74,20 +72,16 @@ class FurtherProtocolTest {
                 listen = "off"
                 [server]
                 data_dir = "%s"
-                """
-                        .formatted(TestNodes.freePort(), furtherLine, directory.resolve("data")));
+                """.formatted(TestNodes.freePort(), furtherLine, directory.resolve("data")));
         return new ConfigReader().read(file, Map.of(), List.of());
     }
 
     private static String ask(String address, String question) {
         HostPort node = HostPort.parse(address);
         try (Socket socket = new Socket(node.host(), node.port());
-                PrintWriter out =
-                        new PrintWriter(socket.getOutputStream(), true, StandardCharsets.UTF_8);
+                PrintWriter out = new PrintWriter(socket.getOutputStream(), true, StandardCharsets.UTF_8);
                 BufferedReader in =
-                        new BufferedReader(
-                                new InputStreamReader(
-                                        socket.getInputStream(), StandardCharsets.UTF_8))) {
+                        new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))) {
             out.println(question);
             return in.readLine();
         } catch (IOException e) {
@@ -127,23 +121,16 @@ class FurtherProtocolTest {
                 .asString()
                 .contains("line.width", "must be even");
         assertThat(config("[line]\nwidth = 40").warnings())
-                .anyMatch(warning ->
-                        warning.startsWith("line.width has no effect unless a node serves"));
+                .anyMatch(warning -> warning.startsWith("line.width has no effect unless a node serves"));
     }
 
     @Test
     void learnsTheAddressesOfPeersAndWhetherItsNodeServes() throws IOException {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        3,
-                        "consensus.engine=raft",
-                        "consensus.storage=wal",
-                        "server.line_listen=localhost:0")) {
+        try (TestNodes nodes = TestNodes.replicated(
+                directory, 3, "consensus.engine=raft", "consensus.storage=wal", "server.line_listen=localhost:0")) {
             String first = nodes.address(1, "line");
             TestNodes.await(() -> ask(first, "serving").equals("true"));
-            TestNodes.await(
-                    () -> ask(first, "status").contains("2 at " + nodes.address(2, "line")));
+            TestNodes.await(() -> ask(first, "status").contains("2 at " + nodes.address(2, "line")));
 
             nodes.stop(2);
             nodes.stop(3);
@@ -165,10 +152,9 @@ class FurtherProtocolTest {
     @Test
     void hasSettingsByItself() {
         assertThat(new ConfigReader().settings().get("server.line_listen").description())
-                .isEqualTo(
-                        "The address at which clients are served over lines of text"
-                                + " too, host:port, such as localhost:7007; if empty, the"
-                                + " member's line_address, if it has one.");
+                .isEqualTo("The address at which clients are served over lines of text"
+                        + " too, host:port, such as localhost:7007; if empty, the"
+                        + " member's line_address, if it has one.");
     }
 
     @Test
@@ -191,14 +177,10 @@ class FurtherProtocolTest {
         assertThat(config("resp_address = \"localhost:1\"").mistakes())
                 .singleElement()
                 .extracting(Mistake::problem)
-                .isEqualTo(
-                        "is no setting: there is no client protocol 'resp'; on the class path:"
-                                + " grpc, line, thrift");
-        Config set =
-                new ConfigReader().read(null, Map.of(), List.of("server.resp_listen=localhost:1"));
+                .isEqualTo("is no setting: there is no client protocol 'resp'; on the class path:"
+                        + " grpc, line, thrift");
+        Config set = new ConfigReader().read(null, Map.of(), List.of("server.resp_listen=localhost:1"));
         assertThat(set.mistakes())
-                .anySatisfy(mistake ->
-                        assertThat(mistake.problem())
-                                .contains("there is no client protocol 'resp'"));
+                .anySatisfy(mistake -> assertThat(mistake.problem()).contains("there is no client protocol 'resp'"));
     }
 }

@@ -29,7 +29,8 @@ class HttpTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @Test
     void metricsStatusAndClientReportTheSameFigures() throws Exception {
@@ -37,7 +38,8 @@ class HttpTest {
                 KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             long version = 0;
             for (int i = 0; i < 20; i++) {
-                version = client.put("default", Bytes.utf8("k" + i), Bytes.utf8("v")).join();
+                version = client.put("default", Bytes.utf8("k" + i), Bytes.utf8("v"))
+                        .join();
             }
             client.get("default", Bytes.utf8("k1"), ReadMode.LINEARIZABLE).join();
             int leader = nodes.leader();
@@ -47,10 +49,8 @@ class HttpTest {
             StatusReply reported = askedByClient(nodes.address(leader));
             assertThat(reported.getDecided()).isEqualTo(version);
             assertThat(status.get("decided")).isEqualTo((double) reported.getDecided());
-            assertThat(metric(metrics, "quorate_decided_position"))
-                    .isEqualTo(reported.getDecided());
-            assertThat(metric(metrics, "quorate_applied_position"))
-                    .isEqualTo(reported.getApplied());
+            assertThat(metric(metrics, "quorate_decided_position")).isEqualTo(reported.getDecided());
+            assertThat(metric(metrics, "quorate_applied_position")).isEqualTo(reported.getApplied());
             assertThat(metric(metrics, "quorate_leading")).isEqualTo(1);
             assertThat(metric(metrics, "quorate_frontend_calls_total{protocol=\"grpc\"}"))
                     .isGreaterThanOrEqualTo(20);
@@ -58,19 +58,11 @@ class HttpTest {
                     .isPositive();
             assertThat(metric(metrics, "quorate_frontend_connections{protocol=\"thrift\"}"))
                     .isZero();
-            assertThat(status.get("frontEnds"))
-                    .asString()
-                    .contains(nodes.address(leader, "thrift"));
+            assertThat(status.get("frontEnds")).asString().contains(nodes.address(leader, "thrift"));
             assertThat(metric(metrics, "quorate_leader")).isEqualTo(leader);
-            assertThat(
-                            metric(
-                                    metrics,
-                                    "quorate_kv_calls_seconds_count{call=\"write\",outcome=\"ok\"}"))
+            assertThat(metric(metrics, "quorate_kv_calls_seconds_count{call=\"write\",outcome=\"ok\"}"))
                     .isEqualTo(20);
-            assertThat(
-                            metric(
-                                    metrics,
-                                    "quorate_kv_calls_seconds_count{call=\"read\",outcome=\"ok\"}"))
+            assertThat(metric(metrics, "quorate_kv_calls_seconds_count{call=\"read\",outcome=\"ok\"}"))
                     .isEqualTo(1);
             assertThat(metrics).contains("quorate_peer_since_contact_seconds{peer=");
         }
@@ -80,10 +72,8 @@ class HttpTest {
     void forwardedWriteIsCountedOnceAndNeverAsRefused() throws Exception {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             int follower = nodes.follower();
-            try (KvClient client =
-                    KvClient.create(
-                            TestNodes.patient(List.of(nodes.address(follower, "thrift")))
-                                    .over("thrift"))) {
+            try (KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(follower, "thrift")))
+                    .over("thrift"))) {
                 for (int i = 0; i < 20; i++) {
                     client.now().put("default", Bytes.utf8("k"), Bytes.utf8("v"));
                 }
@@ -97,8 +87,7 @@ class HttpTest {
 
     private long writes(Node node, String outcome) throws Exception {
         return metric(
-                get(node, "/metrics"),
-                "quorate_kv_calls_seconds_count{call=\"write\",outcome=\"" + outcome + "\"}");
+                get(node, "/metrics"), "quorate_kv_calls_seconds_count{call=\"write\",outcome=\"" + outcome + "\"}");
     }
 
     private static StatusReply askedByClient(String address) {
@@ -111,11 +100,10 @@ class HttpTest {
     void nodeShowsAllMembersAlsoThoseThatDoNotAnswer() throws Exception {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             Node asked = nodes.node(nodes.leader());
-            TestNodes.await(() ->
-                    nodesOf(get(asked, "/cluster")).stream()
-                                    .filter(node -> "running".equals(node.get("health")))
-                                    .count()
-                            == 3);
+            TestNodes.await(() -> nodesOf(get(asked, "/cluster")).stream()
+                            .filter(node -> "running".equals(node.get("health")))
+                            .count()
+                    == 3);
             int other = nodes.leader() % 3 + 1;
             nodes.stop(other);
             TestNodes.await(() -> verdict(asked).get("state").equals("degraded"));
@@ -123,15 +111,15 @@ class HttpTest {
             assertThat(column(get(asked, "/cluster"), "members").get(other - 1))
                     .asInstanceOf(InstanceOfAssertFactories.MAP)
                     .containsEntry("condition", "down")
-                    .hasEntrySatisfying("sinceMillis", since -> assertThat(since).isNotNull());
+                    .hasEntrySatisfying(
+                            "sinceMillis", since -> assertThat(since).isNotNull());
             assertThat(nodesOf(get(asked, "/cluster")))
                     .filteredOn(node -> node.get("node").equals((double) other))
                     .singleElement()
-                    .satisfies(node ->
-                            assertThat(node)
-                                    .containsEntry("error", "does not answer")
-                                    .hasEntrySatisfying(
-                                            "problem", why -> assertThat(why).isNotNull()));
+                    .satisfies(node -> assertThat(node)
+                            .containsEntry("error", "does not answer")
+                            .hasEntrySatisfying(
+                                    "problem", why -> assertThat(why).isNotNull()));
         }
     }
 
@@ -145,15 +133,16 @@ class HttpTest {
     void everyNodeReportsThePastOfAll() throws Exception {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "http.listen=localhost:0")) {
             Node asked = nodes.node(nodes.follower());
-            TestNodes.await(() ->
-                    nodesOf(get(asked, "/cluster/past")).stream()
-                            .allMatch(node -> ((List<?>) node.get("atMillis")).size() > 0));
+            TestNodes.await(() -> nodesOf(get(asked, "/cluster/past")).stream()
+                    .allMatch(node -> ((List<?>) node.get("atMillis")).size() > 0));
             String past = get(asked, "/cluster/past");
             assertThat(nodesOf(past)).extracting("node").containsExactly(1.0, 2.0, 3.0);
             assertThat(column(past, "events")).isNotEmpty();
             long last = ((Double) JsonText.object(past).get("last")).longValue();
-            assertThat(column(get(asked, "/cluster/past?after=" + last), "events")).isEmpty();
-            assertThat(ask(asked, "GET", "/cluster/past?after=then").statusCode()).isEqualTo(400);
+            assertThat(column(get(asked, "/cluster/past?after=" + last), "events"))
+                    .isEmpty();
+            assertThat(ask(asked, "GET", "/cluster/past?after=then").statusCode())
+                    .isEqualTo(400);
         }
     }
 
@@ -161,8 +150,7 @@ class HttpTest {
     void nodeIsNotReadyWithoutALeaderAndAliveAllTheSame() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "http.listen=localhost:0")) {
             int last = nodes.leader() % 3 + 1;
-            TestNodes.await(
-                    () -> ask(nodes.node(last), "GET", "/health/ready").statusCode() == 200);
+            TestNodes.await(() -> ask(nodes.node(last), "GET", "/health/ready").statusCode() == 200);
             for (int id = 1; id <= 3; id++) {
                 if (id != last) {
                     nodes.stop(id);
@@ -172,7 +160,8 @@ class HttpTest {
                 HttpResponse<String> ready = ask(nodes.node(last), "GET", "/health/ready");
                 return ready.statusCode() == 503 && ready.body().startsWith("not ready: ");
             });
-            assertThat(ask(nodes.node(last), "GET", "/health/live").statusCode()).isEqualTo(200);
+            assertThat(ask(nodes.node(last), "GET", "/health/live").statusCode())
+                    .isEqualTo(200);
         }
     }
 
@@ -198,10 +187,7 @@ class HttpTest {
             TestNodes.await(() -> column(get(node, "/history"), "atMillis").size() >= 2);
             List<Object> times = column(get(node, "/history"), "atMillis");
             Object first = times.get(0);
-            assertThat(
-                            column(
-                                    get(node, "/history?since=" + ((Double) first).longValue()),
-                                    "atMillis"))
+            assertThat(column(get(node, "/history?since=" + ((Double) first).longValue()), "atMillis"))
                     .doesNotContain(first)
                     .isNotEmpty();
             List<Object> events = column(get(node, "/events"), "events");
@@ -217,9 +203,11 @@ class HttpTest {
             Node node = nodes.node(1);
             String before = get(node, "/log-level").strip();
             try {
-                assertThat(ask(node, "PUT", "/log-level?level=debug").statusCode()).isEqualTo(200);
+                assertThat(ask(node, "PUT", "/log-level?level=debug").statusCode())
+                        .isEqualTo(200);
                 assertThat(get(node, "/log-level")).isEqualTo("debug\n");
-                assertThat(ask(node, "PUT", "/log-level?level=loud").statusCode()).isEqualTo(400);
+                assertThat(ask(node, "PUT", "/log-level?level=loud").statusCode())
+                        .isEqualTo(400);
                 assertThat(ask(node, "PUT", "/log-level").statusCode()).isEqualTo(400);
                 assertThat(get(node, "/log-level")).isEqualTo("debug\n");
                 assertThat(rebound(node)).startsWith("HTTP/1.1 403");
@@ -234,19 +222,14 @@ class HttpTest {
         URI here = URI.create("http://" + node.httpAddress().orElseThrow());
         try (java.net.Socket socket = new java.net.Socket(here.getHost(), here.getPort())) {
             socket.getOutputStream()
-                    .write(
-                            """
+                    .write("""
                             PUT /log-level?level=error HTTP/1.1
                             Host: evil.example
                             Content-Length: 0
                             Connection: close
 
-                            """
-                                    .replace("\n", "\r\n")
-                                    .getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-            return new String(
-                    socket.getInputStream().readAllBytes(),
-                    java.nio.charset.StandardCharsets.US_ASCII);
+                            """.replace("\n", "\r\n").getBytes(java.nio.charset.StandardCharsets.US_ASCII));
+            return new String(socket.getInputStream().readAllBytes(), java.nio.charset.StandardCharsets.US_ASCII);
         }
     }
 
@@ -268,11 +251,9 @@ class HttpTest {
 
     @Test
     void addressThatIsTakenIsNamedAndNothingIsLeftRunning() throws Exception {
-        try (ServerSocket taken =
-                new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
+        try (ServerSocket taken = new ServerSocket(0, 1, java.net.InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
-            assertThatThrownBy(
-                            () -> TestNodes.standalone(directory, "file", "localhost:0", address))
+            assertThatThrownBy(() -> TestNodes.standalone(directory, "file", "localhost:0", address))
                     .hasMessageContaining(address)
                     .hasMessageContaining("http.listen");
             TestNodes.standalone(directory, "file").close();
@@ -287,10 +268,9 @@ class HttpTest {
 
     private HttpResponse<String> ask(Node node, String method, String path) {
         URI uri = URI.create("http://" + node.httpAddress().orElseThrow() + path);
-        HttpRequest request =
-                HttpRequest.newBuilder(uri)
-                        .method(method, HttpRequest.BodyPublishers.noBody())
-                        .build();
+        HttpRequest request = HttpRequest.newBuilder(uri)
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
         try {
             return http.send(request, HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {

@@ -49,7 +49,8 @@ class KnownCallersTest {
 
     private static final Bytes KEY = Bytes.utf8("k");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final Map<Role, KvToken> tokens = new TreeMap<>();
     private final Map<Role, String> lines = new TreeMap<>();
@@ -59,9 +60,7 @@ class KnownCallersTest {
         for (Role role : Role.values()) {
             KvToken token = KvToken.of(TokenText.make(role.word()));
             tokens.put(role, token);
-            lines.put(
-                    role,
-                    UsersText.line(token.secret(), role, Optional.empty()));
+            lines.put(role, UsersText.line(token.secret(), role, Optional.empty()));
         }
         Files.writeString(directory.resolve("node.token"), token(Role.NODE).secret() + "\n");
         writeUsers(Role.values());
@@ -82,24 +81,18 @@ class KnownCallersTest {
     }
 
     private TestNodes cluster(String... more) throws IOException {
-        List<String> sets =
-                new ArrayList<>(
-                        List.of(
-                                "http.listen=localhost:0",
-                                "kv.digest_interval=10",
-                                "server.users=" + directory.resolve("users"),
-                                "server.node_token_file=" + directory.resolve("node.token")));
+        List<String> sets = new ArrayList<>(List.of(
+                "http.listen=localhost:0",
+                "kv.digest_interval=10",
+                "server.users=" + directory.resolve("users"),
+                "server.node_token_file=" + directory.resolve("node.token")));
         sets.addAll(List.of(more));
         return TestNodes.replicated(directory, 3, sets.toArray(new String[0]));
     }
 
     private KvClient client(TestNodes nodes, String protocol, @Nullable KvToken token) {
         KvClientConfig config =
-                new KvClientConfig(
-                        List.of(nodes.address(1, protocol)),
-                        Duration.ofSeconds(30),
-                        true,
-                        protocol);
+                new KvClientConfig(List.of(nodes.address(1, protocol)), Duration.ofSeconds(30), true, protocol);
         return KvClient.create(token == null ? config : config.showing(token));
     }
 
@@ -107,12 +100,10 @@ class KnownCallersTest {
         assertThatThrownBy(call::run)
                 .isInstanceOf(CompletionException.class)
                 .cause()
-                .isInstanceOfSatisfying(
-                        KvClientException.class,
-                        e -> {
-                            assertThat(e.code()).isEqualTo(code);
-                            assertThat(e.isDenied()).isTrue();
-                        });
+                .isInstanceOfSatisfying(KvClientException.class, e -> {
+                    assertThat(e.code()).isEqualTo(code);
+                    assertThat(e.isDenied()).isTrue();
+                });
     }
 
     @ParameterizedTest
@@ -125,7 +116,8 @@ class KnownCallersTest {
             writer.put("default", KEY, KEY).join();
             assertThat(writer.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
             assertThat(reader.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
-            assertDenied("PERMISSION_DENIED", () -> reader.put("default", KEY, KEY).join());
+            assertDenied(
+                    "PERMISSION_DENIED", () -> reader.put("default", KEY, KEY).join());
             assertDenied(
                     "UNAUTHENTICATED",
                     () -> nobody.get("default", KEY, ReadMode.LINEARIZABLE).join());
@@ -137,10 +129,7 @@ class KnownCallersTest {
         try (TestNodes nodes = cluster();
                 KvClient writer = client(nodes, "grpc", token(Role.WRITE))) {
             TestNodes.await(() ->
-                    get(nodes.node(1), "/cluster", token(Role.READ))
-                                    .body()
-                                    .split("\"health\":\"running\"", -1)
-                                    .length
+                    get(nodes.node(1), "/cluster", token(Role.READ)).body().split("\"health\":\"running\"", -1).length
                             == 4);
             writer.put("default", KEY, KEY).join();
             int erring = nodes.leader() % 3 + 1;
@@ -148,10 +137,9 @@ class KnownCallersTest {
             Files.writeString(directory.resolve("node.token"), token(Role.READ).secret());
             List<String> log = logged(() -> nodes.start(erring));
             assertThat(log)
-                    .anySatisfy(line ->
-                            assertThat(line)
-                                    .contains("node " + erring + " is not known as a")
-                                    .contains("read has read"));
+                    .anySatisfy(line -> assertThat(line)
+                            .contains("node " + erring + " is not known as a")
+                            .contains("read has read"));
         }
     }
 
@@ -165,16 +153,14 @@ class KnownCallersTest {
             assertThat(watch.next(Duration.ofSeconds(30))).isPresent();
             writeUsers(Role.WRITE, Role.NODE);
             TestNodes.await(() -> isDenied(reader));
-            assertThatThrownBy(
-                            () -> {
-                                while (true) {
-                                    writer.put("default", KEY, KEY).join();
-                                    watch.next(Duration.ofMillis(200));
-                                }
-                            })
+            assertThatThrownBy(() -> {
+                        while (true) {
+                            writer.put("default", KEY, KEY).join();
+                            watch.next(Duration.ofMillis(200));
+                        }
+                    })
                     .isInstanceOfSatisfying(
-                            KvClientException.class,
-                            e -> assertThat(e.code()).isEqualTo("UNAUTHENTICATED"));
+                            KvClientException.class, e -> assertThat(e.code()).isEqualTo("UNAUTHENTICATED"));
         }
     }
 
@@ -183,8 +169,7 @@ class KnownCallersTest {
             client.get("default", KEY, ReadMode.LINEARIZABLE).join();
             return false;
         } catch (CompletionException e) {
-            return e.getCause() instanceof KvClientException
-                    && ((KvClientException) e.getCause()).isDenied();
+            return e.getCause() instanceof KvClientException && ((KvClientException) e.getCause()).isDenied();
         }
     }
 
@@ -196,7 +181,8 @@ class KnownCallersTest {
                 TestNodes.await(() -> get(node, page, null).statusCode() == 200);
             }
             String listed = get(node, "/nothing", null).body();
-            List<String> pages = List.of(listed.strip().replace("there are: ", "").split(" "));
+            List<String> pages =
+                    List.of(listed.strip().replace("there are: ", "").split(" "));
             assertThat(pages).contains("/", "/config", "/log-level", "/metrics");
             for (String page : pages) {
                 if (page.startsWith("/health/")) {
@@ -222,11 +208,8 @@ class KnownCallersTest {
                         .isEqualTo(role == Role.ADMIN ? 200 : 403);
             }
             assertThat(ask(node, "PUT", change, null).statusCode()).isEqualTo(401);
-            String password =
-                    Base64.getEncoder()
-                            .encodeToString(
-                                    ("me:" + token(Role.READ).secret())
-                                            .getBytes(StandardCharsets.UTF_8));
+            String password = Base64.getEncoder()
+                    .encodeToString(("me:" + token(Role.READ).secret()).getBytes(StandardCharsets.UTF_8));
             assertThat(ask(node, "GET", "/status", "Basic " + password).statusCode())
                     .isEqualTo(200);
             for (String wrong : List.of("Basic", "Basic %%%", "Digest x", "Bearer", "")) {
@@ -242,25 +225,26 @@ class KnownCallersTest {
     void noSecretIsLoggedOrShown() throws Exception {
         KvToken wrong = KvToken.of(TokenText.make("read"));
         List<String> shown = new ArrayList<>();
-        List<String> log =
-                logged(() -> {
-                    try (TestNodes nodes = cluster("log.level=debug");
-                            KvClient reader = client(nodes, "grpc", token(Role.READ));
-                            KvClient stranger = client(nodes, "thrift", wrong)) {
-                        reader.get("default", KEY, ReadMode.LINEARIZABLE).join();
-                        assertDenied(
-                                "PERMISSION_DENIED", () -> reader.put("default", KEY, KEY).join());
-                        assertDenied(
-                                "UNAUTHENTICATED", () -> stranger.put("default", KEY, KEY).join());
-                        Node node = nodes.node(1);
-                        for (String page : List.of("/config", "/status", "/events")) {
-                            shown.add(get(node, page, token(Role.ADMIN)).body());
-                        }
-                        shown.add(get(node, "/status", wrong).body());
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+        List<String> log = logged(() -> {
+            try (TestNodes nodes = cluster("log.level=debug");
+                    KvClient reader = client(nodes, "grpc", token(Role.READ));
+                    KvClient stranger = client(nodes, "thrift", wrong)) {
+                reader.get("default", KEY, ReadMode.LINEARIZABLE).join();
+                assertDenied(
+                        "PERMISSION_DENIED",
+                        () -> reader.put("default", KEY, KEY).join());
+                assertDenied(
+                        "UNAUTHENTICATED",
+                        () -> stranger.put("default", KEY, KEY).join());
+                Node node = nodes.node(1);
+                for (String page : List.of("/config", "/status", "/events")) {
+                    shown.add(get(node, page, token(Role.ADMIN)).body());
+                }
+                shown.add(get(node, "/status", wrong).body());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
         shown.addAll(log);
         assertThat(log).anySatisfy(line -> assertThat(line).startsWith("refuses Write from "));
         assertThat(shown).anySatisfy(page -> assertThat(page).contains("server.node_token_file"));
@@ -307,18 +291,15 @@ class KnownCallersTest {
         return ask(node, "GET", page, token == null ? null : bearer(token));
     }
 
-    private static HttpResponse<String> ask(
-            Node node, String method, String page, @Nullable String authorization) {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(
-                                URI.create("http://" + node.httpAddress().orElseThrow() + page))
-                        .method(method, HttpRequest.BodyPublishers.noBody());
+    private static HttpResponse<String> ask(Node node, String method, String page, @Nullable String authorization) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create("http://" + node.httpAddress().orElseThrow() + page))
+                .method(method, HttpRequest.BodyPublishers.noBody());
         if (authorization != null) {
             request.header("Authorization", authorization);
         }
         try {
-            return HttpClient.newHttpClient()
-                    .send(request.build(), HttpResponse.BodyHandlers.ofString());
+            return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

@@ -24,15 +24,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LaggingFollowerTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource({"raft, default", "paxos, default", "raft, shop"})
-    void theyReadTheNewestValueUntilItHasCaughtUp(String engine, String namespace)
-            throws IOException {
+    void theyReadTheNewestValueUntilItHasCaughtUp(String engine, String namespace) throws IOException {
         try (TestNodes nodes =
-                TestNodes.configured(
-                        directory, 3, "consensus.engine=" + engine, "consensus.storage=wal")) {
+                TestNodes.configured(directory, 3, "consensus.engine=" + engine, "consensus.storage=wal")) {
             nodes.start(1);
             nodes.start(2, "consensus." + engine + ".priority=0");
             nodes.start(3, "consensus." + engine + ".priority=0");
@@ -42,18 +41,15 @@ class LaggingFollowerTest {
                 namespaces.create(namespace, engine, 1, 2, 3);
             }
             KvReplica follower = namespaces.replica(3, namespace);
-            KvService clients =
-                    follower.group()
-                            .forwardingFor(
-                                    new MethodTable(new Failures(member -> "")), member -> "")
-                            .to(KvCaller.ofPeer(null, null), () -> false);
+            KvService clients = follower.group()
+                    .forwardingFor(new MethodTable(new Failures(member -> "")), member -> "")
+                    .to(KvCaller.ofPeer(null, null), () -> false);
             CompletableFuture<Boolean> hanging = new CompletableFuture<>();
             CompletableFuture<Boolean> resumed = new CompletableFuture<>();
-            follower.versions()
-                    .addListener(() -> {
-                        hanging.complete(true);
-                        resumed.join();
-                    });
+            follower.versions().addListener(() -> {
+                hanging.complete(true);
+                resumed.join();
+            });
             try {
                 put(namespaces.replica(1, namespace), "old");
                 hanging.join();
@@ -70,24 +66,22 @@ class LaggingFollowerTest {
 
     /** Retries until the namespace has its leader. */
     private static void put(KvReplica at, String value) {
-        KvService service =
-                at.group().forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
+        KvService service = at.group().forwardingFor(new MethodTable(new Failures(member -> "")), member -> "");
         WriteRequest.Builder write = WriteRequest.newBuilder();
-        write.getPutBuilder()
-                .setColumnFamily("default")
-                .setKey(KEY)
-                .setValue(ByteString.copyFromUtf8(value));
-        TestNodes.await(() ->
-                service.call(KvMethod.WRITE, write.build())
-                        .handle((reply, failure) -> failure == null)
-                        .toCompletableFuture()
-                        .join());
+        write.getPutBuilder().setColumnFamily("default").setKey(KEY).setValue(ByteString.copyFromUtf8(value));
+        TestNodes.await(() -> service.call(KvMethod.WRITE, write.build())
+                .handle((reply, failure) -> failure == null)
+                .toCompletableFuture()
+                .join());
     }
 
     private static String get(KvService at) {
         return at.call(
                         KvMethod.GET,
-                        GetRequest.newBuilder().setColumnFamily("default").setKey(KEY).build())
+                        GetRequest.newBuilder()
+                                .setColumnFamily("default")
+                                .setKey(KEY)
+                                .build())
                 .toCompletableFuture()
                 .join()
                 .getValue()

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A client protocol without a client: it answers a line of text with the addresses at which members
- * serve clients. The server does not name it anywhere.
+ * A client protocol without a client: it answers a line of text with the addresses at which members serve clients. The
+ * server does not name it anywhere.
  */
 public final class LineProtocol implements KvFrontEndProvider {
 
@@ -54,9 +54,7 @@ public final class LineProtocol implements KvFrontEndProvider {
 
     @Override
     public List<SettingProblem> problems(Settings settings) {
-        return settings.number("width") % 2 == 0
-                ? List.of()
-                : List.of(new SettingProblem("width", "must be even"));
+        return settings.number("width") % 2 == 0 ? List.of() : List.of(new SettingProblem("width", "must be even"));
     }
 
     @Override
@@ -69,8 +67,7 @@ public final class LineProtocol implements KvFrontEndProvider {
         try {
             return new Lines(context);
         } catch (IOException e) {
-            throw new IllegalStateException(
-                    "cannot serve clients at " + context.address() + ": " + e.getMessage(), e);
+            throw new IllegalStateException("cannot serve clients at " + context.address() + ": " + e.getMessage(), e);
         }
     }
 
@@ -81,8 +78,7 @@ public final class LineProtocol implements KvFrontEndProvider {
 
         Lines(FrontEndContext context) throws IOException {
             this.context = context;
-            this.server =
-                    new ServerSocket(context.port(), 10, InetAddress.getByName(context.host()));
+            this.server = new ServerSocket(context.port(), 10, InetAddress.getByName(context.host()));
             Thread thread = new Thread(this::accept, "lines");
             thread.setDaemon(true);
             thread.start();
@@ -91,13 +87,9 @@ public final class LineProtocol implements KvFrontEndProvider {
         private void accept() {
             while (!server.isClosed()) {
                 try (Socket caller = server.accept();
-                        BufferedReader in =
-                                new BufferedReader(
-                                        new InputStreamReader(
-                                                caller.getInputStream(), StandardCharsets.UTF_8));
-                        PrintWriter out =
-                                new PrintWriter(
-                                        caller.getOutputStream(), true, StandardCharsets.UTF_8)) {
+                        BufferedReader in = new BufferedReader(
+                                new InputStreamReader(caller.getInputStream(), StandardCharsets.UTF_8));
+                        PrintWriter out = new PrintWriter(caller.getOutputStream(), true, StandardCharsets.UTF_8)) {
                     out.println(answer(String.valueOf(in.readLine()), caller.getInetAddress()));
                 } catch (IOException e) {
                     if (!server.isClosed()) {
@@ -111,20 +103,18 @@ public final class LineProtocol implements KvFrontEndProvider {
             return switch (question) {
                 case "serving" -> Boolean.toString(serving);
                 case "width" ->
-                        context.node().orElseThrow().settings(new LineProtocol()).text("width");
+                    context.node().orElseThrow().settings(new LineProtocol()).text("width");
                 default -> status(from);
             };
         }
 
         private String status(InetAddress from) {
-            KvCaller caller =
-                    new KvCaller(Optional.of(from), Optional.empty(), Optional.empty(), false);
-            StatusReply status =
-                    context.admission()
-                            .servedTo(caller, KvMethod.STATUS)
-                            .call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
-                            .toCompletableFuture()
-                            .join();
+            KvCaller caller = new KvCaller(Optional.of(from), Optional.empty(), Optional.empty(), false);
+            StatusReply status = context.admission()
+                    .servedTo(caller, KvMethod.STATUS)
+                    .call(KvMethod.STATUS, StatusRequest.getDefaultInstance())
+                    .toCompletableFuture()
+                    .join();
             StringBuilder line = new StringBuilder("node " + status.getNode());
             for (MemberStatus member : status.getMembersList()) {
                 line.append(", ").append(member.getNode()).append(" at ");

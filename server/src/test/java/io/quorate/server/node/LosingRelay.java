@@ -16,10 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/**
- * Passes writes on to a node, and loses the reply to one of them. After that it never replies
- * again.
- */
+/** Passes writes on to a node, and loses the reply to one of them. After that it never replies again. */
 final class LosingRelay implements KvService, AutoCloseable {
 
     /** The version of the write whose reply was lost. */
@@ -37,8 +34,7 @@ final class LosingRelay implements KvService, AutoCloseable {
     }
 
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         CompletableFuture<A> reply = connection.call(method, request, TimeUnit.SECONDS.toNanos(60));
         if (method != KvMethod.WRITE || !loses.test((WriteRequest) request)) {
             return reply;
@@ -54,8 +50,7 @@ final class LosingRelay implements KvService, AutoCloseable {
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         throw new UnsupportedOperationException("nobody opens streams here");
     }
 

@@ -27,37 +27,32 @@ class MixedSettingsTest {
     private static final Bytes KEY = Bytes.utf8("k".repeat(1 << 20));
     private static final Bytes VALUE = Bytes.wrap(new byte[8 << 20]);
 
-    private static final List<String> LARGEST =
-            List.of(
-                    "consensus.command_bytes_max=16MiB",
-                    "kv.key_bytes_max=1MiB",
-                    "kv.value_bytes_max=8MiB",
-                    "storage.wal.segment_bytes=1MiB",
-                    "consensus.proposal_timeout=1m");
+    private static final List<String> LARGEST = List.of(
+            "consensus.command_bytes_max=16MiB",
+            "kv.key_bytes_max=1MiB",
+            "kv.value_bytes_max=8MiB",
+            "storage.wal.segment_bytes=1MiB",
+            "consensus.proposal_timeout=1m");
 
-    private static final List<String> SMALLEST =
-            List.of(
-                    "consensus.command_bytes_max=1KiB",
-                    "consensus.pending_bytes_max=1MiB",
-                    "kv.key_bytes_max=1",
-                    "kv.value_bytes_max=0",
-                    "storage.wal.segment_bytes=16KiB",
-                    "storage.wal.batch_bytes=4KiB",
-                    "kv.rocksdb.write_buffer_bytes=64KiB",
-                    "consensus.raft.priority=0",
-                    "consensus.paxos.priority=0");
+    private static final List<String> SMALLEST = List.of(
+            "consensus.command_bytes_max=1KiB",
+            "consensus.pending_bytes_max=1MiB",
+            "kv.key_bytes_max=1",
+            "kv.value_bytes_max=0",
+            "storage.wal.segment_bytes=16KiB",
+            "storage.wal.batch_bytes=4KiB",
+            "kv.rocksdb.write_buffer_bytes=64KiB",
+            "consensus.raft.priority=0",
+            "consensus.paxos.priority=0");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource({"raft,grpc", "paxos,thrift"})
-    void theLargestWriteReachesNodesWithTheSmallestLimits(String engine, String protocol)
-            throws IOException {
+    void theLargestWriteReachesNodesWithTheSmallestLimits(String engine, String protocol) throws IOException {
         String[] parts = {
-            "consensus.engine=" + engine,
-            "consensus.storage=wal",
-            "kv.store=rocksdb",
-            "storage.wal.segment_bytes=1MiB"
+            "consensus.engine=" + engine, "consensus.storage=wal", "kv.store=rocksdb", "storage.wal.segment_bytes=1MiB"
         };
         try (TestNodes nodes = TestNodes.replicated(directory, 3, parts)) {
             restart(nodes, 1, LARGEST);
@@ -83,22 +78,18 @@ class MixedSettingsTest {
 
     @Test
     void quorumsThatDifferAreAConcernUntilTheyAgree() throws IOException {
-        try (TestNodes nodes =
-                        TestNodes.replicated(
-                                directory,
-                                3,
-                                "consensus.engine=paxos",
-                                "server.admin=local",
-                                "consensus.storage=wal",
-                                "storage.wal.segment_bytes=1MiB");
+        try (TestNodes nodes = TestNodes.replicated(
+                        directory,
+                        3,
+                        "consensus.engine=paxos",
+                        "server.admin=local",
+                        "consensus.storage=wal",
+                        "storage.wal.segment_bytes=1MiB");
                 KvClient client = client(nodes, 1, "grpc")) {
             changeTheMembers(nodes);
             restart(nodes, 3, List.of("consensus.paxos.quorum=simple:3,2"));
-            TestNodes.await(() ->
-                    concerns(client)
-                            .anyMatch(
-                                    "consensus.paxos.quorum is 'majority' at node 1, but 'simple:3,2' at node 3"
-                                            ::equals));
+            TestNodes.await(() -> concerns(client)
+                    .anyMatch("consensus.paxos.quorum is 'majority' at node 1, but 'simple:3,2' at node 3"::equals));
 
             restart(nodes, 3, List.of());
 
@@ -108,11 +99,8 @@ class MixedSettingsTest {
 
     /** Until the first change, a founder does not start with another quorum. */
     private static void changeTheMembers(TestNodes nodes) {
-        KvClientConfig config =
-                new KvClientConfig(
-                        List.of(nodes.address(1), nodes.address(2), nodes.address(3)),
-                        Duration.ofMinutes(1),
-                        true);
+        KvClientConfig config = new KvClientConfig(
+                List.of(nodes.address(1), nodes.address(2), nodes.address(3)), Duration.ofMinutes(1), true);
         NodeId follower = new NodeId(nodes.follower());
         try (KvAdmin admin = KvAdmin.create(config)) {
             admin.demote(follower, OptionalLong.empty(), true);
@@ -136,8 +124,6 @@ class MixedSettingsTest {
 
     private static KvClient client(TestNodes nodes, int id, String protocol) {
         return KvClient.create(
-                new KvClientConfig(
-                                List.of(nodes.address(id, protocol)), Duration.ofMinutes(1), false)
-                        .over(protocol));
+                new KvClientConfig(List.of(nodes.address(id, protocol)), Duration.ofMinutes(1), false).over(protocol));
     }
 }

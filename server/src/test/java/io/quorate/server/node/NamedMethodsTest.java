@@ -39,7 +39,8 @@ class NamedMethodsTest {
     private static final String MAIN = "default";
     private static final ReadMode FRESH = ReadMode.LINEARIZABLE;
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {
         return future.get(60, TimeUnit.SECONDS);
@@ -60,18 +61,16 @@ class NamedMethodsTest {
     @ParameterizedTest
     @CsvSource({"raft, memory, memory", "paxos, wal, rocksdb"})
     void everyMethodAnswers(String engine, String storage, String store) throws Exception {
-        try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        directory,
-                        3,
-                        "consensus.engine=" + engine,
-                        "consensus.storage=" + storage,
-                        "kv.store=" + store,
-                        "kv.fault_injection=true")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                directory,
+                3,
+                "consensus.engine=" + engine,
+                "consensus.storage=" + storage,
+                "kv.store=" + store,
+                "kv.fault_injection=true")) {
             TestNodes.await(() -> nodes.leader() != 0);
             List<String> addresses = List.of(nodes.address(1), nodes.address(2), nodes.address(3));
-            try (KvClient client =
-                    KvClient.create(new KvClientConfig(addresses, Duration.ofSeconds(30), true))) {
+            try (KvClient client = KvClient.create(new KvClientConfig(addresses, Duration.ofSeconds(30), true))) {
                 keysAndRanges(client);
                 versions(client);
                 transactions(client);
@@ -90,8 +89,7 @@ class NamedMethodsTest {
         assertThat(get(client.get(MAIN, utf8("d"), FRESH))).isEmpty();
         assertThat(get(client.listKeys(MAIN, utf8("b"), 10, FRESH)).entries())
                 .containsExactly(new KvEntry(utf8("b"), Bytes.EMPTY));
-        assertThat(keys(get(client.range(range("a", "c", 10, false), FRESH))))
-                .containsExactly("a", "b");
+        assertThat(keys(get(client.range(range("a", "c", 10, false), FRESH)))).containsExactly("a", "b");
         RangeResult one = get(client.range(range("a", "c", 1, true), FRESH));
         assertThat(keys(one)).containsExactly("b");
         assertThat(one.hasMore()).isTrue();
@@ -113,8 +111,7 @@ class NamedMethodsTest {
         get(client.put(MAIN, utf8("a"), utf8("3a")));
         KvTransaction late = client.transaction();
         late.setReadVersion(before);
-        assertThatThrownBy(() -> late.setReadVersion(before))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> late.setReadVersion(before)).isInstanceOf(IllegalStateException.class);
         assertThat(get(late.get(MAIN, utf8("a")))).contains(utf8("2a"));
         late.put(MAIN, utf8("b"), utf8("2b"));
         assertThatThrownBy(() -> get(late.commit()))
@@ -137,11 +134,10 @@ class NamedMethodsTest {
     }
 
     private static Bytes stamped(String prefix, long version, int order) {
-        byte[] stamp =
-                ByteBuffer.allocate(Mutation.STAMP_BYTES)
-                        .putLong(version)
-                        .putShort((short) order)
-                        .array();
+        byte[] stamp = ByteBuffer.allocate(Mutation.STAMP_BYTES)
+                .putLong(version)
+                .putShort((short) order)
+                .array();
         return utf8(prefix).concat(Bytes.wrap(stamp));
     }
 

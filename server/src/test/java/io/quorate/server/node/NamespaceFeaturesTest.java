@@ -33,7 +33,8 @@ class NamespaceFeaturesTest {
     private static final String NAME = "edition";
     private static final TestedNamespace SHOP = new TestedNamespace("shop");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** Replies with its version. */
     public static class First implements KvProgram {
@@ -67,26 +68,22 @@ class NamespaceFeaturesTest {
 
     private TestNodes upgraded(int count, String store) throws Exception {
         String[] sets = {"consensus.engine=raft", "consensus.storage=wal", "kv.store=" + store};
-        return ProgramsTest.withProgram(
-                directory, Second.class, () -> TestNodes.replicated(directory, count, sets));
+        return ProgramsTest.withProgram(directory, Second.class, () -> TestNodes.replicated(directory, count, sets));
     }
 
     /** Returns once the other nodes know which versions it has. */
-    private void restart(
-            TestNodes nodes, int id, Class<? extends KvProgram> program, String... sets)
-            throws Exception {
+    private void restart(TestNodes nodes, int id, Class<? extends KvProgram> program, String... sets) throws Exception {
         nodes.stop(id);
         ProgramsTest.withProgram(directory, program, () -> nodes.start(id, sets));
         TestNamespaces namespaces = new TestNamespaces(nodes);
         Optional<Features> own =
                 Optional.of(namespaces.replica(id, "default").peers().ownFeatures());
         for (int other : nodes.ids()) {
-            await(() ->
-                    namespaces
-                            .replica(other, "default")
-                            .peers()
-                            .features(NodeId.of(id))
-                            .equals(own));
+            await(() -> namespaces
+                    .replica(other, "default")
+                    .peers()
+                    .features(NodeId.of(id))
+                    .equals(own));
         }
     }
 
@@ -139,12 +136,8 @@ class NamespaceFeaturesTest {
             await(() -> state(nodes, 2).containsLackingNodes(4));
 
             // A node of an earlier release enters a move without a check.
-            new TestNamespaces(nodes)
-                    .edit(2, "shop", shop -> NamespaceEdits.replan(shop, List.of(2, 3, 4)));
-            await(() ->
-                    state(nodes, 4)
-                            .getProblem()
-                            .contains("node 4 lacks " + new ProgramId(NAME, 2)));
+            new TestNamespaces(nodes).edit(2, "shop", shop -> NamespaceEdits.replan(shop, List.of(2, 3, 4)));
+            await(() -> state(nodes, 4).getProblem().contains("node 4 lacks " + new ProgramId(NAME, 2)));
             assertThat(new TestNamespaces(nodes).runs(4, "shop")).isFalse();
             assertThat(call(nodes, SHOP)).isEqualTo("version 2");
 
@@ -196,15 +189,13 @@ class NamespaceFeaturesTest {
         "shop, rocksdb, cannot run one of its namespaces",
         "default, rocksdb, lacks program 'edition' (version 2)"
     })
-    void aNodeThatLacksTheVersionOfItsReplicaIsNotReady(String name, String store, String reason)
-            throws Exception {
+    void aNodeThatLacksTheVersionOfItsReplicaIsNotReady(String name, String store, String reason) throws Exception {
         TestedNamespace namespace = new TestedNamespace(name);
         try (TestNodes nodes = upgraded(3, store)) {
             namespace.create(nodes, 3, "raft");
             await(() -> call(nodes, namespace).equals("version 2"));
-            await(() ->
-                    namespace.replica(nodes, 3).versions().programs().used().values().stream()
-                            .anyMatch(use -> use.program().equals(new ProgramId(NAME, 2))));
+            await(() -> namespace.replica(nodes, 3).versions().programs().used().values().stream()
+                    .anyMatch(use -> use.program().equals(new ProgramId(NAME, 2))));
 
             restart(nodes, 3, First.class);
             await(() -> whyNotReady(nodes, 3).contains(reason));

@@ -36,7 +36,8 @@ class NodeTest {
 
     private static final ReadMode FRESH = ReadMode.LINEARIZABLE;
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     static Stream<String> durableStores() {
         return KvStoreProvider.all().all().stream()
@@ -58,13 +59,9 @@ class NodeTest {
             assertThat(get(client.delete("default", Bytes.utf8("c")))).isEqualTo(5);
             assertThat(value(client, "c")).isEmpty();
             assertThat(get(client.range(all(1, true), FRESH)))
-                    .isEqualTo(
-                            new RangeResult(
-                                    List.of(new KvEntry(Bytes.utf8("b"), Bytes.utf8("2"))), true));
+                    .isEqualTo(new RangeResult(List.of(new KvEntry(Bytes.utf8("b"), Bytes.utf8("2"))), true));
             assertThat(get(client.range(RangeQuery.prefix("default", Bytes.utf8("a"), 9), FRESH)))
-                    .isEqualTo(
-                            new RangeResult(
-                                    List.of(new KvEntry(Bytes.utf8("a"), Bytes.EMPTY)), false));
+                    .isEqualTo(new RangeResult(List.of(new KvEntry(Bytes.utf8("a"), Bytes.EMPTY)), false));
             get(client.write(new KvOperation.CreateColumnFamily("users")));
             assertThat(get(client.columnFamilies(FRESH))).containsExactly("default", "users");
             get(client.write(new KvOperation.DropColumnFamily("users")));
@@ -77,16 +74,12 @@ class NodeTest {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
                 KvClient client = client(nodes.address(1))) {
             assertInvalid("INVALID_KEY", client.put("default", Bytes.EMPTY, Bytes.EMPTY));
-            assertInvalid(
-                    "INVALID_KEY", client.put("default", Bytes.wrap(new byte[5000]), Bytes.EMPTY));
+            assertInvalid("INVALID_KEY", client.put("default", Bytes.wrap(new byte[5000]), Bytes.EMPTY));
             assertInvalid("INVALID_CF", client.get("nosuch", Bytes.utf8("k"), FRESH));
+            assertInvalid("INVALID_CF", client.write(new KvOperation.CreateColumnFamily("default")));
+            assertInvalid("INVALID_OPERATION", client.write(new KvOperation.DropColumnFamily("default")));
             assertInvalid(
-                    "INVALID_CF", client.write(new KvOperation.CreateColumnFamily("default")));
-            assertInvalid(
-                    "INVALID_OPERATION", client.write(new KvOperation.DropColumnFamily("default")));
-            assertInvalid(
-                    "INVALID_OPERATION",
-                    client.put("default", Bytes.utf8("k"), Bytes.wrap(new byte[(1 << 20) + 1])));
+                    "INVALID_OPERATION", client.put("default", Bytes.utf8("k"), Bytes.wrap(new byte[(1 << 20) + 1])));
         }
     }
 
@@ -97,8 +90,7 @@ class NodeTest {
             String name = "é".repeat(20_000);
             assertInvalid("INVALID_CF", client.get(name, Bytes.utf8("k"), FRESH));
             assertInvalid("INVALID_OPERATION", client.put(name, Bytes.utf8("k"), Bytes.utf8("v")));
-            assertInvalid(
-                    "INVALID_OPERATION", client.write(new KvOperation.CreateColumnFamily(name)));
+            assertInvalid("INVALID_OPERATION", client.write(new KvOperation.CreateColumnFamily(name)));
         }
     }
 
@@ -176,11 +168,8 @@ class NodeTest {
     @Test
     void clusterGoesOnWithoutItsLeaderWhichCatchesUpWhenItIsBack() throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3)) {
-            KvClientConfig config =
-                    new KvClientConfig(
-                            List.of(nodes.address(1), nodes.address(2), nodes.address(3)),
-                            Duration.ofSeconds(30),
-                            true);
+            KvClientConfig config = new KvClientConfig(
+                    List.of(nodes.address(1), nodes.address(2), nodes.address(3)), Duration.ofSeconds(30), true);
             try (KvClient client = KvClient.create(config)) {
                 put(client, "before", "1");
                 int leader = nodes.leader();
@@ -234,9 +223,7 @@ class NodeTest {
             Set<Thread> before = TestNodes.threads();
             String address;
             try (TestNodes nodes =
-                    standalone
-                            ? TestNodes.standalone(directory, "file")
-                            : TestNodes.replicated(directory, 3)) {
+                    standalone ? TestNodes.standalone(directory, "file") : TestNodes.replicated(directory, 3)) {
                 address = nodes.address(1);
                 try (KvClient client = client(address)) {
                     put(client, "k", "v");
@@ -260,9 +247,7 @@ class NodeTest {
         try (TestNodes running = TestNodes.replicated(directory, 1);
                 TestNodes second = TestNodes.standalone(directory, "memory")) {
             String thrift = running.address(1, "thrift");
-            String[] taken = {
-                "server.listen=" + running.address(1), "server.thrift_listen=" + thrift
-            };
+            String[] taken = {"server.listen=" + running.address(1), "server.thrift_listen=" + thrift};
             second.stop(1);
 
             assertThatThrownBy(() -> second.start(1, taken)).hasMessageContaining(thrift);
@@ -275,8 +260,8 @@ class NodeTest {
                 KvClient client = client(nodes.address(1))) {
             put(client, "k", "v");
             Set<Thread> before = TestNodes.threads();
-            assertThatThrownBy(
-                            () -> TestNodes.standalone(directory, "file", nodes.address(1)).close())
+            assertThatThrownBy(() -> TestNodes.standalone(directory, "file", nodes.address(1))
+                            .close())
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("cannot serve clients at " + nodes.address(1));
             TestNodes.awaitThreads(before);
@@ -304,11 +289,8 @@ class NodeTest {
             nodes.stop(1);
             Path users = Files.writeString(directory.resolve("users"), "# nobody\n");
             Set<Thread> before = TestNodes.threads();
-            assertThatThrownBy(() ->
-                            nodes.start(
-                                    1,
-                                    "server.users=" + users,
-                                    "server.node_token_file=" + directory.resolve("absent")))
+            assertThatThrownBy(() -> nodes.start(
+                            1, "server.users=" + users, "server.node_token_file=" + directory.resolve("absent")))
                     .hasMessageContaining("absent");
             TestNodes.awaitThreads(before);
         }

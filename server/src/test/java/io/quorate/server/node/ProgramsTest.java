@@ -47,11 +47,12 @@ class ProgramsTest {
     private static final Bytes KEY = Bytes.utf8("key");
     private static final ProgramCall COUNT = ProgramCall.of("count");
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     /**
-     * Counts its calls. With an argument, the reply is padded with as many spaces; a second one
-     * makes it do too much work.
+     * Counts its calls. With an argument, the reply is padded with as many spaces; a second one makes it do too much
+     * work.
      */
     public static final class Count implements KvProgram {
         @Override
@@ -64,7 +65,8 @@ class ProgramsTest {
             ProgramTable calls = context.table("calls");
             calls.put(Bytes.utf8("at " + context.version()), Bytes.EMPTY);
             context.work().charge(arguments.size() == 2 ? Work.CALL_STEPS_MAX : 0);
-            int padding = arguments.isEmpty() ? 0 : Integer.parseInt(arguments.get(0).toUtf8());
+            int padding =
+                    arguments.isEmpty() ? 0 : Integer.parseInt(arguments.get(0).toUtf8());
             return Bytes.utf8(calls.size() + " ".repeat(padding));
         }
     }
@@ -73,25 +75,19 @@ class ProgramsTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void aKeyExpiresWithoutAnyOtherCall(String protocol) throws Exception {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
-                KvClient client =
-                        KvClient.create(
-                                TestNodes.patient(List.of(nodes.address(1, protocol)))
-                                        .over(protocol))) {
+                KvClient client = KvClient.create(
+                        TestNodes.patient(List.of(nodes.address(1, protocol))).over(protocol))) {
             client.now().put("default", KEY, KEY, Duration.ofHours(1));
-            assertThat(client.now().timeToLive("default", KEY, ReadMode.LINEARIZABLE).orElseThrow())
+            assertThat(client.now()
+                            .timeToLive("default", KEY, ReadMode.LINEARIZABLE)
+                            .orElseThrow())
                     .isBetween(Duration.ofMinutes(58), Duration.ofHours(1));
 
             long version = client.now().put("default", KEY, KEY, Duration.ofMillis(30));
 
             await(() -> client.statistics().join().version() > version);
             assertThat(client.now().get("default", KEY, ReadMode.LINEARIZABLE)).isEmpty();
-            assertThat(
-                            client.now()
-                                    .get(
-                                            "default",
-                                            KEY,
-                                            OptionalLong.of(version),
-                                            ReadMode.LINEARIZABLE))
+            assertThat(client.now().get("default", KEY, OptionalLong.of(version), ReadMode.LINEARIZABLE))
                     .contains(KEY);
         }
     }
@@ -100,28 +96,22 @@ class ProgramsTest {
     @ValueSource(strings = {"grpc", "thrift"})
     void callsWithLargeRepliesRunOnceWithoutASession(String protocol) throws Exception {
         WriteRequest.Builder call = WriteRequest.newBuilder();
-        call.getProgramCallBuilder()
-                .setProgram("count")
-                .addArguments(ByteString.copyFromUtf8("1100000"));
+        call.getProgramCallBuilder().setProgram("count").addArguments(ByteString.copyFromUtf8("1100000"));
         WriteRequest.Builder put = WriteRequest.newBuilder();
         put.getExpiringPutBuilder()
                 .setColumnFamily("default")
                 .setKey(ByteString.copyFromUtf8("key"))
                 .setTtlMillis(9);
         long timeout = TimeUnit.SECONDS.toNanos(30);
-        try (TestNodes nodes =
-                withProgram(directory, () -> TestNodes.standalone(directory, "memory"))) {
+        try (TestNodes nodes = withProgram(directory, () -> TestNodes.standalone(directory, "memory"))) {
             KvConnection node =
-                    KvProtocol.all()
-                            .named(protocol)
-                            .connectionTo(nodes.address(1, protocol), KvSecurity.NONE);
+                    KvProtocol.all().named(protocol).connectionTo(nodes.address(1, protocol), KvSecurity.NONE);
             for (int count = 1; count <= 20; count++) {
-                assertThat(
-                                node.call(KvMethod.WRITE, call.build(), timeout)
-                                        .join()
-                                        .getReply()
-                                        .toStringUtf8()
-                                        .strip())
+                assertThat(node.call(KvMethod.WRITE, call.build(), timeout)
+                                .join()
+                                .getReply()
+                                .toStringUtf8()
+                                .strip())
                         .isEqualTo(Integer.toString(count));
             }
             assertThat(node.call(KvMethod.WRITE, put.build(), timeout).join().getVersion())
@@ -132,23 +122,12 @@ class ProgramsTest {
 
     @Test
     void aMemberWithoutTheProgramIsNamedAndWaitsAndGoesOn() throws Exception {
-        try (TestNodes nodes =
-                        withProgram(
-                                directory,
-                                () ->
-                                        TestNodes.replicated(
-                                                directory,
-                                                3,
-                                                "consensus.engine=raft",
-                                                "consensus.storage=wal",
-                                                "server.admin=local"));
-                KvClient client =
-                        KvClient.create(
-                                TestNodes.patient(
-                                        List.of(
-                                                nodes.address(1),
-                                                nodes.address(2),
-                                                nodes.address(3))))) {
+        try (TestNodes nodes = withProgram(
+                        directory,
+                        () -> TestNodes.replicated(
+                                directory, 3, "consensus.engine=raft", "consensus.storage=wal", "server.admin=local"));
+                KvClient client = KvClient.create(
+                        TestNodes.patient(List.of(nodes.address(1), nodes.address(2), nodes.address(3))))) {
             assertThat(client.now().call(COUNT).toUtf8()).isEqualTo("1");
             int lacking = nodes.leader();
             nodes.stop(lacking);
@@ -156,25 +135,21 @@ class ProgramsTest {
 
             nodes.start(lacking);
             await(() -> status(nodes, lacking).getHealth().equals("waiting"));
-            assertThat(status(nodes, lacking).getExplanation())
-                    .startsWith("waits for program 'count'");
+            assertThat(status(nodes, lacking).getExplanation()).startsWith("waits for program 'count'");
             // The program refuses this call, until the leader knows that it must not propose it.
-            await(() ->
-                    errorOf(client, ProgramCall.of("count", "-1"))
-                            .startsWith("node " + lacking + " lacks program 'count'"));
+            await(() -> errorOf(client, ProgramCall.of("count", "-1"))
+                    .startsWith("node " + lacking + " lacks program 'count'"));
             assertThat(nodes.node(lacking).stopped().toCompletableFuture()).isNotDone();
 
             nodes.stop(lacking);
             withProgram(directory, () -> nodes.start(lacking));
             await(() -> errorOf(client, COUNT).isEmpty());
             assertThat(client.now().call(COUNT).toUtf8()).isEqualTo("4");
-            await(() ->
-                    status(nodes, lacking)
-                            .getDigest()
-                            .equals(status(nodes, lacking % 3 + 1).getDigest()));
+            await(() -> status(nodes, lacking)
+                    .getDigest()
+                    .equals(status(nodes, lacking % 3 + 1).getDigest()));
             assertThatThrownBy(() -> addStoppedNode(nodes)).hasMessageContaining("start it first");
-            assertThat(errorOf(client, ProgramCall.of("cuont")))
-                    .startsWith("there is no program 'cuont', only count");
+            assertThat(errorOf(client, ProgramCall.of("cuont"))).startsWith("there is no program 'cuont', only count");
         }
     }
 
@@ -182,21 +157,13 @@ class ProgramsTest {
     void theWorkOfACallIsLimitedUnlessADowngradeIsAllowed() throws Exception {
         ProgramCall heavy = ProgramCall.of("count", "0", "heavy");
         try (TestNodes nodes =
-                        withProgram(
-                                directory,
-                                () ->
-                                        TestNodes.replicated(
-                                                directory, 1, "kv.allow_downgrade=true"));
+                        withProgram(directory, () -> TestNodes.replicated(directory, 1, "kv.allow_downgrade=true"));
                 KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             assertThat(errorOf(client, heavy)).isEmpty();
         }
-        try (TestNodes nodes =
-                        withProgram(
-                                directory,
-                                () ->
-                                        TestNodes.standalone(
-                                                Files.createDirectory(directory.resolve("limited")),
-                                                "memory"));
+        try (TestNodes nodes = withProgram(
+                        directory,
+                        () -> TestNodes.standalone(Files.createDirectory(directory.resolve("limited")), "memory"));
                 KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             assertThat(errorOf(client, heavy)).startsWith("the call needs too much work");
             assertThat(errorOf(client, ProgramCall.of("limited-call")))
@@ -206,13 +173,9 @@ class ProgramsTest {
 
     @Test
     void aRefusalAfterALostReplyIsDefinite() throws Exception {
-        try (TestNodes nodes =
-                        withProgram(directory, () -> TestNodes.standalone(directory, "memory"));
-                LosingRelay relay =
-                        new LosingRelay(nodes.address(1), WriteRequest::hasProgramCall);
-                KvClient client =
-                        KvClient.create(
-                                TestNodes.patient(List.of(relay.address(), nodes.address(1))))) {
+        try (TestNodes nodes = withProgram(directory, () -> TestNodes.standalone(directory, "memory"));
+                LosingRelay relay = new LosingRelay(nodes.address(1), WriteRequest::hasProgramCall);
+                KvClient client = KvClient.create(TestNodes.patient(List.of(relay.address(), nodes.address(1))))) {
             CompletableFuture<?> call = client.call(ProgramCall.of("count", "0", "heavy"));
             await(relay.lost::isDone);
             relay.die();
@@ -226,15 +189,9 @@ class ProgramsTest {
 
     private static void addStoppedNode(TestNodes nodes) throws IOException {
         try (KvAdmin admin =
-                KvAdmin.create(
-                        TestNodes.patient(
-                                List.of(nodes.address(1), nodes.address(2), nodes.address(3))))) {
+                KvAdmin.create(TestNodes.patient(List.of(nodes.address(1), nodes.address(2), nodes.address(3))))) {
             admin.add(
-                    new Member(
-                            NodeId.of(4),
-                            "fourth",
-                            "localhost:" + TestNodes.freePort(),
-                            Member.Role.LEARNER),
+                    new Member(NodeId.of(4), "fourth", "localhost:" + TestNodes.freePort(), Member.Role.LEARNER),
                     OptionalLong.empty());
         }
     }
@@ -259,8 +216,7 @@ class ProgramsTest {
         return withProgram(directory, Count.class, start);
     }
 
-    static <T> T withProgram(Path directory, Class<? extends KvProgram> program, Callable<T> start)
-            throws Exception {
+    static <T> T withProgram(Path directory, Class<? extends KvProgram> program, Callable<T> start) throws Exception {
         Path plugin = directory.resolve("plugin");
         Path services = Files.createDirectories(plugin.resolve("META-INF/services"));
         Files.writeString(services.resolve(KvProgram.class.getName()), program.getName());

@@ -35,23 +35,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ReadinessTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private final HttpClient http = HttpClient.newHttpClient();
 
     private TestNodes start(String... sets) throws IOException {
         return TestNodes.replicated(
                 directory,
                 3,
-                Stream.concat(
-                                Stream.of("http.listen=localhost:0", "consensus.engine=raft"),
-                                Stream.of(sets))
+                Stream.concat(Stream.of("http.listen=localhost:0", "consensus.engine=raft"), Stream.of(sets))
                         .toArray(String[]::new));
     }
 
     private String get(Node node, String path) {
         URI uri = URI.create("http://" + node.httpAddress().orElseThrow() + path);
-        return http.sendAsync(
-                        HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+        return http.sendAsync(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
                 .join()
                 .body()
                 .strip();
@@ -62,15 +61,13 @@ class ReadinessTest {
     }
 
     @Test
-    void certificateWithoutClientAuthStopsNoWriteButIsNamedAtTheStartAndAfterAReload()
-            throws IOException {
+    void certificateWithoutClientAuthStopsNoWriteButIsNamedAtTheStartAndAfterAReload() throws IOException {
         CertificateAuthority authority = new CertificateAuthority("ca").forServersOnly(true);
         CertificateAuthority.Issued own = authority.issue(directory, "node");
-        try (TestNodes nodes =
-                start(
-                        "server.tls_certificate=" + own.certificate(),
-                        "server.tls_key=" + own.key(),
-                        "server.tls_trust=" + authority.writeTo(directory.resolve("ca.crt")))) {
+        try (TestNodes nodes = start(
+                "server.tls_certificate=" + own.certificate(),
+                "server.tls_key=" + own.key(),
+                "server.tls_trust=" + authority.writeTo(directory.resolve("ca.crt")))) {
             Node follower = nodes.node(nodes.follower());
             Node leader = nodes.node(nodes.leader());
             awaitReady(follower);
@@ -87,10 +84,7 @@ class ReadinessTest {
 
     private String[] usersWith(KvToken token, Role role) throws IOException {
         Path users =
-                Files.writeString(
-                        directory.resolve("users"),
-                        UsersText.line(
-                                token.secret(), role, Optional.empty()));
+                Files.writeString(directory.resolve("users"), UsersText.line(token.secret(), role, Optional.empty()));
         Path file = Files.writeString(directory.resolve("node.token"), token.secret());
         return new String[] {"server.users=" + users, "server.node_token_file=" + file};
     }
@@ -114,16 +108,16 @@ class ReadinessTest {
 
             Path other = Files.createDirectory(directory.resolve("other"));
             try (TestNodes stranger = TestNodes.standalone(other, "memory", announced)) {
-                KvConnection client =
-                        KvProtocol.all()
-                                .named("grpc")
-                                .connect(follower.clientAddress(), KvSecurity.NONE);
+                KvConnection client = KvProtocol.all().named("grpc").connect(follower.clientAddress(), KvSecurity.NONE);
                 WriteRequest.Builder write = WriteRequest.newBuilder();
                 write.getCreateColumnFamilyBuilder().setName("new");
 
                 TestNodes.await(() -> isWritten(client, write.build()));
                 client.close();
-                assertThat(stranger.node(1).engineStatus().map(EngineStatus::applied).orElse(0L))
+                assertThat(stranger.node(1)
+                                .engineStatus()
+                                .map(EngineStatus::applied)
+                                .orElse(0L))
                         .isZero();
             }
         }
@@ -131,19 +125,18 @@ class ReadinessTest {
 
     /** Until the follower knows its new leader it may refuse, but never with an unknown outcome. */
     private static boolean isWritten(KvConnection client, WriteRequest write) {
-        Throwable failure =
-                client.call(KvMethod.WRITE, write, TimeUnit.MINUTES.toNanos(1))
-                        .handle((reply, why) -> why)
-                        .join();
-        assertThat(failure != null && KvFailure.of(failure).detail().getOutcomeUnknown()).isFalse();
+        Throwable failure = client.call(KvMethod.WRITE, write, TimeUnit.MINUTES.toNanos(1))
+                .handle((reply, why) -> why)
+                .join();
+        assertThat(failure != null && KvFailure.of(failure).detail().getOutcomeUnknown())
+                .isFalse();
         return failure == null;
     }
 
     private static boolean leads(TestNodes nodes, int node) {
         int leader = nodes.leader();
         if (leader != 0 && leader != node) {
-            try (KvAdmin admin =
-                    KvAdmin.create(TestNodes.patient(List.of(nodes.address(leader))))) {
+            try (KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(leader))))) {
                 admin.transferLeadership(Optional.of(NodeId.of(node)));
             } catch (RuntimeException notYet) {
                 return false;

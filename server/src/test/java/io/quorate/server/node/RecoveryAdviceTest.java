@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
-import io.quorate.support.DirectoryLock;
 import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfig;
 import io.quorate.server.config.NodeConfigs;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -25,7 +25,8 @@ class RecoveryAdviceTest {
 
     private static final String SERVE = "quorate serve --config a.toml --node 2";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private NodeConfig config(int members, String... sets) throws IOException {
         StringBuilder toml = new StringBuilder("[server]\ndata_dir = \"data\"\n");
@@ -53,9 +54,8 @@ class RecoveryAdviceTest {
                 .endsWith("as the user who owns its data: " + SERVE + " --rebuild");
         assertThat(RecoveryAdvice.withoutConfig(config.dataDirectory(), damageIn(config, "kv")))
                 .contains("--rebuild", "as the user who owns its data");
-        assertThat(
-                        advice.of(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY))
-                                .orElseThrow())
+        assertThat(advice.of(new ConsensusError.Diverged(1, Bytes.EMPTY, Bytes.EMPTY))
+                        .orElseThrow())
                 .endsWith(SERVE + " --rebuild");
         assertThat(advice.of(damageIn(config, "consensus")).orElseThrow())
                 .endsWith("quorate cluster replace 2 --endpoints localhost:201,localhost:203");
@@ -74,30 +74,30 @@ class RecoveryAdviceTest {
     @Test
     void adviceAboutOwnersDoesNotDependOnTheTextOfAnError() throws IOException {
         ConsensusError failure = new ConsensusError.StorageFailed("AccessDeniedException");
-        assertThat(new RecoveryAdvice(config(3), SERVE, Optional.empty()).of(failure)).isEmpty();
+        assertThat(new RecoveryAdvice(config(3), SERVE, Optional.empty()).of(failure))
+                .isEmpty();
     }
 
     @Test
     void nodeThatIsAloneNeedsABackup() throws IOException {
         NodeConfig config = config(1);
-        assertThat(new RecoveryAdvice(config, SERVE, Optional.empty()).of(damageIn(config, "kv")).orElseThrow())
+        assertThat(new RecoveryAdvice(config, SERVE, Optional.empty())
+                        .of(damageIn(config, "kv"))
+                        .orElseThrow())
                 .contains("quorate cluster restore FILE");
     }
 
     @Test
     void nodeWhoseFolderIsLockedElsewhereRunsAlready() throws IOException {
         NodeConfig config = config(3);
-        Path log =
-                Files.createDirectories(
-                        config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER));
+        Path log = Files.createDirectories(config.dataDirectory().resolve(NodeConfig.CONSENSUS_FOLDER));
         RecoveryAdvice advice = new RecoveryAdvice(config, SERVE, Optional.empty());
         ConsensusError failure = new ConsensusError.StorageFailed("any text");
 
         DirectoryLock own = DirectoryLock.acquire(log);
         assertThat(advice.of(failure)).isEmpty();
         own.close();
-        try (FileChannel other =
-                FileChannel.open(log.resolve(DirectoryLock.NAME), StandardOpenOption.WRITE)) {
+        try (FileChannel other = FileChannel.open(log.resolve(DirectoryLock.NAME), StandardOpenOption.WRITE)) {
             other.lock();
             assertThat(advice.of(failure)).contains("node 2 runs already: stop it first");
         }

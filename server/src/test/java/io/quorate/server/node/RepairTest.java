@@ -42,13 +42,14 @@ class RepairTest {
     private static final int KEYS = 5;
     private static final String SEGMENT = "0000000000000001.wal";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private TestedNamespace namespace = new TestedNamespace("default");
 
     @ParameterizedTest
     @CsvSource({"raft, default", "paxos, default", "raft, shop", "paxos, shop"})
-    void logsThatAreAllDamagedInDifferentRecordsRepairEachOther(String engine, String name)
-            throws Exception {
+    void logsThatAreAllDamagedInDifferentRecordsRepairEachOther(String engine, String name) throws Exception {
         namespace = new TestedNamespace(name);
         try (TestNodes nodes = filled(3, engine)) {
             for (int id = 1; id <= 3; id++) {
@@ -81,8 +82,7 @@ class RepairTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aNodeStopsWhenItsFolderIsGone(boolean isStandalone) throws Exception {
-        try (TestNodes nodes =
-                isStandalone ? TestNodes.standalone(directory, "rocksdb") : filled(1, "raft")) {
+        try (TestNodes nodes = isStandalone ? TestNodes.standalone(directory, "rocksdb") : filled(1, "raft")) {
             Path data = nodes.config(1).dataDirectory();
             Files.move(isStandalone ? data : data.resolve("consensus"), directory.resolve("gone"));
 
@@ -101,11 +101,10 @@ class RepairTest {
             NodeStop stop = nodes.node(1).stopped().toCompletableFuture().get(1, TimeUnit.MINUTES);
 
             assertThat(stop.message()).contains(SEGMENT);
-            KvClientConfig shortTimeout =
-                    new KvClientConfig(List.of(nodes.address(1)), Duration.ofMillis(300), false);
+            KvClientConfig shortTimeout = new KvClientConfig(List.of(nodes.address(1)), Duration.ofMillis(300), false);
             try (KvClient client = KvClient.create(shortTimeout)) {
-                assertThatThrownBy(() ->
-                                client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY).join())
+                assertThatThrownBy(() -> client.put("default", Bytes.utf8("key 0"), Bytes.EMPTY)
+                                .join())
                         .hasCauseInstanceOf(KvClientException.class);
             }
             nodes.stop(1);
@@ -136,7 +135,12 @@ class RepairTest {
     void aLostStoreIsBuiltFromAPeersSnapshotIfItsOwnIsDamaged(String name) throws Exception {
         namespace = new TestedNamespace(name);
         try (TestNodes nodes = filled(3, "paxos")) {
-            namespace.replica(nodes, 3).engine().snapshot().toCompletableFuture().join();
+            namespace
+                    .replica(nodes, 3)
+                    .engine()
+                    .snapshot()
+                    .toCompletableFuture()
+                    .join();
             nodes.stop(3);
             DurableFiles.deleteTree(
                     namespace.folder(nodes.config(3).dataDirectory()).resolve("kv"));
@@ -154,7 +158,10 @@ class RepairTest {
             Path table = table(1);
             flip(table, Bytes.EMPTY);
 
-            assertThat(node.stopped().toCompletableFuture().get(1, TimeUnit.MINUTES).message())
+            assertThat(node.stopped()
+                            .toCompletableFuture()
+                            .get(1, TimeUnit.MINUTES)
+                            .message())
                     .contains(".sst");
             nodes.stop(1);
             flip(table, Bytes.EMPTY);
@@ -226,17 +233,15 @@ class RepairTest {
 
     @Test
     void aRepairDoesNotHideAmnesia() throws Exception {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        3,
-                        "consensus.engine=raft",
-                        "consensus.storage=wal",
-                        "consensus.raft.heartbeat_interval=40ms",
-                        "consensus.raft.election_timeout_min=200ms",
-                        "consensus.raft.election_timeout_max=400ms")) {
-            TestNodes.await(
-                    () -> IntStream.rangeClosed(1, 3).anyMatch(id -> nodes.inTouch(id) == 2));
+        try (TestNodes nodes = TestNodes.replicated(
+                directory,
+                3,
+                "consensus.engine=raft",
+                "consensus.storage=wal",
+                "consensus.raft.heartbeat_interval=40ms",
+                "consensus.raft.election_timeout_min=200ms",
+                "consensus.raft.election_timeout_max=400ms")) {
+            TestNodes.await(() -> IntStream.rangeClosed(1, 3).anyMatch(id -> nodes.inTouch(id) == 2));
             nodes.node(1).kill();
             Files.move(directory.resolve("data/node-1"), directory.resolve("wiped"));
             assertThat(nodes.start(1).stopped().toCompletableFuture().get().error())
@@ -265,15 +270,14 @@ class RepairTest {
     }
 
     private TestNodes filled(int count, String engine) throws IOException {
-        TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        count,
-                        "consensus.engine=" + engine,
-                        "consensus.storage=wal",
-                        "kv.store=rocksdb",
-                        "server.admin=local",
-                        "storage.wal.scrub_share=1");
+        TestNodes nodes = TestNodes.replicated(
+                directory,
+                count,
+                "consensus.engine=" + engine,
+                "consensus.storage=wal",
+                "kv.store=rocksdb",
+                "server.admin=local",
+                "storage.wal.scrub_share=1");
         namespace.create(nodes, count, engine);
         try (KvClient client = client(nodes.node(nodes.leader()))) {
             for (int key = 0; key < KEYS; key++) {
@@ -287,18 +291,14 @@ class RepairTest {
     }
 
     private static CompletableFuture<Node> starting(NodeConfig config) {
-        return CompletableFuture.supplyAsync(
-                () -> Node.start(config), task -> new Thread(task).start());
+        return CompletableFuture.supplyAsync(() -> Node.start(config), task -> new Thread(task).start());
     }
 
     /** The HTTP status; 0 without an answer. */
     private static int probe(String address, String name) {
         try {
-            HttpURLConnection connection =
-                    (HttpURLConnection)
-                            URI.create("http://" + address + "/health/" + name)
-                                    .toURL()
-                                    .openConnection();
+            HttpURLConnection connection = (HttpURLConnection)
+                    URI.create("http://" + address + "/health/" + name).toURL().openConnection();
             connection.setReadTimeout((int) TestNodes.PATIENCE.toMillis());
             int status = connection.getResponseCode();
             connection.disconnect();
@@ -321,12 +321,8 @@ class RepairTest {
         namespace.awaitReplica(node);
         try (KvClient client = client(node)) {
             for (int key = 0; key < KEYS; key++) {
-                assertThat(
-                                client.get(
-                                                "default",
-                                                Bytes.utf8("key " + key),
-                                                ReadMode.LINEARIZABLE)
-                                        .join())
+                assertThat(client.get("default", Bytes.utf8("key " + key), ReadMode.LINEARIZABLE)
+                                .join())
                         .contains(value(key));
             }
         }
@@ -345,8 +341,7 @@ class RepairTest {
     }
 
     private Path table(int node) throws IOException {
-        return newest(
-                namespace.folder(directory.resolve("data/node-" + node)).resolve("kv"), ".sst");
+        return newest(namespace.folder(directory.resolve("data/node-" + node)).resolve("kv"), ".sst");
     }
 
     private Path file(int node, String suffix) throws IOException {

@@ -37,16 +37,12 @@ class RoutingTest {
 
     private static final Bytes KEY = Bytes.utf8("k");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
-    private static KvClient at(
-            TestNodes nodes, int node, String protocol, Optional<KvToken> token) {
+    private static KvClient at(TestNodes nodes, int node, String protocol, Optional<KvToken> token) {
         KvClientConfig config =
-                new KvClientConfig(
-                        List.of(nodes.address(node, protocol)),
-                        Duration.ofSeconds(30),
-                        false,
-                        protocol);
+                new KvClientConfig(List.of(nodes.address(node, protocol)), Duration.ofSeconds(30), false, protocol);
         return KvClient.create(token.map(config::showing).orElse(config));
     }
 
@@ -72,10 +68,7 @@ class RoutingTest {
     void forwardedCallIsNotForwardedAgain() throws IOException {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "server.routing=forward")) {
             KvClientConfig follower =
-                    new KvClientConfig(
-                            List.of(nodes.address(nodes.follower(), "grpc")),
-                            Duration.ofSeconds(30),
-                            false);
+                    new KvClientConfig(List.of(nodes.address(nodes.follower(), "grpc")), Duration.ofSeconds(30), false);
             KvSecurity asANode = new KvSecurity(Optional.empty(), Optional.empty(), false, true);
             try (KvClient client = KvClient.create(follower.as(asANode))) {
                 assertRefusedAsNotLeading(client);
@@ -86,28 +79,24 @@ class RoutingTest {
     @Test
     void clientPortOfTheLeaderServesTheWritesAndDryRunsOfANode() throws IOException {
         KvToken token = KvToken.of(TokenText.make("n"));
-        Path users =
-                Files.writeString(
-                        directory.resolve("users"),
-                        UsersText.line(token.secret(), Role.NODE, Optional.empty()) + "\n");
+        Path users = Files.writeString(
+                directory.resolve("users"), UsersText.line(token.secret(), Role.NODE, Optional.empty()) + "\n");
         Path tokenFile = Files.writeString(directory.resolve("node.token"), token.secret());
         try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        directory,
-                        3,
-                        "server.users=" + users,
-                        "server.node_token_file=" + tokenFile)) {
+                TestNodes.ledByFirst(directory, 3, "server.users=" + users, "server.node_token_file=" + tokenFile)) {
             KvConnection leader =
-                    PeerConnections.open(
-                            nodes.node(2).config().clients().asClient(), nodes.address(1, "grpc"));
+                    PeerConnections.open(nodes.node(2).config().clients().asClient(), nodes.address(1, "grpc"));
             try {
                 WriteRequest.Builder put = WriteRequest.newBuilder();
                 put.getPutBuilder().setColumnFamily("default").setKey(ByteString.copyFromUtf8("k"));
-                WriteRequest dryRun =
-                        WriteRequest.newBuilder().setDryRun(DryRun.getDefaultInstance()).build();
+                WriteRequest dryRun = WriteRequest.newBuilder()
+                        .setDryRun(DryRun.getDefaultInstance())
+                        .build();
                 long timeout = TestNodes.PATIENCE.toNanos();
 
-                assertThat(leader.call(KvMethod.WRITE, put.build(), timeout).join().getVersion())
+                assertThat(leader.call(KvMethod.WRITE, put.build(), timeout)
+                                .join()
+                                .getVersion())
                         .isPositive();
                 assertThat(leader.call(KvMethod.WRITE, dryRun, timeout).join().getVersion())
                         .isZero();
@@ -138,15 +127,13 @@ class RoutingTest {
     void followerForwardsWithoutAccessToTheLeadersClientPort() throws IOException {
         KvToken writer = KvToken.of(TokenText.make("w"));
         Files.writeString(
-                directory.resolve("users"),
-                UsersText.line(writer.secret(), Role.WRITE, Optional.empty()) + "\n");
+                directory.resolve("users"), UsersText.line(writer.secret(), Role.WRITE, Optional.empty()) + "\n");
         Files.writeString(directory.resolve("node.token"), TokenText.make("n"));
-        try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        directory,
-                        3,
-                        "server.users=" + directory.resolve("users"),
-                        "server.node_token_file=" + directory.resolve("node.token"))) {
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                directory,
+                3,
+                "server.users=" + directory.resolve("users"),
+                "server.node_token_file=" + directory.resolve("node.token"))) {
             int follower = nodes.leader() % 3 + 1;
             try (KvClient alone = at(nodes, follower, "grpc", Optional.of(writer))) {
                 assertThat(alone.now().put("default", KEY, KEY)).isPositive();
@@ -156,19 +143,14 @@ class RoutingTest {
 
     @Test
     void nodeThatHasNotReadTheUsersYetCountsTheMissingVotersToo() throws IOException {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
+        try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
             for (int node = 1; node <= 3; node++) {
                 nodes.stop(node);
             }
             nodes.start(1);
             try (KvClient client = at(nodes, 1, "grpc", Optional.empty())) {
-                TestNodes.await(() ->
-                        client.status(false)
-                                .join()
-                                .getExplanation()
-                                .contains("1 of 3 voters is up"));
+                TestNodes.await(
+                        () -> client.status(false).join().getExplanation().contains("1 of 3 voters is up"));
                 assertThatThrownBy(() -> client.now().put("default", KEY, KEY))
                         .hasMessageContaining("1 of 3 voters is up, 2 are needed");
             }
@@ -184,7 +166,8 @@ class RoutingTest {
                     nodes.stop(node);
                 }
             }
-            TestNodes.await(() -> nodes.node(last).engineStatus().orElseThrow().leader().isEmpty());
+            TestNodes.await(
+                    () -> nodes.node(last).engineStatus().orElseThrow().leader().isEmpty());
             try (KvClient client = at(nodes, last, "grpc", Optional.empty())) {
                 assertThatThrownBy(() -> client.now().put("default", KEY, KEY))
                         .hasMessageContaining("1 of 3 voters is up, 2 are needed");
@@ -206,12 +189,11 @@ class RoutingTest {
                         UsersText.line(reader.secret(), Role.READ, Optional.empty()),
                         UsersText.line(writer.secret(), Role.WRITE, Optional.empty()),
                         UsersText.line(node.secret(), Role.NODE, Optional.empty())));
-        try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        directory,
-                        3,
-                        "server.users=" + directory.resolve("users"),
-                        "server.node_token_file=" + directory.resolve("node.token"))) {
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                directory,
+                3,
+                "server.users=" + directory.resolve("users"),
+                "server.node_token_file=" + directory.resolve("node.token"))) {
             int follower = nodes.leader() % 3 + 1;
             try (KvClient writes = at(nodes, follower, "grpc", Optional.of(writer));
                     KvClient reads = at(nodes, follower, "grpc", Optional.of(reader))) {

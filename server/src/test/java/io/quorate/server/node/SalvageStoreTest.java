@@ -28,10 +28,8 @@ class SalvageStoreTest {
     @Test
     void timesAreThoseOfTheClocksAfterACorrection(@TempDir Path folder) throws IOException {
         KvStoreProvider stores = KvStoreProvider.all().named("memory");
-        KvStoreContext context =
-                new KvStoreContext(folder, KvLimits.DEFAULT, false, Settings.defaults(stores));
-        KvCommand.Run action =
-                new TimeOffset(700, List.of()).command(KvLimits.DEFAULT, List.of(NodeId.of(1)));
+        KvStoreContext context = new KvStoreContext(folder, KvLimits.DEFAULT, false, Settings.defaults(stores));
+        KvCommand.Run action = new TimeOffset(700, List.of()).command(KvLimits.DEFAULT, List.of(NodeId.of(1)));
         Bytes correction = KvCommandCodec.encode(new KvCommand(action, Optional.empty(), 5_000));
         try (SalvageStore state = new SalvageStore(stores, context, folder, KeptWindow.DEFAULT)) {
             assertThat(state.shiftsTime(correction)).isTrue();

@@ -34,7 +34,8 @@ class ScanTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final int COUNT = 3_500;
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @ParameterizedTest
     @ValueSource(strings = {"grpc", "thrift"})
@@ -56,7 +57,8 @@ class ScanTest {
             assertThat(read(client, RangeQuery.prefix(MAIN, Bytes.utf8("k0001"), 2_000)))
                     .hasSize(100)
                     .allSatisfy(entry -> assertThat(entry.value()).isEqualTo(Bytes.EMPTY));
-            assertThat(read(client, RangeQuery.prefix(MAIN, Bytes.utf8("none"), 10))).isEmpty();
+            assertThat(read(client, RangeQuery.prefix(MAIN, Bytes.utf8("none"), 10)))
+                    .isEmpty();
         }
     }
 
@@ -67,26 +69,20 @@ class ScanTest {
                 KvClient client = client(protocol, List.of(nodes.address(1, protocol)))) {
             List<KvEntry> all = write(client);
             long version = get(client.readVersion(ReadMode.LINEARIZABLE));
-            try (KvScan scan =
-                    client.scan(query(0, Integer.MAX_VALUE, false), ReadMode.LINEARIZABLE)) {
+            try (KvScan scan = client.scan(query(0, Integer.MAX_VALUE, false), ReadMode.LINEARIZABLE)) {
                 List<KvEntry> seen = new ArrayList<>(get(scan.next()));
                 assertThat(scan.version()).hasValue(version);
                 get(client.put(MAIN, all.get(COUNT - 1).key(), Bytes.utf8("changed")));
                 get(client.delete(MAIN, all.get(COUNT - 2).key()));
                 get(client.put(MAIN, Bytes.utf8("l"), Bytes.EMPTY));
-                for (List<KvEntry> part = get(scan.next());
-                        !part.isEmpty();
-                        part = get(scan.next())) {
+                for (List<KvEntry> part = get(scan.next()); !part.isEmpty(); part = get(scan.next())) {
                     seen.addAll(part);
                 }
                 assertThat(seen).isEqualTo(all);
                 assertThat(get(scan.next())).isEmpty();
             }
             try (KvScan past =
-                    client.scan(
-                            query(0, Integer.MAX_VALUE, false),
-                            OptionalLong.of(version),
-                            ReadMode.LINEARIZABLE)) {
+                    client.scan(query(0, Integer.MAX_VALUE, false), OptionalLong.of(version), ReadMode.LINEARIZABLE)) {
                 assertThat(all(past)).isEqualTo(all);
             }
             assertThat(read(client, query(0, Integer.MAX_VALUE, false))).hasSize(COUNT - 1);
@@ -103,8 +99,7 @@ class ScanTest {
             }
             try (KvClient client = client(protocol, addresses)) {
                 List<KvEntry> all = write(client);
-                KvScan scan =
-                        client.scan(query(0, Integer.MAX_VALUE, false), ReadMode.LINEARIZABLE);
+                KvScan scan = client.scan(query(0, Integer.MAX_VALUE, false), ReadMode.LINEARIZABLE);
                 List<KvEntry> seen = new ArrayList<>(get(scan.next()));
                 get(client.put(MAIN, all.get(COUNT - 1).key(), Bytes.utf8("changed")));
                 nodes.stop(nodes.leader());
@@ -131,12 +126,10 @@ class ScanTest {
             }
             Iterator<KvEntry> rest = scan.iterator();
             assertThatThrownBy(() -> rest.forEachRemaining(entry -> {}))
-                    .isInstanceOfSatisfying(
-                            KvClientException.class,
-                            e -> {
-                                assertThat(e.code()).isEqualTo("TOO_OLD");
-                                assertThat(e.isConflict()).isTrue();
-                            });
+                    .isInstanceOfSatisfying(KvClientException.class, e -> {
+                        assertThat(e.code()).isEqualTo("TOO_OLD");
+                        assertThat(e.isConflict()).isTrue();
+                    });
         }
     }
 
@@ -162,8 +155,7 @@ class ScanTest {
             client.close();
             assertEnds(open, "CLOSED");
         }
-        KvClientConfig hasty =
-                new KvClientConfig(List.of(address), Duration.ofMillis(200), true, protocol);
+        KvClientConfig hasty = new KvClientConfig(List.of(address), Duration.ofMillis(200), true, protocol);
         try (KvClient client = KvClient.create(hasty)) {
             assertEnds(client.scan(query(0, 1, false), ReadMode.LINEARIZABLE), "UNAVAILABLE");
         }
@@ -177,8 +169,7 @@ class ScanTest {
     }
 
     private static RangeQuery query(int offset, int limit, boolean reverse) {
-        return new RangeQuery(
-                MAIN, Bytes.utf8("k"), Optional.of(Bytes.utf8("l")), offset, limit, reverse, false);
+        return new RangeQuery(MAIN, Bytes.utf8("k"), Optional.of(Bytes.utf8("l")), offset, limit, reverse, false);
     }
 
     private static List<KvEntry> write(KvClient client) {

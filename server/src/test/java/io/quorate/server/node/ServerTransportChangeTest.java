@@ -36,7 +36,8 @@ class ServerTransportChangeTest {
     private static final long WRITE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final TestedNamespace SHOP = new TestedNamespace("shop");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final AtomicInteger written = new AtomicInteger();
     private CompletableFuture<Void> writer = new CompletableFuture<>();
@@ -45,19 +46,13 @@ class ServerTransportChangeTest {
     @Test
     void noWriteFailsAndPlainTextIsRefusedFromStep2() throws IOException {
         try (TestNodes nodes = startWithThrift();
-                KvClient client =
-                        SHOP.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
-            writer =
-                    CompletableFuture.runAsync(
-                            () -> write(client), task -> new Thread(task).start());
+                KvClient client = SHOP.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
+            writer = CompletableFuture.runAsync(() -> write(client), task -> new Thread(task).start());
             try {
                 takeStep1(nodes);
                 takeStep2(nodes);
                 for (int id = 1; id <= NODES; id++) {
-                    restart(
-                            nodes,
-                            id,
-                            withTls("transport.grpc.", List.of("consensus.transport=grpc")));
+                    restart(nodes, id, withTls("transport.grpc.", List.of("consensus.transport=grpc")));
                     assertThat(status(nodes, id).hasTransportChange()).isFalse();
                 }
             } finally {
@@ -65,7 +60,8 @@ class ServerTransportChangeTest {
             }
             writer.join();
             for (int i = 0; i < written.get(); i++) {
-                assertThat(client.now().get("default", key(i), ReadMode.LINEARIZABLE)).isPresent();
+                assertThat(client.now().get("default", key(i), ReadMode.LINEARIZABLE))
+                        .isPresent();
             }
         }
     }
@@ -102,23 +98,21 @@ class ServerTransportChangeTest {
         nodes.stop(3);
         nodes.start(3, sets.toArray(String[]::new));
         HistoryGate gate = new TestNamespaces(nodes).part(3, HistoryGate.class);
-        TestNodes.await(() ->
-                gate.links().stream()
-                        .allMatch(link -> link.connected() || link.problem().isPresent()));
+        TestNodes.await(() -> gate.links().stream()
+                .allMatch(link -> link.connected() || link.problem().isPresent()));
         assertThat(gate.links()).extracting(PeerLink::connects).containsExactly(0L, 0L);
     }
 
     private TestNodes startWithThrift() throws IOException {
         CertificateAuthority authority = new CertificateAuthority("test");
         authority.writeTo(directory.resolve("ca.crt"));
-        TestNodes nodes =
-                TestNodes.configured(
-                        directory,
-                        NODES,
-                        "cluster.name=test",
-                        "consensus.engine=raft",
-                        "consensus.transport=thrift",
-                        "consensus.storage=wal");
+        TestNodes nodes = TestNodes.configured(
+                directory,
+                NODES,
+                "cluster.name=test",
+                "consensus.engine=raft",
+                "consensus.transport=thrift",
+                "consensus.storage=wal");
         String toml = Files.readString(nodes.file());
         int port = firstOfAdjacentPorts();
         for (int id = 1; id <= NODES; id++) {
@@ -140,9 +134,7 @@ class ServerTransportChangeTest {
 
     private static List<String> plainAtStep(int step) {
         return List.of(
-                "transport_change.step=" + step,
-                "transport_change.to=grpc",
-                "transport_change.port_offset=" + NODES);
+                "transport_change.step=" + step, "transport_change.to=grpc", "transport_change.port_offset=" + NODES);
     }
 
     private List<String> atStep(int step) {

@@ -35,7 +35,8 @@ class SettingRangesTest {
 
     private final ConfigReader reader = new ConfigReader();
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -48,8 +49,7 @@ class SettingRangesTest {
     void theEndsOfAllRangesStart(String parts) throws IOException {
         List<String> base = List.of(parts.split(" "));
         for (Function<Setting, String> end :
-                List.<Function<Setting, String>>of(
-                        SettingRangesTest::least, SettingRangesTest::most)) {
+                List.<Function<Setting, String>>of(SettingRangesTest::least, SettingRangesTest::most)) {
             List<String> wanted = ranges().map(end).toList();
             List<String> accepted = accepted(base, wanted);
             // A switch may need more than other numbers, such as a certificate.
@@ -70,11 +70,10 @@ class SettingRangesTest {
 
     @Test
     void timeoutsThatDifferByLessThanATickStart() throws IOException {
-        assertStarts(
-                List.of(
-                        "consensus.raft.election_timeout_min=501ms",
-                        "consensus.raft.election_timeout_max=502ms",
-                        "consensus.raft.disk_stall_timeout=503ms"));
+        assertStarts(List.of(
+                "consensus.raft.election_timeout_min=501ms",
+                "consensus.raft.election_timeout_max=502ms",
+                "consensus.raft.disk_stall_timeout=503ms"));
     }
 
     @Test
@@ -84,9 +83,9 @@ class SettingRangesTest {
 
     @Test
     void contradictionsInTheSettingsOfAnotherEngineAreAWarning() throws IOException {
-        assertThat(read(file(), List.of("consensus.paxos.election_timeout=100ms")).warnings())
-                .anySatisfy(warning ->
-                        assertThat(warning).contains("paxos.election_timeout", "does not start"));
+        assertThat(read(file(), List.of("consensus.paxos.election_timeout=100ms"))
+                        .warnings())
+                .anySatisfy(warning -> assertThat(warning).contains("paxos.election_timeout", "does not start"));
     }
 
     private Stream<Setting> ranges() {
@@ -144,7 +143,8 @@ class SettingRangesTest {
     }
 
     private void assertStarts(List<String> sets) throws IOException {
-        Config config = read(file(), sets.stream().filter(one -> !one.equals(TOO_SLOW)).toList());
+        Config config =
+                read(file(), sets.stream().filter(one -> !one.equals(TOO_SLOW)).toList());
         assertThat(config.mistakes()).isEmpty();
         assertThatCode(() -> Node.start(NodeConfigs.of(config, NodeId.of(1))).close())
                 .as("a node with %s", sets)
@@ -156,16 +156,14 @@ class SettingRangesTest {
     }
 
     private Path file() throws IOException {
-        return Files.writeString(
-                Files.createTempDirectory(directory, "node").resolve("quorate.toml"),
-                """
+        return Files.writeString(Files.createTempDirectory(directory, "node").resolve("quorate.toml"), """
                 # Paths are relative to this file
                 server.listen = "localhost:0"
                 http.listen = "off"
                 [[cluster.members]]
                 id = 1
                 address = "127.0.0.1:%d"
-                """
-                        .formatted(UnusedPorts.find(1).get(0)));
+                """.formatted(
+                        UnusedPorts.find(1).get(0)));
     }
 }

@@ -31,23 +31,15 @@ class SlowDigestTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"grpc", "thrift"})
-    void clientsGoOnAndRepeatedRequestsShareOneMoreDigest(String protocol, @TempDir Path directory)
-            throws IOException {
+    void clientsGoOnAndRepeatedRequestsShareOneMoreDigest(String protocol, @TempDir Path directory) throws IOException {
         try (TestNodes nodes = TestNodes.standalone(directory, "flipping-memory")) {
             String folder = nodes.config(1).dataDirectory().toString();
-            FlippingKvStoreProvider.AFTER_DIGEST.put(
-                    folder,
-                    () -> {
-                        digests.incrementAndGet();
-                        mayEnd.join();
-                    });
+            FlippingKvStoreProvider.AFTER_DIGEST.put(folder, () -> {
+                digests.incrementAndGet();
+                mayEnd.join();
+            });
             try {
-                check(
-                        new KvClientConfig(
-                                List.of(nodes.address(1, protocol)),
-                                TestNodes.PATIENCE,
-                                false,
-                                protocol));
+                check(new KvClientConfig(List.of(nodes.address(1, protocol)), TestNodes.PATIENCE, false, protocol));
             } finally {
                 mayEnd.complete(null);
                 FlippingKvStoreProvider.AFTER_DIGEST.remove(folder);
@@ -66,10 +58,9 @@ class SlowDigestTest {
 
             LongOperations.Patience second =
                     new LongOperations.Patience(Duration.ofSeconds(1), (node, operation) -> {});
-            assertThatThrownBy(
-                            () -> admin.longOperations(config.endpoints().get(0), second).digest(0))
-                    .hasMessageContaining(
-                            "node 1 has made no progress with its digest for 1 s: it hashes its state");
+            assertThatThrownBy(() -> admin.longOperations(config.endpoints().get(0), second)
+                            .digest(0))
+                    .hasMessageContaining("node 1 has made no progress with its digest for 1 s: it hashes its state");
             assertThat(digests).hasValue(1);
             assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(KEY);
 

@@ -50,15 +50,9 @@ class StateFetchTest {
 
     /** A node of 0.6.0 asks there if a connected peer is silent. */
     @Test
-    void theClientPortGivesAStateWithinItsHistoryAndAJoinPointToALearner(@TempDir Path directory)
-            throws Exception {
-        try (TestNodes nodes =
-                        TestNodes.ledByFirst(
-                                directory,
-                                3,
-                                "consensus.engine=raft",
-                                "consensus.storage=wal",
-                                "server.admin=local");
+    void theClientPortGivesAStateWithinItsHistoryAndAJoinPointToALearner(@TempDir Path directory) throws Exception {
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                        directory, 3, "consensus.engine=raft", "consensus.storage=wal", "server.admin=local");
                 KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))));
                 KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
             client.now().put("default", KEY, KEY);
@@ -69,42 +63,36 @@ class StateFetchTest {
             assertThatThrownBy(() -> askLeader(nodes, UUID.randomUUID().toString(), 0))
                     .hasMessageContaining("another history");
             assertHasState(askLeader(nodes, history, 0), written);
-            assertThatThrownBy(() -> askLeader(nodes, history, 3))
-                    .hasMessageContaining("not a learner");
+            assertThatThrownBy(() -> askLeader(nodes, history, 3)).hasMessageContaining("not a learner");
 
             admin.demote(NodeId.of(3), OptionalLong.empty(), true);
             List<StateReply> replies = askLeader(nodes, history, 3);
             ByteString point =
-                    replies.stream()
-                            .map(StateReply::getJoinPoint)
-                            .reduce(ByteString.EMPTY, ByteString::concat);
-            assertThat(JoinPoint.decode(Bytes.wrap(point.toByteArray())).snapshot().position())
+                    replies.stream().map(StateReply::getJoinPoint).reduce(ByteString.EMPTY, ByteString::concat);
+            assertThat(JoinPoint.decode(Bytes.wrap(point.toByteArray()))
+                            .snapshot()
+                            .position())
                     .isEqualTo(replies.getLast().getPosition());
             assertHasState(replies, written);
         }
     }
 
-    /**
-     * @param learner 0 for a rebuild
-     */
+    /** @param learner 0 for a rebuild */
     private static List<StateReply> askLeader(TestNodes nodes, String history, int learner)
             throws InterruptedException {
-        KvConnection leader =
-                PeerConnections.open(
-                        nodes.config(3).clients().asClient().withHistory(Optional.of(history)),
-                        nodes.address(1));
+        KvConnection leader = PeerConnections.open(
+                nodes.config(3).clients().asClient().withHistory(Optional.of(history)), nodes.address(1));
         BlockingSink<StateReply> sink = new BlockingSink<>();
         try {
             sink.open(
-                    leader, KvMethod.STATE, StateRequest.newBuilder().setLearner(learner).build());
+                    leader,
+                    KvMethod.STATE,
+                    StateRequest.newBuilder().setLearner(learner).build());
             List<StateReply> replies = new ArrayList<>();
             while (true) {
-                Optional<StateReply> reply =
-                        sink.next(
-                                TestNodes.PATIENCE,
-                                () -> {
-                                    throw new AssertionError("the leader is silent");
-                                });
+                Optional<StateReply> reply = sink.next(TestNodes.PATIENCE, () -> {
+                    throw new AssertionError("the leader is silent");
+                });
                 if (reply.isEmpty()) {
                     return replies;
                 }
@@ -116,10 +104,10 @@ class StateFetchTest {
         }
     }
 
-    private static void assertHasState(List<StateReply> replies, long positionMin)
-            throws IOException {
+    private static void assertHasState(List<StateReply> replies, long positionMin) throws IOException {
         long position = replies.getLast().getPosition();
-        ByteString state = ByteString.copyFrom(replies.stream().map(StateReply::getPiece).toList());
+        ByteString state =
+                ByteString.copyFrom(replies.stream().map(StateReply::getPiece).toList());
 
         assertThat(position).isGreaterThanOrEqualTo(positionMin);
         new TrialState(0).restore(position, state.newInput());
@@ -127,41 +115,28 @@ class StateFetchTest {
 
     @Test
     void aRejoinOutlastsASilentPeerDuringAnElection(@TempDir Path directory) throws Exception {
-        try (TestNodes nodes =
-                        TestNodes.ledByFirst(
-                                directory,
-                                3,
-                                "consensus.engine=raft",
-                                "consensus.storage=wal",
-                                "server.admin=local");
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                        directory, 3, "consensus.engine=raft", "consensus.storage=wal", "server.admin=local");
                 KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))));
                 KvAdmin admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))))) {
-            Loss loss =
-                    new Loss(
-                            Optional.of(client.status(false).join().getHistory()),
-                            true,
-                            Optional.empty());
+            Loss loss = new Loss(Optional.of(client.status(false).join().getHistory()), true, Optional.empty());
             nodes.stop(3);
             admin.demote(NodeId.of(3), OptionalLong.empty(), true);
             nodes.stop(2);
-            TestNodes.await(() -> nodes.node(1).engineStatus().orElseThrow().leader().isEmpty());
+            TestNodes.await(
+                    () -> nodes.node(1).engineStatus().orElseThrow().leader().isEmpty());
             NodeConfig config = nodes.config(3);
             LostFolder folder = new LostFolder(new NodeParts(config), new RepairProbes(config));
             List<String> calls = new CopyOnWriteArrayList<>();
-            RejoinHost watched =
-                    proxy(
-                            RejoinHost.class,
-                            (host, method, arguments) -> {
-                                calls.add(method.getName());
-                                return method.invoke(folder, arguments);
-                            });
+            RejoinHost watched = proxy(RejoinHost.class, (host, method, arguments) -> {
+                calls.add(method.getName());
+                return method.invoke(folder, arguments);
+            });
 
-            try (Rejoin rejoin =
-                    new Rejoin(watched, loss, UUID.randomUUID(), new ThreadLanes("rejoin-3"))) {
+            try (Rejoin rejoin = new Rejoin(watched, loss, UUID.randomUUID(), new ThreadLanes("rejoin-3"))) {
                 CompletionStage<Boolean> hasJoined;
                 try (Transport silent =
-                        new NodeParts(nodes.config(2))
-                                .connect(BootTokens.of(UUID.randomUUID()), "raft")) {
+                        new NodeParts(nodes.config(2)).connect(BootTokens.of(UUID.randomUUID()), "raft")) {
                     silent.start();
                     hasJoined = rejoin.start();
                     // Each survey asks for the members, and so does the constructor.
@@ -175,20 +150,13 @@ class StateFetchTest {
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler calls) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
     }
 
     @Test
-    void aRebuildOfALogWithoutAHistoryAdvisesAReplacement(@TempDir Path directory)
-            throws IOException {
-        try (TestNodes nodes =
-                        TestNodes.ledByFirst(
-                                directory,
-                                3,
-                                "consensus.engine=raft",
-                                "consensus.storage=wal",
-                                "server.admin=local");
+    void aRebuildOfALogWithoutAHistoryAdvisesAReplacement(@TempDir Path directory) throws IOException {
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                        directory, 3, "consensus.engine=raft", "consensus.storage=wal", "server.admin=local");
                 KvClient client = KvClient.create(TestNodes.patient(List.of(nodes.address(1))))) {
             client.now().put("default", KEY, KEY);
             nodes.stop(3);

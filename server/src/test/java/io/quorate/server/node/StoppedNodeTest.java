@@ -26,11 +26,11 @@ class StoppedNodeTest {
 
     private static final String MAIN = "default";
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private static KvClient client(String... addresses) {
-        return KvClient.create(
-                new KvClientConfig(List.of(addresses), Duration.ofSeconds(30), true));
+        return KvClient.create(new KvClientConfig(List.of(addresses), Duration.ofSeconds(30), true));
     }
 
     private static void put(KvClient client, String key) throws Exception {
@@ -39,34 +39,27 @@ class StoppedNodeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void leaderWhoseDiskFailsNotifiesItsOwnerAndGoesOnAfterANewStart(String engine)
-            throws Exception {
+    void leaderWhoseDiskFailsNotifiesItsOwnerAndGoesOnAfterANewStart(String engine) throws Exception {
         try (TestNodes nodes =
-                        TestNodes.replicated(
-                                directory,
-                                3,
-                                "consensus.engine=" + engine,
-                                "consensus.storage=breaking");
+                        TestNodes.replicated(directory, 3, "consensus.engine=" + engine, "consensus.storage=breaking");
                 KvClient client = client(nodes.address(1), nodes.address(2), nodes.address(3))) {
             put(client, "before");
             int broken = nodes.leader();
             Node node = nodes.node(broken);
             CompletableFuture<StatusReply> shown = new CompletableFuture<>();
-            CompletableFuture<NodeStop> stopped =
-                    node.stopped()
-                            .thenApply(stop -> {
-                                shown.complete(status(node.clientAddress()));
-                                node.close();
-                                return stop;
-                            })
-                            .toCompletableFuture();
+            CompletableFuture<NodeStop> stopped = node.stopped()
+                    .thenApply(stop -> {
+                        shown.complete(status(node.clientAddress()));
+                        node.close();
+                        return stop;
+                    })
+                    .toCompletableFuture();
             BreakingStorageProvider.breakDisk(nodes.config(broken).dataDirectory());
             // The leader cannot tell whether this takes effect.
             client.put(MAIN, Bytes.utf8("open"), Bytes.utf8("value"));
 
             NodeStop stop = stopped.get(60, TimeUnit.SECONDS);
-            assertThat(stop.error())
-                    .isEqualTo(new ConsensusError.StorageFailed(BreakingStorageProvider.MESSAGE));
+            assertThat(stop.error()).isEqualTo(new ConsensusError.StorageFailed(BreakingStorageProvider.MESSAGE));
             assertThat(stop.restartHelps()).isTrue();
             assertThat(shown.join().getHealth()).isEqualTo("failed");
             assertThat(shown.join().getRole()).isEqualTo("none");
@@ -77,9 +70,8 @@ class StoppedNodeTest {
             put(client, "after");
             try (KvClient alone = client(nodes.address(broken))) {
                 for (String key : List.of("before", "after")) {
-                    assertThat(
-                                    alone.get(MAIN, Bytes.utf8(key), ReadMode.LINEARIZABLE)
-                                            .get(60, TimeUnit.SECONDS))
+                    assertThat(alone.get(MAIN, Bytes.utf8(key), ReadMode.LINEARIZABLE)
+                                    .get(60, TimeUnit.SECONDS))
                             .as(key)
                             .isPresent();
                 }
@@ -104,16 +96,13 @@ class StoppedNodeTest {
 
     @Test
     void aNewStartHelpsOnlyIfWhatIsStoredIsRight() {
-        assertThat(new NodeStop(new ConsensusError.StorageFailed("full")).restartHelps()).isTrue();
+        assertThat(new NodeStop(new ConsensusError.StorageFailed("full")).restartHelps())
+                .isTrue();
         assertThat(new NodeStop(new ConsensusError.ApplyFailed(7, "Error")).restartHelps())
                 .isTrue();
         assertThat(new NodeStop(new ConsensusError.Corrupt("log", 7, "damaged")).restartHelps())
                 .isFalse();
-        assertThat(
-                        new NodeStop(
-                                        new ConsensusError.Amnesia(
-                                                NodeId.of(1), NodeId.of(2), "life", "none"))
-                                .restartHelps())
+        assertThat(new NodeStop(new ConsensusError.Amnesia(NodeId.of(1), NodeId.of(2), "life", "none")).restartHelps())
                 .isFalse();
         NodeStop diverged = new NodeStop(new ConsensusError.Diverged(7, Bytes.EMPTY, Bytes.EMPTY));
         assertThat(diverged.restartHelps()).isFalse();

@@ -33,7 +33,9 @@ class StoreFilesTest {
 
     private static final Bytes KEY = Bytes.utf8("key");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private TestedNamespace namespace = new TestedNamespace("default");
 
     private interface Damage {
@@ -86,23 +88,21 @@ class StoreFilesTest {
 
     private void assertHas(Node node, String value) {
         try (KvClient client = client(node)) {
-            assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join())
-                    .contains(Bytes.utf8(value));
+            assertThat(client.get("default", KEY, ReadMode.LINEARIZABLE).join()).contains(Bytes.utf8(value));
         }
     }
 
     private TestNodes member() throws IOException {
-        TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        1,
-                        "consensus.engine=raft",
-                        "consensus.storage=wal",
-                        "kv.store=rocksdb",
-                        "server.admin=local",
-                        "consensus.raft.heartbeat_interval=40ms",
-                        "consensus.raft.election_timeout_min=200ms",
-                        "consensus.raft.election_timeout_max=400ms");
+        TestNodes nodes = TestNodes.replicated(
+                directory,
+                1,
+                "consensus.engine=raft",
+                "consensus.storage=wal",
+                "kv.store=rocksdb",
+                "server.admin=local",
+                "consensus.raft.heartbeat_interval=40ms",
+                "consensus.raft.election_timeout_min=200ms",
+                "consensus.raft.election_timeout_max=400ms");
         namespace.create(nodes, 1, "raft");
         return nodes;
     }
@@ -111,16 +111,15 @@ class StoreFilesTest {
     @ValueSource(strings = {"default", "shop"})
     void aMemberRepairsEachKindOfDamage(String name) throws IOException {
         namespace = new TestedNamespace(name);
-        List<Damage> damages =
-                List.of(
-                        () -> Files.delete(file("CURRENT")),
-                        () -> Files.write(file("MANIFEST-.*"), new byte[0]),
-                        () -> Files.createDirectory(folder().resolve("kv/db-99")),
-                        () -> delete(folder().resolve("kv")),
-                        () -> {
-                            delete(folder().resolve("kv"));
-                            Files.createFile(folder().resolve("kv"));
-                        });
+        List<Damage> damages = List.of(
+                () -> Files.delete(file("CURRENT")),
+                () -> Files.write(file("MANIFEST-.*"), new byte[0]),
+                () -> Files.createDirectory(folder().resolve("kv/db-99")),
+                () -> delete(folder().resolve("kv")),
+                () -> {
+                    delete(folder().resolve("kv"));
+                    Files.createFile(folder().resolve("kv"));
+                });
         try (TestNodes nodes = member()) {
             for (int i = 0; i < damages.size(); i++) {
                 put(nodes.node(1), "value " + i);
@@ -140,8 +139,7 @@ class StoreFilesTest {
             put(nodes.node(1), "value");
             nodes.stop(1);
             // RocksDB replaces a missing IDENTITY through this temporary file.
-            Files.createSymbolicLink(
-                    file("IDENTITY").resolveSibling("000000.dbtmp"), Path.of("/dev/full"));
+            Files.createSymbolicLink(file("IDENTITY").resolveSibling("000000.dbtmp"), Path.of("/dev/full"));
             Files.delete(file("IDENTITY"));
             Path blocker = Files.createDirectory(folder().resolve("kv/space-trial"));
 
@@ -152,8 +150,7 @@ class StoreFilesTest {
             }
             KvReplica replica = namespace.replica(nodes, 1);
             Files.delete(blocker);
-            assertThat(TestedNamespace.failureOf(replica))
-                    .isInstanceOf(ConsensusError.DiskFull.class);
+            assertThat(TestedNamespace.failureOf(replica)).isInstanceOf(ConsensusError.DiskFull.class);
             namespace.restart(nodes, 1, replica);
             put(nodes.node(1), "next");
         }
@@ -167,7 +164,8 @@ class StoreFilesTest {
             Node node = nodes.start(1);
             Path current = file("CURRENT");
             Files.move(current, directory.resolve("CURRENT"));
-            assertThat(node.stopped().toCompletableFuture().get().restartHelps()).isFalse();
+            assertThat(node.stopped().toCompletableFuture().get().restartHelps())
+                    .isFalse();
             nodes.stop(1);
             assertNeedsOperator(nodes, "put back the last copy");
             Files.move(directory.resolve("CURRENT"), current);
@@ -214,24 +212,17 @@ class StoreFilesTest {
         try (TestNodes nodes = member()) {
             nodes.stop(1);
             Path current = file("CURRENT");
-            assumeTrue(
-                    current.toFile().setReadable(false) && !Files.isReadable(current),
-                    "root reads everything");
+            assumeTrue(current.toFile().setReadable(false) && !Files.isReadable(current), "root reads everything");
             assertNeedsOperator(nodes, "chmod -R");
             assertThat(current).exists();
         }
     }
 
     private static void assertNeedsOperator(TestNodes nodes, String text) {
-        assertThatThrownBy(() -> nodes.start(1))
-                .isInstanceOfSatisfying(
-                        ConsensusException.class,
-                        e -> {
-                            assertThat(new NodeStop(e.error()).restartHelps()).isFalse();
-                            assertThat(
-                                            new RecoveryAdvice(nodes.config(1), "serve", Optional.empty())
-                                                    .message(e.error()))
-                                    .contains(text);
-                        });
+        assertThatThrownBy(() -> nodes.start(1)).isInstanceOfSatisfying(ConsensusException.class, e -> {
+            assertThat(new NodeStop(e.error()).restartHelps()).isFalse();
+            assertThat(new RecoveryAdvice(nodes.config(1), "serve", Optional.empty()).message(e.error()))
+                    .contains(text);
+        });
     }
 }

@@ -56,7 +56,8 @@ class StoredUsersTest {
     private static final Bytes OWN = Bytes.utf8("shop/a");
     private static final Bytes FOREIGN = Bytes.utf8("blog/a");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private TestNodes cluster(String engine) throws IOException {
         return TestNodes.ledByFirst(
@@ -69,8 +70,7 @@ class StoredUsersTest {
     }
 
     private static KvClientConfig config(TestNodes nodes, int node, @Nullable KvToken token) {
-        KvClientConfig config =
-                new KvClientConfig(List.of(nodes.address(node)), TestNodes.PATIENCE, false);
+        KvClientConfig config = new KvClientConfig(List.of(nodes.address(node)), TestNodes.PATIENCE, false);
         return token == null ? config : config.showing(token);
     }
 
@@ -80,8 +80,7 @@ class StoredUsersTest {
         return user;
     }
 
-    private static void change(
-            TestNodes nodes, int node, @Nullable KvToken as, Consumer<UserEditor> edit) {
+    private static void change(TestNodes nodes, int node, @Nullable KvToken as, Consumer<UserEditor> edit) {
         try (KvAdmin admin = KvAdmin.create(config(nodes, node, as))) {
             admin.changeUsers(table -> {
                 UserEditor editor = new UserEditor(table);
@@ -93,21 +92,15 @@ class StoredUsersTest {
 
     private static void addUsers(TestNodes nodes) {
         TestNodes.await(() -> nodes.inTouch(1) == 2);
-        change(
-                nodes,
-                2,
-                null,
-                editor -> {
-                    editor.put(user("ops", OPS).setRole("admin").build());
-                    editor.put(
-                            user("shop", SHOP)
-                                    .addGrants(
-                                            Grants.ofPrefix(Space.KEYS, Bytes.utf8("shop/"))
-                                                    .setColumnFamily("default")
-                                                    .setRead(true)
-                                                    .setWrite(true))
-                                    .build());
-                });
+        change(nodes, 2, null, editor -> {
+            editor.put(user("ops", OPS).setRole("admin").build());
+            editor.put(user("shop", SHOP)
+                    .addGrants(Grants.ofPrefix(Space.KEYS, Bytes.utf8("shop/"))
+                            .setColumnFamily("default")
+                            .setRead(true)
+                            .setWrite(true))
+                    .build());
+        });
     }
 
     private static void assertRefused(String code, CompletableFuture<?> call) {
@@ -119,11 +112,8 @@ class StoredUsersTest {
 
     private static CompletableFuture<WriteReply> write(
             TestNodes nodes, int node, @Nullable KvToken token, WriteRequest.Builder write) {
-        KvConnection connection =
-                KvProtocol.named("grpc")
-                        .connect(
-                                nodes.address(node),
-                                token == null ? KvSecurity.NONE : KvSecurity.NONE.showing(token));
+        KvConnection connection = KvProtocol.named("grpc")
+                .connect(nodes.address(node), token == null ? KvSecurity.NONE : KvSecurity.NONE.showing(token));
         try {
             CompletableFuture<WriteReply> reply =
                     connection.call(KvMethod.WRITE, write.build(), TestNodes.PATIENCE.toNanos());
@@ -149,14 +139,12 @@ class StoredUsersTest {
                         .isNotEmpty()
                         .noneMatch(port -> port.getOpen());
                 session.put("default", OWN, OWN).join();
-                assertThat(shop.get("default", OWN, ReadMode.LINEARIZABLE).join()).contains(OWN);
+                assertThat(shop.get("default", OWN, ReadMode.LINEARIZABLE).join())
+                        .contains(OWN);
                 assertRefused("PERMISSION_DENIED", shop.put("default", FOREIGN, OWN));
-                ops.execute(
-                                new KvCommand.Write(new KvOperation.CreateColumnFamily("private")),
-                                Optional.empty())
+                ops.execute(new KvCommand.Write(new KvOperation.CreateColumnFamily("private")), Optional.empty())
                         .join();
-                assertThat(shop.columnFamilies(ReadMode.LINEARIZABLE).join())
-                        .containsExactly("default");
+                assertThat(shop.columnFamilies(ReadMode.LINEARIZABLE).join()).containsExactly("default");
 
                 change(nodes, 2, OPS, editor -> editor.removeUser("shop"));
                 assertRefused("UNAUTHENTICATED", shop.get("default", OWN, ReadMode.LINEARIZABLE));
@@ -188,22 +176,18 @@ class StoredUsersTest {
                 KvAdmin nobody = KvAdmin.create(config(nodes, 2, null))) {
             addUsers(nodes);
             StoredUser.Builder blog = UserEditor.newUser("blog").setRole("read");
-            blog.getSecretsBuilder()
-                    .addPasswords(Passwords.stored(blog.getSecrets(), Bytes.utf8("pässword")));
-            change(
-                    nodes,
-                    1,
-                    null,
-                    editor -> {
-                        editor.put(blog.build());
-                        editor.setLoginRequired(true);
-                    });
+            blog.getSecretsBuilder().addPasswords(Passwords.stored(blog.getSecrets(), Bytes.utf8("pässword")));
+            change(nodes, 1, null, editor -> {
+                editor.put(blog.build());
+                editor.setLoginRequired(true);
+            });
 
             assertThatThrownBy(() -> nobody.logIn("pässword", Bytes.utf8("blog")))
                     .hasMessageContaining("is wrong");
             KvToken token = nobody.logIn("blog", Bytes.utf8("pässword"));
             try (KvClient client = KvClient.create(config(nodes, 3, token))) {
-                assertThat(client.get("default", OWN, ReadMode.LINEARIZABLE).join()).isEmpty();
+                assertThat(client.get("default", OWN, ReadMode.LINEARIZABLE).join())
+                        .isEmpty();
                 blog.getSecretsBuilder().clearPasswords();
                 change(nodes, 1, OPS, editor -> editor.put(blog.build()));
                 assertRefused("UNAUTHENTICATED", client.get("default", OWN, ReadMode.LINEARIZABLE));
@@ -234,17 +218,15 @@ class StoredUsersTest {
             version = write(nodes, 3, SHOP, deletion("shop/\"\n")).join().getVersion();
             TestNodes.await(() -> Files.exists(directory.resolve("audit-3")));
         }
-        assertThat(audit(3))
-                .singleElement()
-                .satisfies(line -> {
-                    assertThat(line)
-                            .containsEntry("kind", "deletion")
-                            .containsEntry("user", "shop")
-                            .containsEntry("position_exact", true)
-                            .containsEntry("target", "prefix 'shop/\"\\x0a' in 'default'")
-                            .containsKeys("time", "address");
-                    assertThat(((Number) line.get("position")).longValue()).isEqualTo(version);
-                });
+        assertThat(audit(3)).singleElement().satisfies(line -> {
+            assertThat(line)
+                    .containsEntry("kind", "deletion")
+                    .containsEntry("user", "shop")
+                    .containsEntry("position_exact", true)
+                    .containsEntry("target", "prefix 'shop/\"\\x0a' in 'default'")
+                    .containsKeys("time", "address");
+            assertThat(((Number) line.get("position")).longValue()).isEqualTo(version);
+        });
     }
 
     private static WriteRequest.Builder deletion(String prefix) {
@@ -263,23 +245,15 @@ class StoredUsersTest {
     void usersFileAtOneNodeIsTheWayBackIn() throws IOException {
         try (TestNodes nodes = cluster("raft")) {
             addUsers(nodes);
-            change(
-                    nodes,
-                    1,
-                    null,
-                    editor -> {
-                        editor.put(user("ops", KvToken.of("ops.lost")).setRole("admin").build());
-                        editor.setLoginRequired(true);
-                    });
+            change(nodes, 1, null, editor -> {
+                editor.put(user("ops", KvToken.of("ops.lost")).setRole("admin").build());
+                editor.setLoginRequired(true);
+            });
             KvToken rescue = KvToken.of(TokenText.make("rescue"));
             Path token = Files.writeString(directory.resolve("rescue.token"), rescue.secret());
-            Path users =
-                    Files.writeString(
-                            directory.resolve("users"),
-                            UsersText.line(
-                                    rescue.secret(),
-                                    io.quorate.admin.wire.Role.ADMIN,
-                                    Optional.empty()));
+            Path users = Files.writeString(
+                    directory.resolve("users"),
+                    UsersText.line(rescue.secret(), io.quorate.admin.wire.Role.ADMIN, Optional.empty()));
             nodes.stop(3);
             nodes.start(3, "server.users=" + users, "server.node_token_file=" + token);
             TestNodes.await(() -> nodes.leader() == 1);
@@ -290,12 +264,11 @@ class StoredUsersTest {
                     rescue,
                     editor -> editor.put(user("ops", OPS).setRole("admin").build()));
             change(nodes, 1, OPS, editor -> editor.setLoginRequired(false));
-            assertThatThrownBy(() ->
-                            change(
-                                    nodes,
-                                    3,
-                                    rescue,
-                                    editor -> editor.put(user("rescue", KvToken.of("x")).build())))
+            assertThatThrownBy(() -> change(
+                            nodes,
+                            3,
+                            rescue,
+                            editor -> editor.put(user("rescue", KvToken.of("x")).build())))
                     .hasMessageContaining("is in the file server.users");
         }
     }

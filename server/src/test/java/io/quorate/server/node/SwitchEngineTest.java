@@ -48,7 +48,8 @@ class SwitchEngineTest {
     private static final Bytes KEY = Bytes.utf8("key");
     private static final String[] ON_DISK = {"consensus.storage=wal", "kv.store=rocksdb"};
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private TestNodes nodes;
     private KvClient client;
@@ -58,11 +59,8 @@ class SwitchEngineTest {
         List<String> all = new ArrayList<>(List.of("consensus.engine=raft", "server.admin=local"));
         all.addAll(List.of(sets));
         nodes = TestNodes.replicated(directory, count, all.toArray(String[]::new));
-        KvClientConfig config =
-                new KvClientConfig(
-                        IntStream.rangeClosed(1, count).mapToObj(nodes::address).toList(),
-                        Duration.ofSeconds(30),
-                        true);
+        KvClientConfig config = new KvClientConfig(
+                IntStream.rangeClosed(1, count).mapToObj(nodes::address).toList(), Duration.ofSeconds(30), true);
         client = KvClient.create(config);
         admin = KvAdmin.create(config);
     }
@@ -126,8 +124,7 @@ class SwitchEngineTest {
         refused("paxos", Map.of(), Set.of(NodeId.of(9)), "node 9 is not a member");
     }
 
-    private void refused(
-            String engine, Map<String, String> settings, Set<NodeId> without, String why) {
+    private void refused(String engine, Map<String, String> settings, Set<NodeId> without, String why) {
         assertThatThrownBy(() -> admin.changeEngine(engine, settings, without))
                 .isInstanceOf(KvClientException.class)
                 .hasMessageContaining(why);
@@ -157,23 +154,16 @@ class SwitchEngineTest {
         start(3);
         put("before");
         switchTo("paxos");
-        Member fourth =
-                new Member(
-                        NodeId.of(4),
-                        directory.getFileName() + "-4",
-                        "localhost:" + TestNodes.freePort(),
-                        Member.Role.LEARNER);
+        Member fourth = new Member(
+                NodeId.of(4), directory.getFileName() + "-4", "localhost:" + TestNodes.freePort(), Member.Role.LEARNER);
         Files.writeString(
-                nodes.file(),
-                """
+                nodes.file(), """
                 [[cluster.members]]
                 id = 4
                 address = "%s"
                 client_address = "%s"
                 role = "learner"
-                """
-                        .formatted(fourth.address(), fourth.clientAddress()),
-                StandardOpenOption.APPEND);
+                """.formatted(fourth.address(), fourth.clientAddress()), StandardOpenOption.APPEND);
 
         nodes.start(4, "consensus.engine=paxos");
         admin.add(fourth, OptionalLong.empty());
@@ -191,23 +181,17 @@ class SwitchEngineTest {
         int gone = nodes.follower();
         nodes.stop(gone);
 
-        refused(
-                "paxos",
-                Map.of("quorum", "simple:3,2"),
-                Set.of(NodeId.of(gone)),
-                "too few for quorum 'simple:3,2'");
+        refused("paxos", Map.of("quorum", "simple:3,2"), Set.of(NodeId.of(gone)), "too few for quorum 'simple:3,2'");
     }
 
     @Test
     void absentLearnerIsNotNeededAndAnAbsentVoterGetsTheAgreedQuorum() throws IOException {
         start(3);
-        admin.add(
-                new Member(NodeId.of(4), "nowhere", "", Member.Role.LEARNER), OptionalLong.empty());
+        admin.add(new Member(NodeId.of(4), "nowhere", "", Member.Role.LEARNER), OptionalLong.empty());
         int late = nodes.follower();
         nodes.stop(late);
 
-        ClusterEngine paxos =
-                admin.changeEngine("paxos", Map.of(), Set.of(NodeId.of(late), NodeId.of(4)));
+        ClusterEngine paxos = admin.changeEngine("paxos", Map.of(), Set.of(NodeId.of(late), NodeId.of(4)));
         put("served by two of four");
         nodes.start(late, "consensus.paxos.quorum=grid:2x2");
 
@@ -222,8 +206,7 @@ class SwitchEngineTest {
 
         switchTo("paxos");
 
-        assertThatThrownBy(() -> client.get(MAIN, KEY, ReadMode.LEASE).join())
-                .hasMessageContaining("paxos");
+        assertThatThrownBy(() -> client.get(MAIN, KEY, ReadMode.LEASE).join()).hasMessageContaining("paxos");
     }
 
     @Test
@@ -252,11 +235,10 @@ class SwitchEngineTest {
 
         admin.backup(nodes.address(1), true, parts::add);
 
-        byte[] state =
-                parts.stream()
-                        .map(BackupPart::getState)
-                        .reduce(ByteString.EMPTY, ByteString::concat)
-                        .toByteArray();
+        byte[] state = parts.stream()
+                .map(BackupPart::getState)
+                .reduce(ByteString.EMPTY, ByteString::concat)
+                .toByteArray();
         CRC32C crc = new CRC32C();
         crc.update(state);
         assertThat(status(1).getEngineChange()).isEqualTo("completing");
@@ -265,8 +247,7 @@ class SwitchEngineTest {
                 .hasSize((int) parts.get(0).getHeader().getSize())
                 .asString(StandardCharsets.ISO_8859_1)
                 .contains("saved");
-        assertThat(parts.get(parts.size() - 1).getEnd().getCrc32C())
-                .isEqualTo((int) crc.getValue());
+        assertThat(parts.get(parts.size() - 1).getEnd().getCrc32C()).isEqualTo((int) crc.getValue());
     }
 
     @Test
@@ -294,8 +275,7 @@ class SwitchEngineTest {
 
         switchTo("paxos");
 
-        URI metrics =
-                URI.create("http://" + nodes.node(1).httpAddress().orElseThrow() + "/metrics");
+        URI metrics = URI.create("http://" + nodes.node(1).httpAddress().orElseThrow() + "/metrics");
         try (InputStream in = metrics.toURL().openStream()) {
             assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                     .contains("quorate_generation 1", "engine=\"paxos\"")
@@ -312,18 +292,18 @@ class SwitchEngineTest {
     }
 
     private void awaitGeneration(int generation, int... ids) {
-        TestNodes.await(() ->
-                IntStream.of(ids)
-                        .mapToObj(this::status)
-                        .allMatch(node ->
-                                node.getGeneration() == generation
-                                        && node.getEngineChange().isEmpty()));
+        TestNodes.await(() -> IntStream.of(ids)
+                .mapToObj(this::status)
+                .allMatch(node -> node.getGeneration() == generation
+                        && node.getEngineChange().isEmpty()));
     }
 
     private void awaitSameState(int... ids) {
-        TestNodes.await(() ->
-                IntStream.of(ids).mapToObj(id -> status(id, true).getDigest()).distinct().count()
-                        == 1);
+        TestNodes.await(() -> IntStream.of(ids)
+                        .mapToObj(id -> status(id, true).getDigest())
+                        .distinct()
+                        .count()
+                == 1);
     }
 
     private StatusReply status(int id) {

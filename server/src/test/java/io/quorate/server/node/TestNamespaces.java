@@ -42,21 +42,16 @@ public final class TestNamespaces {
     public void create(String name, String engine, Integer... replicas) {
         change(
                 replicas[0],
-                catalog ->
-                        catalog.addNamespaces(
-                                Namespace.newBuilder()
-                                        .setName(name)
-                                        .setGroup(
-                                                1
-                                                        + catalog.getNamespacesCount()
-                                                        + catalog.getDeletedCount())
-                                        .setId(name.hashCode())
-                                        .setEngine(engine)
-                                        .setFounder(replicas[0])
-                                        .addAllNodes(List.of(replicas))
-                                        .setChosenReplicas(replicas.length)
-                                        .setHistoryVersions(10_000)
-                                        .setHistoryBytes(8 << 20)));
+                catalog -> catalog.addNamespaces(Namespace.newBuilder()
+                        .setName(name)
+                        .setGroup(1 + catalog.getNamespacesCount() + catalog.getDeletedCount())
+                        .setId(name.hashCode())
+                        .setEngine(engine)
+                        .setFounder(replicas[0])
+                        .addAllNodes(List.of(replicas))
+                        .setChosenReplicas(replicas.length)
+                        .setHistoryVersions(10_000)
+                        .setHistoryBytes(8 << 20)));
         awaitSettled(replicas[0], name);
     }
 
@@ -65,17 +60,14 @@ public final class TestNamespaces {
         edit(
                 replicas[0],
                 name,
-                namespace ->
-                        namespace
-                                .addAllJoining(
-                                        Stream.of(replicas)
-                                                .filter(node ->
-                                                        !namespace.getNodesList().contains(node))
-                                                .toList())
-                                .clearNodes()
-                                .addAllNodes(List.of(replicas))
-                                .setChosenReplicas(replicas.length)
-                                .setPhase(Namespace.Phase.MOVING));
+                namespace -> namespace
+                        .addAllJoining(Stream.of(replicas)
+                                .filter(node -> !namespace.getNodesList().contains(node))
+                                .toList())
+                        .clearNodes()
+                        .addAllNodes(List.of(replicas))
+                        .setChosenReplicas(replicas.length)
+                        .setPhase(Namespace.Phase.MOVING));
         awaitSettled(replicas[0], name);
     }
 
@@ -88,10 +80,9 @@ public final class TestNamespaces {
     public void edit(int node, String name, Consumer<Namespace.Builder> edit) {
         change(
                 node,
-                catalog ->
-                        catalog.getNamespacesBuilderList().stream()
-                                .filter(each -> each.getName().equals(name))
-                                .forEach(edit));
+                catalog -> catalog.getNamespacesBuilderList().stream()
+                        .filter(each -> each.getName().equals(name))
+                        .forEach(edit));
     }
 
     public void change(int node, Consumer<NamespaceCatalog.Builder> edit) {
@@ -104,8 +95,7 @@ public final class TestNamespaces {
 
     private void awaitSettled(int node, String name) {
         LocalCatalog catalog = part(node, LocalCatalog.class);
-        TestNodes.await(
-                () -> catalog.known(name).orElseThrow().getPhase() == Namespace.Phase.SETTLED);
+        TestNodes.await(() -> catalog.known(name).orElseThrow().getPhase() == Namespace.Phase.SETTLED);
         catalog.awaitMembers().toCompletableFuture().join();
     }
 }

@@ -32,13 +32,12 @@ public final class TestNodes implements AutoCloseable {
     public static final String SMALL_SEGMENTS = "[storage.wal]\nsegment_bytes = \"1MiB\"\n";
 
     /** Election timeouts that outlast a pause of the leader. */
-    private static final List<String> LATE_ELECTIONS =
-            List.of(
-                    "consensus.mock.election_timeout_min=10s",
-                    "consensus.mock.election_timeout_max=12s",
-                    "consensus.raft.election_timeout_min=10s",
-                    "consensus.raft.election_timeout_max=12s",
-                    "consensus.paxos.election_timeout=10s");
+    private static final List<String> LATE_ELECTIONS = List.of(
+            "consensus.mock.election_timeout_min=10s",
+            "consensus.mock.election_timeout_max=12s",
+            "consensus.raft.election_timeout_min=10s",
+            "consensus.raft.election_timeout_max=12s",
+            "consensus.paxos.election_timeout=10s");
 
     private final Path file;
     private final String[] sets;
@@ -61,8 +60,7 @@ public final class TestNodes implements AutoCloseable {
     }
 
     /** A node on its own that serves its pages at {@code http}. */
-    static TestNodes standalone(Path directory, String store, String listen, String http)
-            throws IOException {
+    static TestNodes standalone(Path directory, String store, String listen, String http) throws IOException {
         return standalone(directory, store, listen, http, "closed");
     }
 
@@ -71,8 +69,7 @@ public final class TestNodes implements AutoCloseable {
         return standalone(directory, "rocksdb", "localhost:0", "off", "local");
     }
 
-    private static TestNodes standalone(
-            Path directory, String store, String listen, String http, String admin)
+    private static TestNodes standalone(Path directory, String store, String listen, String http, String admin)
             throws IOException {
         Path file = directory.resolve("standalone.toml");
         java.nio.file.Files.writeString(
@@ -94,17 +91,12 @@ public final class TestNodes implements AutoCloseable {
     }
 
     /** A cluster of {@code count} nodes, of which one leads. */
-    public static TestNodes replicated(Path directory, int count, String... sets)
-            throws IOException {
+    public static TestNodes replicated(Path directory, int count, String... sets) throws IOException {
         return configured(directory, count, sets).startAll(count);
     }
 
-    /**
-     * A cluster whose leader stays, even if its threads pause: all nodes but the first have long
-     * election timeouts.
-     */
-    public static TestNodes ledByFirst(Path directory, int count, String... sets)
-            throws IOException {
+    /** A cluster whose leader stays, even if its threads pause: all nodes but the first have long election timeouts. */
+    public static TestNodes ledByFirst(Path directory, int count, String... sets) throws IOException {
         TestNodes nodes = configured(directory, count, sets);
         nodes.isLedByFirst = true;
         return nodes.startAll(count);
@@ -218,24 +210,21 @@ public final class TestNodes implements AutoCloseable {
             }
         }
         int found = leader;
-        boolean agreed =
-                running.values().stream()
-                        .allMatch(node ->
-                                node.engineStatus()
-                                        .orElseThrow()
-                                        .leader()
-                                        .map(NodeId::value)
-                                        .orElse(0)
-                                        .equals(found));
+        boolean agreed = running.values().stream()
+                .allMatch(node -> node.engineStatus()
+                        .orElseThrow()
+                        .leader()
+                        .map(NodeId::value)
+                        .orElse(0)
+                        .equals(found));
         return agreed ? leader : 0;
     }
 
     /** Waits until a node's status, which trails its replies by up to a tick, shows a version. */
     void awaitApplied(int id, long version) {
-        await(() ->
-                node(id).engineStatus()
-                        .filter(status -> Math.min(status.decided(), status.applied()) >= version)
-                        .isPresent());
+        await(() -> node(id).engineStatus()
+                .filter(status -> Math.min(status.decided(), status.applied()) >= version)
+                .isPresent());
     }
 
     /** The number of other nodes that a leader has heard from lately. */
@@ -281,14 +270,10 @@ public final class TestNodes implements AutoCloseable {
         return new LinkedHashSet<>(Thread.getAllStackTraces().keySet());
     }
 
-    /**
-     * Waits until no thread runs that is not among {@code before}, but for those of shared pools.
-     */
+    /** Waits until no thread runs that is not among {@code before}, but for those of shared pools. */
     static void awaitThreads(Set<Thread> before) {
         await(() ->
-                threads().stream()
-                        .filter(thread -> !before.contains(thread))
-                        .noneMatch(thread -> !isShared(thread)));
+                threads().stream().filter(thread -> !before.contains(thread)).noneMatch(thread -> !isShared(thread)));
     }
 
     /** The threads of the JDK, and of the pool that all clients share, stay idle for a minute. */

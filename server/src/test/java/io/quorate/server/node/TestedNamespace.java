@@ -17,9 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The namespace that a test takes as its parameter: {@code default}, or the cluster's only further
- * one. They differ in where their files are, and in that a failure of {@code default} stops its
- * node.
+ * The namespace that a test takes as its parameter: {@code default}, or the cluster's only further one. They differ in
+ * where their files are, and in that a failure of {@code default} stops its node.
  */
 public record TestedNamespace(String name) {
 
@@ -46,15 +45,12 @@ public record TestedNamespace(String name) {
         return new TestNamespaces(nodes).replica(node, name);
     }
 
-    /**
-     * Waits until a node leads it, and returns that node. Each running node must have a replica.
-     */
+    /** Waits until a node leads it, and returns that node. Each running node must have a replica. */
     int awaitLeader(TestNodes nodes) {
         nodes.ids().forEach(node -> replica(nodes, node));
-        return TestNodes.awaitPresent(() ->
-                nodes.ids().stream()
-                        .filter(node -> replica(nodes, node).engine().status().leading())
-                        .findFirst());
+        return TestNodes.awaitPresent(() -> nodes.ids().stream()
+                .filter(node -> replica(nodes, node).engine().status().leading())
+                .findFirst());
     }
 
     /** Until a node runs its own replica, it relays reads to another. */
@@ -81,9 +77,7 @@ public record TestedNamespace(String name) {
                 .join();
     }
 
-    /**
-     * Does for a failed replica what a supervisor would. A node restarts its further ones itself.
-     */
+    /** Does for a failed replica what a supervisor would. A node restarts its further ones itself. */
     void restart(TestNodes nodes, int node, KvReplica failed) {
         if (isDefault()) {
             nodes.stop(node);

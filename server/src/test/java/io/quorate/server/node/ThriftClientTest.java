@@ -40,7 +40,8 @@ class ThriftClientTest {
     private static final Bytes LARGE = Bytes.wrap(new byte[1 << 20]);
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void everyCallIsServed() throws Exception {
@@ -55,23 +56,18 @@ class ThriftClientTest {
             assertThat(get(client.get(MAIN, KEY, OptionalLong.of(first), ReadMode.LINEARIZABLE)))
                     .contains(LARGE);
             assertThat(get(client.get("other", KEY, ReadMode.LINEARIZABLE))).contains(Bytes.EMPTY);
-            RangeResult range =
-                    get(
-                            client.range(
-                                    new RangeQuery("other", KEY, Optional.empty(), 10, true, false),
-                                    ReadMode.LINEARIZABLE));
+            RangeResult range = get(client.range(
+                    new RangeQuery("other", KEY, Optional.empty(), 10, true, false), ReadMode.LINEARIZABLE));
             assertThat(range.entries()).containsExactly(new KvEntry(KEY, Bytes.EMPTY));
             assertThat(range.hasMore()).isFalse();
-            assertThat(get(client.columnFamilies(ReadMode.LINEARIZABLE)))
-                    .containsExactly(MAIN, "other");
+            assertThat(get(client.columnFamilies(ReadMode.LINEARIZABLE))).containsExactly(MAIN, "other");
             assertThat(get(client.readVersion(ReadMode.LINEARIZABLE))).isEqualTo(first + 3);
             assertThat(get(client.statistics()).version()).isEqualTo(first + 3);
             assertThat(get(client.status(true)).getDigest().size()).isEqualTo(32);
             assertThat(get(client.ping(KEY))).isEqualTo(KEY);
             ClusterHealthReply health = get(client.clusterHealth());
             assertThat(health.getHealth()).isEqualTo("healthy");
-            assertThat(health.getMembers(0).getClientAddress())
-                    .isEqualTo(nodes.address(1, "thrift"));
+            assertThat(health.getMembers(0).getClientAddress()).isEqualTo(nodes.address(1, "thrift"));
         }
     }
 
@@ -83,12 +79,8 @@ class ThriftClientTest {
             for (KvClient client : List.of(thrift, grpc)) {
                 assertRefused(client.put(MAIN, Bytes.EMPTY, KEY), "INVALID_KEY");
                 assertRefused(client.put("nosuch", KEY, KEY), "INVALID_CF");
-                assertRefused(
-                        client.put(MAIN, KEY, Bytes.wrap(new byte[(1 << 20) + 1])),
-                        "INVALID_OPERATION");
-                assertRefused(
-                        client.get(MAIN, KEY, OptionalLong.of(99), ReadMode.LINEARIZABLE),
-                        "VERSION_AHEAD");
+                assertRefused(client.put(MAIN, KEY, Bytes.wrap(new byte[(1 << 20) + 1])), "INVALID_OPERATION");
+                assertRefused(client.get(MAIN, KEY, OptionalLong.of(99), ReadMode.LINEARIZABLE), "VERSION_AHEAD");
             }
         }
     }
@@ -109,8 +101,7 @@ class ThriftClientTest {
                 runs.add(CompletableFuture.supplyAsync(() -> increment(client)));
             }
             runs.forEach(CompletableFuture::join);
-            assertThat(client.get(MAIN, KEY, ReadMode.LINEARIZABLE).join())
-                    .contains(Bytes.utf8("8"));
+            assertThat(client.get(MAIN, KEY, ReadMode.LINEARIZABLE).join()).contains(Bytes.utf8("8"));
         } catch (java.io.IOException e) {
             throw new AssertionError(e);
         }
@@ -118,12 +109,11 @@ class ThriftClientTest {
 
     private static Committed<Long> increment(KvClient client) {
         return client.runNow(transaction -> {
-            long now =
-                    transaction
-                            .get(MAIN, KEY)
-                            .join()
-                            .map(text -> Long.parseLong(text.toUtf8()))
-                            .orElse(0L);
+            long now = transaction
+                    .get(MAIN, KEY)
+                    .join()
+                    .map(text -> Long.parseLong(text.toUtf8()))
+                    .orElse(0L);
             transaction.put(MAIN, KEY, Bytes.utf8("" + (now + 1)));
             return now + 1;
         });
@@ -138,9 +128,7 @@ class ThriftClientTest {
                 assertThat(get(client.clusterHealth()).getMembersList())
                         .extracting(MemberHealth::getClientAddress)
                         .containsExactly(
-                                nodes.address(1, "thrift"),
-                                nodes.address(2, "thrift"),
-                                nodes.address(3, "thrift"));
+                                nodes.address(1, "thrift"), nodes.address(2, "thrift"), nodes.address(3, "thrift"));
             }
         }
     }
@@ -158,8 +146,7 @@ class ThriftClientTest {
                     KvClient other = client(addresses);
                     KvWatch watch = other.watch(MAIN, Bytes.utf8("w/"), 1)) {
                 List<KvChange> written = new ArrayList<>();
-                CompletableFuture<Void> writer =
-                        CompletableFuture.runAsync(() -> write(client, count, written));
+                CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> write(client, count, written));
                 List<KvChange> seen = new ArrayList<>();
                 while (seen.size() < count) {
                     seen.add(watch.next(LONG).orElseThrow());

@@ -43,7 +43,8 @@ class TlsClientTest {
 
     private static final Bytes KEY = Bytes.utf8("k");
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @BeforeEach
     void makeCertificates() {
@@ -80,8 +81,7 @@ class TlsClientTest {
                                 "http.listen=off",
                                 "server.data_dir=" + directory.resolve("data"),
                                 "server.tls_certificate=" + file(certificate + ".crt"),
-                                "server.tls_key="
-                                        + file("{name}.key".replace("{name}", certificate)),
+                                "server.tls_key=" + file("{name}.key".replace("{name}", certificate)),
                                 "server.tls_trust=" + (asksForClients ? file("ca.crt") : "")));
     }
 
@@ -93,28 +93,27 @@ class TlsClientTest {
     }
 
     private static KvClient client(Node node, String protocol, Optional<KvTls> tls, int seconds) {
-        KvClientConfig config =
-                new KvClientConfig(
-                        List.of(node.clientAddress(protocol).orElseThrow()),
-                        Duration.ofSeconds(seconds),
-                        true,
-                        protocol,
-                        new KvSecurity(tls, Optional.empty(), false, false));
+        KvClientConfig config = new KvClientConfig(
+                List.of(node.clientAddress(protocol).orElseThrow()),
+                Duration.ofSeconds(seconds),
+                true,
+                protocol,
+                new KvSecurity(tls, Optional.empty(), false, false));
         return KvClient.create(config);
     }
 
     private static void assertServed(Node node, String protocol, KvTls tls) throws Exception {
         try (KvClient client = client(node, protocol, Optional.of(tls), 60)) {
-            assertThat(client.put("default", KEY, KEY).get(60, TimeUnit.SECONDS)).isPositive();
+            assertThat(client.put("default", KEY, KEY).get(60, TimeUnit.SECONDS))
+                    .isPositive();
         }
     }
 
     /** The call fails, and nothing can have happened: the request never left. */
     private static void assertRefused(Node node, String protocol, Optional<KvTls> tls) {
         try (KvClient client = client(node, protocol, tls, 1)) {
-            assertThatThrownBy(() ->
-                            client.get("default", KEY, io.quorate.api.ReadMode.LINEARIZABLE)
-                                    .get(60, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> client.get("default", KEY, io.quorate.api.ReadMode.LINEARIZABLE)
+                            .get(60, TimeUnit.SECONDS))
                     .cause()
                     .isInstanceOf(KvClientException.class);
         }
@@ -126,10 +125,7 @@ class TlsClientTest {
         try (Node node = node("node", false)) {
             assertServed(node, protocol, KvTls.trusting(file("ca.crt")));
             assertRefused(node, protocol, Optional.of(KvTls.trusting(file("other-ca.crt"))));
-            assertRefused(
-                    node,
-                    protocol,
-                    Optional.of(new KvTls(Optional.empty(), Optional.empty(), Optional.empty())));
+            assertRefused(node, protocol, Optional.of(new KvTls(Optional.empty(), Optional.empty(), Optional.empty())));
             assertRefused(node, protocol, Optional.empty());
         }
     }
@@ -154,34 +150,33 @@ class TlsClientTest {
 
     @Test
     void nodeAsksTheOthersAsTheirClientOverTls() throws Exception {
-        try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        directory,
-                        3,
-                        "http.listen=localhost:0",
-                        "server.tls_certificate=" + file("node.crt"),
-                        "server.tls_key=" + file("node.key"),
-                        "server.tls_trust=" + file("ca.crt"))) {
-            URI members =
-                    URI.create("http://" + nodes.node(1).httpAddress().orElseThrow() + "/cluster");
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                directory,
+                3,
+                "http.listen=localhost:0",
+                "server.tls_certificate=" + file("node.crt"),
+                "server.tls_key=" + file("node.key"),
+                "server.tls_trust=" + file("ca.crt"))) {
+            URI members = URI.create("http://" + nodes.node(1).httpAddress().orElseThrow() + "/cluster");
             TestNodes.await(() -> get(members).split("\"health\":\"running\"", -1).length == 4);
         }
     }
 
     @Test
     void pagesAreServedOverHttpsAlone() throws Exception {
-        try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        directory,
-                        3,
-                        "http.listen=localhost:0",
-                        "http.tls=true",
-                        "server.tls_certificate=" + file("node.crt"),
-                        "server.tls_key=" + file("node.key"))) {
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                directory,
+                3,
+                "http.listen=localhost:0",
+                "http.tls=true",
+                "server.tls_certificate=" + file("node.crt"),
+                "server.tls_key=" + file("node.key"))) {
             String at = nodes.node(1).httpAddress().orElseThrow();
             HttpClient trusting = trusting("ca.crt");
             for (String page : List.of("/", "/health/live", "/metrics", "/status", "/cluster")) {
-                assertThat(get(trusting, URI.create("https://" + at + page))).as(page).isNotEmpty();
+                assertThat(get(trusting, URI.create("https://" + at + page)))
+                        .as(page)
+                        .isNotEmpty();
             }
             HttpClient doubting = trusting("other-ca.crt");
             assertThatThrownBy(() -> get(doubting, URI.create("https://" + at + "/")))
@@ -204,9 +199,7 @@ class TlsClientTest {
     private static String get(HttpClient client, URI page) {
         try {
             HttpResponse<String> answer =
-                    client.send(
-                            HttpRequest.newBuilder(page).build(),
-                            HttpResponse.BodyHandlers.ofString());
+                    client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString());
             assertThat(answer.statusCode()).isEqualTo(200);
             return answer.body();
         } catch (IOException e) {
@@ -221,27 +214,15 @@ class TlsClientTest {
         assertThat(config("node", true, "0.0.0.0:0").mistakes())
                 .as("other machines may reach an encrypted address")
                 .isEmpty();
-        Config half =
-                new ConfigReader()
-                        .read(
-                                null,
-                                Map.of(),
-                                List.of(
-                                        "deployment.mode=standalone",
-                                        "server.tls_key=" + file("node.key")));
+        Config half = new ConfigReader()
+                .read(null, Map.of(), List.of("deployment.mode=standalone", "server.tls_key=" + file("node.key")));
         assertThat(half.mistakes())
                 .singleElement()
                 .asString()
                 .contains("server.tls_certificate")
                 .contains("tls_key");
-        Config trust =
-                new ConfigReader()
-                        .read(
-                                null,
-                                Map.of(),
-                                List.of(
-                                        "deployment.mode=standalone",
-                                        "server.tls_trust=" + file("ca.crt")));
+        Config trust = new ConfigReader()
+                .read(null, Map.of(), List.of("deployment.mode=standalone", "server.tls_trust=" + file("ca.crt")));
         assertThat(trust.mistakes()).singleElement().asString().contains("server.tls_trust");
         Files.writeString(file("node.key"), "nothing");
         assertThatThrownBy(() -> node("node", false))
@@ -250,17 +231,9 @@ class TlsClientTest {
 
     @Test
     void aKeyOfAnotherCertificateIsOfNoUse() {
-        KvTls mixed =
-                new KvTls(
-                        Optional.of(file("node.crt")),
-                        Optional.of(file("client.key")),
-                        Optional.empty());
+        KvTls mixed = new KvTls(Optional.of(file("node.crt")), Optional.of(file("client.key")), Optional.empty());
         assertThatThrownBy(mixed::keyManagers)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "TLS file "
-                                + file("client.key")
-                                + " is not the key of "
-                                + file("node.crt"));
+                .hasMessage("TLS file " + file("client.key") + " is not the key of " + file("node.crt"));
     }
 }

@@ -31,25 +31,20 @@ class TokenRotationTest {
     private static final Bytes BEFORE = Bytes.utf8("before");
     private static final Bytes AFTER = Bytes.utf8("after");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** Replaces the token in its file, and then in the file of users. */
     private KvToken rotate() throws IOException {
         KvToken token = KvToken.of(TokenText.make("app"));
         Files.writeString(directory.resolve("app.token"), token.secret());
-        Files.writeString(
-                directory.resolve("users"),
-                UsersText.line(token.secret(), Role.ADMIN, Optional.empty()));
+        Files.writeString(directory.resolve("users"), UsersText.line(token.secret(), Role.ADMIN, Optional.empty()));
         return token;
     }
 
     private static KvClient client(TestNodes nodes, String protocol, KvToken token) {
         return KvClient.create(
-                new KvClientConfig(
-                                List.of(nodes.address(1, protocol)),
-                                Duration.ofSeconds(30),
-                                true,
-                                protocol)
+                new KvClientConfig(List.of(nodes.address(1, protocol)), Duration.ofSeconds(30), true, protocol)
                         .showing(token));
     }
 
@@ -58,12 +53,8 @@ class TokenRotationTest {
     void callsAndWatchesGoOn(String protocol) throws IOException, InterruptedException {
         KvToken first = rotate();
         Path file = directory.resolve("app.token");
-        try (TestNodes nodes =
-                        TestNodes.replicated(
-                                directory,
-                                1,
-                                "server.users=" + directory.resolve("users"),
-                                "server.node_token_file=" + file);
+        try (TestNodes nodes = TestNodes.replicated(
+                        directory, 1, "server.users=" + directory.resolve("users"), "server.node_token_file=" + file);
                 KvClient fixed = client(nodes, protocol, first);
                 KvClient writer = client(nodes, protocol, KvToken.read(file));
                 KvClient reader = client(nodes, protocol, KvToken.read(file));
@@ -72,10 +63,9 @@ class TokenRotationTest {
             assertThat(watch.next().key()).isEqualTo(BEFORE);
 
             rotate();
-            TestNodes.await(() ->
-                    fixed.readVersion(ReadMode.LINEARIZABLE)
-                            .handle((v, failure) -> failure != null)
-                            .join());
+            TestNodes.await(() -> fixed.readVersion(ReadMode.LINEARIZABLE)
+                    .handle((v, failure) -> failure != null)
+                    .join());
             writer.put(MAIN, AFTER, AFTER).join();
             assertThat(watch.next().key()).isEqualTo(AFTER);
 

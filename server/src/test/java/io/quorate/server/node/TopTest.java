@@ -38,14 +38,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class TopTest {
 
-    private static final TopRequest WITH_KEYS = TopRequest.newBuilder().setWithKeys(true).build();
+    private static final TopRequest WITH_KEYS =
+            TopRequest.newBuilder().setWithKeys(true).build();
     private static final Bytes HOT = Bytes.utf8("hidden-key");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private static KvClientConfig at(TestNodes nodes, int node, String user) {
-        KvClientConfig config =
-                new KvClientConfig(List.of(nodes.address(node)), TestNodes.PATIENCE, false);
+        KvClientConfig config = new KvClientConfig(List.of(nodes.address(node)), TestNodes.PATIENCE, false);
         return user.isEmpty() ? config : config.showing(KvToken.of(user + ".secret"));
     }
 
@@ -62,10 +63,9 @@ class TopTest {
 
     private static String page(Node node, String path, String user) throws IOException {
         HttpURLConnection http =
-                (HttpURLConnection)
-                        URI.create("http://" + node.httpAddress().orElseThrow() + path)
-                                .toURL()
-                                .openConnection();
+                (HttpURLConnection) URI.create("http://" + node.httpAddress().orElseThrow() + path)
+                        .toURL()
+                        .openConnection();
         if (!user.isEmpty()) {
             http.setRequestProperty("Authorization", "Bearer " + user + ".secret");
         }
@@ -78,9 +78,7 @@ class TopTest {
 
     private static StoredUser.Builder user(String name) {
         StoredUser.Builder user = UserEditor.newUser(name);
-        user.getSecretsBuilder()
-                .addTokensBuilder()
-                .setDigest(Passwords.digest(KvToken.of(name + ".secret")));
+        user.getSecretsBuilder().addTokensBuilder().setDigest(Passwords.digest(KvToken.of(name + ".secret")));
         return user;
     }
 
@@ -92,18 +90,15 @@ class TopTest {
                 editor.put(user("root").setRole("admin").build());
                 editor.put(user("reader").setRole("read").build());
                 editor.put(user("prometheus").setRole("monitor").build());
-                editor.put(
-                        user("onedb")
-                                .setRole("read")
-                                .setRedisLimits(RedisLimits.newBuilder().addDatabases(1))
-                                .build());
-                editor.put(
-                        user("tenant")
-                                .addGrants(
-                                        Grants.ofPrefix(Space.KEYS, Bytes.utf8("hidden"))
-                                                .setRead(true)
-                                                .setWrite(true))
-                                .build());
+                editor.put(user("onedb")
+                        .setRole("read")
+                        .setRedisLimits(RedisLimits.newBuilder().addDatabases(1))
+                        .build());
+                editor.put(user("tenant")
+                        .addGrants(Grants.ofPrefix(Space.KEYS, Bytes.utf8("hidden"))
+                                .setRead(true)
+                                .setWrite(true))
+                        .build());
                 editor.setLoginRequired(true);
                 return editor.table();
             });
@@ -112,13 +107,8 @@ class TopTest {
 
     @Test
     void anyNodeAddsUpTheClusterAndShowsKeysOnlyToReaders() throws IOException {
-        try (TestNodes nodes =
-                TestNodes.ledByFirst(
-                        directory,
-                        3,
-                        "server.admin=local",
-                        "http.listen=localhost:0",
-                        "log.slow_request=1ms")) {
+        try (TestNodes nodes = TestNodes.ledByFirst(
+                directory, 3, "server.admin=local", "http.listen=localhost:0", "log.slow_request=1ms")) {
             addUsers(nodes);
             for (int node = 1; node <= 2; node++) {
                 try (KvClient client = KvClient.create(at(nodes, node, "tenant"))) {
@@ -152,15 +142,11 @@ class TopTest {
                         .contains("Put")
                         .doesNotContain("hidden", "tenant");
             }
-            for (String path :
-                    List.of("/status", "/metrics", "/events", "/cluster", "/cluster/past")) {
-                assertThat(page(nodes.node(2), path, "root"))
-                        .as(path)
-                        .doesNotContain("hidden", "tenant");
+            for (String path : List.of("/status", "/metrics", "/events", "/cluster", "/cluster/past")) {
+                assertThat(page(nodes.node(2), path, "root")).as(path).doesNotContain("hidden", "tenant");
             }
             assertThat(page(nodes.node(2), "/metrics", ""))
-                    .contains(
-                            "quorate_requests_total{command=\"Put\",outcome=\"ok\",protocol=\"native\"} 10.0");
+                    .contains("quorate_requests_total{command=\"Put\",outcome=\"ok\",protocol=\"native\"} 10.0");
 
             nodes.stop(2);
             assertThat(top(nodes, 3, "reader").getMissingNodesList()).contains(2);
@@ -189,10 +175,9 @@ class TopTest {
         URI address = URI.create("http://" + node.httpAddress().orElseThrow());
         try (Socket socket = new Socket(address.getHost(), address.getPort())) {
             socket.getOutputStream()
-                    .write(
-                            "GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n"
-                                    .formatted(path, host)
-                                    .getBytes(StandardCharsets.UTF_8));
+                    .write("GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n"
+                            .formatted(path, host)
+                            .getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
     }
@@ -206,22 +191,15 @@ class TopTest {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
                 KvClient client = KvClient.create(at(nodes, 1, ""))) {
             client.write(new KvOperation.CreateColumnFamily("files")).join();
-            client.commit(
-                            Transaction.blind(
-                                    IntStream.range(0, 1_200)
-                                            .mapToObj(i ->
-                                                    new Mutation.Put(
-                                                            "default",
-                                                            Bytes.utf8("k" + i),
-                                                            Bytes.wrap(
-                                                                    new byte
-                                                                            [i == 999
-                                                                                    ? 5_000
-                                                                                    : 1])))
-                                            .toArray(Mutation[]::new)))
+            client.commit(Transaction.blind(IntStream.range(0, 1_200)
+                            .mapToObj(i -> new Mutation.Put(
+                                    "default", Bytes.utf8("k" + i), Bytes.wrap(new byte[i == 999 ? 5_000 : 1])))
+                            .toArray(Mutation[]::new)))
                     .join();
-            client.put("files", Bytes.utf8("big\n"), Bytes.wrap(new byte[9_000])).join();
-            client.put("files", Bytes.utf8("gone"), Bytes.wrap(new byte[20_000])).join();
+            client.put("files", Bytes.utf8("big\n"), Bytes.wrap(new byte[9_000]))
+                    .join();
+            client.put("files", Bytes.utf8("gone"), Bytes.wrap(new byte[20_000]))
+                    .join();
             client.delete("files", Bytes.utf8("gone")).join();
 
             TestNodes.await(() -> top(nodes, 1, "").getStored(0).hasAgeMillis());
@@ -230,12 +208,11 @@ class TopTest {
             assertThat(stored.getScanned()).isEqualTo(1_201);
             assertThat(stored.getCount()).isEqualTo(1_201);
             assertThat(stored.getLargestList())
-                    .extracting(size ->
-                            size.getSubject().getScope()
-                                    + "/"
-                                    + size.getSubject().getKey()
-                                    + " "
-                                    + size.getBytes())
+                    .extracting(size -> size.getSubject().getScope()
+                            + "/"
+                            + size.getSubject().getKey()
+                            + " "
+                            + size.getBytes())
                     .startsWith("files/big\\x0a 9004", "/k999 5004");
         }
     }

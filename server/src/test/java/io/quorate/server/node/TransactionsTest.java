@@ -34,7 +34,8 @@ class TransactionsTest {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final List<KeyRange> READ = List.of(KeyRange.point("default", KEY));
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void commitReadsAtItsVersionAndConflictsWithLaterWrites() throws Exception {
@@ -52,11 +53,12 @@ class TransactionsTest {
             assertThat(get(client.get("default", KEY, OptionalLong.of(read), FRESH)))
                     .contains(Bytes.utf8("1"));
             RangeQuery all = RangeQuery.prefix("default", Bytes.EMPTY, 9);
-            assertThat(get(client.range(all, OptionalLong.of(0), FRESH)).entries()).isEmpty();
-            assertThat(failureOf(client.get("default", KEY, OptionalLong.of(99), FRESH)).code())
+            assertThat(get(client.range(all, OptionalLong.of(0), FRESH)).entries())
+                    .isEmpty();
+            assertThat(failureOf(client.get("default", KEY, OptionalLong.of(99), FRESH))
+                            .code())
                     .isEqualTo("VERSION_AHEAD");
-            assertThat(failureOf(client.commit(setting(99, "4"))).code())
-                    .isEqualTo("VERSION_AHEAD");
+            assertThat(failureOf(client.commit(setting(99, "4"))).code()).isEqualTo("VERSION_AHEAD");
             assertThat(get(client.statistics()).version()).isGreaterThan(read);
             assertThat(get(client.ping(KEY))).isEqualTo(KEY);
         }
@@ -67,61 +69,49 @@ class TransactionsTest {
         try (TestNodes nodes = TestNodes.standalone(directory, "memory");
                 KvClient client = client(List.of(nodes.address(1)))) {
             Bytes stamped = Bytes.utf8("log/0123456789");
-            long version =
-                    get(
-                            client.commit(
-                                    Transaction.blind(
-                                            new Mutation.Put("default", KEY, KEY),
-                                            new Mutation.PutStampedKey("default", stamped, KEY),
-                                            new Mutation.PutStampedValue(
-                                                    "default", Bytes.utf8("v"), stamped),
-                                            new Mutation.Delete("default", KEY))));
+            long version = get(client.commit(Transaction.blind(
+                    new Mutation.Put("default", KEY, KEY),
+                    new Mutation.PutStampedKey("default", stamped, KEY),
+                    new Mutation.PutStampedValue("default", Bytes.utf8("v"), stamped),
+                    new Mutation.Delete("default", KEY))));
 
             assertThat(get(client.get("default", KEY, FRESH))).isEmpty();
-            assertThat(get(client.get("default", Bytes.utf8("v"), FRESH)).orElseThrow().toHex())
+            assertThat(get(client.get("default", Bytes.utf8("v"), FRESH))
+                            .orElseThrow()
+                            .toHex())
                     .isEqualTo("6c6f672f" + String.format("%016x", version) + "0002");
-            assertThat(
-                            get(client.range(
-                                            RangeQuery.prefix("default", Bytes.utf8("log/"), 9),
-                                            FRESH))
-                                    .entries()
-                                    .get(0)
-                                    .key()
-                                    .toHex())
+            assertThat(get(client.range(RangeQuery.prefix("default", Bytes.utf8("log/"), 9), FRESH))
+                            .entries()
+                            .get(0)
+                            .key()
+                            .toHex())
                     .isEqualTo("6c6f672f" + String.format("%016x", version) + "0001");
         }
     }
 
     /**
-     * A retry after an unknown outcome meets another leader, and a restarted node: with
-     * Multi-Paxos, the vector V16.
+     * A retry after an unknown outcome meets another leader, and a restarted node: with Multi-Paxos, the vector V16.
      */
     @ParameterizedTest
     @ValueSource(strings = {"mock", "raft", "paxos"})
-    void commandOfASessionIsDoneOnceAndConflictsAreKnownAfterTheLeaderIsGone(String engine)
-            throws Exception {
+    void commandOfASessionIsDoneOnceAndConflictsAreKnownAfterTheLeaderIsGone(String engine) throws Exception {
         retryAtAnotherLeader(new TestedNamespace("default"), engine);
     }
 
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
-    void furtherNamespaceKeepsSessionsAndConflictsAfterItsLeaderIsGone(String engine)
-            throws Exception {
+    void furtherNamespaceKeepsSessionsAndConflictsAfterItsLeaderIsGone(String engine) throws Exception {
         retryAtAnotherLeader(new TestedNamespace("shop"), engine);
     }
 
     private void retryAtAnotherLeader(TestedNamespace namespace, String engine) throws Exception {
         try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=" + engine)) {
             namespace.create(nodes, 3, engine);
-            try (KvClient client =
-                    namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
-                long session =
-                        get(client.execute(new KvCommand.OpenSession(60_000), Optional.empty()));
+            try (KvClient client = namespace.client(nodes.address(1), nodes.address(2), nodes.address(3))) {
+                long session = get(client.execute(new KvCommand.OpenSession(60_000), Optional.empty()));
                 Optional<SessionCall> mark = Optional.of(new SessionCall(session, 1, 0));
-                KvCommand.Action first =
-                        new KvCommand.Write(
-                                new KvOperation.Put("default", KEY, Bytes.utf8("first")));
+                KvCommand.Action first = new KvCommand.Write(new KvOperation.Put("default", KEY, Bytes.utf8("first")));
                 long read = get(client.readVersion(FRESH));
                 long done = get(client.execute(first, mark));
                 get(client.put("default", KEY, Bytes.utf8("second")));
@@ -133,7 +123,8 @@ class TransactionsTest {
 
                 assertThat(get(client.execute(first, mark))).isEqualTo(done);
                 assertThat(get(client.get("default", KEY, FRESH))).contains(Bytes.utf8("second"));
-                assertThat(failureOf(client.commit(setting(read, "lost update"))).code())
+                assertThat(failureOf(client.commit(setting(read, "lost update")))
+                                .code())
                         .isEqualTo("CONFLICT");
                 assertThat(get(client.get("default", KEY, OptionalLong.of(done), FRESH)))
                         .contains(Bytes.utf8("first"));
@@ -141,8 +132,7 @@ class TransactionsTest {
                 nodes.start(gone);
                 TestNodes.await(() -> nodes.leader() != 0);
                 get(client.execute(new KvCommand.EndSession(session), Optional.empty()));
-                assertThat(failureOf(client.execute(first, mark)).code())
-                        .isEqualTo("SESSION_EXPIRED");
+                assertThat(failureOf(client.execute(first, mark)).code()).isEqualTo("SESSION_EXPIRED");
             }
         }
     }

@@ -31,7 +31,8 @@ class WatchTest {
     private static final Bytes PREFIX = Bytes.utf8("w/");
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void changesComeAsTheyAreMade() throws Exception {
@@ -45,8 +46,7 @@ class WatchTest {
                 client.delete(MAIN, Bytes.utf8("w/a")).get(30, TimeUnit.SECONDS);
 
                 assertThat(watch.next()).isEqualTo(change(version, "w/a", "3"));
-                assertThat(watch.next())
-                        .isEqualTo(new KvChange(version + 1, Bytes.utf8("w/a"), Optional.empty()));
+                assertThat(watch.next()).isEqualTo(new KvChange(version + 1, Bytes.utf8("w/a"), Optional.empty()));
                 assertThat(watch.nextVersion()).isEqualTo(version + 2);
             }
             try (KvWatch past = client.watch(MAIN, PREFIX, 1)) {
@@ -67,8 +67,7 @@ class WatchTest {
                     KvClient other = client(addresses);
                     KvWatch watch = other.watch(MAIN, PREFIX, 1)) {
                 List<KvChange> written = new ArrayList<>();
-                CompletableFuture<Void> writer =
-                        CompletableFuture.runAsync(() -> write(client, count, written));
+                CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> write(client, count, written));
                 List<KvChange> seen = new ArrayList<>();
                 while (seen.size() < count) {
                     seen.add(watch.next(LONG).orElseThrow());
@@ -87,7 +86,8 @@ class WatchTest {
         try (KvSession session = client.session()) {
             for (int i = 0; i < count; i++) {
                 String key = "w/" + i % 10;
-                long version = session.put(MAIN, Bytes.utf8(key), Bytes.utf8("v" + i)).join();
+                long version =
+                        session.put(MAIN, Bytes.utf8(key), Bytes.utf8("v" + i)).join();
                 written.add(change(version, key, "v" + i));
             }
         }
@@ -102,9 +102,7 @@ class WatchTest {
             for (int i = 0; i < 70; i++) {
                 byte[] value = large.toByteArray();
                 value[0] = (byte) i;
-                last =
-                        client.put(MAIN, Bytes.utf8("w/k"), Bytes.wrap(value))
-                                .get(30, TimeUnit.SECONDS);
+                last = client.put(MAIN, Bytes.utf8("w/k"), Bytes.wrap(value)).get(30, TimeUnit.SECONDS);
             }
             try (KvWatch watch = client.watch(MAIN, PREFIX, 1)) {
                 assertThatThrownBy(() -> watch.next(LONG))

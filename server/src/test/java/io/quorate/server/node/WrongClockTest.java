@@ -36,19 +36,16 @@ class WrongClockTest {
 
     @ParameterizedTest
     @CsvSource({"24, 1, 3", "-24, 3, 1"})
-    void deadlineLastsWhenANodeWithALaterClockTakesOver(
-            int errorHours, int earlier, int later, @TempDir Path directory) throws IOException {
+    void deadlineLastsWhenANodeWithALaterClockTakesOver(int errorHours, int earlier, int later, @TempDir Path directory)
+            throws IOException {
         try (TestNodes nodes = TestNodes.configured(directory, 3, "consensus.engine=raft");
                 Container third = start(nodes.config(3), Duration.ofHours(errorHours))) {
             nodes.start(1);
             nodes.start(2);
             TestNodes.await(() -> nodes.leader() != 0 || leadsDefault(third));
             SHOP.create(nodes, 3, "raft");
-            List<ConsensusEngine> engines =
-                    List.of(
-                            SHOP.replica(nodes, 1).engine(),
-                            SHOP.replica(nodes, 2).engine(),
-                            engineOfShop(third));
+            List<ConsensusEngine> engines = List.of(
+                    SHOP.replica(nodes, 1).engine(), SHOP.replica(nodes, 2).engine(), engineOfShop(third));
             try (KvClient client = SHOP.client(nodes.address(1), nodes.address(2))) {
                 long startNanos = System.nanoTime();
                 makeLeader(engines, earlier);
@@ -70,8 +67,7 @@ class WrongClockTest {
             engines.stream()
                     .filter(engine -> !engine.equals(target) && engine.status().leading())
                     .forEach(engine -> tryTransfer(engine, node));
-            return engines.stream()
-                    .allMatch(each -> each.status().leader().equals(Optional.of(NodeId.of(node))));
+            return engines.stream().allMatch(each -> each.status().leader().equals(Optional.of(NodeId.of(node))));
         });
     }
 
@@ -103,8 +99,7 @@ class WrongClockTest {
                 .container();
     }
 
-    private record WrongScheduler(ThreadScheduler right, Duration error)
-            implements Scheduler, NodeService {
+    private record WrongScheduler(ThreadScheduler right, Duration error) implements Scheduler, NodeService {
 
         @Override
         public long wallMillis() {

@@ -12,12 +12,9 @@ class MetricsTest {
     @Test
     void metricsThatJavaCannotReadAreLeftOut() {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        Metrics.bindIfReadable(
-                registry,
-                "processors",
-                () -> {
-                    throw new NullPointerException();
-                });
+        Metrics.bindIfReadable(registry, "processors", () -> {
+            throw new NullPointerException();
+        });
         Metrics.bindIfReadable(registry, "uptime", UptimeMetrics::new);
         assertThat(registry.scrape()).contains("process_uptime");
     }

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ServerCommandsTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void configIsThatOfTheRunningNode() {
@@ -31,13 +32,10 @@ class ServerCommandsTest {
         assertThat(ServerCommands.config(serve + " --set server.data_dir=/var/lib/quorate"))
                 .isEmpty();
         assertThat(ServerCommands.config("io.quorate.cli.Main serve --node 1")).isEmpty();
-        OperatorCommands commands =
-                ServerCommands.of("quorate", Optional.empty(), Optional.empty(), "");
+        OperatorCommands commands = ServerCommands.of("quorate", Optional.empty(), Optional.empty(), "");
         assertThat(commands.start().apply(3)).isEmpty();
         Set<String> settings = Set.of("server.data_dir");
-        assertThat(
-                        ServerCommands.isSetByVariables(
-                                settings, Map.of("QUORATE_SERVER_DATA_DIR", "/data")))
+        assertThat(ServerCommands.isSetByVariables(settings, Map.of("QUORATE_SERVER_DATA_DIR", "/data")))
                 .isTrue();
         assertThat(ServerCommands.isSetByVariables(settings, Map.of("QUORATE_DIR", "/data")))
                 .isFalse();
@@ -46,24 +44,17 @@ class ServerCommandsTest {
     @Test
     void nodesAreStartedTheWayTheyWere() throws Exception {
         Path config = folder.resolve("my cluster").resolve("quorate.toml");
-        assertThat(
-                        ServerCommands.of("quorate", Optional.of(config), Optional.empty(), "")
-                                .start()
-                                .apply(3))
+        assertThat(ServerCommands.of("quorate", Optional.of(config), Optional.empty(), "")
+                        .start()
+                        .apply(3))
                 .contains("quorate serve --config '" + config + "' --node 3");
         Files.createDirectories(config.resolveSibling("run"));
         assertThat(ServerCommands.folder(config, 1)).isEmpty();
         Files.createFile(config.resolveSibling("run").resolve("node-1.pid"));
-        OperatorCommands up =
-                ServerCommands.of(
-                        "/q/quorate",
-                        Optional.of(config),
-                        ServerCommands.folder(config, 1),
-                        " --endpoints a:1");
-        assertThat(up.start().apply(3))
-                .contains("/q/quorate up --dir '" + config.getParent() + "'");
-        assertThat(up.of("status"))
-                .isEqualTo("/q/quorate status --dir '" + config.getParent() + "'");
+        OperatorCommands up = ServerCommands.of(
+                "/q/quorate", Optional.of(config), ServerCommands.folder(config, 1), " --endpoints a:1");
+        assertThat(up.start().apply(3)).contains("/q/quorate up --dir '" + config.getParent() + "'");
+        assertThat(up.of("status")).isEqualTo("/q/quorate status --dir '" + config.getParent() + "'");
     }
 
     @Test

@@ -17,20 +17,23 @@ class NamespaceConcernsTest {
     private long seconds;
     private boolean awaitsUpgrade;
     private boolean hasConcerns;
-    private final NamespaceConcerns concerns =
-            new NamespaceConcerns(
-                    NodeId.of(1),
-                    () -> List.of(shop.build()),
-                    () -> false,
-                    () -> awaitsUpgrade,
-                    name -> hasConcerns,
-                    () -> TimeUnit.SECONDS.toNanos(seconds));
+    private final NamespaceConcerns concerns = new NamespaceConcerns(
+            NodeId.of(1),
+            () -> List.of(shop.build()),
+            () -> false,
+            () -> awaitsUpgrade,
+            name -> hasConcerns,
+            () -> TimeUnit.SECONDS.toNanos(seconds));
 
     @BeforeEach
     void runThreeReplicas() {
         shop.setLeader(2).getEntryBuilder().setName("shop").setReady(true);
         for (int node = 1; node <= 3; node++) {
-            shop.addReplicasBuilder().setNode(node).setUp(true).getStateBuilder().setVotes(true);
+            shop.addReplicasBuilder()
+                    .setNode(node)
+                    .setUp(true)
+                    .getStateBuilder()
+                    .setVotes(true);
         }
     }
 

@@ -16,20 +16,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NamespaceHeapTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private static StatusReply status(int replicas, PagePool pages) {
-        Namespace usual =
-                Namespace.newBuilder()
-                        .setHistoryVersions(25_000)
-                        .setHistoryBytes(16 << 20)
-                        .addNodes(1)
-                        .build();
-        NamespaceCatalog catalog =
-                NamespaceCatalog.newBuilder()
-                        .addAllNamespaces(Collections.nCopies(replicas, usual))
-                        .addNamespaces(usual.toBuilder().setNodes(0, 2))
-                        .build();
+        Namespace usual = Namespace.newBuilder()
+                .setHistoryVersions(25_000)
+                .setHistoryBytes(16 << 20)
+                .addNodes(1)
+                .build();
+        NamespaceCatalog catalog = NamespaceCatalog.newBuilder()
+                .addAllNamespaces(Collections.nCopies(replicas, usual))
+                .addNamespaces(usual.toBuilder().setNodes(0, 2))
+                .build();
         StatusReply.Builder status = StatusReply.newBuilder();
         new NamespaceHeap(NodeId.of(1), 512 << 20, () -> catalog, pages).addTo(status);
         return status.build();
@@ -50,8 +49,7 @@ class NamespaceHeapTest {
             Region region = memory.allocate(written.size());
             region.put(0, written);
             assertThat(region.get(0, written.size())).isEqualTo(written);
-            assertThat(status(1, pages).getConcerns(0).getProblem())
-                    .contains("take 3 of the 512 MiB");
+            assertThat(status(1, pages).getConcerns(0).getProblem()).contains("take 3 of the 512 MiB");
         }
         assertThat(status(1, pages).getConcernsList()).isEmpty();
     }

@@ -28,45 +28,38 @@ class NamespacePagesTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void operatorsSeeAllNamespacesAndTenantsTheirOwn() throws Exception {
-        Path users =
-                Files.writeString(
-                        directory.resolve("users"),
-                        String.join(
-                                "\n",
-                                UsersText.line(OPERATOR, Role.MONITOR, Optional.empty()),
-                                UsersText.line(OF_DEFAULT, Role.WRITE, Optional.empty()),
-                                UsersText.line(OF_SHOP, Role.ADMIN, Optional.empty())
-                                        .replace(" token ", " namespace shop token ")));
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        3,
-                        "http.listen=localhost:0",
-                        "server.users=" + users,
-                        "server.node_token_file="
-                                + Files.writeString(directory.resolve("token"), OPERATOR))) {
+        Path users = Files.writeString(
+                directory.resolve("users"),
+                String.join(
+                        "\n",
+                        UsersText.line(OPERATOR, Role.MONITOR, Optional.empty()),
+                        UsersText.line(OF_DEFAULT, Role.WRITE, Optional.empty()),
+                        UsersText.line(OF_SHOP, Role.ADMIN, Optional.empty())
+                                .replace(" token ", " namespace shop token ")));
+        try (TestNodes nodes = TestNodes.replicated(
+                directory,
+                3,
+                "http.listen=localhost:0",
+                "server.users=" + users,
+                "server.node_token_file=" + Files.writeString(directory.resolve("token"), OPERATOR))) {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             namespaces.create("shop", "raft", 1, 2);
             namespaces.create("jobs", "paxos", 1);
 
-            assertThat(get(nodes, 1, "/namespaces", OPERATOR).body())
-                    .contains("\"shop\"", "\"jobs\"");
+            assertThat(get(nodes, 1, "/namespaces", OPERATOR).body()).contains("\"shop\"", "\"jobs\"");
             assertThat(get(nodes, 3, "/metrics", OPERATOR).body())
                     .contains("quorate_namespace_replicas{name=\"shop\"} 2.0");
             for (String path : List.of("/namespaces", "/metrics", "/status", "/cluster")) {
-                assertThat(get(nodes, 1, path, OF_DEFAULT).body())
-                        .as(path)
-                        .doesNotContain("shop", "jobs");
+                assertThat(get(nodes, 1, path, OF_DEFAULT).body()).as(path).doesNotContain("shop", "jobs");
             }
 
             TestNodes.await(() ->
-                    !get(nodes, 1, "/namespaces/shop/cluster", OF_SHOP)
-                            .body()
-                            .contains("does not answer"));
+                    !get(nodes, 1, "/namespaces/shop/cluster", OF_SHOP).body().contains("does not answer"));
             assertThat(get(nodes, 1, "/namespaces/shop/cluster", OF_SHOP).body())
                     .contains("\"namespace\":\"shop\"", "--namespace shop")
                     .doesNotContain("jobs", directory.toString());
@@ -86,8 +79,7 @@ class NamespacePagesTest {
             TestNodes.await(
                     () -> get(nodes, 3, "/namespaces/jobs/status", OPERATOR).statusCode() == 307);
             assertThat(get(nodes, 3, "/namespaces/jobs/status", OPERATOR).body())
-                    .contains(
-                            nodes.node(1).httpAddress().orElseThrow() + "/namespaces/jobs/status");
+                    .contains(nodes.node(1).httpAddress().orElseThrow() + "/namespaces/jobs/status");
         }
     }
 

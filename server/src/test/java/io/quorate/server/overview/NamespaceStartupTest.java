@@ -14,18 +14,18 @@ class NamespaceStartupTest {
     private final NamespaceStatus.Builder shop = NamespaceStatus.newBuilder();
     private long seconds;
     private boolean hasLogProblem;
-    private final NamespaceStartup startup =
-            new NamespaceStartup(
-                    NodeId.of(1),
-                    () -> List.of(shop.build()),
-                    () -> hasLogProblem,
-                    () -> TimeUnit.SECONDS.toNanos(seconds));
+    private final NamespaceStartup startup = new NamespaceStartup(
+            NodeId.of(1), () -> List.of(shop.build()), () -> hasLogProblem, () -> TimeUnit.SECONDS.toNanos(seconds));
 
     @BeforeEach
     void runThreeReplicas() {
         shop.setLeader(2).getEntryBuilder().setName("shop").setReady(true);
         for (int node = 1; node <= 3; node++) {
-            shop.addReplicasBuilder().setNode(node).setUp(true).getStateBuilder().setVotes(true);
+            shop.addReplicasBuilder()
+                    .setNode(node)
+                    .setUp(true)
+                    .getStateBuilder()
+                    .setVotes(true);
         }
     }
 

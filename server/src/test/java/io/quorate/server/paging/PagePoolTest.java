@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 class PagePoolTest {
     private static final int LIMIT = 4 * Page.BYTES;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private PagePool pool;
 
     @BeforeEach
@@ -50,11 +52,7 @@ class PagePoolTest {
         KvStoreProvider provider = new MemoryKvStoreProvider();
         return new VersionedStore(
                 provider.open(
-                        new KvStoreContext(
-                                Path.of("unused"),
-                                KvLimits.DEFAULT,
-                                false,
-                                Settings.defaults(provider))),
+                        new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(provider))),
                 new KeptWindow(100, 1 << 20),
                 Programs.of(),
                 memory);
@@ -62,13 +60,10 @@ class PagePoolTest {
 
     @Test
     void regionsThatEvictEachOtherKeepWhatWasWritten() {
-        CompletableFuture.allOf(
-                        IntStream.range(0, 6)
-                                .mapToObj(seed ->
-                                        CompletableFuture.runAsync(
-                                                () -> appendAndRead(new Random(seed)),
-                                                task -> new Thread(task).start()))
-                                .toArray(CompletableFuture<?>[]::new))
+        CompletableFuture.allOf(IntStream.range(0, 6)
+                        .mapToObj(seed -> CompletableFuture.runAsync(
+                                () -> appendAndRead(new Random(seed)), task -> new Thread(task).start()))
+                        .toArray(CompletableFuture<?>[]::new))
                 .join();
         assertThat(pool.residentBytes()).isZero();
         assertThat(folder).isEmptyDirectory();
@@ -83,7 +78,8 @@ class PagePoolTest {
                 int end = Math.min(all.size(), at + 1 + random.nextInt(2 * Page.BYTES));
                 region.put(at, all.slice(at, end));
                 int from = random.nextInt(end);
-                assertThat(region.get(from, end - from).equals(all.slice(from, end))).isTrue();
+                assertThat(region.get(from, end - from).equals(all.slice(from, end)))
+                        .isTrue();
                 assertThat(pool.residentBytes()).isLessThanOrEqualTo(LIMIT);
                 at = end;
             }
@@ -110,8 +106,7 @@ class PagePoolTest {
 
     @Test
     void aDamagedPageIsRefused() throws IOException {
-        Path link =
-                Files.createLink(folder.resolve("link"), Files.createFile(folder.resolve("pages")));
+        Path link = Files.createLink(folder.resolve("link"), Files.createFile(folder.resolve("pages")));
         try (PagedMemory memory = new PagedMemory(pool)) {
             Region region = memory.allocate(3 * LIMIT);
             region.put(0, randomBytes(new Random(1), 3 * LIMIT));
@@ -127,21 +122,14 @@ class PagePoolTest {
             VersionedStore store = store(memory::allocate);
             for (int version = 1; version <= 30_000; version++) {
                 Bytes key = Bytes.utf8("k".repeat(1_000) + version % 7);
-                store.apply(
-                        List.of(
-                                new PositionedCommand(
-                                        version,
-                                        new KvCommand(
-                                                new KvCommand.Write(
-                                                        new KvOperation.Put(
-                                                                "default",
-                                                                key,
-                                                                Bytes.utf8("v" + version))),
-                                                Optional.empty(),
-                                                0))));
+                store.apply(List.of(new PositionedCommand(
+                        version,
+                        new KvCommand(
+                                new KvCommand.Write(new KvOperation.Put("default", key, Bytes.utf8("v" + version))),
+                                Optional.empty(),
+                                0))));
                 if (version > 7) {
-                    assertThat(store.get("default", key, version - 1))
-                            .contains(Bytes.utf8("v" + (version - 7)));
+                    assertThat(store.get("default", key, version - 1)).contains(Bytes.utf8("v" + (version - 7)));
                 }
             }
             assertThat(large.residentBytes()).isBetween(1L << 20, 13L << 20);

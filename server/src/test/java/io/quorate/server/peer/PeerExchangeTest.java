@@ -8,10 +8,10 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.kv.ProgramId;
 import io.quorate.kv.program.Programs;
 import io.quorate.server.peer.v1.NodeInfo;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,10 +78,9 @@ class PeerExchangeTest {
         second.setOwnClientAddress("10.0.0.2:7");
         peers.advance(100);
         assertThat(List.of(directory, second))
-                .allSatisfy(each ->
-                        assertThat(members)
-                                .extracting(each::clientAddress)
-                                .containsExactly("db1:5", "10.0.0.2:7", "db3:9"));
+                .allSatisfy(each -> assertThat(members)
+                        .extracting(each::clientAddress)
+                        .containsExactly("db1:5", "10.0.0.2:7", "db3:9"));
 
         second.setOwnClientAddress("x");
         peers.advance(2_000);
@@ -91,7 +90,8 @@ class PeerExchangeTest {
     @Test
     void aMemberThatReportsNoPayloadSizeReceivesTheUsualOne() {
         Membership members = Membership.initial(peers.config(1).members());
-        NodeInfo.Builder info = NodeInfo.newBuilder().setFeatures(TestPeers.features().toMessage());
+        NodeInfo.Builder info =
+                NodeInfo.newBuilder().setFeatures(TestPeers.features().toMessage());
         directory.record(TWO, 1, info.build());
         assertThat(directory.unableToReceive(8 << 20, members)).isEmpty();
         assertThat(directory.unableToReceive(9 << 20, members)).contains(TWO);
@@ -110,9 +110,13 @@ class PeerExchangeTest {
         peers.stop(2);
         assertThat(directory.allSupport(FEATURE, BOTH)).as("down").isFalse();
         peers.start(2, 0);
-        assertThat(directory.allSupport(FEATURE, BOTH)).as("back, and not polled yet").isFalse();
+        assertThat(directory.allSupport(FEATURE, BOTH))
+                .as("back, and not polled yet")
+                .isFalse();
         peers.advance(2_000);
-        assertThat(directory.allSupport(FEATURE, BOTH)).as("back with another build").isFalse();
+        assertThat(directory.allSupport(FEATURE, BOTH))
+                .as("back with another build")
+                .isFalse();
     }
 
     @Test
@@ -123,8 +127,7 @@ class PeerExchangeTest {
         peers.advance(3_000);
         assertThat(own.directory().bootOver(own.wire().links().get(0))).contains(first.ownBoot());
 
-        peers.lost =
-                envelope -> envelope.from().equals(TWO) && envelope.kind() == PeerSender.REQUEST;
+        peers.lost = envelope -> envelope.from().equals(TWO) && envelope.kind() == PeerSender.REQUEST;
         PeerDirectory second = peers.start(2, 5_000).directory();
         assertThat(own.directory().bootOver(own.wire().links().get(0))).isEmpty();
         assertThat(own.directory().isReportPending(TWO)).isTrue();
@@ -141,10 +144,9 @@ class PeerExchangeTest {
         peers.start(2, 0, FEATURE);
         peers.lost = envelope -> envelope.kind() == PeerSender.RESPONSE;
         peers.advance(300);
-        List<Envelope> delayed =
-                peers.sent.stream()
-                        .filter(envelope -> envelope.group() == ReservedGroups.NODE_INFO)
-                        .toList();
+        List<Envelope> delayed = peers.sent.stream()
+                .filter(envelope -> envelope.group() == ReservedGroups.NODE_INFO)
+                .toList();
         peers.startSilent(2, 0);
         peers.advance(1_000);
         delayed.forEach(peers::deliver);
@@ -189,9 +191,7 @@ class PeerExchangeTest {
         peers.sent.clear();
         peers.advance(10_000);
 
-        assertThat(peers.sent)
-                .hasSize(2 * 2 * 10)
-                .allMatch(envelope -> envelope.group() == ReservedGroups.NODE_INFO);
+        assertThat(peers.sent).hasSize(2 * 2 * 10).allMatch(envelope -> envelope.group() == ReservedGroups.NODE_INFO);
     }
 
     @Test

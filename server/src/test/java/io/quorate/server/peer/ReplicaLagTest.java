@@ -21,13 +21,11 @@ class ReplicaLagTest {
     private long applied = 5;
     private long snapshot;
     private Member.Role role = Member.Role.LEARNER;
-    private final ReplicaLag lag =
-            new ReplicaLag(this::status, () -> TimeUnit.SECONDS.toNanos(seconds));
+    private final ReplicaLag lag = new ReplicaLag(this::status, () -> TimeUnit.SECONDS.toNanos(seconds));
 
     private EngineStatus status() {
         Membership members =
-                Membership.initial(
-                        List.of(Member.voter(LEADER, "a:1"), new Member(SELF, "b:1", "", role)));
+                Membership.initial(List.of(Member.voter(LEADER, "a:1"), new Member(SELF, "b:1", "", role)));
         return new EngineStatus(
                 SELF,
                 "raft",

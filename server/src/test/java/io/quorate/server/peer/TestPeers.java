@@ -42,15 +42,11 @@ public final class TestPeers {
     private final Map<Integer, Integer> boots = new HashMap<>();
 
     /** One boot of a node. */
-    public record Peer(
-            NodeConfig config, ManualScheduler scheduler, PeerDirectory directory, Wire wire) {}
+    public record Peer(NodeConfig config, ManualScheduler scheduler, PeerDirectory directory, Wire wire) {}
 
     /** Three members, of which only the third has a client address in the config. */
     public TestPeers(Path directory) throws IOException {
-        file =
-                Files.writeString(
-                        directory.resolve("quorate.toml"),
-"""
+        file = Files.writeString(directory.resolve("quorate.toml"), """
 [[cluster.members]]
 id = 1
 address = "db1:1"
@@ -75,8 +71,7 @@ insecure = true
     /** Boots a node, in place of an earlier boot. */
     public Peer start(int id, long clockMillis, ProgramId... features) {
         Peer peer = startSilent(id, clockMillis, features);
-        new PeerExchange(peer.config(), peer.wire(), peer.directory(), List.of(), peer.scheduler())
-                .start();
+        new PeerExchange(peer.config(), peer.wire(), peer.directory(), List.of(), peer.scheduler()).start();
         return peer;
     }
 
@@ -84,12 +79,8 @@ insecure = true
     public Peer startSilent(int id, long clockMillis, ProgramId... features) {
         ManualScheduler scheduler = new ManualScheduler(clockMillis);
         Wire wire = new Wire(id);
-        Peer peer =
-                new Peer(
-                        config(id),
-                        scheduler,
-                        new PeerDirectory(NodeId.of(id), features(features), wire, scheduler),
-                        wire);
+        Peer peer = new Peer(
+                config(id), scheduler, new PeerDirectory(NodeId.of(id), features(features), wire, scheduler), wire);
         running.put(id, peer);
         boots.merge(id, 1, Integer::sum);
         return peer;

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 
 class CatalogChangesTest {
 
-    private final List<NamespaceNode> nodes =
-            new ArrayList<>(
-                    IntStream.rangeClosed(1, 4).mapToObj(CatalogChangesTest::node).toList());
-    private final NamespaceCatalog.Builder catalog = NamespaceCatalog.newBuilder().setRevision(7);
+    private final List<NamespaceNode> nodes = new ArrayList<>(
+            IntStream.rangeClosed(1, 4).mapToObj(CatalogChangesTest::node).toList());
+    private final NamespaceCatalog.Builder catalog =
+            NamespaceCatalog.newBuilder().setRevision(7);
     private final NamespaceEdits edits = new NamespaceEdits(nodes);
     private final MovePlans plans = new MovePlans(nodes);
 
@@ -36,11 +36,10 @@ class CatalogChangesTest {
                 .setUp(true)
                 .setPortOffset(id - 1)
                 .putAddresses("resp", "localhost:" + (6_378 + id))
-                .setRoom(
-                        NodeRoom.newBuilder()
-                                .setHeapBytes(512 << 20)
-                                .addEngines("raft")
-                                .addPorts(6_378 + id))
+                .setRoom(NodeRoom.newBuilder()
+                        .setHeapBytes(512 << 20)
+                        .addEngines("raft")
+                        .addPorts(6_378 + id))
                 .build();
     }
 
@@ -70,11 +69,14 @@ class CatalogChangesTest {
     }
 
     private void delete(String name, long id) {
-        edits.delete(catalog, DeleteNamespaceRequest.newBuilder().setName(name).setId(id).build());
+        edits.delete(
+                catalog,
+                DeleteNamespaceRequest.newBuilder().setName(name).setId(id).build());
     }
 
     private MovePlan drain(int node) {
-        return plans.plan(catalog.build(), PlanMovesRequest.newBuilder().addDrain(node).build());
+        return plans.plan(
+                catalog.build(), PlanMovesRequest.newBuilder().addDrain(node).build());
     }
 
     private MovePlan rebalance() {
@@ -120,16 +122,18 @@ class CatalogChangesTest {
         change(2, node -> node.getRoomBuilder().setDiskFull(true));
         change(3, node -> node.getRoomBuilder().setDiskBytes(199));
         assertThatThrownBy(() -> create(wanted("shop", 1)))
-                .hasMessageContaining(
-                        "node 1 is down, node 2 has a full disk, node 3 has too little room");
+                .hasMessageContaining("node 1 is down, node 2 has a full disk, node 3 has too little room");
     }
 
     @Test
     void aNamespaceThatIsNotReadyKeepsItsNodes() {
         create(wanted("shop", 1));
         assertThatThrownBy(() -> drain(1)).hasMessageContaining("not ready");
-        UpdateNamespaceRequest shrink =
-                UpdateNamespaceRequest.newBuilder().setName("shop").setId(1).setReplicas(1).build();
+        UpdateNamespaceRequest shrink = UpdateNamespaceRequest.newBuilder()
+                .setName("shop")
+                .setId(1)
+                .setReplicas(1)
+                .build();
         assertThatThrownBy(() -> edits.update(catalog, shrink)).hasMessageContaining("not ready");
     }
 
@@ -142,20 +146,23 @@ class CatalogChangesTest {
                 ReplicaState.newBuilder().putLackingNodes(4, "node 4 lacks p").build();
         change(2, node -> node.putReplicas(1, lacking));
         nodes.add(node(5));
-        UpdateNamespaceRequest grow =
-                UpdateNamespaceRequest.newBuilder().setName("shop").setId(1).setReplicas(5).build();
-        assertThatThrownBy(() -> edits.update(catalog, grow))
-                .hasMessageContaining("node 4 lacks p");
+        UpdateNamespaceRequest grow = UpdateNamespaceRequest.newBuilder()
+                .setName("shop")
+                .setId(1)
+                .setReplicas(5)
+                .build();
+        assertThatThrownBy(() -> edits.update(catalog, grow)).hasMessageContaining("node 4 lacks p");
         nodes.remove(4);
-        assertThatThrownBy(() -> drain(1))
-                .hasMessageContaining("shop cannot move, since node 4 lacks p");
-        assertThatThrownBy(() -> plans.start(catalog, read, plan))
-                .hasMessageContaining("node 4 lacks p");
+        assertThatThrownBy(() -> drain(1)).hasMessageContaining("shop cannot move, since node 4 lacks p");
+        assertThatThrownBy(() -> plans.start(catalog, read, plan)).hasMessageContaining("node 4 lacks p");
 
         change(2, node -> node.setUp(false));
         assertThat(drain(1).getMovesList()).as("the report is outdated").hasSize(1);
 
-        change(3, node -> node.putReplicas(1, ReplicaState.newBuilder().setEngine("own").build()));
+        change(
+                3,
+                node -> node.putReplicas(
+                        1, ReplicaState.newBuilder().setEngine("own").build()));
         assertThatThrownBy(() -> drain(1)).hasMessageContaining("node 4 has no engine 'own'");
     }
 
@@ -165,8 +172,7 @@ class CatalogChangesTest {
         NamespaceCatalog read = catalog.build();
         MovePlan plan = drain(1);
         NamespaceCatalog later = read.toBuilder().setRevision(8).build();
-        assertThatThrownBy(() -> plans.start(later.toBuilder(), later, plan))
-                .hasMessageContaining("plan again");
+        assertThatThrownBy(() -> plans.start(later.toBuilder(), later, plan)).hasMessageContaining("plan again");
         assertThatThrownBy(() -> plans.start(read.toBuilder().putLogs(1, 1), read, plan))
                 .hasMessageContaining("plan again");
         plans.start(catalog, read, plan);
@@ -180,18 +186,17 @@ class CatalogChangesTest {
     void aNodeIsNeededUntilItsMoveHasSettledAndItsFilesAreGone() {
         createReady();
         plans.start(catalog, catalog.build(), drain(1));
-        assertThatThrownBy(() -> plans.requireUnused(catalog.build(), 4))
-                .hasMessageContaining("drain 4");
-        assertThatThrownBy(() -> plans.requireUnused(catalog.build(), 1))
-                .hasMessageContaining("drain 1");
+        assertThatThrownBy(() -> plans.requireUnused(catalog.build(), 4)).hasMessageContaining("drain 4");
+        assertThatThrownBy(() -> plans.requireUnused(catalog.build(), 1)).hasMessageContaining("drain 1");
         catalog.getNamespacesBuilder(0).clearLeaving().setPhase(Namespace.Phase.SETTLED);
         change(1, node -> node.putReplicas(1, ReplicaState.getDefaultInstance()));
-        assertThatThrownBy(() -> plans.requireUnused(catalog.build(), 1))
-                .hasMessageContaining("drain 1");
-        assertThat(Overviews.of(catalog.build(), nodes).getNamespaces(0).getMoving()).isTrue();
+        assertThatThrownBy(() -> plans.requireUnused(catalog.build(), 1)).hasMessageContaining("drain 1");
+        assertThat(Overviews.of(catalog.build(), nodes).getNamespaces(0).getMoving())
+                .isTrue();
         change(1, node -> node.setUp(false));
         plans.requireUnused(catalog.build(), 1);
-        assertThat(Overviews.of(catalog.build(), nodes).getNamespaces(0).getMoving()).isFalse();
+        assertThat(Overviews.of(catalog.build(), nodes).getNamespaces(0).getMoving())
+                .isFalse();
     }
 
     @Test
@@ -247,18 +252,16 @@ class CatalogChangesTest {
     private void run(int id, boolean votes) {
         change(
                 id,
-                node ->
-                        node.putReplicas(
-                                1,
-                                ReplicaState.newBuilder()
-                                        .setEngine("raft")
-                                        .setVotes(votes)
-                                        .build()));
+                node -> node.putReplicas(
+                        1,
+                        ReplicaState.newBuilder()
+                                .setEngine("raft")
+                                .setVotes(votes)
+                                .build()));
     }
 
     private void force(int node) {
-        plans.requireDispensable(
-                catalog.build(), node, Sets.difference(Set.of(1, 2, 3, 4), Set.of(node)));
+        plans.requireDispensable(catalog.build(), node, Sets.difference(Set.of(1, 2, 3, 4), Set.of(node)));
     }
 
     @Test

@@ -19,29 +19,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeletionTest {
     private final NamespaceCatalog.Builder catalog = NamespaceCatalog.newBuilder();
 
-    /**
-     * @param replicas a letter for each: running, broken or down
-     */
+    /** @param replicas a letter for each: running, broken or down */
     private List<NamespaceNode> shopOn(String replicas) {
-        Namespace.Builder shop =
-                catalog.addNamespacesBuilder()
-                        .setName("shop")
-                        .setId(7)
-                        .setGroup(1)
-                        .setReady(true)
-                        .setPhase(Namespace.Phase.SETTLED);
+        Namespace.Builder shop = catalog.addNamespacesBuilder()
+                .setName("shop")
+                .setId(7)
+                .setGroup(1)
+                .setReady(true)
+                .setPhase(Namespace.Phase.SETTLED);
         List<NamespaceNode> nodes = new ArrayList<>();
         for (int id = 1; id <= replicas.length(); id++) {
             char kind = replicas.charAt(id - 1);
-            ReplicaState.Builder state =
-                    kind == 'b'
-                            ? ReplicaState.newBuilder().setProblem("broken")
-                            : ReplicaState.newBuilder().setEngine("raft").setVotes(true);
+            ReplicaState.Builder state = kind == 'b'
+                    ? ReplicaState.newBuilder().setProblem("broken")
+                    : ReplicaState.newBuilder().setEngine("raft").setVotes(true);
             NamespaceNode.Builder node =
-                    NamespaceNode.newBuilder()
-                            .setNode(id)
-                            .setUp(kind != 'd')
-                            .putReplicas(1, state.build());
+                    NamespaceNode.newBuilder().setNode(id).setUp(kind != 'd').putReplicas(1, state.build());
             shop.addNodes(id);
             nodes.add(node.build());
         }

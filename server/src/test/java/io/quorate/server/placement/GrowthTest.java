@@ -19,11 +19,15 @@ import org.junit.jupiter.api.Test;
 /** The namespace shop begins on node 1, which is the whole cluster. */
 class GrowthTest {
 
-    private static final ReplicaState VOTER =
-            ReplicaState.newBuilder().setEngine("raft").setVotes(true).setBytes(1_000).build();
+    private static final ReplicaState VOTER = ReplicaState.newBuilder()
+            .setEngine("raft")
+            .setVotes(true)
+            .setBytes(1_000)
+            .build();
 
     private final List<NamespaceNode> nodes = new ArrayList<>();
-    private final NamespaceCatalog.Builder catalog = NamespaceCatalog.newBuilder().setRevision(7);
+    private final NamespaceCatalog.Builder catalog =
+            NamespaceCatalog.newBuilder().setRevision(7);
 
     @BeforeEach
     void beginAlone() {
@@ -35,10 +39,7 @@ class GrowthTest {
         for (int i = 0; i < count; i++) {
             NamespaceNode.Builder node =
                     NamespaceNode.newBuilder().setNode(nodes.size() + 1).setUp(true);
-            node.getRoomBuilder()
-                    .setHeapBytes(512 << 20)
-                    .addEngines("raft")
-                    .setRecordsChosenReplicas(true);
+            node.getRoomBuilder().setHeapBytes(512 << 20).addEngines("raft").setRecordsChosenReplicas(true);
             nodes.add(node.build());
         }
     }
@@ -56,7 +57,10 @@ class GrowthTest {
         request.getNamespaceBuilder().setName(name).setId(group).setEngine("raft");
         new NamespaceEdits(nodes).create(catalog, request.build(), 0);
         settle(catalog.getNamespacesBuilder(group - 1));
-        change(1, node -> node.putReplicas(group, VOTER.toBuilder().setLeading(true).build()));
+        change(
+                1,
+                node -> node.putReplicas(
+                        group, VOTER.toBuilder().setLeading(true).build()));
     }
 
     private static void settle(Namespace.Builder namespace) {
@@ -82,10 +86,9 @@ class GrowthTest {
         assertThat(status().getWhyOneCopy()).isEmpty();
         addNodes(1);
         assertStays("once the cluster has 3 nodes");
-        assertThat(
-                        new MovePlans(nodes)
-                                .plan(catalog.build(), PlanMovesRequest.getDefaultInstance())
-                                .getWarningsList())
+        assertThat(new MovePlans(nodes)
+                        .plan(catalog.build(), PlanMovesRequest.getDefaultInstance())
+                        .getWarningsList())
                 .singleElement()
                 .asString()
                 .contains("shop has only one copy");

@@ -15,12 +15,11 @@ class OverviewsTest {
 
     private static final int GROUP = 7;
 
-    private final Namespace.Builder shop =
-            Namespace.newBuilder()
-                    .setGroup(GROUP)
-                    .addAllNodes(List.of(1, 2, 3))
-                    .setReady(true)
-                    .setPhase(Namespace.Phase.SETTLED);
+    private final Namespace.Builder shop = Namespace.newBuilder()
+            .setGroup(GROUP)
+            .addAllNodes(List.of(1, 2, 3))
+            .setReady(true)
+            .setPhase(Namespace.Phase.SETTLED);
 
     @Test
     void aNamespaceIsReadyOnlyWithALeaderAndAllReplicas() {
@@ -45,20 +44,21 @@ class OverviewsTest {
     }
 
     private String stateWithUp(int... up) {
-        NamespaceCatalog catalog = NamespaceCatalog.newBuilder().addNamespaces(shop).build();
-        return Overviews.of(catalog, IntStream.of(up).mapToObj(OverviewsTest::voter).toList())
+        NamespaceCatalog catalog =
+                NamespaceCatalog.newBuilder().addNamespaces(shop).build();
+        return Overviews.of(
+                        catalog, IntStream.of(up).mapToObj(OverviewsTest::voter).toList())
                 .getNamespaces(0)
                 .getState();
     }
 
     /** Node 1 leads. */
     private static NamespaceNode voter(int id) {
-        ReplicaState replica =
-                ReplicaState.newBuilder()
-                        .setEngine("raft")
-                        .setVotes(true)
-                        .setLeading(id == 1)
-                        .build();
+        ReplicaState replica = ReplicaState.newBuilder()
+                .setEngine("raft")
+                .setVotes(true)
+                .setLeading(id == 1)
+                .build();
         return NamespaceNode.newBuilder()
                 .setNode(id)
                 .setUp(true)

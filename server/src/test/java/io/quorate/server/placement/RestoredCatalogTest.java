@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RestoredCatalogTest {
-    @TempDir static Path directory;
+    @TempDir
+    static Path directory;
+
     private static BackupFile backup;
     private final NamespaceCatalog.Builder saved = NamespaceCatalog.newBuilder();
 
@@ -30,11 +32,7 @@ class RestoredCatalogTest {
     static void saveABackup() throws IOException {
         Path file = directory.resolve("backup");
         try (StagedFile staged = new StagedFile(file)) {
-            BackupWriter.save(
-                    BackupOrigin.ofServer(new ClusterId("old"), NodeId.of(1)),
-                    "raft",
-                    out -> 1,
-                    staged);
+            BackupWriter.save(BackupOrigin.ofServer(new ClusterId("old"), NodeId.of(1)), "raft", out -> 1, staged);
         }
         backup = BackupFile.open(file, done -> {});
     }
@@ -84,8 +82,7 @@ class RestoredCatalogTest {
         add(1).setEnding(true);
         RestoredCatalog catalog = onto("a");
 
-        assertThat(catalog.bringBack(back, "raft", backup).getPortsMap())
-                .containsEntry("resp", 6400);
+        assertThat(catalog.bringBack(back, "raft", backup).getPortsMap()).containsEntry("resp", 6400);
         assertThat(catalog.build().getNamespacesList())
                 .extracting(Namespace::getName, Namespace::getGroup, Namespace::getReady)
                 .containsExactly(tuple("n2", 2, true), tuple("n1", 4, false));

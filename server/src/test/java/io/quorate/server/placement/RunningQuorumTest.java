@@ -14,10 +14,7 @@ class RunningQuorumTest {
         NamespaceStatus.Builder shop = NamespaceStatus.newBuilder();
         shop.getEntryBuilder().addLeaving(1);
         ReplicaStatus.Builder leaving =
-                shop.addReplicasBuilder()
-                        .setNode(1)
-                        .setUp(true)
-                        .setCourse(ReplicaStatus.Course.LEAVING);
+                shop.addReplicasBuilder().setNode(1).setUp(true).setCourse(ReplicaStatus.Course.LEAVING);
         leaving.getStateBuilder().setEngine("raft");
         assertThat(RunningQuorum.of(shop.build()).voters()).isEmpty();
 
@@ -30,7 +27,11 @@ class RunningQuorumTest {
     void theRuleIsThatOfTheFurthestReplica() {
         NamespaceStatus.Builder shop = NamespaceStatus.newBuilder();
         for (int node = 1; node <= 3; node++) {
-            shop.addReplicasBuilder().setNode(node).setUp(true).getStateBuilder().setVotes(true);
+            shop.addReplicasBuilder()
+                    .setNode(node)
+                    .setUp(true)
+                    .getStateBuilder()
+                    .setVotes(true);
         }
         assertThat(RunningQuorum.of(shop.build()).needs(Set.of(1))).isFalse();
 

@@ -48,9 +48,7 @@ class MemberProgramsTest {
     void start(@TempDir Path folder) throws IOException {
         peers = new TestPeers(folder);
         directory = peers.start(1, 0, FIRST, SECOND).directory();
-        members =
-                new MemberPrograms(
-                        directory, Programs.of(new Idle("p", 1), new Idle("p", 2)), () -> used);
+        members = new MemberPrograms(directory, Programs.of(new Idle("p", 1), new Idle("p", 2)), () -> used);
     }
 
     @Test
@@ -66,8 +64,7 @@ class MemberProgramsTest {
 
         assertThat(members.common("p", BOTH)).isEmpty();
         assertThat(members.problem("p", BOTH))
-                .isEqualTo(
-                        "node 2 lacks program 'p' (version 2): restart it with p.jar in QUORATE_PLUGINS");
+                .isEqualTo("node 2 lacks program 'p' (version 2): restart it with p.jar in QUORATE_PLUGINS");
     }
 
     @Test
@@ -128,7 +125,9 @@ class MemberProgramsTest {
         assertThat(further.problem("p", group)).startsWith("node 2 has not reported");
 
         used.put("resp", new ProgramUse(later, BOTH));
-        assertThat(further.common("resp", group)).as("once default has called it").contains(later);
+        assertThat(further.common("resp", group))
+                .as("once default has called it")
+                .contains(later);
         directory.introduce(PEER, TestPeers.features(FIRST));
         assertThat(further.common("p", group)).as("down, but known").contains(FIRST);
     }
@@ -139,24 +138,25 @@ class MemberProgramsTest {
         members = new MemberPrograms(directory, Programs.of(new Lasting("p", 2)), () -> used);
         used.put(LimitedCall.ID.name(), new ProgramUse(LimitedCall.ID, BOTH));
 
-        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow())
-                .startsWith("node 2 has not reported");
+        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow()).startsWith("node 2 has not reported");
         assertThat(members.obstacleToRestore(SECOND, true, BOTH))
                 .as("in use, beside a silent node")
                 .isEmpty();
-        assertThat(members.obstacleToRestore(FIRST, false, BOTH)).as("a retired version").isEmpty();
+        assertThat(members.obstacleToRestore(FIRST, false, BOTH))
+                .as("a retired version")
+                .isEmpty();
         assertThat(members.obstacleToRestore(new ProgramId("p", 3), false, BOTH).orElseThrow())
                 .contains("only older versions");
         directory.introduce(PEER, TestPeers.features(FIRST, LimitedCall.ID));
-        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow())
-                .startsWith("node 2 lacks");
+        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow()).startsWith("node 2 lacks");
         assertThat(members.obstacleToRestore(SECOND, true, BOTH)).isPresent();
         directory.introduce(PEER, TestPeers.features(FIRST, SECOND));
-        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow())
-                .contains("kv.allow_downgrade");
+        assertThat(members.obstacleToRestore(SECOND, false, BOTH).orElseThrow()).contains("kv.allow_downgrade");
         assertThat(members.obstacleToRestore(SECOND, true, BOTH)).as("in use").isEmpty();
         used.put("p", new ProgramUse(SECOND, BOTH));
-        assertThat(members.obstacleToRestore(SECOND, false, BOTH)).as("in default").isEmpty();
+        assertThat(members.obstacleToRestore(SECOND, false, BOTH))
+                .as("in default")
+                .isEmpty();
     }
 
     @Test
@@ -166,9 +166,7 @@ class MemberProgramsTest {
         members = new MemberPrograms(directory, Programs.of(new Lasting("resp", 4)), () -> used);
         assertThat(members.common("resp", List.of(SELF))).isEmpty();
 
-        used.put(
-                Features.CATALOG_PROGRAM,
-                new ProgramUse(new ProgramId(Features.CATALOG_PROGRAM, 1), BOTH));
+        used.put(Features.CATALOG_PROGRAM, new ProgramUse(new ProgramId(Features.CATALOG_PROGRAM, 1), BOTH));
         assertThat(members.common("resp", List.of(SELF))).contains(baseline);
     }
 
@@ -198,8 +196,7 @@ class MemberProgramsTest {
     @Test
     void aNodeJoinsOnlyIfItIsKnownToHaveTheVersionsInUse() {
         used.put("p", new ProgramUse(SECOND, List.of(SELF)));
-        assertThat(members.obstacleToJoin(PEER).orElseThrow())
-                .startsWith("node 2 has not reported");
+        assertThat(members.obstacleToJoin(PEER).orElseThrow()).startsWith("node 2 has not reported");
         directory.introduce(PEER, TestPeers.features(FIRST));
         assertThat(members.obstacleToJoin(PEER).orElseThrow()).startsWith("node 2 lacks");
         directory.introduce(PEER, TestPeers.features(SECOND));
@@ -224,7 +221,6 @@ class MemberProgramsTest {
         ProgramId etcd = new ProgramId("etcd", 1);
         directory.introduce(PEER, new Features(Map.of(etcd, "kv-etcd-0.3.0.jar")));
 
-        assertThat(members.problem("etcd", BOTH))
-                .endsWith(": upgrade it to the release that has kv-etcd-0.3.0.jar");
+        assertThat(members.problem("etcd", BOTH)).endsWith(": upgrade it to the release that has kv-etcd-0.3.0.jar");
     }
 }

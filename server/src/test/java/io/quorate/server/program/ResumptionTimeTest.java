@@ -3,8 +3,8 @@ package io.quorate.server.program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
-import io.quorate.support.session.ClockReadings;
 import io.quorate.server.thread.ManualScheduler;
+import io.quorate.support.session.ClockReadings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -2,8 +2,8 @@ package io.quorate.server.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.DirectoryLock;
 import io.quorate.server.config.NodeConfig;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;
@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The tests supply the denials, since the operating system denies nothing to root. */
 class FilePermissionsTest {
 
-    @TempDir Path data;
+    @TempDir
+    Path data;
 
     @Test
     void theLogAndAllItsFilesMustBeReadableAndWritable() throws IOException {

@@ -11,11 +11,7 @@ class NamespaceAddressesTest {
     @Test
     void onlyNodesThatShareAMachineShiftTheirPorts() {
         List<Member> members =
-                List.of(
-                        member(2, "db1:7"),
-                        member(3, "db2:7"),
-                        member(5, "db2:8"),
-                        member(7, "localhost:7"));
+                List.of(member(2, "db1:7"), member(3, "db2:7"), member(5, "db2:8"), member(7, "localhost:7"));
 
         assertThat(members)
                 .extracting(each -> NamespaceAddresses.offset(each.id(), members))

@@ -67,22 +67,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NamespaceRoutingTest {
     private static final long PATIENCE_NANOS = TestNodes.PATIENCE.toNanos();
-    private static final GetRequest GET =
-            GetRequest.newBuilder()
-                    .setColumnFamily("default")
-                    .setKey(ByteString.copyFromUtf8("k0"))
-                    .build();
-    private static final Set<String> PASSING =
-            Set.of(
-                    KvErrorCode.NOT_LEADER,
-                    KvErrorCode.NO_QUORUM,
-                    KvErrorCode.UNAVAILABLE,
-                    KvErrorCode.OUTCOME_UNKNOWN,
-                    KvErrorCode.TIMEOUT);
+    private static final GetRequest GET = GetRequest.newBuilder()
+            .setColumnFamily("default")
+            .setKey(ByteString.copyFromUtf8("k0"))
+            .build();
+    private static final Set<String> PASSING = Set.of(
+            KvErrorCode.NOT_LEADER,
+            KvErrorCode.NO_QUORUM,
+            KvErrorCode.UNAVAILABLE,
+            KvErrorCode.OUTCOME_UNKNOWN,
+            KvErrorCode.TIMEOUT);
 
     private final List<KvConnection> connections = new ArrayList<>();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @AfterEach
     void disconnect() {
@@ -96,14 +95,12 @@ class NamespaceRoutingTest {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             namespaces.create("shop", "raft", 1, 2, 3);
             int port = consecutivePorts(4);
-            try (ServerSocket taken =
-                    new ServerSocket(port + 3, 1, InetAddress.getLoopbackAddress())) {
+            try (ServerSocket taken = new ServerSocket(port + 3, 1, InetAddress.getLoopbackAddress())) {
                 namespaces.edit(1, "shop", shop -> shop.putPorts("grpc", port));
                 KvConnection shared = connect(nodes.address(4), KvSecurity.NONE);
-                TestNodes.await(() ->
-                        call(shared, KvMethod.STATUS, StatusRequest.getDefaultInstance())
-                                .toString()
-                                .contains(":" + taken.getLocalPort()));
+                TestNodes.await(() -> call(shared, KvMethod.STATUS, StatusRequest.getDefaultInstance())
+                        .toString()
+                        .contains(":" + taken.getLocalPort()));
                 TestNodes.await(() -> portAtFourth(namespaces) == PortState.FAILED);
                 assertThat(addressOfFourth(namespaces)).isEmpty();
             }
@@ -112,9 +109,8 @@ class NamespaceRoutingTest {
             KvConnection relayed = connect("localhost:" + (port + 3), KvSecurity.NONE);
 
             servesData(relayed, local);
-            assertThat(
-                            call(connect(nodes.address(4), KvSecurity.NONE), KvMethod.GET, GET)
-                                    .getFound())
+            assertThat(call(connect(nodes.address(4), KvSecurity.NONE), KvMethod.GET, GET)
+                            .getFound())
                     .isFalse();
             servesOperators(relayed, port);
             keepsWatchesThroughAChangeOfEngine(relayed);
@@ -132,19 +128,15 @@ class NamespaceRoutingTest {
 
     @Test
     void namespacesServeWhileDefaultHasNoQuorumEvenAfterACrash() throws IOException {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory, 4, "consensus.engine=raft", "consensus.storage=wal")) {
+        try (TestNodes nodes = TestNodes.replicated(directory, 4, "consensus.engine=raft", "consensus.storage=wal")) {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             namespaces.create("shop", "raft", 1, 2, 3);
             namespaces.create("jobs", "paxos", 2);
             int port = consecutivePorts(8);
             namespaces.edit(1, "shop", shop -> shop.putPorts("grpc", port));
             namespaces.edit(1, "jobs", jobs -> jobs.putPorts("grpc", port + 4));
-            List<KvConnection> atFirst =
-                    List.of(
-                            connect("localhost:" + port, KvSecurity.NONE),
-                            connect("localhost:" + (port + 4), KvSecurity.NONE));
+            List<KvConnection> atFirst = List.of(
+                    connect("localhost:" + port, KvSecurity.NONE), connect("localhost:" + (port + 4), KvSecurity.NONE));
             atFirst.forEach(connection -> call(connection, KvMethod.WRITE, put("k0", 1)));
 
             IntStream.of(4, 3, 2, 1).forEach(node -> nodes.node(node).kill());
@@ -156,26 +148,23 @@ class NamespaceRoutingTest {
                 call(connection, KvMethod.WRITE, put("k1", 1));
                 assertThat(call(connection, KvMethod.GET, GET).getFound()).isTrue();
             }
-            assertThat(namespaces.replica(1, "default").health().state().isServing()).isFalse();
+            assertThat(namespaces.replica(1, "default").health().state().isServing())
+                    .isFalse();
         }
     }
 
     @Test
-    void sharedPortsRouteByCredentialsAndGiveEachNamespaceAShareOfTheConnections()
-            throws IOException {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory, 3, "server.admin=local", "server.connections_max=20")) {
+    void sharedPortsRouteByCredentialsAndGiveEachNamespaceAShareOfTheConnections() throws IOException {
+        try (TestNodes nodes = TestNodes.replicated(directory, 3, "server.admin=local", "server.connections_max=20")) {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             namespaces.create("shop", "raft", 1);
             namespaces.change(
                     1,
-                    catalog ->
-                            catalog.addNamespacesBuilder()
-                                    .setName("young")
-                                    .setGroup(2)
-                                    .setFounder(9)
-                                    .addNodes(9));
+                    catalog -> catalog.addNamespacesBuilder()
+                            .setName("young")
+                            .setGroup(2)
+                            .setFounder(9)
+                            .addNodes(9));
             KvConnection operator = connect(nodes.address(2), KvSecurity.NONE.inNamespace("shop"));
             call(operator, KvMethod.WRITE, put("k0", 1));
             namespaces
@@ -186,55 +175,39 @@ class NamespaceRoutingTest {
                     .toCompletableFuture()
                     .join();
 
-            LoginRequest login =
-                    LoginRequest.newBuilder()
-                            .setUser("shop.alice")
-                            .setPassword(ByteString.copyFromUtf8("secret"))
-                            .build();
-            KvSecurity alice =
-                    KvSecurity.NONE.showing(
-                            KvToken.of(
-                                    call(
-                                                    connect(nodes.address(2), KvSecurity.NONE),
-                                                    KvMethod.LOGIN,
-                                                    login)
-                                            .getToken()));
-            TestNodes.await(() ->
-                    refusal(nodes, KvSecurity.NONE.inNamespace("young"))
-                            .contains("is not ready yet"));
-            assertThat(refusal(nodes, KvSecurity.NONE.inNamespace("nosuch")))
-                    .contains("no such namespace");
-            assertThat(
-                            Stream.of("shop", "young", "nosuch")
-                                    .map(name ->
-                                            refusal(
-                                                            nodes,
-                                                            KvSecurity.NONE.showing(
-                                                                    KvToken.of(name + ".wrong")))
-                                                    .replace(name, ""))
-                                    .distinct())
+            LoginRequest login = LoginRequest.newBuilder()
+                    .setUser("shop.alice")
+                    .setPassword(ByteString.copyFromUtf8("secret"))
+                    .build();
+            KvSecurity alice = KvSecurity.NONE.showing(
+                    KvToken.of(call(connect(nodes.address(2), KvSecurity.NONE), KvMethod.LOGIN, login)
+                            .getToken()));
+            TestNodes.await(
+                    () -> refusal(nodes, KvSecurity.NONE.inNamespace("young")).contains("is not ready yet"));
+            assertThat(refusal(nodes, KvSecurity.NONE.inNamespace("nosuch"))).contains("no such namespace");
+            assertThat(Stream.of("shop", "young", "nosuch")
+                            .map(name -> refusal(nodes, KvSecurity.NONE.showing(KvToken.of(name + ".wrong")))
+                                    .replace(name, ""))
+                            .distinct())
                     .hasSize(1);
             Meters ofDefault = namespaces.replica(2, "default").meters();
-            assertThat(ofDefault.times((kind, how) -> how == RequestOutcome.REJECTED).count())
+            assertThat(ofDefault
+                            .times((kind, how) -> how == RequestOutcome.REJECTED)
+                            .count())
                     .isZero();
 
             for (String protocol : List.of("grpc", "thrift")) {
                 String address = nodes.address(2, protocol);
-                assertThat(call(connect(protocol, address, alice), KvMethod.GET, GET).getFound())
+                assertThat(call(connect(protocol, address, alice), KvMethod.GET, GET)
+                                .getFound())
                         .isTrue();
-                assertThatThrownBy(() ->
-                                IntStream.range(0, 20)
-                                        .forEach(i ->
-                                                call(
-                                                        connect(protocol, address, alice),
-                                                        KvMethod.GET,
-                                                        GET)))
+                assertThatThrownBy(() -> IntStream.range(0, 20)
+                                .forEach(i -> call(connect(protocol, address, alice), KvMethod.GET, GET)))
                         .hasMessageContaining("server.connections_max");
-                TestNodes.await(() ->
-                        connect(protocol, address, KvSecurity.NONE)
-                                .call(KvMethod.GET, GET, PATIENCE_NANOS)
-                                .handle((reply, failure) -> reply != null && !reply.getFound())
-                                .join());
+                TestNodes.await(() -> connect(protocol, address, KvSecurity.NONE)
+                        .call(KvMethod.GET, GET, PATIENCE_NANOS)
+                        .handle((reply, failure) -> reply != null && !reply.getFound())
+                        .join());
                 disconnect();
                 KvFrontEnd port =
                         namespaces.part(2, OpenPorts.class).frontEnd(protocol).orElseThrow();
@@ -243,28 +216,22 @@ class NamespaceRoutingTest {
 
             nodes.stop(1);
             KvConnection orphan = connect(nodes.address(2), alice);
-            TestNodes.await(() ->
-                    catchThrowable(() ->
-                                    orphan.call(KvMethod.WRITE, put("k0", 2), PATIENCE_NANOS)
-                                            .join())
-                            .getMessage()
-                            .contains("the namespace cannot be served now"));
-            TestNodes.await(() -> namespaces.replica(2, "default").health().state().isServing());
+            TestNodes.await(() -> catchThrowable(() -> orphan.call(KvMethod.WRITE, put("k0", 2), PATIENCE_NANOS)
+                            .join())
+                    .getMessage()
+                    .contains("the namespace cannot be served now"));
+            TestNodes.await(
+                    () -> namespaces.replica(2, "default").health().state().isServing());
         }
     }
 
     private static PortState portAtFourth(TestNamespaces namespaces) {
         return PortState.of(
-                namespaces.part(1, PeerDirectory.class).ownPorts(NodeId.of(4)),
-                shop(namespaces),
-                "grpc",
-                3);
+                namespaces.part(1, PeerDirectory.class).ownPorts(NodeId.of(4)), shop(namespaces), "grpc", 3);
     }
 
     private static String addressOfFourth(TestNamespaces namespaces) {
-        return namespaces
-                .part(1, NamespaceAddresses.class)
-                .of(shop(namespaces), "grpc", NodeId.of(4));
+        return namespaces.part(1, NamespaceAddresses.class).of(shop(namespaces), "grpc", NodeId.of(4));
     }
 
     private static Namespace shop(TestNamespaces namespaces) {
@@ -273,16 +240,14 @@ class NamespaceRoutingTest {
 
     private static StoredUser alice() {
         StoredUser.Builder user = UserEditor.newUser("alice").setRole("write");
-        user.getSecretsBuilder()
-                .addPasswords(Passwords.stored(user.getSecrets(), Bytes.utf8("secret")));
+        user.getSecretsBuilder().addPasswords(Passwords.stored(user.getSecrets(), Bytes.utf8("secret")));
         return user.build();
     }
 
     private String refusal(TestNodes nodes, KvSecurity security) {
-        return catchThrowable(() ->
-                        connect(nodes.address(2), security)
-                                .call(KvMethod.GET, GET, PATIENCE_NANOS)
-                                .join())
+        return catchThrowable(() -> connect(nodes.address(2), security)
+                        .call(KvMethod.GET, GET, PATIENCE_NANOS)
+                        .join())
                 .getMessage();
     }
 
@@ -295,62 +260,42 @@ class NamespaceRoutingTest {
             call(local, KvMethod.WRITE, put("watched", 1));
             TestNodes.await(() -> next(watch).orElseThrow().getChangesCount() > 0);
         }
-        assertThat(read(relayed, KvMethod.BACKUP, BackupRequest.getDefaultInstance())).isNotEmpty();
+        assertThat(read(relayed, KvMethod.BACKUP, BackupRequest.getDefaultInstance()))
+                .isNotEmpty();
         RangeRequest all = RangeRequest.newBuilder().setColumnFamily("default").build();
-        assertThat(
-                        read(relayed, KvMethod.RANGE_STREAM, all).stream()
-                                .mapToInt(RangeReply::getEntriesCount)
-                                .sum())
+        assertThat(read(relayed, KvMethod.RANGE_STREAM, all).stream()
+                        .mapToInt(RangeReply::getEntriesCount)
+                        .sum())
                 .isEqualTo(31);
     }
 
     private void servesOperators(KvConnection relayed, int port) {
-        List<String> addresses =
-                List.of("localhost:" + port, "localhost:" + (port + 1), "localhost:" + (port + 2));
+        List<String> addresses = List.of("localhost:" + port, "localhost:" + (port + 1), "localhost:" + (port + 2));
         MembersReply members = call(relayed, KvMethod.MEMBERS, MembersRequest.getDefaultInstance());
         assertThat(members.getMembersList())
                 .extracting(member -> member.getClientAddress())
                 .isEqualTo(addresses);
-        assertThat(
-                        call(relayed, KvMethod.STATUS, StatusRequest.getDefaultInstance())
-                                .getMembersList())
+        assertThat(call(relayed, KvMethod.STATUS, StatusRequest.getDefaultInstance())
+                        .getMembersList())
                 .extracting(member -> member.getClientAddress())
                 .isEqualTo(addresses);
-        List<KvConnection> replicas =
-                addresses.stream().map(address -> connect(address, KvSecurity.NONE)).toList();
-        TestNodes.await(() ->
-                replicas.stream()
-                        .anyMatch(replica ->
-                                replica.call(
-                                                KvMethod.MEMBERS,
-                                                MembersRequest.getDefaultInstance(),
-                                                PATIENCE_NANOS)
-                                        .handle((reply, failure) ->
-                                                failure != null
-                                                        && addresses.contains(
-                                                                KvFailure.of(failure)
-                                                                        .detail()
-                                                                        .getLeaderClientAddress()))
-                                        .join()));
+        List<KvConnection> replicas = addresses.stream()
+                .map(address -> connect(address, KvSecurity.NONE))
+                .toList();
+        TestNodes.await(() -> replicas.stream()
+                .anyMatch(replica -> replica.call(KvMethod.MEMBERS, MembersRequest.getDefaultInstance(), PATIENCE_NANOS)
+                        .handle((reply, failure) -> failure != null
+                                && addresses.contains(
+                                        KvFailure.of(failure).detail().getLeaderClientAddress()))
+                        .join()));
         call(relayed, KvMethod.TOP, TopRequest.getDefaultInstance());
         call(relayed, KvMethod.GET_USERS, GetUsersRequest.getDefaultInstance());
-        assertThat(
-                        call(
-                                        relayed,
-                                        KvMethod.TAKE_SNAPSHOT,
-                                        TakeSnapshotRequest.getDefaultInstance())
-                                .getNode())
+        assertThat(call(relayed, KvMethod.TAKE_SNAPSHOT, TakeSnapshotRequest.getDefaultInstance())
+                        .getNode())
                 .isBetween(1, 3);
-        TestNodes.await(() ->
-                succeeds(
-                        relayed,
-                        KvMethod.TRANSFER_LEADERSHIP,
-                        TransferLeadershipRequest.getDefaultInstance()));
-        assertThatThrownBy(() ->
-                        call(
-                                relayed,
-                                KvMethod.CHANGE_MEMBERS,
-                                ChangeMembersRequest.getDefaultInstance()))
+        TestNodes.await(
+                () -> succeeds(relayed, KvMethod.TRANSFER_LEADERSHIP, TransferLeadershipRequest.getDefaultInstance()));
+        assertThatThrownBy(() -> call(relayed, KvMethod.CHANGE_MEMBERS, ChangeMembersRequest.getDefaultInstance()))
                 .hasMessageContaining("quorate cluster rebalance");
     }
 
@@ -358,19 +303,17 @@ class NamespaceRoutingTest {
         try (BlockingSink<WatchReply> watch = watch(relayed)) {
             ChangeEngineRequest change =
                     ChangeEngineRequest.newBuilder().setEngine("paxos").build();
-            TestNodes.await(() ->
-                    succeeds(relayed, KvMethod.CHANGE_ENGINE, change)
-                            || call(relayed, KvMethod.MEMBERS, MembersRequest.getDefaultInstance())
-                                    .getEngine()
-                                    .getName()
-                                    .equals("paxos"));
+            TestNodes.await(() -> succeeds(relayed, KvMethod.CHANGE_ENGINE, change)
+                    || call(relayed, KvMethod.MEMBERS, MembersRequest.getDefaultInstance())
+                            .getEngine()
+                            .getName()
+                            .equals("paxos"));
             long version = call(relayed, KvMethod.WRITE, put("watched", 1)).getVersion();
             TestNodes.await(() -> next(watch).orElseThrow().getThroughVersion() >= version);
         }
     }
 
-    private static <Q extends Message> boolean succeeds(
-            KvConnection connection, KvMethod<Q, ?> method, Q request) {
+    private static <Q extends Message> boolean succeeds(KvConnection connection, KvMethod<Q, ?> method, Q request) {
         return connection
                 .call(method, request, PATIENCE_NANOS)
                 .handle((reply, failure) -> failure == null)
@@ -390,9 +333,7 @@ class NamespaceRoutingTest {
 
     private static int consecutivePorts(int count) throws IOException {
         List<Integer> ports = UnusedPorts.find(count);
-        return ports.get(count - 1) == ports.get(0) + count - 1
-                ? ports.get(0)
-                : consecutivePorts(count);
+        return ports.get(count - 1) == ports.get(0) + count - 1 ? ports.get(0) : consecutivePorts(count);
     }
 
     private KvConnection connect(String address, KvSecurity security) {
@@ -461,11 +402,9 @@ class NamespaceRoutingTest {
 
     private static <A extends Message> Optional<A> next(BlockingSink<A> stream) {
         try {
-            return stream.next(
-                    TestNodes.PATIENCE,
-                    () -> {
-                        throw new AssertionError("the stream is silent");
-                    });
+            return stream.next(TestNodes.PATIENCE, () -> {
+                throw new AssertionError("the stream is silent");
+            });
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }

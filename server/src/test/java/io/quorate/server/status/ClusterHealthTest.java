@@ -11,7 +11,6 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Providers;
-import io.quorate.support.QuorumRule;
 import io.quorate.api.Settings;
 import io.quorate.kv.client.KvClient;
 import io.quorate.kv.client.KvClientConfig;
@@ -21,6 +20,7 @@ import io.quorate.server.config.Config;
 import io.quorate.server.config.ConfigReader;
 import io.quorate.server.config.NodeConfigs;
 import io.quorate.server.node.TestNodes;
+import io.quorate.support.QuorumRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +41,8 @@ class ClusterHealthTest {
 
     private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @ParameterizedTest
     @CsvSource({
@@ -52,49 +53,32 @@ class ClusterHealthTest {
     })
     void healthIsThatOfAllOrOfAMajority(
             long sinceSecond, long sinceThird, String health, boolean second, boolean third) {
-        ClusterHealthReply reply =
-                ClusterHealth.replicated(
-                        status(true, sinceSecond, sinceThird),
-                        QuorumRule.MAJORITY,
-                        DOWN_AFTER,
-                        Member::clientAddress);
+        ClusterHealthReply reply = ClusterHealth.replicated(
+                status(true, sinceSecond, sinceThird), QuorumRule.MAJORITY, DOWN_AFTER, Member::clientAddress);
         assertThat(reply.getHealth()).isEqualTo(health);
         assertThat(reply.getLeader()).isEqualTo(1);
-        assertThat(reply.getMembersList())
-                .extracting(MemberHealth::getUp)
-                .containsExactly(true, second, third);
+        assertThat(reply.getMembersList()).extracting(MemberHealth::getUp).containsExactly(true, second, third);
     }
 
     @Test
     void nodesThatSufficeForTheEngineAreDegradedOnly() {
-        assertThat(
-                        ClusterHealth.replicated(
-                                        status(true, -1, -1),
-                                        "simple:3,1",
-                                        DOWN_AFTER,
-                                        Member::clientAddress)
-                                .getHealth())
+        assertThat(ClusterHealth.replicated(status(true, -1, -1), "simple:3,1", DOWN_AFTER, Member::clientAddress)
+                        .getHealth())
                 .isEqualTo("degraded");
     }
 
     @Test
     void nodeThatDoesNotLeadNamesTheOneThatDoes() {
-        assertThatThrownBy(() ->
-                        ClusterHealth.replicated(
-                                status(false, 1, 1),
-                                QuorumRule.MAJORITY,
-                                DOWN_AFTER,
-                                Member::clientAddress))
+        assertThatThrownBy(() -> ClusterHealth.replicated(
+                        status(false, 1, 1), QuorumRule.MAJORITY, DOWN_AFTER, Member::clientAddress))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
-                        refusal ->
-                                assertThat(refusal.error())
-                                        .isInstanceOfSatisfying(
-                                                ConsensusError.NotLeader.class,
-                                                error ->
-                                                        assertThat(error.leader())
-                                                                .map(Member::id)
-                                                                .contains(NodeId.of(2))));
+                        refusal -> assertThat(refusal.error())
+                                .isInstanceOfSatisfying(
+                                        ConsensusError.NotLeader.class,
+                                        error -> assertThat(error.leader())
+                                                .map(Member::id)
+                                                .contains(NodeId.of(2))));
     }
 
     @ParameterizedTest
@@ -106,22 +90,18 @@ class ClusterHealthTest {
         "paxos, 10s, 30000",
         "mock, 10s, 30000"
     })
-    void silenceThatCountsAsDownGrowsWithTheHeartbeat(
-            String engine, String heartbeat, long downAfterMillis) throws IOException {
+    void silenceThatCountsAsDownGrowsWithTheHeartbeat(String engine, String heartbeat, long downAfterMillis)
+            throws IOException {
         Path file = directory.resolve("quorate.toml");
         Files.writeString(file, "");
-        Config config =
-                new ConfigReader()
-                        .read(
-                                file,
-                                Map.of(),
-                                List.of(
-                                        "deployment.mode=standalone",
-                                        "consensus.engine=" + engine,
-                                        "consensus."
-                                                + engine
-                                                + ".heartbeat_interval="
-                                                + heartbeat));
+        Config config = new ConfigReader()
+                .read(
+                        file,
+                        Map.of(),
+                        List.of(
+                                "deployment.mode=standalone",
+                                "consensus.engine=" + engine,
+                                "consensus." + engine + ".heartbeat_interval=" + heartbeat));
 
         assertThat(config.mistakes()).isEmpty();
         Map<String, String> given = NodeConfigs.of(config, NodeId.of(1)).engineSettings(engine);
@@ -135,8 +115,7 @@ class ClusterHealthTest {
         try (TestNodes nodes = TestNodes.ledByFirst(directory, 3, "consensus.engine=" + engine)) {
             TestNodes.await(() -> nodes.leader() != 0);
             List<String> addresses = List.of(nodes.address(1), nodes.address(2), nodes.address(3));
-            try (KvClient client =
-                    KvClient.create(new KvClientConfig(addresses, Duration.ofSeconds(30), true))) {
+            try (KvClient client = KvClient.create(new KvClientConfig(addresses, Duration.ofSeconds(30), true))) {
                 TestNodes.await(() -> health(client).equals("healthy"));
                 nodes.stop(nodes.follower());
                 TestNodes.await(() -> health(client).equals("degraded"));

@@ -20,19 +20,14 @@ class FootprintTest {
     private long keys = -1;
 
     /** Counts the questions; answers none while {@link #keys} is negative. */
-    private final KvDatabase database =
-            (KvDatabase)
-                    Proxy.newProxyInstance(
-                            KvDatabase.class.getClassLoader(),
-                            new Class<?>[] {KvDatabase.class},
-                            (proxy, method, arguments) -> {
-                                asked.incrementAndGet();
-                                if (keys < 0) {
-                                    throw new IllegalStateException("closed");
-                                }
-                                return new KvStatistics(
-                                        0, 0, 0, 0, 0, 0, 0, new StoreSize(keys, 0), 0, 0);
-                            });
+    private final KvDatabase database = (KvDatabase) Proxy.newProxyInstance(
+            KvDatabase.class.getClassLoader(), new Class<?>[] {KvDatabase.class}, (proxy, method, arguments) -> {
+                asked.incrementAndGet();
+                if (keys < 0) {
+                    throw new IllegalStateException("closed");
+                }
+                return new KvStatistics(0, 0, 0, 0, 0, 0, 0, new StoreSize(keys, 0), 0, 0);
+            });
 
     @Test
     void storeIsAskedForItsSizeOnceInTenSeconds() {

@@ -35,8 +35,7 @@ class UnfinishedCopiesTest {
     private final ManualScheduler scheduler = new ManualScheduler(0);
     private final VersionedStore store =
             new VersionedStore(counted(new FakeKvStore()), new KeptWindow(KEPT_VERSIONS, 1 << 20));
-    private final UnfinishedCopies copies =
-            new UnfinishedCopies(store, scheduler, new Readers(Runnable::run));
+    private final UnfinishedCopies copies = new UnfinishedCopies(store, scheduler, new Readers(Runnable::run));
 
     private int reads;
     private boolean readsFail;
@@ -79,13 +78,8 @@ class UnfinishedCopiesTest {
         write(new KvOperation.Put(DEFAULT_COLUMN_FAMILY, RECORD, Bytes.utf8("a copy")));
         assertThat(reported()).isOne();
 
-        apply(
-                new KvCommand.Commit(
-                        Transaction.blind(
-                                new Mutation.DeleteRange(
-                                        DEFAULT_COLUMN_FAMILY,
-                                        Bytes.utf8("p"),
-                                        Optional.empty()))));
+        apply(new KvCommand.Commit(
+                Transaction.blind(new Mutation.DeleteRange(DEFAULT_COLUMN_FAMILY, Bytes.utf8("p"), Optional.empty()))));
         assertThat(reported()).isZero();
     }
 
@@ -137,16 +131,14 @@ class UnfinishedCopiesTest {
     }
 
     private KvStore counted(KvStore plain) {
-        return Reflection.newProxy(
-                KvStore.class,
-                (proxy, method, arguments) -> {
-                    if (method.getName().equals("read")) {
-                        reads++;
-                        if (readsFail) {
-                            throw new IllegalStateException("the store is being restored");
-                        }
-                    }
-                    return method.invoke(plain, arguments);
-                });
+        return Reflection.newProxy(KvStore.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("read")) {
+                reads++;
+                if (readsFail) {
+                    throw new IllegalStateException("the store is being restored");
+                }
+            }
+            return method.invoke(plain, arguments);
+        });
     }
 }

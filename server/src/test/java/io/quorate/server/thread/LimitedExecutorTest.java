@@ -28,15 +28,14 @@ class LimitedExecutorTest {
 
     @Test
     void waitingTasksStillRunAfterThePoolHasShutDown() {
-        Executor limited =
-                new LimitedExecutor(
-                        task -> {
-                            if (!done.isEmpty()) {
-                                throw new RejectedExecutionException();
-                            }
-                            pool.add(task);
-                        },
-                        1);
+        Executor limited = new LimitedExecutor(
+                task -> {
+                    if (!done.isEmpty()) {
+                        throw new RejectedExecutionException();
+                    }
+                    pool.add(task);
+                },
+                1);
         for (String name : List.of("1", "2", "3")) {
             limited.execute(() -> done.add(name));
         }

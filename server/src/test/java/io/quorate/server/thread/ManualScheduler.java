@@ -9,8 +9,7 @@ public final class ManualScheduler implements Scheduler {
     private record Timer(long dueMillis, long order, Runnable task) {}
 
     private final PriorityQueue<Timer> timers =
-            new PriorityQueue<>(
-                    Comparator.comparingLong(Timer::dueMillis).thenComparingLong(Timer::order));
+            new PriorityQueue<>(Comparator.comparingLong(Timer::dueMillis).thenComparingLong(Timer::order));
     private final long startMillis;
     private long nowMillis;
     private long scheduled;

@@ -10,14 +10,10 @@ import org.junit.jupiter.api.Test;
 class RecurringTaskTest {
     private final ManualScheduler scheduler = new ManualScheduler(0);
     private final List<CompletableFuture<Long>> runs = new ArrayList<>();
-    private final RecurringTask task =
-            new RecurringTask(
-                    scheduler,
-                    50,
-                    () -> {
-                        runs.add(new CompletableFuture<>());
-                        return runs.get(runs.size() - 1);
-                    });
+    private final RecurringTask task = new RecurringTask(scheduler, 50, () -> {
+        runs.add(new CompletableFuture<>());
+        return runs.get(runs.size() - 1);
+    });
 
     @Test
     void theEarliestRequestRunsItOnce() {

@@ -18,9 +18,7 @@ class LargestKeysTest {
     private final Keys keys = new Keys();
     private final LargestKeys scan = new LargestKeys(keys, () -> keys.version, scheduler);
 
-    /**
-     * Has one key on each page, which takes 10 ms to read. The key in the middle is the largest.
-     */
+    /** Has one key on each page, which takes 10 ms to read. The key in the middle is the largest. */
     private final class Keys implements StoredKeys {
         long version;
         int pages = 5;
@@ -39,20 +37,13 @@ class LargestKeysTest {
                 throw new IllegalStateException("closed");
             }
             int at = cursor.isEmpty() ? 0 : Integer.parseInt(cursor.toUtf8());
-            Size size =
-                    new Size(
-                            new KeyName("", Bytes.utf8("k" + at)),
-                            pages - Math.abs(at - pages / 2),
-                            "");
+            Size size = new Size(new KeyName("", Bytes.utf8("k" + at)), pages - Math.abs(at - pages / 2), "");
             CompletableFuture<Page> page = new CompletableFuture<>();
             scheduler.after(
                     10,
-                    () ->
-                            page.complete(
-                                    new Page(
-                                            List.of(size),
-                                            Optional.of(Bytes.utf8("" + (at + 1)))
-                                                    .filter(next -> at + 1 < pages))));
+                    () -> page.complete(new Page(
+                            List.of(size),
+                            Optional.of(Bytes.utf8("" + (at + 1))).filter(next -> at + 1 < pages))));
             return page;
         }
     }

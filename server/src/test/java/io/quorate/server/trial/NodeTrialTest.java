@@ -61,20 +61,19 @@ class NodeTrialTest {
 
     private final StorageProvider storages = Providers.storages().named("wal");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Path written(String engine) throws IOException {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory,
-                        1,
-                        "consensus.engine=" + engine,
-                        "consensus.storage=wal",
-                        "storage.wal.segment_bytes=" + SEGMENT_BYTES,
-                        "kv.store=rocksdb",
-                        "server.admin=local")) {
-            KvClientConfig config =
-                    new KvClientConfig(List.of(nodes.address(1)), TestNodes.PATIENCE, false);
+        try (TestNodes nodes = TestNodes.replicated(
+                directory,
+                1,
+                "consensus.engine=" + engine,
+                "consensus.storage=wal",
+                "storage.wal.segment_bytes=" + SEGMENT_BYTES,
+                "kv.store=rocksdb",
+                "server.admin=local")) {
+            KvClientConfig config = new KvClientConfig(List.of(nodes.address(1)), TestNodes.PATIENCE, false);
             try (KvClient client = KvClient.create(config);
                     KvAdmin admin = KvAdmin.create(config)) {
                 for (int i = 0; i < 40; i++) {
@@ -117,7 +116,8 @@ class NodeTrialTest {
     private static List<Path> files(Path node) throws IOException {
         try (Stream<Path> all = Files.walk(node)) {
             return all.filter(Files::isRegularFile)
-                    .filter(file -> !NEVER_READ.matcher(file.getFileName().toString()).matches())
+                    .filter(file ->
+                            !NEVER_READ.matcher(file.getFileName().toString()).matches())
                     .sorted()
                     .toList();
         }
@@ -135,8 +135,7 @@ class NodeTrialTest {
     }
 
     private static void flip(Path file, long at) throws IOException {
-        try (FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer one = ByteBuffer.allocate(1);
             channel.read(one, at);
             channel.write(ByteBuffer.wrap(new byte[] {(byte) (one.get(0) ^ 0x11)}), at);
@@ -166,15 +165,13 @@ class NodeTrialTest {
     }
 
     private StorageReport report(Path log) {
-        return storages.inspect(
-                log,
-                new StorageReport.RecordVisitor() {
-                    @Override
-                    public void onEngine(String engine) {}
+        return storages.inspect(log, new StorageReport.RecordVisitor() {
+            @Override
+            public void onEngine(String engine) {}
 
-                    @Override
-                    public void onRecord(int g, long lsn, String file, long at, Bytes record) {}
-                });
+            @Override
+            public void onRecord(int g, long lsn, String file, long at, Bytes record) {}
+        });
     }
 
     private static Optional<String> problem(Runnable attempt) {
@@ -190,39 +187,29 @@ class NodeTrialTest {
     private Optional<String> start(Path node) {
         return problem(() -> {
             KvStoreProvider stores = KvStoreProvider.all().named("rocksdb");
-            StorageContext place =
-                    new StorageContext(
-                            new io.quorate.api.ClusterId("quorate"),
-                            NodeId.of(1),
-                            engine,
-                            node.resolve("consensus"),
-                            Settings.of(storages, Map.of("segment_bytes", SEGMENT_BYTES)));
+            StorageContext place = new StorageContext(
+                    new io.quorate.api.ClusterId("quorate"),
+                    NodeId.of(1),
+                    engine,
+                    node.resolve("consensus"),
+                    Settings.of(storages, Map.of("segment_bytes", SEGMENT_BYTES)));
             EngineProvider engines = Providers.engines().named(engine);
             try (Storage storage = storages.open(place);
-                    KvStore store =
-                            stores.open(
-                                    new KvStoreContext(
-                                            node.resolve("kv"),
-                                            KvLimits.DEFAULT,
-                                            false,
-                                            Settings.defaults(stores)));
-                    ConsensusEngine running =
-                            engines.create(
-                                    new EngineContext(
-                                            place.cluster(),
-                                            0,
-                                            0,
-                                            place.node(),
-                                            Membership.initial(
-                                                    List.of(
-                                                            Member.voter(NodeId.of(1), "a"),
-                                                            Member.voter(NodeId.of(2), "b"))),
-                                            new NoTransport(),
-                                            storage,
-                                            new KvStateMachine(new VersionedStore(store)),
-                                            EngineLimits.DEFAULT,
-                                            Settings.defaults(engines),
-                                            0))) {
+                    KvStore store = stores.open(new KvStoreContext(
+                            node.resolve("kv"), KvLimits.DEFAULT, false, Settings.defaults(stores)));
+                    ConsensusEngine running = engines.create(new EngineContext(
+                            place.cluster(),
+                            0,
+                            0,
+                            place.node(),
+                            Membership.initial(
+                                    List.of(Member.voter(NodeId.of(1), "a"), Member.voter(NodeId.of(2), "b"))),
+                            new NoTransport(),
+                            storage,
+                            new KvStateMachine(new VersionedStore(store)),
+                            EngineLimits.DEFAULT,
+                            Settings.defaults(engines),
+                            0))) {
                 assertThat(HistoryStore.idIn(storage)).isPresent();
                 store.verify();
                 running.start();

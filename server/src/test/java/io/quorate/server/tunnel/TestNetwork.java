@@ -18,10 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * The {@link Tunnels} of nodes 1 to 3 in virtual time, on a network that may lose, duplicate and
- * reorder.
- */
+/** The {@link Tunnels} of nodes 1 to 3 in virtual time, on a network that may lose, duplicate and reorder. */
 final class TestNetwork {
     final ManualScheduler time = new ManualScheduler(0);
     final Map<Integer, Tunnels> nodes = new HashMap<>();
@@ -57,10 +54,7 @@ final class TestNetwork {
         long boot = boots.merge(node, 1L, Long::sum);
         nodes.put(
                 node,
-                new Tunnels(
-                        new Wire(node, boot),
-                        (destination, tunnel) -> accept(node, destination, tunnel),
-                        time));
+                new Tunnels(new Wire(node, boot), (destination, tunnel) -> accept(node, destination, tunnel), time));
     }
 
     private Optional<String> accept(int node, ByteString destination, Tunnel tunnel) {
@@ -81,17 +75,11 @@ final class TestNetwork {
 
     End open(String name, BooleanSupplier isAbandoned, Integer... targets) {
         List<NodeId> ids = Stream.of(targets).map(NodeId::of).toList();
-        End end =
-                new End(
-                        1,
-                        name,
-                        nodes.get(1)
-                                .open(
-                                        new Tunnels.Route(
-                                                namespaceId,
-                                                ByteString.copyFromUtf8(name),
-                                                () -> ids,
-                                                isAbandoned)));
+        End end = new End(
+                1,
+                name,
+                nodes.get(1)
+                        .open(new Tunnels.Route(namespaceId, ByteString.copyFromUtf8(name), () -> ids, isAbandoned)));
         end.tunnel.start(end);
         return end;
     }
@@ -177,14 +165,10 @@ final class TestNetwork {
 
         @Override
         public void send(NodeId to, boolean isFromOpener, Bytes payload) {
-            if (boot != boots.get(self)
-                    || !isConnected(to)
-                    || silent.contains(self)
-                    || silent.contains(to.value())) {
+            if (boot != boots.get(self) || !isConnected(to) || silent.contains(self) || silent.contains(to.value())) {
                 return;
             }
-            Runnable delivery =
-                    () -> nodes.get(to.value()).receive(NodeId.of(self), isFromOpener, payload);
+            Runnable delivery = () -> nodes.get(to.value()).receive(NodeId.of(self), isFromOpener, payload);
             history.add(delivery);
             sentBytes += payload.size();
             int copies = isFaulty() ? 0 : isFaulty() ? 2 : 1;

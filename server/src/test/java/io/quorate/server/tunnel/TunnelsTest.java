@@ -2,10 +2,10 @@ package io.quorate.server.tunnel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.server.tunnel.TestNetwork.End;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,12 +24,10 @@ class TunnelsTest {
     void shortCallTakesOneRoundTripAndLeavesNothingRunning() {
         network.onAccept = end -> end.echoes = true;
         List<End> opened = new ArrayList<>();
-        Burst.run(() ->
-                List.of("a", "b")
-                        .forEach(name -> {
-                            opened.add(network.open(name, 2));
-                            opened.get(opened.size() - 1).tunnel.send(HELLO);
-                        }));
+        Burst.run(() -> List.of("a", "b").forEach(name -> {
+            opened.add(network.open(name, 2));
+            opened.get(opened.size() - 1).tunnel.send(HELLO);
+        }));
         network.time.advance(2);
 
         assertThat(opened).allSatisfy(end -> assertThat(end.messages).containsExactly(HELLO));
@@ -77,27 +75,19 @@ class TunnelsTest {
         }
         sent.keySet().forEach(end -> end.tunnel.setReading(true));
         faulty.time.advance(120_000);
-        sent.forEach((end, messages) ->
-                check(faulty, end, messages, isHarsh, "seed " + seed + ", " + end.name));
+        sent.forEach((end, messages) -> check(faulty, end, messages, isHarsh, "seed " + seed + ", " + end.name));
         return (int) sent.keySet().stream().filter(end -> end.failure.isEmpty()).count();
     }
 
-    private static void check(
-            TestNetwork network, End end, List<Bytes> sent, boolean mayFail, String what) {
-        List<End> others =
-                network.accepted.stream()
-                        .filter(other -> other.name.equals(end.name) && !other.messages.isEmpty())
-                        .toList();
+    private static void check(TestNetwork network, End end, List<Bytes> sent, boolean mayFail, String what) {
+        List<End> others = network.accepted.stream()
+                .filter(other -> other.name.equals(end.name) && !other.messages.isEmpty())
+                .toList();
         assertThat(others.size()).as(what).isLessThanOrEqualTo(1);
-        others.forEach(other ->
-                assertThat(other.messages.equals(sent.subList(0, other.messages.size())))
-                        .as(what)
-                        .isTrue());
-        assertThat(
-                        end.messages.equals(
-                                end.failure.isEmpty()
-                                        ? sent
-                                        : sent.subList(0, end.messages.size())))
+        others.forEach(other -> assertThat(other.messages.equals(sent.subList(0, other.messages.size())))
+                .as(what)
+                .isTrue());
+        assertThat(end.messages.equals(end.failure.isEmpty() ? sent : sent.subList(0, end.messages.size())))
                 .as(what)
                 .isTrue();
         if (end.failure.isPresent()) {
@@ -121,9 +111,7 @@ class TunnelsTest {
         old.forEach(Runnable::run);
         network.time.advance(1_000);
 
-        assertThat(network.accepted)
-                .hasSize(2)
-                .allMatch(end -> end.messages.equals(List.of(HELLO)));
+        assertThat(network.accepted).hasSize(2).allMatch(end -> end.messages.equals(List.of(HELLO)));
     }
 
     @Test
@@ -150,9 +138,7 @@ class TunnelsTest {
         network.refusing.remove(2);
         network.time.advance(2_000);
 
-        assertThat(network.accepted)
-                .singleElement()
-                .matches(other -> other.messages.equals(List.of(HELLO)));
+        assertThat(network.accepted).singleElement().matches(other -> other.messages.equals(List.of(HELLO)));
         assertThat(unlucky.failure.orElseThrow()).hasMessageContaining("node 3 refuses");
         assertThat(unlucky.isOutcomeUnknown()).isFalse();
     }
@@ -212,7 +198,9 @@ class TunnelsTest {
         assertThat(network.sentBytes).isLessThan(BatchSequence.WINDOW_BYTES + window.size());
 
         network.time.advance(1_000);
-        assertThat(network.accepted.stream().filter(end -> end.failure.isPresent()).count())
+        assertThat(network.accepted.stream()
+                        .filter(end -> end.failure.isPresent())
+                        .count())
                 .isBetween(10L, 20L);
 
         network.namespaceId++;

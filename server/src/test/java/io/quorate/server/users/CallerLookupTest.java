@@ -32,14 +32,11 @@ class CallerLookupTest {
 
     private Rights identify(@Nullable String token, @Nullable String subject) {
         return new CallerLookup(file, () -> new UserIndex(editor.table()), () -> NOW)
-                .identify(
-                        new Caller(
-                                Optional.empty(),
-                                Optional.ofNullable(subject)
-                                        .map(name ->
-                                                new CertificateOwner(
-                                                        new X500Principal(name), List.of())),
-                                Optional.ofNullable(token)));
+                .identify(new Caller(
+                        Optional.empty(),
+                        Optional.ofNullable(subject)
+                                .map(name -> new CertificateOwner(new X500Principal(name), List.of())),
+                        Optional.ofNullable(token)));
     }
 
     private static StoredUser.Builder withToken(String name, long untilMillis) {
@@ -63,8 +60,7 @@ class CallerLookupTest {
     @Test
     void eachLoadOfTheFileIsCountedAtOnce() {
         Users[] loaded = {UsersText.read("")};
-        CallerLookup callers =
-                new CallerLookup(Optional.of(() -> loaded[0]), () -> UserIndex.EMPTY, () -> NOW);
+        CallerLookup callers = new CallerLookup(Optional.of(() -> loaded[0]), () -> UserIndex.EMPTY, () -> NOW);
         long first = callers.fileLoads();
         assertThat(callers.fileLoads()).isEqualTo(first);
         loaded[0] = UsersText.read("");
@@ -86,11 +82,10 @@ class CallerLookupTest {
     @ParameterizedTest
     @ValueSource(strings = {"required", "file", "off", "password"})
     void eachWayToRequireALoginRefusesTheDefaultUser(String way) {
-        editor.put(
-                UserEditor.newDefaultUser()
-                        .setDisabled(way.equals("off"))
-                        .setAnyPassword(!way.equals("password"))
-                        .build());
+        editor.put(UserEditor.newDefaultUser()
+                .setDisabled(way.equals("off"))
+                .setAnyPassword(!way.equals("password"))
+                .build());
         editor.setLoginRequired(way.equals("required"));
         if (way.equals("file")) {
             file = Optional.of(() -> UsersText.read(""));

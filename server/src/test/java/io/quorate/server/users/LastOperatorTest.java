@@ -60,8 +60,7 @@ class LastOperatorTest {
         assertThat(allows(closedWith(admin(1_000)))).isFalse();
         assertThat(allows(closedWith(admin(0).clearSecrets()))).isFalse();
 
-        UserTable.Builder byCertificate =
-                closedWith(admin(0).clearSecrets().setByCertificate(true));
+        UserTable.Builder byCertificate = closedWith(admin(0).clearSecrets().setByCertificate(true));
         assertThat(allows(byCertificate)).isFalse();
         guard = new LastOperator(Optional.empty(), true, NOW);
         assertThat(allows(byCertificate)).isTrue();
@@ -91,27 +90,21 @@ class LastOperatorTest {
         assertThat(allows(UserTable.newBuilder())).isTrue();
         guard = new LastOperator(fileWith(Role.NODE, Optional.empty(), directory), false, NOW);
         assertThat(allows(UserTable.newBuilder())).isFalse();
-        guard =
-                new LastOperator(
-                        fileWith(
-                                Role.ADMIN,
-                                Optional.of(Instant.ofEpochSecond(1_000_000)),
-                                directory),
-                        false,
-                        NOW);
+        guard = new LastOperator(
+                fileWith(Role.ADMIN, Optional.of(Instant.ofEpochSecond(1_000_000)), directory), false, NOW);
         assertThat(allows(UserTable.newBuilder())).isFalse();
     }
 
-    private static Optional<Users> fileWith(Role role, Optional<Instant> until, Path directory)
-            throws IOException {
+    private static Optional<Users> fileWith(Role role, Optional<Instant> until, Path directory) throws IOException {
         String line = UsersText.line(TokenText.make("filed"), role, until);
-        return Optional.of(
-                UsersFile.open(Files.writeString(directory.resolve("users"), line)).get());
+        return Optional.of(UsersFile.open(Files.writeString(directory.resolve("users"), line))
+                .get());
     }
 
     @Test
     void aTableThatHadNoOperatorMayStillChange() {
         before = closedWith(admin(0).setConfined(true)).build();
-        assertThat(allows(before.toBuilder().addUsers(UserEditor.newUser("app")))).isTrue();
+        assertThat(allows(before.toBuilder().addUsers(UserEditor.newUser("app"))))
+                .isTrue();
     }
 }

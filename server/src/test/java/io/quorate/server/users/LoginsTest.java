@@ -25,33 +25,25 @@ class LoginsTest {
     private final ManualScheduler scheduler = new ManualScheduler(0);
     private final AtomicInteger hashes = new AtomicInteger();
     private UserIndex users = withPassword("right");
-    private final Logins logins =
-            new Logins(
-                    scheduler,
-                    (secrets, sha256, isTooLate) -> {
-                        hashes.incrementAndGet();
-                        return CompletableFuture.completedFuture(KvToken.of(sha256.toHex()));
-                    });
+    private final Logins logins = new Logins(scheduler, (secrets, sha256, isTooLate) -> {
+        hashes.incrementAndGet();
+        return CompletableFuture.completedFuture(KvToken.of(sha256.toHex()));
+    });
 
     private static UserIndex withPassword(String password) {
         KvToken token = KvToken.of(Passwords.sha256(Bytes.utf8(password)).toHex());
-        return new UserIndex(
-                UserTable.newBuilder()
-                        .addUsers(
-                                StoredUser.newBuilder()
-                                        .setName("shop")
-                                        .setSecrets(
-                                                Secrets.newBuilder()
-                                                        .addPasswords(Passwords.digest(token))))
-                        .build());
+        return new UserIndex(UserTable.newBuilder()
+                .addUsers(StoredUser.newBuilder()
+                        .setName("shop")
+                        .setSecrets(Secrets.newBuilder().addPasswords(Passwords.digest(token))))
+                .build());
     }
 
     private CompletableFuture<KvToken> logIn(String address, String user, String password) {
-        CompletableFuture<KvToken> result =
-                logins.check(
-                        Optional.of(com.google.common.net.InetAddresses.forString(address)),
-                        account("default", user),
-                        Bytes.utf8(password));
+        CompletableFuture<KvToken> result = logins.check(
+                Optional.of(com.google.common.net.InetAddresses.forString(address)),
+                account("default", user),
+                Bytes.utf8(password));
         scheduler.advance(0);
         return result;
     }
@@ -92,13 +84,10 @@ class LoginsTest {
     @Test
     void oneAddressHasOneHashAtATime() {
         List<CompletableFuture<KvToken>> running = new ArrayList<>();
-        Logins slow =
-                new Logins(
-                        scheduler,
-                        (secrets, sha256, isTooLate) -> {
-                            running.add(new CompletableFuture<>());
-                            return running.get(running.size() - 1);
-                        });
+        Logins slow = new Logins(scheduler, (secrets, sha256, isTooLate) -> {
+            running.add(new CompletableFuture<>());
+            return running.get(running.size() - 1);
+        });
         slow.check(Optional.empty(), account("default", "shop"), Bytes.EMPTY);
         slow.check(Optional.empty(), account("default", "other"), Bytes.EMPTY);
         scheduler.advance(0);
@@ -123,14 +112,11 @@ class LoginsTest {
     void namespacesTakeTurnsAtTheHash() {
         List<Bytes> hashed = new ArrayList<>();
         List<CompletableFuture<KvToken>> running = new ArrayList<>();
-        Logins slow =
-                new Logins(
-                        scheduler,
-                        (secrets, sha256, isTooLate) -> {
-                            hashed.add(sha256);
-                            running.add(new CompletableFuture<>());
-                            return running.get(running.size() - 1);
-                        });
+        Logins slow = new Logins(scheduler, (secrets, sha256, isTooLate) -> {
+            hashed.add(sha256);
+            running.add(new CompletableFuture<>());
+            return running.get(running.size() - 1);
+        });
         for (int i = 1; i <= 20; i++) {
             slow.check(
                     Optional.of(com.google.common.net.InetAddresses.fromInteger(i)),
@@ -140,9 +126,7 @@ class LoginsTest {
         slow.check(Optional.empty(), account("calm", "shop"), Bytes.utf8("calm"));
         scheduler.advance(0);
         running.get(0).complete(KvToken.of("wrong"));
-        assertThat(hashed)
-                .containsExactly(
-                        Passwords.sha256(Bytes.EMPTY), Passwords.sha256(Bytes.utf8("calm")));
+        assertThat(hashed).containsExactly(Passwords.sha256(Bytes.EMPTY), Passwords.sha256(Bytes.utf8("calm")));
     }
 
     private static String codeOf(CompletableFuture<KvToken> login) {
@@ -153,8 +137,9 @@ class LoginsTest {
 
     @Test
     void repeatedWrongPasswordIsOneGuess() {
-        List<CompletableFuture<KvToken>> stale =
-                Stream.generate(() -> logIn("10.0.0.1", "shop", "old")).limit(250).toList();
+        List<CompletableFuture<KvToken>> stale = Stream.generate(() -> logIn("10.0.0.1", "shop", "old"))
+                .limit(250)
+                .toList();
         CompletableFuture<KvToken> right = logIn("10.0.0.1", "shop", "right");
         scheduler.advance(Logins.FIRST_PAUSE_MILLIS);
 
@@ -167,10 +152,9 @@ class LoginsTest {
 
     @Test
     void fewGuessesWaitAndThePauseIsForgotten() {
-        List<CompletableFuture<KvToken>> guesses =
-                IntStream.range(0, 250)
-                        .mapToObj(i -> logIn("10.0.0.1", "shop", "guess" + i))
-                        .toList();
+        List<CompletableFuture<KvToken>> guesses = IntStream.range(0, 250)
+                .mapToObj(i -> logIn("10.0.0.1", "shop", "guess" + i))
+                .toList();
         scheduler.advance(1_000);
         assertThat(guesses).filteredOn(guess -> !guess.isDone()).hasSize(4);
 
@@ -191,22 +175,16 @@ class LoginsTest {
     @Test
     void manyAddressesShareTheHashOfOnePassword() {
         CompletableFuture<KvToken> running = new CompletableFuture<>();
-        Logins slow =
-                new Logins(
-                        scheduler,
-                        (secrets, sha256, isTooLate) -> {
-                            hashes.incrementAndGet();
-                            return running;
-                        });
-        List<CompletableFuture<KvToken>> all =
-                IntStream.range(0, 50)
-                        .mapToObj(i ->
-                                slow.check(
-                                        Optional.of(
-                                                com.google.common.net.InetAddresses.fromInteger(i)),
-                                        account("default", "shop"),
-                                        Bytes.utf8("right")))
-                        .toList();
+        Logins slow = new Logins(scheduler, (secrets, sha256, isTooLate) -> {
+            hashes.incrementAndGet();
+            return running;
+        });
+        List<CompletableFuture<KvToken>> all = IntStream.range(0, 50)
+                .mapToObj(i -> slow.check(
+                        Optional.of(com.google.common.net.InetAddresses.fromInteger(i)),
+                        account("default", "shop"),
+                        Bytes.utf8("right")))
+                .toList();
         scheduler.advance(0);
         running.complete(KvToken.of(Passwords.sha256(Bytes.utf8("right")).toHex()));
         scheduler.advance(0);

@@ -49,10 +49,7 @@ class NamespaceCallersTest {
 
     private NamespaceLookup lookup() {
         return new NamespaceLookup(
-                file,
-                () -> new UserIndex(ofDefault.table()),
-                () -> isInUse,
-                Set.of("shop", "john")::contains);
+                file, () -> new UserIndex(ofDefault.table()), () -> isInUse, Set.of("shop", "john")::contains);
     }
 
     /** Stores a user, and returns its token. */
@@ -79,11 +76,7 @@ class NamespaceCallersTest {
     private static String who(CallerLookup callers, KvCaller caller) {
         Rights rights = callers.identify(caller);
         return rights.role()
-                .map(role ->
-                        rights.user()
-                                + " "
-                                + role.word()
-                                + (rights.isOperator() ? " operator" : ""))
+                .map(role -> rights.user() + " " + role.word() + (rights.isOperator() ? " operator" : ""))
                 .orElse(REFUSED);
     }
 
@@ -114,8 +107,7 @@ class NamespaceCallersTest {
         ofDefault.setLoginRequired(true);
         for (String role : List.of("admin", "node", "monitor")) {
             String token = add(ofDefault, "ops", role);
-            for (KvCaller ops :
-                    List.of(showing(token), showing("shop." + token), certified("ops"))) {
+            for (KvCaller ops : List.of(showing(token), showing("shop." + token), certified("ops"))) {
                 assertThat(who(inShop(), ops)).isEqualTo("default.ops " + role + " operator");
             }
         }
@@ -199,11 +191,9 @@ class NamespaceCallersTest {
     @Test
     void userOfTheFileHasItsRoleOnlyInItsNamespace() {
         String token = TokenText.make("alice");
-        Users users =
-                UsersText.read(
-                        UsersText.line(token, Role.ADMIN, Optional.empty())
-                                        .replace(" token ", " namespace shop token ")
-                                + "\nbob admin namespace gone subject CN=bob");
+        Users users = UsersText.read(
+                UsersText.line(token, Role.ADMIN, Optional.empty()).replace(" token ", " namespace shop token ")
+                        + "\nbob admin namespace gone subject CN=bob");
         file = Optional.of(() -> users);
 
         assertThat(lookup().namespaceOf(showing(token))).isEqualTo("shop");
@@ -218,7 +208,9 @@ class NamespaceCallersTest {
         ofDefault.setLoginRequired(true);
         add(ofDefault, "ops", "admin");
         KvCaller cache = showing(add(ofDefault, "cache", "admin"));
-        ofDefault.put(ofDefault.user("cache").orElseThrow().toBuilder().setConfined(true).build());
+        ofDefault.put(ofDefault.user("cache").orElseThrow().toBuilder()
+                .setConfined(true)
+                .build());
         return cache;
     }
 
@@ -234,7 +226,11 @@ class NamespaceCallersTest {
 
         assertThat(who(inDefault(), cache)).isEqualTo("cache admin");
         assertThat(who(inShop(), cache)).isEqualTo(REFUSED);
-        assertThat(inDefault().finding(inDefault().identify(cache)).user().orElseThrow().role())
+        assertThat(inDefault()
+                        .finding(inDefault().identify(cache))
+                        .user()
+                        .orElseThrow()
+                        .role())
                 .isEqualTo(Role.WRITE);
         assertThat(List.of("ops", "cache", "removed"))
                 .filteredOn(user -> Confinement.holdsFor(user, ofDefault.table(), inDefault()))
@@ -244,12 +240,11 @@ class NamespaceCallersTest {
     @Test
     void confinedAdminGainsNothingByChangingUsers() {
         addConfinedAdmin();
-        UserTable changed =
-                confinedChange(users -> {
-                    add(users, "cache", "admin");
-                    add(users, "spy", "monitor");
-                    users.put(UserEditor.newUser("root").addPolicies("root").build());
-                });
+        UserTable changed = confinedChange(users -> {
+            add(users, "cache", "admin");
+            add(users, "spy", "monitor");
+            users.put(UserEditor.newUser("root").addPolicies("root").build());
+        });
 
         assertThat(changed.getUsersList())
                 .hasSize(4)
@@ -271,15 +266,17 @@ class NamespaceCallersTest {
     @Test
     void onlyAProvedOperatorChangesOperatorsOnceANamespaceRequiresALogin() {
         add(ofDefault, "ops", "admin");
-        ofDefault.put(UserEditor.newUser("cache").setRole("admin").setConfined(true).build());
-        ofDefault.put(UserEditor.newUser("door").setRole("admin").setAnyPassword(true).build());
-        List<Consumer<UserEditor>> entries =
-                List.of(
-                        users -> add(users, "guest", "admin"),
-                        users -> add(users, "guest", "node"),
-                        users -> add(users, "ops", "admin"),
-                        users -> add(users, "default", "admin"),
-                        users -> users.put(UserEditor.newUser("root").addPolicies("root").build()));
+        ofDefault.put(
+                UserEditor.newUser("cache").setRole("admin").setConfined(true).build());
+        ofDefault.put(
+                UserEditor.newUser("door").setRole("admin").setAnyPassword(true).build());
+        List<Consumer<UserEditor>> entries = List.of(
+                users -> add(users, "guest", "admin"),
+                users -> add(users, "guest", "node"),
+                users -> add(users, "ops", "admin"),
+                users -> add(users, "default", "admin"),
+                users ->
+                        users.put(UserEditor.newUser("root").addPolicies("root").build()));
         entries.forEach(entry -> changeAs("default", entry));
         anyRequiresLogin = true;
 

@@ -33,30 +33,28 @@ class NamespaceUsersTest {
     private static final KvCaller CALLER = KvCaller.ofPeer(null, null);
     private static final Requester WHO = new Requester("tester", "", "resp", "");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private static CompletableFuture<?> add(AccessControl access, String name, String password) {
-        return access.changeUsers(
-                        WHO,
-                        editor -> {
-                            StoredUser.Builder user = UserEditor.newUser(name).setRole("write");
-                            user.getSecretsBuilder()
-                                    .addPasswords(
-                                            Passwords.stored(
-                                                    user.getSecrets(), Bytes.utf8(password)));
-                            editor.put(user.build());
-                        })
+        return access.changeUsers(WHO, editor -> {
+                    StoredUser.Builder user = UserEditor.newUser(name).setRole("write");
+                    user.getSecretsBuilder().addPasswords(Passwords.stored(user.getSecrets(), Bytes.utf8(password)));
+                    editor.put(user.build());
+                })
                 .toCompletableFuture();
     }
 
     private static void requireLogin(UserEditor editor) {
-        editor.put(UserEditor.newUser("ops").setRole("admin").setAnyPassword(true).build());
+        editor.put(
+                UserEditor.newUser("ops").setRole("admin").setAnyPassword(true).build());
         editor.setLoginRequired(true);
     }
 
     private static String logIn(AccessControl access, String user, String password) {
-        KvToken token =
-                access.logIn(WHO, CALLER, user, Bytes.utf8(password)).toCompletableFuture().join();
+        KvToken token = access.logIn(WHO, CALLER, user, Bytes.utf8(password))
+                .toCompletableFuture()
+                .join();
         assertThat(token.secret()).startsWith("shop.");
         return access.identify(CALLER.withToken(Optional.of(token))).user();
     }
@@ -72,11 +70,10 @@ class NamespaceUsersTest {
             nodes.stop(3);
 
             AccessControl stuck = namespaces.replica(1, "stuck").gate().access();
-            CompletableFuture<?> last =
-                    Stream.generate(() -> add(stuck, "bob", "b"))
-                            .limit(100)
-                            .reduce((earlier, later) -> later)
-                            .orElseThrow();
+            CompletableFuture<?> last = Stream.generate(() -> add(stuck, "bob", "b"))
+                    .limit(100)
+                    .reduce((earlier, later) -> later)
+                    .orElseThrow();
             AccessControl shop = namespaces.replica(1, "shop").gate().access();
             add(shop, "alice", "a").join();
             add(shop, "default", "d").join();
@@ -95,17 +92,13 @@ class NamespaceUsersTest {
             nodes.stop(1);
             assertThat(last).isCompletedExceptionally();
             assertThat(Files.readAllLines(audit))
-                    .anyMatch(line ->
-                            line.contains("add user")
-                                    && line.matches(".*\"namespace\": ?\"shop\".*"));
+                    .anyMatch(line -> line.contains("add user") && line.matches(".*\"namespace\": ?\"shop\".*"));
         }
     }
 
     @Test
     void crashDoesNotOpenTheNamespacesOfAClosedCluster() throws IOException {
-        try (TestNodes nodes =
-                TestNodes.replicated(
-                        directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
+        try (TestNodes nodes = TestNodes.replicated(directory, 3, "consensus.engine=raft", "consensus.storage=wal")) {
             TestNamespaces namespaces = new TestNamespaces(nodes);
             namespaces.create("shop", "raft", 1);
             namespaces

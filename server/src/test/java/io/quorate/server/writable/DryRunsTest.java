@@ -25,29 +25,13 @@ class DryRunsTest {
     private static final long NOW = 1_800_000_000_000L;
 
     @Test
-    void failWhileARestoredStateIsSuspendedAndNameTheWayOut(@TempDir Path directory)
-            throws IOException {
+    void failWhileARestoredStateIsSuspendedAndNameTheWayOut(@TempDir Path directory) throws IOException {
         TestPeers peers = new TestPeers(directory);
         TestPeers.Peer first = peers.start(1, NOW);
         LeaderOfThree engine = new LeaderOfThree();
-        StateResumption resumption =
-                new StateResumption(
-                        first.config(),
-                        engine,
-                        SuspendedStore.create(),
-                        null,
-                        first.directory(),
-                        first.scheduler());
-        DryRuns dryRuns =
-                new DryRuns(
-                        first.config(),
-                        engine,
-                        null,
-                        null,
-                        resumption,
-                        null,
-                        null,
-                        first.directory());
+        StateResumption resumption = new StateResumption(
+                first.config(), engine, SuspendedStore.create(), null, first.directory(), first.scheduler());
+        DryRuns dryRuns = new DryRuns(first.config(), engine, null, null, resumption, null, null, first.directory());
         assertThatThrownBy(() -> run(dryRuns)).hasMessageContaining("has not chosen its versions");
 
         peers.start(2, NOW + 3_600_000);
@@ -66,8 +50,9 @@ class DryRunsTest {
     private static final class LeaderOfThree extends FakeEngine {
         @Override
         public EngineStatus status() {
-            List<Member> members =
-                    Stream.of(1, 2, 3).map(id -> Member.voter(NodeId.of(id), "n" + id)).toList();
+            List<Member> members = Stream.of(1, 2, 3)
+                    .map(id -> Member.voter(NodeId.of(id), "n" + id))
+                    .toList();
             return new EngineStatus(
                     NodeId.of(1),
                     name(),

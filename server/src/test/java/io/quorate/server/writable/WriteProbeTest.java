@@ -14,23 +14,21 @@ import org.junit.jupiter.api.Test;
 
 class WriteProbeTest {
 
-    private static final WriteObstacle SILENCE =
-            new WriteObstacle(WriteObstacle.Kind.FORWARDING, "no answer", "look");
+    private static final WriteObstacle SILENCE = new WriteObstacle(WriteObstacle.Kind.FORWARDING, "no answer", "look");
 
     private final ManualScheduler scheduler = new ManualScheduler(0);
     private final List<Optional<WriteObstacle>> verdicts = new ArrayList<>();
     private Optional<NodeId> leader = Optional.of(NodeId.of(1));
     private CompletableFuture<Optional<Finding>> result = passing();
     private int dryRuns;
-    private final WriteProbe probe =
-            new WriteProbe(
-                    () -> {
-                        dryRuns++;
-                        return result;
-                    },
-                    () -> leader,
-                    scheduler,
-                    () -> verdicts.add(this.probe.known()));
+    private final WriteProbe probe = new WriteProbe(
+            () -> {
+                dryRuns++;
+                return result;
+            },
+            () -> leader,
+            scheduler,
+            () -> verdicts.add(this.probe.known()));
 
     @BeforeEach
     void poll() {
@@ -64,8 +62,7 @@ class WriteProbeTest {
         result = passing();
         scheduler.advance(1_000);
 
-        assertThat(verdicts)
-                .containsExactly(Optional.empty(), Optional.of(SILENCE), Optional.empty());
+        assertThat(verdicts).containsExactly(Optional.empty(), Optional.of(SILENCE), Optional.empty());
     }
 
     @Test

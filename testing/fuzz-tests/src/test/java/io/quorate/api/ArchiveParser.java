@@ -28,8 +28,7 @@ public final class ArchiveParser {
 
     private static Bytes archiveOf(String name) {
         return Fields.write(out ->
-                new FileArchive()
-                        .export(1, Map.of(name, Scratch.file("original", Samples.VALUE)), out));
+                new FileArchive().export(1, Map.of(name, Scratch.file("original", Samples.VALUE)), out));
     }
 
     private static Path unpack(Bytes input) throws IOException {
@@ -45,8 +44,8 @@ public final class ArchiveParser {
     }
 
     /**
-     * Leaves at most one slash, after two dots, so that even a faulty parser stays in the scratch
-     * folder. In Java's modified UTF-8, a slash may also end with the byte AF.
+     * Leaves at most one slash, after two dots, so that even a faulty parser stays in the scratch folder. In Java's
+     * modified UTF-8, a slash may also end with the byte AF.
      */
     private static Bytes confined(Bytes input) {
         String text = new String(input.toByteArray(), ISO_8859_1).replace((char) 0xAF, '_');

@@ -9,23 +9,14 @@ import java.util.Map;
 class ClientPortFuzzTest extends CombinedTarget {
 
     ClientPortFuzzTest() {
-        super(
-                Map.of(
-                        'b', ClientPortParsers.batches(),
-                        'f', ClientPortParsers.feedRequests(),
-                        'a', SessionParsers.announcements()));
+        super(Map.of(
+                'b', ClientPortParsers.batches(),
+                'f', ClientPortParsers.feedRequests(),
+                'a', SessionParsers.announcements()));
     }
 
     @Override
     protected List<String> dictionary() {
-        return List.of(
-                "Members",
-                "Submit",
-                "Query",
-                "OpenSession",
-                "CloseSession",
-                "Probe",
-                "Acknowledge",
-                "inverse");
+        return List.of("Members", "Submit", "Query", "OpenSession", "CloseSession", "Probe", "Acknowledge", "inverse");
     }
 }

@@ -31,8 +31,7 @@ abstract class CombinedTarget extends FuzzTarget {
     @Override
     protected final boolean parse(byte[] input) throws Exception {
         Parser parser = input.length == 0 ? null : parsers.get((char) input[0]);
-        return parser != null
-                && parser.accepts(Bytes.wrap(Arrays.copyOfRange(input, 1, input.length)));
+        return parser != null && parser.accepts(Bytes.wrap(Arrays.copyOfRange(input, 1, input.length)));
     }
 
     @Test
@@ -40,14 +39,15 @@ abstract class CombinedTarget extends FuzzTarget {
         List<byte[]> inputs = new ArrayList<>();
         for (Map.Entry<Character, Parser> each : parsers.entrySet()) {
             Parser parser = each.getValue();
-            inputs.addAll(
-                    lettered(each.getKey(), Damage.to(parser.seeds().call(), parser.damagedMax())));
+            inputs.addAll(lettered(each.getKey(), Damage.to(parser.seeds().call(), parser.damagedMax())));
             inputs.addAll(lettered(each.getKey(), parser.extremes()));
         }
         new Replay(this).refusedOf(inputs);
     }
 
     private static List<byte[]> lettered(char letter, List<Bytes> inputs) {
-        return inputs.stream().map(input -> Parts.prefixed(letter, input).toByteArray()).toList();
+        return inputs.stream()
+                .map(input -> Parts.prefixed(letter, input).toByteArray())
+                .toList();
     }
 }

@@ -17,39 +17,30 @@ import java.util.Map;
 class CommandsFuzzTest extends CombinedTarget {
 
     CommandsFuzzTest() {
-        super(
-                Map.ofEntries(
-                        entry('k', KvParsers.commands()),
-                        entry('o', KvParsers.outcomes()),
-                        entry('d', KvParsers.deadlinePages()),
-                        entry('a', StateParsers.appliedCommands()),
-                        entry('l', StateParsers.wrappedCalls()),
-                        entry('m', StateParsers.mergedOutcomes()),
-                        entry('w', RequestParsers.writes()),
-                        entry('f', RequestParsers.faults()),
-                        entry('s', SessionParsers.commands()),
-                        entry('x', SessionParsers.contextCommands()),
-                        entry('u', SessionParsers.outcomes()),
-                        entry('e', GenerationParsers.seals()),
-                        entry('g', GrpcCallParsers.calls()),
-                        entry('G', GrpcCallParsers.answers()),
-                        entry('t', ThriftCallParsers.calls()),
-                        entry('T', ThriftCallParsers.results()),
-                        entry('F', ThriftCallParsers.frames()),
-                        entry('h', HeaderParsers.headers()),
-                        entry('r', HeaderParsers.recipients())));
+        super(Map.ofEntries(
+                entry('k', KvParsers.commands()),
+                entry('o', KvParsers.outcomes()),
+                entry('d', KvParsers.deadlinePages()),
+                entry('a', StateParsers.appliedCommands()),
+                entry('l', StateParsers.wrappedCalls()),
+                entry('m', StateParsers.mergedOutcomes()),
+                entry('w', RequestParsers.writes()),
+                entry('f', RequestParsers.faults()),
+                entry('s', SessionParsers.commands()),
+                entry('x', SessionParsers.contextCommands()),
+                entry('u', SessionParsers.outcomes()),
+                entry('e', GenerationParsers.seals()),
+                entry('g', GrpcCallParsers.calls()),
+                entry('G', GrpcCallParsers.answers()),
+                entry('t', ThriftCallParsers.calls()),
+                entry('T', ThriftCallParsers.results()),
+                entry('F', ThriftCallParsers.frames()),
+                entry('h', HeaderParsers.headers()),
+                entry('r', HeaderParsers.recipients())));
     }
 
     @Override
     protected List<String> dictionary() {
-        return List.of(
-                "default",
-                "ttl",
-                "put",
-                "left",
-                "limited-call",
-                "merged-batch-call",
-                "state-format",
-                "|~|");
+        return List.of("default", "ttl", "put", "left", "limited-call", "merged-batch-call", "state-format", "|~|");
     }
 }

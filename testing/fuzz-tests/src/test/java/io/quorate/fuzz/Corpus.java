@@ -17,8 +17,8 @@ import java.util.zip.GZIPOutputStream;
  * The kept inputs of a target.
  *
  * @param findings a folder with a file for each input that once broke the rule
- * @param covering a gzip file with the inputs that cover the code that searches have reached: their
- *     number, then each with its length
+ * @param covering a gzip file with the inputs that cover the code that searches have reached: their number, then each
+ *     with its length
  */
 record Corpus(Path findings, Path covering) {
 
@@ -33,9 +33,7 @@ record Corpus(Path findings, Path covering) {
         List<byte[]> inputs = filesIn(findings);
         if (Files.exists(covering)) {
             try (DataInputStream in =
-                    new DataInputStream(
-                            new BufferedInputStream(
-                                    new GZIPInputStream(Files.newInputStream(covering))))) {
+                    new DataInputStream(new BufferedInputStream(new GZIPInputStream(Files.newInputStream(covering))))) {
                 for (int left = in.readInt(); left > 0; left--) {
                     inputs.add(in.readNBytes(in.readInt()));
                 }
@@ -50,8 +48,7 @@ record Corpus(Path findings, Path covering) {
         // Similar neighbours compress better.
         inputs.sort(Arrays::compare);
         Files.createDirectories(ROOT);
-        try (DataOutputStream out =
-                new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(covering)))) {
+        try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(covering)))) {
             out.writeInt(inputs.size());
             for (byte[] input : inputs) {
                 out.writeInt(input.length);

@@ -7,9 +7,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Damages inputs at each offset, in the ways that a lost check of a length or a field number lets
- * through. The kept inputs cover such a check, but not always with a value that does harm without
- * it.
+ * Damages inputs at each offset, in the ways that a lost check of a length or a field number lets through. The kept
+ * inputs cover such a check, but not always with a value that does harm without it.
  */
 final class Damage {
 
@@ -49,12 +48,10 @@ final class Damage {
             case 0 -> head;
             case 1 -> head.concat(Parts.prefixed(input.get(at) + 1, tail));
             case 2 ->
-                    head.concat(Character.isDigit(input.get(at)) ? HUGE_DECIMAL : HUGE_VARINT)
-                            .concat(tail);
+                head.concat(Character.isDigit(input.get(at)) ? HUGE_DECIMAL : HUGE_VARINT)
+                        .concat(tail);
             case 3 -> head.concat(Parts.prefixed(input.get(at) + NEXT_FIELD, tail));
-            default ->
-                    head.concat(INTS.get(way - 4))
-                            .concat(tail.slice(Math.min(3, tail.size()), tail.size()));
+            default -> head.concat(INTS.get(way - 4)).concat(tail.slice(Math.min(3, tail.size()), tail.size()));
         };
     }
 }

@@ -23,14 +23,7 @@ public final class DirectTransport implements Transport {
                 .get(group)
                 .onEnvelope(
                         Channel.MESSAGES,
-                        new Envelope(
-                                Samples.CLUSTER,
-                                group,
-                                0,
-                                Samples.PEER,
-                                Samples.SELF,
-                                kind,
-                                payload));
+                        new Envelope(Samples.CLUSTER, group, 0, Samples.PEER, Samples.SELF, kind, payload));
     }
 
     public List<Envelope> sent() {

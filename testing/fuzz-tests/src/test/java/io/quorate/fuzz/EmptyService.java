@@ -12,14 +12,12 @@ import java.util.concurrent.CompletionStage;
 public final class EmptyService implements KvService {
 
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         return CompletableFuture.completedFuture(method.reply());
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         throw new AssertionError(method + " is not carried here");
     }
 }

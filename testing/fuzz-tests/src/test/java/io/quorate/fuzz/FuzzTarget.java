@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * A parser under test. The rule: every input gives a result or a clean refusal, within a cap on
- * time and memory. Each build replays the seeds and the {@link Corpus}; with {@code
- * quorate.fuzz.seconds}, Jazzer {@link Search searches} on from them.
+ * A parser under test. The rule: every input gives a result or a clean refusal, within a cap on time and memory. Each
+ * build replays the seeds and the {@link Corpus}; with {@code quorate.fuzz.seconds}, Jazzer {@link Search searches} on
+ * from them.
  */
 @Tag("slow")
 public abstract class FuzzTarget {
@@ -55,7 +55,9 @@ public abstract class FuzzTarget {
     final void seedsGiveResults() throws Exception {
         List<byte[]> seeds = seeds();
         assertThat(seeds).isNotEmpty();
-        assertThat(new Replay(this).refusedOf(seeds)).as("refused seeds, in Base64").isEmpty();
+        assertThat(new Replay(this).refusedOf(seeds))
+                .as("refused seeds, in Base64")
+                .isEmpty();
     }
 
     @Test
@@ -82,9 +84,7 @@ public abstract class FuzzTarget {
             // The first input to reach some code also pays for loading its classes.
             cost = measure(input);
             assertThat(cost.bytes).as("allocated bytes").isLessThanOrEqualTo(allocatedBytesMax());
-            assertThat(Duration.ofNanos(cost.nanos))
-                    .as("processor time")
-                    .isLessThanOrEqualTo(timeMax());
+            assertThat(Duration.ofNanos(cost.nanos)).as("processor time").isLessThanOrEqualTo(timeMax());
         }
         return cost.hasResult;
     }
@@ -96,8 +96,6 @@ public abstract class FuzzTarget {
         long nanos = THREADS.getCurrentThreadCpuTime();
         boolean hasResult = parse(input.clone());
         return new Cost(
-                hasResult,
-                THREADS.getCurrentThreadAllocatedBytes() - bytes,
-                THREADS.getCurrentThreadCpuTime() - nanos);
+                hasResult, THREADS.getCurrentThreadAllocatedBytes() - bytes, THREADS.getCurrentThreadCpuTime() - nanos);
     }
 }

@@ -50,28 +50,23 @@ class HarnessTest {
 
     @Test
     void anEndlessLoopFailsTheReplay() {
-        FuzzTarget impatient =
-                new Faulty() {
-                    @Override
-                    protected Duration timeMax() {
-                        return Duration.ofMillis(50);
-                    }
-                };
+        FuzzTarget impatient = new Faulty() {
+            @Override
+            protected Duration timeMax() {
+                return Duration.ofMillis(50);
+            }
+        };
         assertThatThrownBy(() -> new Replay(impatient).refusedOf(List.of(input(LOOPS))))
                 .cause()
                 .hasMessage("the parser does not end");
     }
 
     @Test
-    void aTimeoutOfJazzerIsAFindingOnlyIfTheInputBreaksTheRuleAgain(@TempDir Path folder)
-            throws Exception {
+    void aTimeoutOfJazzerIsAFindingOnlyIfTheInputBreaksTheRuleAgain(@TempDir Path folder) throws Exception {
         List<Map<String, String>> reported = new ArrayList<>();
         Search search = new Search(new Faulty(), 1, reported::add);
         Path input = folder.resolve("timeout-1");
-        Path log =
-                Files.writeString(
-                        folder.resolve("log"),
-                        "#10\tINITED\n#25\tNEW\nTest unit written to " + input);
+        Path log = Files.writeString(folder.resolve("log"), "#10\tINITED\n#25\tNEW\nTest unit written to " + input);
 
         Files.write(input, input(0));
         search.judge(70, log);
@@ -119,7 +114,8 @@ class HarnessTest {
         protected boolean parse(byte[] input) {
             return switch (ByteBuffer.wrap(input).getInt()) {
                 case REFUSES -> false;
-                case ALLOCATES -> ByteBuffer.allocate((int) allocatedBytesMax() + 1).hasArray();
+                case ALLOCATES ->
+                    ByteBuffer.allocate((int) allocatedBytesMax() + 1).hasArray();
                 case RECURSES -> !parse(input);
                 case LOOPS -> spinsUntilInterrupted();
                 default -> super.parse(input);

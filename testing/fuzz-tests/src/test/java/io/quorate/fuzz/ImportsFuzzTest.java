@@ -9,11 +9,10 @@ import org.junit.jupiter.api.Test;
 class ImportsFuzzTest extends CombinedTarget {
 
     ImportsFuzzTest() {
-        super(
-                Map.of(
-                        'e', ImportParsers.exports(),
-                        't', ImportParsers.transactions(),
-                        'w', ImportParsers.words()));
+        super(Map.of(
+                'e', ImportParsers.exports(),
+                't', ImportParsers.transactions(),
+                'w', ImportParsers.words()));
     }
 
     @Override

@@ -17,19 +17,18 @@ import java.util.Map;
 class LogFuzzTest extends CombinedTarget {
 
     LogFuzzTest() {
-        super(
-                Map.ofEntries(
-                        entry('w', WalParser.storages()),
-                        entry('r', RaftRecordParsers.logs()),
-                        entry('R', RaftRecordParsers.snapshotHeaders()),
-                        entry('p', PaxosRecordParsers.logs()),
-                        entry('P', PaxosRecordParsers.configurations()),
-                        entry('b', HostParsers.knownBoots()),
-                        entry('h', HistoryParsers.records()),
-                        entry('g', GenerationParsers.chains()),
-                        entry('c', NodeParsers.catalogs()),
-                        entry('i', NodeParsers.roles()),
-                        entry('d', DigestParsers.divergenceMarks())));
+        super(Map.ofEntries(
+                entry('w', WalParser.storages()),
+                entry('r', RaftRecordParsers.logs()),
+                entry('R', RaftRecordParsers.snapshotHeaders()),
+                entry('p', PaxosRecordParsers.logs()),
+                entry('P', PaxosRecordParsers.configurations()),
+                entry('b', HostParsers.knownBoots()),
+                entry('h', HistoryParsers.records()),
+                entry('g', GenerationParsers.chains()),
+                entry('c', NodeParsers.catalogs()),
+                entry('i', NodeParsers.roles()),
+                entry('d', DigestParsers.divergenceMarks())));
     }
 
     @Override

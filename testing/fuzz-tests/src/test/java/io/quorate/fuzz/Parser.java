@@ -30,8 +30,7 @@ public record Parser(
 
     /** A parser that refuses with an {@link IllegalArgumentException}. */
     public static Parser of(Callable<List<Bytes>> seeds, Decoder<?> decoder) {
-        return new Parser(
-                seeds, decoder, List.of(IllegalArgumentException.class), List.of(), 4_000);
+        return new Parser(seeds, decoder, List.of(IllegalArgumentException.class), List.of(), 4_000);
     }
 
     /** A parser whose seeds are these values, and whose results must survive their encoding. */
@@ -102,8 +101,7 @@ public record Parser(
             decoder.decode(input);
             return true;
         } catch (Exception failure) {
-            if (refusals.stream().noneMatch(type -> type.isInstance(failure))
-                    || isAccident(failure)) {
+            if (refusals.stream().noneMatch(type -> type.isInstance(failure)) || isAccident(failure)) {
                 throw failure;
             }
             return false;

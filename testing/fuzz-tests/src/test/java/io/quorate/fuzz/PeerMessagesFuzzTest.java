@@ -25,32 +25,31 @@ import java.util.Map;
 class PeerMessagesFuzzTest extends CombinedTarget {
 
     PeerMessagesFuzzTest() {
-        super(
-                Map.ofEntries(
-                        entry('r', RaftMessageParsers.messages()),
-                        entry('e', RaftRecordParsers.sentEntries()),
-                        entry('p', PaxosMessageParsers.messages()),
-                        entry('m', MockParsers.messages()),
-                        entry('g', GrpcPeerParsers.batches()),
-                        entry('G', GrpcPeerParsers.greetings()),
-                        entry('t', ThriftPeerParsers.frames()),
-                        entry('T', ThriftPeerParsers.greetings()),
-                        entry('h', HostParsers.messages()),
-                        entry('H', HistoryParsers.hellos()),
-                        entry('2', ChangeParsers.notes()),
-                        entry('c', GenerationParsers.controlMessages()),
-                        entry('j', GenerationParsers.joinPoints()),
-                        entry('J', RejoinParsers.messages()),
-                        entry('n', NodeParsers.messages()),
-                        entry('N', NodeParsers.frames()),
-                        entry('b', NodeParsers.bundles()),
-                        entry('R', RepairParsers.messages()),
-                        entry('d', DigestParsers.messages()),
-                        entry('o', OperationParsers.operations()),
-                        entry('C', CallParsers.calls()),
-                        entry('f', CallParsers.forwardedItems()),
-                        entry('F', ServerPeerParsers.forwardedCalls()),
-                        entry('u', ServerPeerParsers.relayedBatches()),
-                        entry('i', ServerPeerParsers.nodeInfos())));
+        super(Map.ofEntries(
+                entry('r', RaftMessageParsers.messages()),
+                entry('e', RaftRecordParsers.sentEntries()),
+                entry('p', PaxosMessageParsers.messages()),
+                entry('m', MockParsers.messages()),
+                entry('g', GrpcPeerParsers.batches()),
+                entry('G', GrpcPeerParsers.greetings()),
+                entry('t', ThriftPeerParsers.frames()),
+                entry('T', ThriftPeerParsers.greetings()),
+                entry('h', HostParsers.messages()),
+                entry('H', HistoryParsers.hellos()),
+                entry('2', ChangeParsers.notes()),
+                entry('c', GenerationParsers.controlMessages()),
+                entry('j', GenerationParsers.joinPoints()),
+                entry('J', RejoinParsers.messages()),
+                entry('n', NodeParsers.messages()),
+                entry('N', NodeParsers.frames()),
+                entry('b', NodeParsers.bundles()),
+                entry('R', RepairParsers.messages()),
+                entry('d', DigestParsers.messages()),
+                entry('o', OperationParsers.operations()),
+                entry('C', CallParsers.calls()),
+                entry('f', CallParsers.forwardedItems()),
+                entry('F', ServerPeerParsers.forwardedCalls()),
+                entry('u', ServerPeerParsers.relayedBatches()),
+                entry('i', ServerPeerParsers.nodeInfos())));
     }
 }

@@ -48,17 +48,15 @@ public final class Samples {
     }
 
     public static Greeting greeting() {
-        return new Greeting(
-                new Handshake(CLUSTER, PEER, ID, "raft", 1, 1024), Optional.of(SELF), 500);
+        return new Greeting(new Handshake(CLUSTER, PEER, ID, "raft", 1, 1024), Optional.of(SELF), 500);
     }
 
     /** Messages of a type with all fields set, one for each choice of its {@code oneof}s. */
     public static List<Message> messagesLike(Message type) {
-        int choices =
-                type.getDescriptorForType().getOneofs().stream()
-                        .mapToInt(OneofDescriptor::getFieldCount)
-                        .max()
-                        .orElse(1);
+        int choices = type.getDescriptorForType().getOneofs().stream()
+                .mapToInt(OneofDescriptor::getFieldCount)
+                .max()
+                .orElse(1);
         return IntStream.range(0, choices)
                 .mapToObj(choice -> filled(type.newBuilderForType(), choice, 3))
                 .toList();
@@ -82,8 +80,7 @@ public final class Samples {
         return message.build();
     }
 
-    private static Object valueOf(
-            Message.Builder message, FieldDescriptor field, int choice, int depth) {
+    private static Object valueOf(Message.Builder message, FieldDescriptor field, int choice, int depth) {
         return switch (field.getJavaType()) {
             case BOOLEAN -> true;
             case INT -> 1;

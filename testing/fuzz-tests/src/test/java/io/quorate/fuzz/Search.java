@@ -20,38 +20,35 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.TestReporter;
 
 /**
- * Jazzer's search for inputs that break a target's rule, in a JVM of its own. It works in {@code
- * target/fuzz}, where a later search goes on. With {@code -Dquorate.regenerate=true}, it then
- * replaces the target's covering inputs.
+ * Jazzer's search for inputs that break a target's rule, in a JVM of its own. It works in {@code target/fuzz}, where a
+ * later search goes on. With {@code -Dquorate.regenerate=true}, it then replaces the target's covering inputs.
  */
 final class Search {
 
     private static final Pattern FINDING = Pattern.compile("Test unit written to (.*)");
     private static final Pattern KNOWN = Pattern.compile("(?m)^#(\\d+)\\s+INITED");
-    private static final Pattern TRIED =
-            Pattern.compile("(?m)^(?:#|stat::number_of_executed_units: +)(\\d+)");
+    private static final Pattern TRIED = Pattern.compile("(?m)^(?:#|stat::number_of_executed_units: +)(\\d+)");
 
     /**
-     * Jazzer's detectors of faults that need a library which Quorate lacks, or reflection, or
-     * {@code Unsafe}. Those of path traversal, connections, commands and regular expressions stay.
+     * Jazzer's detectors of faults that need a library which Quorate lacks, or reflection, or {@code Unsafe}. Those of
+     * path traversal, connections, commands and regular expressions stay.
      */
-    private static final String UNUSED_SANITIZERS =
-            Stream.of(
-                            "ClojureLangHooks",
-                            "Deserialization",
-                            "ExpressionLanguageInjection",
-                            "LdapInjection",
-                            "NamingContextLookup",
-                            "ReflectiveCall",
-                            "RegexRoadblocks",
-                            "ScriptEngineInjection",
-                            "SqlInjection",
-                            "TemplateInjection",
-                            "UnsafeSanitizer",
-                            "XPathInjection",
-                            "XmlParserSsrfGuidance")
-                    .map(name -> "com.code_intelligence.jazzer.sanitizers." + name)
-                    .collect(joining(File.pathSeparator));
+    private static final String UNUSED_SANITIZERS = Stream.of(
+                    "ClojureLangHooks",
+                    "Deserialization",
+                    "ExpressionLanguageInjection",
+                    "LdapInjection",
+                    "NamingContextLookup",
+                    "ReflectiveCall",
+                    "RegexRoadblocks",
+                    "ScriptEngineInjection",
+                    "SqlInjection",
+                    "TemplateInjection",
+                    "UnsafeSanitizer",
+                    "XPathInjection",
+                    "XmlParserSsrfGuidance")
+            .map(name -> "com.code_intelligence.jazzer.sanitizers." + name)
+            .collect(joining(File.pathSeparator));
 
     /** In a shorter search, the optimizing compiler costs more than it gains. */
     private static final int SECONDS_WORTH_OPTIMIZING = 300;
@@ -81,14 +78,12 @@ final class Search {
         }
         // libFuzzer cuts what is longer, seeds too.
         String lengthMax = "-max_len=" + longest;
-        List<String> options =
-                new ArrayList<>(
-                        List.of(
-                                "--keep_going=" + findingsMax,
-                                "-max_total_time=" + seconds,
-                                "-print_final_stats=1",
-                                lengthMax,
-                                inputs.toString()));
+        List<String> options = new ArrayList<>(List.of(
+                "--keep_going=" + findingsMax,
+                "-max_total_time=" + seconds,
+                "-print_final_stats=1",
+                lengthMax,
+                inputs.toString()));
         if (!target.dictionary().isEmpty()) {
             options.add("-dict=" + writeDictionary());
         }
@@ -98,12 +93,7 @@ final class Search {
             jazzer(
                     "merge.log",
                     false,
-                    List.of(
-                            "-merge=1",
-                            "-use_counters=0",
-                            lengthMax,
-                            covering.toString(),
-                            inputs.toString()));
+                    List.of("-merge=1", "-use_counters=0", lengthMax, covering.toString(), inputs.toString()));
             corpus.keep(covering);
         }
     }
@@ -131,31 +121,31 @@ final class Search {
     private void jazzer(String logName, boolean optimizes, List<String> options)
             throws IOException, InterruptedException {
         Path log = folder.resolve(logName);
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-ea",
-                        "-Xmx512m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=" + (optimizes ? 4 : 1),
-                        "-XX:-OmitStackTraceInFastThrow",
-                        "com.code_intelligence.jazzer.Jazzer",
-                        "--target_class=" + JazzerEntry.class.getName(),
-                        "--target_args=" + target.getClass().getName(),
-                        "--instrumentation_includes=io.quorate.**",
-                        "--custom_hook_includes=io.quorate.**",
-                        "--disabled_hooks=" + UNUSED_SANITIZERS,
-                        "--reproducer_path=" + folder,
-                        "-artifact_prefix=" + folder + "/",
-                        // The heap has its own limit; the process also holds the JVM's memory.
-                        "-rss_limit_mb=0",
-                        // These two count wall time, pauses and instrumentation included.
-                        "-timeout=120",
-                        "-report_slow_units=1000");
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-ea",
+                "-Xmx512m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=" + (optimizes ? 4 : 1),
+                "-XX:-OmitStackTraceInFastThrow",
+                "com.code_intelligence.jazzer.Jazzer",
+                "--target_class=" + JazzerEntry.class.getName(),
+                "--target_args=" + target.getClass().getName(),
+                "--instrumentation_includes=io.quorate.**",
+                "--custom_hook_includes=io.quorate.**",
+                "--disabled_hooks=" + UNUSED_SANITIZERS,
+                "--reproducer_path=" + folder,
+                "-artifact_prefix=" + folder + "/",
+                // The heap has its own limit; the process also holds the JVM's memory.
+                "-rss_limit_mb=0",
+                // These two count wall time, pauses and instrumentation included.
+                "-timeout=120",
+                "-report_slow_units=1000");
         builder.command().addAll(options);
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-        Process jazzer =
-                builder.redirectErrorStream(true).redirectOutput(Redirect.to(log.toFile())).start();
+        Process jazzer = builder.redirectErrorStream(true)
+                .redirectOutput(Redirect.to(log.toFile()))
+                .start();
         try {
             judge(jazzer.waitFor(), log);
         } finally {
@@ -168,11 +158,9 @@ final class Search {
         String output = Files.readString(log, ISO_8859_1);
         long tried = highest(TRIED, output) - highest(KNOWN, output);
         reporter.publishEntry(Soak.FUZZ_TRIED, Long.toString(tried));
-        List<String> faults =
-                new ArrayList<>(
-                        output.lines()
-                                .filter(line -> line.startsWith("== Java Exception"))
-                                .toList());
+        List<String> faults = new ArrayList<>(output.lines()
+                .filter(line -> line.startsWith("== Java Exception"))
+                .toList());
         boolean hasMetAPause = false;
         for (MatchResult written : FINDING.matcher(output).results().toList()) {
             Path input = Path.of(written.group(1));

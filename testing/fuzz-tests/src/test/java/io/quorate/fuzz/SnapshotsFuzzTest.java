@@ -14,21 +14,20 @@ import java.util.Map;
 class SnapshotsFuzzTest extends CombinedTarget {
 
     SnapshotsFuzzTest() {
-        super(
-                Map.ofEntries(
-                        Map.entry('f', SnapshotFileParser.files()),
-                        Map.entry('s', SessionParsers.snapshots()),
-                        Map.entry('k', KvParsers.snapshots()),
-                        Map.entry('r', StateParsers.restoredRows()),
-                        Map.entry('h', StateParsers.historyRecords()),
-                        Map.entry('p', StateParsers.historyPacks()),
-                        Map.entry('m', StateParsers.metadata()),
-                        Map.entry('b', BackupParsers.files()),
-                        Map.entry('c', BackupParsers.statesWithCommands()),
-                        Map.entry('a', ArchiveParser.archives()),
-                        Map.entry('i', ObjectParsers.indexes()),
-                        Map.entry('l', ObjectParsers.logObjects()),
-                        Map.entry('n', ObjectParsers.names())));
+        super(Map.ofEntries(
+                Map.entry('f', SnapshotFileParser.files()),
+                Map.entry('s', SessionParsers.snapshots()),
+                Map.entry('k', KvParsers.snapshots()),
+                Map.entry('r', StateParsers.restoredRows()),
+                Map.entry('h', StateParsers.historyRecords()),
+                Map.entry('p', StateParsers.historyPacks()),
+                Map.entry('m', StateParsers.metadata()),
+                Map.entry('b', BackupParsers.files()),
+                Map.entry('c', BackupParsers.statesWithCommands()),
+                Map.entry('a', ArchiveParser.archives()),
+                Map.entry('i', ObjectParsers.indexes()),
+                Map.entry('l', ObjectParsers.logObjects()),
+                Map.entry('n', ObjectParsers.names())));
     }
 
     @Override

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces each value in JSON, TOML or RESP by a negative one, and by one of each other type. The
- * syntax stays whole, so unlike most {@link Damage} these inputs reach the code that uses a value.
+ * Replaces each value in JSON, TOML or RESP by a negative one, and by one of each other type. The syntax stays whole,
+ * so unlike most {@link Damage} these inputs reach the code that uses a value.
  */
 public final class WrongValues {
 

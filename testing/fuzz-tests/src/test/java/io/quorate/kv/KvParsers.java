@@ -35,19 +35,14 @@ public final class KvParsers {
         for (KvCommand.Action action : actions()) {
             seeds.add(KvCommandCodec.encode(new KvCommand(action, Optional.empty(), 5)));
         }
-        seeds.add(
-                KvCommandCodec.encode(
-                        new KvCommand(
-                                new KvCommand.Tick(), Optional.of(new SessionCall(1, 2, 1)), 5)));
-        return Parser.of(
-                () -> seeds,
-                input -> {
-                    KvCommand command = KvCommandCodec.decode(input);
-                    if (!Parser.unrefused(() -> KvCommandCodec.encode(command)).equals(input)) {
-                        throw new AssertionError(command + " has two encodings");
-                    }
-                    return command;
-                });
+        seeds.add(KvCommandCodec.encode(new KvCommand(new KvCommand.Tick(), Optional.of(new SessionCall(1, 2, 1)), 5)));
+        return Parser.of(() -> seeds, input -> {
+            KvCommand command = KvCommandCodec.decode(input);
+            if (!Parser.unrefused(() -> KvCommandCodec.encode(command)).equals(input)) {
+                throw new AssertionError(command + " has two encodings");
+            }
+            return command;
+        });
     }
 
     /** One of each kind, in an order in which they succeed. */
@@ -57,17 +52,16 @@ public final class KvParsers {
                 new KvCommand.OpenSession(1000),
                 new KvCommand.Write(new KvOperation.CreateColumnFamily("f")),
                 new KvCommand.Write(new KvOperation.Put(FAMILY, KEY, VALUE)),
-                new KvCommand.Commit(
-                        new Transaction(
-                                OptionalLong.of(3),
-                                List.of(KeyRange.point(FAMILY, KEY)),
-                                List.of(KeyRange.all("f")),
-                                List.of(
-                                        new Mutation.Put("f", KEY, VALUE),
-                                        new Mutation.Delete(FAMILY, VALUE),
-                                        new Mutation.DeleteRange("f", KEY, Optional.of(VALUE)),
-                                        new Mutation.PutStampedKey("f", stamped, VALUE),
-                                        new Mutation.PutStampedValue("f", KEY, stamped)))),
+                new KvCommand.Commit(new Transaction(
+                        OptionalLong.of(3),
+                        List.of(KeyRange.point(FAMILY, KEY)),
+                        List.of(KeyRange.all("f")),
+                        List.of(
+                                new Mutation.Put("f", KEY, VALUE),
+                                new Mutation.Delete(FAMILY, VALUE),
+                                new Mutation.DeleteRange("f", KEY, Optional.of(VALUE)),
+                                new Mutation.PutStampedKey("f", stamped, VALUE),
+                                new Mutation.PutStampedValue("f", KEY, stamped)))),
                 new KvCommand.Run(
                         TimeToLive.ID,
                         TimeToLive.put(FAMILY, VALUE, KEY, 20).arguments(),
@@ -80,8 +74,7 @@ public final class KvParsers {
     }
 
     public static Parser outcomes() {
-        List<KvOutcome> outcomes =
-                new ArrayList<>(List.of(new KvOutcome.Done(1), new KvOutcome.Replied(1, VALUE)));
+        List<KvOutcome> outcomes = new ArrayList<>(List.of(new KvOutcome.Done(1), new KvOutcome.Replied(1, VALUE)));
         Stream.of(
                         new KvError.UnknownColumnFamily("f"),
                         new KvError.ColumnFamilyExists("f"),
@@ -102,24 +95,18 @@ public final class KvParsers {
         return Parser.ofCodec(
                 DeadlineQueries.Page::decode,
                 DeadlineQueries.Page::encode,
-                List.of(
-                        new DeadlineQueries.Page(
-                                4, true, List.of(new DeadlineQueries.Entry("f", KEY, 9)))));
+                List.of(new DeadlineQueries.Page(4, true, List.of(new DeadlineQueries.Entry("f", KEY, 9)))));
     }
 
     /** The first byte says whether the checksum is repaired. */
     public static Parser snapshots() {
         List<Bytes> rows = Parts.texts("f" + FAMILY, "ka", "v1", "kb", "v", "fother", "kc", "v2");
         return Parser.of(
-                        () ->
-                                List.of(
-                                        Parts.prefixed(0, snapshotOf(POSITION, rows)),
-                                        Parts.prefixed(1, snapshotOf(POSITION, rows))),
+                        () -> List.of(
+                                Parts.prefixed(0, snapshotOf(POSITION, rows)),
+                                Parts.prefixed(1, snapshotOf(POSITION, rows))),
                         input -> {
-                            Bytes snapshot =
-                                    Parts.kind(input) == 0
-                                            ? Parts.body(input)
-                                            : repaired(Parts.body(input));
+                            Bytes snapshot = Parts.kind(input) == 0 ? Parts.body(input) : repaired(Parts.body(input));
                             List<Bytes> read = rowsOf(POSITION, snapshot);
                             if (!Parser.unrefused(() -> snapshotOf(POSITION, read))
                                     .equals(snapshot)) {
@@ -135,27 +122,21 @@ public final class KvParsers {
         return checked.concat(Fields.write(out -> out.writeInt(Checksums.of(checked))));
     }
 
-    /**
-     * A snapshot as rows: {@code f} and a column family, {@code k} and a key, {@code v} and a
-     * value.
-     */
+    /** A snapshot as rows: {@code f} and a column family, {@code k} and a key, {@code v} and a value. */
     public static List<Bytes> rowsOf(long position, Bytes snapshot) throws IOException {
         List<Bytes> rows = new ArrayList<>();
-        KvSnapshotFormat.read(
-                position,
-                Parts.stream(snapshot),
-                new KvContents.Visitor() {
-                    @Override
-                    public void columnFamily(String name) {
-                        rows.add(Bytes.utf8("f" + name));
-                    }
+        KvSnapshotFormat.read(position, Parts.stream(snapshot), new KvContents.Visitor() {
+            @Override
+            public void columnFamily(String name) {
+                rows.add(Bytes.utf8("f" + name));
+            }
 
-                    @Override
-                    public void entry(Bytes key, Bytes value) {
-                        rows.add(Parts.prefixed('k', key));
-                        rows.add(Parts.prefixed('v', value));
-                    }
-                });
+            @Override
+            public void entry(Bytes key, Bytes value) {
+                rows.add(Parts.prefixed('k', key));
+                rows.add(Parts.prefixed('v', value));
+            }
+        });
         return rows;
     }
 

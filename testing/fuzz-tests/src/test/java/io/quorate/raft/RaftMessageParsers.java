@@ -21,8 +21,7 @@ public final class RaftMessageParsers {
                                 new RaftMessage.PreVoteReply(3, true),
                                 new RaftMessage.RequestVote(3, 2, 1, true),
                                 new RaftMessage.RequestVoteReply(3, true),
-                                new RaftMessage.AppendEntries(
-                                        3, 0, 0, 1, RaftRecordParsers.entries(), 4, 5),
+                                new RaftMessage.AppendEntries(3, 0, 0, 1, RaftRecordParsers.entries(), 4, 5),
                                 new RaftMessage.AppendEntries(3, 2, 1, 1, List.of(), 4, 5),
                                 new RaftMessage.AppendEntriesReply(3, true, 1, 2, 3, 4, 5, 6, 7, 8),
                                 new RaftMessage.InstallSnapshot(3, 2, 1),

@@ -33,7 +33,8 @@ public final class QueuedEngine implements ConsensusEngine {
         CompletableFuture<ProposalResult> outcome = new CompletableFuture<>();
         requests.execute(() -> {
             position++;
-            Bytes result = state.apply(List.of(new Decision(position, 1, command))).get(0);
+            Bytes result =
+                    state.apply(List.of(new Decision(position, 1, command))).get(0);
             outcome.complete(new ProposalResult.Decided(position, 1, result));
         });
         return outcome;
@@ -42,12 +43,10 @@ public final class QueuedEngine implements ConsensusEngine {
     @Override
     public CompletionStage<ReadResult> read(ReadMode mode) {
         CompletableFuture<ReadResult> outcome = new CompletableFuture<>();
-        requests.execute(() ->
-                outcome.complete(
-                        refusals.getAndDecrement() > 0
-                                ? new ReadResult.Refused(
-                                        new ConsensusError.NotLeader(Optional.empty()))
-                                : new ReadResult.Ready(position, () -> true)));
+        requests.execute(() -> outcome.complete(
+                refusals.getAndDecrement() > 0
+                        ? new ReadResult.Refused(new ConsensusError.NotLeader(Optional.empty()))
+                        : new ReadResult.Ready(position, () -> true)));
         return outcome;
     }
 
@@ -79,8 +78,7 @@ public final class QueuedEngine implements ConsensusEngine {
     @Override
     public void close() {
         isClosed = true;
-        listener.onEvent(
-                new EngineEvent(EngineEvent.Kind.CLOSED, ONE, 0, 1, 0, Optional.empty(), ""));
+        listener.onEvent(new EngineEvent(EngineEvent.Kind.CLOSED, ONE, 0, 1, 0, Optional.empty(), ""));
     }
 
     @Override

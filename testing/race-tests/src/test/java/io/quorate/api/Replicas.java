@@ -13,8 +13,7 @@ public final class Replicas {
     public static final NodeId TWO = NodeId.of(2);
     public static final Membership ALONE = Membership.initial(List.of(Member.voter(ONE, "one")));
 
-    private static final Settings IMMEDIATE =
-            Settings.of(new MockEngineProvider(), Map.of("mode", "immediate"));
+    private static final Settings IMMEDIATE = Settings.of(new MockEngineProvider(), Map.of("mode", "immediate"));
 
     private Replicas() {}
 

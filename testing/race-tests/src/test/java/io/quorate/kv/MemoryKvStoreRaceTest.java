@@ -21,34 +21,26 @@ class MemoryKvStoreRaceTest {
                     right = "return holding(lock.writeLock(), change);",
                     wrong = "return holding(lock.readLock(), change);"))
     void aQuerySeesAWholeWriteOrTheClose() {
-        explore(
-                20,
-                () -> {
-                    KvStore store = new MemoryKvStore();
-                    concurrently(
-                            () -> {
-                                store.apply(List.of(put(A), put(B)));
-                                store.close();
-                            },
-                            () -> {
-                                try {
-                                    boolean isWhole =
-                                            store.read(view ->
-                                                    view.get("default", A)
-                                                            .equals(view.get("default", B)));
-                                    check(isWhole, "a write is atomic");
-                                    long position = store.appliedPosition();
-                                    check(
-                                            position == 0 || store.get("default", A).isPresent(),
-                                            "nothing vanishes");
-                                    store.digest();
-                                } catch (ConsensusException e) {
-                                    check(
-                                            e.error() instanceof ConsensusError.Closed,
-                                            "only the close fails a query");
-                                }
-                            });
-                });
+        explore(20, () -> {
+            KvStore store = new MemoryKvStore();
+            concurrently(
+                    () -> {
+                        store.apply(List.of(put(A), put(B)));
+                        store.close();
+                    },
+                    () -> {
+                        try {
+                            boolean isWhole =
+                                    store.read(view -> view.get("default", A).equals(view.get("default", B)));
+                            check(isWhole, "a write is atomic");
+                            long position = store.appliedPosition();
+                            check(position == 0 || store.get("default", A).isPresent(), "nothing vanishes");
+                            store.digest();
+                        } catch (ConsensusException e) {
+                            check(e.error() instanceof ConsensusError.Closed, "only the close fails a query");
+                        }
+                    });
+        });
     }
 
     private static PositionedOperation put(Bytes key) {

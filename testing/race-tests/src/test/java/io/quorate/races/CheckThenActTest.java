@@ -109,8 +109,7 @@ class CheckThenActTest {
 
         private static Counter guardedBy(Lock read, Lock write) {
             long[] count = {0};
-            return new Counter(
-                    () -> under(read, () -> count[0]), () -> under(write, () -> ++count[0]));
+            return new Counter(() -> under(read, () -> count[0]), () -> under(write, () -> ++count[0]));
         }
 
         private static long under(Lock lock, LongSupplier access) {
@@ -127,8 +126,7 @@ class CheckThenActTest {
         }
 
         private static Counter entryOf(Map<String, Long> map) {
-            return new Counter(
-                    () -> map.getOrDefault("key", 0L), () -> map.merge("key", 1L, Long::sum));
+            return new Counter(() -> map.getOrDefault("key", 0L), () -> map.merge("key", 1L, Long::sum));
         }
     }
 

@@ -25,34 +25,29 @@ import sun.nio.ch.lincheck.ResultInterceptor;
 import sun.nio.ch.lincheck.ThreadDescriptor;
 
 /**
- * The strategy by which Lincheck runs the threads of a scenario, one at a time. It differs from
- * Lincheck's own in three ways. Threads switch by a {@link Schedule}, and only at locks and
- * accesses that have conflicted in an earlier run. A timed wait never times out, where Lincheck
- * would end it at once and keep the monitor. And it detects data races.
+ * The strategy by which Lincheck runs the threads of a scenario, one at a time. It differs from Lincheck's own in three
+ * ways. Threads switch by a {@link Schedule}, and only at locks and accesses that have conflicted in an earlier run. A
+ * timed wait never times out, where Lincheck would end it at once and keep the monitor. And it detects data races.
  */
 final class ControlledThreads extends ManagedStrategy {
 
     private static final TraceContext CODE = LincheckInstrumentation.INSTANCE.getContext();
 
     /** How the names of the methods begin that change a collection. */
-    private static final List<String> CHANGES =
-            List.of(
-                    "add", "clear", "compute", "merge", "offer", "poll", "pop", "push", "put",
-                    "remove", "replace", "retain", "set", "sort");
+    private static final List<String> CHANGES = List.of(
+            "add", "clear", "compute", "merge", "offer", "poll", "pop", "push", "put", "remove", "replace", "retain",
+            "set", "sort");
 
     private static final List<String> COPIES = List.of("<init>", "addAll", "copyOf", "putAll");
 
     /** Lincheck would not instrument the parts of an object that is older than the scenario. */
-    private static final ClassValue<Receiver> RECEIVERS =
-            new ClassValue<>() {
-                @Override
-                protected Receiver computeValue(Class<?> type) {
-                    ignoring(
-                            ThreadDescriptor.getCurrentThreadDescriptor(),
-                            () -> Agent.instrumentIfConcurrent(type));
-                    return Receiver.of(type);
-                }
-            };
+    private static final ClassValue<Receiver> RECEIVERS = new ClassValue<>() {
+        @Override
+        protected Receiver computeValue(Class<?> type) {
+            ignoring(ThreadDescriptor.getCurrentThreadDescriptor(), () -> Agent.instrumentIfConcurrent(type));
+            return Receiver.of(type);
+        }
+    };
 
     private final ObjectTracker objects = new BaseObjectTracker();
     private final MonitorTracker monitors = new ModelCheckingMonitorTracker();
@@ -153,15 +148,13 @@ final class ControlledThreads extends ManagedStrategy {
 
     @Override
     public void onThreadJoin(ThreadDescriptor self, Thread other, boolean isTimed) {
-        record(
-                self,
-                thread -> {
-                    int joined = getThreadScheduler().getThreadId(other);
-                    if (joined >= 0) {
-                        super.onThreadJoin(self, other, false);
-                        order.joined(thread, joined);
-                    }
-                });
+        record(self, thread -> {
+            int joined = getThreadScheduler().getThreadId(other);
+            if (joined >= 0) {
+                super.onThreadJoin(self, other, false);
+                order.joined(thread, joined);
+            }
+        });
     }
 
     @Override
@@ -197,8 +190,7 @@ final class ControlledThreads extends ManagedStrategy {
     }
 
     @Override
-    public void beforeReadField(
-            ThreadDescriptor self, int site, Object object, int field, ResultInterceptor result) {
+    public void beforeReadField(ThreadDescriptor self, int site, Object object, int field, ResultInterceptor result) {
         access(self, site, thread -> onField(thread, site, object, field, false));
         if (object == null) {
             ignoring(self, () -> Agent.instrument(CODE.getFieldPool().get(field).getClassName()));
@@ -206,16 +198,14 @@ final class ControlledThreads extends ManagedStrategy {
     }
 
     @Override
-    public void afterReadField(
-            ThreadDescriptor self, int site, Object object, int field, Object value) {
+    public void afterReadField(ThreadDescriptor self, int site, Object object, int field, Object value) {
         if (object == null || getCollectTrace()) {
             super.afterReadField(self, site, object, field, value);
         }
     }
 
     @Override
-    public void beforeWriteField(
-            ThreadDescriptor self, int site, Object object, Object value, int field) {
+    public void beforeWriteField(ThreadDescriptor self, int site, Object object, Object value, int field) {
         access(self, site, thread -> onField(thread, site, object, field, true));
         if (object != null && getCollectTrace()) {
             super.beforeWriteField(self, site, object, value, field);
@@ -229,8 +219,7 @@ final class ControlledThreads extends ManagedStrategy {
     }
 
     @Override
-    public void beforeWriteArrayElement(
-            ThreadDescriptor self, int site, Object array, int index, Object value) {
+    public void beforeWriteArrayElement(ThreadDescriptor self, int site, Object array, int index, Object value) {
         access(self, site, thread -> order.accesses(thread, site, array, 0, true));
     }
 
@@ -258,13 +247,11 @@ final class ControlledThreads extends ManagedStrategy {
             access(self, site, thread -> order.accesses(thread, site, Receiver.FILE, 0, true));
         }
         if (arguments.length == 1 && receiverOf(arguments[0]) == Receiver.COLLECTION) {
-            record(
-                    self,
-                    thread -> {
-                        if (isCopy(method)) {
-                            onCollection(thread, site, arguments[0], false);
-                        }
-                    });
+            record(self, thread -> {
+                if (isCopy(method)) {
+                    onCollection(thread, site, arguments[0], false);
+                }
+            });
         }
     }
 
@@ -320,9 +307,8 @@ final class ControlledThreads extends ManagedStrategy {
         if (plainCalls[method] == null) {
             ignoring(
                     ThreadDescriptor.getCurrentThreadDescriptor(),
-                    () ->
-                            plainCalls[method] =
-                                    isPlain(CODE.getMethodPool().get(method).getClassName()));
+                    () -> plainCalls[method] =
+                            isPlain(CODE.getMethodPool().get(method).getClassName()));
         }
         return getCollectTrace() || !plainCalls[method];
     }
@@ -395,13 +381,8 @@ final class ControlledThreads extends ManagedStrategy {
 
     private void onDataRace(String variable, int first, int second) {
         if (dataRace == null) {
-            dataRace =
-                    new Throwable(
-                            "no lock or volatile field orders the accesses of %s at %s and %s"
-                                    .formatted(
-                                            variable,
-                                            CODE.stackTrace(first),
-                                            CODE.stackTrace(second)));
+            dataRace = new Throwable("no lock or volatile field orders the accesses of %s at %s and %s"
+                    .formatted(variable, CODE.stackTrace(first), CODE.stackTrace(second)));
         }
     }
 
@@ -423,33 +404,29 @@ final class ControlledThreads extends ManagedStrategy {
     }
 
     /**
-     * Lets another thread go first if the schedule says so, and records an access. Lincheck's own
-     * handling would also copy all that static fields refer to, and fails on some of it.
+     * Lets another thread go first if the schedule says so, and records an access. Lincheck's own handling would also
+     * copy all that static fields refer to, and fails on some of it.
      */
     private void access(ThreadDescriptor self, int site, IntConsumer event) {
-        record(
-                self,
-                thread -> {
-                    nextSite = site;
-                    if (!inSilentSection(thread) && shouldSwitch()) {
-                        switchCurrentThread(thread, null);
-                    }
-                    nextSite = NO_SITE;
-                    event.accept(thread);
-                });
+        record(self, thread -> {
+            nextSite = site;
+            if (!inSilentSection(thread) && shouldSwitch()) {
+                switchCurrentThread(thread, null);
+            }
+            nextSite = NO_SITE;
+            event.accept(thread);
+        });
     }
 
     /** Passes the current thread's number to {@code event}, once there are several threads. */
     private void record(ThreadDescriptor self, IntConsumer event) {
         if (hasThreads) {
-            ignoring(
-                    self,
-                    () -> {
-                        int thread = getThreadScheduler().getCurrentThreadId();
-                        if (thread >= 0 && !getThreadScheduler().isAborted(thread)) {
-                            event.accept(thread);
-                        }
-                    });
+            ignoring(self, () -> {
+                int thread = getThreadScheduler().getCurrentThreadId();
+                if (thread >= 0 && !getThreadScheduler().isAborted(thread)) {
+                    event.accept(thread);
+                }
+            });
         }
     }
 

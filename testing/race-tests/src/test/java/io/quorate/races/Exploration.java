@@ -41,11 +41,10 @@ final class Exploration {
     private static final int EXTENSION_MAX = 3;
 
     /** Lincheck knows the other operations of the atomic classes. */
-    private static final ManagedStrategyGuarantee ATOMIC_UPDATES =
-            ManagedStrategyGuaranteeKt.forClasses(
-                            (String type) -> type.startsWith("java.util.concurrent.atomic.Atomic"))
-                    .methods("updateAndGet", "getAndUpdate", "accumulateAndGet", "getAndAccumulate")
-                    .treatAsAtomic();
+    private static final ManagedStrategyGuarantee ATOMIC_UPDATES = ManagedStrategyGuaranteeKt.forClasses(
+                    (String type) -> type.startsWith("java.util.concurrent.atomic.Atomic"))
+            .methods("updateAndGet", "getAndUpdate", "accumulateAndGet", "getAndAccumulate")
+            .treatAsAtomic();
 
     private Exploration() {}
 
@@ -110,19 +109,17 @@ final class Exploration {
     /** Null if the run has passed. */
     private static Throwable failureOf(InvocationResult result) {
         if (result instanceof CompletedInvocationResult completed) {
-            Object outcome =
-                    ExecutionResultKt.getParallelResults(completed.getResults()).get(0).get(0);
+            Object outcome = ExecutionResultKt.getParallelResults(completed.getResults())
+                    .get(0)
+                    .get(0);
             return outcome instanceof ExceptionResult thrown ? thrown.getThrowable() : null;
         }
-        if (result instanceof ManagedDeadlockInvocationResult
-                || result instanceof ManagedLivelockInvocationResult) {
+        if (result instanceof ManagedDeadlockInvocationResult || result instanceof ManagedLivelockInvocationResult) {
             return new AssertionError("the threads hang");
         }
         throw new IllegalStateException(
                 "Lincheck has failed: " + result,
-                result instanceof UnexpectedExceptionInvocationResult failed
-                        ? failed.getException()
-                        : null);
+                result instanceof UnexpectedExceptionInvocationResult failed ? failed.getException() : null);
     }
 
     /** Refuses a failure that comes from the JVM or from Lincheck. */
@@ -145,11 +142,7 @@ final class Exploration {
     private static String traceOf(InvocationResult result, ControlledThreads threads) {
         try {
             return Objects.toString(
-                    StrategyKt.verify(
-                            threads,
-                            ExecutionScenarioKt.emptyScenario(),
-                            result,
-                            new NoExceptionVerifier()),
+                    StrategyKt.verify(threads, ExecutionScenarioKt.emptyScenario(), result, new NoExceptionVerifier()),
                     "");
         } catch (OutOfMemoryError tooLong) {
             return "The list of its steps does not fit into memory.";

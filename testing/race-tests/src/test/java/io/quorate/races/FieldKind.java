@@ -39,9 +39,7 @@ enum FieldKind {
     private static Map<String, FieldKind> declaredIn(Class<?> type) {
         if (type.getClassLoader() instanceof MutantClassLoader mutant && mutant.hasChanged(type)) {
             return Arrays.stream(type.getDeclaredFields())
-                    .collect(
-                            Collectors.toMap(
-                                    Field::getName, field -> of(type, field.getModifiers())));
+                    .collect(Collectors.toMap(Field::getName, field -> of(type, field.getModifiers())));
         }
         return BY_CLASS_NAME.computeIfAbsent(type.getName(), name -> readFields(type));
     }
@@ -51,14 +49,12 @@ enum FieldKind {
             return Map.of();
         }
         ClassNode parsed = new ClassNode();
-        try (InputStream in =
-                type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
+        try (InputStream in = type.getResourceAsStream("/" + Type.getInternalName(type) + ".class")) {
             new ClassReader(in).accept(parsed, ClassReader.SKIP_CODE);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return parsed.fields.stream()
-                .collect(Collectors.toMap(field -> field.name, field -> of(type, field.access)));
+        return parsed.fields.stream().collect(Collectors.toMap(field -> field.name, field -> of(type, field.access)));
     }
 
     private static FieldKind of(Class<?> owner, int modifiers) {

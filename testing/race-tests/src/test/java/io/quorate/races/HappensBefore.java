@@ -5,9 +5,9 @@ import java.util.BitSet;
 import java.util.IdentityHashMap;
 
 /**
- * The order that Java's memory model gives to the accesses of one run, kept in vector clocks. All
- * volatile fields and atomic operations of an object count as one variable, so it may miss a data
- * race, but invents none. A site is Lincheck's number for a place in the code.
+ * The order that Java's memory model gives to the accesses of one run, kept in vector clocks. All volatile fields and
+ * atomic operations of an object count as one variable, so it may miss a data race, but invents none. A site is
+ * Lincheck's number for a place in the code.
  */
 final class HappensBefore {
 

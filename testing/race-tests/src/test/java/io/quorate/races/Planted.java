@@ -4,9 +4,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * A race, as a change of the source of a class. It must do no harm while the threads take turns.
- */
+/** A race, as a change of the source of a class. It must do no harm while the threads take turns. */
 @Target({})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Planted {

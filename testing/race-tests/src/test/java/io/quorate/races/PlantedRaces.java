@@ -28,27 +28,21 @@ final class PlantedRaces implements TestTemplateInvocationContextProvider {
     }
 
     @Override
-    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
-            ExtensionContext context) {
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         Agent.install();
-        Planted[] races = context.getRequiredTestMethod().getAnnotation(RaceTest.class).value();
+        Planted[] races =
+                context.getRequiredTestMethod().getAnnotation(RaceTest.class).value();
         assertThat(races).as("planted races").isNotEmpty();
         return Stream.concat(
                 Stream.of(new TestTemplateInvocationContext() {}),
                 Arrays.stream(races).map(WithRace::new));
     }
 
-    private record WithRace(Planted race)
-            implements TestTemplateInvocationContext, InvocationInterceptor {
+    private record WithRace(Planted race) implements TestTemplateInvocationContext, InvocationInterceptor {
 
         @Override
         public String getDisplayName(int index) {
-            return "finds in "
-                    + race.in().getSimpleName()
-                    + ": "
-                    + race.right()
-                    + " -> "
-                    + race.wrong();
+            return "finds in " + race.in().getSimpleName() + ": " + race.right() + " -> " + race.wrong();
         }
 
         @Override
@@ -58,20 +52,16 @@ final class PlantedRaces implements TestTemplateInvocationContextProvider {
 
         @Override
         public void interceptTestTemplateMethod(
-                Invocation<Void> invocation,
-                ReflectiveInvocationContext<Method> call,
-                ExtensionContext context)
+                Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext context)
                 throws IOException, ReflectiveOperationException {
             invocation.skip();
             ClassLoader mutant =
-                    MutantClassLoader.of(
-                            sourceOf(race.in()), race.right(), race.wrong(), Agent::isUnderTest);
+                    MutantClassLoader.of(sourceOf(race.in()), race.right(), race.wrong(), Agent::isUnderTest);
             Agent.forgetSourceOf(race.in());
             try {
                 Class<?> test = mutant.loadClass(call.getTargetClass().getName());
                 ReflectionSupport.invokeMethod(
-                        test.getDeclaredMethod(call.getExecutable().getName()),
-                        ReflectionSupport.newInstance(test));
+                        test.getDeclaredMethod(call.getExecutable().getName()), ReflectionSupport.newInstance(test));
             } catch (RaceFound found) {
                 System.out.println(race.in().getSimpleName() + ", " + found.getMessage());
                 return;

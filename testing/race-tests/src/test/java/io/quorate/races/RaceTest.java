@@ -9,8 +9,8 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that calls {@link Schedules#explore}. It must pass on the product as it is, and fail with
- * each planted race. One is required, since Lincheck also passes code that it failed to instrument.
+ * A test that calls {@link Schedules#explore}. It must pass on the product as it is, and fail with each planted race.
+ * One is required, since Lincheck also passes code that it failed to instrument.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

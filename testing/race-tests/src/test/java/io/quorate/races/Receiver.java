@@ -30,17 +30,13 @@ enum Receiver {
         if (isAtomic) {
             return ATOMIC;
         }
-        if (isCollection(type)
-                && Agent.isPlainUtility(name)
-                && !name.startsWith("java.util.Collections$")) {
+        if (isCollection(type) && Agent.isPlainUtility(name) && !name.startsWith("java.util.Collections$")) {
             return COLLECTION;
         }
         return type == RandomAccessFile.class ? FILE : OTHER;
     }
 
     private static boolean isCollection(Class<?> type) {
-        return Collection.class.isAssignableFrom(type)
-                || Map.class.isAssignableFrom(type)
-                || type == BitSet.class;
+        return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type) || type == BitSet.class;
     }
 }

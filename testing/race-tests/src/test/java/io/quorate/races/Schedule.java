@@ -7,10 +7,9 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * The choices of one run. The threads have random priorities, and the highest that can run does,
- * until it is demoted below all others. Most schedules demote once, at the first step that no
- * earlier one has tried. The rest demote at a few random steps, as probabilistic concurrency
- * testing (PCT) does.
+ * The choices of one run. The threads have random priorities, and the highest that can run does, until it is demoted
+ * below all others. Most schedules demote once, at the first step that no earlier one has tried. The rest demote at a
+ * few random steps, as probabilistic concurrency testing (PCT) does.
  */
 final class Schedule {
 
@@ -48,10 +47,7 @@ final class Schedule {
             tried.add(untried);
         }
         return new Schedule(
-                number + 1,
-                tried,
-                (stepsExpected + steps + 1) / 2,
-                hasTriedAll() || (number + 1) % RANDOM_EVERY == 0);
+                number + 1, tried, (stepsExpected + steps + 1) / 2, hasTriedAll() || (number + 1) % RANDOM_EVERY == 0);
     }
 
     /** Whether the run has looked for a step that no schedule has tried, and met none. */
@@ -83,12 +79,11 @@ final class Schedule {
             return false;
         }
         boolean isRepeat = !seen.add(new Step(thread, site, false, List.of()));
-        Step step =
-                new Step(
-                        thread,
-                        site,
-                        isRepeat,
-                        others.stream().filter(other -> other > 0).toList());
+        Step step = new Step(
+                thread,
+                site,
+                isRepeat,
+                others.stream().filter(other -> other > 0).toList());
         untried = tried.contains(step) ? null : step;
         return untried != null;
     }

@@ -5,16 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs a scenario under controlled schedules, which are the same in each build. A scenario creates
- * all its objects itself, keeps nothing in static fields, and does the same in each run of a
- * schedule.
+ * Runs a scenario under controlled schedules, which are the same in each build. A scenario creates all its objects
+ * itself, keeps nothing in static fields, and does the same in each run of a schedule.
  *
- * <p>Time stands still: {@link System#nanoTime} is constant, and no timed wait, park or join times
- * out, so a lost notification is a deadlock. Fakes must hand over work through locks or volatile
- * fields, as real executors do; otherwise the product seems to have a data race.
+ * <p>Time stands still: {@link System#nanoTime} is constant, and no timed wait, park or join times out, so a lost
+ * notification is a deadlock. Fakes must hand over work through locks or volatile fields, as real executors do;
+ * otherwise the product seems to have a data race.
  *
- * <p>Lincheck does not see a call of an atomic class through a method reference, such as {@code
- * count::incrementAndGet}. It sees the same call in a lambda.
+ * <p>Lincheck does not see a call of an atomic class through a method reference, such as
+ * {@code count::incrementAndGet}. It sees the same call in a lambda.
  */
 public final class Schedules {
 

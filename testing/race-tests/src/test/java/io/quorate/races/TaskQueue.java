@@ -3,8 +3,8 @@ package io.quorate.races;
 import java.util.concurrent.Executor;
 
 /**
- * An executor whose tasks run when a thread of the scenario calls {@link #runAll}. Call that once
- * more at the end: a lost wake-up then shows as work that is not done.
+ * An executor whose tasks run when a thread of the scenario calls {@link #runAll}. Call that once more at the end: a
+ * lost wake-up then shows as work that is not done.
  */
 public final class TaskQueue implements Executor {
 

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jetbrains.kotlinx.lincheck.strategy.ThreadScheduler;
 
 /**
- * The threads of a run, which Lincheck reads at each step. Its own list is a synchronized one, and
- * so instrumented like those of the product; that would take a third of a scenario's time.
+ * The threads of a run, which Lincheck reads at each step. Its own list is a synchronized one, and so instrumented like
+ * those of the product; that would take a third of a scenario's time.
  */
 final class ThreadList extends AbstractList<Object> {
 

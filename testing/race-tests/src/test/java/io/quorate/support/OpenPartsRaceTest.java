@@ -10,27 +10,24 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 class OpenPartsRaceTest {
 
-    @RaceTest(
-            @Planted(in = OpenParts.class, right = "synchronized void close", wrong = "void close"))
+    @RaceTest(@Planted(in = OpenParts.class, right = "synchronized void close", wrong = "void close"))
     void eachCloseReturnsOnlyWhenAllPartsAreClosed() {
-        explore(
-                30,
-                () -> {
-                    OpenParts parts = new OpenParts();
-                    AtomicInteger closes = new AtomicInteger();
-                    parts.add(closes::incrementAndGet);
-                    concurrently(
-                            () -> {
-                                parts.add(() -> {});
-                                parts.close();
-                                check(closes.get() == 1, "it is closed once");
-                            },
-                            () -> {
-                                if (parts.areOpen()) {
-                                    parts.close();
-                                }
-                                check(closes.get() == 1, "it is closed once");
-                            });
-                });
+        explore(30, () -> {
+            OpenParts parts = new OpenParts();
+            AtomicInteger closes = new AtomicInteger();
+            parts.add(closes::incrementAndGet);
+            concurrently(
+                    () -> {
+                        parts.add(() -> {});
+                        parts.close();
+                        check(closes.get() == 1, "it is closed once");
+                    },
+                    () -> {
+                        if (parts.areOpen()) {
+                            parts.close();
+                        }
+                        check(closes.get() == 1, "it is closed once");
+                    });
+        });
     }
 }

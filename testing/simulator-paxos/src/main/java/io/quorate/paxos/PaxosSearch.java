@@ -9,14 +9,13 @@ import io.quorate.testkit.search.SearchedProtocol;
 /** Makes Multi-Paxos available to {@code quorate sim --exhaustive}. */
 public final class PaxosSearch implements SearchedEngine {
 
-    static final SearchBounds FAULTS_BOUNDS =
-            SearchBounds.NONE
-                    .withSteps(8)
-                    .withElections(2)
-                    .withPulses(1)
-                    .withCrashes(1)
-                    .withRepeats(1)
-                    .withSlowSyncs(1);
+    static final SearchBounds FAULTS_BOUNDS = SearchBounds.NONE
+            .withSteps(8)
+            .withElections(2)
+            .withPulses(1)
+            .withCrashes(1)
+            .withRepeats(1)
+            .withSlowSyncs(1);
 
     @Override
     public String name() {
@@ -35,7 +34,6 @@ public final class PaxosSearch implements SearchedEngine {
 
     @Override
     public SearchedProtocol<?, ?> protocol() {
-        return new SearchedPaxos(
-                context -> new PaxosCore(context, SearchedPaxos.CONFIG), new PaxosCodec());
+        return new SearchedPaxos(context -> new PaxosCore(context, SearchedPaxos.CONFIG), new PaxosCodec());
     }
 }

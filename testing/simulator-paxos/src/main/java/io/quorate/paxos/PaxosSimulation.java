@@ -43,10 +43,7 @@ public final class PaxosSimulation {
     /** The leader priority of each node, from node 1 on. */
     private static final int[] PRIORITIES = {60, 100, 30, 0, 80, 50, 1};
 
-    /**
-     * The share of a lease that is safe to use if one clock is 20 % too fast and another 20 % too
-     * slow.
-     */
+    /** The share of a lease that is safe to use if one clock is 20 % too fast and another 20 % too slow. */
     static final int LEASE_PERCENT = 66;
 
     private PaxosSimulation() {}
@@ -54,24 +51,10 @@ public final class PaxosSimulation {
     /** Ticks of 10 ms: heartbeats after 20 ms, elections after 120 to 240 ms. */
     static PaxosConfig config() {
         return new PaxosConfig(
-                2,
-                12,
-                "majority",
-                16,
-                4_000,
-                400,
-                1_500,
-                4_000,
-                60,
-                10,
-                CatchUpLog.BYTES_MAX,
-                Priority.MAX,
-                0);
+                2, 12, "majority", 16, 4_000, 400, 1_500, 4_000, 60, 10, CatchUpLog.BYTES_MAX, Priority.MAX, 0);
     }
 
-    /**
-     * The settings of the nodes in this seed's world: some have leases, some differ in priority.
-     */
+    /** The settings of the nodes in this seed's world: some have leases, some differ in priority. */
     private static Function<NodeId, PaxosConfig> configs(long seed, boolean operated) {
         PaxosConfig usual = seed % 2 == 0 ? config().withLeases(LEASE_PERCENT) : config();
         if (seed % 4 < 2) {
@@ -81,8 +64,8 @@ public final class PaxosSimulation {
     }
 
     /**
-     * A node's leader priority. With an operator it is at least 1, since any node may become the
-     * only voter and must then be able to lead.
+     * A node's leader priority. With an operator it is at least 1, since any node may become the only voter and must
+     * then be able to lead.
      */
     private static int priority(int node, boolean operated) {
         int priority = PRIORITIES[(node - 1) % PRIORITIES.length];
@@ -101,9 +84,7 @@ public final class PaxosSimulation {
         Function<NodeId, PaxosConfig> configs = configs(seed, false);
         return of(
                         leased(options, seed),
-                        context ->
-                                new WitnessedCore(
-                                        context, configs.apply(context.self()), voters -> quorum))
+                        context -> new WitnessedCore(context, configs.apply(context.self()), voters -> quorum))
                 .repairing(new PaxosLogFormat());
     }
 
@@ -117,8 +98,7 @@ public final class PaxosSimulation {
     private static Simulation<PaxosMessage> of(long seed, SimOptions options, Kind kind) {
         SimOptions operated = leased(operated(options, seed), seed);
         Function<NodeId, PaxosConfig> configs = configs(seed, operated.operated());
-        return of(operated, context -> core(kind, configs, context))
-                .repairing(new PaxosLogFormat());
+        return of(operated, context -> core(kind, configs, context)).repairing(new PaxosLogFormat());
     }
 
     static Simulation<PaxosMessage> of(SimOptions options, CoreFactory<PaxosMessage> cores) {
@@ -129,10 +109,7 @@ public final class PaxosSimulation {
         return seed % 2 == 0 ? options.withLeases() : options;
     }
 
-    /**
-     * Adds a simulated operator, who changes members and transfers leadership, for two seeds in
-     * three.
-     */
+    /** Adds a simulated operator, who changes members and transfers leadership, for two seeds in three. */
     static SimOptions operated(SimOptions options, long seed) {
         return seed % 3 == 0 ? options : options.withOperator();
     }
@@ -141,21 +118,15 @@ public final class PaxosSimulation {
         return SIZES[(int) Math.floorMod(seed, (long) SIZES.length)];
     }
 
-    private static WitnessedCore core(
-            Kind kind, Function<NodeId, PaxosConfig> configs, CoreContext context) {
+    private static WitnessedCore core(Kind kind, Function<NodeId, PaxosConfig> configs, CoreContext context) {
         List<Member> members = new ArrayList<>(context.initialMembers().members());
         if (kind == Kind.GRID && members.size() > 4 && members.size() % 2 == 1) {
             Member last = members.remove(members.size() - 1);
             members.add(new Member(last.id(), last.address(), "", Member.Role.LEARNER));
         }
         CoreContext adapted =
-                new CoreContext(
-                        context.self(),
-                        Membership.initial(members),
-                        context.seed(),
-                        context.tick());
-        return new WitnessedCore(
-                adapted, configs.apply(context.self()), voters -> quorum(kind, voters));
+                new CoreContext(context.self(), Membership.initial(members), context.seed(), context.tick());
+        return new WitnessedCore(adapted, configs.apply(context.self()), voters -> quorum(kind, voters));
     }
 
     private static String quorum(Kind kind, List<NodeId> voters) {
@@ -178,7 +149,8 @@ public final class PaxosSimulation {
     static String weighted(List<NodeId> voters, int weightOfFirst) {
         StringBuilder weights = new StringBuilder("weighted:");
         weights.append(voters.get(0)).append('=').append(weightOfFirst);
-        voters.subList(1, voters.size()).forEach(id -> weights.append(",").append(id).append("=1"));
+        voters.subList(1, voters.size())
+                .forEach(id -> weights.append(",").append(id).append("=1"));
         return weights.toString();
     }
 

@@ -12,10 +12,7 @@ import io.quorate.testkit.sim.SimulatedEngine;
 import io.quorate.testkit.sim.Simulation;
 import java.util.Optional;
 
-/**
- * Makes Multi-Paxos available to {@code quorate sim}, {@code quorate compare} and the tests of
- * programs.
- */
+/** Makes Multi-Paxos available to {@code quorate sim}, {@code quorate compare} and the tests of programs. */
 public final class SimulatedPaxos implements SimulatedEngine {
 
     @Override
@@ -40,26 +37,21 @@ public final class SimulatedPaxos implements SimulatedEngine {
 
     @Override
     public Optional<Contender<?>> contender(String quorum) {
-        PaxosConfig config =
-                new PaxosConfig(
-                        5,
-                        50,
-                        quorum,
-                        4_096,
-                        32 << 20,
-                        1 << 20,
-                        32 << 20,
-                        16 << 20,
-                        1_000_000_000,
-                        0,
-                        CatchUpLog.BYTES_MAX,
-                        Priority.MAX,
-                        0);
+        PaxosConfig config = new PaxosConfig(
+                5,
+                50,
+                quorum,
+                4_096,
+                32 << 20,
+                1 << 20,
+                32 << 20,
+                16 << 20,
+                1_000_000_000,
+                0,
+                CatchUpLog.BYTES_MAX,
+                Priority.MAX,
+                0);
         return Optional.of(
-                Contender.of(
-                        "paxos " + quorum,
-                        context -> new PaxosCore(context, config),
-                        new PaxosCodec(),
-                        true));
+                Contender.of("paxos " + quorum, context -> new PaxosCore(context, config), new PaxosCodec(), true));
     }
 }

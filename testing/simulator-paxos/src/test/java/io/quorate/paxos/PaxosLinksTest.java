@@ -68,8 +68,7 @@ class PaxosLinksTest {
         return Stream.of(GroupOperation.values())
                 .filter(operation -> operation != GroupOperation.CHANGE_ENGINE)
                 .flatMap(operation ->
-                        Stream.of(LastingCondition.values())
-                                .map(condition -> arguments(operation, condition)));
+                        Stream.of(LastingCondition.values()).map(condition -> arguments(operation, condition)));
     }
 
     /** Each pair has other links. */
@@ -77,8 +76,7 @@ class PaxosLinksTest {
     @ParameterizedTest
     @MethodSource("operations")
     @Seeded
-    void anOperationEndsUnderALastingCondition(
-            GroupOperation operation, LastingCondition condition, Seeds seeds) {
+    void anOperationEndsUnderALastingCondition(GroupOperation operation, LastingCondition condition, Seeds seeds) {
         seeds.each(
                 Math.floorMod((operation + " " + condition).hashCode(), 1_000),
                 (WORLDS + 5) / 6,
@@ -186,34 +184,27 @@ class PaxosLinksTest {
     @Tag("slow")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakes")
-    void aPlantedMistakeIsFound(String name, String rule, String file, String right, String wrong)
-            throws Exception {
-        Path source =
-                Path.of(
-                                file.startsWith("host/")
-                                        ? "../../runtime/consensus-host/src/main/java/io/quorate/runtime"
-                                        : "../../consensus-paxos/src/main/java/io/quorate/paxos")
-                        .resolve(file + ".java");
-        Method world =
-                MutantClassLoader.of(
-                                source,
-                                right,
-                                wrong,
-                                type ->
-                                        type.matches("io\\.quorate\\.(runtime|testkit|paxos)\\..*")
-                                                && !type.contains(".v1."))
-                        .loadClass(PaxosLinksTest.class.getName())
-                        .getDeclaredMethod("brokenRule", String.class, long.class);
+    void aPlantedMistakeIsFound(String name, String rule, String file, String right, String wrong) throws Exception {
+        Path source = Path.of(
+                        file.startsWith("host/")
+                                ? "../../runtime/consensus-host/src/main/java/io/quorate/runtime"
+                                : "../../consensus-paxos/src/main/java/io/quorate/paxos")
+                .resolve(file + ".java");
+        Method world = MutantClassLoader.of(
+                        source,
+                        right,
+                        wrong,
+                        type -> type.matches("io\\.quorate\\.(runtime|testkit|paxos)\\..*") && !type.contains(".v1."))
+                .loadClass(PaxosLinksTest.class.getName())
+                .getDeclaredMethod("brokenRule", String.class, long.class);
         world.setAccessible(true);
-        KnownSeeds.Finding found =
-                KnownSeeds.of(PaxosLinksTest.class)
-                        .find(name, 100, seed -> (Optional<?>) world.invoke(null, rule, seed));
+        KnownSeeds.Finding found = KnownSeeds.of(PaxosLinksTest.class)
+                .find(name, 100, seed -> (Optional<?>) world.invoke(null, rule, seed));
         assertThat(brokenRule(rule, found.seed())).as("without the mistake").isEmpty();
     }
 
     /**
-     * Runs a world for the named {@link LinkRule} or operation, or one with leases whose
-     * connections are often reset.
+     * Runs a world for the named {@link LinkRule} or operation, or one with leases whose connections are often reset.
      */
     private static Optional<String> brokenRule(String rule, long seed) {
         if (rule.equals(FALLS_BEHIND)) {
@@ -226,23 +217,18 @@ class PaxosLinksTest {
                     .run(seed)
                     .failure();
         }
-        SimOptions leases =
-                SimOptions.DEFAULT
-                        .withNodes(3, 3)
-                        .withFaults(Set.of(Fault.LOSS))
-                        .harshly()
-                        .withLeases()
-                        .withOperationsPerSecond(400);
+        SimOptions leases = SimOptions.DEFAULT
+                .withNodes(3, 3)
+                .withFaults(Set.of(Fault.LOSS))
+                .harshly()
+                .withLeases()
+                .withOperationsPerSecond(400);
         return (rule.equals(LEASES)
                         ? Simulation.of(
                                         leases,
-                                        context ->
-                                                new PaxosCore(
-                                                        context,
-                                                        PaxosSimulation.config()
-                                                                .withLeases(
-                                                                        PaxosSimulation
-                                                                                .LEASE_PERCENT)),
+                                        context -> new PaxosCore(
+                                                context,
+                                                PaxosSimulation.config().withLeases(PaxosSimulation.LEASE_PERCENT)),
                                         new PaxosCodec())
                                 .onLinks()
                         : group(3, 5).onLinks(LinkRule.valueOf(rule)))
@@ -252,13 +238,11 @@ class PaxosLinksTest {
 
     /** The default settings. */
     private static Simulation<PaxosMessage> group(int nodesMin, int nodesMax) {
-        SimOptions options =
-                SimOptions.DEFAULT
-                        .withNodes(nodesMin, nodesMax)
-                        .withFaults(
-                                Set.of(Fault.LOSS, Fault.PARTITION, Fault.CRASH, Fault.POWER_LOSS))
-                        .withTurmoil(Duration.ofSeconds(2))
-                        .withSegmentBytes(1 << 20);
+        SimOptions options = SimOptions.DEFAULT
+                .withNodes(nodesMin, nodesMax)
+                .withFaults(Set.of(Fault.LOSS, Fault.PARTITION, Fault.CRASH, Fault.POWER_LOSS))
+                .withTurmoil(Duration.ofSeconds(2))
+                .withSegmentBytes(1 << 20);
         return PaxosSimulation.withDefaults(options);
     }
 }

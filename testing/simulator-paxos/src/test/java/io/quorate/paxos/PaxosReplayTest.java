@@ -33,7 +33,8 @@ class PaxosReplayTest {
     private static List<String> hashes(long first, int count) {
         List<String> hashes = new ArrayList<>();
         for (long seed = first; seed < first + count; seed++) {
-            hashes.add(Long.toHexString(PaxosSimulation.of(seed, SimRequest.ANY).run(seed).hash()));
+            hashes.add(Long.toHexString(
+                    PaxosSimulation.of(seed, SimRequest.ANY).run(seed).hash()));
         }
         return hashes;
     }

@@ -20,18 +20,12 @@ final class PaxosScenarios {
     private PaxosScenarios() {}
 
     static Simulation<PaxosMessage> of(SimOptions options, PaxosBug bug) {
-        PaxosConfig config =
-                options.leases()
-                        ? PaxosSimulation.config().withLeases(PaxosSimulation.LEASE_PERCENT)
-                        : PaxosSimulation.config();
+        PaxosConfig config = options.leases()
+                ? PaxosSimulation.config().withLeases(PaxosSimulation.LEASE_PERCENT)
+                : PaxosSimulation.config();
         return PaxosSimulation.of(
                 options,
-                context ->
-                        new TamperedCore(
-                                context,
-                                config,
-                                voters -> quorum(bug, context.self(), voters),
-                                bug));
+                context -> new TamperedCore(context, config, voters -> quorum(bug, context.self(), voters), bug));
     }
 
     /** Worlds in which leaders are cut off, and do not know that others lead. */
@@ -40,8 +34,7 @@ final class PaxosScenarios {
                 SimOptions.DEFAULT
                         .withNodes(3, 3)
                         .withOperationsPerSecond(200)
-                        .withFaults(
-                                EnumSet.of(Fault.PARTITION, Fault.ONE_WAY_CUT, Fault.CLOCK_RATE))
+                        .withFaults(EnumSet.of(Fault.PARTITION, Fault.ONE_WAY_CUT, Fault.CLOCK_RATE))
                         .withLeases(),
                 bug);
     }
@@ -65,9 +58,7 @@ final class PaxosScenarios {
     static Simulation<PaxosMessage> aloneOnASlowDisk() {
         SimOptions options = SimOptions.DEFAULT.withNodes(1, 1).withFaults(Set.of(Fault.SLOW_DISK));
         // Not a TamperedCore, which campaigns now and then when it need not.
-        return PaxosSimulation.of(
-                        options.harshly(),
-                        context -> new PaxosCore(context, PaxosSimulation.config()))
+        return PaxosSimulation.of(options.harshly(), context -> new PaxosCore(context, PaxosSimulation.config()))
                 .withInvariant(OneElectionPerLife::new);
     }
 

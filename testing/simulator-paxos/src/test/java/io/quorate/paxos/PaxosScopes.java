@@ -23,14 +23,11 @@ public final class PaxosScopes {
     // Prologues and bounds are immutable, though nothing says so to the compiler.
     @SuppressWarnings("ImmutableEnumChecker")
     enum Scope {
-        /**
-         * A bit of everything. The last step multiplies the states, so it is left to the soak run.
-         */
+        /** A bit of everything. The last step multiplies the states, so it is left to the soak run. */
         FAULTS(
                 Prologue.NONE,
                 PaxosSearch.FAULTS_BOUNDS.withSteps(
-                        PaxosSearch.FAULTS_BOUNDS.steps()
-                                - (Boolean.getBoolean("quorate.soak") ? 0 : 1))),
+                        PaxosSearch.FAULTS_BOUNDS.steps() - (Boolean.getBoolean("quorate.soak") ? 0 : 1))),
         /** Two elections and a command, and many steps. */
         LONG(Prologue.NONE, SearchBounds.NONE.withSteps(11).withElections(2).withProposals(1)),
         /** Elections that go wrong. */
@@ -73,14 +70,11 @@ public final class PaxosScopes {
 
     static Search<PaxosMessage, ?> of(Scope scope, PaxosBug bug) {
         CoreFactory<PaxosMessage> cores =
-                bug == PaxosBug.NONE
-                        ? context -> new PaxosCore(context, SearchedPaxos.CONFIG)
-                        : tampered(bug);
+                bug == PaxosBug.NONE ? context -> new PaxosCore(context, SearchedPaxos.CONFIG) : tampered(bug);
         return Search.of(new SearchedPaxos(cores, new PaxosCodec()), scope.bounds, scope.prologue);
     }
 
     static CoreFactory<PaxosMessage> tampered(PaxosBug bug) {
-        return context ->
-                new TamperedCore(context, SearchedPaxos.CONFIG, voters -> "majority", bug);
+        return context -> new TamperedCore(context, SearchedPaxos.CONFIG, voters -> "majority", bug);
     }
 }

@@ -42,10 +42,7 @@ class PaxosSearchTest {
                         PaxosBug.CHOSEN_AT_ONCE));
         finds.put(
                 Scope.SUCCESSION,
-                List.of(
-                        PaxosBug.DECIDED_NOT_TOLD,
-                        PaxosBug.CUMULATIVE_ACCEPTANCE,
-                        PaxosBug.COMMIT_WITHOUT_BALLOT));
+                List.of(PaxosBug.DECIDED_NOT_TOLD, PaxosBug.CUMULATIVE_ACCEPTANCE, PaxosBug.COMMIT_WITHOUT_BALLOT));
         return finds;
     }
 
@@ -56,8 +53,7 @@ class PaxosSearchTest {
         System.out.println(report);
         assertThat(report.story()).isEmpty();
         assertThat(report.exhausted()).isTrue();
-        assertThat(report.states())
-                .isGreaterThanOrEqualTo(Long.parseLong(statesMin.replace("_", "")));
+        assertThat(report.states()).isGreaterThanOrEqualTo(Long.parseLong(statesMin.replace("_", "")));
     }
 
     @Test
@@ -88,9 +84,7 @@ class PaxosSearchTest {
                 if (story.isEmpty()) {
                     missed.add(bug);
                 } else {
-                    System.out.printf(
-                            "%s: %d steps, %s%n",
-                            bug, story.size() - 1, story.get(story.size() - 1));
+                    System.out.printf("%s: %d steps, %s%n", bug, story.size() - 1, story.get(story.size() - 1));
                 }
             }
         }

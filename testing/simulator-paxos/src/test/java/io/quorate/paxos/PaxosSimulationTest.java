@@ -31,7 +31,8 @@ class PaxosSimulationTest {
     void everyWorldKeepsEveryRule(Seeds seeds) {
         SimStats stats = new SimStats();
         seeds.each(
-                WORLDS, seed -> stats.add(PaxosSimulation.of(seed, SimRequest.ANY).check(seed, 1)));
+                WORLDS,
+                seed -> stats.add(PaxosSimulation.of(seed, SimRequest.ANY).check(seed, 1)));
         System.out.println(stats);
         assertThat(stats.seeds()).isEqualTo(WORLDS);
         List<Metric> zero = new ArrayList<>();
@@ -44,16 +45,15 @@ class PaxosSimulationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = PaxosSimulation.Kind.class,
-            mode = EnumSource.Mode.EXCLUDE,
-            names = "MAJORITY")
+    @EnumSource(value = PaxosSimulation.Kind.class, mode = EnumSource.Mode.EXCLUDE, names = "MAJORITY")
     @Seeded
     void everyKindOfQuorumKeepsEveryRule(PaxosSimulation.Kind kind, Seeds seeds) {
         int worlds = Math.max(8, WORLDS / (IS_SOAK ? 5 : 10));
         SimStats stats = new SimStats();
         seeds.each(
-                100_000, worlds, seed -> stats.add(PaxosSimulation.of(seed, kind).check(seed, 1)));
+                100_000,
+                worlds,
+                seed -> stats.add(PaxosSimulation.of(seed, kind).check(seed, 1)));
         System.out.println(kind + ": " + stats);
         assertThat(stats.get(Metric.OPS_DECIDED)).isPositive();
     }
@@ -109,7 +109,10 @@ class PaxosSimulationTest {
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aPlantedBugIsFound(PaxosBug bug) throws Exception {
         KnownSeeds.of(PaxosSimulationTest.class)
-                .find(bug.name(), WORLDS_FOR_A_BUG, seed -> world(seed, bug).run(seed).failure());
+                .find(
+                        bug.name(),
+                        WORLDS_FOR_A_BUG,
+                        seed -> world(seed, bug).run(seed).failure());
     }
 
     private static Simulation<PaxosMessage> world(long seed, PaxosBug bug) {

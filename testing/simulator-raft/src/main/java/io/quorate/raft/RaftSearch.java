@@ -8,14 +8,13 @@ import io.quorate.testkit.search.SearchedProtocol;
 /** Makes Raft available to {@code quorate sim --exhaustive}. */
 public final class RaftSearch implements SearchedEngine {
 
-    static final SearchBounds FAULTS_BOUNDS =
-            SearchBounds.NONE
-                    .withSteps(9)
-                    .withElections(2)
-                    .withPulses(1)
-                    .withCrashes(1)
-                    .withRepeats(1)
-                    .withSlowSyncs(1);
+    static final SearchBounds FAULTS_BOUNDS = SearchBounds.NONE
+            .withSteps(9)
+            .withElections(2)
+            .withPulses(1)
+            .withCrashes(1)
+            .withRepeats(1)
+            .withSlowSyncs(1);
 
     @Override
     public String name() {

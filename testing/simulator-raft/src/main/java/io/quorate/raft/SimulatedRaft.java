@@ -11,9 +11,7 @@ import io.quorate.testkit.sim.SimulatedEngine;
 import io.quorate.testkit.sim.Simulation;
 import java.util.Optional;
 
-/**
- * Makes Raft available to {@code quorate sim}, {@code quorate compare} and the tests of programs.
- */
+/** Makes Raft available to {@code quorate sim}, {@code quorate compare} and the tests of programs. */
 public final class SimulatedRaft implements SimulatedEngine {
 
     @Override
@@ -30,8 +28,7 @@ public final class SimulatedRaft implements SimulatedEngine {
     public Simulation<?> simulation(long seed, SimRequest request) {
         String quorum = request.quorum();
         if (quorum != null && !quorum.equals("majority")) {
-            throw new ConsensusError.Invalid(
-                            "quorum '" + quorum + "': Raft has no other quorums than majorities")
+            throw new ConsensusError.Invalid("quorum '" + quorum + "': Raft has no other quorums than majorities")
                     .asException();
         }
         return RaftSimulation.of(seed, request);
@@ -47,14 +44,11 @@ public final class SimulatedRaft implements SimulatedEngine {
         if (!quorum.equals("majority")) {
             return Optional.empty();
         }
-        RaftConfig config =
-                new RaftConfig(
-                        new RaftConfig.Timing(5, 50, 100, 500),
-                        new RaftConfig.Elections(true, true, 100, 0),
-                        new RaftConfig.Flow(1 << 20, 256, 16 << 20, 64 << 20, 16 << 20),
-                        new RaftConfig.Retention(32 << 20, 1_000_000_000, 0));
-        return Optional.of(
-                Contender.of(
-                        "raft", context -> new RaftCore(context, config), new RaftCodec(), false));
+        RaftConfig config = new RaftConfig(
+                new RaftConfig.Timing(5, 50, 100, 500),
+                new RaftConfig.Elections(true, true, 100, 0),
+                new RaftConfig.Flow(1 << 20, 256, 16 << 20, 64 << 20, 16 << 20),
+                new RaftConfig.Retention(32 << 20, 1_000_000_000, 0));
+        return Optional.of(Contender.of("raft", context -> new RaftCore(context, config), new RaftCodec(), false));
     }
 }

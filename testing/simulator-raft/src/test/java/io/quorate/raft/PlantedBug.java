@@ -31,9 +31,8 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .is("state = state.votingFor(candidate);"),
             bug("stepping down in the same term changes the vote", "RaftNode")
                     .was("void stepDown(String why, Effects<RaftMessage> effects) {")
-                    .is(
-                            "void stepDown(String why, Effects<RaftMessage> effects) {"
-                                    + " terms.vote(NodeId.of(1 + self.value() % 3), effects);"),
+                    .is("void stepDown(String why, Effects<RaftMessage> effects) {"
+                            + " terms.vote(NodeId.of(1 + self.value() % 3), effects);"),
             bug("a candidate's own term and vote are not written", "Terms")
                     .was("inTerm(current() + 1).votingFor(candidate); save(effects);")
                     .is("inTerm(current() + 1).votingFor(candidate);"),
@@ -43,9 +42,7 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
             bug("a candidate asks and wins before its vote is durable", "Candidate")
                     .in(Mix.FORKS)
                     .was("question.sendTo(voter, effects); } } countOwnVote(effects);")
-                    .is(
-                            "effects.send(voter, question); } }"
-                                    + " count(node.self(), true, effects);"),
+                    .is("effects.send(voter, question); } }" + " count(node.self(), true, effects);"),
             bug("the first hard state wins, not the last", "Recovery")
                     .was("hardState = state;")
                     .is("if (hardState.bootCount() == 0) { hardState = state; }"),
@@ -53,15 +50,13 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .was("terms.save(effects);")
                     .is(""),
             bug("a vote is given whatever the candidate's log", "Voting")
-                    .was(
-                            "&& free && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex())")
+                    .was("&& free && node.log().isUpToDate(request.lastLogTerm(), request.lastLogIndex())")
                     .is("&& free"),
             bug("logs are compared by length", "RaftLog")
                     .in(Mix.FORKS)
                     .was("otherLastTerm != lastTerm() ?")
-                    .is(
-                            "otherLastIndex != lastIndex() ? otherLastIndex > lastIndex() :"
-                                    + " otherLastTerm != lastTerm() ?"),
+                    .is("otherLastIndex != lastIndex() ? otherLastIndex > lastIndex() :"
+                            + " otherLastTerm != lastTerm() ?"),
             bug("votes of an older term count", "Receiver")
                     .in(Mix.ECHOES)
                     .was("if (reply.term() == node.term()) { node.role().onRequestVoteReply(")
@@ -133,14 +128,12 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
                     .is("if (reply.id() > 0)"),
             bug("a joint quorum is a majority of the new voters", "JointQuorum")
                     .in(Mix.REMOVALS)
-                    .was(
-                            "return incoming.isReachedBy(agrees) && (outgoing == null ||"
-                                    + " outgoing.isReachedBy(agrees));")
+                    .was("return incoming.isReachedBy(agrees) && (outgoing == null ||"
+                            + " outgoing.isReachedBy(agrees));")
                     .is("return incoming.isReachedBy(agrees);"),
             bug("a joint commit counts the new voters alone", "JointQuorum")
                     .in(Mix.REMOVALS)
-                    .was(
-                            "return outgoing == null ? first : Math.min(first, outgoing.reached(number))")
+                    .was("return outgoing == null ? first : Math.min(first, outgoing.reached(number))")
                     .is("return first"),
             bug("voters change without a joint configuration", "MembershipChanger")
                     .in(Mix.REMOVALS)
@@ -172,15 +165,13 @@ record PlantedBug(String name, String file, String right, String wrong, Mix mix)
 
     /** Loads a class that uses the engine with this bug. */
     Class<?> plantedFor(Class<?> user) throws IOException, ClassNotFoundException {
-        Path source =
-                Path.of("../../consensus-raft/src/main/java/io/quorate/raft/core", file + ".java");
+        Path source = Path.of("../../consensus-raft/src/main/java/io/quorate/raft/core", file + ".java");
         return MutantClassLoader.of(source, right, wrong, PlantedBug::usesTheCore)
                 .loadClass(user.getName());
     }
 
     private static boolean usesTheCore(String className) {
-        return className.startsWith("io.quorate.raft.")
-                && !className.startsWith("io.quorate.raft.v1.");
+        return className.startsWith("io.quorate.raft.") && !className.startsWith("io.quorate.raft.v1.");
     }
 
     @Override

@@ -37,16 +37,10 @@ class PlantedBugsTest {
     @ParameterizedTest
     @MethodSource("io.quorate.raft.PlantedBug#all")
     void aPlantedBugIsFound(PlantedBug bug) throws Exception {
-        Method world =
-                bug.plantedFor(RaftScenarios.class)
-                        .getMethod("brokenRule", long.class, String.class);
+        Method world = bug.plantedFor(RaftScenarios.class).getMethod("brokenRule", long.class, String.class);
 
-        KnownSeeds.Finding found =
-                KnownSeeds.of(PlantedBugsTest.class)
-                        .find(
-                                bug.name(),
-                                worlds(bug),
-                                seed -> (Optional<?>) world.invoke(null, seed, bug.mix().name()));
+        KnownSeeds.Finding found = KnownSeeds.of(PlantedBugsTest.class).find(bug.name(), worlds(bug), seed ->
+                (Optional<?>) world.invoke(null, seed, bug.mix().name()));
 
         assertThat(RaftScenarios.brokenRule(found.seed(), bug.mix().name()))
                 .as("without the bug")

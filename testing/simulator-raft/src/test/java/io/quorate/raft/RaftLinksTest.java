@@ -69,8 +69,7 @@ class RaftLinksTest {
         return Stream.of(GroupOperation.values())
                 .filter(operation -> operation != GroupOperation.CHANGE_ENGINE)
                 .flatMap(operation ->
-                        Stream.of(LastingCondition.values())
-                                .map(condition -> arguments(operation, condition)));
+                        Stream.of(LastingCondition.values()).map(condition -> arguments(operation, condition)));
     }
 
     /** Each pair has other links. */
@@ -78,8 +77,7 @@ class RaftLinksTest {
     @ParameterizedTest
     @MethodSource("operations")
     @Seeded
-    void anOperationEndsUnderALastingCondition(
-            GroupOperation operation, LastingCondition condition, Seeds seeds) {
+    void anOperationEndsUnderALastingCondition(GroupOperation operation, LastingCondition condition, Seeds seeds) {
         seeds.each(
                 Math.floorMod((operation + " " + condition).hashCode(), 1_000),
                 (WORLDS + 5) / 6,
@@ -212,34 +210,27 @@ class RaftLinksTest {
     @Tag("slow")
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakes")
-    void aPlantedMistakeIsFound(String name, String rule, String file, String right, String wrong)
-            throws Exception {
-        Path source =
-                Path.of(
-                                !file.startsWith("core/")
-                                        ? "../../runtime/consensus-host/src/main/java/io/quorate/runtime"
-                                        : "../../consensus-raft/src/main/java/io/quorate/raft")
-                        .resolve(file + ".java");
-        Method world =
-                MutantClassLoader.of(
-                                source,
-                                right,
-                                wrong,
-                                type ->
-                                        type.matches("io\\.quorate\\.(runtime|testkit|raft)\\..*")
-                                                && !type.contains(".v1."))
-                        .loadClass(RaftLinksTest.class.getName())
-                        .getDeclaredMethod("brokenRule", String.class, long.class);
+    void aPlantedMistakeIsFound(String name, String rule, String file, String right, String wrong) throws Exception {
+        Path source = Path.of(
+                        !file.startsWith("core/")
+                                ? "../../runtime/consensus-host/src/main/java/io/quorate/runtime"
+                                : "../../consensus-raft/src/main/java/io/quorate/raft")
+                .resolve(file + ".java");
+        Method world = MutantClassLoader.of(
+                        source,
+                        right,
+                        wrong,
+                        type -> type.matches("io\\.quorate\\.(runtime|testkit|raft)\\..*") && !type.contains(".v1."))
+                .loadClass(RaftLinksTest.class.getName())
+                .getDeclaredMethod("brokenRule", String.class, long.class);
         world.setAccessible(true);
-        KnownSeeds.Finding found =
-                KnownSeeds.of(RaftLinksTest.class)
-                        .find(name, 100, seed -> (Optional<?>) world.invoke(null, rule, seed));
+        KnownSeeds.Finding found = KnownSeeds.of(RaftLinksTest.class)
+                .find(name, 100, seed -> (Optional<?>) world.invoke(null, rule, seed));
         assertThat(brokenRule(rule, found.seed())).as("without the mistake").isEmpty();
     }
 
     /**
-     * Runs a world for the named {@link LinkRule} or operation, or one with leases whose
-     * connections are often reset.
+     * Runs a world for the named {@link LinkRule} or operation, or one with leases whose connections are often reset.
      */
     private static Optional<String> brokenRule(String rule, long seed) {
         if (rule.equals(SNAPSHOT)) {
@@ -255,13 +246,12 @@ class RaftLinksTest {
                     .run(seed)
                     .failure();
         }
-        SimOptions leases =
-                SimOptions.DEFAULT
-                        .withNodes(3, 3)
-                        .withFaults(Set.of(Fault.LOSS))
-                        .harshly()
-                        .withLeases()
-                        .withOperationsPerSecond(400);
+        SimOptions leases = SimOptions.DEFAULT
+                .withNodes(3, 3)
+                .withFaults(Set.of(Fault.LOSS))
+                .harshly()
+                .withLeases()
+                .withOperationsPerSecond(400);
         return (rule.equals(LEASES)
                         ? RaftSimulation.of(leases, RaftSimulation.USUAL).onLinks()
                         : group(3, 5).onLinks(LinkRule.valueOf(rule)))
@@ -271,13 +261,11 @@ class RaftLinksTest {
 
     /** The default settings, in ticks of 10 ms. */
     private static Simulation<RaftMessage> group(int nodesMin, int nodesMax) {
-        SimOptions options =
-                SimOptions.DEFAULT
-                        .withNodes(nodesMin, nodesMax)
-                        .withFaults(
-                                Set.of(Fault.LOSS, Fault.PARTITION, Fault.CRASH, Fault.POWER_LOSS))
-                        .withTurmoil(Duration.ofSeconds(2))
-                        .withSegmentBytes(1 << 20);
+        SimOptions options = SimOptions.DEFAULT
+                .withNodes(nodesMin, nodesMax)
+                .withFaults(Set.of(Fault.LOSS, Fault.PARTITION, Fault.CRASH, Fault.POWER_LOSS))
+                .withTurmoil(Duration.ofSeconds(2))
+                .withSegmentBytes(1 << 20);
         return RaftSimulation.withDefaults(options);
     }
 }

@@ -64,80 +64,59 @@ public final class RaftScenarios {
         return switch (mix) {
             case USUAL -> RaftSimulation.of(seed);
             case ELECTIONS ->
-                    RaftSimulation.of(
-                            options.withFaults(
-                                            EnumSet.of(Fault.CRASH, Fault.POWER_LOSS, Fault.LOSS))
-                                    .harshly(),
-                            FRANTIC);
+                RaftSimulation.of(
+                        options.withFaults(EnumSet.of(Fault.CRASH, Fault.POWER_LOSS, Fault.LOSS))
+                                .harshly(),
+                        FRANTIC);
             case FORKS ->
-                    RaftSimulation.of(
-                            options.withNodes(3, 5)
-                                    .withFaults(
-                                            EnumSet.of(Fault.CRASH, Fault.PARTITION, Fault.LOSS))
-                                    .harshly(),
-                            FRANTIC);
+                RaftSimulation.of(
+                        options.withNodes(3, 5)
+                                .withFaults(EnumSet.of(Fault.CRASH, Fault.PARTITION, Fault.LOSS))
+                                .harshly(),
+                        FRANTIC);
             case TRICKLE ->
-                    RaftSimulation.of(
-                            options.withFaults(
-                                            EnumSet.of(
-                                                    Fault.CRASH,
-                                                    Fault.PARTITION,
-                                                    Fault.DELAY,
-                                                    Fault.LOSS))
-                                    .harshly(),
-                            TRICKLING);
+                RaftSimulation.of(
+                        options.withFaults(EnumSet.of(Fault.CRASH, Fault.PARTITION, Fault.DELAY, Fault.LOSS))
+                                .harshly(),
+                        TRICKLING);
             case ECHOES ->
-                    RaftSimulation.of(
-                            options.withFaults(
-                                            EnumSet.of(
-                                                    Fault.CRASH,
-                                                    Fault.REPLAY,
-                                                    Fault.DUPLICATION,
-                                                    Fault.DELAY,
-                                                    Fault.CLOG,
-                                                    Fault.PARTITION))
-                                    .harshly(),
-                            FRANTIC);
+                RaftSimulation.of(
+                        options.withFaults(EnumSet.of(
+                                        Fault.CRASH,
+                                        Fault.REPLAY,
+                                        Fault.DUPLICATION,
+                                        Fault.DELAY,
+                                        Fault.CLOG,
+                                        Fault.PARTITION))
+                                .harshly(),
+                        FRANTIC);
             case DEPOSED ->
-                    RaftSimulation.of(
-                            options.withFaults(
-                                            EnumSet.of(
-                                                    Fault.PARTITION,
-                                                    Fault.ONE_WAY_CUT,
-                                                    Fault.CLOG,
-                                                    Fault.PAUSE,
-                                                    Fault.DELAY))
-                                    .harshly(),
-                            FRANTIC);
+                RaftSimulation.of(
+                        options.withFaults(EnumSet.of(
+                                        Fault.PARTITION, Fault.ONE_WAY_CUT, Fault.CLOG, Fault.PAUSE, Fault.DELAY))
+                                .harshly(),
+                        FRANTIC);
             case OUTDATED ->
-                    RaftSimulation.of(
-                            options.withFaults(
-                                            EnumSet.of(
-                                                    Fault.PARTITION,
-                                                    Fault.ONE_WAY_CUT,
-                                                    Fault.REPLAY))
-                                    .harshly()
-                                    .withOperationsPerSecond(400),
-                            FRANTIC);
+                RaftSimulation.of(
+                        options.withFaults(EnumSet.of(Fault.PARTITION, Fault.ONE_WAY_CUT, Fault.REPLAY))
+                                .harshly()
+                                .withOperationsPerSecond(400),
+                        FRANTIC);
             case REMOVALS ->
-                    RaftSimulation.of(
-                            options.withNodes(5, 5)
-                                    .withFaults(EnumSet.of(Fault.CRASH, Fault.PARTITION))
-                                    .harshly()
-                                    .withOperator(),
-                            RESTLESS);
+                RaftSimulation.of(
+                        options.withNodes(5, 5)
+                                .withFaults(EnumSet.of(Fault.CRASH, Fault.PARTITION))
+                                .harshly()
+                                .withOperator(),
+                        RESTLESS);
             case LEASES ->
-                    RaftSimulation.of(
-                            options.withFaults(
-                                            EnumSet.of(
-                                                    Fault.CLOCK_RATE,
-                                                    Fault.PARTITION,
-                                                    Fault.ONE_WAY_CUT,
-                                                    Fault.PAUSE))
-                                    .harshly()
-                                    .withOperationsPerSecond(300)
-                                    .withLeases(),
-                            LEASING);
+                RaftSimulation.of(
+                        options.withFaults(
+                                        EnumSet.of(Fault.CLOCK_RATE, Fault.PARTITION, Fault.ONE_WAY_CUT, Fault.PAUSE))
+                                .harshly()
+                                .withOperationsPerSecond(300)
+                                .withLeases(),
+                        LEASING);
         };
     }
 

@@ -13,16 +13,11 @@ import java.util.List;
 public final class RaftScopes {
 
     private static final Prologue LEADER =
-            Prologue.NONE
-                    .election(1)
-                    .delivery(1, 2, RequestVote.class)
-                    .delivery(2, 1, RequestVoteReply.class);
+            Prologue.NONE.election(1).delivery(1, 2, RequestVote.class).delivery(2, 1, RequestVoteReply.class);
 
     /** Another node leads after node 1, whose first entry no other node has. */
     private static Prologue fork(Prologue before) {
-        return before.election(2)
-                .delivery(2, 3, RequestVote.class)
-                .delivery(3, 2, RequestVoteReply.class);
+        return before.election(2).delivery(2, 3, RequestVote.class).delivery(3, 2, RequestVoteReply.class);
     }
 
     /** Where a search begins, and how far it goes. */
@@ -69,8 +64,8 @@ public final class RaftScopes {
                 fork(LEADER.proposal(1)),
                 SearchBounds.NONE.withSteps(7).withElections(1).withProposals(0)),
         /**
-         * Figure 8 of the paper, with three nodes: node 1 led term 1 and node 2 term 2, each has an
-         * entry that no other node has, and node 1 leads term 3.
+         * Figure 8 of the paper, with three nodes: node 1 led term 1 and node 2 term 2, each has an entry that no other
+         * node has, and node 1 leads term 3.
          */
         FIGURE_8(
                 fork(LEADER)
@@ -96,8 +91,8 @@ public final class RaftScopes {
     }
 
     /**
-     * Searches what a scope has, and gives the shortest schedule that breaks a rule, the rule last;
-     * nothing if none does. By names, for a class loader that has another core.
+     * Searches what a scope has, and gives the shortest schedule that breaks a rule, the rule last; nothing if none
+     * does. By names, for a class loader that has another core.
      */
     public static List<String> firstFailure(String scope) {
         return of(Scope.valueOf(scope)).run().story();

@@ -51,9 +51,7 @@ class RaftSearchTest {
                         "entries that replace others count as durable at once"));
         finds.put(
                 Scope.FIGURE_8,
-                List.of(
-                        "entries of older terms are committed by counting",
-                        "entries are taken at any place"));
+                List.of("entries of older terms are committed by counting", "entries are taken at any place"));
         return finds;
     }
 
@@ -64,8 +62,7 @@ class RaftSearchTest {
         System.out.println(report);
         assertThat(report.story()).isEmpty();
         assertThat(report.exhausted()).isTrue();
-        assertThat(report.states())
-                .isGreaterThanOrEqualTo(Long.parseLong(statesMin.replace("_", "")));
+        assertThat(report.states()).isGreaterThanOrEqualTo(Long.parseLong(statesMin.replace("_", "")));
         assertThat(report.endless()).isEqualTo(scope == Scope.LONG);
     }
 
@@ -106,9 +103,7 @@ class RaftSearchTest {
                 if (story.isEmpty()) {
                     missed.add(name);
                 } else {
-                    System.out.printf(
-                            "%s: %d steps, %s%n",
-                            name, story.size() - 1, story.get(story.size() - 1));
+                    System.out.printf("%s: %d steps, %s%n", name, story.size() - 1, story.get(story.size() - 1));
                 }
             }
         }
@@ -119,10 +114,9 @@ class RaftSearchTest {
     private static List<String> searched(String name, Scope scope) throws Exception {
         for (PlantedBug bug : PlantedBug.all()) {
             if (bug.name().equals(name)) {
-                Object story =
-                        bug.plantedFor(RaftScopes.class)
-                                .getMethod("firstFailure", String.class)
-                                .invoke(null, scope.name());
+                Object story = bug.plantedFor(RaftScopes.class)
+                        .getMethod("firstFailure", String.class)
+                        .invoke(null, scope.name());
                 return ((List<?>) story).stream().map(String::valueOf).toList();
             }
         }

@@ -54,7 +54,8 @@ class RaftSimulationTest {
     @Seeded
     void aLoneVoterLeadsInItsFirstTermHoweverSlowItsDiskIs(Seeds seeds) {
         SimStats stats = new SimStats();
-        seeds.each(WORLDS / 10, seed -> stats.add(RaftScenarios.aloneOnASlowDisk().check(seed, 1)));
+        seeds.each(
+                WORLDS / 10, seed -> stats.add(RaftScenarios.aloneOnASlowDisk().check(seed, 1)));
         assertThat(stats.get(Metric.OPS_DECIDED)).isPositive();
     }
 
@@ -72,6 +73,9 @@ class RaftSimulationTest {
     void aNodeWhoseDiskWasReplacedAndThatNobodyKnowsAgainIsFound() throws Exception {
         Simulation<RaftMessage> disguised = RaftScenarios.amnesia(true);
         KnownSeeds.of(RaftSimulationTest.class)
-                .find("disguised amnesia", WORLDS_FOR_A_BUG, seed -> disguised.run(seed).failure());
+                .find(
+                        "disguised amnesia",
+                        WORLDS_FOR_A_BUG,
+                        seed -> disguised.run(seed).failure());
     }
 }

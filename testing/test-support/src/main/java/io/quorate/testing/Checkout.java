@@ -13,8 +13,7 @@ import java.util.regex.Pattern;
 public final class Checkout {
 
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
-    private static final Pattern ARTIFACT =
-            Pattern.compile("(?m)^  <artifactId>([^<]+)</artifactId>");
+    private static final Pattern ARTIFACT = Pattern.compile("(?m)^  <artifactId>([^<]+)</artifactId>");
 
     private Checkout() {}
 
@@ -40,8 +39,11 @@ public final class Checkout {
         Matcher module = MODULE.matcher(pomIn(root));
         while (module.find()) {
             Path folder = root.resolve(module.group(1));
-            String artifact =
-                    ARTIFACT.matcher(pomIn(folder)).results().findFirst().orElseThrow().group(1);
+            String artifact = ARTIFACT.matcher(pomIn(folder))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group(1);
             modules.put(artifact, folder);
         }
         return modules;

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A program that some tests need, and that a machine may lack. It is on the path, or in the
- * environment variable with the name of its constant.
+ * A program that some tests need, and that a machine may lack. It is on the path, or in the environment variable with
+ * the name of its constant.
  */
 public enum ExternalProgram {
     CHROMIUM("chromium", "chromium-browser", "google-chrome", "chrome"),
@@ -34,9 +34,7 @@ public enum ExternalProgram {
         if (path.isPresent()) {
             return path.get();
         }
-        String missing =
-                "%s is not installed; put it on the path, or name it in %s"
-                        .formatted(names.get(0), name());
+        String missing = "%s is not installed; put it on the path, or name it in %s".formatted(names.get(0), name());
         return variable("CI").isPresent() ? Assertions.fail(missing) : Assumptions.abort(missing);
     }
 

@@ -68,9 +68,14 @@ import picocli.CommandLine.Mixin;
         })
 final class BenchCommand implements Callable<Integer> {
 
-    @Mixin private EngineOptions options = new EngineOptions();
-    @Mixin private OverloadOptions overload = new OverloadOptions();
-    @Mixin private BenchmarkRun run = new BenchmarkRun();
+    @Mixin
+    private EngineOptions options = new EngineOptions();
+
+    @Mixin
+    private OverloadOptions overload = new OverloadOptions();
+
+    @Mixin
+    private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {

@@ -9,9 +9,7 @@ public final class Arguments {
 
     /** Fills in the options from words that are separated by spaces. */
     public static <T> T parse(T options, String words) {
-        new CommandLine(options)
-                .setCaseInsensitiveEnumValuesAllowed(true)
-                .parseArgs(words.split(" ", -1));
+        new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(words.split(" ", -1));
         return options;
     }
 }

@@ -17,28 +17,27 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BenchCommandTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void printsFiguresAndVerdictsAndWritesEverySample() throws IOException {
         Path json = folder.resolve("out.json");
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "--engines=mock,mock",
-                        "--nodes=1",
-                        "--outstanding=4",
-                        "--seconds=0.1",
-                        "--warm-up=0",
-                        "--rounds=1",
-                        "--dir=" + folder,
-                        "--reads=0,50",
-                        "--report=" + folder.resolve("the page.html"),
-                        "--json=" + json);
+        Cli bench = Cli.run(
+                "bench",
+                "--engines=mock,mock",
+                "--nodes=1",
+                "--outstanding=4",
+                "--seconds=0.1",
+                "--warm-up=0",
+                "--rounds=1",
+                "--dir=" + folder,
+                "--reads=0,50",
+                "--report=" + folder.resolve("the page.html"),
+                "--json=" + json);
 
         assertThat(bench.exit()).as(bench.err()).isZero();
-        assertThat(bench.lines().get(0))
-                .isEqualTo("One round is too few to compare mock and mock#2.");
+        assertThat(bench.lines().get(0)).isEqualTo("One round is too few to compare mock and mock#2.");
         assertThat(bench.out())
                 .contains("4 of 4 warm-ups were NOT flat")
                 .contains("Not modelled: the work of a state machine")
@@ -59,16 +58,15 @@ class BenchCommandTest {
     @Test
     void eachSizeIsAClusterOfItsOwn() throws IOException {
         Path json = folder.resolve("out.json");
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "--engines=raft",
-                        "--nodes=1,3",
-                        "--outstanding=1",
-                        "--seconds=0.1",
-                        "--warm-up=0",
-                        "--rounds=1",
-                        "--json=" + json);
+        Cli bench = Cli.run(
+                "bench",
+                "--engines=raft",
+                "--nodes=1,3",
+                "--outstanding=1",
+                "--seconds=0.1",
+                "--warm-up=0",
+                "--rounds=1",
+                "--json=" + json);
 
         assertThat(bench.exit()).as(bench.err()).isZero();
         assertThat(bench.out()).contains("raft/inmemory/memory nodes=3  128 B, 1 outstanding");
@@ -83,25 +81,23 @@ class BenchCommandTest {
     @Test
     void replicasInProcessesOfTheirOwnAreMeasured() throws IOException {
         Path json = folder.resolve("out.json");
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "--engines=raft",
-                        "--storage=wal",
-                        "--processes",
-                        "--nodes=2",
-                        "--rates=100",
-                        "--outstanding=4",
-                        "--seconds=0.2",
-                        "--warm-up=0",
-                        "--rounds=1",
-                        "--dir=" + folder,
-                        "--json=" + json);
+        Cli bench = Cli.run(
+                "bench",
+                "--engines=raft",
+                "--storage=wal",
+                "--processes",
+                "--nodes=2",
+                "--rates=100",
+                "--outstanding=4",
+                "--seconds=0.2",
+                "--warm-up=0",
+                "--rounds=1",
+                "--dir=" + folder,
+                "--json=" + json);
 
         assertThat(bench.exit()).as(bench.err()).isZero();
         assertThat(bench.out()).contains("raft/grpc/wal  128 B, 4 outstanding");
-        assertThat(bench.err())
-                .containsPattern("bench: round 1 of 1: raft/grpc/wal in processes \\d+, \\d+");
+        assertThat(bench.err()).containsPattern("bench: round 1 of 1: raft/grpc/wal in processes \\d+, \\d+");
         assertThat(Files.readString(json)).contains("\"processes\": true");
         JsonObject report = JsonParser.parseString(Files.readString(json)).getAsJsonObject();
         assertThat(report.getAsJsonArray("samples").asList()).hasSize(2);
@@ -111,12 +107,8 @@ class BenchCommandTest {
                     .anyMatch(sample -> sample.getAsJsonObject().get(figure).getAsDouble() > 0);
         }
         JsonObject costs =
-                report.getAsJsonArray("summaries")
-                        .get(0)
-                        .getAsJsonObject()
-                        .getAsJsonObject("costsPerOp");
-        for (String cost :
-                List.of("messages", "sentBytes", "syncs", "allocatedBytes", "loggedBytes")) {
+                report.getAsJsonArray("summaries").get(0).getAsJsonObject().getAsJsonObject("costsPerOp");
+        for (String cost : List.of("messages", "sentBytes", "syncs", "allocatedBytes", "loggedBytes")) {
             assertThat(costs.get(cost).getAsDouble()).as(cost).isPositive();
         }
         assertThat(folder.toFile().list()).containsExactly("out.json");
@@ -136,8 +128,7 @@ class BenchCommandTest {
         assertThat(usageError("--rounds=0")).contains("--rounds 0 is not between 1 and 1000");
         assertThat(usageError("--rounds=many")).contains("--rounds").contains("many");
         assertThat(usageError("--report=" + folder)).contains("is a folder");
-        assertThat(usageError("--json=" + folder.resolve("no/out.json")))
-                .contains("there is no folder");
+        assertThat(usageError("--json=" + folder.resolve("no/out.json"))).contains("there is no folder");
     }
 
     private static String usageError(String... options) {
@@ -150,22 +141,19 @@ class BenchCommandTest {
 
     @Test
     void transportsRunBesideBareEchoes() {
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "transport",
-                        "--transports=thrift",
-                        "--batch=4",
-                        "--outstanding=8",
-                        "--seconds=0.1",
-                        "--warm-up=0",
-                        "--rounds=1");
+        Cli bench = Cli.run(
+                "bench",
+                "transport",
+                "--transports=thrift",
+                "--batch=4",
+                "--outstanding=8",
+                "--seconds=0.1",
+                "--warm-up=0",
+                "--rounds=1");
 
         assertThat(bench.exit()).as(bench.err()).isZero();
         assertThat(bench.lines().get(0)).startsWith("transport  ").contains("rate × netty");
-        assertThat(bench.out())
-                .contains("netty-frames  2 batches of 4")
-                .contains("thrift        round trip");
+        assertThat(bench.out()).contains("netty-frames  2 batches of 4").contains("thrift        round trip");
         assertThat(bench.err()).contains("bench: round 1 of 1");
     }
 
@@ -174,16 +162,15 @@ class BenchCommandTest {
     @Tag("soak")
     void leaderIsKilledAndNothingIsLost() throws IOException {
         Path json = folder.resolve("out.json");
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "failover",
-                        "--engines=raft",
-                        "--store=memory",
-                        "--outstanding=1",
-                        "--rounds=1",
-                        "--dir=" + folder,
-                        "--json=" + json);
+        Cli bench = Cli.run(
+                "bench",
+                "failover",
+                "--engines=raft",
+                "--store=memory",
+                "--outstanding=1",
+                "--rounds=1",
+                "--dir=" + folder,
+                "--json=" + json);
 
         assertThat(bench.exit()).as(bench.err()).isZero();
         assertThat(bench.out())

@@ -49,27 +49,20 @@ class BenchUsageTest {
     }
 
     @Test
-    void anotherClusterOnThePortsOfTheFolderIsLeftAlone(@TempDir Path directory)
-            throws IOException {
+    void anotherClusterOnThePortsOfTheFolderIsLeftAlone(@TempDir Path directory) throws IOException {
         Path folder = directory.resolve("mine");
-        assertThat(Cli.run("init", folder.toString(), "--nodes=1", "--client-port=0").exit())
+        assertThat(Cli.run("init", folder.toString(), "--nodes=1", "--client-port=0")
+                        .exit())
                 .isZero();
         try (TestNodes others = TestNodes.standalone(directory, "memory")) {
             Path config = folder.resolve("quorate.toml");
             String address = "client_address = \"" + others.address(1) + "\"";
-            Files.writeString(
-                    config,
-                    Files.readString(config).replaceAll("client_address = \"[^\"]*\"", address));
-            Cli refused =
-                    Cli.run(
-                            "bench",
-                            "server",
-                            "--seconds=0.1",
-                            "--operations=put",
-                            "--dir=" + folder);
+            Files.writeString(config, Files.readString(config).replaceAll("client_address = \"[^\"]*\"", address));
+            Cli refused = Cli.run("bench", "server", "--seconds=0.1", "--operations=put", "--dir=" + folder);
             assertThat(refused.exit()).as(refused.err()).isEqualTo(ExitCode.USAGE);
             assertThat(refused.err()).contains("and not to cluster mine", folder.toString());
-            assertThat(Cli.run("kv", "list", "--endpoints", others.address(1)).out()).isEmpty();
+            assertThat(Cli.run("kv", "list", "--endpoints", others.address(1)).out())
+                    .isEmpty();
         }
     }
 }

@@ -10,11 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InvalidOptionsTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '"',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
                     --engines=,|--engines has no value
                     --nodes=0|--nodes 0 is not between 1 and 9
                     --sizes=,|--sizes has no value

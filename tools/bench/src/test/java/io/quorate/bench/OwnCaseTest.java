@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class OwnCaseTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static final class Sum extends TypedStateMachine<Long, Long> {
         private final String salt;
@@ -137,15 +138,11 @@ class OwnCaseTest {
                         + " --outstanding=1 --rounds=1 --fail-over=machine"
                         + " --set=election_timeout_min=2s --set=election_timeout_max=2500ms");
 
-        assertThat(figures("samples", "p50Micros"))
-                .singleElement()
-                .matches(micros -> micros >= 35_000);
-        assertThat(figures("failOvers", "pauseMillis"))
-                .singleElement()
-                .matches(pause -> pause >= 1_700);
+        assertThat(figures("samples", "p50Micros")).singleElement().matches(micros -> micros >= 35_000);
+        assertThat(figures("failOvers", "pauseMillis")).singleElement().matches(pause -> pause >= 1_700);
         assertThat(reported("checks"))
-                .extracting(
-                        check -> check.getAsJsonObject("agreement").get("verdict").getAsString())
+                .extracting(check ->
+                        check.getAsJsonObject("agreement").get("verdict").getAsString())
                 .containsExactly("EQUAL", "EQUAL");
     }
 
@@ -157,18 +154,16 @@ class OwnCaseTest {
                         + " --vary=lease_reads=false,true");
 
         List<Double> bytes = figures("summaries", "bytesPerOp");
-        assertThat(bytes.get(1))
-                .as("a read under a lease sends nothing")
-                .isLessThan(bytes.get(0) / 2);
+        assertThat(bytes.get(1)).as("a read under a lease sends nothing").isLessThan(bytes.get(0) / 2);
     }
 
     @Test
     void compressionGainsNothingOnCommandsThatAreNotTheUsers() throws IOException {
-        String words =
-                "bench --engines=raft --sizes=10000 --outstanding=4 --vary=compression=none,zstd"
-                        + " --seconds=0.3 --warm-up=0 --rounds=1 --fail-over=none --json=";
+        String words = "bench --engines=raft --sizes=10000 --outstanding=4 --vary=compression=none,zstd"
+                + " --seconds=0.3 --warm-up=0 --rounds=1 --fail-over=none --json=";
 
-        assertThat(Cli.run((words + folder.resolve("out.json")).split(" ", -1)).exit()).isZero();
+        assertThat(Cli.run((words + folder.resolve("out.json")).split(" ", -1)).exit())
+                .isZero();
         assertThat(figures("summaries", "bytesPerOp")).hasSize(2).allMatch(bytes -> bytes > 5_000);
     }
 

@@ -16,31 +16,28 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ReportPageTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void pageShowsItsAnswerFirstAndFitsAPhone() throws Exception {
         ExternalProgram.CHROMIUM.require();
         Path file = folder.resolve("out.html");
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "--engines=mock,mock",
-                        "--nodes=1",
-                        "--outstanding=4",
-                        "--seconds=0.1",
-                        "--warm-up=0",
-                        "--rounds=2",
-                        "--report=" + file);
+        Cli bench = Cli.run(
+                "bench",
+                "--engines=mock,mock",
+                "--nodes=1",
+                "--outstanding=4",
+                "--seconds=0.1",
+                "--warm-up=0",
+                "--rounds=2",
+                "--report=" + file);
         assertThat(bench.exit()).as(bench.err()).isZero();
         try (Browser browser = Browser.start(Files.createDirectory(folder.resolve("browser")));
                 Tab page = browser.open(file.toUri().toString())) {
             page.await("document.body.dataset.shown === 'true'");
-            assertThat(page.value("document.querySelector('h2').textContent"))
-                    .isEqualTo("The answer");
-            assertThat(
-                            page.value(
-                                    "document.querySelectorAll('section:first-child .interval').length"))
+            assertThat(page.value("document.querySelector('h2').textContent")).isEqualTo("The answer");
+            assertThat(page.value("document.querySelectorAll('section:first-child .interval').length"))
                     .as("latency, p99 and capacity")
                     .isEqualTo("3");
             assertThat(page.value("document.querySelector('.caveats').textContent"))

@@ -9,17 +9,15 @@ import java.util.regex.Pattern;
 /** Builds the command line of a child JVM with this JVM's executable, options and class path. */
 public final class SameJava {
 
-    private static final Pattern INHERITED =
-            Pattern.compile("-X|--|-D|-ea|-da|-esa|-dsa|-javaagent:");
+    private static final Pattern INHERITED = Pattern.compile("-X|--|-D|-ea|-da|-esa|-dsa|-javaagent:");
 
     /**
-     * Matches the JVM options that name a file or port, which two JVMs cannot share. A log file
-     * with the process ID (%p) in its name does not match.
+     * Matches the JVM options that name a file or port, which two JVMs cannot share. A log file with the process ID
+     * (%p) in its name does not match.
      */
     private static final Pattern EXCLUSIVE =
-            Pattern.compile(
-                    "^-XX:StartFlightRecording|^-Xrun|^-Xlog:[^:]*:(?!.*%p)|^-javaagent:.*=.*\\d{4}"
-                            + "|^-Dquorate\\.terminal|^-Dcom\\.sun\\.management\\..*port=");
+            Pattern.compile("^-XX:StartFlightRecording|^-Xrun|^-Xlog:[^:]*:(?!.*%p)|^-javaagent:.*=.*\\d{4}"
+                    + "|^-Dquorate\\.terminal|^-Dcom\\.sun\\.management\\..*port=");
 
     private SameJava() {}
 
@@ -45,6 +43,7 @@ public final class SameJava {
 
     /** Whether a child inherits an option. Two JVMs cannot share one that names a file or port. */
     public static boolean isInherited(String option) {
-        return INHERITED.matcher(option).lookingAt() && !EXCLUSIVE.matcher(option).find();
+        return INHERITED.matcher(option).lookingAt()
+                && !EXCLUSIVE.matcher(option).find();
     }
 }

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds ports for servers that start later. The ports are below the ephemeral range, so that no
- * outgoing connection takes one in the meantime.
+ * Finds ports for servers that start later. The ports are below the ephemeral range, so that no outgoing connection
+ * takes one in the meantime.
  */
 public final class UnusedPorts {
 
@@ -23,8 +23,8 @@ public final class UnusedPorts {
     private static final int END = 32_000;
 
     /**
-     * The ports are divided into slices of this size. A process claims a slice by binding its first
-     * port, so that other processes skip the slice. It binds it for UDP, which hinders no server.
+     * The ports are divided into slices of this size. A process claims a slice by binding its first port, so that other
+     * processes skip the slice. It binds it for UDP, which hinders no server.
      */
     static final int SLICE = 100;
 
@@ -38,8 +38,8 @@ public final class UnusedPorts {
     private UnusedPorts() {}
 
     /**
-     * Returns distinct ports on which no process of this machine listens now. A port is not
-     * returned again soon, because its server may not have started yet.
+     * Returns distinct ports on which no process of this machine listens now. A port is not returned again soon,
+     * because its server may not have started yet.
      */
     public static List<Integer> find(int count) throws IOException {
         return find(count, Set.of());
@@ -50,8 +50,7 @@ public final class UnusedPorts {
      *
      * @param reserved ports to leave out, since servers that do not run now will need them
      */
-    public static synchronized List<Integer> find(int count, Set<Integer> reserved)
-            throws IOException {
+    public static synchronized List<Integer> find(int count, Set<Integer> reserved) throws IOException {
         List<ServerSocket> held = new ArrayList<>();
         try {
             while (held.size() < count) {
@@ -82,8 +81,8 @@ public final class UnusedPorts {
     }
 
     /**
-     * A claim ends with its process, but the servers that it has started live on, and one of them
-     * may be down for a while. So a slice that is not in use at all is preferred.
+     * A claim ends with its process, but the servers that it has started live on, and one of them may be down for a
+     * while. So a slice that is not in use at all is preferred.
      */
     private static void claimNextSlice() throws IOException {
         for (int tried = 0; tried < 2 * SLICES; tried++) {
@@ -94,8 +93,7 @@ public final class UnusedPorts {
             }
             next = first + SLICE;
         }
-        throw new BindException(
-                "no ports are free from " + FIRST + " to " + END + "; stop other clusters");
+        throw new BindException("no ports are free from " + FIRST + " to " + END + "; stop other clusters");
     }
 
     /** Whether no port of a slice is bound, or has had a connection within the last minute. */

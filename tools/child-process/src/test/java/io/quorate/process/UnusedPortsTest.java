@@ -17,8 +17,7 @@ class UnusedPortsTest {
     void noOtherProcessCanClaimTheSliceOfAFoundPort() throws IOException {
         for (int port : UnusedPorts.find(UnusedPorts.SLICE + 1)) {
             int first = port - port % UnusedPorts.SLICE;
-            assertThatThrownBy(() ->
-                            new DatagramSocket(first, InetAddress.getLoopbackAddress()).close())
+            assertThatThrownBy(() -> new DatagramSocket(first, InetAddress.getLoopbackAddress()).close())
                     .isInstanceOf(BindException.class);
         }
     }

@@ -62,10 +62,7 @@ public class ApplyBench {
         directory = TemporaryFolder.create();
         value = Bytes.wrap(new byte[size]);
         KvStoreProvider provider = KvStoreProvider.all().named(store);
-        opened =
-                provider.open(
-                        new KvStoreContext(
-                                directory, KvLimits.DEFAULT, false, Settings.defaults(provider)));
+        opened = provider.open(new KvStoreContext(directory, KvLimits.DEFAULT, false, Settings.defaults(provider)));
     }
 
     /** One operation applies one batch of puts. */
@@ -74,11 +71,9 @@ public class ApplyBench {
         List<PositionedOperation> puts = new ArrayList<>(batch);
         for (int i = 0; i < batch; i++) {
             position++;
-            Bytes key = Bytes.wrap(ByteBuffer.allocate(8).putLong(position % KEYS).array());
-            puts.add(
-                    new PositionedOperation(
-                            position,
-                            new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, key, value)));
+            Bytes key =
+                    Bytes.wrap(ByteBuffer.allocate(8).putLong(position % KEYS).array());
+            puts.add(new PositionedOperation(position, new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, key, value)));
         }
         KvStore used = opened;
         return used == null ? List.of() : used.apply(puts);

@@ -15,8 +15,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures the protocol logic of three nodes (a {@link CoreTrio}), from proposing commands at the
- * leader until the leader has decided them.
+ * Measures the protocol logic of three nodes (a {@link CoreTrio}), from proposing commands at the leader until the
+ * leader has decided them.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

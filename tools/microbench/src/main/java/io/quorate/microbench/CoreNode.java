@@ -79,10 +79,7 @@ final class CoreNode<M> implements Effects<M> {
         inbox.add(input);
     }
 
-    /**
-     * Processes all pending inputs as one batch, and carries out the effects. False if there were
-     * none.
-     */
+    /** Processes all pending inputs as one batch, and carries out the effects. False if there were none. */
     boolean run() {
         long decidedBefore = decided;
         boolean busy = !inbox.isEmpty();

@@ -11,9 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Runs three cores (the protocol logic of an engine) on the calling thread. Messages are delivered,
- * and records count as durable, as soon as the step that produced them ends. So only the cost of
- * the protocol itself is measured.
+ * Runs three cores (the protocol logic of an engine) on the calling thread. Messages are delivered, and records count
+ * as durable, as soon as the step that produced them ends. So only the cost of the protocol itself is measured.
  *
  * @param <M> the engine's messages
  */
@@ -33,17 +32,12 @@ final class CoreTrio<M> {
         }
         Membership membership = Membership.initial(members);
         for (Member member : members) {
-            nodes.add(
-                    new CoreNode<>(
-                            parts.cores()
-                                    .create(
-                                            new CoreContext(
-                                                    member.id(),
-                                                    membership,
-                                                    member.id().value(),
-                                                    parts.tick())),
-                            member.id(),
-                            this::deliver));
+            nodes.add(new CoreNode<>(
+                    parts.cores()
+                            .create(new CoreContext(
+                                    member.id(), membership, member.id().value(), parts.tick())),
+                    member.id(),
+                    this::deliver));
         }
         leader = nodes.get(0);
         nodes.forEach(CoreNode::start);
@@ -89,8 +83,7 @@ final class CoreTrio<M> {
         }
         settle();
         if (leader.commandsDecided() != wanted) {
-            throw new IllegalStateException(
-                    leader.commandsDecided() + " commands are decided instead of " + wanted);
+            throw new IllegalStateException(leader.commandsDecided() + " commands are decided instead of " + wanted);
         }
         return leader.decided();
     }
@@ -103,7 +96,8 @@ final class CoreTrio<M> {
         nodes.get(1).setListener(message -> {});
         M largest = seen.get(0);
         for (M message : seen) {
-            if (parts.codec().encode(message).size() > parts.codec().encode(largest).size()) {
+            if (parts.codec().encode(message).size()
+                    > parts.codec().encode(largest).size()) {
                 largest = message;
             }
         }

@@ -39,9 +39,7 @@ final class DiskReplicas<S extends TransactionalStateMachine<String, Long, ?>> {
     private final S state;
     private final TypedReplica<String, Long> typed;
 
-    /**
-     * @param opened gets what must be closed, the first at its head
-     */
+    /** @param opened gets what must be closed, the first at its head */
     DiskReplicas(String engine, Path folder, Opener<S> opener, Deque<AutoCloseable> opened)
             throws IOException, InterruptedException {
         List<Member> members = onFreePorts();
@@ -50,25 +48,27 @@ final class DiskReplicas<S extends TransactionalStateMachine<String, Long, ?>> {
         for (Member member : members) {
             S own = opener.open(member.id());
             opened.push(own);
-            Replica replica =
-                    Replica.builder(member.id(), members, folder.resolve("log-" + member.id()), own)
-                            .engine(engine)
-                            .transport("grpc", Map.of("insecure", "true"))
-                            .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE))
-                            .start();
+            Replica replica = Replica.builder(member.id(), members, folder.resolve("log-" + member.id()), own)
+                    .engine(engine)
+                    .transport("grpc", Map.of("insecure", "true"))
+                    .limits(SubmitLimits.DEFAULT.withTimeout(PATIENCE))
+                    .start();
             opened.push(replica);
             states.add(own);
             replicas.add(replica);
         }
         // The first command waits until the founders have compared and saved their data.
         for (int i = 0; i < replicas.size(); i++) {
-            replicas.get(i).typed(states.get(i)).submit(newEmail()).toCompletableFuture().join();
+            replicas.get(i)
+                    .typed(states.get(i))
+                    .submit(newEmail())
+                    .toCompletableFuture()
+                    .join();
         }
-        int leading =
-                members.stream()
-                        .map(Member::id)
-                        .toList()
-                        .indexOf(replicas.get(0).awaitLeader(PATIENCE));
+        int leading = members.stream()
+                .map(Member::id)
+                .toList()
+                .indexOf(replicas.get(0).awaitLeader(PATIENCE));
         this.leader = replicas.get(leading);
         this.state = states.get(leading);
         this.typed = leader.typed(state);
@@ -79,10 +79,9 @@ final class DiskReplicas<S extends TransactionalStateMachine<String, Long, ?>> {
         try (ServerSocket first = new ServerSocket(0, 1, loopback);
                 ServerSocket second = new ServerSocket(0, 1, loopback);
                 ServerSocket third = new ServerSocket(0, 1, loopback)) {
-            return Member.voters(
-                    Stream.of(first, second, third)
-                            .map(socket -> "127.0.0.1:" + socket.getLocalPort())
-                            .toArray(String[]::new));
+            return Member.voters(Stream.of(first, second, third)
+                    .map(socket -> "127.0.0.1:" + socket.getLocalPort())
+                    .toArray(String[]::new));
         }
     }
 

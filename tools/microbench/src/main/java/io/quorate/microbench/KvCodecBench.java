@@ -36,11 +36,8 @@ public class KvCodecBench {
     private Bytes encoded = Bytes.EMPTY;
 
     private static KvCommand put(int size) {
-        KvOperation operation =
-                new KvOperation.Put(
-                        KvStore.DEFAULT_COLUMN_FAMILY,
-                        Bytes.utf8("key-0000000001"),
-                        Bytes.wrap(new byte[size]));
+        KvOperation operation = new KvOperation.Put(
+                KvStore.DEFAULT_COLUMN_FAMILY, Bytes.utf8("key-0000000001"), Bytes.wrap(new byte[size]));
         return new KvCommand(new KvCommand.Write(operation), Optional.empty(), 0);
     }
 

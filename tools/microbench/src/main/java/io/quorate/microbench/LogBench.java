@@ -92,14 +92,12 @@ public class LogBench {
         directory = TemporaryFolder.create();
         records = Collections.nCopies(batch, Bytes.wrap(new byte[size]));
         StorageProvider provider = Providers.storages().named(storage);
-        Storage used =
-                provider.open(
-                        new StorageContext(
-                                new ClusterId("microbench"),
-                                NodeId.of(1),
-                                "microbench",
-                                directory.resolve("node-1"),
-                                Settings.defaults(provider)));
+        Storage used = provider.open(new StorageContext(
+                new ClusterId("microbench"),
+                NodeId.of(1),
+                "microbench",
+                directory.resolve("node-1"),
+                Settings.defaults(provider)));
         opened = used;
         ReplicaLog appended = used.openLog(0, durability);
         appended.replay((lsn, record) -> {});

@@ -2,8 +2,8 @@ package io.quorate.microbench;
 
 import io.quorate.api.Codec;
 import io.quorate.api.TransactionalStateMachine;
-import io.quorate.support.OpenParts;
 import io.quorate.store.sqlite.SqliteStore;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,9 +30,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Compares three replicas of an SQLite database with one that syncs each transaction. One operation
- * inserts a row, at a random place of a unique index. The replicas share this process, and talk
- * over loopback.
+ * Compares three replicas of an SQLite database with one that syncs each transaction. One operation inserts a row, at a
+ * random place of a unique index. The replicas share this process, and talk over loopback.
  */
 @State(Scope.Thread)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -41,8 +40,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 4, time = 10)
 public class SqliteBench {
 
-    private static final String INSERT =
-            "INSERT INTO users (email, profile) VALUES (?, zeroblob(200))";
+    private static final String INSERT = "INSERT INTO users (email, profile) VALUES (?, zeroblob(200))";
     private static final int ROWS_PER_MEGABYTE = 3_700;
 
     /** The engine of three replicas, or "none" for one database. */
@@ -73,10 +71,9 @@ public class SqliteBench {
         try (Connection db = connect(file);
                 Statement sql = db.createStatement()) {
             sql.execute("CREATE TABLE users (id INTEGER PRIMARY KEY, email TEXT, profile BLOB)");
-            sql.execute(
-                    "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT "
-                            + megabytes * ROWS_PER_MEGABYTE
-                            + ") INSERT INTO users SELECT i, lower(hex(randomblob(8))), zeroblob(200) FROM n");
+            sql.execute("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT "
+                    + megabytes * ROWS_PER_MEGABYTE
+                    + ") INSERT INTO users SELECT i, lower(hex(randomblob(8))), zeroblob(200) FROM n");
             sql.execute("CREATE UNIQUE INDEX emails ON users (email)");
         }
     }
@@ -104,11 +101,7 @@ public class SqliteBench {
     }
 
     private Writer replicated(Path file, Path folder) throws IOException, InterruptedException {
-        return new DiskReplicas<>(
-                        engine,
-                        folder,
-                        id -> new Users(Files.copy(file, folder.resolve(id + ".db"))),
-                        opened)
+        return new DiskReplicas<>(engine, folder, id -> new Users(Files.copy(file, folder.resolve(id + ".db"))), opened)
                 ::submit;
     }
 

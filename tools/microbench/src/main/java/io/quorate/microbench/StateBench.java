@@ -34,8 +34,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Applies decided puts to the replicated state of the key-value server, with versions and history:
- * the work that each replica does for a write in addition to the engine's.
+ * Applies decided puts to the replicated state of the key-value server, with versions and history: the work that each
+ * replica does for a write in addition to the engine's.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -75,10 +75,7 @@ public class StateBench {
     public void open() throws IOException {
         directory = TemporaryFolder.create();
         KvStoreProvider provider = KvStoreProvider.all().named(store);
-        opened =
-                provider.open(
-                        new KvStoreContext(
-                                directory, KvLimits.DEFAULT, false, Settings.defaults(provider)));
+        opened = provider.open(new KvStoreContext(directory, KvLimits.DEFAULT, false, Settings.defaults(provider)));
         machine = new KvStateMachine(new VersionedStore(opened));
     }
 
@@ -98,13 +95,11 @@ public class StateBench {
         long number = keys.equals("new") ? position * SCATTER : position * SCATTER % KEYS;
         byte[] value = new byte[size];
         ByteBuffer.wrap(value).putLong(position);
-        KvOperation put =
-                new KvOperation.Put(
-                        KvStore.DEFAULT_COLUMN_FAMILY,
-                        Bytes.wrap(ByteBuffer.allocate(16).putLong(number).array()),
-                        Bytes.wrap(value));
-        return KvCommandCodec.encode(
-                new KvCommand(new KvCommand.Write(put), Optional.empty(), position));
+        KvOperation put = new KvOperation.Put(
+                KvStore.DEFAULT_COLUMN_FAMILY,
+                Bytes.wrap(ByteBuffer.allocate(16).putLong(number).array()),
+                Bytes.wrap(value));
+        return KvCommandCodec.encode(new KvCommand(new KvCommand.Write(put), Optional.empty(), position));
     }
 
     @TearDown

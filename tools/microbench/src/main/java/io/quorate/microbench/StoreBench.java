@@ -4,11 +4,11 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Codec;
 import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TransactionalStore;
-import io.quorate.support.OpenParts;
 import io.quorate.store.rocksdb.KeyValues;
 import io.quorate.store.rocksdb.RocksStore;
 import io.quorate.store.sqlite.Migrations;
 import io.quorate.store.sqlite.SqliteStore;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +37,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Three replicas on either store, which begin empty. A write adds 200 bytes under a random key, and
- * a query reads the ten entries after a random key.
+ * Three replicas on either store, which begin empty. A write adds 200 bytes under a random key, and a query reads the
+ * ten entries after a random key.
  */
 @State(Scope.Benchmark)
 @OutputTimeUnit(TimeUnit.SECONDS)
@@ -74,8 +74,7 @@ public class StoreBench {
 
         @Override
         protected Long execute(Connection db, String email) throws SQLException {
-            PreparedStatement insert =
-                    db.prepareStatement("INSERT INTO users VALUES (?, zeroblob(?))");
+            PreparedStatement insert = db.prepareStatement("INSERT INTO users VALUES (?, zeroblob(?))");
             insert.setString(1, email);
             insert.setInt(2, VALUE_BYTES);
             return insert.executeLargeUpdate();
@@ -85,8 +84,7 @@ public class StoreBench {
         long bytesAfter(String email) {
             return query(db -> {
                 PreparedStatement select =
-                        db.prepareStatement(
-                                "SELECT profile FROM users WHERE email > ? ORDER BY email LIMIT ?");
+                        db.prepareStatement("SELECT profile FROM users WHERE email > ? ORDER BY email LIMIT ?");
                 select.setString(1, email);
                 select.setInt(2, ENTRIES_READ);
                 long bytes = 0;
@@ -112,11 +110,10 @@ public class StoreBench {
 
         @Override
         long bytesAfter(String email) {
-            return query(data ->
-                    data.range(Bytes.utf8(email), Optional.empty())
-                            .limit(ENTRIES_READ)
-                            .mapToLong(entry -> entry.value().size())
-                            .sum());
+            return query(data -> data.range(Bytes.utf8(email), Optional.empty())
+                    .limit(ENTRIES_READ)
+                    .mapToLong(entry -> entry.value().size())
+                    .sum());
         }
     }
 
@@ -124,19 +121,15 @@ public class StoreBench {
     public void open() throws IOException, InterruptedException {
         Path folder = TemporaryFolder.create();
         opened.push(() -> TemporaryFolder.remove(folder));
-        Files.writeString(
-                folder.resolve("V1__users.sql"),
-                "CREATE TABLE users (email TEXT UNIQUE, profile BLOB)");
+        Files.writeString(folder.resolve("V1__users.sql"), "CREATE TABLE users (email TEXT UNIQUE, profile BLOB)");
         Migrations schema = Migrations.in(folder);
-        replicas =
-                new DiskReplicas<>(
-                        "raft",
-                        folder,
-                        id ->
-                                store.equals("sqlite")
-                                        ? new InSqlite(folder.resolve(id + ".db"), schema)
-                                        : new InRocks(folder.resolve("store-" + id)),
-                        opened);
+        replicas = new DiskReplicas<>(
+                "raft",
+                folder,
+                id -> store.equals("sqlite")
+                        ? new InSqlite(folder.resolve(id + ".db"), schema)
+                        : new InRocks(folder.resolve("store-" + id)),
+                opened);
     }
 
     @Benchmark
@@ -154,8 +147,7 @@ public class StoreBench {
     @Group("together")
     @GroupThreads(4)
     public long query() {
-        return Objects.requireNonNull(replicas)
-                .read(users -> users.bytesAfter(DiskReplicas.newEmail()));
+        return Objects.requireNonNull(replicas).read(users -> users.bytesAfter(DiskReplicas.newEmail()));
     }
 
     @TearDown

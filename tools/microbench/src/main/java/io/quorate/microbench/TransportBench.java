@@ -74,8 +74,8 @@ public class TransportBench {
         far = theirs;
         theirs.listen(
                 0,
-                EnvelopeListener.prompt((channel, envelope) ->
-                        theirs.send(channel, envelope(FAR, NEAR, envelope.payload()))));
+                EnvelopeListener.prompt(
+                        (channel, envelope) -> theirs.send(channel, envelope(FAR, NEAR, envelope.payload()))));
         theirs.start();
         ours.updatePeers(List.of(Member.voter(FAR, theirs.address())));
         awaitLink();
@@ -83,21 +83,13 @@ public class TransportBench {
 
     private static Transport create(TransportProvider provider, NodeId self, List<Member> peers) {
         TransportLimits limits = TransportLimits.DEFAULT;
-        String address =
-                provider.crossesProcesses() ? "localhost:0" : "micro-" + UUID.randomUUID() + self;
-        return provider.create(
-                new TransportContext(
-                        new Handshake(
-                                CLUSTER,
-                                self,
-                                UUID.randomUUID(),
-                                "echo",
-                                1,
-                                limits.payloadBytesMax()),
-                        address,
-                        peers,
-                        limits,
-                        Settings.defaults(provider)));
+        String address = provider.crossesProcesses() ? "localhost:0" : "micro-" + UUID.randomUUID() + self;
+        return provider.create(new TransportContext(
+                new Handshake(CLUSTER, self, UUID.randomUUID(), "echo", 1, limits.payloadBytesMax()),
+                address,
+                peers,
+                limits,
+                Settings.defaults(provider)));
     }
 
     private static Envelope envelope(NodeId from, NodeId to, Bytes payload) {

@@ -14,11 +14,7 @@ public final class PaxosParts {
     /** Creates the parts. The message type is a wildcard, since it is internal to the engine. */
     public static Parts<?> parts() {
         Settings settings = Settings.defaults(new PaxosEngineProvider());
-        PaxosConfig config =
-                PaxosSettings.config(settings, TransportLimits.DEFAULT.payloadBytesMax());
-        return new Parts<>(
-                context -> new PaxosCore(context, config),
-                new PaxosCodec(),
-                PaxosSettings.tick(settings));
+        PaxosConfig config = PaxosSettings.config(settings, TransportLimits.DEFAULT.payloadBytesMax());
+        return new Parts<>(context -> new PaxosCore(context, config), new PaxosCodec(), PaxosSettings.tick(settings));
     }
 }

@@ -14,11 +14,7 @@ public final class RaftParts {
 
     public static Parts<RaftMessage> parts() {
         Settings settings = Settings.defaults(new RaftEngineProvider());
-        RaftConfig config =
-                RaftSettings.config(settings, TransportLimits.DEFAULT.payloadBytesMax());
-        return new Parts<>(
-                context -> new RaftCore(context, config),
-                new RaftCodec(),
-                RaftSettings.tick(settings));
+        RaftConfig config = RaftSettings.config(settings, TransportLimits.DEFAULT.payloadBytesMax());
+        return new Parts<>(context -> new RaftCore(context, config), new RaftCodec(), RaftSettings.tick(settings));
     }
 }

@@ -27,21 +27,19 @@ class MicrobenchTest {
 
     @Test
     void everyBenchmarkRuns() throws RunnerException {
-        Collection<RunResult> results =
-                new Runner(
-                                new OptionsBuilder()
-                                        .forks(0)
-                                        .warmupIterations(0)
-                                        .measurementIterations(1)
-                                        .measurementTime(TimeValue.milliseconds(10))
-                                        .shouldFailOnError(true)
-                                        .verbosity(VerboseMode.SILENT)
-                                        .build())
-                        .run();
+        Collection<RunResult> results = new Runner(new OptionsBuilder()
+                        .forks(0)
+                        .warmupIterations(0)
+                        .measurementIterations(1)
+                        .measurementTime(TimeValue.milliseconds(10))
+                        .shouldFailOnError(true)
+                        .verbosity(VerboseMode.SILENT)
+                        .build())
+                .run();
 
         assertThat(results).hasSize(CASES);
         assertThat(results)
-                .allSatisfy(
-                        result -> assertThat(result.getPrimaryResult().getScore()).isPositive());
+                .allSatisfy(result ->
+                        assertThat(result.getPrimaryResult().getScore()).isPositive());
     }
 }

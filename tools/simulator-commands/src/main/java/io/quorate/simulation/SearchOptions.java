@@ -19,22 +19,13 @@ final class SearchOptions {
             description = "Steps in a schedule (default: the engine's, as for all bounds).")
     private @Nullable Integer depth;
 
-    @Option(
-            names = "--elections",
-            paramLabel = "N",
-            description = "How often a node times out and starts an election.")
+    @Option(names = "--elections", paramLabel = "N", description = "How often a node times out and starts an election.")
     private @Nullable Integer elections;
 
-    @Option(
-            names = "--pulses",
-            paramLabel = "N",
-            description = "How often a little time passes at a node.")
+    @Option(names = "--pulses", paramLabel = "N", description = "How often a little time passes at a node.")
     private @Nullable Integer pulses;
 
-    @Option(
-            names = "--proposals",
-            paramLabel = "N",
-            description = "How many commands clients propose.")
+    @Option(names = "--proposals", paramLabel = "N", description = "How many commands clients propose.")
     private @Nullable Integer proposals;
 
     @Option(
@@ -43,10 +34,7 @@ final class SearchOptions {
             description = "How often a node crashes and restarts with its synced data.")
     private @Nullable Integer crashes;
 
-    @Option(
-            names = "--repeats",
-            paramLabel = "N",
-            description = "How often a message arrives a second time.")
+    @Option(names = "--repeats", paramLabel = "N", description = "How often a message arrives a second time.")
     private @Nullable Integer repeats;
 
     @Option(
@@ -58,9 +46,7 @@ final class SearchOptions {
     @Option(
             names = "--states",
             paramLabel = "N",
-            description =
-                    "The search stops after this many states, of about 100 bytes of"
-                            + " memory each.")
+            description = "The search stops after this many states, of about 100 bytes of" + " memory each.")
     private @Nullable Integer states;
 
     /** Whether {@code --exhaustive} was given. The other options of this group require it. */

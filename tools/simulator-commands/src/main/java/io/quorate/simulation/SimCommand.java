@@ -30,8 +30,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * {@code quorate sim}: runs an engine in one simulated world after the other, or in the exhaustive
- * search, until a rule is broken.
+ * {@code quorate sim}: runs an engine in one simulated world after the other, or in the exhaustive search, until a rule
+ * is broken.
  */
 @Command(
         name = "sim",
@@ -57,11 +57,7 @@ final class SimCommand implements Callable<Integer> {
     private static final int BROKEN = 1;
     private static final int PROGRESS_MAX = 20;
 
-    @Option(
-            names = "--engine",
-            required = true,
-            paramLabel = "NAME",
-            description = "The engine: raft or paxos.")
+    @Option(names = "--engine", required = true, paramLabel = "NAME", description = "The engine: raft or paxos.")
     private String engine = "";
 
     @Option(
@@ -78,18 +74,14 @@ final class SimCommand implements Callable<Integer> {
             description = "The first world's seed (default ${DEFAULT-VALUE}).")
     private long first;
 
-    @Option(
-            names = "--seed",
-            paramLabel = "SEED",
-            description = "Runs only this world, and prints its events.")
+    @Option(names = "--seed", paramLabel = "SEED", description = "Runs only this world, and prints its events.")
     private @Nullable Long seed;
 
     @Option(
             names = "--lines",
             paramLabel = "N",
             defaultValue = "400",
-            description =
-                    "How many of the newest lines of events to print (default ${DEFAULT-VALUE}).")
+            description = "How many of the newest lines of events to print (default ${DEFAULT-VALUE}).")
     private int lines;
 
     @Option(
@@ -101,9 +93,8 @@ final class SimCommand implements Callable<Integer> {
     @Option(
             names = "--quorum",
             paramLabel = "QUORUM",
-            description =
-                    "The kind of quorum: majority, simple:q1,q2, weighted:id=w,..., grid:RxC"
-                            + " (default: drawn from the seed).")
+            description = "The kind of quorum: majority, simple:q1,q2, weighted:id=w,..., grid:RxC"
+                    + " (default: drawn from the seed).")
     private @Nullable String quorum;
 
     @Option(
@@ -112,17 +103,13 @@ final class SimCommand implements Callable<Integer> {
             description = "Virtual seconds of faults in each world (default 5; 12 with --people).")
     private @Nullable Integer turmoil;
 
-    @Option(
-            names = "--minutes",
-            paramLabel = "M",
-            description = "Starts no new world after M minutes.")
+    @Option(names = "--minutes", paramLabel = "M", description = "Starts no new world after M minutes.")
     private @Nullable Integer minutes;
 
     @Option(
             names = "--people",
-            description =
-                    "Runs two clusters with an operator who wipes, copies and swaps folders,"
-                            + " swaps addresses, and edits configs.")
+            description = "Runs two clusters with an operator who wipes, copies and swaps folders,"
+                    + " swaps addresses, and edits configs.")
     private boolean people;
 
     @Option(names = "--json", description = "Prints one JSON object.")
@@ -132,7 +119,8 @@ final class SimCommand implements Callable<Integer> {
     private @Nullable SearchOptions search;
 
     /** Set by picocli. */
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() {
@@ -146,9 +134,8 @@ final class SimCommand implements Callable<Integer> {
         if (search != null && search.isExhaustive()) {
             return searchAll(search);
         }
-        SimulatedEngine simulated =
-                Providers.load("simulated engine", ServiceLoader.load(SimulatedEngine.class))
-                        .named(engine);
+        SimulatedEngine simulated = Providers.load("simulated engine", ServiceLoader.load(SimulatedEngine.class))
+                .named(engine);
         Duration length = turmoil == null ? null : Duration.ofSeconds(turmoil);
         Worlds worlds = people ? withPeople(simulated, length) : ofMachines(simulated, length);
         return seed == null ? runMany(worlds) : replay(worlds, seed);
@@ -165,13 +152,10 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private Worlds withPeople(SimulatedEngine simulated, @Nullable Duration length) {
-        PeopleSimulation simulation =
-                new PeopleSimulation(
-                        List.of(
-                                new PeopleSimulation.Engine(
-                                        Providers.engines().named(engine), simulated)),
-                        length == null ? PeopleSimulation.TURMOIL : length,
-                        List.of(Act.values()));
+        PeopleSimulation simulation = new PeopleSimulation(
+                List.of(new PeopleSimulation.Engine(Providers.engines().named(engine), simulated)),
+                length == null ? PeopleSimulation.TURMOIL : length,
+                List.of(Act.values()));
         return (one, traceLines) -> simulation.run(one, traceLines).report();
     }
 
@@ -182,18 +166,9 @@ final class SimCommand implements Callable<Integer> {
         }
         if (search != null) {
             if (quorum != null && !quorum.equals("majority")) {
-                given.refuse(
-                        "is not possible with --exhaustive, which searches with majorities",
-                        "--quorum");
+                given.refuse("is not possible with --exhaustive, which searches with majorities", "--quorum");
             }
-            given.ignore(
-                    "with --exhaustive",
-                    "--seeds",
-                    "--first",
-                    "--seed",
-                    "--lines",
-                    "--turmoil",
-                    "--minutes");
+            given.ignore("with --exhaustive", "--seeds", "--first", "--seed", "--lines", "--turmoil", "--minutes");
         } else if (seed == null) {
             given.ignore("without --seed", "--lines");
         } else {
@@ -205,9 +180,8 @@ final class SimCommand implements Callable<Integer> {
     }
 
     private int searchAll(SearchOptions options) {
-        SearchedEngine searched =
-                Providers.load("searched engine", ServiceLoader.load(SearchedEngine.class))
-                        .named(engine);
+        SearchedEngine searched = Providers.load("searched engine", ServiceLoader.load(SearchedEngine.class))
+                .named(engine);
         SearchBounds bounds;
         try {
             bounds = options.bounds(searched.bounds(), nodes);
@@ -305,8 +279,7 @@ final class SimCommand implements Callable<Integer> {
     private void check(String option, @Nullable Integer value, int min, int max) {
         if (value != null && (value < min || value > max)) {
             throw new ParameterException(
-                    spec.commandLine(),
-                    option + ": " + value + " is not within " + min + " to " + max);
+                    spec.commandLine(), option + ": " + value + " is not within " + min + " to " + max);
         }
     }
 }

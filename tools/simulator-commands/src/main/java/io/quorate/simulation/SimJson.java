@@ -15,8 +15,7 @@ final class SimJson {
 
     private SimJson() {}
 
-    static JsonObject of(
-            String engine, SimStats stats, long seed, @Nullable String failure, String replay) {
+    static JsonObject of(String engine, SimStats stats, long seed, @Nullable String failure, String replay) {
         JsonObject json = new JsonObject();
         json.addProperty("engine", engine);
         json.addProperty("seeds", stats.seeds());

@@ -30,9 +30,8 @@ public final class CanaryEngine implements SimulatedEngine {
     }
 
     private static <M> Simulation<M> broken(Simulation<M> honest) {
-        return honest.withInvariant(() ->
-                (stepped, cluster) -> {
-                    throw new IllegalStateException("the canary sings");
-                });
+        return honest.withInvariant(() -> (stepped, cluster) -> {
+            throw new IllegalStateException("the canary sings");
+        });
     }
 }

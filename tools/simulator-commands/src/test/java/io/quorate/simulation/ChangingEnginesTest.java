@@ -29,11 +29,10 @@ class ChangingEnginesTest {
 
     private static final int WORLDS = Integer.getInteger("quorate.sim.worlds", 100);
 
-    private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    ChangingEnginesTest.class,
-                    Path.of("runtime/generation"),
-                    Integer.getInteger("quorate.planted.worlds", 2_000));
+    private static final MistakeSearch SEARCH = new MistakeSearch(
+            ChangingEnginesTest.class,
+            Path.of("runtime/generation"),
+            Integer.getInteger("quorate.planted.worlds", 2_000));
 
     @Test
     @Seeded
@@ -72,10 +71,9 @@ class ChangingEnginesTest {
     void aChangeEndsOrIsRefusedUnderALastingCondition(LastingCondition condition, Seeds seeds) {
         seeds.each(
                 2,
-                seed ->
-                        withDefaults(seed % 2 == 1)
-                                .operating(GroupOperation.CHANGE_ENGINE, condition)
-                                .check(seed, 1));
+                seed -> withDefaults(seed % 2 == 1)
+                        .operating(GroupOperation.CHANGE_ENGINE, condition)
+                        .check(seed, 1));
     }
 
     /** Here a leader confirms a change of the members only once it has applied it. */
@@ -86,27 +84,23 @@ class ChangingEnginesTest {
     void aLeaderWithAHungDiskIsReplaced(boolean isRaftFirst, Seeds seeds) {
         seeds.each(
                 3,
-                seed ->
-                        withDefaults(isRaftFirst)
-                                .operating(
-                                        GroupOperation.REPLACE, LastingCondition.LEADER_DISK_HUNG)
-                                .check(seed, 1));
+                seed -> withDefaults(isRaftFirst)
+                        .operating(GroupOperation.REPLACE, LastingCondition.LEADER_DISK_HUNG)
+                        .check(seed, 1));
     }
 
     private static Simulation<?> withDefaults(boolean isRaftFirst) {
-        SimOptions options =
-                SimOptions.DEFAULT
-                        .withFaults(Set.of(Fault.LOSS, Fault.CRASH))
-                        .withTurmoil(Duration.ofMillis(500))
-                        .withSegmentBytes(1 << 20);
+        SimOptions options = SimOptions.DEFAULT
+                .withFaults(Set.of(Fault.LOSS, Fault.CRASH))
+                .withTurmoil(Duration.ofMillis(500))
+                .withSegmentBytes(1 << 20);
         Simulation<?> raft = RaftSimulation.withDefaults(options);
         Simulation<?> paxos = PaxosSimulation.withDefaults(options);
 
-        EngineChanges changes =
-                new EngineChanges(isRaftFirst ? "raft" : "paxos")
-                        .withoutRequests()
-                        .and(Providers.engines().named("raft"), raft)
-                        .and(Providers.engines().named("paxos"), paxos);
+        EngineChanges changes = new EngineChanges(isRaftFirst ? "raft" : "paxos")
+                .withoutRequests()
+                .and(Providers.engines().named("raft"), raft)
+                .and(Providers.engines().named("paxos"), paxos);
 
         return (isRaftFirst ? raft : paxos).changing(changes);
     }

@@ -49,10 +49,7 @@ class CompareCommandTest {
     private static Map<String, Double> figures(JsonObject report, int course, String name) {
         Map<String, Double> figures = new TreeMap<>();
         for (JsonElement each :
-                report.getAsJsonArray("courses")
-                        .get(course)
-                        .getAsJsonObject()
-                        .getAsJsonArray("results")) {
+                report.getAsJsonArray("courses").get(course).getAsJsonObject().getAsJsonArray("results")) {
             JsonObject row = each.getAsJsonObject();
             figures.put(row.get("engine").getAsString(), row.get(name).getAsDouble());
         }
@@ -61,8 +58,7 @@ class CompareCommandTest {
 
     @Test
     void readsFromAQuorumGoOnWhenTheLeaderIsDead() {
-        Map<String, Double> pauses =
-                figures(json("--course=reads-without-leader --times=1"), 0, "pauseMillis");
+        Map<String, Double> pauses = figures(json("--course=reads-without-leader --times=1"), 0, "pauseMillis");
 
         assertThat(pauses.get("paxos, quorum reads")).isLessThan(10);
         assertThat(pauses.get("raft")).isGreaterThan(400);
@@ -115,27 +111,22 @@ class CompareCommandTest {
 
     @Test
     void ownLinksDisksAndSettingsDecideTheAnswer() {
-        JsonObject report =
-                json(
-                        "--engines=paxos --rtt=10ms,50ms,50ms,50ms --sync=4ms --bandwidth=8Mbit/s"
-                                + " --sizes=2000 --outstanding=1 --times=2"
-                                + " --vary=quorum=majority,simple:4,2");
+        JsonObject report = json("--engines=paxos --rtt=10ms,50ms,50ms,50ms --sync=4ms --bandwidth=8Mbit/s"
+                + " --sizes=2000 --outstanding=1 --times=2"
+                + " --vary=quorum=majority,simple:4,2");
 
         // A command occupies its link for 2 ms.
-        assertThat(figures(report, 0, "p50Millis").get("paxos quorum=majority"))
-                .isBetween(56.0, 57.0);
+        assertThat(figures(report, 0, "p50Millis").get("paxos quorum=majority")).isBetween(56.0, 57.0);
         assertThat(figures(report, 0, "p50Millis").get("paxos quorum=simple:4,2"))
                 .isBetween(16.0, 17.0);
         assertThat(report.get("answer").toString())
-                .contains(
-                        "paxos quorum=simple:4,2 is better than paxos quorum=majority at latency (71 % lower)")
+                .contains("paxos quorum=simple:4,2 is better than paxos quorum=majority at latency (71 % lower)")
                 .contains("quorum = \\\"simple:4,2\\\"");
     }
 
     @Test
     void anEngineBesideItselfShowsNoDifference() {
-        Ran ran =
-                run("compare", "--engines=raft,raft", "--rtt=30ms", "--outstanding=1", "--times=2");
+        Ran ran = run("compare", "--engines=raft,raft", "--rtt=30ms", "--outstanding=1", "--times=2");
 
         assertThat(ran.out)
                 .startsWith("No difference was seen between raft and raft#2")
@@ -145,16 +136,12 @@ class CompareCommandTest {
     /** With the seeds 1 to 3, Multi-Paxos happens to replace a dead machine 25 % sooner. */
     @Test
     void aRealDifferenceIsMarkedAndOneByChanceIsNot() {
-        Ran ran =
-                run("compare", "--rtt=1-2=10ms,1-3=70ms,2-3=80ms", "--sync=2ms", "--outstanding=1");
+        Ran ran = run("compare", "--rtt=1-2=10ms,1-3=70ms,2-3=80ms", "--sync=2ms", "--outstanding=1");
 
         assertThat(ran.out.lines().filter(line -> line.startsWith("fail-over pause ")))
                 .satisfiesExactly(
                         line -> assertThat(line).contains("a dead process").endsWith("differs"),
-                        line ->
-                                assertThat(line)
-                                        .contains("a dead machine")
-                                        .doesNotContain("differs"));
+                        line -> assertThat(line).contains("a dead machine").doesNotContain("differs"));
     }
 
     /** The cores of Raft, as another project would bring its own. */
@@ -168,15 +155,14 @@ class CompareCommandTest {
 
     @Test
     void aLoadThatTheLinksCannotCarryFailsTheRun() {
-        Ran ran =
-                run(
-                        "compare",
-                        "--engines=raft",
-                        "--nodes=2",
-                        "--bandwidth=100kbit/s",
-                        "--sizes=1000",
-                        "--rates=100",
-                        "--times=1");
+        Ran ran = run(
+                "compare",
+                "--engines=raft",
+                "--nodes=2",
+                "--bandwidth=100kbit/s",
+                "--sizes=1000",
+                "--rates=100",
+                "--times=1");
 
         assertThat(ran.exit).isEqualTo(1);
         assertThat(ran.out).contains("were LEFT WAITING");
@@ -184,14 +170,8 @@ class CompareCommandTest {
 
     @Test
     void aFailOverWithoutAnEndFailsTheRun() {
-        Ran ran =
-                run(
-                        "compare",
-                        "--engines=paxos",
-                        "--nodes=4",
-                        "--set=quorum=simple:4,2",
-                        "--outstanding=1",
-                        "--times=1");
+        Ran ran = run(
+                "compare", "--engines=paxos", "--nodes=4", "--set=quorum=simple:4,2", "--outstanding=1", "--times=1");
 
         assertThat(ran.exit).as(ran.err).isEqualTo(1);
         assertThat(ran.out).contains("a dead process", "LEFT WAITING");
@@ -199,8 +179,7 @@ class CompareCommandTest {
 
     @Test
     void optionsWithoutAnEffectAreRefused() {
-        assertThat(run("compare", "--course=plain", "--rtt=5ms").err)
-                .contains("--course has a network");
+        assertThat(run("compare", "--course=plain", "--rtt=5ms").err).contains("--course has a network");
         assertThat(run("compare", "--rtt=5ms", "--set=compression=zstd").err)
                 .contains("compression would have no effect");
     }
@@ -208,7 +187,8 @@ class CompareCommandTest {
     @Test
     void allVotersAreReplaced() {
         Ran ran = run("compare", "--course", "replace-all", "--times", "1");
-        assertThat(ran.out.lines().filter(line -> line.contains("all voters replaced"))).hasSize(2);
+        assertThat(ran.out.lines().filter(line -> line.contains("all voters replaced")))
+                .hasSize(2);
     }
 
     @Test

@@ -24,8 +24,8 @@ public final class EngineChangeWorlds {
     }
 
     /**
-     * The world of a seed on the switchable engine, as a server runs it. The engine is changed in
-     * the worlds of two seeds in eight.
+     * The world of a seed on the switchable engine, as a server runs it. The engine is changed in the worlds of two
+     * seeds in eight.
      */
     public static Simulation<?> ofServers(long seed) {
         EngineChanges changes = changes(seed);
@@ -40,9 +40,7 @@ public final class EngineChangeWorlds {
     static EngineChanges changes(long seed) {
         EngineChanges changes = new EngineChanges(first(seed).name());
         for (SimulatedEngine engine : engines()) {
-            changes.and(
-                    Providers.engines().named(engine.name()),
-                    engine.simulation(withoutPriorities(seed), REQUEST));
+            changes.and(Providers.engines().named(engine.name()), engine.simulation(withoutPriorities(seed), REQUEST));
         }
         return changes;
     }

@@ -14,41 +14,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * Commands and timers that fail, under all faults: the group rejects those that fail at every
- * member and no others, and the worlds find mistakes in how it decides that.
+ * Commands and timers that fail, under all faults: the group rejects those that fail at every member and no others, and
+ * the worlds find mistakes in how it decides that.
  */
 @Tag("slow")
 class FailureWorldsTest {
 
     private static final int WORLDS = WorldRange.size("quorate.failure.worlds", 24, 1_000);
 
-    private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    FailureWorldsTest.class,
-                    Path.of("runtime"),
-                    2_000);
+    private static final MistakeSearch SEARCH = new MistakeSearch(FailureWorldsTest.class, Path.of("runtime"), 2_000);
 
-    static final List<PlantedMistake> MISTAKES =
-            List.of(
-                    in("verdict/Hearing", "a majority of failures is a verdict")
-                            .was("awaited(own).isEmpty()")
-                            .is("isMajority(id -> id.equals(self()) || agrees(id, own))"),
-                    in("verdict/Docket", "a report is forgotten in a crash")
-                            .was(".map(note -> Fields.read(note, Docket::readFrom))")
-                            .is(
-                                    ".map(note -> Fields.read(note, Docket::readFrom)).map(d -> new Docket(d.horizon, d.verdicts, d.frontier, null, false))"),
-                    in("verdict/Standing", "a joiner applies commands before it knows the verdicts")
-                            .was("new Permit(stored, false, null)")
-                            .is("new Permit(stored, stored == Docket.EMPTY, null)"),
-                    in(
-                                    "verdict/Verdicts",
-                                    "a replica that may have succeeded before reports a failure")
-                            .was(
-                                    "open.isSure || hearing.outweighsDoubt(step, membersPosition(hearing))")
-                            .is("true"),
-                    in("session/Undo", "half of a change stays")
-                            .was("history.replay(replay, position); replay.skipTo(position);")
-                            .is(""));
+    static final List<PlantedMistake> MISTAKES = List.of(
+            in("verdict/Hearing", "a majority of failures is a verdict")
+                    .was("awaited(own).isEmpty()")
+                    .is("isMajority(id -> id.equals(self()) || agrees(id, own))"),
+            in("verdict/Docket", "a report is forgotten in a crash")
+                    .was(".map(note -> Fields.read(note, Docket::readFrom))")
+                    .is(
+                            ".map(note -> Fields.read(note, Docket::readFrom)).map(d -> new Docket(d.horizon, d.verdicts, d.frontier, null, false))"),
+            in("verdict/Standing", "a joiner applies commands before it knows the verdicts")
+                    .was("new Permit(stored, false, null)")
+                    .is("new Permit(stored, stored == Docket.EMPTY, null)"),
+            in("verdict/Verdicts", "a replica that may have succeeded before reports a failure")
+                    .was("open.isSure || hearing.outweighsDoubt(step, membersPosition(hearing))")
+                    .is("true"),
+            in("session/Undo", "half of a change stays")
+                    .was("history.replay(replay, position); replay.skipTo(position);")
+                    .is(""));
 
     @Test
     @Seeded

@@ -16,18 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Nodes with several groups keep every rule under all faults, and the worlds find mistakes in them.
- */
+/** Nodes with several groups keep every rule under all faults, and the worlds find mistakes in them. */
 @Tag("slow")
 class GroupSimulationTest {
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 6, 40);
 
-    private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    GroupSimulationTest.class,
-                    Path.of("runtime"),
-                    300);
+    private static final MistakeSearch SEARCH = new MistakeSearch(GroupSimulationTest.class, Path.of("runtime"), 300);
 
     @Test
     @Seeded
@@ -74,8 +68,7 @@ class GroupSimulationTest {
                     return run.counts().keySet();
                 },
                 Stream.of(ReplacementStatus.Step.values())
-                        .flatMap(step ->
-                                Stream.of("crash while " + step, "change of leader while " + step))
+                        .flatMap(step -> Stream.of("crash while " + step, "change of leader while " + step))
                         .toArray(String[]::new));
     }
 
@@ -106,9 +99,7 @@ class GroupSimulationTest {
                 PlantedMistake.in("node/GroupNode", "a voter may delete its log")
                         .was("members.voters().contains(node.self())")
                         .is("false"),
-                PlantedMistake.in(
-                                "node/GroupBootstrap",
-                                "a voter with an earlier life counts as empty")
+                PlantedMistake.in("node/GroupBootstrap", "a voter with an earlier life counts as empty")
                         .was("if (!theirs.hasMet()) {")
                         .is("if (true) {"),
                 new PlantedMistake(
@@ -157,11 +148,7 @@ class GroupSimulationTest {
                                 "&& round.equals(round(status));",
                                 ";")
                         .soakOnly(),
-                new PlantedMistake(
-                                "a request does not wake a group",
-                                "host/GroupSleep",
-                                "wakeFor(Cause.REQUEST);",
-                                "")
+                new PlantedMistake("a request does not wake a group", "host/GroupSleep", "wakeFor(Cause.REQUEST);", "")
                         .soakOnly(),
                 new PlantedMistake(
                                 "a message keeps its share of memory",

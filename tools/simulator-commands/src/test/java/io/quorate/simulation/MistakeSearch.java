@@ -20,22 +20,21 @@ import org.junit.jupiter.api.Assumptions;
  */
 record MistakeSearch(Class<?> test, Path sources, int worlds, List<String> reloaded) {
 
-    private static final List<String> HOST_AND_USERS =
-            List.of(
-                    "io.quorate.runtime.",
-                    "io.quorate.testkit.",
-                    "io.quorate.raft.",
-                    "io.quorate.paxos.",
-                    "io.quorate.simulation.");
+    private static final List<String> HOST_AND_USERS = List.of(
+            "io.quorate.runtime.",
+            "io.quorate.testkit.",
+            "io.quorate.raft.",
+            "io.quorate.paxos.",
+            "io.quorate.simulation.");
 
     /** Protobuf's messages use no class with a mistake. */
     private static final String GENERATED = ".v1.";
 
     /** For a search {@link #inTheApi}. */
-    static final PlantedMistake MAJORITY_AS_DEFAULT =
-            PlantedMistake.in("FoundingRule", "a majority bootstraps a group by default")
-                    .was("DEFAULT = ALL;")
-                    .is("DEFAULT = MAJORITY;");
+    static final PlantedMistake MAJORITY_AS_DEFAULT = PlantedMistake.in(
+                    "FoundingRule", "a majority bootstraps a group by default")
+            .was("DEFAULT = ALL;")
+            .is("DEFAULT = MAJORITY;");
 
     /** A search for mistakes in the host and the engines. */
     MistakeSearch(Class<?> test, Path sources, int worlds) {
@@ -48,21 +47,16 @@ record MistakeSearch(Class<?> test, Path sources, int worlds, List<String> reloa
                 test,
                 sources,
                 worlds,
-                Stream.concat(Stream.of("io.quorate.client."), reloaded.stream()).toList());
+                Stream.concat(Stream.of("io.quorate.client."), reloaded.stream())
+                        .toList());
     }
 
     /** This search, for mistakes in the package that all others use. */
     MistakeSearch inTheApi() {
-        return new MistakeSearch(
-                test,
-                Path.of("api"),
-                worlds,
-                List.of("io.quorate."));
+        return new MistakeSearch(test, Path.of("api"), worlds, List.of("io.quorate."));
     }
 
-    /**
-     * Plants a mistake. If it is skipped, the test ends here, once it is known to fit its source.
-     */
+    /** Plants a mistake. If it is skipped, the test ends here, once it is known to fit its source. */
     MutantClassLoader plant(PlantedMistake mistake) throws IOException {
         Path source = Checkout.source(Path.of("io/quorate").resolve(sources).resolve(mistake.file() + ".java"));
         if (mistake.isSkipped()) {
@@ -77,8 +71,7 @@ record MistakeSearch(Class<?> test, Path sources, int worlds, List<String> reloa
     }
 
     /** Finds a mistake in the worlds that {@code kind} runs with its {@code brokenRule(seed)}. */
-    KnownSeeds.Finding find(PlantedMistake mistake, Class<?> kind)
-            throws IOException, ReflectiveOperationException {
+    KnownSeeds.Finding find(PlantedMistake mistake, Class<?> kind) throws IOException, ReflectiveOperationException {
         Method world = plant(mistake).loadClass(kind.getName()).getMethod("brokenRule", long.class);
         return find(mistake, seed -> (Optional<?>) world.invoke(null, seed));
     }

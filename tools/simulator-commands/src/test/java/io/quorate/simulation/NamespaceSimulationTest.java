@@ -31,29 +31,26 @@ class NamespaceSimulationTest {
     private static final String MOVER = "server/placement/moves/ReplicaMover";
     private static final String SERVER = "server/";
 
-    private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    NamespaceSimulationTest.class,
-                    Path.of(""),
-                    100,
-                    List.of(
-                            "io.quorate.runtime.node.",
-                            "io.quorate.server.",
-                            "io.quorate.simulation.server.",
-                            "io.quorate.simulation.groups.",
-                            "io.quorate.simulation.namespaces."));
+    private static final MistakeSearch SEARCH = new MistakeSearch(
+            NamespaceSimulationTest.class,
+            Path.of(""),
+            100,
+            List.of(
+                    "io.quorate.runtime.node.",
+                    "io.quorate.server.",
+                    "io.quorate.simulation.server.",
+                    "io.quorate.simulation.groups.",
+                    "io.quorate.simulation.namespaces."));
 
     @Test
     @Seeded
     void everyRuleIsKeptAndAWorldDependsOnItsSeedAlone(Seeds seeds) {
         List<GroupWorlds.Run> runs = new ArrayList<>();
-        seeds.each(
-                WORLDS,
-                seed -> {
-                    GroupWorlds.Run run = NamespaceWorlds.run(seed, 0);
-                    assertThat(run.report().failure()).as("seed " + seed).isEmpty();
-                    runs.add(run);
-                });
+        seeds.each(WORLDS, seed -> {
+            GroupWorlds.Run run = NamespaceWorlds.run(seed, 0);
+            assertThat(run.report().failure()).as("seed " + seed).isEmpty();
+            runs.add(run);
+        });
         assertThat(runs.stream().flatMap(run -> run.counts().keySet().stream()))
                 .contains(
                         "writes",
@@ -73,16 +70,12 @@ class NamespaceSimulationTest {
 
         return Stream.of(
                 arguments(
-                        in(
-                                        SERVER + "namespace/SharedLog",
-                                        "a rolled-back node serves without a peer's acknowledgement")
+                        in(SERVER + "namespace/SharedLog", "a rolled-back node serves without a peer's acknowledgement")
                                 .was("node.isAcknowledged() && catalog.hasAsked()")
                                 .is("true"),
                         "of rolled-back, after a client has seen"),
                 arguments(
-                        in(
-                                        SERVER + "catalog/LocalCatalog",
-                                        "a node ignores the deletions that its peers report")
+                        in(SERVER + "catalog/LocalCatalog", "a node ignores the deletions that its peers report")
                                 .was("reported.putAll(info.getUnconfirmedDeletionsMap());")
                                 .is(""),
                         "of forced-out, after a client has seen"),
@@ -90,14 +83,11 @@ class NamespaceSimulationTest {
                         in(
                                         SERVER + "namespace/HostedReplicas",
                                         "a namespace that is created again repeats its versions")
-                                .was(
-                                        "Tombstones.mayHaveHadClients(catalog.known(), namespace.getName())")
+                                .was("Tombstones.mayHaveHadClients(catalog.known(), namespace.getName())")
                                 .is("false"),
                         "of created-again, after a client has seen"),
                 arguments(
-                        in(
-                                        SERVER + "namespace/SharedLog",
-                                        "a missing log is replaced without an operator")
+                        in(SERVER + "namespace/SharedLog", "a missing log is replaced without an operator")
                                 .was("return isReplaced()")
                                 .is("return true"),
                         "that no operator has replaced"),
@@ -123,8 +113,7 @@ class NamespaceSimulationTest {
                         "is founded twice"),
                 arguments(
                         in(STEP, "a founder begins again on its remains")
-                                .was(
-                                        "replicas.delete(group).thenCompose(deleted -> changed(replicas.found(group)))")
+                                .was("replicas.delete(group).thenCompose(deleted -> changed(replicas.found(group)))")
                                 .is("changed(replicas.found(group))")
                                 .soakOnly(),
                         "is founded twice"),
@@ -141,18 +130,14 @@ class NamespaceSimulationTest {
                                 .soakOnly(),
                         "deletes the leftovers"),
                 arguments(
-                        in(
-                                        RUNTIME + "node/MemberChanges",
-                                        "a late change of the members takes effect")
+                        in(RUNTIME + "node/MemberChanges", "a late change of the members takes effect")
                                 .was("MembershipChange change = request.change();")
                                 .is(
                                         "MembershipChange change = new MembershipChange(now.version(), request.change().members());")
                                 .soakOnly(),
                         "has too few voters"),
                 arguments(
-                        in(
-                                        SERVER + "catalog/CatalogPlan",
-                                        "a namespace is ready once it is founded")
+                        in(SERVER + "catalog/CatalogPlan", "a namespace is ready once it is founded")
                                 .was("next == Assignment.Phase.SETTLED")
                                 .is("true")
                                 .soakOnly(),
@@ -176,11 +161,8 @@ class NamespaceSimulationTest {
                                 .soakOnly(),
                         "not FOUNDING"),
                 arguments(
-                        in(
-                                        SERVER + "record/RecordProgram",
-                                        "a change of the catalog overwrites another")
-                                .was(
-                                        "arguments.get(0).getLong(0) != (stored.isEmpty() ? 0 : stored.getLong(0))")
+                        in(SERVER + "record/RecordProgram", "a change of the catalog overwrites another")
+                                .was("arguments.get(0).getLong(0) != (stored.isEmpty() ? 0 : stored.getLong(0))")
                                 .is("false")
                                 .soakOnly(),
                         "has lost a change in the catalog"));
@@ -190,14 +172,11 @@ class NamespaceSimulationTest {
     @MethodSource("mistakes")
     void aPlantedMistakeBreaksItsRule(PlantedMistake mistake, String rule) throws Exception {
         Method world =
-                SEARCH.plant(mistake)
-                        .loadClass(NamespaceWorlds.class.getName())
-                        .getMethod("brokenRule", long.class);
+                SEARCH.plant(mistake).loadClass(NamespaceWorlds.class.getName()).getMethod("brokenRule", long.class);
 
         SEARCH.find(
                 mistake,
-                seed ->
-                        ((Optional<?>) world.invoke(null, seed))
-                                .filter(broken -> broken.toString().contains(rule)));
+                seed -> ((Optional<?>) world.invoke(null, seed))
+                        .filter(broken -> broken.toString().contains(rule)));
     }
 }

@@ -18,18 +18,16 @@ class OverloadSimulationTest {
 
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 8, 40);
 
-    private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    OverloadSimulationTest.class,
-                    Path.of("runtime"),
-                    40);
+    private static final MistakeSearch SEARCH = new MistakeSearch(OverloadSimulationTest.class, Path.of("runtime"), 40);
 
     @Test
     @Seeded
     void everyRuleIsKept(Seeds seeds) {
         seeds.each(
                 WORLDS,
-                seed -> assertThat(OverloadWorlds.brokenRule(seed)).as("seed " + seed).isEmpty());
+                seed -> assertThat(OverloadWorlds.brokenRule(seed))
+                        .as("seed " + seed)
+                        .isEmpty());
     }
 
     /** Here a replica that serves about ten calls a second takes chance for the overload's end. */

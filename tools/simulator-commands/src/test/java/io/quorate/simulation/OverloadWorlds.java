@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Worlds on healthy links in which applying has a cost. Callers bring a burst, a bulk load, a
- * closed loop and an overload, one after the other.
+ * Worlds on healthy links in which applying has a cost. Callers bring a burst, a bulk load, a closed loop and an
+ * overload, one after the other.
  */
 public final class OverloadWorlds implements SimServer {
 
@@ -45,8 +45,7 @@ public final class OverloadWorlds implements SimServer {
     private record Call(long number, int node, long sent, long ended, Throwable failure) {
 
         boolean isRefused() {
-            return failure instanceof ConsensusException known
-                    && known.error() instanceof ConsensusError.Overloaded;
+            return failure instanceof ConsensusException known && known.error() instanceof ConsensusError.Overloaded;
         }
     }
 
@@ -74,16 +73,13 @@ public final class OverloadWorlds implements SimServer {
     /** Runs a world, and returns the rule that it breaks. */
     public static Optional<String> brokenRule(long seed) {
         OverloadWorlds world = new OverloadWorlds(new SimRandom(seed).split("load"));
-        SimOptions options =
-                SimOptions.DEFAULT
-                        .withFaults(Set.of())
-                        .withNodes(NODES, NODES)
-                        .withOperationsPerSecond(1)
-                        .withSegmentBytes(1 << 20)
-                        .withTurmoil(Duration.ofMillis(END));
-        return (seed % 2 == 0
-                        ? RaftSimulation.withDefaults(options)
-                        : PaxosSimulation.withDefaults(options))
+        SimOptions options = SimOptions.DEFAULT
+                .withFaults(Set.of())
+                .withNodes(NODES, NODES)
+                .withOperationsPerSecond(1)
+                .withSegmentBytes(1 << 20)
+                .withTurmoil(Duration.ofMillis(END));
+        return (seed % 2 == 0 ? RaftSimulation.withDefaults(options) : PaxosSimulation.withDefaults(options))
                 .onLinks()
                 .running(() -> world)
                 .run(seed)
@@ -101,39 +97,20 @@ public final class OverloadWorlds implements SimServer {
         long settled = OVERLOAD + 10_000;
         long recovered = LIGHT + 2_000 + 8 * roundTripMillis;
         long usualMillis = 300 + 4L * costMillis + 2 * roundTripMillis;
-        return none(
-                        "fails otherwise than by a refusal",
-                        call -> call.failure != null && !call.isRefused())
-                .or(() ->
-                        none(
-                                "is refused, but applied",
-                                call -> call.isRefused() && applied.contains(call.number)))
-                .or(() ->
-                        none(
-                                "is refused without an overload",
-                                call ->
-                                        call.isRefused()
-                                                && (call.sent < OVERLOAD
-                                                        || call.sent > recovered
-                                                        || call.node > overloadedNodes)))
-                .or(() ->
-                        none(
-                                "is refused late",
-                                call ->
-                                        call.isRefused()
-                                                && call.sent > settled
-                                                && call.ended - call.sent > 100))
-                .or(() ->
-                        none(
-                                "is slow after the overload",
-                                call ->
-                                        call.sent > recovered
-                                                && call.ended - call.sent
-                                                        > usualMillis
-                                                                + costMillis
-                                                                        * othersBetween(
-                                                                                call.sent - 2_000,
-                                                                                call.ended)))
+        return none("fails otherwise than by a refusal", call -> call.failure != null && !call.isRefused())
+                .or(() -> none("is refused, but applied", call -> call.isRefused() && applied.contains(call.number)))
+                .or(() -> none(
+                        "is refused without an overload",
+                        call -> call.isRefused()
+                                && (call.sent < OVERLOAD || call.sent > recovered || call.node > overloadedNodes)))
+                .or(() -> none(
+                        "is refused late",
+                        call -> call.isRefused() && call.sent > settled && call.ended - call.sent > 100))
+                .or(() -> none(
+                        "is slow after the overload",
+                        call -> call.sent > recovered
+                                && call.ended - call.sent
+                                        > usualMillis + costMillis * othersBetween(call.sent - 2_000, call.ended)))
                 .or(() -> judgeShares(settled));
     }
 
@@ -146,11 +123,9 @@ public final class OverloadWorlds implements SimServer {
     }
 
     private Optional<String> judgeShares(long from) {
-        List<Call> served =
-                calls.stream()
-                        .filter(call ->
-                                call.failure == null && call.ended >= from && call.ended < LIGHT)
-                        .toList();
+        List<Call> served = calls.stream()
+                .filter(call -> call.failure == null && call.ended >= from && call.ended < LIGHT)
+                .toList();
 
         long capacity = (LIGHT - from) / costMillis - othersBetween(from, LIGHT);
         if (served.size() < 0.9 * capacity) {
@@ -160,8 +135,7 @@ public final class OverloadWorlds implements SimServer {
         served.forEach(call -> byNode[call.node]++);
         for (int node = 1; node <= overloadedNodes; node++) {
             if (byNode[node] < capacity / overloadedNodes / 2) {
-                return Optional.of(
-                        "node " + node + " gets " + byNode[node] + " of " + capacity + " calls");
+                return Optional.of("node " + node + " gets " + byNode[node] + " of " + capacity + " calls");
             }
         }
         return Optional.empty();
@@ -175,14 +149,13 @@ public final class OverloadWorlds implements SimServer {
 
     @Override
     public StateMachine newMachine() {
-        return ReplicaSessions.withSessions(
-                new SubmitWorlds.Chain() {
-                    @Override
-                    protected Long execute(Long command) {
-                        applied.add(command);
-                        return super.execute(command);
-                    }
-                });
+        return ReplicaSessions.withSessions(new SubmitWorlds.Chain() {
+            @Override
+            protected Long execute(Long command) {
+                applied.add(command);
+                return super.execute(command);
+            }
+        });
     }
 
     @Override
@@ -217,14 +190,12 @@ public final class OverloadWorlds implements SimServer {
             this.host = host;
             this.random = host.random("callers");
             this.node = host.id().value();
-            EngineLimits limits =
-                    new EngineLimits(4_000, 16_384, 64 << 20, 256, Duration.ofSeconds(10));
-            this.sessions =
-                    new ReplicaSessions(
-                            host.context(new SubmitWorlds.Chain(), limits),
-                            SubmitLimits.DEFAULT,
-                            host.lanes(),
-                            () -> 1 + host.worldMillis());
+            EngineLimits limits = new EngineLimits(4_000, 16_384, 64 << 20, 256, Duration.ofSeconds(10));
+            this.sessions = new ReplicaSessions(
+                    host.context(new SubmitWorlds.Chain(), limits),
+                    SubmitLimits.DEFAULT,
+                    host.lanes(),
+                    () -> 1 + host.worldMillis());
         }
 
         @Override
@@ -276,13 +247,12 @@ public final class OverloadWorlds implements SimServer {
         private void submit(long repeatUntil) {
             long number = ++submitted;
             long sent = host.worldMillis();
-            sessions.submit(null, Codec.LONG.encode(number))
-                    .whenComplete((result, failure) -> {
-                        calls.add(new Call(number, node, sent, host.worldMillis(), failure));
-                        if (failure == null && host.worldMillis() < repeatUntil) {
-                            submit(repeatUntil);
-                        }
-                    });
+            sessions.submit(null, Codec.LONG.encode(number)).whenComplete((result, failure) -> {
+                calls.add(new Call(number, node, sent, host.worldMillis(), failure));
+                if (failure == null && host.worldMillis() < repeatUntil) {
+                    submit(repeatUntil);
+                }
+            });
         }
     }
 }

@@ -20,18 +20,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * No act of an operator loses a write or mixes two histories, and the worlds find mistakes in the
- * rules that see to that.
+ * No act of an operator loses a write or mixes two histories, and the worlds find mistakes in the rules that see to
+ * that.
  */
 @Tag("slow")
 class PeopleSimulationTest {
     private static final int WORLDS = Integer.getInteger("quorate.people.worlds", 12);
 
-    private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    PeopleSimulationTest.class,
-                    Path.of("runtime"),
-                    Integer.getInteger("quorate.planted.worlds", 300));
+    private static final MistakeSearch SEARCH = new MistakeSearch(
+            PeopleSimulationTest.class, Path.of("runtime"), Integer.getInteger("quorate.planted.worlds", 300));
 
     private static final List<Act> ALL = List.of(Act.values());
 
@@ -44,9 +41,7 @@ class PeopleSimulationTest {
                 seed -> {
                     PeopleSimulation.Run run = PeopleWorlds.run(seed, ALL);
                     assertThat(run.report().failure())
-                            .as(
-                                    "sim --people --engine %s --seed %d",
-                                    PeopleWorlds.engineOf(seed), seed)
+                            .as("sim --people --engine %s --seed %d", PeopleWorlds.engineOf(seed), seed)
                             .isEmpty();
                     return run.counts().keySet();
                 },
@@ -79,8 +74,7 @@ class PeopleSimulationTest {
                 among(
                         in("history/HistoryGate", "the gate lets every envelope through")
                                 .was("if (passes.admit(envelope, presented)) {")
-                                .is(
-                                        "if (passes.admit(envelope, presented) || store.history().isPresent()) {"),
+                                .is("if (passes.admit(envelope, presented) || store.history().isPresent()) {"),
                         Act.SWAP_ADDRESSES,
                         Act.MOVE_TO_OTHER_CLUSTER),
                 among(
@@ -102,8 +96,7 @@ class PeopleSimulationTest {
                 among(
                         in("history/Bootstrap", "a lone voter overhears the group that calls it")
                                 .was("if (founded.isEmpty() && survey.oldReleases().isEmpty()) {")
-                                .is(
-                                        "if (decidesAlone || (founded.isEmpty() && survey.oldReleases().isEmpty())) {"),
+                                .is("if (decidesAlone || (founded.isEmpty() && survey.oldReleases().isEmpty())) {"),
                         Act.ADD,
                         Act.WIPE),
                 among(
@@ -156,16 +149,13 @@ class PeopleSimulationTest {
                         Act.ROLL_BACK),
                 among(
                         in("host/KnownBoots", "a replacement is taken for a wiped node")
-                                .was(
-                                        "return boot.number() >> Boot.COUNT_BITS < bootCount >> Boot.COUNT_BITS;")
+                                .was("return boot.number() >> Boot.COUNT_BITS < bootCount >> Boot.COUNT_BITS;")
                                 .is("return false;"),
                         Act.REPLACE),
                 among(
                         in("host/KnownBoots", "a wiped node is taken for a replacement")
-                                .was(
-                                        "return boot.number() >> Boot.COUNT_BITS < bootCount >> Boot.COUNT_BITS;")
-                                .is(
-                                        "return boot.number() >> Boot.COUNT_BITS <= bootCount >> Boot.COUNT_BITS;")
+                                .was("return boot.number() >> Boot.COUNT_BITS < bootCount >> Boot.COUNT_BITS;")
+                                .is("return boot.number() >> Boot.COUNT_BITS <= bootCount >> Boot.COUNT_BITS;")
                                 .soakOnly(),
                         Act.ADD,
                         Act.WIPE));
@@ -182,18 +172,15 @@ class PeopleSimulationTest {
         find(SEARCH.inTheApi(), MistakeSearch.MAJORITY_AS_DEFAULT, List.of(Act.WIPE_SEVERAL));
     }
 
-    private static void find(MistakeSearch search, PlantedMistake mistake, List<Act> acts)
-            throws Exception {
+    private static void find(MistakeSearch search, PlantedMistake mistake, List<Act> acts) throws Exception {
         long known = KnownSeeds.of(PeopleSimulationTest.class).seedOf(mistake.name());
         assertKeptWithoutTheMistake(known, acts);
-        Method world =
-                search.plant(mistake)
-                        .loadClass(PeopleWorlds.class.getName())
-                        .getMethod("brokenRule", long.class, List.class);
+        Method world = search.plant(mistake)
+                .loadClass(PeopleWorlds.class.getName())
+                .getMethod("brokenRule", long.class, List.class);
         List<String> names = acts.stream().map(Act::name).toList();
 
-        KnownSeeds.Finding found =
-                search.find(mistake, seed -> (Optional<?>) world.invoke(null, seed, names));
+        KnownSeeds.Finding found = search.find(mistake, seed -> (Optional<?>) world.invoke(null, seed, names));
 
         if (found.seed() != known) {
             assertKeptWithoutTheMistake(found.seed(), acts);

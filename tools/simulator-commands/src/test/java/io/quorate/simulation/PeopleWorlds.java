@@ -40,14 +40,12 @@ public final class PeopleWorlds {
                 List.of(Act.REPLACE));
     }
 
-    private static PeopleSimulation.Run run(
-            long seed, List<PeopleSimulation.Engine> engines, List<Act> acts) {
+    private static PeopleSimulation.Run run(long seed, List<PeopleSimulation.Engine> engines, List<Act> acts) {
         return new PeopleSimulation(engines, PeopleSimulation.TURMOIL, acts).run(seed, 0);
     }
 
     private static PeopleSimulation.Engine engine(long seed) {
-        return new PeopleSimulation.Engine(
-                load(EngineProvider.class, seed), load(SimulatedEngine.class, seed));
+        return new PeopleSimulation.Engine(load(EngineProvider.class, seed), load(SimulatedEngine.class, seed));
     }
 
     static String engineOf(long seed) {

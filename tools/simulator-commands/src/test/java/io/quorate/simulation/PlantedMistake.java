@@ -19,9 +19,7 @@ record PlantedMistake(String name, String file, String right, String wrong, bool
         return new PlantedMistake[] {
             in("GenerationMachine", "commands count behind the end of their generation")
                     .was("} else { results.add(Seal.VOID); }")
-                    .is(
-                            "} else { results.addAll(applyToState(List.of(decision),"
-                                    + " toState).results()); }"),
+                    .is("} else { results.addAll(applyToState(List.of(decision)," + " toState).results()); }"),
             in("GenerationMachine", "a state that is closed moves on")
                     .was("if (isOpen()) { state.skipTo(position); }")
                     .is("state.skipTo(position);"),
@@ -45,8 +43,7 @@ record PlantedMistake(String name, String file, String right, String wrong, bool
                     .is("active.generation().number() == 0"),
             in("Succession", "a generation counts before its storage is complete")
                     .was("createStorage(target);")
-                    .is(
-                            "chain.followedBy(target).writeTo(factory.stores()); createStorage(target);"),
+                    .is("chain.followedBy(target).writeTo(factory.stores()); createStorage(target);"),
             in("Succession", "a node does not record that a generation has begun")
                     .was("store(chain.followedBy(target));")
                     .is("chain = chain.followedBy(target);"),
@@ -55,9 +52,8 @@ record PlantedMistake(String name, String file, String right, String wrong, bool
                     .is(""),
             in("SealProposer", "the members of the precheck are kept")
                     .was("closing.position(), status.membership().members(), status")
-                    .is(
-                            "closing.position(), closing.order().asked().stream().map(id ->"
-                                    + " Member.voter(id, \"sim:\" + id)).toList(), status"),
+                    .is("closing.position(), closing.order().asked().stream().map(id ->"
+                            + " Member.voter(id, \"sim:\" + id)).toList(), status"),
             in("FirstStorage", "a snapshot that was received is replaced by an empty one")
                     .was("if (snapshots.current().isEmpty()) {")
                     .is("if (position > 0) {"),

@@ -32,33 +32,30 @@ class PressureWorldsTest {
     void aCrowdIsRefusedAndServedFairly(Seeds seeds) {
         seeds.each(
                 CROWDS,
-                seed -> assertThat(CrowdWorld.brokenRule(seed)).as("seed " + seed).isEmpty());
+                seed -> assertThat(CrowdWorld.brokenRule(seed))
+                        .as("seed " + seed)
+                        .isEmpty());
     }
 
     /** The real limits would need results that make a world take minutes. */
     static Stream<Arguments> smallLimits() {
-        PlantedMistake sessions =
-                in(RUNTIME + "session/KeptResults", "a session keeps a few results")
-                        .was("16 << 20")
-                        .is("300");
-        PlantedMistake batches =
-                in(RUNTIME + "support/ShortBatch", "a batch has a few results")
-                        .was("4 << 20")
-                        .is("20");
-        return Stream.of(
-                Arguments.of(sessions, RemoteWorlds.class),
-                Arguments.of(batches, FailureWorld.class));
+        PlantedMistake sessions = in(RUNTIME + "session/KeptResults", "a session keeps a few results")
+                .was("16 << 20")
+                .is("300");
+        PlantedMistake batches = in(RUNTIME + "support/ShortBatch", "a batch has a few results")
+                .was("4 << 20")
+                .is("20");
+        return Stream.of(Arguments.of(sessions, RemoteWorlds.class), Arguments.of(batches, FailureWorld.class));
     }
 
     @ParameterizedTest
     @MethodSource("smallLimits")
     @Seeded
-    void everyRuleIsKeptAtTheLimits(PlantedMistake limit, Class<?> kind, Seeds seeds)
-            throws Exception {
-        Method world =
-                SEARCH.plant(limit).loadClass(kind.getName()).getMethod("brokenRule", long.class);
+    void everyRuleIsKeptAtTheLimits(PlantedMistake limit, Class<?> kind, Seeds seeds) throws Exception {
+        Method world = SEARCH.plant(limit).loadClass(kind.getName()).getMethod("brokenRule", long.class);
         seeds.each(
-                WORLDS, seed -> assertThat(brokenRule(world, seed)).as("seed " + seed).isEmpty());
+                WORLDS,
+                seed -> assertThat(brokenRule(world, seed)).as("seed " + seed).isEmpty());
     }
 
     private static Optional<?> brokenRule(Method world, long seed) {

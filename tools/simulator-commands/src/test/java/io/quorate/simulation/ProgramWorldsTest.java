@@ -35,22 +35,21 @@ class ProgramWorldsTest {
 
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 9, 30);
 
-    private static final List<String> RESP_COMMANDS =
-            List.of(
-                    "incr K",
-                    "incrbyfloat K 0.1",
-                    "set K 1 px 200",
-                    "append K 7",
-                    "pexpire K 90",
-                    "pttl K",
-                    "getdel K",
-                    "rename K k0",
-                    "move K 1",
-                    "swapdb 0 1",
-                    "randomkey",
-                    "scan 0",
-                    "dbsize",
-                    "flushdb");
+    private static final List<String> RESP_COMMANDS = List.of(
+            "incr K",
+            "incrbyfloat K 0.1",
+            "set K 1 px 200",
+            "append K 7",
+            "pexpire K 90",
+            "pttl K",
+            "getdel K",
+            "rename K k0",
+            "move K 1",
+            "swapdb 0 1",
+            "randomkey",
+            "scan 0",
+            "dbsize",
+            "flushdb");
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "paxos"})
@@ -59,14 +58,9 @@ class ProgramWorldsTest {
         SimStats stats = new SimStats();
         seeds.each(
                 WORLDS,
-                seed ->
-                        stats.add(
-                                worlds(engine, seed)
-                                        .running(
-                                                seed % 3 != 0
-                                                        ? RandomProgram::workload
-                                                        : ProgramWorldsTest::respWorkload)
-                                        .check(seed, 1)));
+                seed -> stats.add(worlds(engine, seed)
+                        .running(seed % 3 != 0 ? RandomProgram::workload : ProgramWorldsTest::respWorkload)
+                        .check(seed, 1)));
 
         assertThat(stats.get(Metric.OPS_DECIDED)).isGreaterThan(WORLDS * 10L);
     }
@@ -74,12 +68,9 @@ class ProgramWorldsTest {
     @ParameterizedTest
     @ValueSource(strings = {"result", "state"})
     void aProgramWithAMutableFieldIsFound(String where) {
-        Simulation<?> simulation =
-                worlds("raft", 1)
-                        .running(() ->
-                                new ProgramWorkload(
-                                        Programs.of(new Counting()),
-                                        random -> ProgramCall.of("counting", where)));
+        Simulation<?> simulation = worlds("raft", 1)
+                .running(() ->
+                        new ProgramWorkload(Programs.of(new Counting()), random -> ProgramCall.of("counting", where)));
 
         assertThatThrownBy(() -> simulation.check(1, 10))
                 .hasMessageContaining("not deterministic")
@@ -87,22 +78,15 @@ class ProgramWorldsTest {
     }
 
     private static ProgramWorkload respWorkload() {
-        return new ProgramWorkload(
-                Programs.of(new RespProgram()),
-                random -> {
-                    List<Unit.Step> steps =
-                            Stream.generate(() -> respCommand(random)).limit(3).toList();
-                    return new ProgramCall(
-                            RespProgram.NAME,
-                            List.of(Bytes.wrap(new Unit(false, List.of(), steps).encode())));
-                });
+        return new ProgramWorkload(Programs.of(new RespProgram()), random -> {
+            List<Unit.Step> steps =
+                    Stream.generate(() -> respCommand(random)).limit(3).toList();
+            return new ProgramCall(RespProgram.NAME, List.of(Bytes.wrap(new Unit(false, List.of(), steps).encode())));
+        });
     }
 
     private static Unit.Step respCommand(SimRandom random) {
-        String line =
-                RESP_COMMANDS
-                        .get(random.below(RESP_COMMANDS.size()))
-                        .replace("K", "k" + random.below(4));
+        String line = RESP_COMMANDS.get(random.below(RESP_COMMANDS.size())).replace("K", "k" + random.below(4));
         return new Unit.Step(
                 0, new Request(Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList()));
     }

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The remote client and the service of the client port, under all faults: histories are
- * linearizable, each feed equals what was applied, and the worlds find mistakes at both ends.
+ * The remote client and the service of the client port, under all faults: histories are linearizable, each feed equals
+ * what was applied, and the worlds find mistakes at both ends.
  */
 @Tag("slow")
 class RemoteWorldsTest {
@@ -36,7 +36,9 @@ class RemoteWorldsTest {
                 WORLDS,
                 seed -> {
                     Set<String> seen = new TreeSet<>();
-                    assertThat(RemoteWorlds.brokenRule(seed, seen)).as("seed " + seed).isEmpty();
+                    assertThat(RemoteWorlds.brokenRule(seed, seen))
+                            .as("seed " + seed)
+                            .isEmpty();
                     return seen;
                 },
                 "result",

@@ -57,34 +57,24 @@ class ServerWorldsTest {
 
     @Test
     void plantedMistakeInForwardingIsFound() throws Exception {
-        PlantedMistake mistake =
-                in(
-                                "server/forward/ForwardingService",
-                                "a write without an answer counts as refused")
-                        .was("if (mayHaveWritten) {")
-                        .is("if (false) {");
+        PlantedMistake mistake = in("server/forward/ForwardingService", "a write without an answer counts as refused")
+                .was("if (mayHaveWritten) {")
+                .is("if (false) {");
 
         assertThat(ruleBrokenBy(mistake)).contains("was refused, but has run");
     }
 
     @Test
     void forwardedCallThatRunsForEachCopyIsFound() throws Exception {
-        PlantedMistake mistake =
-                in(
-                                "server/forward/ForwardedCalls",
-                                "a served call is not remembered")
-                        .was("known.put(number, Served.RUNNING);")
-                        .is("");
+        PlantedMistake mistake = in("server/forward/ForwardedCalls", "a served call is not remembered")
+                .was("known.put(number, Served.RUNNING);")
+                .is("");
 
         assertThat(ruleBrokenBy(mistake)).contains("has run");
     }
 
     private static String ruleBrokenBy(PlantedMistake mistake) throws Exception {
-        List<String> reloaded =
-                List.of(
-                        "io.quorate.runtime.forward.",
-                        "io.quorate.server.",
-                        "io.quorate.simulation.");
+        List<String> reloaded = List.of("io.quorate.runtime.forward.", "io.quorate.server.", "io.quorate.simulation.");
         return new MistakeSearch(ServerWorldsTest.class, Path.of(""), 100, reloaded)
                 .find(mistake, ServerWorlds.class)
                 .rule();

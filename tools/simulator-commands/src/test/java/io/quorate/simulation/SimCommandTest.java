@@ -32,14 +32,7 @@ class SimCommandTest {
 
     @Test
     void worldsWithPeopleHaveAnOperatorAndTheirOwnSizes() {
-        Ran ran =
-                run(
-                        "sim",
-                        "--engine=paxos",
-                        "--people",
-                        "--seed=3",
-                        "--turmoil=3",
-                        "--lines=99999");
+        Ran ran = run("sim", "--engine=paxos", "--people", "--seed=3", "--turmoil=3", "--lines=99999");
         assertThat(ran.exit).isZero();
         assertThat(ran.out).contains("the operator's acts are", "every rule was kept");
         assertThat(run("sim", "--engine=raft", "--people", "--nodes=3").err)
@@ -75,7 +68,9 @@ class SimCommandTest {
     void jsonIsOneObject() {
         Ran ran = run("sim", "--engine", "paxos", "--seeds", "2", "--json");
         assertThat(ran.exit).isZero();
-        assertThat(ran.out.strip()).startsWith("{\"engine\":\"paxos\",\"seeds\":2,").endsWith("}");
+        assertThat(ran.out.strip())
+                .startsWith("{\"engine\":\"paxos\",\"seeds\":2,")
+                .endsWith("}");
         assertThat(ran.out).contains("\"messages_sent\":", "\"events_per_second\":");
     }
 
@@ -101,12 +96,13 @@ class SimCommandTest {
                     .contains("3 nodes, at most 4 steps, 2 elections", " transitions, depth 4, ")
                     .contains("every schedule of at most 4 steps keeps every rule");
         }
-        Ran small =
-                run("sim", "--engine", "raft", "--exhaustive", "--depth", "5", "--states", "50");
+        Ran small = run("sim", "--engine", "raft", "--exhaustive", "--depth", "5", "--states", "50");
         assertThat(small.out).contains("gave up at depth");
         assertThat(small.exit).isOne();
         Ran json = run("sim", "--engine", "raft", "--exhaustive", "--depth", "3", "--json");
-        assertThat(json.out.strip()).startsWith("{\"engine\":\"raft\",\"nodes\":3,").endsWith("}");
+        assertThat(json.out.strip())
+                .startsWith("{\"engine\":\"raft\",\"nodes\":3,")
+                .endsWith("}");
         assertThat(json.exit).isZero();
         assertThat(json.out).contains("\"steps_max\":3,", "\"exhausted\":true,");
         assertThat(run("sim", "--engine", "raft", "--exhaustive", "--depth", "0").err)
@@ -126,8 +122,7 @@ class SimCommandTest {
     @Test
     void invalidOptionsAreReported() {
         assertThat(run("sim").exit).isEqualTo(2);
-        assertThat(run("sim", "--engine", "raft", "--nodes", "99").err)
-                .contains("--nodes: 99 is not within 1 to 15");
+        assertThat(run("sim", "--engine", "raft", "--nodes", "99").err).contains("--nodes: 99 is not within 1 to 15");
         Ran unknown = run("sim", "--engine", "viewstamped");
         assertThat(unknown.exit).isEqualTo(2);
         assertThat(unknown.err).contains("unknown simulated engine 'viewstamped'", "paxos", "raft");

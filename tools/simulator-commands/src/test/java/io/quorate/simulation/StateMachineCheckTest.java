@@ -37,9 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The check that applications use passes a correct state machine, and names the fault of others.
- */
+/** The check that applications use passes a correct state machine, and names the fault of others. */
 @Tag("slow")
 class StateMachineCheckTest {
 
@@ -109,10 +107,8 @@ class StateMachineCheckTest {
                 throw new UncheckedIOException(new IOException("malformed"));
             }
         }
-        assertThatThrownBy(() -> check(Overflowing::new))
-                .hasMessageContaining("StackOverflowError: too deep");
-        assertThatThrownBy(() -> check(Unreadable::new))
-                .hasMessageContaining("IOException: malformed");
+        assertThatThrownBy(() -> check(Overflowing::new)).hasMessageContaining("StackOverflowError: too deep");
+        assertThatThrownBy(() -> check(Unreadable::new)).hasMessageContaining("IOException: malformed");
     }
 
     @Test
@@ -133,9 +129,7 @@ class StateMachineCheckTest {
         Clock injected = Clock.systemUTC();
         return Stream.of(
                 named("currentTimeMillis", () -> System.currentTimeMillis()),
-                named(
-                        "a method reference",
-                        () -> ((LongSupplier) System::nanoTime).getAsLong() / 1_000_000),
+                named("a method reference", () -> ((LongSupplier) System::nanoTime).getAsLong() / 1_000_000),
                 named("Instant", () -> Instant.now().toEpochMilli()),
                 named("LocalDate", () -> LocalDate.now(ZoneOffset.UTC).toEpochDay() * 86_400_000),
                 named("Date", StateMachineCheckTest::millisOfDate),
@@ -198,7 +192,8 @@ class StateMachineCheckTest {
     }
 
     static Stream<Collection<Long>> unordered() {
-        return Stream.of(Set.of(1L, 2L), Set.of(1L, 2L, 3L), Map.of(1L, "a", 2L, "b").keySet());
+        return Stream.of(
+                Set.of(1L, 2L), Set.of(1L, 2L, 3L), Map.of(1L, "a", 2L, "b").keySet());
     }
 
     @ParameterizedTest
@@ -221,8 +216,12 @@ class StateMachineCheckTest {
             @Override
             protected Long execute(String page) {
                 long start = System.nanoTime();
-                total += Set.of(1, 2, 3, 4, 5).stream().mapToInt(number -> number).sum();
-                total += Map.of(1, 10, 2, 20).values().stream().mapToInt(number -> number).sum();
+                total += Set.of(1, 2, 3, 4, 5).stream()
+                        .mapToInt(number -> number)
+                        .sum();
+                total += Map.of(1, 10, 2, 20).values().stream()
+                        .mapToInt(number -> number)
+                        .sum();
                 busyNanos.add(System.nanoTime() - start);
                 return super.execute(page);
             }

@@ -12,19 +12,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * {@code submit} applies each command once under all faults, and the worlds find mistakes in it.
- */
+/** {@code submit} applies each command once under all faults, and the worlds find mistakes in it. */
 @Tag("slow")
 class SubmitSimulationTest {
 
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 10, 60);
 
     private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    SubmitSimulationTest.class,
-                    Path.of("runtime/session"),
-                    1_000);
+            new MistakeSearch(SubmitSimulationTest.class, Path.of("runtime/session"), 1_000);
 
     @Test
     @Seeded
@@ -68,17 +63,10 @@ class SubmitSimulationTest {
                         "../feed/Feed",
                         "batch.set(last, batch.get(last).asStep(timers++));",
                         ""),
-                new PlantedMistake(
-                                "the feed lacks the timers",
-                                "ReplicatedContext",
-                                "feed.onTimer(at, name);",
-                                "")
+                new PlantedMistake("the feed lacks the timers", "ReplicatedContext", "feed.onTimer(at, name);", "")
                         .soakOnly(),
                 new PlantedMistake(
-                        "a snapshot forgets the timers",
-                        "ReplicatedContext",
-                        "timers.copy();",
-                        "List.of();"),
+                        "a snapshot forgets the timers", "ReplicatedContext", "timers.copy();", "List.of();"),
                 new PlantedMistake(
                                 "a state on disk keeps a timer that has fired",
                                 "TimerTable",
@@ -102,10 +90,7 @@ class SubmitSimulationTest {
     static Stream<PlantedMistake> mistakes() {
         return Stream.of(
                 new PlantedMistake(
-                        "a feed goes on behind a snapshot",
-                        "../feed/FeedRing",
-                        "floor = Entry.after(index);",
-                        ""),
+                        "a feed goes on behind a snapshot", "../feed/FeedRing", "floor = Entry.after(index);", ""),
                 new PlantedMistake(
                                 "a feed skips the events that it has dropped",
                                 "../feed/FeedRing",
@@ -146,11 +131,7 @@ class SubmitSimulationTest {
                                 "session.forEachOutcome(",
                                 "if (session.id() < 0) session.forEachOutcome(")
                         .soakOnly(),
-                new PlantedMistake(
-                                "a snapshot forgets the keys",
-                                "Deduplicator",
-                                "keys.copy();",
-                                "List.of();")
+                new PlantedMistake("a snapshot forgets the keys", "Deduplicator", "keys.copy();", "List.of();")
                         .soakOnly(),
                 new PlantedMistake(
                                 "a state on disk does not get the outcomes",
@@ -219,12 +200,11 @@ class SubmitSimulationTest {
     @Test
     @Tag("soak")
     void aKeyThatExpiresByAClockThatIsBehindIsFound() throws Exception {
-        aPlantedMistakeIsFound(
-                new PlantedMistake(
-                        "a clock that is behind shortens the life of keys",
-                        "SessionCommand",
-                        "lifetimeMillis + millis",
-                        "lifetimeMillis"));
+        aPlantedMistakeIsFound(new PlantedMistake(
+                "a clock that is behind shortens the life of keys",
+                "SessionCommand",
+                "lifetimeMillis + millis",
+                "lifetimeMillis"));
     }
 
     @ParameterizedTest

@@ -24,9 +24,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Worlds with {@code submit}: states in memory and on disk, all engines, and changes between them.
- */
+/** Worlds with {@code submit}: states in memory and on disk, all engines, and changes between them. */
 public final class SubmitWorlds {
 
     /** A hash of all commands, in their order. */
@@ -68,8 +66,7 @@ public final class SubmitWorlds {
 
         @Override
         public void commit(long newPosition, Map<Bytes, Optional<Bytes>> sessionRows) {
-            sessionRows.forEach(
-                    (key, value) -> rows.compute(key, (same, old) -> value.orElse(null)));
+            sessionRows.forEach((key, value) -> rows.compute(key, (same, old) -> value.orElse(null)));
             position = newPosition;
         }
 
@@ -94,9 +91,7 @@ public final class SubmitWorlds {
             hash = in.readLong();
             rows.clear();
             for (int left = in.readInt(); left > 0; left--) {
-                rows.put(
-                        Bytes.wrap(in.readNBytes(in.readInt())),
-                        Bytes.wrap(in.readNBytes(in.readInt())));
+                rows.put(Bytes.wrap(in.readNBytes(in.readInt())), Bytes.wrap(in.readNBytes(in.readInt())));
             }
             position = restored;
         }
@@ -123,10 +118,7 @@ public final class SubmitWorlds {
         public void close() {}
     }
 
-    /**
-     * The outcome of one world, the number of results that its clients received, and what its feeds
-     * have met.
-     */
+    /** The outcome of one world, the number of results that its clients received, and what its feeds have met. */
     record Run(SimReport report, int results, Set<String> feedCases) {}
 
     private SubmitWorlds() {}
@@ -144,17 +136,13 @@ public final class SubmitWorlds {
 
     static Run run(long seed) {
         SimRandom random = new SimRandom(seed).split("kind");
-        StateMachineCheck<?> check =
-                random.chance(0.5)
-                        ? StateMachineCheck.of(Chain::new, Random::nextLong)
-                        : StateMachineCheck.ofBytes(
-                                        DurableChain::new,
-                                        drawn -> Codec.LONG.encode(drawn.nextLong()))
-                                .comparing(chain -> chain.hash);
+        StateMachineCheck<?> check = random.chance(0.5)
+                ? StateMachineCheck.of(Chain::new, Random::nextLong)
+                : StateMachineCheck.ofBytes(DurableChain::new, drawn -> Codec.LONG.encode(drawn.nextLong()))
+                        .comparing(chain -> chain.hash);
         Simulation<?> simulation = simulation(seed, random);
         try (SubmitWorld world = check.world(seed)) {
-            return new Run(
-                    simulation.running(() -> world).run(seed), world.results(), world.feedCases());
+            return new Run(simulation.running(() -> world).run(seed), world.results(), world.feedCases());
         }
     }
 }

@@ -19,17 +19,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Groups that skip their idle ticks keep each {@link SkippingRule}, whose scripts find mistakes.
- */
+/** Groups that skip their idle ticks keep each {@link SkippingRule}, whose scripts find mistakes. */
 class TickSkippingTest {
     private static final int WORLDS = WorldRange.size("quorate.sim.worlds", 1, 40);
 
-    private static final MistakeSearch SEARCH =
-            new MistakeSearch(
-                    TickSkippingTest.class,
-                    Path.of("runtime"),
-                    300);
+    private static final MistakeSearch SEARCH = new MistakeSearch(TickSkippingTest.class, Path.of("runtime"), 300);
 
     @ParameterizedTest
     @EnumSource(
@@ -47,15 +41,13 @@ class TickSkippingTest {
     @Test
     @Seeded
     void everyRuleIsKept(Seeds seeds) {
-        seeds.each(
-                WORLDS,
-                seed -> {
-                    for (SkippingRule rule : SkippingRule.values()) {
-                        assertThat(SkippingRule.brokenRule(rule.name(), seed))
-                                .as(rule + ", seed " + seed)
-                                .isEmpty();
-                    }
-                });
+        seeds.each(WORLDS, seed -> {
+            for (SkippingRule rule : SkippingRule.values()) {
+                assertThat(SkippingRule.brokenRule(rule.name(), seed))
+                        .as(rule + ", seed " + seed)
+                        .isEmpty();
+            }
+        });
     }
 
     /** In these worlds, a probe is due in the batch in which a leader hands over. */
@@ -106,23 +98,18 @@ class TickSkippingTest {
                         "a fail-over takes"),
                 arguments(
                         in("host/TickSkipping", "a leader skips beside a lagging follower")
-                                .was(
-                                        "&& peer.matched() >= status.decided() && !unanswered.contains(peer.id())")
+                                .was("&& peer.matched() >= status.decided() && !unanswered.contains(peer.id())")
                                 .is(""),
                         SkippingRule.LAGGING_FOLLOWER_CATCHES_UP,
                         "catches up after"),
                 arguments(
-                        in(
-                                        "host/TickSkipping",
-                                        "a dead peer's silence does not count skipped ticks")
+                        in("host/TickSkipping", "a dead peer's silence does not count skipped ticks")
                                 .was("parts.probes().onSkipped(peer, count)")
                                 .is("{}"),
                         SkippingRule.SILENCE_OF_A_DEAD_PEER_GROWS,
                         "was last heard"),
                 arguments(
-                        in(
-                                        "host/TickSkipping",
-                                        "a leader skips beside a replica that does not answer")
+                        in("host/TickSkipping", "a leader skips beside a replica that does not answer")
                                 .was("&& !unanswered.contains(peer.id())")
                                 .is(""),
                         SkippingRule.SILENCE_OF_A_CLOSED_REPLICA_GROWS,
@@ -162,19 +149,12 @@ class TickSkippingTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aPlantedMistakeIsFound(PlantedMistake mistake, SkippingRule rule, String symptom)
-            throws Exception {
-        Method script =
-                SEARCH.plant(mistake)
-                        .loadClass(SkippingRule.class.getName())
-                        .getMethod("brokenRule", String.class, long.class);
-        assertThat(
-                        SEARCH.find(
-                                        mistake,
-                                        seed ->
-                                                (Optional<?>)
-                                                        script.invoke(null, rule.name(), seed))
-                                .rule())
+    void aPlantedMistakeIsFound(PlantedMistake mistake, SkippingRule rule, String symptom) throws Exception {
+        Method script = SEARCH.plant(mistake)
+                .loadClass(SkippingRule.class.getName())
+                .getMethod("brokenRule", String.class, long.class);
+        assertThat(SEARCH.find(mistake, seed -> (Optional<?>) script.invoke(null, rule.name(), seed))
+                        .rule())
                 .contains(symptom);
     }
 }

@@ -215,9 +215,7 @@ class TimerCheckTest {
     @Test
     void aDurableStateMachineWithTimersPasses() {
         AtomicInteger fired = new AtomicInteger();
-        StateMachineCheck.ofBytes(
-                        () -> new DurableEcho(fired),
-                        random -> Codec.LONG.encode(random.nextLong()))
+        StateMachineCheck.ofBytes(() -> new DurableEcho(fired), random -> Codec.LONG.encode(random.nextLong()))
                 .comparing(DurableEcho::hash)
                 .check(1, 2);
         assertThat(fired).hasPositiveValue();

@@ -18,8 +18,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Worlds of {@link SubmitWorlds} whose commands set and cancel timers. The state is one number,
- * with a bit for each timer that is pending.
+ * Worlds of {@link SubmitWorlds} whose commands set and cancel timers. The state is one number, with a bit for each
+ * timer that is pending.
  */
 public final class TimerWorlds {
 
@@ -38,8 +38,7 @@ public final class TimerWorlds {
     private long execute(long state, long command, GroupContext context) {
         checkPending(state, context);
         int timer = Math.floorMod(command, TIMERS);
-        Duration delay =
-                timer < SHORT_TIMERS ? Duration.ofMillis(Math.floorMod(command, 499)) : LONG_DELAY;
+        Duration delay = timer < SHORT_TIMERS ? Duration.ofMillis(Math.floorMod(command, 499)) : LONG_DELAY;
         boolean isPending = false;
         if (command % 5 == 0) {
             context.cancelTimer("" + timer);
@@ -64,10 +63,7 @@ public final class TimerWorlds {
     private void checkPending(long state, GroupContext context) {
         for (int timer = 0; timer < TIMERS; timer++) {
             if (context.timer("" + timer).isPresent() != ((state & (1L << timer)) != 0)) {
-                violate(
-                        "the state and the replica disagree whether timer "
-                                + timer
-                                + " is pending");
+                violate("the state and the replica disagree whether timer " + timer + " is pending");
             }
         }
     }
@@ -117,8 +113,7 @@ public final class TimerWorlds {
         }
     }
 
-    private static final class OnDisk extends SubmitWorlds.DurableChain
-            implements VersionedStateMachine {
+    private static final class OnDisk extends SubmitWorlds.DurableChain implements VersionedStateMachine {
         private final TimerWorlds rules;
         private GroupContext context;
 
@@ -190,10 +185,7 @@ public final class TimerWorlds {
         }
     }
 
-    /**
-     * The rule that one world has broken, how often its replicas have fired a timer, and what its
-     * feeds have met.
-     */
+    /** The rule that one world has broken, how often its replicas have fired a timer, and what its feeds have met. */
     record Run(Optional<String> failure, int fired, Set<String> feedCases) {}
 
     private TimerWorlds() {}
@@ -206,19 +198,15 @@ public final class TimerWorlds {
     static Run run(long seed) {
         TimerWorlds rules = new TimerWorlds();
         SimRandom random = new SimRandom(seed).split("kind");
-        StateMachineCheck<?> check =
-                random.chance(0.5)
-                        ? StateMachineCheck.of(() -> new InMemory(rules), Random::nextLong)
-                        : StateMachineCheck.ofBytes(
-                                        () -> new OnDisk(rules),
-                                        drawn -> Codec.LONG.encode(drawn.nextLong()))
-                                .comparing(chain -> chain.hash);
+        StateMachineCheck<?> check = random.chance(0.5)
+                ? StateMachineCheck.of(() -> new InMemory(rules), Random::nextLong)
+                : StateMachineCheck.ofBytes(() -> new OnDisk(rules), drawn -> Codec.LONG.encode(drawn.nextLong()))
+                        .comparing(chain -> chain.hash);
         try (SubmitWorld world = check.withOneClock().world(seed)) {
-            Optional<String> failure =
-                    SubmitWorlds.simulation(seed, random)
-                            .running(() -> new WithTimers(world, rules))
-                            .run(seed)
-                            .failure();
+            Optional<String> failure = SubmitWorlds.simulation(seed, random)
+                    .running(() -> new WithTimers(world, rules))
+                    .run(seed)
+                    .failure();
             return new Run(rules.violation.or(() -> failure), rules.fired, world.feedCases());
         }
     }

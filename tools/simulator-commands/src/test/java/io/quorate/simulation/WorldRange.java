@@ -29,8 +29,7 @@ final class WorldRange {
      * @param world checks the world of a seed, and returns the cases that occurred in it
      * @return all cases that occurred
      */
-    static Set<String> reach(
-            Seeds seeds, int worlds, LongFunction<Collection<String>> world, String... cases) {
+    static Set<String> reach(Seeds seeds, int worlds, LongFunction<Collection<String>> world, String... cases) {
         Set<String> seen = new TreeSet<>();
         seeds.each(worlds, first -> seen.addAll(world.apply(first)));
         long seed = worlds;

@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats a task on an event loop, at the multiples of its interval. All timers with the same
- * interval therefore fire together, and an idle node wakes up once for all its connections. The
- * first run comes after less than a full interval.
+ * Repeats a task on an event loop, at the multiples of its interval. All timers with the same interval therefore fire
+ * together, and an idle node wakes up once for all its connections. The first run comes after less than a full
+ * interval.
  */
 final class AlignedTimer {
 
@@ -20,8 +20,7 @@ final class AlignedTimer {
     private @Nullable ScheduledFuture<?> next;
     private boolean stopped;
 
-    private AlignedTimer(
-            ScheduledExecutorService loop, LongSupplier clock, long intervalNanos, Runnable task) {
+    private AlignedTimer(ScheduledExecutorService loop, LongSupplier clock, long intervalNanos, Runnable task) {
         this.loop = loop;
         this.clock = clock;
         this.intervalNanos = intervalNanos;
@@ -32,11 +31,8 @@ final class AlignedTimer {
         return start(loop, System::nanoTime, intervalNanos, task);
     }
 
-    /**
-     * @param clock returns the time in nanoseconds
-     */
-    static AlignedTimer start(
-            ScheduledExecutorService loop, LongSupplier clock, long intervalNanos, Runnable task) {
+    /** @param clock returns the time in nanoseconds */
+    static AlignedTimer start(ScheduledExecutorService loop, LongSupplier clock, long intervalNanos, Runnable task) {
         AlignedTimer timer = new AlignedTimer(loop, clock, intervalNanos, task);
         timer.schedule();
         return timer;

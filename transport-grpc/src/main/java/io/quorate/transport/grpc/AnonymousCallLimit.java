@@ -5,9 +5,8 @@ import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 
 /**
- * Limits the size of calls to the health and reflection services. Anyone may call these without a
- * handshake, and they need only a few bytes, but gRPC's own message limit applies to the entire
- * server and must fit the largest batch.
+ * Limits the size of calls to the health and reflection services. Anyone may call these without a handshake, and they
+ * need only a few bytes, but gRPC's own message limit applies to the entire server and must fit the largest batch.
  */
 final class AnonymousCallLimit extends ServerStreamTracer.Factory {
 
@@ -21,8 +20,7 @@ final class AnonymousCallLimit extends ServerStreamTracer.Factory {
     /**
      * Limits the calls of all services except one.
      *
-     * @param service the name of the exempt service, which reads no message before a successful
-     *     handshake
+     * @param service the name of the exempt service, which reads no message before a successful handshake
      */
     AnonymousCallLimit(String service) {
         unbounded = service + "/";

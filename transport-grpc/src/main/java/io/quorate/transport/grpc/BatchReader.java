@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decodes the batches of one sender. Its memory use is proportional to the size of a batch, even if
- * the content is malicious.
+ * Decodes the batches of one sender. Its memory use is proportional to the size of a batch, even if the content is
+ * malicious.
  *
- * <p>Unknown fields are skipped, and Protobuf's group fields are rejected. If a field occurs twice,
- * the last value counts. Not thread-safe.
+ * <p>Unknown fields are skipped, and Protobuf's group fields are rejected. If a field occurs twice, the last value
+ * counts. Not thread-safe.
  */
 final class BatchReader {
 
@@ -99,11 +99,10 @@ final class BatchReader {
     private Bytes payload(byte[] batch, CodedInputStream in) throws IOException {
         int size = in.readRawVarint32();
         if (size < 0 || size > payloadBytesMax) {
-            throw new IOException(
-                    "a payload of "
-                            + Integer.toUnsignedString(size)
-                            + " bytes exceeds the limit of "
-                            + payloadBytesMax);
+            throw new IOException("a payload of "
+                    + Integer.toUnsignedString(size)
+                    + " bytes exceeds the limit of "
+                    + payloadBytesMax);
         }
         int at = in.getTotalBytesRead();
         in.skipRawBytes(size);

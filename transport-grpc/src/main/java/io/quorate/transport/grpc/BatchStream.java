@@ -17,9 +17,7 @@ final class BatchStream extends InputStream implements Drainable, KnownLength {
     /** An upper bound for the tags and varints that precede a payload. */
     private static final int HEAD_BYTES_MAX = 40;
 
-    /**
-     * Small writes are combined into chunks of this size, because each write to gRPC has a cost.
-     */
+    /** Small writes are combined into chunks of this size, because each write to gRPC has a cost. */
     private static final int CHUNK_BYTES = 4 << 10;
 
     /** The size of the ping field: a tag and a fixed64. */
@@ -71,12 +69,11 @@ final class BatchStream extends InputStream implements Drainable, KnownLength {
         }
         target.write(chunk, 0, end);
         if (ping != 0) {
-            target.write(
-                    ByteBuffer.allocate(PING_BYTES)
-                            .order(ByteOrder.LITTLE_ENDIAN)
-                            .put((byte) Wire.ASKED_TAG)
-                            .putLong(ping)
-                            .array());
+            target.write(ByteBuffer.allocate(PING_BYTES)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .put((byte) Wire.ASKED_TAG)
+                    .putLong(ping)
+                    .array());
         }
         drained = true;
         return size;
@@ -93,8 +90,8 @@ final class BatchStream extends InputStream implements Drainable, KnownLength {
     }
 
     /**
-     * Writes a varint field to {@code head} at {@code at}, and returns the offset after it. Omits
-     * the field if its value is 0, as Protobuf does.
+     * Writes a varint field to {@code head} at {@code at}, and returns the offset after it. Omits the field if its
+     * value is 0, as Protobuf does.
      */
     private static int field(byte[] head, int at, int tag, int value) {
         return value == 0 ? at : varint(head, varint(head, at, tag), value);

@@ -24,18 +24,17 @@ final class GreetingCodec {
     static Metadata toMetadata(Greeting greeting) {
         Handshake handshake = greeting.handshake();
         UUID incarnation = handshake.incarnation();
-        Hello hello =
-                Hello.newBuilder()
-                        .setCluster(handshake.cluster().name())
-                        .setFrom(handshake.node().value())
-                        .setTo(greeting.to().map(NodeId::value).orElse(0))
-                        .setIncarnationHigh(incarnation.getMostSignificantBits())
-                        .setIncarnationLow(incarnation.getLeastSignificantBits())
-                        .setEngine(handshake.engine())
-                        .setProtocolVersion(handshake.protocolVersion())
-                        .setPayloadBytesMax(handshake.payloadBytesMax())
-                        .setKeepaliveMillis(greeting.keepaliveMillis())
-                        .build();
+        Hello hello = Hello.newBuilder()
+                .setCluster(handshake.cluster().name())
+                .setFrom(handshake.node().value())
+                .setTo(greeting.to().map(NodeId::value).orElse(0))
+                .setIncarnationHigh(incarnation.getMostSignificantBits())
+                .setIncarnationLow(incarnation.getLeastSignificantBits())
+                .setEngine(handshake.engine())
+                .setProtocolVersion(handshake.protocolVersion())
+                .setPayloadBytesMax(handshake.payloadBytesMax())
+                .setKeepaliveMillis(greeting.keepaliveMillis())
+                .build();
         Metadata metadata = new Metadata();
         metadata.put(KEY, hello.toByteArray());
         return metadata;

@@ -30,15 +30,12 @@ final class GrpcLibraries {
 
     static List<SettingProblem> problems(Settings settings) {
         boolean usesZstd = NetSettings.usesZstd(settings);
-        List<SettingProblem> problems =
-                LibraryCheck.ofShadedPart(PART, GrpcLibraries.class)
-                        .needs(Library.PROTOBUF, () -> Hello.getDefaultInstance())
-                        .needs(
-                                Library.GRPC,
-                                () -> List.of(StatusOr.class, ProtoReflectionServiceV1.class))
-                        .needsWhatGrpcNeedsToConnect()
-                        .needs(Library.ZSTD, () -> zstdProbe(usesZstd))
-                        .problems();
+        List<SettingProblem> problems = LibraryCheck.ofShadedPart(PART, GrpcLibraries.class)
+                .needs(Library.PROTOBUF, () -> Hello.getDefaultInstance())
+                .needs(Library.GRPC, () -> List.of(StatusOr.class, ProtoReflectionServiceV1.class))
+                .needsWhatGrpcNeedsToConnect()
+                .needs(Library.ZSTD, () -> zstdProbe(usesZstd))
+                .problems();
         return problems.isEmpty() && NetSettings.usesTls(settings) ? tlsProblems() : problems;
     }
 
@@ -55,8 +52,8 @@ final class GrpcLibraries {
     }
 
     /**
-     * Sets up TLS on a thread of the application, and removes the thread-local variables that this
-     * leaves there, of which servlet containers warn. A thread that had some uses Netty itself.
+     * Sets up TLS on a thread of the application, and removes the thread-local variables that this leaves there, of
+     * which servlet containers warn. A thread that had some uses Netty itself.
      */
     static <T> T onHostThread(Supplier<T> setup) {
         boolean usesNetty = FastThreadLocal.size() > 0;
@@ -70,8 +67,8 @@ final class GrpcLibraries {
     }
 
     /**
-     * Registers the load balancer that every channel needs. Three jars of gRPC have a service file
-     * of the same name, and a fat jar that keeps only one of them may not list it.
+     * Registers the load balancer that every channel needs. Three jars of gRPC have a service file of the same name,
+     * and a fat jar that keeps only one of them may not list it.
      */
     static void registerPickFirst() {
         LoadBalancerRegistry registry = LoadBalancerRegistry.getDefaultRegistry();
@@ -79,11 +76,10 @@ final class GrpcLibraries {
             return;
         }
         try {
-            registry.register(
-                    Class.forName("io.grpc.internal.PickFirstLoadBalancerProvider")
-                            .asSubclass(LoadBalancerProvider.class)
-                            .getConstructor()
-                            .newInstance());
+            registry.register(Class.forName("io.grpc.internal.PickFirstLoadBalancerProvider")
+                    .asSubclass(LoadBalancerProvider.class)
+                    .getConstructor()
+                    .newInstance());
         } catch (ReflectiveOperationException e) {
             throw new ConsensusException(
                     new ConsensusError.Invalid(

@@ -16,9 +16,7 @@ final class GrpcNetwork implements Network {
     private final @Nullable Tls tls;
     private final int flowWindowBytes;
 
-    /**
-     * @param tls null for no encryption
-     */
+    /** @param tls null for no encryption */
     GrpcNetwork(@Nullable Tls tls, int flowWindowBytes) {
         this.flowWindowBytes = flowWindowBytes;
         this.tls = tls;
@@ -60,15 +58,13 @@ final class GrpcNetwork implements Network {
                 : context.threads()
                         .sender(Channel.BULK)
                         .scheduleWithFixedDelay(
-                                () -> tls.reloadOn(context.threads().workers()),
-                                nanos,
-                                nanos,
-                                TimeUnit.NANOSECONDS);
+                                () -> tls.reloadOn(context.threads().workers()), nanos, nanos, TimeUnit.NANOSECONDS);
     }
 
     private record Started(
-            GrpcContext context, PeerServer server, @Nullable ScheduledFuture<?> reload)
-            implements Running {
+            GrpcContext context,
+            PeerServer server,
+            @Nullable ScheduledFuture<?> reload) implements Running {
 
         @Override
         public HostPort address() {

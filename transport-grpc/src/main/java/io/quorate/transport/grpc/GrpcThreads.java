@@ -13,8 +13,8 @@ import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.quorate.support.net.ConnectionLog;
 import io.quorate.support.ThreadSet;
+import io.quorate.support.net.ConnectionLog;
 import io.quorate.transport.net.LocalNode;
 import io.quorate.transport.net.TransportThreads;
 import java.time.Duration;
@@ -26,8 +26,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of one transport. One event loop serves incoming connections and sends messages, and
- * another sends bulk data. Listeners that may block run on workers, at most one per stream.
+ * The threads of one transport. One event loop serves incoming connections and sends messages, and another sends bulk
+ * data. Listeners that may block run on workers, at most one per stream.
  */
 final class GrpcThreads {
 
@@ -62,10 +62,8 @@ final class GrpcThreads {
     @SuppressWarnings("deprecation")
     private EventLoopGroup eventLoop(String name) {
         ThreadFactory ofNetty = new DefaultThreadFactory(name, true);
-        ThreadFactory daemons =
-                ConnectionLog.limitOn(
-                        task -> loopThreads.add(ofNetty.newThread(task)),
-                        NettyServerBuilder.class.getPackageName());
+        ThreadFactory daemons = ConnectionLog.limitOn(
+                task -> loopThreads.add(ofNetty.newThread(task)), NettyServerBuilder.class.getPackageName());
         // A conditional expression would name their common superclass, which Netty 4.1 lacks.
         if (EPOLL) {
             return new EpollEventLoopGroup(1, daemons);
@@ -82,8 +80,8 @@ final class GrpcThreads {
     }
 
     /**
-     * The event loop for incoming connections. It also sends messages, so that a reply needs no
-     * hand-off to another thread.
+     * The event loop for incoming connections. It also sends messages, so that a reply needs no hand-off to another
+     * thread.
      */
     EventLoopGroup server() {
         return messages;
@@ -99,13 +97,12 @@ final class GrpcThreads {
     }
 
     /**
-     * Stops all threads, and waits for all but the calling thread to exit, at most until the
-     * deadline. Workers stop first, since their last tasks may need the event loops.
+     * Stops all threads, and waits for all but the calling thread to exit, at most until the deadline. Workers stop
+     * first, since their last tasks may need the event loops.
      */
     void close(long deadlineNanos) {
         blocking.close(deadlineNanos - LOOP_SHUTDOWN_NANOS);
-        loops.forEach(
-                group -> group.shutdownGracefully(0, LOOP_SHUTDOWN_NANOS, TimeUnit.NANOSECONDS));
+        loops.forEach(group -> group.shutdownGracefully(0, LOOP_SHUTDOWN_NANOS, TimeUnit.NANOSECONDS));
         loopThreads.awaitExit(Duration.ofNanos(deadlineNanos - System.nanoTime()));
     }
 }

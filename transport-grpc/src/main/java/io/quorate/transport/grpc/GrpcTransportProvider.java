@@ -22,8 +22,8 @@ import java.util.Optional;
 /**
  * Creates transports over gRPC. Addresses are {@code host:port}.
  *
- * <p>Netty's native epoll and BoringSSL are used if their jars are on the class path; otherwise the
- * JDK's selectors and TLS are used.
+ * <p>Netty's native epoll and BoringSSL are used if their jars are on the class path; otherwise the JDK's selectors and
+ * TLS are used.
  */
 public final class GrpcTransportProvider implements TransportProvider {
 
@@ -65,9 +65,7 @@ public final class GrpcTransportProvider implements TransportProvider {
     public List<SettingProblem> problems(Settings settings) {
         List<SettingProblem> problems = new ArrayList<>(NetSettings.problems(settings));
         if (flowWindowBytes(settings) < FLOW_WINDOW_BYTES_MIN) {
-            problems.add(
-                    new SettingProblem(
-                            FLOW_WINDOW, "must be at least 64KiB, or 0 to follow the heap"));
+            problems.add(new SettingProblem(FLOW_WINDOW, "must be at least 64KiB, or 0 to follow the heap"));
         }
         return problems;
     }
@@ -79,8 +77,7 @@ public final class GrpcTransportProvider implements TransportProvider {
     }
 
     @Override
-    public List<CertificateValidity> certificates(
-            Settings settings, ClusterId cluster, NodeId self) {
+    public List<CertificateValidity> certificates(Settings settings, ClusterId cluster, NodeId self) {
         return NetSettings.certificates(settings, cluster, self);
     }
 
@@ -104,12 +101,9 @@ public final class GrpcTransportProvider implements TransportProvider {
         Handshake self = context.handshake();
         NetSettings settings = NetSettings.of(context.settings(), self.node());
         CertificateIdentity identity = new CertificateIdentity(self.cluster(), self.node());
-        Tls tls =
-                settings.tls()
-                        .map(files ->
-                                GrpcLibraries.onHostThread(
-                                        () -> new Tls(files, identity, settings.tlsHostName())))
-                        .orElse(null);
+        Tls tls = settings.tls()
+                .map(files -> GrpcLibraries.onHostThread(() -> new Tls(files, identity, settings.tlsHostName())))
+                .orElse(null);
         return new NetTransport(
                 context,
                 settings,

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One stream that a peer opened: delivers its batches, and sends keep-alives. gRPC calls it on an
- * event loop, which must not wait for listeners; a worker calls listeners that may block.
+ * One stream that a peer opened: delivers its batches, and sends keep-alives. gRPC calls it on an event loop, which
+ * must not wait for listeners; a worker calls listeners that may block.
  */
 final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflow {
 
@@ -37,8 +37,8 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     private final AtomicInteger handedOverCount = new AtomicInteger();
 
     /**
-     * The call and the workers that use the session. The last of them closes it: from then on, a
-     * new connection of the peer no longer waits for the deliveries of this one.
+     * The call and the workers that use the session. The last of them closes it: from then on, a new connection of the
+     * peer no longer waits for the deliveries of this one.
      */
     private final AtomicInteger users = new AtomicInteger(1);
 
@@ -48,11 +48,7 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     private boolean ended;
     private @Nullable AlignedTimer keepalives;
 
-    InboundStream(
-            ServerCall<RawBatch, Beat> call,
-            BatchReader reader,
-            InboundSession session,
-            Executor workers) {
+    InboundStream(ServerCall<RawBatch, Beat> call, BatchReader reader, InboundSession session, Executor workers) {
         this.call = call;
         this.reader = reader;
         this.session = session;
@@ -115,8 +111,8 @@ final class InboundStream extends ServerCall.Listener<RawBatch> implements Inflo
     }
 
     /**
-     * Queues a batch for a worker to deliver. The queue stays bounded, since another batch is
-     * requested from gRPC only after one was delivered.
+     * Queues a batch for a worker to deliver. The queue stays bounded, since another batch is requested from gRPC only
+     * after one was delivered.
      */
     private void handOver(List<Envelope> batch) {
         handedOver.add(batch);

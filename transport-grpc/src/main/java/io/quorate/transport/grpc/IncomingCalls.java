@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the peer service: checks the greeting of each call, and refuses the caller or starts
- * an {@link InboundStream}.
+ * Implements the peer service: checks the greeting of each call, and refuses the caller or starts an
+ * {@link InboundStream}.
  */
 final class IncomingCalls {
 
@@ -40,29 +40,19 @@ final class IncomingCalls {
 
     ServerServiceDefinition service() {
         return ServerServiceDefinition.builder(Wire.DESCRIPTOR)
-                .addMethod(
-                        Wire.receiving(Channel.MESSAGES),
-                        (call, headers) -> accept(Channel.MESSAGES, call, headers))
-                .addMethod(
-                        Wire.receiving(Channel.BULK),
-                        (call, headers) -> accept(Channel.BULK, call, headers))
+                .addMethod(Wire.receiving(Channel.MESSAGES), (call, headers) -> accept(Channel.MESSAGES, call, headers))
+                .addMethod(Wire.receiving(Channel.BULK), (call, headers) -> accept(Channel.BULK, call, headers))
                 .build();
     }
 
-    private ServerCall.Listener<RawBatch> accept(
-            Channel channel, ServerCall<RawBatch, Beat> call, Metadata headers) {
+    private ServerCall.Listener<RawBatch> accept(Channel channel, ServerCall<RawBatch, Beat> call, Metadata headers) {
         Optional<Greeting> theirs = GreetingCodec.of(headers);
         if (theirs.isEmpty()) {
             return refuse(call, "the call comes without a handshake");
         }
         InboundSession session;
         try {
-            session =
-                    inbound.admit(
-                            theirs.get(),
-                            context.peer(call.getAttributes()),
-                            channel,
-                            source(call));
+            session = inbound.admit(theirs.get(), context.peer(call.getAttributes()), channel, source(call));
         } catch (CallerRefusedException e) {
             return refuse(call, e.reason());
         }
@@ -80,8 +70,7 @@ final class IncomingCalls {
     }
 
     private static @Nullable InetAddress source(ServerCall<?, ?> call) {
-        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
-                        instanceof InetSocketAddress remote
+        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress remote
                 ? remote.getAddress()
                 : null;
     }

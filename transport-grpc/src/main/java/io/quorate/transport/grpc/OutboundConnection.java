@@ -28,9 +28,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to one peer for one channel, with a single streaming call on it. It is never
- * reused: after a failure, {@link StreamOutbound} creates another one, which dials again and uses
- * the current TLS files.
+ * One connection to one peer for one channel, with a single streaming call on it. It is never reused: after a failure,
+ * {@link StreamOutbound} creates another one, which dials again and uses the current TLS files.
  *
  * <p>Confined to one event loop, on which gRPC also runs its callbacks.
  */
@@ -43,8 +42,8 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private static final int SMALL_BYTES_MAX = 1_024;
 
     /**
-     * The number of keep-alive intervals between two pings, while the round trip is steady. With a
-     * ping in every interval, pings would make up a quarter of an idle node's messages.
+     * The number of keep-alive intervals between two pings, while the round trip is steady. With a ping in every
+     * interval, pings would make up a quarter of an idle node's messages.
      */
     private static final int INTERVALS_PER_PING = 4;
 
@@ -73,13 +72,10 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private int silentIntervalsMax;
     private long intervals;
 
-    /**
-     * Whether a batch since the last ping may have filled a packet. The next ping then comes early.
-     */
+    /** Whether a batch since the last ping may have filled a packet. The next ping then comes early. */
     private boolean hasSentLarge;
 
-    OutboundConnection(
-            StreamOutbound owner, Link link, Channel channel, GrpcContext context, EventLoop loop) {
+    OutboundConnection(StreamOutbound owner, Link link, Channel channel, GrpcContext context, EventLoop loop) {
         this.owner = owner;
         this.link = link;
         this.channel = channel;
@@ -92,9 +88,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         try {
             HostPort target = HostPort.parse(link.address());
             PeerChannels channels = new PeerChannels(target, context, loop);
-            dialing =
-                    link.dial(
-                            channel, target, loop, channels::connect, ManagedChannel::shutdownNow);
+            dialing = link.dial(channel, target, loop, channels::connect, ManagedChannel::shutdownNow);
         } catch (ConsensusException | URISyntaxException e) {
             dialing = CompletableFuture.failedFuture(e);
         }
@@ -114,13 +108,11 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private void greet(ManagedChannel dialed, long deadlineNanos) {
         grpc = dialed;
         long millis = TimeUnit.NANOSECONDS.toMillis(context.settings().connectTimeoutNanos());
-        handshake =
-                loop.schedule(
-                        () -> owner.onLost(this, "no handshake within " + millis + " ms"),
-                        deadlineNanos - System.nanoTime(),
-                        TimeUnit.NANOSECONDS);
-        ClientCall<BatchStream, Beat> started =
-                dialed.newCall(Wire.sending(channel), callOptions());
+        handshake = loop.schedule(
+                () -> owner.onLost(this, "no handshake within " + millis + " ms"),
+                deadlineNanos - System.nanoTime(),
+                TimeUnit.NANOSECONDS);
+        ClientCall<BatchStream, Beat> started = dialed.newCall(Wire.sending(channel), callOptions());
         call = started;
         Greeting greeting = context.node().greeting(Optional.of(link.peer()));
         started.start(this, GreetingCodec.toMetadata(greeting));
@@ -129,11 +121,10 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     }
 
     private CallOptions callOptions() {
-        CallOptions options =
-                CallOptions.DEFAULT
-                        .withExecutor(loop)
-                        .withOnReadyThreshold(READY_BYTES)
-                        .withStreamTracerFactory(new Measuring());
+        CallOptions options = CallOptions.DEFAULT
+                .withExecutor(loop)
+                .withOnReadyThreshold(READY_BYTES)
+                .withStreamTracerFactory(new Measuring());
         return context.settings().compresses()
                 ? options.withCompression(context.settings().compression())
                 : options;
@@ -142,12 +133,10 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     /** Counts the bytes of the call, before and after compression. */
     private final class Measuring extends ClientStreamTracer.Factory {
         @Override
-        public ClientStreamTracer newClientStreamTracer(
-                ClientStreamTracer.StreamInfo info, Metadata headers) {
+        public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
             return new ClientStreamTracer() {
                 @Override
-                public void outboundMessageSent(
-                        int message, long wireBytes, long uncompressedBytes) {
+                public void outboundMessageSent(int message, long wireBytes, long uncompressedBytes) {
                     link.wrote(uncompressedBytes, wireBytes);
                 }
             };
@@ -186,14 +175,10 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         }
     }
 
-    /**
-     * Waits until the deadline for the connection to terminate. Any thread may call this after
-     * {@link #close}.
-     */
+    /** Waits until the deadline for the connection to terminate. Any thread may call this after {@link #close}. */
     void awaitClosed(long deadlineNanos) throws InterruptedException {
         if (grpc != null) {
-            grpc.awaitTermination(
-                    Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+            grpc.awaitTermination(Math.max(0, deadlineNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -220,11 +205,10 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         if (call != null && owner.isCurrent(this)) {
             ping = System.nanoTime() | 1;
             call.sendMessage(new BatchStream(owner.padding(), ping));
-            handshake =
-                    loop.schedule(
-                            () -> owner.onLost(this, "no answer after the handshake"),
-                            context.node().paddingTimeoutNanos(),
-                            TimeUnit.NANOSECONDS);
+            handshake = loop.schedule(
+                    () -> owner.onLost(this, "no answer after the handshake"),
+                    context.node().paddingTimeoutNanos(),
+                    TimeUnit.NANOSECONDS);
         }
     }
 
@@ -238,20 +222,15 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     }
 
     private Optional<String> refusal(Greeting theirs) {
-        Optional<CertificateIdentity> proven =
-                call == null ? Optional.empty() : context.peer(call.getAttributes());
+        Optional<CertificateIdentity> proven = call == null ? Optional.empty() : context.peer(call.getAttributes());
         return Greeting.refuseCalled(
-                        context.node().handshakeFor(theirs),
-                        theirs,
-                        link.peer(),
-                        context.tls() != null,
-                        proven)
+                        context.node().handshakeFor(theirs), theirs, link.peer(), context.tls() != null, proven)
                 .map(ConsensusError::message);
     }
 
     /**
-     * Starts to count intervals without a keep-alive. Counting intervals rather than elapsed time
-     * keeps a pause of this node from looking like silence of the peer.
+     * Starts to count intervals without a keep-alive. Counting intervals rather than elapsed time keeps a pause of this
+     * node from looking like silence of the peer.
      */
     private void startKeepaliveTimer(int theirMillis) {
         if (handshake != null) {
@@ -260,15 +239,13 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
         long interval = Math.max(context.node().keepaliveMillis(), theirMillis);
         long timeout = TimeUnit.NANOSECONDS.toMillis(context.settings().keepaliveTimeoutNanos());
         silentIntervalsMax = (int) Math.max(2, timeout / interval);
-        keepaliveTimer =
-                AlignedTimer.start(loop, TimeUnit.MILLISECONDS.toNanos(interval), this::onInterval);
+        keepaliveTimer = AlignedTimer.start(loop, TimeUnit.MILLISECONDS.toNanos(interval), this::onInterval);
     }
 
     private void onInterval() {
         silentIntervals++;
         if (silentIntervals > silentIntervalsMax) {
-            owner.onLost(
-                    this, "node " + link.peer() + " is silent although the connection is open");
+            owner.onLost(this, "node " + link.peer() + " is silent although the connection is open");
         } else if (established && channel == Channel.MESSAGES) {
             onPingInterval();
         }
@@ -277,9 +254,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
     private void onPingInterval() {
         if (ping != 0 || !isReady()) {
             link.pingIsLate();
-        } else if (++intervals % INTERVALS_PER_PING == 0
-                || hasSentLarge
-                || !link.isRoundTripSteady()) {
+        } else if (++intervals % INTERVALS_PER_PING == 0 || hasSentLarge || !link.isRoundTripSteady()) {
             hasSentLarge = false;
             sendPing();
         }
@@ -316,8 +291,7 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
 
     @Override
     public void onClose(Status status, @Nullable Metadata trailers) {
-        String why =
-                GreetingCodec.of(trailers).flatMap(this::refusal).orElseGet(() -> describe(status));
+        String why = GreetingCodec.of(trailers).flatMap(this::refusal).orElseGet(() -> describe(status));
         owner.onLost(this, why);
     }
 
@@ -341,18 +315,13 @@ final class OutboundConnection extends ClientCall.Listener<Beat> {
                     + link.peer()
                     + " ended the call: "
                     + status.getCode()
-                    + (status.getDescription() == null
-                            ? ""
-                            : ": " + Greeting.printable(status.getDescription()));
+                    + (status.getDescription() == null ? "" : ": " + Greeting.printable(status.getDescription()));
         }
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
         // Strips the prefix that Netty's native sockets add: "finishConnect(..) failed with ...: ".
         String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
-        return "cannot reach "
-                + link.address()
-                + ": "
-                + text.replaceFirst("^\\w+\\(\\.\\.\\)[^:]*: ", "");
+        return "cannot reach " + link.address() + ": " + text.replaceFirst("^\\w+\\(\\.\\.\\)[^:]*: ", "");
     }
 }

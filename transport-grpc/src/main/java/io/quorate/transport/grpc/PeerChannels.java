@@ -34,9 +34,7 @@ final class PeerChannels {
     private final GrpcContext context;
     private final EventLoop loop;
 
-    /**
-     * @throws URISyntaxException if the host contains characters that are illegal in a name
-     */
+    /** @throws URISyntaxException if the host contains characters that are illegal in a name */
     PeerChannels(HostPort peer, GrpcContext context, EventLoop loop) throws URISyntaxException {
         this.authority = authority(peer);
         this.context = context;
@@ -44,8 +42,8 @@ final class PeerChannels {
     }
 
     /**
-     * What TLS checks the certificate against: {@code host:port}, or only the host if gRPC could
-     * not split the two, as with {@code my_db}.
+     * What TLS checks the certificate against: {@code host:port}, or only the host if gRPC could not split the two, as
+     * with {@code my_db}.
      *
      * @throws URISyntaxException if the host contains characters that are illegal in a name
      */
@@ -66,8 +64,7 @@ final class PeerChannels {
     private void follow(ManagedChannel channel, CompletableFuture<ManagedChannel> connected) {
         switch (channel.getState(false)) {
             case CONNECTING ->
-                    channel.notifyWhenStateChanged(
-                            ConnectivityState.CONNECTING, () -> follow(channel, connected));
+                channel.notifyWhenStateChanged(ConnectivityState.CONNECTING, () -> follow(channel, connected));
             case TRANSIENT_FAILURE, SHUTDOWN -> fail(channel, connected);
             // An idle channel was ready, and has been closed. Its call finds out why.
             case READY, IDLE -> connected.complete(channel);
@@ -92,28 +89,25 @@ final class PeerChannels {
 
     private ManagedChannel build(InetSocketAddress address) {
         NetSettings settings = context.settings();
-        NettyChannelBuilder builder =
-                NettyChannelBuilder.forAddress(withoutName(address))
-                        .overrideAuthority(authority)
-                        .eventLoopGroup(loop)
-                        .channelType(GrpcThreads.channelType())
-                        // A node that starts on this machine may need the connection's local port.
-                        .withOption(ChannelOption.SO_REUSEADDR, true)
-                        // The race has the timeout.
-                        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
-                        .executor(loop)
-                        .offloadExecutor(context.threads().workers())
-                        .keepAliveTime(
-                                Math.max(settings.keepaliveNanos(), HTTP_KEEPALIVE_MIN_NANOS),
-                                TimeUnit.NANOSECONDS)
-                        .keepAliveTimeout(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
-                        .keepAliveWithoutCalls(true)
-                        .maxInboundMessageSize(BEAT_BYTES_MAX)
-                        .maxInboundMetadataSize(Wire.METADATA_BYTES_MAX)
-                        .compressorRegistry(Zstd.compressors())
-                        .proxyDetector(target -> null)
-                        .disableServiceConfigLookUp()
-                        .disableRetry();
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(withoutName(address))
+                .overrideAuthority(authority)
+                .eventLoopGroup(loop)
+                .channelType(GrpcThreads.channelType())
+                // A node that starts on this machine may need the connection's local port.
+                .withOption(ChannelOption.SO_REUSEADDR, true)
+                // The race has the timeout.
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
+                .executor(loop)
+                .offloadExecutor(context.threads().workers())
+                .keepAliveTime(Math.max(settings.keepaliveNanos(), HTTP_KEEPALIVE_MIN_NANOS), TimeUnit.NANOSECONDS)
+                .keepAliveTimeout(settings.keepaliveTimeoutNanos(), TimeUnit.NANOSECONDS)
+                .keepAliveWithoutCalls(true)
+                .maxInboundMessageSize(BEAT_BYTES_MAX)
+                .maxInboundMetadataSize(Wire.METADATA_BYTES_MAX)
+                .compressorRegistry(Zstd.compressors())
+                .proxyDetector(target -> null)
+                .disableServiceConfigLookUp()
+                .disableRetry();
         Tls tls = context.tls();
         return (tls == null ? builder.usePlaintext() : builder.sslContext(tls.client())).build();
     }

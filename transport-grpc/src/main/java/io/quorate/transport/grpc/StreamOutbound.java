@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An {@link Outbound} over a gRPC stream, which is reopened after each failure.
  *
- * <p>One event loop owns everything except the queue, and also sends; envelopes that are offered
- * while it writes form the next batch.
+ * <p>One event loop owns everything except the queue, and also sends; envelopes that are offered while it writes form
+ * the next batch.
  */
 final class StreamOutbound implements Outbound {
 
@@ -37,8 +37,8 @@ final class StreamOutbound implements Outbound {
     private @Nullable OutboundConnection connection;
 
     /**
-     * The connection that {@link #close} has closed. It is set before the latch {@link #closed} is
-     * counted down, so a thread that awaited the latch may read it.
+     * The connection that {@link #close} has closed. It is set before the latch {@link #closed} is counted down, so a
+     * thread that awaited the latch may read it.
      */
     private @Nullable OutboundConnection last;
 
@@ -56,10 +56,9 @@ final class StreamOutbound implements Outbound {
         this.state = new OutboundState(link, channel, context.node(), Wire::itemBytes);
         this.queue = state.queue();
         this.draining = new QueuedOnce(this::execute, this::drain);
-        this.batchBytesMax =
-                Math.min(
-                        context.settings().batchBytesMax(),
-                        Wire.batchBytesMax(context.node().limits().payloadBytesMax()));
+        this.batchBytesMax = Math.min(
+                context.settings().batchBytesMax(),
+                Wire.batchBytesMax(context.node().limits().payloadBytesMax()));
     }
 
     // ---- called by any thread ----
@@ -105,14 +104,13 @@ final class StreamOutbound implements Outbound {
 
     @Override
     public void close() {
-        boolean accepted =
-                execute(() -> {
-                    isClosed = true;
-                    last = connection;
-                    closeConnection("closed");
-                    state.onClosed("closed");
-                    closed.countDown();
-                });
+        boolean accepted = execute(() -> {
+            isClosed = true;
+            last = connection;
+            closeConnection("closed");
+            state.onClosed("closed");
+            closed.countDown();
+        });
         if (!accepted) {
             closed.countDown();
         }
@@ -185,8 +183,7 @@ final class StreamOutbound implements Outbound {
         }
         closeConnection(why);
         long waitNanos = state.onFailed(why);
-        nextAttempt =
-                loop.schedule(this::connect, skipsBackoff ? 0 : waitNanos, TimeUnit.NANOSECONDS);
+        nextAttempt = loop.schedule(this::connect, skipsBackoff ? 0 : waitNanos, TimeUnit.NANOSECONDS);
     }
 
     private void closeConnection(String why) {

@@ -33,12 +33,11 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS. Connections that are opened after a change of the certificate, key or trust file use
- * the new files.
+ * Mutual TLS. Connections that are opened after a change of the certificate, key or trust file use the new files.
  *
- * <p>The connecting side checks that the peer's certificate names the host that it dialed, unless
- * {@code tls_host_name} is off. In the Quorate handshake that follows, each side checks that the
- * other's certificate was issued for the node that it claims to be.
+ * <p>The connecting side checks that the peer's certificate names the host that it dialed, unless {@code tls_host_name}
+ * is off. In the Quorate handshake that follows, each side checks that the other's certificate was issued for the node
+ * that it claims to be.
  */
 final class Tls {
 
@@ -47,13 +46,12 @@ final class Tls {
     private final SslContext server;
 
     /**
-     * The TLS context for outgoing connections. It is recreated when the files change, so that no
-     * older TLS session is resumed.
+     * The TLS context for outgoing connections. It is recreated when the files change, so that no older TLS session is
+     * resumed.
      */
     private final AtomicReference<@Nullable SslContext> client = new AtomicReference<>();
 
-    private final AtomicReference<@Nullable X509TrustManager> currentTrust =
-            new AtomicReference<>();
+    private final AtomicReference<@Nullable X509TrustManager> currentTrust = new AtomicReference<>();
     private final TlsReload reload;
     private final AtomicBoolean isReloading = new AtomicBoolean();
 
@@ -62,42 +60,37 @@ final class Tls {
      *
      * @param self the identity that the certificate must name
      * @param checksHostName whether a called peer's certificate must name its host
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if they cannot
-     *     be used; the message names the file
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if they cannot be used; the message
+     *     names the file
      */
     Tls(TlsFiles files, CertificateIdentity self, boolean checksHostName) {
         try {
-            this.trust =
-                    AdvancedTlsX509TrustManager.newBuilder()
-                            .setVerification(
-                                    checksHostName
-                                            ? Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION
-                                            : Verification.CERTIFICATE_ONLY_VERIFICATION)
-                            .build();
+            this.trust = AdvancedTlsX509TrustManager.newBuilder()
+                    .setVerification(
+                            checksHostName
+                                    ? Verification.CERTIFICATE_AND_HOST_NAME_VERIFICATION
+                                    : Verification.CERTIFICATE_ONLY_VERIFICATION)
+                    .build();
             this.reload = new TlsReload(files, self, this::install);
-            this.server =
-                    GrpcSslContexts.configure(SslContextBuilder.forServer(keys))
-                            .trustManager(trust)
-                            .clientAuth(ClientAuth.REQUIRE)
-                            .protocols(TlsVersions.names())
-                            .build();
+            this.server = GrpcSslContexts.configure(SslContextBuilder.forServer(keys))
+                    .trustManager(trust)
+                    .clientAuth(ClientAuth.REQUIRE)
+                    .protocols(TlsVersions.names())
+                    .build();
         } catch (SSLException | GeneralSecurityException e) {
-            throw new ConsensusError.Invalid("TLS cannot be set up: " + e.getMessage())
-                    .asException();
+            throw new ConsensusError.Invalid("TLS cannot be set up: " + e.getMessage()).asException();
         }
     }
 
     private void install(TlsMaterial material) throws GeneralSecurityException, IOException {
         currentTrust.set(material.trustManager());
         trust.updateTrustCredentials(material.authorities().toArray(new X509Certificate[0]));
-        keys.updateIdentityCredentials(
-                material.chain().toArray(new X509Certificate[0]), material.key());
-        client.set(
-                GrpcSslContexts.configure(SslContextBuilder.forClient())
-                        .keyManager(keys)
-                        .trustManager(trust)
-                        .protocols(TlsVersions.names())
-                        .build());
+        keys.updateIdentityCredentials(material.chain().toArray(new X509Certificate[0]), material.key());
+        client.set(GrpcSslContexts.configure(SslContextBuilder.forClient())
+                .keyManager(keys)
+                .trustManager(trust)
+                .protocols(TlsVersions.names())
+                .build());
     }
 
     SslContext server() {
@@ -126,9 +119,9 @@ final class Tls {
     }
 
     /**
-     * The identity in the certificate of the other end of a connection; empty if that certificate
-     * is no longer trusted. Trust is checked again here, after the handshake, because a new
-     * connection may resume a TLS session from before the certificate files were last reloaded.
+     * The identity in the certificate of the other end of a connection; empty if that certificate is no longer trusted.
+     * Trust is checked again here, after the handshake, because a new connection may resume a TLS session from before
+     * the certificate files were last reloaded.
      */
     Optional<CertificateIdentity> peer(Attributes connection) {
         SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
@@ -138,8 +131,7 @@ final class Tls {
     private boolean isTrusted(SSLSession session) {
         try {
             Certificate[] chain = session.getPeerCertificates();
-            X509Certificate[] certificates =
-                    Arrays.copyOf(chain, chain.length, X509Certificate[].class);
+            X509Certificate[] certificates = Arrays.copyOf(chain, chain.length, X509Certificate[].class);
             Objects.requireNonNull(currentTrust.get())
                     .checkClientTrusted(
                             certificates, certificates[0].getPublicKey().getAlgorithm());

@@ -13,15 +13,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Limits the incoming connections on which no peer has completed the handshake. At the limit,
- * accepting a new connection closes the oldest, so that such connections can neither use up the
- * file descriptors nor lock peers out. Confined to the server's event loop.
+ * Limits the incoming connections on which no peer has completed the handshake. At the limit, accepting a new
+ * connection closes the oldest, so that such connections can neither use up the file descriptors nor lock peers out.
+ * Confined to the server's event loop.
  */
 final class UnknownCallers extends ChannelInboundHandlerAdapter {
 
     /**
-     * What such a connection may send in all. The flow window, which suits peers, would let it fill
-     * far more memory.
+     * What such a connection may send in all. The flow window, which suits peers, would let it fill far more memory.
      */
     static final int BYTES_MAX = 1 << 20;
 
@@ -59,8 +58,8 @@ final class UnknownCallers extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Stops counting a connection against the limit on unidentified connections, since a peer has
-     * completed the handshake on it.
+     * Stops counting a connection against the limit on unidentified connections, since a peer has completed the
+     * handshake on it.
      */
     void admitted(Attributes connection) {
         SocketAddress remote = connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);

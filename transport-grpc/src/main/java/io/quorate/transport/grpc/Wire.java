@@ -23,9 +23,8 @@ import java.io.InputStream;
 /**
  * The gRPC methods of the peer protocol, and the size limits of their messages.
  *
- * <p>Batches are encoded and decoded by hand, in Protobuf's format for {@link Batch}, to avoid
- * copies: outgoing payloads go directly into the network's buffers, and incoming ones share the
- * array of their message.
+ * <p>Batches are encoded and decoded by hand, in Protobuf's format for {@link Batch}, to avoid copies: outgoing
+ * payloads go directly into the network's buffers, and incoming ones share the array of their message.
  */
 final class Wire {
 
@@ -41,30 +40,25 @@ final class Wire {
     /** The size limit for the headers of a call, in both directions. */
     static final int METADATA_BYTES_MAX = 8 << 10;
 
-    static final int ITEMS_TAG =
-            tag(Batch.ITEMS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+    static final int ITEMS_TAG = tag(Batch.ITEMS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
     static final int ASKED_TAG = tag(Batch.ASKED_FIELD_NUMBER, WireFormat.WIRETYPE_FIXED64);
     static final int GROUP_TAG = tag(Item.GROUP_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
     static final int GENERATION_TAG = tag(Item.GENERATION_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
     static final int KIND_TAG = tag(Item.KIND_FIELD_NUMBER, WireFormat.WIRETYPE_VARINT);
-    static final int PAYLOAD_TAG =
-            tag(Item.PAYLOAD_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+    static final int PAYLOAD_TAG = tag(Item.PAYLOAD_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
 
     private static final String SERVICE =
             PeerProtocol.getDescriptor().getServices().get(0).getFullName();
 
-    private static final MethodDescriptor<RawBatch, Beat> RECEIVE_MESSAGES =
-            method(Channel.MESSAGES, new Receiving());
-    private static final MethodDescriptor<RawBatch, Beat> RECEIVE_BULK =
-            method(Channel.BULK, new Receiving());
+    private static final MethodDescriptor<RawBatch, Beat> RECEIVE_MESSAGES = method(Channel.MESSAGES, new Receiving());
+    private static final MethodDescriptor<RawBatch, Beat> RECEIVE_BULK = method(Channel.BULK, new Receiving());
 
     /** The name of the service, and its methods. */
-    static final io.grpc.ServiceDescriptor DESCRIPTOR =
-            io.grpc.ServiceDescriptor.newBuilder(SERVICE)
-                    .setSchemaDescriptor(new Schema())
-                    .addMethod(RECEIVE_MESSAGES)
-                    .addMethod(RECEIVE_BULK)
-                    .build();
+    static final io.grpc.ServiceDescriptor DESCRIPTOR = io.grpc.ServiceDescriptor.newBuilder(SERVICE)
+            .setSchemaDescriptor(new Schema())
+            .addMethod(RECEIVE_MESSAGES)
+            .addMethod(RECEIVE_BULK)
+            .build();
 
     private Wire() {}
 
@@ -95,11 +89,9 @@ final class Wire {
         return channel == Channel.BULK ? RECEIVE_BULK : RECEIVE_MESSAGES;
     }
 
-    private static <T> MethodDescriptor<T, Beat> method(
-            Channel channel, MethodDescriptor.Marshaller<T> marshaller) {
+    private static <T> MethodDescriptor<T, Beat> method(Channel channel, MethodDescriptor.Marshaller<T> marshaller) {
         String name = channel == Channel.BULK ? "Bulk" : "Messages";
-        return MethodDescriptor.<T, Beat>newBuilder(
-                        marshaller, ProtoUtils.marshaller(Beat.getDefaultInstance()))
+        return MethodDescriptor.<T, Beat>newBuilder(marshaller, ProtoUtils.marshaller(Beat.getDefaultInstance()))
                 .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
                 .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
                 .build();

@@ -22,15 +22,14 @@ class AlignedTimerTest {
     private long now = 100_300;
 
     /** Keeps its timers until the test lets time pass. */
-    private final ScheduledThreadPoolExecutor loop =
-            new ScheduledThreadPoolExecutor(1) {
-                @Override
-                public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-                    ScheduledFuture<?> future = super.schedule(() -> {}, 1, TimeUnit.DAYS);
-                    timers.add(new Timer(now + unit.toNanos(delay), task, future));
-                    return future;
-                }
-            };
+    private final ScheduledThreadPoolExecutor loop = new ScheduledThreadPoolExecutor(1) {
+        @Override
+        public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
+            ScheduledFuture<?> future = super.schedule(() -> {}, 1, TimeUnit.DAYS);
+            timers.add(new Timer(now + unit.toNanos(delay), task, future));
+            return future;
+        }
+    };
 
     @AfterEach
     void end() {
@@ -45,7 +44,8 @@ class AlignedTimerTest {
     private void pass(long nanos) {
         long end = now + nanos;
         while (timers.stream().anyMatch(timer -> timer.at() < end)) {
-            Timer next = timers.stream().min(Comparator.comparingLong(Timer::at)).orElseThrow();
+            Timer next =
+                    timers.stream().min(Comparator.comparingLong(Timer::at)).orElseThrow();
             timers.remove(next);
             now = Math.max(now, next.at() + 5);
             if (!next.future().isCancelled()) {

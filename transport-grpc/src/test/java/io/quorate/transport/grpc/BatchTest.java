@@ -34,19 +34,12 @@ class BatchTest {
 
     private static Envelope envelope(int group, int generation, int kind, byte[] payload) {
         return new Envelope(
-                TransportRig.CLUSTER,
-                group,
-                generation,
-                TransportRig.ONE,
-                TransportRig.TWO,
-                kind,
-                Bytes.wrap(payload));
+                TransportRig.CLUSTER, group, generation, TransportRig.ONE, TransportRig.TWO, kind, Bytes.wrap(payload));
     }
 
     @Provide
     Arbitrary<List<Envelope>> batches() {
-        Arbitrary<Integer> number =
-                Arbitraries.integers().greaterOrEqual(0).edgeCases(e -> e.add(0, 127, 128));
+        Arbitrary<Integer> number = Arbitraries.integers().greaterOrEqual(0).edgeCases(e -> e.add(0, 127, 128));
         Arbitrary<byte[]> payload =
                 Arbitraries.bytes().array(byte[].class).ofMinSize(0).ofMaxSize(300);
         return Combinators.combine(number, number, Arbitraries.integers().between(0, 255), payload)
@@ -74,12 +67,11 @@ class BatchTest {
     void aBatchIsByteForByteWhatProtobufWrites(@ForAll("batches") List<Envelope> batch) {
         Batch.Builder expected = Batch.newBuilder();
         for (Envelope envelope : batch) {
-            expected.addItems(
-                    Item.newBuilder()
-                            .setGroup(envelope.group())
-                            .setGeneration(envelope.generation())
-                            .setKind(envelope.kind())
-                            .setPayload(ByteString.copyFrom(envelope.payload().toByteArray())));
+            expected.addItems(Item.newBuilder()
+                    .setGroup(envelope.group())
+                    .setGeneration(envelope.generation())
+                    .setKind(envelope.kind())
+                    .setPayload(ByteString.copyFrom(envelope.payload().toByteArray())));
         }
         assertThat(encode(batch)).isEqualTo(expected.build().toByteArray());
     }
@@ -92,7 +84,8 @@ class BatchTest {
         ping.drainTo(out);
         assertThat(out.toByteArray())
                 .hasSize(size)
-                .isEqualTo(Batch.newBuilder().setAsked(Long.MIN_VALUE + 5).build().toByteArray());
+                .isEqualTo(
+                        Batch.newBuilder().setAsked(Long.MIN_VALUE + 5).build().toByteArray());
         assertThat(READER.read(out.toByteArray())).isEmpty();
         assertThat(READER.ping()).isEqualTo(Long.MIN_VALUE + 5);
         READER.read(encode(List.of()));
@@ -101,29 +94,28 @@ class BatchTest {
 
     @Example
     void fieldsFromTheFutureAreSkipped() throws Exception {
-        UnknownFieldSet future =
-                UnknownFieldSet.newBuilder()
-                        .addField(
-                                77,
-                                UnknownFieldSet.Field.newBuilder()
-                                        .addLengthDelimited(ByteString.copyFromUtf8("new"))
-                                        .addVarint(5)
-                                        .addFixed64(6)
-                                        .build())
-                        .build();
-        byte[] bytes =
-                Batch.newBuilder()
-                        .addItems(Item.newBuilder().setGroup(3).setUnknownFields(future))
-                        .setUnknownFields(future)
-                        .build()
-                        .toByteArray();
+        UnknownFieldSet future = UnknownFieldSet.newBuilder()
+                .addField(
+                        77,
+                        UnknownFieldSet.Field.newBuilder()
+                                .addLengthDelimited(ByteString.copyFromUtf8("new"))
+                                .addVarint(5)
+                                .addFixed64(6)
+                                .build())
+                .build();
+        byte[] bytes = Batch.newBuilder()
+                .addItems(Item.newBuilder().setGroup(3).setUnknownFields(future))
+                .setUnknownFields(future)
+                .build()
+                .toByteArray();
         assertThat(READER.read(bytes)).containsExactly(envelope(3, 0, 0, new byte[0]));
     }
 
     @Example
     void payloadsAreMeasuredAtTheLimit() throws Exception {
         for (int size : new int[] {PAYLOAD_MAX - 1, PAYLOAD_MAX}) {
-            assertThat(READER.read(encode(List.of(envelope(0, 0, 0, new byte[size]))))).hasSize(1);
+            assertThat(READER.read(encode(List.of(envelope(0, 0, 0, new byte[size])))))
+                    .hasSize(1);
         }
         assertRefused(encode(List.of(envelope(0, 0, 0, new byte[PAYLOAD_MAX + 1]))), "4097");
     }
@@ -164,14 +156,12 @@ class BatchTest {
     @Example
     void mutatedBatchesAreReadOrRefusedInBoundedMemory() {
         SplittableRandom random = new SplittableRandom(7);
-        List<Envelope> batch =
-                List.of(
-                        envelope(1, 2, 3, new byte[40]),
-                        envelope(70_000, 1 << 30, 255, new byte[200]),
-                        envelope(0, 0, 0, new byte[0]));
+        List<Envelope> batch = List.of(
+                envelope(1, 2, 3, new byte[40]),
+                envelope(70_000, 1 << 30, 255, new byte[200]),
+                envelope(0, 0, 0, new byte[0]));
         byte[] original = encode(batch);
-        com.sun.management.ThreadMXBean threads =
-                (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+        com.sun.management.ThreadMXBean threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         int rounds = Boolean.getBoolean("quorate.soak") ? 1_000_000 : 20_000;
         int read = 0;
         int refused = 0;
@@ -197,9 +187,7 @@ class BatchTest {
         int size = random.nextInt(4) == 0 ? random.nextInt(original.length) : original.length;
         byte[] mutated = java.util.Arrays.copyOf(original, size + random.nextInt(3));
         for (int i = random.nextInt(1, 6); i > 0 && mutated.length > 0; i--) {
-            int at =
-                    random.nextInt(
-                            random.nextBoolean() ? Math.min(12, mutated.length) : mutated.length);
+            int at = random.nextInt(random.nextBoolean() ? Math.min(12, mutated.length) : mutated.length);
             mutated[at] = random.nextBoolean() ? (byte) random.nextInt() : (byte) -1;
         }
         return mutated;

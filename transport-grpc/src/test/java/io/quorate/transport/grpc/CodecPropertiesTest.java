@@ -31,15 +31,14 @@ class CodecPropertiesTest {
         Arbitrary<NodeId> node = Arbitraries.integers().between(1, NodeId.MAX).map(NodeId::of);
         Arbitrary<UUID> incarnation =
                 Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(UUID::new);
-        Arbitrary<Handshake> handshake =
-                Combinators.combine(
-                                name.map(ClusterId::new),
-                                node,
-                                incarnation,
-                                name,
-                                Arbitraries.integers(),
-                                Arbitraries.integers().greaterOrEqual(1))
-                        .as(Handshake::new);
+        Arbitrary<Handshake> handshake = Combinators.combine(
+                        name.map(ClusterId::new),
+                        node,
+                        incarnation,
+                        name,
+                        Arbitraries.integers(),
+                        Arbitraries.integers().greaterOrEqual(1))
+                .as(Handshake::new);
         return Combinators.combine(
                         handshake, node.optional(), Arbitraries.integers().between(1, 60_000))
                 .as(Greeting::new);
@@ -52,9 +51,7 @@ class CodecPropertiesTest {
 
     @Property(seed = "1", tries = 100)
     void compressedMessageSurvivesARoundTrip(
-            @ForAll @Size(max = 300) byte[] chunk,
-            @ForAll @IntRange(max = 600) int repeats,
-            @ForAll boolean zstd)
+            @ForAll @Size(max = 300) byte[] chunk, @ForAll @IntRange(max = 600) int repeats, @ForAll boolean zstd)
             throws IOException {
         String encoding = zstd ? "zstd" : "gzip";
         ByteArrayOutputStream plain = new ByteArrayOutputStream();
@@ -67,8 +64,7 @@ class CodecPropertiesTest {
         }
 
         InputStream source = new ByteArrayInputStream(wire.toByteArray());
-        try (InputStream in =
-                Zstd.decompressors().lookupDecompressor(encoding).decompress(source)) {
+        try (InputStream in = Zstd.decompressors().lookupDecompressor(encoding).decompress(source)) {
             assertThat(in.readAllBytes()).isEqualTo(plain.toByteArray());
         }
     }

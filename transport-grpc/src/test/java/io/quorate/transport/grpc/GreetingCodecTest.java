@@ -28,21 +28,16 @@ class GreetingCodecTest {
 
     @Test
     void aGreetingArrivesAsItWasSent() {
-        Handshake extreme =
-                new Handshake(
-                        new ClusterId("c".repeat(64)),
-                        NodeId.of(NodeId.MAX),
-                        new UUID(Long.MIN_VALUE, -1),
-                        "e".repeat(64),
-                        -1,
-                        Integer.MAX_VALUE);
-        for (Greeting sent :
-                new Greeting[] {
-                    greeting(ONE, TWO), new Greeting(extreme, Optional.empty(), 60_000)
-                }) {
+        Handshake extreme = new Handshake(
+                new ClusterId("c".repeat(64)),
+                NodeId.of(NodeId.MAX),
+                new UUID(Long.MIN_VALUE, -1),
+                "e".repeat(64),
+                -1,
+                Integer.MAX_VALUE);
+        for (Greeting sent : new Greeting[] {greeting(ONE, TWO), new Greeting(extreme, Optional.empty(), 60_000)}) {
             assertThat(GreetingCodec.of(GreetingCodec.toMetadata(sent))).contains(sent);
-            assertThat(GreetingCodec.toMetadata(sent).get(KEY))
-                    .hasSizeLessThan(GreetingCodec.BYTES_MAX);
+            assertThat(GreetingCodec.toMetadata(sent).get(KEY)).hasSizeLessThan(GreetingCodec.BYTES_MAX);
         }
     }
 
@@ -53,14 +48,13 @@ class GreetingCodecTest {
         Metadata large = new Metadata();
         large.put(KEY, new byte[GreetingCodec.BYTES_MAX + 1]);
         assertThat(GreetingCodec.of(large)).isEmpty();
-        Hello good =
-                Hello.newBuilder()
-                        .setCluster("c")
-                        .setFrom(1)
-                        .setEngine("e")
-                        .setPayloadBytesMax(1)
-                        .setKeepaliveMillis(1)
-                        .build();
+        Hello good = Hello.newBuilder()
+                .setCluster("c")
+                .setFrom(1)
+                .setEngine("e")
+                .setPayloadBytesMax(1)
+                .setKeepaliveMillis(1)
+                .build();
         assertThat(decoded(good.toBuilder())).isPresent();
         assertThat(decoded(good.toBuilder().setCluster("a b"))).isEmpty();
         assertThat(decoded(good.toBuilder().setFrom(0))).isEmpty();

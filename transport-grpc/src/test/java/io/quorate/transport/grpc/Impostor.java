@@ -33,16 +33,13 @@ final class Impostor {
     static String call(String address, Issued issued, Path trust, NodeId claimed, NodeId to) {
         HostPort where = HostPort.parse(address);
         try {
-            ManagedChannel channel =
-                    NettyChannelBuilder.forAddress(where.host(), where.port())
-                            .sslContext(
-                                    GrpcSslContexts.forClient()
-                                            .keyManager(
-                                                    issued.certificate().toFile(),
-                                                    issued.key().toFile())
-                                            .trustManager(trust.toFile())
-                                            .build())
-                            .build();
+            ManagedChannel channel = NettyChannelBuilder.forAddress(where.host(), where.port())
+                    .sslContext(GrpcSslContexts.forClient()
+                            .keyManager(
+                                    issued.certificate().toFile(), issued.key().toFile())
+                            .trustManager(trust.toFile())
+                            .build())
+                    .build();
             try {
                 return refusal(channel, claimed, to);
             } finally {
@@ -53,11 +50,9 @@ final class Impostor {
         }
     }
 
-    private static String refusal(ManagedChannel channel, NodeId claimed, NodeId to)
-            throws Exception {
+    private static String refusal(ManagedChannel channel, NodeId claimed, NodeId to) throws Exception {
         CompletableFuture<String> outcome = new CompletableFuture<>();
-        ClientCall<?, Beat> call =
-                channel.newCall(Wire.sending(Channel.MESSAGES), CallOptions.DEFAULT);
+        ClientCall<?, Beat> call = channel.newCall(Wire.sending(Channel.MESSAGES), CallOptions.DEFAULT);
         call.start(
                 new ClientCall.Listener<Beat>() {
                     @Override
@@ -70,8 +65,7 @@ final class Impostor {
                         outcome.complete(String.valueOf(status.getDescription()));
                     }
                 },
-                GreetingCodec.toMetadata(
-                        new Greeting(TransportRig.handshake(claimed), Optional.of(to), 1_000)));
+                GreetingCodec.toMetadata(new Greeting(TransportRig.handshake(claimed), Optional.of(to), 1_000)));
         call.request(1);
         try {
             return outcome.get(30, TimeUnit.SECONDS);

@@ -37,11 +37,7 @@ class InboundStreamTest {
 
     private InboundStream stream(Call call, Received received) {
         InboundStream stream =
-                new InboundStream(
-                        call,
-                        new BatchReader(TransportRig.CLUSTER, ONE, TWO, 1_000),
-                        received,
-                        workers::add);
+                new InboundStream(call, new BatchReader(TransportRig.CLUSTER, ONE, TWO, 1_000), received, workers::add);
         received.open(stream);
         return stream;
     }
@@ -148,9 +144,7 @@ class InboundStreamTest {
         assertThat(older.groups).containsExactly(1);
         assertThat(older.dropped).isEqualTo(3);
         assertThat(newer.groups).containsExactly(5);
-        assertThat(olderCall.closed)
-                .extracting(Status::getCode)
-                .containsExactly(Status.Code.ABORTED);
+        assertThat(olderCall.closed).extracting(Status::getCode).containsExactly(Status.Code.ABORTED);
         assertThat(newerCall.closed).isEmpty();
     }
 
@@ -177,9 +171,7 @@ class InboundStreamTest {
         lane.take(olderStream);
         olderStream.onMessage(RawBatch.of(new byte[] {1, 2, 3}));
         olderStream.onMessage(RawBatch.unreadable("too large"));
-        assertThat(olderCall.closed)
-                .extracting(Status::getCode)
-                .containsExactly(Status.Code.INVALID_ARGUMENT);
+        assertThat(olderCall.closed).extracting(Status::getCode).containsExactly(Status.Code.INVALID_ARGUMENT);
         assertThat(older.dropped).isEqualTo(2);
         assertThat(olderCall.requested).isZero();
     }

@@ -35,8 +35,7 @@ class NativeLibrariesTest {
     @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
     void onLinuxSocketsAndTlsAreNative() throws SSLException {
         assertThat(GrpcThreads.channelType()).isEqualTo(EpollSocketChannel.class);
-        assertThat(GrpcThreads.newServerChannel().getClass())
-                .isEqualTo(EpollServerSocketChannel.class);
+        assertThat(GrpcThreads.newServerChannel().getClass()).isEqualTo(EpollServerSocketChannel.class);
         assertThat(clientContext()).isInstanceOf(OpenSslContext.class);
     }
 

@@ -40,15 +40,13 @@ class PingTest {
             await("sixteen pings", () -> pings.get() >= 16);
 
             long afterConnects = pings.get() - link(one, TWO).connects();
-            long keepAlives =
-                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / KEEPALIVE_MILLIS + 1;
+            long keepAlives = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start) / KEEPALIVE_MILLIS + 1;
             assertThat(2 * afterConnects).isLessThanOrEqualTo(keepAlives);
         }
     }
 
     private static Metadata greeting() {
-        return GreetingCodec.toMetadata(
-                new Greeting(handshake(TWO), Optional.empty(), KEEPALIVE_MILLIS));
+        return GreetingCodec.toMetadata(new Greeting(handshake(TWO), Optional.empty(), KEEPALIVE_MILLIS));
     }
 
     private void answer(RawBatch ping, ServerCall<RawBatch, Beat> call) {

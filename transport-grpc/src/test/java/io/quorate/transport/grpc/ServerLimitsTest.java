@@ -79,11 +79,10 @@ class ServerLimitsTest {
     void start() {
         two = rig.start(TWO, atTwo, PATIENT);
         address = HostPort.parse(two.address());
-        channel =
-                NettyChannelBuilder.forAddress(address.host(), address.port())
-                        .usePlaintext()
-                        .maxInboundMessageSize(1 << 20)
-                        .build();
+        channel = NettyChannelBuilder.forAddress(address.host(), address.port())
+                .usePlaintext()
+                .maxInboundMessageSize(1 << 20)
+                .build();
     }
 
     @AfterEach
@@ -93,8 +92,7 @@ class ServerLimitsTest {
     }
 
     private static Metadata greeting() {
-        return GreetingCodec.toMetadata(
-                new Greeting(TransportRig.handshake(ONE), Optional.of(TWO), 1_000));
+        return GreetingCodec.toMetadata(new Greeting(TransportRig.handshake(ONE), Optional.of(TWO), 1_000));
     }
 
     /** Sends bytes as they are, as if they were compressed by {@code encoding}. */
@@ -102,10 +100,7 @@ class ServerLimitsTest {
         CompletableFuture<Status> outcome = new CompletableFuture<>();
         MethodDescriptor<byte[], Beat> method =
                 Wire.sending(Channel.MESSAGES).toBuilder(new Raw(), beats()).build();
-        CallOptions options =
-                encoding.isEmpty()
-                        ? CallOptions.DEFAULT
-                        : CallOptions.DEFAULT.withCompression(encoding);
+        CallOptions options = encoding.isEmpty() ? CallOptions.DEFAULT : CallOptions.DEFAULT.withCompression(encoding);
         ClientCall<byte[], Beat> call = channel.newCall(method, options);
         call.start(
                 new ClientCall.Listener<Beat>() {
@@ -156,9 +151,7 @@ class ServerLimitsTest {
     @Test
     void headersHaveABound() throws Exception {
         Metadata headers = greeting();
-        headers.put(
-                Metadata.Key.of("x-large", Metadata.ASCII_STRING_MARSHALLER),
-                "x".repeat(Wire.METADATA_BYTES_MAX));
+        headers.put(Metadata.Key.of("x-large", Metadata.ASCII_STRING_MARSHALLER), "x".repeat(Wire.METADATA_BYTES_MAX));
         assertThat(outcome(headers, "", new byte[0]).isOk()).isFalse();
         assertAlive();
     }
@@ -184,11 +177,10 @@ class ServerLimitsTest {
         byte[] zeros = new byte[TransportLimits.CARRIED_BYTES_MAX + (1 << 20)];
         byte[] bomb = encoding.equals("zstd") ? Zstd.compress(zeros) : gzip(zeros);
         channel.shutdownNow();
-        channel =
-                NettyChannelBuilder.forAddress(address.host(), address.port())
-                        .usePlaintext()
-                        .compressorRegistry(Verbatim.registry(encoding))
-                        .build();
+        channel = NettyChannelBuilder.forAddress(address.host(), address.port())
+                .usePlaintext()
+                .compressorRegistry(Verbatim.registry(encoding))
+                .build();
         Status status = outcome(greeting(), encoding, bomb);
         assertThat(status.isOk()).isFalse();
         assertThat(status.getDescription()).contains("exceeds maximum size");
@@ -206,11 +198,7 @@ class ServerLimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "gzip", "zstd"})
     void compressionChangesNothingButTheWire(String compression) {
-        Transport one =
-                rig.start(
-                        ONE,
-                        new TransportRig.Arrivals(),
-                        with(PATIENT, "compression", compression));
+        Transport one = rig.start(ONE, new TransportRig.Arrivals(), with(PATIENT, "compression", compression));
         point(one, TWO, two.address());
         sendUntilItArrives(one, TWO, "x".repeat(50_000), atTwo);
     }
@@ -218,12 +206,8 @@ class ServerLimitsTest {
     @Test
     void aConnectionThatSendsNothingIsClosed() throws IOException {
         HostPort quick =
-                HostPort.parse(
-                        rig.start(
-                                        ONE,
-                                        new TransportRig.Arrivals(),
-                                        with(PATIENT, "connect_timeout", "200ms"))
-                                .address());
+                HostPort.parse(rig.start(ONE, new TransportRig.Arrivals(), with(PATIENT, "connect_timeout", "200ms"))
+                        .address());
         try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), quick.port())) {
             silent.setSoTimeout(30_000);
             while (silent.getInputStream().read() >= 0) {
@@ -268,9 +252,7 @@ class ServerLimitsTest {
                 settings.put((int) in.readShort(), in.readInt());
             }
         }
-        assertThat(settings)
-                .containsEntry(MAX_CONCURRENT_STREAMS, 16)
-                .containsEntry(MAX_HEADER_LIST_SIZE, 8 << 10);
+        assertThat(settings).containsEntry(MAX_CONCURRENT_STREAMS, 16).containsEntry(MAX_HEADER_LIST_SIZE, 8 << 10);
     }
 
     /** Each call makes the server work and is then taken back. */
@@ -279,10 +261,9 @@ class ServerLimitsTest {
         try (TcpProxy proxy = TcpProxy.to(two.address())) {
             HostPort through = HostPort.parse(proxy.address());
             channel.shutdownNow();
-            channel =
-                    NettyChannelBuilder.forAddress(through.host(), through.port())
-                            .usePlaintext()
-                            .build();
+            channel = NettyChannelBuilder.forAddress(through.host(), through.port())
+                    .usePlaintext()
+                    .build();
             int resets = 0;
             while (proxy.accepted() < 2) {
                 assertThat(resets).isLessThanOrEqualTo(2 * PeerServer.RESETS_MAX);
@@ -336,20 +317,18 @@ class ServerLimitsTest {
         try (TcpProxy proxy = TcpProxy.to(two.address())) {
             HostPort through = HostPort.parse(proxy.address());
             channel.shutdownNow();
-            channel =
-                    NettyChannelBuilder.forAddress(through.host(), through.port())
-                            .usePlaintext()
-                            .build();
-            HealthCheckRequest request =
-                    HealthCheckRequest.newBuilder().setService("x".repeat(1_000)).build();
+            channel = NettyChannelBuilder.forAddress(through.host(), through.port())
+                    .usePlaintext()
+                    .build();
+            HealthCheckRequest request = HealthCheckRequest.newBuilder()
+                    .setService("x".repeat(1_000))
+                    .build();
 
             while (health(request) == Status.Code.NOT_FOUND && proxy.accepted() == 1) {
-                assertThat(proxy.bytes(TcpProxy.Direction.TO_TARGET))
-                        .isLessThan(2L * UnknownCallers.BYTES_MAX);
+                assertThat(proxy.bytes(TcpProxy.Direction.TO_TARGET)).isLessThan(2L * UnknownCallers.BYTES_MAX);
             }
 
-            assertThat(proxy.bytes(TcpProxy.Direction.TO_TARGET))
-                    .isGreaterThan(UnknownCallers.BYTES_MAX / 2);
+            assertThat(proxy.bytes(TcpProxy.Direction.TO_TARGET)).isGreaterThan(UnknownCallers.BYTES_MAX / 2);
         }
         assertAlive();
     }
@@ -365,23 +344,20 @@ class ServerLimitsTest {
 
     @Test
     void theServiceDescribesItself() throws Exception {
-        ServerReflectionRequest request =
-                ServerReflectionRequest.newBuilder()
-                        .setFileContainingSymbol("quorate.transport.v1.PeerService")
-                        .build();
-        assertThat(
-                        ask(ServerReflectionGrpc.getServerReflectionInfoMethod(), request)
-                                .getFileDescriptorResponse()
-                                .getFileDescriptorProtoCount())
+        ServerReflectionRequest request = ServerReflectionRequest.newBuilder()
+                .setFileContainingSymbol("quorate.transport.v1.PeerService")
+                .build();
+        assertThat(ask(ServerReflectionGrpc.getServerReflectionInfoMethod(), request)
+                        .getFileDescriptorResponse()
+                        .getFileDescriptorProtoCount())
                 .isEqualTo(1);
     }
 
     @Test
     void settingsThatContradictEachOtherAreRefused() {
-        for (Map<String, String> bad :
-                List.of(
-                        Map.of("keepalive", "10s", "keepalive_timeout", "15s"),
-                        Map.of("reconnect_min", "5s", "reconnect_max", "1s"))) {
+        for (Map<String, String> bad : List.of(
+                Map.of("keepalive", "10s", "keepalive_timeout", "15s"),
+                Map.of("reconnect_min", "5s", "reconnect_max", "1s"))) {
             org.assertj.core.api.Assertions.assertThatThrownBy(
                             () -> rig.create(TransportRig.handshake(ONE), "localhost:0", bad))
                     .isInstanceOf(io.quorate.api.ConsensusException.class)
@@ -413,13 +389,8 @@ class ServerLimitsTest {
 
     @Test
     void theFlowWindowIsASetting() throws Exception {
-        HostPort at =
-                HostPort.parse(
-                        rig.start(
-                                        ONE,
-                                        new TransportRig.Arrivals(),
-                                        Map.of("flow_window_bytes", "64MiB"))
-                                .address());
+        HostPort at = HostPort.parse(rig.start(ONE, new TransportRig.Arrivals(), Map.of("flow_window_bytes", "64MiB"))
+                .address());
         try (Socket socket = new Socket(at.host(), at.port())) {
             DataInputStream in = new DataInputStream(socket.getInputStream());
             int entries = (in.readInt() >>> 8) / 6;

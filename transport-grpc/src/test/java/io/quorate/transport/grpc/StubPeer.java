@@ -21,23 +21,20 @@ final class StubPeer implements AutoCloseable {
     private final Server server;
 
     /**
-     * @param greeting must return a new object each time: gRPC modifies the headers that it sends,
-     *     and the calls of both channels arrive at once
+     * @param greeting must return a new object each time: gRPC modifies the headers that it sends, and the calls of
+     *     both channels arrive at once
      */
-    StubPeer(Supplier<Metadata> greeting, BiConsumer<RawBatch, ServerCall<RawBatch, Beat>> onBatch)
-            throws IOException {
+    StubPeer(Supplier<Metadata> greeting, BiConsumer<RawBatch, ServerCall<RawBatch, Beat>> onBatch) throws IOException {
         this.greeting = greeting;
         this.onBatch = onBatch;
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(Wire.DESCRIPTOR);
         for (Channel channel : Channel.values()) {
             service.addMethod(Wire.receiving(channel), (call, headers) -> accept(call));
         }
-        this.server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(service.build())
-                        .build()
-                        .start();
+        this.server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(service.build())
+                .build()
+                .start();
     }
 
     private ServerCall.Listener<RawBatch> accept(ServerCall<RawBatch, Beat> call) {

@@ -19,8 +19,7 @@ class TlsTest extends TlsTck {
     }
 
     @Override
-    protected String refusal(
-            String address, Issued issued, NodeId issuedTo, NodeId claimed, NodeId to) {
+    protected String refusal(String address, Issued issued, NodeId issuedTo, NodeId claimed, NodeId to) {
         return Impostor.call(address, issued, trust, claimed, to);
     }
 }

@@ -47,12 +47,10 @@ class WrongServerTest {
     }
 
     private void assertRefused(Transport one, String why) {
-        await(
-                why,
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "secret"));
-                    return problem(one, TWO).contains(why);
-                });
+        await(why, () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "secret"));
+            return problem(one, TWO).contains(why);
+        });
         assertThat(link(one, TWO).connects()).isZero();
         assertThat(link(one, TWO).sent()).isZero();
         assertThat(batches.get()).isZero();
@@ -62,8 +60,7 @@ class WrongServerTest {
     void anotherNodeIsRefused() throws IOException {
         Greeting three = new Greeting(handshake(THREE), Optional.empty(), 1_000);
         assertRefused(
-                callServerThatAnswers(() -> GreetingCodec.toMetadata(three)),
-                "wrong node: expected '2', found '3'");
+                callServerThatAnswers(() -> GreetingCodec.toMetadata(three)), "wrong node: expected '2', found '3'");
     }
 
     @Test

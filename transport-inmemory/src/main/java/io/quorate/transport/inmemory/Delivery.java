@@ -11,10 +11,14 @@ import org.jspecify.annotations.Nullable;
  * @param channel the channel that it was sent on
  * @param envelope the receiver's own copy
  * @param presented the incarnation in the sender's handshake
- * @param queued the sender's link, in whose send queue the envelope has reserved space; null for
- *     the extra copy of a duplicated envelope
+ * @param queued the sender's link, in whose send queue the envelope has reserved space; null for the extra copy of a
+ *     duplicated envelope
  */
-record Delivery(Channel channel, Envelope envelope, UUID presented, @Nullable Link queued) {
+record Delivery(
+        Channel channel,
+        Envelope envelope,
+        UUID presented,
+        @Nullable Link queued) {
 
     void leaveQueue() {
         if (queued != null) {

@@ -7,16 +7,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process-wide registry in which in-memory transports find each other, by address. Tests also
- * use it to simulate partitions, by cutting the links between nodes. A cut applies to one named
- * network: the part of an address before the first {@code /} is the name of its network.
+ * The process-wide registry in which in-memory transports find each other, by address. Tests also use it to simulate
+ * partitions, by cutting the links between nodes. A cut applies to one named network: the part of an address before the
+ * first {@code /} is the name of its network.
  */
 public final class InMemoryNetwork {
 
-    private static final ConcurrentHashMap<String, InMemoryTransport> LISTENING =
-            new ConcurrentHashMap<>();
-    private static final ConcurrentHashMap<String, InMemoryNetwork> NETWORKS =
-            new ConcurrentHashMap<>();
+    private static final ConcurrentHashMap<String, InMemoryTransport> LISTENING = new ConcurrentHashMap<>();
+    private static final ConcurrentHashMap<String, InMemoryNetwork> NETWORKS = new ConcurrentHashMap<>();
 
     private final Set<Cut> cuts = ConcurrentHashMap.newKeySet();
 
@@ -33,9 +31,7 @@ public final class InMemoryNetwork {
         return named(address.substring(0, Math.max(0, address.indexOf('/'))));
     }
 
-    /**
-     * Drops all envelopes from {@code from} to {@code to}, but not those in the other direction.
-     */
+    /** Drops all envelopes from {@code from} to {@code to}, but not those in the other direction. */
     public void cut(NodeId from, NodeId to) {
         cuts.add(new Cut(from, to));
     }

@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /**
  * One node's end of the in-memory network.
  *
- * <p>{@link #send} copies the payload and puts it into an inbox of the receiver, whose own threads
- * deliver it: one thread for each {@link Channel}, so that channels never wait for each other.
+ * <p>{@link #send} copies the payload and puts it into an inbox of the receiver, whose own threads deliver it: one
+ * thread for each {@link Channel}, so that channels never wait for each other.
  */
 final class InMemoryTransport implements Transport {
 
@@ -94,16 +94,13 @@ final class InMemoryTransport implements Transport {
     @Override
     public boolean send(Channel channel, Envelope envelope) {
         if (envelope.payload().size() > carriedBytesMax()) {
-            throw new ConsensusError.TooLarge(
-                            "payload", envelope.payload().size(), carriedBytesMax())
-                    .asException();
+            throw new ConsensusError.TooLarge("payload", envelope.payload().size(), carriedBytesMax()).asException();
         }
         if (!envelope.from().equals(context.handshake().node())) {
-            throw new IllegalArgumentException(
-                    "an envelope from node "
-                            + envelope.from()
-                            + " at node "
-                            + context.handshake().node());
+            throw new IllegalArgumentException("an envelope from node "
+                    + envelope.from()
+                    + " at node "
+                    + context.handshake().node());
         }
         Link link = links.get(envelope.to());
         if (state != State.RUNNING || link == null) {
@@ -124,11 +121,7 @@ final class InMemoryTransport implements Transport {
             boolean last = copy == copies - 1;
             target.inbox(channel)
                     .put(
-                            new Delivery(
-                                    channel,
-                                    copy(envelope),
-                                    handshake().incarnation(),
-                                    last ? link : null),
+                            new Delivery(channel, copy(envelope), handshake().incarnation(), last ? link : null),
                             faults.delayNanos());
         }
         return true;
@@ -153,9 +146,7 @@ final class InMemoryTransport implements Transport {
         Envelope envelope = delivery.envelope();
         delivery.leaveQueue();
         Listening listening = listeners.get(envelope.group());
-        boolean taken =
-                listening != null
-                        && listening.deliver(delivery.channel(), envelope, delivery.presented());
+        boolean taken = listening != null && listening.deliver(delivery.channel(), envelope, delivery.presented());
         Link link = links.get(envelope.from());
         if (link != null) {
             link.received(envelope.payload().size(), taken);
@@ -191,13 +182,9 @@ final class InMemoryTransport implements Transport {
             }
         }
         links.keySet().retainAll(wanted.keySet());
-        wanted.forEach((id, address) ->
-                links.compute(
-                        id,
-                        (key, link) ->
-                                link != null && link.address().equals(address)
-                                        ? link
-                                        : new Link(id, address, limits)));
+        wanted.forEach((id, address) -> links.compute(
+                id,
+                (key, link) -> link != null && link.address().equals(address) ? link : new Link(id, address, limits)));
     }
 
     @Override

@@ -37,8 +37,7 @@ public final class InMemoryTransportProvider implements TransportProvider {
         return List.of(
                 Setting.fraction(DROP, 0, "The share of envelopes from this node that are lost."),
                 Setting.fraction(DUPLICATE, 0, "The share of envelopes that arrive twice."),
-                Setting.fraction(
-                        REORDER, 0, "The share of envelopes that later ones may overtake."),
+                Setting.fraction(REORDER, 0, "The share of envelopes that later ones may overtake."),
                 Setting.duration(
                         DELAY,
                         Duration.ZERO,
@@ -51,8 +50,7 @@ public final class InMemoryTransportProvider implements TransportProvider {
     @Override
     public Transport create(TransportContext context) {
         if (context.listenAddress().isBlank()) {
-            throw new ConsensusError.Invalid("an in-memory transport needs an address")
-                    .asException();
+            throw new ConsensusError.Invalid("an in-memory transport needs an address").asException();
         }
         return new InMemoryTransport(context, Faults.of(context.settings()));
     }

@@ -69,8 +69,8 @@ final class Inbox {
     }
 
     /**
-     * Waits until envelopes are due, and moves them into the list {@code empty}. Returns false once
-     * the inbox is closed.
+     * Waits until envelopes are due, and moves them into the list {@code empty}. Returns false once the inbox is
+     * closed.
      */
     private boolean take(List<Delivery> empty) {
         lock.lock();
@@ -94,8 +94,8 @@ final class Inbox {
     }
 
     /**
-     * Moves the delayed envelopes that are due to {@link #ready}, and returns the nanoseconds until
-     * the next one is due, or {@link Long#MAX_VALUE}.
+     * Moves the delayed envelopes that are due to {@link #ready}, and returns the nanoseconds until the next one is
+     * due, or {@link Long#MAX_VALUE}.
      */
     private long moveDue() {
         while (!delayed.isEmpty()) {

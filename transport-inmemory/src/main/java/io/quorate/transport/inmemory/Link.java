@@ -125,8 +125,6 @@ final class Link {
                 connects,
                 0,
                 Optional.ofNullable(problem),
-                connected || connects == 0
-                        ? -1
-                        : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lostNanos));
+                connected || connects == 0 ? -1 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lostNanos));
     }
 }

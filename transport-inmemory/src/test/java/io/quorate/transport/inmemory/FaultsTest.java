@@ -37,15 +37,12 @@ class FaultsTest {
     private final InMemoryTransportProvider provider = new InMemoryTransportProvider();
 
     private Transport create(NodeId node, Map<String, String> settings) {
-        return provider.create(
-                new TransportContext(
-                        new Handshake(CLUSTER, node, new UUID(0, 1), "kit", 1, 1_000),
-                        network + "/" + node,
-                        List.of(
-                                Member.voter(ONE, network + "/1"),
-                                Member.voter(TWO, network + "/2")),
-                        new TransportLimits(1_000, 10_000, 1 << 20),
-                        Settings.of(provider, settings)));
+        return provider.create(new TransportContext(
+                new Handshake(CLUSTER, node, new UUID(0, 1), "kit", 1, 1_000),
+                network + "/" + node,
+                List.of(Member.voter(ONE, network + "/1"), Member.voter(TWO, network + "/2")),
+                new TransportLimits(1_000, 10_000, 1 << 20),
+                Settings.of(provider, settings)));
     }
 
     /** Sends numbers one after the other, then waits for all that is under way. */
@@ -57,7 +54,8 @@ class FaultsTest {
             one.start();
             two.start();
             for (int i = 0; i < COUNT; i++) {
-                Bytes number = Bytes.wrap(java.nio.ByteBuffer.allocate(4).putInt(i).array());
+                Bytes number =
+                        Bytes.wrap(java.nio.ByteBuffer.allocate(4).putInt(i).array());
                 one.send(Channel.MESSAGES, new Envelope(CLUSTER, 0, 0, ONE, TWO, 0, number));
             }
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
@@ -78,8 +76,7 @@ class FaultsTest {
 
     @Test
     void dropLosesAboutTheShareItNames() throws InterruptedException {
-        assertThat(send(Map.of("drop", "0.3", "seed", "7")).size())
-                .isBetween(COUNT / 2, COUNT * 9 / 10);
+        assertThat(send(Map.of("drop", "0.3", "seed", "7")).size()).isBetween(COUNT / 2, COUNT * 9 / 10);
         assertThat(send(Map.of("drop", "1.0"))).isEmpty();
     }
 

@@ -16,9 +16,9 @@ import org.apache.thrift.protocol.TType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the batches of one sender directly into envelopes, without the object per item that the
- * generated structs would allocate. Fields with an unknown ID or an unexpected type are skipped. If
- * a field occurs twice, the last value counts.
+ * Decodes the batches of one sender directly into envelopes, without the object per item that the generated structs
+ * would allocate. Fields with an unknown ID or an unexpected type are skipped. If a field occurs twice, the last value
+ * counts.
  */
 final class BatchReader {
 
@@ -53,9 +53,7 @@ final class BatchReader {
     private static List<Envelope> first(TProtocol in, byte type, Reader reader) throws TException {
         @Nullable List<Envelope> batch = null;
         in.readStructBegin();
-        for (TField field = in.readFieldBegin();
-                field.type != TType.STOP;
-                field = in.readFieldBegin()) {
+        for (TField field = in.readFieldBegin(); field.type != TType.STOP; field = in.readFieldBegin()) {
             if (field.id == 1 && field.type == type) {
                 batch = reader.read(in);
             } else {
@@ -89,9 +87,7 @@ final class BatchReader {
         int kind = 0;
         Bytes payload = Bytes.EMPTY;
         in.readStructBegin();
-        for (TField field = in.readFieldBegin();
-                field.type != TType.STOP;
-                field = in.readFieldBegin()) {
+        for (TField field = in.readFieldBegin(); field.type != TType.STOP; field = in.readFieldBegin()) {
             if (field.id == 1 && field.type == TType.I32) {
                 group = in.readI32();
             } else if (field.id == 2 && field.type == TType.I32) {
@@ -109,8 +105,7 @@ final class BatchReader {
         return envelope(group, generation, kind, payload);
     }
 
-    private Envelope envelope(int group, int generation, int kind, Bytes payload)
-            throws TException {
+    private Envelope envelope(int group, int generation, int kind, Bytes payload) throws TException {
         try {
             return new Envelope(cluster, group, generation, from, to, kind, payload);
         } catch (IllegalArgumentException e) {
@@ -121,10 +116,7 @@ final class BatchReader {
     private Bytes payload(ByteBuffer bytes) throws TException {
         if (bytes.remaining() > payloadBytesMax) {
             throw FrameReader.invalid(
-                    "a payload of "
-                            + bytes.remaining()
-                            + " bytes exceeds the limit of "
-                            + payloadBytesMax);
+                    "a payload of " + bytes.remaining() + " bytes exceeds the limit of " + payloadBytesMax);
         }
         return Bytes.wrap(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
     }

@@ -11,8 +11,8 @@ import org.apache.thrift.protocol.TStruct;
 import org.apache.thrift.protocol.TType;
 
 /**
- * An outgoing batch that is encoded directly from its envelopes, in the format of the generated
- * struct. It allocates no object per item, so {@code getItems} does not return them.
+ * An outgoing batch that is encoded directly from its envelopes, in the format of the generated struct. It allocates no
+ * object per item, so {@code getItems} does not return them.
  */
 final class EnvelopeBatch extends Batch {
 

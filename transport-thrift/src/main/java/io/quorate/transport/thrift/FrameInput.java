@@ -36,11 +36,7 @@ final class FrameInput {
         int size = in.readInt();
         if (size < 1 || size > bytesMax) {
             throw new DataFormatException(
-                    "a frame of "
-                            + Integer.toUnsignedString(size)
-                            + " bytes, where 1 to "
-                            + bytesMax
-                            + " are allowed");
+                    "a frame of " + Integer.toUnsignedString(size) + " bytes, where 1 to " + bytesMax + " are allowed");
         }
         if (size > NetSettings.BATCH_BYTES_MAX) {
             return asItArrives(size);

@@ -8,10 +8,7 @@ import org.apache.thrift.TConfiguration;
 import org.apache.thrift.transport.TEndpointTransport;
 import org.apache.thrift.transport.TTransportException;
 
-/**
- * Buffers written bytes until {@link #flush}, which sends them as one frame in one write. Not
- * thread-safe.
- */
+/** Buffers written bytes until {@link #flush}, which sends them as one frame in one write. Not thread-safe. */
 final class FrameOutput extends TEndpointTransport {
 
     private static final int HEADER_BYTES = 4;

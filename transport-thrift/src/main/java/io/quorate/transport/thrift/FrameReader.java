@@ -16,9 +16,8 @@ import org.apache.thrift.protocol.TProtocol;
 import org.apache.thrift.protocol.TProtocolException;
 
 /**
- * Decodes the frames that one sender sends after its handshake. Its memory use is proportional to
- * the size of a frame or, if that is compressed, to the largest batch, even if the content is
- * malicious. Not thread-safe.
+ * Decodes the frames that one sender sends after its handshake. Its memory use is proportional to the size of a frame
+ * or, if that is compressed, to the largest batch, even if the content is malicious. Not thread-safe.
  */
 final class FrameReader {
 
@@ -34,8 +33,7 @@ final class FrameReader {
     }
 
     /**
-     * The envelopes in {@code frame}, whose payloads may share its bytes; none if it is a
-     * keep-alive.
+     * The envelopes in {@code frame}, whose payloads may share its bytes; none if it is a keep-alive.
      *
      * @throws TException if the frame is not a valid call of the protocol
      */
@@ -44,8 +42,7 @@ final class FrameReader {
         TProtocol in = Wire.reader(frame);
         TMessage message = in.readMessageBegin();
         if (message.type != TMessageType.ONEWAY) {
-            throw invalid(
-                    "a message of type " + message.type + " where only oneway calls are allowed");
+            throw invalid("a message of type " + message.type + " where only oneway calls are allowed");
         }
         switch (message.name) {
             case "beat":
@@ -80,12 +77,11 @@ final class FrameReader {
         }
         int size = packed.plainBytes;
         if (size < 1 || size > Wire.batchBytesMax(payloadBytesMax)) {
-            throw invalid(
-                    "a compressed batch of "
-                            + size
-                            + " bytes, where 1 to "
-                            + Wire.batchBytesMax(payloadBytesMax)
-                            + " are allowed");
+            throw invalid("a compressed batch of "
+                    + size
+                    + " bytes, where 1 to "
+                    + Wire.batchBytesMax(payloadBytesMax)
+                    + " are allowed");
         }
         byte[] plain = new byte[size];
         if (Decompressor.unpack(packed.zstd, plain) != size) {
@@ -99,14 +95,13 @@ final class FrameReader {
         private Decompressor() {}
 
         /**
-         * Decompresses into {@code plain}, and returns the size; negative if {@code zstd} is
-         * invalid or {@code plain} too small.
+         * Decompresses into {@code plain}, and returns the size; negative if {@code zstd} is invalid or {@code plain}
+         * too small.
          */
         static long unpack(ByteBuffer zstd, byte[] plain) {
             int offset = zstd.arrayOffset() + zstd.position();
             try {
-                return Zstd.decompressByteArray(
-                        plain, 0, plain.length, zstd.array(), offset, zstd.remaining());
+                return Zstd.decompressByteArray(plain, 0, plain.length, zstd.array(), offset, zstd.remaining());
             } catch (ZstdException e) {
                 return -1;
             }

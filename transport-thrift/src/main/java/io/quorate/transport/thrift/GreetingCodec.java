@@ -39,8 +39,7 @@ final class GreetingCodec {
      */
     static Greeting greeting(@Nullable Hello hello) throws TException {
         if (hello == null || hello.cluster == null || hello.engine == null || hello.lane == null) {
-            throw new TProtocolException(
-                    TProtocolException.INVALID_DATA, "a handshake with missing fields");
+            throw new TProtocolException(TProtocolException.INVALID_DATA, "a handshake with missing fields");
         }
         return Greeting.said(
                         hello.cluster,
@@ -51,9 +50,7 @@ final class GreetingCodec {
                         hello.protocolVersion,
                         hello.payloadBytesMax,
                         hello.keepaliveMillis)
-                .orElseThrow(() ->
-                        new TProtocolException(
-                                TProtocolException.INVALID_DATA, "an invalid handshake"));
+                .orElseThrow(() -> new TProtocolException(TProtocolException.INVALID_DATA, "an invalid handshake"));
     }
 
     /** The channel of the connection. */

@@ -8,8 +8,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 
 /**
- * Recognizes a peer with the transport {@code grpc} by the first four bytes of its HTTP/2 preface
- * (RFC 9113, section 3.4). Neither preface begins with the size of a valid Thrift handshake.
+ * Recognizes a peer with the transport {@code grpc} by the first four bytes of its HTTP/2 preface (RFC 9113, section
+ * 3.4). Neither preface begins with the size of a valid Thrift handshake.
  */
 final class GrpcPeer {
 

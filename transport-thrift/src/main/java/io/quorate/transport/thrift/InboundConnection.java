@@ -31,8 +31,8 @@ final class InboundConnection implements Inflow {
     private static final Logger LOG = LoggerFactory.getLogger(InboundConnection.class);
 
     /**
-     * The plain TCP socket. Ending the connection closes this socket, because closing the TLS
-     * socket on top of it would wait for the peer.
+     * The plain TCP socket. Ending the connection closes this socket, because closing the TLS socket on top of it would
+     * wait for the peer.
      */
     private final Socket socket;
 
@@ -55,10 +55,7 @@ final class InboundConnection implements Inflow {
         SocketNetwork.closeQuietly(socket);
     }
 
-    /**
-     * Serves the connection until it ends. Until the caller is admitted, only one small frame is
-     * read.
-     */
+    /** Serves the connection until it ends. Until the caller is admitted, only one small frame is read. */
     void serve(Runnable onAdmitted) throws IOException, TException {
         TProtocol in = framed.readSmallFrame();
         TMessage call = in.readMessageBegin();
@@ -69,10 +66,8 @@ final class InboundConnection implements Inflow {
         args.read(in);
         Greeting theirs = GreetingCodec.greeting(args.hello);
         Channel channel = GreetingCodec.channel(args.hello);
-        Answer response =
-                new Answer(GreetingCodec.encode(local.greeting(Optional.empty()), channel));
-        try (InboundSession session =
-                inbound.admit(theirs, framed.peer(), channel, socket.getInetAddress())) {
+        Answer response = new Answer(GreetingCodec.encode(local.greeting(Optional.empty()), channel));
+        try (InboundSession session = inbound.admit(theirs, framed.peer(), channel, socket.getInetAddress())) {
             respond(call, response);
             socket.setSoTimeout(local.readTimeoutMillis(theirs));
             onAdmitted.run();
@@ -93,8 +88,7 @@ final class InboundConnection implements Inflow {
 
     private void receive(NodeId from, InboundSession session) throws IOException {
         Handshake self = local.handshake();
-        FrameReader reader =
-                new FrameReader(self.cluster(), from, self.node(), local.carriedBytesMax());
+        FrameReader reader = new FrameReader(self.cluster(), from, self.node(), local.carriedBytesMax());
         int frameBytesMax = Wire.frameBytesMax(local.carriedBytesMax());
         try (Keepalives.Sender sender = keepalives.register(framed.output(), this)) {
             while (!socket.isClosed()) {

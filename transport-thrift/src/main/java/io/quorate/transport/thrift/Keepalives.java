@@ -14,8 +14,8 @@ import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TProtocol;
 
 /**
- * Sends the keep-alives of all incoming connections. A small pool writes them, because a write
- * blocks if the caller does not read.
+ * Sends the keep-alives of all incoming connections. A small pool writes them, because a write blocks if the caller
+ * does not read.
  */
 final class Keepalives {
 
@@ -27,8 +27,7 @@ final class Keepalives {
 
     Keepalives(TransportThreads threads, long writeTimeoutNanos) {
         // The queue needs no bound, since it holds at most one task for each connection.
-        this.pool =
-                threads.pool("keepalive", THREADS_MAX, THREADS_MAX, new LinkedBlockingQueue<>());
+        this.pool = threads.pool("keepalive", THREADS_MAX, THREADS_MAX, new LinkedBlockingQueue<>());
         this.writeTimeoutNanos = writeTimeoutNanos;
     }
 

@@ -21,9 +21,7 @@ import org.apache.thrift.protocol.TMessage;
 import org.apache.thrift.protocol.TMessageType;
 import org.apache.thrift.protocol.TProtocol;
 
-/**
- * The calling end of a connection: writes the handshake, batches and keep-alives as Thrift calls.
- */
+/** The calling end of a connection: writes the handshake, batches and keep-alives as Thrift calls. */
 final class OutboundConnection implements SocketProtocol.Connection {
 
     /** A low level, chosen for speed. */

@@ -16,9 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.thrift.TException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Thrift's framed compact protocol, with optional TLS, on the sockets of a {@link SocketNetwork}.
- */
+/** Thrift's framed compact protocol, with optional TLS, on the sockets of a {@link SocketNetwork}. */
 final class ThriftProtocol implements SocketProtocol {
 
     private final @Nullable Tls tls;
@@ -59,11 +57,9 @@ final class ThriftProtocol implements SocketProtocol {
     }
 
     @Override
-    public Connection connect(Socket socket, HostPort address, Link link, Channel channel)
-            throws IOException {
+    public Connection connect(Socket socket, HostPort address, Link link, Channel channel) throws IOException {
         try {
-            FramedSocket framed =
-                    new FramedSocket(tls == null ? socket : tls.client(socket, address));
+            FramedSocket framed = new FramedSocket(tls == null ? socket : tls.client(socket, address));
             boolean compresses = inbound.local().settings().compresses();
             return new OutboundConnection(framed, link, channel, compresses);
         } catch (TException e) {

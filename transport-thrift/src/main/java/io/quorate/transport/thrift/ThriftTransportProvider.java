@@ -51,9 +51,8 @@ public final class ThriftTransportProvider implements TransportProvider {
 
     @Override
     public List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
-        LibraryCheck check =
-                LibraryCheck.ofShadedPart("the transport thrift", getClass())
-                        .needs(Library.THRIFT, () -> TConfiguration.class);
+        LibraryCheck check = LibraryCheck.ofShadedPart("the transport thrift", getClass())
+                .needs(Library.THRIFT, () -> TConfiguration.class);
         if (NetSettings.usesZstd(settings)) {
             check.needs(Library.ZSTD, () -> ZstdException.class);
         }
@@ -62,8 +61,7 @@ public final class ThriftTransportProvider implements TransportProvider {
     }
 
     @Override
-    public List<CertificateValidity> certificates(
-            Settings settings, ClusterId cluster, NodeId self) {
+    public List<CertificateValidity> certificates(Settings settings, ClusterId cluster, NodeId self) {
         return NetSettings.certificates(settings, cluster, self);
     }
 
@@ -77,10 +75,9 @@ public final class ThriftTransportProvider implements TransportProvider {
         Handshake self = context.handshake();
         NetSettings settings = NetSettings.of(context.settings(), self.node());
         CertificateIdentity identity = new CertificateIdentity(self.cluster(), self.node());
-        Tls tls =
-                settings.tls()
-                        .map(files -> new Tls(files, identity, settings.tlsHostName()))
-                        .orElse(null);
+        Tls tls = settings.tls()
+                .map(files -> new Tls(files, identity, settings.tlsHostName()))
+                .orElse(null);
         return new NetTransport(
                 context,
                 settings,

@@ -20,12 +20,11 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS. When the key or certificate files change, connections opened afterwards use the new
- * ones.
+ * Mutual TLS. When the key or certificate files change, connections opened afterwards use the new ones.
  *
- * <p>The calling node checks that the peer's certificate names the host that it dialed, unless
- * {@code tls_host_name} is off. In the Quorate handshake that follows, each side checks that the
- * other's certificate was issued for the node that it claims to be.
+ * <p>The calling node checks that the peer's certificate names the host that it dialed, unless {@code tls_host_name} is
+ * off. In the Quorate handshake that follows, each side checks that the other's certificate was issued for the node
+ * that it claims to be.
  */
 final class Tls {
 
@@ -41,8 +40,8 @@ final class Tls {
      *
      * @param self the identity that the certificate must name
      * @param checksHostName whether a peer's certificate must name its host
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the files
-     *     cannot be used; the message names the file
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the files cannot be used; the
+     *     message names the file
      */
     Tls(TlsFiles files, CertificateIdentity self, boolean checksHostName) {
         this.checksHostName = checksHostName;
@@ -65,8 +64,7 @@ final class Tls {
 
     /** Layers the server side of TLS over an accepted socket. */
     SSLSocket server(Socket accepted) throws IOException {
-        SSLSocket socket =
-                layer(accepted, accepted.getInetAddress().getHostAddress(), accepted.getPort());
+        SSLSocket socket = layer(accepted, accepted.getInetAddress().getHostAddress(), accepted.getPort());
         socket.setUseClientMode(false);
         SSLParameters parameters = socket.getSSLParameters();
         parameters.setProtocols(TlsVersions.names());
@@ -78,9 +76,7 @@ final class Tls {
 
     private SSLSocket layer(Socket raw, String host, int port) throws IOException {
         return (SSLSocket)
-                Objects.requireNonNull(context.get())
-                        .getSocketFactory()
-                        .createSocket(raw, host, port, true);
+                Objects.requireNonNull(context.get()).getSocketFactory().createSocket(raw, host, port, true);
     }
 
     TlsReload reload() {
@@ -91,8 +87,7 @@ final class Tls {
         reload.reloadIfChanged();
     }
 
-    private static SSLContext context(TlsMaterial material)
-            throws GeneralSecurityException, IOException {
+    private static SSLContext context(TlsMaterial material) throws GeneralSecurityException, IOException {
         SSLContext created = SSLContext.getInstance("TLS");
         created.init(
                 TlsKeys.managersOf(material.key(), material.chain()),

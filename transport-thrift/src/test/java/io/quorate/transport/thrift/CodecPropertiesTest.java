@@ -43,23 +43,21 @@ class CodecPropertiesTest {
         Arbitrary<NodeId> node = Arbitraries.integers().between(1, NodeId.MAX).map(NodeId::of);
         Arbitrary<UUID> incarnation =
                 Combinators.combine(Arbitraries.longs(), Arbitraries.longs()).as(UUID::new);
-        Arbitrary<Handshake> handshake =
-                Combinators.combine(
-                                name.map(ClusterId::new),
-                                node,
-                                incarnation,
-                                name,
-                                Arbitraries.integers(),
-                                Arbitraries.integers().greaterOrEqual(1))
-                        .as(Handshake::new);
+        Arbitrary<Handshake> handshake = Combinators.combine(
+                        name.map(ClusterId::new),
+                        node,
+                        incarnation,
+                        name,
+                        Arbitraries.integers(),
+                        Arbitraries.integers().greaterOrEqual(1))
+                .as(Handshake::new);
         return Combinators.combine(
                         handshake, node.optional(), Arbitraries.integers().between(1, 60_000))
                 .as(Greeting::new);
     }
 
     @Property(seed = "1", tries = 300)
-    void everyGreetingSurvivesARoundTripInOneSmallFrame(
-            @ForAll("greetings") Greeting greeting, @ForAll Channel channel)
+    void everyGreetingSurvivesARoundTripInOneSmallFrame(@ForAll("greetings") Greeting greeting, @ForAll Channel channel)
             throws TException, IOException, DataFormatException {
         ByteArrayOutputStream wire = new ByteArrayOutputStream();
         new PeerService.Client(new TCompactProtocol(new FrameOutput(wire)))
@@ -77,8 +75,7 @@ class CodecPropertiesTest {
 
     @Property(seed = "1", tries = 100)
     void truncatedStreamYieldsItsCompleteFramesAndThenEnds(
-            @ForAll @Size(min = 1, max = 8)
-                    List<@IntRange(min = 1, max = FRAME_BYTES_MAX) Integer> sizes,
+            @ForAll @Size(min = 1, max = 8) List<@IntRange(min = 1, max = FRAME_BYTES_MAX) Integer> sizes,
             @ForAll @IntRange(min = 1, max = 5) int missingBytes)
             throws TException, IOException, DataFormatException {
         SplittableRandom random = new SplittableRandom(1);
@@ -94,10 +91,7 @@ class CodecPropertiesTest {
             out.flush();
         }
 
-        FrameInput in =
-                new FrameInput(
-                        new ByteArrayInputStream(
-                                wire.toByteArray(), 0, wire.size() - missingBytes));
+        FrameInput in = new FrameInput(new ByteArrayInputStream(wire.toByteArray(), 0, wire.size() - missingBytes));
         for (byte[] frame : frames.subList(0, frames.size() - 1)) {
             assertThat(in.next(FRAME_BYTES_MAX)).isEqualTo(frame);
         }

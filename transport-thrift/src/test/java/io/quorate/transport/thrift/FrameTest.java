@@ -54,19 +54,12 @@ class FrameTest {
 
     private static Envelope envelope(int group, int generation, int kind, byte[] payload) {
         return new Envelope(
-                TransportRig.CLUSTER,
-                group,
-                generation,
-                TransportRig.ONE,
-                TransportRig.TWO,
-                kind,
-                Bytes.wrap(payload));
+                TransportRig.CLUSTER, group, generation, TransportRig.ONE, TransportRig.TWO, kind, Bytes.wrap(payload));
     }
 
     @Provide
     Arbitrary<List<Envelope>> batches() {
-        Arbitrary<Integer> number =
-                Arbitraries.integers().greaterOrEqual(0).edgeCases(e -> e.add(0, 127, 128));
+        Arbitrary<Integer> number = Arbitraries.integers().greaterOrEqual(0).edgeCases(e -> e.add(0, 127, 128));
         Arbitrary<byte[]> payload =
                 Arbitraries.bytes().array(byte[].class).ofMinSize(0).ofMaxSize(300);
         return Combinators.combine(number, number, Arbitraries.integers().between(0, 255), payload)
@@ -105,10 +98,10 @@ class FrameTest {
     }
 
     @Property(tries = 200)
-    void aCompressedBatchIsReadAsItWasWritten(@ForAll("batches") List<Envelope> batch)
-            throws TException {
+    void aCompressedBatchIsReadAsItWasWritten(@ForAll("batches") List<Envelope> batch) throws TException {
         byte[] plain = plain(new EnvelopeBatch(batch));
-        assertThat(READER.read(deliverPacked(plain.length, Zstd.compress(plain)))).isEqualTo(batch);
+        assertThat(READER.read(deliverPacked(plain.length, Zstd.compress(plain))))
+                .isEqualTo(batch);
     }
 
     @Example
@@ -124,36 +117,34 @@ class FrameTest {
     /** The bytes on the wire, which other versions and languages rely on. */
     @Example
     void theBytesOfABatchAreThoseOfTheCompactProtocol() {
-        assertThat(deliver(List.of(envelope(1, 2, 3, new byte[] {9}))))
-                .isEqualTo(
-                        new byte[] {
-                            (byte) 0x82,
-                            (byte) 0x81,
-                            1,
-                            7,
-                            'd',
-                            'e',
-                            'l',
-                            'i',
-                            'v',
-                            'e',
-                            'r',
-                            0x1C,
-                            0x19,
-                            0x1C,
-                            0x15,
-                            2,
-                            0x15,
-                            4,
-                            0x15,
-                            6,
-                            0x18,
-                            1,
-                            9,
-                            0,
-                            0,
-                            0
-                        });
+        assertThat(deliver(List.of(envelope(1, 2, 3, new byte[] {9})))).isEqualTo(new byte[] {
+            (byte) 0x82,
+            (byte) 0x81,
+            1,
+            7,
+            'd',
+            'e',
+            'l',
+            'i',
+            'v',
+            'e',
+            'r',
+            0x1C,
+            0x19,
+            0x1C,
+            0x15,
+            2,
+            0x15,
+            4,
+            0x15,
+            6,
+            0x18,
+            1,
+            9,
+            0,
+            0,
+            0
+        });
     }
 
     @Example
@@ -169,15 +160,12 @@ class FrameTest {
     @Example
     void framesOfEverySizeAreReadOneAfterTheOther() throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        PeerService.Client client =
-                new PeerService.Client(new TCompactProtocol(new FrameOutput(out)));
+        PeerService.Client client = new PeerService.Client(new TCompactProtocol(new FrameOutput(out)));
         int[] sizes = {0, 1, 3_000, 100_000, 2_000_000, 5};
         for (int size : sizes) {
             client.deliver(new EnvelopeBatch(List.of(envelope(0, 0, 0, new byte[size]))));
         }
-        FrameReader reader =
-                new FrameReader(
-                        TransportRig.CLUSTER, TransportRig.ONE, TransportRig.TWO, 2_000_000);
+        FrameReader reader = new FrameReader(TransportRig.CLUSTER, TransportRig.ONE, TransportRig.TWO, 2_000_000);
         FrameInput in = new FrameInput(new ByteArrayInputStream(out.toByteArray()));
         for (int size : sizes) {
             assertThat(reader.read(in.next(4 << 20)).get(0).payload().size()).isEqualTo(size);
@@ -188,27 +176,9 @@ class FrameTest {
     void fieldsFromTheFutureAreSkipped() throws TException {
         // deliver(batch{items: [Item{group: 3, 15: list<i32>[1, 2]}], 9: "new"}, 8: true)
         byte[] arguments = {
-            0x1C,
-            0x19,
-            0x1C,
-            0x15,
-            6,
-            (byte) 0xE9,
-            0x25,
-            2,
-            4,
-            0,
-            (byte) 0x88,
-            3,
-            'n',
-            'e',
-            'w',
-            0,
-            0x71,
-            0
+            0x1C, 0x19, 0x1C, 0x15, 6, (byte) 0xE9, 0x25, 2, 4, 0, (byte) 0x88, 3, 'n', 'e', 'w', 0, 0x71, 0
         };
-        assertThat(READER.read(call("deliver", arguments)))
-                .containsExactly(envelope(3, 0, 0, new byte[0]));
+        assertThat(READER.read(call("deliver", arguments))).containsExactly(envelope(3, 0, 0, new byte[0]));
     }
 
     /** A oneway call with these encoded arguments. */
@@ -224,7 +194,8 @@ class FrameTest {
     @Example
     void payloadsAreMeasuredAtTheLimit() throws TException {
         for (int size : new int[] {PAYLOAD_MAX - 1, PAYLOAD_MAX}) {
-            assertThat(READER.read(deliver(List.of(envelope(0, 0, 0, new byte[size]))))).hasSize(1);
+            assertThat(READER.read(deliver(List.of(envelope(0, 0, 0, new byte[size])))))
+                    .hasSize(1);
         }
         assertRefused(deliver(List.of(envelope(0, 0, 0, new byte[PAYLOAD_MAX + 1]))), "4097");
     }
@@ -302,41 +273,28 @@ class FrameTest {
     /** Each read may take the memory of a batch, by the bytes that the thread allocates. */
     @Example
     void mutatedFramesAreReadOrRefusedInBoundedMemory() throws TException {
-        List<Envelope> batch =
-                List.of(
-                        envelope(1, 2, 3, new byte[40]),
-                        envelope(70_000, 1 << 30, 255, new byte[200]),
-                        envelope(0, 0, 0, new byte[0]));
+        List<Envelope> batch = List.of(
+                envelope(1, 2, 3, new byte[40]),
+                envelope(70_000, 1 << 30, 255, new byte[200]),
+                envelope(0, 0, 0, new byte[0]));
         mutate(deliver(batch), MUTATIONS, 512 << 10, READER::read);
         byte[] plain = plain(new EnvelopeBatch(batch));
         // A mutated frame may announce the largest batch there is.
         long largest = Wire.batchBytesMax(PAYLOAD_MAX) + (512L << 10);
-        mutate(
-                deliverPacked(plain.length, Zstd.compress(plain)),
-                MUTATIONS / 50,
-                largest,
-                READER::read);
+        mutate(deliverPacked(plain.length, Zstd.compress(plain)), MUTATIONS / 50, largest, READER::read);
     }
 
     @Example
     void mutatedGreetingsAreReadOrRefusedInBoundedMemory() {
-        Greeting sent =
-                new Greeting(
-                        TransportRig.handshake(TransportRig.ONE),
-                        Optional.of(TransportRig.TWO),
-                        1_000);
+        Greeting sent = new Greeting(TransportRig.handshake(TransportRig.ONE), Optional.of(TransportRig.TWO), 1_000);
         byte[] frame = frame(client -> client.send_hello(GreetingCodec.encode(sent, Channel.BULK)));
-        mutate(
-                frame,
-                MUTATIONS / 10,
-                64 << 10,
-                bytes -> {
-                    var in = Wire.reader(bytes);
-                    in.readMessageBegin();
-                    PeerService.hello_args args = new PeerService.hello_args();
-                    args.read(in);
-                    GreetingCodec.greeting(args.hello);
-                });
+        mutate(frame, MUTATIONS / 10, 64 << 10, bytes -> {
+            var in = Wire.reader(bytes);
+            in.readMessageBegin();
+            PeerService.hello_args args = new PeerService.hello_args();
+            args.read(in);
+            GreetingCodec.greeting(args.hello);
+        });
     }
 
     /** Something that reads bytes. */
@@ -386,9 +344,7 @@ class FrameTest {
         int size = random.nextInt(4) == 0 ? random.nextInt(original.length) : original.length;
         byte[] mutated = Arrays.copyOf(original, size + random.nextInt(3));
         for (int i = random.nextInt(1, 6); i > 0 && mutated.length > 0; i--) {
-            int at =
-                    random.nextInt(
-                            random.nextBoolean() ? Math.min(24, mutated.length) : mutated.length);
+            int at = random.nextInt(random.nextBoolean() ? Math.min(24, mutated.length) : mutated.length);
             mutated[at] = random.nextBoolean() ? (byte) random.nextInt() : (byte) -1;
         }
         return mutated;

@@ -17,7 +17,8 @@ class GeneratedSourcesTest {
     void theSourcesWereWrittenFromThisProtocol() throws IOException, NoSuchAlgorithmException {
         byte[] protocol = Files.readAllBytes(Path.of("src/main/thrift/peer.thrift"));
         byte[] digest = MessageDigest.getInstance("SHA-256").digest(protocol);
-        assertThat(Files.readString(Path.of("src/generated/thrift/peer.thrift.sha256")).strip())
+        assertThat(Files.readString(Path.of("src/generated/thrift/peer.thrift.sha256"))
+                        .strip())
                 .as("run ./generate after a change of peer.thrift")
                 .isEqualTo(HexFormat.of().formatHex(digest));
     }

@@ -29,14 +29,13 @@ class GreetingCodecTest {
 
     @Test
     void aGreetingArrivesAsItWasSent() throws TException {
-        Handshake extreme =
-                new Handshake(
-                        new ClusterId("c".repeat(64)),
-                        NodeId.of(NodeId.MAX),
-                        new UUID(Long.MIN_VALUE, -1),
-                        "e".repeat(64),
-                        -1,
-                        Integer.MAX_VALUE);
+        Handshake extreme = new Handshake(
+                new ClusterId("c".repeat(64)),
+                NodeId.of(NodeId.MAX),
+                new UUID(Long.MIN_VALUE, -1),
+                "e".repeat(64),
+                -1,
+                Integer.MAX_VALUE);
         Greeting longest = new Greeting(extreme, Optional.empty(), 60_000);
         Hello called = GreetingCodec.encode(greeting(ONE, TWO), Channel.MESSAGES);
         assertThat(GreetingCodec.greeting(called)).isEqualTo(greeting(ONE, TWO));

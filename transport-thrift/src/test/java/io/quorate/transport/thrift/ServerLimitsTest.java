@@ -128,11 +128,7 @@ class ServerLimitsTest {
 
     @Test
     void aConnectionThatSendsNothingIsClosed() throws Exception {
-        Transport quick =
-                rig.start(
-                        THREE,
-                        new TransportRig.Arrivals(),
-                        with(PATIENT, "connect_timeout", "200ms"));
+        Transport quick = rig.start(THREE, new TransportRig.Arrivals(), with(PATIENT, "connect_timeout", "200ms"));
         try (StockClient silent = new StockClient(quick.address())) {
             silent.awaitEnd();
         }
@@ -140,31 +136,23 @@ class ServerLimitsTest {
 
     @Test
     void aFirstFrameThatTricklesInIsNotWaitedFor() throws Exception {
-        Transport quick =
-                rig.start(
-                        THREE,
-                        new TransportRig.Arrivals(),
-                        with(PATIENT, "connect_timeout", "200ms"));
+        Transport quick = rig.start(THREE, new TransportRig.Arrivals(), with(PATIENT, "connect_timeout", "200ms"));
         try (StockClient slow = new StockClient(quick.address())) {
             slow.send(new byte[] {0, 0, 3, 0});
-            assertThatThrownBy(
-                            () -> {
-                                for (int i = 0; i < 700; i++) {
-                                    slow.send(new byte[] {1});
-                                    Thread.sleep(10);
-                                }
-                            })
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 700; i++) {
+                            slow.send(new byte[] {1});
+                            Thread.sleep(10);
+                        }
+                    })
                     .isInstanceOf(IOException.class);
         }
     }
 
     @Test
     void aCallerThatFallsSilentIsDisconnected() throws Exception {
-        Transport quick =
-                rig.start(
-                        THREE,
-                        new TransportRig.Arrivals(),
-                        with(PATIENT, "keepalive", "50ms", "keepalive_timeout", "200ms"));
+        Transport quick = rig.start(
+                THREE, new TransportRig.Arrivals(), with(PATIENT, "keepalive", "50ms", "keepalive_timeout", "200ms"));
         try (StockClient silent = new StockClient(quick.address())) {
             silent.hello(ONE, THREE);
             silent.awaitEnd();
@@ -174,20 +162,14 @@ class ServerLimitsTest {
     /** Of 500 idle connections only some keep a thread, and peers are served meanwhile. */
     @Test
     void idleConnectionsKeepNobodyOut() throws Exception {
-        Transport lenient =
-                rig.start(
-                        THREE,
-                        new TransportRig.Arrivals(),
-                        with(PATIENT, "connect_timeout", "60s"));
+        Transport lenient = rig.start(THREE, new TransportRig.Arrivals(), with(PATIENT, "connect_timeout", "60s"));
         HostPort where = HostPort.parse(lenient.address());
         List<Socket> idle = new ArrayList<>();
         try {
             for (int i = 0; i < 500; i++) {
                 idle.add(new Socket(InetAddress.getLoopbackAddress(), where.port()));
             }
-            await(
-                    "strangers to be thrown out",
-                    () -> threads() <= SocketNetwork.HANDSHAKING_MAX + 8);
+            await("strangers to be thrown out", () -> threads() <= SocketNetwork.HANDSHAKING_MAX + 8);
             try (StockClient caller = new StockClient(lenient.address())) {
                 assertThat(caller.hello(ONE, THREE).getRefusal()).isNull();
             }
@@ -233,21 +215,16 @@ class ServerLimitsTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "zstd"})
     void compressionChangesNothingButTheWire(String compression) {
-        Transport one =
-                rig.start(
-                        ONE,
-                        new TransportRig.Arrivals(),
-                        with(PATIENT, "compression", compression));
+        Transport one = rig.start(ONE, new TransportRig.Arrivals(), with(PATIENT, "compression", compression));
         point(one, TWO, two.address());
         sendUntilItArrives(one, TWO, "x".repeat(50_000), atTwo);
     }
 
     @Test
     void settingsThatContradictEachOtherAreRefused() {
-        for (Map<String, String> bad :
-                List.of(
-                        Map.of("keepalive", "10s", "keepalive_timeout", "15s"),
-                        Map.of("reconnect_min", "5s", "reconnect_max", "1s"))) {
+        for (Map<String, String> bad : List.of(
+                Map.of("keepalive", "10s", "keepalive_timeout", "15s"),
+                Map.of("reconnect_min", "5s", "reconnect_max", "1s"))) {
             assertThatThrownBy(() -> rig.create(TransportRig.handshake(ONE), "localhost:0", bad))
                     .isInstanceOf(ConsensusException.class)
                     .hasMessageContaining("must be at least");

@@ -31,13 +31,8 @@ final class StockClient implements AutoCloseable {
         Socket raw = new Socket(where.host(), where.port());
         socket = tls == null ? raw : tls.client(raw, where);
         socket.setSoTimeout(30_000);
-        client =
-                new PeerService.Client(
-                        new TCompactProtocol(
-                                new TFramedTransport(
-                                        new TIOStreamTransport(
-                                                socket.getInputStream(),
-                                                socket.getOutputStream()))));
+        client = new PeerService.Client(new TCompactProtocol(
+                new TFramedTransport(new TIOStreamTransport(socket.getInputStream(), socket.getOutputStream()))));
     }
 
     PeerService.Client client() {
@@ -45,10 +40,8 @@ final class StockClient implements AutoCloseable {
     }
 
     Answer hello(NodeId claimed, NodeId to) throws TException {
-        return client.hello(
-                GreetingCodec.encode(
-                        new Greeting(TransportRig.handshake(claimed), Optional.of(to), 1_000),
-                        Channel.MESSAGES));
+        return client.hello(GreetingCodec.encode(
+                new Greeting(TransportRig.handshake(claimed), Optional.of(to), 1_000), Channel.MESSAGES));
     }
 
     void send(byte[] bytes) throws IOException {

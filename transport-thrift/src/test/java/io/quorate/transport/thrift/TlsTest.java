@@ -24,13 +24,11 @@ class TlsTest extends TlsTck {
     }
 
     @Override
-    protected String refusal(
-            String address, Issued issued, NodeId issuedTo, NodeId claimed, NodeId to) {
-        Tls tls =
-                new Tls(
-                        new TlsFiles(issued.certificate(), issued.key(), trust),
-                        new CertificateIdentity(TransportRig.CLUSTER, issuedTo),
-                        true);
+    protected String refusal(String address, Issued issued, NodeId issuedTo, NodeId claimed, NodeId to) {
+        Tls tls = new Tls(
+                new TlsFiles(issued.certificate(), issued.key(), trust),
+                new CertificateIdentity(TransportRig.CLUSTER, issuedTo),
+                true);
         try (StockClient caller = new StockClient(address, tls)) {
             String why = caller.hello(claimed, to).getRefusal();
             return why == null ? "" : why;

@@ -34,9 +34,8 @@ final class AccessKeys implements AwsCredentialsProvider {
             case 1 -> AwsBasicCredentials.create(keyId(), lines.get(0));
             case 2 -> AwsBasicCredentials.create(lines.get(0), lines.get(1));
             default ->
-                    throw new SetupException(
-                            file
-                                    + " must have the secret key alone, or the key's ID and the secret on two lines");
+                throw new SetupException(
+                        file + " must have the secret key alone, or the key's ID and the secret on two lines");
         };
     }
 
@@ -48,17 +47,15 @@ final class AccessKeys implements AwsCredentialsProvider {
                     .filter(line -> !line.isEmpty())
                     .toList();
         } catch (IOException e) {
-            throw new SetupException(
-                    file + " is not there or cannot be read; check the S3 setting " + setting);
+            throw new SetupException(file + " is not there or cannot be read; check the S3 setting " + setting);
         }
     }
 
     private AwsCredentials fromEnvironment() {
-        String secret =
-                settings.variable("AWS_SECRET_ACCESS_KEY")
-                        .orElseThrow(() ->
-                                new SetupException(
-                                        "there is no secret key; give the S3 setting secret_key_file or AWS_SECRET_ACCESS_KEY, or choose a role with the S3 setting credentials"));
+        String secret = settings.variable("AWS_SECRET_ACCESS_KEY")
+                .orElseThrow(
+                        () -> new SetupException(
+                                "there is no secret key; give the S3 setting secret_key_file or AWS_SECRET_ACCESS_KEY, or choose a role with the S3 setting credentials"));
         Optional<String> token = settings.variable("AWS_SESSION_TOKEN");
         return token.isPresent()
                 ? AwsSessionCredentials.create(keyId(), secret, token.get())
@@ -69,9 +66,8 @@ final class AccessKeys implements AwsCredentialsProvider {
         return settings.keyIdFile()
                 .map(AccessKeys::keyIdIn)
                 .or(settings::keyId)
-                .orElseThrow(() ->
-                        new SetupException(
-                                "the access key has no ID; give the S3 setting access_key_id or AWS_ACCESS_KEY_ID"));
+                .orElseThrow(() -> new SetupException(
+                        "the access key has no ID; give the S3 setting access_key_id or AWS_ACCESS_KEY_ID"));
     }
 
     private static String keyIdIn(Path file) {

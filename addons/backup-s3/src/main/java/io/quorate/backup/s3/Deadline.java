@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * When a request is given up. Each MiB that it moves starts the timeout again, so that a slow link
- * carries a large object, but a trickle keeps no request alive. Thread-safe.
+ * When a request is given up. Each MiB that it moves starts the timeout again, so that a slow link carries a large
+ * object, but a trickle keeps no request alive. Thread-safe.
  */
 final class Deadline {
     private static final int STEP_BYTES = 1 << 20;

@@ -1,7 +1,7 @@
 package io.quorate.backup.s3;
 
-import io.quorate.support.tls.PemFiles;
 import io.quorate.support.ThreadSet;
+import io.quorate.support.tls.PemFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,28 +32,25 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
- * Sends the SDK's requests with the JDK's HTTP client. Unlike a blocking socket, that lets a
- * timeout or an interrupt end a request at any point, also while it writes.
+ * Sends the SDK's requests with the JDK's HTTP client. Unlike a blocking socket, that lets a timeout or an interrupt
+ * end a request at any point, also while it writes.
  */
 final class JdkHttpClient implements SdkHttpClient {
     /** The JDK's client sets these itself. */
-    private static final Set<String> RESERVED =
-            Set.of("connection", "content-length", "expect", "host");
+    private static final Set<String> RESERVED = Set.of("connection", "content-length", "expect", "host");
 
     private static final int ERROR_BYTES_MAX = 64 << 10;
 
     private final ThreadSet threads = new ThreadSet();
-    private final ExecutorService workers =
-            Executors.newCachedThreadPool(threads.factory("HttpClient-worker"));
+    private final ExecutorService workers = Executors.newCachedThreadPool(threads.factory("HttpClient-worker"));
     private final HttpClient client;
     private final Duration timeout;
 
     JdkHttpClient(Optional<Path> caFile, Duration timeout) {
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .executor(workers)
-                        .connectTimeout(timeout);
+        HttpClient.Builder builder = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .executor(workers)
+                .connectTimeout(timeout);
         caFile.map(JdkHttpClient::trusting).ifPresent(builder::sslContext);
         this.client = builder.build();
         this.timeout = timeout;
@@ -66,8 +63,7 @@ final class JdkHttpClient implements SdkHttpClient {
             for (X509Certificate certificate : PemFiles.certificates(caFile)) {
                 trusted.setCertificateEntry("ca" + trusted.size(), certificate);
             }
-            TrustManagerFactory trust =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
@@ -94,18 +90,15 @@ final class JdkHttpClient implements SdkHttpClient {
 
     private HttpExecuteResponse send(HttpExecuteRequest request) throws IOException {
         Deadline deadline = new Deadline(timeout);
-        var pending =
-                client.sendAsync(
-                        translated(request, deadline), HttpResponse.BodyHandlers.ofPublisher());
+        var pending = client.sendAsync(translated(request, deadline), HttpResponse.BodyHandlers.ofPublisher());
         try {
             var response = deadline.await(pending);
             ResponseBody body = new ResponseBody(deadline);
             response.body().subscribe(body);
-            SdkHttpResponse head =
-                    SdkHttpResponse.builder()
-                            .statusCode(response.statusCode())
-                            .headers(response.headers().map())
-                            .build();
+            SdkHttpResponse head = SdkHttpResponse.builder()
+                    .statusCode(response.statusCode())
+                    .headers(response.headers().map())
+                    .build();
             return request.httpRequest().method() == SdkHttpMethod.PUT && head.isSuccessful()
                     ? checkedWrite(head, body)
                     : answer(head, AbortableInputStream.create(body, body::close));
@@ -116,15 +109,12 @@ final class JdkHttpClient implements SdkHttpClient {
     }
 
     /** The SDK ignores the body of a write's success, which may be an error or a proxy's page. */
-    private static HttpExecuteResponse checkedWrite(SdkHttpResponse head, InputStream body)
-            throws IOException {
+    private static HttpExecuteResponse checkedWrite(SdkHttpResponse head, InputStream body) throws IOException {
         try (body) {
             byte[] bytes = body.readNBytes(ERROR_BYTES_MAX);
             String text = new String(bytes, StandardCharsets.UTF_8);
             boolean isStored =
-                    text.isBlank()
-                            || (head.firstMatchingHeader("ETag").isPresent()
-                                    && !text.contains("<Error"));
+                    text.isBlank() || (head.firstMatchingHeader("ETag").isPresent() && !text.contains("<Error"));
             return answer(
                     isStored
                             ? head
@@ -147,15 +137,13 @@ final class JdkHttpClient implements SdkHttpClient {
                 values.forEach(value -> addHeader(builder, name, value));
             }
         });
-        long length = head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
-        HttpRequest.BodyPublisher body =
-                request.contentStreamProvider()
-                        .filter(content -> length > 0)
-                        .map(content ->
-                                HttpRequest.BodyPublishers.ofInputStream(
-                                        () -> deadline.counting(content.newStream())))
-                        .map(stream -> HttpRequest.BodyPublishers.fromPublisher(stream, length))
-                        .orElseGet(HttpRequest.BodyPublishers::noBody);
+        long length =
+                head.firstMatchingHeader("Content-Length").map(Long::parseLong).orElse(0L);
+        HttpRequest.BodyPublisher body = request.contentStreamProvider()
+                .filter(content -> length > 0)
+                .map(content -> HttpRequest.BodyPublishers.ofInputStream(() -> deadline.counting(content.newStream())))
+                .map(stream -> HttpRequest.BodyPublishers.fromPublisher(stream, length))
+                .orElseGet(HttpRequest.BodyPublishers::noBody);
         return builder.method(head.method().name(), body).build();
     }
 
@@ -164,10 +152,9 @@ final class JdkHttpClient implements SdkHttpClient {
             builder.header(name, value);
         } catch (IllegalArgumentException e) {
             // Its message has the value, which may be a secret.
-            throw new SetupException(
-                    "the header "
-                            + name
-                            + " would have a character that HTTP forbids; check the credentials and the region");
+            throw new SetupException("the header "
+                    + name
+                    + " would have a character that HTTP forbids; check the credentials and the region");
         }
     }
 

@@ -34,16 +34,14 @@ record S3Location(String bucket, String prefix) {
         }
         S3Location place = of(location);
         if (place.bucket.endsWith("--x-s3")) {
-            return Optional.of(
-                    "a directory bucket does not list its objects in order; use a general purpose bucket");
+            return Optional.of("a directory bucket does not list its objects in order; use a general purpose bucket");
         }
         if (place.prefix.getBytes(UTF_8).length > PREFIX_BYTES_MAX) {
             return Optional.of("its prefix must have at most " + PREFIX_BYTES_MAX + " bytes");
         }
         return isPlain(place.prefix)
                 ? Optional.empty()
-                : Optional.of(
-                        "its prefix must have no control character, and no part that is empty, '.' or '..'");
+                : Optional.of("its prefix must have no control character, and no part that is empty, '.' or '..'");
     }
 
     /** Whether servers and proxies leave a path as it is. */

@@ -39,51 +39,47 @@ final class S3Settings {
         WEB_IDENTITY
     }
 
-    static final List<Setting> ALL =
-            List.of(
-                    Setting.text(
-                            ENDPOINT,
-                            "",
-                            "The URL of a store other than Amazon's. If empty, AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL names it, or else the store is Amazon's."),
-                    Setting.text(
-                            REGION,
-                            "",
-                            "The bucket's region. If empty, AWS_REGION or AWS_DEFAULT_REGION names it, or else it is us-east-1."),
-                    Setting.choice(
-                            ADDRESSING,
-                            "Whether the bucket's name goes into the path or the host of a URL; auto chooses the path if an endpoint is given.",
-                            "auto",
-                            "path",
-                            "host"),
-                    Setting.choice(
-                            CREDENTIALS,
-                            "Where credentials come from: keys asks nobody; the others ask the cloud for the role of the machine, the container or the service account.",
-                            "keys",
-                            "instance",
-                            "container",
-                            "web_identity"),
-                    Setting.text(
-                            KEY_ID,
-                            "",
-                            "The ID of the access key. If empty, AWS_ACCESS_KEY_ID has it."),
-                    Setting.path(
-                            KEY_ID_FILE,
-                            "",
-                            "A file with the ID of the access key, in place of access_key_id; a change takes effect at once."),
-                    Setting.path(
-                            SECRET_FILE,
-                            "",
-                            "A file with the secret key, or with the key's ID and the secret on two lines; a change takes effect at once. If empty, AWS_SECRET_ACCESS_KEY has the secret."),
-                    Setting.path(
-                            CA_FILE,
-                            "",
-                            "The certificates that the endpoint's must be signed by. If empty, AWS_CA_BUNDLE names them, or else they are the JDK's."),
-                    Setting.duration(
-                            TIMEOUT,
-                            Duration.ofSeconds(20),
-                            Duration.ofMillis(100),
-                            Duration.ofHours(1),
-                            "How long a request may take for each MiB that it moves, before it is tried again."));
+    static final List<Setting> ALL = List.of(
+            Setting.text(
+                    ENDPOINT,
+                    "",
+                    "The URL of a store other than Amazon's. If empty, AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL names it, or else the store is Amazon's."),
+            Setting.text(
+                    REGION,
+                    "",
+                    "The bucket's region. If empty, AWS_REGION or AWS_DEFAULT_REGION names it, or else it is us-east-1."),
+            Setting.choice(
+                    ADDRESSING,
+                    "Whether the bucket's name goes into the path or the host of a URL; auto chooses the path if an endpoint is given.",
+                    "auto",
+                    "path",
+                    "host"),
+            Setting.choice(
+                    CREDENTIALS,
+                    "Where credentials come from: keys asks nobody; the others ask the cloud for the role of the machine, the container or the service account.",
+                    "keys",
+                    "instance",
+                    "container",
+                    "web_identity"),
+            Setting.text(KEY_ID, "", "The ID of the access key. If empty, AWS_ACCESS_KEY_ID has it."),
+            Setting.path(
+                    KEY_ID_FILE,
+                    "",
+                    "A file with the ID of the access key, in place of access_key_id; a change takes effect at once."),
+            Setting.path(
+                    SECRET_FILE,
+                    "",
+                    "A file with the secret key, or with the key's ID and the secret on two lines; a change takes effect at once. If empty, AWS_SECRET_ACCESS_KEY has the secret."),
+            Setting.path(
+                    CA_FILE,
+                    "",
+                    "The certificates that the endpoint's must be signed by. If empty, AWS_CA_BUNDLE names them, or else they are the JDK's."),
+            Setting.duration(
+                    TIMEOUT,
+                    Duration.ofSeconds(20),
+                    Duration.ofMillis(100),
+                    Duration.ofHours(1),
+                    "How long a request may take for each MiB that it moves, before it is tried again."));
 
     private final Settings settings;
     private final Map<String, String> environment;
@@ -103,13 +99,12 @@ final class S3Settings {
             problems.add(new SettingProblem(REGION, "must be a name such as eu-central-1"));
         }
         if (!settings.text(KEY_ID).isEmpty() && !settings.text(KEY_ID_FILE).isEmpty()) {
-            problems.add(
-                    new SettingProblem(KEY_ID_FILE, "must be empty if access_key_id is given"));
+            problems.add(new SettingProblem(KEY_ID_FILE, "must be empty if access_key_id is given"));
         }
         for (String key : List.of(KEY_ID, KEY_ID_FILE, SECRET_FILE)) {
-            if (!settings.text(CREDENTIALS).equals("keys") && !settings.text(key).isEmpty()) {
-                problems.add(
-                        new SettingProblem(key, "must be empty unless the credentials are keys"));
+            if (!settings.text(CREDENTIALS).equals("keys")
+                    && !settings.text(key).isEmpty()) {
+                problems.add(new SettingProblem(key, "must be empty unless the credentials are keys"));
             }
         }
         return problems;
@@ -118,8 +113,7 @@ final class S3Settings {
     private static Optional<URI> url(String text) {
         try {
             return Optional.of(new URI(text))
-                    .filter(url ->
-                            "http".equals(url.getScheme()) || "https".equals(url.getScheme()))
+                    .filter(url -> "http".equals(url.getScheme()) || "https".equals(url.getScheme()))
                     .filter(url -> url.getHost() != null && url.getPort() <= 0xffff)
                     .filter(url -> url.getUserInfo() == null && url.getQuery() == null);
         } catch (URISyntaxException e) {
@@ -130,15 +124,12 @@ final class S3Settings {
     /** Empty for Amazon's. */
     Optional<URI> endpoint() {
         return text(ENDPOINT, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")
-                .map(text ->
-                        checkedUrl(
-                                text, "the endpoint in AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL"));
+                .map(text -> checkedUrl(text, "the endpoint in AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL"));
     }
 
     /** Where a web identity is exchanged for credentials; empty for Amazon's service. */
     Optional<URI> stsEndpoint() {
-        return variable("AWS_ENDPOINT_URL_STS")
-                .map(text -> checkedUrl(text, "AWS_ENDPOINT_URL_STS"));
+        return variable("AWS_ENDPOINT_URL_STS").map(text -> checkedUrl(text, "AWS_ENDPOINT_URL_STS"));
     }
 
     private static URI checkedUrl(String text, String source) {
@@ -184,8 +175,9 @@ final class S3Settings {
 
     private Optional<String> text(String key, String... variables) {
         return unlessBlank(settings.text(key))
-                .or(() ->
-                        Stream.of(variables).flatMap(name -> variable(name).stream()).findFirst());
+                .or(() -> Stream.of(variables)
+                        .flatMap(name -> variable(name).stream())
+                        .findFirst());
     }
 
     private static Optional<String> unlessBlank(String text) {

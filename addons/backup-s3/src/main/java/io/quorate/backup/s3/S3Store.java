@@ -49,38 +49,29 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        RequestBody body =
-                RequestBody.fromContentProvider(
-                        ContentStreamProvider.fromByteArrayUnsafe(content),
-                        content.length,
-                        "application/octet-stream");
+        RequestBody body = RequestBody.fromContentProvider(
+                ContentStreamProvider.fromByteArrayUnsafe(content), content.length, "application/octet-stream");
         String checksum = Md5Utils.md5AsBase64(content);
         call(
                 "write",
                 name,
-                s3 ->
-                        s3.putObject(
-                                put ->
-                                        put.bucket(location.bucket())
-                                                .key(location.keyOf(name))
-                                                .contentMD5(checksum),
-                                body));
+                s3 -> s3.putObject(
+                        put -> put.bucket(location.bucket())
+                                .key(location.keyOf(name))
+                                .contentMD5(checksum),
+                        body));
     }
 
     @Override
     public byte[] get(String name, int bytesMax) throws IOException {
-        GetObjectRequest request =
-                GetObjectRequest.builder()
-                        .bucket(location.bucket())
-                        .key(location.keyOf(name))
-                        .build();
+        GetObjectRequest request = GetObjectRequest.builder()
+                .bucket(location.bucket())
+                .key(location.keyOf(name))
+                .build();
         Optional<byte[]> content =
-                call(
-                        "read",
-                        name,
-                        s3 -> s3.getObject(request, (head, body) -> read(head, body, bytesMax)));
-        return content.orElseThrow(() ->
-                new IOException(location.urlOf(name) + " has more than " + bytesMax + " bytes"));
+                call("read", name, s3 -> s3.getObject(request, (head, body) -> read(head, body, bytesMax)));
+        return content.orElseThrow(
+                () -> new IOException(location.urlOf(name) + " has more than " + bytesMax + " bytes"));
     }
 
     /** Empty if the object is too large. */
@@ -103,21 +94,16 @@ final class S3Store implements ObjectStore {
         if (start.compareTo(folder) > 0) {
             request.startAfter(location.keyOf(start));
         }
-        visitPages(
-                folder,
-                request,
-                page -> {
-                    for (S3Object object : page.contents()) {
-                        String name = location.nameOf(object.key());
-                        // Consoles mark a folder with an empty object of its name.
-                        if (!name.endsWith("/")
-                                && name.compareTo(after) > 0
-                                && !visitor.test(new Entry(name, object.size()))) {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
+        visitPages(folder, request, page -> {
+            for (S3Object object : page.contents()) {
+                String name = location.nameOf(object.key());
+                // Consoles mark a folder with an empty object of its name.
+                if (!name.endsWith("/") && name.compareTo(after) > 0 && !visitor.test(new Entry(name, object.size()))) {
+                    return false;
+                }
+            }
+            return true;
+        });
     }
 
     /** SeaweedFS skips all that is below a folder if a listing starts after the folder's name. */
@@ -128,29 +114,22 @@ final class S3Store implements ObjectStore {
     @Override
     public List<String> folders(String folder) throws IOException {
         Set<String> folders = new TreeSet<>();
-        visitPages(
-                folder,
-                listing(folder).delimiter("/"),
-                page -> {
-                    for (CommonPrefix below : page.commonPrefixes()) {
-                        String name = location.nameOf(below.prefix());
-                        folders.add(name.substring(folder.length(), name.length() - 1));
-                    }
-                    return true;
-                });
+        visitPages(folder, listing(folder).delimiter("/"), page -> {
+            for (CommonPrefix below : page.commonPrefixes()) {
+                String name = location.nameOf(below.prefix());
+                folders.add(name.substring(folder.length(), name.length() - 1));
+            }
+            return true;
+        });
         return List.copyOf(folders);
     }
 
     private ListObjectsV2Request.Builder listing(String folder) {
-        return ListObjectsV2Request.builder()
-                .bucket(location.bucket())
-                .prefix(location.keyOf(folder));
+        return ListObjectsV2Request.builder().bucket(location.bucket()).prefix(location.keyOf(folder));
     }
 
     private void visitPages(
-            String folder,
-            ListObjectsV2Request.Builder request,
-            Predicate<ListObjectsV2Response> visitor)
+            String folder, ListObjectsV2Request.Builder request, Predicate<ListObjectsV2Response> visitor)
             throws IOException {
         while (true) {
             ListObjectsV2Request asked = request.build();
@@ -172,58 +151,50 @@ final class S3Store implements ObjectStore {
         String next = page.nextContinuationToken();
         return page.isTruncated() != null
                 && (!page.isTruncated()
-                        || (next != null
-                                && !next.isEmpty()
-                                && !next.equals(asked.continuationToken())));
+                        || (next != null && !next.isEmpty() && !next.equals(asked.continuationToken())));
     }
 
     @Override
     public void delete(List<String> names) throws IOException {
         List<S3Error> refused = new ArrayList<>();
         for (int from = 0; from < names.size(); from += DELETIONS_MAX) {
-            refused.addAll(
-                    deleteBatch(names.subList(from, Math.min(names.size(), from + DELETIONS_MAX))));
+            refused.addAll(deleteBatch(names.subList(from, Math.min(names.size(), from + DELETIONS_MAX))));
         }
         if (!refused.isEmpty()) {
             S3Error first = refused.get(0);
-            throw new IOException(
-                    cannot("delete from", "")
-                            + "the store keeps "
-                            + refused.size()
-                            + " of "
-                            + names.size()
-                            + " objects, such as "
-                            + first.key()
-                            + " ("
-                            + S3Failures.brief(first.code() + ": " + first.message())
-                            + "); check the right to delete, and the bucket's locks");
+            throw new IOException(cannot("delete from", "")
+                    + "the store keeps "
+                    + refused.size()
+                    + " of "
+                    + names.size()
+                    + " objects, such as "
+                    + first.key()
+                    + " ("
+                    + S3Failures.brief(first.code() + ": " + first.message())
+                    + "); check the right to delete, and the bucket's locks");
         }
     }
 
     /** Returns the objects that stay: S3 reports them in an answer of success. */
     private List<S3Error> deleteBatch(List<String> names) throws IOException {
-        List<ObjectIdentifier> keys =
-                names.stream()
-                        .map(name -> ObjectIdentifier.builder().key(location.keyOf(name)).build())
-                        .toList();
-        List<S3Error> errors =
-                call(
-                        "delete from",
-                        "",
-                        s3 ->
-                                s3.deleteObjects(request ->
-                                                request.bucket(location.bucket())
-                                                        .delete(batch ->
-                                                                batch.objects(keys).quiet(true)))
-                                        .errors());
-        return errors.stream().filter(error -> !"NoSuchKey".equals(error.code())).toList();
+        List<ObjectIdentifier> keys = names.stream()
+                .map(name ->
+                        ObjectIdentifier.builder().key(location.keyOf(name)).build())
+                .toList();
+        List<S3Error> errors = call(
+                "delete from",
+                "",
+                s3 -> s3.deleteObjects(request -> request.bucket(location.bucket())
+                                .delete(batch -> batch.objects(keys).quiet(true)))
+                        .errors());
+        return errors.stream()
+                .filter(error -> !"NoSuchKey".equals(error.code()))
+                .toList();
     }
 
     private <T> T call(String verb, String name, Function<S3Client, T> call) throws IOException {
         try {
-            return call.apply(
-                    client().orElseThrow(() ->
-                            new IOException(cannot(verb, name) + "the store is closed")));
+            return call.apply(client().orElseThrow(() -> new IOException(cannot(verb, name) + "the store is closed")));
         } catch (RuntimeException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException(cannot(verb, name) + "interrupted");

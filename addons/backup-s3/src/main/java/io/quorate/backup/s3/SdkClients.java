@@ -23,8 +23,8 @@ import software.amazon.awssdk.services.sts.StsClientBuilder;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 
 /**
- * Builds the SDK's clients. They are given everything that the SDK would otherwise look for, since
- * its search for a region, credentials or defaults ends at the cloud's metadata address.
+ * Builds the SDK's clients. They are given everything that the SDK would otherwise look for, since its search for a
+ * region, credentials or defaults ends at the cloud's metadata address.
  */
 final class SdkClients {
     static final int ATTEMPTS = 4;
@@ -33,28 +33,26 @@ final class SdkClients {
 
     /** The client holds nothing that needs closing; {@code http} stays the caller's. */
     static S3Client s3(S3Settings settings, SdkHttpClient http) {
-        S3ClientBuilder builder =
-                configured(S3Client.builder(), settings)
-                        .httpClient(http)
-                        .credentialsProvider(credentials(settings, http))
-                        .forcePathStyle(settings.isPathStyle())
-                        // Every store verifies Content-MD5; many refuse newer checksums in a
-                        // chunked body.
-                        .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-                        .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                        .addPlugin(LegacyMd5Plugin.create())
-                        .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
+        S3ClientBuilder builder = configured(S3Client.builder(), settings)
+                .httpClient(http)
+                .credentialsProvider(credentials(settings, http))
+                .forcePathStyle(settings.isPathStyle())
+                // Every store verifies Content-MD5; many refuse newer checksums in a
+                // chunked body.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .addPlugin(LegacyMd5Plugin.create())
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
         settings.endpoint().ifPresent(builder::endpointOverride);
         return builder.build();
     }
 
     private static <B extends AwsClientBuilder<B, ?>> B configured(B builder, S3Settings settings) {
-        RetryStrategy retries =
-                AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                        .maxAttempts(ATTEMPTS)
-                        .retryOnException(
-                                failure -> S3Failures.cause(failure, IOException.class).isPresent())
-                        .build();
+        RetryStrategy retries = AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                .maxAttempts(ATTEMPTS)
+                .retryOnException(
+                        failure -> S3Failures.cause(failure, IOException.class).isPresent())
+                .build();
         return builder.region(Region.of(settings.region()))
                 .defaultsMode(DefaultsMode.STANDARD)
                 .overrideConfiguration(
@@ -69,12 +67,13 @@ final class SdkClients {
         return switch (settings.credentialSource()) {
             case KEYS -> new AccessKeys(settings);
             case INSTANCE ->
-                    role(
-                            "the machine",
-                            InstanceProfileCredentialsProvider.builder()
-                                    .profileFile(noProfiles())
-                                    .build());
-            case CONTAINER -> role("the container", ContainerCredentialsProvider.builder().build());
+                role(
+                        "the machine",
+                        InstanceProfileCredentialsProvider.builder()
+                                .profileFile(noProfiles())
+                                .build());
+            case CONTAINER ->
+                role("the container", ContainerCredentialsProvider.builder().build());
             case WEB_IDENTITY -> role("the web identity", webIdentity(settings, http));
         };
     }
@@ -85,21 +84,19 @@ final class SdkClients {
             try {
                 return provider.resolveCredentials();
             } catch (RuntimeException e) {
-                throw new SetupException(
-                        "the role of "
-                                + owner
-                                + " gives no credentials ("
-                                + S3Failures.brief(e.getMessage())
-                                + "); check the role, and the S3 setting credentials");
+                throw new SetupException("the role of "
+                        + owner
+                        + " gives no credentials ("
+                        + S3Failures.brief(e.getMessage())
+                        + "); check the role, and the S3 setting credentials");
             }
         };
     }
 
     private static AwsCredentialsProvider webIdentity(S3Settings settings, SdkHttpClient http) {
-        StsClientBuilder sts =
-                configured(StsClient.builder(), settings)
-                        .httpClient(http)
-                        .credentialsProvider(AnonymousCredentialsProvider.create());
+        StsClientBuilder sts = configured(StsClient.builder(), settings)
+                .httpClient(http)
+                .credentialsProvider(AnonymousCredentialsProvider.create());
         settings.stsEndpoint().ifPresent(sts::endpointOverride);
         return StsWebIdentityTokenFileCredentialsProvider.builder()
                 .roleArn(required(settings, "AWS_ROLE_ARN"))
@@ -111,7 +108,6 @@ final class SdkClients {
 
     private static String required(S3Settings settings, String variable) {
         return settings.variable(variable)
-                .orElseThrow(
-                        () -> new SetupException("a web identity needs the variable " + variable));
+                .orElseThrow(() -> new SetupException("a web identity needs the variable " + variable));
     }
 }

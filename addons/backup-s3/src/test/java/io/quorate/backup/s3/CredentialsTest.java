@@ -23,8 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Where credentials come from. One server on loopback stands for all of a cloud's services. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CredentialsTest {
-    private static final String ROLE =
-            """
+    private static final String ROLE = """
             {"AccessKeyId": "role", "SecretAccessKey": "s", "Token": "t",
              "Expiration": "2100-01-01T00:00:00Z"}
             """;
@@ -53,8 +52,7 @@ class CredentialsTest {
         s3.close();
     }
 
-    private void write(Map<String, String> settings, Map<String, String> environment)
-            throws IOException {
+    private void write(Map<String, String> settings, Map<String, String> environment) throws IOException {
         try (ObjectStore store = s3.store(settings, environment)) {
             store.put("a", new byte[1]);
         }
@@ -79,26 +77,23 @@ class CredentialsTest {
 
     @Test
     void settingsComeBeforeTheEnvironment(@TempDir Path folder) throws IOException {
-        Map<String, String> environment =
-                Map.of(
-                        "AWS_ACCESS_KEY_ID",
-                        "id",
-                        "AWS_SECRET_ACCESS_KEY",
-                        "secret",
-                        "AWS_SESSION_TOKEN",
-                        "token",
-                        "AWS_REGION",
-                        "there",
-                        "AWS_ENDPOINT_URL",
-                        cloud.endpoint());
+        Map<String, String> environment = Map.of(
+                "AWS_ACCESS_KEY_ID",
+                "id",
+                "AWS_SECRET_ACCESS_KEY",
+                "secret",
+                "AWS_SESSION_TOKEN",
+                "token",
+                "AWS_REGION",
+                "there",
+                "AWS_ENDPOINT_URL",
+                cloud.endpoint());
         write(Map.of(), environment);
         assertThat(lastHeader("Authorization")).containsPattern("Credential=id/\\d+/there/");
         assertThat(lastHeader("X-Amz-Security-Token")).isEqualTo("token");
 
         String file = Files.writeString(folder.resolve("secret"), "other").toString();
-        write(
-                Map.of("access_key_id", "own", "secret_key_file", file, "region", "here"),
-                environment);
+        write(Map.of("access_key_id", "own", "secret_key_file", file, "region", "here"), environment);
         assertThat(lastHeader("Authorization")).containsPattern("Credential=own/\\d+/here/");
         assertThat(lastHeader("X-Amz-Security-Token")).isNull();
         assertThat(cloud.requests).isEmpty();
@@ -107,18 +102,16 @@ class CredentialsTest {
     @Test
     void aNewIdInItsFileSignsTheNextRequest(@TempDir Path folder) throws IOException {
         Path id = folder.resolve("id");
-        try (ObjectStore opened =
-                s3.store(
-                        Map.of("access_key_id_file", id.toString()),
-                        Map.of("AWS_ACCESS_KEY_ID", "stale", "AWS_SECRET_ACCESS_KEY", "secret"))) {
+        try (ObjectStore opened = s3.store(
+                Map.of("access_key_id_file", id.toString()),
+                Map.of("AWS_ACCESS_KEY_ID", "stale", "AWS_SECRET_ACCESS_KEY", "secret"))) {
             for (String name : List.of("first", "second")) {
                 Files.writeString(id, name + "\n");
                 opened.put("a", new byte[1]);
                 assertThat(lastHeader("Authorization")).contains("Credential=" + name + "/");
             }
             Files.writeString(id, "");
-            assertThatThrownBy(() -> opened.put("a", new byte[1]))
-                    .hasMessageContaining(id + " must have the ID");
+            assertThatThrownBy(() -> opened.put("a", new byte[1])).hasMessageContaining(id + " must have the ID");
         }
     }
 
@@ -128,14 +121,9 @@ class CredentialsTest {
         assertThatThrownBy(() -> write(Map.of("secret_key_file", file.toString()), Map.of()))
                 .hasMessageContaining(file + " must have the secret key")
                 .satisfies(CredentialsTest::isDiscreet);
-        assertThatThrownBy(() ->
-                        write(
-                                Map.of("access_key_id", "id"),
-                                Map.of(
-                                        "AWS_SECRET_ACCESS_KEY",
-                                        "hush",
-                                        "AWS_SESSION_TOKEN",
-                                        "hush\nhush")))
+        assertThatThrownBy(() -> write(
+                        Map.of("access_key_id", "id"),
+                        Map.of("AWS_SECRET_ACCESS_KEY", "hush", "AWS_SESSION_TOKEN", "hush\nhush")))
                 .hasMessageContaining("check the credentials")
                 .satisfies(CredentialsTest::isDiscreet);
     }
@@ -166,10 +154,7 @@ class CredentialsTest {
 
     @Test
     void aSettingChoosesTheWebIdentity(@TempDir Path folder) throws IOException {
-        cloud.answers(
-                cloud.reply(
-                        200,
-                        """
+        cloud.answers(cloud.reply(200, """
                         <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
                         <AccessKeyId>role</AccessKeyId><SecretAccessKey>s</SecretAccessKey>
                         <SessionToken>t</SessionToken><Expiration>2100-01-01T00:00:00Z</Expiration>

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The store in a folder. It is tested here, beside the contract that both stores share. */
 class FolderStoreTest extends ObjectStoreContract {
-    @TempDir Path root;
+    @TempDir
+    Path root;
 
     @Override
     ObjectStore store() {
@@ -41,8 +42,7 @@ class FolderStoreTest extends ObjectStoreContract {
     @Test
     void aDeletionRemovesEmptyFoldersButNoLinkToAFolder() throws IOException {
         put("a/b/1");
-        Files.createSymbolicLink(
-                root.resolve("store/linked"), Files.createDirectory(root.resolve("disk")));
+        Files.createSymbolicLink(root.resolve("store/linked"), Files.createDirectory(root.resolve("disk")));
         put("linked/1", "linked/2");
         store().delete(List.of("a/b/1", "linked/1"));
 
@@ -54,14 +54,13 @@ class FolderStoreTest extends ObjectStoreContract {
     void aWriteSurvivesTheRemovalOfItsEmptyFolder() throws Exception {
         List<FutureTask<Object>> nodes = new ArrayList<>();
         for (String name : List.of("a/b/1", "a/b/2")) {
-            nodes.add(
-                    new FutureTask<>(() -> {
-                        for (int i = 0; i < 100; i++) {
-                            put(name);
-                            store().delete(List.of(name));
-                        }
-                        return name;
-                    }));
+            nodes.add(new FutureTask<>(() -> {
+                for (int i = 0; i < 100; i++) {
+                    put(name);
+                    store().delete(List.of(name));
+                }
+                return name;
+            }));
         }
         nodes.forEach(node -> new Thread(node).start());
         for (FutureTask<Object> node : nodes) {

@@ -64,13 +64,13 @@ abstract class ObjectStoreContract {
         List<String> all = List.of("a/1", "a/2/x", "a/2/y/z", "a/3", "a/4/x");
         put("a/4/x", "a/3", "a/2/y/z", "a/2/x", "a/1", "ab/1", "b/1");
 
-        for (String after :
-                List.of(
-                        "", "a", "a/", "a/0", "a/1", "a/2", "a/2/", "a/2/x", "a/2/y/", "a/2/z",
-                        "a/3/x", "a/4/x", "b")) {
+        for (String after : List.of(
+                "", "a", "a/", "a/0", "a/1", "a/2", "a/2/", "a/2/x", "a/2/y/", "a/2/z", "a/3/x", "a/4/x", "b")) {
             assertThat(names("a/", after))
                     .as("after " + after)
-                    .isEqualTo(all.stream().filter(name -> name.compareTo(after) > 0).toList());
+                    .isEqualTo(all.stream()
+                            .filter(name -> name.compareTo(after) > 0)
+                            .toList());
         }
         assertThat(names("c/", "")).isEmpty();
     }
@@ -105,11 +105,9 @@ abstract class ObjectStoreContract {
         Thread.currentThread().interrupt();
         try {
             assertThatThrownBy(() -> put("a/2")).isInstanceOf(InterruptedIOException.class);
-            assertThatThrownBy(() -> store().get("a/1", 3))
-                    .isInstanceOf(InterruptedIOException.class);
+            assertThatThrownBy(() -> store().get("a/1", 3)).isInstanceOf(InterruptedIOException.class);
             assertThatThrownBy(() -> names("a/", "")).isInstanceOf(InterruptedIOException.class);
-            assertThatThrownBy(() -> store().delete(List.of("a/1")))
-                    .isInstanceOf(InterruptedIOException.class);
+            assertThatThrownBy(() -> store().delete(List.of("a/1"))).isInstanceOf(InterruptedIOException.class);
         } finally {
             assertThat(Thread.interrupted()).isTrue();
         }

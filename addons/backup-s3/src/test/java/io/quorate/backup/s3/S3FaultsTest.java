@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.quorate.support.tls.PemFiles;
 import io.quorate.backup.store.ObjectStore;
+import io.quorate.support.tls.PemFiles;
 import io.quorate.testkit.net.CertificateAuthority;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -41,8 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class S3FaultsTest {
     private static final Map<String, String> KEYS =
             Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "secret");
-    private static final String LAST_PAGE =
-            "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>";
+    private static final String LAST_PAGE = "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>";
 
     private ScriptedServer server;
     private ObjectStore store;
@@ -63,14 +62,11 @@ class S3FaultsTest {
         server.answers(server.error(503, "SlowDown"), ScriptedServer.drop(), server.reply(200, ""));
         store.put("a", "abc".getBytes(UTF_8));
 
-        assertThat(server.requests)
-                .hasSize(2)
-                .allSatisfy(request -> {
-                    assertThat(request.uri()).hasPath("/bucket/p/a");
-                    assertThat(request.body()).isEqualTo("abc");
-                    assertThat(request.headers().getFirst("Content-MD5"))
-                            .isEqualTo("kAFQmDzST7DWlj99KOF/cg==");
-                });
+        assertThat(server.requests).hasSize(2).allSatisfy(request -> {
+            assertThat(request.uri()).hasPath("/bucket/p/a");
+            assertThat(request.body()).isEqualTo("abc");
+            assertThat(request.headers().getFirst("Content-MD5")).isEqualTo("kAFQmDzST7DWlj99KOF/cg==");
+        });
     }
 
     @Test
@@ -91,10 +87,7 @@ class S3FaultsTest {
     }
 
     private Object hangIn(Hang place) throws IOException {
-        server.answers(
-                place == Hang.WRITE || place == Hang.HEAD
-                        ? server.hang()
-                        : ScriptedServer.begin(server.hang()));
+        server.answers(place == Hang.WRITE || place == Hang.HEAD ? server.hang() : ScriptedServer.begin(server.hang()));
         if (place == Hang.WRITE) {
             // More than the sockets' buffers take.
             store.put("a", new byte[16 << 20]);
@@ -114,12 +107,10 @@ class S3FaultsTest {
     @ParameterizedTest
     @EnumSource
     void aHangEndsByAnInterrupt(Hang place) throws InterruptedException {
-        FutureTask<Boolean> call =
-                new FutureTask<>(() -> {
-                    assertThatThrownBy(() -> hangIn(place))
-                            .isInstanceOf(InterruptedIOException.class);
-                    return Thread.interrupted();
-                });
+        FutureTask<Boolean> call = new FutureTask<>(() -> {
+            assertThatThrownBy(() -> hangIn(place)).isInstanceOf(InterruptedIOException.class);
+            return Thread.interrupted();
+        });
         Thread caller = new Thread(call);
         caller.start();
         server.hanging.await();
@@ -135,8 +126,8 @@ class S3FaultsTest {
                 server.reply(200, "<DeleteResult>" + refusal + "</DeleteResult>"),
                 server.reply(200, "<DeleteResult/>"));
 
-        assertThatThrownBy(() ->
-                        store.delete(IntStream.range(0, 2001).mapToObj(Integer::toString).toList()))
+        assertThatThrownBy(() -> store.delete(
+                        IntStream.range(0, 2001).mapToObj(Integer::toString).toList()))
                 .hasMessageContaining("keeps 1 of 2001 objects, such as p/7 (AccessDenied: No)");
         assertThat(server.requests)
                 .map(request -> request.body().split("<Key>", -1).length - 1)
@@ -194,17 +185,15 @@ class S3FaultsTest {
 
     @Test
     void aRedirectionNamesTheRegionAndIsNotFollowed() {
-        server.answers(
-                server.error(
-                        301,
-                        "PermanentRedirect",
-                        "x-amz-bucket-region",
-                        "eu-west-1",
-                        "Location",
-                        server.endpoint() + "/other"));
+        server.answers(server.error(
+                301,
+                "PermanentRedirect",
+                "x-amz-bucket-region",
+                "eu-west-1",
+                "Location",
+                server.endpoint() + "/other"));
         assertThatThrownBy(() -> store.folders(""))
-                .hasMessageEndingWith(
-                        "has the bucket in eu-west-1; give that as the S3 setting region");
+                .hasMessageEndingWith("has the bucket in eu-west-1; give that as the S3 setting region");
         assertThat(server.requests).hasSize(1);
     }
 
@@ -214,29 +203,20 @@ class S3FaultsTest {
         Map<String, String> trusting =
                 Map.of("ca_file", authority.writeTo(folder.resolve("ca.pem")).toString());
         try (ScriptedServer right = withTls(authority.issue(folder, "right"));
-                ScriptedServer wrong =
-                        withTls(authority.issueForHost(folder, "wrong", "other.invalid"))) {
+                ScriptedServer wrong = withTls(authority.issueForHost(folder, "wrong", "other.invalid"))) {
             right.store(trusting, KEYS).put("a", new byte[1]);
-            for (ObjectStore refusing :
-                    List.of(right.store(Map.of(), KEYS), wrong.store(trusting, KEYS))) {
-                assertThatThrownBy(() -> refusing.folders(""))
-                        .hasMessageContaining("certificate that is not trusted");
+            for (ObjectStore refusing : List.of(right.store(Map.of(), KEYS), wrong.store(trusting, KEYS))) {
+                assertThatThrownBy(() -> refusing.folders("")).hasMessageContaining("certificate that is not trusted");
             }
         }
     }
 
     private static ScriptedServer withTls(CertificateAuthority.Issued issued) throws Exception {
-        X509Certificate[] chain =
-                PemFiles.certificates(issued.certificate()).toArray(X509Certificate[]::new);
+        X509Certificate[] chain = PemFiles.certificates(issued.certificate()).toArray(X509Certificate[]::new);
         KeyStore keys = KeyStore.getInstance("JKS");
         keys.load(null, null);
-        keys.setKeyEntry(
-                "own",
-                PemFiles.key(issued.key(), chain[0], issued.certificate()),
-                new char[0],
-                chain);
-        KeyManagerFactory factory =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.setKeyEntry("own", PemFiles.key(issued.key(), chain[0], issued.certificate()), new char[0], chain);
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(keys, new char[0]);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(factory.getKeyManagers(), null, null);
@@ -252,7 +232,6 @@ class S3FaultsTest {
         assertThat(server.requests).hasSize(2);
 
         server.answers(server.error(200, "InternalError", "ETag", "any"));
-        assertThatThrownBy(() -> store.put("a", new byte[1]))
-                .hasMessageContainingAll("cannot write", "InternalError");
+        assertThatThrownBy(() -> store.put("a", new byte[1])).hasMessageContainingAll("cannot write", "InternalError");
     }
 }

@@ -18,12 +18,7 @@ class S3StoreProviderTest {
     private final S3StoreProvider provider = new S3StoreProvider();
 
     @ParameterizedTest
-    @CsvSource({
-        "s3://my.bucket, ''",
-        "s3://my.bucket/, ''",
-        "s3://my.bucket/a, a/",
-        "s3://my.bucket/a/b c/, a/b c/"
-    })
+    @CsvSource({"s3://my.bucket, ''", "s3://my.bucket/, ''", "s3://my.bucket/a, a/", "s3://my.bucket/a/b c/, a/b c/"})
     void aLocationHasABucketAndAPrefix(String location, String prefix) {
         assertThat(provider.locationProblem(location)).isEmpty();
         assertThat(S3Location.of(location)).isEqualTo(new S3Location("my.bucket", prefix));
@@ -55,10 +50,7 @@ class S3StoreProviderTest {
         "access_key_id, id"
     })
     void anUnusableSettingIsRefused(String key, String value) {
-        assertThat(
-                        provider.problems(
-                                Settings.of(
-                                        provider, Map.of(key, value, "credentials", "instance"))))
+        assertThat(provider.problems(Settings.of(provider, Map.of(key, value, "credentials", "instance"))))
                 .singleElement()
                 .asString()
                 .startsWith(key + " must be")
@@ -71,25 +63,19 @@ class S3StoreProviderTest {
         Map<String, String> custom = Map.of("AWS_ENDPOINT_URL", "http://127.0.0.1:1");
         assertThat(new S3Settings(defaults, Map.of()).isPathStyle()).isFalse();
         assertThat(new S3Settings(defaults, custom).isPathStyle()).isTrue();
-        assertThat(
-                        new S3Settings(Settings.of(provider, Map.of("addressing", "host")), custom)
-                                .isPathStyle())
+        assertThat(new S3Settings(Settings.of(provider, Map.of("addressing", "host")), custom).isPathStyle())
                 .isFalse();
     }
 
     @Test
     void itsSettingsAreCheckedWithoutTheSdk() throws Exception {
-        URL[] ours = {
-            codeOf(S3StoreProvider.class), codeOf(ObjectStore.class), codeOf(Settings.class)
-        };
-        try (URLClassLoader loader =
-                new URLClassLoader(ours, ClassLoader.getPlatformClassLoader())) {
+        URL[] ours = {codeOf(S3StoreProvider.class), codeOf(ObjectStore.class), codeOf(Settings.class)};
+        try (URLClassLoader loader = new URLClassLoader(ours, ClassLoader.getPlatformClassLoader())) {
             Class<?> type = loader.loadClass(S3StoreProvider.class.getName());
             Class<?> settings = loader.loadClass(Settings.class.getName());
             Object alone = type.getConstructor().newInstance();
-            Object defaults =
-                    settings.getMethod("defaults", loader.loadClass("io.quorate.api.Provider"))
-                            .invoke(null, alone);
+            Object defaults = settings.getMethod("defaults", loader.loadClass("io.quorate.api.Provider"))
+                    .invoke(null, alone);
             assertThat(type.getMethod("problems", settings).invoke(alone, defaults))
                     .isEqualTo(List.of());
         }

@@ -31,11 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 class S3StoreTest extends ObjectStoreContract {
     private static final AtomicInteger PLACES = new AtomicInteger();
 
-    @TempDir static Path serverFolder;
+    @TempDir
+    static Path serverFolder;
+
     private static S3Server server;
 
-    private final String location =
-            "s3://" + S3Server.BUCKET + "/a b+c/" + PLACES.incrementAndGet();
+    private final String location = "s3://" + S3Server.BUCKET + "/a b+c/" + PLACES.incrementAndGet();
     private ObjectStore store;
 
     @BeforeEach
@@ -61,20 +62,20 @@ class S3StoreTest extends ObjectStoreContract {
     private static ObjectStore open(String location, Map<String, String> changes) {
         Map<String, String> given = new HashMap<>(server.settings());
         given.putAll(changes);
-        ObjectStoreProvider provider =
-                ServiceLoader.load(ObjectStoreProvider.class).stream()
-                        .map(ServiceLoader.Provider::get)
-                        .filter(each -> each.name().equals("s3"))
-                        .findFirst()
-                        .orElseThrow();
+        ObjectStoreProvider provider = ServiceLoader.load(ObjectStoreProvider.class).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(each -> each.name().equals("s3"))
+                .findFirst()
+                .orElseThrow();
         assertThat(provider.locationProblem(location)).isEmpty();
         return provider.open(location, Settings.of(provider, given));
     }
 
     @Test
     void listingsAndDeletionsGoPastAThousandKeys() throws IOException {
-        List<String> all =
-                IntStream.range(1000, 2010).mapToObj(i -> "a/" + i / 300 + "/" + i).toList();
+        List<String> all = IntStream.range(1000, 2010)
+                .mapToObj(i -> "a/" + i / 300 + "/" + i)
+                .toList();
         for (String name : all) {
             store.put(name, new byte[0]);
         }
@@ -88,12 +89,8 @@ class S3StoreTest extends ObjectStoreContract {
     @Test
     void aMissingBucketIsNeitherEmptyNorAMissingObject() {
         store = open("s3://missing/x", Map.of());
-        String reason =
-                ": "
-                        + server.endpoint()
-                        + " has no such bucket; create it, or correct the location";
-        assertThatThrownBy(() -> names("a/", ""))
-                .hasMessage("cannot list s3://missing/x/a/" + reason);
+        String reason = ": " + server.endpoint() + " has no such bucket; create it, or correct the location";
+        assertThatThrownBy(() -> names("a/", "")).hasMessage("cannot list s3://missing/x/a/" + reason);
         assertThatThrownBy(() -> store.folders("")).hasMessageEndingWith(reason);
         assertThatThrownBy(() -> store.get("a", 1)).hasMessageEndingWith(reason);
         assertThatThrownBy(() -> put("a")).isExactlyInstanceOf(IOException.class);
@@ -118,8 +115,7 @@ class S3StoreTest extends ObjectStoreContract {
         put("a/1");
         server.stop();
         try {
-            assertThatThrownBy(() -> put("a/2"))
-                    .hasMessageContaining(server.endpoint() + " cannot be reached");
+            assertThatThrownBy(() -> put("a/2")).hasMessageContaining(server.endpoint() + " cannot be reached");
         } finally {
             server.restart();
         }

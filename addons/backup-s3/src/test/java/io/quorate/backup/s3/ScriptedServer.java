@@ -68,17 +68,15 @@ final class ScriptedServer implements AutoCloseable {
         Map<String, String> given = new HashMap<>(settings);
         given.putIfAbsent("endpoint", endpoint());
         return new S3Store(
-                S3Location.of("s3://bucket/p"),
-                new S3Settings(Settings.of(new S3StoreProvider(), given), environment));
+                S3Location.of("s3://bucket/p"), new S3Settings(Settings.of(new S3StoreProvider(), given), environment));
     }
 
     HttpHandler reply(int status, String body, String... headers) {
         return exchange -> {
-            requests.add(
-                    new Request(
-                            exchange.getRequestURI(),
-                            exchange.getRequestHeaders(),
-                            new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+            requests.add(new Request(
+                    exchange.getRequestURI(),
+                    exchange.getRequestHeaders(),
+                    new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
             for (int i = 0; i < headers.length; i += 2) {
                 exchange.getResponseHeaders().add(headers[i], headers[i + 1]);
             }
@@ -89,10 +87,7 @@ final class ScriptedServer implements AutoCloseable {
     }
 
     HttpHandler error(int status, String code, String... headers) {
-        return reply(
-                status,
-                "<Error><Code>" + code + "</Code><Message>Its\nwords</Message></Error>",
-                headers);
+        return reply(status, "<Error><Code>" + code + "</Code><Message>Its\nwords</Message></Error>", headers);
     }
 
     /** Reads nothing, and answers nothing. */

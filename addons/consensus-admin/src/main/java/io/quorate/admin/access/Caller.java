@@ -15,10 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the owner of its certificate, if it presented one that was verified
  * @param token the token that it sent; it has not been checked
  */
-public record Caller(
-        Optional<InetAddress> address,
-        Optional<CertificateOwner> certificate,
-        Optional<String> token) {
+public record Caller(Optional<InetAddress> address, Optional<CertificateOwner> certificate, Optional<String> token) {
 
     /**
      * The caller at the other end of a connection, without a token.

@@ -20,8 +20,7 @@ public record CertificateRenewal(String remedy, String command) {
         Path folder = certificate.file().toAbsolutePath().getParent();
         Path cluster = folder == null || !folder.endsWith("tls") ? null : folder.getParent();
         if (cluster != null && isOwnIssuer(certificate.issuer())) {
-            return new CertificateRenewal(
-                    "renew the certificates", "quorate tls renew --dir " + ShellWord.of(cluster));
+            return new CertificateRenewal("renew the certificates", "quorate tls renew --dir " + ShellWord.of(cluster));
         }
         return new CertificateRenewal(
                 certificate.isAuthority()

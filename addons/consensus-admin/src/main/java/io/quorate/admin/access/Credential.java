@@ -33,10 +33,7 @@ sealed interface Credential {
         boolean is(CertificateOwner names);
     }
 
-    /**
-     * Matches a certificate by a URI among its alternative names. A final {@code *} matches any one
-     * path segment.
-     */
+    /** Matches a certificate by a URI among its alternative names. A final {@code *} matches any one path segment. */
     record ByUri(User user, String uri) implements ByCertificate {
         @Override
         public boolean is(CertificateOwner names) {

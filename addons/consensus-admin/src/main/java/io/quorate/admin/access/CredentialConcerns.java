@@ -25,8 +25,7 @@ public final class CredentialConcerns {
                 .flatMap(port -> port.problem().stream())
                 .distinct()
                 .forEach(why -> concerns.add(refused(self, "tls-files", "TLS files", why)));
-        users.flatMap(UsersFile::problem)
-                .ifPresent(why -> concerns.add(refused(self, "users-file", "users", why)));
+        users.flatMap(UsersFile::problem).ifPresent(why -> concerns.add(refused(self, "users-file", "users", why)));
         return concerns;
     }
 
@@ -34,18 +33,11 @@ public final class CredentialConcerns {
         CertificateRenewal renewal = CertificateRenewal.of(certificate);
         return certificate
                 .problem(Instant.now())
-                .map(problem ->
-                        new Concern(
-                                "certificate-expiry",
-                                "on node " + self + ", " + problem,
-                                renewal.remedy(),
-                                renewal.command()));
+                .map(problem -> new Concern(
+                        "certificate-expiry", "on node " + self + ", " + problem, renewal.remedy(), renewal.command()));
     }
 
-    /**
-     * The concern that a node keeps the previous {@code what}, since their changed file is
-     * unusable.
-     */
+    /** The concern that a node keeps the previous {@code what}, since their changed file is unusable. */
     public static Concern refused(NodeId self, String kind, String what, String why) {
         return new Concern(
                 kind,

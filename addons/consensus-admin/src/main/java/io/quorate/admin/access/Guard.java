@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Authenticates callers, and checks their roles. If a port has users, an action needs a user with
- * its role. An administrative call must also come from an address that {@link AdminAccess} allows.
+ * Authenticates callers, and checks their roles. If a port has users, an action needs a user with its role. An
+ * administrative call must also come from an address that {@link AdminAccess} allows.
  *
- * <p>A caller is local if its address is a loopback address. So all callers that come through a
- * proxy on this machine are local.
+ * <p>A caller is local if its address is a loopback address. So all callers that come through a proxy on this machine
+ * are local.
  */
 public final class Guard {
 
@@ -63,38 +63,35 @@ public final class Guard {
             return "";
         }
         Users.Finding finding = users.get().get().find(caller, clock.get());
-        User user =
-                finding.user()
-                        .orElseThrow(() ->
-                                new CallFailure(ErrorCode.UNAUTHENTICATED, finding.problem()));
+        User user = finding.user().orElseThrow(() -> new CallFailure(ErrorCode.UNAUTHENTICATED, finding.problem()));
         if (!user.role().includes(needed)) {
             throw new CallFailure(
                     ErrorCode.PERMISSION_DENIED,
                     "%s needs the role %s, and %s has %s"
-                            .formatted(what, needed.word(), user.name(), user.role().word()));
+                            .formatted(
+                                    what,
+                                    needed.word(),
+                                    user.name(),
+                                    user.role().word()));
         }
         return user.name();
     }
 
     /** The reason for refusing administration from the caller's address; empty if it is allowed. */
     public Optional<CallFailure> closedTo(Caller caller) {
-        boolean isOpen =
-                switch (access) {
-                    case CLOSED -> false;
-                    case LOCAL ->
-                            caller.address().filter(InetAddress::isLoopbackAddress).isPresent();
-                    case OPEN -> true;
-                };
+        boolean isOpen = switch (access) {
+            case CLOSED -> false;
+            case LOCAL ->
+                caller.address().filter(InetAddress::isLoopbackAddress).isPresent();
+            case OPEN -> true;
+        };
         if (isOpen) {
             return Optional.empty();
         }
-        String message =
-                access == AdminAccess.CLOSED
-                        ? "administration is closed at this node; "
-                                + opening
-                                + " opens it to its own machine"
-                        : "administration is open to this node's own machine alone: run the command"
-                                + " there, and name the node by a loopback address";
+        String message = access == AdminAccess.CLOSED
+                ? "administration is closed at this node; " + opening + " opens it to its own machine"
+                : "administration is open to this node's own machine alone: run the command"
+                        + " there, and name the node by a loopback address";
         return Optional.of(new CallFailure(ErrorCode.ADMIN_CLOSED, message));
     }
 }

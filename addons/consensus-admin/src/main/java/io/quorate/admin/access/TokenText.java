@@ -7,9 +7,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The text of a token, {@code NAME.SECRET}: the name of its user, and 256 random bits. Files of
- * users hold the SHA-256 of the whole text. A slow password hash is not needed, since random bits
- * cannot be guessed.
+ * The text of a token, {@code NAME.SECRET}: the name of its user, and 256 random bits. Files of users hold the SHA-256
+ * of the whole text. A slow password hash is not needed, since random bits cannot be guessed.
  */
 public final class TokenText {
 
@@ -40,8 +39,7 @@ public final class TokenText {
     private static boolean isBase64Url(String text) {
         for (int i = 0; i < text.length(); i++) {
             char letter = text.charAt(i);
-            if (letter >= 0x80
-                    || !(Character.isLetterOrDigit(letter) || letter == '_' || letter == '-')) {
+            if (letter >= 0x80 || !(Character.isLetterOrDigit(letter) || letter == '_' || letter == '-')) {
                 return false;
             }
         }
@@ -50,8 +48,7 @@ public final class TokenText {
 
     static void requireName(String name) {
         if (!isName(name)) {
-            throw new IllegalArgumentException(
-                    "a user's name has 1 to 64 letters, digits, _ and -");
+            throw new IllegalArgumentException("a user's name has 1 to 64 letters, digits, _ and -");
         }
     }
 

@@ -19,7 +19,8 @@ public final class Users implements UserLookup {
     Users(List<Credential> credentials) {
         for (Credential credential : credentials) {
             if (credential instanceof Credential.ByToken token) {
-                tokens.computeIfAbsent(token.user().name(), name -> new ArrayList<>()).add(token);
+                tokens.computeIfAbsent(token.user().name(), name -> new ArrayList<>())
+                        .add(token);
             } else if (credential instanceof Credential.ByCertificate certificate) {
                 certificates.add(certificate);
             }
@@ -52,9 +53,7 @@ public final class Users implements UserLookup {
     /** Whether a line without a namespace gives the role {@code admin}, and has not expired. */
     public boolean hasAdmin(Instant now) {
         Stream<Credential.ByToken> valid =
-                tokens.values().stream()
-                        .flatMap(List::stream)
-                        .filter(line -> !line.hasExpired(now));
+                tokens.values().stream().flatMap(List::stream).filter(line -> !line.hasExpired(now));
         return Stream.<Credential>concat(valid, certificates.stream())
                 .map(Credential::user)
                 .anyMatch(user -> user.role() == Role.ADMIN && user.namespace().isEmpty());
@@ -78,11 +77,10 @@ public final class Users implements UserLookup {
 
     /** The users of all lines that match a caller, in any namespace, also if they have expired. */
     public List<User> matching(Caller caller) {
-        Stream<? extends Credential> lines =
-                caller.token().isPresent()
-                        ? linesOf(caller.token().get()).stream()
-                        : certificates.stream()
-                                .filter(line -> caller.certificate().filter(line::is).isPresent());
+        Stream<? extends Credential> lines = caller.token().isPresent()
+                ? linesOf(caller.token().get()).stream()
+                : certificates.stream()
+                        .filter(line -> caller.certificate().filter(line::is).isPresent());
         return lines.map(Credential::user).toList();
     }
 
@@ -114,14 +112,12 @@ public final class Users implements UserLookup {
     private Finding byCertificate(CertificateOwner names, Optional<String> namespace) {
         Optional<User> strongest = Optional.empty();
         for (Credential.ByCertificate known : certificates) {
-            boolean isStronger =
-                    strongest.isEmpty() || known.user().role().includes(strongest.get().role());
+            boolean isStronger = strongest.isEmpty()
+                    || known.user().role().includes(strongest.get().role());
             if (isStronger && known.user().namespace().equals(namespace) && known.is(names)) {
                 strongest = Optional.of(known.user());
             }
         }
-        return strongest
-                .map(Finding::of)
-                .orElseGet(() -> Finding.nobody("no user here has this certificate"));
+        return strongest.map(Finding::of).orElseGet(() -> Finding.nobody("no user here has this certificate"));
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.admin.access;
 
-import io.quorate.support.SavedText;
 import io.quorate.support.Reloadable;
+import io.quorate.support.SavedText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file of users that can be changed while the node runs. If the file becomes unreadable or has a
- * mistake, the node keeps the users that it had, and logs the problem.
+ * A file of users that can be changed while the node runs. If the file becomes unreadable or has a mistake, the node
+ * keeps the users that it had, and logs the problem.
  */
 public final class UsersFile implements Supplier<Users> {
 
@@ -47,8 +47,7 @@ public final class UsersFile implements Supplier<Users> {
         try {
             return parse(content(file));
         } catch (IOException | IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "the file of users " + file + " cannot be used: " + reason(e), e);
+            throw new IllegalArgumentException("the file of users " + file + " cannot be used: " + reason(e), e);
         }
     }
 
@@ -62,9 +61,7 @@ public final class UsersFile implements Supplier<Users> {
     }
 
     private static String reason(Exception failure) {
-        return failure instanceof IOException
-                ? failure.toString()
-                : String.valueOf(failure.getMessage());
+        return failure instanceof IOException ? failure.toString() : String.valueOf(failure.getMessage());
     }
 
     private static byte[] content(Path file) throws IOException {
@@ -84,8 +81,7 @@ public final class UsersFile implements Supplier<Users> {
         String text = text(content);
         if (text.isBlank()) {
             // A blank file was probably truncated by a command that then failed to write it.
-            throw new IllegalArgumentException(
-                    "it is empty; to admit nobody, write a comment in it");
+            throw new IllegalArgumentException("it is empty; to admit nobody, write a comment in it");
         }
         Users read = UsersText.read(text);
         UsersText.warnings(text).forEach(warning -> LOG.warn("in the file of users, {}", warning));

@@ -28,21 +28,18 @@ import javax.security.auth.x500.X500Principal;
  * NAME ROLE namespace shop token sha256:HEX
  * </pre>
  *
- * <p>Messages name a wrong line by its number, and never repeat its text: that may be a token in
- * the wrong place.
+ * <p>Messages name a wrong line by its number, and never repeat its text: that may be a token in the wrong place.
  */
 public final class UsersText {
 
     private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final Pattern AFTER_SUBJECT = Pattern.compile("(?iu)\\s(#|until\\s+\\d)");
-    private static final Pattern NAMESPACE =
-            Pattern.compile("(?iu)^(\\S+\\s+\\S+)\\s+namespace\\s+(\\S+)");
+    private static final Pattern NAMESPACE = Pattern.compile("(?iu)^(\\S+\\s+\\S+)\\s+namespace\\s+(\\S+)");
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final String HASH = "sha256:";
     private static final int HASH_BYTES = 32;
     private static final String FORMS =
-            "is not NAME ROLE token sha256:HEX [until DATE], NAME ROLE uri URI, or NAME ROLE"
-                    + " subject SUBJECT";
+            "is not NAME ROLE token sha256:HEX [until DATE], NAME ROLE uri URI, or NAME ROLE" + " subject SUBJECT";
 
     /** The character that decoding substitutes for invalid UTF-8. */
     private static final String UNKNOWN = "\uFFFD";
@@ -75,10 +72,7 @@ public final class UsersText {
         return new Users(credentials);
     }
 
-    /**
-     * A warning for each line of a valid users file that probably does not have the intended
-     * effect.
-     */
+    /** A warning for each line of a valid users file that probably does not have the intended effect. */
     static List<String> warnings(String text) {
         List<String> warnings = new ArrayList<>();
         Map<String, Integer> hashes = new HashMap<>();
@@ -97,12 +91,11 @@ public final class UsersText {
                 String hash = BLANKS.split(words[3], 2)[0].toLowerCase(Locale.ROOT);
                 Integer first = hashes.putIfAbsent(hash, i + 1);
                 if (first != null) {
-                    warnings.add(
-                            "line "
-                                    + (i + 1)
-                                    + " repeats the token of line "
-                                    + first
-                                    + ", which counts as long as it has not expired");
+                    warnings.add("line "
+                            + (i + 1)
+                            + " repeats the token of line "
+                            + first
+                            + ", which counts as long as it has not expired");
                 }
             }
         }
@@ -115,11 +108,8 @@ public final class UsersText {
     }
 
     /** The same for a user of a further namespace, if one is given. */
-    public static String line(
-            String token, Role role, Optional<String> namespace, Optional<Instant> until) {
-        String name =
-                TokenText.name(token)
-                        .orElseThrow(() -> new IllegalArgumentException("it is not a token"));
+    public static String line(String token, Role role, Optional<String> namespace, Optional<Instant> until) {
+        String name = TokenText.name(token).orElseThrow(() -> new IllegalArgumentException("it is not a token"));
         return name
                 + " "
                 + role.word()
@@ -155,8 +145,7 @@ public final class UsersText {
     /** A line without what was pasted with it. Within a subject, invisible characters count. */
     private static String plain(String line) {
         int subject = line.contains("=") ? line.indexOf('=') : line.length();
-        String rest =
-                line.substring(subject).replaceAll("\\p{Z}", " ").replaceFirst("\\p{Cf}+ *$", "");
+        String rest = line.substring(subject).replaceAll("\\p{Z}", " ").replaceFirst("\\p{Cf}+ *$", "");
         return (TypedText.plain(line.substring(0, subject)) + rest).strip();
     }
 
@@ -193,8 +182,7 @@ public final class UsersText {
             }
             words.add(role.word());
         }
-        throw new IllegalArgumentException(
-                "has a role that is none of " + String.join(", ", words));
+        throw new IllegalArgumentException("has a role that is none of " + String.join(", ", words));
     }
 
     private static Credential token(User user, String rest) {
@@ -214,22 +202,21 @@ public final class UsersText {
             throw new IllegalArgumentException("has a hash that does not have 64 digits");
         }
         return new Credential.ByToken(
-                user,
-                new Credential.Hash(hash),
-                ends ? Optional.of(until(words[2])) : Optional.empty());
+                user, new Credential.Hash(hash), ends ? Optional.of(until(words[2])) : Optional.empty());
     }
 
     /** Parses an instant, or a date that stands for the end of that day; both in UTC. */
     private static Instant until(String word) {
         try {
             return word.indexOf('t') < 0
-                    ? LocalDate.parse(word).plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant()
+                    ? LocalDate.parse(word)
+                            .plusDays(1)
+                            .atStartOfDay(ZoneOffset.UTC)
+                            .toInstant()
                     : Instant.parse(word);
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(
-                    "has an expiry that is not a date, such as 2027-01-31 or"
-                            + " 2027-01-31T12:00:00Z",
-                    e);
+                    "has an expiry that is not a date, such as 2027-01-31 or" + " 2027-01-31T12:00:00Z", e);
         }
     }
 
@@ -238,8 +225,7 @@ public final class UsersText {
         boolean isLastPart = star < 0 || (star == uri.length() - 1 && uri.endsWith("/*"));
         if (!isLastPart || BLANKS.matcher(uri).find() || uri.indexOf(':') < 1) {
             throw new IllegalArgumentException(
-                    "has no URI, such as quorate://my-cluster/client/backup; * can only be all of"
-                            + " its last part");
+                    "has no URI, such as quorate://my-cluster/client/backup; * can only be all of" + " its last part");
         }
         return new Credential.ByUri(user, uri);
     }

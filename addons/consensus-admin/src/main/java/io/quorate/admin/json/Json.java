@@ -43,9 +43,7 @@ public final class Json {
             return array;
         }
         if (value instanceof Number number) {
-            return Double.isFinite(number.doubleValue())
-                    ? new JsonPrimitive(number)
-                    : JsonNull.INSTANCE;
+            return Double.isFinite(number.doubleValue()) ? new JsonPrimitive(number) : JsonNull.INSTANCE;
         }
         if (value instanceof Boolean truth) {
             return new JsonPrimitive(truth);

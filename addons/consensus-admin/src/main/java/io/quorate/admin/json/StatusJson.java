@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The status of a node, as {@code quorate status --json} and the node's page {@code /status} show
- * it.
- */
+/** The status of a node, as {@code quorate status --json} and the node's page {@code /status} show it. */
 public final class StatusJson {
 
     private StatusJson() {}
@@ -34,58 +31,57 @@ public final class StatusJson {
         reply.getMembersList().forEach(member -> members.add(member(member)));
         List<Json> links = new ArrayList<>();
         reply.getLinksList().forEach(link -> links.add(link(link)));
-        Json object =
-                new Json()
-                        .put("endpoint", endpoint)
-                        .put("node", reply.getNode())
-                        .put("cluster", reply.getCluster())
-                        .put("mode", reply.getMode())
-                        .put("engine", reply.getEngine())
-                        .put("generation", reply.getGeneration())
-                        .put("engineChange", reply.getEngineChange())
-                        .put("firstEngine", reply.getFirstEngine())
-                        .put("configuredEngine", reply.getConfiguredEngine())
-                        .put("transport", reply.getTransport())
-                        .put("storage", reply.getStorage())
-                        .put("store", reply.getStore())
-                        .put("health", reply.getHealth())
-                        .put("role", reply.getRole())
-                        .put("leading", reply.getLeading())
-                        .put("leader", reply.getLeader())
-                        .put("epoch", reply.getEpoch())
-                        .put("epochOffset", reply.getEpochOffset())
-                        .put("decided", reply.getDecided())
-                        .put("applied", reply.getApplied())
-                        .put("snapshotPosition", reply.getSnapshotPosition())
-                        .put("diskSize", reply.getDiskSize())
-                        .put("diskFree", reply.getDiskFree())
-                        .put("diskFull", reply.getDiskFull())
-                        .put("quorum", reply.getQuorum())
-                        .put(
-                                "uptimeMillis",
-                                orNull(reply.hasUptimeMillis(), reply.getUptimeMillis()))
-                        .put("dataBytes", orNull(reply.hasDataBytes(), reply.getDataBytes()))
-                        .put("memoryBytes", orNull(reply.hasMemoryBytes(), reply.getMemoryBytes()))
-                        .put("keys", orNull(reply.hasKeys(), reply.getKeys()))
-                        .put("protocolKeys", protocolKeys(reply))
-                        .put("page", reply.getPage())
-                        .put("explanation", reply.getExplanation())
-                        .put("version", reply.getVersion())
-                        .put("members", members)
-                        .put("links", links)
-                        .put(
-                                "frontEnds",
-                                reply.getFrontEndsList().stream()
-                                        .map(StatusJson::frontEnd)
-                                        .toList())
-                        .put(
-                                "programs",
-                                reply.getProgramsList().stream().map(StatusJson::program).toList())
-                        .put("history", reply.getHistory())
-                        .put("backup", reply.hasBackup() ? backup(reply.getBackup()) : null)
-                        .put("programProblem", reply.getProgramProblem())
-                        .put("concerns", concerns(Concern.allOf(reply)))
-                        .put("counters", counters(reply));
+        Json object = new Json()
+                .put("endpoint", endpoint)
+                .put("node", reply.getNode())
+                .put("cluster", reply.getCluster())
+                .put("mode", reply.getMode())
+                .put("engine", reply.getEngine())
+                .put("generation", reply.getGeneration())
+                .put("engineChange", reply.getEngineChange())
+                .put("firstEngine", reply.getFirstEngine())
+                .put("configuredEngine", reply.getConfiguredEngine())
+                .put("transport", reply.getTransport())
+                .put("storage", reply.getStorage())
+                .put("store", reply.getStore())
+                .put("health", reply.getHealth())
+                .put("role", reply.getRole())
+                .put("leading", reply.getLeading())
+                .put("leader", reply.getLeader())
+                .put("epoch", reply.getEpoch())
+                .put("epochOffset", reply.getEpochOffset())
+                .put("decided", reply.getDecided())
+                .put("applied", reply.getApplied())
+                .put("snapshotPosition", reply.getSnapshotPosition())
+                .put("diskSize", reply.getDiskSize())
+                .put("diskFree", reply.getDiskFree())
+                .put("diskFull", reply.getDiskFull())
+                .put("quorum", reply.getQuorum())
+                .put("uptimeMillis", orNull(reply.hasUptimeMillis(), reply.getUptimeMillis()))
+                .put("dataBytes", orNull(reply.hasDataBytes(), reply.getDataBytes()))
+                .put("memoryBytes", orNull(reply.hasMemoryBytes(), reply.getMemoryBytes()))
+                .put("keys", orNull(reply.hasKeys(), reply.getKeys()))
+                .put("protocolKeys", protocolKeys(reply))
+                .put("page", reply.getPage())
+                .put("explanation", reply.getExplanation())
+                .put("version", reply.getVersion())
+                .put("members", members)
+                .put("links", links)
+                .put(
+                        "frontEnds",
+                        reply.getFrontEndsList().stream()
+                                .map(StatusJson::frontEnd)
+                                .toList())
+                .put(
+                        "programs",
+                        reply.getProgramsList().stream()
+                                .map(StatusJson::program)
+                                .toList())
+                .put("history", reply.getHistory())
+                .put("backup", reply.hasBackup() ? backup(reply.getBackup()) : null)
+                .put("programProblem", reply.getProgramProblem())
+                .put("concerns", concerns(Concern.allOf(reply)))
+                .put("counters", counters(reply));
         if (reply.getApplicationVersionInUse() > 0) {
             object.put("applicationVersionInUse", reply.getApplicationVersionInUse());
         }
@@ -116,9 +112,7 @@ public final class StatusJson {
                 .put("settingsId", backup.getSettingsId())
                 .put("position", backup.getPosition())
                 .put("ageMillis", backup.getAgeMillis())
-                .put(
-                        "snapshotAgeMillis",
-                        orNull(backup.hasSnapshotAgeMillis(), backup.getSnapshotAgeMillis()))
+                .put("snapshotAgeMillis", orNull(backup.hasSnapshotAgeMillis(), backup.getSnapshotAgeMillis()))
                 .put("spoolBytes", backup.getSpoolBytes())
                 .put("problem", backup.getProblem().isEmpty() ? null : backup.getProblem())
                 .put("oldKeyMillis", orNull(backup.hasOldKeyMillis(), backup.getOldKeyMillis()));
@@ -135,10 +129,7 @@ public final class StatusJson {
     private static Json transportChange(TransportChangeProgress change) {
         List<Json> nodes = new ArrayList<>();
         for (NodeStep each : change.getNodesList()) {
-            nodes.add(
-                    new Json()
-                            .put("node", each.getNode())
-                            .put("step", orNull(each.hasStep(), each.getStep())));
+            nodes.add(new Json().put("node", each.getNode()).put("step", orNull(each.hasStep(), each.getStep())));
         }
         return new Json()
                 .put("target", change.getTarget())
@@ -186,18 +177,13 @@ public final class StatusJson {
     }
 
     private static Json member(MemberStatus member) {
-        Json object =
-                new Json()
-                        .put("node", member.getNode())
-                        .put("address", member.getAddress())
-                        .put("clientAddress", member.getClientAddress())
-                        .put("votes", member.getVotes())
-                        .put("matched", orNull(member.hasMatched(), member.getMatched()))
-                        .put(
-                                "sinceContactMillis",
-                                orNull(
-                                        member.hasSinceContactMillis(),
-                                        member.getSinceContactMillis()));
+        Json object = new Json()
+                .put("node", member.getNode())
+                .put("address", member.getAddress())
+                .put("clientAddress", member.getClientAddress())
+                .put("votes", member.getVotes())
+                .put("matched", orNull(member.hasMatched(), member.getMatched()))
+                .put("sinceContactMillis", orNull(member.hasSinceContactMillis(), member.getSinceContactMillis()));
         return member.getApplicationVersion() > 0
                 ? object.put("applicationVersion", member.getApplicationVersion())
                 : object;

@@ -10,8 +10,8 @@ public final class StoppedNodes {
     private StoppedNodes() {}
 
     /**
-     * Clears the role and the leader in the status of a stopped replica. A replica that waits for a
-     * program still reports those of its engine. Any other status is returned unchanged.
+     * Clears the role and the leader in the status of a stopped replica. A replica that waits for a program still
+     * reports those of its engine. Any other status is returned unchanged.
      */
     public static StatusReply withoutRole(StatusReply reply) {
         return NodeHealth.of(reply).isStopped()

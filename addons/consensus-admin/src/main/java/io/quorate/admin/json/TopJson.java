@@ -23,7 +23,9 @@ public final class TopJson {
                 .put("commands", loads(top, top.getCommandsList()))
                 .put("clients", loads(top, top.getClientsList()))
                 .put("keys", loads(top, top.getKeysList()))
-                .put("culprits", top.getCulpritsList().stream().map(TopJson::culprit).toList())
+                .put(
+                        "culprits",
+                        top.getCulpritsList().stream().map(TopJson::culprit).toList())
                 .put("slow", top.getSlowList().stream().map(TopJson::slow).toList())
                 .put("stored", top.getStoredList().stream().map(TopJson::stored).toList());
     }
@@ -35,22 +37,17 @@ public final class TopJson {
 
     private static List<Json> loads(TopReply top, List<TopLoad> loads) {
         return loads.stream()
-                .map(load ->
-                        subject(load.getSubject())
-                                .put("requests", load.getRequests())
-                                .put("perSecond", perSecond(top, load))
-                                .put("errors", load.getErrors())
-                                .put(
-                                        "meanMicros",
-                                        load.getMicros() / Math.max(1, load.getRequests()))
-                                .put("bytes", load.getBytes()))
+                .map(load -> subject(load.getSubject())
+                        .put("requests", load.getRequests())
+                        .put("perSecond", perSecond(top, load))
+                        .put("errors", load.getErrors())
+                        .put("meanMicros", load.getMicros() / Math.max(1, load.getRequests()))
+                        .put("bytes", load.getBytes()))
                 .toList();
     }
 
     private static Json culprit(TopSlowRequest request) {
-        return slow(request)
-                .put("heldMicros", request.getHeldMicros())
-                .put("position", request.getPosition());
+        return slow(request).put("heldMicros", request.getHeldMicros()).put("position", request.getPosition());
     }
 
     private static Json slow(TopSlowRequest request) {
@@ -68,7 +65,9 @@ public final class TopJson {
                 .put("count", keys.hasCount() ? keys.getCount() : null)
                 .put("scanned", keys.getScanned())
                 .put("ageMillis", keys.hasAgeMillis() ? keys.getAgeMillis() : null)
-                .put("largest", keys.getLargestList().stream().map(TopJson::size).toList());
+                .put(
+                        "largest",
+                        keys.getLargestList().stream().map(TopJson::size).toList());
     }
 
     private static Json size(TopKeySize size) {

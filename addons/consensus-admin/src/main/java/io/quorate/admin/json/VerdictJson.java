@@ -9,9 +9,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The verdict on a cluster's health, as {@code quorate status --json} and the cluster page show it.
- */
+/** The verdict on a cluster's health, as {@code quorate status --json} and the cluster page show it. */
 public final class VerdictJson {
 
     private VerdictJson() {}

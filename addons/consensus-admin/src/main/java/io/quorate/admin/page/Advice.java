@@ -26,9 +26,7 @@ final class Advice {
     /** For each sentence of advice, its command; an empty string if it has none. */
     private final Map<String, String> advice = new LinkedHashMap<>();
 
-    /**
-     * @param problems why nodes did not answer, by node ID
-     */
+    /** @param problems why nodes did not answer, by node ID */
     Advice(
             ClusterVerdict verdict,
             List<StatusReply> replies,
@@ -41,18 +39,16 @@ final class Advice {
     }
 
     List<Json> all() {
-        List<Integer> lost =
-                verdict.nodes().stream()
-                        .filter(node -> node.condition() == Condition.DOWN)
-                        .map(NodeVerdict::node)
-                        .toList();
+        List<Integer> lost = verdict.nodes().stream()
+                .filter(node -> node.condition() == Condition.DOWN)
+                .map(NodeVerdict::node)
+                .toList();
         List<Json> all = new ArrayList<>();
         if (verdict.state() == State.NO_QUORUM && !lost.isEmpty()) {
-            String text =
-                    "First check whether node "
-                            + lost.get(0)
-                            + " is up: then only the network between the nodes is down, and the"
-                            + " others may serve clients.";
+            String text = "First check whether node "
+                    + lost.get(0)
+                    + " is up: then only the network between the nodes is down, and the"
+                    + " others may serve clients.";
             all.add(OperatorCommands.line(text, commands.of("status")).put("pageOf", lost.get(0)));
         }
         addStarts(lost);
@@ -79,25 +75,16 @@ final class Advice {
         }
     }
 
-    /**
-     * Adds the advice to start the lost nodes, grouped by command: one command may start several.
-     */
+    /** Adds the advice to start the lost nodes, grouped by command: one command may start several. */
     private void addStarts(List<Integer> lost) {
-        Map<Optional<String>, List<Integer>> byCommand =
-                lost.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        commands.start()::apply,
-                                        LinkedHashMap::new,
-                                        Collectors.toList()));
-        byCommand.forEach((command, nodes) ->
-                advice.put(startsOf(nodes, command.isPresent()), command.orElse("")));
+        Map<Optional<String>, List<Integer>> byCommand = lost.stream()
+                .collect(Collectors.groupingBy(commands.start()::apply, LinkedHashMap::new, Collectors.toList()));
+        byCommand.forEach((command, nodes) -> advice.put(startsOf(nodes, command.isPresent()), command.orElse("")));
     }
 
     private static String startsOf(List<Integer> nodes, boolean hasCommand) {
         boolean isOne = nodes.size() == 1;
-        String start =
-                isOne ? "Start node " + nodes.get(0) + " again" : "Start the nodes that are down";
+        String start = isOne ? "Start node " + nodes.get(0) + " again" : "Start the nodes that are down";
         if (!hasCommand) {
             return start + ", in the same way as before.";
         }
@@ -111,12 +98,12 @@ final class Advice {
             case STOPPED -> advice.put(sentence(name, explanation(node.node())), "");
             case CUT_OFF -> advice.put(sentence(name, problems(node.node())), "");
             case UNREACHED ->
-                    advice.put(
-                            "Other nodes reach "
-                                    + name
-                                    + ", and this one does not: "
-                                    + problems.getOrDefault(node.node(), "see its client_address."),
-                            "");
+                advice.put(
+                        "Other nodes reach "
+                                + name
+                                + ", and this one does not: "
+                                + problems.getOrDefault(node.node(), "see its client_address."),
+                        "");
         }
         if (node.diskFull()) {
             advice.put("Free space on the disk of " + name + "; writes resume automatically.", "");
@@ -148,14 +135,13 @@ final class Advice {
     }
 
     private String problems(int node) {
-        String problems =
-                replies.stream()
-                        .flatMap(reply -> reply.getLinksList().stream())
-                        .filter(link -> link.getNode() == node && !link.getConnected())
-                        .map(LinkStatus::getProblem)
-                        .filter(problem -> !problem.isEmpty())
-                        .distinct()
-                        .collect(Collectors.joining("; "));
+        String problems = replies.stream()
+                .flatMap(reply -> reply.getLinksList().stream())
+                .filter(link -> link.getNode() == node && !link.getConnected())
+                .map(LinkStatus::getProblem)
+                .filter(problem -> !problem.isEmpty())
+                .distinct()
+                .collect(Collectors.joining("; "));
         return problems.isEmpty() ? "the others have no connection to it yet." : problems;
     }
 }

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /**
- * Serves the {@link Pages} of an application's replica over HTTP. A node with many groups serves
- * those of each group below {@code /groups/N/}, and a list of the groups at {@code /}.
+ * Serves the {@link Pages} of an application's replica over HTTP. A node with many groups serves those of each group
+ * below {@code /groups/N/}, and a list of the groups at {@code /}.
  */
 public final class ApplicationPages implements AutoCloseable {
 
@@ -26,8 +26,7 @@ public final class ApplicationPages implements AutoCloseable {
     /** How long the pages of a group are kept after its last request. */
     private static final long IDLE_SECONDS_MAX = 600;
 
-    private static final String INDEX =
-            """
+    private static final String INDEX = """
             <!doctype html>
             <html lang="en">
             <meta name="color-scheme" content="light dark">
@@ -43,8 +42,9 @@ public final class ApplicationPages implements AutoCloseable {
 
     // The replacement for this deprecated API is missing in Guava 20, which an application may use.
     @SuppressWarnings("deprecation")
-    private final Cache<GroupStatus, Pages> pages =
-            CacheBuilder.newBuilder().expireAfterAccess(IDLE_SECONDS_MAX, TimeUnit.SECONDS).build();
+    private final Cache<GroupStatus, Pages> pages = CacheBuilder.newBuilder()
+            .expireAfterAccess(IDLE_SECONDS_MAX, TimeUnit.SECONDS)
+            .build();
 
     private final HttpFrontEnd http;
 
@@ -55,19 +55,16 @@ public final class ApplicationPages implements AutoCloseable {
      * @throws IOException if it cannot listen there
      */
     public ApplicationPages(
-            String address,
-            Optional<SSLContext> tls,
-            Guard guard,
-            GroupStatuses statuses,
-            ApplicationPort port)
+            String address, Optional<SSLContext> tls, Guard guard, GroupStatuses statuses, ApplicationPort port)
             throws IOException {
         this.statuses = statuses;
         this.port = port;
         this.guard = guard;
         this.http = new HttpFrontEnd(address, tls, this::answer);
         String scheme = tls.isPresent() ? "https://" : "http://";
-        statuses.setPages(group ->
-                statuses.of(group).map(status -> scheme + location(group, status)).orElse(""));
+        statuses.setPages(group -> statuses.of(group)
+                .map(status -> scheme + location(group, status))
+                .orElse(""));
     }
 
     /** The address at which it listens, {@code host:port}. */
@@ -76,8 +73,7 @@ public final class ApplicationPages implements AutoCloseable {
     }
 
     private String location(int group, GroupStatus status) {
-        return ShownReplica.advertised(address(), status)
-                + (statuses.hasManyGroups() ? "/groups/" + group + "/" : "");
+        return ShownReplica.advertised(address(), status) + (statuses.hasManyGroups() ? "/groups/" + group + "/" : "");
     }
 
     private Reply answer(Request request) {
@@ -103,19 +99,13 @@ public final class ApplicationPages implements AutoCloseable {
     }
 
     private Pages pagesOf(int group, GroupStatus status) {
-        return pages.asMap()
-                .computeIfAbsent(
-                        status, any -> new Pages(new ShownReplica(group, status, port), guard));
+        return pages.asMap().computeIfAbsent(status, any -> new Pages(new ShownReplica(group, status, port), guard));
     }
 
     private Reply index(Request request) {
         return guard.refusal(request.caller(), Role.MONITOR, request.path())
                 .map(Reply::refusal)
-                .orElseGet(() ->
-                        new Reply(
-                                200,
-                                "text/html; charset=utf-8",
-                                Bytes.utf8(INDEX.formatted(links()))));
+                .orElseGet(() -> new Reply(200, "text/html; charset=utf-8", Bytes.utf8(INDEX.formatted(links()))));
     }
 
     private String links() {

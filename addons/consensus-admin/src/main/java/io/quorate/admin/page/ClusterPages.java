@@ -29,9 +29,8 @@ final class ClusterPages {
     }
 
     /**
-     * The cluster's current health verdict, the status of each member, and advice for the operator.
-     * Times in texts are written as placeholders, {@code {milliseconds since 1970}}, since only the
-     * viewer knows its local time zone.
+     * The cluster's current health verdict, the status of each member, and advice for the operator. Times in texts are
+     * written as placeholders, {@code {milliseconds since 1970}}, since only the viewer knows its local time zone.
      *
      * @param isOperator whether the viewer may see the configs of nodes
      */
@@ -40,14 +39,12 @@ final class ClusterPages {
         List<StatusReply> replies = new ArrayList<>();
         Map<Integer, String> problems = new HashMap<>();
         Map<Integer, String> pages = new HashMap<>();
-        watch.poll()
-                .forEach((id, node) -> {
-                    pages.put(id, node.page());
-                    node.reply().ifPresent(replies::add);
-                    node.problem().ifPresent(problem -> problems.put(id, problem));
-                });
-        ClusterVerdict verdict =
-                losses.withFirstLossTimes(ClusterVerdict.of(replies, Instant.now()));
+        watch.poll().forEach((id, node) -> {
+            pages.put(id, node.page());
+            node.reply().ifPresent(replies::add);
+            node.problem().ifPresent(problem -> problems.put(id, problem));
+        });
+        ClusterVerdict verdict = losses.withFirstLossTimes(ClusterVerdict.of(replies, Instant.now()));
         OperatorCommands commands = self.commands(replies, isOperator);
         return new Json()
                 .put("asked", own.getNode())
@@ -55,7 +52,9 @@ final class ClusterPages {
                 .put("verdict", VerdictJson.of(verdict, at -> "{" + at.toEpochMilli() + "}"))
                 .put("members", VerdictJson.members(verdict))
                 .put("nodes", nodes(own, replies, problems, pages))
-                .put("backups", BackupSummary.of(replies).map(ClusterPages::backups).orElse(null))
+                .put(
+                        "backups",
+                        BackupSummary.of(replies).map(ClusterPages::backups).orElse(null))
                 .put("advice", new Advice(verdict, replies, problems, commands).all())
                 .put("commands", commands.all(verdict));
     }
@@ -65,30 +64,20 @@ final class ClusterPages {
     }
 
     private List<Json> nodes(
-            StatusReply own,
-            List<StatusReply> replies,
-            Map<Integer, String> problems,
-            Map<Integer, String> pages) {
+            StatusReply own, List<StatusReply> replies, Map<Integer, String> problems, Map<Integer, String> pages) {
         List<Json> nodes = new ArrayList<>();
         if (own.getMembersList().stream().noneMatch(one -> one.getNode() == own.getNode())) {
             nodes.add(StatusJson.of(self.endpoint(), own));
         }
         for (MemberStatus member : own.getMembersList()) {
             // The replicas of an application have no address for clients.
-            String address =
-                    GroupStatus.isOfApplication(own)
-                            ? member.getAddress()
-                            : member.getClientAddress();
-            Optional<StatusReply> reply =
-                    replies.stream().filter(one -> one.getNode() == member.getNode()).findFirst();
-            nodes.add(
-                    reply.map(status -> StatusJson.of(address, status))
-                            .orElseGet(() ->
-                                    silent(
-                                                    member.getNode(),
-                                                    address,
-                                                    problems.get(member.getNode()))
-                                            .put("page", pages.get(member.getNode()))));
+            String address = GroupStatus.isOfApplication(own) ? member.getAddress() : member.getClientAddress();
+            Optional<StatusReply> reply = replies.stream()
+                    .filter(one -> one.getNode() == member.getNode())
+                    .findFirst();
+            nodes.add(reply.map(status -> StatusJson.of(address, status))
+                    .orElseGet(() -> silent(member.getNode(), address, problems.get(member.getNode()))
+                            .put("page", pages.get(member.getNode()))));
         }
         return nodes;
     }
@@ -97,19 +86,14 @@ final class ClusterPages {
         return new Json()
                 .put("node", node)
                 .put("endpoint", address)
-                .put(
-                        "error",
-                        address.isEmpty()
-                                ? "has no client_address, and cannot be polled"
-                                : "does not answer")
+                .put("error", address.isEmpty() ? "has no client_address, and cannot be polled" : "does not answer")
                 .put("problem", problem);
     }
 
     /**
      * The samples and events of all nodes from the last few minutes.
      *
-     * @param number the sequence number of the last entry that the viewer already has; only later
-     *     entries are returned
+     * @param number the sequence number of the last entry that the viewer already has; only later entries are returned
      */
     Json past(long number) {
         Map<Integer, WatchedNode> seen = watch.poll();

@@ -11,14 +11,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * The cluster as this node sees it, for its HTTP pages. It requests each member's status only while
- * someone views those pages, and at most about once a second however many viewers there are.
+ * The cluster as this node sees it, for its HTTP pages. It requests each member's status only while someone views those
+ * pages, and at most about once a second however many viewers there are.
  */
 final class ClusterWatch {
 
-    /**
-     * The members' cached statuses are dropped once nobody has viewed the cluster for this long.
-     */
+    /** The members' cached statuses are dropped once nobody has viewed the cluster for this long. */
     private static final Duration IDLE_MAX = Duration.ofSeconds(30);
 
     private final ShownNode self;
@@ -43,15 +41,11 @@ final class ClusterWatch {
                 checkIdleLater();
             }
             wasViewed = true;
-            seen.put(
-                    own.getNode(),
-                    nodes.computeIfAbsent(own.getNode(), node -> watched(this::ownStatus)));
+            seen.put(own.getNode(), nodes.computeIfAbsent(own.getNode(), node -> watched(this::ownStatus)));
             for (MemberStatus member : own.getMembersList()) {
                 seen.put(
                         member.getNode(),
-                        nodes.computeIfAbsent(
-                                member.getNode(),
-                                node -> watched(request -> statusOf(node, request))));
+                        nodes.computeIfAbsent(member.getNode(), node -> watched(request -> statusOf(node, request))));
             }
             nodes.keySet().retainAll(seen.keySet());
         }
@@ -59,10 +53,7 @@ final class ClusterWatch {
         return seen;
     }
 
-    /**
-     * The sequence number of the newest metrics sample or event that this node has collected from
-     * any member.
-     */
+    /** The sequence number of the newest metrics sample or event that this node has collected from any member. */
     long last() {
         return numbers.get();
     }
@@ -72,16 +63,13 @@ final class ClusterWatch {
     }
 
     private CompletableFuture<StatusReply> ownStatus(StatusRequest request) {
-        return CompletableFuture.completedFuture(
-                self.status().toBuilder()
-                        .setPast(self.history().after(request.getPastAfterMillis()))
-                        .build());
+        return CompletableFuture.completedFuture(self.status().toBuilder()
+                .setPast(self.history().after(request.getPastAfterMillis()))
+                .build());
     }
 
     private CompletableFuture<StatusReply> statusOf(int node, StatusRequest request) {
-        return self.statusOf(node, request)
-                .thenApply(StoppedNodes::withoutRole)
-                .toCompletableFuture();
+        return self.statusOf(node, request).thenApply(StoppedNodes::withoutRole).toCompletableFuture();
     }
 
     private void checkIdleLater() {

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens for HTTP, and hands the requests to a function. It sets none of the JDK's properties for
- * HTTP servers, since they would also apply to an application's own servers.
+ * Listens for HTTP, and hands the requests to a function. It sets none of the JDK's properties for HTTP servers, since
+ * they would also apply to an application's own servers.
  */
 public final class HttpFrontEnd implements AutoCloseable {
 
@@ -55,33 +55,21 @@ public final class HttpFrontEnd implements AutoCloseable {
      * @param pages answers a request; it may block for a few seconds
      * @throws IOException if it cannot listen there
      */
-    public HttpFrontEnd(String address, Optional<SSLContext> tls, Function<Request, Reply> pages)
-            throws IOException {
+    public HttpFrontEnd(String address, Optional<SSLContext> tls, Function<Request, Reply> pages) throws IOException {
         this(address, tls, pages, EXCHANGE_MAX);
     }
 
-    HttpFrontEnd(
-            String address,
-            Optional<SSLContext> tls,
-            Function<Request, Reply> pages,
-            Duration exchangeMax)
+    HttpFrontEnd(String address, Optional<SSLContext> tls, Function<Request, Reply> pages, Duration exchangeMax)
             throws IOException {
         HostPort listen =
-                HostPort.findLenient(address)
-                        .orElseThrow(() -> new IOException("the address is not host:port"));
+                HostPort.findLenient(address).orElseThrow(() -> new IOException("the address is not host:port"));
         this.host = listen.host();
         this.pages = pages;
         server = listen(new InetSocketAddress(InetAddress.getByName(host), listen.port()), tls);
         String name = "http-" + server.getAddress().getPort();
         timer = threads.newTimer(name);
-        exchanges =
-                new ThreadPoolExecutor(
-                        THREADS,
-                        THREADS,
-                        30,
-                        TimeUnit.SECONDS,
-                        new ArrayBlockingQueue<>(WAITING_MAX),
-                        threads.factory(name));
+        exchanges = new ThreadPoolExecutor(
+                THREADS, THREADS, 30, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), threads.factory(name));
         exchanges.allowCoreThreadTimeOut(true);
         server.setExecutor(exchange -> exchanges.execute(() -> runWithin(exchangeMax, exchange)));
         server.createContext("/", this::handle);
@@ -90,19 +78,17 @@ public final class HttpFrontEnd implements AutoCloseable {
     }
 
     /**
-     * Interrupts an exchange that takes too long, which closes its connection. A client that sends
-     * or receives byte by byte must not hold a thread.
+     * Interrupts an exchange that takes too long, which closes its connection. A client that sends or receives byte by
+     * byte must not hold a thread.
      */
     private void runWithin(Duration limit, Runnable exchange) {
         FutureTask<Boolean> running = new FutureTask<>(exchange, true);
-        Future<?> timeout =
-                timer.schedule(() -> running.cancel(true), limit.toNanos(), TimeUnit.NANOSECONDS);
+        Future<?> timeout = timer.schedule(() -> running.cancel(true), limit.toNanos(), TimeUnit.NANOSECONDS);
         running.run();
         timeout.cancel(false);
     }
 
-    private static HttpServer listen(InetSocketAddress address, Optional<SSLContext> tls)
-            throws IOException {
+    private static HttpServer listen(InetSocketAddress address, Optional<SSLContext> tls) throws IOException {
         if (tls.isEmpty()) {
             return HttpServer.create(address, 0);
         }
@@ -150,9 +136,7 @@ public final class HttpFrontEnd implements AutoCloseable {
         reply.headers().forEach(exchange.getResponseHeaders()::set);
         exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
         exchange.getResponseHeaders()
-                .set(
-                        "Content-Security-Policy",
-                        "default-src 'self'; img-src data:; frame-ancestors 'none'");
+                .set("Content-Security-Policy", "default-src 'self'; img-src data:; frame-ancestors 'none'");
         boolean head = exchange.getRequestMethod().equalsIgnoreCase("HEAD");
         exchange.sendResponseHeaders(reply.status(), head || body.length == 0 ? -1 : body.length);
         if (!head && body.length > 0) {

@@ -13,10 +13,7 @@ final class HttpToken {
 
     private HttpToken() {}
 
-    /**
-     * The token in an {@code Authorization} header. A malformed header yields a token that matches
-     * no user.
-     */
+    /** The token in an {@code Authorization} header. A malformed header yields a token that matches no user. */
     static Optional<String> in(@Nullable String authorization) {
         if (authorization == null) {
             return Optional.empty();
@@ -35,8 +32,8 @@ final class HttpToken {
     }
 
     /**
-     * The password of HTTP Basic credentials, which is the token. The name before the colon is
-     * ignored, since the token contains the user's name.
+     * The password of HTTP Basic credentials, which is the token. The name before the colon is ignored, since the token
+     * contains the user's name.
      */
     private static String password(String encoded) {
         try {

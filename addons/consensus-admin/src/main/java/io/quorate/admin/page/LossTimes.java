@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Prevents the displayed time of a node's loss from varying. Each poll computes a slightly
- * different time, since the responses have different ages, so the first time is kept. Thread-safe.
+ * Prevents the displayed time of a node's loss from varying. Each poll computes a slightly different time, since the
+ * responses have different ages, so the first time is kept. Thread-safe.
  */
 final class LossTimes {
 
@@ -18,8 +18,8 @@ final class LossTimes {
     private final Map<Integer, Instant> known = new HashMap<>();
 
     /**
-     * A copy of {@code verdict} in which the time at which each node was lost is the one first
-     * computed for that loss, so that it does not vary from poll to poll.
+     * A copy of {@code verdict} in which the time at which each node was lost is the one first computed for that loss,
+     * so that it does not vary from poll to poll.
      */
     synchronized ClusterVerdict withFirstLossTimes(ClusterVerdict verdict) {
         return new ClusterVerdict(

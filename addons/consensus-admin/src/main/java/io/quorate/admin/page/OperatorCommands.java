@@ -22,18 +22,14 @@ import java.util.function.IntFunction;
  * @param afterLostQuorum the command for a cluster that has lost its quorum for good
  */
 public record OperatorCommands(
-        String program,
-        String access,
-        IntFunction<Optional<String>> start,
-        String afterLostQuorum) {
+        String program, String access, IntFunction<Optional<String>> start, String afterLostQuorum) {
 
     /** The name of the command. */
     public static final String NAME = "quorate";
 
     /** Commands for nodes that are started in an unknown way. */
     public static OperatorCommands withAccess(String program, String access) {
-        return new OperatorCommands(
-                program, access, node -> Optional.empty(), program + " cluster salvage --help");
+        return new OperatorCommands(program, access, node -> Optional.empty(), program + " cluster salvage --help");
     }
 
     /**
@@ -88,10 +84,7 @@ public record OperatorCommands(
                     .filter(node -> node != verdict.leader())
                     .findFirst()
                     .ifPresent(node ->
-                            all.add(
-                                    line(
-                                            "Let node " + node + " lead:",
-                                            of("cluster transfer-leader " + node))));
+                            all.add(line("Let node " + node + " lead:", of("cluster transfer-leader " + node))));
             all.add(line("Save all data:", of("cluster backup quorate.backup")));
             all.add(line("See who votes, and at which addresses:", of("cluster members")));
         }

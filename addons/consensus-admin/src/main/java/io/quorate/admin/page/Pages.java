@@ -17,18 +17,17 @@ import java.util.function.Function;
 public final class Pages {
 
     /** The scripts of the cluster page. */
-    private static final List<String> SCRIPTS =
-            List.of(
-                    "cluster.js",
-                    "dom.js",
-                    "events.js",
-                    "history.js",
-                    "namespaces.js",
-                    "own.js",
-                    "page.js",
-                    "plot.js",
-                    "top.js",
-                    "words.js");
+    private static final List<String> SCRIPTS = List.of(
+            "cluster.js",
+            "dom.js",
+            "events.js",
+            "history.js",
+            "namespaces.js",
+            "own.js",
+            "page.js",
+            "plot.js",
+            "top.js",
+            "words.js");
 
     private final ClusterPages cluster;
     private final ShownNode view;
@@ -41,8 +40,7 @@ public final class Pages {
      * @param reads the role that may read it, if the node has users; absent if everybody may
      * @param changes the role that may change it; absent if it cannot be changed
      */
-    private record Page(
-            Optional<Role> reads, Optional<Role> changes, Function<Request, Reply> answer) {}
+    private record Page(Optional<Role> reads, Optional<Role> changes, Function<Request, Reply> answer) {}
 
     /** Creates the pages that every member has. */
     public Pages(ShownNode view, Guard guard) {
@@ -106,20 +104,17 @@ public final class Pages {
         }
     }
 
-    /**
-     * The JSON of the cluster page. It includes paths on the node's machine only for a viewer with
-     * the admin role.
-     */
+    /** The JSON of the cluster page. It includes paths on the node's machine only for a viewer with the admin role. */
     private Reply cluster(Request request) {
-        boolean isOperator = guard.refusal(request.caller(), Role.ADMIN, request.path()).isEmpty();
+        boolean isOperator =
+                guard.refusal(request.caller(), Role.ADMIN, request.path()).isEmpty();
         return Reply.json(cluster.now(isOperator));
     }
 
     private Reply clusterPast(Request request) {
         return request.number("after")
                 .map(after -> Reply.json(cluster.past(after)))
-                .orElseGet(() ->
-                        Reply.text(400, "after must be a number that this page has returned"));
+                .orElseGet(() -> Reply.text(400, "after must be a number that this page has returned"));
     }
 
     private Reply history(Request request) {
@@ -132,8 +127,8 @@ public final class Pages {
     private Reply events(Request request) {
         return request.number("after")
                 .map(view.history()::eventsAfter)
-                .map(events ->
-                        new Json().put("events", events.stream().map(PastJson::event).toList()))
+                .map(events -> new Json()
+                        .put("events", events.stream().map(PastJson::event).toList()))
                 .map(Reply::json)
                 .orElseGet(() -> Reply.text(400, "after must be the number of an event"));
     }

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param host the {@code Host} header
  * @param caller the client
  */
-public record Request(
-        String method, String path, @Nullable String query, String host, Caller caller) {
+public record Request(String method, String path, @Nullable String query, String host, Caller caller) {
 
     /** Whether the request only reads. */
     boolean reads() {

@@ -31,8 +31,8 @@ public interface ShownNode {
     default void awaitElection() {}
 
     /**
-     * Why the node is not ready for reads, as a phrase that follows "the node"; empty if it is
-     * ready. It may not complete while the node is catching up.
+     * Why the node is not ready for reads, as a phrase that follows "the node"; empty if it is ready. It may not
+     * complete while the node is catching up.
      */
     CompletionStage<Optional<String>> readProblem();
 

@@ -36,7 +36,8 @@ record ShownReplica(int group, GroupStatus source, ApplicationPort port) impleme
     /** The address at which other machines reach a port of the replica's node. */
     static String advertised(String listening, GroupStatus source) {
         EngineStatus status = source.replica().engine().status();
-        return AdvertisedAddress.of(listening, status.node(), status.membership().members());
+        return AdvertisedAddress.of(
+                listening, status.node(), status.membership().members());
     }
 
     @Override
@@ -53,9 +54,8 @@ record ShownReplica(int group, GroupStatus source, ApplicationPort port) impleme
     }
 
     private static TimeoutException silence() {
-        return new TimeoutException(
-                "it has sent no status within %s s; it does so only if its admin port is open."
-                        .formatted(POLL_TIMEOUT.toSeconds()));
+        return new TimeoutException("it has sent no status within %s s; it does so only if its admin port is open."
+                .formatted(POLL_TIMEOUT.toSeconds()));
     }
 
     @Override

@@ -19,8 +19,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the last status of one member, and its recent samples and events. The member is polled
- * again only when the cached status is old.
+ * Caches the last status of one member, and its recent samples and events. The member is polled again only when the
+ * cached status is old.
  */
 final class WatchedNode {
 
@@ -28,15 +28,12 @@ final class WatchedNode {
     private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     /**
-     * If an unresponsive member has not been polled for this long, it is assumed to be back, so
-     * {@link #refresh} waits for its next response again.
+     * If an unresponsive member has not been polled for this long, it is assumed to be back, so {@link #refresh} waits
+     * for its next response again.
      */
     private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /**
-     * The member's timestamps are corrected only if its clock differs from this node's by at least
-     * this much.
-     */
+    /** The member's timestamps are corrected only if its clock differs from this node's by at least this much. */
     private static final long CLOCKS_DIFFER_MILLIS = 500;
 
     /** A sample or event, with its sequence number in the order of arrival at this node. */
@@ -45,10 +42,8 @@ final class WatchedNode {
     private final Function<StatusRequest, CompletableFuture<StatusReply>> request;
     private final LongSupplier numbers;
     private final LongSupplier nanoTime;
-    private final Queue<Numbered<PastSecond>> seconds =
-            EvictingQueue.create(RecentHistory.SECONDS_MAX);
-    private final Queue<Numbered<PastEvent>> events =
-            EvictingQueue.create(RecentHistory.EVENTS_MAX);
+    private final Queue<Numbered<PastSecond>> seconds = EvictingQueue.create(RecentHistory.SECONDS_MAX);
+    private final Queue<Numbered<PastEvent>> events = EvictingQueue.create(RecentHistory.EVENTS_MAX);
     private CompletableFuture<Void> poll = CompletableFuture.completedFuture(null);
     private long polledNanos;
     private long receivedUntilMillis;
@@ -74,23 +69,23 @@ final class WatchedNode {
     /**
      * Polls the member if the cached status is old.
      *
-     * @return completes when the poll ends; at once if the last poll failed, so that viewers do not
-     *     keep waiting for a member that is down
+     * @return completes when the poll ends; at once if the last poll failed, so that viewers do not keep waiting for a
+     *     member that is down
      */
     synchronized CompletableFuture<Void> refresh() {
         long now = nanoTime.getAsLong();
         if (poll.isDone() && now - polledNanos >= FRESH_NANOS) {
             responsive |= now - polledNanos >= SILENT_NANOS;
             polledNanos = now;
-            StatusRequest next =
-                    StatusRequest.newBuilder().setPastAfterMillis(receivedUntilMillis).build();
+            StatusRequest next = StatusRequest.newBuilder()
+                    .setPastAfterMillis(receivedUntilMillis)
+                    .build();
             poll = request.apply(next).handle(this::onResponse);
         }
         return responsive ? poll : CompletableFuture.completedFuture(null);
     }
 
-    private synchronized @Nullable Void onResponse(
-            @Nullable StatusReply status, @Nullable Throwable error) {
+    private synchronized @Nullable Void onResponse(@Nullable StatusReply status, @Nullable Throwable error) {
         responsive = error == null;
         failure = error;
         reply = status;
@@ -105,10 +100,14 @@ final class WatchedNode {
         long ahead = past.getNowMillis() - System.currentTimeMillis();
         long shift = Math.abs(ahead) < CLOCKS_DIFFER_MILLIS ? 0 : ahead;
         for (PastSecond second : past.getSecondsList()) {
-            add(seconds, second.toBuilder().setAtMillis(second.getAtMillis() - shift).build());
+            add(
+                    seconds,
+                    second.toBuilder().setAtMillis(second.getAtMillis() - shift).build());
         }
         for (PastEvent event : past.getEventsList()) {
-            add(events, event.toBuilder().setAtMillis(event.getAtMillis() - shift).build());
+            add(
+                    events,
+                    event.toBuilder().setAtMillis(event.getAtMillis() - shift).build());
         }
         receivedUntilMillis = past.getNowMillis();
     }
@@ -145,6 +144,9 @@ final class WatchedNode {
     }
 
     private static <T> List<T> after(Queue<Numbered<T>> entries, long number) {
-        return entries.stream().filter(one -> one.number() > number).map(Numbered::entry).toList();
+        return entries.stream()
+                .filter(one -> one.number() > number)
+                .map(Numbered::entry)
+                .toList();
     }
 }

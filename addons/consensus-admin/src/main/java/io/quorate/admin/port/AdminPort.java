@@ -8,12 +8,12 @@ import io.quorate.admin.status.NodeFacts;
 import io.quorate.admin.wire.CallFailure;
 import io.quorate.admin.wire.ErrorCode;
 import io.quorate.admin.wire.Recipient;
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
+import io.quorate.runtime.group.Group;
+import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.support.OpenParts;
 import io.quorate.support.ThreadSet;
-import io.quorate.runtime.group.Group;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -49,22 +49,19 @@ final class AdminPort implements AdminPortProvider.Port {
         PortConnections connections = new PortConnections(PortConnections.CONNECTIONS_MAX, 0);
         PortMethods methods = new PortMethods(credentials.guard(), this::service, connections);
         Executor calls = startCallThreads();
-        parts.add(
-                new PortServer(
-                        settings.port(),
-                        credentials.sslContext(),
-                        connections,
-                        CALLS_PER_CONNECTION_MAX,
-                        (server, network) ->
-                                server.executor(calls)
-                                        .fallbackHandlerRegistry(methods)
-                                        .maxInboundMessageSize(REQUEST_BYTES_MAX)));
+        parts.add(new PortServer(
+                settings.port(),
+                credentials.sslContext(),
+                connections,
+                CALLS_PER_CONNECTION_MAX,
+                (server, network) -> server.executor(calls)
+                        .fallbackHandlerRegistry(methods)
+                        .maxInboundMessageSize(REQUEST_BYTES_MAX)));
     }
 
     private Executor startCallThreads() {
         ThreadSet threads = new ThreadSet();
-        ExecutorService calls =
-                Executors.newFixedThreadPool(CALL_THREADS, threads.factory("admin-calls"));
+        ExecutorService calls = Executors.newFixedThreadPool(CALL_THREADS, threads.factory("admin-calls"));
         parts.add(() -> {
             calls.shutdown();
             threads.awaitExit(PortServer.CLOSE_TIMEOUT);
@@ -73,12 +70,9 @@ final class AdminPort implements AdminPortProvider.Port {
     }
 
     private ApplicationService service() {
-        return service.orElseThrow(() ->
-                new CallFailure(
-                        ErrorCode.UNAVAILABLE,
-                        "node "
-                                + plan.self()
-                                + " is starting: it reads its data, or fetches it from a peer"));
+        return service.orElseThrow(() -> new CallFailure(
+                ErrorCode.UNAVAILABLE,
+                "node " + plan.self() + " is starting: it reads its data, or fetches it from a peer"));
     }
 
     @Override
@@ -102,13 +96,10 @@ final class AdminPort implements AdminPortProvider.Port {
         service = Optional.of(started);
     }
 
-    private ApplicationPages pages(
-            String address, GroupStatuses statuses, ApplicationService calls) {
-        ApplicationPort.Peers peers =
-                (group, node, request) ->
-                        CompletableFuture.completedStage(
-                                        new Recipient(OptionalInt.of(group), Optional.of(node)))
-                                .thenCompose(to -> calls.status(to, request, PAGE_TIMEOUT));
+    private ApplicationPages pages(String address, GroupStatuses statuses, ApplicationService calls) {
+        ApplicationPort.Peers peers = (group, node, request) -> CompletableFuture.completedStage(
+                        new Recipient(OptionalInt.of(group), Optional.of(node)))
+                .thenCompose(to -> calls.status(to, request, PAGE_TIMEOUT));
         try {
             return new ApplicationPages(
                     address,

@@ -1,10 +1,10 @@
 package io.quorate.admin.port;
 
 import io.quorate.admin.access.AdminAccess;
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.runtime.replica.AdminPortProvider;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -18,30 +18,26 @@ final class AdminSettings {
 
     private static final String AUTO = "auto";
 
-    static final List<Setting> ALL =
-            Stream.concat(
-                            PortSettings.SHARED.stream(),
-                            Stream.of(
-                                    Setting.choice(
-                                            ADMIN,
-                                            "From where the group may be administered: nowhere, this machine, or everywhere. auto is open with users, and local without.",
-                                            AUTO,
-                                            AdminAccess.CLOSED.word(),
-                                            AdminAccess.LOCAL.word(),
-                                            AdminAccess.OPEN.word()),
-                                    Setting.bool(
-                                            PortSettings.INSECURE,
-                                            false,
-                                            "Allows listening beyond this machine without TLS or without authentication, and admin = open without users."),
-                                    Setting.text(
-                                            HTTP_LISTEN,
-                                            "",
-                                            "The address of the cluster page, as host:port; if empty, there is none."),
-                                    Setting.bool(
-                                            HTTP_TLS,
-                                            false,
-                                            "Serves the page over HTTPS, with the port's certificate.")))
-                    .toList();
+    static final List<Setting> ALL = Stream.concat(
+                    PortSettings.SHARED.stream(),
+                    Stream.of(
+                            Setting.choice(
+                                    ADMIN,
+                                    "From where the group may be administered: nowhere, this machine, or everywhere. auto is open with users, and local without.",
+                                    AUTO,
+                                    AdminAccess.CLOSED.word(),
+                                    AdminAccess.LOCAL.word(),
+                                    AdminAccess.OPEN.word()),
+                            Setting.bool(
+                                    PortSettings.INSECURE,
+                                    false,
+                                    "Allows listening beyond this machine without TLS or without authentication, and admin = open without users."),
+                            Setting.text(
+                                    HTTP_LISTEN,
+                                    "",
+                                    "The address of the cluster page, as host:port; if empty, there is none."),
+                            Setting.bool(HTTP_TLS, false, "Serves the page over HTTPS, with the port's certificate.")))
+            .toList();
 
     private final PortSettings port;
     private final Settings values;
@@ -61,20 +57,15 @@ final class AdminSettings {
         pageAddress()
                 .flatMap(page -> port.listenProblem(HTTP_LISTEN, page, isPageSecure(), HTTP_TLS))
                 .ifPresent(problems::add);
-        if (isPageSecure()
-                && !port.isGiven(PortSettings.USERS)
-                && port.isExposed(values.text(HTTP_LISTEN))) {
-            problems.add(
-                    new SettingProblem(
-                            HTTP_LISTEN,
-                            "'%s' shows the page to everybody who reaches it; name users, or set insecure = true if that is meant"
-                                    .formatted(values.text(HTTP_LISTEN))));
+        if (isPageSecure() && !port.isGiven(PortSettings.USERS) && port.isExposed(values.text(HTTP_LISTEN))) {
+            problems.add(new SettingProblem(
+                    HTTP_LISTEN,
+                    "'%s' shows the page to everybody who reaches it; name users, or set insecure = true if that is meant"
+                            .formatted(values.text(HTTP_LISTEN))));
         }
         port.require(problems, HTTP_TLS, isPageSecure(), PortSettings.TLS_CERTIFICATE);
         port.require(problems, HTTP_TLS, isPageSecure(), HTTP_LISTEN);
-        if (access() == AdminAccess.OPEN
-                && !port.isGiven(PortSettings.USERS)
-                && !port.isInsecure()) {
+        if (access() == AdminAccess.OPEN && !port.isGiven(PortSettings.USERS) && !port.isInsecure()) {
             problems.add(
                     new SettingProblem(
                             ADMIN,

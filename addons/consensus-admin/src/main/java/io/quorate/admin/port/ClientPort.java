@@ -6,15 +6,15 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.status.AdvertisedAddress;
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.TlsStatus;
-import io.quorate.support.session.CallerFailure;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.caller.Decoding;
 import io.quorate.runtime.group.Group;
+import io.quorate.runtime.replica.AdminPortProvider;
+import io.quorate.support.OpenParts;
+import io.quorate.support.session.CallerFailure;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The open client port of a replica or of a node with many groups. It shares no thread, connection
- * or memory with the admin port.
+ * The open client port of a replica or of a node with many groups. It shares no thread, connection or memory with the
+ * admin port.
  */
 final class ClientPort implements AdminPortProvider.Port {
 
@@ -46,19 +46,13 @@ final class ClientPort implements AdminPortProvider.Port {
     ClientPort(ClientPortSettings settings, OpenParts parts) {
         this.settings = settings;
         this.parts = parts;
-        this.replicas =
-                group -> {
-                    throw unavailable("is starting: it reads its data, or fetches it from a peer");
-                };
+        this.replicas = group -> {
+            throw unavailable("is starting: it reads its data, or fetches it from a peer");
+        };
         this.credentials = parts.add(new PortCredentials(settings.port(), AdminAccess.CLOSED));
         this.connections = new PortConnections(settings.connectionsMax(), SPARE_CONNECTIONS);
-        parts.add(
-                new PortServer(
-                        settings.port(),
-                        credentials.sslContext(),
-                        connections,
-                        CALLS_PER_CONNECTION_MAX,
-                        this::addMethods));
+        parts.add(new PortServer(
+                settings.port(), credentials.sslContext(), connections, CALLS_PER_CONNECTION_MAX, this::addMethods));
     }
 
     private void addMethods(NettyServerBuilder server, EventLoopGroup network) {
@@ -67,22 +61,14 @@ final class ClientPort implements AdminPortProvider.Port {
         long period = DecodingThreads.PERIOD.toNanos();
         network.scheduleWithFixedDelay(decoding::watch, period, period, TimeUnit.NANOSECONDS);
         PortMemory memory =
-                new PortMemory(
-                        settings.bufferedBytesMax(),
-                        connection -> loop.execute(() -> evict(connection)));
-        GroupCalls calls =
-                new GroupCalls(
-                        (group, user) ->
-                                CallerService.of(
-                                        replicas.apply(group), decoding.of(user), random::nextLong),
-                        settings.resultBytesMax());
+                new PortMemory(settings.bufferedBytesMax(), connection -> loop.execute(() -> evict(connection)));
+        GroupCalls calls = new GroupCalls(
+                (group, user) -> CallerService.of(replicas.apply(group), decoding.of(user), random::nextLong),
+                settings.resultBytesMax());
         ServedCall.Port port = new ServedCall.Port(calls, credentials.guard(), log, memory, loop);
         GroupMethods methods = new GroupMethods(port, connections, settings.feedsMax());
         network.scheduleWithFixedDelay(
-                methods::sendHeartbeats,
-                ServedFeed.HEARTBEAT_SECONDS,
-                ServedFeed.HEARTBEAT_SECONDS,
-                TimeUnit.SECONDS);
+                methods::sendHeartbeats, ServedFeed.HEARTBEAT_SECONDS, ServedFeed.HEARTBEAT_SECONDS, TimeUnit.SECONDS);
         server.directExecutor()
                 .fallbackHandlerRegistry(methods)
                 .addTransportFilter(memory)
@@ -111,25 +97,21 @@ final class ClientPort implements AdminPortProvider.Port {
     @Override
     public void serve(Replica replica) {
         onOpened(replica);
-        replicas =
-                group -> {
-                    if (group.orElse(0) != 0) {
-                        throw GroupCalls.invalid(
-                                "this replica has no numbered groups: leave out the group");
-                    }
-                    return replica;
-                };
+        replicas = group -> {
+            if (group.orElse(0) != 0) {
+                throw GroupCalls.invalid("this replica has no numbered groups: leave out the group");
+            }
+            return replica;
+        };
     }
 
     @Override
     public void serve(ReplicaNode node) {
-        replicas =
-                group -> {
-                    int number = group.orElseGet(() -> onlyGroup(node));
-                    Optional<Replica> open = node.replica(number);
-                    return open.orElseThrow(() ->
-                            unavailable("has no open group " + Integer.toUnsignedString(number)));
-                };
+        replicas = group -> {
+            int number = group.orElseGet(() -> onlyGroup(node));
+            Optional<Replica> open = node.replica(number);
+            return open.orElseThrow(() -> unavailable("has no open group " + Integer.toUnsignedString(number)));
+        };
     }
 
     private int onlyGroup(ReplicaNode node) {
@@ -144,19 +126,17 @@ final class ClientPort implements AdminPortProvider.Port {
 
     private CallerFailure unavailable(String problem) {
         return CallerFailure.refused(
-                CallerFailure.Code.UNAVAILABLE,
-                "node " + settings.port().plan().self() + " " + problem);
+                CallerFailure.Code.UNAVAILABLE, "node " + settings.port().plan().self() + " " + problem);
     }
 
     @Override
     public void onOpened(Replica replica) {
         Group.of(replica).addConcerns(() -> credentials.concerns(TlsStatus.NONE));
         CallerService.of(replica, Decoding.IN_PLACE, random::nextLong)
-                .advertise(() ->
-                        AdvertisedAddress.of(
-                                settings.advertised(),
-                                settings.port().plan().self(),
-                                replica.engine().status().membership().members()));
+                .advertise(() -> AdvertisedAddress.of(
+                        settings.advertised(),
+                        settings.port().plan().self(),
+                        replica.engine().status().membership().members()));
     }
 
     @Override

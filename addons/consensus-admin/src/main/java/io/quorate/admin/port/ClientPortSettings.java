@@ -1,10 +1,10 @@
 package io.quorate.admin.port;
 
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.HostPort;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
+import io.quorate.runtime.replica.AdminPortProvider;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,37 +22,27 @@ final class ClientPortSettings {
     /** What a request may have beside its command. */
     private static final int REQUEST_OVERHEAD_BYTES = 64 << 10;
 
-    static final List<Setting> ALL =
-            Stream.concat(
-                            PortSettings.SHARED.stream(),
-                            Stream.of(
-                                    Setting.bool(
-                                            PortSettings.INSECURE,
-                                            false,
-                                            "Allows listening beyond this machine without TLS, or without users."),
-                                    Setting.text(
-                                            ADVERTISE,
-                                            "",
-                                            "The address at which clients reach the port, as host:port; if empty, the one at which it listens, with the host of the member's address in place of 0.0.0.0."),
-                                    Setting.number(
-                                            CONNECTIONS_MAX,
-                                            1_000,
-                                            1,
-                                            100_000,
-                                            "The most connections whose calls are served."),
-                                    Setting.number(
-                                            FEEDS_MAX,
-                                            256,
-                                            0,
-                                            10_000,
-                                            "The most feeds that clients follow at a time."),
-                                    Setting.size(
-                                            BUFFERED_BYTES_MAX,
-                                            0,
-                                            0,
-                                            2L << 30,
-                                            "The requests and replies in memory above which calls are refused; if 0, an eighth of the heap, and at most 64MiB. At twice as much, connections are closed. A result may have half as much.")))
-                    .toList();
+    static final List<Setting> ALL = Stream.concat(
+                    PortSettings.SHARED.stream(),
+                    Stream.of(
+                            Setting.bool(
+                                    PortSettings.INSECURE,
+                                    false,
+                                    "Allows listening beyond this machine without TLS, or without users."),
+                            Setting.text(
+                                    ADVERTISE,
+                                    "",
+                                    "The address at which clients reach the port, as host:port; if empty, the one at which it listens, with the host of the member's address in place of 0.0.0.0."),
+                            Setting.number(
+                                    CONNECTIONS_MAX, 1_000, 1, 100_000, "The most connections whose calls are served."),
+                            Setting.number(FEEDS_MAX, 256, 0, 10_000, "The most feeds that clients follow at a time."),
+                            Setting.size(
+                                    BUFFERED_BYTES_MAX,
+                                    0,
+                                    0,
+                                    2L << 30,
+                                    "The requests and replies in memory above which calls are refused; if 0, an eighth of the heap, and at most 64MiB. At twice as much, connections are closed. A result may have half as much.")))
+            .toList();
 
     private final PortSettings port;
     private final Settings values;
@@ -72,19 +62,17 @@ final class ClientPortSettings {
         String given = values.text(ADVERTISE);
         if (!given.isEmpty()
                 && (given.length() > ADDRESS_LENGTH_MAX
-                        || HostPort.findLenient(given).filter(at -> at.port() > 0).isEmpty())) {
-            problems.add(
-                    new SettingProblem(
-                            ADVERTISE,
-                            "must be host:port, such as host1:7300, not '" + given + "'"));
+                        || HostPort.findLenient(given)
+                                .filter(at -> at.port() > 0)
+                                .isEmpty())) {
+            problems.add(new SettingProblem(ADVERTISE, "must be host:port, such as host1:7300, not '" + given + "'"));
         }
         if (bufferedBytesMax() < 2L * port.plan().commandBytesMax()) {
-            problems.add(
-                    new SettingProblem(
-                            BUFFERED_BYTES_MAX,
-                            "must be at least twice the size limit of a command, which is "
-                                    + port.plan().commandBytesMax()
-                                    + " bytes"));
+            problems.add(new SettingProblem(
+                    BUFFERED_BYTES_MAX,
+                    "must be at least twice the size limit of a command, which is "
+                            + port.plan().commandBytesMax()
+                            + " bytes"));
         }
         return problems;
     }

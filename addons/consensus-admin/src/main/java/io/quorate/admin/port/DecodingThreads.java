@@ -1,11 +1,11 @@
 package io.quorate.admin.port;
 
 import com.sun.management.ThreadMXBean;
-import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
+import io.quorate.runtime.caller.Decoding;
+import io.quorate.support.Burst;
 import io.quorate.support.QueuedOnce;
 import io.quorate.support.ThreadSet;
-import io.quorate.runtime.caller.Decoding;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -25,13 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs an application's codecs on the bytes of callers, on threads that nothing else needs. Each
- * user's inputs are decoded one after the other, and users take turns. Every replica decodes an
- * accepted command again, and stops if that fails. So bytes are refused here already if they take
- * far more stack, heap or time than is usual. Thread-safe.
+ * Runs an application's codecs on the bytes of callers, on threads that nothing else needs. Each user's inputs are
+ * decoded one after the other, and users take turns. Every replica decodes an accepted command again, and stops if that
+ * fails. So bytes are refused here already if they take far more stack, heap or time than is usual. Thread-safe.
  *
- * <p>Java cannot stop a codec that loops. Its thread is interrupted and left behind, and a new one
- * goes on.
+ * <p>Java cannot stop a codec that loops. Its thread is interrupted and left behind, and a new one goes on.
  */
 final class DecodingThreads implements AutoCloseable {
 
@@ -74,12 +72,8 @@ final class DecodingThreads implements AutoCloseable {
             } catch (Throwable e) {
                 return () -> result.completeExceptionally(e);
             }
-            return refusal(
-                    new ConsensusError.Invalid(
-                            "the state machine takes "
-                                    + allocated
-                                    + " bytes of memory to decode these "
-                                    + bytes));
+            return refusal(new ConsensusError.Invalid(
+                    "the state machine takes " + allocated + " bytes of memory to decode these " + bytes));
         }
 
         Runnable refusal(ConsensusError error) {
@@ -87,9 +81,7 @@ final class DecodingThreads implements AutoCloseable {
         }
     }
 
-    /**
-     * The tasks of one user, who has at most one thread at a time. It exists while there are any.
-     */
+    /** The tasks of one user, who has at most one thread at a time. It exists while there are any. */
     private static final class Line {
         final String user;
         final Queue<Task<?>> waiting = new ArrayDeque<>();
@@ -133,9 +125,7 @@ final class DecodingThreads implements AutoCloseable {
 
     private boolean isClosed;
 
-    /**
-     * @param results completes the stages, one at a time
-     */
+    /** @param results completes the stages, one at a time */
     DecodingThreads(Executor results) {
         this.delivery = new QueuedOnce(results, this::deliver);
     }
@@ -170,8 +160,7 @@ final class DecodingThreads implements AutoCloseable {
     private synchronized void wake() {
         while (workers < Math.min(lines.size(), WORKERS_MAX) && !isClosed) {
             workers++;
-            Thread worker =
-                    threads.add(new Thread(null, this::work, "client-decoding", STACK_BYTES));
+            Thread worker = threads.add(new Thread(null, this::work, "client-decoding", STACK_BYTES));
             worker.setDaemon(true);
             worker.start();
         }
@@ -203,10 +192,8 @@ final class DecodingThreads implements AutoCloseable {
             }
             endTurn(
                     next,
-                    task.refusal(
-                            new ConsensusError.Overloaded(
-                                    "the number of inputs on which the state machine's codec hangs",
-                                    own)));
+                    task.refusal(new ConsensusError.Overloaded(
+                            "the number of inputs on which the state machine's codec hangs", own)));
         }
         return null;
     }
@@ -268,11 +255,8 @@ final class DecodingThreads implements AutoCloseable {
         worker.interrupt();
         endTurn(
                 turn.line,
-                turn.task.refusal(
-                        new ConsensusError.Invalid(
-                                "the state machine cannot decode these bytes within "
-                                        + millis
-                                        + " ms")));
+                turn.task.refusal(new ConsensusError.Invalid(
+                        "the state machine cannot decode these bytes within " + millis + " ms")));
         wake();
     }
 

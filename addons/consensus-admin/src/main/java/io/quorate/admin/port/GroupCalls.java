@@ -16,7 +16,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.group.v1.AcknowledgeReply;
 import io.quorate.group.v1.AcknowledgeRequest;
 import io.quorate.group.v1.CloseSessionReply;
@@ -37,6 +36,7 @@ import io.quorate.group.v1.SubmitRequest;
 import io.quorate.runtime.caller.Asker;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.session.CallerCommand;
+import io.quorate.support.session.CallerFailure;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +47,8 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Reads the requests of {@code quorate_group.proto}, passes them to the {@link CallerService} of
- * their group, and builds the replies. Methods throw, or fail, with a {@link CallerFailure}.
+ * Reads the requests of {@code quorate_group.proto}, passes them to the {@link CallerService} of their group, and
+ * builds the replies. Methods throw, or fail, with a {@link CallerFailure}.
  */
 final class GroupCalls {
 
@@ -60,9 +60,7 @@ final class GroupCalls {
         CallerService of(OptionalInt group, String user);
     }
 
-    /**
-     * Serves a request. Only a query heeds its asker: all else goes on when its caller has left.
-     */
+    /** Serves a request. Only a query heeds its asker: all else goes on when its caller has left. */
     private interface Handler<Q> {
         CompletionStage<? extends Message> serve(String user, Q request, Asker asker);
     }
@@ -78,30 +76,25 @@ final class GroupCalls {
     /** A request for a feed that has passed the checks. */
     record Following(CallerService service, FeedPlace after) {}
 
-    private static final Parser<FeedRequest> FEED_REQUESTS =
-            DiscardUnknownFieldsParser.wrap(FeedRequest.parser());
+    private static final Parser<FeedRequest> FEED_REQUESTS = DiscardUnknownFieldsParser.wrap(FeedRequest.parser());
 
     private final Services services;
     private final int resultBytesMax;
-    private final Map<String, Method<?>> methods =
-            Map.of(
-                    "Members",
-                    method(Role.READ, MembersRequest.parser(), this::members),
-                    QUERY,
-                    new Method<>(
-                            Role.READ,
-                            DiscardUnknownFieldsParser.wrap(QueryRequest.parser()),
-                            this::query),
-                    SUBMIT,
-                    method(Role.WRITE, SubmitRequest.parser(), this::submit),
-                    "Probe",
-                    method(Role.READ, ProbeRequest.parser(), this::probe),
-                    "Acknowledge",
-                    method(Role.WRITE, AcknowledgeRequest.parser(), this::acknowledge),
-                    "OpenSession",
-                    method(Role.WRITE, OpenSessionRequest.parser(), this::open),
-                    "CloseSession",
-                    method(Role.WRITE, CloseSessionRequest.parser(), this::close));
+    private final Map<String, Method<?>> methods = Map.of(
+            "Members",
+            method(Role.READ, MembersRequest.parser(), this::members),
+            QUERY,
+            new Method<>(Role.READ, DiscardUnknownFieldsParser.wrap(QueryRequest.parser()), this::query),
+            SUBMIT,
+            method(Role.WRITE, SubmitRequest.parser(), this::submit),
+            "Probe",
+            method(Role.READ, ProbeRequest.parser(), this::probe),
+            "Acknowledge",
+            method(Role.WRITE, AcknowledgeRequest.parser(), this::acknowledge),
+            "OpenSession",
+            method(Role.WRITE, OpenSessionRequest.parser(), this::open),
+            "CloseSession",
+            method(Role.WRITE, CloseSessionRequest.parser(), this::close));
 
     GroupCalls(Services services, int resultBytesMax) {
         this.services = services;
@@ -110,9 +103,7 @@ final class GroupCalls {
 
     /** Unknown fields would take many times their size on the heap. */
     private static <Q extends Message> Method<Q> method(
-            Role role,
-            Parser<Q> requests,
-            BiFunction<String, Q, CompletionStage<? extends Message>> handler) {
+            Role role, Parser<Q> requests, BiFunction<String, Q, CompletionStage<? extends Message>> handler) {
         return new Method<>(
                 role,
                 DiscardUnknownFieldsParser.wrap(requests),
@@ -128,8 +119,7 @@ final class GroupCalls {
         return find(method).role;
     }
 
-    CompletionStage<? extends Message> call(
-            String method, String user, ByteString request, Asker asker) {
+    CompletionStage<? extends Message> call(String method, String user, ByteString request, Asker asker) {
         return find(method).call(user, request, asker);
     }
 
@@ -148,10 +138,9 @@ final class GroupCalls {
     }
 
     private static MembersReply membersReply(CallerService.Members members) {
-        MembersReply.Builder reply =
-                MembersReply.newBuilder()
-                        .setNode(members.self().value())
-                        .setLeader(members.leader().map(NodeId::value).orElse(0));
+        MembersReply.Builder reply = MembersReply.newBuilder()
+                .setNode(members.self().value())
+                .setLeader(members.leader().map(NodeId::value).orElse(0));
         members.addresses()
                 .forEach((node, at) ->
                         reply.addMembersBuilder().setNode(node.value()).setAddress(at));
@@ -159,21 +148,19 @@ final class GroupCalls {
     }
 
     private CompletionStage<SubmitReply> submit(String user, SubmitRequest request) {
-        CallerCommand command =
-                new CallerCommand(
-                        GroupMessages.bytesOf(request.getCommand()),
-                        request.getKey(),
-                        request.getSession(),
-                        request.getSequence(),
-                        request.getAcknowledged(),
-                        request.getOrdered());
+        CallerCommand command = new CallerCommand(
+                GroupMessages.bytesOf(request.getCommand()),
+                request.getKey(),
+                request.getSession(),
+                request.getSequence(),
+                request.getAcknowledged(),
+                request.getOrdered());
         return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
                 .submit(user, command)
-                .thenApply(done ->
-                        SubmitReply.newBuilder()
-                                .setPosition(done.position().toString())
-                                .setResult(resultOf(done.value()))
-                                .build());
+                .thenApply(done -> SubmitReply.newBuilder()
+                        .setPosition(done.position().toString())
+                        .setResult(resultOf(done.value()))
+                        .build());
     }
 
     private CompletionStage<ProbeReply> probe(String user, ProbeRequest request) {
@@ -191,7 +178,8 @@ final class GroupCalls {
     private CompletionStage<OpenSessionReply> open(String user, OpenSessionRequest request) {
         return service(request.hasGroup(), request.getGroup(), request.getCluster(), user)
                 .openSession(user, request.getTimeoutMillis())
-                .thenApply(session -> OpenSessionReply.newBuilder().setSession(session).build());
+                .thenApply(session ->
+                        OpenSessionReply.newBuilder().setSession(session).build());
     }
 
     private CompletionStage<CloseSessionReply> close(String user, CloseSessionRequest request) {
@@ -201,23 +189,16 @@ final class GroupCalls {
     }
 
     private CompletionStage<QueryReply> query(String user, QueryRequest request, Asker asker) {
-        CallerService service =
-                service(request.hasGroup(), request.getGroup(), request.getCluster(), user);
+        CallerService service = service(request.hasGroup(), request.getGroup(), request.getCluster(), user);
         String name = request.getName();
         Bytes argument = GroupMessages.bytesOf(request.getArgument());
-        CompletionStage<Positioned<EncodedResult>> read =
-                request.hasAtLeast()
-                        ? service.queryAt(
-                                name,
-                                argument,
-                                checked(() -> Position.parse(request.getAtLeast())),
-                                asker)
-                        : service.query(name, argument, checked(() -> modeOf(request)), asker);
-        return read.thenApply(done ->
-                QueryReply.newBuilder()
-                        .setPosition(done.position().toString())
-                        .setResult(resultOf(done.value()))
-                        .build());
+        CompletionStage<Positioned<EncodedResult>> read = request.hasAtLeast()
+                ? service.queryAt(name, argument, checked(() -> Position.parse(request.getAtLeast())), asker)
+                : service.query(name, argument, checked(() -> modeOf(request)), asker);
+        return read.thenApply(done -> QueryReply.newBuilder()
+                .setPosition(done.position().toString())
+                .setResult(resultOf(done.value()))
+                .build());
     }
 
     private static ReadMode modeOf(QueryRequest request) {
@@ -237,10 +218,9 @@ final class GroupCalls {
     }
 
     FeedEntry entryOf(FeedEvent<Bytes, Bytes> event, CallerService service) {
-        FeedEntry.Builder entry =
-                FeedEntry.newBuilder()
-                        .setPlace(event.place().toString())
-                        .setPosition(event.place().position().toString());
+        FeedEntry.Builder entry = FeedEntry.newBuilder()
+                .setPlace(event.place().toString())
+                .setPosition(event.place().position().toString());
         if (event instanceof FeedEvent.Command<Bytes, Bytes> applied) {
             entry.setCommand(GroupMessages.toMessage(applied.command()))
                     .setResult(resultOf(service.resultOf(applied.result())));
@@ -259,14 +239,12 @@ final class GroupCalls {
         int bytes = result.body().size();
         return bytes <= resultBytesMax
                 ? result
-                : EncodedResult.lost(
-                        new ConsensusError.TooLarge("a result", bytes, resultBytesMax).message()
-                                + ", which is half of the client port's buffered_bytes_max");
+                : EncodedResult.lost(new ConsensusError.TooLarge("a result", bytes, resultBytesMax).message()
+                        + ", which is half of the client port's buffered_bytes_max");
     }
 
     private CallerService service(boolean hasGroup, int group, String cluster, String user) {
-        CallerService service =
-                services.of(hasGroup ? OptionalInt.of(group) : OptionalInt.empty(), user);
+        CallerService service = services.of(hasGroup ? OptionalInt.of(group) : OptionalInt.empty(), user);
         Optional<CallerFailure> refusal = service.refusalOf(cluster);
         if (refusal.isPresent()) {
             throw refusal.get();

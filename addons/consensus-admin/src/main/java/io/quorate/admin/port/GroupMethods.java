@@ -23,30 +23,29 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC methods of a client port. It has none that administers a group. A request is read only
- * once its caller has the role, and its connection is within the limit.
+ * The gRPC methods of a client port. It has none that administers a group. A request is read only once its caller has
+ * the role, and its connection is within the limit.
  */
 final class GroupMethods extends HandlerRegistry {
 
-    static final MethodDescriptor.Marshaller<byte[]> BYTES =
-            new MethodDescriptor.Marshaller<>() {
-                @Override
-                public InputStream stream(byte[] message) {
-                    return new ByteArrayInputStream(message);
-                }
+    static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
+        @Override
+        public InputStream stream(byte[] message) {
+            return new ByteArrayInputStream(message);
+        }
 
-                @Override
-                public byte[] parse(InputStream message) {
-                    try {
-                        // Without the length, each message would allocate a buffer of 16 KiB.
-                        return message instanceof KnownLength
-                                ? message.readNBytes(message.available())
-                                : message.readAllBytes();
-                    } catch (IOException e) {
-                        throw Status.INVALID_ARGUMENT.withCause(e).asRuntimeException();
-                    }
-                }
-            };
+        @Override
+        public byte[] parse(InputStream message) {
+            try {
+                // Without the length, each message would allocate a buffer of 16 KiB.
+                return message instanceof KnownLength
+                        ? message.readNBytes(message.available())
+                        : message.readAllBytes();
+            } catch (IOException e) {
+                throw Status.INVALID_ARGUMENT.withCause(e).asRuntimeException();
+            }
+        }
+    };
 
     private final PortConnections connections;
     private final ServedFeed.Feeds feeds;
@@ -72,11 +71,7 @@ final class GroupMethods extends HandlerRegistry {
                 MethodType.BIDI_STREAMING,
                 Role.READ,
                 (call, headers) -> new ServedFeed(port, call, headers, feeds));
-        add(
-                "Stream",
-                MethodType.BIDI_STREAMING,
-                Role.READ,
-                (call, headers) -> new ServedStream(port, call, headers));
+        add("Stream", MethodType.BIDI_STREAMING, Role.READ, (call, headers) -> new ServedStream(port, call, headers));
     }
 
     /** For the event loop. */
@@ -89,26 +84,22 @@ final class GroupMethods extends HandlerRegistry {
             MethodType type,
             Role role,
             BiFunction<ServerCall<byte[], byte[]>, Metadata, ServedCall> handler) {
-        MethodDescriptor<byte[], byte[]> method =
-                MethodDescriptor.newBuilder(BYTES, BYTES)
-                        .setType(type)
-                        .setFullMethodName(GroupMessages.SERVICE + "/" + name)
-                        .build();
+        MethodDescriptor<byte[], byte[]> method = MethodDescriptor.newBuilder(BYTES, BYTES)
+                .setType(type)
+                .setFullMethodName(GroupMessages.SERVICE + "/" + name)
+                .build();
         methods.put(
                 method.getFullMethodName(),
                 ServerMethodDefinition.create(
-                        method,
-                        (call, headers) -> begin(handler.apply(call, headers), role, name)));
+                        method, (call, headers) -> begin(handler.apply(call, headers), role, name)));
     }
 
     private ServedCall begin(ServedCall served, Role role, String name) {
         try {
             served.user(role, name);
             if (!connections.allow(served.call.getAttributes())) {
-                throw CallerFailure.of(
-                        new ConsensusError.Overloaded(
-                                "the number of connections at the client port (connections_max)",
-                                connections.allowedMax()));
+                throw CallerFailure.of(new ConsensusError.Overloaded(
+                        "the number of connections at the client port (connections_max)", connections.allowedMax()));
             }
             served.begin();
         } catch (CallerFailure refusal) {
@@ -118,8 +109,7 @@ final class GroupMethods extends HandlerRegistry {
     }
 
     @Override
-    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
-            String name, @Nullable String authority) {
+    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
         return methods.get(name);
     }
 }

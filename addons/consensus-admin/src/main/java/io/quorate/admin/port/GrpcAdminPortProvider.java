@@ -1,15 +1,15 @@
 package io.quorate.admin.port;
 
 import io.grpc.StatusOr;
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
+import io.quorate.kv.v1.StatusRequest;
+import io.quorate.runtime.replica.AdminPortProvider;
+import io.quorate.support.OpenParts;
 import io.quorate.support.library.Library;
 import io.quorate.support.library.LibraryCheck;
-import io.quorate.support.OpenParts;
-import io.quorate.kv.v1.StatusRequest;
 import java.util.List;
 import java.util.function.Function;
 
@@ -36,13 +36,11 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
 
     @Override
     public Port open(Plan plan) {
-        return openChecked(
-                "the admin port",
-                parts -> {
-                    AdminSettings settings = new AdminSettings(plan);
-                    SettingProblem.refuse(settings.problems());
-                    return new AdminPort(settings, parts);
-                });
+        return openChecked("the admin port", parts -> {
+            AdminSettings settings = new AdminSettings(plan);
+            SettingProblem.refuse(settings.problems());
+            return new AdminPort(settings, parts);
+        });
     }
 
     /** Opens a port, if the application's libraries can run it. */
@@ -57,11 +55,10 @@ public final class GrpcAdminPortProvider implements AdminPortProvider {
             return OpenParts.open(opening);
         } catch (LinkageError e) {
             throw new ConsensusException(
-                    new ConsensusError.Invalid(
-                            name
-                                    + " cannot run on the application's gRPC, Netty and Guava ("
-                                    + e
-                                    + "); upgrade them, or depend on io.quorate:quorate-shaded"),
+                    new ConsensusError.Invalid(name
+                            + " cannot run on the application's gRPC, Netty and Guava ("
+                            + e
+                            + "); upgrade them, or depend on io.quorate:quorate-shaded"),
                     e);
         }
     }

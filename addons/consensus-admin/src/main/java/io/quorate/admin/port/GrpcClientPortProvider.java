@@ -1,8 +1,8 @@
 package io.quorate.admin.port;
 
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
+import io.quorate.runtime.replica.AdminPortProvider;
 import java.util.List;
 
 /** Opens client ports, which speak {@code quorate_group.proto} over gRPC. */
@@ -28,12 +28,10 @@ public final class GrpcClientPortProvider implements AdminPortProvider {
 
     @Override
     public Port open(Plan plan) {
-        return GrpcAdminPortProvider.openChecked(
-                "the client port",
-                parts -> {
-                    ClientPortSettings settings = new ClientPortSettings(plan);
-                    SettingProblem.refuse(settings.problems());
-                    return new ClientPort(settings, parts);
-                });
+        return GrpcAdminPortProvider.openChecked("the client port", parts -> {
+            ClientPortSettings settings = new ClientPortSettings(plan);
+            SettingProblem.refuse(settings.problems());
+            return new ClientPort(settings, parts);
+        });
     }
 }

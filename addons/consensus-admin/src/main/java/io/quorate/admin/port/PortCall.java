@@ -26,19 +26,16 @@ import java.util.concurrent.TimeUnit;
  */
 record PortCall(Caller caller, Metadata headers) {
 
-    private static final Metadata.Key<byte[]> ERROR =
-            Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
+    private static final Metadata.Key<byte[]> ERROR = Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
 
     /** The time for a call without a deadline. */
     private static final Duration TIME_MAX = Duration.ofMinutes(10);
 
     static PortCall of(ServerCall<?, ?> call, Metadata headers) {
-        Caller peer =
-                Caller.ofPeer(
-                        call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
-                        call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-        return new PortCall(
-                peer.withToken(Headers.token(headers.get(key(Headers.AUTHORIZATION)))), headers);
+        Caller peer = Caller.ofPeer(
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
+                call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+        return new PortCall(peer.withToken(Headers.token(headers.get(key(Headers.AUTHORIZATION)))), headers);
     }
 
     private static Metadata.Key<String> key(String name) {
@@ -54,26 +51,19 @@ record PortCall(Caller caller, Metadata headers) {
         return Recipient.in(name -> Optional.ofNullable(headers.get(key(name))));
     }
 
-    /**
-     * How long the running call may wait for another member: so long that the caller still learns
-     * who was silent.
-     */
+    /** How long the running call may wait for another member: so long that the caller still learns who was silent. */
     Duration patience() {
         return Optional.ofNullable(Context.current().getDeadline())
-                .map(deadline ->
-                        Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS) / 5 * 4))
+                .map(deadline -> Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS) / 5 * 4))
                 .orElse(TIME_MAX);
     }
 
-    /**
-     * Cancels a reply when the caller of the running call goes, since its deadline may be far away.
-     */
+    /** Cancels a reply when the caller of the running call goes, since its deadline may be far away. */
     <A> CompletionStage<A> whileWaiting(CompletionStage<A> reply) {
         CompletableFuture<A> result = reply.toCompletableFuture();
         Context.current().addListener(gone -> result.cancel(false), Runnable::run);
         // Nobody is left to hear of the cancellation.
-        return result.exceptionallyCompose(
-                failure -> result.isCancelled() ? new CompletableFuture<>() : result);
+        return result.exceptionallyCompose(failure -> result.isCancelled() ? new CompletableFuture<>() : result);
     }
 
     /** The status with which a call ends after a failure. */

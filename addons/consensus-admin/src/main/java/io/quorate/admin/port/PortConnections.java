@@ -17,20 +17,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the connections of a port. At the limit, a new connection replaces the oldest on which no
- * call was allowed, so that strangers can neither use up the application's file descriptors nor
- * lock others out. If there is none, the new one is closed. All channels must share one event loop.
+ * Limits the connections of a port. At the limit, a new connection replaces the oldest on which no call was allowed, so
+ * that strangers can neither use up the application's file descriptors nor lock others out. If there is none, the new
+ * one is closed. All channels must share one event loop.
  */
 final class PortConnections extends ChannelInboundHandlerAdapter {
 
     /** The limit of an admin port. */
     static final int CONNECTIONS_MAX = 128;
 
-    private record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {
+    private record Ends(
+            @Nullable SocketAddress remote, @Nullable SocketAddress local) {
         static Ends of(Attributes connection) {
             return new Ends(
-                    connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
-                    connection.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
+                    connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), connection.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
         }
     }
 

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS files and the users of a port. The files are checked once a second. If a changed file
- * cannot be used, its previous content stays in use.
+ * The TLS files and the users of a port. The files are checked once a second. If a changed file cannot be used, its
+ * previous content stays in use.
  */
 final class PortCredentials implements AutoCloseable {
 
@@ -54,15 +54,11 @@ final class PortCredentials implements AutoCloseable {
             this.users = settings.users().map(UsersFile::open);
             this.tls = settings.tls().map(TlsFiles::load);
         } catch (IllegalArgumentException e) {
-            throw new ConsensusException(
-                    new ConsensusError.Invalid(name + " cannot open: " + e.getMessage()), e);
+            throw new ConsensusException(new ConsensusError.Invalid(name + " cannot open: " + e.getMessage()), e);
         }
-        this.guard =
-                new Guard(
-                        users, access, "the setting admin = local of its admin port", Instant::now);
+        this.guard = new Guard(users, access, "the setting admin = local of its admin port", Instant::now);
         if (users.isPresent() || tls.isPresent()) {
-            timer.scheduleWithFixedDelay(
-                    this::reload, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+            timer.scheduleWithFixedDelay(this::reload, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -90,9 +86,8 @@ final class PortCredentials implements AutoCloseable {
 
     /** The concerns about these files, and about those of a replica's transport. */
     List<Concern> concerns(TlsStatus transport) {
-        TlsStatus own =
-                tls.map(files -> new TlsStatus(files.get().certificates(), files.problem()))
-                        .orElse(TlsStatus.NONE);
+        TlsStatus own = tls.map(files -> new TlsStatus(files.get().certificates(), files.problem()))
+                .orElse(TlsStatus.NONE);
         return CredentialConcerns.of(self, List.of(own, transport), users);
     }
 

@@ -16,10 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds what the connections of a client port hold: requests that arrive or run, and replies that
- * are not yet read. Above the limit, a connection with more than its equal part is refused further
- * calls. Above twice the limit, the one that holds the most is closed. Its requests go on, so at
- * three times the limit all calls are refused. Thread-safe.
+ * Bounds what the connections of a client port hold: requests that arrive or run, and replies that are not yet read.
+ * Above the limit, a connection with more than its equal part is refused further calls. Above twice the limit, the one
+ * that holds the most is closed. Its requests go on, so at three times the limit all calls are refused. Thread-safe.
  */
 final class PortMemory extends ServerTransportFilter {
 
@@ -54,9 +53,7 @@ final class PortMemory extends ServerTransportFilter {
     /** The part of {@link #bytes} that belongs to the {@link #open} connections. */
     private long openBytes;
 
-    /**
-     * @param evict closes a connection soon. It is called with this lock, on any thread
-     */
+    /** @param evict closes a connection soon. It is called with this lock, on any thread */
     PortMemory(long bytesMax, Consumer<Attributes> evict) {
         this.bytesMax = bytesMax;
         this.evict = evict;
@@ -96,8 +93,7 @@ final class PortMemory extends ServerTransportFilter {
 
     CallerFailure overloaded() {
         return CallerFailure.of(
-                new ConsensusError.Overloaded(
-                        "the memory of the client port (buffered_bytes_max)", bytesMax));
+                new ConsensusError.Overloaded("the memory of the client port (buffered_bytes_max)", bytesMax));
     }
 
     private void change(Account account, long added) {
@@ -137,11 +133,9 @@ final class PortMemory extends ServerTransportFilter {
         /** Counts memory, unless the connection must be refused it. */
         boolean tryAdd(long added) {
             synchronized (PortMemory.this) {
-                boolean fits =
-                        !account.hasLeft
-                                && bytes + added <= 3 * bytesMax
-                                && (bytes + added <= bytesMax
-                                        || (account.bytes + added) * open.size() <= bytesMax);
+                boolean fits = !account.hasLeft
+                        && bytes + added <= 3 * bytesMax
+                        && (bytes + added <= bytesMax || (account.bytes + added) * open.size() <= bytesMax);
                 if (fits) {
                     add(added);
                 }

@@ -56,9 +56,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC methods of an admin port, each behind the {@link Guard}. Those of {@code AdminService}
- * need the role {@code admin}, and an address from which administration is allowed. Those of {@code
- * KvService} need the role {@code read}, but a status with a digest counts as administration.
+ * The gRPC methods of an admin port, each behind the {@link Guard}. Those of {@code AdminService} need the role
+ * {@code admin}, and an address from which administration is allowed. Those of {@code KvService} need the role
+ * {@code read}, but a status with a digest counts as administration.
  */
 final class PortMethods extends HandlerRegistry {
 
@@ -74,9 +74,7 @@ final class PortMethods extends HandlerRegistry {
     private final Supplier<ApplicationService> service;
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
 
-    /**
-     * @param service throws while the node cannot answer yet
-     */
+    /** @param service throws while the node cannot answer yet */
     PortMethods(Guard guard, Supplier<ApplicationService> service, PortConnections connections) {
         this.connections = connections;
         this.guard = guard;
@@ -86,11 +84,7 @@ final class PortMethods extends HandlerRegistry {
     }
 
     private void addStatusMethods() {
-        unary(
-                STATUS + "Status",
-                StatusRequest.getDefaultInstance(),
-                StatusReply.getDefaultInstance(),
-                this::status);
+        unary(STATUS + "Status", StatusRequest.getDefaultInstance(), StatusReply.getDefaultInstance(), this::status);
         unary(
                 STATUS + "ClusterHealth",
                 ClusterHealthRequest.getDefaultInstance(),
@@ -100,24 +94,19 @@ final class PortMethods extends HandlerRegistry {
                 STATUS + "Ping",
                 PingRequest.getDefaultInstance(),
                 PingReply.getDefaultInstance(),
-                (call, request) ->
-                        CompletableFuture.completedStage(
-                                PingReply.newBuilder().setPayload(request.getPayload()).build()));
+                (call, request) -> CompletableFuture.completedStage(
+                        PingReply.newBuilder().setPayload(request.getPayload()).build()));
     }
 
     private CompletionStage<StatusReply> status(PortCall call, StatusRequest request) {
         if (!request.getDigest()) {
             return service.get()
-                    .status(
-                            call.recipient(),
-                            request,
-                            Collections.min(List.of(call.patience(), STATUS_TIMEOUT)));
+                    .status(call.recipient(), request, Collections.min(List.of(call.patience(), STATUS_TIMEOUT)));
         }
         Optional<CallFailure> refusal = adminRefusal(call, "a digest");
         return refusal.isPresent()
                 ? CompletableFuture.failedStage(refusal.get())
-                : call.whileWaiting(
-                        service.get().status(call.recipient(), request, call.patience()));
+                : call.whileWaiting(service.get().status(call.recipient(), request, call.patience()));
     }
 
     private void addAdminMethods() {
@@ -150,15 +139,12 @@ final class PortMethods extends HandlerRegistry {
                 ADMIN + "TakeSnapshot",
                 TakeSnapshotRequest.getDefaultInstance(),
                 TakeSnapshotReply.getDefaultInstance(),
-                (call, request) ->
-                        call.whileWaiting(
-                                service.get().takeSnapshot(call.recipient(), call.patience())));
+                (call, request) -> call.whileWaiting(service.get().takeSnapshot(call.recipient(), call.patience())));
         unary(
                 ADMIN + "RejectCommand",
                 RejectCommandRequest.getDefaultInstance(),
                 RejectCommandReply.getDefaultInstance(),
-                (call, request) ->
-                        service.get().rejectCommand(call.recipient(), request, call.patience()));
+                (call, request) -> service.get().rejectCommand(call.recipient(), request, call.patience()));
         String backup = ADMIN + "Backup";
         add(
                 descriptor(
@@ -166,14 +152,9 @@ final class PortMethods extends HandlerRegistry {
                         MethodType.SERVER_STREAMING,
                         BackupRequest.getDefaultInstance(),
                         BackupPart.getDefaultInstance()),
-                call ->
-                        ServerCalls.asyncServerStreamingCall((request, replies) ->
-                                new GuardedReplies<>(
-                                                (ServerCallStreamObserver<BackupPart>) replies,
-                                                () -> refusal(call, backup))
-                                        .start(sink ->
-                                                service.get()
-                                                        .backup(call.recipient(), request, sink))));
+                call -> ServerCalls.asyncServerStreamingCall((request, replies) -> new GuardedReplies<>(
+                                (ServerCallStreamObserver<BackupPart>) replies, () -> refusal(call, backup))
+                        .start(sink -> service.get().backup(call.recipient(), request, sink))));
     }
 
     private AdminAnswers answers(PortCall call) {
@@ -181,48 +162,35 @@ final class PortMethods extends HandlerRegistry {
     }
 
     private <Q extends Message, A extends Message> void unary(
-            String name,
-            Q requestType,
-            A replyType,
-            BiFunction<PortCall, Q, CompletionStage<A>> handler) {
+            String name, Q requestType, A replyType, BiFunction<PortCall, Q, CompletionStage<A>> handler) {
         add(
                 descriptor(name, MethodType.UNARY, requestType, replyType),
-                call ->
-                        ServerCalls.asyncUnaryCall((request, replies) ->
-                                answer(replies, () -> handler.apply(call, request))));
+                call -> ServerCalls.asyncUnaryCall(
+                        (request, replies) -> answer(replies, () -> handler.apply(call, request))));
     }
 
-    private static <A> void answer(
-            StreamObserver<A> replies, Supplier<CompletionStage<A>> handler) {
-        CompletableFuture.completedStage(handler)
-                .thenCompose(Supplier::get)
-                .whenComplete((reply, failure) -> {
-                    if (failure == null) {
-                        replies.onNext(reply);
-                        replies.onCompleted();
-                    } else {
-                        replies.onError(PortCall.status(failure));
-                    }
-                });
+    private static <A> void answer(StreamObserver<A> replies, Supplier<CompletionStage<A>> handler) {
+        CompletableFuture.completedStage(handler).thenCompose(Supplier::get).whenComplete((reply, failure) -> {
+            if (failure == null) {
+                replies.onNext(reply);
+                replies.onCompleted();
+            } else {
+                replies.onError(PortCall.status(failure));
+            }
+        });
     }
 
-    private <Q, A> void add(
-            MethodDescriptor<Q, A> method, Function<PortCall, ServerCallHandler<Q, A>> handler) {
+    private <Q, A> void add(MethodDescriptor<Q, A> method, Function<PortCall, ServerCallHandler<Q, A>> handler) {
         String name = method.getFullMethodName();
-        methods.put(
-                name,
-                ServerMethodDefinition.create(
-                        method,
-                        (call, headers) -> {
-                            PortCall begun = PortCall.of(call, headers);
-                            Optional<CallFailure> refusal =
-                                    refusal(begun, name).or(() -> otherCluster(begun));
-                            if (refusal.isPresent()) {
-                                return refuse(call, refusal.get());
-                            }
-                            connections.allow(call.getAttributes());
-                            return handler.apply(begun).startCall(call, headers);
-                        }));
+        methods.put(name, ServerMethodDefinition.create(method, (call, headers) -> {
+            PortCall begun = PortCall.of(call, headers);
+            Optional<CallFailure> refusal = refusal(begun, name).or(() -> otherCluster(begun));
+            if (refusal.isPresent()) {
+                return refuse(call, refusal.get());
+            }
+            connections.allow(call.getAttributes());
+            return handler.apply(begun).startCall(call, headers);
+        }));
     }
 
     private Optional<CallFailure> refusal(PortCall call, String method) {
@@ -245,14 +213,10 @@ final class PortMethods extends HandlerRegistry {
 
     private Optional<CallFailure> adminRefusal(PortCall call, String name) {
         return logged(
-                call,
-                name,
-                guard.refusal(call.caller(), Role.ADMIN, name)
-                        .or(() -> guard.closedTo(call.caller())));
+                call, name, guard.refusal(call.caller(), Role.ADMIN, name).or(() -> guard.closedTo(call.caller())));
     }
 
-    private Optional<CallFailure> logged(
-            PortCall call, String name, Optional<CallFailure> refusal) {
+    private Optional<CallFailure> logged(PortCall call, String name, Optional<CallFailure> refusal) {
         refusal.ifPresent(why -> log.warn(name, call.caller(), why.getMessage()));
         return refusal;
     }
@@ -265,8 +229,7 @@ final class PortMethods extends HandlerRegistry {
 
     private static <Q extends Message, A extends Message> MethodDescriptor<Q, A> descriptor(
             String name, MethodType type, Q requestType, A replyType) {
-        return MethodDescriptor.newBuilder(
-                        ProtoUtils.marshaller(requestType), ProtoUtils.marshaller(replyType))
+        return MethodDescriptor.newBuilder(ProtoUtils.marshaller(requestType), ProtoUtils.marshaller(replyType))
                 .setType(type)
                 .setFullMethodName(name)
                 .build();
@@ -274,21 +237,15 @@ final class PortMethods extends HandlerRegistry {
 
     /** The other methods of {@code KvService} are about keys, and are refused with that reason. */
     @Override
-    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
-            String name, @Nullable String authority) {
+    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
         if (methods.containsKey(name) || !name.startsWith(STATUS)) {
             return methods.get(name);
         }
-        CallFailure noKeys =
-                new CallFailure(
-                        ErrorCode.INVALID_UNSUPPORTED,
-                        "this is the admin port of an application, which has no keys; it serves 'quorate status' and 'quorate cluster'");
+        CallFailure noKeys = new CallFailure(
+                ErrorCode.INVALID_UNSUPPORTED,
+                "this is the admin port of an application, which has no keys; it serves 'quorate status' and 'quorate cluster'");
         return ServerMethodDefinition.create(
-                descriptor(
-                        name,
-                        MethodType.UNKNOWN,
-                        Empty.getDefaultInstance(),
-                        Empty.getDefaultInstance()),
+                descriptor(name, MethodType.UNKNOWN, Empty.getDefaultInstance(), Empty.getDefaultInstance()),
                 (call, headers) -> refuse(call, noKeys));
     }
 }

@@ -14,13 +14,13 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
 import io.quorate.admin.wire.TlsFiles;
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.HostPort;
-import io.quorate.support.net.ConnectionLog;
+import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.support.OpenParts;
 import io.quorate.support.ThreadSet;
+import io.quorate.support.net.ConnectionLog;
 import io.quorate.support.tls.TlsVersions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -74,28 +74,21 @@ final class PortServer implements AutoCloseable {
         HostPort address = settings.address();
         InetSocketAddress socket = new InetSocketAddress(address.host(), address.port());
         if (socket.isUnresolved()) {
-            throw cannotListen(
-                    settings.name(),
-                    address.toString(),
-                    new UnknownHostException("the host is not known"));
+            throw cannotListen(settings.name(), address.toString(), new UnknownHostException("the host is not known"));
         }
         ServerCredentials credentials =
-                tls.map(context -> credentials(context, settings))
-                        .orElseGet(InsecureServerCredentials::create);
+                tls.map(context -> credentials(context, settings)).orElseGet(InsecureServerCredentials::create);
         network = eventLoop(settings.kind());
-        NettyServerBuilder builder =
-                NettyServerBuilder.forAddress(socket, credentials)
-                        .bossEventLoopGroup(network)
-                        .workerEventLoopGroup(network)
-                        .channelFactory(connections::newListener)
-                        .maxConcurrentCallsPerConnection(callsPerConnectionMax)
-                        .maxRstFramesPerWindow(
-                                callsPerConnectionMax * CANCEL_WINDOW_SECONDS,
-                                CANCEL_WINDOW_SECONDS)
-                        .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-                        .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
-                        .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                        .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS);
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(socket, credentials)
+                .bossEventLoopGroup(network)
+                .workerEventLoopGroup(network)
+                .channelFactory(connections::newListener)
+                .maxConcurrentCallsPerConnection(callsPerConnectionMax)
+                .maxRstFramesPerWindow(callsPerConnectionMax * CANCEL_WINDOW_SECONDS, CANCEL_WINDOW_SECONDS)
+                .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS);
         methods.accept(builder, network);
         server = builder.build();
         try {
@@ -104,15 +97,9 @@ final class PortServer implements AutoCloseable {
             close();
             throw cannotListen(settings.name(), address.toString(), e);
         }
-        LOG.info(
-                "node {} has opened its {} port at {}",
-                settings.plan().self(),
-                settings.kind(),
-                address);
+        LOG.info("node {} has opened its {} port at {}", settings.plan().self(), settings.kind(), address);
         if (settings.exposesTokens()) {
-            LOG.warn(
-                    "{} has users but no tls_certificate, so tokens can be read in transit",
-                    settings.name());
+            LOG.warn("{} has users but no tls_certificate, so tokens can be read in transit", settings.name());
         }
     }
 
@@ -121,38 +108,32 @@ final class PortServer implements AutoCloseable {
     private EventLoopGroup eventLoop(String kind) {
         String name = kind.equals(AdminPortProvider.ADMIN) ? "admin-network" : "client-network";
         return new NioEventLoopGroup(
-                1,
-                ConnectionLog.limitOn(
-                        threads.factory(name), NettyServerBuilder.class.getPackageName()));
+                1, ConnectionLog.limitOn(threads.factory(name), NettyServerBuilder.class.getPackageName()));
     }
 
     static ConsensusException cannotListen(String what, String address, IOException failure) {
         String why = Throwables.getRootCause(failure).getMessage();
         return new ConsensusException(
                 new ConsensusError.Invalid(
-                        "%s cannot listen on %s: %s; choose another address"
-                                .formatted(what, address, why)),
+                        "%s cannot listen on %s: %s; choose another address".formatted(what, address, why)),
                 failure);
     }
 
     private static ServerCredentials credentials(SSLContext context, PortSettings settings) {
         ClientAuth asked = settings.needsCertificates() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL;
-        return NettySslContextServerCredentials.create(
-                new JdkSslContext(
-                        context,
-                        /* isClient= */ false,
-                        /* ciphers= */ null,
-                        IdentityCipherSuiteFilter.INSTANCE,
-                        new ApplicationProtocolConfig(
-                                ApplicationProtocolConfig.Protocol.ALPN,
-                                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                                ApplicationProtocolNames.HTTP_2),
-                        settings.tls().flatMap(TlsFiles::trust).isPresent()
-                                ? asked
-                                : ClientAuth.NONE,
-                        TlsVersions.names(),
-                        /* startTls= */ false));
+        return NettySslContextServerCredentials.create(new JdkSslContext(
+                context,
+                /* isClient= */ false,
+                /* ciphers= */ null,
+                IdentityCipherSuiteFilter.INSTANCE,
+                new ApplicationProtocolConfig(
+                        ApplicationProtocolConfig.Protocol.ALPN,
+                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        ApplicationProtocolNames.HTTP_2),
+                settings.tls().flatMap(TlsFiles::trust).isPresent() ? asked : ClientAuth.NONE,
+                TlsVersions.names(),
+                /* startTls= */ false));
     }
 
     /** Ends all calls, and returns when the address is free. */

@@ -2,18 +2,18 @@ package io.quorate.admin.port;
 
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.wire.TlsFiles;
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.HostPort;
 import io.quorate.api.Setting;
 import io.quorate.api.SettingProblem;
+import io.quorate.runtime.replica.AdminPortProvider;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The address, the TLS files and the users of a port. The names and rules of their settings are
- * those of the server's client port.
+ * The address, the TLS files and the users of a port. The names and rules of their settings are those of the server's
+ * client port.
  *
  * @param kind {@code admin} or {@code client}
  */
@@ -29,29 +29,25 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
     private static final String OPTIONAL = "optional";
 
     /** All but {@link #INSECURE}, which each port describes itself. */
-    static final List<Setting> SHARED =
-            List.of(
-                    Setting.path(
-                            TLS_CERTIFICATE,
-                            "",
-                            "The port's certificate, PEM or DER; {node} stands for the node's number. With it, the port speaks only TLS."),
-                    Setting.path(
-                            TLS_KEY,
-                            "",
-                            "The private key of the certificate, PEM or DER, without a password."),
-                    Setting.path(
-                            TLS_TRUST,
-                            "",
-                            "The authorities that sign the certificates of callers, PEM or DER; if empty, callers need no certificates."),
-                    Setting.choice(
-                            TLS_CLIENTS,
-                            "Whether callers' certificates are required or optional, if tls_trust is set.",
-                            "required",
-                            OPTIONAL),
-                    Setting.path(
-                            USERS,
-                            "",
-                            "The file with the users and their roles; it may change while the port is open. If empty, every caller is admitted."));
+    static final List<Setting> SHARED = List.of(
+            Setting.path(
+                    TLS_CERTIFICATE,
+                    "",
+                    "The port's certificate, PEM or DER; {node} stands for the node's number. With it, the port speaks only TLS."),
+            Setting.path(TLS_KEY, "", "The private key of the certificate, PEM or DER, without a password."),
+            Setting.path(
+                    TLS_TRUST,
+                    "",
+                    "The authorities that sign the certificates of callers, PEM or DER; if empty, callers need no certificates."),
+            Setting.choice(
+                    TLS_CLIENTS,
+                    "Whether callers' certificates are required or optional, if tls_trust is set.",
+                    "required",
+                    OPTIONAL),
+            Setting.path(
+                    USERS,
+                    "",
+                    "The file with the users and their roles; it may change while the port is open. If empty, every caller is admitted."));
 
     /** What messages call the port. */
     String name() {
@@ -75,11 +71,10 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
             problems.add(new SettingProblem(USERS, "takes the name of a file, and not a token"));
         }
         if (problems.isEmpty() && !authenticates() && isExposed(plan.address())) {
-            problems.add(
-                    new SettingProblem(
-                            addressKey(),
-                            "'%s' lets everybody who reaches it %s; name users, require certificates, or set insecure = true if that is meant"
-                                    .formatted(address(), access)));
+            problems.add(new SettingProblem(
+                    addressKey(),
+                    "'%s' lets everybody who reaches it %s; name users, require certificates, or set insecure = true if that is meant"
+                            .formatted(address(), access)));
         }
         return problems;
     }
@@ -99,17 +94,15 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
         Optional<HostPort> found = HostPort.findLenient(text).filter(given -> given.port() > 0);
         if (found.isEmpty()) {
             return Optional.of(
-                    new SettingProblem(
-                            key, "must be host:port, such as 127.0.0.1:7200, not '" + text + "'"));
+                    new SettingProblem(key, "must be host:port, such as 127.0.0.1:7200, not '" + text + "'"));
         }
         if (hasTls || !isExposed(text)) {
             return Optional.empty();
         }
-        return Optional.of(
-                new SettingProblem(
-                        key,
-                        "'%s' can be reached from other machines, without encryption; set %s, or insecure = true if that is meant"
-                                .formatted(text, tlsKey)));
+        return Optional.of(new SettingProblem(
+                key,
+                "'%s' can be reached from other machines, without encryption; set %s, or insecure = true if that is meant"
+                        .formatted(text, tlsKey)));
     }
 
     /** Whether other machines can reach an address, although {@code insecure} is not set. */
@@ -140,8 +133,7 @@ record PortSettings(String kind, AdminPortProvider.Plan plan) {
 
     Optional<TlsFiles> tls() {
         return file(TLS_CERTIFICATE)
-                .map(certificate ->
-                        new TlsFiles(Optional.of(certificate), file(TLS_KEY), file(TLS_TRUST)));
+                .map(certificate -> new TlsFiles(Optional.of(certificate), file(TLS_KEY), file(TLS_TRUST)));
     }
 
     /** Whether callers must have certificates, if there are authorities to trust. */

@@ -15,10 +15,10 @@ import io.quorate.admin.wire.GroupMessages;
 import io.quorate.admin.wire.Headers;
 import io.quorate.admin.wire.Role;
 import io.quorate.api.EncodedResult;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.group.v1.Answer;
 import io.quorate.group.v1.Failure;
 import io.quorate.runtime.caller.Asker;
+import io.quorate.support.session.CallerFailure;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -30,13 +30,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One gRPC call at a client port, with its caller's rights and the memory of its replies. Only the
- * event loop uses it, except that requests end on any thread.
+ * One gRPC call at a client port, with its caller's rights and the memory of its replies. Only the event loop uses it,
+ * except that requests end on any thread.
  */
 abstract class ServedCall extends ServerCall.Listener<byte[]> {
 
-    private static final Metadata.Key<byte[]> ERROR =
-            Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
+    private static final Metadata.Key<byte[]> ERROR = Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
 
     /** What a running request takes beside its bytes. */
     private static final int REQUEST_BYTES = 1 << 10;
@@ -57,9 +56,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
         private static final int OVERHEAD_BYTES = 200;
 
         private int field() {
-            return body instanceof Failure
-                    ? Answer.FAILURE_FIELD_NUMBER
-                    : Answer.REPLY_FIELD_NUMBER;
+            return body instanceof Failure ? Answer.FAILURE_FIELD_NUMBER : Answer.REPLY_FIELD_NUMBER;
         }
 
         long heapBytes() {
@@ -129,12 +126,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
      * @param users returns the caller's name, if it has a role
      * @param receiver gets the reply on any thread, once it is counted as {@link #unread}
      */
-    final void run(
-            long id,
-            String method,
-            ByteString request,
-            Function<Role, String> users,
-            Consumer<Reply> receiver) {
+    final void run(long id, String method, ByteString request, Function<Role, String> users, Consumer<Reply> receiver) {
         long bytes = (long) REQUEST_BYTES + request.size();
         if (!running.tryAdd(bytes)) {
             receiver.accept(failed(id, port.memory.overloaded()));
@@ -223,8 +215,7 @@ abstract class ServedCall extends ServerCall.Listener<byte[]> {
                 method.equals(GroupCalls.SUBMIT)
                         ? new CallerFailure(
                                 CallerFailure.Code.OVERLOADED,
-                                "the command has run, but its result does not fit; "
-                                        + full.getMessage(),
+                                "the command has run, but its result does not fit; " + full.getMessage(),
                                 full.error(),
                                 true)
                         : full);

@@ -10,19 +10,19 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.FeedEvent;
-import io.quorate.support.session.CallerFailure;
-import io.quorate.support.QueuedOnce;
 import io.quorate.group.v1.FeedEntry;
 import io.quorate.group.v1.FeedReply;
 import io.quorate.group.v1.FeedRequest;
 import io.quorate.runtime.caller.CallerService;
+import io.quorate.support.QueuedOnce;
+import io.quorate.support.session.CallerFailure;
 import java.util.Set;
 import java.util.concurrent.Flow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a group's feed to a caller. It takes events only as fast as the caller reads, so a slow one
- * holds a single batch, and finds its place gone if it falls too far behind.
+ * Sends a group's feed to a caller. It takes events only as fast as the caller reads, so a slow one holds a single
+ * batch, and finds its place gone if it falls too far behind.
  */
 final class ServedFeed extends ServedCall {
 
@@ -92,9 +92,8 @@ final class ServedFeed extends ServedCall {
 
     private void follow(GroupCalls.Following request) {
         if (feeds.open.size() >= feeds.countMax) {
-            throw CallerFailure.of(
-                    new ConsensusError.Overloaded(
-                            "the number of feeds at the client port (feeds_max)", feeds.countMax));
+            throw CallerFailure.of(new ConsensusError.Overloaded(
+                    "the number of feeds at the client port (feeds_max)", feeds.countMax));
         }
         feeds.open.add(this);
         followed = request.service();
@@ -149,8 +148,7 @@ final class ServedFeed extends ServedCall {
     }
 
     /**
-     * Sends an empty reply while the replica knows a leader and applies what is decided, so that
-     * silence means trouble.
+     * Sends an empty reply while the replica knows a leader and applies what is decided, so that silence means trouble.
      */
     void sendHeartbeat() {
         if (followed == null || hasEnded()) {
@@ -159,20 +157,13 @@ final class ServedFeed extends ServedCall {
         EngineStatus status = followed.status();
         boolean isStalled = status.applied() == applied && applied < status.decided();
         applied = status.applied();
-        if (status.leader().isPresent()
-                && !isStalled
-                && batchBytes == 0
-                && call.isReady()
-                && hasCredit()) {
+        if (status.leader().isPresent() && !isStalled && batchBytes == 0 && call.isReady() && hasCredit()) {
             send(new byte[0]);
         }
     }
 
     private void requestEvent() {
-        if (subscription != null
-                && !awaitsEvent
-                && !hasEnded()
-                && batchBytes < BatchCodec.BYTES_MAX) {
+        if (subscription != null && !awaitsEvent && !hasEnded() && batchBytes < BatchCodec.BYTES_MAX) {
             awaitsEvent = true;
             subscription.request(1);
         }

@@ -9,12 +9,12 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.quorate.admin.wire.BatchCodec;
 import io.quorate.admin.wire.Role;
-import io.quorate.support.Burst;
-import io.quorate.support.session.CallerFailure;
-import io.quorate.support.QueuedOnce;
 import io.quorate.group.v1.Call;
 import io.quorate.group.v1.CancelReply;
 import io.quorate.group.v1.CancelRequest;
+import io.quorate.support.Burst;
+import io.quorate.support.QueuedOnce;
+import io.quorate.support.session.CallerFailure;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -24,8 +24,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * The stream that carries many calls. Each is authorized and run like a unary call. Replies that
- * complete while a batch is being written form the next batch.
+ * The stream that carries many calls. Each is authorized and run like a unary call. Replies that complete while a batch
+ * is being written form the next batch.
  */
 final class ServedStream extends ServedCall {
 
@@ -46,24 +46,21 @@ final class ServedStream extends ServedCall {
 
     ServedStream(Port port, ServerCall<byte[], byte[]> call, Metadata headers) {
         super(port, call, headers);
-        this.flush =
-                new QueuedOnce(
-                        task -> {
-                            Runnable dispatch = () -> port.loop().execute(task);
-                            if (!Burst.atEnd(dispatch)) {
-                                dispatch.run();
-                            }
-                        },
-                        this::onReady);
+        this.flush = new QueuedOnce(
+                task -> {
+                    Runnable dispatch = () -> port.loop().execute(task);
+                    if (!Burst.atEnd(dispatch)) {
+                        dispatch.run();
+                    }
+                },
+                this::onReady);
     }
 
     @Override
     void begin() {
         call.sendHeaders(new Metadata());
         call.request(Integer.MAX_VALUE);
-        port.memory()
-                .whileArriving(
-                        call.getAttributes(), () -> port.loop().execute(this::sendHeartbeat));
+        port.memory().whileArriving(call.getAttributes(), () -> port.loop().execute(this::sendHeartbeat));
     }
 
     /** A client cannot see its bytes flow, and its probe would wait behind them. */
@@ -83,10 +80,7 @@ final class ServedStream extends ServedCall {
         try {
             BatchCodec.read(batch, in -> requests.add(read(in)), (tag, in) -> false);
         } catch (IOException e) {
-            fail(
-                    CallerFailure.unknown(
-                            CallerFailure.Code.INVALID,
-                            "a batch cannot be read: " + e.getMessage()));
+            fail(CallerFailure.unknown(CallerFailure.Code.INVALID, "a batch cannot be read: " + e.getMessage()));
             return;
         }
         unanswered += requests.size();

@@ -1,6 +1,5 @@
 package io.quorate.admin.service;
 
-import io.quorate.runtime.peer.Founder;
 import io.quorate.admin.v1.ChangeEngineRequest;
 import io.quorate.admin.v1.ChangeMembersReply;
 import io.quorate.admin.v1.ChangeMembersRequest;
@@ -26,6 +25,7 @@ import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupView;
 import io.quorate.runtime.group.Operations;
+import io.quorate.runtime.peer.Founder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +35,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
- * Answers the calls of {@code AdminService} for one group, of a server or of an application. It
- * does no authorization. Methods throw or fail with what {@link CallFailures} maps.
+ * Answers the calls of {@code AdminService} for one group, of a server or of an application. It does no authorization.
+ * Methods throw or fail with what {@link CallFailures} maps.
  */
 public final class AdminAnswers {
 
@@ -60,29 +60,25 @@ public final class AdminAnswers {
     }
 
     private static MembersReply membersIn(GroupView view) {
-        MembersReply.Builder reply =
-                MembersReply.newBuilder()
-                        .setVersion(view.membership().version())
-                        .setLeader(view.leader().map(NodeId::value).orElse(0))
-                        .setEpoch(view.epoch())
-                        .setDecided(view.decided())
-                        .setNode(view.node().value());
+        MembersReply.Builder reply = MembersReply.newBuilder()
+                .setVersion(view.membership().version())
+                .setLeader(view.leader().map(NodeId::value).orElse(0))
+                .setEpoch(view.epoch())
+                .setDecided(view.decided())
+                .setNode(view.node().value());
         view.membership().members().forEach(member -> reply.addMembers(member(member, view)));
         view.generation().map(AdminAnswers::engineOf).ifPresent(reply::setEngine);
         return reply.build();
     }
 
     private static io.quorate.admin.v1.Member member(Member member, GroupView view) {
-        io.quorate.admin.v1.Member.Builder reply =
-                io.quorate.admin.v1.Member.newBuilder()
-                        .setNode(member.id().value())
-                        .setAddress(member.address())
-                        .setClientAddress(member.clientAddress())
-                        .setVotes(member.isVoter());
+        io.quorate.admin.v1.Member.Builder reply = io.quorate.admin.v1.Member.newBuilder()
+                .setNode(member.id().value())
+                .setAddress(member.address())
+                .setClientAddress(member.clientAddress())
+                .setVotes(member.isVoter());
         Optional<EngineStatus.Peer> peer = view.peer(member.id());
-        peer.map(EngineStatus.Peer::matched)
-                .filter(known -> known >= 0)
-                .ifPresent(reply::setMatched);
+        peer.map(EngineStatus.Peer::matched).filter(known -> known >= 0).ifPresent(reply::setMatched);
         peer.map(EngineStatus.Peer::sinceContactMillis)
                 .filter(known -> known >= 0)
                 .ifPresent(reply::setSinceContactMillis);
@@ -91,11 +87,10 @@ public final class AdminAnswers {
 
     public CompletionStage<ChangeMembersReply> changeMembers(ChangeMembersRequest request) {
         return leader.changeMembers(change(request))
-                .thenApply(members ->
-                        ChangeMembersReply.newBuilder()
-                                .setVersion(members.version())
-                                .setLeft(!members.contains(group.context().self()))
-                                .build())
+                .thenApply(members -> ChangeMembersReply.newBuilder()
+                        .setVersion(members.version())
+                        .setLeft(!members.contains(group.context().self()))
+                        .build())
                 .exceptionallyCompose(AdminAnswers::changeFailed);
     }
 
@@ -103,12 +98,11 @@ public final class AdminAnswers {
         try {
             List<Member> members = new ArrayList<>();
             for (io.quorate.admin.v1.Member member : request.getMembersList()) {
-                members.add(
-                        new Member(
-                                NodeId.of(member.getNode()),
-                                member.getAddress(),
-                                member.getClientAddress(),
-                                member.getVotes() ? Member.Role.VOTER : Member.Role.LEARNER));
+                members.add(new Member(
+                        NodeId.of(member.getNode()),
+                        member.getAddress(),
+                        member.getClientAddress(),
+                        member.getVotes() ? Member.Role.VOTER : Member.Role.LEARNER));
             }
             return new MembershipChange(request.getExpectedVersion(), members, request.getForced());
         } catch (IllegalArgumentException e) {
@@ -117,8 +111,8 @@ public final class AdminAnswers {
     }
 
     /**
-     * Maps the failure of a change. After a timeout or a loss of leadership, the outcome is
-     * unknown: the change may still take effect.
+     * Maps the failure of a change. After a timeout or a loss of leadership, the outcome is unknown: the change may
+     * still take effect.
      */
     private static <A> CompletionStage<A> changeFailed(Throwable failure) {
         Throwable cause = FutureFailure.of(failure);
@@ -126,23 +120,20 @@ public final class AdminAnswers {
             ConsensusError error = refusal.error();
             if (error instanceof ConsensusError.StaleMembership) {
                 cause = new CallFailure(ErrorCode.STALE_MEMBERSHIP, error.message());
-            } else if (error instanceof ConsensusError.LeadershipLost
-                    || error instanceof ConsensusError.Timeout) {
+            } else if (error instanceof ConsensusError.LeadershipLost || error instanceof ConsensusError.Timeout) {
                 cause = new CallFailure(ErrorCode.OUTCOME_UNKNOWN, error.message());
             }
         }
         return CompletableFuture.failedStage(cause);
     }
 
-    public CompletionStage<TransferLeadershipReply> transferLeadership(
-            TransferLeadershipRequest request) {
+    public CompletionStage<TransferLeadershipReply> transferLeadership(TransferLeadershipRequest request) {
         Optional<NodeId> target =
                 Optional.of(request.getTarget()).filter(id -> id != 0).map(AdminAnswers::node);
         return leader.transferLeadership(target)
-                .thenApply(next ->
-                        TransferLeadershipReply.newBuilder()
-                                .setLeader(next.map(NodeId::value).orElse(0))
-                                .build());
+                .thenApply(next -> TransferLeadershipReply.newBuilder()
+                        .setLeader(next.map(NodeId::value).orElse(0))
+                        .build());
     }
 
     private static NodeId node(int number) {
@@ -155,14 +146,11 @@ public final class AdminAnswers {
 
     public CompletionStage<Engine> changeEngine(ChangeEngineRequest request) {
         Set<NodeId> without =
-                request.getWithoutList().stream()
-                        .map(AdminAnswers::node)
-                        .collect(Collectors.toSet());
-        return leader.changeEngine(
-                        EngineChange.to(request.getEngine())
-                                .with(request.getSettingsMap())
-                                .without(without)
-                                .from(request.getExpectedGeneration()))
+                request.getWithoutList().stream().map(AdminAnswers::node).collect(Collectors.toSet());
+        return leader.changeEngine(EngineChange.to(request.getEngine())
+                        .with(request.getSettingsMap())
+                        .without(without)
+                        .from(request.getExpectedGeneration()))
                 .thenApply(AdminAnswers::engineOf)
                 .exceptionallyCompose(AdminAnswers::changeFailed);
     }
@@ -178,11 +166,10 @@ public final class AdminAnswers {
 
     public CompletionStage<TakeSnapshotReply> takeSnapshot() {
         return group.snapshot()
-                .thenApply(position ->
-                        TakeSnapshotReply.newBuilder()
-                                .setNode(self())
-                                .setPosition(position)
-                                .build());
+                .thenApply(position -> TakeSnapshotReply.newBuilder()
+                        .setNode(self())
+                        .setPosition(position)
+                        .build());
     }
 
     public CompletionStage<FoundReply> found(FoundRequest request) {
@@ -194,12 +181,17 @@ public final class AdminAnswers {
         }
         boolean hasHistory = founder.isFounded();
         if (!hasHistory
-                && !group.context().initialMembers().voters().contains(group.context().self())) {
+                && !group.context()
+                        .initialMembers()
+                        .voters()
+                        .contains(group.context().self())) {
             throw invalid("node " + self() + " is not a voter; ask a voter");
         }
         founder.found();
-        return CompletableFuture.completedStage(
-                FoundReply.newBuilder().setNode(self()).setHadHistory(hasHistory).build());
+        return CompletableFuture.completedStage(FoundReply.newBuilder()
+                .setNode(self())
+                .setHadHistory(hasHistory)
+                .build());
     }
 
     private int self() {

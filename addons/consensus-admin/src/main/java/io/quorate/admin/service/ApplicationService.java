@@ -27,8 +27,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
- * Answers the calls of operators for the groups of an application's node. It does no authorization.
- * Methods throw or fail with what {@link #FAILURES} maps.
+ * Answers the calls of operators for the groups of an application's node. It does no authorization. Methods throw or
+ * fail with what {@link #FAILURES} maps.
  */
 public final class ApplicationService implements AutoCloseable {
 
@@ -38,14 +38,11 @@ public final class ApplicationService implements AutoCloseable {
     private static final MemberRelay<StatusRequest, StatusReply> STATUS =
             new MemberRelay<>("admin-status", StatusRequest.parser(), StatusReply.parser());
     private static final MemberRelay<ClusterHealthRequest, ClusterHealthReply> HEALTH =
-            new MemberRelay<>(
-                    "admin-health", ClusterHealthRequest.parser(), ClusterHealthReply.parser());
+            new MemberRelay<>("admin-health", ClusterHealthRequest.parser(), ClusterHealthReply.parser());
     private static final MemberRelay<TakeSnapshotRequest, TakeSnapshotReply> SNAPSHOT =
-            new MemberRelay<>(
-                    "admin-snapshot", TakeSnapshotRequest.parser(), TakeSnapshotReply.parser());
+            new MemberRelay<>("admin-snapshot", TakeSnapshotRequest.parser(), TakeSnapshotReply.parser());
     private static final MemberRelay<RejectCommandRequest, RejectCommandReply> REJECT =
-            new MemberRelay<>(
-                    "admin-reject", RejectCommandRequest.parser(), RejectCommandReply.parser());
+            new MemberRelay<>("admin-reject", RejectCommandRequest.parser(), RejectCommandReply.parser());
 
     /** The most groups that an error lists. */
     private static final int LISTED_MAX = 20;
@@ -71,10 +68,9 @@ public final class ApplicationService implements AutoCloseable {
         REJECT.serve(
                 group,
                 FAILURES,
-                request ->
-                        replica.admin()
-                                .rejectCommand(request.getPosition())
-                                .thenApply(done -> RejectCommandReply.getDefaultInstance()));
+                request -> replica.admin()
+                        .rejectCommand(request.getPosition())
+                        .thenApply(done -> RejectCommandReply.getDefaultInstance()));
     }
 
     /**
@@ -82,21 +78,16 @@ public final class ApplicationService implements AutoCloseable {
      *
      * @param timeout how long to wait if it is another node
      */
-    public CompletionStage<StatusReply> status(
-            Recipient to, StatusRequest request, Duration timeout) {
+    public CompletionStage<StatusReply> status(Recipient to, StatusRequest request, Duration timeout) {
         GroupStatus status = chosen(to);
         return to.member()
                 .map(member -> STATUS.call(Group.of(status.replica()), member, request, timeout))
                 .orElseGet(() -> ownStatus(status, request));
     }
 
-    private static CompletionStage<StatusReply> ownStatus(
-            GroupStatus status, StatusRequest request) {
+    private static CompletionStage<StatusReply> ownStatus(GroupStatus status, StatusRequest request) {
         return request.getDigest()
-                ? status.replica()
-                        .admin()
-                        .digest()
-                        .thenApply(found -> DigestFields.with(status.status(request), found))
+                ? status.replica().admin().digest().thenApply(found -> DigestFields.with(status.status(request), found))
                 : CompletableFuture.completedStage(status.status(request).build());
     }
 
@@ -105,21 +96,15 @@ public final class ApplicationService implements AutoCloseable {
         Group group = group(to);
         return new PromptOperations(group)
                 .view()
-                .thenCompose(view ->
-                        HEALTH.call(
-                                group,
-                                view.node(),
-                                ClusterHealthRequest.getDefaultInstance(),
-                                timeout));
+                .thenCompose(
+                        view -> HEALTH.call(group, view.node(), ClusterHealthRequest.getDefaultInstance(), timeout));
     }
 
     /** Makes a member take a snapshot. */
     public CompletionStage<TakeSnapshotReply> takeSnapshot(Recipient to, Duration timeout) {
         Group group = group(to);
         return to.member()
-                .map(member ->
-                        SNAPSHOT.call(
-                                group, member, TakeSnapshotRequest.getDefaultInstance(), timeout))
+                .map(member -> SNAPSHOT.call(group, member, TakeSnapshotRequest.getDefaultInstance(), timeout))
                 .orElseGet(() -> answers(group).takeSnapshot());
     }
 
@@ -141,8 +126,7 @@ public final class ApplicationService implements AutoCloseable {
     }
 
     /** Starts to send a backup of this node's replica. */
-    public OutgoingStream<BackupPart> backup(
-            Recipient to, BackupRequest request, ReplySink<BackupPart> sink) {
+    public OutgoingStream<BackupPart> backup(Recipient to, BackupRequest request, ReplySink<BackupPart> sink) {
         BackupTaker taker = ownGroup(to).backups();
         return transfers.begin(backups, sink, new BackupSender(taker, request));
     }
@@ -153,9 +137,7 @@ public final class ApplicationService implements AutoCloseable {
                 to.group().isPresent() ? statuses.of(to.group().getAsInt()) : Optional.empty();
         return named.or(() -> statuses.openGroups().stream().findFirst().flatMap(statuses::of))
                 .flatMap(status ->
-                        ApplicationGroup.of(status.replica())
-                                .clusterCheck()
-                                .refusal(expected, false))
+                        ApplicationGroup.of(status.replica()).clusterCheck().refusal(expected, false))
                 .map(CallFailure::otherCluster);
     }
 
@@ -192,14 +174,10 @@ public final class ApplicationService implements AutoCloseable {
 
     private GroupStatus open(int number) {
         return statuses.of(number)
-                .orElseThrow(() ->
-                        invalid(
-                                statuses.hasManyGroups()
-                                        ? "group "
-                                                + number
-                                                + " is not open here: "
-                                                + groups(statuses.openGroups())
-                                        : "this replica has no numbered groups: leave out --group"));
+                .orElseThrow(() -> invalid(
+                        statuses.hasManyGroups()
+                                ? "group " + number + " is not open here: " + groups(statuses.openGroups())
+                                : "this replica has no numbered groups: leave out --group"));
     }
 
     private static String groups(List<Integer> open) {
@@ -207,10 +185,7 @@ public final class ApplicationService implements AutoCloseable {
             return "this node has no open group";
         }
         return "this node has the groups "
-                + open.stream()
-                        .limit(LISTED_MAX)
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(", "))
+                + open.stream().limit(LISTED_MAX).map(String::valueOf).collect(Collectors.joining(", "))
                 + (open.size() > LISTED_MAX ? " and " + (open.size() - LISTED_MAX) + " more" : "");
     }
 

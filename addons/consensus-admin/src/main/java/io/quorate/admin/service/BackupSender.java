@@ -13,8 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends a backup as the replies of a stream: its header, the chunks of its state, and its end. */
-public record BackupSender(BackupTaker taker, BackupRequest request)
-        implements Transfers.Transfer<BackupPart> {
+public record BackupSender(BackupTaker taker, BackupRequest request) implements Transfers.Transfer<BackupPart> {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupSender.class);
 
@@ -28,27 +27,20 @@ public record BackupSender(BackupTaker taker, BackupRequest request)
 
     @Override
     public void sendTo(OutgoingStream<BackupPart> stream) throws IOException, InterruptedException {
-        BackupInfo sent =
-                taker.take(request.getLocal(), stream::isCancelled, source -> send(source, stream));
-        LOG.info(
-                "node {} has sent a backup of position {}, {} bytes",
-                sent.node(),
-                sent.position(),
-                sent.size());
+        BackupInfo sent = taker.take(request.getLocal(), stream::isCancelled, source -> send(source, stream));
+        LOG.info("node {} has sent a backup of position {}, {} bytes", sent.node(), sent.position(), sent.size());
     }
 
-    private static void send(BackupSource source, OutgoingStream<BackupPart> stream)
-            throws IOException {
-        stream.send(
-                BackupPart.newBuilder()
-                        .setHeader(BackupHeader.parseFrom(source.info().encode()))
-                        .build());
-        OutputStream out = stream.chunks(chunk -> BackupPart.newBuilder().setState(chunk).build());
+    private static void send(BackupSource source, OutgoingStream<BackupPart> stream) throws IOException {
+        stream.send(BackupPart.newBuilder()
+                .setHeader(BackupHeader.parseFrom(source.info().encode()))
+                .build());
+        OutputStream out =
+                stream.chunks(chunk -> BackupPart.newBuilder().setState(chunk).build());
         source.state().writeTo(out);
         out.flush();
-        stream.send(
-                BackupPart.newBuilder()
-                        .setEnd(BackupEnd.newBuilder().setCrc32C(source.crc32c()))
-                        .build());
+        stream.send(BackupPart.newBuilder()
+                .setEnd(BackupEnd.newBuilder().setCrc32C(source.crc32c()))
+                .build());
     }
 }

@@ -20,31 +20,27 @@ public final class CallFailures {
 
     private static final Logger LOG = LoggerFactory.getLogger(CallFailures.class);
 
-    /**
-     * The client error code for each {@link ConsensusError}. This class fails to load if an error
-     * is missing.
-     */
-    private static final Map<Class<?>, ErrorCode> CODES =
-            Map.ofEntries(
-                    Map.entry(ConsensusError.NotLeader.class, ErrorCode.NOT_LEADER),
-                    Map.entry(ConsensusError.NoQuorum.class, ErrorCode.NO_QUORUM),
-                    Map.entry(ConsensusError.Overloaded.class, ErrorCode.OVERLOADED),
-                    Map.entry(ConsensusError.Timeout.class, ErrorCode.TIMEOUT),
-                    Map.entry(ConsensusError.TooLarge.class, ErrorCode.INVALID_OPERATION),
-                    Map.entry(ConsensusError.LeadershipLost.class, ErrorCode.UNAVAILABLE),
-                    Map.entry(ConsensusError.StorageFailed.class, ErrorCode.UNAVAILABLE),
-                    Map.entry(ConsensusError.DiskFull.class, ErrorCode.DISK_FULL),
-                    Map.entry(ConsensusError.Corrupt.class, ErrorCode.CORRUPT),
-                    Map.entry(ConsensusError.Mismatch.class, ErrorCode.UNAVAILABLE),
-                    Map.entry(ConsensusError.Amnesia.class, ErrorCode.UNAVAILABLE),
-                    Map.entry(ConsensusError.StaleMembership.class, ErrorCode.UNAVAILABLE),
-                    Map.entry(ConsensusError.Unsupported.class, ErrorCode.INVALID_UNSUPPORTED),
-                    Map.entry(ConsensusError.Invalid.class, ErrorCode.INVALID_OPERATION),
-                    Map.entry(ConsensusError.VersionLacking.class, ErrorCode.INVALID_OPERATION),
-                    Map.entry(ConsensusError.ApplyFailed.class, ErrorCode.UNAVAILABLE),
-                    Map.entry(ConsensusError.Diverged.class, ErrorCode.DIVERGED),
-                    Map.entry(ConsensusError.InvariantBroken.class, ErrorCode.UNAVAILABLE),
-                    Map.entry(ConsensusError.Closed.class, ErrorCode.UNAVAILABLE));
+    /** The client error code for each {@link ConsensusError}. This class fails to load if an error is missing. */
+    private static final Map<Class<?>, ErrorCode> CODES = Map.ofEntries(
+            Map.entry(ConsensusError.NotLeader.class, ErrorCode.NOT_LEADER),
+            Map.entry(ConsensusError.NoQuorum.class, ErrorCode.NO_QUORUM),
+            Map.entry(ConsensusError.Overloaded.class, ErrorCode.OVERLOADED),
+            Map.entry(ConsensusError.Timeout.class, ErrorCode.TIMEOUT),
+            Map.entry(ConsensusError.TooLarge.class, ErrorCode.INVALID_OPERATION),
+            Map.entry(ConsensusError.LeadershipLost.class, ErrorCode.UNAVAILABLE),
+            Map.entry(ConsensusError.StorageFailed.class, ErrorCode.UNAVAILABLE),
+            Map.entry(ConsensusError.DiskFull.class, ErrorCode.DISK_FULL),
+            Map.entry(ConsensusError.Corrupt.class, ErrorCode.CORRUPT),
+            Map.entry(ConsensusError.Mismatch.class, ErrorCode.UNAVAILABLE),
+            Map.entry(ConsensusError.Amnesia.class, ErrorCode.UNAVAILABLE),
+            Map.entry(ConsensusError.StaleMembership.class, ErrorCode.UNAVAILABLE),
+            Map.entry(ConsensusError.Unsupported.class, ErrorCode.INVALID_UNSUPPORTED),
+            Map.entry(ConsensusError.Invalid.class, ErrorCode.INVALID_OPERATION),
+            Map.entry(ConsensusError.VersionLacking.class, ErrorCode.INVALID_OPERATION),
+            Map.entry(ConsensusError.ApplyFailed.class, ErrorCode.UNAVAILABLE),
+            Map.entry(ConsensusError.Diverged.class, ErrorCode.DIVERGED),
+            Map.entry(ConsensusError.InvariantBroken.class, ErrorCode.UNAVAILABLE),
+            Map.entry(ConsensusError.Closed.class, ErrorCode.UNAVAILABLE));
 
     static {
         for (Class<?> error : ConsensusError.class.getPermittedSubclasses()) {
@@ -60,12 +56,10 @@ public final class CallFailures {
     /**
      * Creates the mapping for the clients of one protocol.
      *
-     * @param clientAddress returns the address at which a member serves these clients; empty if it
-     *     is unknown
+     * @param clientAddress returns the address at which a member serves these clients; empty if it is unknown
      * @param whyNobodyLeads returns why there is no leader; empty during an ordinary election
      */
-    public CallFailures(
-            Function<Member, String> clientAddress, Supplier<Optional<String>> whyNobodyLeads) {
+    public CallFailures(Function<Member, String> clientAddress, Supplier<Optional<String>> whyNobodyLeads) {
         this.clientAddress = clientAddress;
         this.whyNobodyLeads = whyNobodyLeads;
     }
@@ -86,18 +80,14 @@ public final class CallFailures {
     private ErrorDetail ofConsensus(ConsensusError error) {
         String code = Objects.requireNonNull(CODES.get(error.getClass())).name();
         ErrorDetail.Builder detail =
-                ErrorDetail.newBuilder()
-                        .setCode(code)
-                        .setMessage(CallFailure.bounded(error.message()));
+                ErrorDetail.newBuilder().setCode(code).setMessage(CallFailure.bounded(error.message()));
         if (error instanceof ConsensusError.NotLeader notLeader) {
             if (notLeader.leader().isPresent()) {
                 addLeader(notLeader.leader().get(), detail);
             } else {
                 whyNobodyLeads
                         .get()
-                        .ifPresent(why ->
-                                detail.setMessage(
-                                        CallFailure.bounded(error.message() + ": " + why)));
+                        .ifPresent(why -> detail.setMessage(CallFailure.bounded(error.message() + ": " + why)));
             }
         }
         return detail.build();
@@ -109,9 +99,7 @@ public final class CallFailures {
         detail.setLeader(leader.id().value()).setLeaderClientAddress(address);
         if (!address.isEmpty()) {
             Member forClients = new Member(leader.id(), address, address, leader.role());
-            detail.setMessage(
-                    CallFailure.bounded(
-                            new ConsensusError.NotLeader(Optional.of(forClients)).message()));
+            detail.setMessage(CallFailure.bounded(new ConsensusError.NotLeader(Optional.of(forClients)).message()));
         }
     }
 }

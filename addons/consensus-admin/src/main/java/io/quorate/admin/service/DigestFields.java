@@ -15,16 +15,11 @@ final class DigestFields {
         status.setDigestPosition(comparison.position());
         for (StateComparison.Result member : comparison.members()) {
             ByteString digest = ByteString.copyFrom(member.digest().asByteBuffer());
-            status.addMemberDigests(
-                    MemberDigest.newBuilder()
-                            .setNode(member.node().value())
-                            .setDigest(digest)
-                            .setVerdict(
-                                    member.verdict()
-                                            .name()
-                                            .toLowerCase(Locale.ROOT)
-                                            .replace('_', '-'))
-                            .setDetail(member.detail()));
+            status.addMemberDigests(MemberDigest.newBuilder()
+                    .setNode(member.node().value())
+                    .setDigest(digest)
+                    .setVerdict(member.verdict().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .setDetail(member.detail()));
             if (member.node().value() == status.getNode()) {
                 status.setDigest(digest);
             }

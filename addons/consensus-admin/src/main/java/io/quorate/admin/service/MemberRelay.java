@@ -20,16 +20,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Passes one kind of call on to another member, over the transport between the replicas. So an
- * operator needs to reach only one admin port, wherever the others listen.
+ * Passes one kind of call on to another member, over the transport between the replicas. So an operator needs to reach
+ * only one admin port, wherever the others listen.
  *
- * <p>An answer is one byte, which tells whether the call failed, and the reply or the {@link
- * ErrorDetail}.
+ * <p>An answer is one byte, which tells whether the call failed, and the reply or the {@link ErrorDetail}.
  *
  * @param topic the name of these calls in {@link PeerCalls}
  */
-record MemberRelay<Q extends Message, A extends Message>(
-        String topic, Parser<Q> requests, Parser<A> replies) {
+record MemberRelay<Q extends Message, A extends Message>(String topic, Parser<Q> requests, Parser<A> replies) {
 
     private static final byte REPLY = 0;
     private static final byte FAILURE = 1;
@@ -42,46 +40,34 @@ record MemberRelay<Q extends Message, A extends Message>(
         group.calls()
                 .serve(
                         topic,
-                        (from, request) ->
-                                CompletableFuture.completedStage(request.toByteArray())
-                                        .thenCompose(
-                                                bytes -> handler.apply(parse(requests, bytes, 0)))
-                                        .thenApply(reply -> encode(REPLY, reply))
-                                        .exceptionally(failure ->
-                                                encode(FAILURE, failures.of(failure).detail())));
+                        (from, request) -> CompletableFuture.completedStage(request.toByteArray())
+                                .thenCompose(bytes -> handler.apply(parse(requests, bytes, 0)))
+                                .thenApply(reply -> encode(REPLY, reply))
+                                .exceptionally(failure ->
+                                        encode(FAILURE, failures.of(failure).detail())));
     }
 
     private static Bytes encode(byte kind, Message message) {
-        return Bytes.copyOf(
-                ByteBuffer.allocate(1 + message.getSerializedSize())
-                        .put(kind)
-                        .put(message.toByteArray())
-                        .array());
+        return Bytes.copyOf(ByteBuffer.allocate(1 + message.getSerializedSize())
+                .put(kind)
+                .put(message.toByteArray())
+                .array());
     }
 
     /**
-     * Calls a member, which may be this replica. Fails with a {@link CallFailure}. Cancelling the
-     * result ends the call.
+     * Calls a member, which may be this replica. Fails with a {@link CallFailure}. Cancelling the result ends the call.
      */
     CompletionStage<A> call(Group group, NodeId member, Q request, Duration timeout) {
         if (!member.equals(group.context().self())
                 && !group.engine().status().membership().contains(member)) {
-            throw new CallFailure(
-                    ErrorCode.INVALID_OPERATION, "node " + member + " is not a member");
+            throw new CallFailure(ErrorCode.INVALID_OPERATION, "node " + member + " is not a member");
         }
-        boolean isDown =
-                brokenLink(group, member).isPresent() && timeout.compareTo(RECONNECT_TIMEOUT) > 0;
-        CompletableFuture<Bytes> call =
-                group.calls()
-                        .call(
-                                member,
-                                topic,
-                                Bytes.copyOf(request.toByteArray()),
-                                isDown ? RECONNECT_TIMEOUT : timeout);
-        CompletableFuture<A> reply =
-                call.exceptionallyCompose(failure ->
-                                CompletableFuture.failedStage(unanswered(group, member, failure)))
-                        .thenApply(answer -> decode(answer.toByteArray()));
+        boolean isDown = brokenLink(group, member).isPresent() && timeout.compareTo(RECONNECT_TIMEOUT) > 0;
+        CompletableFuture<Bytes> call = group.calls()
+                .call(member, topic, Bytes.copyOf(request.toByteArray()), isDown ? RECONNECT_TIMEOUT : timeout);
+        CompletableFuture<A> reply = call.exceptionallyCompose(
+                        failure -> CompletableFuture.failedStage(unanswered(group, member, failure)))
+                .thenApply(answer -> decode(answer.toByteArray()));
         reply.whenComplete((value, failure) -> call.cancel(false));
         return reply;
     }
@@ -105,17 +91,13 @@ record MemberRelay<Q extends Message, A extends Message>(
         if (PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid) {
             return new CallFailure(
                     ErrorCode.UNAVAILABLE,
-                    "node "
-                            + member
-                            + " runs, but has no admin port open; open one on every replica");
+                    "node " + member + " runs, but has no admin port open; open one on every replica");
         }
-        String why =
-                brokenLink(group, member)
-                        .map(link ->
-                                "no connection to "
-                                        + link.address()
-                                        + link.problem().map(problem -> ": " + problem).orElse(""))
-                        .orElse("it hangs, or has not joined the group");
+        String why = brokenLink(group, member)
+                .map(link -> "no connection to "
+                        + link.address()
+                        + link.problem().map(problem -> ": " + problem).orElse(""))
+                .orElse("it hangs, or has not joined the group");
         return new CallFailure(
                 ErrorCode.UNAVAILABLE,
                 "node %s does not answer node %s: %s"

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The sending end of a stream that carries a whole state. Its thread blocks while the receiver has
- * no capacity for another reply.
+ * The sending end of a stream that carries a whole state. Its thread blocks while the receiver has no capacity for
+ * another reply.
  */
 public final class OutgoingStream<A> {
     private static final int CHUNK_BYTES = 256 << 10;
@@ -70,25 +70,19 @@ public final class OutgoingStream<A> {
 
     /** A stream that sends its bytes in chunks, each in its own reply. Flush it at the end. */
     public OutputStream chunks(Function<ByteString, A> reply) {
-        OutputStream unbuffered =
-                new OutputStream() {
-                    @Override
-                    public void write(int single) throws IOException {
-                        write(new byte[] {(byte) single}, 0, 1);
-                    }
+        OutputStream unbuffered = new OutputStream() {
+            @Override
+            public void write(int single) throws IOException {
+                write(new byte[] {(byte) single}, 0, 1);
+            }
 
-                    @Override
-                    public void write(byte[] bytes, int offset, int length) throws IOException {
-                        for (int done = 0; done < length; done += CHUNK_BYTES) {
-                            send(
-                                    reply.apply(
-                                            ByteString.copyFrom(
-                                                    bytes,
-                                                    offset + done,
-                                                    Math.min(CHUNK_BYTES, length - done))));
-                        }
-                    }
-                };
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                for (int done = 0; done < length; done += CHUNK_BYTES) {
+                    send(reply.apply(ByteString.copyFrom(bytes, offset + done, Math.min(CHUNK_BYTES, length - done))));
+                }
+            }
+        };
         return new BufferedOutputStream(unbuffered, CHUNK_BYTES);
     }
 }

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Forwards a group's operations to its leader, but refuses them if no leader answers promptly. So a
- * caller with a short timeout learns the reason, and that nothing has happened.
+ * Forwards a group's operations to its leader, but refuses them if no leader answers promptly. So a caller with a short
+ * timeout learns the reason, and that nothing has happened.
  */
 final class PromptOperations implements Operations {
 
@@ -33,24 +33,20 @@ final class PromptOperations implements Operations {
     @Override
     public CompletionStage<GroupView> view() {
         CompletableFuture<GroupView> view = group.operations().view().toCompletableFuture();
-        group.lanes()
-                .loopAfter(
-                        LEADER_NANOS_MAX,
-                        () -> {
-                            if (!view.isDone()) {
-                                view.completeExceptionally(noLeader());
-                            }
-                        });
+        group.lanes().loopAfter(LEADER_NANOS_MAX, () -> {
+            if (!view.isDone()) {
+                view.completeExceptionally(noLeader());
+            }
+        });
         return view;
     }
 
     private CallFailure noLeader() {
-        String why =
-                group.engine()
-                        .status()
-                        .leader()
-                        .map(leader -> "the leader, node " + leader + ", does not answer")
-                        .orElseGet(() -> "no leader is known: " + group.engine().explain());
+        String why = group.engine()
+                .status()
+                .leader()
+                .map(leader -> "the leader, node " + leader + ", does not answer")
+                .orElseGet(() -> "no leader is known: " + group.engine().explain());
         return new CallFailure(ErrorCode.NOT_LEADER, why);
     }
 

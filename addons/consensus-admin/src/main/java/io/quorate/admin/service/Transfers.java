@@ -36,15 +36,12 @@ public final class Transfers implements AutoCloseable {
     }
 
     private final ThreadSet threads = new ThreadSet();
-    private final ExecutorService senders =
-            Executors.newCachedThreadPool(threads.factory("state-sender"));
+    private final ExecutorService senders = Executors.newCachedThreadPool(threads.factory("state-sender"));
 
     /**
-     * Starts {@code transfer} on its own thread, and ends the stream of replies when it has
-     * finished.
+     * Starts {@code transfer} on its own thread, and ends the stream of replies when it has finished.
      *
-     * @throws ConsensusException if {@code limit} allows no further concurrent transfer, or the
-     *     node is stopping
+     * @throws ConsensusException if {@code limit} allows no further concurrent transfer, or the node is stopping
      */
     public <A> OutgoingStream<A> begin(Limit limit, ReplySink<A> sink, Transfer<A> transfer) {
         if (!limit.free().tryAcquire()) {
@@ -71,9 +68,7 @@ public final class Transfers implements AutoCloseable {
             return Optional.empty();
         } catch (IOException e) {
             LOG.warn("the state was not sent: {}", e.toString());
-            return Optional.of(
-                    new ConsensusError.StorageFailed("the state cannot be sent: " + e)
-                            .asException());
+            return Optional.of(new ConsensusError.StorageFailed("the state cannot be sent: " + e).asException());
         } catch (InterruptedException e) {
             return Optional.of(new ConsensusError.Closed().asException());
         } catch (RuntimeException | Error e) {

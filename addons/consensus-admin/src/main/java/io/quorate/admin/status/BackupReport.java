@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 
 /**
- * Reports a replica's scheduled backups in its status. Their folder or URL is left out: more
- * callers may read a status than a config.
+ * Reports a replica's scheduled backups in its status. Their folder or URL is left out: more callers may read a status
+ * than a config.
  */
 public final class BackupReport {
     static final String CONCERN = "backup";
@@ -25,14 +25,12 @@ public final class BackupReport {
     /** Adds the backups' progress. Call it after their concerns were added. */
     public static void addTo(StatusReply.Builder status, BackupStatus backup, Instant now) {
         String location = backup.location().replaceFirst("/+$", "");
-        BackupProgress.Builder progress =
-                status.getBackupBuilder()
-                        .setSettingsId(
-                                idOf(location + " " + backup.keep() + " " + backup.recipients()))
-                        .setPosition(backup.position())
-                        .setAgeMillis(backup.age().toMillis())
-                        .setSpoolBytes(backup.spoolBytes())
-                        .setProblem(without(location, backup.problem().orElse("")));
+        BackupProgress.Builder progress = status.getBackupBuilder()
+                .setSettingsId(idOf(location + " " + backup.keep() + " " + backup.recipients()))
+                .setPosition(backup.position())
+                .setAgeMillis(backup.age().toMillis())
+                .setSpoolBytes(backup.spoolBytes())
+                .setProblem(without(location, backup.problem().orElse("")));
         backup.snapshotTime()
                 .map(time -> Math.max(0, Duration.between(time, now).toMillis()))
                 .ifPresent(progress::setSnapshotAgeMillis);
@@ -57,9 +55,7 @@ public final class BackupReport {
     /** A folder without a slash stays, since its name may be any word of the text. */
     private static String without(String location, String text) {
         String rest =
-                location.contains("/")
-                        ? text.replace(location, location.contains("://") ? "<url>" : "<folder>")
-                        : text;
+                location.contains("/") ? text.replace(location, location.contains("://") ? "<url>" : "<folder>") : text;
         return ENDPOINT.matcher(rest).replaceAll("<endpoint>");
     }
 }

@@ -17,10 +17,7 @@ final class FolderSpace {
     private final boolean sumsFiles;
     private volatile StatusReply measured = StatusReply.getDefaultInstance();
 
-    /**
-     * @param sumsFiles false if the files belong to many groups, so that their size says nothing
-     *     about one
-     */
+    /** @param sumsFiles false if the files belong to many groups, so that their size says nothing about one */
     FolderSpace(Path folder, boolean sumsFiles) {
         this.folder = folder;
         this.sumsFiles = sumsFiles;

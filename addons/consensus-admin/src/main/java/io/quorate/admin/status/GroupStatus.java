@@ -38,18 +38,15 @@ public final class GroupStatus {
     private volatile long viewedNanos = System.nanoTime() - HISTORY_NANOS;
     private int sampledGeneration;
 
-    /**
-     * @param node adds the fields of the replica's node
-     */
+    /** @param node adds the fields of the replica's node */
     GroupStatus(Replica replica, Consumer<StatusReply.Builder> node) {
         this.replica = replica;
         this.node = node;
-        this.member =
-                new MemberReport(
-                        Group.of(replica),
-                        replica::links,
-                        peer -> "",
-                        Group.of(replica).context().host().isPresent());
+        this.member = new MemberReport(
+                Group.of(replica),
+                replica::links,
+                peer -> "",
+                Group.of(replica).context().host().isPresent());
         this.history = new RecentHistory(replica.engine());
         this.sampledGeneration = generation().map(Generation::number).orElse(0);
     }
@@ -65,11 +62,10 @@ public final class GroupStatus {
 
     /** The present status, without a digest. */
     public StatusReply.Builder status(StatusRequest request) {
-        StatusReply.Builder status =
-                StatusReply.newBuilder()
-                        .setNode(replica.engine().status().node().value())
-                        .setCluster(Group.of(replica).context().cluster().name())
-                        .setMode(MODE);
+        StatusReply.Builder status = StatusReply.newBuilder()
+                .setNode(replica.engine().status().node().value())
+                .setCluster(Group.of(replica).context().cluster().name())
+                .setMode(MODE);
         member.addTo(status);
         replica.failure().ifPresent(failure -> addFailure(status, failure));
         addVersions(status, replica.versions());
@@ -77,9 +73,7 @@ public final class GroupStatus {
         replica.history().id().ifPresent(status::setHistory);
         replica.transportChange().ifPresent(change -> StatusNotes.transportChange(status, change));
         replica.concerns().forEach(concern -> StatusNotes.concern(status, concern));
-        replica.admin()
-                .backupStatus()
-                .ifPresent(backup -> BackupReport.addTo(status, backup, Instant.now()));
+        replica.admin().backupStatus().ifPresent(backup -> BackupReport.addTo(status, backup, Instant.now()));
         replica.admin().progress().forEach(each -> StatusNotes.operation(status, each));
         node.accept(status);
         StatusNotes.explainConcerns(status);
@@ -92,21 +86,15 @@ public final class GroupStatus {
     private static void addVersions(StatusReply.Builder status, MemberVersions versions) {
         status.setApplicationVersionInUse(versions.inUse());
         for (MemberStatus.Builder each : status.getMembersBuilderList()) {
-            each.setApplicationVersion(
-                    versions.members().getOrDefault(NodeId.of(each.getNode()), 0));
+            each.setApplicationVersion(versions.members().getOrDefault(NodeId.of(each.getNode()), 0));
         }
     }
 
     private static void addFailedCommands(StatusReply.Builder status, FailedCommands failed) {
         FailedCommandStatus.Builder fields = status.getFailedCommandsBuilder();
         failed.pending()
-                .ifPresent(pending ->
-                        fields.setWaitingPosition(pending.position())
-                                .setCause(
-                                        pending.type()
-                                                + (pending.message().isEmpty()
-                                                        ? ""
-                                                        : ": " + pending.message())));
+                .ifPresent(pending -> fields.setWaitingPosition(pending.position())
+                        .setCause(pending.type() + (pending.message().isEmpty() ? "" : ": " + pending.message())));
         failed.awaited().forEach(member -> fields.addAwaited(member.value()));
         failed.lastRejected().ifPresent(last -> fields.setRejectedPosition(last.position()));
     }
@@ -122,42 +110,36 @@ public final class GroupStatus {
     /**
      * The health of the whole group. Of the members' concerns, it considers only this replica's.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.NotLeader} if this
-     *     replica does not lead
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.NotLeader} if this replica does not lead
      */
     public ClusterHealthReply clusterHealth() {
-        boolean hasConcern =
-                Concern.allOf(status(StatusRequest.getDefaultInstance()).build()).stream()
-                        .anyMatch(Concern::degrades);
+        boolean hasConcern = Concern.allOf(
+                        status(StatusRequest.getDefaultInstance()).build())
+                .stream()
+                .anyMatch(Concern::degrades);
         ClusterHealthReply health = member.clusterHealth(peer -> "", any -> hasConcern);
         return replica.admin().failedCommands().pending().isPresent()
-                ? health.toBuilder().setHealth(ClusterVerdict.State.WAITING.health()).build()
+                ? health.toBuilder()
+                        .setHealth(ClusterVerdict.State.WAITING.health())
+                        .build()
                 : health;
     }
 
     /**
-     * As {@link Readiness#problem}, but also for a replica that has failed, is no member, or waits
-     * at a failed command.
+     * As {@link Readiness#problem}, but also for a replica that has failed, is no member, or waits at a failed command.
      */
     public CompletionStage<Optional<String>> readProblem() {
         EngineStatus status = replica.engine().status();
-        Optional<String> problem =
-                replica.failure().map(failure -> "has failed: " + failure.message());
+        Optional<String> problem = replica.failure().map(failure -> "has failed: " + failure.message());
         if (status.health() == EngineStatus.Health.RUNNING
                 && !status.membership().contains(status.node())) {
             problem = problem.or(() -> Optional.of("is not a member"));
         }
-        problem =
-                problem.or(() ->
-                        replica.admin()
-                                .failedCommands()
-                                .pending()
-                                .map(pending ->
-                                        "waits at the failed command at position "
-                                                + pending.position()));
-        return problem.isPresent()
-                ? CompletableFuture.completedFuture(problem)
-                : Readiness.problem(replica.engine());
+        problem = problem.or(() -> replica.admin()
+                .failedCommands()
+                .pending()
+                .map(pending -> "waits at the failed command at position " + pending.position()));
+        return problem.isPresent() ? CompletableFuture.completedFuture(problem) : Readiness.problem(replica.engine());
     }
 
     /** The recent history, for someone who views it. */
@@ -173,12 +155,10 @@ public final class GroupStatus {
 
     /** Records the second that ends now. */
     synchronized void sample() {
-        generation()
-                .filter(now -> now.number() > sampledGeneration)
-                .ifPresent(now -> {
-                    sampledGeneration = now.number();
-                    history.engineChanged(now);
-                });
+        generation().filter(now -> now.number() > sampledGeneration).ifPresent(now -> {
+            sampledGeneration = now.number();
+            history.engineChanged(now);
+        });
         history.sample(member.progress(), PastSecond.newBuilder());
     }
 

@@ -3,8 +3,8 @@ package io.quorate.admin.status;
 import io.quorate.api.HistoryStatus;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.support.ThreadSet;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +18,10 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of an application's {@link Replica}, or of each group of its {@link ReplicaNode}.
- * Thread-safe.
+ * The status of an application's {@link Replica}, or of each group of its {@link ReplicaNode}. Thread-safe.
  *
- * <p>A node may have thousands of idle groups. So it records a group's events only from the first
- * request for its status on, and samples only the groups whose history was viewed recently.
+ * <p>A node may have thousands of idle groups. So it records a group's events only from the first request for its
+ * status on, and samples only the groups whose history was viewed recently.
  */
 public final class GroupStatuses implements AutoCloseable {
 
@@ -33,8 +32,7 @@ public final class GroupStatuses implements AutoCloseable {
     private static final int THREADS = 2;
 
     private static final String VERSION =
-            Objects.requireNonNullElse(
-                    GroupStatuses.class.getPackage().getImplementationVersion(), "development");
+            Objects.requireNonNullElse(GroupStatuses.class.getPackage().getImplementationVersion(), "development");
 
     private final IntFunction<Optional<Replica>> replicas;
     private final Optional<ReplicaNode> node;
@@ -47,8 +45,7 @@ public final class GroupStatuses implements AutoCloseable {
             Executors.newScheduledThreadPool(THREADS, threads.factory("admin-status"));
     private volatile IntFunction<String> pages = group -> "";
 
-    private GroupStatuses(
-            IntFunction<Optional<Replica>> replicas, Optional<ReplicaNode> node, NodeFacts facts) {
+    private GroupStatuses(IntFunction<Optional<Replica>> replicas, Optional<ReplicaNode> node, NodeFacts facts) {
         this.replicas = replicas;
         this.node = node;
         this.facts = facts;
@@ -58,10 +55,7 @@ public final class GroupStatuses implements AutoCloseable {
     /** Starts to observe a replica on its own, as group 0. */
     public static GroupStatuses start(Replica replica, NodeFacts facts) {
         GroupStatuses statuses =
-                new GroupStatuses(
-                        group -> Optional.of(replica).filter(only -> group == 0),
-                        Optional.empty(),
-                        facts);
+                new GroupStatuses(group -> Optional.of(replica).filter(only -> group == 0), Optional.empty(), facts);
         statuses.of(0).orElseThrow().sample();
         return statuses.started();
     }
@@ -75,10 +69,8 @@ public final class GroupStatuses implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored")
     private GroupStatuses started() {
         space.measure();
-        timers.scheduleWithFixedDelay(
-                space::measure, MEASURE_SECONDS, MEASURE_SECONDS, TimeUnit.SECONDS);
-        timers.scheduleWithFixedDelay(
-                this::sample, SAMPLE_SECONDS, SAMPLE_SECONDS, TimeUnit.SECONDS);
+        timers.scheduleWithFixedDelay(space::measure, MEASURE_SECONDS, MEASURE_SECONDS, TimeUnit.SECONDS);
+        timers.scheduleWithFixedDelay(this::sample, SAMPLE_SECONDS, SAMPLE_SECONDS, TimeUnit.SECONDS);
         return this;
     }
 
@@ -102,10 +94,9 @@ public final class GroupStatuses implements AutoCloseable {
     /** A group that was closed and opened again has another replica. */
     private @Nullable GroupStatus current(int group, @Nullable GroupStatus last) {
         return replicas.apply(group)
-                .map(replica ->
-                        last != null && last.replica().equals(replica)
-                                ? last
-                                : new GroupStatus(replica, status -> addNode(status, group)))
+                .map(replica -> last != null && last.replica().equals(replica)
+                        ? last
+                        : new GroupStatus(replica, status -> addNode(status, group)))
                 .orElse(null);
     }
 
@@ -126,17 +117,13 @@ public final class GroupStatuses implements AutoCloseable {
             HistoryStatus history = node.get().history();
             status.setGroup(group).setHistory(history.id().orElse(""));
             history.concerns().forEach(concern -> StatusNotes.concern(status, concern));
-            node.get()
-                    .transportChange()
-                    .ifPresent(change -> StatusNotes.transportChange(status, change));
+            node.get().transportChange().ifPresent(change -> StatusNotes.transportChange(status, change));
         }
     }
 
     private void sample() {
         for (int group : known.keySet()) {
-            of(group)
-                    .filter(status -> node.isEmpty() || status.isViewed())
-                    .ifPresent(GroupStatus::sample);
+            of(group).filter(status -> node.isEmpty() || status.isViewed()).ifPresent(GroupStatus::sample);
         }
     }
 

@@ -35,12 +35,11 @@ final class LinkLog {
     }
 
     private void record(StatusReply status, String kind, String detail) {
-        events.accept(
-                PastEvent.newBuilder()
-                        .setKind(kind)
-                        .setEpoch(status.getEpoch())
-                        .setPosition(status.getDecided())
-                        .setLeader(status.getLeader())
-                        .setDetail(detail));
+        events.accept(PastEvent.newBuilder()
+                .setKind(kind)
+                .setEpoch(status.getEpoch())
+                .setPosition(status.getDecided())
+                .setLeader(status.getLeader())
+                .setDetail(detail));
     }
 }

@@ -33,21 +33,13 @@ public final class MemberReport {
      *
      * @param clientAddress the address at which a member serves clients; empty if there is none
      */
-    public MemberReport(
-            Group group,
-            Supplier<List<PeerLink>> peerLinks,
-            Function<Member, String> clientAddress) {
+    public MemberReport(Group group, Supplier<List<PeerLink>> peerLinks, Function<Member, String> clientAddress) {
         this(group, peerLinks, clientAddress, false);
     }
 
-    /**
-     * @param sleeps whether the replica sleeps while it is idle, as on a node with many groups
-     */
+    /** @param sleeps whether the replica sleeps while it is idle, as on a node with many groups */
     MemberReport(
-            Group group,
-            Supplier<List<PeerLink>> peerLinks,
-            Function<Member, String> clientAddress,
-            boolean sleeps) {
+            Group group, Supplier<List<PeerLink>> peerLinks, Function<Member, String> clientAddress, boolean sleeps) {
         this.sleeps = sleeps;
         this.engine = group.engine();
         this.group = group;
@@ -56,8 +48,8 @@ public final class MemberReport {
     }
 
     /**
-     * The engine's status. A sleeping engine's clock stands still, so it would show a lost peer as
-     * heard just now. The time since the link was lost corrects that.
+     * The engine's status. A sleeping engine's clock stands still, so it would show a lost peer as heard just now. The
+     * time since the link was lost corrects that.
      */
     private EngineStatus status() {
         EngineStatus own = engine.status();
@@ -82,12 +74,10 @@ public final class MemberReport {
     }
 
     private static EngineStatus.Peer withSilence(EngineStatus.Peer peer, List<PeerLink> links) {
-        long silence =
-                links.stream()
-                        .filter(link ->
-                                link.peer().equals(peer.id()) && peer.sinceContactMillis() >= 0)
-                        .mapToLong(PeerLink::lostMillis)
-                        .reduce(peer.sinceContactMillis(), Math::max);
+        long silence = links.stream()
+                .filter(link -> link.peer().equals(peer.id()) && peer.sinceContactMillis() >= 0)
+                .mapToLong(PeerLink::lostMillis)
+                .reduce(peer.sinceContactMillis(), Math::max);
         return new EngineStatus.Peer(peer.id(), peer.matched(), silence);
     }
 
@@ -97,15 +87,14 @@ public final class MemberReport {
         List<PeerLink> links = peerLinks.get();
         reply.setEngine(status.engine());
         Generations generations = group.generations();
-        generations
-                .generation()
-                .ifPresent(known -> addGeneration(reply, known, generations.step()));
+        generations.generation().ifPresent(known -> addGeneration(reply, known, generations.step()));
         reply.mergeFrom(progress(status, links))
                 .setHealth(status.health().name().toLowerCase(Locale.ROOT))
                 .setRole(status.role())
                 .setSnapshotPosition(status.snapshotPosition())
                 .setQuorum(engine.quorum())
-                .setDownAfterMillis(ClusterHealth.downAfter(group.engineSettings()).toMillis())
+                .setDownAfterMillis(
+                        ClusterHealth.downAfter(group.engineSettings()).toMillis())
                 .putAllCounters(engine.counters())
                 .setExplanation(engine.explain());
         if (status.leader().isEmpty() && status.health() == EngineStatus.Health.RUNNING) {
@@ -115,31 +104,26 @@ public final class MemberReport {
                 .ifPresent(missing -> StatusNotes.explain(reply, missing + MissingVoters.ADVICE));
     }
 
-    private static void addGeneration(
-            StatusReply.Builder reply, Generation generation, ChangeStep step) {
+    private static void addGeneration(StatusReply.Builder reply, Generation generation, ChangeStep step) {
         reply.setEngine(generation.engine())
                 .setGeneration(generation.number())
                 .setEpochOffset(generation.epochs())
                 .setFirstEngine(generation.origin())
-                .setEngineChange(
-                        step == ChangeStep.NONE ? "" : step.name().toLowerCase(Locale.ROOT));
+                .setEngineChange(step == ChangeStep.NONE ? "" : step.name().toLowerCase(Locale.ROOT));
     }
 
-    private static void explainLinks(
-            StatusReply.Builder reply, EngineStatus status, List<PeerLink> links) {
+    private static void explainLinks(StatusReply.Builder reply, EngineStatus status, List<PeerLink> links) {
         for (PeerLink link : links) {
             link.problem()
                     .filter(problem -> status.membership().contains(link.peer()))
                     .ifPresent(problem ->
-                            StatusNotes.explain(
-                                    reply,
-                                    "no connection to node " + link.peer() + ": " + problem));
+                            StatusNotes.explain(reply, "no connection to node " + link.peer() + ": " + problem));
         }
     }
 
     /**
-     * A partial status, with only the log positions, the leader, the epoch, the members and the
-     * links to peers. It is cheap enough to be sampled every second.
+     * A partial status, with only the log positions, the leader, the epoch, the members and the links to peers. It is
+     * cheap enough to be sampled every second.
      */
     public StatusReply progress() {
         return progress(status(), peerLinks.get());
@@ -169,14 +153,10 @@ public final class MemberReport {
      * @param needsPerson whether a member is known to have a concern
      * @throws io.quorate.api.ConsensusException with {@code NotLeader} if this node does not lead
      */
-    public ClusterHealthReply clusterHealth(
-            Function<Member, String> address, Predicate<NodeId> needsPerson) {
+    public ClusterHealthReply clusterHealth(Function<Member, String> address, Predicate<NodeId> needsPerson) {
         return ClusterHealth.considering(
                 ClusterHealth.replicated(
-                        status(),
-                        engine.quorum(),
-                        ClusterHealth.downAfter(group.engineSettings()),
-                        address),
+                        status(), engine.quorum(), ClusterHealth.downAfter(group.engineSettings()), address),
                 needsPerson);
     }
 
@@ -186,12 +166,11 @@ public final class MemberReport {
     }
 
     private MemberStatus member(Member member, EngineStatus status) {
-        MemberStatus.Builder reply =
-                MemberStatus.newBuilder()
-                        .setNode(member.id().value())
-                        .setAddress(member.address())
-                        .setClientAddress(clientAddress.apply(member))
-                        .setVotes(member.isVoter());
+        MemberStatus.Builder reply = MemberStatus.newBuilder()
+                .setNode(member.id().value())
+                .setAddress(member.address())
+                .setClientAddress(clientAddress.apply(member))
+                .setVotes(member.isVoter());
         for (EngineStatus.Peer peer : status.peers()) {
             if (peer.id().equals(member.id()) && peer.matched() >= 0) {
                 reply.setMatched(peer.matched());
@@ -204,23 +183,22 @@ public final class MemberReport {
     }
 
     private static LinkStatus link(PeerLink link) {
-        LinkStatus.Builder reply =
-                LinkStatus.newBuilder()
-                        .setNode(link.peer().value())
-                        .setAddress(link.address())
-                        .setConnected(link.connected())
-                        .setProblem(link.problem().orElse(""))
-                        .setSent(link.sent())
-                        .setSentBytes(link.sentBytes())
-                        .setBatches(link.batches())
-                        .setEncodedBytes(link.encodedBytes())
-                        .setWireBytes(link.wireBytes())
-                        .setReceived(link.received())
-                        .setReceivedBytes(link.receivedBytes())
-                        .setDropped(link.dropped())
-                        .setQueued(link.queued())
-                        .setConnects(link.connects())
-                        .setRoundTripNanos(link.roundTripNanos());
+        LinkStatus.Builder reply = LinkStatus.newBuilder()
+                .setNode(link.peer().value())
+                .setAddress(link.address())
+                .setConnected(link.connected())
+                .setProblem(link.problem().orElse(""))
+                .setSent(link.sent())
+                .setSentBytes(link.sentBytes())
+                .setBatches(link.batches())
+                .setEncodedBytes(link.encodedBytes())
+                .setWireBytes(link.wireBytes())
+                .setReceived(link.received())
+                .setReceivedBytes(link.receivedBytes())
+                .setDropped(link.dropped())
+                .setQueued(link.queued())
+                .setConnects(link.connects())
+                .setRoundTripNanos(link.roundTripNanos());
         if (link.lostMillis() >= 0) {
             reply.setLostMillis(link.lostMillis());
         }

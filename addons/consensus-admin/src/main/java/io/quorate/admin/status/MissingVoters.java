@@ -14,15 +14,14 @@ import java.util.Set;
 final class MissingVoters {
 
     /** What an operator can do about missing voters. */
-    static final String ADVICE =
-            ": start the others; if they are lost for good, 'quorate cluster salvage' saves"
-                    + " what the remaining nodes have, for a new cluster";
+    static final String ADVICE = ": start the others; if they are lost for good, 'quorate cluster salvage' saves"
+            + " what the remaining nodes have, for a new cluster";
 
     private MissingVoters() {}
 
     /**
-     * A sentence with the number of running and of needed voters; empty if a leader is known,
-     * enough voters are up, or the quorum is not a majority.
+     * A sentence with the number of running and of needed voters; empty if a leader is known, enough voters are up, or
+     * the quorum is not a majority.
      */
     static Optional<String> of(String quorum, EngineStatus status, List<PeerLink> links) {
         boolean isMajority = quorum.isEmpty() || quorum.equals(QuorumRule.MAJORITY);
@@ -37,12 +36,11 @@ final class MissingVoters {
         int needed = voters.size() / 2 + 1;
         return votersUp >= needed
                 ? Optional.empty()
-                : Optional.of(
-                        votersUp
-                                + " of "
-                                + voters.size()
-                                + (votersUp == 1 ? " voters is up, " : " voters are up, ")
-                                + needed
-                                + " are needed");
+                : Optional.of(votersUp
+                        + " of "
+                        + voters.size()
+                        + (votersUp == 1 ? " voters is up, " : " voters are up, ")
+                        + needed
+                        + " are needed");
     }
 }

@@ -22,8 +22,7 @@ public final class ProcessMemory {
             String text = Files.readString(PROCESS, StandardCharsets.ISO_8859_1);
             int label = text.indexOf(RESIDENT);
             if (label >= 0) {
-                String kibibytes =
-                        text.substring(label + RESIDENT.length(), text.indexOf("kB", label));
+                String kibibytes = text.substring(label + RESIDENT.length(), text.indexOf("kB", label));
                 return OptionalLong.of(Long.parseLong(kibibytes.strip()) << 10);
             }
         } catch (IOException | RuntimeException e) {

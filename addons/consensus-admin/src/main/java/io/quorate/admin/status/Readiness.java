@@ -11,15 +11,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Whether a node is ready for clients: its engine runs, knows a leader, and has applied all
- * decisions made before the check. A linearizable read proves that.
+ * Whether a node is ready for clients: its engine runs, knows a leader, and has applied all decisions made before the
+ * check. A linearizable read proves that.
  */
 public final class Readiness {
     private Readiness() {}
 
     /**
-     * The reason why a node is not ready, as a phrase that follows "the node"; empty if it is
-     * ready. Completes when the node has caught up.
+     * The reason why a node is not ready, as a phrase that follows "the node"; empty if it is ready. Completes when the
+     * node has caught up.
      */
     public static CompletionStage<Optional<String>> problem(ConsensusEngine engine) {
         EngineStatus status = engine.status();
@@ -39,8 +39,8 @@ public final class Readiness {
         }
         ConsensusError error = refused.error();
         // If only the leader can read, a node is ready when it knows the leader.
-        boolean leaderReads =
-                error instanceof ConsensusError.NotLeader other && other.leader().isPresent();
+        boolean leaderReads = error instanceof ConsensusError.NotLeader other
+                && other.leader().isPresent();
         return leaderReads || error instanceof ConsensusError.Unsupported
                 ? Optional.empty()
                 : Optional.of("could not read: " + error.message());

@@ -11,8 +11,8 @@ import java.util.Queue;
 import java.util.function.Predicate;
 
 /**
- * The most recent events of an engine and of the links to other nodes. {@code DECIDED} events are
- * left out, because they are too frequent. Thread-safe.
+ * The most recent events of an engine and of the links to other nodes. {@code DECIDED} events are left out, because
+ * they are too frequent. Thread-safe.
  */
 final class RecentEvents implements EngineListener {
 
@@ -22,19 +22,19 @@ final class RecentEvents implements EngineListener {
     @Override
     public void onEvent(EngineEvent event) {
         if (event.kind() != EngineEvent.Kind.DECIDED) {
-            add(
-                    PastEvent.newBuilder()
-                            .setKind(event.kind().name().toLowerCase(Locale.ROOT))
-                            .setEpoch(event.epoch())
-                            .setPosition(event.position())
-                            .setLeader(event.leader().map(NodeId::value).orElse(0))
-                            .setDetail(event.detail()));
+            add(PastEvent.newBuilder()
+                    .setKind(event.kind().name().toLowerCase(Locale.ROOT))
+                    .setEpoch(event.epoch())
+                    .setPosition(event.position())
+                    .setLeader(event.leader().map(NodeId::value).orElse(0))
+                    .setDetail(event.detail()));
         }
     }
 
     /** Adds an event that happens now. */
     synchronized void add(PastEvent.Builder event) {
-        events.add(event.setNumber(++last).setAtMillis(System.currentTimeMillis()).build());
+        events.add(
+                event.setNumber(++last).setAtMillis(System.currentTimeMillis()).build());
     }
 
     /** The events that match, oldest first. */

@@ -48,20 +48,17 @@ public final class RecentHistory {
     }
 
     /**
-     * The events and samples after a time, in milliseconds since 1970. The current millisecond is
-     * left for the next request, since more entries may arrive in it.
+     * The events and samples after a time, in milliseconds since 1970. The current millisecond is left for the next
+     * request, since more entries may arrive in it.
      */
     public Past after(long millis) {
         long until = System.currentTimeMillis() - 1;
         return Past.newBuilder()
                 .setNowMillis(until)
-                .addAllSeconds(
-                        seconds.after(millis).stream()
-                                .filter(second -> second.getAtMillis() <= until)
-                                .toList())
-                .addAllEvents(
-                        events.all(event ->
-                                event.getAtMillis() > millis && event.getAtMillis() <= until))
+                .addAllSeconds(seconds.after(millis).stream()
+                        .filter(second -> second.getAtMillis() <= until)
+                        .toList())
+                .addAllEvents(events.all(event -> event.getAtMillis() > millis && event.getAtMillis() <= until))
                 .build();
     }
 
@@ -72,15 +69,10 @@ public final class RecentHistory {
 
     /** Records a change of engine. */
     public void engineChanged(Generation generation) {
-        events.add(
-                PastEvent.newBuilder()
-                        .setKind("engine_changed")
-                        .setEpoch(generation.epochs())
-                        .setPosition(generation.start())
-                        .setDetail(
-                                "engine "
-                                        + generation.engine()
-                                        + " serves, generation "
-                                        + generation.number()));
+        events.add(PastEvent.newBuilder()
+                .setKind("engine_changed")
+                .setEpoch(generation.epochs())
+                .setPosition(generation.start())
+                .setDetail("engine " + generation.engine() + " serves, generation " + generation.number()));
     }
 }

@@ -29,8 +29,7 @@ public final class StatusNotes {
     /** Appends all concerns to the explanation. Call it after the last one was added. */
     public static void explainConcerns(StatusReply.Builder status) {
         if (status.getConcernsCount() > 0) {
-            io.quorate.kv.health.Concern.allOf(status.build())
-                    .forEach(each -> explain(status, each.text()));
+            io.quorate.kv.health.Concern.allOf(status.build()).forEach(each -> explain(status, each.text()));
         }
     }
 
@@ -45,14 +44,12 @@ public final class StatusNotes {
 
     /** Adds the fields of a change of the transport, without its concern. */
     public static void transportChange(StatusReply.Builder status, TransportChangeStatus change) {
-        TransportChangeProgress.Builder progress =
-                status.getTransportChangeBuilder()
-                        .setTarget(change.target())
-                        .setSafeStep(change.safeStep().orElse(0));
-        change.steps()
-                .forEach((node, step) -> {
-                    NodeStep.Builder each = progress.addNodesBuilder().setNode(node.value());
-                    step.ifPresent(each::setStep);
-                });
+        TransportChangeProgress.Builder progress = status.getTransportChangeBuilder()
+                .setTarget(change.target())
+                .setSafeStep(change.safeStep().orElse(0));
+        change.steps().forEach((node, step) -> {
+            NodeStep.Builder each = progress.addNodesBuilder().setNode(node.value());
+            step.ifPresent(each::setStep);
+        });
     }
 }

@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class TokenTextTest {
-    private static final Pattern FORM =
-            Pattern.compile("([A-Za-z0-9_-]{1,64})\\.[A-Za-z0-9_-]{43}");
+    private static final Pattern FORM = Pattern.compile("([A-Za-z0-9_-]{1,64})\\.[A-Za-z0-9_-]{43}");
 
     private static void assertReadAsByItsForm(String text) {
         Matcher form = FORM.matcher(text);

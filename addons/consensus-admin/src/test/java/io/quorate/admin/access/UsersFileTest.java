@@ -21,7 +21,8 @@ class UsersFileTest {
     private final String alice = TokenText.make("alice");
     private final String bob = TokenText.make("bob");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private Path file() {
         return directory.resolve("users");
@@ -93,8 +94,7 @@ class UsersFileTest {
         assertThatThrownBy(() -> UsersFile.open(file())).hasMessageContaining("is empty");
         String subject = "# M\u00fcller\nbackup read subject CN=M\u00fcller\n";
         Files.write(file(), subject.getBytes(StandardCharsets.ISO_8859_1));
-        assertThatThrownBy(() -> UsersFile.open(file()))
-                .hasMessageContaining("line 2 is not UTF-8");
+        assertThatThrownBy(() -> UsersFile.open(file())).hasMessageContaining("line 2 is not UTF-8");
         write(alice);
         Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-rw-rw-"));
         assertThatThrownBy(() -> UsersFile.open(file())).hasMessageContaining("may write it");

@@ -38,12 +38,11 @@ class UsersTextTest {
         String alice = TokenText.make("alice");
         String next = TokenText.make("alice");
         String bob = TokenText.make("bob");
-        String text =
-                "# users\n\n"
-                        + UsersText.line(alice, Role.WRITE, Optional.empty())
-                        + "\n"
-                        + UsersText.line(next, Role.READ, Optional.empty())
-                        + "\r\n  ";
+        String text = "# users\n\n"
+                + UsersText.line(alice, Role.WRITE, Optional.empty())
+                + "\n"
+                + UsersText.line(next, Role.READ, Optional.empty())
+                + "\r\n  ";
         assertThat(found(text, showing(alice))).contains(new User("alice", Role.WRITE));
         assertThat(found(text, showing(next))).contains(new User("alice", Role.READ));
         assertThat(found(text, showing(bob))).isEmpty();
@@ -59,12 +58,9 @@ class UsersTextTest {
     void keywordsHaveAnyLetterCaseAndPastedSpacesDoNoHarm() {
         String token = TokenText.make("Ann");
         String line = UsersText.line(token, Role.ADMIN, Optional.of(NOW.plusSeconds(1)));
-        String text =
-                "\uFEFFAnn"
-                        + line.substring(3)
-                                .toUpperCase(Locale.forLanguageTag("tr"))
-                                .replace(" ", "\u00A0")
-                        + "\u200B\n\u00A0\nb Read Subject\u00A0CN=b,\u00A0O=c\u200B\nc read subject CN=c\u200Cd";
+        String text = "\uFEFFAnn"
+                + line.substring(3).toUpperCase(Locale.forLanguageTag("tr")).replace(" ", "\u00A0")
+                + "\u200B\n\u00A0\nb Read Subject\u00A0CN=b,\u00A0O=c\u200B\nc read subject CN=c\u200Cd";
 
         assertThat(found(text, showing(token))).contains(new User("Ann", Role.ADMIN));
         assertThat(found(text, certified("CN=b, O=c"))).contains(new User("b", Role.READ));
@@ -79,35 +75,36 @@ class UsersTextTest {
         assertThat(found(line + " until 2027-01-30", showing(token))).isEmpty();
         assertThat(found(line + " until 2027-01-31T12:00:00Z", showing(token))).isEmpty();
         assertThat(found(line + " until 2027-01-31T12:00:01Z", showing(token))).isPresent();
-        assertThat(UsersText.read(line + " until 2027-01-30").find(showing(token), NOW).problem())
+        assertThat(UsersText.read(line + " until 2027-01-30")
+                        .find(showing(token), NOW)
+                        .problem())
                 .isEqualTo("the token has expired");
-        assertThat(UsersText.line(token, Role.READ, Optional.of(NOW)))
-                .isEqualTo(line + " until 2027-01-31T12:00:00Z");
+        assertThat(UsersText.line(token, Role.READ, Optional.of(NOW))).isEqualTo(line + " until 2027-01-31T12:00:00Z");
     }
 
     @Test
     void certificatesAreKnownByAllOfTheirName() {
-        String text =
-                """
+        String text = """
                 nodes node uri quorate://one/node/*
                 backup admin uri quorate://one/client/backup
                 web read subject CN=web, O=Example
                 """;
-        assertThat(found(text, certified("CN=x", "quorate://one/node/3")).orElseThrow().role())
+        assertThat(found(text, certified("CN=x", "quorate://one/node/3"))
+                        .orElseThrow()
+                        .role())
                 .isEqualTo(Role.NODE);
         assertThat(found(text, certified("CN=x", "quorate://one/client/backup")))
                 .contains(new User("backup", Role.ADMIN));
         assertThat(found(text, certified("cn=web,o=example"))).isPresent();
-        for (String other :
-                List.of(
-                        "quorate://one/node/",
-                        "quorate://one/node",
-                        "quorate://one/node/3/4",
-                        "quorate://one/nodes/3",
-                        "quorate://one2/node/3",
-                        "quorate://one/client/backup2",
-                        "quorate://one/client/back",
-                        "QUORATE://one/client/backup")) {
+        for (String other : List.of(
+                "quorate://one/node/",
+                "quorate://one/node",
+                "quorate://one/node/3/4",
+                "quorate://one/nodes/3",
+                "quorate://one2/node/3",
+                "quorate://one/client/backup2",
+                "quorate://one/client/back",
+                "QUORATE://one/client/backup")) {
             assertThat(found(text, certified("CN=x", other))).as(other).isEmpty();
         }
         assertThat(found(text, certified("CN=web"))).isEmpty();
@@ -117,7 +114,9 @@ class UsersTextTest {
     @Test
     void highestRoleAmongTheNamesOfACertificateCounts() {
         String text = "a read uri x:a\nb admin uri x:b\nc write uri x:c\n";
-        assertThat(found(text, certified("CN=x", "x:c", "x:b", "x:a")).orElseThrow().role())
+        assertThat(found(text, certified("CN=x", "x:c", "x:b", "x:a"))
+                        .orElseThrow()
+                        .role())
                 .isEqualTo(Role.ADMIN);
     }
 
@@ -128,8 +127,7 @@ class UsersTextTest {
         Caller certified = certified("CN=x", "x:b");
         Caller both = new Caller(Optional.empty(), certified.certificate(), Optional.of(token));
         assertThat(found(text, both)).contains(new User("a", Role.READ));
-        Caller wrong =
-                new Caller(Optional.empty(), certified.certificate(), Optional.of("a.wrong"));
+        Caller wrong = new Caller(Optional.empty(), certified.certificate(), Optional.of("a.wrong"));
         assertThat(found(text, wrong)).isEmpty();
     }
 
@@ -205,9 +203,7 @@ class UsersTextTest {
                 .singleElement()
                 .asString()
                 .startsWith("line 2 repeats the token of line 1");
-        assertThat(
-                        UsersText.warnings(
-                                "b read subject CN=b until 2030-01-01\nc read subject CN=c # backup"))
+        assertThat(UsersText.warnings("b read subject CN=b until 2030-01-01\nc read subject CN=c # backup"))
                 .hasSize(2);
     }
 }

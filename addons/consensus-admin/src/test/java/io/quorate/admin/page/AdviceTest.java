@@ -21,19 +21,18 @@ class AdviceTest {
     }
 
     private static List<Json> all(State state, Condition third) {
-        NodeVerdict node =
-                new NodeVerdict(
-                        3,
-                        true,
-                        third,
-                        Optional.empty(),
-                        false,
-                        OptionalLong.empty(),
-                        OptionalLong.empty(),
-                        "",
-                        0,
-                        "",
-                        List.of());
+        NodeVerdict node = new NodeVerdict(
+                3,
+                true,
+                third,
+                Optional.empty(),
+                false,
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                "",
+                0,
+                "",
+                List.of());
         return new Advice(
                         new ClusterVerdict(state, 0, List.of(node), OptionalInt.empty()),
                         List.of(),
@@ -50,8 +49,7 @@ class AdviceTest {
 
     @Test
     void lostNodeIsReplacedInOneCommand() {
-        assertThat(all(State.DEGRADED, Condition.DOWN).toString())
-                .contains("quorate cluster replace 3");
+        assertThat(all(State.DEGRADED, Condition.DOWN).toString()).contains("quorate cluster replace 3");
     }
 
     @Test

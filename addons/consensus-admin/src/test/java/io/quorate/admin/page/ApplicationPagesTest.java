@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ApplicationPagesTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** The test's timeout ends the wait. */
     private static void await(Callable<Boolean> condition) throws Exception {
@@ -65,19 +66,14 @@ class ApplicationPagesTest {
             assertThat(status.get("keys").isJsonNull()).isTrue();
 
             first.admin().changeEngine("paxos", Map.of()).toCompletableFuture().join();
-            await(() ->
-                    application
-                            .get(2, "/cluster/past")
-                            .body()
-                            .contains("paxos serves, generation 1"));
+            await(() -> application.get(2, "/cluster/past").body().contains("paxos serves, generation 1"));
 
             application.stop(3);
-            await(() ->
-                    application
-                            .json(1, "/cluster")
-                            .get("advice")
-                            .toString()
-                            .contains("quorate cluster replace 3 --endpoints localhost:7201"));
+            await(() -> application
+                    .json(1, "/cluster")
+                    .get("advice")
+                    .toString()
+                    .contains("quorate cluster replace 3 --endpoints localhost:7201"));
             application.stop(2);
             await(() -> state(application.json(1, "/cluster")).equals("no quorum"));
             assertThat(application.get(1, "/cluster").body())
@@ -94,23 +90,22 @@ class ApplicationPagesTest {
             Replica replica = application.startReplica(1, "raft");
             await(() -> state(application.json(1, "/cluster")).equals("healthy"));
 
-            Group.of(replica)
-                    .addConcerns(() ->
-                            List.of(new Concern("a", "it is slow", "look", "quorate status")));
-            Group.of(replica)
-                    .addConcerns(() -> List.of(new Concern("b", "a file expires", "renew it", "")));
+            Group.of(replica).addConcerns(() -> List.of(new Concern("a", "it is slow", "look", "quorate status")));
+            Group.of(replica).addConcerns(() -> List.of(new Concern("b", "a file expires", "renew it", "")));
             await(() -> state(application.json(1, "/cluster")).equals("degraded"));
-            await(() ->
-                    application.json(1, "/cluster").get("advice").toString().contains("Renew it."));
+            await(() -> application.json(1, "/cluster").get("advice").toString().contains("Renew it."));
             assertThat(application.json(1, "/cluster").get("advice").toString())
                     .contains("It is slow. Look:", "quorate status --endpoints localhost:7201");
-            assertThat(application.statuses(1).of(0).orElseThrow().clusterHealth().getHealth())
+            assertThat(application
+                            .statuses(1)
+                            .of(0)
+                            .orElseThrow()
+                            .clusterHealth()
+                            .getHealth())
                     .isEqualTo("degraded");
             assertThat(application.get(1, "/health/ready").statusCode()).isEqualTo(200);
 
-            ApplicationGroup.of(replica)
-                    .sessions()
-                    .fail(new ConsensusError.StorageFailed("a bad block"));
+            ApplicationGroup.of(replica).sessions().fail(new ConsensusError.StorageFailed("a bad block"));
             assertThat(application.get(1, "/health/live").body())
                     .startsWith("failed")
                     .contains("a bad block");
@@ -121,10 +116,7 @@ class ApplicationPagesTest {
     @Test
     void groupIsNotReadyWhileItWaitsAtAFailedCommand() throws Exception {
         try (ShownApplication application = new ShownApplication(folder, 2, Optional.empty())) {
-            Replica replica =
-                    application
-                            .startNode(1)
-                            .add(7, application.members.subList(0, 1), new Failing());
+            Replica replica = application.startNode(1).add(7, application.members.subList(0, 1), new Failing());
             await(() -> application.get(1, "/groups/7/health/ready").statusCode() == 200);
             Member absent = application.members.get(1);
             replica.admin()
@@ -134,14 +126,19 @@ class ApplicationPagesTest {
 
             replica.submit(Bytes.utf8("a"));
             await(() -> state(application.json(1, "/groups/7/cluster")).equals("waiting"));
-            long position = replica.admin().failedCommands().pending().orElseThrow().position();
-            String advice =
-                    "quorate cluster reject " + position + " --endpoints localhost:7201 --group 7";
+            long position =
+                    replica.admin().failedCommands().pending().orElseThrow().position();
+            String advice = "quorate cluster reject " + position + " --endpoints localhost:7201 --group 7";
             await(() -> application.get(1, "/groups/7/cluster").body().contains(advice));
             assertThat(application.get(1, "/groups/7/health/ready").body())
                     .contains("not ready", "failed command at position " + position);
             assertThat(application.get(1, "/groups/7/health/live").statusCode()).isEqualTo(200);
-            assertThat(application.statuses(1).of(7).orElseThrow().clusterHealth().getHealth())
+            assertThat(application
+                            .statuses(1)
+                            .of(7)
+                            .orElseThrow()
+                            .clusterHealth()
+                            .getHealth())
                     .isEqualTo("unhealthy");
 
             replica.admin().rejectCommand(position).toCompletableFuture().join();
@@ -178,16 +175,14 @@ class ApplicationPagesTest {
 
             await(() -> state(application.json(1, "/groups/7/cluster")).equals("healthy"));
             assertThat(application.get(1, "/groups/7/cluster").body())
-                    .contains(
-                            "--endpoints localhost:7201 --group 7",
-                            application.url(2) + "/groups/7/");
-            assertThat(application.json(1, "/groups/8/status").get("leader").getAsInt()).isZero();
+                    .contains("--endpoints localhost:7201 --group 7", application.url(2) + "/groups/7/");
+            assertThat(application.json(1, "/groups/8/status").get("leader").getAsInt())
+                    .isZero();
             assertThat(application.get(1, "/").body()).contains("groups/7/", "groups/8/");
             assertThat(application.get(1, "/groups/7").headers().firstValue("Location"))
                     .contains("7/");
             assertThat(application.get(1, "/groups/7/").body()).contains("page.js");
-            for (String path :
-                    List.of("/status", "/groups/9/", "/groups/99999999999/", "/groups/7/metrics")) {
+            for (String path : List.of("/status", "/groups/9/", "/groups/99999999999/", "/groups/7/metrics")) {
                 assertThat(application.get(1, path).statusCode()).as(path).isEqualTo(404);
             }
 
@@ -214,7 +209,10 @@ class ApplicationPagesTest {
 
             GroupStatus status = application.statuses(leader).of(7).orElseThrow();
             await(() -> status.clusterHealth().getHealth().equals("degraded"));
-            assertThat(application.json(leader, "/groups/7/cluster").get("advice").toString())
+            assertThat(application
+                            .json(leader, "/groups/7/cluster")
+                            .get("advice")
+                            .toString())
                     .contains("call ReplicaNode.replace")
                     .doesNotContain("cluster replace");
         }
@@ -224,35 +222,28 @@ class ApplicationPagesTest {
     void onlyProbesAreServedWithoutAToken() throws Exception {
         String token = TokenText.make("ann");
         String users = UsersText.line(token, Role.READ, Optional.empty());
-        try (ShownApplication application =
-                new ShownApplication(folder, 1, Optional.of(UsersText.read(users)))) {
+        try (ShownApplication application = new ShownApplication(folder, 1, Optional.of(UsersText.read(users)))) {
             Replica replica = application.startNode(1).add(7, application.members, new Stateless());
             String other = "Bearer " + TokenText.make("ann");
             for (String path :
-                    List.of(
-                            "/",
-                            "/groups/7/",
-                            "/groups/7/status",
-                            "/groups/7/cluster",
-                            "/groups/7/events")) {
+                    List.of("/", "/groups/7/", "/groups/7/status", "/groups/7/cluster", "/groups/7/events")) {
                 assertThat(application.get(1, path).statusCode()).as(path).isEqualTo(401);
                 assertThat(application.get(1, path, "Authorization", other).statusCode())
                         .isEqualTo(401);
-                assertThat(
-                                application
-                                        .get(1, path, "Authorization", "Bearer " + token)
-                                        .statusCode())
+                assertThat(application
+                                .get(1, path, "Authorization", "Bearer " + token)
+                                .statusCode())
                         .isEqualTo(200);
             }
             assertThat(application.get(1, "/groups/7/health/live").statusCode()).isEqualTo(200);
 
-            ApplicationGroup.of(replica)
-                    .sessions()
-                    .fail(new ConsensusError.StorageFailed("a secret"));
+            ApplicationGroup.of(replica).sessions().fail(new ConsensusError.StorageFailed("a secret"));
             for (String path : List.of("/groups/7/health/live", "/groups/7/health/ready")) {
                 assertThat(application.get(1, path).statusCode()).isEqualTo(503);
                 assertThat(application.get(1, path).body().strip()).isIn("failed", "not ready");
-                assertThat(application.get(1, path, "Authorization", "Bearer " + token).body())
+                assertThat(application
+                                .get(1, path, "Authorization", "Bearer " + token)
+                                .body())
                         .contains("a secret");
             }
         }

@@ -13,16 +13,11 @@ class HttpFrontEndTest {
 
     @Test
     void clientThatNeverEndsItsRequestIsDisconnected() throws Exception {
-        try (HttpFrontEnd http =
-                        new HttpFrontEnd(
-                                "localhost:0",
-                                Optional.empty(),
-                                request -> Reply.text(200, ""),
-                                Duration.ofMillis(50));
-                Socket client =
-                        new Socket(
-                                "localhost",
-                                HostPort.findLenient(http.address()).orElseThrow().port())) {
+        try (HttpFrontEnd http = new HttpFrontEnd(
+                        "localhost:0", Optional.empty(), request -> Reply.text(200, ""), Duration.ofMillis(50));
+                Socket client = new Socket(
+                        "localhost",
+                        HostPort.findLenient(http.address()).orElseThrow().port())) {
             client.setSoTimeout(60_000);
             client.getOutputStream().write("GET / HT".getBytes(StandardCharsets.US_ASCII));
 

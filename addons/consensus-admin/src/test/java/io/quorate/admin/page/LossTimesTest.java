@@ -27,21 +27,19 @@ class LossTimesTest {
     }
 
     private Optional<Instant> shown(Instant found) {
-        NodeVerdict lost =
-                new NodeVerdict(
-                        3,
-                        true,
-                        Condition.DOWN,
-                        Optional.of(found),
-                        false,
-                        OptionalLong.empty(),
-                        OptionalLong.empty(),
-                        "",
-                        0,
-                        "",
-                        List.of());
-        return times.withFirstLossTimes(
-                        new ClusterVerdict(State.DEGRADED, 1, List.of(lost), OptionalInt.of(0)))
+        NodeVerdict lost = new NodeVerdict(
+                3,
+                true,
+                Condition.DOWN,
+                Optional.of(found),
+                false,
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                "",
+                0,
+                "",
+                List.of());
+        return times.withFirstLossTimes(new ClusterVerdict(State.DEGRADED, 1, List.of(lost), OptionalInt.of(0)))
                 .nodes()
                 .get(0)
                 .since();

@@ -10,20 +10,14 @@ import org.junit.jupiter.api.Test;
 class OperatorCommandsTest {
 
     private static final Optional<TlsFiles> TLS =
-            Optional.of(
-                    new TlsFiles(
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.of(Path.of("/tls/ca.pem"))));
+            Optional.of(new TlsFiles(Optional.empty(), Optional.empty(), Optional.of(Path.of("/tls/ca.pem"))));
 
     @Test
     void clientsGetAllTheyNeedToReachTheCluster() {
-        assertThat(OperatorCommands.access("a:1,b:1", Optional.empty(), true))
-                .isEqualTo(" --endpoints a:1,b:1");
+        assertThat(OperatorCommands.access("a:1,b:1", Optional.empty(), true)).isEqualTo(" --endpoints a:1,b:1");
         assertThat(OperatorCommands.access("a:1;reboot", Optional.empty(), true))
                 .isEqualTo(" --endpoints 'a:1;reboot'");
-        assertThat(OperatorCommands.access("a:1", TLS, true))
-                .isEqualTo(" --endpoints a:1 --tls-trust /tls/ca.pem");
+        assertThat(OperatorCommands.access("a:1", TLS, true)).isEqualTo(" --endpoints a:1 --tls-trust /tls/ca.pem");
     }
 
     @Test

@@ -16,10 +16,10 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.OpenParts;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,34 +53,29 @@ final class ShownApplication implements AutoCloseable {
 
     ShownApplication(Path folder, int size, Optional<Users> users) throws IOException {
         this.folder = folder;
-        this.members =
-                Member.voters(
-                        UnusedPorts.find(size).stream()
-                                .map(port -> "localhost:" + port)
-                                .toArray(String[]::new));
+        this.members = Member.voters(
+                UnusedPorts.find(size).stream().map(port -> "localhost:" + port).toArray(String[]::new));
         Optional<Supplier<Users>> known = users.map(all -> () -> all);
         this.guard = new Guard(known, AdminAccess.LOCAL, "", Instant::now);
     }
 
     Replica startReplica(int node, String engine) throws IOException {
-        Replica replica =
-                Replica.builder(NodeId.of(node), members, folder(node), new Stateless())
-                        .cluster("seats")
-                        .engine(engine)
-                        .transport("thrift", Map.of("reconnect_max", "200ms"))
-                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
-                        .start();
+        Replica replica = Replica.builder(NodeId.of(node), members, folder(node), new Stateless())
+                .cluster("seats")
+                .engine(engine)
+                .transport("thrift", Map.of("reconnect_max", "200ms"))
+                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
+                .start();
         show(node, replica, GroupStatuses.start(replica, facts(node)));
         return replica;
     }
 
     ReplicaNode startNode(int node) throws IOException {
-        ReplicaNode started =
-                ReplicaNode.builder(NodeId.of(node), members, folder(node))
-                        .engine("raft")
-                        .transport("thrift", Map.of("reconnect_max", "200ms"))
-                        .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
-                        .start();
+        ReplicaNode started = ReplicaNode.builder(NodeId.of(node), members, folder(node))
+                .engine("raft")
+                .transport("thrift", Map.of("reconnect_max", "200ms"))
+                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1)))
+                .start();
         show(node, started, GroupStatuses.start(started, facts(node)));
         return started;
     }
@@ -98,8 +93,7 @@ final class ShownApplication implements AutoCloseable {
         parts.put(node, open);
         open.add(replicas);
         statuses.put(node, open.add(status));
-        ApplicationPort port =
-                new ApplicationPort("localhost:720" + node, Optional.empty(), this::status);
+        ApplicationPort port = new ApplicationPort("localhost:720" + node, Optional.empty(), this::status);
         addresses.put(
                 node,
                 open.add(new ApplicationPages("localhost:0", Optional.empty(), guard, status, port))
@@ -110,7 +104,8 @@ final class ShownApplication implements AutoCloseable {
     private CompletionStage<StatusReply> status(int group, NodeId node, StatusRequest request) {
         return Optional.ofNullable(statuses.get(node.value()))
                 .flatMap(peer -> peer.of(group))
-                .map(peer -> CompletableFuture.completedFuture(peer.status(request).build()))
+                .map(peer ->
+                        CompletableFuture.completedFuture(peer.status(request).build()))
                 .orElseGet(CompletableFuture::new);
     }
 

@@ -20,8 +20,7 @@ class WatchedNodeTest {
     private final List<CompletableFuture<StatusReply>> calls = new ArrayList<>();
     private final AtomicLong numbers = new AtomicLong();
     private final AtomicLong clock = new AtomicLong();
-    private final WatchedNode node =
-            new WatchedNode(this::ask, numbers::incrementAndGet, clock::get);
+    private final WatchedNode node = new WatchedNode(this::ask, numbers::incrementAndGet, clock::get);
 
     private CompletableFuture<StatusReply> ask(StatusRequest request) {
         requests.add(request);
@@ -79,23 +78,18 @@ class WatchedNodeTest {
         long ahead = TimeUnit.HOURS.toMillis(1);
         node.refresh();
         calls.get(0)
-                .complete(
-                        StatusReply.newBuilder()
-                                .setPast(
-                                        Past.newBuilder()
-                                                .setNowMillis(now + ahead)
-                                                .addSeconds(second(now + ahead - 10))
-                                                .addEvents(event(now + ahead - 20)))
-                                .build());
-        assertThat(node.secondsAfter(0).get(0).getAtMillis())
-                .isBetween(now - 10, System.currentTimeMillis());
+                .complete(StatusReply.newBuilder()
+                        .setPast(Past.newBuilder()
+                                .setNowMillis(now + ahead)
+                                .addSeconds(second(now + ahead - 10))
+                                .addEvents(event(now + ahead - 20)))
+                        .build());
+        assertThat(node.secondsAfter(0).get(0).getAtMillis()).isBetween(now - 10, System.currentTimeMillis());
         assertThat(node.eventsAfter(0)).hasSize(1);
         assertThat(node.eventsAfter(numbers.get())).isEmpty();
         pass(1);
         node.refresh();
-        assertThat(requests)
-                .extracting(StatusRequest::getPastAfterMillis)
-                .containsExactly(0L, now + ahead);
+        assertThat(requests).extracting(StatusRequest::getPastAfterMillis).containsExactly(0L, now + ahead);
     }
 
     private static PastSecond second(long atMillis) {

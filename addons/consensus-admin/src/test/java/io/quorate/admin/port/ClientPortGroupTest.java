@@ -9,7 +9,6 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaNode;
-import io.quorate.support.OpenParts;
 import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.MemberAddress;
 import io.quorate.group.v1.MembersReply;
@@ -17,6 +16,7 @@ import io.quorate.group.v1.QueryReply;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.group.v1.SubmitRequest;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +40,9 @@ class ClientPortGroupTest {
     private final List<String> addresses = new ArrayList<>();
     private final List<GroupCaller> callers = new ArrayList<>();
     private final Replica[] replicas = new Replica[3];
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
 
     @BeforeEach
     void findPorts() throws IOException {
@@ -56,17 +58,11 @@ class ClientPortGroupTest {
     private void start(String engine, int... indexes) {
         List<Member> members = Member.voters(addresses.subList(0, 3).toArray(String[]::new));
         for (int i : indexes) {
-            replicas[i] =
-                    parts.add(
-                            Replica.builder(
-                                            NodeId.of(i + 1),
-                                            members,
-                                            folder.resolve("n" + i),
-                                            new Tally())
-                                    .engine(engine)
-                                    .transport("thrift", Map.of("reconnect_max", "200ms"))
-                                    .clientPort(addresses.get(3 + i))
-                                    .start());
+            replicas[i] = parts.add(Replica.builder(NodeId.of(i + 1), members, folder.resolve("n" + i), new Tally())
+                    .engine(engine)
+                    .transport("thrift", Map.of("reconnect_max", "200ms"))
+                    .clientPort(addresses.get(3 + i))
+                    .start());
         }
     }
 
@@ -110,35 +106,35 @@ class ClientPortGroupTest {
         start("raft", 0, 1);
 
         assertThat(callers.get(0).result(command("5", session, 1))).isEqualTo("5");
-        assertThat(callers.get(1).result(command("1", callers.get(1).open(), 1))).isEqualTo("6");
+        assertThat(callers.get(1).result(command("1", callers.get(1).open(), 1)))
+                .isEqualTo("6");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void firstSessionOfAGroupInUseNeedsNoMemberThatIsDown(boolean wasHeard)
-            throws InterruptedException {
+    void firstSessionOfAGroupInUseNeedsNoMemberThatIsDown(boolean wasHeard) throws InterruptedException {
         start("raft", 0, 1);
         replicas[0].found();
         if (wasHeard) {
             start("raft", 2);
-            PortClient.await(() -> !callers.get(0).members().getMembers(2).getAddress().isEmpty());
+            PortClient.await(
+                    () -> !callers.get(0).members().getMembers(2).getAddress().isEmpty());
             replicas[2].close();
         }
         assertThat(callers.get(0).result(command("7").setKey("k"))).isEqualTo("7");
 
-        assertThat(callers.get(0).result(command("1", callers.get(0).open(), 1))).isEqualTo("8");
+        assertThat(callers.get(0).result(command("1", callers.get(0).open(), 1)))
+                .isEqualTo("8");
     }
 
     @Test
     void requestNamesItsGroupOfANode() {
         List<Member> nodes = Member.voters(addresses.get(0));
-        ReplicaNode node =
-                parts.add(
-                        ReplicaNode.builder(NodeId.of(1), nodes, folder)
-                                .engine("raft")
-                                .transport("thrift", Map.of("reconnect_max", "200ms"))
-                                .clientPort(addresses.get(3))
-                                .start());
+        ReplicaNode node = parts.add(ReplicaNode.builder(NodeId.of(1), nodes, folder)
+                .engine("raft")
+                .transport("thrift", Map.of("reconnect_max", "200ms"))
+                .clientPort(addresses.get(3))
+                .start());
         GroupCaller caller = callers.get(0);
         node.add(7, nodes, new Tally());
         String session = caller.open();
@@ -152,11 +148,10 @@ class ClientPortGroupTest {
         assertThat(failureOf(() -> caller.submit(command("1"))).getMessage()).contains("name one");
         assertThat(failureOf(() -> caller.submit(command("1").setGroup(9))).getCode())
                 .isEqualTo("UNAVAILABLE");
-        assertThat(failureOf(() -> caller.submit(command("1", session, 2).setGroup(8))).getCode())
+        assertThat(failureOf(() -> caller.submit(command("1", session, 2).setGroup(8)))
+                        .getCode())
                 .isEqualTo("SESSION_EXPIRED");
-        Failure foreign =
-                failureOf(() ->
-                        caller.query(named("sum").setGroup(8).setAtLeast(atSeven.getPosition())));
+        Failure foreign = failureOf(() -> caller.query(named("sum").setGroup(8).setAtLeast(atSeven.getPosition())));
         assertThat(foreign.getCode()).isEqualTo("INVALID");
     }
 }

@@ -17,7 +17,6 @@ import io.grpc.Status;
 import io.quorate.admin.access.TokenText;
 import io.quorate.admin.access.UsersText;
 import io.quorate.admin.wire.Role;
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.Bytes;
 import io.quorate.api.CommandCheck;
 import io.quorate.api.Decision;
@@ -32,7 +31,6 @@ import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.OpenParts;
 import io.quorate.group.v1.Answer;
 import io.quorate.group.v1.AnswerBatch;
 import io.quorate.group.v1.CallBatch;
@@ -45,6 +43,8 @@ import io.quorate.group.v1.OpenSessionRequest;
 import io.quorate.group.v1.SubmitReply;
 import io.quorate.group.v1.SubmitRequest;
 import io.quorate.process.UnusedPorts;
+import io.quorate.runtime.replica.AdminPortProvider;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -85,7 +85,10 @@ class ClientPortTest {
     private final OpenParts parts = new OpenParts();
     private final List<String> addresses = new ArrayList<>();
     private final Tally tally = new Tally();
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
+
     private Replica replica;
 
     @BeforeEach
@@ -102,11 +105,7 @@ class ClientPortTest {
     }
 
     private ReplicaBuilder builder(StateMachine state, Map<String, String> settings) {
-        return Replica.builder(
-                        NodeId.of(1),
-                        Member.voters(addresses.get(0)),
-                        folder.resolve("data"),
-                        state)
+        return Replica.builder(NodeId.of(1), Member.voters(addresses.get(0)), folder.resolve("data"), state)
                 .engine("raft")
                 .transport("thrift", Map.of("reconnect_max", "200ms"))
                 .clientPort(addresses.get(1), settings);
@@ -133,28 +132,24 @@ class ClientPortTest {
     @ParameterizedTest
     @CsvSource({"raft", "paxos"})
     void feedHasNoHeartbeatWhileTheStateMachineHangs(String engine) throws Exception {
-        Tally hanging =
-                new Tally() {
-                    @Override
-                    protected String execute(String command) {
-                        tally.release.acquireUninterruptibly(Integer.parseInt(command));
-                        return command;
-                    }
-                };
+        Tally hanging = new Tally() {
+            @Override
+            protected String execute(String command) {
+                tally.release.acquireUninterruptibly(Integer.parseInt(command));
+                return command;
+            }
+        };
         GroupCaller caller = start(builder(hanging, Map.of()).engine(engine));
         caller.result(command("0").setKey("j"));
         long applied = hanging.lastApplied();
-        CompletableFuture<String> result =
-                CompletableFuture.supplyAsync(
-                        () -> caller.result(command("1").setKey("k")),
-                        task -> new Thread(task).start());
+        CompletableFuture<String> result = CompletableFuture.supplyAsync(
+                () -> caller.result(command("1").setKey("k")), task -> new Thread(task).start());
         PortClient.await(tally.release::hasQueuedThreads);
         PortClient.await(() -> replica.engine().status().applied() >= applied);
         PortClient.await(() -> replica.engine().status().decided() > applied);
         Iterator<FeedReply> feed = caller.feed(START);
         CompletableFuture<Void> heartbeat =
-                CompletableFuture.runAsync(
-                        () -> skipToHeartbeat(feed), task -> new Thread(task).start());
+                CompletableFuture.runAsync(() -> skipToHeartbeat(feed), task -> new Thread(task).start());
 
         assertThatThrownBy(() -> heartbeat.get(2 * ServedFeed.HEARTBEAT_SECONDS, TimeUnit.SECONDS))
                 .isInstanceOf(TimeoutException.class);
@@ -198,9 +193,7 @@ class ClientPortTest {
                         "deep", "StackOverflowError",
                         "large", "bytes of memory",
                         "hang", "within 2000 ms")
-                .forEach((text, why) ->
-                        assertRefused(
-                                failureOf(() -> caller.submit(command(text))), "INVALID", why));
+                .forEach((text, why) -> assertRefused(failureOf(() -> caller.submit(command(text))), "INVALID", why));
         tally.release.release();
 
         assertThat(caller.result(command("1"))).isEqualTo("1");
@@ -219,21 +212,18 @@ class ClientPortTest {
                         command("1", session, 0), "must be above",
                         command("1", session, 1025), "must be above",
                         command("1", session, -1).setAcknowledged(-2), "must be above",
-                        command("1", session, Long.MAX_VALUE).setAcknowledged(Long.MAX_VALUE - 1),
-                                "must be above",
+                        command("1", session, Long.MAX_VALUE).setAcknowledged(Long.MAX_VALUE - 1), "must be above",
                         command("1", "2", 1), "OpenSession",
                         command("1").setSequence(1), "need a session",
                         command("1").setKey("k".repeat(256)), "up to 255",
                         command("1").setGroup(3), "no numbered groups")
-                .forEach((request, why) ->
-                        assertRefused(failureOf(() -> caller.submit(request)), "INVALID", why));
+                .forEach((request, why) -> assertRefused(failureOf(() -> caller.submit(request)), "INVALID", why));
         Map.of(
                         named("other"), "[broken, pad, sum]",
                         named("pad"), "cannot decode the argument",
                         named("sum").setAtLeast("7"), "not a position",
                         named("sum").setStaleMillis(-1), "staleness bound")
-                .forEach((request, why) ->
-                        assertRefused(failureOf(() -> caller.query(request)), "INVALID", why));
+                .forEach((request, why) -> assertRefused(failureOf(() -> caller.query(request)), "INVALID", why));
         Failure large = failureOf(() -> caller.submit(command("1".repeat(4 << 20))));
         assertRefused(large, "TOO_LARGE", "exceeds the limit");
         assertThat(large.getSize()).isEqualTo(4 << 20);
@@ -251,9 +241,11 @@ class ClientPortTest {
                 .isEqualTo("no debts");
         assertThat(caller.query(named("broken")).getResult().getThrown().getType())
                 .isEqualTo(AssertionError.class.getName());
-        assertThat(caller.submit(command("pad 5000000")).getResult().getLost())
-                .contains("buffered_bytes_max");
-        assertThat(replica.typed(tally).query(Tally.SUM, null).toCompletableFuture().join())
+        assertThat(caller.submit(command("pad 5000000")).getResult().getLost()).contains("buffered_bytes_max");
+        assertThat(replica.typed(tally)
+                        .query(Tally.SUM, null)
+                        .toCompletableFuture()
+                        .join())
                 .isEqualTo(1);
     }
 
@@ -318,9 +310,8 @@ class ClientPortTest {
     void endedSessionAppliesNothingAgain() throws InterruptedException {
         GroupCaller caller = start(Map.of());
         String session = caller.open();
-        assertThat(
-                        failureOf(() -> caller.submit(command("1", session, 2).setOrdered(true)))
-                                .getCode())
+        assertThat(failureOf(() -> caller.submit(command("1", session, 2).setOrdered(true)))
+                        .getCode())
                 .isEqualTo("OUT_OF_ORDER");
         caller.result(command("5", session, 1).setOrdered(true));
 
@@ -351,8 +342,7 @@ class ClientPortTest {
                 .isEqualTo("8");
 
         assertThat(alice.result(command("5", session, 1))).isEqualTo("5");
-        assertRefused(
-                failureOf(() -> alice.submit(command("2").setKey("k"))), "INVALID", "already used");
+        assertRefused(failureOf(() -> alice.submit(command("2").setKey("k"))), "INVALID", "already used");
     }
 
     @ParameterizedTest
@@ -360,9 +350,8 @@ class ClientPortTest {
     void busyUserLeavesKeysToTheOthers(boolean inSession) throws IOException, InterruptedException {
         String first = TokenText.make("alice");
         String second = TokenText.make("bob");
-        start(
-                builder(tally, users(Map.of(first, Role.WRITE, second, Role.WRITE)))
-                        .limits(SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 32)));
+        start(builder(tally, users(Map.of(first, Role.WRITE, second, Role.WRITE)))
+                .limits(SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 32)));
         GroupCaller alice = connect(first);
         String session = inSession ? alice.open() : "";
         IntFunction<SubmitRequest.Builder> keyed =
@@ -379,15 +368,12 @@ class ClientPortTest {
     @Test
     void callersLeaveKeysToTheReplicas() throws InterruptedException {
         GroupCaller caller =
-                start(
-                        builder(tally, Map.of())
-                                .limits(SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 4)));
+                start(builder(tally, Map.of()).limits(SubmitLimits.DEFAULT.withKeys(Duration.ofHours(1), 4)));
         for (String key : List.of("a", "b", "c")) {
             caller.result(command("1").setKey(key));
         }
 
-        assertRefused(
-                failureOf(() -> caller.submit(command("1").setKey("d"))), "OVERLOADED", "keys");
+        assertRefused(failureOf(() -> caller.submit(command("1").setKey("d"))), "OVERLOADED", "keys");
         assertThat(caller.result(command("1").setKey("a"))).isEqualTo("1");
         assertThat(replica.typed(tally).submit("own", "1").toCompletableFuture().join())
                 .isEqualTo("4");
@@ -400,19 +386,21 @@ class ClientPortTest {
         String greedy = caller.open();
         caller.result(command("5", modest, 1));
 
-        Failure end =
-                failureOf(() -> {
-                    for (int sequence = 1; sequence <= 30; sequence++) {
-                        caller.submit(command("pad 4000000", greedy, sequence));
-                    }
-                });
+        Failure end = failureOf(() -> {
+            for (int sequence = 1; sequence <= 30; sequence++) {
+                caller.submit(command("pad 4000000", greedy, sequence));
+            }
+        });
 
         assertThat(end.getCode()).isEqualTo("OVERLOADED");
         assertThat(end.getOutcomeUnknown()).isTrue();
         assertThat(caller.result(command("5", modest, 1))).isEqualTo("5");
 
         caller.acknowledge(greedy, 5);
-        assertThat(caller.submit(command("pad 4000000", greedy, 6)).getResult().getValue().size())
+        assertThat(caller.submit(command("pad 4000000", greedy, 6))
+                        .getResult()
+                        .getValue()
+                        .size())
                 .isGreaterThanOrEqualTo(4_000_000);
     }
 
@@ -461,17 +449,17 @@ class ClientPortTest {
         Batches stream = new Batches(caller);
         stream.call.request(Integer.MAX_VALUE);
 
-        stream.send(500, "Submit", id -> command("1", session, id).setOrdered(true).build());
+        stream.send(
+                500, "Submit", id -> command("1", session, id).setOrdered(true).build());
         stream.call.halfClose();
 
         assertThat(stream.end.join().isOk()).isTrue();
         assertThat(stream.answers).hasSize(500);
         for (Answer answer : stream.answers) {
-            assertThat(
-                            SubmitReply.parseFrom(answer.getReply())
-                                    .getResult()
-                                    .getValue()
-                                    .toStringUtf8())
+            assertThat(SubmitReply.parseFrom(answer.getReply())
+                            .getResult()
+                            .getValue()
+                            .toStringUtf8())
                     .isEqualTo(Long.toString(answer.getId()));
         }
     }
@@ -479,9 +467,7 @@ class ClientPortTest {
     @Test
     void burstOfLargeResultsWaitsForAcknowledgements() throws InterruptedException {
         GroupCaller caller =
-                start(
-                        builder(tally, Map.of())
-                                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1))));
+                start(builder(tally, Map.of()).limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMinutes(1))));
         String session = caller.open();
         for (int sequence = 1; sequence <= 8; sequence++) {
             caller.submit(command("pad 4000000", session, sequence).setAcknowledged(sequence - 1));
@@ -496,11 +482,10 @@ class ClientPortTest {
         }
 
         assertThat(codes).containsExactlyInAnyOrder("", "OVERLOADED");
-        assertThat(
-                        caller.submit(command("pad 4000000", session, 68).setAcknowledged(67))
-                                .getResult()
-                                .getValue()
-                                .size())
+        assertThat(caller.submit(command("pad 4000000", session, 68).setAcknowledged(67))
+                        .getResult()
+                        .getValue()
+                        .size())
                 .isGreaterThanOrEqualTo(4_000_000);
         assertThat(caller.sum()).as("each has run at most once").isLessThanOrEqualTo(8 + 60);
     }
@@ -508,16 +493,13 @@ class ClientPortTest {
     @Test
     void callersLeaveReadsToTheReplica() throws InterruptedException {
         EngineLimits usual = EngineLimits.DEFAULT;
-        GroupCaller caller =
-                start(
-                        builder(tally, Map.of())
-                                .limits(
-                                        new EngineLimits(
-                                                usual.commandBytesMax(),
-                                                usual.pendingProposalsMax(),
-                                                usual.pendingBytesMax(),
-                                                4,
-                                                usual.proposalTimeout())));
+        GroupCaller caller = start(builder(tally, Map.of())
+                .limits(new EngineLimits(
+                        usual.commandBytesMax(),
+                        usual.pendingProposalsMax(),
+                        usual.pendingBytesMax(),
+                        4,
+                        usual.proposalTimeout())));
         String applied = caller.submit(command("1")).getPosition();
         String ahead = applied.substring(0, applied.indexOf('-') + 1) + 20;
         Batches stream = new Batches(caller);
@@ -537,9 +519,7 @@ class ClientPortTest {
     @Test
     void cancelledQueryNoLongerWaitsForItsPosition() throws InterruptedException {
         GroupCaller caller =
-                start(
-                        builder(tally, Map.of())
-                                .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofHours(1))));
+                start(builder(tally, Map.of()).limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofHours(1))));
         String applied = caller.submit(command("1")).getPosition();
         String ahead = applied.substring(0, applied.indexOf('-') + 1) + 20;
         Batches stream = new Batches(caller);
@@ -557,16 +537,13 @@ class ClientPortTest {
     void feedStopsAtItsCreditUntilThatRises() throws Exception {
         GroupCaller caller = start(Map.of());
         BlockingQueue<byte[]> replies = new LinkedBlockingQueue<>();
-        ClientCall<byte[], byte[]> feed =
-                caller.client()
-                        .start(
-                                GroupCaller.SERVICE + "PacedFeed",
-                                new ClientCall.Listener<>() {
-                                    @Override
-                                    public void onMessage(byte[] reply) {
-                                        replies.add(reply);
-                                    }
-                                });
+        ClientCall<byte[], byte[]> feed = caller.client()
+                .start(GroupCaller.SERVICE + "PacedFeed", new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(byte[] reply) {
+                        replies.add(reply);
+                    }
+                });
         feed.request(Integer.MAX_VALUE);
         feed.sendMessage(
                 FeedRequest.newBuilder().setAfter(START).setCredit(1).build().toByteArray());
@@ -597,9 +574,9 @@ class ClientPortTest {
             }
         }
 
-        assertRefused(
-                failureOf(caller::openOnce), "OVERLOADED", "sessions is at its limit of 10000");
-        assertThat(replica.typed(tally).submit("1").toCompletableFuture().join()).isEqualTo("1");
+        assertRefused(failureOf(caller::openOnce), "OVERLOADED", "sessions is at its limit of 10000");
+        assertThat(replica.typed(tally).submit("1").toCompletableFuture().join())
+                .isEqualTo("1");
         caller.closeSession(first);
         assertThat(caller.result(command("1", caller.open(), 1))).isEqualTo("2");
     }
@@ -647,11 +624,9 @@ class ClientPortTest {
         while (seen.size() < 2) {
             feed.next().getEntriesList().stream()
                     .filter(FeedEntry::hasCommand)
-                    .forEach(e ->
-                            seen.add(
-                                    e.getCommand().toStringUtf8()
-                                            + "="
-                                            + e.getResult().getValue().toStringUtf8()));
+                    .forEach(e -> seen.add(e.getCommand().toStringUtf8()
+                            + "="
+                            + e.getResult().getValue().toStringUtf8()));
         }
         assertThat(seen).containsExactly("2=7", "3=10");
     }
@@ -668,10 +643,7 @@ class ClientPortTest {
             caller.submit(command("pad 200000"));
         }
 
-        assertRefused(
-                failureOf(() -> slow.forEachRemaining(reply -> {})),
-                "PLACE_GONE",
-                "read the state");
+        assertRefused(failureOf(() -> slow.forEachRemaining(reply -> {})), "PLACE_GONE", "read the state");
     }
 
     @Test
@@ -715,25 +687,19 @@ class ClientPortTest {
 
         stream.send(1, "Query", id -> named("sum").build());
         assertRefused(stream.answers.take().getFailure(), "UNAUTHENTICATED", "not known");
-        assertRefused(
-                failureOf(() -> feed.forEachRemaining(reply -> {})),
-                "UNAUTHENTICATED",
-                "not known");
+        assertRefused(failureOf(() -> feed.forEachRemaining(reply -> {})), "UNAUTHENTICATED", "not known");
     }
 
     @Test
-    void connectionsBeyondTheLimitHearWhyAndLockNobodyOut()
-            throws IOException, InterruptedException {
+    void connectionsBeyondTheLimitHearWhyAndLockNobodyOut() throws IOException, InterruptedException {
         GroupCaller caller =
                 start(builder(tally, Map.of("connections_max", "1")).admin(addresses.get(2)));
         caller.members();
         List<Socket> idle = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
-            idle.add(
-                    parts.add(
-                            new Socket(
-                                    InetAddress.getLoopbackAddress(),
-                                    HostPort.parse(addresses.get(1)).port())));
+            idle.add(parts.add(new Socket(
+                    InetAddress.getLoopbackAddress(),
+                    HostPort.parse(addresses.get(1)).port())));
         }
 
         assertRefused(failureOf(connect()::members), "OVERLOADED", "connections_max");
@@ -741,7 +707,8 @@ class ClientPortTest {
                 .as("closed by the port")
                 .isNotNull();
         assertThat(caller.result(command("1"))).isEqualTo("1");
-        assertThat(parts.add(new PortClient(addresses.get(2))).status().getNode()).isEqualTo(1);
+        assertThat(parts.add(new PortClient(addresses.get(2))).status().getNode())
+                .isEqualTo(1);
     }
 
     /** Only checks settings, so that nothing listens beyond this machine if a check is lost. */
@@ -761,8 +728,7 @@ class ClientPortTest {
         Map<String, String> values = Splitter.on(' ').withKeyValueSeparator('=').split(given);
         Settings settings = Settings.of(new GrpcClientPortProvider(), values);
         AdminPortProvider.Plan plan =
-                new AdminPortProvider.Plan(
-                        NodeId.of(1), "0.0.0.0:7300", settings, "", "", folder, 4 << 20);
+                new AdminPortProvider.Plan(NodeId.of(1), "0.0.0.0:7300", settings, "", "", folder, 4 << 20);
 
         assertThat(new ClientPortSettings(plan).problems().toString()).contains(problem);
     }

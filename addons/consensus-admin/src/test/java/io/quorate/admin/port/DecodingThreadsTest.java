@@ -35,14 +35,11 @@ class DecodingThreadsTest {
     }
 
     private CompletableFuture<Boolean> hang(String user) {
-        CompletableFuture<Boolean> result =
-                decode(
-                        user,
-                        () -> {
-                            begun.release();
-                            release.acquireUninterruptibly();
-                            return true;
-                        });
+        CompletableFuture<Boolean> result = decode(user, () -> {
+            begun.release();
+            release.acquireUninterruptibly();
+            return true;
+        });
         begun.acquireUninterruptibly();
         return result;
     }
@@ -51,10 +48,9 @@ class DecodingThreadsTest {
     void slowInputsOfOneUserHoldUpNoOtherUser() {
         List<Integer> order = new ArrayList<>();
         hang("slow");
-        CompletableFuture<?>[] behind =
-                IntStream.range(0, 300)
-                        .mapToObj(number -> decode("slow", () -> number).thenAccept(order::add))
-                        .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture<?>[] behind = IntStream.range(0, 300)
+                .mapToObj(number -> decode("slow", () -> number).thenAccept(order::add))
+                .toArray(CompletableFuture<?>[]::new);
 
         assertThat(decode("other", () -> 1).join()).isEqualTo(1);
 

@@ -50,10 +50,7 @@ record GroupCaller(PortClient client) implements AutoCloseable {
     }
 
     MembersReply members() {
-        return client.call(
-                SERVICE + "Members",
-                MembersRequest.getDefaultInstance(),
-                MembersReply.getDefaultInstance());
+        return client.call(SERVICE + "Members", MembersRequest.getDefaultInstance(), MembersReply.getDefaultInstance());
     }
 
     SubmitReply submit(SubmitRequest.Builder request) {
@@ -105,9 +102,7 @@ record GroupCaller(PortClient client) implements AutoCloseable {
 
     Iterator<FeedReply> feed(String after) {
         return client.open(
-                SERVICE + "Feed",
-                FeedRequest.newBuilder().setAfter(after).build(),
-                FeedReply.getDefaultInstance());
+                SERVICE + "Feed", FeedRequest.newBuilder().setAfter(after).build(), FeedReply.getDefaultInstance());
     }
 
     /** Repeats a call while the group is unavailable; the test's timeout ends that. */
@@ -127,9 +122,7 @@ record GroupCaller(PortClient client) implements AutoCloseable {
     static Failure failureOf(ThrowingCallable call) {
         StatusRuntimeException thrown = catchThrowableOfType(StatusRuntimeException.class, call);
         Metadata.Key<Failure> key =
-                Metadata.Key.of(
-                        "quorate-error-bin",
-                        ProtoUtils.metadataMarshaller(Failure.getDefaultInstance()));
+                Metadata.Key.of("quorate-error-bin", ProtoUtils.metadataMarshaller(Failure.getDefaultInstance()));
         return Optional.ofNullable(thrown)
                 .map(StatusRuntimeException::getTrailers)
                 .map(trailers -> trailers.get(key))

@@ -16,10 +16,10 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
-import io.quorate.support.OpenParts;
 import io.quorate.kv.v1.StatusReply;
 import io.quorate.kv.v1.StatusRequest;
 import io.quorate.process.UnusedPorts;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -45,41 +45,35 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PortAccessTest {
 
-    private static final List<String> READS =
-            Stream.of("Status", "ClusterHealth", "Ping").map(name -> PortClient.KV + name).toList();
+    private static final List<String> READS = Stream.of("Status", "ClusterHealth", "Ping")
+            .map(name -> PortClient.KV + name)
+            .toList();
 
-    /**
-     * All methods of the service but those of key-value servers, so that none is added without the
-     * guard.
-     */
+    /** All methods of the service but those of key-value servers, so that none is added without the guard. */
     private static final List<String> ADMINISTRATION =
-            MembersRequest.getDescriptor()
-                    .getFile()
-                    .findServiceByName("AdminService")
-                    .getMethods()
-                    .stream()
-                    .filter(method ->
-                            !Set.of(
-                                            "GetUsers",
-                                            "SetUsers",
-                                            "Login",
-                                            "ListNamespaces",
-                                            "CreateNamespace",
-                                            "UpdateNamespace",
-                                            "DeleteNamespace",
-                                            "PlanMoves",
-                                            "StartMoves",
-                                            "UploadBackup")
-                                    .contains(method.getName()))
+            MembersRequest.getDescriptor().getFile().findServiceByName("AdminService").getMethods().stream()
+                    .filter(method -> !Set.of(
+                                    "GetUsers",
+                                    "SetUsers",
+                                    "Login",
+                                    "ListNamespaces",
+                                    "CreateNamespace",
+                                    "UpdateNamespace",
+                                    "DeleteNamespace",
+                                    "PlanMoves",
+                                    "StartMoves",
+                                    "UploadBackup")
+                            .contains(method.getName()))
                     .map(method -> PortClient.ADMIN + method.getName())
                     .toList();
 
-    private static final List<String> DENIALS =
-            List.of("UNAUTHENTICATED", "PERMISSION_DENIED", "ADMIN_CLOSED");
+    private static final List<String> DENIALS = List.of("UNAUTHENTICATED", "PERMISSION_DENIED", "ADMIN_CLOSED");
 
     private final OpenParts parts = new OpenParts();
     private final List<String> addresses = new ArrayList<>();
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
 
     @BeforeEach
     void findPorts() throws IOException {
@@ -92,11 +86,7 @@ class PortAccessTest {
     }
 
     private ReplicaBuilder builder() {
-        return Replica.builder(
-                        NodeId.of(1),
-                        Member.voters(addresses.get(0)),
-                        folder.resolve("data"),
-                        new Ballast())
+        return Replica.builder(NodeId.of(1), Member.voters(addresses.get(0)), folder.resolve("data"), new Ballast())
                 .engine("raft")
                 .transport("thrift", Map.of("reconnect_max", "200ms"));
     }
@@ -139,31 +129,26 @@ class PortAccessTest {
         String node = TokenText.make("node");
         String admin = TokenText.make("admin");
         String expired = TokenText.make("expired");
-        Path users =
-                users(
-                        line(reader, Role.READ),
-                        line(node, Role.NODE),
-                        line(admin, Role.ADMIN),
-                        UsersText.line(expired, Role.ADMIN, Optional.of(Instant.EPOCH)));
+        Path users = users(
+                line(reader, Role.READ),
+                line(node, Role.NODE),
+                line(admin, Role.ADMIN),
+                UsersText.line(expired, Role.ADMIN, Optional.of(Instant.EPOCH)));
         start(Map.of("users", users.toString()));
 
         for (PortClient stranger :
-                List.of(
-                        client(),
-                        client().showing(expired),
-                        client().showing(TokenText.make("admin")))) {
+                List.of(client(), client().showing(expired), client().showing(TokenText.make("admin")))) {
             assertThat(codes(stranger, READS)).containsOnly("UNAUTHENTICATED");
             assertThat(codes(stranger, ADMINISTRATION)).containsOnly("UNAUTHENTICATED");
         }
         for (String token : List.of(reader, node)) {
             assertThat(codes(client().showing(token), READS)).doesNotContainAnyElementsOf(DENIALS);
-            assertThat(codes(client().showing(token), ADMINISTRATION))
-                    .containsOnly("PERMISSION_DENIED");
-            assertThatThrownBy(() -> digest(client().showing(token)))
-                    .hasMessageContaining("needs the role admin");
+            assertThat(codes(client().showing(token), ADMINISTRATION)).containsOnly("PERMISSION_DENIED");
+            assertThatThrownBy(() -> digest(client().showing(token))).hasMessageContaining("needs the role admin");
         }
-        List<String> quick =
-                ADMINISTRATION.stream().filter(name -> !name.endsWith("Leadership")).toList();
+        List<String> quick = ADMINISTRATION.stream()
+                .filter(name -> !name.endsWith("Leadership"))
+                .toList();
         assertThat(codes(client().showing(admin), quick))
                 .doesNotContainAnyElementsOf(DENIALS)
                 .doesNotContain("INTERNAL");
@@ -210,16 +195,13 @@ class PortAccessTest {
         String ping = PortClient.KV + "Ping";
 
         users(line(second, Role.READ));
-        PortClient.await(
-                () -> client.showing(second).outcome(ping).getCode().equals(PortClient.DONE));
+        PortClient.await(() -> client.showing(second).outcome(ping).getCode().equals(PortClient.DONE));
         assertThat(client.showing(first).outcome(ping).getCode()).isEqualTo("UNAUTHENTICATED");
 
         users("not a user");
         PortClient.await(() ->
-                replica.concerns().stream()
-                        .anyMatch(concern -> concern.kind().equals("users-file")));
-        assertThat(client.showing(second).status().getConcernsList().toString())
-                .contains("keeps its previous users");
+                replica.concerns().stream().anyMatch(concern -> concern.kind().equals("users-file")));
+        assertThat(client.showing(second).status().getConcernsList().toString()).contains("keeps its previous users");
     }
 
     @Test
@@ -227,22 +209,19 @@ class PortAccessTest {
         String admin = TokenText.make("admin");
         Replica replica = start(Map.of("users", users(line(admin, Role.ADMIN)).toString()));
         // This is more than the network's buffers hold, so the sender must wait for the reader.
-        replica.submit(Bytes.utf8(Integer.toString(24 << 20))).toCompletableFuture().join();
-        Iterator<BackupPart> backup =
-                client().showing(admin)
-                        .open(
-                                PortClient.ADMIN + "Backup",
-                                BackupRequest.getDefaultInstance(),
-                                BackupPart.getDefaultInstance());
+        replica.submit(Bytes.utf8(Integer.toString(24 << 20)))
+                .toCompletableFuture()
+                .join();
+        Iterator<BackupPart> backup = client().showing(admin)
+                .open(PortClient.ADMIN + "Backup", BackupRequest.getDefaultInstance(), BackupPart.getDefaultInstance());
         assertThat(backup.next().getHeader().getApplication()).isTrue();
 
         users(line(admin, Role.READ));
         PortClient other = client().showing(admin);
-        PortClient.await(() ->
-                other.outcome(PortClient.ADMIN + "Members").getCode().equals("PERMISSION_DENIED"));
+        PortClient.await(
+                () -> other.outcome(PortClient.ADMIN + "Members").getCode().equals("PERMISSION_DENIED"));
 
-        assertThatThrownBy(() -> backup.forEachRemaining(part -> {}))
-                .hasMessageContaining("needs the role admin");
+        assertThatThrownBy(() -> backup.forEachRemaining(part -> {})).hasMessageContaining("needs the role admin");
     }
 
     @Test
@@ -256,10 +235,9 @@ class PortAccessTest {
                 .isEqualTo("INVALID_OPERATION");
         assertThat(client().with("quorate-member", "9").outcome(status).getMessage())
                 .contains("node 9 is not a member");
-        assertThat(
-                        client().with("quorate-member", "1")
-                                .outcome(PortClient.ADMIN + "Found")
-                                .getCode())
+        assertThat(client().with("quorate-member", "1")
+                        .outcome(PortClient.ADMIN + "Found")
+                        .getCode())
                 .isEqualTo("INVALID_OPERATION");
     }
 }

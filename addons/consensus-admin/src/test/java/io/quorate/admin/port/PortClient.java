@@ -32,7 +32,8 @@ final class PortClient implements AutoCloseable {
     private final Metadata headers = new Metadata();
 
     PortClient(String address) {
-        channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create()).build();
+        channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
+                .build();
     }
 
     /** Sends this header from now on, in place of an earlier one of that name. */
@@ -48,10 +49,7 @@ final class PortClient implements AutoCloseable {
     }
 
     StatusReply status() {
-        return call(
-                KV + "Status",
-                StatusRequest.getDefaultInstance(),
-                StatusReply.getDefaultInstance());
+        return call(KV + "Status", StatusRequest.getDefaultInstance(), StatusReply.getDefaultInstance());
     }
 
     <Q extends Message, A extends Message> A call(String method, Q request, A replyType) {
@@ -63,10 +61,8 @@ final class PortClient implements AutoCloseable {
 
     <Q extends Message, A extends Message> Iterator<A> open(String method, Q request, A replyType) {
         return ClientCalls.blockingServerStreamingCall(
-                ClientInterceptors.intercept(
-                        channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
-                MethodDescriptor.newBuilder(
-                                ProtoUtils.marshaller(request), ProtoUtils.marshaller(replyType))
+                ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
+                MethodDescriptor.newBuilder(ProtoUtils.marshaller(request), ProtoUtils.marshaller(replyType))
                         .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                         .setFullMethodName(method)
                         .build(),
@@ -76,13 +72,12 @@ final class PortClient implements AutoCloseable {
 
     /** Starts a call whose messages stay encoded. The listener must ask for each reply. */
     ClientCall<byte[], byte[]> start(String method, ClientCall.Listener<byte[]> listener) {
-        ClientCall<byte[], byte[]> call =
-                channel.newCall(
-                        MethodDescriptor.newBuilder(GroupMethods.BYTES, GroupMethods.BYTES)
-                                .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-                                .setFullMethodName(method)
-                                .build(),
-                        CallOptions.DEFAULT);
+        ClientCall<byte[], byte[]> call = channel.newCall(
+                MethodDescriptor.newBuilder(GroupMethods.BYTES, GroupMethods.BYTES)
+                        .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                        .setFullMethodName(method)
+                        .build(),
+                CallOptions.DEFAULT);
         Metadata copy = new Metadata();
         copy.merge(headers);
         call.start(listener, copy);
@@ -101,9 +96,7 @@ final class PortClient implements AutoCloseable {
 
     static ErrorDetail detail(StatusRuntimeException failure) {
         Metadata.Key<ErrorDetail> key =
-                Metadata.Key.of(
-                        "quorate-error-bin",
-                        ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
+                Metadata.Key.of("quorate-error-bin", ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
         return Optional.ofNullable(failure.getTrailers())
                 .map(trailers -> trailers.get(key))
                 .orElseThrow(() -> failure);

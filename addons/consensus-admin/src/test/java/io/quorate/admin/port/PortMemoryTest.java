@@ -35,7 +35,8 @@ class PortMemoryTest {
         leaveRunning(1_000);
         leaveRunning(1_000);
 
-        assertThat(memory.hold(memory.transportReady(Attributes.EMPTY)).tryAdd(10)).isTrue();
+        assertThat(memory.hold(memory.transportReady(Attributes.EMPTY)).tryAdd(10))
+                .isTrue();
         assertThat(evicted).isEmpty();
     }
 }

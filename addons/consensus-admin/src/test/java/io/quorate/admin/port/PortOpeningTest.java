@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.admin.access.AdminAccess;
 import io.quorate.admin.access.TokenText;
-import io.quorate.runtime.replica.AdminPortProvider;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.HostPort;
 import io.quorate.api.Member;
@@ -14,8 +13,9 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.Settings;
-import io.quorate.support.OpenParts;
 import io.quorate.process.UnusedPorts;
+import io.quorate.runtime.replica.AdminPortProvider;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -39,7 +39,9 @@ class PortOpeningTest {
 
     private final OpenParts parts = new OpenParts();
     private final List<String> addresses = new ArrayList<>();
-    @TempDir private Path folder;
+
+    @TempDir
+    private Path folder;
 
     @BeforeEach
     void findPorts() throws IOException {
@@ -52,11 +54,7 @@ class PortOpeningTest {
     }
 
     private ReplicaBuilder builder() {
-        return Replica.builder(
-                        NodeId.of(1),
-                        Member.voters(addresses.get(0)),
-                        folder.resolve("data"),
-                        new Ballast())
+        return Replica.builder(NodeId.of(1), Member.voters(addresses.get(0)), folder.resolve("data"), new Ballast())
                 .engine("raft")
                 .transport("thrift", Map.of("reconnect_max", "200ms"));
     }
@@ -66,8 +64,7 @@ class PortOpeningTest {
     }
 
     private static ServerSocket listen(String address) throws IOException {
-        return new ServerSocket(
-                HostPort.parse(address).port(), 1, InetAddress.getLoopbackAddress());
+        return new ServerSocket(HostPort.parse(address).port(), 1, InetAddress.getLoopbackAddress());
     }
 
     private void assertAllAddressesFree() throws IOException {
@@ -78,8 +75,9 @@ class PortOpeningTest {
 
     @Test
     void closesWithItsReplica() throws IOException {
-        try (Replica replica =
-                        builder().admin(port(), Map.of("http_listen", addresses.get(2))).start();
+        try (Replica replica = builder()
+                        .admin(port(), Map.of("http_listen", addresses.get(2)))
+                        .start();
                 PortClient client = new PortClient(port())) {
             assertThat(client.status().getNode())
                     .isEqualTo(replica.engine().status().node().value());
@@ -93,8 +91,7 @@ class PortOpeningTest {
         try (ServerSocket taken = listen(port())) {
             assertThatThrownBy(builder().admin(port())::start)
                     .isInstanceOf(ConsensusException.class)
-                    .hasMessageContaining(
-                            "the admin port cannot listen on 127.0.0.1:" + taken.getLocalPort());
+                    .hasMessageContaining("the admin port cannot listen on 127.0.0.1:" + taken.getLocalPort());
         }
         assertThat(folder.resolve("data")).doesNotExist();
         assertAllAddressesFree();
@@ -108,13 +105,9 @@ class PortOpeningTest {
             String number = Integer.toString(taken.getLocalPort());
             assertThatThrownBy(builder().admin(port(), page)::start).hasMessageContaining(number);
             assertThatThrownBy(
-                            ReplicaNode.builder(
-                                                    NodeId.of(1),
-                                                    Member.voters(addresses.get(0)),
-                                                    folder.resolve("node"))
-                                            .transport("thrift", Map.of("reconnect_max", "200ms"))
-                                            .admin(port(), page)
-                                    ::start)
+                            ReplicaNode.builder(NodeId.of(1), Member.voters(addresses.get(0)), folder.resolve("node"))
+                                    .transport("thrift", Map.of("reconnect_max", "200ms"))
+                                    .admin(port(), page)::start)
                     .hasMessageContaining(number);
         }
         assertAllAddressesFree();
@@ -143,21 +136,19 @@ class PortOpeningTest {
         assertAllAddressesFree();
     }
 
-    /**
-     * Only checks settings, so that nothing listens beyond this machine even if a check is lost.
-     */
+    /** Only checks settings, so that nothing listens beyond this machine even if a check is lost. */
     private AdminSettings settings(String address, Map<String, String> given) {
         Settings values = Settings.of(new GrpcAdminPortProvider(), given);
-        return new AdminSettings(
-                new AdminPortProvider.Plan(NodeId.of(1), address, values, "", "", folder, 1));
+        return new AdminSettings(new AdminPortProvider.Plan(NodeId.of(1), address, values, "", "", folder, 1));
     }
 
     @Test
     void otherMachinesReachItOnlyWithTlsAndAuthenticationOrOnRequest() {
         String everywhere = "0.0.0.0:7200";
-        assertThat(settings(everywhere, Map.of()).problems().toString())
-                .contains("without encryption");
-        assertThat(settings(port(), Map.of("http_listen", everywhere)).problems().toString())
+        assertThat(settings(everywhere, Map.of()).problems().toString()).contains("without encryption");
+        assertThat(settings(port(), Map.of("http_listen", everywhere))
+                        .problems()
+                        .toString())
                 .contains("without encryption");
         assertThat(settings(everywhere, Map.of("insecure", "true")).problems()).isEmpty();
         assertThat(problemsWithTls(everywhere)).contains("lets everybody");
@@ -170,21 +161,11 @@ class PortOpeningTest {
     @Test
     void otherMachinesReachThePageOnlyWithUsersOrOnRequest() {
         String page = "0.0.0.0:7201";
-        assertThat(
-                        problemsWithTls(
-                                port(), "http_listen", page, "http_tls", "true", "tls_trust", "t"))
+        assertThat(problemsWithTls(port(), "http_listen", page, "http_tls", "true", "tls_trust", "t"))
                 .contains("shows the page to everybody");
         assertThat(problemsWithTls(port(), "http_listen", page, "http_tls", "true", "users", "u"))
                 .isEqualTo("[]");
-        assertThat(
-                        problemsWithTls(
-                                port(),
-                                "http_listen",
-                                page,
-                                "http_tls",
-                                "true",
-                                "insecure",
-                                "true"))
+        assertThat(problemsWithTls(port(), "http_listen", page, "http_tls", "true", "insecure", "true"))
                 .isEqualTo("[]");
     }
 
@@ -198,8 +179,7 @@ class PortOpeningTest {
 
     @Test
     void administrationIsLocalUnlessThereAreUsers() {
-        assertThat(settings(port(), Map.of("insecure", "true")).access())
-                .isEqualTo(AdminAccess.LOCAL);
+        assertThat(settings(port(), Map.of("insecure", "true")).access()).isEqualTo(AdminAccess.LOCAL);
         assertThat(settings(port(), Map.of("users", "u")).access()).isEqualTo(AdminAccess.OPEN);
     }
 

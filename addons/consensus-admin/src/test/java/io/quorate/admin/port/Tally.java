@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
 
-/**
- * Adds up numbers. {@code pad N} adds 1, and returns N bytes. Other words make its codec misbehave.
- */
+/** Adds up numbers. {@code pad N} adds 1, and returns N bytes. Other words make its codec misbehave. */
 class Tally extends TypedStateMachine<String, String> implements FeedSource {
 
     static final NamedQuery<Void, Long> SUM = NamedQuery.of("sum", Codec.LONG);
@@ -30,14 +28,10 @@ class Tally extends TypedStateMachine<String, String> implements FeedSource {
         super(Codec.text(text -> checked(text, release)), Codec.STRING);
         this.release = release;
         declareQuery(SUM, none -> sum);
-        declareQuery(
-                NamedQuery.of("pad", Codec.LONG, Codec.STRING),
-                size -> "x".repeat(size.intValue()));
-        declareQuery(
-                NamedQuery.of("broken", Codec.LONG),
-                none -> {
-                    throw new AssertionError("no answer");
-                });
+        declareQuery(NamedQuery.of("pad", Codec.LONG, Codec.STRING), size -> "x".repeat(size.intValue()));
+        declareQuery(NamedQuery.of("broken", Codec.LONG), none -> {
+            throw new AssertionError("no answer");
+        });
     }
 
     private static String checked(String text, Semaphore release) {

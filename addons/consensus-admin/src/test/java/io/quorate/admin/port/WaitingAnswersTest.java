@@ -42,35 +42,29 @@ class WaitingAnswersTest {
     /** Runs each query at once, and never passes its answer on. */
     private final class Withholding implements StateReads {
         @Override
-        public CompletionStage<Positioned<EncodedResult>> read(
-                ReadMode mode, Supplier<EncodedResult> query) {
+        public CompletionStage<Positioned<EncodedResult>> read(ReadMode mode, Supplier<EncodedResult> query) {
             waiting.add(query.get());
             return new CompletableFuture<>();
         }
 
         @Override
-        public CompletionStage<Positioned<EncodedResult>> readAt(
-                Position at, Supplier<EncodedResult> query) {
+        public CompletionStage<Positioned<EncodedResult>> readAt(Position at, Supplier<EncodedResult> query) {
             throw new AssertionError("no query names a position");
         }
     }
 
     @Test
-    void answersCountAgainstThePortsMemoryBeforeTheyBecomeReplies(@TempDir Path folder)
-            throws IOException {
+    void answersCountAgainstThePortsMemoryBeforeTheyBecomeReplies(@TempDir Path folder) throws IOException {
         List<Member> members = Member.voters("127.0.0.1:" + UnusedPorts.find(1).getFirst());
-        try (Replica replica =
-                Replica.builder(NodeId.of(1), members, folder, new Tally())
-                        .engine("raft")
-                        .transport("thrift")
-                        .start()) {
-            ServedCall call =
-                    callAt(ApplicationGroup.of(replica), new PortMemory(8_500_000, connection -> {}));
-            ByteString request =
-                    GroupCaller.named("pad")
-                            .setArgument(ByteString.copyFromUtf8("1000000"))
-                            .build()
-                            .toByteString();
+        try (Replica replica = Replica.builder(NodeId.of(1), members, folder, new Tally())
+                .engine("raft")
+                .transport("thrift")
+                .start()) {
+            ServedCall call = callAt(ApplicationGroup.of(replica), new PortMemory(8_500_000, connection -> {}));
+            ByteString request = GroupCaller.named("pad")
+                    .setArgument(ByteString.copyFromUtf8("1000000"))
+                    .build()
+                    .toByteString();
             List<ServedCall.Reply> replies = new ArrayList<>();
 
             for (int id = 0; id < 20; id++) {
@@ -85,23 +79,21 @@ class WaitingAnswersTest {
     }
 
     private ServedCall callAt(ApplicationGroup group, PortMemory memory) {
-        CallerService service =
-                new CallerService(
-                        group.group().context(),
-                        group.group().engine(),
-                        group.sessions(),
-                        new Withholding(),
-                        group.answerRoom(),
-                        Decoding.IN_PLACE,
-                        () -> 1,
-                        group.clusterCheck());
-        ServedCall.Port port =
-                new ServedCall.Port(
-                        new GroupCalls((number, user) -> service, 4_000_000),
-                        new Guard(Optional.empty(), AdminAccess.CLOSED, "", Instant::now),
-                        new RefusalLog(),
-                        memory,
-                        Runnable::run);
+        CallerService service = new CallerService(
+                group.group().context(),
+                group.group().engine(),
+                group.sessions(),
+                new Withholding(),
+                group.answerRoom(),
+                Decoding.IN_PLACE,
+                () -> 1,
+                group.clusterCheck());
+        ServedCall.Port port = new ServedCall.Port(
+                new GroupCalls((number, user) -> service, 4_000_000),
+                new Guard(Optional.empty(), AdminAccess.CLOSED, "", Instant::now),
+                new RefusalLog(),
+                memory,
+                Runnable::run);
         Attributes connection = memory.transportReady(Attributes.EMPTY);
         return new ServedStream(
                 port,

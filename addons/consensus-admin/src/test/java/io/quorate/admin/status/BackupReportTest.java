@@ -38,15 +38,11 @@ class BackupReportTest {
     @ParameterizedTest
     @ValueSource(strings = {"s3://private/place", "/mnt/private"})
     void theLocationIsNotShown(String location) {
-        StatusReply status =
-                status(
-                        location + "/",
-                        Optional.empty(),
-                        "cannot list " + location + "/log: https://private:9000 denies");
+        StatusReply status = status(
+                location + "/", Optional.empty(), "cannot list " + location + "/log: https://private:9000 denies");
 
         assertThat(status.toString()).doesNotContain("private");
-        assertThat(status.getBackup().getProblem())
-                .matches("cannot list <(url|folder)>/log: <endpoint> denies");
+        assertThat(status.getBackup().getProblem()).matches("cannot list <(url|folder)>/log: <endpoint> denies");
         assertThat(status.getBackup().getSettingsId())
                 .isEqualTo(status(location, Optional.empty(), "").getBackup().getSettingsId())
                 .isNotEqualTo(
@@ -58,8 +54,7 @@ class BackupReportTest {
         assertThat(json(status("backups", Optional.of(NOW.minusSeconds(60)), "backups fail")))
                 .contains(
                         "\"position\":7,\"ageMillis\":2000,\"snapshotAgeMillis\":60000,\"spoolBytes\":90,\"problem\":\"backups fail\"");
-        assertThat(json(status("b", Optional.of(NOW.plusSeconds(1)), "")))
-                .contains("\"snapshotAgeMillis\":0,");
+        assertThat(json(status("b", Optional.of(NOW.plusSeconds(1)), ""))).contains("\"snapshotAgeMillis\":0,");
         assertThat(json(status("b", Optional.empty(), ""))).contains("\"snapshotAgeMillis\":null");
         assertThat(json(StatusReply.getDefaultInstance())).contains("\"backup\":null");
     }

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DataFilesTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void dataBehindALinkCounts() throws Exception {

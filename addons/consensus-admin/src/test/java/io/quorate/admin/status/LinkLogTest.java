@@ -15,7 +15,8 @@ class LinkLogTest {
     private final LinkLog log = new LinkLog(events::add);
 
     private void compare(boolean connected) {
-        LinkStatus link = LinkStatus.newBuilder().setNode(2).setConnected(connected).build();
+        LinkStatus link =
+                LinkStatus.newBuilder().setNode(2).setConnected(connected).build();
         log.compare(StatusReply.newBuilder().addLinks(link).build());
     }
 

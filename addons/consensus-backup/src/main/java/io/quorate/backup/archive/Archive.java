@@ -16,12 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The backups of one group in a store: snapshots, their parts, the log, and digests of the running
- * state. No object but a node's own {@link Heartbeat}s ever changes, so nodes need no lock. Objects
- * with other names are ignored. Thread-safe.
+ * The backups of one group in a store: snapshots, their parts, the log, and digests of the running state. No object but
+ * a node's own {@link Heartbeat}s ever changes, so nodes need no lock. Objects with other names are ignored.
+ * Thread-safe.
  *
- * <p>The methods that read an object throw a {@link DamagedObjectException} if it is missing, cut
- * or changed.
+ * <p>The methods that read an object throw a {@link DamagedObjectException} if it is missing, cut or changed.
  */
 public record Archive(ObjectStore store, ArchiveId id) {
     /** The size at which a part or a log object ends. It bounds the memory of an upload. */
@@ -61,31 +60,25 @@ public record Archive(ObjectStore store, ArchiveId id) {
     }
 
     /** Uploads a new part for the snapshot at a position. */
-    public SnapshotIndex.Part putPart(long position, Bytes content, Recipients recipients)
-            throws IOException {
+    public SnapshotIndex.Part putPart(long position, Bytes content, Recipients recipients) throws IOException {
         String path = SnapshotIndex.Part.newPath(position);
         byte[] encrypted = recipients.encrypt(content);
         store.put(id.nameOf(path), encrypted);
         return new SnapshotIndex.Part(path, encrypted.length, Sha256.of(encrypted));
     }
 
-    /**
-     * @throws IOException that is no damage, if the part is intact but the key is wrong
-     */
+    /** @throws IOException that is no damage, if the part is intact but the key is wrong */
     public byte[] read(SnapshotIndex.Part part, Identities keys) throws IOException {
         String object = id.nameOf(part.path());
         byte[] encrypted = get(part.path());
         if (!Sha256.of(encrypted).equals(part.sha256())) {
-            throw new DamagedObjectException(
-                    object, encrypted.length < part.size() ? "was cut" : "was changed");
+            throw new DamagedObjectException(object, encrypted.length < part.size() ? "was cut" : "was changed");
         }
         try {
             return keys.decrypt(object, encrypted);
         } catch (DamagedObjectException e) {
             throw new IOException(
-                    object
-                            + " is encrypted to another key; give the secret key of one of its recipients",
-                    e);
+                    object + " is encrypted to another key; give the secret key of one of its recipients", e);
         }
     }
 
@@ -157,13 +150,10 @@ public record Archive(ObjectStore store, ArchiveId id) {
 
     private SortedMap<String, Long> sizesIn(String folder) throws IOException {
         SortedMap<String, Long> sizes = new TreeMap<>();
-        store.list(
-                id.nameOf(folder),
-                "",
-                entry -> {
-                    sizes.put(pathOf(entry), entry.size());
-                    return true;
-                });
+        store.list(id.nameOf(folder), "", entry -> {
+            sizes.put(pathOf(entry), entry.size());
+            return true;
+        });
         return sizes;
     }
 

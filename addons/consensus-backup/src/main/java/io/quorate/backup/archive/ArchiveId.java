@@ -21,8 +21,7 @@ public record ArchiveId(String cluster, String history) {
                 List<String> folders = store.folders(cluster + "/" + history + "/");
                 if (folders.stream()
                         .anyMatch(folder ->
-                                List.of(SnapshotName.FOLDER, LogName.FOLDER)
-                                        .contains(folder + "/"))) {
+                                List.of(SnapshotName.FOLDER, LogName.FOLDER).contains(folder + "/"))) {
                     all.add(new ArchiveId(cluster, history));
                 }
             }

@@ -50,8 +50,7 @@ public final class Identities {
         try {
             KeyPair pair = new X25519KeyPairGenerator().generateKeyPair();
             String recipient = pair.getPublic().toString();
-            return new NewKey(
-                    recipient, "# public key: " + recipient + "\n" + pair.getPrivate() + "\n");
+            return new NewKey(recipient, "# public key: " + recipient + "\n" + pair.getPrivate() + "\n");
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no X25519", e);
         }
@@ -74,9 +73,7 @@ public final class Identities {
         String text;
         try (InputStream in = Files.newInputStream(file)) {
             // Without its zero bytes, ASCII in UTF-16 reads like ASCII.
-            text =
-                    new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.ISO_8859_1)
-                            .replace("\0", "");
+            text = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.ISO_8859_1).replace("\0", "");
         }
         List<String> keys = KEY.matcher(text).results().map(key -> key.group(1)).toList();
         if (keys.isEmpty() && (text.contains(PREFIX + "PQ-") || text.contains("AGE-PLUGIN-"))) {
@@ -85,11 +82,10 @@ public final class Identities {
                             + " has a post-quantum or plugin key, but backups are encrypted to X25519 keys of age; give the secret key of one of their recipients");
         }
         if (keys.isEmpty()) {
-            throw new IOException(
-                    file
-                            + " has no secret key: a line must begin with "
-                            + PREFIX
-                            + ". If a passphrase protects it, decrypt it with age first");
+            throw new IOException(file
+                    + " has no secret key: a line must begin with "
+                    + PREFIX
+                    + ". If a passphrase protects it, decrypt it with age first");
         }
         try {
             new Identities(keys).readers();
@@ -107,20 +103,13 @@ public final class Identities {
         return readers;
     }
 
-    /**
-     * @param object its name, for messages
-     */
+    /** @param object its name, for messages */
     byte[] decrypt(String object, byte[] encrypted) throws DamagedObjectException {
-        try (InputStream in =
-                Channels.newInputStream(
-                        new StandardDecryptingChannelFactory()
-                                .newDecryptingChannel(
-                                        Channels.newChannel(new ByteArrayInputStream(encrypted)),
-                                        readers()))) {
+        try (InputStream in = Channels.newInputStream(new StandardDecryptingChannelFactory()
+                .newDecryptingChannel(Channels.newChannel(new ByteArrayInputStream(encrypted)), readers()))) {
             return in.readAllBytes();
         } catch (UnsupportedRecipientStanzaException e) {
-            throw new DamagedObjectException(
-                    object, "is encrypted to another key than the given one, or was changed");
+            throw new DamagedObjectException(object, "is encrypted to another key than the given one, or was changed");
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
             throw new DamagedObjectException(object, "was cut or changed");
         }

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a {@link LogObject}. It has all that nodes need, since they cannot decrypt. Names
- * sort by {@code last}. Objects may overlap, if several nodes have uploaded the same commands.
+ * The name of a {@link LogObject}. It has all that nodes need, since they cannot decrypt. Names sort by {@code last}.
+ * Objects may overlap, if several nodes have uploaded the same commands.
  *
  * @param after the object has all commands after this position, up to {@code last}
  * @param last the position of its last command
@@ -16,21 +16,13 @@ import java.util.regex.Pattern;
  * @param isDestructive whether a command in it deletes or replaces much at once
  */
 public record LogName(
-        long after,
-        long last,
-        long timeMillis,
-        int firstFingerprint,
-        int lastFingerprint,
-        boolean isDestructive) {
+        long after, long last, long timeMillis, int firstFingerprint, int lastFingerprint, boolean isDestructive) {
     static final String FOLDER = "log/";
 
-    private static final Pattern NAME =
-            Pattern.compile(
-                    "log/\\d{12}/\\d{3}/([0-8]\\d{18})-(\\d{1,18})-(\\d{1,15})-([0-9a-f]{8})([0-9a-f]{8})(-d)?\\.age");
+    private static final Pattern NAME = Pattern.compile(
+            "log/\\d{12}/\\d{3}/([0-8]\\d{18})-(\\d{1,18})-(\\d{1,15})-([0-9a-f]{8})([0-9a-f]{8})(-d)?\\.age");
 
-    /**
-     * @param commands at least one
-     */
+    /** @param commands at least one */
     public static LogName of(long after, List<LoggedCommand> commands, boolean isDestructive) {
         LoggedCommand last = commands.get(commands.size() - 1);
         return new LogName(
@@ -47,14 +39,13 @@ public record LogName(
         if (!name.matches()) {
             return Optional.empty();
         }
-        return Optional.of(
-                        new LogName(
-                                Long.parseLong(name.group(2)),
-                                Long.parseLong(name.group(1)),
-                                Long.parseLong(name.group(3)),
-                                Integer.parseUnsignedInt(name.group(4), 16),
-                                Integer.parseUnsignedInt(name.group(5), 16),
-                                name.group(6) != null))
+        return Optional.of(new LogName(
+                        Long.parseLong(name.group(2)),
+                        Long.parseLong(name.group(1)),
+                        Long.parseLong(name.group(3)),
+                        Integer.parseUnsignedInt(name.group(4), 16),
+                        Integer.parseUnsignedInt(name.group(5), 16),
+                        name.group(6) != null))
                 .filter(parsed -> parsed.path().equals(path));
     }
 

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * An applied command, in a node's spool or in a {@link LogObject}. Its bytes are, big-endian: the
- * position, the epoch and the time as longs, the command's length as an int, the command, and the
- * CRC-32C of all those.
+ * An applied command, in a node's spool or in a {@link LogObject}. Its bytes are, big-endian: the position, the epoch
+ * and the time as longs, the command's length as an int, the command, and the CRC-32C of all those.
  *
  * @param timeMillis when it was proposed or, if that is unknown, applied
  */
@@ -70,10 +69,7 @@ public record LoggedCommand(Decision decision, long timeMillis) {
             if (in.position(end).getInt() != (int) crc.getValue()) {
                 break;
             }
-            commands.add(
-                    new LoggedCommand(
-                            new Decision(position, epoch, bytes.slice(end - length, end)),
-                            timeMillis));
+            commands.add(new LoggedCommand(new Decision(position, epoch, bytes.slice(end - length, end)), timeMillis));
         }
         return commands;
     }

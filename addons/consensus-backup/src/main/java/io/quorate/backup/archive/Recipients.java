@@ -33,23 +33,21 @@ public final class Recipients {
     /**
      * Reads keys that commas or white space separate.
      *
-     * @throws IllegalArgumentException with a phrase that follows the setting's name. It never
-     *     repeats a key, which may be a secret one
+     * @throws IllegalArgumentException with a phrase that follows the setting's name. It never repeats a key, which may
+     *     be a secret one
      */
     public static Recipients parse(String text) {
-        List<String> keys =
-                Pattern.compile("[,\\s\\h]+")
-                        .splitAsStream(text)
-                        .filter(key -> !key.isEmpty())
-                        .distinct()
-                        .sorted()
-                        .toList();
+        List<String> keys = Pattern.compile("[,\\s\\h]+")
+                .splitAsStream(text)
+                .filter(key -> !key.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
         if (keys.isEmpty()) {
             throw new IllegalArgumentException(
                     "must have the public key to which backups are encrypted; 'quorate cluster backup keygen FILE' makes one");
         }
-        if (keys.stream()
-                .anyMatch(key -> key.toUpperCase(Locale.ROOT).startsWith(Identities.PREFIX))) {
+        if (keys.stream().anyMatch(key -> key.toUpperCase(Locale.ROOT).startsWith(Identities.PREFIX))) {
             throw new IllegalArgumentException(
                     "has a secret key, which no node should hold; give the public one, which begins with age1");
         }
@@ -61,8 +59,7 @@ public final class Recipients {
             new Recipients(keys).writers();
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "must be public X25519 keys of age, each age1 and 58 more characters; one is cut or mistyped",
-                    e);
+                    "must be public X25519 keys of age, each age1 and 58 more characters; one is cut or mistyped", e);
         }
         return new Recipients(keys);
     }
@@ -74,8 +71,7 @@ public final class Recipients {
 
     /** Tells these keys from others, without giving away what a forger of objects would need. */
     public String fingerprint() {
-        return Sha256.of(toString().getBytes(StandardCharsets.UTF_8))
-                .substring(0, FINGERPRINT_DIGITS);
+        return Sha256.of(toString().getBytes(StandardCharsets.UTF_8)).substring(0, FINGERPRINT_DIGITS);
     }
 
     private List<RecipientStanzaWriter> writers() throws GeneralSecurityException {
@@ -87,12 +83,9 @@ public final class Recipients {
     }
 
     byte[] encrypt(Bytes content) throws IOException {
-        ByteArrayOutputStream encrypted =
-                new ByteArrayOutputStream(content.size() + OVERHEAD_BYTES);
-        try (OutputStream out =
-                Channels.newOutputStream(
-                        new StandardEncryptingChannelFactory()
-                                .newEncryptingChannel(Channels.newChannel(encrypted), writers()))) {
+        ByteArrayOutputStream encrypted = new ByteArrayOutputStream(content.size() + OVERHEAD_BYTES);
+        try (OutputStream out = Channels.newOutputStream(new StandardEncryptingChannelFactory()
+                .newEncryptingChannel(Channels.newChannel(encrypted), writers()))) {
             content.writeTo(out);
         } catch (GeneralSecurityException e) {
             throw new IOException("a backup cannot be encrypted: " + e.getMessage(), e);

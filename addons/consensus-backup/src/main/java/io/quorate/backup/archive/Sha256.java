@@ -20,8 +20,7 @@ public final class Sha256 {
     public static String of(StateFiles.Content content) throws IOException {
         MessageDigest digest = newDigest();
         try (OutputStream out =
-                new BufferedOutputStream(
-                        new DigestOutputStream(OutputStream.nullOutputStream(), digest))) {
+                new BufferedOutputStream(new DigestOutputStream(OutputStream.nullOutputStream(), digest))) {
             content.writeTo(out);
         }
         return HexFormat.of().formatHex(digest.digest());

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The list of a snapshot's files, and of the encrypted parts of each. It is uploaded last, so it
- * completes the snapshot. It is plain text, since nodes need it to reuse and to delete parts:
+ * The list of a snapshot's files, and of the encrypted parts of each. It is uploaded last, so it completes the
+ * snapshot. It is plain text, since nodes need it to reuse and to delete parts:
  *
  * <pre>
  *   quorate snapshot 1
@@ -55,8 +55,7 @@ public record SnapshotIndex(
         /** The position of the snapshot for which a part was uploaded, if it has such a name. */
         public static OptionalLong positionOf(String path) {
             return path.matches("parts/[0-8]\\d{18}-[0-9a-f-]{36}\\.age")
-                    ? OptionalLong.of(
-                            Long.parseLong(path, FOLDER.length(), FOLDER.length() + 19, 10))
+                    ? OptionalLong.of(Long.parseLong(path, FOLDER.length(), FOLDER.length() + 19, 10))
                     : OptionalLong.empty();
         }
 
@@ -85,33 +84,23 @@ public record SnapshotIndex(
                 origin.group(),
                 engine,
                 format.isEmpty() ? STREAM : format,
-                recipients.isEmpty()
-                        ? String.valueOf(lastCommand)
-                        : lastCommand + " " + recipients);
+                recipients.isEmpty() ? String.valueOf(lastCommand) : lastCommand + " " + recipients);
         for (File file : files) {
-            addLine(
-                    text,
-                    "file",
-                    URLEncoder.encode(file.name(), StandardCharsets.UTF_8),
-                    file.id());
-            file.parts()
-                    .forEach(
-                            part -> addLine(text, "part", part.path(), part.size(), part.sha256()));
+            addLine(text, "file", URLEncoder.encode(file.name(), StandardCharsets.UTF_8), file.id());
+            file.parts().forEach(part -> addLine(text, "part", part.path(), part.size(), part.sha256()));
         }
         return (text + trailerOf(text.toString())).getBytes(StandardCharsets.UTF_8);
     }
 
     private static void addLine(StringBuilder text, Object... fields) {
-        text.append(
-                Stream.of(fields).map(String::valueOf).collect(Collectors.joining(" ", "", "\n")));
+        text.append(Stream.of(fields).map(String::valueOf).collect(Collectors.joining(" ", "", "\n")));
     }
 
     private static String trailerOf(String body) {
         return "sha256 " + Sha256.of(body.getBytes(StandardCharsets.UTF_8)) + "\n";
     }
 
-    static SnapshotIndex decode(ArchiveId archive, SnapshotName name, byte[] bytes)
-            throws DamagedObjectException {
+    static SnapshotIndex decode(ArchiveId archive, SnapshotName name, byte[] bytes) throws DamagedObjectException {
         String object = archive.nameOf(name.path());
         String text = new String(bytes, StandardCharsets.UTF_8);
         String body = text.substring(0, text.lastIndexOf("\nsha256 ") + 1);
@@ -120,11 +109,11 @@ public record SnapshotIndex(
         }
         if (!body.startsWith(FORMAT + "\n" + object + " ")) {
             throw new DamagedObjectException(
-                    object,
-                    "has the content of another object, or needs a newer version of Quorate");
+                    object, "has the content of another object, or needs a newer version of Quorate");
         }
         try {
-            return parse(name, body.lines().skip(1).map(line -> line.split(" ", -1)).toList());
+            return parse(
+                    name, body.lines().skip(1).map(line -> line.split(" ", -1)).toList());
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new DamagedObjectException(object, "is malformed");
         }
@@ -134,15 +123,9 @@ public record SnapshotIndex(
         List<File> files = new ArrayList<>();
         for (String[] line : lines.subList(1, lines.size())) {
             if (line[0].equals("file")) {
-                files.add(
-                        new File(
-                                URLDecoder.decode(line[1], StandardCharsets.UTF_8),
-                                line[2],
-                                new ArrayList<>()));
+                files.add(new File(URLDecoder.decode(line[1], StandardCharsets.UTF_8), line[2], new ArrayList<>()));
             } else if (line[0].equals("part") && Part.positionOf(line[1]).isPresent()) {
-                files.get(files.size() - 1)
-                        .parts()
-                        .add(new Part(line[1], Long.parseLong(line[2]), line[3]));
+                files.get(files.size() - 1).parts().add(new Part(line[1], Long.parseLong(line[2]), line[3]));
             } else {
                 throw new IllegalArgumentException("an unknown line");
             }
@@ -152,12 +135,8 @@ public record SnapshotIndex(
         if (isStream && files.size() != 1) {
             throw new IllegalArgumentException("a stream is one file");
         }
-        BackupOrigin origin =
-                new BackupOrigin(
-                        new ClusterId(head[2]),
-                        NodeId.of(name.node()),
-                        head[1].equals(APPLICATION),
-                        Integer.parseInt(head[3]));
+        BackupOrigin origin = new BackupOrigin(
+                new ClusterId(head[2]), NodeId.of(name.node()), head[1].equals(APPLICATION), Integer.parseInt(head[3]));
         return new SnapshotIndex(
                 name,
                 Long.parseLong(head[6]),

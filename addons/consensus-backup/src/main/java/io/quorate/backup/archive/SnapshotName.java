@@ -14,28 +14,18 @@ import java.util.regex.Pattern;
 public record SnapshotName(long position, long timeMillis, int node) {
     static final String FOLDER = "snapshots/";
 
-    private static final Pattern NAME =
-            Pattern.compile("snapshots/([0-8]\\d{18})-(\\d{15})-([1-9]\\d{0,8})\\.txt");
+    private static final Pattern NAME = Pattern.compile("snapshots/([0-8]\\d{18})-(\\d{15})-([1-9]\\d{0,8})\\.txt");
 
     static Optional<SnapshotName> parse(String path) {
         Matcher name = NAME.matcher(path);
         return name.matches()
-                ? Optional.of(
-                        new SnapshotName(
-                                Long.parseLong(name.group(1)),
-                                Long.parseLong(name.group(2)),
-                                Integer.parseInt(name.group(3))))
+                ? Optional.of(new SnapshotName(
+                        Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), Integer.parseInt(name.group(3))))
                 : Optional.empty();
     }
 
     /** The name within the archive. */
     public String path() {
-        return String.format(
-                Locale.ROOT,
-                "%s%s-%015d-%d.txt",
-                FOLDER,
-                Archive.digits(position),
-                timeMillis,
-                node);
+        return String.format(Locale.ROOT, "%s%s-%015d-%d.txt", FOLDER, Archive.digits(position), timeMillis, node);
     }
 }

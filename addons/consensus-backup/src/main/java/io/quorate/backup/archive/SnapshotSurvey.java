@@ -51,22 +51,18 @@ public record SnapshotSurvey(
             Long size = parts.get(part.path());
             if (size == null || size != part.size()) {
                 throw new DamagedObjectException(
-                        archive.id().nameOf(part.path()),
-                        size == null ? "is missing" : "was cut or changed");
+                        archive.id().nameOf(part.path()), size == null ? "is missing" : "was cut or changed");
             }
         }
     }
 
     /** The newest complete snapshot. */
     public Optional<SnapshotIndex> newest() {
-        return complete.isEmpty()
-                ? Optional.empty()
-                : Optional.of(complete.get(complete.size() - 1));
+        return complete.isEmpty() ? Optional.empty() : Optional.of(complete.get(complete.size() - 1));
     }
 
     /** Whether all parts of a file are there. */
     public boolean has(SnapshotIndex.File file) {
-        return file.parts().stream()
-                .allMatch(part -> parts.getOrDefault(part.path(), -1L) == part.size());
+        return file.parts().stream().allMatch(part -> parts.getOrDefault(part.path(), -1L) == part.size());
     }
 }

@@ -13,8 +13,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * The states that an archive can restore. They are judged by the names and sizes of objects, so
- * they need no key.
+ * The states that an archive can restore. They are judged by the names and sizes of objects, so they need no key.
  *
  * @param ranges the oldest first
  * @param lastPosition that of the last command in the log, which may lie beyond a gap; or 0
@@ -38,17 +37,17 @@ public record Coverage(List<Range> ranges, long lastPosition) {
             Range last = ranges.peekLast();
             if (last != null && index.lastCommand() <= last.lastPosition()) {
                 ranges.removeLast();
-                next =
-                        new Range(
-                                last.firstPosition(),
-                                last.firstMillis(),
-                                next.lastPosition(),
-                                Math.max(last.lastMillis(), next.lastMillis()));
+                next = new Range(
+                        last.firstPosition(),
+                        last.firstMillis(),
+                        next.lastPosition(),
+                        Math.max(last.lastMillis(), next.lastMillis()));
             }
             ranges.add(next);
         }
         return new Coverage(
-                List.copyOf(ranges), stretches.isEmpty() ? 0 : stretches.getLast().last());
+                List.copyOf(ranges),
+                stretches.isEmpty() ? 0 : stretches.getLast().last());
     }
 
     private static Range from(SnapshotName snapshot, Collection<Stretch> stretches) {
@@ -56,34 +55,25 @@ public record Coverage(List<Range> ranges, long lastPosition) {
         long millis = snapshot.timeMillis();
         return stretches.stream()
                 .filter(stretch -> stretch.after() <= position && position < stretch.last())
-                .map(stretch ->
-                        new Range(
-                                position,
-                                millis,
-                                stretch.last(),
-                                Math.max(millis, stretch.lastMillis())))
+                .map(stretch -> new Range(position, millis, stretch.last(), Math.max(millis, stretch.lastMillis())))
                 .findFirst()
                 .orElse(new Range(position, millis, position, millis));
     }
 
     private static Deque<Stretch> stretchesIn(Archive archive) throws IOException {
         Deque<Stretch> stretches = new ArrayDeque<>();
-        archive.listLog(
-                0,
-                name -> {
-                    long after = name.after();
-                    while (!stretches.isEmpty() && stretches.getLast().last() >= after) {
-                        after = Math.min(after, stretches.removeLast().after());
-                    }
-                    return stretches.add(new Stretch(after, name.last(), name.timeMillis()));
-                });
+        archive.listLog(0, name -> {
+            long after = name.after();
+            while (!stretches.isEmpty() && stretches.getLast().last() >= after) {
+                after = Math.min(after, stretches.removeLast().after());
+            }
+            return stretches.add(new Stretch(after, name.last(), name.timeMillis()));
+        });
         return stretches;
     }
 
     public boolean has(long position) {
-        return ranges.stream()
-                .anyMatch(range ->
-                        range.firstPosition() <= position && position <= range.lastPosition());
+        return ranges.stream().anyMatch(range -> range.firstPosition() <= position && position <= range.lastPosition());
     }
 
     /** A sentence for each gap that is not over by a position. */
@@ -91,20 +81,13 @@ public record Coverage(List<Range> ranges, long lastPosition) {
         List<String> gaps = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++) {
             Range range = ranges.get(i);
-            String gap =
-                    "the log has a gap after position %s, of %s"
-                            .formatted(
-                                    range.lastPosition(), Instant.ofEpochMilli(range.lastMillis()));
+            String gap = "the log has a gap after position %s, of %s"
+                    .formatted(range.lastPosition(), Instant.ofEpochMilli(range.lastMillis()));
             Range next = i + 1 < ranges.size() ? ranges.get(i + 1) : null;
             if (next == null && lastPosition > range.lastPosition()) {
                 gaps.add(gap + "; nothing later can be restored");
-            } else if (next != null
-                    && next.firstPosition() > position
-                    && !isStillFollowing(next, nowMillis)) {
-                gaps.add(
-                        gap
-                                + "; states can be restored again from "
-                                + Instant.ofEpochMilli(next.firstMillis()));
+            } else if (next != null && next.firstPosition() > position && !isStillFollowing(next, nowMillis)) {
+                gaps.add(gap + "; states can be restored again from " + Instant.ofEpochMilli(next.firstMillis()));
             }
         }
         return gaps;

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the archived commands after a snapshot to a state, in order and without a gap. If an
- * object is damaged, it looks for another with the same commands.
+ * Applies the archived commands after a snapshot to a state, in order and without a gap. If an object is damaged, it
+ * looks for another with the same commands.
  */
 final class LogReplay {
     private static final int PLANNED_OBJECTS_MAX = 1_000;
@@ -44,9 +44,7 @@ final class LogReplay {
     /** The first object beyond {@link #position} that the last plan has found no way to. */
     private @Nullable LogName beyondGap;
 
-    /**
-     * @param state holds the snapshot
-     */
+    /** @param state holds the snapshot */
     LogReplay(ArchiveReader reader, SnapshotName snapshot, StateMachine state) {
         this.reader = reader;
         this.state = state;
@@ -80,18 +78,15 @@ final class LogReplay {
     private List<LogName> plan() throws IOException {
         List<LogName> plan = new ArrayList<>();
         beyondGap = null;
-        reader.archive()
-                .listLog(
-                        position + 1,
-                        name -> {
-                            long end = plan.isEmpty() ? position : plan.get(plan.size() - 1).last();
-                            if (name.continues(end) && !damaged.contains(name)) {
-                                plan.add(name);
-                            } else if (beyondGap == null) {
-                                beyondGap = name;
-                            }
-                            return plan.size() < PLANNED_OBJECTS_MAX;
-                        });
+        reader.archive().listLog(position + 1, name -> {
+            long end = plan.isEmpty() ? position : plan.get(plan.size() - 1).last();
+            if (name.continues(end) && !damaged.contains(name)) {
+                plan.add(name);
+            } else if (beyondGap == null) {
+                beyondGap = name;
+            }
+            return plan.size() < PLANNED_OBJECTS_MAX;
+        });
         return plan;
     }
 
@@ -113,16 +108,14 @@ final class LogReplay {
     }
 
     private boolean apply(List<LoggedCommand> commands, RestorePoint point) {
-        List<LoggedCommand> unapplied =
-                commands.stream().filter(command -> command.position() > position).toList();
-        List<LoggedCommand> included =
-                unapplied.stream()
-                        .takeWhile(
-                                command -> point.includes(command.position(), command.timeMillis()))
-                        .toList();
+        List<LoggedCommand> unapplied = commands.stream()
+                .filter(command -> command.position() > position)
+                .toList();
+        List<LoggedCommand> included = unapplied.stream()
+                .takeWhile(command -> point.includes(command.position(), command.timeMillis()))
+                .toList();
         for (int begin = 0; begin < included.size(); begin += BATCH_COMMANDS_MAX) {
-            List<LoggedCommand> batch =
-                    included.subList(begin, Math.min(included.size(), begin + BATCH_COMMANDS_MAX));
+            List<LoggedCommand> batch = included.subList(begin, Math.min(included.size(), begin + BATCH_COMMANDS_MAX));
             ShortBatch.replay(state, batch.stream().map(LoggedCommand::decision).toList());
             position = batch.get(batch.size() - 1).position();
             timeMillis = batch.get(batch.size() - 1).timeMillis();
@@ -137,16 +130,11 @@ final class LogReplay {
             return End.LOG_ENDS;
         }
         if (!damaged.contains(next)) {
-            reader.readAll(
-                    List.of(next),
-                    object -> {
-                        if (!object.previous().isEmpty()) {
-                            reader.listener()
-                                    .onDamage(
-                                            reader.archive().id().nameOf(object.previous())
-                                                    + " is missing");
-                        }
-                    });
+            reader.readAll(List.of(next), object -> {
+                if (!object.previous().isEmpty()) {
+                    reader.listener().onDamage(reader.archive().id().nameOf(object.previous()) + " is missing");
+                }
+            });
         }
         return End.GAP;
     }

@@ -42,9 +42,7 @@ final class Prefetch<N, T> implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the download was interrupted");
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException failure
-                    ? failure
-                    : new IOException(e.getCause());
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
         }
     }
 

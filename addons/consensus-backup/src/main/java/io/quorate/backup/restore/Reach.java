@@ -25,16 +25,13 @@ public record Reach(Verdict verdict, Instant until) {
         LOST
     }
 
-    public static Reach of(Archive archive, StateRestore.Result state, RestorePoint point)
-            throws IOException {
+    public static Reach of(Archive archive, StateRestore.Result state, RestorePoint point) throws IOException {
         if (state.isLatest()) {
             return ofEnd(state.position(), state.timeMillis(), Heartbeat.lastOf(archive), point);
         }
         return new Reach(
                 Verdict.COMPLETE,
-                point instanceof RestorePoint.Time time
-                        ? time.last()
-                        : Instant.ofEpochMilli(state.timeMillis()));
+                point instanceof RestorePoint.Time time ? time.last() : Instant.ofEpochMilli(state.timeMillis()));
     }
 
     public static Reach ofFile(BackupInfo info) {
@@ -42,14 +39,12 @@ public record Reach(Verdict verdict, Instant until) {
     }
 
     /** For a state after which its archive has nothing. */
-    private static Reach ofEnd(
-            long position, long timeMillis, Optional<Heartbeat> last, RestorePoint point) {
+    private static Reach ofEnd(long position, long timeMillis, Optional<Heartbeat> last, RestorePoint point) {
         if (last.filter(heartbeat -> heartbeat.position() > position).isPresent()) {
             return new Reach(Verdict.LOST, Instant.ofEpochMilli(timeMillis));
         }
-        Instant idle =
-                Instant.ofEpochMilli(
-                        Math.max(timeMillis, last.map(Heartbeat::timeMillis).orElse(0L)));
+        Instant idle = Instant.ofEpochMilli(
+                Math.max(timeMillis, last.map(Heartbeat::timeMillis).orElse(0L)));
         if (point instanceof RestorePoint.Time time) {
             return time.last().isAfter(idle)
                     ? new Reach(Verdict.UNKNOWN, idle)
@@ -59,8 +54,8 @@ public record Reach(Verdict verdict, Instant until) {
     }
 
     /**
-     * Refuses a state that may lack writes up to a time. The latest state promises no time, and so
-     * is the way to restore what there is.
+     * Refuses a state that may lack writes up to a time. The latest state promises no time, and so is the way to
+     * restore what there is.
      */
     void require(RestorePoint point) throws IOException {
         if (verdict == Verdict.COMPLETE || !(point instanceof RestorePoint.Time)) {

@@ -20,9 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Fetches snapshots into a scratch folder. A file that the previous one had is not fetched again.
- */
+/** Fetches snapshots into a scratch folder. A file that the previous one had is not fetched again. */
 final class SnapshotDownload {
     private final ArchiveReader reader;
     private final Path stream;
@@ -67,8 +65,7 @@ final class SnapshotDownload {
         boolean isIntact = true;
         try (OutputStream out = Files.newOutputStream(path);
                 Prefetch<SnapshotIndex.Part, byte[]> parts =
-                        new Prefetch<>(
-                                file.parts(), part -> reader.archive().read(part, reader.keys()))) {
+                        new Prefetch<>(file.parts(), part -> reader.archive().read(part, reader.keys()))) {
             for (SnapshotIndex.Part part : file.parts()) {
                 try {
                     out.write(parts.next());

@@ -37,8 +37,7 @@ public final class StateRestore {
     public record Result(SnapshotIndex snapshot, long position, long timeMillis, boolean isLatest) {
 
         /**
-         * The header of a backup of this state. It has no time of its own, so that a repetition
-         * gives the same file.
+         * The header of a backup of this state. It has no time of its own, so that a repetition gives the same file.
          */
         BackupInfo describe(BackupInfo info) {
             return new BackupInfo(
@@ -61,18 +60,14 @@ public final class StateRestore {
     private final RestorePoint point;
     private final SnapshotSurvey survey;
 
-    /**
-     * @throws IOException if the archive has no complete snapshot
-     */
+    /** @throws IOException if the archive has no complete snapshot */
     public StateRestore(ArchiveReader reader, RestorePoint point) throws IOException {
         this.reader = reader;
         this.point = point;
         this.survey = SnapshotSurvey.of(reader.archive());
         survey.damage().forEach(reader.listener()::onDamage);
         if (survey.complete().isEmpty()) {
-            throw new IOException(
-                    reader.archive().id()
-                            + " has no complete snapshot, so nothing can be restored");
+            throw new IOException(reader.archive().id() + " has no complete snapshot, so nothing can be restored");
         }
     }
 
@@ -118,14 +113,9 @@ public final class StateRestore {
         Reach.of(reader.archive(), result, point).require(point);
         SnapshotIndex snapshot = result.snapshot();
         try (BackupSource source =
-                BackupSource.ofFile(
-                        snapshot.origin(), snapshot.engine(), result.position(), content)) {
+                BackupSource.ofFile(snapshot.origin(), snapshot.engine(), result.position(), content)) {
             BackupWriter.save(
-                    new BackupSource(
-                                    result.describe(source.info()),
-                                    source.crc32c(),
-                                    source.state(),
-                                    source.resource())
+                    new BackupSource(result.describe(source.info()), source.crc32c(), source.state(), source.resource())
                             .withHistory(historyIds(snapshot)),
                     file);
         }
@@ -135,9 +125,7 @@ public final class StateRestore {
     /** An archive's name begins with an ID of its history, which a standalone server lacks. */
     private List<String> historyIds(SnapshotIndex snapshot) {
         Matcher id = HISTORY_ID.matcher(reader.archive().id().history());
-        return id.lookingAt() && !snapshot.engine().equals("standalone")
-                ? List.of(id.group())
-                : List.of();
+        return id.lookingAt() && !snapshot.engine().equals("standalone") ? List.of(id.group()) : List.of();
     }
 
     /**
@@ -151,23 +139,18 @@ public final class StateRestore {
         LogReplay.End end = replay.advanceTo(point);
         long position = replay.position();
         // Later snapshots of the same state show that nothing was written in between.
-        List<SnapshotName> same =
-                survey.readable().stream()
-                        .filter(index -> index.lastCommand() <= position)
-                        .map(SnapshotIndex::name)
-                        .toList();
+        List<SnapshotName> same = survey.readable().stream()
+                .filter(index -> index.lastCommand() <= position)
+                .map(SnapshotIndex::name)
+                .toList();
         if (end == LogReplay.End.REACHED
                 || (end == LogReplay.End.LOG_ENDS
-                        && same.stream()
-                                .anyMatch(name ->
-                                        !point.includes(name.position() + 1, name.timeMillis())))) {
+                        && same.stream().anyMatch(name -> !point.includes(name.position() + 1, name.timeMillis())))) {
             return new Result(snapshot, position, replay.timeMillis(), false);
         }
-        String reached =
-                "position %s, of %s".formatted(position, Instant.ofEpochMilli(replay.timeMillis()));
+        String reached = "position %s, of %s".formatted(position, Instant.ofEpochMilli(replay.timeMillis()));
         if (end == LogReplay.End.GAP
-                || survey.names().stream()
-                        .anyMatch(name -> name.position() > position && !same.contains(name))) {
+                || survey.names().stream().anyMatch(name -> name.position() > position && !same.contains(name))) {
             throw new IOException(
                     "%s cannot be restored: commands are missing or damaged after %s. Restore with --at %s, or see 'quorate cluster backup list'"
                             .formatted(point, reached, position));
@@ -186,12 +169,8 @@ public final class StateRestore {
                 index -> !point.includes(index.name().position(), index.name().timeMillis()));
         if (candidates.isEmpty()) {
             SnapshotName oldest = survey.complete().get(0).name();
-            throw new IOException(
-                    "%s cannot be restored: the backups begin at position %s, of %s"
-                            .formatted(
-                                    point,
-                                    oldest.position(),
-                                    Instant.ofEpochMilli(oldest.timeMillis())));
+            throw new IOException("%s cannot be restored: the backups begin at position %s, of %s"
+                    .formatted(point, oldest.position(), Instant.ofEpochMilli(oldest.timeMillis())));
         }
         Collections.reverse(candidates);
         SnapshotDownload download = new SnapshotDownload(reader);

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads every object of an archive, restores its oldest snapshot, and replays the log. On the way,
- * it compares the digest of that state with those of later snapshots, and of the running state.
+ * Reads every object of an archive, restores its oldest snapshot, and replays the log. On the way, it compares the
+ * digest of that state with those of later snapshots, and of the running state.
  */
 public final class Verifier {
 
@@ -81,17 +81,10 @@ public final class Verifier {
     /** Null until a snapshot is loaded. */
     private @Nullable LogReplay replay;
 
-    /**
-     * @param state an empty one whose equal states write equal bytes. Without it, objects are only
-     *     read and checked
-     */
+    /** @param state an empty one whose equal states write equal bytes. Without it, objects are only read and checked */
     public Verifier(ArchiveReader reader, Optional<StateMachine> state) {
         this.reader =
-                new ArchiveReader(
-                        reader.archive(),
-                        reader.keys(),
-                        reader.scratch(),
-                        new Collector(reader.listener()));
+                new ArchiveReader(reader.archive(), reader.keys(), reader.scratch(), new Collector(reader.listener()));
         this.state = state;
     }
 
@@ -113,7 +106,8 @@ public final class Verifier {
             check(index, download.fetch(index));
         }
         download.clear();
-        compareRunning(log.isEmpty() ? null : digests.floor(log.get(log.size() - 1).last()));
+        compareRunning(
+                log.isEmpty() ? null : digests.floor(log.get(log.size() - 1).last()));
         if (replay != null && !log.isEmpty()) {
             replay.advanceTo(new RestorePoint.Position(log.get(log.size() - 1).last()));
         }
@@ -123,17 +117,15 @@ public final class Verifier {
         return report(snapshots, log);
     }
 
-    private static List<SnapshotIndex> snapshotsSince(
-            List<SnapshotIndex> all, Optional<RestorePoint> since) {
+    private static List<SnapshotIndex> snapshotsSince(List<SnapshotIndex> all, Optional<RestorePoint> since) {
         int first = 0;
         for (int i = 0; since.isPresent() && i < all.size(); i++) {
-            first =
-                    since.get()
-                                    .includes(
-                                            all.get(i).name().position(),
-                                            all.get(i).name().timeMillis())
-                            ? i
-                            : first;
+            first = since.get()
+                            .includes(
+                                    all.get(i).name().position(),
+                                    all.get(i).name().timeMillis())
+                    ? i
+                    : first;
         }
         return all.subList(first, all.size());
     }
@@ -146,8 +138,7 @@ public final class Verifier {
         long position = index.name().position();
         String expected = Sha256.of(out -> Files.copy(file.get(), out));
         String object = reader.archive().id().nameOf(index.name().path());
-        if (!advanceTo(position)
-                || !compare(expected, "the replayed log gives another state than " + object)) {
+        if (!advanceTo(position) || !compare(expected, "the replayed log gives another state than " + object)) {
             SnapshotDownload.load(file.get(), position, state.get());
             replay = new LogReplay(reader, index.name(), state.get());
             compare(expected, "the restored state differs from " + object);
@@ -160,9 +151,7 @@ public final class Verifier {
             if (expected.isPresent()) {
                 compare(
                         expected.get(),
-                        "at position "
-                                + position
-                                + ", the restored state differs from the one that has run");
+                        "at position " + position + ", the restored state differs from the one that has run");
             }
         }
     }

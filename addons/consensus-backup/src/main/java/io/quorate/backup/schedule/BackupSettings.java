@@ -30,50 +30,41 @@ record BackupSettings(
 
     private static final long TICK_MILLIS_MAX = 1_000;
 
-    static final List<Setting> ALL =
-            List.of(
-                    Setting.path(
-                            FOLDER,
-                            "",
-                            "The folder for scheduled backups, which all nodes should share. Without it or a url, there are none."),
-                    Setting.text(
-                            URL,
-                            "",
-                            "The object store for scheduled backups, such as s3://bucket/prefix."),
-                    Setting.text(
-                            RECIPIENTS,
-                            "",
-                            "The public keys of age to which backups are encrypted, separated by commas. Required."),
-                    Setting.duration(
-                            INTERVAL,
-                            Duration.ofHours(6),
-                            Duration.ofSeconds(1),
-                            Duration.ofDays(366),
-                            "The time between two snapshots. A restore replays up to this much of the log."),
-                    Setting.duration(
-                            KEEP,
-                            Duration.ofDays(7),
-                            Duration.ofSeconds(1),
-                            Duration.ofDays(36_600),
-                            "How far back a restore can go, such as 30d; older objects are deleted."),
-                    Setting.duration(
-                            LOG_INTERVAL,
-                            Duration.ofSeconds(1),
-                            Duration.ofMillis(10),
-                            Duration.ofHours(1),
-                            "The time between two uploads of the log. About this much is lost with all disks."),
-                    Setting.size(
-                            SPOOL_BYTES,
-                            1L << 30,
-                            1 << 20,
-                            1L << 44,
-                            "The disk space of each node for commands that wait for the store. Beyond it, the oldest are dropped, and the backups get a gap."),
-                    Setting.size(
-                            RATE,
-                            32 << 20,
-                            1 << 10,
-                            1L << 40,
-                            "The most that is uploaded of a snapshot in a second."));
+    static final List<Setting> ALL = List.of(
+            Setting.path(
+                    FOLDER,
+                    "",
+                    "The folder for scheduled backups, which all nodes should share. Without it or a url, there are none."),
+            Setting.text(URL, "", "The object store for scheduled backups, such as s3://bucket/prefix."),
+            Setting.text(
+                    RECIPIENTS,
+                    "",
+                    "The public keys of age to which backups are encrypted, separated by commas. Required."),
+            Setting.duration(
+                    INTERVAL,
+                    Duration.ofHours(6),
+                    Duration.ofSeconds(1),
+                    Duration.ofDays(366),
+                    "The time between two snapshots. A restore replays up to this much of the log."),
+            Setting.duration(
+                    KEEP,
+                    Duration.ofDays(7),
+                    Duration.ofSeconds(1),
+                    Duration.ofDays(36_600),
+                    "How far back a restore can go, such as 30d; older objects are deleted."),
+            Setting.duration(
+                    LOG_INTERVAL,
+                    Duration.ofSeconds(1),
+                    Duration.ofMillis(10),
+                    Duration.ofHours(1),
+                    "The time between two uploads of the log. About this much is lost with all disks."),
+            Setting.size(
+                    SPOOL_BYTES,
+                    1L << 30,
+                    1 << 20,
+                    1L << 44,
+                    "The disk space of each node for commands that wait for the store. Beyond it, the oldest are dropped, and the backups get a gap."),
+            Setting.size(RATE, 32 << 20, 1 << 10, 1L << 40, "The most that is uploaded of a snapshot in a second."));
 
     static BackupSettings of(Settings settings) {
         return new BackupSettings(

@@ -6,8 +6,6 @@ import io.quorate.api.Concern;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.api.internal.DurableFiles;
-import io.quorate.support.OpenParts;
-import io.quorate.support.ThreadSet;
 import io.quorate.backup.store.ObjectStore;
 import io.quorate.backup.store.ObjectStores;
 import io.quorate.runtime.backup.BackupOrigin;
@@ -16,6 +14,8 @@ import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.ScheduledBackup;
 import io.quorate.runtime.storage.FreeSpace;
+import io.quorate.support.OpenParts;
+import io.quorate.support.ThreadSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,22 +65,13 @@ final class BackupThreads implements BackupScheduler {
         this.spools = folder.resolve(SPOOLS);
         this.settings = settings;
         this.store = store;
-        this.space =
-                new SpoolSpace(
-                        settings.spoolBytesMax(),
-                        () -> FreeSpace.spareBytes(folder),
-                        System::nanoTime);
+        this.space = new SpoolSpace(settings.spoolBytesMax(), () -> FreeSpace.spareBytes(folder), System::nanoTime);
         long tick = settings.ticks(1);
         this.logs = new LogThreads(self, tick);
         this.left = new LeftSpools(settings, store, space, logs, this::mayBeDestructive);
-        this.snapshots =
-                Executors.newSingleThreadScheduledExecutor(
-                        threads.factory("backup-snapshots-" + self));
+        this.snapshots = Executors.newSingleThreadScheduledExecutor(threads.factory("backup-snapshots-" + self));
         snapshots.scheduleWithFixedDelay(
-                () -> started.forEach(GroupBackup::uploadSnapshot),
-                tick,
-                tick,
-                TimeUnit.MILLISECONDS);
+                () -> started.forEach(GroupBackup::uploadSnapshot), tick, tick, TimeUnit.MILLISECONDS);
         left.recover(spools);
         logs.add(new Heartbeats(new HeartbeatUploader(self, store)));
     }
@@ -95,8 +86,7 @@ final class BackupThreads implements BackupScheduler {
         uploaded.remove(origin.group());
         CommandSpool spool = CommandSpool.open(folderOf(origin.group()), storage, space);
         return new Scheduled(
-                origin.group(),
-                new GroupBackup(origin, settings, store, spool, System::currentTimeMillis));
+                origin.group(), new GroupBackup(origin, settings, store, spool, System::currentTimeMillis));
     }
 
     private Path folderOf(int group) {
@@ -123,11 +113,7 @@ final class BackupThreads implements BackupScheduler {
 
     @Override
     public void close() {
-        OpenParts.closeAll(
-                left,
-                logs,
-                () -> threads.stop(Duration.ofSeconds(CLOSE_SECONDS), snapshots),
-                store);
+        OpenParts.closeAll(left, logs, () -> threads.stop(Duration.ofSeconds(CLOSE_SECONDS), snapshots), store);
     }
 
     private final class Heartbeats implements LogThreads.Source {
@@ -145,7 +131,8 @@ final class BackupThreads implements BackupScheduler {
 
         @Override
         public void uploadLog() {
-            uploader.upload(started.stream().flatMap(each -> each.heartbeat().stream()).toList());
+            uploader.upload(
+                    started.stream().flatMap(each -> each.heartbeat().stream()).toList());
         }
     }
 
@@ -215,8 +202,7 @@ final class BackupThreads implements BackupScheduler {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException | ExecutionException | RejectedExecutionException e) {
                 overdue = upload;
-                LOG.warn(
-                        "the last commands are not in the backups yet; they wait on this node's disk");
+                LOG.warn("the last commands are not in the backups yet; they wait on this node's disk");
             }
         }
     }

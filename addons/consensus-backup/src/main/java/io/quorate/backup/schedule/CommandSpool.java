@@ -25,13 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The commands that a replica has applied, in local files until they are known to be in the store.
- * Each replica has one, so that any can upload what a failed leader has not. Thread-safe, for one
- * reader.
+ * The commands that a replica has applied, in local files until they are known to be in the store. Each replica has
+ * one, so that any can upload what a failed leader has not. Thread-safe, for one reader.
  *
- * <p>It is never synced, and no failure of it reaches the replica: it drops commands instead.
- * Invariant: a {@link Batch} has every command between its two ends, so a loss always shows as a
- * gap.
+ * <p>It is never synced, and no failure of it reaches the replica: it drops commands instead. Invariant: a
+ * {@link Batch} has every command between its two ends, so a loss always shows as a gap.
  */
 final class CommandSpool {
     private static final Logger LOG = LoggerFactory.getLogger(CommandSpool.class);
@@ -139,8 +137,8 @@ final class CommandSpool {
     }
 
     /**
-     * The position that the store must reach to have this replica's state: that of its last
-     * command, or of a later state that it has loaded. Does not block.
+     * The position that the store must reach to have this replica's state: that of its last command, or of a later
+     * state that it has loaded. Does not block.
      */
     long needed() {
         return needed;
@@ -166,8 +164,8 @@ final class CommandSpool {
     }
 
     /**
-     * Adds records. Those that it has from before a restart are replaced, so that the uploader
-     * notices a replica that now applies other commands.
+     * Adds records. Those that it has from before a restart are replaced, so that the uploader notices a replica that
+     * now applies other commands.
      *
      * @param after the replica's position before them
      */
@@ -272,8 +270,8 @@ final class CommandSpool {
     }
 
     /**
-     * The position after which the commands that are later than {@code position} begin. It is
-     * higher if some were dropped or never seen.
+     * The position after which the commands that are later than {@code position} begin. It is higher if some were
+     * dropped or never seen.
      */
     synchronized long continuesAfter(long position) {
         return Math.max(position, fileAfter(position).map(SpoolFile::after).orElse(needed));
@@ -316,14 +314,13 @@ final class CommandSpool {
     private synchronized Optional<Extent> extentAfter(long position) {
         Extent last = lastRead;
         return fileAfter(position)
-                .map(file ->
-                        new Extent(
-                                file,
-                                Math.max(position, file.after()),
-                                last != null && last.file() == file && last.position() <= position
-                                        ? last.end()
-                                        : file.headerBytes(),
-                                file.size()));
+                .map(file -> new Extent(
+                        file,
+                        Math.max(position, file.after()),
+                        last != null && last.file() == file && last.position() <= position
+                                ? last.end()
+                                : file.headerBytes(),
+                        file.size()));
     }
 
     private static Batch read(Extent extent) throws IOException {
@@ -339,8 +336,7 @@ final class CommandSpool {
         return new Batch(
                 extent.position(),
                 records.stream()
-                        .filter(record ->
-                                !SpoolFile.isSkip(record) && record.position() > extent.position())
+                        .filter(record -> !SpoolFile.isSkip(record) && record.position() > extent.position())
                         .toList());
     }
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an archive can be restored: to its newest snapshot, and on through the log without a gap.
- * Thread-safe; only {@link #update} blocks.
+ * How far an archive can be restored: to its newest snapshot, and on through the log without a gap. Thread-safe; only
+ * {@link #update} blocks.
  */
 final class Frontier {
     private @Nullable SnapshotName snapshot;
@@ -26,9 +26,7 @@ final class Frontier {
     /** The latest time at which the replica had no command beyond {@link #position}. */
     private long currentMillis;
 
-    /**
-     * @param startMillis counts as a time at which the replica was caught up, until a gap is found
-     */
+    /** @param startMillis counts as a time at which the replica was caught up, until a gap is found */
     Frontier(long startMillis) {
         this.currentMillis = startMillis;
     }
@@ -85,21 +83,17 @@ final class Frontier {
      * @param spooledAfter the replica can supply only the commands after this position
      * @param patienceMillis how long the frontier must stand still before that for a gap
      */
-    void update(Archive archive, long spooledAfter, long nowMillis, long patienceMillis)
-            throws IOException {
+    void update(Archive archive, long spooledAfter, long nowMillis, long patienceMillis) throws IOException {
         assumeSnapshot(archive);
         Optional<SnapshotName> base = snapshot();
         if (base.isPresent() && position() < spooledAfter) {
-            archive.listLog(
-                    position() + 1,
-                    name -> {
-                        extend(name);
-                        return position() < spooledAfter;
-                    });
+            archive.listLog(position() + 1, name -> {
+                extend(name);
+                return position() < spooledAfter;
+            });
         }
         synchronized (this) {
-            boolean isShort =
-                    base.isPresent() && base.equals(snapshot()) && position < spooledAfter;
+            boolean isShort = base.isPresent() && base.equals(snapshot()) && position < spooledAfter;
             if (!isShort || stuckAt != position) {
                 stuckAt = isShort ? position : -1;
                 stuck.begin(nowMillis);
@@ -116,8 +110,7 @@ final class Frontier {
         if (knowsSnapshots) {
             return;
         }
-        Optional<SnapshotName> newest =
-                archive.snapshots().stream().reduce((older, newer) -> newer);
+        Optional<SnapshotName> newest = archive.snapshots().stream().reduce((older, newer) -> newer);
         synchronized (this) {
             if (!knowsSnapshots) {
                 setSnapshot(newest);
@@ -133,8 +126,6 @@ final class Frontier {
 
     /** For how long a replica that has reached {@code needed} has been ahead of the frontier. */
     synchronized long ageMillis(long needed, long nowMillis) {
-        return position >= needed
-                ? 0
-                : Math.max(0, nowMillis - Math.max(positionMillis, currentMillis));
+        return position >= needed ? 0 : Math.max(0, nowMillis - Math.max(positionMillis, currentMillis));
     }
 }

@@ -30,9 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica's work for its group's backups, in steps that the {@link BackupThreads} calls, and
- * its status. A step that fails is repeated later. Thread-safe, with one thread at a time for each
- * kind of step.
+ * One replica's work for its group's backups, in steps that the {@link BackupThreads} calls, and its status. A step
+ * that fails is repeated later. Thread-safe, with one thread at a time for each kind of step.
  */
 final class GroupBackup implements LogThreads.Source {
     private static final Logger LOG = LoggerFactory.getLogger(GroupBackup.class);
@@ -44,9 +43,7 @@ final class GroupBackup implements LogThreads.Source {
     /** How far the log, or a snapshot, may be overdue without a concern. */
     private static final long LATE_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-    /**
-     * The parts that work on one archive. A group gets another if the ID of its history changes.
-     */
+    /** The parts that work on one archive. A group gets another if the ID of its history changes. */
     private record Uploads(ArchiveId id, LogUploader log, UploadSchedule snapshots) {}
 
     private record Failure(String problem, long sinceMillis) {}
@@ -124,14 +121,11 @@ final class GroupBackup implements LogThreads.Source {
 
     @Override
     public void uploadLog() {
-        attempt(
-                "the log",
-                logFailure,
-                current -> {
-                    spool.label(current.id());
-                    current.log().run(nowMillis(), leads());
-                    return true;
-                });
+        attempt("the log", logFailure, current -> {
+            spool.label(current.id());
+            current.log().run(nowMillis(), leads());
+            return true;
+        });
     }
 
     /** Empty unless this replica leads, and has applied all that it knows to be decided. */
@@ -144,13 +138,7 @@ final class GroupBackup implements LogThreads.Source {
         long now = nowMillis();
         EngineStatus status = engine.status();
         return status.leading() && status.applied() >= status.decided()
-                ? Optional.of(
-                        new Heartbeat(
-                                current.id(),
-                                spool.needed(),
-                                frontier.position(),
-                                now,
-                                engine.name()))
+                ? Optional.of(new Heartbeat(current.id(), spool.needed(), frontier.position(), now, engine.name()))
                 : Optional.empty();
     }
 
@@ -163,7 +151,9 @@ final class GroupBackup implements LogThreads.Source {
     }
 
     boolean isResting() {
-        return snapshots().filter(schedule -> schedule.isResting(spool.needed())).isPresent();
+        return snapshots()
+                .filter(schedule -> schedule.isResting(spool.needed()))
+                .isPresent();
     }
 
     private Optional<UploadSchedule> snapshots() {
@@ -180,9 +170,8 @@ final class GroupBackup implements LogThreads.Source {
         attempt(
                 "a snapshot",
                 snapshotFailure,
-                current ->
-                        current.snapshots()
-                                .run(nowMillis(), spool.needed(), current.log().hasCompared()));
+                current -> current.snapshots()
+                        .run(nowMillis(), spool.needed(), current.log().hasCompared()));
     }
 
     /** Whether the last attempt has failed, so that {@link #uploadLastLog} has little chance. */
@@ -191,14 +180,11 @@ final class GroupBackup implements LogThreads.Source {
     }
 
     void uploadLastLog() {
-        attempt(
-                "the log",
-                logFailure,
-                current -> {
-                    spool.label(current.id());
-                    current.log().flush();
-                    return true;
-                });
+        attempt("the log", logFailure, current -> {
+            spool.label(current.id());
+            current.log().flush();
+            return true;
+        });
     }
 
     private void attempt(String what, AtomicReference<@Nullable Failure> failure, Step step) {
@@ -219,9 +205,8 @@ final class GroupBackup implements LogThreads.Source {
 
     /** The JDK's message about a file is often only its name. */
     static String describe(Throwable failure) {
-        boolean isSentence =
-                (failure instanceof IOException && !(failure instanceof FileSystemException))
-                        || failure instanceof ConsensusException;
+        boolean isSentence = (failure instanceof IOException && !(failure instanceof FileSystemException))
+                || failure instanceof ConsensusException;
         return isSentence ? String.valueOf(failure.getMessage()) : failure.toString();
     }
 
@@ -241,23 +226,18 @@ final class GroupBackup implements LogThreads.Source {
 
     private synchronized @Nullable Uploads uploads() {
         BackupSubject replica = Objects.requireNonNull(subject);
-        ArchiveId id =
-                replica.history()
-                        .map(history -> ArchiveId.of(origin.cluster(), history))
-                        .orElse(null);
+        ArchiveId id = replica.history()
+                .map(history -> ArchiveId.of(origin.cluster(), history))
+                .orElse(null);
         if (id != null && (uploads == null || !uploads.id().equals(id))) {
             Archive archive = new Archive(store, id);
             frontier = new Frontier(nowMillis());
-            UploadPace pace =
-                    new UploadPace(settings.bytesPerSecond(), spool, () -> isClosed || isForked);
-            SnapshotUpload upload =
-                    new SnapshotUpload(archive, origin, settings, replica, pace, spool);
-            uploads =
-                    new Uploads(
-                            id,
-                            new LogUploader(
-                                    archive, spool, settings, this::isDestructive, frontier),
-                            new UploadSchedule(archive, settings, replica, frontier, upload));
+            UploadPace pace = new UploadPace(settings.bytesPerSecond(), spool, () -> isClosed || isForked);
+            SnapshotUpload upload = new SnapshotUpload(archive, origin, settings, replica, pace, spool);
+            uploads = new Uploads(
+                    id,
+                    new LogUploader(archive, spool, settings, this::isDestructive, frontier),
+                    new UploadSchedule(archive, settings, replica, frontier, upload));
         }
         return uploads;
     }
@@ -269,8 +249,7 @@ final class GroupBackup implements LogThreads.Source {
                 Duration.ofMillis(settings.keepMillis()),
                 settings.recipients().keys(),
                 reached.position(),
-                Duration.ofMillis(
-                        reached.ageMillis(isForked ? Long.MAX_VALUE : spool.needed(), nowMillis())),
+                Duration.ofMillis(reached.ageMillis(isForked ? Long.MAX_VALUE : spool.needed(), nowMillis())),
                 reached.snapshot().map(name -> Instant.ofEpochMilli(name.timeMillis())),
                 spool.bytes(),
                 failure().map(Failure::problem).or(this::retentionProblem),
@@ -284,30 +263,18 @@ final class GroupBackup implements LogThreads.Source {
     }
 
     private Optional<Failure> failure() {
-        return Optional.ofNullable(logFailure.get())
-                .or(() -> Optional.ofNullable(snapshotFailure.get()));
+        return Optional.ofNullable(logFailure.get()).or(() -> Optional.ofNullable(snapshotFailure.get()));
     }
 
     List<Concern> concerns() {
         long now = nowMillis();
         Optional<Failure> lasting =
-                failure()
-                        .filter(failure ->
-                                isForked
-                                        || now - failure.sinceMillis()
-                                                >= settings.ticks(FAILING_TICKS));
-        String remedy =
-                isForked
-                        ? "stop the copy; then give this cluster another folder or url for its backups, and restart its nodes"
-                        : "check the store, the node's access to it, and the node's disk";
-        return lasting
-                .map(Failure::problem)
-                .or(() -> otherProblem(now))
-                .or(this::retentionProblem)
-                .stream()
-                .map(problem ->
-                        new Concern(
-                                CONCERN, "at node " + origin.node() + ", " + problem, remedy, ""))
+                failure().filter(failure -> isForked || now - failure.sinceMillis() >= settings.ticks(FAILING_TICKS));
+        String remedy = isForked
+                ? "stop the copy; then give this cluster another folder or url for its backups, and restart its nodes"
+                : "check the store, the node's access to it, and the node's disk";
+        return lasting.map(Failure::problem).or(() -> otherProblem(now)).or(this::retentionProblem).stream()
+                .map(problem -> new Concern(CONCERN, "at node " + origin.node() + ", " + problem, remedy, ""))
                 .toList();
     }
 
@@ -319,22 +286,17 @@ final class GroupBackup implements LogThreads.Source {
         BackupStatus status = status();
         if (frontier.hasGap()) {
             return Optional.of(
-                    "the backups lack commands after position "
-                            + status.position()
-                            + ", until their next snapshot");
+                    "the backups lack commands after position " + status.position() + ", until their next snapshot");
         }
         if (status.age().toMillis() > 2 * settings.logIntervalMillis() + LATE_MILLIS) {
             return Optional.of("the latest commands are not in the backups");
         }
-        long dueMillis =
-                Math.max(
-                        restedMillis,
-                        status.snapshotTime().map(Instant::toEpochMilli).orElse(nowMillis)
-                                + 2 * settings.intervalMillis());
+        long dueMillis = Math.max(
+                restedMillis,
+                status.snapshotTime().map(Instant::toEpochMilli).orElse(nowMillis) + 2 * settings.intervalMillis());
         return nowMillis > dueMillis + LATE_MILLIS
-                ? Optional.of(
-                        "the backups have had no snapshot since "
-                                + status.snapshotTime().orElseThrow())
+                ? Optional.of("the backups have had no snapshot since "
+                        + status.snapshotTime().orElseThrow())
                 : Optional.empty();
     }
 

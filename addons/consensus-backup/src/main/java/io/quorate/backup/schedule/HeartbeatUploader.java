@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads the {@link Heartbeat}s of the groups that a node leads, in one request for each home. For
- * one thread at a time.
+ * Uploads the {@link Heartbeat}s of the groups that a node leads, in one request for each home. For one thread at a
+ * time.
  */
 final class HeartbeatUploader {
     static final int PERIOD_TICKS = 5;
@@ -48,8 +48,7 @@ final class HeartbeatUploader {
         try {
             for (ArchiveId home :
                     current.stream().map(HeartbeatUploader::homeOf).distinct().toList()) {
-                Heartbeat.putAll(
-                        new Archive(store, home), self, byHome.getOrDefault(home, List.of()));
+                Heartbeat.putAll(new Archive(store, home), self, byHome.getOrDefault(home, List.of()));
             }
         } catch (IOException | RuntimeException e) {
             LOG.debug("node {} cannot upload its heartbeats", self, e);

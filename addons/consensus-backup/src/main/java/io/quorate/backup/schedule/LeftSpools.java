@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The spools of replicas that have left this node. Each may have the only copy of some commands, so
- * it stays, also through restarts, until the store has them. Thread-safe.
+ * The spools of replicas that have left this node. Each may have the only copy of some commands, so it stays, also
+ * through restarts, until the store has them. Thread-safe.
  */
 final class LeftSpools implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeftSpools.class);
@@ -117,9 +117,7 @@ final class LeftSpools implements AutoCloseable {
                     threads.remove(this);
                 }
             } catch (IOException | RuntimeException | OutOfMemoryError | LinkageError e) {
-                String text =
-                        "the last commands of a removed replica cannot be backed up: "
-                                + GroupBackup.describe(e);
+                String text = "the last commands of a removed replica cannot be backed up: " + GroupBackup.describe(e);
                 if (problem.isEmpty() && !isClosed) {
                     LOG.warn("{}; they wait in {}", text, folder);
                 }
@@ -132,11 +130,7 @@ final class LeftSpools implements AutoCloseable {
             return new Opened(
                     spool,
                     new LogUploader(
-                            new Archive(store, label.archive()),
-                            spool,
-                            settings,
-                            isDestructive,
-                            new Frontier(0)));
+                            new Archive(store, label.archive()), spool, settings, isDestructive, new Frontier(0)));
         }
 
         @Override
@@ -160,13 +154,12 @@ final class LeftSpools implements AutoCloseable {
         public List<Concern> concerns() {
             return problem
                     .filter(any -> age().toMillis() >= settings.ticks(GroupBackup.FAILING_TICKS))
-                    .map(text ->
-                            new Concern(
-                                    GroupBackup.CONCERN,
-                                    text,
-                                    "check the store, and the node's access to it; to give up these commands, stop the node and delete "
-                                            + folder,
-                                    ""))
+                    .map(text -> new Concern(
+                            GroupBackup.CONCERN,
+                            text,
+                            "check the store, and the node's access to it; to give up these commands, stop the node and delete "
+                                    + folder,
+                            ""))
                     .stream()
                     .toList();
         }

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads many logs side by side, each on one thread at a time. A log with nothing to upload takes
- * no thread. Thread-safe.
+ * Uploads many logs side by side, each on one thread at a time. A log with nothing to upload takes no thread.
+ * Thread-safe.
  */
 final class LogThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogThreads.class);
@@ -45,10 +45,7 @@ final class LogThreads implements AutoCloseable {
         this.pool = Executors.newCachedThreadPool(factory);
         this.clock = Executors.newSingleThreadScheduledExecutor(factory);
         clock.scheduleWithFixedDelay(
-                () -> sources.forEach(this::offerTurn),
-                tickMillis,
-                tickMillis,
-                TimeUnit.MILLISECONDS);
+                () -> sources.forEach(this::offerTurn), tickMillis, tickMillis, TimeUnit.MILLISECONDS);
     }
 
     void add(Source source) {

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Uploads the commands in a spool that the archive lacks, and releases those that it has. The
- * leader uploads at once; any other replica if nobody has for a while. For one thread at a time.
+ * Uploads the commands in a spool that the archive lacks, and releases those that it has. The leader uploads at once;
+ * any other replica if nobody has for a while. For one thread at a time.
  *
  * <p>Invariant: a command is released only if a listing or an upload has shown an object with it.
  */
@@ -92,10 +92,7 @@ final class LogUploader {
     /** Whether it is time to {@link #run}; if so, the next pause begins. Does not block. */
     boolean takeTurn(long nowMillis, boolean leads) {
         boolean isDue =
-                pause.isOver(
-                        nowMillis,
-                        settings.logIntervalMillis()
-                                + (leads ? 0 : settings.ticks(FOLLOWER_TICKS)));
+                pause.isOver(nowMillis, settings.logIntervalMillis() + (leads ? 0 : settings.ticks(FOLLOWER_TICKS)));
         if (isDue) {
             pause.begin(nowMillis);
         }
@@ -104,15 +101,13 @@ final class LogUploader {
 
     void run(long nowMillis, boolean leads) throws IOException {
         transfer(leads);
-        long patience =
-                2 * (settings.logIntervalMillis() + settings.ticks(FOLLOWER_TICKS))
-                        + settings.ticks(GAP_TICKS);
+        long patience = 2 * (settings.logIntervalMillis() + settings.ticks(FOLLOWER_TICKS)) + settings.ticks(GAP_TICKS);
         frontier.update(archive, spool.continuesAfter(released), nowMillis, patience);
     }
 
     /**
-     * Whether the spool was compared with the archive up to its end, or to the archive's. Until
-     * then, this replica may be one of a copy. Any thread may ask.
+     * Whether the spool was compared with the archive up to its end, or to the archive's. Until then, this replica may
+     * be one of a copy. Any thread may ask.
      */
     boolean hasCompared() {
         return hasCompared;
@@ -167,8 +162,7 @@ final class LogUploader {
     }
 
     /** Compares the first and the last command of each object with this replica's. */
-    private void requireSameCommands(CommandSpool.Batch batch, List<LogName> stored)
-            throws ForkException {
+    private void requireSameCommands(CommandSpool.Batch batch, List<LogName> stored) throws ForkException {
         if (stored.stream().allMatch(name -> name.last() <= batch.after())) {
             return;
         }
@@ -206,17 +200,15 @@ final class LogUploader {
     }
 
     private void upload(CommandSpool.Batch batch, List<LogName> stored) throws IOException {
-        boolean isMarked =
-                batch.commands().stream()
-                        .map(command -> command.decision().command())
-                        .anyMatch(isDestructive);
+        boolean isMarked = batch.commands().stream()
+                .map(command -> command.decision().command())
+                .anyMatch(isDestructive);
         LogName name = LogName.of(batch.after(), batch.commands(), isMarked);
-        String previous =
-                stored.stream()
-                        .filter(other -> other.last() == batch.after())
-                        .map(LogName::path)
-                        .findFirst()
-                        .orElse("");
+        String previous = stored.stream()
+                .filter(other -> other.last() == batch.after())
+                .map(LogName::path)
+                .findFirst()
+                .orElse("");
         archive.put(new LogObject(name, previous, batch.commands()), settings.recipients());
         frontier.extend(name);
         release(batch.last());

@@ -14,14 +14,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A folder of backups that a node refuses while it is not the one that the node has used before,
- * such as the mount point of an unmounted disk. The store then counts as failed, so commands wait
- * in the spool.
+ * A folder of backups that a node refuses while it is not the one that the node has used before, such as the mount
+ * point of an unmounted disk. The store then counts as failed, so commands wait in the spool.
  *
- * <p>At its first use of a location, the node puts an empty file, its mark, into its cluster's
- * folder there, and records that on its own disk. Each node has a mark of its own, so that a new
- * node which writes into a mount point leads no other there. A node that has spooled commands
- * without such a record marks only a folder with one of their archives. Thread-safe.
+ * <p>At its first use of a location, the node puts an empty file, its mark, into its cluster's folder there, and
+ * records that on its own disk. Each node has a mark of its own, so that a new node which writes into a mount point
+ * leads no other there. A node that has spooled commands without such a record marks only a folder with one of their
+ * archives. Thread-safe.
  */
 final class MarkedFolder implements ObjectStore {
     private static final String RECORD = "folder-mark";
@@ -44,9 +43,7 @@ final class MarkedFolder implements ObjectStore {
         T run() throws IOException;
     }
 
-    /**
-     * @param ownFolder has the node's spools
-     */
+    /** @param ownFolder has the node's spools */
     MarkedFolder(Path root, Path ownFolder) {
         this.root = root.toAbsolutePath().normalize();
         this.store = new FolderStore(root);
@@ -64,12 +61,10 @@ final class MarkedFolder implements ObjectStore {
 
     @Override
     public void put(String name, byte[] content) throws IOException {
-        checked(
-                name,
-                () -> {
-                    store.put(name, content);
-                    return name;
-                });
+        checked(name, () -> {
+            store.put(name, content);
+            return name;
+        });
     }
 
     @Override
@@ -79,12 +74,10 @@ final class MarkedFolder implements ObjectStore {
 
     @Override
     public void list(String folder, String after, Predicate<Entry> visitor) throws IOException {
-        checked(
-                folder,
-                () -> {
-                    store.list(folder, after, visitor);
-                    return folder;
-                });
+        checked(folder, () -> {
+            store.list(folder, after, visitor);
+            return folder;
+        });
     }
 
     @Override
@@ -95,12 +88,10 @@ final class MarkedFolder implements ObjectStore {
     @Override
     public void delete(List<String> names) throws IOException {
         if (!names.isEmpty()) {
-            checked(
-                    names.get(0),
-                    () -> {
-                        store.delete(names);
-                        return names;
-                    });
+            checked(names.get(0), () -> {
+                store.delete(names);
+                return names;
+            });
         }
     }
 
@@ -120,7 +111,8 @@ final class MarkedFolder implements ObjectStore {
     }
 
     private void requireEarlier() throws IOException {
-        List<Path> archives = earlier.stream().map(id -> root.resolve(id.toString())).toList();
+        List<Path> archives =
+                earlier.stream().map(id -> root.resolve(id.toString())).toList();
         if (!archives.isEmpty() && archives.stream().noneMatch(Files::exists)) {
             throw refusal("the folder " + archives.get(0));
         }
@@ -132,16 +124,12 @@ final class MarkedFolder implements ObjectStore {
                         .formatted(root, lacking));
     }
 
-    /**
-     * @param name begins with the cluster's folder
-     */
+    /** @param name begins with the cluster's folder */
     private synchronized Path markFor(String name) throws IOException {
         if (mark == null) {
             String location = root + "\n";
             String recorded =
-                    Files.exists(record)
-                            ? new String(Files.readAllBytes(record), StandardCharsets.UTF_8)
-                            : "";
+                    Files.exists(record) ? new String(Files.readAllBytes(record), StandardCharsets.UTF_8) : "";
             if (!recorded.startsWith(location)) {
                 requireEarlier();
                 // If the mark cannot be written, the next run must not expect uploads of this one.

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * A state machine that writes what it has applied to a {@link CommandSpool}. It lies beneath
- * engines and their changes, so the record is the same whichever engine has decided it.
+ * A state machine that writes what it has applied to a {@link CommandSpool}. It lies beneath engines and their changes,
+ * so the record is the same whichever engine has decided it.
  */
 final class Recorder implements StateMachine {
     private final StateMachine state;
@@ -26,11 +26,7 @@ final class Recorder implements StateMachine {
     /** The last position that was applied, skipped or restored. */
     private long last;
 
-    Recorder(
-            StateMachine state,
-            CommandSpool spool,
-            Function<Bytes, OptionalLong> times,
-            LongSupplier wallMillis) {
+    Recorder(StateMachine state, CommandSpool spool, Function<Bytes, OptionalLong> times, LongSupplier wallMillis) {
         this.state = state;
         this.spool = spool;
         this.times = times;

@@ -16,12 +16,12 @@ import java.util.TreeSet;
 /**
  * Deletes what no restore within the retention needs. Any node may run it at any time.
  *
- * <p>Invariant: the two newest complete snapshots stay. An upload that can still complete has begun
- * with one of them as the newest, and reuses only its parts. Its own parts are not of an earlier
- * position, and only such parts and those of expired snapshots are deleted.
+ * <p>Invariant: the two newest complete snapshots stay. An upload that can still complete has begun with one of them as
+ * the newest, and reuses only its parts. Its own parts are not of an earlier position, and only such parts and those of
+ * expired snapshots are deleted.
  *
- * <p>It also keeps as many snapshots as the retention has intervals, so that neither a clock that
- * jumps ahead nor a long outage empties the archive.
+ * <p>It also keeps as many snapshots as the retention has intervals, so that neither a clock that jumps ahead nor a
+ * long outage empties the archive.
  */
 record Retention(Archive archive, long keepMillis, long intervalMillis) {
     private static final int SNAPSHOTS_MIN = 2;
@@ -40,15 +40,15 @@ record Retention(Archive archive, long keepMillis, long intervalMillis) {
             // A lock that outlasts the retention always refuses the younger ones.
             List<SnapshotName> left = archive.snapshots();
             deleteContent(
-                    survey, expired.stream().takeWhile(name -> !left.contains(name)).toList());
+                    survey,
+                    expired.stream().takeWhile(name -> !left.contains(name)).toList());
             throw e;
         }
         deleteContent(survey, expired);
     }
 
     /** Deletes what only the first snapshots of a survey have needed, whose indexes are gone. */
-    private void deleteContent(SnapshotSurvey survey, List<SnapshotName> expired)
-            throws IOException {
+    private void deleteContent(SnapshotSurvey survey, List<SnapshotName> expired) throws IOException {
         long position = survey.names().get(expired.size()).position();
         deleteParts(survey, expired, position);
         if (!expired.isEmpty()) {
@@ -63,24 +63,22 @@ record Retention(Archive archive, long keepMillis, long intervalMillis) {
         for (int i = all.size() - 1; i >= 0; i--) {
             if (!all.get(i).recipients().equals(fingerprint)) {
                 long changeMillis =
-                        i + 1 < all.size()
-                                ? all.get(i + 1).name().timeMillis()
-                                : nowMillis + intervalMillis;
-                return Optional.of(
-                        Instant.ofEpochMilli(changeMillis + keepMillis + 2 * intervalMillis));
+                        i + 1 < all.size() ? all.get(i + 1).name().timeMillis() : nowMillis + intervalMillis;
+                return Optional.of(Instant.ofEpochMilli(changeMillis + keepMillis + 2 * intervalMillis));
             }
         }
         return Optional.empty();
     }
 
     /**
-     * The log after it may be from nodes that still had the old key. So the snapshot before it
-     * stays for as long, as the sign that this key is needed.
+     * The log after it may be from nodes that still had the old key. So the snapshot before it stays for as long, as
+     * the sign that this key is needed.
      */
     private static boolean isFirstWithItsKey(List<SnapshotIndex> all, int i) {
         String key = all.get(i).recipients();
         return i > 0
-                && all.subList(0, i).stream().noneMatch(index -> index.recipients().equals(key));
+                && all.subList(0, i).stream()
+                        .noneMatch(index -> index.recipients().equals(key));
     }
 
     /** The newest snapshot from which all of the retention can be restored, if there is one. */
@@ -88,20 +86,17 @@ record Retention(Archive archive, long keepMillis, long intervalMillis) {
         long countMin = Math.max(SNAPSHOTS_MIN, keepMillis / intervalMillis);
         for (long i = complete.size() - countMin; i >= 0; i--) {
             SnapshotName name = complete.get((int) i).name();
-            if (name.timeMillis() <= nowMillis - keepMillis
-                    && !isFirstWithItsKey(complete, (int) i)) {
+            if (name.timeMillis() <= nowMillis - keepMillis && !isFirstWithItsKey(complete, (int) i)) {
                 return Optional.of(name);
             }
         }
         return Optional.empty();
     }
 
-    private void deleteParts(SnapshotSurvey survey, List<SnapshotName> expired, long position)
-            throws IOException {
-        List<SnapshotIndex> kept =
-                survey.readable().stream()
-                        .filter(index -> !expired.contains(index.name()))
-                        .toList();
+    private void deleteParts(SnapshotSurvey survey, List<SnapshotName> expired, long position) throws IOException {
+        List<SnapshotIndex> kept = survey.readable().stream()
+                .filter(index -> !expired.contains(index.name()))
+                .toList();
         if (kept.size() + expired.size() < survey.names().size()) {
             // An index that cannot be read may be one of a newer release, and need any part.
             return;
@@ -117,9 +112,7 @@ record Retention(Archive archive, long keepMillis, long intervalMillis) {
     private void deleteLog(long position) throws IOException {
         List<String> paths = new ArrayList<>();
         archive.listLog(0, name -> name.last() <= position && paths.add(name.path()));
-        archive.digests()
-                .headSet(position, true)
-                .forEach(digest -> paths.add(Archive.digestPath(digest)));
+        archive.digests().headSet(position, true).forEach(digest -> paths.add(Archive.digestPath(digest)));
         archive.delete(paths);
     }
 }

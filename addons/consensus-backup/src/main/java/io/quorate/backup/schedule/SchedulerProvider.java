@@ -43,8 +43,7 @@ public final class SchedulerProvider implements BackupSchedulerProvider {
         try {
             Recipients.parse(settings.text(BackupSettings.RECIPIENTS));
         } catch (IllegalArgumentException e) {
-            problems.add(
-                    new SettingProblem(BackupSettings.RECIPIENTS, String.valueOf(e.getMessage())));
+            problems.add(new SettingProblem(BackupSettings.RECIPIENTS, String.valueOf(e.getMessage())));
         }
         return problems;
     }
@@ -53,24 +52,17 @@ public final class SchedulerProvider implements BackupSchedulerProvider {
         String url = settings.text(BackupSettings.URL);
         String folder = settings.text(BackupSettings.FOLDER);
         if (url.isEmpty() == folder.isEmpty()) {
-            return List.of(
-                    new SettingProblem(
-                            BackupSettings.FOLDER,
-                            "or url must say where backups go, but not both"));
+            return List.of(new SettingProblem(BackupSettings.FOLDER, "or url must say where backups go, but not both"));
         }
         if (url.isEmpty()) {
             // As a path, a URL has lost one of its slashes.
             return folder.matches("(.*/)?[a-z][a-z0-9]+:/.*")
-                    ? List.of(
-                            new SettingProblem(BackupSettings.FOLDER, "is a URL; set url instead"))
+                    ? List.of(new SettingProblem(BackupSettings.FOLDER, "is a URL; set url instead"))
                     : List.of();
         }
         ObjectStores stores = new ObjectStores();
         return stores.urlProblem(url)
-                .map(problem ->
-                        List.of(
-                                new SettingProblem(
-                                        BackupSettings.URL, "cannot be used: " + problem)))
+                .map(problem -> List.of(new SettingProblem(BackupSettings.URL, "cannot be used: " + problem)))
                 .orElseGet(() -> stores.problems(url, valuesOf(settings)));
     }
 
@@ -92,11 +84,7 @@ public final class SchedulerProvider implements BackupSchedulerProvider {
                                     .formatted(checked.location()))
                     .asException();
         }
-        return new BackupThreads(
-                self,
-                folder,
-                checked,
-                new MarkedFolder(root, folder.resolve(BackupThreads.SPOOLS)));
+        return new BackupThreads(self, folder, checked, new MarkedFolder(root, folder.resolve(BackupThreads.SPOOLS)));
     }
 
     private static Path absolute(Path path) {

@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Uploads this replica's snapshots, without the files that the archive has. For one thread.
  *
- * <p>Invariant: a snapshot is completed only if no other was since its survey. {@link Retention}
- * relies on that.
+ * <p>Invariant: a snapshot is completed only if no other was since its survey. {@link Retention} relies on that.
  */
 final class SnapshotUpload {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotUpload.class);
@@ -73,8 +72,7 @@ final class SnapshotUpload {
             surveyed = survey.names();
             stored.clear();
         }
-        survey.newest()
-                .ifPresent(index -> index.files().forEach(file -> stored.put(file.id(), file)));
+        survey.newest().ifPresent(index -> index.files().forEach(file -> stored.put(file.id(), file)));
         stored.values().removeIf(file -> !survey.has(file));
         uploadedBytes = 0;
         try (StateFiles state = subject.snapshot(position)) {
@@ -94,51 +92,46 @@ final class SnapshotUpload {
     }
 
     private SnapshotIndex upload(StateFiles state) throws IOException {
-        SnapshotName name =
-                new SnapshotName(state.position(), subject.nowMillis(), origin.node().value());
+        SnapshotName name = new SnapshotName(
+                state.position(), subject.nowMillis(), origin.node().value());
         long lastCommand = Math.min(state.position(), spool.needed());
         pace.begin();
         List<SnapshotIndex.File> files = new ArrayList<>();
         for (StateFiles.File file : state.files()) {
-            String id =
-                    Sha256.of(
-                            String.join(
-                                            "\n",
-                                            file.name(),
-                                            file.version(),
-                                            settings.recipients().toString())
-                                    .getBytes(StandardCharsets.UTF_8));
+            String id = Sha256.of(String.join(
+                            "\n",
+                            file.name(),
+                            file.version(),
+                            settings.recipients().toString())
+                    .getBytes(StandardCharsets.UTF_8));
             if (!stored.containsKey(id)) {
-                stored.put(
-                        id,
-                        new SnapshotIndex.File(file.name(), id, upload(file, state.position())));
+                stored.put(id, new SnapshotIndex.File(file.name(), id, upload(file, state.position())));
             }
             files.add(Objects.requireNonNull(stored.get(id)));
         }
-        SnapshotIndex index =
-                new SnapshotIndex(
-                        name,
-                        lastCommand,
-                        origin,
-                        subject.engine().name(),
-                        state.format(),
-                        settings.recipients().fingerprint(),
-                        files);
+        SnapshotIndex index = new SnapshotIndex(
+                name,
+                lastCommand,
+                origin,
+                subject.engine().name(),
+                state.format(),
+                settings.recipients().fingerprint(),
+                files);
         requireNoOtherSnapshot();
         archive.put(index);
         return index;
     }
 
     /** No later attempt can use a part of an incomplete file, so a failure deletes them. */
-    private List<SnapshotIndex.Part> upload(StateFiles.File file, long position)
-            throws IOException {
+    private List<SnapshotIndex.Part> upload(StateFiles.File file, long position) throws IOException {
         Parts parts = new Parts(position);
         try {
             file.content().writeTo(parts);
             return parts.finish();
         } catch (IOException e) {
             try {
-                archive.delete(parts.uploaded.stream().map(SnapshotIndex.Part::path).toList());
+                archive.delete(
+                        parts.uploaded.stream().map(SnapshotIndex.Part::path).toList());
             } catch (IOException leftForRetention) {
                 e.addSuppressed(leftForRetention);
             }
@@ -184,9 +177,7 @@ final class SnapshotUpload {
             if (++uploadedParts % CHECK_PARTS == 0) {
                 requireNoOtherSnapshot();
             }
-            SnapshotIndex.Part part =
-                    archive.putPart(
-                            position, Bytes.wrap(next.toByteArray()), settings.recipients());
+            SnapshotIndex.Part part = archive.putPart(position, Bytes.wrap(next.toByteArray()), settings.recipients());
             uploaded.add(part);
             uploadedBytes += part.size();
             next.reset();

@@ -18,10 +18,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file of a {@link CommandSpool}, with all commands after a position. It has the ID of its
- * storage as {@link DataOutputStream#writeUTF} writes it, that position and its complement as
- * longs, and then {@link LoggedCommand}s. One with the epoch -1 stands for positions without a
- * command. Not thread-safe.
+ * One file of a {@link CommandSpool}, with all commands after a position. It has the ID of its storage as
+ * {@link DataOutputStream#writeUTF} writes it, that position and its complement as longs, and then
+ * {@link LoggedCommand}s. One with the epoch -1 stands for positions without a command. Not thread-safe.
  */
 final class SpoolFile {
     private static final long SKIP_EPOCH = -1;
@@ -51,10 +50,7 @@ final class SpoolFile {
         byte[] header = headerOf(storage, after);
         SpoolFile file = new SpoolFile(path, after, header.length);
         // A stream, since an interrupt of the apply thread would close a channel.
-        file.out =
-                new DataOutputStream(
-                        new BufferedOutputStream(
-                                new FileOutputStream(path.toFile()), BUFFER_BYTES));
+        file.out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream(path.toFile()), BUFFER_BYTES));
         file.out.write(header);
         return file;
     }
@@ -88,8 +84,7 @@ final class SpoolFile {
         if (bytes.size() < size) {
             throw new EOFException(path + " has become shorter");
         }
-        List<LoggedCommand> records =
-                LoggedCommand.readIntact(bytes.slice(headerBytes, bytes.size()));
+        List<LoggedCommand> records = LoggedCommand.readIntact(bytes.slice(headerBytes, bytes.size()));
         if (records.stream().noneMatch(record -> record.position() >= position)) {
             throw new IOException(path + " is damaged");
         }

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What it takes to upload a {@link CommandSpool} without its replica. Its file has the archive's
- * name and the ID of the storage, each on a line.
+ * What it takes to upload a {@link CommandSpool} without its replica. Its file has the archive's name and the ID of the
+ * storage, each on a line.
  */
 record SpoolLabel(ArchiveId archive, String storage) {
     private static final String FILE = "label";
@@ -22,13 +22,9 @@ record SpoolLabel(ArchiveId archive, String storage) {
     /** Empty if the spool has none, as when its group was never founded. */
     static Optional<SpoolLabel> in(Path folder) throws IOException {
         try {
-            Matcher parts =
-                    FORMAT.matcher(
-                            Files.readString(folder.resolve(FILE), StandardCharsets.ISO_8859_1));
+            Matcher parts = FORMAT.matcher(Files.readString(folder.resolve(FILE), StandardCharsets.ISO_8859_1));
             return parts.matches()
-                    ? Optional.of(
-                            new SpoolLabel(
-                                    new ArchiveId(parts.group(1), parts.group(2)), parts.group(3)))
+                    ? Optional.of(new SpoolLabel(new ArchiveId(parts.group(1), parts.group(2)), parts.group(3)))
                     : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();

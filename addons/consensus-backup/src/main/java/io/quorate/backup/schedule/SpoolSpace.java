@@ -25,9 +25,7 @@ final class SpoolSpace {
     private volatile long nextCheckNanos;
     private volatile long lastSpareBytes;
 
-    /**
-     * @param spareBytes what the disk has left beyond the needs of the log and the state
-     */
+    /** @param spareBytes what the disk has left beyond the needs of the log and the state */
     SpoolSpace(long bytesMax, LongSupplier spareBytes, LongSupplier nanoTime) {
         this.bytesMax = bytesMax;
         this.spareBytes = spareBytes;
@@ -48,17 +46,16 @@ final class SpoolSpace {
     }
 
     /**
-     * Drops commands while the spools are too large, always from the largest, so that a busy group
-     * causes no gap in the backups of a quiet one. The caller holds no spool's lock.
+     * Drops commands while the spools are too large, always from the largest, so that a busy group causes no gap in the
+     * backups of a quiet one. The caller holds no spool's lock.
      */
     void shrink() {
         boolean hasDropped = true;
         while (hasDropped && isExceeded()) {
-            hasDropped =
-                    spools.stream()
-                            .max(Comparator.comparingLong(CommandSpool::bytes))
-                            .map(CommandSpool::dropOldest)
-                            .orElse(false);
+            hasDropped = spools.stream()
+                    .max(Comparator.comparingLong(CommandSpool::bytes))
+                    .map(CommandSpool::dropOldest)
+                    .orElse(false);
         }
     }
 
@@ -72,8 +69,8 @@ final class SpoolSpace {
     }
 
     /**
-     * Whether the spools must shrink. They leave as much space spare as they take, so that they
-     * give way long before the disk is low.
+     * Whether the spools must shrink. They leave as much space spare as they take, so that they give way long before
+     * the disk is low.
      */
     private boolean isExceeded() {
         return used.get() > Math.min(bytesMax, spareBytes());

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits the rate of a snapshot's upload, and ends one that must not go on. While the replica
- * applies commands, the upload also takes only a small share of the processors. For one thread.
+ * Limits the rate of a snapshot's upload, and ends one that must not go on. While the replica applies commands, the
+ * upload also takes only a small share of the processors. For one thread.
  */
 final class UploadPace {
     /** Under load, an upload takes one part in this many of the machine's processor time. */
@@ -54,8 +54,7 @@ final class UploadPace {
     void await(int bytes) throws IOException {
         long loadNanos = spool.needed() == lastPosition ? 0 : cpuNanos() - lastCpuNanos;
         long now = System.nanoTime();
-        long restNanos =
-                lastNanos + partNanos(loadNanos, Runtime.getRuntime().availableProcessors()) - now;
+        long restNanos = lastNanos + partNanos(loadNanos, Runtime.getRuntime().availableProcessors()) - now;
         try {
             TimeUnit.NANOSECONDS.sleep(Math.max(restNanos, rate.reserve(bytes, now)));
         } catch (InterruptedException e) {

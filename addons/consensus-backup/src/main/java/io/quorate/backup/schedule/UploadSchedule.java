@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when this replica uploads a snapshot. The node that took the last one comes first, since
- * replicas share no files, and only it can leave out the unchanged ones. The leader and then the
- * others step in if they see no progress in the archive. For one thread.
+ * Decides when this replica uploads a snapshot. The node that took the last one comes first, since replicas share no
+ * files, and only it can leave out the unchanged ones. The leader and then the others step in if they see no progress
+ * in the archive. For one thread.
  */
 final class UploadSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(UploadSchedule.class);
@@ -77,11 +77,7 @@ final class UploadSchedule {
     private long polled = -1;
 
     UploadSchedule(
-            Archive archive,
-            BackupSettings settings,
-            BackupSubject subject,
-            Frontier frontier,
-            SnapshotUpload upload) {
+            Archive archive, BackupSettings settings, BackupSubject subject, Frontier frontier, SnapshotUpload upload) {
         this.archive = archive;
         this.settings = settings;
         this.subject = subject;
@@ -101,14 +97,11 @@ final class UploadSchedule {
     }
 
     /**
-     * Whether an idle group needs no further snapshot. After a change of key it needs them until
-     * retention has deleted the old ones. Any thread may ask.
+     * Whether an idle group needs no further snapshot. After a change of key it needs them until retention has deleted
+     * the old ones. Any thread may ask.
      */
     boolean isResting(long needed) {
-        return subject.restsWhenIdle()
-                && frontier.hasSnapshotOf(needed)
-                && !isNewestDamaged
-                && oldKeyUntil.isEmpty();
+        return subject.restsWhenIdle() && frontier.hasSnapshotOf(needed) && !isNewestDamaged && oldKeyUntil.isEmpty();
     }
 
     /**
@@ -118,16 +111,14 @@ final class UploadSchedule {
      * @param mayWrite see {@link LogUploader#hasCompared}
      * @return false if nothing was
      */
-    boolean run(long nowMillis, long needed, boolean mayWrite)
-            throws IOException, InterruptedException {
+    boolean run(long nowMillis, long needed, boolean mayWrite) throws IOException, InterruptedException {
         if (!sincePoll.isOver(nowMillis, settings.ticks(pauseTicks(nowMillis, needed)))) {
             return false;
         }
         polled = needed;
         sincePoll.begin(nowMillis);
         retryTicks = DUE_POLL_TICKS;
-        if (!archive.snapshots().equals(names)
-                || sinceSurvey.isOver(nowMillis, settings.ticks(SURVEY_TICKS))) {
+        if (!archive.snapshots().equals(names) || sinceSurvey.isOver(nowMillis, settings.ticks(SURVEY_TICKS))) {
             SnapshotSurvey survey = survey(nowMillis);
             if (refusedDeletion.isPresent()) {
                 deleteExpired(survey, nowMillis);
@@ -139,8 +130,7 @@ final class UploadSchedule {
             parts = OptionalInt.empty();
         } else if (isOwnTurn(nowMillis) && mayWrite) {
             // A failed upload has cost a snapshot, unlike a failed poll.
-            retryTicks =
-                    ++failures < FAILURES_MAX ? 2L * DUE_POLL_TICKS : FAILURES_MAX * patienceTicks;
+            retryTicks = ++failures < FAILURES_MAX ? 2L * DUE_POLL_TICKS : FAILURES_MAX * patienceTicks;
             hasNoEffect = !takeTurn(nowMillis, needed);
             failures = 0;
         }
@@ -158,9 +148,7 @@ final class UploadSchedule {
         if (isDue(nowMillis, needed)) {
             return DUE_POLL_TICKS;
         }
-        return subject.restsWhenIdle() && needed == polled && oldKeyUntil.isEmpty()
-                ? SURVEY_TICKS
-                : POLL_TICKS;
+        return subject.restsWhenIdle() && needed == polled && oldKeyUntil.isEmpty() ? SURVEY_TICKS : POLL_TICKS;
     }
 
     private SnapshotSurvey survey(long nowMillis) throws IOException {
@@ -171,13 +159,9 @@ final class UploadSchedule {
         isNewestDamaged = newest.isPresent() && !newest.get().equals(names.get(names.size() - 1));
         oldKeyUntil = retention.expiryOfOthers(survey, settings.recipients(), nowMillis);
         frontier.setSnapshot(newest);
-        patienceTicks =
-                survey.newest()
-                        .map(index ->
-                                Math.min(
-                                        PATIENCE_TICKS_MAX,
-                                        PATIENCE_TICKS + index.bytes() / COPIED_BYTES_PER_TICK))
-                        .orElse((long) FIRST_PATIENCE_TICKS);
+        patienceTicks = survey.newest()
+                .map(index -> Math.min(PATIENCE_TICKS_MAX, PATIENCE_TICKS + index.bytes() / COPIED_BYTES_PER_TICK))
+                .orElse((long) FIRST_PATIENCE_TICKS);
         return survey;
     }
 
@@ -199,10 +183,9 @@ final class UploadSchedule {
         if (needed == 0 || isResting(needed)) {
             return false;
         }
-        long ageMillis =
-                frontier.snapshot()
-                        .map(last -> Math.abs(nowMillis - last.timeMillis()))
-                        .orElse(Long.MAX_VALUE);
+        long ageMillis = frontier.snapshot()
+                .map(last -> Math.abs(nowMillis - last.timeMillis()))
+                .orElse(Long.MAX_VALUE);
         return isNewestDamaged
                 || ageMillis >= settings.intervalMillis()
                 || (frontier.hasGap() && ageMillis >= settings.ticks(GAP_TICKS));
@@ -218,8 +201,7 @@ final class UploadSchedule {
         return status.health() == EngineStatus.Health.RUNNING
                 && status.leader().isPresent()
                 && status.applied() >= newestPosition()
-                && sinceProgress.isOver(
-                        nowMillis, placeInLine(status) * settings.ticks(patienceTicks));
+                && sinceProgress.isOver(nowMillis, placeInLine(status) * settings.ticks(patienceTicks));
     }
 
     /** How many nodes come before this one. */
@@ -270,9 +252,7 @@ final class UploadSchedule {
                 && digests.lastKey() > lastDigest
                 && sinceDigest.isOver(nowMillis, settings.ticks(POLL_TICKS))) {
             archive.putDigest(
-                    digests.lastKey(),
-                    Objects.requireNonNull(digests.get(digests.lastKey())),
-                    settings.recipients());
+                    digests.lastKey(), Objects.requireNonNull(digests.get(digests.lastKey())), settings.recipients());
             lastDigest = digests.lastKey();
             sinceDigest.begin(nowMillis);
         }

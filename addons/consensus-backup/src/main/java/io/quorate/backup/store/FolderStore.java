@@ -70,35 +70,29 @@ public final class FolderStore implements ObjectStore {
     public void put(String name, byte[] content) throws IOException {
         Path file = fileOf(name);
         Path draft = drafts.resolve(UUID.randomUUID().toString());
-        explained(
-                "write",
-                file,
-                () -> {
-                    DurableFiles.createDirectories(drafts);
-                    requireRoom(content.length);
-                    try {
-                        write(draft, content);
-                        publish(draft, file);
-                    } finally {
-                        Files.deleteIfExists(draft);
-                    }
-                    return file;
-                });
+        explained("write", file, () -> {
+            DurableFiles.createDirectories(drafts);
+            requireRoom(content.length);
+            try {
+                write(draft, content);
+                publish(draft, file);
+            } finally {
+                Files.deleteIfExists(draft);
+            }
+            return file;
+        });
     }
 
     /** The folder may be on a node's disk. */
     private void requireRoom(int bytes) throws IOException {
-        long kept =
-                Math.min(FREE_BYTES_KEPT_MAX, root.toFile().getTotalSpace() / FREE_SHARE_DIVISOR);
+        long kept = Math.min(FREE_BYTES_KEPT_MAX, root.toFile().getTotalSpace() / FREE_SHARE_DIVISOR);
         if (FreeSpace.spareBytes(root) - bytes < kept) {
-            throw new IOException(
-                    "its disk is nearly full; free some space, or shorten the retention");
+            throw new IOException("its disk is nearly full; free some space, or shorten the retention");
         }
     }
 
     private void write(Path draft, byte[] content) throws IOException {
-        try (FileChannel out =
-                PrivateFiles.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        try (FileChannel out = PrivateFiles.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             // The time is that of the file server's clock, like those of the other drafts.
             removeDraftsBefore(Files.getLastModifiedTime(draft).toInstant().minus(DRAFT_AGE_MAX));
             for (int done = 0; done < content.length; ) {
@@ -167,8 +161,7 @@ public final class FolderStore implements ObjectStore {
     }
 
     /** Returns false once the visitor has. */
-    private boolean visit(String folder, String after, Predicate<Entry> visitor)
-            throws IOException {
+    private boolean visit(String folder, String after, Predicate<Entry> visitor) throws IOException {
         // Sorted as object names: those below "a/" come after "a.b".
         TreeMap<String, Long> children = new TreeMap<>();
         for (String child : childrenOf(folder)) {
@@ -179,11 +172,9 @@ public final class FolderStore implements ObjectStore {
         }
         for (Map.Entry<String, Long> child : children.entrySet()) {
             String name = child.getKey();
-            boolean goesOn =
-                    name.endsWith("/")
-                            ? visit(name, after, visitor)
-                            : name.compareTo(after) <= 0
-                                    || visitor.test(new Entry(name, child.getValue()));
+            boolean goesOn = name.endsWith("/")
+                    ? visit(name, after, visitor)
+                    : name.compareTo(after) <= 0 || visitor.test(new Entry(name, child.getValue()));
             if (!goesOn) {
                 return false;
             }
@@ -193,8 +184,7 @@ public final class FolderStore implements ObjectStore {
 
     private void addChild(Map<String, Long> children, String name) throws IOException {
         try {
-            BasicFileAttributes file =
-                    Files.readAttributes(fileOf(name), BasicFileAttributes.class);
+            BasicFileAttributes file = Files.readAttributes(fileOf(name), BasicFileAttributes.class);
             children.put(file.isDirectory() ? name + "/" : name, file.size());
         } catch (NoSuchFileException e) {
             // Another node has just deleted it.
@@ -249,14 +239,11 @@ public final class FolderStore implements ObjectStore {
     }
 
     private boolean isOwnFolder(Path folder) {
-        return folder.startsWith(root)
-                && !folder.equals(root)
-                && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS);
+        return folder.startsWith(root) && !folder.equals(root) && Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Runs an operation. The JDK's exceptions name a path alone, or a reason alone. */
-    private static <T> T explained(String verb, Path path, Operation<T> operation)
-            throws IOException {
+    private static <T> T explained(String verb, Path path, Operation<T> operation) throws IOException {
         String cannot = "cannot " + verb + " " + path + ": ";
         try {
             if (Thread.currentThread().isInterrupted()) {
@@ -269,11 +256,7 @@ public final class FolderStore implements ObjectStore {
             throw new NoSuchFileException(path.toString(), null, "no such file or folder");
         } catch (AccessDeniedException e) {
             throw new IOException(
-                    cannot
-                            + "access to "
-                            + e.getFile()
-                            + " is denied; check its owner and permissions",
-                    e);
+                    cannot + "access to " + e.getFile() + " is denied; check its owner and permissions", e);
         } catch (FileAlreadyExistsException | NotDirectoryException e) {
             throw new IOException(cannot + e.getFile() + " is no folder; check the location", e);
         } catch (IOException e) {

@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A place for named, immutable objects, such as a folder or a prefix in a bucket. Several nodes use
- * it at the same time.
+ * A place for named, immutable objects, such as a folder or a prefix in a bucket. Several nodes use it at the same
+ * time.
  *
- * <p>A name is a path of one or more parts, joined by {@code /}, relative to the place. Reads and
- * listings see all changes that have returned. The methods block, but for a bounded time where the
- * store allows that. An interrupt ends them. The message of an exception says what failed and
- * where, and has no secret. Thread-safe.
+ * <p>A name is a path of one or more parts, joined by {@code /}, relative to the place. Reads and listings see all
+ * changes that have returned. The methods block, but for a bounded time where the store allows that. An interrupt ends
+ * them. The message of an exception says what failed and where, and has no secret. Thread-safe.
  */
 public interface ObjectStore extends AutoCloseable {
 

@@ -5,8 +5,8 @@ import io.quorate.api.Settings;
 import java.util.Optional;
 
 /**
- * Opens the {@link ObjectStore}s whose locations begin with this provider's name and {@code ://}.
- * Among the settings of backups, its settings have its name and {@code _} before their keys.
+ * Opens the {@link ObjectStore}s whose locations begin with this provider's name and {@code ://}. Among the settings of
+ * backups, its settings have its name and {@code _} before their keys.
  */
 public interface ObjectStoreProvider extends Provider {
 

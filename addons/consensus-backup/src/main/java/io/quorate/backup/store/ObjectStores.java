@@ -74,9 +74,7 @@ public final class ObjectStores {
     }
 
     private Optional<ObjectStoreProvider> providerOf(String url) {
-        return isUrl(url)
-                ? providers.find(url.substring(0, url.indexOf(SCHEME_END)))
-                : Optional.empty();
+        return isUrl(url) ? providers.find(url.substring(0, url.indexOf(SCHEME_END))) : Optional.empty();
     }
 
     private static Settings settingsOf(ObjectStoreProvider provider, Map<String, String> values) {

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The base of tests on a {@link Cluster}. */
 abstract class BackupRig {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     final MemoryStore store = new MemoryStore();
 

@@ -30,13 +30,11 @@ class BackupSimulationTest extends BackupRig {
     @Test
     @Seeded
     void whateverIsListedRestoresExactlyAndTheBackupsCatchUp(Seeds seeds) throws IOException {
-        seeds.each(
-                WORLDS,
-                seed -> {
-                    BackupSimulationTest world = new BackupSimulationTest();
-                    world.folder = Files.createDirectory(folder.resolve("seed-" + seed));
-                    world.check(seed);
-                });
+        seeds.each(WORLDS, seed -> {
+            BackupSimulationTest world = new BackupSimulationTest();
+            world.folder = Files.createDirectory(folder.resolve("seed-" + seed));
+            world.check(seed);
+        });
     }
 
     private void check(long seed) throws IOException {
@@ -63,8 +61,7 @@ class BackupSimulationTest extends BackupRig {
         cluster.assertRestores(RestorePoint.LATEST);
         assertThat(cluster.verify().problems()).isEmpty();
         assertThat(cluster.nodes)
-                .allSatisfy(node ->
-                        assertThat(node.backup.status().position()).isEqualTo(cluster.log.size()));
+                .allSatisfy(node -> assertThat(node.backup.status().position()).isEqualTo(cluster.log.size()));
     }
 
     /** Lets other nodes work while one is in a call to the store. */
@@ -102,8 +99,7 @@ class BackupSimulationTest extends BackupRig {
         File[] files = node.spool().toFile().listFiles();
         if (files != null && files.length > 0 && random.nextBoolean()) {
             Arrays.sort(files);
-            try (RandomAccessFile file =
-                    new RandomAccessFile(files[random.nextInt(files.length)], "rw")) {
+            try (RandomAccessFile file = new RandomAccessFile(files[random.nextInt(files.length)], "rw")) {
                 file.setLength(random.nextInt((int) file.length() + 1));
             }
         }
@@ -121,26 +117,21 @@ class BackupSimulationTest extends BackupRig {
         for (Coverage.Range range : cluster.ranges()) {
             cluster.assertRestores(new RestorePoint.Position(range.lastPosition()));
             long millis =
-                    range.firstMillis()
-                            + (long)
-                                    (random.nextDouble()
-                                            * (range.lastMillis() - range.firstMillis()));
-            assertExactIfACommandFollows(
-                    range, new RestorePoint.Time(Instant.ofEpochMilli(millis)));
+                    range.firstMillis() + (long) (random.nextDouble() * (range.lastMillis() - range.firstMillis()));
+            assertExactIfACommandFollows(range, new RestorePoint.Time(Instant.ofEpochMilli(millis)));
         }
         assertThat(cluster.damage).isEmpty();
         assertThat(cluster.nodes)
                 .allSatisfy(node ->
-                        assertThat(node.backup.status().problem().orElse(""))
-                                .doesNotContain("another command"));
+                        assertThat(node.backup.status().problem().orElse("")).doesNotContain("another command"));
         store.isAway = wasAway;
     }
 
     /** Only a later command shows that a time is complete. */
-    private void assertExactIfACommandFollows(Coverage.Range range, RestorePoint point)
-            throws IOException {
+    private void assertExactIfACommandFollows(Coverage.Range range, RestorePoint point) throws IOException {
         if (cluster.commandsUntil(point).size()
-                < cluster.commandsUntil(new RestorePoint.Position(range.lastPosition())).size()) {
+                < cluster.commandsUntil(new RestorePoint.Position(range.lastPosition()))
+                        .size()) {
             cluster.assertRestores(point);
         }
     }

@@ -36,19 +36,14 @@ class BackupThreadsTest extends BackupRig {
 
     /** Starts the backups of a leader that has applied the group's log. */
     private ScheduledBackup start(BackupThreads scheduler, int number, Cluster group) {
-        ScheduledBackup backup =
-                scheduler.add(
-                        new BackupOrigin(new ClusterId("shop"), NodeId.of(1), true, number),
-                        () -> group.archive().id().history());
+        ScheduledBackup backup = scheduler.add(
+                new BackupOrigin(new ClusterId("shop"), NodeId.of(1), true, number),
+                () -> group.archive().id().history());
         backup.record(new Journal(folder), command -> OptionalLong.empty())
-                .apply(
-                        group.log.stream()
-                                .map(slot ->
-                                        new Decision(
-                                                slot.position(),
-                                                1,
-                                                Bytes.utf8(slot.command().orElseThrow())))
-                                .toList());
+                .apply(group.log.stream()
+                        .map(slot -> new Decision(
+                                slot.position(), 1, Bytes.utf8(slot.command().orElseThrow())))
+                        .toList());
         backup.start(group.node(1));
         return backup;
     }
@@ -61,8 +56,8 @@ class BackupThreadsTest extends BackupRig {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRemovedReplicasCommandsOutlastARestartAndTheReuseOfItsNumber(
-            boolean isRemovedBeforeRestart) throws Exception {
+    void aRemovedReplicasCommandsOutlastARestartAndTheReuseOfItsNumber(boolean isRemovedBeforeRestart)
+            throws Exception {
         Cluster removed = group("removed");
         removed.run(3);
         store.isAway = true;
@@ -92,13 +87,12 @@ class BackupThreadsTest extends BackupRig {
         int groups = 20;
         CountDownLatch underWay = new CountDownLatch(groups);
         CompletableFuture<Void> answer = new CompletableFuture<>();
-        store.beforeChange =
-                name -> {
-                    if (name.contains("/log/")) {
-                        underWay.countDown();
-                        answer.join();
-                    }
-                };
+        store.beforeChange = name -> {
+            if (name.contains("/log/")) {
+                underWay.countDown();
+                answer.join();
+            }
+        };
         try (BackupThreads scheduler = open()) {
             List<ScheduledBackup> backups = new ArrayList<>();
             for (int i = 1; i <= groups; i++) {

@@ -61,20 +61,12 @@ final class Cluster {
     private final String history;
     BackupSettings settings;
 
-    Cluster(Path folder, MemoryStore store, String history, Map<String, String> given)
-            throws IOException {
+    Cluster(Path folder, MemoryStore store, String history, Map<String, String> given) throws IOException {
         this.folder = Files.createTempDirectory(folder, "cluster");
         this.store = store;
         this.history = history;
         Map<String, String> all =
-                new HashMap<>(
-                        Map.of(
-                                "folder",
-                                "store",
-                                "recipients",
-                                KEY.recipient(),
-                                "bytes_per_second",
-                                "1024GiB"));
+                new HashMap<>(Map.of("folder", "store", "recipients", KEY.recipient(), "bytes_per_second", "1024GiB"));
         all.putAll(given);
         this.settings = BackupSettings.of(Settings.of(new SchedulerProvider(), all));
         Files.writeString(this.folder.resolve("key"), KEY.identityFile());
@@ -87,15 +79,14 @@ final class Cluster {
     void replaceKey() throws IOException {
         Identities.NewKey key = Identities.generate();
         Files.writeString(folder.resolve("key"), key.identityFile());
-        settings =
-                new BackupSettings(
-                        settings.location(),
-                        Recipients.parse(key.recipient()),
-                        settings.intervalMillis(),
-                        settings.keepMillis(),
-                        settings.logIntervalMillis(),
-                        settings.spoolBytesMax(),
-                        settings.bytesPerSecond());
+        settings = new BackupSettings(
+                settings.location(),
+                Recipients.parse(key.recipient()),
+                settings.intervalMillis(),
+                settings.keepMillis(),
+                settings.logIntervalMillis(),
+                settings.spoolBytesMax(),
+                settings.bytesPerSecond());
     }
 
     Node node(int id) {
@@ -152,16 +143,15 @@ final class Cluster {
     }
 
     ArchiveReader reader() throws IOException {
-        ArchiveReader.Listener listener =
-                new ArchiveReader.Listener() {
-                    @Override
-                    public void onProgress(long bytes, long position) {}
+        ArchiveReader.Listener listener = new ArchiveReader.Listener() {
+            @Override
+            public void onProgress(long bytes, long position) {}
 
-                    @Override
-                    public void onDamage(String sentence) {
-                        damage.add(sentence);
-                    }
-                };
+            @Override
+            public void onDamage(String sentence) {
+                damage.add(sentence);
+            }
+        };
         return new ArchiveReader(
                 archive(),
                 Identities.read(List.of(folder.resolve("key"))),
@@ -217,24 +207,18 @@ final class Cluster {
         /** Starts with the state at a position, as a crash may have left it. */
         void start(long position) {
             state = journalAt(position);
-            SpoolSpace space =
-                    new SpoolSpace(
-                            settings.spoolBytesMax(),
-                            () -> spareBytes,
-                            () -> nowMillis * 1_000_000);
+            SpoolSpace space = new SpoolSpace(settings.spoolBytesMax(), () -> spareBytes, () -> nowMillis * 1_000_000);
             BackupOrigin origin = new BackupOrigin(new ClusterId("shop"), NodeId.of(id), true, 0);
-            backup =
-                    new GroupBackup(
-                            origin,
-                            settings,
-                            store,
-                            CommandSpool.open(spool(), () -> storage, space),
-                            () -> nowMillis + ownClockError);
-            recorded =
-                    backup.record(
-                            state,
-                            command ->
-                                    OptionalLong.of(Long.parseLong(command.slice(0, 13).toUtf8())));
+            backup = new GroupBackup(
+                    origin,
+                    settings,
+                    store,
+                    CommandSpool.open(spool(), () -> storage, space),
+                    () -> nowMillis + ownClockError);
+            recorded = backup.record(
+                    state,
+                    command ->
+                            OptionalLong.of(Long.parseLong(command.slice(0, 13).toUtf8())));
             backup.start(this);
             isUp = true;
             catchUp();
@@ -266,21 +250,14 @@ final class Cluster {
 
         void catchUp() {
             if (isUp && !lags) {
-                log.subList((int) state.lastApplied(), log.size())
-                        .forEach(slot -> apply(slot, recorded));
+                log.subList((int) state.lastApplied(), log.size()).forEach(slot -> apply(slot, recorded));
             }
         }
 
         private void apply(Slot slot, StateMachine machine) {
             slot.command()
                     .ifPresentOrElse(
-                            command ->
-                                    machine.apply(
-                                            List.of(
-                                                    new Decision(
-                                                            slot.position(),
-                                                            1,
-                                                            Bytes.utf8(command)))),
+                            command -> machine.apply(List.of(new Decision(slot.position(), 1, Bytes.utf8(command)))),
                             () -> machine.skipTo(slot.position()));
         }
 
@@ -298,27 +275,24 @@ final class Cluster {
 
         @Override
         public ConsensusEngine engine() {
-            EngineStatus status =
-                    new EngineStatus(
-                            NodeId.of(id),
-                            "raft",
-                            EngineStatus.Health.RUNNING,
-                            "",
-                            leader == id,
-                            Optional.of(NodeId.of(leader)),
-                            1,
-                            log.size(),
-                            state.lastApplied(),
-                            0,
-                            Membership.initial(Member.voters("a", "b", "c")),
-                            List.of(),
-                            Optional.empty());
-            return (ConsensusEngine)
-                    Proxy.newProxyInstance(
-                            ConsensusEngine.class.getClassLoader(),
-                            new Class<?>[] {ConsensusEngine.class},
-                            (proxy, method, arguments) ->
-                                    method.getName().equals("status") ? status : status.engine());
+            EngineStatus status = new EngineStatus(
+                    NodeId.of(id),
+                    "raft",
+                    EngineStatus.Health.RUNNING,
+                    "",
+                    leader == id,
+                    Optional.of(NodeId.of(leader)),
+                    1,
+                    log.size(),
+                    state.lastApplied(),
+                    0,
+                    Membership.initial(Member.voters("a", "b", "c")),
+                    List.of(),
+                    Optional.empty());
+            return (ConsensusEngine) Proxy.newProxyInstance(
+                    ConsensusEngine.class.getClassLoader(),
+                    new Class<?>[] {ConsensusEngine.class},
+                    (proxy, method, arguments) -> method.getName().equals("status") ? status : status.engine());
         }
 
         @Override
@@ -333,17 +307,12 @@ final class Cluster {
 
         @Override
         public StateFiles snapshot(long position) {
-            StateFiles.Content bad =
-                    out -> {
-                        out.write(new byte[Archive.OBJECT_BYTES]);
-                        throw new IOException("its checksum is wrong");
-                    };
+            StateFiles.Content bad = out -> {
+                out.write(new byte[Archive.OBJECT_BYTES]);
+                throw new IOException("its checksum is wrong");
+            };
             return hasBadFile
-                    ? new StateFiles(
-                            position,
-                            "",
-                            List.of(new StateFiles.File("state", "bad", bad)),
-                            () -> {})
+                    ? new StateFiles(position, "", List.of(new StateFiles.File("state", "bad", bad)), () -> {})
                     : state.files(id);
         }
 

@@ -37,8 +37,7 @@ class ContinuousBackupTest extends BackupRig {
 
         cluster.assertRestores(RestorePoint.LATEST);
         assertThat(store.objects.values())
-                .noneMatch(
-                        bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains("secret"));
+                .noneMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains("secret"));
         assertThat(cluster.node(1).backup.status().age()).isZero();
     }
 
@@ -50,8 +49,7 @@ class ContinuousBackupTest extends BackupRig {
         assertThat(store.namesWith("/log/")).hasSize(100);
         assertThat(store.namesWith("/snapshots/")).hasSize(1);
         assertThat(cluster.nodes)
-                .allSatisfy(node ->
-                        assertThat(node.backup.status().age()).isLessThan(Duration.ofSeconds(7)));
+                .allSatisfy(node -> assertThat(node.backup.status().age()).isLessThan(Duration.ofSeconds(7)));
     }
 
     @Test
@@ -65,10 +63,7 @@ class ContinuousBackupTest extends BackupRig {
         Instant during = Instant.ofEpochMilli(cluster.nowMillis);
         cluster.run(30);
         assertThat(cluster.node(2).backup.status().age()).isGreaterThan(Duration.ofSeconds(59));
-        assertThat(cluster.node(2).backup.concerns())
-                .singleElement()
-                .asString()
-                .contains("the store is away");
+        assertThat(cluster.node(2).backup.concerns()).singleElement().asString().contains("the store is away");
 
         cluster.node(1).start(3);
         cluster.elect(1);
@@ -78,7 +73,8 @@ class ContinuousBackupTest extends BackupRig {
         cluster.assertRestores(new RestorePoint.Time(during));
         assertThat(cluster.ranges()).hasSize(1);
         cluster.pass(10);
-        assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.backup.concerns()).isEmpty());
+        assertThat(cluster.nodes)
+                .allSatisfy(node -> assertThat(node.backup.concerns()).isEmpty());
     }
 
     @Test
@@ -108,8 +104,7 @@ class ContinuousBackupTest extends BackupRig {
             cluster.pass(1);
         }
         try (Stream<Path> files = Files.list(cluster.node(1).spool())) {
-            assertThat(files.mapToLong(file -> file.toFile().length()).sum())
-                    .isBetween(1L << 19, 1L << 20);
+            assertThat(files.mapToLong(file -> file.toFile().length()).sum()).isBetween(1L << 19, 1L << 20);
         }
 
         store.isFull = false;
@@ -117,8 +112,7 @@ class ContinuousBackupTest extends BackupRig {
         cluster.run(5);
         assertThat(cluster.node(1).backup.status().position()).isEqualTo(3);
         assertThat(cluster.node(1).backup.status().age()).isGreaterThan(Duration.ofSeconds(30));
-        assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST))
-                .hasMessageContaining("--at 3");
+        assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST)).hasMessageContaining("--at 3");
 
         cluster.pass(300);
         cluster.run(1);
@@ -197,10 +191,7 @@ class ContinuousBackupTest extends BackupRig {
         cluster.pass(11);
 
         assertThat(cluster.node(1).state.commands).hasSize(405);
-        assertThat(cluster.node(1).backup.concerns())
-                .singleElement()
-                .asString()
-                .contains("are dropped");
+        assertThat(cluster.node(1).backup.concerns()).singleElement().asString().contains("are dropped");
         assertThat(store.namesWith("/snapshots/")).hasSize(1);
         cluster.assertRestores(RestorePoint.LATEST);
     }
@@ -216,16 +207,12 @@ class ContinuousBackupTest extends BackupRig {
         long before = store.putBytes;
         cluster.run(70);
 
-        assertThat(cluster.archive().snapshots())
-                .extracting(SnapshotName::node)
-                .containsExactly(1, 1);
+        assertThat(cluster.archive().snapshots()).extracting(SnapshotName::node).containsExactly(1, 1);
         assertThat(store.putBytes - before).isLessThan(50_000);
 
         cluster.node(1).kill();
         cluster.run(70);
-        assertThat(cluster.archive().snapshots())
-                .extracting(SnapshotName::node)
-                .containsExactly(1, 1, 2);
+        assertThat(cluster.archive().snapshots()).extracting(SnapshotName::node).containsExactly(1, 1, 2);
         assertThat(cluster.verify().digestsCompared()).isEqualTo(3);
     }
 
@@ -250,8 +237,7 @@ class ContinuousBackupTest extends BackupRig {
     @Test
     void twoClustersOfOneNameShareAStore() throws IOException {
         Cluster one = cluster("interval", "5s", "keep", "10s");
-        Cluster other =
-                new Cluster(folder, store, "other", Map.of("interval", "5s", "keep", "10s"));
+        Cluster other = new Cluster(folder, store, "other", Map.of("interval", "5s", "keep", "10s"));
         other.write("only here");
         for (int i = 0; i < 30; i++) {
             one.run(1);
@@ -280,10 +266,7 @@ class ContinuousBackupTest extends BackupRig {
         copy.pass(100);
 
         assertThat(store.objects.keySet()).isEqualTo(before);
-        assertThat(copy.node(1).backup.concerns())
-                .singleElement()
-                .asString()
-                .contains("another command at position 6");
+        assertThat(copy.node(1).backup.concerns()).singleElement().asString().contains("another command at position 6");
         original.run(30);
         original.assertRestores(RestorePoint.LATEST);
     }
@@ -300,10 +283,7 @@ class ContinuousBackupTest extends BackupRig {
         cluster.run(20);
 
         assertThat(cluster.restore(RestorePoint.LATEST)).isEqualTo(saved);
-        assertThat(cluster.node(1).backup.status().problem())
-                .get()
-                .asString()
-                .contains("earlier state");
+        assertThat(cluster.node(1).backup.status().problem()).get().asString().contains("earlier state");
     }
 
     @Test
@@ -315,10 +295,7 @@ class ContinuousBackupTest extends BackupRig {
         earlier.run(3);
         earlier.pass(35);
 
-        assertThat(earlier.node(1).backup.concerns())
-                .singleElement()
-                .asString()
-                .contains("beyond this cluster's log");
+        assertThat(earlier.node(1).backup.concerns()).singleElement().asString().contains("beyond this cluster's log");
     }
 
     @Test
@@ -371,7 +348,8 @@ class ContinuousBackupTest extends BackupRig {
         cluster.assertRestores(RestorePoint.LATEST);
         assertThat(cluster.nodes)
                 .allSatisfy(node -> assertThat(node.backup.status().age()).isZero());
-        assertThat(cluster.nodes).allSatisfy(node -> assertThat(node.backup.concerns()).isEmpty());
+        assertThat(cluster.nodes)
+                .allSatisfy(node -> assertThat(node.backup.concerns()).isEmpty());
     }
 
     @Test

@@ -32,12 +32,7 @@ class DamagedArchiveTest extends BackupRig {
         cluster.write("first");
         cluster.pass(3);
         cluster.write("digested");
-        cluster.node(1)
-                .digests
-                .put(
-                        2L,
-                        Bytes.wrap(
-                                HexFormat.of().parseHex(Verifier.digestOf(cluster.node(1).state))));
+        cluster.node(1).digests.put(2L, Bytes.wrap(HexFormat.of().parseHex(Verifier.digestOf(cluster.node(1).state))));
         cluster.pass(1);
         cluster.run(7);
         assertThat(cluster.archive().snapshots())
@@ -100,8 +95,7 @@ class DamagedArchiveTest extends BackupRig {
         String name = store.namesWith("/log/").get(7);
         store.objects.remove(name);
 
-        assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST))
-                .hasMessageContaining("Restore with --at 7");
+        assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST)).hasMessageContaining("Restore with --at 7");
         assertThat(cluster.damage).containsExactly(name + " is missing");
         cluster.assertRestores(new RestorePoint.Position(7));
     }
@@ -134,32 +128,26 @@ class DamagedArchiveTest extends BackupRig {
         store.namesWith("/log/").stream().skip(4).forEach(store.objects::remove);
         store.objects.remove(store.namesWith("/parts/").get(1));
 
-        assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST))
-                .hasMessageContaining("--at 4");
+        assertThatThrownBy(() -> cluster.restore(RestorePoint.LATEST)).hasMessageContaining("--at 4");
     }
 
     @Test
     void aReplayThatGivesAnotherStateIsFoundByBothKindsOfDigests() throws IOException {
         Cluster cluster = filled();
-        Journal wrong =
-                new Journal(folder) {
-                    @Override
-                    public List<Bytes> apply(List<Decision> decisions) {
-                        commands.add("never decided");
-                        return super.apply(decisions);
-                    }
-                };
+        Journal wrong = new Journal(folder) {
+            @Override
+            public List<Bytes> apply(List<Decision> decisions) {
+                commands.add("never decided");
+                return super.apply(decisions);
+            }
+        };
 
-        assertThat(
-                        new Verifier(cluster.reader(), Optional.of(wrong))
-                                .run(Optional.empty())
-                                .problems())
+        assertThat(new Verifier(cluster.reader(), Optional.of(wrong))
+                        .run(Optional.empty())
+                        .problems())
                 .satisfiesExactly(
-                        first ->
-                                assertThat(first).contains("at position 2", "the one that has run"),
-                        second ->
-                                assertThat(second)
-                                        .contains("the replayed log gives another state"));
+                        first -> assertThat(first).contains("at position 2", "the one that has run"),
+                        second -> assertThat(second).contains("the replayed log gives another state"));
     }
 
     @Test
@@ -167,19 +155,17 @@ class DamagedArchiveTest extends BackupRig {
         Cluster cluster = cluster("interval", "5s", "keep", "10s");
         cluster.run(30);
         AtomicBoolean hasRun = new AtomicBoolean();
-        Journal slow =
-                new Journal(folder) {
-                    @Override
-                    public void restore(long position, InputStream in) throws IOException {
-                        super.restore(position, in);
-                        cluster.run(hasRun.getAndSet(true) ? 0 : 8);
-                    }
-                };
+        Journal slow = new Journal(folder) {
+            @Override
+            public void restore(long position, InputStream in) throws IOException {
+                super.restore(position, in);
+                cluster.run(hasRun.getAndSet(true) ? 0 : 8);
+            }
+        };
 
-        assertThat(
-                        new Verifier(cluster.reader(), Optional.of(slow))
-                                .run(Optional.empty())
-                                .problems())
+        assertThat(new Verifier(cluster.reader(), Optional.of(slow))
+                        .run(Optional.empty())
+                        .problems())
                 .isEmpty();
     }
 

@@ -57,18 +57,10 @@ class Journal implements StateMachine {
     StateFiles files(int node) {
         List<StateFiles.File> files = new ArrayList<>();
         for (int begin = 0; begin <= commands.size(); begin += FILE_COMMANDS) {
-            List<String> own =
-                    commands.subList(begin, Math.min(commands.size(), begin + FILE_COMMANDS));
+            List<String> own = commands.subList(begin, Math.min(commands.size(), begin + FILE_COMMANDS));
             Bytes content =
-                    Bytes.utf8(
-                            own.stream()
-                                    .map(command -> command + "\n")
-                                    .collect(Collectors.joining()));
-            files.add(
-                    new StateFiles.File(
-                            "file %05d".formatted(begin),
-                            node + " " + own.size(),
-                            content::writeTo));
+                    Bytes.utf8(own.stream().map(command -> command + "\n").collect(Collectors.joining()));
+            files.add(new StateFiles.File("file %05d".formatted(begin), node + " " + own.size(), content::writeTo));
         }
         return new StateFiles(position, "files", files, () -> {});
     }

@@ -31,9 +31,7 @@ class KeyChangeTest extends BackupRig {
         cluster.nodes.forEach(Cluster.Node::restart);
         cluster.pass(5);
         cluster.assertRestores(RestorePoint.LATEST);
-        assertThat(
-                        cluster.node(1).backup.status().oldKeyUntil().orElseThrow().toEpochMilli()
-                                - cluster.nowMillis)
+        assertThat(cluster.node(1).backup.status().oldKeyUntil().orElseThrow().toEpochMilli() - cluster.nowMillis)
                 .isBetween(55_000L, 60_000L);
 
         cluster.pass(120);
@@ -64,10 +62,8 @@ class KeyChangeTest extends BackupRig {
     void aPostQuantumKeyIsNotCalledMistyped() throws IOException {
         assertThatThrownBy(() -> Recipients.parse("age1pq1" + "q".repeat(1_952)))
                 .hasMessageContainingAll("post-quantum", "keygen");
-        assertThatThrownBy(() -> Recipients.parse("age1pq1" + "q".repeat(55)))
-                .hasMessageContaining("mistyped");
+        assertThatThrownBy(() -> Recipients.parse("age1pq1" + "q".repeat(55))).hasMessageContaining("mistyped");
         Path file = Files.writeString(folder.resolve("key"), "AGE-SECRET-KEY-PQ-1QQQQ");
-        assertThatThrownBy(() -> Identities.read(List.of(file)))
-                .hasMessageContaining("post-quantum");
+        assertThatThrownBy(() -> Identities.read(List.of(file))).hasMessageContaining("post-quantum");
     }
 }

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MarkedFolderTest {
     private static final byte[] CONTENT = {1};
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private MarkedFolder open(String store, String node) {
         return new MarkedFolder(directory.resolve(store), directory.resolve(node));
@@ -30,8 +31,7 @@ class MarkedFolderTest {
     @Test
     void aNodeThatHasOnlyReadRefusesTheMountPointAlsoAfterANewNodeHasUsedIt() throws IOException {
         MarkedFolder store = open("mount", "node");
-        assertThatThrownBy(() -> store.put("c/id/a", CONTENT))
-                .hasMessageContaining("mount its disk");
+        assertThatThrownBy(() -> store.put("c/id/a", CONTENT)).hasMessageContaining("mount its disk");
         assertThat(directory.resolve("mount")).doesNotExist();
 
         open("mount", "new-node").put("c/id/b", CONTENT);
@@ -41,8 +41,8 @@ class MarkedFolderTest {
     @Test
     void theFileThatTheErrorNamesAcceptsAnotherDisk() throws IOException {
         MarkedFolder store = open("mount", "node");
-        String error =
-                String.valueOf(catchThrowable(() -> store.put("c/id/a", CONTENT)).getMessage());
+        String error = String.valueOf(
+                catchThrowable(() -> store.put("c/id/a", CONTENT)).getMessage());
         Files.createDirectories(directory.resolve("mount/c"));
         Files.createFile(Path.of(error.replaceFirst(".*the empty file ", "")));
 
@@ -92,15 +92,10 @@ class MarkedFolderTest {
         MarkedFolder store = open("other", "node");
         store.put("c/id/a", CONTENT);
         Path away = directory.resolve("away");
-        assertThatThrownBy(() ->
-                        store.list(
-                                "c/id/",
-                                "",
-                                entry ->
-                                        directory
-                                                .resolve("other")
-                                                .toFile()
-                                                .renameTo(away.toFile())))
+        assertThatThrownBy(() -> store.list(
+                        "c/id/",
+                        "",
+                        entry -> directory.resolve("other").toFile().renameTo(away.toFile())))
                 .hasMessageContaining("mount its disk");
     }
 }

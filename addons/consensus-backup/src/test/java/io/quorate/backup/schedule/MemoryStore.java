@@ -46,8 +46,7 @@ final class MemoryStore implements ObjectStore {
     @Override
     public byte[] get(String name, int bytesMax) throws IOException {
         requirePresent();
-        return Optional.ofNullable(objects.get(name))
-                .orElseThrow(() -> new NoSuchFileException(name));
+        return Optional.ofNullable(objects.get(name)).orElseThrow(() -> new NoSuchFileException(name));
     }
 
     @Override

@@ -24,18 +24,16 @@ class RetentionTest extends BackupRig {
         cluster.run(50);
         for (int i = 0; i < 8; i++) {
             cluster.run(13);
-            cluster.assertRestores(
-                    new RestorePoint.Time(Instant.ofEpochMilli(cluster.nowMillis - 40_000)));
+            cluster.assertRestores(new RestorePoint.Time(Instant.ofEpochMilli(cluster.nowMillis - 40_000)));
         }
 
         SnapshotSurvey survey = SnapshotSurvey.of(cluster.archive());
         assertThat(survey.complete()).hasSizeBetween(5, 6);
         assertThat(survey.parts().keySet())
-                .isEqualTo(
-                        survey.complete().stream()
-                                .flatMap(index -> index.parts().stream())
-                                .map(SnapshotIndex.Part::path)
-                                .collect(Collectors.toSet()));
+                .isEqualTo(survey.complete().stream()
+                        .flatMap(index -> index.parts().stream())
+                        .map(SnapshotIndex.Part::path)
+                        .collect(Collectors.toSet()));
         assertThat(store.namesWith("/log/")).hasSizeLessThan(62);
         assertThatThrownBy(() -> cluster.restore(new RestorePoint.Position(5)))
                 .hasMessageContaining("the backups begin at position");
@@ -72,15 +70,14 @@ class RetentionTest extends BackupRig {
         Cluster cluster = cluster("interval", "5s", "keep", "5s");
         cluster.run(50);
         List<String> later = new ArrayList<>();
-        store.beforeChange =
-                name -> {
-                    if (name.contains("/parts/") && !store.objects.containsKey(name)) {
-                        store.beforeChange = any -> {};
-                        cluster.elect(2);
-                        cluster.run(60);
-                        store.beforeChange = later::add;
-                    }
-                };
+        store.beforeChange = name -> {
+            if (name.contains("/parts/") && !store.objects.containsKey(name)) {
+                store.beforeChange = any -> {};
+                cluster.elect(2);
+                cluster.run(60);
+                store.beforeChange = later::add;
+            }
+        };
         cluster.run(7);
 
         assertThat(later).isNotEmpty().noneMatch(name -> name.endsWith("-1.txt"));

@@ -28,7 +28,8 @@ class SettingsTest {
     private static final Identities.NewKey KEY = Identities.generate();
     private static final String SECRET = KEY.identityFile().lines().toList().get(1);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private void open(Map<String, String> given) {
         Settings settings = Settings.of(new SchedulerProvider(), given);
@@ -46,24 +47,20 @@ class SettingsTest {
                         Map.of("folder", "s3://b/c", "recipients", key), "set url instead",
                         Map.of("url", "s3://b", "recipients", key), "backup-s3",
                         Map.of("url", "/b", "recipients", key), "must look like",
-                        Map.of("folder", "b", "recipients", key.substring(0, 50)),
-                                "cut or mistyped",
+                        Map.of("folder", "b", "recipients", key.substring(0, 50)), "cut or mistyped",
                         Map.of("folder", "b", "recipients", key + "," + SECRET), "has a secret key",
-                        Map.of("folder", folder.resolve("b").toString(), "recipients", key),
-                                "lost with it")
-                .forEach((given, advice) ->
-                        assertThatThrownBy(() -> open(given))
-                                .hasMessageContaining(advice)
-                                .hasMessageNotContaining(SECRET));
+                        Map.of("folder", folder.resolve("b").toString(), "recipients", key), "lost with it")
+                .forEach((given, advice) -> assertThatThrownBy(() -> open(given))
+                        .hasMessageContaining(advice)
+                        .hasMessageNotContaining(SECRET));
 
-        open(
-                Map.of(
-                        "folder",
-                        "b",
-                        "keep",
-                        "30d",
-                        "recipients",
-                        key + ",\u00a0" + Identities.generate().recipient() + "\n"));
+        open(Map.of(
+                "folder",
+                "b",
+                "keep",
+                "30d",
+                "recipients",
+                key + ",\u00a0" + Identities.generate().recipient() + "\n"));
         assertThat(folder).isEmptyDirectory();
     }
 
@@ -79,8 +76,7 @@ class SettingsTest {
     @MethodSource("savedKeys")
     void aKeyFileIsReadAsEditorsSaveIt(byte[] saved) throws IOException {
         Archive archive = new Archive(new MemoryStore(), new ArchiveId("a", "b"));
-        SnapshotIndex.Part part =
-                archive.putPart(1, Bytes.utf8("state"), Recipients.parse(KEY.recipient()));
+        SnapshotIndex.Part part = archive.putPart(1, Bytes.utf8("state"), Recipients.parse(KEY.recipient()));
 
         Identities keys = Identities.read(List.of(Files.write(folder.resolve("key"), saved)));
         assertThat(archive.read(part, keys)).asString().isEqualTo("state");
@@ -89,10 +85,8 @@ class SettingsTest {
     @Test
     void aPublicOrCutKeyIsNoIdentity() throws IOException {
         Path file = Files.writeString(folder.resolve("key"), KEY.recipient());
-        assertThatThrownBy(() -> Identities.read(List.of(file)))
-                .hasMessageContaining("has no secret key");
+        assertThatThrownBy(() -> Identities.read(List.of(file))).hasMessageContaining("has no secret key");
         Files.writeString(file, SECRET.substring(0, 60));
-        assertThatThrownBy(() -> Identities.read(List.of(file)))
-                .hasMessageContaining("cut or mistyped");
+        assertThatThrownBy(() -> Identities.read(List.of(file))).hasMessageContaining("cut or mistyped");
     }
 }

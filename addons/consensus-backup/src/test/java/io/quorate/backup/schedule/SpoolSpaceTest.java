@@ -14,7 +14,8 @@ class SpoolSpaceTest {
 
     private static final int SPACE_BYTES = 1 << 20;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private static void append(CommandSpool spool, int commands) {
         for (long position = 1; position <= commands; position++) {

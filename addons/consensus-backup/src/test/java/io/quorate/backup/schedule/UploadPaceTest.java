@@ -12,17 +12,15 @@ import org.junit.jupiter.api.io.TempDir;
 class UploadPaceTest {
     private static final long MILLISECOND = 1_000_000;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final AtomicLong spareBytes = new AtomicLong(1);
     private final AtomicLong nanos = new AtomicLong();
 
     private UploadPace pace() {
-        SpoolSpace space =
-                new SpoolSpace(
-                        1 << 20, spareBytes::get, () -> nanos.addAndGet(1_000 * MILLISECOND));
-        return new UploadPace(
-                32 << 20, CommandSpool.open(folder, () -> "storage", space), () -> false);
+        SpoolSpace space = new SpoolSpace(1 << 20, spareBytes::get, () -> nanos.addAndGet(1_000 * MILLISECOND));
+        return new UploadPace(32 << 20, CommandSpool.open(folder, () -> "storage", space), () -> false);
     }
 
     @Test

@@ -13,8 +13,8 @@ import java.io.OutputStream;
 public final class BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
 
     /**
-     * An input stream that gRPC can copy straight to its output. For any other kind of stream, gRPC
-     * allocates an 8 KiB buffer, however small the batch is.
+     * An input stream that gRPC can copy straight to its output. For any other kind of stream, gRPC allocates an 8 KiB
+     * buffer, however small the batch is.
      */
     private static final class DrainableBytes extends ByteArrayInputStream implements Drainable {
 
@@ -36,9 +36,7 @@ public final class BytesMarshaller implements MethodDescriptor.Marshaller<byte[]
     @Override
     public byte[] parse(InputStream stream) {
         try {
-            return stream instanceof KnownLength
-                    ? stream.readNBytes(stream.available())
-                    : stream.readAllBytes();
+            return stream instanceof KnownLength ? stream.readNBytes(stream.available()) : stream.readAllBytes();
         } catch (IOException e) {
             throw Status.INTERNAL
                     .withDescription("a batch cannot be read")

@@ -29,10 +29,7 @@ public final class Channels {
      * @throws IllegalArgumentException if the endpoint is invalid
      */
     public static NettyChannelBuilder builder(
-            String endpoint,
-            ChannelCredentials credentials,
-            HostLookups lookups,
-            Runnable preparation) {
+            String endpoint, ChannelCredentials credentials, HostLookups lookups, Runnable preparation) {
         return NettyChannelBuilder.forTarget(HostResolver.target(endpoint), credentials)
                 .setNameResolverArg(HostResolver.PREPARATION, preparation)
                 .setNameResolverArg(HostResolver.LOOKUPS, lookups)
@@ -43,12 +40,10 @@ public final class Channels {
     }
 
     /**
-     * Creates a call in the root context. If the application is itself a gRPC server, the caller's
-     * context is cancelled when its own call ends, which must not cancel a stream that other
-     * callers share.
+     * Creates a call in the root context. If the application is itself a gRPC server, the caller's context is cancelled
+     * when its own call ends, which must not cancel a stream that other callers share.
      */
-    public static <Q, A> ClientCall<Q, A> newCall(
-            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+    public static <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         Context callers = Context.ROOT.attach();
         try {
             return next.newCall(method, options);
@@ -58,8 +53,8 @@ public final class Channels {
     }
 
     /**
-     * Skips the channel's own reconnect backoff. A channel without a connection also resolves
-     * again, and so runs its preparation, before it connects.
+     * Skips the channel's own reconnect backoff. A channel without a connection also resolves again, and so runs its
+     * preparation, before it connects.
      */
     public static void reconnect(ManagedChannel channel) {
         ConnectivityState state = channel.getState(false);
@@ -69,8 +64,8 @@ public final class Channels {
     }
 
     /**
-     * The reason for a failure. If the connection failed, gRPC's description omits the reason, so
-     * it is taken from the cause.
+     * The reason for a failure. If the connection failed, gRPC's description omits the reason, so it is taken from the
+     * cause.
      */
     public static String reason(Status status) {
         @Nullable Throwable cause = status.getCause();

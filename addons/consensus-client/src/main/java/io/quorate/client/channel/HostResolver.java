@@ -8,8 +8,8 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.ProxiedSocketAddress;
 import io.grpc.StatusOr;
 import io.quorate.api.HostPort;
-import io.quorate.support.net.HostLookups;
 import io.quorate.calls.Endpoints;
+import io.quorate.support.net.HostLookups;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -22,14 +22,12 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands an endpoint to the {@link RacingBalancer}, which looks up its host, or else the proxy to
- * use for it. Unlike gRPC's DNS resolver, it accepts every name, such as {@code my_db}.
+ * Hands an endpoint to the {@link RacingBalancer}, which looks up its host, or else the proxy to use for it. Unlike
+ * gRPC's DNS resolver, it accepts every name, such as {@code my_db}.
  */
 public final class HostResolver extends NameResolver {
 
-    /**
-     * Work that may block, and that runs before each resolution, which follows a lost connection.
-     */
+    /** Work that may block, and that runs before each resolution, which follows a lost connection. */
     static final Args.Key<Runnable> PREPARATION = Args.Key.create("preparation");
 
     /** The lookups for the balancer. */
@@ -56,8 +54,8 @@ public final class HostResolver extends NameResolver {
     /**
      * The gRPC target URI for an endpoint.
      *
-     * @throws IllegalArgumentException if it is not {@code host:port}, or its host contains
-     *     characters that no host name can have
+     * @throws IllegalArgumentException if it is not {@code host:port}, or its host contains characters that no host
+     *     name can have
      */
     public static String target(String endpoint) {
         HostPort node = Endpoints.parse(endpoint);
@@ -69,8 +67,8 @@ public final class HostResolver extends NameResolver {
     }
 
     /**
-     * The authority that TLS checks the certificate against. It omits the port if gRPC could not
-     * parse the host out of {@code host:port}.
+     * The authority that TLS checks the certificate against. It omits the port if gRPC could not parse the host out of
+     * {@code host:port}.
      */
     private static String authority(HostPort node) throws URISyntaxException {
         return new URI("//" + node).getHost() == null ? node.host() : node.toString();
@@ -108,15 +106,12 @@ public final class HostResolver extends NameResolver {
     private void publish(SocketAddress found) {
         resolving = false;
         if (listener != null) {
-            listener.onResult2(
-                    ResolutionResult.newBuilder()
-                            .setAddressesOrError(
-                                    StatusOr.fromValue(List.of(new EquivalentAddressGroup(found))))
-                            .setAttributes(
-                                    Attributes.newBuilder()
-                                            .set(RacingBalancer.LOOKUPS, args.getArg(LOOKUPS))
-                                            .build())
-                            .build());
+            listener.onResult2(ResolutionResult.newBuilder()
+                    .setAddressesOrError(StatusOr.fromValue(List.of(new EquivalentAddressGroup(found))))
+                    .setAttributes(Attributes.newBuilder()
+                            .set(RacingBalancer.LOOKUPS, args.getArg(LOOKUPS))
+                            .build())
+                    .build());
         }
     }
 
@@ -132,7 +127,8 @@ public final class HostResolver extends NameResolver {
             // The proxy detector logs a warning for a name that is not a valid URI host, so skip
             // the detector for such a name.
             boolean isForProxies = getServiceAuthority().equals(node.toString());
-            @Nullable ProxiedSocketAddress proxied =
+            @Nullable
+            ProxiedSocketAddress proxied =
                     isForProxies ? args.getProxyDetector().proxyFor(unresolved) : null;
             return proxied == null ? unresolved : proxied;
         } catch (IOException e) {
@@ -148,9 +144,7 @@ public final class HostResolver extends NameResolver {
             return true;
         }
 
-        /**
-         * Lower than the priority of DNS, which remains the default for targets without a scheme.
-         */
+        /** Lower than the priority of DNS, which remains the default for targets without a scheme. */
         @Override
         protected int priority() {
             return 1;

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a channel's one connection, which an {@link AddressRace} opens when a call needs it. gRPC's
- * own balancer waits for each address in turn. Confined to the channel's synchronization context.
+ * Keeps a channel's one connection, which an {@link AddressRace} opens when a call needs it. gRPC's own balancer waits
+ * for each address in turn. Confined to the channel's synchronization context.
  */
 final class RacingBalancer extends LoadBalancer {
 
@@ -94,20 +94,17 @@ final class RacingBalancer extends LoadBalancer {
             // A proxy looks up the host itself.
             return attempt(address);
         }
-        AddressRace<Subchannel> addresses =
-                new AddressRace<>(
-                        Objects.requireNonNullElse(
-                                resolved.getAttributes().get(LOOKUPS), HostLookups.ofClients()),
-                        node.getHostString(),
-                        node.getPort(),
-                        CONNECT_NANOS_MAX,
-                        helper.getScheduledExecutorService(),
-                        this::attempt,
-                        this::discard);
+        AddressRace<Subchannel> addresses = new AddressRace<>(
+                Objects.requireNonNullElse(resolved.getAttributes().get(LOOKUPS), HostLookups.ofClients()),
+                node.getHostString(),
+                node.getPort(),
+                CONNECT_NANOS_MAX,
+                helper.getScheduledExecutorService(),
+                this::attempt,
+                this::discard);
         CompletableFuture<Subchannel> won = addresses.start();
         won.thenAcceptAsync(
-                subchannel ->
-                        addresses.whenOutdated(() -> context.execute(() -> onLost(subchannel))),
+                subchannel -> addresses.whenOutdated(() -> context.execute(() -> onLost(subchannel))),
                 helper.getScheduledExecutorService());
         return won;
     }
@@ -119,11 +116,9 @@ final class RacingBalancer extends LoadBalancer {
             if (isShutdown || ready.isDone()) {
                 return;
             }
-            Subchannel subchannel =
-                    helper.createSubchannel(
-                            CreateSubchannelArgs.newBuilder()
-                                    .setAddresses(new EquivalentAddressGroup(address))
-                                    .build());
+            Subchannel subchannel = helper.createSubchannel(CreateSubchannelArgs.newBuilder()
+                    .setAddresses(new EquivalentAddressGroup(address))
+                    .build());
             subchannel.start(state -> onState(subchannel, state, ready));
             subchannel.requestConnection();
             ready.exceptionally(failure -> {
@@ -138,13 +133,11 @@ final class RacingBalancer extends LoadBalancer {
         context.execute(subchannel::shutdown);
     }
 
-    private void onState(
-            Subchannel subchannel,
-            ConnectivityStateInfo state,
-            CompletableFuture<Subchannel> ready) {
+    private void onState(Subchannel subchannel, ConnectivityStateInfo state, CompletableFuture<Subchannel> ready) {
         switch (state.getState()) {
             case READY -> ready.complete(subchannel);
-            case TRANSIENT_FAILURE -> ready.completeExceptionally(state.getStatus().asException());
+            case TRANSIENT_FAILURE ->
+                ready.completeExceptionally(state.getStatus().asException());
             // The winner's race has ended by the time that this task runs.
             case IDLE -> context.execute(() -> onLost(subchannel));
             case CONNECTING, SHUTDOWN -> {}
@@ -160,20 +153,13 @@ final class RacingBalancer extends LoadBalancer {
             connection = won;
             show(ConnectivityState.READY, PickResult.withSubchannel(won));
         } else {
-            Status status =
-                    failure instanceof StatusException failed
-                            ? failed.getStatus()
-                            : Status.UNAVAILABLE
-                                    .withDescription(failure.getMessage())
-                                    .withCause(failure);
+            Status status = failure instanceof StatusException failed
+                    ? failed.getStatus()
+                    : Status.UNAVAILABLE.withDescription(failure.getMessage()).withCause(failure);
             show(ConnectivityState.TRANSIENT_FAILURE, PickResult.withError(status));
             helper.refreshNameResolution();
-            backoff =
-                    context.schedule(
-                            this::idle,
-                            BACKOFF_MILLIS,
-                            TimeUnit.MILLISECONDS,
-                            helper.getScheduledExecutorService());
+            backoff = context.schedule(
+                    this::idle, BACKOFF_MILLIS, TimeUnit.MILLISECONDS, helper.getScheduledExecutorService());
         }
     }
 
@@ -188,15 +174,13 @@ final class RacingBalancer extends LoadBalancer {
 
     private void idle() {
         race = null;
-        helper.updateBalancingState(
-                ConnectivityState.IDLE,
-                new SubchannelPicker() {
-                    @Override
-                    public PickResult pickSubchannel(PickSubchannelArgs call) {
-                        context.execute(RacingBalancer.this::requestConnection);
-                        return PickResult.withNoResult();
-                    }
-                });
+        helper.updateBalancingState(ConnectivityState.IDLE, new SubchannelPicker() {
+            @Override
+            public PickResult pickSubchannel(PickSubchannelArgs call) {
+                context.execute(RacingBalancer.this::requestConnection);
+                return PickResult.withNoResult();
+            }
+        });
     }
 
     private void show(ConnectivityState state, PickResult forAllCalls) {

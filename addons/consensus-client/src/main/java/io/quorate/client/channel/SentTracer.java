@@ -5,9 +5,9 @@ import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
 /**
- * Records whether a request may have reached the node, and so may take effect. A request counts as
- * sent once the call has a connection: it then sits in buffers from which it cannot be withdrawn,
- * and gRPC does not report when it leaves them.
+ * Records whether a request may have reached the node, and so may take effect. A request counts as sent once the call
+ * has a connection: it then sits in buffers from which it cannot be withdrawn, and gRPC does not report when it leaves
+ * them.
  */
 public final class SentTracer extends ClientStreamTracer.Factory {
 
@@ -18,8 +18,7 @@ public final class SentTracer extends ClientStreamTracer.Factory {
     }
 
     @Override
-    public ClientStreamTracer newClientStreamTracer(
-            ClientStreamTracer.StreamInfo info, Metadata headers) {
+    public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
         if (info.isTransparentRetry()) {
             // The request counts as unsent again: gRPC retries transparently only if it knows that
             // the node did not process the previous attempt.

@@ -5,10 +5,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * How many bytes a node may send on one stream, from its beginning. gRPC's own window is the same
- * for all streams of a connection, and grows to megabytes, which each paused reader would then
- * hold. This credit is ahead of the reader by what it reads in a few round trips. So a fast reader
- * fills a long link, and a slow one holds little. Not thread-safe.
+ * How many bytes a node may send on one stream, from its beginning. gRPC's own window is the same for all streams of a
+ * connection, and grows to megabytes, which each paused reader would then hold. This credit is ahead of the reader by
+ * what it reads in a few round trips. So a fast reader fills a long link, and a slow one holds little. Not thread-safe.
  */
 public final class StreamCredit {
 
@@ -38,15 +37,10 @@ public final class StreamCredit {
     /** Records the node's first answer, which has taken a round trip. */
     public void onOpened() {
         long horizon = ROUND_TRIPS * (nanoTime.getAsLong() - startNanos);
-        recent =
-                new RecentSum(
-                        Duration.ofNanos(
-                                Math.clamp(horizon, HORIZON_NANOS_MIN, HORIZON_NANOS_MAX)));
+        recent = new RecentSum(Duration.ofNanos(Math.clamp(horizon, HORIZON_NANOS_MIN, HORIZON_NANOS_MAX)));
     }
 
-    /**
-     * Records that the reader has taken a reply, and returns whether {@link #granted} has risen.
-     */
+    /** Records that the reader has taken a reply, and returns whether {@link #granted} has risen. */
     public boolean onRead(long bytes) {
         long now = nanoTime.getAsLong();
         read += bytes;

@@ -4,15 +4,12 @@ import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /**
- * What a remote client runs on: threads and sockets, or the simulator. Its tasks run one after the
- * other on the <em>loop</em>, to which all other classes of this package are confined.
+ * What a remote client runs on: threads and sockets, or the simulator. Its tasks run one after the other on the
+ * <em>loop</em>, to which all other classes of this package are confined.
  */
 public interface ClientHost extends Executor {
 
-    /**
-     * Runs a task on the loop, after those that this thread has given before. Any thread may call
-     * this.
-     */
+    /** Runs a task on the loop, after those that this thread has given before. Any thread may call this. */
     @Override
     void execute(Runnable task);
 

@@ -80,23 +80,17 @@ final class Command {
         receiver.onReply(reply);
     }
 
-    /**
-     * Fails the command. A refusal says nothing of its other attempts, which may make the outcome
-     * unknown.
-     */
+    /** Fails the command. A refusal says nothing of its other attempts, which may make the outcome unknown. */
     void fail(ConsensusException failure) {
         isFinished = true;
         ConsensusError error = failure.error();
-        boolean isUnknown =
-                error instanceof ConsensusError.Timeout
-                        || error instanceof ConsensusError.LeadershipLost;
+        boolean isUnknown = error instanceof ConsensusError.Timeout || error instanceof ConsensusError.LeadershipLost;
         receiver.onFailure(isUnknown || !mayHaveRun() ? failure : unknownOutcome(failure));
     }
 
     private static ConsensusException unknownOutcome(ConsensusException refusal) {
         return new ConsensusException(
-                new ConsensusError.LeadershipLost(
-                        refusal.getMessage() + "; the command may have taken effect"),
+                new ConsensusError.LeadershipLost(refusal.getMessage() + "; the command may have taken effect"),
                 refusal);
     }
 }

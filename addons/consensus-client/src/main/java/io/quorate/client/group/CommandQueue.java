@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.internal.OverloadDetector;
-import io.quorate.support.QueuedOnce;
 import io.quorate.calls.Failure;
 import io.quorate.group.v1.CloseSessionRequest;
 import io.quorate.group.v1.OpenSessionReply;
 import io.quorate.group.v1.OpenSessionRequest;
 import io.quorate.group.v1.SubmitReply;
+import io.quorate.support.QueuedOnce;
 import java.util.ArrayDeque;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -17,11 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands for one group. They wait here until a session is open, and its {@link Pipeline} has
- * room.
+ * The commands for one group. They wait here until a session is open, and its {@link Pipeline} has room.
  *
- * <p>Invariant: a command belongs to one session and has one number, in all its attempts. The
- * numbers follow the order of submission.
+ * <p>Invariant: a command belongs to one session and has one number, in all its attempts. The numbers follow the order
+ * of submission.
  */
 final class CommandQueue {
 
@@ -57,10 +56,9 @@ final class CommandQueue {
         this.group = group;
         this.calls = calls;
         this.onFailOver = onFailOver;
-        this.sessionMillis =
-                Math.min(
-                        SESSION_MILLIS_MAX,
-                        Math.max(SESSION_MILLIS_MIN, 8 * calls.timeout().toMillis()));
+        this.sessionMillis = Math.min(
+                SESSION_MILLIS_MAX,
+                Math.max(SESSION_MILLIS_MIN, 8 * calls.timeout().toMillis()));
         this.detector = new OverloadDetector(calls.timeout(), host::nanoTime);
         this.advance = new QueuedOnce(host, this::advance);
     }
@@ -71,8 +69,7 @@ final class CommandQueue {
         } else if (!detector.admits(queue.size())) {
             receiver.onFailure(overloaded());
         } else {
-            queue.add(
-                    new Command(key, bytes, host.nanoTime() + calls.timeout().toNanos(), receiver));
+            queue.add(new Command(key, bytes, host.nanoTime() + calls.timeout().toNanos(), receiver));
             advance.request();
         }
     }
@@ -99,10 +96,7 @@ final class CommandQueue {
         if (!isTicking && (!queue.isEmpty() || (open != null && open.needsTicks()))) {
             isTicking = true;
             host.after(
-                    Math.clamp(
-                            calls.timeout().toNanos() / TICKS_PER_TIMEOUT,
-                            TICK_NANOS_MIN,
-                            TICK_NANOS_MAX),
+                    Math.clamp(calls.timeout().toNanos() / TICKS_PER_TIMEOUT, TICK_NANOS_MIN, TICK_NANOS_MAX),
                     this::tick);
         }
     }
@@ -130,10 +124,7 @@ final class CommandQueue {
             return;
         }
         confirmedNanos = now;
-        long waited =
-                queue.isEmpty()
-                        ? 0
-                        : now + calls.timeout().toNanos() - queue.getFirst().deadlineNanos;
+        long waited = queue.isEmpty() ? 0 : now + calls.timeout().toNanos() - queue.getFirst().deadlineNanos;
         refuseNewest(detector.onSucceeded(count, queue.size(), waited, now));
     }
 
@@ -144,17 +135,14 @@ final class CommandQueue {
     }
 
     private ConsensusException overloaded() {
-        return new ConsensusError.Overloaded("the client's queue of commands", detector.lengthMax())
-                .asException();
+        return new ConsensusError.Overloaded("the client's queue of commands", detector.lengthMax()).asException();
     }
 
     /** A session that expired with commands in flight would leave their outcomes unknown. */
     private void replaceOldSession(long now) {
         if (pipeline != null && pipeline.hasEnded()) {
             pipeline = null;
-        } else if (pipeline != null
-                && pipeline.isIdle()
-                && now - confirmedNanos >= idleNanosMax()) {
+        } else if (pipeline != null && pipeline.isIdle() && now - confirmedNanos >= idleNanosMax()) {
             closeSession();
         }
     }
@@ -166,28 +154,18 @@ final class CommandQueue {
     /** Repeating this is harmless: a second session is never used, and expires. */
     private void openSession() {
         isOpening = true;
-        OpenSessionRequest.Builder request =
-                OpenSessionRequest.newBuilder().setTimeoutMillis(sessionMillis);
+        OpenSessionRequest.Builder request = OpenSessionRequest.newBuilder().setTimeoutMillis(sessionMillis);
         group.ifPresent(request::setGroup);
-        calls.retry((node, nanos) ->
-                        calls.limit(
-                                        calls.send(node, PortMethod.OPEN_SESSION, request.build()),
-                                        node,
-                                        nanos)
-                                .whenComplete(this::noteOpeningProblem))
+        calls.retry((node, nanos) -> calls.limit(
+                                calls.send(node, PortMethod.OPEN_SESSION, request.build()), node, nanos)
+                        .whenComplete(this::noteOpeningProblem))
                 .whenComplete((reply, failure) -> {
                     isOpening = false;
                     if (failure == null) {
                         confirmedNanos = host.nanoTime();
-                        pipeline =
-                                new Pipeline(
-                                        host,
-                                        calls,
-                                        new Session(group, reply.getSession()),
-                                        advance::request,
-                                        onFailOver);
-                    } else if (!(PortCalls.unwrap(failure).error()
-                            instanceof ConsensusError.Timeout)) {
+                        pipeline = new Pipeline(
+                                host, calls, new Session(group, reply.getSession()), advance::request, onFailOver);
+                    } else if (!(PortCalls.unwrap(failure).error() instanceof ConsensusError.Timeout)) {
                         failQueued(PortCalls.unwrap(failure));
                     }
                     advance.request();
@@ -195,16 +173,15 @@ final class CommandQueue {
     }
 
     /**
-     * Commands may time out while the attempts go on. Silence says less than any other failure, and
-     * a broken connection less than being turned away.
+     * Commands may time out while the attempts go on. Silence says less than any other failure, and a broken connection
+     * less than being turned away.
      */
     private void noteOpeningProblem(OpenSessionReply reply, @Nullable Throwable thrown) {
         Failure failure = thrown == null ? null : PortCalls.failureOf(thrown);
         if (failure == null) {
             openingProblem = NO_ANSWER;
             wasTurnedAway = false;
-        } else if (failure.kind() != Failure.Kind.SILENT
-                && !(wasTurnedAway && failure.kind() == Failure.Kind.BROKEN)) {
+        } else if (failure.kind() != Failure.Kind.SILENT && !(wasTurnedAway && failure.kind() == Failure.Kind.BROKEN)) {
             openingProblem = failure.message();
             wasTurnedAway = failure.isTurnedAway();
         }
@@ -223,8 +200,7 @@ final class CommandQueue {
             return CompletableFuture.completedFuture(true);
         }
         open.end(new ConsensusError.Closed().asException());
-        CloseSessionRequest.Builder request =
-                CloseSessionRequest.newBuilder().setSession(open.sessionId());
+        CloseSessionRequest.Builder request = CloseSessionRequest.newBuilder().setSession(open.sessionId());
         group.ifPresent(request::setGroup);
         return calls.callOnce(calls.routes().target(), PortMethod.CLOSE_SESSION, request.build());
     }

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks a group for its members and its leader, again and again, and keeps the routes up to date.
- * Any replica takes any call, so a wrong leader only costs time.
+ * Asks a group for its members and its leader, again and again, and keeps the routes up to date. Any replica takes any
+ * call, so a wrong leader only costs time.
  */
 final class Discovery {
 
@@ -46,12 +46,7 @@ final class Discovery {
      * @param onChange called when the {@link #endpoints} have changed
      * @param onRound called after each round
      */
-    Discovery(
-            ClientHost host,
-            OptionalInt group,
-            PortCalls calls,
-            Runnable onChange,
-            Runnable onRound) {
+    Discovery(ClientHost host, OptionalInt group, PortCalls calls, Runnable onChange, Runnable onRound) {
         this.host = host;
         this.onChange = onChange;
         this.calls = calls;
@@ -98,15 +93,13 @@ final class Discovery {
         isAsking = true;
         isUsed = false;
         askedNanos = host.nanoTime();
-        calls.call(PortMethod.MEMBERS, request)
-                .thenCompose(this::onMembers)
-                .whenComplete((done, failure) -> {
-                    isAsking = false;
-                    cancelTimer = host.after(pauseNanos, this::onTimer);
-                    pauseNanos = Math.min(PAUSE_NANOS_MAX, 2 * pauseNanos);
-                    onRound.run();
-                    firstRound.complete(null);
-                });
+        calls.call(PortMethod.MEMBERS, request).thenCompose(this::onMembers).whenComplete((done, failure) -> {
+            isAsking = false;
+            cancelTimer = host.after(pauseNanos, this::onTimer);
+            pauseNanos = Math.min(PAUSE_NANOS_MAX, 2 * pauseNanos);
+            onRound.run();
+            firstRound.complete(null);
+        });
     }
 
     private CompletableFuture<Void> onMembers(MembersReply reply) {
@@ -114,9 +107,7 @@ final class Discovery {
         Map<Integer, String> known = new LinkedHashMap<>();
         for (MemberAddress member : reply.getMembersList()) {
             String address =
-                    routes.isCallable(member.getAddress())
-                            ? member.getAddress()
-                            : addresses.get(member.getNode());
+                    routes.isCallable(member.getAddress()) ? member.getAddress() : addresses.get(member.getNode());
             if (address != null) {
                 known.put(member.getNode(), address);
             }
@@ -138,11 +129,10 @@ final class Discovery {
 
     /** Calls move to the leader only once it has answered, since this machine may not reach it. */
     private CompletableFuture<Void> preferIfLeading(String endpoint) {
-        return calls.callOnce(endpoint, PortMethod.MEMBERS, request)
-                .thenAccept(reply -> {
-                    if (reply.getLeader() == reply.getNode()) {
-                        calls.routes().prefer(endpoint);
-                    }
-                });
+        return calls.callOnce(endpoint, PortMethod.MEMBERS, request).thenAccept(reply -> {
+            if (reply.getLeader() == reply.getNode()) {
+                calls.routes().prefer(endpoint);
+            }
+        });
     }
 }

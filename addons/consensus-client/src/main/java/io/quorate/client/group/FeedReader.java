@@ -2,13 +2,13 @@ package io.quorate.client.group;
 
 import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.calls.Failure;
 import io.quorate.calls.Resumption;
 import io.quorate.calls.Retries;
 import io.quorate.group.v1.FeedEntry;
 import io.quorate.group.v1.FeedReply;
 import io.quorate.group.v1.FeedRequest;
+import io.quorate.support.session.CallerFailure;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,8 +16,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches a group's feed, one reply for each {@link #request}, and resumes it at another replica
- * after a failure.
+ * Fetches a group's feed, one reply for each {@link #request}, and resumes it at another replica after a failure.
  *
  * <p>Invariant: each stream begins at the place of the last entry that the sink has got.
  */
@@ -29,9 +28,7 @@ public final class FeedReader {
         /** The answer to one request; never empty. */
         void onEntries(List<FeedEntry> entries);
 
-        /**
-         * The feed has ended, with a {@code ConsensusException} or a {@code PlaceGoneException}.
-         */
+        /** The feed has ended, with a {@code ConsensusException} or a {@code PlaceGoneException}. */
         void onFailure(RuntimeException failure);
     }
 
@@ -45,10 +42,7 @@ public final class FeedReader {
     private final Consumer<FeedReader> onEnd;
     private final Resumption resumption;
 
-    /**
-     * The endpoints that have said that the place is gone, or turned the client away, since the
-     * last reply.
-     */
+    /** The endpoints that have said that the place is gone, or turned the client away, since the last reply. */
     private final Set<String> lacking = new HashSet<>();
 
     /** The oldest place of the replicas that lack the next entry; null if none has said so. */
@@ -59,22 +53,16 @@ public final class FeedReader {
     private int requested;
     private boolean hasEnded;
 
-    FeedReader(
-            ClientHost host,
-            PortCalls calls,
-            FeedRequest.Builder request,
-            Sink sink,
-            Consumer<FeedReader> onEnd) {
+    FeedReader(ClientHost host, PortCalls calls, FeedRequest.Builder request, Sink sink, Consumer<FeedReader> onEnd) {
         this.host = host;
         this.calls = calls;
         this.request = request;
         this.sink = sink;
         this.onEnd = onEnd;
-        this.resumption =
-                new Resumption(
-                        calls.routes(),
-                        Retries.exponential(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, host.random()),
-                        calls.timeout().toNanos());
+        this.resumption = new Resumption(
+                calls.routes(),
+                Retries.exponential(PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX, host.random()),
+                calls.timeout().toNanos());
     }
 
     /** Asks for one more call of {@link Sink#onEntries}. */
@@ -91,23 +79,20 @@ public final class FeedReader {
             return;
         }
         String expected = calls.cluster().get();
-        Connection.FeedStream opened =
-                calls.routes()
-                        .node(resumption.endpoint())
-                        .connection
-                        .follow(
-                                request.setCluster(expected).build(),
-                                new Connection.FeedListener() {
-                                    @Override
-                                    public void onReply(FeedReply reply) {
-                                        FeedReader.this.onReply(reply.getEntriesList());
-                                    }
+        Connection.FeedStream opened = calls.routes()
+                .node(resumption.endpoint())
+                .connection
+                .follow(request.setCluster(expected).build(), new Connection.FeedListener() {
+                    @Override
+                    public void onReply(FeedReply reply) {
+                        FeedReader.this.onReply(reply.getEntriesList());
+                    }
 
-                                    @Override
-                                    public void onFailure(RuntimeException failure) {
-                                        FeedReader.this.onFailure(expected, failure);
-                                    }
-                                });
+                    @Override
+                    public void onFailure(RuntimeException failure) {
+                        FeedReader.this.onFailure(expected, failure);
+                    }
+                });
         stream = opened;
         for (int i = 0; i < requested; i++) {
             opened.request();
@@ -145,10 +130,9 @@ public final class FeedReader {
     private void watchSilence() {
         cancelTimer.run();
         if (requested > 0) {
-            cancelTimer =
-                    host.after(
-                            Resumption.SILENCE_NANOS,
-                            () -> failOver(NoAnswer.silent(resumption.endpoint()).toFailure()));
+            cancelTimer = host.after(
+                    Resumption.SILENCE_NANOS,
+                    () -> failOver(NoAnswer.silent(resumption.endpoint()).toFailure()));
         }
     }
 
@@ -158,8 +142,7 @@ public final class FeedReader {
         }
         closeStream();
         Failure failure = resumption.judge(last);
-        if (failure.cause() instanceof CallerFailure answer
-                && answer.code() == CallerFailure.Code.PLACE_GONE) {
+        if (failure.cause() instanceof CallerFailure answer && answer.code() == CallerFailure.Code.PLACE_GONE) {
             FeedPlace oldest = answer.oldestPlace();
             gone = gone == null || gone.isAfter(oldest) ? oldest : gone;
             lacking.add(resumption.endpoint());

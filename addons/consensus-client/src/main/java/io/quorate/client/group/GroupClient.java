@@ -48,20 +48,14 @@ public final class GroupClient {
         this.host = host;
         this.group = group;
         Routes<PortNode> routes = new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime);
-        ClusterChoice choice =
-                new ClusterChoice(
-                        cluster,
-                        new PortProbes(host, routes, seeds, group, timeout, nameOfOthers),
-                        host::nanoTime,
-                        warning -> host.runCallback(() -> ClusterChoice.log(warning)));
+        ClusterChoice choice = new ClusterChoice(
+                cluster,
+                new PortProbes(host, routes, seeds, group, timeout, nameOfOthers),
+                host::nanoTime,
+                warning -> host.runCallback(() -> ClusterChoice.log(warning)));
         this.atLeader = new PortCalls(host, routes, choice, group, timeout);
-        this.nearby =
-                new PortCalls(
-                        host,
-                        new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime),
-                        choice,
-                        group,
-                        timeout);
+        this.nearby = new PortCalls(
+                host, new Routes<>(nodes, seeds, true, host::mayCall, host::nanoTime), choice, group, timeout);
         this.discovery = new Discovery(host, group, atLeader, onMembersChanged, this::tidy);
         this.commands = new CommandQueue(host, group, atLeader, discovery::hurry);
     }
@@ -84,18 +78,16 @@ public final class GroupClient {
     }
 
     /**
-     * Calls go to the user's endpoints, and to the members. Until those are known, any node may
-     * have the group.
+     * Calls go to the user's endpoints, and to the members. Until those are known, any node may have the group.
      *
      * @param all the endpoints of all groups
      */
     void updateRoutes(List<String> seeds, List<String> all) {
-        List<String> endpoints =
-                memberEndpoints().isEmpty()
-                        ? all
-                        : Stream.concat(seeds.stream(), memberEndpoints().stream())
-                                .distinct()
-                                .toList();
+        List<String> endpoints = memberEndpoints().isEmpty()
+                ? all
+                : Stream.concat(seeds.stream(), memberEndpoints().stream())
+                        .distinct()
+                        .toList();
         atLeader.routes().setEndpoints(endpoints);
         nearby.routes().setEndpoints(endpoints);
     }
@@ -113,8 +105,7 @@ public final class GroupClient {
     /** Asks a query, and returns what withdraws it once its user has given up. */
     public Runnable query(QueryRequest.Builder request, Receiver<QueryReply> receiver) {
         group.ifPresent(request::setGroup);
-        boolean isLinearizable =
-                request.getFreshnessCase() == QueryRequest.FreshnessCase.FRESHNESS_NOT_SET;
+        boolean isLinearizable = request.getFreshnessCase() == QueryRequest.FreshnessCase.FRESHNESS_NOT_SET;
         if (isLinearizable) {
             discovery.onUse();
         }
@@ -130,16 +121,12 @@ public final class GroupClient {
         return () -> {
             // Any thread may call this, also after the reply.
             if (!asked.isDone()) {
-                host.execute(() ->
-                        asked.completeExceptionally(new ConsensusError.Closed().asException()));
+                host.execute(() -> asked.completeExceptionally(new ConsensusError.Closed().asException()));
             }
         };
     }
 
-    /**
-     * Follows the feed after a place. It begins once the members are known, since any may hold that
-     * place.
-     */
+    /** Follows the feed after a place. It begins once the members are known, since any may hold that place. */
     public FeedReader follow(FeedPlace place, FeedReader.Sink sink) {
         FeedRequest.Builder request = FeedRequest.newBuilder().setAfter(place.toString());
         group.ifPresent(request::setGroup);
@@ -153,14 +140,10 @@ public final class GroupClient {
         return reader;
     }
 
-    /**
-     * Ends the commands, feeds and retries, and completes when the session is closed or that has
-     * failed.
-     */
+    /** Ends the commands, feeds and retries, and completes when the session is closed or that has failed. */
     CompletableFuture<?> close() {
         CompletableFuture<?> sessionClosed = commands.close();
-        List.copyOf(readers)
-                .forEach(reader -> reader.end(new ConsensusError.Closed().asException()));
+        List.copyOf(readers).forEach(reader -> reader.end(new ConsensusError.Closed().asException()));
         atLeader.close();
         nearby.close();
         return sessionClosed;

@@ -47,16 +47,8 @@ public final class Groups {
     public GroupClient get(OptionalInt group) {
         GroupClient client = groups.get(group);
         if (client == null) {
-            client =
-                    new GroupClient(
-                            host,
-                            nodes,
-                            group,
-                            seeds,
-                            cluster,
-                            this::clusterName,
-                            timeout,
-                            this::onEndpointsChanged);
+            client = new GroupClient(
+                    host, nodes, group, seeds, cluster, this::clusterName, timeout, this::onEndpointsChanged);
             groups.put(group, client);
             if (isClosed) {
                 client.close();
@@ -82,13 +74,10 @@ public final class Groups {
     }
 
     private void onEndpointsChanged() {
-        endpoints =
-                Stream.concat(
-                                seeds.stream(),
-                                groups.values().stream()
-                                        .flatMap(group -> group.memberEndpoints().stream()))
-                        .distinct()
-                        .toList();
+        endpoints = Stream.concat(
+                        seeds.stream(), groups.values().stream().flatMap(group -> group.memberEndpoints().stream()))
+                .distinct()
+                .toList();
         groups.values().forEach(group -> group.updateRoutes(seeds, endpoints));
         nodes.retain(endpoints::contains);
     }
@@ -97,9 +86,7 @@ public final class Groups {
     public CompletableFuture<?> close() {
         isClosed = true;
         CompletableFuture<?>[] sessions =
-                groups.values().stream()
-                        .map(GroupClient::close)
-                        .toArray(CompletableFuture<?>[]::new);
+                groups.values().stream().map(GroupClient::close).toArray(CompletableFuture<?>[]::new);
         CompletableFuture<Void> done = CompletableFuture.allOf(sessions);
         host.after(CLOSE_NANOS, () -> done.complete(null));
         return done.whenComplete((closed, failure) -> nodes.close());

@@ -22,8 +22,7 @@ public final class NoAnswer extends RuntimeException {
      * @param wasSent whether the request may have reached the replica
      */
     public static NoAnswer broken(String endpoint, String reason, boolean wasSent) {
-        return new NoAnswer(
-                Failure.Kind.BROKEN, endpoint + " did not answer (" + reason + ")", wasSent);
+        return new NoAnswer(Failure.Kind.BROKEN, endpoint + " did not answer (" + reason + ")", wasSent);
     }
 
     static NoAnswer silent(String endpoint) {

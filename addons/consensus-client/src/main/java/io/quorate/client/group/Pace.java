@@ -3,8 +3,8 @@ package io.quorate.client.group;
 import io.quorate.support.ResultWindow;
 
 /**
- * How many attempts a {@link Pipeline} may have in flight. After an overload it begins with as many
- * as the replica has just served, and each success allows one more.
+ * How many attempts a {@link Pipeline} may have in flight. After an overload it begins with as many as the replica has
+ * just served, and each success allows one more.
  */
 final class Pace {
 

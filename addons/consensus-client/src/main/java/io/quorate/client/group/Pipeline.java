@@ -2,11 +2,11 @@ package io.quorate.client.group;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.api.internal.FutureFailure;
-import io.quorate.support.ResultWindow;
 import io.quorate.calls.Failure;
 import io.quorate.group.v1.SubmitReply;
+import io.quorate.support.ResultWindow;
+import io.quorate.support.session.CallerFailure;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,12 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends the commands of one {@link Session} to one replica, each without waiting for those before.
  *
- * <p>The group refuses a command whose predecessor is missing. So after a failure, it waits for the
- * attempts in flight, retries the oldest command alone until a replica settles it, and sends the
- * others again behind it.
+ * <p>The group refuses a command whose predecessor is missing. So after a failure, it waits for the attempts in flight,
+ * retries the oldest command alone until a replica settles it, and sends the others again behind it.
  *
- * <p>An overload is no reason to look for another replica. The pipeline then stays, and goes on at
- * a slower {@link Pace}.
+ * <p>An overload is no reason to look for another replica. The pipeline then stays, and goes on at a slower
+ * {@link Pace}.
  */
 final class Pipeline {
 
@@ -28,8 +27,8 @@ final class Pipeline {
     private static final long PROMPTLY_ACKNOWLEDGED_BYTES = 128 << 10;
 
     /**
-     * Nothing follows an attempt that has waited for this part of the timeout. A replica that
-     * cannot even read its requests in time cannot refuse them either.
+     * Nothing follows an attempt that has waited for this part of the timeout. A replica that cannot even read its
+     * requests in time cannot refuse them either.
      */
     private static final int WAIT_DIVISOR = 5;
 
@@ -54,10 +53,7 @@ final class Pipeline {
     /** Where the attempts in flight have gone. */
     private String endpoint = "";
 
-    /**
-     * The commands with an attempt in flight, finished or not, and some behind the first whose
-     * attempt has ended.
-     */
+    /** The commands with an attempt in flight, finished or not, and some behind the first whose attempt has ended. */
     private final ArrayDeque<Command> inFlight = new ArrayDeque<>();
 
     /** The commands to send again, in their order, before any new one. */
@@ -88,12 +84,7 @@ final class Pipeline {
      * @param onChange called when there may be room for further commands
      * @param onFailOver called when the commands flow again, perhaps under another leader
      */
-    Pipeline(
-            ClientHost host,
-            PortCalls calls,
-            Session session,
-            Runnable onChange,
-            Runnable onFailOver) {
+    Pipeline(ClientHost host, PortCalls calls, Session session, Runnable onChange, Runnable onFailOver) {
         this.host = host;
         this.calls = calls;
         this.session = session;
@@ -142,9 +133,7 @@ final class Pipeline {
         return hasRefused;
     }
 
-    /**
-     * Whether a command may follow now. It would overtake those that have gone to another replica.
-     */
+    /** Whether a command may follow now. It would overtake those that have gone to another replica. */
     boolean hasRoom() {
         return due.isEmpty() && session.hasRoom() && maySend();
     }
@@ -171,18 +160,17 @@ final class Pipeline {
         PortNode node = calls.routes().node(endpoint);
         command.sentNanos = host.nanoTime();
         inFlight.add(command);
-        send(command, node)
-                .whenComplete((reply, thrown) -> {
-                    Failure failure = onOutcome(command, reply, thrown);
-                    hasProgressed = true;
-                    while (!inFlight.isEmpty() && !inFlight.getFirst().isInFlight()) {
-                        inFlight.removeFirst();
-                    }
-                    if (failure != null) {
-                        interrupt(failure, node);
-                    }
-                    onChange.run();
-                });
+        send(command, node).whenComplete((reply, thrown) -> {
+            Failure failure = onOutcome(command, reply, thrown);
+            hasProgressed = true;
+            while (!inFlight.isEmpty() && !inFlight.getFirst().isInFlight()) {
+                inFlight.removeFirst();
+            }
+            if (failure != null) {
+                interrupt(failure, node);
+            }
+            onChange.run();
+        });
     }
 
     private void interrupt(Failure failure, PortNode node) {
@@ -200,17 +188,13 @@ final class Pipeline {
     }
 
     private CompletableFuture<SubmitReply> send(Command command, PortNode node) {
-        CompletableFuture<SubmitReply> attempt =
-                calls.send(node, PortMethod.SUBMIT, session.requestOf(command));
+        CompletableFuture<SubmitReply> attempt = calls.send(node, PortMethod.SUBMIT, session.requestOf(command));
         command.onSent(attempt);
         return attempt;
     }
 
-    /**
-     * Finishes a command if this outcome is final, and returns a failure that holds up later ones.
-     */
-    private @Nullable Failure onOutcome(
-            Command command, SubmitReply reply, @Nullable Throwable thrown) {
+    /** Finishes a command if this outcome is final, and returns a failure that holds up later ones. */
+    private @Nullable Failure onOutcome(Command command, SubmitReply reply, @Nullable Throwable thrown) {
         Failure failure = thrown == null ? null : PortCalls.failureOf(thrown);
         command.onAttemptEnded(failure != null && failure.isOutcomeUnknown());
         if (command.isFinished()) {
@@ -227,14 +211,11 @@ final class Pipeline {
         }
 
         if (is(failure, CallerFailure.Code.SESSION_EXPIRED)) {
-            end(
-                    new ConsensusError.LeadershipLost(
-                                    "the client's session has ended; the command may have taken effect")
-                            .asException());
+            end(new ConsensusError.LeadershipLost("the client's session has ended; the command may have taken effect")
+                    .asException());
             return null;
         }
-        if (is(failure, CallerFailure.Code.KEY_REUSED)
-                || is(failure, CallerFailure.Code.TOO_MANY_KEYS)) {
+        if (is(failure, CallerFailure.Code.KEY_REUSED) || is(failure, CallerFailure.Code.TOO_MANY_KEYS)) {
             command.onRefusalRecorded();
         }
         if (!command.mayHaveRun() && refuses(command, failure)) {
@@ -244,8 +225,7 @@ final class Pipeline {
         if (failure.isRetryable()
                 || failure.isTurnedAway()
                 || (is(failure, CallerFailure.Code.OVERLOADED) && command.mayHaveRun())) {
-            lastProblem =
-                    is(failure, CallerFailure.Code.OUT_OF_ORDER) ? lastProblem : failure.message();
+            lastProblem = is(failure, CallerFailure.Code.OUT_OF_ORDER) ? lastProblem : failure.message();
             return failure;
         }
         session.fail(command, calls.exceptionOf(failure));
@@ -294,30 +274,28 @@ final class Pipeline {
             flowAgain();
             return;
         }
-        calls.backOff(fruitlessRounds)
-                .thenRun(() -> {
-                    if (state == State.SEARCHING) {
-                        flowAgain();
-                        onChange.run();
-                    }
-                });
+        calls.backOff(fruitlessRounds).thenRun(() -> {
+            if (state == State.SEARCHING) {
+                flowAgain();
+                onChange.run();
+            }
+        });
     }
 
     private void search() {
         overload = null;
-        calls.retry(this::retryFirst)
-                .whenComplete((settled, failure) -> {
-                    if (state == State.SEARCHING) {
-                        if (failure == null) {
-                            flowAgain();
-                            onFailOver.run();
-                        } else {
-                            state = State.INTERRUPTED;
-                            failIfRefused(PortCalls.unwrap(failure));
-                        }
-                        onChange.run();
-                    }
-                });
+        calls.retry(this::retryFirst).whenComplete((settled, failure) -> {
+            if (state == State.SEARCHING) {
+                if (failure == null) {
+                    flowAgain();
+                    onFailOver.run();
+                } else {
+                    state = State.INTERRUPTED;
+                    failIfRefused(PortCalls.unwrap(failure));
+                }
+                onChange.run();
+            }
+        });
     }
 
     /** A search ends with an invalid call only if the group refuses the client's credentials. */
@@ -327,10 +305,7 @@ final class Pipeline {
         }
     }
 
-    /**
-     * The search outlives commands that time out, so that no attempt gets only the last of their
-     * time.
-     */
+    /** The search outlives commands that time out, so that no attempt gets only the last of their time. */
     private CompletableFuture<Boolean> retryFirst(PortNode node, long timeoutNanos) {
         dropOverdue();
         Command first = session.first();
@@ -338,17 +313,15 @@ final class Pipeline {
             return CompletableFuture.completedFuture(true);
         }
         endpoint = node.endpoint;
-        return calls.limit(send(first, node), node, timeoutNanos)
-                .handle((reply, thrown) -> {
-                    Failure failure = onOutcome(first, reply, thrown);
-                    if (failure != null && !is(failure, CallerFailure.Code.OVERLOADED)) {
-                        throw failure.isRetryable() || failure.isTurnedAway()
-                                ? FutureFailure.unchecked(failure.cause())
-                                : CallerFailure.refused(
-                                        CallerFailure.Code.UNAVAILABLE, failure.message());
-                    }
-                    return true;
-                });
+        return calls.limit(send(first, node), node, timeoutNanos).handle((reply, thrown) -> {
+            Failure failure = onOutcome(first, reply, thrown);
+            if (failure != null && !is(failure, CallerFailure.Code.OVERLOADED)) {
+                throw failure.isRetryable() || failure.isTurnedAway()
+                        ? FutureFailure.unchecked(failure.cause())
+                        : CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, failure.message());
+            }
+            return true;
+        });
     }
 
     private void flowAgain() {
@@ -360,9 +333,8 @@ final class Pipeline {
     }
 
     /**
-     * Ends the commands that nobody waits for, acknowledges large results, and leaves a replica
-     * that has fallen silent. A busy one is left too once it has answered nothing for a whole
-     * timeout.
+     * Ends the commands that nobody waits for, acknowledges large results, and leaves a replica that has fallen silent.
+     * A busy one is left too once it has answered nothing for a whole timeout.
      */
     void tick() {
         dropOverdue();
@@ -381,8 +353,7 @@ final class Pipeline {
     /** If this fails, a later command or acknowledgement does the same. */
     private void acknowledgeAbove(long resultBytes) {
         if (session.keepsMoreThan(resultBytes)) {
-            calls.callOnce(
-                    calls.routes().target(), PortMethod.ACKNOWLEDGE, session.takeAcknowledgement());
+            calls.callOnce(calls.routes().target(), PortMethod.ACKNOWLEDGE, session.takeAcknowledgement());
         }
     }
 
@@ -404,9 +375,7 @@ final class Pipeline {
         }
     }
 
-    /**
-     * Fails the unfinished commands. They may have taken effect, so no other session may send them.
-     */
+    /** Fails the unfinished commands. They may have taken effect, so no other session may send them. */
     void end(ConsensusException why) {
         state = State.ENDED;
         session.unfinished().forEach(command -> session.fail(command, why));

@@ -3,7 +3,6 @@ package io.quorate.client.group;
 import com.google.protobuf.Message;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.calls.Client;
 import io.quorate.calls.ClusterChoice;
@@ -13,6 +12,7 @@ import io.quorate.calls.Request;
 import io.quorate.calls.Retries;
 import io.quorate.calls.RetryingCall;
 import io.quorate.calls.Routes;
+import io.quorate.support.session.CallerFailure;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,12 +46,7 @@ final class PortCalls implements Client<PortNode> {
 
     private boolean isClosed;
 
-    PortCalls(
-            ClientHost host,
-            Routes<PortNode> routes,
-            ClusterChoice cluster,
-            OptionalInt group,
-            Duration timeout) {
+    PortCalls(ClientHost host, Routes<PortNode> routes, ClusterChoice cluster, OptionalInt group, Duration timeout) {
         this.cluster = cluster;
         this.host = host;
         this.routes = routes;
@@ -61,8 +56,7 @@ final class PortCalls implements Client<PortNode> {
     }
 
     /** Retries a call for the timeout. It fails with a {@link ConsensusException}. */
-    <Q extends Message, A extends Message> CompletableFuture<A> call(
-            PortMethod<Q, A> method, Q request) {
+    <Q extends Message, A extends Message> CompletableFuture<A> call(PortMethod<Q, A> method, Q request) {
         return retry((node, nanos) -> limit(send(node, method, request), node, nanos));
     }
 
@@ -73,9 +67,7 @@ final class PortCalls implements Client<PortNode> {
                 node.endpoint,
                 true,
                 timeout.toNanos(),
-                nanos ->
-                        node.connection.call(
-                                method, method.inCluster().apply(request, cluster.get())));
+                nanos -> node.connection.call(method, method.inCluster().apply(request, cluster.get())));
     }
 
     ClusterChoice cluster() {
@@ -85,10 +77,7 @@ final class PortCalls implements Client<PortNode> {
     /** As {@link #call}, for any kind of attempt. */
     <A> CompletableFuture<A> retry(Attempt<A> attempt) {
         return new RetryingCall<>(
-                        this,
-                        new PortRequest<>(attempt),
-                        OnUnknownOutcome.IGNORE,
-                        host.nanoTime() + timeout.toNanos())
+                        this, new PortRequest<>(attempt), OnUnknownOutcome.IGNORE, host.nanoTime() + timeout.toNanos())
                 .start();
     }
 
@@ -105,17 +94,14 @@ final class PortCalls implements Client<PortNode> {
         return attempt;
     }
 
-    private void watch(
-            CompletableFuture<?> attempt, PortNode node, long sentNanos, long timeoutNanos) {
+    private void watch(CompletableFuture<?> attempt, PortNode node, long sentNanos, long timeoutNanos) {
         long leftNanos = sentNanos + timeoutNanos - host.nanoTime();
         if (leftNanos <= 0 || silence.hasLasted(node, sentNanos)) {
             attempt.completeExceptionally(NoAnswer.silent(node.endpoint));
             return;
         }
-        Runnable cancel =
-                host.after(
-                        Math.min(leftNanos, silence.periodNanos()),
-                        () -> watch(attempt, node, sentNanos, timeoutNanos));
+        Runnable cancel = host.after(
+                Math.min(leftNanos, silence.periodNanos()), () -> watch(attempt, node, sentNanos, timeoutNanos));
         attempt.whenComplete((reply, failure) -> cancel.run());
     }
 
@@ -137,20 +123,16 @@ final class PortCalls implements Client<PortNode> {
         return Routes.attemptTimeoutNanos(timeout.toNanos());
     }
 
-    /**
-     * Classifies the failure of an attempt. An overload goes to the user, since retries would add
-     * to it.
-     */
+    /** Classifies the failure of an attempt. An overload goes to the user, since retries would add to it. */
     static Failure failureOf(Throwable thrown) {
         if (FutureFailure.of(thrown) instanceof NoAnswer silence) {
             return silence.toFailure();
         }
         CallerFailure answer = CallerFailure.of(thrown);
-        boolean isRetryable =
-                switch (answer.code()) {
-                    case UNAVAILABLE, TIMEOUT, OUT_OF_ORDER, OTHER_CLUSTER -> true;
-                    default -> false;
-                };
+        boolean isRetryable = switch (answer.code()) {
+            case UNAVAILABLE, TIMEOUT, OUT_OF_ORDER, OTHER_CLUSTER -> true;
+            default -> false;
+        };
         return new Failure(
                 switch (answer.code()) {
                     case TIMEOUT -> Failure.Kind.TIMED_OUT;
@@ -174,8 +156,7 @@ final class PortCalls implements Client<PortNode> {
     }
 
     ConsensusException timedOut(String reason) {
-        return new ConsensusException(
-                new ConsensusError.Timeout(timeout), new IllegalStateException(reason));
+        return new ConsensusException(new ConsensusError.Timeout(timeout), new IllegalStateException(reason));
     }
 
     /** The exception behind the failure of {@link #call}. */
@@ -194,12 +175,10 @@ final class PortCalls implements Client<PortNode> {
     public CompletableFuture<Void> pause(long millis) {
         CompletableFuture<Void> pause = new CompletableFuture<>();
         pauses.add(pause);
-        host.after(
-                TimeUnit.MILLISECONDS.toNanos(millis),
-                () -> {
-                    pauses.remove(pause);
-                    pause.complete(null);
-                });
+        host.after(TimeUnit.MILLISECONDS.toNanos(millis), () -> {
+            pauses.remove(pause);
+            pause.complete(null);
+        });
         return pause;
     }
 
@@ -249,11 +228,8 @@ final class PortCalls implements Client<PortNode> {
         }
 
         @Override
-        public RuntimeException exception(
-                @Nullable Failure failure, @Nullable String unknownOutcome) {
-            return failure == null || isClosed
-                    ? new ConsensusError.Closed().asException()
-                    : exceptionOf(failure);
+        public RuntimeException exception(@Nullable Failure failure, @Nullable String unknownOutcome) {
+            return failure == null || isClosed ? new ConsensusError.Closed().asException() : exceptionOf(failure);
         }
     }
 }

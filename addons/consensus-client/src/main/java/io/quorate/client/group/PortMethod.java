@@ -31,47 +31,37 @@ import java.util.function.BiFunction;
 public record PortMethod<Q extends Message, A extends Message>(
         ByteString name, A reply, BiFunction<Q, String, Q> inCluster) {
 
-    static final PortMethod<MembersRequest, MembersReply> MEMBERS =
-            new PortMethod<>(
-                    ByteString.copyFromUtf8("Members"),
-                    MembersReply.getDefaultInstance(),
-                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<MembersRequest, MembersReply> MEMBERS = new PortMethod<>(
+            ByteString.copyFromUtf8("Members"),
+            MembersReply.getDefaultInstance(),
+            (request, cluster) -> request.toBuilder().setCluster(cluster).build());
 
     /** Only within a stream. */
-    public static final PortMethod<CancelRequest, CancelReply> CANCEL =
-            new PortMethod<>(
-                    ByteString.copyFromUtf8("Cancel"),
-                    CancelReply.getDefaultInstance(),
-                    (request, cluster) -> request);
+    public static final PortMethod<CancelRequest, CancelReply> CANCEL = new PortMethod<>(
+            ByteString.copyFromUtf8("Cancel"), CancelReply.getDefaultInstance(), (request, cluster) -> request);
 
-    static final PortMethod<QueryRequest, QueryReply> QUERY =
-            new PortMethod<>(
-                    ByteString.copyFromUtf8("Query"),
-                    QueryReply.getDefaultInstance(),
-                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
-    static final PortMethod<SubmitRequest, SubmitReply> SUBMIT =
-            new PortMethod<>(
-                    ByteString.copyFromUtf8("Submit"),
-                    SubmitReply.getDefaultInstance(),
-                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
-    static final PortMethod<ProbeRequest, ProbeReply> PROBE =
-            new PortMethod<>(
-                    ByteString.copyFromUtf8("Probe"),
-                    ProbeReply.getDefaultInstance(),
-                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
-    static final PortMethod<AcknowledgeRequest, AcknowledgeReply> ACKNOWLEDGE =
-            new PortMethod<>(
-                    ByteString.copyFromUtf8("Acknowledge"),
-                    AcknowledgeReply.getDefaultInstance(),
-                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
-    static final PortMethod<OpenSessionRequest, OpenSessionReply> OPEN_SESSION =
-            new PortMethod<>(
-                    ByteString.copyFromUtf8("OpenSession"),
-                    OpenSessionReply.getDefaultInstance(),
-                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
-    static final PortMethod<CloseSessionRequest, CloseSessionReply> CLOSE_SESSION =
-            new PortMethod<>(
-                    ByteString.copyFromUtf8("CloseSession"),
-                    CloseSessionReply.getDefaultInstance(),
-                    (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<QueryRequest, QueryReply> QUERY = new PortMethod<>(
+            ByteString.copyFromUtf8("Query"),
+            QueryReply.getDefaultInstance(),
+            (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<SubmitRequest, SubmitReply> SUBMIT = new PortMethod<>(
+            ByteString.copyFromUtf8("Submit"),
+            SubmitReply.getDefaultInstance(),
+            (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<ProbeRequest, ProbeReply> PROBE = new PortMethod<>(
+            ByteString.copyFromUtf8("Probe"),
+            ProbeReply.getDefaultInstance(),
+            (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<AcknowledgeRequest, AcknowledgeReply> ACKNOWLEDGE = new PortMethod<>(
+            ByteString.copyFromUtf8("Acknowledge"),
+            AcknowledgeReply.getDefaultInstance(),
+            (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<OpenSessionRequest, OpenSessionReply> OPEN_SESSION = new PortMethod<>(
+            ByteString.copyFromUtf8("OpenSession"),
+            OpenSessionReply.getDefaultInstance(),
+            (request, cluster) -> request.toBuilder().setCluster(cluster).build());
+    static final PortMethod<CloseSessionRequest, CloseSessionReply> CLOSE_SESSION = new PortMethod<>(
+            ByteString.copyFromUtf8("CloseSession"),
+            CloseSessionReply.getDefaultInstance(),
+            (request, cluster) -> request.toBuilder().setCluster(cluster).build());
 }

@@ -1,12 +1,12 @@
 package io.quorate.client.group;
 
-import io.quorate.support.session.CallerFailure;
 import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Failure;
 import io.quorate.calls.Routes;
 import io.quorate.group.v1.MemberAddress;
 import io.quorate.group.v1.MembersReply;
 import io.quorate.group.v1.MembersRequest;
+import io.quorate.support.session.CallerFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -39,9 +39,7 @@ record PortProbes(
         group.ifPresent(request::setGroup);
         CompletableFuture<MembersReply> reply =
                 routes.node(endpoint).connection.call(PortMethod.MEMBERS, request.build());
-        host.after(
-                ClusterChoice.probeNanos(timeout),
-                () -> reply.completeExceptionally(NoAnswer.silent(endpoint)));
+        host.after(ClusterChoice.probeNanos(timeout), () -> reply.completeExceptionally(NoAnswer.silent(endpoint)));
         return reply.thenApply(members -> new ClusterChoice.Unchecked("", leaderIn(members)));
     }
 

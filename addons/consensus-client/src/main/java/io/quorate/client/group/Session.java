@@ -43,10 +43,9 @@ final class Session {
 
     Session(OptionalInt group, String id) {
         this.id = id;
-        this.request =
-                SubmitRequest.newBuilder()
-                        .setSessionBytes(ByteString.copyFromUtf8(id))
-                        .setOrdered(true);
+        this.request = SubmitRequest.newBuilder()
+                .setSessionBytes(ByteString.copyFromUtf8(id))
+                .setOrdered(true);
         group.ifPresent(request::setGroup);
     }
 
@@ -74,8 +73,8 @@ final class Session {
     }
 
     /**
-     * Whether the group may keep more than this of results that it could forget. Commands
-     * acknowledge them too, but those may wait in a queue, or be refused.
+     * Whether the group may keep more than this of results that it could forget. Commands acknowledge them too, but
+     * those may wait in a queue, or be refused.
      */
     boolean keepsMoreThan(long resultBytes) {
         return keptBytes > resultBytes && numbers.acknowledged() > sentAcknowledged;
@@ -85,9 +84,7 @@ final class Session {
         keptBytes = 0;
         sentAcknowledged = numbers.acknowledged();
         AcknowledgeRequest.Builder acknowledgement =
-                AcknowledgeRequest.newBuilder()
-                        .setSession(id)
-                        .setAcknowledged(numbers.acknowledged());
+                AcknowledgeRequest.newBuilder().setSession(id).setAcknowledged(numbers.acknowledged());
         if (request.hasGroup()) {
             acknowledgement.setGroup(request.getGroup());
         }
@@ -95,7 +92,8 @@ final class Session {
     }
 
     /** The oldest unfinished command; null if there is none. */
-    @Nullable Command first() {
+    @Nullable
+    Command first() {
         return commands.peek();
     }
 

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a replica that is silent from one that is busy. Calls wait at a busy one, since repeating
- * them elsewhere would only add to the load, or begin a long transfer anew. A replica is busy while
- * it answers probes, or a large message is on its way.
+ * Tells a replica that is silent from one that is busy. Calls wait at a busy one, since repeating them elsewhere would
+ * only add to the load, or begin a long transfer anew. A replica is busy while it answers probes, or a large message is
+ * on its way.
  */
 final class Silence {
 
@@ -56,8 +56,7 @@ final class Silence {
             return false;
         }
         Probe last = probes.get(node);
-        if (last == null
-                || now - last.sentNanos >= (last.reply.isDone() ? periodNanos() : nanosMax)) {
+        if (last == null || now - last.sentNanos >= (last.reply.isDone() ? periodNanos() : nanosMax)) {
             last = probe(node, last, now);
         }
         return now - sinceNanos >= nanosMax
@@ -69,11 +68,8 @@ final class Silence {
         if (last != null) {
             last.reply.completeExceptionally(NoAnswer.silent(node.endpoint));
         }
-        Probe next =
-                new Probe(
-                        now,
-                        calls.send(node, PortMethod.PROBE, request),
-                        last == null ? now - nanosMax : last.answeredNanos);
+        Probe next = new Probe(
+                now, calls.send(node, PortMethod.PROBE, request), last == null ? now - nanosMax : last.answeredNanos);
         next.reply.thenRun(() -> next.answeredNanos = host.nanoTime());
         probes.put(node, next);
         return next;

@@ -9,13 +9,13 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.quorate.admin.wire.BatchCodec;
 import io.quorate.admin.wire.GroupMessages;
-import io.quorate.support.QueuedOnce;
 import io.quorate.client.group.NoAnswer;
 import io.quorate.client.group.PortMethod;
 import io.quorate.group.v1.Answer;
 import io.quorate.group.v1.CancelRequest;
 import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.QueryRequest;
+import io.quorate.support.QueuedOnce;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -26,11 +26,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * The stream that carries the calls of a connection, in their order. The calls of one turn of the
- * loop form a batch. Confined to the loop.
+ * The stream that carries the calls of a connection, in their order. The calls of one turn of the loop form a batch.
+ * Confined to the loop.
  *
- * <p>Calls wait for the replica's headers. So if it cannot be reached, or refuses the caller, they
- * are known to have had no effect.
+ * <p>Calls wait for the replica's headers. So if it cannot be reached, or refuses the caller, they are known to have
+ * had no effect.
  */
 final class CallStream extends ClientCall.Listener<byte[]> {
 
@@ -42,9 +42,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private final ArrayDeque<StreamedCall<?>> unsent = new ArrayDeque<>();
     private final Map<Long, StreamedCall<?>> sent = new LinkedHashMap<>();
 
-    /**
-     * The size of a request that the replica is known to accept. A larger one might end the stream.
-     */
+    /** The size of a request that the replica is known to accept. A larger one might end the stream. */
     private int acceptedBytes = BatchCodec.BYTES_MAX;
 
     private long lastId;
@@ -172,8 +170,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         if (outcome == Answer.REPLY_FIELD_NUMBER) {
             pending.onReply(message);
         } else {
-            pending.reply.completeExceptionally(
-                    GroupMessages.failureOf(Failure.parseFrom(message)));
+            pending.reply.completeExceptionally(GroupMessages.failureOf(Failure.parseFrom(message)));
         }
         sent.remove(id);
     }

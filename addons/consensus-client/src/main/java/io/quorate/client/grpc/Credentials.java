@@ -11,11 +11,11 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.quorate.admin.wire.TlsContent;
 import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.HostPort;
-import io.quorate.support.SavedText;
-import io.quorate.support.Reloadable;
-import io.quorate.support.tls.TlsVersions;
 import io.quorate.api.internal.TypedText;
 import io.quorate.calls.Endpoints;
+import io.quorate.support.Reloadable;
+import io.quorate.support.SavedText;
+import io.quorate.support.tls.TlsVersions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,9 +29,7 @@ import java.util.regex.Pattern;
  * @param allowsPlainTokens whether the token may travel to other machines without TLS
  */
 public record Credentials(
-        Optional<Reloadable<TlsContent>> tls,
-        Optional<Reloadable<String>> token,
-        boolean allowsPlainTokens) {
+        Optional<Reloadable<TlsContent>> tls, Optional<Reloadable<String>> token, boolean allowsPlainTokens) {
 
     private static final Pattern TOKEN = Pattern.compile("[!-~]{1,512}");
 
@@ -49,15 +47,13 @@ public record Credentials(
         try {
             return checked(TypedText.stripped(SavedText.read(file)), "the token in " + file);
         } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "the token file " + file + " cannot be read: " + e, e);
+            throw new IllegalArgumentException("the token file " + file + " cannot be read: " + e, e);
         }
     }
 
     private static String checked(String secret, String what) {
         if (!TOKEN.matcher(secret).matches()) {
-            throw new IllegalArgumentException(
-                    what + " must have 1 to 512 visible ASCII characters, and no spaces");
+            throw new IllegalArgumentException(what + " must have 1 to 512 visible ASCII characters, and no spaces");
         }
         return secret;
     }
@@ -70,15 +66,10 @@ public record Credentials(
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-        return token.isEmpty()
-                        || tls.isPresent()
-                        || allowsPlainTokens
-                        || HostPort.isLoopback(address.host())
+        return token.isEmpty() || tls.isPresent() || allowsPlainTokens || HostPort.isLoopback(address.host())
                 ? Optional.empty()
                 : Optional.of(
-                        "the token would travel to "
-                                + endpoint
-                                + " as plain text: use TLS, or allow plain tokens");
+                        "the token would travel to " + endpoint + " as plain text: use TLS, or allow plain tokens");
     }
 
     /** The present token; empty for none. Never blocks. */
@@ -96,19 +87,18 @@ public record Credentials(
         if (tls.isEmpty()) {
             return InsecureChannelCredentials.create();
         }
-        return NettySslContextChannelCredentials.create(
-                new JdkSslContext(
-                        TlsFiles.sslContext(tls.get()),
-                        /* isClient= */ true,
-                        /* ciphers= */ null,
-                        IdentityCipherSuiteFilter.INSTANCE,
-                        new ApplicationProtocolConfig(
-                                ApplicationProtocolConfig.Protocol.ALPN,
-                                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                                ApplicationProtocolNames.HTTP_2),
-                        ClientAuth.NONE,
-                        TlsVersions.names(),
-                        /* startTls= */ false));
+        return NettySslContextChannelCredentials.create(new JdkSslContext(
+                TlsFiles.sslContext(tls.get()),
+                /* isClient= */ true,
+                /* ciphers= */ null,
+                IdentityCipherSuiteFilter.INSTANCE,
+                new ApplicationProtocolConfig(
+                        ApplicationProtocolConfig.Protocol.ALPN,
+                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                        ApplicationProtocolNames.HTTP_2),
+                ClientAuth.NONE,
+                TlsVersions.names(),
+                /* startTls= */ false));
     }
 }

@@ -12,16 +12,16 @@ import io.quorate.group.v1.FeedRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stream of one feed, which gives its replica credit as its replies are read. At a replica that
- * lacks that method, it becomes a plain stream. Confined to the loop.
+ * The stream of one feed, which gives its replica credit as its replies are read. At a replica that lacks that method,
+ * it becomes a plain stream. Confined to the loop.
  */
 final class FeedCall extends ClientCall.Listener<FeedReply> implements Connection.FeedStream {
 
     /** Starts a call. If it cannot, it returns null, and closes the listener later. */
     interface Starter {
-        @Nullable ClientCall<FeedRequest, FeedReply> start(
-                MethodDescriptor<FeedRequest, FeedReply> method,
-                ClientCall.Listener<FeedReply> replies);
+        @Nullable
+        ClientCall<FeedRequest, FeedReply> start(
+                MethodDescriptor<FeedRequest, FeedReply> method, ClientCall.Listener<FeedReply> replies);
     }
 
     private final String endpoint;
@@ -39,11 +39,7 @@ final class FeedCall extends ClientCall.Listener<FeedReply> implements Connectio
     private boolean isPaced = true;
     private boolean isCancelled;
 
-    FeedCall(
-            String endpoint,
-            FeedRequest request,
-            Connection.FeedListener listener,
-            Starter starter) {
+    FeedCall(String endpoint, FeedRequest request, Connection.FeedListener listener, Starter starter) {
         this.endpoint = endpoint;
         this.request = request;
         this.listener = listener;
@@ -96,7 +92,8 @@ final class FeedCall extends ClientCall.Listener<FeedReply> implements Connectio
         }
         requested--;
         if (isPaced && credit.onRead(GroupMessages.costOfReply(reply.getSerializedSize()))) {
-            call.sendMessage(FeedRequest.newBuilder().setCredit(credit.granted()).build());
+            call.sendMessage(
+                    FeedRequest.newBuilder().setCredit(credit.granted()).build());
         }
         listener.onReply(reply);
     }

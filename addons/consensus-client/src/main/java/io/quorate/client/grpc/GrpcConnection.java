@@ -17,10 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The channel to one client port. All but the largest calls share one {@link CallStream}. Confined
- * to the loop.
- */
+/** The channel to one client port. All but the largest calls share one {@link CallStream}. Confined to the loop. */
 final class GrpcConnection implements Connection {
 
     private final String endpoint;
@@ -33,8 +30,7 @@ final class GrpcConnection implements Connection {
     /** The token with which the stream was opened. */
     private String streamToken = "";
 
-    GrpcConnection(
-            String endpoint, ManagedChannel channel, Credentials credentials, Executor loop) {
+    GrpcConnection(String endpoint, ManagedChannel channel, Credentials credentials, Executor loop) {
         this.endpoint = endpoint;
         this.channel = channel;
         this.credentials = credentials;
@@ -42,37 +38,29 @@ final class GrpcConnection implements Connection {
     }
 
     @Override
-    public <Q extends Message, A extends Message> CompletableFuture<A> call(
-            PortMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletableFuture<A> call(PortMethod<Q, A> method, Q request) {
         String token = credentials.secret();
         if (stream == null || !stream.takesCalls() || !token.equals(streamToken)) {
             if (stream != null) {
                 stream.retire();
             }
-            stream =
-                    new CallStream(
-                            endpoint,
-                            newCall(
-                                    PortWire.STREAM,
-                                    CallOptions.DEFAULT.withStreamTracerFactory(transfers)),
-                            loop,
-                            transfers,
-                            this::whenDisconnected);
+            stream = new CallStream(
+                    endpoint,
+                    newCall(PortWire.STREAM, CallOptions.DEFAULT.withStreamTracerFactory(transfers)),
+                    loop,
+                    transfers,
+                    this::whenDisconnected);
             streamToken = token;
             start(stream.call, stream, token);
         }
-        return stream.fits(request)
-                ? stream.add(method, request)
-                : callAlone(method, request, stream);
+        return stream.fits(request) ? stream.add(method, request) : callAlone(method, request, stream);
     }
 
     private <Q extends Message, A extends Message> CompletableFuture<A> callAlone(
             PortMethod<Q, A> method, Q request, CallStream beside) {
         UnaryCall<A> listener = new UnaryCall<>(endpoint, request.getSerializedSize());
         ClientCall<Q, A> call =
-                newCall(
-                        PortWire.unary(method, request),
-                        listener.options().withStreamTracerFactory(transfers));
+                newCall(PortWire.unary(method, request), listener.options().withStreamTracerFactory(transfers));
         if (start(call, listener, streamToken)) {
             call.request(1);
             call.sendMessage(request);
@@ -93,10 +81,7 @@ final class GrpcConnection implements Connection {
         return transfers.hasProgressedWithin(nanos);
     }
 
-    /**
-     * After a GOAWAY, for example from a proxy, a stream would stay on the old connection until
-     * that is cut.
-     */
+    /** After a GOAWAY, for example from a proxy, a stream would stay on the old connection until that is cut. */
     private void whenDisconnected(Runnable task) {
         channel.notifyWhenStateChanged(ConnectivityState.READY, task);
     }
@@ -106,8 +91,7 @@ final class GrpcConnection implements Connection {
         return Channels.newCall(method, options, channel);
     }
 
-    private <A> boolean start(
-            ClientCall<?, A> call, ClientCall.Listener<A> listener, String token) {
+    private <A> boolean start(ClientCall<?, A> call, ClientCall.Listener<A> listener, String token) {
         try {
             call.start(listener, PortWire.headers(token));
             return true;
@@ -120,16 +104,10 @@ final class GrpcConnection implements Connection {
 
     @Override
     public FeedStream follow(FeedRequest request, FeedListener listener) {
-        FeedCall feed =
-                new FeedCall(
-                        endpoint,
-                        request,
-                        listener,
-                        (method, replies) -> {
-                            ClientCall<FeedRequest, FeedReply> call =
-                                    newCall(method, CallOptions.DEFAULT);
-                            return start(call, replies, credentials.secret()) ? call : null;
-                        });
+        FeedCall feed = new FeedCall(endpoint, request, listener, (method, replies) -> {
+            ClientCall<FeedRequest, FeedReply> call = newCall(method, CallOptions.DEFAULT);
+            return start(call, replies, credentials.secret()) ? call : null;
+        });
         feed.open();
         return feed;
     }

@@ -5,14 +5,14 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.quorate.support.net.HostLookups;
-import io.quorate.support.QueuedOnce;
-import io.quorate.support.ThreadSet;
-import io.quorate.support.TimedJoin;
 import io.quorate.calls.CallbackQueue;
 import io.quorate.client.channel.Channels;
 import io.quorate.client.group.ClientHost;
 import io.quorate.client.group.Connection;
+import io.quorate.support.QueuedOnce;
+import io.quorate.support.ThreadSet;
+import io.quorate.support.TimedJoin;
+import io.quorate.support.net.HostLookups;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -56,25 +56,16 @@ public final class GrpcHost implements ClientHost {
         this.credentials = credentials;
         this.network = new NioEventLoopGroup(1, threads.factory("client-loop"));
         this.loop = network.next();
-        this.workers =
-                Executors.newCachedThreadPool(work ->
-                        threads.add(new CallbackQueue.CallbackThread(work, "client-callbacks")));
-        this.callbacks =
-                new CallbackQueue(
-                        System::nanoTime,
-                        this::startWorker,
-                        check ->
-                                timer.schedule(
-                                        check,
-                                        CallbackQueue.CHECK_DELAY_NANOS,
-                                        TimeUnit.NANOSECONDS));
+        this.workers = Executors.newCachedThreadPool(
+                work -> threads.add(new CallbackQueue.CallbackThread(work, "client-callbacks")));
+        this.callbacks = new CallbackQueue(
+                System::nanoTime,
+                this::startWorker,
+                check -> timer.schedule(check, CallbackQueue.CHECK_DELAY_NANOS, TimeUnit.NANOSECONDS));
         this.wakeCallbacks = new QueuedOnce(this::onLoop, callbacks::wake);
         if (credentials.tls().isPresent() || credentials.token().isPresent()) {
             timer.scheduleWithFixedDelay(
-                    () -> runCallback(credentials::reload),
-                    RELOAD_SECONDS,
-                    RELOAD_SECONDS,
-                    TimeUnit.SECONDS);
+                    () -> runCallback(credentials::reload), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);
         }
     }
 
@@ -97,10 +88,7 @@ public final class GrpcHost implements ClientHost {
         }
     }
 
-    /**
-     * Calls wait while earlier results are being delivered, so that those which they cause form one
-     * batch.
-     */
+    /** Calls wait while earlier results are being delivered, so that those which they cause form one batch. */
     private void wakeLoop(Runnable task) {
         Runnable wake = () -> onLoop(task);
         if (!CallbackQueue.afterwards(wake) && !callbacks.afterQueuedTasks(wake)) {
@@ -138,8 +126,7 @@ public final class GrpcHost implements ClientHost {
     @Override
     public Runnable after(long delayNanos, Runnable task) {
         try {
-            Future<?> scheduled =
-                    loop.schedule(task, Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
+            Future<?> scheduled = loop.schedule(task, Math.max(0, delayNanos), TimeUnit.NANOSECONDS);
             return () -> scheduled.cancel(false);
         } catch (RejectedExecutionException closed) {
             return () -> {};
@@ -163,19 +150,14 @@ public final class GrpcHost implements ClientHost {
 
     @Override
     public Connection connect(String endpoint) {
-        ManagedChannel channel =
-                Channels.builder(
-                                endpoint,
-                                credentials.forChannel(),
-                                HostLookups.ofClients(),
-                                () -> {})
-                        .eventLoopGroup(loop)
-                        .channelType(NioSocketChannel.class)
-                        .executor(this::onLoop)
-                        .offloadExecutor(this::startWorker)
-                        .disableRetry()
-                        .maxInboundMessageSize(MESSAGE_BYTES_MAX)
-                        .build();
+        ManagedChannel channel = Channels.builder(endpoint, credentials.forChannel(), HostLookups.ofClients(), () -> {})
+                .eventLoopGroup(loop)
+                .channelType(NioSocketChannel.class)
+                .executor(this::onLoop)
+                .offloadExecutor(this::startWorker)
+                .disableRetry()
+                .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .build();
         channels.removeIf(ManagedChannel::isTerminated);
         channels.add(channel);
         return new GrpcConnection(endpoint, channel, credentials, this::onLoop);
@@ -199,8 +181,7 @@ public final class GrpcHost implements ClientHost {
         long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         try {
             for (ManagedChannel channel : channels) {
-                channel.shutdownNow()
-                        .awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                channel.shutdownNow().awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

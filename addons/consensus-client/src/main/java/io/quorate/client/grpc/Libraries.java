@@ -2,9 +2,9 @@ package io.quorate.client.grpc;
 
 import io.grpc.NameResolver;
 import io.grpc.netty.GrpcSslContexts;
+import io.quorate.group.v1.MembersRequest;
 import io.quorate.support.library.Library;
 import io.quorate.support.library.LibraryCheck;
-import io.quorate.group.v1.MembersRequest;
 
 /** Refuses versions of gRPC, Netty and Protobuf that are too old for the client. */
 public final class Libraries {

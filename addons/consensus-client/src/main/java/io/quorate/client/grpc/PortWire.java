@@ -8,7 +8,6 @@ import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.quorate.admin.wire.GroupMessages;
 import io.quorate.admin.wire.Headers;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.client.channel.BytesMarshaller;
 import io.quorate.client.channel.Channels;
 import io.quorate.client.group.NoAnswer;
@@ -16,6 +15,7 @@ import io.quorate.client.group.PortMethod;
 import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.FeedReply;
 import io.quorate.group.v1.FeedRequest;
+import io.quorate.support.session.CallerFailure;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -25,34 +25,26 @@ import java.util.regex.Pattern;
 final class PortWire {
 
     static final MethodDescriptor<byte[], byte[]> STREAM =
-            method(
-                    "Stream",
-                    MethodDescriptor.MethodType.BIDI_STREAMING,
-                    new BytesMarshaller(),
-                    new BytesMarshaller());
+            method("Stream", MethodDescriptor.MethodType.BIDI_STREAMING, new BytesMarshaller(), new BytesMarshaller());
 
-    static final MethodDescriptor<FeedRequest, FeedReply> FEED =
-            method(
-                    "Feed",
-                    MethodDescriptor.MethodType.SERVER_STREAMING,
-                    ProtoUtils.marshaller(FeedRequest.getDefaultInstance()),
-                    ProtoUtils.marshaller(FeedReply.getDefaultInstance()));
+    static final MethodDescriptor<FeedRequest, FeedReply> FEED = method(
+            "Feed",
+            MethodDescriptor.MethodType.SERVER_STREAMING,
+            ProtoUtils.marshaller(FeedRequest.getDefaultInstance()),
+            ProtoUtils.marshaller(FeedReply.getDefaultInstance()));
 
-    static final MethodDescriptor<FeedRequest, FeedReply> PACED_FEED =
-            method(
-                    "PacedFeed",
-                    MethodDescriptor.MethodType.BIDI_STREAMING,
-                    FEED.getRequestMarshaller(),
-                    FEED.getResponseMarshaller());
+    static final MethodDescriptor<FeedRequest, FeedReply> PACED_FEED = method(
+            "PacedFeed",
+            MethodDescriptor.MethodType.BIDI_STREAMING,
+            FEED.getRequestMarshaller(),
+            FEED.getResponseMarshaller());
 
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of(Headers.AUTHORIZATION, Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<byte[]> ERROR =
-            Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
+    private static final Metadata.Key<byte[]> ERROR = Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
 
     /** gRPC's own error for an oversized message has no status code of its own. */
-    private static final Pattern TOO_LARGE =
-            Pattern.compile("gRPC message exceeds maximum size (\\d{1,10}):");
+    private static final Pattern TOO_LARGE = Pattern.compile("gRPC message exceeds maximum size (\\d{1,10}):");
 
     private PortWire() {}
 
@@ -63,13 +55,11 @@ final class PortWire {
             MethodDescriptor.Marshaller<A> replies) {
         return MethodDescriptor.newBuilder(requests, replies)
                 .setType(type)
-                .setFullMethodName(
-                        MethodDescriptor.generateFullMethodName(GroupMessages.SERVICE, name))
+                .setFullMethodName(MethodDescriptor.generateFullMethodName(GroupMessages.SERVICE, name))
                 .build();
     }
 
-    static <Q extends Message, A extends Message> MethodDescriptor<Q, A> unary(
-            PortMethod<Q, A> method, Q request) {
+    static <Q extends Message, A extends Message> MethodDescriptor<Q, A> unary(PortMethod<Q, A> method, Q request) {
         return method(
                 method.name().toStringUtf8(),
                 MethodDescriptor.MethodType.UNARY,
@@ -86,13 +76,12 @@ final class PortWire {
     }
 
     /**
-     * The failure, for what was never sent on it, of a stream that has ended. A port that has no
-     * room for the stream counts as unreachable, so that another is tried.
+     * The failure, for what was never sent on it, of a stream that has ended. A port that has no room for the stream
+     * counts as unreachable, so that another is tried.
      */
     static RuntimeException failureOf(String endpoint, Status status, Metadata trailers) {
         Optional<CallerFailure> answer =
-                answerIn(trailers)
-                        .filter(failure -> failure.code() != CallerFailure.Code.OVERLOADED);
+                answerIn(trailers).filter(failure -> failure.code() != CallerFailure.Code.OVERLOADED);
         return answer.isPresent() ? answer.get() : NoAnswer.broken(endpoint, reason(status), false);
     }
 
@@ -100,9 +89,7 @@ final class PortWire {
     static Optional<CallerFailure> answerIn(Metadata trailers) {
         byte[] sent = trailers.get(ERROR);
         try {
-            return sent == null
-                    ? Optional.empty()
-                    : Optional.of(GroupMessages.failureOf(Failure.parseFrom(sent)));
+            return sent == null ? Optional.empty() : Optional.of(GroupMessages.failureOf(Failure.parseFrom(sent)));
         } catch (InvalidProtocolBufferException e) {
             return Optional.empty();
         }

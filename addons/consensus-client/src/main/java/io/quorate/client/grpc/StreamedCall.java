@@ -22,11 +22,9 @@ final class StreamedCall<A extends Message> implements BatchCodec.Item {
         this.id = id;
         this.method = method;
         this.request = request;
-        this.bytes =
-                CodedOutputStream.computeUInt64Size(Call.ID_FIELD_NUMBER, id)
-                        + CodedOutputStream.computeBytesSize(
-                                Call.METHOD_FIELD_NUMBER, method.name())
-                        + CodedOutputStream.computeMessageSize(Call.REQUEST_FIELD_NUMBER, request);
+        this.bytes = CodedOutputStream.computeUInt64Size(Call.ID_FIELD_NUMBER, id)
+                + CodedOutputStream.computeBytesSize(Call.METHOD_FIELD_NUMBER, method.name())
+                + CodedOutputStream.computeMessageSize(Call.REQUEST_FIELD_NUMBER, request);
     }
 
     @Override

@@ -3,9 +3,7 @@ package io.quorate.client.grpc;
 import io.grpc.ClientStreamTracer;
 import io.grpc.Metadata;
 
-/**
- * Notes when a connection was last seen to carry a large message, in either direction. Thread-safe.
- */
+/** Notes when a connection was last seen to carry a large message, in either direction. Thread-safe. */
 final class Transfers extends ClientStreamTracer.Factory {
 
     private volatile boolean hasSeenAny;
@@ -22,8 +20,7 @@ final class Transfers extends ClientStreamTracer.Factory {
 
     /** A message that arrives in one piece does not count: any replica may answer other calls. */
     @Override
-    public ClientStreamTracer newClientStreamTracer(
-            ClientStreamTracer.StreamInfo info, Metadata headers) {
+    public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
         return new ClientStreamTracer() {
             private volatile boolean isWithinMessage;
 

@@ -5,17 +5,15 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.quorate.api.ConsensusError;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.client.channel.SentTracer;
 import io.quorate.client.group.NoAnswer;
+import io.quorate.support.session.CallerFailure;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A call that travels alone, since it may be larger than the replica accepts. Confined to the loop.
- */
+/** A call that travels alone, since it may be larger than the replica accepts. Confined to the loop. */
 final class UnaryCall<A> extends ClientCall.Listener<A> {
 
     final CompletableFuture<A> reply = new CompletableFuture<>();
@@ -48,11 +46,9 @@ final class UnaryCall<A> extends ClientCall.Listener<A> {
             reply.completeExceptionally(answer.get());
         } else if (limit.isPresent() && bytes > limit.getAsLong()) {
             reply.completeExceptionally(
-                    CallerFailure.of(
-                            new ConsensusError.TooLarge("a request", bytes, limit.getAsLong())));
+                    CallerFailure.of(new ConsensusError.TooLarge("a request", bytes, limit.getAsLong())));
         } else {
-            reply.completeExceptionally(
-                    NoAnswer.broken(endpoint, PortWire.reason(status), tracer.isSent()));
+            reply.completeExceptionally(NoAnswer.broken(endpoint, PortWire.reason(status), tracer.isSent()));
         }
     }
 }

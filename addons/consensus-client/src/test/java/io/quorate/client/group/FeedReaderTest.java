@@ -7,13 +7,13 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Nodes;
 import io.quorate.calls.Routes;
 import io.quorate.group.v1.FeedEntry;
 import io.quorate.group.v1.FeedReply;
 import io.quorate.group.v1.FeedRequest;
+import io.quorate.support.session.CallerFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,43 +78,35 @@ class FeedReaderTest {
     private Object follow(Answer... answers) {
         host.answers = List.of(answers);
         Nodes<PortNode> nodes = new Nodes<>(endpoint -> new PortNode(host, endpoint));
-        Routes<PortNode> routes =
-                new Routes<>(nodes, List.of("a", "b", "c"), true, host::mayCall, host::nanoTime);
+        Routes<PortNode> routes = new Routes<>(nodes, List.of("a", "b", "c"), true, host::mayCall, host::nanoTime);
         List<Object> outcomes = new ArrayList<>();
-        FeedReader.Sink sink =
-                new FeedReader.Sink() {
-                    @Override
-                    public void onEntries(List<FeedEntry> entries) {
-                        outcomes.add(entries.get(0).getPlace());
-                    }
+        FeedReader.Sink sink = new FeedReader.Sink() {
+            @Override
+            public void onEntries(List<FeedEntry> entries) {
+                outcomes.add(entries.get(0).getPlace());
+            }
 
-                    @Override
-                    public void onFailure(RuntimeException failure) {
-                        outcomes.add(failure);
-                    }
-                };
-        FeedReader reader =
-                new FeedReader(
+            @Override
+            public void onFailure(RuntimeException failure) {
+                outcomes.add(failure);
+            }
+        };
+        FeedReader reader = new FeedReader(
+                host,
+                new PortCalls(
                         host,
-                        new PortCalls(
-                                host,
-                                routes,
-                                new ClusterChoice(
-                                        "",
-                                        new PortProbes(
-                                                host,
-                                                routes,
-                                                routes.endpoints(),
-                                                OptionalInt.empty(),
-                                                TIMEOUT,
-                                                () -> ""),
-                                        host::nanoTime,
-                                        warning -> {}),
-                                OptionalInt.empty(),
-                                TIMEOUT),
-                        FeedRequest.newBuilder().setAfter(START),
-                        sink,
-                        ended -> {});
+                        routes,
+                        new ClusterChoice(
+                                "",
+                                new PortProbes(
+                                        host, routes, routes.endpoints(), OptionalInt.empty(), TIMEOUT, () -> ""),
+                                host::nanoTime,
+                                warning -> {}),
+                        OptionalInt.empty(),
+                        TIMEOUT),
+                FeedRequest.newBuilder().setAfter(START),
+                sink,
+                ended -> {});
         reader.request();
         reader.open();
         while (outcomes.isEmpty()) {
@@ -173,8 +165,7 @@ class FeedReaderTest {
         public void close() {}
     }
 
-    private record ScriptedReplica(ScriptedHost host, String endpoint)
-            implements Connection, Connection.FeedStream {
+    private record ScriptedReplica(ScriptedHost host, String endpoint) implements Connection, Connection.FeedStream {
 
         @Override
         public boolean hasCarriedBytesWithin(long nanos) {
@@ -191,20 +182,17 @@ class FeedReaderTest {
         private void answer(Answer answer, FeedListener listener) {
             switch (answer) {
                 case SERVES ->
-                        listener.onReply(
-                                FeedReply.newBuilder()
-                                        .addEntries(FeedEntry.newBuilder().setPlace(endpoint))
-                                        .build());
-                case GONE ->
-                        listener.onFailure(CallerFailure.placeGone("gone", FeedPlace.parse(START)));
+                    listener.onReply(FeedReply.newBuilder()
+                            .addEntries(FeedEntry.newBuilder().setPlace(endpoint))
+                            .build());
+                case GONE -> listener.onFailure(CallerFailure.placeGone("gone", FeedPlace.parse(START)));
                 case BREAKS -> listener.onFailure(NoAnswer.broken(endpoint, "refused", false));
                 case SILENT -> {}
             }
         }
 
         @Override
-        public <Q extends Message, A extends Message> CompletableFuture<A> call(
-                PortMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletableFuture<A> call(PortMethod<Q, A> method, Q request) {
             throw new AssertionError("a feed makes no calls");
         }
 

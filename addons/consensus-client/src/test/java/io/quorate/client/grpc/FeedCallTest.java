@@ -15,15 +15,13 @@ import org.junit.jupiter.api.Test;
 
 class FeedCallTest {
 
-    private static final FeedReply LARGE =
-            FeedReply.newBuilder()
-                    .addEntries(FeedEntry.newBuilder().setTimer("t".repeat(100_000)))
-                    .build();
+    private static final FeedReply LARGE = FeedReply.newBuilder()
+            .addEntries(FeedEntry.newBuilder().setTimer("t".repeat(100_000)))
+            .build();
 
     private final List<String> steps = new ArrayList<>();
 
-    private final class Recorder extends ClientCall<FeedRequest, FeedReply>
-            implements Connection.FeedListener {
+    private final class Recorder extends ClientCall<FeedRequest, FeedReply> implements Connection.FeedListener {
         @Override
         public void start(Listener<FeedReply> listener, Metadata headers) {}
 
@@ -57,14 +55,10 @@ class FeedCallTest {
     }
 
     private final FeedCall feed =
-            new FeedCall(
-                    "replica",
-                    FeedRequest.getDefaultInstance(),
-                    new Recorder(),
-                    (method, replies) -> {
-                        steps.add(method.getBareMethodName());
-                        return new Recorder();
-                    });
+            new FeedCall("replica", FeedRequest.getDefaultInstance(), new Recorder(), (method, replies) -> {
+                steps.add(method.getBareMethodName());
+                return new Recorder();
+            });
 
     @Test
     void creditRisesAsRepliesAreRead() {
@@ -95,8 +89,6 @@ class FeedCallTest {
         feed.onMessage(LARGE);
         feed.onClose(Status.UNIMPLEMENTED, new Metadata());
 
-        assertThat(steps)
-                .containsExactly(
-                        "Feed", "no credit", "half-close", "request 1", "reply", "failure");
+        assertThat(steps).containsExactly("Feed", "no credit", "half-close", "request 1", "reply", "failure");
     }
 }

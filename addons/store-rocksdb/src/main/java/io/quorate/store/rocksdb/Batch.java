@@ -44,9 +44,7 @@ final class Batch {
     /** The size of the keys and values that the last command has left. */
     private long commandBytes;
 
-    /**
-     * About what the commands before the last one have left, also if they have replaced each other.
-     */
+    /** About what the commands before the last one have left, also if they have replaced each other. */
     private long keptBytes;
 
     /** Memory that {@link #take} frees for the commit. */
@@ -82,12 +80,11 @@ final class Batch {
      */
     void keepCommand() {
         if (commandBytes > COMMAND_BYTES_MAX) {
-            throw new IllegalStateException(
-                    "a command may write keys and values of "
-                            + COMMAND_BYTES_MAX
-                            + " bytes, not "
-                            + commandBytes
-                            + "; split it into several");
+            throw new IllegalStateException("a command may write keys and values of "
+                    + COMMAND_BYTES_MAX
+                    + " bytes, not "
+                    + commandBytes
+                    + "; split it into several");
         }
         long needed = commandBytes + (long) replaced.size() * ROW_OVERHEAD_BYTES;
         keptBytes += needed;
@@ -100,16 +97,12 @@ final class Batch {
         forgetCommand();
     }
 
-    /**
-     * What the commit no longer needs for the earlier changes that the last command has replaced.
-     */
+    /** What the commit no longer needs for the earlier changes that the last command has replaced. */
     private long overwrittenBytes() {
         return replaced.entrySet().stream()
-                .mapToLong(row ->
-                        row.getValue()
-                                .map(value ->
-                                        row.getKey().size() + sizeOf(value) + ROW_OVERHEAD_BYTES)
-                                .orElse(0L))
+                .mapToLong(row -> row.getValue()
+                        .map(value -> row.getKey().size() + sizeOf(value) + ROW_OVERHEAD_BYTES)
+                        .orElse(0L))
                 .sum();
     }
 
@@ -123,9 +116,8 @@ final class Batch {
     }
 
     void undoCommand() {
-        replaced.forEach((key, before) ->
-                before.ifPresentOrElse(
-                        value -> changes.put(key, value), () -> changes.remove(key)));
+        replaced.forEach(
+                (key, before) -> before.ifPresentOrElse(value -> changes.put(key, value), () -> changes.remove(key)));
         forgetCommand();
     }
 
@@ -133,13 +125,11 @@ final class Batch {
     List<PositionedOperation> take(long position) {
         reserved.clear();
         List<PositionedOperation> operations = new ArrayList<>(changes.size());
-        changes.forEach((key, value) ->
-                operations.add(
-                        new PositionedOperation(
-                                position,
-                                value.isPresent()
-                                        ? new KvOperation.Put(Layout.FAMILY, key, value.get())
-                                        : new KvOperation.Delete(Layout.FAMILY, key))));
+        changes.forEach((key, value) -> operations.add(new PositionedOperation(
+                position,
+                value.isPresent()
+                        ? new KvOperation.Put(Layout.FAMILY, key, value.get())
+                        : new KvOperation.Delete(Layout.FAMILY, key))));
         clear();
         return operations;
     }

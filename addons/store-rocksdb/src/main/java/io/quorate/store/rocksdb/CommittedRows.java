@@ -62,14 +62,7 @@ interface CommittedRows {
             return new Page(
                     range,
                     limit,
-                    store.range(
-                            new RangeQuery(
-                                    Layout.FAMILY,
-                                    range.begin(),
-                                    range.end(),
-                                    limit,
-                                    isReverse,
-                                    false)));
+                    store.range(new RangeQuery(Layout.FAMILY, range.begin(), range.end(), limit, isReverse, false)));
         }
     }
 
@@ -85,10 +78,7 @@ interface CommittedRows {
         public Iterator<KvEntry> scan(KeyRange range, boolean isReverse) {
             KvCursor cursor = view.cursor(range);
             boolean isAny =
-                    !range.isEmpty()
-                            && (isReverse
-                                    ? cursor.seekBelow(range.end())
-                                    : cursor.seek(range.begin()));
+                    !range.isEmpty() && (isReverse ? cursor.seekBelow(range.end()) : cursor.seek(range.begin()));
             return new Iterator<>() {
                 @Override
                 public boolean hasNext() {

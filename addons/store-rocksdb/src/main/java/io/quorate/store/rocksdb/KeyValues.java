@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One column family of a {@link RocksStore}, as a command or a query sees it. Keys are ordered as
- * unsigned bytes. A command sees its own changes, also in a stream that it has begun before. This
- * object and its streams end with their command or query.
+ * One column family of a {@link RocksStore}, as a command or a query sees it. Keys are ordered as unsigned bytes. A
+ * command sees its own changes, also in a stream that it has begun before. This object and its streams end with their
+ * command or query.
  */
 public interface KeyValues {
 
@@ -31,8 +31,8 @@ public interface KeyValues {
     void delete(Bytes key);
 
     /**
-     * Removes the keys of a {@link #range}, and returns how many there were. Each counts as a
-     * change of the command, and takes about 200 bytes of the heap until the commit.
+     * Removes the keys of a {@link #range}, and returns how many there were. Each counts as a change of the command,
+     * and takes about 200 bytes of the heap until the commit.
      *
      * @throws IllegalStateException in a query, if there are any
      */
@@ -45,8 +45,8 @@ public interface KeyValues {
     }
 
     /**
-     * The entries of a range, the smallest key first. They are read as the stream needs them, and
-     * it need not be closed.
+     * The entries of a range, the smallest key first. They are read as the stream needs them, and it need not be
+     * closed.
      *
      * @param begin the smallest key in the range
      * @param end the smallest key after the range; absent for no end
@@ -62,8 +62,8 @@ public interface KeyValues {
     }
 
     /**
-     * Another column family in the same transaction. It need not be created. The one that commands
-     * and queries get is named {@code default}.
+     * Another column family in the same transaction. It need not be created. The one that commands and queries get is
+     * named {@code default}.
      *
      * @param name 1 to 255 bytes in UTF-8
      */

@@ -7,8 +7,8 @@ import io.quorate.kv.RangeQuery;
 import java.util.Optional;
 
 /**
- * The keys in the underlying store, which has one column family. A session row's key follows a zero
- * byte. An application's key follows the length and the name of its column family.
+ * The keys in the underlying store, which has one column family. A session row's key follows a zero byte. An
+ * application's key follows the length and the name of its column family.
  */
 final class Layout {
 
@@ -24,18 +24,13 @@ final class Layout {
     static Bytes prefixOf(Bytes name) {
         if (name.isEmpty() || name.size() > NAME_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "the name of a column family has 1 to "
-                            + NAME_BYTES_MAX
-                            + " bytes, not "
-                            + name.size());
+                    "the name of a column family has 1 to " + NAME_BYTES_MAX + " bytes, not " + name.size());
         }
         return Bytes.wrap(new byte[] {(byte) name.size()}).concat(name);
     }
 
     static KeyRange range(Bytes prefix, Bytes begin, Optional<Bytes> end) {
         return new KeyRange(
-                FAMILY,
-                prefix.concat(begin),
-                end.map(prefix::concat).or(() -> RangeQuery.afterPrefix(prefix)));
+                FAMILY, prefix.concat(begin), end.map(prefix::concat).or(() -> RangeQuery.afterPrefix(prefix)));
     }
 }

@@ -42,8 +42,7 @@ record PlainDatabase(Path folder) implements KvContents {
             // The stored options name the merge operators, and the order of keys.
             OptionsUtil.loadLatestOptions(config, folder.toString(), options, families);
             StoredOptions.of(folder).correct(options, families);
-            try (RocksDB database =
-                    RocksDB.openReadOnly(options, folder.toString(), families, handles)) {
+            try (RocksDB database = RocksDB.openReadOnly(options, folder.toString(), families, handles)) {
                 try {
                     copy(database, handles, visitor);
                 } finally {
@@ -51,8 +50,7 @@ record PlainDatabase(Path folder) implements KvContents {
                 }
             }
         } catch (RocksDBException e) {
-            throw new IOException(
-                    "the RocksDB in " + folder + " cannot be read: " + e.getMessage(), e);
+            throw new IOException("the RocksDB in " + folder + " cannot be read: " + e.getMessage(), e);
         } finally {
             families.forEach(family -> family.getOptions().close());
         }

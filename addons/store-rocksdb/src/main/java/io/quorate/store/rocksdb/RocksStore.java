@@ -43,9 +43,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys and values in RocksDB, as the store of a {@link io.quorate.api.TransactionalStateMachine}.
- * It writes no log of its own, since the replica's log supplies what a crash has lost. While its
- * disk is full, commands wait.
+ * Keys and values in RocksDB, as the store of a {@link io.quorate.api.TransactionalStateMachine}. It writes no log of
+ * its own, since the replica's log supplies what a crash has lost. While its disk is full, commands wait.
  */
 public final class RocksStore implements TransactionalStore<KeyValues> {
 
@@ -69,17 +68,14 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     /**
      * Opens the store in a folder, and creates it if there is none.
      *
-     * @throws IOException if it is in use or damaged, or the folder has a plain RocksDB, which
-     *     {@link #importDatabase} takes
+     * @throws IOException if it is in use or damaged, or the folder has a plain RocksDB, which {@link #importDatabase}
+     *     takes
      */
     public static RocksStore open(Path folder) throws IOException {
         return open(folder, Map.of());
     }
 
-    /**
-     * As {@link #open(Path)}, with the server's settings for RocksDB, such as {@code
-     * block_cache_bytes}.
-     */
+    /** As {@link #open(Path)}, with the server's settings for RocksDB, such as {@code block_cache_bytes}. */
     public static RocksStore open(Path folder, Map<String, String> settings) throws IOException {
         if (PlainDatabase.existsIn(folder)) {
             throw new IOException(
@@ -90,19 +86,17 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
         Settings parsed = Settings.of(provider, settings);
         SettingProblem.refuse(provider.problems(parsed));
         return new RocksStore(
-                call(() ->
-                        provider.open(new KvStoreContext(folder, KvLimits.DEFAULT, false, parsed))),
-                folder);
+                call(() -> provider.open(new KvStoreContext(folder, KvLimits.DEFAULT, false, parsed))), folder);
     }
 
     /**
-     * Creates a store with the keys and values of all column families of a plain RocksDB, which is
-     * not changed. Stop its writers first. After a failure or a crash, the store is still empty.
+     * Creates a store with the keys and values of all column families of a plain RocksDB, which is not changed. Stop
+     * its writers first. After a failure or a crash, the store is still empty.
      *
      * @param folder takes the store, and for a while an uncompressed copy of the data
-     * @throws IOException if the store has data already, or the copy might not be exact: the
-     *     database needs a comparator or a merge operator of the application, was written through
-     *     {@code TtlDB}, or has its log in another folder
+     * @throws IOException if the store has data already, or the copy might not be exact: the database needs a
+     *     comparator or a merge operator of the application, was written through {@code TtlDB}, or has its log in
+     *     another folder
      */
     public static void importDatabase(Path plain, Path folder) throws IOException {
         if (!PlainDatabase.existsIn(plain)) {
@@ -110,7 +104,8 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
         }
         try (RocksStore target = open(folder)) {
             if (target.position() > 0
-                    || call(() -> target.store.read(view -> view.first(Layout.DATA))).isPresent()) {
+                    || call(() -> target.store.read(view -> view.first(Layout.DATA)))
+                            .isPresent()) {
                 throw new IOException(folder + " has data already; import into an empty folder");
             }
             Path copy = folder.resolve("import.tmp");
@@ -150,15 +145,14 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     @Override
     public Map<Bytes, Bytes> sessionRows() throws IOException {
         KeyRange range = Layout.range(Layout.SESSIONS, Bytes.EMPTY, Optional.empty());
-        return call(() ->
-                store.read(view -> {
-                    Map<Bytes, Bytes> rows = new HashMap<>();
-                    new CommittedRows.OfView(view)
-                            .scan(range, false)
-                            .forEachRemaining(row ->
-                                    rows.put(row.key().slice(1, row.key().size()), row.value()));
-                    return rows;
-                }));
+        return call(() -> store.read(view -> {
+            Map<Bytes, Bytes> rows = new HashMap<>();
+            new CommittedRows.OfView(view)
+                    .scan(range, false)
+                    .forEachRemaining(
+                            row -> rows.put(row.key().slice(1, row.key().size()), row.value()));
+            return rows;
+        }));
     }
 
     @Override
@@ -225,8 +219,7 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
         call(() -> {
             List<KvOutcome> outcomes = store.apply(batch.take(position));
             if (!outcomes.stream().allMatch(KvOutcome.Done.class::isInstance)) {
-                throw new IllegalStateException(
-                        "the store has rejected a row at position " + position);
+                throw new IllegalStateException("the store has rejected a row at position " + position);
             }
             store.skipTo(position);
             return outcomes;
@@ -239,19 +232,16 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
     }
 
     @Override
-    public <V> Optional<V> queryWithPosition(LongFunction<Query<KeyValues, V>> query)
-            throws Exception {
+    public <V> Optional<V> queryWithPosition(LongFunction<Query<KeyValues, V>> query) throws Exception {
         AtomicBoolean isOpening = new AtomicBoolean(true);
         long stamp = commits.readLock();
         try {
-            return Optional.of(
-                    store.read(
-                                    view -> {
-                                        isOpening.set(false);
-                                        commits.unlockRead(stamp);
-                                        return run(query.apply(view.position()), view);
-                                    })
-                            .call());
+            return Optional.of(store.read(view -> {
+                        isOpening.set(false);
+                        commits.unlockRead(stamp);
+                        return run(query.apply(view.position()), view);
+                    })
+                    .call());
         } finally {
             if (isOpening.get()) {
                 commits.unlockRead(stamp);
@@ -268,16 +258,16 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
             outcome = () -> value;
         } catch (Exception e) {
             // The store must not take it for a failure of its own.
-            outcome =
-                    () -> {
-                        throw e;
-                    };
+            outcome = () -> {
+                throw e;
+            };
         }
         Optional<Throwable> damage = transaction.failureOfStore().filter(RocksStore::isDamage);
         if (damage.isPresent()) {
             return () -> {
                 throw new Damaged(
-                        "the store in " + folder + " is damaged: " + damage.get().getMessage(),
+                        "the store in " + folder + " is damaged: "
+                                + damage.get().getMessage(),
                         damage.get());
             };
         }
@@ -286,8 +276,7 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
 
     private static boolean isDamage(Throwable failure) {
         return Shortage.of(failure).isEmpty()
-                && !(failure instanceof ConsensusException known
-                        && known.error() instanceof ConsensusError.Closed);
+                && !(failure instanceof ConsensusException known && known.error() instanceof ConsensusError.Closed);
     }
 
     @Override
@@ -315,13 +304,12 @@ public final class RocksStore implements TransactionalStore<KeyValues> {
         @Override
         public void writeTo(OutputStream target) throws IOException {
             DataOutputStream out = new DataOutputStream(target);
-            call(() ->
-                            state.read(view -> {
-                                new CommittedRows.OfView(view)
-                                        .scan(Layout.DATA, false)
-                                        .forEachRemaining(row -> write(row, out));
-                                return out;
-                            }))
+            call(() -> state.read(view -> {
+                        new CommittedRows.OfView(view)
+                                .scan(Layout.DATA, false)
+                                .forEachRemaining(row -> write(row, out));
+                        return out;
+                    }))
                     .flush();
         }
 

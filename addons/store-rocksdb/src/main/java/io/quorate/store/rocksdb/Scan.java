@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a range of committed rows, with the uncommitted changes above them. It looks the changes up
- * anew at each step, so the result does not depend on which rows are committed already.
+ * Reads a range of committed rows, with the uncommitted changes above them. It looks the changes up anew at each step,
+ * so the result does not depend on which rows are committed already.
  */
 final class Scan {
 
@@ -22,11 +22,7 @@ final class Scan {
     /** The first committed row in {@link #rest}, once it has been read. */
     private @Nullable KvEntry ahead;
 
-    Scan(
-            CommittedRows rows,
-            NavigableMap<Bytes, Optional<Bytes>> changes,
-            KeyRange range,
-            boolean isReverse) {
+    Scan(CommittedRows rows, NavigableMap<Bytes, Optional<Bytes>> changes, KeyRange range, boolean isReverse) {
         this.committed = rows.scan(range, isReverse);
         this.changes = changes;
         this.isReverse = isReverse;
@@ -75,10 +71,7 @@ final class Scan {
 
     private @Nullable Bytes nextChangedKey() {
         // Every range has an end, since no name in UTF-8 consists of bytes 0xFF.
-        Bytes key =
-                isReverse
-                        ? changes.lowerKey(rest.end().orElseThrow())
-                        : changes.ceilingKey(rest.begin());
+        Bytes key = isReverse ? changes.lowerKey(rest.end().orElseThrow()) : changes.ceilingKey(rest.begin());
         return key != null && contains(rest, key) ? key : null;
     }
 }

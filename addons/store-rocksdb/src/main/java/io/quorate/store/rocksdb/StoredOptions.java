@@ -17,16 +17,15 @@ import org.rocksdb.StringAppendOperator;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * What the file OPTIONS of a plain RocksDB says about the meaning of its data. RocksDB's own loader
- * skips what it does not know, and trims values. It then reads other data, and reports no error.
+ * What the file OPTIONS of a plain RocksDB says about the meaning of its data. RocksDB's own loader skips what it does
+ * not know, and trims values. It then reads other data, and reports no error.
  */
 record StoredOptions(Path folder, List<String> lines) {
 
     private static final Set<String> OPERATORS_WITHOUT_OPTIONS =
             Set.of("nullptr", "UInt64AddOperator", "MaxOperator", "PutOperator", "BytesXOR");
 
-    private static final Pattern APPEND =
-            Pattern.compile("\\{id=StringAppend(?:TEST)?Operator;delimiter=(.+);}");
+    private static final Pattern APPEND = Pattern.compile("\\{id=StringAppend(?:TEST)?Operator;delimiter=(.+);}");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
@@ -64,14 +63,12 @@ record StoredOptions(Path folder, List<String> lines) {
                             + " as its wal_dir, which may belong to another copy by now; flush it, and open it once without a wal_dir");
         }
         // By default, the replay of the log ends in silence at the first write that fails.
-        options.setParanoidChecks(true)
-                .setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
+        options.setParanoidChecks(true).setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
         List<String> operators = valuesOf("merge_operator");
         for (int i = 0; i < operators.size(); i++) {
             Matcher append = APPEND.matcher(operators.get(i));
             if (append.matches()) {
-                try (StringAppendOperator exact =
-                        new StringAppendOperator(unescape(append.group(1)))) {
+                try (StringAppendOperator exact = new StringAppendOperator(unescape(append.group(1)))) {
                     families.get(i).getOptions().setMergeOperator(exact);
                 }
             } else if (!OPERATORS_WITHOUT_OPTIONS.contains(operators.get(i))) {
@@ -84,13 +81,11 @@ record StoredOptions(Path folder, List<String> lines) {
     }
 
     private static String unescape(String value) {
-        return ESCAPE.matcher(value)
-                .replaceAll(found ->
-                        switch (found.group(1)) {
-                            case "n" -> "\n";
-                            case "r" -> "\r";
-                            default -> Matcher.quoteReplacement(found.group(1));
-                        });
+        return ESCAPE.matcher(value).replaceAll(found -> switch (found.group(1)) {
+            case "n" -> "\n";
+            case "r" -> "\r";
+            default -> Matcher.quoteReplacement(found.group(1));
+        });
     }
 
     private IOException refusal(String reason) {

@@ -20,8 +20,8 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The view of one command or query. It notices a failure of the store where it happens, whatever
- * the application then does with the exception. Thread-safe, so that no read outlasts its view.
+ * The view of one command or query. It notices a failure of the store where it happens, whatever the application then
+ * does with the exception. Thread-safe, so that no read outlasts its view.
  */
 final class Transaction implements AutoCloseable {
 
@@ -70,8 +70,7 @@ final class Transaction implements AutoCloseable {
 
     private void requireOpen() {
         if (isOver) {
-            throw new IllegalStateException(
-                    "keys, values and their streams end with their command or query");
+            throw new IllegalStateException("keys, values and their streams end with their command or query");
         }
     }
 
@@ -93,8 +92,7 @@ final class Transaction implements AutoCloseable {
     /** What the store has thrown at a read. */
     synchronized Optional<Throwable> failureOfStore() {
         return Optional.ofNullable(failure)
-                .filter(each ->
-                        each instanceof UncheckedIOException || each instanceof ConsensusException);
+                .filter(each -> each instanceof UncheckedIOException || each instanceof ConsensusException);
     }
 
     @Override
@@ -113,8 +111,7 @@ final class Transaction implements AutoCloseable {
         @Override
         public Optional<Bytes> get(Bytes key) {
             Bytes stored = prefix.concat(key);
-            return read(() ->
-                    Objects.requireNonNullElseGet(changes.get(stored), () -> rows.get(stored)));
+            return read(() -> Objects.requireNonNullElseGet(changes.get(stored), () -> rows.get(stored)));
         }
 
         @Override
@@ -141,8 +138,7 @@ final class Transaction implements AutoCloseable {
         private Stream<KvEntry> stream(KeyRange range, boolean isReverse) {
             Scan scan = read(() -> new Scan(rows, changes, range, isReverse));
             return StreamSupport.stream(
-                    new Spliterators.AbstractSpliterator<KvEntry>(
-                            Long.MAX_VALUE, Spliterator.ORDERED) {
+                    new Spliterators.AbstractSpliterator<KvEntry>(Long.MAX_VALUE, Spliterator.ORDERED) {
                         @Override
                         public boolean tryAdvance(Consumer<? super KvEntry> action) {
                             Optional<KvEntry> entry = read(scan::next);
@@ -154,8 +150,7 @@ final class Transaction implements AutoCloseable {
         }
 
         private KvEntry withoutPrefix(KvEntry stored) {
-            return new KvEntry(
-                    stored.key().slice(prefix.size(), stored.key().size()), stored.value());
+            return new KvEntry(stored.key().slice(prefix.size(), stored.key().size()), stored.value());
         }
 
         @Override

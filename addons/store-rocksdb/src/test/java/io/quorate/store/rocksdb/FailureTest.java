@@ -40,43 +40,31 @@ class FailureTest {
     /** Runs before each read of a key and each write of the underlying store. */
     private Runnable fault = () -> {};
 
-    /**
-     * @param before gets the name and the arguments of each call of the underlying store
-     */
+    /** @param before gets the name and the arguments of each call of the underlying store */
     static RocksStore open(Path folder, BiConsumer<String, Object[]> before) {
         RocksKvStoreProvider provider = new RocksKvStoreProvider();
-        KvStore real =
-                provider.open(
-                        new KvStoreContext(
-                                folder, KvLimits.DEFAULT, false, Settings.defaults(provider)));
-        InvocationHandler handler =
-                (proxy, method, arguments) -> {
-                    before.accept(method.getName(), arguments);
-                    try {
-                        return method.invoke(real, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getTargetException();
-                    }
-                };
+        KvStore real = provider.open(new KvStoreContext(folder, KvLimits.DEFAULT, false, Settings.defaults(provider)));
+        InvocationHandler handler = (proxy, method, arguments) -> {
+            before.accept(method.getName(), arguments);
+            try {
+                return method.invoke(real, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        };
         return new RocksStore(
                 (KvStore)
-                        Proxy.newProxyInstance(
-                                KvStore.class.getClassLoader(),
-                                new Class<?>[] {KvStore.class},
-                                handler),
+                        Proxy.newProxyInstance(KvStore.class.getClassLoader(), new Class<?>[] {KvStore.class}, handler),
                 folder);
     }
 
     @BeforeEach
     void create(@TempDir Path folder) {
-        store =
-                open(
-                        folder,
-                        (method, arguments) -> {
-                            if (method.equals("get") || method.equals("apply")) {
-                                fault.run();
-                            }
-                        });
+        store = open(folder, (method, arguments) -> {
+            if (method.equals("get") || method.equals("apply")) {
+                fault.run();
+            }
+        });
     }
 
     @AfterEach
@@ -85,16 +73,14 @@ class FailureTest {
     }
 
     private void failWith(String message, boolean isInCommit) throws IOException {
-        fault =
-                () -> {
-                    throw new UncheckedIOException(new IOException(message));
-                };
+        fault = () -> {
+            throw new UncheckedIOException(new IOException(message));
+        };
         KeyValues data = store.beginCommand(TIME);
         data.put(KEY, KEY);
         if (isInCommit) {
             store.endCommand();
-            assertThatThrownBy(() -> store.commit(1, Map.of()))
-                    .isExactlyInstanceOf(IOException.class);
+            assertThatThrownBy(() -> store.commit(1, Map.of())).isExactlyInstanceOf(IOException.class);
         } else {
             assertThatThrownBy(() -> data.get(Bytes.EMPTY)).hasMessageContaining(message);
             assertThatThrownBy(store::endCommand).isExactlyInstanceOf(IOException.class);
@@ -128,15 +114,16 @@ class FailureTest {
     @Test
     void anErrorWithinTheStoreIsUncertain() throws IOException {
         Error error = new OutOfMemoryError();
-        fault =
-                () -> {
-                    throw error;
-                };
+        fault = () -> {
+            throw error;
+        };
         KeyValues data = store.beginCommand(TIME);
         data.put(KEY, KEY);
         assertThatThrownBy(() -> data.get(Bytes.EMPTY)).isSameAs(error);
 
-        assertThatThrownBy(store::endCommand).isInstanceOf(UncertainFailure.class).hasCause(error);
+        assertThatThrownBy(store::endCommand)
+                .isInstanceOf(UncertainFailure.class)
+                .hasCause(error);
         assertThatThrownBy(store::undoCommand).isInstanceOf(UncertainFailure.class);
         assertGoesOn();
     }
@@ -168,8 +155,7 @@ class FailureTest {
         Batch batch = new Batch(1 << 20);
 
         assertThatThrownBy(() ->
-                        IntStream.range(0, 10_000)
-                                .forEach(i -> batch.set(Bytes.utf8("key" + i), Optional.of(KEY))))
+                        IntStream.range(0, 10_000).forEach(i -> batch.set(Bytes.utf8("key" + i), Optional.of(KEY))))
                 .isInstanceOf(OutOfMemoryError.class);
         assertThat(batch.changes()).hasSizeBetween(1_000, 3_000);
     }

@@ -14,14 +14,11 @@ class RocksStoreConformanceTest extends TransactionalStoreTck<KeyValues> {
 
     @Override
     protected TransactionalStore<KeyValues> open(Path folder) {
-        return FailureTest.open(
-                folder,
-                (method, arguments) -> {
-                    if (method.equals("get")
-                            && ((Bytes) arguments[1]).toUtf8().endsWith(DAMAGED.toUtf8())) {
-                        throw new UncheckedIOException(new IOException("a block is damaged"));
-                    }
-                });
+        return FailureTest.open(folder, (method, arguments) -> {
+            if (method.equals("get") && ((Bytes) arguments[1]).toUtf8().endsWith(DAMAGED.toUtf8())) {
+                throw new UncheckedIOException(new IOException("a block is damaged"));
+            }
+        });
     }
 
     @Override

@@ -42,7 +42,8 @@ class RocksStoreTest {
 
     private static final InstantSource TIME = InstantSource.fixed(Instant.EPOCH);
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static Bytes key(Random random) {
         byte[] key = new byte[random.nextInt(4)];
@@ -52,18 +53,16 @@ class RocksStoreTest {
         return Bytes.wrap(key);
     }
 
-    private static void assertRanges(
-            KeyValues data, NavigableMap<Bytes, Bytes> model, Random random) {
+    private static void assertRanges(KeyValues data, NavigableMap<Bytes, Bytes> model, Random random) {
         List<Bytes> ends = Stream.of(key(random), key(random)).sorted().toList();
         assertThat(data.range(ends.get(0), Optional.of(ends.get(1))).toList())
                 .isEqualTo(entries(model.subMap(ends.get(0), ends.get(1))));
         assertThat(data.reverseRange(ends.get(0), Optional.empty()).toList())
                 .isEqualTo(entries(model.tailMap(ends.get(0), true).descendingMap()));
         assertThat(data.withPrefix(ends.get(1)).toList())
-                .isEqualTo(
-                        entries(model).stream()
-                                .filter(entry -> entry.key().startsWith(ends.get(1)))
-                                .toList());
+                .isEqualTo(entries(model).stream()
+                        .filter(entry -> entry.key().startsWith(ends.get(1)))
+                        .toList());
         assertThat(data.get(ends.get(0))).isEqualTo(Optional.ofNullable(model.get(ends.get(0))));
     }
 
@@ -135,8 +134,8 @@ class RocksStoreTest {
         assertRanges(data, model, random);
     }
 
-    private static void assertQuerySees(
-            RocksStore store, NavigableMap<Bytes, Bytes> model, Random random) throws Exception {
+    private static void assertQuerySees(RocksStore store, NavigableMap<Bytes, Bytes> model, Random random)
+            throws Exception {
         store.query(view -> {
             assertRanges(view, model, random);
             return true;
@@ -160,8 +159,7 @@ class RocksStoreTest {
         try (RocksStore store = RocksStore.open(folder)) {
             int commands = 0;
             for (; !store.isBatchFull() && commands < 1_000; commands++) {
-                store.beginCommand(TIME)
-                        .put(Bytes.utf8("" + commands), Bytes.wrap(new byte[100_000]));
+                store.beginCommand(TIME).put(Bytes.utf8("" + commands), Bytes.wrap(new byte[100_000]));
                 store.endCommand();
             }
             assertThat(commands).isBetween(2, 100);
@@ -173,8 +171,7 @@ class RocksStoreTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aStreamSeesChangesAheadOfItWhetherOrNotTheRowsAreCommitted(boolean isCommitted)
-            throws IOException {
+    void aStreamSeesChangesAheadOfItWhetherOrNotTheRowsAreCommitted(boolean isCommitted) throws IOException {
         try (RocksStore store = RocksStore.open(folder)) {
             KeyValues first = store.beginCommand(TIME);
             Stream.of("a", "c", "d").map(Bytes::utf8).forEach(key -> first.put(key, key));
@@ -185,12 +182,11 @@ class RocksStoreTest {
             KeyValues data = store.beginCommand(TIME);
             StringBuilder seen = new StringBuilder();
 
-            data.withPrefix(Bytes.EMPTY)
-                    .forEach(entry -> {
-                        seen.append(entry.value().toUtf8());
-                        data.put(Bytes.utf8("b"), Bytes.utf8("B"));
-                        data.delete(Bytes.utf8("c"));
-                    });
+            data.withPrefix(Bytes.EMPTY).forEach(entry -> {
+                seen.append(entry.value().toUtf8());
+                data.put(Bytes.utf8("b"), Bytes.utf8("B"));
+                data.delete(Bytes.utf8("c"));
+            });
 
             assertThat(seen).hasToString("aBd");
         }
@@ -201,8 +197,7 @@ class RocksStoreTest {
         try (RocksStore store = RocksStore.open(folder)) {
             Stream<KvEntry> escaped = store.query(data -> data.withPrefix(Bytes.EMPTY));
 
-            assertThatThrownBy(escaped::toList)
-                    .hasMessageContaining("end with their command or query");
+            assertThatThrownBy(escaped::toList).hasMessageContaining("end with their command or query");
         }
     }
 
@@ -211,10 +206,8 @@ class RocksStoreTest {
         try (ofCounts;
                 Options options = new Options().setCreateIfMissing(true);
                 RocksDB database = RocksDB.open(options, plain.toString());
-                ColumnFamilyHandle counts =
-                        database.createColumnFamily(
-                                new ColumnFamilyDescriptor(
-                                        "n".getBytes(StandardCharsets.UTF_8), ofCounts))) {
+                ColumnFamilyHandle counts = database.createColumnFamily(
+                        new ColumnFamilyDescriptor("n".getBytes(StandardCharsets.UTF_8), ofCounts))) {
             database.put(new byte[0], new byte[] {1});
             database.put(counts, new byte[] {1}, new byte[] {'a'});
             database.put(counts, new byte[] {2}, new byte[] {'b'});
@@ -236,16 +229,14 @@ class RocksStoreTest {
 
         RocksStore.importDatabase(plain, target);
 
-        assertThatThrownBy(() -> RocksStore.importDatabase(plain, target))
-                .hasMessageContaining("has data already");
+        assertThatThrownBy(() -> RocksStore.importDatabase(plain, target)).hasMessageContaining("has data already");
         try (RocksStore store = RocksStore.open(target)) {
             assertThat(store.position()).isZero();
             KeyValues data = store.beginCommand(TIME);
             assertThat(data.get(Bytes.EMPTY)).contains(Bytes.wrap(new byte[] {1}));
-            assertThat(
-                            data.columnFamily("n")
-                                    .withPrefix(Bytes.EMPTY)
-                                    .map(entry -> entry.value().toUtf8()))
+            assertThat(data.columnFamily("n")
+                            .withPrefix(Bytes.EMPTY)
+                            .map(entry -> entry.value().toUtf8()))
                     .containsExactly("a", "b,c");
         }
     }
@@ -255,8 +246,7 @@ class RocksStoreTest {
     void anImportAppendsAsTheApplicationDid(String delimiter) throws Exception {
         try (StringAppendOperator operator = appendingWith(delimiter)) {
             RocksStore.importDatabase(
-                    plainDatabase(new ColumnFamilyOptions().setMergeOperator(operator)),
-                    folder.resolve("store"));
+                    plainDatabase(new ColumnFamilyOptions().setMergeOperator(operator)), folder.resolve("store"));
         }
         try (RocksStore store = RocksStore.open(folder.resolve("store"))) {
             assertThat(store.beginCommand(TIME).columnFamily("n").get(Bytes.wrap(new byte[] {2})))
@@ -284,8 +274,7 @@ class RocksStoreTest {
         }
         Path target = folder.resolve("store");
 
-        assertThatThrownBy(() -> RocksStore.importDatabase(merged, target))
-                .hasMessageContaining("merge operator");
+        assertThatThrownBy(() -> RocksStore.importDatabase(merged, target)).hasMessageContaining("merge operator");
         assertThatThrownBy(() -> RocksStore.importDatabase(folder.resolve("ttl"), target))
                 .hasMessageContaining("TtlDB");
         assertThatThrownBy(() -> RocksStore.importDatabase(folder.resolve("apart"), target))
@@ -294,9 +283,7 @@ class RocksStoreTest {
 
     @Test
     void aDatabaseWithAnotherOrderIsNotImported() throws Exception {
-        Path plain =
-                plainDatabase(
-                        appending().setComparator(BuiltinComparator.REVERSE_BYTEWISE_COMPARATOR));
+        Path plain = plainDatabase(appending().setComparator(BuiltinComparator.REVERSE_BYTEWISE_COMPARATOR));
 
         assertThatThrownBy(() -> RocksStore.importDatabase(plain, folder.resolve("store")))
                 .hasMessageContaining("comparator");

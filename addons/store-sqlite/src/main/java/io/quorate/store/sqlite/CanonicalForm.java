@@ -19,16 +19,15 @@ import java.util.zip.CheckedOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the application's schema and rows, whatever pages they lie in. Row IDs count, since
- * commands can see them, and so do the planner's statistics, which decide the order of rows.
+ * Writes the application's schema and rows, whatever pages they lie in. Row IDs count, since commands can see them, and
+ * so do the planner's statistics, which decide the order of rows.
  */
 final class CanonicalForm {
 
     private static final String IS_OWN = "name LIKE 'quorate\\_%' ESCAPE '\\'";
 
     /** The indexes of full-text search, whose segments depend on where transactions end. */
-    private static final Pattern SEARCH_INDEX =
-            Pattern.compile(".*_(data|idx|segments|segdir|stat)");
+    private static final Pattern SEARCH_INDEX = Pattern.compile(".*_(data|idx|segments|segdir|stat)");
 
     private static final String STORED_COLUMNS =
             "SELECT name FROM pragma_table_xinfo(?) WHERE hidden <> 2 ORDER BY cid";
@@ -55,19 +54,14 @@ final class CanonicalForm {
     }
 
     /** Returns a checksum for each table. */
-    static Map<String, String> write(Connection connection, OutputStream target)
-            throws IOException, SQLException {
+    static Map<String, String> write(Connection connection, OutputStream target) throws IOException, SQLException {
         Map<String, String> checksums = new HashMap<>();
         CRC32C sum = new CRC32C();
-        DataOutputStream out =
-                new DataOutputStream(
-                        new BufferedOutputStream(new CheckedOutputStream(target, sum)));
+        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(new CheckedOutputStream(target, sum)));
         writeRows(connection, "SELECT * FROM pragma_user_version, pragma_application_id", out);
         writeRows(
                 connection,
-                "SELECT type, name, sql FROM sqlite_master WHERE NOT "
-                        + IS_OWN
-                        + " ORDER BY type, name",
+                "SELECT type, name, sql FROM sqlite_master WHERE NOT " + IS_OWN + " ORDER BY type, name",
                 out);
         checksums.put("sqlite_schema", take(out, sum));
         for (String table : tables(connection)) {
@@ -99,16 +93,13 @@ final class CanonicalForm {
         }
     }
 
-    private static String select(Connection connection, String table, String columns)
-            throws SQLException {
+    private static String select(Connection connection, String table, String columns) throws SQLException {
         String from = " FROM main." + Sql.quoted(table) + " ORDER BY ";
-        if (Sql.texts(connection, "SELECT wr FROM pragma_table_list(?)", table)
-                .equals(List.of("0"))) {
+        if (Sql.texts(connection, "SELECT wr FROM pragma_table_list(?)", table).equals(List.of("0"))) {
             return "SELECT _rowid_, " + columns + from + "1";
         }
         // The key's own collation and direction make the order total, and spare a sort.
-        String key =
-                """
+        String key = """
                 SELECT printf('"%w" COLLATE "%w"%s', c.name, c.coll, iif(c.desc, ' DESC', ''))
                 FROM pragma_index_list(?) AS i, pragma_index_xinfo(i.name) AS c
                 WHERE i.origin = 'pk' AND c.key ORDER BY c.seqno
@@ -130,8 +121,7 @@ final class CanonicalForm {
         out.writeByte(END);
     }
 
-    private static void writeValue(@Nullable Object value, DataOutputStream out)
-            throws IOException {
+    private static void writeValue(@Nullable Object value, DataOutputStream out) throws IOException {
         if (value == null) {
             out.writeByte(NULL);
         } else if (value instanceof Double real) {
@@ -142,9 +132,7 @@ final class CanonicalForm {
             out.writeLong(whole.longValue());
         } else {
             byte[] bytes =
-                    value instanceof byte[] blob
-                            ? blob
-                            : value.toString().getBytes(StandardCharsets.UTF_8);
+                    value instanceof byte[] blob ? blob : value.toString().getBytes(StandardCharsets.UTF_8);
             out.writeByte(value instanceof byte[] ? BLOB : TEXT);
             out.writeInt(bytes.length);
             out.write(bytes);

@@ -21,8 +21,8 @@ import org.sqlite.SQLiteException;
 import org.sqlite.core.DB;
 
 /**
- * A copy of the database in a temporary folder, which travels as a {@link FileSnapshot}. It has the
- * same pages, so that row IDs and the order of rows stay.
+ * A copy of the database in a temporary folder, which travels as a {@link FileSnapshot}. It has the same pages, so that
+ * row IDs and the order of rows stay.
  */
 final class DatabaseCopy implements AutoCloseable {
 
@@ -49,13 +49,7 @@ final class DatabaseCopy implements AutoCloseable {
     /** The newest method of the driver that the store needs. */
     static Method requireDriver() throws NoSuchMethodException {
         return DB.class.getMethod(
-                "backup",
-                String.class,
-                String.class,
-                DB.ProgressObserver.class,
-                int.class,
-                int.class,
-                int.class);
+                "backup", String.class, String.class, DB.ProgressObserver.class, int.class, int.class, int.class);
     }
 
     Path path() {
@@ -63,22 +57,19 @@ final class DatabaseCopy implements AutoCloseable {
     }
 
     /** Writes the state that a connection's read transaction sees. */
-    static void write(DatabaseFile file, SQLiteConnection source, OutputStream out)
-            throws IOException, SQLException {
-        long bytes =
-                Sql.number(source, "PRAGMA page_count") * Sql.number(source, "PRAGMA page_size");
+    static void write(DatabaseFile file, SQLiteConnection source, OutputStream out) throws IOException, SQLException {
+        long bytes = Sql.number(source, "PRAGMA page_count") * Sql.number(source, "PRAGMA page_size");
         requireSpace(file, bytes);
         try (DatabaseCopy copy = new DatabaseCopy(file)) {
             PrivateFiles.createFolder(copy.folder);
-            int code =
-                    source.getDatabase()
-                            .backup(
-                                    "main",
-                                    copy.path().toString(),
-                                    (pagesLeft, pages) -> Progress.tick(),
-                                    BUSY_PAUSE_MILLIS,
-                                    BUSY_PAUSES_MAX,
-                                    PAGES_PER_STEP);
+            int code = source.getDatabase()
+                    .backup(
+                            "main",
+                            copy.path().toString(),
+                            (pagesLeft, pages) -> Progress.tick(),
+                            BUSY_PAUSE_MILLIS,
+                            BUSY_PAUSES_MAX,
+                            PAGES_PER_STEP);
             requireOk(code);
             long position = OwnTables.position(source);
             copy.verify(file, position, true);
@@ -88,9 +79,7 @@ final class DatabaseCopy implements AutoCloseable {
 
     private static void requireSpace(DatabaseFile file, long bytes) throws IOException {
         if (file.freeBytes() < bytes + SPARE_BYTES) {
-            throw file.failure(
-                    "cannot be copied",
-                    new IOException("No space left on device for " + bytes + " bytes"));
+            throw file.failure("cannot be copied", new IOException("No space left on device for " + bytes + " bytes"));
         }
     }
 
@@ -102,13 +91,12 @@ final class DatabaseCopy implements AutoCloseable {
     }
 
     /**
-     * Rewrites a database without its free pages, in one transaction, and so that it can give pages
-     * back from then on. Unlike a plain {@code VACUUM}, this keeps all row IDs.
+     * Rewrites a database without its free pages, in one transaction, and so that it can give pages back from then on.
+     * Unlike a plain {@code VACUUM}, this keeps all row IDs.
      *
      * @param live a connection in no transaction, beside which nothing writes
      */
-    static void compact(DatabaseFile file, SQLiteConnection live, long usedBytes)
-            throws IOException, SQLException {
+    static void compact(DatabaseFile file, SQLiteConnection live, long usedBytes) throws IOException, SQLException {
         requireSpace(file, 2 * usedBytes);
         try (DatabaseCopy copy = new DatabaseCopy(file)) {
             PrivateFiles.createFolder(copy.folder);
@@ -123,15 +111,14 @@ final class DatabaseCopy implements AutoCloseable {
                     throw new IOException("a compact copy would differ in " + changed.keySet());
                 }
             }
-            requireOk(
-                    live.getDatabase()
-                            .restore(
-                                    "main",
-                                    copy.path().toString(),
-                                    (pagesLeft, pages) -> {},
-                                    BUSY_PAUSE_MILLIS,
-                                    BUSY_PAUSES_MAX,
-                                    PAGES_PER_STEP));
+            requireOk(live.getDatabase()
+                    .restore(
+                            "main",
+                            copy.path().toString(),
+                            (pagesLeft, pages) -> {},
+                            BUSY_PAUSE_MILLIS,
+                            BUSY_PAUSES_MAX,
+                            PAGES_PER_STEP));
         }
         // The driver reports only the errors of the file that it has read.
         if (Sql.number(live, "PRAGMA auto_vacuum") == 0) {
@@ -156,8 +143,7 @@ final class DatabaseCopy implements AutoCloseable {
     }
 
     /** Reads the result of {@link #write} into a durable file. */
-    static DatabaseCopy read(DatabaseFile file, long position, InputStream in)
-            throws IOException, SQLException {
+    static DatabaseCopy read(DatabaseFile file, long position, InputStream in) throws IOException, SQLException {
         DatabaseCopy copy = new DatabaseCopy(file);
         try {
             FileSnapshot.unpack(in, copy.folder);
@@ -172,15 +158,12 @@ final class DatabaseCopy implements AutoCloseable {
         }
     }
 
-    /**
-     * @param readsAll for a new snapshot: a damaged database must not replace the last intact one
-     */
+    /** @param readsAll for a new snapshot: a damaged database must not replace the last intact one */
     private void verify(DatabaseFile file, long position, boolean readsAll) throws SQLException {
         try (Connection connection = file.connect(path())) {
             long found = OwnTables.position(connection);
             if (found != position) {
-                throw new SQLException(
-                        "the snapshot is at position " + found + ", not " + position);
+                throw new SQLException("the snapshot is at position " + found + ", not " + position);
             }
             String damage = readsAll ? firstComplaint(connection) : "ok";
             // The other complaints are about rows and search indexes, which commands can spoil.

@@ -2,9 +2,9 @@ package io.quorate.store.sqlite;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.quorate.support.DirectoryLock;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.api.internal.PrivateFiles;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
@@ -52,10 +52,7 @@ final class DatabaseFile implements AutoCloseable {
         this.setup = setup;
     }
 
-    /**
-     * Locks the database, creates it if it is missing, and deletes the copies that a crash has
-     * left.
-     */
+    /** Locks the database, creates it if it is missing, and deletes the copies that a crash has left. */
     static DatabaseFile lock(Path given, SqliteStore.Setup setup) throws IOException {
         if (Files.isDirectory(given)) {
             throw new IOException(given + " is a folder; name the file of the database");
@@ -137,9 +134,8 @@ final class DatabaseFile implements AutoCloseable {
         config.enforceForeignKeys(true);
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         // As a URI, so that the driver takes no part of the name for an option.
-        SQLiteConnection connection =
-                (SQLiteConnection)
-                        config.createConnection("jdbc:sqlite:" + file.toUri().toASCIIString());
+        SQLiteConnection connection = (SQLiteConnection)
+                config.createConnection("jdbc:sqlite:" + file.toUri().toASCIIString());
         try {
             Sql.texts(connection, "PRAGMA wal_autocheckpoint = " + PAGES_PER_CHECKPOINT);
             prepare(connection);
@@ -165,14 +161,10 @@ final class DatabaseFile implements AutoCloseable {
     }
 
     private static boolean isWrite(Throwable thrown) {
-        return thrown instanceof SQLException sql
-                && sql.getErrorCode() == SQLiteErrorCode.SQLITE_READONLY.code;
+        return thrown instanceof SQLException sql && sql.getErrorCode() == SQLiteErrorCode.SQLITE_READONLY.code;
     }
 
-    /**
-     * Refuses a setup that analyzes tables. On the real database, it may do so only later, once a
-     * table has grown.
-     */
+    /** Refuses a setup that analyzes tables. On the real database, it may do so only later, once a table has grown. */
     void trySetup() throws SQLException {
         try (Connection trial = new SQLiteConfig().createConnection("jdbc:sqlite::memory:")) {
             Sql.run(trial, "CREATE TABLE unanalyzed (x UNIQUE); INSERT INTO unanalyzed VALUES (1)");
@@ -236,8 +228,8 @@ final class DatabaseFile implements AutoCloseable {
     }
 
     /**
-     * Leaves all data in the one file, so that no log is applied to its successor. This fails if
-     * another connection stays open, also in another process.
+     * Leaves all data in the one file, so that no log is applied to its successor. This fails if another connection
+     * stays open, also in another process.
      */
     void leaveWalMode() throws SQLException {
         long begun = System.nanoTime();
@@ -284,12 +276,9 @@ final class DatabaseFile implements AutoCloseable {
         DurableFiles.move(copy, path);
     }
 
-    /**
-     * @param what a phrase that follows the name of the database
-     */
+    /** @param what a phrase that follows the name of the database */
     IOException failure(String what, Throwable cause) {
-        return new IOException(
-                "the database " + path + " " + what + ": " + cause.getMessage(), cause);
+        return new IOException("the database " + path + " " + what + ": " + cause.getMessage(), cause);
     }
 
     @Override

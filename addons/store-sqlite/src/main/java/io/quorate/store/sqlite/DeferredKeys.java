@@ -6,12 +6,11 @@ import java.sql.SQLException;
 import org.sqlite.Function;
 
 /**
- * Finds out whether a deferred foreign key is violated, without a commit and without reading the
- * application's tables.
+ * Finds out whether a deferred foreign key is violated, without a commit and without reading the application's tables.
  *
- * <p>SQLite counts such violations, but JDBC cannot read that counter. An insertion into a parent
- * table shows it: SQLite searches the child table for orphans only while the counter is not 0. So
- * this keeps a temporary child table whose key is computed by a function that notices the search.
+ * <p>SQLite counts such violations, but JDBC cannot read that counter. An insertion into a parent table shows it:
+ * SQLite searches the child table for orphans only while the counter is not 0. So this keeps a temporary child table
+ * whose key is computed by a function that notices the search.
  */
 final class DeferredKeys {
 
@@ -20,9 +19,7 @@ final class DeferredKeys {
 
     private boolean wasSearched;
 
-    /**
-     * @param connection in no transaction
-     */
+    /** @param connection in no transaction */
     DeferredKeys(Connection connection) throws SQLException {
         Function.create(
                 connection,
@@ -36,9 +33,7 @@ final class DeferredKeys {
                 },
                 1,
                 Function.FLAG_DETERMINISTIC);
-        Sql.run(
-                connection,
-                """
+        Sql.run(connection, """
                 CREATE TEMP TABLE quorate_parent (id INTEGER PRIMARY KEY);
                 CREATE TEMP TABLE quorate_child (
                     id, parent AS (quorate_searched(id)) REFERENCES quorate_parent DEFERRABLE INITIALLY DEFERRED);
@@ -47,8 +42,7 @@ final class DeferredKeys {
         this.insert = connection.prepareStatement("INSERT INTO quorate_parent VALUES (0)");
         this.delete = connection.prepareStatement("DELETE FROM quorate_parent");
         if (areViolated()) {
-            throw new SQLException(
-                    "this version of SQLite does not show violations of deferred foreign keys");
+            throw new SQLException("this version of SQLite does not show violations of deferred foreign keys");
         }
     }
 

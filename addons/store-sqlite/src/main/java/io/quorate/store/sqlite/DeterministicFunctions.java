@@ -21,21 +21,20 @@ import org.sqlite.Function;
 import org.sqlite.SQLiteConfig;
 
 /**
- * Replaces the functions of SQLite whose results differ between replicas, also where a default, a
- * trigger or a view calls them. Those for dates get the group's time for {@code 'now'}, and are
- * then computed by a second, empty database. The others fail. For one thread.
+ * Replaces the functions of SQLite whose results differ between replicas, also where a default, a trigger or a view
+ * calls them. Those for dates get the group's time for {@code 'now'}, and are then computed by a second, empty
+ * database. The others fail. For one thread.
  */
 final class DeterministicFunctions implements AutoCloseable {
 
-    private static final List<String> REFUSED =
-            List.of(
-                    "random",
-                    "randomblob",
-                    "total_changes",
-                    "sqlite_version",
-                    "sqlite_source_id",
-                    "sqlite_compileoption_get",
-                    "sqlite_compileoption_used");
+    private static final List<String> REFUSED = List.of(
+            "random",
+            "randomblob",
+            "total_changes",
+            "sqlite_version",
+            "sqlite_source_id",
+            "sqlite_compileoption_get",
+            "sqlite_compileoption_used");
 
     private static final List<String> OF_DATES =
             List.of("date", "time", "datetime", "julianday", "unixepoch", "strftime", "timediff");
@@ -44,19 +43,15 @@ final class DeterministicFunctions implements AutoCloseable {
             Map.of("current_date", "date", "current_time", "time", "current_timestamp", "datetime");
 
     private static final DateTimeFormatter FORMAT =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
+            DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final Consumer<Throwable> onFailure;
     private final Map<String, PreparedStatement> builtIn = new HashMap<>();
     private @Nullable Connection calculator;
     private @Nullable InstantSource time;
 
-    /**
-     * @param onFailure gets what a function has thrown, which SQLite reports like a wrong argument
-     */
-    DeterministicFunctions(Connection connection, Schema schema, Consumer<Throwable> onFailure)
-            throws SQLException {
+    /** @param onFailure gets what a function has thrown, which SQLite reports like a wrong argument */
+    DeterministicFunctions(Connection connection, Schema schema, Consumer<Throwable> onFailure) throws SQLException {
         this.onFailure = onFailure;
         for (String name : REFUSED) {
             Function.create(connection, name, new Refused(name));
@@ -70,12 +65,7 @@ final class DeterministicFunctions implements AutoCloseable {
                     Function.FLAG_DETERMINISTIC);
         }
         for (Map.Entry<String, String> keyword : KEYWORDS.entrySet()) {
-            Function.create(
-                    connection,
-                    keyword.getKey(),
-                    new OfDates(keyword.getValue(), () -> false),
-                    0,
-                    0);
+            Function.create(connection, keyword.getKey(), new OfDates(keyword.getValue(), () -> false), 0, 0);
         }
     }
 
@@ -125,10 +115,7 @@ final class DeterministicFunctions implements AutoCloseable {
             }
         }
 
-        /**
-         * @throws IllegalStateException if they ask for local time, or for a present time that is
-         *     refused
-         */
+        /** @throws IllegalStateException if they ask for local time, or for a present time that is refused */
         private List<@Nullable Object> arguments() throws SQLException {
             int firstTime = name.equals("strftime") ? 1 : 0;
             int lastTime = name.equals("timediff") ? 1 : firstTime;
@@ -138,10 +125,9 @@ final class DeterministicFunctions implements AutoCloseable {
                 Object value = valueOf(i);
                 String word = value instanceof String text ? text.toLowerCase(Locale.ROOT) : "";
                 if (i > lastTime && (word.equals("localtime") || word.equals("utc"))) {
-                    throw new IllegalStateException(
-                            "'"
-                                    + word
-                                    + "' would differ between replicas; store times in UTC, and convert them in queries");
+                    throw new IllegalStateException("'"
+                            + word
+                            + "' would differ between replicas; store times in UTC, and convert them in queries");
                 }
                 boolean isTime = i >= firstTime && i <= lastTime;
                 boolean isFraction = isTime && (word.equals("subsec") || word.equals("subsecond"));
@@ -170,10 +156,9 @@ final class DeterministicFunctions implements AutoCloseable {
         /** SQLite refuses the time in an index. This cannot tell who calls, so it refuses all. */
         private String now() {
             if (mayBeStored.getAsBoolean()) {
-                throw new IllegalStateException(
-                        "an index or a generated column uses "
-                                + name
-                                + "(), so that takes no 'now'; pass it CURRENT_TIMESTAMP instead");
+                throw new IllegalStateException("an index or a generated column uses "
+                        + name
+                        + "(), so that takes no 'now'; pass it CURRENT_TIMESTAMP instead");
             }
             return FORMAT.format(Objects.requireNonNull(time).instant());
         }
@@ -202,12 +187,7 @@ final class DeterministicFunctions implements AutoCloseable {
         if (calculator == null) {
             calculator = new SQLiteConfig().createConnection("jdbc:sqlite::memory:");
         }
-        String sql =
-                "SELECT "
-                        + function
-                        + "("
-                        + String.join(",", Collections.nCopies(arguments, "?"))
-                        + ")";
+        String sql = "SELECT " + function + "(" + String.join(",", Collections.nCopies(arguments, "?")) + ")";
         // The driver closes a statement that has failed.
         PreparedStatement call = builtIn.get(sql);
         if (call == null || call.isClosed()) {

@@ -10,9 +10,9 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * Finds out whether this machine has caused a failure of the database. SQLite's code alone does not
- * tell: it also reports a full disk for exhausted row IDs, damage for a stale search index, and an
- * I/O error for an exhausted quota. For one thread.
+ * Finds out whether this machine has caused a failure of the database. SQLite's code alone does not tell: it also
+ * reports a full disk for exhausted row IDs, damage for a stale search index, and an I/O error for an exhausted quota.
+ * For one thread.
  */
 final class Diagnosis {
 
@@ -32,8 +32,8 @@ final class Diagnosis {
     }
 
     /**
-     * The trouble of this machine, if that is certain. {@link Shortage#of} recognizes the result if
-     * the batch can be tried again.
+     * The trouble of this machine, if that is certain. {@link Shortage#of} recognizes the result if the batch can be
+     * tried again.
      *
      * @param writer has met the failure
      */
@@ -45,7 +45,7 @@ final class Diagnosis {
         return switch (SQLiteErrorCode.getErrorCode(sql.getErrorCode() & 0xFF)) {
             case SQLITE_FULL -> fullDisk(sql, writer);
             case SQLITE_IOERR, SQLITE_CANTOPEN ->
-                    mayBeShortage(sql) ? shortage(sql).or(() -> plain) : plain;
+                mayBeShortage(sql) ? shortage(sql).or(() -> plain) : plain;
             case SQLITE_CORRUPT -> hasDamagedPages() ? plain : Optional.empty();
             case SQLITE_BUSY,
                     SQLITE_INTERRUPT,
@@ -53,16 +53,13 @@ final class Diagnosis {
                     SQLITE_NOTADB,
                     SQLITE_PERM,
                     SQLITE_PROTOCOL,
-                    SQLITE_READONLY ->
-                    plain;
+                    SQLITE_READONLY -> plain;
             default -> Optional.empty();
         };
     }
 
     private static SQLiteErrorCode codeOf(SQLException thrown) {
-        return thrown instanceof SQLiteException exact
-                ? exact.getResultCode()
-                : SQLiteErrorCode.UNKNOWN_ERROR;
+        return thrown instanceof SQLiteException exact ? exact.getResultCode() : SQLiteErrorCode.UNKNOWN_ERROR;
     }
 
     /** A failed sync is none, since it must not be tried again. */
@@ -81,23 +78,20 @@ final class Diagnosis {
     }
 
     /**
-     * The disk counts as full unless it had room after two failures in a row. One is no proof,
-     * since another process may have freed space in the moment after it.
+     * The disk counts as full unless it had room after two failures in a row. One is no proof, since another process
+     * may have freed space in the moment after it.
      */
     private Optional<IOException> fullDisk(SQLException thrown, Writer writer) {
         long earlier = hadRoomAfter;
         hadRoomAfter = hasRoom(writer.batchNanos()) ? writer.position() : -1;
         return hadRoomAfter >= 0 && hadRoomAfter == earlier
                 ? Optional.empty()
-                : Optional.of(
-                        file.failure(
-                                "has no space left on its disk, or in SQLite's temporary folder",
-                                thrown));
+                : Optional.of(file.failure("has no space left on its disk, or in SQLite's temporary folder", thrown));
     }
 
     /**
-     * The log keeps its size after a failure, so its disk is still full. But SQLite has deleted its
-     * temporary files, so their folder needs room for all that the batch could have written.
+     * The log keeps its size after a failure, so its disk is still full. But SQLite has deleted its temporary files, so
+     * their folder needs room for all that the batch could have written.
      */
     private boolean hasRoom(long batchNanos) {
         long temporaryBytesMax = SPARE_BYTES + batchNanos * BYTES_PER_NANO_MAX;
@@ -116,9 +110,7 @@ final class Diagnosis {
         }
     }
 
-    /**
-     * Whether a query has failed since the file is damaged or unreadable. Any thread may call this.
-     */
+    /** Whether a query has failed since the file is damaged or unreadable. Any thread may call this. */
     boolean isDamage(Throwable thrown) {
         return thrown instanceof SQLException sql
                 && switch (codeOf(sql)) {

@@ -25,62 +25,53 @@ import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
 /**
- * A connection as one command or query gets it. It notices a failure of the database where it
- * happens, whatever the application then does with the exception. It also closes all statements at
- * the end, so that none affects the next command. Thread-safe.
+ * A connection as one command or query gets it. It notices a failure of the database where it happens, whatever the
+ * application then does with the exception. It also closes all statements at the end, so that none affects the next
+ * command. Thread-safe.
  */
 final class GuardedConnection implements AutoCloseable {
 
     /** The codes that depend on the statement and the data alone. */
-    private static final Set<Integer> REJECTIONS =
-            Stream.of(
-                            SQLiteErrorCode.SQLITE_CONSTRAINT,
-                            SQLiteErrorCode.SQLITE_ERROR,
-                            SQLiteErrorCode.SQLITE_MISMATCH,
-                            SQLiteErrorCode.SQLITE_RANGE,
-                            SQLiteErrorCode.SQLITE_TOOBIG,
-                            // The driver's code for executeQuery of a statement without rows.
-                            SQLiteErrorCode.SQLITE_DONE,
-                            // Without a shared cache, only the command's own cursors cause it.
-                            SQLiteErrorCode.SQLITE_LOCKED)
-                    .map(known -> known.code)
-                    .collect(Collectors.toUnmodifiableSet());
+    private static final Set<Integer> REJECTIONS = Stream.of(
+                    SQLiteErrorCode.SQLITE_CONSTRAINT,
+                    SQLiteErrorCode.SQLITE_ERROR,
+                    SQLiteErrorCode.SQLITE_MISMATCH,
+                    SQLiteErrorCode.SQLITE_RANGE,
+                    SQLiteErrorCode.SQLITE_TOOBIG,
+                    // The driver's code for executeQuery of a statement without rows.
+                    SQLiteErrorCode.SQLITE_DONE,
+                    // Without a shared cache, only the command's own cursors cause it.
+                    SQLiteErrorCode.SQLITE_LOCKED)
+            .map(known -> known.code)
+            .collect(Collectors.toUnmodifiableSet());
 
     /** The driver's failures without a code. Its other such exceptions are about wrong calls. */
     private static final Set<String> DRIVER_FAILURES =
             Set.of("out of memory", "the database has been closed", "database connection closed");
 
     /**
-     * The driver turns what a function has thrown into its text, with the code of wrong SQL. An
-     * {@link Error} of the JVM may be this machine's.
+     * The driver turns what a function has thrown into its text, with the code of wrong SQL. An {@link Error} of the
+     * JVM may be this machine's.
      */
     private static final Pattern ERROR_OF_FUNCTION =
-            Pattern.compile(
-                    "\\[SQLITE_ERROR\\][^(]*\\((java\\.lang\\.\\w*Error[:)]|unknown error\\))");
+            Pattern.compile("\\[SQLITE_ERROR\\][^(]*\\((java\\.lang\\.\\w*Error[:)]|unknown error\\))");
 
-    private static final Set<String> TAKING_SQL =
-            Set.of(
-                    "prepareStatement",
-                    "prepareCall",
-                    "execute",
-                    "executeQuery",
-                    "executeUpdate",
-                    "executeLargeUpdate",
-                    "addBatch");
+    private static final Set<String> TAKING_SQL = Set.of(
+            "prepareStatement",
+            "prepareCall",
+            "execute",
+            "executeQuery",
+            "executeUpdate",
+            "executeLargeUpdate",
+            "addBatch");
 
     private static final List<Class<?>> GUARDED =
-            List.of(
-                    PreparedStatement.class,
-                    Statement.class,
-                    ResultSet.class,
-                    DatabaseMetaData.class);
+            List.of(PreparedStatement.class, Statement.class, ResultSet.class, DatabaseMetaData.class);
 
-    private static final Method SET_NAMED_SAVEPOINT =
-            Stream.of(Connection.class.getMethods())
-                    .filter(each ->
-                            each.getName().equals("setSavepoint") && each.getParameterCount() == 1)
-                    .findAny()
-                    .orElseThrow();
+    private static final Method SET_NAMED_SAVEPOINT = Stream.of(Connection.class.getMethods())
+            .filter(each -> each.getName().equals("setSavepoint") && each.getParameterCount() == 1)
+            .findAny()
+            .orElseThrow();
 
     /** Carries the first failure during a command, which may be an {@link Error}. */
     static final class Failure extends SQLException {
@@ -131,11 +122,9 @@ final class GuardedConnection implements AutoCloseable {
                     real,
                     Driver.PLAIN,
                     false,
-                    script ->
-                            schema.onStatement(
-                                    script.stream()
-                                            .flatMap(each -> each.tokens().stream())
-                                            .toList()),
+                    script -> schema.onStatement(script.stream()
+                            .flatMap(each -> each.tokens().stream())
+                            .toList()),
                     null);
         }
         Driver dates = new ZonedDates(Driver.PLAIN, rules.zone());
@@ -190,12 +179,11 @@ final class GuardedConnection implements AutoCloseable {
     /** After the largest row ID, SQLite picks further ones by chance, or reports a full disk. */
     synchronized void rejectLargestRowId(String table) {
         hasLargestRowId = true;
-        reject(
-                "the row ID "
-                        + Long.MAX_VALUE
-                        + " in "
-                        + table
-                        + " would make later ones differ between replicas; give that row a smaller one");
+        reject("the row ID "
+                + Long.MAX_VALUE
+                + " in "
+                + table
+                + " would make later ones differ between replicas; give that row a smaller one");
     }
 
     /**
@@ -230,23 +218,19 @@ final class GuardedConnection implements AutoCloseable {
         if (cancelQuery != null && isInterrupt(thrown)) {
             return;
         }
-        if (thrown instanceof BatchUpdateException
-                && thrown.getCause() instanceof SQLException cause) {
+        if (thrown instanceof BatchUpdateException && thrown.getCause() instanceof SQLException cause) {
             classify(cause);
         } else if (isCancelled && isInterrupt(thrown)) {
             // Without the code, it does not pass for trouble of the machine.
             fail(new SQLException("the command has cancelled its own statement", thrown));
         } else if (thrown instanceof Error
-                || (thrown instanceof SQLException sql
-                        && !isRejection(sql)
-                        && !isOutOfRowIds(sql))) {
+                || (thrown instanceof SQLException sql && !isRejection(sql) && !isOutOfRowIds(sql))) {
             fail(thrown);
         }
     }
 
     private static boolean isInterrupt(Throwable thrown) {
-        return thrown instanceof SQLException sql
-                && sql.getErrorCode() == SQLiteErrorCode.SQLITE_INTERRUPT.code;
+        return thrown instanceof SQLException sql && sql.getErrorCode() == SQLiteErrorCode.SQLITE_INTERRUPT.code;
     }
 
     private boolean isOutOfRowIds(SQLException thrown) {
@@ -262,28 +246,21 @@ final class GuardedConnection implements AutoCloseable {
 
     private <T> T guard(Class<T> type, Object real, @Nullable Statement statement) {
         Target target = new Target(real, statement, rollbacks);
-        return type.cast(
-                Proxy.newProxyInstance(
-                        GuardedConnection.class.getClassLoader(),
-                        new Class<?>[] {type},
-                        (proxy, method, arguments) -> {
-                            // Without the lock, which the running statement holds.
-                            if (cancelQuery != null && method.getName().equals("cancel")) {
-                                cancelQuery.run();
-                                return null;
-                            }
-                            return invoke(
-                                    proxy,
-                                    target,
-                                    method,
-                                    arguments == null ? new Object[0] : arguments);
-                        }));
+        return type.cast(Proxy.newProxyInstance(
+                GuardedConnection.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    // Without the lock, which the running statement holds.
+                    if (cancelQuery != null && method.getName().equals("cancel")) {
+                        cancelQuery.run();
+                        return null;
+                    }
+                    return invoke(proxy, target, method, arguments == null ? new Object[0] : arguments);
+                }));
     }
 
     // The identity of a proxy matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
-    private synchronized @Nullable Object invoke(
-            Object proxy, Target target, Method method, Object[] arguments) throws Throwable {
+    private synchronized @Nullable Object invoke(Object proxy, Target target, Method method, Object[] arguments)
+            throws Throwable {
         Object real = target.real;
         return switch (method.getName()) {
             case "equals" -> proxy == arguments[0];
@@ -306,9 +283,7 @@ final class GuardedConnection implements AutoCloseable {
                 yield call(
                         real,
                         SET_NAMED_SAVEPOINT,
-                        arguments.length > 0
-                                ? arguments
-                                : new Object[] {"savepoint_" + ++savepoints});
+                        arguments.length > 0 ? arguments : new Object[] {"savepoint_" + ++savepoints});
             }
             default -> {
                 requireAllowed(real, method.getName(), arguments);
@@ -317,8 +292,7 @@ final class GuardedConnection implements AutoCloseable {
                 // SQLite would end the result only if an earlier command of the batch has changed
                 // the schema.
                 if (rollbacks != target.rollbacksBefore && method.getName().equals("next")) {
-                    throw new SQLException(
-                            "a rollback to a savepoint has ended this result; read all its rows before");
+                    throw new SQLException("a rollback to a savepoint has ended this result; read all its rows before");
                 }
                 yield guarded(method.getReturnType(), call(real, method, arguments), proxy);
             }
@@ -327,31 +301,25 @@ final class GuardedConnection implements AutoCloseable {
 
     private static Object unwrap(Object proxy, Class<?> wanted) throws SQLException {
         if (!wanted.isInstance(proxy)) {
-            throw new SQLException(
-                    "the driver's own objects are available only in SqliteStore.Setup");
+            throw new SQLException("the driver's own objects are available only in SqliteStore.Setup");
         }
         return proxy;
     }
 
-    private void requireAllowed(Object real, String method, Object[] arguments)
-            throws SQLException {
+    private void requireAllowed(Object real, String method, Object[] arguments) throws SQLException {
         if (cancelQuery != null && rejection != null) {
             throw new SQLTimeoutException(rejection);
         }
         if (isOver) {
-            throw new SQLException(
-                    "a connection and its statements end with their command or query");
+            throw new SQLException("a connection and its statements end with their command or query");
         }
         if (failure != null || rejection != null) {
-            throw new SQLException(
-                    failure == null ? rejection : "the database has failed", failure);
+            throw new SQLException(failure == null ? rejection : "the database has failed", failure);
         }
         if (real instanceof Connection && endsTransaction(method, arguments)) {
             throw new SQLException(method + SqlRules.IS_ONE_TRANSACTION);
         }
-        if (arguments.length > 0
-                && arguments[0] instanceof String sql
-                && TAKING_SQL.contains(method)) {
+        if (arguments.length > 0 && arguments[0] instanceof String sql && TAKING_SQL.contains(method)) {
             List<SqlText> statements = SqlRules.check(sql);
             // The driver throws the same, but keeps a statement, and then never closes the file.
             if (statements.isEmpty() && method.startsWith("prepare")) {

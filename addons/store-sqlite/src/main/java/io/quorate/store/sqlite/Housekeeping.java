@@ -7,8 +7,8 @@ import java.time.Duration;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Keeps the files small, between two batches. It uses connections of its own, and changes nothing
- * that a command can see. For one thread.
+ * Keeps the files small, between two batches. It uses connections of its own, and changes nothing that a command can
+ * see. For one thread.
  */
 final class Housekeeping {
 
@@ -62,9 +62,7 @@ final class Housekeeping {
         releaseSpace(pages, Long.MAX_VALUE);
     }
 
-    /**
-     * @throws SQLException if a sync has failed
-     */
+    /** @throws SQLException if a sync has failed */
     void afterCommit(Pages pages) throws SQLException {
         releaseSpace(pages, STEP_BYTES);
         long logBytes = file.logBytes();
@@ -82,10 +80,9 @@ final class Housekeeping {
         pauses = Math.min(pauses + 1, PAUSES_MAX);
         try (Connection connection = file.connect()) {
             if (!queries.pause(Duration.ofSeconds(pauses)) && pauses == PAUSES_MAX) {
-                queries.endAll(
-                        "the query was ended, since commands have written "
-                                + (file.logBytes() >> 20)
-                                + " MiB that SQLite must keep while it runs; read in smaller parts");
+                queries.endAll("the query was ended, since commands have written "
+                        + (file.logBytes() >> 20)
+                        + " MiB that SQLite must keep while it runs; read in smaller parts");
                 queries.pause(Duration.ofSeconds(1));
             }
             checkpoint(connection);
@@ -126,6 +123,8 @@ final class Housekeeping {
         if (cause instanceof SQLException sql && Diagnosis.isFailedSync(sql)) {
             throw sql;
         }
-        LOG.log(System.Logger.Level.WARNING, file.failure("keeps " + kept, cause).getMessage());
+        LOG.log(
+                System.Logger.Level.WARNING,
+                file.failure("keeps " + kept, cause).getMessage());
     }
 }

@@ -6,9 +6,8 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactions of JDBC within one command or query. The connection begins in auto-commit mode,
- * as a new one does, so libraries begin and end their own transactions. A commit only moves the
- * point to which a rollback returns.
+ * The transactions of JDBC within one command or query. The connection begins in auto-commit mode, as a new one does,
+ * so libraries begin and end their own transactions. A commit only moves the point to which a rollback returns.
  */
 final class InnerTransactions implements Driver {
 

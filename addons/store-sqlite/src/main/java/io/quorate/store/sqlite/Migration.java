@@ -13,16 +13,15 @@ import java.util.zip.CRC32;
 /**
  * A file of SQL that changes the schema.
  *
- * @param script the file's name: {@code V<version>__<description>.sql}, or {@code
- *     R__<description>.sql} for one that runs again whenever it has changed
+ * @param script the file's name: {@code V<version>__<description>.sql}, or {@code R__<description>.sql} for one that
+ *     runs again whenever it has changed
  */
 record Migration(String script, String sql) {
 
     /** The order in which migrations run. */
-    static final Comparator<Migration> ORDER =
-            Comparator.comparing(Migration::isRepeatable)
-                    .thenComparing(Migration::version, Migration::compareVersions)
-                    .thenComparing(Migration::description);
+    static final Comparator<Migration> ORDER = Comparator.comparing(Migration::isRepeatable)
+            .thenComparing(Migration::version, Migration::compareVersions)
+            .thenComparing(Migration::description);
 
     static final String VERSION = "\\d+(?:[._]\\d+)*";
 

@@ -7,8 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs a migration as SQLite advises for a change of the schema: with foreign keys turned off, and
- * checked at the end.
+ * Runs a migration as SQLite advises for a change of the schema: with foreign keys turned off, and checked at the end.
  *
  * @param real the writer's own connection
  * @param guarded that of the command, which refuses what would differ between replicas
@@ -36,8 +35,7 @@ record MigrationRun(Upgrade.Migrate order, Connection real, Connection guarded) 
         Migration file = order.file();
         SchemaHistory stored = SchemaHistory.of(real);
         SchemaHistory history = stored.assuming(order.baseline());
-        if (!history.lacks(file)
-                || !(order.previous().isEmpty() || history.contains(order.previous()))) {
+        if (!history.lacks(file) || !(order.previous().isEmpty() || history.contains(order.previous()))) {
             return;
         }
         history.require(file);
@@ -61,19 +59,21 @@ record MigrationRun(Upgrade.Migrate order, Connection real, Connection guarded) 
         try {
             Matcher placeholder = PLACEHOLDER.matcher(statement.text());
             if (placeholder.find()) {
-                throw new SQLException(
-                        "the placeholder "
-                                + placeholder.group()
-                                + " is not replaced here; write its value, or '$' || '{' for these characters");
+                throw new SQLException("the placeholder "
+                        + placeholder.group()
+                        + " is not replaced here; write its value, or '$' || '{' for these characters");
             }
             if (statement.pragma().equals(LEGACY_RENAME)) {
                 Sql.run(real, statement.text());
-            } else if (!SKIPPED_VERBS.contains(statement.token(0))
-                    && !SKIPPED_PRAGMAS.contains(statement.pragma())) {
+            } else if (!SKIPPED_VERBS.contains(statement.token(0)) && !SKIPPED_PRAGMAS.contains(statement.pragma())) {
                 Sql.run(guarded, statement.text());
             }
         } catch (SQLException e) {
-            long line = order.file().sql().substring(0, statement.offset() + 1).lines().count();
+            long line = order.file()
+                    .sql()
+                    .substring(0, statement.offset() + 1)
+                    .lines()
+                    .count();
             throw rejection(", line " + line + ": " + e.getMessage(), e);
         }
     }
@@ -99,10 +99,9 @@ record MigrationRun(Upgrade.Migrate order, Connection real, Connection guarded) 
             if (orphans() > countMax) {
                 String tables =
                         "SELECT DISTINCT \"table\" || ' without their ' || parent FROM pragma_foreign_key_check ORDER BY 1";
-                throw new SQLException(
-                        "it leaves rows of "
-                                + String.join(", ", Sql.texts(real, tables))
-                                + ". Nothing cascades in a migration, so delete or change those rows in it");
+                throw new SQLException("it leaves rows of "
+                        + String.join(", ", Sql.texts(real, tables))
+                        + ". Nothing cascades in a migration, so delete or change those rows in it");
             }
         } catch (SQLException e) {
             throw rejection(": " + e.getMessage(), e);

@@ -26,17 +26,16 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * The files of SQL that create and change an application's schema, named as for Flyway: {@code
- * V1__create_users.sql}, {@code V1.1__add_index.sql}, and {@code R__views.sql} for one that runs
- * again whenever it has changed.
+ * The files of SQL that create and change an application's schema, named as for Flyway: {@code V1__create_users.sql},
+ * {@code V1.1__add_index.sql}, and {@code R__views.sql} for one that runs again whenever it has changed.
  *
  * <pre>{@code
  * SqliteStore.open(file, Migrations.onClassPath("db/migration"))
  * }</pre>
  *
- * <p>Each runs once, through the log, when all members have the same files. It is one transaction,
- * in which foreign keys are checked at the end, and nothing cascades. The table {@code
- * flyway_schema_history} records it, so a database that Flyway has migrated goes on from there.
+ * <p>Each runs once, through the log, when all members have the same files. It is one transaction, in which foreign
+ * keys are checked at the end, and nothing cascades. The table {@code flyway_schema_history} records it, so a database
+ * that Flyway has migrated goes on from there.
  */
 public final class Migrations {
 
@@ -55,8 +54,7 @@ public final class Migrations {
     /**
      * Reads the files of a folder and its subfolders, in UTF-8.
      *
-     * @throws IOException if there is none, two have one version, or an {@code .sql} file has
-     *     another name
+     * @throws IOException if there is none, two have one version, or an {@code .sql} file has another name
      */
     public static Migrations in(Path folder) throws IOException {
         return of(read(folder), folder.toString());
@@ -64,10 +62,8 @@ public final class Migrations {
 
     /** As {@link #in}, for a folder of resources, such as {@code db/migration}, also in a jar. */
     public static Migrations onClassPath(String folder) throws IOException {
-        ClassLoader loader =
-                Objects.requireNonNullElse(
-                        Thread.currentThread().getContextClassLoader(),
-                        Migrations.class.getClassLoader());
+        ClassLoader loader = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), Migrations.class.getClassLoader());
         List<Migration> found = new ArrayList<>();
         for (URL place : Collections.list(loader.getResources(folder.replaceAll("^/|/$", "")))) {
             found.addAll(
@@ -126,21 +122,19 @@ public final class Migrations {
                 continue;
             }
             if (!Migration.NAME.matcher(file.script()).matches()) {
-                throw new IOException(
-                        file.script()
-                                + " in "
-                                + place
-                                + " is not named like V1__create_users.sql or R__views.sql; rename it, or move it away");
+                throw new IOException(file.script()
+                        + " in "
+                        + place
+                        + " is not named like V1__create_users.sql or R__views.sql; rename it, or move it away");
             }
             for (Migration other : sorted) {
                 if (file.isSameAs(other)) {
-                    throw new IOException(
-                            other.script()
-                                    + " and "
-                                    + file.script()
-                                    + " in "
-                                    + place
-                                    + " are the same migration; give one a version of its own");
+                    throw new IOException(other.script()
+                            + " and "
+                            + file.script()
+                            + " in "
+                            + place
+                            + " are the same migration; give one a version of its own");
                 }
             }
             sorted.add(file);
@@ -152,8 +146,8 @@ public final class Migrations {
     }
 
     /**
-     * Returns a copy for an existing database that has tables, but no record of migrations. The
-     * files up to this version count as applied there. An empty database runs them all.
+     * Returns a copy for an existing database that has tables, but no record of migrations. The files up to this
+     * version count as applied there. An empty database runs them all.
      *
      * @param version such as {@code 5} or {@code 1.2}; {@code 0} if it has none of the files
      */
@@ -162,8 +156,8 @@ public final class Migrations {
     }
 
     /**
-     * Whether the database has had the migration of this version. A command or a query asks this
-     * during a rolling upgrade, when it has the file before the database does.
+     * Whether the database has had the migration of this version. A command or a query asks this during a rolling
+     * upgrade, when it has the file before the database does.
      */
     public static boolean hasRun(Connection connection, String version) throws SQLException {
         return SchemaHistory.of(connection).contains(checked(version));
@@ -172,16 +166,12 @@ public final class Migrations {
     private static String checked(String version) {
         if (!version.matches(Migration.VERSION)) {
             throw new IllegalArgumentException(
-                    "the version of a migration looks like 5 or 1.2, and not like '"
-                            + version
-                            + "'");
+                    "the version of a migration looks like 5 or 1.2, and not like '" + version + "'");
         }
         return version.replace('_', '.');
     }
 
-    /**
-     * @throws SQLException if the files do not fit the database's history; it says why
-     */
+    /** @throws SQLException if the files do not fit the database's history; it says why */
     void requireFit(Connection connection) throws SQLException {
         if (!files.isEmpty()) {
             SchemaHistory history = SchemaHistory.of(connection).assuming(baseline);

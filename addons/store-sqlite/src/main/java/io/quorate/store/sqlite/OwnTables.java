@@ -22,9 +22,7 @@ final class OwnTables {
 
     /** Creates the tables if they are missing, and commits. */
     OwnTables(Connection writer) throws SQLException {
-        Sql.run(
-                writer,
-                """
+        Sql.run(writer, """
                 CREATE TABLE IF NOT EXISTS quorate_position (id INTEGER PRIMARY KEY, position INTEGER NOT NULL);
                 CREATE TABLE IF NOT EXISTS quorate_sessions (key BLOB PRIMARY KEY, value BLOB NOT NULL) WITHOUT ROWID
                 """);
@@ -48,8 +46,7 @@ final class OwnTables {
         Map<Bytes, Bytes> found = new HashMap<>();
         if (existIn(connection)) {
             try (Statement statement = connection.createStatement();
-                    ResultSet rows =
-                            statement.executeQuery("SELECT key, value FROM quorate_sessions")) {
+                    ResultSet rows = statement.executeQuery("SELECT key, value FROM quorate_sessions")) {
                 while (rows.next()) {
                     found.put(Bytes.wrap(rows.getBytes(1)), Bytes.wrap(rows.getBytes(2)));
                 }

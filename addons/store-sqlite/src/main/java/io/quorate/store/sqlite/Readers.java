@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
 /**
- * The connections that read committed states while the {@link Writer} goes on. Each is in a read
- * transaction only while it is in use. Thread-safe.
+ * The connections that read committed states while the {@link Writer} goes on. Each is in a read transaction only while
+ * it is in use. Thread-safe.
  */
 final class Readers implements AutoCloseable {
 
@@ -55,8 +55,7 @@ final class Readers implements AutoCloseable {
         this.file = file;
     }
 
-    <V extends @Nullable Object, E extends Exception> V read(Read<V, E> read)
-            throws E, SQLException {
+    <V extends @Nullable Object, E extends Exception> V read(Read<V, E> read) throws E, SQLException {
         use.readLock().lock();
         try {
             SQLiteConnection connection = take();

@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.TimeZone;
 
 /**
- * How the store runs commands. A group begins with the rules of release 0.6.0, and changes to the
- * current ones through its log, once every member has them.
+ * How the store runs commands. A group begins with the rules of release 0.6.0, and changes to the current ones through
+ * its log, once every member has them.
  *
  * @param zone in which the current rules read a date without one
  */
@@ -16,9 +16,8 @@ record Rules(boolean areCurrent, TimeZone zone) {
         return Sql.hasTable(connection, "quorate_rules")
                 ? new Rules(
                         true,
-                        TimeZone.getTimeZone(
-                                Sql.texts(connection, "SELECT time_zone FROM quorate_rules")
-                                        .get(0)))
+                        TimeZone.getTimeZone(Sql.texts(connection, "SELECT time_zone FROM quorate_rules")
+                                .get(0)))
                 : new Rules(false, TimeZone.getDefault());
     }
 

@@ -17,10 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConnection;
 
-/**
- * The queries that run now. It ends those that are overdue, and can hold new ones back.
- * Thread-safe.
- */
+/** The queries that run now. It ends those that are overdue, and can hold new ones back. Thread-safe. */
 final class RunningQueries {
 
     static final Duration TIME_MAX = Duration.ofMinutes(1);
@@ -38,8 +35,7 @@ final class RunningQueries {
     }
 
     /** Waits for the end of a pause. The connection must not have begun to read. */
-    synchronized Query begin(SQLiteConnection connection, TimeZone zone)
-            throws InterruptedException {
+    synchronized Query begin(SQLiteConnection connection, TimeZone zone) throws InterruptedException {
         // The pause may be waiting for a query that has called this one.
         while (isPaused && running.stream().noneMatch(Query::runsHere)) {
             wait();
@@ -72,9 +68,7 @@ final class RunningQueries {
     synchronized boolean pause(Duration patience) throws InterruptedException {
         isPaused = true;
         long deadline = System.nanoTime() + patience.toNanos();
-        for (long left = patience.toNanos();
-                left > 0 && !running.isEmpty();
-                left = deadline - System.nanoTime()) {
+        for (long left = patience.toNanos(); left > 0 && !running.isEmpty(); left = deadline - System.nanoTime()) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         return running.isEmpty();
@@ -127,14 +121,12 @@ final class RunningQueries {
         }
 
         @Override
-        public @Nullable Object call(Object real, Method method, Object[] arguments)
-                throws Throwable {
+        public @Nullable Object call(Object real, Method method, Object[] arguments) throws Throwable {
             if (real instanceof Statement statement && method.getName().startsWith("execute")) {
                 startTimeout(statement);
                 timeoutNanos = timeoutOf(statement);
             } else if (real instanceof ResultSet rows && method.getName().equals("next")) {
-                timeoutNanos =
-                        timeouts.isEmpty() ? OptionalLong.empty() : timeoutOf(rows.getStatement());
+                timeoutNanos = timeouts.isEmpty() ? OptionalLong.empty() : timeoutOf(rows.getStatement());
             } else {
                 return next.call(real, method, arguments);
             }
@@ -143,9 +135,7 @@ final class RunningQueries {
                 return next.call(real, method, arguments);
             } catch (SQLException e) {
                 String reason = isTimedOut() ? "the statement has exceeded its timeout" : endReason;
-                throw reason == null
-                        ? e
-                        : new SQLTimeoutException(reason, null, e.getErrorCode(), e);
+                throw reason == null ? e : new SQLTimeoutException(reason, null, e.getErrorCode(), e);
             } finally {
                 isStepping = false;
             }
@@ -174,10 +164,9 @@ final class RunningQueries {
 
         private void enforceLimits() {
             if (System.nanoTime() - deadlineNanos > 0) {
-                end(
-                        "the query has run for more than "
-                                + timeMax.toSeconds()
-                                + " s; for a longer one, call setQueryTimeout on its statement");
+                end("the query has run for more than "
+                        + timeMax.toSeconds()
+                        + " s; for a longer one, call setQueryTimeout on its statement");
             }
             // SQLite forgets an interrupt that comes just before a statement, so it is repeated.
             if (isStepping && (endReason != null || isTimedOut())) {

@@ -9,13 +9,12 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What the store must know of the application's schema. Within a command, that is the schema at its
- * beginning and the definitions that it has prepared so far, whatever the batch. For one thread.
+ * What the store must know of the application's schema. Within a command, that is the schema at its beginning and the
+ * definitions that it has prepared so far, whatever the batch. For one thread.
  */
 final class Schema {
 
-    private static final String TABLES_WITH_ROW_IDS =
-            """
+    private static final String TABLES_WITH_ROW_IDS = """
             SELECT m.name FROM sqlite_master AS m WHERE m.type = 'table' AND m.rootpage > 0
                 AND NOT EXISTS (SELECT 1 FROM pragma_index_info(m.name))
             """;
@@ -52,8 +51,7 @@ final class Schema {
             mayHaveDeferredKey = false;
             mayHaveAutoincrement = false;
             mayHaveVirtualTable = false;
-            for (String sql :
-                    Sql.texts(connection, "SELECT sql FROM sqlite_master WHERE sql NOT NULL")) {
+            for (String sql : Sql.texts(connection, "SELECT sql FROM sqlite_master WHERE sql NOT NULL")) {
                 SqlText.split(sql).forEach(definition -> onStatement(definition.tokens()));
             }
             mayHaveAutoincrement &= hasSequences();
@@ -63,16 +61,11 @@ final class Schema {
 
     /** Call it before {@link #refresh}, if {@link #isExhausted} matters. */
     void findExhaustedTables() throws SQLException {
-        List<String> candidates =
-                isStale ? Sql.texts(connection, TABLES_WITH_ROW_IDS) : List.copyOf(exhaustedTables);
+        List<String> candidates = isStale ? Sql.texts(connection, TABLES_WITH_ROW_IDS) : List.copyOf(exhaustedTables);
         exhaustedTables.clear();
         newNames.clear();
         for (String table : candidates) {
-            String query =
-                    "SELECT 1 FROM main."
-                            + Sql.quoted(table)
-                            + " WHERE _rowid_ = "
-                            + Long.MAX_VALUE;
+            String query = "SELECT 1 FROM main." + Sql.quoted(table) + " WHERE _rowid_ = " + Long.MAX_VALUE;
             if (!Sql.texts(connection, query).isEmpty()) {
                 exhaustedTables.add(table);
             }
@@ -82,8 +75,7 @@ final class Schema {
     /** Whether SQLite would pick a new row ID of this table by chance. */
     boolean isExhausted(String table) {
         return !exhaustedTables.isEmpty()
-                && (exhaustedTables.contains(table)
-                        || newNames.contains(table.toLowerCase(Locale.ROOT)));
+                && (exhaustedTables.contains(table) || newNames.contains(table.toLowerCase(Locale.ROOT)));
     }
 
     /** Whether the command has prepared a statement that changes the schema. */
@@ -117,8 +109,7 @@ final class Schema {
     private void addGeneratedColumns(List<String> tokens) {
         for (int begin = 1; begin < tokens.size(); begin++) {
             if (tokens.get(begin - 1).equals("as") && tokens.get(begin).equals("(")) {
-                storedFunctions.addAll(
-                        functionsIn(tokens.subList(begin, endOfParentheses(tokens, begin))));
+                storedFunctions.addAll(functionsIn(tokens.subList(begin, endOfParentheses(tokens, begin))));
             }
         }
     }
@@ -144,8 +135,8 @@ final class Schema {
     }
 
     /**
-     * Whether the command may have created a virtual table. A rollback to an earlier savepoint
-     * removes that table, but not the changes that it keeps in memory. They then fail the commit.
+     * Whether the command may have created a virtual table. A rollback to an earlier savepoint removes that table, but
+     * not the changes that it keeps in memory. They then fail the commit.
      */
     boolean mayHaveNewVirtualTable() {
         return isStale && mayHaveVirtualTable;
@@ -165,8 +156,7 @@ final class Schema {
                 && (!isStale || hasSequences())
                 && Sql.number(
                                 connection,
-                                "SELECT count(*) FROM sqlite_sequence WHERE CAST(seq AS INTEGER) = "
-                                        + Long.MAX_VALUE)
+                                "SELECT count(*) FROM sqlite_sequence WHERE CAST(seq AS INTEGER) = " + Long.MAX_VALUE)
                         > 0;
     }
 

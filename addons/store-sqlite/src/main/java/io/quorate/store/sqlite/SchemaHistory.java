@@ -21,9 +21,7 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
     private static final String BASELINE = "BASELINE";
     private static final String SQL = "SQL";
 
-    /**
-     * @param version empty for a repeatable migration
-     */
+    /** @param version empty for a repeatable migration */
     record Entry(String version, String description, String type, int checksum) {}
 
     static SchemaHistory of(Connection connection) throws SQLException {
@@ -35,17 +33,11 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
         List<Entry> entries = new ArrayList<>();
         try (Statement statement = connection.createStatement();
                 ResultSet rows =
-                        statement.executeQuery(
-                                "SELECT coalesce(version, ''), description, type, checksum FROM "
-                                        + TABLE
-                                        + " WHERE success ORDER BY installed_rank")) {
+                        statement.executeQuery("SELECT coalesce(version, ''), description, type, checksum FROM "
+                                + TABLE
+                                + " WHERE success ORDER BY installed_rank")) {
             while (rows.next()) {
-                entries.add(
-                        new Entry(
-                                rows.getString(1),
-                                rows.getString(2),
-                                rows.getString(3),
-                                rows.getInt(4)));
+                entries.add(new Entry(rows.getString(1), rows.getString(2), rows.getString(3), rows.getInt(4)));
             }
         }
         return new SchemaHistory(entries, false);
@@ -53,9 +45,7 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
 
     /** This history, which begins with the baseline if it is unknown and there is one. */
     SchemaHistory assuming(String baseline) {
-        return isUnknown && !baseline.isEmpty()
-                ? new SchemaHistory(List.of(baselineAt(baseline)), false)
-                : this;
+        return isUnknown && !baseline.isEmpty() ? new SchemaHistory(List.of(baselineAt(baseline)), false) : this;
     }
 
     private static Entry baselineAt(String version) {
@@ -67,11 +57,10 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
     }
 
     boolean contains(String version) {
-        return versioned()
-                .anyMatch(entry -> {
-                    int order = Migration.compareVersions(version, entry.version);
-                    return order == 0 || (order < 0 && entry.type.contains(BASELINE));
-                });
+        return versioned().anyMatch(entry -> {
+            int order = Migration.compareVersions(version, entry.version);
+            return order == 0 || (order < 0 && entry.type.contains(BASELINE));
+        });
     }
 
     boolean lacks(Migration file) {
@@ -84,16 +73,13 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
         return entries.stream()
                 .filter(entry -> entry.type.equals(SQL))
                 .filter(entry -> entry.version.isEmpty() == file.isRepeatable())
-                .filter(entry ->
-                        file.isRepeatable()
-                                ? entry.description.equals(file.description())
-                                : Migration.compareVersions(entry.version, file.version()) == 0)
+                .filter(entry -> file.isRepeatable()
+                        ? entry.description.equals(file.description())
+                        : Migration.compareVersions(entry.version, file.version()) == 0)
                 .reduce((earlier, later) -> later);
     }
 
-    /**
-     * @throws SQLException if the file does not fit this history; it says why
-     */
+    /** @throws SQLException if the file does not fit this history; it says why */
     void require(Migration file) throws SQLException {
         if (isUnknown) {
             throw new SQLException(
@@ -103,21 +89,18 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
             return;
         }
         if (lastRunOf(file).filter(run -> run.checksum != file.checksum()).isPresent()) {
-            throw new SQLException(
-                    file.script()
-                            + " was changed after it has run; restore the file, and put the change into a new one");
+            throw new SQLException(file.script()
+                    + " was changed after it has run; restore the file, and put the change into a new one");
         }
-        Optional<String> later =
-                versioned()
-                        .map(Entry::version)
-                        .filter(version -> Migration.compareVersions(version, file.version()) > 0)
-                        .max(Migration::compareVersions);
+        Optional<String> later = versioned()
+                .map(Entry::version)
+                .filter(version -> Migration.compareVersions(version, file.version()) > 0)
+                .max(Migration::compareVersions);
         if (lacks(file) && later.isPresent()) {
-            throw new SQLException(
-                    file.script()
-                            + " has not run, but version "
-                            + later.get()
-                            + " has; give the file a higher version");
+            throw new SQLException(file.script()
+                    + " has not run, but version "
+                    + later.get()
+                    + " has; give the file a higher version");
         }
     }
 
@@ -134,15 +117,11 @@ record SchemaHistory(List<Entry> entries, boolean isUnknown) {
         if (isUnknown) {
             insert(connection, baselineAt(baseline), "");
         }
-        insert(
-                connection,
-                new Entry(file.version(), file.description(), SQL, file.checksum()),
-                file.script());
+        insert(connection, new Entry(file.version(), file.description(), SQL, file.checksum()), file.script());
     }
 
     /** The time that a migration takes differs between replicas, so it is stored as 0. */
-    private static void insert(Connection connection, Entry entry, String script)
-            throws SQLException {
+    private static void insert(Connection connection, Entry entry, String script) throws SQLException {
         Sql.texts(
                 connection,
                 "INSERT INTO "

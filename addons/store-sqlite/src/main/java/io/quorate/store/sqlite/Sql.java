@@ -26,8 +26,7 @@ final class Sql {
     }
 
     /** The first column of a query. */
-    static List<String> texts(Connection connection, String query, String... parameters)
-            throws SQLException {
+    static List<String> texts(Connection connection, String query, String... parameters) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(query)) {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setString(i + 1, parameters[i]);
@@ -47,7 +46,8 @@ final class Sql {
     }
 
     static boolean hasTable(Connection connection, String name) throws SQLException {
-        return !texts(connection, "SELECT 1 FROM sqlite_master WHERE name = ?", name).isEmpty();
+        return !texts(connection, "SELECT 1 FROM sqlite_master WHERE name = ?", name)
+                .isEmpty();
     }
 
     static void setJournalMode(Connection connection, String mode) throws SQLException {

@@ -1,19 +1,19 @@
 package io.quorate.store.sqlite;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The statements that commands and queries may run. Those that are left out would end the batch's
- * transaction, or leave something in the connection that other replicas and restarts lack. This
- * prevents mistakes; it is no defence against SQL from untrusted users.
+ * The statements that commands and queries may run. Those that are left out would end the batch's transaction, or leave
+ * something in the connection that other replicas and restarts lack. This prevents mistakes; it is no defence against
+ * SQL from untrusted users.
  */
 final class SqlRules {
 
@@ -21,26 +21,22 @@ final class SqlRules {
             " is not allowed: each command is one transaction. Return to commit it, and throw to roll it back";
 
     private static final Set<String> ALLOWED =
-            Set.of(
-                    "select", "values", "with", "insert", "replace", "update", "delete", "alter",
-                    "drop", "reindex");
+            Set.of("select", "values", "with", "insert", "replace", "update", "delete", "alter", "drop", "reindex");
 
     /** The pragmas that read the schema, or whose value is a part of the database. */
-    private static final Set<String> PRAGMAS =
-            Set.of(
-                    "user_version",
-                    "application_id",
-                    "table_info",
-                    "table_xinfo",
-                    "index_list",
-                    "index_info",
-                    "index_xinfo",
-                    "foreign_key_list",
-                    "foreign_key_check");
+    private static final Set<String> PRAGMAS = Set.of(
+            "user_version",
+            "application_id",
+            "table_info",
+            "table_xinfo",
+            "index_list",
+            "index_info",
+            "index_xinfo",
+            "foreign_key_list",
+            "foreign_key_check");
 
     /** Tables that show or change one connection or one file, and not the data. */
-    private static final Pattern LOCAL_TABLE =
-            Pattern.compile("sqlite_(stat\\d|dbpage|stmt)|dbstat|pragma_(.+)");
+    private static final Pattern LOCAL_TABLE = Pattern.compile("sqlite_(stat\\d|dbpage|stmt)|dbstat|pragma_(.+)");
 
     private static final int CHECKED_MAX = 512;
     private static final int CHECKED_LENGTH_MAX = 2_000;
@@ -78,10 +74,7 @@ final class SqlRules {
         for (String token : tokens) {
             if (token.startsWith(OwnTables.PREFIX)) {
                 throw new SQLException(
-                        "names that begin with "
-                                + OwnTables.PREFIX
-                                + " are reserved, and so is "
-                                + token);
+                        "names that begin with " + OwnTables.PREFIX + " are reserved, and so is " + token);
             }
             requireNoLocalTable(token);
         }
@@ -96,15 +89,12 @@ final class SqlRules {
                 }
             }
             case "begin", "commit", "end", "rollback", "savepoint", "release" ->
-                    throw new SQLException(
-                            verb.toUpperCase(Locale.ROOT)
-                                    + IS_ONE_TRANSACTION
-                                    + ". For a savepoint, call setSavepoint");
+                throw new SQLException(
+                        verb.toUpperCase(Locale.ROOT) + IS_ONE_TRANSACTION + ". For a savepoint, call setSavepoint");
             default -> {
                 if (!ALLOWED.contains(verb)) {
-                    throw new SQLException(
-                            "a replicated database runs no statement that begins with "
-                                    + verb.toUpperCase(Locale.ROOT));
+                    throw new SQLException("a replicated database runs no statement that begins with "
+                            + verb.toUpperCase(Locale.ROOT));
                 }
             }
         }
@@ -113,8 +103,7 @@ final class SqlRules {
     private static void requireNoLocalTable(String token) throws SQLException {
         Matcher local = LOCAL_TABLE.matcher(token);
         if (local.matches() && (local.group(2) == null || !PRAGMAS.contains(local.group(2)))) {
-            throw new SQLException(
-                    token + " may differ between replicas; read it with another program");
+            throw new SQLException(token + " may differ between replicas; read it with another program");
         }
     }
 

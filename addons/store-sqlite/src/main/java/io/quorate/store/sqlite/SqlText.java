@@ -83,10 +83,7 @@ record SqlText(String text, int offset, List<String> tokens) {
     }
 
     private static boolean isInWord(char c) {
-        return Character.isLetterOrDigit(c)
-                || c == '_'
-                || c == '$'
-                || (c > 0x7F && c != BYTE_ORDER_MARK);
+        return Character.isLetterOrDigit(c) || c == '_' || c == '$' || (c > 0x7F && c != BYTE_ORDER_MARK);
     }
 
     /** An empty text beyond the end. */

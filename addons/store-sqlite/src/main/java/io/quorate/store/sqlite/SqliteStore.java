@@ -3,10 +3,10 @@ package io.quorate.store.sqlite;
 import io.quorate.api.Bytes;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStore;
+import io.quorate.api.internal.Shortage;
+import io.quorate.support.OpenParts;
 import io.quorate.support.library.Library;
 import io.quorate.support.library.LibraryCheck;
-import io.quorate.support.OpenParts;
-import io.quorate.api.internal.Shortage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,19 +28,18 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteJDBCLoader;
 
 /**
- * An SQLite database as the store of a {@link io.quorate.api.TransactionalStateMachine}. It may be
- * one that the application has used so far. The store switches it to WAL mode, and adds tables
- * whose names begin with {@code quorate_}. Nothing else may write to it; other programs may read.
+ * An SQLite database as the store of a {@link io.quorate.api.TransactionalStateMachine}. It may be one that the
+ * application has used so far. The store switches it to WAL mode, and adds tables whose names begin with
+ * {@code quorate_}. Nothing else may write to it; other programs may read.
  *
- * <p>Commands and queries get a JDBC connection, whose statements are closed when they return.
- * Foreign keys are enforced, and deferred ones at the end of each command. In a command, {@code
- * CURRENT_TIMESTAMP} and {@code 'now'} are the group's time. What would differ between replicas
- * fails with an {@link SQLException}: {@code random()}, local time, temporary tables, {@code
- * ATTACH}, most pragmas, and the SQL that controls transactions. The connection's {@code commit}
- * and {@code rollback} work within the command.
+ * <p>Commands and queries get a JDBC connection, whose statements are closed when they return. Foreign keys are
+ * enforced, and deferred ones at the end of each command. In a command, {@code CURRENT_TIMESTAMP} and {@code 'now'} are
+ * the group's time. What would differ between replicas fails with an {@link SQLException}: {@code random()}, local
+ * time, temporary tables, {@code ATTACH}, most pragmas, and the SQL that controls transactions. The connection's
+ * {@code commit} and {@code rollback} work within the command.
  *
- * <p>A query fails after one minute, unless a statement's {@code setQueryTimeout} allows more.
- * Another thread may {@code cancel} its statement.
+ * <p>A query fails after one minute, unless a statement's {@code setQueryTimeout} allows more. Another thread may
+ * {@code cancel} its statement.
  */
 public final class SqliteStore implements TransactionalStore<Connection> {
 
@@ -49,9 +48,8 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     public interface Setup {
 
         /**
-         * Registers the application's functions and collations, or sets pragmas such as {@code
-         * cache_size} and {@code foreign_keys}. It cannot change the database. The store also tries
-         * it once on a database in memory.
+         * Registers the application's functions and collations, or sets pragmas such as {@code cache_size} and
+         * {@code foreign_keys}. It cannot change the database. The store also tries it once on a database in memory.
          */
         void prepare(Connection connection) throws SQLException;
     }
@@ -81,8 +79,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     /** Whether the last upgrade is a file of this code. The log may have one that was corrected. */
     private boolean isOwnMigration;
 
-    private SqliteStore(DatabaseFile file, Migrations migrations, Duration queryTimeMax)
-            throws SQLException {
+    private SqliteStore(DatabaseFile file, Migrations migrations, Duration queryTimeMax) throws SQLException {
         this.file = file;
         this.writer = Writer.open(file);
         this.readers = new Readers(file);
@@ -95,11 +92,10 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     }
 
     /**
-     * Opens a database, and creates it if the file is missing. Temporary copies go into a folder
-     * beside it, whose name ends with {@code -quorate}.
+     * Opens a database, and creates it if the file is missing. Temporary copies go into a folder beside it, whose name
+     * ends with {@code -quorate}.
      *
-     * @throws IOException if it is no SQLite database, is a mount of its own, or another store has
-     *     it open
+     * @throws IOException if it is no SQLite database, is a mount of its own, or another store has it open
      */
     public static SqliteStore open(Path file) throws IOException {
         return open(file, connection -> {});
@@ -120,13 +116,11 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     }
 
     /** As {@link #open(Path, Migrations)}, with the application's own setup of connections. */
-    public static SqliteStore open(Path file, Setup setup, Migrations migrations)
-            throws IOException {
+    public static SqliteStore open(Path file, Setup setup, Migrations migrations) throws IOException {
         return open(file, setup, migrations, RunningQueries.TIME_MAX);
     }
 
-    static SqliteStore open(Path file, Setup setup, Migrations migrations, Duration queryTimeMax)
-            throws IOException {
+    static SqliteStore open(Path file, Setup setup, Migrations migrations, Duration queryTimeMax) throws IOException {
         LibraryCheck.of("the store on SQLite", SqliteStore.class)
                 .needs(Library.SQLITE, () -> DatabaseCopy.requireDriver())
                 .enforce();
@@ -150,8 +144,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         } catch (Exception | LinkageError e) {
             throw new IOException(
                     "SQLite's native library cannot be loaded from the temporary folder "
-                            + System.getProperty(
-                                    "org.sqlite.tmpdir", System.getProperty("java.io.tmpdir"))
+                            + System.getProperty("org.sqlite.tmpdir", System.getProperty("java.io.tmpdir"))
                             + ". It must be writable, and allow programs (no noexec); name another with -Dorg.sqlite.tmpdir=FOLDER",
                     e);
         }
@@ -169,9 +162,8 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     private void findUpgrades() throws SQLException {
         List<Upgrade> pending = readers.read(connection -> Upgrade.pending(connection, migrations));
         rules = writer.rules();
-        upgrades =
-                new Upgrades(
-                        Upgrade.idOf(migrations), pending.stream().map(Upgrade::encode).toList());
+        upgrades = new Upgrades(
+                Upgrade.idOf(migrations), pending.stream().map(Upgrade::encode).toList());
         if (pending.stream().noneMatch(Upgrade.Migrate.class::isInstance)) {
             migrated.complete(null);
             // It may have failed for an earlier attempt.
@@ -180,22 +172,21 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     }
 
     /**
-     * Completes when this replica's database has had all its migrations. That needs a running group
-     * whose members have the same files, so wait for it only when a group begins, and not in a
-     * rolling upgrade. It fails with the {@link SQLException} of a migration that SQLite rejects.
-     * Wait with a timeout, since a migration may also be too large for the log.
+     * Completes when this replica's database has had all its migrations. That needs a running group whose members have
+     * the same files, so wait for it only when a group begins, and not in a rolling upgrade. It fails with the
+     * {@link SQLException} of a migration that SQLite rejects. Wait with a timeout, since a migration may also be too
+     * large for the log.
      */
     public CompletionStage<Void> migrated() {
         CompletableFuture<Void> last = migrated;
         // On another thread, since the replica's own would wait for whatever depends on it.
-        return (last.isDone() ? last : last.whenCompleteAsync((done, failed) -> {}))
-                .minimalCompletionStage();
+        return (last.isDone() ? last : last.whenCompleteAsync((done, failed) -> {})).minimalCompletionStage();
     }
 
     /**
-     * For code that gets its connections by itself, such as a repository or a {@code
-     * SessionFactory}. It has the connection of the command or query that the calling thread runs,
-     * and closing that does nothing. Elsewhere, {@code getConnection} throws.
+     * For code that gets its connections by itself, such as a repository or a {@code SessionFactory}. It has the
+     * connection of the command or query that the calling thread runs, and closing that does nothing. Elsewhere,
+     * {@code getConnection} throws.
      */
     public DataSource dataSource() {
         return connections;
@@ -210,8 +201,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     public void upgrade(Bytes upgrade) throws IOException, SQLException {
         Upgrade decoded = Upgrade.decode(upgrade);
         isOwnMigration =
-                decoded instanceof Upgrade.Migrate order
-                        && migrations.files().contains(order.file());
+                decoded instanceof Upgrade.Migrate order && migrations.files().contains(order.file());
         try {
             intactWriter().upgrade(decoded);
         } catch (SQLException e) {
@@ -343,12 +333,9 @@ public final class SqliteStore implements TransactionalStore<Connection> {
         }
     }
 
-    /**
-     * @param otherwise makes the result for a failure that need not be this machine's
-     */
+    /** @param otherwise makes the result for a failure that need not be this machine's */
     private IOException failBatch(SQLException thrown, Function<Throwable, IOException> otherwise) {
-        Throwable cause =
-                thrown instanceof GuardedConnection.Failure noted ? noted.original : thrown;
+        Throwable cause = thrown instanceof GuardedConnection.Failure noted ? noted.original : thrown;
         Optional<IOException> trouble = diagnosis.troubleBehind(cause, writer);
         if (trouble.isPresent() && Shortage.of(trouble.get()).isEmpty()) {
             failure = trouble.get();
@@ -373,16 +360,13 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     }
 
     @Override
-    public <V> Optional<V> queryWithPosition(LongFunction<Query<Connection, V>> query)
-            throws Exception {
+    public <V> Optional<V> queryWithPosition(LongFunction<Query<Connection, V>> query) throws Exception {
         return Optional.of(read(connection -> query.apply(OwnTables.position(connection))));
     }
 
-    /**
-     * @param query creates the query within its transaction
-     */
-    private <V extends @Nullable Object> V read(
-            Readers.Read<Query<Connection, V>, SQLException> query) throws Exception {
+    /** @param query creates the query within its transaction */
+    private <V extends @Nullable Object> V read(Readers.Read<Query<Connection, V>, SQLException> query)
+            throws Exception {
         return readers.<V, Exception>read(connection -> {
             RunningQueries.Query running = queries.begin(connection, rules.zone());
             Connection outer = connections.replace(running.guarded().connection());
@@ -403,9 +387,7 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     private void requireNoDamage(@Nullable Throwable thrown) throws Damaged {
         if (thrown != null && diagnosis.isDamage(thrown)) {
             Damaged damaged =
-                    new Damaged(
-                            "the database " + file.path() + " is damaged: " + thrown.getMessage(),
-                            thrown);
+                    new Damaged("the database " + file.path() + " is damaged: " + thrown.getMessage(), thrown);
             failure = damaged;
             throw damaged;
         }
@@ -431,13 +413,10 @@ public final class SqliteStore implements TransactionalStore<Connection> {
     public StateSnapshot canonicalForm() throws IOException {
         Map<String, String> checksums = new HashMap<>();
         return new WithChecksums(
-                capture((connection, out) ->
-                        checksums.putAll(CanonicalForm.write(connection, out))),
-                checksums);
+                capture((connection, out) -> checksums.putAll(CanonicalForm.write(connection, out))), checksums);
     }
 
-    private record WithChecksums(StateSnapshot form, Map<String, String> checksums)
-            implements Tables {
+    private record WithChecksums(StateSnapshot form, Map<String, String> checksums) implements Tables {
 
         @Override
         public long position() {

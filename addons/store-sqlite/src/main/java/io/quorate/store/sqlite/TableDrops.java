@@ -16,15 +16,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a {@code DROP TABLE} that would change the rows of another table. SQLite first deletes
- * the table's rows, and that deletion cascades. A script or a batch with such a statement runs
- * piece by piece, so that each is checked against the rows that it would meet.
+ * Refuses a {@code DROP TABLE} that would change the rows of another table. SQLite first deletes the table's rows, and
+ * that deletion cascades. A script or a batch with such a statement runs piece by piece, so that each is checked
+ * against the rows that it would meet.
  */
 final class TableDrops implements Driver {
 
     /** Each row has a parent, its child, and a query for the child's rows that refer to it. */
-    private static final String CASCADING_KEYS =
-            """
+    private static final String CASCADING_KEYS = """
             SELECT k."table", m.name, printf('SELECT 1 FROM "%w" WHERE %s LIMIT 1', m.name,
                 group_concat(printf('"%w" NOT NULL', k."from"), ' AND '))
             FROM sqlite_master AS m, pragma_foreign_key_list(m.name) AS k
@@ -139,10 +138,9 @@ final class TableDrops implements Driver {
 
     private static String tableOf(SqlText drop) {
         // SQLite also takes a text for a name, and a doubled quote splits a name into two tokens.
-        SqlText named =
-                drop.tokens().contains("'")
-                        ? SqlText.split(drop.text().replace('\'', '"')).get(0)
-                        : drop;
+        SqlText named = drop.tokens().contains("'")
+                ? SqlText.split(drop.text().replace('\'', '"')).get(0)
+                : drop;
         int first = named.token(2).equals("if") && named.token(3).equals("exists") ? 4 : 2;
         int skipped = named.token(first + 1).equals(".") ? first + 2 : first;
         return comparable(named.tokens().stream().skip(skipped).collect(Collectors.joining()));

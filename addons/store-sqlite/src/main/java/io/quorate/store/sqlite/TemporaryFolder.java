@@ -15,16 +15,10 @@ final class TemporaryFolder {
 
     /** The folder that SQLite chooses. The candidates are in its order. */
     static Optional<File> of(Connection connection) throws SQLException {
-        Stream<String> usual =
-                File.separatorChar == '/'
-                        ? Stream.of(
-                                System.getenv("SQLITE_TMPDIR"),
-                                System.getenv("TMPDIR"),
-                                "/var/tmp",
-                                "/usr/tmp",
-                                "/tmp",
-                                ".")
-                        : Stream.of(System.getenv("TMP"), System.getenv("TEMP"), ".");
+        Stream<String> usual = File.separatorChar == '/'
+                ? Stream.of(
+                        System.getenv("SQLITE_TMPDIR"), System.getenv("TMPDIR"), "/var/tmp", "/usr/tmp", "/tmp", ".")
+                : Stream.of(System.getenv("TMP"), System.getenv("TEMP"), ".");
         return Stream.concat(Sql.texts(connection, "PRAGMA temp_store_directory").stream(), usual)
                 .filter(Objects::nonNull)
                 .map(File::new)
@@ -33,8 +27,8 @@ final class TemporaryFolder {
     }
 
     /**
-     * Gives SQLite the JVM's folder if it has none, as on a read-only root. That holds for the
-     * whole process, whose other databases had no folder either.
+     * Gives SQLite the JVM's folder if it has none, as on a read-only root. That holds for the whole process, whose
+     * other databases had no folder either.
      */
     static synchronized void provide(Connection connection) throws SQLException {
         if (of(connection).isPresent()) {

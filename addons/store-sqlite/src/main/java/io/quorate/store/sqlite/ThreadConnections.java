@@ -16,7 +16,8 @@ final class ThreadConnections implements DataSource {
     private final ThreadLocal<@Nullable Connection> current = new ThreadLocal<>();
 
     /** Sets the calling thread's connection, or none for null, and returns its former one. */
-    @Nullable Connection replace(@Nullable Connection next) {
+    @Nullable
+    Connection replace(@Nullable Connection next) {
         Connection former = current.get();
         current.set(next);
         return former;

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.TimeZone;
 import java.util.UUID;
 
-/**
- * A change of the database that comes with the code, and travels through the log as lines of text.
- */
+/** A change of the database that comes with the code, and travels through the log as lines of text. */
 sealed interface Upgrade {
 
     String RULES = "rules 1";
@@ -20,9 +18,7 @@ sealed interface Upgrade {
 
     Bytes encode();
 
-    /**
-     * @throws IOException if it comes from a later release, so that this replica cannot follow
-     */
+    /** @throws IOException if it comes from a later release, so that this replica cannot follow */
     static Upgrade decode(Bytes encoded) throws IOException {
         String[] lines = encoded.toUtf8().split("\n", 5);
         if (lines[0].equals(RULES) && lines.length == 2) {
@@ -67,16 +63,12 @@ sealed interface Upgrade {
         }
     }
 
-    /**
-     * @param previous the version that must have run before, since it may be rejected; empty for
-     *     none
-     */
+    /** @param previous the version that must have run before, since it may be rejected; empty for none */
     record Migrate(Migration file, String baseline, String previous) implements Upgrade {
 
         @Override
         public Bytes encode() {
-            return Bytes.utf8(
-                    String.join("\n", MIGRATE, file.script(), baseline, previous, file.sql()));
+            return Bytes.utf8(String.join("\n", MIGRATE, file.script(), baseline, previous, file.sql()));
         }
     }
 }

@@ -18,8 +18,8 @@ import org.sqlite.SQLiteException;
 import org.sqlite.SQLiteUpdateListener;
 
 /**
- * The connection on which commands run. A batch is a transaction, and a command a savepoint within
- * it. An {@link SQLException} that a method throws is a failure of the database. For one thread.
+ * The connection on which commands run. A batch is a transaction, and a command a savepoint within it. An
+ * {@link SQLException} that a method throws is a failure of the database. For one thread.
  */
 final class Writer implements AutoCloseable {
 
@@ -88,7 +88,8 @@ final class Writer implements AutoCloseable {
         connection.setAutoCommit(false);
         connection.addCommitListener(new RollbackListener());
         connection.addUpdateListener((type, database, table, rowId) -> onRow(type, table, rowId));
-        this.functions = new DeterministicFunctions(connection, schema, e -> command().fail(e));
+        this.functions =
+                new DeterministicFunctions(connection, schema, e -> command().fail(e));
     }
 
     static Writer open(DatabaseFile file) throws SQLException {
@@ -176,7 +177,7 @@ final class Writer implements AutoCloseable {
             Sql.run(connection, "COMMIT; PRAGMA foreign_keys = OFF; BEGIN; SAVEPOINT " + COMMAND);
             switch (upgrade) {
                 case Upgrade.Migrate order ->
-                        new MigrationRun(order, connection, running.connection()).run(enforcesKeys);
+                    new MigrationRun(order, connection, running.connection()).run(enforcesKeys);
                 case Upgrade.ToCurrentRules(String zone) -> Rules.makeCurrent(connection, zone);
             }
         } catch (SQLException e) {
@@ -194,19 +195,13 @@ final class Writer implements AutoCloseable {
             rejection = command().finish();
         }
         if (rejection.isEmpty() && schema.hasExhaustedSequence()) {
-            rejection =
-                    Optional.of(
-                            new SQLException(
-                                    "the row ID "
-                                            + Long.MAX_VALUE
-                                            + " would leave AUTOINCREMENT no further one"));
+            rejection = Optional.of(
+                    new SQLException("the row ID " + Long.MAX_VALUE + " would leave AUTOINCREMENT no further one"));
         }
         if (rejection.isEmpty() && schema.mayHaveDeferredKey() && deferredKeys.areViolated()) {
-            rejection =
-                    Optional.of(
-                            new SQLiteException(
-                                    "[SQLITE_CONSTRAINT_FOREIGNKEY] a deferred FOREIGN KEY constraint fails at the end of the command",
-                                    SQLiteErrorCode.SQLITE_CONSTRAINT_FOREIGNKEY));
+            rejection = Optional.of(new SQLiteException(
+                    "[SQLITE_CONSTRAINT_FOREIGNKEY] a deferred FOREIGN KEY constraint fails at the end of the command",
+                    SQLiteErrorCode.SQLITE_CONSTRAINT_FOREIGNKEY));
         }
         if (rejection.isEmpty()) {
             Sql.run(release);
@@ -257,9 +252,7 @@ final class Writer implements AutoCloseable {
         }
     }
 
-    /**
-     * Discards the batch and frees the write lock, in any state. Only {@link #close} may follow.
-     */
+    /** Discards the batch and frees the write lock, in any state. Only {@link #close} may follow. */
     void abandon() throws SQLException {
         if (command != null) {
             command.close();
@@ -280,9 +273,7 @@ final class Writer implements AutoCloseable {
         }
         boolean isFreeing = rules.areCurrent() && type == SQLiteUpdateListener.Type.DELETE;
         boolean mayBeRandom =
-                rules.areCurrent()
-                        && type == SQLiteUpdateListener.Type.INSERT
-                        && schema.isExhausted(table);
+                rules.areCurrent() && type == SQLiteUpdateListener.Type.INSERT && schema.isExhausted(table);
         if ((rowId == Long.MAX_VALUE && !isFreeing) || mayBeRandom) {
             command.rejectLargestRowId(table);
         }

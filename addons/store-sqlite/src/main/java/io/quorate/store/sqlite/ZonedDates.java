@@ -20,13 +20,7 @@ import org.jspecify.annotations.Nullable;
 record ZonedDates(Driver next, TimeZone zone) implements Driver {
 
     private static final Set<Class<?>> TYPES =
-            Set.of(
-                    Date.class,
-                    Time.class,
-                    Timestamp.class,
-                    LocalDate.class,
-                    LocalTime.class,
-                    LocalDateTime.class);
+            Set.of(Date.class, Time.class, Timestamp.class, LocalDate.class, LocalTime.class, LocalDateTime.class);
 
     @Override
     public @Nullable Object call(Object real, Method method, Object[] arguments) throws Throwable {
@@ -35,8 +29,7 @@ record ZonedDates(Driver next, TimeZone zone) implements Driver {
         if (!(real instanceof ResultSet rows) || !TYPES.contains(type)) {
             return next.call(real, method, arguments);
         }
-        int column =
-                arguments[0] instanceof String name ? rows.findColumn(name) : (int) arguments[0];
+        int column = arguments[0] instanceof String name ? rows.findColumn(name) : (int) arguments[0];
         Calendar calendar = option instanceof Calendar given ? given : new GregorianCalendar(zone);
         try {
             // Only this getter honours the calendar for each type of value. It keeps the time of
@@ -62,19 +55,11 @@ record ZonedDates(Driver next, TimeZone zone) implements Driver {
         // As in java.sql, dates before 1582 are those of the Julian calendar.
         Calendar at = new GregorianCalendar(zone);
         at.setTimeInMillis(millis);
-        LocalTime time =
-                LocalTime.of(
-                        at.get(Calendar.HOUR_OF_DAY),
-                        at.get(Calendar.MINUTE),
-                        at.get(Calendar.SECOND));
+        LocalTime time = LocalTime.of(at.get(Calendar.HOUR_OF_DAY), at.get(Calendar.MINUTE), at.get(Calendar.SECOND));
         if (type == LocalTime.class) {
             return time;
         }
-        LocalDate date =
-                LocalDate.of(
-                        at.get(Calendar.YEAR),
-                        at.get(Calendar.MONTH) + 1,
-                        at.get(Calendar.DAY_OF_MONTH));
+        LocalDate date = LocalDate.of(at.get(Calendar.YEAR), at.get(Calendar.MONTH) + 1, at.get(Calendar.DAY_OF_MONTH));
         return type == LocalDate.class
                 ? date
                 : date.atTime(time).with(ChronoField.MILLI_OF_SECOND, at.get(Calendar.MILLISECOND));

@@ -35,7 +35,9 @@ import org.sqlite.SQLiteException;
 /** What SQL in a command does, and that it does not depend on the batch. */
 class CommandTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private Script db;
 
     @BeforeEach
@@ -76,8 +78,7 @@ class CommandTest {
         assertThat(db.run("?" + violation, "?INSERT INTO t (x) VALUES (3)")).startsWith("rejected");
         db.run("INSERT INTO t (x) VALUES (4)");
 
-        assertThat(db.ask("SELECT group_concat(x || ' ' || at) FROM t"))
-                .isEqualTo("1 04:05:07,4 04:05:10");
+        assertThat(db.ask("SELECT group_concat(x || ' ' || at) FROM t")).isEqualTo("1 04:05:07,4 04:05:10");
     }
 
     @Test
@@ -99,11 +100,7 @@ class CommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " | ",
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " | ", quoteCharacter = '`', textBlock = """
                     CURRENT_TIMESTAMP | 2031-02-03 04:05:06
                     CURRENT_DATE | 2031-02-03
                     time() | 04:05:06
@@ -147,10 +144,7 @@ class CommandTest {
 
     @Test
     void aDateMayBeIndexed() {
-        db.run(
-                "CREATE TABLE t (at)",
-                "CREATE INDEX days ON t (date(at))",
-                "INSERT INTO t VALUES (CURRENT_TIMESTAMP)");
+        db.run("CREATE TABLE t (at)", "CREATE INDEX days ON t (date(at))", "INSERT INTO t VALUES (CURRENT_TIMESTAMP)");
 
         assertThat(db.ask("SELECT count(*) FROM t INDEXED BY days WHERE date(at) = '2031-02-03'"))
                 .isEqualTo("1");
@@ -182,8 +176,7 @@ class CommandTest {
                 "SELECT abs(-9223372036854775807 - 1)"
             })
     void whatWouldDifferOrIsWrongIsRejected(String sql) {
-        db.run(
-                "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, token UNIQUE DEFAULT (hex(randomblob(4))))");
+        db.run("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, token UNIQUE DEFAULT (hex(randomblob(4))))");
 
         assertThat(db.run("INSERT INTO t VALUES (7, 7)", sql)).startsWith("rejected");
 
@@ -201,8 +194,7 @@ class CommandTest {
             })
     void ordinaryStatementsPass(String sql) throws SQLException {
         assertThat(SqlRules.check(sql)).isNotEmpty();
-        assertThatThrownBy(() -> SqlRules.check(sql + "\n;COMMIT"))
-                .hasMessageContaining("one transaction");
+        assertThatThrownBy(() -> SqlRules.check(sql + "\n;COMMIT")).hasMessageContaining("one transaction");
         db.run("CREATE TABLE t (x)");
         assertThat(db.run(sql)).doesNotContain("rejected");
     }
@@ -215,8 +207,7 @@ class CommandTest {
             })
     void thePresentTimeStaysOutOfIndexesAndGeneratedColumns(String definition) throws IOException {
         db.run("CREATE TABLE t (at, note DEFAULT (date('now')))");
-        assertThat(db.run(definition, "INSERT INTO t (at) VALUES ('now')"))
-                .contains("takes no 'now'");
+        assertThat(db.run(definition, "INSERT INTO t (at) VALUES ('now')")).contains("takes no 'now'");
         assertThat(db.run("SELECT datetime('now')")).startsWith("2031");
 
         db.run(definition);
@@ -231,8 +222,7 @@ class CommandTest {
 
     @Test
     void thePlannersStatisticsCannotBeChanged() {
-        assertThatThrownBy(() -> SqlRules.check("DELETE FROM sqlite_stat1"))
-                .hasMessageContaining("may differ");
+        assertThatThrownBy(() -> SqlRules.check("DELETE FROM sqlite_stat1")).hasMessageContaining("may differ");
     }
 
     @Test
@@ -266,22 +256,19 @@ class CommandTest {
                 new TransactionalStateMachine<Queue<String>, String, Connection>(
                         SqliteStore.open(folder.resolve("other.db")), queues, Codec.STRING) {
                     @Override
-                    protected String execute(Connection connection, Queue<String> statements)
-                            throws SQLException {
+                    protected String execute(Connection connection, Queue<String> statements) throws SQLException {
                         while (!statements.isEmpty()) {
                             Sql.run(connection, statements.remove());
                         }
                         return "";
                     }
                 }) {
-            draining.apply(
-                    List.of(
-                            new Decision(
-                                    1,
-                                    1,
-                                    Bytes.utf8(
-                                            "CREATE TABLE t (x UNIQUE ON CONFLICT ROLLBACK); INSERT INTO t VALUES (1)")),
-                            new Decision(2, 1, Bytes.utf8("INSERT INTO t VALUES (1)"))));
+            draining.apply(List.of(
+                    new Decision(
+                            1,
+                            1,
+                            Bytes.utf8("CREATE TABLE t (x UNIQUE ON CONFLICT ROLLBACK); INSERT INTO t VALUES (1)")),
+                    new Decision(2, 1, Bytes.utf8("INSERT INTO t VALUES (1)"))));
 
             long rows = draining.query(each -> Sql.number(each, "SELECT count(*) FROM t"));
             assertThat(rows).isEqualTo(1);
@@ -297,16 +284,13 @@ class CommandTest {
 
             assertThatThrownBy(connection::commit).hasMessageContaining("one transaction");
             assertThatThrownBy(connection::rollback).hasMessageContaining("one transaction");
-            assertThatThrownBy(() -> connection.setAutoCommit(true))
-                    .hasMessageContaining("one transaction");
-            assertThatThrownBy(() -> connection.unwrap(SQLiteConnection.class))
-                    .isInstanceOf(SQLException.class);
-            assertThat(
-                            connection
-                                    .createStatement()
-                                    .executeQuery("SELECT 1")
-                                    .getStatement()
-                                    .getConnection())
+            assertThatThrownBy(() -> connection.setAutoCommit(true)).hasMessageContaining("one transaction");
+            assertThatThrownBy(() -> connection.unwrap(SQLiteConnection.class)).isInstanceOf(SQLException.class);
+            assertThat(connection
+                            .createStatement()
+                            .executeQuery("SELECT 1")
+                            .getStatement()
+                            .getConnection())
                     .isSameAs(connection);
             assertThat(connection.getMetaData().getConnection()).isSameAs(connection);
         }
@@ -315,11 +299,8 @@ class CommandTest {
     @Test
     void aFullDiskStopsTheStateMachineAlthoughTheCommandCatchesIt() throws IOException {
         db.close();
-        db =
-                new Script(
-                        SqliteStore.open(
-                                folder.resolve("test.db"),
-                                each -> Sql.texts(each, "PRAGMA max_page_count = 20")));
+        db = new Script(
+                SqliteStore.open(folder.resolve("test.db"), each -> Sql.texts(each, "PRAGMA max_page_count = 20")));
         db.run("CREATE TABLE t (x)");
 
         assertThatThrownBy(() -> db.run("?INSERT INTO t VALUES (zeroblob(1000000))"))
@@ -337,31 +318,30 @@ class CommandTest {
             }
         }
 
-        assertThat(rejections)
-                .containsExactly(
-                        "CONSTRAINT", "DONE", "ERROR", "LOCKED", "MISMATCH", "RANGE", "TOOBIG");
-        assertThat(GuardedConnection.isRejection(new SQLException("Out of memory"))).isFalse();
-        assertThat(GuardedConnection.isRejection(new SQLException("no such column: 'x'"))).isTrue();
+        assertThat(rejections).containsExactly("CONSTRAINT", "DONE", "ERROR", "LOCKED", "MISMATCH", "RANGE", "TOOBIG");
+        assertThat(GuardedConnection.isRejection(new SQLException("Out of memory")))
+                .isFalse();
+        assertThat(GuardedConnection.isRejection(new SQLException("no such column: 'x'")))
+                .isTrue();
     }
 
     @Test
     void resultsAndDataDoNotDependOnBatchesOrRestarts() throws IOException {
-        List<String> statements =
-                List.of(
-                        "INSERT INTO parent (name) VALUES (#)",
-                        "INSERT OR IGNORE INTO parent (name) VALUES (#)",
-                        "?INSERT OR ROLLBACK INTO parent (name) VALUES (#)",
-                        "INSERT INTO child VALUES (#, datetime()) RETURNING rowid",
-                        "INSERT INTO child VALUES (last_insert_rowid(), changes())",
-                        "DELETE FROM parent WHERE name = #",
-                        "DELETE FROM child WHERE parent = #",
-                        "INSERT INTO words VALUES ('word# text')",
-                        "SELECT count(*) FROM words('word#')",
-                        "CREATE TABLE extra (x COLLATE NOCASE, y, PRIMARY KEY (y DESC, x)) WITHOUT ROWID",
-                        "INSERT INTO extra VALUES ('a', #.5)",
-                        "DROP TABLE extra",
-                        "SELECT name FROM parent",
-                        "SELECT last_insert_rowid() || ' ' || changes()");
+        List<String> statements = List.of(
+                "INSERT INTO parent (name) VALUES (#)",
+                "INSERT OR IGNORE INTO parent (name) VALUES (#)",
+                "?INSERT OR ROLLBACK INTO parent (name) VALUES (#)",
+                "INSERT INTO child VALUES (#, datetime()) RETURNING rowid",
+                "INSERT INTO child VALUES (last_insert_rowid(), changes())",
+                "DELETE FROM parent WHERE name = #",
+                "DELETE FROM child WHERE parent = #",
+                "INSERT INTO words VALUES ('word# text')",
+                "SELECT count(*) FROM words('word#')",
+                "CREATE TABLE extra (x COLLATE NOCASE, y, PRIMARY KEY (y DESC, x)) WITHOUT ROWID",
+                "INSERT INTO extra VALUES ('a', #.5)",
+                "DROP TABLE extra",
+                "SELECT name FROM parent",
+                "SELECT last_insert_rowid() || ' ' || changes()");
         String[] schema = {
             "CREATE TABLE parent (id INTEGER PRIMARY KEY AUTOINCREMENT, name UNIQUE)",
             "CREATE TABLE child (parent REFERENCES parent DEFERRABLE INITIALLY DEFERRED, note)",
@@ -372,11 +352,9 @@ class CommandTest {
         try (Script batched = new Script(folder.resolve("batched.db"))) {
             assertThat(db.run(schema)).isEqualTo(batched.run(schema)).isEmpty();
             for (int i = 0; i < 600; i++) {
-                String[] lines =
-                        random.ints(1 + random.nextInt(3), 0, statements.size())
-                                .mapToObj(pick ->
-                                        statements.get(pick).replace("#", "" + random.nextInt(20)))
-                                .toArray(String[]::new);
+                String[] lines = random.ints(1 + random.nextInt(3), 0, statements.size())
+                        .mapToObj(pick -> statements.get(pick).replace("#", "" + random.nextInt(20)))
+                        .toArray(String[]::new);
                 db.commit();
                 if (i % 20 == 0) {
                     db.close();

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The store with files that were there before, or that others use. */
 class DatabaseFileTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static Connection connect(Path file) throws SQLException {
         return DriverManager.getConnection("jdbc:sqlite:" + file.toUri());
@@ -53,12 +54,10 @@ class DatabaseFileTest {
 
     @Test
     void aSnapshotHasTheExistingRowsAndKeepsWhatItReplacesIfNoGroupHasThat() throws Exception {
-        Path own =
-                existing(
-                        "a b?c=d#.db",
-                        "PRAGMA page_size = 1024; PRAGMA encoding = 'UTF-16le'; CREATE TABLE t (x); INSERT INTO t (rowid, x) VALUES (7, 'é')");
-        Path other =
-                existing("other.db", "CREATE TABLE precious (x); INSERT INTO precious VALUES (1)");
+        Path own = existing(
+                "a b?c=d#.db",
+                "PRAGMA page_size = 1024; PRAGMA encoding = 'UTF-16le'; CREATE TABLE t (x); INSERT INTO t (rowid, x) VALUES (7, 'é')");
+        Path other = existing("other.db", "CREATE TABLE precious (x); INSERT INTO precious VALUES (1)");
         try (Script source = new Script(own);
                 Script target = new Script(other)) {
             source.run("SELECT 1");
@@ -86,11 +85,8 @@ class DatabaseFileTest {
                 "INSERT INTO w VALUES ('a')"
             })
     void theCanonicalFormShowsEachChange(String change) throws Exception {
-        try (Script script =
-                new Script(
-                        existing(
-                                "a.db",
-                                "CREATE TABLE t (x); INSERT INTO t VALUES (1); CREATE VIRTUAL TABLE w USING fts5 (x)"))) {
+        try (Script script = new Script(existing(
+                "a.db", "CREATE TABLE t (x); INSERT INTO t VALUES (1); CREATE VIRTUAL TABLE w USING fts5 (x)"))) {
             byte[] before = script.canonical();
             script.run("SELECT 1");
             assertThat(script.canonical()).isEqualTo(before);
@@ -107,16 +103,14 @@ class DatabaseFileTest {
                 Script target = new Script(folder.resolve("b.db"))) {
             source.run("CREATE TABLE t (x)");
             ByteArrayInputStream snapshot = snapshotOf(source);
-            FutureTask<Boolean> restore =
-                    new FutureTask<>(() -> {
-                        target.restore(1, snapshot);
-                        return true;
-                    });
+            FutureTask<Boolean> restore = new FutureTask<>(() -> {
+                target.restore(1, snapshot);
+                return true;
+            });
             try (Connection reader = connect(folder.resolve("b.db"))) {
                 Sql.number(reader, "SELECT count(*) FROM sqlite_master");
                 new Thread(restore).start();
-                assertThatThrownBy(() -> restore.get(1, TimeUnit.SECONDS))
-                        .isInstanceOf(TimeoutException.class);
+                assertThatThrownBy(() -> restore.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
             }
             restore.get();
             assertThat(target.lastApplied()).isEqualTo(1);
@@ -144,11 +138,7 @@ class DatabaseFileTest {
                 "CREATE VIRTUAL TABLE f USING fts4 (x, content='t')"
             })
     void aValidDatabaseHasSnapshotsAndADigestWhateverItsCheckSays(String sql) throws Exception {
-        try (Script source =
-                        new Script(
-                                existing(
-                                        "a.db",
-                                        "CREATE TABLE t (x); INSERT INTO t VALUES (''), ('a b')"));
+        try (Script source = new Script(existing("a.db", "CREATE TABLE t (x); INSERT INTO t VALUES (''), ('a b')"));
                 Script target = new Script(folder.resolve("b.db"))) {
             assertThat(source.run(sql)).isEmpty();
 
@@ -171,9 +161,7 @@ class DatabaseFileTest {
         try (Script script = new Script(file)) {
             script.whenStoreIsDamaged(stops::add);
 
-            assertThatThrownBy(() ->
-                            script.query(
-                                    db -> catchThrowable(() -> Sql.number(db, "SELECT x FROM t"))))
+            assertThatThrownBy(() -> script.query(db -> catchThrowable(() -> Sql.number(db, "SELECT x FROM t"))))
                     .isInstanceOf(ConsensusException.class)
                     .hasMessageContaining("a.db is damaged");
             assertThat(stops).singleElement().isInstanceOf(ConsensusError.StorageFailed.class);
@@ -199,8 +187,7 @@ class DatabaseFileTest {
     void whatCannotBeOpenedIsNamedAndLeftAlone() throws IOException {
         Path text = Files.writeString(folder.resolve("notes.txt"), "no database ".repeat(100));
 
-        assertThatThrownBy(() -> SqliteStore.open(text))
-                .hasMessageContainingAll("notes.txt", "not a database");
+        assertThatThrownBy(() -> SqliteStore.open(text)).hasMessageContainingAll("notes.txt", "not a database");
         assertThatThrownBy(() -> SqliteStore.open(text)).hasMessageContaining("not a database");
         assertThat(text).hasContent("no database ".repeat(100));
         assertThatThrownBy(() -> SqliteStore.open(folder)).hasMessageContaining("is a folder");

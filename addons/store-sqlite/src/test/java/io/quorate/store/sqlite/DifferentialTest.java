@@ -28,8 +28,8 @@ import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 
 /**
- * Runs random commands on plain SQLite, on a store that commits each, and on one that forms
- * batches, restarts, loads snapshots, is compacted, and meets failures of its machine.
+ * Runs random commands on plain SQLite, on a store that commits each, and on one that forms batches, restarts, loads
+ * snapshots, is compacted, and meets failures of its machine.
  */
 class DifferentialTest {
 
@@ -38,7 +38,8 @@ class DifferentialTest {
     /** The one documented rule that the generated statements can break. */
     private static final String REFUSAL = "would delete or change rows of";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     /** The ways to pass SQL to JDBC. */
     private enum Call {
@@ -55,10 +56,7 @@ class DifferentialTest {
 
         static Step of(Random random) {
             RandomSql sql = new RandomSql(random);
-            List<Call> calls =
-                    random.nextBoolean()
-                            ? List.of(Call.EXECUTE, Call.PREPARED)
-                            : List.of(Call.values());
+            List<Call> calls = random.nextBoolean() ? List.of(Call.EXECUTE, Call.PREPARED) : List.of(Call.values());
             Call call = calls.get(random.nextInt(calls.size()));
             return new Step(call, sql.statement(), sql.statement(), random.nextBoolean());
         }
@@ -108,7 +106,8 @@ class DifferentialTest {
 
         private PreparedStatement prepare(Connection db) throws SQLException {
             // The driver alone cannot close its connection after it has prepared nothing.
-            boolean breaksDriver = db instanceof SQLiteConnection && SqlText.split(sql).isEmpty();
+            boolean breaksDriver =
+                    db instanceof SQLiteConnection && SqlText.split(sql).isEmpty();
             return db.prepareStatement(breaksDriver ? "wrong" : sql);
         }
 
@@ -131,7 +130,9 @@ class DifferentialTest {
 
         static Command of(Random random) {
             return new Command(
-                    Stream.generate(() -> Step.of(random)).limit(1 + random.nextInt(3)).toList(),
+                    Stream.generate(() -> Step.of(random))
+                            .limit(1 + random.nextInt(3))
+                            .toList(),
                     random.nextInt(12) == 0);
         }
 
@@ -165,15 +166,12 @@ class DifferentialTest {
         }
         Path steadyFile = Files.copy(plain, world.resolve("steady.db"));
         try (Script steady = Script.upgraded(SqliteStore.open(steadyFile));
-                Troubled troubled =
-                        new Troubled(Files.copy(plain, world.resolve("troubled.db")), random)) {
+                Troubled troubled = new Troubled(Files.copy(plain, world.resolve("troubled.db")), random)) {
             for (int i = 0; i < COMMANDS; i++) {
                 Command command = Command.of(random);
                 String where = "seed " + seed + ", command " + i + ": " + command;
                 String result = outcome(steady, command);
-                assertThatCode(steady::commit)
-                        .as(where + " gives " + result)
-                        .doesNotThrowAnyException();
+                assertThatCode(steady::commit).as(where + " gives " + result).doesNotThrowAnyException();
                 assertThat(troubled.run(command)).as(where).isEqualTo(result);
                 if (!result.contains(REFUSAL)) {
                     assertThat(result.replaceFirst("(?s)^(rejected|failed).*", "rejected"))
@@ -192,15 +190,14 @@ class DifferentialTest {
         DurableFiles.deleteTree(world);
     }
 
-    /**
-     * As a group does, this rejects a command that fails everywhere. Its batch is committed before.
-     */
+    /** As a group does, this rejects a command that fails everywhere. Its batch is committed before. */
     private static String outcome(Script script, Command command) throws IOException {
         script.commandUndo().expect(true);
         try {
             return script.call(command);
         } catch (RuntimeException e) {
-            if (script.commandUndo().blame() == null || script.commandUndo().blame().isShortage()) {
+            if (script.commandUndo().blame() == null
+                    || script.commandUndo().blame().isShortage()) {
                 throw e;
             }
             script.commandUndo().rollBack();
@@ -243,9 +240,7 @@ class DifferentialTest {
         private final List<Command> batch = new ArrayList<>();
         private Script script;
 
-        /**
-         * SQLite's steps until a statement fails for a cause on this machine; negative for never.
-         */
+        /** SQLite's steps until a statement fails for a cause on this machine; negative for never. */
         private int stepsLeft = -1;
 
         Troubled(Path file, Random random) throws IOException {
@@ -257,16 +252,12 @@ class DifferentialTest {
         private SqliteStore open() throws IOException {
             return SqliteStore.open(
                     file,
-                    db ->
-                            ProgressHandler.setHandler(
-                                    db,
-                                    20,
-                                    new ProgressHandler() {
-                                        @Override
-                                        protected int progress() {
-                                            return stepsLeft >= 0 && stepsLeft-- == 0 ? 1 : 0;
-                                        }
-                                    }));
+                    db -> ProgressHandler.setHandler(db, 20, new ProgressHandler() {
+                        @Override
+                        protected int progress() {
+                            return stepsLeft >= 0 && stepsLeft-- == 0 ? 1 : 0;
+                        }
+                    }));
         }
 
         String run(Command command) throws IOException {

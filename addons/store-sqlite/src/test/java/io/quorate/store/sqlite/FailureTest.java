@@ -38,8 +38,7 @@ import org.sqlite.SQLiteException;
 /** Which failures are rejections, which are this machine's, and which the group must judge. */
 class FailureTest {
 
-    private static final String SEARCH =
-            """
+    private static final String SEARCH = """
             CREATE VIRTUAL TABLE search USING fts5 (x, content = 't', content_rowid = 'id');
             CREATE TRIGGER added AFTER INSERT ON t BEGIN
                 INSERT INTO search (rowid, x) VALUES (new.id, new.x); END;
@@ -53,15 +52,16 @@ class FailureTest {
         void run(Connection db) throws SQLException;
     }
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
+
     private SqliteStore store;
     private volatile boolean isInterrupted;
 
     @BeforeEach
     void create() throws Exception {
         open();
-        commit(
-                "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, x UNIQUE); INSERT INTO t VALUES (1, 'one')");
+        commit("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, x UNIQUE); INSERT INTO t VALUES (1, 'one')");
     }
 
     private void open() throws IOException {
@@ -71,30 +71,24 @@ class FailureTest {
     private void prepare(Connection db) throws SQLException {
         Sql.texts(db, "PRAGMA max_page_count = 60");
         Sql.texts(db, "PRAGMA busy_timeout = 0");
-        Function.create(
-                db,
-                "broken",
-                new Function() {
-                    @Override
-                    protected void xFunc() throws SQLException {
-                        if (value_text(0).equals("stack")) {
-                            throw new StackOverflowError();
-                        }
-                        if (value_text(0).equals("heap")) {
-                            throw new OutOfMemoryError("Java heap space");
-                        }
-                        throw new IllegalArgumentException("no java.lang.Error: only an exception");
-                    }
-                });
-        ProgressHandler.setHandler(
-                db,
-                1,
-                new ProgressHandler() {
-                    @Override
-                    protected int progress() {
-                        return isInterrupted ? 1 : 0;
-                    }
-                });
+        Function.create(db, "broken", new Function() {
+            @Override
+            protected void xFunc() throws SQLException {
+                if (value_text(0).equals("stack")) {
+                    throw new StackOverflowError();
+                }
+                if (value_text(0).equals("heap")) {
+                    throw new OutOfMemoryError("Java heap space");
+                }
+                throw new IllegalArgumentException("no java.lang.Error: only an exception");
+            }
+        });
+        ProgressHandler.setHandler(db, 1, new ProgressHandler() {
+            @Override
+            protected int progress() {
+                return isInterrupted ? 1 : 0;
+            }
+        });
     }
 
     @AfterEach
@@ -199,11 +193,7 @@ class FailureTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiterString = " | ",
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiterString = " | ", quoteCharacter = '`', textBlock = """
                     SELECT padl('a', 3000000000) | SQLITE_NOMEM
                     SELECT broken('stack') | StackOverflowError
                     SELECT broken('heap') | OutOfMemoryError
@@ -216,9 +206,7 @@ class FailureTest {
     void aResultThatAChangeOfTheSchemaHasEndedIsUncertain() throws Exception {
         assertUncertain(
                 db -> {
-                    ResultSet rows =
-                            db.createStatement()
-                                    .executeQuery("SELECT x FROM t UNION ALL SELECT id FROM t");
+                    ResultSet rows = db.createStatement().executeQuery("SELECT x FROM t UNION ALL SELECT id FROM t");
                     Sql.run(db, "CREATE VIRTUAL TABLE words USING fts5 (x)");
                     rows.next();
                     rows.next();
@@ -245,24 +233,19 @@ class FailureTest {
         commit("CREATE VIRTUAL TABLE v USING " + module + " (a, b, c)");
         commit("INSERT INTO v VALUES (1, 2, 3)");
         List<String> spoilers = new ArrayList<>();
-        for (String table :
-                store.query(db ->
-                        Sql.texts(db, "SELECT name FROM sqlite_master WHERE name GLOB 'v_*'"))) {
+        for (String table : store.query(db -> Sql.texts(db, "SELECT name FROM sqlite_master WHERE name GLOB 'v_*'"))) {
             spoilers.add("DROP TABLE " + table);
             spoilers.add("DELETE FROM " + table);
         }
         int failures = 0;
         for (String spoiler : spoilers) {
-            for (String sql :
-                    List.of(
-                            spoiler + "; INSERT INTO v VALUES (4, 5, 6)",
-                            "INSERT INTO v VALUES (4, 5, 6); " + spoiler)) {
+            for (String sql : List.of(
+                    spoiler + "; INSERT INTO v VALUES (4, 5, 6)", "INSERT INTO v VALUES (4, 5, 6); " + spoiler)) {
                 Connection db = begin();
-                Throwable thrown =
-                        catchThrowable(() -> {
-                            Sql.run(db, sql);
-                            store.endCommand();
-                        });
+                Throwable thrown = catchThrowable(() -> {
+                    Sql.run(db, sql);
+                    store.endCommand();
+                });
                 if (thrown == null) {
                     // A savepoint makes the table write what it has kept in memory, as a commit
                     // does.
@@ -271,8 +254,7 @@ class FailureTest {
                     failures++;
                     assertThat(Stream.of(thrown, catchThrowable(store::undoCommand)))
                             .as(sql)
-                            .noneMatch(
-                                    each -> each != null && each.getClass() == IOException.class);
+                            .noneMatch(each -> each != null && each.getClass() == IOException.class);
                 }
                 store.rollBack();
             }
@@ -329,9 +311,7 @@ class FailureTest {
 
     @Test
     void aDamagedPageStopsTheStore() throws Exception {
-        long page =
-                store.query(db ->
-                        Sql.number(db, "SELECT rootpage FROM sqlite_master WHERE name = 't'"));
+        long page = store.query(db -> Sql.number(db, "SELECT rootpage FROM sqlite_master WHERE name = 't'"));
         store.close();
         try (RandomAccessFile pages =
                 new RandomAccessFile(folder.resolve("test.db").toFile(), "rw")) {
@@ -345,8 +325,8 @@ class FailureTest {
 
     @Test
     void theLockOfAnotherProgramStopsTheStore() throws Exception {
-        try (Connection other =
-                DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("test.db").toUri())) {
+        try (Connection other = DriverManager.getConnection(
+                "jdbc:sqlite:" + folder.resolve("test.db").toUri())) {
             Sql.run(other, "BEGIN IMMEDIATE");
 
             assertThatThrownBy(this::begin)
@@ -367,14 +347,12 @@ class FailureTest {
         "SQLITE_MISUSE, false",
         "UNKNOWN_ERROR, false"
     })
-    void onlyKnownCodesAreBlamedOnAnIntactMachine(SQLiteErrorCode code, boolean isBlamed)
-            throws Exception {
+    void onlyKnownCodesAreBlamedOnAnIntactMachine(SQLiteErrorCode code, boolean isBlamed) throws Exception {
         commit(SEARCH);
         store.close();
         try (DatabaseFile file = DatabaseFile.lock(folder.resolve("test.db"), db -> {});
                 Writer writer = Writer.open(file)) {
-            Optional<IOException> trouble =
-                    new Diagnosis(file).troubleBehind(new SQLiteException("", code), writer);
+            Optional<IOException> trouble = new Diagnosis(file).troubleBehind(new SQLiteException("", code), writer);
 
             assertThat(trouble.isPresent()).isEqualTo(isBlamed);
             assertThat(trouble.flatMap(Shortage::of)).isEmpty();

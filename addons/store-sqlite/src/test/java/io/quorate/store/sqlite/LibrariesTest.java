@@ -32,7 +32,8 @@ class LibrariesTest {
 
     private static final String NAMES = "SELECT group_concat(name, '') FROM users";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private SqliteStore store;
     private Script script;
@@ -66,11 +67,10 @@ class LibrariesTest {
     }
 
     private void assertKeepsAAndC(Script.Code command, Script.Code query) {
-        assertThat(
-                        script.call(db -> {
-                            command.run(db);
-                            throw new SQLException("after its commits");
-                        }))
+        assertThat(script.call(db -> {
+                    command.run(db);
+                    throw new SQLException("after its commits");
+                }))
                 .startsWith("rejected")
                 .contains("after its commits");
         assertThat(script.ask(NAMES)).isEqualTo("null");
@@ -83,14 +83,11 @@ class LibrariesTest {
     @Test
     void theDataSourceHasNoConnectionOutsideOfCommandsAndQueries() {
         DataSource source = store.dataSource();
-        boolean keepsOuter =
-                script.query(outer ->
-                        script.query(inner -> !inner.equals(outer))
-                                && source.getConnection().equals(outer));
+        boolean keepsOuter = script.query(outer -> script.query(inner -> !inner.equals(outer))
+                && source.getConnection().equals(outer));
 
         assertThat(keepsOuter).isTrue();
-        assertThatThrownBy(source::getConnection)
-                .hasMessageContaining("only within a command or a query");
+        assertThatThrownBy(source::getConnection).hasMessageContaining("only within a command or a query");
     }
 
     @Test
@@ -98,22 +95,18 @@ class LibrariesTest {
         assertKeepsAAndC(
                 db -> {
                     Jdbi jdbi = Jdbi.create(store.dataSource());
-                    jdbi.useHandle(handle ->
-                            handle.createScript("INSERT INTO users (name) VALUES ('a');")
-                                    .execute());
-                    assertThatThrownBy(() ->
-                                    jdbi.useTransaction(handle -> {
-                                        handle.execute("INSERT INTO users (name) VALUES ('b')");
-                                        handle.execute("INSERT INTO users (name) VALUES ('a')");
-                                    }))
+                    jdbi.useHandle(handle -> handle.createScript("INSERT INTO users (name) VALUES ('a');")
+                            .execute());
+                    assertThatThrownBy(() -> jdbi.useTransaction(handle -> {
+                                handle.execute("INSERT INTO users (name) VALUES ('b')");
+                                handle.execute("INSERT INTO users (name) VALUES ('a')");
+                            }))
                             .hasMessageContaining("UNIQUE");
-                    return jdbi.inTransaction(
-                            handle -> handle.execute("INSERT INTO users (name) VALUES (?)", "c"));
+                    return jdbi.inTransaction(handle -> handle.execute("INSERT INTO users (name) VALUES (?)", "c"));
                 },
-                db ->
-                        Jdbi.create(db)
-                                .inTransaction(
-                                        handle -> handle.select(NAMES).mapTo(String.class).one()));
+                db -> Jdbi.create(db)
+                        .inTransaction(handle ->
+                                handle.select(NAMES).mapTo(String.class).one()));
     }
 
     @Test
@@ -122,22 +115,17 @@ class LibrariesTest {
                 db -> {
                     DSLContext sql = DSL.using(store.dataSource(), SQLDialect.SQLITE);
                     sql.batch("INSERT INTO users (name) VALUES ('a')").execute();
-                    assertThatThrownBy(
-                                    () -> sql.transaction(inner -> insert(inner.dsl(), "b", "a")))
+                    assertThatThrownBy(() -> sql.transaction(inner -> insert(inner.dsl(), "b", "a")))
                             .hasMessageContaining("UNIQUE");
                     sql.transaction(outer -> {
                         insert(outer.dsl(), "c");
-                        assertThatThrownBy(() ->
-                                        outer.dsl()
-                                                .transaction(
-                                                        inner -> insert(inner.dsl(), "d", "a")))
+                        assertThatThrownBy(() -> outer.dsl().transaction(inner -> insert(inner.dsl(), "d", "a")))
                                 .hasMessageContaining("UNIQUE");
                     });
                     return true;
                 },
-                db ->
-                        DSL.using(db, SQLDialect.SQLITE)
-                                .transactionResult(inner -> inner.dsl().fetchValue(NAMES)));
+                db -> DSL.using(db, SQLDialect.SQLITE)
+                        .transactionResult(inner -> inner.dsl().fetchValue(NAMES)));
     }
 
     private static void insert(DSLContext sql, String... names) {
@@ -159,8 +147,7 @@ class LibrariesTest {
                         sql.update("INSERT INTO users (name) VALUES ('b')");
                         status.setRollbackOnly();
                     });
-                    return transactions.execute(
-                            status -> sql.update("INSERT INTO users (name) VALUES (?)", "c"));
+                    return transactions.execute(status -> sql.update("INSERT INTO users (name) VALUES (?)", "c"));
                 },
                 db -> new JdbcTemplate(store.dataSource()).queryForObject(NAMES, String.class));
     }
@@ -169,12 +156,11 @@ class LibrariesTest {
     void hibernate() {
         Configuration configuration = new Configuration();
         configuration.getProperties().put("hibernate.connection.datasource", store.dataSource());
-        try (SessionFactory sessions =
-                configuration
-                        .addAnnotatedClass(User.class)
-                        .setProperty("hibernate.dialect", SQLiteDialect.class.getName())
-                        .setProperty("hibernate.boot.allow_jdbc_metadata_access", "false")
-                        .buildSessionFactory()) {
+        try (SessionFactory sessions = configuration
+                .addAnnotatedClass(User.class)
+                .setProperty("hibernate.dialect", SQLiteDialect.class.getName())
+                .setProperty("hibernate.boot.allow_jdbc_metadata_access", "false")
+                .buildSessionFactory()) {
             assertKeepsAAndC(
                     db -> {
                         try (Session session = sessions.openSession()) {
@@ -196,8 +182,7 @@ class LibrariesTest {
                     db -> {
                         try (Session session =
                                 sessions.withOptions().connection(db).openSession()) {
-                            return session.find(User.class, 1L).name
-                                    + session.find(User.class, 2L).name;
+                            return session.find(User.class, 1L).name + session.find(User.class, 2L).name;
                         }
                     });
         }

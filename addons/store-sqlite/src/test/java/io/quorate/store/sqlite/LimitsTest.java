@@ -33,7 +33,8 @@ class LimitsTest {
     private static final String TABLES =
             "CREATE TABLE tags (name); CREATE INDEX i ON tags (name); CREATE TABLE big (body); INSERT INTO tags (rowid) VALUES (7)";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Path file() {
         return folder.resolve("a.db");
@@ -55,12 +56,11 @@ class LimitsTest {
     @Test
     void aStatementsTimeoutReplacesTheLimit() throws IOException {
         try (Script script = open(Duration.ofMillis(900))) {
-            assertThatThrownBy(() ->
-                            script.query(db -> {
-                                Statement statement = db.createStatement();
-                                statement.setQueryTimeout(2);
-                                return statement.executeQuery(ENDLESS);
-                            }))
+            assertThatThrownBy(() -> script.query(db -> {
+                        Statement statement = db.createStatement();
+                        statement.setQueryTimeout(2);
+                        return statement.executeQuery(ENDLESS);
+                    }))
                     .hasMessageContaining("has exceeded its timeout");
         }
     }
@@ -68,34 +68,26 @@ class LimitsTest {
     @Test
     void anotherThreadCancelsAStatementAndTheQueryGoesOn() throws IOException {
         CompletableFuture<Void> running = new CompletableFuture<>();
-        SqliteStore.Setup setup =
-                db ->
-                        Function.create(
-                                db,
-                                "tell",
-                                new Function() {
-                                    @Override
-                                    protected void xFunc() {
-                                        running.complete(null);
-                                    }
-                                });
+        SqliteStore.Setup setup = db -> Function.create(db, "tell", new Function() {
+            @Override
+            protected void xFunc() {
+                running.complete(null);
+            }
+        });
         try (Script script = Script.upgraded(SqliteStore.open(file(), setup))) {
-            long after =
-                    script.query(db -> {
-                        Statement statement = db.createStatement();
-                        FutureTask<Void> cancel =
-                                new FutureTask<>(() -> {
-                                    running.join();
-                                    statement.cancel();
-                                    return null;
-                                });
-                        new Thread(cancel).start();
-                        assertThatThrownBy(() ->
-                                        statement.executeQuery(ENDLESS + " WHERE tell() IS NULL"))
-                                .hasMessageContaining("INTERRUPT");
-                        cancel.get();
-                        return Sql.number(db, "SELECT 5");
-                    });
+            long after = script.query(db -> {
+                Statement statement = db.createStatement();
+                FutureTask<Void> cancel = new FutureTask<>(() -> {
+                    running.join();
+                    statement.cancel();
+                    return null;
+                });
+                new Thread(cancel).start();
+                assertThatThrownBy(() -> statement.executeQuery(ENDLESS + " WHERE tell() IS NULL"))
+                        .hasMessageContaining("INTERRUPT");
+                cancel.get();
+                return Sql.number(db, "SELECT 5");
+            });
             assertThat(after).isEqualTo(5);
         }
     }
@@ -106,20 +98,19 @@ class LimitsTest {
         CountDownLatch reads = new CountDownLatch(1);
         CountDownLatch written = new CountDownLatch(1);
         try (Script script = open(Duration.ofHours(1))) {
-            FutureTask<Long> query =
-                    new FutureTask<>(() ->
-                            script.query(db -> {
-                                Sql.number(db, "SELECT count(*) FROM tags");
-                                reads.countDown();
-                                written.await();
-                                return Sql.number(db, "SELECT count(*) FROM tags");
-                            }));
+            FutureTask<Long> query = new FutureTask<>(() -> script.query(db -> {
+                Sql.number(db, "SELECT count(*) FROM tags");
+                reads.countDown();
+                written.await();
+                return Sql.number(db, "SELECT count(*) FROM tags");
+            }));
             new Thread(query).start();
             reads.await();
             long largest = 0;
             try {
                 for (int i = 0; i < 20; i++) {
-                    assertThat(script.run("INSERT INTO tags VALUES (1)", REWRITE)).isEmpty();
+                    assertThat(script.run("INSERT INTO tags VALUES (1)", REWRITE))
+                            .isEmpty();
                     script.commit();
                     largest = Math.max(largest, Files.size(folder.resolve("a.db-wal")));
                 }

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class MigrationsTest {
 
-    private static final String SHOP =
-            """
+    private static final String SHOP = """
             CREATE TABLE customers (id INTEGER PRIMARY KEY, name);
             CREATE TABLE orders (customer REFERENCES customers ON DELETE CASCADE);
             INSERT INTO customers VALUES (1, 'a'), (2, 'b');
@@ -31,7 +30,8 @@ class MigrationsTest {
     private static final String HISTORY =
             "SELECT group_concat(coalesce(version, description), ' ') FROM flyway_schema_history";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Path files() throws IOException {
         return Files.createDirectories(folder.resolve("migrations"));
@@ -49,9 +49,7 @@ class MigrationsTest {
     void eachRunsOnceInTheOrderOfItsVersion() throws Exception {
         write("V10__last.sql", "INSERT INTO t VALUES ('10')");
         write("V1_1__second.sql", "\uFEFF-- é\r\nINSERT INTO t VALUES ('1.1;');\r\n");
-        write(
-                "V1__first.sql",
-                "CREATE TABLE t (x); CREATE TRIGGER g AFTER DELETE ON t BEGIN SELECT 1; END;");
+        write("V1__first.sql", "CREATE TABLE t (x); CREATE TRIGGER g AFTER DELETE ON t BEGIN SELECT 1; END;");
         write("V2.sql", "INSERT INTO t VALUES ('2')");
         write("R__the_view.sql", "DROP VIEW IF EXISTS v; CREATE VIEW v AS SELECT 1");
         SqliteStore store = open();
@@ -80,9 +78,7 @@ class MigrationsTest {
     @Test
     void aTableIsRebuiltInTheUsualWayAndKeysHoldAfterwards() throws Exception {
         write("V1__shop.sql", SHOP);
-        write(
-                "V2__rebuild.sql",
-                """
+        write("V2__rebuild.sql", """
                 PRAGMA foreign_keys = OFF;
                 BEGIN TRANSACTION;
                 CREATE TABLE fresh (id INTEGER PRIMARY KEY, name TEXT NOT NULL);
@@ -95,10 +91,7 @@ class MigrationsTest {
                 """);
         try (Script script = Script.upgraded(open())) {
             assertThat(script.ask("SELECT count(*) FROM orders")).isEqualTo("3");
-            assertThat(
-                            script.run(
-                                    "DELETE FROM customers WHERE id = 1",
-                                    "SELECT count(*) FROM orders"))
+            assertThat(script.run("DELETE FROM customers WHERE id = 1", "SELECT count(*) FROM orders"))
                     .isEqualTo("1");
         }
     }
@@ -113,8 +106,7 @@ class MigrationsTest {
                 "CREATE TEMP TABLE t (x)|temporary",
                 "UPDATE customers SET name = '${env}'|the placeholder ${env}"
             })
-    void aRejectedOneChangesNothingAndHoldsTheLaterOnesBack(String sql, String reason)
-            throws Exception {
+    void aRejectedOneChangesNothingAndHoldsTheLaterOnesBack(String sql, String reason) throws Exception {
         write("V1__shop.sql", SHOP);
         write("V2__bad.sql", "CREATE TABLE half (x);\n\n" + sql);
         write("V3__later.sql", "CREATE TABLE later (x)");
@@ -125,12 +117,9 @@ class MigrationsTest {
             assertThat(script.upgrade()).contains(reason);
 
             assertThatThrownBy(migrated::get).hasMessageContaining(reason);
-            assertThatThrownBy(store.migrated().toCompletableFuture()::get)
-                    .hasMessageContaining(reason);
+            assertThatThrownBy(store.migrated().toCompletableFuture()::get).hasMessageContaining(reason);
             assertThat(script.ask(HISTORY)).isEqualTo("1");
-            assertThat(
-                            script.ask(
-                                    "SELECT count(*) FROM sqlite_master WHERE name IN ('half', 'later')"))
+            assertThat(script.ask("SELECT count(*) FROM sqlite_master WHERE name IN ('half', 'later')"))
                     .isEqualTo("0");
             assertThat(script.run("INSERT INTO orders VALUES (9)")).contains("FOREIGN KEY");
         }
@@ -145,8 +134,7 @@ class MigrationsTest {
 
         Migrations migrations = Migrations.in(files()).withBaseline("1");
         try (Script old = Script.upgraded(SqliteStore.open(file, migrations));
-                Script empty =
-                        Script.upgraded(SqliteStore.open(folder.resolve("b.db"), migrations))) {
+                Script empty = Script.upgraded(SqliteStore.open(folder.resolve("b.db"), migrations))) {
             assertThat(old.ask("SELECT count(*) || count(note) FROM orders")).isEqualTo("40");
             assertThat(empty.ask("SELECT count(*) || count(note) FROM orders")).isEqualTo("30");
         }
@@ -166,28 +154,22 @@ class MigrationsTest {
 
         write(name, "SELECT 3");
 
-        assertThatThrownBy(this::open)
-                .isInstanceOf(IOException.class)
-                .hasMessageContainingAll(name, reason);
+        assertThatThrownBy(this::open).isInstanceOf(IOException.class).hasMessageContainingAll(name, reason);
     }
 
     @Test
     void theyAreFoundInAJarAndInAFolderOfTheClassPath() throws Exception {
         Path jar = folder.resolve("my app.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
-            for (String name :
-                    List.of(
-                            "migrations/",
-                            "migrations/more/V2__b.sql",
-                            "migrations-old/V9__c.sql")) {
+            for (String name : List.of("migrations/", "migrations/more/V2__b.sql", "migrations-old/V9__c.sql")) {
                 out.putNextEntry(new JarEntry(name));
             }
         }
         write("V1__a.sql", "");
         Thread thread = Thread.currentThread();
         ClassLoader original = thread.getContextClassLoader();
-        try (URLClassLoader loader =
-                new URLClassLoader(new URL[] {jar.toUri().toURL(), folder.toUri().toURL()}, null)) {
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {jar.toUri().toURL(), folder.toUri().toURL()}, null)) {
             thread.setContextClassLoader(loader);
 
             assertThat(Migrations.onClassPath("/migrations/").files())

@@ -50,19 +50,15 @@ final class RandomSql {
     }
 
     private String createTable(String name) {
-        String key =
-                " REFERENCES "
-                        + table()
-                        + any("", " ON DELETE CASCADE", " ON DELETE SET NULL", " ON UPDATE CASCADE")
-                        + any("", "", " DEFERRABLE INITIALLY DEFERRED");
+        String key = " REFERENCES "
+                + table()
+                + any("", " ON DELETE CASCADE", " ON DELETE SET NULL", " ON UPDATE CASCADE")
+                + any("", "", " DEFERRABLE INITIALLY DEFERRED");
         boolean hasRowIds = random.nextInt(4) > 0;
         return "CREATE TABLE "
                 + name
                 + (hasRowIds
-                        ? any(
-                                " (id INTEGER PRIMARY KEY",
-                                " (id INTEGER PRIMARY KEY AUTOINCREMENT",
-                                " (id UNIQUE")
+                        ? any(" (id INTEGER PRIMARY KEY", " (id INTEGER PRIMARY KEY AUTOINCREMENT", " (id UNIQUE")
                         : " (id PRIMARY KEY")
                 + ", x"
                 + any("", " INTEGER", key, key)
@@ -83,13 +79,7 @@ final class RandomSql {
                 + any("_i", "_j")
                 + " ON "
                 + table
-                + any(
-                        " (x)",
-                        " (x)",
-                        " (y DESC, z)",
-                        " (lower(y))",
-                        " (date(y))",
-                        " (z) WHERE x > 2");
+                + any(" (x)", " (x)", " (y DESC, z)", " (lower(y))", " (date(y))", " (z) WHERE x > 2");
     }
 
     private String createVirtual() {
@@ -104,18 +94,13 @@ final class RandomSql {
     List<String> history() {
         List<String> statements = new ArrayList<>();
         statements.add(
-                any(
-                        "PRAGMA page_size = 512",
-                        "PRAGMA encoding = 'UTF-16be'",
-                        "PRAGMA auto_vacuum = FULL",
-                        "SELECT 1"));
+                any("PRAGMA page_size = 512", "PRAGMA encoding = 'UTF-16be'", "PRAGMA auto_vacuum = FULL", "SELECT 1"));
         for (String table : List.of("a", "b", "c")) {
             statements.add(createTable(table));
-            statements.add(
-                    "INSERT OR IGNORE INTO "
-                            + table
-                            + " (id, x, y, z) SELECT i, 1 + i % 3, 'w' || i, i % 5 FROM "
-                            + numbers(5 + random.nextInt(3) * random.nextInt(150)));
+            statements.add("INSERT OR IGNORE INTO "
+                    + table
+                    + " (id, x, y, z) SELECT i, 1 + i % 3, 'w' || i, i % 5 FROM "
+                    + numbers(5 + random.nextInt(3) * random.nextInt(150)));
         }
         for (int i = 0; i < 4; i++) {
             statements.add(createIndex());
@@ -138,51 +123,38 @@ final class RandomSql {
             case 3, 4 -> "DROP INDEX " + table + any("_i", "_j");
             case 5 -> createVirtual();
             case 6 ->
-                    any(
-                            "DROP TABLE " + table,
-                            "DROP TABLE IF EXISTS main.\"" + table + "\"",
-                            "DROP TABLE f",
-                            "DROP TRIGGER t");
+                any(
+                        "DROP TABLE " + table,
+                        "DROP TABLE IF EXISTS main.\"" + table + "\"",
+                        "DROP TABLE f",
+                        "DROP TRIGGER t");
             case 7 ->
-                    "CREATE TRIGGER t "
-                            + any("AFTER INSERT", "BEFORE UPDATE", "AFTER DELETE")
-                            + " ON "
-                            + table
-                            + " BEGIN "
-                            + any(
-                                    "UPDATE " + table() + " SET z = z + 1 WHERE x = 1",
-                                    "INSERT INTO f (y) VALUES ('red hen')",
-                                    "SELECT RAISE("
-                                            + any("ABORT", "FAIL")
-                                            + ", 'no') WHERE (SELECT count(*) % 3 = 0 FROM "
-                                            + table
-                                            + ")")
-                            + "; END";
-            case 8 ->
-                    any(
-                            "CREATE VIEW w AS SELECT x, count(*) AS z FROM "
-                                    + table
-                                    + " GROUP BY x",
-                            "DROP VIEW w");
+                "CREATE TRIGGER t "
+                        + any("AFTER INSERT", "BEFORE UPDATE", "AFTER DELETE")
+                        + " ON "
+                        + table
+                        + " BEGIN "
+                        + any(
+                                "UPDATE " + table() + " SET z = z + 1 WHERE x = 1",
+                                "INSERT INTO f (y) VALUES ('red hen')",
+                                "SELECT RAISE("
+                                        + any("ABORT", "FAIL")
+                                        + ", 'no') WHERE (SELECT count(*) % 3 = 0 FROM "
+                                        + table
+                                        + ")")
+                        + "; END";
+            case 8 -> any("CREATE VIEW w AS SELECT x, count(*) AS z FROM " + table + " GROUP BY x", "DROP VIEW w");
             case 9 ->
-                    "ALTER TABLE "
-                            + table
-                            + any(
-                                    " ADD COLUMN j TEXT AS (json_extract(y, '$.k'))",
-                                    " DROP COLUMN j",
-                                    " ADD COLUMN n DEFAULT 4",
-                                    " DROP COLUMN n");
+                "ALTER TABLE "
+                        + table
+                        + any(
+                                " ADD COLUMN j TEXT AS (json_extract(y, '$.k'))",
+                                " DROP COLUMN j",
+                                " ADD COLUMN n DEFAULT 4",
+                                " DROP COLUMN n");
             case 10 ->
-                    any(
-                            "ALTER TABLE " + table + " RENAME TO old",
-                            "ALTER TABLE old RENAME TO " + table,
-                            "DROP TABLE old");
-            default ->
-                    any(
-                            "REINDEX",
-                            "PRAGMA user_version = " + random.nextInt(9),
-                            "-- only a comment",
-                            "");
+                any("ALTER TABLE " + table + " RENAME TO old", "ALTER TABLE old RENAME TO " + table, "DROP TABLE old");
+            default -> any("REINDEX", "PRAGMA user_version = " + random.nextInt(9), "-- only a comment", "");
         };
     }
 
@@ -207,24 +179,20 @@ final class RandomSql {
 
     private String change() {
         String table = table();
-        String row =
-                " INTO "
-                        + table
-                        + " (id, x, y, z) VALUES ("
-                        + any("NULL", value(), "" + random.nextInt(400))
-                        + ", "
-                        + value()
-                        + ", "
-                        + value()
-                        + ", "
-                        + value()
-                        + ")";
+        String row = " INTO "
+                + table
+                + " (id, x, y, z) VALUES ("
+                + any("NULL", value(), "" + random.nextInt(400))
+                + ", "
+                + value()
+                + ", "
+                + value()
+                + ", "
+                + value()
+                + ")";
         String where = " WHERE " + any("id", column()) + any(" = ", " = ", " > ") + value();
         return any(
-                "INSERT"
-                        + any("", " OR IGNORE", " OR REPLACE", " OR FAIL")
-                        + row
-                        + any("", "", " RETURNING id, y"),
+                "INSERT" + any("", " OR IGNORE", " OR REPLACE", " OR FAIL") + row + any("", "", " RETURNING id, y"),
                 "REPLACE" + row,
                 "INSERT" + row + " ON CONFLICT DO UPDATE SET z = excluded.x",
                 "INSERT OR IGNORE INTO "

@@ -29,8 +29,7 @@ import org.sqlite.SQLiteConfig;
 /** What the current rules change, and that a store keeps those of 0.6.0 until its upgrade. */
 class RulesTest {
 
-    private static final String SHOP =
-            """
+    private static final String SHOP = """
             CREATE TABLE "Shop's" (id INTEGER PRIMARY KEY);
             CREATE TABLE orders (shop REFERENCES "shop's" ON DELETE CASCADE);
             INSERT INTO "Shop's" VALUES (1); INSERT INTO orders VALUES (1)
@@ -38,7 +37,8 @@ class RulesTest {
 
     private static final String DROP = "DROP TABLE \"SHOP'S\"";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Script open(String name, String sql) throws IOException, SQLException {
         return new Script(Script.plain(folder.resolve(name), sql));
@@ -50,11 +50,10 @@ class RulesTest {
 
     @Test
     void theyBeginWithTheUpgradeAndTravelInSnapshots() throws Exception {
-        Script.Code commit =
-                db -> {
-                    db.commit();
-                    return "committed";
-                };
+        Script.Code commit = db -> {
+            db.commit();
+            return "committed";
+        };
         try (Script script = open("a.db", SHOP);
                 Script joiner = new Script(folder.resolve("b.db"))) {
             assertThat(script.call(commit)).contains("commit is not allowed");
@@ -72,11 +71,9 @@ class RulesTest {
     static Stream<Script.Code> drops() {
         return Stream.of(
                 db -> db.createStatement().execute(DROP),
-                db -> db.prepareStatement("drop table if exists main.'shop''s' -- gone").execute(),
-                db ->
-                        db.createStatement()
-                                .executeUpdate(
-                                        "ALTER TABLE \"Shop's\" RENAME TO old; DROP TABLE [old]"),
+                db -> db.prepareStatement("drop table if exists main.'shop''s' -- gone")
+                        .execute(),
+                db -> db.createStatement().executeUpdate("ALTER TABLE \"Shop's\" RENAME TO old; DROP TABLE [old]"),
                 db -> {
                     Statement batch = db.createStatement();
                     batch.addBatch("CREATE TABLE t (x)");
@@ -97,10 +94,7 @@ class RulesTest {
     @Test
     void aDeletionCascadesAndThenTheTableCanGo() throws Exception {
         try (Script script = upgraded(SHOP)) {
-            assertThat(
-                            script.call(db ->
-                                    db.createStatement()
-                                            .executeUpdate("DELETE FROM \"Shop's\"; " + DROP)))
+            assertThat(script.call(db -> db.createStatement().executeUpdate("DELETE FROM \"Shop's\"; " + DROP)))
                     .isEqualTo("2");
         }
     }
@@ -111,9 +105,7 @@ class RulesTest {
         try (Script script = upgraded("CREATE TABLE t (x)")) {
             script.run("INSERT INTO t VALUES (1)");
             script.call(db -> {
-                Sql.run(
-                        db,
-                        "CREATE VIRTUAL TABLE f USING fts5 (x); INSERT INTO f (f) VALUES ('rebuild')");
+                Sql.run(db, "CREATE VIRTUAL TABLE f USING fts5 (x); INSERT INTO f (f) VALUES ('rebuild')");
                 if (isRejected) {
                     throw new SQLException("no");
                 }
@@ -139,47 +131,33 @@ class RulesTest {
 
     @Test
     void aTableWithTheLargestRowIdTakesNoRowUntilThatIsChanged() throws Exception {
-        try (Script script =
-                upgraded(
-                        "CREATE TABLE plans (id INTEGER PRIMARY KEY); INSERT INTO plans VALUES ("
-                                + Long.MAX_VALUE
-                                + ")")) {
+        try (Script script = upgraded(
+                "CREATE TABLE plans (id INTEGER PRIMARY KEY); INSERT INTO plans VALUES (" + Long.MAX_VALUE + ")")) {
             assertThat(script.run("INSERT INTO plans DEFAULT VALUES"))
                     .contains("in plans would make later ones differ");
-            assertThat(
-                            script.run(
-                                    "ALTER TABLE plans RENAME TO Old",
-                                    "INSERT INTO old DEFAULT VALUES"))
+            assertThat(script.run("ALTER TABLE plans RENAME TO Old", "INSERT INTO old DEFAULT VALUES"))
                     .contains("in Old would");
             assertThat(script.run("UPDATE plans SET id = 5")).isEmpty();
-            assertThat(script.run("INSERT INTO plans DEFAULT VALUES RETURNING id")).isEqualTo("6");
+            assertThat(script.run("INSERT INTO plans DEFAULT VALUES RETURNING id"))
+                    .isEqualTo("6");
         }
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "'2024-03-10 02:30:00.250'",
-                "1710037800250",
-                "2460379.75",
-                "'2024-03-10'",
-                "NULL"
-            })
+    @ValueSource(strings = {"'2024-03-10 02:30:00.250'", "1710037800250", "2460379.75", "'2024-03-10'", "NULL"})
     @ResourceLock(Resources.TIME_ZONE)
     void datesAreReadAsInTheZoneOfTheFirstLeader(String value) throws Exception {
-        Script.Code read =
-                db -> {
-                    ResultSet row = db.createStatement().executeQuery("SELECT " + value + " AS v");
-                    List<Callable<Object>> getters =
-                            List.of(
-                                    () -> row.getTimestamp("v").getTime(),
-                                    () -> row.getDate(1).getTime(),
-                                    () -> row.getObject(1, Time.class).getTime(),
-                                    () -> row.getObject(1, LocalDate.class),
-                                    () -> row.getObject(1, LocalTime.class),
-                                    () -> row.getObject("v", LocalDateTime.class));
-                    return getters.stream().map(RulesTest::valueOrError).toList();
-                };
+        Script.Code read = db -> {
+            ResultSet row = db.createStatement().executeQuery("SELECT " + value + " AS v");
+            List<Callable<Object>> getters = List.of(
+                    () -> row.getTimestamp("v").getTime(),
+                    () -> row.getDate(1).getTime(),
+                    () -> row.getObject(1, Time.class).getTime(),
+                    () -> row.getObject(1, LocalDate.class),
+                    () -> row.getObject(1, LocalTime.class),
+                    () -> row.getObject("v", LocalDateTime.class));
+            return getters.stream().map(RulesTest::valueOrError).toList();
+        };
         TimeZone original = TimeZone.getDefault();
         TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
         try (Script script = upgraded("SELECT 1");
@@ -204,15 +182,13 @@ class RulesTest {
 
     @Test
     void aDroppedIndexLeavesNoEstimateInTheConnection() throws Exception {
-        String numbers =
-                "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000) ";
+        String numbers = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 5000) ";
         String join = "SELECT k || ':' || v FROM small JOIN large ON ref = k";
-        try (Script script =
-                        upgraded(
-                                "CREATE TABLE small (k); CREATE INDEX s ON small (k); INSERT INTO small VALUES (1), (2), (3);"
-                                        + "CREATE TABLE large (ref, v); CREATE INDEX l ON large (ref);"
-                                        + numbers
-                                        + "INSERT INTO large SELECT 3 - i % 3, i FROM n; ANALYZE");
+        try (Script script = upgraded(
+                        "CREATE TABLE small (k); CREATE INDEX s ON small (k); INSERT INTO small VALUES (1), (2), (3);"
+                                + "CREATE TABLE large (ref, v); CREATE INDEX l ON large (ref);"
+                                + numbers
+                                + "INSERT INTO large SELECT 3 - i % 3, i FROM n; ANALYZE");
                 Script restarted = new Script(folder.resolve("b.db"))) {
             script.run("DROP INDEX s");
             restarted.restoreFrom(script);

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs the lines of each command as SQL, and returns the first value of the last one. It catches
- * what a line throws that begins with a question mark.
+ * Runs the lines of each command as SQL, and returns the first value of the last one. It catches what a line throws
+ * that begins with a question mark.
  */
 final class Script extends TransactionalStateMachine<String, String, Connection> {
 
@@ -48,23 +48,21 @@ final class Script extends TransactionalStateMachine<String, String, Connection>
     Script(SqliteStore store) {
         super(store, Codec.STRING, Codec.STRING);
         position = store.position();
-        attachGroupContext(
-                (GroupContext)
-                        Proxy.newProxyInstance(
-                                Script.class.getClassLoader(),
-                                new Class<?>[] {GroupContext.class},
-                                (proxy, method, arguments) ->
-                                        switch (method.getName()) {
-                                            case "now" -> NOW.plusSeconds(position - 1);
-                                            case "position" -> position;
-                                            default -> 1;
-                                        }));
+        attachGroupContext((GroupContext) Proxy.newProxyInstance(
+                Script.class.getClassLoader(),
+                new Class<?>[] {GroupContext.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "now" -> NOW.plusSeconds(position - 1);
+                    case "position" -> position;
+                    default -> 1;
+                }));
     }
 
     @Override
     protected String execute(Connection db, String command) throws Exception {
         if (command.startsWith("#")) {
-            return String.valueOf(codes.get(Integer.parseInt(command.substring(1))).run(db));
+            return String.valueOf(
+                    codes.get(Integer.parseInt(command.substring(1))).run(db));
         }
         String last = "";
         for (String line : command.split("\n", -1)) {
@@ -92,8 +90,7 @@ final class Script extends TransactionalStateMachine<String, String, Connection>
     /** Adds a command to the open batch, and returns its result or why it was rejected. */
     String run(String... lines) {
         try {
-            return decodeResult(
-                    execute(new Decision(++position, 1, encodeCommand(String.join("\n", lines)))));
+            return decodeResult(execute(new Decision(++position, 1, encodeCommand(String.join("\n", lines)))));
         } catch (CommandFailedException e) {
             return "rejected: " + e.getMessage();
         }

@@ -12,8 +12,7 @@ class SqliteStoreConformanceTest extends TransactionalStoreTck<Connection> {
 
     @Override
     protected TransactionalStore<Connection> open(Path folder) throws IOException {
-        return SqliteStore.open(
-                folder.resolve("test.db"), db -> Sql.texts(db, "PRAGMA max_page_count = 500"));
+        return SqliteStore.open(folder.resolve("test.db"), db -> Sql.texts(db, "PRAGMA max_page_count = 500"));
     }
 
     @Override
@@ -28,7 +27,8 @@ class SqliteStoreConformanceTest extends TransactionalStoreTck<Connection> {
 
     @Override
     protected Optional<String> get(Connection db, String key) throws SQLException {
-        return Sql.texts(db, "SELECT value FROM pairs WHERE key = ?", key).stream().findFirst();
+        return Sql.texts(db, "SELECT value FROM pairs WHERE key = ?", key).stream()
+                .findFirst();
     }
 
     @Override

@@ -10,8 +10,7 @@ import java.util.regex.Pattern;
 record LockCommand(Verb verb, String lock, String owner) {
 
     private static final Pattern WORD = Pattern.compile("\\S{1,200}");
-    private static final Pattern TEXT =
-            Pattern.compile("(lock|unlock) (" + WORD + ") (" + WORD + ")");
+    private static final Pattern TEXT = Pattern.compile("(lock|unlock) (" + WORD + ") (" + WORD + ")");
 
     enum Verb {
         LOCK,
@@ -21,11 +20,7 @@ record LockCommand(Verb verb, String lock, String owner) {
     LockCommand {
         if (!WORD.matcher(lock).matches() || !WORD.matcher(owner).matches()) {
             throw new IllegalArgumentException(
-                    "a name is a word of up to 200 characters, unlike '"
-                            + lock
-                            + "' or '"
-                            + owner
-                            + "'");
+                    "a name is a word of up to 200 characters, unlike '" + lock + "' or '" + owner + "'");
         }
     }
 
@@ -34,17 +29,14 @@ record LockCommand(Verb verb, String lock, String owner) {
     }
 
     /**
-     * Decodes a command. Returns empty instead of throwing if it is not valid, since a newer
-     * version of this program may have written it.
+     * Decodes a command. Returns empty instead of throwing if it is not valid, since a newer version of this program
+     * may have written it.
      */
     static Optional<LockCommand> decoded(Bytes bytes) {
         Matcher text = TEXT.matcher(bytes.toUtf8());
         return text.matches()
-                ? Optional.of(
-                        new LockCommand(
-                                Verb.valueOf(text.group(1).toUpperCase(Locale.ROOT)),
-                                text.group(2),
-                                text.group(3)))
+                ? Optional.of(new LockCommand(
+                        Verb.valueOf(text.group(1).toUpperCase(Locale.ROOT)), text.group(2), text.group(3)))
                 : Optional.empty();
     }
 }

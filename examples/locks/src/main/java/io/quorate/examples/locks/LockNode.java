@@ -28,8 +28,7 @@ public final class LockNode implements AutoCloseable {
     /**
      * Grants a lock to {@code owner} if it is free. Safe to retry after any outcome.
      *
-     * @return the holder after the command; fails if this replica does not lead, or the outcome is
-     *     unknown
+     * @return the holder after the command; fails if this replica does not lead, or the outcome is unknown
      */
     public CompletionStage<Optional<Holder>> lock(String lock, String owner) {
         return propose(new LockCommand(LockCommand.Verb.LOCK, lock, owner));
@@ -38,8 +37,7 @@ public final class LockNode implements AutoCloseable {
     /**
      * Releases a lock if {@code owner} holds it. Safe to retry after any outcome.
      *
-     * @return the holder after the command; fails if this replica does not lead, or the outcome is
-     *     unknown
+     * @return the holder after the command; fails if this replica does not lead, or the outcome is unknown
      */
     public CompletionStage<Optional<Holder>> unlock(String lock, String owner) {
         return propose(new LockCommand(LockCommand.Verb.UNLOCK, lock, owner));

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The locks and their holders: the replicated state. It is only in memory; after a restart the
- * engine rebuilds it from its snapshot and its log.
+ * The locks and their holders: the replicated state. It is only in memory; after a restart the engine rebuilds it from
+ * its snapshot and its log.
  */
 final class LockTable implements StateMachine {
 
@@ -38,9 +38,8 @@ final class LockTable implements StateMachine {
         List<Bytes> results = new ArrayList<>();
         for (Decision decision : decisions) {
             Optional<LockCommand> command = LockCommand.decoded(decision.command());
-            results.add(
-                    command.map(c -> Holder.encoded(apply(c, decision.position())))
-                            .orElse(Bytes.EMPTY));
+            results.add(command.map(c -> Holder.encoded(apply(c, decision.position())))
+                    .orElse(Bytes.EMPTY));
             lastApplied = decision.position();
         }
         return results;
@@ -51,10 +50,8 @@ final class LockTable implements StateMachine {
         switch (command.verb()) {
             case LOCK -> holders.putIfAbsent(command.lock(), new Holder(command.owner(), position));
             case UNLOCK ->
-                    holders.computeIfPresent(
-                            command.lock(),
-                            (lock, holder) ->
-                                    holder.owner().equals(command.owner()) ? null : holder);
+                holders.computeIfPresent(
+                        command.lock(), (lock, holder) -> holder.owner().equals(command.owner()) ? null : holder);
         }
         return holder(command.lock());
     }
@@ -85,9 +82,7 @@ final class LockTable implements StateMachine {
         // There is nothing to release.
     }
 
-    /**
-     * A copy of the table at one position, which is written while new commands change the original.
-     */
+    /** A copy of the table at one position, which is written while new commands change the original. */
     private record Copy(long position, Map<String, Holder> holders) implements StateSnapshot {
 
         @Override

@@ -29,10 +29,7 @@ public final class LocksMain {
         this.out = out;
     }
 
-    /**
-     * @param arguments this replica's ID, its folder, and the addresses of all replicas in the
-     *     order of their IDs
-     */
+    /** @param arguments this replica's ID, its folder, and the addresses of all replicas in the order of their IDs */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments.length < 3) {
             System.err.println("usage: LocksMain NODE FOLDER ADDRESS...");
@@ -53,8 +50,7 @@ public final class LocksMain {
             Thread.sleep(POLL_MILLIS);
         }
         out.println("node " + node.status().leader().orElseThrow() + " leads");
-        BufferedReader in =
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             execute(line.strip().split("\\s+", -1));
         }
@@ -72,9 +68,8 @@ public final class LocksMain {
     private void print(String lock, Supplier<CompletionStage<Optional<Holder>>> request) {
         try {
             Optional<Holder> holder = request.get().toCompletableFuture().join();
-            out.println(
-                    holder.map(h -> lock + " is held by " + h.owner() + ", token " + h.token())
-                            .orElse(lock + " is free"));
+            out.println(holder.map(h -> lock + " is held by " + h.owner() + ", token " + h.token())
+                    .orElse(lock + " is free"));
         } catch (CompletionException e) {
             out.println(e.getCause() == null ? e.getMessage() : e.getCause().getMessage());
         } catch (IllegalArgumentException e) {

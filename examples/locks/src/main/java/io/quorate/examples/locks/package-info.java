@@ -1,5 +1,3 @@
-/**
- * A replicated lock service, as an example of an application that embeds an engine and a transport.
- */
+/** A replicated lock service, as an example of an application that embeds an engine and a transport. */
 @org.jspecify.annotations.NullMarked
 package io.quorate.examples.locks;

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 class ClassPathTest {
 
     /** A module's folder while it is built with this one, or its jar. */
-    private static final Pattern MODULE =
-            Pattern.compile("/([a-z-]+)(/target/(test-)?classes|-[0-9][^/]*\\.jar!)/");
+    private static final Pattern MODULE = Pattern.compile("/([a-z-]+)(/target/(test-)?classes|-[0-9][^/]*\\.jar!)/");
 
     @Test
     void nothingElseOfQuorateIsThere() throws IOException {
@@ -31,7 +30,11 @@ class ClassPathTest {
         assertThat(modules)
                 .containsExactly(
                         "consensus-api",
-                        "consensus-host", "consensus-raft", "consensus-runtime", "consensus-storage", "consensus-support",
+                        "consensus-host",
+                        "consensus-raft",
+                        "consensus-runtime",
+                        "consensus-storage",
+                        "consensus-support",
                         "transport-grpc",
                         "transport-net"); // of which transport-grpc is made
         assertThat(loader.getResource("io/quorate/kv/")).isNull();

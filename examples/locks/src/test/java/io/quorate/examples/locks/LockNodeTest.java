@@ -29,7 +29,8 @@ class LockNodeTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final TreeMap<Integer, LockNode> running = new TreeMap<>();
     private List<Member> members = List.of();

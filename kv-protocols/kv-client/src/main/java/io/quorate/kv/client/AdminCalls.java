@@ -44,8 +44,7 @@ final class AdminCalls implements AutoCloseable {
      *
      * @throws KvClientException if it was refused, or no node answered
      */
-    <Q extends Message, A extends Message> A read(
-            KvMethod<Q, A> method, Q request, long deadlineNanos) {
+    <Q extends Message, A extends Message> A read(KvMethod<Q, A> method, Q request, long deadlineNanos) {
         return callLeader(method, request, OnUnknownOutcome.IGNORE, deadlineNanos);
     }
 
@@ -55,26 +54,20 @@ final class AdminCalls implements AutoCloseable {
      * @throws KvClientException if it had no effect
      * @throws OutcomeUnknownException if it may still take effect
      */
-    <Q extends Message, A extends Message> A write(
-            KvMethod<Q, A> method, Q request, long deadlineNanos) {
+    <Q extends Message, A extends Message> A write(KvMethod<Q, A> method, Q request, long deadlineNanos) {
         return callLeader(method, request, OnUnknownOutcome.FAIL, deadlineNanos);
     }
 
     /** As {@link #write}, for a request that may be sent again after an unknown outcome. */
-    <Q extends Message, A extends Message> A writeRepeatably(
-            KvMethod<Q, A> method, Q request, long deadlineNanos) {
+    <Q extends Message, A extends Message> A writeRepeatably(KvMethod<Q, A> method, Q request, long deadlineNanos) {
         return callLeader(method, request, OnUnknownOutcome.RETRY, deadlineNanos);
     }
 
     private <Q extends Message, A extends Message> A callLeader(
             KvMethod<Q, A> method, Q request, OnUnknownOutcome onUnknown, long deadlineNanos) {
         requireCallable(calls.routes().target());
-        RetryingCall<NodeConnection, A> call =
-                new RetryingCall<>(
-                        calls,
-                        new KvRequest<>(calls, CallKind.ADMIN, method, request),
-                        onUnknown,
-                        deadlineNanos);
+        RetryingCall<NodeConnection, A> call = new RetryingCall<>(
+                calls, new KvRequest<>(calls, CallKind.ADMIN, method, request), onUnknown, deadlineNanos);
         CompletableFuture<A> result = call.start();
         try {
             return result.get();
@@ -89,8 +82,7 @@ final class AdminCalls implements AutoCloseable {
     }
 
     /** Sends a request to one node, without retries. */
-    <Q extends Message, A extends Message> A callNode(
-            String endpoint, KvMethod<Q, A> method, Q request) {
+    <Q extends Message, A extends Message> A callNode(String endpoint, KvMethod<Q, A> method, Q request) {
         KvConnection connection = connection(endpoint);
         try {
             return connection
@@ -118,9 +110,7 @@ final class AdminCalls implements AutoCloseable {
         }
     }
 
-    /**
-     * Backs off after a failed administrative call, and returns whether another attempt is allowed.
-     */
+    /** Backs off after a failed administrative call, and returns whether another attempt is allowed. */
     boolean awaitRetry(int failedAttempts, long deadlineNanos) {
         Backoff backoff = calls.backoff(RetryPolicy.Operation.ADMIN);
         if (!backoff.allowsRetry(failedAttempts)) {

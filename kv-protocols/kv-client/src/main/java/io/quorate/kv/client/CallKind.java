@@ -49,10 +49,9 @@ enum CallKind {
             if (detail.getCode().equals(KvErrorCode.OTHER_CLUSTER)) {
                 return failure;
             }
-            String hint =
-                    detail.getLeaderClientAddress().isEmpty()
-                            ? ""
-                            : "; only the leader does this: name it among the endpoints";
+            String hint = detail.getLeaderClientAddress().isEmpty()
+                    ? ""
+                    : "; only the leader does this: name it among the endpoints";
             return failure.withMessage(endpoint + ": " + detail.getMessage() + hint);
         }
     };

@@ -6,9 +6,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The user of the client who waits for a write. A caller gives up by cancelling the write's future,
- * or by completing it, as {@code orTimeout} does. That does not reach the futures which it depends
- * on, so this class passes it on. Thread-safe.
+ * The user of the client who waits for a write. A caller gives up by cancelling the write's future, or by completing
+ * it, as {@code orTimeout} does. That does not reach the futures which it depends on, so this class passes it on.
+ * Thread-safe.
  */
 final class Caller {
 
@@ -21,14 +21,13 @@ final class Caller {
     /** Starts a write, and returns the future that its caller gets. */
     static <T> CompletableFuture<T> of(Function<Caller, CompletableFuture<T>> write) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        write.apply(new Caller(result))
-                .whenComplete((value, failure) -> {
-                    if (failure == null) {
-                        result.complete(value);
-                    } else {
-                        result.completeExceptionally(failure);
-                    }
-                });
+        write.apply(new Caller(result)).whenComplete((value, failure) -> {
+            if (failure == null) {
+                result.complete(value);
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
         return result;
     }
 

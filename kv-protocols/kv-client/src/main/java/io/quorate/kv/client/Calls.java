@@ -2,7 +2,6 @@ package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
 import io.quorate.api.HostPort;
-import io.quorate.support.net.HostLookups;
 import io.quorate.calls.Client;
 import io.quorate.calls.ClusterChoice;
 import io.quorate.calls.Nodes;
@@ -18,6 +17,7 @@ import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
+import io.quorate.support.net.HostLookups;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +34,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Starts the {@link RetryingCall}s of one client, and owns what they share: the config, the routes
- * to the nodes, and the timer for backoff. Thread-safe.
+ * Starts the {@link RetryingCall}s of one client, and owns what they share: the config, the routes to the nodes, and
+ * the timer for backoff. Thread-safe.
  */
 final class Calls implements Client<NodeConnection>, AutoCloseable {
 
@@ -48,17 +48,14 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
     private final Nodes<NodeConnection> nodes;
     private final Routes<NodeConnection> routes;
 
-    /**
-     * For each {@link #pause} that has not elapsed, the action that fails its future when the
-     * client closes.
-     */
+    /** For each {@link #pause} that has not elapsed, the action that fails its future when the client closes. */
     private final Set<Runnable> onClose = ConcurrentHashMap.newKeySet();
 
     private final ScheduledExecutorService timer;
 
     /**
-     * Runs the code that continues after a {@link #pause}. That code includes the user's callbacks,
-     * which may block, so it must not run on the timer's thread.
+     * Runs the code that continues after a {@link #pause}. That code includes the user's callbacks, which may block, so
+     * it must not run on the timer's thread.
      */
     private final ExecutorService workers;
 
@@ -68,9 +65,7 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
         this(config, config::timeout);
     }
 
-    /**
-     * @param timeLeft shortens the timeout of a call; evaluated when the call starts
-     */
+    /** @param timeLeft shortens the timeout of a call; evaluated when the call starts */
     Calls(KvClientConfig config, Supplier<Duration> timeLeft) {
         this(config, timeLeft, KvProtocol.named(config.protocol()));
     }
@@ -98,36 +93,22 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
         this.timeLeft = timeLeft;
         this.lookups = lookups;
         Supplier<String> given = config.security().cluster();
-        ClusterChoice choice =
-                given instanceof ClusterChoice shared
-                        ? shared
-                        : new ClusterChoice(
-                                given.get(),
-                                new NodeProbes(config, connector),
-                                Calls::nanoTime,
-                                ClusterChoice::log);
+        ClusterChoice choice = given instanceof ClusterChoice shared
+                ? shared
+                : new ClusterChoice(
+                        given.get(), new NodeProbes(config, connector), Calls::nanoTime, ClusterChoice::log);
         this.cluster = choice;
         KvSecurity security = config.security().naming(choice);
-        this.nodes =
-                new Nodes<>(endpoint ->
-                        new NodeConnection(
-                                new ClusterConnection(
-                                        choice,
-                                        endpoint,
-                                        connector.apply(endpoint, security.forwarding())),
-                                () ->
-                                        new ClusterConnection(
-                                                choice,
-                                                endpoint,
-                                                connector.apply(endpoint, security)),
-                                () -> choice.isPassedOver(endpoint)));
-        this.routes =
-                new Routes<>(
-                        nodes,
-                        config.endpoints(),
-                        config.followLeader(),
-                        endpoint -> security.token().isEmpty() || security.mayShowTokenAt(endpoint),
-                        Calls::nanoTime);
+        this.nodes = new Nodes<>(endpoint -> new NodeConnection(
+                new ClusterConnection(choice, endpoint, connector.apply(endpoint, security.forwarding())),
+                () -> new ClusterConnection(choice, endpoint, connector.apply(endpoint, security)),
+                () -> choice.isPassedOver(endpoint)));
+        this.routes = new Routes<>(
+                nodes,
+                config.endpoints(),
+                config.followLeader(),
+                endpoint -> security.token().isEmpty() || security.mayShowTokenAt(endpoint),
+                Calls::nanoTime);
         this.timer = timer;
         this.workers = workers;
     }
@@ -141,22 +122,20 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
     }
 
     /** Sends a write that is retried only as long as every attempt was refused. */
-    <Q extends Message, A extends Message> CompletableFuture<A> write(
-            KvMethod<Q, A> method, Q request) {
+    <Q extends Message, A extends Message> CompletableFuture<A> write(KvMethod<Q, A> method, Q request) {
         return start(method, request, OnUnknownOutcome.FAIL, deadline());
     }
 
     /**
-     * Sends a write that is safe to repeat, so it is also retried after an attempt with an unknown
-     * outcome. If no attempt settles the outcome, it fails with an {@link OutcomeUnknownException}.
+     * Sends a write that is safe to repeat, so it is also retried after an attempt with an unknown outcome. If no
+     * attempt settles the outcome, it fails with an {@link OutcomeUnknownException}.
      */
     <Q extends Message, A extends Message> CompletableFuture<A> writeIdempotent(
             KvMethod<Q, A> method, Q request, long deadlineNanos) {
         return start(method, request, OnUnknownOutcome.RETRY, deadlineNanos);
     }
 
-    <Q extends Message, A extends Message> CompletableFuture<A> read(
-            KvMethod<Q, A> method, Q request) {
+    <Q extends Message, A extends Message> CompletableFuture<A> read(KvMethod<Q, A> method, Q request) {
         return read(method, request, deadline());
     }
 
@@ -167,18 +146,11 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
 
     private <Q extends Message, A extends Message> CompletableFuture<A> start(
             KvMethod<Q, A> method, Q request, OnUnknownOutcome onUnknown, long deadlineNanos) {
-        return new RetryingCall<>(
-                        this,
-                        new KvRequest<>(this, CallKind.DATA, method, request),
-                        onUnknown,
-                        deadlineNanos)
+        return new RetryingCall<>(this, new KvRequest<>(this, CallKind.DATA, method, request), onUnknown, deadlineNanos)
                 .start();
     }
 
-    /**
-     * The clock of routes and deadlines. A race test replaces only calls, not references to a
-     * method.
-     */
+    /** The clock of routes and deadlines. A race test replaces only calls, not references to a method. */
     static long nanoTime() {
         return System.nanoTime();
     }
@@ -221,8 +193,8 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
     }
 
     /**
-     * Starts to open the connection that the first call will use, and to look up all hosts, so that
-     * a call waits for a slow name server only once.
+     * Starts to open the connection that the first call will use, and to look up all hosts, so that a call waits for a
+     * slow name server only once.
      */
     void prepare() {
         routes.node(routes.target()).forCalls(!config.followLeader()).prepare();
@@ -236,10 +208,7 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
     }
 
     private static Stream<String> host(String endpoint) {
-        return HostPort.findLenient(endpoint)
-                .map(HostPort::host)
-                .filter(HostLookups::isName)
-                .stream();
+        return HostPort.findLenient(endpoint).map(HostPort::host).filter(HostLookups::isName).stream();
     }
 
     /** The connection to one node, for a stream or a call without retries. */
@@ -252,7 +221,8 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
 
     /** The default session timeout, which outlasts any call with all its retries. */
     Duration sessionTimeout() {
-        long millis = Math.max(SESSION_TIMEOUT_MIN.toMillis(), 2 * config.timeout().toMillis());
+        long millis =
+                Math.max(SESSION_TIMEOUT_MIN.toMillis(), 2 * config.timeout().toMillis());
         return Duration.ofMillis(Math.min(millis, KvCommand.LEASE_MILLIS_MAX));
     }
 
@@ -261,11 +231,10 @@ final class Calls implements Client<NodeConnection>, AutoCloseable {
         CompletableFuture<Void> pause = new CompletableFuture<>();
         Runnable abort = () -> pause.completeExceptionally(closedException());
         onClose.add(abort);
-        Runnable elapse =
-                () -> {
-                    onClose.remove(abort);
-                    pause.complete(null);
-                };
+        Runnable elapse = () -> {
+            onClose.remove(abort);
+            pause.complete(null);
+        };
         try {
             // If the workers reject the task, close() is running and fails the pause.
             timer.schedule(() -> workers.execute(elapse), millis, TimeUnit.MILLISECONDS);

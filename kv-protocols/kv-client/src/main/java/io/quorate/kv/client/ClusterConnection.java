@@ -14,17 +14,13 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param connection names that choice in each call
  */
-record ClusterConnection(ClusterChoice cluster, String endpoint, KvConnection connection)
-        implements KvConnection {
+record ClusterConnection(ClusterChoice cluster, String endpoint, KvConnection connection) implements KvConnection {
 
     @Override
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvMethod<Q, A> method, Q request, long timeoutNanos) {
         return cluster.call(
-                endpoint,
-                method.isAboutData(),
-                timeoutNanos,
-                nanos -> connection.call(method, request, nanos));
+                endpoint, method.isAboutData(), timeoutNanos, nanos -> connection.call(method, request, nanos));
     }
 
     @Override
@@ -75,12 +71,7 @@ record ClusterConnection(ClusterChoice cluster, String endpoint, KvConnection co
         private volatile boolean hasReplied;
         private volatile boolean isCancelled;
 
-        Stream(
-                ClusterConnection at,
-                KvMethod<Q, A> method,
-                Q request,
-                int replies,
-                KvSink<A> sink) {
+        Stream(ClusterConnection at, KvMethod<Q, A> method, Q request, int replies, KvSink<A> sink) {
             this.at = at;
             this.method = method;
             this.request = request;
@@ -91,8 +82,7 @@ record ClusterConnection(ClusterChoice cluster, String endpoint, KvConnection co
         void open() {
             CompletableFuture<KvStream> opened = new CompletableFuture<>();
             current = opened;
-            opened.complete(
-                    at.connection.open(method, request, replies, new Attempt(at.cluster.get())));
+            opened.complete(at.connection.open(method, request, replies, new Attempt(at.cluster.get())));
             if (isCancelled) {
                 cancel();
             }
@@ -138,12 +128,7 @@ record ClusterConnection(ClusterChoice cluster, String endpoint, KvConnection co
             public void fail(KvFailure failure) {
                 // Only the stream's owner knows where to go on after a reply.
                 Runnable repeat = hasReplied ? () -> sink.fail(failure) : Stream.this::open;
-                at.cluster.onFailure(
-                        at.endpoint,
-                        expected,
-                        failure,
-                        repeat,
-                        last -> sink.fail(KvFailure.of(last)));
+                at.cluster.onFailure(at.endpoint, expected, failure, repeat, last -> sink.fail(KvFailure.of(last)));
             }
         }
     }

@@ -17,10 +17,6 @@ public record ClusterEngine(String name, int generation, Map<String, String> set
     }
 
     static ClusterEngine of(Engine engine) {
-        return new ClusterEngine(
-                engine.getName(),
-                engine.getGeneration(),
-                engine.getSettingsMap(),
-                engine.getStart());
+        return new ClusterEngine(engine.getName(), engine.getGeneration(), engine.getSettingsMap(), engine.getStart());
     }
 }

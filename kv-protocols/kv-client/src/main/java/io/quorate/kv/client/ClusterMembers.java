@@ -19,8 +19,7 @@ import java.util.TreeMap;
  * @param leader the leader that the node knows of
  * @param epoch the highest epoch (term) that the node has seen
  * @param decided the highest log position that the node knows to be committed
- * @param progress the progress of the other members, as far as this node knows it; only a leader
- *     knows all of it
+ * @param progress the progress of the other members, as far as this node knows it; only a leader knows all of it
  */
 public record ClusterMembers(
         NodeId node,
@@ -53,8 +52,7 @@ public record ClusterMembers(
     ClusterMembers after(Membership changed) {
         Map<NodeId, Progress> remaining = new TreeMap<>(progress);
         remaining.keySet().removeIf(member -> !changed.contains(member));
-        return new ClusterMembers(
-                node, changed, leader.filter(changed::contains), epoch, decided, remaining);
+        return new ClusterMembers(node, changed, leader.filter(changed::contains), epoch, decided, remaining);
     }
 
     static ClusterMembers of(MembersReply reply) {
@@ -62,28 +60,23 @@ public record ClusterMembers(
         Map<NodeId, Progress> progress = new TreeMap<>();
         for (io.quorate.admin.v1.Member member : reply.getMembersList()) {
             NodeId id = NodeId.of(member.getNode());
-            members.add(
-                    new Member(
-                            id,
-                            member.getAddress(),
-                            member.getClientAddress(),
-                            member.getVotes() ? Member.Role.VOTER : Member.Role.LEARNER));
+            members.add(new Member(
+                    id,
+                    member.getAddress(),
+                    member.getClientAddress(),
+                    member.getVotes() ? Member.Role.VOTER : Member.Role.LEARNER));
             if (member.getNode() != reply.getNode()) {
                 progress.put(
                         id,
                         new Progress(
                                 member.hasMatched() ? member.getMatched() : -1,
-                                member.hasSinceContactMillis()
-                                        ? member.getSinceContactMillis()
-                                        : -1));
+                                member.hasSinceContactMillis() ? member.getSinceContactMillis() : -1));
             }
         }
         return new ClusterMembers(
                 NodeId.of(reply.getNode()),
                 new Membership(reply.getVersion(), members),
-                reply.getLeader() == 0
-                        ? Optional.empty()
-                        : Optional.of(NodeId.of(reply.getLeader())),
+                reply.getLeader() == 0 ? Optional.empty() : Optional.of(NodeId.of(reply.getLeader())),
                 reply.getEpoch(),
                 reply.getDecided(),
                 progress);

@@ -11,8 +11,7 @@ import java.util.List;
  * @param generatedKeys the keys that {@link KvTransaction#putStampedKey} set, in order
  * @param generatedValues the values that {@link KvTransaction#putStampedValue} set, in order
  */
-public record Committed<T>(
-        T result, long version, List<Bytes> generatedKeys, List<Bytes> generatedValues) {
+public record Committed<T>(T result, long version, List<Bytes> generatedKeys, List<Bytes> generatedValues) {
 
     public Committed {
         generatedKeys = List.copyOf(generatedKeys);

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and changes a cluster's engine. A change names the generation that it replaces, so it is
- * safe to repeat after an unknown outcome.
+ * Reads and changes a cluster's engine. A change names the generation that it replaces, so it is safe to repeat after
+ * an unknown outcome.
  */
 final class EngineCalls {
 
@@ -26,12 +26,10 @@ final class EngineCalls {
     }
 
     ClusterEngine current(long deadline) {
-        MembersReply reply =
-                calls.read(KvMethod.MEMBERS, MembersRequest.getDefaultInstance(), deadline);
+        MembersReply reply = calls.read(KvMethod.MEMBERS, MembersRequest.getDefaultInstance(), deadline);
         if (!reply.hasEngine()) {
             throw new KvClientException(
-                    KvErrorCode.INVALID_UNSUPPORTED,
-                    "node " + reply.getNode() + " has no engine that can be changed");
+                    KvErrorCode.INVALID_UNSUPPORTED, "node " + reply.getNode() + " has no engine that can be changed");
         }
         return ClusterEngine.of(reply.getEngine());
     }
@@ -39,7 +37,8 @@ final class EngineCalls {
     ClusterEngine change(ChangeEngineRequest.Builder wanted) {
         long deadline = calls.deadline();
         ClusterEngine before = current(deadline);
-        ChangeEngineRequest request = wanted.setExpectedGeneration(before.generation()).build();
+        ChangeEngineRequest request =
+                wanted.setExpectedGeneration(before.generation()).build();
         return fulfils(before, request) ? before : change(request, deadline);
     }
 
@@ -65,11 +64,10 @@ final class EngineCalls {
     }
 
     /**
-     * Reads the cluster's current engine to find out whether an earlier attempt changed it. A
-     * refused retry does not show whether the earlier attempt took effect.
+     * Reads the cluster's current engine to find out whether an earlier attempt changed it. A refused retry does not
+     * show whether the earlier attempt took effect.
      */
-    private ClusterEngine earlierOutcome(
-            ChangeEngineRequest request, KvClientException refusal, long deadline) {
+    private ClusterEngine earlierOutcome(ChangeEngineRequest request, KvClientException refusal, long deadline) {
         ClusterEngine now;
         try {
             now = current(deadline);
@@ -78,8 +76,7 @@ final class EngineCalls {
         }
         if (!fulfils(now, request)) {
             throw new OutcomeUnknownException(
-                    "the leader was lost during the change, and a second attempt was refused: "
-                            + refusal.getMessage());
+                    "the leader was lost during the change, and a second attempt was refused: " + refusal.getMessage());
         }
         return now;
     }
@@ -87,8 +84,7 @@ final class EngineCalls {
     private static boolean fulfils(ClusterEngine engine, ChangeEngineRequest request) {
         return engine.name().equals(request.getEngine())
                 && request.getSettingsMap().entrySet().stream()
-                        .allMatch(wanted ->
-                                isSame(engine.settings().get(wanted.getKey()), wanted.getValue()));
+                        .allMatch(wanted -> isSame(engine.settings().get(wanted.getKey()), wanted.getValue()));
     }
 
     /** The cluster reports choices and units in their canonical letter case. */

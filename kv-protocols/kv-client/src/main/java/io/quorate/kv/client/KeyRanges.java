@@ -62,15 +62,14 @@ final class KeyRanges {
         Map.Entry<Bytes, Optional<Bytes>> last =
                 range.end().isPresent() ? ranges.lowerEntry(range.end().get()) : ranges.lastEntry();
         return last != null
-                && (last.getValue().isEmpty()
-                        || last.getValue().get().compareTo(range.begin()) > 0);
+                && (last.getValue().isEmpty() || last.getValue().get().compareTo(range.begin()) > 0);
     }
 
     /** The ranges, ordered by column family and key. */
     List<KeyRange> list() {
         List<KeyRange> list = new ArrayList<>();
-        families.forEach((family, ranges) ->
-                ranges.forEach((begin, end) -> list.add(new KeyRange(family, begin, end))));
+        families.forEach(
+                (family, ranges) -> ranges.forEach((begin, end) -> list.add(new KeyRange(family, begin, end))));
         return list;
     }
 }

@@ -17,10 +17,10 @@ import java.util.function.Consumer;
  *
  * @param endpoints {@code host:port} of one or more nodes; others are found through these
  * @param timeout how long a call may take, including all its retries
- * @param followLeader whether a call may be redirected to the leader and retried at other nodes;
- *     false restricts calls to the first endpoint
- * @param protocol the name of the protocol that the endpoints speak, such as {@code grpc} or {@code
- *     thrift}; its library must be on the class path
+ * @param followLeader whether a call may be redirected to the leader and retried at other nodes; false restricts calls
+ *     to the first endpoint
+ * @param protocol the name of the protocol that the endpoints speak, such as {@code grpc} or {@code thrift}; its
+ *     library must be on the class path
  * @param security TLS, and the token that identifies the client
  * @param retryPolicy the delays and attempt limits of retries
  */
@@ -41,18 +41,13 @@ public record KvClientConfig(
     }
 
     /** Creates a config without TLS and without a token. */
-    public KvClientConfig(
-            List<String> endpoints, Duration timeout, boolean followLeader, String protocol) {
+    public KvClientConfig(List<String> endpoints, Duration timeout, boolean followLeader, String protocol) {
         this(endpoints, timeout, followLeader, protocol, KvSecurity.NONE);
     }
 
     /** Creates a config with the default retry policy. */
     public KvClientConfig(
-            List<String> endpoints,
-            Duration timeout,
-            boolean followLeader,
-            String protocol,
-            KvSecurity security) {
+            List<String> endpoints, Duration timeout, boolean followLeader, String protocol, KvSecurity security) {
         this(endpoints, timeout, followLeader, protocol, security, RetryPolicy.DEFAULT);
     }
 
@@ -66,9 +61,7 @@ public record KvClientConfig(
             checkEndpoint(endpoint);
             if (security.token().isPresent() && !security.mayShowTokenAt(endpoint)) {
                 throw new IllegalArgumentException(
-                        "the token would travel to "
-                                + endpoint
-                                + " as plain text: use TLS, or allow plain tokens");
+                        "the token would travel to " + endpoint + " as plain text: use TLS, or allow plain tokens");
             }
         }
         if (!security.namespace().map(NamespacePrefix::isName).orElse(true)) {
@@ -81,8 +74,8 @@ public record KvClientConfig(
     }
 
     /**
-     * Creates a config for these endpoints with the defaults: gRPC, a timeout of 10 s, and calls
-     * that follow the leader.
+     * Creates a config for these endpoints with the defaults: gRPC, a timeout of 10 s, and calls that follow the
+     * leader.
      */
     public static KvClientConfig of(List<String> endpoints) {
         return new KvClientConfig(endpoints, Duration.ofSeconds(10), true);
@@ -90,8 +83,7 @@ public record KvClientConfig(
 
     /** Returns a copy whose calls go only to this node. */
     public KvClientConfig onlyAt(String endpoint) {
-        return new KvClientConfig(
-                List.of(endpoint), timeout, false, protocol, security, retryPolicy);
+        return new KvClientConfig(List.of(endpoint), timeout, false, protocol, security, retryPolicy);
     }
 
     /** Returns a copy that uses another protocol. */
@@ -105,8 +97,8 @@ public record KvClientConfig(
     }
 
     /**
-     * Returns a copy that sends a token. Tokens are sent to other machines only over TLS, so call
-     * {@link #secured} first.
+     * Returns a copy that sends a token. Tokens are sent to other machines only over TLS, so call {@link #secured}
+     * first.
      *
      * @throws IllegalArgumentException if TLS is off, and an endpoint is not a loopback address
      */
@@ -124,9 +116,9 @@ public record KvClientConfig(
     }
 
     /**
-     * Returns a copy that calls only a cluster with this name, the {@code cluster.name} of its
-     * config. By default, a client chooses the cluster that most of its endpoints belong to. Either
-     * way, it stays with the cluster that it has found.
+     * Returns a copy that calls only a cluster with this name, the {@code cluster.name} of its config. By default, a
+     * client chooses the cluster that most of its endpoints belong to. Either way, it stays with the cluster that it
+     * has found.
      *
      * @throws IllegalArgumentException if no cluster can have this name
      */
@@ -135,27 +127,19 @@ public record KvClientConfig(
     }
 
     /**
-     * Returns a copy whose clients, and those of its copies, all stay with the same cluster.
-     * Internal.
+     * Returns a copy whose clients, and those of its copies, all stay with the same cluster. Internal.
      *
      * @param warnings told once about each endpoint that is passed over
      * @hidden
      */
     public KvClientConfig sharingCluster(Consumer<String> warnings) {
         NodeProbes probes = new NodeProbes(this, KvProtocol.named(protocol)::connectionTo);
-        return as(
-                security.naming(
-                        new ClusterChoice(
-                                security.cluster().get(), probes, Calls::nanoTime, warnings)));
+        return as(security.naming(new ClusterChoice(security.cluster().get(), probes, Calls::nanoTime, warnings)));
     }
 
-    /**
-     * Returns a copy with other security settings. It keeps the namespace and the cluster unless
-     * they name one.
-     */
+    /** Returns a copy with other security settings. It keeps the namespace and the cluster unless they name one. */
     public KvClientConfig as(KvSecurity given) {
-        KvSecurity other =
-                given.cluster().get().isEmpty() ? given.naming(security.cluster()) : given;
+        KvSecurity other = given.cluster().get().isEmpty() ? given.naming(security.cluster()) : given;
         return new KvClientConfig(
                 endpoints,
                 timeout,
@@ -174,8 +158,7 @@ public record KvClientConfig(
 
     private static void checkEndpoint(String endpoint) {
         if (!Endpoints.isOne(endpoint)) {
-            throw new IllegalArgumentException(
-                    "endpoint '" + endpoint + "' is not host:port, such as localhost:50051");
+            throw new IllegalArgumentException("endpoint '" + endpoint + "' is not host:port, such as localhost:50051");
         }
     }
 }

@@ -4,21 +4,17 @@ import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import java.util.Set;
 
-/**
- * The failure of a call that had no effect: a read that got no result, or a write that will never
- * take effect.
- */
+/** The failure of a call that had no effect: a read that got no result, or a write that will never take effect. */
 public final class KvClientException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final Set<String> FINAL =
-            Set.of(
-                    KvErrorCode.DISK_FULL,
-                    KvErrorCode.PROGRAM_MISSING,
-                    KvErrorCode.VERSION_AHEAD,
-                    KvErrorCode.SESSION_EXPIRED,
-                    KvErrorCode.SEQUENCE_ERROR);
+    private static final Set<String> FINAL = Set.of(
+            KvErrorCode.DISK_FULL,
+            KvErrorCode.PROGRAM_MISSING,
+            KvErrorCode.VERSION_AHEAD,
+            KvErrorCode.SESSION_EXPIRED,
+            KvErrorCode.SEQUENCE_ERROR);
 
     private final String code;
     private final boolean unanswered;
@@ -57,9 +53,7 @@ public final class KvClientException extends RuntimeException {
         return unanswered;
     }
 
-    /**
-     * The error code, such as {@code NOT_LEADER} or {@code INVALID_KEY}; see {@link KvErrorCode}.
-     */
+    /** The error code, such as {@code NOT_LEADER} or {@code INVALID_KEY}; see {@link KvErrorCode}. */
     public String code() {
         return code;
     }
@@ -76,16 +70,14 @@ public final class KvClientException extends RuntimeException {
 
     /** Whether the caller is not authenticated or not authorized, so that a retry cannot help. */
     public boolean isDenied() {
-        return code.equals(KvErrorCode.UNAUTHENTICATED)
-                || code.equals(KvErrorCode.PERMISSION_DENIED);
+        return code.equals(KvErrorCode.UNAUTHENTICATED) || code.equals(KvErrorCode.PERMISSION_DENIED);
     }
 
     /**
-     * Whether this error proves that no attempt of a write took effect. Only an error from applying
-     * the write proves that. A rejection before the write is proposed, such as for a size limit,
-     * does not, since another node may have accepted an earlier attempt. Nodes flag an error that
-     * the session has recorded as the write's outcome. Older nodes do not set that flag, so some
-     * error codes count as proof without it.
+     * Whether this error proves that no attempt of a write took effect. Only an error from applying the write proves
+     * that. A rejection before the write is proposed, such as for a size limit, does not, since another node may have
+     * accepted an earlier attempt. Nodes flag an error that the session has recorded as the write's outcome. Older
+     * nodes do not set that flag, so some error codes count as proof without it.
      */
     boolean provesOutcome() {
         return recorded

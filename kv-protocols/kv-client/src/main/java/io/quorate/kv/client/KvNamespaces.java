@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Administers the namespaces of a cluster, over the connections of a {@link KvAdmin}, whose rules
- * it shares. A change returns once it is stored; the nodes then carry it out, which {@link #list}
- * shows. Each call may be repeated after an unknown outcome.
+ * Administers the namespaces of a cluster, over the connections of a {@link KvAdmin}, whose rules it shares. A change
+ * returns once it is stored; the nodes then carry it out, which {@link #list} shows. Each call may be repeated after an
+ * unknown outcome.
  */
 public final class KvNamespaces {
 
@@ -39,17 +39,13 @@ public final class KvNamespaces {
     }
 
     /**
-     * Creates a namespace, which serves once it is ready. The first one ends downgrades to releases
-     * without namespaces.
+     * Creates a namespace, which serves once it is ready. The first one ends downgrades to releases without namespaces.
      */
     public Namespace create(CreateNamespaceRequest request) {
         return change(KvMethod.CREATE_NAMESPACE, request);
     }
 
-    /**
-     * Sends a part of the backup that a new namespace waits for, and returns how many bytes have
-     * arrived.
-     */
+    /** Sends a part of the backup that a new namespace waits for, and returns how many bytes have arrived. */
     public long uploadBackup(UploadBackupRequest part) {
         return change(KvMethod.UPLOAD_BACKUP, part).getReceived();
     }
@@ -60,35 +56,32 @@ public final class KvNamespaces {
     }
 
     /**
-     * Deletes a namespace, with all its data and users. It is refused while replicas that could
-     * still serve it are out of reach.
+     * Deletes a namespace, with all its data and users. It is refused while replicas that could still serve it are out
+     * of reach.
      */
     public void delete(Namespace namespace) {
         delete(namespace, false);
     }
 
     /**
-     * As {@link #delete(Namespace)}, even if replicas are out of reach. Those that run may go on
-     * acknowledging writes, which are lost. They keep their files.
+     * As {@link #delete(Namespace)}, even if replicas are out of reach. Those that run may go on acknowledging writes,
+     * which are lost. They keep their files.
      */
     public void forceDelete(Namespace namespace) {
         delete(namespace, true);
     }
 
     /**
-     * Lets a node give up the log of its namespaces, and get each replica from the others. The node
-     * does so only if it finds that log missing, outdated or damaged. Its files are set aside, also
-     * the only replica of a namespace.
+     * Lets a node give up the log of its namespaces, and get each replica from the others. The node does so only if it
+     * finds that log missing, outdated or damaged. Its files are set aside, also the only replica of a namespace.
      */
     public void replaceLog(NodeId node) {
         // With the present drained nodes, a server of 0.4.0 takes it for a plan that is stored
         // already.
-        startMoves(
-                MovePlan.newBuilder()
-                        .addAllDrained(
-                                list(ListNamespacesRequest.getDefaultInstance()).getDrainedList())
-                        .addReplaced(node.value())
-                        .build());
+        startMoves(MovePlan.newBuilder()
+                .addAllDrained(list(ListNamespacesRequest.getDefaultInstance()).getDrainedList())
+                .addReplaced(node.value())
+                .build());
     }
 
     private void delete(Namespace namespace, boolean force) {
@@ -109,8 +102,8 @@ public final class KvNamespaces {
     /**
      * Stores a plan.
      *
-     * @throws KvClientException with a {@linkplain KvClientException#isConflict conflict} if the
-     *     namespaces have changed since it was made
+     * @throws KvClientException with a {@linkplain KvClientException#isConflict conflict} if the namespaces have
+     *     changed since it was made
      */
     public void startMoves(MovePlan plan) {
         change(KvMethod.START_MOVES, plan);
@@ -120,10 +113,7 @@ public final class KvNamespaces {
         return retrying(deadline -> calls.writeRepeatably(method, request, deadline));
     }
 
-    /**
-     * A node's refusal ends a call of {@link AdminCalls}, also one that lasts only until an
-     * election ends.
-     */
+    /** A node's refusal ends a call of {@link AdminCalls}, also one that lasts only until an election ends. */
     private <A> A retrying(Function<Long, A> call) {
         long deadline = calls.deadline();
         OutcomeUnknownException unknown = null;

@@ -17,10 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * A {@link KvClient} whose methods block: each calls the client's method of the same name and waits
- * for the result. It returns within the client's timeout, ignores interrupts until then, and throws
- * the failure of the future unwrapped: a {@link KvClientException} if the call had no effect, an
- * {@link io.quorate.kv.OutcomeUnknownException} if a write may have had one.
+ * A {@link KvClient} whose methods block: each calls the client's method of the same name and waits for the result. It
+ * returns within the client's timeout, ignores interrupts until then, and throws the failure of the future unwrapped: a
+ * {@link KvClientException} if the call had no effect, an {@link io.quorate.kv.OutcomeUnknownException} if a write may
+ * have had one.
  */
 public final class KvNow {
 
@@ -30,10 +30,7 @@ public final class KvNow {
         this.client = client;
     }
 
-    /**
-     * Waits for any future of a client, a session or a transaction, and throws its failure
-     * unwrapped.
-     */
+    /** Waits for any future of a client, a session or a transaction, and throws its failure unwrapped. */
     public static <T> T of(CompletableFuture<T> future) {
         try {
             return future.join();
@@ -86,8 +83,7 @@ public final class KvNow {
         return of(client.get(columnFamily, key, mode));
     }
 
-    public Optional<Bytes> get(
-            String columnFamily, Bytes key, OptionalLong version, ReadMode mode) {
+    public Optional<Bytes> get(String columnFamily, Bytes key, OptionalLong version, ReadMode mode) {
         return of(client.get(columnFamily, key, version, mode));
     }
 

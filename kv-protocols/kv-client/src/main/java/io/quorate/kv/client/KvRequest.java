@@ -1,7 +1,6 @@
 package io.quorate.kv.client;
 
 import com.google.protobuf.Message;
-import io.quorate.support.session.ClusterIdentity;
 import io.quorate.calls.Failure;
 import io.quorate.calls.Request;
 import io.quorate.calls.Retries;
@@ -11,13 +10,13 @@ import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.support.session.ClusterIdentity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A request of the key-value protocol, with the rules for its retries. */
-record KvRequest<Q extends Message, A extends Message>(
-        Calls calls, CallKind kind, KvMethod<Q, A> method, Q request)
+record KvRequest<Q extends Message, A extends Message>(Calls calls, CallKind kind, KvMethod<Q, A> method, Q request)
         implements Request<NodeConnection, A> {
 
     @Override
@@ -47,8 +46,7 @@ record KvRequest<Q extends Message, A extends Message>(
         Failure known = classify(failure, kind.isRetryable(failure));
         // A wrong password is not tried at every node.
         return method == KvMethod.LOGIN && known.isTurnedAway()
-                ? new Failure(
-                        Failure.Kind.REFUSED, known.message(), false, false, "", null, failure)
+                ? new Failure(Failure.Kind.REFUSED, known.message(), false, false, "", null, failure)
                 : known;
     }
 
@@ -67,9 +65,7 @@ record KvRequest<Q extends Message, A extends Message>(
     private static Failure.Kind kindOf(KvFailure failure) {
         String code = failure.detail().getCode();
         if (!failure.isAnswer()) {
-            return code.equals(KvErrorCode.DEADLINE_EXCEEDED)
-                    ? Failure.Kind.SILENT
-                    : Failure.Kind.BROKEN;
+            return code.equals(KvErrorCode.DEADLINE_EXCEEDED) ? Failure.Kind.SILENT : Failure.Kind.BROKEN;
         }
         return switch (code) {
             case KvErrorCode.NOT_LEADER -> Failure.Kind.NOT_LEADER;
@@ -86,19 +82,15 @@ record KvRequest<Q extends Message, A extends Message>(
     }
 
     /**
-     * If an earlier attempt may have taken effect, the outcome is reported as unknown, unless the
-     * error proves that the write had no effect.
+     * If an earlier attempt may have taken effect, the outcome is reported as unknown, unless the error proves that the
+     * write had no effect.
      */
     @Override
     public RuntimeException exception(@Nullable Failure failure, @Nullable String unknownOutcome) {
-        KvClientException error =
-                failure == null
-                        ? Calls.closedException()
-                        : KvClientException.of(
-                                KvFailure.of(failure.cause()).withMessage(failure.message()));
-        return unknownOutcome == null || error.provesOutcome()
-                ? error
-                : new OutcomeUnknownException(unknownOutcome);
+        KvClientException error = failure == null
+                ? Calls.closedException()
+                : KvClientException.of(KvFailure.of(failure.cause()).withMessage(failure.message()));
+        return unknownOutcome == null || error.provesOutcome() ? error : new OutcomeUnknownException(unknownOutcome);
     }
 
     @Override

@@ -11,14 +11,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads a range of any length page by page, at one version. If a node fails, or is silent for half
- * the client's timeout (at least 1 s and at most 10 s), the scan resumes at another node, at the
- * same key and version: no entry is lost or repeated. It fails only on a permanent error, or if no
- * node delivers the next page within the client's timeout and {@link RetryPolicy}. The time that
- * the user spends on a page does not count.
+ * Reads a range of any length page by page, at one version. If a node fails, or is silent for half the client's timeout
+ * (at least 1 s and at most 10 s), the scan resumes at another node, at the same key and version: no entry is lost or
+ * repeated. It fails only on a permanent error, or if no node delivers the next page within the client's timeout and
+ * {@link RetryPolicy}. The time that the user spends on a page does not count.
  *
- * <p>It buffers only a few pages of at most a few MiB each, and requests more only as pages are
- * consumed.
+ * <p>It buffers only a few pages of at most a few MiB each, and requests more only as pages are consumed.
  *
  * <p>For example, the names of all users, one by one:
  *
@@ -41,8 +39,8 @@ import java.util.concurrent.CompletableFuture;
  *                         : count(scan).thenApply(rest -> part.size() + rest));
  * }</pre>
  *
- * <p>Use either {@link #next}, from one caller at a time, or the blocking iterator, once. Any
- * thread may call {@link #close}.
+ * <p>Use either {@link #next}, from one caller at a time, or the blocking iterator, once. Any thread may call
+ * {@link #close}.
  */
 public final class KvScan implements Iterable<KvEntry>, AutoCloseable {
 
@@ -53,18 +51,15 @@ public final class KvScan implements Iterable<KvEntry>, AutoCloseable {
         this(calls, request, mode, ScanPages.silenceTimeoutNanos(calls.timeoutNanos()));
     }
 
-    /**
-     * @param silenceTimeoutNanos how long a node may be silent before the scan moves to another
-     */
+    /** @param silenceTimeoutNanos how long a node may be silent before the scan moves to another */
     KvScan(Calls calls, RangeRequest request, ReadMode mode, long silenceTimeoutNanos) {
         this.pages = new ScanPages(calls, request, mode, silenceTimeoutNanos);
     }
 
     /**
      * The next page of entries; an empty list after the last page. The future may fail with a
-     * {@link KvClientException}. {@link KvClientException#isConflict} is true if the version is no
-     * longer retained; if no node delivered entries in time, the code is that of the last failure.
-     * Later calls then fail in the same way.
+     * {@link KvClientException}. {@link KvClientException#isConflict} is true if the version is no longer retained; if
+     * no node delivered entries in time, the code is that of the last failure. Later calls then fail in the same way.
      *
      * @throws IllegalStateException if the previous call has not completed
      */

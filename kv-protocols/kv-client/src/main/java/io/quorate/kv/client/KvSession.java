@@ -25,20 +25,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequence of writes that take effect exactly once, even if the client has to resend them: the
- * servers deduplicate them by sequence number. So a write with an unknown outcome, for example
- * because its node crashed, is retried until it gets an answer or the client's timeout expires.
+ * A sequence of writes that take effect exactly once, even if the client has to resend them: the servers deduplicate
+ * them by sequence number. So a write with an unknown outcome, for example because its node crashed, is retried until
+ * it gets an answer or the client's timeout expires.
  *
- * <p>The first command registers the session at the servers; it is registered again if it has
- * expired. A command completes with
+ * <p>The first command registers the session at the servers; it is registered again if it has expired. A command
+ * completes with
  *
  * <ul>
  *   <li>the version at which it took effect;
- *   <li>a {@link KvClientException}: it had no effect, and never will. {@link
- *       KvClientException#isSessionExpired} is true if the session expired twice during the
- *       command;
- *   <li>an {@link OutcomeUnknownException}: the timeout or the session expired, and an earlier
- *       attempt may have taken effect.
+ *   <li>a {@link KvClientException}: it had no effect, and never will. {@link KvClientException#isSessionExpired} is
+ *       true if the session expired twice during the command;
+ *   <li>an {@link OutcomeUnknownException}: the timeout or the session expired, and an earlier attempt may have taken
+ *       effect.
  * </ul>
  *
  * <p>For example, to store each order exactly once:
@@ -51,8 +50,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>Thread-safe; only {@link #close} blocks. A new command is held back while the oldest
- * unanswered command is {@link SessionCall#SEQUENCES_OPEN_MAX} or more sequence numbers behind it.
+ * <p>Thread-safe; only {@link #close} blocks. A new command is held back while the oldest unanswered command is
+ * {@link SessionCall#SEQUENCES_OPEN_MAX} or more sequence numbers behind it.
  */
 public final class KvSession implements AutoCloseable {
 
@@ -76,13 +75,12 @@ public final class KvSession implements AutoCloseable {
     KvSession(Calls calls, Duration sessionTimeout) {
         long millis = sessionTimeout.toMillis();
         if (millis < KvCommand.LEASE_MILLIS_MIN || millis > KvCommand.LEASE_MILLIS_MAX) {
-            throw new IllegalArgumentException(
-                    "a lease of "
-                            + millis
-                            + " ms is not within "
-                            + KvCommand.LEASE_MILLIS_MIN
-                            + " and "
-                            + KvCommand.LEASE_MILLIS_MAX);
+            throw new IllegalArgumentException("a lease of "
+                    + millis
+                    + " ms is not within "
+                    + KvCommand.LEASE_MILLIS_MIN
+                    + " and "
+                    + KvCommand.LEASE_MILLIS_MAX);
         }
         this.calls = calls;
         this.timeoutMillis = millis;
@@ -94,11 +92,8 @@ public final class KvSession implements AutoCloseable {
     }
 
     /** Like {@link KvClient#put(String, Bytes, Bytes, Duration)}, but exactly once. */
-    public CompletableFuture<Long> put(
-            String columnFamily, Bytes key, Bytes value, Duration timeToLive) {
-        return run(
-                TimeToLive.put(columnFamily, key, value, timeToLive.toMillis()),
-                WriteReply::getVersion);
+    public CompletableFuture<Long> put(String columnFamily, Bytes key, Bytes value, Duration timeToLive) {
+        return run(TimeToLive.put(columnFamily, key, value, timeToLive.toMillis()), WriteReply::getVersion);
     }
 
     /** Deletes a key, if it exists. Completes with the version of the write. */
@@ -136,10 +131,7 @@ public final class KvSession implements AutoCloseable {
     }
 
     private CompletableFuture<WriteReply> execute(
-            Caller caller,
-            Function<Optional<SessionCall>, WriteRequest> command,
-            long deadline,
-            boolean mayRenew) {
+            Caller caller, Function<Optional<SessionCall>, WriteRequest> command, long deadline, boolean mayRenew) {
         Registered session;
         synchronized (this) {
             if (closed) {
@@ -160,15 +152,12 @@ public final class KvSession implements AutoCloseable {
                         return outcome(reply, failure);
                     }
                     forgetIf(true, session);
-                    return mayRenew
-                            ? execute(caller, command, deadline, false)
-                            : outcome(reply, failure);
+                    return mayRenew ? execute(caller, command, deadline, false) : outcome(reply, failure);
                 })
                 .thenCompose(outcome -> outcome);
     }
 
-    private static CompletableFuture<WriteReply> outcome(
-            WriteReply reply, @Nullable Throwable failure) {
+    private static CompletableFuture<WriteReply> outcome(WriteReply reply, @Nullable Throwable failure) {
         return failure == null
                 ? CompletableFuture.completedFuture(reply)
                 : CompletableFuture.failedFuture(FutureFailure.of(failure));
@@ -179,22 +168,16 @@ public final class KvSession implements AutoCloseable {
         return cause instanceof KvClientException error && error.isSessionExpired();
     }
 
-    /**
-     * Drops a registration that has failed or expired, so that the next command registers again.
-     */
+    /** Drops a registration that has failed or expired, so that the next command registers again. */
     private synchronized void forgetIf(boolean invalid, Registered session) {
         if (invalid && current == session) {
             current = null;
         }
     }
 
-    /**
-     * Registers a session. Repeating this is harmless: a duplicate session is never used, and
-     * expires.
-     */
+    /** Registers a session. Repeating this is harmless: a duplicate session is never used, and expires. */
     private CompletableFuture<Long> open(long deadline) {
-        WriteRequest request =
-                Requests.of(new KvCommand.OpenSession(timeoutMillis), Optional.empty());
+        WriteRequest request = Requests.of(new KvCommand.OpenSession(timeoutMillis), Optional.empty());
         return calls.writeIdempotent(KvMethod.WRITE, request, deadline)
                 .thenApply(WriteReply::getVersion)
                 .exceptionally(failure -> {
@@ -215,8 +198,7 @@ public final class KvSession implements AutoCloseable {
             Registered session,
             long number,
             long deadline) {
-        SessionCall sessionCall =
-                new SessionCall(session.id.join(), number, session.numbers.acknowledged());
+        SessionCall sessionCall = new SessionCall(session.id.join(), number, session.numbers.acknowledged());
         WriteRequest request;
         try {
             request = command.apply(Optional.of(sessionCall));
@@ -229,9 +211,8 @@ public final class KvSession implements AutoCloseable {
     }
 
     /**
-     * Closes the session, so that the servers can drop it before it expires. Call this when no
-     * command is in flight, since the outcome of such a command may stay unknown. Waits at most a
-     * second for the servers.
+     * Closes the session, so that the servers can drop it before it expires. Call this when no command is in flight,
+     * since the outcome of such a command may stay unknown. Waits at most a second for the servers.
      */
     @Override
     public void close() {

@@ -19,16 +19,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An optimistic transaction. Its reads see one version and its own earlier writes. Its writes take
- * effect atomically when it commits, and it commits only if nothing that it read has been written
- * since.
+ * An optimistic transaction. Its reads see one version and its own earlier writes. Its writes take effect atomically
+ * when it commits, and it commits only if nothing that it read has been written since.
  *
  * <ul>
  *   <li>The first read fixes the read version, which includes all writes acknowledged before.
- *   <li>A read sees the transaction's own earlier writes, layered over the state at the read
- *       version. Reading its own writes never causes a conflict.
- *   <li>Its read set holds every key that it read, whether found or not. For a range with a limit,
- *       it extends to the last key found. The {@code snapshot...} reads do not add to the read set.
+ *   <li>A read sees the transaction's own earlier writes, layered over the state at the read version. Reading its own
+ *       writes never causes a conflict.
+ *   <li>Its read set holds every key that it read, whether found or not. For a range with a limit, it extends to the
+ *       last key found. The {@code snapshot...} reads do not add to the read set.
  *   <li>Reading a key or value that will get a versionstamp fails with a {@link KvException}.
  *   <li>A transaction that only writes conflicts with nothing.
  * </ul>
@@ -49,9 +48,9 @@ import org.jspecify.annotations.Nullable;
  *         });
  * }</pre>
  *
- * <p>Thread-safe; no method blocks. Reads may fail with a {@link KvClientException}; {@link
- * KvClientException#isConflict} is true if the read version is no longer retained. {@link
- * KvClient#run} creates, commits and retries transactions.
+ * <p>Thread-safe; no method blocks. Reads may fail with a {@link KvClientException};
+ * {@link KvClientException#isConflict} is true if the read version is no longer retained. {@link KvClient#run} creates,
+ * commits and retries transactions.
  */
 public final class KvTransaction {
 
@@ -97,8 +96,7 @@ public final class KvTransaction {
         return get(columnFamily, key, false);
     }
 
-    private CompletableFuture<Optional<Bytes>> get(
-            String columnFamily, Bytes key, boolean addsToReadSet) {
+    private CompletableFuture<Optional<Bytes>> get(String columnFamily, Bytes key, boolean addsToReadSet) {
         return reading(() -> {
             KeyRange point = KeyRange.point(columnFamily, key);
             NavigableMap<Bytes, Optional<Bytes>> own = writes.range(point);
@@ -109,9 +107,7 @@ public final class KvTransaction {
                 return CompletableFuture.completedFuture(Optional.empty());
             }
             return readVersion()
-                    .thenCompose(at ->
-                            client.get(
-                                    columnFamily, key, OptionalLong.of(at), ReadMode.LINEARIZABLE))
+                    .thenCompose(at -> client.get(columnFamily, key, OptionalLong.of(at), ReadMode.LINEARIZABLE))
                     .whenComplete((value, failure) -> {
                         if (addsToReadSet && failure == null) {
                             addToReadSet(point, List.of());
@@ -136,17 +132,12 @@ public final class KvTransaction {
             KeyRanges cleared = writes.cleared();
             List<KeyRange> written = written(query.columnFamily(), own, cleared);
             return readVersion()
-                    .thenCompose(at ->
-                            new MergedRange(
-                                            query,
-                                            part ->
-                                                    client.range(
-                                                            part,
-                                                            OptionalLong.of(at),
-                                                            ReadMode.LINEARIZABLE),
-                                            own,
-                                            cleared)
-                                    .read())
+                    .thenCompose(at -> new MergedRange(
+                                    query,
+                                    part -> client.range(part, OptionalLong.of(at), ReadMode.LINEARIZABLE),
+                                    own,
+                                    cleared)
+                            .read())
                     .whenComplete((result, failure) -> {
                         if (addsToReadSet && failure == null) {
                             addToReadSet(query.seenBy(result), written);
@@ -155,9 +146,7 @@ public final class KvTransaction {
         });
     }
 
-    /**
-     * Starts a read under the lock, so that it sees exactly the writes that were made before it.
-     */
+    /** Starts a read under the lock, so that it sees exactly the writes that were made before it. */
     private synchronized <T> CompletableFuture<T> reading(Supplier<CompletableFuture<T>> read) {
         requireOpen();
         try {
@@ -168,8 +157,7 @@ public final class KvTransaction {
     }
 
     /** The ranges of a column family that this transaction has written, in order. */
-    private static List<KeyRange> written(
-            String family, NavigableMap<Bytes, Optional<Bytes>> own, KeyRanges cleared) {
+    private static List<KeyRange> written(String family, NavigableMap<Bytes, Optional<Bytes>> own, KeyRanges cleared) {
         KeyRanges written = new KeyRanges();
         own.keySet().forEach(key -> written.add(KeyRange.point(family, key)));
         for (KeyRange range : cleared.list()) {
@@ -204,7 +192,8 @@ public final class KvTransaction {
     /** Adds the intersection of {@code [from, to)} and {@code seen} to the read set. */
     private void addRead(KeyRange seen, Bytes from, Optional<Bytes> to) {
         Optional<Bytes> end = to;
-        if (seen.end().isPresent() && (to.isEmpty() || to.get().compareTo(seen.end().get()) > 0)) {
+        if (seen.end().isPresent()
+                && (to.isEmpty() || to.get().compareTo(seen.end().get()) > 0)) {
             end = seen.end();
         }
         if (end.isEmpty() || from.compareTo(end.get()) < 0) {
@@ -212,10 +201,7 @@ public final class KvTransaction {
         }
     }
 
-    /**
-     * Adds a range to the read set without reading it. Fixes the read version, if no read has done
-     * so.
-     */
+    /** Adds a range to the read set without reading it. Fixes the read version, if no read has done so. */
     public synchronized void addReadConflict(KeyRange range) {
         requireOpen();
         if (version == null) {
@@ -224,10 +210,7 @@ public final class KvTransaction {
         reads.add(range);
     }
 
-    /**
-     * Marks a range as written without writing it, so that concurrent transactions that read it
-     * conflict.
-     */
+    /** Marks a range as written without writing it, so that concurrent transactions that read it conflict. */
     public synchronized void addWriteConflict(KeyRange range) {
         requireOpen();
         writeConflicts.add(range);
@@ -244,8 +227,8 @@ public final class KvTransaction {
     }
 
     /**
-     * Deletes all keys of a range, including those that others add before the commit. The range may
-     * hold at most {@link KvLimits#CLEARED_KEYS_MAX} keys.
+     * Deletes all keys of a range, including those that others add before the commit. The range may hold at most
+     * {@link KvLimits#CLEARED_KEYS_MAX} keys.
      *
      * @param end the exclusive end of the range; empty for no end
      * @throws KvException if the end is before the start
@@ -290,11 +273,7 @@ public final class KvTransaction {
      */
     public <T> Committed<T> done(T result, long version) {
         Transaction complete = transaction(OptionalLong.of(version));
-        return new Committed<>(
-                result,
-                version,
-                complete.generatedKeys(version),
-                complete.generatedValues(version));
+        return new Committed<>(result, version, complete.generatedKeys(version), complete.generatedValues(version));
     }
 
     private void requireOpen() {
@@ -304,14 +283,13 @@ public final class KvTransaction {
     }
 
     /**
-     * Applies all writes atomically. The commit goes through the client's session, so it takes
-     * effect exactly once, even if nodes fail. Completes with the commit version; for a read-only
-     * transaction, with the read version. It may fail with
+     * Applies all writes atomically. The commit goes through the client's session, so it takes effect exactly once,
+     * even if nodes fail. Completes with the commit version; for a read-only transaction, with the read version. It may
+     * fail with
      *
      * <ul>
-     *   <li>a {@link KvClientException} for which {@link KvClientException#isConflict} is true: a
-     *       key in the read set has been written, or the read version is too old. Nothing was
-     *       written;
+     *   <li>a {@link KvClientException} for which {@link KvClientException#isConflict} is true: a key in the read set
+     *       has been written, or the read version is too old. Nothing was written;
      *   <li>another {@link KvClientException}: nothing was written, and nothing will be;
      *   <li>an {@link io.quorate.kv.OutcomeUnknownException}, see {@link KvSession}.
      * </ul>
@@ -329,8 +307,7 @@ public final class KvTransaction {
                 return submit(OptionalLong.empty());
             }
         }
-        return Caller.of(caller ->
-                readVersion().thenCompose(at -> caller.step(() -> submit(OptionalLong.of(at)))));
+        return Caller.of(caller -> readVersion().thenCompose(at -> caller.step(() -> submit(OptionalLong.of(at)))));
     }
 
     private synchronized CompletableFuture<Long> submit(OptionalLong at) {

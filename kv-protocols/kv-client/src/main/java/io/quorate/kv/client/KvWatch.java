@@ -20,12 +20,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the changes under a key prefix, starting at a version: each change once, in version
- * order. If a node fails, the watch resumes at another node.
+ * Delivers the changes under a key prefix, starting at a version: each change once, in version order. If a node fails,
+ * the watch resumes at another node.
  *
- * <p>It buffers only a few pages of about 64 KiB each, and requests more only as changes are
- * consumed. A watch that falls so far behind that its next changes are no longer retained fails
- * with {@link #COMPACTED}.
+ * <p>It buffers only a few pages of about 64 KiB each, and requests more only as changes are consumed. A watch that
+ * falls so far behind that its next changes are no longer retained fails with {@link #COMPACTED}.
  *
  * <p>For example, the changes of users from a version on:
  *
@@ -69,9 +68,7 @@ public final class KvWatch implements AutoCloseable {
         this(calls, columnFamily, prefix, fromVersion, Resumption.SILENCE_NANOS);
     }
 
-    /**
-     * @param silenceNanos how long a node may be silent before the watch moves to another
-     */
+    /** @param silenceNanos how long a node may be silent before the watch moves to another */
     KvWatch(Calls calls, String columnFamily, Bytes prefix, long fromVersion, long silenceNanos) {
         this.calls = calls;
         this.silenceNanos = silenceNanos;
@@ -79,15 +76,12 @@ public final class KvWatch implements AutoCloseable {
         this.prefix = prefix;
         this.nextVersion = fromVersion;
         this.resumption =
-                new Resumption(
-                        calls.routes(),
-                        calls.retries(RetryPolicy.Operation.WATCH),
-                        calls.timeoutNanos());
+                new Resumption(calls.routes(), calls.retries(RetryPolicy.Operation.WATCH), calls.timeoutNanos());
     }
 
     /**
-     * The version at which a new watch would resume this one. If some changes of that version were
-     * already consumed, the new watch delivers them again.
+     * The version at which a new watch would resume this one. If some changes of that version were already consumed,
+     * the new watch delivers them again.
      */
     public long nextVersion() {
         return page.isEmpty() ? nextVersion : page.getFirst().version();
@@ -106,11 +100,10 @@ public final class KvWatch implements AutoCloseable {
     /**
      * Waits for the next change; returns empty if none arrives within the timeout.
      *
-     * @throws KvClientException with the code {@link #COMPACTED} if the next changes are no longer
-     *     retained; {@code INVALID_CF} if the column family does not exist, or did not at the first
-     *     version; or {@code CLOSED}. Any other code means that no node served the watch within the
-     *     client's timeout and {@link RetryPolicy}; calling this method again then resumes the
-     *     watch
+     * @throws KvClientException with the code {@link #COMPACTED} if the next changes are no longer retained;
+     *     {@code INVALID_CF} if the column family does not exist, or did not at the first version; or {@code CLOSED}.
+     *     Any other code means that no node served the watch within the client's timeout and {@link RetryPolicy};
+     *     calling this method again then resumes the watch
      */
     public Optional<KvChange> next(Duration timeout) throws InterruptedException {
         long timeoutNanos = timeout.compareTo(LONGEST) < 0 ? timeout.toNanos() : LONGEST.toNanos();
@@ -121,9 +114,7 @@ public final class KvWatch implements AutoCloseable {
             long left = timeoutNanos - (now - since);
             long pause = stream == null ? resumption.retryAtNanos() - now : 0;
             if (pause > 0) {
-                events.poll(
-                        Math.max(0, Math.min(Math.min(left, pause), STEP_NANOS)),
-                        TimeUnit.NANOSECONDS);
+                events.poll(Math.max(0, Math.min(Math.min(left, pause), STEP_NANOS)), TimeUnit.NANOSECONDS);
                 if (pause >= left && left <= STEP_NANOS) {
                     return Optional.empty();
                 }
@@ -131,8 +122,7 @@ public final class KvWatch implements AutoCloseable {
             }
             WatchStream current = stream == null ? open() : stream;
             long quiet = silenceNanos - (now - silentSinceNanos);
-            WatchEvent event =
-                    events.poll(Math.max(0, Math.min(left, quiet)), TimeUnit.NANOSECONDS);
+            WatchEvent event = events.poll(Math.max(0, Math.min(left, quiet)), TimeUnit.NANOSECONDS);
             requireOpen();
             if (event != null) {
                 if (event.stream() == current) {
@@ -140,9 +130,7 @@ public final class KvWatch implements AutoCloseable {
                     onEvent(current, event);
                 }
             } else if (quiet <= left) {
-                failOver(
-                        current,
-                        KvFailure.silence(KvErrorCode.UNAVAILABLE, "its stream has stalled", true));
+                failOver(current, KvFailure.silence(KvErrorCode.UNAVAILABLE, "its stream has stalled", true));
             } else {
                 return Optional.empty();
             }
@@ -161,15 +149,14 @@ public final class KvWatch implements AutoCloseable {
 
     private WatchStream open() {
         silentSinceNanos = System.nanoTime();
-        WatchStream opened =
-                WatchStream.open(
-                        calls.connection(resumption.endpoint()),
-                        WatchRequest.newBuilder()
-                                .setColumnFamily(columnFamily)
-                                .setPrefix(proto(prefix))
-                                .setFromVersion(nextVersion)
-                                .build(),
-                        events);
+        WatchStream opened = WatchStream.open(
+                calls.connection(resumption.endpoint()),
+                WatchRequest.newBuilder()
+                        .setColumnFamily(columnFamily)
+                        .setPrefix(proto(prefix))
+                        .setFromVersion(nextVersion)
+                        .build(),
+                events);
         stream = opened;
         if (closed) {
             close();
@@ -185,21 +172,18 @@ public final class KvWatch implements AutoCloseable {
         }
         resumption.onReply(reply.getThroughVersion() >= nextVersion);
         for (Change change : reply.getChangesList()) {
-            page.add(
-                    new KvChange(
-                            change.getVersion(),
-                            bytes(change.getKey()),
-                            change.hasValue()
-                                    ? Optional.of(bytes(change.getValue()))
-                                    : Optional.empty()));
+            page.add(new KvChange(
+                    change.getVersion(),
+                    bytes(change.getKey()),
+                    change.hasValue() ? Optional.of(bytes(change.getValue())) : Optional.empty()));
         }
         nextVersion = reply.getThroughVersion() + 1;
         current.requestReply();
     }
 
     /**
-     * Schedules a new stream at the next node. Throws if the error is permanent, or if the timeout
-     * or the attempt limit is reached.
+     * Schedules a new stream at the next node. Throws if the error is permanent, or if the timeout or the attempt limit
+     * is reached.
      */
     private void failOver(WatchStream from, KvFailure failure) {
         from.cancel();
@@ -219,10 +203,7 @@ public final class KvWatch implements AutoCloseable {
         return code.equals(KvErrorCode.TOO_OLD)
                 ? new KvClientException(
                         COMPACTED,
-                        "the changes from version "
-                                + nextVersion
-                                + " on are not all kept any more: "
-                                + message)
+                        "the changes from version " + nextVersion + " on are not all kept any more: " + message)
                 : new KvClientException(code, message, !failure.isAnswer());
     }
 

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The calls to one node that take longer with a larger state. Each blocks for as long as the node's
- * status shows progress, and throws a {@link KvClientException} if it fails. Internal.
+ * The calls to one node that take longer with a larger state. Each blocks for as long as the node's status shows
+ * progress, and throws a {@link KvClientException} if it fails. Internal.
  *
  * @hidden
  */
@@ -45,8 +45,7 @@ public final class LongOperations {
     /**
      * How a caller waits. Internal.
      *
-     * @param standstill how long the node may be silent, and a snapshot or a digest may show no
-     *     progress
+     * @param standstill how long the node may be silent, and a snapshot or a digest may show no progress
      * @hidden
      */
     public record Patience(Duration standstill, Listener listener) {}
@@ -77,8 +76,10 @@ public final class LongOperations {
      * @param position one that is still to come; 0 for the present one
      */
     public StatusReply digest(long position) {
-        StatusRequest request =
-                StatusRequest.newBuilder().setDigest(true).setDigestPosition(position).build();
+        StatusRequest request = StatusRequest.newBuilder()
+                .setDigest(true)
+                .setDigestPosition(position)
+                .build();
         try {
             return call(KvMethod.STATUS, request, ProgressWatch.DIGEST);
         } catch (KvFailure failure) {
@@ -139,8 +140,7 @@ public final class LongOperations {
         }
     }
 
-    private <Q extends Message, A extends Message> A call(
-            KvMethod<Q, A> method, Q request, String kind) {
+    private <Q extends Message, A extends Message> A call(KvMethod<Q, A> method, Q request, String kind) {
         KvConnection node = calls.connection(endpoint);
         ProgressWatch watch = watch(node, kind);
         CompletableFuture<A> reply = node.call(method, request, ENDLESS_NANOS);

@@ -13,10 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * Reads a range from the servers page by page, and merges it with a transaction's uncommitted
- * writes.
- */
+/** Reads a range from the servers page by page, and merges it with a transaction's uncommitted writes. */
 final class MergedRange {
 
     private final RangeQuery query;
@@ -26,10 +23,8 @@ final class MergedRange {
     private final RangePage page;
 
     /**
-     * @param written the transaction's writes to single keys in the range; the merge consumes this
-     *     map
-     * @param cleared the ranges that the transaction deleted; entries in {@code written} override
-     *     them
+     * @param written the transaction's writes to single keys in the range; the merge consumes this map
+     * @param cleared the ranges that the transaction deleted; entries in {@code written} override them
      */
     MergedRange(
             RangeQuery query,
@@ -52,9 +47,9 @@ final class MergedRange {
     }
 
     /**
-     * The query for the next page. Its limit is the sum of the user's offset, the user's limit and
-     * the number of the transaction's uncommitted writes, each of which may delete an entry that
-     * the server returns. One extra entry shows whether the range has more.
+     * The query for the next page. Its limit is the sum of the user's offset, the user's limit and the number of the
+     * transaction's uncommitted writes, each of which may delete an entry that the server returns. One extra entry
+     * shows whether the range has more.
      */
     private RangeQuery pageOf(Bytes begin, Optional<Bytes> end) {
         long most = (long) query.offset() + query.limit() + written.size() + 1;
@@ -67,8 +62,7 @@ final class MergedRange {
                 query.keysOnly());
     }
 
-    private CompletableFuture<RangeResult> merge(
-            Bytes begin, Optional<Bytes> end, RangeResult result) {
+    private CompletableFuture<RangeResult> merge(Bytes begin, Optional<Bytes> end, RangeResult result) {
         List<KvEntry> entries = result.entries();
         for (KvEntry entry : entries) {
             if (!addWrittenBefore(entry.key())) {
@@ -117,6 +111,7 @@ final class MergedRange {
 
     private boolean addFirstWritten() {
         Map.Entry<Bytes, Optional<Bytes>> first = written.pollFirstEntry();
-        return first.getValue().isEmpty() || page.add(first.getKey(), first.getValue().get());
+        return first.getValue().isEmpty()
+                || page.add(first.getKey(), first.getValue().get());
     }
 }

@@ -10,10 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The connections to one node. */
 final class NodeConnection extends Node {
 
-    /**
-     * The connection for calls that the node must not forward: it answers them itself, or names the
-     * leader.
-     */
+    /** The connection for calls that the node must not forward: it answers them itself, or names the leader. */
     private final KvConnection connection;
 
     /** Whether the node can be reached. */
@@ -22,19 +19,13 @@ final class NodeConnection extends Node {
     private final Supplier<KvConnection> connect;
     private final BooleanSupplier isPassedOver;
 
-    /**
-     * The connection for calls that the node may forward to the leader; null until the first such
-     * call.
-     */
+    /** The connection for calls that the node may forward to the leader; null until the first such call. */
     private @Nullable KvConnection forwarding;
 
     private boolean closed;
 
-    /**
-     * @param connect creates the connection for calls that may be forwarded
-     */
-    NodeConnection(
-            KvConnection connection, Supplier<KvConnection> connect, BooleanSupplier isPassedOver) {
+    /** @param connect creates the connection for calls that may be forwarded */
+    NodeConnection(KvConnection connection, Supplier<KvConnection> connect, BooleanSupplier isPassedOver) {
         super(Calls::nanoTime);
         this.isPassedOver = isPassedOver;
         this.connection = connection;

@@ -25,14 +25,9 @@ record NodeProbes(KvClientConfig config, BiFunction<String, KvSecurity, KvConnec
         KvConnection connection =
                 connector.apply(endpoint, config.security().forwarding().naming(() -> expected));
         return connection
-                .call(
-                        KvMethod.STATUS,
-                        StatusRequest.getDefaultInstance(),
-                        ClusterChoice.probeNanos(config.timeout()))
+                .call(KvMethod.STATUS, StatusRequest.getDefaultInstance(), ClusterChoice.probeNanos(config.timeout()))
                 .whenComplete((reply, failure) -> connection.close())
-                .thenApply(status ->
-                        new ClusterChoice.Unchecked(
-                                status.getCluster() + "/" + status.getHistory(), ""));
+                .thenApply(status -> new ClusterChoice.Unchecked(status.getCluster() + "/" + status.getHistory(), ""));
     }
 
     @Override

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows one operation in a node's status, and ends the wait once it stands still or the node
- * falls silent. Time is counted in checks, which a suspended process misses. Not thread-safe.
+ * Follows one operation in a node's status, and ends the wait once it stands still or the node falls silent. Time is
+ * counted in checks, which a suspended process misses. Not thread-safe.
  */
 final class ProgressWatch {
 
@@ -49,11 +49,8 @@ final class ProgressWatch {
     /** Why the newest request for the status has failed; empty if it has not. */
     private String problem = "";
 
-    /**
-     * @param timeout how long the node may take to answer
-     */
-    ProgressWatch(
-            KvConnection node, String kind, LongOperations.Patience patience, Duration timeout) {
+    /** @param timeout how long the node may take to answer */
+    ProgressWatch(KvConnection node, String kind, LongOperations.Patience patience, Duration timeout) {
         this.node = node;
         this.kind = kind;
         this.patience = patience;
@@ -89,8 +86,7 @@ final class ProgressWatch {
             asked = null;
         }
         if (asked == null) {
-            Duration wait =
-                    hasAnswered ? Collections.max(List.of(timeout, POLL_TIMEOUT_MIN)) : timeout;
+            Duration wait = hasAnswered ? Collections.max(List.of(timeout, POLL_TIMEOUT_MIN)) : timeout;
             asked = node.call(KvMethod.STATUS, StatusRequest.getDefaultInstance(), wait.toNanos());
         }
         if (hasAnswered && silent.compareTo(patience.standstill()) > 0) {
@@ -116,8 +112,7 @@ final class ProgressWatch {
             if (KvClientException.of(failure).isDenied()) {
                 onRunning(List.of());
             } else if (!hasAnswered
-                    && (!failure.isAnswer()
-                            || failure.detail().getCode().equals(KvErrorCode.UNAVAILABLE))) {
+                    && (!failure.isAnswer() || failure.detail().getCode().equals(KvErrorCode.UNAVAILABLE))) {
                 throw failure;
             } else {
                 hasAnswered = true;
@@ -156,19 +151,14 @@ final class ProgressWatch {
 
     private String whySilent() {
         return "%s has given no status during its %s for %d s%s"
-                .formatted(
-                        name(),
-                        kind,
-                        patience.standstill().toSeconds(),
-                        problem.isEmpty() ? "" : ": " + problem);
+                .formatted(name(), kind, patience.standstill().toSeconds(), problem.isEmpty() ? "" : ": " + problem);
     }
 
     private String whyStill() {
         String name = name();
         String time = standstill().toSeconds() + " s";
         if (!problem.isEmpty()) {
-            return "%s has shown no progress with its %s for %s: %s"
-                    .formatted(name, kind, time, problem);
+            return "%s has shown no progress with its %s for %s: %s".formatted(name, kind, time, problem);
         }
         if (seen.isEmpty()) {
             return "%s has not finished its %s within %s, and shows no progress, as no node up to 0.5.0 does; give a longer timeout"

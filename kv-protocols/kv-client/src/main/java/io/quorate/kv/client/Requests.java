@@ -67,19 +67,16 @@ final class Requests {
 
     private static WriteRequest.Builder in(Optional<io.quorate.kv.SessionCall> session) {
         WriteRequest.Builder request = WriteRequest.newBuilder();
-        session.ifPresent(call ->
-                request.setSession(
-                        SessionCall.newBuilder()
-                                .setSession(call.session())
-                                .setSequence(call.sequence())
-                                .setAcknowledged(call.acknowledged())));
+        session.ifPresent(call -> request.setSession(SessionCall.newBuilder()
+                .setSession(call.session())
+                .setSequence(call.sequence())
+                .setAcknowledged(call.acknowledged())));
         return request;
     }
 
     /** Sets the operation of a write request. */
     private record ActionWriter(WriteRequest.Builder request)
-            implements KvCommand.Action.Handler<WriteRequest.Builder>,
-                    KvOperation.Handler<WriteRequest.Builder> {
+            implements KvCommand.Action.Handler<WriteRequest.Builder>, KvOperation.Handler<WriteRequest.Builder> {
 
         @Override
         public WriteRequest.Builder onWrite(KvCommand.Write write) {
@@ -93,8 +90,7 @@ final class Requests {
 
         @Override
         public WriteRequest.Builder onOpenSession(KvCommand.OpenSession open) {
-            return request.setOpenSession(
-                    OpenSession.newBuilder().setLeaseMillis(open.leaseMillis()));
+            return request.setOpenSession(OpenSession.newBuilder().setLeaseMillis(open.leaseMillis()));
         }
 
         @Override
@@ -114,31 +110,26 @@ final class Requests {
 
         @Override
         public WriteRequest.Builder onPut(KvOperation.Put put) {
-            return request.setPut(
-                    Put.newBuilder()
-                            .setColumnFamily(put.columnFamily())
-                            .setKey(proto(put.key()))
-                            .setValue(proto(put.value())));
+            return request.setPut(Put.newBuilder()
+                    .setColumnFamily(put.columnFamily())
+                    .setKey(proto(put.key()))
+                    .setValue(proto(put.value())));
         }
 
         @Override
         public WriteRequest.Builder onDelete(KvOperation.Delete delete) {
             return request.setDelete(
-                    Delete.newBuilder()
-                            .setColumnFamily(delete.columnFamily())
-                            .setKey(proto(delete.key())));
+                    Delete.newBuilder().setColumnFamily(delete.columnFamily()).setKey(proto(delete.key())));
         }
 
         @Override
         public WriteRequest.Builder onCreateColumnFamily(KvOperation.CreateColumnFamily create) {
-            return request.setCreateColumnFamily(
-                    CreateColumnFamily.newBuilder().setName(create.columnFamily()));
+            return request.setCreateColumnFamily(CreateColumnFamily.newBuilder().setName(create.columnFamily()));
         }
 
         @Override
         public WriteRequest.Builder onDropColumnFamily(KvOperation.DropColumnFamily drop) {
-            return request.setDropColumnFamily(
-                    DropColumnFamily.newBuilder().setName(drop.columnFamily()));
+            return request.setDropColumnFamily(DropColumnFamily.newBuilder().setName(drop.columnFamily()));
         }
     }
 
@@ -157,11 +148,9 @@ final class Requests {
         return commit.build();
     }
 
-    private static final class MutationEncoder
-            implements io.quorate.kv.Mutation.Handler<Mutation.Builder> {
+    private static final class MutationEncoder implements io.quorate.kv.Mutation.Handler<Mutation.Builder> {
 
-        private static Mutation.Builder message(
-                Mutation.Kind kind, io.quorate.kv.Mutation mutation) {
+        private static Mutation.Builder message(Mutation.Kind kind, io.quorate.kv.Mutation mutation) {
             return Mutation.newBuilder()
                     .setKind(kind)
                     .setColumnFamily(mutation.columnFamily())
@@ -199,9 +188,7 @@ final class Requests {
 
     private static KeyRange range(io.quorate.kv.KeyRange range) {
         KeyRange.Builder message =
-                KeyRange.newBuilder()
-                        .setColumnFamily(range.columnFamily())
-                        .setBegin(proto(range.begin()));
+                KeyRange.newBuilder().setColumnFamily(range.columnFamily()).setBegin(proto(range.begin()));
         range.end().ifPresent(end -> message.setEnd(proto(end)));
         return message.build();
     }
@@ -209,7 +196,8 @@ final class Requests {
     static SetFaultRequest of(Fault fault) {
         return SetFaultRequest.newBuilder()
                 .setKind(SetFaultRequest.Kind.valueOf(fault.kind().name()))
-                .setOn(SetFaultRequest.Operation.valueOf(fault.on().map(Enum::name).orElse("ANY")))
+                .setOn(SetFaultRequest.Operation.valueOf(
+                        fault.on().map(Enum::name).orElse("ANY")))
                 .setPerMillion((int) Math.ceil(fault.probability() * 1e6))
                 .setDurationMillis(fault.duration().toMillis())
                 .build();
@@ -218,7 +206,9 @@ final class Requests {
     static Freshness freshness(ReadMode mode) {
         Freshness.Builder freshness = Freshness.newBuilder();
         if (mode instanceof ReadMode.Stale stale) {
-            freshness.setKind(Freshness.Kind.STALE).setStalenessMillis(stale.bound().toMillis());
+            freshness
+                    .setKind(Freshness.Kind.STALE)
+                    .setStalenessMillis(stale.bound().toMillis());
         } else if (mode instanceof ReadMode.Lease) {
             freshness.setKind(Freshness.Kind.LEASE);
         } else if (mode instanceof ReadMode.Quorum) {

@@ -8,8 +8,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The delays and attempt limits of all retries that a client makes. Set it with {@link
- * KvClientConfig#withRetryPolicy}:
+ * The delays and attempt limits of all retries that a client makes. Set it with {@link KvClientConfig#withRetryPolicy}:
  *
  * <pre>{@code
  * Backoff backoff = Backoff.exponential(Duration.ofMillis(50), Duration.ofSeconds(1));
@@ -17,8 +16,8 @@ import java.util.Map;
  * return KvClientConfig.of(endpoints).withRetryPolicy(policy);
  * }</pre>
  *
- * <p>A policy decides when and how often the client retries, but not which failures: it cannot make
- * a write take effect twice. The client's timeout applies in addition.
+ * <p>A policy decides when and how often the client retries, but not which failures: it cannot make a write take effect
+ * twice. The client's timeout applies in addition.
  *
  * @param backoffs the operations that do not use their default backoff
  */
@@ -30,28 +29,25 @@ public record RetryPolicy(Map<Operation, Backoff> backoffs) {
     /** The operations that a client retries. */
     public enum Operation {
         /**
-         * A single read or write. A redirect to the leader counts as an attempt, but is usually
-         * followed without a delay. Default: exponential, from 20 to 200 ms.
+         * A single read or write. A redirect to the leader counts as an attempt, but is usually followed without a
+         * delay. Default: exponential, from 20 to 200 ms.
          */
         CALL(Backoff.exponential(ofMillis(20), ofMillis(200))),
-        /**
-         * A call of {@link KvAdmin}, or another attempt at a membership change or engine change.
-         * Default: 100 ms.
-         */
+        /** A call of {@link KvAdmin}, or another attempt at a membership change or engine change. Default: 100 ms. */
         ADMIN(Backoff.fixed(ofMillis(100))),
         /**
-         * Reopening the stream of a {@link KvScan}. Each page that arrives resets the count of
-         * attempts. Default: 50 ms.
+         * Reopening the stream of a {@link KvScan}. Each page that arrives resets the count of attempts. Default: 50
+         * ms.
          */
         SCAN(Backoff.fixed(ofMillis(50))),
         /**
-         * Reopening the stream of a {@link KvWatch}. Each reply resets the count of attempts.
-         * Default: exponential, from 50 ms to 2 s.
+         * Reopening the stream of a {@link KvWatch}. Each reply resets the count of attempts. Default: exponential,
+         * from 50 ms to 2 s.
          */
         WATCH(Backoff.exponential(ofMillis(50), ofMillis(2_000))),
         /**
-         * Rerunning a transaction after a conflict. Its {@link RetryLimit} applies in addition.
-         * Default: exponential, from 4 to 512 ms.
+         * Rerunning a transaction after a conflict. Its {@link RetryLimit} applies in addition. Default: exponential,
+         * from 4 to 512 ms.
          */
         TRANSACTION(Backoff.exponential(ofMillis(4), ofMillis(512)));
 

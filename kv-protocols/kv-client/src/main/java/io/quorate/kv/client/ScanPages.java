@@ -22,11 +22,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches and buffers the pages of a {@link KvScan}, which may come from several nodes. The state
- * is guarded by {@code this}; the lock is never held while calling a connection or the user.
+ * Fetches and buffers the pages of a {@link KvScan}, which may come from several nodes. The state is guarded by
+ * {@code this}; the lock is never held while calling a connection or the user.
  *
- * <p>At most one stream is open at a time. If it fails, the remaining range is requested from
- * another node.
+ * <p>At most one stream is open at a time. If it fails, the remaining range is requested from another node.
  */
 final class ScanPages {
 
@@ -71,8 +70,8 @@ final class ScanPages {
     private boolean checkScheduled;
 
     /**
-     * The time from which the client's timeout is measured: when the user started to wait for a
-     * page or, if the user is not waiting, when the last attempt to open a stream started.
+     * The time from which the client's timeout is measured: when the user started to wait for a page or, if the user is
+     * not waiting, when the last attempt to open a stream started.
      */
     private long waitingSinceNanos;
 
@@ -93,8 +92,8 @@ final class ScanPages {
     }
 
     /**
-     * The default for how long a node may be silent before the scan moves to another node. It
-     * leaves time to try that other node within the client's timeout.
+     * The default for how long a node may be silent before the scan moves to another node. It leaves time to try that
+     * other node within the client's timeout.
      */
     static long silenceTimeoutNanos(long timeoutNanos) {
         return Math.max(SILENCE_NANOS_MIN, Math.min(SILENCE_NANOS_MAX, timeoutNanos / 2));
@@ -138,9 +137,7 @@ final class ScanPages {
         return rest.hasVersion() ? OptionalLong.of(rest.getVersion()) : OptionalLong.empty();
     }
 
-    /**
-     * Whether the range has more entries than the scan's limit allowed; see {@link KvScan#hasMore}.
-     */
+    /** Whether the range has more entries than the scan's limit allowed; see {@link KvScan#hasMore}. */
     synchronized boolean hasMore() {
         return hasMore;
     }
@@ -160,22 +157,20 @@ final class ScanPages {
     }
 
     /**
-     * Requests a read version, which also finds a node that can serve the scan, and then opens the
-     * stream at that node.
+     * Requests a read version, which also finds a node that can serve the scan, and then opens the stream at that node.
      */
     private void findNode() {
         ReadVersionRequest request =
                 ReadVersionRequest.newBuilder().setFreshness(freshness(mode)).build();
         long since = waitingSince();
-        calls.read(KvMethod.READ_VERSION, request, since + calls.timeoutNanos())
-                .whenComplete((reply, problem) -> {
-                    if (reply != null) {
-                        open(reply.getVersion());
-                    } else {
-                        KvClientException error = error(problem);
-                        retry(error, isFinal(error), since == waitingSince());
-                    }
-                });
+        calls.read(KvMethod.READ_VERSION, request, since + calls.timeoutNanos()).whenComplete((reply, problem) -> {
+            if (reply != null) {
+                open(reply.getVersion());
+            } else {
+                KvClientException error = error(problem);
+                retry(error, isFinal(error), since == waitingSince());
+            }
+        });
     }
 
     private synchronized long waitingSince() {
@@ -208,8 +203,7 @@ final class ScanPages {
             free = Math.max(1, PAGES_MAX - pages.size());
             silentSinceNanos = System.nanoTime();
         }
-        opened.attach(
-                calls.connection(endpoint).open(KvMethod.RANGE_STREAM, request, free, opened));
+        opened.attach(calls.connection(endpoint).open(KvMethod.RANGE_STREAM, request, free, opened));
     }
 
     void onPage(ScanStream from, RangeReply page) {
@@ -250,9 +244,8 @@ final class ScanPages {
                 return;
             }
             opening = true;
-            isFinal =
-                    !refusals.judge(from.endpoint(), KvRequest.classify(problem, !isFinal(error)))
-                            .isRetryable();
+            isFinal = !refusals.judge(from.endpoint(), KvRequest.classify(problem, !isFinal(error)))
+                    .isRetryable();
         }
         if (calls.followsLeader()) {
             calls.routes().avoid(from.endpoint());
@@ -261,9 +254,8 @@ final class ScanPages {
     }
 
     /**
-     * Resumes the scan after a backoff, unless the error is permanent, or the timeout or the
-     * attempt limit is reached. If the user is not waiting, the scan resumes at the next call of
-     * {@link #next} instead.
+     * Resumes the scan after a backoff, unless the error is permanent, or the timeout or the attempt limit is reached.
+     * If the user is not waiting, the scan resumes at the next call of {@link #next} instead.
      *
      * @param timedOut whether the failed call has already used up the user's timeout
      */
@@ -279,28 +271,24 @@ final class ScanPages {
             failedAttempts++;
             ends |= timedOut || isTimedOut() || !backoff.allowsRetry(failedAttempts);
             long nanosLeft = waitingSinceNanos + calls.timeoutNanos() - System.nanoTime();
-            delayMillis =
-                    Math.min(
-                            backoff.delayMillis(failedAttempts),
-                            TimeUnit.NANOSECONDS.toMillis(nanosLeft) + 1);
+            delayMillis = Math.min(backoff.delayMillis(failedAttempts), TimeUnit.NANOSECONDS.toMillis(nanosLeft) + 1);
         }
         if (ends) {
             end(error);
             return;
         }
-        calls.pause(delayMillis)
-                .whenComplete((over, closed) -> {
-                    if (closed == null) {
-                        findNode();
-                    } else {
-                        end(error(closed));
-                    }
-                });
+        calls.pause(delayMillis).whenComplete((over, closed) -> {
+            if (closed == null) {
+                findNode();
+            } else {
+                end(error(closed));
+            }
+        });
     }
 
     /**
-     * Whether an error is permanent. {@code VERSION_AHEAD} is not, once a page has arrived: the
-     * version exists, and this node has merely not applied it yet.
+     * Whether an error is permanent. {@code VERSION_AHEAD} is not, once a page has arrived: the version exists, and
+     * this node has merely not applied it yet.
      */
     private synchronized boolean isFinal(KvClientException error) {
         return error.isFinal() && !(receivedPage && error.code().equals(KvErrorCode.VERSION_AHEAD));
@@ -319,24 +307,21 @@ final class ScanPages {
             }
             checkScheduled = true;
             long now = System.nanoTime();
-            pauseNanos =
-                    Math.min(
-                            silentSinceNanos + silenceTimeoutNanos - now,
-                            waitingSinceNanos + calls.timeoutNanos() - now);
+            pauseNanos = Math.min(
+                    silentSinceNanos + silenceTimeoutNanos - now, waitingSinceNanos + calls.timeoutNanos() - now);
         }
         long pauseMillis = TimeUnit.NANOSECONDS.toMillis(pauseNanos) + 1;
-        calls.pause(Math.max(CHECK_MILLIS_MIN, pauseMillis))
-                .whenComplete((over, closed) -> {
-                    synchronized (this) {
-                        checkScheduled = false;
-                    }
-                    if (closed == null) {
-                        cancelIfSilent();
-                        scheduleSilenceCheck();
-                    } else {
-                        end(error(closed));
-                    }
-                });
+        calls.pause(Math.max(CHECK_MILLIS_MIN, pauseMillis)).whenComplete((over, closed) -> {
+            synchronized (this) {
+                checkScheduled = false;
+            }
+            if (closed == null) {
+                cancelIfSilent();
+                scheduleSilenceCheck();
+            } else {
+                end(error(closed));
+            }
+        });
     }
 
     /** Cancels the stream of a node that has been silent too long while the user is waiting. */
@@ -347,9 +332,7 @@ final class ScanPages {
             current = pending != null && (isSilent || isTimedOut()) ? stream : null;
         }
         if (current != null) {
-            onStreamFailed(
-                    current,
-                    KvFailure.silence(KvErrorCode.UNAVAILABLE, "its stream has stalled", false));
+            onStreamFailed(current, KvFailure.silence(KvErrorCode.UNAVAILABLE, "its stream has stalled", false));
             current.cancel();
         }
     }

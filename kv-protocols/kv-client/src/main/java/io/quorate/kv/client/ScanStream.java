@@ -15,8 +15,8 @@ final class ScanStream implements KvSink<RangeReply> {
     private @Nullable KvStream opened;
 
     /**
-     * The number of pages requested with {@link #requestPage}, in addition to the initial pages
-     * that opening the stream requests.
+     * The number of pages requested with {@link #requestPage}, in addition to the initial pages that opening the stream
+     * requests.
      */
     private int wanted;
 
@@ -32,8 +32,8 @@ final class ScanStream implements KvSink<RangeReply> {
     }
 
     /**
-     * Sets the stream's handle. Pages can arrive before the handle exists, so this passes on any
-     * page requests and any cancellation that were made in the meantime.
+     * Sets the stream's handle. Pages can arrive before the handle exists, so this passes on any page requests and any
+     * cancellation that were made in the meantime.
      */
     void attach(KvStream handle) {
         boolean isCancelled;

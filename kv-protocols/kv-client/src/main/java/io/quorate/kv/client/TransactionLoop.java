@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Runs a transaction's body again after each conflict, until the transaction commits or its {@code
- * RetryLimit} is reached.
+ * Runs a transaction's body again after each conflict, until the transaction commits or its {@code RetryLimit} is
+ * reached.
  */
 final class TransactionLoop {
 
@@ -25,8 +25,7 @@ final class TransactionLoop {
         this.limit = limit;
     }
 
-    <T> CompletableFuture<Committed<T>> run(
-            Function<KvTransaction, ? extends CompletionStage<T>> body) {
+    <T> CompletableFuture<Committed<T>> run(Function<KvTransaction, ? extends CompletionStage<T>> body) {
         return Caller.of(caller -> run(caller, body));
     }
 
@@ -53,9 +52,8 @@ final class TransactionLoop {
         try {
             return body.apply(transaction)
                     .toCompletableFuture()
-                    .thenCompose(result ->
-                            caller.step(transaction::commit)
-                                    .thenApply(at -> transaction.done(result, at)));
+                    .thenCompose(
+                            result -> caller.step(transaction::commit).thenApply(at -> transaction.done(result, at)));
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -81,29 +79,21 @@ final class TransactionLoop {
         }
     }
 
-    /**
-     * How long to wait before the next attempt, in milliseconds; absent if there is no next
-     * attempt.
-     */
+    /** How long to wait before the next attempt, in milliseconds; absent if there is no next attempt. */
     private OptionalLong delayAfter(Throwable cause) {
         Backoff backoff = calls.backoff(RetryPolicy.Operation.TRANSACTION);
-        if (!isConflict(cause)
-                || attempts >= limit.attemptsMax()
-                || !backoff.allowsRetry(attempts)) {
+        if (!isConflict(cause) || attempts >= limit.attemptsMax() || !backoff.allowsRetry(attempts)) {
             return OptionalLong.empty();
         }
         long delay = backoff.delayMillis(attempts);
         long elapsedMillis = (System.nanoTime() - beginNanos) / 1_000_000;
-        return elapsedMillis + delay >= limit.deadline().toMillis()
-                ? OptionalLong.empty()
-                : OptionalLong.of(delay);
+        return elapsedMillis + delay >= limit.deadline().toMillis() ? OptionalLong.empty() : OptionalLong.of(delay);
     }
 
     private Throwable last(Throwable cause) {
         return cause instanceof KvClientException conflict && conflict.isConflict()
                 ? new KvClientException(
-                        conflict.code(),
-                        "given up after attempt " + attempts + ": " + conflict.getMessage())
+                        conflict.code(), "given up after attempt " + attempts + ": " + conflict.getMessage())
                 : cause;
     }
 

@@ -11,4 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param reply the reply; null if the stream has ended
  * @param failure why the stream ended; null for a reply
  */
-record WatchEvent(WatchStream stream, @Nullable WatchReply reply, @Nullable KvFailure failure) {}
+record WatchEvent(
+        WatchStream stream,
+        @Nullable WatchReply reply,
+        @Nullable KvFailure failure) {}

@@ -24,8 +24,7 @@ final class WatchStream implements KvSink<WatchReply> {
         this.events = events;
     }
 
-    static WatchStream open(
-            KvConnection connection, WatchRequest request, Queue<WatchEvent> events) {
+    static WatchStream open(KvConnection connection, WatchRequest request, Queue<WatchEvent> events) {
         WatchStream opened = new WatchStream(events);
         opened.stream = connection.open(KvMethod.WATCH, request, REPLIES_MAX, opened);
         return opened;

@@ -26,8 +26,8 @@ final class WriteBuffer {
     private final KeyRanges cleared = new KeyRanges();
 
     /**
-     * The keys that the transaction cannot read, because the key or its value will contain a
-     * versionstamp, which is unknown until the commit.
+     * The keys that the transaction cannot read, because the key or its value will contain a versionstamp, which is
+     * unknown until the commit.
      */
     private final KeyRanges unreadable = new KeyRanges();
 
@@ -81,8 +81,7 @@ final class WriteBuffer {
         Arrays.fill(first, prefix, first.length, (byte) 0);
         byte[] last = template.toByteArray();
         Arrays.fill(last, prefix, last.length, (byte) 0xFF);
-        return new KeyRange(
-                family, Bytes.wrap(first), Optional.of(KeyRange.after(Bytes.wrap(last))));
+        return new KeyRange(family, Bytes.wrap(first), Optional.of(KeyRange.after(Bytes.wrap(last))));
     }
 
     List<Mutation> mutations() {
@@ -124,10 +123,8 @@ final class WriteBuffer {
 
     private void requireReadable(KeyRange range) {
         if (unreadable.overlaps(range)) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "the transaction reads a versionstamp of its own, which is known only"
-                                    + " after the commit"));
+            throw new KvException(new KvError.Invalid(
+                    "the transaction reads a versionstamp of its own, which is known only" + " after the commit"));
         }
     }
 }

@@ -30,12 +30,11 @@ class CallsTest {
     }
 
     private static KvFailure ledBy(String address) {
-        return KvFailure.answer(
-                ErrorDetail.newBuilder()
-                        .setCode("NOT_LEADER")
-                        .setMessage("ask another")
-                        .setLeaderClientAddress(address)
-                        .build());
+        return KvFailure.answer(ErrorDetail.newBuilder()
+                .setCode("NOT_LEADER")
+                .setMessage("ask another")
+                .setLeaderClientAddress(address)
+                .build());
     }
 
     private static Calls calls(String endpoint, Duration timeout) {
@@ -49,9 +48,8 @@ class CallsTest {
     /** Calls that end after two attempts, however long these take. */
     private static Calls callsOfTwoAttempts(String endpoint) {
         Backoff backoff = Backoff.fixed(Duration.ofMillis(1)).withAttemptsMax(2);
-        return new Calls(
-                new KvClientConfig(List.of(endpoint), Duration.ofSeconds(30), true, "scripted")
-                        .withRetryPolicy(RetryPolicy.of(backoff)));
+        return new Calls(new KvClientConfig(List.of(endpoint), Duration.ofSeconds(30), true, "scripted")
+                .withRetryPolicy(RetryPolicy.of(backoff)));
     }
 
     private static AdminCalls adminCalls(String endpoint, Duration timeout) {
@@ -91,9 +89,7 @@ class CallsTest {
                 ScriptedNode second = new ScriptedNode("outside:2", sink -> {});
                 ScriptedNode leader = new ScriptedNode("outside:3", sink -> {});
                 Calls calls =
-                        calls(
-                                List.of(first.address(), second.address(), leader.address()),
-                                Duration.ofSeconds(30))) {
+                        calls(List.of(first.address(), second.address(), leader.address()), Duration.ofSeconds(30))) {
             first.refusal = ledByNobody();
             second.refusal = ledByNobody();
             assertThat(version(calls).get(50, TimeUnit.SECONDS).getVersion()).isEqualTo(7);
@@ -123,9 +119,8 @@ class CallsTest {
     /** The call has time for one pause, and not for a second, which is twice as long. */
     private static Calls callsOfOnePause(String endpoint) {
         Backoff backoff = new Backoff(Duration.ofSeconds(2), Duration.ofDays(1), false, 10);
-        return new Calls(
-                new KvClientConfig(List.of(endpoint), Duration.ofSeconds(4), true, "scripted")
-                        .withRetryPolicy(RetryPolicy.of(backoff)));
+        return new Calls(new KvClientConfig(List.of(endpoint), Duration.ofSeconds(4), true, "scripted")
+                .withRetryPolicy(RetryPolicy.of(backoff)));
     }
 
     @Test
@@ -177,12 +172,8 @@ class CallsTest {
                 AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(50))) {
             node.refusal = ledBy(leader.address());
             leader.silences = 1;
-            assertThat(
-                            calls.read(
-                                            KvMethod.READ_VERSION,
-                                            ReadVersionRequest.getDefaultInstance(),
-                                            calls.deadline())
-                                    .getVersion())
+            assertThat(calls.read(KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance(), calls.deadline())
+                            .getVersion())
                     .isEqualTo(7);
         }
     }
@@ -191,12 +182,10 @@ class CallsTest {
     void refusalOfOneNodeIsReportedRatherThanTheSilenceOfAnother() {
         try (ScriptedNode node = new ScriptedNode("outside:7", sink -> {});
                 Calls calls = calls(List.of(node.address(), "no host:3"), Duration.ofMillis(300))) {
-            node.refusal =
-                    KvFailure.answer(
-                            ErrorDetail.newBuilder()
-                                    .setCode("NOT_LEADER")
-                                    .setMessage("1 of 2 voters is up")
-                                    .build());
+            node.refusal = KvFailure.answer(ErrorDetail.newBuilder()
+                    .setCode("NOT_LEADER")
+                    .setMessage("1 of 2 voters is up")
+                    .build());
             assertThatThrownBy(() -> version(calls).get(50, TimeUnit.SECONDS))
                     .cause()
                     .hasMessage("1 of 2 voters is up")
@@ -268,11 +257,8 @@ class CallsTest {
                 AdminCalls calls = adminCalls(node.address(), Duration.ofSeconds(1))) {
             node.refusalDelayMillis = 900;
             node.refusal = ledBy(leader.address());
-            assertThatThrownBy(() ->
-                            calls.write(
-                                    KvMethod.READ_VERSION,
-                                    ReadVersionRequest.getDefaultInstance(),
-                                    calls.deadline()))
+            assertThatThrownBy(() -> calls.write(
+                            KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance(), calls.deadline()))
                     .isInstanceOf(KvClientException.class)
                     .hasMessageContaining("ask another");
             assertThat(leader.versions).hasValue(0);
@@ -287,8 +273,7 @@ class CallsTest {
             node.refusal = refused("OVERLOADED");
             CompletableFuture<ReadVersionReply> write =
                     calls.write(KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance());
-            assertThatThrownBy(() -> write.get(50, TimeUnit.SECONDS))
-                    .hasCauseInstanceOf(KvClientException.class);
+            assertThatThrownBy(() -> write.get(50, TimeUnit.SECONDS)).hasCauseInstanceOf(KvClientException.class);
             assertThat(node.versions).hasValue(1);
         }
     }
@@ -314,15 +299,12 @@ class CallsTest {
     void limitOfANodeSettlesNoEarlierAttempt() {
         try (ScriptedNode dying = new ScriptedNode("unsettled:1", sink -> {});
                 ScriptedNode next = new ScriptedNode("unsettled:2", sink -> {});
-                Calls calls =
-                        calls(List.of(dying.address(), next.address()), Duration.ofSeconds(30))) {
-            dying.refusal =
-                    KvFailure.answer(
-                            ErrorDetail.newBuilder()
-                                    .setCode("OUTCOME_UNKNOWN")
-                                    .setMessage("it may be done")
-                                    .setOutcomeUnknown(true)
-                                    .build());
+                Calls calls = calls(List.of(dying.address(), next.address()), Duration.ofSeconds(30))) {
+            dying.refusal = KvFailure.answer(ErrorDetail.newBuilder()
+                    .setCode("OUTCOME_UNKNOWN")
+                    .setMessage("it may be done")
+                    .setOutcomeUnknown(true)
+                    .build());
             next.refusal = refused("INVALID_OPERATION");
             assertThatThrownBy(() -> writeIdempotent(calls).get(50, TimeUnit.SECONDS))
                     .cause()
@@ -343,8 +325,7 @@ class CallsTest {
     }
 
     private static CompletableFuture<ReadVersionReply> writeIdempotent(Calls calls) {
-        return calls.writeIdempotent(
-                KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance(), calls.deadline());
+        return calls.writeIdempotent(KvMethod.READ_VERSION, ReadVersionRequest.getDefaultInstance(), calls.deadline());
     }
 
     @Test
@@ -352,17 +333,14 @@ class CallsTest {
         try (ScriptedNode node = new ScriptedNode("calls:3", sink -> {});
                 Calls calls = calls(node.address(), Duration.ofMillis(300))) {
             node.refusal = ledByNobody();
-            CompletableFuture<Long> next =
-                    version(calls)
-                            .handle((reply, failure) -> {
-                                CompletableFuture<ReadVersionReply> other =
-                                        calls.read(
-                                                KvMethod.READ_VERSION,
-                                                ReadVersionRequest.getDefaultInstance(),
-                                                System.nanoTime() + TimeUnit.SECONDS.toNanos(40));
-                                node.refusal = null;
-                                return other.join().getVersion();
-                            });
+            CompletableFuture<Long> next = version(calls).handle((reply, failure) -> {
+                CompletableFuture<ReadVersionReply> other = calls.read(
+                        KvMethod.READ_VERSION,
+                        ReadVersionRequest.getDefaultInstance(),
+                        System.nanoTime() + TimeUnit.SECONDS.toNanos(40));
+                node.refusal = null;
+                return other.join().getVersion();
+            });
             assertThat(next.get(50, TimeUnit.SECONDS)).isEqualTo(7);
         }
     }
@@ -374,8 +352,7 @@ class CallsTest {
             assertThatThrownBy(() -> call.get(50, TimeUnit.SECONDS))
                     .cause()
                     .isInstanceOfSatisfying(
-                            KvClientException.class,
-                            e -> assertThat(e.code()).isEqualTo("UNAVAILABLE"))
+                            KvClientException.class, e -> assertThat(e.code()).isEqualTo("UNAVAILABLE"))
                     .hasMessageContaining("no host:2")
                     .matches(e -> ((KvClientException) e).isUnanswered());
         }

@@ -23,13 +23,8 @@ class CancelledWriteTest {
 
     private final ScriptedNode first = new ScriptedNode("cancelled:1", sink -> {});
     private final ScriptedNode other = new ScriptedNode("cancelled:2", sink -> {});
-    private final Calls calls =
-            new Calls(
-                    new KvClientConfig(
-                            List.of(first.address(), other.address()),
-                            Duration.ofMinutes(1),
-                            true,
-                            "scripted"));
+    private final Calls calls = new Calls(
+            new KvClientConfig(List.of(first.address(), other.address()), Duration.ofMinutes(1), true, "scripted"));
 
     @AfterEach
     void close() {
@@ -71,22 +66,19 @@ class CancelledWriteTest {
 
     @Test
     void refusalThatCrossesTheCancellationIsNotRetried() {
-        CompletableFuture<WriteReply> onItsWay =
-                new CompletableFuture<>() {
-                    @Override
-                    public boolean cancel(boolean interrupts) {
-                        return false;
-                    }
-                };
+        CompletableFuture<WriteReply> onItsWay = new CompletableFuture<>() {
+            @Override
+            public boolean cancel(boolean interrupts) {
+                return false;
+            }
+        };
         first.writes = () -> onItsWay;
 
         write().cancel(false);
-        onItsWay.completeExceptionally(
-                KvFailure.answer(
-                        ErrorDetail.newBuilder()
-                                .setCode(KvErrorCode.NOT_LEADER)
-                                .setLeaderClientAddress(other.address())
-                                .build()));
+        onItsWay.completeExceptionally(KvFailure.answer(ErrorDetail.newBuilder()
+                .setCode(KvErrorCode.NOT_LEADER)
+                .setLeaderClientAddress(other.address())
+                .build()));
 
         assertThat(other.versions).hasValue(0);
     }

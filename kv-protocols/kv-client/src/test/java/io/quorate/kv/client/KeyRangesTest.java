@@ -56,7 +56,8 @@ class KeyRangesTest {
         BitSet keys = new BitSet();
         for (int i = 0; i <= KEYS; i++) {
             Bytes key = MergedRangeTest.key(i);
-            boolean behind = range.end().isPresent() && key.compareTo(range.end().get()) >= 0;
+            boolean behind =
+                    range.end().isPresent() && key.compareTo(range.end().get()) >= 0;
             keys.set(i, key.compareTo(range.begin()) >= 0 && !behind);
         }
         return keys;

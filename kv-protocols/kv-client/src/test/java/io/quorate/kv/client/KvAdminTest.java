@@ -20,9 +20,7 @@ class KvAdminTest {
 
     private final ScriptedNode node = new ScriptedNode("admin-test:1", sink -> {});
     private final KvAdmin admin =
-            KvAdmin.create(
-                    new KvClientConfig(
-                            List.of(node.address()), Duration.ofSeconds(30), true, "scripted"));
+            KvAdmin.create(new KvClientConfig(List.of(node.address()), Duration.ofSeconds(30), true, "scripted"));
 
     @AfterEach
     void close() {
@@ -58,14 +56,14 @@ class KvAdminTest {
     void aChangeForOneVersionIsNotRetriedAtAnother() {
         assertThatThrownBy(() -> removeThree(OptionalLong.of(0), Fate.OVERTAKEN))
                 .isInstanceOfSatisfying(
-                        KvClientException.class,
-                        e -> assertThat(e.code()).isEqualTo(KvErrorCode.STALE_MEMBERSHIP));
+                        KvClientException.class, e -> assertThat(e.code()).isEqualTo(KvErrorCode.STALE_MEMBERSHIP));
         assertThat(node.members.nodes()).containsExactly(1, 2, 3, 9);
     }
 
     @Test
     void anEndpointThatStaysIsAskedForTheSuccessorOfARemovedLeader() {
-        assertThat(removeThree(OptionalLong.empty(), Fate.ANSWERER_LEFT).epoch()).isEqualTo(1);
+        assertThat(removeThree(OptionalLong.empty(), Fate.ANSWERER_LEFT).epoch())
+                .isEqualTo(1);
     }
 
     @Test
@@ -85,8 +83,7 @@ class KvAdminTest {
 
     @Test
     void aRefusalAfterALostRequestLeavesTheOutcomeOpen() {
-        assertThatThrownBy(
-                        () -> removeThree(OptionalLong.empty(), Fate.REQUEST_LOST, Fate.FORBIDDEN))
+        assertThatThrownBy(() -> removeThree(OptionalLong.empty(), Fate.REQUEST_LOST, Fate.FORBIDDEN))
                 .isInstanceOf(OutcomeUnknownException.class);
     }
 }

@@ -28,8 +28,7 @@ class KvClientConfigTest {
 
     @Test
     void blanksAroundEndpointsAreNoPartOfThem() {
-        assertThat(KvClientConfig.of(List.of("h:1", " h:2 ")).endpoints())
-                .containsExactly("h:1", "h:2");
+        assertThat(KvClientConfig.of(List.of("h:1", " h:2 ")).endpoints()).containsExactly("h:1", "h:2");
     }
 
     @Test

@@ -23,8 +23,7 @@ class KvNowTest {
                 CompletableFuture.<Integer>failedFuture(conflict).thenApply(number -> number);
         assertThatThrownBy(() -> KvNow.of(refused)).isSameAs(conflict);
 
-        OutcomeUnknownException open =
-                new OutcomeUnknownException(new ConsensusError.Timeout(Duration.ofSeconds(1)));
+        OutcomeUnknownException open = new OutcomeUnknownException(new ConsensusError.Timeout(Duration.ofSeconds(1)));
         assertThatThrownBy(() -> KvNow.of(CompletableFuture.failedFuture(open))).isSameAs(open);
     }
 }

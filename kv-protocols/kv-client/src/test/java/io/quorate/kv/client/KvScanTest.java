@@ -56,7 +56,8 @@ class KvScanTest {
     }
 
     private static KvFailure answer(String code) {
-        return KvFailure.answer(ErrorDetail.newBuilder().setCode(code).setMessage(code).build());
+        return KvFailure.answer(
+                ErrorDetail.newBuilder().setCode(code).setMessage(code).build());
     }
 
     private static RangeReply part(boolean hasMore, String... keys) {
@@ -68,17 +69,17 @@ class KvScanTest {
     }
 
     private static Calls calls(Duration timeout, ScriptedNode... nodes) {
-        List<String> addresses = List.of(nodes).stream().map(ScriptedNode::address).toList();
+        List<String> addresses =
+                List.of(nodes).stream().map(ScriptedNode::address).toList();
         return new Calls(new KvClientConfig(addresses, timeout, true, "scripted"));
     }
 
     private static KvScan scan(Calls calls, Duration silenceTimeout) {
-        RangeRequest request =
-                RangeRequest.newBuilder()
-                        .setColumnFamily("default")
-                        .setOffset(3)
-                        .setLimit(9)
-                        .build();
+        RangeRequest request = RangeRequest.newBuilder()
+                .setColumnFamily("default")
+                .setOffset(3)
+                .setLimit(9)
+                .build();
         return new KvScan(calls, request, ReadMode.LINEARIZABLE, silenceTimeout.toNanos());
     }
 
@@ -112,8 +113,7 @@ class KvScanTest {
     }
 
     /** Expects the other node's part; false if the wait took so long that it may time out. */
-    private boolean resumesElsewhere(
-            Supplier<CompletableFuture<List<KvEntry>>> wait, Duration timeout) {
+    private boolean resumesElsewhere(Supplier<CompletableFuture<List<KvEntry>>> wait, Duration timeout) {
         long start = System.nanoTime();
         CompletableFuture<List<KvEntry>> part = wait.get();
         part.exceptionally(failure -> List.of()).join();
@@ -166,9 +166,7 @@ class KvScanTest {
     }
 
     private boolean failWhileTheUserIsBusy(Duration timeout) {
-        try (ScriptedNode dies =
-                        ScriptedNode.scanned(
-                                "dies:1", heldAfter(part(true, "a"), part(true, "b")));
+        try (ScriptedNode dies = ScriptedNode.scanned("dies:1", heldAfter(part(true, "a"), part(true, "b")));
                 ScriptedNode other = ScriptedNode.scanned("other:1", KvScanTest::last);
                 Calls calls = calls(timeout, dies, other);
                 KvScan scan = scan(calls, LONG)) {
@@ -224,13 +222,10 @@ class KvScanTest {
     }
 
     private static boolean isRefusedSeveralTimes(Duration timeout) {
-        try (ScriptedNode node =
-                        ScriptedNode.scanned(
-                                "node:1",
-                                (request, opened) -> {
-                                    opened.fail(answer("NO_QUORUM"));
-                                    return KvStream.NOTHING;
-                                });
+        try (ScriptedNode node = ScriptedNode.scanned("node:1", (request, opened) -> {
+                    opened.fail(answer("NO_QUORUM"));
+                    return KvStream.NOTHING;
+                });
                 Calls calls = calls(timeout, node);
                 KvScan scan = scan(calls, LONG)) {
             scan.next().exceptionally(failure -> List.of()).join();
@@ -311,23 +306,19 @@ class KvScanTest {
     /** The thread that brings parts may hold a lock that is needed to ask for more. */
     @Test
     void moreIsAskedForWithoutALock() throws Exception {
-        KvStream waits =
-                new KvStream() {
-                    @Override
-                    public void wake() {
-                        elsewhere(() -> sink.get().send(part(true, "c")));
-                    }
+        KvStream waits = new KvStream() {
+            @Override
+            public void wake() {
+                elsewhere(() -> sink.get().send(part(true, "c")));
+            }
 
-                    @Override
-                    public void cancel() {}
-                };
-        try (ScriptedNode node =
-                        ScriptedNode.scanned(
-                                "node:1",
-                                (request, opened) -> {
-                                    sink.set(opened);
-                                    return waits;
-                                });
+            @Override
+            public void cancel() {}
+        };
+        try (ScriptedNode node = ScriptedNode.scanned("node:1", (request, opened) -> {
+                    sink.set(opened);
+                    return waits;
+                });
                 Calls calls = calls(LONG, node);
                 KvScan scan = scan(calls, LONG)) {
             CompletableFuture<List<KvEntry>> first = scan.next();

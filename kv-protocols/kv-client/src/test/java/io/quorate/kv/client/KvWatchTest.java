@@ -24,21 +24,16 @@ class KvWatchTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 
     private static void refuse(KvSink<WatchReply> sink) {
-        sink.fail(
-                KvFailure.answer(
-                        ErrorDetail.newBuilder()
-                                .setCode("NOT_LEADER")
-                                .setMessage("nobody leads")
-                                .build()));
+        sink.fail(KvFailure.answer(ErrorDetail.newBuilder()
+                .setCode("NOT_LEADER")
+                .setMessage("nobody leads")
+                .build()));
     }
 
     private static WatchReply page(long version, String key) {
         return WatchReply.newBuilder()
                 .setThroughVersion(version)
-                .addChanges(
-                        Change.newBuilder()
-                                .setVersion(version)
-                                .setKey(ByteString.copyFromUtf8(key)))
+                .addChanges(Change.newBuilder().setVersion(version).setKey(ByteString.copyFromUtf8(key)))
                 .build();
     }
 
@@ -47,7 +42,8 @@ class KvWatchTest {
     }
 
     private static Calls calls(ScriptedNode... nodes) {
-        List<String> addresses = List.of(nodes).stream().map(ScriptedNode::address).toList();
+        List<String> addresses =
+                List.of(nodes).stream().map(ScriptedNode::address).toList();
         return new Calls(new KvClientConfig(addresses, LONG, true, "scripted"));
     }
 
@@ -90,15 +86,11 @@ class KvWatchTest {
 
     @Test
     void watchContinuesAfterTheLastChangeWhenItsNodeEndsIt() throws InterruptedException {
-        try (ScriptedNode first =
-                        new ScriptedNode(
-                                "first:1",
-                                sink -> {
-                                    sink.send(page(5, "k"));
-                                    refuse(sink);
-                                });
-                ScriptedNode second =
-                        new ScriptedNode("second:1", sink -> sink.send(page(6, "l")));
+        try (ScriptedNode first = new ScriptedNode("first:1", sink -> {
+                    sink.send(page(5, "k"));
+                    refuse(sink);
+                });
+                ScriptedNode second = new ScriptedNode("second:1", sink -> sink.send(page(6, "l")));
                 Calls calls = calls(first, second);
                 KvWatch watch = watch(calls, LONG)) {
             assertThat(watch.next(LONG)).contains(gone(5, "k"));
@@ -148,13 +140,12 @@ class KvWatchTest {
 
     private static void assertThatClosingEnds(KvWatch watch, Duration timeout) throws Exception {
         Thread waiting = Thread.currentThread();
-        Thread closer =
-                new Thread(() -> {
-                    while (waiting.getState() != Thread.State.TIMED_WAITING) {
-                        Thread.onSpinWait();
-                    }
-                    watch.close();
-                });
+        Thread closer = new Thread(() -> {
+            while (waiting.getState() != Thread.State.TIMED_WAITING) {
+                Thread.onSpinWait();
+            }
+            watch.close();
+        });
         closer.start();
         assertThatThrownBy(() -> watch.next(timeout))
                 .isInstanceOfSatisfying(

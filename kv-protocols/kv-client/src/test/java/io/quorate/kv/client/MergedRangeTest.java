@@ -52,19 +52,17 @@ class MergedRangeTest {
         }
         int pageMax = 1 + random.nextInt(4);
 
-        RangeResult merged =
-                new MergedRange(
-                                query,
-                                part -> {
-                                    assertThat(part.offset()).isZero();
-                                    int limit = Math.min(pageMax, part.limit());
-                                    return CompletableFuture.completedFuture(
-                                            read(stored, part, limit));
-                                },
-                                written,
-                                cleared)
-                        .read()
-                        .join();
+        RangeResult merged = new MergedRange(
+                        query,
+                        part -> {
+                            assertThat(part.offset()).isZero();
+                            int limit = Math.min(pageMax, part.limit());
+                            return CompletableFuture.completedFuture(read(stored, part, limit));
+                        },
+                        written,
+                        cleared)
+                .read()
+                .join();
 
         assertThat(merged).isEqualTo(read(done, query, query.limit()));
     }
@@ -88,22 +86,18 @@ class MergedRangeTest {
 
     /** The answer of a server with these entries. */
     private static RangeResult read(TreeMap<Bytes, Bytes> entries, RangeQuery query, int limit) {
-        RangePage page =
-                new RangePage(
-                        new RangeQuery(
-                                query.columnFamily(),
-                                query.begin(),
-                                query.end(),
-                                query.offset(),
-                                limit,
-                                query.reverse(),
-                                query.keysOnly()));
-        NavigableMap<Bytes, Bytes> part =
-                query.end().isPresent()
-                        ? entries.subMap(query.begin(), true, query.end().get(), false)
-                        : entries.tailMap(query.begin(), true);
-        for (Map.Entry<Bytes, Bytes> entry :
-                (query.reverse() ? part.descendingMap() : part).entrySet()) {
+        RangePage page = new RangePage(new RangeQuery(
+                query.columnFamily(),
+                query.begin(),
+                query.end(),
+                query.offset(),
+                limit,
+                query.reverse(),
+                query.keysOnly()));
+        NavigableMap<Bytes, Bytes> part = query.end().isPresent()
+                ? entries.subMap(query.begin(), true, query.end().get(), false)
+                : entries.tailMap(query.begin(), true);
+        for (Map.Entry<Bytes, Bytes> entry : (query.reverse() ? part.descendingMap() : part).entrySet()) {
             if (!page.add(entry.getKey(), entry.getValue())) {
                 break;
             }

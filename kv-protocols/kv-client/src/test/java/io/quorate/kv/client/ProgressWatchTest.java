@@ -21,33 +21,25 @@ class ProgressWatchTest {
     private long ticks;
 
     private ProgressWatch watchAtWork(String kind) {
-        KvConnection node =
-                (KvConnection)
-                        Proxy.newProxyInstance(
-                                KvConnection.class.getClassLoader(),
-                                new Class<?>[] {KvConnection.class},
-                                (proxy, method, given) -> answers.get());
-        ProgressWatch watch =
-                new ProgressWatch(
-                        node,
-                        kind,
-                        new LongOperations.Patience(MINUTE, (id, operation) -> {}),
-                        Duration.ofSeconds(10));
+        KvConnection node = (KvConnection) Proxy.newProxyInstance(
+                KvConnection.class.getClassLoader(),
+                new Class<?>[] {KvConnection.class},
+                (proxy, method, given) -> answers.get());
+        ProgressWatch watch = new ProgressWatch(
+                node, kind, new LongOperations.Patience(MINUTE, (id, operation) -> {}), Duration.ofSeconds(10));
         answers = () -> status(1, kind, 0);
         pass(watch, Duration.ofSeconds(1));
         return watch;
     }
 
     private static CompletableFuture<StatusReply> status(int node, String kind, long ticks) {
-        return CompletableFuture.completedFuture(
-                StatusReply.newBuilder()
-                        .setNode(node)
-                        .addOperations(
-                                RunningOperation.newBuilder()
-                                        .setKind(kind)
-                                        .setStep("saves its state")
-                                        .setTicks(ticks))
-                        .build());
+        return CompletableFuture.completedFuture(StatusReply.newBuilder()
+                .setNode(node)
+                .addOperations(RunningOperation.newBuilder()
+                        .setKind(kind)
+                        .setStep("saves its state")
+                        .setTicks(ticks))
+                .build());
     }
 
     private static void pass(ProgressWatch watch, Duration time) {
@@ -69,10 +61,7 @@ class ProgressWatchTest {
     @Test
     void unansweredPollsEndTheWaitOnlyAtTheLimit() {
         ProgressWatch watch = watchAtWork(ProgressWatch.BACKUP);
-        answers =
-                () ->
-                        CompletableFuture.failedFuture(
-                                KvFailure.silence(KvErrorCode.TIMEOUT, "", true));
+        answers = () -> CompletableFuture.failedFuture(KvFailure.silence(KvErrorCode.TIMEOUT, "", true));
 
         pass(watch, Duration.ofSeconds(55));
 

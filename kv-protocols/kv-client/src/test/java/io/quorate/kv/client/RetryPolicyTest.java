@@ -66,8 +66,7 @@ class RetryPolicyTest {
         try (ScriptedNode node = new ScriptedNode("policy:1", sink -> {});
                 KvClient client = KvClient.create(config(node, Operation.CALL))) {
             node.refusal = noLeader();
-            assertBacksOffAndFails(
-                    KvClientException.class, () -> client.now().readVersion(ReadMode.LINEARIZABLE));
+            assertBacksOffAndFails(KvClientException.class, () -> client.now().readVersion(ReadMode.LINEARIZABLE));
             assertThat(node.versions).hasValue(ATTEMPTS);
         }
     }
@@ -78,10 +77,8 @@ class RetryPolicyTest {
             node.refusal = noLeader();
             withAdmin(
                     node,
-                    admin ->
-                            assertBacksOffAndFails(
-                                    KvClientException.class,
-                                    () -> admin.transferLeadership(Optional.empty())));
+                    admin -> assertBacksOffAndFails(
+                            KvClientException.class, () -> admin.transferLeadership(Optional.empty())));
             assertThat(node.versions).hasValue(ATTEMPTS);
         }
     }
@@ -92,27 +89,21 @@ class RetryPolicyTest {
             node.members.fates.addAll(Collections.nCopies(9, ScriptedMembers.Fate.REQUEST_LOST));
             withAdmin(
                     node,
-                    admin ->
-                            assertBacksOffAndFails(
-                                    OutcomeUnknownException.class,
-                                    () -> admin.remove(NodeId.of(3), OptionalLong.empty())));
+                    admin -> assertBacksOffAndFails(
+                            OutcomeUnknownException.class, () -> admin.remove(NodeId.of(3), OptionalLong.empty())));
             assertThat(node.members.requests()).isEqualTo(ATTEMPTS);
         }
     }
 
     @Test
     void governsScans() {
-        ScriptedNode.Scans refusing =
-                (request, sink) -> {
-                    sink.fail(noLeader());
-                    return KvStream.NOTHING;
-                };
+        ScriptedNode.Scans refusing = (request, sink) -> {
+            sink.fail(noLeader());
+            return KvStream.NOTHING;
+        };
         try (ScriptedNode node = ScriptedNode.scanned("policy:4", refusing);
                 KvClient client = KvClient.create(config(node, Operation.SCAN));
-                KvScan scan =
-                        client.scan(
-                                RangeQuery.prefix("default", Bytes.EMPTY, 9),
-                                ReadMode.LINEARIZABLE)) {
+                KvScan scan = client.scan(RangeQuery.prefix("default", Bytes.EMPTY, 9), ReadMode.LINEARIZABLE)) {
             assertBacksOffAndFails(KvClientException.class, () -> KvNow.of(scan.next()));
             assertThat(node.calls).hasValue(ATTEMPTS);
         }
@@ -133,9 +124,7 @@ class RetryPolicyTest {
         AtomicInteger runs = new AtomicInteger();
         try (ScriptedNode node = new ScriptedNode("policy:6", sink -> {});
                 KvClient client = KvClient.create(config(node, Operation.TRANSACTION))) {
-            assertBacksOffAndFails(
-                    KvClientException.class,
-                    () -> KvNow.of(client.run(transaction -> conflict(runs))));
+            assertBacksOffAndFails(KvClientException.class, () -> KvNow.of(client.run(transaction -> conflict(runs))));
             assertThat(runs).hasValue(ATTEMPTS);
         }
     }
@@ -149,14 +138,12 @@ class RetryPolicyTest {
     void interruptStopsTheRetriesOfAnAdministrativeCall() {
         try (ScriptedNode node = new ScriptedNode("policy:7", sink -> {})) {
             node.refusal = noLeader();
-            withAdmin(
-                    node,
-                    admin -> {
-                        Thread.currentThread().interrupt();
-                        assertThatThrownBy(() -> admin.transferLeadership(Optional.empty()))
-                                .hasMessage("the client is closed");
-                        assertThat(Thread.interrupted()).isTrue();
-                    });
+            withAdmin(node, admin -> {
+                Thread.currentThread().interrupt();
+                assertThatThrownBy(() -> admin.transferLeadership(Optional.empty()))
+                        .hasMessage("the client is closed");
+                assertThat(Thread.interrupted()).isTrue();
+            });
         }
     }
 
@@ -166,8 +153,6 @@ class RetryPolicyTest {
         KvClientConfig config = KvClientConfig.of(List.of("h:1")).withRetryPolicy(policy);
         assertThat(config.onlyAt("h:1").over("thrift").as(KvSecurity.NONE).retryPolicy())
                 .isEqualTo(policy);
-        assertThat(Operation.values())
-                .extracting(policy::backoff)
-                .containsOnly(Backoff.fixed(DELAY));
+        assertThat(Operation.values()).extracting(policy::backoff).containsOnly(Backoff.fixed(DELAY));
     }
 }

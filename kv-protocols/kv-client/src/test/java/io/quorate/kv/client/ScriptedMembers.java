@@ -40,7 +40,11 @@ final class ScriptedMembers {
     }
 
     private static Member voter(int node) {
-        return Member.newBuilder().setNode(node).setAddress("peer:" + node).setVotes(true).build();
+        return Member.newBuilder()
+                .setNode(node)
+                .setAddress("peer:" + node)
+                .setVotes(true)
+                .build();
     }
 
     CompletableFuture<MembersReply> list() {
@@ -59,7 +63,8 @@ final class ScriptedMembers {
             }
             case ANSWERER_LEFT -> {
                 present.setEpoch(present.getEpoch() + 1);
-                yield decide(request).thenApply(reply -> reply.toBuilder().setLeft(true).build());
+                yield decide(request)
+                        .thenApply(reply -> reply.toBuilder().setLeft(true).build());
             }
             case FORBIDDEN -> refusal(KvErrorCode.ADMIN_CLOSED);
         };

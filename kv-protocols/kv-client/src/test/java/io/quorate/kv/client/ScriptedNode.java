@@ -83,8 +83,7 @@ final class ScriptedNode implements AutoCloseable {
             throw new IllegalStateException("a mistake in a connection");
         }
         if (versions.incrementAndGet() <= silences) {
-            return CompletableFuture.failedFuture(
-                    KvFailure.silence(KvErrorCode.UNAVAILABLE, "", false));
+            return CompletableFuture.failedFuture(KvFailure.silence(KvErrorCode.UNAVAILABLE, "", false));
         }
         KvFailure failure = forwards && mayBeForwarded ? null : refusal;
         return failure == null

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Serves etcd's gRPC API and its JSON gateway, for all namespaces. It owns the {@link EtcdStore} of
- * the namespace {@code default}, and closes it. Further namespaces borrow that store's threads.
+ * Serves etcd's gRPC API and its JSON gateway, for all namespaces. It owns the {@link EtcdStore} of the namespace
+ * {@code default}, and closes it. Further namespaces borrow that store's threads.
  */
 final class EtcdFrontEnd extends StoreFrontEnd implements SharedFrontEnd {
 
@@ -30,18 +30,13 @@ final class EtcdFrontEnd extends StoreFrontEnd implements SharedFrontEnd {
     private final Namespaces namespaces;
     private final GrpcFrontEnd server;
 
-    EtcdFrontEnd(
-            FrontEndContext context,
-            KvNode node,
-            EtcdStore store,
-            StoreLoops loops,
-            StoreSettings settings) {
+    EtcdFrontEnd(FrontEndContext context, KvNode node, EtcdStore store, StoreLoops loops, StoreSettings settings) {
         super(node, store, settings);
         this.context = context;
         this.loops = loops;
         this.spool = ReplySpool.in(node::scratchFolder, settings.spoolBytesMax());
-        this.services =
-                new EtcdServices(node, store, spool, settings.version(), context.tls().isPresent());
+        this.services = new EtcdServices(
+                node, store, spool, settings.version(), context.tls().isPresent());
         this.namespaces = new Namespaces(services, context.budget(), spool, node);
         this.server = GrpcFrontEnd.serve(context, api(Optional.empty()));
     }
@@ -62,29 +57,25 @@ final class EtcdFrontEnd extends StoreFrontEnd implements SharedFrontEnd {
     @Override
     public NamespaceFrontEnd add(String namespace, FrontEndContext own) {
         KvNode node = own.node().orElseThrow();
-        EtcdStore added =
-                EtcdStore.startAsleep(
-                        namespace, node, own.budget().buffers(), settings, loops.lend());
-        ServedNamespace served =
-                new ServedNamespace(namespace, own, added, settings, namespaces, address());
+        EtcdStore added = EtcdStore.startAsleep(namespace, node, own.budget().buffers(), settings, loops.lend());
+        ServedNamespace served = new ServedNamespace(namespace, own, added, settings, namespaces, address());
         namespaces.add(namespace, served);
         return served;
     }
 
     @Override
     public Port listen(String namespace, String address) {
-        KvFrontEnd port =
-                server.openPort(
-                        new FrontEndContext(
-                                address,
-                                context.tls(),
-                                context.certificates(),
-                                context.messageBytesMax(),
-                                context.admission(),
-                                false,
-                                Optional.empty(),
-                                context.budget()),
-                        api(Optional.of(namespace)));
+        KvFrontEnd port = server.openPort(
+                new FrontEndContext(
+                        address,
+                        context.tls(),
+                        context.certificates(),
+                        context.messageBytesMax(),
+                        context.admission(),
+                        false,
+                        Optional.empty(),
+                        context.budget()),
+                api(Optional.of(namespace)));
         return new OwnPort(port.address(), port);
     }
 

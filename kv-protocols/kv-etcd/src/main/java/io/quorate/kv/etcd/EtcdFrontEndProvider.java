@@ -56,11 +56,8 @@ public final class EtcdFrontEndProvider implements KvFrontEndProvider {
 
     @Override
     public KvFrontEnd serve(FrontEndContext context) {
-        KvNode node =
-                context.node()
-                        .orElseThrow(() ->
-                                new IllegalArgumentException(
-                                        "etcd's API needs a context with a node"));
+        KvNode node = context.node()
+                .orElseThrow(() -> new IllegalArgumentException("etcd's API needs a context with a node"));
         StoreSettings settings = StoreSettings.of(node.settings(this));
         StoreLoops loops = StoreLoops.onThreads();
         EtcdStore store = EtcdStore.start(node, context.budget().buffers(), settings, loops);

@@ -24,13 +24,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** Offers the methods of the API over gRPC, at one port. */
-record EtcdGrpcApi(Namespaces namespaces, PortRouting routing, Http1Service gateway)
-        implements GrpcApi {
+record EtcdGrpcApi(Namespaces namespaces, PortRouting routing, Http1Service gateway) implements GrpcApi {
 
     /**
-     * The limit of concurrent calls on one connection. It is high because some clients open a
-     * stream for each watch, and would wait forever at the usual limit. Each call still counts
-     * against the node's memory budget for clients.
+     * The limit of concurrent calls on one connection. It is high because some clients open a stream for each watch,
+     * and would wait forever at the usual limit. Each call still counts against the node's memory budget for clients.
      */
     private static final int CALLS_MAX = 1 << 16;
 
@@ -42,10 +40,11 @@ record EtcdGrpcApi(Namespaces namespaces, PortRouting routing, Http1Service gate
             byName.computeIfAbsent(method.service(), ServerServiceDefinition::builder)
                     .addMethod(
                             method.grpc(),
-                            (call, headers) ->
-                                    GrpcCall.start(routing, method, call, headers, eventLoops));
+                            (call, headers) -> GrpcCall.start(routing, method, call, headers, eventLoops));
         }
-        return byName.values().stream().map(ServerServiceDefinition.Builder::build).toList();
+        return byName.values().stream()
+                .map(ServerServiceDefinition.Builder::build)
+                .toList();
     }
 
     private static Executor currentOrAny(EventLoopGroup eventLoops) {
@@ -64,7 +63,8 @@ record EtcdGrpcApi(Namespaces namespaces, PortRouting routing, Http1Service gate
 
     @Override
     public Optional<BufferLimit> memoryOf(ServedConnection connection, Metadata headers) {
-        return Optional.of(routing.budgetOf(GrpcCall.callerOf(connection, headers)).buffers());
+        return Optional.of(
+                routing.budgetOf(GrpcCall.callerOf(connection, headers)).buffers());
     }
 
     @Override

@@ -43,11 +43,7 @@ final class GrpcCall implements Call {
     private volatile boolean hasEnded;
     private boolean hasSentHeaders;
 
-    private GrpcCall(
-            PortRouting routing,
-            ServerCall<Message, Message> call,
-            Metadata headers,
-            Executor eventLoops) {
+    private GrpcCall(PortRouting routing, ServerCall<Message, Message> call, Metadata headers, Executor eventLoops) {
         this.call = call;
         this.connection = CallContext.connection();
         this.wake = () -> eventLoops.execute(() -> listener.onReady());
@@ -150,9 +146,7 @@ final class GrpcCall implements Call {
                 || unread.reserveAnySize(reply.getSerializedSize()).isPresent()) {
             return false;
         }
-        write(
-                longMessages.standIn(
-                        whole.bytes(), (int) whole.size(), spooled.thread(), spooled::close));
+        write(longMessages.standIn(whole.bytes(), (int) whole.size(), spooled.thread(), spooled::close));
         if (hasEnded) {
             longMessages.onCallEnded();
         }
@@ -169,8 +163,8 @@ final class GrpcCall implements Call {
     }
 
     /**
-     * Releases the memory charged for a stream's replies once gRPC reports the stream as ready. The
-     * memory of a call with a single reply is released only when the call ends.
+     * Releases the memory charged for a stream's replies once gRPC reports the stream as ready. The memory of a call
+     * with a single reply is released only when the call ends.
      */
     private void releaseIfRead() {
         if (!call.getMethodDescriptor().getType().serverSendsOneMessage() && call.isReady()) {

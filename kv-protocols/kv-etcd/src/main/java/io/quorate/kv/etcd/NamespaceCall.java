@@ -9,10 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * A call of a further namespace. Its port may end it too, since the namespace outlasts the port.
- * Thread-safe.
- */
+/** A call of a further namespace. Its port may end it too, since the namespace outlasts the port. Thread-safe. */
 final class NamespaceCall implements Call {
 
     private final Call call;
@@ -21,9 +18,7 @@ final class NamespaceCall implements Call {
     private boolean hasReplied;
     private boolean hasEnded;
 
-    /**
-     * @param errors turns an error into the one that the client gets
-     */
+    /** @param errors turns an error into the one that the client gets */
     NamespaceCall(Call call, KvCaller caller, UnaryOperator<EtcdException> errors) {
         this.errors = errors;
         this.call = call;

@@ -24,8 +24,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * The namespaces as one front end sees them: it serves some from replicas, and relays the calls of
- * the others. Thread-safe.
+ * The namespaces as one front end sees them: it serves some from replicas, and relays the calls of the others.
+ * Thread-safe.
  */
 final class Namespaces {
 
@@ -76,17 +76,12 @@ final class Namespaces {
         Destination replica = served.get(name);
         return replica != null
                 ? replica
-                : relay.to(
-                        router.orElseThrow(),
-                        name,
-                        budgetOf(name).buffers(),
-                        spoolOf(name),
-                        revisionObserver(name));
+                : relay.to(router.orElseThrow(), name, budgetOf(name).buffers(), spoolOf(name), revisionObserver(name));
     }
 
     /**
-     * A relayed call may go on after a replica has come to this node, which must then not answer
-     * behind that call's revisions.
+     * A relayed call may go on after a replica has come to this node, which must then not answer behind that call's
+     * revisions.
      */
     private LongConsumer revisionObserver(String name) {
         BooleanSupplier isSame = pin(name);

@@ -20,9 +20,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Leads the calls of one port to their namespaces. At the shared port, a call's credentials name
- * the namespace, and the pages are the node's. At the port of a namespace, all is that namespace's.
- * Thread-safe.
+ * Leads the calls of one port to their namespaces. At the shared port, a call's credentials name the namespace, and the
+ * pages are the node's. At the port of a namespace, all is that namespace's. Thread-safe.
  */
 final class PortRouting implements Destination {
 
@@ -67,8 +66,7 @@ final class PortRouting implements Destination {
         if (own.isEmpty() && destination == namespaces.ofDefault()) {
             return destination.open(method, call);
         }
-        NamespaceCall ours =
-                new NamespaceCall(call, named(call.caller()), UnaryOperator.identity());
+        NamespaceCall ours = new NamespaceCall(call, named(call.caller()), UnaryOperator.identity());
         if (!method.waits()) {
             return destination.open(method, ours);
         }
@@ -132,9 +130,7 @@ final class PortRouting implements Destination {
         return own.map(name -> () -> Pages.isReady(this));
     }
 
-    /**
-     * Ends the port's streams and waiting calls, with an error that makes clients try another node.
-     */
+    /** Ends the port's streams and waiting calls, with an error that makes clients try another node. */
     void endLongCalls() {
         waiting.close().forEach(call -> call.fail(EtcdException.stopped()));
         if (own.isEmpty()) {

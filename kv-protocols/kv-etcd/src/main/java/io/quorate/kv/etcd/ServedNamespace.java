@@ -25,10 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/**
- * A further namespace, served from this node's replica. Its methods are declared at its first call.
- * Thread-safe.
- */
+/** A further namespace, served from this node's replica. Its methods are declared at its first call. Thread-safe. */
 final class ServedNamespace extends StoreFrontEnd implements NamespaceFrontEnd, Destination {
 
     private final String name;
@@ -76,17 +73,15 @@ final class ServedNamespace extends StoreFrontEnd implements NamespaceFrontEnd, 
     }
 
     /**
-     * A replica that has left its group knows no leader, but the namespace has one. Clients give up
-     * their watches after that error, and resume them after a stop.
+     * A replica that has left its group knows no leader, but the namespace has one. Clients give up their watches after
+     * that error, and resume them after a stop.
      */
     private EtcdException asStopIfLeft(EtcdException error) {
         if (!error.isNoLeader()) {
             return error;
         }
         ServingState state = context.node().orElseThrow().servingState();
-        return calls.isClosed()
-                        || state == ServingState.NOT_A_MEMBER
-                        || state == ServingState.STOPPED
+        return calls.isClosed() || state == ServingState.NOT_A_MEMBER || state == ServingState.STOPPED
                 ? EtcdException.stopped()
                 : error;
     }
@@ -100,11 +95,9 @@ final class ServedNamespace extends StoreFrontEnd implements NamespaceFrontEnd, 
 
     @Override
     public CompletableFuture<?> prepareRelayed(Message request) {
-        return services.get()
-                .prepareRelayed(request)
-                .exceptionally(failure -> {
-                    throw asStopIfLeft(EtcdException.of(failure));
-                });
+        return services.get().prepareRelayed(request).exceptionally(failure -> {
+            throw asStopIfLeft(EtcdException.of(failure));
+        });
     }
 
     @Override

@@ -17,11 +17,10 @@ import java.util.function.ToLongFunction;
 /** The part of a front end that reports on the store of one namespace. */
 abstract class StoreFrontEnd implements KvFrontEnd {
 
-    private static final WriteObstacle IMPORTING =
-            new WriteObstacle(
-                    WriteObstacle.Kind.REFUSED,
-                    "etcd's API refuses all requests, since an import has not finished",
-                    "wait for it; if it was interrupted, run 'quorate migrate' again");
+    private static final WriteObstacle IMPORTING = new WriteObstacle(
+            WriteObstacle.Kind.REFUSED,
+            "etcd's API refuses all requests, since an import has not finished",
+            "wait for it; if it was interrupted, run 'quorate migrate' again");
 
     final EtcdStore store;
     final StoreSettings settings;
@@ -51,34 +50,20 @@ abstract class StoreFrontEnd implements KvFrontEnd {
     public List<FrontEndGauge> gauges() {
         return List.of(
                 gauge("revision", "The newest revision.", StoreCounts::revision),
-                gauge(
-                        "revision.compacted",
-                        "The oldest revision that can be read.",
-                        StoreCounts::compactedRevision),
+                gauge("revision.compacted", "The oldest revision that can be read.", StoreCounts::compactedRevision),
                 gauge("keys", "The keys at the newest revision.", StoreCounts::keys),
-                gauge(
-                        "bytes",
-                        "The bytes of keys and values, with their history.",
-                        StoreCounts::bytes),
+                gauge("bytes", "The bytes of keys and values, with their history.", StoreCounts::bytes),
                 gauge("leases", "The leases.", StoreCounts::leases),
-                gauge(
-                        "watch.streams",
-                        "The streams of watches at this node.",
-                        StoreCounts::watchStreams),
+                gauge("watch.streams", "The streams of watches at this node.", StoreCounts::watchStreams),
                 gauge("watches", "The watches at this node.", StoreCounts::watches),
-                gauge(
-                        "watches.slow",
-                        "The watches that read older events from the store.",
-                        StoreCounts::slowWatches),
+                gauge("watches.slow", "The watches that read older events from the store.", StoreCounts::slowWatches),
                 gauge(
                         "migrating",
                         "1 while a migration is unfinished, so that clients are refused.",
                         counts -> counts.isImporting() ? 1 : 0));
     }
 
-    private FrontEndGauge gauge(
-            String name, String description, ToLongFunction<StoreCounts> value) {
-        return new FrontEndGauge(
-                "etcd." + name, description, () -> value.applyAsLong(store.counts()));
+    private FrontEndGauge gauge(String name, String description, ToLongFunction<StoreCounts> value) {
+        return new FrontEndGauge("etcd." + name, description, () -> value.applyAsLong(store.counts()));
     }
 }

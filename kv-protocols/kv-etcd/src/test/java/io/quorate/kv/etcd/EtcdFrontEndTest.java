@@ -75,19 +75,12 @@ class EtcdFrontEndTest {
     }
 
     private EtcdFrontEnd frontEnd(KvNode node) {
-        return new EtcdFrontEnd(
-                context(node), node, heldStore(), StoreLoops.onThreads(), StoreSettings.DEFAULT);
+        return new EtcdFrontEnd(context(node), node, heldStore(), StoreLoops.onThreads(), StoreSettings.DEFAULT);
     }
 
     private static String ask(KvFrontEnd frontEnd, String line, String body) throws IOException {
         try (Socket socket =
-                send(
-                        frontEnd,
-                        line
-                                + " HTTP/1.0\r\nContent-Length: "
-                                + body.length()
-                                + "\r\n\r\n"
-                                + body)) {
+                send(frontEnd, line + " HTTP/1.0\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)) {
             return readUntilClosed(socket);
         }
     }
@@ -101,9 +94,9 @@ class EtcdFrontEndTest {
         String text = "the cause; the way out";
         try (KvFrontEnd frontEnd = frontEnd(node)) {
             assertThat(ask(frontEnd, "GET /readyz", "")).contains(" 503 ", text);
-            assertThat(ask(frontEnd, "GET /health", ""))
-                    .contains(" " + healthCode + " ", "\"false\"", text);
-            assertThat(ask(frontEnd, "POST /v3/kv/range", "{\"key\":\"aGVhbHRo\"}")).contains(text);
+            assertThat(ask(frontEnd, "GET /health", "")).contains(" " + healthCode + " ", "\"false\"", text);
+            assertThat(ask(frontEnd, "POST /v3/kv/range", "{\"key\":\"aGVhbHRo\"}"))
+                    .contains(text);
             assertThat(ask(frontEnd, "POST /v3/maintenance/alarm", "{}")).contains(alarm);
             assertThat(ask(frontEnd, "POST /v3/kv/range", "{\"key\":\"aGVh\"}")).contains(" 200 ");
             assertThat(ask(frontEnd, "GET /livez", "")).contains(" 200 ");
@@ -132,18 +125,15 @@ class EtcdFrontEndTest {
     @Test
     void storeLearnsThatAGrpcClientHasCancelled() throws Exception {
         try (KvFrontEnd frontEnd = frontEnd(new OpenNode())) {
-            ManagedChannel channel =
-                    Grpc.newChannelBuilder(frontEnd.address(), InsecureChannelCredentials.create())
-                            .build();
+            ManagedChannel channel = Grpc.newChannelBuilder(frontEnd.address(), InsecureChannelCredentials.create())
+                    .build();
             try {
                 PutRequest put = PutRequest.getDefaultInstance();
-                Future<?> call =
-                        ClientCalls.futureUnaryCall(
-                                channel.newCall(
-                                        EtcdMethod.describe(
-                                                "KV/Put", put, PutResponse.getDefaultInstance()),
-                                        CallOptions.DEFAULT),
-                                put);
+                Future<?> call = ClientCalls.futureUnaryCall(
+                        channel.newCall(
+                                EtcdMethod.describe("KV/Put", put, PutResponse.getDefaultInstance()),
+                                CallOptions.DEFAULT),
+                        put);
                 received.await();
                 assertThat(sender.hasGivenUp()).isFalse();
 
@@ -158,16 +148,15 @@ class EtcdFrontEndTest {
 
     @ParameterizedTest
     @CsvSource({"NO_LEADER,no leader", "NOT_A_MEMBER,server stopped"})
-    void aReplicaThatHasLeftItsGroupDoesNotSayThatThereIsNoLeader(ServingState state, String error)
-            throws IOException {
+    void aReplicaThatHasLeftItsGroupDoesNotSayThatThereIsNoLeader(ServingState state, String error) throws IOException {
         try (EtcdFrontEnd frontEnd = frontEnd(new OpenNode())) {
             frontEnd.add("shop", context(new IdleReplica(state)));
-            int port = KvProtocol.endpoint(frontEnd.listen("shop", "localhost:0").address()).port();
+            int port = KvProtocol.endpoint(
+                            frontEnd.listen("shop", "localhost:0").address())
+                    .port();
             try (Socket client = new Socket("localhost", port)) {
                 client.getOutputStream()
-                        .write(
-                                "POST /v3/watch HTTP/1.0\r\ngrpc-metadata-hasleader: true\r\n\r\n"
-                                        .getBytes(US_ASCII));
+                        .write("POST /v3/watch HTTP/1.0\r\ngrpc-metadata-hasleader: true\r\n\r\n".getBytes(US_ASCII));
                 assertThat(readUntilClosed(client)).contains(error);
             }
         }
@@ -177,10 +166,11 @@ class EtcdFrontEndTest {
     void aCallThatWaitsForTheUsersEndsWithItsReplica() throws Exception {
         try (EtcdFrontEnd frontEnd = frontEnd(new OpenNode())) {
             KvFrontEnd replica = frontEnd.add("shop", context(new ReplicaWithOldUsers()));
-            int port = KvProtocol.endpoint(frontEnd.listen("shop", "localhost:0").address()).port();
+            int port = KvProtocol.endpoint(
+                            frontEnd.listen("shop", "localhost:0").address())
+                    .port();
             try (Socket client = new Socket("localhost", port)) {
-                client.getOutputStream()
-                        .write("POST /v3/kv/put HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
+                client.getOutputStream().write("POST /v3/kv/put HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
                 received.await();
 
                 replica.kill();
@@ -221,33 +211,26 @@ class EtcdFrontEndTest {
 
     /** Like the real store, it fails an open call when it is closed. */
     private EtcdStore heldStore() {
-        return (EtcdStore)
-                Proxy.newProxyInstance(
-                        EtcdStore.class.getClassLoader(),
-                        new Class<?>[] {EtcdStore.class},
-                        (store, method, arguments) ->
-                                switch (method.getName()) {
-                                    case "put" -> {
-                                        sender = (Sender) arguments[1];
-                                        received.countDown();
-                                        yield reply;
-                                    }
-                                    case "range" ->
-                                            CompletableFuture.completedFuture(
-                                                    RangeResponse.getDefaultInstance());
-                                    case "confirmRevision" ->
-                                            CompletableFuture.completedFuture(true);
-                                    case "header" -> ResponseHeader.getDefaultInstance();
-                                    case "close" ->
-                                            reply.completeExceptionally(EtcdException.stopped());
-                                    default ->
-                                            throw new UnsupportedOperationException(
-                                                    method.getName());
-                                });
+        return (EtcdStore) Proxy.newProxyInstance(
+                EtcdStore.class.getClassLoader(),
+                new Class<?>[] {EtcdStore.class},
+                (store, method, arguments) -> switch (method.getName()) {
+                    case "put" -> {
+                        sender = (Sender) arguments[1];
+                        received.countDown();
+                        yield reply;
+                    }
+                    case "range" -> CompletableFuture.completedFuture(RangeResponse.getDefaultInstance());
+                    case "confirmRevision" -> CompletableFuture.completedFuture(true);
+                    case "header" -> ResponseHeader.getDefaultInstance();
+                    case "close" -> reply.completeExceptionally(EtcdException.stopped());
+                    default -> throw new UnsupportedOperationException(method.getName());
+                });
     }
 
     private static Socket send(KvFrontEnd frontEnd, String request) throws IOException {
-        Socket socket = new Socket("localhost", KvProtocol.endpoint(frontEnd.address()).port());
+        Socket socket =
+                new Socket("localhost", KvProtocol.endpoint(frontEnd.address()).port());
         socket.setSoTimeout(60_000);
         socket.getOutputStream().write(request.getBytes(US_ASCII));
         return socket;
@@ -330,17 +313,14 @@ class EtcdFrontEndTest {
         @Override
         public AccessControl accessControl() {
             AccessControl open = AccessControl.of(new OpenNode());
-            return Reflection.newProxy(
-                    AccessControl.class,
-                    (proxy, method, arguments) ->
-                            switch (method.getName()) {
-                                case "isCurrent" -> false;
-                                case "confirm" -> {
-                                    received.countDown();
-                                    yield new CompletableFuture<Void>();
-                                }
-                                default -> method.invoke(open, arguments);
-                            });
+            return Reflection.newProxy(AccessControl.class, (proxy, method, arguments) -> switch (method.getName()) {
+                case "isCurrent" -> false;
+                case "confirm" -> {
+                    received.countDown();
+                    yield new CompletableFuture<Void>();
+                }
+                default -> method.invoke(open, arguments);
+            });
         }
     }
 }

@@ -12,19 +12,18 @@ final class BatchMethod {
     static final String SERVICE = "quorate.kv.v1.KvCalls";
 
     /** The stream that carries many calls. Its messages stay encoded. */
-    static final MethodDescriptor<byte[], byte[]> STREAM =
-            MethodDescriptor.newBuilder(new BytesMarshaller(), new BytesMarshaller())
-                    .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-                    .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Stream"))
-                    .build();
+    static final MethodDescriptor<byte[], byte[]> STREAM = MethodDescriptor.newBuilder(
+                    new BytesMarshaller(), new BytesMarshaller())
+            .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+            .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Stream"))
+            .build();
 
-    static final MethodDescriptor<PacedWatchRequest, WatchReply> WATCH =
-            MethodDescriptor.newBuilder(
-                            ProtoUtils.marshaller(PacedWatchRequest.getDefaultInstance()),
-                            ProtoUtils.marshaller(WatchReply.getDefaultInstance()))
-                    .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
-                    .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Watch"))
-                    .build();
+    static final MethodDescriptor<PacedWatchRequest, WatchReply> WATCH = MethodDescriptor.newBuilder(
+                    ProtoUtils.marshaller(PacedWatchRequest.getDefaultInstance()),
+                    ProtoUtils.marshaller(WatchReply.getDefaultInstance()))
+            .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+            .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, "Watch"))
+            .build();
 
     private BatchMethod() {}
 }

@@ -29,10 +29,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Intercepts every call of a {@link GrpcFrontEnd}: it enforces the limits of connections and
- * memory, and makes the caller and the connection available to the method. The static methods work
- * only while that method runs. The static methods that send replies also enforce the limit on
- * unread replies.
+ * Intercepts every call of a {@link GrpcFrontEnd}: it enforces the limits of connections and memory, and makes the
+ * caller and the connection available to the method. The static methods work only while that method runs. The static
+ * methods that send replies also enforce the limit on unread replies.
  */
 public final class CallContext implements ServerInterceptor {
 
@@ -47,8 +46,8 @@ public final class CallContext implements ServerInterceptor {
     }
 
     /**
-     * Refuses all calls from now on; gRPC itself would accept calls until the client has seen the
-     * server's GOAWAY. The streams that {@link GrpcApi#endStreams} ends gracefully are not refused.
+     * Refuses all calls from now on; gRPC itself would accept calls until the client has seen the server's GOAWAY. The
+     * streams that {@link GrpcApi#endStreams} ends gracefully are not refused.
      */
     void refuseNewCalls() {
         closing = true;
@@ -58,8 +57,7 @@ public final class CallContext implements ServerInterceptor {
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if (closing && !isEndedByApi(call.getMethodDescriptor())) {
-            KvFailure stopping =
-                    KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node is shutting down", false);
+            KvFailure stopping = KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node is shutting down", false);
             return refuse(call, stopping.detail());
         }
         Optional<String> problem = problem(call.getMethodDescriptor(), headers);
@@ -78,18 +76,13 @@ public final class CallContext implements ServerInterceptor {
             return refuse(call, Overload.MEMORY.detail());
         }
         KvCaller caller = callerOf(connection, headers);
-        return memory.guard(
-                Contexts.interceptCall(
-                        Context.current().withValues(CALLER, caller, CONNECTION, connection),
-                        call,
-                        headers,
-                        next));
+        return memory.guard(Contexts.interceptCall(
+                Context.current().withValues(CALLER, caller, CONNECTION, connection), call, headers, next));
     }
 
     private static boolean isEndedByApi(MethodDescriptor<?, ?> method) {
         return method.getType() == MethodType.BIDI_STREAMING
-                && !NamespaceMethods.plainName(method)
-                        .equals(BatchMethod.WATCH.getFullMethodName());
+                && !NamespaceMethods.plainName(method).equals(BatchMethod.WATCH.getFullMethodName());
     }
 
     static KvCaller callerOf(ServedConnection connection, Metadata headers) {
@@ -108,18 +101,17 @@ public final class CallContext implements ServerInterceptor {
 
     private static Optional<String> problem(MethodDescriptor<?, ?> method, Metadata headers) {
         if (CallHeaders.namesGroup(headers)) {
-            return Optional.of(
-                    "this is a key-value server, which has no groups: leave out --group");
+            return Optional.of("this is a key-value server, which has no groups: leave out --group");
         }
-        return NamespaceMethods.needsNamespace(method) && CallHeaders.namespace(headers).isEmpty()
-                ? Optional.of(
-                        "the header quorate-namespace is missing; a proxy may have removed it")
+        return NamespaceMethods.needsNamespace(method)
+                        && CallHeaders.namespace(headers).isEmpty()
+                ? Optional.of("the header quorate-namespace is missing; a proxy may have removed it")
                 : Optional.empty();
     }
 
     /**
-     * Whether a method is a status or health check. These are served even on connections beyond the
-     * connection limit, so that operators can see the problem.
+     * Whether a method is a status or health check. These are served even on connections beyond the connection limit,
+     * so that operators can see the problem.
      */
     private static boolean isProbe(MethodDescriptor<?, ?> method) {
         String name = NamespaceMethods.plainName(method);
@@ -143,11 +135,8 @@ public final class CallContext implements ServerInterceptor {
     }
 
     /** Closes a call with an error, and returns a listener that ignores its messages. */
-    static <Q> ServerCall.Listener<Q> refuse(
-            ServerCall<Q, ?> call, StatusRuntimeException refusal) {
-        call.close(
-                refusal.getStatus(),
-                Objects.requireNonNullElseGet(refusal.getTrailers(), Metadata::new));
+    static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, StatusRuntimeException refusal) {
+        call.close(refusal.getStatus(), Objects.requireNonNullElseGet(refusal.getTrailers(), Metadata::new));
         return new ServerCall.Listener<>() {};
     }
 
@@ -173,8 +162,7 @@ public final class CallContext implements ServerInterceptor {
     }
 
     /** Answers a server-streaming call with the stream that {@code open} starts. */
-    static <A extends Message> void stream(
-            StreamObserver<A> observer, Function<KvSink<A>, KvStream> open) {
+    static <A extends Message> void stream(StreamObserver<A> observer, Function<KvSink<A>, KvStream> open) {
         GrpcSink<A> sink = newSink(observer);
         sink.attach(open.apply(sink));
     }

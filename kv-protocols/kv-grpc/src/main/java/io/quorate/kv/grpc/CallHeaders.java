@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The headers of each call: a bearer token in {@code authorization}, and {@code quorate-forwarded}
- * if the node must not forward the call, because the sender is itself a forwarding node or follows
- * redirects to the leader. A node also names its history, in {@code quorate-history}, and a client
- * may name a namespace, in {@code quorate-namespace}, and its cluster, in {@code quorate-cluster}.
+ * The headers of each call: a bearer token in {@code authorization}, and {@code quorate-forwarded} if the node must not
+ * forward the call, because the sender is itself a forwarding node or follows redirects to the leader. A node also
+ * names its history, in {@code quorate-history}, and a client may name a namespace, in {@code quorate-namespace}, and
+ * its cluster, in {@code quorate-cluster}.
  */
 final class CallHeaders {
 
@@ -35,8 +35,7 @@ final class CallHeaders {
     /** The headers of a client's calls. */
     static Metadata of(KvSecurity security, String endpoint) {
         Metadata headers = new Metadata();
-        security.tokenAt(endpoint)
-                .ifPresent(token -> headers.put(AUTHORIZATION, Headers.bearer(token.secret())));
+        security.tokenAt(endpoint).ifPresent(token -> headers.put(AUTHORIZATION, Headers.bearer(token.secret())));
         if (security.forwards()) {
             headers.put(FORWARDED, "1");
         }
@@ -52,8 +51,7 @@ final class CallHeaders {
             @Override
             public <Q, A> ClientCall<Q, A> interceptCall(
                     MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                return new ForwardingClientCall.SimpleForwardingClientCall<>(
-                        next.newCall(method, options)) {
+                return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
                     @Override
                     public void start(ClientCall.Listener<A> listener, Metadata headers) {
                         String expected = cluster.get();

@@ -14,36 +14,31 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the memory of one gRPC call, from the first byte of its request until its reply is sent.
- * If the memory runs out while the request arrives, the call is refused without being executed.
+ * Counts the memory of one gRPC call, from the first byte of its request until its reply is sent. If the memory runs
+ * out while the request arrives, the call is refused without being executed.
  *
- * <p>For the stream that carries many calls, it counts only the batch that is arriving; {@link
- * ServedCalls} counts the calls in the batches.
+ * <p>For the stream that carries many calls, it counts only the batch that is arriving; {@link ServedCalls} counts the
+ * calls in the batches.
  */
 final class CallMemory extends ServerStreamTracer {
 
-    static final ServerStreamTracer.Factory FACTORY =
-            new ServerStreamTracer.Factory() {
-                @Override
-                public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-                    return new CallMemory(headers);
-                }
-            };
+    static final ServerStreamTracer.Factory FACTORY = new ServerStreamTracer.Factory() {
+        @Override
+        public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+            return new CallMemory(headers);
+        }
+    };
 
     private static final Context.Key<CallMemory> KEY = Context.key("call-memory");
 
     /**
-     * On a bidirectional stream, a message up to this size is read even if memory is short. It may
-     * be a batch of calls, and refusing it would end all calls that share the stream.
+     * On a bidirectional stream, a message up to this size is read even if memory is short. It may be a batch of calls,
+     * and refusing it would end all calls that share the stream.
      */
     private static final int BATCH_BYTES_MAX = 128 << 10;
 
     private record Counted(
-            ServerCall<?, ?> call,
-            MethodType type,
-            BufferLimit limit,
-            BufferLimit.Share share,
-            GrpcApi api) {}
+            ServerCall<?, ?> call, MethodType type, BufferLimit limit, BufferLimit.Share share, GrpcApi api) {}
 
     private final Metadata headers;
     private @Nullable Counted counted;
@@ -66,16 +61,12 @@ final class CallMemory extends ServerStreamTracer {
         return context.withValue(KEY, this);
     }
 
-    /**
-     * Starts to count this call's memory, and returns whether the node has enough memory for it.
-     */
+    /** Starts to count this call's memory, and returns whether the node has enough memory for it. */
     boolean begin(ServerCall<?, ?> call, ServedConnection connection, GrpcApi api) {
         MethodType type = call.getMethodDescriptor().getType();
         receiving = type != MethodType.BIDI_STREAMING;
         BufferLimit limit = api.memoryOf(connection, headers).orElseGet(connection::buffers);
-        BufferLimit.Share share =
-                connection.openShare(
-                        limit, () -> receiving || (replied && type == MethodType.UNARY));
+        BufferLimit.Share share = connection.openShare(limit, () -> receiving || (replied && type == MethodType.UNARY));
         counted = new Counted(call, type, limit, share, api);
         return share.tryAdd(BufferLimit.CALL_BYTES);
     }
@@ -86,8 +77,8 @@ final class CallMemory extends ServerStreamTracer {
     }
 
     /**
-     * Wraps a method's listener, so that the method never receives or executes a request that was
-     * refused for lack of memory.
+     * Wraps a method's listener, so that the method never receives or executes a request that was refused for lack of
+     * memory.
      */
     <Q> ServerCall.Listener<Q> guard(ServerCall.Listener<Q> method) {
         return new SimpleForwardingServerCallListener<>(method) {

@@ -30,12 +30,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client side of the bidirectional stream that carries many calls of one connection. Calls that
- * are submitted while a batch is being written form the next batch.
+ * The client side of the bidirectional stream that carries many calls of one connection. Calls that are submitted while
+ * a batch is being written form the next batch.
  *
- * <p>It accepts calls once the node's response headers show that the node supports the stream. When
- * the stream ends, unsent calls fall back to unary calls, and sent calls fail with an unknown
- * outcome.
+ * <p>It accepts calls once the node's response headers show that the node supports the stream. When the stream ends,
+ * unsent calls fall back to unary calls, and sent calls fail with an unknown outcome.
  *
  * <p>The state is confined to one event loop, except where a method is marked for any thread.
  */
@@ -50,8 +49,8 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /**
-     * How long to wait before opening a stream again to a node that did not support it; the node
-     * may have been upgraded by then.
+     * How long to wait before opening a stream again to a node that did not support it; the node may have been upgraded
+     * by then.
      */
     private static final long RETRY_UNSUPPORTED_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -66,8 +65,8 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private final PendingCalls<StreamedCall<?, ?>> calls;
 
     /**
-     * For each method that has recently had a reply too large for this stream, how many of its next
-     * calls are sent as unary calls instead.
+     * For each method that has recently had a reply too large for this stream, how many of its next calls are sent as
+     * unary calls instead.
      */
     private final Map<KvMethod<?, ?>, Integer> unaryCallsLeft = new ConcurrentHashMap<>();
 
@@ -79,11 +78,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     private long callsAtLastIdleCheck;
     private @Nullable ScheduledFuture<?> idleCheck;
 
-    private CallStream(
-            Channel channel,
-            EventLoop loop,
-            Callbacks callbacks,
-            Consumer<StreamedCall<?, ?>> sendUnary) {
+    private CallStream(Channel channel, EventLoop loop, Callbacks callbacks, Consumer<StreamedCall<?, ?>> sendUnary) {
         this.loop = loop;
 
         this.callbacks = callbacks;
@@ -99,10 +94,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
      * @param sendUnary makes a call as a unary call instead
      */
     static CallStream open(
-            Channel channel,
-            EventLoop loop,
-            Callbacks callbacks,
-            Consumer<StreamedCall<?, ?>> sendUnary) {
+            Channel channel, EventLoop loop, Callbacks callbacks, Consumer<StreamedCall<?, ?>> sendUnary) {
         CallStream opened = new CallStream(channel, loop, callbacks, sendUnary);
         loop.execute(opened::begin);
         return opened;
@@ -116,13 +108,12 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     }
 
     /**
-     * Whether the next call of a method should use the stream. A call whose reply is too large for
-     * the stream is executed again as a unary call. To avoid that double work, the next few calls
-     * of the same method bypass the stream.
+     * Whether the next call of a method should use the stream. A call whose reply is too large for the stream is
+     * executed again as a unary call. To avoid that double work, the next few calls of the same method bypass the
+     * stream.
      */
     boolean accepts(KvMethod<?, ?> method) {
-        return unaryCallsLeft.computeIfPresent(method, (m, left) -> left == 1 ? null : left - 1)
-                == null;
+        return unaryCallsLeft.computeIfPresent(method, (m, left) -> left == 1 ? null : left - 1) == null;
     }
 
     /** Whether the stream has closed, and a new one may be opened. */
@@ -180,9 +171,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     public void onHeaders(Metadata headers) {
         if (state == State.OPENING) {
             state = State.OPEN;
-            idleCheck =
-                    loop.scheduleWithFixedDelay(
-                            this::closeIfIdle, IDLE_NANOS, IDLE_NANOS, TimeUnit.NANOSECONDS);
+            idleCheck = loop.scheduleWithFixedDelay(this::closeIfIdle, IDLE_NANOS, IDLE_NANOS, TimeUnit.NANOSECONDS);
         }
     }
 
@@ -241,12 +230,8 @@ final class CallStream extends ClientCall.Listener<byte[]> {
         }
     }
 
-    /**
-     * Completes a call. If its answer cannot be parsed, the call stays pending, and fails when the
-     * stream closes.
-     */
-    private void complete(StreamedCall<?, ?> call, int result, ByteString message)
-            throws IOException {
+    /** Completes a call. If its answer cannot be parsed, the call stays pending, and fails when the stream closes. */
+    private void complete(StreamedCall<?, ?> call, int result, ByteString message) throws IOException {
         switch (result) {
             case Answer.REPLY_FIELD_NUMBER -> {
                 call.parseReply(message);
@@ -278,10 +263,7 @@ final class CallStream extends ClientCall.Listener<byte[]> {
     public void onClose(Status status, Metadata trailers) {
         long wait = 0;
         if (state == State.OPENING) {
-            wait =
-                    status.getCode() == Status.Code.UNIMPLEMENTED
-                            ? RETRY_UNSUPPORTED_NANOS
-                            : RETRY_REFUSED_NANOS;
+            wait = status.getCode() == Status.Code.UNIMPLEMENTED ? RETRY_UNSUPPORTED_NANOS : RETRY_REFUSED_NANOS;
         }
         replaceableNanos = System.nanoTime() + wait;
         state = State.CLOSED;

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates Netty event loops. All gRPC clients of a process share one group, which stops when the
- * last connection closes. Each front end has its own group.
+ * Creates Netty event loops. All gRPC clients of a process share one group, which stops when the last connection
+ * closes. Each front end has its own group.
  */
 final class EventLoops {
 
@@ -53,9 +53,7 @@ final class EventLoops {
     @SuppressWarnings("deprecation")
     static EventLoopGroup create(String name, int count) {
         ThreadFactory daemons =
-                ConnectionLog.limitOn(
-                        new DefaultThreadFactory(name, true),
-                        NettyServerBuilder.class.getPackageName());
+                ConnectionLog.limitOn(new DefaultThreadFactory(name, true), NettyServerBuilder.class.getPackageName());
         // A conditional expression would name their common superclass, which Netty 4.1 lacks.
         if (EPOLL) {
             return new EpollEventLoopGroup(count, daemons);

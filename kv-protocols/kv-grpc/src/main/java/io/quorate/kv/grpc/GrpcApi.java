@@ -14,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The services that a {@link GrpcFrontEnd} serves. Their methods run on event loops and must not
- * block. They get their caller from {@link CallContext}, and reply through it.
+ * The services that a {@link GrpcFrontEnd} serves. Their methods run on event loops and must not block. They get their
+ * caller from {@link CallContext}, and reply through it.
  */
 public interface GrpcApi {
 
@@ -53,8 +53,7 @@ public interface GrpcApi {
     }
 
     /**
-     * Says whether the API is serving; empty if {@link GrpcFrontEnd#setServing} does that. A stage
-     * that fails means no.
+     * Says whether the API is serving; empty if {@link GrpcFrontEnd#setServing} does that. A stage that fails means no.
      */
     default Optional<Supplier<CompletionStage<Boolean>>> healthProbe() {
         return Optional.empty();

@@ -19,7 +19,6 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.netty.channel.EventLoop;
 import io.quorate.admin.wire.TlsContent;
-import io.quorate.support.net.HostLookups;
 import io.quorate.client.channel.Channels;
 import io.quorate.client.channel.SentTracer;
 import io.quorate.kv.protocol.Callbacks;
@@ -33,6 +32,7 @@ import io.quorate.kv.protocol.KvStream;
 import io.quorate.kv.protocol.KvTls;
 import io.quorate.kv.v1.WatchReply;
 import io.quorate.kv.v1.WatchRequest;
+import io.quorate.support.net.HostLookups;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,8 +46,8 @@ final class GrpcConnection implements KvConnection {
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
 
     /**
-     * The connect timeout. It is short because a node may redirect the client to a leader whose
-     * address the client cannot reach.
+     * The connect timeout. It is short because a node may redirect the client to a leader whose address the client
+     * cannot reach.
      */
     private static final int CONNECT_MILLIS_MAX = 3_000;
 
@@ -55,8 +55,8 @@ final class GrpcConnection implements KvConnection {
     private static final int CONNECT_STEP_MILLIS = 500;
 
     /**
-     * The largest request that is sent over the shared stream. A larger request becomes a unary
-     * call, since it would delay the calls behind it.
+     * The largest request that is sent over the shared stream. A larger request becomes a unary call, since it would
+     * delay the calls behind it.
      */
     private static final int STREAMED_BYTES_MAX = 16 << 10;
 
@@ -89,8 +89,7 @@ final class GrpcConnection implements KvConnection {
         this(endpoint, security, lookups, EventLoops.acquire());
     }
 
-    private GrpcConnection(
-            String endpoint, KvSecurity security, HostLookups lookups, EventLoop loop) {
+    private GrpcConnection(String endpoint, KvSecurity security, HostLookups lookups, EventLoop loop) {
         this(
                 connect(endpoint, security, lookups, loop),
                 CallHeaders.of(security, endpoint),
@@ -99,9 +98,7 @@ final class GrpcConnection implements KvConnection {
                 () -> lookups.isUnanswered(KvProtocol.endpoint(endpoint).host()));
     }
 
-    /**
-     * @param headers the headers of each call
-     */
+    /** @param headers the headers of each call */
     GrpcConnection(ManagedChannel channel, Metadata headers) {
         this(channel, headers, () -> "", EventLoops.acquire(), () -> false);
     }
@@ -116,36 +113,27 @@ final class GrpcConnection implements KvConnection {
         this.awaitsLookup = awaitsLookup;
         this.loop = loop;
         this.channel = channel;
-        this.calls =
-                ClientInterceptors.intercept(
-                        NamespaceMethods.forHeaders(channel, headers),
-                        Channels::newCall,
-                        CallHeaders.naming(cluster),
-                        MetadataUtils.newAttachHeadersInterceptor(headers));
+        this.calls = ClientInterceptors.intercept(
+                NamespaceMethods.forHeaders(channel, headers),
+                Channels::newCall,
+                CallHeaders.naming(cluster),
+                MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     /** The event loop must not read files, so the resolver's thread reloads those of TLS. */
     private static NettyChannelBuilder withTls(String endpoint, KvTls tls, HostLookups lookups) {
         Supplier<TlsContent> reloading = tls.contents();
         AtomicReference<TlsContent> newest = new AtomicReference<>(reloading.get());
-        ChannelCredentials credentials =
-                NettySslContextChannelCredentials.create(
-                        ReloadingSslContext.forClient(
-                                tls.source().isPresent() ? tls : tls.from(newest::get)));
+        ChannelCredentials credentials = NettySslContextChannelCredentials.create(
+                ReloadingSslContext.forClient(tls.source().isPresent() ? tls : tls.from(newest::get)));
         return Channels.builder(endpoint, credentials, lookups, () -> newest.set(reloading.get()));
     }
 
-    private static ManagedChannel connect(
-            String endpoint, KvSecurity security, HostLookups lookups, EventLoop loop) {
+    private static ManagedChannel connect(String endpoint, KvSecurity security, HostLookups lookups, EventLoop loop) {
         try {
             return security.tls()
                     .map(tls -> withTls(endpoint, tls, lookups))
-                    .orElseGet(() ->
-                            Channels.builder(
-                                    endpoint,
-                                    InsecureChannelCredentials.create(),
-                                    lookups,
-                                    () -> {}))
+                    .orElseGet(() -> Channels.builder(endpoint, InsecureChannelCredentials.create(), lookups, () -> {}))
                     .eventLoopGroup(loop)
                     .channelType(EventLoops.channelType())
                     .maxInboundMessageSize(MESSAGE_BYTES_MAX)
@@ -157,8 +145,8 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Sends the call over the shared stream if that stream is open. Makes a unary call while the
-     * stream is not open, or if the node does not support it.
+     * Sends the call over the shared stream if that stream is open. Makes a unary call while the stream is not open, or
+     * if the node does not support it.
      */
     @Override
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
@@ -182,8 +170,7 @@ final class GrpcConnection implements KvConnection {
     }
 
     private void openStream(@Nullable CallStream last) {
-        if ((last == null || last.isReplaceable())
-                && channel.getState(false) == ConnectivityState.READY) {
+        if ((last == null || last.isReplaceable()) && channel.getState(false) == ConnectivityState.READY) {
             synchronized (this) {
                 if (stream == last && !closed) {
                     String expected = cluster.get();
@@ -200,16 +187,15 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Sends a call as a unary call, after the shared {@link CallStream} has handed it back: the
-     * stream is ending without executing it, or the reply is too large for the stream. The call may
-     * fail at once on the event loop, so its future is completed on a callback thread.
+     * Sends a call as a unary call, after the shared {@link CallStream} has handed it back: the stream is ending
+     * without executing it, or the reply is too large for the stream. The call may fail at once on the event loop, so
+     * its future is completed on a callback thread.
      */
     private <Q extends Message, A extends Message> void callUnary(StreamedCall<Q, A> call) {
         if (call.isCancelled()) {
             return;
         }
-        CompletableFuture<A> unary =
-                callUnary(call.method, call.request, call.deadlineNanos() - System.nanoTime());
+        CompletableFuture<A> unary = callUnary(call.method, call.request, call.deadlineNanos() - System.nanoTime());
         call.future().whenComplete((reply, failure) -> unary.cancel(false));
         unary.whenComplete((reply, failure) -> {
             if (failure == null) {
@@ -225,30 +211,28 @@ final class GrpcConnection implements KvConnection {
     private <Q extends Message, A extends Message> CompletableFuture<A> callUnary(
             KvMethod<Q, A> method, Q request, long timeoutNanos) {
         SentTracer tracer = new SentTracer();
-        CallOptions options =
-                CallOptions.DEFAULT
-                        .withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS)
-                        .withStreamTracerFactory(tracer);
+        CallOptions options = CallOptions.DEFAULT
+                .withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS)
+                .withStreamTracerFactory(tracer);
         CompletableFuture<A> result = new CompletableFuture<>();
-        StreamObserver<A> observer =
-                new StreamObserver<>() {
-                    private @Nullable A reply;
+        StreamObserver<A> observer = new StreamObserver<>() {
+            private @Nullable A reply;
 
-                    @Override
-                    public void onNext(A message) {
-                        reply = message;
-                    }
+            @Override
+            public void onNext(A message) {
+                reply = message;
+            }
 
-                    @Override
-                    public void onError(Throwable failure) {
-                        result.completeExceptionally(GrpcErrors.failure(failure, tracer.isSent()));
-                    }
+            @Override
+            public void onError(Throwable failure) {
+                result.completeExceptionally(GrpcErrors.failure(failure, tracer.isSent()));
+            }
 
-                    @Override
-                    public void onCompleted() {
-                        result.complete(reply);
-                    }
-                };
+            @Override
+            public void onCompleted() {
+                result.complete(reply);
+            }
+        };
         ClientCall<Q, A> call = calls.newCall(GrpcMethods.of(method), options);
         try {
             ClientCalls.asyncUnaryCall(call, request, observer);
@@ -266,27 +250,22 @@ final class GrpcConnection implements KvConnection {
         return result;
     }
 
-    private void cancelUnlessSent(
-            ClientCall<?, ?> call, BooleanSupplier isSentOrDone, int millisLeft) {
+    private void cancelUnlessSent(ClientCall<?, ?> call, BooleanSupplier isSentOrDone, int millisLeft) {
         if (isSentOrDone.getAsBoolean()) {
             return;
         }
         if (millisLeft > 0) {
             CompletableFuture.delayedExecutor(CONNECT_STEP_MILLIS, TimeUnit.MILLISECONDS)
-                    .execute(() ->
-                            cancelUnlessSent(call, isSentOrDone, millisLeft - CONNECT_STEP_MILLIS));
+                    .execute(() -> cancelUnlessSent(call, isSentOrDone, millisLeft - CONNECT_STEP_MILLIS));
         } else {
-            String what =
-                    awaitsLookup.getAsBoolean()
-                            ? "no answer from the name server"
-                            : "no connection";
+            String what = awaitsLookup.getAsBoolean() ? "no answer from the name server" : "no connection";
             call.cancel(what + " within " + CONNECT_MILLIS_MAX + " ms", null);
         }
     }
 
     /**
-     * The status for a call that the channel refused to start. That happens if another thread makes
-     * the channel reconnect, and so restarts name resolution, just as the call starts.
+     * The status for a call that the channel refused to start. That happens if another thread makes the channel
+     * reconnect, and so restarts name resolution, just as the call starts.
      */
     private static StatusException notStarted(RuntimeException failure) {
         return Status.UNAVAILABLE
@@ -304,11 +283,10 @@ final class GrpcConnection implements KvConnection {
             return openPlain(method, request, replies, sink);
         }
         try {
-            PacedWatch paced =
-                    new PacedWatch(
-                            calls.newCall(BatchMethod.WATCH, CallOptions.DEFAULT),
-                            (KvSink<WatchReply>) sink,
-                            () -> openPlain(method, request, replies, sink));
+            PacedWatch paced = new PacedWatch(
+                    calls.newCall(BatchMethod.WATCH, CallOptions.DEFAULT),
+                    (KvSink<WatchReply>) sink,
+                    () -> openPlain(method, request, replies, sink));
             paced.start(watch, replies);
             return paced;
         } catch (RuntimeException e) {
@@ -358,8 +336,8 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Releases the event loop once the channel has terminated. Until then the channel still needs
-     * it, for example to close its connection.
+     * Releases the event loop once the channel has terminated. Until then the channel still needs it, for example to
+     * close its connection.
      */
     private void releaseLoopOnceTerminated(long closedNanos) {
         if (channel.isTerminated() || System.nanoTime() - closedNanos > CLOSE_TIMEOUT_NANOS) {
@@ -377,8 +355,8 @@ final class GrpcConnection implements KvConnection {
     }
 
     /**
-     * Waits for the channel to terminate. If it does so in time, also releases the event loop
-     * before returning, because an exiting JVM waits 300 ms for a thread that is still polling.
+     * Waits for the channel to terminate. If it does so in time, also releases the event loop before returning, because
+     * an exiting JVM waits 300 ms for a thread that is still polling.
      */
     @Override
     public void awaitEnd() throws InterruptedException {

@@ -14,18 +14,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between {@link KvFailure}s and gRPC statuses. The {@link ErrorDetail} travels in a
- * trailer, beside the closest gRPC status code.
+ * Converts between {@link KvFailure}s and gRPC statuses. The {@link ErrorDetail} travels in a trailer, beside the
+ * closest gRPC status code.
  */
 final class GrpcErrors {
 
-    private static final Metadata.Key<byte[]> KEY =
-            Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
+    private static final Metadata.Key<byte[]> KEY = Metadata.Key.of(Headers.ERROR, Metadata.BINARY_BYTE_MARSHALLER);
 
     /**
-     * The text of gRPC's own error for an oversized message; that error has no distinct status
-     * code. Such a call had no effect: either its request was refused, or its reply was too large,
-     * and replies to writes are never that large.
+     * The text of gRPC's own error for an oversized message; that error has no distinct status code. Such a call had no
+     * effect: either its request was refused, or its reply was too large, and replies to writes are never that large.
      */
     private static final String TOO_LARGE = "gRPC message exceeds maximum size";
 
@@ -51,12 +49,8 @@ final class GrpcErrors {
             case KvErrorCode.VERSION_AHEAD,
                     KvErrorCode.SESSION_EXPIRED,
                     KvErrorCode.SEQUENCE_ERROR,
-                    KvErrorCode.PROGRAM_MISSING ->
-                    Status.Code.FAILED_PRECONDITION;
-            default ->
-                    code.startsWith(KvErrorCode.INVALID)
-                            ? Status.Code.INVALID_ARGUMENT
-                            : Status.Code.UNKNOWN;
+                    KvErrorCode.PROGRAM_MISSING -> Status.Code.FAILED_PRECONDITION;
+            default -> code.startsWith(KvErrorCode.INVALID) ? Status.Code.INVALID_ARGUMENT : Status.Code.UNKNOWN;
         };
     }
 
@@ -75,16 +69,14 @@ final class GrpcErrors {
         if (status.getCode() == Status.Code.RESOURCE_EXHAUSTED
                 && description != null
                 && description.startsWith(TOO_LARGE)) {
-            return KvFailure.answer(
-                    ErrorDetail.newBuilder()
-                            .setCode(KvErrorCode.INVALID_OPERATION)
-                            .setMessage(
-                                    "the request or its answer is too large, and nothing was"
-                                            + " written: "
-                                            + description
-                                            + " (consensus.command_bytes_max is the limit of"
-                                            + " requests)")
-                            .build());
+            return KvFailure.answer(ErrorDetail.newBuilder()
+                    .setCode(KvErrorCode.INVALID_OPERATION)
+                    .setMessage("the request or its answer is too large, and nothing was"
+                            + " written: "
+                            + description
+                            + " (consensus.command_bytes_max is the limit of"
+                            + " requests)")
+                    .build());
         }
         return silence(status, sent);
     }

@@ -30,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A gRPC server for one {@link GrpcApi}, with the node's limits, TLS and health checks. Further
- * ports may share its threads and its limit of connections.
+ * A gRPC server for one {@link GrpcApi}, with the node's limits, TLS and health checks. Further ports may share its
+ * threads and its limit of connections.
  */
 public final class GrpcFrontEnd implements PortHost {
 
@@ -44,9 +44,8 @@ public final class GrpcFrontEnd implements PortHost {
     private static final long HANDSHAKE_SECONDS = 10;
 
     /**
-     * The largest socket read, which is the size of one HTTP/2 frame. An incomplete request retains
-     * every read buffer that holds one of its frames. With larger buffers, it could use many times
-     * the memory that is counted for it.
+     * The largest socket read, which is the size of one HTTP/2 frame. An incomplete request retains every read buffer
+     * that holds one of its frames. With larger buffers, it could use many times the memory that is counted for it.
      */
     private static final int READ_BYTES_MAX = 16 << 10;
 
@@ -55,13 +54,12 @@ public final class GrpcFrontEnd implements PortHost {
 
     // The option is deprecated, but an application may use Netty 4.1, which lacks its replacement.
     @SuppressWarnings("deprecation")
-    private static final ChannelOption<RecvByteBufAllocator> READ_BUFFERS =
-            ChannelOption.RCVBUF_ALLOCATOR;
+    private static final ChannelOption<RecvByteBufAllocator> READ_BUFFERS = ChannelOption.RCVBUF_ALLOCATOR;
 
     /**
-     * The time window for counting a connection's cancelled calls; gRPC closes a connection that
-     * cancels too many. Each closed watch and each expired deadline is a cancellation, so the limit
-     * is generous: a client may cancel its maximum number of open calls every second.
+     * The time window for counting a connection's cancelled calls; gRPC closes a connection that cancels too many. Each
+     * closed watch and each expired deadline is a cancellation, so the limit is generous: a client may cancel its
+     * maximum number of open calls every second.
      */
     private static final int CANCEL_WINDOW_SECONDS = 30;
 
@@ -92,11 +90,7 @@ public final class GrpcFrontEnd implements PortHost {
         this(context, budget, api, null);
     }
 
-    private GrpcFrontEnd(
-            FrontEndContext context,
-            ClientBudget budget,
-            GrpcApi api,
-            @Nullable GrpcFrontEnd owner) {
+    private GrpcFrontEnd(FrontEndContext context, ClientBudget budget, GrpcApi api, @Nullable GrpcFrontEnd owner) {
         FrontEndLimits limits = budget.limits();
         int callsMax = api.callsMax(limits);
         this.api = api;
@@ -105,38 +99,33 @@ public final class GrpcFrontEnd implements PortHost {
         this.host = context.host();
         this.connections = owner == null ? new ServedConnections(budget) : owner.connections;
         this.http1 = api.http1();
-        ServerCredentials credentials =
-                http1.map(service -> SharedPort.credentials(context, connections, service))
-                        .orElseGet(() -> credentials(context));
+        ServerCredentials credentials = http1.map(service -> SharedPort.credentials(context, connections, service))
+                .orElseGet(() -> credentials(context));
         this.threads = owner == null ? createThreads() : owner.threads;
         try {
-            this.server =
-                    NettyServerBuilder.forAddress(
-                                    new InetSocketAddress(host, context.port()), credentials)
-                            .bossEventLoopGroup(threads)
-                            .workerEventLoopGroup(threads)
-                            .channelFactory(connections::newListener)
-                            .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
-                            .withChildOption(
-                                    READ_BUFFERS,
-                                    new AdaptiveRecvByteBufAllocator(
-                                            READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX))
-                            .directExecutor()
-                            .addTransportFilter(connections)
-                            .addStreamTracerFactory(CallMemory.FACTORY)
-                            .intercept(calls)
-                            .addServices(api.services(threads))
-                            .addService(healthService())
-                            .maxInboundMessageSize(context.messageBytesMax())
-                            .maxConcurrentCallsPerConnection(callsMax)
-                            .maxConnectionIdle(limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS)
-                            .maxRstFramesPerWindow(
-                                    callsMax * CANCEL_WINDOW_SECONDS, CANCEL_WINDOW_SECONDS)
-                            .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
-                            .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
-                            .permitKeepAliveWithoutCalls(true)
-                            .build()
-                            .start();
+            this.server = NettyServerBuilder.forAddress(new InetSocketAddress(host, context.port()), credentials)
+                    .bossEventLoopGroup(threads)
+                    .workerEventLoopGroup(threads)
+                    .channelFactory(connections::newListener)
+                    .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                    .withChildOption(
+                            READ_BUFFERS,
+                            new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX))
+                    .directExecutor()
+                    .addTransportFilter(connections)
+                    .addStreamTracerFactory(CallMemory.FACTORY)
+                    .intercept(calls)
+                    .addServices(api.services(threads))
+                    .addService(healthService())
+                    .maxInboundMessageSize(context.messageBytesMax())
+                    .maxConcurrentCallsPerConnection(callsMax)
+                    .maxConnectionIdle(limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS)
+                    .maxRstFramesPerWindow(callsMax * CANCEL_WINDOW_SECONDS, CANCEL_WINDOW_SECONDS)
+                    .keepAliveTime(KEEPALIVE_SECONDS, TimeUnit.SECONDS)
+                    .permitKeepAliveTime(PING_SECONDS_MIN, TimeUnit.SECONDS)
+                    .permitKeepAliveWithoutCalls(true)
+                    .build()
+                    .start();
         } catch (IOException e) {
             releaseThreads();
             throw context.bindFailure(e.getCause() == null ? e : e.getCause());
@@ -145,8 +134,7 @@ public final class GrpcFrontEnd implements PortHost {
     }
 
     private static EventLoopGroup createThreads() {
-        return EventLoops.create(
-                "kv-grpc", Math.max(2, Runtime.getRuntime().availableProcessors()));
+        return EventLoops.create("kv-grpc", Math.max(2, Runtime.getRuntime().availableProcessors()));
     }
 
     private void releaseThreads() {
@@ -247,8 +235,7 @@ public final class GrpcFrontEnd implements PortHost {
         try {
             if (!server.awaitTermination(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 server.shutdownNow();
-                server.awaitTermination(
-                        FrontEndLimits.SHUTDOWN_GRACE.toNanos(), TimeUnit.NANOSECONDS);
+                server.awaitTermination(FrontEndLimits.SHUTDOWN_GRACE.toNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
             server.shutdownNow();

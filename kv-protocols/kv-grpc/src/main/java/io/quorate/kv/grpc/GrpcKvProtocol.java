@@ -2,20 +2,20 @@ package io.quorate.kv.grpc;
 
 import io.grpc.NameResolver;
 import io.grpc.netty.GrpcSslContexts;
-import io.quorate.support.library.Library;
-import io.quorate.support.library.LibraryCheck;
-import io.quorate.support.net.HostLookups;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.support.library.Library;
+import io.quorate.support.library.LibraryCheck;
+import io.quorate.support.net.HostLookups;
 import java.util.Optional;
 
 /**
- * The client protocol {@code grpc}: the gRPC services {@code quorate.kv.v1.KvService}, {@code
- * KvCalls} and {@code AdminService}.
+ * The client protocol {@code grpc}: the gRPC services {@code quorate.kv.v1.KvService}, {@code KvCalls} and
+ * {@code AdminService}.
  */
 public final class GrpcKvProtocol implements KvProtocol {
 

@@ -17,22 +17,18 @@ final class GrpcMethods {
     static final String SERVICE = "quorate.kv.v1.KvService";
     static final String ADMIN_SERVICE = "quorate.admin.v1.AdminService";
 
-    private static final Map<KvMethod<?, ?>, MethodDescriptor<?, ?>> DESCRIPTORS =
-            new LinkedHashMap<>();
+    private static final Map<KvMethod<?, ?>, MethodDescriptor<?, ?>> DESCRIPTORS = new LinkedHashMap<>();
 
     static {
         KvMethod.all().forEach(method -> DESCRIPTORS.put(method, create(SERVICE, method)));
-        KvMethod.administration()
-                .forEach(method -> DESCRIPTORS.put(method, create(ADMIN_SERVICE, method)));
+        KvMethod.administration().forEach(method -> DESCRIPTORS.put(method, create(ADMIN_SERVICE, method)));
     }
 
-    private static final Set<String> PRIVILEGED =
-            DESCRIPTORS.entrySet().stream()
-                    .filter(method ->
-                            method.getKey().needs() == Role.ADMIN
-                                    || method.getKey().needs() == Role.NODE)
-                    .map(method -> method.getValue().getFullMethodName())
-                    .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> PRIVILEGED = DESCRIPTORS.entrySet().stream()
+            .filter(method ->
+                    method.getKey().needs() == Role.ADMIN || method.getKey().needs() == Role.NODE)
+            .map(method -> method.getValue().getFullMethodName())
+            .collect(Collectors.toUnmodifiableSet());
 
     private GrpcMethods() {}
 
@@ -44,8 +40,7 @@ final class GrpcMethods {
     private static <Q extends Message, A extends Message> MethodDescriptor<Q, A> create(
             String service, KvMethod<Q, A> method) {
         return MethodDescriptor.newBuilder(
-                        ProtoUtils.marshaller(method.request()),
-                        ProtoUtils.marshaller(method.reply()))
+                        ProtoUtils.marshaller(method.request()), ProtoUtils.marshaller(method.reply()))
                 .setType(
                         method.isStream()
                                 ? MethodDescriptor.MethodType.SERVER_STREAMING

@@ -9,8 +9,8 @@ import io.quorate.kv.protocol.Overload;
 import java.util.Optional;
 
 /**
- * Sends the replies of a server-streaming call. It follows gRPC's flow control, and fails the
- * stream if the connection exceeds its limit of unread bytes.
+ * Sends the replies of a server-streaming call. It follows gRPC's flow control, and fails the stream if the connection
+ * exceeds its limit of unread bytes.
  */
 final class GrpcSink<A extends Message> implements KvSink<A> {
 
@@ -34,8 +34,8 @@ final class GrpcSink<A extends Message> implements KvSink<A> {
     }
 
     /**
-     * Wakes the stream when the client reads, and cancels it when the client disconnects. Must be
-     * called before the event that has opened the stream returns.
+     * Wakes the stream when the client reads, and cancels it when the client disconnects. Must be called before the
+     * event that has opened the stream returns.
      */
     void attach(KvStream opened) {
         stream = opened;

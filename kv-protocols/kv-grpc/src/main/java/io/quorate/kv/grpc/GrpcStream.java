@@ -8,8 +8,7 @@ import io.quorate.kv.protocol.KvStream;
 import org.jspecify.annotations.Nullable;
 
 /** The client side of a server-streaming call, with manual flow control. */
-final class GrpcStream<Q extends Message, A extends Message>
-        implements ClientResponseObserver<Q, A>, KvStream {
+final class GrpcStream<Q extends Message, A extends Message> implements ClientResponseObserver<Q, A>, KvStream {
 
     private final int replies;
     private final KvSink<A> sink;

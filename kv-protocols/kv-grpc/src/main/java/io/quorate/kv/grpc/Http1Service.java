@@ -6,8 +6,8 @@ import io.netty.channel.Channel;
 public interface Http1Service {
 
     /**
-     * Takes over a connection after its TLS handshake, by adding handlers to the end of its
-     * pipeline. They then receive all its bytes. Called on its event loop.
+     * Takes over a connection after its TLS handshake, by adding handlers to the end of its pipeline. They then receive
+     * all its bytes. Called on its event loop.
      */
     void serve(Channel channel, ServedConnection connection);
 

@@ -40,15 +40,10 @@ final class KvGrpcApi implements GrpcApi {
     public List<ServerServiceDefinition> services(EventLoopGroup eventLoops) {
         List<ServerServiceDefinition> services = new ArrayList<>();
         services.add(definition(GrpcMethods.SERVICE, KvMethod.all()));
-        services.add(
-                ServerServiceDefinition.builder(BatchMethod.SERVICE)
-                        .addMethod(
-                                BatchMethod.STREAM,
-                                withinShare((stream, headers) -> serve(stream, eventLoops)))
-                        .addMethod(
-                                BatchMethod.WATCH,
-                                withinShare(ServerCalls.asyncBidiStreamingCall(this::watch)))
-                        .build());
+        services.add(ServerServiceDefinition.builder(BatchMethod.SERVICE)
+                .addMethod(BatchMethod.STREAM, withinShare((stream, headers) -> serve(stream, eventLoops)))
+                .addMethod(BatchMethod.WATCH, withinShare(ServerCalls.asyncBidiStreamingCall(this::watch)))
+                .build());
         if (context.administers()) {
             services.add(definition(GrpcMethods.ADMIN_SERVICE, KvMethod.administration()));
         }
@@ -68,16 +63,16 @@ final class KvGrpcApi implements GrpcApi {
         definition.addMethod(GrpcMethods.of(method), isAboutData ? withinShare(handler) : handler);
     }
 
-    /**
-     * Counts the connection for the caller's namespace. If that has its share, the connection ends
-     * after the error.
-     */
+    /** Counts the connection for the caller's namespace. If that has its share, the connection ends after the error. */
     private <Q, A> ServerCallHandler<Q, A> withinShare(ServerCallHandler<Q, A> handler) {
         return (call, headers) -> {
             ServedConnection connection = CallContext.connection();
             KvCaller caller = CallContext.caller();
             if (caller.history().isPresent()
-                    || context.admission().budgetOf(caller).map(connection::admitTo).orElse(true)) {
+                    || context.admission()
+                            .budgetOf(caller)
+                            .map(connection::admitTo)
+                            .orElse(true)) {
                 return handler.startCall(call, headers);
             }
             return new SimpleForwardingServerCallListener<>(
@@ -97,14 +92,12 @@ final class KvGrpcApi implements GrpcApi {
                 .map(ClientBudget::buffers);
     }
 
-    private <Q extends Message, A extends Message> ServerCallHandler<Q, A> unary(
-            KvMethod<Q, A> method) {
+    private <Q extends Message, A extends Message> ServerCallHandler<Q, A> unary(KvMethod<Q, A> method) {
         return ServerCalls.asyncUnaryCall((request, observer) ->
                 CallContext.reply(observer, service(method).call(method, request)));
     }
 
-    private <Q extends Message, A extends Message> ServerCallHandler<Q, A> streaming(
-            KvMethod<Q, A> method) {
+    private <Q extends Message, A extends Message> ServerCallHandler<Q, A> streaming(KvMethod<Q, A> method) {
         return ServerCalls.asyncServerStreamingCall((request, observer) ->
                 CallContext.stream(observer, sink -> service(method).open(method, request, sink)));
     }
@@ -116,28 +109,20 @@ final class KvGrpcApi implements GrpcApi {
     }
 
     private KvService service(KvMethod<?, ?> method) {
-        return context.admission()
-                .servedTo(CallContext.caller(), method, Context.current()::isCancelled);
+        return context.admission().servedTo(CallContext.caller(), method, Context.current()::isCancelled);
     }
 
-    private ServerCall.Listener<byte[]> serve(
-            ServerCall<byte[], byte[]> stream, EventLoopGroup eventLoops) {
+    private ServerCall.Listener<byte[]> serve(ServerCall<byte[], byte[]> stream, EventLoopGroup eventLoops) {
         ServedConnection connection = CallContext.connection();
         if (!connection.admitStream()) {
             connection.streamEnded();
             return CallContext.refuse(stream, refusal(Overload.STREAMS.detail()));
         }
-        ServedCalls served =
-                new ServedCalls(
-                        stream,
-                        currentLoop(eventLoops),
-                        context.admission(),
-                        CallContext.caller(),
-                        connection,
-                        ended -> {
-                            streams.remove(ended);
-                            connection.streamEnded();
-                        });
+        ServedCalls served = new ServedCalls(
+                stream, currentLoop(eventLoops), context.admission(), CallContext.caller(), connection, ended -> {
+                    streams.remove(ended);
+                    connection.streamEnded();
+                });
         boolean isAdmitted = streams.add(served);
         served.begin();
         if (!isAdmitted) {

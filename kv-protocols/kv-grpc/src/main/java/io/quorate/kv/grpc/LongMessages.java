@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends messages of a call that are larger than the memory. Thread-safe. Internal.
  *
- * <p>gRPC copies a whole message before it sends the first byte. So it gets a small stand-in, which
- * keeps the message's place among the call's frames. On its way to the socket, the stand-in is
- * replaced by a payload that is read only as fast as HTTP/2's flow control lets it pass.
+ * <p>gRPC copies a whole message before it sends the first byte. So it gets a small stand-in, which keeps the message's
+ * place among the call's frames. On its way to the socket, the stand-in is replaced by a payload that is read only as
+ * fast as HTTP/2's flow control lets it pass.
  *
  * @hidden
  */
@@ -64,8 +64,8 @@ public final class LongMessages {
     }
 
     /**
-     * Call this in the handler that starts a call of an API with {@link GrpcApi#http1}. Only then
-     * is the call's stream the newest of its connection.
+     * Call this in the handler that starts a call of an API with {@link GrpcApi#http1}. Only then is the call's stream
+     * the newest of its connection.
      */
     public static LongMessages of(ServerCall<?, ?> call) {
         Replacer replacer = Objects.requireNonNull(call.getAttributes().get(KEY));
@@ -108,9 +108,7 @@ public final class LongMessages {
         @Override
         public void write(ChannelHandlerContext context, Object command, ChannelPromise promise) {
             Payload payload =
-                    !waiting.isEmpty() && command instanceof ByteBufHolder frame
-                            ? take(frame.content())
-                            : null;
+                    !waiting.isEmpty() && command instanceof ByteBufHolder frame ? take(frame.content()) : null;
             if (payload == null) {
                 context.write(command, promise);
             } else {
@@ -188,17 +186,13 @@ public final class LongMessages {
             }
             ByteBuf data = piece.readRetainedSlice(Math.min(piece.readableBytes(), allowedBytes));
             bytesLeft -= data.readableBytes();
-            ChannelPromise promise =
-                    bytesLeft == 0 ? Objects.requireNonNull(written) : context.newPromise();
+            ChannelPromise promise = bytesLeft == 0 ? Objects.requireNonNull(written) : context.newPromise();
             grpc.encoder().frameWriter().writeData(context, stream, data, 0, false, promise);
         }
 
-        /**
-         * Netty asks for data as long as the stream's window is open, so it is closed meanwhile.
-         */
+        /** Netty asks for data as long as the stream's window is open, so it is closed meanwhile. */
         private void readNextPiece(ChannelHandlerContext context) {
-            int window =
-                    grpc.encoder().flowController().windowSize(grpc.connection().stream(stream));
+            int window = grpc.encoder().flowController().windowSize(grpc.connection().stream(stream));
             withheld += window;
             changeWindow(-window);
             if (isReading) {
@@ -255,8 +249,7 @@ public final class LongMessages {
         public void writeComplete() {}
 
         @Override
-        public boolean merge(
-                ChannelHandlerContext context, Http2RemoteFlowController.FlowControlled next) {
+        public boolean merge(ChannelHandlerContext context, Http2RemoteFlowController.FlowControlled next) {
             return false;
         }
     }

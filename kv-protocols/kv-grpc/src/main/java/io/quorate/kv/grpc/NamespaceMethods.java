@@ -17,9 +17,8 @@ import io.quorate.kv.protocol.namespace.NamespaceRouter;
 import java.util.Objects;
 
 /**
- * Gives each method a second name, such as {@code WriteInNamespace}, for calls that name a
- * namespace. A node that knows no namespaces would ignore the header and serve {@code default}, but
- * it refuses an unknown method.
+ * Gives each method a second name, such as {@code WriteInNamespace}, for calls that name a namespace. A node that knows
+ * no namespaces would ignore the header and serve {@code default}, but it refuses an unknown method.
  */
 final class NamespaceMethods {
 
@@ -35,14 +34,14 @@ final class NamespaceMethods {
         return both.build();
     }
 
-    private static <Q, A> ServerMethodDefinition<Q, A> renamed(
-            ServerMethodDefinition<Q, A> method) {
-        return ServerMethodDefinition.create(
-                renamed(method.getMethodDescriptor()), method.getServerCallHandler());
+    private static <Q, A> ServerMethodDefinition<Q, A> renamed(ServerMethodDefinition<Q, A> method) {
+        return ServerMethodDefinition.create(renamed(method.getMethodDescriptor()), method.getServerCallHandler());
     }
 
     private static <Q, A> MethodDescriptor<Q, A> renamed(MethodDescriptor<Q, A> method) {
-        return method.toBuilder().setFullMethodName(method.getFullMethodName() + SUFFIX).build();
+        return method.toBuilder()
+                .setFullMethodName(method.getFullMethodName() + SUFFIX)
+                .build();
     }
 
     static boolean needsNamespace(MethodDescriptor<?, ?> method) {
@@ -57,15 +56,12 @@ final class NamespaceMethods {
 
     /** A channel that uses the second names if these headers name a further namespace. */
     static Channel forHeaders(Channel channel, Metadata headers) {
-        return CallHeaders.namespace(headers)
-                        .orElse(NamespaceRouter.DEFAULT)
-                        .equals(NamespaceRouter.DEFAULT)
+        return CallHeaders.namespace(headers).orElse(NamespaceRouter.DEFAULT).equals(NamespaceRouter.DEFAULT)
                 ? channel
                 : ClientInterceptors.intercept(channel, NamespaceMethods::newCall);
     }
 
-    private static <Q, A> ClientCall<Q, A> newCall(
-            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+    private static <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
         return new SimpleForwardingClientCall<>(next.newCall(renamed(method), options)) {
             @Override
             public void start(Listener<A> listener, Metadata headers) {
@@ -86,14 +82,12 @@ final class NamespaceMethods {
         @Override
         public void onClose(Status status, Metadata trailers) {
             if (status.getCode() == Status.Code.UNIMPLEMENTED && !GrpcErrors.hasDetail(trailers)) {
-                String problem =
-                        "the node at "
-                                + node
-                                + " does not serve this call in a namespace: upgrade it, or check the address";
-                KvFailure refusal =
-                        KvFailure.answer(KvErrorCode.INVALID_UNSUPPORTED, problem, false);
-                trailers.merge(
-                        Objects.requireNonNull(GrpcErrors.status(refusal.detail()).getTrailers()));
+                String problem = "the node at "
+                        + node
+                        + " does not serve this call in a namespace: upgrade it, or check the address";
+                KvFailure refusal = KvFailure.answer(KvErrorCode.INVALID_UNSUPPORTED, problem, false);
+                trailers.merge(Objects.requireNonNull(
+                        GrpcErrors.status(refusal.detail()).getTrailers()));
             }
             super.onClose(status, trailers);
         }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's stream of a watch, which gives its node credit as its replies are read. At a node that
- * lacks the method, it becomes a plain stream. Thread-safe.
+ * A client's stream of a watch, which gives its node credit as its replies are read. At a node that lacks the method,
+ * it becomes a plain stream. Thread-safe.
  */
 final class PacedWatch extends ClientCall.Listener<WatchReply> implements KvStream {
 
@@ -30,9 +30,7 @@ final class PacedWatch extends ClientCall.Listener<WatchReply> implements KvStre
     private boolean isCancelled;
 
     PacedWatch(
-            ClientCall<PacedWatchRequest, WatchReply> call,
-            KvSink<WatchReply> sink,
-            Supplier<KvStream> plainStream) {
+            ClientCall<PacedWatchRequest, WatchReply> call, KvSink<WatchReply> sink, Supplier<KvStream> plainStream) {
         this.call = call;
         this.sink = sink;
         this.plainStream = plainStream;
@@ -42,11 +40,10 @@ final class PacedWatch extends ClientCall.Listener<WatchReply> implements KvStre
     synchronized void start(WatchRequest request, int replies) {
         call.start(this, new Metadata());
         call.request(replies);
-        call.sendMessage(
-                PacedWatchRequest.newBuilder()
-                        .setWatch(request)
-                        .setCredit(credit.granted())
-                        .build());
+        call.sendMessage(PacedWatchRequest.newBuilder()
+                .setWatch(request)
+                .setCredit(credit.granted())
+                .build());
     }
 
     @Override
@@ -61,7 +58,8 @@ final class PacedWatch extends ClientCall.Listener<WatchReply> implements KvStre
             credit.onOpened();
         }
         if (credit.onRead(GroupMessages.costOfReply(read.getSerializedSize())) && !isCancelled) {
-            call.sendMessage(PacedWatchRequest.newBuilder().setCredit(credit.granted()).build());
+            call.sendMessage(
+                    PacedWatchRequest.newBuilder().setCredit(credit.granted()).build());
         }
     }
 

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * gRPC's health service for a port whose state must be asked for. It asks only while a client does.
- * All services of the port have the same state.
+ * gRPC's health service for a port whose state must be asked for. It asks only while a client does. All services of the
+ * port have the same state.
  */
 final class ProbedHealth extends HealthGrpc.HealthImplBase {
 
@@ -30,13 +30,9 @@ final class ProbedHealth extends HealthGrpc.HealthImplBase {
 
     private CompletionStage<HealthCheckResponse> ask() {
         return probe.get()
-                .handle((isServing, failure) ->
-                        HealthCheckResponse.newBuilder()
-                                .setStatus(
-                                        failure == null && isServing
-                                                ? ServingStatus.SERVING
-                                                : ServingStatus.NOT_SERVING)
-                                .build());
+                .handle((isServing, failure) -> HealthCheckResponse.newBuilder()
+                        .setStatus(failure == null && isServing ? ServingStatus.SERVING : ServingStatus.NOT_SERVING)
+                        .build());
     }
 
     @Override
@@ -49,15 +45,12 @@ final class ProbedHealth extends HealthGrpc.HealthImplBase {
 
     @Override
     public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> observer) {
-        ServerCallStreamObserver<HealthCheckResponse> call =
-                (ServerCallStreamObserver<HealthCheckResponse>) observer;
+        ServerCallStreamObserver<HealthCheckResponse> call = (ServerCallStreamObserver<HealthCheckResponse>) observer;
         call.setOnCancelHandler(() -> {});
         poll(call, null);
     }
 
-    private void poll(
-            ServerCallStreamObserver<HealthCheckResponse> call,
-            @Nullable HealthCheckResponse sent) {
+    private void poll(ServerCallStreamObserver<HealthCheckResponse> call, @Nullable HealthCheckResponse sent) {
         if (call.isCancelled()) {
             return;
         }

@@ -34,40 +34,32 @@ final class ReloadingSslContext extends SslContext {
     }
 
     /**
-     * The TLS context of a node's server. It asks for a client certificate only if trusted
-     * certificate authorities are configured.
+     * The TLS context of a node's server. It asks for a client certificate only if trusted certificate authorities are
+     * configured.
      */
     static SslContext forServer(KvTls tls, ClientCertificates certificates) {
         return new ReloadingSslContext(tls, server(tls, certificates));
     }
 
     /**
-     * Like {@link #forServer}, for a port that also serves HTTP/1.1. ALPN prefers HTTP/1.1: gRPC
-     * clients offer only HTTP/2 and still get it, while other clients offer both and get HTTP/1.1.
+     * Like {@link #forServer}, for a port that also serves HTTP/1.1. ALPN prefers HTTP/1.1: gRPC clients offer only
+     * HTTP/2 and still get it, while other clients offer both and get HTTP/1.1.
      */
     static SslContext forSharedPort(KvTls tls, ClientCertificates certificates) {
-        ApplicationProtocolConfig protocols =
-                new ApplicationProtocolConfig(
-                        ApplicationProtocolConfig.Protocol.ALPN,
-                        ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                        ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                        ApplicationProtocolNames.HTTP_1_1,
-                        ApplicationProtocolNames.HTTP_2);
+        ApplicationProtocolConfig protocols = new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                ApplicationProtocolNames.HTTP_1_1,
+                ApplicationProtocolNames.HTTP_2);
         return new ReloadingSslContext(
-                tls,
-                server(tls, certificates)
-                        .andThen(server -> server.applicationProtocolConfig(protocols)));
+                tls, server(tls, certificates).andThen(server -> server.applicationProtocolConfig(protocols)));
     }
 
-    private static Function<TlsContent, SslContextBuilder> server(
-            KvTls tls, ClientCertificates certificates) {
-        ClientAuth asked =
-                certificates == ClientCertificates.REQUIRED
-                        ? ClientAuth.REQUIRE
-                        : ClientAuth.OPTIONAL;
+    private static Function<TlsContent, SslContextBuilder> server(KvTls tls, ClientCertificates certificates) {
+        ClientAuth asked = certificates == ClientCertificates.REQUIRED ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL;
         return files -> {
-            SslContextBuilder server =
-                    GrpcSslContexts.configure(SslContextBuilder.forServer(files.keyManagers()[0]));
+            SslContextBuilder server = GrpcSslContexts.configure(SslContextBuilder.forServer(files.keyManagers()[0]));
             return tls.trust().isPresent()
                     ? server.trustManager(files.trustManagers()[0]).clientAuth(asked)
                     : server;
@@ -75,18 +67,14 @@ final class ReloadingSslContext extends SslContext {
     }
 
     static SslContext forClient(KvTls tls) {
-        return new ReloadingSslContext(
-                tls,
-                files -> {
-                    SslContextBuilder client =
-                            GrpcSslContexts.forClient().trustManager(files.trustManagers()[0]);
-                    KeyManager[] keys = files.keyManagers();
-                    return keys.length == 0 ? client : client.keyManager(keys[0]);
-                });
+        return new ReloadingSslContext(tls, files -> {
+            SslContextBuilder client = GrpcSslContexts.forClient().trustManager(files.trustManagers()[0]);
+            KeyManager[] keys = files.keyManagers();
+            return keys.length == 0 ? client : client.keyManager(keys[0]);
+        });
     }
 
-    private static SslContext build(
-            Function<TlsContent, SslContextBuilder> builder, TlsContent files) {
+    private static SslContext build(Function<TlsContent, SslContextBuilder> builder, TlsContent files) {
         try {
             return builder.apply(files).build();
         } catch (SSLException e) {

@@ -9,7 +9,6 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
 import io.quorate.admin.wire.BatchCodec;
-import io.quorate.support.Burst;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.BufferLimit;
 import io.quorate.kv.protocol.ClientBudget;
@@ -23,6 +22,7 @@ import io.quorate.kv.v1.AnswerBatch;
 import io.quorate.kv.v1.Call;
 import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.kv.v1.WriteReply;
+import io.quorate.support.Burst;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,26 +33,23 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's side of the bidirectional stream that carries many calls. Each call is authorized and
- * executed like a unary call. Answers that complete while a batch is being written form the next
- * batch.
+ * The node's side of the bidirectional stream that carries many calls. Each call is authorized and executed like a
+ * unary call. Answers that complete while a batch is being written form the next batch.
  *
- * <p>The stream stops reading while the connection is at its limit of calls in flight. A call
- * counts until its answer is sent. Except for the queue of answers, the state is confined to one
- * event loop.
+ * <p>The stream stops reading while the connection is at its limit of calls in flight. A call counts until its answer
+ * is sent. Except for the queue of answers, the state is confined to one event loop.
  */
 final class ServedCalls extends ServerCall.Listener<byte[]> {
 
     /**
-     * The largest reply that is sent over the stream. A larger reply would delay the replies behind
-     * it, so the client must fetch it with a unary call.
+     * The largest reply that is sent over the stream. A larger reply would delay the replies behind it, so the client
+     * must fetch it with a unary call.
      */
     private static final int REPLY_BYTES_MAX = 1 << 20;
 
-    private static final Map<String, KvMethod<?, ?>> METHODS =
-            KvMethod.all().stream()
-                    .filter(method -> !method.isStream())
-                    .collect(Collectors.toUnmodifiableMap(KvMethod::name, Function.identity()));
+    private static final Map<String, KvMethod<?, ?>> METHODS = KvMethod.all().stream()
+            .filter(method -> !method.isStream())
+            .collect(Collectors.toUnmodifiableMap(KvMethod::name, Function.identity()));
 
     private final ServerCall<byte[], byte[]> stream;
     private final EventExecutor loop;
@@ -63,8 +60,8 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     private final BufferLimit.Share memory;
 
     /**
-     * The callback with which {@link CallLimit} resumes this stream. It is always the same object,
-     * so that it is recognized if it is already queued.
+     * The callback with which {@link CallLimit} resumes this stream. It is always the same object, so that it is
+     * recognized if it is already queued.
      */
     private final Runnable resume = this::drain;
 
@@ -77,17 +74,13 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     /** The total memory that is counted for the calls in flight. */
     private long inFlightBytes;
 
-    /**
-     * A batch that arrived while other streams had used up the call limit; null if there is none.
-     */
+    /** A batch that arrived while other streams had used up the call limit; null if there is none. */
     private byte @Nullable [] held;
 
     private boolean readRequested;
     private boolean draining;
 
-    /**
-     * @param onEnd runs when the stream has ended
-     */
+    /** @param onEnd runs when the stream has ended */
     ServedCalls(
             ServerCall<byte[], byte[]> stream,
             EventExecutor loop,
@@ -100,10 +93,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         this.admission = admission;
         this.caller = caller;
         BufferLimit buffers =
-                admission
-                        .budgetOf(caller)
-                        .map(ClientBudget::buffers)
-                        .orElseGet(connection::buffers);
+                admission.budgetOf(caller).map(ClientBudget::buffers).orElseGet(connection::buffers);
         this.unread = connection.new UnreadBytes(buffers);
         this.calls = connection.calls();
         this.memory = connection.openShare(buffers, () -> !stream.isReady());
@@ -111,10 +101,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
         this.answers = new ReplyQueue<>(loop, this::drain);
     }
 
-    /**
-     * Sends the headers, which show the client that the node supports the stream, and starts
-     * reading.
-     */
+    /** Sends the headers, which show the client that the node supports the stream, and starts reading. */
     void begin() {
         stream.sendHeaders(new Metadata());
         resumeReading();
@@ -134,8 +121,8 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     }
 
     /**
-     * Executes the batch in {@link #held}, if any, and requests the next batch. Both steps wait
-     * while the connection is at its call limit.
+     * Executes the batch in {@link #held}, if any, and requests the next batch. Both steps wait while the connection is
+     * at its call limit.
      */
     private void resumeReading() {
         byte[] batch = held;
@@ -171,9 +158,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             BatchCodec.read(batch, in -> readCall(in, fits), (tag, in) -> false);
         } catch (IOException e) {
             closed = true;
-            stream.close(
-                    Status.INVALID_ARGUMENT.withDescription("a batch cannot be read: " + e),
-                    new Metadata());
+            stream.close(Status.INVALID_ARGUMENT.withDescription("a batch cannot be read: " + e), new Metadata());
         }
         long callBytes = (long) (inFlight - before) * BufferLimit.CALL_BYTES;
         memory.add(callBytes);
@@ -216,8 +201,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
             answer(StreamedAnswer.failure(id, unreadable(e)));
             return;
         }
-        KvCaller waiting =
-                timeoutMillis > 0 ? caller.waiting(Duration.ofMillis(timeoutMillis)) : caller;
+        KvCaller waiting = timeoutMillis > 0 ? caller.waiting(Duration.ofMillis(timeoutMillis)) : caller;
         admission
                 .servedTo(waiting, method, () -> closed)
                 .call(method, request)
@@ -271,8 +255,7 @@ final class ServedCalls extends ServerCall.Listener<byte[]> {
     }
 
     /**
-     * Releases the memory of calls that have ended. Sizes are not tracked per call, so each call
-     * releases the average.
+     * Releases the memory of calls that have ended. Sizes are not tracked per call, so each call releases the average.
      */
     private void releaseCalls(int ended) {
         long bytes = ended == inFlight ? inFlightBytes : inFlightBytes / inFlight * ended;

@@ -20,14 +20,14 @@ public final class ServedConnection {
     static final Attributes.Key<ServedConnection> KEY = Attributes.Key.create("served-connection");
 
     /**
-     * Replies up to this size do not count towards the limit on unread bytes. All replies to plain
-     * writes are this small.
+     * Replies up to this size do not count towards the limit on unread bytes. All replies to plain writes are this
+     * small.
      */
     private static final int SMALL_BYTES = BufferLimit.CALL_BYTES;
 
     /**
-     * The most shared call streams on one connection. A client needs only one, but a proxy may
-     * carry the streams of several clients.
+     * The most shared call streams on one connection. A client needs only one, but a proxy may carry the streams of
+     * several clients.
      */
     private static final int STREAMS_MAX = 16;
 
@@ -39,15 +39,10 @@ public final class ServedConnection {
     private final AtomicInteger streams = new AtomicInteger();
     private final CallLimit calls;
 
-    /**
-     * The wake-up actions of the streams that are paused because the client has too many unread
-     * bytes.
-     */
+    /** The wake-up actions of the streams that are paused because the client has too many unread bytes. */
     private final Set<Runnable> pausedStreams = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param peer the client's address and certificate
-     */
+    /** @param peer the client's address and certificate */
     ServedConnection(KvCaller peer, ConnectionLimit.Permit permit, ClientBudget budget) {
         this.peer = peer;
         this.permit = permit;
@@ -67,8 +62,8 @@ public final class ServedConnection {
     }
 
     /**
-     * Whether the connection limit lets this connection make a call. Calls of other nodes and of
-     * operators are privileged, and may exceed the limit.
+     * Whether the connection limit lets this connection make a call. Calls of other nodes and of operators are
+     * privileged, and may exceed the limit.
      */
     public boolean admit(boolean privileged) {
         return privileged ? permit.admitPrivileged() : permit.admit();
@@ -85,13 +80,11 @@ public final class ServedConnection {
     }
 
     /**
-     * Opens a share of the node's buffer memory for one call or stream. If the client stalls while
-     * the share holds memory, the whole connection is closed, since that is the only way to make
-     * gRPC free unread replies.
+     * Opens a share of the node's buffer memory for one call or stream. If the client stalls while the share holds
+     * memory, the whole connection is closed, since that is the only way to make gRPC free unread replies.
      *
      * @param limit the memory of the node, or of a namespace
-     * @param waitsForClient whether the call is waiting for the client; if not, a stall does not
-     *     close the connection
+     * @param waitsForClient whether the call is waiting for the client; if not, a stall does not close the connection
      */
     public BufferLimit.Share openShare(BufferLimit limit, BooleanSupplier waitsForClient) {
         return limit.open(() -> {
@@ -102,8 +95,7 @@ public final class ServedConnection {
     }
 
     /**
-     * Counts a new shared stream, and returns whether it is within the limit. Call {@link
-     * #streamEnded} in either case.
+     * Counts a new shared stream, and returns whether it is within the limit. Call {@link #streamEnded} in either case.
      */
     boolean admitStream() {
         return streams.incrementAndGet() <= STREAMS_MAX;
@@ -119,11 +111,11 @@ public final class ServedConnection {
     }
 
     /**
-     * Whether a stream that can pause should send another reply. Such streams use only half of the
-     * limit on unread bytes, and leave the rest to other calls.
+     * Whether a stream that can pause should send another reply. Such streams use only half of the limit on unread
+     * bytes, and leave the rest to other calls.
      *
-     * @param wake if the result is false, runs once when the client has caught up; it may run on
-     *     any thread, and while a lock is held
+     * @param wake if the result is false, runs once when the client has caught up; it may run on any thread, and while
+     *     a lock is held
      */
     public boolean hasRoomForStream(Runnable wake) {
         if (unreadBytes.get() < unreadBytesMax / 2) {
@@ -135,12 +127,11 @@ public final class ServedConnection {
     }
 
     /**
-     * Wakes all paused streams, but only once the unread bytes are well below the level at which
-     * they pause. Otherwise each reply that the client reads would wake them all.
+     * Wakes all paused streams, but only once the unread bytes are well below the level at which they pause. Otherwise
+     * each reply that the client reads would wake them all.
      */
     private void wakeStreams() {
-        if (!pausedStreams.isEmpty()
-                && unreadBytes.get() <= unreadBytesMax / 2 - unreadBytesMax / 8) {
+        if (!pausedStreams.isEmpty() && unreadBytes.get() <= unreadBytesMax / 2 - unreadBytesMax / 8) {
             for (Runnable wake : List.copyOf(pausedStreams)) {
                 if (pausedStreams.remove(wake)) {
                     wake.run();
@@ -166,22 +157,18 @@ public final class ServedConnection {
         }
 
         /**
-         * Counts a reply as unread and returns empty. If the reply would exceed a limit, returns
-         * that limit instead.
+         * Counts a reply as unread and returns empty. If the reply would exceed a limit, returns that limit instead.
          */
         Optional<Overload> reserve(int size) {
             return size <= SMALL_BYTES ? Optional.empty() : reserveLarge(size, unreadBytesMax);
         }
 
         /**
-         * Like {@link #reserve}, for an API whose replies have no maximum size. The connection's
-         * limit on unread bytes is raised by {@code size} for this reply; the node's memory limit
-         * still applies.
+         * Like {@link #reserve}, for an API whose replies have no maximum size. The connection's limit on unread bytes
+         * is raised by {@code size} for this reply; the node's memory limit still applies.
          */
         public Optional<Overload> reserveAnySize(int size) {
-            return size <= SMALL_BYTES
-                    ? Optional.empty()
-                    : reserveLarge(size, unreadBytesMax + size);
+            return size <= SMALL_BYTES ? Optional.empty() : reserveLarge(size, unreadBytesMax + size);
         }
 
         private synchronized Optional<Overload> reserveLarge(int size, long bytesMax) {
@@ -198,8 +185,8 @@ public final class ServedConnection {
         }
 
         /**
-         * Stops counting a reply of {@code size} bytes as unread. Called when the reply was passed
-         * to a gRPC stream that was ready, which shows that the client is keeping up.
+         * Stops counting a reply of {@code size} bytes as unread. Called when the reply was passed to a gRPC stream
+         * that was ready, which shows that the client is keeping up.
          */
         void release(int size) {
             if (size > SMALL_BYTES) {

@@ -18,14 +18,14 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the client connections of a front end. A connection counts from the moment its socket is
- * accepted; gRPC itself does not report that moment. The client's certificate is read once, after
- * the TLS handshake.
+ * Tracks the client connections of a front end. A connection counts from the moment its socket is accepted; gRPC itself
+ * does not report that moment. The client's certificate is read once, after the TLS handshake.
  */
 final class ServedConnections extends ServerTransportFilter {
 
     /** Identifies a socket: gRPC does not reveal the channel of a connection. */
-    private record Ends(@Nullable SocketAddress local, @Nullable SocketAddress remote) {}
+    private record Ends(
+            @Nullable SocketAddress local, @Nullable SocketAddress remote) {}
 
     private final ClientBudget budget;
     private final ConnectionLimit.Port port;
@@ -54,11 +54,10 @@ final class ServedConnections extends ServerTransportFilter {
             }
             Ends ends = new Ends(channel.localAddress(), channel.remoteAddress());
             permits.put(ends, permit.get());
-            channel.closeFuture()
-                    .addListener(closed -> {
-                        permits.remove(ends, permit.get());
-                        permit.get().release();
-                    });
+            channel.closeFuture().addListener(closed -> {
+                permits.remove(ends, permit.get());
+                permit.get().release();
+            });
             context.fireChannelRead(channel);
         }
     }
@@ -74,15 +73,14 @@ final class ServedConnections extends ServerTransportFilter {
                         attributes.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR),
                         attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR),
                         attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
-                .map(served -> attributes.toBuilder().set(ServedConnection.KEY, served).build())
+                .map(served ->
+                        attributes.toBuilder().set(ServedConnection.KEY, served).build())
                 .orElse(attributes);
     }
 
     /** The state for a connection after its handshake; empty if its socket has closed meanwhile. */
     Optional<ServedConnection> find(
-            @Nullable SocketAddress local,
-            @Nullable SocketAddress remote,
-            @Nullable SSLSession tls) {
+            @Nullable SocketAddress local, @Nullable SocketAddress remote, @Nullable SSLSession tls) {
         return Optional.ofNullable(permits.get(new Ends(local, remote)))
                 .map(permit -> new ServedConnection(KvCaller.ofPeer(remote, tls), permit, budget));
     }

@@ -23,9 +23,7 @@ final class ServedWatch implements StreamObserver<PacedWatchRequest>, KvSink<Wat
     /** Only for the event loop; null until the first request. */
     private @Nullable KvStream stream;
 
-    ServedWatch(
-            GrpcSink<WatchReply> replies,
-            BiFunction<WatchRequest, KvSink<WatchReply>, KvStream> open) {
+    ServedWatch(GrpcSink<WatchReply> replies, BiFunction<WatchRequest, KvSink<WatchReply>, KvStream> open) {
         this.replies = replies;
         this.open = open;
     }

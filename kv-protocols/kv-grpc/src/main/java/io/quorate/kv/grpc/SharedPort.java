@@ -19,19 +19,19 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
-import io.quorate.support.Burst;
 import io.quorate.kv.protocol.FrontEndContext;
+import io.quorate.support.Burst;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves gRPC and HTTP/1.1 at one port. After the TLS handshake, the first bytes of a connection
- * decide which of the two protocols serves it, so clients need no ALPN.
+ * Serves gRPC and HTTP/1.1 at one port. After the TLS handshake, the first bytes of a connection decide which of the
+ * two protocols serves it, so clients need no ALPN.
  *
- * <p>gRPC has no public API for this. This class uses gRPC's internal API for protocol negotiators,
- * which may change with any version. Clients never load this class.
+ * <p>gRPC has no public API for this. This class uses gRPC's internal API for protocol negotiators, which may change
+ * with any version. Clients never load this class.
  */
 final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator {
 
@@ -42,19 +42,15 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
     private final ServedConnections connections;
     private final Http1Service http1;
 
-    private SharedPort(
-            Optional<SslContext> tls, ServedConnections connections, Http1Service http1) {
+    private SharedPort(Optional<SslContext> tls, ServedConnections connections, Http1Service http1) {
         this.tls = tls;
         this.connections = connections;
         this.http1 = http1;
     }
 
-    static ServerCredentials credentials(
-            FrontEndContext context, ServedConnections connections, Http1Service http1) {
+    static ServerCredentials credentials(FrontEndContext context, ServedConnections connections, Http1Service http1) {
         Optional<SslContext> tls =
-                context.tls()
-                        .map(files ->
-                                ReloadingSslContext.forSharedPort(files, context.certificates()));
+                context.tls().map(files -> ReloadingSslContext.forSharedPort(files, context.certificates()));
         return InternalNettyServerCredentials.create(new SharedPort(tls, connections, http1));
     }
 
@@ -71,10 +67,7 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
     @Override
     public void close() {}
 
-    /**
-     * Collects the first bytes of a connection, and then hands the connection to gRPC or to the
-     * HTTP/1.1 service.
-     */
+    /** Collects the first bytes of a connection, and then hands the connection to gRPC or to the HTTP/1.1 service. */
     private final class FirstBytes extends ChannelInboundHandlerAdapter {
         private final GrpcHttp2ConnectionHandler grpc;
         private final ByteBuf first = Unpooled.buffer();
@@ -85,8 +78,7 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
-            tls.ifPresent(files ->
-                    context.pipeline().addFirst(new SslHandler(files.newEngine(context.alloc()))));
+            tls.ifPresent(files -> context.pipeline().addFirst(new SslHandler(files.newEngine(context.alloc()))));
         }
 
         @Override
@@ -104,8 +96,7 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
             if (first.readableBytes() < HTTP2_START.length) {
                 return;
             }
-            if (ByteBufUtil.equals(
-                    first, 0, Unpooled.wrappedBuffer(HTTP2_START), 0, HTTP2_START.length)) {
+            if (ByteBufUtil.equals(first, 0, Unpooled.wrappedBuffer(HTTP2_START), 0, HTTP2_START.length)) {
                 handToGrpc(context);
             } else {
                 handToHttp1(context);
@@ -117,25 +108,20 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
         private void handToGrpc(ChannelHandlerContext context) {
             Channel channel = context.channel();
             LongMessages.Replacer replacer = new LongMessages.Replacer(grpc);
-            Attributes.Builder attributes =
-                    Attributes.newBuilder()
-                            .set(LongMessages.KEY, replacer)
-                            .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, channel.localAddress())
-                            .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
+            Attributes.Builder attributes = Attributes.newBuilder()
+                    .set(LongMessages.KEY, replacer)
+                    .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, channel.localAddress())
+                    .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress());
             SSLSession session = session(channel);
             if (session != null) {
                 attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
             }
             context.pipeline()
                     .addAfter(context.name(), null, replacer)
-                    .addAfter(
-                            context.name(),
-                            null,
-                            InternalProtocolNegotiators.grpcNegotiationHandler(grpc))
+                    .addAfter(context.name(), null, InternalProtocolNegotiators.grpcNegotiationHandler(grpc))
                     .addAfter(context.name(), null, new ReadsAsBursts());
-            context.fireUserEventTriggered(
-                    InternalProtocolNegotiationEvent.withAttributes(
-                            InternalProtocolNegotiationEvent.getDefault(), attributes.build()));
+            context.fireUserEventTriggered(InternalProtocolNegotiationEvent.withAttributes(
+                    InternalProtocolNegotiationEvent.getDefault(), attributes.build()));
         }
 
         private void handToHttp1(ChannelHandlerContext context) {
@@ -157,10 +143,7 @@ final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator 
         return handler == null ? null : handler.engine().getSession();
     }
 
-    /**
-     * Handles each socket read as one {@link Burst}, so that calls that arrive together are
-     * proposed together.
-     */
+    /** Handles each socket read as one {@link Burst}, so that calls that arrive together are proposed together. */
     private static final class ReadsAsBursts extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {

@@ -9,11 +9,10 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a call on the gRPC stream that carries many calls: a reply, a failure, or the
- * instruction to repeat the call as a unary call.
+ * The answer to a call on the gRPC stream that carries many calls: a reply, a failure, or the instruction to repeat the
+ * call as a unary call.
  */
-record StreamedAnswer(long id, int field, @Nullable Message result, int bytes)
-        implements BatchCodec.Item {
+record StreamedAnswer(long id, int field, @Nullable Message result, int bytes) implements BatchCodec.Item {
 
     static StreamedAnswer reply(long id, Message reply) {
         return of(id, Answer.REPLY_FIELD_NUMBER, reply);
@@ -44,9 +43,7 @@ record StreamedAnswer(long id, int field, @Nullable Message result, int bytes)
 
     /** The size of the reply; 0 if the answer is not a reply. */
     int size() {
-        return field == Answer.REPLY_FIELD_NUMBER && result != null
-                ? result.getSerializedSize()
-                : 0;
+        return field == Answer.REPLY_FIELD_NUMBER && result != null ? result.getSerializedSize() : 0;
     }
 
     @Override

@@ -11,8 +11,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 /** A call in a {@link CallStream}, and its encoding as an item of a batch. */
-final class StreamedCall<Q extends Message, A extends Message> extends PendingCall<A>
-        implements BatchCodec.Item {
+final class StreamedCall<Q extends Message, A extends Message> extends PendingCall<A> implements BatchCodec.Item {
 
     final KvMethod<Q, A> method;
     final Q request;
@@ -27,8 +26,8 @@ final class StreamedCall<Q extends Message, A extends Message> extends PendingCa
     }
 
     /**
-     * The encoded size of this call. The first invocation, just before the call is written, also
-     * fixes the remaining timeout that is sent to the node.
+     * The encoded size of this call. The first invocation, just before the call is written, also fixes the remaining
+     * timeout that is sent to the node.
      */
     @Override
     public int bytes() {
@@ -42,13 +41,10 @@ final class StreamedCall<Q extends Message, A extends Message> extends PendingCa
         long left = Math.max(0, deadlineNanos() - System.nanoTime());
         // Rounded up, so that the node does not time out before the client does.
         timeoutMillis = TimeUnit.NANOSECONDS.toMillis(left) + 1;
-        bytes =
-                CodedOutputStream.computeUInt64Size(Call.ID_FIELD_NUMBER, id())
-                        + CodedOutputStream.computeStringSize(
-                                Call.METHOD_FIELD_NUMBER, method.name())
-                        + CodedOutputStream.computeUInt64Size(
-                                Call.TIMEOUT_MILLIS_FIELD_NUMBER, timeoutMillis)
-                        + CodedOutputStream.computeMessageSize(Call.REQUEST_FIELD_NUMBER, request);
+        bytes = CodedOutputStream.computeUInt64Size(Call.ID_FIELD_NUMBER, id())
+                + CodedOutputStream.computeStringSize(Call.METHOD_FIELD_NUMBER, method.name())
+                + CodedOutputStream.computeUInt64Size(Call.TIMEOUT_MILLIS_FIELD_NUMBER, timeoutMillis)
+                + CodedOutputStream.computeMessageSize(Call.REQUEST_FIELD_NUMBER, request);
     }
 
     @Override

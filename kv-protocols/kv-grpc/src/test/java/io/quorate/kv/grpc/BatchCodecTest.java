@@ -33,16 +33,18 @@ import org.junit.jupiter.api.Test;
 class BatchCodecTest {
 
     private static PingReply reply(int bytes) {
-        return PingReply.newBuilder().setPayload(ByteString.copyFrom(new byte[bytes])).build();
+        return PingReply.newBuilder()
+                .setPayload(ByteString.copyFrom(new byte[bytes]))
+                .build();
     }
 
     @Property(seed = "1")
-    void protobufParsesTheCallsThatAreWritten(@ForAll @Size(max = 9) List<byte[]> payloads)
-            throws IOException {
+    void protobufParsesTheCallsThatAreWritten(@ForAll @Size(max = 9) List<byte[]> payloads) throws IOException {
         List<StreamedCall<?, ?>> calls = new ArrayList<>();
         for (byte[] payload : payloads) {
-            PingRequest request =
-                    PingRequest.newBuilder().setPayload(ByteString.copyFrom(payload)).build();
+            PingRequest request = PingRequest.newBuilder()
+                    .setPayload(ByteString.copyFrom(payload))
+                    .build();
             calls.add(new StreamedCall<>(KvMethod.PING, request, TimeUnit.HOURS.toNanos(1)));
         }
         List<Call> parsed = CallBatch.parseFrom(BatchCodec.write(calls)).getCallsList();
@@ -57,25 +59,22 @@ class BatchCodecTest {
 
     @Property(seed = "1")
     void protobufParsesTheAnswersThatAreWritten(
-            @ForAll long id, @ForAll @IntRange(max = 20_000) int bytes, @ForAll int code)
-            throws IOException {
+            @ForAll long id, @ForAll @IntRange(max = 20_000) int bytes, @ForAll int code) throws IOException {
         ErrorDetail failure = ErrorDetail.newBuilder().setCode("E" + code).build();
-        byte[] batch =
-                BatchCodec.write(
-                        List.of(
-                                StreamedAnswer.reply(id, reply(bytes)),
-                                StreamedAnswer.failure(id, failure),
-                                StreamedAnswer.alone(id)));
+        byte[] batch = BatchCodec.write(List.of(
+                StreamedAnswer.reply(id, reply(bytes)), StreamedAnswer.failure(id, failure), StreamedAnswer.alone(id)));
         assertThat(AnswerBatch.parseFrom(batch).getAnswersList())
                 .containsExactly(
-                        Answer.newBuilder().setId(id).setReply(reply(bytes).toByteString()).build(),
+                        Answer.newBuilder()
+                                .setId(id)
+                                .setReply(reply(bytes).toByteString())
+                                .build(),
                         Answer.newBuilder().setId(id).setFailure(failure).build(),
                         Answer.newBuilder().setId(id).setAlone(true).build());
     }
 
     @Property(seed = "1")
-    void readsWhatProtobufWritesAndSkipsOtherFields(@ForAll List<Long> ids, @ForAll long last)
-            throws IOException {
+    void readsWhatProtobufWritesAndSkipsOtherFields(@ForAll List<Long> ids, @ForAll long last) throws IOException {
         AnswerBatch.Builder batch = AnswerBatch.newBuilder().setEndsAfter(last);
         ids.forEach(id -> batch.addAnswersBuilder().setId(id).setAlone(true));
         assertThat(read(batch.build().toByteArray())).isEqualTo(batch.getAnswersList());
@@ -94,10 +93,10 @@ class BatchCodecTest {
     }
 
     @Property(seed = "1")
-    void gathersAllItemsInOrderWithinTheSizeLimit(
-            @ForAll @Size(max = 30) List<@IntRange(max = 70_000) Integer> sizes) {
-        List<StreamedAnswer> all =
-                sizes.stream().map(size -> StreamedAnswer.reply(size, reply(size))).toList();
+    void gathersAllItemsInOrderWithinTheSizeLimit(@ForAll @Size(max = 30) List<@IntRange(max = 70_000) Integer> sizes) {
+        List<StreamedAnswer> all = sizes.stream()
+                .map(size -> StreamedAnswer.reply(size, reply(size)))
+                .toList();
         Queue<StreamedAnswer> queue = new ArrayDeque<>(all);
         List<StreamedAnswer> gathered = new ArrayList<>();
         while (!queue.isEmpty()) {
@@ -112,8 +111,7 @@ class BatchCodecTest {
 
     @Test
     void gathersNoMoreItemsThanAReaderAccepts() throws IOException {
-        Queue<StreamedAnswer> queue =
-                new ArrayDeque<>(Collections.nCopies(2_000, StreamedAnswer.alone(1)));
+        Queue<StreamedAnswer> queue = new ArrayDeque<>(Collections.nCopies(2_000, StreamedAnswer.alone(1)));
         assertThat(read(BatchCodec.write(BatchCodec.gather(queue)))).hasSize(BatchCodec.ITEMS_MAX);
     }
 }

@@ -96,8 +96,7 @@ class CallStreamTest {
         // Each reply is one to the request.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             CompletableFuture<Message> reply = new CompletableFuture<>();
             if (method == KvMethod.WRITE) {
                 writes.add(reply);
@@ -108,8 +107,7 @@ class CallStreamTest {
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             throw new AssertionError("no such stream is opened");
         }
     }
@@ -134,17 +132,10 @@ class CallStreamTest {
     }
 
     private GrpcFrontEnd frontEnd(int callsMax) {
-        GrpcFrontEnd made =
-                new GrpcFrontEnd(
-                        new FrontEndContext("localhost:0", 100_000, service),
-                        ClientBudget.of(
-                                new FrontEndLimits(
-                                        10,
-                                        callsMax,
-                                        1_000_000,
-                                        1L << 30,
-                                        Duration.ZERO,
-                                        Duration.ofNanos(LONG))));
+        GrpcFrontEnd made = new GrpcFrontEnd(
+                new FrontEndContext("localhost:0", 100_000, service),
+                ClientBudget.of(
+                        new FrontEndLimits(10, callsMax, 1_000_000, 1L << 30, Duration.ZERO, Duration.ofNanos(LONG))));
         opened.add(made::kill);
         return made;
     }
@@ -178,7 +169,8 @@ class CallStreamTest {
     }
 
     private static CompletableFuture<PingReply> ping(GrpcConnection connection, int number) {
-        PingRequest request = PingRequest.newBuilder().setPayload(payload(number)).build();
+        PingRequest request =
+                PingRequest.newBuilder().setPayload(payload(number)).build();
         return connection.call(KvMethod.PING, request, LONG);
     }
 
@@ -221,7 +213,8 @@ class CallStreamTest {
         GrpcConnection connection = streaming(frontEnd(100));
         List<CompletableFuture<ByteString>> pairs = new ArrayList<>();
         for (int i = 0; i < 50; i++) {
-            pairs.add(ping(connection, i).thenApply(r -> ping(connection, 7).join().getPayload()));
+            pairs.add(ping(connection, i)
+                    .thenApply(r -> ping(connection, 7).join().getPayload()));
         }
         assertThat(pairs).allSatisfy(pair -> assertThat(pair.join()).isEqualTo(payload(7)));
     }
@@ -280,7 +273,9 @@ class CallStreamTest {
         awaitStream(connection);
         channel.refuses = true;
         service.valueBytes = (1 << 20) + 1;
-        String thread = get(connection).handle((r, f) -> Thread.currentThread().getName()).join();
+        String thread = get(connection)
+                .handle((r, f) -> Thread.currentThread().getName())
+                .join();
         assertThat(thread).doesNotStartWith("kv-client-grpc");
     }
 
@@ -314,24 +309,17 @@ class CallStreamTest {
     @Test
     void nodeThatKnowsNoStreamsGetsEachCallOnce() throws Exception {
         AtomicInteger writes = new AtomicInteger();
-        Server released =
-                NettyServerBuilder.forAddress(new InetSocketAddress("localhost", 0))
-                        .addService(
-                                ServerServiceDefinition.builder(GrpcMethods.SERVICE)
-                                        .addMethod(
-                                                GrpcMethods.of(KvMethod.WRITE),
-                                                ServerCalls.asyncUnaryCall((request, reply) -> {
-                                                    reply.onNext(
-                                                            WriteReply.newBuilder()
-                                                                    .setVersion(
-                                                                            writes
-                                                                                    .incrementAndGet())
-                                                                    .build());
-                                                    reply.onCompleted();
-                                                }))
-                                        .build())
-                        .build()
-                        .start();
+        Server released = NettyServerBuilder.forAddress(new InetSocketAddress("localhost", 0))
+                .addService(ServerServiceDefinition.builder(GrpcMethods.SERVICE)
+                        .addMethod(GrpcMethods.of(KvMethod.WRITE), ServerCalls.asyncUnaryCall((request, reply) -> {
+                            reply.onNext(WriteReply.newBuilder()
+                                    .setVersion(writes.incrementAndGet())
+                                    .build());
+                            reply.onCompleted();
+                        }))
+                        .build())
+                .build()
+                .start();
         opened.add(released::shutdownNow);
         GrpcConnection connection = connection("localhost:" + released.getPort());
         for (int i = 1; i <= 500; i++) {
@@ -368,7 +356,9 @@ class CallStreamTest {
         closing.start();
         await(() -> !connection.isStreaming());
         KvFailure refusal = failure(write(connection, LONG));
-        assertThat(refusal.detail().getOutcomeUnknown()).as(refusal.getMessage()).isFalse();
+        assertThat(refusal.detail().getOutcomeUnknown())
+                .as(refusal.getMessage())
+                .isFalse();
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(5).build());
         assertThat(taken.join().getVersion()).isEqualTo(5);
         closing.join();
@@ -380,8 +370,7 @@ class CallStreamTest {
         private volatile boolean sent;
 
         @Override
-        public ClientStreamTracer newClientStreamTracer(
-                ClientStreamTracer.StreamInfo info, Metadata headers) {
+        public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
             return new ClientStreamTracer() {
                 @Override
                 public void outboundHeaders() {
@@ -407,8 +396,7 @@ class CallStreamTest {
         LateReader late = new LateReader();
         HeadersMark headers = new HeadersMark();
         ClientCall<byte[], byte[]> second =
-                channel.newCall(
-                        BatchMethod.STREAM, CallOptions.DEFAULT.withStreamTracerFactory(headers));
+                channel.newCall(BatchMethod.STREAM, CallOptions.DEFAULT.withStreamTracerFactory(headers));
         second.start(late, new Metadata());
         second.request(10);
         await(() -> headers.sent);
@@ -429,7 +417,8 @@ class CallStreamTest {
         frontEnd.kill();
         assertThat(failure(write).isAnswer()).isFalse();
         assertThat(failure(write).detail().getOutcomeUnknown()).isTrue();
-        assertThat(failure(write(connection, LONG)).detail().getOutcomeUnknown()).isFalse();
+        assertThat(failure(write(connection, LONG)).detail().getOutcomeUnknown())
+                .isFalse();
     }
 
     @Test
@@ -444,7 +433,8 @@ class CallStreamTest {
         GrpcConnection connection = streaming(frontEnd(4));
         List<CompletableFuture<WriteReply>> writes = new ArrayList<>();
         // More than the network holds.
-        Put put = Put.newBuilder().setValue(ByteString.copyFrom(new byte[10_000])).build();
+        Put put =
+                Put.newBuilder().setValue(ByteString.copyFrom(new byte[10_000])).build();
         WriteRequest request = WriteRequest.newBuilder().setPut(put).build();
         for (int i = 0; i < 2_000; i++) {
             writes.add(connection.call(KvMethod.WRITE, request, nanos));
@@ -489,11 +479,9 @@ class CallStreamTest {
     }
 
     private ManagedChannel channel(GrpcFrontEnd frontEnd) {
-        ManagedChannel channel =
-                NettyChannelBuilder.forTarget(
-                                frontEnd.address(), InsecureChannelCredentials.create())
-                        .flowControlWindow(65_535)
-                        .build();
+        ManagedChannel channel = NettyChannelBuilder.forTarget(frontEnd.address(), InsecureChannelCredentials.create())
+                .flowControlWindow(65_535)
+                .build();
         opened.add(channel::shutdownNow);
         return channel;
     }
@@ -518,8 +506,7 @@ class CallStreamTest {
         assertThat(ends)
                 .filteredOn(CompletableFuture::isDone)
                 .singleElement()
-                .satisfies(end ->
-                        assertThat(end.join().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED));
+                .satisfies(end -> assertThat(end.join().getCode()).isEqualTo(Status.Code.RESOURCE_EXHAUSTED));
     }
 
     private static Call call(int id, String method) {
@@ -555,10 +542,7 @@ class CallStreamTest {
 
     private static void ping(ManagedChannel channel) {
         ClientCalls.blockingUnaryCall(
-                channel,
-                GrpcMethods.of(KvMethod.PING),
-                CallOptions.DEFAULT,
-                PingRequest.getDefaultInstance());
+                channel, GrpcMethods.of(KvMethod.PING), CallOptions.DEFAULT, PingRequest.getDefaultInstance());
     }
 
     @Test
@@ -602,15 +586,12 @@ class CallStreamTest {
         LateReader reader = new LateReader();
         ClientCall<byte[], byte[]> stream = stream(frontEnd(100), reader);
         stream.request(1_000);
-        CallBatch batch =
-                CallBatch.newBuilder()
-                        .addCalls(call(1, "Watch"))
-                        .addCalls(call(2, "Members"))
-                        .addCalls(call(3, "Later"))
-                        .addCalls(
-                                call(4, "Ping").toBuilder()
-                                        .setRequest(ByteString.copyFromUtf8("\nnonsense")))
-                        .build();
+        CallBatch batch = CallBatch.newBuilder()
+                .addCalls(call(1, "Watch"))
+                .addCalls(call(2, "Members"))
+                .addCalls(call(3, "Later"))
+                .addCalls(call(4, "Ping").toBuilder().setRequest(ByteString.copyFromUtf8("\nnonsense")))
+                .build();
         stream.sendMessage(batch.toByteArray());
         stream.halfClose();
         assertThat(reader.end.join().isOk()).isTrue();
@@ -634,18 +615,17 @@ class CallStreamTest {
     void streamTakesNoMoreCallsAfterAGoawayAndAnswersThoseItHas() {
         FrontEndContext context = new FrontEndContext("localhost:0", 100_000, service);
         CompletableFuture<Void> done = new CompletableFuture<>();
-        GrpcApi unaware =
-                new GrpcApi() {
-                    @Override
-                    public List<ServerServiceDefinition> services(EventLoopGroup eventLoops) {
-                        return new KvGrpcApi(context).services(eventLoops);
-                    }
+        GrpcApi unaware = new GrpcApi() {
+            @Override
+            public List<ServerServiceDefinition> services(EventLoopGroup eventLoops) {
+                return new KvGrpcApi(context).services(eventLoops);
+            }
 
-                    @Override
-                    public void endStreams() {
-                        done.join();
-                    }
-                };
+            @Override
+            public void endStreams() {
+                done.join();
+            }
+        };
         GrpcFrontEnd frontEnd = new GrpcFrontEnd(context, context.budget(), unaware);
         opened.add(() -> done.complete(null));
         opened.add(frontEnd::kill);

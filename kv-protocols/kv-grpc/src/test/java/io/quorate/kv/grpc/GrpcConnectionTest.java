@@ -149,9 +149,7 @@ class GrpcConnectionTest {
                 idled.add(state);
             }
         }
-        assertThat(idled)
-                .containsExactlyInAnyOrder(
-                        ConnectivityState.TRANSIENT_FAILURE, ConnectivityState.IDLE);
+        assertThat(idled).containsExactlyInAnyOrder(ConnectivityState.TRANSIENT_FAILURE, ConnectivityState.IDLE);
     }
 
     private static void assertCouldNotBegin(KvFailure failure) {
@@ -163,59 +161,49 @@ class GrpcConnectionTest {
     @Test
     void callThatCannotBeginEnds() {
         GrpcConnection connection = connection();
-        CompletableFuture<WriteReply> call =
-                connection.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), 1);
-        assertThatThrownBy(() -> call.getNow(null))
-                .cause()
-                .isInstanceOfSatisfying(
-                        KvFailure.class,
-                        failure -> {
-                            assertCouldNotBegin(failure);
-                            assertThat(failure.detail().getOutcomeUnknown()).isFalse();
-                        });
+        CompletableFuture<WriteReply> call = connection.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), 1);
+        assertThatThrownBy(() -> call.getNow(null)).cause().isInstanceOfSatisfying(KvFailure.class, failure -> {
+            assertCouldNotBegin(failure);
+            assertThat(failure.detail().getOutcomeUnknown()).isFalse();
+        });
     }
 
     @Test
     void streamThatCannotBeginEnds() {
         GrpcConnection connection = connection();
         List<KvFailure> failures = new ArrayList<>();
-        connection.open(
-                KvMethod.WATCH,
-                WatchRequest.getDefaultInstance(),
-                1,
-                new KvSink<WatchReply>() {
-                    @Override
-                    public boolean hasRoom() {
-                        return true;
-                    }
+        connection.open(KvMethod.WATCH, WatchRequest.getDefaultInstance(), 1, new KvSink<WatchReply>() {
+            @Override
+            public boolean hasRoom() {
+                return true;
+            }
 
-                    @Override
-                    public void send(WatchReply reply) {
-                        throw new AssertionError("there is no reply");
-                    }
+            @Override
+            public void send(WatchReply reply) {
+                throw new AssertionError("there is no reply");
+            }
 
-                    @Override
-                    public void fail(KvFailure failure) {
-                        failures.add(failure);
-                    }
+            @Override
+            public void fail(KvFailure failure) {
+                failures.add(failure);
+            }
 
-                    @Override
-                    public void end() {
-                        throw new AssertionError("it did not end well");
-                    }
-                });
+            @Override
+            public void end() {
+                throw new AssertionError("it did not end well");
+            }
+        });
         assertThat(failures).singleElement().satisfies(GrpcConnectionTest::assertCouldNotBegin);
     }
 
     private static Server failingServer() throws IOException {
         return NettyServerBuilder.forAddress(new InetSocketAddress("localhost", 0))
-                .addService(
-                        ServerServiceDefinition.builder(GrpcMethods.SERVICE)
-                                .addMethod(
-                                        GrpcMethods.of(KvMethod.WRITE),
-                                        ServerCalls.asyncUnaryCall((request, reply) ->
-                                                reply.onError(Status.INTERNAL.asException())))
-                                .build())
+                .addService(ServerServiceDefinition.builder(GrpcMethods.SERVICE)
+                        .addMethod(
+                                GrpcMethods.of(KvMethod.WRITE),
+                                ServerCalls.asyncUnaryCall(
+                                        (request, reply) -> reply.onError(Status.INTERNAL.asException())))
+                        .build())
                 .build()
                 .start();
     }
@@ -223,24 +211,17 @@ class GrpcConnectionTest {
     @Test
     void errorWithoutADetailLeavesTheOutcomeUnknown() throws Exception {
         Server server = failingServer();
-        GrpcConnection connection =
-                new GrpcConnection("localhost:" + server.getPort(), KvSecurity.NONE);
+        GrpcConnection connection = new GrpcConnection("localhost:" + server.getPort(), KvSecurity.NONE);
         try {
-            assertThatThrownBy(() ->
-                            connection
-                                    .call(
-                                            KvMethod.WRITE,
-                                            WriteRequest.getDefaultInstance(),
-                                            TimeUnit.SECONDS.toNanos(30))
-                                    .get(30, TimeUnit.SECONDS))
+            assertThatThrownBy(() -> connection
+                            .call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), TimeUnit.SECONDS.toNanos(30))
+                            .get(30, TimeUnit.SECONDS))
                     .cause()
-                    .isInstanceOfSatisfying(
-                            KvFailure.class,
-                            failure -> {
-                                assertThat(failure.isAnswer()).isFalse();
-                                assertThat(failure.detail().getOutcomeUnknown()).isTrue();
-                                assertThat(failure.detail().getCode()).isEqualTo("INTERNAL");
-                            });
+                    .isInstanceOfSatisfying(KvFailure.class, failure -> {
+                        assertThat(failure.isAnswer()).isFalse();
+                        assertThat(failure.detail().getOutcomeUnknown()).isTrue();
+                        assertThat(failure.detail().getCode()).isEqualTo("INTERNAL");
+                    });
         } finally {
             connection.close();
             server.shutdownNow();
@@ -250,14 +231,10 @@ class GrpcConnectionTest {
     private static KvFailure failureAt(String endpoint) {
         GrpcConnection connection = new GrpcConnection(endpoint, KvSecurity.NONE);
         try {
-            return KvFailure.of(
-                    connection
-                            .call(
-                                    KvMethod.WRITE,
-                                    WriteRequest.getDefaultInstance(),
-                                    TimeUnit.SECONDS.toNanos(30))
-                            .handle((reply, failure) -> failure)
-                            .join());
+            return KvFailure.of(connection
+                    .call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), TimeUnit.SECONDS.toNanos(30))
+                    .handle((reply, failure) -> failure)
+                    .join());
         } finally {
             connection.close();
         }
@@ -267,19 +244,18 @@ class GrpcConnectionTest {
     void hostThatNobodyKnowsFailsTheCallAndLogsNothing() {
         Logger logger = Logger.getLogger("io.grpc");
         List<LogRecord> logged = new CopyOnWriteArrayList<>();
-        Handler keeper =
-                new Handler() {
-                    @Override
-                    public void publish(LogRecord line) {
-                        logged.add(line);
-                    }
+        Handler keeper = new Handler() {
+            @Override
+            public void publish(LogRecord line) {
+                logged.add(line);
+            }
 
-                    @Override
-                    public void flush() {}
+            @Override
+            public void flush() {}
 
-                    @Override
-                    public void close() {}
-                };
+            @Override
+            public void close() {}
+        };
         logger.addHandler(keeper);
         try {
             for (String host : List.of("db3.invalid", "my_db.invalid")) {
@@ -356,8 +332,7 @@ class GrpcConnectionTest {
 
     @Test
     void targetsKeepEveryHostThatAMachineCanKnow() {
-        for (String host :
-                List.of("localhost", "my_db", "127.0.0.1", "[::1]", "db-1.example.com")) {
+        for (String host : List.of("localhost", "my_db", "127.0.0.1", "[::1]", "db-1.example.com")) {
             URI target = URI.create(HostResolver.target(host + ":50051"));
             assertThat(target.getPath()).isEqualTo("/" + host + ":50051");
         }

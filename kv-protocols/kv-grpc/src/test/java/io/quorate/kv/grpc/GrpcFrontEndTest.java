@@ -70,27 +70,24 @@ class GrpcFrontEndTest {
 
     /** Gets have a large answer, writes a small one. */
     private static final class Service implements KvService {
-        private static final GetReply LARGE =
-                GetReply.newBuilder()
-                        .setFound(true)
-                        .setValue(ByteString.copyFrom(new byte[LARGE_BYTES]))
-                        .build();
+        private static final GetReply LARGE = GetReply.newBuilder()
+                .setFound(true)
+                .setValue(ByteString.copyFrom(new byte[LARGE_BYTES]))
+                .build();
 
         private final AtomicInteger calls = new AtomicInteger();
 
         // Each answer is of its call.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             calls.incrementAndGet();
             Message answer = method == KvMethod.GET ? LARGE : method.reply();
             return (CompletionStage<A>) CompletableFuture.completedFuture(answer);
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             calls.incrementAndGet();
             RangeRequest range = (RangeRequest) request;
             // It sends what is asked for of the range.
@@ -111,12 +108,9 @@ class GrpcFrontEndTest {
         Parts(KvSink<RangeReply> sink, int parts, int bytes) {
             this.sink = sink;
             this.left = parts;
-            this.part =
-                    RangeReply.newBuilder()
-                            .addEntries(
-                                    Entry.newBuilder()
-                                            .setValue(ByteString.copyFrom(new byte[bytes])))
-                            .build();
+            this.part = RangeReply.newBuilder()
+                    .addEntries(Entry.newBuilder().setValue(ByteString.copyFrom(new byte[bytes])))
+                    .build();
         }
 
         @Override
@@ -137,8 +131,7 @@ class GrpcFrontEndTest {
     }
 
     /** A call whose answers are read only when the test says so. */
-    private static final class LateReader<Q extends Message, A extends Message>
-            extends ClientCall.Listener<A> {
+    private static final class LateReader<Q extends Message, A extends Message> extends ClientCall.Listener<A> {
         private final ClientCall<Q, A> call;
         private final AtomicLong bytes = new AtomicLong();
         private final CompletableFuture<Status> end = new CompletableFuture<>();
@@ -174,17 +167,10 @@ class GrpcFrontEndTest {
     }
 
     private GrpcFrontEnd frontEnd(int connectionsMax, long idleNanos) {
-        GrpcFrontEnd made =
-                new GrpcFrontEnd(
-                        new FrontEndContext("localhost:0", 100_000, service),
-                        ClientBudget.of(
-                                new FrontEndLimits(
-                                        connectionsMax,
-                                        4_096,
-                                        UNREAD_MAX,
-                                        1L << 30,
-                                        Duration.ZERO,
-                                        Duration.ofNanos(idleNanos))));
+        GrpcFrontEnd made = new GrpcFrontEnd(
+                new FrontEndContext("localhost:0", 100_000, service),
+                ClientBudget.of(new FrontEndLimits(
+                        connectionsMax, 4_096, UNREAD_MAX, 1L << 30, Duration.ZERO, Duration.ofNanos(idleNanos))));
         opened.add(made::kill);
         return made;
     }
@@ -213,19 +199,14 @@ class GrpcFrontEndTest {
 
     private static void writeAt(ManagedChannel channel) {
         ClientCalls.blockingUnaryCall(
-                channel,
-                GrpcMethods.of(KvMethod.WRITE),
-                CallOptions.DEFAULT,
-                WriteRequest.getDefaultInstance());
+                channel, GrpcMethods.of(KvMethod.WRITE), CallOptions.DEFAULT, WriteRequest.getDefaultInstance());
     }
 
     private ManagedChannel channel(KvFrontEnd frontEnd) {
-        ManagedChannel channel =
-                NettyChannelBuilder.forTarget(
-                                frontEnd.address(), InsecureChannelCredentials.create())
-                        // So that unread answers stay at the server.
-                        .flowControlWindow(65_535)
-                        .build();
+        ManagedChannel channel = NettyChannelBuilder.forTarget(frontEnd.address(), InsecureChannelCredentials.create())
+                // So that unread answers stay at the server.
+                .flowControlWindow(65_535)
+                .build();
         opened.add(channel::shutdownNow);
         return channel;
     }
@@ -234,8 +215,7 @@ class GrpcFrontEndTest {
         return new LateReader<>(channel, KvMethod.GET, GetRequest.getDefaultInstance());
     }
 
-    private static LateReader<RangeRequest, RangeReply> stream(
-            ManagedChannel channel, int parts, int bytes) {
+    private static LateReader<RangeRequest, RangeReply> stream(ManagedChannel channel, int parts, int bytes) {
         return new LateReader<>(
                 channel,
                 KvMethod.RANGE_STREAM,
@@ -270,7 +250,9 @@ class GrpcFrontEndTest {
 
         LateReader<GetRequest, GetReply> after = get(channel);
         after.read();
-        assertThat(after.end.get(60, TimeUnit.SECONDS).isOk()).as("after all was read").isTrue();
+        assertThat(after.end.get(60, TimeUnit.SECONDS).isOk())
+                .as("after all was read")
+                .isTrue();
     }
 
     @Test
@@ -346,26 +328,21 @@ class GrpcFrontEndTest {
 
     @Test
     void requestThatIsTooLargeIsRefusedForCertain() {
-        GrpcConnection client =
-                new GrpcConnection(frontEnd(10, LONG_NANOS).address(), KvSecurity.NONE);
+        GrpcConnection client = new GrpcConnection(frontEnd(10, LONG_NANOS).address(), KvSecurity.NONE);
         opened.add(client::close);
         for (int bytes : new int[] {100_001, 5_000_000}) {
-            WriteRequest request =
-                    WriteRequest.newBuilder()
-                            .setPut(Put.newBuilder().setValue(ByteString.copyFrom(new byte[bytes])))
-                            .build();
+            WriteRequest request = WriteRequest.newBuilder()
+                    .setPut(Put.newBuilder().setValue(ByteString.copyFrom(new byte[bytes])))
+                    .build();
             assertThat(client.call(KvMethod.WRITE, request, TimeUnit.SECONDS.toNanos(60)))
                     .failsWithin(60, TimeUnit.SECONDS)
                     .withThrowableThat()
                     .havingCause()
-                    .isInstanceOfSatisfying(
-                            KvFailure.class,
-                            failure -> {
-                                assertThat(failure.isAnswer()).as(failure.toString()).isTrue();
-                                assertThat(failure.detail().getCode())
-                                        .isEqualTo("INVALID_OPERATION");
-                                assertThat(failure.detail().getOutcomeUnknown()).isFalse();
-                            });
+                    .isInstanceOfSatisfying(KvFailure.class, failure -> {
+                        assertThat(failure.isAnswer()).as(failure.toString()).isTrue();
+                        assertThat(failure.detail().getCode()).isEqualTo("INVALID_OPERATION");
+                        assertThat(failure.detail().getOutcomeUnknown()).isFalse();
+                    });
         }
         assertThat(service.calls).hasValue(0);
     }
@@ -449,10 +426,9 @@ class GrpcFrontEndTest {
     }
 
     private GrpcFrontEnd frontEnd(BufferLimit buffers) {
-        GrpcFrontEnd made =
-                new GrpcFrontEnd(
-                        new FrontEndContext("localhost:0", 2 << 20, service),
-                        new ClientBudget(FrontEndLimits.DEFAULT, new ConnectionLimit(10), buffers));
+        GrpcFrontEnd made = new GrpcFrontEnd(
+                new FrontEndContext("localhost:0", 2 << 20, service),
+                new ClientBudget(FrontEndLimits.DEFAULT, new ConnectionLimit(10), buffers));
         opened.add(made::kill);
         return made;
     }
@@ -473,17 +449,11 @@ class GrpcFrontEndTest {
             ManagedChannel surplus = channel(frontEnd);
             assertThat(isServed(surplus)).isFalse();
             ClientCalls.blockingUnaryCall(
-                    surplus,
-                    GrpcMethods.of(KvMethod.STATUS),
-                    CallOptions.DEFAULT,
-                    StatusRequest.getDefaultInstance());
+                    surplus, GrpcMethods.of(KvMethod.STATUS), CallOptions.DEFAULT, StatusRequest.getDefaultInstance());
             Metadata forwarded =
-                    CallHeaders.of(
-                            new KvSecurity(Optional.empty(), Optional.empty(), false, true),
-                            frontEnd.address());
+                    CallHeaders.of(new KvSecurity(Optional.empty(), Optional.empty(), false, true), frontEnd.address());
             ClientCalls.blockingUnaryCall(
-                    ClientInterceptors.intercept(
-                            surplus, MetadataUtils.newAttachHeadersInterceptor(forwarded)),
+                    ClientInterceptors.intercept(surplus, MetadataUtils.newAttachHeadersInterceptor(forwarded)),
                     GrpcMethods.of(KvMethod.WRITE),
                     CallOptions.DEFAULT,
                     WriteRequest.getDefaultInstance());
@@ -499,22 +469,19 @@ class GrpcFrontEndTest {
         BufferLimit buffers = new BufferLimit(4 << 20, System::nanoTime);
         GrpcConnection client = new GrpcConnection(frontEnd(buffers).address(), KvSecurity.NONE);
         opened.add(client::close);
-        WriteRequest large =
-                WriteRequest.newBuilder()
-                        .setPut(
-                                Put.newBuilder()
-                                        .setValue(ByteString.copyFrom(new byte[LARGE_BYTES])))
-                        .build();
-        await(() ->
-                client.call(KvMethod.WRITE, large, LONG_NANOS)
-                        .handle((reply, failure) -> client.isStreaming())
-                        .join());
+        WriteRequest large = WriteRequest.newBuilder()
+                .setPut(Put.newBuilder().setValue(ByteString.copyFrom(new byte[LARGE_BYTES])))
+                .build();
+        await(() -> client.call(KvMethod.WRITE, large, LONG_NANOS)
+                .handle((reply, failure) -> client.isStreaming())
+                .join());
         int served = service.calls.get();
         BufferLimit.Share otherPort = buffers.open(() -> {});
         otherPort.add(4 << 20);
 
         assertNoMemory(client.call(KvMethod.WRITE, large, LONG_NANOS));
-        client.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), LONG_NANOS).join();
+        client.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), LONG_NANOS)
+                .join();
         assertThat(service.calls).hasValue(served + 1);
         assertNoMemory(client.call(KvMethod.GET, GetRequest.getDefaultInstance(), LONG_NANOS));
 

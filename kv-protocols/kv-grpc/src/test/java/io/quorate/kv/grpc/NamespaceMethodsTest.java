@@ -24,31 +24,23 @@ class NamespaceMethodsTest {
 
     private static void write(GrpcConnection connection) {
         connection
-                .call(
-                        KvMethod.WRITE,
-                        WriteRequest.getDefaultInstance(),
-                        TimeUnit.MINUTES.toNanos(1))
+                .call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), TimeUnit.MINUTES.toNanos(1))
                 .join();
     }
 
     @Test
     void nodeWithoutNamespacesRefusesACallThatNamesOne() throws Exception {
         AtomicInteger writes = new AtomicInteger();
-        Server old =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .addService(
-                                ServerServiceDefinition.builder(GrpcMethods.SERVICE)
-                                        .addMethod(
-                                                GrpcMethods.of(KvMethod.WRITE),
-                                                ServerCalls.asyncUnaryCall((request, reply) -> {
-                                                    writes.incrementAndGet();
-                                                    reply.onNext(WriteReply.getDefaultInstance());
-                                                    reply.onCompleted();
-                                                }))
-                                        .build())
-                        .build()
-                        .start();
+        Server old = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .addService(ServerServiceDefinition.builder(GrpcMethods.SERVICE)
+                        .addMethod(GrpcMethods.of(KvMethod.WRITE), ServerCalls.asyncUnaryCall((request, reply) -> {
+                            writes.incrementAndGet();
+                            reply.onNext(WriteReply.getDefaultInstance());
+                            reply.onCompleted();
+                        }))
+                        .build())
+                .build()
+                .start();
         String address = "localhost:" + old.getPort();
         GrpcConnection shop = new GrpcConnection(address, KvSecurity.NONE.inNamespace("shop"));
         GrpcConnection first = new GrpcConnection(address, KvSecurity.NONE.inNamespace("default"));
@@ -58,7 +50,8 @@ class NamespaceMethodsTest {
                     .hasMessageContaining("upgrade it")
                     .isInstanceOfSatisfying(
                             KvFailure.class,
-                            failure -> assertThat(failure.detail().getOutcomeUnknown()).isFalse());
+                            failure -> assertThat(failure.detail().getOutcomeUnknown())
+                                    .isFalse());
             assertThat(writes).hasValue(0);
             write(first);
             assertThat(writes).hasValue(1);

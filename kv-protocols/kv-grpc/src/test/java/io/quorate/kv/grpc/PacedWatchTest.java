@@ -40,18 +40,15 @@ class PacedWatchTest {
     private static final int REPLIES = 500;
 
     /** A reply of 20 KB, whose content does not matter. */
-    private static final WatchReply REPLY =
-            WatchReply.newBuilder()
-                    .setUnknownFields(
-                            UnknownFieldSet.newBuilder()
-                                    .addField(
-                                            99,
-                                            UnknownFieldSet.Field.newBuilder()
-                                                    .addLengthDelimited(
-                                                            ByteString.copyFrom(new byte[20_000]))
-                                                    .build())
+    private static final WatchReply REPLY = WatchReply.newBuilder()
+            .setUnknownFields(UnknownFieldSet.newBuilder()
+                    .addField(
+                            99,
+                            UnknownFieldSet.Field.newBuilder()
+                                    .addLengthDelimited(ByteString.copyFrom(new byte[20_000]))
                                     .build())
-                    .build();
+                    .build())
+            .build();
 
     private final AtomicInteger sent = new AtomicInteger();
     private final Semaphore received = new Semaphore(0);
@@ -61,31 +58,28 @@ class PacedWatchTest {
     /** Its watch sends whenever it has room. */
     private final class Service implements KvService {
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             return CompletableFuture.completedFuture(method.reply());
         }
 
         // Only watches are opened.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
-            KvStream stream =
-                    new KvStream() {
-                        @Override
-                        public void wake() {
-                            while (sent.get() < REPLIES && sink.hasRoom()) {
-                                sent.incrementAndGet();
-                                sink.send((A) REPLY);
-                            }
-                        }
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+            KvStream stream = new KvStream() {
+                @Override
+                public void wake() {
+                    while (sent.get() < REPLIES && sink.hasRoom()) {
+                        sent.incrementAndGet();
+                        sink.send((A) REPLY);
+                    }
+                }
 
-                        @Override
-                        public void cancel() {
-                            cancelled.complete(true);
-                        }
-                    };
+                @Override
+                public void cancel() {
+                    cancelled.complete(true);
+                }
+            };
             stream.wake();
             return stream;
         }
@@ -126,17 +120,10 @@ class PacedWatchTest {
 
     @Test
     void pausedWatchGetsLittleAndGoesOnWhenItIsRead() throws InterruptedException {
-        GrpcFrontEnd node =
-                new GrpcFrontEnd(
-                        new FrontEndContext("localhost:0", 100_000, new Service()),
-                        ClientBudget.of(
-                                new FrontEndLimits(
-                                        10,
-                                        4_096,
-                                        64 << 20,
-                                        1L << 30,
-                                        Duration.ZERO,
-                                        Duration.ofMinutes(10))));
+        GrpcFrontEnd node = new GrpcFrontEnd(
+                new FrontEndContext("localhost:0", 100_000, new Service()),
+                ClientBudget.of(
+                        new FrontEndLimits(10, 4_096, 64 << 20, 1L << 30, Duration.ZERO, Duration.ofMinutes(10))));
         opened.add(node::kill);
         GrpcConnection connection = connect(node.address());
         KvStream stream = watch(connection);
@@ -160,20 +147,17 @@ class PacedWatchTest {
 
     @Test
     void nodeThatLacksTheMethodServesAPlainWatch() throws IOException, InterruptedException {
-        Server old =
-                NettyServerBuilder.forAddress(new InetSocketAddress("localhost", 0))
-                        .addService(
-                                ServerServiceDefinition.builder(GrpcMethods.SERVICE)
-                                        .addMethod(
-                                                GrpcMethods.of(KvMethod.WATCH),
-                                                ServerCalls.asyncServerStreamingCall(
-                                                        (request, replies) -> {
-                                                            replies.onNext(REPLY);
-                                                            replies.onNext(REPLY);
-                                                        }))
-                                        .build())
-                        .build()
-                        .start();
+        Server old = NettyServerBuilder.forAddress(new InetSocketAddress("localhost", 0))
+                .addService(ServerServiceDefinition.builder(GrpcMethods.SERVICE)
+                        .addMethod(
+                                GrpcMethods.of(KvMethod.WATCH),
+                                ServerCalls.asyncServerStreamingCall((request, replies) -> {
+                                    replies.onNext(REPLY);
+                                    replies.onNext(REPLY);
+                                }))
+                        .build())
+                .build()
+                .start();
         opened.add(old::shutdownNow);
 
         KvStream stream = watch(connect("localhost:" + old.getPort()));

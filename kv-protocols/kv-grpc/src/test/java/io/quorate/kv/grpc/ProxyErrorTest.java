@@ -32,13 +32,9 @@ class ProxyErrorTest {
     @ValueSource(strings = {"502", "503"})
     void callEndsThoughTheConnectionStaysOpen(String status) throws Exception {
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            GrpcConnection client =
-                    new GrpcConnection(
-                            new HostPort(
-                                            proxy.getInetAddress().getHostAddress(),
-                                            proxy.getLocalPort())
-                                    .toString(),
-                            KvSecurity.NONE);
+            GrpcConnection client = new GrpcConnection(
+                    new HostPort(proxy.getInetAddress().getHostAddress(), proxy.getLocalPort()).toString(),
+                    KvSecurity.NONE);
             client.prepare();
             try (Socket socket = proxy.accept()) {
                 new Thread(() -> answerEveryRequest(socket, status), "proxy").start();
@@ -53,10 +49,9 @@ class ProxyErrorTest {
     }
 
     private static void assertPingFails(GrpcConnection client, String status) throws Exception {
-        KvFailure failure =
-                client.call(KvMethod.PING, KvMethod.PING.request(), TimeUnit.HOURS.toNanos(1))
-                        .handle((reply, why) -> KvFailure.of(why))
-                        .get();
+        KvFailure failure = client.call(KvMethod.PING, KvMethod.PING.request(), TimeUnit.HOURS.toNanos(1))
+                .handle((reply, why) -> KvFailure.of(why))
+                .get();
         assertThat(failure.detail().getCode()).isEqualTo("UNAVAILABLE");
         assertThat(failure).hasMessageContaining(status);
     }
@@ -90,15 +85,13 @@ class ProxyErrorTest {
         }
     }
 
-    private static void send(Socket socket, int type, int flags, int stream, String payload)
-            throws IOException {
+    private static void send(Socket socket, int type, int flags, int stream, String payload) throws IOException {
         socket.getOutputStream()
-                .write(
-                        ByteBuffer.allocate(9 + payload.length())
-                                .putInt(payload.length() << 8 | type)
-                                .put((byte) flags)
-                                .putInt(stream)
-                                .put(payload.getBytes(StandardCharsets.US_ASCII))
-                                .array());
+                .write(ByteBuffer.allocate(9 + payload.length())
+                        .putInt(payload.length() << 8 | type)
+                        .put((byte) flags)
+                        .putInt(stream)
+                        .put(payload.getBytes(StandardCharsets.US_ASCII))
+                        .array());
     }
 }

@@ -50,21 +50,13 @@ class ServedCallsTest {
 
     @Test
     void streamThatWaitsForTheCallLimitIsResumedOnce() {
-        ClientBudget budget =
-                ClientBudget.of(new FrontEndLimits(1, 1, 1, 1 << 20, Duration.ZERO, Duration.ZERO));
+        ClientBudget budget = ClientBudget.of(new FrontEndLimits(1, 1, 1, 1 << 20, Duration.ZERO, Duration.ZERO));
         KvCaller caller = KvCaller.ofPeer(null, null);
         ServedConnection connection =
-                new ServedConnection(
-                        caller, budget.addPort().accept(() -> {}).orElseThrow(), budget);
+                new ServedConnection(caller, budget.addPort().accept(() -> {}).orElseThrow(), budget);
         Stream stream = new Stream();
-        ServedCalls served =
-                new ServedCalls(
-                        stream,
-                        ImmediateEventExecutor.INSTANCE,
-                        (who, method) -> null,
-                        caller,
-                        connection,
-                        ended -> {});
+        ServedCalls served = new ServedCalls(
+                stream, ImmediateEventExecutor.INSTANCE, (who, method) -> null, caller, connection, ended -> {});
         connection.calls().onCallStarted();
         for (int i = 0; i < 10; i++) {
             served.onReady();

@@ -42,40 +42,29 @@ class StalledNetworkTest {
         // Only writes are made.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             keys.add(((WriteRequest) request).getPut().getKey().toStringUtf8());
-            return (CompletionStage<A>)
-                    CompletableFuture.completedFuture(WriteReply.getDefaultInstance());
+            return (CompletionStage<A>) CompletableFuture.completedFuture(WriteReply.getDefaultInstance());
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             throw new AssertionError("no stream is opened");
         }
     }
 
-    private static CompletableFuture<WriteReply> put(
-            GrpcConnection connection, String key, long millis) {
-        Put put =
-                Put.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
-                        .build();
+    private static CompletableFuture<WriteReply> put(GrpcConnection connection, String key, long millis) {
+        Put put = Put.newBuilder()
+                .setKey(ByteString.copyFromUtf8(key))
+                .setValue(ByteString.copyFrom(new byte[VALUE_BYTES]))
+                .build();
         return connection.call(
-                KvMethod.WRITE,
-                WriteRequest.newBuilder().setPut(put).build(),
-                TimeUnit.MILLISECONDS.toNanos(millis));
+                KvMethod.WRITE, WriteRequest.newBuilder().setPut(put).build(), TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
-    /**
-     * The size of the socket's buffer is an option of Netty, on which this module does not rest.
-     */
-    private static ManagedChannel channelWithASmallBuffer(String address)
-            throws ReflectiveOperationException {
-        NettyChannelBuilder builder =
-                NettyChannelBuilder.forTarget(address, InsecureChannelCredentials.create());
+    /** The size of the socket's buffer is an option of Netty, on which this module does not rest. */
+    private static ManagedChannel channelWithASmallBuffer(String address) throws ReflectiveOperationException {
+        NettyChannelBuilder builder = NettyChannelBuilder.forTarget(address, InsecureChannelCredentials.create());
         Class<?> option = Class.forName("io.netty.channel.ChannelOption");
         NettyChannelBuilder.class
                 .getMethod("withOption", option, Object.class)
@@ -86,10 +75,8 @@ class StalledNetworkTest {
     @Test
     void writesThatWaitInTheSocketAreUnknown() throws ReflectiveOperationException {
         Store store = new Store();
-        GrpcFrontEnd frontEnd =
-                new GrpcFrontEnd(
-                        new FrontEndContext("localhost:0", 1 << 20, store),
-                        ClientBudget.of(FrontEndLimits.DEFAULT));
+        GrpcFrontEnd frontEnd = new GrpcFrontEnd(
+                new FrontEndContext("localhost:0", 1 << 20, store), ClientBudget.of(FrontEndLimits.DEFAULT));
         try (TcpProxy proxy = TcpProxy.to(frontEnd.address())) {
             ManagedChannel channel = channelWithASmallBuffer(proxy.address());
             GrpcConnection connection = new GrpcConnection(channel, new Metadata());
@@ -99,11 +86,9 @@ class StalledNetworkTest {
             CompletableFuture<?>[] puts = new CompletableFuture<?>[WRITES];
             for (int i = 0; i < WRITES; i++) {
                 String key = "k" + i;
-                puts[i] =
-                        put(connection, key, 500)
-                                .handle((reply, failure) ->
-                                        KvFailure.of(failure).detail().getOutcomeUnknown()
-                                                || neverDone.add(key));
+                puts[i] = put(connection, key, 500)
+                        .handle((reply, failure) ->
+                                KvFailure.of(failure).detail().getOutcomeUnknown() || neverDone.add(key));
             }
             CompletableFuture.allOf(puts).join();
             proxy.heal();

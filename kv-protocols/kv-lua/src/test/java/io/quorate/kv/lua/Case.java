@@ -10,10 +10,9 @@ record Case(String text, String reply) {
     private static final String REPLY = "  => ";
 
     static List<Case> all() {
-        List<String> lines =
-                Stream.of("language.txt", "libraries.txt")
-                        .flatMap(name -> Runs.resource(name).lines())
-                        .toList();
+        List<String> lines = Stream.of("language.txt", "libraries.txt")
+                .flatMap(name -> Runs.resource(name).lines())
+                .toList();
         return IntStream.range(0, lines.size())
                 .filter(i -> lines.get(i).startsWith(REPLY))
                 .mapToObj(i -> new Case(lines.get(i - 1), lines.get(i).substring(REPLY.length())))

@@ -8,8 +8,7 @@ class DeterminismTest {
 
     @Test
     void traversalVisitsTheArrayAndThenTheKeysInTheOrderOfInsertion() {
-        String text =
-                """
+        String text = """
                 local t = {'a', z = 'c', [{}] = 'd', [type] = 'e', [0.5] = 'f'}
                 t[2] = 'b'
                 for i = 1, 20 do t[{}] = i end
@@ -22,21 +21,14 @@ class DeterminismTest {
 
     @Test
     void objectsAreNumberedInEachRun() {
-        String text =
-                "return tostring({}) .. ' ' .. tostring(function() end) .. ' ' .. tostring(type)";
-        assertThat(new Runs().run(text))
-                .isEqualTo("table: 0x00000005 function: 0x00000006 function: 0x9d56d9a0");
+        String text = "return tostring({}) .. ' ' .. tostring(function() end) .. ' ' .. tostring(type)";
+        assertThat(new Runs().run(text)).isEqualTo("table: 0x00000005 function: 0x00000006 function: 0x9d56d9a0");
     }
 
     @Test
     void noRunChangesWhatALaterRunSees() {
-        new Runs()
-                .run(
-                        "cjson.encode_number_precision(2) math.randomseed(5) pcall(rawset, string, 'len', 1)");
-        assertThat(
-                        new Runs()
-                                .run(
-                                        "return cjson.encode(1.2345) .. ('a'):len() .. math.random(1000)"))
+        new Runs().run("cjson.encode_number_precision(2) math.randomseed(5) pcall(rawset, string, 'len', 1)");
+        assertThat(new Runs().run("return cjson.encode(1.2345) .. ('a'):len() .. math.random(1000)"))
                 .isEqualTo("1.234511");
     }
 

@@ -34,8 +34,7 @@ class LimitsTest {
                 "local a = (' '):rep(1e5) for i = 1, 1e3 do loadstring(a) end",
             })
     void endlessWorkRunsOutOfSteps(String text) {
-        assertThatThrownBy(() -> new Runs(1 << 22, Runs.BYTES_MAX).run(text))
-                .isInstanceOf(Runs.OutOfSteps.class);
+        assertThatThrownBy(() -> new Runs(1 << 22, Runs.BYTES_MAX).run(text)).isInstanceOf(Runs.OutOfSteps.class);
     }
 
     @ParameterizedTest
@@ -130,21 +129,18 @@ class LimitsTest {
 
     @Test
     void deepDataIsCountedWithoutRecursion() throws Exception {
-        assertThat(
-                        onSmallStack(
-                                "local t for i = 1, 2e4 do t = {t} end for i = 1, 20 do ('x'):rep(1e6) end return 'done'"))
+        assertThat(onSmallStack(
+                        "local t for i = 1, 2e4 do t = {t} end for i = 1, 20 do ('x'):rep(1e6) end return 'done'"))
                 .isEqualTo("done");
     }
 
     @Test
     void longChainsOfCallsAndBranchesNeedNoRecursion() throws Exception {
-        assertThat(
-                        onSmallStack(
-                                "local function f() return f end f"
-                                        + "()".repeat(20_000)
-                                        + " if false then"
-                                        + " elseif false then".repeat(20_000)
-                                        + " else return 'done' end"))
+        assertThat(onSmallStack("local function f() return f end f"
+                        + "()".repeat(20_000)
+                        + " if false then"
+                        + " elseif false then".repeat(20_000)
+                        + " else return 'done' end"))
                 .isEqualTo("done");
     }
 

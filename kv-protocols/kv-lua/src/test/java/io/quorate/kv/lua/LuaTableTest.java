@@ -64,14 +64,11 @@ class LuaTableTest {
             }
             long high = 0x4000_0000L + i;
             keys.add(text.toString());
-            keys.add(
-                    Double.longBitsToDouble(
-                            high << 32 | Integer.toUnsignedLong((int) high ^ hash)));
+            keys.add(Double.longBitsToDouble(high << 32 | Integer.toUnsignedLong((int) high ^ hash)));
         }
         assertThat(keys.stream().map(Object::hashCode).distinct()).hasSize(1);
         LuaTable table = new LuaTable(budget);
-        assertTimeoutPreemptively(
-                Duration.ofSeconds(60), () -> keys.forEach(key -> table.put(key, key, budget)));
+        assertTimeoutPreemptively(Duration.ofSeconds(60), () -> keys.forEach(key -> table.put(key, key, budget)));
         assertThat(table.get(keys.get(7), budget)).isEqualTo(keys.get(7));
     }
 

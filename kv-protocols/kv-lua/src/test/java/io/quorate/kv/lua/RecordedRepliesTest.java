@@ -15,13 +15,7 @@ class RecordedRepliesTest {
         for (Case recorded : Case.all()) {
             String reply = new Runs().run(driver, recorded.text());
             if (!reply.equals(recorded.reply())) {
-                differences.add(
-                        "\n"
-                                + recorded.text()
-                                + "\nRedis: "
-                                + recorded.reply()
-                                + "\nhere:  "
-                                + reply);
+                differences.add("\n" + recorded.text() + "\nRedis: " + recorded.reply() + "\nhere:  " + reply);
             }
         }
         assertThat(Case.all()).hasSizeGreaterThan(200);

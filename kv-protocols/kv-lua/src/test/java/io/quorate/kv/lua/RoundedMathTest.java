@@ -17,8 +17,7 @@ class RoundedMathTest {
     @Test
     void aPowerOfTenIsItsLiteral() {
         for (int exponent = -250; exponent <= 250; exponent++) {
-            assertThat(RoundedMath.pow(10, exponent))
-                    .isEqualTo(Double.parseDouble("1e" + exponent));
+            assertThat(RoundedMath.pow(10, exponent)).isEqualTo(Double.parseDouble("1e" + exponent));
         }
     }
 
@@ -49,8 +48,7 @@ class RoundedMathTest {
 
             BigDecimal log = new BigDecimal(RoundedMath.log(number));
             BigDecimal half = new BigDecimal(Math.ulp(log.doubleValue()) / 2);
-            assertThat(new BigDecimal(number))
-                    .isBetween(exp(log.subtract(half)), exp(log.add(half)));
+            assertThat(new BigDecimal(number)).isBetween(exp(log.subtract(half)), exp(log.add(half)));
         }
     }
 

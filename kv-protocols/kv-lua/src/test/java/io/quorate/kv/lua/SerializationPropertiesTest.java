@@ -17,8 +17,7 @@ class SerializationPropertiesTest {
     /** The lengths around which MessagePack changes its tags. */
     private static final int[] LENGTHS = {0, 1, 2, 15, 16, 31, 32, 255, 256};
 
-    private static final String SAME =
-            """
+    private static final String SAME = """
             local function same(a, b)
               if type(a) ~= 'table' or type(b) ~= 'table' then return a == b end
               for key, value in pairs(a) do
@@ -64,8 +63,7 @@ class SerializationPropertiesTest {
     }
 
     /** Wraps the value in an array, so that no prefix of its encoding is complete. */
-    private static String decodeTruncated(
-            String encode, String decode, String value, Random random) {
+    private static String decodeTruncated(String encode, String decode, String value, Random random) {
         String data = "local data = " + encode + "({" + value + "}) ";
         String end = "1 + " + random.nextInt(1 << 20) + " % (#data - 1)";
         return new Runs().run(data + "return " + decode + "(data:sub(1, " + end + "))");
@@ -73,24 +71,20 @@ class SerializationPropertiesTest {
 
     /** JSON has only strings as keys, and {@code cjson} writes 14 digits of a number. */
     private static String jsonValue(Random random) {
-        Supplier<String> number =
-                () -> random.nextLong() % 100_000_000_000_000L + "e" + (random.nextInt(41) - 20);
+        Supplier<String> number = () -> random.nextLong() % 100_000_000_000_000L + "e" + (random.nextInt(41) - 20);
         return value(random, number, () -> string(random), 0);
     }
 
     private static String messagePackValue(Random random) {
-        Supplier<String> number =
-                () ->
-                        switch (random.nextInt(3)) {
-                            case 0 -> Long.toString(random.nextLong() >> random.nextInt(Long.SIZE));
-                            case 1 -> Double.toString(random.nextFloat());
-                            default -> Double.toString(random.nextGaussian());
-                        };
+        Supplier<String> number = () -> switch (random.nextInt(3)) {
+            case 0 -> Long.toString(random.nextLong() >> random.nextInt(Long.SIZE));
+            case 1 -> Double.toString(random.nextFloat());
+            default -> Double.toString(random.nextGaussian());
+        };
         return value(random, number, () -> random.nextBoolean() ? number.get() : string(random), 0);
     }
 
-    private static String value(
-            Random random, Supplier<String> number, Supplier<String> key, int depth) {
+    private static String value(Random random, Supplier<String> number, Supplier<String> key, int depth) {
         Supplier<String> element = () -> value(random, number, key, depth + 1);
         int size = random.nextInt(depth == 0 ? 20 : 4);
         return switch (random.nextInt(depth < DEPTH_MAX ? 6 : 4)) {

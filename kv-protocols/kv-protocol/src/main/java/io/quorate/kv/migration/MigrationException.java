@@ -12,9 +12,8 @@ public final class MigrationException extends RuntimeException {
     /**
      * Creates an exception.
      *
-     * @param code the error code that {@code --json} prints. Use {@link KvErrorCode#UNAVAILABLE}
-     *     only if the target is unchanged, since scripts take its exit code to mean that nothing
-     *     has changed
+     * @param code the error code that {@code --json} prints. Use {@link KvErrorCode#UNAVAILABLE} only if the target is
+     *     unchanged, since scripts take its exit code to mean that nothing has changed
      */
     public MigrationException(String code, String message) {
         super(message);

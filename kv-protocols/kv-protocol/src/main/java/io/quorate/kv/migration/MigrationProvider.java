@@ -6,15 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Copies the data of a running server of another system into a cluster. Each provider becomes the
- * command {@code quorate migrate NAME}, which has the options for both sides, shows the progress,
- * and prints the result.
+ * Copies the data of a running server of another system into a cluster. Each provider becomes the command
+ * {@code quorate migrate NAME}, which has the options for both sides, shows the progress, and prints the result.
  */
 public interface MigrationProvider extends Provider {
 
-    /**
-     * The flag that accepts a source without keys, which is otherwise taken for a wrong address.
-     */
+    /** The flag that accepts a source without keys, which is otherwise taken for a wrong address. */
     String ALLOW_EMPTY = "--allow-empty";
 
     /** The paragraphs of the command's help that follow the {@link #description}. */
@@ -32,8 +29,7 @@ public interface MigrationProvider extends Provider {
      * @throws MigrationException if the source or the target refuses, or does not answer
      * @throws IllegalArgumentException if the source's address or a TLS file cannot be used
      */
-    MigrationResult migrate(MigrationSource source, MigrationTarget target)
-            throws InterruptedException;
+    MigrationResult migrate(MigrationSource source, MigrationTarget target) throws InterruptedException;
 
     static Providers<MigrationProvider> all() {
         return Providers.ofType("migration", MigrationProvider.class);

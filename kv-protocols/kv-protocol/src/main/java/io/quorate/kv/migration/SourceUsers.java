@@ -8,24 +8,18 @@ import java.util.List;
 /**
  * The users and policies of a migration's source, in the cluster's terms.
  *
- * @param left what the cluster cannot express, each with its reason, such as {@code user 'shop':
- *     its pattern '*:cart' is no prefix}
+ * @param left what the cluster cannot express, each with its reason, such as {@code user 'shop': its pattern '*:cart'
+ *     is no prefix}
  * @param advice what the operator has to do next, if the cluster then has any of these users
  * @param lacksUsers whether {@code left} has whole users, and not only some of their rights
  */
 public record SourceUsers(
-        List<User> users,
-        List<Policy> policies,
-        List<String> left,
-        List<String> advice,
-        boolean lacksUsers) {
+        List<User> users, List<Policy> policies, List<String> left, List<String> advice, boolean lacksUsers) {
 
-    public static final SourceUsers NONE =
-            new SourceUsers(List.of(), List.of(), List.of(), List.of());
+    public static final SourceUsers NONE = new SourceUsers(List.of(), List.of(), List.of(), List.of());
 
     /** With every user of the source. */
-    public SourceUsers(
-            List<User> users, List<Policy> policies, List<String> left, List<String> advice) {
+    public SourceUsers(List<User> users, List<Policy> policies, List<String> left, List<String> advice) {
         this(users, policies, left, advice, false);
     }
 

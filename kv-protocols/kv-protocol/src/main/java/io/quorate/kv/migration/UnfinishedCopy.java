@@ -1,9 +1,8 @@
 package io.quorate.kv.migration;
 
 /**
- * The record of a migration that has begun to write, and has not reached its end. It is an ordinary
- * key of the default column family, so it outlasts the command, and nodes report it in their
- * status.
+ * The record of a migration that has begun to write, and has not reached its end. It is an ordinary key of the default
+ * column family, so it outlasts the command, and nodes report it in their status.
  *
  * @param description what is copied, as a noun phrase
  */

@@ -10,10 +10,9 @@ import java.util.concurrent.ThreadLocalRandom;
  *
  * @param initialDelay the delay after the first failed attempt; at least 1 ms
  * @param delayMax the longest delay; at most a day
- * @param jitter whether each delay is shortened by a random amount of up to half, so that clients
- *     that failed together do not retry together
- * @param attemptsMax the maximum number of attempts, including the first; a loop also stops at its
- *     own deadline
+ * @param jitter whether each delay is shortened by a random amount of up to half, so that clients that failed together
+ *     do not retry together
+ * @param attemptsMax the maximum number of attempts, including the first; a loop also stops at its own deadline
  */
 public record Backoff(Duration initialDelay, Duration delayMax, boolean jitter, int attemptsMax) {
 
@@ -26,16 +25,14 @@ public record Backoff(Duration initialDelay, Duration delayMax, boolean jitter, 
         if (initialDelay.toMillis() < 1
                 || delayMax.compareTo(initialDelay) < 0
                 || delayMax.compareTo(Duration.ofDays(1)) > 0) {
-            throw new IllegalArgumentException(
-                    "delays from "
-                            + initialDelay
-                            + " to "
-                            + delayMax
-                            + " are not an ascending range within 1 ms and a day");
+            throw new IllegalArgumentException("delays from "
+                    + initialDelay
+                    + " to "
+                    + delayMax
+                    + " are not an ascending range within 1 ms and a day");
         }
         if (attemptsMax < 1) {
-            throw new IllegalArgumentException(
-                    "a limit of " + attemptsMax + " attempts is less than 1");
+            throw new IllegalArgumentException("a limit of " + attemptsMax + " attempts is less than 1");
         }
     }
 

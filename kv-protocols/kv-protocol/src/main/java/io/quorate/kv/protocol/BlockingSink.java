@@ -25,16 +25,14 @@ public final class BlockingSink<A extends Message> implements KvSink<A>, AutoClo
     public BlockingSink() {}
 
     /** Opens the stream. Call it once. */
-    public <Q extends Message> void open(
-            KvConnection connection, KvMethod<Q, A> method, Q request) {
+    public <Q extends Message> void open(KvConnection connection, KvMethod<Q, A> method, Q request) {
         stream = connection.open(method, request, REPLIES_MAX, this);
     }
 
     /**
      * Waits for the next reply; returns empty at the end of the stream.
      *
-     * @param onTimeout runs each time that nothing has arrived within the timeout; it may throw to
-     *     stop the wait
+     * @param onTimeout runs each time that nothing has arrived within the timeout; it may throw to stop the wait
      * @throws KvFailure if the stream has failed
      */
     public Optional<A> next(Duration timeout, Runnable onTimeout) throws InterruptedException {

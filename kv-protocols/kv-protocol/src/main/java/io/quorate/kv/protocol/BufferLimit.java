@@ -9,41 +9,35 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the memory that the clients of a node hold, over all its front ends: requests that are
- * arriving or running, queued transactions, and unread replies. Thread-safe, and free of locks.
+ * Limits the memory that the clients of a node hold, over all its front ends: requests that are arriving or running,
+ * queued transactions, and unread replies. Thread-safe, and free of locks.
  *
- * <p>Each connection or call counts its bytes in a {@link Share}. Small shares may grow until the
- * total is 50 % above the limit, so that large requests cannot crowd out small ones.
+ * <p>Each connection or call counts its bytes in a {@link Share}. Small shares may grow until the total is 50 % above
+ * the limit, so that large requests cannot crowd out small ones.
  *
- * <p>On a node with further namespaces, each may hold only a multiple of the memory that is still
- * free. So busy ones get equal parts, and a quiet one finds room.
+ * <p>On a node with further namespaces, each may hold only a multiple of the memory that is still free. So busy ones
+ * get equal parts, and a quiet one finds room.
  */
 public final class BufferLimit {
 
-    /**
-     * The bytes that are counted for each call in flight, in addition to its request. They cover a
-     * small reply.
-     */
+    /** The bytes that are counted for each call in flight, in addition to its request. They cover a small reply. */
     public static final int CALL_BYTES = 4 << 10;
 
     /**
-     * A {@link Share} counts as stalled if it has released no bytes for this long. This is longer
-     * than the default timeout of a call.
+     * A {@link Share} counts as stalled if it has released no bytes for this long. This is longer than the default
+     * timeout of a call.
      */
     public static final Duration STALL = Duration.ofSeconds(15);
 
     /**
-     * The granularity of the total. A {@link Share}'s bytes are rounded down to a multiple of this
-     * before they count, so most small requests do not touch the shared counter.
+     * The granularity of the total. A {@link Share}'s bytes are rounded down to a multiple of this before they count,
+     * so most small requests do not touch the shared counter.
      */
     private static final long UNIT_BYTES = 4 << 10;
 
     private static final long SMALL_BYTES = 32 << 10;
 
-    /**
-     * The byte count that marks a closed share. It is so negative that later additions cannot make
-     * it positive.
-     */
+    /** The byte count that marks a closed share. It is so negative that later additions cannot make it positive. */
     private static final long CLOSED = Long.MIN_VALUE / 2;
 
     /** How many times the free memory a namespace may hold before its large shares stop growing. */
@@ -95,8 +89,8 @@ public final class BufferLimit {
     /**
      * Opens an empty {@link Share}, which counts the bytes of one connection or call.
      *
-     * @param evict called by {@link #evictStalled}, on any thread. It should close the connection
-     *     if the client has caused the stall
+     * @param evict called by {@link #evictStalled}, on any thread. It should close the connection if the client has
+     *     caused the stall
      */
     public Share open(Runnable evict) {
         return new Share(evict);
@@ -117,8 +111,8 @@ public final class BufferLimit {
     }
 
     /**
-     * Evicts the stalled shares if more than half of the memory is in use, so that clients that
-     * stop sending or reading cannot take the memory away from others. Call it about once a second.
+     * Evicts the stalled shares if more than half of the memory is in use, so that clients that stop sending or reading
+     * cannot take the memory away from others. Call it about once a second.
      */
     public void evictStalled() {
         holders.removeIf(share -> share.held.get() < 0);
@@ -169,8 +163,7 @@ public final class BufferLimit {
         }
 
         /**
-         * Adds bytes that are in memory already to this share, even beyond the limit. A negative
-         * number releases bytes.
+         * Adds bytes that are in memory already to this share, even beyond the limit. A negative number releases bytes.
          */
         public void add(long bytes) {
             long before;
@@ -201,8 +194,8 @@ public final class BufferLimit {
         }
 
         /**
-         * Adds {@code bytes} to this share if the memory limit allows it. Otherwise counts a
-         * refusal, and returns false.
+         * Adds {@code bytes} to this share if the memory limit allows it. Otherwise counts a refusal, and returns
+         * false.
          */
         public boolean tryAdd(long bytes) {
             add(bytes);
@@ -225,8 +218,8 @@ public final class BufferLimit {
         }
 
         /**
-         * Whether this share holds more than {@link #SMALL_BYTES}, and all shares together are at
-         * least 25 % above the limit. That can happen because {@link #add} never refuses bytes.
+         * Whether this share holds more than {@link #SMALL_BYTES}, and all shares together are at least 25 % above the
+         * limit. That can happen because {@link #add} never refuses bytes.
          */
         public boolean isFarOverLimit() {
             return held.get() > SMALL_BYTES

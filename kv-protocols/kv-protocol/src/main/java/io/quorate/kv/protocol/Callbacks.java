@@ -9,22 +9,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Runs tasks that may block, such as the callbacks of completed calls, off the event loop. One
- * worker thread runs all tasks in order. If a task blocks, a new worker takes over the tasks behind
- * it.
+ * Runs tasks that may block, such as the callbacks of completed calls, off the event loop. One worker thread runs all
+ * tasks in order. If a task blocks, a new worker takes over the tasks behind it.
  *
- * <p>A task can defer follow-up work with {@link #afterwards}, such as flushing the calls that it
- * made. That work then runs once for many tasks.
+ * <p>A task can defer follow-up work with {@link #afterwards}, such as flushing the calls that it made. That work then
+ * runs once for many tasks.
  */
 public final class Callbacks {
 
-    private static final ExecutorService THREADS =
-            Executors.newCachedThreadPool(Callbacks::newThread);
+    private static final ExecutorService THREADS = Executors.newCachedThreadPool(Callbacks::newThread);
 
     /**
-     * Schedules the check for a blocked worker thread. It is not an event loop, because a task may
-     * block on a later task even after the last connection has closed. Nor is it the JDK's shared
-     * timer, on which an application may wait for a call that needs this check.
+     * Schedules the check for a blocked worker thread. It is not an event loop, because a task may block on a later
+     * task even after the last connection has closed. Nor is it the JDK's shared timer, on which an application may
+     * wait for a call that needs this check.
      */
     private static final Executor CHECK_TIMER = newCheckTimer();
 
@@ -48,12 +46,10 @@ public final class Callbacks {
     }
 
     private static Executor newCheckTimer() {
-        ScheduledThreadPoolExecutor timer =
-                new ScheduledThreadPoolExecutor(1, Callbacks::newThread);
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, Callbacks::newThread);
         timer.setKeepAliveTime(1, TimeUnit.MINUTES);
         timer.allowCoreThreadTimeOut(true);
-        return check ->
-                timer.schedule(check, CallbackQueue.CHECK_DELAY_NANOS, TimeUnit.NANOSECONDS);
+        return check -> timer.schedule(check, CallbackQueue.CHECK_DELAY_NANOS, TimeUnit.NANOSECONDS);
     }
 
     /** Adds a task, to be run after the next {@link #wake}. */
@@ -62,11 +58,10 @@ public final class Callbacks {
     }
 
     /**
-     * Defers work of the current task until the queue is empty, or until a bounded number of
-     * further tasks have run.
+     * Defers work of the current task until the queue is empty, or until a bounded number of further tasks have run.
      *
-     * @return false if this thread is not running a task, or no other task is queued; the caller
-     *     must then run the work itself
+     * @return false if this thread is not running a task, or no other task is queued; the caller must then run the work
+     *     itself
      */
     public static boolean afterwards(Runnable deferred) {
         return CallbackQueue.afterwards(deferred);

@@ -5,8 +5,7 @@ package io.quorate.kv.protocol;
  *
  * @param limits the limits of each front end, and of each of its connections
  */
-public record ClientBudget(
-        FrontEndLimits limits, ConnectionLimit connections, BufferLimit buffers) {
+public record ClientBudget(FrontEndLimits limits, ConnectionLimit connections, BufferLimit buffers) {
 
     /** A budget for a single front end, which shares it with no other. */
     public static ClientBudget of(FrontEndLimits limits) {
@@ -22,9 +21,8 @@ public record ClientBudget(
     }
 
     /**
-     * The view of one further namespace. From the first call on, each namespace gets only a fair
-     * share of the connections and the memory. The node's own budget is the view of the namespace
-     * {@code default}. Internal.
+     * The view of one further namespace. From the first call on, each namespace gets only a fair share of the
+     * connections and the memory. The node's own budget is the view of the namespace {@code default}. Internal.
      *
      * @hidden
      */
@@ -33,8 +31,8 @@ public record ClientBudget(
     }
 
     /**
-     * Counts a connection for this view's namespace, and no longer for another. Returns false if
-     * the namespace has its share already; the connection must then be refused. Internal.
+     * Counts a connection for this view's namespace, and no longer for another. Returns false if the namespace has its
+     * share already; the connection must then be refused. Internal.
      *
      * @hidden
      */

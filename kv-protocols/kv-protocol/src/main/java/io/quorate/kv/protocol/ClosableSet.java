@@ -7,9 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The calls, streams or connections that a server must end when it closes. Thread-safe. Internal.
  *
- * <p>Invariant: an item that {@link #add} has accepted is among those that {@link #close} returns,
- * unless it was removed. An item that is refused during a close may be among them too, so ending it
- * twice must do no harm.
+ * <p>Invariant: an item that {@link #add} has accepted is among those that {@link #close} returns, unless it was
+ * removed. An item that is refused during a close may be among them too, so ending it twice must do no harm.
  *
  * @hidden
  */

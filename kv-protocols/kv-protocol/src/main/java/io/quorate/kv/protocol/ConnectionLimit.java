@@ -12,26 +12,24 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the client connections of a node, over all its ports. A connection counts from the moment
- * at which it is accepted, since it holds a file descriptor from then on. Thread-safe.
+ * Limits the client connections of a node, over all its ports. A connection counts from the moment at which it is
+ * accepted, since it holds a file descriptor from then on. Thread-safe.
  *
- * <p>Each port has a reserve that the others cannot take, so clients that leak connections of one
- * protocol do not lock out the rest. Beyond the limit, a port keeps a few <i>surplus</i>
- * connections open, to send their clients an error with the reason. A few more are
- * <i>privileged</i>: they serve other nodes and operators, who must not be locked out by clients.
+ * <p>Each port has a reserve that the others cannot take, so clients that leak connections of one protocol do not lock
+ * out the rest. Beyond the limit, a port keeps a few <i>surplus</i> connections open, to send their clients an error
+ * with the reason. A few more are <i>privileged</i>: they serve other nodes and operators, who must not be locked out
+ * by clients.
  *
- * <p>On a node with further namespaces, each may hold only a multiple of the room that is still
- * free. So busy ones get equal parts, and a quiet one finds room. The last connections are kept in
- * equal shares for all namespaces, however many are busy.
+ * <p>On a node with further namespaces, each may hold only a multiple of the room that is still free. So busy ones get
+ * equal parts, and a quiet one finds room. The last connections are kept in equal shares for all namespaces, however
+ * many are busy.
  */
 public final class ConnectionLimit {
 
     /** The maximum number of surplus connections on one port. */
     public static final int SURPLUS_MAX = 24;
 
-    /**
-     * Above this number of surplus connections, each new connection closes the oldest surplus one.
-     */
+    /** Above this number of surplus connections, each new connection closes the oldest surplus one. */
     private static final int SURPLUS_KEPT = 16;
 
     /** The maximum number of privileged connections of the node. */
@@ -89,10 +87,7 @@ public final class ConnectionLimit {
         namespaceCount = count;
     }
 
-    /**
-     * Adds a port, which admits at most {@code portMax} connections. That of a further namespace
-     * has no reserve.
-     */
+    /** Adds a port, which admits at most {@code portMax} connections. That of a further namespace has no reserve. */
     public synchronized Port addPort(int portMax) {
         if (node != this) {
             return node.new Port(portMax, this);
@@ -120,9 +115,7 @@ public final class ConnectionLimit {
     public final class Port {
         private final int portMax;
 
-        /**
-         * The further namespace that all its connections belong to; null for a port of the node.
-         */
+        /** The further namespace that all its connections belong to; null for a port of the node. */
         private final @Nullable ConnectionLimit owner;
 
         /** The connections that are open beyond the limit, oldest first. */
@@ -153,10 +146,9 @@ public final class ConnectionLimit {
                     return Optional.empty();
                 }
                 surplus.add(permit);
-                oldest =
-                        surplus.stream()
-                                .limit(Math.max(0, surplus.size() - SURPLUS_KEPT))
-                                .reduce((older, newer) -> newer);
+                oldest = surplus.stream()
+                        .limit(Math.max(0, surplus.size() - SURPLUS_KEPT))
+                        .reduce((older, newer) -> newer);
             }
             oldest.ifPresent(displaced -> displaced.disconnect.run());
             return Optional.of(permit);
@@ -199,8 +191,8 @@ public final class ConnectionLimit {
     }
 
     /**
-     * One open connection, either admitted or surplus. A surplus connection has arrived beyond the
-     * limit, and is kept open to send its client an error with the reason.
+     * One open connection, either admitted or surplus. A surplus connection has arrived beyond the limit, and is kept
+     * open to send its client an error with the reason.
      */
     public final class Permit {
         private final Port port;
@@ -216,10 +208,7 @@ public final class ConnectionLimit {
             this.disconnect = disconnect;
         }
 
-        /**
-         * Returns whether the connection may be served. Admits a surplus connection if there is
-         * room by now.
-         */
+        /** Returns whether the connection may be served. Admits a surplus connection if there is room by now. */
         public boolean admit() {
             if (admitted) {
                 return true;
@@ -236,10 +225,7 @@ public final class ConnectionLimit {
             }
         }
 
-        /**
-         * As {@link #admit}, for another node or an operator, whose connection may exceed the
-         * limit.
-         */
+        /** As {@link #admit}, for another node or an operator, whose connection may exceed the limit. */
         public boolean admitPrivileged() {
             if (admit()) {
                 return true;
@@ -253,9 +239,7 @@ public final class ConnectionLimit {
             }
         }
 
-        /**
-         * See {@link ClientBudget#admit}. A connection beyond the limit counts for no namespace.
-         */
+        /** See {@link ClientBudget#admit}. A connection beyond the limit counts for no namespace. */
         boolean assignTo(ConnectionLimit view) {
             if (namespace == view) {
                 return true;

@@ -8,13 +8,12 @@ import java.util.Optional;
  *
  * @param address the listen address, {@code host:port}; port 0 picks a free port
  * @param tls the TLS files; empty for plain text
- * @param certificates whether clients must present a certificate; applies only if {@code tls} has
- *     trusted authorities
+ * @param certificates whether clients must present a certificate; applies only if {@code tls} has trusted authorities
  * @param messageBytesMax the maximum size of a request
  * @param admission chooses the service that handles each call
  * @param administers whether the calls of {@link KvMethod#administration} are served too
- * @param node access to the node, for a front end with its own commands instead of {@link
- *     KvMethod}s; a server always provides it
+ * @param node access to the node, for a front end with its own commands instead of {@link KvMethod}s; a server always
+ *     provides it
  * @param budget the connections and memory that this front end shares with the others of its node
  */
 public record FrontEndContext(
@@ -35,10 +34,7 @@ public record FrontEndContext(
         OPTIONAL
     }
 
-    /**
-     * Creates a context that has no TLS, serves no administrative calls, and uses one service for
-     * all callers.
-     */
+    /** Creates a context that has no TLS, serves no administrative calls, and uses one service for all callers. */
     public FrontEndContext(String address, int messageBytesMax, KvService service) {
         this(
                 address,
@@ -67,7 +63,6 @@ public record FrontEndContext(
 
     /** The exception for {@link KvFrontEndProvider#serve} if the address cannot be bound. */
     public IllegalStateException bindFailure(Throwable cause) {
-        return new IllegalStateException(
-                "cannot serve clients at " + address + ": " + cause.getMessage(), cause);
+        return new IllegalStateException("cannot serve clients at " + address + ": " + cause.getMessage(), cause);
     }
 }

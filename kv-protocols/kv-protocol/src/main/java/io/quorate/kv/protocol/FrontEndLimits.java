@@ -3,9 +3,8 @@ package io.quorate.kv.protocol;
 import java.time.Duration;
 
 /**
- * The limits that protect a node from its clients. They are the same for all front ends. How a
- * front end reacts at a limit depends on what its protocol can express: it applies backpressure,
- * returns an error, or closes the connection.
+ * The limits that protect a node from its clients. They are the same for all front ends. How a front end reacts at a
+ * limit depends on what its protocol can express: it applies backpressure, returns an error, or closes the connection.
  *
  * @param connectionsMax the number of connections of one front end
  * @param callsMax the number of calls in flight on one connection
@@ -22,18 +21,9 @@ public record FrontEndLimits(
         Duration requestTimeout,
         Duration idleTimeout) {
 
-    /**
-     * The limits of a node with enough memory and file descriptors. A node with less of either has
-     * lower limits.
-     */
+    /** The limits of a node with enough memory and file descriptors. A node with less of either has lower limits. */
     public static final FrontEndLimits DEFAULT =
-            new FrontEndLimits(
-                    10_000,
-                    4_096,
-                    64L << 20,
-                    256L << 20,
-                    Duration.ofSeconds(30),
-                    Duration.ofMinutes(10));
+            new FrontEndLimits(10_000, 4_096, 64L << 20, 256L << 20, Duration.ofSeconds(30), Duration.ofMinutes(10));
 
     /** How long {@link KvFrontEnd#close} waits for the calls in flight. */
     public static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(2);

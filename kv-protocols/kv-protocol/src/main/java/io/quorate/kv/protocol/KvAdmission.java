@@ -8,14 +8,14 @@ import java.util.function.BooleanSupplier;
 public interface KvAdmission {
 
     /**
-     * Returns the service for one call: the node's real service if {@code caller} may call {@code
-     * method}, and otherwise one that refuses the call. Never blocks.
+     * Returns the service for one call: the node's real service if {@code caller} may call {@code method}, and
+     * otherwise one that refuses the call. Never blocks.
      */
     KvService servedTo(KvCaller caller, KvMethod<?, ?> method);
 
     /**
-     * Like {@link #servedTo(KvCaller, KvMethod)}, for a protocol that notices when a caller cancels
-     * or disconnects. The service drops a write that still waits at this node by then.
+     * Like {@link #servedTo(KvCaller, KvMethod)}, for a protocol that notices when a caller cancels or disconnects. The
+     * service drops a write that still waits at this node by then.
      *
      * @param hasGivenUp called on any thread
      */
@@ -24,8 +24,8 @@ public interface KvAdmission {
     }
 
     /**
-     * The budget of the caller's namespace, which its connection and its calls count for; empty if
-     * there is only that of the node. Internal.
+     * The budget of the caller's namespace, which its connection and its calls count for; empty if there is only that
+     * of the node. Internal.
      *
      * @hidden
      */

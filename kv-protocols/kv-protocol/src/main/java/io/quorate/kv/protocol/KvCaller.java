@@ -15,12 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param address the client's IP address
  * @param certificate the names in the client's certificate, if it presented one that was verified
  * @param token the token that the client sent; it has not been checked
- * @param forwarded whether the call must not be forwarded, because a node has already forwarded it,
- *     or because the client follows redirects to the leader itself
+ * @param forwarded whether the call must not be forwarded, because a node has already forwarded it, or because the
+ *     client follows redirects to the leader itself
  * @param patience the call's timeout; empty if it has none
  * @param history if the caller is a node, the ID of its history
- * @param namespace the namespace that the client named, or that its port belongs to; it need not
- *     exist
+ * @param namespace the namespace that the client named, or that its port belongs to; it need not exist
  * @param cluster the cluster that the call is meant for, as the client has named it; empty for any
  */
 public record KvCaller(
@@ -39,15 +38,7 @@ public record KvCaller(
             Optional<CertificateOwner> certificate,
             Optional<KvToken> token,
             boolean forwarded) {
-        this(
-                address,
-                certificate,
-                token,
-                forwarded,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                "");
+        this(address, certificate, token, forwarded, Optional.empty(), Optional.empty(), Optional.empty(), "");
     }
 
     /**
@@ -67,39 +58,21 @@ public record KvCaller(
 
     /** Returns a copy with the token of one call. */
     public KvCaller withToken(Optional<KvToken> newToken) {
-        return new KvCaller(
-                address, certificate, newToken, forwarded, patience, history, namespace, cluster);
+        return new KvCaller(address, certificate, newToken, forwarded, patience, history, namespace, cluster);
     }
 
     /** Returns a copy that names a namespace. */
     public KvCaller inNamespace(String name) {
-        return new KvCaller(
-                address,
-                certificate,
-                token,
-                forwarded,
-                patience,
-                history,
-                Optional.of(name),
-                cluster);
+        return new KvCaller(address, certificate, token, forwarded, patience, history, Optional.of(name), cluster);
     }
 
     /** Returns a copy that names a cluster. */
     public KvCaller inCluster(String expected) {
-        return new KvCaller(
-                address, certificate, token, forwarded, patience, history, namespace, expected);
+        return new KvCaller(address, certificate, token, forwarded, patience, history, namespace, expected);
     }
 
     /** Returns a copy with this timeout. */
     public KvCaller waiting(Duration time) {
-        return new KvCaller(
-                address,
-                certificate,
-                token,
-                forwarded,
-                Optional.of(time),
-                history,
-                namespace,
-                cluster);
+        return new KvCaller(address, certificate, token, forwarded, Optional.of(time), history, namespace, cluster);
     }
 }

@@ -8,8 +8,8 @@ import io.quorate.kv.v1.ErrorDetail;
 public final class KvFailure extends RuntimeException {
 
     /**
-     * The start of the message if the node did not answer; the reason follows in parentheses. It is
-     * for display: to detect this case, use {@link #isAnswer}.
+     * The start of the message if the node did not answer; the reason follows in parentheses. It is for display: to
+     * detect this case, use {@link #isAnswer}.
      */
     public static final String NO_ANSWER = "the node did not answer";
 
@@ -35,12 +35,11 @@ public final class KvFailure extends RuntimeException {
      * @param outcomeUnknown whether a write may still have taken effect
      */
     public static KvFailure answer(String code, String message, boolean outcomeUnknown) {
-        return answer(
-                ErrorDetail.newBuilder()
-                        .setCode(code)
-                        .setMessage(message)
-                        .setOutcomeUnknown(outcomeUnknown)
-                        .build());
+        return answer(ErrorDetail.newBuilder()
+                .setCode(code)
+                .setMessage(message)
+                .setOutcomeUnknown(outcomeUnknown)
+                .build());
     }
 
     /**
@@ -54,26 +53,18 @@ public final class KvFailure extends RuntimeException {
         return new KvFailure(
                 ErrorDetail.newBuilder()
                         .setCode(code)
-                        .setMessage(
-                                NO_ANSWER
-                                        + " ("
-                                        + code
-                                        + (reason.isEmpty() ? "" : ": " + reason)
-                                        + ")")
+                        .setMessage(NO_ANSWER + " (" + code + (reason.isEmpty() ? "" : ": " + reason) + ")")
                         .setOutcomeUnknown(sent)
                         .build(),
                 false);
     }
 
     /**
-     * Unwraps the failure of a future. Any other exception becomes an {@code INTERNAL} failure with
-     * an unknown outcome.
+     * Unwraps the failure of a future. Any other exception becomes an {@code INTERNAL} failure with an unknown outcome.
      */
     public static KvFailure of(Throwable failure) {
         Throwable cause = FutureFailure.of(failure);
-        return cause instanceof KvFailure known
-                ? known
-                : silence(KvErrorCode.INTERNAL, cause.toString(), true);
+        return cause instanceof KvFailure known ? known : silence(KvErrorCode.INTERNAL, cause.toString(), true);
     }
 
     /** Returns a copy with another message. */

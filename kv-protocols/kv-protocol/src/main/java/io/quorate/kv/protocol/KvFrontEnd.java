@@ -11,10 +11,7 @@ public interface KvFrontEnd extends AutoCloseable {
     /** The listen address, {@code host:port}, with the port that was actually bound. */
     String address();
 
-    /**
-     * The number of open connections, for the status and the metrics; empty if this front end does
-     * not count them.
-     */
+    /** The number of open connections, for the status and the metrics; empty if this front end does not count them. */
     default OptionalInt openConnections() {
         return OptionalInt.empty();
     }
@@ -30,8 +27,8 @@ public interface KvFrontEnd extends AutoCloseable {
     }
 
     /**
-     * Why this front end refuses all writes for a reason of its own; empty if it does not. It
-     * becomes part of {@link KvNode#writeObstacle} and of the status. Must be cheap.
+     * Why this front end refuses all writes for a reason of its own; empty if it does not. It becomes part of
+     * {@link KvNode#writeObstacle} and of the status. Must be cheap.
      */
     default Optional<WriteObstacle> obstacle() {
         return Optional.empty();
@@ -42,15 +39,12 @@ public interface KvFrontEnd extends AutoCloseable {
         return List.of();
     }
 
-    /**
-     * Makes the protocol's health checks, if it has any, report permanently that the node is not
-     * serving.
-     */
+    /** Makes the protocol's health checks, if it has any, report permanently that the node is not serving. */
     default void tellNotServing() {}
 
     /**
-     * Makes the health checks report whether the node {@link KvNode#takesWrites takes writes} now.
-     * Not called after {@link #tellNotServing}.
+     * Makes the health checks report whether the node {@link KvNode#takesWrites takes writes} now. Not called after
+     * {@link #tellNotServing}.
      */
     default void setServing(boolean serving) {}
 

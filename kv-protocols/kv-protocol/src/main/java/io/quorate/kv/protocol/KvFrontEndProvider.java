@@ -7,35 +7,32 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets nodes serve clients over one protocol. For each provider that a node finds, it accepts the
- * setting {@code server.NAME_listen} and the members' setting {@code NAME_address}, and serves the
- * protocol at these addresses. The provider's own {@link #settings} are {@code NAME.KEY} in the
- * config, and {@link KvNode#settings} returns their values.
+ * Lets nodes serve clients over one protocol. For each provider that a node finds, it accepts the setting
+ * {@code server.NAME_listen} and the members' setting {@code NAME_address}, and serves the protocol at these addresses.
+ * The provider's own {@link #settings} are {@code NAME.KEY} in the config, and {@link KvNode#settings} returns their
+ * values.
  *
- * <p>If the Java client speaks the protocol too, implement and declare a {@link KvProtocol}
- * instead.
+ * <p>If the Java client speaks the protocol too, implement and declare a {@link KvProtocol} instead.
  *
  * <p>A front end decodes requests and encodes replies. The rest is shared:
  *
  * <ul>
- *   <li><b>Limits.</b> Count each connection and its buffers in the {@link FrontEndContext#budget},
- *       and refuse the surplus with an {@link Overload}. {@link FrontEndContext#messageBytesMax}
- *       limits a request.
- *   <li><b>TLS.</b> {@link KvTls#serverEngines} creates the engine of each connection, and {@link
- *       KvCaller#ofPeer} identifies the client from its address and its TLS session.
- *   <li><b>Authorization.</b> Get the service for each call from {@link KvAdmission}. A front end
- *       with its own commands checks them with {@link KvNode#refusal}, which knows roles, and
- *       refuses users who have rights only for some keys.
- *   <li><b>Batching.</b> Handle the requests of one read in an {@link io.quorate.support.Burst}, so
- *       that the node proposes their writes together. Put replies in a {@link ReplyQueue}, so that
- *       they share a flush.
+ *   <li><b>Limits.</b> Count each connection and its buffers in the {@link FrontEndContext#budget}, and refuse the
+ *       surplus with an {@link Overload}. {@link FrontEndContext#messageBytesMax} limits a request.
+ *   <li><b>TLS.</b> {@link KvTls#serverEngines} creates the engine of each connection, and {@link KvCaller#ofPeer}
+ *       identifies the client from its address and its TLS session.
+ *   <li><b>Authorization.</b> Get the service for each call from {@link KvAdmission}. A front end with its own commands
+ *       checks them with {@link KvNode#refusal}, which knows roles, and refuses users who have rights only for some
+ *       keys.
+ *   <li><b>Batching.</b> Handle the requests of one read in an {@link io.quorate.support.Burst}, so that the node
+ *       proposes their writes together. Put replies in a {@link ReplyQueue}, so that they share a flush.
  *   <li><b>Programs.</b> The package {@code batch} paces and retries the calls of a program.
- *   <li><b>Deadlines and retries.</b> {@link SharedTimer} serves many deadlines with one timer, and
- *       {@link Backoff} computes the delays between attempts.
+ *   <li><b>Deadlines and retries.</b> {@link SharedTimer} serves many deadlines with one timer, and {@link Backoff}
+ *       computes the delays between attempts.
  * </ul>
  *
- * <p>Another API over gRPC needs even less. It implements {@code GrpcApi} in {@code kv-grpc}, whose
- * server applies the limits and TLS, identifies callers, and answers health checks.
+ * <p>Another API over gRPC needs even less. It implements {@code GrpcApi} in {@code kv-grpc}, whose server applies the
+ * limits and TLS, identifies callers, and answers health checks.
  */
 public interface KvFrontEndProvider extends Provider {
 
@@ -72,10 +69,7 @@ public interface KvFrontEndProvider extends Provider {
      */
     KvFrontEnd serve(FrontEndContext context);
 
-    /**
-     * All protocols that nodes can serve: every {@link KvProtocol}, and the providers without a
-     * Java client.
-     */
+    /** All protocols that nodes can serve: every {@link KvProtocol}, and the providers without a Java client. */
     static Providers<KvFrontEndProvider> all() {
         return Providers.ofType("client protocol", KvFrontEndProvider.class).and(KvProtocol.all());
     }

@@ -69,11 +69,10 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method of the client protocol: one request, and either one reply or a stream of replies. The
- * constants match {@code quorate_kv.proto} and {@code quorate_admin.proto}.
+ * A method of the client protocol: one request, and either one reply or a stream of replies. The constants match
+ * {@code quorate_kv.proto} and {@code quorate_admin.proto}.
  *
- * <p>A protocol without streams fetches one reply at a time, and builds each following request with
- * {@link #next}.
+ * <p>A protocol without streams fetches one reply at a time, and builds each following request with {@link #next}.
  *
  * @param <Q> the request
  * @param <A> the reply
@@ -81,268 +80,169 @@ import org.jspecify.annotations.Nullable;
 public final class KvMethod<Q extends Message, A extends Message> {
 
     public static final KvMethod<WriteRequest, WriteReply> WRITE =
-            call(
-                    "Write",
-                    Role.WRITE,
-                    WriteRequest.getDefaultInstance(),
-                    WriteReply.getDefaultInstance());
-    public static final KvMethod<ReadVersionRequest, ReadVersionReply> READ_VERSION =
-            call(
-                    "ReadVersion",
-                    Role.READ,
-                    ReadVersionRequest.getDefaultInstance(),
-                    ReadVersionReply.getDefaultInstance());
+            call("Write", Role.WRITE, WriteRequest.getDefaultInstance(), WriteReply.getDefaultInstance());
+    public static final KvMethod<ReadVersionRequest, ReadVersionReply> READ_VERSION = call(
+            "ReadVersion", Role.READ, ReadVersionRequest.getDefaultInstance(), ReadVersionReply.getDefaultInstance());
     public static final KvMethod<GetRequest, GetReply> GET =
-            call(
-                    "Get",
-                    Role.READ,
-                    GetRequest.getDefaultInstance(),
-                    GetReply.getDefaultInstance());
+            call("Get", Role.READ, GetRequest.getDefaultInstance(), GetReply.getDefaultInstance());
     public static final KvMethod<RangeRequest, RangeReply> RANGE =
-            call(
-                    "Range",
-                    Role.READ,
-                    RangeRequest.getDefaultInstance(),
-                    RangeReply.getDefaultInstance());
-    public static final KvMethod<RangeRequest, RangeReply> RANGE_STREAM =
-            new KvMethod<>(
-                    "RangeStream",
-                    Role.READ,
-                    RangeRequest.getDefaultInstance(),
-                    RangeReply.getDefaultInstance(),
-                    RangePaging::after);
-    public static final KvMethod<ListColumnFamiliesRequest, ListColumnFamiliesReply>
-            LIST_COLUMN_FAMILIES =
-                    call(
-                            "ListColumnFamilies",
-                            Role.READ,
-                            ListColumnFamiliesRequest.getDefaultInstance(),
-                            ListColumnFamiliesReply.getDefaultInstance());
-    public static final KvMethod<WatchRequest, WatchReply> WATCH =
-            new KvMethod<>(
-                    "Watch",
-                    Role.READ,
-                    WatchRequest.getDefaultInstance(),
-                    WatchReply.getDefaultInstance(),
-                    (request, reply) ->
-                            Optional.of(
-                                    request.toBuilder()
-                                            .setFromVersion(reply.getThroughVersion() + 1)
-                                            .build()));
+            call("Range", Role.READ, RangeRequest.getDefaultInstance(), RangeReply.getDefaultInstance());
+    public static final KvMethod<RangeRequest, RangeReply> RANGE_STREAM = new KvMethod<>(
+            "RangeStream",
+            Role.READ,
+            RangeRequest.getDefaultInstance(),
+            RangeReply.getDefaultInstance(),
+            RangePaging::after);
+    public static final KvMethod<ListColumnFamiliesRequest, ListColumnFamiliesReply> LIST_COLUMN_FAMILIES = call(
+            "ListColumnFamilies",
+            Role.READ,
+            ListColumnFamiliesRequest.getDefaultInstance(),
+            ListColumnFamiliesReply.getDefaultInstance());
+    public static final KvMethod<WatchRequest, WatchReply> WATCH = new KvMethod<>(
+            "Watch",
+            Role.READ,
+            WatchRequest.getDefaultInstance(),
+            WatchReply.getDefaultInstance(),
+            (request, reply) -> Optional.of(request.toBuilder()
+                    .setFromVersion(reply.getThroughVersion() + 1)
+                    .build()));
     public static final KvMethod<StatusRequest, StatusReply> STATUS =
-            call(
-                    "Status",
-                    Role.MONITOR,
-                    StatusRequest.getDefaultInstance(),
-                    StatusReply.getDefaultInstance());
-    public static final KvMethod<StatisticsRequest, StatisticsReply> STATISTICS =
-            call(
-                    "Statistics",
-                    Role.MONITOR,
-                    StatisticsRequest.getDefaultInstance(),
-                    StatisticsReply.getDefaultInstance());
-    public static final KvMethod<ClusterHealthRequest, ClusterHealthReply> CLUSTER_HEALTH =
-            call(
-                    "ClusterHealth",
-                    Role.MONITOR,
-                    ClusterHealthRequest.getDefaultInstance(),
-                    ClusterHealthReply.getDefaultInstance());
+            call("Status", Role.MONITOR, StatusRequest.getDefaultInstance(), StatusReply.getDefaultInstance());
+    public static final KvMethod<StatisticsRequest, StatisticsReply> STATISTICS = call(
+            "Statistics", Role.MONITOR, StatisticsRequest.getDefaultInstance(), StatisticsReply.getDefaultInstance());
+    public static final KvMethod<ClusterHealthRequest, ClusterHealthReply> CLUSTER_HEALTH = call(
+            "ClusterHealth",
+            Role.MONITOR,
+            ClusterHealthRequest.getDefaultInstance(),
+            ClusterHealthReply.getDefaultInstance());
     public static final KvMethod<PingRequest, PingReply> PING =
-            call(
-                    "Ping",
-                    Role.MONITOR,
-                    PingRequest.getDefaultInstance(),
-                    PingReply.getDefaultInstance());
+            call("Ping", Role.MONITOR, PingRequest.getDefaultInstance(), PingReply.getDefaultInstance());
     public static final KvMethod<SetFaultRequest, SetFaultReply> SET_FAULT =
-            call(
-                    "SetFault",
-                    Role.ADMIN,
-                    SetFaultRequest.getDefaultInstance(),
-                    SetFaultReply.getDefaultInstance());
+            call("SetFault", Role.ADMIN, SetFaultRequest.getDefaultInstance(), SetFaultReply.getDefaultInstance());
 
     /**
-     * Streams a node's state in chunks. The stream cannot be resumed by another call, so a protocol
-     * without streams returns only the first chunk.
+     * Streams a node's state in chunks. The stream cannot be resumed by another call, so a protocol without streams
+     * returns only the first chunk.
      */
-    public static final KvMethod<StateRequest, StateReply> STATE =
-            new KvMethod<>(
-                    "State",
-                    Role.NODE,
-                    StateRequest.getDefaultInstance(),
-                    StateReply.getDefaultInstance(),
-                    (request, reply) -> Optional.empty());
+    public static final KvMethod<StateRequest, StateReply> STATE = new KvMethod<>(
+            "State",
+            Role.NODE,
+            StateRequest.getDefaultInstance(),
+            StateReply.getDefaultInstance(),
+            (request, reply) -> Optional.empty());
 
     public static final KvMethod<QueryRequest, QueryReply> QUERY =
-            call(
-                    "Query",
-                    Role.READ,
-                    QueryRequest.getDefaultInstance(),
-                    QueryReply.getDefaultInstance());
+            call("Query", Role.READ, QueryRequest.getDefaultInstance(), QueryReply.getDefaultInstance());
 
     public static final KvMethod<TopRequest, TopReply> TOP =
-            call(
-                    "Top",
-                    Role.MONITOR,
-                    TopRequest.getDefaultInstance(),
-                    TopReply.getDefaultInstance());
+            call("Top", Role.MONITOR, TopRequest.getDefaultInstance(), TopReply.getDefaultInstance());
 
     // Administrative methods.
     public static final KvMethod<MembersRequest, MembersReply> MEMBERS =
-            call(
-                    "Members",
-                    Role.ADMIN,
-                    MembersRequest.getDefaultInstance(),
-                    MembersReply.getDefaultInstance());
-    public static final KvMethod<ChangeMembersRequest, ChangeMembersReply> CHANGE_MEMBERS =
-            call(
-                    "ChangeMembers",
-                    Role.ADMIN,
-                    ChangeMembersRequest.getDefaultInstance(),
-                    ChangeMembersReply.getDefaultInstance());
-    public static final KvMethod<TransferLeadershipRequest, TransferLeadershipReply>
-            TRANSFER_LEADERSHIP =
-                    call(
-                            "TransferLeadership",
-                            Role.ADMIN,
-                            TransferLeadershipRequest.getDefaultInstance(),
-                            TransferLeadershipReply.getDefaultInstance());
+            call("Members", Role.ADMIN, MembersRequest.getDefaultInstance(), MembersReply.getDefaultInstance());
+    public static final KvMethod<ChangeMembersRequest, ChangeMembersReply> CHANGE_MEMBERS = call(
+            "ChangeMembers",
+            Role.ADMIN,
+            ChangeMembersRequest.getDefaultInstance(),
+            ChangeMembersReply.getDefaultInstance());
+    public static final KvMethod<TransferLeadershipRequest, TransferLeadershipReply> TRANSFER_LEADERSHIP = call(
+            "TransferLeadership",
+            Role.ADMIN,
+            TransferLeadershipRequest.getDefaultInstance(),
+            TransferLeadershipReply.getDefaultInstance());
     public static final KvMethod<ChangeEngineRequest, Engine> CHANGE_ENGINE =
-            call(
-                    "ChangeEngine",
-                    Role.ADMIN,
-                    ChangeEngineRequest.getDefaultInstance(),
-                    Engine.getDefaultInstance());
-    public static final KvMethod<TakeSnapshotRequest, TakeSnapshotReply> TAKE_SNAPSHOT =
-            call(
-                    "TakeSnapshot",
-                    Role.ADMIN,
-                    TakeSnapshotRequest.getDefaultInstance(),
-                    TakeSnapshotReply.getDefaultInstance());
-    public static final KvMethod<BackupRequest, BackupPart> BACKUP =
-            new KvMethod<>(
-                    "Backup",
-                    Role.ADMIN,
-                    BackupRequest.getDefaultInstance(),
-                    BackupPart.getDefaultInstance(),
-                    (request, part) -> Optional.empty());
+            call("ChangeEngine", Role.ADMIN, ChangeEngineRequest.getDefaultInstance(), Engine.getDefaultInstance());
+    public static final KvMethod<TakeSnapshotRequest, TakeSnapshotReply> TAKE_SNAPSHOT = call(
+            "TakeSnapshot",
+            Role.ADMIN,
+            TakeSnapshotRequest.getDefaultInstance(),
+            TakeSnapshotReply.getDefaultInstance());
+    public static final KvMethod<BackupRequest, BackupPart> BACKUP = new KvMethod<>(
+            "Backup",
+            Role.ADMIN,
+            BackupRequest.getDefaultInstance(),
+            BackupPart.getDefaultInstance(),
+            (request, part) -> Optional.empty());
 
     public static final KvMethod<FoundRequest, FoundReply> FOUND =
-            call(
-                    "Found",
-                    Role.ADMIN,
-                    FoundRequest.getDefaultInstance(),
-                    FoundReply.getDefaultInstance());
+            call("Found", Role.ADMIN, FoundRequest.getDefaultInstance(), FoundReply.getDefaultInstance());
 
     /** Only the admin port of an application serves this. */
-    public static final KvMethod<RejectCommandRequest, RejectCommandReply> REJECT_COMMAND =
-            call(
-                    "RejectCommand",
-                    Role.ADMIN,
-                    RejectCommandRequest.getDefaultInstance(),
-                    RejectCommandReply.getDefaultInstance());
+    public static final KvMethod<RejectCommandRequest, RejectCommandReply> REJECT_COMMAND = call(
+            "RejectCommand",
+            Role.ADMIN,
+            RejectCommandRequest.getDefaultInstance(),
+            RejectCommandReply.getDefaultInstance());
 
     public static final KvMethod<GetUsersRequest, UserTable> GET_USERS =
-            call(
-                    "GetUsers",
-                    Role.ADMIN,
-                    GetUsersRequest.getDefaultInstance(),
-                    UserTable.getDefaultInstance());
+            call("GetUsers", Role.ADMIN, GetUsersRequest.getDefaultInstance(), UserTable.getDefaultInstance());
     public static final KvMethod<UserTable, SetUsersReply> SET_USERS =
-            call(
-                    "SetUsers",
-                    Role.ADMIN,
-                    UserTable.getDefaultInstance(),
-                    SetUsersReply.getDefaultInstance());
+            call("SetUsers", Role.ADMIN, UserTable.getDefaultInstance(), SetUsersReply.getDefaultInstance());
 
     /** Turns a password into a token. Its caller needs no role. */
     public static final KvMethod<LoginRequest, LoginReply> LOGIN =
-            call(
-                    "Login",
-                    Role.MONITOR,
-                    LoginRequest.getDefaultInstance(),
-                    LoginReply.getDefaultInstance());
+            call("Login", Role.MONITOR, LoginRequest.getDefaultInstance(), LoginReply.getDefaultInstance());
 
-    public static final KvMethod<ListNamespacesRequest, NamespaceOverview> LIST_NAMESPACES =
-            call(
-                    "ListNamespaces",
-                    Role.MONITOR,
-                    ListNamespacesRequest.getDefaultInstance(),
-                    NamespaceOverview.getDefaultInstance());
-    public static final KvMethod<CreateNamespaceRequest, Namespace> CREATE_NAMESPACE =
-            call(
-                    "CreateNamespace",
-                    Role.ADMIN,
-                    CreateNamespaceRequest.getDefaultInstance(),
-                    Namespace.getDefaultInstance());
-    public static final KvMethod<UpdateNamespaceRequest, Namespace> UPDATE_NAMESPACE =
-            call(
-                    "UpdateNamespace",
-                    Role.ADMIN,
-                    UpdateNamespaceRequest.getDefaultInstance(),
-                    Namespace.getDefaultInstance());
-    public static final KvMethod<DeleteNamespaceRequest, DeleteNamespaceReply> DELETE_NAMESPACE =
-            call(
-                    "DeleteNamespace",
-                    Role.ADMIN,
-                    DeleteNamespaceRequest.getDefaultInstance(),
-                    DeleteNamespaceReply.getDefaultInstance());
+    public static final KvMethod<ListNamespacesRequest, NamespaceOverview> LIST_NAMESPACES = call(
+            "ListNamespaces",
+            Role.MONITOR,
+            ListNamespacesRequest.getDefaultInstance(),
+            NamespaceOverview.getDefaultInstance());
+    public static final KvMethod<CreateNamespaceRequest, Namespace> CREATE_NAMESPACE = call(
+            "CreateNamespace", Role.ADMIN, CreateNamespaceRequest.getDefaultInstance(), Namespace.getDefaultInstance());
+    public static final KvMethod<UpdateNamespaceRequest, Namespace> UPDATE_NAMESPACE = call(
+            "UpdateNamespace", Role.ADMIN, UpdateNamespaceRequest.getDefaultInstance(), Namespace.getDefaultInstance());
+    public static final KvMethod<DeleteNamespaceRequest, DeleteNamespaceReply> DELETE_NAMESPACE = call(
+            "DeleteNamespace",
+            Role.ADMIN,
+            DeleteNamespaceRequest.getDefaultInstance(),
+            DeleteNamespaceReply.getDefaultInstance());
     public static final KvMethod<PlanMovesRequest, MovePlan> PLAN_MOVES =
-            call(
-                    "PlanMoves",
-                    Role.ADMIN,
-                    PlanMovesRequest.getDefaultInstance(),
-                    MovePlan.getDefaultInstance());
+            call("PlanMoves", Role.ADMIN, PlanMovesRequest.getDefaultInstance(), MovePlan.getDefaultInstance());
     public static final KvMethod<MovePlan, StartMovesReply> START_MOVES =
-            call(
-                    "StartMoves",
-                    Role.ADMIN,
-                    MovePlan.getDefaultInstance(),
-                    StartMovesReply.getDefaultInstance());
-    public static final KvMethod<UploadBackupRequest, UploadBackupReply> UPLOAD_BACKUP =
-            call(
-                    "UploadBackup",
-                    Role.ADMIN,
-                    UploadBackupRequest.getDefaultInstance(),
-                    UploadBackupReply.getDefaultInstance());
+            call("StartMoves", Role.ADMIN, MovePlan.getDefaultInstance(), StartMovesReply.getDefaultInstance());
+    public static final KvMethod<UploadBackupRequest, UploadBackupReply> UPLOAD_BACKUP = call(
+            "UploadBackup",
+            Role.ADMIN,
+            UploadBackupRequest.getDefaultInstance(),
+            UploadBackupReply.getDefaultInstance());
 
-    private static final List<KvMethod<?, ?>> ALL =
-            List.of(
-                    WRITE,
-                    READ_VERSION,
-                    GET,
-                    RANGE,
-                    RANGE_STREAM,
-                    LIST_COLUMN_FAMILIES,
-                    WATCH,
-                    STATUS,
-                    STATISTICS,
-                    CLUSTER_HEALTH,
-                    PING,
-                    SET_FAULT,
-                    STATE,
-                    QUERY,
-                    TOP);
+    private static final List<KvMethod<?, ?>> ALL = List.of(
+            WRITE,
+            READ_VERSION,
+            GET,
+            RANGE,
+            RANGE_STREAM,
+            LIST_COLUMN_FAMILIES,
+            WATCH,
+            STATUS,
+            STATISTICS,
+            CLUSTER_HEALTH,
+            PING,
+            SET_FAULT,
+            STATE,
+            QUERY,
+            TOP);
 
-    private static final List<KvMethod<?, ?>> ADMINISTRATION =
-            List.of(
-                    MEMBERS,
-                    CHANGE_MEMBERS,
-                    TRANSFER_LEADERSHIP,
-                    CHANGE_ENGINE,
-                    TAKE_SNAPSHOT,
-                    BACKUP,
-                    FOUND,
-                    REJECT_COMMAND,
-                    GET_USERS,
-                    SET_USERS,
-                    LOGIN,
-                    LIST_NAMESPACES,
-                    CREATE_NAMESPACE,
-                    UPDATE_NAMESPACE,
-                    DELETE_NAMESPACE,
-                    PLAN_MOVES,
-                    START_MOVES,
-                    UPLOAD_BACKUP);
+    private static final List<KvMethod<?, ?>> ADMINISTRATION = List.of(
+            MEMBERS,
+            CHANGE_MEMBERS,
+            TRANSFER_LEADERSHIP,
+            CHANGE_ENGINE,
+            TAKE_SNAPSHOT,
+            BACKUP,
+            FOUND,
+            REJECT_COMMAND,
+            GET_USERS,
+            SET_USERS,
+            LOGIN,
+            LIST_NAMESPACES,
+            CREATE_NAMESPACE,
+            UPDATE_NAMESPACE,
+            DELETE_NAMESPACE,
+            PLAN_MOVES,
+            START_MOVES,
+            UPLOAD_BACKUP);
 
     private final String name;
     private final Role needs;
@@ -350,12 +250,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
     private final A reply;
     private final @Nullable BiFunction<Q, A, Optional<Q>> next;
 
-    private KvMethod(
-            String name,
-            Role needs,
-            Q request,
-            A reply,
-            @Nullable BiFunction<Q, A, Optional<Q>> next) {
+    private KvMethod(String name, Role needs, Q request, A reply, @Nullable BiFunction<Q, A, Optional<Q>> next) {
         this.name = name;
         this.needs = needs;
         this.request = request;
@@ -373,10 +268,7 @@ public final class KvMethod<Q extends Message, A extends Message> {
         return ALL;
     }
 
-    /**
-     * The methods of {@code AdminService} in {@code quorate_admin.proto}. Not every protocol
-     * carries them.
-     */
+    /** The methods of {@code AdminService} in {@code quorate_admin.proto}. Not every protocol carries them. */
     public static List<KvMethod<?, ?>> administration() {
         return ADMINISTRATION;
     }

@@ -13,16 +13,14 @@ import java.util.function.Supplier;
  *
  * @param tls the TLS files; empty for plain text
  * @param token the token that is sent with each call; empty for none
- * @param plainTokens whether the token may be sent to other machines without TLS, where anyone on
- *     the network path can read it
- * @param forwards whether nodes must not forward this client's calls, because the client is itself
- *     a forwarding node, or follows redirects to the leader
- * @param history if the client is a node, the ID of its history; a node of another one then refuses
- *     the calls
- * @param recipient whom the calls are for, at the admin port of an application; see {@link
- *     #inGroup} and {@link #atMember}
- * @param namespace the namespace that the calls are for; empty for that of the credentials or the
- *     port
+ * @param plainTokens whether the token may be sent to other machines without TLS, where anyone on the network path can
+ *     read it
+ * @param forwards whether nodes must not forward this client's calls, because the client is itself a forwarding node,
+ *     or follows redirects to the leader
+ * @param history if the client is a node, the ID of its history; a node of another one then refuses the calls
+ * @param recipient whom the calls are for, at the admin port of an application; see {@link #inGroup} and
+ *     {@link #atMember}
+ * @param namespace the namespace that the calls are for; empty for that of the credentials or the port
  * @param cluster gives the cluster that each call names; see {@link #inCluster}
  */
 public record KvSecurity(
@@ -39,29 +37,16 @@ public record KvSecurity(
     private record Named(String get) implements Supplier<String> {}
 
     /** Neither TLS nor a token. */
-    public static final KvSecurity NONE =
-            new KvSecurity(Optional.empty(), Optional.empty(), false, false);
+    public static final KvSecurity NONE = new KvSecurity(Optional.empty(), Optional.empty(), false, false);
 
     /** Creates the security of a client that is not a node. */
-    public KvSecurity(
-            Optional<KvTls> tls, Optional<KvToken> token, boolean plainTokens, boolean forwards) {
-        this(
-                tls,
-                token,
-                plainTokens,
-                forwards,
-                Optional.empty(),
-                Recipient.ENDPOINT,
-                Optional.empty(),
-                new Named(""));
+    public KvSecurity(Optional<KvTls> tls, Optional<KvToken> token, boolean plainTokens, boolean forwards) {
+        this(tls, token, plainTokens, forwards, Optional.empty(), Recipient.ENDPOINT, Optional.empty(), new Named(""));
     }
 
-    /**
-     * Returns a copy whose calls are for this namespace. A node that does not have it refuses them.
-     */
+    /** Returns a copy whose calls are for this namespace. A node that does not have it refuses them. */
     public KvSecurity inNamespace(String name) {
-        return new KvSecurity(
-                tls, token, plainTokens, forwards, history, recipient, Optional.of(name), cluster);
+        return new KvSecurity(tls, token, plainTokens, forwards, history, recipient, Optional.of(name), cluster);
     }
 
     /**
@@ -79,8 +64,7 @@ public record KvSecurity(
      * @hidden
      */
     public KvSecurity naming(Supplier<String> expected) {
-        return new KvSecurity(
-                tls, token, plainTokens, forwards, history, recipient, namespace, expected);
+        return new KvSecurity(tls, token, plainTokens, forwards, history, recipient, namespace, expected);
     }
 
     /** Returns a copy whose calls are for this group of a {@code ReplicaNode}. */
@@ -89,16 +73,15 @@ public record KvSecurity(
     }
 
     /**
-     * Returns a copy whose requests for the status and for a snapshot are for this member. An
-     * application's admin port passes them on.
+     * Returns a copy whose requests for the status and for a snapshot are for this member. An application's admin port
+     * passes them on.
      */
     public KvSecurity atMember(NodeId member) {
         return to(new Recipient(recipient.group(), Optional.of(member)));
     }
 
     private KvSecurity to(Recipient other) {
-        return new KvSecurity(
-                tls, token, plainTokens, forwards, history, other, namespace, cluster);
+        return new KvSecurity(tls, token, plainTokens, forwards, history, other, namespace, cluster);
     }
 
     /** Returns a copy for a node of this history; empty if it has none yet. */
@@ -108,40 +91,21 @@ public record KvSecurity(
 
     /** Returns a copy that uses TLS. */
     public KvSecurity over(KvTls files) {
-        return new KvSecurity(
-                Optional.of(files),
-                token,
-                plainTokens,
-                forwards,
-                history,
-                recipient,
-                namespace,
-                cluster);
+        return new KvSecurity(Optional.of(files), token, plainTokens, forwards, history, recipient, namespace, cluster);
     }
 
     /** Returns a copy that sends a token. */
     public KvSecurity showing(KvToken newToken) {
         return new KvSecurity(
-                tls,
-                Optional.of(newToken),
-                plainTokens,
-                forwards,
-                history,
-                recipient,
-                namespace,
-                cluster);
+                tls, Optional.of(newToken), plainTokens, forwards, history, recipient, namespace, cluster);
     }
 
     /** Returns a copy whose calls nodes do not forward. */
     public KvSecurity forwarding() {
-        return new KvSecurity(
-                tls, token, plainTokens, true, history, recipient, namespace, cluster);
+        return new KvSecurity(tls, token, plainTokens, true, history, recipient, namespace, cluster);
     }
 
-    /**
-     * Whether a token may be sent to an endpoint: over TLS, to this machine, or if plain tokens are
-     * allowed.
-     */
+    /** Whether a token may be sent to an endpoint: over TLS, to this machine, or if plain tokens are allowed. */
     public boolean mayShowTokenAt(String endpoint) {
         String host = HostPort.findLenient(endpoint).map(HostPort::host).orElse(endpoint);
         return tls.isPresent() || plainTokens || HostPort.isLoopback(host);

@@ -3,10 +3,7 @@ package io.quorate.kv.protocol;
 import com.google.protobuf.Message;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Handles the calls of a node's clients, whichever protocol carries them. Thread-safe; no method
- * blocks.
- */
+/** Handles the calls of a node's clients, whichever protocol carries them. Thread-safe; no method blocks. */
 public interface KvService {
 
     /**
@@ -14,13 +11,11 @@ public interface KvService {
      *
      * @return the reply; the stage fails only with a {@link KvFailure}
      */
-    <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request);
+    <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request);
 
     /**
-     * Starts a stream of replies. Unless it is cancelled, it ends with exactly one call of {@link
-     * KvSink#end} or {@link KvSink#fail}.
+     * Starts a stream of replies. Unless it is cancelled, it ends with exactly one call of {@link KvSink#end} or
+     * {@link KvSink#fail}.
      */
-    <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink);
+    <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink);
 }

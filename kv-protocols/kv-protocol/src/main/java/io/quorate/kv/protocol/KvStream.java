@@ -4,14 +4,13 @@ package io.quorate.kv.protocol;
 public interface KvStream {
 
     /** A handle that does nothing, for a stream that has already ended. */
-    KvStream NOTHING =
-            new KvStream() {
-                @Override
-                public void wake() {}
+    KvStream NOTHING = new KvStream() {
+        @Override
+        public void wake() {}
 
-                @Override
-                public void cancel() {}
-            };
+        @Override
+        public void cancel() {}
+    };
 
     /** Asks the sender for one more reply. */
     void wake();

@@ -4,10 +4,10 @@ import io.quorate.admin.wire.CertificateOwner;
 import io.quorate.admin.wire.TlsContent;
 import io.quorate.admin.wire.TlsFiles;
 import io.quorate.api.HostPort;
-import io.quorate.support.tls.PemFiles;
-import io.quorate.support.Reloadable;
-import io.quorate.support.tls.TlsVersions;
 import io.quorate.kv.protocol.FrontEndContext.ClientCertificates;
+import io.quorate.support.Reloadable;
+import io.quorate.support.tls.PemFiles;
+import io.quorate.support.tls.TlsVersions;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -18,13 +18,12 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 
 /**
- * The files for TLS between clients and nodes. The files are in PEM or DER format, and are read
- * when a front end or a client is created. If they change, later connections use the new ones: see
- * {@link #contents}.
+ * The files for TLS between clients and nodes. The files are in PEM or DER format, and are read when a front end or a
+ * client is created. If they change, later connections use the new ones: see {@link #contents}.
  *
- * <p>A node has a certificate that names its host. If it also has authorities to trust, clients
- * need certificates signed by them; otherwise it accepts any client. A client trusts the given
- * authorities, or else those that this Java trusts by default.
+ * <p>A node has a certificate that names its host. If it also has authorities to trust, clients need certificates
+ * signed by them; otherwise it accepts any client. A client trusts the given authorities, or else those that this Java
+ * trusts by default.
  *
  * @param certificate this side's certificate, followed by its intermediate authorities
  * @param key its private key, without a password
@@ -32,21 +31,16 @@ import javax.net.ssl.TrustManager;
  * @param source supplies the content of the files in place of reading them; empty to read them
  */
 public record KvTls(
-        Optional<Path> certificate,
-        Optional<Path> key,
-        Optional<Path> trust,
-        Optional<Supplier<TlsContent>> source) {
+        Optional<Path> certificate, Optional<Path> key, Optional<Path> trust, Optional<Supplier<TlsContent>> source) {
 
     /**
      * Checks that the certificate and the key are either both given or both absent.
      *
-     * @throws IllegalArgumentException if there is a certificate without a key, or a key without
-     *     one
+     * @throws IllegalArgumentException if there is a certificate without a key, or a key without one
      */
     public KvTls {
         if (certificate.isPresent() != key.isPresent()) {
-            throw new IllegalArgumentException(
-                    "a TLS certificate needs its key, and a key its certificate");
+            throw new IllegalArgumentException("a TLS certificate needs its key, and a key its certificate");
         }
     }
 
@@ -61,16 +55,15 @@ public record KvTls(
     }
 
     /**
-     * Returns a copy that gets the certificate, the key and the trusted authorities from {@code
-     * loaded} instead of reading their files.
+     * Returns a copy that gets the certificate, the key and the trusted authorities from {@code loaded} instead of
+     * reading their files.
      */
     public KvTls from(Supplier<TlsContent> loaded) {
         return new KvTls(certificate, key, trust, Optional.of(loaded));
     }
 
     /**
-     * Reads the files into a value that the caller can reload. A reload accepts a new certificate
-     * only if it is valid.
+     * Reads the files into a value that the caller can reload. A reload accepts a new certificate only if it is valid.
      *
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
@@ -83,9 +76,8 @@ public record KvTls(
     }
 
     /**
-     * Returns a supplier of the TLS material for each new connection. That is the {@link #source}
-     * if there is one. Otherwise the supplier reloads the files, and keeps their previous content
-     * while they cannot be used.
+     * Returns a supplier of the TLS material for each new connection. That is the {@link #source} if there is one.
+     * Otherwise the supplier reloads the files, and keeps their previous content while they cannot be used.
      *
      * @throws IllegalArgumentException if a file cannot be used now; the message names it
      */
@@ -111,7 +103,8 @@ public record KvTls(
      */
     public Optional<CertificateOwner> names() {
         return source.map(loaded -> loaded.get().own())
-                .orElseGet(() -> certificate.map(file -> PemFiles.certificates(file).get(0)))
+                .orElseGet(() ->
+                        certificate.map(file -> PemFiles.certificates(file).get(0)))
                 .map(CertificateOwner::of);
     }
 
@@ -136,9 +129,8 @@ public record KvTls(
     }
 
     /**
-     * Creates a TLS context with this side's certificate, if it has one, and its trusted
-     * authorities. Use {@link #serverEngines} or {@link #clientEngines} where an {@link SSLEngine}
-     * is needed.
+     * Creates a TLS context with this side's certificate, if it has one, and its trusted authorities. Use
+     * {@link #serverEngines} or {@link #clientEngines} where an {@link SSLEngine} is needed.
      *
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
@@ -147,8 +139,8 @@ public record KvTls(
     }
 
     /**
-     * Reads the files, and returns a factory for the node's side of each connection. Clients are
-     * asked for a certificate only if there are authorities to trust.
+     * Reads the files, and returns a factory for the node's side of each connection. Clients are asked for a
+     * certificate only if there are authorities to trust.
      *
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
@@ -157,8 +149,8 @@ public record KvTls(
     }
 
     /**
-     * Reads the files, and returns a factory for the client's side of each connection to a node.
-     * The engines verify that the node's certificate names its host.
+     * Reads the files, and returns a factory for the client's side of each connection to a node. The engines verify
+     * that the node's certificate names its host.
      *
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */

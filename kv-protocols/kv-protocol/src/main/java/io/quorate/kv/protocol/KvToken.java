@@ -1,7 +1,7 @@
 package io.quorate.kv.protocol;
 
-import io.quorate.support.SavedText;
 import io.quorate.api.internal.TypedText;
+import io.quorate.support.SavedText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -34,13 +34,11 @@ public final class KvToken {
      * Creates a token, and checks its form.
      *
      * @param secret 1 to {@value #LETTERS_MAX} visible ASCII characters
-     * @throws IllegalArgumentException if the secret has another form; the message does not contain
-     *     it
+     * @throws IllegalArgumentException if the secret has another form; the message does not contain it
      */
     public static KvToken of(String secret) {
         if (!FORM.matcher(secret).matches()) {
-            throw new IllegalArgumentException(
-                    "a token has 1 to " + LETTERS_MAX + " visible letters, and no spaces");
+            throw new IllegalArgumentException("a token has 1 to " + LETTERS_MAX + " visible letters, and no spaces");
         }
         return new KvToken(secret, null);
     }
@@ -51,8 +49,8 @@ public final class KvToken {
     }
 
     /**
-     * Reads a token from a file that contains only the token and white space. A client reads the
-     * file again when a node refuses the token, so the token can be rotated while the client runs.
+     * Reads a token from a file that contains only the token and white space. A client reads the file again when a node
+     * refuses the token, so the token can be rotated while the client runs.
      *
      * @throws IllegalArgumentException if the file holds no valid token; the message names the file
      */
@@ -77,10 +75,7 @@ public final class KvToken {
         return file != null;
     }
 
-    /**
-     * Reads the token's file again. Returns this token if there is no file, or the file holds no
-     * token.
-     */
+    /** Reads the token's file again. Returns this token if there is no file, or the file holds no token. */
     KvToken reread() {
         try {
             return file == null ? this : read(file);
@@ -96,8 +91,7 @@ public final class KvToken {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof KvToken token
-                && MessageDigest.isEqual(bytes(secret), bytes(token.secret));
+        return other instanceof KvToken token && MessageDigest.isEqual(bytes(secret), bytes(token.secret));
     }
 
     private static byte[] bytes(String text) {

@@ -7,9 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for a connection that could not be created, because the endpoint is no valid host or a
- * TLS file was being replaced. Until {@link #reconnect} succeeds, every call fails as if no node
- * listened there.
+ * Stands in for a connection that could not be created, because the endpoint is no valid host or a TLS file was being
+ * replaced. Until {@link #reconnect} succeeds, every call fails as if no node listened there.
  */
 final class NoConnection implements KvConnection {
 
@@ -19,8 +18,8 @@ final class NoConnection implements KvConnection {
     private boolean closed;
 
     /**
-     * @param connect makes another attempt to create the connection; throws {@link
-     *     IllegalArgumentException} if that fails
+     * @param connect makes another attempt to create the connection; throws {@link IllegalArgumentException} if that
+     *     fails
      */
     NoConnection(String reason, Supplier<KvConnection> connect) {
         this.reason = reason;

@@ -21,8 +21,8 @@ public enum Overload {
     }
 
     /**
-     * The error to send in place of a reply that exceeds the budget. If the call is a write, it has
-     * already taken effect, so the error must not suggest that it was refused.
+     * The error to send in place of a reply that exceeds the budget. If the call is a write, it has already taken
+     * effect, so the error must not suggest that it was refused.
      */
     public ErrorDetail insteadOf(Message reply) {
         return reply instanceof WriteReply
@@ -35,6 +35,9 @@ public enum Overload {
 
     /** The error for a call that was not executed. */
     public ErrorDetail detail() {
-        return ErrorDetail.newBuilder().setCode(KvErrorCode.OVERLOADED).setMessage(message).build();
+        return ErrorDetail.newBuilder()
+                .setCode(KvErrorCode.OVERLOADED)
+                .setMessage(message)
+                .build();
     }
 }

@@ -4,9 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's call that waits for its reply in {@link PendingCalls}. A protocol extends it with the
- * encoded request. The event loop records the outcome; a callback thread then runs the call as a
- * task, which completes the caller's future.
+ * A client's call that waits for its reply in {@link PendingCalls}. A protocol extends it with the encoded request. The
+ * event loop records the outcome; a callback thread then runs the call as a task, which completes the caller's future.
  *
  * @param <A> the reply
  */
@@ -24,8 +23,8 @@ public abstract class PendingCall<A> implements Runnable {
     }
 
     /**
-     * The id that matches a reply to this call. By default, calls are numbered from 1 in the order
-     * in which they are sent.
+     * The id that matches a reply to this call. By default, calls are numbered from 1 in the order in which they are
+     * sent.
      */
     public long id() {
         return sequence;

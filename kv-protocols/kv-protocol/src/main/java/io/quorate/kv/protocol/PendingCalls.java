@@ -16,12 +16,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of a client's connection that have no reply yet. It batches new calls for the event
- * loop, matches replies to calls, and fails calls at their deadlines.
+ * The calls of a client's connection that have no reply yet. It batches new calls for the event loop, matches replies
+ * to calls, and fails calls at their deadlines.
  *
- * <p>A call is first <em>submitted</em> by any thread, then <em>unsent</em> until the network
- * accepts it, then <em>sent</em>. Only a sent call can have an unknown outcome; an unsent call that
- * times out is never sent.
+ * <p>A call is first <em>submitted</em> by any thread, then <em>unsent</em> until the network accepts it, then
+ * <em>sent</em>. Only a sent call can have an unknown outcome; an unsent call that times out is never sent.
  *
  * <p>All methods except {@link #submit} are for the event loop only.
  *
@@ -47,14 +46,10 @@ public final class PendingCalls<C extends PendingCall<?>> {
      *
      * @param callbacks completes the callers' futures; the owner wakes it after it has read replies
      * @param send writes calls from {@link #unsent} while the network accepts them
-     * @param onNotSent receives each call that this connection will not send; once the event loop
-     *     has stopped, it runs on the thread that submits the call
+     * @param onNotSent receives each call that this connection will not send; once the event loop has stopped, it runs
+     *     on the thread that submits the call
      */
-    public PendingCalls(
-            ScheduledExecutorService eventLoop,
-            Callbacks callbacks,
-            Runnable send,
-            Consumer<C> onNotSent) {
+    public PendingCalls(ScheduledExecutorService eventLoop, Callbacks callbacks, Runnable send, Consumer<C> onNotSent) {
         this.eventLoop = eventLoop;
         this.callbacks = callbacks;
         this.send = send;
@@ -69,8 +64,8 @@ public final class PendingCalls<C extends PendingCall<?>> {
     }
 
     /**
-     * Calls wait while earlier replies are being delivered. Otherwise, threads that block on those
-     * replies would send their next calls one by one, as they are woken.
+     * Calls wait while earlier replies are being delivered. Otherwise, threads that block on those replies would send
+     * their next calls one by one, as they are woken.
      */
     private boolean defer(Runnable wake) {
         return Callbacks.afterwards(wake) || callbacks.afterQueuedTasks(wake);
@@ -115,10 +110,7 @@ public final class PendingCalls<C extends PendingCall<?>> {
         return sent.get(id);
     }
 
-    /**
-     * Removes a sent call and queues its callback. The caller has already stored the outcome in
-     * {@code call}.
-     */
+    /** Removes a sent call and queues its callback. The caller has already stored the outcome in {@code call}. */
     public void complete(C call) {
         sent.remove(call.id());
         callbacks.add(call);
@@ -147,8 +139,8 @@ public final class PendingCalls<C extends PendingCall<?>> {
     }
 
     /**
-     * Passes all unsent calls, and all calls submitted later, to {@code onNotSent}. Sent calls can
-     * still get their replies.
+     * Passes all unsent calls, and all calls submitted later, to {@code onNotSent}. Sent calls can still get their
+     * replies.
      */
     public void stopSending() {
         stopped = true;

@@ -11,15 +11,13 @@ import java.util.concurrent.TimeUnit;
 final class RangePaging {
 
     /**
-     * The freshness for pages after the first, which accepts any staleness. A node that has
-     * returned one page already has the version at which the range is read, and later pages need no
-     * newer version.
+     * The freshness for pages after the first, which accepts any staleness. A node that has returned one page already
+     * has the version at which the range is read, and later pages need no newer version.
      */
-    private static final Freshness ANY =
-            Freshness.newBuilder()
-                    .setKind(Freshness.Kind.STALE)
-                    .setStalenessMillis(TimeUnit.DAYS.toMillis(365))
-                    .build();
+    private static final Freshness ANY = Freshness.newBuilder()
+            .setKind(Freshness.Kind.STALE)
+            .setStalenessMillis(TimeUnit.DAYS.toMillis(365))
+            .build();
 
     private static final ByteString SMALLEST = ByteString.copyFrom(new byte[] {0});
 
@@ -33,12 +31,11 @@ final class RangePaging {
             return Optional.empty();
         }
         ByteString last = page.getEntries(count - 1).getKey();
-        RangeRequest.Builder rest =
-                request.toBuilder()
-                        .clearOffset()
-                        .setLimit(limit == 0 ? 0 : (int) (limit - count))
-                        .setVersion(page.getVersion())
-                        .setFreshness(ANY);
+        RangeRequest.Builder rest = request.toBuilder()
+                .clearOffset()
+                .setLimit(limit == 0 ? 0 : (int) (limit - count))
+                .setVersion(page.getVersion())
+                .setFreshness(ANY);
         return Optional.of(
                 request.getReverse()
                         ? rest.setEnd(last).build()

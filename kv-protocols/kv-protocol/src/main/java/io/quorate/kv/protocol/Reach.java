@@ -6,9 +6,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks whether a node is reachable from this machine. After a call that could not be sent, it
- * pings the node in the background until the node answers, so that later calls need not wait for a
- * connect timeout.
+ * Tracks whether a node is reachable from this machine. After a call that could not be sent, it pings the node in the
+ * background until the node answers, so that later calls need not wait for a connect timeout.
  */
 public final class Reach implements AutoCloseable {
 
@@ -23,9 +22,7 @@ public final class Reach implements AutoCloseable {
 
     /** Assumes at first that the node is reachable. */
     public Reach(KvConnection connection) {
-        this(
-                connection,
-                CompletableFuture.delayedExecutor(PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
+        this(connection, CompletableFuture.delayedExecutor(PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /**

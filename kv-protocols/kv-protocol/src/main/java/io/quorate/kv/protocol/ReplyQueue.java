@@ -7,9 +7,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Batches the replies of one connection. Any thread adds replies, and the connection's event loop
- * writes all that have accumulated with one flush. Replies that are added during a {@link Burst}
- * wake the event loop once, at its end.
+ * Batches the replies of one connection. Any thread adds replies, and the connection's event loop writes all that have
+ * accumulated with one flush. Replies that are added during a {@link Burst} wake the event loop once, at its end.
  *
  * @param <R> a reply, in the form that the front end writes
  */

@@ -4,10 +4,7 @@ package io.quorate.kv.protocol;
 public enum ServingState {
     /** The node is a voter of its cluster, and leads it or is in contact with its leader. */
     SERVING("serves clients"),
-    /**
-     * The node is a learner in contact with its leader. It serves clients, but they must not treat
-     * it as a primary.
-     */
+    /** The node is a learner in contact with its leader. It serves clients, but they must not treat it as a primary. */
     SERVING_AS_LEARNER("serves clients as a learner"),
     /** The node has been without a leader for no longer than an election usually takes. */
     ELECTING("knows no leader"),

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
- * Coalesces the requests of many threads to run one task, typically one that drains a queue. The
- * task runs once for all requests that were made before it started.
+ * Coalesces the requests of many threads to run one task, typically one that drains a queue. The task runs once for all
+ * requests that were made before it started.
  */
 public final class SharedTask {
 
@@ -27,8 +27,8 @@ public final class SharedTask {
     /**
      * Creates the task, without scheduling it.
      *
-     * @param defer defers the wake-up to the end of a batch of work, and returns true; returns
-     *     false if there is no such batch
+     * @param defer defers the wake-up to the end of a batch of work, and returns true; returns false if there is no
+     *     such batch
      * @param executor runs the task; must not throw, even after it has shut down
      * @param task drains the queue
      */

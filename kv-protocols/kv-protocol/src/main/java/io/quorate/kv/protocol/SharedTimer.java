@@ -7,9 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One timer for the deadlines of many calls, most of which complete in time. It runs a task at the
- * earliest deadline; the task must then register the remaining deadlines again with {@link #by}.
- * Only the timer's own thread may use it.
+ * One timer for the deadlines of many calls, most of which complete in time. It runs a task at the earliest deadline;
+ * the task must then register the remaining deadlines again with {@link #by}. Only the timer's own thread may use it.
  */
 public final class SharedTimer {
 

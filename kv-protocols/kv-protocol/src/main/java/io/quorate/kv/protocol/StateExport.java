@@ -13,8 +13,7 @@ import java.io.OutputStream;
 public interface StateExport {
 
     /**
-     * Runs on a thread that may block. A {@link KvFailure} that it throws reaches the receiver as
-     * it is.
+     * Runs on a thread that may block. A {@link KvFailure} that it throws reaches the receiver as it is.
      *
      * @param out blocks while the receiver has no room, and fails if that has gone or stalls
      */

@@ -7,10 +7,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection whose token comes from a file. If the node refuses the token, and the file now holds
- * a different token, this reconnects with the new one. A refused call had no effect, so it is
- * repeated. A refused stream fails as {@code UNAVAILABLE}, after which watches and scans resume by
- * themselves.
+ * A connection whose token comes from a file. If the node refuses the token, and the file now holds a different token,
+ * this reconnects with the new one. A refused call had no effect, so it is repeated. A refused stream fails as
+ * {@code UNAVAILABLE}, after which watches and scans resume by themselves.
  */
 final class TokenFileConnection implements KvConnection {
 
@@ -20,8 +19,8 @@ final class TokenFileConnection implements KvConnection {
     private volatile Opened current;
 
     /**
-     * The connection that uses the token from before the last token change. It stays open, so that
-     * its calls in flight can finish.
+     * The connection that uses the token from before the last token change. It stays open, so that its calls in flight
+     * can finish.
      */
     private volatile @Nullable KvConnection previous;
 
@@ -39,23 +38,20 @@ final class TokenFileConnection implements KvConnection {
         Opened used = current;
         long deadlineNanos = System.nanoTime() + timeoutNanos;
         CompletableFuture<A> result = new CompletableFuture<>();
-        used.connection()
-                .call(method, request, timeoutNanos)
-                .whenComplete((reply, failure) -> {
-                    if (failure == null || !isRenewedAfter(used, KvFailure.of(failure))) {
-                        complete(result, reply, failure);
-                        return;
-                    }
-                    long left = Math.max(1, deadlineNanos - System.nanoTime());
-                    current.connection()
-                            .call(method, request, left)
-                            .whenComplete((next, again) -> complete(result, next, again));
-                });
+        used.connection().call(method, request, timeoutNanos).whenComplete((reply, failure) -> {
+            if (failure == null || !isRenewedAfter(used, KvFailure.of(failure))) {
+                complete(result, reply, failure);
+                return;
+            }
+            long left = Math.max(1, deadlineNanos - System.nanoTime());
+            current.connection()
+                    .call(method, request, left)
+                    .whenComplete((next, again) -> complete(result, next, again));
+        });
         return result;
     }
 
-    private static <A> void complete(
-            CompletableFuture<A> result, A reply, @Nullable Throwable failure) {
+    private static <A> void complete(CompletableFuture<A> result, A reply, @Nullable Throwable failure) {
         if (failure == null) {
             result.complete(reply);
         } else {
@@ -73,9 +69,7 @@ final class TokenFileConnection implements KvConnection {
     /** Whether the failure is a refusal of the token, and another token is in use by now. */
     private boolean isRenewedAfter(Opened used, KvFailure failure) {
         String code = failure.detail().getCode();
-        boolean isDenied =
-                code.equals(KvErrorCode.UNAUTHENTICATED)
-                        || code.equals(KvErrorCode.PERMISSION_DENIED);
+        boolean isDenied = code.equals(KvErrorCode.UNAUTHENTICATED) || code.equals(KvErrorCode.PERMISSION_DENIED);
         if (!isDenied || !failure.isAnswer() || failure.detail().getOutcomeUnknown()) {
             return false;
         }
@@ -131,8 +125,8 @@ final class TokenFileConnection implements KvConnection {
     }
 
     /**
-     * Wraps the sink of a stream. If the node refuses a token that has since been replaced in its
-     * file, reports a retryable failure instead.
+     * Wraps the sink of a stream. If the node refuses a token that has since been replaced in its file, reports a
+     * retryable failure instead.
      */
     private final class Resuming<A> implements KvSink<A> {
         private final Opened used;

@@ -26,7 +26,9 @@ class BufferLimitTest {
         assertThat(limit.heldBytes()).isEqualTo(3 * MIB);
         assertThat(limit.refused()).isOne();
 
-        long small = IntStream.range(0, 1_000).filter(i -> share("small").tryAdd(16 << 10)).count();
+        long small = IntStream.range(0, 1_000)
+                .filter(i -> share("small").tryAdd(16 << 10))
+                .count();
         assertThat(small).isEqualTo(3 * 64 - 1);
     }
 
@@ -43,12 +45,10 @@ class BufferLimitTest {
     @Test
     void concurrentChangesAddUp() {
         BufferLimit.Share share = share("busy");
-        IntStream.range(0, 100_000)
-                .parallel()
-                .forEach(i -> {
-                    share.add(i % 9_000);
-                    share.add(-(i % 9_000));
-                });
+        IntStream.range(0, 100_000).parallel().forEach(i -> {
+            share.add(i % 9_000);
+            share.add(-(i % 9_000));
+        });
         assertThat(limit.heldBytes()).isZero();
     }
 

@@ -35,12 +35,11 @@ class CallbacksTest {
         CountDownLatch behind = new CountDownLatch(2);
         CountDownLatch later = new CountDownLatch(2);
         CountDownLatch done = new CountDownLatch(3);
-        Runnable waits =
-                () -> {
-                    awaitAll(behind);
-                    awaitAll(later);
-                    done.countDown();
-                };
+        Runnable waits = () -> {
+            awaitAll(behind);
+            awaitAll(later);
+            done.countDown();
+        };
         run(waits, waits, behind::countDown, waits, behind::countDown);
         awaitAll(behind);
         run(later::countDown);
@@ -51,13 +50,12 @@ class CallbacksTest {
     @Test
     void tasksRunOnceThreadsCanBeStartedAgain() throws InterruptedException {
         AtomicInteger failures = new AtomicInteger(3);
-        Executor threads =
-                work -> {
-                    if (failures.getAndDecrement() > 0) {
-                        throw new OutOfMemoryError("unable to create native thread");
-                    }
-                    Callbacks.newThread(work).start();
-                };
+        Executor threads = work -> {
+            if (failures.getAndDecrement() > 0) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            Callbacks.newThread(work).start();
+        };
         Callbacks limited = new Callbacks(nanos::get, threads, threads);
         CountDownLatch done = new CountDownLatch(1);
         limited.add(done::countDown);
@@ -86,8 +84,7 @@ class CallbacksTest {
     @Test
     void slowTasksDelayDeferredWorkByOnlyAFewMilliseconds() {
         Callbacks unchecked =
-                new Callbacks(
-                        nanos::get, worker -> Callbacks.newThread(worker).start(), check -> {});
+                new Callbacks(nanos::get, worker -> Callbacks.newThread(worker).start(), check -> {});
         CompletableFuture<Long> ranAt = new CompletableFuture<>();
         unchecked.add(() -> Callbacks.afterwards(() -> {}));
         unchecked.add(() -> Callbacks.afterwards(() -> ranAt.complete(nanos.get())));
@@ -117,11 +114,10 @@ class CallbacksTest {
     void theSharedTimerOfTheJdkMayWaitForWorkBehindABlockedTask() throws InterruptedException {
         CountDownLatch timerIsBusy = new CountDownLatch(1);
         CountDownLatch behind = new CountDownLatch(1);
-        CompletableFuture.delayedExecutor(0, TimeUnit.SECONDS, Runnable::run)
-                .execute(() -> {
-                    timerIsBusy.countDown();
-                    awaitAll(behind);
-                });
+        CompletableFuture.delayedExecutor(0, TimeUnit.SECONDS, Runnable::run).execute(() -> {
+            timerIsBusy.countDown();
+            awaitAll(behind);
+        });
         try {
             timerIsBusy.await();
             run(() -> awaitAll(behind), behind::countDown);
@@ -137,21 +133,19 @@ class CallbacksTest {
         AtomicInteger begun = new AtomicInteger();
         Queue<Integer> begunBefore = new ConcurrentLinkedQueue<>();
         CountDownLatch done = new CountDownLatch(tasks);
-        Runnable blocks =
-                () -> {
-                    begun.incrementAndGet();
-                    CountDownLatch after = new CountDownLatch(1);
-                    Runnable rest =
-                            () -> {
-                                begunBefore.add(begun.get());
-                                after.countDown();
-                            };
-                    if (!Callbacks.afterwards(rest)) {
-                        rest.run();
-                    }
-                    awaitAll(after);
-                    done.countDown();
-                };
+        Runnable blocks = () -> {
+            begun.incrementAndGet();
+            CountDownLatch after = new CountDownLatch(1);
+            Runnable rest = () -> {
+                begunBefore.add(begun.get());
+                after.countDown();
+            };
+            if (!Callbacks.afterwards(rest)) {
+                rest.run();
+            }
+            awaitAll(after);
+            done.countDown();
+        };
         run(Collections.nCopies(tasks, blocks).toArray(Runnable[]::new));
         assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(begunBefore.peek()).isEqualTo(1);
@@ -173,11 +167,10 @@ class CallbacksTest {
         CountDownLatch done = new CountDownLatch(count);
         IntStream.range(0, count)
                 .parallel()
-                .forEach(number ->
-                        run(() -> {
-                            run.add(number);
-                            done.countDown();
-                        }));
+                .forEach(number -> run(() -> {
+                    run.add(number);
+                    done.countDown();
+                }));
         assertThat(done.await(60, TimeUnit.SECONDS)).isTrue();
         assertThat(run).hasSize(count).doesNotHaveDuplicates();
     }

@@ -10,10 +10,7 @@ class ClientBudgetTest {
     private static final long MIB = 1 << 20;
 
     private final ClientBudget node =
-            new ClientBudget(
-                    FrontEndLimits.DEFAULT,
-                    new ConnectionLimit(100),
-                    new BufferLimit(100 * MIB, () -> 0));
+            new ClientBudget(FrontEndLimits.DEFAULT, new ConnectionLimit(100), new BufferLimit(100 * MIB, () -> 0));
     private final ConnectionLimit.Port port = node.addPort();
 
     /** Connects until a namespace is refused. */

@@ -26,9 +26,7 @@ class ConnectionLimitTest {
         List<ConnectionLimit.Permit> leaked = accept(one, 32);
         assertThat(one.admitted()).isEqualTo(30);
         assertThat(limit.isReached()).isTrue();
-        assertThat(accept(other, 3))
-                .map(ConnectionLimit.Permit::admit)
-                .containsExactly(true, true, false);
+        assertThat(accept(other, 3)).map(ConnectionLimit.Permit::admit).containsExactly(true, true, false);
 
         leaked.get(0).release();
         leaked.get(0).release();

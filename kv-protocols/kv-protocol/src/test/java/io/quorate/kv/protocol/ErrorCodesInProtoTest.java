@@ -21,18 +21,12 @@ class ErrorCodesInProtoTest {
 
     /** Said by this client alone, and never sent. */
     private static final Set<String> OF_THE_CLIENT =
-            Set.of(
-                    KvErrorCode.CLOSED,
-                    KvErrorCode.COMPACTED,
-                    KvErrorCode.DEADLINE_EXCEEDED,
-                    KvErrorCode.UNIMPLEMENTED);
+            Set.of(KvErrorCode.CLOSED, KvErrorCode.COMPACTED, KvErrorCode.DEADLINE_EXCEEDED, KvErrorCode.UNIMPLEMENTED);
 
     @Test
     void fileListsTheCodesThatNodesSend() throws IOException, IllegalAccessException {
-        Matcher comment =
-                CODES.matcher(
-                        Files.readString(
-                                Path.of("../../runtime/admin-protocol/src/main/protobuf/quorate_kv.proto")));
+        Matcher comment = CODES.matcher(
+                Files.readString(Path.of("../../runtime/admin-protocol/src/main/protobuf/quorate_kv.proto")));
         assertThat(comment.find()).isTrue();
         Set<String> listed = new TreeSet<>();
         Matcher word = Pattern.compile("\\b[A-Z_]{3,}\\b").matcher(comment.group(1));

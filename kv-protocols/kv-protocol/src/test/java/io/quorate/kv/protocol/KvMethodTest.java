@@ -16,21 +16,19 @@ class KvMethodTest {
         ServiceDescriptor service = QuorateKv.getDescriptor().findServiceByName("KvService");
         List<String> declared = new ArrayList<>();
         for (MethodDescriptor method : service.getMethods()) {
-            declared.add(
-                    told(
-                            method.getName(),
-                            method.getInputType().getName(),
-                            method.getOutputType().getName(),
-                            method.isServerStreaming()));
+            declared.add(told(
+                    method.getName(),
+                    method.getInputType().getName(),
+                    method.getOutputType().getName(),
+                    method.isServerStreaming()));
         }
         List<String> known = new ArrayList<>();
         for (KvMethod<?, ?> method : KvMethod.all()) {
-            known.add(
-                    told(
-                            method.name(),
-                            method.request().getDescriptorForType().getName(),
-                            method.reply().getDescriptorForType().getName(),
-                            method.isStream()));
+            known.add(told(
+                    method.name(),
+                    method.request().getDescriptorForType().getName(),
+                    method.reply().getDescriptorForType().getName(),
+                    method.isStream()));
         }
         assertThat(known).containsExactlyElementsOf(declared);
     }

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KvTokenTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void aFileMayBeSavedAsWindowsDoes() throws IOException {
@@ -25,8 +26,7 @@ class KvTokenTest {
         }
         for (String none : List.of("", "two words", "schlüssel")) {
             Files.write(file, none.getBytes(StandardCharsets.ISO_8859_1));
-            assertThatThrownBy(() -> KvToken.read(file))
-                    .hasMessage("token file " + file + " holds no token");
+            assertThatThrownBy(() -> KvToken.read(file)).hasMessage("token file " + file + " holds no token");
         }
     }
 }

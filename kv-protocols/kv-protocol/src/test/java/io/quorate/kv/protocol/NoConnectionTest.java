@@ -46,8 +46,7 @@ class NoConnectionTest {
 
     @Test
     void reconnectsOnceWhatFailedIsRepaired() {
-        KvConnection connection =
-                new ProtocolWithFiles().connectionTo("localhost:1", KvSecurity.NONE);
+        KvConnection connection = new ProtocolWithFiles().connectionTo("localhost:1", KvSecurity.NONE);
         connection.reconnect();
         assertThatThrownBy(() -> call(connection).join())
                 .hasMessageContaining("the key is not that of the certificate");
@@ -57,8 +56,7 @@ class NoConnectionTest {
     }
 
     private static CompletableFuture<PingReply> call(KvConnection connection) {
-        CompletableFuture<PingReply> reply =
-                connection.call(KvMethod.PING, PingRequest.getDefaultInstance(), 1);
+        CompletableFuture<PingReply> reply = connection.call(KvMethod.PING, PingRequest.getDefaultInstance(), 1);
         assertThat(reply).isDone();
         return reply;
     }

@@ -25,8 +25,7 @@ class PendingCallsTest {
     private final List<Call> notSent = new CopyOnWriteArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
     private final Callbacks callbacks = new Callbacks(nanos::get);
-    private final PendingCalls<Call> calls =
-            new PendingCalls<>(loop, callbacks, this::send, notSent::add);
+    private final PendingCalls<Call> calls = new PendingCalls<>(loop, callbacks, this::send, notSent::add);
 
     /** The number of accepted calls at each attempt to send. */
     private final BlockingQueue<Long> sends = new LinkedBlockingQueue<>();

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The API knows no Protobuf, so its codec is tested where messages exist. */
 class ProtobufCodecTest {
 
-    private final Codec<StatusReply> codec =
-            Codec.of(StatusReply::toByteArray, StatusReply::parseFrom);
+    private final Codec<StatusReply> codec = Codec.of(StatusReply::toByteArray, StatusReply::parseFrom);
 
     @Test
     void aMessageIsACommandOfATypedStateMachine() {

@@ -60,8 +60,7 @@ class ReachTest {
             asked++;
             return answers
                     ? CompletableFuture.completedFuture(method.reply())
-                    : CompletableFuture.failedFuture(
-                            KvFailure.silence(KvErrorCode.UNAVAILABLE, "no way", false));
+                    : CompletableFuture.failedFuture(KvFailure.silence(KvErrorCode.UNAVAILABLE, "no way", false));
         }
 
         @Override

@@ -16,8 +16,7 @@ class SharedTaskTest {
     private final List<String> taken = new ArrayList<>();
     private boolean postpones;
     private final SharedTask task =
-            new SharedTask(
-                    rest -> postpones && postponed.add(rest), handedOver::add, this::takeAll);
+            new SharedTask(rest -> postpones && postponed.add(rest), handedOver::add, this::takeAll);
 
     private void takeAll() {
         taken.add(String.join(" ", left));

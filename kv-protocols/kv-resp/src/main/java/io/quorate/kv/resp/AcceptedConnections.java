@@ -9,8 +9,8 @@ import io.quorate.kv.protocol.ConnectionLimit;
 import java.util.Optional;
 
 /**
- * Counts each connection against the limit as soon as it is accepted. Counting it on its own event
- * loop could be too late: by then, a burst of connections may have used up the file descriptors.
+ * Counts each connection against the limit as soon as it is accepted. Counting it on its own event loop could be too
+ * late: by then, a burst of connections may have used up the file descriptors.
  */
 final class AcceptedConnections extends ChannelInboundHandlerAdapter {
 
@@ -37,8 +37,8 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * The permit that this handler has acquired for a connection from the node's {@link
-     * ConnectionLimit}. A connection beyond the limit has one too.
+     * The permit that this handler has acquired for a connection from the node's {@link ConnectionLimit}. A connection
+     * beyond the limit has one too.
      */
     static ConnectionLimit.Permit permit(Channel channel) {
         return channel.attr(PERMIT).get();

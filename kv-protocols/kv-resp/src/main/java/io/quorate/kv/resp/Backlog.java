@@ -8,9 +8,9 @@ import java.util.Deque;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The queue of pub/sub messages and large replies that a client has not been sent yet, and of the
- * replies that follow them. They are copied into the connection's buffers in small pieces, so that
- * all subscribers share one copy of a queued message.
+ * The queue of pub/sub messages and large replies that a client has not been sent yet, and of the replies that follow
+ * them. They are copied into the connection's buffers in small pieces, so that all subscribers share one copy of a
+ * queued message.
  */
 final class Backlog {
 
@@ -21,10 +21,7 @@ final class Backlog {
     /** The number of bytes left to send. Only the event loop writes it; any thread may read it. */
     private final AtomicLong bytes = new AtomicLong();
 
-    /**
-     * The frames that belong to large replies, the oldest first, and their size. Any thread may
-     * read that.
-     */
+    /** The frames that belong to large replies, the oldest first, and their size. Any thread may read that. */
     private final Deque<SharedBytes> ofLargeReplies = new ArrayDeque<>(0);
 
     private final AtomicLong largeReplyBytes = new AtomicLong();

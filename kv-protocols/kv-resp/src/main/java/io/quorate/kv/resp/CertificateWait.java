@@ -4,10 +4,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.quorate.kv.resp.program.data.Event;
 
-/**
- * Holds a new connection until TLS has shown its client's certificate, which may name its
- * namespace.
- */
+/** Holds a new connection until TLS has shown its client's certificate, which may name its namespace. */
 final class CertificateWait extends ClientHandler {
 
     private final Runnable onComplete;

@@ -13,10 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The last Netty handler of a connection, which has one at a time. It closes the connection after a
- * failure.
- */
+/** The last Netty handler of a connection, which has one at a time. It closes the connection after a failure. */
 abstract class ClientHandler extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientHandler.class);
@@ -40,23 +37,20 @@ abstract class ClientHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Closes a connection once its replies are flushed. If the client may still be sending, its
-     * input is first discarded for a second: closing a socket with unread input resets the
-     * connection, which can lose replies.
+     * Closes a connection once its replies are flushed. If the client may still be sending, its input is first
+     * discarded for a second: closing a socket with unread input resets the connection, which can lose replies.
      */
     static void closeAfterReplies(Channel channel, boolean stillSends) {
-        channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
-                .addListener(written -> {
-                    if (stillSends && channel.isOpen() && channel instanceof DuplexChannel socket) {
-                        socket.config().setAutoRead(true);
-                        SslHandler tls = socket.pipeline().get(SslHandler.class);
-                        (tls == null ? written : tls.closeOutbound())
-                                .addListener(sent -> socket.shutdownOutput());
-                        socket.eventLoop().schedule(() -> socket.close(), 1, TimeUnit.SECONDS);
-                    } else {
-                        channel.close();
-                    }
-                });
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            if (stillSends && channel.isOpen() && channel instanceof DuplexChannel socket) {
+                socket.config().setAutoRead(true);
+                SslHandler tls = socket.pipeline().get(SslHandler.class);
+                (tls == null ? written : tls.closeOutbound()).addListener(sent -> socket.shutdownOutput());
+                socket.eventLoop().schedule(() -> socket.close(), 1, TimeUnit.SECONDS);
+            } else {
+                channel.close();
+            }
+        });
     }
 
     @Override
@@ -65,10 +59,7 @@ abstract class ClientHandler extends ChannelInboundHandlerAdapter {
         if (failure instanceof IOException || failure.getCause() instanceof IOException) {
             LOG.debug("the RESP connection of {} failed", channel.remoteAddress(), failure);
         } else {
-            LOG.error(
-                    "the RESP connection of {} failed unexpectedly",
-                    channel.remoteAddress(),
-                    failure);
+            LOG.error("the RESP connection of {} failed unexpectedly", channel.remoteAddress(), failure);
         }
         channel.close();
     }

@@ -29,32 +29,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Netty handler of one client: it feeds requests into the client's {@link Pipeline}, and writes
- * the replies and the messages of its subscriptions. It stops reading while the pipeline is full.
- * While too many replies are unread, it only queues the requests.
+ * The Netty handler of one client: it feeds requests into the client's {@link Pipeline}, and writes the replies and the
+ * messages of its subscriptions. It stops reading while the pipeline is full. While too many replies are unread, it
+ * only queues the requests.
  */
 final class Connection extends ClientHandler implements Client.Link {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /**
-     * How long a client may neither read nor be able to send, before the rest of its pipeline is
-     * refused.
-     */
+    /** How long a client may neither read nor be able to send, before the rest of its pipeline is refused. */
     private static final long DEADLOCK_SECONDS = 3;
 
     /** The minimum memory that a queued write is charged, however short it is. */
     private static final int WRITE_BYTES_MIN = 256;
 
-    /**
-     * A stricter limit on unread reply bytes. It applies before a client authenticates, and while
-     * memory is short.
-     */
+    /** A stricter limit on unread reply bytes. It applies before a client authenticates, and while memory is short. */
     private static final int FEW_UNREAD_BYTES = 64 << 10;
 
-    /**
-     * The most bytes that are copied at a time from {@link #backlog} into the connection's buffers.
-     */
+    /** The most bytes that are copied at a time from {@link #backlog} into the connection's buffers. */
     private static final int PIECE_BYTES = 32 << 10;
 
     /** Like {@link Event#DRAIN}, if the connection is still in the namespace of this server. */
@@ -75,9 +67,7 @@ final class Connection extends ClientHandler implements Client.Link {
     /** Whether requests wait until the client has read more replies. */
     private boolean heldBack;
 
-    /**
-     * Whether authorized requests have waited for the client, which may take as long as it likes.
-     */
+    /** Whether authorized requests have waited for the client, which may take as long as it likes. */
     private boolean hasHeldJobs;
 
     /** Gets the connection once its replies are sent; null unless it is to leave the namespace. */
@@ -167,8 +157,8 @@ final class Connection extends ClientHandler implements Client.Link {
     }
 
     /**
-     * Whether the connection has nothing left to do. A blocking command is not run after the client
-     * has closed its output, since the client may be dead.
+     * Whether the connection has nothing left to do. A blocking command is not run after the client has closed its
+     * output, since the client may be dead.
      */
     private boolean isFinished() {
         return pipeline.isEmpty()
@@ -178,17 +168,16 @@ final class Connection extends ClientHandler implements Client.Link {
 
     /** Decides whether the requests must wait for the client to read its replies. */
     private boolean holdsBack() {
-        long bytesMax =
-                input.wasAuthenticated() && !memory.isOverLimit()
-                        ? unreadBytesMax
-                        : Math.min(unreadBytesMax, FEW_UNREAD_BYTES);
+        long bytesMax = input.wasAuthenticated() && !memory.isOverLimit()
+                ? unreadBytesMax
+                : Math.min(unreadBytesMax, FEW_UNREAD_BYTES);
         heldBack = unreadBytes + backlog.bytes() >= (successor == null ? bytesMax : 1);
         return heldBack;
     }
 
     /**
-     * Closes a connection that has stalled while holding memory. It stays open if the delay is not
-     * the client's fault: the client has read all replies, and is waiting for the node.
+     * Closes a connection that has stalled while holding memory. It stays open if the delay is not the client's fault:
+     * the client has read all replies, and is waiting for the node.
      */
     private void evictIfIdle() {
         if (channel.isOpen() && client.isEvictable() && (unreadBytes > 0 || !isWaitingForNode())) {
@@ -219,8 +208,7 @@ final class Connection extends ClientHandler implements Client.Link {
         if (pieces != null) {
             Stream.concat(pieces.stream(), Stream.of(reply))
                     .filter(piece -> !piece.isEmpty())
-                    .forEach(
-                            piece -> backlog.addOfLargeReply(new SharedBytes(piece, largeReplies)));
+                    .forEach(piece -> backlog.addOfLargeReply(new SharedBytes(piece, largeReplies)));
             return true;
         }
         if (!backlog.isEmpty()) {
@@ -229,18 +217,13 @@ final class Connection extends ClientHandler implements Client.Link {
             }
             return true;
         }
-        return write(
-                reply.size(),
-                out -> {
-                    for (Bytes next = reply;
-                            next != null;
-                            next =
-                                    pipeline.peekLargeReply() == null
-                                            ? pipeline.nextReply()
-                                            : null) {
-                        out.writeBytes(next.toByteArray());
-                    }
-                });
+        return write(reply.size(), out -> {
+            for (Bytes next = reply;
+                    next != null;
+                    next = pipeline.peekLargeReply() == null ? pipeline.nextReply() : null) {
+                out.writeBytes(next.toByteArray());
+            }
+        });
     }
 
     @Override
@@ -288,8 +271,7 @@ final class Connection extends ClientHandler implements Client.Link {
     @Override
     public void disconnect(String reason) {
         if (!ended) {
-            LOG.warn(
-                    "closing the RESP connection of {}, since {}", channel.remoteAddress(), reason);
+            LOG.warn("closing the RESP connection of {}, since {}", channel.remoteAddress(), reason);
             close();
         }
     }
@@ -299,9 +281,7 @@ final class Connection extends ClientHandler implements Client.Link {
         return ended || inputEnded || !channel.isActive();
     }
 
-    /**
-     * Sends what {@code content} writes. Returns false if the attempt has closed the connection.
-     */
+    /** Sends what {@code content} writes. Returns false if the attempt has closed the connection. */
     private boolean write(int expectedBytes, Consumer<ByteBuf> content) {
         ByteBuf out = Unpooled.EMPTY_BUFFER;
         try {
@@ -351,10 +331,7 @@ final class Connection extends ClientHandler implements Client.Link {
         }
     }
 
-    /**
-     * Drops the pending requests, and closes the connection once the replies written so far are
-     * flushed.
-     */
+    /** Drops the pending requests, and closes the connection once the replies written so far are flushed. */
     @Override
     public void abandon() {
         boolean stillSends = !input.isExhausted();
@@ -404,8 +381,7 @@ final class Connection extends ClientHandler implements Client.Link {
             inputEnded = true;
             pipeline.onClose();
             advance();
-        } else if (event == Event.DRAIN
-                || (event instanceof Drain drain && drain.server() == client.server())) {
+        } else if (event == Event.DRAIN || (event instanceof Drain drain && drain.server() == client.server())) {
             client.quit();
             advance();
         } else if (event == Event.CHECK_IDLE) {
@@ -414,9 +390,7 @@ final class Connection extends ClientHandler implements Client.Link {
             } else if (heldBack && input.isFull() && client.idleSeconds() >= DEADLOCK_SECONDS) {
                 refuseRestOfPipeline();
             } else {
-                if (heldBack
-                        && !channel.config()
-                                .isAutoRead()) { // Another connection may have freed the memory for
+                if (heldBack && !channel.config().isAutoRead()) { // Another connection may have freed the memory for
                     // queued requests.
                     advance();
                 }
@@ -428,12 +402,9 @@ final class Connection extends ClientHandler implements Client.Link {
     /** Lets a client finish sending, so that it gets to read its replies, and then an error. */
     private void refuseRestOfPipeline() {
         input.discard();
-        pipeline.add(
-                Job.answered(
-                        Reply.of(
-                                new RespError(
-                                        "ERR too many requests wait behind unread replies, so this one and all later ones did not run; read replies while sending, or raise "
-                                                + CallLimits.BYTES_SETTING))));
+        pipeline.add(Job.answered(Reply.of(new RespError(
+                "ERR too many requests wait behind unread replies, so this one and all later ones did not run; read replies while sending, or raise "
+                        + CallLimits.BYTES_SETTING))));
         client.quit();
         advance();
     }
@@ -445,9 +416,7 @@ final class Connection extends ClientHandler implements Client.Link {
             return true;
         }
         return idle > STALL_SECONDS
-                && (unreadBytes > 0
-                        || ended
-                        || !(input.wasAuthenticated() || client.isAuthenticated()));
+                && (unreadBytes > 0 || ended || !(input.wasAuthenticated() || client.isAuthenticated()));
     }
 
     @Override

@@ -27,8 +27,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Passes the bytes of a connection to a replica of its namespace at another node, and back. It
- * reads from each side only while the other takes more.
+ * Passes the bytes of a connection to a replica of its namespace at another node, and back. It reads from each side
+ * only while the other takes more.
  */
 final class ConnectionRelay extends ClientHandler {
 
@@ -64,12 +64,7 @@ final class ConnectionRelay extends ClientHandler {
     private int unsentWrites;
     private int stalledSeconds;
 
-    ConnectionRelay(
-            Channel client,
-            Arrival arrival,
-            TunnelChannel tunnel,
-            ClientBudget ofNode,
-            Transfers transfers) {
+    ConnectionRelay(Channel client, Arrival arrival, TunnelChannel tunnel, ClientBudget ofNode, Transfers transfers) {
         this.client = client;
         this.arrival = arrival;
         this.tunnel = tunnel;
@@ -82,11 +77,8 @@ final class ConnectionRelay extends ClientHandler {
     public void handlerAdded(ChannelHandlerContext context) {
         tunnel.pipeline().addLast(new FromReplica());
         client.eventLoop().register(tunnel);
-        tunnel.writeAndFlush(
-                new Signal.Open(
-                        arrival,
-                        (InetSocketAddress) client.remoteAddress(),
-                        (InetSocketAddress) client.localAddress()));
+        tunnel.writeAndFlush(new Signal.Open(
+                arrival, (InetSocketAddress) client.remoteAddress(), (InetSocketAddress) client.localAddress()));
         updateReading();
     }
 
@@ -127,11 +119,10 @@ final class ConnectionRelay extends ClientHandler {
 
     private void reply(ByteBuf bytes) {
         unsentWrites++;
-        send(bytes, client)
-                .addListener(written -> {
-                    unsentWrites--;
-                    stalledSeconds = 0;
-                });
+        send(bytes, client).addListener(written -> {
+            unsentWrites--;
+            stalledSeconds = 0;
+        });
     }
 
     @Override
@@ -205,23 +196,15 @@ final class ConnectionRelay extends ClientHandler {
     /** No replica has accepted the connection. */
     private void onUnserved() {
         ErrorDetail why = tunnel.failure().map(KvFailure::detail).orElse(null);
-        if (why != null
-                && OF_UNKNOWN_NAMESPACE.contains(why.getCode())
-                && arrival.reason() == Arrival.Reason.LOGIN) {
+        if (why != null && OF_UNKNOWN_NAMESPACE.contains(why.getCode()) && arrival.reason() == Arrival.Reason.LOGIN) {
             leave(arrival.asUnknown());
             return;
         }
         // Closing keeps the rest of a pipeline from failing with NOAUTH, which clients do not
         // retry.
-        String reason =
-                why == null ? "the replica is stopping" : Text.of(Bytes.utf8(why.getMessage()));
-        reply(
-                Unpooled.wrappedBuffer(
-                        Reply.of(
-                                        RespError.outage(
-                                                "no replica of the namespace serves clients: "
-                                                        + reason))
-                                .toByteArray()));
+        String reason = why == null ? "the replica is stopping" : Text.of(Bytes.utf8(why.getMessage()));
+        reply(Unpooled.wrappedBuffer(Reply.of(RespError.outage("no replica of the namespace serves clients: " + reason))
+                .toByteArray()));
         end();
     }
 

@@ -31,10 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/**
- * Sets up the connections of one namespace, and passes the program's events to their event loops.
- * Thread-safe.
- */
+/** Sets up the connections of one namespace, and passes the program's events to their event loops. Thread-safe. */
 final class Connections {
 
     /** What the connections of one event loop share. */
@@ -91,14 +88,13 @@ final class Connections {
         this.enrolment = new Enrolment(node, loopOfWaiters, batchers);
         Waiters waiters = new Waiters(node, loopOfWaiters, batchers, enrolment);
         SubscriberCounts counts = new SubscriberCounts(enrolment);
-        this.server =
-                new Server(
-                        node,
-                        budget.limits().connectionsMax(),
-                        new Channels(budget, counts),
-                        waiters,
-                        new Tracking(budget.buffers().bytesMax() / 2),
-                        transfers);
+        this.server = new Server(
+                node,
+                budget.limits().connectionsMax(),
+                new Channels(budget, counts),
+                waiters,
+                new Tracking(budget.buffers().bytesMax() / 2),
+                transfers);
         if (relayed.isPresent()) {
             listeners.add(node.listen(RespProgram.NAME, new EnrolmentEvents(enrolment)));
         }
@@ -119,11 +115,7 @@ final class Connections {
 
     /** Serves a new connection of {@code default}. */
     void serve(Channel channel, EventExecutor executor) {
-        serve(
-                channel,
-                executor,
-                new Arrival(NamespaceRouter.DEFAULT, Arrival.Reason.SHARED_PORT),
-                UnreadInput.NONE);
+        serve(channel, executor, new Arrival(NamespaceRouter.DEFAULT, Arrival.Reason.SHARED_PORT), UnreadInput.NONE);
     }
 
     /** Serves a connection on an event loop, unless the limit of connections is reached. */
@@ -132,8 +124,7 @@ final class Connections {
         connection.ifPresentOrElse(handler -> input.passTo(channel, handler), input::release);
     }
 
-    private synchronized Optional<Connection> admit(
-            Channel channel, EventExecutor executor, Arrival arrival) {
+    private synchronized Optional<Connection> admit(Channel channel, EventExecutor executor, Arrival arrival) {
         if (isClosed) {
             channel.close();
             return Optional.empty();
@@ -144,16 +135,12 @@ final class Connections {
             return Optional.empty();
         }
         return Optional.of(
-                new Connection(
-                        client.get(),
-                        loops.computeIfAbsent(executor, this::addLoop),
-                        budget,
-                        memory));
+                new Connection(client.get(), loops.computeIfAbsent(executor, this::addLoop), budget, memory));
     }
 
     /**
-     * Counts a client for a further namespace, if that has room. One of {@code default} may yet log
-     * in elsewhere, so its {@link RequestReader} counts it.
+     * Counts a client for a further namespace, if that has room. One of {@code default} may yet log in elsewhere, so
+     * its {@link RequestReader} counts it.
      */
     private boolean count(Client client) {
         if (relayed.isEmpty()) {
@@ -180,10 +167,9 @@ final class Connections {
     }
 
     private void listen(EventExecutor executor, EventConsumer consumer) {
-        listeners.add(
-                node.listen(
-                        RespProgram.NAME,
-                        new EventFeed(executor, consumer, budget.buffers().bytesMax() / 2)));
+        listeners.add(node.listen(
+                RespProgram.NAME,
+                new EventFeed(executor, consumer, budget.buffers().bytesMax() / 2)));
     }
 
     /** Closes the connections that hold up large commands by not reading. Call it every second. */
@@ -195,8 +181,7 @@ final class Connections {
     void drain() {
         Grace grace = new Grace();
         List<Client> clients = closeToNewClients();
-        clients.forEach(client ->
-                client.channel().pipeline().fireUserEventTriggered(new Connection.Drain(server)));
+        clients.forEach(client -> client.channel().pipeline().fireUserEventTriggered(new Connection.Drain(server)));
         clients.forEach(client -> grace.await(client.stay().whenEnded()));
         awaitWaiters(grace);
     }

@@ -12,10 +12,9 @@ import io.netty.channel.epoll.EpollIoOps;
 /**
  * Netty's epoll, for sockets that go on after their client has closed its output.
  *
- * <p>Such a socket at times waits for no event. Netty 4.2.21 then removes it from epoll, but still
- * takes it for added. So it closes the connection when a write must next wait, or reading resumes,
- * and replies are lost. Here the socket stays in epoll. It is edge-triggered meanwhile, so that a
- * hang-up does not keep the thread busy.
+ * <p>Such a socket at times waits for no event. Netty 4.2.21 then removes it from epoll, but still takes it for added.
+ * So it closes the connection when a write must next wait, or reading resumes, and replies are lost. Here the socket
+ * stays in epoll. It is edge-triggered meanwhile, so that a hang-up does not keep the thread busy.
  */
 final class HalfClosureEpoll implements IoHandler {
 

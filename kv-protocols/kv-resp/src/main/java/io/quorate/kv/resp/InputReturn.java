@@ -8,8 +8,8 @@ import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.tunnel.Signal;
 
 /**
- * Ends a tunnel whose client has sent a login for another namespace. All that the relay has sent
- * since goes back to it, for the next namespace.
+ * Ends a tunnel whose client has sent a login for another namespace. All that the relay has sent since goes back to it,
+ * for the next namespace.
  */
 final class InputReturn extends ClientHandler {
 
@@ -39,8 +39,7 @@ final class InputReturn extends ClientHandler {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            context.writeAndFlush(Signal.Plain.END_OF_INPUT)
-                    .addListener(ChannelFutureListener.CLOSE);
+            context.writeAndFlush(Signal.Plain.END_OF_INPUT).addListener(ChannelFutureListener.CLOSE);
         } else if (event == Event.CHECK_IDLE && ++seconds > STALL_SECONDS) {
             context.close();
         }

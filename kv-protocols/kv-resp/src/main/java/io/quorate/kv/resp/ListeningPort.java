@@ -30,44 +30,32 @@ final class ListeningPort {
      * @param serve gets each new connection, on its event loop
      * @throws IllegalStateException if the address cannot be bound
      */
-    ListeningPort(
-            String configured,
-            EventLoopGroup threads,
-            ConnectionLimit.Port limit,
-            Consumer<Channel> serve) {
+    ListeningPort(String configured, EventLoopGroup threads, ConnectionLimit.Port limit, Consumer<Channel> serve) {
         HostPort at = KvProtocol.endpoint(configured);
         try {
-            this.listener =
-                    bootstrap()
-                            .group(threads)
-                            .channel(
-                                    Epoll.isAvailable()
-                                            ? EpollServerSocketChannel.class
-                                            : NioServerSocketChannel.class)
-                            .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                            .option(ChannelOption.SO_REUSEADDR, true)
-                            .childOption(ChannelOption.TCP_NODELAY, true)
-                            .childOption(ChannelOption.SO_KEEPALIVE, true)
-                            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                            .handler(new AcceptedConnections(limit))
-                            .childHandler(new Acceptor(serve))
-                            .bind(new InetSocketAddress(at.host(), at.port()))
-                            .syncUninterruptibly()
-                            .channel();
+            this.listener = bootstrap()
+                    .group(threads)
+                    .channel(Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+                    .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                    .option(ChannelOption.SO_REUSEADDR, true)
+                    .childOption(ChannelOption.TCP_NODELAY, true)
+                    .childOption(ChannelOption.SO_KEEPALIVE, true)
+                    .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                    .handler(new AcceptedConnections(limit))
+                    .childHandler(new Acceptor(serve))
+                    .bind(new InetSocketAddress(at.host(), at.port()))
+                    .syncUninterruptibly()
+                    .channel();
         } catch (Exception e) {
             // Netty rethrows the JDK's exceptions, checked ones too.
-            throw new IllegalStateException(
-                    "cannot serve clients at " + configured + ": " + e.getMessage(), e);
+            throw new IllegalStateException("cannot serve clients at " + configured + ": " + e.getMessage(), e);
         }
-        this.address =
-                new HostPort(at.host(), ((InetSocketAddress) listener.localAddress()).getPort())
-                        .toString();
+        this.address = new HostPort(at.host(), ((InetSocketAddress) listener.localAddress()).getPort()).toString();
     }
 
     /**
-     * Sets TCP keepalive to detect a dead host within two minutes instead of two hours, if epoll is
-     * available. Until then, a client of that host that is blocked in a pop can still consume an
-     * element.
+     * Sets TCP keepalive to detect a dead host within two minutes instead of two hours, if epoll is available. Until
+     * then, a client of that host that is blocked in a pop can still consume an element.
      */
     private static ServerBootstrap bootstrap() {
         ServerBootstrap bootstrap = new ServerBootstrap();

@@ -25,8 +25,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The namespaces of a front end. A connection is served by this node's replica of its namespace, or
- * else relayed. Thread-safe.
+ * The namespaces of a front end. A connection is served by this node's replica of its namespace, or else relayed.
+ * Thread-safe.
  *
  * <p>Invariant: only the node with a client's socket opens tunnels for it, so relays form no chain.
  */
@@ -64,14 +64,13 @@ final class Namespaces implements Transfers {
 
     NamespaceFrontEnd add(String name, FrontEndContext context, String address) {
         ClientBudget budget = context.budget();
-        Connections connections =
-                new Connections(
-                        context.node().orElseThrow(),
-                        budget,
-                        threads.next(),
-                        memory.ofNamespace(name, budget.buffers()),
-                        this,
-                        Optional.of(budget.addPort()));
+        Connections connections = new Connections(
+                context.node().orElseThrow(),
+                budget,
+                threads.next(),
+                memory.ofNamespace(name, budget.buffers()),
+                this,
+                Optional.of(budget.addPort()));
         connections.server().mode(mode);
         added.put(name, connections);
         return new Added(name, connections, address);
@@ -80,14 +79,11 @@ final class Namespaces implements Transfers {
     /** Serves a new connection of the shared port. */
     void serve(Channel channel) {
         String namespace =
-                router.map(known -> known.namespaceOf(Callers.of(channel)))
-                        .orElse(NamespaceRouter.DEFAULT);
+                router.map(known -> known.namespaceOf(Callers.of(channel))).orElse(NamespaceRouter.DEFAULT);
         transfer(channel, new Arrival(namespace, Arrival.Reason.SHARED_PORT), UnreadInput.NONE);
     }
 
-    /**
-     * What serves the new connections of a namespace's own port, until that namespace is deleted.
-     */
+    /** What serves the new connections of a namespace's own port, until that namespace is deleted. */
     Consumer<Channel> ownPort(String owner) {
         BooleanSupplier exists = router.orElseThrow().pin(owner);
         return channel -> {
@@ -101,8 +97,7 @@ final class Namespaces implements Transfers {
 
     @Override
     public String namespaceOfLogin(String user, Bytes password) {
-        return router.map(known -> known.namespaceOfLogin(user, password))
-                .orElse(NamespaceRouter.DEFAULT);
+        return router.map(known -> known.namespaceOfLogin(user, password)).orElse(NamespaceRouter.DEFAULT);
     }
 
     @Override
@@ -118,13 +113,8 @@ final class Namespaces implements Transfers {
             if (local != null && local.isMember()) {
                 local.serve(channel, channel.eventLoop(), arrival, input);
             } else {
-                Tunnel tunnel =
-                        router.orElseThrow()
-                                .relay(arrival.namespace(), RespProgram.NAME, Callers.of(channel));
-                input.passTo(
-                        channel,
-                        new ConnectionRelay(
-                                channel, arrival, new TunnelChannel(tunnel), ofNode, this));
+                Tunnel tunnel = router.orElseThrow().relay(arrival.namespace(), RespProgram.NAME, Callers.of(channel));
+                input.passTo(channel, new ConnectionRelay(channel, arrival, new TunnelChannel(tunnel), ofNode, this));
             }
         }
     }
@@ -158,13 +148,11 @@ final class Namespaces implements Transfers {
             TunnelChannel channel = new TunnelChannel(tunnel);
             Callers.setRelayed(channel, caller);
             channel.pipeline().addLast(new RelayedClient(connections));
-            threads.next()
-                    .register(channel)
-                    .addListener(registered -> {
-                        if (registered.isSuccess() && !tunnels.add(channel)) {
-                            channel.close();
-                        }
-                    });
+            threads.next().register(channel).addListener(registered -> {
+                if (registered.isSuccess() && !tunnels.add(channel)) {
+                    channel.close();
+                }
+            });
         }
 
         @Override

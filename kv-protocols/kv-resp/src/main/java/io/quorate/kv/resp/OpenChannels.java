@@ -4,10 +4,7 @@ import io.netty.channel.Channel;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The connections that came one way, such as through one port, whichever namespace they are in now.
- * Thread-safe.
- */
+/** The connections that came one way, such as through one port, whichever namespace they are in now. Thread-safe. */
 final class OpenChannels {
 
     private final Set<Channel> channels = ConcurrentHashMap.newKeySet();

@@ -7,8 +7,8 @@ import io.quorate.kv.resp.program.data.Event;
 import io.quorate.kv.resp.tunnel.Signal;
 
 /**
- * The replica's end of a tunnel. It has the connection served once the relay has described it, and
- * then turns the relay's signals into the events of a socket.
+ * The replica's end of a tunnel. It has the connection served once the relay has described it, and then turns the
+ * relay's signals into the events of a socket.
  */
 final class RelayedClient extends ClientHandler {
 
@@ -24,8 +24,7 @@ final class RelayedClient extends ClientHandler {
         if (event instanceof Signal.Open open && connections.isMember()) {
             isServed = true;
             context.writeAndFlush(Signal.Plain.ACCEPTED);
-            connections.serve(
-                    context.channel(), context.executor(), open.arrival(), UnreadInput.NONE);
+            connections.serve(context.channel(), context.executor(), open.arrival(), UnreadInput.NONE);
         } else if (!isServed) {
             if (event != Event.CHECK_IDLE) {
                 context.close();

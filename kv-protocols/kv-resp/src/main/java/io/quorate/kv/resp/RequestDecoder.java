@@ -16,16 +16,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the requests of one connection, however their bytes are split into reads. It allocates
- * memory only for bytes that have arrived, never for a length that is merely announced.
+ * Decodes the requests of one connection, however their bytes are split into reads. It allocates memory only for bytes
+ * that have arrived, never for a length that is merely announced.
  */
 final class RequestDecoder {
 
     private static final int LINE_BYTES_MAX = 64 << 10;
 
     /**
-     * The longest bulk string that is skipped in order to refuse an oversized request with an
-     * error. If a string is even longer, the connection is closed instead.
+     * The longest bulk string that is skipped in order to refuse an oversized request with an error. If a string is
+     * even longer, the connection is closed instead.
      */
     private static final int SKIPPED_BYTES_MAX = 512 << 20;
 
@@ -44,15 +44,10 @@ final class RequestDecoder {
     /** The error for the request that is arriving, if it was refused. */
     private @Nullable RespError refusal;
 
-    /**
-     * The remaining bytes of the current string and its CRLF; {@link #NONE} until its length has
-     * been read.
-     */
+    /** The remaining bytes of the current string and its CRLF; {@link #NONE} until its length has been read. */
     private int bytesLeft = NONE;
 
-    /**
-     * What has arrived of a long string, which would be copied again and again in the input buffer.
-     */
+    /** What has arrived of a long string, which would be copied again and again in the input buffer. */
     private byte @Nullable [] longPart;
 
     private int longPartBytes;
@@ -75,9 +70,7 @@ final class RequestDecoder {
         return skippedWatch;
     }
 
-    /**
-     * The announced size of the request that is arriving, or that {@link #next} has just returned.
-     */
+    /** The announced size of the request that is arriving, or that {@link #next} has just returned. */
     long requestBytes() {
         return requestBytes;
     }
@@ -103,7 +96,8 @@ final class RequestDecoder {
      * @throws RespError if a request was too large or refused, and has been skipped
      * @throws ProtocolException if the input is malformed
      */
-    @Nullable Request next(ByteBuf in, boolean authenticated) {
+    @Nullable
+    Request next(ByteBuf in, boolean authenticated) {
         while (partsLeft == 0) {
             boolean isArray = in.isReadable() && in.getByte(in.readerIndex()) == '*';
             int end = lineEnd(in, isArray ? "mbulk count string" : "inline request");
@@ -114,8 +108,8 @@ final class RequestDecoder {
                 beginArray(number(in, end), authenticated);
             } else {
                 int lineBytes = end + 1 - in.readerIndex();
-                Request inline =
-                        InlineRequest.parse(in.readCharSequence(lineBytes, ISO_8859_1).toString());
+                Request inline = InlineRequest.parse(
+                        in.readCharSequence(lineBytes, ISO_8859_1).toString());
                 if (inline.size() > 0) {
                     requestBytes = lineBytes;
                     return inline;
@@ -192,10 +186,7 @@ final class RequestDecoder {
         return true;
     }
 
-    /**
-     * Takes what has arrived of a long string. Its array grows fourfold, and last to the exact
-     * size.
-     */
+    /** Takes what has arrived of a long string. Its array grows fourfold, and last to the exact size. */
     private void readLongPart(ByteBuf in) {
         int more = Math.min(bytesLeft - 2, in.readableBytes());
         if (longPart == null) {
@@ -227,11 +218,8 @@ final class RequestDecoder {
     }
 
     private static int lineEnd(ByteBuf in, String what) {
-        int end =
-                in.indexOf(
-                        in.readerIndex(),
-                        in.readerIndex() + Math.min(in.readableBytes(), LINE_BYTES_MAX),
-                        (byte) '\n');
+        int end = in.indexOf(
+                in.readerIndex(), in.readerIndex() + Math.min(in.readableBytes(), LINE_BYTES_MAX), (byte) '\n');
         if (end == NONE && in.readableBytes() >= LINE_BYTES_MAX) {
             throw new ProtocolException("too big " + what);
         }
@@ -239,8 +227,8 @@ final class RequestDecoder {
     }
 
     /**
-     * Reads the number in a header line such as {@code *3} or {@code $5}. Returns {@link
-     * Long#MAX_VALUE} if the number is malformed.
+     * Reads the number in a header line such as {@code *3} or {@code $5}. Returns {@link Long#MAX_VALUE} if the number
+     * is malformed.
      */
     private static long number(ByteBuf in, int end) {
         boolean negative = in.getByte(in.readerIndex() + 1) == '-';

@@ -22,27 +22,21 @@ import org.jspecify.annotations.Nullable;
 /** Buffers the bytes that a client has sent, and decodes them into {@link Job}s. */
 final class RequestReader {
 
-    /**
-     * The most input that is buffered while the pipeline is full, unless the client reads no
-     * replies.
-     */
+    /** The most input that is buffered while the pipeline is full, unless the client reads no replies. */
     private static final int AHEAD_BYTES_MAX = 64 << 10;
 
     /**
-     * Commands that are never refused for lack of memory. They either free memory, or change the
-     * meaning of the requests that are pipelined after them.
+     * Commands that are never refused for lack of memory. They either free memory, or change the meaning of the
+     * requests that are pipelined after them.
      */
     private static final Set<String> CONTROL =
-            Set.of(
-                    "multi", "exec", "discard", "unwatch", "reset", "quit", "select", "auth",
-                    "hello");
+            Set.of("multi", "exec", "discard", "unwatch", "reset", "quit", "select", "auth", "hello");
 
     /**
-     * Commands that are never refused for lack of memory if a subscriber sends them. They either
-     * free memory, or check that the connection is alive.
+     * Commands that are never refused for lack of memory if a subscriber sends them. They either free memory, or check
+     * that the connection is alive.
      */
-    private static final Set<String> SUBSCRIBER_CONTROL =
-            Set.of("ping", "unsubscribe", "punsubscribe", "sunsubscribe");
+    private static final Set<String> SUBSCRIBER_CONTROL = Set.of("ping", "unsubscribe", "punsubscribe", "sunsubscribe");
 
     private static final Set<String> LOGINS = Set.of("auth", "hello");
 
@@ -61,11 +55,7 @@ final class RequestReader {
     private boolean authenticated;
     private boolean isCounted;
 
-    RequestReader(
-            Client client,
-            ClientBudget budget,
-            BufferLimit.Share memory,
-            BufferLimit.Share queuedMemory) {
+    RequestReader(Client client, ClientBudget budget, BufferLimit.Share memory, BufferLimit.Share queuedMemory) {
         this.budget = budget;
         this.queuedMemory = queuedMemory;
         this.memory = memory;
@@ -85,9 +75,7 @@ final class RequestReader {
     }
 
     private void append(ByteBuf more) {
-        bytes =
-                ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(
-                        client.channel().alloc(), bytes, more);
+        bytes = ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(client.channel().alloc(), bytes, more);
         exhausted = false;
     }
 
@@ -104,15 +92,14 @@ final class RequestReader {
     /**
      * Whether to read from the socket.
      *
-     * @param hasUnreadReplies whether the requests wait for the client to read, which it may do
-     *     only when it has sent them all
+     * @param hasUnreadReplies whether the requests wait for the client to read, which it may do only when it has sent
+     *     them all
      */
     boolean wantsMore(boolean hasUnreadReplies) {
         if (exhausted || (hasUnreadReplies && authenticated && !queuedMemory.isOverLimit())) {
             return true;
         }
-        return queued.isEmpty()
-                && bytes.readableBytes() < (memory.isOverLimit() ? 1 : AHEAD_BYTES_MAX);
+        return queued.isEmpty() && bytes.readableBytes() < (memory.isOverLimit() ? 1 : AHEAD_BYTES_MAX);
     }
 
     /** Whether no more input can be kept. */
@@ -131,8 +118,8 @@ final class RequestReader {
     }
 
     /**
-     * Decodes requests and adds their jobs to the pipeline, until the pipeline is full. While the
-     * node is out of memory, the pipeline takes only one job.
+     * Decodes requests and adds their jobs to the pipeline, until the pipeline is full. While the node is out of
+     * memory, the pipeline takes only one job.
      */
     void fill(Pipeline pipeline) {
         if (exhausted) {
@@ -141,9 +128,7 @@ final class RequestReader {
         client.beginRequests();
         int count = 0;
         boolean lacksMemory = memory.isOverLimit();
-        while (!exhausted
-                && !client.isQuitting()
-                && (lacksMemory ? pipeline.isEmpty() : pipeline.hasCapacity())) {
+        while (!exhausted && !client.isQuitting() && (lacksMemory ? pipeline.isEmpty() : pipeline.hasCapacity())) {
             Job job = next(lacksMemory);
             if (job != null) {
                 pipeline.add(job);
@@ -182,9 +167,7 @@ final class RequestReader {
                     return Job.answered(ClientHandler.TOO_MANY_CLIENTS);
                 }
             }
-            return lacksMemory
-                    ? handleWithoutMemory(request)
-                    : request == null ? null : client.handle(request);
+            return lacksMemory ? handleWithoutMemory(request) : request == null ? null : client.handle(request);
         } catch (RespError e) {
             return decoder.skippedWatch() ? client.refuseWatch(e) : client.refuse(e);
         } catch (ProtocolException e) {
@@ -194,8 +177,8 @@ final class RequestReader {
     }
 
     /**
-     * Handles a request while the node is out of memory. It refuses a request that would hold
-     * memory: a large one, or a part of a transaction.
+     * Handles a request while the node is out of memory. It refuses a request that would hold memory: a large one, or a
+     * part of a transaction.
      *
      * @param request null if the request has not arrived completely
      */
@@ -210,15 +193,11 @@ final class RequestReader {
         }
         String command = request.word(0);
         boolean endsOrChecks =
-                SUBSCRIBER_CONTROL.contains(command)
-                        && client.isSubscribed()
-                        && !client.isInTransaction();
+                SUBSCRIBER_CONTROL.contains(command) && client.isSubscribed() && !client.isInTransaction();
         if (CONTROL.contains(command) || endsOrChecks || (!isLarge && client.heldBytes() == 0)) {
             return client.handle(request);
         }
-        return command.equals("watch")
-                ? client.refuseWatch(outOfMemory())
-                : client.refuse(outOfMemory());
+        return command.equals("watch") ? client.refuseWatch(outOfMemory()) : client.refuse(outOfMemory());
     }
 
     private RespError outOfMemory() {
@@ -228,8 +207,9 @@ final class RequestReader {
 
     /** Gives away the input. No request may be decoded in part. */
     List<ByteBuf> take() {
-        List<ByteBuf> all =
-                Stream.concat(Stream.of(bytes), queued.stream()).map(ByteBuf::retain).toList();
+        List<ByteBuf> all = Stream.concat(Stream.of(bytes), queued.stream())
+                .map(ByteBuf::retain)
+                .toList();
         release();
         return all;
     }

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 
 /**
- * Accepts RESP connections, for all namespaces. Each event loop batches the commands of its own
- * connections, so having few event loops keeps the batches large.
+ * Accepts RESP connections, for all namespaces. Each event loop batches the commands of its own connections, so having
+ * few event loops keeps the batches large.
  */
 final class RespFrontEnd implements SharedFrontEnd {
 
@@ -46,13 +46,10 @@ final class RespFrontEnd implements SharedFrontEnd {
 
     RespFrontEnd(FrontEndContext context, KvNode node) {
         this.tls = context.tls().map(files -> files.serverEngines(context.certificates()));
-        this.threads =
-                new MultiThreadIoEventLoopGroup(
-                        Math.min(THREADS_MAX, (Runtime.getRuntime().availableProcessors() + 1) / 2),
-                        new DefaultThreadFactory("kv-resp", true),
-                        Epoll.isAvailable()
-                                ? HalfClosureEpoll.newFactory()
-                                : NioIoHandler.newFactory());
+        this.threads = new MultiThreadIoEventLoopGroup(
+                Math.min(THREADS_MAX, (Runtime.getRuntime().availableProcessors() + 1) / 2),
+                new DefaultThreadFactory("kv-resp", true),
+                Epoll.isAvailable() ? HalfClosureEpoll.newFactory() : NioIoHandler.newFactory());
         this.namespaces = new Namespaces(node, context.budget(), threads);
         this.sockets = context.budget().addPort();
         try {
@@ -62,14 +59,12 @@ final class RespFrontEnd implements SharedFrontEnd {
             threads.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             throw e;
         }
-        threads.scheduleWithFixedDelay(
-                () -> channels().forEach(OpenChannels::checkIdle), 1, 1, TimeUnit.SECONDS);
+        threads.scheduleWithFixedDelay(() -> channels().forEach(OpenChannels::checkIdle), 1, 1, TimeUnit.SECONDS);
         threads.scheduleWithFixedDelay(namespaces.first()::evictStalled, 1, 1, TimeUnit.SECONDS);
     }
 
     private ListeningPort open(String at, Consumer<Channel> serving) {
-        ListeningPort port =
-                new ListeningPort(at, threads, sockets, channel -> accept(channel, serving));
+        ListeningPort port = new ListeningPort(at, threads, sockets, channel -> accept(channel, serving));
         ports.add(port);
         return port;
     }
@@ -86,9 +81,7 @@ final class RespFrontEnd implements SharedFrontEnd {
     }
 
     private List<OpenChannels> channels() {
-        return Stream.concat(
-                        ports.stream().map(ListeningPort::accepted),
-                        Stream.of(namespaces.tunnels()))
+        return Stream.concat(ports.stream().map(ListeningPort::accepted), Stream.of(namespaces.tunnels()))
                 .toList();
     }
 

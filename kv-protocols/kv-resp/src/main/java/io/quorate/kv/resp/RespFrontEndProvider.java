@@ -8,8 +8,8 @@ import io.quorate.kv.resp.command.Mode;
 import java.util.List;
 
 /**
- * Provides the front end for the client protocol {@code resp}. Its commands run in the state
- * machine, in the program that is also named {@code resp}.
+ * Provides the front end for the client protocol {@code resp}. Its commands run in the state machine, in the program
+ * that is also named {@code resp}.
  */
 public final class RespFrontEndProvider implements KvFrontEndProvider {
 
@@ -44,8 +44,6 @@ public final class RespFrontEndProvider implements KvFrontEndProvider {
     public KvFrontEnd serve(FrontEndContext context) {
         return new RespFrontEnd(
                 context,
-                context.node()
-                        .orElseThrow(() ->
-                                new IllegalArgumentException("RESP needs a context with a node")));
+                context.node().orElseThrow(() -> new IllegalArgumentException("RESP needs a context with a node")));
     }
 }

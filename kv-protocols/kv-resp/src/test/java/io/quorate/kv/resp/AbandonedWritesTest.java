@@ -153,8 +153,7 @@ class AbandonedWritesTest {
     @Test
     void batchThatMayHaveRunKeepsItsJobs() {
         refuse(ServingState.NO_LEADER);
-        node.faults.add(
-                run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
+        node.faults.add(run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
         leaving.send("incr sent");
         staying.send("incrby kept 5");
         frontEnd.passMillis(300);

@@ -22,11 +22,8 @@ class AbsoluteExpiryTest {
     @ValueSource(longs = {28_800_000, -28_800_000})
     void absoluteTimesAreUnixTimes(long offset) {
         KvCommand.Run set = new TimeOffset(offset, List.of()).command(KvLimits.DEFAULT, List.of());
-        node.store.apply(
-                List.of(
-                        new PositionedCommand(
-                                node.store.appliedPosition() + 1,
-                                new KvCommand(set, Optional.empty(), node.nowMillis))));
+        node.store.apply(List.of(new PositionedCommand(
+                node.store.appliedPosition() + 1, new KvCommand(set, Optional.empty(), node.nowMillis))));
         long now = (node.nowMillis - offset) / 1_000;
 
         assertThat(client.ask("set a 1 exat " + (now + 60), "ttl a")).isEqualTo("+OK :60");

@@ -25,7 +25,9 @@ class AclCommandsTest extends WithUsers {
             Grants.ofPrefix(Space.ETCD, Text.bytes("/app/")).setWrite(true).build();
 
     private String line(String name) {
-        return admin.ask("acl list").replaceAll(".* (user " + name + " [^$]*).*", "$1").strip();
+        return admin.ask("acl list")
+                .replaceAll(".* (user " + name + " [^$]*).*", "$1")
+                .strip();
     }
 
     @ParameterizedTest
@@ -81,21 +83,14 @@ class AclCommandsTest extends WithUsers {
         Peer user = frontEnd.connect();
 
         assertThat(user.ask("hello 3 auth u hunter2 setname n", "acl whoami")).endsWith("$1 u");
-        String errors =
-                user.ask(
-                        "auth nobody hunter2",
-                        "auth a b hunter2",
-                        "hello 3 auth u x hunter2",
-                        "acl whoami");
+        String errors = user.ask("auth nobody hunter2", "auth a b hunter2", "hello 3 auth u x hunter2", "acl whoami");
         assertThat(errors).startsWith("-WRONGPASS").endsWith("$1 u");
         admin.ask("auht hunter2", "acl setuser u hunter2", "config set requirepass hunter2");
         String hash = line("u").replaceAll(".*#(\\w+).*", "$1");
-        assertThat(hash).hasSize(64).isNotEqualTo(Passwords.sha256(Text.bytes("hunter2")).toHex());
-        assertThat(
-                        errors
-                                + monitor.replies()
-                                + admin.ask("slowlog get -1", "acl log", "info all")
-                                + node.audited)
+        assertThat(hash)
+                .hasSize(64)
+                .isNotEqualTo(Passwords.sha256(Text.bytes("hunter2")).toHex());
+        assertThat(errors + monitor.replies() + admin.ask("slowlog get -1", "acl log", "info all") + node.audited)
                 .contains("(redacted)")
                 .doesNotContain("hunter2");
         setUser("u", "!" + hash);
@@ -103,15 +98,7 @@ class AclCommandsTest extends WithUsers {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "resetkeys ~app:*",
-                "resetchannels",
-                "db=0",
-                "-@admin",
-                "-acl|setuser",
-                "resetkeys %R~*"
-            })
+    @ValueSource(strings = {"resetkeys ~app:*", "resetchannels", "db=0", "-@admin", "-acl|setuser", "resetkeys %R~*"})
     void onlyAUserWithEverythingIsAnAdministrator(String narrowing) {
         Peer user = newUser("u", "~* &* +@all -keys");
         assertThat(user.ask("acl setuser v")).isEqualTo("+OK");
@@ -149,10 +136,9 @@ class AclCommandsTest extends WithUsers {
 
     @Test
     void rightsFromARoleOrAPolicyAreShownAndCannotBeReset() {
-        Grant range =
-                Grants.ofRange(Space.REDIS, Text.bytes("a"), Optional.of(Text.bytes("c")))
-                        .setRead(true)
-                        .build();
+        Grant range = Grants.ofRange(Space.REDIS, Text.bytes("a"), Optional.of(Text.bytes("c")))
+                .setRead(true)
+                .build();
         node.edit(users -> {
             users.put(Policy.newBuilder().setName("p").addGrants(range).build());
             users.put(UserEditor.newUser("u").addPolicies("p").build());
@@ -185,12 +171,7 @@ class AclCommandsTest extends WithUsers {
                 .containsSubsequence(
                         "reason $7 command $7 context $3 lua $6 object $3 del $8 username $1 u",
                         "reason $3 key $7 context $8 toplevel $6 object $1 b");
-        assertThat(
-                        admin.ask(
-                                "acl log reset",
-                                "acl log",
-                                "acl dryrun u get a",
-                                "acl dryrun u get b"))
+        assertThat(admin.ask("acl log reset", "acl log", "acl dryrun u get a", "acl dryrun u get b"))
                 .isEqualTo("+OK *0 +OK $50 This user has no permissions to access the 'b' key");
     }
 
@@ -208,7 +189,8 @@ class AclCommandsTest extends WithUsers {
         assertThat(operatesAfter("cache", "-flushall")).isFalse();
         assertThat(operatesAfter("default", "-flushall")).as("the last one").isTrue();
 
-        node.edit(users -> users.put(node.user("cache").toBuilder().clearConfined().build()));
+        node.edit(users ->
+                users.put(node.user("cache").toBuilder().clearConfined().build()));
         assertThat(operatesAfter("cache", "-keys")).as("as 0.4.0 has stored it").isTrue();
     }
 
@@ -216,8 +198,7 @@ class AclCommandsTest extends WithUsers {
     void uncheckedLoginIsRetriableAndEndsItsPipeline() {
         Peer other = newUser("other", "~* +@all");
 
-        assertThat(other.ask("auth crowded x", "set stray 1"))
-                .isEqualTo("-LOADING too many logins");
+        assertThat(other.ask("auth crowded x", "set stray 1")).isEqualTo("-LOADING too many logins");
         assertThat(admin.ask("exists stray")).isEqualTo(":0");
     }
 }

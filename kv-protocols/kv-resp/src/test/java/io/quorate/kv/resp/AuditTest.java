@@ -26,16 +26,14 @@ class AuditTest extends WithUsers {
         admin.ask("mset a 1 b 2");
         admin.ask(requests.split(",", -1));
 
-        assertThat(node.audited)
-                .containsExactly("default FLUSH " + event + " at=" + node.store.appliedPosition());
+        assertThat(node.audited).containsExactly("default FLUSH " + event + " at=" + node.store.appliedPosition());
     }
 
     @Test
     void theReportIsNoPartOfAReply() {
         admin.ask("hello 3", "client tracking on");
 
-        assertThat(admin.ask("multi", "flushdb", "incr a", "exec"))
-                .startsWith("+OK +QUEUED +QUEUED *2 +OK :1");
+        assertThat(admin.ask("multi", "flushdb", "incr a", "exec")).startsWith("+OK +QUEUED +QUEUED *2 +OK :1");
         assertThat(node.audited).hasSize(1);
     }
 
@@ -74,11 +72,7 @@ class AuditTest extends WithUsers {
 
     @Test
     void administrationIsRecordedWithoutValues() {
-        admin.ask(
-                "config set timeout 77",
-                "config set timeout x",
-                "client kill id 99",
-                "slowlog reset");
+        admin.ask("config set timeout 77", "config set timeout x", "client kill id 99", "slowlog reset");
 
         assertThat(node.audited)
                 .containsExactly(

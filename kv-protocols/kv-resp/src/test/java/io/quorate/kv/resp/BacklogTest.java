@@ -27,14 +27,9 @@ class BacklogTest {
             for (int i = 0; i < 2; i++) {
                 Backlog backlog = backlogs.get(i);
                 backlog.add(frame);
-                received.get(i)
-                        .append(
-                                take(
-                                        backlog,
-                                        Math.min(
-                                                backlog.bytes(),
-                                                random.nextInt(i == 0 ? 300 : 3_000))));
-                assertThat(backlog.bytes()).isEqualTo(sent.length() - received.get(i).length());
+                received.get(i).append(take(backlog, Math.min(backlog.bytes(), random.nextInt(i == 0 ? 300 : 3_000))));
+                assertThat(backlog.bytes())
+                        .isEqualTo(sent.length() - received.get(i).length());
             }
         }
         for (int i = 0; i < 2; i++) {

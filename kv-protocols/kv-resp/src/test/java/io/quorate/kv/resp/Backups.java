@@ -27,11 +27,10 @@ public final class Backups {
         RestoredState.write(position, new ByteArrayInputStream(backup.toByteArray()), restored);
         FakeNode node = new FakeNode();
         node.store.restore(position, new ByteArrayInputStream(restored.toByteArray()));
-        KvCommand resume =
-                new KvCommand(
-                        RestoredState.resume(node.nowMillis + 1_000L * seconds, KvLimits.DEFAULT),
-                        Optional.empty(),
-                        node.nowMillis);
+        KvCommand resume = new KvCommand(
+                RestoredState.resume(node.nowMillis + 1_000L * seconds, KvLimits.DEFAULT),
+                Optional.empty(),
+                node.nowMillis);
         node.store.apply(List.of(new PositionedCommand(position + 1, resume)));
         return node;
     }

@@ -39,8 +39,7 @@ class BatchesTest {
         node.faults.add(run -> decided.thenCompose(now -> run.get()));
         client.ask("incr n");
         frontEnd.passMillis(6);
-        Stream.of(other, frontEnd.connect(), frontEnd.connect())
-                .forEach(peer -> peer.send("incr n"));
+        Stream.of(other, frontEnd.connect(), frontEnd.connect()).forEach(peer -> peer.send("incr n"));
         decided.complete(null);
         assertThat(other.replies()).isEmpty();
         if (comesBack) {
@@ -62,7 +61,8 @@ class BatchesTest {
     void aReadWaitsForTheWritesOfItsConnectionAlone() {
         CompletableFuture<Void> decided = new CompletableFuture<>();
         node.faults.add(run -> decided.thenCompose(now -> run.get()));
-        assertThat(client.ask("incr n") + client.ask("get n", "keys *", "incr n")).isEmpty();
+        assertThat(client.ask("incr n") + client.ask("get n", "keys *", "incr n"))
+                .isEmpty();
         assertThat(other.ask("get n")).isEqualTo("$-1");
         decided.complete(null);
         assertThat(client.replies()).isEqualTo(":1 $1 1 *1 $1 n :2");
@@ -73,8 +73,7 @@ class BatchesTest {
         CompletableFuture<Void> replaced = new CompletableFuture<>();
         node.faults.add(BatchesTest::loseReply);
         node.faults.add(run -> FakeNode.failed(KvErrorCode.NOT_LEADER));
-        node.faults.add(
-                run -> replaced.thenCompose(now -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
+        node.faults.add(run -> replaced.thenCompose(now -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
         client.send("incr n");
         frontEnd.passSeconds(1);
         replaced.complete(null);
@@ -139,8 +138,7 @@ class BatchesTest {
         frontEnd.passSeconds(9);
         assertThat(client.replies() + other.ask("incr n")).isEmpty();
         frontEnd.passSeconds(2);
-        assertThat(List.of(client.replies(), other.replies()))
-                .allMatch(reply -> reply.startsWith("-CLUSTERDOWN"));
+        assertThat(List.of(client.replies(), other.replies())).allMatch(reply -> reply.startsWith("-CLUSTERDOWN"));
         node.otherwise = Supplier::get;
         assertThat(client.ask("incr n")).isEqualTo(":1");
     }
@@ -148,8 +146,7 @@ class BatchesTest {
     @Test
     void reportsARefusalThatArrivesSlowly() {
         CompletableFuture<Void> arrives = new CompletableFuture<>();
-        node.otherwise =
-                run -> arrives.thenCompose(now -> FakeNode.failed(KvErrorCode.PROGRAM_MISSING));
+        node.otherwise = run -> arrives.thenCompose(now -> FakeNode.failed(KvErrorCode.PROGRAM_MISSING));
         client.send("incr n");
         frontEnd.passSeconds(6);
         arrives.complete(null);
@@ -159,8 +156,7 @@ class BatchesTest {
     @Test
     void execDoesNotRunAfterAFailedWatch() {
         node.faults.add(run -> FakeNode.failed(KvErrorCode.CORRUPT));
-        assertThat(client.ask("watch k", "multi", "incr k", "exec"))
-                .startsWith("-ERR CORRUPT +OK +QUEUED -EXECABORT");
+        assertThat(client.ask("watch k", "multi", "incr k", "exec")).startsWith("-ERR CORRUPT +OK +QUEUED -EXECABORT");
     }
 
     @Test

@@ -18,19 +18,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Random workers, pushes, deaths, delays and gaps: every job is delivered once, or is still stored.
- */
+/** Random workers, pushes, deaths, delays and gaps: every job is delivered once, or is still stored. */
 class BlockingRacesTest {
 
     private static final int WORKERS = 6;
     private static final List<String> REQUESTS =
-            List.of(
-                    "blpop a 0",
-                    "brpop b 0",
-                    "blpop a b 0",
-                    "blpop b a 0.003",
-                    "blmpop 0 2 a b left count 2");
+            List.of("blpop a 0", "brpop b 0", "blpop a b 0", "blpop b a 0.003", "blmpop 0 2 a b left count 2");
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
     private final FakeNode node = frontEnd.node;
@@ -69,8 +62,7 @@ class BlockingRacesTest {
         for (String key : List.of("a", "b")) {
             List<String> left = jobs(producer.ask("lrange " + key + " 0 -1"));
             if (!left.isEmpty()) {
-                assertThat(waiting.values())
-                        .noneMatch(request -> request.contains(" " + key + " "));
+                assertThat(waiting.values()).noneMatch(request -> request.contains(" " + key + " "));
             }
             received.addAll(left);
         }
@@ -91,10 +83,7 @@ class BlockingRacesTest {
         int choice = random.nextInt(20);
         if (choice < 2) {
             pushed.add("job" + pushed.size());
-            producer.ask(
-                    "rpush "
-                            + (random.nextBoolean() ? "a " : "b ")
-                            + pushed.get(pushed.size() - 1));
+            producer.ask("rpush " + (random.nextBoolean() ? "a " : "b ") + pushed.get(pushed.size() - 1));
         } else if (choice < 8) {
             String request = REQUESTS.get(random.nextInt(REQUESTS.size()));
             if (waiting.putIfAbsent(worker, request) == null) {
@@ -138,6 +127,8 @@ class BlockingRacesTest {
     }
 
     private static List<String> jobs(String reply) {
-        return Stream.of(reply.split(" ", -1)).filter(word -> word.startsWith("job")).toList();
+        return Stream.of(reply.split(" ", -1))
+                .filter(word -> word.startsWith("job"))
+                .toList();
     }
 }

@@ -58,9 +58,7 @@ class BlockingTest {
         return count;
     }
 
-    /**
-     * Lets some calls pass, applies the next one, and returns the action that lets its reply go.
-     */
+    /** Lets some calls pass, applies the next one, and returns the action that lets its reply go. */
     private Runnable delayReply(int passing) {
         CompletableFuture<Boolean> released = new CompletableFuture<>();
         IntStream.range(0, passing).forEach(i -> node.faults.add(Supplier::get));
@@ -148,10 +146,7 @@ class BlockingTest {
         becomeIdleWorker();
         long position = node.store.appliedPosition();
         for (String request :
-                List.of(
-                        "brpoplpush k d 0.05",
-                        "bzpopmin k 0.05",
-                        "xreadgroup group g c block 50 streams s >")) {
+                List.of("brpoplpush k d 0.05", "bzpopmin k 0.05", "xreadgroup group g c block 50 streams s >")) {
             block(worker, request);
             frontEnd.passMillis(49);
             assertThat(worker.replies()).isEmpty();
@@ -176,10 +171,7 @@ class BlockingTest {
         AtomicInteger retries = countLogged("blpop");
         int calls = node.programCalls;
         producer.ask(
-                "rpush k"
-                        + IntStream.range(100, 400)
-                                .mapToObj(i -> " " + i)
-                                .collect(Collectors.joining()));
+                "rpush k" + IntStream.range(100, 400).mapToObj(i -> " " + i).collect(Collectors.joining()));
         frontEnd.passMillis(100);
         for (int i = 0; i < peers.size(); i++) {
             assertThat(peers.get(i).replies()).isEqualTo(i < 300 ? "*2 $1 k $3 " + (100 + i) : "");
@@ -202,8 +194,7 @@ class BlockingTest {
 
         producer.ask("del s");
         frontEnd.passMillis(20);
-        assertThat(consumers.subList(1, 20))
-                .allMatch(peer -> peer.replies().startsWith("-UNBLOCKED"));
+        assertThat(consumers.subList(1, 20)).allMatch(peer -> peer.replies().startsWith("-UNBLOCKED"));
     }
 
     @Test
@@ -280,8 +271,7 @@ class BlockingTest {
     void aPopWhoseReplyIsLostRunsOnce() {
         block(worker, "blpop k 0");
         node.faults.add(Supplier::get);
-        node.faults.add(
-                run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
+        node.faults.add(run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
         producer.ask("rpush k x y");
         frontEnd.passMillis(100);
         assertThat(worker.replies()).isEqualTo("*2 $1 k $1 x");
@@ -379,8 +369,7 @@ class BlockingTest {
         worker.ask("auth w", "blpop k 0");
         node.tokens.put("w", Role.READ);
         worker.idle(1);
-        assertThat(worker.replies())
-                .isEqualTo("-NOPERM blpop needs the role write, and default has read");
+        assertThat(worker.replies()).isEqualTo("-NOPERM blpop needs the role write, and default has read");
     }
 
     @Test
@@ -390,8 +379,7 @@ class BlockingTest {
         Runnable release = delayReply(1);
         producer.ask("rpush k x");
         Stream.of(worker, second)
-                .forEach(peer ->
-                        peer.channel.pipeline().fireUserEventTriggered(Connection.Event.DRAIN));
+                .forEach(peer -> peer.channel.pipeline().fireUserEventTriggered(Connection.Event.DRAIN));
         assertThat(second.replies() + worker.replies()).isEmpty();
         release.run();
         assertThat(worker.replies()).isEqualTo("*2 $1 k $1 x");
@@ -436,8 +424,7 @@ class BlockingTest {
         waiting.ask("blpop cut 0");
         node.lags = true;
         producer.ask("rpush cut job");
-        node.otherwise =
-                run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN));
+        node.otherwise = run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN));
         node.catchUp();
         frontEnd.passSeconds(60);
         node.otherwise = Supplier::get;

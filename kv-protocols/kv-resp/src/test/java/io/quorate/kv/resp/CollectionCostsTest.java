@@ -37,22 +37,19 @@ class CollectionCostsTest {
     private static InlineClient filled(int size) {
         InlineClient client = new InlineClient();
         // In the order of their hashes, each batch changes few pages.
-        long[] order =
-                LongStream.range(0, size)
-                        .map(i -> Entry.hashOf(Bytes.utf8("m" + i)) >>> 8 << 20 | i)
-                        .sorted()
-                        .toArray();
+        long[] order = LongStream.range(0, size)
+                .map(i -> Entry.hashOf(Bytes.utf8("m" + i)) >>> 8 << 20 | i)
+                .sorted()
+                .toArray();
         for (int first = 0; first < size; first += BATCH) {
-            List<String> members =
-                    Arrays.stream(order, first, Math.min(size, first + BATCH))
-                            .mapToObj(code -> "m" + (code & 0xFFFFF))
-                            .toList();
+            List<String> members = Arrays.stream(order, first, Math.min(size, first + BATCH))
+                    .mapToObj(code -> "m" + (code & 0xFFFFF))
+                    .toList();
             client.ask("hset h", members.stream().flatMap(member -> Stream.of(member, 1)));
             client.ask("rpush l", members.stream());
             client.ask("sadd s", members.stream());
         }
-        assertThat(Stream.of("hlen h", "llen l", "scard s").map(client::ask))
-                .containsOnly(":" + size);
+        assertThat(Stream.of("hlen h", "llen l", "scard s").map(client::ask)).containsOnly(":" + size);
         client.ask("sadd few m1 m2 other");
         // The first removal creates a table, whose cost would hide that of a command.
         client.ask("set removed v ex 1");

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandsTest {
 
-    private static final Transcript TRANSCRIPT =
-            Transcript.of(CommandsTest.class, "transcript.txt");
+    private static final Transcript TRANSCRIPT = Transcript.of(CommandsTest.class, "transcript.txt");
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
     private final FakeNode node = frontEnd.node;
@@ -42,21 +41,18 @@ class CommandsTest {
 
     @Test
     void keepsTheFormatOfItsLogEntries() {
-        Unit unit =
-                new Unit(
-                        true,
-                        List.of(new Unit.Watch(1, Bytes.utf8("w"), Bytes.wrap(new byte[16]))),
-                        List.of(new Unit.Step(2, InlineRequest.parse("get k"))));
+        Unit unit = new Unit(
+                true,
+                List.of(new Unit.Watch(1, Bytes.utf8("w"), Bytes.wrap(new byte[16]))),
+                List.of(new Unit.Step(2, InlineRequest.parse("get k"))));
         Bytes encoded = Bytes.wrap(unit.encode());
         assertThat(encoded.toHex())
-                .isEqualTo(
-                        "030000000101000000017700000010"
-                                + "00".repeat(16)
-                                + "00000001020000000200000003676574000000016b");
-        assertThat(
-                        ((KvOutcome.Replied) node.run(List.of(encoded), Optional.empty()))
-                                .reply()
-                                .toHex())
+                .isEqualTo("030000000101000000017700000010"
+                        + "00".repeat(16)
+                        + "00000001020000000200000003676574000000016b");
+        assertThat(((KvOutcome.Replied) node.run(List.of(encoded), Optional.empty()))
+                        .reply()
+                        .toHex())
                 .isEqualTo("0100000001000000035f0d0a");
         for (int size = 0; size < encoded.size(); size++) {
             assertThat(node.run(List.of(encoded.slice(0, size)), Optional.empty()))
@@ -75,11 +71,10 @@ class CommandsTest {
         String[] requests = TRANSCRIPT.requests().toArray(String[]::new);
         TestFrontEnd.Peer single = new TestFrontEnd().connect();
         assertThat(client.ask(requests).replace(" ", ""))
-                .isEqualTo(
-                        Stream.of(requests)
-                                .map(single::ask)
-                                .collect(Collectors.joining())
-                                .replace(" ", ""));
+                .isEqualTo(Stream.of(requests)
+                        .map(single::ask)
+                        .collect(Collectors.joining())
+                        .replace(" ", ""));
         assertThat(client.ask("set g 1", "setrange g 5000 x") + client.ask("strlen g"))
                 .isEqualTo("+OK :5001:5001");
     }
@@ -88,9 +83,7 @@ class CommandsTest {
     void expiresByTheGroupsTime() {
         client.ask("set k v px 1500");
         node.tick(1_499);
-        assertThat(client.ask("pttl k", "info keyspace"))
-                .startsWith(":1 ")
-                .contains("db0:keys=1,expires=1");
+        assertThat(client.ask("pttl k", "info keyspace")).startsWith(":1 ").contains("db0:keys=1,expires=1");
         node.tick(1);
         assertThat(client.ask("get k", "dbsize")).isEqualTo("$-1 :0");
     }
@@ -115,8 +108,7 @@ class CommandsTest {
         client.ask((before + ";watch k").split(";", -1));
         other.ask(between.split(";", -1));
         node.tick(10);
-        assertThat(client.ask("watch k", "multi", "incr n", "exec", "exists n"))
-                .endsWith(runs ? "*1 :1 :1" : "*-1 :0");
+        assertThat(client.ask("watch k", "multi", "incr n", "exec", "exists n")).endsWith(runs ? "*1 :1 :1" : "*-1 :0");
     }
 
     @Test
@@ -133,8 +125,9 @@ class CommandsTest {
         String cursor = "0";
         int pages = 0;
         do {
-            String[] words =
-                    frontEnd.connect().ask("scan " + cursor + " match k* count 7").split(" ", -1);
+            String[] words = frontEnd.connect()
+                    .ask("scan " + cursor + " match k* count 7")
+                    .split(" ", -1);
             cursor = words[2];
             Stream.of(words).filter(word -> word.startsWith("k")).forEach(seen::add);
             client.ask("rename other-k" + pages++ + " new" + cursor);
@@ -167,8 +160,7 @@ class CommandsTest {
 
     @Test
     void documentsItsCommands() {
-        assertThat(client.ask("command info mset"))
-                .startsWith("*1 *10 $4 mset :-3 *1 +write :1 :-1 :2");
+        assertThat(client.ask("command info mset")).startsWith("*1 *10 $4 mset :-3 *1 +write :1 :-1 :2");
         assertThat(client.ask("command docs")).contains("$5 token $7 KEEPTTL", "client|setname");
         assertThat(client.ask("config help")).contains("+CONFIG GET pattern...");
     }

@@ -32,14 +32,12 @@ class ConnectionTest {
         assertThat(client.ask("auth r", "get k", "getex k"))
                 .isEqualTo("+OK $-1 -NOPERM getex needs the role write, and default has read");
         assertThat(client.ask("multi", "del k", "exec"))
-                .startsWith(
-                        "+OK -NOPERM del needs the role write, and default has read -EXECABORT");
+                .startsWith("+OK -NOPERM del needs the role write, and default has read -EXECABORT");
         assertThat(client.ask("hello 2 auth default w", "incr k", "client kill id 2"))
                 .endsWith(":1 -NOPERM client|kill needs the role admin, and default has write");
         assertThat(client.ask("auth wrong", "incr k")).startsWith("-WRONGPASS").endsWith(":2");
         assertThat(client.ask("incr k", "auth r", "incr k", "reset", "get k"))
-                .startsWith(
-                        ":3 +OK -NOPERM incr needs the role write, and default has read +RESET -NOAUTH");
+                .startsWith(":3 +OK -NOPERM incr needs the role write, and default has read +RESET -NOAUTH");
     }
 
     @Test
@@ -74,10 +72,7 @@ class ConnectionTest {
 
     @Test
     void answersAClientThatHasEndedItsOutput() {
-        client.send("incr n")
-                .channel
-                .pipeline()
-                .fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+        client.send("incr n").channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
         assertThat(client.replies()).isEqualTo(":1");
         assertThat(client.channel.isOpen()).isFalse();
     }
@@ -85,8 +80,7 @@ class ConnectionTest {
     @Test
     void anOversizedRequestOrQueueAbortsItsTransaction() {
         TestFrontEnd.Peer client = new TestFrontEnd(2 << 20).connect();
-        assertThat(client.ask("multi", "incr n", set(3 << 20), "exec"))
-                .contains("-ERR request exceeds", "-EXECABORT");
+        assertThat(client.ask("multi", "incr n", set(3 << 20), "exec")).contains("-ERR request exceeds", "-EXECABORT");
         assertThat(client.ask("multi", set(1 << 20), set(1 << 20), "exec"))
                 .contains("-ERR transaction exceeds", "-EXECABORT");
         assertThat(client.ask("dbsize")).isEqualTo(":0");
@@ -124,7 +118,8 @@ class ConnectionTest {
 
     @Test
     void refusesWhatOutgrowsTheSharedMemory() {
-        List<TestFrontEnd.Peer> peers = Stream.generate(frontEnd::connect).limit(5).toList();
+        List<TestFrontEnd.Peer> peers =
+                Stream.generate(frontEnd::connect).limit(5).toList();
         peers.forEach(peer -> assertThat(peer.ask("multi", set(1 << 20))).isEqualTo("+OK +QUEUED"));
         assertThat(client.ask("multi", "incr n", set(1 << 20), "exec"))
                 .contains("-OOM ", "server.buffer_bytes_max", "-EXECABORT");
@@ -169,7 +164,8 @@ class ConnectionTest {
 
     @Test
     void closesStalledClientsWhenMemoryIsShortUnlessTheyOptOut() {
-        List<TestFrontEnd.Peer> peers = Stream.generate(frontEnd::connect).limit(3).toList();
+        List<TestFrontEnd.Peer> peers =
+                Stream.generate(frontEnd::connect).limit(3).toList();
         client.ask("client no-evict on", "multi", set(1 << 20));
         peers.forEach(peer -> peer.ask("multi", set(1 << 20)));
         frontEnd.passSeconds(16);
@@ -182,8 +178,7 @@ class ConnectionTest {
     @Test
     void limitsConnectionsAsConfigured() {
         assertThat(client.ask("config set maxclients 2 timeout 5")).isEqualTo("+OK");
-        assertThat(client.ask("config set maxclients 9 appendfsync no"))
-                .contains("CONFIG SET failed");
+        assertThat(client.ask("config set maxclients 9 appendfsync no")).contains("CONFIG SET failed");
         assertThat(frontEnd.connect().replies()).isEqualTo("-ERR max number of clients reached");
         other.idle(6);
         assertThat(frontEnd.connect().ask("client list"))

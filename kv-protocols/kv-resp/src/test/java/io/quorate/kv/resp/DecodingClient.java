@@ -15,9 +15,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Runs commands in the program of a node of its own, and decodes the replies: an integer to a long,
- * a bulk string to a string, nil to {@link #NIL}, and an array to a list. A status or an error
- * keeps its first character.
+ * Runs commands in the program of a node of its own, and decodes the replies: an integer to a long, a bulk string to a
+ * string, nil to {@link #NIL}, and an array to a list. A status or an error keeps its first character.
  */
 public final class DecodingClient {
     public static final String NIL = "(nil)";
@@ -25,9 +24,7 @@ public final class DecodingClient {
     public final FakeNode node = new FakeNode();
     private final ProgramClient program = new ProgramClient(node);
 
-    /**
-     * The reply to a command. Texts are split at spaces, and collections stand for their elements.
-     */
+    /** The reply to a command. Texts are split at spaces, and collections stand for their elements. */
     public Object ask(Object... parts) {
         return decode(program.call(words(parts)).asByteBuffer());
     }
@@ -51,10 +48,7 @@ public final class DecodingClient {
     public void expect(Object expected, Object... parts) {
         assertThat(ask(parts))
                 .as("%s", Arrays.asList(parts))
-                .isEqualTo(
-                        expected instanceof Integer number
-                                ? (Object) number.longValue()
-                                : expected);
+                .isEqualTo(expected instanceof Integer number ? (Object) number.longValue() : expected);
     }
 
     public static List<Object> elements(Object array) {

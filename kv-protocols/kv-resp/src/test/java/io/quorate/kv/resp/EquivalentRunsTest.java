@@ -28,34 +28,28 @@ class EquivalentRunsTest {
         DecodingClient together = new DecodingClient();
         ProgramClient single = new ProgramClient(client.node);
         for (int round = 0; round < 15; round++) {
-            List<List<String>> commands =
-                    IntStream.range(0, 40)
-                            .mapToObj(i -> i % 13 == 12 ? List.of("keys", "*") : writes.next())
-                            .toList();
-            List<Bytes> replies =
-                    commands.stream().map(command -> single.call(command.stream())).toList();
+            List<List<String>> commands = IntStream.range(0, 40)
+                    .mapToObj(i -> i % 13 == 12 ? List.of("keys", "*") : writes.next())
+                    .toList();
+            List<Bytes> replies = commands.stream()
+                    .map(command -> single.call(command.stream()))
+                    .toList();
 
-            Unit unit =
-                    new Unit(
-                            false,
-                            List.of(),
-                            commands.stream()
-                                    .map(command ->
-                                            new Unit.Step(
-                                                    0,
-                                                    new Request(
-                                                            command.stream()
-                                                                    .map(Text::bytes)
-                                                                    .toList())))
-                                    .toList());
-            KvOutcome outcome =
-                    together.node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty());
+            Unit unit = new Unit(
+                    false,
+                    List.of(),
+                    commands.stream()
+                            .map(command -> new Unit.Step(
+                                    0,
+                                    new Request(
+                                            command.stream().map(Text::bytes).toList())))
+                            .toList());
+            KvOutcome outcome = together.node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty());
 
-            assertThat(
-                            UnitResult.decode(((KvOutcome.Replied) outcome).reply())
-                                    .get(0)
-                                    .replies()
-                                    .subList(0, replies.size()))
+            assertThat(UnitResult.decode(((KvOutcome.Replied) outcome).reply())
+                            .get(0)
+                            .replies()
+                            .subList(0, replies.size()))
                     .isEqualTo(replies);
             together.node.tick(700);
             client.node.tick(700);
@@ -69,9 +63,7 @@ class EquivalentRunsTest {
         DecodingClient restored = new DecodingClient();
         for (int step = 0; step < 300; step++) {
             List<String> command = writes.next();
-            assertThat(restored.ask(command))
-                    .as("%s", command.get(0))
-                    .isEqualTo(client.ask(command));
+            assertThat(restored.ask(command)).as("%s", command.get(0)).isEqualTo(client.ask(command));
 
             String key = RandomWrites.KEYS.get(step % 3);
             if (client.number("exists", key) == 1) {
@@ -144,15 +136,14 @@ class EquivalentRunsTest {
 
     private static List<Object> content(DecodingClient client, String key) {
         String type = (String) client.ask("type", key);
-        Object value =
-                switch (type) {
-                    case "+hash" -> DecodingClient.fields(client.ask("hgetall", key));
-                    case "+list" -> client.ask("lrange", key, "0 -1");
-                    case "+set" -> client.ask("smembers", key);
-                    case "+zset" -> client.ask("zrange", key, "0 -1 withscores");
-                    case "+stream" -> client.ask("xrange", key, "- +");
-                    default -> client.ask("get", key);
-                };
+        Object value = switch (type) {
+            case "+hash" -> DecodingClient.fields(client.ask("hgetall", key));
+            case "+list" -> client.ask("lrange", key, "0 -1");
+            case "+set" -> client.ask("smembers", key);
+            case "+zset" -> client.ask("zrange", key, "0 -1 withscores");
+            case "+stream" -> client.ask("xrange", key, "- +");
+            default -> client.ask("get", key);
+        };
         return List.of(type, value, client.number("pttl", key));
     }
 }

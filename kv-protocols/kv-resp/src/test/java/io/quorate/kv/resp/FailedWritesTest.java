@@ -28,8 +28,7 @@ class FailedWritesTest {
                         "xgroup create stream g 0",
                         "xreadgroup group g c count 1 streams stream >",
                         "pfadd sketch a")
-                .forEach(command ->
-                        assertThat(client.ask(command)).asString().doesNotStartWith("-"));
+                .forEach(command -> assertThat(client.ask(command)).asString().doesNotStartWith("-"));
         client.node.takeEvents();
     }
 

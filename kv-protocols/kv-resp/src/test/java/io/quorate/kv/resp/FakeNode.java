@@ -95,14 +95,12 @@ public class FakeNode implements KvNode, KvService {
     public int changedBytesMax = ProgramContext.CHANGED_BYTES_MAX;
 
     /** Low limits, so that tests reach them quickly. */
-    private CallLimits callLimits =
-            new CallLimits(64 << 20, 1 << 29, KvLimits.DEFAULT.valueBytesMax());
+    private CallLimits callLimits = new CallLimits(64 << 20, 1 << 29, KvLimits.DEFAULT.valueBytesMax());
 
     public int version = new RespProgram().version();
     long runningCall;
     ServingState state = ServingState.SERVING;
-    CompletableFuture<Optional<WriteObstacle>> obstacle =
-            CompletableFuture.completedFuture(Optional.empty());
+    CompletableFuture<Optional<WriteObstacle>> obstacle = CompletableFuture.completedFuture(Optional.empty());
 
     /** Whether replies come before their events, as at a follower that forwards its calls. */
     boolean lags;
@@ -110,9 +108,7 @@ public class FakeNode implements KvNode, KvService {
     /** Whether the leader answers the queries of the service for batches. */
     boolean forwardsReads;
 
-    /**
-     * Whether the running query is the leader's, so that this node's listeners hear nothing of it.
-     */
+    /** Whether the running query is the leader's, so that this node's listeners hear nothing of it. */
     private boolean isAtLeader;
 
     /** Gets the argument of each call that goes through the log, one character for each byte. */
@@ -157,7 +153,9 @@ public class FakeNode implements KvNode, KvService {
 
         @Override
         public List<KvProgram> earlierVersions() {
-            return program.earlierVersions().stream().<KvProgram>map(Measured::new).toList();
+            return program.earlierVersions().stream()
+                    .<KvProgram>map(Measured::new)
+                    .toList();
         }
 
         @Override
@@ -192,8 +190,7 @@ public class FakeNode implements KvNode, KvService {
 
         @Override
         public boolean wantsKeys() {
-            return listeners.stream()
-                    .anyMatch(each -> each instanceof KeyListener keys && keys.wantsKeys());
+            return listeners.stream().anyMatch(each -> each instanceof KeyListener keys && keys.wantsKeys());
         }
 
         @Override
@@ -219,8 +216,7 @@ public class FakeNode implements KvNode, KvService {
         public void onEvents(long position, List<Bytes> emitted) {
             emitted.stream()
                     .map(Event::decode)
-                    .filter(event ->
-                            !(event instanceof Event.Expired || event instanceof Event.Enrolled))
+                    .filter(event -> !(event instanceof Event.Expired || event instanceof Event.Enrolled))
                     .forEach(events::add);
             pass(listener -> listener.onEvents(position, emitted));
         }
@@ -237,24 +233,18 @@ public class FakeNode implements KvNode, KvService {
     }
 
     public FakeNode() {
-        store =
-                new VersionedStore(
-                        STORES.open(
-                                new KvStoreContext(
-                                        Path.of("unused"),
-                                        KvLimits.DEFAULT,
-                                        false,
-                                        Settings.defaults(STORES))),
-                        KeptWindow.DEFAULT,
-                        Programs.of(new Measured(new RespProgram())));
+        store = new VersionedStore(
+                STORES.open(new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(STORES))),
+                KeptWindow.DEFAULT,
+                Programs.of(new Measured(new RespProgram())));
         setCallLimits(callLimits);
         store.programs().listen(RespProgram.NAME, new Recorder());
         store.programs().setNextVersions(name -> Optional.of(new ProgramId(name, version)));
     }
 
     /**
-     * Removes the recorded events, and returns them as {@code "CHANNEL PAYLOAD"} for a message, and
-     * as {@code "ready DATABASE KEY"} for a key that may unblock clients.
+     * Removes the recorded events, and returns them as {@code "CHANNEL PAYLOAD"} for a message, and as {@code "ready
+     * DATABASE KEY"} for a key that may unblock clients.
      */
     public List<String> takeEvents() {
         List<String> taken = events.stream().map(FakeNode::describe).toList();
@@ -277,9 +267,7 @@ public class FakeNode implements KvNode, KvService {
         return () -> listeners.remove(listener);
     }
 
-    /**
-     * Passes on the events that were held back while this node {@link #lags}, and stops lagging.
-     */
+    /** Passes on the events that were held back while this node {@link #lags}, and stops lagging. */
     void catchUp() {
         lags = false;
         while (!unsent.isEmpty()) {
@@ -299,24 +287,19 @@ public class FakeNode implements KvNode, KvService {
     }
 
     private static KvFailure failure(String code, String message) {
-        return KvFailure.answer(
-                ErrorDetail.newBuilder()
-                        .setCode(code)
-                        .setMessage(message)
-                        .setOutcomeUnknown(code.equals(KvErrorCode.OUTCOME_UNKNOWN))
-                        .build());
+        return KvFailure.answer(ErrorDetail.newBuilder()
+                .setCode(code)
+                .setMessage(message)
+                .setOutcomeUnknown(code.equals(KvErrorCode.OUTCOME_UNKNOWN))
+                .build());
     }
 
     /** Advances the group's time by one tick, and then runs wake-ups until none is due. */
     public synchronized void tick(long millis) {
         nowMillis += millis;
         apply(new KvCommand.Tick(), Optional.empty());
-        while (store.programs().wakeTimes().getOrDefault(RespProgram.NAME, Keyspace.NEVER)
-                <= nowMillis) {
-            KvOutcome outcome =
-                    apply(
-                            LimitedCall.wakeUp(command(List.of()), changedBytesMax),
-                            Optional.empty());
+        while (store.programs().wakeTimes().getOrDefault(RespProgram.NAME, Keyspace.NEVER) <= nowMillis) {
+            KvOutcome outcome = apply(LimitedCall.wakeUp(command(List.of()), changedBytesMax), Optional.empty());
             if (outcome instanceof KvOutcome.Rejected rejected) {
                 throw new KvException(rejected.error());
             }
@@ -324,34 +307,25 @@ public class FakeNode implements KvNode, KvService {
     }
 
     public KvOutcome run(List<Bytes> arguments, Optional<SessionCall> session) {
-        KvProgram program =
-                store.programs().available().all().get(new ProgramId(RespProgram.NAME, version));
+        KvProgram program = store.programs().available().all().get(new ProgramId(RespProgram.NAME, version));
         KvCommand.Run run = command(callLimits.passTo(program, arguments));
         return apply(version == 1 ? run : LimitedCall.of(run, changedBytesMax), session);
     }
 
     private KvCommand.Run command(List<Bytes> arguments) {
-        return new KvCommand.Run(
-                new ProgramId(RespProgram.NAME, version),
-                arguments,
-                limits(),
-                List.of(NodeId.of(1)));
+        return new KvCommand.Run(new ProgramId(RespProgram.NAME, version), arguments, limits(), List.of(NodeId.of(1)));
     }
 
     private KvOutcome apply(KvCommand.Action action, Optional<SessionCall> session) {
-        return store.apply(
-                        List.of(
-                                new PositionedCommand(
-                                        store.appliedPosition() + 1,
-                                        new KvCommand(action, session, nowMillis))))
+        return store.apply(List.of(
+                        new PositionedCommand(store.appliedPosition() + 1, new KvCommand(action, session, nowMillis))))
                 .get(0);
     }
 
     // Each request gets the reply of its method.
     @SuppressWarnings("unchecked")
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         return (CompletionStage<A>) answer(request);
     }
 
@@ -360,8 +334,7 @@ public class FakeNode implements KvNode, KvService {
         KvService own = service();
         return new KvService() {
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
                 if (!forwardsReads || method != KvMethod.QUERY) {
                     return own.call(method, request);
                 }
@@ -383,9 +356,7 @@ public class FakeNode implements KvNode, KvService {
 
     private synchronized CompletionStage<Message> answer(Message request) {
         if (request instanceof WriteRequest write && write.hasOpenSession()) {
-            apply(
-                    new KvCommand.OpenSession(write.getOpenSession().getLeaseMillis()),
-                    Optional.empty());
+            apply(new KvCommand.OpenSession(write.getOpenSession().getLeaseMillis()), Optional.empty());
             return CompletableFuture.completedStage(
                     WriteReply.newBuilder().setVersion(store.appliedPosition()).build());
         }
@@ -400,48 +371,37 @@ public class FakeNode implements KvNode, KvService {
     private CompletionStage<Message> execute(Message request) {
         try {
             return CompletableFuture.completedStage(
-                    request instanceof WriteRequest write
-                            ? write(write)
-                            : query((QueryRequest) request));
+                    request instanceof WriteRequest write ? write(write) : query((QueryRequest) request));
         } catch (KvException e) {
             ErrorDetail detail = failure(e.error().code(), e.error().message()).detail();
-            return CompletableFuture.failedStage(
-                    KvFailure.answer(detail.toBuilder().setRecorded(e.isRecorded()).build()));
+            return CompletableFuture.failedStage(KvFailure.answer(
+                    detail.toBuilder().setRecorded(e.isRecorded()).build()));
         }
     }
 
     private Message write(WriteRequest request) {
-        request.getProgramCall()
-                .getArgumentsList()
-                .forEach(units -> onWrite.accept(units.toString(ISO_8859_1)));
-        KvOutcome outcome =
-                run(
-                        bytes(request.getProgramCall().getArgumentsList()),
-                        Optional.of(request.getSession())
-                                .filter(mark -> request.hasSession())
-                                .map(mark ->
-                                        new SessionCall(
-                                                mark.getSession(),
-                                                mark.getSequence(),
-                                                mark.getAcknowledged())));
+        request.getProgramCall().getArgumentsList().forEach(units -> onWrite.accept(units.toString(ISO_8859_1)));
+        KvOutcome outcome = run(
+                bytes(request.getProgramCall().getArgumentsList()),
+                Optional.of(request.getSession())
+                        .filter(mark -> request.hasSession())
+                        .map(mark -> new SessionCall(mark.getSession(), mark.getSequence(), mark.getAcknowledged())));
         if (outcome instanceof KvOutcome.Rejected rejected) {
             boolean isRecorded = rejected.error().code().startsWith(KvErrorCode.INVALID);
             throw new KvException(rejected.error(), isRecorded);
         }
         return WriteReply.newBuilder()
-                .setReply(ByteString.copyFrom(((KvOutcome.Replied) outcome).reply().asByteBuffer()))
+                .setReply(ByteString.copyFrom(
+                        ((KvOutcome.Replied) outcome).reply().asByteBuffer()))
                 .build();
     }
 
     private Message query(QueryRequest request) {
-        Bytes reply =
-                store.programs()
-                        .query(
-                                new ProgramCall(
-                                        "resp", bytes(request.getProgramCall().getArgumentsList())),
-                                limits(),
-                                0);
-        return QueryReply.newBuilder().setReply(ByteString.copyFrom(reply.asByteBuffer())).build();
+        Bytes reply = store.programs()
+                .query(new ProgramCall("resp", bytes(request.getProgramCall().getArgumentsList())), limits(), 0);
+        return QueryReply.newBuilder()
+                .setReply(ByteString.copyFrom(reply.asByteBuffer()))
+                .build();
     }
 
     private static List<Bytes> bytes(List<ByteString> strings) {
@@ -449,23 +409,19 @@ public class FakeNode implements KvNode, KvService {
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         throw new UnsupportedOperationException();
     }
 
     @Override
     public Optional<KvFailure> refusal(KvCaller caller, Role needed, String what) {
-        Role role =
-                tokens.isEmpty()
-                        ? Role.ADMIN
-                        : tokens.get(caller.token().map(KvToken::secret).orElse(""));
+        Role role = tokens.isEmpty()
+                ? Role.ADMIN
+                : tokens.get(caller.token().map(KvToken::secret).orElse(""));
         if (role == null) {
             return Optional.of(failure(KvErrorCode.UNAUTHENTICATED, "unknown"));
         }
-        return role.includes(needed)
-                ? Optional.empty()
-                : Optional.of(failure(KvErrorCode.PERMISSION_DENIED, what));
+        return role.includes(needed) ? Optional.empty() : Optional.of(failure(KvErrorCode.PERMISSION_DENIED, what));
     }
 
     @Override

@@ -7,9 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One end of a tunnel in memory, with a small window. It delivers within the calls of either end.
- */
+/** One end of a tunnel in memory, with a small window. It delivers within the calls of either end. */
 final class FakeTunnel implements Tunnel {
 
     private static final int WINDOW_BYTES = 16 << 10;

@@ -68,25 +68,21 @@ class HandoverTest {
         worker.ask("blmove a b right left 0");
         watcher.ask("watch c", "multi", "llen c");
 
-        assertThat(producer.ask("rpush a x", "exists a b", "lrange c 0 -1"))
-                .isEqualTo(":1 :0 *1 $1 x");
+        assertThat(producer.ask("rpush a x", "exists a b", "lrange c 0 -1")).isEqualTo(":1 :0 *1 $1 x");
         assertThat(watcher.ask("exec")).isEqualTo("*-1");
         assertThat(List.of(worker.replies(), last.replies())).containsOnly("$1 x");
     }
 
     @Test
     void theClientsOfAllNodesAreServedInTheOrderOfTheirArrival() {
-        List<Peer> peers =
-                Stream.of(follower, leader, leader, follower)
-                        .map(at -> block(at, "blpop k 0"))
-                        .toList();
+        List<Peer> peers = Stream.of(follower, leader, leader, follower)
+                .map(at -> block(at, "blpop k 0"))
+                .toList();
         peers.get(1).channel.close();
 
         producer.ask("rpush k 1 2 3");
 
-        assertThat(peers)
-                .map(Peer::replies)
-                .containsExactly("*2 $1 k $1 1", "", "*2 $1 k $1 2", "*2 $1 k $1 3");
+        assertThat(peers).map(Peer::replies).containsExactly("*2 $1 k $1 1", "", "*2 $1 k $1 2", "*2 $1 k $1 3");
     }
 
     @ParameterizedTest
@@ -172,17 +168,14 @@ class HandoverTest {
     @Test
     void neitherClientsNorScriptsCanUseTheCommandsOfFrontEnds() {
         assertThat(producer.ask("client enrol 2")).startsWith("-ERR unknown subcommand");
-        assertThat(producer.ask("eval \"redis.call('client','enrol',2)\" 0"))
-                .contains("not allowed");
+        assertThat(producer.ask("eval \"redis.call('client','enrol',2)\" 0")).contains("not allowed");
     }
 
     @Test
     void aReplyBeyondThatOfACallReachesItsClient() {
         worker.ask("blmpop 0 1 k left count 10");
         IntStream.range(0, 10)
-                .forEach(i ->
-                        new ProgramClient(leader.node)
-                                .ask("rpush", "other", "x".repeat(1_000_000)));
+                .forEach(i -> new ProgramClient(leader.node).ask("rpush", "other", "x".repeat(1_000_000)));
 
         assertThat(producer.ask("rename other k")).isEqualTo("+OK");
         follower.passMillis(50);
@@ -299,8 +292,7 @@ class HandoverTest {
     @ValueSource(strings = {KvErrorCode.NO_QUORUM, KvErrorCode.INVALID_OPERATION})
     void aReplyThatCouldNotBeCollectedIsAskedForAgain(String refusal) {
         worker.ask("blmove k d left right 0");
-        follower.node.otherwise =
-                run -> CompletableFuture.failedFuture(KvFailure.answer(refusal, "refused", false));
+        follower.node.otherwise = run -> CompletableFuture.failedFuture(KvFailure.answer(refusal, "refused", false));
         producer.ask("rpush k x");
         follower.passMillis(12_000);
         assertThat(worker.replies()).isEmpty();
@@ -328,10 +320,9 @@ class HandoverTest {
     void aPushCostsInProportionToTheKeysOfItsWaiters() {
         List<Long> steps = new ArrayList<>();
         for (int keys : List.of(200, 1_600)) {
-            String request =
-                    IntStream.range(0, keys)
-                            .mapToObj(i -> keys + ":" + i)
-                            .collect(Collectors.joining(" ", "blpop ", " 0"));
+            String request = IntStream.range(0, keys)
+                    .mapToObj(i -> keys + ":" + i)
+                    .collect(Collectors.joining(" ", "blpop ", " 0"));
             block(follower, request);
             block(follower, request);
             steps.add(new ProgramClient(leader.node).steps("rpush", keys + ":0", "x"));

@@ -22,8 +22,8 @@ public final class InlineClient {
 
     /** As {@link #ask(String)}, with further arguments. */
     public String ask(String start, Stream<?> arguments) {
-        return program.ask(
-                Stream.concat(InlineRequest.parse(start).parts().stream(), arguments).toArray());
+        return program.ask(Stream.concat(InlineRequest.parse(start).parts().stream(), arguments)
+                .toArray());
     }
 
     public String askInResp3(String inlineRequest) {
@@ -36,7 +36,9 @@ public final class InlineClient {
     public List<String> strings(String inlineRequest) {
         String reply = ask(inlineRequest);
         assertThat(reply.charAt(0)).as(reply).isIn('*', '$');
-        return Stream.of(reply.split(" ", -1)).filter(word -> !word.matches("[*$].*")).toList();
+        return Stream.of(reply.split(" ", -1))
+                .filter(word -> !word.matches("[*$].*"))
+                .toList();
     }
 
     /** The string of a key, byte for byte. */

@@ -90,10 +90,9 @@ class LargeCommandsTest {
 
     @Test
     void aLargeTransactionIsAtomicAndHonoursItsWatch() {
-        String[] sets =
-                IntStream.range(0, 3_000)
-                        .mapToObj(i -> "set k" + i + " " + "v".repeat(1_000))
-                        .toArray(String[]::new);
+        String[] sets = IntStream.range(0, 3_000)
+                .mapToObj(i -> "set k" + i + " " + "v".repeat(1_000))
+                .toArray(String[]::new);
         client.ask("watch w", "multi");
         client.ask(sets);
         other.ask("set w 1");
@@ -101,8 +100,7 @@ class LargeCommandsTest {
 
         client.ask("watch w", "multi");
         client.ask(sets);
-        assertThat(client.ask("exec", "dbsize"))
-                .isEqualTo("*3000" + " +OK".repeat(3_000) + " :3001");
+        assertThat(client.ask("exec", "dbsize")).isEqualTo("*3000" + " +OK".repeat(3_000) + " :3001");
     }
 
     @Test
@@ -127,10 +125,7 @@ class LargeCommandsTest {
     @Test
     void whatNeverLeavesAScriptIsNoReply() {
         fillQueue(12);
-        assertThat(
-                        client.ask(
-                                "eval \"redis.call('incr', 'n') return #redis.call('lrange', 'q', 0, -1)\" 0",
-                                "get n"))
+        assertThat(client.ask("eval \"redis.call('incr', 'n') return #redis.call('lrange', 'q', 0, -1)\" 0", "get n"))
                 .isEqualTo(":12 $1 1");
     }
 
@@ -162,18 +157,15 @@ class LargeCommandsTest {
     @Test
     void beyondTheLimitNothingChangesAndTheErrorNamesTheSetting() {
         fillQueue(22);
-        assertThat(client.ask("lpop q 22", "llen q"))
-                .matches("-ERR a reply .*kv.call_bytes_max :22");
+        assertThat(client.ask("lpop q 22", "llen q")).matches("-ERR a reply .*kv.call_bytes_max :22");
         assertThat(client.ask("lrange q 0 -1")).endsWith("kv.call_bytes_max");
-        assertThat(client.ask("copy q r", "exists r"))
-                .matches("-ERR what the command writes .*kv.call_bytes_max :0");
+        assertThat(client.ask("copy q r", "exists r")).matches("-ERR what the command writes .*kv.call_bytes_max :0");
     }
 
     @Test
     void aRefusedUploadLeavesNoPiece() {
         node.limitMemory(5 * MIB);
-        assertThat(client.ask(request("set", "k", text(5 * MIB - 1_000))))
-                .startsWith("-ERR what the command writes");
+        assertThat(client.ask(request("set", "k", text(5 * MIB - 1_000)))).startsWith("-ERR what the command writes");
         assertThat(storedBytes()).isLessThan(10_000);
     }
 
@@ -181,8 +173,7 @@ class LargeCommandsTest {
     void aRequestThatASmallerMemberCannotHoldIsRefusedAtItsFirstPiece() {
         node.limitMemory(4 * MIB);
         int before = node.programCalls;
-        assertThat(client.ask(request("set", "k", text(5 * MIB))))
-                .startsWith("-ERR the request needs more");
+        assertThat(client.ask(request("set", "k", text(5 * MIB)))).startsWith("-ERR the request needs more");
         assertThat(node.programCalls - before).isEqualTo(1);
     }
 
@@ -201,22 +192,17 @@ class LargeCommandsTest {
 
     @Test
     void anElementThatIsTakenCanAlsoBeMovedOnByAScript() {
-        assertThat(client.ask(request("rpush", "q", text(5 * MIB + 1))))
-                .contains("kv.call_bytes_max");
+        assertThat(client.ask(request("rpush", "q", text(5 * MIB + 1)))).contains("kv.call_bytes_max");
         assertThat(client.ask(request("rpush", "q", text(5 * MIB)))).isEqualTo(":1");
 
-        String reserve =
-                "local job = redis.call('lpop', 'q') redis.call('zadd', 'reserved', 1, job) return {job, job}";
-        assertSame(
-                client.ask(request("eval", reserve, "0")),
-                "*2" + (" " + bulk(text(5 * MIB))).repeat(2));
+        String reserve = "local job = redis.call('lpop', 'q') redis.call('zadd', 'reserved', 1, job) return {job, job}";
+        assertSame(client.ask(request("eval", reserve, "0")), "*2" + (" " + bulk(text(5 * MIB))).repeat(2));
     }
 
     @Test
     void aLimitOnValuesThatAnOperatorHasSetStillHolds() {
         node.setCallLimits(new CallLimits(20 * MIB, 1L << 32, 10));
-        assertThat(client.ask("set k 0123456789", "append k x"))
-                .matches("\\+OK -ERR string .*kv.value_bytes_max.*");
+        assertThat(client.ask("set k 0123456789", "append k x")).matches("\\+OK -ERR string .*kv.value_bytes_max.*");
     }
 
     @Test

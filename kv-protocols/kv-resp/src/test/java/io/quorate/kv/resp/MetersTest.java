@@ -33,25 +33,15 @@ class MetersTest extends WithUsers {
     @Test
     void eachRequestCountsOnceWithItsOutcome() {
         node.faults.add(run -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN));
-        admin.send(
-                "set a 1",
-                "set b x",
-                "incr b",
-                "get",
-                "nonsense",
-                "mget a c d",
-                "get a",
-                "set e 1 px 1");
+        admin.send("set a 1", "set b x", "incr b", "get", "nonsense", "mget a c d", "get a", "set e 1 px 1");
         frontEnd.passMillis(100);
         admin.replies();
         node.tick(5);
 
-        assertThat(
-                        node.meter
-                                .command("set")
-                                .times((kind, outcome) ->
-                                        kind == RequestKind.WRITE && outcome == RequestOutcome.OK)
-                                .count())
+        assertThat(node.meter
+                        .command("set")
+                        .times((kind, outcome) -> kind == RequestKind.WRITE && outcome == RequestOutcome.OK)
+                        .count())
                 .isEqualTo(3);
         assertThat(admin.ask("info everything"))
                 .contains(
@@ -78,15 +68,8 @@ class MetersTest extends WithUsers {
         admin.ask("set other:k secret");
 
         assertThat(admin.ask("slowlog get"))
-                .containsSubsequence(
-                        ":1000000 *3 $3 set $7 other:k $6 secret",
-                        "app:a",
-                        "172 more bytes",
-                        "worker");
-        assertThat(app.ask("slowlog get"))
-                .startsWith("*1 ")
-                .contains("app:a")
-                .doesNotContain("other");
+                .containsSubsequence(":1000000 *3 $3 set $7 other:k $6 secret", "app:a", "172 more bytes", "worker");
+        assertThat(app.ask("slowlog get")).startsWith("*1 ").contains("app:a").doesNotContain("other");
     }
 
     @ParameterizedTest
@@ -104,9 +87,7 @@ class MetersTest extends WithUsers {
                 .singleElement()
                 .matches(entry -> entry.requester().orElseThrow().user().equals("leaver"));
         assertThat(admin.ask("info commandstats"))
-                .contains(
-                        ":calls=1,usec=1000000,usec_per_call=1000000.00,rejected_calls=0,failed_calls="
-                                + failed);
+                .contains(":calls=1,usec=1000000,usec_per_call=1000000.00,rejected_calls=0,failed_calls=" + failed);
         assertThat(node.audited).singleElement().asString().startsWith("leaver FLUSH flushall");
     }
 
@@ -153,9 +134,7 @@ class MetersTest extends WithUsers {
         Peer monitor = newUser("operator", "~* &* +@all");
         monitor.ask("monitor");
         admin.ask("set a \"x\\r\\n\\\"\"");
-        assertThat(monitor.replies())
-                .matches("\\+\\d+\\.\\d{6} \\[0 .*")
-                .endsWith("] \"set\" \"a\" \"x\\r\\n\\\"\"");
+        assertThat(monitor.replies()).matches("\\+\\d+\\.\\d{6} \\[0 .*").endsWith("] \"set\" \"a\" \"x\\r\\n\\\"\"");
 
         setUser("operator", "db=1");
         admin.ask("set a secret");
@@ -173,7 +152,8 @@ class MetersTest extends WithUsers {
         assertThat(census())
                 .hasSize(451)
                 .last()
-                .matches(size -> size.type().equals("hash") && size.name().scope().equals("db15"));
+                .matches(size ->
+                        size.type().equals("hash") && size.name().scope().equals("db15"));
     }
 
     @Test

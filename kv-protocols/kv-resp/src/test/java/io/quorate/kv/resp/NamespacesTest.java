@@ -25,8 +25,7 @@ class NamespacesTest {
     private static final String SHOP = "auth shop.alice shop";
     private static final String BLOG = "auth blog.alice blog";
     private static final String NO_AUTH = "-NOAUTH Authentication required.";
-    private static final String WRONG =
-            "-WRONGPASS invalid username-password pair or user is disabled.";
+    private static final String WRONG = "-WRONGPASS invalid username-password pair or user is disabled.";
 
     private final TwoFrontEnds cluster = new TwoFrontEnds();
 
@@ -55,24 +54,22 @@ class NamespacesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void eachRequestOfAPipelineRunsInTheNamespaceOfTheLoginBeforeIt(boolean isRelayed)
-            throws IOException {
-        assertThat(
-                        connect(isRelayed)
-                                .ask(
-                                        "set k first",
-                                        SHOP,
-                                        "get k",
-                                        "set k shop",
-                                        BLOG,
-                                        "get k",
-                                        "set k blog",
-                                        SHOP,
-                                        "get k",
-                                        "auth root any",
-                                        "get k",
-                                        BLOG,
-                                        "get k"))
+    void eachRequestOfAPipelineRunsInTheNamespaceOfTheLoginBeforeIt(boolean isRelayed) throws IOException {
+        assertThat(connect(isRelayed)
+                        .ask(
+                                "set k first",
+                                SHOP,
+                                "get k",
+                                "set k shop",
+                                BLOG,
+                                "get k",
+                                "set k blog",
+                                SHOP,
+                                "get k",
+                                "auth root any",
+                                "get k",
+                                BLOG,
+                                "get k"))
                 .isEqualTo("+OK +OK $-1 +OK +OK $-1 +OK +OK shop +OK first +OK blog");
     }
 
@@ -82,17 +79,15 @@ class NamespacesTest {
         SocketClient client = connect(isRelayed);
         String padding = "x".repeat(2_000);
         List<String> logins = List.of(SHOP, BLOG, SHOP, BLOG);
-        CompletableFuture<Void> sent =
-                CompletableFuture.runAsync(
-                        () -> {
-                            for (String login : logins) {
-                                client.send(login);
-                                client.send(
-                                        Collections.nCopies(200, "incr n\r\necho " + padding)
-                                                .toArray(String[]::new));
-                            }
-                        },
-                        task -> new Thread(task).start());
+        CompletableFuture<Void> sent = CompletableFuture.runAsync(
+                () -> {
+                    for (String login : logins) {
+                        client.send(login);
+                        client.send(Collections.nCopies(200, "incr n\r\necho " + padding)
+                                .toArray(String[]::new));
+                    }
+                },
+                task -> new Thread(task).start());
 
         for (int round = 0; round < logins.size(); round++) {
             if (round == logins.size() - 1) {
@@ -155,28 +150,19 @@ class NamespacesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRefusedLoginLeavesNoRightsWhetherOrNotItsNamespaceExists(boolean isRelayed)
-            throws IOException {
-        for (String login :
-                List.of(
-                        "auth blog.alice bad",
-                        "auth none.alice bad",
-                        "auth blog.bad",
-                        "auth none.bad",
-                        "hello 3 auth none.alice bad")) {
-            assertThat(
-                            connect(isRelayed)
-                                    .ask(
-                                            login, "set k 1", "reset", "set k 1", SHOP, "get k",
-                                            login, "get k", "quit"))
+    void aRefusedLoginLeavesNoRightsWhetherOrNotItsNamespaceExists(boolean isRelayed) throws IOException {
+        for (String login : List.of(
+                "auth blog.alice bad",
+                "auth none.alice bad",
+                "auth blog.bad",
+                "auth none.bad",
+                "hello 3 auth none.alice bad")) {
+            assertThat(connect(isRelayed)
+                            .ask(login, "set k 1", "reset", "set k 1", SHOP, "get k", login, "get k", "quit"))
                     .as(login)
-                    .isEqualTo(
-                            String.join(
-                                    " ", WRONG, NO_AUTH, "+RESET", NO_AUTH, "+OK $-1", WRONG,
-                                    NO_AUTH, "+OK"));
+                    .isEqualTo(String.join(" ", WRONG, NO_AUTH, "+RESET", NO_AUTH, "+OK $-1", WRONG, NO_AUTH, "+OK"));
         }
-        assertThat(inShop(isRelayed).ask("auth nobody bad", "get k"))
-                .isEqualTo(WRONG + " " + NO_AUTH);
+        assertThat(inShop(isRelayed).ask("auth nobody bad", "get k")).isEqualTo(WRONG + " " + NO_AUTH);
         assertThat(inShop(isRelayed).ask("auth shop.bob bad", "get k", "reset", "get k"))
                 .isEqualTo(WRONG + " $-1 +RESET " + NO_AUTH);
     }
@@ -186,8 +172,7 @@ class NamespacesTest {
     void stateThatCannotFollowEndsTheConnection(String command) throws IOException {
         SocketClient client = inShop(true);
 
-        assertThat(client.ask("hello 3", command, BLOG, "set k 1"))
-                .endsWith("use a new connection (closed)");
+        assertThat(client.ask("hello 3", command, BLOG, "set k 1")).endsWith("use a new connection (closed)");
         assertThat(inShop(false).ask("multi", BLOG, "set k 1", "exec", "get k"))
                 .contains("-EXECABORT")
                 .endsWith("$-1");
@@ -195,8 +180,7 @@ class NamespacesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void thePortOfADeletedNamespaceDoesNotLeadToANewOneOfItsName(boolean isRelayed)
-            throws IOException {
+    void thePortOfADeletedNamespaceDoesNotLeadToANewOneOfItsName(boolean isRelayed) throws IOException {
         SharedFrontEnd.Port port = cluster.frontEnd(isRelayed).listen("shop", "127.0.0.1:0");
         SocketClient client = cluster.connect(port.address());
         assertThat(client.ask("set k old")).isEqualTo("+OK");
@@ -216,8 +200,7 @@ class NamespacesTest {
         SocketClient client = cluster.connect(port.address());
         SocketClient atSharedPort = inShop(isRelayed);
 
-        assertThat(client.ask("set k shop", BLOG, "reset", "get k"))
-                .isEqualTo("+OK " + WRONG + " +RESET shop");
+        assertThat(client.ask("set k shop", BLOG, "reset", "get k")).isEqualTo("+OK " + WRONG + " +RESET shop");
         port.close();
 
         assertThat(client.reply()).isEqualTo("(closed)");
@@ -226,8 +209,7 @@ class NamespacesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void closingANamespaceEndsOnlyItsClientsAndLosesNoElement(boolean isRelayed)
-            throws IOException {
+    void closingANamespaceEndsOnlyItsClientsAndLosesNoElement(boolean isRelayed) throws IOException {
         SocketClient worker = inShop(isRelayed).send("blpop jobs 0");
         SocketClient subscriber = inShop(isRelayed);
         subscriber.ask("subscribe a");
@@ -252,13 +234,10 @@ class NamespacesTest {
         SocketClient client = inShop(true);
         CompletableFuture<Boolean> arrived = new CompletableFuture<>();
         CompletableFuture<Boolean> released = new CompletableFuture<>();
-        cluster.nodes
-                .get("shop")
-                .faults
-                .add(run -> {
-                    arrived.complete(true);
-                    return released.thenCompose(go -> run.get());
-                });
+        cluster.nodes.get("shop").faults.add(run -> {
+            arrived.complete(true);
+            return released.thenCompose(go -> run.get());
+        });
         client.send("incr n");
         arrived.join();
         FakeTunnel relayEnd = cluster.tunnels.get(0).other();
@@ -313,8 +292,7 @@ class NamespacesTest {
 
     @ParameterizedTest
     @CsvSource({"false, auth shop.alice shop", "true, auth shop.alice shop", "false, select 0"})
-    void aNamespaceThatLeaksConnectionsLeavesRoomForOthers(boolean isRelayed, String first)
-            throws IOException {
+    void aNamespaceThatLeaksConnectionsLeavesRoomForOthers(boolean isRelayed, String first) throws IOException {
         String reply;
         do {
             reply = connect(isRelayed).ask(first);
@@ -342,10 +320,8 @@ class NamespacesTest {
         SocketClient client = inShop(true).send("blpop jobs 0");
         SocketClient other = inShop(true);
         String request = "exists " + "x".repeat(50_000);
-        CompletableFuture<Void> sent =
-                CompletableFuture.runAsync(
-                        () -> Collections.nCopies(800, request).forEach(client::send),
-                        task -> new Thread(task).start());
+        CompletableFuture<Void> sent = CompletableFuture.runAsync(
+                () -> Collections.nCopies(800, request).forEach(client::send), task -> new Thread(task).start());
 
         await(cluster.tunnels.get(0).other()::isHeldBack);
         for (int i = 0; i < 500; i++) {

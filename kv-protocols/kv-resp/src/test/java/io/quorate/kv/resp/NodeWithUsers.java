@@ -31,23 +31,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/**
- * A node with stored users, an audit log and a meter. The token of a user is its name and a mark.
- */
-class NodeWithUsers extends FakeNode
-        implements AccessControl.Source, AccessControl, AuditLog, RequestMeter.Source {
+/** A node with stored users, an audit log and a meter. The token of a user is its name and a mark. */
+class NodeWithUsers extends FakeNode implements AccessControl.Source, AccessControl, AuditLog, RequestMeter.Source {
 
     final List<String> audited = new ArrayList<>();
     final List<FakeExport> exports = new ArrayList<>();
-    final RequestMeter meter =
-            new RequestMeter(
-                    "resp",
-                    new RequestMeter.Host() {
-                        @Override
-                        public long nanoTime() {
-                            return nanos;
-                        }
-                    });
+    final RequestMeter meter = new RequestMeter("resp", new RequestMeter.Host() {
+        @Override
+        public long nanoTime() {
+            return nanos;
+        }
+    });
     long nanos;
     int localReplyBytesMax = Integer.MAX_VALUE;
 
@@ -109,26 +103,22 @@ class NodeWithUsers extends FakeNode
 
     private Rights lookUp(KvCaller caller) {
         UserEditor users = new UserEditor(table);
-        String name =
-                caller.token()
-                        .filter(token -> table.getUsersCount() > 0)
-                        .map(token -> token.secret().replace("-token", ""))
-                        .orElse(DEFAULT_USER);
+        String name = caller.token()
+                .filter(token -> table.getUsersCount() > 0)
+                .map(token -> token.secret().replace("-token", ""))
+                .orElse(DEFAULT_USER);
         if (name.equals(DEFAULT_USER) && users.user(name).isEmpty()) {
             return Rights.ofRole(name, Role.ADMIN);
         }
         return users.user(name)
-                .filter(user ->
-                        !user.getDisabled()
-                                && (caller.token().isPresent() || user.getAnyPassword()))
-                .map(user ->
-                        Rights.of(
-                                user,
-                                user.getPoliciesList().stream()
-                                        .flatMap(policy -> users.policy(policy).stream())
-                                        .map(Policy::getGrantsList)
-                                        .flatMap(List::stream)
-                                        .toList()))
+                .filter(user -> !user.getDisabled() && (caller.token().isPresent() || user.getAnyPassword()))
+                .map(user -> Rights.of(
+                        user,
+                        user.getPoliciesList().stream()
+                                .flatMap(policy -> users.policy(policy).stream())
+                                .map(Policy::getGrantsList)
+                                .flatMap(List::stream)
+                                .toList()))
                 .orElseGet(() -> Rights.ofUnknown("unknown"));
     }
 
@@ -158,28 +148,19 @@ class NodeWithUsers extends FakeNode
     }
 
     @Override
-    public CompletionStage<KvToken> logIn(
-            Requester from, KvCaller caller, String name, Bytes password) {
+    public CompletionStage<KvToken> logIn(Requester from, KvCaller caller, String name, Bytes password) {
         if (name.equals("crowded")) {
-            return CompletableFuture.failedFuture(
-                    KvFailure.answer(KvErrorCode.OVERLOADED, "too many logins", false));
+            return CompletableFuture.failedFuture(KvFailure.answer(KvErrorCode.OVERLOADED, "too many logins", false));
         }
-        boolean isRight =
-                new UserEditor(table)
-                        .user(name)
-                        .filter(user -> !user.getDisabled())
-                        .filter(user ->
-                                password.toUtf8().equals(tokenOf(name))
-                                        || user.getSecrets()
-                                                .getPasswordsList()
-                                                .contains(
-                                                        Passwords.stored(
-                                                                user.getSecrets(), password)))
-                        .isPresent();
+        boolean isRight = new UserEditor(table)
+                .user(name)
+                .filter(user -> !user.getDisabled())
+                .filter(user -> password.toUtf8().equals(tokenOf(name))
+                        || user.getSecrets().getPasswordsList().contains(Passwords.stored(user.getSecrets(), password)))
+                .isPresent();
         return isRight
                 ? CompletableFuture.completedFuture(KvToken.shown(tokenOf(name)))
-                : CompletableFuture.failedFuture(
-                        KvFailure.answer(KvErrorCode.UNAUTHENTICATED, "refused", false));
+                : CompletableFuture.failedFuture(KvFailure.answer(KvErrorCode.UNAUTHENTICATED, "refused", false));
     }
 
     @Override
@@ -209,16 +190,15 @@ class NodeWithUsers extends FakeNode
 
     @Override
     public void record(Requester who, AuditEvent event) {
-        audited.add(
-                "%s %s %s (%s) %s keys=%d at=%d"
-                        .formatted(
-                                who.user(),
-                                event.kind(),
-                                event.action(),
-                                event.target(),
-                                event.outcome(),
-                                event.keys().orElse(-1),
-                                event.position().orElse(-1)));
+        audited.add("%s %s %s (%s) %s keys=%d at=%d"
+                .formatted(
+                        who.user(),
+                        event.kind(),
+                        event.action(),
+                        event.target(),
+                        event.outcome(),
+                        event.keys().orElse(-1),
+                        event.position().orElse(-1)));
     }
 
     @Override

@@ -16,11 +16,8 @@ class PingTest {
 
     @Test
     void namesWhatStopsWritesWhileReadsAndSubscriptionsGoOn() {
-        frontEnd.node.obstacle =
-                CompletableFuture.completedFuture(
-                        Optional.of(
-                                new WriteObstacle(
-                                        WriteObstacle.Kind.DISK_FULL, "no space", "make some")));
+        frontEnd.node.obstacle = CompletableFuture.completedFuture(
+                Optional.of(new WriteObstacle(WriteObstacle.Kind.DISK_FULL, "no space", "make some")));
 
         assertThat(peer.ask("ping", "get k")).matches("-.* no space; make some \\$-1");
         peer.ask("subscribe news");

@@ -30,27 +30,15 @@ public final class ProgramClient {
     /** The encoded reply to a command whose parts are {@link Bytes}, or stand for their text. */
     public Bytes call(Stream<?> parts) {
         Request request =
-                new Request(
-                        parts.map(part ->
-                                        part instanceof Bytes bytes
-                                                ? bytes
-                                                : Text.bytes(part.toString()))
-                                .toList());
+                new Request(parts.map(part -> part instanceof Bytes bytes ? bytes : Text.bytes(part.toString()))
+                        .toList());
         Unit unit = new Unit(false, List.of(), List.of(new Unit.Step(database, request)));
         UnitResult result = run(unit);
         if (result.kind() == UnitResult.Kind.SEND_AS_LARGE) {
-            result =
-                    run(
-                            LargeUnit.split(
-                                            Bytes.wrap(unit.encode()),
-                                            0,
-                                            Bytes.EMPTY,
-                                            Integer.MAX_VALUE)
-                                    .get(0)
-                                    .toUnit());
-            assertThat(result.kind())
-                    .as("a large reply needs a front end")
-                    .isNotEqualTo(UnitResult.Kind.ATTACHED);
+            result = run(LargeUnit.split(Bytes.wrap(unit.encode()), 0, Bytes.EMPTY, Integer.MAX_VALUE)
+                    .get(0)
+                    .toUnit());
+            assertThat(result.kind()).as("a large reply needs a front end").isNotEqualTo(UnitResult.Kind.ATTACHED);
         }
         Bytes reply = result.replies().get(0);
         return result.ran() ? reply : Reply.of(new RespError("ERR " + reply.toUtf8()));
@@ -85,10 +73,9 @@ public final class ProgramClient {
     public void fill(String command, String key, int elements, IntFunction<Stream<?>> arguments) {
         int batch = 10_000;
         for (int first = 0; first < elements; first += batch) {
-            Stream<Object> parts =
-                    IntStream.range(first, Math.min(elements, first + batch))
-                            .boxed()
-                            .flatMap(arguments::apply);
+            Stream<Object> parts = IntStream.range(first, Math.min(elements, first + batch))
+                    .boxed()
+                    .flatMap(arguments::apply);
             assertThat(Text.of(call(Stream.concat(Stream.of(command, key), parts))))
                     .startsWith(":");
         }

@@ -24,8 +24,7 @@ class PubSubTest {
     private final Peer publisher = frontEnd.connect();
 
     private static String message(String channel, String payload) {
-        return "*3 $7 message $%d %s $%d %s"
-                .formatted(channel.length(), channel, payload.length(), payload);
+        return "*3 $7 message $%d %s $%d %s".formatted(channel.length(), channel, payload.length(), payload);
     }
 
     private static String publish(String channel, String payload) {
@@ -37,26 +36,18 @@ class PubSubTest {
         assertThat(subscriber.ask("subscribe a b a", "psubscribe a*", "ssubscribe a"))
                 .isEqualTo(
                         "*3 $9 subscribe $1 a :1 *3 $9 subscribe $1 b :2 *3 $9 subscribe $1 a :2 *3 $10 psubscribe $2 a* :3 *3 $10 ssubscribe $1 a :1");
-        assertThat(
-                        publisher.ask(
-                                "publish a 1",
-                                "publish ab 2",
-                                "publish c 3",
-                                "spublish a 4",
-                                "spublish b 5"))
+        assertThat(publisher.ask("publish a 1", "publish ab 2", "publish c 3", "spublish a 4", "spublish b 5"))
                 .isEqualTo(":2 :1 :0 :1 :0");
         assertThat(subscriber.replies())
-                .isEqualTo(
-                        message("a", "1")
-                                + " *4 $8 pmessage $2 a* $1 a $1 1 *4 $8 pmessage $2 a* $2 ab $1 2 *3 $8 smessage $1 a $1 4");
-        assertThat(
-                        publisher.ask(
-                                "pubsub channels",
-                                "pubsub channels b*",
-                                "pubsub numsub a c",
-                                "pubsub numpat",
-                                "pubsub shardchannels",
-                                "pubsub shardnumsub a"))
+                .isEqualTo(message("a", "1")
+                        + " *4 $8 pmessage $2 a* $1 a $1 1 *4 $8 pmessage $2 a* $2 ab $1 2 *3 $8 smessage $1 a $1 4");
+        assertThat(publisher.ask(
+                        "pubsub channels",
+                        "pubsub channels b*",
+                        "pubsub numsub a c",
+                        "pubsub numpat",
+                        "pubsub shardchannels",
+                        "pubsub shardnumsub a"))
                 .isEqualTo("*2 $1 a $1 b *1 $1 b *4 $1 a :1 $1 c :0 :1 *1 $1 a *2 $1 a :1");
         assertThat(publisher.ask("client list type pubsub", "info"))
                 .contains("flags=P db=0 sub=2 psub=1 ssub=1", "pubsub_channels:2")
@@ -76,8 +67,7 @@ class PubSubTest {
         assertThat(subscriber.ask("subscribe a", "get k", "ping", "ping x", "reset", "get k"))
                 .contains("-ERR Can't execute 'get': only")
                 .endsWith("*2 $4 pong $0  *2 $4 pong $1 x +RESET $-1");
-        assertThat(second.ask("hello 3", "subscribe a", "ping", "get k"))
-                .endsWith(">3 $9 subscribe $1 a :1 +PONG _");
+        assertThat(second.ask("hello 3", "subscribe a", "ping", "get k")).endsWith(">3 $9 subscribe $1 a :1 +PONG _");
         assertThat(publisher.ask("publish a 1")).isEqualTo(":1");
         assertThat(second.ask("blpop k 0")).isEqualTo(">3 $7 message $1 a $1 1");
         publisher.ask("publish a 2");
@@ -95,8 +85,7 @@ class PubSubTest {
         publisher.ask("setrange big 1048575 x");
         assertThat(publisher.ask("multi", "publish a 4", "mget" + " big".repeat(65), "exec"))
                 .contains("a reply needs more");
-        assertThat(publisher.ask("multi", "publish a 5", "subscribe b", "exec"))
-                .contains("-EXECABORT");
+        assertThat(publisher.ask("multi", "publish a 5", "subscribe b", "exec")).contains("-EXECABORT");
         assertThat(subscriber.replies()).isEqualTo(message("a", "1") + " " + message("a", "2"));
     }
 
@@ -116,8 +105,7 @@ class PubSubTest {
     @Test
     void aPublishThatIsRetriedArrivesOnce() {
         subscriber.ask("subscribe a");
-        node.faults.add(
-                run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
+        node.faults.add(run -> run.get().thenCompose(lost -> FakeNode.failed(KvErrorCode.OUTCOME_UNKNOWN)));
         publisher.ask("publish a 1");
         frontEnd.passMillis(100);
         assertThat(publisher.replies()).isEqualTo(":1");
@@ -177,8 +165,7 @@ class PubSubTest {
         for (Peer peer : peers) {
             peer.ask("unsubscribe", "quit");
             peer.reads = true;
-            assertThat(peer.replies())
-                    .isEqualTo(message("a", payload) + " *3 $11 unsubscribe $1 a :0 +OK");
+            assertThat(peer.replies()).isEqualTo(message("a", payload) + " *3 $11 unsubscribe $1 a :0 +OK");
             assertThat(peer.channel.isOpen()).isFalse();
         }
         assertThat(frontEnd.buffers.heldBytes()).isZero();
@@ -191,8 +178,7 @@ class PubSubTest {
             peers.get(i).ask("subscribe c" + i);
             peers.get(i).reads = false;
             assertThat(publisher.ask(publish("c" + i, "x".repeat(900_000)))).isEqualTo(":1");
-            assertThat(frontEnd.buffers.heldBytes())
-                    .isLessThan(frontEnd.buffers.bytesMax() / 4 * 3);
+            assertThat(frontEnd.buffers.heldBytes()).isLessThan(frontEnd.buffers.bytesMax() / 4 * 3);
         }
     }
 
@@ -207,13 +193,11 @@ class PubSubTest {
 
     @Test
     void subscriptionsCountTowardsTheMemory() {
-        String many =
-                IntStream.range(0, 5_000).mapToObj(i -> " #" + i).collect(Collectors.joining());
-        IntStream.range(0, 4)
-                .forEach(i -> {
-                    subscriber.ask("subscribe" + many.replace("#", i + "-"));
-                    frontEnd.passMillis(50);
-                });
+        String many = IntStream.range(0, 5_000).mapToObj(i -> " #" + i).collect(Collectors.joining());
+        IntStream.range(0, 4).forEach(i -> {
+            subscriber.ask("subscribe" + many.replace("#", i + "-"));
+            frontEnd.passMillis(50);
+        });
         subscriber.replies();
         assertThat(subscriber.ask("subscribe more")).startsWith("-OOM");
         subscriber.send("unsubscribe");
@@ -259,22 +243,18 @@ class PubSubTest {
         publisher.ask("del k", "set k v px 5");
         node.tick(5);
         assertThat(subscriber.replies())
-                .isEqualTo(
-                        message("__keyspace@0__:k", "set")
-                                + " "
-                                + message("__keyspace@0__:k", "expired")
-                                + " "
-                                + message("__keyevent@0__:expired", "k"));
+                .isEqualTo(message("__keyspace@0__:k", "set")
+                        + " "
+                        + message("__keyspace@0__:k", "expired")
+                        + " "
+                        + message("__keyevent@0__:expired", "k"));
     }
 
     @Test
     void sentinelClientsHearOfANewLeader() {
         for (int id = 1; id <= 2; id++) {
             node.status.addMembers(
-                    MemberStatus.newBuilder()
-                            .setNode(id)
-                            .setVotes(true)
-                            .setClientAddress("host" + id + ":6379"));
+                    MemberStatus.newBuilder().setNode(id).setVotes(true).setClientAddress("host" + id + ":6379"));
         }
         subscriber.ask("subscribe +switch-master");
         second.ask("psubscribe *");
@@ -286,10 +266,9 @@ class PubSubTest {
         subscriber.idle(1);
         second.idle(1);
         assertThat(subscriber.replies())
-                .isEqualTo(
-                        message("+switch-master", "test host1 6379 host2 6379")
-                                + " "
-                                + message("+switch-master", "mymaster host1 6379 host2 6379"));
+                .isEqualTo(message("+switch-master", "test host1 6379 host2 6379")
+                        + " "
+                        + message("+switch-master", "mymaster host1 6379 host2 6379"));
         assertThat(second.replies()).isEmpty();
     }
 
@@ -305,11 +284,8 @@ class PubSubTest {
 
     @Test
     void aLargeMessageForManyPatternsClosesOnlyTheirSlowSubscriber() {
-        subscriber.ask(
-                "psubscribe"
-                        + IntStream.range(1, 200)
-                                .mapToObj(i -> " a" + "*".repeat(i))
-                                .collect(Collectors.joining()));
+        subscriber.ask("psubscribe"
+                + IntStream.range(1, 200).mapToObj(i -> " a" + "*".repeat(i)).collect(Collectors.joining()));
         second.ask("subscribe a");
         subscriber.reads = false;
         publisher.ask(publish("a", "x".repeat(900_000)));

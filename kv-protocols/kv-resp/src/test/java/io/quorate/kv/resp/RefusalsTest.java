@@ -52,8 +52,7 @@ class RefusalsTest {
         "too much work, 600, bitcount big 0 0",
         "change of, 70, copy big c#"
     })
-    void aRefusedTransactionRunsOnceAndTheCommandsAroundItRunToo(
-            String error, int count, String command) {
+    void aRefusedTransactionRunsOnceAndTheCommandsAroundItRunToo(String error, int count, String command) {
         TestFrontEnd.Peer later = frontEnd.connect();
         long before = node.store.appliedPosition();
 
@@ -62,7 +61,9 @@ class RefusalsTest {
         later.send(lines(500, "incr n"));
 
         assertThat(other.replies()).isEqualTo(":1 :2");
-        assertThat(client.replies()).containsPattern("QUEUED -ERR [^-]*" + error).endsWith(" :0");
+        assertThat(client.replies())
+                .containsPattern("QUEUED -ERR [^-]*" + error)
+                .endsWith(" :0");
         assertThat(later.replies()).startsWith(":3 ").endsWith(" :502");
         assertThat(node.store.appliedPosition() - before).as("log entries").isEqualTo(2);
     }

@@ -31,11 +31,8 @@ class RequestDecoderTest {
         ByteBuf in = Unpooled.buffer();
         List<String> requests = new ArrayList<>();
         for (int at = 0; at < input.length(); at += chunkBytes) {
-            in.writeCharSequence(
-                    input.substring(at, Math.min(input.length(), at + chunkBytes)), ISO_8859_1);
-            Stream.generate(() -> next(decoder, in))
-                    .takeWhile(Objects::nonNull)
-                    .forEach(requests::add);
+            in.writeCharSequence(input.substring(at, Math.min(input.length(), at + chunkBytes)), ISO_8859_1);
+            Stream.generate(() -> next(decoder, in)).takeWhile(Objects::nonNull).forEach(requests::add);
         }
         return requests;
     }
@@ -53,12 +50,11 @@ class RequestDecoderTest {
 
     @Test
     void readsTheSameRequestsFromAnyChunks() {
-        String input =
-                "*2\r\n$3\r\na\r\n\r\n$0\r\n\r\n*0\r\n*-1\r\n\r\n"
-                        + "*2\r\n$42\r\n"
-                        + "ping\r\n".repeat(7)
-                        + "\r\n$1\r\nx\r\n"
-                        + " set \"a b\\x41\\n\"  'c\\d'\n";
+        String input = "*2\r\n$3\r\na\r\n\r\n$0\r\n\r\n*0\r\n*-1\r\n\r\n"
+                + "*2\r\n$42\r\n"
+                + "ping\r\n".repeat(7)
+                + "\r\n$1\r\nx\r\n"
+                + " set \"a b\\x41\\n\"  'c\\d'\n";
         for (int size = 1; size <= input.length(); size++) {
             assertThat(decode(input, size)).containsExactly("a\r\n|", "refused", "set|a bA\n|c\\d");
         }
@@ -86,12 +82,14 @@ class RequestDecoderTest {
     void readsALongStringAsItArrives(int chunkBytes) {
         byte[] value = new byte[1_200_007];
         new Random(1).nextBytes(value);
-        Bytes input = new Reply(false).array(2).bulk(Bytes.wrap(value)).bulk("end").bytes();
+        Bytes input =
+                new Reply(false).array(2).bulk(Bytes.wrap(value)).bulk("end").bytes();
         RequestDecoder decoder = new RequestDecoder(2 << 20);
         ByteBuf in = Unpooled.buffer();
         Request request = null;
         for (int at = 0; request == null; at += chunkBytes) {
-            in.writeBytes(input.slice(at, Math.min(input.size(), at + chunkBytes)).asByteBuffer());
+            in.writeBytes(
+                    input.slice(at, Math.min(input.size(), at + chunkBytes)).asByteBuffer());
             request = decoder.next(in, true);
             assertThat(in.readableBytes()).isLessThan(16);
         }
@@ -100,8 +98,7 @@ class RequestDecoderTest {
 
     @Test
     void refusesALineWithoutEnd() {
-        assertThatThrownBy(() -> decode("x".repeat(70_000), 10_000))
-                .hasMessage("too big inline request");
+        assertThatThrownBy(() -> decode("x".repeat(70_000), 10_000)).hasMessage("too big inline request");
     }
 
     @Test

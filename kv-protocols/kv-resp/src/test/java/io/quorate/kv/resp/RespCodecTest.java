@@ -69,9 +69,7 @@ class RespCodecTest {
         List<Object> expected = new ArrayList<>();
         for (List<byte[]> parts : requests) {
             input.append("*" + parts.size() + "\r\n");
-            parts.forEach(part ->
-                    input.append(
-                            "$" + part.length + "\r\n" + new String(part, ISO_8859_1) + "\r\n"));
+            parts.forEach(part -> input.append("$" + part.length + "\r\n" + new String(part, ISO_8859_1) + "\r\n"));
             expected.add(
                     request(parts).bytes() + LargeUnit.PART_BYTES * parts.size() <= requestBytesMax
                             ? request(parts)
@@ -83,33 +81,26 @@ class RespCodecTest {
 
     @Property(seed = "1", tries = 2_000)
     void anyInputDecodesTheSameHoweverItIsSplit(
-            @ForAll
-                    @StringLength(max = 40)
-                    @Chars({'*', '$', '-', '0', '1', '2', ';', '\n', ' ', '"', '\\'})
+            @ForAll @StringLength(max = 40) @Chars({'*', '$', '-', '0', '1', '2', ';', '\n', ' ', '"', '\\'})
                     String text,
             @ForAll @IntRange(min = 1, max = 5) int chunkBytes) {
         byte[] input = text.replace(";", "\r\n").getBytes(ISO_8859_1);
-        assertThat(decode(input, chunkBytes, REQUEST_BYTES_MAX))
-                .isEqualTo(decode(input, 1_000, REQUEST_BYTES_MAX));
+        assertThat(decode(input, chunkBytes, REQUEST_BYTES_MAX)).isEqualTo(decode(input, 1_000, REQUEST_BYTES_MAX));
     }
 
     @Property(seed = "1")
     void inlineRequestCarriesAnyBytesInQuotes(@ForAll @Size(max = 4) List<byte[]> parts) {
         StringBuilder line = new StringBuilder();
-        parts.forEach(part ->
-                line.append('"' + HexFormat.of().withPrefix("\\x").formatHex(part) + "\" "));
+        parts.forEach(part -> line.append('"' + HexFormat.of().withPrefix("\\x").formatHex(part) + "\" "));
         assertThat(InlineRequest.parse(line.toString())).isEqualTo(request(parts));
     }
 
     @Property(seed = "1")
     void replyHasTheBytesOfTheSpecification(
-            @ForAll boolean resp3,
-            @ForAll @Size(max = 6) List<byte[]> values,
-            @ForAll long number) {
+            @ForAll boolean resp3, @ForAll @Size(max = 6) List<byte[]> values, @ForAll long number) {
         Reply reply = new Reply(resp3).map(values.size());
         StringBuilder expected =
-                new StringBuilder(resp3 ? "%" + values.size() : "*" + 2 * values.size())
-                        .append("\r\n");
+                new StringBuilder(resp3 ? "%" + values.size() : "*" + 2 * values.size()).append("\r\n");
         for (byte[] value : values) {
             reply.bulk(Bytes.wrap(value));
             expected.append("$" + value.length + "\r\n" + new String(value, ISO_8859_1) + "\r\n");

@@ -54,11 +54,7 @@ class RightsTest extends WithUsers {
 
     @Test
     void ownKeysWorkInScriptsAndSorts() {
-        assertThat(
-                        app.ask(
-                                "rpush app:l k",
-                                "set app:w:k 7",
-                                inScript("sort app:l by app:w:* get app:w:* get #")))
+        assertThat(app.ask("rpush app:l k", "set app:w:k 7", inScript("sort app:l by app:w:* get app:w:* get #")))
                 .isEqualTo(":1 +OK *2 $1 7 $1 k");
         assertThat(
                         app.ask(
@@ -104,21 +100,18 @@ class RightsTest extends WithUsers {
     void aLargeCommandKeepsItsPermit() {
         String value = "x".repeat(5 << 20);
         admin.ask("set other:k secret");
-        app.sendPart(
-                "*4\r\n$4\r\neval\r\n$34\r\nreturn redis.call('get','other:k')\r\n$1\r\n0\r\n$"
-                        + value.length()
-                        + "\r\n"
-                        + value
-                        + "\r\n");
+        app.sendPart("*4\r\n$4\r\neval\r\n$34\r\nreturn redis.call('get','other:k')\r\n$1\r\n0\r\n$"
+                + value.length()
+                + "\r\n"
+                + value
+                + "\r\n");
 
         assertThat(app.replies()).startsWith("-NOPERM");
     }
 
     @Test
     void listingsShowOnlyReadableKeysAndNoHashOfAnother() {
-        admin.ask(
-                "eval 'for i=1,9000 do redis.call(\"set\", \"other:\"..i, 1) end' 0",
-                "mset app:a 1 app:b 2");
+        admin.ask("eval 'for i=1,9000 do redis.call(\"set\", \"other:\"..i, 1) end' 0", "mset app:a 1 app:b 2");
         List<String> found = new ArrayList<>();
         Set<String> cursors = new HashSet<>();
         String cursor = "0";
@@ -132,10 +125,9 @@ class RightsTest extends WithUsers {
         assertThat(found).containsExactlyInAnyOrder("app:a", "app:b");
         assertThat(cursors)
                 .hasSizeGreaterThan(4)
-                .doesNotContainAnyElementsOf(
-                        IntStream.rangeClosed(1, 9000)
-                                .mapToObj(i -> "" + Entry.hashOf(Text.bytes("other:" + i)))
-                                .toList());
+                .doesNotContainAnyElementsOf(IntStream.rangeClosed(1, 9000)
+                        .mapToObj(i -> "" + Entry.hashOf(Text.bytes("other:" + i)))
+                        .toList());
         assertThat(app.ask("dbsize", "keys *", "randomkey", inScript("keys *")))
                 .startsWith(":2 *2")
                 .doesNotContain("other");
@@ -148,18 +140,17 @@ class RightsTest extends WithUsers {
 
         assertThat(user.ask("get k")).contains("NOPERM", "database 0");
         assertThat(user.ask("multi", "select 1", "set k v", "exec")).endsWith("*2 +OK +OK");
-        for (String command :
-                List.of(
-                        "select 0",
-                        "move k 0",
-                        "copy k c db 2",
-                        "swapdb 1 0",
-                        "flushall",
-                        "script flush",
-                        "client tracking on bcast",
-                        inScript("select 0"),
-                        inScript("move k 2"),
-                        inScript("flushall"))) {
+        for (String command : List.of(
+                "select 0",
+                "move k 0",
+                "copy k c db 2",
+                "swapdb 1 0",
+                "flushall",
+                "script flush",
+                "client tracking on bcast",
+                inScript("select 0"),
+                inScript("move k 2"),
+                inScript("flushall"))) {
             assertThat(user.ask(command)).as(command).startsWith("-NOPERM");
         }
         assertThat(user.ask("flushdb")).isEqualTo("+OK");
@@ -232,10 +223,7 @@ class RightsTest extends WithUsers {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "~app:* ~shared:*, blmove shared:q app:q left left 0",
-        "~* &*, brpoplpush shared:q app:q 0"
-    })
+    @CsvSource({"~app:* ~shared:*, blmove shared:q app:q left left 0", "~* &*, brpoplpush shared:q app:q 0"})
     void aBlockedMoveThatLosesItsRightPassesNothingOn(String keys, String move) {
         setUser("app", "resetkeys " + keys);
         Peer second = logIn("app");
@@ -296,8 +284,7 @@ class RightsTest extends WithUsers {
 
         assertThat(user.ask("psubscribe news*")).startsWith("-NOPERM");
         assertThat(user.ask(inScript("publish secret m"))).startsWith("-NOPERM");
-        assertThat(user.ask("pubsub channels", "pubsub numsub secret"))
-                .isEqualTo("*0 *2 $6 secret :0");
+        assertThat(user.ask("pubsub channels", "pubsub numsub secret")).isEqualTo("*0 *2 $6 secret :0");
         assertThat(app.ask("pubsub channels")).isEqualTo("*1 $6 secret");
         user.ask("psubscribe news:?");
         admin.ask("publish news:a first");
@@ -342,13 +329,12 @@ class RightsTest extends WithUsers {
     @Test
     void usersThatBecomeCurrentDuringAGroupAreLookedUpAgain() {
         node.confirmation = new CompletableFuture<>();
-        node.onLookUp =
-                () -> {
-                    node.onLookUp = () -> {};
-                    node.edit(
-                            users -> users.put(node.user("app").toBuilder().clearGrants().build()));
-                    node.confirmation.complete(null);
-                };
+        node.onLookUp = () -> {
+            node.onLookUp = () -> {};
+            node.edit(users ->
+                    users.put(node.user("app").toBuilder().clearGrants().build()));
+            node.confirmation.complete(null);
+        };
         node.edit(users -> {});
 
         assertThat(app.ask("set app:a 1")).isEqualTo(NO_KEY);
@@ -358,9 +344,7 @@ class RightsTest extends WithUsers {
     void aRequestCarriesOnlyTheGrantsThatItNeeds() {
         setUser(
                 "app",
-                IntStream.range(0, 100)
-                        .mapToObj(i -> "~many:" + i + ":*")
-                        .collect(Collectors.joining(" ")));
+                IntStream.range(0, 100).mapToObj(i -> "~many:" + i + ":*").collect(Collectors.joining(" ")));
         List<String> logged = new ArrayList<>();
         node.onWrite = logged::add;
 
@@ -376,9 +360,7 @@ class RightsTest extends WithUsers {
 
     @Test
     void requestsFailIfTheCurrentUsersStayUnknown() {
-        node.confirmation =
-                CompletableFuture.failedFuture(
-                        KvFailure.answer(KvErrorCode.TIMEOUT, "no leader", false));
+        node.confirmation = CompletableFuture.failedFuture(KvFailure.answer(KvErrorCode.TIMEOUT, "no leader", false));
 
         assertThat(admin.ask("set a 1", "multi", "set a 2", "exec", "echo x"))
                 .isEqualTo("-CLUSTERDOWN no leader +OK +QUEUED -CLUSTERDOWN no leader $1 x");

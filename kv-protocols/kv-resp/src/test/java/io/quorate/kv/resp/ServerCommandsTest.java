@@ -71,11 +71,7 @@ class ServerCommandsTest {
         String before = client.ask("config get *");
         assertThat(client.ask("config set timeout 5 notify-keyspace-events A " + bad))
                 .startsWith("-ERR");
-        assertThat(
-                        client.ask(
-                                "multi",
-                                "config set timeout 5 notify-keyspace-events A " + bad,
-                                "exec"))
+        assertThat(client.ask("multi", "config set timeout 5 notify-keyspace-events A " + bad, "exec"))
                 .contains("*1 -ERR");
         assertThat(client.ask("config get *")).isEqualTo(before);
     }
@@ -85,9 +81,7 @@ class ServerCommandsTest {
         assertThat(client.ask("config get *")).contains("maxclients", "notify-keyspace-events");
         frontEnd.node.state = ServingState.NO_LEADER;
         frontEnd.node.otherwise = run -> FakeNode.failed(KvErrorCode.TIMEOUT);
-        assertThat(client.ask("config get *"))
-                .contains("maxclients")
-                .doesNotContain("notify-keyspace-events");
+        assertThat(client.ask("config get *")).contains("maxclients").doesNotContain("notify-keyspace-events");
 
         assertThat(client.ask("config get notify-keyspace-events")).isEmpty();
         frontEnd.passSeconds(11);
@@ -106,10 +100,8 @@ class ServerCommandsTest {
     void aWriterMaySetKeySpaceEventsAndNothingElse() {
         frontEnd.node.tokens.putAll(Map.of("r", Role.READ, "w", Role.WRITE));
         assertThat(client.ask("auth r", "config set notify-keyspace-events A")).contains("-NOPERM");
-        assertThat(client.ask("auth w", "config set notify-keyspace-events A"))
-                .isEqualTo("+OK +OK");
-        assertThat(client.ask("config set notify-keyspace-events A timeout 1"))
-                .startsWith("-NOPERM");
+        assertThat(client.ask("auth w", "config set notify-keyspace-events A")).isEqualTo("+OK +OK");
+        assertThat(client.ask("config set notify-keyspace-events A timeout 1")).startsWith("-NOPERM");
         assertThat(client.ask("config set stream-node-max-entries 1")).startsWith("-NOPERM");
     }
 
@@ -124,7 +116,6 @@ class ServerCommandsTest {
     void resetsItsCounters() {
         client.ask("ping");
         client.ask("config resetstat");
-        assertThat(client.ask("info stats"))
-                .contains("total_connections_received:0 ", "total_commands_processed:1 ");
+        assertThat(client.ask("info stats")).contains("total_connections_received:0 ", "total_commands_processed:1 ");
     }
 }

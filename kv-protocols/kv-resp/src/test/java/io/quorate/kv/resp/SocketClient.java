@@ -26,8 +26,7 @@ final class SocketClient {
 
     SocketClient send(String... lines) {
         try {
-            socket.getOutputStream()
-                    .write((String.join("\r\n", lines) + "\r\n").getBytes(ISO_8859_1));
+            socket.getOutputStream().write((String.join("\r\n", lines) + "\r\n").getBytes(ISO_8859_1));
             return this;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

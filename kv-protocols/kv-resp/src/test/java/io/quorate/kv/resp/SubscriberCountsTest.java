@@ -31,19 +31,11 @@ class SubscriberCountsTest {
         subscriber.ask("subscribe a b", "psubscribe a*", "ssubscribe a");
         leader.connect().ask("subscribe a", "psubscribe a* z*");
 
-        assertThat(publisher.ask("publish a 1", "spublish a 1", "publish c 1"))
-                .isEqualTo(":4 :1 :0");
-        assertThat(
-                        publisher.ask(
-                                "multi",
-                                "pubsub numsub a",
-                                "pubsub numpat",
-                                "pubsub channels",
-                                "exec"))
+        assertThat(publisher.ask("publish a 1", "spublish a 1", "publish c 1")).isEqualTo(":4 :1 :0");
+        assertThat(publisher.ask("multi", "pubsub numsub a", "pubsub numpat", "pubsub channels", "exec"))
                 .endsWith("*3 *2 $1 a :2 :2 *2 $1 a $1 b");
-        assertThat(
-                        publisher.ask(
-                                "eval \"return {redis.call('publish','b',1), redis.call('pubsub','shardchannels')}\" 0"))
+        assertThat(publisher.ask(
+                        "eval \"return {redis.call('publish','b',1), redis.call('pubsub','shardchannels')}\" 0"))
                 .isEqualTo("*2 :1 *1 $1 a");
     }
 
@@ -60,8 +52,7 @@ class SubscriberCountsTest {
         released.complete(true);
 
         assertThat(subscriber.replies())
-                .isEqualTo(
-                        "*3 $9 subscribe $1 b :2 *3 $7 message $1 b $1 1 *3 $11 unsubscribe $1 a :1");
+                .isEqualTo("*3 $9 subscribe $1 b :2 *3 $7 message $1 b $1 1 *3 $11 unsubscribe $1 a :1");
         assertThat(publisher.ask("pubsub numsub a b")).isEqualTo("*4 $1 a :0 $1 b :1");
     }
 
@@ -161,30 +152,23 @@ class SubscriberCountsTest {
     @Test
     void skippingPatternsMissesNoneThatMatches() {
         Random random = new Random(1);
-        Supplier<String> text =
-                () ->
-                        random.ints(1 + random.nextInt(5), 0, 12)
-                                .mapToObj(i -> "!!00AAaz*?[\\".substring(i, i + 1))
-                                .collect(Collectors.joining());
+        Supplier<String> text = () -> random.ints(1 + random.nextInt(5), 0, 12)
+                .mapToObj(i -> "!!00AAaz*?[\\".substring(i, i + 1))
+                .collect(Collectors.joining());
         Set<String> patterns = Stream.generate(text).limit(3_000).collect(Collectors.toSet());
-        patterns.forEach(pattern ->
-                subscriber.sendPart(
-                        Text.of(new Reply(false).strings(List.of("psubscribe", pattern)).bytes())));
+        patterns.forEach(pattern -> subscriber.sendPart(
+                Text.of(new Reply(false).strings(List.of("psubscribe", pattern)).bytes())));
         subscriber.replies();
 
         ProgramClient program = new ProgramClient(leader.node);
         Stream.generate(text)
                 .limit(200)
-                .forEach(channel ->
-                        assertThat(program.ask("publish", channel, "x"))
-                                .as(channel)
-                                .isEqualTo(
-                                        ":"
-                                                + patterns.stream()
-                                                        .filter(pattern ->
-                                                                ChannelPattern.matches(
-                                                                        Text.bytes(pattern),
-                                                                        Text.bytes(channel)))
-                                                        .count()));
+                .forEach(channel -> assertThat(program.ask("publish", channel, "x"))
+                        .as(channel)
+                        .isEqualTo(":"
+                                + patterns.stream()
+                                        .filter(pattern ->
+                                                ChannelPattern.matches(Text.bytes(pattern), Text.bytes(channel)))
+                                        .count()));
     }
 }

@@ -39,13 +39,7 @@ class SyncTest extends WithUsers {
     @Test
     void sendsTheFileBetweenTwoMarksAndNothingElse() {
         Peer peer = frontEnd.connect();
-        assertThat(
-                        peer.ask(
-                                "set early 1",
-                                "replconf capa eof",
-                                "replconf rdb-only 1",
-                                "sync",
-                                "ping"))
+        assertThat(peer.ask("set early 1", "replconf capa eof", "replconf rdb-only 1", "sync", "ping"))
                 .isEqualTo("+OK +OK +OK");
         FakeExport export = node.exports.get(0);
 
@@ -55,21 +49,14 @@ class SyncTest extends WithUsers {
         assertThat(received)
                 .isEqualTo("$EOF:" + mark + "\r\n" + export.file.toString(ISO_8859_1) + mark)
                 .contains("REDIS0010", "early");
-        assertThat(node.audited)
-                .containsExactly("default ADMIN sync (all databases) DONE keys=-1 at=-1");
+        assertThat(node.audited).containsExactly("default ADMIN sync (all databases) DONE keys=-1 at=-1");
         peer.idle(2);
         peer.replies();
         assertThat(peer.channel.isOpen()).isFalse();
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "sync",
-                "psync ? -1",
-                "replconf listening-port 6379",
-                "replconf rdb-only 1 rdb-channel 1"
-            })
+    @ValueSource(strings = {"sync", "psync ? -1", "replconf listening-port 6379", "replconf rdb-only 1 rdb-channel 1"})
     void refusesEachStepOfAReplica(String request) {
         assertThat(admin.ask("replconf capa eof capa psync2")).isEqualTo("+OK");
 
@@ -81,23 +68,14 @@ class SyncTest extends WithUsers {
     @Test
     void refusesWhatCannotBeSentWhole() {
         assertThat(admin.ask("replconf rdb-only 1", "sync")).contains("capa eof");
-        assertThat(admin.ask("replconf rdb-filter-only functions"))
-                .contains("functions are not supported");
+        assertThat(admin.ask("replconf rdb-filter-only functions")).contains("functions are not supported");
         assertThat(admin.ask(OPTIONS, "multi", "sync", "discard")).startsWith("+OK +OK -ERR");
         assertThat(admin.ask("hello 3", "subscribe news", "sync")).endsWith("open a new one");
         assertThat(node.exports).isEmpty();
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "resetkeys ~shop:*",
-                "resetkeys %W~*",
-                "db=0",
-                "-@dangerous",
-                "-sync",
-                "-acl"
-            })
+    @ValueSource(strings = {"resetkeys ~shop:*", "resetkeys %W~*", "db=0", "-@dangerous", "-sync", "-acl"})
     void needsAnAdministratorWhoMayReadEverything(String loss) {
         Peer peer = newUser("operator", "~* &* +@all");
         assertThat(peer.ask(OPTIONS)).isEqualTo("+OK");
@@ -111,7 +89,8 @@ class SyncTest extends WithUsers {
     @Test
     void refusesAnAdministratorWithoutAllDatabases() {
         Peer peer = newUser("operator", "~* &* +@all db=0");
-        node.edit(users -> users.put(node.user("operator").toBuilder().setRole("admin").build()));
+        node.edit(users ->
+                users.put(node.user("operator").toBuilder().setRole("admin").build()));
 
         assertThat(peer.ask(OPTIONS, "sync")).startsWith("+OK -NOPERM");
         assertThat(node.exports).isEmpty();

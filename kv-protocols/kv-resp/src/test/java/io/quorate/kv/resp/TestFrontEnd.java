@@ -59,35 +59,30 @@ public final class TestFrontEnd {
 
     private TestFrontEnd(FakeNode node, int callBytesMax, int bufferBytes, boolean isFurther) {
         this.buffers = new BufferLimit(bufferBytes, loop.eventLoop().ticker()::nanoTime);
-        ClientBudget budget =
-                new ClientBudget(
-                        new FrontEndLimits(
-                                2_000, 100, 2 << 20, bufferBytes, Duration.ZERO, Duration.ZERO),
-                        new ConnectionLimit(2_000),
-                        buffers);
+        ClientBudget budget = new ClientBudget(
+                new FrontEndLimits(2_000, 100, 2 << 20, bufferBytes, Duration.ZERO, Duration.ZERO),
+                new ConnectionLimit(2_000),
+                buffers);
         this.node = node;
         node.limitMemory(callBytesMax);
         loop.freezeTime();
         this.isFurther = isFurther;
-        this.connections =
-                new Connections(
-                        node,
-                        budget,
-                        loop.eventLoop(),
-                        Memory.of(buffers, node.callLimits(), loop.eventLoop().ticker()::nanoTime),
-                        Transfers.NONE,
-                        isFurther ? Optional.of(budget.addPort()) : Optional.empty());
+        this.connections = new Connections(
+                node,
+                budget,
+                loop.eventLoop(),
+                Memory.of(buffers, node.callLimits(), loop.eventLoop().ticker()::nanoTime),
+                Transfers.NONE,
+                isFurther ? Optional.of(budget.addPort()) : Optional.empty());
     }
 
     /** Starts the front end of another member, which stands still unless a test lets it run. */
     TestFrontEnd addNode(int number) {
-        node.status.addMembers(
-                MemberStatus.newBuilder()
-                        .setNode(number)
-                        .setClientAddress("host:" + number)
-                        .setSinceContactMillis(0));
-        return new TestFrontEnd(
-                new FakeNode(node, number), CallLimits.DEFAULT.bytesMax(), BUFFER_BYTES, isFurther);
+        node.status.addMembers(MemberStatus.newBuilder()
+                .setNode(number)
+                .setClientAddress("host:" + number)
+                .setSinceContactMillis(0));
+        return new TestFrontEnd(new FakeNode(node, number), CallLimits.DEFAULT.bytesMax(), BUFFER_BYTES, isFurther);
     }
 
     /** Lets this leader hear of no other member, until their enrolments are dropped and swept. */
@@ -146,8 +141,7 @@ public final class TestFrontEnd {
         }
 
         public Peer sendPart(String bytes) {
-            channel.writeInbound(
-                    Unpooled.buffer(bytes.length()).writeBytes(bytes.getBytes(ISO_8859_1)));
+            channel.writeInbound(Unpooled.buffer(bytes.length()).writeBytes(bytes.getBytes(ISO_8859_1)));
             return this;
         }
 
@@ -169,9 +163,7 @@ public final class TestFrontEnd {
                 loop.runPendingTasks();
             } while (channel.hasPendingTasks());
             StringBuilder text = new StringBuilder();
-            for (ByteBuf sent = channel.readOutbound();
-                    sent != null;
-                    sent = channel.readOutbound()) {
+            for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
                 text.append(sent.toString(ISO_8859_1));
                 sent.release();
             }

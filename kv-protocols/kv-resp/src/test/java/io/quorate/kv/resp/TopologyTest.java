@@ -24,10 +24,7 @@ class TopologyTest {
     void followNodeTwo() {
         for (int id = 1; id <= 3; id++) {
             node.status.addMembers(
-                    MemberStatus.newBuilder()
-                            .setNode(id)
-                            .setVotes(true)
-                            .setClientAddress("h:" + id));
+                    MemberStatus.newBuilder().setNode(id).setVotes(true).setClientAddress("h:" + id));
         }
         node.status.setLeader(2);
     }
@@ -38,8 +35,7 @@ class TopologyTest {
         assertThat(client.ask("cluster keyslot {foo}bar")).isEqualTo(":12182");
         assertThat(client.ask(MASTER)).isEqualTo("*2 $1 h $1 2");
         assertThat(client.ask("role")).startsWith("*3 $6 master");
-        assertThat(client.ask("info replication", "hello"))
-                .contains("role:master", "role $6 master");
+        assertThat(client.ask("info replication", "hello")).contains("role:master", "role $6 master");
 
         node.status.getMembersBuilder(1).clearClientAddress();
         assertThat(client.ask(MASTER)).isEqualTo("*2 $1 h $1 1");
@@ -52,15 +48,9 @@ class TopologyTest {
 
         assertThat(client.ask(MASTER, "sentinel masters", "sentinel replicas any"))
                 .isEqualTo("*-1 *0 *0");
-        assertThat(
-                        List.of(
-                                "sentinel master any",
-                                "cluster slots",
-                                "cluster shards",
-                                "cluster nodes"))
+        assertThat(List.of("sentinel master any", "cluster slots", "cluster shards", "cluster nodes"))
                 .allSatisfy(command ->
-                        assertThat(client.ask(command))
-                                .startsWith("-CLUSTERDOWN this node " + state.phrase()));
+                        assertThat(client.ask(command)).startsWith("-CLUSTERDOWN this node " + state.phrase()));
         assertThat(client.ask("cluster info")).contains("cluster_state:fail");
         assertThat(client.ask("role")).startsWith("*5 $5 slave");
         assertThat(client.ask("info"))
@@ -98,8 +88,7 @@ class TopologyTest {
         node.status.getMembersBuilder(1).clearClientAddress();
         assertThat(client.ask(MASTER)).isEqualTo("*2 $1 h $1 3");
         node.status.getMembersBuilder(2).clearClientAddress();
-        assertThat(client.ask(MASTER, "cluster slots"))
-                .startsWith("*-1 -CLUSTERDOWN this node is a learner");
+        assertThat(client.ask(MASTER, "cluster slots")).startsWith("*-1 -CLUSTERDOWN this node is a learner");
     }
 
     @Test

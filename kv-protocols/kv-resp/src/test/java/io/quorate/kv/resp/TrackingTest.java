@@ -122,10 +122,8 @@ class TrackingTest {
     void broadcastsNameTheKeysOfEachPrefix() {
         track("bcast prefix a: prefix bb");
         writer.ask("mset a:1 x b x a:2 x bb x");
-        assertThat(client.replies())
-                .isEqualTo(">2 $10 invalidate *2 $3 a:1 $3 a:2 " + invalidation("bb"));
-        assertThat(client.ask("client tracking on bcast prefix a"))
-                .startsWith("-ERR Prefix 'a' overlaps");
+        assertThat(client.replies()).isEqualTo(">2 $10 invalidate *2 $3 a:1 $3 a:2 " + invalidation("bb"));
+        assertThat(client.ask("client tracking on bcast prefix a")).startsWith("-ERR Prefix 'a' overlaps");
         assertThat(client.ask("client info", "info"))
                 .contains("flags=tB", "redir=0", "tracking_clients:1", "tracking_total_prefixes:2");
     }
@@ -172,14 +170,11 @@ class TrackingTest {
     void theOldestKeysAreInvalidatedWhenTheTableIsFull() {
         track("");
         client.ask("get oldest");
-        String many =
-                IntStream.range(0, 6_000).mapToObj(i -> " #" + i).collect(Collectors.joining());
+        String many = IntStream.range(0, 6_000).mapToObj(i -> " #" + i).collect(Collectors.joining());
 
         assertThat(client.ask("exists" + many.replace('#', 'a'))).isEqualTo(":0");
-        assertThat(client.ask("exists" + many.replace('#', 'b')))
-                .startsWith(":0 " + invalidation("oldest"));
-        assertThat(client.ask("client tracking off", "info stats"))
-                .contains("tracking_total_items:0");
+        assertThat(client.ask("exists" + many.replace('#', 'b'))).startsWith(":0 " + invalidation("oldest"));
+        assertThat(client.ask("client tracking off", "info stats")).contains("tracking_total_items:0");
     }
 
     @Test

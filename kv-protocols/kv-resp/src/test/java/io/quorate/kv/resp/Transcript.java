@@ -17,33 +17,25 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Recorded requests with their replies. Each line with {@code " => "} has an inline request, and
- * then its reply with spaces for line ends and with hexadecimal escapes for unprintable bytes.
+ * Recorded requests with their replies. Each line with {@code " => "} has an inline request, and then its reply with
+ * spaces for line ends and with hexadecimal escapes for unprintable bytes.
  */
 public record Transcript(List<Exchange> exchanges) {
 
     private static final List<String> EXTREMES =
-            List.of(
-                    "",
-                    "-1",
-                    "2147483647",
-                    "4294967295",
-                    "9223372036854775807",
-                    "-9223372036854775808",
-                    "1e4932");
+            List.of("", "-1", "2147483647", "4294967295", "9223372036854775807", "-9223372036854775808", "1e4932");
 
     public record Exchange(String request, String reply) {}
 
     /** Reads a resource in the package of a test. */
     public static Transcript of(Class<?> test, String name) {
         try (InputStream in = test.getResourceAsStream(name)) {
-            return new Transcript(
-                    new String(in.readAllBytes(), UTF_8)
-                            .lines()
-                            .filter(line -> line.contains(" => "))
-                            .map(line -> line.split(" => ", 2))
-                            .map(parts -> new Exchange(parts[0], parts[1]))
-                            .toList());
+            return new Transcript(new String(in.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(line -> line.contains(" => "))
+                    .map(line -> line.split(" => ", 2))
+                    .map(parts -> new Exchange(parts[0], parts[1]))
+                    .toList());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -76,13 +68,10 @@ public record Transcript(List<Exchange> exchanges) {
                 for (String extreme : EXTREMES) {
                     List<Bytes> changed = new ArrayList<>(parts);
                     changed.set(at, Bytes.utf8(extreme));
-                    Unit unit =
-                            new Unit(
-                                    false,
-                                    List.of(),
-                                    List.of(
-                                            new Unit.Step(0, new Request(changed)),
-                                            new Unit.Step(0, new Request(parts))));
+                    Unit unit = new Unit(
+                            false,
+                            List.of(),
+                            List.of(new Unit.Step(0, new Request(changed)), new Unit.Step(0, new Request(parts))));
                     assertThat(node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty()))
                             .as("%s with %s", request, extreme)
                             .isInstanceOf(KvOutcome.Replied.class);

@@ -28,9 +28,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 
 /**
- * Two front ends on sockets, of which only the first has replicas of further namespaces. Their
- * {@code default} is open, and the user {@code alice} of any other namespace has that name as her
- * password.
+ * Two front ends on sockets, of which only the first has replicas of further namespaces. Their {@code default} is open,
+ * and the user {@code alice} of any other namespace has that name as her password.
  */
 final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
 
@@ -60,8 +59,7 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
         }
 
         @Override
-        public CompletionStage<KvToken> logIn(
-                Requester from, KvCaller caller, String name, Bytes password) {
+        public CompletionStage<KvToken> logIn(Requester from, KvCaller caller, String name, Bytes password) {
             return (namespace.equals(DEFAULT) && !name.equals("nobody"))
                             || password.toUtf8().equals(namespace)
                     ? CompletableFuture.completedFuture(KvToken.shown("token"))
@@ -79,8 +77,7 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
 
     private static ClientBudget newBudget() {
         return ClientBudget.of(
-                new FrontEndLimits(
-                        CONNECTIONS_MAX, 100, 1 << 20, 256 << 20, Duration.ZERO, Duration.ZERO));
+                new FrontEndLimits(CONNECTIONS_MAX, 100, 1 << 20, 256 << 20, Duration.ZERO, Duration.ZERO));
     }
 
     private static FrontEndContext context(KvNode node, ClientBudget budget) {
@@ -100,9 +97,7 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
                 namespace,
                 holder.add(
                         namespace,
-                        context(
-                                nodes.computeIfAbsent(namespace, Routed::new),
-                                ofHolder.ofNamespace(namespace))));
+                        context(nodes.computeIfAbsent(namespace, Routed::new), ofHolder.ofNamespace(namespace))));
     }
 
     SharedFrontEnd frontEnd(boolean isRelayed) {
@@ -138,10 +133,7 @@ final class TwoFrontEnds implements NamespaceRouter, AutoCloseable {
         FakeTunnel tunnel = new FakeTunnel();
         NamespaceFrontEnd replica = replicas.get(namespace);
         if (replica == null) {
-            tunnel.fail(
-                    nodes.containsKey(namespace)
-                            ? KvErrorCode.UNAVAILABLE
-                            : KvErrorCode.UNAUTHENTICATED);
+            tunnel.fail(nodes.containsKey(namespace) ? KvErrorCode.UNAVAILABLE : KvErrorCode.UNAUTHENTICATED);
         } else {
             tunnels.add(tunnel.other());
             replica.accept(tunnel.other(), caller);

@@ -11,8 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node of this build, while the cluster runs an earlier version of the program. */
 class UpgradeTest {
 
-    private static final String NEEDS_UPGRADE =
-            "-ERR this command needs a newer version of the program 'resp'";
+    private static final String NEEDS_UPGRADE = "-ERR this command needs a newer version of the program 'resp'";
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
     private final FakeNode node = frontEnd.node;
@@ -23,21 +22,19 @@ class UpgradeTest {
     void newCommandsAreRefusedWithTheReason(int version) {
         node.version = version;
         client.ask("set k v");
-        for (String request :
-                List.of(
-                        "hset h f v",
-                        "hget h f",
-                        "blpop l 0",
-                        "xread block 0 streams s $",
-                        "subscribe a",
-                        "publish a b",
-                        "eval return 0",
-                        "object freq k",
-                        "config set notify-keyspace-events A")) {
+        for (String request : List.of(
+                "hset h f v",
+                "hget h f",
+                "blpop l 0",
+                "xread block 0 streams s $",
+                "subscribe a",
+                "publish a b",
+                "eval return 0",
+                "object freq k",
+                "config set notify-keyspace-events A")) {
             assertThat(client.ask(request)).as(request).startsWith(NEEDS_UPGRADE);
         }
-        assertThat(client.ask("get k", "config get notify*"))
-                .isEqualTo("$1 v *2 $22 notify-keyspace-events $0");
+        assertThat(client.ask("get k", "config get notify*")).isEqualTo("$1 v *2 $22 notify-keyspace-events $0");
     }
 
     @ParameterizedTest
@@ -51,7 +48,8 @@ class UpgradeTest {
 
     @Test
     void aChangedWatchIsNotTakenForAnOldVersion() {
-        assertThat(client.ask("watch k", "set k v", "multi", "hset h f v", "exec")).endsWith("*-1");
+        assertThat(client.ask("watch k", "set k v", "multi", "hset h f v", "exec"))
+                .endsWith("*-1");
     }
 
     @Test

@@ -7,8 +7,7 @@ import io.quorate.kv.resp.TestFrontEnd.Peer;
 /** A front end with stored users, and a connection of its administrator. */
 public abstract class WithUsers {
 
-    static final String NO_KEY =
-            "-NOPERM this user has no permissions to access one of the keys used as arguments";
+    static final String NO_KEY = "-NOPERM this user has no permissions to access one of the keys used as arguments";
 
     final NodeWithUsers node = new NodeWithUsers();
     final TestFrontEnd frontEnd = new TestFrontEnd(node);

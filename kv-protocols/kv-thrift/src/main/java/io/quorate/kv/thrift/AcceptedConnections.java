@@ -8,8 +8,8 @@ import io.quorate.kv.protocol.ConnectionLimit;
 import java.util.Optional;
 
 /**
- * Counts each connection as soon as it is accepted. Counting it on its own event loop could be too
- * late: by then, a burst of connections may have used up the file descriptors.
+ * Counts each connection as soon as it is accepted. Counting it on its own event loop could be too late: by then, a
+ * burst of connections may have used up the file descriptors.
  */
 final class AcceptedConnections extends ChannelInboundHandlerAdapter {
 
@@ -35,9 +35,7 @@ final class AcceptedConnections extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(channel);
     }
 
-    /**
-     * The {@link ConnectionLimit} permit that this handler acquired when it accepted the channel.
-     */
+    /** The {@link ConnectionLimit} permit that this handler acquired when it accepted the channel. */
     static ConnectionLimit.Permit permit(Channel channel) {
         return channel.attr(PERMIT).get();
     }

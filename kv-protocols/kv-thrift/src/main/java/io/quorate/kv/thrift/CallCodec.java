@@ -52,11 +52,7 @@ final class CallCodec {
     record Arguments<Q>(Q request, long timeoutMillis, Optional<KvToken> token, String cluster) {}
 
     static void writeArguments(
-            TProtocol out,
-            Message request,
-            long timeoutMillis,
-            Optional<KvToken> token,
-            String cluster)
+            TProtocol out, Message request, long timeoutMillis, Optional<KvToken> token, String cluster)
             throws TException {
         out.writeStructBegin(new TStruct("args"));
         out.writeFieldBegin(new TField("request", TType.STRUCT, REQUEST));
@@ -81,26 +77,22 @@ final class CallCodec {
 
     // A message's builder builds messages of the same type.
     @SuppressWarnings("unchecked")
-    static <Q extends Message> Arguments<Q> readArguments(TProtocol in, KvMethod<Q, ?> method)
-            throws TException {
+    static <Q extends Message> Arguments<Q> readArguments(TProtocol in, KvMethod<Q, ?> method) throws TException {
         Message.Builder request = method.request().newBuilderForType();
         long timeoutMillis = 0;
         Optional<KvToken> token = Optional.empty();
         String cluster = "";
         in.readStructBegin();
-        for (TField field = in.readFieldBegin();
-                field.type != TType.STOP;
-                field = in.readFieldBegin()) {
+        for (TField field = in.readFieldBegin(); field.type != TType.STOP; field = in.readFieldBegin()) {
             if (field.id == REQUEST && field.type == TType.STRUCT) {
                 StructCodec.read(in, request);
             } else if (field.id == TIMEOUT_MILLIS && field.type == TType.I64) {
                 timeoutMillis = Math.max(0, in.readI64());
             } else if (field.id == AUTH_TOKEN && field.type == TType.STRING) {
                 // Some languages send an absent string as an empty one.
-                token =
-                        Optional.of(in.readString())
-                                .filter(shown -> !shown.isEmpty())
-                                .map(KvToken::shown);
+                token = Optional.of(in.readString())
+                        .filter(shown -> !shown.isEmpty())
+                        .map(KvToken::shown);
             } else if (field.id == CLUSTER && field.type == TType.STRING) {
                 cluster = in.readString();
             } else {
@@ -120,8 +112,7 @@ final class CallCodec {
         writeResult(out, "failure", FAILURE, detail);
     }
 
-    private static void writeResult(TProtocol out, String name, short id, Message message)
-            throws TException {
+    private static void writeResult(TProtocol out, String name, short id, Message message) throws TException {
         out.writeStructBegin(new TStruct("result"));
         out.writeFieldBegin(new TField(name, TType.STRUCT, id));
         StructCodec.write(message, out);
@@ -144,9 +135,7 @@ final class CallCodec {
         boolean succeeded = false;
         boolean failed = false;
         in.readStructBegin();
-        for (TField field = in.readFieldBegin();
-                field.type != TType.STOP;
-                field = in.readFieldBegin()) {
+        for (TField field = in.readFieldBegin(); field.type != TType.STOP; field = in.readFieldBegin()) {
             if (field.id == SUCCESS && field.type == TType.STRUCT) {
                 StructCodec.read(in, reply);
                 succeeded = true;
@@ -163,8 +152,7 @@ final class CallCodec {
             throw KvFailure.answer(detail.build());
         }
         if (!succeeded) {
-            throw new TApplicationException(
-                    TApplicationException.MISSING_RESULT, method + " has no result");
+            throw new TApplicationException(TApplicationException.MISSING_RESULT, method + " has no result");
         }
         return (A) reply.build();
     }

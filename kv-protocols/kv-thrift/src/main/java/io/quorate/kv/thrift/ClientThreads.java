@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that the connections of one client share: an event loop, and a pool that reads the
- * files of TLS. They stop when the last connection closes.
+ * The threads that the connections of one client share: an event loop, and a pool that reads the files of TLS. They
+ * stop when the last connection closes.
  */
 final class ClientThreads {
 
@@ -20,8 +20,7 @@ final class ClientThreads {
     final class Running {
         private final EventLoopGroup group = EventLoops.create("kv-client-thrift", 1);
         private final ExecutorService pool =
-                Executors.newCachedThreadPool(
-                        new DefaultThreadFactory("kv-client-thrift-tls", true));
+                Executors.newCachedThreadPool(new DefaultThreadFactory("kv-client-thrift-tls", true));
 
         HostLookups lookups() {
             return lookups;

@@ -11,21 +11,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Splits a connection's bytes into frames, each prefixed by its length as a big-endian 32-bit
- * integer. An invalid length is refused before anything else is read, and memory is allocated only
- * for bytes that have arrived.
+ * Splits a connection's bytes into frames, each prefixed by its length as a big-endian 32-bit integer. An invalid
+ * length is refused before anything else is read, and memory is allocated only for bytes that have arrived.
  *
- * <p>If a frame exceeds the limit or the free memory but can be skipped, only its beginning is
- * passed on, as a {@link LargeFrame}.
+ * <p>If a frame exceeds the limit or the free memory but can be skipped, only its beginning is passed on, as a
+ * {@link LargeFrame}.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
 
     private static final int HEADER_BYTES = 4;
 
-    /**
-     * The beginning of a frame that is skipped, because it is too large or there is no memory for
-     * it.
-     */
+    /** The beginning of a frame that is skipped, because it is too large or there is no memory for it. */
     static final class LargeFrame {
 
         /** The first bytes, which are enough to identify the call. */
@@ -44,8 +40,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
     /** Counts the bytes of incomplete frames. */
     interface Memory {
         /**
-         * Counts bytes, or releases them if the number is negative. Returns false, and counts
-         * nothing, if they do not fit.
+         * Counts bytes, or releases them if the number is negative. Returns false, and counts nothing, if they do not
+         * fit.
          */
         boolean tryAdd(long bytes);
     }
@@ -53,8 +49,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private static final int HEAD_BYTES = 128;
 
     /**
-     * How long the first bytes of an oversized frame may take to arrive. If they take longer, the
-     * input was probably not Thrift.
+     * How long the first bytes of an oversized frame may take to arrive. If they take longer, the input was probably
+     * not Thrift.
      */
     private static final long HEAD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -79,8 +75,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
      * Creates a decoder.
      *
      * @param bytesMax the largest frame
-     * @param skippedBytesMax the largest oversized frame that is skipped; a larger one closes the
-     *     connection
+     * @param skippedBytesMax the largest oversized frame that is skipped; a larger one closes the connection
      * @param memory accounts for the buffered bytes of an incomplete frame, and may refuse more
      * @param frameTimeoutNanos how long a frame may take to arrive
      */
@@ -91,10 +86,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         this.frameTimeoutNanos = frameTimeoutNanos;
     }
 
-    /**
-     * Handles the frames of one read as a {@link Burst}, so that their writes are proposed
-     * together.
-     */
+    /** Handles the frames of one read as a {@link Burst}, so that their writes are proposed together. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
         Burst.run(() -> read(context, bytes));
@@ -121,12 +113,11 @@ final class FrameDecoder extends ByteToMessageDecoder {
                 return;
             }
             if (length < 1 || length > bytesMax) {
-                throw new DecoderException(
-                        "a frame of "
-                                + Integer.toUnsignedString(length)
-                                + " bytes, where 1 to "
-                                + bytesMax
-                                + " are taken");
+                throw new DecoderException("a frame of "
+                        + Integer.toUnsignedString(length)
+                        + " bytes, where 1 to "
+                        + bytesMax
+                        + " are taken");
             }
             if (in.readableBytes() - HEADER_BYTES >= length) {
                 byte[] frame = new byte[length];
@@ -167,8 +158,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     private void closeAfter(ChannelHandlerContext context, long nanos) {
         if (deadline == null) {
-            deadline =
-                    context.executor().schedule(() -> context.close(), nanos, TimeUnit.NANOSECONDS);
+            deadline = context.executor().schedule(() -> context.close(), nanos, TimeUnit.NANOSECONDS);
         }
     }
 

@@ -9,9 +9,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves a streaming method as a single call: it takes one reply, and then cancels the stream. For
- * a watch, it skips an initial reply without changes, and so waits for changes or for the next
- * heartbeat.
+ * Serves a streaming method as a single call: it takes one reply, and then cancels the stream. For a watch, it skips an
+ * initial reply without changes, and so waits for changes or for the next heartbeat.
  */
 final class PageSink<A extends Message> implements KvSink<A> {
 
@@ -22,9 +21,7 @@ final class PageSink<A extends Message> implements KvSink<A> {
     private boolean done;
     private @Nullable KvStream stream;
 
-    /**
-     * @param none the reply to use if the stream ends without one
-     */
+    /** @param none the reply to use if the stream ends without one */
     PageSink(Consumer<A> onReply, Consumer<KvFailure> onFailure, A none) {
         this.onReply = onReply;
         this.onFailure = onFailure;

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Emulates a stream at the client by fetching each reply with a separate call. Only one call is in
- * flight at a time, so the sink is called by one thread at a time, and without a lock.
+ * Emulates a stream at the client by fetching each reply with a separate call. Only one call is in flight at a time, so
+ * the sink is called by one thread at a time, and without a lock.
  */
 final class PagedStream<Q extends Message, A extends Message> implements KvStream {
 
@@ -26,8 +26,7 @@ final class PagedStream<Q extends Message, A extends Message> implements KvStrea
     private boolean fetching;
     private boolean finished;
 
-    PagedStream(
-            KvConnection connection, KvMethod<Q, A> method, Q request, int wanted, KvSink<A> sink) {
+    PagedStream(KvConnection connection, KvMethod<Q, A> method, Q request, int wanted, KvSink<A> sink) {
         this.connection = connection;
         this.method = method;
         this.request = request;
@@ -66,8 +65,7 @@ final class PagedStream<Q extends Message, A extends Message> implements KvStrea
         }
         if (failure != null || reply == null) {
             cancel();
-            sink.fail(
-                    KvFailure.of(failure == null ? new IllegalStateException("no page") : failure));
+            sink.fail(KvFailure.of(failure == null ? new IllegalStateException("no page") : failure));
             return;
         }
         sink.send(reply);

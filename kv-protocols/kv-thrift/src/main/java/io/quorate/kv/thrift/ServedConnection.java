@@ -42,9 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node's side of one client connection. Its calls run concurrently, and are answered in order
- * of completion. It stops reading while the call limit is reached, or while the client does not
- * read its replies.
+ * The node's side of one client connection. Its calls run concurrently, and are answered in order of completion. It
+ * stops reading while the call limit is reached, or while the client does not read its replies.
  */
 final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
@@ -67,8 +66,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private @Nullable KvCaller peer;
 
     /**
-     * @param admitted whether the connection is within the node's limit, and within a namespace's
-     *     share
+     * @param admitted whether the connection is within the node's limit, and within a namespace's share
      * @param memory counts each call until its reply is written
      */
     ServedConnection(
@@ -111,11 +109,10 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     private void refuse(ThriftFrame frame, ErrorDetail detail) throws TException {
         TMessage call = frame.message();
-        write(
-                ThriftFrame.write(
-                        frame.encoding(),
-                        new TMessage(call.name, TMessageType.REPLY, call.seqid),
-                        out -> CallCodec.writeFailure(out, detail)));
+        write(ThriftFrame.write(
+                frame.encoding(),
+                new TMessage(call.name, TMessageType.REPLY, call.seqid),
+                out -> CallCodec.writeFailure(out, detail)));
     }
 
     @Override
@@ -123,32 +120,25 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         ThriftFrame frame = ThriftFrame.read(bytes);
         TMessage message = frame.message();
         if (message.type != TMessageType.CALL) {
-            throw new TApplicationException(
-                    TApplicationException.INVALID_MESSAGE_TYPE, "only calls are accepted");
+            throw new TApplicationException(TApplicationException.INVALID_MESSAGE_TYPE, "only calls are accepted");
         }
         Optional<KvMethod<?, ?>> method = CallCodec.method(message.name);
         if (method.isPresent()) {
             serve(frame, method.get(), bytes.length + BufferLimit.CALL_BYTES);
         } else {
-            refuse(
-                    frame,
-                    new TApplicationException(
-                            TApplicationException.UNKNOWN_METHOD, "there is no such function"));
+            refuse(frame, new TApplicationException(TApplicationException.UNKNOWN_METHOD, "there is no such function"));
         }
         updateAutoRead();
     }
 
     private void refuse(ThriftFrame frame, TApplicationException problem) throws TException {
         TMessage call = frame.message();
-        write(
-                ThriftFrame.write(
-                        frame.encoding(),
-                        new TMessage(call.name, TMessageType.EXCEPTION, call.seqid),
-                        problem::write));
+        write(ThriftFrame.write(
+                frame.encoding(), new TMessage(call.name, TMessageType.EXCEPTION, call.seqid), problem::write));
     }
 
-    private <Q extends Message, A extends Message> void serve(
-            ThriftFrame frame, KvMethod<Q, A> method, int bytes) throws TException {
+    private <Q extends Message, A extends Message> void serve(ThriftFrame frame, KvMethod<Q, A> method, int bytes)
+            throws TException {
         CallCodec.Arguments<Q> arguments;
         try {
             arguments = CallCodec.readArguments(frame.body(), method);
@@ -156,8 +146,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             refuse(
                     frame,
                     new TApplicationException(
-                            TApplicationException.PROTOCOL_ERROR,
-                            "the arguments cannot be read: " + e.getMessage()));
+                            TApplicationException.PROTOCOL_ERROR, "the arguments cannot be read: " + e.getMessage()));
             return;
         }
         KvCaller shown = caller(arguments.token()).inCluster(arguments.cluster());
@@ -169,8 +158,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             refuse(frame, (isAdmitted ? Overload.MEMORY : Overload.CONNECTIONS).detail());
             return;
         }
-        ServedCall<A> call =
-                new ServedCall<>(frame, method, arguments.timeoutMillis(), share, bytes);
+        ServedCall<A> call = new ServedCall<>(frame, method, arguments.timeoutMillis(), share, bytes);
         if (!inFlight.add(call)) {
             call.fail(KvFailure.answer(KvErrorCode.UNAVAILABLE, "the node ends", false));
             return;
@@ -180,32 +168,27 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             timer.by(call.deadlineNanos);
         }
 
-        KvService service =
-                admission.servedTo(
-                        arguments.timeoutMillis() > 0
-                                ? caller.waiting(Duration.ofMillis(arguments.timeoutMillis()))
-                                : caller,
-                        method,
-                        call.answered::get);
+        KvService service = admission.servedTo(
+                arguments.timeoutMillis() > 0 ? caller.waiting(Duration.ofMillis(arguments.timeoutMillis())) : caller,
+                method,
+                call.answered::get);
         if (method.isStream()) {
             PageSink<A> page = new PageSink<>(call::succeed, call::fail, method.reply());
             call.sink = page;
             page.attach(service.open(method, arguments.request(), page));
         } else {
-            service.call(method, arguments.request())
-                    .whenComplete((reply, failure) -> {
-                        if (failure == null) {
-                            call.succeed(reply);
-                        } else {
-                            call.fail(KvFailure.of(failure));
-                        }
-                    });
+            service.call(method, arguments.request()).whenComplete((reply, failure) -> {
+                if (failure == null) {
+                    call.succeed(reply);
+                } else {
+                    call.fail(KvFailure.of(failure));
+                }
+            });
         }
     }
 
     private BufferLimit.Share shareOf(ClientBudget budget) {
-        return ofNamespaces.computeIfAbsent(
-                budget.buffers(), limit -> limit.open(() -> closeIfUnread(channel)));
+        return ofNamespaces.computeIfAbsent(budget.buffers(), limit -> limit.open(() -> closeIfUnread(channel)));
     }
 
     static void closeIfUnread(Channel channel) {
@@ -232,10 +215,8 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
     private KvCaller caller(Optional<KvToken> token) {
         if (peer == null) {
             @Nullable SslHandler tls = channel.pipeline().get(SslHandler.class);
-            peer =
-                    KvCaller.ofPeer(
-                            channel.remoteAddress(),
-                            tls == null ? null : tls.engine().getSession());
+            peer = KvCaller.ofPeer(
+                    channel.remoteAddress(), tls == null ? null : tls.engine().getSession());
         }
         return token.isEmpty() ? peer : peer.withToken(token);
     }
@@ -255,9 +236,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
             channel.close();
         }
         if (channel.bytesBeforeWritable() > limits.unreadBytesMax()) {
-            LOG.debug(
-                    "closing the connection of {}, which does not read its replies",
-                    channel.remoteAddress());
+            LOG.debug("closing the connection of {}, which does not read its replies", channel.remoteAddress());
             channel.close();
         }
         updateAutoRead();
@@ -322,10 +301,7 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable problem) {
-        LOG.debug(
-                "closing the connection of {}: {}",
-                context.channel().remoteAddress(),
-                problem.toString());
+        LOG.debug("closing the connection of {}: {}", context.channel().remoteAddress(), problem.toString());
         context.close();
     }
 
@@ -343,34 +319,22 @@ final class ServedConnection extends SimpleChannelInboundHandler<byte[]> {
         private volatile @Nullable TMemoryBuffer frame;
         private volatile @Nullable PageSink<A> sink;
 
-        /**
-         * The bytes that this call holds in its share of memory. Only the thread that answers the
-         * call changes it.
-         */
+        /** The bytes that this call holds in its share of memory. Only the thread that answers the call changes it. */
         private long heldBytes;
 
         ServedCall(
-                ThriftFrame frame,
-                KvMethod<?, A> method,
-                long timeoutMillis,
-                BufferLimit.Share share,
-                int heldBytes) {
+                ThriftFrame frame, KvMethod<?, A> method, long timeoutMillis, BufferLimit.Share share, int heldBytes) {
             this.share = share;
             this.heldBytes = heldBytes;
             this.encoding = frame.encoding();
-            this.head =
-                    new TMessage(frame.message().name, TMessageType.REPLY, frame.message().seqid);
+            this.head = new TMessage(frame.message().name, TMessageType.REPLY, frame.message().seqid);
             this.mayHaveAnEffect = method == KvMethod.WRITE;
             this.timeoutMillis = timeoutMillis;
             this.deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         }
 
         void timeOut() {
-            fail(
-                    KvFailure.answer(
-                            KvErrorCode.TIMEOUT,
-                            "not done within " + timeoutMillis + " ms",
-                            mayHaveAnEffect));
+            fail(KvFailure.answer(KvErrorCode.TIMEOUT, "not done within " + timeoutMillis + " ms", mayHaveAnEffect));
             cancelPage();
         }
 

@@ -19,12 +19,11 @@ import org.apache.thrift.protocol.TStruct;
 import org.apache.thrift.protocol.TType;
 
 /**
- * Encodes Protobuf messages as Thrift structs, and decodes them. A struct has the name of its
- * message, and each field has the same name and number. {@code quorate_kv.thrift} declares the same
- * structs for Thrift's compiler.
+ * Encodes Protobuf messages as Thrift structs, and decodes them. A struct has the name of its message, and each field
+ * has the same name and number. {@code quorate_kv.thrift} declares the same structs for Thrift's compiler.
  *
- * <p>An optional field is written only if it is set; every other field is always written. Unknown
- * fields are skipped when reading.
+ * <p>An optional field is written only if it is set; every other field is always written. Unknown fields are skipped
+ * when reading.
  */
 final class StructCodec {
 
@@ -37,8 +36,7 @@ final class StructCodec {
         out.writeStructBegin(new TStruct(message.getDescriptorForType().getName()));
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             if (!field.hasPresence() || message.hasField(field)) {
-                out.writeFieldBegin(
-                        new TField(field.getName(), type(field), (short) field.getNumber()));
+                out.writeFieldBegin(new TField(field.getName(), type(field), (short) field.getNumber()));
                 writeField(message, field, out);
                 out.writeFieldEnd();
             }
@@ -47,8 +45,7 @@ final class StructCodec {
         out.writeStructEnd();
     }
 
-    private static void writeField(Message message, FieldDescriptor field, TProtocol out)
-            throws TException {
+    private static void writeField(Message message, FieldDescriptor field, TProtocol out) throws TException {
         if (!field.isRepeated()) {
             writeValue(message.getField(field), field, out);
             return;
@@ -65,8 +62,7 @@ final class StructCodec {
         out.writeListEnd();
     }
 
-    private static void writeMap(List<?> entries, Descriptor entry, TProtocol out)
-            throws TException {
+    private static void writeMap(List<?> entries, Descriptor entry, TProtocol out) throws TException {
         FieldDescriptor key = entry.findFieldByName("key");
         FieldDescriptor value = entry.findFieldByName("value");
         out.writeMapBegin(new TMap(elementType(key), elementType(value), entries.size()));
@@ -77,8 +73,7 @@ final class StructCodec {
         out.writeMapEnd();
     }
 
-    private static void writeValue(Object value, FieldDescriptor field, TProtocol out)
-            throws TException {
+    private static void writeValue(Object value, FieldDescriptor field, TProtocol out) throws TException {
         switch (field.getJavaType()) {
             case BOOLEAN:
                 out.writeBool((Boolean) value);
@@ -117,13 +112,10 @@ final class StructCodec {
 
     private static void read(TProtocol in, Message.Builder builder, int depth) throws TException {
         if (depth == 0) {
-            throw new TProtocolException(
-                    TProtocolException.DEPTH_LIMIT, "a message that is nested too deep");
+            throw new TProtocolException(TProtocolException.DEPTH_LIMIT, "a message that is nested too deep");
         }
         in.readStructBegin();
-        for (TField next = in.readFieldBegin();
-                next.type != TType.STOP;
-                next = in.readFieldBegin()) {
+        for (TField next = in.readFieldBegin(); next.type != TType.STOP; next = in.readFieldBegin()) {
             FieldDescriptor field = builder.getDescriptorForType().findFieldByNumber(next.id);
             if (field != null && next.type == type(field)) {
                 readField(in, builder, field, depth);
@@ -135,8 +127,7 @@ final class StructCodec {
         in.readStructEnd();
     }
 
-    private static void readField(
-            TProtocol in, Message.Builder builder, FieldDescriptor field, int depth)
+    private static void readField(TProtocol in, Message.Builder builder, FieldDescriptor field, int depth)
             throws TException {
         if (!field.isRepeated()) {
             builder.setField(field, readValue(in, builder, field, depth));
@@ -158,8 +149,7 @@ final class StructCodec {
         in.readListEnd();
     }
 
-    private static void readMap(
-            TProtocol in, Message.Builder builder, FieldDescriptor field, int depth)
+    private static void readMap(TProtocol in, Message.Builder builder, FieldDescriptor field, int depth)
             throws TException {
         FieldDescriptor key = field.getMessageType().findFieldByName("key");
         FieldDescriptor value = field.getMessageType().findFieldByName("value");
@@ -179,8 +169,7 @@ final class StructCodec {
         in.readMapEnd();
     }
 
-    private static Object readValue(
-            TProtocol in, Message.Builder builder, FieldDescriptor field, int depth)
+    private static Object readValue(TProtocol in, Message.Builder builder, FieldDescriptor field, int depth)
             throws TException {
         switch (field.getJavaType()) {
             case BOOLEAN:
@@ -204,15 +193,11 @@ final class StructCodec {
         }
     }
 
-    /**
-     * Rejects invalid UTF-8. Thrift's own reader would replace the bad bytes, and so silently
-     * change a name.
-     */
+    /** Rejects invalid UTF-8. Thrift's own reader would replace the bad bytes, and so silently change a name. */
     private static String readText(TProtocol in, FieldDescriptor field) throws TException {
         ByteString bytes = UnsafeByteOperations.unsafeWrap(in.readBinary());
         if (!bytes.isValidUtf8()) {
-            throw new TProtocolException(
-                    TProtocolException.INVALID_DATA, field.getFullName() + " is not UTF-8");
+            throw new TProtocolException(TProtocolException.INVALID_DATA, field.getFullName() + " is not UTF-8");
         }
         return bytes.toStringUtf8();
     }

@@ -21,10 +21,7 @@ import javax.net.ssl.SSLEngine;
 import org.apache.thrift.TException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A client's connection to one node. All calls share one {@link ThriftLink}, which is replaced when
- * it closes.
- */
+/** A client's connection to one node. All calls share one {@link ThriftLink}, which is replaced when it closes. */
 final class ThriftConnection implements KvConnection {
 
     private static final long CLOSE_TIMEOUT_SECONDS = 5;

@@ -12,10 +12,7 @@ import org.apache.thrift.protocol.TProtocolException;
 import org.apache.thrift.transport.TMemoryBuffer;
 import org.apache.thrift.transport.TMemoryInputTransport;
 
-/**
- * One Thrift message, in the compact or the binary protocol. Its first byte identifies the
- * protocol.
- */
+/** One Thrift message, in the compact or the binary protocol. Its first byte identifies the protocol. */
 final class ThriftFrame {
 
     /** How a message is encoded. */
@@ -43,29 +40,22 @@ final class ThriftFrame {
         this.in = in;
         int colon = message.name.lastIndexOf(TMultiplexedProtocol.SEPARATOR);
         this.message =
-                colon < 0
-                        ? message
-                        : new TMessage(
-                                message.name.substring(colon + 1), message.type, message.seqid);
-        this.namespace =
-                colon < 0 ? Optional.empty() : Optional.of(message.name.substring(0, colon));
+                colon < 0 ? message : new TMessage(message.name.substring(colon + 1), message.type, message.seqid);
+        this.namespace = colon < 0 ? Optional.empty() : Optional.of(message.name.substring(0, colon));
     }
 
     /**
-     * Reads the header of a message. Decoding allocates memory only in proportion to the message's
-     * size.
+     * Reads the header of a message. Decoding allocates memory only in proportion to the message's size.
      *
      * @throws TException if the bytes are not a Thrift message
      */
     static ThriftFrame read(byte[] bytes) throws TException {
-        TConfiguration bounds =
-                new TConfiguration(bytes.length, bytes.length, StructCodec.DEPTH_MAX);
+        TConfiguration bounds = new TConfiguration(bytes.length, bytes.length, StructCodec.DEPTH_MAX);
         TMemoryInputTransport input = new TMemoryInputTransport(bounds, bytes);
         Encoding encoding = encoding(bytes);
-        TProtocol in =
-                encoding == Encoding.COMPACT
-                        ? new TCompactProtocol(input, bytes.length, bytes.length)
-                        : new TBinaryProtocol(input, bytes.length, bytes.length, true, true);
+        TProtocol in = encoding == Encoding.COMPACT
+                ? new TCompactProtocol(input, bytes.length, bytes.length)
+                : new TBinaryProtocol(input, bytes.length, bytes.length, true, true);
         return new ThriftFrame(encoding, in, in.readMessageBegin());
     }
 
@@ -76,17 +66,13 @@ final class ThriftFrame {
         if (bytes.length > 0 && bytes[0] == BINARY) {
             return Encoding.BINARY;
         }
-        throw new TProtocolException(
-                TProtocolException.BAD_VERSION, "a message of neither protocol");
+        throw new TProtocolException(TProtocolException.BAD_VERSION, "a message of neither protocol");
     }
 
     /** Encodes a message into a new buffer, without the length prefix. */
     static TMemoryBuffer write(Encoding encoding, TMessage head, Body body) throws TException {
         TMemoryBuffer buffer = new TMemoryBuffer(BYTES_MIN);
-        TProtocol out =
-                encoding == Encoding.COMPACT
-                        ? new TCompactProtocol(buffer)
-                        : new TBinaryProtocol(buffer);
+        TProtocol out = encoding == Encoding.COMPACT ? new TCompactProtocol(buffer) : new TBinaryProtocol(buffer);
         out.writeMessageBegin(head);
         body.write(out);
         out.writeMessageEnd();
@@ -99,9 +85,7 @@ final class ThriftFrame {
 
     /** The name of a call in a namespace, as Thrift's multiplexed protocol writes it. */
     static String callName(Optional<String> namespace, String function) {
-        return namespace.isEmpty()
-                ? function
-                : namespace.get() + TMultiplexedProtocol.SEPARATOR + function;
+        return namespace.isEmpty() ? function : namespace.get() + TMultiplexedProtocol.SEPARATOR + function;
     }
 
     Optional<String> namespace() {

@@ -31,26 +31,17 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves clients over Thrift. A few threads serve all connections; an idle connection costs a
- * socket and some KiB.
- */
+/** Serves clients over Thrift. A few threads serve all connections; an idle connection costs a socket and some KiB. */
 final class ThriftFrontEnd implements KvFrontEnd {
 
     private static final int BACKLOG = 1_024;
     private static final long CLOSE_NANOS = FrontEndLimits.SHUTDOWN_GRACE.toNanos();
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
-    /**
-     * An oversized request up to this size is skipped and refused; a larger one closes its
-     * connection.
-     */
+    /** An oversized request up to this size is skipped and refused; a larger one closes its connection. */
     private static final int SKIPPED_BYTES_MAX = 256 << 20;
 
-    /**
-     * How long a connection beyond the connection limit stays open, so that its first calls get an
-     * error reply.
-     */
+    /** How long a connection beyond the connection limit stays open, so that its first calls get an error reply. */
     private static final long SURPLUS_SECONDS = 3;
 
     private final FrontEndContext context;
@@ -68,13 +59,11 @@ final class ThriftFrontEnd implements KvFrontEnd {
         this.limits = budget.limits();
         this.buffers = budget.buffers();
         this.port = budget.addPort();
-        this.tls =
-                context.tls()
-                        .map(files -> files.serverEngines(context.certificates()))
-                        .orElse(null);
+        this.tls = context.tls()
+                .map(files -> files.serverEngines(context.certificates()))
+                .orElse(null);
         this.threads =
-                EventLoops.create(
-                        "kv-thrift", Math.max(2, Runtime.getRuntime().availableProcessors()));
+                EventLoops.create("kv-thrift", Math.max(2, Runtime.getRuntime().availableProcessors()));
         this.server = listen();
     }
 
@@ -88,13 +77,12 @@ final class ThriftFrontEnd implements KvFrontEnd {
                     .childOption(ChannelOption.TCP_NODELAY, true)
                     .childOption(ChannelOption.SO_KEEPALIVE, true)
                     .handler(new AcceptedConnections(port))
-                    .childHandler(
-                            new ChannelInitializer<SocketChannel>() {
-                                @Override
-                                protected void initChannel(SocketChannel channel) {
-                                    admit(channel);
-                                }
-                            })
+                    .childHandler(new ChannelInitializer<SocketChannel>() {
+                        @Override
+                        protected void initChannel(SocketChannel channel) {
+                            admit(channel);
+                        }
+                    })
                     .bind(new InetSocketAddress(context.host(), context.port()))
                     .syncUninterruptibly()
                     .channel();
@@ -109,50 +97,36 @@ final class ThriftFrontEnd implements KvFrontEnd {
     private void admit(SocketChannel channel) {
         ConnectionLimit.Permit permit = AcceptedConnections.permit(channel);
         BufferLimit.Share memory = buffers.open(() -> ServedConnection.closeIfUnread(channel));
-        ServedConnection connection =
-                new ServedConnection(
-                        channel,
-                        context.admission(),
-                        limits,
-                        budget -> admitCall(channel, permit, budget),
-                        memory);
+        ServedConnection connection = new ServedConnection(
+                channel, context.admission(), limits, budget -> admitCall(channel, permit, budget), memory);
         connections.put(channel, connection);
-        channel.closeFuture()
-                .addListener(end -> {
-                    connections.remove(channel);
-                    memory.close();
-                });
+        channel.closeFuture().addListener(end -> {
+            connections.remove(channel);
+            memory.close();
+        });
         if (closed) {
             channel.close();
             return;
         }
         if (!permit.admit()) {
-            channel.eventLoop()
-                    .schedule(() -> closeIfSurplus(permit), SURPLUS_SECONDS, TimeUnit.SECONDS);
+            channel.eventLoop().schedule(() -> closeIfSurplus(permit), SURPLUS_SECONDS, TimeUnit.SECONDS);
         }
         if (tls != null) {
             channel.pipeline().addLast(new SslHandler(tls.get()));
         }
         channel.pipeline()
-                .addLast(
-                        new FrameDecoder(
-                                context.messageBytesMax(),
-                                SKIPPED_BYTES_MAX,
-                                memory::tryAdd,
-                                limits.requestTimeout().toNanos()))
+                .addLast(new FrameDecoder(
+                        context.messageBytesMax(),
+                        SKIPPED_BYTES_MAX,
+                        memory::tryAdd,
+                        limits.requestTimeout().toNanos()))
                 .addLast(new FlowControlHandler())
-                .addLast(
-                        new IdleStateHandler(
-                                0, 0, limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS))
+                .addLast(new IdleStateHandler(0, 0, limits.idleTimeout().toNanos(), TimeUnit.NANOSECONDS))
                 .addLast(connection);
     }
 
-    /**
-     * A connection beyond its namespace's share stays open only until its first calls have their
-     * errors.
-     */
-    private static boolean admitCall(
-            Channel channel, ConnectionLimit.Permit permit, Optional<ClientBudget> budget) {
+    /** A connection beyond its namespace's share stays open only until its first calls have their errors. */
+    private static boolean admitCall(Channel channel, ConnectionLimit.Permit permit, Optional<ClientBudget> budget) {
         if (!permit.admit()) {
             return false;
         }
@@ -210,8 +184,7 @@ final class ThriftFrontEnd implements KvFrontEnd {
         // Wait for the connections to close first, because stopping the event loops drops the
         // replies that are not written yet.
         ends.forEach(end -> end.awaitUninterruptibly(CLOSE_NANOS, TimeUnit.NANOSECONDS));
-        threads.shutdownGracefully(0, 2, TimeUnit.SECONDS)
-                .awaitUninterruptibly(5, TimeUnit.SECONDS);
+        threads.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     }
 
     private boolean isBusy() {

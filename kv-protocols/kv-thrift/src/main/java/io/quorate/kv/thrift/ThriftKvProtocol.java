@@ -1,20 +1,20 @@
 package io.quorate.kv.thrift;
 
-import io.quorate.support.library.Library;
-import io.quorate.support.library.LibraryCheck;
-import io.quorate.support.net.HostLookups;
 import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvConnection;
 import io.quorate.kv.protocol.KvFrontEnd;
 import io.quorate.kv.protocol.KvProtocol;
 import io.quorate.kv.protocol.KvSecurity;
 import io.quorate.kv.v1.StatusRequest;
+import io.quorate.support.library.Library;
+import io.quorate.support.library.LibraryCheck;
+import io.quorate.support.net.HostLookups;
 import java.util.Optional;
 import org.apache.thrift.TConfiguration;
 
 /**
- * The client protocol {@code thrift}: the service {@code KvService} of {@code quorate_kv.thrift},
- * over framed transport.
+ * The client protocol {@code thrift}: the service {@code KvService} of {@code quorate_kv.thrift}, over framed
+ * transport.
  */
 public final class ThriftKvProtocol implements KvProtocol {
 

@@ -15,8 +15,6 @@ import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.quorate.api.HostPort;
-import io.quorate.support.net.AddressRace;
-import io.quorate.support.net.HostLookups;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.Callbacks;
 import io.quorate.kv.protocol.KvFailure;
@@ -24,6 +22,8 @@ import io.quorate.kv.protocol.KvMethod;
 import io.quorate.kv.protocol.KvToken;
 import io.quorate.kv.protocol.PendingCalls;
 import io.quorate.kv.v1.PingRequest;
+import io.quorate.support.net.AddressRace;
+import io.quorate.support.net.HostLookups;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,11 +39,11 @@ import org.apache.thrift.transport.TMemoryBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection to a node, from the connection attempt until it closes. Calls are pipelined,
- * and replies are matched to them by sequence id.
+ * One TCP connection to a node, from the connection attempt until it closes. Calls are pipelined, and replies are
+ * matched to them by sequence id.
  *
- * <p>If calls are in flight and nothing arrives, the link pings the node, and closes if the ping is
- * not answered either. An idle link closes before the node's idle timeout.
+ * <p>If calls are in flight and nothing arrives, the link pings the node, and closes if the ping is not answered
+ * either. An idle link closes before the node's idle timeout.
  *
  * <p>Only the event loop changes the mutable fields.
  */
@@ -52,8 +52,8 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     private static final int REPLY_BYTES_MAX = 64 << 20;
 
     /**
-     * The connect timeout. It is short because a node may redirect the client to a leader whose
-     * address the client cannot reach.
+     * The connect timeout. It is short because a node may redirect the client to a leader whose address the client
+     * cannot reach.
      */
     private static final int CONNECT_MILLIS_MAX = 3_000;
 
@@ -77,8 +77,8 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     private boolean pingSent;
 
     /**
-     * Why the link has closed; it becomes the error message of calls that were not sent. It is
-     * volatile because calling threads read it once the event loop has stopped.
+     * Why the link has closed; it becomes the error message of calls that were not sent. It is volatile because calling
+     * threads read it once the event loop has stopped.
      */
     private volatile String closeReason = "the client is closed";
 
@@ -137,39 +137,29 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         }
         long timeout = TimeUnit.MILLISECONDS.toNanos(CONNECT_MILLIS_MAX);
         AddressRace<Channel> addresses =
-                new AddressRace<>(
-                        lookups,
-                        node.host(),
-                        node.port(),
-                        timeout,
-                        loop,
-                        this::attempt,
-                        Channel::close);
+                new AddressRace<>(lookups, node.host(), node.port(), timeout, loop, this::attempt, Channel::close);
         CompletableFuture<Channel> race = addresses.start();
         closeFuture.thenRun(() -> race.cancel(false));
-        race.whenComplete((socket, failure) ->
-                execute(() -> {
-                    if (failure == null) {
-                        onConnected(socket, engine);
-                        addresses.whenOutdated(
-                                () -> execute(() -> closeWith("its name has another address")));
-                    } else {
-                        closeWith(String.valueOf(failure.getMessage()));
-                    }
-                }));
+        race.whenComplete((socket, failure) -> execute(() -> {
+            if (failure == null) {
+                onConnected(socket, engine);
+                addresses.whenOutdated(() -> execute(() -> closeWith("its name has another address")));
+            } else {
+                closeWith(String.valueOf(failure.getMessage()));
+            }
+        }));
     }
 
     private CompletableFuture<Channel> attempt(InetSocketAddress address) {
-        ChannelFuture attempt =
-                new Bootstrap()
-                        .group(loop)
-                        .channel(NioSocketChannel.class)
-                        .option(ChannelOption.TCP_NODELAY, true)
-                        .option(ChannelOption.SO_KEEPALIVE, true)
-                        // Only the winner gets handlers, and must not miss any bytes.
-                        .option(ChannelOption.AUTO_READ, false)
-                        .handler(new ChannelInboundHandlerAdapter())
-                        .connect(address);
+        ChannelFuture attempt = new Bootstrap()
+                .group(loop)
+                .channel(NioSocketChannel.class)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_KEEPALIVE, true)
+                // Only the winner gets handlers, and must not miss any bytes.
+                .option(ChannelOption.AUTO_READ, false)
+                .handler(new ChannelInboundHandlerAdapter())
+                .connect(address);
         CompletableFuture<Channel> connected = new CompletableFuture<>();
         attempt.addListener(done -> {
             if (done.isSuccess()) {
@@ -202,14 +192,8 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             socket.pipeline().addLast(new SslHandler(engine));
         }
         socket.pipeline()
-                .addLast(
-                        new FrameDecoder(
-                                REPLY_BYTES_MAX,
-                                bytes -> true,
-                                TimeUnit.SECONDS.toNanos(FRAME_SECONDS_MAX)))
-                .addLast(
-                        new IdleStateHandler(
-                                QUIET_SECONDS_MAX, 0, IDLE_SECONDS_MAX, TimeUnit.SECONDS));
+                .addLast(new FrameDecoder(REPLY_BYTES_MAX, bytes -> true, TimeUnit.SECONDS.toNanos(FRAME_SECONDS_MAX)))
+                .addLast(new IdleStateHandler(QUIET_SECONDS_MAX, 0, IDLE_SECONDS_MAX, TimeUnit.SECONDS));
     }
 
     /** Waits for the TLS handshake, if TLS is on, before any call is sent. */
@@ -219,14 +203,13 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             begin();
             return;
         }
-        handler.handshakeFuture()
-                .addListener(done -> {
-                    if (done.isSuccess()) {
-                        begin();
-                    } else {
-                        closeWith("no TLS handshake: " + done.cause().getMessage());
-                    }
-                });
+        handler.handshakeFuture().addListener(done -> {
+            if (done.isSuccess()) {
+                begin();
+            } else {
+                closeWith("no TLS handshake: " + done.cause().getMessage());
+            }
+        });
     }
 
     private void begin() {
@@ -249,16 +232,11 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
         int sequenceId = sequenceIds.incrementAndGet();
         // Rounded up, so that the node does not time out before the client does.
         long millis = TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + 1;
-        TMemoryBuffer frame =
-                ThriftFrame.write(
-                        ThriftFrame.Encoding.COMPACT,
-                        new TMessage(
-                                ThriftFrame.callName(namespace, CallCodec.function(method)),
-                                TMessageType.CALL,
-                                sequenceId),
-                        out ->
-                                CallCodec.writeArguments(
-                                        out, request, millis, token, cluster.get()));
+        TMemoryBuffer frame = ThriftFrame.write(
+                ThriftFrame.Encoding.COMPACT,
+                new TMessage(
+                        ThriftFrame.callName(namespace, CallCodec.function(method)), TMessageType.CALL, sequenceId),
+                out -> CallCodec.writeArguments(out, request, millis, token, cluster.get()));
         ThriftCall<A> call = new ThriftCall<>(sequenceId, method, frame, timeoutNanos);
         calls.submit(call);
         return call.future();
@@ -275,8 +253,8 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
     }
 
     /**
-     * Sends calls while the channel is writable. The remaining calls stay queued, so if they time
-     * out, they are known to have had no effect.
+     * Sends calls while the channel is writable. The remaining calls stay queued, so if they time out, they are known
+     * to have had no effect.
      */
     private void send() {
         Channel socket = channel;
@@ -337,11 +315,8 @@ final class ThriftLink extends SimpleChannelInboundHandler<byte[]> {
             closeWith("it did not answer a ping");
         } else {
             pingSent = true;
-            CompletableFuture<?> ping =
-                    call(
-                            KvMethod.PING,
-                            PingRequest.getDefaultInstance(),
-                            TimeUnit.SECONDS.toNanos(2 * QUIET_SECONDS_MAX));
+            CompletableFuture<?> ping = call(
+                    KvMethod.PING, PingRequest.getDefaultInstance(), TimeUnit.SECONDS.toNanos(2 * QUIET_SECONDS_MAX));
             ping.exceptionally(failure -> null);
         }
     }

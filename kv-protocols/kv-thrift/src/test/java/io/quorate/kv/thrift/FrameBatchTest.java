@@ -38,9 +38,7 @@ class FrameBatchTest {
         batch.flush();
         int bytes = 0;
         int buffers = 0;
-        for (ByteBuf written = channel.readOutbound();
-                written != null;
-                written = channel.readOutbound()) {
+        for (ByteBuf written = channel.readOutbound(); written != null; written = channel.readOutbound()) {
             assertThat(written.capacity()).isLessThanOrEqualTo(32 << 10);
             bytes += written.readableBytes();
             buffers++;

@@ -23,14 +23,10 @@ class FrameDecoderTest {
     private final EmbeddedChannel channel = channel(1_000);
 
     private EmbeddedChannel channel(long partialBytesMax) {
-        EmbeddedChannel made =
-                new EmbeddedChannel(
-                        new FrameDecoder(
-                                BYTES_MAX,
-                                bytes ->
-                                        partialBytes.get() + bytes <= partialBytesMax
-                                                && partialBytes.addAndGet(bytes) >= 0,
-                                TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)));
+        EmbeddedChannel made = new EmbeddedChannel(new FrameDecoder(
+                BYTES_MAX,
+                bytes -> partialBytes.get() + bytes <= partialBytesMax && partialBytes.addAndGet(bytes) >= 0,
+                TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)));
         made.freezeTime();
         return made;
     }
@@ -92,12 +88,8 @@ class FrameDecoderTest {
 
     @Test
     void aFrameThatFindsNoMemoryIsSkippedAndTheNextOneArrives() {
-        EmbeddedChannel full =
-                new EmbeddedChannel(
-                        new FrameDecoder(
-                                1_000,
-                                bytes -> bytes <= 0,
-                                TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)));
+        EmbeddedChannel full = new EmbeddedChannel(
+                new FrameDecoder(1_000, bytes -> bytes <= 0, TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)));
         ByteBuf refused = frame(500);
 
         full.writeInbound(refused.readBytes(200));

@@ -39,21 +39,16 @@ class FramingTest {
         EmbeddedChannel sender = new EmbeddedChannel();
         FrameBatch batch = new FrameBatch(sender);
         for (int size : sizes) {
-            batch.add(
-                    ThriftFrame.write(
-                            encoding,
-                            new TMessage("ping", TMessageType.CALL, size),
-                            out -> CallCodec.writeArguments(out, ping(size), size, token, "")));
+            batch.add(ThriftFrame.write(
+                    encoding,
+                    new TMessage("ping", TMessageType.CALL, size),
+                    out -> CallCodec.writeArguments(out, ping(size), size, token, "")));
         }
         batch.flush();
 
         AtomicLong buffered = new AtomicLong();
-        EmbeddedChannel receiver =
-                new EmbeddedChannel(
-                        new FrameDecoder(
-                                1 << 20,
-                                bytes -> buffered.addAndGet(bytes) >= 0,
-                                TimeUnit.HOURS.toNanos(1)));
+        EmbeddedChannel receiver = new EmbeddedChannel(
+                new FrameDecoder(1 << 20, bytes -> buffered.addAndGet(bytes) >= 0, TimeUnit.HOURS.toNanos(1)));
         for (ByteBuf sent = sender.readOutbound(); sent != null; sent = sender.readOutbound()) {
             while (sent.isReadable()) {
                 receiver.writeInbound(sent.readBytes(Math.min(chunkBytes, sent.readableBytes())));

@@ -163,14 +163,13 @@ class PagedStreamTest {
     @Test
     void sinkThatCancelsReceivesNothingMore() {
         List<KvStream> opened = new ArrayList<>();
-        Sink cancels =
-                new Sink() {
-                    @Override
-                    public void send(RangeReply reply) {
-                        super.send(reply);
-                        opened.get(0).cancel();
-                    }
-                };
+        Sink cancels = new Sink() {
+            @Override
+            public void send(RangeReply reply) {
+                super.send(reply);
+                opened.get(0).cancel();
+            }
+        };
         opened.add(open(2, cancels));
         connection.answer(false, "a");
         assertThat(cancels.keys).containsExactly("a");
@@ -181,15 +180,14 @@ class PagedStreamTest {
     @Test
     void sinkMayWaitForAThreadThatAsksForMoreAndCancels() {
         List<KvStream> opened = new ArrayList<>();
-        Sink waits =
-                new Sink() {
-                    @Override
-                    public void send(RangeReply reply) {
-                        elsewhere(opened.get(0)::wake);
-                        elsewhere(opened.get(0)::cancel);
-                        super.send(reply);
-                    }
-                };
+        Sink waits = new Sink() {
+            @Override
+            public void send(RangeReply reply) {
+                elsewhere(opened.get(0)::wake);
+                elsewhere(opened.get(0)::cancel);
+                super.send(reply);
+            }
+        };
         opened.add(open(1, waits));
         connection.answer(true, "a");
         assertThat(waits.keys).containsExactly("a");

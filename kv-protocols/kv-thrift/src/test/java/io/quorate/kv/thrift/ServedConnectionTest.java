@@ -32,14 +32,12 @@ class ServedConnectionTest {
         // The test completes it with the reply of its call.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             return (CompletionStage<A>) answer;
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             throw new UnsupportedOperationException();
         }
     }
@@ -48,16 +46,15 @@ class ServedConnectionTest {
 
     /** Ends the call between the decision to stop reading and the stop, as another thread might. */
     private final class Channel extends EmbeddedChannel {
-        private final ChannelConfig config =
-                new DefaultChannelConfig(this) {
-                    @Override
-                    public ChannelConfig setAutoRead(boolean reads) {
-                        if (!reads) {
-                            service.answer.complete(KvMethod.PING.reply());
-                        }
-                        return super.setAutoRead(reads);
-                    }
-                };
+        private final ChannelConfig config = new DefaultChannelConfig(this) {
+            @Override
+            public ChannelConfig setAutoRead(boolean reads) {
+                if (!reads) {
+                    service.answer.complete(KvMethod.PING.reply());
+                }
+                return super.setAutoRead(reads);
+            }
+        };
 
         @Override
         public ChannelConfig config() {
@@ -71,20 +68,16 @@ class ServedConnectionTest {
         Duration hour = Duration.ofHours(1);
         Channel channel = new Channel();
         channel.pipeline()
-                .addLast(
-                        new ServedConnection(
-                                channel,
-                                (caller, method) -> service,
-                                new FrontEndLimits(1, 1, 1 << 20, 1 << 20, hour, hour),
-                                budget -> true,
-                                new BufferLimit(1 << 20, System::nanoTime).open(() -> {})));
-        TMemoryBuffer call =
-                ThriftFrame.write(
-                        ThriftFrame.Encoding.COMPACT,
-                        new TMessage("ping", TMessageType.CALL, 1),
-                        out ->
-                                CallCodec.writeArguments(
-                                        out, KvMethod.PING.request(), 0, Optional.empty(), ""));
+                .addLast(new ServedConnection(
+                        channel,
+                        (caller, method) -> service,
+                        new FrontEndLimits(1, 1, 1 << 20, 1 << 20, hour, hour),
+                        budget -> true,
+                        new BufferLimit(1 << 20, System::nanoTime).open(() -> {})));
+        TMemoryBuffer call = ThriftFrame.write(
+                ThriftFrame.Encoding.COMPACT,
+                new TMessage("ping", TMessageType.CALL, 1),
+                out -> CallCodec.writeArguments(out, KvMethod.PING.request(), 0, Optional.empty(), ""));
         channel.writeInbound(Arrays.copyOf(call.getArray(), call.length()));
         channel.runPendingTasks();
         assertThat(channel.<Object>readOutbound()).isNotNull();

@@ -85,8 +85,7 @@ class StructCodecTest {
         return builder.build();
     }
 
-    private static Object value(
-            Message.Builder builder, FieldDescriptor field, Random random, int depth) {
+    private static Object value(Message.Builder builder, FieldDescriptor field, Random random, int depth) {
         switch (field.getJavaType()) {
             case BOOLEAN:
                 return random.nextBoolean();
@@ -103,24 +102,18 @@ class StructCodecTest {
             case ENUM:
                 return field.getEnumType().findValueByNumber(random.nextInt(3));
             case MESSAGE:
-                return filled(
-                        builder.newBuilderForField(field).getDefaultInstanceForType(),
-                        random,
-                        depth + 1);
+                return filled(builder.newBuilderForField(field).getDefaultInstanceForType(), random, depth + 1);
             default:
                 throw new AssertionError(field);
         }
     }
 
-    private static byte[] encoded(Message message, ThriftFrame.Encoding encoding)
-            throws TException {
+    private static byte[] encoded(Message message, ThriftFrame.Encoding encoding) throws TException {
         return bytes(encoding, out -> StructCodec.write(message, out));
     }
 
-    private static byte[] bytes(ThriftFrame.Encoding encoding, ThriftFrame.Body body)
-            throws TException {
-        TMemoryBuffer buffer =
-                ThriftFrame.write(encoding, new TMessage("x", TMessageType.CALL, 1), body);
+    private static byte[] bytes(ThriftFrame.Encoding encoding, ThriftFrame.Body body) throws TException {
+        TMemoryBuffer buffer = ThriftFrame.write(encoding, new TMessage("x", TMessageType.CALL, 1), body);
         return Arrays.copyOf(buffer.getArray(), buffer.length());
     }
 
@@ -133,56 +126,47 @@ class StructCodecTest {
     @ParameterizedTest
     @EnumSource
     void unknownFieldsAreSkipped(ThriftFrame.Encoding encoding) throws TException {
-        byte[] bytes =
-                bytes(
-                        encoding,
-                        out -> {
-                            out.writeStructBegin(new TStruct("PingRequest"));
-                            out.writeFieldBegin(new TField("later", TType.LIST, (short) 9));
-                            out.writeListBegin(new TList(TType.I64, 2));
-                            out.writeI64(1);
-                            out.writeI64(2);
-                            out.writeListEnd();
-                            out.writeFieldEnd();
-                            // Known, but of another type.
-                            out.writeFieldBegin(new TField("payload", TType.I32, (short) 1));
-                            out.writeI32(7);
-                            out.writeFieldEnd();
-                            out.writeFieldBegin(new TField("payload", TType.STRING, (short) 1));
-                            out.writeString("abc");
-                            out.writeFieldEnd();
-                            out.writeFieldStop();
-                            out.writeStructEnd();
-                        });
+        byte[] bytes = bytes(encoding, out -> {
+            out.writeStructBegin(new TStruct("PingRequest"));
+            out.writeFieldBegin(new TField("later", TType.LIST, (short) 9));
+            out.writeListBegin(new TList(TType.I64, 2));
+            out.writeI64(1);
+            out.writeI64(2);
+            out.writeListEnd();
+            out.writeFieldEnd();
+            // Known, but of another type.
+            out.writeFieldBegin(new TField("payload", TType.I32, (short) 1));
+            out.writeI32(7);
+            out.writeFieldEnd();
+            out.writeFieldBegin(new TField("payload", TType.STRING, (short) 1));
+            out.writeString("abc");
+            out.writeFieldEnd();
+            out.writeFieldStop();
+            out.writeStructEnd();
+        });
         assertThat(decoded(PingRequest.getDefaultInstance(), bytes))
-                .isEqualTo(
-                        PingRequest.newBuilder()
-                                .setPayload(ByteString.copyFromUtf8("abc"))
-                                .build());
+                .isEqualTo(PingRequest.newBuilder()
+                        .setPayload(ByteString.copyFromUtf8("abc"))
+                        .build());
     }
 
     @Test
     void constantsOfLaterVersionsAreKept() throws TException {
-        GetRequest request =
-                GetRequest.newBuilder()
-                        .setFreshness(Freshness.newBuilder().setKindValue(77))
-                        .build();
+        GetRequest request = GetRequest.newBuilder()
+                .setFreshness(Freshness.newBuilder().setKindValue(77))
+                .build();
         assertThat(decoded(request, encoded(request, ThriftFrame.Encoding.COMPACT)))
                 .isEqualTo(request);
     }
 
     @ParameterizedTest
     @EnumSource
-    void listThatAnnouncesMoreThanTheFrameHoldsIsRefused(ThriftFrame.Encoding encoding)
-            throws TException {
-        byte[] bytes =
-                bytes(
-                        encoding,
-                        out -> {
-                            out.writeFieldBegin(new TField("commit", TType.STRUCT, (short) 5));
-                            out.writeFieldBegin(new TField("reads", TType.LIST, (short) 2));
-                            out.writeListBegin(new TList(TType.STRUCT, Integer.MAX_VALUE));
-                        });
+    void listThatAnnouncesMoreThanTheFrameHoldsIsRefused(ThriftFrame.Encoding encoding) throws TException {
+        byte[] bytes = bytes(encoding, out -> {
+            out.writeFieldBegin(new TField("commit", TType.STRUCT, (short) 5));
+            out.writeFieldBegin(new TField("reads", TType.LIST, (short) 2));
+            out.writeListBegin(new TList(TType.STRUCT, Integer.MAX_VALUE));
+        });
         assertThatThrownBy(() -> decoded(WriteRequest.getDefaultInstance(), bytes))
                 .isInstanceOf(TException.class);
     }
@@ -190,14 +174,11 @@ class StructCodecTest {
     @ParameterizedTest
     @EnumSource
     void nestingIsBounded(ThriftFrame.Encoding encoding) throws TException {
-        byte[] bytes =
-                bytes(
-                        encoding,
-                        out -> {
-                            for (int i = 0; i < 100_000; i++) {
-                                out.writeFieldBegin(new TField("x", TType.STRUCT, (short) 99));
-                            }
-                        });
+        byte[] bytes = bytes(encoding, out -> {
+            for (int i = 0; i < 100_000; i++) {
+                out.writeFieldBegin(new TField("x", TType.STRUCT, (short) 99));
+            }
+        });
         assertThatThrownBy(() -> decoded(WriteRequest.getDefaultInstance(), bytes))
                 .isInstanceOf(TException.class);
     }
@@ -205,9 +186,7 @@ class StructCodecTest {
     @Test
     void aFrameOfNeitherProtocolIsNone() {
         for (String text : List.of("GET / HTTP/1.1", "\u0001\u0002\u0003", "")) {
-            assertThatThrownBy(() ->
-                            ThriftFrame.read(
-                                    text.getBytes(java.nio.charset.StandardCharsets.UTF_8)))
+            assertThatThrownBy(() -> ThriftFrame.read(text.getBytes(java.nio.charset.StandardCharsets.UTF_8)))
                     .isInstanceOf(TException.class);
         }
     }

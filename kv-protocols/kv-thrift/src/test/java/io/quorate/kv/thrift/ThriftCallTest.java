@@ -88,8 +88,7 @@ class ThriftCallTest {
         // Each answer is of its call.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             CompletableFuture<Message> answer = new CompletableFuture<>();
             calls.add(answer);
             return (CompletionStage<A>) answer;
@@ -98,8 +97,7 @@ class ThriftCallTest {
         // Each reply is of its call.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             Opened opened = new Opened((KvSink<Message>) sink);
             streams.add(opened);
             Message atOnce = first;
@@ -140,18 +138,17 @@ class ThriftCallTest {
     }
 
     private ThriftFrontEnd frontEnd(KvAdmission admission) {
-        ThriftFrontEnd frontEnd =
-                new ThriftFrontEnd(
-                        new FrontEndContext(
-                                "localhost:0",
-                                Optional.empty(),
-                                FrontEndContext.ClientCertificates.REQUIRED,
-                                100_000,
-                                admission,
-                                false,
-                                Optional.empty(),
-                                ClientBudget.of(FrontEndLimits.DEFAULT)),
-                        ClientBudget.of(FrontEndLimits.DEFAULT));
+        ThriftFrontEnd frontEnd = new ThriftFrontEnd(
+                new FrontEndContext(
+                        "localhost:0",
+                        Optional.empty(),
+                        FrontEndContext.ClientCertificates.REQUIRED,
+                        100_000,
+                        admission,
+                        false,
+                        Optional.empty(),
+                        ClientBudget.of(FrontEndLimits.DEFAULT)),
+                ClientBudget.of(FrontEndLimits.DEFAULT));
         opened.add(frontEnd::kill);
         return frontEnd;
     }
@@ -199,14 +196,13 @@ class ThriftCallTest {
 
     @Test
     void failureTravelsWhole() throws Exception {
-        ErrorDetail detail =
-                ErrorDetail.newBuilder()
-                        .setCode("NOT_LEADER")
-                        .setMessage("nöde 3 leads")
-                        .setOutcomeUnknown(true)
-                        .setLeader(3)
-                        .setLeaderClientAddress("host:3")
-                        .build();
+        ErrorDetail detail = ErrorDetail.newBuilder()
+                .setCode("NOT_LEADER")
+                .setMessage("nöde 3 leads")
+                .setOutcomeUnknown(true)
+                .setLeader(3)
+                .setLeaderClientAddress("host:3")
+                .build();
         CompletableFuture<?> write = call(client(), KvMethod.WRITE);
         service.calls.take().completeExceptionally(KvFailure.answer(detail));
         assertThat(failure(write)).isEqualTo(detail);
@@ -231,49 +227,33 @@ class ThriftCallTest {
     /** Many callers may share a connection, by a proxy. */
     @Test
     void eachCallOfAConnectionHasItsOwnToken() throws Exception {
-        String address =
-                frontEnd(
-                                (caller, method) -> {
-                                    callers.add(caller);
-                                    return service;
-                                })
-                        .address();
+        String address = frontEnd((caller, method) -> {
+                    callers.add(caller);
+                    return service;
+                })
+                .address();
         List<Optional<KvToken>> tokens =
-                List.of(
-                        Optional.of(KvToken.of("one")),
-                        Optional.empty(),
-                        Optional.of(KvToken.of("two")));
+                List.of(Optional.of(KvToken.of("one")), Optional.empty(), Optional.of(KvToken.of("two")));
         try (Socket socket =
-                new Socket(
-                        "localhost",
-                        Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)))) {
+                new Socket("localhost", Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)))) {
             for (Optional<KvToken> token : tokens) {
                 socket.getOutputStream()
-                        .write(
-                                ThriftFrontEndTest.framed(
-                                        ThriftFrame.write(
-                                                ThriftFrame.Encoding.BINARY,
-                                                new TMessage("get", TMessageType.CALL, 1),
-                                                out ->
-                                                        CallCodec.writeArguments(
-                                                                out,
-                                                                KvMethod.GET.request(),
-                                                                0,
-                                                                token,
-                                                                ""))));
+                        .write(ThriftFrontEndTest.framed(ThriftFrame.write(
+                                ThriftFrame.Encoding.BINARY,
+                                new TMessage("get", TMessageType.CALL, 1),
+                                out -> CallCodec.writeArguments(out, KvMethod.GET.request(), 0, token, ""))));
                 service.calls.take().complete(value(1));
                 ThriftFrontEndTest.answer(socket);
             }
         }
         assertThat(callers).extracting(KvCaller::token).isEqualTo(tokens);
-        assertThat(callers)
-                .allSatisfy(caller -> {
-                    assertThat(caller.address())
-                            .hasValueSatisfying(
-                                    from -> assertThat(from.isLoopbackAddress()).isTrue());
-                    assertThat(caller.certificate()).isEmpty();
-                    assertThat(caller.forwarded()).isFalse();
-                });
+        assertThat(callers).allSatisfy(caller -> {
+            assertThat(caller.address())
+                    .hasValueSatisfying(
+                            from -> assertThat(from.isLoopbackAddress()).isTrue());
+            assertThat(caller.certificate()).isEmpty();
+            assertThat(caller.forwarded()).isFalse();
+        });
     }
 
     /** As C++ and Go send a string that is absent. */
@@ -290,13 +270,12 @@ class ThriftCallTest {
     @Test
     void clientShowsItsToken() throws Exception {
         KvToken token = KvToken.of("secret");
-        KvConnection client =
-                client(
-                        (caller, method) -> {
-                            callers.add(caller);
-                            return service;
-                        },
-                        KvSecurity.NONE.showing(token));
+        KvConnection client = client(
+                (caller, method) -> {
+                    callers.add(caller);
+                    return service;
+                },
+                KvSecurity.NONE.showing(token));
         CompletableFuture<?> get = call(client, KvMethod.GET);
         service.calls.take().complete(value(1));
         get(get);
@@ -306,10 +285,7 @@ class ThriftCallTest {
     @Test
     void eachCallIsServedAsItsMethodIsAdmitted() throws Exception {
         Service other = new Service();
-        KvConnection client =
-                client(
-                        (caller, method) -> method == KvMethod.GET ? service : other,
-                        KvSecurity.NONE);
+        KvConnection client = client((caller, method) -> method == KvMethod.GET ? service : other, KvSecurity.NONE);
         call(client, KvMethod.GET);
         call(client, KvMethod.WRITE);
         call(client, KvMethod.WATCH);
@@ -334,11 +310,10 @@ class ThriftCallTest {
         Opened stream = service.streams.take();
         assertThat(stream.sink.hasRoom()).isTrue();
         assertThat(stream.cancelled).hasValue(0);
-        RangeReply first =
-                RangeReply.newBuilder()
-                        .addEntries(Entry.newBuilder().setKey(ByteString.copyFromUtf8("a")))
-                        .setHasMore(true)
-                        .build();
+        RangeReply first = RangeReply.newBuilder()
+                .addEntries(Entry.newBuilder().setKey(ByteString.copyFromUtf8("a")))
+                .setHasMore(true)
+                .build();
         stream.sink.send(first);
         assertThat(stream.sink.hasRoom()).isFalse();
         stream.awaitCancelled();
@@ -363,7 +338,8 @@ class ThriftCallTest {
 
     @Test
     void failureOfAStreamIsThatOfThePage() throws Exception {
-        ErrorDetail detail = ErrorDetail.newBuilder().setCode("TOO_OLD").setMessage("gone").build();
+        ErrorDetail detail =
+                ErrorDetail.newBuilder().setCode("TOO_OLD").setMessage("gone").build();
         CompletableFuture<WatchReply> page = call(client(), KvMethod.WATCH);
         service.streams.take().sink.fail(KvFailure.answer(detail));
         assertThat(failure(page)).isEqualTo(detail);
@@ -380,11 +356,10 @@ class ThriftCallTest {
         assertThat(get(quiet).getThroughVersion()).isEqualTo(6);
 
         CompletableFuture<WatchReply> busy = call(client, KvMethod.WATCH);
-        WatchReply change =
-                WatchReply.newBuilder()
-                        .setThroughVersion(7)
-                        .addChanges(Change.newBuilder().setVersion(7))
-                        .build();
+        WatchReply change = WatchReply.newBuilder()
+                .setThroughVersion(7)
+                .addChanges(Change.newBuilder().setVersion(7))
+                .build();
         service.streams.take().sink.send(change);
         assertThat(get(busy)).isEqualTo(change);
     }

@@ -20,19 +20,16 @@ import org.junit.jupiter.api.Test;
 /** The file for Thrift's compiler declares the messages that are sent. */
 class ThriftFileTest {
 
-    private static final Pattern BLOCK =
-            Pattern.compile("(struct|exception|enum) (\\w+) \\{([^}]*)}");
-    private static final Pattern FIELD =
-            Pattern.compile("(\\d+): (optional )?([\\w<>,]+) (\\w+)\\n");
+    private static final Pattern BLOCK = Pattern.compile("(struct|exception|enum) (\\w+) \\{([^}]*)}");
+    private static final Pattern FIELD = Pattern.compile("(\\d+): (optional )?([\\w<>,]+) (\\w+)\\n");
 
     /** Names that Thrift's compiler refuses, since some language reserves them. */
     private static final Set<String> RESERVED = Set.of("begin", "end", "delete");
 
     private static final Pattern VALUE = Pattern.compile("(\\w+) = (\\d+)\\n");
     private static final Pattern FUNCTION =
-            Pattern.compile(
-                    "(\\w+) (\\w+)\\(1: (\\w+) request, 2: i64 timeout_millis, 3: string auth_token\\)\\s*"
-                            + "throws \\(1: ErrorDetail failure\\)");
+            Pattern.compile("(\\w+) (\\w+)\\(1: (\\w+) request, 2: i64 timeout_millis, 3: string auth_token\\)\\s*"
+                    + "throws \\(1: ErrorDetail failure\\)");
 
     @Test
     void structsAreTheMessages() throws IOException {
@@ -42,11 +39,7 @@ class ThriftFileTest {
             boolean isEnum = block.group(1).equals("enum");
             Matcher entry = (isEnum ? VALUE : FIELD).matcher(block.group(3) + "\n");
             while (entry.find()) {
-                declared.add(
-                        block.group(2)
-                                + (isEnum
-                                        ? " " + entry.group(2) + ": " + entry.group(1)
-                                        : field(entry)));
+                declared.add(block.group(2) + (isEnum ? " " + entry.group(2) + ": " + entry.group(1) : field(entry)));
             }
         }
         TreeSet<String> sent = new TreeSet<>();
@@ -69,12 +62,11 @@ class ThriftFileTest {
     private static String told(FieldDescriptor field) {
         String type = field.isRepeated() ? "list<" + type(field) + ">" : type(field);
         if (field.isMapField()) {
-            type =
-                    "map<"
-                            + type(field.getMessageType().findFieldByName("key"))
-                            + ","
-                            + type(field.getMessageType().findFieldByName("value"))
-                            + ">";
+            type = "map<"
+                    + type(field.getMessageType().findFieldByName("key"))
+                    + ","
+                    + type(field.getMessageType().findFieldByName("value"))
+                    + ">";
         }
         String optional = field.hasPresence() ? "optional " : "";
         String name = RESERVED.contains(field.getName()) ? field.getName() + "_" : field.getName();
@@ -115,18 +107,16 @@ class ThriftFileTest {
         }
         TreeSet<String> served = new TreeSet<>();
         for (KvMethod<?, ?> method : KvMethod.all()) {
-            served.add(
-                    CallCodec.function(method)
-                            + " "
-                            + method.request().getDescriptorForType().getName()
-                            + " "
-                            + method.reply().getDescriptorForType().getName());
+            served.add(CallCodec.function(method)
+                    + " "
+                    + method.request().getDescriptorForType().getName()
+                    + " "
+                    + method.reply().getDescriptorForType().getName());
         }
         assertThat(declared).isEqualTo(served);
     }
 
     private static String text() throws IOException {
-        return Files.readString(Path.of("src/main/thrift/quorate_kv.thrift"))
-                .replaceAll("(?m)^ *//.*\\n", "");
+        return Files.readString(Path.of("src/main/thrift/quorate_kv.thrift")).replaceAll("(?m)^ *//.*\\n", "");
     }
 }

@@ -68,11 +68,10 @@ class ThriftFrontEndTest {
 
     /** Answers pings, and keeps writes; gets have a large answer. */
     private static final class Service implements KvService {
-        private static final GetReply LARGE =
-                GetReply.newBuilder()
-                        .setFound(true)
-                        .setValue(ByteString.copyFrom(new byte[1 << 20]))
-                        .build();
+        private static final GetReply LARGE = GetReply.newBuilder()
+                .setFound(true)
+                .setValue(ByteString.copyFrom(new byte[1 << 20]))
+                .build();
 
         private final Queue<CompletableFuture<Message>> writes = new ConcurrentLinkedQueue<>();
         private final AtomicInteger gets = new AtomicInteger();
@@ -81,14 +80,12 @@ class ThriftFrontEndTest {
         // Each answer is of its call.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             CompletableFuture<Message> answer = new CompletableFuture<>();
             if (method == KvMethod.PING) {
-                answer.complete(
-                        PingReply.newBuilder()
-                                .setPayload(((PingRequest) request).getPayload())
-                                .build());
+                answer.complete(PingReply.newBuilder()
+                        .setPayload(((PingRequest) request).getPayload())
+                        .build());
             } else if (method == KvMethod.GET && !holdsGets) {
                 gets.incrementAndGet();
                 answer.complete(LARGE);
@@ -99,8 +96,7 @@ class ThriftFrontEndTest {
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             throw new UnsupportedOperationException("nobody opens streams here");
         }
     }
@@ -116,20 +112,15 @@ class ThriftFrontEndTest {
     }
 
     private ThriftFrontEnd frontEnd(FrontEndLimits limits) {
-        ThriftFrontEnd made =
-                new ThriftFrontEnd(
-                        new FrontEndContext("localhost:0", FRAME_BYTES_MAX, service),
-                        ClientBudget.of(limits));
+        ThriftFrontEnd made = new ThriftFrontEnd(
+                new FrontEndContext("localhost:0", FRAME_BYTES_MAX, service), ClientBudget.of(limits));
         opened.add(made::kill);
         return made;
     }
 
     private Socket socket(ThriftFrontEnd frontEnd) throws IOException {
         String address = frontEnd.address();
-        Socket socket =
-                new Socket(
-                        "localhost",
-                        Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
+        Socket socket = new Socket("localhost", Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)));
         socket.setSoTimeout(60_000);
         opened.add(socket);
         return socket;
@@ -144,7 +135,9 @@ class ThriftFrontEndTest {
     private static CompletableFuture<PingReply> ping(KvConnection connection, String text) {
         return connection.call(
                 KvMethod.PING,
-                PingRequest.newBuilder().setPayload(ByteString.copyFromUtf8(text)).build(),
+                PingRequest.newBuilder()
+                        .setPayload(ByteString.copyFromUtf8(text))
+                        .build(),
                 LONG_NANOS);
     }
 
@@ -155,13 +148,11 @@ class ThriftFrontEndTest {
                 .array();
     }
 
-    private static byte[] call(ThriftFrame.Encoding encoding, String function, Message request)
-            throws TException {
-        return framed(
-                ThriftFrame.write(
-                        encoding,
-                        new TMessage(function, TMessageType.CALL, 5),
-                        out -> CallCodec.writeArguments(out, request, 0, Optional.empty(), "")));
+    private static byte[] call(ThriftFrame.Encoding encoding, String function, Message request) throws TException {
+        return framed(ThriftFrame.write(
+                encoding,
+                new TMessage(function, TMessageType.CALL, 5),
+                out -> CallCodec.writeArguments(out, request, 0, Optional.empty(), "")));
     }
 
     static ThriftFrame answer(Socket socket) throws IOException, TException {
@@ -185,8 +176,9 @@ class ThriftFrontEndTest {
     @EnumSource
     void answersInTheProtocolOfTheCall(ThriftFrame.Encoding encoding) throws Exception {
         Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
-        PingRequest request =
-                PingRequest.newBuilder().setPayload(ByteString.copyFromUtf8("hello")).build();
+        PingRequest request = PingRequest.newBuilder()
+                .setPayload(ByteString.copyFromUtf8("hello"))
+                .build();
         socket.getOutputStream().write(call(encoding, "ping", request));
         ThriftFrame answer = answer(socket);
         assertThat(answer.encoding()).isEqualTo(encoding);
@@ -198,67 +190,47 @@ class ThriftFrontEndTest {
     @Test
     void unknownFunctionIsRefusedAndTheConnectionGoesOn() throws Exception {
         Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
-        socket.getOutputStream()
-                .write(
-                        call(
-                                ThriftFrame.Encoding.BINARY,
-                                "nosuch",
-                                PingRequest.getDefaultInstance()));
+        socket.getOutputStream().write(call(ThriftFrame.Encoding.BINARY, "nosuch", PingRequest.getDefaultInstance()));
         ThriftFrame refusal = answer(socket);
         assertThat(refusal.message()).isEqualTo(new TMessage("nosuch", TMessageType.EXCEPTION, 5));
         assertThat(TApplicationException.readFrom(refusal.body()).getType())
                 .isEqualTo(TApplicationException.UNKNOWN_METHOD);
-        socket.getOutputStream()
-                .write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
+        socket.getOutputStream().write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
         assertThat(answer(socket).message().type).isEqualTo(TMessageType.REPLY);
     }
 
     @ParameterizedTest
     @EnumSource
-    void argumentsThatCannotBeReadAreRefusedAndTheConnectionGoesOn(ThriftFrame.Encoding encoding)
-            throws Exception {
+    void argumentsThatCannotBeReadAreRefusedAndTheConnectionGoesOn(ThriftFrame.Encoding encoding) throws Exception {
         Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
-        byte[] noText =
-                call(encoding, "get", GetRequest.newBuilder().setColumnFamily("x#y").build());
+        byte[] noText = call(
+                encoding, "get", GetRequest.newBuilder().setColumnFamily("x#y").build());
         for (int i = 0; i < noText.length; i++) {
             noText[i] = noText[i] == '#' ? (byte) 0xff : noText[i];
         }
-        byte[] cutOff =
-                framed(
-                        ThriftFrame.write(
-                                encoding,
-                                new TMessage("get", TMessageType.CALL, 5),
-                                out ->
-                                        out.writeFieldBegin(
-                                                new TField("", TType.STRUCT, (short) 1))));
+        byte[] cutOff = framed(ThriftFrame.write(
+                encoding,
+                new TMessage("get", TMessageType.CALL, 5),
+                out -> out.writeFieldBegin(new TField("", TType.STRUCT, (short) 1))));
         for (byte[] bad : List.of(noText, cutOff)) {
             socket.getOutputStream().write(bad);
             ThriftFrame refusal = answer(socket);
             assertThat(refusal.message()).isEqualTo(new TMessage("get", TMessageType.EXCEPTION, 5));
             assertThat(TApplicationException.readFrom(refusal.body()))
                     .hasMessageContaining("the arguments cannot be read")
-                    .satisfies(e ->
-                            assertThat(e.getType())
-                                    .isEqualTo(TApplicationException.PROTOCOL_ERROR));
+                    .satisfies(e -> assertThat(e.getType()).isEqualTo(TApplicationException.PROTOCOL_ERROR));
         }
         assertThat(service.gets).hasValue(0);
-        socket.getOutputStream()
-                .write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
+        socket.getOutputStream().write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
         assertThat(answer(socket).message().type).isEqualTo(TMessageType.REPLY);
     }
 
     private static byte[] writeCall(byte type, long timeoutMillis) throws TException {
-        return framed(
-                ThriftFrame.write(
-                        ThriftFrame.Encoding.BINARY,
-                        new TMessage("write", type, 5),
-                        out ->
-                                CallCodec.writeArguments(
-                                        out,
-                                        WriteRequest.getDefaultInstance(),
-                                        timeoutMillis,
-                                        Optional.empty(),
-                                        "")));
+        return framed(ThriftFrame.write(
+                ThriftFrame.Encoding.BINARY,
+                new TMessage("write", type, 5),
+                out -> CallCodec.writeArguments(
+                        out, WriteRequest.getDefaultInstance(), timeoutMillis, Optional.empty(), "")));
     }
 
     @ParameterizedTest
@@ -277,8 +249,7 @@ class ThriftFrontEndTest {
         socket.getOutputStream().write(writeCall(TMessageType.CALL, timeoutMillis));
         await(() -> service.writes.size() == 1);
         // A timeout without any delay would end the call before this.
-        socket.getOutputStream()
-                .write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
+        socket.getOutputStream().write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
         assertThat(answer(socket).message().name).isEqualTo("ping");
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(9).build());
         assertThat(CallCodec.readResult(answer(socket).body(), KvMethod.WRITE).getVersion())
@@ -317,25 +288,22 @@ class ThriftFrontEndTest {
     @Test
     void requestThatIsTooLargeIsRefusedAndTheOtherCallsGoOn() throws Exception {
         KvConnection client = client(frontEnd(FrontEndLimits.DEFAULT));
-        CompletableFuture<WriteReply> slow =
-                client.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), LONG_NANOS);
+        CompletableFuture<WriteReply> slow = client.call(KvMethod.WRITE, WriteRequest.getDefaultInstance(), LONG_NANOS);
         await(() -> service.writes.size() == 1);
         for (int length : new int[] {FRAME_BYTES_MAX + 1, 5_000_000}) {
             assertThat(ping(client, "x".repeat(length)))
                     .failsWithin(60, TimeUnit.SECONDS)
                     .withThrowableThat()
                     .havingCause()
-                    .isInstanceOfSatisfying(
-                            KvFailure.class,
-                            failure -> {
-                                assertThat(failure.isAnswer()).isTrue();
-                                assertThat(failure.detail().getCode())
-                                        .isEqualTo("INVALID_OPERATION");
-                                assertThat(failure.detail().getOutcomeUnknown()).isFalse();
-                            })
+                    .isInstanceOfSatisfying(KvFailure.class, failure -> {
+                        assertThat(failure.isAnswer()).isTrue();
+                        assertThat(failure.detail().getCode()).isEqualTo("INVALID_OPERATION");
+                        assertThat(failure.detail().getOutcomeUnknown()).isFalse();
+                    })
                     .withMessageContaining("exceeds the limit of " + FRAME_BYTES_MAX);
         }
-        assertThat(ping(client, "next").get(60, TimeUnit.SECONDS).getPayload().size()).isEqualTo(4);
+        assertThat(ping(client, "next").get(60, TimeUnit.SECONDS).getPayload().size())
+                .isEqualTo(4);
         service.writes.remove().complete(WriteReply.getDefaultInstance());
         slow.get(60, TimeUnit.SECONDS);
     }
@@ -367,8 +335,7 @@ class ThriftFrontEndTest {
     void connectionThatIsIdleIsClosedAndOneThatWaitsIsNot() throws Exception {
         ThriftFrontEnd frontEnd = frontEnd(limits(10, 100, 1 << 20, 1 << 20, 60_000, 300));
         // Encoded first, since the connection is idle until the call arrives.
-        byte[] write =
-                call(ThriftFrame.Encoding.COMPACT, "write", WriteRequest.getDefaultInstance());
+        byte[] write = call(ThriftFrame.Encoding.COMPACT, "write", WriteRequest.getDefaultInstance());
         Future<ThriftFrame> answer = holdCall(frontEnd, write);
         assertThat(isEnded(socket(frontEnd))).isTrue();
         service.writes.remove().complete(WriteReply.newBuilder().setVersion(3).build());
@@ -457,18 +424,10 @@ class ThriftFrontEndTest {
         Socket socket = socket(frontEnd(FrontEndLimits.DEFAULT));
         KvMethod<?, ?> method = CallCodec.method(function).orElseThrow();
         socket.getOutputStream()
-                .write(
-                        framed(
-                                ThriftFrame.write(
-                                        ThriftFrame.Encoding.COMPACT,
-                                        new TMessage(function, TMessageType.CALL, 1),
-                                        out ->
-                                                CallCodec.writeArguments(
-                                                        out,
-                                                        method.request(),
-                                                        20,
-                                                        Optional.empty(),
-                                                        ""))));
+                .write(framed(ThriftFrame.write(
+                        ThriftFrame.Encoding.COMPACT,
+                        new TMessage(function, TMessageType.CALL, 1),
+                        out -> CallCodec.writeArguments(out, method.request(), 20, Optional.empty(), ""))));
         ThriftFrame answer = answer(socket);
         assertThat(failure(() -> CallCodec.readResult(answer.body(), method)).detail())
                 .satisfies(detail -> {
@@ -478,12 +437,7 @@ class ThriftFrontEndTest {
         service.writes.remove().complete(method.reply());
         // The first answer may overtake one that the other thread would write.
         for (int i = 0; i < 2; i++) {
-            socket.getOutputStream()
-                    .write(
-                            call(
-                                    ThriftFrame.Encoding.BINARY,
-                                    "ping",
-                                    PingRequest.getDefaultInstance()));
+            socket.getOutputStream().write(call(ThriftFrame.Encoding.BINARY, "ping", PingRequest.getDefaultInstance()));
             assertThat(answer(socket).message().name).isEqualTo("ping");
         }
     }
@@ -539,8 +493,7 @@ class ThriftFrontEndTest {
     void addressThatCannotBeListenedAtIsNamed() {
         ThriftFrontEnd first = frontEnd(FrontEndLimits.DEFAULT);
         FrontEndContext taken = new FrontEndContext(first.address(), FRAME_BYTES_MAX, service);
-        org.assertj.core.api.Assertions.assertThatThrownBy(
-                        () -> new ThriftFrontEnd(taken, taken.budget()))
+        org.assertj.core.api.Assertions.assertThatThrownBy(() -> new ThriftFrontEnd(taken, taken.budget()))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("cannot serve clients at " + first.address());
     }
@@ -558,15 +511,9 @@ class ThriftFrontEndTest {
         throw new AssertionError("it succeeded");
     }
 
-    private static FrontEndLimits limits(
-            int connections, int calls, long partial, long unread, long frame, long idle) {
+    private static FrontEndLimits limits(int connections, int calls, long partial, long unread, long frame, long idle) {
         return new FrontEndLimits(
-                connections,
-                calls,
-                unread,
-                partial,
-                Duration.ofMillis(frame),
-                Duration.ofMillis(idle));
+                connections, calls, unread, partial, Duration.ofMillis(frame), Duration.ofMillis(idle));
     }
 
     private static void await(BooleanSupplier condition) {
@@ -587,17 +534,14 @@ class ThriftFrontEndTest {
     @Test
     void whatFindsNoMemoryIsRefusedAndTheConnectionGoesOn() throws Exception {
         ClientBudget budget = ClientBudget.of(limits(10, 100, 4 << 20, 4 << 20, 60_000, 60_000));
-        ThriftFrontEnd frontEnd =
-                new ThriftFrontEnd(new FrontEndContext("localhost:0", 2 << 20, service), budget);
+        ThriftFrontEnd frontEnd = new ThriftFrontEnd(new FrontEndContext("localhost:0", 2 << 20, service), budget);
         opened.add(frontEnd::kill);
         KvConnection client = client(frontEnd);
         BufferLimit.Share otherPort = budget.buffers().open(() -> {});
         otherPort.add(4 << 20);
 
         assertOverloaded(ping(client, "x".repeat(1 << 20)), "server.buffer_bytes_max");
-        assertOverloaded(
-                client.call(KvMethod.GET, KvMethod.GET.request(), LONG_NANOS),
-                "server.buffer_bytes_max");
+        assertOverloaded(client.call(KvMethod.GET, KvMethod.GET.request(), LONG_NANOS), "server.buffer_bytes_max");
         ping(client, "small").get(60, TimeUnit.SECONDS);
 
         otherPort.close();

@@ -57,8 +57,7 @@ class ThriftLinkTest {
     }
 
     private static <Q extends com.google.protobuf.Message, A extends com.google.protobuf.Message>
-            CompletableFuture<A> call(
-                    KvConnection client, KvMethod<Q, A> method, long timeoutNanos) {
+            CompletableFuture<A> call(KvConnection client, KvMethod<Q, A> method, long timeoutNanos) {
         return client.call(method, method.request(), timeoutNanos);
     }
 
@@ -80,10 +79,7 @@ class ThriftLinkTest {
     private static void answer(Socket socket, TMessage call, byte type, ThriftFrame.Body body)
             throws IOException, TException {
         TMemoryBuffer frame =
-                ThriftFrame.write(
-                        ThriftFrame.Encoding.COMPACT,
-                        new TMessage(call.name, type, call.seqid),
-                        body);
+                ThriftFrame.write(ThriftFrame.Encoding.COMPACT, new TMessage(call.name, type, call.seqid), body);
         DataOutputStream out = new DataOutputStream(socket.getOutputStream());
         out.writeInt(frame.length());
         out.write(frame.getArray(), 0, frame.length());
@@ -116,8 +112,9 @@ class ThriftLinkTest {
     void callsThatTheNetworkDoesNotTakeAreNotSent() throws Exception {
         // More than the network holds.
         ByteString value = ByteString.copyFrom(new byte[100_000]);
-        WriteRequest request =
-                WriteRequest.newBuilder().setPut(Put.newBuilder().setValue(value)).build();
+        WriteRequest request = WriteRequest.newBuilder()
+                .setPut(Put.newBuilder().setValue(value))
+                .build();
         List<CompletableFuture<?>> writes = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
             writes.add(client.call(KvMethod.WRITE, request, TimeUnit.SECONDS.toNanos(1)));
@@ -141,14 +138,12 @@ class ThriftLinkTest {
 
     @Test
     void callbackMayWaitForACallThatEndsAfterItWhenTheLastClientCloses() throws Exception {
-        List<CompletableFuture<?>> writes =
-                List.of(call(KvMethod.WRITE, LONG_NANOS), call(KvMethod.WRITE, LONG_NANOS));
+        List<CompletableFuture<?>> writes = List.of(call(KvMethod.WRITE, LONG_NANOS), call(KvMethod.WRITE, LONG_NANOS));
         List<CompletableFuture<String>> pairs = new ArrayList<>();
         for (int i = 0; i < 2; i++) {
             CompletableFuture<?> other = writes.get(1 - i);
-            pairs.add(
-                    writes.get(i)
-                            .handle((reply, problem) -> other.handle((r, f) -> "ended").join()));
+            pairs.add(writes.get(i)
+                    .handle((reply, problem) -> other.handle((r, f) -> "ended").join()));
         }
         client.close();
         for (CompletableFuture<String> pair : pairs) {
@@ -167,11 +162,7 @@ class ThriftLinkTest {
         assertThat(detail.getOutcomeUnknown()).isTrue();
         CompletableFuture<?> next = call(KvMethod.PING, LONG_NANOS);
         try (Socket socket = node.accept()) {
-            answer(
-                    socket,
-                    read(socket),
-                    TMessageType.REPLY,
-                    out -> CallCodec.writeSuccess(out, KvMethod.PING.reply()));
+            answer(socket, read(socket), TMessageType.REPLY, out -> CallCodec.writeSuccess(out, KvMethod.PING.reply()));
             assertThat(next.get(30, TimeUnit.SECONDS)).isEqualTo(KvMethod.PING.reply());
         }
     }
@@ -180,13 +171,9 @@ class ThriftLinkTest {
     void answerWithoutAResultIsNone() throws Exception {
         CompletableFuture<?> write = call(KvMethod.WRITE, LONG_NANOS);
         try (Socket socket = node.accept()) {
-            answer(
-                    socket,
-                    read(socket),
-                    TMessageType.REPLY,
-                    out -> {
-                        out.writeFieldStop();
-                    });
+            answer(socket, read(socket), TMessageType.REPLY, out -> {
+                out.writeFieldStop();
+            });
             ErrorDetail detail = failure(write);
             assertThat(detail.getCode()).isEqualTo("INTERNAL");
             assertThat(detail.getMessage()).contains("Write has no result");
@@ -203,8 +190,7 @@ class ThriftLinkTest {
                     socket,
                     read(socket),
                     TMessageType.EXCEPTION,
-                    new TApplicationException(TApplicationException.INTERNAL_ERROR, "broken")
-                            ::write);
+                    new TApplicationException(TApplicationException.INTERNAL_ERROR, "broken")::write);
             ErrorDetail detail = failure(write);
             assertThat(detail.getCode()).isEqualTo("INTERNAL");
             assertThat(detail.getMessage()).isEqualTo("broken");

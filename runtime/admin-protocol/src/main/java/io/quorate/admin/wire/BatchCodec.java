@@ -14,25 +14,18 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Encodes and decodes {@code CallBatch} and {@code AnswerBatch}, the messages of a stream that
- * carries many calls, for keys or for an application. It produces Protobuf's wire format by hand,
- * so that each nested request or reply is serialized and parsed only once, and its bytes are not
- * copied out of the batch.
+ * Encodes and decodes {@code CallBatch} and {@code AnswerBatch}, the messages of a stream that carries many calls, for
+ * keys or for an application. It produces Protobuf's wire format by hand, so that each nested request or reply is
+ * serialized and parsed only once, and its bytes are not copied out of the batch.
  */
 public final class BatchCodec {
 
     public static final int ITEMS_MAX = 1_024;
 
-    /**
-     * The maximum size of a batch with several items. Every node accepts this size, whatever its
-     * limits are.
-     */
+    /** The maximum size of a batch with several items. Every node accepts this size, whatever its limits are. */
     public static final int BYTES_MAX = 60 << 10;
 
-    /**
-     * The Protobuf field number of the calls in {@code CallBatch}, and also of the answers in
-     * {@code AnswerBatch}.
-     */
+    /** The Protobuf field number of the calls in {@code CallBatch}, and also of the answers in {@code AnswerBatch}. */
     private static final int ITEMS = CallBatch.CALLS_FIELD_NUMBER;
 
     private BatchCodec() {}
@@ -51,10 +44,7 @@ public final class BatchCodec {
         void read(CodedInputStream in) throws IOException;
     }
 
-    /**
-     * Removes as many items from a queue as fit into one batch; at least one, unless the queue is
-     * empty.
-     */
+    /** Removes as many items from a queue as fit into one batch; at least one, unless the queue is empty. */
     public static <T extends Item> List<T> gather(Queue<T> queue) {
         List<T> batch = new ArrayList<>();
         int bytes = 0;
@@ -71,9 +61,7 @@ public final class BatchCodec {
 
     private static int itemBytes(Item item) {
         int bytes = item.bytes();
-        return CodedOutputStream.computeTagSize(ITEMS)
-                + CodedOutputStream.computeUInt32SizeNoTag(bytes)
-                + bytes;
+        return CodedOutputStream.computeTagSize(ITEMS) + CodedOutputStream.computeUInt32SizeNoTag(bytes) + bytes;
     }
 
     public static byte[] write(List<? extends Item> items) {

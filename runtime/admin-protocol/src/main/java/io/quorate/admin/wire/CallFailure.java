@@ -1,8 +1,8 @@
 package io.quorate.admin.wire;
 
+import io.quorate.kv.v1.ErrorDetail;
 import io.quorate.support.session.ClusterCheck;
 import io.quorate.support.session.ClusterIdentity;
-import io.quorate.kv.v1.ErrorDetail;
 
 /** The error with which a node answers a call. */
 public final class CallFailure extends RuntimeException {
@@ -10,8 +10,8 @@ public final class CallFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * The maximum length of a message. Some protocols carry the message in headers, of which a
-     * caller accepts only a few KiB.
+     * The maximum length of a message. Some protocols carry the message in headers, of which a caller accepts only a
+     * few KiB.
      */
     private static final int MESSAGE_LENGTH_MAX = 400;
 
@@ -23,29 +23,25 @@ public final class CallFailure extends RuntimeException {
     }
 
     public CallFailure(ErrorCode code, String message) {
-        this(
-                ErrorDetail.newBuilder()
-                        .setCode(code.name())
-                        .setMessage(bounded(message))
-                        .setOutcomeUnknown(code == ErrorCode.OUTCOME_UNKNOWN)
-                        .build());
+        this(ErrorDetail.newBuilder()
+                .setCode(code.name())
+                .setMessage(bounded(message))
+                .setOutcomeUnknown(code == ErrorCode.OUTCOME_UNKNOWN)
+                .build());
     }
 
     /** The refusal of a call that was meant for another cluster than the node's {@code own}. */
     public static CallFailure otherCluster(ClusterIdentity own) {
-        return new CallFailure(
-                ErrorDetail.newBuilder()
-                        .setCode(ErrorCode.OTHER_CLUSTER.name())
-                        .setMessage(ClusterCheck.message(own))
-                        .setCluster(own.toString())
-                        .build());
+        return new CallFailure(ErrorDetail.newBuilder()
+                .setCode(ErrorCode.OTHER_CLUSTER.name())
+                .setMessage(ClusterCheck.message(own))
+                .setCluster(own.toString())
+                .build());
     }
 
     /** A message, cut to the length that every protocol carries. */
     public static String bounded(String message) {
-        return message.length() <= MESSAGE_LENGTH_MAX
-                ? message
-                : message.substring(0, MESSAGE_LENGTH_MAX) + "…";
+        return message.length() <= MESSAGE_LENGTH_MAX ? message : message.substring(0, MESSAGE_LENGTH_MAX) + "…";
     }
 
     public ErrorDetail detail() {

@@ -36,6 +36,8 @@ public enum ErrorCode {
 
     /** The constant for a code on the wire; empty if only some applications have that code. */
     public static Optional<ErrorCode> find(String code) {
-        return Arrays.stream(values()).filter(known -> known.name().equals(code)).findFirst();
+        return Arrays.stream(values())
+                .filter(known -> known.name().equals(code))
+                .findFirst();
     }
 }

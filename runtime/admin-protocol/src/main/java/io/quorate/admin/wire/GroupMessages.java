@@ -8,11 +8,11 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.EncodedResult;
 import io.quorate.api.FeedPlace;
 import io.quorate.api.NodeId;
-import io.quorate.support.session.CallerFailure;
-import io.quorate.support.session.ClusterIdentity;
 import io.quorate.group.v1.Failure;
 import io.quorate.group.v1.Result;
 import io.quorate.group.v1.Thrown;
+import io.quorate.support.session.CallerFailure;
+import io.quorate.support.session.ClusterIdentity;
 import java.time.Duration;
 import java.util.Arrays;
 
@@ -58,18 +58,17 @@ public final class GroupMessages {
             case VALUE -> EncodedResult.value(bytesOf(message.getValue()));
             case KIND_NOT_SET -> EncodedResult.NULL;
             case THROWN ->
-                    EncodedResult.thrown(
-                            message.getThrown().getType(), message.getThrown().getMessage());
+                EncodedResult.thrown(
+                        message.getThrown().getType(), message.getThrown().getMessage());
             case LOST -> EncodedResult.lost(message.getLost());
         };
     }
 
     public static Failure toMessage(CallerFailure failure) {
-        Failure.Builder message =
-                Failure.newBuilder()
-                        .setCode(failure.code().name())
-                        .setMessage(CallFailure.bounded(String.valueOf(failure.getMessage())))
-                        .setOutcomeUnknown(failure.isOutcomeUnknown());
+        Failure.Builder message = Failure.newBuilder()
+                .setCode(failure.code().name())
+                .setMessage(CallFailure.bounded(String.valueOf(failure.getMessage())))
+                .setOutcomeUnknown(failure.isOutcomeUnknown());
         ConsensusError error = failure.error();
         ClusterIdentity cluster = failure.cluster();
         if (cluster != null) {
@@ -91,29 +90,24 @@ public final class GroupMessages {
 
     /** A code of a later release counts as {@code INTERNAL}. */
     public static CallerFailure failureOf(Failure message) {
-        CallerFailure.Code code =
-                Arrays.stream(CallerFailure.Code.values())
-                        .filter(known -> known.name().equals(message.getCode()))
-                        .findFirst()
-                        .orElse(CallerFailure.Code.INTERNAL);
+        CallerFailure.Code code = Arrays.stream(CallerFailure.Code.values())
+                .filter(known -> known.name().equals(message.getCode()))
+                .findFirst()
+                .orElse(CallerFailure.Code.INTERNAL);
         if (code == CallerFailure.Code.PLACE_GONE) {
             return placeGone(message);
         }
         if (code == CallerFailure.Code.OTHER_CLUSTER) {
             return ClusterIdentity.find(message.getSubject())
                     .map(own -> CallerFailure.otherCluster(message.getMessage(), own))
-                    .orElseGet(() ->
-                            CallerFailure.refused(
-                                    CallerFailure.Code.UNAVAILABLE, message.getMessage()));
+                    .orElseGet(() -> CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, message.getMessage()));
         }
-        return new CallerFailure(
-                code, message.getMessage(), errorOf(code, message), message.getOutcomeUnknown());
+        return new CallerFailure(code, message.getMessage(), errorOf(code, message), message.getOutcomeUnknown());
     }
 
     private static CallerFailure placeGone(Failure message) {
         try {
-            return CallerFailure.placeGone(
-                    message.getMessage(), FeedPlace.parse(message.getSubject()));
+            return CallerFailure.placeGone(message.getMessage(), FeedPlace.parse(message.getSubject()));
         } catch (IllegalArgumentException e) {
             return CallerFailure.refused(CallerFailure.Code.INTERNAL, message.getMessage());
         }
@@ -121,20 +115,17 @@ public final class GroupMessages {
 
     private static ConsensusError errorOf(CallerFailure.Code code, Failure message) {
         return switch (code) {
-            case OVERLOADED, TOO_MANY_KEYS ->
-                    new ConsensusError.Overloaded(message.getSubject(), message.getLimit());
-            case TOO_LARGE ->
-                    new ConsensusError.TooLarge(
-                            message.getSubject(), message.getSize(), message.getLimit());
+            case OVERLOADED, TOO_MANY_KEYS -> new ConsensusError.Overloaded(message.getSubject(), message.getLimit());
+            case TOO_LARGE -> new ConsensusError.TooLarge(message.getSubject(), message.getSize(), message.getLimit());
             case TIMEOUT -> new ConsensusError.Timeout(Duration.ofMillis(message.getLimit()));
             case VERSION_LACKING ->
-                    new ConsensusError.VersionLacking(
-                            (int) message.getLimit(),
-                            message.getNodesList().stream().map(NodeId::of).toList());
+                new ConsensusError.VersionLacking(
+                        (int) message.getLimit(),
+                        message.getNodesList().stream().map(NodeId::of).toList());
             default ->
-                    message.getOutcomeUnknown()
-                            ? new ConsensusError.LeadershipLost(message.getMessage())
-                            : new ConsensusError.Invalid(message.getMessage());
+                message.getOutcomeUnknown()
+                        ? new ConsensusError.LeadershipLost(message.getMessage())
+                        : new ConsensusError.Invalid(message.getMessage());
         };
     }
 }

@@ -24,8 +24,8 @@ public final class Headers {
     }
 
     /**
-     * The token in a value of {@link #AUTHORIZATION}. Another scheme yields an invalid token. A
-     * blank token counts as absent, since clients that have no token may still send the header.
+     * The token in a value of {@link #AUTHORIZATION}. Another scheme yields an invalid token. A blank token counts as
+     * absent, since clients that have no token may still send the header.
      */
     public static Optional<String> token(@Nullable String text) {
         if (text == null || text.isBlank() || text.strip().equalsIgnoreCase(BEARER.strip())) {

@@ -30,7 +30,9 @@ public record Recipient(OptionalInt group, Optional<NodeId> member) {
     public static Recipient in(Function<String, Optional<String>> header) {
         try {
             return new Recipient(
-                    header.apply(GROUP_HEADER).stream().mapToInt(Integer::parseInt).findFirst(),
+                    header.apply(GROUP_HEADER).stream()
+                            .mapToInt(Integer::parseInt)
+                            .findFirst(),
                     header.apply(MEMBER_HEADER).map(Integer::parseInt).map(NodeId::of));
         } catch (IllegalArgumentException e) {
             throw new CallFailure(

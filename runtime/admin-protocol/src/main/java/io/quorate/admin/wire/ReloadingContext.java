@@ -14,16 +14,13 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
 /**
- * A TLS context that creates each {@code SSLEngine} from the most recently loaded keys and
- * certificates ({@link TlsContent}).
+ * A TLS context that creates each {@code SSLEngine} from the most recently loaded keys and certificates
+ * ({@link TlsContent}).
  */
 final class ReloadingContext extends SSLContext {
 
     ReloadingContext(Supplier<TlsContent> source) {
-        super(
-                new Delegate(() -> source.get().context()),
-                source.get().context().getProvider(),
-                "TLS");
+        super(new Delegate(() -> source.get().context()), source.get().context().getProvider(), "TLS");
     }
 
     private static final class Delegate extends SSLContextSpi {

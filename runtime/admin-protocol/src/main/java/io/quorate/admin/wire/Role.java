@@ -3,8 +3,8 @@ package io.quorate.admin.wire;
 import java.util.Locale;
 
 /**
- * The permissions of a caller, if callers must authenticate. Each role includes the roles before
- * it. Each call of the protocol needs one role.
+ * The permissions of a caller, if callers must authenticate. Each role includes the roles before it. Each call of the
+ * protocol needs one role.
  */
 public enum Role {
     /** May read the status and the metrics of nodes, and no data. */

@@ -22,8 +22,8 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of {@link TlsFiles} at one moment. Each instance has its own TLS context, so no
- * session is resumed across a change of the files. Thread-safe.
+ * The content of {@link TlsFiles} at one moment. Each instance has its own TLS context, so no session is resumed across
+ * a change of the files. Thread-safe.
  */
 public final class TlsContent {
 
@@ -45,33 +45,26 @@ public final class TlsContent {
         chain = files.certificate().map(PemFiles::certificates).orElse(List.of());
         Optional<List<X509Certificate>> authorities = files.trust().map(PemFiles::certificates);
         try {
-            keyManagers =
-                    chain.isEmpty()
-                            ? new KeyManager[0]
-                            : keyManagers(
-                                    files.certificate().orElseThrow(), files.key().orElseThrow());
+            keyManagers = chain.isEmpty()
+                    ? new KeyManager[0]
+                    : keyManagers(files.certificate().orElseThrow(), files.key().orElseThrow());
             trustManagers = trustManagers(authorities);
         } catch (GeneralSecurityException | IOException e) {
             throw setupFailed(e);
         }
-        files.certificate()
-                .ifPresent(file -> certificates.addAll(CertificateValidity.ofChain(file, chain)));
+        files.certificate().ifPresent(file -> certificates.addAll(CertificateValidity.ofChain(file, chain)));
         files.trust()
-                .ifPresent(file ->
-                        certificates.addAll(
-                                CertificateValidity.ofAuthorities(
-                                        file, authorities.orElseThrow(), chain, Instant.now())));
+                .ifPresent(file -> certificates.addAll(
+                        CertificateValidity.ofAuthorities(file, authorities.orElseThrow(), chain, Instant.now())));
     }
 
-    private KeyManager[] keyManagers(Path certificate, Path key)
-            throws GeneralSecurityException, IOException {
+    private KeyManager[] keyManagers(Path certificate, Path key) throws GeneralSecurityException, IOException {
         return TlsKeys.managersOf(PemFiles.key(key, chain.get(0), certificate), chain);
     }
 
     private static TrustManager[] trustManagers(Optional<List<X509Certificate>> authorities)
             throws GeneralSecurityException, IOException {
-        TrustManagerFactory factory =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         if (authorities.isEmpty()) {
             factory.init((KeyStore) null);
             return factory.getTrustManagers();
@@ -94,9 +87,7 @@ public final class TlsContent {
         return chain.stream().findFirst();
     }
 
-    /**
-     * Whether this side's certificate has extended key usages, and {@code clientAuth} is not one.
-     */
+    /** Whether this side's certificate has extended key usages, and {@code clientAuth} is not one. */
     public boolean lacksClientAuth() {
         try {
             List<String> usages = chain.isEmpty() ? null : chain.get(0).getExtendedKeyUsage();
@@ -116,10 +107,7 @@ public final class TlsContent {
         return trustManagers.clone();
     }
 
-    /**
-     * This side's certificates, and the authorities in use. Java's default authorities are not
-     * included.
-     */
+    /** This side's certificates, and the authorities in use. Java's default authorities are not included. */
     public List<CertificateValidity> certificates() {
         return List.copyOf(certificates);
     }

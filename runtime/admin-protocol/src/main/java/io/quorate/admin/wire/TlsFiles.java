@@ -21,8 +21,7 @@ import javax.net.ssl.SSLEngine;
 public record TlsFiles(Optional<Path> certificate, Optional<Path> key, Optional<Path> trust) {
 
     /**
-     * Reads the files into a value that the caller can reload. A reload accepts a new certificate
-     * only if it is valid.
+     * Reads the files into a value that the caller can reload. A reload accepts a new certificate only if it is valid.
      *
      * @throws IllegalArgumentException if a file cannot be used; the message names it
      */
@@ -35,10 +34,7 @@ public record TlsFiles(Optional<Path> certificate, Optional<Path> key, Optional<
 
     private TlsContent readIfValid() {
         TlsContent content = new TlsContent(this);
-        content.own()
-                .ifPresent(own ->
-                        CertificateValidity.requireValid(
-                                certificate.orElseThrow(), own, Instant.now()));
+        content.own().ifPresent(own -> CertificateValidity.requireValid(certificate.orElseThrow(), own, Instant.now()));
         return content;
     }
 
@@ -48,8 +44,8 @@ public record TlsFiles(Optional<Path> certificate, Optional<Path> key, Optional<
     }
 
     /**
-     * A factory for the port's side of each connection. Callers are asked for a certificate only if
-     * there are authorities to trust.
+     * A factory for the port's side of each connection. Callers are asked for a certificate only if there are
+     * authorities to trust.
      *
      * @param needsCertificate whether a caller who is asked for one must have it
      */

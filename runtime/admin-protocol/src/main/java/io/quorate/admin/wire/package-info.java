@@ -1,6 +1,4 @@
-/**
- * What both ends of a call share, with or without keys: TLS, roles, errors and batches. Internal.
- */
+/** What both ends of a call share, with or without keys: TLS, roles, errors and batches. Internal. */
 @NullMarked
 package io.quorate.admin.wire;
 

@@ -1,11 +1,11 @@
 package io.quorate.kv.health;
 
 import io.quorate.api.NodeId;
-import io.quorate.support.QuorumRule;
 import io.quorate.kv.health.ClusterVerdict.State;
 import io.quorate.kv.health.NodeVerdict.Condition;
 import io.quorate.kv.v1.MemberStatus;
 import io.quorate.kv.v1.StatusReply;
+import io.quorate.support.QuorumRule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,19 +41,18 @@ final class Assessment {
 
     private static ClusterVerdict standalone(StatusReply only) {
         boolean runs = NodeHealth.of(only) == NodeHealth.RUNNING;
-        NodeVerdict node =
-                new NodeVerdict(
-                        only.getNode(),
-                        true,
-                        runs ? Condition.UP : Condition.STOPPED,
-                        Optional.empty(),
-                        only.getDiskFull(),
-                        OptionalLong.of(0),
-                        OptionalLong.empty(),
-                        runs ? NodeRole.STANDALONE.word() : "",
-                        0,
-                        only.getProgramProblem(),
-                        Concern.allOf(only));
+        NodeVerdict node = new NodeVerdict(
+                only.getNode(),
+                true,
+                runs ? Condition.UP : Condition.STOPPED,
+                Optional.empty(),
+                only.getDiskFull(),
+                OptionalLong.of(0),
+                OptionalLong.empty(),
+                runs ? NodeRole.STANDALONE.word() : "",
+                0,
+                only.getProgramProblem(),
+                Concern.allOf(only));
         if (!runs) {
             return new ClusterVerdict(State.NO_QUORUM, 0, List.of(node), OptionalInt.empty());
         }
@@ -67,14 +66,14 @@ final class Assessment {
     private ClusterVerdict replicated(StatusReply informed) {
         List<NodeVerdict> nodes = new ArrayList<>();
         for (MemberStatus member : informed.getMembersList()) {
-            nodes.add(
-                    new NodeAssessment(replies, now, member.getNode()).verdict(member.getVotes()));
+            nodes.add(new NodeAssessment(replies, now, member.getNode()).verdict(member.getVotes()));
         }
         List<NodeId> voters = voters(nodes, node -> true);
         Set<NodeId> up = new HashSet<>(voters(nodes, node -> node.condition().isUp()));
         Optional<QuorumRule> reportedRule = QuorumRule.find(informed.getQuorum(), voters);
-        QuorumRule rule =
-                reportedRule.or(() -> QuorumRule.find(QuorumRule.MAJORITY, voters)).orElseThrow();
+        QuorumRule rule = reportedRule
+                .or(() -> QuorumRule.find(QuorumRule.MAJORITY, voters))
+                .orElseThrow();
         int leader = leader(informed, nodes);
         // If the quorum rule is unknown, a leader is taken as proof that there is a quorum.
         if (leader == 0 || (reportedRule.isPresent() && !rule.canDecide(up))) {
@@ -88,10 +87,7 @@ final class Assessment {
         // the same rule to decide whether to refuse writes.
         Set<NodeId> storing =
                 new HashSet<>(voters(nodes, node -> node.condition().isUp() && !node.diskFull()));
-        State state =
-                storing.equals(up) || rule.canDecide(storing)
-                        ? servingState(nodes)
-                        : State.READ_ONLY;
+        State state = storing.equals(up) || rule.canDecide(storing) ? servingState(nodes) : State.READ_ONLY;
         return new ClusterVerdict(
                 state,
                 leader,
@@ -115,8 +111,8 @@ final class Assessment {
     }
 
     /**
-     * The leader's id, or 0 if no leader is known. A leader that is unreachable from here still
-     * counts if other nodes are connected to it and follow it.
+     * The leader's id, or 0 if no leader is known. A leader that is unreachable from here still counts if other nodes
+     * are connected to it and follow it.
      */
     private int leader(StatusReply informed, List<NodeVerdict> nodes) {
         if (replies.leading().isPresent()) {

@@ -13,27 +13,20 @@ import java.util.function.Function;
  * @param state the overall state
  * @param leader the leader's id; 0 if no leader is known
  * @param nodes the members, ordered by id
- * @param bearableLosses how many more nodes, in any combination, can fail before the cluster stops
- *     serving clients; empty if it is not serving now, or if its quorum rule is unknown
+ * @param bearableLosses how many more nodes, in any combination, can fail before the cluster stops serving clients;
+ *     empty if it is not serving now, or if its quorum rule is unknown
  */
-public record ClusterVerdict(
-        State state, int leader, List<NodeVerdict> nodes, OptionalInt bearableLosses) {
+public record ClusterVerdict(State state, int leader, List<NodeVerdict> nodes, OptionalInt bearableLosses) {
 
     /** The states of a cluster, as its clients experience them. */
     public enum State {
         /** All members are up, and nothing threatens the service. */
         HEALTHY("healthy"),
-        /**
-         * The cluster serves clients, but a member is down, or something needs an operator's
-         * attention.
-         */
+        /** The cluster serves clients, but a member is down, or something needs an operator's attention. */
         DEGRADED("degraded"),
         /** Too many disks are full: the cluster serves reads and refuses writes. */
         READ_ONLY("read-only"),
-        /**
-         * An application's group has a leader, but applies nothing until a failed command is
-         * settled.
-         */
+        /** An application's group has a leader, but applies nothing until a failed command is settled. */
         WAITING("waiting"),
         /** Enough voters are up, but they have not elected a leader yet. */
         NO_LEADER("no leader"),
@@ -80,12 +73,14 @@ public record ClusterVerdict(
 
     /** The concerns of all members. A concern that several members report is listed once. */
     public List<Concern> concerns() {
-        return nodes.stream().flatMap(node -> node.concerns().stream()).distinct().toList();
+        return nodes.stream()
+                .flatMap(node -> node.concerns().stream())
+                .distinct()
+                .toList();
     }
 
     /**
-     * The verdict in one line: {@code degraded: 2 of 3 nodes; node 3 is down since 02:13; one more
-     * loss stops it}.
+     * The verdict in one line: {@code degraded: 2 of 3 nodes; node 3 is down since 02:13; one more loss stops it}.
      *
      * @param time formats a time for display
      */

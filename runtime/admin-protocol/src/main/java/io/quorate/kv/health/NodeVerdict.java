@@ -13,17 +13,14 @@ import java.util.OptionalLong;
  * @param condition whether it takes part in the cluster
  * @param since when it went down, if it is {@link Condition#DOWN} and another node knows the time
  * @param diskFull whether its disk is too full for writes
- * @param lag the number of committed positions that it has not applied; for a node that is down,
- *     the number that it does not have, which grows with each write; empty if unknown
- * @param sinceContactMillis the time since another node last received a message from it; empty if
- *     unknown
- * @param role its role, with all election phases shown as {@code electing}; empty unless it
- *     answered and is up
- * @param clockAheadMillis how far its clock is ahead of most other clocks, negative if it is
- *     behind; 0 if the offset is within tolerance
+ * @param lag the number of committed positions that it has not applied; for a node that is down, the number that it
+ *     does not have, which grows with each write; empty if unknown
+ * @param sinceContactMillis the time since another node last received a message from it; empty if unknown
+ * @param role its role, with all election phases shown as {@code electing}; empty unless it answered and is up
+ * @param clockAheadMillis how far its clock is ahead of most other clocks, negative if it is behind; 0 if the offset is
+ *     within tolerance
  * @param programProblem its report about a missing program; empty if there is none
- * @param concerns the problems that it reports as needing an operator's attention; they may be
- *     about other nodes
+ * @param concerns the problems that it reports as needing an operator's attention; they may be about other nodes
  */
 public record NodeVerdict(
         int node,
@@ -51,9 +48,7 @@ public record NodeVerdict(
                 && concerns.stream().noneMatch(Concern::degrades);
     }
 
-    /**
-     * Returns a copy whose {@link #since}, the time at which the node went down, is {@code time}.
-     */
+    /** Returns a copy whose {@link #since}, the time at which the node went down, is {@code time}. */
     public NodeVerdict lostAt(Instant time) {
         return new NodeVerdict(
                 node,

@@ -10,10 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * The status replies of the nodes of a cluster: each describes the node itself and its view of the
- * others.
- */
+/** The status replies of the nodes of a cluster: each describes the node itself and its view of the others. */
 final class Replies {
 
     private final Map<Integer, StatusReply> byNode = new TreeMap<>();
@@ -28,25 +25,23 @@ final class Replies {
     }
 
     /**
-     * The reply of the leader. If several nodes claim to lead, the one with the highest epoch
-     * counts: the others have not learned of that epoch yet.
+     * The reply of the leader. If several nodes claim to lead, the one with the highest epoch counts: the others have
+     * not learned of that epoch yet.
      */
     Optional<StatusReply> leading() {
         return newest(running().filter(StatusReply::getLeading));
     }
 
     /**
-     * The reply of the best-informed node: the leader, or else the node with the highest epoch and
-     * committed position. Running nodes are preferred.
+     * The reply of the best-informed node: the leader, or else the node with the highest epoch and committed position.
+     * Running nodes are preferred.
      */
     Optional<StatusReply> informed() {
         return leading().or(() -> newest(running())).or(() -> newest(byNode.values().stream()));
     }
 
     private static Optional<StatusReply> newest(Stream<StatusReply> replies) {
-        return replies.max(
-                Comparator.comparingLong(StatusReply::getEpoch)
-                        .thenComparingLong(StatusReply::getDecided));
+        return replies.max(Comparator.comparingLong(StatusReply::getEpoch).thenComparingLong(StatusReply::getDecided));
     }
 
     private Stream<StatusReply> running() {
@@ -67,7 +62,9 @@ final class Replies {
     }
 
     static Optional<LinkStatus> link(StatusReply observer, int node) {
-        return observer.getLinksList().stream().filter(link -> link.getNode() == node).findFirst();
+        return observer.getLinksList().stream()
+                .filter(link -> link.getNode() == node)
+                .findFirst();
     }
 
     static Optional<MemberStatus> member(StatusReply observer, int node) {

@@ -28,12 +28,9 @@ final class VerdictText {
     }
 
     private String summary() {
-        long up = verdict.nodes().stream().filter(node -> node.condition().isUp()).count();
-        String nodes =
-                up
-                        + " of "
-                        + verdict.nodes().size()
-                        + (verdict.nodes().size() == 1 ? " node" : " nodes");
+        long up =
+                verdict.nodes().stream().filter(node -> node.condition().isUp()).count();
+        String nodes = up + " of " + verdict.nodes().size() + (verdict.nodes().size() == 1 ? " node" : " nodes");
         return switch (verdict.state()) {
             case HEALTHY, DEGRADED -> nodes;
             case READ_ONLY -> nodes + ", too many disks are full for writes";
@@ -42,12 +39,12 @@ final class VerdictText {
             // Claim only that the nodes reached from here have no quorum: the unreached nodes may
             // have one among themselves.
             case NO_QUORUM ->
-                    nodes
-                            + (up == 0
-                                    ? ", too few to serve anything"
-                                    : up == 1
-                                            ? ", and it reaches too few others to serve anything"
-                                            : ", and they reach too few others to serve anything");
+                nodes
+                        + (up == 0
+                                ? ", too few to serve anything"
+                                : up == 1
+                                        ? ", and it reaches too few others to serve anything"
+                                        : ", and they reach too few others to serve anything");
             case UNREACHED -> "no node answers";
         };
     }
@@ -56,22 +53,14 @@ final class VerdictText {
         String name = (node.votes() ? "node " : "learner ") + node.node();
         switch (node.condition()) {
             case UP -> {}
-            case UNREACHED ->
-                    reasons.add(
-                            name
-                                    + " is unreachable from here, but other nodes are in contact with it");
+            case UNREACHED -> reasons.add(name + " is unreachable from here, but other nodes are in contact with it");
             case STARTING -> reasons.add(name + " is starting");
             case CUT_OFF -> reasons.add(name + " has no contact with the leader");
-            case STOPPED ->
-                    reasons.add(
-                            node.programProblem().isEmpty() ? name + " has stopped by itself" : "");
+            case STOPPED -> reasons.add(node.programProblem().isEmpty() ? name + " has stopped by itself" : "");
             case DOWN ->
-                    reasons.add(
-                            name
-                                    + " is down"
-                                    + node.since()
-                                            .map(at -> " since " + time.apply(at))
-                                            .orElse(""));
+                reasons.add(name
+                        + " is down"
+                        + node.since().map(at -> " since " + time.apply(at)).orElse(""));
         }
         if (!reasons.contains(node.programProblem())) {
             reasons.add(node.programProblem());
@@ -81,18 +70,17 @@ final class VerdictText {
         }
         long ahead = node.clockAheadMillis();
         if (ahead != 0) {
-            reasons.add(
-                    "the clock of "
-                            + name
-                            + " is "
-                            + Math.round(Math.abs(ahead) / 1e3)
-                            + (ahead > 0 ? " s ahead" : " s behind"));
+            reasons.add("the clock of "
+                    + name
+                    + " is "
+                    + Math.round(Math.abs(ahead) / 1e3)
+                    + (ahead > 0 ? " s ahead" : " s behind"));
         }
     }
 
     /**
-     * Describes how many more node failures the cluster survives. The text is empty for a one-node
-     * cluster, and for a healthy cluster that survives at least one failure.
+     * Describes how many more node failures the cluster survives. The text is empty for a one-node cluster, and for a
+     * healthy cluster that survives at least one failure.
      */
     private String losses(int bearable, int nodes) {
         if (nodes == 1 || (bearable > 0 && verdict.state() == ClusterVerdict.State.HEALTHY)) {

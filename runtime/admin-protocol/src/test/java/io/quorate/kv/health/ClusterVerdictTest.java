@@ -22,8 +22,7 @@ class ClusterVerdictTest {
     void clusterOfWhichAllNodesAreUpIsHealthy() {
         assertThat(three().text()).isEqualTo("healthy: 3 of 3 nodes");
         assertThat(three().verdict().bearableLosses()).hasValue(1);
-        assertThat(new FakeCluster(2, 0).text())
-                .isEqualTo("healthy: 2 of 2 nodes; one more loss stops it");
+        assertThat(new FakeCluster(2, 0).text()).isEqualTo("healthy: 2 of 2 nodes; one more loss stops it");
     }
 
     private static StatusReply.Builder concerned(StatusReply.Builder reply) {
@@ -38,8 +37,7 @@ class ClusterVerdictTest {
     @Test
     void concernOfAnyMemberDegradesAClusterThatStillServes() {
         FakeCluster cluster = new FakeCluster(3, 1).with(4, ClusterVerdictTest::concerned);
-        assertThat(cluster.text())
-                .isEqualTo("degraded: 4 of 4 nodes; it is late; the cluster survives 1 more loss");
+        assertThat(cluster.text()).isEqualTo("degraded: 4 of 4 nodes; it is late; the cluster survives 1 more loss");
         assertThat(cluster.verdict().state().serves()).isTrue();
     }
 
@@ -50,22 +48,18 @@ class ClusterVerdictTest {
         FakeCluster cluster = three().with(1, reply -> reply.setFailedCommands(waiting));
         assertThat(cluster.text()).startsWith("waiting: 3 of 3 nodes");
         assertThat(cluster.verdict().state().serves()).isFalse();
-        assertThat(
-                        three().with(2, reply -> reply.setFailedCommands(waiting))
-                                .verdict()
-                                .state()
-                                .serves())
+        assertThat(three().with(2, reply -> reply.setFailedCommands(waiting))
+                        .verdict()
+                        .state()
+                        .serves())
                 .isTrue();
     }
 
     private static FakeCluster withoutLinkFrom2To3(long lostMillis) {
-        return three().withAll(reply -> reply.setUptimeMillis(HOUR))
-                .with(
-                        2,
-                        reply -> {
-                            reply.getLinksBuilder(1).setConnected(false).setLostMillis(lostMillis);
-                            return reply;
-                        });
+        return three().withAll(reply -> reply.setUptimeMillis(HOUR)).with(2, reply -> {
+            reply.getLinksBuilder(1).setConnected(false).setLostMillis(lostMillis);
+            return reply;
+        });
     }
 
     @Test
@@ -73,11 +67,10 @@ class ClusterVerdictTest {
         assertThat(withoutLinkFrom2To3(HOUR).text())
                 .startsWith("degraded: 3 of 3 nodes; node 2 has no connection to node 3");
         assertThat(withoutLinkFrom2To3(1_000).verdict().concerns()).isEmpty();
-        assertThat(
-                        withoutLinkFrom2To3(HOUR)
-                                .with(3, restarted -> restarted.setUptimeMillis(1_000))
-                                .verdict()
-                                .concerns())
+        assertThat(withoutLinkFrom2To3(HOUR)
+                        .with(3, restarted -> restarted.setUptimeMillis(1_000))
+                        .verdict()
+                        .concerns())
                 .isEmpty();
         assertThat(withoutLinkFrom2To3(HOUR).lost(3, HOUR).verdict().concerns()).isEmpty();
     }
@@ -106,12 +99,9 @@ class ClusterVerdictTest {
     @Test
     void nodeThatIsDownIsNamedWithTheTimeOfItsLoss() {
         assertThat(three().lost(3, HOUR).text())
-                .isEqualTo(
-                        "degraded: 2 of 3 nodes; node 3 is down since 11:00; one more loss stops"
-                                + " it");
+                .isEqualTo("degraded: 2 of 3 nodes; node 3 is down since 11:00; one more loss stops" + " it");
         assertThat(new FakeCluster(5, 0).lost(4, HOUR).text())
-                .isEqualTo(
-                        "degraded: 4 of 5 nodes; node 4 is down since 11:00; the cluster survives 1 more loss");
+                .isEqualTo("degraded: 4 of 5 nodes; node 4 is down since 11:00; the cluster survives 1 more loss");
     }
 
     @Test
@@ -137,9 +127,8 @@ class ClusterVerdictTest {
     void withoutAQuorumNothingIsServed() {
         FakeCluster cluster = three().lost(1, HOUR).lost(2, 60_000);
         assertThat(cluster.with(3, last -> last.setLeader(0)).text())
-                .isEqualTo(
-                        "no quorum: 1 of 3 nodes, and it reaches too few others to serve anything;"
-                                + " node 1 is down since 11:00; node 2 is down since 11:59");
+                .isEqualTo("no quorum: 1 of 3 nodes, and it reaches too few others to serve anything;"
+                        + " node 1 is down since 11:00; node 2 is down since 11:59");
     }
 
     @Test
@@ -150,9 +139,7 @@ class ClusterVerdictTest {
     @Test
     void betweenTwoLeadersClientsWait() {
         assertThat(three().lost(1, 400).text())
-                .isEqualTo(
-                        "no leader: 2 of 3 nodes elect one; clients wait; node 1 is"
-                                + " down since 11:59");
+                .isEqualTo("no leader: 2 of 3 nodes elect one; clients wait; node 1 is" + " down since 11:59");
     }
 
     @Test
@@ -167,17 +154,12 @@ class ClusterVerdictTest {
 
     @Test
     void nodeThatHangsIsDownOnceTheLeaderMissesIt() {
-        FakeCluster cluster =
-                three().unreached(3)
-                        .with(
-                                1,
-                                leader -> {
-                                    leader.getMembersBuilder(2).setSinceContactMillis(7_000);
-                                    return leader;
-                                });
+        FakeCluster cluster = three().unreached(3).with(1, leader -> {
+            leader.getMembersBuilder(2).setSinceContactMillis(7_000);
+            return leader;
+        });
         assertThat(cluster.verdict().nodes().get(2).condition()).isEqualTo(Condition.DOWN);
-        assertThat(cluster.verdict().nodes().get(2).since())
-                .contains(FakeCluster.NOW.minusMillis(7_000));
+        assertThat(cluster.verdict().nodes().get(2).since()).contains(FakeCluster.NOW.minusMillis(7_000));
     }
 
     @Test
@@ -189,27 +171,19 @@ class ClusterVerdictTest {
 
     @Test
     void nodesWithRareHeartbeatsMayBeSilentForLonger() {
-        FakeCluster cluster =
-                three().unreached(3)
-                        .with(
-                                1,
-                                leader -> {
-                                    leader.getMembersBuilder(2).setSinceContactMillis(7_000);
-                                    return leader.setDownAfterMillis(30_000);
-                                });
+        FakeCluster cluster = three().unreached(3).with(1, leader -> {
+            leader.getMembersBuilder(2).setSinceContactMillis(7_000);
+            return leader.setDownAfterMillis(30_000);
+        });
         assertThat(cluster.verdict().nodes().get(2).condition()).isEqualTo(Condition.UNREACHED);
     }
 
     @Test
     void positionsThatALeaderHasNotAppliedCountOnce() {
         FakeCluster cluster = three().withAll(reply -> reply.setApplied(50));
-        assertThat(cluster.verdict().nodes())
-                .extracting(NodeVerdict::lag)
-                .containsOnly(OptionalLong.of(50));
+        assertThat(cluster.verdict().nodes()).extracting(NodeVerdict::lag).containsOnly(OptionalLong.of(50));
         cluster.withAll(reply -> reply.setLeading(false).setLeader(0));
-        assertThat(cluster.verdict().nodes())
-                .extracting(NodeVerdict::lag)
-                .containsOnly(OptionalLong.of(50));
+        assertThat(cluster.verdict().nodes()).extracting(NodeVerdict::lag).containsOnly(OptionalLong.of(50));
     }
 
     @Test
@@ -222,7 +196,8 @@ class ClusterVerdictTest {
         four.withAll(reply -> reply.setQuorum("simple:2,3"));
         assertThat(four.verdict().state()).isEqualTo(State.READ_ONLY);
 
-        FakeCluster fullAndDown = three().with(2, reply -> reply.setDiskFull(true)).lost(3, HOUR);
+        FakeCluster fullAndDown =
+                three().with(2, reply -> reply.setDiskFull(true)).lost(3, HOUR);
         assertThat(fullAndDown.verdict().state()).isEqualTo(State.READ_ONLY);
     }
 
@@ -242,26 +217,20 @@ class ClusterVerdictTest {
     void learnersAreMissedAndNotNeeded() {
         FakeCluster cluster = new FakeCluster(3, 1).lost(4, HOUR);
         assertThat(cluster.text())
-                .isEqualTo(
-                        "degraded: 3 of 4 nodes; learner 4 is down since 11:00; the cluster survives 1 more loss");
+                .isEqualTo("degraded: 3 of 4 nodes; learner 4 is down since 11:00; the cluster survives 1 more loss");
     }
 
     @Test
     void nodesThatStoppedOrAreAloneDoNotCount() {
         assertThat(three().with(3, reply -> reply.setHealth("diverged")).text())
-                .isEqualTo(
-                        "degraded: 2 of 3 nodes; node 3 has stopped by itself; one more loss stops"
-                                + " it");
-        assertThat(three().with(3, reply -> reply.setHealth("starting")).text())
-                .contains("node 3 is starting");
+                .isEqualTo("degraded: 2 of 3 nodes; node 3 has stopped by itself; one more loss stops" + " it");
+        assertThat(three().with(3, reply -> reply.setHealth("starting")).text()).contains("node 3 is starting");
         FakeCluster alone = three().with(3, reply -> reply.setLeader(0));
-        alone.with(
-                1,
-                leader -> {
-                    leader.getMembersBuilder(2).clearSinceContactMillis();
-                    leader.getLinksBuilder(1).setConnected(false);
-                    return leader;
-                });
+        alone.with(1, leader -> {
+            leader.getMembersBuilder(2).clearSinceContactMillis();
+            leader.getLinksBuilder(1).setConnected(false);
+            return leader;
+        });
         assertThat(alone.text()).contains("node 3 has no contact with the leader");
     }
 
@@ -269,8 +238,7 @@ class ClusterVerdictTest {
     void fullDisksEndWritesWhenTooManyAreFull() {
         FakeCluster cluster = three().with(2, reply -> reply.setDiskFull(true));
         assertThat(cluster.text())
-                .isEqualTo(
-                        "degraded: 3 of 3 nodes; the disk of node 2 is full; the cluster survives 1 more loss");
+                .isEqualTo("degraded: 3 of 3 nodes; the disk of node 2 is full; the cluster survives 1 more loss");
         cluster.with(3, reply -> reply.setDiskFull(true));
         assertThat(cluster.verdict().state()).isEqualTo(State.READ_ONLY);
         assertThat(cluster.text()).endsWith("the disk of node 3 is full");
@@ -286,17 +254,17 @@ class ClusterVerdictTest {
 
     @Test
     void nodeOnItsOwnIsHealthyWhileItRuns() {
-        StatusReply alone =
-                StatusReply.newBuilder()
-                        .setNode(1)
-                        .setMode("standalone")
-                        .setHealth("running")
-                        .build();
+        StatusReply alone = StatusReply.newBuilder()
+                .setNode(1)
+                .setMode("standalone")
+                .setHealth("running")
+                .build();
         ClusterVerdict verdict = ClusterVerdict.of(List.of(alone), FakeCluster.NOW);
         assertThat(verdict.state()).isEqualTo(State.HEALTHY);
         assertThat(verdict.text(String::valueOf)).isEqualTo("healthy: 1 of 1 node");
         StatusReply failed = alone.toBuilder().setHealth("failed").build();
-        assertThat(ClusterVerdict.of(List.of(failed), FakeCluster.NOW).state().serves()).isFalse();
+        assertThat(ClusterVerdict.of(List.of(failed), FakeCluster.NOW).state().serves())
+                .isFalse();
     }
 
     @Test
@@ -317,19 +285,14 @@ class ClusterVerdictTest {
 
     @Test
     void hangingNodesAreDownIfACandidateGetsNoMessageFromThem() {
-        for (String step :
-                List.of("pre-candidate", "candidate", "probing", "preparing", "follower")) {
+        for (String step : List.of("pre-candidate", "candidate", "probing", "preparing", "follower")) {
             FakeCluster cluster = three().unreached(1).unreached(2);
-            cluster.with(
-                    3,
-                    last -> {
-                        last.getMembersBuilder(0).setSinceContactMillis(7_000);
-                        return last.setLeader(0).setRole(step);
-                    });
+            cluster.with(3, last -> {
+                last.getMembersBuilder(0).setSinceContactMillis(7_000);
+                return last.setLeader(0).setRole(step);
+            });
             assertThat(cluster.verdict().state()).isEqualTo(State.NO_QUORUM);
-            assertThat(cluster.verdict().nodes())
-                    .extracting(NodeVerdict::role)
-                    .containsExactly("", "", "electing");
+            assertThat(cluster.verdict().nodes()).extracting(NodeVerdict::role).containsExactly("", "", "electing");
         }
     }
 }

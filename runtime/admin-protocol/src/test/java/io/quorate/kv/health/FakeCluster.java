@@ -22,18 +22,17 @@ final class FakeCluster {
     }
 
     private static StatusReply reply(int self, int voters, int learners) {
-        StatusReply.Builder reply =
-                StatusReply.newBuilder()
-                        .setNode(self)
-                        .setMode("replicated")
-                        .setHealth("running")
-                        .setRole(self == 1 ? "leader" : "follower")
-                        .setLeading(self == 1)
-                        .setLeader(1)
-                        .setEpoch(5)
-                        .setDecided(100)
-                        .setApplied(100)
-                        .setQuorum("majority");
+        StatusReply.Builder reply = StatusReply.newBuilder()
+                .setNode(self)
+                .setMode("replicated")
+                .setHealth("running")
+                .setRole(self == 1 ? "leader" : "follower")
+                .setLeading(self == 1)
+                .setLeader(1)
+                .setEpoch(5)
+                .setDecided(100)
+                .setApplied(100)
+                .setQuorum("majority");
         for (int node = 1; node <= voters + learners; node++) {
             MemberStatus.Builder member =
                     MemberStatus.newBuilder().setNode(node).setVotes(node <= voters);
@@ -52,7 +51,8 @@ final class FakeCluster {
     }
 
     FakeCluster with(int node, UnaryOperator<StatusReply.Builder> change) {
-        replies.computeIfPresent(node, (number, reply) -> change.apply(reply.toBuilder()).build());
+        replies.computeIfPresent(
+                node, (number, reply) -> change.apply(reply.toBuilder()).build());
         return this;
     }
 

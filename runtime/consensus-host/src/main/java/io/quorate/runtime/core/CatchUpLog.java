@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Keeps the log entries that follow a snapshot which was sent to a peer, until that peer has caught
- * up. Otherwise the next snapshot could compact those entries while the peer is still installing,
- * and under load the peer would need one snapshot after another.
+ * Keeps the log entries that follow a snapshot which was sent to a peer, until that peer has caught up. Otherwise the
+ * next snapshot could compact those entries while the peer is still installing, and under load the peer would need one
+ * snapshot after another.
  *
  * <p>The log is no longer kept for a peer that falls silent, or that lags by more than the limit.
  */
@@ -25,8 +25,8 @@ public final class CatchUpLog {
     public static final long BYTES_MAX = 1L << 30;
 
     /**
-     * Each entry counts as at least this many bytes. A core keeps memory for each entry, so their
-     * number must be bounded too.
+     * Each entry counts as at least this many bytes. A core keeps memory for each entry, so their number must be
+     * bounded too.
      */
     private static final long ENTRY_BYTES_MIN = 256;
 
@@ -67,8 +67,8 @@ public final class CatchUpLog {
     }
 
     /**
-     * The value of the {@link #setting}. Its default is capped at half of the heap, because the
-     * index of the retained log is kept in memory.
+     * The value of the {@link #setting}. Its default is capped at half of the heap, because the index of the retained
+     * log is kept in memory.
      */
     public static long bytesMax(Settings settings, long heapBytes) {
         long bytes = settings.size(SETTING);
@@ -76,8 +76,8 @@ public final class CatchUpLog {
     }
 
     /**
-     * Starts to keep the log after position {@code snapshot} for the peer {@code to}. Call it with
-     * each {@link Effects#sendSnapshot}, with the position of the current snapshot.
+     * Starts to keep the log after position {@code snapshot} for the peer {@code to}. Call it with each
+     * {@link Effects#sendSnapshot}, with the position of the current snapshot.
      */
     public void onOffered(NodeId to, long snapshot) {
         Peer peer = peers.computeIfAbsent(to, id -> new Peer());
@@ -111,8 +111,8 @@ public final class CatchUpLog {
     }
 
     /**
-     * Forgets all peers. Call it before the core sleeps: a peer that has not caught up by then is
-     * down, and a sleeping core gets no ticks to time it out.
+     * Forgets all peers. Call it before the core sleeps: a peer that has not caught up by then is down, and a sleeping
+     * core gets no ticks to time it out.
      */
     public void clear() {
         hasEnded |= !peers.isEmpty();
@@ -122,25 +122,20 @@ public final class CatchUpLog {
     /**
      * Forgets the peers that have fallen silent. Call it with every tick.
      *
-     * @return whether the log is kept for fewer peers than at the last call, so that it should be
-     *     compacted
+     * @return whether the log is kept for fewer peers than at the last call, so that it should be compacted
      */
     public boolean onTick(long nowTick) {
         boolean ended = hasEnded;
         hasEnded = false;
         if (!peers.isEmpty()) {
-            ended |=
-                    peers.values()
-                            .removeIf(peer ->
-                                    !peer.isTransferring
-                                            && nowTick - peer.contactTick > silentTicks);
+            ended |= peers.values().removeIf(peer -> !peer.isTransferring && nowTick - peer.contactTick > silentTicks);
         }
         return ended;
     }
 
     /**
-     * Stops keeping entries for the peers that would need more bytes of log than the {@link
-     * #setting} allows. Call it once for each new snapshot.
+     * Stops keeping entries for the peers that would need more bytes of log than the {@link #setting} allows. Call it
+     * once for each new snapshot.
      *
      * @param first the entries up to this position are already gone
      * @param usual the highest position that would be dropped if no peer needed it
@@ -174,8 +169,7 @@ public final class CatchUpLog {
     }
 
     /**
-     * The highest position whose log entry can be dropped without depriving a peer that is catching
-     * up.
+     * The highest position whose log entry can be dropped without depriving a peer that is catching up.
      *
      * @param usual the result if no peer is catching up
      */

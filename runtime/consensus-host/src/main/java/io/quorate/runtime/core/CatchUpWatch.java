@@ -5,13 +5,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tells whether a member has caught up: it has all that was decided {@link #LAG_MAX} ago. A number
- * of positions would not do, since a healthy member lags by a round trip's worth of them, and a few
- * may be gigabytes. For one thread. Internal.
+ * Tells whether a member has caught up: it has all that was decided {@link #LAG_MAX} ago. A number of positions would
+ * not do, since a healthy member lags by a round trip's worth of them, and a few may be gigabytes. For one thread.
+ * Internal.
  *
- * <p>It knows only the positions that it was shown. So under load, a member does not count as
- * caught up at the first look. If looks are further apart, it must have what was decided at the one
- * before.
+ * <p>It knows only the positions that it was shown. So under load, a member does not count as caught up at the first
+ * look. If looks are further apart, it must have what was decided at the one before.
  *
  * @hidden
  */
@@ -29,8 +28,8 @@ public final class CatchUpWatch {
     private final Deque<Sample> recent = new ArrayDeque<>();
 
     /**
-     * Takes note of the group's decided position, and returns the position that a member must have
-     * now to count as caught up.
+     * Takes note of the group's decided position, and returns the position that a member must have now to count as
+     * caught up.
      *
      * @param nowNanos of any clock that does not go back
      */
@@ -39,8 +38,8 @@ public final class CatchUpWatch {
     }
 
     /**
-     * As {@link #goal}, for the successor of a leader. Writes pause while it fetches the rest, so
-     * it may lag by no more than a transfer of the leadership waits.
+     * As {@link #goal}, for the successor of a leader. Writes pause while it fetches the rest, so it may lag by no more
+     * than a transfer of the leadership waits.
      */
     public long goalWithin(Duration lag, long decided, long nowNanos) {
         return goal(Math.min(lag.toNanos(), LAG_NANOS_MAX), decided, nowNanos);
@@ -59,8 +58,8 @@ public final class CatchUpWatch {
     }
 
     /**
-     * As {@link #goal}, for a caller whose looks are frequent. After a gap in them, it knows
-     * nothing of the recent past, and begins anew.
+     * As {@link #goal}, for a caller whose looks are frequent. After a gap in them, it knows nothing of the recent
+     * past, and begins anew.
      */
     public long goalOfRecentLooks(long decided, long nowNanos) {
         if (!recent.isEmpty() && nowNanos - recent.getLast().nanos > LAG_NANOS_MAX) {

@@ -1,10 +1,10 @@
 package io.quorate.runtime.core;
 
 /**
- * Internal. Decides when the followers get a heartbeat only to learn the commit position. The next
- * command carries that position anyway, so a notice waits for one, unless none is likely to follow:
- * after a pause, and for some commits after a notice has waited in vain. The next command may then
- * depend on what a follower applies, as with a lock or a queue.
+ * Internal. Decides when the followers get a heartbeat only to learn the commit position. The next command carries that
+ * position anyway, so a notice waits for one, unless none is likely to follow: after a pause, and for some commits
+ * after a notice has waited in vain. The next command may then depend on what a follower applies, as with a lock or a
+ * queue.
  *
  * <p>Invariant: a notice is due at most one pause after the commit.
  *
@@ -23,9 +23,7 @@ public final class CommitNotice {
     private boolean isDelayed;
     private int promptCommits;
 
-    /**
-     * @param pauseTicks the time without commits that counts as a pause; 0 delays no notice
-     */
+    /** @param pauseTicks the time without commits that counts as a pause; 0 delays no notice */
     public CommitNotice(int pauseTicks) {
         this.pauseTicks = pauseTicks;
         this.lastCommitTick = -pauseTicks;

@@ -3,9 +3,8 @@ package io.quorate.runtime.core;
 import java.time.Duration;
 
 /**
- * Measures for how long records have waited while no sync has ended. A disk that is merely slow
- * ends one now and then, however much waits. Time is counted in ticks, which a paused process
- * misses. For one thread. Internal.
+ * Measures for how long records have waited while no sync has ended. A disk that is merely slow ends one now and then,
+ * however much waits. Time is counted in ticks, which a paused process misses. For one thread. Internal.
  *
  * @hidden
  */
@@ -22,9 +21,7 @@ public final class DiskProgress {
         return Math.max(1, STALL_TIMEOUT.dividedBy(tick));
     }
 
-    /**
-     * @param isWaiting whether any record is not durable yet
-     */
+    /** @param isWaiting whether any record is not durable yet */
     public void onTicks(long count, boolean isWaiting) {
         waitedTicks = isWaiting ? waitedTicks + count : 0;
     }

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Internal. Chooses the peers that get a leader's round of messages for reads. In each tick, rounds
- * go to all peers until one of them is confirmed, and then only to the peers that confirmed it. So
- * rare reads, and reads over links that take longer than a tick, always ask all. The choice has no
- * part in safety: the leader still counts the replies.
+ * Internal. Chooses the peers that get a leader's round of messages for reads. In each tick, rounds go to all peers
+ * until one of them is confirmed, and then only to the peers that confirmed it. So rare reads, and reads over links
+ * that take longer than a tick, always ask all. The choice has no part in safety: the leader still counts the replies.
  *
  * <p>Invariant: a read that still waits at the next tick gets a round that goes to all peers.
  *
@@ -36,10 +35,7 @@ public final class FastestQuorum {
             fastest = List.of();
         }
         isPartial =
-                !hasFollowerRead
-                        && !fastest.isEmpty()
-                        && fastest.size() < peers.size()
-                        && peers.containsAll(fastest);
+                !hasFollowerRead && !fastest.isEmpty() && fastest.size() < peers.size() && peers.containsAll(fastest);
         hasFollowerRead = false;
         return isPartial ? fastest : peers;
     }
@@ -55,8 +51,7 @@ public final class FastestQuorum {
     }
 
     /** Called when a quorum has acknowledged a round that reads waited for. */
-    public void onConfirmed(
-            long round, Collection<NodeId> peers, Predicate<NodeId> hasAcknowledged) {
+    public void onConfirmed(long round, Collection<NodeId> peers, Predicate<NodeId> hasAcknowledged) {
         if (fastest.isEmpty() && round >= firstRound) {
             fastest = peers.stream().filter(hasAcknowledged).toList();
         }

@@ -3,13 +3,12 @@ package io.quorate.runtime.core;
 import java.time.Duration;
 
 /**
- * Chooses a leader's heartbeat interval. Heartbeats are most of an idle cluster's work, so a leader
- * that has been idle for twenty election timeouts doubles the interval.
+ * Chooses a leader's heartbeat interval. Heartbeats are most of an idle cluster's work, so a leader that has been idle
+ * for twenty election timeouts doubles the interval.
  *
- * <p>Invariant: an election timeout covers at least two and a half intervals, so one lost heartbeat
- * starts no election. The interval is therefore never doubled if a timeout covers fewer than five
- * normal intervals. Nor is it doubled if it exceeds 250 ms: such infrequent heartbeats cost little,
- * and health checks rely on each of them.
+ * <p>Invariant: an election timeout covers at least two and a half intervals, so one lost heartbeat starts no election.
+ * The interval is therefore never doubled if a timeout covers fewer than five normal intervals. Nor is it doubled if it
+ * exceeds 250 ms: such infrequent heartbeats cost little, and health checks rely on each of them.
  */
 public final class HeartbeatPace {
 
@@ -35,9 +34,7 @@ public final class HeartbeatPace {
         this.idleAfterTicks = (long) IDLE_AFTER_TIMEOUTS * electionTicks;
     }
 
-    /**
-     * Restores the normal interval. Call it when the node becomes leader, and whenever it has work.
-     */
+    /** Restores the normal interval. Call it when the node becomes leader, and whenever it has work. */
     public void busy(long nowTick) {
         busyTick = nowTick;
     }
@@ -48,10 +45,9 @@ public final class HeartbeatPace {
     }
 
     /**
-     * The longest gap between two messages that a follower must expect from an idle leader,
-     * including one interval of network delay. If the leader's last message is older than a stale
-     * read's bound but within this gap, the follower serves the read as a linearizable read instead
-     * of refusing it.
+     * The longest gap between two messages that a follower must expect from an idle leader, including one interval of
+     * network delay. If the leader's last message is older than a stale read's bound but within this gap, the follower
+     * serves the read as a linearizable read instead of refusing it.
      */
     public static long idleSilenceTicks(int heartbeatTicks) {
         return 3L * heartbeatTicks;

@@ -3,19 +3,18 @@ package io.quorate.runtime.core;
 import java.util.ArrayDeque;
 
 /**
- * Internal. The messages with entries that a leader has sent to one peer, and that may still be on
- * the link. The leader keeps them within a {@link LinkWindow}.
+ * Internal. The messages with entries that a leader has sent to one peer, and that may still be on the link. The leader
+ * keeps them within a {@link LinkWindow}.
  *
- * <p>The leader numbers its messages, and each reply repeats a number. A reply shows that its
- * message and all earlier ones have left the link, whether they have arrived or were lost. So the
- * reply to a heartbeat makes room, and neither a loss nor the peer's disk holds the queue up.
+ * <p>The leader numbers its messages, and each reply repeats a number. A reply shows that its message and all earlier
+ * ones have left the link, whether they have arrived or were lost. So the reply to a heartbeat makes room, and neither
+ * a loss nor the peer's disk holds the queue up.
  *
  * @hidden
  */
 public final class LinkQueue {
 
-    private record Sent(
-            long sequence, long tick, long bytes, long aheadBytes, int roundTripTicks) {}
+    private record Sent(long sequence, long tick, long bytes, long aheadBytes, int roundTripTicks) {}
 
     /** Further messages join the newest record, so that a dead peer costs little memory. */
     private static final int RECORDS_MAX = 4_096;
@@ -58,8 +57,7 @@ public final class LinkQueue {
             openBytes -= newest.bytes;
         }
         if (newest != null) {
-            window.onDelivered(
-                    newest.bytes, newest.aheadBytes, nowTick - newest.tick, newest.roundTripTicks);
+            window.onDelivered(newest.bytes, newest.aheadBytes, nowTick - newest.tick, newest.roundTripTicks);
         }
     }
 }

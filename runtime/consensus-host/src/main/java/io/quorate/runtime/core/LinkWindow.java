@@ -1,12 +1,12 @@
 package io.quorate.runtime.core;
 
 /**
- * Internal. How many bytes of the log may be on their way over one link: as many as the link
- * delivers in two round trips and three heartbeat intervals. So the log fills a link of any length,
- * and other messages wait behind it for about one round trip and those intervals.
+ * Internal. How many bytes of the log may be on their way over one link: as many as the link delivers in two round
+ * trips and three heartbeat intervals. So the log fills a link of any length, and other messages wait behind it for
+ * about one round trip and those intervals.
  *
- * <p>Bytes that arrive within that time can only widen the window, since the sender may have had no
- * more to send. Bytes that arrive later can only narrow it.
+ * <p>Bytes that arrive within that time can only widen the window, since the sender may have had no more to send. Bytes
+ * that arrive later can only narrow it.
  *
  * @hidden
  */

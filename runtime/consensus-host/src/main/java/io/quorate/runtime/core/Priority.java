@@ -4,9 +4,8 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.NodeId;
 
 /**
- * A node's priority, from 0 (never starts an election) to {@link #MAX}. A higher priority shortens
- * the election timeout, and a leader hands over to a caught-up voter whose priority is higher than
- * its own.
+ * A node's priority, from 0 (never starts an election) to {@link #MAX}. A higher priority shortens the election
+ * timeout, and a leader hands over to a caught-up voter whose priority is higher than its own.
  */
 public final class Priority {
 
@@ -14,8 +13,8 @@ public final class Priority {
     public static final int MAX = 100;
 
     /**
-     * The minimum number of election timeouts between two attempts to move leadership to a node
-     * with a higher priority, so that a failing transfer is not retried constantly.
+     * The minimum number of election timeouts between two attempts to move leadership to a node with a higher priority,
+     * so that a failing transfer is not retried constantly.
      */
     public static final int RETRY_TIMEOUTS = 20;
 
@@ -27,8 +26,8 @@ public final class Priority {
     }
 
     /**
-     * Scales a randomized election timeout by priority: unchanged for the highest priority, up to
-     * twice as long for lower ones.
+     * Scales a randomized election timeout by priority: unchanged for the highest priority, up to twice as long for
+     * lower ones.
      *
      * @param drawnTicks the randomized timeout
      */
@@ -37,8 +36,7 @@ public final class Priority {
     }
 
     /**
-     * Whether a node uses its turn in this round after the loss of a leader. Lower priorities sit
-     * out up to two rounds.
+     * Whether a node uses its turn in this round after the loss of a leader. Lower priorities sit out up to two rounds.
      */
     public static boolean takesTurn(int round, int priority) {
         return mayLead(priority) && round >= (MAX - priority + 49) / 50;

@@ -3,9 +3,9 @@ package io.quorate.runtime.core;
 import io.quorate.api.SnapshotInfo;
 
 /**
- * The number of positions between two snapshots. A streamed snapshot writes the entire state, so
- * the interval grows by the configured value for each 256 MiB of state. The growth is capped,
- * because a core keeps some memory for each position. A checkpoint does not extend the interval.
+ * The number of positions between two snapshots. A streamed snapshot writes the entire state, so the interval grows by
+ * the configured value for each 256 MiB of state. The growth is capped, because a core keeps some memory for each
+ * position. A checkpoint does not extend the interval.
  */
 public final class SnapshotInterval {
 
@@ -25,9 +25,7 @@ public final class SnapshotInterval {
         factor = Math.min(FACTOR_MAX, 1 + snapshot.size() / STEP_BYTES);
     }
 
-    /**
-     * Whether a snapshot is due when {@code positions} positions have passed since the last one.
-     */
+    /** Whether a snapshot is due when {@code positions} positions have passed since the last one. */
     public boolean isOver(long positions) {
         return positions / factor >= configured;
     }

@@ -15,9 +15,9 @@ public final class VotesLeft {
     private VotesLeft() {}
 
     /**
-     * The error for a change that would stop the cluster: it removes voters, is not forced, and
-     * leaves no quorum of responsive voters. Empty if the change is safe. New voters count as
-     * responsive, because the leader waits for them to catch up.
+     * The error for a change that would stop the cluster: it removes voters, is not forced, and leaves no quorum of
+     * responsive voters. Empty if the change is safe. New voters count as responsive, because the leader waits for them
+     * to catch up.
      *
      * @param now the membership before the change
      * @param responds tests whether a current voter has recently responded to the leader
@@ -37,12 +37,10 @@ public final class VotesLeft {
         if (unresponsive.isEmpty() || canDecide.test(voter -> !unresponsive.contains(voter))) {
             return Optional.empty();
         }
-        return Optional.of(
-                new ConsensusError.Invalid(
-                        "the cluster would stop: of the voters that are left, "
-                                + left
-                                + ", too many do not answer: "
-                                + unresponsive
-                                + "; start these again first, or remove them instead"));
+        return Optional.of(new ConsensusError.Invalid("the cluster would stop: of the voters that are left, "
+                + left
+                + ", too many do not answer: "
+                + unresponsive
+                + "; start these again first, or remove them instead"));
     }
 }

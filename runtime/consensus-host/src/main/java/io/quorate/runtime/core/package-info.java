@@ -1,23 +1,20 @@
 /**
- * Building blocks for cores of leader-based protocols: heartbeats, elections, leases, priorities
- * and log retention, as plain arithmetic on ticks. The package uses no clock, thread or I/O. Each
- * protocol defines its own quorums.
+ * Building blocks for cores of leader-based protocols: heartbeats, elections, leases, priorities and log retention, as
+ * plain arithmetic on ticks. The package uses no clock, thread or I/O. Each protocol defines its own quorums.
  *
  * <p>Begin at the part that your protocol needs:
  *
  * <ul>
- *   <li>Heartbeats, and idle groups: {@link HeartbeatPace}, {@link CommitNotice}, {@link
- *       IdleTicks}.
- *   <li>Elections: {@link ElectionBackoff} lengthens the timeouts after failed ones. {@link
- *       Priority} and {@link TakeoverPause} decide which node should lead.
+ *   <li>Heartbeats, and idle groups: {@link HeartbeatPace}, {@link CommitNotice}, {@link IdleTicks}.
+ *   <li>Elections: {@link ElectionBackoff} lengthens the timeouts after failed ones. {@link Priority} and
+ *       {@link TakeoverPause} decide which node should lead.
  *   <li>Reads: {@link FastestQuorum} chooses whom a leader asks to confirm them.
  *   <li>Read leases: {@link LeaderLease}, {@link LeasePromise}, {@link LeaseSettings}.
- *   <li>The log: {@link SnapshotInterval} counts the positions between snapshots. {@link LogTail}
- *       and {@link CatchUpLog} keep entries for lagging peers.
- *   <li>Links: {@link LinkQueue} and {@link LinkWindow} bound what is on its way to a peer by its
- *       delay.
- *   <li>Progress: {@link CatchUpWatch} says when a member has caught up, and {@link DiskProgress}
- *       when a disk has stalled.
+ *   <li>The log: {@link SnapshotInterval} counts the positions between snapshots. {@link LogTail} and
+ *       {@link CatchUpLog} keep entries for lagging peers.
+ *   <li>Links: {@link LinkQueue} and {@link LinkWindow} bound what is on its way to a peer by its delay.
+ *   <li>Progress: {@link CatchUpWatch} says when a member has caught up, and {@link DiskProgress} when a disk has
+ *       stalled.
  *   <li>Membership changes: {@link VotesLeft} says whether enough voters remain.
  * </ul>
  */

@@ -4,9 +4,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Lets only as many remote queries of a replica run at once as their answers have room, judged by
- * the recent answers. A state that locks itself runs one query at a time, which never waits here.
- * Thread-safe. Internal.
+ * Lets only as many remote queries of a replica run at once as their answers have room, judged by the recent answers. A
+ * state that locks itself runs one query at a time, which never waits here. Thread-safe. Internal.
  *
  * @hidden
  */

@@ -34,22 +34,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that this node's storage was wiped or rolled back to an older copy, and keeps such a node
- * from sending protocol messages.
+ * Detects that this node's storage was wiped or rolled back to an older copy, and keeps such a node from sending
+ * protocol messages.
  *
- * <p>After each boot, a node introduces itself to its peers. It sends no protocol message to a peer
- * until that peer has durably stored the new boot and acknowledged it. Each peer compares the new
- * boot with the last one that it stored. A different incarnation (the ID that a storage gets when
- * it is created) means that the storage was wiped. If the storage does not remember the earlier
- * boot, or has fewer records than that boot reported, it is an older copy. A node that learns
- * either about itself stops permanently.
+ * <p>After each boot, a node introduces itself to its peers. It sends no protocol message to a peer until that peer has
+ * durably stored the new boot and acknowledged it. Each peer compares the new boot with the last one that it stored. A
+ * different incarnation (the ID that a storage gets when it is created) means that the storage was wiped. If the
+ * storage does not remember the earlier boot, or has fewer records than that boot reported, it is an older copy. A node
+ * that learns either about itself stops permanently.
  *
- * <p>The exception is a storage that was marked as the {@linkplain Incarnations#replaceAt
- * replacement} of a lost one: it confirms the boots of earlier incarnations as if they were its
- * own.
+ * <p>The exception is a storage that was marked as the {@linkplain Incarnations#replaceAt replacement} of a lost one:
+ * it confirms the boots of earlier incarnations as if they were its own.
  *
- * <p>A node believes only a peer whose own boot it has recorded. So two clusters that were copied
- * from one, and have restarted since, refuse each other without stopping.
+ * <p>A node believes only a peer whose own boot it has recorded. So two clusters that were copied from one, and have
+ * restarted since, refuse each other without stopping.
  *
  * <p>Used on the loop lane, except for {@link #begin} and {@link #isRecordedBoot}.
  */
@@ -65,8 +63,8 @@ final class BootHandshake implements PeerGate {
     private static final int EAGER_TICKS = 32;
 
     /**
-     * The ticks between introductions once {@link #EAGER_TICKS} have passed. The interval can be
-     * long, because a peer that starts later introduces itself.
+     * The ticks between introductions once {@link #EAGER_TICKS} have passed. The interval can be long, because a peer
+     * that starts later introduces itself.
      */
     private static final int RETRY_TICKS = 16;
 
@@ -106,21 +104,13 @@ final class BootHandshake implements PeerGate {
     private long ticks;
 
     /**
-     * The initial number of members; after an engine change, of voters only. A node with newly
-     * created storage may send protocol messages only after half this many peers have acknowledged
-     * its boot.
+     * The initial number of members; after an engine change, of voters only. A node with newly created storage may send
+     * protocol messages only after half this many peers have acknowledged its boot.
      */
     private int initialSize;
 
-    /**
-     * @param operator receives messages for the operator, on the loop lane
-     */
-    BootHandshake(
-            EngineContext context,
-            Lanes lanes,
-            Counters counters,
-            Supervisor loop,
-            Consumer<String> operator) {
+    /** @param operator receives messages for the operator, on the loop lane */
+    BootHandshake(EngineContext context, Lanes lanes, Counters counters, Supervisor loop, Consumer<String> operator) {
         this.context = context;
         this.lanes = lanes;
         this.counters = counters;
@@ -129,8 +119,9 @@ final class BootHandshake implements PeerGate {
         Membership initial = context.initialMembers();
         // After an engine change, count only voters: the voters alone decided the change, so the
         // new engine must be able to start without the learners too.
-        this.initialSize =
-                context.generation() == 0 ? initial.members().size() : initial.voters().size();
+        this.initialSize = context.generation() == 0
+                ? initial.members().size()
+                : initial.voters().size();
     }
 
     /**
@@ -164,8 +155,8 @@ final class BootHandshake implements PeerGate {
      * Durably records this boot. Call it before anything is sent.
      *
      * @param lsn the LSN of the last record in the log
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Amnesia} if an earlier
-     *     boot learned that the storage was wiped or rolled back
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Amnesia} if an earlier boot learned that the
+     *     storage was wiped or rolled back
      */
     @Override
     public void begin(long lsn) {
@@ -186,8 +177,8 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Whether this node may send protocol messages to {@code peer}. If not, introduces this node to
-     * that peer, at most once between two retries.
+     * Whether this node may send protocol messages to {@code peer}. If not, introduces this node to that peer, at most
+     * once between two retries.
      */
     @Override
     public boolean maySendTo(NodeId peer) {
@@ -207,9 +198,8 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Whether this node and the peers that have acknowledged its boot form a majority in a group of
-     * {@code members} nodes. Always false while new storage is not established yet; see {@link
-     * #checkEstablished}.
+     * Whether this node and the peers that have acknowledged its boot form a majority in a group of {@code members}
+     * nodes. Always false while new storage is not established yet; see {@link #checkEstablished}.
      */
     @Override
     public boolean isKnownToMajority(int members) {
@@ -258,8 +248,8 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Sends {@code peer} an introduction at once: the message that announces this node's current
-     * boot, which the peer must acknowledge before this node may send it protocol messages.
+     * Sends {@code peer} an introduction at once: the message that announces this node's current boot, which the peer
+     * must acknowledge before this node may send it protocol messages.
      */
     void introduce(NodeId peer) {
         introduce(peer, NO_BOOT);
@@ -267,15 +257,10 @@ final class BootHandshake implements PeerGate {
 
     private void introduce(NodeId peer, UUID continued) {
         Boot current = self.withLsn(reportedLsn);
-        send(
-                peer,
-                HostMessages.INTRODUCTION,
-                HostMessages.introduction(new Introduction(current, continued)));
+        send(peer, HostMessages.INTRODUCTION, HostMessages.introduction(new Introduction(current, continued)));
     }
 
-    /**
-     * Compares the boot that a peer remembers with this node's storage, and stops if data was lost.
-     */
+    /** Compares the boot that a peer remembers with this node's storage, and stops if data was lost. */
     private void onAck(NodeId from, IntroductionAck ack, @Nullable UUID presented) {
         if (!ack.introduced().equals(self.opening())) {
             return;
@@ -293,11 +278,8 @@ final class BootHandshake implements PeerGate {
             return;
         }
         boolean same =
-                known.incarnation().equals(self.incarnation())
-                        && boots.isOwnBoot(known)
-                        && known.lsn() <= self.lsn();
-        boolean replaced =
-                !known.incarnation().equals(self.incarnation()) && boots.hasReplaced(known);
+                known.incarnation().equals(self.incarnation()) && boots.isOwnBoot(known) && known.lsn() <= self.lsn();
+        boolean replaced = !known.incarnation().equals(self.incarnation()) && boots.hasReplaced(known);
         if (same || replaced) {
             introduce(from, known.opening());
         } else if (isRecordedBoot(from, presented)) {
@@ -308,10 +290,7 @@ final class BootHandshake implements PeerGate {
     }
 
     private void stopAsLost(NodeId from, Boot known) {
-        send(
-                from,
-                HostMessages.DATA_LOST,
-                HostMessages.introduction(new Introduction(self, known.opening())));
+        send(from, HostMessages.DATA_LOST, HostMessages.introduction(new Introduction(self, known.opening())));
         // Record the loss durably. The storage remembers the IDs of its latest boots only, so after
         // enough restarts it could mistake the boot that the peer remembers for one of its own.
         boots.markDataLost(from);
@@ -319,11 +298,7 @@ final class BootHandshake implements PeerGate {
         // storage lane.
         Attempt.run(
                 () -> write(boots.encode(), true),
-                failure ->
-                        LOG.warn(
-                                "node {} cannot record that it has lost data",
-                                context.self(),
-                                failure));
+                failure -> LOG.warn("node {} cannot record that it has lost data", context.self(), failure));
         loop.stopFor(amnesia(from, known.toString()).asException());
     }
 
@@ -332,15 +307,12 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Allows a node with newly created storage to send, once it and the peers that have
-     * acknowledged it are a majority of the initial members. If any of these peers remembers an
-     * earlier storage of this node, the loss is detected first. A held engine has done nothing, so
-     * its storage must still count as new at the next start.
+     * Allows a node with newly created storage to send, once it and the peers that have acknowledged it are a majority
+     * of the initial members. If any of these peers remembers an earlier storage of this node, the loss is detected
+     * first. A held engine has done nothing, so its storage must still count as new at the next start.
      */
     private void checkEstablished() {
-        if (!boots.isEstablished()
-                && knownTo.size() >= initialSize / 2
-                && !EngineHold.isOn(context.transport())) {
+        if (!boots.isEstablished() && knownTo.size() >= initialSize / 2 && !EngineHold.isOn(context.transport())) {
             boots.establish();
             isDirty = true;
         }
@@ -349,9 +321,8 @@ final class BootHandshake implements PeerGate {
     // ---- the peers ----
 
     /**
-     * Whether an envelope comes from the boot that this node has recorded for a peer, as far as it
-     * can tell. Other envelopes may be those of a copy of the peer, and count only for this
-     * handshake.
+     * Whether an envelope comes from the boot that this node has recorded for a peer, as far as it can tell. Other
+     * envelopes may be those of a copy of the peer, and count only for this handshake.
      *
      * @param presented see {@link io.quorate.api.EnvelopeListener}; null if unknown
      */
@@ -363,8 +334,8 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Stores and acknowledges the boot that a peer announces. If this node remembers a different
-     * boot of that peer, it first asks the peer to confirm that the earlier boot was its own.
+     * Stores and acknowledges the boot that a peer announces. If this node remembers a different boot of that peer, it
+     * first asks the peer to confirm that the earlier boot was its own.
      */
     private void onIntroduction(NodeId from, Introduction introduction) {
         Boot current = introduction.boot();
@@ -381,10 +352,7 @@ final class BootHandshake implements PeerGate {
             awaitingSave.add(from);
             save();
         } else {
-            send(
-                    from,
-                    HostMessages.INTRODUCTION_ACK,
-                    HostMessages.ack(new IntroductionAck(current.opening(), known)));
+            send(from, HostMessages.INTRODUCTION_ACK, HostMessages.ack(new IntroductionAck(current.opening(), known)));
             // The peer believes the answer only once it has recorded this boot. If the two dispute
             // each other, an introduction at once would bounce between them.
             toIntroduceTo.add(from);
@@ -403,19 +371,14 @@ final class BootHandshake implements PeerGate {
         }
     }
 
-    /**
-     * The last warning about a peer that has lost data, or runs on a copy; null if there is none.
-     */
+    /** The last warning about a peer that has lost data, or runs on a copy; null if there is none. */
     @Override
     public @Nullable String peerDataLoss() {
         return warnings.last();
     }
 
     private void ack(NodeId to, Boot known) {
-        send(
-                to,
-                HostMessages.INTRODUCTION_ACK,
-                HostMessages.ack(new IntroductionAck(known.opening(), known)));
+        send(to, HostMessages.INTRODUCTION_ACK, HostMessages.ack(new IntroductionAck(known.opening(), known)));
     }
 
     /** Whether the record of the boots waits for the disk. */
@@ -435,18 +398,17 @@ final class BootHandshake implements PeerGate {
         saving = awaitingSave;
         awaitingSave = new TreeSet<>();
         Bytes note = boots.encode();
-        lanes.storage(() ->
-                Attempt.run(
-                        () -> {
-                            write(note, false);
-                            loop.onLoop(this::saved);
-                        },
-                        failure -> loop.onLoop(() -> notSaved(failure))));
+        lanes.storage(() -> Attempt.run(
+                () -> {
+                    write(note, false);
+                    loop.onLoop(this::saved);
+                },
+                failure -> loop.onLoop(() -> notSaved(failure))));
     }
 
     /**
-     * Writes the {@link KnownBoots} record, on any lane. After a write with {@code isLast}, later
-     * calls are ignored, so that a queued older record cannot overwrite the last one.
+     * Writes the {@link KnownBoots} record, on any lane. After a write with {@code isLast}, later calls are ignored, so
+     * that a queued older record cannot overwrite the last one.
      */
     private synchronized void write(Bytes note, boolean isLast) {
         if (!isLastWritten) {
@@ -456,14 +418,12 @@ final class BootHandshake implements PeerGate {
     }
 
     /**
-     * Handles a failed write of the {@link KnownBoots} record. If the disk is full, the write is
-     * retried, and peers wait for their acknowledgements until there is free space. Any other
-     * failure stops the replica.
+     * Handles a failed write of the {@link KnownBoots} record. If the disk is full, the write is retried, and peers
+     * wait for their acknowledgements until there is free space. Any other failure stops the replica.
      */
     private void notSaved(Throwable failure) {
         boolean isFull =
-                failure instanceof ConsensusException known
-                        && known.error() instanceof ConsensusError.DiskFull;
+                failure instanceof ConsensusException known && known.error() instanceof ConsensusError.DiskFull;
         if (!isFull) {
             loop.stopFor(failure);
             return;

@@ -3,9 +3,9 @@ package io.quorate.runtime.host;
 import java.util.UUID;
 
 /**
- * The value that a node presents as {@link io.quorate.api.Handshake#incarnation}, so that its peers
- * know from which boot an envelope comes. A token is recognizable: builds up to 0.3.0 present their
- * storage's incarnation there, a random UUID of version 4. Internal.
+ * The value that a node presents as {@link io.quorate.api.Handshake#incarnation}, so that its peers know from which
+ * boot an envelope comes. A token is recognizable: builds up to 0.3.0 present their storage's incarnation there, a
+ * random UUID of version 4. Internal.
  *
  * @hidden
  */

@@ -24,17 +24,13 @@ final class BootWarnings {
     }
 
     void lostData(NodeId peer, Boot known, Boot found) {
-        warn(
-                peer,
-                new ConsensusError.Amnesia(peer, self, known.toString(), found.toString())
-                        .message());
+        warn(peer, new ConsensusError.Amnesia(peer, self, known.toString(), found.toString()).message());
     }
 
     /** Reports a peer that disputes this node's boot, and whose own boot is unconfirmed. */
     void disputed(NodeId peer) {
-        String text =
-                "node %s remembers a start that node %s has not had, and is itself unconfirmed: it"
-                        + " may belong to a copy of this cluster; check the addresses";
+        String text = "node %s remembers a start that node %s has not had, and is itself unconfirmed: it"
+                + " may belong to a copy of this cluster; check the addresses";
         if (last == null) {
             warn(peer, text.formatted(peer, self));
         }
@@ -57,7 +53,8 @@ final class BootWarnings {
     }
 
     /** The last warning that still holds; null if there is none. May be called on any thread. */
-    @Nullable String last() {
+    @Nullable
+    String last() {
         Warning warning = last;
         return warning == null ? null : warning.text;
     }

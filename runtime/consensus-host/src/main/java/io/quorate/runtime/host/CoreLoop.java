@@ -13,7 +13,6 @@ import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.ReplicaLog;
-import io.quorate.support.ApplyCost;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.ProtocolCore;
@@ -44,6 +43,7 @@ import io.quorate.runtime.host.snapshot.FirstSnapshot;
 import io.quorate.runtime.host.snapshot.Snapshots;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
+import io.quorate.support.ApplyCost;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -54,12 +54,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The event loop of a replica. It feeds inputs to the core in batches, and executes the core's
- * effects.
+ * The event loop of a replica. It feeds inputs to the core in batches, and executes the core's effects.
  *
- * <p>The items of a batch run one by one; most are steps of the core. After the last item, the
- * effects of all steps are executed together: records go to the log, messages to the outbox, and
- * decisions to the state machine. If a step fails, no effect of its batch is executed.
+ * <p>The items of a batch run one by one; most are steps of the core. After the last item, the effects of all steps are
+ * executed together: records go to the log, messages to the outbox, and decisions to the state machine. If a step
+ * fails, no effect of its batch is executed.
  *
  * @param <M> the core's messages
  */
@@ -68,8 +67,8 @@ final class CoreLoop<M> implements Loop<M> {
     private static final Logger LOG = LoggerFactory.getLogger(CoreLoop.class);
 
     /**
-     * The largest message or command that the delivering thread processes itself. Larger ones are
-     * handed to the loop lane's thread, so that they do not hold up network I/O.
+     * The largest message or command that the delivering thread processes itself. Larger ones are handed to the loop
+     * lane's thread, so that they do not hold up network I/O.
      */
     private static final int SMALL_BYTES = 64 << 10;
 
@@ -77,11 +76,7 @@ final class CoreLoop<M> implements Loop<M> {
     private static final int HOSTED_CHECKS_PER_ELECTION = 4;
 
     /** What the loop gets from its {@link ReplicaEngine}. */
-    record Owner(
-            GuardedStateMachine state,
-            Counters counters,
-            Consumer<EngineEvent> listener,
-            Runnable handOver) {}
+    record Owner(GuardedStateMachine state, Counters counters, Consumer<EngineEvent> listener, Runnable handOver) {}
 
     private final EngineContext context;
     private final Lanes lanes;
@@ -111,14 +106,14 @@ final class CoreLoop<M> implements Loop<M> {
     private final HostMessageRouter hostMessages;
 
     /**
-     * How many ticks the loop may postpone, even if the core allows fewer. On a node with many
-     * groups, a timer for every tick of every group would cost more than processing the ticks.
+     * How many ticks the loop may postpone, even if the core allows fewer. On a node with many groups, a timer for
+     * every tick of every group would cost more than processing the ticks.
      */
     private final int quietTicksMin;
 
     /**
-     * How many ticks may pass between two checks of the host's own timeouts, all of which are long.
-     * 0 unless the node has many groups.
+     * How many ticks may pass between two checks of the host's own timeouts, all of which are long. 0 unless the node
+     * has many groups.
      */
     private final int checkTicks;
 
@@ -134,118 +129,78 @@ final class CoreLoop<M> implements Loop<M> {
     private int begun;
 
     CoreLoop(
-            EngineSpec<M> spec,
-            EngineContext context,
-            Lanes lanes,
-            ProtocolCore<M> core,
-            ReplicaLog log,
-            Owner owner) {
+            EngineSpec<M> spec, EngineContext context, Lanes lanes, ProtocolCore<M> core, ReplicaLog log, Owner owner) {
         this.context = context;
         this.lanes = lanes;
         this.core = core;
         this.counters = owner.counters;
         this.mailbox = new Mailbox<>(lanes, this::work);
         this.ticks = new Ticks(lanes, spec.tick().toNanos(), () -> putAndWork(() -> {}));
-        this.handshake =
-                context.host().isPresent()
-                        ? PeerGate.OPEN
-                        : new BootHandshake(
-                                context, lanes, counters, this, this::publishOperatorEvent);
+        this.handshake = context.host().isPresent()
+                ? PeerGate.OPEN
+                : new BootHandshake(context, lanes, counters, this, this::publishOperatorEvent);
         this.outbox = new Outbox<>(context, spec.codec(), counters, handshake);
         this.log = new HostedLog<>(log, lanes, counters, this);
-        this.pipeline =
-                new ApplyPipeline(
-                        owner.state,
-                        lanes,
-                        new ApplyPace(lanes, action -> putAndWork(action::run)),
-                        this::beforeResults,
-                        position -> putAndWork(() -> appliedTo(position)),
-                        why -> onLoop(() -> stopFor(why)));
+        this.pipeline = new ApplyPipeline(
+                owner.state,
+                lanes,
+                new ApplyPace(lanes, action -> putAndWork(action::run)),
+                this::beforeResults,
+                position -> putAndWork(() -> appliedTo(position)),
+                why -> onLoop(() -> stopFor(why)));
         boolean hasLeases = spec.capabilities().contains(Capability.LEASE_READ);
-        this.requests =
-                new OpenRequests<>(
-                        this,
-                        pipeline,
-                        lanes,
-                        counters,
-                        context.limits().proposalTimeout(),
-                        hasLeases);
-        this.snapshots =
-                new Snapshots<>(
-                        context,
-                        spec.codec(),
-                        lanes,
-                        core,
-                        effects,
-                        pipeline,
-                        outbox,
-                        this,
-                        NodeBudget.of(context).forSnapshots());
+        this.requests = new OpenRequests<>(
+                this, pipeline, lanes, counters, context.limits().proposalTimeout(), hasLeases);
+        this.snapshots = new Snapshots<>(
+                context,
+                spec.codec(),
+                lanes,
+                core,
+                effects,
+                pipeline,
+                outbox,
+                this,
+                NodeBudget.of(context).forSnapshots());
         this.firstSnapshot =
-                new FirstSnapshot(
-                        InitialData.of(context.stateMachine()).orElse(null),
-                        pipeline,
-                        snapshots,
-                        this);
+                new FirstSnapshot(InitialData.of(context.stateMachine()).orElse(null), pipeline, snapshots, this);
         int electionTicks = core.electionTicks();
         GroupHost host = GroupHost.of(context).orElse(null);
-        this.roundTrip =
-                new RoundTrip<>(
-                        spec,
-                        host == null
-                                ? context.transport()::links
-                                : () -> host.recentLinks(context.transport()),
-                        this,
-                        effects,
-                        electionTicks);
+        this.roundTrip = new RoundTrip<>(
+                spec,
+                host == null ? context.transport()::links : () -> host.recentLinks(context.transport()),
+                this,
+                effects,
+                electionTicks);
         this.probes = new LivenessProbes<>(core, this, outbox, electionTicks, this::contactWith);
         this.failOver =
-                new FailOver<>(
-                        context,
-                        core,
-                        this,
-                        probes,
-                        spec.tick().toNanos(),
-                        hasLeases ? electionTicks : 0);
-        this.board =
-                new StatusBoard(
-                        spec,
-                        context,
-                        lanes,
-                        core,
-                        pipeline,
-                        snapshots,
-                        probes,
-                        mailbox::readIfIdle,
-                        owner.listener);
-        this.stalls =
-                new StallWatch<>(
-                        context,
-                        lanes,
-                        new StallWatch.Parts<>(
-                                owner.state, pipeline, snapshots, this, effects, owner.handOver));
+                new FailOver<>(context, core, this, probes, spec.tick().toNanos(), hasLeases ? electionTicks : 0);
+        this.board = new StatusBoard(
+                spec, context, lanes, core, pipeline, snapshots, probes, mailbox::readIfIdle, owner.listener);
+        this.stalls = new StallWatch<>(
+                context,
+                lanes,
+                new StallWatch.Parts<>(owner.state, pipeline, snapshots, this, effects, owner.handOver));
         this.disk = new DiskWatch(this.log, handshake, effects);
         this.quietTicksMin = host == null ? 0 : electionTicks / HOSTED_TIMERS_PER_ELECTION;
         this.checkTicks = host == null ? 0 : electionTicks / HOSTED_CHECKS_PER_ELECTION;
         this.fastForward = new FastForward<>(core, effects, requests, this);
-        this.sleep =
-                GroupSleep.of(
-                        context,
-                        lanes,
-                        spec.tick().toNanos(),
-                        new GroupSleep.Parts<>(
-                                core,
-                                board::core,
-                                this,
-                                effects,
-                                ticks,
-                                fastForward,
-                                outbox,
-                                probes,
-                                requests,
-                                snapshots,
-                                stalls,
-                                owner.state));
+        this.sleep = GroupSleep.of(
+                context,
+                lanes,
+                spec.tick().toNanos(),
+                new GroupSleep.Parts<>(
+                        core,
+                        board::core,
+                        this,
+                        effects,
+                        ticks,
+                        fastForward,
+                        outbox,
+                        probes,
+                        requests,
+                        snapshots,
+                        stalls,
+                        owner.state));
         this.hostMessages = new HostMessageRouter(handshake, snapshots, sleep, probes, failOver);
     }
 
@@ -275,9 +230,7 @@ final class CoreLoop<M> implements Loop<M> {
         core.checkInvariants();
         board.running();
         effects.prependEvent(
-                EngineEvent.Kind.STARTED,
-                core.status().decided(),
-                "applies commands from position " + (applied + 1));
+                EngineEvent.Kind.STARTED, core.status().decided(), "applies commands from position " + (applied + 1));
         flush();
         ticks.begin();
         sleep.begin();
@@ -285,18 +238,17 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     /**
-     * A core that ignores the initial data would send position 1 to a replica that lacks them, and
-     * the states would differ. So its group may consist only of the founding voters.
+     * A core that ignores the initial data would send position 1 to a replica that lacks them, and the states would
+     * differ. So its group may consist only of the founding voters.
      */
     private void announceInitialData(long applied) {
         try {
             core.mayHaveInitialData();
         } catch (UnsupportedOperationException e) {
             ConsensusError why =
-                    new ConsensusError.Invalid(
-                            "a state on disk may have data that only the founding voters have, and"
-                                    + " the engine cannot bring them to another member: "
-                                    + e.getMessage());
+                    new ConsensusError.Invalid("a state on disk may have data that only the founding voters have, and"
+                            + " the engine cannot bring them to another member: "
+                            + e.getMessage());
             if (applied == 0 && !context.initialMembers().voters().contains(context.self())) {
                 throw why.asException();
             }
@@ -336,16 +288,14 @@ final class CoreLoop<M> implements Loop<M> {
         put(requests.read(batch, () -> sleep.adjust(batch.mode())));
     }
 
-    void changeMembership(
-            MembershipChange change, long deadlineNanos, CompletableFuture<Membership> outcome) {
+    void changeMembership(MembershipChange change, long deadlineNanos, CompletableFuture<Membership> outcome) {
         ConsensusError why = whyMembersAreFixed;
         if (why != null && !change.forced()) {
             outcome.completeExceptionally(why.asException());
             return;
         }
-        put(
-                requests.changeMembership(
-                        change, deadlineNanos, outcome, () -> core.status().membership()));
+        put(requests.changeMembership(
+                change, deadlineNanos, outcome, () -> core.status().membership()));
     }
 
     void transferLeadership(NodeId target, long deadlineNanos, CompletableFuture<Void> outcome) {
@@ -388,8 +338,7 @@ final class CoreLoop<M> implements Loop<M> {
 
     /** Whether an envelope counts; see {@link BootHandshake#isRecordedBoot}. */
     boolean accepts(Envelope envelope, @Nullable UUID presented) {
-        return HostMessages.isHandshake(envelope.kind())
-                || handshake.isRecordedBoot(envelope.from(), presented);
+        return HostMessages.isHandshake(envelope.kind()) || handshake.isRecordedBoot(envelope.from(), presented);
     }
 
     /**
@@ -399,14 +348,13 @@ final class CoreLoop<M> implements Loop<M> {
      * @param taken runs when the message is dequeued, to free its share of the receive limit
      */
     void received(NodeId from, M message, int bytes, Runnable taken) {
-        LoopWork.Notice work =
-                () -> {
-                    taken.run();
-                    counters.add(Count.MESSAGES_RECEIVED);
-                    fastForward.onMessage();
-                    sleep.onMessage(from);
-                    step(new Input.Received<>(from, message));
-                };
+        LoopWork.Notice work = () -> {
+            taken.run();
+            counters.add(Count.MESSAGES_RECEIVED);
+            fastForward.onMessage();
+            sleep.onMessage(from);
+            step(new Input.Received<>(from, message));
+        };
         if (bytes <= SMALL_BYTES) {
             putAndWork(work);
         } else {
@@ -420,20 +368,19 @@ final class CoreLoop<M> implements Loop<M> {
      * @param taken runs when the message is dequeued, to free its share of the receive limit
      */
     void received(Envelope envelope, @Nullable UUID presented, Runnable taken) {
-        LoopWork.Notice work =
-                () -> {
-                    taken.run();
-                    counters.add(Count.MESSAGES_RECEIVED);
-                    hostMessages.handle(envelope, presented);
-                    outbox.introduced();
-                    campaignIfRequested();
-                };
+        LoopWork.Notice work = () -> {
+            taken.run();
+            counters.add(Count.MESSAGES_RECEIVED);
+            hostMessages.handle(envelope, presented);
+            outbox.introduced();
+            campaignIfRequested();
+        };
         put(work);
     }
 
     /**
-     * Reports that the log is durable up to {@code lsn}. The calling thread, which syncs the log,
-     * runs the event loop itself only if it has no more records to sync.
+     * Reports that the log is durable up to {@code lsn}. The calling thread, which syncs the log, runs the event loop
+     * itself only if it has no more records to sync.
      */
     void logDurable(long lsn) {
         LoopWork.Notice work = () -> synced(lsn);
@@ -463,17 +410,12 @@ final class CoreLoop<M> implements Loop<M> {
     }
 
     private void put(LoopWork work, int commands, long bytes) {
-        if (!(bytes <= SMALL_BYTES
-                ? mailbox.putProposal(work, commands)
-                : mailbox.putLongProposal(work, commands))) {
+        if (!(bytes <= SMALL_BYTES ? mailbox.putProposal(work, commands) : mailbox.putLongProposal(work, commands))) {
             refuse(work);
         }
     }
 
-    /**
-     * Like {@link #put}, but runs the batch on the calling thread if the loop is idle. Only for
-     * short work.
-     */
+    /** Like {@link #put}, but runs the batch on the calling thread if the loop is idle. Only for short work. */
     private void putAndWork(LoopWork.Notice work) {
         if (!mailbox.putAndWork(work)) {
             refuse(work);
@@ -488,12 +430,10 @@ final class CoreLoop<M> implements Loop<M> {
 
     private void work(List<LoopWork> batch) {
         begun = 0;
-        Attempt.run(
-                () -> runBatch(batch),
-                failure -> {
-                    stopFor(failure);
-                    batch.subList(begun, batch.size()).forEach(this::refuse);
-                });
+        Attempt.run(() -> runBatch(batch), failure -> {
+            stopFor(failure);
+            batch.subList(begun, batch.size()).forEach(this::refuse);
+        });
     }
 
     private void runBatch(List<LoopWork> batch) {
@@ -608,7 +548,8 @@ final class CoreLoop<M> implements Loop<M> {
 
     private void campaignIfRequested() {
         if (fastForward.isCampaignRequested()
-                && handshake.isKnownToMajority(board.core().membership().voters().size())) {
+                && handshake.isKnownToMajority(
+                        board.core().membership().voters().size())) {
             fastForward.campaign();
         }
     }
@@ -621,14 +562,13 @@ final class CoreLoop<M> implements Loop<M> {
             return quietTicksMin;
         }
         long ofHost = Math.min(handshake.quietTicks(), failOver.quietTicks());
-        return Math.max(
-                quietTicksMin, Math.min(Math.max(core.quietTicks(), sleep.quietTicks()), ofHost));
+        return Math.max(quietTicksMin, Math.min(Math.max(core.quietTicks(), sleep.quietTicks()), ofHost));
     }
 
     /**
-     * Executes the effects of the batch. The order matters: leases are revoked before a message can
-     * make another node leader, records are appended before messages wait for them, and decisions
-     * reach the {@link ApplyPipeline} before it starts to apply its next batch.
+     * Executes the effects of the batch. The order matters: leases are revoked before a message can make another node
+     * leader, records are appended before messages wait for them, and decisions reach the {@link ApplyPipeline} before
+     * it starts to apply its next batch.
      */
     private void flush() {
         counters.add(Count.BATCHES);
@@ -659,10 +599,9 @@ final class CoreLoop<M> implements Loop<M> {
         if (!board.isRunning()) {
             return;
         }
-        ConsensusError error =
-                cause instanceof ConsensusException known
-                        ? known.error()
-                        : new ConsensusError.InvariantBroken(cause.toString());
+        ConsensusError error = cause instanceof ConsensusException known
+                ? known.error()
+                : new ConsensusError.InvariantBroken(cause.toString());
         LOG.error("node {} stops: {}", context.self(), error.message(), cause);
         board.failed(error);
         sleep.onStopped();

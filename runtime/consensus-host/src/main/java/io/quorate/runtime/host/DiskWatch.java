@@ -7,8 +7,8 @@ import io.quorate.runtime.host.loop.HostedLog;
 import io.quorate.runtime.support.SyncWatch;
 
 /**
- * Reports a log whose records wait while no sync ends. What follows for leadership is up to the
- * core. Time is counted in ticks, which a paused process misses. Used on the loop lane.
+ * Reports a log whose records wait while no sync ends. What follows for leadership is up to the core. Time is counted
+ * in ticks, which a paused process misses. Used on the loop lane.
  */
 final class DiskWatch {
 

@@ -3,9 +3,8 @@ package io.quorate.runtime.host;
 import io.quorate.api.Transport;
 
 /**
- * A transport that can keep the engine of a new group from electing. Withholding messages does that
- * for most groups, but a voter that is a quorum by itself needs none. So its core gets no ticks
- * until the group may begin. Internal.
+ * A transport that can keep the engine of a new group from electing. Withholding messages does that for most groups,
+ * but a voter that is a quorum by itself needs none. So its core gets no ticks until the group may begin. Internal.
  *
  * @hidden
  */

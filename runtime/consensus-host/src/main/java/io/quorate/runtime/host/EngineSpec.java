@@ -13,8 +13,7 @@ import java.util.Set;
  * @param capabilities what the core can do
  * @param cores creates the core
  * @param codec reads and writes its messages
- * @param commandOverheadBytesMax the most bytes that the core adds to one command, in a record or a
- *     message
+ * @param commandOverheadBytesMax the most bytes that the core adds to one command, in a record or a message
  * @param tick the time between two ticks
  * @param <M> the core's messages
  */

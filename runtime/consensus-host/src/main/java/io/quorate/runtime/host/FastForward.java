@@ -7,12 +7,11 @@ import io.quorate.runtime.host.loop.Loop;
 import io.quorate.runtime.host.request.OpenRequests;
 
 /**
- * Delivers ticks to a core at once, without waiting for their time to pass, so that its election
- * timeout expires sooner. Used on the loop lane.
+ * Delivers ticks to a core at once, without waiting for their time to pass, so that its election timeout expires
+ * sooner. Used on the loop lane.
  *
- * <p>A leader's lease relies on its followers' election timeouts. So a core that may have promised
- * not to support another leader must get no more ticks than have really passed since its last
- * message.
+ * <p>A leader's lease relies on its followers' election timeouts. So a core that may have promised not to support
+ * another leader must get no more ticks than have really passed since its last message.
  *
  * @param <M> the core's messages
  */
@@ -27,8 +26,7 @@ final class FastForward<M> {
     private boolean hasReceivedMessage;
     private boolean isCampaignRequested;
 
-    FastForward(
-            ProtocolCore<M> core, EffectBatch<M> effects, OpenRequests<M> requests, Loop<M> loop) {
+    FastForward(ProtocolCore<M> core, EffectBatch<M> effects, OpenRequests<M> requests, Loop<M> loop) {
         this.core = core;
         this.effects = effects;
         this.requests = requests;
@@ -44,9 +42,9 @@ final class FastForward<M> {
     }
 
     /**
-     * Whether an immediate election was requested and may still start. It may start only while the
-     * core has received no message: a core that has heard from a leader may have promised not to
-     * help elect another one during that leader's lease.
+     * Whether an immediate election was requested and may still start. It may start only while the core has received no
+     * message: a core that has heard from a leader may have promised not to help elect another one during that leader's
+     * lease.
      */
     boolean isCampaignRequested() {
         return isCampaignRequested && !hasReceivedMessage;

@@ -22,8 +22,8 @@ public interface GroupHost extends EngineHost {
     Lanes lanes();
 
     /**
-     * New lanes on the node's threads. Unlike with {@link #lanes}, tasks on their {@link
-     * Lanes#loop} lane may block on disk I/O.
+     * New lanes on the node's threads. Unlike with {@link #lanes}, tasks on their {@link Lanes#loop} lane may block on
+     * disk I/O.
      */
     Lanes blockingLanes();
 
@@ -33,29 +33,24 @@ public interface GroupHost extends EngineHost {
     /**
      * Registers a replica that has started.
      *
-     * @return whether the replica starts asleep, in which case the node decides when it begins an
-     *     election
+     * @return whether the replica starts asleep, in which case the node decides when it begins an election
      */
     boolean attach(int generation, HostedReplica replica);
 
     /** Called on the loop lane when a replica has woken or stopped. */
     void onAwake();
 
-    /**
-     * Runs a short task as soon as the group is awake, or gets a message. Replaces a task that
-     * still waits.
-     */
+    /** Runs a short task as soon as the group is awake, or gets a message. Replaces a task that still waits. */
     void whenAwake(Runnable task);
 
     /**
-     * Notifies these nodes, with retries, that this node no longer leads the group. Otherwise their
-     * sleeping replicas would keep treating it as the leader.
+     * Notifies these nodes, with retries, that this node no longer leads the group. Otherwise their sleeping replicas
+     * would keep treating it as the leader.
      */
     void releaseFollowers(List<NodeId> followers);
 
     /**
-     * Internal. Says that this node leads the group, which ends the notices of {@link
-     * #releaseFollowers}.
+     * Internal. Says that this node leads the group, which ends the notices of {@link #releaseFollowers}.
      *
      * @hidden
      */
@@ -76,9 +71,8 @@ public interface GroupHost extends EngineHost {
     long heartbeatNanos();
 
     /**
-     * Internal. Whether the nodes' heartbeats stand in for the group's messages from a peer. They
-     * do while they arrive steadily, unless the peer, after {@code sinceNanos}, has restarted or
-     * announced that it has stopped leading.
+     * Internal. Whether the nodes' heartbeats stand in for the group's messages from a peer. They do while they arrive
+     * steadily, unless the peer, after {@code sinceNanos}, has restarted or announced that it has stopped leading.
      *
      * @hidden
      */
@@ -88,8 +82,8 @@ public interface GroupHost extends EngineHost {
     boolean isBack(NodeId peer, long sinceNanos);
 
     /**
-     * Internal. The present time of a peer's wall clock; empty if the node lacks a recent reading,
-     * or the peer has restarted after {@code sinceNanos}.
+     * Internal. The present time of a peer's wall clock; empty if the node lacks a recent reading, or the peer has
+     * restarted after {@code sinceNanos}.
      *
      * @hidden
      */
@@ -103,9 +97,8 @@ public interface GroupHost extends EngineHost {
     List<PeerLink> recentLinks(Transport ofGroup);
 
     /**
-     * The time since the last message from a leader's node; {@link Long#MAX_VALUE} if that node is
-     * down, or if after {@code sinceNanos} it has restarted or announced that it has stopped
-     * leading.
+     * The time since the last message from a leader's node; {@link Long#MAX_VALUE} if that node is down, or if after
+     * {@code sinceNanos} it has restarted or announced that it has stopped leading.
      */
     long silentNanos(NodeId leader, long sinceNanos);
 
@@ -116,8 +109,8 @@ public interface GroupHost extends EngineHost {
     boolean isPreferred(List<NodeId> voters);
 
     /**
-     * Whether the group has never received a message on this node. If so, no leader's lease depends
-     * on this replica: it cannot have promised a leader not to help elect another one.
+     * Whether the group has never received a message on this node. If so, no leader's lease depends on this replica: it
+     * cannot have promised a leader not to help elect another one.
      */
     boolean isNew();
 

@@ -5,7 +5,6 @@ import io.quorate.api.Channel;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.support.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.ProtocolCore;
@@ -21,6 +20,7 @@ import io.quorate.runtime.host.loop.Ticks;
 import io.quorate.runtime.host.request.OpenRequests;
 import io.quorate.runtime.host.snapshot.Snapshots;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.QuorumRule;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -33,16 +33,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts an idle replica to sleep, and wakes it. A sleeping core gets no ticks, so it sends no
- * heartbeats and starts no election; to the protocol, its node is merely paused. The heartbeats
- * between the nodes stand in for those of the group.
+ * Puts an idle replica to sleep, and wakes it. A sleeping core gets no ticks, so it sends no heartbeats and starts no
+ * election; to the protocol, its node is merely paused. The heartbeats between the nodes stand in for those of the
+ * group.
  *
- * <p>A leader goes to sleep when its followers have caught up, and asks them to do the same. A
- * replica without a leader goes to sleep when its elections keep failing. Any request or message of
- * the core wakes a replica.
+ * <p>A leader goes to sleep when its followers have caught up, and asks them to do the same. A replica without a leader
+ * goes to sleep when its elections keep failing. Any request or message of the core wakes a replica.
  *
- * <p>Invariant: a core never gets more ticks than have passed, so its lease promises last at least
- * as long as without sleep.
+ * <p>Invariant: a core never gets more ticks than have passed, so its lease promises last at least as long as without
+ * sleep.
  *
  * <p>Used on the loop lane, except for the methods of {@link HostedReplica}.
  *
@@ -51,8 +50,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupSleep<M> implements Sleep, HostedReplica {
 
     /**
-     * A replica without a leader stays awake for this many election timeouts, trying to elect one,
-     * before it may sleep.
+     * A replica without a leader stays awake for this many election timeouts, trying to elect one, before it may sleep.
      */
     private static final int LEADERLESS_TIMEOUTS = 4;
 
@@ -95,18 +93,15 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     private volatile Optional<Asleep> asleep = Optional.empty();
 
     /**
-     * The ticks since the replica woke. The next two fields count the ticks since its last request
-     * and since its last message, respectively.
+     * The ticks since the replica woke. The next two fields count the ticks since its last request and since its last
+     * message, respectively.
      */
     private long awakeTicks;
 
     private long idleTicks;
     private long silentTicks;
 
-    /**
-     * Whether the current batch of inputs had a tick. Only such a batch can put the replica to
-     * sleep.
-     */
+    /** Whether the current batch of inputs had a tick. Only such a batch can put the replica to sleep. */
     private boolean hasTicked;
 
     private boolean hasSent;
@@ -125,8 +120,7 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
 
     private Optional<NodeId> knownLeader = Optional.empty();
 
-    private GroupSleep(
-            EngineContext context, GroupHost host, Lanes clock, long tickNanos, Parts<M> parts) {
+    private GroupSleep(EngineContext context, GroupHost host, Lanes clock, long tickNanos, Parts<M> parts) {
         this.context = context;
         this.host = host;
         this.clock = clock;
@@ -138,8 +132,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     /**
-     * Creates the sleep policy of a replica. A replica sleeps only on a node with many groups, and
-     * only if its core allows it.
+     * Creates the sleep policy of a replica. A replica sleeps only on a node with many groups, and only if its core
+     * allows it.
      */
     static <M> Sleep of(EngineContext context, Lanes clock, long tickNanos, Parts<M> parts) {
         return GroupHost.of(context)
@@ -148,10 +142,7 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
                 .orElse(NEVER);
     }
 
-    /**
-     * Registers the replica with its node, which may have it start asleep. Called once the core has
-     * started.
-     */
+    /** Registers the replica with its node, which may have it start asleep. Called once the core has started. */
     @Override
     public void begin() {
         if (host.attach(context.generation(), this)) {
@@ -210,8 +201,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     /**
-     * Called before the core gets a message. Wakes a sleeping replica, unless it leads; for a
-     * leader, {@link #onEffects} decides that later.
+     * Called before the core gets a message. Wakes a sleeping replica, unless it leads; for a leader,
+     * {@link #onEffects} decides that later.
      */
     @Override
     public void onMessage(NodeId from) {
@@ -225,9 +216,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     /**
-     * Called before the effects of a batch are executed. Wakes a sleeping leader that got a message
-     * in this batch, unless the message has changed nothing. A late response to the leader's last
-     * heartbeat is such a message.
+     * Called before the effects of a batch are executed. Wakes a sleeping leader that got a message in this batch,
+     * unless the message has changed nothing. A late response to the leader's last heartbeat is such a message.
      */
     @Override
     public void onEffects() {
@@ -297,9 +287,7 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
                 Math.min(missedTicks, (clock.nanoTime() - state.sinceNanos()) / tickNanos),
                 missedTicks >= core.electionTicks() && elects(cause, status));
         if (cause == Cause.REQUEST || cause == Cause.ELECTION) {
-            (missedTicks < core.electionTicks()
-                            ? state.leader().stream().toList()
-                            : peersOf(status))
+            (missedTicks < core.electionTicks() ? state.leader().stream().toList() : peersOf(status))
                     .forEach(peer -> send(peer, HostMessages.WAKE, Bytes.EMPTY));
         }
     }
@@ -312,32 +300,34 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     /**
-     * Whether this replica starts an election as it wakes. Only one node should, to avoid a split
-     * election; if a message woke the replica, its sender may have started one already.
+     * Whether this replica starts an election as it wakes. Only one node should, to avoid a split election; if a
+     * message woke the replica, its sender may have started one already.
      */
     private boolean elects(Cause cause, CoreStatus status) {
         return cause == Cause.ELECTION
-                || (cause != Cause.MESSAGE && host.isPreferred(status.membership().voters()));
+                || (cause != Cause.MESSAGE
+                        && host.isPreferred(status.membership().voters()));
     }
 
     /**
-     * Delivers the ticks that the core missed while it slept without a live leader: enough to start
-     * an election if {@code elects}. Otherwise it delivers just enough for the core to regard its
-     * leader as gone, and so to support another node's election.
+     * Delivers the ticks that the core missed while it slept without a live leader: enough to start an election if
+     * {@code elects}. Otherwise it delivers just enough for the core to regard its leader as gone, and so to support
+     * another node's election.
      */
     private void catchUp(CoreStatus status, long ticks, boolean elects) {
         if (elects) {
             parts.fastForward.toElection(host.isNew() ? FastForward.TICKS_MAX : ticks);
         } else {
-            long counted = status.leader().map(leader -> sinceContact(status, leader)).orElse(0L);
+            long counted =
+                    status.leader().map(leader -> sinceContact(status, leader)).orElse(0L);
             parts.fastForward.toElection(Math.min(ticks, core.electionTicks() - counted));
         }
     }
 
     /**
-     * Adjusts a read's mode for a recent sleep, during which the core got no ticks. A lease read
-     * becomes linearizable, because the lease has expired. A stale read gets a tighter bound,
-     * because the core underestimates the time since it last heard from its peers.
+     * Adjusts a read's mode for a recent sleep, during which the core got no ticks. A lease read becomes linearizable,
+     * because the lease has expired. A stale read gets a tighter bound, because the core underestimates the time since
+     * it last heard from its peers.
      */
     @Override
     public ReadMode adjust(ReadMode mode) {
@@ -345,16 +335,14 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
             ReadMode tightened = slept.tighten(stale, awakeTicks);
             return tightened instanceof ReadMode.Stale rest ? skipping.tighten(rest) : tightened;
         }
-        return mode instanceof ReadMode.Lease && awakeTicks < core.electionTicks()
-                ? ReadMode.LINEARIZABLE
-                : mode;
+        return mode instanceof ReadMode.Lease && awakeTicks < core.electionTicks() ? ReadMode.LINEARIZABLE : mode;
     }
 
     // ---- going to sleep ----
 
     /**
-     * Puts the replica to sleep if it has been idle for long enough and may sleep. Called after the
-     * effects of a batch are executed.
+     * Puts the replica to sleep if it has been idle for long enough and may sleep. Called after the effects of a batch
+     * are executed.
      */
     @Override
     public void endBatch() {
@@ -401,14 +389,12 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     private boolean isIdle() {
-        return parts.requests.isEmpty()
-                && parts.snapshots.isIdle()
-                && core.idleTicksBeforeSleep() != Long.MAX_VALUE;
+        return parts.requests.isEmpty() && parts.snapshots.isIdle() && core.idleTicksBeforeSleep() != Long.MAX_VALUE;
     }
 
     /**
-     * Whether a quorum has answered recently, and every peer that has answered recently has the log
-     * up to the last decided position.
+     * Whether a quorum has answered recently, and every peer that has answered recently has the log up to the last
+     * decided position.
      */
     private boolean areFollowersReady(CoreStatus status) {
         Set<NodeId> ready = new TreeSet<>(Set.of(context.self()));
@@ -423,9 +409,7 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
         return ready.size() > status.peers().size() || quorum(status).canDecide(ready);
     }
 
-    /**
-     * Whether a peer's last message came after the replica woke, and within an election timeout.
-     */
+    /** Whether a peer's last message came after the replica woke, and within an election timeout. */
     private boolean hasRecentContact(CoreStatus status, NodeId peer) {
         long ticks = sinceContact(status, peer);
         return ticks >= 0 && ticks < Math.min(awakeTicks, core.electionTicks());
@@ -442,22 +426,23 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     /**
-     * Whether an election cannot succeed now: the replica has had no leader for a long time, and no
-     * peer answers or too few voters are up.
+     * Whether an election cannot succeed now: the replica has had no leader for a long time, and no peer answers or too
+     * few voters are up.
      */
     private boolean isHopeless(CoreStatus status) {
         long timeoutTicks = (long) LEADERLESS_TIMEOUTS * core.electionTicks();
         if (status.leading()
                 || idleTicks < timeoutTicks
-                || status.leader().filter(leader -> hasRecentContact(status, leader)).isPresent()) {
+                || status.leader()
+                        .filter(leader -> hasRecentContact(status, leader))
+                        .isPresent()) {
             return false;
         }
         return silentTicks >= timeoutTicks
                 || !quorum(status)
-                        .canElect(
-                                status.membership().voters().stream()
-                                        .filter(host::isAlive)
-                                        .collect(Collectors.toSet()));
+                        .canElect(status.membership().voters().stream()
+                                .filter(host::isAlive)
+                                .collect(Collectors.toSet()));
     }
 
     private QuorumRule quorum(CoreStatus status) {
@@ -472,8 +457,8 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     /**
-     * Marks the replica as not asleep. If it leads, notifies its followers that it has stopped
-     * leading. Called when the replica has failed or is closed.
+     * Marks the replica as not asleep. If it leads, notifies its followers that it has stopped leading. Called when the
+     * replica has failed or is closed.
      */
     @Override
     public void onStopped() {
@@ -488,8 +473,7 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
             if (leading == null && status.leader().isEmpty() && !isAsleep()) {
                 // That leader may only be skipping ticks.
                 knownLeader
-                        .filter(former ->
-                                skipping.isPossible() && host.vouchesFor(former, clock.nanoTime()))
+                        .filter(former -> skipping.isPossible() && host.vouchesFor(former, clock.nanoTime()))
                         .ifPresent(former -> send(former, HostMessages.WAKE, Bytes.EMPTY));
             }
             knownLeader = status.leader();
@@ -539,26 +523,23 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     private void onAsleep(NodeId from, Bytes round) {
         if (isAsleep() && round.equals(round(core.status()))) {
             Asleep state = asleep.orElseThrow();
-            asleep =
-                    Optional.of(
-                            new Asleep(
-                                    state.sinceNanos(),
-                                    state.leader(),
-                                    state.unconfirmed().stream()
-                                            .filter(peer -> !peer.equals(from))
-                                            .toList()));
+            asleep = Optional.of(new Asleep(
+                    state.sinceNanos(),
+                    state.leader(),
+                    state.unconfirmed().stream()
+                            .filter(peer -> !peer.equals(from))
+                            .toList()));
         }
     }
 
     /**
-     * Handles a peer's request to wake. A follower whose leader is up stays asleep; that leader's
-     * heartbeats wake it if necessary.
+     * Handles a peer's request to wake. A follower whose leader is up stays asleep; that leader's heartbeats wake it if
+     * necessary.
      */
     private void onWake() {
-        boolean followsAnother =
-                !sleepsAsLeader()
-                        && asleep.filter(state -> leaderSilentTicks(state) < core.electionTicks())
-                                .isPresent();
+        boolean followsAnother = !sleepsAsLeader()
+                && asleep.filter(state -> leaderSilentTicks(state) < core.electionTicks())
+                        .isPresent();
         if (!followsAnother) {
             wakeFor(Cause.PEER);
             skipping.awaitHeartbeat();
@@ -567,11 +548,10 @@ final class GroupSleep<M> implements Sleep, HostedReplica {
     }
 
     private static Bytes round(CoreStatus status) {
-        return Bytes.wrap(
-                ByteBuffer.allocate(ROUND_BYTES)
-                        .putLong(status.epoch())
-                        .putLong(status.decided())
-                        .array());
+        return Bytes.wrap(ByteBuffer.allocate(ROUND_BYTES)
+                .putLong(status.epoch())
+                .putLong(status.decided())
+                .array());
     }
 
     private static List<NodeId> peersOf(CoreStatus status) {

@@ -16,11 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /** Gives each of the {@link HostMessages} to the part of the host that handles its kind. */
 record HostMessageRouter(
-        PeerGate handshake,
-        Snapshots<?> snapshots,
-        Sleep sleep,
-        LivenessProbes<?> probes,
-        FailOver<?> failOver) {
+        PeerGate handshake, Snapshots<?> snapshots, Sleep sleep, LivenessProbes<?> probes, FailOver<?> failOver) {
     private static final Logger LOG = LoggerFactory.getLogger(HostMessageRouter.class);
 
     /** Handles a message on the loop lane, or logs that it is malformed. */

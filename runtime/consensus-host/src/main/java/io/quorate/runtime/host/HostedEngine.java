@@ -19,8 +19,8 @@ public interface HostedEngine {
     Optional<ApplyLane> applyLane();
 
     /**
-     * Applies the next decided commands without a delay, since a caller waits for their positions.
-     * It sends no message, and wakes no sleeping group. Any thread may call this.
+     * Applies the next decided commands without a delay, since a caller waits for their positions. It sends no message,
+     * and wakes no sleeping group. Any thread may call this.
      */
     void hurry();
 
@@ -30,8 +30,8 @@ public interface HostedEngine {
     void dropTail();
 
     /**
-     * The engine's status when it was last composed, for frequent callers. Its leader, members and
-     * health are up to date; its positions and peers need not be.
+     * The engine's status when it was last composed, for frequent callers. Its leader, members and health are up to
+     * date; its positions and peers need not be.
      */
     EngineStatus lastStatus();
 

@@ -11,10 +11,9 @@ public interface HostedReplica {
     /**
      * Describes a sleeping replica: one that has stopped its ticks.
      *
-     * @param leader the leader when it fell asleep, which may be this node. Empty if it has given
-     *     up on its leader, even if the core, with a longer timeout, still names that one
-     * @param unconfirmed on the leader, the members that have not confirmed that they sleep too,
-     *     and so may be behind
+     * @param leader the leader when it fell asleep, which may be this node. Empty if it has given up on its leader,
+     *     even if the core, with a longer timeout, still names that one
+     * @param unconfirmed on the leader, the members that have not confirmed that they sleep too, and so may be behind
      */
     record Asleep(long sinceNanos, Optional<NodeId> leader, List<NodeId> unconfirmed) {}
 
@@ -28,20 +27,17 @@ public interface HostedReplica {
     void wakeToElect();
 
     /**
-     * Takes a snapshot, and releases as much of the log as possible. Does not wake the replica.
-     * Fails while a failed snapshot waits for its retry.
+     * Takes a snapshot, and releases as much of the log as possible. Does not wake the replica. Fails while a failed
+     * snapshot waits for its retry.
      */
     CompletionStage<?> compact();
 
-    /**
-     * Whether the state machine has stalled; see {@link
-     * io.quorate.api.EngineEvent.Kind#APPLY_STALLED}.
-     */
+    /** Whether the state machine has stalled; see {@link io.quorate.api.EngineEvent.Kind#APPLY_STALLED}. */
     boolean isStalled();
 
     /**
-     * Stops applying, before the replica is closed. Replicas that get this call together wait for
-     * their state machines at the same time.
+     * Stops applying, before the replica is closed. Replicas that get this call together wait for their state machines
+     * at the same time.
      */
     void beginClose();
 }

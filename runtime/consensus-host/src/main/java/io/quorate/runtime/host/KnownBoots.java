@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The boots that a node remembers, its own and each peer's latest. They are stored in the group's
- * metadata record, and {@link BootHandshake} compares them to detect lost data.
+ * The boots that a node remembers, its own and each peer's latest. They are stored in the group's metadata record, and
+ * {@link BootHandshake} compares them to detect lost data.
  *
  * <p>Not thread-safe.
  */
@@ -39,8 +39,8 @@ final class KnownBoots {
     private @Nullable NodeId detectedBy;
 
     /**
-     * Creates the record for a new incarnation of the storage, which replaces all earlier
-     * incarnations at the log position {@code position}.
+     * Creates the record for a new incarnation of the storage, which replaces all earlier incarnations at the log
+     * position {@code position}.
      */
     static KnownBoots replacingAt(long position) {
         KnownBoots boots = new KnownBoots();
@@ -52,8 +52,8 @@ final class KnownBoots {
     }
 
     /**
-     * Whether {@code boot} belongs to an earlier incarnation of this node's storage, which the
-     * present incarnation has replaced.
+     * Whether {@code boot} belongs to an earlier incarnation of this node's storage, which the present incarnation has
+     * replaced.
      */
     boolean hasReplaced(Boot boot) {
         return boot.number() >> Boot.COUNT_BITS < bootCount >> Boot.COUNT_BITS;
@@ -73,9 +73,7 @@ final class KnownBoots {
         }
     }
 
-    /**
-     * Whether {@code boot} is one of this node's own boots, or is too old for the node to remember.
-     */
+    /** Whether {@code boot} is one of this node's own boots, or is too old for the node to remember. */
     boolean isOwnBoot(Boot boot) {
         long index = boot.number() - (bootCount - openings.size()) - 1;
         if (index < 0) {
@@ -85,8 +83,8 @@ final class KnownBoots {
     }
 
     /**
-     * Whether enough peers have acknowledged this storage's incarnation (the ID that it got when it
-     * was created) for the node to send protocol messages.
+     * Whether enough peers have acknowledged this storage's incarnation (the ID that it got when it was created) for
+     * the node to send protocol messages.
      */
     boolean isEstablished() {
         return established;
@@ -97,7 +95,8 @@ final class KnownBoots {
     }
 
     /** The peer that detected that this storage was wiped or rolled back; null if none has. */
-    @Nullable NodeId dataLossDetectedBy() {
+    @Nullable
+    NodeId dataLossDetectedBy() {
         return detectedBy;
     }
 
@@ -106,7 +105,8 @@ final class KnownBoots {
         detectedBy = peer;
     }
 
-    @Nullable Boot known(NodeId peer) {
+    @Nullable
+    Boot known(NodeId peer) {
         return peers.get(peer);
     }
 
@@ -143,19 +143,17 @@ final class KnownBoots {
     /**
      * Decodes the result of {@link #encode}.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the bytes
-     *     are malformed
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the bytes are malformed
      */
     static KnownBoots decode(Bytes note) {
         ByteBuffer in = note.asByteBuffer();
         try {
             return readFrom(in);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw new ConsensusError.Invalid(
-                            "the metadata record of "
-                                    + note.size()
-                                    + " bytes about this node and its peers cannot be read: "
-                                    + e)
+            throw new ConsensusError.Invalid("the metadata record of "
+                            + note.size()
+                            + " bytes about this node and its peers cannot be read: "
+                            + e)
                     .asException();
         }
     }

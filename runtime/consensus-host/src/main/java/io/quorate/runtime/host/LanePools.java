@@ -1,11 +1,11 @@
 package io.quorate.runtime.host;
 
-import io.quorate.support.ThreadSet;
 import io.quorate.runtime.host.thread.CoarseTimer;
 import io.quorate.runtime.host.thread.PassQueue;
 import io.quorate.runtime.host.thread.SerialLane;
 import io.quorate.runtime.host.thread.WorkerPool;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -19,8 +19,8 @@ final class LanePools implements LaneSource {
     private static final int STORAGE_THREADS = 2;
 
     /**
-     * Two more threads than the number of snapshots that may be written at once, so that threads
-     * remain for snapshots received from peers.
+     * Two more threads than the number of snapshots that may be written at once, so that threads remain for snapshots
+     * received from peers.
      */
     private static final int BACKGROUND_THREADS = NodeBudget.SNAPSHOTS_MAX + 2;
 
@@ -39,9 +39,7 @@ final class LanePools implements LaneSource {
     LanePools(String name, int applyThreads) {
         this.name = name;
         this.loops =
-                pool(
-                        "loop",
-                        Math.min(LOOP_THREADS_MAX, Runtime.getRuntime().availableProcessors()));
+                pool("loop", Math.min(LOOP_THREADS_MAX, Runtime.getRuntime().availableProcessors()));
         this.blockingLoops = pool("generations", BLOCKING_LOOP_THREADS);
         this.apply = pool("apply", applyThreads);
         this.storage = pool("storage", STORAGE_THREADS);
@@ -68,9 +66,7 @@ final class LanePools implements LaneSource {
         return around(loop, loop);
     }
 
-    /**
-     * @param whenDue hands a delayed task to the loop, on the timer's thread
-     */
+    /** @param whenDue hands a delayed task to the loop, on the timer's thread */
     private Lanes around(SerialLane loop, Executor whenDue) {
         return new PooledLanes(
                 loop,

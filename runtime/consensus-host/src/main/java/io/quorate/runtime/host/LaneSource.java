@@ -5,10 +5,7 @@ import io.quorate.runtime.platform.Lanes;
 /** Creates the lanes of a node's groups. The simulator's lanes run in virtual time. */
 public interface LaneSource extends AutoCloseable {
 
-    /**
-     * Creates a source with a fixed number of threads, of which {@code applyThreads} run state
-     * machines.
-     */
+    /** Creates a source with a fixed number of threads, of which {@code applyThreads} run state machines. */
     static LaneSource withThreads(String name, int applyThreads) {
         return new LanePools(name, applyThreads);
     }

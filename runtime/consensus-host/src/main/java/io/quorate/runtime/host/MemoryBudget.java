@@ -4,10 +4,9 @@ import io.quorate.api.ConsensusError;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A limit on the memory of requests, shared by all groups of a node. Each queue of requests
- * accounts for its memory in a {@link Share}, which may grow only while it is smaller than the
- * memory that is still free. So one share takes at most half, {@code n} busy shares take equal
- * parts, and some memory is always left for a new share. Thread-safe.
+ * A limit on the memory of requests, shared by all groups of a node. Each queue of requests accounts for its memory in
+ * a {@link Share}, which may grow only while it is smaller than the memory that is still free. So one share takes at
+ * most half, {@code n} busy shares take equal parts, and some memory is always left for a new share. Thread-safe.
  */
 public final class MemoryBudget {
 
@@ -15,8 +14,7 @@ public final class MemoryBudget {
     public static final int OVERHEAD_BYTES = 256;
 
     /**
-     * The byte count that marks a {@link Share} as closed: so negative that later additions cannot
-     * make it positive.
+     * The byte count that marks a {@link Share} as closed: so negative that later additions cannot make it positive.
      */
     private static final long CLOSED = Long.MIN_VALUE / 2;
 
@@ -44,8 +42,8 @@ public final class MemoryBudget {
     }
 
     /**
-     * A larger command, which a peer has admitted, counts as one of {@link #commandBytesMax}.
-     * Otherwise it might never fit, or would leave nothing for all other shares.
+     * A larger command, which a peer has admitted, counts as one of {@link #commandBytesMax}. Otherwise it might never
+     * fit, or would leave nothing for all other shares.
      */
     private long charge(int requests, long commandBytes) {
         return (long) OVERHEAD_BYTES * requests
@@ -64,8 +62,8 @@ public final class MemoryBudget {
         }
 
         /**
-         * Counts a peer's message or command if it fits. One that is larger than this node's own
-         * commands can be is admitted only to a share that holds little else.
+         * Counts a peer's message or command if it fits. One that is larger than this node's own commands can be is
+         * admitted only to a share that holds little else.
          */
         boolean tryAddFromPeer(int bytes) {
             return (bytes <= commandBytesMax() || own.get() < commandBytesMax()) && tryAdd(bytes);
@@ -109,8 +107,7 @@ public final class MemoryBudget {
 
         /** The error for a request that does not fit. */
         public ConsensusError overloaded() {
-            return new ConsensusError.Overloaded(
-                    "this group's share of the node's memory for requests", bytesMax);
+            return new ConsensusError.Overloaded("this group's share of the node's memory for requests", bytesMax);
         }
 
         /** Stops counting all requests, and ignores later changes. */

@@ -46,13 +46,11 @@ public final class NodeBudget {
     }
 
     /**
-     * The budgets of the node that hosts the replica of {@code context}. A replica that does not
-     * run on a node with many groups gets budgets of its own, with no memory limit.
+     * The budgets of the node that hosts the replica of {@code context}. A replica that does not run on a node with
+     * many groups gets budgets of its own, with no memory limit.
      */
     public static NodeBudget of(EngineContext context) {
-        return GroupHost.of(context)
-                .map(GroupHost::budget)
-                .orElseGet(() -> new NodeBudget(Long.MAX_VALUE, 1, 1));
+        return GroupHost.of(context).map(GroupHost::budget).orElseGet(() -> new NodeBudget(Long.MAX_VALUE, 1, 1));
     }
 
     /** The memory for the requests of a replica: that of its node, or else that of the process. */
@@ -62,17 +60,14 @@ public final class NodeBudget {
                 : of(context).requests();
     }
 
-    /**
-     * The memory for commands that wait for their outcome, and for messages that wait to be
-     * processed.
-     */
+    /** The memory for commands that wait for their outcome, and for messages that wait to be processed. */
     public MemoryBudget requests() {
         return requests;
     }
 
     /**
-     * Reserves the next turn of this length for a digest, and returns the wait for it. The turns of
-     * a node's groups follow each other.
+     * Reserves the next turn of this length for a digest, and returns the wait for it. The turns of a node's groups
+     * follow each other.
      */
     public synchronized long reserveDigestTurn(long lengthNanos, long nowNanos) {
         long waitNanos = Math.max(0, digestTurnsEndNanos.orElse(nowNanos) - nowNanos);

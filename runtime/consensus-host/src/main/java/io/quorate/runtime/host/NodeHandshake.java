@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that a node's storage was wiped or rolled back, with one {@link BootHandshake} for all
- * groups of the node. Used on the loop lane of the constructor's {@link Lanes}, except for {@link
- * #begin}.
+ * Detects that a node's storage was wiped or rolled back, with one {@link BootHandshake} for all groups of the node.
+ * Used on the loop lane of the constructor's {@link Lanes}, except for {@link #begin}.
  */
 public final class NodeHandshake {
     private static final Logger LOG = LoggerFactory.getLogger(NodeHandshake.class);
@@ -27,32 +26,29 @@ public final class NodeHandshake {
     private final BootHandshake handshake;
 
     /**
-     * @param context has the node's transport and storage, a reserved group, and only this node as
-     *     a member
+     * @param context has the node's transport and storage, a reserved group, and only this node as a member
      * @param onFailure receives {@link ConsensusError.Amnesia}, or the error of a failed write
      */
     public NodeHandshake(EngineContext context, Lanes lanes, Consumer<ConsensusError> onFailure) {
-        this.handshake =
-                new BootHandshake(
-                        context,
-                        lanes,
-                        new Counters(),
-                        new Supervisor() {
-                            @Override
-                            public void onLoop(Runnable action) {
-                                lanes.loop(action);
-                            }
+        this.handshake = new BootHandshake(
+                context,
+                lanes,
+                new Counters(),
+                new Supervisor() {
+                    @Override
+                    public void onLoop(Runnable action) {
+                        lanes.loop(action);
+                    }
 
-                            @Override
-                            public void stopFor(Throwable cause) {
-                                onFailure.accept(
-                                        cause instanceof ConsensusException known
-                                                ? known.error()
-                                                : new ConsensusError.InvariantBroken(
-                                                        cause.toString()));
-                            }
-                        },
-                        message -> {});
+                    @Override
+                    public void stopFor(Throwable cause) {
+                        onFailure.accept(
+                                cause instanceof ConsensusException known
+                                        ? known.error()
+                                        : new ConsensusError.InvariantBroken(cause.toString()));
+                    }
+                },
+                message -> {});
     }
 
     /**
@@ -64,23 +60,16 @@ public final class NodeHandshake {
         handshake.begin(progress);
     }
 
-    /**
-     * Handles a handshake message: an envelope of the reserved group that the constructor's {@code
-     * context} names.
-     */
+    /** Handles a handshake message: an envelope of the reserved group that the constructor's {@code context} names. */
     public void receive(Envelope envelope) {
         receive(envelope, null);
     }
 
-    /**
-     * Like {@link #receive(Envelope)}, given what the sender presented in its handshake; null if
-     * that is unknown.
-     */
+    /** Like {@link #receive(Envelope)}, given what the sender presented in its handshake; null if that is unknown. */
     public void receive(Envelope envelope, @Nullable UUID presented) {
         Runnable handler;
         try {
-            handler =
-                    handshake.read(envelope.from(), envelope.kind(), envelope.payload(), presented);
+            handler = handshake.read(envelope.from(), envelope.kind(), envelope.payload(), presented);
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} sent an invalid message: {}", envelope.from(), e.getMessage());
             return;
@@ -89,8 +78,8 @@ public final class NodeHandshake {
     }
 
     /**
-     * Sends this boot's identity to the peers that have not acknowledged it, and reports {@code
-     * progress}, the count of the storage's writes, to the other peers.
+     * Sends this boot's identity to the peers that have not acknowledged it, and reports {@code progress}, the count of
+     * the storage's writes, to the other peers.
      */
     public void onTick(Collection<NodeId> peers, long progress) {
         peers.forEach(this::introduceTo);

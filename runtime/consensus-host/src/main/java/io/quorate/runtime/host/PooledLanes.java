@@ -1,7 +1,7 @@
 package io.quorate.runtime.host;
 
-import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.host.thread.SerialLane;
+import io.quorate.runtime.platform.Lanes;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -38,9 +38,7 @@ public final class PooledLanes implements Lanes {
     private final Runnable onClosed;
     private volatile boolean isApplyAbandoned;
 
-    /**
-     * @param onClosed runs at the end of each call of {@link #close}
-     */
+    /** @param onClosed runs at the end of each call of {@link #close} */
     public PooledLanes(SerialLane loop, Timer timer, Pools pools, Runnable onClosed) {
         this.loop = loop;
         this.timer = timer;

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the pending proposals of a replica against its {@link EngineLimits} and its share of the
- * node's memory. Thread-safe.
+ * Counts the pending proposals of a replica against its {@link EngineLimits} and its share of the node's memory.
+ * Thread-safe.
  */
 final class ProposalCapacity {
     private final EngineLimits limits;
@@ -22,7 +22,8 @@ final class ProposalCapacity {
     }
 
     /** Counts proposals with this total size, or returns why they do not fit. */
-    @Nullable ConsensusError reserve(int count, long bytes) {
+    @Nullable
+    ConsensusError reserve(int count, long bytes) {
         ConsensusError full = count(count, bytes);
         if (full != null || share.tryAdd(count, bytes)) {
             return full;
@@ -32,10 +33,11 @@ final class ProposalCapacity {
     }
 
     /**
-     * As {@link #reserve}, for a command that a node with a higher limit has admitted. It may never
-     * fit, so it may exceed limits that are not yet reached.
+     * As {@link #reserve}, for a command that a node with a higher limit has admitted. It may never fit, so it may
+     * exceed limits that are not yet reached.
      */
-    @Nullable ConsensusError reserveFromPeer(int bytes) {
+    @Nullable
+    ConsensusError reserveFromPeer(int bytes) {
         ConsensusError full = count(1, 0);
         if (full != null) {
             return full;
@@ -55,8 +57,7 @@ final class ProposalCapacity {
         }
         if (pendingBytes.addAndGet(bytes) > limits.pendingBytesMax()) {
             free(count, bytes);
-            return new ConsensusError.Overloaded(
-                    "bytes of pending proposals", limits.pendingBytesMax());
+            return new ConsensusError.Overloaded("bytes of pending proposals", limits.pendingBytesMax());
         }
         return null;
     }

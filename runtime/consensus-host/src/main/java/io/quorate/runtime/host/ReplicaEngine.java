@@ -20,8 +20,6 @@ import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.api.ReplicaLog;
-import io.quorate.support.ApplyCost;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.CoreFactory.CoreContext;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.apply.GuardedStateMachine;
@@ -34,6 +32,8 @@ import io.quorate.runtime.host.request.SingleProposal;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.IdleStatus;
 import io.quorate.runtime.support.PromptListener;
+import io.quorate.support.ApplyCost;
+import io.quorate.support.OpenParts;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,19 +50,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link ConsensusEngine} that hosts a protocol core. It starts and closes the replica, and
- * refuses requests that exceed the {@link EngineLimits} before they are queued.
+ * The {@link ConsensusEngine} that hosts a protocol core. It starts and closes the replica, and refuses requests that
+ * exceed the {@link EngineLimits} before they are queued.
  *
  * @param <M> the core's messages
  */
-public final class ReplicaEngine<M>
-        implements ConsensusEngine, ApplyLane, ApplyCost.Source, HostedEngine {
+public final class ReplicaEngine<M> implements ConsensusEngine, ApplyLane, ApplyCost.Source, HostedEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEngine.class);
 
     /**
-     * A received message up to this size does not count toward the node's memory budget, so
-     * heartbeats are not dropped when that budget is exhausted.
+     * A received message up to this size does not count toward the node's memory budget, so heartbeats are not dropped
+     * when that budget is exhausted.
      */
     private static final int UNCOUNTED_BYTES = 1 << 10;
 
@@ -98,27 +97,22 @@ public final class ReplicaEngine<M>
         this.messageShare = budget.open();
         this.reads = new PendingReads(context.limits().pendingReadsMax());
         int carried = context.transport().carriedBytesMax();
-        context.limits()
-                .checkCommandFits(
-                        spec.commandOverheadBytesMax(), "the transport's largest payload", carried);
+        context.limits().checkCommandFits(spec.commandOverheadBytesMax(), "the transport's largest payload", carried);
         this.replicableBytesMax = carried - spec.commandOverheadBytesMax();
     }
 
     /**
-     * Creates an engine with its own threads, named after engine, group and node. On a node with
-     * many groups, it uses that node's threads instead.
+     * Creates an engine with its own threads, named after engine, group and node. On a node with many groups, it uses
+     * that node's threads instead.
      */
     public static <M> ReplicaEngine<M> withThreads(EngineSpec<M> spec, EngineContext context) {
         String name = spec.name() + "-" + context.group() + "-" + context.self();
         return new ReplicaEngine<>(
-                spec,
-                context,
-                GroupHost.of(context).map(GroupHost::lanes).orElseGet(() -> new ThreadLanes(name)));
+                spec, context, GroupHost.of(context).map(GroupHost::lanes).orElseGet(() -> new ThreadLanes(name)));
     }
 
     /** Creates an engine that runs on the given lanes, and closes them when it is closed. */
-    public static <M> ReplicaEngine<M> onLanes(
-            EngineSpec<M> spec, EngineContext context, Lanes lanes) {
+    public static <M> ReplicaEngine<M> onLanes(EngineSpec<M> spec, EngineContext context, Lanes lanes) {
         return new ReplicaEngine<>(spec, context, lanes);
     }
 
@@ -171,10 +165,7 @@ public final class ReplicaEngine<M>
             throw e;
         }
         PromptListener listener = this::onEnvelope;
-        context.transport()
-                .listen(
-                        context.group(),
-                        listener.withPeerDown(Objects.requireNonNull(loop)::onPeerDown));
+        context.transport().listen(context.group(), listener.withPeerDown(Objects.requireNonNull(loop)::onPeerDown));
     }
 
     private void recover() {
@@ -183,23 +174,15 @@ public final class ReplicaEngine<M>
         ReplicaLog opened = context.storage().openLog(context.group(), relay);
         log = opened;
         checkLogHolds(opened.recordBytesMax() - spec.commandOverheadBytesMax());
-        ProtocolCore<M> core =
-                spec.cores()
-                        .create(
-                                new CoreContext(
-                                        context.self(),
-                                        context.initialMembers(),
-                                        context.seed(),
-                                        spec.tick(),
-                                        opened.recordBytesMax()));
-        CoreLoop<M> created =
-                new CoreLoop<>(
-                        spec,
-                        context,
-                        lanes,
-                        core,
-                        opened,
-                        new CoreLoop.Owner(state, counters, this::publish, this::handOver));
+        ProtocolCore<M> core = spec.cores()
+                .create(new CoreContext(
+                        context.self(),
+                        context.initialMembers(),
+                        context.seed(),
+                        spec.tick(),
+                        opened.recordBytesMax()));
+        CoreLoop<M> created = new CoreLoop<>(
+                spec, context, lanes, core, opened, new CoreLoop.Owner(state, counters, this::publish, this::handOver));
         relay.connect(created);
         created.recover();
         loop = created;
@@ -227,9 +210,7 @@ public final class ReplicaEngine<M>
             return refused(new ConsensusError.TooLarge("command", command.size(), bytesMax));
         }
         ConsensusError full =
-                isWithinLimit
-                        ? capacity.reserve(1, command.size())
-                        : capacity.reserveFromPeer(command.size());
+                isWithinLimit ? capacity.reserve(1, command.size()) : capacity.reserveFromPeer(command.size());
         if (full != null) {
             return refused(full);
         }
@@ -243,16 +224,12 @@ public final class ReplicaEngine<M>
         CoreLoop<M> running = loop;
         int count = commands.size();
         long bytes = bytesOf(commands);
-        if (running == null
-                || count == 0
-                || hasTooLarge(commands)
-                || capacity.reserve(count, bytes) != null) {
+        if (running == null || count == 0 || hasTooLarge(commands) || capacity.reserve(count, bytes) != null) {
             // Propose the commands one by one, so that those within the limits are admitted, and
             // each of the rest gets its own error.
             return ConsensusEngine.super.proposeAll(commands);
         }
-        ProposalBatch batch =
-                new ProposalBatch(commands, deadline(), () -> capacity.release(count, bytes));
+        ProposalBatch batch = new ProposalBatch(commands, deadline(), () -> capacity.release(count, bytes));
         running.propose(batch, bytes);
         return batch.outcomes();
     }
@@ -449,10 +426,9 @@ public final class ReplicaEngine<M>
     @Override
     public String explain() {
         CoreLoop<M> running = loop;
-        String text =
-                running != null
-                        ? running.explain()
-                        : "node " + context.self() + ": " + whyIdle().message();
+        String text = running != null
+                ? running.explain()
+                : "node " + context.self() + ": " + whyIdle().message();
         long lost = counters.get(Count.MESSAGES_DROPPED);
         return lost == 0 ? text : text + "; dropped " + lost + " messages it could not take";
     }
@@ -549,8 +525,7 @@ public final class ReplicaEngine<M>
                 || envelope.from().equals(context.self())) {
             return;
         }
-        if (!envelope.cluster().equals(context.cluster())
-                || !running.accepts(envelope, presented)) {
+        if (!envelope.cluster().equals(context.cluster()) || !running.accepts(envelope, presented)) {
             counters.add(Count.MESSAGES_DROPPED);
             return;
         }
@@ -561,13 +536,12 @@ public final class ReplicaEngine<M>
             counters.add(Count.MESSAGES_DROPPED);
             return;
         }
-        Runnable taken =
-                () -> {
-                    unreadBytes.addAndGet(-bytes);
-                    if (bytes > UNCOUNTED_BYTES) {
-                        messageShare.remove(bytes);
-                    }
-                };
+        Runnable taken = () -> {
+            unreadBytes.addAndGet(-bytes);
+            if (bytes > UNCOUNTED_BYTES) {
+                messageShare.remove(bytes);
+            }
+        };
         if (envelope.kind() != HostMessages.MESSAGE) {
             running.received(envelope, presented, taken);
             return;

@@ -15,18 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Gives the core the round trips that the transport measures: the one to each member, and the
- * longest to a voter, which its timeouts follow. Reports an election timeout that is too short for
- * the longest. Used on the loop lane.
+ * Gives the core the round trips that the transport measures: the one to each member, and the longest to a voter, which
+ * its timeouts follow. Reports an election timeout that is too short for the longest. Used on the loop lane.
  *
  * @param <M> the core's messages
  */
 final class RoundTrip<M> {
 
-    /**
-     * Timeouts follow a round trip up to this length. A longer one is a queue, or is left to the
-     * back-off.
-     */
+    /** Timeouts follow a round trip up to this length. A longer one is a queue, or is left to the back-off. */
     private static final long FOLLOWED_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     /** The engines' default, which works with every round trip that is followed. */
@@ -48,15 +44,8 @@ final class RoundTrip<M> {
     private int ticks;
     private int tooShortPolls;
 
-    /**
-     * @param electionTicks the configured election timeout; 0 if it is unknown
-     */
-    RoundTrip(
-            EngineSpec<M> spec,
-            Supplier<List<PeerLink>> links,
-            Loop<M> loop,
-            Effects<M> effects,
-            int electionTicks) {
+    /** @param electionTicks the configured election timeout; 0 if it is unknown */
+    RoundTrip(EngineSpec<M> spec, Supplier<List<PeerLink>> links, Loop<M> loop, Effects<M> effects, int electionTicks) {
         this.links = links;
         this.loop = loop;
         this.effects = effects;
@@ -98,8 +87,8 @@ final class RoundTrip<M> {
     }
 
     /**
-     * A link that is in use and has no round trip may be of any length, since a transport need not
-     * measure it. The core then gets the longest one, and goes by the times of its own replies.
+     * A link that is in use and has no round trip may be of any length, since a transport need not measure it. The core
+     * then gets the longest one, and goes by the times of its own replies.
      */
     private void followPeer(PeerLink link) {
         boolean isUnknown = link.roundTripNanos() == 0 && link.sent() > 0;
@@ -142,12 +131,9 @@ final class RoundTrip<M> {
         }
     }
 
-    /**
-     * A lease never follows the round trip, so it needs a configured timeout that is long enough.
-     */
+    /** A lease never follows the round trip, so it needs a configured timeout that is long enough. */
     private boolean isTooShortFor(long nanos) {
-        boolean isCovered =
-                !hasLeases && timeoutNanos >= USUAL_TIMEOUT_NANOS && nanos <= FOLLOWED_NANOS_MAX;
+        boolean isCovered = !hasLeases && timeoutNanos >= USUAL_TIMEOUT_NANOS && nanos <= FOLLOWED_NANOS_MAX;
         return timeoutNanos > 0 && 2 * nanos > timeoutNanos && !isCovered;
     }
 }

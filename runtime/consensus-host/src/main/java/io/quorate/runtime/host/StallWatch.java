@@ -15,15 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that work waits for a state machine that makes no progress, and keeps leadership away
- * from it. Used on the loop lane.
+ * Notices that work waits for a state machine that makes no progress, and keeps leadership away from it. Used on the
+ * loop lane.
  *
- * <p>After half the timeout, the core is told, and declines to lead. After the whole timeout, the
- * state machine has <em>stalled</em>: that is reported, and a leader hands over. So if all replicas
- * hang on one command, the followers decline before the leader asks, and no election takes place.
+ * <p>After half the timeout, the core is told, and declines to lead. After the whole timeout, the state machine has
+ * <em>stalled</em>: that is reported, and a leader hands over. So if all replicas hang on one command, the followers
+ * decline before the leader asks, and no election takes place.
  *
- * <p>Each stall that ends doubles the timeout for a while, so leadership soon stops moving between
- * state machines that are merely slow. Time is counted in ticks, which a paused process misses.
+ * <p>Each stall that ends doubles the timeout for a while, so leadership soon stops moving between state machines that
+ * are merely slow. Time is counted in ticks, which a paused process misses.
  *
  * @param <M> the core's messages
  */
@@ -106,9 +106,7 @@ final class StallWatch<M> {
     }
 
     private boolean isAwaited() {
-        return (parts.pipeline.isBusy()
-                        || parts.pipeline.hasTask()
-                        || parts.snapshots.isInstalling())
+        return (parts.pipeline.isBusy() || parts.pipeline.hasTask() || parts.snapshots.isInstalling())
                 && !parts.state.isClosed();
     }
 
@@ -125,18 +123,12 @@ final class StallWatch<M> {
         handOverNanos = 0;
         raisedTimeoutNanos = Math.min(LONG_TIMEOUT_NANOS, 2 * timeoutNanos());
         long applied = parts.pipeline.applied();
-        String what =
-                "the state machine has made no progress for "
-                        + TimeUnit.NANOSECONDS.toSeconds(waitedNanos)
-                        + " s after position "
-                        + applied;
+        String what = "the state machine has made no progress for "
+                + TimeUnit.NANOSECONDS.toSeconds(waitedNanos)
+                + " s after position "
+                + applied;
         parts.effects.event(EngineEvent.Kind.APPLY_STALLED, applied, what);
-        LOG.warn(
-                "node {}, group {}: {}",
-                context.self(),
-                context.group(),
-                what,
-                parts.state.stack());
+        LOG.warn("node {}, group {}: {}", context.self(), context.group(), what, parts.state.stack());
     }
 
     private void resume() {

@@ -20,13 +20,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes a replica's health, status, explanation and events. Written on the loop lane, and read
- * by any thread.
+ * Publishes a replica's health, status, explanation and events. Written on the loop lane, and read by any thread.
  *
- * <p>The core's status is polled after a batch that produces an event or completes an operation,
- * and while the replica is asleep. A replica on its own also polls after a tick, and else at most
- * once a millisecond. On a node with many groups, most statuses would never be read. A replica
- * there that knows a leader polls rarely by itself, and whoever asks between two batches polls it.
+ * <p>The core's status is polled after a batch that produces an event or completes an operation, and while the replica
+ * is asleep. A replica on its own also polls after a tick, and else at most once a millisecond. On a node with many
+ * groups, most statuses would never be read. A replica there that knows a leader polls rarely by itself, and whoever
+ * asks between two batches polls it.
  */
 final class StatusBoard {
 
@@ -148,8 +147,7 @@ final class StatusBoard {
     /**
      * Called after ticks, which may change a role or a leader without an event.
      *
-     * @param haveSent whether they have caused a message, as they do at a follower that has given
-     *     up its leader
+     * @param haveSent whether they have caused a message, as they do at a follower that has given up its leader
      */
     void onTicks(boolean haveSent) {
         if (!waitsForDemand() || (haveSent && !coreStatus.leading())) {
@@ -171,20 +169,15 @@ final class StatusBoard {
     /**
      * Polls the core's status if it is needed now.
      *
-     * @param changed whether to poll in any case, because the core has emitted events in the
-     *     current batch or the replica is asleep
+     * @param changed whether to poll in any case, because the core has emitted events in the current batch or the
+     *     replica is asleep
      */
     void refresh(boolean changed) {
         long now = clock.nanoTime();
         boolean isAsked = isWanted;
-        if (changed
-                || isAsked
-                || now - statusNanos
-                        >= (waitsForDemand() ? EXPLANATION_AGE_NANOS : STATUS_AGE_NANOS)) {
+        if (changed || isAsked || now - statusNanos >= (waitsForDemand() ? EXPLANATION_AGE_NANOS : STATUS_AGE_NANOS)) {
             poll(now);
-            if (changed
-                    || ((isAsked || !isOnDemand)
-                            && now - explanationNanos >= EXPLANATION_AGE_NANOS)) {
+            if (changed || ((isAsked || !isOnDemand) && now - explanationNanos >= EXPLANATION_AGE_NANOS)) {
                 explanationNanos = now;
                 explanation = core.explain();
             }
@@ -247,19 +240,12 @@ final class StatusBoard {
     void publish(EngineEvent.Kind kind, long position, String detail) {
         CoreStatus now = coreStatus;
         listener.accept(
-                new EngineEvent(
-                        kind,
-                        context.self(),
-                        context.group(),
-                        now.epoch(),
-                        position,
-                        now.leader(),
-                        detail));
+                new EngineEvent(kind, context.self(), context.group(), now.epoch(), position, now.leader(), detail));
     }
 
     /**
-     * Publishes the events that the core emitted in one batch, and further events for the changes
-     * that its status shows.
+     * Publishes the events that the core emitted in one batch, and further events for the changes that its status
+     * shows.
      */
     void publishAll(List<EffectBatch.Event> events) {
         for (EffectBatch.Event event : events) {
@@ -269,23 +255,17 @@ final class StatusBoard {
         }
         if (hasPolled) {
             hasPolled = false;
-            changes.publishChanges(
-                    coreStatus, (kind, detail) -> publish(kind, coreStatus.decided(), detail));
+            changes.publishChanges(coreStatus, (kind, detail) -> publish(kind, coreStatus.decided(), detail));
         }
         publishDecided();
     }
 
-    /**
-     * Publishes one event for all decisions since the previous such event, at most once a second.
-     */
+    /** Publishes one event for all decisions since the previous such event, at most once a second. */
     private void publishDecided() {
         long now = statusNanos;
         long decided = coreStatus.decided();
         if (decided > publishedDecided && now - publishedDecidedNanos >= DECIDED_EVERY_NANOS) {
-            publish(
-                    EngineEvent.Kind.DECIDED,
-                    decided,
-                    "decided from " + (publishedDecided + 1) + " on");
+            publish(EngineEvent.Kind.DECIDED, decided, "decided from " + (publishedDecided + 1) + " on");
             publishedDecided = decided;
             publishedDecidedNanos = now;
         }
@@ -295,8 +275,7 @@ final class StatusBoard {
 
     EngineStatus status() {
         if (!isOutdated
-                || (clock.nanoTime() - statusNanos >= STATUS_AGE_NANOS
-                        && betweenBatches.test(this::pollIfRunning))) {
+                || (clock.nanoTime() - statusNanos >= STATUS_AGE_NANOS && betweenBatches.test(this::pollIfRunning))) {
             return status;
         }
         return withPositions(status);

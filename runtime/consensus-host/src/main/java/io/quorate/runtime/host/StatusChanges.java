@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Publishes an event for each change of leader, role or epoch in the core's status, unless the core
- * has published that change itself.
+ * Publishes an event for each change of leader, role or epoch in the core's status, unless the core has published that
+ * change itself.
  *
  * <p>Invariant: listeners receive each change once.
  */
@@ -59,8 +59,7 @@ final class StatusChanges {
             publish(Kind.ROLE_CHANGED, "is " + now.role() + " now", publisher);
         }
         if (!now.leader().equals(before.leader)) {
-            String text =
-                    now.leader().map(node -> "node " + node + " leads").orElse("nobody leads");
+            String text = now.leader().map(node -> "node " + node + " leads").orElse("nobody leads");
             publish(Kind.LEADER_CHANGED, text, publisher);
         }
         publishedByCore.clear();

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The production {@link Lanes}, with one thread for each lane. Those of the storage lane and of the
- * background lane end when they have been idle.
+ * The production {@link Lanes}, with one thread for each lane. Those of the storage lane and of the background lane end
+ * when they have been idle.
  */
 public final class ThreadLanes implements Lanes {
 
@@ -30,20 +30,14 @@ public final class ThreadLanes implements Lanes {
     private volatile boolean closed;
 
     public ThreadLanes(String name) {
-        loop =
-                new ScheduledThreadPoolExecutor(
-                        1,
-                        DaemonThreads.factory(name, threads::add),
-                        new ThreadPoolExecutor.DiscardPolicy());
+        loop = new ScheduledThreadPoolExecutor(
+                1, DaemonThreads.factory(name, threads::add), new ThreadPoolExecutor.DiscardPolicy());
         loop.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         loop.setRemoveOnCancelPolicy(true);
-        apply =
-                DaemonThreads.serialExecutor(
-                        name + "-apply",
-                        thread -> {
-                            applyThread = thread;
-                            threads.add(thread);
-                        });
+        apply = DaemonThreads.serialExecutor(name + "-apply", thread -> {
+            applyThread = thread;
+            threads.add(thread);
+        });
         storage = DaemonThreads.occasionalExecutor(name + "-storage", this::onCreated);
         background = DaemonThreads.occasionalExecutor(name + "-background", this::onCreated);
     }
@@ -110,9 +104,9 @@ public final class ThreadLanes implements Lanes {
     }
 
     /**
-     * Stops the threads without interrupting them, because an interrupt would close the file that a
-     * task is using. Queued tasks run as no-ops instead of being removed: emptying a queue under an
-     * executor thread that has just seen it non-empty would block that thread forever.
+     * Stops the threads without interrupting them, because an interrupt would close the file that a task is using.
+     * Queued tasks run as no-ops instead of being removed: emptying a queue under an executor thread that has just seen
+     * it non-empty would block that thread forever.
      */
     @Override
     public void close() {

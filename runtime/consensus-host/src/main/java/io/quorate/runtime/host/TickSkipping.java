@@ -2,33 +2,31 @@ package io.quorate.runtime.host;
 
 import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
-import io.quorate.support.QuorumRule;
 import io.quorate.api.ReadMode;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.loop.EffectBatch;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.QuorumRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Lets an idle replica stay awake at next to no cost. Its core skips its ticks, so a leader sends
- * no heartbeats, and a follower misses none. The heartbeats between the nodes stand in for them.
- * Unlike {@link GroupSleep}, this takes no message to begin or end, and the node does not notice
- * it. Used on the loop lane.
+ * Lets an idle replica stay awake at next to no cost. Its core skips its ticks, so a leader sends no heartbeats, and a
+ * follower misses none. The heartbeats between the nodes stand in for them. Unlike {@link GroupSleep}, this takes no
+ * message to begin or end, and the node does not notice it. Used on the loop lane.
  *
- * <p>A leader skips ticks while its followers have caught up, and their nodes are heard. A follower
- * skips them while its leader's node is heard, and has not announced that it has stopped leading.
- * When that ends, the follower gets the ticks for which that node has been silent, and so fails
- * over as soon as otherwise.
+ * <p>A leader skips ticks while its followers have caught up, and their nodes are heard. A follower skips them while
+ * its leader's node is heard, and has not announced that it has stopped leading. When that ends, the follower gets the
+ * ticks for which that node has been silent, and so fails over as soon as otherwise.
  *
  * <p>Invariant: a core never gets more ticks than have passed.
  *
- * <p>Invariant: a leader sends a heartbeat after {@link #TIMEOUTS_MAX} election timeouts, which
- * makes up for any lost message. A follower waits twice as long.
+ * <p>Invariant: a leader sends a heartbeat after {@link #TIMEOUTS_MAX} election timeouts, which makes up for any lost
+ * message. A follower waits twice as long.
  *
  * @param <M> the core's messages
  */
@@ -51,15 +49,10 @@ final class TickSkipping<M> {
     private final ProtocolCore<M> core;
     private final SleptTime hidden;
 
-    /**
-     * The ticks that have passed since the last message; on a follower, since that of its leader.
-     */
+    /** The ticks that have passed since the last message; on a follower, since that of its leader. */
     private long silentTicks;
 
-    /**
-     * The ticks skipped since a follower last heard its leader, or since a leader's last forced
-     * heartbeat.
-     */
+    /** The ticks skipped since a follower last heard its leader, or since a leader's last forced heartbeat. */
     private long skippedTicks;
 
     /** The ticks that the core has got since it last skipped any. */
@@ -85,8 +78,7 @@ final class TickSkipping<M> {
     private boolean hasEverSkipped;
     private boolean isSkipping;
 
-    TickSkipping(
-            NodeId self, GroupHost host, Lanes clock, long tickNanos, GroupSleep.Parts<M> parts) {
+    TickSkipping(NodeId self, GroupHost host, Lanes clock, long tickNanos, GroupSleep.Parts<M> parts) {
         this.self = self;
         this.host = host;
         this.clock = clock;
@@ -176,8 +168,7 @@ final class TickSkipping<M> {
                 : deliverToFollower(due, leader, wasSkipping, tick);
     }
 
-    private long deliverToLeader(
-            long due, boolean wasSkipping, boolean mayContinue, Runnable tick) {
+    private long deliverToLeader(long due, boolean wasSkipping, boolean mayContinue, Runnable tick) {
         if (skippedTicks >= ticksMax()) {
             skippedTicks = 0;
             awaitHeartbeat();
@@ -204,9 +195,7 @@ final class TickSkipping<M> {
         return first + run(given, tick);
     }
 
-    /**
-     * Skips ticks if each peer has caught up, has answered and is heard, or is down and not needed.
-     */
+    /** Skips ticks if each peer has caught up, has answered and is heard, or is down and not needed. */
     private boolean skipAsLeader(long count) {
         CoreStatus status = core.status();
         long now = clock.nanoTime();
@@ -279,40 +268,25 @@ final class TickSkipping<M> {
             given += run(1, tick);
         }
         if (given < due) {
-            skip(
-                    due - given,
-                    resumedTicks == 0
-                            ? Long.MAX_VALUE
-                            : GroupSleep.sinceContact(core.status(), leader));
+            skip(due - given, resumedTicks == 0 ? Long.MAX_VALUE : GroupSleep.sinceContact(core.status(), leader));
         }
         return given;
     }
 
     /**
-     * The skipped ticks that a follower needs to know how long its leader has been silent, up to an
-     * election timeout.
+     * The skipped ticks that a follower needs to know how long its leader has been silent, up to an election timeout.
      */
     private long takeBack(long due, NodeId leader, long heardNanos) {
         if (skippedTicks == 0) {
             return 0;
         }
-        long missed =
-                silentTicks > 2 * ticksMax()
-                        ? silentTicks
-                        : host.silentNanos(leader, heardNanos) / tickNanos;
-        long owed =
-                Math.max(
-                        0,
-                        Math.min(
-                                skippedTicks,
-                                Math.min(missed, core.electionTicks()) - countedTicks - due));
+        long missed = silentTicks > 2 * ticksMax() ? silentTicks : host.silentNanos(leader, heardNanos) / tickNanos;
+        long owed = Math.max(0, Math.min(skippedTicks, Math.min(missed, core.electionTicks()) - countedTicks - due));
         skippedTicks -= owed;
         return owed;
     }
 
-    /**
-     * @param contactTicks the age of the core's contact with its leader or its quorum
-     */
+    /** @param contactTicks the age of the core's contact with its leader or its quorum */
     private void skip(long count, long contactTicks) {
         hidden.onAsleep(contactTicks >= 0 && contactTicks <= resumedTicks);
         hide(count);
@@ -348,8 +322,8 @@ final class TickSkipping<M> {
     }
 
     /**
-     * A leader that has restarted campaigns, and those messages must not pass for its heartbeats.
-     * It cannot have done so without a silence.
+     * A leader that has restarted campaigns, and those messages must not pass for its heartbeats. It cannot have done
+     * so without a silence.
      */
     private boolean wasContact(NodeId leader) {
         return (skippedTicks == 0 && silentTicks <= core.electionTicks() / 5)

@@ -5,17 +5,17 @@ import io.quorate.api.Storage;
 import io.quorate.runtime.host.apply.AbandonedCalls;
 
 /**
- * The replicas of this process that were closed during a call of their state machine, until that
- * call returns. It takes over from the lock of a replica's folder, which closing releases, and
- * keeps a new state machine from running beside the old one. Thread-safe.
+ * The replicas of this process that were closed during a call of their state machine, until that call returns. It takes
+ * over from the lock of a replica's folder, which closing releases, and keeps a new state machine from running beside
+ * the old one. Thread-safe.
  */
 public final class UnfinishedCalls {
 
     private UnfinishedCalls() {}
 
     /**
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if an earlier
-     *     state machine of this group on this storage still runs
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if an earlier state machine of this
+     *     group on this storage still runs
      */
     public static void requireNone(Storage storage, int group) {
         Thread caller = AbandonedCalls.callerOf(storage, group).orElse(null);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A directory of files, with the operations and durability guarantees that a write-ahead log needs.
- * The simulator's implementation loses and tears writes.
+ * A directory of files, with the operations and durability guarantees that a write-ahead log needs. The simulator's
+ * implementation loses and tears writes.
  */
 public interface Disk {
 
@@ -15,8 +15,8 @@ public interface Disk {
      * Opens a file for reading and writing.
      *
      * @param create whether to create an empty file if it is absent
-     * @throws DiskFullException if the disk is too full for another file, or {@code create} is true
-     *     and no file descriptor is free
+     * @throws DiskFullException if the disk is too full for another file, or {@code create} is true and no file
+     *     descriptor is free
      * @throws IOException if the file is absent and {@code create} is false, or cannot be opened
      */
     DiskFile open(String name, boolean create) throws IOException;
@@ -29,9 +29,7 @@ public interface Disk {
         return list().contains(name);
     }
 
-    /**
-     * Renames a file atomically, replacing any file named {@code to}. Durable after {@link #sync}.
-     */
+    /** Renames a file atomically, replacing any file named {@code to}. Durable after {@link #sync}. */
     void rename(String from, String to) throws IOException;
 
     /** Removes a file. Durable after {@link #sync}. Does nothing if it is absent. */
@@ -43,9 +41,7 @@ public interface Disk {
     /** The directory's name for use in messages. */
     String description();
 
-    /**
-     * The directory's path; absent if the files are not in a real file system, as in the simulator.
-     */
+    /** The directory's path; absent if the files are not in a real file system, as in the simulator. */
     default Optional<Path> location() {
         return Optional.empty();
     }
@@ -55,10 +51,7 @@ public interface Disk {
         return Long.MAX_VALUE;
     }
 
-    /**
-     * The free space that snapshots may use: {@link #freeBytes} minus a reserve for the log and the
-     * state.
-     */
+    /** The free space that snapshots may use: {@link #freeBytes} minus a reserve for the log and the state. */
     default long spareBytes() {
         return Long.MAX_VALUE;
     }

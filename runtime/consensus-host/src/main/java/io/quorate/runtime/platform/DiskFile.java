@@ -11,8 +11,8 @@ public interface DiskFile extends AutoCloseable {
     /**
      * Writes the remaining bytes of {@code source}. They are durable only after {@link #sync}.
      *
-     * @throws DiskFullException if the disk is full; some of the bytes may have been written.
-     *     Overwriting bytes that were already durable needs no free space
+     * @throws DiskFullException if the disk is full; some of the bytes may have been written. Overwriting bytes that
+     *     were already durable needs no free space
      */
     void write(long offset, ByteBuffer source) throws IOException;
 
@@ -27,8 +27,8 @@ public interface DiskFile extends AutoCloseable {
     void setSize(long size) throws IOException;
 
     /**
-     * Makes all written bytes durable. If it throws, it is unknown which bytes are durable, and a
-     * retry would prove nothing: the kernel may have dropped the dirty pages.
+     * Makes all written bytes durable. If it throws, it is unknown which bytes are durable, and a retry would prove
+     * nothing: the kernel may have dropped the dirty pages.
      */
     void sync() throws IOException;
 

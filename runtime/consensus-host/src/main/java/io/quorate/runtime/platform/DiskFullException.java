@@ -3,9 +3,8 @@ package io.quorate.runtime.platform;
 import java.io.IOException;
 
 /**
- * A write failed because the disk is full, the quota is used up, or the process cannot open another
- * file. None of its bytes are durable, and no other data was lost. The write can be retried later,
- * in a new file.
+ * A write failed because the disk is full, the quota is used up, or the process cannot open another file. None of its
+ * bytes are durable, and no other data was lost. The write can be retried later, in a new file.
  */
 public final class DiskFullException extends IOException {
 

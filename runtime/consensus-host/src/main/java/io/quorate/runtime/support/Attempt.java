@@ -7,8 +7,7 @@ import java.util.function.Consumer;
 /**
  * Runs a task on a lane, and reports its failure to a callback.
  *
- * <p>It catches everything except a {@link ProcessCrash}, since an application's code may throw any
- * error. Internal.
+ * <p>It catches everything except a {@link ProcessCrash}, since an application's code may throw any error. Internal.
  *
  * @hidden
  */

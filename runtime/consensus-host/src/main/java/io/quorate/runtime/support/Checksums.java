@@ -15,10 +15,7 @@ public final class Checksums {
         return (int) crc.getValue();
     }
 
-    /**
-     * The checksum of a buffer's first {@code length} bytes. The buffer's position is ignored and
-     * unchanged.
-     */
+    /** The checksum of a buffer's first {@code length} bytes. The buffer's position is ignored and unchanged. */
     public static int ofPrefix(ByteBuffer buffer, int length) {
         CRC32C crc = new CRC32C();
         crc.update(buffer.duplicate().position(0).limit(length));

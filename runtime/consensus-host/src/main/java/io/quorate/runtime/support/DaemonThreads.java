@@ -6,10 +6,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/**
- * Creates all threads of the runtime. They are daemons, so an unclosed replica does not keep the
- * JVM alive.
- */
+/** Creates all threads of the runtime. They are daemons, so an unclosed replica does not keep the JVM alive. */
 public final class DaemonThreads {
 
     private static final long IDLE_SECONDS = 2;
@@ -24,8 +21,8 @@ public final class DaemonThreads {
     }
 
     /**
-     * A factory that also passes each new thread to {@code onCreated}. Its threads have the context
-     * class loader of the current thread, whichever thread starts them.
+     * A factory that also passes each new thread to {@code onCreated}. Its threads have the context class loader of the
+     * current thread, whichever thread starts them.
      */
     public static ThreadFactory factory(String name, Consumer<Thread> onCreated) {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -37,10 +34,7 @@ public final class DaemonThreads {
         };
     }
 
-    /**
-     * An executor with one thread and an unbounded queue. It drops tasks that are submitted after
-     * its shutdown.
-     */
+    /** An executor with one thread and an unbounded queue. It drops tasks that are submitted after its shutdown. */
     public static ThreadPoolExecutor serialExecutor(String name, Consumer<Thread> onCreated) {
         return new ThreadPoolExecutor(
                 1,

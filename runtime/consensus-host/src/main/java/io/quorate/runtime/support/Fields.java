@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Encodes and decodes the fields of metadata records, of messages, and of the commands that end a
- * generation ({@code Seal}). Numbers are big-endian.
+ * Encodes and decodes the fields of metadata records, of messages, and of the commands that end a generation
+ * ({@code Seal}). Numbers are big-endian.
  */
 public final class Fields {
 
@@ -109,18 +109,16 @@ public final class Fields {
         int count = count(in);
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            members.add(
-                    new Member(
-                            NodeId.of(in.readInt()),
-                            in.readUTF(),
-                            in.readUTF(),
-                            in.readBoolean() ? Member.Role.VOTER : Member.Role.LEARNER));
+            members.add(new Member(
+                    NodeId.of(in.readInt()),
+                    in.readUTF(),
+                    in.readUTF(),
+                    in.readBoolean() ? Member.Role.VOTER : Member.Role.LEARNER));
         }
         return members;
     }
 
-    public static void settings(DataOutputStream out, Map<String, String> settings)
-            throws IOException {
+    public static void settings(DataOutputStream out, Map<String, String> settings) throws IOException {
         out.writeInt(settings.size());
         for (Map.Entry<String, String> setting : new TreeMap<>(settings).entrySet()) {
             out.writeUTF(setting.getKey());
@@ -153,8 +151,7 @@ public final class Fields {
         return nodes;
     }
 
-    public static void snapshot(DataOutputStream out, Optional<SnapshotInfo> offered)
-            throws IOException {
+    public static void snapshot(DataOutputStream out, Optional<SnapshotInfo> offered) throws IOException {
         out.writeBoolean(offered.isPresent());
         if (offered.isPresent()) {
             SnapshotInfo snapshot = offered.get();
@@ -167,8 +164,7 @@ public final class Fields {
 
     public static Optional<SnapshotInfo> snapshot(DataInputStream in) throws IOException {
         return in.readBoolean()
-                ? Optional.of(
-                        new SnapshotInfo(in.readLong(), bytes(in), in.readLong(), in.readInt()))
+                ? Optional.of(new SnapshotInfo(in.readLong(), bytes(in), in.readLong(), in.readInt()))
                 : Optional.empty();
     }
 }

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Reports data that all users of the machine could read when its node started, until they no longer
- * can. Internal, and thread-safe.
+ * Reports data that all users of the machine could read when its node started, until they no longer can. Internal, and
+ * thread-safe.
  *
  * @hidden
  */
@@ -38,13 +38,8 @@ public final class FolderConcern {
         if (PrivateFiles.isOpen(path)) {
             // A database that is a file has side files, whose names begin with its own.
             String files = path + (Files.isDirectory(path) ? "" : "*");
-            concerns =
-                    List.of(
-                            new Concern(
-                                    KIND,
-                                    name + " is open to all users of its machine",
-                                    "run 'chmod o= " + files + "' there",
-                                    ""));
+            concerns = List.of(new Concern(
+                    KIND, name + " is open to all users of its machine", "run 'chmod o= " + files + "' there", ""));
         }
     }
 

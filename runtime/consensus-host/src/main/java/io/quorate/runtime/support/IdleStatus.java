@@ -13,8 +13,7 @@ public final class IdleStatus {
     private IdleStatus() {}
 
     /** The status of an engine that is still starting, or has failed with {@code failure}. */
-    public static EngineStatus of(
-            EngineContext context, String engine, @Nullable ConsensusError failure) {
+    public static EngineStatus of(EngineContext context, String engine, @Nullable ConsensusError failure) {
         return new EngineStatus(
                 context.self(),
                 engine,

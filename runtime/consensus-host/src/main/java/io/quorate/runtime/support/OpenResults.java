@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results that callers await from work on lanes. Closed lanes drop their tasks, so whoever
- * closes them fails these too. Thread-safe.
+ * The results that callers await from work on lanes. Closed lanes drop their tasks, so whoever closes them fails these
+ * too. Thread-safe.
  */
 public final class OpenResults {
 

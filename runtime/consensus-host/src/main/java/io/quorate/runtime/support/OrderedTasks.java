@@ -5,8 +5,8 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs short tasks one at a time, in the order of their addition, on the threads that call {@link
- * #run}. No thread waits for another, and no lock is held during a task. Thread-safe.
+ * Runs short tasks one at a time, in the order of their addition, on the threads that call {@link #run}. No thread
+ * waits for another, and no lock is held during a task. Thread-safe.
  */
 public final class OrderedTasks {
 

@@ -9,10 +9,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the sessions end a batch once its results are large, since these stay on the heap until the
- * batch has ended. The batch then returns fewer results than it has decisions. Only a caller who
- * offers the other decisions again allows that, and the layers in between pass the results on.
- * Internal.
+ * Lets the sessions end a batch once its results are large, since these stay on the heap until the batch has ended. The
+ * batch then returns fewer results than it has decisions. Only a caller who offers the other decisions again allows
+ * that, and the layers in between pass the results on. Internal.
  *
  * @hidden
  */
@@ -45,9 +44,8 @@ public final class ShortBatch {
         } finally {
             CURRENT.set(outer);
         }
-        batch.hasEndedEarly =
-                batch.results.size() < decisions.size()
-                        && bytesOf(batch.results) + batch.withheldBytes >= RESULT_BYTES_MAX;
+        batch.hasEndedEarly = batch.results.size() < decisions.size()
+                && bytesOf(batch.results) + batch.withheldBytes >= RESULT_BYTES_MAX;
         return batch;
     }
 
@@ -65,10 +63,7 @@ public final class ShortBatch {
         List<Decision> rest = decisions;
         while (!rest.isEmpty()) {
             ShortBatch batch = apply(state, rest);
-            rest =
-                    batch.hasEndedEarly
-                            ? rest.subList(batch.results.size(), rest.size())
-                            : List.of();
+            rest = batch.hasEndedEarly ? rest.subList(batch.results.size(), rest.size()) : List.of();
         }
     }
 
@@ -92,8 +87,8 @@ public final class ShortBatch {
     }
 
     /**
-     * Takes steps through the decisions, at least one, until the results reach a size, with those
-     * that the batch has withheld.
+     * Takes steps through the decisions, at least one, until the results reach a size, with those that the batch has
+     * withheld.
      *
      * @param step gets the remaining decisions, and returns the results of the first ones
      */

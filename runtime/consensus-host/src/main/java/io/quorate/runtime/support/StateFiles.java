@@ -8,12 +8,11 @@ import java.util.List;
 /**
  * Internal: a state as files that stay readable until this is closed, however the state changes.
  *
- * @param format the name of their {@link io.quorate.api.CheckpointFormat}; empty if the only file
- *     is the state as a stream
+ * @param format the name of their {@link io.quorate.api.CheckpointFormat}; empty if the only file is the state as a
+ *     stream
  * @param resource is closed with this
  */
-public record StateFiles(long position, String format, List<File> files, Closeable resource)
-        implements Closeable {
+public record StateFiles(long position, String format, List<File> files, Closeable resource) implements Closeable {
     /** The name of the only file of a stream. */
     public static final String STREAM = "state";
 

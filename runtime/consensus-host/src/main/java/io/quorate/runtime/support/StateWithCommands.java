@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The state in an application's backup. It is a snapshot and the commands after it, so that a tool
- * without the state machine can write it. Numbers are big-endian.
+ * The state in an application's backup. It is a snapshot and the commands after it, so that a tool without the state
+ * machine can write it. Numbers are big-endian.
  *
  * <pre>
  *   long    the snapshot's position; 0 if there is none
@@ -82,9 +82,7 @@ public final class StateWithCommands {
         return Bytes.wrap(command);
     }
 
-    /**
-     * A state machine that writes down what it is given: at most one snapshot, and then commands.
-     */
+    /** A state machine that writes down what it is given: at most one snapshot, and then commands. */
     public static final class Writer implements StateMachine {
         private final DataOutputStream out;
         private final UnaryOperator<List<Decision>> filter;
@@ -92,9 +90,7 @@ public final class StateWithCommands {
         private long position;
         private long lastApplied;
 
-        /**
-         * @param out buffered by the caller; not closed here
-         */
+        /** @param out buffered by the caller; not closed here */
         public Writer(OutputStream out) {
             this(out, UnaryOperator.identity());
         }
@@ -107,8 +103,7 @@ public final class StateWithCommands {
 
         @Override
         public void restore(long snapshotPosition, InputStream in) throws IOException {
-            Invariant.check(
-                    !hasBegun, "a snapshot at %d follows position %d", snapshotPosition, position);
+            Invariant.check(!hasBegun, "a snapshot at %d follows position %d", snapshotPosition, position);
             hasBegun = true;
             out.writeLong(snapshotPosition);
             byte[] chunk = new byte[CHUNK_BYTES];

@@ -3,9 +3,8 @@ package io.quorate.runtime.transfer;
 import static io.quorate.runtime.Invariant.check;
 
 /**
- * The bytes that a request asks for. Both numbers travel in the offset field of a message, the size
- * in its high bits, and the answer repeats that field. A receiver of 0.6.0 falls back to plain
- * ranges when its first requests are lost.
+ * The bytes that a request asks for. Both numbers travel in the offset field of a message, the size in its high bits,
+ * and the answer repeats that field. A receiver of 0.6.0 falls back to plain ranges when its first requests are lost.
  *
  * @param bytes 0 in a plain range, whose size the sender chooses
  */
@@ -21,9 +20,7 @@ public record ChunkRange(long offset, int bytes) {
 
     /** A negative field gives a plain range before the start of the snapshot. */
     public static ChunkRange decode(long field) {
-        return field < 0
-                ? new ChunkRange(field, 0)
-                : new ChunkRange(field & OFFSET_MAX, (int) (field >> OFFSET_BITS));
+        return field < 0 ? new ChunkRange(field, 0) : new ChunkRange(field & OFFSET_MAX, (int) (field >> OFFSET_BITS));
     }
 
     long encode() {

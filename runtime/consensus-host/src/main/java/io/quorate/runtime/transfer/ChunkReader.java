@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers one peer's requests for one snapshot, in their order and within the node's rate. It holds
- * the file, so the transfer can finish even if a newer snapshot replaces that one. Thread-safe.
+ * Answers one peer's requests for one snapshot, in their order and within the node's rate. It holds the file, so the
+ * transfer can finish even if a newer snapshot replaces that one. Thread-safe.
  */
 public final class ChunkReader {
 
@@ -42,8 +42,7 @@ public final class ChunkReader {
      * @param chunkBytes the maximum size of a chunk
      * @param plainBytes what a plain {@link ChunkRange} returns, in as many chunks as that takes
      */
-    public record Setup(
-            int chunkBytes, int plainBytes, RateLimit rate, LongSupplier clock, Lane lane) {
+    public record Setup(int chunkBytes, int plainBytes, RateLimit rate, LongSupplier clock, Lane lane) {
         public Setup {
             check(chunkBytes > 0, "a transfer cannot advance with chunks of %d bytes", chunkBytes);
         }
@@ -68,8 +67,7 @@ public final class ChunkReader {
      * @param snapshot as {@link SnapshotStore#transferable} has returned it
      * @throws IOException if the snapshot no longer exists
      */
-    public ChunkReader(NodeId peer, SnapshotStore store, SnapshotInfo snapshot, Setup setup)
-            throws IOException {
+    public ChunkReader(NodeId peer, SnapshotStore store, SnapshotInfo snapshot, Setup setup) throws IOException {
         this.peer = peer;
         this.snapshot = snapshot;
         this.file = store.hold(snapshot);
@@ -102,14 +100,13 @@ public final class ChunkReader {
     }
 
     /**
-     * While the disk or the rate delays the many chunks of a request, peers up to 0.5.0 repeat it
-     * from the first byte that they lack.
+     * While the disk or the rate delays the many chunks of a request, peers up to 0.5.0 repeat it from the first byte
+     * that they lack.
      */
     private boolean isLongRepetition(Answer answer) {
         return answer.end - answer.offset > setup.chunkBytes
                 && waiting.stream()
-                        .anyMatch(other ->
-                                other.range.offset() <= answer.offset && answer.offset < other.end);
+                        .anyMatch(other -> other.range.offset() <= answer.offset && answer.offset < other.end);
     }
 
     private void schedule(Answer answer) {

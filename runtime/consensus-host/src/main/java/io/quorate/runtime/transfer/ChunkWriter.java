@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the chunks of a snapshot that is being received, and publishes it. It continues behind the
- * bytes of an earlier attempt. All work on the disk goes through a {@link Lane}.
+ * Stores the chunks of a snapshot that is being received, and publishes it. It continues behind the bytes of an earlier
+ * attempt. All work on the disk goes through a {@link Lane}.
  */
 public final class ChunkWriter {
 
@@ -106,8 +106,8 @@ public final class ChunkWriter {
     }
 
     /**
-     * Makes the received snapshot the stored one, or discards it if a newer snapshot is stored.
-     * Replacing the newer one would leave a gap, since the log may already be released up to it.
+     * Makes the received snapshot the stored one, or discards it if a newer snapshot is stored. Replacing the newer one
+     * would leave a gap, since the log may already be released up to it.
      */
     void publish() throws IOException {
         lane.run(() -> {
@@ -132,8 +132,8 @@ public final class ChunkWriter {
     }
 
     /**
-     * Closes the file on the calling thread, so call it on the lane, or after the lane has stopped.
-     * A failure only loses the chance to resume the transfer.
+     * Closes the file on the calling thread, so call it on the lane, or after the lane has stopped. A failure only
+     * loses the chance to resume the transfer.
      */
     public void close() {
         SnapshotStore.Draft open = draft;

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The time that a request for a chunk takes if nothing is queued before the link: the fastest
- * answer so far, plus the jitter that busy processors, the disk and the network add. From time to
- * time the transfer measures that jitter, with one small request at a time.
+ * The time that a request for a chunk takes if nothing is queued before the link: the fastest answer so far, plus the
+ * jitter that busy processors, the disk and the network add. From time to time the transfer measures that jitter, with
+ * one small request at a time.
  *
- * <p>A lasting delay counts as idle only once the smallest window has failed to end it, or two
- * transfers would each add to the other's queue without end. Under a delay that comes and goes,
- * {@link #windowBytesMin} keeps a transfer from starving.
+ * <p>A lasting delay counts as idle only once the smallest window has failed to end it, or two transfers would each add
+ * to the other's queue without end. Under a delay that comes and goes, {@link #windowBytesMin} keeps a transfer from
+ * starving.
  */
 final class IdleRoundTrip {
 
@@ -28,9 +28,7 @@ final class IdleRoundTrip {
     /** A transfer keeps one part in this many of its best rate, so as many can share a link. */
     private static final int PARTS = 8;
 
-    /**
-     * The jitter may become a queue, so it counts only if this many measurements in a row see it.
-     */
+    /** The jitter may become a queue, so it counts only if this many measurements in a row see it. */
     private static final int JITTERS = 4;
 
     private final ArrayDeque<Long> jitters = new ArrayDeque<>();
@@ -77,9 +75,7 @@ final class IdleRoundTrip {
         return isMeasuring;
     }
 
-    /**
-     * @param isSmallest whether the window cannot shrink any further
-     */
+    /** @param isSmallest whether the window cannot shrink any further */
     void onRound(long bytes, boolean isSmallest, long nowNanos) {
         smallestRounds += isSmallest ? 1 : 0;
         pauseBytes += bytes;
@@ -107,11 +103,10 @@ final class IdleRoundTrip {
 
     private void finish(long nowNanos) {
         // Only drops count, since the times also rise while other transfers fill the link again.
-        long[] drops =
-                IntStream.range(1, samples.size())
-                        .mapToLong(i -> Math.max(0, samples.get(i - 1) - samples.get(i)))
-                        .sorted()
-                        .toArray();
+        long[] drops = IntStream.range(1, samples.size())
+                .mapToLong(i -> Math.max(0, samples.get(i - 1) - samples.get(i)))
+                .sorted()
+                .toArray();
         jitters.addLast(drops[drops.length * 3 / 4]);
         if (jitters.size() > JITTERS) {
             jitters.removeFirst();

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Downloads one snapshot from a peer, and publishes it in the local store. It requests bytes ahead
- * of their arrival, as far as its {@link TransferWindow} and the node's {@link TransferBudget}
- * allow. An aborted transfer resumes where it stopped, even after a restart.
+ * Downloads one snapshot from a peer, and publishes it in the local store. It requests bytes ahead of their arrival, as
+ * far as its {@link TransferWindow} and the node's {@link TransferBudget} allow. An aborted transfer resumes where it
+ * stopped, even after a restart.
  *
- * <p>While chunks are late, it sends probes: requests for the bytes behind the last. Only the
- * answer to one, or a gap, has chunks requested again. While it waits for its own disk or budget,
- * it sends such a request to show that it is alive, and neither side times out.
+ * <p>While chunks are late, it sends probes: requests for the bytes behind the last. Only the answer to one, or a gap,
+ * has chunks requested again. While it waits for its own disk or budget, it sends such a request to show that it is
+ * alive, and neither side times out.
  *
  * <p>Not thread-safe. After an {@link IOException}, call {@link #close}.
  */
@@ -68,11 +68,9 @@ public final class SnapshotFetcher {
     private boolean isMisread;
 
     /**
-     * Starts or resumes a transfer whose methods block on the disk. The first {@link #poll} sends
-     * the first request.
+     * Starts or resumes a transfer whose methods block on the disk. The first {@link #poll} sends the first request.
      *
-     * @param timer pass the same timer to every attempt, so that the timeout grows from one attempt
-     *     to the next
+     * @param timer pass the same timer to every attempt, so that the timeout grows from one attempt to the next
      */
     public SnapshotFetcher(
             NodeId peer,
@@ -86,15 +84,11 @@ public final class SnapshotFetcher {
     }
 
     /**
-     * Starts or resumes a transfer that leaves the disk to its writer's lane. Call {@link #poll}
-     * after each task of that lane that {@linkplain ChunkWriter#isAwaited is awaited}.
+     * Starts or resumes a transfer that leaves the disk to its writer's lane. Call {@link #poll} after each task of
+     * that lane that {@linkplain ChunkWriter#isAwaited is awaited}.
      */
     public SnapshotFetcher(
-            NodeId peer,
-            ChunkWriter writer,
-            TransferTimer timer,
-            TransferBudget budget,
-            Requester requester)
+            NodeId peer, ChunkWriter writer, TransferTimer timer, TransferBudget budget, Requester requester)
             throws IOException {
         this.peer = peer;
         this.snapshot = writer.snapshot();
@@ -167,8 +161,7 @@ public final class SnapshotFetcher {
      * Sends the requests that are due, and publishes the snapshot once it is complete.
      *
      * @return true if the snapshot is published, which ends the transfer
-     * @throws IOException if the transfer has timed out, or the snapshot has a wrong checksum or
-     *     cannot be stored
+     * @throws IOException if the transfer has timed out, or the snapshot has a wrong checksum or cannot be stored
      */
     public boolean poll(long nowNanos) throws IOException {
         sentNanos = isPolled ? sentNanos : nowNanos;
@@ -253,8 +246,8 @@ public final class SnapshotFetcher {
     }
 
     /**
-     * Ends the transfer, and closes its file on the calling thread. The bytes of an incomplete
-     * snapshot are kept for a later attempt.
+     * Ends the transfer, and closes its file on the calling thread. The bytes of an incomplete snapshot are kept for a
+     * later attempt.
      */
     public void close() {
         writer.close();

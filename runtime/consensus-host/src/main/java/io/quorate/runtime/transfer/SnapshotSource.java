@@ -14,9 +14,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves this node's snapshots to the {@link SnapshotFetcher}s of peers, one chunk for each
- * request. A peer's first request for a log opens a {@link ChunkReader}, which stays until it is
- * idle.
+ * Serves this node's snapshots to the {@link SnapshotFetcher}s of peers, one chunk for each request. A peer's first
+ * request for a log opens a {@link ChunkReader}, which stays until it is idle.
  *
  * <p>Not thread-safe. Its methods block on the disk.
  */
@@ -37,27 +36,20 @@ public final class SnapshotSource {
      * @param chunkBytes the maximum size of a chunk
      * @param lane the caller's own, for chunks that must wait for the node's rate
      */
-    public SnapshotSource(
-            int chunkBytes, TransferBudget budget, LongSupplier clock, ChunkReader.Lane lane) {
-        this.setup =
-                new ChunkReader.Setup(
-                        chunkBytes,
-                        chunkBytes,
-                        budget.sent(),
-                        clock,
-                        (delayNanos, task) -> {
-                            if (delayNanos == 0) {
-                                task.run();
-                            } else {
-                                lane.after(delayNanos, task);
-                            }
-                        });
+    public SnapshotSource(int chunkBytes, TransferBudget budget, LongSupplier clock, ChunkReader.Lane lane) {
+        this.setup = new ChunkReader.Setup(chunkBytes, chunkBytes, budget.sent(), clock, (delayNanos, task) -> {
+            if (delayNanos == 0) {
+                task.run();
+            } else {
+                lane.after(delayNanos, task);
+            }
+        });
     }
 
     /**
-     * The snapshot to offer to a peer that needs one at {@code positionMin} or later; empty if the
-     * store has no such snapshot that is intact. A checkpoint must first be exported as a stream:
-     * this call then starts the export, and returns empty until the export is done.
+     * The snapshot to offer to a peer that needs one at {@code positionMin} or later; empty if the store has no such
+     * snapshot that is intact. A checkpoint must first be exported as a stream: this call then starts the export, and
+     * returns empty until the export is done.
      */
     public static Optional<SnapshotInfo> offer(SnapshotStore store, long positionMin) {
         return store.current()
@@ -66,13 +58,11 @@ public final class SnapshotSource {
     }
 
     /**
-     * Keeps the snapshot at this position for a peer's requests, as a request does, even if a newer
-     * one replaces it.
+     * Keeps the snapshot at this position for a peer's requests, as a request does, even if a newer one replaces it.
      *
      * @return its stream; empty if it is gone, or {@linkplain #offer not exported yet}
      */
-    public Optional<SnapshotInfo> holdFor(
-            NodeId peer, int log, SnapshotStore store, long position) {
+    public Optional<SnapshotInfo> holdFor(NodeId peer, int log, SnapshotStore store, long position) {
         Transfer transfer = new Transfer(peer, log);
         ChunkReader reader = readerOf(transfer, store, position, new ChunkRange(0, 0));
         if (reader == null) {
@@ -85,20 +75,16 @@ public final class SnapshotSource {
     /**
      * Answers a peer's request, now or later.
      *
-     * @param log identifies {@code store}, if the caller serves several stores whose snapshots can
-     *     have equal positions
+     * @param log identifies {@code store}, if the caller serves several stores whose snapshots can have equal positions
      */
-    public void serve(
-            NodeId peer,
-            int log,
-            SnapshotStore store,
-            ChunkRequest request,
-            ChunkReader.Reply reply) {
+    public void serve(NodeId peer, int log, SnapshotStore store, ChunkRequest request, ChunkReader.Reply reply) {
         Transfer transfer = new Transfer(peer, log);
         ChunkRange range = ChunkRange.decode(request.offset());
         Use use = uses.get(transfer);
         ChunkReader reader = readerOf(transfer, store, request.position(), range);
-        if (reader == null || range.offset() < 0 || range.offset() > reader.snapshot().size()) {
+        if (reader == null
+                || range.offset() < 0
+                || range.offset() > reader.snapshot().size()) {
             reply.send(request.offset(), Bytes.EMPTY);
             return;
         }
@@ -108,8 +94,7 @@ public final class SnapshotSource {
         reader.onRequest(range, reply);
     }
 
-    private @Nullable ChunkReader readerOf(
-            Transfer transfer, SnapshotStore store, long position, ChunkRange range) {
+    private @Nullable ChunkReader readerOf(Transfer transfer, SnapshotStore store, long position, ChunkRange range) {
         Use use = uses.get(transfer);
         return use != null && use.reader.snapshot().position() == position && !use.reader.isClosed()
                 ? use.reader
@@ -117,8 +102,7 @@ public final class SnapshotSource {
     }
 
     /** Returns null if the snapshot is not the current one, or has no byte in the range. */
-    private @Nullable ChunkReader open(
-            Transfer transfer, SnapshotStore store, long position, ChunkRange range) {
+    private @Nullable ChunkReader open(Transfer transfer, SnapshotStore store, long position, ChunkRange range) {
         SnapshotInfo snapshot = offer(store, position).orElse(null);
         if (snapshot == null
                 || snapshot.position() != position
@@ -127,11 +111,10 @@ public final class SnapshotSource {
             return null;
         }
         // A peer may repair thousands of groups, one after the other.
-        closeIf((other, use) ->
-                other.equals(transfer)
-                        || (other.peer.equals(transfer.peer)
-                                && use.end == use.reader.snapshot().size()
-                                && use.reader.isIdle()));
+        closeIf((other, use) -> other.equals(transfer)
+                || (other.peer.equals(transfer.peer)
+                        && use.end == use.reader.snapshot().size()
+                        && use.reader.isIdle()));
         try {
             return new ChunkReader(transfer.peer, store, snapshot, setup);
         } catch (IOException replaced) {
@@ -150,13 +133,12 @@ public final class SnapshotSource {
     }
 
     private void closeIf(BiPredicate<Transfer, Use> which) {
-        new LinkedHashMap<>(uses)
-                .forEach((transfer, use) -> {
-                    if (which.test(transfer, use)) {
-                        uses.remove(transfer);
-                        use.reader.close();
-                    }
-                });
+        new LinkedHashMap<>(uses).forEach((transfer, use) -> {
+            if (which.test(transfer, use)) {
+                uses.remove(transfer);
+                use.reader.close();
+            }
+        });
     }
 
     /** Closes all readers. */

@@ -1,10 +1,9 @@
 package io.quorate.runtime.transfer;
 
 /**
- * Decides when the bytes of a transfer are late, and when it times out. Both delays restart
- * whenever the transfer makes progress, so a slow transfer of any size can finish. Both also back
- * off exponentially, so that retries do not flood a slow link, and a later attempt waits long
- * enough for a slow peer.
+ * Decides when the bytes of a transfer are late, and when it times out. Both delays restart whenever the transfer makes
+ * progress, so a slow transfer of any size can finish. Both also back off exponentially, so that retries do not flood a
+ * slow link, and a later attempt waits long enough for a slow peer.
  */
 public final class TransferTimer {
 
@@ -15,8 +14,8 @@ public final class TransferTimer {
     public static final long TIMEOUT_NANOS = 10_000_000_000L;
 
     /**
-     * The largest factor by which the retry interval grows. It keeps that interval well below the
-     * time after which the sender of a snapshot gives up waiting for the next request.
+     * The largest factor by which the retry interval grows. It keeps that interval well below the time after which the
+     * sender of a snapshot gives up waiting for the next request.
      */
     private static final int RETRY_FACTOR_MAX = 4;
 
@@ -28,8 +27,8 @@ public final class TransferTimer {
     private long lastActivityNanos;
 
     /**
-     * The factor by which the retry interval is multiplied; 0 if no request was sent since the
-     * transfer last made progress.
+     * The factor by which the retry interval is multiplied; 0 if no request was sent since the transfer last made
+     * progress.
      */
     private int retryFactor;
 

@@ -3,12 +3,12 @@ package io.quorate.runtime.transfer;
 import java.util.ArrayDeque;
 
 /**
- * Decides how far ahead the receiver of a snapshot requests bytes, and in what pieces. The window
- * holds what the link carries in one {@link IdleRoundTrip}, and in a short extra time. So the
- * transfer fills a link of any length, and the log waits for about that extra time behind it.
+ * Decides how far ahead the receiver of a snapshot requests bytes, and in what pieces. The window holds what the link
+ * carries in one {@link IdleRoundTrip}, and in a short extra time. So the transfer fills a link of any length, and the
+ * log waits for about that extra time behind it.
  *
- * <p>The link's rate is measured in rounds. A round is the bytes that are open at one time, and its
- * rate is that at which they arrive, from the moment when the first could have.
+ * <p>The link's rate is measured in rounds. A round is the bytes that are open at one time, and its rate is that at
+ * which they arrive, from the moment when the first could have.
  */
 final class TransferWindow {
 
@@ -20,8 +20,8 @@ final class TransferWindow {
     private static final long BYTES_MIN = 2 * REQUEST_BYTES_MIN;
 
     /**
-     * One fast round may be a shaper's burst, so the window grows by little at first, and by more
-     * with each such round in a row. A new window starts at the fastest growth.
+     * One fast round may be a shaper's burst, so the window grows by little at first, and by more with each such round
+     * in a row. A new window starts at the fastest growth.
      */
     private static final double GROWTH_MIN = 1.25;
 
@@ -57,9 +57,7 @@ final class TransferWindow {
     /** The fastest answer of the present round. */
     private long fastestNanos = Long.MAX_VALUE;
 
-    /**
-     * @param received how many of the snapshot's bytes are there already
-     */
+    /** @param received how many of the snapshot's bytes are there already */
     TransferWindow(long received, IdleRoundTrip roundTrip) {
         this.roundTrip = roundTrip;
         this.received = received;
@@ -108,11 +106,7 @@ final class TransferWindow {
         if (round.to <= received && !roundTrip.isMeasuring() && roundTrip.nanos() > 0) {
             // The round begins when its first bytes were due, unless the link was still busy then.
             long lateNanos = Math.max(0, nowNanos - sentNanos - roundTrip.nanos());
-            round =
-                    new Round(
-                            received,
-                            requested,
-                            nowNanos - Math.min(lateNanos, nowNanos - arrivalNanos));
+            round = new Round(received, requested, nowNanos - Math.min(lateNanos, nowNanos - arrivalNanos));
         }
         if (received < round.to && round.to <= end) {
             resize((round.to - round.from) / (double) Math.max(1, nowNanos - round.startNanos));

@@ -34,11 +34,7 @@ class LeaseSettingsTest {
     private static Settings on(int clockErrorPercent) {
         return Settings.of(
                 new Leases(),
-                Map.of(
-                        "lease_reads",
-                        "true",
-                        "clock_error_percent_max",
-                        Integer.toString(clockErrorPercent)));
+                Map.of("lease_reads", "true", "clock_error_percent_max", Integer.toString(clockErrorPercent)));
     }
 
     @Test

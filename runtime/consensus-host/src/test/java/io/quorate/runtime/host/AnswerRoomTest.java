@@ -15,14 +15,13 @@ class AnswerRoomTest {
     private boolean runsTwoAtOnce() throws InterruptedException {
         AtomicBoolean hasRun = new AtomicBoolean();
         Thread second = new Thread(() -> room.run(() -> hasRun.getAndSet(true)));
-        boolean hasRunAtOnce =
-                room.run(() -> {
-                    second.start();
-                    while (second.isAlive() && second.getState() != Thread.State.WAITING) {
-                        Thread.onSpinWait();
-                    }
-                    return hasRun.get();
-                });
+        boolean hasRunAtOnce = room.run(() -> {
+            second.start();
+            while (second.isAlive() && second.getState() != Thread.State.WAITING) {
+                Thread.onSpinWait();
+            }
+            return hasRun.get();
+        });
         second.join();
         assertThat(hasRun).isTrue();
         return hasRunAtOnce;

@@ -46,27 +46,25 @@ class HostCodecsTest {
     void messagesKeepTheirKindsAndBytes() {
         Boot boot = new Boot(new UUID(1, 2), 3, new UUID(4, 5), 6);
 
-        assertThat(
-                        List.of(
-                                HostMessages.MESSAGE,
-                                HostMessages.OFFER,
-                                HostMessages.FETCH,
-                                HostMessages.CHUNK,
-                                HostMessages.RECEIVED,
-                                HostMessages.DECLINED,
-                                HostMessages.INTRODUCTION,
-                                HostMessages.INTRODUCTION_ACK,
-                                HostMessages.DATA_LOST))
+        assertThat(List.of(
+                        HostMessages.MESSAGE,
+                        HostMessages.OFFER,
+                        HostMessages.FETCH,
+                        HostMessages.CHUNK,
+                        HostMessages.RECEIVED,
+                        HostMessages.DECLINED,
+                        HostMessages.INTRODUCTION,
+                        HostMessages.INTRODUCTION_ACK,
+                        HostMessages.DATA_LOST))
                 .containsExactly(0, 1, 2, 3, 4, 5, 6, 7, 8);
-        assertThat(
-                        HostMessages.offer(new Offer(new SnapshotInfo(1, A, 2, 3), Bytes.utf8("b")))
-                                .toHex())
+        assertThat(HostMessages.offer(new Offer(new SnapshotInfo(1, A, 2, 3), Bytes.utf8("b")))
+                        .toHex())
                 .isEqualTo(hex(1, 2) + "00000003" + "0000000161" + "0000000162");
         assertThat(HostMessages.fetch(new Fetch(1, 2)).toHex()).isEqualTo(hex(1, 2));
-        assertThat(HostMessages.chunk(new Chunk(1, 2, A)).toHex())
-                .isEqualTo(hex(1, 2) + "c1d04330" + "61");
+        assertThat(HostMessages.chunk(new Chunk(1, 2, A)).toHex()).isEqualTo(hex(1, 2) + "c1d04330" + "61");
         assertThat(HostMessages.position(1).toHex()).isEqualTo(hex(1));
-        assertThat(HostMessages.introduction(new Introduction(boot, new UUID(7, 8))).toHex())
+        assertThat(HostMessages.introduction(new Introduction(boot, new UUID(7, 8)))
+                        .toHex())
                 .isEqualTo(hex(1, 2, 3, 4, 5, 6, 7, 8));
         assertThat(HostMessages.ack(new IntroductionAck(new UUID(7, 8), boot)).toHex())
                 .isEqualTo(hex(7, 8, 1, 2, 3, 4, 5, 6));
@@ -81,15 +79,14 @@ class HostCodecsTest {
         boots.remember(NodeId.of(2), new Boot(new UUID(1, 2), 3, new UUID(4, 5), 6));
 
         assertThat(boots.encode().toHex())
-                .isEqualTo(
-                        "0101"
-                                + hex(1)
-                                + "00000009"
-                                + "00000001"
-                                + hex(7, 8)
-                                + "00000001"
-                                + "00000002"
-                                + hex(1, 2, 3, 4, 5, 6));
+                .isEqualTo("0101"
+                        + hex(1)
+                        + "00000009"
+                        + "00000001"
+                        + hex(7, 8)
+                        + "00000001"
+                        + "00000002"
+                        + hex(1, 2, 3, 4, 5, 6));
     }
 
     @Property(seed = "1", tries = 300)
@@ -99,20 +96,18 @@ class HostCodecsTest {
 
     @Property(seed = "2", tries = 500)
     void damagedMessagesAreHandled(
-            @ForAll("messages") Encoded message,
-            @ForAll(supplier = Damage.Any.class) Damage damage) {
-        damage.assertHandled(
-                message.bytes(), IllegalArgumentException.class, message.decoder()::apply);
+            @ForAll("messages") Encoded message, @ForAll(supplier = Damage.Any.class) Damage damage) {
+        damage.assertHandled(message.bytes(), IllegalArgumentException.class, message.decoder()::apply);
     }
 
     @Property(seed = "3", tries = 200)
-    void storedBootsSurviveEncoding(
-            @ForAll("ownBoots") List<UUID> own, @ForAll("peerBoots") Map<NodeId, Boot> peers) {
+    void storedBootsSurviveEncoding(@ForAll("ownBoots") List<UUID> own, @ForAll("peerBoots") Map<NodeId, Boot> peers) {
         KnownBoots decoded = KnownBoots.decode(encode(own, peers));
 
         assertThat(decoded.bootCount()).isEqualTo(own.size());
         for (int i = 0; i < own.size(); i++) {
-            assertThat(decoded.isOwnBoot(new Boot(own.get(i), i + 1, own.get(i), 0))).isTrue();
+            assertThat(decoded.isOwnBoot(new Boot(own.get(i), i + 1, own.get(i), 0)))
+                    .isTrue();
         }
         peers.forEach((peer, boot) -> assertThat(decoded.known(peer)).isEqualTo(boot));
     }
@@ -179,8 +174,6 @@ class HostCodecsTest {
     }
 
     private static String hex(long... numbers) {
-        return Arrays.stream(numbers)
-                .mapToObj(HexFormat.of()::toHexDigits)
-                .collect(Collectors.joining());
+        return Arrays.stream(numbers).mapToObj(HexFormat.of()::toHexDigits).collect(Collectors.joining());
     }
 }

@@ -22,7 +22,10 @@ public final class Journal implements StateMachine, InitialData.Source {
     public String content = "";
     public long position;
     public final List<Integer> batchSizes = new ArrayList<>();
-    @Nullable Throwable broken;
+
+    @Nullable
+    Throwable broken;
+
     public int openSnapshots;
     public boolean restoreFails;
     public boolean lacksSpace;
@@ -38,9 +41,7 @@ public final class Journal implements StateMachine, InitialData.Source {
 
     @Override
     public Optional<InitialData> initialData() {
-        return hasInitialData
-                ? Optional.of(() -> CompletableFuture.completedFuture(null))
-                : Optional.empty();
+        return hasInitialData ? Optional.of(() -> CompletableFuture.completedFuture(null)) : Optional.empty();
     }
 
     @Override
@@ -61,8 +62,7 @@ public final class Journal implements StateMachine, InitialData.Source {
         for (Decision decision : decisions) {
             beforeCommand.run();
             if (decision.position() <= position) {
-                throw new IllegalStateException(
-                        "position " + decision.position() + " after " + position);
+                throw new IllegalStateException("position " + decision.position() + " after " + position);
             }
             position = decision.position();
             content += decision.command().toUtf8() + ";";

@@ -12,8 +12,13 @@ import org.jspecify.annotations.Nullable;
 final class ManualLog implements ReplicaLog {
 
     final List<Bytes> records = new ArrayList<>();
-    @Nullable LogListener listener;
-    @Nullable ConsensusError damage;
+
+    @Nullable
+    LogListener listener;
+
+    @Nullable
+    ConsensusError damage;
+
     long durable;
     long released = 1;
 

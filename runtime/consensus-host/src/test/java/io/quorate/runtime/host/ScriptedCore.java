@@ -30,7 +30,10 @@ public final class ScriptedCore implements ProtocolCore<String> {
     final List<String> history = new ArrayList<>();
     Script script = (input, effects) -> {};
     Script atStart = (input, effects) -> {};
-    @Nullable String brokenRule;
+
+    @Nullable
+    String brokenRule;
+
     public long decided;
     String role = "scripted";
     public boolean leading = true;
@@ -83,8 +86,7 @@ public final class ScriptedCore implements ProtocolCore<String> {
 
     @Override
     public CoreStatus status() {
-        return new CoreStatus(
-                role, leading, leader, epoch, decided, context.initialMembers(), peers);
+        return new CoreStatus(role, leading, leader, epoch, decided, context.initialMembers(), peers);
     }
 
     @Override
@@ -127,15 +129,13 @@ public final class ScriptedCore implements ProtocolCore<String> {
     public void onSnapshotTaken(SnapshotInfo snapshot, Effects<String> effects) {}
 
     @Override
-    public void onSnapshotOffered(
-            NodeId from, String message, SnapshotInfo snapshot, Effects<String> effects) {}
+    public void onSnapshotOffered(NodeId from, String message, SnapshotInfo snapshot, Effects<String> effects) {}
 
     @Override
     public void onSnapshotInstalled(NodeId from, SnapshotInfo snapshot, Effects<String> effects) {}
 
     @Override
-    public void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<String> effects) {}
+    public void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete, Effects<String> effects) {}
 
     @Override
     public void onMembershipRequested(long id, MembershipChange change, Effects<String> effects) {}

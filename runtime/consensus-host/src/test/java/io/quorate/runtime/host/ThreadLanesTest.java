@@ -76,8 +76,7 @@ class ThreadLanesTest {
         assertThat(began.await(60, TimeUnit.SECONDS)).isTrue();
         Thread closer = new Thread(lanes::close);
         closer.start();
-        while (closer.getState() == Thread.State.NEW
-                || closer.getState() == Thread.State.RUNNABLE) {
+        while (closer.getState() == Thread.State.NEW || closer.getState() == Thread.State.RUNNABLE) {
             Thread.onSpinWait();
         }
         mayEnd.countDown();

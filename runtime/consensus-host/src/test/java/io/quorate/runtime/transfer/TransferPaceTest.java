@@ -41,8 +41,7 @@ class TransferPaceTest {
     private record Chunk(long position, long offset, Bytes bytes) implements SnapshotChunk {}
 
     private final PriorityQueue<Event> events =
-            new PriorityQueue<>(
-                    Comparator.comparingLong(Event::nanos).thenComparingLong(Event::number));
+            new PriorityQueue<>(Comparator.comparingLong(Event::nanos).thenComparingLong(Event::number));
     private final SplittableRandom random = new SplittableRandom(1);
 
     /** How long a small message would have waited for the link, at regular times. */
@@ -175,9 +174,7 @@ class TransferPaceTest {
     @Test
     void theBudgetBoundsWhatIsInFlight() {
         link(100, 10_000);
-        receivers =
-                new TransferBudget(
-                        receivers.sent(), receivers.requested(), 1 << 20, receivers.answers());
+        receivers = new TransferBudget(receivers.sent(), receivers.requested(), 1 << 20, receivers.answers());
 
         assertThat(transfer(1, 100 << 20)).isBetween(80 * roundTripNanos, 110 * roundTripNanos);
     }
@@ -185,10 +182,7 @@ class TransferPaceTest {
     private static TransferBudget budget(long rate) {
         Duration burst = Duration.ofMillis(250);
         return new TransferBudget(
-                new RateLimit(rate, burst),
-                new RateLimit(rate, burst),
-                200 << 20,
-                new FastestAnswers());
+                new RateLimit(rate, burst), new RateLimit(rate, burst), 200 << 20, new FastestAnswers());
     }
 
     private void link(double roundTripMillis, int megabits) {
@@ -239,11 +233,7 @@ class TransferPaceTest {
     private final class Transfer {
         private final SnapshotStore from;
         private final SnapshotSource source =
-                new SnapshotSource(
-                        ChunkRange.BYTES_MAX,
-                        senders,
-                        () -> now,
-                        (delay, task) -> at(now + delay, task));
+                new SnapshotSource(ChunkRange.BYTES_MAX, senders, () -> now, (delay, task) -> at(now + delay, task));
         private final SnapshotFetcher fetcher;
         private boolean isDone;
 
@@ -251,14 +241,7 @@ class TransferPaceTest {
             SnapshotInfo snapshot = new SnapshotInfo(1, Bytes.EMPTY, size, 0);
             from = new Zeros(snapshot);
             try {
-                fetcher =
-                        new SnapshotFetcher(
-                                SENDER,
-                                snapshot,
-                                from,
-                                new TransferTimer(now),
-                                receivers,
-                                this::request);
+                fetcher = new SnapshotFetcher(SENDER, snapshot, from, new TransferTimer(now), receivers, this::request);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -272,9 +255,7 @@ class TransferPaceTest {
         private void request(long position, long offset) {
             at(
                     Math.max(now + roundTripNanos / 2, senderFreeNanos),
-                    () ->
-                            source.serve(
-                                    SENDER, 0, from, new Request(position, offset), this::reply));
+                    () -> source.serve(SENDER, 0, from, new Request(position, offset), this::reply));
         }
 
         private void reply(long offset, Bytes bytes) {
@@ -282,9 +263,7 @@ class TransferPaceTest {
             linkFreeNanos = Math.max(linkFreeNanos, now) + nanosFor(bytes.size());
             long delay = roundTripNanos / 2 + random.nextLong(jitterNanos + 1);
             lastArrivalNanos = Math.max(lastArrivalNanos, linkFreeNanos + delay);
-            at(
-                    lastArrivalNanos,
-                    () -> step(open -> open.onChunk(SENDER, new Chunk(1, offset, bytes))));
+            at(lastArrivalNanos, () -> step(open -> open.onChunk(SENDER, new Chunk(1, offset, bytes))));
         }
 
         private void step(SnapshotFetcher.Step step) {
@@ -301,8 +280,7 @@ class TransferPaceTest {
     }
 
     /** Has a snapshot of zeros, and only counts the bytes that it receives. */
-    private static final class Zeros extends OutputStream
-            implements SnapshotStore, SnapshotStore.Draft {
+    private static final class Zeros extends OutputStream implements SnapshotStore, SnapshotStore.Draft {
         private final SnapshotInfo snapshot;
         private long size;
 

@@ -1,10 +1,10 @@
 package io.quorate.runtime.admission;
 
-import io.quorate.support.Burst;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.internal.OverloadDetector;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits the single attempts that callers make. Those beyond the {@link SendWindow} wait in a
- * {@link FairQueue}, and the {@link OverloadDetector} refuses an overload. Thread-safe.
+ * Admits the single attempts that callers make. Those beyond the {@link SendWindow} wait in a {@link FairQueue}, and
+ * the {@link OverloadDetector} refuses an overload. Thread-safe.
  *
  * <p>Invariant: an attempt that is refused here has not begun, and never will.
  *
@@ -29,8 +29,8 @@ public final class AdmissionQueue<T> {
     private static final int TURN_LENGTH_MAX = 64;
 
     /**
-     * An overloaded queue may be this many times as long as the detector allows, so that each of
-     * many callers has a place in it.
+     * An overloaded queue may be this many times as long as the detector allows, so that each of many callers has a
+     * place in it.
      */
     private static final int CROWD_FACTOR = 10;
 
@@ -38,10 +38,7 @@ public final class AdmissionQueue<T> {
     public interface Gate {
         Gate OPEN = (nowNanos, wake) -> true;
 
-        /**
-         * Returns whether an attempt may begin. If not, it runs {@code wake} later, without the
-         * lock.
-         */
+        /** Returns whether an attempt may begin. If not, it runs {@code wake} later, without the lock. */
         boolean tryPass(long nowNanos, Runnable wake);
     }
 
@@ -53,7 +50,8 @@ public final class AdmissionQueue<T> {
         final CompletableFuture<T> result = new CompletableFuture<>();
 
         /** The window that counts it, once it has begun. */
-        @Nullable SendWindow sentIn;
+        @Nullable
+        SendWindow sentIn;
 
         Attempt(long caller, Supplier<CompletionStage<T>> start, int bytes) {
             this.caller = caller;
@@ -81,9 +79,7 @@ public final class AdmissionQueue<T> {
     private final FairQueue<Attempt> waiting = new FairQueue<>(attempt -> attempt.caller);
     private boolean isDraining;
 
-    /**
-     * @param wasApplied whether an attempt with this result or failure has passed the state machine
-     */
+    /** @param wasApplied whether an attempt with this result or failure has passed the state machine */
     public AdmissionQueue(
             ConsensusEngine engine,
             EngineLimits limits,
@@ -102,8 +98,8 @@ public final class AdmissionQueue<T> {
     }
 
     /**
-     * Calls {@code start} at once or later, and returns its result. Without that call, the stage
-     * fails with {@link ConsensusError.Overloaded}.
+     * Calls {@code start} at once or later, and returns its result. Without that call, the stage fails with
+     * {@link ConsensusError.Overloaded}.
      */
     public CompletionStage<T> pass(int bytes, Supplier<CompletionStage<T>> start) {
         return pass(0, bytes, start);
@@ -113,10 +109,9 @@ public final class AdmissionQueue<T> {
     public CompletionStage<T> pass(long caller, int bytes, Supplier<CompletionStage<T>> start) {
         Attempt attempt = new Attempt(caller, start, bytes);
         synchronized (this) {
-            ConsensusError refusal =
-                    isBelowShare(caller) || detector.admits(waiting.size())
-                            ? pending.add(bytes)
-                            : PendingLimit.overloaded(detector);
+            ConsensusError refusal = isBelowShare(caller) || detector.admits(waiting.size())
+                    ? pending.add(bytes)
+                    : PendingLimit.overloaded(detector);
             if (refusal != null) {
                 detector.onFull();
                 return CompletableFuture.failedStage(refusal.asException());
@@ -240,9 +235,7 @@ public final class AdmissionQueue<T> {
         if (!isDraining) {
             return null;
         }
-        Attempt next =
-                waiting.removeNext(
-                        Math.min(TURN_LENGTH_MAX, waiting.shareOf(detector.lengthMax())));
+        Attempt next = waiting.removeNext(Math.min(TURN_LENGTH_MAX, waiting.shareOf(detector.lengthMax())));
         next.enter(window);
         return next;
     }

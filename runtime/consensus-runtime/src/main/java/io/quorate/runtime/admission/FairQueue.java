@@ -14,8 +14,8 @@ import java.util.SequencedSet;
 import java.util.function.ToLongFunction;
 
 /**
- * A queue in which callers take turns, and the one with the most items loses its newest first. The
- * items of one caller keep their order. Not thread-safe.
+ * A queue in which callers take turns, and the one with the most items loses its newest first. The items of one caller
+ * keep their order. Not thread-safe.
  *
  * @param <T> an item, which equals only itself
  */
@@ -54,7 +54,8 @@ final class FairQueue<T> {
     }
 
     void add(T item) {
-        byCaller.computeIfAbsent(callerOf.applyAsLong(item), _ -> new ArrayDeque<>()).addLast(item);
+        byCaller.computeIfAbsent(callerOf.applyAsLong(item), _ -> new ArrayDeque<>())
+                .addLast(item);
         byArrival.add(item);
     }
 
@@ -85,8 +86,7 @@ final class FairQueue<T> {
      * @param lastOnesMax how many callers may keep their last item instead
      */
     List<T> removeExcess(int count, int lastOnesMax) {
-        PriorityQueue<Deque<T>> longest =
-                new PriorityQueue<>(Comparator.comparingInt(items -> -items.size()));
+        PriorityQueue<Deque<T>> longest = new PriorityQueue<>(Comparator.comparingInt(items -> -items.size()));
         longest.addAll(byCaller.values());
         List<T> removed = new ArrayList<>();
         while (removed.size() < count && (longest.element().size() > 1 || size() > lastOnesMax)) {

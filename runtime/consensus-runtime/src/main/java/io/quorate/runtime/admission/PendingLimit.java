@@ -26,10 +26,9 @@ public final class PendingLimit {
         this.memory = budget.open();
         this.bytesMax = limits.pendingBytesMax();
         int given = limits.pendingProposalsMax();
-        this.countMax =
-                given == EngineLimits.DEFAULT.pendingProposalsMax()
-                        ? Math.max(given, bytesMax / MemoryBudget.OVERHEAD_BYTES)
-                        : given;
+        this.countMax = given == EngineLimits.DEFAULT.pendingProposalsMax()
+                ? Math.max(given, bytesMax / MemoryBudget.OVERHEAD_BYTES)
+                : given;
     }
 
     /** Counts a command, or returns why it does not fit. */
@@ -62,8 +61,7 @@ public final class PendingLimit {
     /** The error for a command that the detector has refused. */
     public static ConsensusError overloaded(OverloadDetector detector) {
         return new ConsensusError.Overloaded(
-                "the queue of commands, which arrive faster than they are applied,",
-                detector.lengthMax());
+                "the queue of commands, which arrive faster than they are applied,", detector.lengthMax());
     }
 
     public int count() {

@@ -7,8 +7,8 @@ import io.quorate.support.ResultWindow;
 import java.time.Duration;
 
 /**
- * Bounds the commands in flight, so that the excess waits where it can still be refused. All
- * replicas apply the same commands, and so get about equal windows. Not thread-safe.
+ * Bounds the commands in flight, so that the excess waits where it can still be refused. All replicas apply the same
+ * commands, and so get about equal windows. Not thread-safe.
  */
 public final class SendWindow {
 

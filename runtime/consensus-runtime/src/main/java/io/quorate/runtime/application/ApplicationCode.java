@@ -1,7 +1,7 @@
 package io.quorate.runtime.application;
 
-import io.quorate.api.TypedAccess;
 import io.quorate.api.StateMachine;
+import io.quorate.api.TypedAccess;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -10,14 +10,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The boundary between a replica and its application. Every call of the application's code passes
- * it: the state machine, codecs, queries, callbacks, listeners and elections. Thread-safe.
- * Internal.
+ * The boundary between a replica and its application. Every call of the application's code passes it: the state
+ * machine, codecs, queries, callbacks, listeners and elections. Thread-safe. Internal.
  *
- * <p>Invariants: the code runs with the context class loader that the replica was started with. A
- * checked exception that its method does not declare, as Kotlin and Scala throw them, comes out as
- * the cause of a {@link CompletionException}. So callers can rely on Java's rules, and a future
- * that fails with it shows the original.
+ * <p>Invariants: the code runs with the context class loader that the replica was started with. A checked exception
+ * that its method does not declare, as Kotlin and Scala throw them, comes out as the cause of a
+ * {@link CompletionException}. So callers can rely on Java's rules, and a future that fails with it shows the original.
  *
  * @hidden
  */
@@ -49,8 +47,8 @@ public final class ApplicationCode {
     private ApplicationCode() {}
 
     /**
-     * A boundary for the replica that the current thread is starting. Each of its parts may have
-     * one; queries and their futures must share that of {@link Callbacks#code}.
+     * A boundary for the replica that the current thread is starting. Each of its parts may have one; queries and their
+     * futures must share that of {@link Callbacks#code}.
      */
     public static ApplicationCode ofStartingThread() {
         return new ApplicationCode();
@@ -114,8 +112,8 @@ public final class ApplicationCode {
     }
 
     /**
-     * Runs a query. An interrupt that it leaves behind is cleared, since it would hit whatever runs
-     * next on the replica's thread.
+     * Runs a query. An interrupt that it leaves behind is cleared, since it would hit whatever runs next on the
+     * replica's thread.
      */
     public <T> T runQuery(Supplier<T> query) {
         boolean wasInterrupted = Thread.currentThread().isInterrupted();
@@ -137,7 +135,8 @@ public final class ApplicationCode {
     }
 
     /** The query that has locked the state, if the current thread runs it; else null. */
-    @Nullable LockingQuery currentQuery() {
+    @Nullable
+    LockingQuery currentQuery() {
         LockingQuery running = lockingQuery.get();
         return running != null && running.runsHere() ? running : null;
     }

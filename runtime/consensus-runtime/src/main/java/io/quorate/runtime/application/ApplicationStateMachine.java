@@ -1,11 +1,11 @@
 package io.quorate.runtime.application;
 
-import io.quorate.api.TypedAccess;
-import io.quorate.api.StateSnapshot;
-import io.quorate.api.StateMachine;
-import io.quorate.api.Decision;
-import io.quorate.api.Checkpoint;
 import io.quorate.api.Bytes;
+import io.quorate.api.Checkpoint;
+import io.quorate.api.Decision;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StateSnapshot;
+import io.quorate.api.TypedAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

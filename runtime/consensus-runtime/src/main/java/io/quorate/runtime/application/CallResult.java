@@ -7,12 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * The future of a replica's call, and of the stages that depend on it. A query that has locked the
- * state cannot wait for it, since the call needs that state.
+ * The future of a replica's call, and of the stages that depend on it. A query that has locked the state cannot wait
+ * for it, since the call needs that state.
  *
- * <p>Such a query may still make a call without waiting. So {@code join} and {@code get} throw at
- * once, and for any other way to wait, such as a latch or a coroutine, the call fails once its
- * query is found waiting.
+ * <p>Such a query may still make a call without waiting. So {@code join} and {@code get} throw at once, and for any
+ * other way to wait, such as a latch or a coroutine, the call fails once its query is found waiting.
  */
 final class CallResult<T> extends CompletableFuture<T> {
 
@@ -28,8 +27,7 @@ final class CallResult<T> extends CompletableFuture<T> {
         CallResult<T> result = new CallResult<>(code);
         LockingQuery caller = code.currentQuery();
         if (caller != null) {
-            callbacks.onTimeout(
-                    result, WAIT_CHECK, () -> result.failIfAwaitedBy(caller, callbacks));
+            callbacks.onTimeout(result, WAIT_CHECK, () -> result.failIfAwaitedBy(caller, callbacks));
         }
         return result;
     }
@@ -66,8 +64,7 @@ final class CallResult<T> extends CompletableFuture<T> {
     }
 
     @Override
-    public T get(long timeout, TimeUnit unit)
-            throws InterruptedException, ExecutionException, TimeoutException {
+    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
         checkMayWait();
         return super.get(timeout, unit);
     }

@@ -1,8 +1,8 @@
 package io.quorate.runtime.application;
 
-import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineListener;
+import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.thread.CallbackLane;
 import io.quorate.runtime.host.thread.CallbackPool;
 import java.time.Duration;
@@ -18,12 +18,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Callbacks} of one replica, on the threads of a {@link CallbackPool}. Thread-safe.
- * Internal.
+ * The {@link Callbacks} of one replica, on the threads of a {@link CallbackPool}. Thread-safe. Internal.
  *
- * <p>A callback may wait for a call that it makes. So while it runs, the results of its calls do
- * not queue behind it, but take a {@link CallbackLane} of their own. So do the queries of remote
- * callers, so that the application's own results never wait behind them.
+ * <p>A callback may wait for a call that it makes. So while it runs, the results of its calls do not queue behind it,
+ * but take a {@link CallbackLane} of their own. So do the queries of remote callers, so that the application's own
+ * results never wait behind them.
  *
  * @hidden
  */
@@ -44,8 +43,7 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     private final CallbackLane results;
 
     /** The lanes that closing waits for. A subscriber's lane goes with its subscription. */
-    private final Set<CallbackLane> lanes =
-            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private final Set<CallbackLane> lanes = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private final MemoryBudget.Share memory;
 
@@ -78,18 +76,11 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     }
 
     private CallbackLane newLane(Executor threads, int threadsMax) {
-        return new CallbackLane(
-                threads,
-                task -> pool.watchAfter(BLOCKED_AFTER, task),
-                System::nanoTime,
-                threadsMax);
+        return new CallbackLane(threads, task -> pool.watchAfter(BLOCKED_AFTER, task), System::nanoTime, threadsMax);
     }
 
     private CallbackLane newRemoteLane() {
-        CallbackLane lane =
-                newLane(
-                        ownsPool ? pool::execute : pool.newRemoteLaneOfGroup(),
-                        BLOCKED_THREADS_MAX);
+        CallbackLane lane = newLane(ownsPool ? pool::execute : pool.newRemoteLaneOfGroup(), BLOCKED_THREADS_MAX);
         lanes.add(lane);
         return lane;
     }
@@ -97,8 +88,7 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     /**
      * Makes a call of the replica on behalf of a remote caller.
      *
-     * @throws io.quorate.api.ConsensusException if the earlier queries of such callers do not keep
-     *     up
+     * @throws io.quorate.api.ConsensusException if the earlier queries of such callers do not keep up
      */
     public <T> T callRemotely(Supplier<T> call) {
         ConsensusError refusal = remote.ownLane().refusal();
@@ -138,8 +128,7 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
     /** The task passes all lanes, whose callbacks may wait for it. */
     @Override
     public void onTimeout(CompletableFuture<?> call, Duration delay, Runnable task) {
-        Future<?> timer =
-                pool.schedule(delay, () -> pool.execute(() -> new Callback(null).run(task)));
+        Future<?> timer = pool.schedule(delay, () -> pool.execute(() -> new Callback(null).run(task)));
         call.whenComplete((result, failure) -> timer.cancel(false));
     }
 
@@ -222,7 +211,8 @@ public final class CallbackThreads implements Callbacks, AutoCloseable {
         }
 
         /** This callback or the nearest of its parents that still runs; null if none does. */
-        @Nullable Callback firstRunning() {
+        @Nullable
+        Callback firstRunning() {
             Callback each = this;
             while (each != null && each.hasEnded) {
                 each = each.parent;

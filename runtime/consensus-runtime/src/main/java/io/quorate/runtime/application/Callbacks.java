@@ -1,9 +1,9 @@
 package io.quorate.runtime.application;
 
-import io.quorate.api.ProposalResult;
-import io.quorate.api.Positioned;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Positioned;
+import io.quorate.api.ProposalResult;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,9 +27,7 @@ public interface Callbacks {
      */
     interface Target extends Executor {
 
-        /**
-         * @param bytes the size of the result that waits with the task
-         */
+        /** @param bytes the size of the result that waits with the task */
         void run(Runnable task, int bytes);
 
         @Override
@@ -43,30 +41,28 @@ public interface Callbacks {
         }
 
         /**
-         * Returns a stage that completes here, as {@code source} does. A caller who completes that
-         * stage first, and so gives up, cancels the source.
+         * Returns a stage that completes here, as {@code source} does. A caller who completes that stage first, and so
+         * gives up, cancels the source.
          */
         default <T> CompletionStage<T> deliver(CompletionStage<T> source) {
             return deliver(source, newResult());
         }
 
         /** As {@link #deliver(CompletionStage)}, through the given future. */
-        default <T> CompletionStage<T> deliver(
-                CompletionStage<T> source, CompletableFuture<T> outer) {
+        default <T> CompletionStage<T> deliver(CompletionStage<T> source, CompletableFuture<T> outer) {
             CompletableFuture<T> inner = source.toCompletableFuture();
             if (inner.isDone()) {
                 return inner;
             }
-            inner.whenComplete((value, failure) ->
-                    run(
-                            () -> {
-                                if (failure == null) {
-                                    outer.complete(value);
-                                } else {
-                                    outer.completeExceptionally(failure);
-                                }
-                            },
-                            sizeOf(value)));
+            inner.whenComplete((value, failure) -> run(
+                    () -> {
+                        if (failure == null) {
+                            outer.complete(value);
+                        } else {
+                            outer.completeExceptionally(failure);
+                        }
+                    },
+                    sizeOf(value)));
             outer.whenComplete((value, failure) -> inner.cancel(false));
             return outer;
         }
@@ -76,8 +72,7 @@ public interface Callbacks {
             if (value instanceof Positioned<?> positioned) {
                 return sizeOf(positioned.value());
             }
-            Object result =
-                    value instanceof ProposalResult.Decided decided ? decided.result() : value;
+            Object result = value instanceof ProposalResult.Decided decided ? decided.result() : value;
             return result instanceof Bytes bytes ? bytes.size() : 0;
         }
     }

@@ -17,15 +17,14 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Internal: one file with the backups of several namespaces, in version 2 of the {@link
- * BackupFormat}. It is written and read from front to back, so it may be a pipe.
+ * Internal: one file with the backups of several namespaces, in version 2 of the {@link BackupFormat}. It is written
+ * and read from front to back, so it may be a pipe.
  */
 public final class BackupBundle {
-    private static final byte[] START =
-            ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
-                    .putLong(BackupFormat.MAGIC)
-                    .putInt(BackupFormat.BUNDLE_VERSION)
-                    .array();
+    private static final byte[] START = ByteBuffer.allocate(Long.BYTES + Integer.BYTES)
+            .putLong(BackupFormat.MAGIC)
+            .putInt(BackupFormat.BUNDLE_VERSION)
+            .array();
 
     private BackupBundle() {}
 
@@ -35,9 +34,7 @@ public final class BackupBundle {
         private final boolean hasSeveral;
         private final MessageDigest names = BackupFormat.newHash();
 
-        /**
-         * @param hasSeveral false to write a single backup as it is, which all releases can read
-         */
+        /** @param hasSeveral false to write a single backup as it is, which all releases can read */
         public Writer(BackupWriter.Target file, boolean hasSeveral) throws IOException {
             this.file = file;
             this.hasSeveral = hasSeveral;
@@ -101,8 +98,7 @@ public final class BackupBundle {
      * @return the backups by namespace, in the order of the bundle; at least one
      * @throws IOException if any part is damaged or missing
      */
-    public static Map<String, BackupFile> unpack(
-            InputStream bundle, String source, Path folder, LongConsumer progress)
+    public static Map<String, BackupFile> unpack(InputStream bundle, String source, Path folder, LongConsumer progress)
             throws IOException {
         DataInputStream in = new DataInputStream(bundle);
         Map<String, BackupFile> backups = new LinkedHashMap<>();
@@ -116,17 +112,12 @@ public final class BackupBundle {
                 // The names are not verified yet, so none becomes part of a path.
                 Path file = folder.resolve(backups.size() + ".backup");
                 long before = copied;
-                BackupFile backup =
-                        unpackOne(
-                                in,
-                                file,
-                                "namespace " + namespace + " in " + source,
-                                done -> progress.accept(before + done));
+                BackupFile backup = unpackOne(
+                        in, file, "namespace " + namespace + " in " + source, done -> progress.accept(before + done));
                 backups.put(namespace, backup);
                 copied += backup.info().size();
             }
-            if (backups.isEmpty()
-                    || !Arrays.equals(in.readNBytes(BackupFormat.HASH_BYTES + 1), names.digest())) {
+            if (backups.isEmpty() || !Arrays.equals(in.readNBytes(BackupFormat.HASH_BYTES + 1), names.digest())) {
                 throw new IOException(source + " is damaged: its list of namespaces is wrong");
             }
             return backups;
@@ -141,8 +132,8 @@ public final class BackupBundle {
         return name;
     }
 
-    private static BackupFile unpackOne(
-            DataInputStream in, Path file, String part, LongConsumer progress) throws IOException {
+    private static BackupFile unpackOne(DataInputStream in, Path file, String part, LongConsumer progress)
+            throws IOException {
         byte[] prologue = new byte[BackupFormat.PROLOGUE_BYTES];
         in.readFully(prologue);
         int length = ByteBuffer.wrap(prologue).getInt(START.length);

@@ -38,8 +38,7 @@ public final class BackupFile {
     public static BackupFile open(Path file, LongConsumer progress) throws IOException {
         Header header = readHeader(file);
         try (InputStream in = Files.newInputStream(file)) {
-            DigestOutputStream hashed =
-                    new DigestOutputStream(OutputStream.nullOutputStream(), BackupFormat.newHash());
+            DigestOutputStream hashed = new DigestOutputStream(OutputStream.nullOutputStream(), BackupFormat.newHash());
             new Prefix(in, header.stateOffset + header.info.size(), progress).transferTo(hashed);
             Bytes hash = Bytes.wrap(hashed.getMessageDigest().digest());
             if (!hash.equals(Bytes.wrap(in.readAllBytes()))) {
@@ -68,8 +67,7 @@ public final class BackupFile {
             }
             if (version != BackupFormat.VERSION) {
                 throw new IOException(
-                        "%s is a backup of format %s, which this version does not know"
-                                .formatted(file, version));
+                        "%s is a backup of format %s, which this version does not know".formatted(file, version));
             }
             int length = in.readInt();
             if (length < 0 || length > BackupFormat.HEADER_BYTES_MAX) {
@@ -120,20 +118,18 @@ public final class BackupFile {
         if (info().isApplication() != isApplication) {
             throw isApplication
                     ? ofServer(file.toString())
-                    : new IOException(
-                            file
-                                    + " is a backup of an application, not of the key-value server;"
-                                    + " restore it with --data and the application's folders");
+                    : new IOException(file
+                            + " is a backup of an application, not of the key-value server;"
+                            + " restore it with --data and the application's folders");
         }
         return this;
     }
 
     /** The refusal of the server's backup for an application. */
     public static IOException ofServer(String file) {
-        return new IOException(
-                file
-                        + " is a backup of the key-value server, not of an application;"
-                        + " restore it with --config and the config of a new cluster");
+        return new IOException(file
+                + " is a backup of the key-value server, not of an application;"
+                + " restore it with --config and the config of a new cluster");
     }
 
     /**

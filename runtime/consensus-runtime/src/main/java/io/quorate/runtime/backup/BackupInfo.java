@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The header of a backup. Its bytes are those of the message {@code quorate.admin.v1.BackupHeader},
- * whose field numbers follow the order of the components.
+ * The header of a backup. Its bytes are those of the message {@code quorate.admin.v1.BackupHeader}, whose field numbers
+ * follow the order of the components.
  *
  * @param node the node whose state it is
  * @param engine the engine that served the group
@@ -40,8 +40,7 @@ public record BackupInfo(
     private static final int IDS_MAX = 8;
 
     private static final String RELEASE =
-            Objects.requireNonNullElse(
-                    BackupInfo.class.getPackage().getImplementationVersion(), "development");
+            Objects.requireNonNullElse(BackupInfo.class.getPackage().getImplementationVersion(), "development");
 
     // Protobuf's wire types.
     private static final int VARINT = 0;

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * The work for one request for a backup. It asks whether it is still wanted, since an interrupt
- * would close files that others read.
+ * The work for one request for a backup. It asks whether it is still wanted, since an interrupt would close files that
+ * others read.
  */
 record BackupJob(Progress progress, BooleanSupplier isAbandoned) {
 
@@ -50,9 +50,7 @@ record BackupJob(Progress progress, BooleanSupplier isAbandoned) {
             } catch (TimeoutException e) {
                 requireWanted();
             } catch (ExecutionException e) {
-                throw e.getCause() instanceof RuntimeException known
-                        ? known
-                        : new IllegalStateException(e);
+                throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e);
             }
         }
     }

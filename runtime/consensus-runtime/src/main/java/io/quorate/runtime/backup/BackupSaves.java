@@ -2,8 +2,8 @@ package io.quorate.runtime.backup;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.support.ThreadSet;
 import io.quorate.runtime.poll.Standstill;
+import io.quorate.support.ThreadSet;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -35,19 +35,17 @@ public final class BackupSaves {
         CompletableFuture<Long> saved = new CompletableFuture<>();
         CompletableFuture<Long> earlier = running.putIfAbsent(key, saved);
         if (earlier != null) {
-            return earlier.thenCombine(
-                    taker.required(local), (has, required) -> requireRecent(file, has, required));
+            return earlier.thenCombine(taker.required(local), (has, required) -> requireRecent(file, has, required));
         }
         BackupJob job = new BackupJob(saved::isDone);
         job.progress().begin("creates the backup's file");
-        Runnable task =
-                () -> {
-                    try {
-                        saved.complete(saveNow(taker, file, local, job));
-                    } catch (RuntimeException | Error e) {
-                        saved.completeExceptionally(e);
-                    }
-                };
+        Runnable task = () -> {
+            try {
+                saved.complete(saveNow(taker, file, local, job));
+            } catch (RuntimeException | Error e) {
+                saved.completeExceptionally(e);
+            }
+        };
         standstill.watch(saved, job.progress()::read);
         CompletionStage<Long> result =
                 saved.whenComplete((position, failure) -> running.remove(key)).copy();
@@ -67,19 +65,13 @@ public final class BackupSaves {
 
     private static long saveNow(BackupTaker taker, Path file, boolean local, BackupJob job) {
         try (StagedFile staged = new StagedFile(file)) {
-            return taker.take(
-                            local,
-                            staged.folder(),
-                            job,
-                            source -> BackupWriter.save(source, staged))
+            return taker.take(local, staged.folder(), job, source -> BackupWriter.save(source, staged))
                     .position();
         } catch (FileAlreadyExistsException e) {
             throw new ConsensusException(
-                    new ConsensusError.Invalid(file + " exists, and a backup overwrites no file"),
-                    e);
+                    new ConsensusError.Invalid(file + " exists, and a backup overwrites no file"), e);
         } catch (IOException e) {
-            throw new ConsensusException(
-                    new ConsensusError.StorageFailed(file + " cannot be written: " + e), e);
+            throw new ConsensusException(new ConsensusError.StorageFailed(file + " cannot be written: " + e), e);
         } catch (InterruptedException e) {
             throw new ConsensusException(new ConsensusError.Closed(), e);
         }

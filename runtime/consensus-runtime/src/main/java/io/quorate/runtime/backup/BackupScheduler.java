@@ -13,10 +13,7 @@ public interface BackupScheduler extends AutoCloseable {
      */
     ScheduledBackup add(BackupOrigin origin, Supplier<String> storage);
 
-    /**
-     * Removes a closed group from the node. Its local files stay until the store has their
-     * commands.
-     */
+    /** Removes a closed group from the node. Its local files stay until the store has their commands. */
     void remove(int group);
 
     /** The removed groups whose commands still wait for the store. Does not block. */

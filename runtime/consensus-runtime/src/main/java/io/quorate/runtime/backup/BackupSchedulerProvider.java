@@ -27,13 +27,12 @@ public interface BackupSchedulerProvider extends Provider {
      * @throws ConsensusException with {@link ConsensusError.Invalid} if they are wrong
      */
     static BackupScheduler open(NodeId self, Path folder, Map<String, String> given) {
-        BackupSchedulerProvider provider =
-                Providers.services(BackupSchedulerProvider.class)
-                        .findFirst()
-                        .orElseThrow(
-                                new ConsensusError.Invalid(
-                                                "scheduled backups need the module io.quorate:consensus-backup; add it to the class path")
-                                        ::asException);
+        BackupSchedulerProvider provider = Providers.services(BackupSchedulerProvider.class)
+                .findFirst()
+                .orElseThrow(
+                        new ConsensusError.Invalid(
+                                        "scheduled backups need the module io.quorate:consensus-backup; add it to the class path")
+                                ::asException);
         Settings settings = Settings.of(provider, given);
         SettingProblem.refuse(provider.problems(settings));
         return provider.open(self, folder, settings);

@@ -28,8 +28,7 @@ import java.util.zip.CheckedOutputStream;
  * @param state writes the state: once, unless it is a {@link #copy}
  * @param resource is closed with this
  */
-public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable resource)
-        implements AutoCloseable {
+public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable resource) implements AutoCloseable {
 
     private static final int CHUNK_BYTES = 1 << 16;
 
@@ -46,25 +45,18 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
     }
 
     /**
-     * Copies a state into a temporary file, because a backup's header needs its size. Fails if the
-     * file would exceed the disk space that {@code space} allows.
+     * Copies a state into a temporary file, because a backup's header needs its size. Fails if the file would exceed
+     * the disk space that {@code space} allows.
      */
-    static BackupSource copy(BackupOrigin origin, String engine, Content state, SpareSpace space)
-            throws IOException {
+    static BackupSource copy(BackupOrigin origin, String engine, Content state, SpareSpace space) throws IOException {
         Path path = space.folder().resolve("backup-" + UUID.randomUUID() + ".part");
         PrivateFiles.createFile(path);
-        FileChannel file =
-                FileChannel.open(
-                        path,
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.DELETE_ON_CLOSE);
+        FileChannel file = FileChannel.open(
+                path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
         try {
             CRC32C crc = new CRC32C();
             OutputStream out =
-                    new BufferedOutputStream(
-                            new CheckedOutputStream(
-                                    space.limit(Channels.newOutputStream(file)), crc));
+                    new BufferedOutputStream(new CheckedOutputStream(space.limit(Channels.newOutputStream(file)), crc));
             long position = state.writeTo(out);
             out.flush();
             return new BackupSource(
@@ -90,27 +82,24 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
     }
 
     /**
-     * As {@link #copy}, without disk space: the state is read once for its size, and again when it
-     * is written. The result takes over closing it.
+     * As {@link #copy}, without disk space: the state is read once for its size, and again when it is written. The
+     * result takes over closing it.
      */
-    static BackupSource measure(BackupOrigin origin, String engine, StateSnapshot state)
-            throws IOException {
+    static BackupSource measure(BackupOrigin origin, String engine, StateSnapshot state) throws IOException {
         CRC32C crc = new CRC32C();
         AtomicLong size = new AtomicLong();
-        OutputStream measuring =
-                new BufferedOutputStream(
-                        new OutputStream() {
-                            @Override
-                            public void write(int one) {
-                                write(new byte[] {(byte) one}, 0, 1);
-                            }
+        OutputStream measuring = new BufferedOutputStream(new OutputStream() {
+            @Override
+            public void write(int one) {
+                write(new byte[] {(byte) one}, 0, 1);
+            }
 
-                            @Override
-                            public void write(byte[] chunk, int offset, int length) {
-                                crc.update(chunk, offset, length);
-                                size.addAndGet(length);
-                            }
-                        });
+            @Override
+            public void write(byte[] chunk, int offset, int length) {
+                crc.update(chunk, offset, length);
+                size.addAndGet(length);
+            }
+        });
         try {
             state.writeTo(Progress.counted(measuring));
             measuring.flush();
@@ -126,8 +115,7 @@ public record BackupSource(BackupInfo info, int crc32c, Content state, Closeable
     }
 
     /** Opens a state that is in a file already. */
-    public static BackupSource ofFile(BackupOrigin origin, String engine, long position, Path file)
-            throws IOException {
+    public static BackupSource ofFile(BackupOrigin origin, String engine, long position, Path file) throws IOException {
         CRC32C crc = new CRC32C();
         long size = Files.copy(file, new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
         InputStream bytes = Files.newInputStream(file);

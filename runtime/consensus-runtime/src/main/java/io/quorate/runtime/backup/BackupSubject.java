@@ -17,14 +17,14 @@ public interface BackupSubject {
     ConsensusEngine engine();
 
     /**
-     * Tells this group from all others of its cluster's name, also from earlier ones: letters,
-     * digits, {@code -} and {@code _}. Empty until the group is founded.
+     * Tells this group from all others of its cluster's name, also from earlier ones: letters, digits, {@code -} and
+     * {@code _}. Empty until the group is founded.
      */
     Optional<String> history();
 
     /**
-     * The time by most of the members' clocks, since 1970, so that one wrong clock dates no backup.
-     * The apply thread calls it too.
+     * The time by most of the members' clocks, since 1970, so that one wrong clock dates no backup. The apply thread
+     * calls it too.
      */
     long nowMillis();
 
@@ -32,8 +32,7 @@ public interface BackupSubject {
     StateFiles snapshot(long position) throws IOException, InterruptedException;
 
     /** As {@link #snapshot}, from the store of a replicated group. */
-    static StateFiles storedSnapshot(SwitchableEngine engine, long position)
-            throws IOException, InterruptedException {
+    static StateFiles storedSnapshot(SwitchableEngine engine, long position) throws IOException, InterruptedException {
         return StoredState.take(engine, position, new BackupJob(() -> false), SnapshotFiles::of);
     }
 

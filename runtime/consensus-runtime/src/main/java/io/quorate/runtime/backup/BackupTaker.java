@@ -29,8 +29,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Internal: takes the backups of one replica. A backup is the state at one position; later writes
- * do not affect it, and do not wait for it. Thread-safe.
+ * Internal: takes the backups of one replica. A backup is the state at one position; later writes do not affect it, and
+ * do not wait for it. Thread-safe.
  */
 public final class BackupTaker {
 
@@ -41,8 +41,7 @@ public final class BackupTaker {
 
     /** Captures a state with all commands up to a position that this replica has applied. */
     private interface Capture {
-        StateSnapshot including(long position, BackupJob job)
-                throws IOException, InterruptedException;
+        StateSnapshot including(long position, BackupJob job) throws IOException, InterruptedException;
     }
 
     /** Sends or saves a backup, which is valid until this returns. */
@@ -97,14 +96,7 @@ public final class BackupTaker {
             LongSupplier applied,
             Supplier<StateSnapshot> view) {
         return new BackupTaker(
-                origin,
-                historyIds,
-                folder,
-                engine,
-                generations,
-                read,
-                applied,
-                (position, job) -> view.get());
+                origin, historyIds, folder, engine, generations, read, applied, (position, job) -> view.get());
     }
 
     /**
@@ -145,20 +137,18 @@ public final class BackupTaker {
     }
 
     /**
-     * Takes a backup, and passes it to a receiver. A temporary file holds it, so that a slow
-     * receiver does not keep the state pinned. If that file does not fit, the server reads its
-     * state twice instead.
+     * Takes a backup, and passes it to a receiver. A temporary file holds it, so that a slow receiver does not keep the
+     * state pinned. If that file does not fit, the server reads its state twice instead.
      *
-     * @param local whether to take this replica's present state, which needs no leader. Otherwise
-     *     the backup has every write that was acknowledged before this call
+     * @param local whether to take this replica's present state, which needs no leader. Otherwise the backup has every
+     *     write that was acknowledged before this call
      * @param isAbandoned polled until the backup is ready; true makes this throw
      * @throws ConsensusException if the replica cannot confirm those writes, or has no state yet
      */
     public BackupInfo take(boolean local, BooleanSupplier isAbandoned, Receiver receiver)
             throws IOException, InterruptedException {
         // A node that keeps everything in memory has no folder.
-        Path scratch =
-                Files.isDirectory(folder) ? folder : Path.of(System.getProperty("java.io.tmpdir"));
+        Path scratch = Files.isDirectory(folder) ? folder : Path.of(System.getProperty("java.io.tmpdir"));
         return take(local, scratch, new BackupJob(isAbandoned), receiver);
     }
 
@@ -167,53 +157,39 @@ public final class BackupTaker {
         jobs.add(job);
         try (BackupSource source =
                 prepare(awaitRequired(local, job), scratch, job).withHistory(historyIds.get())) {
-            return job.progress()
-                    .during(
-                            "delivers the backup",
-                            () -> {
-                                receiver.accept(source);
-                                return source.info();
-                            });
+            return job.progress().during("delivers the backup", () -> {
+                receiver.accept(source);
+                return source.info();
+            });
         } finally {
             jobs.remove(job);
         }
     }
 
-    private BackupSource prepare(long position, Path scratch, BackupJob job)
-            throws IOException, InterruptedException {
+    private BackupSource prepare(long position, Path scratch, BackupJob job) throws IOException, InterruptedException {
         try {
             return copies.obtain(scratch, position, job, shared -> copy(position, scratch, shared));
         } catch (IOException e) {
-            if (origin.isApplication()
-                    || !(e instanceof SpareSpace.ExhaustedException || Shortage.isDiskFull(e))) {
+            if (origin.isApplication() || !(e instanceof SpareSpace.ExhaustedException || Shortage.isDiskFull(e))) {
                 throw e;
             }
             StateSnapshot state = capture.including(position, job);
             return job.progress()
-                    .during(
-                            "measures its state",
-                            () -> BackupSource.measure(origin, engine.name(), state));
+                    .during("measures its state", () -> BackupSource.measure(origin, engine.name(), state));
         }
     }
 
-    private BackupSource copy(long position, Path scratch, BackupJob job)
-            throws IOException, InterruptedException {
+    private BackupSource copy(long position, Path scratch, BackupJob job) throws IOException, InterruptedException {
         job.progress().follow("captures its state", this::snapshot);
         try (StateSnapshot state = capture.including(position, job)) {
             if (state.position() == 0) {
                 throw nothingToSave();
             }
-            BackupSource.Content content =
-                    out -> BackupSource.Content.of(state).writeTo(job.whileWanted(out));
+            BackupSource.Content content = out -> BackupSource.Content.of(state).writeTo(job.whileWanted(out));
             return job.progress()
                     .during(
                             "copies its state",
-                            () ->
-                                    BackupSource.copy(
-                                            origin,
-                                            engine.name(),
-                                            content,
-                                            SpareSpace.in(scratch)));
+                            () -> BackupSource.copy(origin, engine.name(), content, SpareSpace.in(scratch)));
         }
     }
 
@@ -223,8 +199,7 @@ public final class BackupTaker {
     }
 
     static ConsensusException nothingToSave() {
-        return new ConsensusError.Invalid("there is nothing to save: no write was decided yet")
-                .asException();
+        return new ConsensusError.Invalid("there is nothing to save: no write was decided yet").asException();
     }
 
     /** The position that a backup must have, once this replica has applied it. */
@@ -232,8 +207,7 @@ public final class BackupTaker {
         return local ? CompletableFuture.completedStage(applied.getAsLong()) : read.get();
     }
 
-    private long awaitRequired(boolean local, BackupJob job)
-            throws IOException, InterruptedException {
+    private long awaitRequired(boolean local, BackupJob job) throws IOException, InterruptedException {
         job.progress().follow("waits for the acknowledged writes", this::snapshot);
         long begun = System.nanoTime();
         while (true) {
@@ -241,12 +215,10 @@ public final class BackupTaker {
             try {
                 return job.await(required(local));
             } catch (ConsensusException e) {
-                boolean isChanging =
-                        generations.step() != ChangeStep.NONE
-                                && System.nanoTime() - begun <= LEADER_NANOS;
+                boolean isChanging = generations.step() != ChangeStep.NONE && System.nanoTime() - begun <= LEADER_NANOS;
                 // A replica applies nothing while its state is being saved.
-                boolean isSaving =
-                        e.error() instanceof ConsensusError.Timeout && !snapshot().equals(before);
+                boolean isSaving = e.error() instanceof ConsensusError.Timeout
+                        && !snapshot().equals(before);
                 if (!isChanging && !isSaving) {
                     throw e;
                 }

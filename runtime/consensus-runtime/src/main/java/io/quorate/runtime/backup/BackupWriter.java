@@ -38,11 +38,9 @@ public final class BackupWriter {
     }
 
     /** Writes and publishes the backup of a state. Meanwhile, its folder holds a second copy. */
-    public static BackupInfo save(
-            BackupOrigin origin, String engine, BackupSource.Content state, StagedFile file)
+    public static BackupInfo save(BackupOrigin origin, String engine, BackupSource.Content state, StagedFile file)
             throws IOException {
-        try (BackupSource source =
-                BackupSource.copy(origin, engine, state, SpareSpace.in(file.folder()))) {
+        try (BackupSource source = BackupSource.copy(origin, engine, state, SpareSpace.in(file.folder()))) {
             return save(source, file);
         }
     }
@@ -50,20 +48,17 @@ public final class BackupWriter {
     /** Writes and publishes a whole backup. */
     public static BackupInfo save(BackupSource source, Target file) throws IOException {
         BackupWriter writer = new BackupWriter(file, source.info());
-        source.state()
-                .writeTo(
-                        new OutputStream() {
-                            @Override
-                            public void write(int one) throws IOException {
-                                writer.write(new byte[] {(byte) one});
-                            }
+        source.state().writeTo(new OutputStream() {
+            @Override
+            public void write(int one) throws IOException {
+                writer.write(new byte[] {(byte) one});
+            }
 
-                            @Override
-                            public void write(byte[] chunk, int offset, int length)
-                                    throws IOException {
-                                writer.write(Arrays.copyOfRange(chunk, offset, offset + length));
-                            }
-                        });
+            @Override
+            public void write(byte[] chunk, int offset, int length) throws IOException {
+                writer.write(Arrays.copyOfRange(chunk, offset, offset + length));
+            }
+        });
         return writer.finish(source.crc32c());
     }
 

@@ -23,8 +23,8 @@ public final class LinkedSnapshot {
     private LinkedSnapshot() {}
 
     /**
-     * Keeps a state machine's snapshot in a folder, by hard links where it can, and closes the
-     * snapshot. An open one would keep the state machine from deleting any file.
+     * Keeps a state machine's snapshot in a folder, by hard links where it can, and closes the snapshot. An open one
+     * would keep the state machine from deleting any file.
      *
      * @param folder is replaced, and deleted with the result
      */
@@ -38,15 +38,11 @@ public final class LinkedSnapshot {
                 files.add(keep(part, folder.resolve(part.path().toFile().getName())));
             }
             if (checkpoint.isEmpty()) {
-                files.add(
-                        write(
-                                folder.resolve(StateFiles.STREAM),
-                                UUID.randomUUID().toString(),
-                                snapshot::writeTo));
+                files.add(write(
+                        folder.resolve(StateFiles.STREAM), UUID.randomUUID().toString(), snapshot::writeTo));
             }
             String format = checkpoint.map(found -> found.format().name()).orElse("");
-            return new StateFiles(
-                    snapshot.position(), format, files, () -> DurableFiles.deleteTree(folder));
+            return new StateFiles(snapshot.position(), format, files, () -> DurableFiles.deleteTree(folder));
         } catch (IOException | RuntimeException e) {
             DurableFiles.deleteTree(folder);
             throw e;
@@ -54,20 +50,17 @@ public final class LinkedSnapshot {
     }
 
     private static StateFiles.File keep(Checkpoint.Part part, Path kept) throws IOException {
-        StateFiles.Content prefix =
-                out -> {
-                    try (FileChannel in = FileChannel.open(part.path())) {
-                        for (long done = 0; done < part.size(); ) {
-                            long copied =
-                                    in.transferTo(
-                                            done, part.size() - done, Channels.newChannel(out));
-                            if (copied <= 0) {
-                                throw new EOFException(part.path() + " has become shorter");
-                            }
-                            done += copied;
-                        }
+        StateFiles.Content prefix = out -> {
+            try (FileChannel in = FileChannel.open(part.path())) {
+                for (long done = 0; done < part.size(); ) {
+                    long copied = in.transferTo(done, part.size() - done, Channels.newChannel(out));
+                    if (copied <= 0) {
+                        throw new EOFException(part.path() + " has become shorter");
                     }
-                };
+                    done += copied;
+                }
+            }
+        };
         if (!part.isImmutable()) {
             return write(kept, UUID.randomUUID().toString(), prefix);
         }
@@ -86,11 +79,9 @@ public final class LinkedSnapshot {
         }
     }
 
-    private static StateFiles.File write(Path file, String version, StateFiles.Content content)
-            throws IOException {
+    private static StateFiles.File write(Path file, String version, StateFiles.Content content) throws IOException {
         SpareSpace space = SpareSpace.in(file.resolveSibling(""));
-        try (OutputStream out =
-                new BufferedOutputStream(space.limit(Files.newOutputStream(file)))) {
+        try (OutputStream out = new BufferedOutputStream(space.limit(Files.newOutputStream(file)))) {
             content.writeTo(out);
         }
         return fileAt(file, version);

@@ -56,8 +56,7 @@ public sealed interface RestorePoint {
     }
 
     /**
-     * Reads {@code latest}, a position, or a date and time as in ISO 8601, also with a space in
-     * place of the {@code T}.
+     * Reads {@code latest}, a position, or a date and time as in ISO 8601, also with a space in place of the {@code T}.
      *
      * @param zone applies to a time without an offset
      * @throws IllegalArgumentException that says what is accepted
@@ -82,23 +81,17 @@ public sealed interface RestorePoint {
     }
 
     private static Instant instantOf(String typed, ZoneId zone) {
-        String iso =
-                typed.replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) ", "$1T")
-                        .replaceFirst(" ?UTC$", "Z")
-                        .replaceFirst("(T.*?) ?([+-]\\d\\d):?(\\d\\d)$", "$1$2:$3");
-        TemporalAccessor parsed =
-                DateTimeFormatter.ISO_DATE_TIME.parseBest(iso, Instant::from, LocalDateTime::from);
+        String iso = typed.replaceFirst("^(\\d{4}-\\d\\d-\\d\\d) ", "$1T")
+                .replaceFirst(" ?UTC$", "Z")
+                .replaceFirst("(T.*?) ?([+-]\\d\\d):?(\\d\\d)$", "$1$2:$3");
+        TemporalAccessor parsed = DateTimeFormatter.ISO_DATE_TIME.parseBest(iso, Instant::from, LocalDateTime::from);
         return parsed instanceof LocalDateTime local ? unambiguous(local, zone) : (Instant) parsed;
     }
 
     private static Instant unambiguous(LocalDateTime local, ZoneId zone) {
         if (zone.getRules().getValidOffsets(local).size() != 1) {
             throw new IllegalArgumentException(
-                    "the clocks of "
-                            + zone
-                            + " were changed around "
-                            + local
-                            + ": add an offset, such as +01:00");
+                    "the clocks of " + zone + " were changed around " + local + ": add an offset, such as +01:00");
         }
         return local.atZone(zone).toInstant();
     }

@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Internal: builds a state from the files of stopped nodes. It begins with the newest snapshot or
- * store that is not beyond the point, and applies the commands in the logs.
+ * Internal: builds a state from the files of stopped nodes. It begins with the newest snapshot or store that is not
+ * beyond the point, and applies the commands in the logs.
  *
- * <p>The latest state has whatever is left. Any other is exact, or refused: no position before the
- * point is missing, and the files show that nothing else came before it.
+ * <p>The latest state has whatever is left. Any other is exact, or refused: no position before the point is missing,
+ * and the files show that nothing else came before it.
  */
 public final class SalvageReplay {
 
@@ -54,18 +54,14 @@ public final class SalvageReplay {
         this.target = target;
         this.applied = Map.copyOf(applied);
         this.warnings = warnings;
-        List<SurvivingState> empty =
-                survivors.mayHaveInitialData() ? List.of() : List.of(SurvivingState.EMPTY);
-        this.bases =
-                Stream.of(stores, survivors.snapshots(), empty)
-                        .flatMap(List::stream)
-                        .sorted(Comparator.comparingLong(SurvivingState::position).reversed())
-                        .toList();
+        List<SurvivingState> empty = survivors.mayHaveInitialData() ? List.of() : List.of(SurvivingState.EMPTY);
+        this.bases = Stream.of(stores, survivors.snapshots(), empty)
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingLong(SurvivingState::position).reversed())
+                .toList();
     }
 
-    /**
-     * @throws IllegalStateException if the files do not have that state; it says what they have
-     */
+    /** @throws IllegalStateException if the files do not have that state; it says what they have */
     public Reached upTo(RestorePoint point) throws IOException {
         for (SurvivingState base : bases) {
             StateUpTo state = load(base, point).orElse(null);
@@ -73,9 +69,7 @@ public final class SalvageReplay {
                 continue;
             }
             Optional<Reached> reached =
-                    point instanceof RestorePoint.Latest
-                            ? Optional.of(replayAll(state))
-                            : replayUpTo(point, state);
+                    point instanceof RestorePoint.Latest ? Optional.of(replayAll(state)) : replayUpTo(point, state);
             if (reached.isPresent()) {
                 return reached.get();
             }
@@ -100,11 +94,8 @@ public final class SalvageReplay {
         long decided = state.lastApplied();
         survivors
                 .replay(state)
-                .ifPresent(position ->
-                        warnings.accept(
-                                "the write at position "
-                                        + position
-                                        + " is damaged; it and all later ones are left out"));
+                .ifPresent(position -> warnings.accept(
+                        "the write at position " + position + " is damaged; it and all later ones are left out"));
         if (state.lastApplied() == 0) {
             throw new IllegalStateException("no node on this machine has any data left");
         }
@@ -135,8 +126,7 @@ public final class SalvageReplay {
         if (point instanceof RestorePoint.Position exact && state.lastApplied() < exact.last()) {
             state.skipTo(exact.last());
         }
-        return Optional.of(
-                new Reached(Math.min(state.lastApplied(), decided()), state.timeMillis()));
+        return Optional.of(new Reached(Math.min(state.lastApplied(), decided()), state.timeMillis()));
     }
 
     private void requireTimes(StateUpTo state) throws IOException {
@@ -177,8 +167,6 @@ public final class SalvageReplay {
                 }
             }
         }
-        return spans.isEmpty()
-                ? "they have no complete state"
-                : "they cover " + String.join(", and ", spans);
+        return spans.isEmpty() ? "they have no complete state" : "they cover " + String.join(", and ", spans);
     }
 }

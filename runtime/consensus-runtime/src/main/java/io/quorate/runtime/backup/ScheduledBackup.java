@@ -9,8 +9,8 @@ import java.util.function.Function;
 public interface ScheduledBackup extends BackupReporter, AutoCloseable {
 
     /**
-     * Wraps the replica's state machine, so that what it applies is recorded. Call it once. Any
-     * thread may prepare a snapshot of the result, between two batches.
+     * Wraps the replica's state machine, so that what it applies is recorded. Call it once. Any thread may prepare a
+     * snapshot of the result, between two batches.
      *
      * @param times gives the time that a command carries, in milliseconds since 1970
      */

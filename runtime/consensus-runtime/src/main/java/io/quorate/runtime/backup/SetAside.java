@@ -1,7 +1,7 @@
 package io.quorate.runtime.backup;
 
-import io.quorate.support.DirectoryLock;
 import io.quorate.api.internal.DurableFiles;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,10 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Internal: moves the files of a stopped node into a new subfolder, since the folder itself may be
- * a mount point.
- */
+/** Internal: moves the files of a stopped node into a new subfolder, since the folder itself may be a mount point. */
 public final class SetAside {
 
     private static final String PREFIX = "set-aside-";
@@ -89,10 +86,8 @@ public final class SetAside {
         if (DirectoryLock.isTaken(entry.toRealPath())) {
             throw new IOException(entry + " is in use: stop the node first");
         }
-        if (Files.isSymbolicLink(entry)
-                || !Files.getFileStore(entry).equals(Files.getFileStore(folder))) {
-            throw new IOException(
-                    entry + " is a link or a mount point: move its files away, and try again");
+        if (Files.isSymbolicLink(entry) || !Files.getFileStore(entry).equals(Files.getFileStore(folder))) {
+            throw new IOException(entry + " is a link or a mount point: move its files away, and try again");
         }
     }
 }

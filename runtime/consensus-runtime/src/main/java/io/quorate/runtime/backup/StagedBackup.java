@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Internal: the backup that waits in an application's folder for one group. The tool that puts it
- * there knows neither the members nor the engine, so the replica writes its storage from it at its
- * next start. The file's name says how far that has come:
+ * Internal: the backup that waits in an application's folder for one group. The tool that puts it there knows neither
+ * the members nor the engine, so the replica writes its storage from it at its next start. The file's name says how far
+ * that has come:
  *
  * <ol>
  *   <li>{@link #pending}: the folder's old files are being set aside, and no replica starts;
@@ -33,8 +33,7 @@ import org.slf4j.LoggerFactory;
 public record StagedBackup(Path folder, int group) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StagedBackup.class);
-    private static final Pattern NAME =
-            Pattern.compile("restore-(\\d{1,5})\\.(pending|backup|adopting)");
+    private static final Pattern NAME = Pattern.compile("restore-(\\d{1,5})\\.(pending|backup|adopting)");
 
     public Path pending() {
         return folder.resolve("restore-" + group + ".pending");
@@ -78,8 +77,7 @@ public record StagedBackup(Path folder, int group) {
      */
     public boolean exists() {
         if (Files.exists(pending())) {
-            throw invalid(
-                    "a restore or recovery of " + folder + " was interrupted; repeat that command");
+            throw invalid("a restore or recovery of " + folder + " was interrupted; repeat that command");
         }
         return isBegun() || Files.exists(staged());
     }
@@ -93,10 +91,9 @@ public record StagedBackup(Path folder, int group) {
     public void requireNoOther() {
         for (Path entry : entriesOf(folder)) {
             if (isStaged(entry) && !isOwn(entry)) {
-                throw invalid(
-                        entry
-                                + " waits for a group of a ReplicaNode. To begin a Replica with"
-                                + " it, delete that file, and restore it with --group 0");
+                throw invalid(entry
+                        + " waits for a group of a ReplicaNode. To begin a Replica with"
+                        + " it, delete that file, and restore it with --group 0");
             }
         }
     }
@@ -109,7 +106,8 @@ public record StagedBackup(Path folder, int group) {
     /** Verifies the file. */
     public BackupFile open() {
         try {
-            return BackupFile.open(isBegun() ? adopting() : staged(), done -> {}).requireKind(true);
+            return BackupFile.open(isBegun() ? adopting() : staged(), done -> {})
+                    .requireKind(true);
         } catch (IOException e) {
             throw failed(e);
         }
@@ -118,11 +116,10 @@ public record StagedBackup(Path folder, int group) {
     /** Refuses a state machine with data, which would take the place of the backup's. */
     public void requireEmpty(StateMachine state) {
         if (state.lastApplied() != 0) {
-            throw invalid(
-                    ("%s has a backup to begin with, but the state machine still has data, up to"
-                                    + " position %s. Move the state machine's own files away, and"
-                                    + " start again")
-                            .formatted(folder, state.lastApplied()));
+            throw invalid(("%s has a backup to begin with, but the state machine still has data, up to"
+                            + " position %s. Move the state machine's own files away, and"
+                            + " start again")
+                    .formatted(folder, state.lastApplied()));
         }
     }
 
@@ -157,11 +154,10 @@ public record StagedBackup(Path folder, int group) {
 
     /** The refusal of a backup for a replica that has run. */
     public ConsensusException hasData() {
-        return invalid(
-                ("%s waits to be restored, but group %s has data in that folder. To keep the data,"
-                                + " delete the backup there; otherwise restore it with"
-                                + " --set-aside, or remove the group from its ReplicaNode")
-                        .formatted(staged(), group));
+        return invalid(("%s waits to be restored, but group %s has data in that folder. To keep the data,"
+                        + " delete the backup there; otherwise restore it with"
+                        + " --set-aside, or remove the group from its ReplicaNode")
+                .formatted(staged(), group));
     }
 
     private static ConsensusException invalid(String problem) {
@@ -170,8 +166,6 @@ public record StagedBackup(Path folder, int group) {
 
     private ConsensusException failed(IOException e) {
         return new ConsensusException(
-                new ConsensusError.StorageFailed(
-                        "the backup in " + folder + " cannot be restored: " + e),
-                e);
+                new ConsensusError.StorageFailed("the backup in " + folder + " cannot be restored: " + e), e);
     }
 }

@@ -12,17 +12,15 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * Internal: a new file that is written under a temporary name, and renamed when it is complete and
- * durable, so that a partial file is never mistaken for a complete one. Only its owner may read it.
+ * Internal: a new file that is written under a temporary name, and renamed when it is complete and durable, so that a
+ * partial file is never mistaken for a complete one. Only its owner may read it.
  */
 public final class StagedFile implements BackupWriter.Target, AutoCloseable {
     private final Path file;
     private final Path temporary;
     private final FileOutputStream out;
 
-    /**
-     * @throws FileAlreadyExistsException if the file exists
-     */
+    /** @throws FileAlreadyExistsException if the file exists */
     public StagedFile(Path path) throws IOException {
         this.file = path.toAbsolutePath();
         if (Files.exists(file)) {
@@ -32,8 +30,7 @@ public final class StagedFile implements BackupWriter.Target, AutoCloseable {
             throw new NoSuchFileException(file.resolveSibling("").toString());
         }
         // Unique, so that concurrent or interrupted commands do not collide with this one.
-        this.temporary =
-                file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
+        this.temporary = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
         PrivateFiles.createFile(temporary);
         this.out = new FileOutputStream(temporary.toFile());
     }

@@ -16,8 +16,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a salvage, which takes nothing beyond a point: it throws {@link Beyond} instead,
- * after it has applied all that comes before.
+ * The state of a salvage, which takes nothing beyond a point: it throws {@link Beyond} instead, after it has applied
+ * all that comes before.
  */
 final class StateUpTo implements StateMachine {
 
@@ -36,9 +36,7 @@ final class StateUpTo implements StateMachine {
         public String toString() {
             return "position "
                     + position
-                    + (timeMillis.isPresent()
-                            ? " (" + Instant.ofEpochMilli(timeMillis.getAsLong()) + ")"
-                            : "");
+                    + (timeMillis.isPresent() ? " (" + Instant.ofEpochMilli(timeMillis.getAsLong()) + ")" : "");
         }
     }
 
@@ -54,8 +52,7 @@ final class StateUpTo implements StateMachine {
     /** The first command without a time since the last one that has a time; 0 if there is none. */
     private long untimed;
 
-    private StateUpTo(SalvageTarget target, RestorePoint point, boolean appliesCommands)
-            throws IOException {
+    private StateUpTo(SalvageTarget target, RestorePoint point, boolean appliesCommands) throws IOException {
         this.target = target;
         this.state = target.emptied();
         this.point = point;

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An application's state for a backup, read from a snapshot that the engine has just stored. So the
- * state machine sees an ordinary snapshot: on its own thread, and one at a time.
+ * An application's state for a backup, read from a snapshot that the engine has just stored. So the state machine sees
+ * an ordinary snapshot: on its own thread, and one at a time.
  */
 record StoredState(long position, InputStream in) implements StateSnapshot {
 
@@ -24,9 +24,9 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
     private static final long CHANGE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * After so many snapshots, a lower position than the wanted one only means that the state
-     * machine does not count positions without a command. One would not do: a request may share a
-     * snapshot that began earlier, or meet a change of engine that is cancelled at once.
+     * After so many snapshots, a lower position than the wanted one only means that the state machine does not count
+     * positions without a command. One would not do: a request may share a snapshot that began earlier, or meet a
+     * change of engine that is cancelled at once.
      */
     private static final int SNAPSHOTS_MAX = 3;
 
@@ -38,11 +38,7 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
     /** Takes a snapshot with all commands up to {@code applied}, and opens it. */
     static StoredState take(SwitchableEngine engine, long applied, BackupJob job)
             throws IOException, InterruptedException {
-        return take(
-                engine,
-                applied,
-                job,
-                (store, info) -> new StoredState(info.position(), store.open(info)));
+        return take(engine, applied, job, (store, info) -> new StoredState(info.position(), store.open(info)));
     }
 
     static <T> T take(SwitchableEngine engine, long applied, BackupJob job, Opener<T> opener)
@@ -78,8 +74,7 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
     }
 
     private static <T> Optional<T> open(
-            SwitchableEngine engine, Generation generation, long positionMin, Opener<T> opener)
-            throws IOException {
+            SwitchableEngine engine, Generation generation, long positionMin, Opener<T> opener) throws IOException {
         SnapshotStore store = engine.snapshots(generation);
         while (true) {
             SnapshotInfo info = store.current().orElse(null);
@@ -98,10 +93,9 @@ record StoredState(long position, InputStream in) implements StateSnapshot {
     }
 
     private static RuntimeException unfinishedChange() {
-        return new ConsensusError.Invalid(
-                        "the group has applied nothing since it began to change its engine, or was"
-                                + " restored. Submit a command first; if it has no quorum, stop the"
-                                + " replica and run 'quorate cluster salvage'")
+        return new ConsensusError.Invalid("the group has applied nothing since it began to change its engine, or was"
+                        + " restored. Submit a command first; if it has no quorum, stop the"
+                        + " replica and run 'quorate cluster salvage'")
                 .asException();
     }
 

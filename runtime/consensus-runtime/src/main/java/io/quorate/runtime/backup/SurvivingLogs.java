@@ -19,10 +19,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Internal: the logs of one group on stopped nodes, opened for a salvage. No file of theirs
- * changes.
- */
+/** Internal: the logs of one group on stopped nodes, opened for a salvage. No file of theirs changes. */
 public final class SurvivingLogs implements AutoCloseable {
 
     /** Reading a log needs no members, and a tool may not know them. */
@@ -42,9 +39,7 @@ public final class SurvivingLogs implements AutoCloseable {
     private final Consumer<String> warnings;
     private final Map<NodeId, StoredGroup> logs = new TreeMap<>();
 
-    /**
-     * @param warnings receives the reason for all that is left out
-     */
+    /** @param warnings receives the reason for all that is left out */
     public SurvivingLogs(int group, Engines engines, Consumer<String> warnings) {
         this.group = group;
         this.engines = engines;
@@ -86,11 +81,10 @@ public final class SurvivingLogs implements AutoCloseable {
     public void requireNoDivergence() {
         logs.forEach((node, log) -> {
             if (DivergenceMark.in(log.storage(), group).read().isPresent()) {
-                throw new IllegalStateException(
-                        "the state of node "
-                                + node
-                                + " has diverged from the group's; move its folder away, or"
-                                + " leave it out");
+                throw new IllegalStateException("the state of node "
+                        + node
+                        + " has diverged from the group's; move its folder away, or"
+                        + " leave it out");
             }
         });
     }
@@ -100,8 +94,7 @@ public final class SurvivingLogs implements AutoCloseable {
         Survivors survivors = new Survivors(logs, group, ANY_MEMBERS, engines);
         logs.keySet().stream()
                 .filter(node -> isLeftOut(node, survivors))
-                .forEach(node ->
-                        warnings.accept("node " + node + " is left out: it has lost its data"));
+                .forEach(node -> warnings.accept("node " + node + " is left out: it has lost its data"));
         return survivors;
     }
 

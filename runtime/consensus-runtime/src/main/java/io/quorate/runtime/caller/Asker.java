@@ -1,8 +1,8 @@
 package io.quorate.runtime.caller;
 
 import io.quorate.api.EncodedResult;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.runtime.host.AnswerRoom;
+import io.quorate.support.session.CallerFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -10,11 +10,11 @@ import java.util.function.UnaryOperator;
 /**
  * The remote caller of one query.
  *
- * @param departure completes once the caller no longer waits. A query that has not begun by then
- *     fails without running, when its turn comes. Until then it counts against the callers' limits,
- *     so that cancelling does not let a caller queue more
- * @param keeper gets the answer as soon as it exists, before it waits anywhere. It returns what is
- *     kept of the answer, or throws if there is no room
+ * @param departure completes once the caller no longer waits. A query that has not begun by then fails without running,
+ *     when its turn comes. Until then it counts against the callers' limits, so that cancelling does not let a caller
+ *     queue more
+ * @param keeper gets the answer as soon as it exists, before it waits anywhere. It returns what is kept of the answer,
+ *     or throws if there is no room
  */
 public record Asker(CompletableFuture<?> departure, UnaryOperator<EncodedResult> keeper) {
 
@@ -25,8 +25,7 @@ public record Asker(CompletableFuture<?> departure, UnaryOperator<EncodedResult>
 
     EncodedResult run(Supplier<EncodedResult> query, AnswerRoom answers) {
         if (departure.isDone()) {
-            throw CallerFailure.refused(
-                    CallerFailure.Code.UNAVAILABLE, "the caller has cancelled the query");
+            throw CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, "the caller has cancelled the query");
         }
         EncodedResult answer = query.get();
         answers.onAnswer(answer.body().size());

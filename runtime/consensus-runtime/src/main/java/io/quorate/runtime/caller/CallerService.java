@@ -20,13 +20,13 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.VersionedStateMachine;
-import io.quorate.support.session.CallerFailure;
-import io.quorate.support.session.ClusterCheck;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.session.CallerCommand;
 import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.support.session.CallerFailure;
+import io.quorate.support.session.ClusterCheck;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,9 +38,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The calls of the client protocol at one replica. It has no state, no threads and no
- * authorization: {@code user} is the name of a caller who may make the call. No method throws or
- * blocks, and each stage fails with a {@link CallerFailure}. Thread-safe.
+ * The calls of the client protocol at one replica. It has no state, no threads and no authorization: {@code user} is
+ * the name of a caller who may make the call. No method throws or blocks, and each stage fails with a
+ * {@link CallerFailure}. Thread-safe.
  *
  * <p>Invariant: a command is sent only after the state machine's own code has accepted its bytes.
  */
@@ -63,9 +63,7 @@ public final class CallerService {
     private final LongSupplier random;
     private final ClusterCheck cluster;
 
-    /**
-     * @param random returns numbers that callers cannot guess
-     */
+    /** @param random returns numbers that callers cannot guess */
     public CallerService(
             EngineContext context,
             ConsensusEngine engine,
@@ -107,8 +105,7 @@ public final class CallerService {
 
     /** Why a call that names this cluster must not be served here; empty if it may. */
     public Optional<CallerFailure> refusalOf(String expected) {
-        return cluster.refusal(expected, true)
-                .map(own -> CallerFailure.otherCluster(ClusterCheck.message(own), own));
+        return cluster.refusal(expected, true).map(own -> CallerFailure.otherCluster(ClusterCheck.message(own), own));
     }
 
     public EngineStatus status() {
@@ -141,15 +138,13 @@ public final class CallerService {
     }
 
     /**
-     * Completes once it shows that calls are worth waiting for here: this replica leads, or has
-     * caught up with the leader. A leader that is cut off or stalled gives up its role by itself.
+     * Completes once it shows that calls are worth waiting for here: this replica leads, or has caught up with the
+     * leader. A leader that is cut off or stalled gives up its role by itself.
      */
     public CompletionStage<?> probe() {
-        return answer(() ->
-                engine.status().leading()
-                        ? CompletableFuture.completedStage(true)
-                        : engine.read(ReadMode.LINEARIZABLE)
-                                .thenApply(CallerService::requireServed));
+        return answer(() -> engine.status().leading()
+                ? CompletableFuture.completedStage(true)
+                : engine.read(ReadMode.LINEARIZABLE).thenApply(CallerService::requireServed));
     }
 
     private static boolean requireServed(ReadResult read) {
@@ -182,8 +177,7 @@ public final class CallerService {
         // A typed state machine decodes the command for this.
         int required = Math.max(0, versioned.requiredVersionOf(command));
         if (required > 0 && versioned.stateMachineVersion() == 0) {
-            throw invalid(
-                    "the command requires a version, but stateMachineVersion() declares none");
+            throw invalid("the command requires a version, but stateMachineVersion() declares none");
         }
         return required;
     }
@@ -196,26 +190,19 @@ public final class CallerService {
     }
 
     /** Runs a declared query with the freshness of {@code mode}. */
-    public CompletionStage<Positioned<EncodedResult>> query(
-            String name, Bytes argument, ReadMode mode, Asker asker) {
+    public CompletionStage<Positioned<EncodedResult>> query(String name, Bytes argument, ReadMode mode, Asker asker) {
         return query(name, argument, asker, query -> reads.read(mode, query));
     }
 
     /** Runs a declared query once this replica has applied a position. */
-    public CompletionStage<Positioned<EncodedResult>> queryAt(
-            String name, Bytes argument, Position at, Asker asker) {
-        return query(
-                name,
-                argument,
-                asker,
-                query -> reach(at, asker).thenCompose(ready -> reads.readAt(at, query)));
+    public CompletionStage<Positioned<EncodedResult>> queryAt(String name, Bytes argument, Position at, Asker asker) {
+        return query(name, argument, asker, query -> reach(at, asker).thenCompose(ready -> reads.readAt(at, query)));
     }
 
     /** Waits for a position, but no longer than the caller does. */
     private CompletionStage<?> reach(Position at, Asker asker) {
         CompletableFuture<ReadResult> wait = sessions.positions().await(at).toCompletableFuture();
-        asker.departure()
-                .thenRun(() -> wait.complete(new ReadResult.Refused(new ConsensusError.Closed())));
+        asker.departure().thenRun(() -> wait.complete(new ReadResult.Refused(new ConsensusError.Closed())));
         return wait.thenAccept(result -> {
             if (result instanceof ReadResult.Refused refused) {
                 throw refused.error().asException();
@@ -224,18 +211,10 @@ public final class CallerService {
     }
 
     private <T> CompletionStage<T> query(
-            String name,
-            Bytes argument,
-            Asker asker,
-            Function<Supplier<EncodedResult>, CompletionStage<T>> read) {
-        return answer(() ->
-                bind(name, argument)
-                        .thenCompose(query ->
-                                sessions.callers()
-                                        .read(() ->
-                                                read.apply(() ->
-                                                        answers.run(() ->
-                                                                asker.run(query, answers))))));
+            String name, Bytes argument, Asker asker, Function<Supplier<EncodedResult>, CompletionStage<T>> read) {
+        return answer(() -> bind(name, argument)
+                .thenCompose(query ->
+                        sessions.callers().read(() -> read.apply(() -> answers.run(() -> asker.run(query, answers))))));
     }
 
     private CompletionStage<Supplier<EncodedResult>> bind(String name, Bytes argument) {
@@ -247,49 +226,38 @@ public final class CallerService {
 
     /** Even an {@link Error} only refuses the bytes: nothing has changed yet. */
     private <T> CompletionStage<T> decode(String what, Bytes bytes, Function<Bytes, T> decoder) {
-        return decoding.run(
-                bytes.size(),
-                () -> {
-                    try {
-                        return sessions.code().get(() -> decoder.apply(bytes));
-                    } catch (Throwable e) {
-                        Throwable cause = FutureFailure.of(e);
-                        throw cause instanceof ConsensusException known
-                                        && known.error() instanceof ConsensusError.Invalid
-                                ? known
-                                : invalid(
-                                        "the state machine cannot decode the "
-                                                + what
-                                                + ": "
-                                                + cause);
-                    }
-                });
+        return decoding.run(bytes.size(), () -> {
+            try {
+                return sessions.code().get(() -> decoder.apply(bytes));
+            } catch (Throwable e) {
+                Throwable cause = FutureFailure.of(e);
+                throw cause instanceof ConsensusException known && known.error() instanceof ConsensusError.Invalid
+                        ? known
+                        : invalid("the state machine cannot decode the " + what + ": " + cause);
+            }
+        });
     }
 
     /**
-     * Subscribes to the feed. Pass its results to {@link #resultOf}, and its error to {@link
-     * #failureOf}.
+     * Subscribes to the feed. Pass its results to {@link #resultOf}, and its error to {@link #failureOf}.
      *
      * @param executor runs the subscriber's methods. It must neither block nor throw
      */
     public void follow(
-            FeedPlace after,
-            Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
-            Executor executor) {
+            FeedPlace after, Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber, Executor executor) {
         sessions.subscribe(after, subscriber, executor);
     }
 
     private <T> CompletionStage<T> answer(Supplier<CompletionStage<T>> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
         try {
-            call.get()
-                    .whenComplete((value, failure) -> {
-                        if (failure == null) {
-                            result.complete(value);
-                        } else {
-                            result.completeExceptionally(failureOf(failure));
-                        }
-                    });
+            call.get().whenComplete((value, failure) -> {
+                if (failure == null) {
+                    result.complete(value);
+                } else {
+                    result.completeExceptionally(failureOf(failure));
+                }
+            });
         } catch (RuntimeException e) {
             result.completeExceptionally(failureOf(e));
         }
@@ -297,26 +265,22 @@ public final class CallerService {
     }
 
     /**
-     * What a caller hears of a failure. Some errors say either that a request is wrong, or why this
-     * replica has stopped; in that case, another replica may serve it.
+     * What a caller hears of a failure. Some errors say either that a request is wrong, or why this replica has
+     * stopped; in that case, another replica may serve it.
      */
     public CallerFailure failureOf(Throwable thrown) {
         if (FutureFailure.of(thrown) instanceof PlaceGoneException gone) {
             return CallerFailure.placeGone(String.valueOf(gone.getMessage()), gone.oldest());
         }
         CallerFailure failure = CallerFailure.of(thrown);
-        if (failure.code() != CallerFailure.Code.INVALID
-                && !(failure.error() instanceof ConsensusError.Mismatch)) {
+        if (failure.code() != CallerFailure.Code.INVALID && !(failure.error() instanceof ConsensusError.Mismatch)) {
             return failure;
         }
-        Optional<ConsensusError> stop = sessions.stopReason().or(() -> engine.status().failure());
+        Optional<ConsensusError> stop =
+                sessions.stopReason().or(() -> engine.status().failure());
         return stop.map(why -> CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, why.message()))
-                .orElseGet(() ->
-                        new CallerFailure(
-                                CallerFailure.Code.INVALID,
-                                String.valueOf(failure.getMessage()),
-                                failure.error(),
-                                false));
+                .orElseGet(() -> new CallerFailure(
+                        CallerFailure.Code.INVALID, String.valueOf(failure.getMessage()), failure.error(), false));
     }
 
     private static ConsensusException invalid(String problem) {

@@ -19,17 +19,13 @@ public interface StateReads {
     /** On the callback threads of an application's replica, apart from its own calls. */
     record OfReplica(Replica replica) implements StateReads {
         @Override
-        public CompletionStage<Positioned<EncodedResult>> read(
-                ReadMode mode, Supplier<EncodedResult> query) {
-            return ApplicationGroup.of(replica)
-                    .callRemotely(() -> replica.readWithPosition(mode, query));
+        public CompletionStage<Positioned<EncodedResult>> read(ReadMode mode, Supplier<EncodedResult> query) {
+            return ApplicationGroup.of(replica).callRemotely(() -> replica.readWithPosition(mode, query));
         }
 
         @Override
-        public CompletionStage<Positioned<EncodedResult>> readAt(
-                Position at, Supplier<EncodedResult> query) {
-            return ApplicationGroup.of(replica)
-                    .callRemotely(() -> replica.readAt(at, query));
+        public CompletionStage<Positioned<EncodedResult>> readAt(Position at, Supplier<EncodedResult> query) {
+            return ApplicationGroup.of(replica).callRemotely(() -> replica.readAt(at, query));
         }
     }
 }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The metadata record in which a replica remembers its database. Each change is durable when its
- * method returns. Thread-safe. Internal.
+ * The metadata record in which a replica remembers its database. Each change is durable when its method returns.
+ * Thread-safe. Internal.
  *
  * @hidden
  */
@@ -62,8 +62,7 @@ public final class DatabaseRecord {
                     .orElse(record);
         } catch (IllegalArgumentException e) {
             throw new ConsensusError.Invalid(
-                            "the metadata record of this replica's database cannot be read: "
-                                    + e.getMessage())
+                            "the metadata record of this replica's database cannot be read: " + e.getMessage())
                     .asException();
         }
     }
@@ -129,20 +128,18 @@ public final class DatabaseRecord {
     }
 
     private void store(Optional<Origin> begun) {
-        storage.putNote(
-                key,
-                Fields.write(out -> {
-                    out.writeByte(VERSION);
-                    out.writeInt(marks.size());
-                    for (Bytes mark : marks) {
-                        Fields.bytes(out, mark);
-                    }
-                    out.writeLong(markedFrom);
-                    out.writeLong(restoredAt);
-                    Fields.bytes(out, restoredMark);
-                    out.writeLong(restoringAt);
-                    Origin.write(out, begun);
-                }));
+        storage.putNote(key, Fields.write(out -> {
+            out.writeByte(VERSION);
+            out.writeInt(marks.size());
+            for (Bytes mark : marks) {
+                Fields.bytes(out, mark);
+            }
+            out.writeLong(markedFrom);
+            out.writeLong(restoredAt);
+            Fields.bytes(out, restoredMark);
+            out.writeLong(restoringAt);
+            Origin.write(out, begun);
+        }));
     }
 
     private DatabaseRecord read(DataInputStream in) throws IOException {

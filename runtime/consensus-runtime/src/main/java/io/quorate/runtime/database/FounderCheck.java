@@ -20,13 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares the data of a founder with those of the others, before it applies its first position.
- * Used on the group's loop lane, except where a method says otherwise.
+ * Compares the data of a founder with those of the others, before it applies its first position. Used on the group's
+ * loop lane, except where a method says otherwise.
  *
- * <p>It begins if a founder with the same data has begun. It stops if one with other data has.
- * Otherwise it begins with a majority, unless it hears a founder with other data: a majority of
- * empty replicas must not outvote the one that has the application's data. A voter that has begun
- * from a snapshot cannot compare, and counts only if no further one is left to ask.
+ * <p>It begins if a founder with the same data has begun. It stops if one with other data has. Otherwise it begins with
+ * a majority, unless it hears a founder with other data: a majority of empty replicas must not outvote the one that has
+ * the application's data. A voter that has begun from a snapshot cannot compare, and counts only if no further one is
+ * left to ask.
  */
 final class FounderCheck {
 
@@ -52,11 +52,7 @@ final class FounderCheck {
      * @param data empty if the state is beyond position 0, or cannot be compared
      * @param isAtStart whether the state is still at position 0, which a snapshot may change
      */
-    record Founder(
-            NodeId self,
-            Supplier<List<NodeId>> voters,
-            Optional<Origin> data,
-            BooleanSupplier isAtStart) {}
+    record Founder(NodeId self, Supplier<List<NodeId>> voters, Optional<Origin> data, BooleanSupplier isAtStart) {}
 
     private final Founder founder;
     private final DatabaseRecord record;
@@ -66,8 +62,7 @@ final class FounderCheck {
     private final CompletableFuture<Void> confirmed = new CompletableFuture<>();
     private volatile Optional<Concern> concern = Optional.empty();
 
-    FounderCheck(
-            Founder founder, DatabaseRecord record, OriginCalls calls, Lanes lanes, Host host) {
+    FounderCheck(Founder founder, DatabaseRecord record, OriginCalls calls, Lanes lanes, Host host) {
         this.founder = founder;
         this.record = record;
         this.calls = calls;
@@ -79,9 +74,7 @@ final class FounderCheck {
     Answer answer() {
         Optional<Origin> begun = record.origin();
         return new Answer(
-                begun.or(() -> founder.data.filter(any -> founder.isAtStart.getAsBoolean())),
-                begun.isPresent(),
-                false);
+                begun.or(() -> founder.data.filter(any -> founder.isAtStart.getAsBoolean())), begun.isPresent(), false);
     }
 
     /** May be called on any thread. */
@@ -89,12 +82,9 @@ final class FounderCheck {
         return concern.stream().toList();
     }
 
-    /**
-     * As {@link io.quorate.runtime.host.apply.InitialData#confirm}. May be called on any thread.
-     */
+    /** As {@link io.quorate.runtime.host.apply.InitialData#confirm}. May be called on any thread. */
     CompletionStage<Void> confirm() {
-        founder.data.ifPresentOrElse(
-                own -> lanes.loop(() -> begin(own)), () -> confirmed.complete(null));
+        founder.data.ifPresentOrElse(own -> lanes.loop(() -> begin(own)), () -> confirmed.complete(null));
         return confirmed;
     }
 
@@ -103,9 +93,8 @@ final class FounderCheck {
         if (earlier.isEmpty()) {
             ask(own, TIMEOUT_MIN);
         } else if (earlier.get().contradicts(own)) {
-            stop(
-                    "node %s has the data %s, but has begun with %s, and has no snapshot of them"
-                            .formatted(founder.self, own, earlier.get()));
+            stop("node %s has the data %s, but has begun with %s, and has no snapshot of them"
+                    .formatted(founder.self, own, earlier.get()));
         } else {
             confirmed.complete(null);
         }
@@ -117,21 +106,19 @@ final class FounderCheck {
                 .thenAccept(answers -> lanes.loop(() -> judge(own, voters, answers, timeout)));
     }
 
-    private void judge(
-            Origin own, List<NodeId> voters, Map<NodeId, Answer> answers, Duration timeout) {
-        Predicate<Answer> differs = each -> each.origin().filter(own::contradicts).isPresent();
+    private void judge(Origin own, List<NodeId> voters, Map<NodeId, Answer> answers, Duration timeout) {
+        Predicate<Answer> differs =
+                each -> each.origin().filter(own::contradicts).isPresent();
         String begunOthers = describe(answers, differs.and(Answer::hasBegun));
         String others = describe(answers, differs);
         boolean hasBegunAlike =
                 answers.values().stream().anyMatch(differs.negate().and(Answer::hasBegun));
-        List<NodeId> silent =
-                voters.stream()
-                        .filter(id -> !id.equals(founder.self) && !answers.containsKey(id))
-                        .toList();
-        long unknowing =
-                answers.values().stream()
-                        .filter(each -> each.origin().isEmpty() && !each.isInMemory())
-                        .count();
+        List<NodeId> silent = voters.stream()
+                .filter(id -> !id.equals(founder.self) && !answers.containsKey(id))
+                .toList();
+        long unknowing = answers.values().stream()
+                .filter(each -> each.origin().isEmpty() && !each.isInMemory())
+                .count();
         boolean isMajority = silent.isEmpty() || 2 * (silent.size() + unknowing) < voters.size();
         if (!founder.isAtStart.getAsBoolean()) {
             report(Optional.empty(), false);
@@ -140,15 +127,11 @@ final class FounderCheck {
             lanes.storage(() -> store(own));
         } else if (!begunOthers.isEmpty()) {
             report(Optional.empty(), false);
-            stop(
-                    "node %s has the data %s, but its group has begun with other data: %s"
-                            .formatted(founder.self, own, begunOthers));
+            stop("node %s has the data %s, but its group has begun with other data: %s"
+                    .formatted(founder.self, own, begunOthers));
         } else {
-            report(
-                    Optional.of(others.isEmpty() ? waitingFor(silent) : disagreement(own, others)),
-                    !others.isEmpty());
-            Duration next =
-                    isMajority || timeout.equals(TIMEOUT_MAX) ? timeout : timeout.multipliedBy(2);
+            report(Optional.of(others.isEmpty() ? waitingFor(silent) : disagreement(own, others)), !others.isEmpty());
+            Duration next = isMajority || timeout.equals(TIMEOUT_MAX) ? timeout : timeout.multipliedBy(2);
             lanes.loopAfter(PAUSE_NANOS, () -> ask(own, next));
         }
     }
@@ -156,8 +139,8 @@ final class FounderCheck {
     private static String describe(Map<NodeId, Answer> answers, Predicate<Answer> which) {
         return answers.entrySet().stream()
                 .filter(each -> which.test(each.getValue()))
-                .map(each ->
-                        "node " + each.getKey() + " has " + each.getValue().origin().orElseThrow())
+                .map(each -> "node " + each.getKey() + " has "
+                        + each.getValue().origin().orElseThrow())
                 .collect(Collectors.joining(", and "));
     }
 
@@ -184,8 +167,7 @@ final class FounderCheck {
             concern = now;
             now.ifPresent(present -> LOG.warn("{}", present.message()));
             host.refuseRequests(
-                    now.filter(any -> refusesRequests)
-                            .map(present -> new ConsensusError.Invalid(present.message())));
+                    now.filter(any -> refusesRequests).map(present -> new ConsensusError.Invalid(present.message())));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.runtime.database;
 
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.CanonicalState;
 import io.quorate.api.Concern;
@@ -12,6 +11,7 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.TransactionalStateMachine;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.runtime.host.apply.InitialData;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The part of a group that makes sure of an application's state on disk: that it is this group's,
- * and that all replicas began with the same data. Internal.
+ * The part of a group that makes sure of an application's state on disk: that it is this group's, and that all replicas
+ * began with the same data. Internal.
  *
  * @hidden
  */
@@ -61,30 +61,22 @@ public final class GroupDatabase {
      * @param context with a {@link io.quorate.api.DurableStateMachine}
      * @param history the ID of the group's history; empty while it has none
      */
-    public GroupDatabase(
-            EngineContext context,
-            Lanes lanes,
-            PeerCalls calls,
-            Supplier<Optional<String>> history) {
+    public GroupDatabase(EngineContext context, Lanes lanes, PeerCalls calls, Supplier<Optional<String>> history) {
         String incarnation = context.storage().incarnation().toString();
         this.context = context;
         this.lanes = lanes;
         this.calls = new OriginCalls(calls);
         this.record = DatabaseRecord.in(context.storage(), context.group());
-        this.ownership =
-                new Ownership(
-                        context.self(),
-                        record,
-                        () ->
-                                new GroupMark(
-                                        context.cluster().toString(),
-                                        context.group(),
-                                        history.get().orElse(incarnation)));
-        this.exposure =
-                context.stateMachine() instanceof TransactionalStateMachine<?, ?, ?> stored
-                        ? code.get(stored::storeLocation)
-                                .map(path -> FolderConcern.ofDatabase(context.self(), path))
-                        : Optional.empty();
+        this.ownership = new Ownership(
+                context.self(),
+                record,
+                () -> new GroupMark(
+                        context.cluster().toString(),
+                        context.group(),
+                        history.get().orElse(incarnation)));
+        this.exposure = context.stateMachine() instanceof TransactionalStateMachine<?, ?, ?> stored
+                ? code.get(stored::storeLocation).map(path -> FolderConcern.ofDatabase(context.self(), path))
+                : Optional.empty();
         this.isMarkVisible = !(context.stateMachine() instanceof TransactionalStateMachine);
         this.isAtStart = code.get(context.stateMachine()::lastApplied) == 0;
     }
@@ -109,27 +101,26 @@ public final class GroupDatabase {
             stored.whenStoreIsDamaged(stop);
         }
         boolean isCompared = isAtStart && context.stateMachine() instanceof CanonicalState;
-        FounderCheck check =
-                new FounderCheck(
-                        new FounderCheck.Founder(
-                                context.self(),
-                                () -> started.join().status().membership().voters(),
-                                isCompared ? readOrigin() : Optional.empty(),
-                                () -> isAtStart),
-                        record,
-                        calls,
-                        lanes,
-                        new FounderCheck.Host() {
-                            @Override
-                            public void refuseRequests(Optional<ConsensusError> why) {
-                                why.ifPresentOrElse(sessions::suspend, sessions::resume);
-                            }
+        FounderCheck check = new FounderCheck(
+                new FounderCheck.Founder(
+                        context.self(),
+                        () -> started.join().status().membership().voters(),
+                        isCompared ? readOrigin() : Optional.empty(),
+                        () -> isAtStart),
+                record,
+                calls,
+                lanes,
+                new FounderCheck.Host() {
+                    @Override
+                    public void refuseRequests(Optional<ConsensusError> why) {
+                        why.ifPresentOrElse(sessions::suspend, sessions::resume);
+                    }
 
-                            @Override
-                            public void stop(ConsensusError why) {
-                                stop.accept(why);
-                            }
-                        });
+                    @Override
+                    public void stop(ConsensusError why) {
+                        stop.accept(why);
+                    }
+                });
         founders = check;
         calls.serve(check::answer);
     }
@@ -139,8 +130,7 @@ public final class GroupDatabase {
             return Optional.of(code.getIo(() -> Origin.of(context.stateMachine())));
         } catch (IOException | RuntimeException e) {
             if (!isMarkVisible) {
-                throw new ConsensusException(
-                        new ConsensusError.StorageFailed("the database cannot be read: " + e), e);
+                throw new ConsensusException(new ConsensusError.StorageFailed("the database cannot be read: " + e), e);
             }
             LOG.warn("writeCanonical has failed, so the initial members' data are not compared", e);
             return Optional.empty();

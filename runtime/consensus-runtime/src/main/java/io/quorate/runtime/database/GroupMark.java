@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.runtime.support.Fields;
 
 /**
- * The session row that names the group of a database. Replicas of one history write the same bytes,
- * since an application's digest may include its session rows.
+ * The session row that names the group of a database. Replicas of one history write the same bytes, since an
+ * application's digest may include its session rows.
  *
  * @param history tells the group from others with the same name and number
  */

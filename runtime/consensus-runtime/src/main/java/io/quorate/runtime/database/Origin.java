@@ -44,9 +44,7 @@ record Origin(int form, Bytes hash) {
     }
 
     static Optional<Origin> read(DataInputStream in) throws IOException {
-        return in.readBoolean()
-                ? Optional.of(new Origin(in.readInt(), Fields.bytes(in)))
-                : Optional.empty();
+        return in.readBoolean() ? Optional.of(new Origin(in.readInt(), Fields.bytes(in))) : Optional.empty();
     }
 
     /** Enough of the hash for a person to see who differs. */

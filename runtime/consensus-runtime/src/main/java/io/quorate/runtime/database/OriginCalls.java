@@ -43,28 +43,26 @@ record OriginCalls(PeerCalls calls) {
     }
 
     void serve(Supplier<Answer> own) {
-        calls.serve(TOPIC, (from, request) -> CompletableFuture.completedStage(own.get().encode()));
+        calls.serve(
+                TOPIC,
+                (from, request) -> CompletableFuture.completedStage(own.get().encode()));
     }
 
     /** Completes with the answers of the peers that have given one in time. */
     CompletionStage<Map<NodeId, Answer>> ask(Collection<NodeId> peers, Duration timeout) {
         Map<NodeId, Answer> answers = new ConcurrentSkipListMap<>();
         return CompletableFuture.allOf(
-                        peers.stream()
-                                .map(peer -> ask(peer, timeout, answers))
-                                .toArray(CompletableFuture<?>[]::new))
+                        peers.stream().map(peer -> ask(peer, timeout, answers)).toArray(CompletableFuture<?>[]::new))
                 .handle((done, failure) -> answers);
     }
 
-    private CompletableFuture<Bytes> ask(
-            NodeId peer, Duration timeout, Map<NodeId, Answer> answers) {
-        return calls.call(peer, TOPIC, Bytes.EMPTY, timeout)
-                .whenComplete((bytes, failure) -> {
-                    if (failure == null) {
-                        answers.put(peer, Answer.decode(bytes));
-                    } else if (PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid) {
-                        answers.put(peer, Answer.IN_MEMORY);
-                    }
-                });
+    private CompletableFuture<Bytes> ask(NodeId peer, Duration timeout, Map<NodeId, Answer> answers) {
+        return calls.call(peer, TOPIC, Bytes.EMPTY, timeout).whenComplete((bytes, failure) -> {
+            if (failure == null) {
+                answers.put(peer, Answer.decode(bytes));
+            } else if (PeerCalls.errorOf(failure) instanceof ConsensusError.Invalid) {
+                answers.put(peer, Answer.IN_MEMORY);
+            }
+        });
     }
 }

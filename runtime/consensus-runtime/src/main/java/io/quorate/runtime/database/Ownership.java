@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the {@link GroupMark} into a database, and refuses a database with another one. Used by
- * one thread at a time, except where a method says otherwise.
+ * Writes the {@link GroupMark} into a database, and refuses a database with another one. Used by one thread at a time,
+ * except where a method says otherwise.
  *
- * <p>Invariant: whichever state a crash leaves, the {@link DatabaseRecord} knows it. A snapshot may
- * have any mark or none, as after a restore from a backup; the next commit replaces that.
+ * <p>Invariant: whichever state a crash leaves, the {@link DatabaseRecord} knows it. A snapshot may have any mark or
+ * none, as after a restore from a backup; the next commit replaces that.
  */
 final class Ownership implements DatabaseOwner {
 
@@ -81,8 +81,7 @@ final class Ownership implements DatabaseOwner {
     }
 
     @Override
-    public void commit(
-            DurableStateMachine state, long position, Map<Bytes, Optional<Bytes>> changes) {
+    public void commit(DurableStateMachine state, long position, Map<Bytes, Optional<Bytes>> changes) {
         // A store may put off a commit that does not move the position.
         if (!hasChange() || position <= state.lastApplied()) {
             state.commit(position, changes);

@@ -4,8 +4,7 @@
  * <p>Begin at {@link io.quorate.runtime.database.GroupDatabase}, which joins the parts.
  *
  * <ul>
- *   <li>Whose database it is: {@code Ownership} writes a {@code GroupMark} into it, and refuses one
- *       of another group.
+ *   <li>Whose database it is: {@code Ownership} writes a {@code GroupMark} into it, and refuses one of another group.
  *   <li>Which data it began with: {@code FounderCheck} compares the founders' {@code Origin}s.
  *   <li>What the replica remembers of both: {@link io.quorate.runtime.database.DatabaseRecord}.
  * </ul>

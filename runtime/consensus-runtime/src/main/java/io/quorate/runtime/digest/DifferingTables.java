@@ -12,9 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/**
- * Finds out in which tables the members' stores differ, once a comparison has found that they do.
- */
+/** Finds out in which tables the members' stores differ, once a comparison has found that they do. */
 record DifferingTables(PeerCalls calls) {
 
     private static final int NAMES_MAX = 10;
@@ -26,14 +24,11 @@ record DifferingTables(PeerCalls calls) {
     }
 
     void serve(Supplier<Checksums> latest) {
-        calls.serve(
-                DigestMessages.TABLES,
-                (from, digest) -> {
-                    Checksums own = latest.get();
-                    Map<String, String> known = own.digest.equals(digest) ? own.byTable : Map.of();
-                    return CompletableFuture.completedStage(
-                            Fields.write(out -> Fields.settings(out, known)));
-                });
+        calls.serve(DigestMessages.TABLES, (from, digest) -> {
+            Checksums own = latest.get();
+            Map<String, String> known = own.digest.equals(digest) ? own.byTable : Map.of();
+            return CompletableFuture.completedStage(Fields.write(out -> Fields.settings(out, known)));
+        });
     }
 
     /** Adds the names to the details of a comparison. A member that cannot tell is left out. */
@@ -41,15 +36,13 @@ record DifferingTables(PeerCalls calls) {
         if (comparison.members().stream().noneMatch(DifferingTables::isNewDifference)) {
             return CompletableFuture.completedStage(comparison);
         }
-        List<CompletableFuture<Map<String, String>>> answers =
-                comparison.members().stream()
-                        .filter(member ->
-                                !member.digest().isEmpty()
-                                        && member.verdict() != Verdict.NOT_COMPARED)
-                        .map(this::ask)
-                        .toList();
+        List<CompletableFuture<Map<String, String>>> answers = comparison.members().stream()
+                .filter(member -> !member.digest().isEmpty() && member.verdict() != Verdict.NOT_COMPARED)
+                .map(this::ask)
+                .toList();
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                .thenApply(all -> namesIn(answers.stream().map(CompletableFuture::join).toList()))
+                .thenApply(all ->
+                        namesIn(answers.stream().map(CompletableFuture::join).toList()))
                 .thenApply(names -> names.isEmpty() ? comparison : withNames(comparison, names));
     }
 
@@ -67,18 +60,16 @@ record DifferingTables(PeerCalls calls) {
     private static String namesIn(List<Map<String, String>> answers) {
         List<Map<String, String>> known =
                 answers.stream().filter(answer -> !answer.isEmpty()).toList();
-        List<String> names =
-                known.stream()
-                        .flatMap(answer -> answer.keySet().stream())
-                        .distinct()
-                        .sorted()
-                        .filter(name ->
-                                known.stream()
-                                                .map(each -> each.getOrDefault(name, ""))
-                                                .distinct()
-                                                .count()
-                                        > 1)
-                        .toList();
+        List<String> names = known.stream()
+                .flatMap(answer -> answer.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(name -> known.stream()
+                                .map(each -> each.getOrDefault(name, ""))
+                                .distinct()
+                                .count()
+                        > 1)
+                .toList();
         return String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())))
                 + (names.size() > NAMES_MAX ? " and others" : "");
     }
@@ -87,14 +78,13 @@ record DifferingTables(PeerCalls calls) {
         return new StateComparison(
                 comparison.position(),
                 comparison.members().stream()
-                        .map(member ->
-                                isNewDifference(member)
-                                        ? new Result(
-                                                member.node(),
-                                                member.verdict(),
-                                                member.digest(),
-                                                member.detail() + ", in " + names)
-                                        : member)
+                        .map(member -> isNewDifference(member)
+                                ? new Result(
+                                        member.node(),
+                                        member.verdict(),
+                                        member.digest(),
+                                        member.detail() + ", in " + names)
+                                : member)
                         .toList());
     }
 }

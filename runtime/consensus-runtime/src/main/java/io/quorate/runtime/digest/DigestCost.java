@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a replica's last digest has cost, and so how long it rests before one that nobody has asked
- * for.
+ * What a replica's last digest has cost, and so how long it rests before one that nobody has asked for.
  *
  * @param endNanos when the digest was done
  * @param workNanos how long it took
@@ -17,14 +16,14 @@ record DigestCost(long endNanos, long workNanos, long bytes) {
     private static final int PARTS = 100;
 
     /**
-     * The rest for each byte: 8 s for a megabyte, and hours for a gigabyte. Commands wait while a
-     * state is captured, so long pauses must be rare even if their share of the time is small.
+     * The rest for each byte: 8 s for a megabyte, and hours for a gigabyte. Commands wait while a state is captured, so
+     * long pauses must be rare even if their share of the time is small.
      */
     private static final long NANOS_PER_BYTE = 8_000;
 
     /**
-     * What a comparison is taken to cost besides the digest: it has three calls to each member, and
-     * each message of an idle node wakes several threads.
+     * What a comparison is taken to cost besides the digest: it has three calls to each member, and each message of an
+     * idle node wakes several threads.
      */
     private static final long MESSAGES_NANOS = TimeUnit.MICROSECONDS.toNanos(2_500);
 

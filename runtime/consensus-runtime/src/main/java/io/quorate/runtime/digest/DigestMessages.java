@@ -27,9 +27,7 @@ final class DigestMessages {
     /** The topic of an empty request for what a member that is {@link Stage#WORKING} does. */
     static final String PROGRESS = "digest.progress";
 
-    /**
-     * The topic of a digest, which gets the checksums of that state's tables, if they are known.
-     */
+    /** The topic of a digest, which gets the checksums of that state's tables, if they are known. */
     static final String TABLES = "digest.tables";
 
     private DigestMessages() {}
@@ -45,19 +43,14 @@ final class DigestMessages {
     static OperationProgress decodeProgress(Bytes bytes) {
         return Fields.read(
                 bytes,
-                in ->
-                        new OperationProgress(
-                                OperationProgress.Kind.DIGEST,
-                                Fields.bytes(in).toUtf8(),
-                                in.readLong(),
-                                in.readLong()));
+                in -> new OperationProgress(
+                        OperationProgress.Kind.DIGEST, Fields.bytes(in).toUtf8(), in.readLong(), in.readLong()));
     }
 
     /**
      * Asks for a {@link Sample}. It is repeated until the answer is final.
      *
-     * @param round tells requests for one position apart, since a state can change without a
-     *     command
+     * @param round tells requests for one position apart, since a state can change without a command
      * @param compared the rejections up to this position were compared before
      */
     record Request(long round, long position, boolean withState, long compared) {
@@ -71,11 +64,7 @@ final class DigestMessages {
         }
 
         static Request decode(Bytes bytes) {
-            return Fields.read(
-                    bytes,
-                    in ->
-                            new Request(
-                                    in.readLong(), in.readLong(), in.readBoolean(), in.readLong()));
+            return Fields.read(bytes, in -> new Request(in.readLong(), in.readLong(), in.readBoolean(), in.readLong()));
         }
     }
 
@@ -112,17 +101,11 @@ final class DigestMessages {
         }
 
         static Answer decode(Bytes bytes) {
-            return Fields.read(
-                    bytes,
-                    in -> {
-                        Stage stage = Stage.valueOf(in.readUTF());
-                        return new Answer(
-                                stage,
-                                in.readLong(),
-                                stage == Stage.DONE
-                                        ? Optional.of(readSample(in))
-                                        : Optional.empty());
-                    });
+            return Fields.read(bytes, in -> {
+                Stage stage = Stage.valueOf(in.readUTF());
+                return new Answer(
+                        stage, in.readLong(), stage == Stage.DONE ? Optional.of(readSample(in)) : Optional.empty());
+            });
         }
     }
 
@@ -144,23 +127,18 @@ final class DigestMessages {
 
         static Report decode(Bytes bytes) {
             return Fields.read(
-                    bytes,
-                    in ->
-                            new Report(
-                                    in.readLong(),
-                                    new StateComparison(in.readLong(), readResults(in))));
+                    bytes, in -> new Report(in.readLong(), new StateComparison(in.readLong(), readResults(in))));
         }
     }
 
     private static List<StateComparison.Result> readResults(DataInputStream in) throws IOException {
         List<StateComparison.Result> results = new ArrayList<>();
         for (int left = Fields.count(in); left > 0; left--) {
-            results.add(
-                    new StateComparison.Result(
-                            NodeId.of(in.readInt()),
-                            StateComparison.Verdict.valueOf(in.readUTF()),
-                            Fields.bytes(in),
-                            Fields.bytes(in).toUtf8()));
+            results.add(new StateComparison.Result(
+                    NodeId.of(in.readInt()),
+                    StateComparison.Verdict.valueOf(in.readUTF()),
+                    Fields.bytes(in),
+                    Fields.bytes(in).toUtf8()));
         }
         return results;
     }
@@ -190,13 +168,13 @@ final class DigestMessages {
         for (int left = Fields.count(in); left > 0; left--) {
             words.put(in.readLong(), in.readLong());
         }
-        Optional<Fingerprint> state =
-                in.readBoolean()
-                        ? Optional.of(
-                                new Fingerprint(
-                                        in.readBoolean(), Fields.bytes(in), Fields.bytes(in)))
-                        : Optional.empty();
+        Optional<Fingerprint> state = in.readBoolean()
+                ? Optional.of(new Fingerprint(in.readBoolean(), Fields.bytes(in), Fields.bytes(in)))
+                : Optional.empty();
         return new Sample(
-                version, new RejectedPositions(since, words), state, Fields.bytes(in).toUtf8());
+                version,
+                new RejectedPositions(since, words),
+                state,
+                Fields.bytes(in).toUtf8());
     }
 }

@@ -1,19 +1,18 @@
 package io.quorate.runtime.digest;
 
 import io.quorate.api.EngineStatus;
-import io.quorate.support.DigestInterval;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.DigestInterval;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Decides when a replica begins a comparison by itself. The leader compares the states as often as
- * their {@link DigestCost} and the interval allow. A replica that has rejected a command compares
- * the rejections a moment later, which costs next to nothing, and the states at once if those
- * differ. With an interval of zero, it begins none.
+ * Decides when a replica begins a comparison by itself. The leader compares the states as often as their
+ * {@link DigestCost} and the interval allow. A replica that has rejected a command compares the rejections a moment
+ * later, which costs next to nothing, and the states at once if those differ. With an interval of zero, it begins none.
  *
  * <p>Invariant: a group that may sleep has no timer once its last change is compared.
  */
@@ -125,7 +124,9 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
 
     private boolean hasPeers() {
         EngineStatus status = comparisons.status();
-        return isRunning && status.failure().isEmpty() && status.membership().members().size() > 1;
+        return isRunning
+                && status.failure().isEmpty()
+                && status.membership().members().size() > 1;
     }
 
     private boolean leads() {
@@ -148,14 +149,12 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
         } else if (samples.answered() >= rejected) {
             watchRejections();
         } else {
-            comparisons
-                    .compareRejections()
-                    .whenComplete((differ, failure) -> {
-                        if (failure == null && differ) {
-                            hurry();
-                        }
-                        watchRejections();
-                    });
+            comparisons.compareRejections().whenComplete((differ, failure) -> {
+                if (failure == null && differ) {
+                    hurry();
+                }
+                watchRejections();
+            });
         }
     }
 
@@ -171,10 +170,7 @@ final class DigestSchedule implements ObservedStateMachine.Listener {
         long now = lanes.nanoTime();
         if (now - nextHurryNanos >= 0) {
             DigestCost cost = reader.cost();
-            nextHurryNanos =
-                    now
-                            + cost.restNanos(interval)
-                            + budget.reserveDigestTurn(cost.turnNanos(), now);
+            nextHurryNanos = now + cost.restNanos(interval) + budget.reserveDigestTurn(cost.turnNanos(), now);
             comparisons.compareStates();
         }
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The digests that the voters of a group have at one position. Only a majority counts; this
- * replica's own digest has no extra weight.
+ * The digests that the voters of a group have at one position. Only a majority counts; this replica's own digest has no
+ * extra weight.
  *
  * @param voters the number of voters
  * @param digests the digests of those voters that have one, in no particular order

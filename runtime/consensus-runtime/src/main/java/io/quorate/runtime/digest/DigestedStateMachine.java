@@ -10,9 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Wraps a state machine, and lets it pause at the {@link DigestPositions}, where it splits batches
- * of decisions. A digest position need not hold a command; of several that no command separates,
- * only the last may be reported.
+ * Wraps a state machine, and lets it pause at the {@link DigestPositions}, where it splits batches of decisions. A
+ * digest position need not hold a command; of several that no command separates, only the last may be reported.
  */
 public final class DigestedStateMachine implements StateMachine {
 

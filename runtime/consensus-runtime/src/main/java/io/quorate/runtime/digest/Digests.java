@@ -42,10 +42,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The part of a group that compares an application's replicas. Any replica can collect the members'
- * samples at one position, judge them ({@link Verdicts}), and report to all. A replica that has
- * diverged stops, and leaves a {@link DivergenceMark}. Nothing is written to the log, and no engine
- * is woken.
+ * The part of a group that compares an application's replicas. Any replica can collect the members' samples at one
+ * position, judge them ({@link Verdicts}), and report to all. A replica that has diverged stops, and leaves a
+ * {@link DivergenceMark}. Nothing is written to the log, and no engine is woken.
  */
 public final class Digests implements AutoCloseable {
 
@@ -59,8 +58,7 @@ public final class Digests implements AutoCloseable {
      * @param applyLane the engine's, if it offers one; is not called before {@link #start}
      * @param interval as {@link io.quorate.api.ReplicaBuilder#digestInterval}
      * @param status is not called before {@link #start}
-     * @param snapshot of the snapshot that the engine is taking; is not called before {@link
-     *     #start}
+     * @param snapshot of the snapshot that the engine is taking; is not called before {@link #start}
      * @param stop stops the replica
      */
     public record Parts(
@@ -91,10 +89,10 @@ public final class Digests implements AutoCloseable {
     /**
      * Creates the part, without starting it.
      *
-     * @param row a row of the library that the state's digest may include, and that replicas need
-     *     not have alike; empty bytes for none
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Diverged} if this
-     *     replica has diverged before
+     * @param row a row of the library that the state's digest may include, and that replicas need not have alike; empty
+     *     bytes for none
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Diverged} if this replica has diverged
+     *     before
      */
     public Digests(Parts group, Supplier<Bytes> row) {
         EngineContext context = group.context;
@@ -106,46 +104,32 @@ public final class Digests implements AutoCloseable {
         boolean isHosted = context.host().isPresent();
         this.group = group;
         this.self = context.self();
-        this.reader =
-                new StateReader(
-                        context.stateMachine(),
-                        group.lanes,
-                        group.spools,
-                        NodeBudget.of(context).newProgress(OperationProgress.Kind.DIGEST));
+        this.reader = new StateReader(
+                context.stateMachine(),
+                group.lanes,
+                group.spools,
+                NodeBudget.of(context).newProgress(OperationProgress.Kind.DIGEST));
         int version =
-                context.stateMachine() instanceof VersionedStateMachine versioned
-                        ? versioned.stateMachineVersion()
-                        : 0;
-        this.samples =
-                new Samples(
-                        () -> Sample.versionOf(version, row.get()),
-                        group.state.lastApplied(),
-                        context.stateMachine() instanceof AbstractTypedStateMachine,
-                        reader,
-                        group.lanes::nanoTime);
-        this.rounds =
-                new Rounds(
-                        group.calls,
-                        group.lanes,
-                        samples,
-                        () -> group.status.get().decided(),
-                        context.seed() + ((long) self.value() << Integer.SIZE));
-        this.findings =
-                new Findings(
-                        "node " + self + (isHosted ? ", group " + context.group() : ""),
-                        !isHosted,
-                        context.stateMachine() instanceof CanonicalState);
-        this.schedule =
-                new DigestSchedule(
-                        new Comparisons(),
-                        samples,
-                        reader,
-                        group.lanes,
-                        NodeBudget.of(context),
-                        group.interval,
-                        isHosted);
-        this.machine =
-                new ObservedStateMachine(group.state, samples, reader, schedule, group.spools);
+                context.stateMachine() instanceof VersionedStateMachine versioned ? versioned.stateMachineVersion() : 0;
+        this.samples = new Samples(
+                () -> Sample.versionOf(version, row.get()),
+                group.state.lastApplied(),
+                context.stateMachine() instanceof AbstractTypedStateMachine,
+                reader,
+                group.lanes::nanoTime);
+        this.rounds = new Rounds(
+                group.calls,
+                group.lanes,
+                samples,
+                () -> group.status.get().decided(),
+                context.seed() + ((long) self.value() << Integer.SIZE));
+        this.findings = new Findings(
+                "node " + self + (isHosted ? ", group " + context.group() : ""),
+                !isHosted,
+                context.stateMachine() instanceof CanonicalState);
+        this.schedule = new DigestSchedule(
+                new Comparisons(), samples, reader, group.lanes, NodeBudget.of(context), group.interval, isHosted);
+        this.machine = new ObservedStateMachine(group.state, samples, reader, schedule, group.spools);
     }
 
     /** The SHA-256 of a state's canonical form. The caller has exclusive use of the state. */
@@ -169,23 +153,19 @@ public final class Digests implements AutoCloseable {
         group.calls.serve(DigestMessages.REPORT, (from, report) -> accept(Report.decode(report)));
         group.calls.serve(
                 DigestMessages.PROGRESS,
-                (from, request) ->
-                        CompletableFuture.completedStage(DigestMessages.encode(ownWork())));
+                (from, request) -> CompletableFuture.completedStage(DigestMessages.encode(ownWork())));
         new DifferingTables(group.calls).serve(reader::checksums);
         schedule.start();
     }
 
     /** Compares all members, at a position that is not before that of any of their states now. */
     public CompletionStage<StateComparison> compare() {
-        return onLoop(() ->
-                comparisons.isRunning()
-                        ? rounds.furthest(members()).thenCompose(this::join)
-                        : comparisons.request(earlier -> false));
+        return onLoop(() -> comparisons.isRunning()
+                ? rounds.furthest(members()).thenCompose(this::join)
+                : comparisons.request(earlier -> false));
     }
 
-    /**
-     * What has kept a member out of the running comparison may be over, so only a yes is shared.
-     */
+    /** What has kept a member out of the running comparison may be over, so only a yes is shared. */
     private CompletionStage<StateComparison> join(long position) {
         return comparisons.request(running -> running.isEqual() && running.position() >= position);
     }
@@ -205,18 +185,14 @@ public final class Digests implements AutoCloseable {
         return reader.progress()
                 .map(own -> Progress.behind(own, Progress.WAITS_FOR_THREAD, ticksOf(snapshot)))
                 .or(() -> snapshot)
-                .orElseGet(() ->
-                        new OperationProgress(
-                                OperationProgress.Kind.DIGEST, Progress.WAITS_FOR_STATE, 0, 0));
+                .orElseGet(() -> new OperationProgress(OperationProgress.Kind.DIGEST, Progress.WAITS_FOR_STATE, 0, 0));
     }
 
     /** Lets a snapshot that waits for a lane advance with the hashing of this replica's state. */
     public OperationProgress behindHashing(OperationProgress snapshot) {
         long ticks = ticksOf(reader.progress());
         return Progress.behind(
-                Progress.behind(snapshot, Progress.WAITS_FOR_STATE, ticks),
-                Progress.WAITS_FOR_THREAD,
-                ticks);
+                Progress.behind(snapshot, Progress.WAITS_FOR_STATE, ticks), Progress.WAITS_FOR_THREAD, ticks);
     }
 
     private static long ticksOf(Optional<OperationProgress> work) {
@@ -263,29 +239,20 @@ public final class Digests implements AutoCloseable {
 
     /** Judges a round, and completes once the members that have answered know the result. */
     private CompletionStage<StateComparison> report(Round.Outcome outcome) {
-        StateComparison comparison =
-                findings.withStopped(verdicts(outcome).comparison(), outcome.answers().keySet());
+        StateComparison comparison = findings.withStopped(
+                verdicts(outcome).comparison(), outcome.answers().keySet());
         rounds.onCompared(comparison.position());
         return group.context.stateMachine() instanceof TransactionalStateMachine
-                ? new DifferingTables(group.calls)
-                        .addTo(comparison)
-                        .thenCompose(named -> report(outcome, named))
+                ? new DifferingTables(group.calls).addTo(comparison).thenCompose(named -> report(outcome, named))
                 : report(outcome, comparison);
     }
 
-    private CompletionStage<StateComparison> report(
-            Round.Outcome outcome, StateComparison comparison) {
+    private CompletionStage<StateComparison> report(Round.Outcome outcome, StateComparison comparison) {
         Set<NodeId> answering = outcome.answers().keySet();
         Bytes report = new Report(outcome.request().round(), comparison).encode();
-        return CompletableFuture.allOf(
-                        answering.stream()
-                                .map(member ->
-                                        group.calls.call(
-                                                member,
-                                                DigestMessages.REPORT,
-                                                report,
-                                                Round.CALL_TIMEOUT))
-                                .toArray(CompletableFuture<?>[]::new))
+        return CompletableFuture.allOf(answering.stream()
+                        .map(member -> group.calls.call(member, DigestMessages.REPORT, report, Round.CALL_TIMEOUT))
+                        .toArray(CompletableFuture<?>[]::new))
                 .handle((done, lost) -> Verdicts.forCaller(comparison));
     }
 
@@ -301,9 +268,7 @@ public final class Digests implements AutoCloseable {
                     .get()
                     .ifPresentOrElse(
                             lane -> lane.runIfIdle(machine::sample),
-                            () ->
-                                    samples.decline(
-                                            "its engine cannot read a state that gets no commands"));
+                            () -> samples.decline("its engine cannot read a state that gets no commands"));
         }
         return CompletableFuture.completedStage(answer.encode());
     }
@@ -317,8 +282,7 @@ public final class Digests implements AutoCloseable {
                     && divergence == null
                     && samples.gave(report.round(), result.digest())) {
                 ConsensusError.Diverged found =
-                        new ConsensusError.Diverged(
-                                comparison.position(), result.digest(), majorityOf(comparison));
+                        new ConsensusError.Diverged(comparison.position(), result.digest(), majorityOf(comparison));
                 divergence = found;
                 schedule.stop();
                 return CompletableFuture.supplyAsync(() -> stopFor(found), group.lanes::storage);
@@ -362,14 +326,13 @@ public final class Digests implements AutoCloseable {
 
         @Override
         public CompletionStage<Boolean> compareRejections() {
-            return rounds.ofRejections(members())
-                    .thenApply(outcome -> {
-                        boolean differ = verdicts(outcome).doRejectionsDiffer();
-                        if (!differ) {
-                            rounds.onCompared(outcome.request().position());
-                        }
-                        return differ;
-                    });
+            return rounds.ofRejections(members()).thenApply(outcome -> {
+                boolean differ = verdicts(outcome).doRejectionsDiffer();
+                if (!differ) {
+                    rounds.onCompared(outcome.request().position());
+                }
+                return differ;
+            });
         }
 
         @Override

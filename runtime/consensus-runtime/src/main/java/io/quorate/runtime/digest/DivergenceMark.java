@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * The durable record that a replica's state has diverged and must not be served: a file in a
- * server's folder, or a metadata record in the storage of an application's group.
+ * The durable record that a replica's state has diverged and must not be served: a file in a server's folder, or a
+ * metadata record in the storage of an application's group.
  */
 public final class DivergenceMark {
 
@@ -51,15 +51,14 @@ public final class DivergenceMark {
 
     /** Writes the mark durably. */
     public void set(ConsensusError.Diverged divergence) throws IOException {
-        place.write(
-                "%s=%s\n%s=%s\n%s=%s\n"
-                        .formatted(
-                                POSITION,
-                                divergence.position(),
-                                OWN,
-                                divergence.own().toHex(),
-                                MAJORITY,
-                                divergence.majority().toHex()));
+        place.write("%s=%s\n%s=%s\n%s=%s\n"
+                .formatted(
+                        POSITION,
+                        divergence.position(),
+                        OWN,
+                        divergence.own().toHex(),
+                        MAJORITY,
+                        divergence.majority().toHex()));
     }
 
     /** The recorded divergence; empty if there is none, and the state may be served. */

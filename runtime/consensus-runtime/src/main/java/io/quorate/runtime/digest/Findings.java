@@ -16,10 +16,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The members that were found to differ, each until it is found equal or leaves the group.
- * Thread-safe.
- */
+/** The members that were found to differ, each until it is found equal or leaves the group. Thread-safe. */
 final class Findings {
 
     private static final Logger LOG = LoggerFactory.getLogger(Findings.class);
@@ -106,8 +103,7 @@ final class Findings {
         return new Concern(
                 DIVERGED,
                 "node " + result.node() + " has diverged, and has stopped: " + result.detail(),
-                "fix the cause, such as an old version or a command that is not deterministic, and "
-                        + replacement(),
+                "fix the cause, such as an old version or a command that is not deterministic, and " + replacement(),
                 command(result));
     }
 

@@ -36,11 +36,7 @@ final class ObservedStateMachine implements StateMachine {
     private boolean isBroken;
 
     ObservedStateMachine(
-            StateMachine machine,
-            Samples samples,
-            StateReader reader,
-            Listener listener,
-            SpoolFolder spools) {
+            StateMachine machine, Samples samples, StateReader reader, Listener listener, SpoolFolder spools) {
         this.machine = machine;
         this.pausing = new DigestedStateMachine(machine, samples);
         this.samples = samples;
@@ -98,11 +94,10 @@ final class ObservedStateMachine implements StateMachine {
         reader.giveWay();
         isBroken = true;
         CountedStream counted = new CountedStream(in);
-        long bytes =
-                spools.during(() -> {
-                    pausing.restore(position, counted);
-                    return counted.bytes;
-                });
+        long bytes = spools.during(() -> {
+            pausing.restore(position, counted);
+            return counted.bytes;
+        });
         samples.onRestored(position);
         reader.onRestored(bytes);
         changed();

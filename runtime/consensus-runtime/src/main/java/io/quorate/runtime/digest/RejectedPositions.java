@@ -5,8 +5,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The positions at which a replica's state machine has rejected a command, as a sparse bit set. Why
- * it did is left out, since messages may differ between nodes.
+ * The positions at which a replica's state machine has rejected a command, as a sparse bit set. Why it did is left out,
+ * since messages may differ between nodes.
  *
  * @param since only the positions above this one are known
  * @param words for each position divided by 64, a bit for each remainder; none is 0
@@ -14,8 +14,7 @@ import java.util.TreeMap;
 record RejectedPositions(long since, SortedMap<Long, Long> words) {
 
     /** Those of a state machine whose results do not show rejections. */
-    static final RejectedPositions UNKNOWN =
-            new RejectedPositions(Long.MAX_VALUE, Collections.emptySortedMap());
+    static final RejectedPositions UNKNOWN = new RejectedPositions(Long.MAX_VALUE, Collections.emptySortedMap());
 
     /** Only the positions above {@code after}, up to {@code last}. */
     RejectedPositions within(long after, long last) {

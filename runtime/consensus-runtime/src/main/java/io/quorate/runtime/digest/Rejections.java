@@ -49,10 +49,7 @@ final class Rejections {
 
     private void dropOldest() {
         Map.Entry<Long, Long> oldest = Objects.requireNonNull(words.pollFirstEntry());
-        since =
-                (oldest.getKey() + 1) * Long.SIZE
-                        - 1
-                        - Long.numberOfLeadingZeros(oldest.getValue());
+        since = (oldest.getKey() + 1) * Long.SIZE - 1 - Long.numberOfLeadingZeros(oldest.getValue());
     }
 
     /** The position of the newest rejection; 0 if there was none. */

@@ -20,9 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks members for their samples at one position, until each has given its last answer or is given
- * up. Asking again tells a member that works for minutes from one that is down, and its progress
- * from one that hangs.
+ * Asks members for their samples at one position, until each has given its last answer or is given up. Asking again
+ * tells a member that works for minutes from one that is down, and its progress from one that hangs.
  */
 final class Round {
 
@@ -38,9 +37,7 @@ final class Round {
     /** A round that is over sooner needs no messages about progress. */
     private static final long QUICK_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /**
-     * Once a member is done, others may stand still this long, and four times what it has needed.
-     */
+    /** Once a member is done, others may stand still this long, and four times what it has needed. */
     private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     /**
@@ -68,10 +65,7 @@ final class Round {
     private record Work(OperationProgress progress, long sinceNanos) {
 
         static final Work UNKNOWN =
-                new Work(
-                        new OperationProgress(
-                                OperationProgress.Kind.DIGEST, "shows no progress", 0, 0),
-                        0);
+                new Work(new OperationProgress(OperationProgress.Kind.DIGEST, "shows no progress", 0, 0), 0);
     }
 
     private final PeerCalls calls;
@@ -94,9 +88,7 @@ final class Round {
 
     private boolean isAnyDone;
 
-    /**
-     * @param patienceNanos how long to wait for the first member to reach the position
-     */
+    /** @param patienceNanos how long to wait for the first member to reach the position */
     Round(PeerCalls calls, Lanes lanes, Request request, long patienceNanos) {
         this.calls = calls;
         this.lanes = lanes;
@@ -130,10 +122,9 @@ final class Round {
         long elapsed = lanes.nanoTime() - startNanos;
         answers.remove(member);
         answer.ifPresent(given -> record(member, given, elapsed));
-        boolean isFinal =
-                answer.map(Answer::stage)
-                        .map(stage -> stage == Stage.DONE || stage == Stage.MISSED)
-                        .orElseGet(() -> !mayBePaused(member, elapsed));
+        boolean isFinal = answer.map(Answer::stage)
+                .map(stage -> stage == Stage.DONE || stage == Stage.MISSED)
+                .orElseGet(() -> !mayBePaused(member, elapsed));
         if (isFinal || elapsed - workOf(member).sinceNanos >= limitNanos) {
             open.remove(member);
             showProgress();
@@ -152,9 +143,7 @@ final class Round {
         return last != null && elapsed - last < SILENCE_NANOS;
     }
 
-    /**
-     * Release 0.5.0 refuses the call, so its members seem to stand still from the round's start.
-     */
+    /** Release 0.5.0 refuses the call, so its members seem to stand still from the round's start. */
     private void askProgress(NodeId member) {
         calls.call(member, DigestMessages.PROGRESS, Bytes.EMPTY, CALL_TIMEOUT)
                 .thenApply(DigestMessages::decodeProgress)
@@ -170,10 +159,9 @@ final class Round {
 
     private void showProgress() {
         ticks++;
-        progress =
-                open.stream()
-                        .min(Comparator.comparingLong(member -> workOf(member).sinceNanos))
-                        .map(this::waitingFor);
+        progress = open.stream()
+                .min(Comparator.comparingLong(member -> workOf(member).sinceNanos))
+                .map(this::waitingFor);
     }
 
     private Work workOf(NodeId member) {
@@ -183,10 +171,7 @@ final class Round {
     private OperationProgress waitingFor(NodeId member) {
         OperationProgress its = workOf(member).progress;
         return new OperationProgress(
-                its.kind(),
-                "waits for node " + member + ", which " + its.step(),
-                its.bytes(),
-                ticks);
+                its.kind(), "waits for node " + member + ", which " + its.step(), its.bytes(), ticks);
     }
 
     private void record(NodeId member, Answer answer, long elapsed) {

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Finds a position at which all members can give a sample, without writing to the log: the present
- * one if the group is idle, and otherwise one that it will soon reach. Used on the loop lane.
+ * Finds a position at which all members can give a sample, without writing to the log: the present one if the group is
+ * idle, and otherwise one that it will soon reach. Used on the loop lane.
  */
 final class Rounds {
 
@@ -39,9 +39,7 @@ final class Rounds {
     private long lastRound;
     private long compared;
 
-    /**
-     * @param seed differs between nodes and boots
-     */
+    /** @param seed differs between nodes and boots */
     Rounds(PeerCalls calls, Lanes lanes, Samples samples, LongSupplier decided, long seed) {
         this.calls = calls;
         this.lanes = lanes;
@@ -69,7 +67,10 @@ final class Rounds {
     }
 
     private static long furthestOf(Outcome outcome) {
-        return outcome.answers().values().stream().mapToLong(Answer::position).max().orElse(0);
+        return outcome.answers().values().stream()
+                .mapToLong(Answer::position)
+                .max()
+                .orElse(0);
     }
 
     /** Empty unless states are being collected. Any thread may ask. */
@@ -100,13 +101,11 @@ final class Rounds {
         }
 
         private void ask(Collection<NodeId> members) {
-            double pace =
-                    (double) Math.max(0, decided.getAsLong() - sinceDecided)
-                            / Math.max(1, lanes.nanoTime() - sinceNanos);
-            long position =
-                    pace == 0
-                            ? Math.max(furthest, samples.position())
-                            : Math.max(furthest, decided.getAsLong()) + (long) (pace * leadNanos);
+            double pace = (double) Math.max(0, decided.getAsLong() - sinceDecided)
+                    / Math.max(1, lanes.nanoTime() - sinceNanos);
+            long position = pace == 0
+                    ? Math.max(furthest, samples.position())
+                    : Math.max(furthest, decided.getAsLong()) + (long) (pace * leadNanos);
             Request request = new Request(++lastRound, position, true, compared);
             Round round = new Round(calls, lanes, request, PATIENCE_NANOS + 2 * leadNanos);
             progress.follow("waits for the members", round::progress);

@@ -10,19 +10,15 @@ import java.util.zip.CRC32C;
  * @param version see {@link #versionOf}
  * @param state empty if the request did not ask for it, or for the reason in {@code problem}
  */
-record Sample(
-        int version, RejectedPositions rejected, Optional<Fingerprint> state, String problem) {
+record Sample(int version, RejectedPositions rejected, Optional<Fingerprint> state, String problem) {
 
     /**
-     * The version of the application, or a negative number that stands for it and for a row of the
-     * library in its state. So replicas that differ only in that row are not compared, also by
-     * earlier releases.
+     * The version of the application, or a negative number that stands for it and for a row of the library in its
+     * state. So replicas that differ only in that row are not compared, also by earlier releases.
      */
     static int versionOf(int application, Bytes row) {
         CRC32C hash = new CRC32C();
         row.update(hash);
-        return row.isEmpty()
-                ? application
-                : (31 * (int) hash.getValue() + application) | Integer.MIN_VALUE;
+        return row.isEmpty() ? application : (31 * (int) hash.getValue() + application) | Integer.MIN_VALUE;
     }
 }

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica's side of comparisons: it notes the positions that peers ask for, and answers with
- * its {@link Sample} of each. Thread-safe; answering never waits for the state machine.
+ * One replica's side of comparisons: it notes the positions that peers ask for, and answers with its {@link Sample} of
+ * each. Thread-safe; answering never waits for the state machine.
  */
 final class Samples implements DigestPositions {
 
@@ -43,7 +43,8 @@ final class Samples implements DigestPositions {
         OptionalInt missedAt = OptionalInt.empty();
 
         /** Null until the state has reached the position; cancelled if it has missed it. */
-        @Nullable CompletableFuture<Reading> reading;
+        @Nullable
+        CompletableFuture<Reading> reading;
 
         Wanted(long position) {
             this.position = position;
@@ -70,15 +71,8 @@ final class Samples implements DigestPositions {
 
     private volatile long answered;
 
-    /**
-     * @param hasRejections whether the results are those of a typed state machine
-     */
-    Samples(
-            IntSupplier version,
-            long position,
-            boolean hasRejections,
-            StateReader reader,
-            LongSupplier nanoTime) {
+    /** @param hasRejections whether the results are those of a typed state machine */
+    Samples(IntSupplier version, long position, boolean hasRejections, StateReader reader, LongSupplier nanoTime) {
         this.version = version;
         this.position = position;
         this.rejections = hasRejections ? Optional.of(new Rejections(position)) : Optional.empty();
@@ -106,27 +100,26 @@ final class Samples implements DigestPositions {
 
     synchronized Answer answer(Request request) {
         long now = position;
-        Optional<CompletableFuture<Reading>> reading =
-                request.withState()
-                        ? readingFor(request, now)
-                        : Optional.of(CompletableFuture.completedFuture(Reading.NONE));
+        Optional<CompletableFuture<Reading>> reading = request.withState()
+                ? readingFor(request, now)
+                : Optional.of(CompletableFuture.completedFuture(Reading.NONE));
         // Asked once and first, since another thread may cancel the reading at any moment.
         boolean isDone = reading.isPresent() && reading.get().isDone();
         if (isDone && reading.get().isCancelled()) {
             return new Answer(isStillTaken(request) ? Stage.WORKING : Stage.MISSED, now);
         }
         if (!isDone || now < request.position()) {
-            boolean isReached =
-                    now >= request.position() || (request.withState() && reading.isPresent());
+            boolean isReached = now >= request.position() || (request.withState() && reading.isPresent());
             return new Answer(isReached ? Stage.WORKING : Stage.BEHIND, now);
         }
         answered = Math.max(answered, request.position());
-        return new Answer(Stage.DONE, now, Optional.of(sample(request, reading.get().join())));
+        return new Answer(
+                Stage.DONE, now, Optional.of(sample(request, reading.get().join())));
     }
 
     /**
-     * Whether the snapshot or digest that has made a request miss its position still runs. The
-     * caller hears of the miss only afterwards, since it would miss its next position too.
+     * Whether the snapshot or digest that has made a request miss its position still runs. The caller hears of the miss
+     * only afterwards, since it would miss its next position too.
      */
     private boolean isStillTaken(Request request) {
         Wanted asked = Objects.requireNonNull(wanted.get(request.round()));
@@ -140,16 +133,13 @@ final class Samples implements DigestPositions {
         Wanted asked = request.withState() ? wanted.get(request.round()) : null;
         return new Sample(
                 asked == null ? version.getAsInt() : asked.version,
-                rejections
-                        .map(known -> known.upTo(request.position()))
-                        .orElse(RejectedPositions.UNKNOWN),
+                rejections.map(known -> known.upTo(request.position())).orElse(RejectedPositions.UNKNOWN),
                 reading.state(),
                 reading.problem());
     }
 
     private Optional<CompletableFuture<Reading>> readingFor(Request request, long now) {
-        Wanted asked =
-                wanted.computeIfAbsent(request.round(), round -> new Wanted(request.position()));
+        Wanted asked = wanted.computeIfAbsent(request.round(), round -> new Wanted(request.position()));
         asked.askedNanos = nanoTime.getAsLong();
         if (wanted.size() > ROUNDS_MAX) {
             wanted.remove(wanted.keySet().iterator().next());
@@ -206,14 +196,13 @@ final class Samples implements DigestPositions {
     public void reached(long reached) {
         CompletableFuture<Reading> shared = new CompletableFuture<>();
         if (reader.isFree() && claim(reached, shared)) {
-            reader.read()
-                    .whenComplete((reading, cancelled) -> {
-                        if (cancelled == null) {
-                            shared.complete(reading);
-                        } else {
-                            shared.cancel(false);
-                        }
-                    });
+            reader.read().whenComplete((reading, cancelled) -> {
+                if (cancelled == null) {
+                    shared.complete(reading);
+                } else {
+                    shared.cancel(false);
+                }
+            });
         }
     }
 

@@ -9,9 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that runs once at a time, however many ask for it. A request that arrives during a run gets
- * that run's result if it is recent enough. All other such requests share one more run.
- * Thread-safe.
+ * Work that runs once at a time, however many ask for it. A request that arrives during a run gets that run's result if
+ * it is recent enough. All other such requests share one more run. Thread-safe.
  *
  * @param <T> the result of a run
  */
@@ -58,9 +57,7 @@ public final class SharedRun<T> {
     }
 
     private void run() {
-        CompletableFuture.completedFuture(work)
-                .thenCompose(Supplier::get)
-                .whenComplete(this::onEnd);
+        CompletableFuture.completedFuture(work).thenCompose(Supplier::get).whenComplete(this::onEnd);
     }
 
     private void onEnd(T value, @Nullable Throwable failure) {

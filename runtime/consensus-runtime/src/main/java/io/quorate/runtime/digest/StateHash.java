@@ -27,9 +27,7 @@ public final class StateHash {
     private long size;
     private volatile boolean isCancelled;
 
-    /**
-     * @param isCanonical whether equal states write equal bytes
-     */
+    /** @param isCanonical whether equal states write equal bytes */
     public StateHash(boolean isCanonical) {
         this.isCanonical = isCanonical;
     }

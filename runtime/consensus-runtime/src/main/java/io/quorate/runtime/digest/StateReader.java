@@ -1,6 +1,5 @@
 package io.quorate.runtime.digest;
 
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.CanonicalState;
 import io.quorate.api.FileSnapshot;
 import io.quorate.api.OperationProgress;
@@ -11,6 +10,7 @@ import io.quorate.api.TransactionalStateMachine;
 import io.quorate.api.TransactionalStore;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.api.internal.SpoolFolder;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
 import java.io.IOException;
@@ -23,13 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the {@link Fingerprint} of an application's state: of its {@linkplain CanonicalState
- * canonical form} if it has one, and otherwise of a snapshot. The background lane hashes a
- * snapshot, and the canonical form of a store.
+ * Takes the {@link Fingerprint} of an application's state: of its {@linkplain CanonicalState canonical form} if it has
+ * one, and otherwise of a snapshot. The background lane hashes a snapshot, and the canonical form of a store.
  *
- * <p>Invariant: its snapshot is never open together with one of the engine, since a state machine
- * may rely on having one at a time. The engine's has precedence. A store's canonical form is no
- * such snapshot.
+ * <p>Invariant: its snapshot is never open together with one of the engine, since a state machine may rely on having
+ * one at a time. The engine's has precedence. A store's canonical form is no such snapshot.
  */
 final class StateReader {
 
@@ -44,8 +42,8 @@ final class StateReader {
     private static final long FAILED_BYTES = 8 << 20;
 
     /**
-     * A state that has outlived its process rests at least like one of this size, until it has been
-     * read. Its stored snapshot may be missing, or only a list of files.
+     * A state that has outlived its process rests at least like one of this size, until it has been read. Its stored
+     * snapshot may be missing, or only a list of files.
      */
     private static final long DURABLE_BYTES = 512 << 20;
 
@@ -76,8 +74,7 @@ final class StateReader {
         this.machine = machine;
         this.lanes = lanes;
         this.spools = spools;
-        this.cost =
-                new DigestCost(lanes.nanoTime(), 0, machine.lastApplied() > 0 ? DURABLE_BYTES : 0);
+        this.cost = new DigestCost(lanes.nanoTime(), 0, machine.lastApplied() > 0 ? DURABLE_BYTES : 0);
     }
 
     /** Those of the last state that has had tables. */
@@ -123,16 +120,13 @@ final class StateReader {
         return result;
     }
 
-    private void readNow(long startNanos, StateHash hash, CompletableFuture<Reading> result)
-            throws IOException {
+    private void readNow(long startNanos, StateHash hash, CompletableFuture<Reading> result) throws IOException {
         if (isClosed) {
             result.cancel(false);
         } else if (machine instanceof TransactionalStateMachine<?, ?, ?> stored) {
             hashInBackground(stored.prepareCanonicalForm(), startNanos, hash, result);
         } else if (machine instanceof CanonicalState canonical) {
-            Fingerprint state =
-                    progress.during(
-                            HASHES, () -> hash.of(out -> CanonicalState.write(canonical, out)));
+            Fingerprint state = progress.during(HASHES, () -> hash.of(out -> CanonicalState.write(canonical, out)));
             spent(startNanos, hash.size());
             result.complete(new Reading(state));
         } else if (hasFiles) {
@@ -143,8 +137,7 @@ final class StateReader {
     }
 
     private void readSnapshot(long startNanos, StateHash hash, CompletableFuture<Reading> result) {
-        StateSnapshot snapshot =
-                progress.during("saves its state", () -> spools.during(machine::prepareSnapshot));
+        StateSnapshot snapshot = progress.during("saves its state", () -> spools.during(machine::prepareSnapshot));
         if (snapshot instanceof FileSnapshot) {
             hasFiles = true;
             snapshot.close();
@@ -155,10 +148,7 @@ final class StateReader {
     }
 
     private void hashInBackground(
-            StateSnapshot snapshot,
-            long startNanos,
-            StateHash hash,
-            CompletableFuture<Reading> result) {
+            StateSnapshot snapshot, long startNanos, StateHash hash, CompletableFuture<Reading> result) {
         Hashing started = new Hashing(snapshot, hash, lanes.nanoTime() - startNanos, result);
         hashing = started;
         progress.awaitThread();
@@ -243,11 +233,7 @@ final class StateReader {
         private @Nullable Reading reading;
         private boolean isOver;
 
-        Hashing(
-                StateSnapshot snapshot,
-                StateHash hash,
-                long captureNanos,
-                CompletableFuture<Reading> result) {
+        Hashing(StateSnapshot snapshot, StateHash hash, long captureNanos, CompletableFuture<Reading> result) {
             this.snapshot = snapshot;
             this.hash = hash;
             this.captureNanos = captureNanos;
@@ -264,11 +250,7 @@ final class StateReader {
                                 reading = new Reading(code.getIo(this::hashSnapshot));
                                 spent(startNanos, hash.size());
                             },
-                            failure ->
-                                    reading =
-                                            hash.isCancelled()
-                                                    ? null
-                                                    : failed(startNanos, hash, failure));
+                            failure -> reading = hash.isCancelled() ? null : failed(startNanos, hash, failure));
                 }
             } finally {
                 endAndUnlock();
@@ -298,15 +280,12 @@ final class StateReader {
             // A state machine may swallow the failure of a cancelled write, and leave a part.
             Reading whole = hash.isCancelled() ? null : reading;
             Attempt.run(
-                    () -> code.run(snapshot::close),
-                    failure -> LOG.warn("a captured state cannot be closed", failure));
+                    () -> code.run(snapshot::close), failure -> LOG.warn("a captured state cannot be closed", failure));
             progress.end();
             hashing = null;
             endedUses.incrementAndGet();
             if (whole == null) {
-                spent(
-                        lanes.nanoTime() - Math.max(captureNanos, cost.workNanos()),
-                        Math.max(hash.size(), cost.bytes()));
+                spent(lanes.nanoTime() - Math.max(captureNanos, cost.workNanos()), Math.max(hash.size(), cost.bytes()));
                 result.cancel(false);
             } else {
                 result.complete(whole);

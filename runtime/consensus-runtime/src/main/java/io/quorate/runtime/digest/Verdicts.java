@@ -18,11 +18,10 @@ import java.util.function.Function;
 /**
  * Judges the samples of one round.
  *
- * <p>A member has diverged only if a majority of the voters has another state, and the difference
- * is proven: the states are canonical and of one version of the application, or that majority has
- * also accepted or rejected other commands, and its version is not older. Either sign alone is a
- * suspicion, since equal states may have different snapshots, and a command may fail on one node
- * after it has had its effect.
+ * <p>A member has diverged only if a majority of the voters has another state, and the difference is proven: the states
+ * are canonical and of one version of the application, or that majority has also accepted or rejected other commands,
+ * and its version is not older. Either sign alone is a suspicion, since equal states may have different snapshots, and
+ * a command may fail on one node after it has had its effect.
  */
 final class Verdicts {
 
@@ -56,11 +55,10 @@ final class Verdicts {
         for (Member member : members.members()) {
             outcome.sampleOf(member.id()).ifPresent(sample -> samples.put(member.id(), sample));
         }
-        long since =
-                samples.values().stream()
-                        .mapToLong(each -> each.rejected().since())
-                        .max()
-                        .orElse(0);
+        long since = samples.values().stream()
+                .mapToLong(each -> each.rejected().since())
+                .max()
+                .orElse(0);
         samples.forEach((node, sample) -> {
             rejected.put(node, sample.rejected().within(since, position));
             sample.state().ifPresent(state -> states.put(node, stateOf(sample, state)));
@@ -76,13 +74,17 @@ final class Verdicts {
     }
 
     /**
-     * The verdicts that members act on: matching counts of bytes are equal here, with a remark.
-     * They end a concern, which a state in a hash table would otherwise never lose.
+     * The verdicts that members act on: matching counts of bytes are equal here, with a remark. They end a concern,
+     * which a state in a hash table would otherwise never lose.
      */
     StateComparison comparison() {
         return new StateComparison(
                 position,
-                members.members().stream().map(Member::id).sorted().map(this::resultOf).toList());
+                members.members().stream()
+                        .map(Member::id)
+                        .sorted()
+                        .map(this::resultOf)
+                        .toList());
     }
 
     /** A {@link #comparison} for its caller, to whom only the same bytes are equal. */
@@ -113,8 +115,7 @@ final class Verdicts {
             return equal(node, own);
         }
         String differs = "its state differs from the majority's at position " + position;
-        Optional<String> rejections =
-                majorityOf(this::courseOf).flatMap(course -> deviation(node, course.rejected));
+        Optional<String> rejections = majorityOf(this::courseOf).flatMap(course -> deviation(node, course.rejected));
         if (rejections.isPresent() && own.kind.isAtMost(majority.kind)) {
             return result(node, Verdict.DIVERGED, rejections.get() + ", and " + differs);
         }
@@ -123,10 +124,7 @@ final class Verdicts {
         }
         return own.kind.isCanonical
                 ? result(node, Verdict.DIVERGED, differs)
-                : result(
-                        node,
-                        Verdict.SUSPECTED,
-                        "its snapshot differs from the majority's at position " + position);
+                : result(node, Verdict.SUSPECTED, "its snapshot differs from the majority's at position " + position);
     }
 
     private Result withoutMajority(NodeId node, State own) {
@@ -158,9 +156,7 @@ final class Verdicts {
     }
 
     private Optional<String> deviation(NodeId node, RejectedPositions majority) {
-        return rejectedBy(node)
-                .filter(own -> !own.equals(majority))
-                .map(own -> own.differenceFrom(majority));
+        return rejectedBy(node).filter(own -> !own.equals(majority)).map(own -> own.differenceFrom(majority));
     }
 
     private Optional<RejectedPositions> rejectedBy(NodeId node) {
@@ -168,11 +164,10 @@ final class Verdicts {
     }
 
     private Result equal(NodeId node, State own) {
-        List<NodeId> alike =
-                states.entrySet().stream()
-                        .filter(each -> each.getValue().digest.equals(own.digest))
-                        .map(Map.Entry::getKey)
-                        .toList();
+        List<NodeId> alike = states.entrySet().stream()
+                .filter(each -> each.getValue().digest.equals(own.digest))
+                .map(Map.Entry::getKey)
+                .toList();
         Optional<Bytes> usual = majorityOf(alike, this::exactOf);
         boolean isReordered = usual.isEmpty() || !usual.equals(exactOf(node));
         return result(node, Verdict.EQUAL, isReordered ? ONLY_COUNTS_MATCH : "");
@@ -190,9 +185,9 @@ final class Verdicts {
         return switch (answer.stage()) {
             case BEHIND -> "it has only reached position " + answer.position();
             case WORKING ->
-                    Optional.ofNullable(outcome.steps().get(node))
-                            .map(step -> "it makes no progress while it " + step)
-                            .orElse("it takes too long to read its state");
+                Optional.ofNullable(outcome.steps().get(node))
+                        .map(step -> "it makes no progress while it " + step)
+                        .orElse("it takes too long to read its state");
             case MISSED -> "it has passed the position without a digest";
             case DONE -> answer.sample().map(Sample::problem).orElse("");
         };
@@ -217,8 +212,7 @@ final class Verdicts {
         return majorityOf(members.voters(), digest);
     }
 
-    private static <D> Optional<D> majorityOf(
-            Collection<NodeId> voters, Function<NodeId, Optional<D>> digest) {
+    private static <D> Optional<D> majorityOf(Collection<NodeId> voters, Function<NodeId, Optional<D>> digest) {
         return DigestTally.of(voters, digest).majority();
     }
 }

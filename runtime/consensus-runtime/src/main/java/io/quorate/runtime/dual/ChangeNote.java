@@ -12,12 +12,7 @@ import java.util.List;
  * @param missedAtMain the peers that it does not reach at their members' addresses
  * @param missedAtSecond the peers that it does not reach at their second ports
  */
-record ChangeNote(
-        int step,
-        String target,
-        int portOffset,
-        List<NodeId> missedAtMain,
-        List<NodeId> missedAtSecond) {
+record ChangeNote(int step, String target, int portOffset, List<NodeId> missedAtMain, List<NodeId> missedAtSecond) {
 
     boolean isOfSameChange(ChangeNote other) {
         return target.equals(other.target) && portOffset == other.portOffset;
@@ -39,21 +34,14 @@ record ChangeNote(
      * @throws IllegalArgumentException if the bytes are malformed
      */
     static ChangeNote decode(Bytes bytes) {
-        return Fields.read(
-                bytes,
-                in -> {
-                    ChangeNote note =
-                            new ChangeNote(
-                                    in.readByte(),
-                                    in.readUTF(),
-                                    in.readInt(),
-                                    Fields.nodes(in),
-                                    Fields.nodes(in));
-                    in.skipNBytes(in.available());
-                    if (note.step < 1 || note.step > 2 || !note.target.matches("[ -~]{1,200}")) {
-                        throw new IllegalArgumentException("a note with an invalid step or target");
-                    }
-                    return note;
-                });
+        return Fields.read(bytes, in -> {
+            ChangeNote note =
+                    new ChangeNote(in.readByte(), in.readUTF(), in.readInt(), Fields.nodes(in), Fields.nodes(in));
+            in.skipNBytes(in.available());
+            if (note.step < 1 || note.step > 2 || !note.target.matches("[ -~]{1,200}")) {
+                throw new IllegalArgumentException("a note with an invalid step or target");
+            }
+            return note;
+        });
     }
 }

@@ -20,9 +20,8 @@ import java.util.stream.Stream;
 /**
  * Judges what a node knows of a change at one moment.
  *
- * <p>Invariant: a step is safe only if the step of every node is known, all that have a change have
- * the same, none is more than one step below it, and each reaches all its peers at the port that
- * the step leaves as it is.
+ * <p>Invariant: a step is safe only if the step of every node is known, all that have a change have the same, none is
+ * more than one step below it, and each reaches all its peers at the port that the step leaves as it is.
  */
 final class ChangeReport {
 
@@ -59,9 +58,9 @@ final class ChangeReport {
         peers.forEach(peer -> steps.put(peer, OptionalInt.empty()));
         notes.forEach((node, note) -> steps.put(node, OptionalInt.of(note.step())));
         // Such a peer has the transport that this node has at its main port.
-        withOnePort.forEach(
-                peer -> steps.put(peer, OptionalInt.of(own.step() == 1 ? BEFORE : AFTER)));
-        this.lowest = steps.values().stream().flatMapToInt(OptionalInt::stream).min().orElseThrow();
+        withOnePort.forEach(peer -> steps.put(peer, OptionalInt.of(own.step() == 1 ? BEFORE : AFTER)));
+        this.lowest =
+                steps.values().stream().flatMapToInt(OptionalInt::stream).min().orElseThrow();
         this.links = lowest == 1 ? atSecond : atMain;
         this.status = judge();
     }
@@ -75,20 +74,16 @@ final class ChangeReport {
     }
 
     private TransportChangeStatus judge() {
-        Optional<String> obstacle =
-                otherChange()
-                        .or(this::skippedStep)
-                        .or(this::silence)
-                        .or(this::notBegun)
-                        .or(this::missedLink);
+        Optional<String> obstacle = otherChange()
+                .or(this::skippedStep)
+                .or(this::silence)
+                .or(this::notBegun)
+                .or(this::missedLink);
         int next = lowest + 1;
         String remedy =
-                obstacle.orElse(
-                        "step %d is safe: restart %s with it, one at a time"
-                                .formatted(next, name(at(lowest))));
+                obstacle.orElse("step %d is safe: restart %s with it, one at a time".formatted(next, name(at(lowest))));
         String problem =
-                "the change of the transport to %s is not complete: %s"
-                        .formatted(own.target(), describeSteps());
+                "the change of the transport to %s is not complete: %s".formatted(own.target(), describeSteps());
         return new TransportChangeStatus(
                 own.target(),
                 steps,
@@ -100,25 +95,20 @@ final class ChangeReport {
         return notes.entrySet().stream()
                 .filter(other -> !other.getValue().isOfSameChange(own))
                 .findFirst()
-                .map(other ->
-                        "give all nodes the same change: %s, but %s"
-                                .formatted(
-                                        describe(self, own),
-                                        describe(other.getKey(), other.getValue())));
+                .map(other -> "give all nodes the same change: %s, but %s"
+                        .formatted(describe(self, own), describe(other.getKey(), other.getValue())));
     }
 
     private static String describe(NodeId node, ChangeNote note) {
-        return "node %s changes to %s with the port offset %d"
-                .formatted(node, note.target(), note.portOffset());
+        return "node %s changes to %s with the port offset %d".formatted(node, note.target(), note.portOffset());
     }
 
     private Optional<String> skippedStep() {
         List<NodeId> ahead = at(lowest + 2);
         return ahead.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "restart %s with step %d, since nodes that are two steps apart cannot talk"
-                                .formatted(name(ahead), lowest + 1));
+                : Optional.of("restart %s with step %d, since nodes that are two steps apart cannot talk"
+                        .formatted(name(ahead), lowest + 1));
     }
 
     /** A node that reaches none of several peers is more likely to be wrong than all of them. */
@@ -135,23 +125,22 @@ final class ChangeReport {
 
     private Optional<String> notBegun() {
         return lowest == BEFORE
-                ? Optional.of(
-                        "restart %s with step 1, one at a time; release 0.5.0 needs an upgrade first"
-                                .formatted(name(at(BEFORE))))
+                ? Optional.of("restart %s with step 1, one at a time; release 0.5.0 needs an upgrade first"
+                        .formatted(name(at(BEFORE))))
                 : Optional.empty();
     }
 
     /** Prefers a link of this node, whose problem it knows. */
     private Optional<String> missedLink() {
         return Stream.concat(Stream.of(self), notes.keySet().stream())
-                .flatMap(from ->
-                        missedBy(from, lowest + 1).stream().map(to -> describeLink(from, to)))
+                .flatMap(from -> missedBy(from, lowest + 1).stream().map(to -> describeLink(from, to)))
                 .findFirst();
     }
 
     /** Undoing a step relies on the same port as taking it. A node that is down is left out. */
     private String undoWarning() {
-        int highest = steps.values().stream().flatMapToInt(OptionalInt::stream).max().orElseThrow();
+        int highest =
+                steps.values().stream().flatMapToInt(OptionalInt::stream).max().orElseThrow();
         List<NodeId> silent = with(OptionalInt.empty());
         for (NodeId from : notes.keySet()) {
             for (NodeId to : missedBy(from, highest)) {
@@ -175,13 +164,15 @@ final class ChangeReport {
     }
 
     private String describeLink(NodeId from, NodeId to) {
-        Optional<String> problem =
-                Optional.ofNullable(links.get(to))
-                        .filter(any -> from.equals(self))
-                        .flatMap(PeerLink::problem);
+        Optional<String> problem = Optional.ofNullable(links.get(to))
+                .filter(any -> from.equals(self))
+                .flatMap(PeerLink::problem);
         return "wait until node %s reaches node %s at its %s port; if that lasts, check the firewall, and the new transport's settings at both%s"
                 .formatted(
-                        from, to, portOf(lowest + 1), problem.map(text -> ": " + text).orElse(""));
+                        from,
+                        to,
+                        portOf(lowest + 1),
+                        problem.map(text -> ": " + text).orElse(""));
     }
 
     private String describeSteps() {
@@ -201,7 +192,9 @@ final class ChangeReport {
     }
 
     private List<NodeId> with(OptionalInt step) {
-        return steps.keySet().stream().filter(node -> step.equals(steps.get(node))).toList();
+        return steps.keySet().stream()
+                .filter(node -> step.equals(steps.get(node)))
+                .toList();
     }
 
     private static String name(List<NodeId> nodes) {

@@ -5,11 +5,11 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
 import io.quorate.api.internal.TypedText;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.ReservedGroups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out how far the peers are with the change. It sends its {@link ChangeNote} over both ports,
- * so a note that arrives also proves its link. Thread-safe.
+ * Finds out how far the peers are with the change. It sends its {@link ChangeNote} over both ports, so a note that
+ * arrives also proves its link. Thread-safe.
  *
- * <p>A node before or after the change sends no notes, and may be of a release that has none. It is
- * known by its silence at a main port that is connected.
+ * <p>A node before or after the change sends no notes, and may be of a release that has none. It is known by its
+ * silence at a main port that is connected.
  */
 public final class ChangeWatch {
 
@@ -68,10 +68,7 @@ public final class ChangeWatch {
      * @param lanes the watch ends when they close
      */
     public ChangeWatch(
-            DualTransport transport,
-            Supplier<List<PeerLink>> peers,
-            BooleanSupplier hasFailed,
-            Lanes lanes) {
+            DualTransport transport, Supplier<List<PeerLink>> peers, BooleanSupplier hasFailed, Lanes lanes) {
         this.transport = transport;
         this.peers = peers;
         this.hasFailed = hasFailed;
@@ -120,22 +117,21 @@ public final class ChangeWatch {
     private ChangeReport observe(long now) {
         List<PeerLink> links = peers.get();
         List<NodeId> all = links.stream().map(PeerLink::peer).toList();
-        List<NodeId> up = links.stream().filter(PeerLink::connected).map(PeerLink::peer).toList();
+        List<NodeId> up =
+                links.stream().filter(PeerLink::connected).map(PeerLink::peer).toList();
         main.update(up, now);
         second.update(up, now);
         Map<NodeId, ChangeNote> notes = new HashMap<>();
         up.forEach(peer -> newestNote(peer).ifPresent(note -> notes.put(peer, note)));
         Set<NodeId> single = withOnePort(up, notes.keySet(), now);
-        ChangeNote own =
-                new ChangeNote(
-                        transport.change.step(),
-                        target(),
-                        transport.change.portOffset(),
-                        without(all, peer -> main.reaches(peer) || single.contains(peer)),
-                        without(all, second::reaches));
+        ChangeNote own = new ChangeNote(
+                transport.change.step(),
+                target(),
+                transport.change.portOffset(),
+                without(all, peer -> main.reaches(peer) || single.contains(peer)),
+                without(all, second::reaches));
         notes.put(transport.handshake.node(), own);
-        return new ChangeReport(
-                transport.handshake.node(), all, notes, single, main.links, second.links);
+        return new ChangeReport(transport.handshake.node(), all, notes, single, main.links, second.links);
     }
 
     private Optional<ChangeNote> newestNote(NodeId peer) {
@@ -146,8 +142,7 @@ public final class ChangeWatch {
     }
 
     private Set<NodeId> withOnePort(List<NodeId> up, Set<NodeId> withNotes, long now) {
-        List<NodeId> quiet =
-                without(up, peer -> withNotes.contains(peer) || second.isConnected(peer));
+        List<NodeId> quiet = without(up, peer -> withNotes.contains(peer) || second.isConnected(peer));
         quietSinceNanos.keySet().retainAll(quiet);
         quiet.forEach(peer -> quietSinceNanos.putIfAbsent(peer, now));
         return quietSinceNanos.entrySet().stream()
@@ -162,8 +157,7 @@ public final class ChangeWatch {
 
     private String target() {
         boolean hasTls = !transport.second.tls().certificates().isEmpty();
-        return TypedText.word(transport.change.transport())
-                + (hasTls ? " with TLS" : " without TLS");
+        return TypedText.word(transport.change.transport()) + (hasTls ? " with TLS" : " without TLS");
     }
 
     /** One of the two ports, and what has arrived there. */
@@ -179,8 +173,7 @@ public final class ChangeWatch {
 
         void listen() {
             ofPort.listen(
-                    ReservedGroups.TRANSPORT_CHANGE,
-                    EnvelopeListener.prompt((channel, envelope) -> onNote(envelope)));
+                    ReservedGroups.TRANSPORT_CHANGE, EnvelopeListener.prompt((channel, envelope) -> onNote(envelope)));
         }
 
         /** Leaves out the links that are not connected, which would count the note as dropped. */
@@ -203,9 +196,7 @@ public final class ChangeWatch {
 
         private void onNote(Envelope envelope) {
             try {
-                heard.put(
-                        envelope.from(),
-                        new Heard(ChangeNote.decode(envelope.payload()), lanes.nanoTime()));
+                heard.put(envelope.from(), new Heard(ChangeNote.decode(envelope.payload()), lanes.nanoTime()));
             } catch (IllegalArgumentException e) {
                 LOG.warn("node {} sent an invalid message: {}", envelope.from(), e.getMessage());
             }

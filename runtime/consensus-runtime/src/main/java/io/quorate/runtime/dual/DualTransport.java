@@ -11,8 +11,8 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChange;
-import io.quorate.support.ThreadSet;
 import io.quorate.api.internal.TransferBudget;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * Two transports as one: the main one at the members' addresses, and a second one at their {@link
- * SecondAddresses}. It receives from both, and sends each envelope over one.
+ * Two transports as one: the main one at the members' addresses, and a second one at their {@link SecondAddresses}. It
+ * receives from both, and sends each envelope over one.
  */
 public final class DualTransport implements Transport {
 

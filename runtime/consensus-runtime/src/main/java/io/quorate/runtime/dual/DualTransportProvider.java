@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Creates the transports of a node during a {@link TransportChange}. It has the name and the
- * settings of the provider for the members' addresses.
+ * Creates the transports of a node during a {@link TransportChange}. It has the name and the settings of the provider
+ * for the members' addresses.
  */
 public final class DualTransportProvider implements TransportProvider {
 
@@ -46,37 +46,30 @@ public final class DualTransportProvider implements TransportProvider {
     }
 
     /**
-     * Finds what makes the change impossible or pointless, under the keys {@code to} and {@code
-     * port_offset}.
+     * Finds what makes the change impossible or pointless, under the keys {@code to} and {@code port_offset}.
      *
      * @param settings those of the main provider
      */
     public List<SettingProblem> changeProblems(Settings settings, List<Member> members) {
         List<SettingProblem> problems = new ArrayList<>();
         if (change.step() == 1 && isSecond(settings)) {
-            problems.add(
-                    new SettingProblem(
-                            "to",
-                            "is '%s' with the settings that it has already, so nothing would change; keep the old transport and its settings until step 3, and give the new ones to the change"
-                                    .formatted(second.name())));
+            problems.add(new SettingProblem(
+                    "to",
+                    "is '%s' with the settings that it has already, so nothing would change; keep the old transport and its settings until step 3, and give the new ones to the change"
+                            .formatted(second.name())));
         }
         if (main.crossesProcesses() && !second.crossesProcesses()) {
-            problems.add(
-                    new SettingProblem(
-                            "to",
-                            "is '%s', which does not connect processes; choose another transport"
-                                    .formatted(second.name())));
+            problems.add(new SettingProblem(
+                    "to",
+                    "is '%s', which does not connect processes; choose another transport".formatted(second.name())));
         }
-        addresses
-                .collision(members)
-                .ifPresent(problem -> problems.add(new SettingProblem("port_offset", problem)));
+        addresses.collision(members).ifPresent(problem -> problems.add(new SettingProblem("port_offset", problem)));
         return problems;
     }
 
     private boolean isSecond(Settings settings) {
         return main.name().equals(second.name())
-                && settings.keys().stream()
-                        .allMatch(key -> settings.text(key).equals(secondSettings.text(key)));
+                && settings.keys().stream().allMatch(key -> settings.text(key).equals(secondSettings.text(key)));
     }
 
     @Override
@@ -115,17 +108,12 @@ public final class DualTransportProvider implements TransportProvider {
 
     @Override
     public List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
-        return union(
-                main.fileProblems(settings, cluster, self),
-                second.fileProblems(secondSettings, cluster, self));
+        return union(main.fileProblems(settings, cluster, self), second.fileProblems(secondSettings, cluster, self));
     }
 
     @Override
-    public List<CertificateValidity> certificates(
-            Settings settings, ClusterId cluster, NodeId self) {
-        return union(
-                main.certificates(settings, cluster, self),
-                second.certificates(secondSettings, cluster, self));
+    public List<CertificateValidity> certificates(Settings settings, ClusterId cluster, NodeId self) {
+        return union(main.certificates(settings, cluster, self), second.certificates(secondSettings, cluster, self));
     }
 
     private static <T> List<T> union(List<T> some, List<T> others) {
@@ -134,19 +122,14 @@ public final class DualTransportProvider implements TransportProvider {
 
     @Override
     public Transport create(TransportContext context) {
-        TransportContext atSecondPort =
-                new TransportContext(
-                        context.handshake(),
-                        addresses.of(context.listenAddress()),
-                        addresses.of(context.peers()),
-                        context.limits(),
-                        secondSettings,
-                        context.names());
-        return OpenParts.open(parts ->
-                new DualTransport(
-                        parts.add(main.create(context)),
-                        parts.add(second.create(atSecondPort)),
-                        context.handshake(),
-                        change));
+        TransportContext atSecondPort = new TransportContext(
+                context.handshake(),
+                addresses.of(context.listenAddress()),
+                addresses.of(context.peers()),
+                context.limits(),
+                secondSettings,
+                context.names());
+        return OpenParts.open(parts -> new DualTransport(
+                parts.add(main.create(context)), parts.add(second.create(atSecondPort)), context.handshake(), change));
     }
 }

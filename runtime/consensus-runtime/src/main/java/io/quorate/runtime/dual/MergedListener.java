@@ -57,8 +57,8 @@ final class MergedListener {
     }
 
     /**
-     * Deliveries can meet only just after the sender has left a failed link. The later one is then
-     * dropped: if it waited, a listener that ends itself would wait for it in turn.
+     * Deliveries can meet only just after the sender has left a failed link. The later one is then dropped: if it
+     * waited, a listener that ends itself would wait for it in turn.
      */
     private void deliver(Channel channel, Envelope envelope, @Nullable UUID presented) {
         Set<NodeId> inside = channel == Channel.BULK ? inBulk : inMessages;
@@ -76,8 +76,8 @@ final class MergedListener {
     }
 
     /**
-     * The transport that has carried the peer's envelopes is believed at once, as if it were alone:
-     * the other may notice later, or never report. If the peer lives, its next envelope shows that.
+     * The transport that has carried the peer's envelopes is believed at once, as if it were alone: the other may
+     * notice later, or never report. If the peer lives, its next envelope shows that.
      */
     private void reportIfDown(NodeId peer, Transport reporter) {
         routes.follow();

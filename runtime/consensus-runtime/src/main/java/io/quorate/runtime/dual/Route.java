@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which of two transports carries the envelopes for one peer. Thread-safe.
  *
- * <p>Invariant: the route leaves a link only when that is not connected. So envelopes keep their
- * order while a connection lasts. Those that wait at a link which is still connecting may arrive
- * after later ones, as {@link Transport} allows: to wait for that link could take a whole timeout.
+ * <p>Invariant: the route leaves a link only when that is not connected. So envelopes keep their order while a
+ * connection lasts. Those that wait at a link which is still connecting may arrive after later ones, as
+ * {@link Transport} allows: to wait for that link could take a whole timeout.
  */
 final class Route {
 
@@ -51,8 +51,8 @@ final class Route {
     }
 
     /**
-     * How many connections the route has used. Callers take a new number as the sign that envelopes
-     * may have been lost, so it follows the route, and not the idle link.
+     * How many connections the route has used. Callers take a new number as the sign that envelopes may have been lost,
+     * so it follows the route, and not the idle link.
      */
     synchronized long connects() {
         return connects;
@@ -77,8 +77,8 @@ final class Route {
     /**
      * Follows the status of the two links, and returns them as one.
      *
-     * @param look numbers the looks at the links as they begin. One that a later look has overtaken
-     *     changes nothing, or it could hide a loss that the later one has seen
+     * @param look numbers the looks at the links as they begin. One that a later look has overtaken changes nothing, or
+     *     it could hide a loss that the later one has seen
      * @param atSecond null if the peer has no second address
      */
     synchronized PeerLink follow(long look, PeerLink atMain, @Nullable PeerLink atSecond) {
@@ -131,8 +131,7 @@ final class Route {
                 used.connected() ? -1 : lostMillis(atMain, atSecond));
     }
 
-    private static long sum(
-            ToLongFunction<PeerLink> count, PeerLink atMain, @Nullable PeerLink atSecond) {
+    private static long sum(ToLongFunction<PeerLink> count, PeerLink atMain, @Nullable PeerLink atSecond) {
         return count.applyAsLong(atMain) + (atSecond == null ? 0 : count.applyAsLong(atSecond));
     }
 
@@ -141,8 +140,7 @@ final class Route {
         if (atSecond == null || atMain.problem().isEmpty()) {
             return atMain.problem();
         }
-        return atSecond.problem()
-                .map(problem -> atMain.problem().get() + "; at its second port: " + problem);
+        return atSecond.problem().map(problem -> atMain.problem().get() + "; at its second port: " + problem);
     }
 
     private static long lostMillis(PeerLink atMain, @Nullable PeerLink atSecond) {

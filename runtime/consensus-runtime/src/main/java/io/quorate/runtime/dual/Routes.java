@@ -13,9 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * The {@link Route} to each peer. A transport does not announce its connections, so the routes
- * follow its links whenever somebody needs them. Thread-safe; it holds no lock while it calls a
- * transport.
+ * The {@link Route} to each peer. A transport does not announce its connections, so the routes follow its links
+ * whenever somebody needs them. Thread-safe; it holds no lock while it calls a transport.
  */
 final class Routes {
 
@@ -45,9 +44,7 @@ final class Routes {
     /** The transport for the next envelope. Any will refuse one for a node that is no peer. */
     Transport transportTo(NodeId peer) {
         Route route = routes.get(peer);
-        if (route == null
-                || !route.isConnected()
-                || System.nanoTime() - followedNanos > FRESH_NANOS) {
+        if (route == null || !route.isConnected() || System.nanoTime() - followedNanos > FRESH_NANOS) {
             follow();
             route = routes.get(peer);
         }
@@ -65,9 +62,8 @@ final class Routes {
                 .removeIf(each ->
                         !peers.contains(each.getKey()) && each.getValue().isOlderThan(look));
         return atMain.stream()
-                .map(link ->
-                        routes.computeIfAbsent(link.peer(), peer -> new Route(main, second))
-                                .follow(look, link, atSecond.get(link.peer())))
+                .map(link -> routes.computeIfAbsent(link.peer(), peer -> new Route(main, second))
+                        .follow(look, link, atSecond.get(link.peer())))
                 .toList();
     }
 }

@@ -91,10 +91,10 @@ final class Entry {
             case NO_EVENT -> new FeedEvent.Advance<>(place);
             case TIMER -> new FeedEvent.Timer<>(place, Bytes.wrap(content).toUtf8());
             default ->
-                    new FeedEvent.Command<>(
-                            place,
-                            Bytes.wrap(content, 0, commandBytes),
-                            Bytes.wrap(content, commandBytes, content.length - commandBytes));
+                new FeedEvent.Command<>(
+                        place,
+                        Bytes.wrap(content, 0, commandBytes),
+                        Bytes.wrap(content, commandBytes, content.length - commandBytes));
         };
     }
 }

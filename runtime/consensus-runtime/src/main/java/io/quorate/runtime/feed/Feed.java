@@ -24,15 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The feed of one replica. The apply thread records the events of a batch, and they reach the
- * readers once queries can see that batch. It never waits for a reader. Any thread may subscribe.
+ * The feed of one replica. The apply thread records the events of a batch, and they reach the readers once queries can
+ * see that batch. It never waits for a reader. Any thread may subscribe.
  */
 public final class Feed implements ReplicaPositions.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
 
     private static final ConsensusError NO_FEED =
-            new ConsensusError.Invalid(
-                    "this replica keeps no feed; let its state machine implement FeedSource");
+            new ConsensusError.Invalid("this replica keeps no feed; let its state machine implement FeedSource");
 
     private final boolean isKept;
 
@@ -55,9 +54,7 @@ public final class Feed implements ReplicaPositions.Listener {
     /** The timers at the index of the last event. Apply thread only. */
     private int timers;
 
-    /**
-     * @param bytesMax 0 for a feed that records nothing
-     */
+    /** @param bytesMax 0 for a feed that records nothing */
     public Feed(long bytesMax, boolean isTyped) {
         this.isKept = bytesMax > 0;
         this.isTyped = isTyped;
@@ -68,8 +65,7 @@ public final class Feed implements ReplicaPositions.Listener {
     public static Feed of(StateMachine state) {
         long bytesMax = state instanceof FeedSource source ? source.feedBytesMax() : 0;
         if (bytesMax < 0) {
-            throw new ConsensusError.Invalid("feedBytesMax() must be 0 or more, not " + bytesMax)
-                    .asException();
+            throw new ConsensusError.Invalid("feedBytesMax() must be 0 or more, not " + bytesMax).asException();
         }
         return new Feed(bytesMax, state instanceof AbstractTypedStateMachine<?, ?>);
     }
@@ -101,8 +97,7 @@ public final class Feed implements ReplicaPositions.Listener {
             return;
         }
         for (int i = 0; i < commands.size(); i++) {
-            if (!(isTyped
-                    && EncodedResult.parse(results.get(i)).kind() == EncodedResult.Kind.THROWN)) {
+            if (!(isTyped && EncodedResult.parse(results.get(i)).kind() == EncodedResult.Kind.THROWN)) {
                 Decision command = commands.get(i);
                 batch.add(Entry.command(command.position(), command.command(), results.get(i)));
             }
@@ -131,7 +126,8 @@ public final class Feed implements ReplicaPositions.Listener {
     public void onApplied(long index) {
         if (isKept) {
             if (sharesHeap) {
-                FeedHeap.OF_PROCESS.makeRoomFor(batch.stream().mapToLong(Entry::heapBytes).sum());
+                FeedHeap.OF_PROCESS.makeRoomFor(
+                        batch.stream().mapToLong(Entry::heapBytes).sum());
             }
             ring.append(batch, index);
             batch.clear();
@@ -162,8 +158,7 @@ public final class Feed implements ReplicaPositions.Listener {
         for (FeedSubscription subscription : subscriptions) {
             Attempt.run(
                     () -> news.accept(subscription),
-                    failure ->
-                            LOG.warn("a subscriber of the feed must wait for a thread", failure));
+                    failure -> LOG.warn("a subscriber of the feed must wait for a thread", failure));
         }
     }
 
@@ -188,8 +183,8 @@ public final class Feed implements ReplicaPositions.Listener {
     }
 
     /**
-     * Ends the present subscriptions. Only a replica that is closed first serves the events that
-     * their readers go on requesting: those of one that has failed may be wrong.
+     * Ends the present subscriptions. Only a replica that is closed first serves the events that their readers go on
+     * requesting: those of one that has failed may be wrong.
      */
     public void endAll(ConsensusError error) {
         if (error instanceof ConsensusError.Closed) {

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The heap that several feeds share. Only when it is nearly full do they lose events for each
- * other, the largest feeds first. Thread-safe.
+ * The heap that several feeds share. Only when it is nearly full do they lose events for each other, the largest feeds
+ * first. Thread-safe.
  */
 final class FeedHeap {
     static final FeedHeap OF_PROCESS = new FeedHeap(Runtime.getRuntime().maxMemory() / 4);

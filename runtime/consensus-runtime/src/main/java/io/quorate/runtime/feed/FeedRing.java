@@ -108,8 +108,7 @@ final class FeedRing {
     }
 
     /**
-     * The first event after a place; the end if no event lies before it; null if the place is not
-     * before the end.
+     * The first event after a place; the end if no event lies before it; null if the place is not before the end.
      *
      * @throws PlaceGoneException if events after the place may be missing
      */

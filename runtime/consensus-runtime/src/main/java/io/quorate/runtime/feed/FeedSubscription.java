@@ -1,6 +1,5 @@
 package io.quorate.runtime.feed;
 
-import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.FeedEvent;
@@ -8,6 +7,7 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.support.SerialSubscription;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -26,9 +26,7 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
 
     private final Consumer<FeedSubscription> onEnd;
 
-    /**
-     * Null until the first place is known to be of this group. Then only {@link #next} writes it.
-     */
+    /** Null until the first place is known to be of this group. Then only {@link #next} writes it. */
     private volatile @Nullable Entry place;
 
     FeedSubscription(
@@ -44,9 +42,7 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
         this.onEnd = onEnd;
     }
 
-    /**
-     * @param isKept false if more than events lies after this place
-     */
+    /** @param isKept false if more than events lies after this place */
     void start(FeedPlace after, boolean isKept) {
         checkHistory(after, isKept);
         wake();
@@ -54,22 +50,20 @@ final class FeedSubscription extends SerialSubscription<FeedEvent<Bytes, Bytes>>
 
     /** A replica that has yet to learn its history keeps the reader waiting, like one that lags. */
     private void checkHistory(FeedPlace after, boolean isKept) {
-        positions
-                .await(new Position(after.position().history(), 0))
-                .thenAccept(result -> {
-                    if (!(result instanceof ReadResult.Refused refused)) {
-                        if (isKept) {
-                            place = Entry.at(after);
-                            wake();
-                        } else {
-                            end(new PlaceGoneException(after, ring.floor().place(positions::at)));
-                        }
-                    } else if (!(refused.error() instanceof ConsensusError.Timeout)) {
-                        end(refused.error().asException());
-                    } else if (!hasEnded()) {
-                        checkHistory(after, isKept);
-                    }
-                });
+        positions.await(new Position(after.position().history(), 0)).thenAccept(result -> {
+            if (!(result instanceof ReadResult.Refused refused)) {
+                if (isKept) {
+                    place = Entry.at(after);
+                    wake();
+                } else {
+                    end(new PlaceGoneException(after, ring.floor().place(positions::at)));
+                }
+            } else if (!(refused.error() instanceof ConsensusError.Timeout)) {
+                end(refused.error().asException());
+            } else if (!hasEnded()) {
+                checkHistory(after, isKept);
+            }
+        });
     }
 
     @Override

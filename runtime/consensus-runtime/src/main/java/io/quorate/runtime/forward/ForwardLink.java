@@ -1,6 +1,5 @@
 package io.quorate.runtime.forward;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
@@ -10,6 +9,7 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.support.OrderedTasks;
+import io.quorate.support.Burst;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries what a follower forwards to its leader, the outcomes, and clock readings. The items of
- * one kind that a thread sends to a peer during one {@link Burst} share an envelope, as far as they
- * fit. Items may be lost, duplicated and reordered. Thread-safe.
+ * Carries what a follower forwards to its leader, the outcomes, and clock readings. The items of one kind that a thread
+ * sends to a peer during one {@link Burst} share an envelope, as far as they fit. Items may be lost, duplicated and
+ * reordered. Thread-safe.
  */
 public final class ForwardLink {
     private static final Logger LOG = LoggerFactory.getLogger(ForwardLink.class);
@@ -32,8 +32,8 @@ public final class ForwardLink {
     public static final int ITEM_HEADER_BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     /**
-     * The kinds of envelopes, by their ordinals. Each contains a list of items: a session, a
-     * sequence number, and a body with its length. The numbers pair an outcome with its command.
+     * The kinds of envelopes, by their ordinals. Each contains a list of items: a session, a sequence number, and a
+     * body with its length. The numbers pair an outcome with its command.
      */
     public enum Kind {
         /** Commands or calls for the leader. */
@@ -59,8 +59,7 @@ public final class ForwardLink {
      * The sizes of envelopes.
      *
      * @param largeBytesMax that of the largest, which has a single item
-     * @param messageBytesMax larger items take the channel for bulk data, where they delay no
-     *     message of the engine
+     * @param messageBytesMax larger items take the channel for bulk data, where they delay no message of the engine
      */
     public record Sizes(int largeBytesMax, int messageBytesMax) {}
 
@@ -72,9 +71,8 @@ public final class ForwardLink {
     private volatile Receiver ofUnsent = (to, kind, run) -> {};
 
     /**
-     * The commands and other items that wait to be sent, by destination. Every thread that adds
-     * some also flushes that destination, so nothing has to wait for another thread's {@link Burst}
-     * to end. Guarded by itself.
+     * The commands and other items that wait to be sent, by destination. Every thread that adds some also flushes that
+     * destination, so nothing has to wait for another thread's {@link Burst} to end. Guarded by itself.
      */
     private final Map<Destination, List<Run>> unsent = new HashMap<>();
 
@@ -88,12 +86,11 @@ public final class ForwardLink {
     }
 
     /**
-     * Whether every node sends an item with this body, whatever its limits. A larger one arrives
-     * only from a node whose payload limit holds it.
+     * Whether every node sends an item with this body, whatever its limits. A larger one arrives only from a node whose
+     * payload limit holds it.
      */
     public boolean isSentByAll(Bytes body) {
-        return ITEM_HEADER_BYTES + (long) body.size()
-                <= Math.min(transport.payloadBytesMax(), smallBytesMax());
+        return ITEM_HEADER_BYTES + (long) body.size() <= Math.min(transport.payloadBytesMax(), smallBytesMax());
     }
 
     private int smallBytesMax() {
@@ -119,15 +116,13 @@ public final class ForwardLink {
     }
 
     public void listen(Receiver receiver) {
-        transport.listen(
-                route.number(),
-                EnvelopeListener.prompt((channel, envelope) -> {
-                    if (envelope.cluster().equals(route.cluster())
-                            && envelope.to().equals(route.self())
-                            && envelope.kind() < KINDS.size()) {
-                        Burst.run(() -> deliver(envelope, receiver));
-                    }
-                }));
+        transport.listen(route.number(), EnvelopeListener.prompt((channel, envelope) -> {
+            if (envelope.cluster().equals(route.cluster())
+                    && envelope.to().equals(route.self())
+                    && envelope.kind() < KINDS.size()) {
+                Burst.run(() -> deliver(envelope, receiver));
+            }
+        }));
     }
 
     private static void deliver(Envelope envelope, Receiver receiver) {
@@ -160,8 +155,7 @@ public final class ForwardLink {
 
     private static boolean hasItem(ByteBuffer in) {
         int left = in.remaining() - ITEM_HEADER_BYTES;
-        return left >= 0
-                && Integer.toUnsignedLong(in.getInt(in.position() + 2 * Long.BYTES)) <= left;
+        return left >= 0 && Integer.toUnsignedLong(in.getInt(in.position() + 2 * Long.BYTES)) <= left;
     }
 
     /** Sends a run on the channel for its first body. */
@@ -182,9 +176,7 @@ public final class ForwardLink {
 
     /** The channel that an item with a body of this size takes. */
     public Channel channelOf(int bodyBytes) {
-        return ITEM_HEADER_BYTES + (long) bodyBytes > sizes.messageBytesMax
-                ? Channel.BULK
-                : Channel.MESSAGES;
+        return ITEM_HEADER_BYTES + (long) bodyBytes > sizes.messageBytesMax ? Channel.BULK : Channel.MESSAGES;
     }
 
     private void flush(Destination destination) {
@@ -213,9 +205,7 @@ public final class ForwardLink {
                 }
                 if (size > 0) {
                     body.copyTo(
-                            out.putLong(run.session())
-                                    .putLong(run.first() + i)
-                                    .putInt(body.size()));
+                            out.putLong(run.session()).putLong(run.first() + i).putInt(body.size()));
                     left -= size;
                 }
             }
@@ -233,9 +223,7 @@ public final class ForwardLink {
         return bytes;
     }
 
-    /**
-     * The bytes that an item with this body takes in an envelope; 0 if it is too large to be sent.
-     */
+    /** The bytes that an item with this body takes in an envelope; 0 if it is too large to be sent. */
     private int bytesOf(Bytes body) {
         return body.size() <= bodyBytesMax() ? ITEM_HEADER_BYTES + body.size() : 0;
     }
@@ -245,15 +233,14 @@ public final class ForwardLink {
             return;
         }
         Bytes payload = Bytes.wrap(items.array(), items.arrayOffset(), items.position());
-        Envelope envelope =
-                new Envelope(
-                        route.cluster(),
-                        route.number(),
-                        0,
-                        route.self(),
-                        destination.peer,
-                        KINDS.indexOf(destination.kind),
-                        payload);
+        Envelope envelope = new Envelope(
+                route.cluster(),
+                route.number(),
+                0,
+                route.self(),
+                destination.peer,
+                KINDS.indexOf(destination.kind),
+                payload);
         if (!transport.send(destination.channel, envelope)) {
             decode(payload).forEach(run -> ofUnsent.onRun(destination.peer, destination.kind, run));
         }

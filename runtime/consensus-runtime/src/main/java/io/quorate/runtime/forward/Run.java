@@ -12,8 +12,8 @@ import java.util.List;
 public record Run(long session, long first, List<Bytes> bodies) {
 
     /**
-     * The maximum number of commands in one {@code Run}. It is small because their results are
-     * returned together, so the first command waits for the last.
+     * The maximum number of commands in one {@code Run}. It is small because their results are returned together, so
+     * the first command waits for the last.
      */
     public static final int LENGTH_MAX = 128;
 
@@ -23,28 +23,18 @@ public record Run(long session, long first, List<Bytes> bodies) {
 
     /** The bodies from index {@code from} to before {@code to}. */
     public Run slice(int from, int to) {
-        return to - from == bodies.size()
-                ? this
-                : new Run(session, first + from, bodies.subList(from, to));
+        return to - from == bodies.size() ? this : new Run(session, first + from, bodies.subList(from, to));
     }
 
     /** Whether a command or outcome with this session and sequence number may be appended. */
     public boolean isContinuedBy(long nextSession, long sequence) {
-        return nextSession == session
-                && sequence == first + bodies.size()
-                && bodies.size() < LENGTH_MAX;
+        return nextSession == session && sequence == first + bodies.size() && bodies.size() < LENGTH_MAX;
     }
 
-    /**
-     * Returns a run with the same session and sequence numbers, which holds one outcome for each
-     * command.
-     */
+    /** Returns a run with the same session and sequence numbers, which holds one outcome for each command. */
     public Run answeredBy(List<Bytes> outcomes) {
         Invariant.check(
-                outcomes.size() == bodies.size(),
-                "%d commands have %d outcomes",
-                bodies.size(),
-                outcomes.size());
+                outcomes.size() == bodies.size(), "%d commands have %d outcomes", bodies.size(), outcomes.size());
         return new Run(session, first, outcomes);
     }
 }

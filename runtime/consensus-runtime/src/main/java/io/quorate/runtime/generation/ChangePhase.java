@@ -9,35 +9,25 @@ enum ChangePhase {
     /** The newest generation serves, and no earlier one is stored. */
     SERVING,
 
-    /**
-     * The engine of an earlier generation runs, to replay commands that the state machine lost in a
-     * crash.
-     */
+    /** The engine of an earlier generation runs, to replay commands that the state machine lost in a crash. */
     REPLAYING,
 
     /**
-     * Step 3 of an engine change: {@link Seal.Close} has closed the old generation to commands, and
-     * the leader proposes either {@link Seal.Open}, which starts the next generation, or {@link
-     * Seal.Reopen}, which cancels the change.
+     * Step 3 of an engine change: {@link Seal.Close} has closed the old generation to commands, and the leader proposes
+     * either {@link Seal.Open}, which starts the next generation, or {@link Seal.Reopen}, which cancels the change.
      */
     SEALED,
 
     /** Step 4 of an engine change: the next generation's log and snapshot are being created. */
     CREATING_STORAGE,
 
-    /**
-     * Step 5 of an engine change: the next generation is being added to the stored {@link
-     * GenerationChain}.
-     */
+    /** Step 5 of an engine change: the next generation is being added to the stored {@link GenerationChain}. */
     RECORDING,
 
     /** Step 6 of an engine change: the next generation's engine is being started. */
     STARTING_ENGINE,
 
-    /**
-     * Step 7 of an engine change: the newest generation serves, and earlier ones are kept until it
-     * has a snapshot.
-     */
+    /** Step 7 of an engine change: the newest generation serves, and earlier ones are kept until it has a snapshot. */
     RETIRING;
 
     /** Whether the old engine has ended and the new one does not serve yet. */
@@ -46,9 +36,8 @@ enum ChangePhase {
     }
 
     /**
-     * Whether {@code next} may follow this phase. {@link #CREATING_STORAGE} and {@link #RECORDING}
-     * are skipped if the next generation is already recorded, as in a replay or after joining with
-     * a snapshot.
+     * Whether {@code next} may follow this phase. {@link #CREATING_STORAGE} and {@link #RECORDING} are skipped if the
+     * next generation is already recorded, as in a replay or after joining with a snapshot.
      */
     boolean canMoveTo(ChangePhase next) {
         return switch (this) {

@@ -12,9 +12,9 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
-import io.quorate.support.QuorumRule;
 import io.quorate.runtime.generation.GenerationMachine.Closing;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.QuorumRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +26,9 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine changes that callers have requested from this node, until each has an outcome. It
- * validates a request, runs the {@link Precheck}, and proposes {@link Seal.Close} (steps 1 and 2 of
- * GENERATIONS.md). It also responds to the prechecks of other nodes. Used on the loop lane.
+ * The engine changes that callers have requested from this node, until each has an outcome. It validates a request,
+ * runs the {@link Precheck}, and proposes {@link Seal.Close} (steps 1 and 2 of GENERATIONS.md). It also responds to the
+ * prechecks of other nodes. Used on the loop lane.
  */
 final class ChangeRequests {
 
@@ -39,36 +39,25 @@ final class ChangeRequests {
     private final Lanes clock;
     private final Executor loop;
 
-    /**
-     * The check that every member can make a requested engine change, while it runs; otherwise
-     * null.
-     */
+    /** The check that every member can make a requested engine change, while it runs; otherwise null. */
     private @Nullable Precheck precheck;
 
-    /**
-     * The pending engine changes whose {@link Seal.Close} command is decided, by that command's log
-     * position.
-     */
+    /** The pending engine changes whose {@link Seal.Close} command is decided, by that command's log position. */
     private final TreeMap<Long, CompletableFuture<Generation>> decided = new TreeMap<>();
 
     /** The change whose {@link Seal.Close} is proposed but not yet decided. */
     private @Nullable CompletableFuture<Generation> proposed;
 
     /**
-     * The last change that a {@link Seal.Reopen} cancelled. It is remembered because the
-     * cancellation may be applied before the proposal of the {@link Seal.Close} returns its result.
+     * The last change that a {@link Seal.Reopen} cancelled. It is remembered because the cancellation may be applied
+     * before the proposal of the {@link Seal.Close} returns its result.
      */
     private @Nullable Closing lastCancelled;
 
     private String cancelReason = "";
     private long lastId;
 
-    ChangeRequests(
-            GenerationFactory factory,
-            Succession succession,
-            ControlLink link,
-            Lanes clock,
-            Executor loop) {
+    ChangeRequests(GenerationFactory factory, Succession succession, ControlLink link, Lanes clock, Executor loop) {
         this.factory = factory;
         this.succession = succession;
         this.preconditions = new Preconditions(factory, succession);
@@ -104,8 +93,7 @@ final class ChangeRequests {
         }
         NodeId self = factory.context().self();
         validate(change, status.membership());
-        ControlMessage.PrecheckRequest request =
-                request(change, running.generation(), status.membership());
+        ControlMessage.PrecheckRequest request = request(change, running.generation(), status.membership());
         Optional<String> problem = preconditions.permanentProblem(request);
         if (problem.isPresent()) {
             throw Precheck.refusal(change.engine(), "node " + self + " " + problem.get());
@@ -115,29 +103,21 @@ final class ChangeRequests {
         precheck = new Precheck(forOthers, change.without(), clock.nanoTime(), outcome);
     }
 
-    private ControlMessage.PrecheckRequest request(
-            EngineChange change, Generation current, Membership members) {
-        int version =
-                factory.engines()
-                        .find(change.engine())
-                        .map(EngineProvider::protocolVersion)
-                        .orElse(0);
+    private ControlMessage.PrecheckRequest request(EngineChange change, Generation current, Membership members) {
+        int version = factory.engines()
+                .find(change.engine())
+                .map(EngineProvider::protocolVersion)
+                .orElse(0);
         lastId = Math.max(lastId + 1, clock.nanoTime());
         return new ControlMessage.PrecheckRequest(
-                lastId,
-                current.number(),
-                change.engine(),
-                version,
-                change.settings(),
-                members,
-                Bytes.EMPTY);
+                lastId, current.number(), change.engine(), version, change.settings(), members, Bytes.EMPTY);
     }
 
     /**
-     * Refuses the change unless the voters, without those that it declares gone, form both a quorum
-     * of the new engine and a majority. Without a quorum, the new engine could decide nothing, not
-     * even a change back to the old engine. Without a majority, the new engine could not complete
-     * its boot handshake, in which peers confirm that a node has lost no data.
+     * Refuses the change unless the voters, without those that it declares gone, form both a quorum of the new engine
+     * and a majority. Without a quorum, the new engine could decide nothing, not even a change back to the old engine.
+     * Without a majority, the new engine could not complete its boot handshake, in which peers confirm that a node has
+     * lost no data.
      */
     private void requireQuorum(EngineChange change, ControlMessage.PrecheckRequest request) {
         List<NodeId> voters = request.members().voters();
@@ -175,18 +155,16 @@ final class ChangeRequests {
     }
 
     /**
-     * Refuses a change that declares a node gone although it is connected. Such a node is left out
-     * of the {@link Precheck}, so it could be running an older build, which would apply the
-     * change's {@link Seal}s as ordinary commands.
+     * Refuses a change that declares a node gone although it is connected. Such a node is left out of the
+     * {@link Precheck}, so it could be running an older build, which would apply the change's {@link Seal}s as ordinary
+     * commands.
      */
     private void refuseIfAlive(EngineChange change) {
         for (PeerLink link : factory.context().transport().links()) {
             if (link.connected() && change.without().contains(link.peer())) {
                 throw Precheck.refusal(
                         change.engine(),
-                        "node "
-                                + link.peer()
-                                + " is not gone: it is connected; stop it, and try again later");
+                        "node " + link.peer() + " is not gone: it is connected; stop it, and try again later");
             }
         }
     }
@@ -215,8 +193,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Sends the precheck requests that are due. Once all members have confirmed that they can run
-     * the new engine, proposes to close the generation.
+     * Sends the precheck requests that are due. Once all members have confirmed that they can run the new engine,
+     * proposes to close the generation.
      */
     void poll() {
         Precheck current = precheck;
@@ -244,7 +222,9 @@ final class ChangeRequests {
         } else if (current.isConfirmed()) {
             proposeClose(current);
         } else if (current.isTimedOut(clock.nanoTime())) {
-            refuse(current, current.describeUnconfirmed(factory.context().transport().links()));
+            refuse(
+                    current,
+                    current.describeUnconfirmed(factory.context().transport().links()));
         }
     }
 
@@ -255,27 +235,24 @@ final class ChangeRequests {
 
     private void proposeClose(Precheck passed) {
         ControlMessage.PrecheckRequest request = passed.request;
-        check(
-                proposed == null,
-                "generation %d is closed by two changes at once",
-                request.generation());
+        check(proposed == null, "generation %d is closed by two changes at once", request.generation());
 
-        Seal.Close seal =
-                new Seal.Close(request.engine(), factory.sharedSettings(request), passed.asked);
+        Seal.Close seal = new Seal.Close(request.engine(), factory.sharedSettings(request), passed.asked);
         precheck = null;
         proposed = passed.outcome;
         succession
                 .active()
                 .engine()
                 .propose(seal.encode())
-                .whenComplete((result, failure) ->
-                        loop.execute(() -> onCloseResult(request, result, passed.outcome)));
+                .whenComplete((result, failure) -> loop.execute(() -> onCloseResult(request, result, passed.outcome)));
     }
 
     private String describeConflict() {
         RunningGeneration running = succession.active();
         Closing closing = running.machine().closing();
-        String engine = closing == null ? running.generation().engine() : closing.order().engine();
+        String engine = closing == null
+                ? running.generation().engine()
+                : closing.order().engine();
         return EngineChange.to(engine).describeConflict();
     }
 
@@ -290,15 +267,11 @@ final class ChangeRequests {
             outcome.completeExceptionally(unknown.error().asException());
         } else if (result instanceof ProposalResult.Decided done) {
             if (!done.result().equals(Seal.CLOSED)) {
-                outcome.completeExceptionally(
-                        Precheck.refusal(request.engine(), describeConflict()));
+                outcome.completeExceptionally(Precheck.refusal(request.engine(), describeConflict()));
                 return;
             }
             CompletableFuture<Generation> other = decided.put(done.position(), outcome);
-            check(
-                    other == null,
-                    "two changes have closed a generation at position %d",
-                    done.position());
+            check(other == null, "two changes have closed a generation at position %d", done.position());
             Generation current = succession.active().generation();
             if (current.number() > request.generation()) {
                 onGenerationStarted(current);
@@ -309,8 +282,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Completes the pending engine changes whose {@link Seal.Close} is decided. Called once the new
-     * {@code generation} has started on this node.
+     * Completes the pending engine changes whose {@link Seal.Close} is decided. Called once the new {@code generation}
+     * has started on this node.
      */
     void onGenerationStarted(Generation generation) {
         check(
@@ -333,8 +306,8 @@ final class ChangeRequests {
     }
 
     /**
-     * Fails all pending engine changes; their callers get an unknown outcome. Call it on the loop
-     * lane, or after the lanes are closed.
+     * Fails all pending engine changes; their callers get an unknown outcome. Call it on the loop lane, or after the
+     * lanes are closed.
      */
     void close(String reason) {
         ConsensusError why = new ConsensusError.LeadershipLost(reason);

@@ -16,8 +16,8 @@ final class ControlLink {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLink.class);
 
     /**
-     * The maximum number of incoming messages that may be queued since the loop lane last processed
-     * one. Further messages are dropped, and their senders retry.
+     * The maximum number of incoming messages that may be queued since the loop lane last processed one. Further
+     * messages are dropped, and their senders retry.
      */
     private static final int UNREAD_MAX = 1_000;
 
@@ -31,9 +31,7 @@ final class ControlLink {
     /** The number of messages that have arrived since one was last processed. */
     private final AtomicInteger unread = new AtomicInteger();
 
-    /**
-     * @param receiver receives each valid message and its sender, on {@code loop}
-     */
+    /** @param receiver receives each valid message and its sender, on {@code loop} */
     ControlLink(EngineContext context, Executor loop, BiConsumer<NodeId, ControlMessage> receiver) {
         this.context = context;
         this.loop = loop;
@@ -67,10 +65,9 @@ final class ControlLink {
 
     /** Queues an incoming envelope. Called on a thread of the transport, so it does not block. */
     void onEnvelope(Envelope envelope) {
-        boolean isForThisNode =
-                envelope.cluster().equals(context.cluster())
-                        && envelope.to().equals(context.self())
-                        && !envelope.from().equals(context.self());
+        boolean isForThisNode = envelope.cluster().equals(context.cluster())
+                && envelope.to().equals(context.self())
+                && !envelope.from().equals(context.self());
         if (isForThisNode && unread.incrementAndGet() <= UNREAD_MAX) {
             loop.execute(() -> deliver(envelope));
         }

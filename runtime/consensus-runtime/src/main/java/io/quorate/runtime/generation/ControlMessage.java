@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message with which nodes prepare an engine change, or catch up after missing one. The message
- * type is transmitted as the {@link #kind} of the envelope.
+ * A message with which nodes prepare an engine change, or catch up after missing one. The message type is transmitted
+ * as the {@link #kind} of the envelope.
  */
 sealed interface ControlMessage {
 
@@ -23,8 +23,8 @@ sealed interface ControlMessage {
      *
      * @param id matches the response to this request
      * @param generation the number of the sender's current generation
-     * @param beginning the initial snapshot header and log that the sender would write for the
-     *     engine (see {@link GenerationFactory#beginning}); empty when a node checks itself
+     * @param beginning the initial snapshot header and log that the sender would write for the engine (see
+     *     {@link GenerationFactory#beginning}); empty when a node checks itself
      */
     record PrecheckRequest(
             long id,
@@ -37,8 +37,7 @@ sealed interface ControlMessage {
             implements ControlMessage {
 
         PrecheckRequest with(Bytes ownBeginning) {
-            return new PrecheckRequest(
-                    id, generation, engine, protocolVersion, settings, members, ownBeginning);
+            return new PrecheckRequest(id, generation, engine, protocolVersion, settings, members, ownBeginning);
         }
     }
 
@@ -56,18 +55,15 @@ sealed interface ControlMessage {
     /**
      * Reports the sender's generation, on request or when the sender starts that generation.
      *
-     * @param snapshot a snapshot that the receiver can fetch to join the generation, if one is
-     *     available
+     * @param snapshot a snapshot that the receiver can fetch to join the generation, if one is available
      */
-    record GenerationReport(Generation generation, @Nullable SnapshotInfo snapshot)
-            implements ControlMessage {}
+    record GenerationReport(Generation generation, @Nullable SnapshotInfo snapshot) implements ControlMessage {}
 
     /** Requests the chunk at {@code offset} of the snapshot at {@code position}. */
     record Fetch(long position, long offset) implements ControlMessage, ChunkRequest {}
 
     /** The response to a {@link Fetch}. */
-    record Chunk(long position, long offset, Bytes bytes)
-            implements ControlMessage, SnapshotChunk {}
+    record Chunk(long position, long offset, Bytes bytes) implements ControlMessage, SnapshotChunk {}
 
     default int kind() {
         if (this instanceof PrecheckRequest) {
@@ -125,18 +121,19 @@ sealed interface ControlMessage {
     private static ControlMessage read(int kind, DataInputStream in) throws IOException {
         return switch (kind) {
             case 0 ->
-                    new PrecheckRequest(
-                            in.readLong(),
-                            in.readInt(),
-                            in.readUTF(),
-                            in.readInt(),
-                            Fields.settings(in),
-                            new Membership(in.readLong(), Fields.members(in)),
-                            Fields.bytes(in));
+                new PrecheckRequest(
+                        in.readLong(),
+                        in.readInt(),
+                        in.readUTF(),
+                        in.readInt(),
+                        Fields.settings(in),
+                        new Membership(in.readLong(), Fields.members(in)),
+                        Fields.bytes(in));
             case 1 -> new PrecheckResponse(in.readLong(), in.readUTF(), in.readBoolean());
             case 2 -> new GenerationRequest(in.readInt());
             case 3 ->
-                    new GenerationReport(Generation.readFrom(in), Fields.snapshot(in).orElse(null));
+                new GenerationReport(
+                        Generation.readFrom(in), Fields.snapshot(in).orElse(null));
             case 4 -> new Fetch(in.readLong(), in.readLong());
             case 5 -> new Chunk(in.readLong(), in.readLong(), Fields.bytes(in));
             default -> throw new IllegalArgumentException("kind " + kind);

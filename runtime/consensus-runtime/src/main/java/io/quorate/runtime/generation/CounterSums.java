@@ -6,8 +6,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sums the counters of all generations since this node started, so that no counter decreases at a
- * change of engine. Thread-safe.
+ * Sums the counters of all generations since this node started, so that no counter decreases at a change of engine.
+ * Thread-safe.
  */
 final class CounterSums {
     /** The final counters of engines that no longer serve. */

@@ -10,15 +10,14 @@ import java.util.Set;
  * A request to switch to another engine, or to the same engine with other settings.
  *
  * @param engine the name of the next engine's provider
- * @param settings the settings that must be equal on all nodes, such as quorums; each node takes
- *     the remaining settings from its own {@link Engines}
- * @param without members that are stopped or lost, so the change does not wait for them. If such a
- *     member returns, it joins automatically, provided that it has the engine
- * @param from the generation that the change is meant to end; the change is refused in any other
- *     generation. Empty to accept any generation
+ * @param settings the settings that must be equal on all nodes, such as quorums; each node takes the remaining settings
+ *     from its own {@link Engines}
+ * @param without members that are stopped or lost, so the change does not wait for them. If such a member returns, it
+ *     joins automatically, provided that it has the engine
+ * @param from the generation that the change is meant to end; the change is refused in any other generation. Empty to
+ *     accept any generation
  */
-public record EngineChange(
-        String engine, Map<String, String> settings, Set<NodeId> without, OptionalInt from) {
+public record EngineChange(String engine, Map<String, String> settings, Set<NodeId> without, OptionalInt from) {
 
     public EngineChange {
         engine = TypedText.word(engine);
@@ -42,8 +41,8 @@ public record EngineChange(
     }
 
     /**
-     * A copy of this change that is valid only while the group is in the given generation. That
-     * makes it safe to retry: it cannot change the engine a second time.
+     * A copy of this change that is valid only while the group is in the given generation. That makes it safe to retry:
+     * it cannot change the engine a second time.
      */
     public EngineChange from(int generation) {
         return new EngineChange(engine, settings, without, OptionalInt.of(generation));

@@ -12,24 +12,19 @@ import java.util.stream.Collectors;
 final class EngineSettings {
 
     /**
-     * The key of the election priority setting. It is never shared between nodes: a node with
-     * priority 0 does not lead, so copying that value to all nodes would leave the group without a
-     * leader forever.
+     * The key of the election priority setting. It is never shared between nodes: a node with priority 0 does not lead,
+     * so copying that value to all nodes would leave the group without a leader forever.
      */
     static final String PRIORITY = "priority";
 
-    /**
-     * Settings that mean the same in every engine that has them, so they survive an engine change.
-     */
-    private static final Set<String> CARRIED_OVER =
-            Set.of(PRIORITY, "lease_reads", "clock_error_percent_max");
+    /** Settings that mean the same in every engine that has them, so they survive an engine change. */
+    private static final Set<String> CARRIED_OVER = Set.of(PRIORITY, "lease_reads", "clock_error_percent_max");
 
     private EngineSettings() {}
 
     /**
-     * The settings for an engine in a generation after the first. In order of precedence: the value
-     * given with the change; this node's own value for this engine; a value carried over from
-     * another engine; the default.
+     * The settings for an engine in a generation after the first. In order of precedence: the value given with the
+     * change; this node's own value for this engine; a value carried over from another engine; the default.
      *
      * @param first the engine of the first generation
      * @param ofFirst the settings of the first generation
@@ -59,8 +54,7 @@ final class EngineSettings {
                 .collect(Collectors.toMap(Setting::key, setting -> settings.text(setting.key())));
     }
 
-    private static void carryOver(
-            Map<String, String> from, EngineProvider engine, Map<String, String> to) {
+    private static void carryOver(Map<String, String> from, EngineProvider engine, Map<String, String> to) {
         for (Setting setting : engine.settings()) {
             String value = from.get(setting.key());
             if (value != null && CARRIED_OVER.contains(setting.key())) {

@@ -21,12 +21,8 @@ public final class Engines {
     private final Function<String, Map<String, String>> settings;
     private final Supplier<Optional<String>> objection;
 
-    /**
-     * @param settings returns the node's own settings for the named engine, without defaults
-     */
-    public Engines(
-            Collection<? extends EngineProvider> providers,
-            Function<String, Map<String, String>> settings) {
+    /** @param settings returns the node's own settings for the named engine, without defaults */
+    public Engines(Collection<? extends EngineProvider> providers, Function<String, Map<String, String>> settings) {
         this(providers, settings, Optional::empty);
     }
 
@@ -47,8 +43,7 @@ public final class Engines {
     /**
      * A copy with which this node can veto engine changes.
      *
-     * @param reason returns the current reason for a veto, such as "has a full disk", or empty;
-     *     must not block
+     * @param reason returns the current reason for a veto, such as "has a full disk", or empty; must not block
      */
     public Engines withObjection(Supplier<Optional<String>> reason) {
         return new Engines(providers.values(), settings, reason);
@@ -62,10 +57,7 @@ public final class Engines {
     public Engines with(String engine, Map<String, String> given) {
         Map<String, String> values = new HashMap<>(settings(engine));
         values.putAll(given);
-        return new Engines(
-                providers.values(),
-                name -> name.equals(engine) ? values : settings(name),
-                objection);
+        return new Engines(providers.values(), name -> name.equals(engine) ? values : settings(name), objection);
     }
 
     /**
@@ -110,16 +102,14 @@ public final class Engines {
     /**
      * The provider of an engine that the group's stored data require.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if this node
-     *     does not have the engine
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if this node does not have the
+     *     engine
      */
     public EngineProvider needed(String name) {
         return find(name)
-                .orElseThrow(() ->
-                        new ConsensusError.Invalid(
-                                        "the group's data need engine '"
-                                                + name
-                                                + "', and this node does not have it; add its jar to the class path")
-                                .asException());
+                .orElseThrow(() -> new ConsensusError.Invalid("the group's data need engine '"
+                                + name
+                                + "', and this node does not have it; add its jar to the class path")
+                        .asException());
     }
 }

@@ -27,8 +27,7 @@ public record FirstStorage(int log, long position, Beginning beginning) {
         createLog(storage.openLog(log, GenerationStorage.IGNORED));
         SnapshotStore snapshots = storage.snapshots(log);
         if (snapshots.current().isEmpty()) {
-            try (SnapshotStore.Draft draft =
-                    snapshots.create(position, beginning.snapshotHeader())) {
+            try (SnapshotStore.Draft draft = snapshots.create(position, beginning.snapshotHeader())) {
                 state.writeTo(draft.out());
                 draft.publish();
             }
@@ -44,8 +43,7 @@ public record FirstStorage(int log, long position, Beginning beginning) {
             opened.replay((lsn, record) -> found.add(record));
             int written = found.size();
             if (written > records.size() || !found.equals(records.subList(0, written))) {
-                throw new ConsensusError.Corrupt(name, 0, "it was initialized differently")
-                        .asException();
+                throw new ConsensusError.Corrupt(name, 0, "it was initialized differently").asException();
             }
             if (written < records.size()) {
                 opened.append(records.subList(written, records.size()));

@@ -15,15 +15,13 @@ import java.util.TreeMap;
  * @param engine the name of the engine's provider
  * @param settings the engine's settings that are equal on all nodes; each node supplies the others
  * @param members the initial membership of this generation
- * @param start the position after which this generation's decisions begin; 0 for the first
- *     generation
+ * @param start the position after which this generation's decisions begin; 0 for the first generation
  * @param lastCommand a state at this position or later contains all commands of earlier generations
- * @param versions the offset that is added to the engine's membership versions, so that they keep
- *     growing across generations
- * @param epochs the offset that is added to the engine's epochs: the last epoch of the previous
- *     generation
- * @param origin the engine of the first generation. Transport handshakes always use this name,
- *     whichever engine serves the group
+ * @param versions the offset that is added to the engine's membership versions, so that they keep growing across
+ *     generations
+ * @param epochs the offset that is added to the engine's epochs: the last epoch of the previous generation
+ * @param origin the engine of the first generation. Transport handshakes always use this name, whichever engine serves
+ *     the group
  */
 public record Generation(
         int number,
@@ -50,8 +48,8 @@ public record Generation(
     }
 
     /**
-     * Whether both values describe the same generation. Fields such as {@code lastCommand}, which
-     * depend on the local node, are ignored.
+     * Whether both values describe the same generation. Fields such as {@code lastCommand}, which depend on the local
+     * node, are ignored.
      */
     boolean isSameAs(Generation other) {
         return number == other.number

@@ -20,17 +20,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Both sides of catching up after a missed engine change. A lagging node asks its peers for their
- * generation, fetches a snapshot from one of them, and joins that generation. The other nodes
- * respond, and serve their snapshot. Used on the loop lane.
+ * Both sides of catching up after a missed engine change. A lagging node asks its peers for their generation, fetches a
+ * snapshot from one of them, and joins that generation. The other nodes respond, and serve their snapshot. Used on the
+ * loop lane.
  */
 final class GenerationCatchUp {
 
     private static final Logger LOG = LoggerFactory.getLogger(GenerationCatchUp.class);
 
     /**
-     * A node that knows no leader for this long asks for its peers' generation, and repeats that at
-     * the same interval.
+     * A node that knows no leader for this long asks for its peers' generation, and repeats that at the same interval.
      */
     private static final long LEADERLESS_NANOS = 1_000_000_000L;
 
@@ -54,27 +53,19 @@ final class GenerationCatchUp {
     private long leaderSeenNanos;
     private long requestedNanos;
 
-    GenerationCatchUp(
-            GenerationFactory factory, Succession succession, ControlLink link, Lanes lanes) {
+    GenerationCatchUp(GenerationFactory factory, Succession succession, ControlLink link, Lanes lanes) {
         long nowNanos = lanes.nanoTime();
         this.factory = factory;
         this.succession = succession;
         this.link = link;
-        this.source =
-                new SnapshotSource(
-                        link.chunkBytes(),
-                        factory.context().transport().transfers(),
-                        lanes::nanoTime,
-                        lanes::loopAfter);
+        this.source = new SnapshotSource(
+                link.chunkBytes(), factory.context().transport().transfers(), lanes::nanoTime, lanes::loopAfter);
         this.timer = new TransferTimer(FETCH_RETRY_NANOS, FETCH_TIMEOUT_NANOS, nowNanos);
         this.leaderSeenNanos = nowNanos;
         this.requestedNanos = nowNanos - LEADERLESS_NANOS;
     }
 
-    /**
-     * Why this node cannot join its peers' generation; empty if nothing prevents it. May be called
-     * on any thread.
-     */
+    /** Why this node cannot join its peers' generation; empty if nothing prevents it. May be called on any thread. */
     String obstacle() {
         return obstacle;
     }
@@ -109,10 +100,7 @@ final class GenerationCatchUp {
         }
     }
 
-    /**
-     * Handles retries and timeouts, and asks for the peers' generation if this node may have missed
-     * a change.
-     */
+    /** Handles retries and timeouts, and asks for the peers' generation if this node may have missed a change. */
     void poll(boolean hasLeader, long nowNanos) {
         source.closeIdle(nowNanos);
         advanceTransfer(fetcher -> {}, nowNanos);
@@ -137,10 +125,7 @@ final class GenerationCatchUp {
 
     // ---- the node that is up to date ----
 
-    /**
-     * Notifies the members that this node has started a generation, and no longer needs their old
-     * engines.
-     */
+    /** Notifies the members that this node has started a generation, and no longer needs their old engines. */
     void announce(Generation started) {
         sendToPeers(started.members().members(), new GenerationReport(started, null));
     }
@@ -150,10 +135,9 @@ final class GenerationCatchUp {
         if (current.number() > request.generation()) {
             // Offer no snapshot while the old engine's log exists: catching up from that log is
             // cheaper. A restored generation is for the nodes that were restored.
-            boolean offers =
-                    succession.chain().earlier().isEmpty()
-                            && !current.isRestored()
-                            && ensureSnapshotHasCurrentMembers();
+            boolean offers = succession.chain().earlier().isEmpty()
+                    && !current.isRestored()
+                    && ensureSnapshotHasCurrentMembers();
             SnapshotStore store = factory.stores().snapshots(current);
             if (offers && store.isUnfitForPeers()) {
                 succession.active().engine().snapshot();
@@ -165,15 +149,17 @@ final class GenerationCatchUp {
     }
 
     /**
-     * Starts a snapshot if the membership has changed since the stored one was taken, because a
-     * node that joins this generation from a snapshot learns the members from it.
+     * Starts a snapshot if the membership has changed since the stored one was taken, because a node that joins this
+     * generation from a snapshot learns the members from it.
      *
      * @return whether the stored snapshot already has the current members
      */
     private boolean ensureSnapshotHasCurrentMembers() {
         RunningGeneration active = succession.active();
         long version = active.status().membership().version();
-        if (version == active.generation().versions() + active.generation().members().version()
+        if (version
+                        == active.generation().versions()
+                                + active.generation().members().version()
                 || version == snapshotMembers) {
             return true;
         }
@@ -190,21 +176,15 @@ final class GenerationCatchUp {
         if (transfer != null || snapshot == null || !succession.canJoin(later)) {
             return;
         }
-        if (snapshot.position() <= later.start()
-                || later.number() >= GenerationStorage.GENERATIONS_MAX) {
-            LOG.warn(
-                    "node {} sent an invalid offer: position {} of {}",
-                    from,
-                    snapshot.position(),
-                    later);
+        if (snapshot.position() <= later.start() || later.number() >= GenerationStorage.GENERATIONS_MAX) {
+            LOG.warn("node {} sent an invalid offer: position {} of {}", from, snapshot.position(), later);
             return;
         }
         if (factory.engines().find(later.engine()).isEmpty()) {
-            obstacle =
-                    "the others are in "
-                            + later
-                            + ", and this node does not have that engine; add its jar to the class"
-                            + " path";
+            obstacle = "the others are in "
+                    + later
+                    + ", and this node does not have that engine; add its jar to the class"
+                    + " path";
             return;
         }
         obstacle = "";
@@ -219,30 +199,24 @@ final class GenerationCatchUp {
         }
     }
 
-    private void startTransfer(
-            NodeId from, Generation later, SnapshotInfo snapshot, long nowNanos) {
+    private void startTransfer(NodeId from, Generation later, SnapshotInfo snapshot, long nowNanos) {
         try {
-            transfer =
-                    new Transfer(
-                            later,
-                            new SnapshotFetcher(
-                                    from,
-                                    snapshot,
-                                    factory.stores().snapshots(later),
-                                    timer,
-                                    factory.context().transport().transfers(),
-                                    (position, offset) ->
-                                            link.send(from, new Fetch(position, offset))));
+            transfer = new Transfer(
+                    later,
+                    new SnapshotFetcher(
+                            from,
+                            snapshot,
+                            factory.stores().snapshots(later),
+                            timer,
+                            factory.context().transport().transfers(),
+                            (position, offset) -> link.send(from, new Fetch(position, offset))));
         } catch (IOException e) {
             LOG.warn("the state of {} cannot be received: {}", later, e.getMessage());
         }
         advanceTransfer(fetcher -> {}, nowNanos);
     }
 
-    /**
-     * Runs a step of the transfer, if there is one, and joins the generation once its snapshot is
-     * stored.
-     */
+    /** Runs a step of the transfer, if there is one, and joins the generation once its snapshot is stored. */
     private void advanceTransfer(SnapshotFetcher.Step step, long nowNanos) {
         Transfer current = transfer;
         if (current == null) {

@@ -12,13 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The generations that a node still stores, kept in a durable metadata record. A node without this
- * record is in generation 0.
+ * The generations that a node still stores, kept in a durable metadata record. A node without this record is in
+ * generation 0.
  *
- * @param current the newest generation that this node has started or joined; its storage is
- *     complete
- * @param earlier the preceding generations, oldest first. Their logs are kept until {@code current}
- *     has a snapshot, so that a state that a crash has rolled back can be rebuilt
+ * @param current the newest generation that this node has started or joined; its storage is complete
+ * @param earlier the preceding generations, oldest first. Their logs are kept until {@code current} has a snapshot, so
+ *     that a state that a crash has rolled back can be rebuilt
  */
 record GenerationChain(Generation current, List<Generation> earlier) {
 
@@ -52,20 +51,19 @@ record GenerationChain(Generation current, List<Generation> earlier) {
     }
 
     /**
-     * Finds this chain's entry for {@code replayed}: a generation that is already in the chain, and
-     * whose start a replay of the log has reached a second time.
+     * Finds this chain's entry for {@code replayed}: a generation that is already in the chain, and whose start a
+     * replay of the log has reached a second time.
      */
     Generation storedVersionOf(Generation replayed) {
         return all().stream()
                 .filter(replayed::isSameAs)
                 .findFirst()
-                .orElseThrow(() ->
-                        Invariant.violation(replayed + " differs from the generation in " + this));
+                .orElseThrow(() -> Invariant.violation(replayed + " differs from the generation in " + this));
     }
 
     /**
-     * Checks that the chain has no gap, so that replaying the logs from the oldest generation on
-     * reaches the current one.
+     * Checks that the chain has no gap, so that replaying the logs from the oldest generation on reaches the current
+     * one.
      */
     void checkInvariants() {
         check(
@@ -102,8 +100,7 @@ record GenerationChain(Generation current, List<Generation> earlier) {
     }
 
     static ConsensusException damaged(String how) {
-        return new ConsensusError.Corrupt("the metadata record of generations", 0, how)
-                .asException();
+        return new ConsensusError.Corrupt("the metadata record of generations", 0, how).asException();
     }
 
     void writeTo(GenerationStorage stores) {
@@ -122,19 +119,17 @@ record GenerationChain(Generation current, List<Generation> earlier) {
     }
 
     private static GenerationChain decode(Bytes stored) {
-        return Fields.read(
-                stored,
-                in -> {
-                    int version = in.readByte();
-                    if (version != VERSION) {
-                        throw new IllegalArgumentException("version " + version);
-                    }
-                    Generation current = Generation.readFrom(in);
-                    List<Generation> earlier = new ArrayList<>();
-                    for (int left = Fields.count(in); left > 0; left--) {
-                        earlier.add(Generation.readFrom(in));
-                    }
-                    return new GenerationChain(current, earlier);
-                });
+        return Fields.read(stored, in -> {
+            int version = in.readByte();
+            if (version != VERSION) {
+                throw new IllegalArgumentException("version " + version);
+            }
+            Generation current = Generation.readFrom(in);
+            List<Generation> earlier = new ArrayList<>();
+            for (int left = Fields.count(in); left > 0; left--) {
+                earlier.add(Generation.readFrom(in));
+            }
+            return new GenerationChain(current, earlier);
+        });
     }
 }

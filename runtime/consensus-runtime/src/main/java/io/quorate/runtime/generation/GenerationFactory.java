@@ -16,18 +16,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Creates the engine and the initial storage of each generation, from the parts that all
- * generations on this node share.
+ * Creates the engine and the initial storage of each generation, from the parts that all generations on this node
+ * share.
  *
  * @param context the context of the first generation
  * @param first the name of the first generation's engine
  */
 record GenerationFactory(
-        EngineContext context,
-        String first,
-        Engines engines,
-        GenerationStorage stores,
-        GenerationRouter router) {
+        EngineContext context, String first, Engines engines, GenerationStorage stores, GenerationRouter router) {
 
     RunningGeneration createEngine(Generation generation, GenerationMachine machine) {
         return new RunningGeneration(
@@ -43,9 +39,7 @@ record GenerationFactory(
                 context.group(),
                 generation.number(),
                 context.self(),
-                generation.number() == 0
-                        ? context.initialMembers()
-                        : withSelf(generation.members()),
+                generation.number() == 0 ? context.initialMembers() : withSelf(generation.members()),
                 router.viewOf(generation),
                 stores.viewOf(generation),
                 machine,
@@ -60,19 +54,16 @@ record GenerationFactory(
     }
 
     Settings settings(Generation generation) {
-        return generation.number() == 0
-                ? context.settings()
-                : settings(generation.engine(), generation.settings());
+        return generation.number() == 0 ? context.settings() : settings(generation.engine(), generation.settings());
     }
 
     Settings settings(String engine, Map<String, String> shared) {
-        return EngineSettings.of(
-                provider(engine), shared, engines, provider(first), context.settings());
+        return EngineSettings.of(provider(engine), shared, engines, provider(first), context.settings());
     }
 
     /**
-     * The engine settings that all nodes must use after an engine change: those in {@code request},
-     * plus this node's values for the engine's group-wide settings.
+     * The engine settings that all nodes must use after an engine change: those in {@code request}, plus this node's
+     * values for the engine's group-wide settings.
      */
     Map<String, String> sharedSettings(ControlMessage.PrecheckRequest request) {
         Settings own = settings(request.engine(), request.settings());
@@ -87,22 +78,17 @@ record GenerationFactory(
         if (members.contains(context.self())) {
             return members;
         }
-        Member self =
-                new Member(context.self(), context.transport().address(), "", Member.Role.LEARNER);
+        Member self = new Member(context.self(), context.transport().address(), "", Member.Role.LEARNER);
         return new Membership(members.version(), Newcomer.among(members.members(), self));
     }
 
     /**
-     * Encodes the initial snapshot header and log that this node would write for the requested
-     * engine. Nodes compare these bytes to detect conflicting settings, such as different quorums.
+     * Encodes the initial snapshot header and log that this node would write for the requested engine. Nodes compare
+     * these bytes to detect conflicting settings, such as different quorums.
      */
     Bytes beginning(ControlMessage.PrecheckRequest request) {
-        Beginning beginning =
-                provider(request.engine())
-                        .beginning(
-                                1,
-                                request.members(),
-                                settings(request.engine(), request.settings()));
+        Beginning beginning = provider(request.engine())
+                .beginning(1, request.members(), settings(request.engine(), request.settings()));
         return Fields.write(out -> {
             Fields.bytes(out, beginning.snapshotHeader());
             for (Bytes record : beginning.records()) {
@@ -112,8 +98,8 @@ record GenerationFactory(
     }
 
     /**
-     * Creates the initial log and snapshot of a generation, or completes them after a crash. They
-     * are not used until the stored {@link GenerationChain} contains the generation.
+     * Creates the initial log and snapshot of a generation, or completes them after a crash. They are not used until
+     * the stored {@link GenerationChain} contains the generation.
      *
      * @throws IOException if writing fails; the call can be retried
      */
@@ -123,8 +109,7 @@ record GenerationFactory(
                 "the storage of generation %d would overwrite other data",
                 generation.number());
         Beginning beginning =
-                provider(generation.engine())
-                        .beginning(generation.start(), generation.members(), settings(generation));
+                provider(generation.engine()).beginning(generation.start(), generation.members(), settings(generation));
         // A snapshot with only a header is enough: the node already has the state.
         new FirstStorage(stores.assigned(generation), generation.start(), beginning)
                 .writeTo(stores.shared(), out -> {});

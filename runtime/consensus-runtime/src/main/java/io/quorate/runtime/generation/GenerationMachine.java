@@ -20,16 +20,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine as the engine of one generation sees it. It interprets {@link Seal} commands
- * itself, and keeps every command that is decided after {@link Seal.Close} away from the real state
- * machine.
+ * The state machine as the engine of one generation sees it. It interprets {@link Seal} commands itself, and keeps
+ * every command that is decided after {@link Seal.Close} away from the real state machine.
  *
- * <p>Invariant: while the generation is closed, the state stays below the position of the {@link
- * Seal.Close}, and no snapshot is taken. So a node that restarts or catches up also applies the
- * seals.
+ * <p>Invariant: while the generation is closed, the state stays below the position of the {@link Seal.Close}, and no
+ * snapshot is taken. So a node that restarts or catches up also applies the seals.
  *
- * <p>Invariant: after {@link Seal.Open}, this object never touches the state again, because the
- * state belongs to the next generation.
+ * <p>Invariant: after {@link Seal.Open}, this object never touches the state again, because the state belongs to the
+ * next generation.
  */
 final class GenerationMachine implements StateMachine, Holding, InitialData.Source {
 
@@ -59,16 +57,13 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
     private long lastPosition;
 
     /**
-     * The position of the last command applied to the wrapped state machine. After a start or a
-     * restore it may be higher, since only the state's own position is known then.
+     * The position of the last command applied to the wrapped state machine. After a start or a restore it may be
+     * higher, since only the state's own position is known then.
      */
     private long lastCommand;
 
-    /**
-     * @param contained the last applied position of {@code state}
-     */
-    GenerationMachine(
-            StateMachine state, Generation generation, Listener listener, long contained) {
+    /** @param contained the last applied position of {@code state} */
+    GenerationMachine(StateMachine state, Generation generation, Listener listener, long contained) {
         this.state = state;
         this.generation = generation;
         this.listener = listener;
@@ -85,11 +80,8 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
                 : null;
     }
 
-    /**
-     * Creates the state machine for an old engine that runs only to serve its log to lagging peers.
-     */
-    static GenerationMachine ended(
-            StateMachine state, Generation generation, Generation next, Listener listener) {
+    /** Creates the state machine for an old engine that runs only to serve its log to lagging peers. */
+    static GenerationMachine ended(StateMachine state, Generation generation, Generation next, Listener listener) {
         GenerationMachine ended = new GenerationMachine(state, generation, listener, 0);
         ended.next = next;
         // The log of a restored generation never reaches the start of the next one.
@@ -97,15 +89,14 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
         return ended;
     }
 
-    /**
-     * Whether a state at {@code position} contains all commands decided before {@code generation}.
-     */
+    /** Whether a state at {@code position} contains all commands decided before {@code generation}. */
     static boolean containsHistory(long position, Generation generation) {
         return position >= generation.lastCommand();
     }
 
     /** The {@link Seal.Close} that has closed the generation; null if the generation is open. */
-    @Nullable Closing closing() {
+    @Nullable
+    Closing closing() {
         return closing;
     }
 
@@ -131,10 +122,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
             return lastPosition;
         }
         long contained = state.lastApplied();
-        long known =
-                containsHistory(contained, generation)
-                        ? Math.max(contained, generation.start())
-                        : contained;
+        long known = containsHistory(contained, generation) ? Math.max(contained, generation.start()) : contained;
         return Math.max(lastPosition, known);
     }
 
@@ -155,11 +143,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
 
     private Applied apply(List<Decision> decisions, Function<List<Decision>, Applied> toState) {
         long first = decisions.get(0).position();
-        check(
-                first > lastPosition,
-                "position %d is applied after position %d",
-                first,
-                lastPosition);
+        check(first > lastPosition, "position %d is applied after position %d", first, lastPosition);
         check(
                 first > generation.start(),
                 "generation %d applies position %d, but starts after %d",
@@ -167,9 +151,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
                 first,
                 generation.start());
         Applied applied =
-                isOpen() && !hasSeal(decisions)
-                        ? applyToState(decisions, toState)
-                        : applyOneByOne(decisions, toState);
+                isOpen() && !hasSeal(decisions) ? applyToState(decisions, toState) : applyOneByOne(decisions, toState);
         lastPosition = lastOf(decisions, applied, lastPosition);
         return applied;
     }
@@ -189,8 +171,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
         return false;
     }
 
-    private Applied applyOneByOne(
-            List<Decision> decisions, Function<List<Decision>, Applied> toState) {
+    private Applied applyOneByOne(List<Decision> decisions, Function<List<Decision>, Applied> toState) {
         List<Bytes> results = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
             if (Seal.isSeal(decision.command())) {
@@ -211,9 +192,8 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
     }
 
     /**
-     * Makes the state skip to {@code position}, if the generation is open. Called before and after
-     * each {@link Seal}, so that the state's position there does not depend on how the decisions
-     * were batched.
+     * Makes the state skip to {@code position}, if the generation is open. Called before and after each {@link Seal},
+     * so that the state's position there does not depend on how the decisions were batched.
      */
     private void advanceTo(long position) {
         if (isOpen() && state.lastApplied() < position) {
@@ -221,22 +201,16 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
         }
     }
 
-    private Applied applyToState(
-            List<Decision> decisions, Function<List<Decision>, Applied> toState) {
+    private Applied applyToState(List<Decision> decisions, Function<List<Decision>, Applied> toState) {
         long first = decisions.get(0).position();
-        check(
-                isOpen(),
-                "position %d reaches the state after generation %d was closed",
-                first,
-                generation.number());
+        check(isOpen(), "position %d reaches the state after generation %d was closed", first, generation.number());
         check(
                 containsHistory(lastCommand, generation),
                 "position %d is applied to a state at %d, which lacks commands up to %d",
                 first,
                 lastCommand,
                 generation.lastCommand());
-        Applied applied =
-                toState.apply(generation.epochs() == 0 ? decisions : withEpochs(decisions));
+        Applied applied = toState.apply(generation.epochs() == 0 ? decisions : withEpochs(decisions));
         lastCommand = lastOf(decisions, applied, lastCommand);
         return applied;
     }
@@ -245,10 +219,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
         List<Decision> translated = new ArrayList<>(decisions.size());
         for (Decision decision : decisions) {
             translated.add(
-                    new Decision(
-                            decision.position(),
-                            generation.epochs() + decision.epoch(),
-                            decision.command()));
+                    new Decision(decision.position(), generation.epochs() + decision.epoch(), decision.command()));
         }
         return translated;
     }
@@ -268,9 +239,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
             listener.closed(now);
             return Seal.CLOSED;
         }
-        if (seal instanceof Seal.Open open
-                && closed != null
-                && open.closedAt() == closed.position()) {
+        if (seal instanceof Seal.Open open && closed != null && open.closedAt() == closed.position()) {
             long contained = state.lastApplied();
             check(
                     contained < closed.position(),
@@ -285,9 +254,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
             Generation following = following(closed, open, position);
             next = following;
             listener.opened(closed, following);
-        } else if (seal instanceof Seal.Reopen reopen
-                && closed != null
-                && reopen.closedAt() == closed.position()) {
+        } else if (seal instanceof Seal.Reopen reopen && closed != null && reopen.closedAt() == closed.position()) {
             closing = null;
             listener.reopened(closed, reopen.reason());
         }
@@ -345,8 +312,7 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
     }
 
     /** Gives a state the content of a generation's snapshot. */
-    static void restore(StateMachine state, Generation generation, long position, InputStream in)
-            throws IOException {
+    static void restore(StateMachine state, Generation generation, long position, InputStream in) throws IOException {
         if (generation.isRestored()) {
             StateWithCommands.load(in, state);
         } else {
@@ -359,8 +325,8 @@ final class GenerationMachine implements StateMachine, Holding, InitialData.Sour
     public void close() {}
 
     /**
-     * The snapshot that the engine gets while the generation is closed: a placeholder at position
-     * 0. It is older than any stored snapshot, so the engine discards it.
+     * The snapshot that the engine gets while the generation is closed: a placeholder at position 0. It is older than
+     * any stored snapshot, so the engine discards it.
      */
     private static final class NoSnapshot implements StateSnapshot {
         @Override

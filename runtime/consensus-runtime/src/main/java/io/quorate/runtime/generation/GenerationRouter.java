@@ -20,14 +20,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes a group's incoming envelopes to the engine of their generation, and gives the transport
- * the union of the peers of all running engines.
+ * Routes a group's incoming envelopes to the engine of their generation, and gives the transport the union of the peers
+ * of all running engines.
  */
 final class GenerationRouter implements EnvelopeListener {
 
     /**
-     * The generation number in envelopes that carry a {@link ControlMessage}. Older builds that do
-     * not support engine changes drop such envelopes, as they drop those of any unknown generation.
+     * The generation number in envelopes that carry a {@link ControlMessage}. Older builds that do not support engine
+     * changes drop such envelopes, as they drop those of any unknown generation.
      */
     static final int CONTROL = Integer.MAX_VALUE;
 
@@ -36,24 +36,20 @@ final class GenerationRouter implements EnvelopeListener {
     private final List<Member> configured;
     private final Consumer<Envelope> control;
 
-    /**
-     * The route to each generation's engine. Copy-on-write, so deliveries need no lock on the
-     * router.
-     */
+    /** The route to each generation's engine. Copy-on-write, so deliveries need no lock on the router. */
     private volatile TreeMap<Integer, Route> listeners = new TreeMap<>();
 
     private volatile boolean isPrompt = true;
 
     /**
-     * The peers of each generation. Guarded by itself, since using the router's monitor could
-     * deadlock: the router holds that while {@code transport.unlisten} waits for a delivery, and an
-     * engine may update its peers during that delivery.
+     * The peers of each generation. Guarded by itself, since using the router's monitor could deadlock: the router
+     * holds that while {@code transport.unlisten} waits for a delivery, and an engine may update its peers during that
+     * delivery.
      */
     private final TreeMap<Integer, List<Member>> peers = new TreeMap<>();
 
     /**
-     * The highest generation number seen in an envelope that arrived while no engine of its
-     * generation was listening.
+     * The highest generation number seen in an envelope that arrived while no engine of its generation was listening.
      */
     private volatile int newestSeen;
 
@@ -61,8 +57,7 @@ final class GenerationRouter implements EnvelopeListener {
      * @param configured the members from this node's configuration
      * @param control receives the envelopes of control messages; must not block
      */
-    GenerationRouter(
-            Transport transport, int group, List<Member> configured, Consumer<Envelope> control) {
+    GenerationRouter(Transport transport, int group, List<Member> configured, Consumer<Envelope> control) {
         this.transport = transport;
         this.group = group;
         this.configured = configured;
@@ -97,8 +92,8 @@ final class GenerationRouter implements EnvelopeListener {
     }
 
     /**
-     * Whether the listeners of all generations never block. The result changes only while this
-     * router is not registered with the transport.
+     * Whether the listeners of all generations never block. The result changes only while this router is not registered
+     * with the transport.
      */
     @Override
     public boolean isPrompt() {
@@ -119,13 +114,12 @@ final class GenerationRouter implements EnvelopeListener {
     }
 
     /**
-     * Adds a generation's listener, or removes it if {@code now} is null. On return, no call to a
-     * removed listener is in progress.
+     * Adds a generation's listener, or removes it if {@code now} is null. On return, no call to a removed listener is
+     * in progress.
      */
     private synchronized void change(int generation, @Nullable EnvelopeListener now) {
         TreeMap<Integer, Route> changed = new TreeMap<>(listeners);
-        Route before =
-                now == null ? changed.remove(generation) : changed.put(generation, new Route(now));
+        Route before = now == null ? changed.remove(generation) : changed.put(generation, new Route(now));
         if (before != null && now != null) {
             throw new IllegalStateException("generation " + generation + " has a listener");
         }
@@ -179,9 +173,7 @@ final class GenerationRouter implements EnvelopeListener {
         }
     }
 
-    /**
-     * Updates the peers of one generation. If generations disagree about a member, the newest wins.
-     */
+    /** Updates the peers of one generation. If generations disagree about a member, the newest wins. */
     private void updatePeers(int generation, List<Member> members) {
         synchronized (peers) {
             peers.put(generation, members);
@@ -190,8 +182,8 @@ final class GenerationRouter implements EnvelopeListener {
     }
 
     /**
-     * The members that any running engine knows, plus the configured members. A configured member
-     * may have joined and become leader while this node was lagging.
+     * The members that any running engine knows, plus the configured members. A configured member may have joined and
+     * become leader while this node was lagging.
      */
     Collection<Member> known() {
         TreeMap<NodeId, Member> all = new TreeMap<>();
@@ -203,8 +195,7 @@ final class GenerationRouter implements EnvelopeListener {
         return all.values();
     }
 
-    private static void addNew(
-            List<Member> members, TreeMap<NodeId, Member> all, Set<String> addresses) {
+    private static void addNew(List<Member> members, TreeMap<NodeId, Member> all, Set<String> addresses) {
         for (Member member : members) {
             if (!all.containsKey(member.id()) && addresses.add(member.address())) {
                 all.put(member.id(), member);

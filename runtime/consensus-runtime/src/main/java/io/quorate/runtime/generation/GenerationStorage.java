@@ -15,15 +15,15 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Maps generations to a node's storage. Each generation keeps its log, snapshots and metadata
- * record under a storage group number of its own. Generation 0 uses the group's real number, so a
- * group that never changes its engine is stored as it would be without this package.
+ * Maps generations to a node's storage. Each generation keeps its log, snapshots and metadata record under a storage
+ * group number of its own. Generation 0 uses the group's real number, so a group that never changes its engine is
+ * stored as it would be without this package.
  */
 final class GenerationStorage {
 
     /**
-     * The maximum number of generations of a group. With more, their storage group numbers would
-     * collide with those of the {@link GenerationChain} records.
+     * The maximum number of generations of a group. With more, their storage group numbers would collide with those of
+     * the {@link GenerationChain} records.
      */
     static final int GENERATIONS_MAX = 1 << 14;
 
@@ -43,10 +43,7 @@ final class GenerationStorage {
         this.group = group;
     }
 
-    /**
-     * The group number under which the storage keeps the note that holds the {@link
-     * GenerationChain}.
-     */
+    /** The group number under which the storage keeps the note that holds the {@link GenerationChain}. */
     int chainKey() {
         return chainKeyOf(group);
     }
@@ -64,8 +61,8 @@ final class GenerationStorage {
     }
 
     /**
-     * Returns the generation's storage group number. On a node with many groups, it first creates
-     * the generation's log and snapshot store if they do not exist yet.
+     * Returns the generation's storage group number. On a node with many groups, it first creates the generation's log
+     * and snapshot store if they do not exist yet.
      */
     int assigned(Generation generation) {
         int storageGroup = of(generation.number());
@@ -85,13 +82,10 @@ final class GenerationStorage {
     }
 
     /**
-     * The generation's current snapshot, unless that is only the empty placeholder that the
-     * generation started with.
+     * The generation's current snapshot, unless that is only the empty placeholder that the generation started with.
      */
     Optional<SnapshotInfo> snapshotOf(Generation generation) {
-        return snapshots(generation)
-                .current()
-                .filter(snapshot -> snapshot.position() > generation.start());
+        return snapshots(generation).current().filter(snapshot -> snapshot.position() > generation.start());
     }
 
     /** Oldest first. */
@@ -124,25 +118,23 @@ final class GenerationStorage {
         SnapshotStore snapshots = storage.snapshots(storageGroup);
         SnapshotInfo current = snapshots.current().orElse(null);
         if (current != null && current.size() > 0) {
-            try (SnapshotStore.Draft empty =
-                    snapshots.create(current.position() + 1, Bytes.EMPTY)) {
+            try (SnapshotStore.Draft empty = snapshots.create(current.position() + 1, Bytes.EMPTY)) {
                 empty.publish();
             }
         }
     }
 
-    static final LogListener IGNORED =
-            new LogListener() {
-                @Override
-                public void durable(long lsn) {
-                    // Nothing to track: closing the log waits until all records are durable.
-                }
+    static final LogListener IGNORED = new LogListener() {
+        @Override
+        public void durable(long lsn) {
+            // Nothing to track: closing the log waits until all records are durable.
+        }
 
-                @Override
-                public void failed(ConsensusError error) {
-                    // Ignored: the storage also reports the failure to the running engines.
-                }
-            };
+        @Override
+        public void failed(ConsensusError error) {
+            // Ignored: the storage also reports the failure to the running engines.
+        }
+    };
 
     private final class View implements Storage {
         private final Generation generation;

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Which engine serves a group, and the way to change it: a {@link SwitchableEngine}, or else a
- * {@link #fixed} one. Internal.
+ * Which engine serves a group, and the way to change it: a {@link SwitchableEngine}, or else a {@link #fixed} one.
+ * Internal.
  *
  * @hidden
  */

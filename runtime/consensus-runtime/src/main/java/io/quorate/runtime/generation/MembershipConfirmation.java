@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Performs a membership change, and confirms it only if it was decided before the {@link
- * Seal.Close} that ends the generation, if there is one. The next generation might miss a later
- * change. The engine may report the new members before the state machine has applied an earlier
- * {@link Seal.Close}, so this class waits for the state machine to catch up.
+ * Performs a membership change, and confirms it only if it was decided before the {@link Seal.Close} that ends the
+ * generation, if there is one. The next generation might miss a later change. The engine may report the new members
+ * before the state machine has applied an earlier {@link Seal.Close}, so this class waits for the state machine to
+ * catch up.
  */
 final class MembershipConfirmation {
 
@@ -27,8 +27,8 @@ final class MembershipConfirmation {
     private final Lanes lanes;
 
     /**
-     * Once this position is applied, any {@link Seal} that was decided before the membership change
-     * is applied too. 0 until the position is known.
+     * Once this position is applied, any {@link Seal} that was decided before the membership change is applied too. 0
+     * until the position is known.
      */
     private long needed;
 
@@ -47,8 +47,7 @@ final class MembershipConfirmation {
         if (expected < 0) {
             long actual = running.status().membership().version();
             return CompletableFuture.failedStage(
-                    new ConsensusError.StaleMembership(change.expectedVersion(), actual)
-                            .asException());
+                    new ConsensusError.StaleMembership(change.expectedVersion(), actual).asException());
         }
         if (!running.machine().isOpen()) {
             return CompletableFuture.failedStage(engineIsChanging());
@@ -56,10 +55,9 @@ final class MembershipConfirmation {
         CompletableFuture<Membership> outcome = pending.add(new CompletableFuture<>());
         MembershipChange own = new MembershipChange(expected, change.members(), change.forced());
         caughtUp()
-                .thenCompose(done ->
-                        running.machine().isOpen()
-                                ? running.engine().changeMembership(own)
-                                : CompletableFuture.failedStage(engineIsChanging()))
+                .thenCompose(done -> running.machine().isOpen()
+                        ? running.engine().changeMembership(own)
+                        : CompletableFuture.failedStage(engineIsChanging()))
                 .whenComplete((members, failure) -> {
                     if (failure != null) {
                         outcome.completeExceptionally(translate(failure));
@@ -71,31 +69,28 @@ final class MembershipConfirmation {
     }
 
     /**
-     * Completes once a leader has applied the commands of earlier leaders. They may have ended the
-     * generation, and the old engine would then drop members that the next one needs. A group that
-     * awaits a verdict applies nothing, and the change may be what it needs.
+     * Completes once a leader has applied the commands of earlier leaders. They may have ended the generation, and the
+     * old engine would then drop members that the next one needs. A group that awaits a verdict applies nothing, and
+     * the change may be what it needs.
      */
     private CompletionStage<Void> caughtUp() {
         if (!running.engine().status().leading() || running.machine().awaitsVerdict()) {
             return CompletableFuture.completedStage(null);
         }
-        return running.engine()
-                .read(ReadMode.LINEARIZABLE)
-                .thenAccept(read -> {
-                    if (read instanceof ReadResult.Refused refused) {
-                        throw refused.error().asException();
-                    }
-                });
+        return running.engine().read(ReadMode.LINEARIZABLE).thenAccept(read -> {
+            if (read instanceof ReadResult.Refused refused) {
+                throw refused.error().asException();
+            }
+        });
     }
 
     private static ConsensusException engineIsChanging() {
-        return new ConsensusError.Overloaded("changes of engine and members in progress", 1)
-                .asException();
+        return new ConsensusError.Overloaded("changes of engine and members in progress", 1).asException();
     }
 
     /**
-     * Converts the membership versions in an error from the current engine's own numbering to the
-     * group's, which keeps growing across generations.
+     * Converts the membership versions in an error from the current engine's own numbering to the group's, which keeps
+     * growing across generations.
      */
     private Throwable translate(Throwable failure) {
         Throwable cause = FutureFailure.of(failure);
@@ -115,16 +110,13 @@ final class MembershipConfirmation {
         if (needed == 0 && isKnown) {
             needed = newestDecided(status);
         }
-        boolean isCovered =
-                status.applied() >= needed
-                        || running.machine().awaitsVerdict()
-                        || (!status.leading() && status.applied() >= status.decided());
+        boolean isCovered = status.applied() >= needed
+                || running.machine().awaitsVerdict()
+                || (!status.leading() && status.applied() >= status.decided());
         if (!running.machine().isOpen()) {
-            outcome.completeExceptionally(
-                    new ConsensusError.LeadershipLost(
-                                    "the engine is changed at the same time; check the members"
-                                            + " when that is done")
-                            .asException());
+            outcome.completeExceptionally(new ConsensusError.LeadershipLost(
+                            "the engine is changed at the same time; check the members" + " when that is done")
+                    .asException());
         } else if ((isKnown && isCovered) || status.health() != EngineStatus.Health.RUNNING) {
             outcome.complete(running.translate(members));
         } else {
@@ -133,13 +125,11 @@ final class MembershipConfirmation {
     }
 
     /**
-     * The highest position that this node knows to be decided, or knows a peer to have stored. The
-     * peers' positions are included because a leader that decides positions out of order may
-     * complete a membership change before it knows all earlier decisions.
+     * The highest position that this node knows to be decided, or knows a peer to have stored. The peers' positions are
+     * included because a leader that decides positions out of order may complete a membership change before it knows
+     * all earlier decisions.
      */
     private static long newestDecided(EngineStatus status) {
-        return status.peers().stream()
-                .mapToLong(EngineStatus.Peer::matched)
-                .reduce(status.decided(), Math::max);
+        return status.peers().stream().mapToLong(EngineStatus.Peer::matched).reduce(status.decided(), Math::max);
     }
 }

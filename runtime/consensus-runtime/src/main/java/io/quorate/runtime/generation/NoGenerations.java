@@ -20,11 +20,8 @@ record NoGenerations(String name) implements Generations {
 
     @Override
     public CompletionStage<Generation> changeEngine(EngineChange change) {
-        return CompletableFuture.failedStage(
-                new ConsensusError.Invalid(
-                                "the engine '"
-                                        + name
-                                        + "' cannot be changed: give every replica a SwitchableEngineFactory")
-                        .asException());
+        return CompletableFuture.failedStage(new ConsensusError.Invalid(
+                        "the engine '" + name + "' cannot be changed: give every replica a SwitchableEngineFactory")
+                .asException());
     }
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * What a running replica has stored of its group's history: the newest snapshot, and the logs of
- * the generations since. Its methods block. Internal.
+ * What a running replica has stored of its group's history: the newest snapshot, and the logs of the generations since.
+ * Its methods block. Internal.
  *
  * @hidden
  */
@@ -26,8 +26,8 @@ public final class OwnHistory {
     }
 
     /**
-     * The highest position that the serving engine's log had before this start of the replica. An
-     * earlier process may have applied the commands up to there.
+     * The highest position that the serving engine's log had before this start of the replica. An earlier process may
+     * have applied the commands up to there.
      */
     public long inheritedPosition() {
         List<RunningLog> logs = factory.stores().runningLogs();
@@ -36,13 +36,12 @@ public final class OwnHistory {
     }
 
     /**
-     * Gives an empty state what the replica's state had at a position. Call it on the apply lane,
-     * so that no further snapshot begins.
+     * Gives an empty state what the replica's state had at a position. Call it on the apply lane, so that no further
+     * snapshot begins.
      *
      * @param filter sees each batch before the state does
      */
-    public void replay(StateMachine state, long position, UnaryOperator<List<Decision>> filter)
-            throws IOException {
+    public void replay(StateMachine state, long position, UnaryOperator<List<Decision>> filter) throws IOException {
         List<Optional<SnapshotInfo>> before = snapshots();
         try {
             replayOnce(state, position, filter);
@@ -74,20 +73,14 @@ public final class OwnHistory {
 
         for (int i = first; i < logs.size() && reached < position; i++) {
             RunningLog log = logs.get(i);
-            long end =
-                    i + 1 < logs.size()
-                            ? Math.min(position, logs.get(i + 1).generation().start())
-                            : position;
+            long end = i + 1 < logs.size()
+                    ? Math.min(position, logs.get(i + 1).generation().start())
+                    : position;
             // The log of a restored generation has nothing but the seals that end it.
             if (!log.generation().isRestored()) {
                 GenerationMachine machine =
-                        new GenerationMachine(
-                                state, log.generation(), Survivors.IGNORED, state.lastApplied());
-                log.forEachBatch(
-                        reached,
-                        end,
-                        formatOf(log),
-                        batch -> ShortBatch.replay(machine, filter.apply(batch)));
+                        new GenerationMachine(state, log.generation(), Survivors.IGNORED, state.lastApplied());
+                log.forEachBatch(reached, end, formatOf(log), batch -> ShortBatch.replay(machine, filter.apply(batch)));
             }
             reached = end;
         }

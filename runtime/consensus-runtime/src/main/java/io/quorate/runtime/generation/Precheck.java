@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The leader's round of {@link ControlMessage.PrecheckRequest}s before an engine change. The change
- * starts only after every member has confirmed that it can run the new engine.
+ * The leader's round of {@link ControlMessage.PrecheckRequest}s before an engine change. The change starts only after
+ * every member has confirmed that it can run the new engine.
  */
 final class Precheck {
 
@@ -98,10 +98,7 @@ final class Precheck {
 
     static ConsensusException refusal(String engine, String why) {
         return new ConsensusError.Invalid(
-                        "the engine stays as it is, and cannot be changed to '"
-                                + engine
-                                + "': "
-                                + why)
+                        "the engine stays as it is, and cannot be changed to '" + engine + "': " + why)
                 .asException();
     }
 }

@@ -26,9 +26,7 @@ final class Preconditions {
     ControlMessage.PrecheckResponse respond(ControlMessage.PrecheckRequest request) {
         Optional<String> permanent = permanentProblem(request);
         return new ControlMessage.PrecheckResponse(
-                request.id(),
-                permanent.or(() -> temporaryProblem(request)).orElse(""),
-                permanent.isEmpty());
+                request.id(), permanent.or(() -> temporaryProblem(request)).orElse(""), permanent.isEmpty());
     }
 
     private Optional<String> temporaryProblem(ControlMessage.PrecheckRequest request) {
@@ -42,9 +40,7 @@ final class Preconditions {
         return Optional.empty();
     }
 
-    /**
-     * Finds a problem that retrying will not solve, such as a missing engine or invalid settings.
-     */
+    /** Finds a problem that retrying will not solve, such as a missing engine or invalid settings. */
     Optional<String> permanentProblem(ControlMessage.PrecheckRequest request) {
         if (!factory.stores().shared().isRenamable()) {
             return Optional.of("has a storage that cannot change its engine");
@@ -54,18 +50,16 @@ final class Preconditions {
         }
         EngineProvider provider = factory.engines().find(request.engine()).orElse(null);
         if (provider == null) {
-            return Optional.of(
-                    "has no engine '"
-                            + request.engine()
-                            + "' on its class path, only "
-                            + String.join(", ", factory.engines().names()));
+            return Optional.of("has no engine '"
+                    + request.engine()
+                    + "' on its class path, only "
+                    + String.join(", ", factory.engines().names()));
         }
         if (provider.protocolVersion() != request.protocolVersion()) {
-            return Optional.of(
-                    "has version "
-                            + provider.protocolVersion()
-                            + " of that engine's protocol, not "
-                            + request.protocolVersion());
+            return Optional.of("has version "
+                    + provider.protocolVersion()
+                    + " of that engine's protocol, not "
+                    + request.protocolVersion());
         }
         if (!provider.capabilities().contains(Capability.SNAPSHOT)) {
             return Optional.of("cannot use it: an engine without snapshots cannot take over");
@@ -82,8 +76,7 @@ final class Preconditions {
         }
     }
 
-    private Optional<String> settingsProblem(
-            EngineProvider provider, ControlMessage.PrecheckRequest request) {
+    private Optional<String> settingsProblem(EngineProvider provider, ControlMessage.PrecheckRequest request) {
         Settings settings = factory.settings(request.engine(), request.settings());
         List<SettingProblem> problems = new ArrayList<>(provider.problems(settings));
         problems.addAll(provider.problems(settings, request.members()));
@@ -97,17 +90,16 @@ final class Preconditions {
     }
 
     private void createWithoutStarting(ControlMessage.PrecheckRequest request) {
-        Generation next =
-                new Generation(
-                        request.generation() + 1,
-                        request.engine(),
-                        request.settings(),
-                        request.members(),
-                        1,
-                        0,
-                        0,
-                        0,
-                        factory.first());
+        Generation next = new Generation(
+                request.generation() + 1,
+                request.engine(),
+                request.settings(),
+                request.members(),
+                1,
+                0,
+                0,
+                0,
+                factory.first());
         StateMachine state = factory.context().stateMachine();
         factory.createEngine(next, new GenerationMachine(state, next, succession, 0))
                 .engine()

@@ -14,10 +14,9 @@ import java.util.TreeMap;
 /**
  * Internal: the generation in which an application's group begins with a backup.
  *
- * <p>It is closed from its start, so it applies no command. Its first leader ends it with a {@link
- * Seal.Resume}, and the next generation begins above all positions that the saved group may have
- * reached. It has the number 1, so a node that was not restored, and is in generation 0, takes no
- * part in it.
+ * <p>It is closed from its start, so it applies no command. Its first leader ends it with a {@link Seal.Resume}, and
+ * the next generation begins above all positions that the saved group may have reached. It has the number 1, so a node
+ * that was not restored, and is in generation 0, takes no part in it.
  *
  * @hidden
  */
@@ -40,25 +39,20 @@ public record RestoredGeneration(EngineProvider engine, Settings settings, Membe
      *
      * @param state writes a {@link io.quorate.runtime.support.StateWithCommands} of that position
      */
-    public void writeTo(Storage storage, int group, long position, JoinPoint.State state)
-            throws IOException {
+    public void writeTo(Storage storage, int group, long position, JoinPoint.State state) throws IOException {
         Map<String, String> shared = new TreeMap<>();
         engine.groupSettings().forEach(key -> shared.put(key, settings.text(key)));
-        Generation restored =
-                new Generation(1, engine.name(), shared, members, 0, position, 0, 0, engine.name());
+        Generation restored = new Generation(1, engine.name(), shared, members, 0, position, 0, 0, engine.name());
         GenerationStorage stores = new GenerationStorage(storage, group);
-        new FirstStorage(
-                        stores.assigned(restored),
-                        position,
-                        engine.beginning(position, members, settings))
+        new FirstStorage(stores.assigned(restored), position, engine.beginning(position, members, settings))
                 .writeTo(storage, state);
         GenerationChain.from(restored).writeTo(stores);
         storage.rename(StoredGroup.CHANGED);
     }
 
     /**
-     * Identifies the state and the voters that the storage of one group was restored with; empty
-     * unless it is in a restored generation.
+     * Identifies the state and the voters that the storage of one group was restored with; empty unless it is in a
+     * restored generation.
      */
     public static OptionalLong beginningIn(Storage storage) {
         GenerationStorage stores = new GenerationStorage(storage, 0);

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
- * Decides when a node may drop the generations before the serving one (step 7 of GENERATIONS.md).
- * Used on the loop lane.
+ * Decides when a node may drop the generations before the serving one (step 7 of GENERATIONS.md). Used on the loop
+ * lane.
  *
- * <p>The serving engine must have a snapshot. After that, no crash can roll the state back into an
- * earlier generation, and nodes that missed the change can join with the snapshot.
+ * <p>The serving engine must have a snapshot. After that, no crash can roll the state back into an earlier generation,
+ * and nodes that missed the change can join with the snapshot.
  */
 final class Retirement {
 
@@ -49,8 +49,8 @@ final class Retirement {
     }
 
     /**
-     * Requests a snapshot of the serving generation if it has none, and returns whether the earlier
-     * generations may be dropped.
+     * Requests a snapshot of the serving generation if it has none, and returns whether the earlier generations may be
+     * dropped.
      */
     boolean poll(RunningGeneration active, SealProposer seals, long nowNanos) {
         if (factory.stores().snapshotOf(active.generation()).isEmpty()) {
@@ -83,8 +83,8 @@ final class Retirement {
             snapshotNanos = nowNanos;
             active.engine()
                     .snapshot()
-                    .whenComplete((position, failure) ->
-                            loop.execute(() -> onSnapshotEnded(nowNanos, failure != null)));
+                    .whenComplete(
+                            (position, failure) -> loop.execute(() -> onSnapshotEnded(nowNanos, failure != null)));
         } else {
             // No snapshot can be taken until a position of this generation is applied, so propose a
             // no-op.

@@ -4,8 +4,8 @@ import static io.quorate.runtime.Invariant.check;
 
 import io.quorate.api.ConsensusException;
 import io.quorate.api.EngineStatus;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts and closes the engines of a group on this node, and frees the storage of dropped
- * generations. Besides the active engine, the previous one may keep running to serve its log to
- * lagging peers. Used on the loop lane, except for {@link #close}.
+ * Starts and closes the engines of a group on this node, and frees the storage of dropped generations. Besides the
+ * active engine, the previous one may keep running to serve its log to lagging peers. Used on the loop lane, except for
+ * {@link #close}.
  *
  * <p>Invariant: only the active engine can reach the state machine.
  */
@@ -52,8 +52,7 @@ final class RunningEngines {
                     next.generation(),
                     active.generation());
             check(
-                    active.machine().isOver()
-                            || active.engine().status().health() != EngineStatus.Health.RUNNING,
+                    active.machine().isOver() || active.engine().status().health() != EngineStatus.Health.RUNNING,
                     "%s starts while %s still uses the state",
                     next.generation(),
                     active.generation());
@@ -80,10 +79,7 @@ final class RunningEngines {
         }
     }
 
-    /**
-     * Closes the previous engine in the background, and frees its storage unless {@code chain}
-     * still contains it.
-     */
+    /** Closes the previous engine in the background, and frees its storage unless {@code chain} still contains it. */
     void closePrevious(GenerationChain chain) {
         RunningGeneration closing = previous;
         if (closing == null) {
@@ -99,10 +95,7 @@ final class RunningEngines {
         }
     }
 
-    /**
-     * Frees, in the background, the storage of a generation that the stored {@code chain} no longer
-     * contains.
-     */
+    /** Frees, in the background, the storage of a generation that the stored {@code chain} no longer contains. */
     void release(int generation, GenerationChain chain) {
         check(
                 generation < chain.oldest().number(),
@@ -118,17 +111,14 @@ final class RunningEngines {
             try {
                 stores.release(generation);
             } catch (IOException | ConsensusException e) {
-                LOG.warn(
-                        "the storage of generation {} cannot be freed: {}",
-                        generation,
-                        e.getMessage());
+                LOG.warn("the storage of generation {} cannot be freed: {}", generation, e.getMessage());
             }
         });
     }
 
     /**
-     * Checks that the generations of the running engines are in the stored {@code chain}. Must not
-     * be called while switching from one engine to the next.
+     * Checks that the generations of the running engines are in the stored {@code chain}. Must not be called while
+     * switching from one engine to the next.
      */
     void checkInvariants(GenerationChain chain) {
         Generation serving = active().generation();

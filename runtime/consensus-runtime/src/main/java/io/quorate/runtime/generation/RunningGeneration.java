@@ -22,9 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The engine of one generation on this node. Each engine numbers epochs and membership versions
- * from its own start. This class adds the generation's offsets, so that callers see both keep
- * growing across engine changes.
+ * The engine of one generation on this node. Each engine numbers epochs and membership versions from its own start.
+ * This class adds the generation's offsets, so that callers see both keep growing across engine changes.
  *
  * @param replaced whether the engine was closed to make way for a later generation
  */
@@ -37,18 +36,13 @@ record RunningGeneration(
 
     private static final ConsensusError NOT_LEADER = new ConsensusError.NotLeader(Optional.empty());
 
-    RunningGeneration(
-            Generation generation,
-            GenerationMachine machine,
-            Settings settings,
-            ConsensusEngine engine) {
+    RunningGeneration(Generation generation, GenerationMachine machine, Settings settings, ConsensusEngine engine) {
         this(generation, machine, settings, engine, new AtomicBoolean());
     }
 
     /**
-     * Closes the engine while the node keeps running. The requests that it then refuses get {@link
-     * ConsensusError.NotLeader}, which callers retry, and not the final {@link
-     * ConsensusError.Closed}.
+     * Closes the engine while the node keeps running. The requests that it then refuses get
+     * {@link ConsensusError.NotLeader}, which callers retry, and not the final {@link ConsensusError.Closed}.
      */
     void closeAsReplaced() {
         replaced.set(true);
@@ -69,8 +63,7 @@ record RunningGeneration(
         return machine.isOpen()
                 ? engine.proposeAll(commands).thenApply(this::outcomes)
                 : CompletableFuture.completedStage(
-                        Collections.nCopies(
-                                commands.size(), new ProposalResult.Refused(NOT_LEADER)));
+                        Collections.nCopies(commands.size(), new ProposalResult.Refused(NOT_LEADER)));
     }
 
     private List<ProposalResult> outcomes(List<ProposalResult> results) {
@@ -80,12 +73,11 @@ record RunningGeneration(
     }
 
     /**
-     * Translates the engine's result. A command that was decided after the generation was closed
-     * had no effect on any node, so it is reported as refused.
+     * Translates the engine's result. A command that was decided after the generation was closed had no effect on any
+     * node, so it is reported as refused.
      */
     private ProposalResult outcome(ProposalResult result) {
-        if (result instanceof ProposalResult.Refused refused
-                && isDueToReplacement(refused.error())) {
+        if (result instanceof ProposalResult.Refused refused && isDueToReplacement(refused.error())) {
             return new ProposalResult.Refused(NOT_LEADER);
         }
         if (!(result instanceof ProposalResult.Decided decided)) {
@@ -97,9 +89,7 @@ record RunningGeneration(
         return generation.epochs() == 0
                 ? decided
                 : new ProposalResult.Decided(
-                        decided.position(),
-                        generation.epochs() + decided.epoch(),
-                        decided.result());
+                        decided.position(), generation.epochs() + decided.epoch(), decided.result());
     }
 
     void read(ReadMode mode, Consumer<ReadResult> reader) {
@@ -107,14 +97,12 @@ record RunningGeneration(
     }
 
     /**
-     * Replaces the result of a read with a refusal if the next generation has started, because this
-     * engine's read index does not cover that generation's writes.
+     * Replaces the result of a read with a refusal if the next generation has started, because this engine's read index
+     * does not cover that generation's writes.
      */
     private ReadResult outcome(ReadResult result) {
         boolean isOutdated =
-                result instanceof ReadResult.Refused refused
-                        ? isDueToReplacement(refused.error())
-                        : machine.isOver();
+                result instanceof ReadResult.Refused refused ? isDueToReplacement(refused.error()) : machine.isOver();
         return isOutdated ? new ReadResult.Refused(NOT_LEADER) : result;
     }
 
@@ -149,9 +137,7 @@ record RunningGeneration(
 
     /** Converts a membership's version from the engine's numbering to the group's. */
     Membership translate(Membership own) {
-        return generation.number() == 0
-                ? own
-                : new Membership(generation.versions() + own.version(), own.members());
+        return generation.number() == 0 ? own : new Membership(generation.versions() + own.version(), own.members());
     }
 
     EngineEvent translate(EngineEvent own) {
@@ -167,18 +153,13 @@ record RunningGeneration(
                         own.detail());
     }
 
-    /**
-     * Runs no task once this generation is over: the state may pass to the next one's lane while a
-     * task waits.
-     */
+    /** Runs no task once this generation is over: the state may pass to the next one's lane while a task waits. */
     Optional<ApplyLane> applyLane() {
         return ServingLane.of(engine())
-                .map(lane ->
-                        task ->
-                                lane.runIfIdle(() -> {
-                                    if (!machine().isOver()) {
-                                        task.run();
-                                    }
-                                }));
+                .map(lane -> task -> lane.runIfIdle(() -> {
+                    if (!machine().isOver()) {
+                        task.run();
+                    }
+                }));
     }
 }

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Reads the log of a generation while its engine writes it. Unlike {@link SurvivingCommands}, it
- * keeps only a number for each position, since it runs beside the application's state.
+ * Reads the log of a generation while its engine writes it. Unlike {@link SurvivingCommands}, it keeps only a number
+ * for each position, since it runs beside the application's state.
  */
 final class RunningLog {
 
@@ -61,12 +61,13 @@ final class RunningLog {
         } catch (IllegalArgumentException released) {
             return Set.of();
         }
-        return format.entries(List.of(format.outline(record)), Optional.empty()).epochs().keySet();
+        return format.entries(List.of(format.outline(record)), Optional.empty())
+                .epochs()
+                .keySet();
     }
 
     /** Passes on the commands after one position and up to another, which must be decided. */
-    void forEachBatch(long after, long upTo, LogFormat format, Consumer<List<Decision>> batches)
-            throws IOException {
+    void forEachBatch(long after, long upTo, LogFormat format, Consumer<List<Decision>> batches) throws IOException {
         long[] lsns = locate(after, upTo, format);
         Map<Long, Decision> inRecord = new HashMap<>();
         List<Decision> batch = new ArrayList<>();
@@ -74,12 +75,10 @@ final class RunningLog {
         for (int i = 0; i < lsns.length; i++) {
             if (i == 0 || lsns[i] != lsns[i - 1]) {
                 inRecord.clear();
-                format.substitute(
-                        log.read(lsns[i]),
-                        (position, epoch, command) -> {
-                            inRecord.put(position, new Decision(position, epoch, command));
-                            return Bytes.EMPTY;
-                        });
+                format.substitute(log.read(lsns[i]), (position, epoch, command) -> {
+                    inRecord.put(position, new Decision(position, epoch, command));
+                    return Bytes.EMPTY;
+                });
             }
             Decision decision = inRecord.get(after + 1 + i);
             if (decision != null) {
@@ -101,9 +100,7 @@ final class RunningLog {
         int missing = lsns.length;
         for (long lsn = log.lastLsn(); missing > 0 && lsn >= log.firstLsn(); lsn--) {
             for (long position : positionsAt(lsn, format)) {
-                if (position > after
-                        && position <= upTo
-                        && lsns[(int) (position - after - 1)] == 0) {
+                if (position > after && position <= upTo && lsns[(int) (position - after - 1)] == 0) {
                     lsns[(int) (position - after - 1)] = lsn;
                     missing--;
                 }

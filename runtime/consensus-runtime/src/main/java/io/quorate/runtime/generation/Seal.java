@@ -11,18 +11,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A command that ends a generation. The engine decides it like any other command; only {@link
- * GenerationMachine} interprets it.
+ * A command that ends a generation. The engine decides it like any other command; only {@link GenerationMachine}
+ * interprets it.
  *
- * <p>A change starts with {@link Close}. Later commands have no effect, so the membership is final.
- * Then either {@link Open} records that membership and starts the next generation, or {@link
- * Reopen} cancels the change, and commands take effect again.
+ * <p>A change starts with {@link Close}. Later commands have no effect, so the membership is final. Then either
+ * {@link Open} records that membership and starts the next generation, or {@link Reopen} cancels the change, and
+ * commands take effect again.
  */
 sealed interface Seal {
 
-    /**
-     * The prefix of every seal. {@link SwitchableEngine} refuses client commands with this prefix.
-     */
+    /** The prefix of every seal. {@link SwitchableEngine} refuses client commands with this prefix. */
     Bytes MARK = Bytes.wrap(new byte[] {0, -9, 83, 101, 97, 108, 29, -77, 106, -58, 4, -119});
 
     /** The result of a command that was decided but had no effect. */
@@ -36,8 +34,8 @@ sealed interface Seal {
      *
      * @param engine the next engine
      * @param settings see {@link Generation#settings}
-     * @param asked all members at the time when the leader checked that they can run the next
-     *     engine, including any that were exempted from that check
+     * @param asked all members at the time when the leader checked that they can run the next engine, including any
+     *     that were exempted from that check
      */
     record Close(String engine, Map<String, String> settings, List<NodeId> asked) implements Seal {}
 
@@ -76,32 +74,31 @@ sealed interface Seal {
     }
 
     default Bytes encode() {
-        return MARK.concat(
-                Fields.write(out -> {
-                    switch (this) {
-                        case Close close -> {
-                            out.writeByte(1);
-                            out.writeUTF(close.engine);
-                            Fields.settings(out, close.settings);
-                            Fields.nodes(out, close.asked);
-                        }
-                        case Open open -> {
-                            out.writeByte(2);
-                            write(out, open);
-                        }
-                        case Resume resume -> {
-                            out.writeByte(5);
-                            write(out, resume.open);
-                            out.writeLong(resume.start);
-                        }
-                        case Reopen reopen -> {
-                            out.writeByte(3);
-                            out.writeLong(reopen.closedAt);
-                            out.writeUTF(reopen.reason);
-                        }
-                        default -> out.writeByte(4);
-                    }
-                }));
+        return MARK.concat(Fields.write(out -> {
+            switch (this) {
+                case Close close -> {
+                    out.writeByte(1);
+                    out.writeUTF(close.engine);
+                    Fields.settings(out, close.settings);
+                    Fields.nodes(out, close.asked);
+                }
+                case Open open -> {
+                    out.writeByte(2);
+                    write(out, open);
+                }
+                case Resume resume -> {
+                    out.writeByte(5);
+                    write(out, resume.open);
+                    out.writeLong(resume.start);
+                }
+                case Reopen reopen -> {
+                    out.writeByte(3);
+                    out.writeLong(reopen.closedAt);
+                    out.writeUTF(reopen.reason);
+                }
+                default -> out.writeByte(4);
+            }
+        }));
     }
 
     private static void write(DataOutputStream out, Open open) throws IOException {
@@ -118,8 +115,8 @@ sealed interface Seal {
     /**
      * Decodes a seal.
      *
-     * @throws IllegalArgumentException if a newer build wrote it. The caller must stop, not skip
-     *     the seal, because other replicas may apply it
+     * @throws IllegalArgumentException if a newer build wrote it. The caller must stop, not skip the seal, because
+     *     other replicas may apply it
      */
     static Seal decode(Bytes command) {
         return Fields.read(command.slice(MARK.size(), command.size()), Seal::read);

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the tasks of a loop lane until an engine has started. While it starts, an engine may
- * apply {@link Seal} commands, and the tasks that these queue must not run yet.
+ * Holds back the tasks of a loop lane until an engine has started. While it starts, an engine may apply {@link Seal}
+ * commands, and the tasks that these queue must not run yet.
  */
 final class StartGate implements Executor {
     private final Lanes lanes;

@@ -28,8 +28,8 @@ public record StoredEngines(String first, Map<Integer, String> byLog) {
      * @param owner the engine name that the storage is marked with
      */
     public static StoredEngines read(String owner, IntFunction<Optional<Bytes>> notes, int group) {
-        GenerationChain chain =
-                GenerationChain.of(notes.apply(GenerationStorage.chainKeyOf(group))).orElse(null);
+        GenerationChain chain = GenerationChain.of(notes.apply(GenerationStorage.chainKeyOf(group)))
+                .orElse(null);
         if (chain == null) {
             if (owner.equals(StoredGroup.CHANGED)) {
                 throw GenerationChain.damaged("it is missing");
@@ -37,19 +37,14 @@ public record StoredEngines(String first, Map<Integer, String> byLog) {
             return new StoredEngines(owner, Map.of(group, owner));
         }
         Map<Integer, String> engines = new HashMap<>();
-        chain.all()
-                .forEach(each ->
-                        engines.put(GenerationStorage.of(each.number(), group), each.engine()));
+        chain.all().forEach(each -> engines.put(GenerationStorage.of(each.number(), group), each.engine()));
         return new StoredEngines(chain.current().origin(), engines);
     }
 
-    /**
-     * The format of each log, by log number; empty if any of the engines has no {@link LogFormat}.
-     */
+    /** The format of each log, by log number; empty if any of the engines has no {@link LogFormat}. */
     public SortedMap<Integer, LogFormat> formats(Function<String, Optional<LogFormat>> ofEngine) {
         SortedMap<Integer, LogFormat> formats = new TreeMap<>();
-        byLog.forEach((log, engine) ->
-                ofEngine.apply(engine).ifPresent(format -> formats.put(log, format)));
+        byLog.forEach((log, engine) -> ofEngine.apply(engine).ifPresent(format -> formats.put(log, format)));
         return formats.size() == byLog.size() ? formats : new TreeMap<>();
     }
 }

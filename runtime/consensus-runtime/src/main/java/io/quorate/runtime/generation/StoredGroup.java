@@ -11,17 +11,16 @@ import java.util.function.Function;
 /**
  * The open storage of a group that may have changed its engine, and the engines that wrote it.
  *
- * @param firstEngine the engine of the first generation. Transport handshakes always use this name,
- *     whichever engine serves the group
- * @param enginesByLog the engine of each generation that is still needed, by the storage group
- *     number of its log
+ * @param firstEngine the engine of the first generation. Transport handshakes always use this name, whichever engine
+ *     serves the group
+ * @param enginesByLog the engine of each generation that is still needed, by the storage group number of its log
  */
 public record StoredGroup(Storage storage, String firstEngine, Map<Integer, String> enginesByLog)
         implements AutoCloseable {
 
     /**
-     * The engine name that a storage is marked with after its first engine change. Builds that do
-     * not support engine changes refuse to open such a storage.
+     * The engine name that a storage is marked with after its first engine change. Builds that do not support engine
+     * changes refuse to open such a storage.
      */
     public static final String CHANGED = "changed-engine";
 
@@ -32,12 +31,10 @@ public record StoredGroup(Storage storage, String firstEngine, Map<Integer, Stri
     /**
      * Opens a storage, whichever engine name it is marked with.
      *
-     * @param opening opens the storage, such as {@link StorageProvider#open}; its exceptions are
-     *     propagated
+     * @param opening opens the storage, such as {@link StorageProvider#open}; its exceptions are propagated
      * @param context its engine name is used only if the storage is new
      */
-    public static StoredGroup open(
-            Function<StorageContext, Storage> opening, StorageContext context, int group) {
+    public static StoredGroup open(Function<StorageContext, Storage> opening, StorageContext context, int group) {
         try {
             return read(opening.apply(context), context.engine(), group);
         } catch (ConsensusException e) {
@@ -47,13 +44,8 @@ public record StoredGroup(Storage storage, String firstEngine, Map<Integer, Stri
             }
             String owner = mismatch.actual();
             return read(
-                    opening.apply(
-                            new StorageContext(
-                                    context.cluster(),
-                                    context.node(),
-                                    owner,
-                                    context.directory(),
-                                    context.settings())),
+                    opening.apply(new StorageContext(
+                            context.cluster(), context.node(), owner, context.directory(), context.settings())),
                     owner,
                     group);
         }

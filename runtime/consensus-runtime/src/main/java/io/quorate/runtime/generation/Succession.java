@@ -17,12 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state machine that takes this node from one generation to the next: steps 3 to 7 of
- * GENERATIONS.md, with one {@link ChangePhase} for each. Every step can be repeated after a crash
- * or on a full disk, and a partly completed step has no effect.
+ * The state machine that takes this node from one generation to the next: steps 3 to 7 of GENERATIONS.md, with one
+ * {@link ChangePhase} for each. Every step can be repeated after a crash or on a full disk, and a partly completed step
+ * has no effect.
  *
- * <p>Used on the loop lane of the {@link SwitchableEngine}, which it may block on disk I/O. Only
- * {@link #start} and {@link #close} run on other threads.
+ * <p>Used on the loop lane of the {@link SwitchableEngine}, which it may block on disk I/O. Only {@link #start} and
+ * {@link #close} run on other threads.
  */
 final class Succession implements GenerationMachine.Listener {
 
@@ -73,9 +73,7 @@ final class Succession implements GenerationMachine.Listener {
 
     private long retryNanos;
 
-    /**
-     * @param loop runs a task on the loop lane of {@code lanes}, and then checks the invariants
-     */
+    /** @param loop runs a task on the loop lane of {@code lanes}, and then checks the invariants */
     Succession(GenerationFactory factory, Lanes lanes, Executor loop, Host host) {
         this.factory = factory;
         this.state = factory.context().stateMachine();
@@ -89,9 +87,7 @@ final class Succession implements GenerationMachine.Listener {
         this.retryNanos = lanes.nanoTime();
     }
 
-    /**
-     * After a restart, reads the stored list of generations, and starts the engine to resume with.
-     */
+    /** After a restart, reads the stored list of generations, and starts the engine to resume with. */
     void start() {
         chain = GenerationChain.read(factory.stores()).orElse(chain);
         // If a crash has rolled the state back, start an earlier generation's engine, whose log has
@@ -100,9 +96,7 @@ final class Succession implements GenerationMachine.Listener {
         startEngine();
         if (isRetiring() && !hasSnapshot(target)) {
             Generation ended = chain.earlier().get(chain.earlier().size() - 1);
-            engines.startPrevious(
-                    factory.createEngine(
-                            ended, GenerationMachine.ended(state, ended, target, this)));
+            engines.startPrevious(factory.createEngine(ended, GenerationMachine.ended(state, ended, target, this)));
         }
         // Free the storage of the generations that were dropped from the chain, in case a crash
         // interrupted that.
@@ -111,10 +105,7 @@ final class Succession implements GenerationMachine.Listener {
         }
     }
 
-    /**
-     * The newest stored generation for which {@link #hasStateFor} is true; the oldest generation if
-     * there is none.
-     */
+    /** The newest stored generation for which {@link #hasStateFor} is true; the oldest generation if there is none. */
     private Generation newestWithState() {
         List<Generation> all = chain.all();
         int newest = all.size() - 1;
@@ -125,12 +116,10 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * Whether the state contains all commands before {@code generation}, or can be restored from a
-     * snapshot that does.
+     * Whether the state contains all commands before {@code generation}, or can be restored from a snapshot that does.
      */
     private boolean hasStateFor(Generation generation) {
-        return hasSnapshot(generation)
-                || GenerationMachine.containsHistory(state.lastApplied(), generation);
+        return hasSnapshot(generation) || GenerationMachine.containsHistory(state.lastApplied(), generation);
     }
 
     private boolean hasSnapshot(Generation generation) {
@@ -146,8 +135,8 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * The progress of the engine change, as far as this class knows it. {@link ChangeStep#NONE}
-     * means that this node is ready for another change.
+     * The progress of the engine change, as far as this class knows it. {@link ChangeStep#NONE} means that this node is
+     * ready for another change.
      */
     ChangeStep step() {
         if (phase.isSwitching() || !active().machine().isOpen()) {
@@ -172,8 +161,8 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * Derives the phase from the active engine's state machine, which may meanwhile have applied a
-     * {@link Seal.Close} or {@link Seal.Reopen} on the apply thread.
+     * Derives the phase from the active engine's state machine, which may meanwhile have applied a {@link Seal.Close}
+     * or {@link Seal.Reopen} on the apply thread.
      */
     private void updatePhase() {
         if (phase.isSwitching()) {
@@ -197,8 +186,8 @@ final class Succession implements GenerationMachine.Listener {
 
     /**
      * Whether the newest generation is active while earlier ones are still stored. Testing for
-     * {@link ChangePhase#RETIRING} would not suffice: a lagging node may apply the next {@link
-     * Seal.Close} during this time, which changes the phase.
+     * {@link ChangePhase#RETIRING} would not suffice: a lagging node may apply the next {@link Seal.Close} during this
+     * time, which changes the phase.
      */
     private boolean isRetiring() {
         return !chain.earlier().isEmpty()
@@ -217,30 +206,12 @@ final class Succession implements GenerationMachine.Listener {
         chain.checkInvariants();
         Generation serving = active().generation();
         if (phase == ChangePhase.STARTING_ENGINE) {
-            check(
-                    chain.has(target.number()),
-                    "%s is about to start, but is not in %s",
-                    target,
-                    chain);
+            check(chain.has(target.number()), "%s is about to start, but is not in %s", target, chain);
         } else if (phase.isSwitching()) {
-            check(
-                    active().machine().isOver(),
-                    "%s is prepared before %s has ended",
-                    target,
-                    serving);
-            check(
-                    !chain.has(target.number()),
-                    "%s is in %s before phase %s is done",
-                    target,
-                    chain,
-                    phase);
+            check(active().machine().isOver(), "%s is prepared before %s has ended", target, serving);
+            check(!chain.has(target.number()), "%s is in %s before phase %s is done", target, chain, phase);
         } else {
-            check(
-                    target.equals(serving),
-                    "%s is never started, and %s serves in phase %s",
-                    target,
-                    serving,
-                    phase);
+            check(target.equals(serving), "%s is never started, and %s serves in phase %s", target, serving, phase);
             engines.checkInvariants(chain);
         }
     }
@@ -302,12 +273,12 @@ final class Succession implements GenerationMachine.Listener {
     }
 
     /**
-     * Creates the new generation's storage, records the generation, and starts its engine (steps 4
-     * to 6 of GENERATIONS.md), skipping the steps that are already complete.
+     * Creates the new generation's storage, records the generation, and starts its engine (steps 4 to 6 of
+     * GENERATIONS.md), skipping the steps that are already complete.
      */
     private void switchEngines() throws IOException {
-        boolean campaigns =
-                phase != ChangePhase.STARTING_ENGINE && active().engine().status().leading();
+        boolean campaigns = phase != ChangePhase.STARTING_ENGINE
+                && active().engine().status().leading();
         if (phase == ChangePhase.CREATING_STORAGE) {
             createStorage(target);
             moveTo(ChangePhase.RECORDING);
@@ -344,8 +315,7 @@ final class Succession implements GenerationMachine.Listener {
 
     private void startEngine() {
         RunningGeneration running =
-                factory.createEngine(
-                        target, new GenerationMachine(state, target, this, state.lastApplied()));
+                factory.createEngine(target, new GenerationMachine(state, target, this, state.lastApplied()));
         host.onStarting(running);
         engines.startActive(running);
         seals = new SealProposer(running, loop, host::pollNow);
@@ -354,10 +324,7 @@ final class Succession implements GenerationMachine.Listener {
         host.onServing(running);
     }
 
-    /**
-     * Removes all earlier generations from the chain, and frees their storage (step 7 of
-     * GENERATIONS.md).
-     */
+    /** Removes all earlier generations from the chain, and frees their storage (step 7 of GENERATIONS.md). */
     private void dropEarlierGenerations() {
         List<Generation> dropped = chain.earlier();
         store(GenerationChain.from(chain.current()));
@@ -376,26 +343,21 @@ final class Succession implements GenerationMachine.Listener {
     /** Skips ahead to a later generation, whose snapshot from a peer is already stored. */
     void join(Generation later) {
         check(canJoin(later), "%s is joined in phase %s of %s", later, phase, target);
-        attempt(
-                "join " + later,
-                () -> {
-                    if (chain.current().number() != later.number()) {
-                        createStorage(later);
-                    }
-                    store(GenerationChain.from(later));
-                    host.publish("joins " + later);
-                    // Two engines must not use the state at once.
-                    active().closeAsReplaced();
-                    target = later;
-                    moveTo(ChangePhase.STARTING_ENGINE);
-                });
+        attempt("join " + later, () -> {
+            if (chain.current().number() != later.number()) {
+                createStorage(later);
+            }
+            store(GenerationChain.from(later));
+            host.publish("joins " + later);
+            // Two engines must not use the state at once.
+            active().closeAsReplaced();
+            target = later;
+            moveTo(ChangePhase.STARTING_ENGINE);
+        });
         host.pollNow();
     }
 
-    /**
-     * Durably replaces the stored chain. After a crash, the node resumes with the generations in
-     * that chain.
-     */
+    /** Durably replaces the stored chain. After a crash, the node resumes with the generations in that chain. */
     private void store(GenerationChain next) {
         Generation current = next.current();
         check(
@@ -404,7 +366,8 @@ final class Succession implements GenerationMachine.Listener {
                 chain.current(),
                 current);
         check(
-                current.number() == 0 || factory.stores().snapshots(current).current().isPresent(),
+                current.number() == 0
+                        || factory.stores().snapshots(current).current().isPresent(),
                 "%s is recorded before its storage is complete",
                 current);
         check(
@@ -420,10 +383,7 @@ final class Succession implements GenerationMachine.Listener {
         void run() throws IOException;
     }
 
-    /**
-     * Runs a step. It is retried later after an I/O error or on a full disk; any other failure
-     * stops the replica.
-     */
+    /** Runs a step. It is retried later after an I/O error or on a full disk; any other failure stops the replica. */
     private void attempt(String what, Step step) {
         try {
             step.run();
@@ -445,10 +405,7 @@ final class Succession implements GenerationMachine.Listener {
         retryNanos = clock.nanoTime() + RETRY_NANOS;
     }
 
-    /**
-     * Closes all engines. May be called on any thread; once the lanes are closed, no other engine
-     * starts.
-     */
+    /** Closes all engines. May be called on any thread; once the lanes are closed, no other engine starts. */
     void close() {
         engines.close();
     }

@@ -24,8 +24,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of one generation in the logs of stopped nodes, decided or not. For each position it
- * keeps the entry that a new leader would choose. Commands stay on disk until they are read.
+ * The commands of one generation in the logs of stopped nodes, decided or not. For each position it keeps the entry
+ * that a new leader would choose. Commands stay on disk until they are read.
  */
 final class SurvivingCommands implements AutoCloseable {
 
@@ -84,11 +84,8 @@ final class SurvivingCommands implements AutoCloseable {
         lsns.forEach((key, lsn) ->
                 copies.computeIfAbsent(key, _ -> new ArrayList<>()).add(new Location(log, lsn)));
         LogFormat.Entries entries = format.entries(outlines, snapshot);
-        logs.add(
-                new Contents(
-                        entries.epochs(),
-                        Math.max(applied, entries.decided()),
-                        lastOf(format.compact(outlines, snapshot))));
+        logs.add(new Contents(
+                entries.epochs(), Math.max(applied, entries.decided()), lastOf(format.compact(outlines, snapshot))));
     }
 
     private Key lastOf(List<Bytes> outlines) {
@@ -105,27 +102,23 @@ final class SurvivingCommands implements AutoCloseable {
     /**
      * Chooses for an engine that decides out of order: the highest epoch wins.
      *
-     * @param decided the group is known to have decided up to here, perhaps without these logs. So
-     *     such a position stays empty unless one of them is known to have its decided entry
+     * @param decided the group is known to have decided up to here, perhaps without these logs. So such a position
+     *     stays empty unless one of them is known to have its decided entry
      */
     void chooseByEpoch(long decided) {
         for (Contents log : logs) {
-            log.epochs()
-                    .forEach((position, epoch) -> {
-                        if (position > decided || position <= log.decided()) {
-                            chosen.merge(
-                                    position,
-                                    new Key(position, epoch),
-                                    BinaryOperator.maxBy(BY_RECENCY));
-                        }
-                    });
+            log.epochs().forEach((position, epoch) -> {
+                if (position > decided || position <= log.decided()) {
+                    chosen.merge(position, new Key(position, epoch), BinaryOperator.maxBy(BY_RECENCY));
+                }
+            });
         }
     }
 
     /**
-     * Chooses for an engine that decides in order. The most up-to-date log has every decided entry
-     * of the others, except the early ones that it has dropped. Those come from a log that is known
-     * to have decided them, or that agrees on a later entry.
+     * Chooses for an engine that decides in order. The most up-to-date log has every decided entry of the others,
+     * except the early ones that it has dropped. Those come from a log that is known to have decided them, or that
+     * agrees on a later entry.
      *
      * @param decided see {@link #chooseByEpoch}
      */
@@ -134,20 +127,16 @@ final class SurvivingCommands implements AutoCloseable {
         Key newest = logs.get(0).last();
         for (Contents log : logs) {
             boolean isUpToDate = log.last().equals(newest) && log.last().position() >= decided;
-            long upTo =
-                    isUpToDate ? log.last().position() : Math.max(log.decided(), lastAgreed(log));
+            long upTo = isUpToDate ? log.last().position() : Math.max(log.decided(), lastAgreed(log));
             log.epochs()
                     .headMap(upTo + 1)
-                    .forEach((position, epoch) ->
-                            chosen.putIfAbsent(position, new Key(position, epoch)));
+                    .forEach((position, epoch) -> chosen.putIfAbsent(position, new Key(position, epoch)));
         }
     }
 
     private long lastAgreed(Contents log) {
         return log.epochs().entrySet().stream()
-                .filter(entry ->
-                        new Key(entry.getKey(), entry.getValue())
-                                .equals(chosen.get(entry.getKey())))
+                .filter(entry -> new Key(entry.getKey(), entry.getValue()).equals(chosen.get(entry.getKey())))
                 .mapToLong(Map.Entry::getKey)
                 .max()
                 .orElse(0);
@@ -162,9 +151,7 @@ final class SurvivingCommands implements AutoCloseable {
         return end;
     }
 
-    /**
-     * The position after which the logs have each entry up to {@code position}, or a batch of them.
-     */
+    /** The position after which the logs have each entry up to {@code position}, or a batch of them. */
     long startOfBatchUpTo(long position) {
         long start = position;
         while (chosen.containsKey(start) && position - start < BATCH_DECISIONS_MAX) {
@@ -174,8 +161,8 @@ final class SurvivingCommands implements AutoCloseable {
     }
 
     /**
-     * Passes the commands after one position and up to another to {@code batches}, in order. Stops
-     * before the first command that is damaged in all logs.
+     * Passes the commands after one position and up to another to {@code batches}, in order. Stops before the first
+     * command that is damaged in all logs.
      *
      * @return the position of that damaged command; empty if there is none
      */
@@ -235,12 +222,10 @@ final class SurvivingCommands implements AutoCloseable {
 
     private Map<Key, Bytes> commandsIn(Bytes record) {
         Map<Key, Bytes> found = new HashMap<>();
-        format.substitute(
-                record,
-                (position, epoch, command) -> {
-                    found.put(new Key(position, epoch), command);
-                    return Bytes.EMPTY;
-                });
+        format.substitute(record, (position, epoch, command) -> {
+            found.put(new Key(position, epoch), command);
+            return Bytes.EMPTY;
+        });
         return found;
     }
 }

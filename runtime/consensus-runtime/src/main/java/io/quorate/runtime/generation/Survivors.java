@@ -28,23 +28,21 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The storages of a group's stopped nodes. Together they yield a state: one of their snapshots, and
- * later commands in their logs. That state may contain commands that were never decided, so only a
- * new group may continue from it.
+ * The storages of a group's stopped nodes. Together they yield a state: one of their snapshots, and later commands in
+ * their logs. That state may contain commands that were never decided, so only a new group may continue from it.
  */
 public final class Survivors {
 
-    static final GenerationMachine.Listener IGNORED =
-            new GenerationMachine.Listener() {
-                @Override
-                public void closed(Closing closing) {}
+    static final GenerationMachine.Listener IGNORED = new GenerationMachine.Listener() {
+        @Override
+        public void closed(Closing closing) {}
 
-                @Override
-                public void reopened(Closing closing, String reason) {}
+        @Override
+        public void reopened(Closing closing, String reason) {}
 
-                @Override
-                public void opened(Closing closing, Generation next) {}
-            };
+        @Override
+        public void opened(Closing closing, Generation next) {}
+    };
 
     private final Map<NodeId, StoredGroup> storages;
     private final int group;
@@ -56,36 +54,31 @@ public final class Survivors {
     /**
      * Opens what is left of a damaged storage of the kind {@code wal}, without changing it.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if too little
-     *     is left
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if too little is left
      */
     public static StoredGroup openDamaged(StorageContext context, int group, Engines engines) {
-        DamagedStorageView view =
-                DamagedStorageView.open(
-                        context,
-                        (owner, notes) ->
-                                StoredEngines.read(owner, notes, group)
-                                        .formats(name -> engines.needed(name).logFormat()));
+        DamagedStorageView view = DamagedStorageView.open(
+                context,
+                (owner, notes) -> StoredEngines.read(owner, notes, group)
+                        .formats(name -> engines.needed(name).logFormat()));
         StoredEngines stored = StoredEngines.read(view.owner(), view::note, group);
         return new StoredGroup(view, stored.first(), stored.byLog());
     }
 
     /**
-     * Selects the storages to recover from. A node's storage is ignored if another storage
-     * remembers that node with a different incarnation (the ID that a storage gets when it is
-     * created): nodes that were wiped together may have begun a separate history.
+     * Selects the storages to recover from. A node's storage is ignored if another storage remembers that node with a
+     * different incarnation (the ID that a storage gets when it is created): nodes that were wiped together may have
+     * begun a separate history.
      *
      * @param members the members that the group began with
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the storages
-     *     contradict each other, so that the right history is unknown
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the storages contradict each
+     *     other, so that the right history is unknown
      */
-    public Survivors(
-            Map<NodeId, StoredGroup> found, int group, Membership members, Engines engines) {
+    public Survivors(Map<NodeId, StoredGroup> found, int group, Membership members, Engines engines) {
         this.group = group;
         this.engines = engines;
         this.storages = new TreeMap<>(found);
-        storages.entrySet()
-                .removeIf(each -> isDisowned(each.getKey(), each.getValue(), found.values()));
+        storages.entrySet().removeIf(each -> isDisowned(each.getKey(), each.getValue(), found.values()));
         found.forEach((node, own) -> {
             if (!storages.containsKey(node) && !isDisowned(node, own, storages.values())) {
                 throw conflict(node, nodesOf(found, witness -> isDisowned(node, own, witness)));
@@ -101,15 +94,13 @@ public final class Survivors {
     }
 
     private void requireOneHistory(NodeId node, StoredGroup own) {
-        List<NodeId> others =
-                nodesOf(storages, other -> HistoryStore.areApart(own.storage(), other.storage()));
+        List<NodeId> others = nodesOf(storages, other -> HistoryStore.areApart(own.storage(), other.storage()));
         if (!others.isEmpty()) {
             throw conflict(node, others);
         }
     }
 
-    private static List<NodeId> nodesOf(
-            Map<NodeId, StoredGroup> all, Predicate<StoredGroup> which) {
+    private static List<NodeId> nodesOf(Map<NodeId, StoredGroup> all, Predicate<StoredGroup> which) {
         return all.entrySet().stream()
                 .filter(each -> which.test(each.getValue()))
                 .map(Map.Entry::getKey)
@@ -117,24 +108,21 @@ public final class Survivors {
     }
 
     private static RuntimeException conflict(NodeId node, List<NodeId> others) {
-        return new ConsensusError.Invalid(
-                        "node "
-                                + node
-                                + " holds another history than nodes "
-                                + others
-                                + "; name the nodes with the right data by --node or --data")
+        return new ConsensusError.Invalid("node "
+                        + node
+                        + " holds another history than nodes "
+                        + others
+                        + "; name the nodes with the right data by --node or --data")
                 .asException();
     }
 
-    private static boolean isDisowned(
-            NodeId node, StoredGroup own, Collection<StoredGroup> witnesses) {
+    private static boolean isDisowned(NodeId node, StoredGroup own, Collection<StoredGroup> witnesses) {
         return witnesses.stream().anyMatch(witness -> isDisowned(node, own, witness));
     }
 
     private static boolean isDisowned(NodeId node, StoredGroup own, StoredGroup witness) {
         return own.enginesByLog().keySet().stream()
-                .anyMatch(log ->
-                        Incarnations.isDisowned(node, own.storage(), witness.storage(), log));
+                .anyMatch(log -> Incarnations.isDisowned(node, own.storage(), witness.storage(), log));
     }
 
     /** The nodes whose storages are used. */
@@ -144,13 +132,13 @@ public final class Survivors {
 
     /** The engine that served the group last; empty if there is no storage. */
     public Optional<String> engine() {
-        return Optional.ofNullable(generations.lastEntry()).map(last -> last.getValue().engine());
+        return Optional.ofNullable(generations.lastEntry())
+                .map(last -> last.getValue().engine());
     }
 
     /** Whether an empty state may not be the one before position 1, as with a state on disk. */
     public boolean mayHaveInitialData() {
-        return storages.values().stream()
-                .anyMatch(stored -> DatabaseRecord.existsIn(stored.storage(), group));
+        return storages.values().stream().anyMatch(stored -> DatabaseRecord.existsIn(stored.storage(), group));
     }
 
     /** The snapshots that are not known to be damaged. */
@@ -168,23 +156,19 @@ public final class Survivors {
         return found;
     }
 
-    private static SurvivingState stateOf(
-            Generation generation, SnapshotStore store, SnapshotInfo snapshot) {
-        return new SurvivingState(
-                snapshot.position(),
-                state -> {
-                    try (InputStream in = store.open(snapshot)) {
-                        GenerationMachine.restore(state, generation, snapshot.position(), in);
-                    }
-                    return true;
-                });
+    private static SurvivingState stateOf(Generation generation, SnapshotStore store, SnapshotInfo snapshot) {
+        return new SurvivingState(snapshot.position(), state -> {
+            try (InputStream in = store.open(snapshot)) {
+                GenerationMachine.restore(state, generation, snapshot.position(), in);
+            }
+            return true;
+        });
     }
 
     /**
      * Applies the commands in the logs that the state does not contain yet.
      *
-     * @return the position of the first command that is damaged in all logs, if any; the replay
-     *     stops before it
+     * @return the position of the first command that is damaged in all logs, if any; the replay stops before it
      * @throws io.quorate.api.ConsensusException if all logs begin after the state's position
      */
     public OptionalLong replay(StateMachine state) {
@@ -200,8 +184,7 @@ public final class Survivors {
     }
 
     private OptionalLong replay(Generation generation, StateMachine state) {
-        GenerationMachine machine =
-                new GenerationMachine(state, generation, IGNORED, state.lastApplied());
+        GenerationMachine machine = new GenerationMachine(state, generation, IGNORED, state.lastApplied());
         long applied = machine.lastApplied();
         Map<NodeId, StoredGroup> continuing = storagesOf(generation);
         continuing.values().removeIf(stored -> snapshotPosition(stored, generation) > applied);
@@ -214,29 +197,23 @@ public final class Survivors {
     }
 
     /**
-     * As {@link #replay}, but stops before the first position that no log has, or at which the
-     * group may have decided something else than the logs have.
+     * As {@link #replay}, but stops before the first position that no log has, or at which the group may have decided
+     * something else than the logs have.
      *
      * @param applied the positions of the nodes' own states, as far as they are known
      * @param contained first gets the last commands that the state contains, if the logs have them
      * @return the position that the state has reached
      */
-    public long replayWithoutGaps(
-            StateMachine state, Map<NodeId, Long> applied, Consumer<Decision> contained) {
+    public long replayWithoutGaps(StateMachine state, Map<NodeId, Long> applied, Consumer<Decision> contained) {
         long reached = state.lastApplied();
         for (Generation generation : generations.values()) {
             if (!GenerationMachine.containsHistory(state.lastApplied(), generation)) {
                 break;
             }
             if (!isContained(generation, state)) {
-                GenerationMachine machine =
-                        new GenerationMachine(state, generation, IGNORED, state.lastApplied());
+                GenerationMachine machine = new GenerationMachine(state, generation, IGNORED, state.lastApplied());
                 try (SurvivingCommands commands =
-                        read(
-                                generation,
-                                storagesOf(generation),
-                                applied,
-                                decidedIn(generation, applied))) {
+                        read(generation, storagesOf(generation), applied, decidedIn(generation, applied))) {
                     reached = replayRun(commands, machine, contained);
                 }
                 reached = machine.isOpen() ? reached : state.lastApplied();
@@ -245,16 +222,14 @@ public final class Survivors {
         return reached;
     }
 
-    private static long replayRun(
-            SurvivingCommands commands, GenerationMachine machine, Consumer<Decision> contained) {
+    private static long replayRun(SurvivingCommands commands, GenerationMachine machine, Consumer<Decision> contained) {
         long from = machine.lastApplied();
         commands.forEachBatch(
                 commands.startOfBatchUpTo(from),
                 from,
-                batch ->
-                        batch.stream()
-                                .filter(each -> !Seal.isSeal(each.command()))
-                                .forEach(contained));
+                batch -> batch.stream()
+                        .filter(each -> !Seal.isSeal(each.command()))
+                        .forEach(contained));
         long end = commands.endOfRunAfter(from);
         return commands.forEachBatch(from, end, machine::apply).orElse(end + 1) - 1;
     }
@@ -262,8 +237,7 @@ public final class Survivors {
     /** Whether a state has all commands of a generation that has ended. */
     private boolean isContained(Generation generation, StateMachine state) {
         Map.Entry<Integer, Generation> next = generations.higherEntry(generation.number());
-        return next != null
-                && GenerationMachine.containsHistory(state.lastApplied(), next.getValue());
+        return next != null && GenerationMachine.containsHistory(state.lastApplied(), next.getValue());
     }
 
     /** The position up to which any node knows a generation's entries to be decided. */
@@ -274,28 +248,21 @@ public final class Survivors {
         long decided = 0;
         for (Map.Entry<NodeId, StoredGroup> each : storagesOf(generation).entrySet()) {
             long position = applied.getOrDefault(each.getKey(), 0L);
-            decided =
-                    Math.max(
-                            decided,
-                            Math.max(position, snapshotPosition(each.getValue(), generation)));
+            decided = Math.max(decided, Math.max(position, snapshotPosition(each.getValue(), generation)));
         }
         return decided;
     }
 
     private SurvivingCommands read(
-            Generation generation,
-            Map<NodeId, StoredGroup> nodes,
-            Map<NodeId, Long> applied,
-            long decided) {
+            Generation generation, Map<NodeId, StoredGroup> nodes, Map<NodeId, Long> applied, long decided) {
         EngineProvider engine = engines.needed(generation.engine());
         int number = GenerationStorage.of(generation.number(), group);
         SurvivingCommands commands = new SurvivingCommands(format(engine), engine::describe);
         try {
-            nodes.forEach((node, stored) ->
-                    commands.add(
-                            stored.storage().openLog(number, GenerationStorage.IGNORED),
-                            stored.storage().snapshots(number).current(),
-                            endOf(generation, stored).orElse(applied.getOrDefault(node, 0L))));
+            nodes.forEach((node, stored) -> commands.add(
+                    stored.storage().openLog(number, GenerationStorage.IGNORED),
+                    stored.storage().snapshots(number).current(),
+                    endOf(generation, stored).orElse(applied.getOrDefault(node, 0L))));
         } catch (RuntimeException e) {
             commands.close();
             throw e;
@@ -311,14 +278,16 @@ public final class Survivors {
     /** The last position of a generation, if the node has applied its log up to there. */
     private OptionalLong endOf(Generation generation, StoredGroup stored) {
         Generation next = generations.get(generation.number() + 1);
-        return next != null && has(stored, next)
-                ? OptionalLong.of(next.start())
-                : OptionalLong.empty();
+        return next != null && has(stored, next) ? OptionalLong.of(next.start()) : OptionalLong.empty();
     }
 
     private long snapshotPosition(StoredGroup stored, Generation generation) {
         int number = GenerationStorage.of(generation.number(), group);
-        return stored.storage().snapshots(number).current().map(SnapshotInfo::position).orElse(0L);
+        return stored.storage()
+                .snapshots(number)
+                .current()
+                .map(SnapshotInfo::position)
+                .orElse(0L);
     }
 
     private Map<NodeId, StoredGroup> storagesOf(Generation generation) {

@@ -20,8 +20,6 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.SettingProblem;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
-import io.quorate.support.ApplyCost;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.host.ApplyLane;
 import io.quorate.runtime.host.GroupHost;
@@ -31,6 +29,8 @@ import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.IdleStatus;
 import io.quorate.runtime.support.OpenResults;
+import io.quorate.support.ApplyCost;
+import io.quorate.support.OpenParts;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,15 +44,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A {@link ConsensusEngine} whose underlying engine can be replaced while the group runs, with
- * {@link #changeEngine}. Positions, epochs and membership versions keep growing across a change,
- * and the state machine does not notice it.
+ * A {@link ConsensusEngine} whose underlying engine can be replaced while the group runs, with {@link #changeEngine}.
+ * Positions, epochs and membership versions keep growing across a change, and the state machine does not notice it.
  *
- * <p>Until the first change, this class stores nothing of its own, so the plain engine can open the
- * same storage.
+ * <p>Until the first change, this class stores nothing of its own, so the plain engine can open the same storage.
  */
-public final class SwitchableEngine
-        implements ConsensusEngine, ApplyCost.Source, Generations, HostedEngine {
+public final class SwitchableEngine implements ConsensusEngine, ApplyCost.Source, Generations, HostedEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(SwitchableEngine.class);
     private static final long BUSY_POLL_NANOS = 5_000_000L;
@@ -82,29 +79,19 @@ public final class SwitchableEngine
 
     private SwitchableEngine(EngineContext context, String first, Engines engines, Lanes lanes) {
         ControlLink link = new ControlLink(context, this::onLoop, this::receive);
-        GenerationRouter router =
-                new GenerationRouter(
-                        context.transport(),
-                        context.group(),
-                        context.initialMembers().members(),
-                        link::onEnvelope);
+        GenerationRouter router = new GenerationRouter(
+                context.transport(), context.group(), context.initialMembers().members(), link::onEnvelope);
         this.lanes = lanes;
         this.gate = new StartGate(lanes);
-        this.factory =
-                new GenerationFactory(
-                        context,
-                        first,
-                        engines,
-                        new GenerationStorage(context.storage(), context.group()),
-                        router);
+        this.factory = new GenerationFactory(
+                context, first, engines, new GenerationStorage(context.storage(), context.group()), router);
         this.succession = new Succession(factory, lanes, this::onLoop, new SuccessionHost());
         this.catchUp = new GenerationCatchUp(factory, succession, link, lanes);
         this.changes = new ChangeRequests(factory, succession, link, lanes, this::onLoop);
         SettingProblem.refuse(factory.provider(first).problems(context.settings()));
         if (context.generation() != 0 || context.group() >= GenerationStorage.GROUPS_MAX) {
             throw new ConsensusError.Invalid(
-                            "a group begins with generation 0, and is below "
-                                    + GenerationStorage.GROUPS_MAX)
+                            "a group begins with generation 0, and is below " + GenerationStorage.GROUPS_MAX)
                     .asException();
         }
     }
@@ -112,8 +99,8 @@ public final class SwitchableEngine
     /**
      * Creates an engine without starting it.
      *
-     * @param context the context for the first generation's engine, with that engine's settings.
-     *     Its storage must come from {@link StoredGroup#open}
+     * @param context the context for the first generation's engine, with that engine's settings. Its storage must come
+     *     from {@link StoredGroup#open}
      * @param first the storage's {@link StoredGroup#firstEngine}, equal on all nodes
      * @param engines all engines available on this node
      */
@@ -123,28 +110,24 @@ public final class SwitchableEngine
                 context,
                 first,
                 engines,
-                GroupHost.of(context)
-                        .map(GroupHost::blockingLanes)
-                        .orElseGet(() -> new ThreadLanes(name)));
+                GroupHost.of(context).map(GroupHost::blockingLanes).orElseGet(() -> new ThreadLanes(name)));
     }
 
     /** Like {@link #create}, but runs on the given lanes, and closes them when it is closed. */
-    public static SwitchableEngine onLanes(
-            EngineContext context, String first, Engines engines, Lanes lanes) {
+    public static SwitchableEngine onLanes(EngineContext context, String first, Engines engines, Lanes lanes) {
         return new SwitchableEngine(context, first, engines, lanes);
     }
 
     /**
-     * Switches all nodes to another engine. Call it on the leader. The result completes when the
-     * new engine serves this node.
+     * Switches all nodes to another engine. Call it on the leader. The result completes when the new engine serves this
+     * node.
      *
-     * <p>Proposals in flight are either decided by one of the two engines or refused. For a short
-     * time, all proposals are refused.
+     * <p>Proposals in flight are either decided by one of the two engines or refused. For a short time, all proposals
+     * are refused.
      *
-     * <p>The result fails with a {@link ConsensusException}. After {@link
-     * ConsensusError.NotLeader}, or {@link ConsensusError.Invalid} with the node and the reason
-     * that prevent the change, the engine is unchanged. After any other error, the change may still
-     * happen: check {@link #generation}.
+     * <p>The result fails with a {@link ConsensusException}. After {@link ConsensusError.NotLeader}, or
+     * {@link ConsensusError.Invalid} with the node and the reason that prevent the change, the engine is unchanged.
+     * After any other error, the change may still happen: check {@link #generation}.
      */
     @Override
     public CompletionStage<Generation> changeEngine(EngineChange change) {
@@ -174,8 +157,8 @@ public final class SwitchableEngine
     }
 
     /**
-     * The progress of an engine change on this node. A caller that also needs {@link #generation}
-     * should read that first, so that the two are consistent.
+     * The progress of an engine change on this node. A caller that also needs {@link #generation} should read that
+     * first, so that the two are consistent.
      */
     @Override
     public ChangeStep step() {
@@ -190,9 +173,8 @@ public final class SwitchableEngine
     }
 
     /**
-     * The snapshot store of a generation. Its snapshot may be an empty placeholder if the
-     * snapshot's position is the generation's {@link Generation#start}, or if the generation has
-     * ended.
+     * The snapshot store of a generation. Its snapshot may be an empty placeholder if the snapshot's position is the
+     * generation's {@link Generation#start}, or if the generation has ended.
      */
     public SnapshotStore snapshots(Generation generation) {
         return factory.stores().snapshots(generation);
@@ -249,10 +231,8 @@ public final class SwitchableEngine
             return CompletableFuture.completedStage(new ProposalResult.Refused(whyIdle()));
         }
         if (Seal.isSeal(command)) {
-            return CompletableFuture.completedStage(
-                    new ProposalResult.Refused(
-                            new ConsensusError.Invalid(
-                                    "the command begins like those that change the engine")));
+            return CompletableFuture.completedStage(new ProposalResult.Refused(
+                    new ConsensusError.Invalid("the command begins like those that change the engine")));
         }
         return running.propose(command);
     }
@@ -390,8 +370,8 @@ public final class SwitchableEngine
     }
 
     /**
-     * Whether this node is between two engines: it has closed the old one in order to join a later
-     * generation, and has not started that generation's engine yet.
+     * Whether this node is between two engines: it has closed the old one in order to join a later generation, and has
+     * not started that generation's engine yet.
      */
     private boolean isJoining(EngineStatus status) {
         return status.health() == Health.CLOSED && !closed;
@@ -473,8 +453,7 @@ public final class SwitchableEngine
      */
     @Override
     public Optional<OperationProgress> snapshotProgress() {
-        return Optional.ofNullable(serving)
-                .flatMap(running -> ServingLane.snapshotOf(running.engine()));
+        return Optional.ofNullable(serving).flatMap(running -> ServingLane.snapshotOf(running.engine()));
     }
 
     @Override
@@ -510,10 +489,7 @@ public final class SwitchableEngine
         gate.execute(() -> runChecked(task));
     }
 
-    /**
-     * Runs a task unless the replica has failed, and stops the replica if the task breaks an
-     * invariant.
-     */
+    /** Runs a task unless the replica has failed, and stops the replica if the task breaks an invariant. */
     private void runChecked(Runnable task) {
         try {
             if (failure == null) {
@@ -534,8 +510,8 @@ public final class SwitchableEngine
     }
 
     /**
-     * Does the work that is due for changing the engine or catching up with another generation, and
-     * schedules the next poll.
+     * Does the work that is due for changing the engine or catching up with another generation, and schedules the next
+     * poll.
      */
     private void poll() {
         RunningGeneration running = serving;
@@ -569,13 +545,11 @@ public final class SwitchableEngine
     }
 
     private void pollAfter(long nanos, long pollId) {
-        lanes.loopAfter(
-                nanos,
-                () -> {
-                    if (pollId == lastPollId) {
-                        runChecked(this::poll);
-                    }
-                });
+        lanes.loopAfter(nanos, () -> {
+            if (pollId == lastPollId) {
+                runChecked(this::poll);
+            }
+        });
     }
 
     private ChangeStep currentStep() {
@@ -583,9 +557,7 @@ public final class SwitchableEngine
             return ChangeStep.FETCHING;
         }
         ChangeStep progress = succession.step();
-        return progress == ChangeStep.NONE && changes.isPrechecking()
-                ? ChangeStep.ASKING
-                : progress;
+        return progress == ChangeStep.NONE && changes.isPrechecking() ? ChangeStep.ASKING : progress;
     }
 
     private void fail(ConsensusError why) {

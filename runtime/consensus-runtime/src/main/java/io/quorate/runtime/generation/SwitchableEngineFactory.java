@@ -12,9 +12,8 @@ import io.quorate.api.StorageProvider;
 import java.util.Map;
 
 /**
- * Makes a {@link Replica} use a {@link SwitchableEngine}. A factory of your own that delegates to
- * this one must be given the engine of the first generation, even after changes and on nodes that
- * join later.
+ * Makes a {@link Replica} use a {@link SwitchableEngine}. A factory of your own that delegates to this one must be
+ * given the engine of the first generation, even after changes and on nodes that join later.
  */
 public final class SwitchableEngineFactory implements EngineFactory {
 
@@ -41,9 +40,7 @@ public final class SwitchableEngineFactory implements EngineFactory {
         if (!stored.firstEngine().equals(context.engine())) {
             stored.close();
             throw new ConsensusError.Mismatch(
-                            "first engine in " + context.directory(),
-                            context.engine(),
-                            stored.firstEngine())
+                            "first engine in " + context.directory(), context.engine(), stored.firstEngine())
                     .asException();
         }
         return stored.storage();

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operations that every group has, each as a sequence of {@link Operations}. {@link GroupAdmin}
- * describes them under the same names.
+ * The operations that every group has, each as a sequence of {@link Operations}. {@link GroupAdmin} describes them
+ * under the same names.
  */
 public final class Administration {
 
@@ -58,8 +58,8 @@ public final class Administration {
             return with(present, as(member, Member.Role.LEARNER));
         }
         if (!known.get().address().equals(member.address())) {
-            throw invalid(
-                    "node " + member.id() + " is a member already, at " + known.get().address());
+            throw invalid("node " + member.id() + " is a member already, at "
+                    + known.get().address());
         }
         return present.members();
     }
@@ -77,9 +77,7 @@ public final class Administration {
     }
 
     public CompletionStage<Membership> replace(NodeId node) {
-        return promoteAfter(
-                requireStopped(node).thenCompose(stopped -> setRole(node, Member.Role.LEARNER)),
-                node);
+        return promoteAfter(requireStopped(node).thenCompose(stopped -> setRole(node, Member.Role.LEARNER)), node);
     }
 
     /** Fails for a voter that answers its leader. A learner may be left from an earlier call. */
@@ -87,21 +85,15 @@ public final class Administration {
         ContactWatch contact = newWatch();
         return polls.until(
                 CHANGE_TIMEOUT,
-                () ->
-                        operations
-                                .view()
-                                .thenApply(view -> {
-                                    if (!member(view.membership(), node).isVoter()) {
-                                        return Optional.of(view);
-                                    }
-                                    if (hasAnswered(contact, view, node)) {
-                                        throw invalid(
-                                                "node "
-                                                        + node
-                                                        + " runs and has its data; to replace it, stop it first");
-                                    }
-                                    return Optional.of(view).filter(any -> contact.isOverdue());
-                                }),
+                () -> operations.view().thenApply(view -> {
+                    if (!member(view.membership(), node).isVoter()) {
+                        return Optional.of(view);
+                    }
+                    if (hasAnswered(contact, view, node)) {
+                        throw invalid("node " + node + " runs and has its data; to replace it, stop it first");
+                    }
+                    return Optional.of(view).filter(any -> contact.isOverdue());
+                }),
                 () -> timeout(CHANGE_TIMEOUT, "the leader does not answer"));
     }
 
@@ -112,35 +104,24 @@ public final class Administration {
         return polls.until(
                 GroupAdmin.CATCH_UP_TIMEOUT,
                 () -> contact.thenCompose(watch -> promoteIfCaughtUp(node, watch)),
-                () ->
-                        timeout(
-                                GroupAdmin.CATCH_UP_TIMEOUT,
-                                "node "
-                                        + node
-                                        + " has not caught up, and stays a learner: is it running?"));
+                () -> timeout(
+                        GroupAdmin.CATCH_UP_TIMEOUT,
+                        "node " + node + " has not caught up, and stays a learner: is it running?"));
     }
 
-    private CompletionStage<Optional<Membership>> promoteIfCaughtUp(
-            NodeId node, ContactWatch contact) {
+    private CompletionStage<Optional<Membership>> promoteIfCaughtUp(NodeId node, ContactWatch contact) {
         return operations
                 .view()
-                .thenCompose(view ->
-                        member(view.membership(), node).isVoter()
-                                        || hasCaughtUp(view, node, contact)
-                                ? setRole(node, Member.Role.VOTER).thenApply(Optional::of)
-                                : CompletableFuture.completedStage(Optional.empty()));
+                .thenCompose(view -> member(view.membership(), node).isVoter() || hasCaughtUp(view, node, contact)
+                        ? setRole(node, Member.Role.VOTER).thenApply(Optional::of)
+                        : CompletableFuture.completedStage(Optional.empty()));
     }
 
-    /**
-     * Earlier answers do not count: they may be those of a process that has lost its data since.
-     */
+    /** Earlier answers do not count: they may be those of a process that has lost its data since. */
     private static boolean hasCaughtUp(GroupView view, NodeId node, ContactWatch contact) {
-        boolean isClose =
-                view.peer(node)
-                        .filter(peer ->
-                                contact.hasCaughtUp(
-                                        peer.sinceContactMillis(), peer.matched(), view.decided()))
-                        .isPresent();
+        boolean isClose = view.peer(node)
+                .filter(peer -> contact.hasCaughtUp(peer.sinceContactMillis(), peer.matched(), view.decided()))
+                .isPresent();
         return hasAnswered(contact, view, node) && isClose;
     }
 
@@ -150,8 +131,9 @@ public final class Administration {
 
     private static boolean hasAnswered(ContactWatch contact, GroupView view, NodeId node) {
         return node.equals(view.node())
-                || contact.isNew(
-                        view.peer(node).map(EngineStatus.Peer::sinceContactMillis).orElse(-1L));
+                || contact.isNew(view.peer(node)
+                        .map(EngineStatus.Peer::sinceContactMillis)
+                        .orElse(-1L));
     }
 
     private CompletionStage<Membership> setRole(NodeId node, Member.Role role) {
@@ -159,8 +141,8 @@ public final class Administration {
     }
 
     /**
-     * Edits the members with compare-and-set. So it never undoes another operator's change, and is
-     * safe to repeat after an unknown outcome.
+     * Edits the members with compare-and-set. So it never undoes another operator's change, and is safe to repeat after
+     * an unknown outcome.
      */
     private CompletionStage<Membership> edit(Function<Membership, List<Member>> edit) {
         return polls.until(
@@ -169,8 +151,7 @@ public final class Administration {
                 () -> timeout(CHANGE_TIMEOUT, "the change of the members is not decided yet"));
     }
 
-    private CompletionStage<Optional<Membership>> attempt(
-            GroupView view, Function<Membership, List<Member>> edit) {
+    private CompletionStage<Optional<Membership>> attempt(GroupView view, Function<Membership, List<Member>> edit) {
         if (!view.isMembershipDecided()) {
             return CompletableFuture.completedStage(Optional.empty());
         }
@@ -179,10 +160,7 @@ public final class Administration {
         if (change.members().equals(present.members())) {
             return CompletableFuture.completedStage(Optional.of(present));
         }
-        return operations
-                .changeMembers(change)
-                .thenApply(Optional::of)
-                .exceptionally(Administration::retryIfUndecided);
+        return operations.changeMembers(change).thenApply(Optional::of).exceptionally(Administration::retryIfUndecided);
     }
 
     private static <T> Optional<T> retryIfUndecided(Throwable failure) {
@@ -221,19 +199,16 @@ public final class Administration {
     public CompletionStage<Void> changeEngine(String engine, Map<String, String> settings) {
         EngineChange change = EngineChange.to(engine).with(settings);
         return changeEngine(change)
-                .exceptionallyCompose(failure ->
-                        PeerCalls.errorOf(failure) instanceof ConsensusError.LeadershipLost
-                                ? resume(change)
-                                : CompletableFuture.failedStage(failure));
+                .exceptionallyCompose(failure -> PeerCalls.errorOf(failure) instanceof ConsensusError.LeadershipLost
+                        ? resume(change)
+                        : CompletableFuture.failedStage(failure));
     }
 
     /** Repeats a change whose leader was replaced, until it has an outcome. */
     private CompletionStage<Void> resume(EngineChange change) {
         return polls.until(
                         CHANGE_TIMEOUT,
-                        () ->
-                                changeEngine(change)
-                                        .handle((done, failure) -> outcome(change, failure)),
+                        () -> changeEngine(change).handle((done, failure) -> outcome(change, failure)),
                         () -> timeout(CHANGE_TIMEOUT, "the change of the engine has not ended yet"))
                 .thenAccept(done -> {});
     }
@@ -249,19 +224,16 @@ public final class Administration {
     }
 
     private CompletionStage<Void> changeEngine(EngineChange change) {
-        return operations
-                .view()
-                .thenCompose(view -> {
-                    Optional<Generation> present = view.generation();
-                    if (present.filter(serving -> isServedBy(change, serving)).isPresent()) {
-                        return CompletableFuture.allOf();
-                    }
-                    return operations
-                            .changeEngine(
-                                    present.map(serving -> change.from(serving.number()))
-                                            .orElse(change))
-                            .thenAccept(next -> {});
-                });
+        return operations.view().thenCompose(view -> {
+            Optional<Generation> present = view.generation();
+            if (present.filter(serving -> isServedBy(change, serving)).isPresent()) {
+                return CompletableFuture.allOf();
+            }
+            return operations
+                    .changeEngine(present.map(serving -> change.from(serving.number()))
+                            .orElse(change))
+                    .thenAccept(next -> {});
+        });
     }
 
     private static boolean isServedBy(EngineChange change, Generation serving) {
@@ -278,16 +250,18 @@ public final class Administration {
     }
 
     private static List<Member> with(Membership present, Member member) {
-        return Stream.concat(without(present, member.id()).stream(), Stream.of(member)).toList();
+        return Stream.concat(without(present, member.id()).stream(), Stream.of(member))
+                .toList();
     }
 
     private static List<Member> without(Membership present, NodeId node) {
-        return present.members().stream().filter(member -> !member.id().equals(node)).toList();
+        return present.members().stream()
+                .filter(member -> !member.id().equals(node))
+                .toList();
     }
 
     static ConsensusException timeout(Duration after, String cause) {
-        return new ConsensusException(
-                new ConsensusError.Timeout(after), new IllegalStateException(cause));
+        return new ConsensusException(new ConsensusError.Timeout(after), new IllegalStateException(cause));
     }
 
     static ConsensusException invalid(String problem) {

@@ -8,10 +8,10 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.OperationProgress;
 import io.quorate.api.StateComparison;
-import io.quorate.support.ThreadSet;
 import io.quorate.runtime.backup.BackupSaves;
 import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.verdict.Verdicts;
+import io.quorate.support.ThreadSet;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The {@link GroupAdmin} of an application. It adds digests, backups and verdicts to the {@link
- * Administration} of every group, and completes all results on the application's callback threads.
+ * The {@link GroupAdmin} of an application. It adds digests, backups and verdicts to the {@link Administration} of
+ * every group, and completes all results on the application's callback threads.
  */
 final class ApplicationAdmin implements GroupAdmin {
 
@@ -51,9 +51,7 @@ final class ApplicationAdmin implements GroupAdmin {
         return application
                 .callbacks()
                 .forCall()
-                .deliver(
-                        group.operations().view().thenApply(GroupView::membership),
-                        new CompletableFuture<>());
+                .deliver(group.operations().view().thenApply(GroupView::membership), new CompletableFuture<>());
     }
 
     @Override
@@ -79,10 +77,9 @@ final class ApplicationAdmin implements GroupAdmin {
     @Override
     public CompletionStage<Membership> replace(NodeId node) {
         if (group.context().host().isPresent()) {
-            return CompletableFuture.failedStage(
-                    Administration.invalid(
-                            "a ReplicaNode that has lost its data needs a new ID: start a node with one, and call ReplicaNode.replace there for node "
-                                    + node));
+            return CompletableFuture.failedStage(Administration.invalid(
+                    "a ReplicaNode that has lost its data needs a new ID: start a node with one, and call ReplicaNode.replace there for node "
+                            + node));
         }
         return deliver(common.replace(node));
     }
@@ -123,9 +120,7 @@ final class ApplicationAdmin implements GroupAdmin {
     }
 
     private CompletionStage<Long> save(Path file, boolean local) {
-        return deliver(
-                CompletableFuture.allOf()
-                        .thenCompose(now -> saves.save(application.backups(), file, local)));
+        return deliver(CompletableFuture.allOf().thenCompose(now -> saves.save(application.backups(), file, local)));
     }
 
     @Override
@@ -147,22 +142,16 @@ final class ApplicationAdmin implements GroupAdmin {
     public CompletionStage<Void> rejectCommand(long position) {
         Verdicts verdicts = application.verdicts().orElse(null);
         if (verdicts == null) {
-            return CompletableFuture.failedStage(
-                    Administration.invalid(
-                            "only a typed state machine, on an engine that can be changed, has its commands rejected"));
+            return CompletableFuture.failedStage(Administration.invalid(
+                    "only a typed state machine, on an engine that can be changed, has its commands rejected"));
         }
         Polls polls = group.polls();
-        CompletionStage<Boolean> rejected =
-                polls.until(
-                        Administration.CHANGE_TIMEOUT,
-                        () ->
-                                verdicts.force(position)
-                                        .thenApply(
-                                                isDone -> Optional.of(true).filter(any -> isDone)),
-                        () ->
-                                Administration.timeout(
-                                        Administration.CHANGE_TIMEOUT,
-                                        "not all members that answer have failed at the command yet"));
+        CompletionStage<Boolean> rejected = polls.until(
+                Administration.CHANGE_TIMEOUT,
+                () -> verdicts.force(position)
+                        .thenApply(isDone -> Optional.of(true).filter(any -> isDone)),
+                () -> Administration.timeout(
+                        Administration.CHANGE_TIMEOUT, "not all members that answer have failed at the command yet"));
         return deliver(rejected.thenAccept(done -> {}));
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.runtime.group;
 
 import io.quorate.api.BackupStatus;
 import io.quorate.api.Bytes;
-import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -16,9 +15,8 @@ import io.quorate.api.Replica;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
-import io.quorate.support.session.ClusterCheck;
-import io.quorate.support.OpenParts;
-import io.quorate.support.ThreadSet;
+import io.quorate.runtime.application.CallbackThreads;
+import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.backup.BackupOrigin;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.backup.BackupTaker;
@@ -31,18 +29,20 @@ import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.history.RestoredFrom;
 import io.quorate.runtime.host.AnswerRoom;
-import io.quorate.runtime.application.CallbackThreads;
-import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.host.MemoryBudget;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.host.thread.CallbackPool;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.session.DatabaseOwner;
 import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.session.SubmittedCommands;
 import io.quorate.runtime.session.Undo;
 import io.quorate.runtime.support.StateFiles;
 import io.quorate.runtime.verdict.Verdicts;
+import io.quorate.support.OpenParts;
+import io.quorate.support.ThreadSet;
+import io.quorate.support.session.ClusterCheck;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,9 +55,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Group} of a {@code Replica}, or one of a {@code ReplicaNode}, with what the library
- * adds for an application: sessions, digests, verdicts, the database's mark, backups and callbacks.
- * Start and close the group only through this object.
+ * The {@link Group} of a {@code Replica}, or one of a {@code ReplicaNode}, with what the library adds for an
+ * application: sessions, digests, verdicts, the database's mark, backups and callbacks. Start and close the group only
+ * through this object.
  */
 public final class ApplicationGroup implements AutoCloseable {
 
@@ -95,29 +95,26 @@ public final class ApplicationGroup implements AutoCloseable {
         parts.add(() -> backupThreads.awaitExit(Duration.ofSeconds(3)));
         Lanes lanes = parts.add(base.groupLanes());
         PeerCalls calls = parts.add(base.newCalls(lanes));
-        this.database =
-                context.stateMachine() instanceof DurableStateMachine
-                        ? Optional.of(new GroupDatabase(context, lanes, calls, history))
-                        : Optional.empty();
+        this.database = context.stateMachine() instanceof DurableStateMachine
+                ? Optional.of(new GroupDatabase(context, lanes, calls, history))
+                : Optional.empty();
         this.sessions = parts.add(newSessions(plan));
         sessions.checkCommandsOver(calls);
         sessions.spillResultsTo(plan.spools());
         database.ifPresent(created -> created.prepare(sessions, this::stopFor));
         this.digests = parts.add(newDigests(plan, lanes, calls));
         this.scheduled = plan.schedule.map(schedule -> parts.add(newBackup(schedule)));
-        this.verdicts =
-                base.engines
-                        .flatMap(any -> sessions.undo())
-                        .map(undo -> parts.add(newVerdicts(undo, plan, lanes, calls)));
+        this.verdicts = base.engines
+                .flatMap(any -> sessions.undo())
+                .map(undo -> parts.add(newVerdicts(undo, plan, lanes, calls)));
         this.group = new Group(base, parts, lanes, calls, outermostState(), new Layer());
         this.backups = plan.backupFolder.flatMap(folder -> newBackupTaker(plan, folder));
-        this.clusterCheck =
-                new ClusterCheck(
-                        context.cluster(),
-                        plan.clusterIds,
-                        RestoredFrom.read(context.storage()::note, context.group()),
-                        digests::position,
-                        plan.wallMillis);
+        this.clusterCheck = new ClusterCheck(
+                context.cluster(),
+                plan.clusterIds,
+                RestoredFrom.read(context.storage()::note, context.group()),
+                digests::position,
+                plan.wallMillis);
         this.admin = new ApplicationAdmin(this, backupThreads);
     }
 
@@ -148,32 +145,21 @@ public final class ApplicationGroup implements AutoCloseable {
     }
 
     private ScheduledBackup newBackup(ApplicationGroupBuilder.Schedule schedule) {
-        BackupOrigin origin =
-                new BackupOrigin(context.cluster(), context.self(), true, context.group());
+        BackupOrigin origin = new BackupOrigin(context.cluster(), context.self(), true, context.group());
         return schedule.scheduler().add(origin, schedule.storage());
     }
 
-    private Verdicts newVerdicts(
-            Undo undo, ApplicationGroupBuilder plan, Lanes lanes, PeerCalls calls) {
-        return new Verdicts(
-                new Verdicts.Parts(
-                        context,
-                        sessions,
-                        undo,
-                        () -> group.switchable(),
-                        lanes,
-                        calls,
-                        plan.spools(),
-                        this::stopFor));
+    private Verdicts newVerdicts(Undo undo, ApplicationGroupBuilder plan, Lanes lanes, PeerCalls calls) {
+        return new Verdicts(new Verdicts.Parts(
+                context, sessions, undo, () -> group.switchable(), lanes, calls, plan.spools(), this::stopFor));
     }
 
     /** The order of these wrappers determines the bytes of a snapshot. */
     private StateMachine outermostState() {
         StateMachine state = digests.stateMachine();
-        StateMachine recorded =
-                scheduled
-                        .map(backup -> backup.record(state, SubmittedCommands::timeOf))
-                        .orElse(state);
+        StateMachine recorded = scheduled
+                .map(backup -> backup.record(state, SubmittedCommands::timeOf))
+                .orElse(state);
         StateMachine owned = database.map(created -> created.wrap(recorded)).orElse(recorded);
         return verdicts.map(created -> created.guard(owned)).orElse(owned);
     }
@@ -183,13 +169,7 @@ public final class ApplicationGroup implements AutoCloseable {
             return Optional.empty();
         }
         return Optional.of(
-                BackupTaker.ofApplication(
-                        context,
-                        plan.clusterIds,
-                        folder,
-                        engine,
-                        sessions::read,
-                        digests::position));
+                BackupTaker.ofApplication(context, plan.clusterIds, folder, engine, sessions::read, digests::position));
     }
 
     /** The group behind a replica. */
@@ -202,26 +182,21 @@ public final class ApplicationGroup implements AutoCloseable {
         ConsensusEngine engine = engine();
         engine.start();
         sessions.start(engine);
-        digests.start(
-                group.snapshots()
-                        .flatMap(SnapshotStore::current)
-                        .map(SnapshotInfo::size)
-                        .orElse(0L));
+        digests.start(group.snapshots()
+                .flatMap(SnapshotStore::current)
+                .map(SnapshotInfo::size)
+                .orElse(0L));
         group.servePeers();
         verdicts.ifPresent(Verdicts::start);
         database.ifPresent(created -> created.start(engine));
         scheduled.ifPresent(backup -> backup.start(new Subject()));
     }
 
-    /**
-     * Hands the group to the application: its operations, and listeners that are added later, use
-     * the result.
-     */
+    /** Hands the group to the application: its operations, and listeners that are added later, use the result. */
     public Callbacks startCallbacks() {
         CallbackThreads started = threads();
         callbacks = started;
-        ServingLane.listenersOf(engine())
-                .ifPresent(listeners -> listeners.wrapLater(started::wrap));
+        ServingLane.listenersOf(engine()).ifPresent(listeners -> listeners.wrapLater(started::wrap));
         return started;
     }
 
@@ -234,10 +209,9 @@ public final class ApplicationGroup implements AutoCloseable {
         CallbackThreads present = threads;
         if (present == null) {
             MemoryBudget memory = NodeBudget.requestsOf(context, group.lanes());
-            present =
-                    callbackPool
-                            .map(pool -> new CallbackThreads(memory, pool))
-                            .orElseGet(() -> new CallbackThreads(memory));
+            present = callbackPool
+                    .map(pool -> new CallbackThreads(memory, pool))
+                    .orElseGet(() -> new CallbackThreads(memory));
             threads = present;
         }
         return present;
@@ -290,14 +264,13 @@ public final class ApplicationGroup implements AutoCloseable {
     }
 
     /**
-     * @throws io.quorate.api.ConsensusException unless the group has {@linkplain
-     *     ApplicationGroupBuilder#backups backups}
+     * @throws io.quorate.api.ConsensusException unless the group has {@linkplain ApplicationGroupBuilder#backups
+     *     backups}
      */
     public BackupTaker backups() {
-        return backups.orElseThrow(() ->
-                new ConsensusError.Invalid(
-                                "backups need an engine that can be changed, and no engine factory of your own")
-                        .asException());
+        return backups.orElseThrow(() -> new ConsensusError.Invalid(
+                        "backups need an engine that can be changed, and no engine factory of your own")
+                .asException());
     }
 
     Optional<OperationProgress> snapshotProgress() {
@@ -319,8 +292,7 @@ public final class ApplicationGroup implements AutoCloseable {
     /** Stops the replica. Does nothing the second time. */
     @Override
     public void close() {
-        OpenParts.closeAll(
-                group, () -> Optional.ofNullable(threads).ifPresent(CallbackThreads::close));
+        OpenParts.closeAll(group, () -> Optional.ofNullable(threads).ifPresent(CallbackThreads::close));
     }
 
     private final class Layer implements Group.Layer {
@@ -336,10 +308,8 @@ public final class ApplicationGroup implements AutoCloseable {
 
         /** Uses the no-op of the sessions, since a member may run a plain engine. */
         @Override
-        public CompletionStage<JoinPoint> joinPoint(
-                SwitchableEngine engine, Engines engines, NodeId learner) {
-            return JoinPoint.take(
-                    engine, engines, learner, sessions::proposeBlank);
+        public CompletionStage<JoinPoint> joinPoint(SwitchableEngine engine, Engines engines, NodeId learner) {
+            return JoinPoint.take(engine, engines, learner, sessions::proposeBlank);
         }
 
         @Override

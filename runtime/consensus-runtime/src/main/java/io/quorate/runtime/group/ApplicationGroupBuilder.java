@@ -1,14 +1,14 @@
 package io.quorate.runtime.group;
 
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.DigestInterval;
-import io.quorate.support.OpenParts;
 import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSubject;
 import io.quorate.runtime.host.thread.CallbackPool;
 import io.quorate.runtime.position.HistoryNames;
 import io.quorate.runtime.storage.FreeSpace;
+import io.quorate.support.DigestInterval;
+import io.quorate.support.OpenParts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,13 +50,12 @@ public final class ApplicationGroupBuilder {
     }
 
     /**
-     * Adds an application's scheduled backups, if its node has a scheduler. The group must be able
-     * to change its engine.
+     * Adds an application's scheduled backups, if its node has a scheduler. The group must be able to change its
+     * engine.
      *
      * @param storage as for {@link BackupScheduler#add}
      */
-    public ApplicationGroupBuilder scheduledBackups(
-            Optional<BackupScheduler> scheduler, Supplier<String> storage) {
+    public ApplicationGroupBuilder scheduledBackups(Optional<BackupScheduler> scheduler, Supplier<String> storage) {
         schedule = scheduler.map(present -> new Schedule(present, storage));
         return this;
     }
@@ -68,8 +67,8 @@ public final class ApplicationGroupBuilder {
     }
 
     /**
-     * Sets the IDs by which positions name the history, as {@link HistoryNames} takes them. By
-     * default, that is the one of {@link #history}.
+     * Sets the IDs by which positions name the history, as {@link HistoryNames} takes them. By default, that is the one
+     * of {@link #history}.
      */
     public ApplicationGroupBuilder historyIds(Supplier<List<String>> ids) {
         historyIds = ids;

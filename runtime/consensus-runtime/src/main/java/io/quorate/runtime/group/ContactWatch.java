@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Tells from a leader's reports whether a member has answered it since this watch began, is silent,
- * or has caught up. Internal.
+ * Tells from a leader's reports whether a member has answered it since this watch began, is silent, or has caught up.
+ * Internal.
  *
- * <p>A leader counts the age of a contact in ticks, which it misses while it is paused. So the
- * watch too counts only time in which reports kept coming: at most one period for each.
+ * <p>A leader counts the age of a contact in ticks, which it misses while it is paused. So the watch too counts only
+ * time in which reports kept coming: at most one period for each.
  */
 public final class ContactWatch {
     /** How far a member that has caught up may lag. */
@@ -27,9 +27,7 @@ public final class ContactWatch {
     private long reportNanos;
     private Duration watched = Duration.ZERO;
 
-    /**
-     * @param period how long the caller waits before it asks for the next report
-     */
+    /** @param period how long the caller waits before it asks for the next report */
     public ContactWatch(LongSupplier nanoTime, Duration period) {
         this.nanoTime = nanoTime;
         this.periodNanos = period.toNanos();
@@ -67,10 +65,7 @@ public final class ContactWatch {
         return matched >= goal(decided) && !isSilent(ageMillis);
     }
 
-    /**
-     * Takes a report of the decided position, and returns the one that a member must have to count
-     * as caught up.
-     */
+    /** Takes a report of the decided position, and returns the one that a member must have to count as caught up. */
     public synchronized long goal(long decided) {
         return catchUp.goal(decided, nanoTime.getAsLong());
     }

@@ -11,18 +11,14 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs the events of one replica: each as a line for people, and as key-value pairs for a log in
- * JSON.
- */
+/** Logs the events of one replica: each as a line for people, and as key-value pairs for a log in JSON. */
 public final class EventLog implements EngineListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLog.class);
 
     /** An application may bring SLF4J 1.7, which has no key-value pairs. */
-    private static final boolean HAS_PAIRS =
-            Arrays.stream(Logger.class.getMethods())
-                    .anyMatch(method -> method.getName().equals("atLevel"));
+    private static final boolean HAS_PAIRS = Arrays.stream(Logger.class.getMethods())
+            .anyMatch(method -> method.getName().equals("atLevel"));
 
     private static final String LINE = "node {} {} (group {}, term {}, position {}): {}";
 
@@ -36,18 +32,14 @@ public final class EventLog implements EngineListener {
 
     private final Predicate<EngineEvent> hasRoom;
 
-    /**
-     * The last event, to recognize repetitions: a node that waits for peers repeats the same event.
-     */
+    /** The last event, to recognize repetitions: a node that waits for peers repeats the same event. */
     private final AtomicReference<String> last = new AtomicReference<>("");
 
     public EventLog() {
         this(event -> true);
     }
 
-    /**
-     * @param hasRoom decides whether a new event keeps its level, or is logged only for debugging
-     */
+    /** @param hasRoom decides whether a new event keeps its level, or is logged only for debugging */
     EventLog(Predicate<EngineEvent> hasRoom) {
         this.hasRoom = hasRoom;
     }
@@ -59,12 +51,7 @@ public final class EventLog implements EngineListener {
             return;
         }
         Object[] values = {
-            event.node(),
-            wordOf(event.kind()),
-            event.group(),
-            event.epoch(),
-            event.position(),
-            event.detail()
+            event.node(), wordOf(event.kind()), event.group(), event.epoch(), event.position(), event.detail()
         };
         if (HAS_PAIRS) {
             Pairs.logEvent(level, event, values);

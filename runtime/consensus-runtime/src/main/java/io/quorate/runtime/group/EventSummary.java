@@ -10,9 +10,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The limit that the {@link EventLog}s of a node's groups share. A period begins with an event.
- * Within it, the first events of each kind get their lines, and one line at its end counts the
- * others. Thread-safe.
+ * The limit that the {@link EventLog}s of a node's groups share. A period begins with an event. Within it, the first
+ * events of each kind get their lines, and one line at its end counts the others. Thread-safe.
  */
 public final class EventSummary {
 
@@ -26,9 +25,7 @@ public final class EventSummary {
     /** The groups with an event that has had no line in this period. */
     private final BitSet groups = new BitSet();
 
-    /**
-     * @param lanes stay the caller's
-     */
+    /** @param lanes stay the caller's */
     public EventSummary(NodeId self, Lanes lanes) {
         this.self = self;
         this.lanes = lanes;

@@ -24,8 +24,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Runs {@link Operations} at the leader, which may be this replica, and serves those of its peers.
- * An operation waits for an election, and follows a leader that refuses it as outdated.
+ * Runs {@link Operations} at the leader, which may be this replica, and serves those of its peers. An operation waits
+ * for an election, and follows a leader that refuses it as outdated.
  */
 final class ForwardedOperations implements Operations {
 
@@ -41,33 +41,19 @@ final class ForwardedOperations implements Operations {
     private static final Method<Bytes, GroupView> VIEW =
             new Method<>("view", OperationCodec.NOTHING, OperationCodec.VIEW, VIEW_TIMEOUT);
     private static final Method<MembershipChange, Membership> CHANGE_MEMBERS =
-            new Method<>(
-                    "change-members",
-                    OperationCodec.MEMBERSHIP_CHANGE,
-                    OperationCodec.MEMBERSHIP,
-                    CHANGE_TIMEOUT);
+            new Method<>("change-members", OperationCodec.MEMBERSHIP_CHANGE, OperationCodec.MEMBERSHIP, CHANGE_TIMEOUT);
     private static final Method<Optional<NodeId>, Optional<NodeId>> TRANSFER =
             new Method<>("transfer", OperationCodec.NODE, OperationCodec.NODE, CHANGE_TIMEOUT);
     private static final Method<EngineChange, Generation> CHANGE_ENGINE =
-            new Method<>(
-                    "change-engine",
-                    OperationCodec.ENGINE_CHANGE,
-                    OperationCodec.GENERATION,
-                    CHANGE_TIMEOUT);
+            new Method<>("change-engine", OperationCodec.ENGINE_CHANGE, OperationCodec.GENERATION, CHANGE_TIMEOUT);
 
     private final ConsensusEngine engine;
     private final PeerCalls calls;
     private final Polls polls;
 
-    /**
-     * @param awaitsVerdict whether this replica applies nothing, since a command has failed
-     */
+    /** @param awaitsVerdict whether this replica applies nothing, since a command has failed */
     ForwardedOperations(
-            ConsensusEngine engine,
-            Operations own,
-            PeerCalls calls,
-            Polls polls,
-            BooleanSupplier awaitsVerdict) {
+            ConsensusEngine engine, Operations own, PeerCalls calls, Polls polls, BooleanSupplier awaitsVerdict) {
         this.engine = engine;
         this.calls = calls;
         this.polls = polls;
@@ -81,21 +67,16 @@ final class ForwardedOperations implements Operations {
     /** The view of a leader that still has its quorum. The read also wakes a sleeping group. */
     private CompletionStage<GroupView> confirmed(Operations own) {
         return engine.read(ReadMode.LINEARIZABLE)
-                .thenCompose(read ->
-                        read instanceof ReadResult.Ready
-                                ? own.view()
-                                : CompletableFuture.failedStage(
-                                        new ConsensusError.NotLeader(Optional.empty())
-                                                .asException()));
+                .thenCompose(read -> read instanceof ReadResult.Ready
+                        ? own.view()
+                        : CompletableFuture.failedStage(new ConsensusError.NotLeader(Optional.empty()).asException()));
     }
 
     private <Q, A> void serve(Method<Q, A> method, Function<Q, CompletionStage<A>> operation) {
         calls.serve(
                 method.topic,
                 (from, request) ->
-                        operation
-                                .apply(method.request.decode(request))
-                                .thenApply(method.answer::encode));
+                        operation.apply(method.request.decode(request)).thenApply(method.answer::encode));
     }
 
     @Override
@@ -134,25 +115,14 @@ final class ForwardedOperations implements Operations {
     private <Q, A> CompletionStage<A> atLeader(Method<Q, A> method, Q request) {
         return polls.until(
                 ELECTION_TIMEOUT,
-                () ->
-                        view().thenCompose(view ->
-                                attempt(
-                                        view.node(),
-                                        method,
-                                        request,
-                                        ConsensusError.Overloaded.class)),
+                () -> view().thenCompose(
+                                view -> attempt(view.node(), method, request, ConsensusError.Overloaded.class)),
                 this::noLeader);
     }
 
-    /**
-     * Completes with nothing if the node does not lead, or fails with an error of type {@code
-     * retried}.
-     */
+    /** Completes with nothing if the node does not lead, or fails with an error of type {@code retried}. */
     private <Q, A> CompletionStage<Optional<A>> attempt(
-            NodeId leader,
-            Method<Q, A> method,
-            Q request,
-            Class<? extends ConsensusError> retried) {
+            NodeId leader, Method<Q, A> method, Q request, Class<? extends ConsensusError> retried) {
         CompletableFuture<Bytes> call =
                 calls.call(leader, method.topic, method.request.encode(request), method.timeout);
         if (method.topic.equals(CHANGE_MEMBERS.topic)) {
@@ -173,28 +143,22 @@ final class ForwardedOperations implements Operations {
     /** A leader that has handed over because of its disk may never learn the outcome. */
     private void giveUpOnceReplaced(NodeId leader, CompletableFuture<Bytes> call) {
         AtomicLong ledNanos = new AtomicLong();
-        CompletableFuture<Boolean> replaced =
-                polls.until(waitedNanos -> {
-                    if (engine.status().leader().orElse(leader).equals(leader)) {
-                        ledNanos.set(waitedNanos);
-                    }
-                    return Optional.of(true)
-                            .filter(any -> waitedNanos - ledNanos.get() > VIEW_TIMEOUT.toNanos());
-                });
-        replaced.thenRun(() ->
-                call.completeExceptionally(
-                        new ConsensusError.LeadershipLost("node " + leader + " no longer leads")
-                                .asException()));
+        CompletableFuture<Boolean> replaced = polls.until(waitedNanos -> {
+            if (engine.status().leader().orElse(leader).equals(leader)) {
+                ledNanos.set(waitedNanos);
+            }
+            return Optional.of(true).filter(any -> waitedNanos - ledNanos.get() > VIEW_TIMEOUT.toNanos());
+        });
+        replaced.thenRun(() -> call.completeExceptionally(
+                new ConsensusError.LeadershipLost("node " + leader + " no longer leads").asException()));
         call.whenComplete((answer, failure) -> replaced.cancel(false));
     }
 
     private ConsensusException noLeader() {
-        String cause =
-                engine.status()
-                        .leader()
-                        .map(leader -> "the leader, node " + leader + ", does not accept it")
-                        .orElseGet(engine::explain);
-        return new ConsensusException(
-                new ConsensusError.Timeout(ELECTION_TIMEOUT), new IllegalStateException(cause));
+        String cause = engine.status()
+                .leader()
+                .map(leader -> "the leader, node " + leader + ", does not accept it")
+                .orElseGet(engine::explain);
+        return new ConsensusException(new ConsensusError.Timeout(ELECTION_TIMEOUT), new IllegalStateException(cause));
     }
 }

@@ -10,17 +10,17 @@ import io.quorate.api.Replica;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StateMachine;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.ServingLane;
 import io.quorate.runtime.generation.SwitchableEngine;
-import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Polls;
 import io.quorate.runtime.rejoin.JoinPointSource;
+import io.quorate.support.OpenParts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -30,12 +30,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
- * One replica of a group: its engine, the calls between its peers, its operations and its concerns.
- * The server and the simulator run their state machines directly on it. An application's group is
- * an {@link ApplicationGroup}, which wraps one. Both come from {@link GroupBuilder}.
+ * One replica of a group: its engine, the calls between its peers, its operations and its concerns. The server and the
+ * simulator run their state machines directly on it. An application's group is an {@link ApplicationGroup}, which wraps
+ * one. Both come from {@link GroupBuilder}.
  *
- * <p>The storage, the transport and the state machine stay the caller's. It starts the transport
- * after the group, and closes it after the group.
+ * <p>The storage, the transport and the state machine stay the caller's. It starts the transport after the group, and
+ * closes it after the group.
  */
 public final class Group implements AutoCloseable {
 
@@ -55,8 +55,7 @@ public final class Group implements AutoCloseable {
             return Long.MAX_VALUE;
         }
 
-        default CompletionStage<JoinPoint> joinPoint(
-                SwitchableEngine engine, Engines engines, NodeId learner) {
+        default CompletionStage<JoinPoint> joinPoint(SwitchableEngine engine, Engines engines, NodeId learner) {
             return JoinPoint.take(engine, engines, learner);
         }
 
@@ -90,27 +89,18 @@ public final class Group implements AutoCloseable {
      * @param parts holds the lanes, the calls and the layer, which so close after the engine
      * @param outermost the state machine that the engine calls
      */
-    Group(
-            GroupBuilder plan,
-            OpenParts parts,
-            Lanes lanes,
-            PeerCalls calls,
-            StateMachine outermost,
-            Layer layer) {
+    Group(GroupBuilder plan, OpenParts parts, Lanes lanes, PeerCalls calls, StateMachine outermost, Layer layer) {
         this.parts = parts;
         this.context = plan.context;
         this.lanes = lanes;
         this.calls = calls;
         this.layer = layer;
         this.engine = parts.add(plan.engine.apply(context.withStateMachine(outermost), plan));
-        this.switchable =
-                engine instanceof SwitchableEngine found ? Optional.of(found) : Optional.empty();
-        this.generations =
-                switchable.isPresent() ? switchable.get() : Generations.fixed(engine.name());
+        this.switchable = engine instanceof SwitchableEngine found ? Optional.of(found) : Optional.empty();
+        this.generations = switchable.isPresent() ? switchable.get() : Generations.fixed(engine.name());
         this.polls = parts.add(new Polls(lanes, Duration.ofMillis(100), Integer.MAX_VALUE));
         this.leader = new LeaderOperations(engine, generations, polls, plan.addressProblem);
-        this.operations =
-                new ForwardedOperations(engine, leader, calls, polls, layer::awaitsVerdict);
+        this.operations = new ForwardedOperations(engine, leader, calls, polls, layer::awaitsVerdict);
         this.admin = new Administration(this);
         this.joinPoints = newJoinPoints(plan).map(parts::add);
         SnapshotConcern snapshots = new SnapshotConcern();
@@ -125,25 +115,23 @@ public final class Group implements AutoCloseable {
             return Optional.empty();
         }
         Engines engines = plan.engines.get();
-        return Optional.of(
-                new JoinPointSource(
-                        context,
-                        switchable(),
-                        learner -> layer.joinPoint(switchable(), engines, learner),
-                        plan.isOwnHistory.get(),
-                        plan.blockingLanes("rejoin")));
+        return Optional.of(new JoinPointSource(
+                context,
+                switchable(),
+                learner -> layer.joinPoint(switchable(), engines, learner),
+                plan.isOwnHistory.get(),
+                plan.blockingLanes("rejoin")));
     }
 
     private void watchProgress() {
         LaggingMembers lagging = new LaggingMembers(engine::status, lanes::nanoTime);
         engine.addListener(lagging);
         addConcerns(lagging::concerns);
-        StalledEngineChange change =
-                new StalledEngineChange(context.self(), generations::step, lanes::nanoTime);
+        StalledEngineChange change = new StalledEngineChange(context.self(), generations::step, lanes::nanoTime);
         engine.addListener(change);
         addConcerns(change::concerns);
-        StallConcern stalls =
-                new StallConcern(() -> generations.generation().map(Generation::number).orElse(0));
+        StallConcern stalls = new StallConcern(
+                () -> generations.generation().map(Generation::number).orElse(0));
         engine.addListener(stalls);
         addConcerns(stalls::concerns);
         TimeoutConcern timeouts = new TimeoutConcern();
@@ -211,9 +199,7 @@ public final class Group implements AutoCloseable {
         return calls;
     }
 
-    /**
-     * The lanes of {@link #calls}, which further parts of the group share. The group closes them.
-     */
+    /** The lanes of {@link #calls}, which further parts of the group share. The group closes them. */
     public Lanes lanes() {
         return lanes;
     }
@@ -237,8 +223,8 @@ public final class Group implements AutoCloseable {
     }
 
     /**
-     * As {@link GroupAdmin#snapshot}, for a caller who watches its progress. Those who find the
-     * running snapshot too old ask again when it ends, and the engine lets them share the next.
+     * As {@link GroupAdmin#snapshot}, for a caller who watches its progress. Those who find the running snapshot too
+     * old ask again when it ends, and the engine lets them share the next.
      */
     public CompletionStage<Long> snapshot() {
         // The engine's status may lag behind an acknowledgement.
@@ -246,9 +232,7 @@ public final class Group implements AutoCloseable {
         boolean isJoining = ServingLane.snapshotOf(engine).isPresent();
         return engine.snapshot()
                 .thenCompose(taken ->
-                        isJoining && taken < required
-                                ? engine.snapshot()
-                                : CompletableFuture.completedStage(taken));
+                        isJoining && taken < required ? engine.snapshot() : CompletableFuture.completedStage(taken));
     }
 
     /** Adds a source of {@link #concerns}. It must not block. */

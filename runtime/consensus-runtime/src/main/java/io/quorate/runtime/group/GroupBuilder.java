@@ -1,18 +1,18 @@
 package io.quorate.runtime.group;
 
-import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TransportProvider;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.host.GroupHost;
-import io.quorate.runtime.platform.Lanes;
+import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.housekeeping.Housekeeping;
 import io.quorate.runtime.peer.PeerCalls;
+import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.OpenParts;
+import io.quorate.support.ReservedGroups;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -62,15 +62,13 @@ public final class GroupBuilder {
     }
 
     /** A group with the engine that {@code engine} creates. */
-    public static GroupBuilder of(
-            EngineContext context, Function<EngineContext, ConsensusEngine> engine) {
-        return new GroupBuilder(
-                context, (wrapped, chosen) -> engine.apply(wrapped), Optional.empty());
+    public static GroupBuilder of(EngineContext context, Function<EngineContext, ConsensusEngine> engine) {
+        return new GroupBuilder(context, (wrapped, chosen) -> engine.apply(wrapped), Optional.empty());
     }
 
     /**
-     * Lets peers that have lost their data rejoin from this replica, if it can change its engine.
-     * It must have its transport to itself, but for a node's nested groups.
+     * Lets peers that have lost their data rejoin from this replica, if it can change its engine. It must have its
+     * transport to itself, but for a node's nested groups.
      *
      * @param isOwn whether an ID names the group's history
      */
@@ -79,10 +77,7 @@ public final class GroupBuilder {
         return this;
     }
 
-    /**
-     * Sets what creates lanes, given a name for their threads. A {@link GroupHost} takes
-     * precedence.
-     */
+    /** Sets what creates lanes, given a name for their threads. A {@link GroupHost} takes precedence. */
     public GroupBuilder lanes(Function<String, Lanes> source) {
         commandLanes = source;
         otherLanes = source;
@@ -124,25 +119,18 @@ public final class GroupBuilder {
     PeerCalls newCalls(Lanes own) {
         return new PeerCalls(
                 new PeerCalls.Route(
-                        context.cluster(),
-                        context.self(),
-                        context.transport(),
-                        ReservedGroups.CALLS + context.group()),
+                        context.cluster(), context.self(), context.transport(), ReservedGroups.CALLS + context.group()),
                 own,
                 context.seed());
     }
 
     Lanes submitLanes() {
-        return GroupHost.of(context)
-                .map(GroupHost::lanes)
-                .orElseGet(() -> ownLanes(commandLanes, "submit"));
+        return GroupHost.of(context).map(GroupHost::lanes).orElseGet(() -> ownLanes(commandLanes, "submit"));
     }
 
     /** New lanes whose loop may block on the disk. */
     Lanes blockingLanes(String name) {
-        return GroupHost.of(context)
-                .map(GroupHost::blockingLanes)
-                .orElseGet(() -> ownLanes(otherLanes, name));
+        return GroupHost.of(context).map(GroupHost::blockingLanes).orElseGet(() -> ownLanes(otherLanes, name));
     }
 
     private Lanes ownLanes(Function<String, Lanes> source, String name) {

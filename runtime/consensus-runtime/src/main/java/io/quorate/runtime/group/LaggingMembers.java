@@ -17,29 +17,22 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Reports members that are running but keep lagging. The lag is measured in time, not in log
- * positions, since under load every member is briefly a few positions behind. A member lags if it
- * lacks a position that was committed {@value #VOTER_SECONDS_MAX} s ago (for a learner, {@value
- * #LEARNER_SECONDS_MAX} s). The leader checks the other members' logs, and each node checks its own
- * applied position.
+ * Reports members that are running but keep lagging. The lag is measured in time, not in log positions, since under
+ * load every member is briefly a few positions behind. A member lags if it lacks a position that was committed
+ * {@value #VOTER_SECONDS_MAX} s ago (for a learner, {@value #LEARNER_SECONDS_MAX} s). The leader checks the other
+ * members' logs, and each node checks its own applied position.
  *
- * <p>It has no timer, so that an idle group costs nothing. It looks at the group whenever decisions
- * are reported, about once a second, and whenever it is asked. Thread-safe.
+ * <p>It has no timer, so that an idle group costs nothing. It looks at the group whenever decisions are reported, about
+ * once a second, and whenever it is asked. Thread-safe.
  */
 final class LaggingMembers implements EngineListener {
 
     private static final int VOTER_SECONDS_MAX = 30;
 
-    /**
-     * A learner may lag for longer, since it may be fetching the whole state, and no quorum depends
-     * on it.
-     */
+    /** A learner may lag for longer, since it may be fetching the whole state, and no quorum depends on it. */
     private static final int LEARNER_SECONDS_MAX = 600;
 
-    /**
-     * A member that is silent for this long is not reported here, since the health verdict already
-     * reports it.
-     */
+    /** A member that is silent for this long is not reported here, since the health verdict already reports it. */
     private static final long SILENCE_MILLIS_MAX = 15_000;
 
     /** A position, and when it was first seen to be decided. */
@@ -106,9 +99,7 @@ final class LaggingMembers implements EngineListener {
 
     private boolean lags(EngineStatus.Peer progress, int seconds) {
         return isOlder(Objects.requireNonNull(observedSince.get(progress.id())), seconds)
-                && marks.stream()
-                        .anyMatch(mark ->
-                                mark.position > progress.matched() && isOlder(mark.nanos, seconds));
+                && marks.stream().anyMatch(mark -> mark.position > progress.matched() && isOlder(mark.nanos, seconds));
     }
 
     private boolean isOlder(long nanos, int seconds) {
@@ -116,9 +107,7 @@ final class LaggingMembers implements EngineListener {
     }
 
     private static int secondsMax(EngineStatus status, NodeId node) {
-        return status.membership().voters().contains(node)
-                ? VOTER_SECONDS_MAX
-                : LEARNER_SECONDS_MAX;
+        return status.membership().voters().contains(node) ? VOTER_SECONDS_MAX : LEARNER_SECONDS_MAX;
     }
 
     private static Concern concern(EngineStatus status, NodeId node) {
@@ -142,10 +131,7 @@ final class LaggingMembers implements EngineListener {
         }
         for (EngineStatus.Peer peer : status.peers()) {
             long silence = peer.sinceContactMillis();
-            if (status.leading()
-                    && peer.matched() >= 0
-                    && silence >= 0
-                    && silence < SILENCE_MILLIS_MAX) {
+            if (status.leading() && peer.matched() >= 0 && silence >= 0 && silence < SILENCE_MILLIS_MAX) {
                 all.add(peer);
             }
         }

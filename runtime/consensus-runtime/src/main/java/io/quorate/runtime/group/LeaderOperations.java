@@ -26,10 +26,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The {@link Operations} of this replica. They fail with {@link ConsensusError.NotLeader} unless it
- * leads.
- */
+/** The {@link Operations} of this replica. They fail with {@link ConsensusError.NotLeader} unless it leads. */
 public final class LeaderOperations implements Operations {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderOperations.class);
@@ -41,8 +38,7 @@ public final class LeaderOperations implements Operations {
     private final Generations generations;
     private final Polls polls;
     private final Function<String, Optional<String>> addressProblem;
-    private final List<Function<Member, CompletionStage<?>>> newcomerChecks =
-            new CopyOnWriteArrayList<>();
+    private final List<Function<Member, CompletionStage<?>>> newcomerChecks = new CopyOnWriteArrayList<>();
 
     private final List<BiFunction<NodeId, MembershipChange, CompletionStage<?>>> leaverChecks =
             new CopyOnWriteArrayList<>();
@@ -73,15 +69,13 @@ public final class LeaderOperations implements Operations {
         return status.leading()
                 ? operation.get()
                 : CompletableFuture.failedStage(
-                        new ConsensusError.NotLeader(
-                                        status.leader().flatMap(status.membership()::member))
+                        new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member))
                                 .asException());
     }
 
     @Override
     public CompletionStage<GroupView> view() {
-        return whileLeading(
-                () -> CompletableFuture.completedStage(GroupView.of(engine, generations)));
+        return whileLeading(() -> CompletableFuture.completedStage(GroupView.of(engine, generations)));
     }
 
     @Override
@@ -109,31 +103,27 @@ public final class LeaderOperations implements Operations {
         Membership present = engine.status().membership();
         Set<NodeId> staying = change.members().stream().map(Member::id).collect(Collectors.toSet());
         boolean isChecked = change.expectedVersion() == present.version();
-        return CompletableFuture.allOf(
-                present.members().stream()
-                        .map(Member::id)
-                        .filter(node -> isChecked && !staying.contains(node))
-                        .flatMap(node ->
-                                leaverChecks.stream()
-                                        .map(check ->
-                                                check.apply(node, change).toCompletableFuture()))
-                        .toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(present.members().stream()
+                .map(Member::id)
+                .filter(node -> isChecked && !staying.contains(node))
+                .flatMap(node -> leaverChecks.stream()
+                        .map(check -> check.apply(node, change).toCompletableFuture()))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletionStage<Void> runNewcomerChecks(MembershipChange change) {
         Membership present = engine.status().membership();
-        return CompletableFuture.allOf(
-                change.members().stream()
-                        .filter(member -> !present.contains(member.id()))
-                        .flatMap(member ->
-                                newcomerChecks.stream()
-                                        .map(check -> check.apply(member).toCompletableFuture()))
-                        .toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(change.members().stream()
+                .filter(member -> !present.contains(member.id()))
+                .flatMap(member ->
+                        newcomerChecks.stream().map(check -> check.apply(member).toCompletableFuture()))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
     public CompletionStage<Optional<NodeId>> transferLeadership(Optional<NodeId> target) {
-        return whileLeading(() -> transfer(target).thenApply(done -> engine.status().leader()));
+        return whileLeading(
+                () -> transfer(target).thenApply(done -> engine.status().leader()));
     }
 
     private CompletionStage<?> transfer(Optional<NodeId> target) {
@@ -152,7 +142,10 @@ public final class LeaderOperations implements Operations {
 
     private Optional<Boolean> afterHandOver(boolean isDone) {
         EngineStatus status = engine.status();
-        if (isDone || status.leader().filter(leader -> !leader.equals(status.node())).isPresent()) {
+        if (isDone
+                || status.leader()
+                        .filter(leader -> !leader.equals(status.node()))
+                        .isPresent()) {
             return Optional.of(true);
         }
         if (status.membership().voters().size() <= 1) {
@@ -162,8 +155,7 @@ public final class LeaderOperations implements Operations {
     }
 
     private static ConsensusException noSuccessor() {
-        return invalid(
-                "leadership was not handed over: no other voter is reachable and up to date");
+        return invalid("leadership was not handed over: no other voter is reachable and up to date");
     }
 
     @Override

@@ -18,12 +18,11 @@ final class LinkConcerns {
         return links.stream()
                 .flatMap(link -> link.problem().stream())
                 .filter(problem -> problem.contains(PeerLink.WRONG_MTU))
-                .map(problem ->
-                        new Concern(
-                                "large-packets-lost",
-                                "node " + self + " has no connection: " + problem,
-                                REMEDY,
-                                "quorate status --links"))
+                .map(problem -> new Concern(
+                        "large-packets-lost",
+                        "node " + self + " has no connection: " + problem,
+                        REMEDY,
+                        "quorate status --links"))
                 .toList();
     }
 }

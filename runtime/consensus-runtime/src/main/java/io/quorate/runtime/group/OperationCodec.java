@@ -37,53 +37,44 @@ final class OperationCodec {
 
     static final Form<Bytes> NOTHING = new Form<>((out, none) -> {}, in -> Bytes.EMPTY);
 
-    static final Form<Optional<NodeId>> NODE =
-            new Form<>(
-                    (out, node) -> Fields.nodes(out, node.stream().toList()),
-                    in -> Fields.nodes(in).stream().findFirst());
+    static final Form<Optional<NodeId>> NODE = new Form<>(
+            (out, node) -> Fields.nodes(out, node.stream().toList()),
+            in -> Fields.nodes(in).stream().findFirst());
 
-    static final Form<Membership> MEMBERSHIP =
-            new Form<>(
-                    (out, membership) -> {
-                        out.writeLong(membership.version());
-                        Fields.members(out, membership.members());
-                    },
-                    in -> new Membership(in.readLong(), Fields.members(in)));
+    static final Form<Membership> MEMBERSHIP = new Form<>(
+            (out, membership) -> {
+                out.writeLong(membership.version());
+                Fields.members(out, membership.members());
+            },
+            in -> new Membership(in.readLong(), Fields.members(in)));
 
-    static final Form<MembershipChange> MEMBERSHIP_CHANGE =
-            new Form<>(
-                    (out, change) -> {
-                        out.writeLong(change.expectedVersion());
-                        Fields.members(out, change.members());
-                        out.writeBoolean(change.forced());
-                    },
-                    in ->
-                            new MembershipChange(
-                                    in.readLong(), Fields.members(in), in.readBoolean()));
+    static final Form<MembershipChange> MEMBERSHIP_CHANGE = new Form<>(
+            (out, change) -> {
+                out.writeLong(change.expectedVersion());
+                Fields.members(out, change.members());
+                out.writeBoolean(change.forced());
+            },
+            in -> new MembershipChange(in.readLong(), Fields.members(in), in.readBoolean()));
 
     static final Form<Generation> GENERATION =
             new Form<>((out, generation) -> generation.writeTo(out), Generation::readFrom);
 
-    static final Form<EngineChange> ENGINE_CHANGE =
-            new Form<>(
-                    (out, change) -> {
-                        out.writeUTF(change.engine());
-                        Fields.settings(out, change.settings());
-                        Fields.nodes(out, change.without().stream().sorted().toList());
-                        out.writeInt(change.from().orElse(-1));
-                    },
-                    OperationCodec::readEngineChange);
+    static final Form<EngineChange> ENGINE_CHANGE = new Form<>(
+            (out, change) -> {
+                out.writeUTF(change.engine());
+                Fields.settings(out, change.settings());
+                Fields.nodes(out, change.without().stream().sorted().toList());
+                out.writeInt(change.from().orElse(-1));
+            },
+            OperationCodec::readEngineChange);
 
-    static final Form<GroupView> VIEW =
-            new Form<>(OperationCodec::writeView, OperationCodec::readView);
+    static final Form<GroupView> VIEW = new Form<>(OperationCodec::writeView, OperationCodec::readView);
 
     private OperationCodec() {}
 
     private static EngineChange readEngineChange(DataInputStream in) throws IOException {
         EngineChange change =
-                EngineChange.to(in.readUTF())
-                        .with(Fields.settings(in))
-                        .without(Set.copyOf(Fields.nodes(in)));
+                EngineChange.to(in.readUTF()).with(Fields.settings(in)).without(Set.copyOf(Fields.nodes(in)));
         int from = in.readInt();
         return from < 0 ? change : change.from(from);
     }

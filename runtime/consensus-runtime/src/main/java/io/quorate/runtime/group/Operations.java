@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What only a group's leader can do. Stages fail with a {@link ConsensusException}, as those of
- * {@link ConsensusEngine} and {@link SwitchableEngine#changeEngine} do.
+ * What only a group's leader can do. Stages fail with a {@link ConsensusException}, as those of {@link ConsensusEngine}
+ * and {@link SwitchableEngine#changeEngine} do.
  */
 public interface Operations {
 

@@ -25,13 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out that this replica was removed from its group, and has its sessions refuse requests
- * until it is added again.
+ * Finds out that this replica was removed from its group, and has its sessions refuse requests until it is added again.
  *
- * <p>Its own log cannot tell: a leader may send nothing more to a member that it removes, and a
- * replica that catches up passes through memberships from before it was added. So a replica that
- * hears no leader, or lacks itself among the members, asks its peers. Only a membership that a
- * linearizable read has confirmed counts.
+ * <p>Its own log cannot tell: a leader may send nothing more to a member that it removes, and a replica that catches up
+ * passes through memberships from before it was added. So a replica that hears no leader, or lacks itself among the
+ * members, asks its peers. Only a membership that a linearizable read has confirmed counts.
  *
  * <p>Used on the group's loop lane, except where a method says otherwise.
  */
@@ -65,9 +63,7 @@ public final class RemovalWatch {
     private boolean wasInDoubt;
     private int openQuestions;
 
-    /**
-     * How often it has asked while asleep. A node may have thousands of groups without a leader.
-     */
+    /** How often it has asked while asleep. A node may have thousands of groups without a leader. */
     private int sleepingRounds;
 
     private RemovalWatch(ApplicationGroup application, Supplier<Optional<Asleep>> asleep) {
@@ -104,13 +100,12 @@ public final class RemovalWatch {
         if (engine.status().leader().isEmpty()) {
             throw new ConsensusError.NotLeader(Optional.empty()).asException();
         }
-        return engine.read(ReadMode.LINEARIZABLE)
-                .thenApply(read -> {
-                    if (read instanceof ReadResult.Refused refused) {
-                        throw refused.error().asException();
-                    }
-                    return OperationCodec.VIEW.encode(group.view());
-                });
+        return engine.read(ReadMode.LINEARIZABLE).thenApply(read -> {
+            if (read instanceof ReadResult.Refused refused) {
+                throw refused.error().asException();
+            }
+            return OperationCodec.VIEW.encode(group.view());
+        });
     }
 
     private void onEvent(EngineEvent event) {
@@ -147,8 +142,7 @@ public final class RemovalWatch {
 
     private boolean isInDoubt(EngineStatus status) {
         return !status.membership().contains(self)
-                || !(status.leading()
-                        || status.peers().stream().anyMatch(peer -> leads(peer, status)));
+                || !(status.leading() || status.peers().stream().anyMatch(peer -> leads(peer, status)));
     }
 
     private static boolean leads(EngineStatus.Peer peer, EngineStatus status) {
@@ -174,10 +168,7 @@ public final class RemovalWatch {
     private void onAnswer(GroupView view) {
         Membership members = view.membership();
         EngineStatus own = engine.status();
-        if (without == null
-                && view.isMembershipDecided()
-                && !members.contains(self)
-                && !isAddedAfter(members, own)) {
+        if (without == null && view.isMembershipDecided() && !members.contains(self) && !isAddedAfter(members, own)) {
             LOG.warn("{}", concern().message());
             suspend();
             without = members;
@@ -185,7 +176,8 @@ public final class RemovalWatch {
     }
 
     private boolean isAddedAfter(Membership removal, EngineStatus own) {
-        return own.membership().version() > removal.version() && own.membership().contains(self);
+        return own.membership().version() > removal.version()
+                && own.membership().contains(self);
     }
 
     /** Refuses again at each look, since a request may have passed just before the first time. */
@@ -195,7 +187,10 @@ public final class RemovalWatch {
             return;
         }
         if (isAddedAfter(removal, own)) {
-            LOG.info("node {} is a member of group {} again", self, group.context().group());
+            LOG.info(
+                    "node {} is a member of group {} again",
+                    self,
+                    group.context().group());
             sessions.resume();
             without = null;
         } else {
@@ -217,8 +212,7 @@ public final class RemovalWatch {
         return new Concern(
                 "removed",
                 "node %s was removed from %s"
-                        .formatted(
-                                self, isHosted ? "group " + group.context().group() : "its group"),
+                        .formatted(self, isHosted ? "group " + group.context().group() : "its group"),
                 isHosted
                         ? "use a member's replica, and remove the group from this node, or let it join again"
                         : "use a member's replica, and stop this one, or add it again",

@@ -14,15 +14,9 @@ final class SnapshotConcern implements EngineListener {
     public void onEvent(EngineEvent event) {
         switch (event.kind()) {
             case SNAPSHOT_FAILED ->
-                    report(
-                            "snapshot-failure",
-                            event,
-                            "fix the cause, which its log names, and take a snapshot");
+                report("snapshot-failure", event, "fix the cause, which its log names, and take a snapshot");
             case SNAPSHOT_LACKS_SPACE ->
-                    report(
-                            "snapshot-room",
-                            event,
-                            "enlarge its disk, or delete other files on it, and take a snapshot");
+                report("snapshot-room", event, "enlarge its disk, or delete other files on it, and take a snapshot");
             case SNAPSHOT_TAKEN, SNAPSHOT_INSTALLED -> concerns = List.of();
             default -> {}
         }

@@ -18,9 +18,7 @@ final class StallConcern implements EngineListener {
     private final IntSupplier generation;
     private volatile int stalledIn;
 
-    /**
-     * @param generation that of the serving engine. An earlier one no longer reports its disk
-     */
+    /** @param generation that of the serving engine. An earlier one no longer reports its disk */
     StallConcern(IntSupplier generation) {
         this.generation = generation;
     }
@@ -29,10 +27,7 @@ final class StallConcern implements EngineListener {
     public void onEvent(EngineEvent event) {
         switch (event.kind()) {
             case APPLY_STALLED ->
-                    raise(
-                            OF_STATE,
-                            event,
-                            "see in its log where it waits, and free it or restart the node");
+                raise(OF_STATE, event, "see in its log where it waits, and free it or restart the node");
             case APPLY_RESUMED -> concerns.remove(OF_STATE);
             case DISK_STALLED -> {
                 stalledIn = generation.getAsInt();
@@ -52,9 +47,7 @@ final class StallConcern implements EngineListener {
     }
 
     private void raise(String kind, EngineEvent event, String remedy) {
-        concerns.put(
-                kind,
-                new Concern(kind, "on node " + event.node() + ", " + event.detail(), remedy, ""));
+        concerns.put(kind, new Concern(kind, "on node " + event.node() + ", " + event.detail(), remedy, ""));
     }
 
     List<Concern> concerns() {

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Reports an engine change that is stuck at one of its steps. It looks at the step at each event of
- * the engine, and whenever it is asked. Thread-safe.
+ * Reports an engine change that is stuck at one of its steps. It looks at the step at each event of the engine, and
+ * whenever it is asked. Thread-safe.
  */
 final class StalledEngineChange implements EngineListener {
     private static final int MINUTES_MAX = 10;
@@ -44,16 +44,14 @@ final class StalledEngineChange implements EngineListener {
 
     synchronized List<Concern> concerns() {
         observe();
-        if (last == ChangeStep.NONE
-                || nanoTime.getAsLong() - sinceNanos < TimeUnit.MINUTES.toNanos(MINUTES_MAX)) {
+        if (last == ChangeStep.NONE || nanoTime.getAsLong() - sinceNanos < TimeUnit.MINUTES.toNanos(MINUTES_MAX)) {
             return List.of();
         }
-        return List.of(
-                new Concern(
-                        "engine-change",
-                        "the change of engine at node %s has been at one step for more than %s minutes"
-                                .formatted(self, MINUTES_MAX),
-                        "see what it waits for",
-                        "quorate cluster explain"));
+        return List.of(new Concern(
+                "engine-change",
+                "the change of engine at node %s has been at one step for more than %s minutes"
+                        .formatted(self, MINUTES_MAX),
+                "see what it waits for",
+                "quorate cluster explain"));
     }
 }

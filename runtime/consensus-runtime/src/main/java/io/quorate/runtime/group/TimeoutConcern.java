@@ -18,8 +18,7 @@ final class TimeoutConcern implements EngineListener {
         if (event.kind() == EngineEvent.Kind.TIMEOUT_TOO_SHORT) {
             String problem = "on node " + event.node() + ", " + event.detail();
             concerns = List.of(new Concern("timeout-too-short", problem, REMEDY, ""));
-        } else if (event.kind() == EngineEvent.Kind.TIMEOUT_SUFFICIENT
-                || event.kind() == EngineEvent.Kind.STARTED) {
+        } else if (event.kind() == EngineEvent.Kind.TIMEOUT_SUFFICIENT || event.kind() == EngineEvent.Kind.STARTED) {
             concerns = List.of();
         }
     }

@@ -20,16 +20,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Finds a history for a storage that has none: it joins the one that a peer has, or founds one with
- * peers that have none either.
+ * Finds a history for a storage that has none: it joins the one that a peer has, or founds one with peers that have
+ * none either.
  *
- * <p>Invariant: a node founds nothing while it hears of a history, or hears a node of an old
- * release, which does not say whether it has one. Nor does a voter with another first engine, so
- * only a request founds beside it.
+ * <p>Invariant: a node founds nothing while it hears of a history, or hears a node of an old release, which does not
+ * say whether it has one. Nor does a voter with another first engine, so only a request founds beside it.
  *
- * <p>A group may have grown beyond the node's list, and its further members can only be heard when
- * they call. So the node founds nothing by itself until it has listened for as long as a caller
- * waits between two attempts.
+ * <p>A group may have grown beyond the node's list, and its further members can only be heard when they call. So the
+ * node founds nothing by itself until it has listened for as long as a caller waits between two attempts.
  */
 final class Bootstrap {
 
@@ -89,12 +87,7 @@ final class Bootstrap {
     /** Since when enough founders have been up. */
     private OptionalLong enoughSince = OptionalLong.empty();
 
-    Bootstrap(
-            HistoryStore store,
-            Membership listed,
-            GroupSettings settings,
-            FoundingRule rule,
-            Duration reconnectMax) {
+    Bootstrap(HistoryStore store, Membership listed, GroupSettings settings, FoundingRule rule, Duration reconnectMax) {
         this.store = store;
         this.self = store.self();
         this.listed = listed;
@@ -103,14 +96,11 @@ final class Bootstrap {
         Optional<NodeId> soleDecider = settings.soleDecider(listed.voters());
         this.isFounder = listed.voters().contains(self.node()) && soleDecider.isEmpty();
         this.decidesAlone =
-                !store.hasManyGroups()
-                        && !store.isReplacement()
-                        && soleDecider.equals(Optional.of(self.node()));
+                !store.hasManyGroups() && !store.isReplacement() && soleDecider.equals(Optional.of(self.node()));
         // The quarter leaves time for the caller's connection and handshake.
-        this.listeningNanos =
-                store.history().isPresent() && !store.hasManyGroups()
-                        ? 0
-                        : (reconnectMax.toNanos() + CALL_NANOS) * 5 / 4;
+        this.listeningNanos = store.history().isPresent() && !store.hasManyGroups()
+                ? 0
+                : (reconnectMax.toNanos() + CALL_NANOS) * 5 / 4;
     }
 
     /** Notes that the transport has started. */
@@ -133,16 +123,12 @@ final class Bootstrap {
     }
 
     void watchCallers(Survey survey, long now) {
-        boolean isDoubted =
-                store.record().isWarned()
-                        || survey.refusedStranger().isPresent()
-                        || survey.hellos().stream()
-                                .filter(hello -> hello.standing() instanceof Belongs)
-                                .anyMatch(hello -> historyOf(hello).knowsOtherwise(self));
-        isUnchallenged =
-                !isDoubted
-                        && !isListening(now)
-                        && (store.history().isPresent() || !survey.hasUnknownCaller());
+        boolean isDoubted = store.record().isWarned()
+                || survey.refusedStranger().isPresent()
+                || survey.hellos().stream()
+                        .filter(hello -> hello.standing() instanceof Belongs)
+                        .anyMatch(hello -> historyOf(hello).knowsOtherwise(self));
+        isUnchallenged = !isDoubted && !isListening(now) && (store.history().isPresent() || !survey.hasUnknownCaller());
     }
 
     /** Lets a majority found, whatever the rule. May be called on any thread. */
@@ -168,14 +154,13 @@ final class Bootstrap {
      * Stores a history if the survey allows one.
      *
      * @return what the node is waiting for, if that may need a person
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Amnesia} if a peer's
-     *     history knows this node by another storage
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Amnesia} if a peer's history knows this node
+     *     by another storage
      */
     Optional<Problem> advance(Survey survey, long now) {
-        List<Hello> founded =
-                survey.hellos().stream()
-                        .filter(each -> each.standing() instanceof Belongs)
-                        .toList();
+        List<Hello> founded = survey.hellos().stream()
+                .filter(each -> each.standing() instanceof Belongs)
+                .toList();
         if (founded.isEmpty() && survey.oldReleases().isEmpty()) {
             return found(survey, now);
         }
@@ -192,21 +177,15 @@ final class Bootstrap {
                 survey.hellos().stream().filter(this::isAnswer).map(Hello::from).toList();
         return now - startNanos < SILENT_NANOS
                 && survey.links().stream()
-                        .filter(link ->
-                                link.connected()
-                                        || link.problem().isEmpty()
-                                        || survey.hasHeard(link.peer()))
-                        .anyMatch(link ->
-                                !answered.contains(link.peer())
-                                        && !survey.isOldRelease(link.peer()));
+                        .filter(link -> link.connected() || link.problem().isEmpty() || survey.hasHeard(link.peer()))
+                        .anyMatch(link -> !answered.contains(link.peer()) && !survey.isOldRelease(link.peer()));
     }
 
     /** A restored node joins no history with other data. */
     private Optional<Problem> joinRestored(List<Hello> founded) {
-        List<Hello> own =
-                founded.stream()
-                        .filter(each -> historyOf(each).beginning() == store.beginning())
-                        .toList();
+        List<Hello> own = founded.stream()
+                .filter(each -> historyOf(each).beginning() == store.beginning())
+                .toList();
         if (!own.isEmpty()) {
             return join(own);
         }
@@ -228,9 +207,7 @@ final class Bootstrap {
                     && store.record().awaited().map(history::hasId).orElse(true)
                     && !isAccused(history, founded)
                     && !hasOtherBeginning(history)) {
-                store.save(
-                        store.record()
-                                .with(store.isReplacement() ? history : history.joinedBy(self)));
+                store.save(store.record().with(store.isReplacement() ? history : history.joinedBy(self)));
                 return Optional.empty();
             }
         }
@@ -298,9 +275,7 @@ final class Bootstrap {
     }
 
     private boolean hasOtherBeginning(History history) {
-        return store.beginning() != 0
-                && history.origin() == Origin.FOUNDED
-                && history.beginning() != store.beginning();
+        return store.beginning() != 0 && history.origin() == Origin.FOUNDED && history.beginning() != store.beginning();
     }
 
     private ConsensusError amnesia(Hello witness) {
@@ -318,11 +293,10 @@ final class Bootstrap {
 
     private Optional<Problem> found(Survey survey, long now) {
         List<NodeId> voters = store.hasManyGroups() ? nodesOf(survey) : listed.voters();
-        List<Hello> founders =
-                survey.hellos().stream()
-                        .filter(hello -> voters.contains(hello.from()))
-                        .filter(hello -> isAnswer(hello) && agrees(hello))
-                        .toList();
+        List<Hello> founders = survey.hellos().stream()
+                .filter(hello -> voters.contains(hello.from()))
+                .filter(hello -> isAnswer(hello) && agrees(hello))
+                .toList();
         List<NodeId> missing = new ArrayList<>(voters);
         missing.remove(self.node());
         founders.forEach(hello -> missing.remove(hello.from()));
@@ -367,18 +341,16 @@ final class Bootstrap {
 
     private boolean isEnough(Survey survey, int voters, int missing) {
         // On a node with many groups, each group waits for its own founders.
-        boolean isMajority =
-                store.hasManyGroups() ? voters - missing > 1 : decidesAlone || 2 * missing < voters;
+        boolean isMajority = store.hasManyGroups() ? voters - missing > 1 : decidesAlone || 2 * missing < voters;
         if (isRequested) {
             return isMajority;
         }
         if (isWarnedAlone() || survey.refusedStranger().isPresent()) {
             return false;
         }
-        boolean isWarned =
-                store.record().isWarned()
-                        || withOtherEngine(survey).isPresent()
-                        || survey.hellos().stream().anyMatch(hello -> fresh(hello).isWarned());
+        boolean isWarned = store.record().isWarned()
+                || withOtherEngine(survey).isPresent()
+                || survey.hellos().stream().anyMatch(hello -> fresh(hello).isWarned());
         return switch (rule) {
             case MAJORITY -> isMajority && (!isWarned || missing == 0);
             case ALL -> missing == 0;
@@ -433,10 +405,7 @@ final class Bootstrap {
         for (Hello hello : survey.hellos()) {
             Fresh other = fresh(hello);
             if (other.beginning() == RestoreNotice.LOADING) {
-                return waiting(
-                        Kind.NOT_FOUNDED,
-                        "waits for node %s, which is loading a backup",
-                        hello.from());
+                return waiting(Kind.NOT_FOUNDED, "waits for node %s, which is loading a backup", hello.from());
             }
             if (other.beginning() != store.beginning() && !other.voters().isEmpty()) {
                 return waiting(

@@ -9,12 +9,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The nodes that the transport connects to: the peers that the node's engines want, and the guests
- * that the {@link HistoryHandshake} answers. Thread-safe.
+ * The nodes that the transport connects to: the peers that the node's engines want, and the guests that the
+ * {@link HistoryHandshake} answers. Thread-safe.
  *
- * <p>Engines want former members and listed nodes too, in case this node lags. Once the members
- * have changed, these are called only while it is cut off: a leader that it does not know calls it,
- * and becomes a guest.
+ * <p>Engines want former members and listed nodes too, in case this node lags. Once the members have changed, these are
+ * called only while it is cut off: a leader that it does not know calls it, and becomes a guest.
  */
 final class ConnectedNodes {
 
@@ -68,8 +67,7 @@ final class ConnectedNodes {
         connect();
     }
 
-    synchronized void update(
-            Membership members, List<Member> callers, boolean hearsMajority, long now) {
+    synchronized void update(Membership members, List<Member> callers, boolean hearsMajority, long now) {
         majorityNanos = hearsMajority ? now : majorityNanos;
         boolean wasCutOff = isCutOff;
         isCutOff = now - majorityNanos >= CUT_OFF_NANOS;
@@ -89,16 +87,13 @@ final class ConnectedNodes {
 
     private void connect() {
         List<Member> known = list.peers(wanted, current);
-        List<Member> members =
-                known.stream()
-                        .filter(node -> current.version() == 0 || current.contains(node.id()))
-                        .toList();
+        List<Member> members = known.stream()
+                .filter(node -> current.version() == 0 || current.contains(node.id()))
+                .toList();
         List<Member> all = new ArrayList<>(isCutOff ? known : members);
         shown = idsOfOthers(members);
         peers = idsOfOthers(all);
-        guests.stream()
-                .filter(guest -> !peers.contains(guest.id()))
-                .forEach(guest -> all.add(asKnown(guest, known)));
+        guests.stream().filter(guest -> !peers.contains(guest.id())).forEach(guest -> all.add(asKnown(guest, known)));
         if (!all.equals(connected)) {
             connected = all;
             transport.updatePeers(all);

@@ -20,8 +20,8 @@ final class Contact {
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * How long a peer must send envelopes and no hello to count as an old release, if its transport
-     * does not tell what it presented.
+     * How long a peer must send envelopes and no hello to count as an old release, if its transport does not tell what
+     * it presented.
      */
     private static final long NO_HELLO_NANOS = TimeUnit.SECONDS.toNanos(3);
 
@@ -47,9 +47,7 @@ final class Contact {
     private OptionalLong guestSince = OptionalLong.empty();
     private boolean owesReply;
 
-    /**
-     * Whether an envelope was refused since the last hello, so that the peer may have restarted.
-     */
+    /** Whether an envelope was refused since the last hello, so that the peer may have restarted. */
     private boolean isInDoubt;
 
     private boolean isAdmitted;
@@ -79,10 +77,9 @@ final class Contact {
         isInDoubt = true;
         refusedNanos = now;
         unknownSince = OptionalLong.of(unknownSince.orElse(now));
-        boolean isOldRelease =
-                presented.isPresent()
-                        ? !BootTokens.isToken(presented.get())
-                        : now - unknownSince.getAsLong() >= NO_HELLO_NANOS;
+        boolean isOldRelease = presented.isPresent()
+                ? !BootTokens.isToken(presented.get())
+                : now - unknownSince.getAsLong() >= NO_HELLO_NANOS;
         if (isOldRelease) {
             oldReleaseNanos = OptionalLong.of(now);
         }
@@ -123,11 +120,8 @@ final class Contact {
 
     /** The problem that the peer runs a release before 0.6.0. */
     Optional<Problem> oldRelease(NodeId self, long now) {
-        String text =
-                "node %s runs Quorate 0.5.0 or older, and node %s serves only peers of 0.6.0 and later";
-        return isOldRelease(now)
-                ? problem(Kind.OLD_RELEASE, text.formatted(node, self))
-                : Optional.empty();
+        String text = "node %s runs Quorate 0.5.0 or older, and node %s serves only peers of 0.6.0 and later";
+        return isOldRelease(now) ? problem(Kind.OLD_RELEASE, text.formatted(node, self)) : Optional.empty();
     }
 
     /** Whether a release before 0.6.0 uses the ID, and no later one does. */
@@ -137,8 +131,7 @@ final class Contact {
 
     private boolean isOldRelease(long now) {
         return (isOldBoot() && isRecent(now))
-                || (oldReleaseNanos.isPresent()
-                        && now - oldReleaseNanos.getAsLong() < RECENT_NANOS);
+                || (oldReleaseNanos.isPresent() && now - oldReleaseNanos.getAsLong() < RECENT_NANOS);
     }
 
     boolean isRecent(long now) {
@@ -163,13 +156,10 @@ final class Contact {
             return;
         }
         History own = store.history().orElseThrow();
-        if (!isOldBoot()
-                && hello.standing() instanceof Belongs belongs
-                && cannotConflict(own, belongs.history())) {
+        if (!isOldBoot() && hello.standing() instanceof Belongs belongs && cannotConflict(own, belongs.history())) {
             // Misled nodes could elect each other. A node whose log has added one will not, and
             // only its log puts the wrong members right.
-            isAdmitted =
-                    (!belongs.isMisled() || wasAdded) && (!isMisled || belongs.hasAddedReceiver());
+            isAdmitted = (!belongs.isMisled() || wasAdded) && (!isMisled || belongs.hasAddedReceiver());
             passes.grant(node, hello.boot(), isAdmitted);
         } else {
             isAdmitted = false;
@@ -178,9 +168,8 @@ final class Contact {
     }
 
     /**
-     * Whether both sides have stored what the other knows. Until then, either may know a founder by
-     * another storage, or learn of one. Inherited histories never conflict, so that an upgrade
-     * interrupts nothing.
+     * Whether both sides have stored what the other knows. Until then, either may know a founder by another storage, or
+     * learn of one. Inherited histories never conflict, so that an upgrade interrupts nothing.
      */
     private static boolean cannotConflict(History own, History theirs) {
         return own.isSameAs(theirs)
@@ -228,24 +217,22 @@ final class Contact {
     }
 
     /**
-     * The peer's own address, while it asks. It needs an answer even if this node does not list it:
-     * it may otherwise found a history beside this node's, or never learn of its removal, or it may
-     * lead with members that this node has yet to hear of.
+     * The peer's own address, while it asks. It needs an answer even if this node does not list it: it may otherwise
+     * found a history beside this node's, or never learn of its removal, or it may lead with members that this node has
+     * yet to hear of.
      */
     Optional<Member> asGuest(long now) {
         if (hello != null && hello.wantsReply()) {
             guestSince = OptionalLong.of(heardNanos);
         }
-        return hello != null
-                        && guestSince.isPresent()
-                        && now - guestSince.getAsLong() < RECENT_NANOS
+        return hello != null && guestSince.isPresent() && now - guestSince.getAsLong() < RECENT_NANOS
                 ? Optional.of(Member.voter(node, hello.address()))
                 : Optional.empty();
     }
 
     /**
-     * Why the peer is refused, if it needs a person. A peer that has lost its data stops, so that
-     * problem stays until the ID is heard again.
+     * Why the peer is refused, if it needs a person. A peer that has lost its data stops, so that problem stays until
+     * the ID is heard again.
      *
      * @param isPeer whether this node connects to that ID
      */
@@ -268,15 +255,12 @@ final class Contact {
                     "node %s is up with a restored backup, but stays out: the group of node %s began without that backup";
             return problem(Kind.FOUNDERS_DIFFER, text.formatted(node, self));
         }
-        boolean isUnknownStorage =
-                hello != null
-                        && hello.standing() instanceof Hello.Fresh fresh
-                        && !fresh.voters().isEmpty()
-                        && own.knowsOtherwise(hello.sender());
+        boolean isUnknownStorage = hello != null
+                && hello.standing() instanceof Hello.Fresh fresh
+                && !fresh.voters().isEmpty()
+                && own.knowsOtherwise(hello.sender());
         String text = "node %s has lost what it had stored: node %s knows it by another storage";
-        return isUnknownStorage && isPeer
-                ? problem(Kind.DATA_LOST, text.formatted(node, self))
-                : Optional.empty();
+        return isUnknownStorage && isPeer ? problem(Kind.DATA_LOST, text.formatted(node, self)) : Optional.empty();
     }
 
     private boolean hasOtherBackupThan(History own) {

@@ -18,17 +18,14 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the engine for which a node without data creates its storage. All nodes must name their
- * group's first engine in their handshakes, but the node's config may name a later one. So it calls
- * its peers, and follows those that refuse it for its engine, if they have a history.
+ * Finds the engine for which a node without data creates its storage. All nodes must name their group's first engine in
+ * their handshakes, but the node's config may name a later one. So it calls its peers, and follows those that refuse it
+ * for its engine, if they have a history.
  *
  * @param transports creates a transport, given the token and the engine for its handshake
  */
 public record FirstEngine(
-        ClusterId cluster,
-        NodeId self,
-        Membership members,
-        BiFunction<UUID, String, Transport> transports) {
+        ClusterId cluster, NodeId self, Membership members, BiFunction<UUID, String, Transport> transports) {
 
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long PAUSE_MILLIS = 10;
@@ -46,14 +43,15 @@ public record FirstEngine(
             return Optional.of(own);
         }
         List<PeerLink> links = linksWith(own);
-        List<String> others =
-                engines.stream()
-                        .filter(other -> links.stream().anyMatch(link -> names(link, own, other)))
-                        .toList();
+        List<String> others = engines.stream()
+                .filter(other -> links.stream().anyMatch(link -> names(link, own, other)))
+                .toList();
         if (others.isEmpty()) {
             return Optional.of(own).filter(any -> links.stream().anyMatch(PeerLink::connected));
         }
-        return Stream.concat(Stream.of(own), others.stream()).filter(this::hasHistory).findFirst();
+        return Stream.concat(Stream.of(own), others.stream())
+                .filter(this::hasHistory)
+                .findFirst();
     }
 
     /** A link keeps only the text of the error with which this node has refused a handshake. */
@@ -64,7 +62,9 @@ public record FirstEngine(
 
     /** Whether the peer is up, and has another first engine than this node. */
     static boolean hasOtherEngine(PeerLink link) {
-        return link.problem().filter(problem -> problem.contains("wrong engine: ")).isPresent();
+        return link.problem()
+                .filter(problem -> problem.contains("wrong engine: "))
+                .isPresent();
     }
 
     private List<PeerLink> linksWith(String engine) {
@@ -84,12 +84,7 @@ public record FirstEngine(
         UUID boot = BootTokens.of(UUID.randomUUID());
         try (Transport transport = transports.apply(boot, engine)) {
             HistoryQuestion question =
-                    new HistoryQuestion(
-                            cluster,
-                            members.member(self).orElseThrow(),
-                            boot,
-                            transport,
-                            Optional.empty());
+                    new HistoryQuestion(cluster, members.member(self).orElseThrow(), boot, transport, Optional.empty());
             transport.start();
             await(() -> question.answer().isPresent() || !askSilent(question, transport));
             return question.answer().isPresent();
@@ -98,12 +93,11 @@ public record FirstEngine(
 
     /** Asks the peers that may be up and have not answered, and returns whether there are any. */
     private static boolean askSilent(HistoryQuestion question, Transport transport) {
-        List<NodeId> silent =
-                transport.links().stream()
-                        .filter(link -> link.connected() || isConnecting(link))
-                        .map(PeerLink::peer)
-                        .filter(peer -> !question.isUnknownTo(peer))
-                        .toList();
+        List<NodeId> silent = transport.links().stream()
+                .filter(link -> link.connected() || isConnecting(link))
+                .map(PeerLink::peer)
+                .filter(peer -> !question.isUnknownTo(peer))
+                .toList();
         silent.forEach(question::ask);
         return !silent.isEmpty();
     }

@@ -2,8 +2,8 @@ package io.quorate.runtime.history;
 
 import io.quorate.api.EngineProvider;
 import io.quorate.api.NodeId;
-import io.quorate.support.QuorumRule;
 import io.quorate.api.Settings;
+import io.quorate.support.QuorumRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The values of an engine's {@linkplain EngineProvider#groupSettings group settings}, such as its
- * quorums. Until the first change of the members, an engine takes them from its caller at each
- * start. Internal.
+ * The values of an engine's {@linkplain EngineProvider#groupSettings group settings}, such as its quorums. Until the
+ * first change of the members, an engine takes them from its caller at each start. Internal.
  */
 public record GroupSettings(String text) {
 
@@ -24,19 +23,16 @@ public record GroupSettings(String text) {
     private static final Pattern QUORUM = Pattern.compile("(?:^|, )quorum = (\\S+)(?:, |$)");
 
     public static GroupSettings of(EngineProvider engine, Settings settings) {
-        return new GroupSettings(
-                engine.groupSettings().stream()
-                        .sorted()
-                        .map(key -> key + " = " + settings.text(key).replaceAll("\\s", ""))
-                        .collect(Collectors.joining(", ")));
+        return new GroupSettings(engine.groupSettings().stream()
+                .sorted()
+                .map(key -> key + " = " + settings.text(key).replaceAll("\\s", ""))
+                .collect(Collectors.joining(", ")));
     }
 
     /** The voter that needs no other to elect and decide: the only one, or a heavy one. */
     public Optional<NodeId> soleDecider(List<NodeId> voters) {
         Matcher quorum = QUORUM.matcher(text);
-        QuorumRule rule =
-                QuorumRule.orMajority(
-                        quorum.find() ? quorum.group(1) : QuorumRule.MAJORITY, voters);
+        QuorumRule rule = QuorumRule.orMajority(quorum.find() ? quorum.group(1) : QuorumRule.MAJORITY, voters);
         return voters.stream()
                 .filter(voter -> rule.canElect(Set.of(voter)) && rule.canDecide(Set.of(voter)))
                 .findFirst();

@@ -4,9 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.runtime.history.History.NodeStorage;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.ReservedGroups;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,25 +17,15 @@ import java.util.UUID;
  * The one message of the {@link HistoryHandshake}: a node describes itself to a peer.
  *
  * @param boot the sender's boot token
- * @param echo the receiver's boot token as the sender has last heard it, which proves that
- *     envelopes travel both ways
+ * @param echo the receiver's boot token as the sender has last heard it, which proves that envelopes travel both ways
  * @param address where the sender listens, for a receiver that does not have it as a peer
  */
-record Hello(
-        NodeStorage sender,
-        UUID boot,
-        UUID echo,
-        String address,
-        boolean wantsReply,
-        Standing standing) {
+record Hello(NodeStorage sender, UUID boot, UUID echo, String address, boolean wantsReply, Standing standing) {
 
     /** The echo of a sender that has heard nothing from the receiver. */
     static final UUID NO_ECHO = new UUID(0, 0);
 
-    /**
-     * Travels as the generation of each hello's envelope. Releases up to 0.6.0 send 0, and ignore
-     * it.
-     */
+    /** Travels as the generation of each hello's envelope. Releases up to 0.6.0 send 0, and ignore it. */
     static final int VERSION = 1;
 
     /** Whether the sender has a history. */
@@ -46,17 +36,13 @@ record Hello(
      *
      * @param listsReceiver whether the receiver is a member, as far as the sender knows
      * @param hasAddedReceiver whether a change of the members has made, or kept, it one
-     * @param isMisled whether the sender's engine has other initial members or settings than the
-     *     founders. That lasts until it receives a membership from the log
-     * @param disownsReceiver whether the receiver has no history, and the sender has met another
-     *     storage with its ID. The history itself knows only the storages of its founders
+     * @param isMisled whether the sender's engine has other initial members or settings than the founders. That lasts
+     *     until it receives a membership from the log
+     * @param disownsReceiver whether the receiver has no history, and the sender has met another storage with its ID.
+     *     The history itself knows only the storages of its founders
      */
     record Belongs(
-            History history,
-            boolean listsReceiver,
-            boolean hasAddedReceiver,
-            boolean isMisled,
-            boolean disownsReceiver)
+            History history, boolean listsReceiver, boolean hasAddedReceiver, boolean isMisled, boolean disownsReceiver)
             implements Standing {}
 
     /**
@@ -66,8 +52,7 @@ record Hello(
      * @param beginning see {@link History#beginning}
      * @param isWarned see {@link HistoryRecord#isWarned}
      */
-    record Fresh(List<NodeId> voters, long beginning, GroupSettings settings, boolean isWarned)
-            implements Standing {}
+    record Fresh(List<NodeId> voters, long beginning, GroupSettings settings, boolean isWarned) implements Standing {}
 
     NodeId from() {
         return sender.node();
@@ -110,37 +95,26 @@ record Hello(
      * @throws IllegalArgumentException if the bytes are malformed
      */
     static Hello decode(Bytes bytes) {
-        return Fields.read(
-                bytes,
-                in -> {
-                    Hello hello =
-                            new Hello(
-                                    NodeStorage.readFrom(in),
-                                    Fields.uuid(in),
-                                    Fields.uuid(in),
-                                    in.readUTF(),
-                                    in.readBoolean(),
-                                    readStanding(in));
-                    in.skipNBytes(in.available());
-                    if (hello.address.isBlank()) {
-                        throw new IllegalArgumentException("a hello without an address");
-                    }
-                    return hello;
-                });
+        return Fields.read(bytes, in -> {
+            Hello hello = new Hello(
+                    NodeStorage.readFrom(in),
+                    Fields.uuid(in),
+                    Fields.uuid(in),
+                    in.readUTF(),
+                    in.readBoolean(),
+                    readStanding(in));
+            in.skipNBytes(in.available());
+            if (hello.address.isBlank()) {
+                throw new IllegalArgumentException("a hello without an address");
+            }
+            return hello;
+        });
     }
 
     private static Standing readStanding(DataInputStream in) throws IOException {
         return in.readBoolean()
                 ? new Belongs(
-                        History.readFrom(in),
-                        in.readBoolean(),
-                        in.readBoolean(),
-                        in.readBoolean(),
-                        in.readBoolean())
-                : new Fresh(
-                        Fields.nodes(in),
-                        in.readLong(),
-                        new GroupSettings(in.readUTF()),
-                        in.readBoolean());
+                        History.readFrom(in), in.readBoolean(), in.readBoolean(), in.readBoolean(), in.readBoolean())
+                : new Fresh(Fields.nodes(in), in.readLong(), new GroupSettings(in.readUTF()), in.readBoolean());
     }
 }

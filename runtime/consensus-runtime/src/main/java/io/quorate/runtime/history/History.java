@@ -18,12 +18,11 @@ import java.util.stream.Stream;
 /**
  * The identity of a history: the storages with which it began.
  *
- * <p>Founders need no agreement on it. Two majorities of one member list have a node in common, so
- * two foundings either share that node's storage, and are one, or know it by different storages,
- * and are two.
+ * <p>Founders need no agreement on it. Two majorities of one member list have a node in common, so two foundings either
+ * share that node's storage, and are one, or know it by different storages, and are two.
  *
- * @param id the lowest incarnation among the storages at the founding; it names the history for
- *     people, and in calls between nodes
+ * @param id the lowest incarnation among the storages at the founding; it names the history for people, and in calls
+ *     between nodes
  * @param founders the initial members; none for {@link Origin#SHARED}
  * @param beginning a hash of the snapshot that the founders began with; 0 if they were empty
  * @param settings the founders' {@link GroupSettings}
@@ -43,8 +42,8 @@ record History(
         FOUNDED,
 
         /**
-         * They worked together before the group had an identity. A node may have several, since it
-         * may have been replaced.
+         * They worked together before the group had an identity. A node may have several, since it may have been
+         * replaced.
          */
         INHERITED,
 
@@ -68,12 +67,13 @@ record History(
     }
 
     History {
-        founders = origin == Origin.SHARED ? List.of() : Membership.initial(founders).members();
+        founders = origin == Origin.SHARED
+                ? List.of()
+                : Membership.initial(founders).members();
         storages = storages.stream().distinct().sorted(NodeStorage.ORDER).toList();
     }
 
-    static History of(
-            Origin origin, List<Member> founders, long beginning, Collection<NodeStorage> first) {
+    static History of(Origin origin, List<Member> founders, long beginning, Collection<NodeStorage> first) {
         UUID id = Collections.min(first.stream().map(NodeStorage::incarnation).toList());
         return new History(origin, id, founders, beginning, GroupSettings.NONE, List.copyOf(first));
     }
@@ -89,7 +89,9 @@ record History(
 
     /** The voters among the founders whose storage is unknown. */
     List<NodeId> unmetVoters() {
-        return voters().stream().filter(voter -> incarnationsOf(voter).isEmpty()).toList();
+        return voters().stream()
+                .filter(voter -> incarnationsOf(voter).isEmpty())
+                .toList();
     }
 
     /** The voters among the founders. */
@@ -105,14 +107,12 @@ record History(
         return !Collections.disjoint(storages, other.storages)
                 && !contradicts(other)
                 && !other.contradicts(this)
-                && (!areFounded
-                        || (voters().equals(other.voters()) && settings.equals(other.settings)));
+                && (!areFounded || (voters().equals(other.voters()) && settings.equals(other.settings)));
     }
 
     /** Whether this history knows otherwise a storage that {@code other} has as a node's first. */
     private boolean contradicts(History other) {
-        return other.origin != Origin.INHERITED
-                && other.storages.stream().anyMatch(this::knowsOtherwise);
+        return other.origin != Origin.INHERITED && other.storages.stream().anyMatch(this::knowsOtherwise);
     }
 
     /** Whether this history knows the storage's node, but only by other storages. */
@@ -123,7 +123,8 @@ record History(
 
     /** Whether a node of this history may have this ID, now or before a merge. */
     boolean hasId(String text) {
-        return storages.stream().anyMatch(storage -> storage.incarnation().toString().equals(text));
+        return storages.stream()
+                .anyMatch(storage -> storage.incarnation().toString().equals(text));
     }
 
     /** The ID, and then all others for which {@link #hasId} holds. */

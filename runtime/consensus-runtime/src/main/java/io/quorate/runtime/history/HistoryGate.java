@@ -1,6 +1,5 @@
 package io.quorate.runtime.history;
 
-import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
@@ -15,17 +14,18 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
-import io.quorate.support.QueuedOnce;
 import io.quorate.api.internal.TransferBudget;
 import io.quorate.runtime.dual.ChangeWatch;
 import io.quorate.runtime.dual.DualTransport;
 import io.quorate.runtime.host.EngineHold;
-import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.housekeeping.Housekeeping;
+import io.quorate.runtime.peer.GatedTransport;
+import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.QueuedOnce;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +46,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's transport, which delivers only the envelopes of peers that have the node's history. It
- * sends to all but old releases: a node of another history drops what it gets, as this one does.
+ * A node's transport, which delivers only the envelopes of peers that have the node's history. It sends to all but old
+ * releases: a node of another history drops what it gets, as this one does.
  *
- * <p>It refuses the releases before 0.6.0. Those up to 0.3.0 send no hellos, and never pass. A boot
- * of 0.4.0 or 0.5.0 passes until it gives one of the {@link ReleaseSigns}.
+ * <p>It refuses the releases before 0.6.0. Those up to 0.3.0 send no hellos, and never pass. A boot of 0.4.0 or 0.5.0
+ * passes until it gives one of the {@link ReleaseSigns}.
  */
 public final class HistoryGate implements GatedTransport, EngineHold {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGate.class);
@@ -69,11 +69,7 @@ public final class HistoryGate implements GatedTransport, EngineHold {
             Consumer<Problem> onProblem) {
 
         /** A setup that logs each problem, with the remedy for an application. */
-        public Setup(
-                ClusterId cluster,
-                List<Member> members,
-                GroupSettings settings,
-                FoundingRule rule) {
+        public Setup(ClusterId cluster, List<Member> members, GroupSettings settings, FoundingRule rule) {
             this(cluster, members, settings, rule, problem -> LOG.warn("{}", problem.message()));
         }
     }
@@ -98,15 +94,13 @@ public final class HistoryGate implements GatedTransport, EngineHold {
     private final Map<NodeId, String> callers = new ConcurrentHashMap<>();
 
     /** What each sender has presented with its last refused envelope since the last poll. */
-    private final ConcurrentSkipListMap<NodeId, Optional<UUID>> refused =
-            new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<NodeId, Optional<UUID>> refused = new ConcurrentSkipListMap<>();
 
     /** The nodes whose last hello had no {@linkplain Hello#VERSION version}. */
     private final Set<NodeId> unversioned = ConcurrentHashMap.newKeySet();
 
     /** What each sender has presented with its last sign of an old release since the last poll. */
-    private final ConcurrentSkipListMap<NodeId, Optional<UUID>> oldSigns =
-            new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<NodeId, Optional<UUID>> oldSigns = new ConcurrentSkipListMap<>();
 
     private volatile Predicate<Envelope> isOldSign = ReleaseSigns::isOld;
 
@@ -119,8 +113,7 @@ public final class HistoryGate implements GatedTransport, EngineHold {
     private volatile BooleanSupplier hasFailed = () -> false;
     private volatile boolean isRunning;
 
-    private final CompletableFuture<Optional<ConsensusError>> firstAnswers =
-            new CompletableFuture<>();
+    private final CompletableFuture<Optional<ConsensusError>> firstAnswers = new CompletableFuture<>();
 
     /** Incremented by each poll, so that the timers of earlier ones do nothing. */
     private long polls;
@@ -136,30 +129,24 @@ public final class HistoryGate implements GatedTransport, EngineHold {
         this.lanes = lanes;
         this.polling = new QueuedOnce(lanes::loop, this::poll);
         this.list = new MemberList(self, setup.members(), settings, store.record());
-        this.bootstrap =
-                new Bootstrap(
-                        store, list.listed(), settings, setup.rule(), transport.reconnectMax());
+        this.bootstrap = new Bootstrap(store, list.listed(), settings, setup.rule(), transport.reconnectMax());
         this.handshake = new HistoryHandshake(cluster, store, list, bootstrap, passes, transport);
         this.problems = new Problems(self, setup.onProblem());
         this.connections = new ConnectedNodes(self, list, transport);
         this.membership = list::initial;
-        this.change =
-                transport instanceof DualTransport dual
-                        ? Optional.of(
-                                new ChangeWatch(
-                                        dual, this::links, () -> hasFailed.getAsBoolean(), lanes))
-                        : Optional.empty();
+        this.change = transport instanceof DualTransport dual
+                ? Optional.of(new ChangeWatch(dual, this::links, () -> hasFailed.getAsBoolean(), lanes))
+                : Optional.empty();
     }
 
     /**
-     * Puts a gate before a transport that is not started yet. The gate closes the transport and the
-     * lanes, also if this method fails.
+     * Puts a gate before a transport that is not started yet. The gate closes the transport and the lanes, also if this
+     * method fails.
      *
      * @param transport presents {@link HistoryStore#boot} in its handshake
      * @param lanes its loop lane may block
      */
-    public static HistoryGate open(
-            Setup setup, HistoryStore store, Transport transport, Lanes lanes) {
+    public static HistoryGate open(Setup setup, HistoryStore store, Transport transport, Lanes lanes) {
         try {
             return new HistoryGate(setup, store, transport, lanes);
         } catch (RuntimeException | Error e) {
@@ -175,10 +162,7 @@ public final class HistoryGate implements GatedTransport, EngineHold {
      * @param transports creates the transport, given what it must present in its handshake
      */
     public static HistoryGate onPool(
-            Housekeeping pool,
-            Setup setup,
-            HistoryStore store,
-            Function<UUID, Transport> transports) {
+            Housekeeping pool, Setup setup, HistoryStore store, Function<UUID, Transport> transports) {
         return open(setup, store, transports.apply(store.boot()), pool.lanes());
     }
 
@@ -223,8 +207,7 @@ public final class HistoryGate implements GatedTransport, EngineHold {
 
     @Override
     public HistoryStatus status() {
-        return new HistoryStatus(
-                store.history().map(history -> history.id().toString()), problems.reported());
+        return new HistoryStatus(store.history().map(history -> history.id().toString()), problems.reported());
     }
 
     @Override
@@ -233,8 +216,8 @@ public final class HistoryGate implements GatedTransport, EngineHold {
     }
 
     /**
-     * Whether this node has a history, and {@code id}, from a peer's {@link #status}, does not name
-     * it. Nodes that founded or upgraded at the same time have different IDs until they meet.
+     * Whether this node has a history, and {@code id}, from a peer's {@link #status}, does not name it. Nodes that
+     * founded or upgraded at the same time have different IDs until they meet.
      */
     public boolean isOther(String id) {
         return store.history().filter(history -> !history.hasId(id)).isPresent();
@@ -251,8 +234,8 @@ public final class HistoryGate implements GatedTransport, EngineHold {
     }
 
     /**
-     * Completes when the node has a history, or has heard what the peers that are up say. The
-     * result is the error for which the node must stop, if they know that it has lost its data.
+     * Completes when the node has a history, or has heard what the peers that are up say. The result is the error for
+     * which the node must stop, if they know that it has lost its data.
      */
     public CompletionStage<Optional<ConsensusError>> firstAnswers() {
         return firstAnswers;
@@ -364,13 +347,11 @@ public final class HistoryGate implements GatedTransport, EngineHold {
             return;
         }
         long poll = ++polls;
-        lanes.loopAfter(
-                delayNanos,
-                () -> {
-                    if (poll == polls) {
-                        poll();
-                    }
-                });
+        lanes.loopAfter(delayNanos, () -> {
+            if (poll == polls) {
+                poll();
+            }
+        });
     }
 
     /** Runs one round of the handshake, and returns the time until the next. */
@@ -392,8 +373,7 @@ public final class HistoryGate implements GatedTransport, EngineHold {
         }
         List<NodeId> peers = connections.peers();
         handshake.judge(current, peers, now);
-        connections.update(
-                current, handshake.guests(now), handshake.hearsMajority(current, now), now);
+        connections.update(current, handshake.guests(now), handshake.hearsMajority(current, now), now);
         problems.update(handshake.problems(current, peers, now), now);
         if (!firstAnswers.isDone() && !handshake.awaitsAnswers(peers, now)) {
             firstAnswers.complete(Optional.empty());
@@ -465,10 +445,7 @@ public final class HistoryGate implements GatedTransport, EngineHold {
         wake();
     }
 
-    /**
-     * The links to the peers. A link to a node of another history, or of an old release, counts as
-     * not connected.
-     */
+    /** The links to the peers. A link to a node of another history, or of an old release, counts as not connected. */
     @Override
     public List<PeerLink> links() {
         List<NodeId> peers = connections.shown();
@@ -479,13 +456,10 @@ public final class HistoryGate implements GatedTransport, EngineHold {
     }
 
     private PeerLink withProblem(PeerLink link) {
-        Optional<Problem> other =
-                problems.reported().stream()
-                        .filter(each ->
-                                each.kind() == Kind.OTHER_HISTORY
-                                        || each.kind() == Kind.OLD_RELEASE)
-                        .filter(each -> each.node().equals(link.peer()))
-                        .findFirst();
+        Optional<Problem> other = problems.reported().stream()
+                .filter(each -> each.kind() == Kind.OTHER_HISTORY || each.kind() == Kind.OLD_RELEASE)
+                .filter(each -> each.node().equals(link.peer()))
+                .findFirst();
         return other.map(problem -> link.refused(problem.description())).orElse(link);
     }
 

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Exchanges hellos with the peers, and grants a pass to those with the same history. Used on one
- * lane, which it blocks while it writes.
+ * Exchanges hellos with the peers, and grants a pass to those with the same history. Used on one lane, which it blocks
+ * while it writes.
  *
  * <p>Invariant: a peer has a pass only while the two have durably stored the same founders.
  */
@@ -121,8 +121,7 @@ final class HistoryHandshake {
         }
         if (store.history().isPresent()) {
             boolean isMisled = list.isMisled(store.history().orElseThrow(), current);
-            contacts.forEach((node, contact) ->
-                    contact.judge(store, wasAdded(node, current), isMisled, passes));
+            contacts.forEach((node, contact) -> contact.judge(store, wasAdded(node, current), isMisled, passes));
         }
     }
 
@@ -151,17 +150,18 @@ final class HistoryHandshake {
                 old,
                 hasUnknownCaller,
                 transport.refusedStranger(),
-                transport.links().stream().filter(link -> peers.contains(link.peer())).toList());
+                transport.links().stream()
+                        .filter(link -> peers.contains(link.peer()))
+                        .toList());
     }
 
     private HistoryRecord learn(History own, Membership current) {
         History merged = list.corrected(own, current);
         for (Contact contact : contacts.values()) {
-            merged =
-                    contact.history()
-                            .filter(merged::isSameAs)
-                            .map(merged::mergedWith)
-                            .orElse(merged);
+            merged = contact.history()
+                    .filter(merged::isSameAs)
+                    .map(merged::mergedWith)
+                    .orElse(merged);
         }
         HistoryRecord record = store.record().with(merged);
         return current.version() == 0
@@ -171,18 +171,17 @@ final class HistoryHandshake {
 
     /** The callers that need an answer, whether or not they are peers. */
     List<Member> guests(long now) {
-        return contacts.values().stream().flatMap(each -> each.asGuest(now).stream()).toList();
+        return contacts.values().stream()
+                .flatMap(each -> each.asGuest(now).stream())
+                .toList();
     }
 
     /** Whether this node and the peers that it is in contact with are a majority of the voters. */
     boolean hearsMajority(Membership current, long now) {
-        long heard =
-                current.voters().stream()
-                        .filter(voter ->
-                                voter.equals(store.self().node())
-                                        || (contacts.containsKey(voter)
-                                                && contact(voter).isInContact(now)))
-                        .count();
+        long heard = current.voters().stream()
+                .filter(voter -> voter.equals(store.self().node())
+                        || (contacts.containsKey(voter) && contact(voter).isInContact(now)))
+                .count();
         return 2 * heard > current.voters().size();
     }
 
@@ -190,10 +189,9 @@ final class HistoryHandshake {
     long send(Membership current, List<NodeId> peers, long now) {
         long interval = now - changedNanos < EAGER_NANOS ? EAGER_INTERVAL_NANOS : INTERVAL_NANOS;
         peers.forEach(this::contact);
-        oldReleases =
-                contacts.keySet().stream()
-                        .filter(node -> contact(node).isOnlyOldRelease(now))
-                        .collect(Collectors.toUnmodifiableSet());
+        oldReleases = contacts.keySet().stream()
+                .filter(node -> contact(node).isOnlyOldRelease(now))
+                .collect(Collectors.toUnmodifiableSet());
         boolean areConnected = true;
         for (PeerLink link : transport.links()) {
             if (peers.contains(link.peer())) {
@@ -208,10 +206,7 @@ final class HistoryHandshake {
             boolean isSettled = contact.isSettled(store);
             areSettled &= !isAsked || isSettled;
             // A mere reply wants none, or two nodes that refuse each other would never rest.
-            boolean asks =
-                    isAsked
-                            && contact.takeRequestDue(
-                                    isSettled ? SETTLED_INTERVAL_NANOS : interval, now);
+            boolean asks = isAsked && contact.takeRequestDue(isSettled ? SETTLED_INTERVAL_NANOS : interval, now);
             if (contact.takeReplyDue() || asks) {
                 send(each.getKey(), hello(each.getKey(), asks, current));
             }
@@ -254,8 +249,8 @@ final class HistoryHandshake {
     }
 
     /**
-     * False for a release before 0.6.0. It would take a member that sends, but answers none of its
-     * requests, for one without programs, and refuse their calls. May be called on any thread.
+     * False for a release before 0.6.0. It would take a member that sends, but answers none of its requests, for one
+     * without programs, and refuse their calls. May be called on any thread.
      */
     boolean maySendTo(NodeId node) {
         return !oldReleases.contains(node);

@@ -6,8 +6,8 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.support.ReservedGroups;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks peers for their history, for a node that has no storage open, and so no {@link HistoryGate}.
- * Its hellos neither found nor join anything. Thread-safe.
+ * Asks peers for their history, for a node that has no storage open, and so no {@link HistoryGate}. Its hellos neither
+ * found nor join anything. Thread-safe.
  */
 public final class HistoryQuestion {
 
@@ -34,23 +34,17 @@ public final class HistoryQuestion {
      * @param transport presents {@code boot}, and is not started yet
      * @param known the answer, if the node has it already
      */
-    public HistoryQuestion(
-            ClusterId cluster,
-            Member self,
-            UUID boot,
-            Transport transport,
-            Optional<String> known) {
+    public HistoryQuestion(ClusterId cluster, Member self, UUID boot, Transport transport, Optional<String> known) {
         this.cluster = cluster;
         this.transport = transport;
         this.answer = known;
-        this.question =
-                new Hello(
-                        new History.NodeStorage(self.id(), boot),
-                        boot,
-                        Hello.NO_ECHO,
-                        self.address(),
-                        true,
-                        new Hello.Fresh(List.of(), 0, GroupSettings.NONE, false));
+        this.question = new Hello(
+                new History.NodeStorage(self.id(), boot),
+                boot,
+                Hello.NO_ECHO,
+                self.address(),
+                true,
+                new Hello.Fresh(List.of(), 0, GroupSettings.NONE, false));
         transport.listen(ReservedGroups.HISTORY, EnvelopeListener.prompt(this::onHello));
     }
 

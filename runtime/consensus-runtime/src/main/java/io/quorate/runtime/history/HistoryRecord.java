@@ -15,11 +15,11 @@ import java.util.function.IntFunction;
  * The metadata record in which a storage keeps its history.
  *
  * @param history empty until the node has founded or joined one
- * @param isWarned whether the node has heard of a history that it could not join. It may then have
- *     lost its data, or have a wrong list, so only all voters together may found with it
+ * @param isWarned whether the node has heard of a history that it could not join. It may then have lost its data, or
+ *     have a wrong list, so only all voters together may found with it
  * @param awaited the ID of the only history that the node may join, since it has a state of it
- * @param lostIn the ID of a history that knows the node by another storage. Not every node of that
- *     history need know so, and the one that does may be down at the next boot
+ * @param lostIn the ID of a history that knows the node by another storage. Not every node of that history need know
+ *     so, and the one that does may be down at the next boot
  * @param lists the voters, and the members, of the latest memberships that the node has seen
  */
 record HistoryRecord(
@@ -33,14 +33,12 @@ record HistoryRecord(
     static final int KEY = (1 << 30) + (3 << 16);
 
     private static final HistoryRecord NONE =
-            new HistoryRecord(
-                    Optional.empty(), false, Optional.empty(), Optional.empty(), List.of());
+            new HistoryRecord(Optional.empty(), false, Optional.empty(), Optional.empty(), List.of());
     private static final int VERSION = 1;
     private static final int LISTS_MAX = 64;
 
     HistoryRecord with(History newHistory) {
-        return new HistoryRecord(
-                Optional.of(newHistory), false, Optional.empty(), Optional.empty(), lists);
+        return new HistoryRecord(Optional.of(newHistory), false, Optional.empty(), Optional.empty(), lists);
     }
 
     HistoryRecord warned() {
@@ -63,12 +61,7 @@ record HistoryRecord(
         List<List<NodeId>> latest = new ArrayList<>(lists);
         latest.add(list);
         int first = Math.max(0, latest.size() - LISTS_MAX);
-        return new HistoryRecord(
-                history,
-                isWarned,
-                awaited,
-                lostIn,
-                List.copyOf(latest.subList(first, latest.size())));
+        return new HistoryRecord(history, isWarned, awaited, lostIn, List.copyOf(latest.subList(first, latest.size())));
     }
 
     Bytes encode() {
@@ -91,8 +84,8 @@ record HistoryRecord(
     /**
      * Reads the record from a storage's metadata records.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if it is
-     *     malformed, or of a later build
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if it is malformed, or of a later
+     *     build
      */
     static HistoryRecord read(IntFunction<Optional<Bytes>> notes) {
         try {
@@ -101,8 +94,7 @@ record HistoryRecord(
                     .orElse(NONE);
         } catch (IllegalArgumentException e) {
             throw new ConsensusError.Invalid(
-                            "the metadata record of this node's history cannot be read: "
-                                    + e.getMessage())
+                            "the metadata record of this node's history cannot be read: " + e.getMessage())
                     .asException();
         }
     }
@@ -112,8 +104,7 @@ record HistoryRecord(
         if (version != VERSION) {
             throw new IllegalArgumentException("it has version " + version + ", not " + VERSION);
         }
-        Optional<History> history =
-                in.readBoolean() ? Optional.of(History.readFrom(in)) : Optional.empty();
+        Optional<History> history = in.readBoolean() ? Optional.of(History.readFrom(in)) : Optional.empty();
         boolean isWarned = in.readBoolean();
         Optional<String> awaited = readId(in);
         Optional<String> lostIn = readId(in);

@@ -5,7 +5,6 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.Storage;
 import io.quorate.runtime.history.History.NodeStorage;
@@ -13,6 +12,7 @@ import io.quorate.runtime.history.History.Origin;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.storage.DamagedStorage;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -69,13 +69,9 @@ public final class HistoryStore {
         this.hasChangedEngine = keys.size() > 1 && !isRestored;
         List<Incarnations.Known> known =
                 keys.stream().map(key -> Incarnations.known(notes.apply(key))).toList();
-        known.forEach(
-                each -> each.peers().forEach((node, id) -> peers.add(new NodeStorage(node, id))));
+        known.forEach(each -> each.peers().forEach((node, id) -> peers.add(new NodeStorage(node, id))));
         this.isReplacement = known.stream().anyMatch(Incarnations.Known::isReplacement);
-        this.hasVoted =
-                !hasManyGroups
-                        && !isReplacement
-                        && known.stream().anyMatch(Incarnations.Known::isEstablished);
+        this.hasVoted = !hasManyGroups && !isReplacement && known.stream().anyMatch(Incarnations.Known::isEstablished);
         boolean isNew = record.history().isEmpty() && peers.isEmpty() && !isReplacement;
         this.beginning = isNew ? beginning.getAsLong() : 0;
     }
@@ -84,17 +80,11 @@ public final class HistoryStore {
      * The history in the open storage of one group.
      *
      * @param logs the numbers of the logs of the group's generations
-     * @param mayBeRestored whether a snapshot in a storage without a history is the state to begin
-     *     with, which all founders must have
+     * @param mayBeRestored whether a snapshot in a storage without a history is the state to begin with, which all
+     *     founders must have
      */
-    public static HistoryStore ofGroup(
-            NodeId node, Storage storage, Collection<Integer> logs, boolean mayBeRestored) {
-        return of(
-                node,
-                storage,
-                withFirst(logs),
-                () -> mayBeRestored ? beginningIn(storage) : 0,
-                false);
+    public static HistoryStore ofGroup(NodeId node, Storage storage, Collection<Integer> logs, boolean mayBeRestored) {
+        return of(node, storage, withFirst(logs), () -> mayBeRestored ? beginningIn(storage) : 0, false);
     }
 
     /**
@@ -102,8 +92,7 @@ public final class HistoryStore {
      *
      * @param beginning identifies the restored state; not 0
      */
-    public static HistoryStore ofRestored(
-            NodeId node, Storage storage, Collection<Integer> logs, long beginning) {
+    public static HistoryStore ofRestored(NodeId node, Storage storage, Collection<Integer> logs, long beginning) {
         return of(node, storage, withFirst(logs), () -> beginning, true);
     }
 
@@ -113,11 +102,7 @@ public final class HistoryStore {
     }
 
     private static HistoryStore of(
-            NodeId node,
-            Storage storage,
-            Set<Integer> keys,
-            LongSupplier beginning,
-            boolean isRestored) {
+            NodeId node, Storage storage, Set<Integer> keys, LongSupplier beginning, boolean isRestored) {
         return new HistoryStore(
                 new NodeStorage(node, storage.incarnation()),
                 storage.opening(),
@@ -154,7 +139,9 @@ public final class HistoryStore {
 
     /** The ID of the history in a storage; empty if it has none. */
     public static Optional<String> idIn(Storage storage) {
-        return HistoryRecord.read(storage::note).history().map(history -> history.id().toString());
+        return HistoryRecord.read(storage::note)
+                .history()
+                .map(history -> history.id().toString());
     }
 
     /** All IDs of the history in a storage; none if it has no history. */
@@ -164,7 +151,9 @@ public final class HistoryStore {
 
     /** Lets a new storage join only the history with this ID, whose state it is given. */
     public static void reserveFor(String id, Storage storage) {
-        storage.putNote(HistoryRecord.KEY, HistoryRecord.read(storage::note).awaiting(id).encode());
+        storage.putNote(
+                HistoryRecord.KEY,
+                HistoryRecord.read(storage::note).awaiting(id).encode());
     }
 
     /** Whether two storages belong to different histories. False if either has none. */
@@ -185,29 +174,23 @@ public final class HistoryStore {
 
     /** Whether the storage neither belongs to a history, nor has been given a state. */
     public boolean isEmpty() {
-        return history().isEmpty()
-                && peers.isEmpty()
-                && !hasVoted
-                && !isReplacement
-                && beginning == 0;
+        return history().isEmpty() && peers.isEmpty() && !hasVoted && !isReplacement && beginning == 0;
     }
 
     /** Whether the storage {@linkplain #isEmpty is empty}, and has not even heard of a history. */
     public boolean isUnused() {
-        return isEmpty() && !hasChangedEngine && !record.isWarned() && record.awaited().isEmpty();
+        return isEmpty()
+                && !hasChangedEngine
+                && !record.isWarned()
+                && record.awaited().isEmpty();
     }
 
-    /**
-     * The ID of the history that knows this node by another storage, if the node has learned so.
-     */
+    /** The ID of the history that knows this node by another storage, if the node has learned so. */
     public Optional<String> lostIn() {
         return record.lostIn();
     }
 
-    /**
-     * The ID of the history whose state was being written into this storage, if that was
-     * interrupted.
-     */
+    /** The ID of the history whose state was being written into this storage, if that was interrupted. */
     public Optional<String> interruptedJoin() {
         return record.awaited().filter(id -> !isReplacement);
     }
@@ -241,8 +224,8 @@ public final class HistoryStore {
     }
 
     /**
-     * Whether the storage is an application's that was restored. It keeps its cluster's name, so it
-     * may meet the nodes of the saved group.
+     * Whether the storage is an application's that was restored. It keeps its cluster's name, so it may meet the nodes
+     * of the saved group.
      */
     public boolean isRestored() {
         return isRestored;
@@ -275,8 +258,8 @@ public final class HistoryStore {
     }
 
     /**
-     * Lets this node tell a wiped peer, before that joins the history, what the boot handshake
-     * would tell it afterwards.
+     * Lets this node tell a wiped peer, before that joins the history, what the boot handshake would tell it
+     * afterwards.
      *
      * @param logs returns the numbers of the logs of the group's present generations
      */
@@ -284,10 +267,7 @@ public final class HistoryStore {
         followedLogs = logs;
     }
 
-    /**
-     * Whether a {@linkplain #followBoots followed} handshake has recorded another storage for that
-     * node.
-     */
+    /** Whether a {@linkplain #followBoots followed} handshake has recorded another storage for that node. */
     boolean hasMetOtherThan(NodeStorage storage) {
         return followedLogs.get().stream()
                 .map(log -> Incarnations.known(notes.apply(log)).peers().get(storage.node()))
@@ -295,8 +275,8 @@ public final class HistoryStore {
     }
 
     /**
-     * Refuses a founder's edited settings while its engine would take its quorums from them. They
-     * may let it decide alone, which no peer could prevent.
+     * Refuses a founder's edited settings while its engine would take its quorums from them. They may let it decide
+     * alone, which no peer could prevent.
      */
     void refuseEdited(GroupSettings settings) {
         boolean hasSeenChange = isReplacement || !record.lists().isEmpty();
@@ -306,11 +286,10 @@ public final class HistoryStore {
                 && own.voters().size() > 1
                 && own.voters().contains(self.node())
                 && own.settings().contradict(settings)) {
-            throw new ConsensusError.Invalid(
-                            ("node %s is started with the setting %s, but its group began with %s;"
-                                            + " put that back. It may be edited once this node has"
-                                            + " seen a change of the members")
-                                    .formatted(self.node(), settings, own.settings()))
+            throw new ConsensusError.Invalid(("node %s is started with the setting %s, but its group began with %s;"
+                                    + " put that back. It may be edited once this node has"
+                                    + " seen a change of the members")
+                            .formatted(self.node(), settings, own.settings()))
                     .asException();
         }
     }
@@ -319,9 +298,7 @@ public final class HistoryStore {
     void inherit(List<Member> listed, GroupSettings settings) {
         Membership list = Membership.initial(listed);
         if (history().isPresent()) {
-            history()
-                    .filter(own -> own.origin() == Origin.INHERITED)
-                    .ifPresent(own -> revise(own, list));
+            history().filter(own -> own.origin() == Origin.INHERITED).ifPresent(own -> revise(own, list));
             return;
         }
 
@@ -332,23 +309,22 @@ public final class HistoryStore {
         if (first.size() > 1) {
             Origin origin = hasManyGroups ? Origin.SHARED : Origin.INHERITED;
             save(record.with(History.of(origin, listed, 0, first).with(settings)));
-        } else if (hasVoted
-                && settings.soleDecider(list.voters()).equals(Optional.of(self.node()))) {
-            save(record.with(History.of(Origin.FOUNDED, listed, beginning, first).with(settings)));
+        } else if (hasVoted && settings.soleDecider(list.voters()).equals(Optional.of(self.node()))) {
+            save(record.with(
+                    History.of(Origin.FOUNDED, listed, beginning, first).with(settings)));
         } else if (hasVoted) {
-            throw new ConsensusError.Invalid(
-                            ("node %s has run without peers, and its list of members now has other"
-                                            + " voters; start it once with only itself, and then"
-                                            + " add the others by admin().add or"
-                                            + " 'quorate cluster add'")
-                                    .formatted(self.node()))
+            throw new ConsensusError.Invalid(("node %s has run without peers, and its list of members now has other"
+                                    + " voters; start it once with only itself, and then"
+                                    + " add the others by admin().add or"
+                                    + " 'quorate cluster add'")
+                            .formatted(self.node()))
                     .asException();
         }
     }
 
     /**
-     * Adds the peers that an inherited history has met since, and lets the list take back voters
-     * that were never met: it may have been lengthened along with the upgrade.
+     * Adds the peers that an inherited history has met since, and lets the list take back voters that were never met:
+     * it may have been lengthened along with the upgrade.
      */
     private void revise(History inherited, Membership list) {
         History revised = inherited;
@@ -357,7 +333,8 @@ public final class HistoryStore {
         }
         List<NodeId> met = new ArrayList<>(revised.voters());
         met.removeAll(revised.unmetVoters());
-        boolean isCorrected = met.equals(list.voters()) && !revised.unmetVoters().isEmpty();
+        boolean isCorrected =
+                met.equals(list.voters()) && !revised.unmetVoters().isEmpty();
         save(record.with(isCorrected ? revised.withFounders(list.members()) : revised));
     }
 }

@@ -26,33 +26,26 @@ final class MemberList {
         this.settings = settings;
         this.self = self;
         this.listed = Membership.initial(members);
-        Optional<History> group =
-                stored.history().filter(history -> history.origin() != Origin.SHARED);
+        Optional<History> group = stored.history().filter(history -> history.origin() != Origin.SHARED);
         this.wasFounded = group.isPresent();
-        this.initial =
-                group.filter(history -> !history.voters().equals(listed.voters()))
-                        .filter(history -> !isForListedVoters(history, stored))
-                        .map(history -> withListedAddresses(history.founders()))
-                        .orElse(listed);
+        this.initial = group.filter(history -> !history.voters().equals(listed.voters()))
+                .filter(history -> !isForListedVoters(history, stored))
+                .map(history -> withListedAddresses(history.founders()))
+                .orElse(listed);
     }
 
-    /**
-     * Whether the settings were edited to suit a later membership. Their quorums may then not fit
-     * the founders.
-     */
+    /** Whether the settings were edited to suit a later membership. Their quorums may then not fit the founders. */
     private boolean isForListedVoters(History history, HistoryRecord stored) {
         return settings.contradict(history.settings()) && stored.lists().contains(listed.voters());
     }
 
     /**
-     * An inherited history with the initial members that the engine has stored, if it has kept
-     * those in place of the ones that it was given.
+     * An inherited history with the initial members that the engine has stored, if it has kept those in place of the
+     * ones that it was given.
      */
     History corrected(History history, Membership current) {
         boolean hasOwn = current.version() == 0 && !current.voters().equals(initial.voters());
-        return history.origin() == Origin.INHERITED && hasOwn
-                ? history.withFounders(current.members())
-                : history;
+        return history.origin() == Origin.INHERITED && hasOwn ? history.withFounders(current.members()) : history;
     }
 
     /** The founders at their present addresses, and this node as a learner if it is not one. */
@@ -62,9 +55,7 @@ final class MemberList {
             Member founder = members.get(i);
             Member now = listed.member(founder.id()).orElse(founder);
             if (isFree(now.address(), founder.id(), members)) {
-                members.set(
-                        i,
-                        new Member(now.id(), now.address(), now.clientAddress(), founder.role()));
+                members.set(i, new Member(now.id(), now.address(), now.clientAddress(), founder.role()));
             }
         }
         boolean isFounder = founders.stream().anyMatch(founder -> founder.id().equals(self));
@@ -73,7 +64,8 @@ final class MemberList {
 
     private static boolean isFree(String address, NodeId node, List<Member> members) {
         return members.stream()
-                .noneMatch(other -> other.address().equals(address) && !other.id().equals(node));
+                .noneMatch(
+                        other -> other.address().equals(address) && !other.id().equals(node));
     }
 
     Membership listed() {
@@ -85,27 +77,25 @@ final class MemberList {
     }
 
     /**
-     * The initial members for the engine. Once the storage has a history, these are its founders
-     * whatever the list says, since an edited list would change the quorums on this node alone.
+     * The initial members for the engine. Once the storage has a history, these are its founders whatever the list
+     * says, since an edited list would change the quorums on this node alone.
      */
     Membership initial() {
         return initial;
     }
 
     /**
-     * The peers to connect to, given those that the engine wants. If the engine was given the
-     * founders in place of the list, it would otherwise call removed founders for ever, and miss a
-     * listed member that was added while this node was down.
+     * The peers to connect to, given those that the engine wants. If the engine was given the founders in place of the
+     * list, it would otherwise call removed founders for ever, and miss a listed member that was added while this node
+     * was down.
      */
     List<Member> peers(List<Member> wanted, Membership current) {
         if (initial.equals(listed)) {
             return wanted;
         }
         List<Member> peers = new ArrayList<>(wanted);
-        peers.removeIf(peer ->
-                initial.contains(peer.id())
-                        && !listed.contains(peer.id())
-                        && !current.contains(peer.id()));
+        peers.removeIf(
+                peer -> initial.contains(peer.id()) && !listed.contains(peer.id()) && !current.contains(peer.id()));
         for (Member member : listed.members()) {
             if (peers.stream().noneMatch(peer -> peer.id().equals(member.id()))
                     && isFree(member.address(), member.id(), peers)) {
@@ -137,45 +127,33 @@ final class MemberList {
         if (hasOtherSettings(history, current)) {
             String text = "node %s is started with the setting %s, but its group began with %s";
             return Optional.of(
-                    new Problem(
-                            Kind.FOUNDERS_DIFFER,
-                            self,
-                            text.formatted(self, settings, history.settings())));
+                    new Problem(Kind.FOUNDERS_DIFFER, self, text.formatted(self, settings, history.settings())));
         }
         if (wasFounded
                 && history.origin() == Origin.INHERITED
                 && current.version() == 0
                 && !history.unmetVoters().isEmpty()
                 && listed.voters().equals(history.voters())) {
-            String text =
-                    "node %s has never met the voters %s, and cannot tell whether its group began with them";
-            return Optional.of(
-                    new Problem(
-                            Kind.MEMBER_LIST, self, text.formatted(self, history.unmetVoters())));
+            String text = "node %s has never met the voters %s, and cannot tell whether its group began with them";
+            return Optional.of(new Problem(Kind.MEMBER_LIST, self, text.formatted(self, history.unmetVoters())));
         }
-        if (wasFounded && listed.voters().equals(List.of(self)) && current.voters().size() > 1) {
+        if (wasFounded
+                && listed.voters().equals(List.of(self))
+                && current.voters().size() > 1) {
             String text =
                     "node %s is started with the voters %s, but its group has %s; without its data, it could bootstrap a second group";
             return Optional.of(
-                    new Problem(
-                            Kind.MEMBER_LIST,
-                            self,
-                            text.formatted(self, listed.voters(), current.voters())));
+                    new Problem(Kind.MEMBER_LIST, self, text.formatted(self, listed.voters(), current.voters())));
         }
         if (!hasOtherVoters(history, current) && (!wasFounded || fits(record, current))) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Problem(
-                        Kind.MEMBER_LIST,
-                        self,
-                        "node %s is started with the voters %s, but its group has %s"
-                                .formatted(
-                                        self,
-                                        listed.voters(),
-                                        current.version() == 0
-                                                ? history.voters()
-                                                : current.voters())));
+        return Optional.of(new Problem(
+                Kind.MEMBER_LIST,
+                self,
+                "node %s is started with the voters %s, but its group has %s"
+                        .formatted(
+                                self, listed.voters(), current.version() == 0 ? history.voters() : current.voters())));
     }
 
     private boolean fits(HistoryRecord record, Membership current) {

@@ -16,8 +16,8 @@ final class Passes {
      *
      * @param presented what the peer's transport presents in its handshake
      * @param isFull false if only messages of the boot handshake may pass
-     * @param isUndisputed false if another node has used the peer's ID since. That stops all
-     *     envelopes of a transport which cannot tell the two apart
+     * @param isUndisputed false if another node has used the peer's ID since. That stops all envelopes of a transport
+     *     which cannot tell the two apart
      */
     private record Pass(UUID presented, boolean isFull, boolean isUndisputed) {}
 
@@ -43,9 +43,6 @@ final class Passes {
     void refuse(NodeId peer, UUID presented) {
         passes.computeIfPresent(
                 peer,
-                (_, pass) ->
-                        presented.equals(pass.presented)
-                                ? null
-                                : new Pass(pass.presented, pass.isFull, false));
+                (_, pass) -> presented.equals(pass.presented) ? null : new Pass(pass.presented, pass.isFull, false));
     }
 }

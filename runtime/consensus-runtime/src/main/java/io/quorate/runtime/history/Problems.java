@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The problems that a node reports. It waits before it reports one of its own that arises while it
- * runs, since every new node waits a moment for its peers.
+ * The problems that a node reports. It waits before it reports one of its own that arises while it runs, since every
+ * new node waits a moment for its peers.
  */
 final class Problems {
 
@@ -32,13 +32,11 @@ final class Problems {
     }
 
     void update(List<Problem> found, long now) {
-        ownSince =
-                found.stream().anyMatch(this::isOwn)
-                        ? OptionalLong.of(ownSince.orElse(now))
-                        : OptionalLong.empty();
+        ownSince = found.stream().anyMatch(this::isOwn) ? OptionalLong.of(ownSince.orElse(now)) : OptionalLong.empty();
         boolean isLasting = now - ownSince.orElse(now) >= OWN_DELAY_NANOS;
         List<Problem> before = reported;
-        reported = found.stream().filter(problem -> isLasting || !isOwn(problem)).toList();
+        reported =
+                found.stream().filter(problem -> isLasting || !isOwn(problem)).toList();
         reported.stream().filter(problem -> !before.contains(problem)).forEach(arose);
     }
 

@@ -4,12 +4,12 @@ import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.ReservedGroups;
 
 /**
- * Tells the releases 0.4.0 and 0.5.0 from 0.6.0. All three send the same hellos, so only their other
- * messages show the difference. No node of 0.6.0 gives any of these signs:
+ * Tells the releases 0.4.0 and 0.5.0 from 0.6.0. All three send the same hellos, so only their other messages show the
+ * difference. No node of 0.6.0 gives any of these signs:
  *
  * <ul>
  *   <li>A node with many groups sends its messages to other nodes without a version.
@@ -39,12 +39,11 @@ final class ReleaseSigns {
 
     /** A call that every {@link io.quorate.api.Replica} of 0.6.0 serves, but no server does. */
     static Envelope question(ClusterId cluster, NodeId from, NodeId to) {
-        Bytes call =
-                Fields.write(out -> {
-                    out.writeLong(CALL_NUMBER);
-                    out.writeUTF(TOPIC);
-                    Fields.bytes(out, Bytes.EMPTY);
-                });
+        Bytes call = Fields.write(out -> {
+            out.writeLong(CALL_NUMBER);
+            out.writeUTF(TOPIC);
+            Fields.bytes(out, Bytes.EMPTY);
+        });
         return new Envelope(cluster, ReservedGroups.CALLS, 0, from, to, CALL_REQUEST, call);
     }
 
@@ -54,13 +53,12 @@ final class ReleaseSigns {
         return switch (envelope.group()) {
             case ReservedGroups.HOSTED_NODES -> envelope.generation() == 0;
             case ReservedGroups.SUBMIT ->
-                    (envelope.kind() == CLOCK_REQUEST || envelope.kind() == CLOCK)
-                            && payload.size() < CLOCK_BYTES_MIN;
+                (envelope.kind() == CLOCK_REQUEST || envelope.kind() == CLOCK) && payload.size() < CLOCK_BYTES_MIN;
             case ReservedGroups.CALLS ->
-                    envelope.kind() == CALL_FAILURE
-                            && payload.size() > Long.BYTES
-                            && payload.getLong(0) == CALL_NUMBER
-                            && payload.toUtf8().contains("does not serve '" + TOPIC + "'");
+                envelope.kind() == CALL_FAILURE
+                        && payload.size() > Long.BYTES
+                        && payload.getLong(0) == CALL_NUMBER
+                        && payload.toUtf8().contains("does not serve '" + TOPIC + "'");
             default -> false;
         };
     }

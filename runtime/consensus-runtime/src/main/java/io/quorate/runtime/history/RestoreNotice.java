@@ -1,22 +1,22 @@
 package io.quorate.runtime.history;
 
-import java.util.function.BiFunction;
-import io.quorate.api.Membership;
 import io.quorate.api.Channel;
+import io.quorate.api.Membership;
 import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.OpenParts;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /**
- * Speaks for a replica that loads a backup, until its {@link HistoryGate} starts. Its hellos say
- * that the node has a state to begin with, and founds nothing yet. So empty peers wait, however
- * long the loading takes. Used by the thread that starts the replica.
+ * Speaks for a replica that loads a backup, until its {@link HistoryGate} starts. Its hellos say that the node has a
+ * state to begin with, and founds nothing yet. So empty peers wait, however long the loading takes. Used by the thread
+ * that starts the replica.
  */
 public final class RestoreNotice implements AutoCloseable {
 
@@ -30,9 +30,7 @@ public final class RestoreNotice implements AutoCloseable {
     private final BiFunction<UUID, String, Transport> transports;
     private final OpenParts parts = new OpenParts();
 
-    /**
-     * @param transports creates the replica's transport, given its boot and the name of its engine
-     */
+    /** @param transports creates the replica's transport, given its boot and the name of its engine */
     public RestoreNotice(StorageContext context, Membership members, BiFunction<UUID, String, Transport> transports) {
         this.context = context;
         this.members = members;
@@ -48,24 +46,20 @@ public final class RestoreNotice implements AutoCloseable {
         Transport transport = parts.add(transports.apply(boot, context.engine()));
         transport.updatePeers(members.members());
         transport.start();
-        Hello hello =
-                new Hello(
-                        new History.NodeStorage(context.node(), boot),
-                        boot,
-                        Hello.NO_ECHO,
-                        transport.address(),
-                        false,
-                        new Hello.Fresh(List.of(), LOADING, GroupSettings.NONE, false));
+        Hello hello = new Hello(
+                new History.NodeStorage(context.node(), boot),
+                boot,
+                Hello.NO_ECHO,
+                transport.address(),
+                false,
+                new Hello.Fresh(List.of(), LOADING, GroupSettings.NONE, false));
         repeat(hello, transport, parts.add(new ThreadLanes("history-" + context.node())));
     }
 
     private void repeat(Hello hello, Transport transport, Lanes lanes) {
         transport
                 .links()
-                .forEach(link ->
-                        transport.send(
-                                Channel.MESSAGES,
-                                hello.envelopeTo(link.peer(), context.cluster())));
+                .forEach(link -> transport.send(Channel.MESSAGES, hello.envelopeTo(link.peer(), context.cluster())));
         lanes.loopAfter(INTERVAL_NANOS, () -> repeat(hello, transport, lanes));
     }
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Internal: the metadata record with the {@link io.quorate.support.session.ClusterIdentity#origin} of a
- * restored storage, in UTF-8. A storage that joins later has none.
+ * Internal: the metadata record with the {@link io.quorate.support.session.ClusterIdentity#origin} of a restored
+ * storage, in UTF-8. A storage that joins later has none.
  */
 public final class RestoredFrom {
 

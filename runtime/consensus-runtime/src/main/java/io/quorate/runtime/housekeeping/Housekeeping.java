@@ -1,11 +1,11 @@
 package io.quorate.runtime.housekeeping;
 
 import io.quorate.api.NodeId;
-import io.quorate.support.ThreadSet;
-import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.host.PooledLanes;
 import io.quorate.runtime.host.thread.SerialLane;
 import io.quorate.runtime.host.thread.WorkerPool;
+import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pool and one timer for the work of a node that no command waits for: hellos, calls between
- * peers, operations, changes of the engine, and the scrub. Thread-safe.
+ * One pool and one timer for the work of a node that no command waits for: hellos, calls between peers, operations,
+ * changes of the engine, and the scrub. Thread-safe.
  *
- * <p>Any task may block. The pool then grows, so that a hung disk does not stop the hellos. The
- * threads end when the last of their lanes is closed, so the pool itself needs no closing.
+ * <p>Any task may block. The pool then grows, so that a hung disk does not stop the hellos. The threads end when the
+ * last of their lanes is closed, so the pool itself needs no closing.
  */
 public final class Housekeeping {
 
@@ -48,9 +48,7 @@ public final class Housekeeping {
         open.add(loop);
         return new PooledLanes(
                 loop,
-                (delayNanos, task) ->
-                        shared.timer.schedule(
-                                () -> loop.execute(task), delayNanos, TimeUnit.NANOSECONDS),
+                (delayNanos, task) -> shared.timer.schedule(() -> loop.execute(task), delayNanos, TimeUnit.NANOSECONDS),
                 new PooledLanes.Pools(shared.workers, shared.workers, shared.workers),
                 () -> {
                     if (removeLast(loop)) {

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The payload in which the messages of many groups travel together: those of their engines, and
- * forwarded commands with their results. For each, the layout is big-endian: its target (1 byte; 0
- * for the engine, 1 for {@code submit}), its kind (1), its generation (4), the size of its {@link
- * GroupFrame} (4), and that frame.
+ * The payload in which the messages of many groups travel together: those of their engines, and forwarded commands with
+ * their results. For each, the layout is big-endian: its target (1 byte; 0 for the engine, 1 for {@code submit}), its
+ * kind (1), its generation (4), the size of its {@link GroupFrame} (4), and that frame.
  */
 final class Bundle {
 
@@ -64,14 +63,11 @@ final class Bundle {
             }
             GroupFrame frame = GroupFrame.read(in, payload, size);
             if (target == ENGINE || target == SUBMIT) {
-                receiver.accept(
-                        new GroupMessage(
-                                target == SUBMIT
-                                        ? ReservedGroups.HOSTED_SUBMIT
-                                        : ReservedGroups.HOSTED_ENGINES,
-                                generation,
-                                kind,
-                                frame));
+                receiver.accept(new GroupMessage(
+                        target == SUBMIT ? ReservedGroups.HOSTED_SUBMIT : ReservedGroups.HOSTED_ENGINES,
+                        generation,
+                        kind,
+                        frame));
             }
         }
         if (in.hasRemaining()) {

@@ -16,15 +16,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The logs of the groups in a catalog. A log's "name" is the number that its group uses for it, as
- * opposed to the number that the shared storage has allocated.
+ * The logs of the groups in a catalog. A log's "name" is the number that its group uses for it, as opposed to the
+ * number that the shared storage has allocated.
  */
-record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>> ofEngine)
-        implements LogDirectory {
+record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>> ofEngine) implements LogDirectory {
 
     /**
-     * The group that a log belongs to. A log's name combines the numbers of its group and its
-     * generation; see {@code GenerationStorage}.
+     * The group that a log belongs to. A log's name combines the numbers of its group and its generation; see
+     * {@code GenerationStorage}.
      */
     static int groupOf(int name) {
         return name % (ReplicaNode.GROUP_MAX + 1);
@@ -39,8 +38,7 @@ record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>
         SortedMap<Integer, LogFormat> formats = new TreeMap<>();
         for (StoredReplica replica : catalog.all()) {
             replica.enginesByLog()
-                    .forEach((name, engine) ->
-                            ofEngine.apply(engine).ifPresent(format -> formats.put(name, format)));
+                    .forEach((name, engine) -> ofEngine.apply(engine).ifPresent(format -> formats.put(name, format)));
         }
         return formats;
     }
@@ -81,8 +79,8 @@ record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>
     }
 
     /**
-     * Whether the log belongs to a generation that has not started yet. Such a log is not in use,
-     * but must keep its records.
+     * Whether the log belongs to a generation that has not started yet. Such a log is not in use, but must keep its
+     * records.
      */
     @Override
     public boolean isKept(int stored) {
@@ -93,7 +91,6 @@ record CatalogLogs(CatalogContents catalog, Function<String, Optional<LogFormat>
 
     private static boolean isAhead(StoredReplica replica, int stored) {
         int newest = Collections.max(replica.enginesByLog().keySet());
-        return replica.logs().entrySet().stream()
-                .anyMatch(log -> log.getValue() == stored && log.getKey() > newest);
+        return replica.logs().entrySet().stream().anyMatch(log -> log.getValue() == stored && log.getKey() > newest);
     }
 }

@@ -1,10 +1,10 @@
 package io.quorate.runtime.node;
 
-import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Concern;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.peer.GatedTransport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides by the node's {@link FoundingRule} when a founder's empty replica may begin its group.
- * The {@link Rollcall} brings it the other voters' answers. Thread-safe.
+ * Decides by the node's {@link FoundingRule} when a founder's empty replica may begin its group. The {@link Rollcall}
+ * brings it the other voters' answers. Thread-safe.
  *
- * <p>Invariant: unless someone has asked for it, no group begins while a node that knows an earlier
- * storage of this one calls. Under {@link FoundingRule#ALL}, none begins while a voter stores
- * another group with its number, or has not said what it stores.
+ * <p>Invariant: unless someone has asked for it, no group begins while a node that knows an earlier storage of this one
+ * calls. Under {@link FoundingRule#ALL}, none begins while a voter stores another group with its number, or has not
+ * said what it stores.
  */
 final class GroupBootstrap {
 
@@ -47,10 +47,9 @@ final class GroupBootstrap {
     GroupBootstrap(StoredReplica replica, Policy policy, PeerNodes peers) {
         this.group = replica.group();
         this.life = replica.lineage().life();
-        this.otherVoters =
-                Membership.initial(replica.founding().members()).voters().stream()
-                        .filter(voter -> !voter.equals(peers.self()))
-                        .toList();
+        this.otherVoters = Membership.initial(replica.founding().members()).voters().stream()
+                .filter(voter -> !voter.equals(peers.self()))
+                .toList();
         this.policy = policy;
         this.peers = peers;
         this.openedTick = peers.ticks();
@@ -76,8 +75,8 @@ final class GroupBootstrap {
     }
 
     /**
-     * A node of 0.6.0 answers no rollcall. Once it has acknowledged this boot, it at least knows of
-     * no data that this node has lost.
+     * A node of 0.6.0 answers no rollcall. Once it has acknowledged this boot, it at least knows of no data that this
+     * node has lost.
      */
     private List<NodeId> missingVoters() {
         return unheardVoters().stream()

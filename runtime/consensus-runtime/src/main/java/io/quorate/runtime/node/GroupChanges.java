@@ -6,8 +6,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntPredicate;
 
 /**
- * Records which groups may have changed, so that the node's periodic tasks need not visit the
- * sleeping groups. Thread-safe.
+ * Records which groups may have changed, so that the node's periodic tasks need not visit the sleeping groups.
+ * Thread-safe.
  */
 final class GroupChanges {
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
@@ -40,8 +40,7 @@ final class GroupChanges {
         }
 
         /**
-         * Visits the groups that are marked as changed, in order. Those for which the visitor
-         * returns true stay marked.
+         * Visits the groups that are marked as changed, in order. Those for which the visitor returns true stay marked.
          */
         void visit(IntPredicate visitor) {
             take().stream().filter(visitor).forEach(this::mark);

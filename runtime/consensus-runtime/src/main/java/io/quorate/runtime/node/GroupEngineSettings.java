@@ -16,25 +16,24 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The settings with which a node runs the engine of a group. In order of precedence: the group's
- * settings, the node's, the reduced sizes in {@link #SMALLER}, and the engine's defaults.
+ * The settings with which a node runs the engine of a group. In order of precedence: the group's settings, the node's,
+ * the reduced sizes in {@link #SMALLER}, and the engine's defaults.
  */
 final class GroupEngineSettings {
 
     /**
-     * Smaller defaults for caches and buffers, since each awake group has its own. A default
-     * applies only to engines that have the setting.
+     * Smaller defaults for caches and buffers, since each awake group has its own. A default applies only to engines
+     * that have the setting.
      */
-    private static final Map<String, String> SMALLER =
-            Map.of(
-                    "log_cache_bytes",
-                    "4MiB",
-                    "cache_bytes",
-                    "4MiB",
-                    "apply_ahead_bytes_max",
-                    "4MiB",
-                    "catch_up_bytes_max",
-                    "256MiB");
+    private static final Map<String, String> SMALLER = Map.of(
+            "log_cache_bytes",
+            "4MiB",
+            "cache_bytes",
+            "4MiB",
+            "apply_ahead_bytes_max",
+            "4MiB",
+            "catch_up_bytes_max",
+            "256MiB");
 
     private static final String PRIORITY = "priority";
 
@@ -45,8 +44,8 @@ final class GroupEngineSettings {
     private final Engines engines;
 
     /**
-     * Caches validated settings, so that groups with an equal {@link Founding} (engine, settings
-     * and members) share one object.
+     * Caches validated settings, so that groups with an equal {@link Founding} (engine, settings and members) share one
+     * object.
      */
     private final Map<Founding, Settings> known = new ConcurrentHashMap<>();
 
@@ -55,7 +54,8 @@ final class GroupEngineSettings {
     GroupEngineSettings(List<EngineProvider> providers, Map<String, Map<String, String>> given) {
         for (EngineProvider provider : providers) {
             Map<String, String> values = new HashMap<>(SMALLER);
-            values.keySet().retainAll(provider.settings().stream().map(Setting::key).toList());
+            values.keySet()
+                    .retainAll(provider.settings().stream().map(Setting::key).toList());
             values.putAll(given.getOrDefault(provider.name(), Map.of()));
             ofNode.put(provider.name(), Map.copyOf(values));
             hasPriority |= values.containsKey(PRIORITY);
@@ -68,8 +68,8 @@ final class GroupEngineSettings {
     }
 
     /**
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if the engine is missing, or a
-     *     setting is wrong for it or for these members
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the engine is missing, or a setting is wrong
+     *     for it or for these members
      */
     Settings of(Founding founding) {
         if (known.size() > KNOWN_MAX) {
@@ -89,17 +89,15 @@ final class GroupEngineSettings {
 
     private Settings check(Founding founding) {
         if (!ofNode.containsKey(founding.engine())) {
-            throw new ConsensusError.Invalid(
-                            "this node has no engine '"
-                                    + founding.engine()
-                                    + "', only "
-                                    + String.join(", ", ofNode.keySet())
-                                    + "; add its jar to the class path")
+            throw new ConsensusError.Invalid("this node has no engine '"
+                            + founding.engine()
+                            + "', only "
+                            + String.join(", ", ofNode.keySet())
+                            + "; add its jar to the class path")
                     .asException();
         }
         EngineProvider provider = engines.needed(founding.engine());
-        Map<String, String> values =
-                new HashMap<>(ofNode.getOrDefault(founding.engine(), Map.of()));
+        Map<String, String> values = new HashMap<>(ofNode.getOrDefault(founding.engine(), Map.of()));
         values.putAll(founding.settings());
         Settings settings = Settings.of(provider, values);
         SettingProblem.refuse(provider.problems(settings));
@@ -111,17 +109,14 @@ final class GroupEngineSettings {
     }
 
     /**
-     * Whether the node or any of its groups has set an election priority. Leader balancing would
-     * conflict with such a priority.
+     * Whether the node or any of its groups has set an election priority. Leader balancing would conflict with such a
+     * priority.
      */
     boolean hasPriority() {
         return hasPriority;
     }
 
-    /**
-     * A group's settings as they are sent to a joining node: without the priority, which each node
-     * sets for itself.
-     */
+    /** A group's settings as they are sent to a joining node: without the priority, which each node sets for itself. */
     static Map<String, String> forPeer(Map<String, String> ofGroup) {
         Map<String, String> shared = new HashMap<>(ofGroup);
         shared.remove(PRIORITY);

@@ -14,8 +14,8 @@ final class GroupFounding {
     private GroupFounding() {}
 
     /**
-     * Stores the replica, without waiting until that is durable. If it is stored already, only the
-     * settings of its first engine may change.
+     * Stores the replica, without waiting until that is durable. If it is stored already, only the settings of its
+     * first engine may change.
      *
      * @param applied the position of its state machine
      */
@@ -26,10 +26,9 @@ final class GroupFounding {
             storeNew(group, founding, applied, node);
         } else if (GroupRestore.hashOf(stored.founding())
                 != Lineage.hashOf(founding.members(), stored.founding().engine())) {
-            throw invalid(
-                    "this node stores a group "
-                            + group
-                            + " that began with other members; open it, or destroy it first");
+            throw invalid("this node stores a group "
+                    + group
+                    + " that began with other members; open it, or destroy it first");
         } else if (!founding.engine().equals(stored.founding().engine())) {
             warnIfUnnamed(stored, founding.engine(), node);
         } else if (!founding.settings().isEmpty()) {
@@ -50,16 +49,14 @@ final class GroupFounding {
     private static void storeNew(int group, Founding founding, long applied, SharedParts node) {
         node.peers().requireKnownAddresses(founding.members());
         if (applied != 0) {
-            throw invalid(
-                    "group "
-                            + group
-                            + " is new, but its state machine is at position "
-                            + applied
-                            + "; give each group an empty one of its own");
+            throw invalid("group "
+                    + group
+                    + " is new, but its state machine is at position "
+                    + applied
+                    + "; give each group an empty one of its own");
         }
 
-        Lineage lineage =
-                node.catalog().nextLineage(group, GroupRestore.foundersOf(group, founding, node));
+        Lineage lineage = node.catalog().nextLineage(group, GroupRestore.foundersOf(group, founding, node));
         node.catalog().add(group, lineage, false, 0, founding);
     }
 

@@ -6,8 +6,8 @@ import io.quorate.api.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link GroupFrame} with the fields that it takes from its envelope, whether it has that
- * envelope to itself or shares it in a {@link Bundle}.
+ * A {@link GroupFrame} with the fields that it takes from its envelope, whether it has that envelope to itself or
+ * shares it in a {@link Bundle}.
  *
  * @param target the one of the {@link ReservedGroups} that names its listener in the group
  */
@@ -20,8 +20,6 @@ record GroupMessage(int target, int generation, int kind, GroupFrame frame) {
     /** Returns null if the payload is too short. */
     static @Nullable GroupMessage of(Envelope envelope) {
         GroupFrame frame = GroupFrame.decode(envelope.payload());
-        return frame == null
-                ? null
-                : new GroupMessage(envelope.group(), envelope.generation(), envelope.kind(), frame);
+        return frame == null ? null : new GroupMessage(envelope.group(), envelope.generation(), envelope.kind(), frame);
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.runtime.node;
 
-import io.quorate.runtime.peer.GatedTransport;
-import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -17,22 +15,24 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.StagedBackup;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.group.EventSummary;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.host.thread.CallbackPool;
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
 import io.quorate.runtime.support.FolderConcern;
+import io.quorate.support.OpenParts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -53,8 +53,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node with many groups, on a given storage, transport and environment. It adds, opens and
- * removes groups; {@link NodeLoop} does the rest. Thread-safe.
+ * A node with many groups, on a given storage, transport and environment. It adds, opens and removes groups;
+ * {@link NodeLoop} does the rest. Thread-safe.
  */
 public final class GroupNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupNode.class);
@@ -81,61 +81,42 @@ public final class GroupNode implements AutoCloseable {
     /** Guarded by this. */
     private boolean isClosed;
 
-    private GroupNode(
-            NodePlan plan,
-            NodeEnvironment environment,
-            SharedStorage storage,
-            GatedTransport transport) {
+    private GroupNode(NodePlan plan, NodeEnvironment environment, SharedStorage storage, GatedTransport transport) {
         this.gate = transport;
         Lanes control = environment.lanes().ownLanes("heartbeats");
-        this.node =
-                new SharedParts(
-                        plan,
-                        environment,
-                        storage,
-                        new GroupCatalog(storage, this::fail),
-                        transport,
-                        new PeerNodes(
-                                plan.cluster(),
-                                plan.self().id(),
-                                plan.nodes(),
-                                transport,
-                                control::nanoTime),
-                        new NodeBudget(plan.nodeLimits().requestBytesMax()),
-                        new GroupChanges(),
-                        control,
-                        new CallbackPool(),
-                        new EventSummary(plan.self().id(), control),
-                        SharedParts.backupsOf(plan),
-                        new FolderConcern(plan.self().id(), plan.folder()));
+        this.node = new SharedParts(
+                plan,
+                environment,
+                storage,
+                new GroupCatalog(storage, this::fail),
+                transport,
+                new PeerNodes(plan.cluster(), plan.self().id(), plan.nodes(), transport, control::nanoTime),
+                new NodeBudget(plan.nodeLimits().requestBytesMax()),
+                new GroupChanges(),
+                control,
+                new CallbackPool(),
+                new EventSummary(plan.self().id(), control),
+                SharedParts.backupsOf(plan),
+                new FolderConcern(plan.self().id(), plan.folder()));
         this.settings = new GroupEngineSettings(environment.engines(), plan.engineSettings());
         this.restores = new PendingRestores(node);
         this.loop =
-                new NodeLoop(
-                        node,
-                        open,
-                        restores,
-                        () -> plan.balancesLeaders() && !settings.hasPriority(),
-                        this::fail);
+                new NodeLoop(node, open, restores, () -> plan.balancesLeaders() && !settings.hasPriority(), this::fail);
         this.repair = new SharedRepair(node, open::get, this::fail);
         gate.guard(gate::initialMembers, this::fail);
         gate.watchFailure(() -> failure != null);
     }
 
     /**
-     * Starts a node, and its transport. From a successful start on, the node closes the storage,
-     * the transport and the environment's lanes.
+     * Starts a node, and its transport. From a successful start on, the node closes the storage, the transport and the
+     * environment's lanes.
      *
      * @param transport presents the {@linkplain BootTokens token} of the storage's boot
      */
     public static GroupNode start(
-            NodePlan plan,
-            NodeEnvironment environment,
-            SharedStorage storage,
-            Transport transport) {
+            NodePlan plan, NodeEnvironment environment, SharedStorage storage, Transport transport) {
         GatedTransport gate =
-                environment.gate(
-                        plan, HistoryStore.ofNode(plan.self().id(), storage.storage()), transport);
+                environment.gate(plan, HistoryStore.ofNode(plan.self().id(), storage.storage()), transport);
         try {
             return start(new GroupNode(plan, environment, storage, gate));
         } catch (RuntimeException | Error e) {
@@ -159,29 +140,20 @@ public final class GroupNode implements AutoCloseable {
     }
 
     public OpenGroup add(
-            int group,
-            List<Member> members,
-            String engine,
-            Map<String, String> ofGroup,
-            StateMachine state) {
-        return changing(
-                group,
-                () -> {
-                    Founding founding = settings.founding(engine, ofGroup, members);
-                    requireUnremoved(group);
-                    restores.refresh(group);
-                    GroupFounding.store(group, founding, state.lastApplied(), node);
-                    reusable.remove(group);
-                    Engines engines =
-                            settings.engines().with(founding.engine(), founding.settings());
-                    if (state instanceof DurableStateMachine) {
-                        // Opening it writes to its database.
-                        node.catalog().awaitDurable();
-                    }
-                    return start(
-                            new HostedApplication(plan(group, state, engines)),
-                            node.catalog()::awaitDurable);
-                });
+            int group, List<Member> members, String engine, Map<String, String> ofGroup, StateMachine state) {
+        return changing(group, () -> {
+            Founding founding = settings.founding(engine, ofGroup, members);
+            requireUnremoved(group);
+            restores.refresh(group);
+            GroupFounding.store(group, founding, state.lastApplied(), node);
+            reusable.remove(group);
+            Engines engines = settings.engines().with(founding.engine(), founding.settings());
+            if (state instanceof DurableStateMachine) {
+                // Opening it writes to its database.
+                node.catalog().awaitDurable();
+            }
+            return start(new HostedApplication(plan(group, state, engines)), node.catalog()::awaitDurable);
+        });
     }
 
     private void requireUnremoved(int group) {
@@ -201,24 +173,21 @@ public final class GroupNode implements AutoCloseable {
     }
 
     public OpenGroup open(int group, StateMachine state) {
-        return changing(
-                group, () -> start(new HostedApplication(plan(group, state, settings.engines()))));
+        return changing(group, () -> start(new HostedApplication(plan(group, state, settings.engines()))));
     }
 
     /** Stores a new group whose only member is this node, without opening it. */
     void found(int group, String engine, Map<String, String> ofGroup) {
 
-        changing(
-                group,
-                () -> {
-                    Founding founding =
-                            settings.founding(engine, ofGroup, List.of(node.plan().self()));
-                    GroupFounding.store(group, founding, 0, node);
-                    // The caller's plan says that the group is new, so it waits for nothing.
-                    node.catalog().update(group, replica -> replica.havingMet(replica.lineage()));
-                    node.catalog().awaitDurable();
-                    return true;
-                });
+        changing(group, () -> {
+            Founding founding =
+                    settings.founding(engine, ofGroup, List.of(node.plan().self()));
+            GroupFounding.store(group, founding, 0, node);
+            // The caller's plan says that the group is new, so it waits for nothing.
+            node.catalog().update(group, replica -> replica.havingMet(replica.lineage()));
+            node.catalog().awaitDurable();
+            return true;
+        });
     }
 
     /** Gives a group that {@link #found} has stored a state to begin with. */
@@ -228,8 +197,7 @@ public final class GroupNode implements AutoCloseable {
 
     /** Builds a group without sessions, which {@link #startPrepared} starts. */
     HostedGroup prepare(int group, StateMachine state, Bytes blank) {
-        return changing(
-                group, () -> new HostedServerGroup(plan(group, state, settings.engines()), blank));
+        return changing(group, () -> new HostedServerGroup(plan(group, state, settings.engines()), blank));
     }
 
     void startPrepared(HostedGroup group) {
@@ -240,8 +208,7 @@ public final class GroupNode implements AutoCloseable {
         repair.requireNoGaps(number);
         GroupRestore.adopt(number, state, settings, node);
         StoredReplica stored = node.catalog().get(number);
-        return new HostedGroup.Plan(
-                stored, state, settings.of(stored.founding()), engines, node, gate, this::onClosed);
+        return new HostedGroup.Plan(stored, state, settings.of(stored.founding()), engines, node, gate, this::onClosed);
     }
 
     private <G extends HostedGroup> G start(G group) {
@@ -249,8 +216,7 @@ public final class GroupNode implements AutoCloseable {
     }
 
     /**
-     * @param awaitStored runs before the group is woken or gets a message, so that its recovery
-     *     overlaps with a sync
+     * @param awaitStored runs before the group is woken or gets a message, so that its recovery overlaps with a sync
      */
     private <G extends HostedGroup> G start(G group, Runnable awaitStored) {
         int number = group.number();
@@ -275,26 +241,20 @@ public final class GroupNode implements AutoCloseable {
     }
 
     /**
-     * Starts to repair one damaged log or snapshot of a closed group from its peers, and
-     * returns the future of that repair. Empty if nothing is damaged, or only the snapshot of a
-     * group without peers.
+     * Starts to repair one damaged log or snapshot of a closed group from its peers, and returns the future of that
+     * repair. Empty if nothing is damaged, or only the snapshot of a group without peers.
      */
     public Optional<CompletableFuture<Void>> repairSnapshot(int group) {
-        return changing(
-                group,
-                () -> {
-                    failRepair(group, invalid("another thread is opening group " + group));
-                    Optional<CompletableFuture<Void>> started =
-                            Optional.ofNullable(node.catalog().contents().get(group))
-                                    .filter(replica ->
-                                            node.plan()
-                                                    .storageSettings()
-                                                    .bool(WalStorageProvider.REPAIR))
-                                    .flatMap(repair::repair);
+        return changing(group, () -> {
+            failRepair(group, invalid("another thread is opening group " + group));
+            Optional<CompletableFuture<Void>> started = Optional.ofNullable(
+                            node.catalog().contents().get(group))
+                    .filter(replica -> node.plan().storageSettings().bool(WalStorageProvider.REPAIR))
+                    .flatMap(repair::repair);
 
-                    started.ifPresent(outcome -> repairs.put(group, outcome));
-                    return started;
-                });
+            started.ifPresent(outcome -> repairs.put(group, outcome));
+            return started;
+        });
     }
 
     private void failRepair(int group, ConsensusException why) {
@@ -309,40 +269,28 @@ public final class GroupNode implements AutoCloseable {
     }
 
     /**
-     * Asks to join a group, and completes when this node is a member and stores the group. The
-     * result is a position that was decided by then, up to which the replica must catch up.
-     * Cancelling the result ends the attempt.
+     * Asks to join a group, and completes when this node is a member and stores the group. The result is a position
+     * that was decided by then, up to which the replica must catch up. Cancelling the result ends the attempt.
      */
     public CompletableFuture<Long> requestJoin(int group, List<Member> members) {
         return requestJoin(group, members, Map.of());
     }
 
-    /**
-     * @param own this node's settings for a new replica, which override those of the group
-     */
+    /** @param own this node's settings for a new replica, which override those of the group */
     CompletableFuture<Long> requestJoin(int group, List<Member> members, Map<String, String> own) {
         Member self = node.plan().self();
-        Member learner =
-                new Member(self.id(), self.address(), self.clientAddress(), Member.Role.LEARNER);
+        Member learner = new Member(self.id(), self.address(), self.clientAddress(), Member.Role.LEARNER);
         StoredReplica replica = node.catalog().contents().get(group);
         requireUsable(group);
         node.peers().requireKnownAddresses(members);
-        CompletableFuture<NodeMessage.Granted> granted =
-                loop.askLeader(
-                        withPresent(group, members),
-                        NodeMessage.Granted.class,
-                        id ->
-                                new NodeMessage.Join(
-                                        group,
-                                        id,
-                                        replica == null ? Lineage.NONE : replica.lineage(),
-                                        learner));
-        CompletableFuture<Long> stored =
-                replica != null
-                        ? granted.thenApply(NodeMessage.Granted::position)
-                        : granted.thenApplyAsync(
-                                joined -> changing(group, () -> store(group, joined, own)),
-                                node.control()::storage);
+        CompletableFuture<NodeMessage.Granted> granted = loop.askLeader(
+                withPresent(group, members),
+                NodeMessage.Granted.class,
+                id -> new NodeMessage.Join(group, id, replica == null ? Lineage.NONE : replica.lineage(), learner));
+        CompletableFuture<Long> stored = replica != null
+                ? granted.thenApply(NodeMessage.Granted::position)
+                : granted.thenApplyAsync(
+                        joined -> changing(group, () -> store(group, joined, own)), node.control()::storage);
         stored.whenComplete((done, failed) -> granted.cancel(false));
         return loop.untilClosed(stored);
     }
@@ -352,8 +300,7 @@ public final class GroupNode implements AutoCloseable {
         requireUsable(group);
         StoredReplica stored = node.catalog().contents().get(group);
         Lineage own = stored == null ? Lineage.NONE : stored.lineage();
-        return loop.askLeader(
-                nodes, NodeMessage.Members.class, id -> new NodeMessage.Ask(group, id, own));
+        return loop.askLeader(nodes, NodeMessage.Members.class, id -> new NodeMessage.Ask(group, id, own));
     }
 
     /** Replaces the members, unless they have changed since they were confirmed. */
@@ -370,10 +317,7 @@ public final class GroupNode implements AutoCloseable {
     public NodeReplacement replace(ReplacementPlan plan) {
         plan.groups().forEach(this::requireUsable);
         if (plan.lost().equals(node.self())) {
-            throw invalid(
-                    "node "
-                            + node.self()
-                            + " cannot replace itself; start it with a new ID and an empty folder");
+            throw invalid("node " + node.self() + " cannot replace itself; start it with a new ID and an empty folder");
         }
         return new NodeReplacement(this, plan);
     }
@@ -420,36 +364,27 @@ public final class GroupNode implements AutoCloseable {
     }
 
     /**
-     * Asks the group's leader to change the members, and completes when it has done so.
-     * Cancelling the result ends the attempt.
+     * Asks the group's leader to change the members, and completes when it has done so. Cancelling the result ends the
+     * attempt.
      */
     public CompletableFuture<Void> requestChange(int group, MembershipChange change) {
         requireUsable(group);
         HostedGroup replica = open.get(group);
         if (replica == null) {
-            throw invalid(
-                    "group "
-                            + group
-                            + " is not open on this node; call this on one of its members");
+            throw invalid("group " + group + " is not open on this node; call this on one of its members");
         }
         node.peers().requireKnownAddresses(change.members());
 
-        CompletableFuture<NodeMessage.Granted> granted =
-                loop.askLeader(
-                        withPresent(group, change.members()),
-                        NodeMessage.Granted.class,
-                        id ->
-                                new NodeMessage.Change(
-                                        group, id, replica.admission().lineage(), change));
+        CompletableFuture<NodeMessage.Granted> granted = loop.askLeader(
+                withPresent(group, change.members()),
+                NodeMessage.Granted.class,
+                id -> new NodeMessage.Change(group, id, replica.admission().lineage(), change));
         CompletableFuture<Void> changed = granted.thenRun(() -> {});
         changed.whenComplete((done, failed) -> granted.cancel(false));
         return changed;
     }
 
-    /**
-     * The replica's own log cannot tell: a leader may send nothing more to a member that it
-     * removes.
-     */
+    /** The replica's own log cannot tell: a leader may send nothing more to a member that it removes. */
     public CompletableFuture<Void> requestRemoval(int group) {
         requireUsable(group);
         StoredReplica stored = node.catalog().contents().get(group);
@@ -458,10 +393,8 @@ public final class GroupNode implements AutoCloseable {
         }
         List<Member> nodes = new ArrayList<>(node.plan().nodes());
         nodes.addAll(stored.founding().members());
-        CompletableFuture<NodeMessage.Members> confirmed =
-                confirmMembers(group, withPresent(group, nodes));
-        CompletableFuture<Void> allowed =
-                confirmed.thenAccept(answer -> requireNoVoter(group, answer.members()));
+        CompletableFuture<NodeMessage.Members> confirmed = confirmMembers(group, withPresent(group, nodes));
+        CompletableFuture<Void> allowed = confirmed.thenAccept(answer -> requireNoVoter(group, answer.members()));
         allowed.whenComplete((done, failed) -> confirmed.cancel(false));
         return allowed;
     }
@@ -482,28 +415,22 @@ public final class GroupNode implements AutoCloseable {
 
     /** Deletes a closed replica. */
     public void remove(int group) {
-        changing(
-                group,
-                () -> {
-                    failRepair(group, invalid("group " + group + " was removed"));
-                    node.catalog().remove(group);
-                    restores.refresh(group);
-                    node.backups().ifPresent(scheduler -> scheduler.remove(group));
+        changing(group, () -> {
+            failRepair(group, invalid("group " + group + " was removed"));
+            node.catalog().remove(group);
+            restores.refresh(group);
+            node.backups().ifPresent(scheduler -> scheduler.remove(group));
 
-                    return true;
-                });
+            return true;
+        });
     }
 
-    /**
-     * Runs an operation on a group that is not open, and refuses it if another one is running on
-     * that group.
-     */
+    /** Runs an operation on a group that is not open, and refuses it if another one is running on that group. */
     private <T> T changing(int group, Supplier<T> change) {
         synchronized (this) {
             requireUsable(group);
             if (open.containsKey(group) || !changing.add(group)) {
-                throw invalid(
-                        "group " + group + " is open, or another thread is opening or removing it");
+                throw invalid("group " + group + " is open, or another thread is opening or removing it");
             }
         }
         try {
@@ -518,8 +445,7 @@ public final class GroupNode implements AutoCloseable {
 
     private void requireUsable(int group) {
         if (group < 0 || group > ReplicaNode.GROUP_MAX) {
-            throw invalid(
-                    "a group's number is from 0 to " + ReplicaNode.GROUP_MAX + ", not " + group);
+            throw invalid("a group's number is from 0 to " + ReplicaNode.GROUP_MAX + ", not " + group);
         }
         requireRunning();
     }
@@ -536,10 +462,9 @@ public final class GroupNode implements AutoCloseable {
     }
 
     public SortedSet<Integer> groups() {
-        return Collections.unmodifiableSortedSet(
-                node.catalog().contents().all().stream()
-                        .map(StoredReplica::group)
-                        .collect(Collectors.toCollection(TreeSet::new)));
+        return Collections.unmodifiableSortedSet(node.catalog().contents().all().stream()
+                .map(StoredReplica::group)
+                .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     public boolean hasHosted(int group) {
@@ -548,7 +473,8 @@ public final class GroupNode implements AutoCloseable {
 
     public NodeStatus status() {
         List<HostedGroup> groups = openGroups();
-        List<EngineStatus> all = groups.stream().map(group -> group.engine().status()).toList();
+        List<EngineStatus> all =
+                groups.stream().map(group -> group.engine().status()).toList();
         return new NodeStatus(
                 node.catalog().contents().all().size(),
                 all.size(),
@@ -579,18 +505,12 @@ public final class GroupNode implements AutoCloseable {
         return node.transport().links();
     }
 
-    /**
-     * Whether all peers have recorded this boot, so that they would notice if the node lost its
-     * data.
-     */
+    /** Whether all peers have recorded this boot, so that they would notice if the node lost its data. */
     public boolean isKnownToAllPeers() {
         return node.peers().all().stream().allMatch(PeerNode::knowsThisBoot);
     }
 
-    /**
-     * Stops all groups, because the storage has failed, is damaged, or has lost data. May be called
-     * on any thread.
-     */
+    /** Stops all groups, because the storage has failed, is damaged, or has lost data. May be called on any thread. */
     private void fail(ConsensusError why) {
         synchronized (this) {
             if (failure != null || isClosed) {
@@ -603,18 +523,13 @@ public final class GroupNode implements AutoCloseable {
             LOG.error(
                     "node {} stops{}: {}{}",
                     node.self(),
-                    why instanceof ConsensusError.Corrupt
-                            ? ", and a restart repairs what it can"
-                            : "",
+                    why instanceof ConsensusError.Corrupt ? ", and a restart repairs what it can" : "",
                     why.message(),
-                    why instanceof ConsensusError.Amnesia
-                            ? "; ReplicaNode.replace does both, for all groups"
-                            : "");
+                    why instanceof ConsensusError.Amnesia ? "; ReplicaNode.replace does both, for all groups" : "");
         }
         loop.stop();
         failRepairs(why);
-        node.control()
-                .background(() -> List.copyOf(open.values()).forEach(group -> group.fail(why)));
+        node.control().background(() -> List.copyOf(open.values()).forEach(group -> group.fail(why)));
     }
 
     @Override
@@ -639,14 +554,12 @@ public final class GroupNode implements AutoCloseable {
     private void closeGroups() {
         failRepairs(new ConsensusError.Closed());
         open.values().forEach(group -> group.host().replica().ifPresent(HostedReplica::beginClose));
-        OpenParts.closeAll(
-                open.values().stream().<AutoCloseable>map(group -> group::closeAndWait).toList());
+        OpenParts.closeAll(open.values().stream()
+                .<AutoCloseable>map(group -> group::closeAndWait)
+                .toList());
     }
 
-    /**
-     * Refuses further changes, and waits for those under way. Returns false if the node was already
-     * closed.
-     */
+    /** Refuses further changes, and waits for those under way. Returns false if the node was already closed. */
     private synchronized boolean beginClose() {
         boolean wasOpen = !isClosed;
         isClosed = true;

@@ -18,8 +18,8 @@ final class GroupRestore {
     private GroupRestore() {}
 
     /**
-     * The {@link Lineage#founders} of a new group. They include its backup, so that only replicas
-     * with the same one meet.
+     * The {@link Lineage#founders} of a new group. They include its backup, so that only replicas with the same one
+     * meet.
      */
     static long foundersOf(int group, Founding founding, SharedParts node) {
         StagedBackup staged = new StagedBackup(node.plan().folder(), group);
@@ -41,8 +41,7 @@ final class GroupRestore {
     }
 
     /** Does nothing unless there is a {@link StagedBackup}. Call it before the group is opened. */
-    static void adopt(
-            int group, StateMachine state, GroupEngineSettings settings, SharedParts node) {
+    static void adopt(int group, StateMachine state, GroupEngineSettings settings, SharedParts node) {
         StagedBackup staged = new StagedBackup(node.plan().folder(), group);
         if (!staged.exists()) {
             return;
@@ -68,27 +67,18 @@ final class GroupRestore {
 
     /** Writes the first log records and the snapshot of a group that has never been open. */
     static FirstStorage write(
-            int group,
-            long position,
-            JoinPoint.State state,
-            GroupEngineSettings settings,
-            SharedParts node) {
+            int group, long position, JoinPoint.State state, GroupEngineSettings settings, SharedParts node) {
         Founding founding = node.catalog().get(group).founding();
-        Beginning beginning =
-                settings.engines()
-                        .needed(founding.engine())
-                        .beginning(
-                                position,
-                                Membership.initial(founding.members()),
-                                settings.of(founding));
+        Beginning beginning = settings.engines()
+                .needed(founding.engine())
+                .beginning(position, Membership.initial(founding.members()), settings.of(founding));
         FirstStorage first = new FirstStorage(group, position, beginning);
         try (GroupStorage storage = new GroupStorage(group, node.storage(), node.catalog())) {
             first.writeTo(storage, state);
             return first;
         } catch (IOException e) {
             throw new ConsensusException(
-                    new ConsensusError.StorageFailed(
-                            "the first state of group " + group + " cannot be written: " + e),
+                    new ConsensusError.StorageFailed("the first state of group " + group + " cannot be written: " + e),
                     e);
         }
     }

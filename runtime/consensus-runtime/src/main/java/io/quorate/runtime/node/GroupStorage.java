@@ -12,9 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
-/**
- * The shared storage as one group sees it. Its metadata records are in the {@link GroupCatalog}.
- */
+/** The shared storage as one group sees it. Its metadata records are in the {@link GroupCatalog}. */
 final class GroupStorage implements HostedStorage {
     private final int group;
     private final SharedStorage storage;
@@ -28,8 +26,8 @@ final class GroupStorage implements HostedStorage {
     }
 
     /**
-     * The group's entry in the catalog. Fails once this storage is closed, so that a late task
-     * cannot reach a later group with the same number.
+     * The group's entry in the catalog. Fails once this storage is closed, so that a late task cannot reach a later
+     * group with the same number.
      */
     private StoredReplica replica() {
         if (isClosed) {
@@ -44,11 +42,7 @@ final class GroupStorage implements HostedStorage {
 
     @Override
     public void assign(int log, String engine) {
-        Invariant.check(
-                CatalogLogs.groupOf(log) == group,
-                "group %d uses log %d of another group",
-                group,
-                log);
+        Invariant.check(CatalogLogs.groupOf(log) == group, "group %d uses log %d of another group", group, log);
         // The node's loop asks for logs that are assigned, and must not wait for an allocation.
         if (!replica().logs().containsKey(log)) {
             allocate(log, engine);
@@ -130,9 +124,8 @@ final class GroupStorage implements HostedStorage {
     }
 
     /**
-     * Does nothing. Assigning a storage to another engine name only serves to lock out older builds
-     * that do not support engine changes, and those builds cannot open a storage that several
-     * groups share anyway.
+     * Does nothing. Assigning a storage to another engine name only serves to lock out older builds that do not support
+     * engine changes, and those builds cannot open a storage that several groups share anyway.
      */
     @Override
     public void rename(String engine) {}

@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts this node in the place of a lost member of one group. It asks the leader for the members,
- * makes the one change that they call for, and asks again. Apart from the {@link InheritedRoles} it
- * keeps nothing, so it may begin anew at any point. For one thread.
+ * Puts this node in the place of a lost member of one group. It asks the leader for the members, makes the one change
+ * that they call for, and asks again. Apart from the {@link InheritedRoles} it keeps nothing, so it may begin anew at
+ * any point. For one thread.
  *
- * <p>Invariant: the lost member leaves in the change in which this node, having caught up, takes
- * its role. It leaves earlier only if it has this node's address, which two members cannot share;
- * no quorum that running voters form depends on it.
+ * <p>Invariant: the lost member leaves in the change in which this node, having caught up, takes its role. It leaves
+ * earlier only if it has this node's address, which two members cannot share; no quorum that running voters form
+ * depends on it.
  */
 final class GroupTakeover {
 
@@ -73,12 +73,7 @@ final class GroupTakeover {
     /** The position that the replica must have to count as caught up. */
     private long goal;
 
-    GroupTakeover(
-            int group,
-            GroupNode node,
-            ReplacementPlan plan,
-            InheritedRoles roles,
-            LostNode lostNode) {
+    GroupTakeover(int group, GroupNode node, ReplacementPlan plan, InheritedRoles roles, LostNode lostNode) {
         this.group = group;
         this.node = node;
         this.parts = node.parts();
@@ -106,8 +101,8 @@ final class GroupTakeover {
     /**
      * Takes the next step if one is due, and returns whether the group is done.
      *
-     * @param lastDoneNanos when another group was last done. Groups wait for each other's transfers
-     *     in no order, so the timeout begins anew then
+     * @param lastDoneNanos when another group was last done. Groups wait for each other's transfers in no order, so the
+     *     timeout begins anew then
      */
     boolean advance(long lastDoneNanos) {
         boolean isDue = request.isDone() && openIfStored();
@@ -129,8 +124,8 @@ final class GroupTakeover {
     }
 
     /**
-     * A stored replica is opened before anything is asked: the group may need it for a quorum.
-     * Returns whether there is nothing left to open.
+     * A stored replica is opened before anything is asked: the group may need it for a quorum. Returns whether there is
+     * nothing left to open.
      */
     private boolean openIfStored() {
         if (!opening.isDone()) {
@@ -167,17 +162,18 @@ final class GroupTakeover {
         if (noted.filter(place -> !isOfLost(place)).isPresent()) {
             throw notAMember();
         }
-        Member.Role role =
-                noted.map(InheritedRoles.Place::role)
-                        .or(() -> own.map(Member::role))
-                        .orElseThrow(this::notAMember);
+        Member.Role role = noted.map(InheritedRoles.Place::role)
+                .or(() -> own.map(Member::role))
+                .orElseThrow(this::notAMember);
         if (lost.filter(this::hasOwnAddress).isPresent()) {
             change(answer, withoutLost(members.members()));
         } else if (own.isEmpty() || replica.isEmpty()) {
             send(
                     Step.JOINING,
                     node.requestJoin(
-                            group, withoutLost(members.members()), plan.settings().apply(group)));
+                            group,
+                            withoutLost(members.members()),
+                            plan.settings().apply(group)));
         } else if (!hasCaughtUp(replica.get(), members)) {
             step = Step.CATCHING_UP;
             if (since(confirmedNanos) >= parts.timeoutNanos()) {
@@ -238,15 +234,15 @@ final class GroupTakeover {
     }
 
     private List<Member> withoutLost(List<Member> members) {
-        return members.stream().filter(member -> !member.id().equals(plan.lost())).toList();
+        return members.stream()
+                .filter(member -> !member.id().equals(plan.lost()))
+                .toList();
     }
 
     private List<Member> withRole(Member.Role role, Member own, Membership members) {
         List<Member> after = new ArrayList<>(withoutLost(members.members()));
         if (!own.isVoter()) {
-            after.set(
-                    after.indexOf(own),
-                    new Member(own.id(), own.address(), own.clientAddress(), role));
+            after.set(after.indexOf(own), new Member(own.id(), own.address(), own.clientAddress(), role));
         }
         return after;
     }
@@ -255,7 +251,8 @@ final class GroupTakeover {
 
     private void ask() {
         List<Member> known = confirmed == null ? List.of() : confirmed.members().members();
-        List<Member> nodes = Stream.concat(parts.plan().nodes().stream(), known.stream()).toList();
+        List<Member> nodes =
+                Stream.concat(parts.plan().nodes().stream(), known.stream()).toList();
         List<Member> all = node.withPresent(group, nodes);
         send(step, node.confirmMembers(group, lostNode.isAlive() ? all : withoutLost(all)));
         isAsking = true;
@@ -294,8 +291,8 @@ final class GroupTakeover {
     }
 
     /**
-     * A change that has lost a race is no failure. Nor is a first refusal, which may be due to a
-     * voter that has just gone down; the next answer of the leader waits for a quorum.
+     * A change that has lost a race is no failure. Nor is a first refusal, which may be due to a voter that has just
+     * gone down; the next answer of the leader waits for a quorum.
      */
     private void checkOutcome() {
         try {
@@ -339,9 +336,7 @@ final class GroupTakeover {
         }
         return new Failure(
                 Reason.REPLICA_FAILED,
-                cause instanceof ConsensusException known
-                        ? known.error().message()
-                        : cause.toString());
+                cause instanceof ConsensusException known ? known.error().message() : cause.toString());
     }
 
     private GivenUp alive() {
@@ -351,19 +346,16 @@ final class GroupTakeover {
                         .formatted(plan.lost()));
     }
 
-    /**
-     * The lost node may be the leader, and may have been out of reach when the others were asked.
-     */
+    /** The lost node may be the leader, and may have been out of reach when the others were asked. */
     private GivenUp noQuorum() {
         if (lostNode.isAlive()) {
             return alive();
         }
-        List<NodeId> down =
-                node.links().stream()
-                        .filter(link -> !link.connected())
-                        .map(PeerLink::peer)
-                        .filter(id -> !id.equals(plan.lost()))
-                        .toList();
+        List<NodeId> down = node.links().stream()
+                .filter(link -> !link.connected())
+                .map(PeerLink::peer)
+                .filter(id -> !id.equals(plan.lost()))
+                .toList();
         return new GivenUp(
                 Reason.NO_QUORUM,
                 "no leader has answered"
@@ -374,8 +366,7 @@ final class GroupTakeover {
     private GivenUp notAMember() {
         return new GivenUp(
                 Reason.NOT_A_MEMBER,
-                "node %s is not a member; check its ID, or add this node with join"
-                        .formatted(plan.lost()));
+                "node %s is not a member; check its ID, or add this node with join".formatted(plan.lost()));
     }
 
     private GivenUp timedOut(Optional<HostedGroup> replica) {

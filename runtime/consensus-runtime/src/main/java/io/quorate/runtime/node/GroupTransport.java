@@ -1,6 +1,5 @@
 package io.quorate.runtime.node;
 
-import io.quorate.runtime.peer.Founder;
 import io.quorate.api.Channel;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusException;
@@ -11,12 +10,13 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.internal.TransferBudget;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.EngineHold;
+import io.quorate.runtime.peer.Founder;
+import io.quorate.support.ReservedGroups;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -25,8 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's transport as one group sees it. Its envelopes travel as {@link GroupFrame}s, and its
- * members are added to those of the other groups.
+ * The node's transport as one group sees it. Its envelopes travel as {@link GroupFrame}s, and its members are added to
+ * those of the other groups.
  */
 final class GroupTransport implements Transport, EngineHold, Founder {
 
@@ -66,8 +66,7 @@ final class GroupTransport implements Transport, EngineHold, Founder {
 
     private volatile boolean isClosed;
 
-    GroupTransport(
-            int group, Transport shared, PeerNodes peers, PeerAdmission admission, Owner owner) {
+    GroupTransport(int group, Transport shared, PeerNodes peers, PeerAdmission admission, Owner owner) {
         this.group = group;
         this.shared = shared;
         this.frameBytesMax = shared.carriedBytesMax();
@@ -80,25 +79,20 @@ final class GroupTransport implements Transport, EngineHold, Founder {
     /** Delivers a frame of this group, on a thread of the transport. */
     void deliver(Channel channel, Envelope outer, GroupMessage message) {
         GroupFrame frame = message.frame();
-        Invariant.check(
-                frame.group() == group,
-                "group %d gets a message of group %d",
-                group,
-                frame.group());
+        Invariant.check(frame.group() == group, "group %d gets a message of group %d", group, frame.group());
         int number = innerNumber(message.target());
         EnvelopeListener listener = listenerOf(number);
         if (listener == null || !admits(outer.from(), frame)) {
             return;
         }
-        Envelope inner =
-                new Envelope(
-                        outer.cluster(),
-                        number,
-                        message.generation(),
-                        outer.from(),
-                        outer.to(),
-                        message.kind(),
-                        frame.message());
+        Envelope inner = new Envelope(
+                outer.cluster(),
+                number,
+                message.generation(),
+                outer.from(),
+                outer.to(),
+                message.kind(),
+                frame.message());
         if (number == group) {
             owner.onEngineMessage();
         }
@@ -129,9 +123,7 @@ final class GroupTransport implements Transport, EngineHold, Founder {
         if (inner == ReservedGroups.SUBMIT) {
             return ReservedGroups.HOSTED_SUBMIT;
         }
-        return inner >= ReservedGroups.CALLS
-                ? ReservedGroups.HOSTED_CALLS
-                : ReservedGroups.HOSTED_ENGINES;
+        return inner >= ReservedGroups.CALLS ? ReservedGroups.HOSTED_CALLS : ReservedGroups.HOSTED_ENGINES;
     }
 
     private @Nullable EnvelopeListener listenerOf(int inner) {
@@ -166,21 +158,18 @@ final class GroupTransport implements Transport, EngineHold, Founder {
         if (isClosed || !(maySendTo(inner.to()) || isCallOfStranger(inner))) {
             return false;
         }
-        GroupMessage message =
-                new GroupMessage(
-                        outerNumber(inner.group()),
-                        inner.generation(),
-                        inner.kind(),
-                        new GroupFrame(
-                                group, admission.lineage(), owner.decided(), inner.payload()));
+        GroupMessage message = new GroupMessage(
+                outerNumber(inner.group()),
+                inner.generation(),
+                inner.kind(),
+                new GroupFrame(group, admission.lineage(), owner.decided(), inner.payload()));
         PeerNode peer = peers.get(inner.to());
         // Those who send calls, bulk data or too much need to know what the transport says.
         if (peer == null
                 || channel == Channel.BULK
                 || !Bundle.carries(message.target())
                 || message.frame().size() > frameBytesMax) {
-            return shared.send(
-                    channel, message.toEnvelope(inner.cluster(), inner.from(), inner.to()));
+            return shared.send(channel, message.toEnvelope(inner.cluster(), inner.from(), inner.to()));
         }
         peer.outbox().add(message);
         return true;
@@ -188,8 +177,7 @@ final class GroupTransport implements Transport, EngineHold, Founder {
 
     /** A removed member is no peer any more, and still needs an answer to learn that. */
     private boolean isCallOfStranger(Envelope inner) {
-        return outerNumber(inner.group()) == ReservedGroups.HOSTED_CALLS
-                && peers.get(inner.to()) == null;
+        return outerNumber(inner.group()) == ReservedGroups.HOSTED_CALLS && peers.get(inner.to()) == null;
     }
 
     @Override
@@ -198,8 +186,8 @@ final class GroupTransport implements Transport, EngineHold, Founder {
     }
 
     /**
-     * Removes the listener, without waiting for a delivery that is under way. The group's listeners
-     * refuse late deliveries themselves.
+     * Removes the listener, without waiting for a delivery that is under way. The group's listeners refuse late
+     * deliveries themselves.
      */
     @Override
     public void unlisten(int number) {
@@ -221,25 +209,21 @@ final class GroupTransport implements Transport, EngineHold, Founder {
     }
 
     /**
-     * Drops the former members while a member leads. A replica without a leader may lag, and need
-     * any of them. A replica that lags may also be led by a node that it has yet to hear of.
+     * Drops the former members while a member leads. A replica without a leader may lag, and need any of them. A
+     * replica that lags may also be led by a node that it has yet to hear of.
      *
      * @param callers finds a node that has called this one
      */
     synchronized void followMembers(Function<NodeId, Optional<Member>> callers) {
         EngineStatus status = owner.status();
         Membership now = status.membership();
-        boolean isLed = now.version() > 0 && status.leader().filter(now::contains).isPresent();
-        Optional<Member> unknownLeader =
-                status.leader()
-                        .filter(leader ->
-                                wanted.stream().noneMatch(node -> node.id().equals(leader)))
-                        .flatMap(callers);
-        connect(
-                Stream.concat(
-                                wanted.stream().filter(node -> !isLed || now.contains(node.id())),
-                                unknownLeader.stream())
-                        .toList());
+        boolean isLed =
+                now.version() > 0 && status.leader().filter(now::contains).isPresent();
+        Optional<Member> unknownLeader = status.leader()
+                .filter(leader -> wanted.stream().noneMatch(node -> node.id().equals(leader)))
+                .flatMap(callers);
+        connect(Stream.concat(wanted.stream().filter(node -> !isLed || now.contains(node.id())), unknownLeader.stream())
+                .toList());
     }
 
     private void connect(List<Member> next) {

@@ -5,8 +5,8 @@ import io.quorate.runtime.node.WakeWindow.Stage;
 import java.util.function.BooleanSupplier;
 
 /**
- * A group's turn in the {@link WakeWindow}. It is done once the group has a leader, and the live
- * followers have its log. The group may stay awake for much longer.
+ * A group's turn in the {@link WakeWindow}. It is done once the group has a leader, and the live followers have its
+ * log. The group may stay awake for much longer.
  */
 final class GroupTurn implements WakeWindow.Turn {
     private final HostedGroup group;
@@ -49,7 +49,6 @@ final class GroupTurn implements WakeWindow.Turn {
     private boolean hasLaggingFollower(EngineStatus status) {
         return status.leading()
                 && status.peers().stream()
-                        .anyMatch(peer ->
-                                peer.matched() < status.decided() && peers.isAlive(peer.id()));
+                        .anyMatch(peer -> peer.matched() < status.decided() && peers.isAlive(peer.id()));
     }
 }

@@ -1,15 +1,15 @@
 package io.quorate.runtime.node;
 
-import io.quorate.runtime.peer.GatedTransport;
-import io.quorate.runtime.group.OpenGroup;
-import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.ProposalResult;
+import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.group.RemovalWatch;
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.runtime.session.ReplicaSessions;
 import java.util.List;
 import java.util.Optional;
@@ -47,8 +47,8 @@ final class HostedApplication extends HostedGroup implements OpenGroup {
                 .scheduledBackups(node.backups(), () -> withLineage(incarnation))
                 .history(() -> Optional.of(withLineage(gate.status().id().orElse(incarnation))))
                 .historyIds(() -> historyIds(gate.historyIds(), incarnation))
-                .clusterIds(() ->
-                        Stream.concat(gate.historyIds().stream(), Stream.of(incarnation)).toList())
+                .clusterIds(() -> Stream.concat(gate.historyIds().stream(), Stream.of(incarnation))
+                        .toList())
                 .build();
     }
 
@@ -65,13 +65,7 @@ final class HostedApplication extends HostedGroup implements OpenGroup {
     /** An ID of the node, extended to tell this group from all its others, past and future. */
     private String withLineage(String id) {
         Lineage lineage = admission().lineage();
-        return id
-                + "-group-"
-                + number()
-                + "-"
-                + Long.toHexString(lineage.founders())
-                + "-"
-                + lineage.life();
+        return id + "-group-" + number() + "-" + Long.toHexString(lineage.founders()) + "-" + lineage.life();
     }
 
     @Override

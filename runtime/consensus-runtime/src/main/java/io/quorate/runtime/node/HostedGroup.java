@@ -1,6 +1,5 @@
 package io.quorate.runtime.node;
 
-import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -11,14 +10,15 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.Settings;
 import io.quorate.api.StateMachine;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.host.HostedReplica;
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.OpenParts;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
@@ -28,8 +28,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open group on a node with many groups. It is the same {@link Group} as that of a replica on
- * its own, but runs on the node's shared storage, transport and threads.
+ * An open group on a node with many groups. It is the same {@link Group} as that of a replica on its own, but runs on
+ * the node's shared storage, transport and threads.
  */
 abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
 
@@ -54,8 +54,7 @@ abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
     private volatile Function<NodeId, Optional<String>> joinerCheck = node -> Optional.empty();
 
     /**
-     * The lanes that deliver messages to listeners that may block; created at the first such
-     * delivery. Guarded by this.
+     * The lanes that deliver messages to listeners that may block; created at the first such delivery. Guarded by this.
      */
     private @Nullable Lanes deliveries;
 
@@ -70,8 +69,8 @@ abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
             Consumer<HostedGroup> onClosed) {}
 
     /**
-     * Creates the replica's storage and transport, without starting them. A subclass then builds
-     * its group with {@link #builder}, and calls {@link #adopt}.
+     * Creates the replica's storage and transport, without starting them. A subclass then builds its group with
+     * {@link #builder}, and calls {@link #adopt}.
      */
     HostedGroup(Plan plan) {
         StoredReplica stored = plan.stored();
@@ -81,36 +80,31 @@ abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
         this.founding = stored.founding();
         this.catalog = node.catalog();
 
-        this.admission =
-                new PeerAdmission(
-                        stored,
-                        catalog,
-                        node.peers(),
-                        new GroupBootstrap.Policy(node.plan().founding(), gate::isUnchallenged));
-        this.decidesAlone =
-                !stored.hasMet()
-                        && GroupSettings.of(plan.engines().needed(founding.engine()), plan.ofFirstEngine())
-                                .soleDecider(Membership.initial(founding.members()).voters())
-                                .equals(Optional.of(node.self()));
+        this.admission = new PeerAdmission(
+                stored,
+                catalog,
+                node.peers(),
+                new GroupBootstrap.Policy(node.plan().founding(), gate::isUnchallenged));
+        this.decidesAlone = !stored.hasMet()
+                && GroupSettings.of(plan.engines().needed(founding.engine()), plan.ofFirstEngine())
+                        .soleDecider(Membership.initial(founding.members()).voters())
+                        .equals(Optional.of(node.self()));
         this.host = new SharedHost(number, node, admission);
         this.storage = new GroupStorage(number, node.storage(), catalog);
-        this.transport =
-                new GroupTransport(
-                        number, node.transport(), node.peers(), admission, new TransportOwner());
-        EngineContext context =
-                new EngineContext(
-                        node.plan().cluster(),
-                        number,
-                        0,
-                        node.self(),
-                        Membership.initial(founding.members()),
-                        transport,
-                        storage,
-                        plan.state(),
-                        node.plan().engineLimits(),
-                        plan.ofFirstEngine(),
-                        node.environment().random().getAsLong(),
-                        Optional.of(host));
+        this.transport = new GroupTransport(number, node.transport(), node.peers(), admission, new TransportOwner());
+        EngineContext context = new EngineContext(
+                node.plan().cluster(),
+                number,
+                0,
+                node.self(),
+                Membership.initial(founding.members()),
+                transport,
+                storage,
+                plan.state(),
+                node.plan().engineLimits(),
+                plan.ofFirstEngine(),
+                node.environment().random().getAsLong(),
+                Optional.of(host));
         this.builder = GroupBuilder.of(context, founding.engine(), plan.engines());
         parts.add(() -> plan.onClosed().accept(this));
         parts.add(storage);
@@ -253,9 +247,7 @@ abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
         }
     }
 
-    /**
-     * Also waits if another thread is closing the group, since the node closes its storage next.
-     */
+    /** Also waits if another thread is closing the group, since the node closes its storage next. */
     void closeAndWait() {
         close();
         try {
@@ -322,8 +314,8 @@ abstract sealed class HostedGroup permits HostedApplication, HostedServerGroup {
         }
 
         /**
-         * Wakes the replica when its group sends a submitted command, its outcome, or a clock
-         * reading. A sleeping replica would notice too late that its leader is down.
+         * Wakes the replica when its group sends a submitted command, its outcome, or a clock reading. A sleeping
+         * replica would notice too late that its leader is down.
          */
         @Override
         public void onSubmit() {

@@ -7,17 +7,15 @@ import io.quorate.runtime.group.Group;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A group of a {@link NestedNode}. Its owner, the server, has its own sessions and its own log of
- * events, and moves its own replicas.
+ * A group of a {@link NestedNode}. Its owner, the server, has its own sessions and its own log of events, and moves its
+ * own replicas.
  */
 final class HostedServerGroup extends HostedGroup {
 
     private final Group group;
     private final Bytes blank;
 
-    /**
-     * @param blank the state machine's command that changes nothing
-     */
+    /** @param blank the state machine's command that changes nothing */
     HostedServerGroup(Plan plan, Bytes blank) {
         super(plan);
         this.blank = blank;

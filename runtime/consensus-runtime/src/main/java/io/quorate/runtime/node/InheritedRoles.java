@@ -3,9 +3,9 @@ package io.quorate.runtime.node;
 import io.quorate.api.Bytes;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.ReservedGroups;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.Map;
@@ -13,13 +13,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The role that this node is to take over from a lost one, for each group whose {@link
- * GroupTakeover} has begun and not ended. The group no longer tells once the lost node has left it.
- * For one thread.
+ * The role that this node is to take over from a lost one, for each group whose {@link GroupTakeover} has begun and not
+ * ended. The group no longer tells once the lost node has left it. For one thread.
  *
- * <p>It is a metadata record of the storage, which has for each group its number (2 bytes), its
- * {@link Lineage} (12 bytes), the lost node's ID (2 bytes), and whether the role is that of a voter
- * (1 byte).
+ * <p>It is a metadata record of the storage, which has for each group its number (2 bytes), its {@link Lineage} (12
+ * bytes), the lost node's ID (2 bytes), and whether the role is that of a voter (1 byte).
  */
 final class InheritedRoles {
     private static final int NOTE = ReservedGroups.HOSTED_NODES;
@@ -38,12 +36,9 @@ final class InheritedRoles {
         this.roles = Fields.read(storage.note(NOTE).orElse(Bytes.EMPTY), InheritedRoles::read);
     }
 
-    /**
-     * What is durably stored for a group. That of a removed group with its number does not count.
-     */
+    /** What is durably stored for a group. That of a removed group with its number does not count. */
     Optional<Place> of(int group, Lineage lineage) {
-        return Optional.ofNullable(durable.get(group))
-                .filter(place -> place.lineage.equals(lineage));
+        return Optional.ofNullable(durable.get(group)).filter(place -> place.lineage.equals(lineage));
     }
 
     void put(int group, Place place) {

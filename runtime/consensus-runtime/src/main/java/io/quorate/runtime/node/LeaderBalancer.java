@@ -22,15 +22,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Transfers leaderships to peers that lead fewer groups. In each round, a node gives a peer only a
- * fraction of the difference between the numbers of groups that the two lead, since other nodes may
- * be transferring to the same peer. Used on the node's loop lane.
+ * Transfers leaderships to peers that lead fewer groups. In each round, a node gives a peer only a fraction of the
+ * difference between the numbers of groups that the two lead, since other nodes may be transferring to the same peer.
+ * Used on the node's loop lane.
  */
 final class LeaderBalancer {
 
     /**
-     * After a failed transfer, a group is not transferred again for this many {@linkplain
-     * SharedParts#timeoutNanos silence timeouts}.
+     * After a failed transfer, a group is not transferred again for this many {@linkplain SharedParts#timeoutNanos
+     * silence timeouts}.
      */
     private static final int RETRY_TIMEOUTS = 30;
 
@@ -48,9 +48,7 @@ final class LeaderBalancer {
     private static final class Progress {
         final CatchUpWatch watch = new CatchUpWatch();
 
-        /**
-         * The applied position at the last look, if further commands were decided then; else -1.
-         */
+        /** The applied position at the last look, if further commands were decided then; else -1. */
         long behindAt = -1;
     }
 
@@ -73,16 +71,12 @@ final class LeaderBalancer {
     private final BitSet led = new BitSet();
 
     /**
-     * When the last round of leadership transfers ended. The next round waits until heartbeats have
-     * reported how many groups each node leads after it.
+     * When the last round of leadership transfers ended. The next round waits until heartbeats have reported how many
+     * groups each node leads after it.
      */
     private long roundNanos;
 
-    LeaderBalancer(
-            SharedParts node,
-            Map<Integer, HostedGroup> groups,
-            WakeWindow window,
-            BooleanSupplier isOn) {
+    LeaderBalancer(SharedParts node, Map<Integer, HostedGroup> groups, WakeWindow window, BooleanSupplier isOn) {
         this.groups = groups;
         this.watch = node.changes().watch();
         this.node = node;
@@ -92,25 +86,22 @@ final class LeaderBalancer {
     }
 
     /**
-     * How many groups this node leads, as reported in {@link NodeMessage.Heartbeat#leading}; -1 if
-     * balancing is off, or if too many groups lag on this node.
+     * How many groups this node leads, as reported in {@link NodeMessage.Heartbeat#leading}; -1 if balancing is off, or
+     * if too many groups lag on this node.
      */
     int leading() {
         return isOn.getAsBoolean() && lagging.size() <= LAGGING_MAX ? led.cardinality() : -1;
     }
 
     /**
-     * The groups whose state machine on this node is too far behind to lead, as reported in {@link
-     * NodeMessage.Heartbeat#lagging}; at most {@link #LAGGING_MAX} of them.
+     * The groups whose state machine on this node is too far behind to lead, as reported in
+     * {@link NodeMessage.Heartbeat#lagging}; at most {@link #LAGGING_MAX} of them.
      */
     List<Integer> lagging() {
         return lagging.stream().limit(LAGGING_MAX).toList();
     }
 
-    /**
-     * @param isElecting whether this node has elections to run, which will change how many groups
-     *     each node leads
-     */
+    /** @param isElecting whether this node has elections to run, which will change how many groups each node leads */
     void onTick(boolean isElecting, long nowNanos) {
         if (!isOn.getAsBoolean()) {
             return;
@@ -132,13 +123,12 @@ final class LeaderBalancer {
     private void countSome() {
         int period = Math.min(LOOK_TICKS_MAX, 1 + progress.size() / LOOKS_PER_TICK);
         long turn = ticks++ % period;
-        watch.visit(number ->
-                (progress.containsKey(number) && number % period != turn) || count(number));
+        watch.visit(number -> (progress.containsKey(number) && number % period != turn) || count(number));
     }
 
     /**
-     * Records whether this node leads a group, and whether its state machine lags. Returns whether
-     * the group must be looked at again.
+     * Records whether this node leads a group, and whether its state machine lags. Returns whether the group must be
+     * looked at again.
      */
     private boolean count(int number) {
         HostedGroup group = groups.get(number);
@@ -155,8 +145,7 @@ final class LeaderBalancer {
             return isAwake || isBehind;
         }
         Progress own = progress.computeIfAbsent(number, absent -> new Progress());
-        if (status.applied() < goal(number, status)
-                || (isBehind && status.applied() == own.behindAt)) {
+        if (status.applied() < goal(number, status) || (isBehind && status.applied() == own.behindAt)) {
             lagging.add(number);
         }
         own.behindAt = isBehind ? status.applied() : -1;
@@ -178,14 +167,12 @@ final class LeaderBalancer {
     private void plan(long nowNanos) {
         int leading = led.cardinality();
         failedNanos.values().removeIf(at -> nowNanos - at > RETRY_TIMEOUTS * node.timeoutNanos());
-        List<PeerNode> peers =
-                node.peers().all().stream()
-                        .filter(peer ->
-                                peer.isAlive()
-                                        && peer.leading() >= 0
-                                        && nowNanos - peer.changedNanos() > 2 * node.timeoutNanos())
-                        .sorted(Comparator.comparingInt(PeerNode::leading))
-                        .toList();
+        List<PeerNode> peers = node.peers().all().stream()
+                .filter(peer -> peer.isAlive()
+                        && peer.leading() >= 0
+                        && nowNanos - peer.changedNanos() > 2 * node.timeoutNanos())
+                .sorted(Comparator.comparingInt(PeerNode::leading))
+                .toList();
         Set<HostedGroup> taken = new HashSet<>();
         for (PeerNode peer : peers) {
             if (leading - taken.size() - peer.leading() < 2) {
@@ -194,10 +181,7 @@ final class LeaderBalancer {
             int share = Math.max(1, (leading - peer.leading()) / (peers.size() + 1));
             // A transfer pauses a group's writes, so prefer sleeping groups.
             Stream.concat(ledGroups().filter(HostedGroup::isAsleep), ledGroups())
-                    .filter(group ->
-                            !failedNanos.containsKey(group)
-                                    && canTakeOver(peer, group)
-                                    && taken.add(group))
+                    .filter(group -> !failedNanos.containsKey(group) && canTakeOver(peer, group) && taken.add(group))
                     .limit(share)
                     .forEach(group -> planned.add(new Transfer(group, peer.id())));
         }
@@ -218,11 +202,10 @@ final class LeaderBalancer {
         }
         long timeoutMillis = TimeUnit.NANOSECONDS.toMillis(node.timeoutNanos());
         return status.peers().stream()
-                .anyMatch(each ->
-                        each.id().equals(peer.id())
-                                && each.sinceContactMillis() >= 0
-                                && each.sinceContactMillis() < timeoutMillis / 2
-                                && each.matched() >= goal(group.number(), status));
+                .anyMatch(each -> each.id().equals(peer.id())
+                        && each.sinceContactMillis() >= 0
+                        && each.sinceContactMillis() < timeoutMillis / 2
+                        && each.matched() >= goal(group.number(), status));
     }
 
     private void startTransfers() {
@@ -235,18 +218,14 @@ final class LeaderBalancer {
                 next.group
                         .engine()
                         .transferLeadership(next.target)
-                        .whenComplete((done, failure) ->
-                                node.control().loop(() -> onEnded(next, failure == null)));
+                        .whenComplete((done, failure) -> node.control().loop(() -> onEnded(next, failure == null)));
             }
         }
     }
 
     private void onEnded(Transfer transfer, boolean hasSucceeded) {
         boolean wasInFlight = inFlight.remove(transfer);
-        Invariant.check(
-                wasInFlight,
-                "a transfer of group %d ends, but none has started",
-                transfer.group.number());
+        Invariant.check(wasInFlight, "a transfer of group %d ends, but none has started", transfer.group.number());
         if (!hasSucceeded) {
             failedNanos.put(transfer.group, node.control().nanoTime());
         }

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether a group's leader still hears a member, which this node may be unable to reach.
- * One report of a recent contact does not tell, since a contact does not age while the group
- * sleeps. The questions keep the group awake. For one thread.
+ * Finds out whether a group's leader still hears a member, which this node may be unable to reach. One report of a
+ * recent contact does not tell, since a contact does not age while the group sleeps. The questions keep the group
+ * awake. For one thread.
  */
 final class LeaderContact {
     private static final Duration PERIOD = Duration.ofMillis(50);
@@ -43,7 +43,9 @@ final class LeaderContact {
     /** Takes the leader's answer if it has come, and asks again while that leaves a doubt. */
     Verdict poll(Supplier<CompletableFuture<GroupView>> askLeader) {
         if (question != null && question.isDone()) {
-            verdict = question.thenApply(this::judge).exceptionally(any -> Verdict.UNKNOWN).join();
+            verdict = question.thenApply(this::judge)
+                    .exceptionally(any -> Verdict.UNKNOWN)
+                    .join();
             question = null;
         }
         long now = nanoTime.getAsLong();
@@ -55,7 +57,8 @@ final class LeaderContact {
     }
 
     private Verdict judge(GroupView view) {
-        long ageMillis = view.peer(member).map(EngineStatus.Peer::sinceContactMillis).orElse(-1L);
+        long ageMillis =
+                view.peer(member).map(EngineStatus.Peer::sinceContactMillis).orElse(-1L);
         if (view.node().equals(member) || watch.isNew(ageMillis)) {
             return Verdict.HEARD;
         }

@@ -18,21 +18,18 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the total log size of all groups within {@link NodeLimits#logBytesMax}. Above that limit,
- * the groups with the largest logs take snapshots and compact their logs. A group takes no snapshot
- * while its log is smaller than its current snapshot, so snapshots never write more than the log
- * does. Used on the node's loop lane.
+ * Keeps the total log size of all groups within {@link NodeLimits#logBytesMax}. Above that limit, the groups with the
+ * largest logs take snapshots and compact their logs. A group takes no snapshot while its log is smaller than its
+ * current snapshot, so snapshots never write more than the log does. Used on the node's loop lane.
  */
 final class LogBudget {
 
-    /**
-     * Each command counts as at least this many bytes, to account for its in-memory index entry.
-     */
+    /** Each command counts as at least this many bytes, to account for its in-memory index entry. */
     private static final long COMMAND_BYTES_MIN = 256;
 
     /**
-     * After this many calls of {@link #check}, a group may be compacted again even without new
-     * commands: the last compaction may have kept records for a peer that was catching up.
+     * After this many calls of {@link #check}, a group may be compacted again even without new commands: the last
+     * compaction may have kept records for a peer that was catching up.
      */
     private static final int RETRY_CHECKS = 20;
 
@@ -64,9 +61,7 @@ final class LogBudget {
         long before = totalBytes;
         watch.visit(this::update);
         Invariant.check(
-                !weights.isEmpty() || totalBytes == 0,
-                "no group is open, but %d bytes of log are counted",
-                totalBytes);
+                !weights.isEmpty() || totalBytes == 0, "no group is open, but %d bytes of log are counted", totalBytes);
         boolean isRetry = ++checks % RETRY_CHECKS == 0;
         if (isRetry) {
             compactedAt.clear();
@@ -77,10 +72,7 @@ final class LogBudget {
         }
     }
 
-    /**
-     * Measures a group's log again. Returns whether the group is awake, in which case its log may
-     * grow.
-     */
+    /** Measures a group's log again. Returns whether the group is awake, in which case its log may grow. */
     private boolean update(int number) {
         HostedGroup group = groups.apply(number);
         boolean isAwake = group != null && !group.isAsleep();
@@ -92,11 +84,10 @@ final class LogBudget {
 
     private void compactLargest() {
 
-        List<Weighed> all =
-                weights.values().stream()
-                        .filter(each -> !compacting.contains(each.group))
-                        .sorted(Comparator.comparingLong(Weighed::bytes).reversed())
-                        .toList();
+        List<Weighed> all = weights.values().stream()
+                .filter(each -> !compacting.contains(each.group))
+                .sorted(Comparator.comparingLong(Weighed::bytes).reversed())
+                .toList();
         long bytesMax = node.plan().nodeLimits().logBytesMax();
         long total = all.stream().mapToLong(Weighed::bytes).sum();
         for (Weighed next : all) {
@@ -109,9 +100,7 @@ final class LogBudget {
 
     private static long weigh(HostedGroup group) {
         EngineStatus status = group.engine().status();
-        return Math.max(
-                group.logBytes(),
-                COMMAND_BYTES_MIN * (status.applied() - status.snapshotPosition()));
+        return Math.max(group.logBytes(), COMMAND_BYTES_MIN * (status.applied() - status.snapshotPosition()));
     }
 
     private boolean isWorthCompacting(Weighed weighed) {
@@ -119,8 +108,7 @@ final class LogBudget {
         EngineStatus status = engine.status();
         return status.health() == EngineStatus.Health.RUNNING
                 && status.applied() > compactedAt.getOrDefault(weighed.group, 0L)
-                && (status.applied() == status.snapshotPosition()
-                        || weighed.bytes >= snapshotBytes(engine));
+                && (status.applied() == status.snapshotPosition() || weighed.bytes >= snapshotBytes(engine));
     }
 
     private static long snapshotBytes(SwitchableEngine engine) {
@@ -142,14 +130,12 @@ final class LogBudget {
                 .replica()
                 .<CompletionStage<?>>map(HostedReplica::compact)
                 .orElseGet(group.engine()::snapshot)
-                .whenComplete((done, failure) ->
-                        node.control()
-                                .loop(() -> {
-                                    compacting.remove(group);
-                                    watch.mark(group.number());
-                                    if (failure == null) {
-                                        compactedAt.put(group, applied);
-                                    }
-                                }));
+                .whenComplete((done, failure) -> node.control().loop(() -> {
+                    compacting.remove(group);
+                    watch.mark(group.number());
+                    if (failure == null) {
+                        compactedAt.put(group, applied);
+                    }
+                }));
     }
 }

@@ -6,10 +6,7 @@ import io.quorate.api.ReplicaLog;
 import io.quorate.runtime.repair.LogGaps;
 import java.util.List;
 
-/**
- * A log with gaps, for a salvage. A replay passes the outline of a lost record, and reading it
- * fails.
- */
+/** A log with gaps, for a salvage. A replay passes the outline of a lost record, and reading it fails. */
 record LogRemains(ReplicaLog log, LogGaps gaps, String folder) implements ReplicaLog {
 
     @Override
@@ -22,8 +19,7 @@ record LogRemains(ReplicaLog log, LogGaps gaps, String folder) implements Replic
     @Override
     public Bytes read(long lsn) {
         if (!gaps.isIntact(lsn)) {
-            throw new ConsensusError.Corrupt(folder, 0, "record " + lsn + " is damaged")
-                    .asException();
+            throw new ConsensusError.Corrupt(folder, 0, "record " + lsn + " is damaged").asException();
         }
         return log.read(lsn);
     }

@@ -36,8 +36,7 @@ final class LostNode implements AutoCloseable {
 
     /** Its heartbeats would not tell, since it sends them only to the nodes that it knows. */
     boolean isAlive() {
-        return parts.transport().links().stream()
-                .anyMatch(link -> link.peer().equals(id) && link.connected());
+        return parts.transport().links().stream().anyMatch(link -> link.peer().equals(id) && link.connected());
     }
 
     @Override

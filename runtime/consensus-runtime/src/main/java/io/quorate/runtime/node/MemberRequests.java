@@ -15,8 +15,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of this node to join a group or to change its members. Each is repeated to all
- * members until the leader answers. Used on the node's loop lane.
+ * The requests of this node to join a group or to change its members. Each is repeated to all members until the leader
+ * answers. Used on the node's loop lane.
  */
 final class MemberRequests {
     /** The failure of a request that each node has answered with {@link NodeMessage.Absent}. */
@@ -24,9 +24,7 @@ final class MemberRequests {
         private static final long serialVersionUID = 1;
     }
 
-    /**
-     * @param candidates the nodes that may store the group
-     */
+    /** @param candidates the nodes that may store the group */
     private record Request<R>(
             List<Member> members,
             Set<NodeId> candidates,
@@ -57,16 +55,12 @@ final class MemberRequests {
     }
 
     /**
-     * Registers a request, which each tick sends to the members until {@code outcome} is completed
-     * or cancelled.
+     * Registers a request, which each tick sends to the members until {@code outcome} is completed or cancelled.
      *
      * @param request creates the message from its ID
      */
     <R> void send(
-            List<Member> members,
-            LongFunction<NodeMessage> request,
-            Class<R> response,
-            CompletableFuture<R> outcome) {
+            List<Member> members, LongFunction<NodeMessage> request, Class<R> response, CompletableFuture<R> outcome) {
         long id = node.environment().random().getAsLong();
         node.peers().replaceMembers(List.of(), members);
         Set<NodeId> candidates = new HashSet<>(members.stream().map(Member::id).toList());
@@ -81,14 +75,9 @@ final class MemberRequests {
                 // Remove the request's members from the node's peers only after a delay. After a
                 // join, this keeps their connections open until the group has been opened.
                 node.control()
-                        .loopAfter(
-                                node.timeoutNanos(),
-                                () -> node.peers().replaceMembers(request.members, List.of()));
+                        .loopAfter(node.timeoutNanos(), () -> node.peers().replaceMembers(request.members, List.of()));
             } else {
-                request.members.stream()
-                        .map(Member::id)
-                        .distinct()
-                        .forEach(id -> deliver(id, request.message));
+                request.members.stream().map(Member::id).distinct().forEach(id -> deliver(id, request.message));
             }
         }
     }
@@ -121,15 +110,12 @@ final class MemberRequests {
         } else if (message instanceof NodeMessage.Refused refused) {
             fail(refused.id(), new ConsensusError.Invalid(refused.reason()));
         } else if (message instanceof NodeMessage.Stale stale) {
-            fail(
-                    stale.id(),
-                    new ConsensusError.StaleMembership(stale.expectedVersion(), stale.version()));
+            fail(stale.id(), new ConsensusError.StaleMembership(stale.expectedVersion(), stale.version()));
         }
     }
 
     private void fail(long id, ConsensusError why) {
-        requestOf(id)
-                .ifPresent(request -> request.outcome.completeExceptionally(why.asException()));
+        requestOf(id).ifPresent(request -> request.outcome.completeExceptionally(why.asException()));
     }
 
     private Optional<Request<?>> requestOf(long id) {

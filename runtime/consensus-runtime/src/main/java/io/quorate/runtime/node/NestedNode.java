@@ -1,13 +1,11 @@
 package io.quorate.runtime.node;
 
-import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.NodeStatus;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
@@ -15,7 +13,9 @@ import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.Incarnations;
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.runtime.storage.SharedStorage;
+import io.quorate.support.ReservedGroups;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +28,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * A node with many groups that runs beside a single replica, on that replica's transport and with a
- * log of its own. Its members are known by their IDs alone, and its state machines do without the
- * library's sessions. Thread-safe. Internal.
+ * A node with many groups that runs beside a single replica, on that replica's transport and with a log of its own. Its
+ * members are known by their IDs alone, and its state machines do without the library's sessions. Thread-safe.
+ * Internal.
  *
- * <p>A node that has lost this log keeps its ID. That is safe because it begins without groups, and
- * gets one back only as a learner; see the package {@code placement}.
+ * <p>A node that has lost this log keeps its ID. That is safe because it begins without groups, and gets one back only
+ * as a learner; see the package {@code placement}.
  *
  * @hidden
  */
@@ -42,9 +42,7 @@ public final class NestedNode implements AutoCloseable {
     /** A request to a group's leader is given up after this many silence timeouts. */
     private static final int REQUEST_TIMEOUTS = 5;
 
-    /**
-     * A join needs two decisions, between other nodes' requests, and begins anew if it is given up.
-     */
+    /** A join needs two decisions, between other nodes' requests, and begins anew if it is given up. */
     private static final int JOIN_TIMEOUTS = 20;
 
     private final GroupNode node;
@@ -66,8 +64,8 @@ public final class NestedNode implements AutoCloseable {
     }
 
     /**
-     * Decides whether a node may start on a log, before its boot is recorded there. Either method
-     * refuses by throwing. Internal.
+     * Decides whether a node may start on a log, before its boot is recorded there. Either method refuses by throwing.
+     * Internal.
      *
      * @hidden
      */
@@ -75,8 +73,8 @@ public final class NestedNode implements AutoCloseable {
         void accept(LogMark found);
 
         /**
-         * Is called if the log is new. Returns a positive number that is higher than that of any
-         * earlier log of this node, so that peers accept the new one in its place.
+         * Is called if the log is new. Returns a positive number that is higher than that of any earlier log of this
+         * node, so that peers accept the new one in its place.
          */
         long number();
     }
@@ -136,8 +134,8 @@ public final class NestedNode implements AutoCloseable {
         }
 
         /**
-         * Sets the check of each node that prepares to join while this replica leads. It returns
-         * the reason for a refusal, and must not block.
+         * Sets the check of each node that prepares to join while this replica leads. It returns the reason for a
+         * refusal, and must not block.
          */
         public void checkJoiners(Function<NodeId, Optional<String>> check) {
             hosted.checkJoiners(check);
@@ -170,15 +168,10 @@ public final class NestedNode implements AutoCloseable {
     }
 
     /** As {@link #start(NodePlan, LogCheck)}, on the given parts. */
-    public static NestedNode start(
-            NodePlan plan,
-            NodeEnvironment environment,
-            SharedStorage storage,
-            LogCheck check) {
+    public static NestedNode start(NodePlan plan, NodeEnvironment environment, SharedStorage storage, LogCheck check) {
         admit(storage, check);
         Transport transport =
-                plan.transports()
-                        .apply(BootTokens.of(storage.storage().opening()), SharedStorage.OWNER);
+                plan.transports().apply(BootTokens.of(storage.storage().opening()), SharedStorage.OWNER);
         return new NestedNode(GroupNode.start(plan, environment, storage, transport));
     }
 
@@ -214,8 +207,8 @@ public final class NestedNode implements AutoCloseable {
     }
 
     /**
-     * Keeps these nodes told of this node's boot and writes, whether or not they share a group with
-     * it. So they would notice an older copy of its log.
+     * Keeps these nodes told of this node's boot and writes, whether or not they share a group with it. So they would
+     * notice an older copy of its log.
      */
     public synchronized void setWitnesses(List<NodeId> nodes) {
         List<Member> next = voters(nodes);
@@ -248,15 +241,13 @@ public final class NestedNode implements AutoCloseable {
 
     /** Lets other nodes lead the groups that are awake. Completes whether or not they do. */
     public CompletionStage<Void> handOver() {
-        return CompletableFuture.allOf(
-                node.openGroups().stream()
-                        .filter(group -> !group.isAsleep())
-                        .map(group ->
-                                group.engine()
-                                        .handOver()
-                                        .handle((done, failure) -> group)
-                                        .toCompletableFuture())
-                        .toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(node.openGroups().stream()
+                .filter(group -> !group.isAsleep())
+                .map(group -> group.engine()
+                        .handOver()
+                        .handle((done, failure) -> group)
+                        .toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     /** Stores a new group whose only member is this node. Blocks. */
@@ -265,8 +256,8 @@ public final class NestedNode implements AutoCloseable {
     }
 
     /**
-     * Gives a group that was just {@linkplain #found founded} its first state. Blocks. Unless this
-     * returns, the group must be {@linkplain #remove removed}, also after a crash.
+     * Gives a group that was just {@linkplain #found founded} its first state. Blocks. Unless this returns, the group
+     * must be {@linkplain #remove removed}, also after a crash.
      */
     public void beginWith(int group, long position, JoinPoint.State state) {
         node.beginWith(group, position, state);
@@ -302,8 +293,7 @@ public final class NestedNode implements AutoCloseable {
      * @param nodes those that may lead it
      */
     public CompletionStage<Confirmed> confirmMembers(int group, List<NodeId> nodes) {
-        return limited(node.confirmMembers(group, voters(nodes)))
-                .thenApply(answer -> new Confirmed(group, answer));
+        return limited(node.confirmMembers(group, voters(nodes))).thenApply(answer -> new Confirmed(group, answer));
     }
 
     /** Replaces the members, unless they have changed since they were confirmed. */
@@ -317,17 +307,15 @@ public final class NestedNode implements AutoCloseable {
     }
 
     /**
-     * Whether an open replica has durably caught up with the position at which it joined. Until
-     * then it ignores peers that lag, and so must not become a voter.
+     * Whether an open replica has durably caught up with the position at which it joined. Until then it ignores peers
+     * that lag, and so must not become a voter.
      */
     public CompletionStage<Boolean> hasJoined(int group) {
         Optional<HostedGroup> open = node.openGroup(group);
-        return limited(
-                CompletableFuture.supplyAsync(
-                        () ->
-                                open.filter(replica -> !replica.isJoining() && !replica.isClosed())
-                                        .isPresent(),
-                        parts.control()::storage));
+        return limited(CompletableFuture.supplyAsync(
+                () -> open.filter(replica -> !replica.isJoining() && !replica.isClosed())
+                        .isPresent(),
+                parts.control()::storage));
     }
 
     private static List<Member> voters(List<NodeId> nodes) {
@@ -343,10 +331,8 @@ public final class NestedNode implements AutoCloseable {
         parts.control()
                 .loopAfter(
                         nanos,
-                        () ->
-                                request.completeExceptionally(
-                                        new ConsensusError.Timeout(Duration.ofNanos(nanos))
-                                                .asException()));
+                        () -> request.completeExceptionally(
+                                new ConsensusError.Timeout(Duration.ofNanos(nanos)).asException()));
         return request;
     }
 

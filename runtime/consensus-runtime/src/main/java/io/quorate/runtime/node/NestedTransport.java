@@ -1,6 +1,5 @@
 package io.quorate.runtime.node;
 
-import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
@@ -11,9 +10,10 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.internal.TransferBudget;
+import io.quorate.runtime.peer.GatedTransport;
+import io.quorate.support.ReservedGroups;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
@@ -23,10 +23,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The transport of a {@link NestedNode}: a view of the transport of the replica beside it. That
- * replica's gate keeps other histories out, and its members are the peers. The view has group
- * numbers of its own, and each payload begins with the token of the nested node's boot, which the
- * handshake of the shared connections cannot present.
+ * The transport of a {@link NestedNode}: a view of the transport of the replica beside it. That replica's gate keeps
+ * other histories out, and its members are the peers. The view has group numbers of its own, and each payload begins
+ * with the token of the nested node's boot, which the handshake of the shared connections cannot present.
  */
 final class NestedTransport implements GatedTransport {
 
@@ -39,12 +38,10 @@ final class NestedTransport implements GatedTransport {
 
     NestedTransport(GatedTransport outer, UUID boot) {
         this.outer = outer;
-        this.token =
-                Bytes.wrap(
-                        ByteBuffer.allocate(TOKEN_BYTES)
-                                .putLong(boot.getMostSignificantBits())
-                                .putLong(boot.getLeastSignificantBits())
-                                .array());
+        this.token = Bytes.wrap(ByteBuffer.allocate(TOKEN_BYTES)
+                .putLong(boot.getMostSignificantBits())
+                .putLong(boot.getLeastSignificantBits())
+                .array());
     }
 
     @Override
@@ -96,10 +93,7 @@ final class NestedTransport implements GatedTransport {
         return isRunning
                 && outer.send(
                         channel,
-                        copy(
-                                envelope,
-                                ReservedGroups.NESTED + envelope.group(),
-                                token.concat(envelope.payload())));
+                        copy(envelope, ReservedGroups.NESTED + envelope.group(), token.concat(envelope.payload())));
     }
 
     private static Envelope copy(Envelope envelope, int group, Bytes payload) {

@@ -1,6 +1,5 @@
 package io.quorate.runtime.node;
 
-import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.EngineProvider;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.LogFormat;
@@ -9,6 +8,7 @@ import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.LaneSource;
+import io.quorate.runtime.peer.GatedTransport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -22,10 +22,7 @@ import java.util.function.LongSupplier;
  * @param random returns a new random number with each call, on any thread
  */
 public record NodeEnvironment(
-        LaneSource lanes,
-        List<EngineProvider> engines,
-        LongSupplier wallMillis,
-        LongSupplier random) {
+        LaneSource lanes, List<EngineProvider> engines, LongSupplier wallMillis, LongSupplier random) {
 
     /** The format of an engine's records; empty if it has none, or is not available. */
     public Optional<LogFormat> formatOf(String engine) {
@@ -40,16 +37,14 @@ public record NodeEnvironment(
      *
      * @hidden
      */
-    public GatedTransport gate(
-            NodePlan plan, HistoryStore store, Transport transport) {
+    public GatedTransport gate(NodePlan plan, HistoryStore store, Transport transport) {
         if (transport instanceof NestedTransport guarded) {
             return guarded;
         }
         // Any two nodes may share a history, since it holds no data. The plan's rule is for the
         // groups.
         return HistoryGate.open(
-                new HistoryGate.Setup(
-                        plan.cluster(), plan.nodes(), GroupSettings.NONE, FoundingRule.MAJORITY),
+                new HistoryGate.Setup(plan.cluster(), plan.nodes(), GroupSettings.NONE, FoundingRule.MAJORITY),
                 store,
                 transport,
                 lanes.ownLanes("history"));

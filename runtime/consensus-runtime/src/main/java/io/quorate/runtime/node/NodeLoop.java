@@ -1,6 +1,5 @@
 package io.quorate.runtime.node;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Election;
@@ -10,10 +9,11 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.runtime.host.NodeHandshake;
 import io.quorate.runtime.support.OpenResults;
 import io.quorate.runtime.support.PromptListener;
+import io.quorate.support.Burst;
+import io.quorate.support.ReservedGroups;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work that a node does once for all its groups: the handshake with its peers after a boot,
- * heartbeats, waking groups, balancing leaders, limiting the size of the log, and changes of
- * members. It runs on the node's own loop lane.
+ * The work that a node does once for all its groups: the handshake with its peers after a boot, heartbeats, waking
+ * groups, balancing leaders, limiting the size of the log, and changes of members. It runs on the node's own loop lane.
  */
 final class NodeLoop {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
@@ -53,9 +52,7 @@ final class NodeLoop {
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /**
-     * @param groups the open groups, which other threads change
-     */
+    /** @param groups the open groups, which other threads change */
     NodeLoop(
             SharedParts node,
             Map<Integer, HostedGroup> groups,
@@ -66,26 +63,22 @@ final class NodeLoop {
         this.groups = groups;
         this.restores = restores;
         this.boot = node.storage().storage().opening().getLeastSignificantBits();
-        this.handshake =
-                new NodeHandshake(
-                        new EngineContext(
-                                node.plan().cluster(),
-                                ReservedGroups.HOSTED_BOOTS,
-                                0,
-                                node.self(),
-                                Membership.initial(
-                                        List.of(
-                                                Member.voter(
-                                                        node.self(),
-                                                        node.plan().self().address()))),
-                                node.transport(),
-                                node.storage().storage(),
-                                Election.emptyStateMachine(),
-                                node.plan().engineLimits(),
-                                node.plan().storageSettings(),
-                                0),
-                        node.control(),
-                        onFailure);
+        this.handshake = new NodeHandshake(
+                new EngineContext(
+                        node.plan().cluster(),
+                        ReservedGroups.HOSTED_BOOTS,
+                        0,
+                        node.self(),
+                        Membership.initial(List.of(
+                                Member.voter(node.self(), node.plan().self().address()))),
+                        node.transport(),
+                        node.storage().storage(),
+                        Election.emptyStateMachine(),
+                        node.plan().engineLimits(),
+                        node.plan().storageSettings(),
+                        0),
+                node.control(),
+                onFailure);
         this.wakes = new WakeScheduler(node, groups, window, opening);
         this.balancer = new LeaderBalancer(node, groups, window, balances);
         this.logBudget = new LogBudget(node, groups::get);
@@ -94,18 +87,15 @@ final class NodeLoop {
     }
 
     /**
-     * Durably records this boot, for the {@link NodeHandshake} that detects a wiped or rolled-back
-     * storage, and starts to listen and to tick. Call it before the transport is started.
+     * Durably records this boot, for the {@link NodeHandshake} that detects a wiped or rolled-back storage, and starts
+     * to listen and to tick. Call it before the transport is started.
      */
     void start() {
         handshake.begin(node.storage().batches());
         listen(
                 ReservedGroups.HOSTED_BOOTS,
-                (channel, envelope, presented) ->
-                        onLoop(() -> handshake.receive(envelope, presented)));
-        listenToRecorded(
-                ReservedGroups.HOSTED_NODES,
-                (channel, envelope) -> onLoop(() -> receive(envelope)));
+                (channel, envelope, presented) -> onLoop(() -> handshake.receive(envelope, presented)));
+        listenToRecorded(ReservedGroups.HOSTED_NODES, (channel, envelope) -> onLoop(() -> receive(envelope)));
         listenToRecorded(ReservedGroups.HOSTED_ENGINES, this::route);
         listenToRecorded(ReservedGroups.HOSTED_SUBMIT, this::route);
         listenToRecorded(ReservedGroups.HOSTED_CALLS, this::route);
@@ -114,28 +104,25 @@ final class NodeLoop {
     }
 
     private void listenToRecorded(int reserved, EnvelopeListener listener) {
-        listen(
-                reserved,
-                (channel, envelope, presented) -> {
-                    if (handshake.isRecordedBoot(envelope.from(), presented)) {
-                        listener.onEnvelope(channel, envelope);
-                    }
-                });
+        listen(reserved, (channel, envelope, presented) -> {
+            if (handshake.isRecordedBoot(envelope.from(), presented)) {
+                listener.onEnvelope(channel, envelope);
+            }
+        });
     }
 
     private void listen(int reserved, PromptListener listener) {
-        PromptListener checked =
-                (channel, envelope, presented) -> {
-                    if (envelope.cluster().equals(node.plan().cluster())
-                            && envelope.to().equals(node.self())
-                            && !envelope.from().equals(node.self())) {
-                        PeerNode peer = node.peers().get(envelope.from());
-                        if (peer != null) {
-                            peer.onContact();
-                        }
-                        listener.onEnvelope(channel, envelope, presented);
-                    }
-                };
+        PromptListener checked = (channel, envelope, presented) -> {
+            if (envelope.cluster().equals(node.plan().cluster())
+                    && envelope.to().equals(node.self())
+                    && !envelope.from().equals(node.self())) {
+                PeerNode peer = node.peers().get(envelope.from());
+                if (peer != null) {
+                    peer.onContact();
+                }
+                listener.onEnvelope(channel, envelope, presented);
+            }
+        };
         node.transport()
                 .listen(
                         reserved,
@@ -144,10 +131,7 @@ final class NodeLoop {
                                 : checked);
     }
 
-    /**
-     * Lets the groups that the peer has led elect: those that are awake now, the others as they are
-     * woken.
-     */
+    /** Lets the groups that the peer has led elect: those that are awake now, the others as they are woken. */
     private void onPeerDown(NodeId id) {
         PeerNode peer = node.peers().get(id);
         long now = node.control().nanoTime();
@@ -158,12 +142,11 @@ final class NodeLoop {
     }
 
     private void onLoop(Runnable task) {
-        node.control()
-                .loop(() -> {
-                    if (!isStopped) {
-                        task.run();
-                    }
-                });
+        node.control().loop(() -> {
+            if (!isStopped) {
+                task.run();
+            }
+        });
     }
 
     /** Passes a message to its group, on a thread of the transport. */
@@ -177,8 +160,7 @@ final class NodeLoop {
     /** Passes on the messages of a bundle, which their groups then handle in one pass. */
     private void routeAll(Channel channel, Envelope bundle) {
         try {
-            Burst.run(() ->
-                    Bundle.decode(bundle.payload(), message -> route(channel, bundle, message)));
+            Burst.run(() -> Bundle.decode(bundle.payload(), message -> route(channel, bundle, message)));
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} sent an invalid message: {}", bundle.from(), e.getMessage());
         }
@@ -212,8 +194,8 @@ final class NodeLoop {
     }
 
     /**
-     * Sends a request to {@code members} until the result is completed or cancelled; see {@link
-     * MemberRequests#send}. May be called on any thread.
+     * Sends a request to {@code members} until the result is completed or cancelled; see {@link MemberRequests#send}.
+     * May be called on any thread.
      */
     <R extends NodeMessage> CompletableFuture<R> askLeader(
             List<Member> members, Class<R> response, LongFunction<NodeMessage> request) {
@@ -222,9 +204,7 @@ final class NodeLoop {
         return outcome;
     }
 
-    /**
-     * Lets an open replica that has not met its group begin, once it may. Any thread may call it.
-     */
+    /** Lets an open replica that has not met its group begin, once it may. Any thread may call it. */
     void awaitVoters(HostedGroup group) {
         onLoop(() -> rollcall.onOpened(group));
     }
@@ -301,7 +281,8 @@ final class NodeLoop {
         // Heartbeats take the channels in turn, so that large messages on one do not hide this
         // node.
         Channel channel = node.peers().ticks() % 2 == 0 ? Channel.MESSAGES : Channel.BULK;
-        handshake.onTick(peers.stream().map(PeerNode::id).toList(), node.storage().batches());
+        handshake.onTick(
+                peers.stream().map(PeerNode::id).toList(), node.storage().batches());
         for (PeerNode peer : peers) {
             if (peer.onTick(handshake.isKnownTo(peer.id()), now)) {
                 wakes.onPeersChanged(now);
@@ -309,8 +290,7 @@ final class NodeLoop {
             node.send(
                     channel,
                     peer.id(),
-                    new NodeMessage.Heartbeat(
-                            boot, balancer.leading(), balancer.lagging(), peer.takeReleased()));
+                    new NodeMessage.Heartbeat(boot, balancer.leading(), balancer.lagging(), peer.takeReleased()));
             if (node.peers().ticks() % CLOCK_TICKS == 0) {
                 node.send(
                         peer.id(),
@@ -320,8 +300,8 @@ final class NodeLoop {
     }
 
     /**
-     * Stops sending heartbeats, so that the peers take over as leaders of this node's groups. May
-     * be called on any thread.
+     * Stops sending heartbeats, so that the peers take over as leaders of this node's groups. May be called on any
+     * thread.
      */
     void stop() {
         isStopped = true;

@@ -12,15 +12,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A message between nodes that belongs to no group's engine. Its type travels as the {@link #kind}
- * of the envelope.
- */
+/** A message between nodes that belongs to no group's engine. Its type travels as the {@link #kind} of the envelope. */
 sealed interface NodeMessage {
 
     /**
-     * What this build understands. It travels as the generation of each envelope. Release 0.6.0
-     * sends 1, and a node of version 2 takes {@link Added}.
+     * What this build understands. It travels as the generation of each envelope. Release 0.6.0 sends 1, and a node of
+     * version 2 takes {@link Added}.
      */
     int VERSION = 2;
 
@@ -34,11 +31,10 @@ sealed interface NodeMessage {
      * @param boot the ID of the sender's boot
      * @param leading how many groups the sender leads; -1 if it takes no part in leader balancing
      * @param lagging groups whose state machine at the sender is too far behind to lead
-     * @param released groups that the sender has stopped leading, so that the receiver's sleeping
-     *     replicas must no longer treat it as their leader
+     * @param released groups that the sender has stopped leading, so that the receiver's sleeping replicas must no
+     *     longer treat it as their leader
      */
-    record Heartbeat(long boot, int leading, List<Integer> lagging, List<Integer> released)
-            implements NodeMessage {
+    record Heartbeat(long boot, int leading, List<Integer> lagging, List<Integer> released) implements NodeMessage {
         @Override
         public int kind() {
             return 0;
@@ -52,8 +48,7 @@ sealed interface NodeMessage {
             writeGroups(out, released);
         }
 
-        private static void writeGroups(DataOutputStream out, List<Integer> groups)
-                throws IOException {
+        private static void writeGroups(DataOutputStream out, List<Integer> groups) throws IOException {
             out.writeInt(groups.size());
             for (int group : groups) {
                 out.writeShort(group);
@@ -78,11 +73,10 @@ sealed interface NodeMessage {
     }
 
     /**
-     * Asks a group's leader to make the sender a learner. The ID pairs the response with this
-     * request.
+     * Asks a group's leader to make the sender a learner. The ID pairs the response with this request.
      *
-     * @param stored the lineage of the replica that the sender already stores under this group
-     *     number; {@link Lineage#NONE} if it has no replica
+     * @param stored the lineage of the replica that the sender already stores under this group number;
+     *     {@link Lineage#NONE} if it has no replica
      */
     record Join(int group, long id, Lineage stored, Member learner) implements NodeMessage {
         @Override
@@ -104,8 +98,7 @@ sealed interface NodeMessage {
      *
      * @param position the position of a no-op that was decided after the request had taken effect
      */
-    record Granted(long id, Lineage lineage, Founding founding, long position)
-            implements NodeMessage {
+    record Granted(long id, Lineage lineage, Founding founding, long position) implements NodeMessage {
         @Override
         public int kind() {
             return 2;
@@ -135,8 +128,7 @@ sealed interface NodeMessage {
     }
 
     /** Asks a group's leader to change the members. */
-    record Change(int group, long id, Lineage lineage, MembershipChange change)
-            implements NodeMessage {
+    record Change(int group, long id, Lineage lineage, MembershipChange change) implements NodeMessage {
         @Override
         public int kind() {
             return 4;
@@ -192,8 +184,7 @@ sealed interface NodeMessage {
      *
      * @param position that of a no-op that was decided under these members, after the request
      */
-    record Members(long id, Lineage lineage, Membership members, long position)
-            implements NodeMessage {
+    record Members(long id, Lineage lineage, Membership members, long position) implements NodeMessage {
         @Override
         public int kind() {
             return 7;
@@ -277,61 +268,45 @@ sealed interface NodeMessage {
         static Added readFrom(DataInputStream in) throws IOException {
             List<Entry> entries = new ArrayList<>();
             for (int left = Fields.count(in); left > 0; left--) {
-                entries.add(
-                        new Entry(in.readUnsignedShort(), Lineage.readFrom(in), in.readBoolean()));
+                entries.add(new Entry(in.readUnsignedShort(), Lineage.readFrom(in), in.readBoolean()));
             }
             return new Added(entries, in.readBoolean());
         }
     }
 
-    /**
-     * @throws IllegalArgumentException if the kind is unknown or the payload is malformed
-     */
+    /** @throws IllegalArgumentException if the kind is unknown or the payload is malformed */
     static NodeMessage decode(int kind, Bytes payload) {
-        return Fields.read(
-                payload,
-                in ->
-                        switch (kind) {
-                            case 0 -> Heartbeat.readFrom(in);
-                            case 1 ->
-                                    new Join(
-                                            in.readInt(),
-                                            in.readLong(),
-                                            Lineage.readFrom(in),
-                                            Fields.members(in).stream()
-                                                    .findFirst()
-                                                    .orElseThrow(() ->
-                                                            new IllegalArgumentException(
-                                                                    "no learner")));
-                            case 2 ->
-                                    new Granted(
-                                            in.readLong(),
-                                            Lineage.readFrom(in),
-                                            Founding.readFrom(in),
-                                            in.readLong());
-                            case 3 -> new Refused(in.readLong(), in.readUTF());
-                            case 4 ->
-                                    new Change(
-                                            in.readInt(),
-                                            in.readLong(),
-                                            Lineage.readFrom(in),
-                                            new MembershipChange(
-                                                    in.readLong(),
-                                                    Fields.members(in),
-                                                    in.readBoolean()));
-                            case 5 -> new Stale(in.readLong(), in.readLong(), in.readLong());
-                            case 6 -> new Ask(in.readInt(), in.readLong(), Lineage.readFrom(in));
-                            case 7 ->
-                                    new Members(
-                                            in.readLong(),
-                                            Lineage.readFrom(in),
-                                            new Membership(in.readLong(), Fields.members(in)),
-                                            in.readLong());
-                            case 8 -> new Restoring(Heartbeat.readGroups(in));
-                            case 9 -> new Absent(in.readLong());
-                            case 10 -> new Clock(in.readLong());
-                            case 11 -> Added.readFrom(in);
-                            default -> throw new IllegalArgumentException("kind " + kind);
-                        });
+        return Fields.read(payload, in -> switch (kind) {
+            case 0 -> Heartbeat.readFrom(in);
+            case 1 ->
+                new Join(
+                        in.readInt(),
+                        in.readLong(),
+                        Lineage.readFrom(in),
+                        Fields.members(in).stream()
+                                .findFirst()
+                                .orElseThrow(() -> new IllegalArgumentException("no learner")));
+            case 2 -> new Granted(in.readLong(), Lineage.readFrom(in), Founding.readFrom(in), in.readLong());
+            case 3 -> new Refused(in.readLong(), in.readUTF());
+            case 4 ->
+                new Change(
+                        in.readInt(),
+                        in.readLong(),
+                        Lineage.readFrom(in),
+                        new MembershipChange(in.readLong(), Fields.members(in), in.readBoolean()));
+            case 5 -> new Stale(in.readLong(), in.readLong(), in.readLong());
+            case 6 -> new Ask(in.readInt(), in.readLong(), Lineage.readFrom(in));
+            case 7 ->
+                new Members(
+                        in.readLong(),
+                        Lineage.readFrom(in),
+                        new Membership(in.readLong(), Fields.members(in)),
+                        in.readLong());
+            case 8 -> new Restoring(Heartbeat.readGroups(in));
+            case 9 -> new Absent(in.readLong());
+            case 10 -> new Clock(in.readLong());
+            case 11 -> Added.readFrom(in);
+            default -> throw new IllegalArgumentException("kind " + kind);
+        });
     }
 }

@@ -1,14 +1,5 @@
 package io.quorate.runtime.node;
 
-import io.quorate.support.DigestInterval;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
-import java.util.function.BiFunction;
 import io.quorate.api.ClusterId;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.FoundingRule;
@@ -19,14 +10,23 @@ import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.Settings;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
+import io.quorate.support.DigestInterval;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiFunction;
 
 /**
  * The configuration of a node, after {@link ReplicaNodeBuilder} has checked it.
  *
  * @param nodes this node, and the peers that it always connects to
  * @param engineSettings this node's settings for each engine, without defaults
- * @param transports creates the transport, given two values for its handshake: {@link
- *     Handshake#incarnation} and an engine name
+ * @param transports creates the transport, given two values for its handshake: {@link Handshake#incarnation} and an
+ *     engine name
  */
 public record NodePlan(
         ClusterId cluster,

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Puts this node in the place of a lost one, with a {@link GroupTakeover} for each group, and a
- * bounded number of them at a time. For one thread, which may block.
+ * Puts this node in the place of a lost one, with a {@link GroupTakeover} for each group, and a bounded number of them
+ * at a time. For one thread, which may block.
  */
 public final class NodeReplacement implements AutoCloseable {
     private static final int WORKING_MAX = 32;

@@ -21,9 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Starts a {@link GroupNode} on real files, threads and clocks, after as many repairs as it takes.
- */
+/** Starts a {@link GroupNode} on real files, threads and clocks, after as many repairs as it takes. */
 public final class NodeStart {
     private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
 
@@ -37,34 +35,25 @@ public final class NodeStart {
         this(plan, storage -> {});
     }
 
-    /**
-     * @param onOpened receives the storage before the node uses it
-     */
+    /** @param onOpened receives the storage before the node uses it */
     NodeStart(NodePlan plan, Consumer<SharedStorage> onOpened) {
         this.plan = plan;
         this.onOpened = onOpened;
-        this.context =
-                new StorageContext(
-                        plan.cluster(),
-                        plan.self().id(),
-                        SharedStorage.OWNER,
-                        plan.folder(),
-                        plan.storageSettings());
-        this.environment =
-                new NodeEnvironment(
-                        LaneSource.withThreads(
-                                "node-" + plan.self().id(), plan.nodeLimits().applyThreads()),
-                        Providers.engines().all(),
-                        System::currentTimeMillis,
-                        new SecureRandom()::nextLong);
+        this.context = new StorageContext(
+                plan.cluster(), plan.self().id(), SharedStorage.OWNER, plan.folder(), plan.storageSettings());
+        this.environment = new NodeEnvironment(
+                LaneSource.withThreads(
+                        "node-" + plan.self().id(), plan.nodeLimits().applyThreads()),
+                Providers.engines().all(),
+                System::currentTimeMillis,
+                new SecureRandom()::nextLong);
         this.formats = SharedStorage.formats(environment::formatOf);
     }
 
     public GroupNode start() {
         try {
             boolean repairs = context.settings().bool(WalStorageProvider.REPAIR);
-            return ReplicaStart.awaitRepaired(
-                    this::startOnce, repairs ? Optional.of(this::repair) : Optional.empty());
+            return ReplicaStart.awaitRepaired(this::startOnce, repairs ? Optional.of(this::repair) : Optional.empty());
         } catch (RuntimeException | Error e) {
             environment.lanes().close();
             throw e;
@@ -77,9 +66,7 @@ public final class NodeStart {
         try {
             SharedStorage storage = new SharedStorage(files);
             onOpened.accept(storage);
-            transport =
-                    plan.transports()
-                            .apply(BootTokens.of(files.storage().opening()), SharedStorage.OWNER);
+            transport = plan.transports().apply(BootTokens.of(files.storage().opening()), SharedStorage.OWNER);
             return GroupNode.start(plan, environment, storage, transport);
         } catch (RuntimeException | Error e) {
             if (transport != null) {
@@ -99,15 +86,11 @@ public final class NodeStart {
                     context.node());
         } catch (IOException e) {
             throw new ConsensusException(
-                    new ConsensusError.StorageFailed(
-                            context.directory() + " cannot be repaired: " + e),
-                    e);
+                    new ConsensusError.StorageFailed(context.directory() + " cannot be repaired: " + e), e);
         } catch (ConsensusException e) {
             // Throw the error that names the damaged file, with the reason why it cannot be
             // repaired as the cause.
-            throw e.error() instanceof ConsensusError.Corrupt
-                    ? new ConsensusException(damage, e)
-                    : e;
+            throw e.error() instanceof ConsensusError.Corrupt ? new ConsensusException(damage, e) : e;
         }
     }
 

@@ -1,13 +1,8 @@
 package io.quorate.runtime.node;
 
-/**
- * Measures how fast the application is opening groups. Changed on the node's loop lane, and read by
- * any thread.
- */
+/** Measures how fast the application is opening groups. Changed on the node's loop lane, and read by any thread. */
 final class OpeningPace {
-    /**
-     * The value of {@link #opened} from which opening counts as rapid: about four groups per tick.
-     */
+    /** The value of {@link #opened} from which opening counts as rapid: about four groups per tick. */
     private static final int RAPID = 8;
 
     private static final int DONE_TICKS = 5 * PeerNode.SILENT_TICKS;
@@ -26,8 +21,8 @@ final class OpeningPace {
     }
 
     /**
-     * Whether many groups are being opened, as during startup. The peers may not have opened these
-     * groups yet, so elections in them would be wasted.
+     * Whether many groups are being opened, as during startup. The peers may not have opened these groups yet, so
+     * elections in them would be wasted.
      */
     boolean isRapid() {
         return opened >= RAPID;

@@ -16,23 +16,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides from which peers a replica accepts messages, so that no group relies on data that a node
- * has deleted. Thread-safe.
+ * Decides from which peers a replica accepts messages, so that no group relies on data that a node has deleted.
+ * Thread-safe.
  *
  * <ul>
- *   <li>A replica accepts only messages of its own {@link Lineage}. Each founder (initial member)
- *       counts on its own how often the group was added ({@link Lineage#life}), so the counts can
- *       differ. A founder that has accepted no message yet therefore adopts a peer's higher count.
- *       It first waits, since its application may be about to remove and add it once more: it would
- *       then count higher than its peers, and could never return to a life in which it took part.
- *   <li>A founder sends nothing until its {@link GroupBootstrap} allows it, or a founder that was
- *       allowed to has sent it a message.
- *   <li>A founder takes part once half of the founders have acknowledged its node's boot. If the
- *       node has lost earlier data, one of them detects that.
+ *   <li>A replica accepts only messages of its own {@link Lineage}. Each founder (initial member) counts on its own how
+ *       often the group was added ({@link Lineage#life}), so the counts can differ. A founder that has accepted no
+ *       message yet therefore adopts a peer's higher count. It first waits, since its application may be about to
+ *       remove and add it once more: it would then count higher than its peers, and could never return to a life in
+ *       which it took part.
+ *   <li>A founder sends nothing until its {@link GroupBootstrap} allows it, or a founder that was allowed to has sent
+ *       it a message.
+ *   <li>A founder takes part once half of the founders have acknowledged its node's boot. If the node has lost earlier
+ *       data, one of them detects that.
  *   <li>A founder without a backup does not begin while another founder says that it has one.
- *   <li>A replica that has joined may be the successor of a removed replica on the same node, and
- *       does not know what that replica promised. Until it has caught up, it ignores peers whose
- *       decided position is below its join position: they may still mistake it for the removed one.
+ *   <li>A replica that has joined may be the successor of a removed replica on the same node, and does not know what
+ *       that replica promised. Until it has caught up, it ignores peers whose decided position is below its join
+ *       position: they may still mistake it for the removed one.
  * </ul>
  */
 final class PeerAdmission {
@@ -67,11 +67,7 @@ final class PeerAdmission {
     private volatile boolean hasWarned;
     private volatile boolean isClosed;
 
-    PeerAdmission(
-            StoredReplica replica,
-            GroupCatalog catalog,
-            PeerNodes peers,
-            GroupBootstrap.Policy policy) {
+    PeerAdmission(StoredReplica replica, GroupCatalog catalog, PeerNodes peers, GroupBootstrap.Policy policy) {
         this.bootstrap = new GroupBootstrap(replica, policy, peers);
         this.group = replica.group();
         this.catalog = catalog;
@@ -125,7 +121,9 @@ final class PeerAdmission {
 
     private boolean isEstablished() {
         List<Member> founders = founding.members();
-        return founders.stream().filter(founder -> peers.knowsThisBoot(founder.id())).count()
+        return founders.stream()
+                                .filter(founder -> peers.knowsThisBoot(founder.id()))
+                                .count()
                         >= founders.size() / 2
                 && founders.stream().map(Member::id).noneMatch(this::hasMissingBackup);
     }
@@ -140,12 +138,11 @@ final class PeerAdmission {
         if (status.leader().isPresent() && !status.leading()) {
             strangers.clear();
         }
-        List<Concern> concerns =
-                status.membership().members().stream()
-                        .map(Member::id)
-                        .filter(peer -> hasMissingBackup(peer) || strangers.contains(peer))
-                        .map(this::concernAbout)
-                        .toList();
+        List<Concern> concerns = status.membership().members().stream()
+                .map(Member::id)
+                .filter(peer -> hasMissingBackup(peer) || strangers.contains(peer))
+                .map(this::concernAbout)
+                .toList();
         return concerns.isEmpty() ? whyNotBegun().stream().toList() : concerns;
     }
 
@@ -162,9 +159,7 @@ final class PeerAdmission {
                                     peer,
                                     group,
                                     peers.self(),
-                                    hasMet
-                                            ? "runs that group without it"
-                                            : "waits, since it has none"),
+                                    hasMet ? "runs that group without it" : "waits, since it has none"),
                     "to use the backup, destroy the group on the nodes without it, restore it there, and add it again",
                     "");
         }
@@ -203,10 +198,7 @@ final class PeerAdmission {
     }
 
     private synchronized boolean meet(Lineage theirs) {
-        if (!hasMet
-                && theirs.founders() == lineage.founders()
-                && mayEnter(theirs)
-                && isEstablished()) {
+        if (!hasMet && theirs.founders() == lineage.founders() && mayEnter(theirs) && isEstablished()) {
             store(replica -> replica.havingMet(latest));
             lineage = latest;
             hasMet = true;
@@ -227,8 +219,7 @@ final class PeerAdmission {
         if (theirs.founders() != lineage.founders()) {
             strangers.add(from);
         }
-        boolean isLater =
-                hasMet && theirs.founders() == lineage.founders() && theirs.life() > lineage.life();
+        boolean isLater = hasMet && theirs.founders() == lineage.founders() && theirs.life() > lineage.life();
 
         if (!hasWarned && (isLater || theirs.founders() != lineage.founders())) {
             hasWarned = true;
@@ -256,10 +247,7 @@ final class PeerAdmission {
                 + ", and from the same backup or none. These are two groups, with separate data. Destroy the wrong one; an initial member then adds it like the others, and any other node joins";
     }
 
-    /**
-     * Whether the replica has joined a running group, and has not yet applied the position at which
-     * it joined.
-     */
+    /** Whether the replica has joined a running group, and has not yet applied the position at which it joined. */
     boolean isJoining(LongSupplier applied) {
         if (joinedAt > 0 && applied.getAsLong() >= joinedAt) {
             store(StoredReplica::caughtUp);
@@ -269,18 +257,16 @@ final class PeerAdmission {
     }
 
     /**
-     * Updates the group's entry in the catalog, unless the replica is closed: a late message must
-     * not change a later group with the same number.
+     * Updates the group's entry in the catalog, unless the replica is closed: a late message must not change a later
+     * group with the same number.
      */
     private void store(UnaryOperator<StoredReplica> change) {
-        catalog.update(
-                group,
-                replica -> {
-                    if (isClosed) {
-                        throw new ConsensusError.Closed().asException();
-                    }
-                    return change.apply(replica);
-                });
+        catalog.update(group, replica -> {
+            if (isClosed) {
+                throw new ConsensusError.Closed().asException();
+            }
+            return change.apply(replica);
+        });
     }
 
     void close() {

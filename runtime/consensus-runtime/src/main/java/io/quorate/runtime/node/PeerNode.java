@@ -11,14 +11,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows about a peer. Any thread may read it and report contact; the node's loop
- * lane changes the rest.
+ * What this node knows about a peer. Any thread may read it and report contact; the node's loop lane changes the rest.
  */
 final class PeerNode {
 
     /**
-     * The silence timeout: a peer counts as down after this many ticks without a message. Ticks
-     * stop while this node is paused, so its own pause is not mistaken for the peer's silence.
+     * The silence timeout: a peer counts as down after this many ticks without a message. Ticks stop while this node is
+     * paused, so its own pause is not mistaken for the peer's silence.
      */
     static final int SILENT_TICKS = 10;
 
@@ -52,8 +51,8 @@ final class PeerNode {
     private int restoringTicks;
 
     /**
-     * The groups to list in {@link NodeMessage.Heartbeat#released}, each with the number of ticks
-     * for which it stays listed.
+     * The groups to list in {@link NodeMessage.Heartbeat#released}, each with the number of ticks for which it stays
+     * listed.
      */
     private final Map<Integer, Integer> released = new TreeMap<>();
 
@@ -101,8 +100,7 @@ final class PeerNode {
         Clock last = clock;
         return last == null || nowNanos - last.atNanos > CLOCK_NANOS || !isSteady(sinceNanos)
                 ? OptionalLong.empty()
-                : OptionalLong.of(
-                        last.millis + TimeUnit.NANOSECONDS.toMillis(nowNanos - last.atNanos));
+                : OptionalLong.of(last.millis + TimeUnit.NANOSECONDS.toMillis(nowNanos - last.atNanos));
     }
 
     /** Returns whether the peer has restarted. */
@@ -120,8 +118,8 @@ final class PeerNode {
     }
 
     /**
-     * Counts a tick of the peer's silence, and returns whether the peer has come up or gone down.
-     * It is up only if it has acknowledged this node's boot ({@code hasAcknowledged}).
+     * Counts a tick of the peer's silence, and returns whether the peer has come up or gone down. It is up only if it
+     * has acknowledged this node's boot ({@code hasAcknowledged}).
      */
     boolean onTick(boolean hasAcknowledged, long nowNanos) {
         knowsThisBoot = hasAcknowledged;
@@ -129,10 +127,8 @@ final class PeerNode {
             restoring = Set.of();
         }
         boolean wasAlive = isAlive;
-        isAlive =
-                silentTicks.updateAndGet(ticks -> Math.min(SILENT_TICKS + 1, ticks + 1))
-                                <= SILENT_TICKS
-                        && hasAcknowledged;
+        isAlive = silentTicks.updateAndGet(ticks -> Math.min(SILENT_TICKS + 1, ticks + 1)) <= SILENT_TICKS
+                && hasAcknowledged;
         changedNanos = isAlive == wasAlive ? changedNanos : nowNanos;
         return isAlive != wasAlive;
     }
@@ -161,13 +157,11 @@ final class PeerNode {
     }
 
     /**
-     * The number of full ticks since the peer's last message; {@link Integer#MAX_VALUE} if it
-     * counts as down, or has restarted after {@code sinceNanos}.
+     * The number of full ticks since the peer's last message; {@link Integer#MAX_VALUE} if it counts as down, or has
+     * restarted after {@code sinceNanos}.
      */
     int silentTicks(long sinceNanos) {
-        return !isAlive || restartedNanos - sinceNanos > 0
-                ? Integer.MAX_VALUE
-                : Math.max(0, silentTicks.get() - 1);
+        return !isAlive || restartedNanos - sinceNanos > 0 ? Integer.MAX_VALUE : Math.max(0, silentTicks.get() - 1);
     }
 
     /** When the peer last came up, went down or restarted. */
@@ -175,10 +169,7 @@ final class PeerNode {
         return changedNanos;
     }
 
-    /**
-     * How many groups the peer leads, according to its last heartbeat; -1 if it takes no part in
-     * leader balancing.
-     */
+    /** How many groups the peer leads, according to its last heartbeat; -1 if it takes no part in leader balancing. */
     int leading() {
         return leading;
     }
@@ -189,9 +180,9 @@ final class PeerNode {
     }
 
     /**
-     * Notifies the peer that this node no longer leads a group. The group is listed in all
-     * heartbeats until the peer has been up for two silence timeouts. If all those heartbeats are
-     * lost, the peer counts this node as down, and so stops treating it as the leader anyway.
+     * Notifies the peer that this node no longer leads a group. The group is listed in all heartbeats until the peer
+     * has been up for two silence timeouts. If all those heartbeats are lost, the peer counts this node as down, and so
+     * stops treating it as the leader anyway.
      */
     void release(int group) {
         released.put(group, 2 * SILENT_TICKS);
@@ -203,8 +194,8 @@ final class PeerNode {
     }
 
     /**
-     * Returns the groups that this node has stopped leading, to be listed in the next heartbeat,
-     * and counts down how long each stays listed.
+     * Returns the groups that this node has stopped leading, to be listed in the next heartbeat, and counts down how
+     * long each stays listed.
      */
     List<Integer> takeReleased() {
         List<Integer> groups = List.copyOf(released.keySet());

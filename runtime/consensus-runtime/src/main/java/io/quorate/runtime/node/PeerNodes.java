@@ -19,8 +19,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peers of a node: those of its configuration, and the members of all its open groups. The
- * transport connects to exactly these. Thread-safe.
+ * The peers of a node: those of its configuration, and the members of all its open groups. The transport connects to
+ * exactly these. Thread-safe.
  */
 final class PeerNodes {
     private final ClusterId cluster;
@@ -30,9 +30,9 @@ final class PeerNodes {
     private final Map<NodeId, PeerNode> peers = new ConcurrentHashMap<>();
 
     /**
-     * For each node, its addresses, oldest first. Each address has a reference count: how many
-     * member lists contain it. The lists come from the configuration, the open groups, and pending
-     * {@link MemberRequests} and snapshot repairs. Guarded by this.
+     * For each node, its addresses, oldest first. Each address has a reference count: how many member lists contain it.
+     * The lists come from the configuration, the open groups, and pending {@link MemberRequests} and snapshot repairs.
+     * Guarded by this.
      */
     private final Map<NodeId, LinkedHashMap<String, Integer>> addresses = new TreeMap<>();
 
@@ -42,12 +42,7 @@ final class PeerNodes {
     private final AtomicLong ticks = new AtomicLong();
     private volatile List<PeerLink> recentLinks = List.of();
 
-    PeerNodes(
-            ClusterId cluster,
-            NodeId self,
-            List<Member> configured,
-            Transport transport,
-            LongSupplier nanoTime) {
+    PeerNodes(ClusterId cluster, NodeId self, List<Member> configured, Transport transport, LongSupplier nanoTime) {
         this.cluster = cluster;
         this.self = self;
         this.transport = transport;
@@ -78,20 +73,18 @@ final class PeerNodes {
     /** Refuses members that this node knows at other addresses. */
     void requireKnownAddresses(List<Member> members) {
         for (Member member : members) {
-            Optional<String> known =
-                    addressOf(member.id()).filter(address -> !address.equals(member.address()));
+            Optional<String> known = addressOf(member.id()).filter(address -> !address.equals(member.address()));
             if (known.isPresent()) {
-                throw new ConsensusError.Invalid(
-                                "node %s is at %s, not at %s; an ID names the same node in all groups"
-                                        .formatted(member.id(), known.get(), member.address()))
+                throw new ConsensusError.Invalid("node %s is at %s, not at %s; an ID names the same node in all groups"
+                                .formatted(member.id(), known.get(), member.address()))
                         .asException();
             }
         }
     }
 
     /**
-     * Replaces one of the member lists whose union forms the peers. If the lists disagree about a
-     * node's address, the oldest address that is still in any list is used.
+     * Replaces one of the member lists whose union forms the peers. If the lists disagree about a node's address, the
+     * oldest address that is still in any list is used.
      */
     synchronized void replaceMembers(List<Member> before, List<Member> after) {
         boolean hasChanged = false;
@@ -108,8 +101,8 @@ final class PeerNodes {
 
     private void connect() {
         List<Member> all = new ArrayList<>();
-        addresses.forEach(
-                (id, counts) -> all.add(Member.voter(id, counts.keySet().iterator().next())));
+        addresses.forEach((id, counts) ->
+                all.add(Member.voter(id, counts.keySet().iterator().next())));
         // A lost node whose address this one has taken stays in the lists of old members.
         String own = addressOf(self).orElse("");
         all.removeIf(node -> node.address().equals(own) && !node.id().equals(self));
@@ -129,12 +122,11 @@ final class PeerNodes {
     }
 
     /**
-     * Adds {@code change} to the reference count of a member's address. Returns whether the address
-     * was thereby added or removed.
+     * Adds {@code change} to the reference count of a member's address. Returns whether the address was thereby added
+     * or removed.
      */
     private boolean count(Member member, int change) {
-        Map<String, Integer> counts =
-                addresses.computeIfAbsent(member.id(), id -> new LinkedHashMap<>());
+        Map<String, Integer> counts = addresses.computeIfAbsent(member.id(), id -> new LinkedHashMap<>());
         int lists = counts.merge(member.address(), change, Integer::sum);
         if (lists == 0) {
             counts.remove(member.address());
@@ -151,13 +143,16 @@ final class PeerNodes {
                 .map(counts -> counts.keySet().iterator().next());
     }
 
-    @Nullable PeerNode get(NodeId node) {
+    @Nullable
+    PeerNode get(NodeId node) {
         return peers.get(node);
     }
 
     /** All peers, in the order of their IDs. */
     List<PeerNode> all() {
-        return peers.values().stream().sorted(Comparator.comparing(PeerNode::id)).toList();
+        return peers.values().stream()
+                .sorted(Comparator.comparing(PeerNode::id))
+                .toList();
     }
 
     /** Whether the given node is this node, or a peer in contact with it. */
@@ -185,8 +180,8 @@ final class PeerNodes {
     }
 
     /**
-     * Whether this node should start a group's election. The group's number selects one of the
-     * voters; if that voter is down, it selects one of those that are up.
+     * Whether this node should start a group's election. The group's number selects one of the voters; if that voter is
+     * down, it selects one of those that are up.
      */
     boolean isPreferred(int group, List<NodeId> voters) {
         NodeId usual = voters.get(group % voters.size());
@@ -194,6 +189,7 @@ final class PeerNodes {
             return usual.equals(self);
         }
         List<NodeId> alive = voters.stream().filter(this::isAlive).toList();
-        return !alive.isEmpty() && alive.get(group / voters.size() % alive.size()).equals(self);
+        return !alive.isEmpty()
+                && alive.get(group / voters.size() % alive.size()).equals(self);
     }
 }

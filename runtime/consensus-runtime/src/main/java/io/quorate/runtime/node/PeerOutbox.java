@@ -1,20 +1,20 @@
 package io.quorate.runtime.node;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.support.Burst;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects what the groups send to one peer during a {@link Burst}, and sends it at the end in
- * {@link Bundle}s. Thread-safe.
+ * Collects what the groups send to one peer during a {@link Burst}, and sends it at the end in {@link Bundle}s.
+ * Thread-safe.
  *
  * <p>Invariant: the messages leave in the order of their addition.
  */
@@ -97,13 +97,7 @@ final class PeerOutbox {
                     together.size() == 1
                             ? together.get(0).toEnvelope(cluster, self, peer)
                             : new Envelope(
-                                    cluster,
-                                    ReservedGroups.HOSTED_BUNDLES,
-                                    0,
-                                    self,
-                                    peer,
-                                    0,
-                                    Bundle.encode(together)));
+                                    cluster, ReservedGroups.HOSTED_BUNDLES, 0, self, peer, 0, Bundle.encode(together)));
         } catch (RuntimeException e) {
             LOG.warn("{} messages for node {} are lost", together.size(), peer, e);
         }

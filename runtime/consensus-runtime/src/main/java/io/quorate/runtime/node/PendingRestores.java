@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * The groups that begin with a backup on this node, and have not met a peer yet. The node names
- * them to its peers, whose empty replicas then wait: see {@link PeerAdmission}. Thread-safe.
+ * The groups that begin with a backup on this node, and have not met a peer yet. The node names them to its peers,
+ * whose empty replicas then wait: see {@link PeerAdmission}. Thread-safe.
  */
 final class PendingRestores {
 

@@ -1,12 +1,12 @@
 package io.quorate.runtime.node;
 
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaNode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
-import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaNode;
 
 /**
  * The arguments of {@link ReplicaNode#replace}.

@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the voters of this node's new groups whether they have added them too, until each group's
- * {@link GroupBootstrap} lets it begin. Used on the node's loop lane.
+ * Asks the voters of this node's new groups whether they have added them too, until each group's {@link GroupBootstrap}
+ * lets it begin. Used on the node's loop lane.
  *
- * <p>A question also says that its sender has added the group. So when the last voter adds a group,
- * all of them begin within one round trip.
+ * <p>A question also says that its sender has added the group. So when the last voter adds a group, all of them begin
+ * within one round trip.
  */
 final class Rollcall {
 

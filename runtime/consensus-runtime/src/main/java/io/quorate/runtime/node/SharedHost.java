@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link GroupHost} of one group. It tells the node when the group's replica wakes, and tells
- * the replica which peer nodes are up.
+ * The {@link GroupHost} of one group. It tells the node when the group's replica wakes, and tells the replica which
+ * peer nodes are up.
  */
 final class SharedHost implements GroupHost {
     private final int group;
@@ -36,10 +36,7 @@ final class SharedHost implements GroupHost {
 
     private volatile Runnable onAwake = () -> {};
 
-    /**
-     * When each former leader's last notice that it no longer leads has arrived. Several may send
-     * them at once.
-     */
+    /** When each former leader's last notice that it no longer leads has arrived. Several may send them at once. */
     private final Map<NodeId, Long> releasedNanos = new ConcurrentHashMap<>();
 
     SharedHost(int group, SharedParts node, PeerAdmission admission) {
@@ -64,8 +61,8 @@ final class SharedHost implements GroupHost {
     }
 
     /**
-     * Records a node's notice that it no longer leads the group. This replica may be asleep and
-     * still regard that node as its leader.
+     * Records a node's notice that it no longer leads the group. This replica may be asleep and still regard that node
+     * as its leader.
      */
     void onReleased(NodeId leader, long nowNanos) {
         releasedNanos.put(leader, nowNanos);
@@ -128,21 +125,17 @@ final class SharedHost implements GroupHost {
     @Override
     public void releaseFollowers(List<NodeId> followers) {
         node.control()
-                .loop(() ->
-                        followers.stream()
-                                .filter(follower -> leading.get() == null)
-                                .map(node.peers()::get)
-                                .filter(Objects::nonNull)
-                                .forEach(peer -> peer.release(group)));
+                .loop(() -> followers.stream()
+                        .filter(follower -> leading.get() == null)
+                        .map(node.peers()::get)
+                        .filter(Objects::nonNull)
+                        .forEach(peer -> peer.release(group)));
     }
 
     @Override
     public long silentNanos(NodeId leader, long sinceNanos) {
         PeerNode peer = node.peers().get(leader);
-        int ticks =
-                peer == null || isReleased(leader, sinceNanos)
-                        ? Integer.MAX_VALUE
-                        : peer.silentTicks(sinceNanos);
+        int ticks = peer == null || isReleased(leader, sinceNanos) ? Integer.MAX_VALUE : peer.silentTicks(sinceNanos);
         return ticks == Integer.MAX_VALUE ? Long.MAX_VALUE : ticks * node.tickNanos();
     }
 

@@ -3,7 +3,6 @@ package io.quorate.runtime.node;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
@@ -14,6 +13,7 @@ import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.storage.SharedStorage;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.support.FolderConcern;
+import io.quorate.support.ReservedGroups;
 import java.util.Optional;
 
 /**
@@ -46,8 +46,8 @@ record SharedParts(
     }
 
     /**
-     * The silence timeout: how long a peer may send nothing before it counts as down. The node's
-     * other delays are derived from it.
+     * The silence timeout: how long a peer may send nothing before it counts as down. The node's other delays are
+     * derived from it.
      */
     long timeoutNanos() {
         return plan.nodeLimits().silenceTimeout().toNanos();

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The repair of a node's shared storage. Before the node starts, {@link #confine} makes a damaged
- * log readable again, without any peer. Each group that has lost something is repaired when it is
- * opened, so the others need not wait for it. A scrubber finds damage while the node runs.
+ * The repair of a node's shared storage. Before the node starts, {@link #confine} makes a damaged log readable again,
+ * without any peer. Each group that has lost something is repaired when it is opened, so the others need not wait for
+ * it. A scrubber finds damage while the node runs.
  */
 public final class SharedRepair {
     private static final Logger LOG = LoggerFactory.getLogger(SharedRepair.class);
@@ -47,36 +47,26 @@ public final class SharedRepair {
     private final IntFunction<@Nullable HostedGroup> groups;
     private final Scrubber scrubber;
 
-    SharedRepair(
-            SharedParts node,
-            IntFunction<@Nullable HostedGroup> groups,
-            Consumer<ConsensusError> onFailure) {
+    SharedRepair(SharedParts node, IntFunction<@Nullable HostedGroup> groups, Consumer<ConsensusError> onFailure) {
         this.node = node;
         this.groups = groups;
         this.logs = new CatalogLogs(node.catalog().contents(), node.environment()::formatOf);
-        this.scrubber =
-                new Scrubber(
-                        node.storage().files(),
-                        logs,
-                        log -> groupOf(log).map(HostedGroup::engine),
-                        link(node.plan(), node.environment(), node.transport(), logs),
-                        new Scrubber.Pace(
-                                SCRUB_TICK,
-                                node.plan()
-                                        .storageSettings()
-                                        .fraction(WalStorageProvider.SCRUB_SHARE)),
-                        new ScrubbedNode(onFailure));
+        this.scrubber = new Scrubber(
+                node.storage().files(),
+                logs,
+                log -> groupOf(log).map(HostedGroup::engine),
+                link(node.plan(), node.environment(), node.transport(), logs),
+                new Scrubber.Pace(SCRUB_TICK, node.plan().storageSettings().fraction(WalStorageProvider.SCRUB_SHARE)),
+                new ScrubbedNode(onFailure));
     }
 
     /**
-     * Writes a damaged log again, for a node that has not started, and records the {@link LogGaps}
-     * of each group. The catalog is replayed from its outlines, which exist even for damaged
-     * records.
+     * Writes a damaged log again, for a node that has not started, and records the {@link LogGaps} of each group. The
+     * catalog is replayed from its outlines, which exist even for damaged records.
      *
      * @param damage the error that prevented the node from starting
      */
-    public static void confine(
-            DamagedStorage storage, ConsensusError.Corrupt damage, NodeEnvironment environment)
+    public static void confine(DamagedStorage storage, ConsensusError.Corrupt damage, NodeEnvironment environment)
             throws IOException {
         if (!storage.has(damage)) {
             throw damage.asException();
@@ -93,22 +83,13 @@ public final class SharedRepair {
                 kept.put(stored, storage.remains(stored));
             }
         }
-        logs.listings()
-                .forEach((log, records) -> kept.put(log, DamagedStorage.Replacement.of(records)));
+        logs.listings().forEach((log, records) -> kept.put(log, DamagedStorage.Replacement.of(records)));
         storage.replace(kept, logs::isKept);
     }
 
-    private static RepairLink link(
-            NodePlan plan,
-            NodeEnvironment environment,
-            Transport transport,
-            CatalogLogs logs) {
+    private static RepairLink link(NodePlan plan, NodeEnvironment environment, Transport transport, CatalogLogs logs) {
         return new RepairLink(
-                plan.cluster(),
-                plan.self().id(),
-                transport,
-                environment.lanes().ownLanes("repair"),
-                logs::tag);
+                plan.cluster(), plan.self().id(), transport, environment.lanes().ownLanes("repair"), logs::tag);
     }
 
     void start() {
@@ -120,9 +101,7 @@ public final class SharedRepair {
     private void withholdIfDiverged(StoredReplica replica) {
         GroupStorage storage = new GroupStorage(replica.group(), node.storage(), node.catalog());
         if (DivergenceMark.in(storage, replica.group()).read().isPresent()) {
-            replica.logs()
-                    .keySet()
-                    .forEach(log -> storage.snapshots(log).withholdUpTo(Long.MAX_VALUE));
+            replica.logs().keySet().forEach(log -> storage.snapshots(log).withholdUpTo(Long.MAX_VALUE));
         }
     }
 
@@ -149,26 +128,22 @@ public final class SharedRepair {
         try {
             if (logs.format(log).isEmpty()) {
                 throw node.storage()
-                        .corrupt(
-                                "the engine '%s' of group %d is missing, or cannot repair a log"
-                                        .formatted(
-                                                replica.enginesByLog().get(log), replica.group()));
+                        .corrupt("the engine '%s' of group %d is missing, or cannot repair a log"
+                                .formatted(replica.enginesByLog().get(log), replica.group()));
             }
             GapRepair repair = new GapRepair(node.storage(), logs, log);
-            CompletableFuture<Void> fetched =
-                    repair.missing()
-                            .map(missing -> fetchCommands(replica, repair, missing))
-                            .orElseGet(CompletableFuture::allOf);
+            CompletableFuture<Void> fetched = repair.missing()
+                    .map(missing -> fetchCommands(replica, repair, missing))
+                    .orElseGet(CompletableFuture::allOf);
             CompletableFuture<Void> repaired = new CompletableFuture<>();
-            fetched.thenRun(() -> finish(log, repair, repaired))
-                    .whenComplete((done, failure) -> {
-                        repair.close();
-                        if (failure == null) {
-                            repaired.complete(null);
-                        } else {
-                            repaired.completeExceptionally(failure);
-                        }
-                    });
+            fetched.thenRun(() -> finish(log, repair, repaired)).whenComplete((done, failure) -> {
+                repair.close();
+                if (failure == null) {
+                    repaired.complete(null);
+                } else {
+                    repaired.completeExceptionally(failure);
+                }
+            });
             repaired.whenComplete((done, failure) -> fetched.cancel(false));
             return repaired;
         } catch (ConsensusException e) {
@@ -176,8 +151,7 @@ public final class SharedRepair {
         }
     }
 
-    private CompletableFuture<Void> fetchCommands(
-            StoredReplica replica, GapRepair repair, String missing) {
+    private CompletableFuture<Void> fetchCommands(StoredReplica replica, GapRepair repair, String missing) {
         List<Member> members = new ArrayList<>(replica.founding().members());
         members.addAll(repair.members());
         return fetch(
@@ -185,11 +159,9 @@ public final class SharedRepair {
                         missing,
                         members,
                         (peers, progress) -> scrubber.fetchCommands(repair, peers, progress))
-                .orElseThrow(() ->
-                        node.storage()
-                                .corrupt(
-                                        "group %d lacks %s, and has no other member; salvage its data, and destroy it"
-                                                .formatted(replica.group(), missing)));
+                .orElseThrow(() -> node.storage()
+                        .corrupt("group %d lacks %s, and has no other member; salvage its data, and destroy it"
+                                .formatted(replica.group(), missing)));
     }
 
     private synchronized void finish(int log, GapRepair repair, CompletableFuture<Void> outcome) {
@@ -201,10 +173,7 @@ public final class SharedRepair {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        LOG.warn(
-                "node {} is repaired: the log of group {} is complete again",
-                node.self(),
-                CatalogLogs.groupOf(log));
+        LOG.warn("node {} is repaired: the log of group {} is complete again", node.self(), CatalogLogs.groupOf(log));
     }
 
     /** Fails a repair. It writes nothing to its log once this returns. Blocks. */
@@ -215,24 +184,18 @@ public final class SharedRepair {
     private Optional<CompletableFuture<Void>> repairSnapshot(StoredReplica replica) {
         for (int log : new TreeSet<>(replica.enginesByLog().keySet()).descendingSet()) {
             SnapshotStore store =
-                    node.storage()
-                            .storage()
-                            .snapshots(logs.stored(log).orElse(SharedStorage.UNUSED));
+                    node.storage().storage().snapshots(logs.stored(log).orElse(SharedStorage.UNUSED));
             if (store.isDamaged()) {
                 List<Member> members = new ArrayList<>(replica.founding().members());
                 logs.format(log)
-                        .ifPresent(format ->
-                                format.memberships(List.of(), store.current())
-                                        .forEach(membership ->
-                                                members.addAll(membership.members())));
+                        .ifPresent(format -> format.memberships(List.of(), store.current())
+                                .forEach(membership -> members.addAll(membership.members())));
                 return logs.format(log)
-                        .flatMap(format ->
-                                fetch(
-                                        replica.group(),
-                                        "a snapshot, since its own is damaged",
-                                        members,
-                                        (peers, progress) ->
-                                                scrubber.fetchSnapshot(log, peers, progress)));
+                        .flatMap(format -> fetch(
+                                replica.group(),
+                                "a snapshot, since its own is damaged",
+                                members,
+                                (peers, progress) -> scrubber.fetchSnapshot(log, peers, progress)));
             }
         }
         return Optional.empty();
@@ -248,8 +211,7 @@ public final class SharedRepair {
             return Optional.empty();
         }
         node.peers().replaceMembers(List.of(), members);
-        Consumer<String> progress =
-                text -> LOG.warn("node {}, for group {}, {}", node.self(), group, text);
+        Consumer<String> progress = text -> LOG.warn("node {}, for group {}, {}", node.self(), group, text);
         progress.accept("asks its peers for " + missing);
         // Ask all peers: the group may have gained members that its files do not list.
         CompletableFuture<Void> fetched =
@@ -257,24 +219,20 @@ public final class SharedRepair {
         fetched.whenComplete((done, failure) -> node.peers().replaceMembers(members, List.of()));
         remindUntil(
                 fetched,
-                () ->
-                        progress.accept(
-                                "still waits for "
-                                        + missing
-                                        + "; start its other members. If they serve, and have changed the engine since, this node must leave the members, remove the group, and join it again"));
+                () -> progress.accept(
+                        "still waits for "
+                                + missing
+                                + "; start its other members. If they serve, and have changed the engine since, this node must leave the members, remove the group, and join it again"));
         return Optional.of(fetched);
     }
 
     private void remindUntil(CompletableFuture<Void> end, Runnable reminder) {
-        node.control()
-                .loopAfter(
-                        REMINDER_PERIOD.toNanos(),
-                        () -> {
-                            if (!end.isDone()) {
-                                reminder.run();
-                                remindUntil(end, reminder);
-                            }
-                        });
+        node.control().loopAfter(REMINDER_PERIOD.toNanos(), () -> {
+            if (!end.isDone()) {
+                reminder.run();
+                remindUntil(end, reminder);
+            }
+        });
     }
 
     void close() {

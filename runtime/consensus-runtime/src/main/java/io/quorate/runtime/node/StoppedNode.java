@@ -23,14 +23,13 @@ import java.util.TreeMap;
  * @hidden
  */
 public final class StoppedNode implements AutoCloseable {
-    private static final LogListener NO_WRITES =
-            new LogListener() {
-                @Override
-                public void durable(long lsn) {}
+    private static final LogListener NO_WRITES = new LogListener() {
+        @Override
+        public void durable(long lsn) {}
 
-                @Override
-                public void failed(ConsensusError error) {}
-            };
+        @Override
+        public void failed(ConsensusError error) {}
+    };
 
     private final Storage storage;
     private final StorageContext context;
@@ -43,9 +42,7 @@ public final class StoppedNode implements AutoCloseable {
 
     /** Empty if the folder has no storage. */
     public static Optional<StoppedNode> in(Path folder) throws IOException {
-        return WalFolder.hasStorage(folder)
-                ? Optional.of(open(WalFolder.contextOf(folder)))
-                : Optional.empty();
+        return WalFolder.hasStorage(folder) ? Optional.of(open(WalFolder.contextOf(folder))) : Optional.empty();
     }
 
     static StoppedNode open(StorageContext context) {
@@ -76,23 +73,18 @@ public final class StoppedNode implements AutoCloseable {
         StoredReplica replica = entry(group);
         Map<Integer, String> engines = new TreeMap<>();
         replica.enginesByLog()
-                .forEach((name, engine) ->
-                        engines.put(
-                                replica.logs().getOrDefault(name, SharedStorage.UNUSED), engine));
+                .forEach(
+                        (name, engine) -> engines.put(replica.logs().getOrDefault(name, SharedStorage.UNUSED), engine));
         return engines;
     }
 
-    /**
-     * Throws {@link ConsensusError.Corrupt} if a group has lost records, and awaits their repair.
-     */
+    /** Throws {@link ConsensusError.Corrupt} if a group has lost records, and awaits their repair. */
     public void requireNoGaps(int group) {
         if (catalog.logWithGaps(group).isPresent()) {
             throw new ConsensusError.Corrupt(
                             context.directory().toString(),
                             0,
-                            "group "
-                                    + group
-                                    + " has lost records of its log, which no peer has supplied yet")
+                            "group " + group + " has lost records of its log, which no peer has supplied yet")
                     .asException();
         }
     }

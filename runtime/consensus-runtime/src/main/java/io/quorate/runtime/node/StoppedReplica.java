@@ -31,12 +31,7 @@ public final class StoppedReplica implements Storage {
     private final Runnable onClose;
     private final Map<Integer, Bytes> notes;
 
-    StoppedReplica(
-            Storage storage,
-            StoredReplica replica,
-            CatalogContents catalog,
-            Path folder,
-            Runnable onClose) {
+    StoppedReplica(Storage storage, StoredReplica replica, CatalogContents catalog, Path folder, Runnable onClose) {
         this.storage = storage;
         this.replica = replica;
         this.catalog = catalog;
@@ -57,9 +52,7 @@ public final class StoppedReplica implements Storage {
 
     /** As {@link #open}, for the storage in a folder; empty also if the folder has none. */
     public static Optional<StoppedReplica> in(Path folder, int group) throws IOException {
-        return WalFolder.hasStorage(folder)
-                ? open(WalFolder.contextOf(folder), group)
-                : Optional.empty();
+        return WalFolder.hasStorage(folder) ? open(WalFolder.contextOf(folder), group) : Optional.empty();
     }
 
     public StoredGroup stored() {
@@ -68,8 +61,7 @@ public final class StoppedReplica implements Storage {
 
     /** Whether the two only share a group's number, so that their logs must not be mixed. */
     public boolean isApartFrom(StoppedReplica other) {
-        return !replica.lineage().equals(other.replica.lineage())
-                || HistoryStore.areApart(storage, other.storage);
+        return !replica.lineage().equals(other.replica.lineage()) || HistoryStore.areApart(storage, other.storage);
     }
 
     private int stored(int log) {

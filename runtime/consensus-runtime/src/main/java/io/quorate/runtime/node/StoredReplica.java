@@ -14,10 +14,10 @@ import java.util.TreeMap;
 /**
  * A node's entry for one group in its {@link GroupCatalog}.
  *
- * @param hasMet whether the replica has received a message, or has begun its group alone. Until
- *     then it may adopt a peer's later {@link Lineage#life}
- * @param joinedAt for a replica that has joined and not caught up yet, a position at which the
- *     group had made it a learner; otherwise 0
+ * @param hasMet whether the replica has received a message, or has begun its group alone. Until then it may adopt a
+ *     peer's later {@link Lineage#life}
+ * @param joinedAt for a replica that has joined and not caught up yet, a position at which the group had made it a
+ *     learner; otherwise 0
  * @param logs the storage's number for each log, by the number that the group uses
  * @param notes the group's metadata records
  */
@@ -73,8 +73,7 @@ record StoredReplica(
 
     /** The engine of each log in use. */
     Map<Integer, String> enginesByLog() {
-        return StoredEngines.read(
-                        founding.engine(), key -> Optional.ofNullable(notes.get(key)), group)
+        return StoredEngines.read(founding.engine(), key -> Optional.ofNullable(notes.get(key)), group)
                 .byLog();
     }
 

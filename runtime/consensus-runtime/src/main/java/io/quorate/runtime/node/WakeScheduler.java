@@ -1,10 +1,10 @@
 package io.quorate.runtime.node;
 
 import io.quorate.api.NodeId;
-import io.quorate.support.QuorumRule;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.host.HostedReplica;
 import io.quorate.runtime.host.HostedReplica.Asleep;
+import io.quorate.support.QuorumRule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,28 +17,24 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Wakes the sleeping groups that have work to do even without a request: those without a leader,
- * those whose leader's node is down, and leaders with a follower that may be behind. The {@link
- * WakeWindow} limits how many are woken at a time, so a start or a crash causes no storm of
- * elections. Used on the node's loop lane.
+ * Wakes the sleeping groups that have work to do even without a request: those without a leader, those whose leader's
+ * node is down, and leaders with a follower that may be behind. The {@link WakeWindow} limits how many are woken at a
+ * time, so a start or a crash causes no storm of elections. Used on the node's loop lane.
  */
 final class WakeScheduler {
 
-    /**
-     * After a scan that finds no group to wake, the next scan is delayed by one tick per this many
-     * waiting groups.
-     */
+    /** After a scan that finds no group to wake, the next scan is delayed by one tick per this many waiting groups. */
     private static final int VISITS_PER_TICK = 1_000;
 
     /**
-     * One scan queues at most this many wake-ups. The groups are then scanned again, since others
-     * may have become more urgent.
+     * One scan queues at most this many wake-ups. The groups are then scanned again, since others may have become more
+     * urgent.
      */
     private static final int DUE_MAX = 512;
 
     /**
-     * While many groups are being opened, an election that no request needs is deferred for up to
-     * this many silence timeouts ({@link SharedParts#timeoutNanos}).
+     * While many groups are being opened, an election that no request needs is deferred for up to this many silence
+     * timeouts ({@link SharedParts#timeoutNanos}).
      */
     private static final int DEFERRED_TIMEOUTS = 60;
 
@@ -51,9 +47,8 @@ final class WakeScheduler {
         WAITING,
 
         /**
-         * The group is due for a wake-up, but only after the groups whose need is {@link #NOW}. For
-         * example, another node is the preferred one to start the group's election, but has not
-         * done so.
+         * The group is due for a wake-up, but only after the groups whose need is {@link #NOW}. For example, another
+         * node is the preferred one to start the group's election, but has not done so.
          */
         AFTER_OTHERS,
 
@@ -61,8 +56,8 @@ final class WakeScheduler {
     }
 
     /**
-     * The retry state of a group that needs a wake-up: since when it has needed one, when it was
-     * last woken, and the number of attempts.
+     * The retry state of a group that needs a wake-up: since when it has needed one, when it was last woken, and the
+     * number of attempts.
      */
     private static final class Trouble {
         private long sinceNanos;
@@ -91,11 +86,7 @@ final class WakeScheduler {
     private boolean haveLeadersLostPeers;
     private int pauseTicks;
 
-    WakeScheduler(
-            SharedParts node,
-            Map<Integer, HostedGroup> groups,
-            WakeWindow window,
-            OpeningPace opening) {
+    WakeScheduler(SharedParts node, Map<Integer, HostedGroup> groups, WakeWindow window, OpeningPace opening) {
         this.opening = opening;
         this.groups = groups;
         this.watch = node.changes().watch();
@@ -115,8 +106,8 @@ final class WakeScheduler {
     }
 
     /**
-     * Whether groups are waiting for their first wake-up. Retries do not count, so that groups
-     * whose wake-ups keep failing do not hold up other work.
+     * Whether groups are waiting for their first wake-up. Retries do not count, so that groups whose wake-ups keep
+     * failing do not hold up other work.
      */
     boolean isBusy() {
         Trouble next = troubles.get(due.peek());
@@ -182,14 +173,12 @@ final class WakeScheduler {
     }
 
     private Trouble troubleOf(HostedGroup group, long nowNanos) {
-        return troubles.computeIfAbsent(
-                group,
-                absent -> {
-                    Trouble trouble = new Trouble();
-                    trouble.sinceNanos = nowNanos;
-                    trouble.wokenNanos = nowNanos - node.timeoutNanos();
-                    return trouble;
-                });
+        return troubles.computeIfAbsent(group, absent -> {
+            Trouble trouble = new Trouble();
+            trouble.sinceNanos = nowNanos;
+            trouble.wokenNanos = nowNanos - node.timeoutNanos();
+            return trouble;
+        });
     }
 
     private Need needOf(HostedGroup group, long nowNanos) {
@@ -204,10 +193,9 @@ final class WakeScheduler {
         } else if (leader.equals(node.self())) {
             need = needOfLeader(group, state, nowNanos);
         } else {
-            need =
-                    group.host().silentNanos(leader, state.sinceNanos()) == Long.MAX_VALUE
-                            ? needOfElection(group, nowNanos)
-                            : Need.NONE;
+            need = group.host().silentNanos(leader, state.sinceNanos()) == Long.MAX_VALUE
+                    ? needOfElection(group, nowNanos)
+                    : Need.NONE;
         }
         if (need == Need.NONE && !troubles.isEmpty()) {
             troubles.remove(group);
@@ -219,17 +207,12 @@ final class WakeScheduler {
         if (!group.admission().hasBegun()) {
             return Need.WAITING;
         }
-        if (opening.isRapid()
-                && nowNanos - state.sinceNanos() < DEFERRED_TIMEOUTS * node.timeoutNanos()) {
+        if (opening.isRapid() && nowNanos - state.sinceNanos() < DEFERRED_TIMEOUTS * node.timeoutNanos()) {
             return Need.WAITING;
         }
-        boolean isDue =
-                changedNanos - state.sinceNanos() > 0
-                        || nowNanos - state.sinceNanos()
-                                >= backoffNanos(troubleOf(group, nowNanos).attempts);
-        return isDue && isQuorumAlive(group, QuorumRule::canElect)
-                ? needOfElection(group, nowNanos)
-                : Need.WAITING;
+        boolean isDue = changedNanos - state.sinceNanos() > 0
+                || nowNanos - state.sinceNanos() >= backoffNanos(troubleOf(group, nowNanos).attempts);
+        return isDue && isQuorumAlive(group, QuorumRule::canElect) ? needOfElection(group, nowNanos) : Need.WAITING;
     }
 
     private Need needOfElection(HostedGroup group, long nowNanos) {
@@ -242,19 +225,16 @@ final class WakeScheduler {
         }
         // A peer that is working through its elections will come to this one. Taking it over would
         // cost a transfer of the leadership later.
-        long waited =
-                Math.min(
-                        nowNanos - trouble.sinceNanos,
-                        Math.min(nowNanos - changedNanos, nowNanos - peersElectedNanos));
-        return waited > 2 * node.timeoutNanos()
-                        || nowNanos - trouble.sinceNanos > 10 * node.timeoutNanos()
+        long waited = Math.min(
+                nowNanos - trouble.sinceNanos, Math.min(nowNanos - changedNanos, nowNanos - peersElectedNanos));
+        return waited > 2 * node.timeoutNanos() || nowNanos - trouble.sinceNanos > 10 * node.timeoutNanos()
                 ? Need.AFTER_OTHERS
                 : Need.WAITING;
     }
 
     /**
-     * A sleeping leader must wake if it has lost its quorum, so that it steps down, or if a
-     * follower is up and has not confirmed that it sleeps.
+     * A sleeping leader must wake if it has lost its quorum, so that it steps down, or if a follower is up and has not
+     * confirmed that it sleeps.
      */
     private Need needOfLeader(HostedGroup group, Asleep state, long nowNanos) {
         if (haveLeadersLostPeers && !isQuorumAlive(group, QuorumRule::canDecide)) {
@@ -264,10 +244,7 @@ final class WakeScheduler {
         for (NodeId follower : state.unconfirmed()) {
             PeerNode peer = node.peers().get(follower);
             if (peer != null && peer.isAlive()) {
-                int attempts =
-                        peer.changedNanos() - state.sinceNanos() > 0
-                                ? 0
-                                : troubleOf(group, nowNanos).attempts;
+                int attempts = peer.changedNanos() - state.sinceNanos() > 0 ? 0 : troubleOf(group, nowNanos).attempts;
                 if (nowNanos - state.sinceNanos() >= backoffNanos(attempts + 1)) {
                     return Need.AFTER_OTHERS;
                 }
@@ -278,17 +255,14 @@ final class WakeScheduler {
     }
 
     /**
-     * The back-off before a group's next wake-up. The first delay is half a tick, so that the other
-     * members have time to add the group too.
+     * The back-off before a group's next wake-up. The first delay is half a tick, so that the other members have time
+     * to add the group too.
      */
     private long backoffNanos(int attempts) {
-        return attempts == 0
-                ? node.tickNanos() / 2
-                : node.timeoutNanos() << Math.min(DOUBLINGS_MAX, attempts - 1);
+        return attempts == 0 ? node.tickNanos() / 2 : node.timeoutNanos() << Math.min(DOUBLINGS_MAX, attempts - 1);
     }
 
-    private boolean isQuorumAlive(
-            HostedGroup group, BiPredicate<QuorumRule, Set<NodeId>> suffices) {
+    private boolean isQuorumAlive(HostedGroup group, BiPredicate<QuorumRule, Set<NodeId>> suffices) {
         List<NodeId> voters = group.engine().status().membership().voters();
         Set<NodeId> alive = new TreeSet<>(voters);
         return !alive.removeIf(voter -> !node.peers().isAlive(voter))

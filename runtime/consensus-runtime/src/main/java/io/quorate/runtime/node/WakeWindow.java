@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Limits how many groups the node wakes at a time for elections and leadership transfers. Too many
- * at once would delay each other's messages until their elections time out. Like a congestion
- * window, the limit grows with each prompt response, and is halved after a late one. Used on the
- * node's loop lane.
+ * Limits how many groups the node wakes at a time for elections and leadership transfers. Too many at once would delay
+ * each other's messages until their elections time out. Like a congestion window, the limit grows with each prompt
+ * response, and is halved after a late one. Used on the node's loop lane.
  */
 final class WakeWindow {
     static final int SIZE_MIN = 16;
@@ -64,8 +63,7 @@ final class WakeWindow {
 
     /** Counts a wake-up until it is done. */
     void add(Turn turn) {
-        Invariant.check(
-                hasRoom(), "a group is woken although %d others fill the window", places.size());
+        Invariant.check(hasRoom(), "a group is woken although %d others fill the window", places.size());
         places.add(new Place(turn));
     }
 

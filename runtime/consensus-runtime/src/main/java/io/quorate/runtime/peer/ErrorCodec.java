@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The errors in the answers of {@link PeerCalls}. Those that a caller acts on keep their type; all
- * others arrive as {@link ConsensusError.Invalid}, with their message.
+ * The errors in the answers of {@link PeerCalls}. Those that a caller acts on keep their type; all others arrive as
+ * {@link ConsensusError.Invalid}, with their message.
  */
 final class ErrorCodec {
 
@@ -31,8 +31,8 @@ final class ErrorCodec {
                 Fields.members(out, refusal.leader().stream().toList());
             }
             case ConsensusError.Closed _ ->
-                    // To the caller, this would mean that its own replica is closed.
-                    write(new ConsensusError.NotLeader(Optional.empty()), out);
+                // To the caller, this would mean that its own replica is closed.
+                write(new ConsensusError.NotLeader(Optional.empty()), out);
             case ConsensusError.StaleMembership stale -> {
                 out.writeByte(STALE_MEMBERSHIP);
                 out.writeLong(stale.expectedVersion());
@@ -61,11 +61,11 @@ final class ErrorCodec {
     static ConsensusError read(DataInputStream in) throws IOException {
         return switch (in.readByte()) {
             case NOT_LEADER ->
-                    new ConsensusError.NotLeader(Fields.members(in).stream().findFirst());
-            case STALE_MEMBERSHIP ->
-                    new ConsensusError.StaleMembership(in.readLong(), in.readLong());
+                new ConsensusError.NotLeader(Fields.members(in).stream().findFirst());
+            case STALE_MEMBERSHIP -> new ConsensusError.StaleMembership(in.readLong(), in.readLong());
             case TIMEOUT -> new ConsensusError.Timeout(Duration.ofMillis(in.readLong()));
-            case LEADERSHIP_LOST -> new ConsensusError.LeadershipLost(Fields.bytes(in).toUtf8());
+            case LEADERSHIP_LOST ->
+                new ConsensusError.LeadershipLost(Fields.bytes(in).toUtf8());
             case OVERLOADED -> new ConsensusError.Overloaded(in.readUTF(), in.readLong());
             default -> new ConsensusError.Invalid(Fields.bytes(in).toUtf8());
         };

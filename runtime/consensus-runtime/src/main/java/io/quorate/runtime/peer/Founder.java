@@ -1,12 +1,10 @@
 package io.quorate.runtime.peer;
 
-import java.util.Optional;
 import io.quorate.api.Concern;
 import io.quorate.api.Replica;
+import java.util.Optional;
 
-/**
- * A transport that keeps its replica from bootstrapping a group too early.
- */
+/** A transport that keeps its replica from bootstrapping a group too early. */
 public interface Founder {
 
     /** As {@link Replica#found}. */

@@ -1,10 +1,5 @@
 package io.quorate.runtime.peer;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.HistoryStatus;
@@ -15,10 +10,13 @@ import io.quorate.api.Replica;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChange;
 import io.quorate.api.TransportChangeStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
-/**
- * A transport that delivers only the envelopes of peers with this node's history.
- */
+/** A transport that delivers only the envelopes of peers with this node's history. */
 public interface GatedTransport extends Transport, Founder {
 
     /** The initial members to give to the engine: those of the bootstrap, if they are known. */
@@ -32,10 +30,7 @@ public interface GatedTransport extends Transport, Founder {
      */
     void guard(Supplier<Membership> members, Consumer<ConsensusError> failed);
 
-    /**
-     * Lets the gate ask whether the node has failed. Its peers then call no step of a {@link
-     * TransportChange} safe.
-     */
+    /** Lets the gate ask whether the node has failed. Its peers then call no step of a {@link TransportChange} safe. */
     default void watchFailure(BooleanSupplier hasFailed) {}
 
     @Override
@@ -49,8 +44,8 @@ public interface GatedTransport extends Transport, Founder {
     }
 
     /**
-     * Whether the node has listened for calls, and no caller knows another storage of it. Only
-     * then is a group that the node does not store one that it has never had.
+     * Whether the node has listened for calls, and no caller knows another storage of it. Only then is a group that the
+     * node does not store one that it has never had.
      */
     default boolean isUnchallenged() {
         return true;
@@ -64,8 +59,8 @@ public interface GatedTransport extends Transport, Founder {
     HistoryStatus status();
 
     /**
-     * The ID in the {@link #status}, and then all that the history may have had at any node;
-     * none while this node has no history.
+     * The ID in the {@link #status}, and then all that the history may have had at any node; none while this node has
+     * no history.
      */
     default List<String> historyIds() {
         return status().id().stream().toList();

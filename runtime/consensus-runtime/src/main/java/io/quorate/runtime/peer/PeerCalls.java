@@ -8,11 +8,11 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.ReservedGroups;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Requests and their answers between the replicas of one group. A request is sent again until it is
- * answered or has timed out. Its handler runs once, unless the peer restarts or has answered
- * {@value #REMEMBERED_MAX} later requests meanwhile. Builds without this class never answer.
+ * Requests and their answers between the replicas of one group. A request is sent again until it is answered or has
+ * timed out. Its handler runs once, unless the peer restarts or has answered {@value #REMEMBERED_MAX} later requests
+ * meanwhile. Builds without this class never answer.
  *
  * <p>Thread-safe. Handlers run, and answers arrive, on the loop lane, and must not block.
  */
@@ -44,9 +44,7 @@ public final class PeerCalls implements AutoCloseable {
     private static final int ANSWER = 1;
     private static final int FAILURE = 2;
 
-    /**
-     * The pause before a request is sent again doubles: on a slow link, each copy gets an answer.
-     */
+    /** The pause before a request is sent again doubles: on a slow link, each copy gets an answer. */
     private static final long RESEND_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long RESEND_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
@@ -92,8 +90,7 @@ public final class PeerCalls implements AutoCloseable {
 
     /**
      * @param lanes stay the caller's
-     * @param seed differs between boots, so that no answer to an earlier boot is taken for a new
-     *     one
+     * @param seed differs between boots, so that no answer to an earlier boot is taken for a new one
      */
     public PeerCalls(Route route, Lanes lanes, long seed) {
         this.route = route;
@@ -121,16 +118,14 @@ public final class PeerCalls implements AutoCloseable {
     /**
      * Asks a peer, or this node. Completing or cancelling the result ends the retries.
      *
-     * @return fails with a {@link ConsensusException}: the handler's, or {@link
-     *     ConsensusError.Timeout}
+     * @return fails with a {@link ConsensusException}: the handler's, or {@link ConsensusError.Timeout}
      */
     public CompletableFuture<Bytes> call(NodeId to, String topic, Bytes request, Duration timeout) {
         return call(to, topic, request, timeout, true);
     }
 
     /** As {@link #call}, but sends the request only once, since its answer is large. */
-    public CompletableFuture<Bytes> callOnce(
-            NodeId to, String topic, Bytes request, Duration timeout) {
+    public CompletableFuture<Bytes> callOnce(NodeId to, String topic, Bytes request, Duration timeout) {
         return call(to, topic, request, timeout, false);
     }
 
@@ -143,12 +138,11 @@ public final class PeerCalls implements AutoCloseable {
         if (isClosed) {
             answer.completeExceptionally(new ConsensusError.Closed().asException());
         }
-        Bytes payload =
-                Fields.write(out -> {
-                    out.writeLong(id.number);
-                    out.writeUTF(topic);
-                    Fields.bytes(out, request);
-                });
+        Bytes payload = Fields.write(out -> {
+            out.writeLong(id.number);
+            out.writeUTF(topic);
+            Fields.bytes(out, request);
+        });
         long startNanos = lanes.nanoTime();
         lanes.loop(
                 isRepeated
@@ -181,9 +175,7 @@ public final class PeerCalls implements AutoCloseable {
             return;
         }
         lanes.loopAfter(
-                Math.min(
-                        leftNanos,
-                        Math.min(RESEND_NANOS_MAX, Math.max(RESEND_NANOS_MIN, waitedNanos))),
+                Math.min(leftNanos, Math.min(RESEND_NANOS_MAX, Math.max(RESEND_NANOS_MIN, waitedNanos))),
                 () -> sendUntilAnswered(id, payload, startNanos, timeout));
         send(id.peer, REQUEST, payload, false);
     }
@@ -199,9 +191,7 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     private void onEnvelope(Channel channel, Envelope envelope) {
-        if (envelope.cluster().equals(route.cluster)
-                && envelope.to().equals(route.self)
-                && unread.get() < UNREAD_MAX) {
+        if (envelope.cluster().equals(route.cluster) && envelope.to().equals(route.self) && unread.get() < UNREAD_MAX) {
             unread.incrementAndGet();
             lanes.loop(() -> {
                 unread.decrementAndGet();
@@ -212,7 +202,8 @@ public final class PeerCalls implements AutoCloseable {
 
     private void receive(NodeId from, int kind, Bytes payload) {
         try {
-            Fields.read(payload, in -> decode(new CallId(from, in.readLong()), kind, in)).run();
+            Fields.read(payload, in -> decode(new CallId(from, in.readLong()), kind, in))
+                    .run();
         } catch (IllegalArgumentException e) {
             LOG.warn("node {} sent an invalid message: {}", from, e.getMessage());
         }
@@ -244,21 +235,11 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     private CompletableFuture<Bytes> handle(CallId id, String topic, Bytes request) {
-        Handler handler =
-                handlers.getOrDefault(
-                        topic,
-                        (from, ignored) -> {
-                            throw new ConsensusError.Invalid(
-                                            "node "
-                                                    + route.self
-                                                    + " does not serve '"
-                                                    + topic
-                                                    + "'")
-                                    .asException();
-                        });
+        Handler handler = handlers.getOrDefault(topic, (from, ignored) -> {
+            throw new ConsensusError.Invalid("node " + route.self + " does not serve '" + topic + "'").asException();
+        });
         CompletableFuture<Bytes> answer =
-                CompletableFuture.completedFuture(request)
-                        .thenCompose(bytes -> handler.answer(id.peer, bytes));
+                CompletableFuture.completedFuture(request).thenCompose(bytes -> handler.answer(id.peer, bytes));
         served.put(id, answer);
         if (served.size() > REMEMBERED_MAX) {
             served.entrySet().stream()
@@ -271,15 +252,14 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     private void reply(CallId id, String topic, Bytes answer, @Nullable Throwable failure) {
-        Bytes payload =
-                Fields.write(out -> {
-                    out.writeLong(id.number);
-                    if (failure == null) {
-                        Fields.bytes(out, answer);
-                    } else {
-                        ErrorCodec.write(errorOf(failure), out);
-                    }
-                });
+        Bytes payload = Fields.write(out -> {
+            out.writeLong(id.number);
+            if (failure == null) {
+                Fields.bytes(out, answer);
+            } else {
+                ErrorCodec.write(errorOf(failure), out);
+            }
+        });
         if (payload.size() > SMALL_BYTES_MAX) {
             served.remove(id);
         }
@@ -293,9 +273,7 @@ public final class PeerCalls implements AutoCloseable {
             return known.error();
         }
         return new ConsensusError.Invalid(
-                cause instanceof IllegalArgumentException
-                        ? String.valueOf(cause.getMessage())
-                        : String.valueOf(cause));
+                cause instanceof IllegalArgumentException ? String.valueOf(cause.getMessage()) : String.valueOf(cause));
     }
 
     /** Stops receiving, and fails the open calls with {@link ConsensusError.Closed}. */
@@ -306,8 +284,6 @@ public final class PeerCalls implements AutoCloseable {
             isListening = false;
             route.transport.unlisten(route.number);
         }
-        open.values()
-                .forEach(answer ->
-                        answer.completeExceptionally(new ConsensusError.Closed().asException()));
+        open.values().forEach(answer -> answer.completeExceptionally(new ConsensusError.Closed().asException()));
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.runtime.poll;
 
 import io.quorate.runtime.platform.Lanes;
 
-
 /** Runs a task on the loop lane, at the earliest of the times that were asked for. Thread-safe. */
 public final class Alarm {
 

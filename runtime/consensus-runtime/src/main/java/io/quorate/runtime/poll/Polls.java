@@ -16,14 +16,12 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Repeats attempts until one has a result, on a group's loop lane. A poll also ends when an attempt
- * fails, or when its future is completed or cancelled. It fails with a {@link ConsensusException}.
- * Thread-safe.
+ * Repeats attempts until one has a result, on a group's loop lane. A poll also ends when an attempt fails, or when its
+ * future is completed or cancelled. It fails with a {@link ConsensusException}. Thread-safe.
  */
 public final class Polls implements AutoCloseable {
 
-    private record Poll<T>(
-            Supplier<CompletionStage<Optional<T>>> attempt, CompletableFuture<T> result) {}
+    private record Poll<T>(Supplier<CompletionStage<Optional<T>>> attempt, CompletableFuture<T> result) {}
 
     private final Lanes lanes;
     private final Duration pause;
@@ -56,8 +54,7 @@ public final class Polls implements AutoCloseable {
     }
 
     public ConsensusException overloaded() {
-        return new ConsensusError.Overloaded("the number of waiting commands", countMax)
-                .asException();
+        return new ConsensusError.Overloaded("the number of waiting commands", countMax).asException();
     }
 
     /** The failure of a stage, as callers get it. */
@@ -79,18 +76,14 @@ public final class Polls implements AutoCloseable {
      * @param timedOut creates the failure, if the timeout has passed after an attempt
      */
     public <T> CompletableFuture<T> until(
-            Duration timeout,
-            Supplier<CompletionStage<Optional<T>>> attempt,
-            Supplier<ConsensusException> timedOut) {
+            Duration timeout, Supplier<CompletionStage<Optional<T>>> attempt, Supplier<ConsensusException> timedOut) {
         long deadline = nanoTime() + timeout.toNanos();
-        return start(() ->
-                attempt.get()
-                        .thenApply(value -> {
-                            if (value.isEmpty() && nanoTime() - deadline >= 0) {
-                                throw timedOut.get();
-                            }
-                            return value;
-                        }));
+        return start(() -> attempt.get().thenApply(value -> {
+            if (value.isEmpty() && nanoTime() - deadline >= 0) {
+                throw timedOut.get();
+            }
+            return value;
+        }));
     }
 
     private <T> CompletableFuture<T> start(Supplier<CompletionStage<Optional<T>>> attempt) {

@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbers by which positions name a group's history: hashes of its IDs. A restore begins a new
- * history. Thread-safe.
+ * The numbers by which positions name a group's history: hashes of its IDs. A restore begins a new history.
+ * Thread-safe.
  *
- * <p>Nodes that found a history at the same time know it by different IDs until they meet. So a
- * replica gives out the ID that it has now, and accepts every one that it has heard of.
+ * <p>Nodes that found a history at the same time know it by different IDs until they meet. So a replica gives out the
+ * ID that it has now, and accepts every one that it has heard of.
  */
 public final class HistoryNames {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -28,8 +28,8 @@ public final class HistoryNames {
     private volatile @Nullable Known known;
 
     /**
-     * @param ids the present ID, and then the others; none while the replica does not know its
-     *     history. It must not block, and must never lose an ID
+     * @param ids the present ID, and then the others; none while the replica does not know its history. It must not
+     *     block, and must never lose an ID
      */
     public HistoryNames(Supplier<List<String>> ids, LongSupplier nanoTime) {
         this.ids = ids;
@@ -48,10 +48,10 @@ public final class HistoryNames {
     }
 
     /** Why a position is refused; null if it is this group's, or the history is not known yet. */
-    @Nullable ConsensusError refusalOf(Position position) {
+    @Nullable
+    ConsensusError refusalOf(Position position) {
         Known last = known;
-        if (position.equals(Position.START)
-                || (last != null && last.names.contains(position.history()))) {
+        if (position.equals(Position.START) || (last != null && last.names.contains(position.history()))) {
             return null;
         }
         List<Long> names = read();

@@ -1,10 +1,10 @@
 package io.quorate.runtime.position;
 
-import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Position;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,18 +16,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reads that wait until this replica has applied a position, and knows that it is one of its
- * own history. It asks neither the engine nor a peer. Thread-safe.
+ * The reads that wait until this replica has applied a position, and knows that it is one of its own history. It asks
+ * neither the engine nor a peer. Thread-safe.
  */
 final class PositionWaits implements ReplicaPositions.Listener {
     /** How often the deadlines and the history are checked, while a read waits. */
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private record Wait(
-            Position position,
-            long number,
-            long deadlineNanos,
-            CompletableFuture<ReadResult> result) {}
+    private record Wait(Position position, long number, long deadlineNanos, CompletableFuture<ReadResult> result) {}
 
     private final HistoryNames history;
     private final Lanes lanes;
@@ -35,10 +31,8 @@ final class PositionWaits implements ReplicaPositions.Listener {
     private final int countMax;
 
     // The following fields are guarded by this.
-    private final TreeSet<Wait> waits =
-            new TreeSet<>(
-                    Comparator.<Wait>comparingLong(wait -> wait.position.index())
-                            .thenComparingLong(Wait::number));
+    private final TreeSet<Wait> waits = new TreeSet<>(
+            Comparator.<Wait>comparingLong(wait -> wait.position.index()).thenComparingLong(Wait::number));
     private long applied;
     private long lastNumber;
     private boolean isTicking;
@@ -58,10 +52,8 @@ final class PositionWaits implements ReplicaPositions.Listener {
             return CompletableFuture.completedFuture(now);
         }
         if (waits.size() >= countMax) {
-            return CompletableFuture.completedFuture(
-                    new ReadResult.Refused(
-                            new ConsensusError.Overloaded(
-                                    "the number of reads that wait for a position", countMax)));
+            return CompletableFuture.completedFuture(new ReadResult.Refused(
+                    new ConsensusError.Overloaded("the number of reads that wait for a position", countMax)));
         }
         long deadline = lanes.nanoTime() + timeout.toNanos();
         Wait wait = new Wait(position, ++lastNumber, deadline, new CompletableFuture<>());

@@ -1,12 +1,12 @@
 package io.quorate.runtime.position;
 
-import io.quorate.api.Replica;
-import io.quorate.api.StateLock;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
+import io.quorate.api.Replica;
+import io.quorate.api.StateLock;
 import io.quorate.api.StateMachine;
 import io.quorate.runtime.host.HostedEngine;
 import io.quorate.runtime.platform.Lanes;
@@ -48,7 +48,8 @@ public final class ReplicaPositions {
             Listener... listeners) {
         this.history = history;
         this.waits = new PositionWaits(history, lanes, timeout, waitsMax);
-        List<Listener> all = Stream.concat(Stream.of(listeners), Stream.of(waits)).toList();
+        List<Listener> all =
+                Stream.concat(Stream.of(listeners), Stream.of(waits)).toList();
         this.state = new TrackedStateMachine(state, all);
         long first = state.lastApplied();
         all.forEach(listener -> listener.onRestored(first));
@@ -90,8 +91,7 @@ public final class ReplicaPositions {
      *
      * @param executor as for {@link StateLock#query}
      */
-    public <T extends @Nullable Object> CompletionStage<Positioned<T>> query(
-            Supplier<T> query, Executor executor) {
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> query(Supplier<T> query, Executor executor) {
         return state.query(index -> new Positioned<>(query.get(), at(index)), executor);
     }
 

@@ -16,8 +16,8 @@ import java.util.function.LongFunction;
 /**
  * Follows the position of a state machine, which need not store the positions that it skips.
  *
- * <p>Invariant: whenever the lock is free, the state contains exactly the commands and timers up to
- * {@link #position}. Within a batch it may not: timers change it before its own position moves.
+ * <p>Invariant: whenever the lock is free, the state contains exactly the commands and timers up to {@link #position}.
+ * Within a batch it may not: timers change it before its own position moves.
  */
 final class TrackedStateMachine implements StateMachine {
     private final StateMachine state;
@@ -41,8 +41,7 @@ final class TrackedStateMachine implements StateMachine {
         return lock.query(
                 () -> {
                     if (isBroken) {
-                        throw new IllegalStateException(
-                                "the state is incomplete, since a change has failed");
+                        throw new IllegalStateException("the state is incomplete, since a change has failed");
                     }
                     return query.apply(position);
                 },
@@ -64,7 +63,9 @@ final class TrackedStateMachine implements StateMachine {
             results = state.apply(decisions);
             isBroken = false;
             List<Decision> applied = Holding.applied(decisions, results);
-            last = applied.isEmpty() ? position : applied.get(applied.size() - 1).position();
+            last = applied.isEmpty()
+                    ? position
+                    : applied.get(applied.size() - 1).position();
             position = last;
         } finally {
             lock.unlock();

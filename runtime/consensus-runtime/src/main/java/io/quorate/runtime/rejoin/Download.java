@@ -19,17 +19,14 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the state of a join point from a {@link JoinPointSource}: a {@link SnapshotFetcher} whose
- * requests are calls. Each is sent once, since the fetcher knows what to request again. Loop lane
- * only.
+ * Fetches the state of a join point from a {@link JoinPointSource}: a {@link SnapshotFetcher} whose requests are calls.
+ * Each is sent once, since the fetcher knows what to request again. Loop lane only.
  */
 final class Download implements AutoCloseable {
 
     private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
 
-    /**
-     * Long, since a peer of 0.5.0 lets its answer to a probe overtake the chunks on a thin link.
-     */
+    /** Long, since a peer of 0.5.0 lets its answer to a probe overtake the chunks on a thin link. */
     private static final long RETRY_NANOS = Duration.ofSeconds(2).toNanos();
 
     /** Only ends the wait for an answer that is lost. */
@@ -77,11 +74,7 @@ final class Download implements AutoCloseable {
     }
 
     private void request(long position, long offset) {
-        calls.callOnce(
-                        peer,
-                        RejoinMessages.CHUNK,
-                        new Chunk(position, offset).encode(),
-                        CHUNK_TIMEOUT)
+        calls.callOnce(peer, RejoinMessages.CHUNK, new Chunk(position, offset).encode(), CHUNK_TIMEOUT)
                 .whenComplete((bytes, failure) -> {
                     if (failure == null) {
                         advance(new Answer(position, offset, bytes));

@@ -8,12 +8,10 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.generation.Generation;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.generation.SwitchableEngine;
@@ -25,6 +23,8 @@ import io.quorate.runtime.rejoin.RejoinMessages.Standing;
 import io.quorate.runtime.rejoin.RejoinMessages.State;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.transfer.SnapshotSource;
+import io.quorate.support.OpenParts;
+import io.quorate.support.ReservedGroups;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -39,10 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the {@link Rejoin} of a peer. That peer has no history, so its messages pass the gate
- * unchecked: only a learner gets a state, and only if it has lost its data in this history. If it
- * {@linkplain #serveRebuilds serves rebuilds}, any member that names this history gets a snapshot
- * too, but no join point.
+ * Answers the {@link Rejoin} of a peer. That peer has no history, so its messages pass the gate unchecked: only a
+ * learner gets a state, and only if it has lost its data in this history. If it {@linkplain #serveRebuilds serves
+ * rebuilds}, any member that names this history gets a snapshot too, but no join point.
  */
 public final class JoinPointSource implements AutoCloseable {
 
@@ -60,20 +59,16 @@ public final class JoinPointSource implements AutoCloseable {
     private final Storage storage;
     private final int group;
 
-    /**
-     * @param admission empty for the state of a rebuild
-     */
+    /** @param admission empty for the state of a rebuild */
     private record Given(Generation generation, long position, Optional<Admission> admission) {}
 
     /**
-     * What must not change while a learner may still begin at its join point. Otherwise it may have
-     * run from there already, and ask again from an older copy of its folder.
+     * What must not change while a learner may still begin at its join point. Otherwise it may have run from there
+     * already, and ask again from an older copy of its folder.
      *
-     * @param log the log in whose boot handshake this node has last met the learner's {@code
-     *     incarnation}
+     * @param log the log in whose boot handshake this node has last met the learner's {@code incarnation}
      */
-    private record Admission(
-            long epoch, long membersVersion, int log, Optional<UUID> incarnation) {}
+    private record Admission(long epoch, long membersVersion, int log, Optional<UUID> incarnation) {}
 
     /** The one snapshot that each peer may read. */
     private final Map<NodeId, Given> given = new ConcurrentHashMap<>();
@@ -98,21 +93,15 @@ public final class JoinPointSource implements AutoCloseable {
         this.points = points;
         this.isOwnHistory = isOwnHistory;
         this.lanes = lanes;
-        this.calls =
-                new PeerCalls(
-                        new PeerCalls.Route(
-                                context.cluster(),
-                                context.self(),
-                                transport,
-                                ReservedGroups.REJOIN),
-                        lanes,
-                        context.seed());
-        this.snapshots =
-                new SnapshotSource(
-                        Math.min(CHUNK_BYTES_MAX, transport.payloadBytesMax() / 2),
-                        transport.transfers(),
-                        lanes::nanoTime,
-                        lanes::loopAfter);
+        this.calls = new PeerCalls(
+                new PeerCalls.Route(context.cluster(), context.self(), transport, ReservedGroups.REJOIN),
+                lanes,
+                context.seed());
+        this.snapshots = new SnapshotSource(
+                Math.min(CHUNK_BYTES_MAX, transport.payloadBytesMax() / 2),
+                transport.transfers(),
+                lanes::nanoTime,
+                lanes::loopAfter);
     }
 
     public void start() {
@@ -143,28 +132,24 @@ public final class JoinPointSource implements AutoCloseable {
             throw invalid("node " + node + " is not a member");
         }
         // Giving the same snapshot again lets a download resume.
-        boolean isRecent = stored().filter(own -> own.position() >= request.position()).isPresent();
+        boolean isRecent =
+                stored().filter(own -> own.position() >= request.position()).isPresent();
         CompletionStage<?> taken = isRecent ? CompletableFuture.allOf() : engine.snapshot();
         return taken.thenApply(any -> {
-            Given snapshot =
-                    stored().orElseThrow(() -> invalid("it could not take a snapshot yet"));
-            LOG.info(
-                    "node {} gets the snapshot at position {} to be rebuilt",
-                    node,
-                    snapshot.position());
+            Given snapshot = stored().orElseThrow(() -> invalid("it could not take a snapshot yet"));
+            LOG.info("node {} gets the snapshot at position {} to be rebuilt", node, snapshot.position());
             given.put(node, snapshot);
             return Fields.write(out -> out.writeLong(snapshot.position()));
         });
     }
 
     private Optional<Given> stored() {
-        return engine.generation()
-                .flatMap(serving -> {
-                    SnapshotStore store = engine.snapshots(serving);
-                    return store.current()
-                            .filter(info -> info.position() > serving.start() && !store.isDamaged())
-                            .map(info -> new Given(serving, info.position(), Optional.empty()));
-                });
+        return engine.generation().flatMap(serving -> {
+            SnapshotStore store = engine.snapshots(serving);
+            return store.current()
+                    .filter(info -> info.position() > serving.start() && !store.isDamaged())
+                    .map(info -> new Given(serving, info.position(), Optional.empty()));
+        });
     }
 
     private void requireNoDoubt() {
@@ -184,8 +169,7 @@ public final class JoinPointSource implements AutoCloseable {
         requireOwn(history.toUtf8());
         EngineStatus status = engine.status();
         return new Standing(
-                status.membership().learners().contains(node),
-                status.leader().flatMap(status.membership()::member));
+                status.membership().learners().contains(node), status.leader().flatMap(status.membership()::member));
     }
 
     private CompletionStage<Bytes> joinPoint(NodeId node, Bytes history) {
@@ -203,9 +187,7 @@ public final class JoinPointSource implements AutoCloseable {
                             given.put(
                                     node,
                                     new Given(
-                                            point.generation(),
-                                            point.snapshot().position(),
-                                            Optional.of(admission)));
+                                            point.generation(), point.snapshot().position(), Optional.of(admission)));
                             return point.encode();
                         },
                         lanes::loop);
@@ -214,11 +196,7 @@ public final class JoinPointSource implements AutoCloseable {
     private Admission admissionOf(NodeId node, int log) {
         EngineStatus status = engine.status();
         UUID incarnation = Incarnations.known(storage.note(log)).peers().get(node);
-        return new Admission(
-                status.epoch(),
-                status.membership().version(),
-                log,
-                Optional.ofNullable(incarnation));
+        return new Admission(status.epoch(), status.membership().version(), log, Optional.ofNullable(incarnation));
     }
 
     private CompletionStage<Bytes> offer(NodeId node, Chunk request) {
@@ -254,17 +232,17 @@ public final class JoinPointSource implements AutoCloseable {
     }
 
     /**
-     * Offers nothing while a checkpoint is being exported. An offered snapshot is held, or a busy
-     * leader would replace it before each download had begun or resumed.
+     * Offers nothing while a checkpoint is being exported. An offered snapshot is held, or a busy leader would replace
+     * it before each download had begun or resumed.
      */
     private Bytes hold(NodeId node, Given snapshot) {
         Generation generation = snapshot.generation();
         SnapshotStore store = engine.snapshots(generation);
         watchIdle();
-        Optional<SnapshotInfo> held =
-                snapshots.holdFor(node, generation.number(), store, snapshot.position());
-        boolean isCurrent =
-                store.current().filter(info -> info.position() == snapshot.position()).isPresent();
+        Optional<SnapshotInfo> held = snapshots.holdFor(node, generation.number(), store, snapshot.position());
+        boolean isCurrent = store.current()
+                .filter(info -> info.position() == snapshot.position())
+                .isPresent();
         if (isCurrent ? store.isDamaged() : held.isEmpty()) {
             throw invalid("it no longer has that snapshot");
         }

@@ -15,8 +15,7 @@ import java.util.Optional;
  */
 public record Loss(Optional<String> history, boolean hasData, Optional<JoinPoint> begun) {
 
-    public static final Loss OF_UNREADABLE_FOLDER =
-            new Loss(Optional.empty(), true, Optional.empty());
+    public static final Loss OF_UNREADABLE_FOLDER = new Loss(Optional.empty(), true, Optional.empty());
 
     /** The key of the metadata record that has {@link #begun}, or no bytes. */
     private static final int KEY = (1 << 30) + (13 << 16);

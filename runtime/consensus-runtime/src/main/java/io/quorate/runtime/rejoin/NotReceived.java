@@ -14,6 +14,7 @@ final class NotReceived extends RuntimeException {
 
     /** For a call to {@code peer} that has failed. */
     static NotReceived from(NodeId peer, Throwable failure) {
-        return new NotReceived("node " + peer + ": " + PeerCalls.errorOf(failure).message());
+        return new NotReceived(
+                "node " + peer + ": " + PeerCalls.errorOf(failure).message());
     }
 }

@@ -5,12 +5,10 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
 import io.quorate.api.internal.FutureFailure;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.generation.JoinPoint;
 import io.quorate.runtime.history.HistoryQuestion;
 import io.quorate.runtime.history.HistoryStore;
@@ -19,6 +17,8 @@ import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.SourceCalls.Offer;
 import io.quorate.runtime.transfer.TransferTimer;
+import io.quorate.support.OpenParts;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -32,13 +32,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a new storage for a replica that has lost data, from a {@link JoinPoint} of the leader.
- * That works only while the group has the replica as a learner, which {@link GroupAdmin#replace}
- * arranges. Each attempt takes a {@link Survey}, gets an offer from the leader, and runs a {@link
- * Download}. It resumes that of an earlier attempt or process, if the leader still has the state.
+ * Writes a new storage for a replica that has lost data, from a {@link JoinPoint} of the leader. That works only while
+ * the group has the replica as a learner, which {@link GroupAdmin#replace} arranges. Each attempt takes a
+ * {@link Survey}, gets an offer from the leader, and runs a {@link Download}. It resumes that of an earlier attempt or
+ * process, if the leader still has the state.
  *
- * <p>Invariant: the folder does not change until the leader has given a join point. The new storage
- * counts as a replacement only once it is complete.
+ * <p>Invariant: the folder does not change until the leader has given a join point. The new storage counts as a
+ * replacement only once it is complete.
  *
  * <p>Runs on the loop lane, which it blocks while it writes.
  */
@@ -82,19 +82,17 @@ public final class Rejoin implements AutoCloseable {
         this.loss = loss;
         this.lanes = lanes;
         this.transport = host.connect(boot);
-        this.calls =
-                new PeerCalls(
-                        new PeerCalls.Route(
-                                host.cluster(), host.self(), transport, ReservedGroups.REJOIN),
-                        lanes,
-                        boot.getLeastSignificantBits());
+        this.calls = new PeerCalls(
+                new PeerCalls.Route(host.cluster(), host.self(), transport, ReservedGroups.REJOIN),
+                lanes,
+                boot.getLeastSignificantBits());
         this.history = new HistoryQuestion(host.cluster(), self, boot, transport, loss.history());
         this.timer = Download.newTimer(lanes.nanoTime());
     }
 
     /**
-     * @return true once the new storage is written; false if the replica is not a learner, as far
-     *     as its peers tell. Fails with {@link ConsensusError.StorageFailed}
+     * @return true once the new storage is written; false if the replica is not a learner, as far as its peers tell.
+     *     Fails with {@link ConsensusError.StorageFailed}
      */
     public CompletionStage<Boolean> start() {
         calls.start();
@@ -121,21 +119,18 @@ public final class Rejoin implements AutoCloseable {
 
     private CompletionStage<Boolean> follow(Survey.Result found) {
         if (!found.standing().isLearner()) {
-            boolean mayStillBe =
-                    !found.isFinal()
-                            && learnerNanos.isPresent()
-                            && lanes.nanoTime() - learnerNanos.getAsLong() < PATIENCE_NANOS;
+            boolean mayStillBe = !found.isFinal()
+                    && learnerNanos.isPresent()
+                    && lanes.nanoTime() - learnerNanos.getAsLong() < PATIENCE_NANOS;
             if (mayStillBe) {
                 throw new NotReceived("the leader does not answer");
             }
             return CompletableFuture.completedStage(false);
         }
         return CompletableFuture.completedStage(found.standing().leader())
-                .thenApply(
-                        leader -> leader.orElseThrow(() -> new NotReceived("no leader is known")))
+                .thenApply(leader -> leader.orElseThrow(() -> new NotReceived("no leader is known")))
                 .thenCompose(this::fetchFrom)
-                .whenComplete(
-                        (joined, failure) -> learnerNanos = OptionalLong.of(lanes.nanoTime()));
+                .whenComplete((joined, failure) -> learnerNanos = OptionalLong.of(lanes.nanoTime()));
     }
 
     private CompletionStage<Boolean> fetchFrom(Member leader) {
@@ -150,16 +145,8 @@ public final class Rejoin implements AutoCloseable {
         try {
             Storage storage = storageFor(point);
             SnapshotStore store = point.snapshotsIn(storage, 0);
-            Download download =
-                    attempt.add(
-                            new Download(
-                                    leader,
-                                    offer.stream(),
-                                    store,
-                                    timer,
-                                    transport.transfers(),
-                                    calls,
-                                    lanes));
+            Download download = attempt.add(
+                    new Download(leader, offer.stream(), store, timer, transport.transfers(), calls, lanes));
             return download.start()
                     .whenComplete((published, failure) -> forgetIfComplete(download))
                     .thenApply(published -> finish(leader, point, storage));
@@ -220,10 +207,7 @@ public final class Rejoin implements AutoCloseable {
         if (failure == null) {
             outcome.complete(hasJoined);
         } else if (FutureFailure.of(failure) instanceof NotReceived reason) {
-            LOG.warn(
-                    "node {} waits for a snapshot, to join again: {}",
-                    host.self(),
-                    reason.getMessage());
+            LOG.warn("node {} waits for a snapshot, to join again: {}", host.self(), reason.getMessage());
             lanes.loopAfter(RETRY_NANOS, this::attempt);
         } else {
             outcome.completeExceptionally(failure);
@@ -232,9 +216,7 @@ public final class Rejoin implements AutoCloseable {
 
     private ConsensusException failed(IOException cause) {
         return new ConsensusException(
-                new ConsensusError.StorageFailed(
-                        "node " + host.self() + " cannot join again: " + cause),
-                cause);
+                new ConsensusError.StorageFailed("node " + host.self() + " cannot join again: " + cause), cause);
     }
 
     /** Frees the address and the folder. Not on the loop lane. */

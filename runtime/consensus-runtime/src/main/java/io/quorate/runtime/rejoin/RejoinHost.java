@@ -23,23 +23,22 @@ public interface RejoinHost {
     Engines engines();
 
     /**
-     * Creates a transport at the replica's address, without starting it. Its handshake must name
-     * the group's first engine, which {@link io.quorate.runtime.history.FirstEngine} finds if the
-     * folder does not tell.
+     * Creates a transport at the replica's address, without starting it. Its handshake must name the group's first
+     * engine, which {@link io.quorate.runtime.history.FirstEngine} finds if the folder does not tell.
      */
     Transport connect(UUID boot);
 
     /**
-     * Makes room for a new storage. Called only while the replica is a learner and has a join
-     * point, once for each such point.
+     * Makes room for a new storage. Called only while the replica is a learner and has a join point, once for each such
+     * point.
      *
      * @param hasData false if the storage is new, or that of an unfinished rejoin
      */
     void clear(boolean hasData) throws IOException;
 
     /**
-     * As {@link #clear}, for data that name no history. They may be the last copy of another one,
-     * so a host whose {@code clear} deletes data must keep these.
+     * As {@link #clear}, for data that name no history. They may be the last copy of another one, so a host whose
+     * {@code clear} deletes data must keep these.
      */
     default void clearUnidentified() throws IOException {
         clear(true);

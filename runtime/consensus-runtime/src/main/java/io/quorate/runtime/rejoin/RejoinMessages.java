@@ -43,7 +43,8 @@ final class RejoinMessages {
         static Standing decode(Bytes bytes) {
             return Fields.read(
                     bytes,
-                    in -> new Standing(in.readBoolean(), Fields.members(in).stream().findFirst()));
+                    in -> new Standing(
+                            in.readBoolean(), Fields.members(in).stream().findFirst()));
         }
     }
 

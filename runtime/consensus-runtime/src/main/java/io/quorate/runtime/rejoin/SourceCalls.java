@@ -34,25 +34,21 @@ record SourceCalls(NodeId peer, String history, PeerCalls calls, Lanes lanes) {
             return newOffer();
         }
         return offerOf(begun.get())
-                .exceptionallyCompose(failure ->
-                        PeerCalls.errorOf(failure) instanceof ConsensusError.Timeout
-                                ? notReceived(failure)
-                                : newOffer());
+                .exceptionallyCompose(failure -> PeerCalls.errorOf(failure) instanceof ConsensusError.Timeout
+                        ? notReceived(failure)
+                        : newOffer());
     }
 
     private CompletionStage<Offer> newOffer() {
         CompletableFuture<Bytes> point =
                 calls.call(peer, RejoinMessages.JOIN_POINT, Bytes.utf8(history), SNAPSHOT_TIMEOUT);
         watch(point);
-        return point.thenApply(JoinPoint::decode)
-                .thenCompose(this::offerOf)
-                .exceptionallyCompose(this::notReceived);
+        return point.thenApply(JoinPoint::decode).thenCompose(this::offerOf).exceptionallyCompose(this::notReceived);
     }
 
     /** The size and the checksum of a snapshot for a {@link StateCopy}. */
     CompletionStage<SnapshotInfo> stateOffer(RejoinMessages.State request) {
-        CompletableFuture<Bytes> position =
-                calls.call(peer, RejoinMessages.STATE, request.encode(), SNAPSHOT_TIMEOUT);
+        CompletableFuture<Bytes> position = calls.call(peer, RejoinMessages.STATE, request.encode(), SNAPSHOT_TIMEOUT);
         watch(position);
         return position.thenCompose(answer -> streamAt(Fields.read(answer, in -> in.readLong())))
                 .exceptionallyCompose(this::notReceived);
@@ -60,20 +56,17 @@ record SourceCalls(NodeId peer, String history, PeerCalls calls, Lanes lanes) {
 
     /** Fails a long call once the leader answers no short one, since it may have stopped. */
     private void watch(CompletableFuture<Bytes> call) {
-        lanes.loopAfter(
-                PAUSE_NANOS,
-                () -> {
-                    if (!call.isDone()) {
-                        ask(RejoinMessages.STANDING, Bytes.utf8(history))
-                                .whenComplete((answer, failure) -> {
-                                    if (failure == null) {
-                                        watch(call);
-                                    } else {
-                                        call.completeExceptionally(failure);
-                                    }
-                                });
+        lanes.loopAfter(PAUSE_NANOS, () -> {
+            if (!call.isDone()) {
+                ask(RejoinMessages.STANDING, Bytes.utf8(history)).whenComplete((answer, failure) -> {
+                    if (failure == null) {
+                        watch(call);
+                    } else {
+                        call.completeExceptionally(failure);
                     }
                 });
+            }
+        });
     }
 
     private CompletionStage<Offer> offerOf(JoinPoint point) {
@@ -84,10 +77,9 @@ record SourceCalls(NodeId peer, String history, PeerCalls calls, Lanes lanes) {
     private CompletionStage<SnapshotInfo> streamAt(long position) {
         return ask(RejoinMessages.OFFER, new Chunk(position, 0).encode())
                 .thenApply(answer -> Fields.read(answer, Fields::snapshot))
-                .thenCompose(stream ->
-                        stream.isPresent()
-                                ? CompletableFuture.completedStage(stream.get())
-                                : pause().thenCompose(over -> streamAt(position)));
+                .thenCompose(stream -> stream.isPresent()
+                        ? CompletableFuture.completedStage(stream.get())
+                        : pause().thenCompose(over -> streamAt(position)));
     }
 
     private CompletionStage<Void> pause() {

@@ -7,17 +7,17 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.SnapshotInfo;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Transport;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.RejoinMessages.Standing;
 import io.quorate.runtime.rejoin.RejoinMessages.State;
+import io.quorate.support.OpenParts;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches a snapshot for a stopped member that keeps its log, and rebuilds only its state. Any
- * member of its history may give one, so the group needs no quorum. Its methods block.
+ * Fetches a snapshot for a stopped member that keeps its log, and rebuilds only its state. Any member of its history
+ * may give one, so the group needs no quorum. Its methods block.
  */
 public final class StateCopy implements AutoCloseable {
 
@@ -67,21 +67,17 @@ public final class StateCopy implements AutoCloseable {
     /** The running download, which only the loop lane touches until that is closed. */
     private final OpenParts download = new OpenParts();
 
-    /**
-     * @param transports creates the member's transport, given the token for its handshake
-     */
-    public StateCopy(
-            ClusterId cluster, NodeId self, Wish wish, Function<UUID, Transport> transports) {
+    /** @param transports creates the member's transport, given the token for its handshake */
+    public StateCopy(ClusterId cluster, NodeId self, Wish wish, Function<UUID, Transport> transports) {
         UUID boot = BootTokens.of(UUID.randomUUID());
         this.self = self;
         this.wish = wish;
         this.transport = transports.apply(boot);
         this.lanes = new ThreadLanes("rejoin-" + self);
-        this.calls =
-                new PeerCalls(
-                        new PeerCalls.Route(cluster, self, transport, ReservedGroups.REJOIN),
-                        lanes,
-                        boot.getLeastSignificantBits());
+        this.calls = new PeerCalls(
+                new PeerCalls.Route(cluster, self, transport, ReservedGroups.REJOIN),
+                lanes,
+                boot.getLeastSignificantBits());
     }
 
     /**
@@ -91,8 +87,7 @@ public final class StateCopy implements AutoCloseable {
      * @param problems receives the reason of each peer that gives none
      * @throws ConsensusException with {@link ConsensusError.Closed} if the thread is interrupted
      */
-    public Optional<SnapshotInfo> fetch(
-            List<Member> members, SnapshotStore store, Consumer<String> problems) {
+    public Optional<SnapshotInfo> fetch(List<Member> members, SnapshotStore store, Consumer<String> problems) {
         calls.start();
         transport.start();
         members.forEach(this::add);
@@ -113,14 +108,13 @@ public final class StateCopy implements AutoCloseable {
                 || asked.stream().anyMatch(known -> known.member().id().equals(member.id()))) {
             return;
         }
-        asked.add(
-                new AskedPeer(
-                        member,
-                        calls.call(
-                                member.id(),
-                                RejoinMessages.STANDING,
-                                Bytes.utf8(wish.history()),
-                                RejoinMessages.ANSWER_TIMEOUT)));
+        asked.add(new AskedPeer(
+                member,
+                calls.call(
+                        member.id(),
+                        RejoinMessages.STANDING,
+                        Bytes.utf8(wish.history()),
+                        RejoinMessages.ANSWER_TIMEOUT)));
         transport.updatePeers(asked.stream().map(AskedPeer::member).toList());
     }
 
@@ -150,22 +144,21 @@ public final class StateCopy implements AutoCloseable {
     }
 
     private Optional<PeerLink> linkTo(NodeId peer) {
-        return transport.links().stream().filter(link -> link.peer().equals(peer)).findFirst();
+        return transport.links().stream()
+                .filter(link -> link.peer().equals(peer))
+                .findFirst();
     }
 
     private SnapshotInfo fetchFrom(NodeId peer, SnapshotStore store) {
         SourceCalls source = new SourceCalls(peer, wish.history(), calls, lanes);
         // A store takes no snapshot that is older than one of an earlier call.
-        long positionMin =
-                Math.max(
-                        wish.positionMin(), store.current().map(SnapshotInfo::position).orElse(0L));
+        long positionMin = Math.max(
+                wish.positionMin(), store.current().map(SnapshotInfo::position).orElse(0L));
         for (int attempt = 1; ; attempt++) {
-            SnapshotInfo offered =
-                    await(source.stateOffer(new State(wish.history(), wish.position())));
+            SnapshotInfo offered = await(source.stateOffer(new State(wish.history(), wish.position())));
             if (offered.position() < positionMin) {
-                throw new NotReceived(
-                        "node %s: its state at position %d is behind position %d"
-                                .formatted(peer, offered.position(), positionMin));
+                throw new NotReceived("node %s: its state at position %d is behind position %d"
+                        .formatted(peer, offered.position(), positionMin));
             }
             if (store.current().equals(Optional.of(offered)) && !store.isDamaged()) {
                 return offered;
@@ -196,18 +189,10 @@ public final class StateCopy implements AutoCloseable {
 
     private Download open(NodeId peer, SnapshotInfo offered, SnapshotStore store) {
         try {
-            return download.add(
-                    new Download(
-                            peer,
-                            offered,
-                            store,
-                            Download.newTimer(lanes.nanoTime()),
-                            transport.transfers(),
-                            calls,
-                            lanes));
+            return download.add(new Download(
+                    peer, offered, store, Download.newTimer(lanes.nanoTime()), transport.transfers(), calls, lanes));
         } catch (IOException e) {
-            throw new ConsensusException(
-                    new ConsensusError.StorageFailed("a state cannot be received: " + e), e);
+            throw new ConsensusException(new ConsensusError.StorageFailed("a state cannot be received: " + e), e);
         }
     }
 
@@ -215,9 +200,7 @@ public final class StateCopy implements AutoCloseable {
         try {
             return stage.toCompletableFuture().get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException known
-                    ? known
-                    : new IllegalStateException(e.getCause());
+            throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ConsensusException(new ConsensusError.Closed(), e);

@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Asks the peers that are up, and each leader that they name, whether this replica is a learner,
- * and who leads. Loop lane only.
+ * Asks the peers that are up, and each leader that they name, whether this replica is a learner, and who leads. Loop
+ * lane only.
  */
 final class Survey {
 
@@ -43,12 +43,7 @@ final class Survey {
     private final Map<NodeId, Standing> answers = new TreeMap<>();
     private final CompletableFuture<Result> result = new CompletableFuture<>();
 
-    Survey(
-            List<Member> members,
-            Transport transport,
-            PeerCalls calls,
-            Lanes lanes,
-            HistoryQuestion history) {
+    Survey(List<Member> members, Transport transport, PeerCalls calls, Lanes lanes, HistoryQuestion history) {
         this.members = new ArrayList<>(members);
         this.transport = transport;
         this.calls = calls;
@@ -64,16 +59,15 @@ final class Survey {
     }
 
     private void poll() {
-        List<PeerLink> open =
-                transport.links().stream()
-                        .filter(link -> link.connected() || link.problem().isEmpty())
-                        .filter(link -> !hasAnswered(link.peer()))
-                        .toList();
+        List<PeerLink> open = transport.links().stream()
+                .filter(link -> link.connected() || link.problem().isEmpty())
+                .filter(link -> !hasAnswered(link.peer()))
+                .toList();
         boolean isLate = lanes.nanoTime() - startNanos > RejoinMessages.ANSWER_TIMEOUT.toNanos();
         if (ofLeader().isPresent() || open.isEmpty() || isLate) {
             List.copyOf(asked.values()).forEach(call -> call.cancel(false));
-            result.complete(
-                    new Result(ofLeader().orElseGet(this::mostHopeful), ofLeader().isPresent()));
+            result.complete(new Result(
+                    ofLeader().orElseGet(this::mostHopeful), ofLeader().isPresent()));
             return;
         }
         open.forEach(link -> ask(link.peer()));
@@ -90,12 +84,8 @@ final class Survey {
             history.ask(peer);
         } else if (!asked.containsKey(peer)) {
             // The survey ends before the call does, so that a timeout is not taken for an answer.
-            CompletableFuture<Bytes> call =
-                    calls.call(
-                            peer,
-                            RejoinMessages.STANDING,
-                            Bytes.utf8(id.get()),
-                            RejoinMessages.ANSWER_TIMEOUT.multipliedBy(2));
+            CompletableFuture<Bytes> call = calls.call(
+                    peer, RejoinMessages.STANDING, Bytes.utf8(id.get()), RejoinMessages.ANSWER_TIMEOUT.multipliedBy(2));
             asked.put(peer, call);
             call.thenAccept(answer -> onAnswer(peer, Standing.decode(answer)));
         }
@@ -115,8 +105,7 @@ final class Survey {
 
     private Optional<Standing> ofLeader() {
         return answers.entrySet().stream()
-                .filter(each ->
-                        each.getValue().leader().map(Member::id).equals(Optional.of(each.getKey())))
+                .filter(each -> each.getValue().leader().map(Member::id).equals(Optional.of(each.getKey())))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

@@ -11,19 +11,15 @@ record CommandId(long position, long epoch) implements Comparable<CommandId> {
     /** The commands in a record, in order. */
     static SortedMap<CommandId, Bytes> commandsIn(Bytes record, LogFormat format) {
         SortedMap<CommandId, Bytes> commands = new TreeMap<>();
-        format.substitute(
-                record,
-                (position, epoch, command) -> {
-                    commands.put(new CommandId(position, epoch), command);
-                    return Bytes.EMPTY;
-                });
+        format.substitute(record, (position, epoch, command) -> {
+            commands.put(new CommandId(position, epoch), command);
+            return Bytes.EMPTY;
+        });
         return commands;
     }
 
     @Override
     public int compareTo(CommandId other) {
-        return position == other.position
-                ? Long.compare(epoch, other.epoch)
-                : Long.compare(position, other.position);
+        return position == other.position ? Long.compare(epoch, other.epoch) : Long.compare(position, other.position);
     }
 }

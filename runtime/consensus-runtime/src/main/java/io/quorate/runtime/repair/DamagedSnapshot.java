@@ -5,9 +5,8 @@ import io.quorate.api.SnapshotStore;
 import java.util.List;
 
 /**
- * The snapshot of a log whose records are intact, while the snapshot itself is damaged. Any
- * snapshot at the same or a later position can replace it: the storage then looks as it does after
- * a crash during a snapshot install.
+ * The snapshot of a log whose records are intact, while the snapshot itself is damaged. Any snapshot at the same or a
+ * later position can replace it: the storage then looks as it does after a crash during a snapshot install.
  */
 record DamagedSnapshot(int log, SnapshotStore snapshots) implements Missing {
     @Override

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs one log with {@link LogGaps} while the others of its storage are in use. The {@link
- * Scrubber} fetches what it lacks, and it is then written again behind its old records.
+ * Repairs one log with {@link LogGaps} while the others of its storage are in use. The {@link Scrubber} fetches what it
+ * lacks, and it is then written again behind its old records.
  */
 public final class GapRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GapRepair.class);
@@ -112,16 +112,9 @@ public final class GapRepair implements AutoCloseable {
         @Override
         public List<Bytes> outlines(int log) {
             return LongStream.rangeClosed(gaps.firstLsn(), gaps.lastLsn())
-                    .mapToObj(lsn ->
-                            storage.files()
-                                    .record(log, lsn)
-                                    .orElseThrow(() ->
-                                            refusal(
-                                                    "record "
-                                                            + lsn
-                                                            + " of log "
-                                                            + log
-                                                            + " is damaged")))
+                    .mapToObj(lsn -> storage.files()
+                            .record(log, lsn)
+                            .orElseThrow(() -> refusal("record " + lsn + " of log " + log + " is damaged")))
                     .map(format::outline)
                     .toList();
         }

@@ -7,9 +7,7 @@ import java.util.List;
 
 /** What a {@link PeerSearch} fetches for one log. {@link RepairPlan} documents the methods. */
 interface Missing {
-    /**
-     * The log's number that is the same on all nodes; {@link LogDirectory} calls it the log's name.
-     */
+    /** The log's number that is the same on all nodes; {@link LogDirectory} calls it the log's name. */
     int log();
 
     SnapshotStore snapshots();

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Gives access to the logs of a shared storage by their names (numbers that are the same on all
- * nodes) instead of this node's storage numbers. A log that was just removed has no records.
+ * Gives access to the logs of a shared storage by their names (numbers that are the same on all nodes) instead of this
+ * node's storage numbers. A log that was just removed has no records.
  */
 record NamedHoldings(Holdings storage, LogDirectory directory) implements Holdings {
 

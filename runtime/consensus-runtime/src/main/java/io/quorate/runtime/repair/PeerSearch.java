@@ -17,31 +17,28 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches what one log is missing. It searches the logs of all peers for the missing commands. If
- * no peer has them, it fetches a snapshot that covers them.
+ * Fetches what one log is missing. It searches the logs of all peers for the missing commands. If no peer has them, it
+ * fetches a snapshot that covers them.
  */
 final class PeerSearch<P extends Missing> {
 
     private static final long RETRY_NANOS = 300_000_000L;
 
     /**
-     * The longest delay between retries of a request. The delay grows, since each retry makes a
-     * slow peer search its log again.
+     * The longest delay between retries of a request. The delay grows, since each retry makes a slow peer search its
+     * log again.
      */
     private static final long RETRY_NANOS_MAX = 4 * RETRY_NANOS;
 
-    /**
-     * How long to wait for commands from an unresponsive peer before fetching a snapshot, which
-     * costs more.
-     */
+    /** How long to wait for commands from an unresponsive peer before fetching a snapshot, which costs more. */
     private static final long PEER_TIMEOUT_NANOS = 3_000_000_000L;
 
     private static final long BACKOFF_NANOS_MAX = 120_000_000_000L;
 
     /**
-     * The progress of the search in one peer's log. After reaching the end of that log, the search
-     * backs off exponentially and then restarts. During the back-off it requests only a snapshot,
-     * which does not make the peer read its log.
+     * The progress of the search in one peer's log. After reaching the end of that log, the search backs off
+     * exponentially and then restarts. During the back-off it requests only a snapshot, which does not make the peer
+     * read its log.
      */
     private static final class Cursor {
         private long lsn;
@@ -92,9 +89,7 @@ final class PeerSearch<P extends Missing> {
     List<String> fetched() {
         int count = plan.fetchedCount();
         return Stream.of(
-                        count == 0
-                                ? ""
-                                : count + (count == 1 ? " command" : " commands") + " from peers",
+                        count == 0 ? "" : count + (count == 1 ? " command" : " commands") + " from peers",
                         fetchedSnapshot)
                 .filter(text -> !text.isEmpty())
                 .toList();
@@ -154,15 +149,10 @@ final class PeerSearch<P extends Missing> {
         }
         if (running != null && message instanceof RepairMessage.Chunk chunk) {
             onSnapshot(from, () -> running.onChunk(from, chunk));
-        } else if (running == null
-                && message instanceof RepairMessage.Found found
-                && found.fromLsn() == cursor.lsn) {
+        } else if (running == null && message instanceof RepairMessage.Found found && found.fromLsn() == cursor.lsn) {
             storeCommands(cursor, found);
             found.snapshot()
-                    .filter(offer ->
-                            !plan.isComplete()
-                                    && wantsSnapshot()
-                                    && offer.position() >= plan.snapshotMin())
+                    .filter(offer -> !plan.isComplete() && wantsSnapshot() && offer.position() >= plan.snapshotMin())
                     .ifPresent(offer -> onSnapshot(from, () -> begin(from, offer)));
         }
     }
@@ -190,31 +180,23 @@ final class PeerSearch<P extends Missing> {
     }
 
     /**
-     * Ends the back-off of all searches for missing commands. A request to a peer lists only a
-     * limited number of them, lowest positions first, so after any progress the next request may
-     * list commands that no peer has searched for yet.
+     * Ends the back-off of all searches for missing commands. A request to a peer lists only a limited number of them,
+     * lowest positions first, so after any progress the next request may list commands that no peer has searched for
+     * yet.
      */
     private void resetBackoffs() {
         cursors.values().forEach(cursor -> cursor.backoffNanos = 0);
     }
 
     private void begin(NodeId from, SnapshotInfo offer) throws IOException {
-        check(
-                fetch == null,
-                "a snapshot at position %d is fetched beside %s",
-                offer.position(),
-                fetch);
-        fetch =
-                new SnapshotFetcher(
-                        from,
-                        offer,
-                        plan.snapshots(),
-                        timer,
-                        link.transfers(),
-                        (position, offset) ->
-                                link.send(
-                                        from,
-                                        new RepairMessage.Fetch(plan.log(), position, offset)));
+        check(fetch == null, "a snapshot at position %d is fetched beside %s", offer.position(), fetch);
+        fetch = new SnapshotFetcher(
+                from,
+                offer,
+                plan.snapshots(),
+                timer,
+                link.transfers(),
+                (position, offset) -> link.send(from, new RepairMessage.Fetch(plan.log(), position, offset)));
         progress.accept("fetches " + fetch + ", " + offer.size() + " bytes");
     }
 
@@ -223,17 +205,15 @@ final class PeerSearch<P extends Missing> {
     }
 
     /**
-     * Runs a step of the snapshot transfer. On failure, aborts the transfer and delays the next
-     * request to that peer, so that other peers are tried first.
+     * Runs a step of the snapshot transfer. On failure, aborts the transfer and delays the next request to that peer,
+     * so that other peers are tried first.
      */
     private void onSnapshot(NodeId from, Step step) {
         try {
             step.run();
         } catch (IOException e) {
-            progress.accept(
-                    "aborts the snapshot transfer from node " + from + ": " + e.getMessage());
-            Objects.requireNonNull(cursors.get(from)).dueNanos =
-                    link.lanes().nanoTime() + 2 * PEER_TIMEOUT_NANOS;
+            progress.accept("aborts the snapshot transfer from node " + from + ": " + e.getMessage());
+            Objects.requireNonNull(cursors.get(from)).dueNanos = link.lanes().nanoTime() + 2 * PEER_TIMEOUT_NANOS;
             if (fetch != null) {
                 fetch.close();
                 fetch = null;

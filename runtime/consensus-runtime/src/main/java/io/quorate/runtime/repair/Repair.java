@@ -24,9 +24,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Repairs a damaged storage before any engine runs on it. During the repair, the node only
- * exchanges commands and snapshots with its peers, and counts toward no quorum. It waits
- * indefinitely until some peer has the missing data.
+ * Repairs a damaged storage before any engine runs on it. During the repair, the node only exchanges commands and
+ * snapshots with its peers, and counts toward no quorum. It waits indefinitely until some peer has the missing data.
  */
 public final class Repair implements AutoCloseable {
 
@@ -46,8 +45,8 @@ public final class Repair implements AutoCloseable {
     private final Map<Integer, PeerSearch<RepairPlan>> searches = new TreeMap<>();
 
     /**
-     * The searches for missing data at the peers, one for each log that may still be incomplete.
-     * Only the first one sends requests.
+     * The searches for missing data at the peers, one for each log that may still be incomplete. Only the first one
+     * sends requests.
      */
     private final ArrayDeque<PeerSearch<RepairPlan>> queue = new ArrayDeque<>();
 
@@ -55,26 +54,24 @@ public final class Repair implements AutoCloseable {
     private long reportNanos;
 
     /**
-     * @param progress receives progress messages, each phrased to follow the node's name, such as
-     *     "asks its peers for ..."
+     * @param progress receives progress messages, each phrased to follow the node's name, such as "asks its peers for
+     *     ..."
      */
     public Repair(DamagedStorage storage, RepairLink link, Consumer<String> progress) {
         this(storage, Optional.empty(), link, progress);
     }
 
     /**
-     * Like {@link #Repair(DamagedStorage, RepairLink, Consumer)}. If {@code directory} is present,
-     * the storage is shared by many groups, and the directory lists their logs.
+     * Like {@link #Repair(DamagedStorage, RepairLink, Consumer)}. If {@code directory} is present, the storage is
+     * shared by many groups, and the directory lists their logs.
      */
     public Repair(
-            DamagedStorage storage,
-            Optional<LogDirectory> directory,
-            RepairLink link,
-            Consumer<String> progress) {
+            DamagedStorage storage, Optional<LogDirectory> directory, RepairLink link, Consumer<String> progress) {
         this.storage = storage;
         this.directory = directory;
-        this.holdings =
-                directory.<Holdings>map(logs -> new NamedHoldings(storage, logs)).orElse(storage);
+        this.holdings = directory
+                .<Holdings>map(logs -> new NamedHoldings(storage, logs))
+                .orElse(storage);
         this.link = link;
         this.progress = progress;
         this.source = new RepairSource(holdings, link);
@@ -84,52 +81,43 @@ public final class Repair implements AutoCloseable {
      * Starts the repair.
      *
      * @param damage the error that prevented the node from starting
-     * @param applied the last applied position of the state machine; empty if the state is being
-     *     replaced. Such a state may be wrong, so this node then serves no snapshot to peers
+     * @param applied the last applied position of the state machine; empty if the state is being replaced. Such a state
+     *     may be wrong, so this node then serves no snapshot to peers
      * @param configured members to contact in addition to those found in the storage
-     * @return completes on the loop lane with a description of the data that the repair used; with
-     *     an empty value if new damage requires another repair; or exceptionally if the disk fails
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the damage
-     *     cannot be repaired
+     * @return completes on the loop lane with a description of the data that the repair used; with an empty value if
+     *     new damage requires another repair; or exceptionally if the disk fails
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the damage cannot be repaired
      */
     public CompletionStage<Optional<String>> start(
             ConsensusError.Corrupt damage, OptionalLong applied, List<Member> configured) {
         check(searches.isEmpty(), "a repair of %d logs is started twice", searches.size());
         if (applied.isEmpty()) {
-            holdings.formats()
-                    .keySet()
-                    .forEach(log -> holdings.snapshots(log).withholdUpTo(Long.MAX_VALUE));
+            holdings.formats().keySet().forEach(log -> holdings.snapshots(log).withholdUpTo(Long.MAX_VALUE));
         }
         List<RepairPlan> plans = new ArrayList<>();
         holdings.formats()
-                .forEach((log, format) ->
-                        plans.add(
-                                new RepairPlan(
-                                        storage,
-                                        log,
-                                        directory
-                                                .map(logs -> logs.stored(log).orElseThrow())
-                                                .orElse(log),
-                                        format,
-                                        needsSnapshot(log, applied.orElse(0)))));
+                .forEach((log, format) -> plans.add(new RepairPlan(
+                        storage,
+                        log,
+                        directory.map(logs -> logs.stored(log).orElseThrow()).orElse(log),
+                        format,
+                        needsSnapshot(log, applied.orElse(0)))));
         List<Member> newestFirst = new ArrayList<>(configured);
         plans.forEach(plan -> newestFirst.addAll(0, plan.members()));
         List<NodeId> peers = link.connect(newestFirst);
-        plans.forEach(
-                plan -> searches.put(plan.log(), new PeerSearch<>(plan, link, peers, progress)));
+        plans.forEach(plan -> searches.put(plan.log(), new PeerSearch<>(plan, link, peers, progress)));
         queue.addAll(searches.values());
         Optional<RepairPlan> open = incomplete().map(PeerSearch::plan);
         if (open.isEmpty() && !storage.has(damage)) {
             throw damage.asException();
         }
         if (open.isPresent() && peers.isEmpty()) {
-            throw storage.refusal(
-                    "it lacks "
-                            + open.get().describeMissing()
-                            + ", and the node has no peer"
-                            + directory
-                                    .map(logs -> "; " + logs.advice(open.get().log()))
-                                    .orElse(""));
+            throw storage.refusal("it lacks "
+                    + open.get().describeMissing()
+                    + ", and the node has no peer"
+                    + directory
+                            .map(logs -> "; " + logs.advice(open.get().log()))
+                            .orElse(""));
         }
         open.ifPresent(plan -> progress.accept("asks its peers for " + plan.describeMissing()));
         reportNanos = link.lanes().nanoTime();
@@ -139,8 +127,8 @@ public final class Repair implements AutoCloseable {
     }
 
     /**
-     * Whether the state machine will be restored from this log's snapshot: the snapshot is ahead of
-     * the state, and no later generation has a non-empty snapshot.
+     * Whether the state machine will be restored from this log's snapshot: the snapshot is ahead of the state, and no
+     * later generation has a non-empty snapshot.
      */
     private boolean needsSnapshot(int log, long applied) {
         if (directory.isPresent()) {
@@ -148,10 +136,9 @@ public final class Repair implements AutoCloseable {
             // opened, so that the other groups need not wait for the replacement.
             return false;
         }
-        boolean hasNewer =
-                storage.formats().tailMap(log + 1).keySet().stream()
-                        .flatMap(later -> storage.snapshots(later).current().stream())
-                        .anyMatch(snapshot -> snapshot.size() > 0);
+        boolean hasNewer = storage.formats().tailMap(log + 1).keySet().stream()
+                .flatMap(later -> storage.snapshots(later).current().stream())
+                .anyMatch(snapshot -> snapshot.size() > 0);
         return !hasNewer
                 && storage.snapshots(log)
                         .current()
@@ -166,10 +153,7 @@ public final class Repair implements AutoCloseable {
         return Optional.ofNullable(queue.peekFirst());
     }
 
-    /**
-     * The lowest position that a peer's snapshot must have to supply the missing data; 0 if nothing
-     * is missing.
-     */
+    /** The lowest position that a peer's snapshot must have to supply the missing data; 0 if nothing is missing. */
     public long awaitedPosition() {
         return incomplete().map(search -> search.plan().snapshotMin()).orElse(0L);
     }
@@ -199,11 +183,10 @@ public final class Repair implements AutoCloseable {
     }
 
     private void onStalled(PeerSearch<RepairPlan> search) {
-        progress.accept(
-                "still waits for "
-                        + search.plan().describeMissing()
-                        + "; "
-                        + advice(search.plan().log()));
+        progress.accept("still waits for "
+                + search.plan().describeMissing()
+                + "; "
+                + advice(search.plan().log()));
         if (directory.isPresent()) {
             // Move on to the next group, so that every stalled group is reported.
             queue.addLast(queue.removeFirst());
@@ -236,9 +219,7 @@ public final class Repair implements AutoCloseable {
             outcome.complete(Optional.empty());
         } catch (IOException e) {
             outcome.completeExceptionally(
-                    new ConsensusException(
-                            new ConsensusError.StorageFailed("the log cannot be repaired: " + e),
-                            e));
+                    new ConsensusException(new ConsensusError.StorageFailed("the log cannot be repaired: " + e), e));
         } catch (RuntimeException | Error e) {
             outcome.completeExceptionally(e);
         }
@@ -262,27 +243,20 @@ public final class Repair implements AutoCloseable {
                 plans.keySet());
         if (directory.isPresent()) {
             Map<Integer, DamagedStorage.Replacement> all = new TreeMap<>(plans);
-            directory
-                    .get()
-                    .listings()
-                    .forEach(
-                            (log, records) -> all.put(log, DamagedStorage.Replacement.of(records)));
+            directory.get().listings().forEach((log, records) -> all.put(log, DamagedStorage.Replacement.of(records)));
             storage.replace(all, directory.get()::isKept);
         } else {
             storage.replace(plans);
         }
-        outcome.complete(
-                Optional.of(
-                        fetched.isEmpty()
-                                ? "the node's own files"
-                                : fetched.stream()
-                                        .limit(SOURCES_NAMED)
-                                        .collect(Collectors.joining(" and "))));
+        outcome.complete(Optional.of(
+                fetched.isEmpty()
+                        ? "the node's own files"
+                        : fetched.stream().limit(SOURCES_NAMED).collect(Collectors.joining(" and "))));
     }
 
     /**
-     * Stops exchanging repair messages with peers, and closes the lanes of the {@link RepairLink}.
-     * The storage and the transport stay open.
+     * Stops exchanging repair messages with peers, and closes the lanes of the {@link RepairLink}. The storage and the
+     * transport stay open.
      */
     @Override
     public void close() {

@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The wire format of a {@link RepairMessage}: the log number, a type tag, and the fields in order,
- * big-endian. Lists and byte strings are prefixed with their length.
+ * The wire format of a {@link RepairMessage}: the log number, a type tag, and the fields in order, big-endian. Lists
+ * and byte strings are prefixed with their length.
  */
 final class RepairCodec {
 
@@ -92,13 +92,7 @@ final class RepairCodec {
         int log = in.readInt();
         return switch (in.readByte()) {
             case SEARCH -> new Search(log, in.readLong(), in.readLong(), readRuns(in));
-            case FOUND ->
-                    new Found(
-                            log,
-                            in.readLong(),
-                            in.readLong(),
-                            Fields.snapshot(in),
-                            readCommands(in));
+            case FOUND -> new Found(log, in.readLong(), in.readLong(), Fields.snapshot(in), readCommands(in));
             case FETCH -> new Fetch(log, in.readLong(), in.readLong());
             case CHUNK -> new Chunk(log, in.readLong(), in.readLong(), Fields.bytes(in));
             default -> throw new IOException("unknown tag");

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A message between a damaged node and a peer. No message changes the consensus state of its
- * sender, and every message may be duplicated.
+ * A message between a damaged node and a peer. No message changes the consensus state of its sender, and every message
+ * may be duplicated.
  */
 sealed interface RepairMessage {
 
@@ -24,11 +24,9 @@ sealed interface RepairMessage {
      * Requests missing commands.
      *
      * @param fromLsn the LSN at which the receiver continues to search its log; 0 for the start
-     * @param snapshotMin the lowest position of a snapshot that the sender wants; 0 if it wants
-     *     none
+     * @param snapshotMin the lowest position of a snapshot that the sender wants; 0 if it wants none
      */
-    record Search(int log, long fromLsn, long snapshotMin, List<Run> runs)
-            implements RepairMessage {}
+    record Search(int log, long fromLsn, long snapshotMin, List<Run> runs) implements RepairMessage {}
 
     /**
      * The response to a {@link Search}.
@@ -37,17 +35,12 @@ sealed interface RepairMessage {
      * @param snapshot the snapshot that the sender offers, if one was requested
      */
     record Found(
-            int log,
-            long fromLsn,
-            long nextLsn,
-            Optional<SnapshotInfo> snapshot,
-            SortedMap<CommandId, Bytes> commands)
+            int log, long fromLsn, long nextLsn, Optional<SnapshotInfo> snapshot, SortedMap<CommandId, Bytes> commands)
             implements RepairMessage {}
 
     /** Requests the chunk at {@code offset} of the snapshot at {@code position}. */
     record Fetch(int log, long position, long offset) implements RepairMessage, ChunkRequest {}
 
     /** The response to a {@link Fetch}. */
-    record Chunk(int log, long position, long offset, Bytes bytes)
-            implements RepairMessage, SnapshotChunk {}
+    record Chunk(int log, long position, long offset, Bytes bytes) implements RepairMessage, SnapshotChunk {}
 }

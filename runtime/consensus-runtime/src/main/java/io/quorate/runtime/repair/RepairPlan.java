@@ -21,9 +21,9 @@ import java.util.Objects;
 import java.util.TreeSet;
 
 /**
- * The records that a repaired log will contain, and the source of each of their commands: an intact
- * local record, or a peer. The plan starts from the records' outlines, which are the records
- * without their commands (see {@link LogFormat}).
+ * The records that a repaired log will contain, and the source of each of their commands: an intact local record, or a
+ * peer. The plan starts from the records' outlines, which are the records without their commands (see
+ * {@link LogFormat}).
  */
 final class RepairPlan implements DamagedStorage.Replacement, Missing {
 
@@ -46,9 +46,7 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
     private List<Bytes> outlines = List.of();
     private Map<CommandId, Bytes> lastRead = Map.of();
 
-    /**
-     * @param needsSnapshot whether the state machine will be restored from this log's snapshot
-     */
+    /** @param needsSnapshot whether the state machine will be restored from this log's snapshot */
     RepairPlan(DamagedLogs storage, int name, int log, LogFormat format, boolean needsSnapshot) {
         this.storage = storage;
         this.name = name;
@@ -82,8 +80,8 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
     }
 
     /**
-     * Recomputes which records the repaired log will contain, given the current snapshot, and which
-     * of their commands are still missing.
+     * Recomputes which records the repaired log will contain, given the current snapshot, and which of their commands
+     * are still missing.
      */
     private void replan() {
         try {
@@ -92,26 +90,18 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
             throw storage.refusal(String.valueOf(e.getMessage()));
         }
         missing.clear();
-        outlines.forEach(outline ->
-                CommandId.commandsIn(outline, format).keySet().stream()
-                        .filter(id -> !intactLsns.containsKey(id) && !fetched.containsKey(id))
-                        .forEach(missing::add));
+        outlines.forEach(outline -> CommandId.commandsIn(outline, format).keySet().stream()
+                .filter(id -> !intactLsns.containsKey(id) && !fetched.containsKey(id))
+                .forEach(missing::add));
     }
 
-    /**
-     * Replans after a peer's snapshot, at {@link #snapshotMin} or later, has become the current
-     * one.
-     */
+    /** Replans after a peer's snapshot, at {@link #snapshotMin} or later, has become the current one. */
     @Override
     public void onSnapshotFetched() {
 
         replan();
         long position = snapshots().current().orElseThrow().position();
-        check(
-                !lacksSnapshot(),
-                "log %d still has a damaged snapshot after fetching one at position %d",
-                log,
-                position);
+        check(!lacksSnapshot(), "log %d still has a damaged snapshot after fetching one at position %d", log, position);
         check(
                 missing.isEmpty() || missing.first().position() > position,
                 "log %d still lacks %d commands, although its new snapshot at position %d covers some",
@@ -153,16 +143,12 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
         ArrayDeque<RepairMessage.Run> runs = new ArrayDeque<>();
         for (CommandId id : missing) {
             RepairMessage.Run last = runs.peekLast();
-            boolean continues =
-                    last != null && last.epoch() == id.epoch() && last.last() + 1 == id.position();
+            boolean continues = last != null && last.epoch() == id.epoch() && last.last() + 1 == id.position();
             if (!continues && runs.size() == RUNS_MAX) {
                 break;
             }
-            runs.addLast(
-                    new RepairMessage.Run(
-                            continues ? runs.removeLast().first() : id.position(),
-                            id.position(),
-                            id.epoch()));
+            runs.addLast(new RepairMessage.Run(
+                    continues ? runs.removeLast().first() : id.position(), id.position(), id.epoch()));
         }
         return List.copyOf(runs);
     }
@@ -175,8 +161,7 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
         }
         long offset = storage.scratch().size();
         storage.scratch().write(offset, command.asByteBuffer());
-        Fetched earlier =
-                fetched.put(id, new Fetched(offset, command.size(), Checksums.of(command)));
+        Fetched earlier = fetched.put(id, new Fetched(offset, command.size(), Checksums.of(command)));
         check(
                 earlier == null && !intactLsns.containsKey(id),
                 "log %d takes the command at position %d of epoch %d from a peer, but already has it",
@@ -204,11 +189,7 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
 
     @Override
     public int size() {
-        check(
-                isComplete(),
-                "log %d is rewritten while it lacks %d commands or its snapshot",
-                log,
-                missing.size());
+        check(isComplete(), "log %d is rewritten while it lacks %d commands or its snapshot", log, missing.size());
         return outlines.size();
     }
 
@@ -219,12 +200,9 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
         for (Map.Entry<CommandId, Bytes> command : commands.entrySet()) {
             command.setValue(read(command.getKey()));
         }
-        Bytes record =
-                format.substitute(
-                        outline,
-                        (position, epoch, empty) ->
-                                Objects.requireNonNull(
-                                        commands.get(new CommandId(position, epoch))));
+        Bytes record = format.substitute(
+                outline,
+                (position, epoch, empty) -> Objects.requireNonNull(commands.get(new CommandId(position, epoch))));
         check(
                 CommandId.commandsIn(record, format).equals(commands),
                 "rebuilt record %d of log %d does not contain the %d commands that were put into it",
@@ -252,8 +230,7 @@ final class RepairPlan implements DamagedStorage.Replacement, Missing {
                     log,
                     id.position(),
                     id.epoch());
-            Bytes record =
-                    storage.record(log, lsn).orElseThrow(() -> new DamagedAgainException(id));
+            Bytes record = storage.record(log, lsn).orElseThrow(() -> new DamagedAgainException(id));
             lastRead = CommandId.commandsIn(record, format);
             check(
                     lastRead.containsKey(id),

@@ -23,10 +23,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Serves intact commands and snapshots to damaged peers. Used on the loop lane of its {@link
- * RepairLink}.
- */
+/** Serves intact commands and snapshots to damaged peers. Used on the loop lane of its {@link RepairLink}. */
 final class RepairSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(RepairSource.class);
@@ -43,12 +40,8 @@ final class RepairSource {
     RepairSource(Holdings holdings, RepairLink link) {
         this.holdings = holdings;
         this.link = link;
-        this.snapshots =
-                new SnapshotSource(
-                        link.chunkBytes(),
-                        link.transfers(),
-                        link.lanes()::nanoTime,
-                        link.lanes()::loopAfter);
+        this.snapshots = new SnapshotSource(
+                link.chunkBytes(), link.transfers(), link.lanes()::nanoTime, link.lanes()::loopAfter);
     }
 
     /** Responds to a request for a log that is in use here, and ignores all other messages. */
@@ -69,15 +62,12 @@ final class RepairSource {
     }
 
     private Optional<SnapshotInfo> offer(int log, long positionMin) {
-        return positionMin <= 0
-                ? Optional.empty()
-                : SnapshotSource.offer(holdings.snapshots(log), positionMin);
+        return positionMin <= 0 ? Optional.empty() : SnapshotSource.offer(holdings.snapshots(log), positionMin);
     }
 
     /**
-     * Searches the log for the commands that a peer asks for. The last response to each peer is
-     * cached, so that a request that was resent while a slow disk was being searched does not
-     * repeat the search.
+     * Searches the log for the commands that a peer asks for. The last response to each peer is cached, so that a
+     * request that was resent while a slow disk was being searched does not repeat the search.
      */
     private Found searchOnce(NodeId from, Search search, LogFormat format) throws IOException {
         CachedResponse last = responses.get(from);
@@ -126,26 +116,23 @@ final class RepairSource {
                 found);
     }
 
-    private static Map<CommandId, Bytes> wanted(
-            Bytes record, LogFormat format, NavigableMap<Long, Run> runs) {
+    private static Map<CommandId, Bytes> wanted(Bytes record, LogFormat format, NavigableMap<Long, Run> runs) {
         if (record.isEmpty()) {
             return Map.of();
         }
         Map<CommandId, Bytes> commands = CommandId.commandsIn(record, format);
-        commands.keySet()
-                .removeIf(id -> {
-                    Map.Entry<Long, Run> run = runs.floorEntry(id.position());
-                    return run == null
-                            || run.getValue().last() < id.position()
-                            || run.getValue().epoch() != id.epoch();
-                });
+        commands.keySet().removeIf(id -> {
+            Map.Entry<Long, Run> run = runs.floorEntry(id.position());
+            return run == null
+                    || run.getValue().last() < id.position()
+                    || run.getValue().epoch() != id.epoch();
+        });
         return commands;
     }
 
     private void serve(NodeId to, Fetch fetch) {
         int log = fetch.log();
-        ChunkReader.Reply reply =
-                (offset, bytes) -> link.send(to, new Chunk(log, fetch.position(), offset, bytes));
+        ChunkReader.Reply reply = (offset, bytes) -> link.send(to, new Chunk(log, fetch.position(), offset, bytes));
         snapshots.serve(to, log, holdings.snapshots(log), fetch, reply);
     }
 

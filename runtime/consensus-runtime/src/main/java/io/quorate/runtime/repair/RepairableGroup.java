@@ -37,8 +37,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry point to repair for a node with one group on the {@code wal} storage. It opens the
- * storage, starts the {@link Scrubber}, and runs a {@link Repair}, on real files and threads.
+ * The entry point to repair for a node with one group on the {@code wal} storage. It opens the storage, starts the
+ * {@link Scrubber}, and runs a {@link Repair}, on real files and threads.
  */
 public final class RepairableGroup {
 
@@ -63,8 +63,7 @@ public final class RepairableGroup {
      * @param context as for {@link StoredGroup#open}
      * @hidden
      */
-    public RepairableGroup(
-            StorageContext context, int group, Engines engines, Housekeeping housekeeping) {
+    public RepairableGroup(StorageContext context, int group, Engines engines, Housekeeping housekeeping) {
         this.housekeeping = housekeeping;
         this.context = context;
         this.group = group;
@@ -76,8 +75,7 @@ public final class RepairableGroup {
         return provider instanceof WalStorageProvider && settings.bool(WalStorageProvider.REPAIR);
     }
 
-    private SortedMap<Integer, LogFormat> formats(
-            String owner, IntFunction<Optional<Bytes>> notes) {
+    private SortedMap<Integer, LogFormat> formats(String owner, IntFunction<Optional<Bytes>> notes) {
         return StoredEngines.read(owner, notes, group)
                 .formats(name -> engines.needed(name).logFormat());
     }
@@ -85,16 +83,15 @@ public final class RepairableGroup {
     /**
      * Opens the storage, as {@link StoredGroup#open} does.
      *
-     * @param repaired receives a message for each file that is restored from its local copy, now or
-     *     later
+     * @param repaired receives a message for each file that is restored from its local copy, now or later
      */
     public StoredGroup open(Consumer<String> repaired) {
         return StoredGroup.open(owned -> openStorage(owned, repaired), context, group);
     }
 
     /**
-     * Opens the storage as {@link #open} does, but only if the engine name that the storage is
-     * marked with equals the one in {@code owned}.
+     * Opens the storage as {@link #open} does, but only if the engine name that the storage is marked with equals the
+     * one in {@code owned}.
      */
     public Storage openStorage(StorageContext owned, Consumer<String> repaired) {
         opened = RepairableStorage.open(owned, this::formats, repaired);
@@ -102,21 +99,14 @@ public final class RepairableGroup {
     }
 
     /** Starts the scrubber for the storage that {@link #open} returned last. */
-    public Scrubber startScrubber(
-            ConsensusEngine engine, Transport transport, Scrubber.Owner owner) {
-        Scrubber.Pace pace =
-                new Scrubber.Pace(
-                        TICK, context.settings().fraction(WalStorageProvider.SCRUB_SHARE));
-        Scrubber scrubber =
-                new Scrubber(Objects.requireNonNull(opened), engine, link(transport), pace, owner);
+    public Scrubber startScrubber(ConsensusEngine engine, Transport transport, Scrubber.Owner owner) {
+        Scrubber.Pace pace = new Scrubber.Pace(TICK, context.settings().fraction(WalStorageProvider.SCRUB_SHARE));
+        Scrubber scrubber = new Scrubber(Objects.requireNonNull(opened), engine, link(transport), pace, owner);
         scrubber.start();
         return scrubber;
     }
 
-    /**
-     * Whether the storage has never held a record. A damaged storage counts as used. The storage
-     * must be closed.
-     */
+    /** Whether the storage has never held a record. A damaged storage counts as used. The storage must be closed. */
     public boolean isUnused(Consumer<String> repaired) {
         try (StoredGroup stored = open(repaired)) {
             RepairableStorage files = Objects.requireNonNull(opened);
@@ -132,15 +122,13 @@ public final class RepairableGroup {
     /**
      * Checks the storage for damage by opening and closing it.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if a log or a snapshot is
-     *     damaged
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if a log or a snapshot is damaged
      */
     public void check(Consumer<String> repaired) {
         try (StoredGroup stored = open(repaired)) {
             for (int log : stored.enginesByLog().keySet()) {
                 if (stored.storage().snapshots(log).isDamaged()) {
-                    throw new ConsensusError.Corrupt(
-                                    "the snapshot in " + context.directory(), 0, "it is damaged")
+                    throw new ConsensusError.Corrupt("the snapshot in " + context.directory(), 0, "it is damaged")
                             .asException();
                 }
             }
@@ -154,9 +142,9 @@ public final class RepairableGroup {
     /**
      * Runs a {@link Repair} of the closed storage, and waits for its outcome.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the damage cannot be
-     *     repaired, with {@link ConsensusError.StorageFailed} if the disk fails, or with {@link
-     *     ConsensusError.Closed} if the thread is interrupted
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the damage cannot be repaired, with
+     *     {@link ConsensusError.StorageFailed} if the disk fails, or with {@link ConsensusError.Closed} if the thread
+     *     is interrupted
      */
     public Optional<String> repair(
             ConsensusError.Corrupt damage,
@@ -174,23 +162,19 @@ public final class RepairableGroup {
         }
     }
 
-    private Transport connect(
-            DamagedStorage storage, List<Member> configured, Connector connector) {
+    private Transport connect(DamagedStorage storage, List<Member> configured, Connector connector) {
         StoredEngines stored = StoredEngines.read(storage.owner(), storage::note, group);
-        HistoryStore store =
-                HistoryStore.ofDamagedGroup(
-                        context.node(), storage, UUID.randomUUID(), stored.byLog().keySet());
+        HistoryStore store = HistoryStore.ofDamagedGroup(
+                context.node(), storage, UUID.randomUUID(), stored.byLog().keySet());
         return HistoryGate.onPool(
                 housekeeping,
-                new HistoryGate.Setup(
-                        context.cluster(), configured, GroupSettings.NONE, FoundingRule.MANUAL),
+                new HistoryGate.Setup(context.cluster(), configured, GroupSettings.NONE, FoundingRule.MANUAL),
                 store,
                 boot -> connector.connect(boot, stored.first()));
     }
 
     /** Waits for the outcome of {@link Repair#start}, and throws as {@link #repair} does. */
-    public static Optional<String> await(
-            CompletionStage<Optional<String>> outcome, StorageContext context) {
+    public static Optional<String> await(CompletionStage<Optional<String>> outcome, StorageContext context) {
         try {
             return outcome.toCompletableFuture().get();
         } catch (ExecutionException e) {
@@ -203,8 +187,6 @@ public final class RepairableGroup {
 
     private static ConsensusException failed(StorageContext context, Exception cause) {
         return new ConsensusException(
-                new ConsensusError.StorageFailed(
-                        context.directory() + " cannot be repaired: " + cause),
-                cause);
+                new ConsensusError.StorageFailed(context.directory() + " cannot be repaired: " + cause), cause);
     }
 }

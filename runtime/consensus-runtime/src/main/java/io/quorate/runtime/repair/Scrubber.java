@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs in the background beside the engines of a storage. It scrubs the node's files for damage,
- * replaces a damaged snapshot with a new one, and serves commands and snapshots to damaged peers.
+ * Runs in the background beside the engines of a storage. It scrubs the node's files for damage, replaces a damaged
+ * snapshot with a new one, and serves commands and snapshots to damaged peers.
  */
 public final class Scrubber implements AutoCloseable {
 
@@ -45,8 +45,7 @@ public final class Scrubber implements AutoCloseable {
     public interface Owner {
 
         /**
-         * Checks the next part of the state machine's files, and returns the number of bytes
-         * checked.
+         * Checks the next part of the state machine's files, and returns the number of bytes checked.
          *
          * @throws ConsensusException with {@link ConsensusError.Corrupt} if the files are damaged
          */
@@ -61,18 +60,15 @@ public final class Scrubber implements AutoCloseable {
         }
 
         /**
-         * Reports that the log is damaged. From now on the node must not respond to clients or
-         * peers, while its engine takes a final snapshot.
+         * Reports that the log is damaged. From now on the node must not respond to clients or peers, while its engine
+         * takes a final snapshot.
          */
         void withdraw(ConsensusError why);
 
         /** Reports damage that was repaired while the node was running. */
         void repaired(String what);
 
-        /**
-         * Stops the node. If the error is {@link ConsensusError.Corrupt}, the next start repairs
-         * the storage.
-         */
+        /** Stops the node. If the error is {@link ConsensusError.Corrupt}, the next start repairs the storage. */
         void stop(ConsensusError why);
     }
 
@@ -105,20 +101,15 @@ public final class Scrubber implements AutoCloseable {
     private boolean isStopping;
 
     /** Creates a scrubber that does nothing until {@link #start}. */
-    public Scrubber(
-            RepairableStorage storage,
-            ConsensusEngine engine,
-            RepairLink link,
-            Pace pace,
-            Owner owner) {
+    public Scrubber(RepairableStorage storage, ConsensusEngine engine, RepairLink link, Pace pace, Owner owner) {
         this(storage, storage, log -> Optional.of(engine), Optional.of(engine), link, pace, owner);
     }
 
     /**
      * Creates a scrubber for a storage that many groups share.
      *
-     * @param engines returns the running engine of a log, given the number that identifies the log
-     *     on all nodes (see {@link LogDirectory})
+     * @param engines returns the running engine of a log, given the number that identifies the log on all nodes (see
+     *     {@link LogDirectory})
      */
     public Scrubber(
             RepairableStorage storage,
@@ -127,14 +118,7 @@ public final class Scrubber implements AutoCloseable {
             RepairLink link,
             Pace pace,
             Owner owner) {
-        this(
-                storage,
-                new NamedHoldings(storage, directory),
-                engines,
-                Optional.empty(),
-                link,
-                pace,
-                owner);
+        this(storage, new NamedHoldings(storage, directory), engines, Optional.empty(), link, pace, owner);
     }
 
     private Scrubber(
@@ -180,21 +164,22 @@ public final class Scrubber implements AutoCloseable {
                 && holdings.format(search.log()).isPresent()
                 && search.snapshotMin() > intactSnapshotPosition(search.log())) {
             engines.apply(search.log())
-                    .ifPresent(
-                            engine -> reachSnapshotAt(search.snapshotMin(), engine, search.log()));
+                    .ifPresent(engine -> reachSnapshotAt(search.snapshotMin(), engine, search.log()));
         }
     }
 
     private long intactSnapshotPosition(int log) {
         SnapshotStore store = holdings.snapshots(log);
-        return store.isUnfitForPeers() ? 0 : store.current().map(SnapshotInfo::position).orElse(0L);
+        return store.isUnfitForPeers()
+                ? 0
+                : store.current().map(SnapshotInfo::position).orElse(0L);
     }
 
     /**
-     * Takes a snapshot if this node has applied {@code position}, because a damaged peer needs a
-     * snapshot at that position or later. If only that peer had the command at {@code position},
-     * the group may not have got that far. The leader then proposes no-ops until the position is
-     * decided, so that a snapshot can cover it and the lost command no longer matters.
+     * Takes a snapshot if this node has applied {@code position}, because a damaged peer needs a snapshot at that
+     * position or later. If only that peer had the command at {@code position}, the group may not have got that far.
+     * The leader then proposes no-ops until the position is decided, so that a snapshot can cover it and the lost
+     * command no longer matters.
      */
     private void reachSnapshotAt(long position, ConsensusEngine engine, int log) {
         EngineStatus status = engine.status();
@@ -208,28 +193,24 @@ public final class Scrubber implements AutoCloseable {
     }
 
     /**
-     * Fetches a peer's snapshot to replace the damaged snapshot of a log on which no engine is
-     * running. Cancelling the result ends the search.
+     * Fetches a peer's snapshot to replace the damaged snapshot of a log on which no engine is running. Cancelling the
+     * result ends the search.
      */
-    public CompletableFuture<Void> fetchSnapshot(
-            int log, List<NodeId> peers, Consumer<String> progress) {
+    public CompletableFuture<Void> fetchSnapshot(int log, List<NodeId> peers, Consumer<String> progress) {
         return fetch(new DamagedSnapshot(log, holdings.snapshots(log)), peers, progress);
     }
 
     /** As {@link #fetchSnapshot}, for what a log with gaps lacks. */
-    public CompletableFuture<Void> fetchCommands(
-            GapRepair repair, List<NodeId> peers, Consumer<String> progress) {
+    public CompletableFuture<Void> fetchCommands(GapRepair repair, List<NodeId> peers, Consumer<String> progress) {
         return fetch(repair.plan(), peers, progress);
     }
 
-    private CompletableFuture<Void> fetch(
-            Missing missing, List<NodeId> peers, Consumer<String> progress) {
+    private CompletableFuture<Void> fetch(Missing missing, List<NodeId> peers, Consumer<String> progress) {
         CompletableFuture<Void> fetched = new CompletableFuture<>();
-        link.lanes()
-                .loop(() -> {
-                    fetches.put(new PeerSearch<>(missing, link, peers, progress), fetched);
-                    advanceFetches(search -> {});
-                });
+        link.lanes().loop(() -> {
+            fetches.put(new PeerSearch<>(missing, link, peers, progress), fetched);
+            advanceFetches(search -> {});
+        });
         return fetched;
     }
 
@@ -239,18 +220,17 @@ public final class Scrubber implements AutoCloseable {
 
     private void advanceFetches(FetchStep step) {
         fetches.values().removeIf(CompletableFuture::isDone);
-        new LinkedHashMap<>(fetches)
-                .forEach((search, fetched) -> {
-                    try {
-                        step.run(search);
-                        search.advance();
-                        if (search.plan().isComplete()) {
-                            fetched.complete(null);
-                        }
-                    } catch (IOException | ConsensusException e) {
-                        fetched.completeExceptionally(e);
-                    }
-                });
+        new LinkedHashMap<>(fetches).forEach((search, fetched) -> {
+            try {
+                step.run(search);
+                search.advance();
+                if (search.plan().isComplete()) {
+                    fetched.complete(null);
+                }
+            } catch (IOException | ConsensusException e) {
+                fetched.completeExceptionally(e);
+            }
+        });
     }
 
     private void tick() {
@@ -262,9 +242,7 @@ public final class Scrubber implements AutoCloseable {
         try {
             storage.syncOutlines();
         } catch (IOException e) {
-            stop(
-                    new ConsensusError.StorageFailed(
-                            "the outlines of the log cannot be synced: " + e));
+            stop(new ConsensusError.StorageFailed("the outlines of the log cannot be synced: " + e));
             return;
         }
         source.releaseIdle();
@@ -275,11 +253,7 @@ public final class Scrubber implements AutoCloseable {
         long begun = link.lanes().nanoTime();
         if (pace.share > 0 && begun - scrubNanos >= 0) {
             scrub();
-            scrubNanos =
-                    begun
-                            + Math.min(
-                                    PAUSE_NANOS_MAX,
-                                    (long) ((link.lanes().nanoTime() - begun) / pace.share));
+            scrubNanos = begun + Math.min(PAUSE_NANOS_MAX, (long) ((link.lanes().nanoTime() - begun) / pace.share));
         }
         replaceDamagedSnapshot();
     }
@@ -300,8 +274,7 @@ public final class Scrubber implements AutoCloseable {
             hasFoundDamage = true;
             link.lanes().loopAfter(LAST_SNAPSHOT_NANOS, () -> stop(e.error()));
             owner.withdraw(e.error());
-            onlyEngine.ifPresentOrElse(
-                    engine -> stopAfterSnapshot(engine, e.error(), -1), () -> stop(e.error()));
+            onlyEngine.ifPresentOrElse(engine -> stopAfterSnapshot(engine, e.error(), -1), () -> stop(e.error()));
         } catch (DiskFullException | FileSystemException | ClosedChannelException e) {
             LOG.warn("the scrub skips a file: {}", e.toString());
         } catch (IOException e) {
@@ -311,22 +284,19 @@ public final class Scrubber implements AutoCloseable {
     }
 
     /**
-     * Takes snapshots until the snapshot's position stops advancing, then stops the node. The
-     * repair of the damaged log at the next start then needs no peer for commands that were
-     * applied. One snapshot is not enough: it may have started before the latest commands were
-     * applied, or commands in flight may be applied after it.
+     * Takes snapshots until the snapshot's position stops advancing, then stops the node. The repair of the damaged log
+     * at the next start then needs no peer for commands that were applied. One snapshot is not enough: it may have
+     * started before the latest commands were applied, or commands in flight may be applied after it.
      */
     private void stopAfterSnapshot(ConsensusEngine engine, ConsensusError why, long before) {
         engine.snapshot()
-                .whenComplete((position, failure) ->
-                        link.lanes()
-                                .loop(() -> {
-                                    if (failure == null && position > before) {
-                                        stopAfterSnapshot(engine, why, position);
-                                    } else {
-                                        stop(why);
-                                    }
-                                }));
+                .whenComplete((position, failure) -> link.lanes().loop(() -> {
+                    if (failure == null && position > before) {
+                        stopAfterSnapshot(engine, why, position);
+                    } else {
+                        stop(why);
+                    }
+                }));
     }
 
     private void stop(ConsensusError why) {
@@ -336,12 +306,11 @@ public final class Scrubber implements AutoCloseable {
 
     private void replaceDamagedSnapshot() {
         // Check hasDamagedSnapshot first, because listing the logs of many groups is slow.
-        List<Integer> damaged =
-                storage.hasDamagedSnapshot()
-                        ? holdings.formats().keySet().stream()
-                                .filter(log -> holdings.snapshots(log).isDamaged())
-                                .toList()
-                        : List.of();
+        List<Integer> damaged = storage.hasDamagedSnapshot()
+                ? holdings.formats().keySet().stream()
+                        .filter(log -> holdings.snapshots(log).isDamaged())
+                        .toList()
+                : List.of();
         if (!damaged.isEmpty()) {
             if (damagedTicks == 0) {
                 LOG.warn("the snapshot is damaged or missing, so another one is taken");
@@ -363,8 +332,6 @@ public final class Scrubber implements AutoCloseable {
     public void close() {
         link.close();
         source.close();
-        fetches.values()
-                .forEach(fetched ->
-                        fetched.completeExceptionally(new ConsensusError.Closed().asException()));
+        fetches.values().forEach(fetched -> fetched.completeExceptionally(new ConsensusError.Closed().asException()));
     }
 }

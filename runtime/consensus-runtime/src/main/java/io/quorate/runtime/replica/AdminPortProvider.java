@@ -1,14 +1,14 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.Settings;
-import io.quorate.api.ReplicaNode;
-import io.quorate.api.ReplicaBuilder;
-import io.quorate.api.Replica;
-import io.quorate.api.Providers;
-import io.quorate.api.Provider;
-import io.quorate.api.NodeId;
-import io.quorate.api.ConsensusException;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.NodeId;
+import io.quorate.api.Provider;
+import io.quorate.api.Providers;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.Settings;
 import java.nio.file.Path;
 
 /**
@@ -35,19 +35,17 @@ public interface AdminPortProvider extends Provider {
                 .filter(provider -> provider.name().equals(name))
                 .findFirst()
                 .orElseThrow(
-                        new ConsensusError.Invalid(
-                                        "the "
-                                                + name
-                                                + " port needs the module io.quorate:consensus-admin; add it to the class path")
+                        new ConsensusError.Invalid("the "
+                                + name
+                                + " port needs the module io.quorate:consensus-admin; add it to the class path")
                                 ::asException);
     }
 
     /**
-     * Starts to listen. Until the port is given something to serve, it answers that the node is
-     * starting.
+     * Starts to listen. Until the port is given something to serve, it answers that the node is starting.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if the address, a setting or a
-     *     file cannot be used; nothing is open then
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the address, a setting or a file cannot be
+     *     used; nothing is open then
      */
     Port open(Plan plan);
 

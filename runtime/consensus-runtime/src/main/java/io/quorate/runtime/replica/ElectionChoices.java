@@ -1,16 +1,16 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.api.Bytes;
+import io.quorate.api.Election;
+import io.quorate.api.ElectionBuilder;
+import io.quorate.api.ProposalResult;
+import io.quorate.api.ReplicaBuilder;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import io.quorate.api.Bytes;
-import io.quorate.api.Election;
-import io.quorate.api.ElectionBuilder;
-import io.quorate.api.ProposalResult;
-import io.quorate.api.ReplicaBuilder;
 
 /** Collects the callbacks of an election, and starts it. */
 final class ElectionChoices extends ElectionBuilder {
@@ -50,14 +50,13 @@ final class ElectionChoices extends ElectionBuilder {
     public ElectionBuilder onDeposed(Runnable callback) {
         Objects.requireNonNull(callback, "callback");
         Runnable earlier = deposed;
-        deposed =
-                () -> {
-                    try {
-                        callback.run();
-                    } finally {
-                        earlier.run();
-                    }
-                };
+        deposed = () -> {
+            try {
+                callback.run();
+            } finally {
+                earlier.run();
+            }
+        };
         return this;
     }
 

@@ -1,10 +1,10 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.ProposalResult;
-import io.quorate.api.EngineStatus;
-import io.quorate.api.Election;
 import io.quorate.api.ConsensusEngine;
+import io.quorate.api.Election;
+import io.quorate.api.EngineStatus;
 import io.quorate.api.EngineStatus.Health;
+import io.quorate.api.ProposalResult;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.support.TimedJoin;
 import java.lang.System.Logger;
@@ -21,14 +21,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work of an {@link Election}: it follows the engine's status, and runs the callbacks, one step
- * at a time on its {@link ElectionThreads}.
+ * The work of an {@link Election}: it follows the engine's status, and runs the callbacks, one step at a time on its
+ * {@link ElectionThreads}.
  *
- * <p>A fencing token is the log position of a no-op command that was both proposed and decided
- * while this replica was the leader of the same epoch. The decision proves that a majority has
- * confirmed the leader. Positions only grow, so later tokens are greater, with any engine. A
- * proposal completes only once it is applied here, so the state machine then has all earlier
- * commands.
+ * <p>A fencing token is the log position of a no-op command that was both proposed and decided while this replica was
+ * the leader of the same epoch. The decision proves that a majority has confirmed the leader. Positions only grow, so
+ * later tokens are greater, with any engine. A proposal completes only once it is applied here, so the state machine
+ * then has all earlier commands.
  */
 final class ElectionLoop {
 
@@ -55,13 +54,12 @@ final class ElectionLoop {
     private final String name;
 
     /**
-     * 0 while no step is due, 1 while one is queued or runs, and 2 if another must follow it. It
-     * never returns to 0 after the last step.
+     * 0 while no step is due, 1 while one is queued or runs, and 2 if another must follow it. It never returns to 0
+     * after the last step.
      */
     private final AtomicInteger wakeUps = new AtomicInteger(1);
 
-    private final AtomicReference<@Nullable CompletableFuture<Boolean>> resignation =
-            new AtomicReference<>();
+    private final AtomicReference<@Nullable CompletableFuture<Boolean>> resignation = new AtomicReference<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean isStopping;
     private volatile @Nullable Grant grant;
@@ -115,9 +113,7 @@ final class ElectionLoop {
         return (earlier == null ? asked : earlier).minimalCompletionStage();
     }
 
-    /**
-     * Ends the election, and then runs {@code last}, even if a callback does not return in time.
-     */
+    /** Ends the election, and then runs {@code last}, even if a callback does not return in time. */
     void stop(Runnable last) {
         isStopping = true;
         wakeUp();
@@ -125,8 +121,7 @@ final class ElectionLoop {
             ended.thenRun(last);
             return;
         }
-        if (TimedJoin.orElse(
-                ended.thenApply(done -> true), Duration.ofSeconds(STOP_SECONDS_MAX), false)) {
+        if (TimedJoin.orElse(ended.thenApply(done -> true), Duration.ofSeconds(STOP_SECONDS_MAX), false)) {
             threads.awaitExitIfUnused();
         } else {
             LOG.log(Level.WARNING, name + " closes although a callback has not returned");
@@ -173,8 +168,7 @@ final class ElectionLoop {
     private void end() {
         try {
             depose();
-            replica.failure()
-                    .ifPresent(why -> LOG.log(Level.ERROR, name + " has ended: " + why.message()));
+            replica.failure().ifPresent(why -> LOG.log(Level.ERROR, name + " has ended: " + why.message()));
         } finally {
             replica.code().runCallback(() -> ended.complete(null));
             answerResignation(false);
@@ -183,9 +177,7 @@ final class ElectionLoop {
     }
 
     private boolean isActive() {
-        return !isStopping
-                && replica.failure().isEmpty()
-                && engine.status().health() != Health.CLOSED;
+        return !isStopping && replica.failure().isEmpty() && engine.status().health() != Health.CLOSED;
     }
 
     private void step() {
@@ -239,12 +231,10 @@ final class ElectionLoop {
     /** Keeps this instance from being elected for a while. */
     private void pause(long millis) {
         isPaused = true;
-        threads.after(
-                millis,
-                () -> {
-                    isPaused = false;
-                    wakeUp();
-                });
+        threads.after(millis, () -> {
+            isPaused = false;
+            wakeUp();
+        });
     }
 
     private boolean isWanted(long epoch) {

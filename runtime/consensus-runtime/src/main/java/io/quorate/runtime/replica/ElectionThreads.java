@@ -1,7 +1,7 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.ReplicaNode;
 import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaNode;
 import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.List;
@@ -16,9 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that run {@link ElectionLoop}s: one for a single election, or a few for all elections
- * of a {@link ReplicaNode}. They exist, and keep the process alive, while there is an election.
- * Thread-safe.
+ * The threads that run {@link ElectionLoop}s: one for a single election, or a few for all elections of a
+ * {@link ReplicaNode}. They exist, and keep the process alive, while there is an election. Thread-safe.
  */
 final class ElectionThreads {
 
@@ -76,11 +75,9 @@ final class ElectionThreads {
         List<ElectionLoop> elections = elections();
         elections.forEach(ElectionLoop::poll);
         if (!threads.containsCurrent()) {
-            RunningReplica.awaitBriefly(
-                    CompletableFuture.allOf(
-                            elections.stream()
-                                    .map(each -> each.ended().toCompletableFuture())
-                                    .toArray(CompletableFuture<?>[]::new)));
+            RunningReplica.awaitBriefly(CompletableFuture.allOf(elections.stream()
+                    .map(each -> each.ended().toCompletableFuture())
+                    .toArray(CompletableFuture<?>[]::new)));
             awaitExitIfUnused();
         }
     }
@@ -121,29 +118,21 @@ final class ElectionThreads {
         // The queue is unbounded, so only resize() adds workers.
         @SuppressWarnings("ErroneousThreadPoolConstructorChecker")
         Running() {
-            ThreadFactory factory =
-                    task -> {
-                        Thread thread = new Thread(task, name);
-                        thread.setDaemon(false);
-                        return threads.add(thread);
-                    };
+            ThreadFactory factory = task -> {
+                Thread thread = new Thread(task, name);
+                thread.setDaemon(false);
+                return threads.add(thread);
+            };
             timer = new ScheduledThreadPoolExecutor(1, factory);
             timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-            workers =
-                    isShared
-                            ? new ThreadPoolExecutor(
-                                    WORKERS,
-                                    Integer.MAX_VALUE,
-                                    1,
-                                    TimeUnit.SECONDS,
-                                    new LinkedBlockingQueue<>(),
-                                    factory)
-                            : timer;
+            workers = isShared
+                    ? new ThreadPoolExecutor(
+                            WORKERS, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory)
+                    : timer;
         }
 
         void start() {
-            timer.scheduleWithFixedDelay(
-                    this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            timer.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
         }
 
         private void tick() {

@@ -1,7 +1,5 @@
 package io.quorate.runtime.replica;
 
-import java.nio.file.Path;
-import java.util.List;
 import io.quorate.api.ElectionBuilder;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -10,6 +8,8 @@ import io.quorate.api.ReplicaBuilder;
 import io.quorate.api.ReplicaNodeBuilder;
 import io.quorate.api.ReplicaRuntime;
 import io.quorate.api.StateMachine;
+import java.nio.file.Path;
+import java.util.List;
 
 /** The {@link ReplicaRuntime} on real threads, clocks and files. */
 public final class HostedReplicaRuntime implements ReplicaRuntime {

@@ -1,21 +1,5 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.node.NodePlan;
-import io.quorate.runtime.node.NodeStart;
-import io.quorate.runtime.replica.ProviderChoice.Part;
-import io.quorate.support.DigestInterval;
-import io.quorate.support.OpenParts;
-import io.quorate.api.internal.TypedText;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineLimits;
@@ -35,19 +19,29 @@ import io.quorate.api.TransportChange;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.TransportProvider;
+import io.quorate.api.internal.TypedText;
+import io.quorate.runtime.node.NodePlan;
+import io.quorate.runtime.node.NodeStart;
+import io.quorate.runtime.replica.ProviderChoice.Part;
+import io.quorate.support.DigestInterval;
+import io.quorate.support.OpenParts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the choices for a node, and starts it from a {@link NodePlan}. */
 final class NodeChoices extends ReplicaNodeBuilder {
 
-    /**
-     * The default limits of the transport. One queue for each peer holds the messages of all
-     * groups.
-     */
-    private static final TransportLimits TRANSPORT_LIMITS =
-            new TransportLimits(
-                    TransportLimits.DEFAULT.payloadBytesMax(),
-                    1 << 16,
-                    TransportLimits.DEFAULT.queueBytesMax());
+    /** The default limits of the transport. One queue for each peer holds the messages of all groups. */
+    private static final TransportLimits TRANSPORT_LIMITS = new TransportLimits(
+            TransportLimits.DEFAULT.payloadBytesMax(), 1 << 16, TransportLimits.DEFAULT.queueBytesMax());
 
     private static final int PROTOCOL_VERSION = 1;
 
@@ -198,80 +192,61 @@ final class NodeChoices extends ReplicaNodeBuilder {
     public ReplicaNode start() {
         Part<TransportProvider> transports =
                 new TransportChoice(transport, transportChange).checked(cluster, self, nodes);
-        Part<StorageProvider> storages =
-                new ProviderChoice("wal", storageSettings).of("storage", Providers.storages());
-        engineSettings.forEach((name, settings) ->
-                new ProviderChoice(name, settings).of("engine", Providers.engines()));
+        Part<StorageProvider> storages = new ProviderChoice("wal", storageSettings).of("storage", Providers.storages());
+        engineSettings.forEach(
+                (name, settings) -> new ProviderChoice(name, settings).of("engine", Providers.engines()));
         if (engine != null) {
             Providers.engines().named(engine);
         }
 
         if (nodeLimits.requestBytesMax() / 4 < engineLimits.commandBytesMax()) {
-            throw new ConsensusError.Invalid(
-                            "requestBytesMax is "
-                                    + nodeLimits.requestBytesMax()
-                                    + ", and must be at least four times the largest command of "
-                                    + engineLimits.commandBytesMax()
-                                    + " bytes; raise the one or lower the other")
+            throw new ConsensusError.Invalid("requestBytesMax is "
+                            + nodeLimits.requestBytesMax()
+                            + ", and must be at least four times the largest command of "
+                            + engineLimits.commandBytesMax()
+                            + " bytes; raise the one or lower the other")
                     .asException();
         }
-        Member own =
-                nodes.stream().filter(node -> node.id().equals(self)).findFirst().orElseThrow();
-        NodePlan plan =
-                new NodePlan(
-                        cluster,
-                        own,
-                        nodes,
-                        folder,
-                        storages.settings(),
-                        Map.copyOf(engineSettings),
-                        (incarnation, name) -> connect(transports, own, incarnation, name),
-                        engineLimits,
-                        submitLimits,
-                        nodeLimits,
-                        balancesLeaders,
-                        removedGroups,
-                        founding,
-                        digestInterval,
-                        backups);
+        Member own = nodes.stream()
+                .filter(node -> node.id().equals(self))
+                .findFirst()
+                .orElseThrow();
+        NodePlan plan = new NodePlan(
+                cluster,
+                own,
+                nodes,
+                folder,
+                storages.settings(),
+                Map.copyOf(engineSettings),
+                (incarnation, name) -> connect(transports, own, incarnation, name),
+                engineLimits,
+                submitLimits,
+                nodeLimits,
+                balancesLeaders,
+                removedGroups,
+                founding,
+                digestInterval,
+                backups);
         return OpenParts.open(parts -> {
-            Optional<AdminPortProvider.Port> port =
-                    ports.open(
-                                    self,
-                                    transports.provider(),
-                                    storages.provider(),
-                                    folder,
-                                    engineLimits)
-                            .map(parts::add);
+            Optional<AdminPortProvider.Port> port = ports.open(
+                            self, transports.provider(), storages.provider(), folder, engineLimits)
+                    .map(parts::add);
             ReplicaNode node =
-                    parts.add(
-                            new RunningNode(
-                                    new NodeStart(plan).start(),
-                                    self,
-                                    transports.provider(),
-                                    engine,
-                                    port));
+                    parts.add(new RunningNode(new NodeStart(plan).start(), self, transports.provider(), engine, port));
             port.ifPresent(opened -> opened.serve(node));
             return node;
         });
     }
 
-    private Transport connect(
-            Part<TransportProvider> transports, Member own, UUID incarnation, String name) {
+    private Transport connect(Part<TransportProvider> transports, Member own, UUID incarnation, String name) {
         return transports
                 .provider()
-                .create(
-                        new TransportContext(
-                                new Handshake(
-                                        cluster,
-                                        self,
-                                        incarnation,
-                                        name,
-                                        PROTOCOL_VERSION,
-                                        transportLimits.payloadBytesMax()),
-                                own.address(),
-                                nodes,
-                                transportLimits,
-                                transports.settings()));
+                .create(new TransportContext(
+                        new Handshake(
+                                cluster, self, incarnation, name, PROTOCOL_VERSION, transportLimits.payloadBytesMax()),
+                        own.address(),
+                        nodes,
+                        transportLimits,
+                        transports.settings()));
     }
 }

@@ -1,19 +1,19 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.session.ReplicaSessions;
-import io.quorate.api.Positioned;
-import io.quorate.api.ConsensusError;
-import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Bytes;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Positioned;
 import io.quorate.api.internal.FutureFailure;
+import io.quorate.runtime.application.Callbacks;
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.support.Recipient;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that the application has submitted, up to its result. That completes as a callback,
- * unless it is known before the call returns, as a refusal is.
+ * A command that the application has submitted, up to its result. That completes as a callback, unless it is known
+ * before the call returns, as a refusal is.
  *
  * @param <E> the result as the sessions report it
  * @param <R> the result as the application gets it
@@ -25,11 +25,7 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
         Kind<Bytes> PLAIN = ReplicaSessions::submit;
         Kind<Positioned<Bytes>> WITH_POSITION = ReplicaSessions::submitWithPosition;
 
-        void submit(
-                ReplicaSessions sessions,
-                @Nullable String key,
-                Bytes command,
-                Recipient<E> recipient);
+        void submit(ReplicaSessions sessions, @Nullable String key, Bytes command, Recipient<E> recipient);
     }
 
     /** A command whose caller gets the outcome as it is. */
@@ -54,10 +50,7 @@ abstract class PendingCommand<E, R> implements Recipient<E> {
     final CompletableFuture<R> result;
     private final Callbacks.Target target;
 
-    /**
-     * The thread that is in {@link #submit}. Not volatile: a thread only asks whether it is that
-     * one.
-     */
+    /** The thread that is in {@link #submit}. Not volatile: a thread only asks whether it is that one. */
     private @Nullable Thread caller;
 
     PendingCommand(RunningReplica replica, Bytes command) {

@@ -1,13 +1,13 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.SubmitLimits;
-import io.quorate.api.Replica;
-import io.quorate.api.ReadResult;
 import io.quorate.api.ReadMode;
-import io.quorate.runtime.application.LockingQuery;
-import io.quorate.runtime.application.Callbacks;
-import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.api.ReadResult;
+import io.quorate.api.Replica;
+import io.quorate.api.SubmitLimits;
 import io.quorate.api.internal.FutureFailure;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.runtime.application.Callbacks;
+import io.quorate.runtime.application.LockingQuery;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -15,10 +15,7 @@ import java.util.function.Consumer;
 
 /** A query of {@link Replica#read}, from the news that the state is ready to its result. */
 record PendingQuery<T>(
-        RunningReplica replica,
-        StateQueries.Query<T> query,
-        Callbacks.Target target,
-        CompletableFuture<T> result)
+        RunningReplica replica, StateQueries.Query<T> query, Callbacks.Target target, CompletableFuture<T> result)
         implements Consumer<ReadResult> {
 
     /** Takes that news, on any thread. */
@@ -67,15 +64,11 @@ record PendingQuery<T>(
         ApplicationCode code = replica.code();
         LockingQuery blocked = code.waitingQuery();
         if (blocked != null) {
-            replica.callbacks()
-                    .onTimeout(
-                            result,
-                            SubmitLimits.DEFAULT.timeout(),
-                            () -> {
-                                if (code.isRunning(blocked)) {
-                                    FutureFailure.fail(result, blocked.deadlock());
-                                }
-                            });
+            replica.callbacks().onTimeout(result, SubmitLimits.DEFAULT.timeout(), () -> {
+                if (code.isRunning(blocked)) {
+                    FutureFailure.fail(result, blocked.deadlock());
+                }
+            });
         }
     }
 
@@ -85,8 +78,7 @@ record PendingQuery<T>(
             result.complete(value);
         } else {
             then(
-                    replica.readWhen(
-                            again -> replica.sessions().read(ReadMode.LINEARIZABLE, again), query),
+                    replica.readWhen(again -> replica.sessions().read(ReadMode.LINEARIZABLE, again), query),
                     result::complete);
         }
     }
@@ -94,10 +86,9 @@ record PendingQuery<T>(
     /** A caller who gives up cancels the step, so that a query which still waits never runs. */
     private void then(CompletionStage<T> step, Consumer<T> next) {
         result.whenComplete((value, failure) -> step.toCompletableFuture().cancel(false));
-        step.thenAccept(next)
-                .exceptionally(failure -> {
-                    FutureFailure.fail(result, failure);
-                    return null;
-                });
+        step.thenAccept(next).exceptionally(failure -> {
+            FutureFailure.fail(result, failure);
+            return null;
+        });
     }
 }

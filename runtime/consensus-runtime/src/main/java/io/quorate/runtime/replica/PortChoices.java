@@ -1,11 +1,11 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.Settings;
-import io.quorate.api.ReplicaNode;
-import io.quorate.api.Replica;
-import io.quorate.api.Provider;
-import io.quorate.api.NodeId;
 import io.quorate.api.EngineLimits;
+import io.quorate.api.NodeId;
+import io.quorate.api.Provider;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.Settings;
 import io.quorate.support.OpenParts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,9 +23,7 @@ final class PortChoices {
     private final Map<String, Choice> byProvider = new TreeMap<>();
 
     void choose(String provider, String address, Map<String, String> settings) {
-        byProvider.put(
-                provider,
-                new Choice(Objects.requireNonNull(address, "address"), Map.copyOf(settings)));
+        byProvider.put(provider, new Choice(Objects.requireNonNull(address, "address"), Map.copyOf(settings)));
     }
 
     /** Checks the settings, and opens the ports as one; empty if none is chosen. */
@@ -38,23 +36,21 @@ final class PortChoices {
             List<AdminPortProvider.Port> ports = new ArrayList<>();
             byProvider.forEach((name, choice) -> {
                 AdminPortProvider provider = AdminPortProvider.named(name);
-                AdminPortProvider.Plan plan =
-                        new AdminPortProvider.Plan(
-                                self,
-                                choice.address,
-                                Settings.of(provider, choice.settings),
-                                transport.name(),
-                                storage.name(),
-                                folder,
-                                limits.commandBytesMax());
+                AdminPortProvider.Plan plan = new AdminPortProvider.Plan(
+                        self,
+                        choice.address,
+                        Settings.of(provider, choice.settings),
+                        transport.name(),
+                        storage.name(),
+                        folder,
+                        limits.commandBytesMax());
                 ports.add(parts.add(provider.open(plan)));
             });
             return Optional.of(new Ports(ports, parts));
         });
     }
 
-    private record Ports(List<AdminPortProvider.Port> all, OpenParts parts)
-            implements AdminPortProvider.Port {
+    private record Ports(List<AdminPortProvider.Port> all, OpenParts parts) implements AdminPortProvider.Port {
 
         @Override
         public void serve(Replica replica) {

@@ -1,10 +1,10 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.api.Settings;
-import io.quorate.api.SettingProblem;
-import io.quorate.api.Providers;
-import io.quorate.api.Provider;
 import io.quorate.api.ConsensusError;
+import io.quorate.api.Provider;
+import io.quorate.api.Providers;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.Settings;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,18 +1,5 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.replica.ProviderChoice.Part;
-import io.quorate.support.DigestInterval;
-import io.quorate.support.OpenParts;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -38,6 +25,19 @@ import io.quorate.api.TransportChange;
 import io.quorate.api.TransportContext;
 import io.quorate.api.TransportLimits;
 import io.quorate.api.TransportProvider;
+import io.quorate.runtime.replica.ProviderChoice.Part;
+import io.quorate.support.DigestInterval;
+import io.quorate.support.OpenParts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the choices for a replica, and starts it from a {@link ReplicaPlan}. */
 final class ReplicaChoices extends ReplicaBuilder {
@@ -56,8 +56,7 @@ final class ReplicaChoices extends ReplicaBuilder {
     private @Nullable TransportChange transportChange;
     private ProviderChoice storage = new ProviderChoice(DURABLE, Map.of());
     private @Nullable EngineFactory factory;
-    private BiFunction<TransportProvider, TransportContext, Transport> transportFactory =
-            TransportProvider::create;
+    private BiFunction<TransportProvider, TransportContext, Transport> transportFactory = TransportProvider::create;
     private EngineLimits engineLimits = EngineLimits.DEFAULT;
     private TransportLimits transportLimits = TransportLimits.DEFAULT;
     private SubmitLimits submitLimits = SubmitLimits.DEFAULT;
@@ -119,8 +118,7 @@ final class ReplicaChoices extends ReplicaBuilder {
     }
 
     @Override
-    public ReplicaBuilder transportFactory(
-            BiFunction<TransportProvider, TransportContext, Transport> creator) {
+    public ReplicaBuilder transportFactory(BiFunction<TransportProvider, TransportContext, Transport> creator) {
         transportFactory = creator;
         return this;
     }
@@ -198,66 +196,55 @@ final class ReplicaChoices extends ReplicaBuilder {
     public Replica start() {
         Part<EngineProvider> engines = engine.of("engine", Providers.engines());
         Part<TransportProvider> transports =
-                new TransportChoice(transport, transportChange)
-                        .checked(cluster, self, members.members());
+                new TransportChoice(transport, transportChange).checked(cluster, self, members.members());
         Part<StorageProvider> storages = storage.of("storage", Providers.storages());
         SettingProblem.refuse(engines.provider().problems(engines.settings(), members));
 
-        ReplicaPlan plan =
-                new ReplicaPlan(
-                        new StorageContext(
-                                cluster,
-                                self,
-                                engines.provider().name(),
-                                folder,
-                                storages.settings()),
-                        members,
-                        founding,
-                        stateMachine,
-                        engines.provider(),
-                        engines.settings(),
-                        Optional.ofNullable(factory),
-                        storages.provider(),
-                        transports.provider(),
-                        connector(transports, Providers.engines(), engines.provider()),
-                        engineLimits,
-                        submitLimits,
-                        List.copyOf(listeners),
-                        digestInterval,
-                        backups);
+        ReplicaPlan plan = new ReplicaPlan(
+                new StorageContext(cluster, self, engines.provider().name(), folder, storages.settings()),
+                members,
+                founding,
+                stateMachine,
+                engines.provider(),
+                engines.settings(),
+                Optional.ofNullable(factory),
+                storages.provider(),
+                transports.provider(),
+                connector(transports, Providers.engines(), engines.provider()),
+                engineLimits,
+                submitLimits,
+                List.copyOf(listeners),
+                digestInterval,
+                backups);
         return OpenParts.open(parts -> open(plan, parts));
     }
 
     /** The ports open first, so that a mistake in them touches no data. They also close first. */
     private Replica open(ReplicaPlan plan, OpenParts parts) {
-        Optional<AdminPortProvider.Port> port =
-                ports.open(self, plan.transport(), plan.storage(), folder, engineLimits)
-                        .map(parts::add);
+        Optional<AdminPortProvider.Port> port = ports.open(self, plan.transport(), plan.storage(), folder, engineLimits)
+                .map(parts::add);
         Replica replica = new RunningReplica(parts.add(new SingleGroupHost(plan).start()), stateMachine, parts);
         port.ifPresent(opened -> parts.add(opened).serve(replica));
         return replica;
     }
 
     private BiFunction<UUID, String, Transport> connector(
-            Part<TransportProvider> transports,
-            Providers<EngineProvider> all,
-            EngineProvider named) {
+            Part<TransportProvider> transports, Providers<EngineProvider> all, EngineProvider named) {
         String address = members.member(self).orElseThrow().address();
-        return (incarnation, firstEngine) ->
-                transportFactory.apply(
-                        transports.provider(),
-                        new TransportContext(
-                                new Handshake(
-                                        cluster,
-                                        self,
-                                        incarnation,
-                                        firstEngine,
-                                        all.find(firstEngine).orElse(named).protocolVersion(),
-                                        transportLimits.payloadBytesMax()),
-                                address,
-                                members.members(),
-                                transportLimits,
-                                transports.settings()));
+        return (incarnation, firstEngine) -> transportFactory.apply(
+                transports.provider(),
+                new TransportContext(
+                        new Handshake(
+                                cluster,
+                                self,
+                                incarnation,
+                                firstEngine,
+                                all.find(firstEngine).orElse(named).protocolVersion(),
+                                transportLimits.payloadBytesMax()),
+                        address,
+                        members.members(),
+                        transportLimits,
+                        transports.settings()));
     }
 
     static void checkAddresses(NodeId self, List<Member> members, TransportProvider transports) {

@@ -22,13 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folder of a {@code Replica} that rejoins. Its old files are deleted, or set aside if they
- * name no history.
+ * The folder of a {@code Replica} that rejoins. Its old files are deleted, or set aside if they name no history.
  *
  * @param firstEngine may ask the peers
  */
-record ReplicaFolder(ReplicaPlan plan, Engines engines, Supplier<String> firstEngine)
-        implements RejoinHost {
+record ReplicaFolder(ReplicaPlan plan, Engines engines, Supplier<String> firstEngine) implements RejoinHost {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFolder.class);
 
@@ -80,9 +78,7 @@ record ReplicaFolder(ReplicaPlan plan, Engines engines, Supplier<String> firstEn
         Path directory = plan.storageContext().directory();
         if (!(plan.storage() instanceof WalStorageProvider)) {
             throw new IOException(
-                    "the files in "
-                            + directory
-                            + " may belong to another history; move them away, and start again");
+                    "the files in " + directory + " may belong to another history; move them away, and start again");
         }
         mark();
         SetAside.move(directory, WalStorageProvider.filesIn(directory))

@@ -1,11 +1,5 @@
 package io.quorate.runtime.replica;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.function.BiFunction;
 import io.quorate.api.EngineContext;
 import io.quorate.api.EngineFactory;
 import io.quorate.api.EngineLimits;
@@ -23,13 +17,19 @@ import io.quorate.api.StorageProvider;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportProvider;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
 
 /**
  * The configuration of a replica, after {@link ReplicaBuilder} has checked it.
  *
  * @param storageContext names the cluster, the node, the engine and the folder
- * @param transports creates the transport, given two values for its handshake: {@link
- *     Handshake#incarnation} and an engine name
+ * @param transports creates the transport, given two values for its handshake: {@link Handshake#incarnation} and an
+ *     engine name
  */
 record ReplicaPlan(
         StorageContext storageContext,

@@ -13,9 +13,7 @@ final class ReplicaRestore {
 
     private ReplicaRestore() {}
 
-    /**
-     * Does nothing unless there is a {@link StagedBackup}. Call it before the storage is opened.
-     */
+    /** Does nothing unless there is a {@link StagedBackup}. Call it before the storage is opened. */
     static void adopt(ReplicaPlan plan, boolean canChangeEngine, RestoreNotice notice) {
         StorageContext context = plan.storageContext();
         StagedBackup staged = new StagedBackup(context.directory(), 0);
@@ -24,11 +22,10 @@ final class ReplicaRestore {
             return;
         }
         if (!canChangeEngine || !plan.storage().survivesProcess()) {
-            throw new ConsensusError.Invalid(
-                            context.directory()
-                                    + " has a backup to begin with. That needs a storage on disk,"
-                                    + " and an engine that can be changed,"
-                                    + " without an engine factory of your own")
+            throw new ConsensusError.Invalid(context.directory()
+                            + " has a backup to begin with. That needs a storage on disk,"
+                            + " and an engine that can be changed,"
+                            + " without an engine factory of your own")
                     .asException();
         }
         staged.requireEmpty(plan.stateMachine());

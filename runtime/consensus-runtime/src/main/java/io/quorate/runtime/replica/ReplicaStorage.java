@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the storage of a replica that can change its engine. The engine that the plan names counts
- * only for a new group: otherwise the stored data say which one the group began with, or the peers.
+ * Opens the storage of a replica that can change its engine. The engine that the plan names counts only for a new
+ * group: otherwise the stored data say which one the group began with, or the peers.
  */
 record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engines) {
 
@@ -27,10 +27,7 @@ record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engine
         StorageContext context = plan.storageContext();
         // The storage itself refuses the plan's engine, if this replica cannot run the stored one.
         StoredGroup stored =
-                StoredGroup.open(
-                        owned -> storages.open(mayOpen(owned.engine()) ? owned : context),
-                        context,
-                        0);
+                StoredGroup.open(owned -> storages.open(mayOpen(owned.engine()) ? owned : context), context, 0);
         try {
             if (!isUnused(stored)) {
                 warnIfUnnamed(stored);
@@ -40,10 +37,7 @@ record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engine
             if (first.equals(stored.firstEngine()) || hasRecords(stored)) {
                 return stored;
             }
-            LOG.info(
-                    "node {} has no data, and creates its storage again for the engine {}",
-                    context.node(),
-                    first);
+            LOG.info("node {} has no data, and creates its storage again for the engine {}", context.node(), first);
             stored.close();
             storages.destroy(context);
             return StoredGroup.open(storages::open, beginningWith(first).storageContext(), 0);
@@ -60,7 +54,8 @@ record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engine
     /** An engine without a log format runs in generations only if the application says so. */
     private List<String> usable() {
         return engines.all().stream()
-                .filter(each -> each.logFormat().isPresent() || plan.engineFactory().isPresent())
+                .filter(each ->
+                        each.logFormat().isPresent() || plan.engineFactory().isPresent())
                 .map(EngineProvider::name)
                 .toList();
     }
@@ -76,14 +71,13 @@ record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engine
 
     /** The notes that {@link #isUnused} goes by may be missing, as in a partial copy. */
     private static boolean hasRecords(StoredGroup stored) {
-        LogListener none =
-                new LogListener() {
-                    @Override
-                    public void durable(long lsn) {}
+        LogListener none = new LogListener() {
+            @Override
+            public void durable(long lsn) {}
 
-                    @Override
-                    public void failed(ConsensusError error) {}
-                };
+            @Override
+            public void failed(ConsensusError error) {}
+        };
         try (ReplicaLog log = stored.storage().openLog(0, none)) {
             return log.lastLsn() > 0;
         }
@@ -109,8 +103,7 @@ record ReplicaStorage(ReplicaPlan plan, StorageProvider storages, Engines engine
     /**
      * The plan, for a group with this first engine.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the replica
-     *     lacks it
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Invalid} if the replica lacks it
      */
     ReplicaPlan beginningWith(String first) {
         if (first.equals(plan.engine().name())) {

@@ -1,13 +1,13 @@
 package io.quorate.runtime.replica;
 
+import io.quorate.api.Election;
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import io.quorate.api.Election;
-import io.quorate.api.NodeId;
-import io.quorate.api.Replica;
 
 /** An {@link ElectionLoop}, and the replica that it may own. */
 final class RunningElection extends Election {
@@ -41,10 +41,9 @@ final class RunningElection extends Election {
     @Override
     public CompletionStage<Void> ended() {
         return loop.ended()
-                .thenCompose(done ->
-                        replica.failure()
-                                .map(why -> CompletableFuture.<Void>failedStage(why.asException()))
-                                .orElseGet(() -> CompletableFuture.completedStage(null)));
+                .thenCompose(done -> replica.failure()
+                        .map(why -> CompletableFuture.<Void>failedStage(why.asException()))
+                        .orElseGet(() -> CompletableFuture.completedStage(null)));
     }
 
     @Override
@@ -53,7 +52,6 @@ final class RunningElection extends Election {
     }
 
     @Override
-
     public void close() {
         // A replica that this election has created transfers leadership by itself when it closes.
         loop.stop(ownsReplica ? replica::close : this::handOverOnce);

@@ -1,9 +1,26 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.node.ReplacementPlan;
-import io.quorate.runtime.node.NodeReplacement;
-import io.quorate.runtime.node.GroupNode;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.ConsensusException;
+import io.quorate.api.DurableStateMachine;
+import io.quorate.api.HistoryStatus;
+import io.quorate.api.Member;
+import io.quorate.api.Membership;
+import io.quorate.api.MembershipChange;
+import io.quorate.api.NodeId;
+import io.quorate.api.NodeStatus;
+import io.quorate.api.PeerLink;
+import io.quorate.api.Providers;
+import io.quorate.api.ReplacementStatus;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.StateMachine;
+import io.quorate.api.TransportChangeStatus;
+import io.quorate.api.TransportProvider;
 import io.quorate.runtime.group.OpenGroup;
+import io.quorate.runtime.node.GroupNode;
+import io.quorate.runtime.node.NodeReplacement;
+import io.quorate.runtime.node.ReplacementPlan;
 import io.quorate.support.OpenParts;
 import java.time.Duration;
 import java.util.List;
@@ -24,23 +41,6 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import io.quorate.api.ConsensusError;
-import io.quorate.api.ConsensusException;
-import io.quorate.api.DurableStateMachine;
-import io.quorate.api.HistoryStatus;
-import io.quorate.api.Member;
-import io.quorate.api.Membership;
-import io.quorate.api.MembershipChange;
-import io.quorate.api.NodeId;
-import io.quorate.api.NodeStatus;
-import io.quorate.api.PeerLink;
-import io.quorate.api.Providers;
-import io.quorate.api.ReplacementStatus;
-import io.quorate.api.Replica;
-import io.quorate.api.ReplicaNode;
-import io.quorate.api.StateMachine;
-import io.quorate.api.TransportChangeStatus;
-import io.quorate.api.TransportProvider;
 
 /** The blocking calls of a {@link ReplicaNode}, and its open replicas, on a {@link GroupNode}. */
 final class RunningNode extends ReplicaNode {
@@ -62,21 +62,16 @@ final class RunningNode extends ReplicaNode {
     /** The last opening of each group that {@link #replace} has begun. */
     private final Map<Integer, CompletableFuture<?>> openings = new ConcurrentHashMap<>();
 
-    /**
-     * Held while one of the {@link #openings} restores its state, but not while it awaits a repair.
-     */
+    /** Held while one of the {@link #openings} restores its state, but not while it awaits a repair. */
     private final Semaphore restores = new Semaphore(RESTORES_MAX, true);
 
     /**
-     * The members of the last group that was added. Many groups have the same members, so this
-     * avoids checking their addresses again.
+     * The members of the last group that was added. Many groups have the same members, so this avoids checking their
+     * addresses again.
      */
     private volatile List<Member> lastChecked = List.of();
 
-    /**
-     * The engine of groups that name none; null until it is first needed, since finding it searches
-     * the class path.
-     */
+    /** The engine of groups that name none; null until it is first needed, since finding it searches the class path. */
     private volatile @Nullable String foundEngine;
 
     private record Open(RunningReplica replica, StateMachine state, OpenGroup group, OpenParts parts) {}
@@ -99,11 +94,10 @@ final class RunningNode extends ReplicaNode {
     public Replica add(int group, List<Member> members, StateMachine stateMachine) {
         String engine = foundEngine;
         if (engine == null) {
-            engine =
-                    new ProviderChoice(defaultEngine, Map.of())
-                            .of("engine", Providers.engines())
-                            .provider()
-                            .name();
+            engine = new ProviderChoice(defaultEngine, Map.of())
+                    .of("engine", Providers.engines())
+                    .provider()
+                    .name();
             foundEngine = engine;
         }
         return add(group, members, stateMachine, engine, Map.of());
@@ -111,18 +105,13 @@ final class RunningNode extends ReplicaNode {
 
     @Override
     public Replica add(
-            int group,
-            List<Member> members,
-            StateMachine stateMachine,
-            String engine,
-            Map<String, String> settings) {
+            int group, List<Member> members, StateMachine stateMachine, String engine, Map<String, String> settings) {
         List<Member> sorted = Membership.initial(members).members();
         if (!sorted.equals(lastChecked)) {
             ReplicaChoices.checkAddresses(self, sorted, transports);
             lastChecked = sorted;
         }
-        return opened(
-                group, stateMachine, () -> node.add(group, sorted, engine, settings, stateMachine));
+        return opened(group, stateMachine, () -> node.add(group, sorted, engine, settings, stateMachine));
     }
 
     @Override
@@ -131,27 +120,19 @@ final class RunningNode extends ReplicaNode {
     }
 
     @Override
-    public Replica join(
-            int group, List<Member> members, StateMachine stateMachine, Duration timeout) {
+    public Replica join(int group, List<Member> members, StateMachine stateMachine, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Open before = open.get(group);
         // If this node already stores a replica, open it before asking to join: the group may need
         // it for a quorum.
-        Optional<Replica> opened =
-                groups().contains(group)
-                        ? Optional.of(
-                                before == null
-                                        ? open(group, stateMachine)
-                                        : reopen(group, before, stateMachine))
-                        : Optional.empty();
+        Optional<Replica> opened = groups().contains(group)
+                ? Optional.of(before == null ? open(group, stateMachine) : reopen(group, before, stateMachine))
+                : Optional.empty();
         try {
-            long position =
-                    await(
-                            node.requestJoin(group, members),
-                            Optional.of(timeout),
-                            "no leader of group "
-                                    + group
-                                    + " has answered; check that it is among the given members");
+            long position = await(
+                    node.requestJoin(group, members),
+                    Optional.of(timeout),
+                    "no leader of group " + group + " has answered; check that it is among the given members");
             Replica replica = opened.orElseGet(() -> open(group, stateMachine));
             opened = Optional.of(replica);
             awaitCatchUp(group, replica, position, deadline, timeout);
@@ -172,10 +153,9 @@ final class RunningNode extends ReplicaNode {
         }
         // A state on disk may be the one that the open replica is changing.
         if (stateMachine instanceof DurableStateMachine || stateMachine.lastApplied() != 0) {
-            throw new ConsensusError.Invalid(
-                            "group "
-                                    + group
-                                    + " is open with another state machine; pass that one, or close its replica first")
+            throw new ConsensusError.Invalid("group "
+                            + group
+                            + " is open with another state machine; pass that one, or close its replica first")
                     .asException();
         }
         before.replica.close();
@@ -190,8 +170,7 @@ final class RunningNode extends ReplicaNode {
                 "no leader of group " + group + " has confirmed the change");
     }
 
-    private void awaitCatchUp(
-            int group, Replica replica, long position, long deadline, Duration timeout) {
+    private void awaitCatchUp(int group, Replica replica, long position, long deadline, Duration timeout) {
         while (true) {
             Open joining = open.get(group);
             if (joining == null) {
@@ -237,16 +216,10 @@ final class RunningNode extends ReplicaNode {
             IntFunction<Map<String, String>> settings,
             Duration timeout,
             Consumer<ReplacementStatus> progress) {
-        ReplacementPlan plan =
-                new ReplacementPlan(
-                        lost,
-                        Set.copyOf(groups),
-                        group -> beginOpen(group, stateMachines),
-                        settings,
-                        timeout);
+        ReplacementPlan plan = new ReplacementPlan(
+                lost, Set.copyOf(groups), group -> beginOpen(group, stateMachines), settings, timeout);
         if (!isReplacing.compareAndSet(false, true)) {
-            throw new ConsensusError.Invalid("another call of replace is running; wait for it")
-                    .asException();
+            throw new ConsensusError.Invalid("another call of replace is running; wait for it").asException();
         }
         try (NodeReplacement replacement = node.replace(plan)) {
             ReplacementStatus shown = null;
@@ -265,19 +238,13 @@ final class RunningNode extends ReplicaNode {
     }
 
     /** A restore or a repair may take any time, and so outlast the call of {@link #replace}. */
-    private CompletableFuture<?> beginOpen(
-            int group, IntFunction<? extends StateMachine> stateMachines) {
+    private CompletableFuture<?> beginOpen(int group, IntFunction<? extends StateMachine> stateMachines) {
         CompletableFuture<?> opening = openings.get(group);
         if (opening == null || (opening.isDone() && !open.containsKey(group))) {
             StateMachine stateMachine = stateMachines.apply(group);
-            opening =
-                    CompletableFuture.runAsync(
-                            () ->
-                                    opened(
-                                            group,
-                                            stateMachine,
-                                            () -> openInTurn(group, stateMachine)),
-                            task -> new Thread(task, "node-" + self + "-open").start());
+            opening = CompletableFuture.runAsync(
+                    () -> opened(group, stateMachine, () -> openInTurn(group, stateMachine)),
+                    task -> new Thread(task, "node-" + self + "-open").start());
             openings.put(group, opening);
         }
         return opening;
@@ -292,8 +259,7 @@ final class RunningNode extends ReplicaNode {
         }
     }
 
-    private Replica opened(
-            int number, StateMachine stateMachine, Supplier<OpenGroup> opening) {
+    private Replica opened(int number, StateMachine stateMachine, Supplier<OpenGroup> opening) {
         OpenGroup group = openRepaired(number, opening);
         OpenParts parts = new OpenParts();
         Open entry = new Open(new RunningReplica(group, stateMachine, parts), stateMachine, group, parts);
@@ -319,8 +285,7 @@ final class RunningNode extends ReplicaNode {
 
     private static <T> T await(CompletableFuture<T> step, Optional<Duration> timeout, String hint) {
         try {
-            return step.get(
-                    timeout.map(Duration::toNanos).orElse(Long.MAX_VALUE), TimeUnit.NANOSECONDS);
+            return step.get(timeout.map(Duration::toNanos).orElse(Long.MAX_VALUE), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw timedOut(timeout.orElseThrow(), hint);
         } catch (ExecutionException e) {
@@ -337,8 +302,7 @@ final class RunningNode extends ReplicaNode {
     }
 
     private static ConsensusException timedOut(Duration timeout, String why) {
-        return new ConsensusException(
-                new ConsensusError.Timeout(timeout), new IllegalStateException(why));
+        return new ConsensusException(new ConsensusError.Timeout(timeout), new IllegalStateException(why));
     }
 
     private static ConsensusException interrupted(InterruptedException e) {
@@ -407,7 +371,6 @@ final class RunningNode extends ReplicaNode {
     }
 
     @Override
-
     public void close() {
         // An election's callback may close the node too, so it is awaited outside the lock.
         OpenParts.closeAll(this::closeAll, elections::awaitEnd);
@@ -425,17 +388,14 @@ final class RunningNode extends ReplicaNode {
     }
 
     private static void finishWork(List<Open> all) {
-        awaitAll(
-                all.stream()
-                        .filter(each -> !each.group.isAsleep())
-                        .map(each -> each.group.engine().handOver()));
+        awaitAll(all.stream()
+                .filter(each -> !each.group.isAsleep())
+                .map(each -> each.group.engine().handOver()));
         awaitAll(all.stream().map(each -> each.group.sessions().drain()));
     }
 
     private static void awaitAll(Stream<CompletionStage<?>> steps) {
-        RunningReplica.awaitBriefly(
-                CompletableFuture.allOf(
-                        steps.map(CompletionStage::toCompletableFuture)
-                                .toArray(CompletableFuture<?>[]::new)));
+        RunningReplica.awaitBriefly(CompletableFuture.allOf(
+                steps.map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new)));
     }
 }

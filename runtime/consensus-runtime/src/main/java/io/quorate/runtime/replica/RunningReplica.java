@@ -1,27 +1,5 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.session.ReplicaSessions;
-import io.quorate.runtime.group.OpenGroup;
-import io.quorate.runtime.peer.Founder;
-import io.quorate.runtime.peer.GatedTransport;
-import io.quorate.api.TypedAccess;
-import io.quorate.runtime.application.Callbacks;
-import io.quorate.runtime.application.ApplicationCode;
-import io.quorate.support.OpenParts;
-import io.quorate.support.TimedJoin;
-import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Flow;
-import java.util.function.Consumer;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
@@ -47,8 +25,30 @@ import io.quorate.api.ReplicaNode;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportChangeStatus;
+import io.quorate.api.TypedAccess;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.TypedStateMachine;
+import io.quorate.runtime.application.ApplicationCode;
+import io.quorate.runtime.application.Callbacks;
+import io.quorate.runtime.group.OpenGroup;
+import io.quorate.runtime.peer.Founder;
+import io.quorate.runtime.peer.GatedTransport;
+import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.support.OpenParts;
+import io.quorate.support.TimedJoin;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link Replica} on an {@link OpenGroup}. The application runs on its callbacks. */
 final class RunningReplica extends Replica {
@@ -87,10 +87,7 @@ final class RunningReplica extends Replica {
         this.code = callbacks.code();
         this.queries = new StateQueries(stateMachine, code, engine, sessions);
 
-        this.gate =
-                transport instanceof GatedTransport found
-                        ? Optional.of(found)
-                        : Optional.empty();
+        this.gate = transport instanceof GatedTransport found ? Optional.of(found) : Optional.empty();
     }
 
     @Override
@@ -100,8 +97,7 @@ final class RunningReplica extends Replica {
 
     @Override
     public CompletionStage<Bytes> submit(String key, Bytes command) {
-        return submitUntyped(
-                PendingCommand.Kind.PLAIN, Objects.requireNonNull(key, "key"), command);
+        return submitUntyped(PendingCommand.Kind.PLAIN, Objects.requireNonNull(key, "key"), command);
     }
 
     @Override
@@ -111,27 +107,25 @@ final class RunningReplica extends Replica {
 
     @Override
     public CompletionStage<Positioned<Bytes>> submitWithPosition(String key, Bytes command) {
-        return submitUntyped(
-                PendingCommand.Kind.WITH_POSITION, Objects.requireNonNull(key, "key"), command);
+        return submitUntyped(PendingCommand.Kind.WITH_POSITION, Objects.requireNonNull(key, "key"), command);
     }
 
-    private <E> CompletionStage<E> submitUntyped(
-            PendingCommand.Kind<E> kind, @Nullable String key, Bytes command) {
+    private <E> CompletionStage<E> submitUntyped(PendingCommand.Kind<E> kind, @Nullable String key, Bytes command) {
         return new PendingCommand.Untyped<E>(this, command).submit(kind, key);
     }
 
     /**
-     * Checks a command before it is proposed: a typed state machine fails on a command that it
-     * cannot decode, so such a command must never reach the log.
+     * Checks a command before it is proposed: a typed state machine fails on a command that it cannot decode, so such a
+     * command must never reach the log.
      */
-    @Nullable ConsensusError problemOf(Bytes command) {
+    @Nullable
+    ConsensusError problemOf(Bytes command) {
         Objects.requireNonNull(command, "command");
         // The sessions refuse a command that is too large, and decoding would copy it first.
-        ConsensusError invalid =
-                stateMachine instanceof AbstractTypedStateMachine<?, ?> typed
-                                && command.size() <= sessions.commandBytesMax()
-                        ? code.get(() -> TypedAccess.problemOf(typed, command))
-                        : null;
+        ConsensusError invalid = stateMachine instanceof AbstractTypedStateMachine<?, ?> typed
+                        && command.size() <= sessions.commandBytesMax()
+                ? code.get(() -> TypedAccess.problemOf(typed, command))
+                : null;
         return invalid == null ? callbacks.refusal() : invalid;
     }
 
@@ -142,7 +136,6 @@ final class RunningReplica extends Replica {
 
     // The identity of the object matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
-
     @Override
     public <C, R> TypedReplica<C, R> typed(AbstractTypedStateMachine<C, R> state) {
         if (state != stateMachine) {
@@ -170,40 +163,33 @@ final class RunningReplica extends Replica {
     }
 
     @Override
-    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
-            Supplier<T> query) {
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(Supplier<T> query) {
         return readWithPosition(ReadMode.LINEARIZABLE, query);
     }
 
     @Override
     public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
             ReadMode mode, Supplier<T> query) {
-        return readWhen(
-                pending -> sessions.read(mode, read -> withHistory(read, pending)),
-                queries.positioned(query));
+        return readWhen(pending -> sessions.read(mode, read -> withHistory(read, pending)), queries.positioned(query));
     }
 
     /** A position can be named only once the history is known. */
     private void withHistory(ReadResult read, PendingQuery<?> pending) {
         if (read instanceof ReadResult.Ready) {
-            pending.follow(
-                    sessions.positions()
-                            .await(Position.START)
-                            .thenApply(known -> known instanceof ReadResult.Ready ? read : known));
+            pending.follow(sessions.positions()
+                    .await(Position.START)
+                    .thenApply(known -> known instanceof ReadResult.Ready ? read : known));
         } else {
             pending.accept(read);
         }
     }
 
     @Override
-    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
-            Position position, Supplier<T> query) {
-        CompletableFuture<ReadResult> wait =
-                sessions.positions()
-                        .await(Objects.requireNonNull(position, "position"))
-                        .toCompletableFuture();
-        CompletionStage<Positioned<T>> read =
-                readWhen(pending -> pending.follow(wait), queries.positioned(query));
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(Position position, Supplier<T> query) {
+        CompletableFuture<ReadResult> wait = sessions.positions()
+                .await(Objects.requireNonNull(position, "position"))
+                .toCompletableFuture();
+        CompletionStage<Positioned<T>> read = readWhen(pending -> pending.follow(wait), queries.positioned(query));
         if (!wait.isDone()) {
             // A caller who gives up makes room for other reads.
             read.whenComplete((value, failure) -> wait.cancel(false));
@@ -211,9 +197,7 @@ final class RunningReplica extends Replica {
         return read;
     }
 
-    /**
-     * @param readiness arranges for the query to hear when the state is ready
-     */
+    /** @param readiness arranges for the query to hear when the state is ready */
     <T extends @Nullable Object> CompletionStage<T> readWhen(
             Consumer<PendingQuery<?>> readiness, StateQueries.Query<T> query) {
         ConsensusError refusal = callbacks.refusal();
@@ -230,10 +214,7 @@ final class RunningReplica extends Replica {
     public Flow.Publisher<FeedEvent<Bytes, Bytes>> feed(FeedPlace after) {
         Objects.requireNonNull(after, "after");
         return subscriber ->
-                sessions.subscribe(
-                        after,
-                        Objects.requireNonNull(subscriber, "subscriber"),
-                        callbacks.newLane());
+                sessions.subscribe(after, Objects.requireNonNull(subscriber, "subscriber"), callbacks.newLane());
     }
 
     ReplicaSessions sessions() {
@@ -261,8 +242,7 @@ final class RunningReplica extends Replica {
                 throw failure.get().asException();
             }
             if (System.nanoTime() - start > timeout.toNanos()) {
-                throw new ConsensusException(
-                        new ConsensusError.Timeout(timeout), new IllegalStateException(explain()));
+                throw new ConsensusException(new ConsensusError.Timeout(timeout), new IllegalStateException(explain()));
             }
             Thread.sleep(POLL_MILLIS);
         }
@@ -301,10 +281,7 @@ final class RunningReplica extends Replica {
         return sessions.writeProblem();
     }
 
-    /**
-     * Proposes a command that the state machine does not see. Its position can serve as a fencing
-     * token.
-     */
+    /** Proposes a command that the state machine does not see. Its position can serve as a fencing token. */
     CompletionStage<ProposalResult> proposeToken() {
         return sessions.proposeBlank();
     }
@@ -356,12 +333,8 @@ final class RunningReplica extends Replica {
     }
 
     @Override
-
     public void close() {
-        OpenParts.closeAll(
-                this::finishWork,
-                parts,
-                () -> ownElectionThreads.forEach(ElectionThreads::awaitEnd));
+        OpenParts.closeAll(this::finishWork, parts, () -> ownElectionThreads.forEach(ElectionThreads::awaitEnd));
     }
 
     private void finishWork() {

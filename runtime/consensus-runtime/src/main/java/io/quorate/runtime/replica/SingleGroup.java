@@ -1,14 +1,14 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.session.ReplicaSessions;
-import io.quorate.runtime.group.OpenGroup;
-import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.GroupAdmin;
 import io.quorate.api.Transport;
-import io.quorate.support.OpenParts;
+import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.group.ApplicationGroup;
+import io.quorate.runtime.group.OpenGroup;
+import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.support.OpenParts;
 import java.util.List;
 import java.util.function.LongConsumer;
 

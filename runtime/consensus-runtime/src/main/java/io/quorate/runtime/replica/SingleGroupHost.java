@@ -1,6 +1,5 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineContext;
@@ -10,7 +9,6 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.backup.BackupScheduler;
 import io.quorate.runtime.backup.BackupSchedulerProvider;
 import io.quorate.runtime.generation.Engines;
@@ -22,6 +20,7 @@ import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.EventLog;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.group.RemovalWatch;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
@@ -32,6 +31,7 @@ import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.runtime.start.Opening;
 import io.quorate.runtime.start.ReplicaStart;
 import io.quorate.runtime.support.FolderConcern;
+import io.quorate.support.OpenParts;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -40,8 +40,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The folder of a {@code Replica}, for its {@link ReplicaStart}: assembles a {@link Group} that has
- * a storage and a transport to itself, on real files and threads.
+ * The folder of a {@code Replica}, for its {@link ReplicaStart}: assembles a {@link Group} that has a storage and a
+ * transport to itself, on real files and threads.
  */
 final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
 
@@ -67,18 +67,14 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         this.repair = ReplicaRepair.of(plan, housekeeping);
         this.notice = new RestoreNotice(plan.storageContext(), plan.members(), plan.transports());
         this.factory = plan.engineFactory().orElseGet(() -> defaultFactory(plan.engine()));
-        this.engines =
-                factory instanceof SwitchableEngineFactory switchable
-                        ? Optional.of(
-                                switchable.engines().with(plan.engine(), plan.engineSettings()))
-                        : Optional.empty();
+        this.engines = factory instanceof SwitchableEngineFactory switchable
+                ? Optional.of(switchable.engines().with(plan.engine(), plan.engineSettings()))
+                : Optional.empty();
     }
 
     /** An engine without a log format may use its context in ways that a change would break. */
     private static EngineFactory defaultFactory(EngineProvider engine) {
-        return engine.logFormat().isPresent()
-                ? new SwitchableEngineFactory()
-                : EngineProvider::create;
+        return engine.logFormat().isPresent() ? new SwitchableEngineFactory() : EngineProvider::create;
     }
 
     OpenGroup start() {
@@ -96,9 +92,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
                             "backups need an engine that can be changed, and no engine factory of your own")
                     .asException();
         }
-        return plan.backups()
-                .map(given ->
-                        BackupSchedulerProvider.open(context.node(), context.directory(), given));
+        return plan.backups().map(given -> BackupSchedulerProvider.open(context.node(), context.directory(), given));
     }
 
     @Override
@@ -118,10 +112,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     public Optional<CompletionStage<?>> repair(ConsensusError.Corrupt damage) {
         return repair.map(found -> {
             found.repair(
-                    damage,
-                    plan.stateMachine().lastApplied(),
-                    plan.members().members(),
-                    plan.transports());
+                    damage, plan.stateMachine().lastApplied(), plan.members().members(), plan.transports());
             return CompletableFuture.allOf();
         });
     }
@@ -133,9 +124,7 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     }
 
     private String firstEngine(Engines all) {
-        return knowsFirstEngine
-                ? plan.engine().name()
-                : new ReplicaStorage(plan, plan.storage(), all).firstOfPeers();
+        return knowsFirstEngine ? plan.engine().name() : new ReplicaStorage(plan, plan.storage(), all).firstOfPeers();
     }
 
     private SingleGroup open(OpenParts parts, Opening opening) {
@@ -152,23 +141,19 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
         }
         store.followBoots(() -> logsIn(storage));
         HistoryGate gate = parts.add(gate(store));
-        ApplicationGroup application =
-                parts.add(
-                        builder(plan.context(storage, gate, gate.initialMembers()))
-                                .housekeeping(housekeeping)
-                                .joinPoints(gate::belongsTo)
-                                .addresses(plan.transport()::addressProblem)
-                                .forApplication(plan.submitLimits())
-                                .digestInterval(plan.digestInterval())
-                                .backups(context.directory())
-                                .scheduledBackups(
-                                        newScheduler().map(parts::add),
-                                        storage.incarnation()::toString)
-                                // After a rejoin, the database may have the mark of the awaited
-                                // history.
-                                .history(store::id)
-                                .historyIds(gate::historyIds)
-                                .build());
+        ApplicationGroup application = parts.add(builder(plan.context(storage, gate, gate.initialMembers()))
+                .housekeeping(housekeeping)
+                .joinPoints(gate::belongsTo)
+                .addresses(plan.transport()::addressProblem)
+                .forApplication(plan.submitLimits())
+                .digestInterval(plan.digestInterval())
+                .backups(context.directory())
+                .scheduledBackups(newScheduler().map(parts::add), storage.incarnation()::toString)
+                // After a rejoin, the database may have the mark of the awaited
+                // history.
+                .history(store::id)
+                .historyIds(gate::historyIds)
+                .build());
         Group group = application.group();
         group.engine().addListener(new EventLog());
         RemovalWatch.addTo(application, Optional::empty);
@@ -216,12 +201,11 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     private static List<Concern> dataLoss(Group group) {
         EngineStatus status = group.engine().status();
         return status.failure().filter(ConsensusError.Amnesia.class::isInstance).stream()
-                .map(lost ->
-                        new Concern(
-                                "other-history",
-                                "node " + status.node() + " has lost what it had stored",
-                                "stop it, replace it, and then start it again",
-                                "quorate cluster replace " + status.node()))
+                .map(lost -> new Concern(
+                        "other-history",
+                        "node " + status.node() + " has lost what it had stored",
+                        "stop it, replace it, and then start it again",
+                        "quorate cluster replace " + status.node()))
                 .toList();
     }
 
@@ -239,7 +223,9 @@ final class SingleGroupHost implements ReplicaStart.Host<SingleGroup> {
     }
 
     private Set<Integer> logsIn(Storage storage) {
-        return StoredEngines.read(plan.engine().name(), storage::note, 0).byLog().keySet();
+        return StoredEngines.read(plan.engine().name(), storage::note, 0)
+                .byLog()
+                .keySet();
     }
 
     private HistoryGate gate(HistoryStore store) {

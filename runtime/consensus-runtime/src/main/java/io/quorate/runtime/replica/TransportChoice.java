@@ -1,14 +1,14 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.dual.DualTransportProvider;
-import io.quorate.api.TransportProvider;
-import io.quorate.api.TransportChange;
-import io.quorate.api.SettingProblem;
-import io.quorate.api.Providers;
-import io.quorate.api.NodeId;
-import io.quorate.api.Member;
-import io.quorate.api.ConsensusError;
 import io.quorate.api.ClusterId;
+import io.quorate.api.ConsensusError;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Providers;
+import io.quorate.api.SettingProblem;
+import io.quorate.api.TransportChange;
+import io.quorate.api.TransportProvider;
+import io.quorate.runtime.dual.DualTransportProvider;
 import io.quorate.runtime.replica.ProviderChoice.Part;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,8 @@ record TransportChoice(ProviderChoice transport, @Nullable TransportChange chang
         if (!problems.isEmpty()) {
             SettingProblem problem = problems.get(0);
             String what = problem.key().equals("to") ? "transport" : "port offset";
-            throw new ConsensusError.Invalid("the %s of the transport change %s".formatted(what, problem.problem())).asException();
+            throw new ConsensusError.Invalid("the %s of the transport change %s".formatted(what, problem.problem()))
+                    .asException();
         }
         return new Part<>(dual, main.settings());
     }

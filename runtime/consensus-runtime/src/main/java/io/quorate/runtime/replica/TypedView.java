@@ -1,16 +1,5 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.support.TypedFeed;
-import io.quorate.api.TypedAccess;
-import io.quorate.api.internal.FutureFailure;
-import java.time.Duration;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Flow;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import io.quorate.api.AbstractTypedStateMachine;
 import io.quorate.api.Bytes;
 import io.quorate.api.CommandFailedException;
@@ -22,7 +11,18 @@ import io.quorate.api.NamedQuery;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.Replica;
+import io.quorate.api.TypedAccess;
 import io.quorate.api.TypedReplica;
+import io.quorate.api.internal.FutureFailure;
+import io.quorate.support.TypedFeed;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes commands, and decodes their results as callbacks. */
 final class TypedView<C, R> extends TypedReplica<C, R> {
@@ -113,16 +113,15 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
     }
 
     /** The leader's result may arrive before this replica has executed the command itself. */
-    private void failWithCause(
-            CompletableFuture<?> result, Bytes command, CommandFailedException failure) {
+    private void failWithCause(CompletableFuture<?> result, Bytes command, CommandFailedException failure) {
         Throwable known = TypedAccess.causeOf(state, command, failure);
         if (known != null) {
             FutureFailure.fail(result, failure.initCause(known));
             return;
         }
-        CompletableFuture<@Nullable Throwable> found =
-                replica.<@Nullable Throwable>read(() -> TypedAccess.causeOf(state, command, failure))
-                        .toCompletableFuture();
+        CompletableFuture<@Nullable Throwable> found = replica.<@Nullable Throwable>read(
+                        () -> TypedAccess.causeOf(state, command, failure))
+                .toCompletableFuture();
         replica.callbacks().onTimeout(found, CAUSE_WAIT_MAX, () -> found.cancel(false));
         found.whenComplete((cause, unread) -> FutureFailure.fail(result, failure.initCause(cause)));
     }
@@ -133,20 +132,17 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
     }
 
     @Override
-    public <A extends @Nullable Object, V> CompletionStage<V> query(
-            NamedQuery<A, V> query, A argument) {
+    public <A extends @Nullable Object, V> CompletionStage<V> query(NamedQuery<A, V> query, A argument) {
         return replica.read(() -> state.answerQuery(query, argument));
     }
 
     @Override
-    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(
-            Supplier<T> query) {
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readWithPosition(Supplier<T> query) {
         return replica.readWithPosition(query);
     }
 
     @Override
-    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(
-            Position position, Supplier<T> query) {
+    public <T extends @Nullable Object> CompletionStage<Positioned<T>> readAt(Position position, Supplier<T> query) {
         return replica.readAt(position, query);
     }
 
@@ -161,7 +157,6 @@ final class TypedView<C, R> extends TypedReplica<C, R> {
     }
 
     @Override
-
     public void close() {
         replica.close();
     }

@@ -12,13 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What {@code quorate cluster restore}, {@code salvage} and {@code recover} do with an
- * application's folders. {@link GroupAdmin#backup} takes a backup.
+ * What {@code quorate cluster restore}, {@code salvage} and {@code recover} do with an application's folders.
+ * {@link GroupAdmin#backup} takes a backup.
  *
- * <p>A folder is the one that the replica's or the node's builder is given. The methods block. They
- * throw an {@link IOException} for a file that is damaged or cannot be written, and an {@link
- * IllegalStateException} or a {@link io.quorate.api.ConsensusException} for folders that do not
- * suit. Each can be repeated after a failure.
+ * <p>A folder is the one that the replica's or the node's builder is given. The methods block. They throw an
+ * {@link IOException} for a file that is damaged or cannot be written, and an {@link IllegalStateException} or a
+ * {@link io.quorate.api.ConsensusException} for folders that do not suit. Each can be repeated after a failure.
  */
 public final class Backups {
 
@@ -27,12 +26,12 @@ public final class Backups {
     private Backups() {}
 
     /**
-     * Verifies a backup, and puts it into empty folders. At their next start, the replicas begin a
-     * new group with it, with the members and the engine that they are given then. Do this for each
-     * of them, and stop all replicas of the saved group before.
+     * Verifies a backup, and puts it into empty folders. At their next start, the replicas begin a new group with it,
+     * with the members and the engine that they are given then. Do this for each of them, and stop all replicas of the
+     * saved group before.
      *
-     * <p>The state machines must start empty. Positions, and so fencing tokens, continue above all
-     * that the saved group has given out.
+     * <p>The state machines must start empty. Positions, and so fencing tokens, continue above all that the saved group
+     * has given out.
      */
     public static void restore(Path backup, Path... folders) throws IOException {
         BackupFile file = BackupFile.open(backup, done -> {});
@@ -40,18 +39,16 @@ public final class Backups {
     }
 
     /**
-     * As {@link #restore}, for a group of {@link io.quorate.api.ReplicaNode}s with any number. The
-     * nodes may run, and have other groups. The group begins when they add it.
+     * As {@link #restore}, for a group of {@link io.quorate.api.ReplicaNode}s with any number. The nodes may run, and
+     * have other groups. The group begins when they add it.
      */
     public static void restoreGroup(Path backup, int group, Path... folders) throws IOException {
-        new DataFolders(List.of(folders))
-                .restore(BackupFile.open(backup, done -> {}), group, false);
+        new DataFolders(List.of(folders)).restore(BackupFile.open(backup, done -> {}), group, false);
     }
 
     /**
-     * Writes a backup from the folders of stopped replicas, after a majority is lost for good. It
-     * may lack acknowledged commands, and have some that were never acknowledged. The folders do
-     * not change.
+     * Writes a backup from the folders of stopped replicas, after a majority is lost for good. It may lack acknowledged
+     * commands, and have some that were never acknowledged. The folders do not change.
      *
      * @param backup a new file
      * @return the backup's position
@@ -76,23 +73,21 @@ public final class Backups {
     }
 
     /**
-     * As {@link #salvageAt(Path, long, Path...)}, with the commands before the first one that was
-     * submitted after a time. A plain proposal has no time, unless the state machine declares a
-     * version; if the state depends on the time of one, this throws.
+     * As {@link #salvageAt(Path, long, Path...)}, with the commands before the first one that was submitted after a
+     * time. A plain proposal has no time, unless the state machine declares a version; if the state depends on the time
+     * of one, this throws.
      */
     public static long salvageAt(Path backup, Instant time, Path... folders) throws IOException {
         return salvage(backup, OptionalInt.empty(), new RestorePoint.Time(time), folders);
     }
 
     /** As {@link #salvageAt(Path, long, Path...)}, for one group of stopped nodes. */
-    public static long salvageGroupAt(Path backup, int group, long position, Path... folders)
-            throws IOException {
+    public static long salvageGroupAt(Path backup, int group, long position, Path... folders) throws IOException {
         return salvage(backup, OptionalInt.of(group), new RestorePoint.Position(position), folders);
     }
 
     /** As {@link #salvageAt(Path, Instant, Path...)}, for one group of stopped nodes. */
-    public static long salvageGroupAt(Path backup, int group, Instant time, Path... folders)
-            throws IOException {
+    public static long salvageGroupAt(Path backup, int group, Instant time, Path... folders) throws IOException {
         return salvage(backup, OptionalInt.of(group), new RestorePoint.Time(time), folders);
     }
 
@@ -105,8 +100,8 @@ public final class Backups {
     }
 
     /**
-     * {@linkplain #salvage Salvages} the folders of stopped replicas, sets their files aside, and
-     * {@linkplain #restore restores} the result into all of them.
+     * {@linkplain #salvage Salvages} the folders of stopped replicas, sets their files aside, and {@linkplain #restore
+     * restores} the result into all of them.
      *
      * @param folders those of the survivors, and the empty ones of the lost replicas
      * @return the position of the state that they begin with

@@ -1,6 +1,5 @@
 package io.quorate.runtime.restore;
 
-import io.quorate.support.DirectoryLock;
 import io.quorate.api.internal.DurableFiles;
 import io.quorate.api.internal.PrivateFiles;
 import io.quorate.runtime.backup.BackupFile;
@@ -8,6 +7,7 @@ import io.quorate.runtime.backup.SetAside;
 import io.quorate.runtime.backup.StagedBackup;
 import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.storage.WalFolder;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,10 +40,9 @@ final class DataFolder {
     void requireEmpty() throws IOException {
         if (!obstacles().isEmpty()) {
             requireOfReplica();
-            throw new IllegalStateException(
-                    folder
-                            + " is not empty, and stays as it is. Restore into an empty folder, or"
-                            + " add --set-aside to move its files into a subfolder");
+            throw new IllegalStateException(folder
+                    + " is not empty, and stays as it is. Restore into an empty folder, or"
+                    + " add --set-aside to move its files into a subfolder");
         }
     }
 
@@ -55,9 +54,7 @@ final class DataFolder {
     /** Refuses a folder that is named by mistake, whose files must not be moved. */
     void requireOfReplica() throws IOException {
         List<Path> data = data();
-        if (!data.isEmpty()
-                && !WalFolder.hasStorage(folder)
-                && data.stream().noneMatch(backup::isOwn)) {
+        if (!data.isEmpty() && !WalFolder.hasStorage(folder) && data.stream().noneMatch(backup::isOwn)) {
             throw new IllegalStateException(
                     "%s is not a replica's folder: it contains other files, but no replica's log. Nothing was changed. Name the folder that you give to the replica's builder%s"
                             .formatted(folder, suggestionAmong(data)));
@@ -106,7 +103,9 @@ final class DataFolder {
 
     /** Sets the old files aside, and lets the prepared backup take their place. */
     void replace() throws IOException {
-        SetAside.move(folder, data().stream().filter(entry -> !entry.equals(pending())).toList());
+        SetAside.move(
+                folder,
+                data().stream().filter(entry -> !entry.equals(pending())).toList());
         DurableFiles.move(pending(), backup.staged());
     }
 

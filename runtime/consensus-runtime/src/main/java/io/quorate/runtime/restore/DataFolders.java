@@ -2,7 +2,6 @@ package io.quorate.runtime.restore;
 
 import io.quorate.api.ReplicaNode;
 import io.quorate.api.internal.DurableFiles;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.backup.BackupFile;
 import io.quorate.runtime.backup.BackupInfo;
 import io.quorate.runtime.backup.BackupWriter;
@@ -10,6 +9,7 @@ import io.quorate.runtime.backup.RestorePoint;
 import io.quorate.runtime.backup.Salvage;
 import io.quorate.runtime.backup.StagedFile;
 import io.quorate.runtime.storage.WalFolder;
+import io.quorate.support.OpenParts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,11 +34,10 @@ public final class DataFolders {
     private final List<Path> paths;
 
     public DataFolders(List<Path> folders) {
-        this.paths =
-                folders.stream()
-                        .map(folder -> folder.toAbsolutePath().normalize())
-                        .distinct()
-                        .toList();
+        this.paths = folders.stream()
+                .map(folder -> folder.toAbsolutePath().normalize())
+                .distinct()
+                .toList();
         if (paths.isEmpty()) {
             throw new IllegalArgumentException("name at least one folder");
         }
@@ -75,12 +74,10 @@ public final class DataFolders {
             }
         }
         if (setsAside) {
-            whileLocked(
-                    folders,
-                    () -> {
-                        forEach(folders, folder -> folder.prepare(backup.path()));
-                        forEach(folders, DataFolder::replace);
-                    });
+            whileLocked(folders, () -> {
+                forEach(folders, folder -> folder.prepare(backup.path()));
+                forEach(folders, DataFolder::replace);
+            });
         } else {
             forEach(folders, folder -> folder.stage(backup.path()));
         }
@@ -90,23 +87,16 @@ public final class DataFolders {
      * @param group empty for the folders of replicas
      * @param warnings receives the reason for all that is left out
      */
-    public Salvage salvage(
-            Path file, OptionalInt group, RestorePoint point, Consumer<String> warnings)
+    public Salvage salvage(Path file, OptionalInt group, RestorePoint point, Consumer<String> warnings)
             throws IOException {
         try (StagedFile staged = new StagedFile(file)) {
             return salvage(staged, staged.folder(), group, point, warnings);
         }
     }
 
-    /**
-     * As the method above, to any target, with a temporary copy of the state in {@code scratch}.
-     */
+    /** As the method above, to any target, with a temporary copy of the state in {@code scratch}. */
     public Salvage salvage(
-            BackupWriter.Target target,
-            Path scratch,
-            OptionalInt group,
-            RestorePoint point,
-            Consumer<String> warnings)
+            BackupWriter.Target target, Path scratch, OptionalInt group, RestorePoint point, Consumer<String> warnings)
             throws IOException {
         return FolderSalvage.into(target, scratch, survivors(), group, point, warnings);
     }
@@ -122,25 +112,25 @@ public final class DataFolders {
             }
         }
         if (found.isEmpty()) {
-            throw new IllegalStateException(
-                    "none of the folders " + paths + " has a replica's log");
+            throw new IllegalStateException("none of the folders " + paths + " has a replica's log");
         }
         return found;
     }
 
     /** Whether an interrupted {@link #recover} has chosen its state, and only needs to finish. */
     public boolean isRecovering() {
-        return !unfinished().isEmpty()
-                && paths.stream().noneMatch(path -> Files.exists(path.resolve(SALVAGED)));
+        return !unfinished().isEmpty() && paths.stream().noneMatch(path -> Files.exists(path.resolve(SALVAGED)));
     }
 
     private List<DataFolder> unfinished() {
-        return folders(0).stream().filter(folder -> Files.exists(folder.pending())).toList();
+        return folders(0).stream()
+                .filter(folder -> Files.exists(folder.pending()))
+                .toList();
     }
 
     /**
-     * No old file is moved until every folder has the salvaged state, and refuses to start. So an
-     * interrupted recovery either starts over, or finishes with that state.
+     * No old file is moved until every folder has the salvaged state, and refuses to start. So an interrupted recovery
+     * either starts over, or finishes with that state.
      *
      * @param notices receives warnings, and what was salvaged
      */
@@ -158,27 +148,24 @@ public final class DataFolders {
         List<Path> survivors = survivors();
         for (Path path : survivors) {
             if (WalFolder.isShared(path)) {
-                throw new IllegalStateException(
-                        path
-                                + " is the folder of a ReplicaNode: salvage each of its groups with"
-                                + " --group, and restore those backups");
+                throw new IllegalStateException(path
+                        + " is the folder of a ReplicaNode: salvage each of its groups with"
+                        + " --group, and restore those backups");
             }
         }
         Path salvaged = survivors.get(0).resolve(SALVAGED);
         Path next = salvaged.resolveSibling(SALVAGED + ".part");
         Files.deleteIfExists(next);
         Salvage salvage = salvage(next, OptionalInt.empty(), RestorePoint.LATEST, notices);
-        whileLocked(
-                folders(0),
-                () -> {
-                    DurableFiles.move(next, salvaged);
-                    forEach(folders(0), folder -> folder.prepare(salvaged));
-                    for (Path path : paths) {
-                        if (Files.exists(path.resolve(SALVAGED))) {
-                            DurableFiles.move(path.resolve(SALVAGED), path.resolve(KEPT));
-                        }
-                    }
-                });
+        whileLocked(folders(0), () -> {
+            DurableFiles.move(next, salvaged);
+            forEach(folders(0), folder -> folder.prepare(salvaged));
+            for (Path path : paths) {
+                if (Files.exists(path.resolve(SALVAGED))) {
+                    DurableFiles.move(path.resolve(SALVAGED), path.resolve(KEPT));
+                }
+            }
+        });
         notices.accept(salvage.summary());
     }
 

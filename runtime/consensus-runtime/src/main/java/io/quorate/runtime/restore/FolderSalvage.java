@@ -58,27 +58,18 @@ final class FolderSalvage {
             Survivors survivors = logs.survivors();
             state.setMarker(Docket.markerOf(logs.storagesOf(survivors), group.orElse(0)));
             BackupOrigin origin =
-                    new BackupOrigin(
-                            nodes.get(0).cluster(),
-                            survivors.nodes().get(0),
-                            true,
-                            group.orElse(0));
+                    new BackupOrigin(nodes.get(0).cluster(), survivors.nodes().get(0), true, group.orElse(0));
             SalvageReplay.Reached reached =
                     new SalvageReplay(survivors, state, List.of(), Map.of(), warnings).upTo(point);
             try (BackupSource source = state.finish(origin, survivors.engine().orElseThrow())) {
-                BackupInfo info =
-                        BackupWriter.save(source.withHistory(logs.historyIds(survivors)), target);
+                BackupInfo info = BackupWriter.save(source.withHistory(logs.historyIds(survivors)), target);
                 return new Salvage(
-                        info,
-                        Math.min(info.position(), reached.decided()),
-                        reached.timeMillis(),
-                        survivors.nodes());
+                        info, Math.min(info.position(), reached.decided()), reached.timeMillis(), survivors.nodes());
             }
         }
     }
 
-    private static List<StorageContext> nodesOf(List<Path> folders, boolean areShared)
-            throws IOException {
+    private static List<StorageContext> nodesOf(List<Path> folders, boolean areShared) throws IOException {
         Map<NodeId, StorageContext> nodes = new TreeMap<>();
         ClusterId cluster = WalFolder.contextOf(folders.get(0)).cluster();
         for (Path folder : folders) {
@@ -90,15 +81,13 @@ final class FolderSalvage {
                                 : folder + " is the folder of a ReplicaNode: add --group");
             }
             if (!node.cluster().equals(cluster)) {
-                throw new IllegalStateException(
-                        "%s belongs to cluster %s, and %s to cluster %s"
-                                .formatted(folders.get(0), cluster, folder, node.cluster()));
+                throw new IllegalStateException("%s belongs to cluster %s, and %s to cluster %s"
+                        .formatted(folders.get(0), cluster, folder, node.cluster()));
             }
             StorageContext twin = nodes.put(node.node(), node);
             if (twin != null) {
-                throw new IllegalStateException(
-                        "%s and %s both belong to node %s: name only the newer one"
-                                .formatted(twin.directory(), folder, node.node()));
+                throw new IllegalStateException("%s and %s both belong to node %s: name only the newer one"
+                        .formatted(twin.directory(), folder, node.node()));
             }
         }
         return List.copyOf(nodes.values());
@@ -112,8 +101,7 @@ final class FolderSalvage {
                 logs.add(node.node(), replica.stored());
                 if (found.stream().anyMatch(replica::isApartFrom)) {
                     throw new IllegalStateException(
-                            ("%s has another group %s than the other folders; name only those with"
-                                            + " the right data")
+                            ("%s has another group %s than the other folders; name only those with" + " the right data")
                                     .formatted(node.directory(), group));
                 }
                 found.add(replica);

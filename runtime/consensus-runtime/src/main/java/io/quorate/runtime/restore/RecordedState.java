@@ -24,8 +24,8 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /**
- * The state of an application's salvage, in a temporary file: a snapshot and the commands after it.
- * The restored replicas apply those.
+ * The state of an application's salvage, in a temporary file: a snapshot and the commands after it. The restored
+ * replicas apply those.
  */
 final class RecordedState implements SalvageTarget, Closeable {
 

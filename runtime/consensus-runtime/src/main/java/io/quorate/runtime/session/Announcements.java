@@ -16,10 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/**
- * What the peers have said about themselves since this replica started. It follows each clock
- * reading. Thread-safe.
- */
+/** What the peers have said about themselves since this replica started. It follows each clock reading. Thread-safe. */
 final class Announcements {
 
     /** The size of the shortest one, which is that of a 0.6.0 without a client port. */
@@ -33,12 +30,7 @@ final class Announcements {
      * @param upgrades see {@link io.quorate.api.TransactionalStore.Upgrades#id}
      */
     private record Heard(
-            int version,
-            long keyBytes,
-            String clientAddress,
-            boolean decodes,
-            long upgrades,
-            long atNanos) {}
+            int version, long keyBytes, String clientAddress, boolean decodes, long upgrades, long atNanos) {}
 
     private final NodeId self;
     private final int ownVersion;
@@ -123,8 +115,7 @@ final class Announcements {
     }
 
     private Optional<Heard> heardWithin(NodeId peer, long nanos) {
-        return Optional.ofNullable(heard.get(peer))
-                .filter(last -> nanoTime.getAsLong() - last.atNanos <= nanos);
+        return Optional.ofNullable(heard.get(peer)).filter(last -> nanoTime.getAsLong() - last.atNanos <= nanos);
     }
 
     /** Names the members that {@link #hasHeardAll} is about. */
@@ -142,24 +133,15 @@ final class Announcements {
     }
 
     private synchronized void update() {
-        peersKeyBytes =
-                heard.values().stream().map(Heard::keyBytes).reduce(Long.MAX_VALUE, Math::min);
-        hasHeardAll =
-                !members.isEmpty()
-                        && members.stream()
-                                .map(Member::id)
-                                .allMatch(id -> id.equals(self) || heard.containsKey(id));
-        hasOtherDecoder =
-                members.stream()
-                        .map(member -> heard.get(member.id()))
-                        .anyMatch(
-                                peer -> peer != null && peer.decodes && peer.version != ownVersion);
+        peersKeyBytes = heard.values().stream().map(Heard::keyBytes).reduce(Long.MAX_VALUE, Math::min);
+        hasHeardAll = !members.isEmpty()
+                && members.stream().map(Member::id).allMatch(id -> id.equals(self) || heard.containsKey(id));
+        hasOtherDecoder = members.stream()
+                .map(member -> heard.get(member.id()))
+                .anyMatch(peer -> peer != null && peer.decodes && peer.version != ownVersion);
     }
 
-    /**
-     * When a peer was last heard; empty if it must be asked regularly, since the group has
-     * versions.
-     */
+    /** When a peer was last heard; empty if it must be asked regularly, since the group has versions. */
     OptionalLong settledSince(NodeId peer) {
         Heard last = heard.get(peer);
         return last != null && ownVersion == 0 && last.version == 0

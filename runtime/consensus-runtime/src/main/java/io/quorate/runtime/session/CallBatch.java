@@ -10,8 +10,8 @@ import java.util.List;
 final class CallBatch {
 
     /**
-     * The size limit of a batch. The results of a batch arrive together, so without a limit a small
-     * command would wait for many large ones.
+     * The size limit of a batch. The results of a batch arrive together, so without a limit a small command would wait
+     * for many large ones.
      */
     private static final int BYTES_MAX = 256 << 10;
 
@@ -30,15 +30,11 @@ final class CallBatch {
         add(submission);
     }
 
-    /**
-     * Adds a submission of the same session, if {@code sequence} is the next number and there is
-     * room.
-     */
+    /** Adds a submission of the same session, if {@code sequence} is the next number and there is room. */
     boolean tryAdd(long sequence, Submission submission) {
-        boolean fits =
-                sequence == first + submissions.size()
-                        && submissions.size() < Run.LENGTH_MAX
-                        && bytes + submission.command().size() <= BYTES_MAX;
+        boolean fits = sequence == first + submissions.size()
+                && submissions.size() < Run.LENGTH_MAX
+                && bytes + submission.command().size() <= BYTES_MAX;
         if (fits) {
             add(submission);
         }
@@ -66,18 +62,15 @@ final class CallBatch {
 
     private Bytes encode(long sequence, Submission submission, Route route) {
         SessionCommand.Key key = submission.key();
-        Bytes call =
-                new SessionCommand.Call(
-                                view.timestamp().orElse(0),
-                                session,
-                                sequence,
-                                acknowledged,
-                                key == null
-                                        ? null
-                                        : key.asSent(view.possibleJumpMillis(), route.keysMax()),
-                                submission.command(),
-                                true)
-                        .encode();
+        Bytes call = new SessionCommand.Call(
+                        view.timestamp().orElse(0),
+                        session,
+                        sequence,
+                        acknowledged,
+                        key == null ? null : key.asSent(view.possibleJumpMillis(), route.keysMax()),
+                        submission.command(),
+                        true)
+                .encode();
         return ContextCommand.Requiring.wrap(submission.requiredVersion(), call);
     }
 }

@@ -1,14 +1,14 @@
 package io.quorate.runtime.session;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OrderedTasks;
+import io.quorate.support.Burst;
+import io.quorate.support.session.CallerFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,11 +20,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session commands of remote callers on their way through the log. Each is sent once: its
- * caller retries, perhaps at another replica. Thread-safe.
+ * The session commands of remote callers on their way through the log. Each is sent once: its caller retries, perhaps
+ * at another replica. Thread-safe.
  *
- * <p>An attempt succeeds when this replica applies it, which gives its position, and a result of
- * any size. Of the leader's outcomes, only the refusals count.
+ * <p>An attempt succeeds when this replica applies it, which gives its position, and a result of any size. Of the
+ * leader's outcomes, only the refusals count.
  */
 final class CallerAttempts {
 
@@ -38,8 +38,7 @@ final class CallerAttempts {
 
         /** Whether its caller must send the command again before the ordered ones behind it. */
         boolean isPutOff() {
-            return outcome.kind() == Outcome.Kind.OUT_OF_ORDER
-                    || outcome.equals(KeptResults.WAITING);
+            return outcome.kind() == Outcome.Kind.OUT_OF_ORDER || outcome.equals(KeptResults.WAITING);
         }
     }
 
@@ -87,8 +86,7 @@ final class CallerAttempts {
      *
      * @param encoder gets a view with a timestamp
      */
-    CompletableFuture<Applied> send(
-            long session, long sequence, int bytes, Function<Route.View, Bytes> encoder) {
+    CompletableFuture<Applied> send(long session, long sequence, int bytes, Function<Route.View, Bytes> encoder) {
         Attempt attempt = new Attempt(new Id(session, sequence), bytes, encoder);
         Attempt earlier;
         boolean isFirst;
@@ -160,7 +158,8 @@ final class CallerAttempts {
             if (outcome.kind() == Outcome.Kind.RETRY) {
                 Attempt refused = take(new Id(outcomes.session(), outcomes.first() + i));
                 if (refused != null) {
-                    refused.result.completeExceptionally(unknown(outcome.detail().toUtf8()));
+                    refused.result.completeExceptionally(
+                            unknown(outcome.detail().toUtf8()));
                 }
             }
         }
@@ -180,8 +179,7 @@ final class CallerAttempts {
             if (done == null) {
                 return;
             }
-            completions.add(
-                    () -> done.result.complete(new Applied(position, Outcome.decode(outcome))));
+            completions.add(() -> done.result.complete(new Applied(position, Outcome.decode(outcome))));
             if (completions.size() > 1) {
                 return;
             }
@@ -229,8 +227,7 @@ final class CallerAttempts {
         return now.atNanos() - sent.atNanos() < timeout.toNanos()
                 ? null
                 : new ConsensusException(
-                        new ConsensusError.Timeout(timeout),
-                        new IllegalStateException(route.explain("")));
+                        new ConsensusError.Timeout(timeout), new IllegalStateException(route.explain("")));
     }
 
     private void fail(Attempt attempt, RuntimeException why) {

@@ -7,9 +7,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * The names under which a group stores the sessions and idempotency keys of remote callers. Each is
- * a hash that includes the user, so whatever a caller sends, it reaches neither those of another
- * user nor those of a replica.
+ * The names under which a group stores the sessions and idempotency keys of remote callers. Each is a hash that
+ * includes the user, so whatever a caller sends, it reaches neither those of another user nor those of a replica.
  */
 final class CallerIds {
 
@@ -45,8 +44,8 @@ final class CallerIds {
     }
 
     /**
-     * The ID of a session. It depends on the position of the opening, so that a late copy of that
-     * command cannot bring back a session that has ended.
+     * The ID of a session. It depends on the position of the opening, so that a late copy of that command cannot bring
+     * back a session that has ended.
      */
     static long session(long tag, long position) {
         ByteBuffer both = ByteBuffer.allocate(2 * Long.BYTES).putLong(tag).putLong(position);
@@ -72,7 +71,8 @@ final class CallerIds {
     private static byte[] hash(Bytes value, String user) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(value.size()).array());
+            digest.update(
+                    ByteBuffer.allocate(Integer.BYTES).putInt(value.size()).array());
             digest.update(value.asByteBuffer());
             return digest.digest(Bytes.utf8(user).toByteArray());
         } catch (NoSuchAlgorithmException e) {

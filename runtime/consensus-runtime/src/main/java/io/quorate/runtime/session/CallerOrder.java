@@ -8,12 +8,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Refuses the ordered commands of a remote caller that follow one which has not run. The group
- * would refuse them too, but only after they had taken their turns, and the caller could not be
- * sure that they will never run. Thread-safe.
+ * Refuses the ordered commands of a remote caller that follow one which has not run. The group would refuse them too,
+ * but only after they had taken their turns, and the caller could not be sure that they will never run. Thread-safe.
  *
- * <p>It knows a session only while that has commands here. So it never refuses the retry of a
- * caller who has waited for all its answers, wherever the earlier commands have run.
+ * <p>It knows a session only while that has commands here. So it never refuses the retry of a caller who has waited for
+ * all its answers, wherever the earlier commands have run.
  */
 final class CallerOrder {
 
@@ -31,14 +30,11 @@ final class CallerOrder {
 
     /** Starts an attempt, or throws if the command before it is missing. */
     CompletionStage<CallerAttempts.Applied> pass(
-            long session,
-            CallerCommand call,
-            Supplier<CompletionStage<CallerAttempts.Applied>> attempt) {
+            long session, CallerCommand call, Supplier<CompletionStage<CallerAttempts.Applied>> attempt) {
         enter(session, call);
         return CompletableFuture.completedFuture(attempt)
                 .thenCompose(Supplier::get)
-                .whenComplete((applied, failure) ->
-                        leave(session, call, failure == null && !applied.isPutOff()));
+                .whenComplete((applied, failure) -> leave(session, call, failure == null && !applied.isPutOff()));
     }
 
     /** Whether a command acknowledges more than those of its session that are here. */
@@ -61,8 +57,7 @@ final class CallerOrder {
         if (call.isOrdered()
                 && commands != null
                 && call.sequence() - 1 > Math.max(commands.last, call.acknowledged())) {
-            throw CallerFailure.refused(
-                    CallerFailure.Code.OUT_OF_ORDER, "the command before this one is missing");
+            throw CallerFailure.refused(CallerFailure.Code.OUT_OF_ORDER, "the command before this one is missing");
         }
     }
 

@@ -7,11 +7,11 @@ import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.session.CallerFailure;
-import io.quorate.support.session.SessionTable;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.session.CallerAttempts.Applied;
+import io.quorate.support.session.CallerFailure;
+import io.quorate.support.session.SessionTable;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Turns the requests of remote callers into session commands. Its methods throw, or fail, with what
  * {@link CallerFailure#of(Throwable)} takes. Thread-safe. Internal.
  *
- * <p>Invariant: a caller chooses only the command, and numbers that were checked here. The time,
- * the limits and the {@link CallerIds} are this replica's.
+ * <p>Invariant: a caller chooses only the command, and numbers that were checked here. The time, the limits and the
+ * {@link CallerIds} are this replica's.
  *
  * @hidden
  */
@@ -66,13 +66,9 @@ public final class CallerRelay {
         this.support = support;
         this.attempts = attempts;
         this.queue = queue;
-        this.queries =
-                new CallerShare("clients' queries", limits.pendingReadsMax(), Long.MAX_VALUE);
-        this.sessionless =
-                new CallerShare(
-                        "clients' commands without a session",
-                        limits.pendingProposalsMax(),
-                        limits.pendingBytesMax());
+        this.queries = new CallerShare("clients' queries", limits.pendingReadsMax(), Long.MAX_VALUE);
+        this.sessionless = new CallerShare(
+                "clients' commands without a session", limits.pendingProposalsMax(), limits.pendingBytesMax());
     }
 
     CallerAttempts attempts() {
@@ -99,46 +95,34 @@ public final class CallerRelay {
         }
         check(null, Bytes.EMPTY);
         long tag = CallerIds.tag(user, nonce);
-        Function<Route.View, Bytes> open =
-                view ->
-                        new SessionCommand.OpenForCaller(
-                                        view.timestamp().orElseThrow(),
-                                        timeout + view.possibleJumpMillis(),
-                                        tag)
-                                .encode();
-        return admit(tag, true, 0, () -> attempts.send(tag, 0, 0, open))
-                .thenApply(applied -> {
-                    if (applied.outcome().kind() != Outcome.Kind.OPENED) {
-                        throw new ConsensusError.Overloaded(
-                                        "the number of clients' sessions",
-                                        SessionTable.SESSIONS_MAX)
-                                .asException();
-                    }
-                    return SessionTickets.of(nonce, applied.position());
-                });
+        Function<Route.View, Bytes> open = view -> new SessionCommand.OpenForCaller(
+                        view.timestamp().orElseThrow(), timeout + view.possibleJumpMillis(), tag)
+                .encode();
+        return admit(tag, true, 0, () -> attempts.send(tag, 0, 0, open)).thenApply(applied -> {
+            if (applied.outcome().kind() != Outcome.Kind.OPENED) {
+                throw new ConsensusError.Overloaded("the number of clients' sessions", SessionTable.SESSIONS_MAX)
+                        .asException();
+            }
+            return SessionTickets.of(nonce, applied.position());
+        });
     }
 
     public CompletionStage<?> close(String user, String ticket) {
         long session = tickets.sessionOf(user, ticket);
         check(null, Bytes.EMPTY);
-        return admit(session, false, 0, () -> sendClose(session))
-                .handle((closed, failure) -> {
-                    if (failure != null
-                            && CallerFailure.of(failure).code()
-                                    != CallerFailure.Code.SESSION_EXPIRED) {
-                        throw FutureFailure.unchecked(failure);
-                    }
-                    return true;
-                });
+        return admit(session, false, 0, () -> sendClose(session)).handle((closed, failure) -> {
+            if (failure != null && CallerFailure.of(failure).code() != CallerFailure.Code.SESSION_EXPIRED) {
+                throw FutureFailure.unchecked(failure);
+            }
+            return true;
+        });
     }
 
     /** Lets the group forget a session's results up to a number. */
     public CompletionStage<?> acknowledge(String user, String ticket, long sequence) {
         long session = tickets.sessionOf(user, ticket);
         if (sequence < 1 || sequence > SEQUENCE_MAX) {
-            throw invalid(
-                    "acknowledged is from 1 to %d, not %s",
-                    SEQUENCE_MAX, Long.toUnsignedString(sequence));
+            throw invalid("acknowledged is from 1 to %d, not %s", SEQUENCE_MAX, Long.toUnsignedString(sequence));
         }
         check(null, Bytes.EMPTY);
         return sendAcknowledgement(session, sequence);
@@ -147,16 +131,13 @@ public final class CallerRelay {
     /** It bypasses the queue, since the commands there may wait for the room that it makes. */
     private CompletionStage<Applied> sendAcknowledgement(long session, long sequence) {
         Function<Route.View, Bytes> encoder =
-                view ->
-                        SessionCommand.Call.acknowledgement(
-                                        view.timestamp().orElseThrow(), session, sequence)
-                                .encode();
+                view -> SessionCommand.Call.acknowledgement(view.timestamp().orElseThrow(), session, sequence)
+                        .encode();
         return whenSupported(false, () -> attempts.send(session, sequence, 0, encoder));
     }
 
     private CompletionStage<Applied> sendClose(long session) {
-        return attempts.send(
-                session, 0, 0, view -> new SessionCommand.CloseForCaller(session).encode());
+        return attempts.send(session, 0, 0, view -> new SessionCommand.CloseForCaller(session).encode());
     }
 
     /** Refuses a command for its numbers or its size, before the application's codec sees it. */
@@ -177,9 +158,7 @@ public final class CallerRelay {
         }
         int keyBytes = call.key().isEmpty() ? 0 : Bytes.utf8(call.key()).size();
         if (keyBytes > SubmitLimits.KEY_BYTES_MAX) {
-            throw invalid(
-                    "an idempotency key has up to %d bytes, not %d",
-                    SubmitLimits.KEY_BYTES_MAX, keyBytes);
+            throw invalid("an idempotency key has up to %d bytes, not %d", SubmitLimits.KEY_BYTES_MAX, keyBytes);
         }
         check(keyOf("", call), call.command());
     }
@@ -196,11 +175,10 @@ public final class CallerRelay {
     }
 
     /**
-     * Applies a command that has passed {@link #check(CallerCommand)} and the application's check.
-     * With a session, this makes one attempt. Without, it goes into the replica's own session.
+     * Applies a command that has passed {@link #check(CallerCommand)} and the application's check. With a session, this
+     * makes one attempt. Without, it goes into the replica's own session.
      */
-    public CompletionStage<Positioned<Bytes>> submit(
-            String user, CallerCommand call, int requiredVersion) {
+    public CompletionStage<Positioned<Bytes>> submit(String user, CallerCommand call, int requiredVersion) {
         SessionCommand.Key key = keyOf(user, call);
         int bytes = call.command().size();
         if (call.session().isEmpty()) {
@@ -211,36 +189,26 @@ public final class CallerRelay {
         }
         long session = tickets.sessionOf(user, call.session());
         Function<Route.View, Bytes> encoder =
-                view ->
-                        ContextCommand.Requiring.wrap(
-                                requiredVersion, encode(session, key, call, view));
-        Supplier<CompletionStage<Applied>> send =
-                () -> {
-                    order.check(session, call);
-                    limitKeptResults();
-                    return attempts.send(session, call.sequence(), bytes, encoder)
-                            .whenComplete((applied, failure) -> closeExcess());
-                };
+                view -> ContextCommand.Requiring.wrap(requiredVersion, encode(session, key, call, view));
+        Supplier<CompletionStage<Applied>> send = () -> {
+            order.check(session, call);
+            limitKeptResults();
+            return attempts.send(session, call.sequence(), bytes, encoder)
+                    .whenComplete((applied, failure) -> closeExcess());
+        };
         int awaited = versioning.awaitedBy(call.command(), requiredVersion);
-        Supplier<CompletionStage<Applied>> checked =
-                () -> versioning.whenDecodable(call.command(), send);
+        Supplier<CompletionStage<Applied>> checked = () -> versioning.whenDecodable(call.command(), send);
         if (table.isRoomShort() && order.acknowledgesMore(session, call)) {
             sendAcknowledgement(session, call.acknowledged());
         }
         return order.pass(
                         session,
                         call,
-                        () ->
-                                admit(
-                                        session,
-                                        false,
-                                        bytes,
-                                        () -> versioning.whenAllowed(awaited, checked)))
+                        () -> admit(session, false, bytes, () -> versioning.whenAllowed(awaited, checked)))
                 .thenCompose(applied -> positioned(resultOf(applied.outcome(), key), applied));
     }
 
-    private Bytes encode(
-            long session, SessionCommand.@Nullable Key key, CallerCommand call, Route.View view) {
+    private Bytes encode(long session, SessionCommand.@Nullable Key key, CallerCommand call, Route.View view) {
         return new SessionCommand.Call(
                         view.timestamp().orElseThrow(),
                         session,
@@ -257,24 +225,20 @@ public final class CallerRelay {
         return queue.pass(session, bytes, () -> whenSupported(isOpening, send));
     }
 
-    private CompletionStage<Applied> whenSupported(
-            boolean isOpening, Supplier<CompletionStage<Applied>> send) {
-        return support.isReady()
-                ? send.get()
-                : support.await(isOpening).thenCompose(ok -> send.get());
+    private CompletionStage<Applied> whenSupported(boolean isOpening, Supplier<CompletionStage<Applied>> send) {
+        return support.isReady() ? send.get() : support.await(isOpening).thenCompose(ok -> send.get());
     }
 
     /** Callers that never acknowledge would otherwise fill the heap with small results. */
     private void closeExcess() {
         long excess = table.excessSession();
         if (excess != 0 && support.isReady() && isClosingExcess.compareAndSet(false, true)) {
-            sendClose(excess)
-                    .whenComplete((closed, failure) -> {
-                        isClosingExcess.set(false);
-                        if (failure == null) {
-                            closeExcess();
-                        }
-                    });
+            sendClose(excess).whenComplete((closed, failure) -> {
+                isClosingExcess.set(false);
+                if (failure == null) {
+                    closeExcess();
+                }
+            });
         }
     }
 
@@ -299,37 +263,29 @@ public final class CallerRelay {
             throw CallerSupport.noSession();
         }
         if (kind == Outcome.Kind.OUT_OF_ORDER) {
-            throw CallerFailure.unknown(
-                    CallerFailure.Code.OUT_OF_ORDER, "the command before this one is missing");
+            throw CallerFailure.unknown(CallerFailure.Code.OUT_OF_ORDER, "the command before this one is missing");
         }
         if (outcome.equals(KeptResults.WAITING)) {
-            ConsensusError full =
-                    new ConsensusError.Overloaded(
-                            "the size of the results that clients have not acknowledged",
-                            KeptResults.CALLERS_BYTES_MAX);
+            ConsensusError full = new ConsensusError.Overloaded(
+                    "the size of the results that clients have not acknowledged", KeptResults.CALLERS_BYTES_MAX);
             throw new CallerFailure(CallerFailure.Code.OVERLOADED, full.message(), full, true);
         }
         if (kind == Outcome.Kind.SHED) {
             // The one code by which clients know an overload that their session has recorded.
             throw new CallerFailure(
-                    CallerFailure.Code.TOO_MANY_KEYS,
-                    SkippedSteps.SHED.message(),
-                    SkippedSteps.SHED,
-                    false);
+                    CallerFailure.Code.TOO_MANY_KEYS, SkippedSteps.SHED.message(), SkippedSteps.SHED, false);
         }
         if (kind == Outcome.Kind.RETRY) {
-            throw CallerFailure.unknown(CallerFailure.Code.UNAVAILABLE, outcome.detail().toUtf8());
+            throw CallerFailure.unknown(
+                    CallerFailure.Code.UNAVAILABLE, outcome.detail().toUtf8());
         }
         if (key == null) {
             throw CallerFailure.unknown(
-                    CallerFailure.Code.UNAVAILABLE,
-                    "the sequence was already used for another command");
+                    CallerFailure.Code.UNAVAILABLE, "the sequence was already used for another command");
         }
         ConsensusError error = key.asSent(0, route.keysMax()).errorOf(kind);
         throw new CallerFailure(
-                kind == Outcome.Kind.KEY_REUSED
-                        ? CallerFailure.Code.KEY_REUSED
-                        : CallerFailure.Code.TOO_MANY_KEYS,
+                kind == Outcome.Kind.KEY_REUSED ? CallerFailure.Code.KEY_REUSED : CallerFailure.Code.TOO_MANY_KEYS,
                 error.message(),
                 error,
                 false);
@@ -340,22 +296,19 @@ public final class CallerRelay {
             return CompletableFuture.completedFuture(
                     new Positioned<>(result, replica.positions().at(applied.position())));
         }
-        return replica.positions()
-                .await(Position.START)
-                .thenCompose(history -> {
-                    if (history instanceof ReadResult.Refused refused) {
-                        throw CallerFailure.unknown(
-                                CallerFailure.Code.UNAVAILABLE, refused.error().message());
-                    }
-                    knowsHistory = true;
-                    return positioned(result, applied);
-                });
+        return replica.positions().await(Position.START).thenCompose(history -> {
+            if (history instanceof ReadResult.Refused refused) {
+                throw CallerFailure.unknown(
+                        CallerFailure.Code.UNAVAILABLE, refused.error().message());
+            }
+            knowsHistory = true;
+            return positioned(result, applied);
+        });
     }
 
     // The annotation for format methods would be a further dependency.
     @SuppressWarnings("AnnotateFormatMethod")
     private static RuntimeException invalid(String template, Object... values) {
-        return new ConsensusError.Invalid(String.format(Locale.ROOT, template, values))
-                .asException();
+        return new ConsensusError.Invalid(String.format(Locale.ROOT, template, values)).asException();
     }
 }

@@ -1,18 +1,18 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
-import io.quorate.support.session.SessionTable;
 import io.quorate.runtime.Invariant;
+import io.quorate.support.session.SessionTable;
 
 /**
- * Opens and closes the sessions of remote callers, for the {@link Deduplicator}, and watches the
- * results that they keep. Only the apply thread changes it.
+ * Opens and closes the sessions of remote callers, for the {@link Deduplicator}, and watches the results that they
+ * keep. Only the apply thread changes it.
  */
 final class CallerSessions {
 
     /**
-     * The limit of the small results, which {@link KeptResults} leaves on the heap. Above this,
-     * sessions are closed; above twice this, calls are refused until they are.
+     * The limit of the small results, which {@link KeptResults} leaves on the heap. Above this, sessions are closed;
+     * above twice this, calls are refused until they are.
      */
     static final long KEPT_BYTES_MAX = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
 
@@ -27,14 +27,13 @@ final class CallerSessions {
 
     private final SessionTable sessions;
     private final SessionRows rows;
-    private Listener listener =
-            new Listener() {
-                @Override
-                public void onInUse(long position) {}
+    private Listener listener = new Listener() {
+        @Override
+        public void onInUse(long position) {}
 
-                @Override
-                public void onOutcome(long session, long sequence, long position, Bytes outcome) {}
-            };
+        @Override
+        public void onOutcome(long session, long sequence, long position, Bytes outcome) {}
+    };
 
     private volatile long excessSession;
     private volatile boolean isFull;
@@ -54,25 +53,22 @@ final class CallerSessions {
         listener.onInUse(position);
         rows.beginCallers(sessions.nowMillis());
         long id = CallerIds.session(open.tag(), position);
-        boolean isOpened =
-                !sessions.contains(id)
-                        && (sessions.open(id, open.timeoutMillis(), rows)
-                                || (makeRoomFor(id)
-                                        && sessions.open(id, open.timeoutMillis(), rows)));
+        boolean isOpened = !sessions.contains(id)
+                && (sessions.open(id, open.timeoutMillis(), rows)
+                        || (makeRoomFor(id) && sessions.open(id, open.timeoutMillis(), rows)));
         Outcome.Kind kind = isOpened ? Outcome.Kind.OPENED : Outcome.Kind.TOO_MANY_SESSIONS;
         return onOutcome(open.tag(), 0, position, Outcome.of(kind).encode());
     }
 
     /**
-     * Ends the session that expires first, of the user who has the most, unless the user of this ID
-     * would then have more.
+     * Ends the session that expires first, of the user who has the most, unless the user of this ID would then have
+     * more.
      */
     private boolean makeRoomFor(long id) {
-        long[] ids =
-                sessions.sessions().stream()
-                        .mapToLong(SessionTable.Session::id)
-                        .filter(CallerIds::isSession)
-                        .toArray();
+        long[] ids = sessions.sessions().stream()
+                .mapToLong(SessionTable.Session::id)
+                .filter(CallerIds::isSession)
+                .toArray();
         int[] counts = new int[CallerIds.OWNERS];
         for (long each : ids) {
             counts[CallerIds.ownerOf(each)]++;

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Lets remote callers use three quarters of a limit that they share with the application, so that
- * its own calls find room. Thread-safe.
+ * Lets remote callers use three quarters of a limit that they share with the application, so that its own calls find
+ * room. Thread-safe.
  */
 final class CallerShare {
 

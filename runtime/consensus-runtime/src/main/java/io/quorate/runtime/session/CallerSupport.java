@@ -3,16 +3,16 @@ package io.quorate.runtime.session;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.runtime.poll.Polls;
+import io.quorate.support.session.CallerFailure;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether this replica may send the session commands of remote callers. It needs the
- * group's time, and only an opening may be the group's first. Thread-safe.
+ * Decides whether this replica may send the session commands of remote callers. It needs the group's time, and only an
+ * opening may be the group's first. Thread-safe.
  */
 final class CallerSupport {
 
@@ -24,12 +24,7 @@ final class CallerSupport {
     private final Route route;
     private final Polls polls;
 
-    CallerSupport(
-            ConsensusEngine engine,
-            Deduplicator deduplicator,
-            PeerClocks clocks,
-            Route route,
-            Polls polls) {
+    CallerSupport(ConsensusEngine engine, Deduplicator deduplicator, PeerClocks clocks, Route route, Polls polls) {
         this.engine = engine;
         this.deduplicator = deduplicator;
         this.clocks = clocks;
@@ -61,16 +56,15 @@ final class CallerSupport {
             return awaitTime();
         }
         // The read brings the sessions up to date.
-        return engine.read(ReadMode.LINEARIZABLE)
-                .thenCompose(read -> {
-                    if (read instanceof ReadResult.Refused refused) {
-                        return unavailable(refused.error().message());
-                    }
-                    if (!isOpening && !hasBegun()) {
-                        throw noSession();
-                    }
-                    return awaitTime();
-                });
+        return engine.read(ReadMode.LINEARIZABLE).thenCompose(read -> {
+            if (read instanceof ReadResult.Refused refused) {
+                return unavailable(refused.error().message());
+            }
+            if (!isOpening && !hasBegun()) {
+                throw noSession();
+            }
+            return awaitTime();
+        });
     }
 
     /** An earlier attempt, or a copy that the network has made, may have found the session. */
@@ -83,18 +77,14 @@ final class CallerSupport {
     private CompletionStage<Boolean> awaitTime() {
         return polls.until(waited -> {
                     boolean isKnown = hasTime();
-                    return isKnown || waited >= WAIT_NANOS
-                            ? Optional.of(isKnown)
-                            : Optional.<Boolean>empty();
+                    return isKnown || waited >= WAIT_NANOS ? Optional.of(isKnown) : Optional.<Boolean>empty();
                 })
-                .thenCompose(isKnown ->
-                        isKnown
-                                ? CompletableFuture.completedStage(true)
-                                : unavailable(route.explain("no other member has answered")));
+                .thenCompose(isKnown -> isKnown
+                        ? CompletableFuture.completedStage(true)
+                        : unavailable(route.explain("no other member has answered")));
     }
 
     private static CompletionStage<Boolean> unavailable(String reason) {
-        return CompletableFuture.failedStage(
-                CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, reason));
+        return CompletableFuture.failedStage(CallerFailure.refused(CallerFailure.Code.UNAVAILABLE, reason));
     }
 }

@@ -16,8 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The addresses of the members' client ports, which travel in their {@link Announcements}.
- * Thread-safe. Internal.
+ * The addresses of the members' client ports, which travel in their {@link Announcements}. Thread-safe. Internal.
  *
  * @hidden
  */
@@ -48,13 +47,11 @@ public final class ClientAddresses {
         clocks.announcements().setClientAddress(address);
         lanes.loop(this::ask);
         for (long seconds : REPEAT_SECONDS) {
-            lanes.loopAfter(
-                    TimeUnit.SECONDS.toNanos(seconds),
-                    () -> {
-                        if (!clocks.announcements().hasHeardAll()) {
-                            ask();
-                        }
-                    });
+            lanes.loopAfter(TimeUnit.SECONDS.toNanos(seconds), () -> {
+                if (!clocks.announcements().hasHeardAll()) {
+                    ask();
+                }
+            });
         }
     }
 
@@ -67,8 +64,7 @@ public final class ClientAddresses {
         return polls.until(waited -> {
             Membership members = engine.status().membership();
             if (waited < WAIT_NANOS
-                    && clocks.connected().stream()
-                            .anyMatch(peer -> members.contains(peer) && !isFresh(peer))) {
+                    && clocks.connected().stream().anyMatch(peer -> members.contains(peer) && !isFresh(peer))) {
                 ask();
                 return Optional.empty();
             }

@@ -1,29 +1,26 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.NodeId;
-import io.quorate.support.session.SequenceWindow;
-import io.quorate.support.ResultWindow;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.Run;
+import io.quorate.support.ResultWindow;
+import io.quorate.support.session.SequenceWindow;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The submitting side of one session: the commands in flight, by their sequence numbers. A number
- * is acknowledged once it and all lower ones are removed. Not thread-safe.
+ * The submitting side of one session: the commands in flight, by their sequence numbers. A number is acknowledged once
+ * it and all lower ones are removed. Not thread-safe.
  *
- * <p>The group refuses a command whose predecessor is missing. So sending goes back to the first
- * one that has failed, and goes on from there in order.
+ * <p>The group refuses a command whose predecessor is missing. So sending goes back to the first one that has failed,
+ * and goes on from there in order.
  */
 final class ClientSession {
 
-    /**
-     * The limit on the total size of the commands in flight, so that they leave room in the
-     * transport's queues.
-     */
+    /** The limit on the total size of the commands in flight, so that they leave room in the transport's queues. */
     private static final long BYTES_MAX = 16 << 20;
 
     private final long id;
@@ -69,9 +66,7 @@ final class ClientSession {
 
     /** Whether a new command may follow those in flight. */
     boolean hasRoom() {
-        return sent == last
-                && last - acknowledged() < SessionCommand.WINDOW_SIZE
-                && bytes < BYTES_MAX;
+        return sent == last && last - acknowledged() < SessionCommand.WINDOW_SIZE && bytes < BYTES_MAX;
     }
 
     void confirm(long nowMillis) {
@@ -93,10 +88,7 @@ final class ClientSession {
         return last;
     }
 
-    /**
-     * Takes the next command that must be sent again now, and returns its number; 0 if there is
-     * none.
-     */
+    /** Takes the next command that must be sent again now, and returns its number; 0 if there is none. */
     long nextRetry(Route.View view) {
         if (!view.leader().equals(leader)) {
             leader = view.leader();
@@ -137,8 +129,8 @@ final class ClientSession {
     }
 
     /**
-     * As {@link #retry}, for a command that came out of order. Outcomes arrive in order, so the
-     * commands that were sent before it, and have none, were lost.
+     * As {@link #retry}, for a command that came out of order. Outcomes arrive in order, so the commands that were sent
+     * before it, and have none, were lost.
      */
     void retryUpTo(long sequence, long nowNanos) {
         long floor = sequence <= sent ? acknowledged() : sent;
@@ -161,11 +153,10 @@ final class ClientSession {
             return Optional.empty();
         }
         keptBytes = 0;
-        return Optional.of(
-                Run.of(
-                        id,
-                        last,
-                        SessionCommand.Call.acknowledgement(confirmedMillis, id, last).encode()));
+        return Optional.of(Run.of(
+                id,
+                last,
+                SessionCommand.Call.acknowledgement(confirmedMillis, id, last).encode()));
     }
 
     /** Removes a command that has its final outcome. */
@@ -175,7 +166,8 @@ final class ClientSession {
         window.onSucceeded(take(sequence), nowNanos);
     }
 
-    @Nullable Submission get(long sequence) {
+    @Nullable
+    Submission get(long sequence) {
         return inFlight.get(sequence);
     }
 

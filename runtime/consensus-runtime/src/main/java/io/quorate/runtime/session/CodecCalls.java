@@ -1,13 +1,13 @@
 package io.quorate.runtime.session;
 
 import io.quorate.api.AbstractTypedStateMachine;
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.CommandCheck;
 import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.api.internal.FutureFailure;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Fields;
@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The call by which one replica has another decode commands, without applying them. A request is a
- * list of commands. Thread-safe.
+ * The call by which one replica has another decode commands, without applying them. A request is a list of commands.
+ * Thread-safe.
  */
 final class CodecCalls {
 
@@ -51,15 +51,13 @@ final class CodecCalls {
         }
 
         static Answer decode(Bytes bytes) {
-            return Fields.read(
-                    bytes,
-                    in -> {
-                        Answer answer = new Answer(in.readInt(), new TreeMap<>());
-                        for (int left = Fields.count(in); left > 0; left--) {
-                            answer.problems.put(in.readInt(), in.readUTF());
-                        }
-                        return answer;
-                    });
+            return Fields.read(bytes, in -> {
+                Answer answer = new Answer(in.readInt(), new TreeMap<>());
+                for (int left = Fields.count(in); left > 0; left--) {
+                    answer.problems.put(in.readInt(), in.readUTF());
+                }
+                return answer;
+            });
         }
     }
 
@@ -72,8 +70,7 @@ final class CodecCalls {
     }
 
     /**
-     * Answers the peers from now on, and announces that, if the state machine has a codec or a
-     * {@link CommandCheck}.
+     * Answers the peers from now on, and announces that, if the state machine has a codec or a {@link CommandCheck}.
      *
      * @param lanes runs the state machine's code on its apply lane
      */
@@ -90,24 +87,20 @@ final class CodecCalls {
         }
         calls.serve(
                 TOPIC,
-                (from, request) ->
-                        CompletableFuture.completedFuture(commandsOf(request))
-                                .thenApplyAsync(all -> problemsOf(all, decoder, code), lanes::apply)
-                                .thenApply(found ->
-                                        new Answer(announcements.ownVersion(), found).encode()));
+                (from, request) -> CompletableFuture.completedFuture(commandsOf(request))
+                        .thenApplyAsync(all -> problemsOf(all, decoder, code), lanes::apply)
+                        .thenApply(found -> new Answer(announcements.ownVersion(), found).encode()));
         announcements.onDecodingServed();
     }
 
     private static List<Bytes> commandsOf(Bytes request) {
-        return Fields.read(
-                request,
-                in -> {
-                    List<Bytes> commands = new ArrayList<>();
-                    for (int left = Fields.count(in); left > 0; left--) {
-                        commands.add(Fields.bytes(in));
-                    }
-                    return commands;
-                });
+        return Fields.read(request, in -> {
+            List<Bytes> commands = new ArrayList<>();
+            for (int left = Fields.count(in); left > 0; left--) {
+                commands.add(Fields.bytes(in));
+            }
+            return commands;
+        });
     }
 
     /** Even an {@link Error} is only a problem of its command: nothing has changed. */
@@ -133,13 +126,12 @@ final class CodecCalls {
 
     /** Returns the encoded {@link Answer}. Cancelling the result ends the call. */
     CompletableFuture<Bytes> ask(NodeId member, List<Bytes> commands, Duration timeout) {
-        Bytes request =
-                Fields.write(out -> {
-                    out.writeInt(commands.size());
-                    for (Bytes command : commands) {
-                        Fields.bytes(out, command);
-                    }
-                });
+        Bytes request = Fields.write(out -> {
+            out.writeInt(commands.size());
+            for (Bytes command : commands) {
+                Fields.bytes(out, command);
+            }
+        });
         return calls.call(member, TOPIC, request, timeout);
     }
 }

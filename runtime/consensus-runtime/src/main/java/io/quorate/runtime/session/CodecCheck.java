@@ -1,6 +1,5 @@
 package io.quorate.runtime.session;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -12,6 +11,7 @@ import io.quorate.api.ReadResult;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Alarm;
 import io.quorate.runtime.support.OpenResults;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,13 +27,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has one member of each {@linkplain OtherVersions other version} decode a command, before the
- * command's first attempt. In the log it would stop the members that cannot decode it, since this
- * replica applies it. Thread-safe.
+ * Has one member of each {@linkplain OtherVersions other version} decode a command, before the command's first attempt.
+ * In the log it would stop the members that cannot decode it, since this replica applies it. Thread-safe.
  *
- * <p>Invariants: one batch is checked at a time, so commands pass in the order of their arrival.
- * Members that are down are left out only if the group can work without them: the others are a
- * majority, or a read has succeeded.
+ * <p>Invariants: one batch is checked at a time, so commands pass in the order of their arrival. Members that are down
+ * are left out only if the group can work without them: the others are a majority, or a read has succeeded.
  */
 final class CodecCheck {
 
@@ -42,9 +40,7 @@ final class CodecCheck {
     /** After this time, all members of a version are asked, instead of one. */
     private static final long ASK_ALL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /**
-     * Lets the {@link Submitter} time a command out first: it knows more about a group's trouble.
-     */
+    /** Lets the {@link Submitter} time a command out first: it knows more about a group's trouble. */
     private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Entry(Bytes command, long arrivedNanos, CompletableFuture<Boolean> result) {}
@@ -57,7 +53,8 @@ final class CodecCheck {
         final Map<NodeId, CompletableFuture<Bytes>> calls = new TreeMap<>();
 
         /** Null while this replica reaches a majority. */
-        @Nullable CompletableFuture<ReadResult> read;
+        @Nullable
+        CompletableFuture<ReadResult> read;
 
         Batch(List<Entry> entries, long sinceNanos) {
             this.entries = entries;
@@ -193,10 +190,7 @@ final class CodecCheck {
         for (int i = 0; i < batch.entries.size(); i++) {
             String problem = answer.problems().get(i);
             if (problem != null) {
-                batch.entries
-                        .get(i)
-                        .result
-                        .completeExceptionally(refusal(member, answer.version(), problem));
+                batch.entries.get(i).result.completeExceptionally(refusal(member, answer.version(), problem));
             }
         }
         batch.checkedVersions.add(answer.version());
@@ -240,16 +234,13 @@ final class CodecCheck {
         long limitNanos = timeout.toNanos() + (isAsking ? 0 : LATE_NANOS);
         for (Entry entry : batch.entries) {
             if (nowNanos - entry.arrivedNanos >= limitNanos && !entry.result.isDone()) {
-                String reason =
-                        isAsking
-                                ? "the nodes "
-                                        + batch.calls.keySet()
-                                        + ", with another version of the state machine, have not decoded the command"
-                                : engine.explain();
+                String reason = isAsking
+                        ? "the nodes "
+                                + batch.calls.keySet()
+                                + ", with another version of the state machine, have not decoded the command"
+                        : engine.explain();
                 entry.result.completeExceptionally(
-                        new ConsensusException(
-                                new ConsensusError.Timeout(timeout),
-                                new IllegalStateException(reason)));
+                        new ConsensusException(new ConsensusError.Timeout(timeout), new IllegalStateException(reason)));
             }
         }
     }

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.SortedMap;
 
 /**
- * A command of the log that changes the {@link ReplicatedContext}. It begins as a {@link
- * SessionCommand} does, with a kind of its own. A group's first one is an {@link Announce}.
+ * A command of the log that changes the {@link ReplicatedContext}. It begins as a {@link SessionCommand} does, with a
+ * kind of its own. A group's first one is an {@link Announce}.
  */
 sealed interface ContextCommand {
 
@@ -53,14 +53,12 @@ sealed interface ContextCommand {
      *
      * @param versions only those that have changed; 0 for a node that is no member any more
      */
-    record Announce(long timeMillis, SortedMap<NodeId, Integer> versions)
-            implements ContextCommand {
+    record Announce(long timeMillis, SortedMap<NodeId, Integer> versions) implements ContextCommand {
         @Override
         public Bytes encode() {
             byte[] header = new byte[HEADER_BYTES + Long.BYTES];
             SessionCommand.header(ANNOUNCE, header).putLong(timeMillis);
-            return Bytes.wrap(header)
-                    .concat(Fields.write(out -> VersionTable.write(out, versions)));
+            return Bytes.wrap(header).concat(Fields.write(out -> VersionTable.write(out, versions)));
         }
     }
 
@@ -128,9 +126,7 @@ sealed interface ContextCommand {
         Bytes body = after(command, HEADER_BYTES);
         return switch (kind) {
             case ANNOUNCE ->
-                    new Announce(
-                            body.getLong(0),
-                            Fields.read(after(body, Long.BYTES), VersionTable::readVersions));
+                new Announce(body.getLong(0), Fields.read(after(body, Long.BYTES), VersionTable::readVersions));
             case FIRE -> new Fire(Stamp.of(body), body.asByteBuffer().getInt(Stamp.BYTES));
             case STAMPED -> new Stamped(Stamp.of(body), after(body, Stamp.BYTES));
             case UPGRADE -> new Upgrade(Stamp.of(body), after(body, Stamp.BYTES));

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps a row of its own among the session rows of a state on disk, which says whose state it is.
- * The defaults keep none. Internal.
+ * Keeps a row of its own among the session rows of a state on disk, which says whose state it is. The defaults keep
+ * none. Internal.
  *
  * @hidden
  */
@@ -32,8 +32,7 @@ public interface DatabaseOwner {
     }
 
     /** Commits the state, and may add to {@code changes} before. */
-    default void commit(
-            DurableStateMachine state, long position, Map<Bytes, Optional<Bytes>> changes) {
+    default void commit(DurableStateMachine state, long position, Map<Bytes, Optional<Bytes>> changes) {
         state.commit(position, changes);
     }
 }

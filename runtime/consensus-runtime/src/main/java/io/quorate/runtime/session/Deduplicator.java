@@ -5,9 +5,9 @@ import io.quorate.api.Bytes;
 import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
-import io.quorate.support.session.SessionTable;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.support.ShortBatch;
+import io.quorate.support.session.SessionTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +18,11 @@ import java.util.stream.Stream;
 /**
  * Applies session commands, so that each submitted command reaches the application's state once.
  *
- * <p>Invariant: the sessions and idempotency keys depend on the applied commands alone, not on
- * their batching, except for which large results are {@linkplain KeptResults kept}. Only the apply
- * thread changes them.
+ * <p>Invariant: the sessions and idempotency keys depend on the applied commands alone, not on their batching, except
+ * for which large results are {@linkplain KeptResults kept}. Only the apply thread changes them.
  *
- * <p>A typed state machine in memory receives the {@linkplain SessionCommand.Call calls} of one
- * {@link Run} as one batch. A call with an idempotency key is executed alone, because the next call
- * may have the same key.
+ * <p>A typed state machine in memory receives the {@linkplain SessionCommand.Call calls} of one {@link Run} as one
+ * batch. A call with an idempotency key is executed alone, because the next call may have the same key.
  */
 final class Deduplicator {
 
@@ -36,8 +34,8 @@ final class Deduplicator {
     /** The application's state. */
     interface State {
         /**
-         * Applies the application's commands, and returns their results. The command with which
-         * these reach {@code bytesMax} is the last, and the first one always runs.
+         * Applies the application's commands, and returns their results. The command with which these reach
+         * {@code bytesMax} is the last, and the first one always runs.
          */
         List<Bytes> execute(List<Decision> decisions, long bytesMax);
 
@@ -64,8 +62,8 @@ final class Deduplicator {
     private final ReplicatedContext context;
 
     /**
-     * The group's time, which is the latest timestamp of any applied command; 0 until the first
-     * session is opened or version is recorded. A copy for other threads to read.
+     * The group's time, which is the latest timestamp of any applied command; 0 until the first session is opened or
+     * version is recorded. A copy for other threads to read.
      */
     private volatile long timeMillis;
 
@@ -75,10 +73,7 @@ final class Deduplicator {
     private volatile boolean hasPlainCommands;
     private volatile boolean hasOpenedSession;
 
-    /**
-     * @param onBlank receives the position of each blank command, a no-op that the state machine
-     *     does not see
-     */
+    /** @param onBlank receives the position of each blank command, a no-op that the state machine does not see */
     Deduplicator(StateMachine machine, SessionRows rows, Listener listener, LongConsumer onBlank) {
         boolean isTyped = machine instanceof AbstractTypedStateMachine<?, ?>;
         this.areRowsCompared = machine instanceof DurableStateMachine && !isTyped;
@@ -86,8 +81,7 @@ final class Deduplicator {
         this.rows = rows;
         this.listener = listener;
         this.kept = new KeptResults(sessions, isTyped);
-        this.keys =
-                new IdempotencyKeys(rows, outcome -> !areRowsCompared && kept.mayWithhold(outcome));
+        this.keys = new IdempotencyKeys(rows, outcome -> !areRowsCompared && kept.mayWithhold(outcome));
         this.callers = new CallerSessions(sessions, rows);
         this.context = new ReplicatedContext(machine, rows, this::timeMillis);
     }
@@ -123,10 +117,7 @@ final class Deduplicator {
         return timeMillis != 0;
     }
 
-    /**
-     * Whether the state may contain commands that were proposed without a session. Any thread may
-     * call this.
-     */
+    /** Whether the state may contain commands that were proposed without a session. Any thread may call this. */
     boolean hasPlainCommands() {
         return hasPlainCommands;
     }
@@ -141,15 +132,12 @@ final class Deduplicator {
     /** Applies decisions, and returns their results, which may be those of a {@link ShortBatch}. */
     List<Bytes> apply(List<Decision> decisions, State state) {
         batchBytesMax = ShortBatch.resultBytesMax();
-        List<Bytes> results =
-                ShortBatch.inSteps(decisions, batchBytesMax, rest -> applyPrefix(rest, state));
+        List<Bytes> results = ShortBatch.inSteps(decisions, batchBytesMax, rest -> applyPrefix(rest, state));
         kept.onBatchEnd();
         return results;
     }
 
-    /**
-     * Applies the first decision, and any following ones that can be executed in the same batch.
-     */
+    /** Applies the first decision, and any following ones that can be executed in the same batch. */
     private List<Bytes> applyPrefix(List<Decision> decisions, State state) {
         Decision first = decisions.get(0);
         if (!SessionCommand.isMarked(first.command())) {
@@ -171,11 +159,9 @@ final class Deduplicator {
             for (int i = 0; i < outcomes.size(); i++) {
                 long position = decisions.get(i).position();
                 if (CallerIds.isSession(call.session())) {
-                    callers.onOutcome(
-                            call.session(), call.sequence() + i, position, outcomes.get(i));
+                    callers.onOutcome(call.session(), call.sequence() + i, position, outcomes.get(i));
                 } else {
-                    listener.onOutcome(
-                            call.session(), call.sequence() + i, outcomes.get(i), position);
+                    listener.onOutcome(call.session(), call.sequence() + i, outcomes.get(i), position);
                 }
             }
             return outcomes;
@@ -196,9 +182,7 @@ final class Deduplicator {
         return List.of(Bytes.EMPTY);
     }
 
-    /**
-     * Applies a {@link ContextCommand}, and returns the result of the command within it, if any.
-     */
+    /** Applies a {@link ContextCommand}, and returns the result of the command within it, if any. */
     private Bytes applyToContext(Decision decision, State state) {
         ContextCommand command = ContextCommand.decode(decision.command());
         long position = decision.position();
@@ -216,17 +200,14 @@ final class Deduplicator {
                 context.require(version, position);
                 yield applyWithin(decision, inner, state);
             }
-            case ContextCommand.Stamped(var stamp, Bytes inner) ->
-                    at(stamp, () -> applyWithin(decision, inner, state));
+            case ContextCommand.Stamped(var stamp, Bytes inner) -> at(stamp, () -> applyWithin(decision, inner, state));
             case ContextCommand.Upgrade(var stamp, Bytes content) ->
-                    at(stamp, () -> context.upgrade(content, position));
+                at(stamp, () -> context.upgrade(content, position));
             case ContextCommand.Fire(var stamp, int countMax) ->
-                    at(
-                            stamp,
-                            () -> {
-                                context.fire(countMax, position);
-                                return Bytes.EMPTY;
-                            });
+                at(stamp, () -> {
+                    context.fire(countMax, position);
+                    return Bytes.EMPTY;
+                });
         };
     }
 
@@ -272,8 +253,8 @@ final class Deduplicator {
     }
 
     /**
-     * Applies {@code call}, which is the command of the first decision. The calls in the next
-     * decisions are applied with it if they form one {@link Run}.
+     * Applies {@code call}, which is the command of the first decision. The calls in the next decisions are applied
+     * with it if they form one {@link Run}.
      *
      * @return the outcomes of the applied calls, whose sequence numbers are consecutive
      */
@@ -304,13 +285,10 @@ final class Deduplicator {
         }
         SessionCommand.Key key = call.key();
         List<Bytes> outcomes;
-        if (context.skipped().sheds(decision.position())
-                && !(key != null && keys.contains(key.name()))) {
+        if (context.skipped().sheds(decision.position()) && !(key != null && keys.contains(key.name()))) {
             outcomes = List.of(Outcome.of(Outcome.Kind.SHED).encode());
         } else if (key == null) {
-            outcomes =
-                    executeRun(
-                            call, decisions.subList(0, runLength(call, session, decisions)), state);
+            outcomes = executeRun(call, decisions.subList(0, runLength(call, session, decisions)), state);
         } else {
             outcomes = List.of(executeOnce(key, SessionCommand.Call.unwrap(decision, key), state));
         }
@@ -330,12 +308,11 @@ final class Deduplicator {
     }
 
     /**
-     * How many calls, starting with {@code first}, can be executed as one batch. The batch ends
-     * before a command that is not the next call of the same {@link Run}, was already executed, or
-     * has a sequence number outside the range that the session allows.
+     * How many calls, starting with {@code first}, can be executed as one batch. The batch ends before a command that
+     * is not the next call of the same {@link Run}, was already executed, or has a sequence number outside the range
+     * that the session allows.
      */
-    private int runLength(
-            SessionCommand.Call first, SessionTable.Session session, List<Decision> decisions) {
+    private int runLength(SessionCommand.Call first, SessionTable.Session session, List<Decision> decisions) {
         int length = 1;
         while (length < decisions.size()
                 && first.isContinuedBy(decisions.get(length).command(), length)
@@ -347,8 +324,8 @@ final class Deduplicator {
     }
 
     /**
-     * Executes the calls of one {@link Run}, which differ only in their sequence numbers and their
-     * commands. It ends early if their results are large.
+     * Executes the calls of one {@link Run}, which differ only in their sequence numbers and their commands. It ends
+     * early if their results are large.
      */
     private List<Bytes> executeRun(SessionCommand.Call first, List<Decision> run, State state) {
         List<Decision> commands = new ArrayList<>(run.size());
@@ -382,12 +359,10 @@ final class Deduplicator {
         return outcomes;
     }
 
-    private static List<Bytes> checked(
-            List<Bytes> results, List<Decision> decisions, long bytesMax) {
-        boolean hasEndedEarly =
-                !results.isEmpty()
-                        && results.size() < decisions.size()
-                        && ShortBatch.reaches(ShortBatch.bytesOf(results), bytesMax);
+    private static List<Bytes> checked(List<Bytes> results, List<Decision> decisions, long bytesMax) {
+        boolean hasEndedEarly = !results.isEmpty()
+                && results.size() < decisions.size()
+                && ShortBatch.reaches(ShortBatch.bytesOf(results), bytesMax);
         Invariant.check(
                 results.size() == decisions.size() || hasEndedEarly,
                 "the state machine returned %d results for %d decisions from position %d on",
@@ -397,31 +372,23 @@ final class Deduplicator {
         return results;
     }
 
-    /**
-     * Captures all tables as {@link SessionRows}, for a snapshot. Another thread may iterate over
-     * the result later.
-     */
+    /** Captures all tables as {@link SessionRows}, for a snapshot. Another thread may iterate over the result later. */
     Iterable<Map.Entry<Bytes, Bytes>> captureRows() {
         List<Map.Entry<Bytes, Bytes>> captured = new ArrayList<>();
-        captured.add(
-                Map.entry(
-                        SessionRows.TIME_KEY,
-                        rows.timeRow(sessions.nowMillis(), context.needsContext())));
+        captured.add(Map.entry(SessionRows.TIME_KEY, rows.timeRow(sessions.nowMillis(), context.needsContext())));
         for (SessionTable.Session session : sessions.sessions()) {
             captured.add(Map.entry(SessionRows.sessionKey(session.id()), session.encode()));
             session.forEachOutcome((outcome, sequence) ->
-                    captured.add(
-                            Map.entry(SessionRows.outcomeKey(session.id(), sequence), outcome)));
+                    captured.add(Map.entry(SessionRows.outcomeKey(session.id(), sequence), outcome)));
         }
         // There may be millions of keys and timers, so they are encoded later, off the apply
         // thread.
         List<byte[]> usedKeys = keys.copy();
         Supplier<Stream<Map.Entry<Bytes, Bytes>>> contextRows = context.captureRows();
-        return () ->
-                Stream.concat(
-                                Stream.concat(captured.stream(), contextRows.get()),
-                                usedKeys.stream().map(UsedKey::unpack).map(SessionRows::rowOf))
-                        .iterator();
+        return () -> Stream.concat(
+                        Stream.concat(captured.stream(), contextRows.get()),
+                        usedKeys.stream().map(UsedKey::unpack).map(SessionRows::rowOf))
+                .iterator();
     }
 
     /**
@@ -434,19 +401,12 @@ final class Deduplicator {
         rows.loadFormat(stored);
         keys.clear();
         SessionRows.forEach(
-                stored,
-                SessionRows.SESSION,
-                (key, value) -> sessions.loadSession(SessionRows.number(key, 0), value));
+                stored, SessionRows.SESSION, (key, value) -> sessions.loadSession(SessionRows.number(key, 0), value));
         SessionRows.forEach(
                 stored,
                 SessionRows.OUTCOME,
-                (key, value) ->
-                        sessions.addOutcome(
-                                SessionRows.number(key, 0), SessionRows.number(key, 1), value));
-        SessionRows.forEach(
-                stored,
-                SessionRows.KEY,
-                (key, value) -> keys.load(SessionRows.packedKeyOf(key, value)));
+                (key, value) -> sessions.addOutcome(SessionRows.number(key, 0), SessionRows.number(key, 1), value));
+        SessionRows.forEach(stored, SessionRows.KEY, (key, value) -> keys.load(SessionRows.packedKeyOf(key, value)));
         packedKeys.forEach(keys::load);
         keys.onLoaded();
         callers.onLoaded();

@@ -26,8 +26,8 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Adds sessions to a state machine on disk. That state machine commits the {@link SessionRows}
- * together with its own data.
+ * Adds sessions to a state machine on disk. That state machine commits the {@link SessionRows} together with its own
+ * data.
  */
 final class DurableSessions implements StateMachine {
 
@@ -50,8 +50,8 @@ final class DurableSessions implements StateMachine {
 
     /**
      * @param rows must track the changes of {@code deduplicator}
-     * @param marker durably records the first position at which the state depends on sessions, so
-     *     that a restart can detect that they were lost; see {@link PositionMarker#firstSession}
+     * @param marker durably records the first position at which the state depends on sessions, so that a restart can
+     *     detect that they were lost; see {@link PositionMarker#firstSession}
      */
     DurableSessions(
             DurableStateMachine state,
@@ -105,10 +105,9 @@ final class DurableSessions implements StateMachine {
         long bytes = 0;
         try {
             do {
-                results.addAll(
-                        deduplicator.apply(
-                                List.of(decisions.get(results.size())),
-                                (own, bytesMax) -> context.execute(own, bytesMax, this::execute)));
+                results.addAll(deduplicator.apply(
+                        List.of(decisions.get(results.size())),
+                        (own, bytesMax) -> context.execute(own, bytesMax, this::execute)));
                 bytes += results.getLast().size();
             } while (results.size() < decisions.size()
                     && !ShortBatch.reaches(bytes, ShortBatch.RESULT_BYTES_MAX)
@@ -172,8 +171,7 @@ final class DurableSessions implements StateMachine {
 
     private static ConsensusException applyFailed(Decision decision, Throwable thrown) {
         Throwable cause = FutureFailure.of(thrown);
-        return new ConsensusException(
-                new ConsensusError.ApplyFailed(decision.position(), cause + WAY_BACK), cause);
+        return new ConsensusException(new ConsensusError.ApplyFailed(decision.position(), cause + WAY_BACK), cause);
     }
 
     @Override
@@ -228,9 +226,7 @@ final class DurableSessions implements StateMachine {
     /** The rows about versions, read only once, since they come with millions of others. */
     private Supplier<Map<Bytes, Bytes>> versionRows() {
         AtomicReference<Map<Bytes, Bytes>> known = new AtomicReference<>();
-        return () ->
-                known.updateAndGet(
-                        read -> read != null ? read : SessionRows.ofVersions(state.sessionRows()));
+        return () -> known.updateAndGet(read -> read != null ? read : SessionRows.ofVersions(state.sessionRows()));
     }
 
     /** Does nothing: the application owns its state machine. */

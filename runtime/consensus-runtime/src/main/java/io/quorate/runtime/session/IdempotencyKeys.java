@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /**
- * The idempotency keys of a group, each with the outcome of its command. They expire by the group's
- * time, and never sooner: at the limit, a new key is refused.
+ * The idempotency keys of a group, each with the outcome of its command. They expire by the group's time, and never
+ * sooner: at the limit, a new key is refused.
  */
 final class IdempotencyKeys {
 
@@ -45,9 +45,7 @@ final class IdempotencyKeys {
     /** The limit in the last applied command; after a load, a little more than the loaded keys. */
     private volatile int lastCountMax;
 
-    /**
-     * @param mayDrop whether a key may lose this outcome if the heap has no room for it
-     */
+    /** @param mayDrop whether a key may lose this outcome if the heap has no room for it */
     IdempotencyKeys(SessionRows rows, Predicate<Bytes> mayDrop) {
         this.mayDrop = mayDrop;
         this.rows = rows;
@@ -61,18 +59,17 @@ final class IdempotencyKeys {
     /**
      * The limit that a new command carries. Any thread may call this.
      *
-     * @param spareBytes what every member that was heard can spare; a limit that the application
-     *     has chosen may take twice as much
-     * @param hasHeardAll if not, the default does not rise. Nor does it fall for that reason, which
-     *     would refuse all new keys of a busy group while a member is down
+     * @param spareBytes what every member that was heard can spare; a limit that the application has chosen may take
+     *     twice as much
+     * @param hasHeardAll if not, the default does not rise. Nor does it fall for that reason, which would refuse all
+     *     new keys of a busy group while a member is down
      */
     int countMax(SubmitLimits limits, long spareBytes, boolean hasHeardAll) {
         if (limits.keysMax() != SubmitLimits.DEFAULT.keysMax()) {
             return (int) Math.min(limits.keysMax(), spareBytes / bytesPerKey * 2);
         }
         long fitting = Math.min(limits.keysMax(), spareBytes / bytesPerKey);
-        return (int)
-                (hasHeardAll ? fitting : Math.min(fitting, Math.max(UNHEARD_COUNT, lastCountMax)));
+        return (int) (hasHeardAll ? fitting : Math.min(fitting, Math.max(UNHEARD_COUNT, lastCountMax)));
     }
 
     void onLoaded() {
@@ -133,8 +130,7 @@ final class IdempotencyKeys {
     }
 
     /** Returns the encoded outcome for a key. Only the key's first use calls {@code execute}. */
-    Bytes executeOnce(
-            SessionCommand.Key key, Bytes command, long nowMillis, Supplier<Bytes> execute) {
+    Bytes executeOnce(SessionCommand.Key key, Bytes command, long nowMillis, Supplier<Bytes> execute) {
         recordLimit(key);
         int checksum = checksum(command);
         byte[] packed = byName.get(key.name());
@@ -159,18 +155,14 @@ final class IdempotencyKeys {
         return outcome;
     }
 
-    /**
-     * The limit of keys follows the size of their results, but a burst is sent before those are
-     * known.
-     */
+    /** The limit of keys follows the size of their results, but a burst is sent before those are known. */
     private boolean fits(Bytes outcome) {
-        return outcome.size() <= ALWAYS_KEPT_BYTES
-                || (packedBytes + outcome.size()) / 3 * 2 <= heap.spareBytes();
+        return outcome.size() <= ALWAYS_KEPT_BYTES || (packedBytes + outcome.size()) / 3 * 2 <= heap.spareBytes();
     }
 
     /**
-     * The limit of a busy user is not the group's. Taking it for that would lower the limit with
-     * each command while a member is unheard.
+     * The limit of a busy user is not the group's. Taking it for that would lower the limit with each command while a
+     * member is unheard.
      */
     private void recordLimit(SessionCommand.Key key) {
         int limit = key.keysMaxOfGroup();

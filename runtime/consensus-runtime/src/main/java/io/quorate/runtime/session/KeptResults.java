@@ -2,17 +2,17 @@ package io.quorate.runtime.session;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.EncodedResult;
-import io.quorate.support.session.SessionTable;
 import io.quorate.runtime.support.ShortBatch;
+import io.quorate.support.session.SessionTable;
 
 /**
- * Bounds the heap of the large results that sessions keep until they are acknowledged. A result
- * without room is {@linkplain SpilledResults spilled}, and its sender is told to try again. It
- * thereby acknowledges the results that have arrived meanwhile, and gets this one once there is
- * room. So the room also bounds the results on their way to a sender. Apply thread only.
+ * Bounds the heap of the large results that sessions keep until they are acknowledged. A result without room is
+ * {@linkplain SpilledResults spilled}, and its sender is told to try again. It thereby acknowledges the results that
+ * have arrived meanwhile, and gets this one once there is room. So the room also bounds the results on their way to a
+ * sender. Apply thread only.
  *
- * <p>Invariant: nothing here decides whether a command runs. The size of a result may differ
- * between replicas, as with the text of an exception, or a codec that an upgrade has changed.
+ * <p>Invariant: nothing here decides whether a command runs. The size of a result may differ between replicas, as with
+ * the text of an exception, or a codec that an upgrade has changed.
  */
 final class KeptResults {
 
@@ -24,9 +24,7 @@ final class KeptResults {
     /** From this size of the callers' results on, room is short. */
     static final long SHORT_BYTES = CALLERS_BYTES_MAX / 4 * 3;
 
-    /**
-     * Once room is short, the results of a caller who has had no new one for this long make way.
-     */
+    /** Once room is short, the results of a caller who has had no new one for this long make way. */
     static final long STALE_MILLIS = 2_000;
 
     /** The answer while a spilled result waits for room. */
@@ -34,9 +32,8 @@ final class KeptResults {
             Outcome.retry("the command has run, and its result waits for earlier ones to be read");
 
     /** Stands for a spilled result in its session, and is the answer where the result is gone. */
-    static final Bytes ABSENT =
-            Outcome.retry("the command has run, but this replica had no room for its result")
-                    .encode();
+    static final Bytes ABSENT = Outcome.retry("the command has run, but this replica had no room for its result")
+            .encode();
 
     private final SessionTable sessions;
     private final boolean isTyped;
@@ -68,8 +65,7 @@ final class KeptResults {
     /** Makes way for the results of a call. */
     void makeRoom(SessionTable.Session session) {
         if (CallerIds.isSession(session.id())
-                && (sessions.largeCallerBytes() >= SHORT_BYTES
-                        || session.largeBytes() >= SESSION_BYTES_MAX)
+                && (sessions.largeCallerBytes() >= SHORT_BYTES || session.largeBytes() >= SESSION_BYTES_MAX)
                 && sessions.nowMillis() >= searchMillis) {
             spillStale();
         }
@@ -103,8 +99,7 @@ final class KeptResults {
     private boolean hasRoom(SessionTable.Session session, long sequence) {
         // The results of later calls cannot be acknowledged before the oldest one is.
         return (session.largeBytes() < SESSION_BYTES_MAX || sequence == session.acknowledged() + 1)
-                && (!CallerIds.isSession(session.id())
-                        || sessions.largeCallerBytes() < CALLERS_BYTES_MAX);
+                && (!CallerIds.isSession(session.id()) || sessions.largeCallerBytes() < CALLERS_BYTES_MAX);
     }
 
     private void spillStale() {

@@ -3,8 +3,8 @@ package io.quorate.runtime.session;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * One group's part of the heap that the idempotency keys of all groups in this process share: a
- * quarter of it, since loading a snapshot holds the keys twice. Thread-safe.
+ * One group's part of the heap that the idempotency keys of all groups in this process share: a quarter of it, since
+ * loading a snapshot holds the keys twice. Thread-safe.
  */
 final class KeyHeap {
 
@@ -13,9 +13,7 @@ final class KeyHeap {
     /** A group's bytes are rounded down to a multiple of this, so that they rarely change. */
     private static final long UNIT_BYTES = 4 << 10;
 
-    /**
-     * Only groups with few keys may use this last part, so that a busy one cannot shut them out.
-     */
+    /** Only groups with few keys may use this last part, so that a busy one cannot shut them out. */
     private static final long RESERVED_BYTES = BYTES_MAX / 16;
 
     private static final long FEW_BYTES = BYTES_MAX / 256;
@@ -47,12 +45,7 @@ final class KeyHeap {
 
     /** Records how much the group's keys take. */
     void set(long bytes) {
-        long rounded =
-                isDetached
-                        ? 0
-                        : Math.min(weight * bytes, BYTES_MAX - RESERVED_BYTES)
-                                / UNIT_BYTES
-                                * UNIT_BYTES;
+        long rounded = isDetached ? 0 : Math.min(weight * bytes, BYTES_MAX - RESERVED_BYTES) / UNIT_BYTES * UNIT_BYTES;
         if (rounded != ownBytes.get()) {
             ALL_BYTES.addAndGet(rounded - ownBytes.getAndSet(rounded));
             if (bytes + UNIT_BYTES > spareBytes()) {

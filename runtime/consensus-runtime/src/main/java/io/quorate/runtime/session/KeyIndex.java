@@ -5,8 +5,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds {@linkplain UsedKey#pack packed keys} by name, without an object for each. It consists of
- * many hash tables with linear probing, so that resizing one holds up no command for long.
+ * Finds {@linkplain UsedKey#pack packed keys} by name, without an object for each. It consists of many hash tables with
+ * linear probing, so that resizing one holds up no command for long.
  */
 final class KeyIndex {
 
@@ -66,7 +66,8 @@ final class KeyIndex {
         int bucketOf(Bytes name, int hash) {
             for (int bucket = wrap(hash); ; bucket = wrap(bucket + 1)) {
                 byte[] key = keys[bucket];
-                if (key == null || (hashes[bucket] == hash && UsedKey.nameOf(key).equals(name))) {
+                if (key == null
+                        || (hashes[bucket] == hash && UsedKey.nameOf(key).equals(name))) {
                     return bucket;
                 }
             }
@@ -88,9 +89,7 @@ final class KeyIndex {
             hashes[bucket] = hash;
         }
 
-        /**
-         * Frees a bucket, and places the keys behind it again, since a search ends at a free one.
-         */
+        /** Frees a bucket, and places the keys behind it again, since a search ends at a free one. */
         void remove(int bucket) {
             keys[bucket] = null;
             for (int next = wrap(bucket + 1); ; next = wrap(next + 1)) {

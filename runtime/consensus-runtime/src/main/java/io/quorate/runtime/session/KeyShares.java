@@ -7,12 +7,11 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the last eighth of the callers' idempotency keys for users who have few, so that a busy
- * user cannot shut them out. Thread-safe.
+ * Keeps the last eighth of the callers' idempotency keys for users who have few, so that a busy user cannot shut them
+ * out. Thread-safe.
  *
- * <p>The name of a key does not show its user, so each replica counts the keys that it relays
- * itself. The count only chooses the limit that a command carries, which all members then apply
- * alike.
+ * <p>The name of a key does not show its user, so each replica counts the keys that it relays itself. The count only
+ * chooses the limit that a command carries, which all members then apply alike.
  */
 final class KeyShares {
 

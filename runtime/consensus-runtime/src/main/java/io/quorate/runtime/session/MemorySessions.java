@@ -15,12 +15,11 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Adds sessions to an in-memory state machine. The sessions are rebuilt like the state, from the
- * snapshot and the log.
+ * Adds sessions to an in-memory state machine. The sessions are rebuilt like the state, from the snapshot and the log.
  *
- * <p>Until the first session is opened, the application's state machine sees no difference, and its
- * snapshots are stored unchanged. After that, or if it declares a version, a snapshot begins with
- * {@link SessionCommand#MARK} and the {@link SessionRows}.
+ * <p>Until the first session is opened, the application's state machine sees no difference, and its snapshots are
+ * stored unchanged. After that, or if it declares a version, a snapshot begins with {@link SessionCommand#MARK} and the
+ * {@link SessionRows}.
  */
 final class MemorySessions implements StateMachine, Deduplicator.State {
 
@@ -28,14 +27,12 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     private final Deduplicator deduplicator;
     private final LongConsumer marker;
 
-    /**
-     * The position of the last session command, which the application's state may not have seen.
-     */
+    /** The position of the last session command, which the application's state may not have seen. */
     private long lastSessionCommand;
 
     /**
-     * @param marker durably records the first position at which the state depends on sessions, so
-     *     that a restart can detect that they were lost; see {@link PositionMarker#firstSession}
+     * @param marker durably records the first position at which the state depends on sessions, so that a restart can
+     *     detect that they were lost; see {@link PositionMarker#firstSession}
      */
     MemorySessions(StateMachine state, Deduplicator deduplicator, LongConsumer marker) {
         this.state = state;
@@ -68,17 +65,13 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     @Override
     public List<Bytes> execute(List<Decision> decisions, long bytesMax) {
         CommandBoundary.reach();
-        return deduplicator
-                .context()
-                .execute(decisions, bytesMax, own -> applyToState(own, bytesMax));
+        return deduplicator.context().execute(decisions, bytesMax, own -> applyToState(own, bytesMax));
     }
 
     /** A state machine on plain bytes is promised the batches of the log for its proposals. */
     @Override
     public List<Bytes> executePlain(List<Decision> decisions, long bytesMax) {
-        return execute(
-                decisions,
-                state instanceof TypedStateMachine<?, ?> ? bytesMax : ShortBatch.UNLIMITED);
+        return execute(decisions, state instanceof TypedStateMachine<?, ?> ? bytesMax : ShortBatch.UNLIMITED);
     }
 
     /** Only a typed state machine can end a batch, so any other gets one decision at a time. */
@@ -88,8 +81,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
         }
         return bytesMax == ShortBatch.UNLIMITED
                 ? state.apply(decisions)
-                : ShortBatch.inSteps(
-                        decisions, bytesMax, rest -> state.apply(List.of(rest.getFirst())));
+                : ShortBatch.inSteps(decisions, bytesMax, rest -> state.apply(List.of(rest.getFirst())));
     }
 
     @Override
@@ -108,10 +100,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
         return deduplicator.isInUse()
                         || deduplicator.context().own().isDeclared()
                         || deduplicator.context().skipped().row().isPresent()
-                ? new WithRows(
-                        Math.max(lastSessionCommand, snapshot.position()),
-                        deduplicator.captureRows(),
-                        snapshot)
+                ? new WithRows(Math.max(lastSessionCommand, snapshot.position()), deduplicator.captureRows(), snapshot)
                 : snapshot;
     }
 
@@ -133,8 +122,7 @@ final class MemorySessions implements StateMachine, Deduplicator.State {
     @Override
     public void close() {}
 
-    private record WithRows(
-            long position, Iterable<Map.Entry<Bytes, Bytes>> rows, StateSnapshot state)
+    private record WithRows(long position, Iterable<Map.Entry<Bytes, Bytes>> rows, StateSnapshot state)
             implements StateSnapshot {
 
         @Override

@@ -16,12 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Decides which members a {@link CodecCheck} waits for: those that run another version of the state
- * machine than this replica, or may do so, unless they are down. Loop lane only, except for {@link
- * #mayExist}.
+ * Decides which members a {@link CodecCheck} waits for: those that run another version of the state machine than this
+ * replica, or may do so, unless they are down. Loop lane only, except for {@link #mayExist}.
  *
- * <p>A member is down if it is not connected, or has not answered requests for its announcement for
- * a while. One that answers those is waited for, however long its codec takes.
+ * <p>A member is down if it is not connected, or has not answered requests for its announcement for a while. One that
+ * answers those is waited for, however long its codec takes.
  */
 final class OtherVersions {
 
@@ -36,11 +35,10 @@ final class OtherVersions {
      *
      * @param reachable the members that can check them, by version
      * @param isWaiting whether a member has yet to check them, to connect, or to tell its version
-     * @param lacksMajority whether members are left out although this replica reaches no majority
-     *     without them, so that it may be the one that is cut off
+     * @param lacksMajority whether members are left out although this replica reaches no majority without them, so that
+     *     it may be the one that is cut off
      */
-    record Needs(
-            SortedMap<Integer, List<NodeId>> reachable, boolean isWaiting, boolean lacksMajority) {}
+    record Needs(SortedMap<Integer, List<NodeId>> reachable, boolean isWaiting, boolean lacksMajority) {}
 
     private final PeerClocks clocks;
     private final Announcements announcements;
@@ -68,9 +66,7 @@ final class OtherVersions {
         return isInDoubt || announcements.hasOtherDecoder();
     }
 
-    /**
-     * @param checked the versions that have checked the commands already
-     */
+    /** @param checked the versions that have checked the commands already */
     Needs needs(EngineStatus status, Set<Integer> checked, long nowNanos) {
         Membership members = status.membership();
         List<NodeId> connected = clocks.connected();
@@ -96,14 +92,14 @@ final class OtherVersions {
                 leftOut.add(id);
             }
         }
-        long votersUp =
-                members.members().stream()
-                        .filter(Member::isVoter)
-                        .map(Member::id)
-                        .filter(id -> id.equals(status.node()) || connected.contains(id))
-                        .filter(id -> !leftOut.contains(id))
-                        .count();
-        boolean lacksMajority = !leftOut.isEmpty() && 2 * votersUp <= members.voters().size();
+        long votersUp = members.members().stream()
+                .filter(Member::isVoter)
+                .map(Member::id)
+                .filter(id -> id.equals(status.node()) || connected.contains(id))
+                .filter(id -> !leftOut.contains(id))
+                .count();
+        boolean lacksMajority =
+                !leftOut.isEmpty() && 2 * votersUp <= members.voters().size();
         return new Needs(reachable, isWaiting, lacksMajority || !members.contains(status.node()));
     }
 
@@ -127,15 +123,14 @@ final class OtherVersions {
     /**
      * Asks the members for their announcements, and takes note of those that have answered.
      *
-     * @return whether one is silent. It must be asked again soon, also without commands, so that it
-     *     is not left out once it is back
+     * @return whether one is silent. It must be asked again soon, also without commands, so that it is not left out
+     *     once it is back
      */
     boolean ask(Membership members, long nowNanos) {
         for (NodeId member : List.copyOf(silentSinceNanos.keySet())) {
             long since = silentSinceNanos.getOrDefault(member, nowNanos);
             // A pause of this process is not the member's silence.
-            boolean wasPaused =
-                    nowNanos - askedNanos > 2 * ASK_NANOS_MAX && askedNanos - since < ANSWER_NANOS;
+            boolean wasPaused = nowNanos - askedNanos > 2 * ASK_NANOS_MAX && askedNanos - since < ANSWER_NANOS;
             if (wasPaused
                     || announcements.versionOf(member, nowNanos - since).isPresent()
                     || !members.contains(member)
@@ -149,16 +144,15 @@ final class OtherVersions {
     }
 
     /**
-     * Called when commands have passed. From then on, the table is believed if it has this
-     * replica's version for a member that is down: that one announces itself when it starts.
+     * Called when commands have passed. From then on, the table is believed if it has this replica's version for a
+     * member that is down: that one announces itself when it starts.
      */
     void onPassed(Membership members, long nowNanos) {
-        isInDoubt =
-                isInDoubt
-                        && members.members().stream()
-                                .map(Member::id)
-                                .filter(id -> heardVersionOf(id).isEmpty())
-                                .anyMatch(id ->
-                                        isStarting(nowNanos) || isOther(table.get().versionOf(id)));
+        isInDoubt = isInDoubt
+                && members.members().stream()
+                        .map(Member::id)
+                        .filter(id -> heardVersionOf(id).isEmpty())
+                        .anyMatch(id ->
+                                isStarting(nowNanos) || isOther(table.get().versionOf(id)));
     }
 }

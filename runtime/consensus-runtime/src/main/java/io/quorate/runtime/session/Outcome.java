@@ -4,9 +4,9 @@ import io.quorate.api.Bytes;
 import java.util.List;
 
 /**
- * The outcome of one attempt to apply a {@link SessionCommand}. An application's result is encoded
- * unchanged, unless it happens to begin with {@link SessionCommand#MARK}. Such a result, and every
- * other outcome, is encoded as that prefix, the kind and the detail.
+ * The outcome of one attempt to apply a {@link SessionCommand}. An application's result is encoded unchanged, unless it
+ * happens to begin with {@link SessionCommand#MARK}. Such a result, and every other outcome, is encoded as that prefix,
+ * the kind and the detail.
  *
  * @param detail the application's result, or the detail that {@link Kind} documents
  */
@@ -31,9 +31,7 @@ record Outcome(Kind kind, Bytes detail) {
         /** The group has reached its limit of remote callers' sessions. */
         TOO_MANY_SESSIONS,
 
-        /**
-         * The command has followed a flood of failing ones, and has not run. This outcome is final.
-         */
+        /** The command has followed a flood of failing ones, and has not run. This outcome is final. */
         SHED
     }
 
@@ -66,10 +64,8 @@ record Outcome(Kind kind, Bytes detail) {
         }
         int kind = SessionCommand.kindOf(encoded);
         if (kind < 0 || kind >= KINDS.size()) {
-            throw new IllegalArgumentException(
-                    "an outcome of kind " + kind + " needs a newer version of Quorate");
+            throw new IllegalArgumentException("an outcome of kind " + kind + " needs a newer version of Quorate");
         }
-        return new Outcome(
-                KINDS.get(kind), encoded.slice(SessionCommand.MARK.size() + 1, encoded.size()));
+        return new Outcome(KINDS.get(kind), encoded.slice(SessionCommand.MARK.size() + 1, encoded.size()));
     }
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the {@link Submitter} what it learns only when its own replica applies a command: the
- * position, and an outcome that may exceed the leader's payload limit. It does so once queries can
- * see the command's batch. Apply thread only, except for {@link #start}.
+ * Tells the {@link Submitter} what it learns only when its own replica applies a command: the position, and an outcome
+ * that may exceed the leader's payload limit. It does so once queries can see the command's batch. Apply thread only,
+ * except for {@link #start}.
  */
 final class OwnCommands implements Deduplicator.Listener, ReplicaPositions.Listener {
 

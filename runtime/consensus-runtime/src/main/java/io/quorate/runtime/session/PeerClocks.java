@@ -7,12 +7,12 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.session.ClockReadings;
-import io.quorate.support.session.GroupTime;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.session.ClockReadings;
+import io.quorate.support.session.GroupTime;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +25,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges wall-clock readings with the members while commands are submitted, and estimates the
- * {@linkplain GroupTime group's time} from them. Each message also says whether its sender's state
- * machine can keep sessions. Thread-safe.
+ * Exchanges wall-clock readings with the members while commands are submitted, and estimates the {@linkplain GroupTime
+ * group's time} from them. Each message also says whether its sender's state machine can keep sessions. Thread-safe.
  */
 final class PeerClocks {
 
@@ -59,8 +58,7 @@ final class PeerClocks {
     private final Announcements announcements;
 
     /**
-     * For this node and each peer that has answered: whether its state machine would lose the
-     * sessions in a restart.
+     * For this node and each peer that has answered: whether its state machine would lose the sessions in a restart.
      */
     private final Map<NodeId, Boolean> lacksRows = new ConcurrentHashMap<>();
 
@@ -96,8 +94,8 @@ final class PeerClocks {
     }
 
     /**
-     * Requests a wall-clock reading from each member whose reading is missing or old, and forgets
-     * those of former members.
+     * Requests a wall-clock reading from each member whose reading is missing or old, and forgets those of former
+     * members.
      */
     void poll(Membership members, long nowNanos) {
         Polled last = polled;
@@ -135,32 +133,28 @@ final class PeerClocks {
     }
 
     /**
-     * Takes a peer's clock from this replica's node, if it has many groups, and the peer's last
-     * announcement still serves.
+     * Takes a peer's clock from this replica's node, if it has many groups, and the peer's last announcement still
+     * serves.
      */
     private boolean takeNodeReading(NodeId peer, long nowNanos) {
         OptionalLong heardNanos = announcements.settledSince(peer);
-        if (heardNanos.isEmpty()
-                || nowNanos - heardNanos.getAsLong() >= ANNOUNCEMENT_NANOS
-                || hasKeys.getAsBoolean()) {
+        if (heardNanos.isEmpty() || nowNanos - heardNanos.getAsLong() >= ANNOUNCEMENT_NANOS || hasKeys.getAsBoolean()) {
             return false;
         }
-        OptionalLong millis =
-                GroupHost.of(context)
-                        .map(host -> host.clockOf(peer, heardNanos.getAsLong()))
-                        .orElse(OptionalLong.empty());
+        OptionalLong millis = GroupHost.of(context)
+                .map(host -> host.clockOf(peer, heardNanos.getAsLong()))
+                .orElse(OptionalLong.empty());
         millis.ifPresent(reading -> readings.record(peer, reading));
         return millis.isPresent();
     }
 
     private void send(NodeId peer, ForwardLink.Kind kind) {
-        Bytes reading =
-                Fields.write(out -> {
-                    out.writeLong(readings.ownMillis());
-                    out.writeBoolean(lacksRows(context.self()));
-                    out.writeBoolean(wasBlankDecided());
-                    announcements.writeOwn(out);
-                });
+        Bytes reading = Fields.write(out -> {
+            out.writeLong(readings.ownMillis());
+            out.writeBoolean(lacksRows(context.self()));
+            out.writeBoolean(wasBlankDecided());
+            announcements.writeOwn(out);
+        });
         link.send(peer, kind, Run.of(0, 0, reading));
     }
 
@@ -181,18 +175,15 @@ final class PeerClocks {
     }
 
     /**
-     * The timestamp for a new command. This node's clock is trusted only once it was compared with
-     * a peer's, since a clock that is ahead would expire all sessions and keys. Until then the
-     * result is empty, unless this node is the only member, or {@linkplain #leadsAlone leads
-     * alone}.
+     * The timestamp for a new command. This node's clock is trusted only once it was compared with a peer's, since a
+     * clock that is ahead would expire all sessions and keys. Until then the result is empty, unless this node is the
+     * only member, or {@linkplain #leadsAlone leads alone}.
      */
     OptionalLong timestamp(EngineStatus status, long nowNanos) {
         if (readings.knowsOthers() || isOnlyMember(status.membership())) {
             return OptionalLong.of(time.getAsLong());
         }
-        return leadsAlone(status, nowNanos)
-                ? OptionalLong.of(time.continued())
-                : OptionalLong.empty();
+        return leadsAlone(status, nowNanos) ? OptionalLong.of(time.continued()) : OptionalLong.empty();
     }
 
     /** A node that was removed, or has yet to join, may know of a single member too. */
@@ -207,9 +198,7 @@ final class PeerClocks {
             return Optional.empty();
         }
         long millis = timestamp.getAsLong();
-        return Optional.of(
-                new ContextCommand.Stamp(
-                        millis, millis + possibleJumpMillis(status.membership(), millis)));
+        return Optional.of(new ContextCommand.Stamp(millis, millis + possibleJumpMillis(status.membership(), millis)));
     }
 
     /** The group's time as far as this node can tell alone. Not for commands. */
@@ -226,8 +215,8 @@ final class PeerClocks {
     }
 
     /**
-     * Whether this node leads without any peer, and needs none. With other voters that shows only
-     * after a while: a leader that is merely cut off steps down, or its peers return.
+     * Whether this node leads without any peer, and needs none. With other voters that shows only after a while: a
+     * leader that is merely cut off steps down, or its peers return.
      */
     private boolean leadsAlone(EngineStatus status, long nowNanos) {
         if (!status.leading() || !connected().isEmpty()) {
@@ -240,18 +229,17 @@ final class PeerClocks {
     }
 
     /**
-     * How far the group's time may still jump ahead of {@code timestamp}, as more clocks become
-     * known or a wrong one is set right. Timestamps follow the earlier of two clocks that disagree,
-     * but the later one may be right.
+     * How far the group's time may still jump ahead of {@code timestamp}, as more clocks become known or a wrong one is
+     * set right. Timestamps follow the earlier of two clocks that disagree, but the later one may be right.
      */
     long possibleJumpMillis(Membership members, long timestamp) {
         return isOnlyMember(members) ? 0 : Math.max(0, readings.upperMedianMillis() - timestamp);
     }
 
     /**
-     * Whether the group has decided a {@link SessionCommand.Blank}. A replica that skipped that
-     * command by installing a snapshot learns of it from its peers' clock messages. A
-     * replica of 0.6.0 holds no election without every member until it hears so.
+     * Whether the group has decided a {@link SessionCommand.Blank}. A replica that skipped that command by installing a
+     * snapshot learns of it from its peers' clock messages. A replica of 0.6.0 holds no election without every member
+     * until it hears so.
      */
     private boolean wasBlankDecided() {
         return hasPeerSeenBlank || hasAppliedBlank.getAsBoolean();
@@ -262,17 +250,14 @@ final class PeerClocks {
         return lacksRows.containsKey(node);
     }
 
-    /**
-     * Whether a member has yet to say if it {@link #lacksRows}. A node with many groups does not
-     * wait for that.
-     */
+    /** Whether a member has yet to say if it {@link #lacksRows}. A node with many groups does not wait for that. */
     boolean mayLackRows(NodeId node) {
         return !hasAnswered(node) && context.host().isEmpty();
     }
 
     /**
-     * Whether a node has reported that its state machine survives restarts but cannot store
-     * sessions, and so would lose them in a restart.
+     * Whether a node has reported that its state machine survives restarts but cannot store sessions, and so would lose
+     * them in a restart.
      */
     boolean lacksRows(NodeId node) {
         return lacksRows.getOrDefault(node, false);

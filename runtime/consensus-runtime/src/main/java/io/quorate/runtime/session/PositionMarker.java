@@ -6,15 +6,14 @@ import io.quorate.runtime.support.Fields;
 import java.io.DataInputStream;
 
 /**
- * A durable metadata record that holds the position at which this replica first applied a command
- * of one particular kind. Each factory method returns the marker for one kind.
+ * A durable metadata record that holds the position at which this replica first applied a command of one particular
+ * kind. Each factory method returns the marker for one kind.
  */
 final class PositionMarker {
 
     /**
-     * The base of the metadata keys for {@link #firstSession}; the group number is added. The keys
-     * of all markers are higher than those that {@code GenerationStorage} uses, so they cannot
-     * collide.
+     * The base of the metadata keys for {@link #firstSession}; the group number is added. The keys of all markers are
+     * higher than those that {@code GenerationStorage} uses, so they cannot collide.
      */
     private static final int FIRST_SESSION_KEYS = (1 << 30) + (1 << 16);
 
@@ -32,25 +31,22 @@ final class PositionMarker {
     private PositionMarker(Storage storage, int key) {
         this.storage = storage;
         this.key = key;
-        this.position =
-                storage.note(key)
-                        .map(note -> Fields.read(note, DataInputStream::readLong))
-                        .orElse(0L);
+        this.position = storage.note(key)
+                .map(note -> Fields.read(note, DataInputStream::readLong))
+                .orElse(0L);
     }
 
     /**
-     * The marker for the first position at which the state depends on client sessions that are kept
-     * in memory. A state that restarts at or after this position without its sessions must not
-     * continue.
+     * The marker for the first position at which the state depends on client sessions that are kept in memory. A state
+     * that restarts at or after this position without its sessions must not continue.
      */
     static PositionMarker firstSession(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_SESSION_KEYS + context.group());
     }
 
     /**
-     * The marker for the first applied {@link SessionCommand.Blank}, a no-op whose presence in the
-     * log proves that all members understand session commands. A no-op leaves no trace in the
-     * state, so this marker preserves the proof.
+     * The marker for the first applied {@link SessionCommand.Blank}, a no-op whose presence in the log proves that all
+     * members understand session commands. A no-op leaves no trace in the state, so this marker preserves the proof.
      */
     static PositionMarker firstBlank(EngineContext context) {
         return new PositionMarker(context.storage(), FIRST_BLANK_KEYS + context.group());

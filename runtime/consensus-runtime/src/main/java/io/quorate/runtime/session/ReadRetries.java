@@ -1,6 +1,5 @@
 package io.quorate.runtime.session;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Capability;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -8,6 +7,7 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.host.HostedEngine;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,9 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Retries the reads that the engine refuses during an election or a change of engine. Thread-safe.
- */
+/** Retries the reads that the engine refuses during an election or a change of engine. Thread-safe. */
 final class ReadRetries {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -35,10 +33,7 @@ final class ReadRetries {
             this.reader = reader;
         }
 
-        /**
-         * Whether the read may be retried. A stale read may not: it must be answered or refused at
-         * once.
-         */
+        /** Whether the read may be retried. A stale read may not: it must be answered or refused at once. */
         boolean mayWait() {
             return !(mode instanceof ReadMode.Stale);
         }
@@ -65,9 +60,7 @@ final class ReadRetries {
 
     private volatile @Nullable ConsensusError failure;
 
-    /**
-     * @param suspension returns the error for reads that need the group, while it cannot serve them
-     */
+    /** @param suspension returns the error for reads that need the group, while it cannot serve them */
     ReadRetries(
             ConsensusEngine engine,
             Lanes lanes,
@@ -110,13 +103,11 @@ final class ReadRetries {
     }
 
     /**
-     * Queues a read for a retry. Returns false if its deadline has passed, the queue is full, or
-     * {@link #fail} was called.
+     * Queues a read for a retry. Returns false if its deadline has passed, the queue is full, or {@link #fail} was
+     * called.
      */
     private synchronized boolean postpone(Read read) {
-        if (failure != null
-                || waiting.size() >= waitingMax
-                || lanes.nanoTime() - read.deadlineNanos >= 0) {
+        if (failure != null || waiting.size() >= waitingMax || lanes.nanoTime() - read.deadlineNanos >= 0) {
             return false;
         }
         if (waiting.isEmpty()) {

@@ -4,9 +4,9 @@ import io.quorate.api.Bytes;
 import io.quorate.runtime.support.Fields;
 
 /**
- * A decided command, together with the group's verdict that one of its {@linkplain Step steps} is
- * skipped. It never is in an engine's log: it replaces the command on its way to the state, and so
- * in backups. It begins as a {@link SessionCommand} does, with a kind of its own. Internal.
+ * A decided command, together with the group's verdict that one of its {@linkplain Step steps} is skipped. It never is
+ * in an engine's log: it replaces the command on its way to the state, and so in backups. It begins as a
+ * {@link SessionCommand} does, with a kind of its own. Internal.
  *
  * @param index see {@link Step#index}
  * @param result what the caller gets
@@ -34,14 +34,10 @@ public record RejectedCommand(int index, Bytes result, long shedUpTo, Bytes comm
         return SessionCommand.kindOf(marked) == KIND;
     }
 
-    /**
-     * @throws IllegalArgumentException if the command is malformed
-     */
+    /** @throws IllegalArgumentException if the command is malformed */
     static RejectedCommand decode(Bytes encoded) {
         return Fields.read(
                 encoded.slice(ContextCommand.HEADER_BYTES, encoded.size()),
-                in ->
-                        new RejectedCommand(
-                                in.readInt(), Fields.bytes(in), in.readLong(), Fields.bytes(in)));
+                in -> new RejectedCommand(in.readInt(), Fields.bytes(in), in.readLong(), Fields.bytes(in)));
     }
 }

@@ -1,8 +1,6 @@
 package io.quorate.runtime.session;
 
-import io.quorate.api.Replica;
 import io.quorate.api.AbstractTypedStateMachine;
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
@@ -19,17 +17,16 @@ import io.quorate.api.Positioned;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.support.ReservedGroups;
+import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportLimits;
-import io.quorate.support.session.ClockReadings;
-import io.quorate.support.Recipient;
 import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.admission.PendingLimit;
 import io.quorate.runtime.admission.SendWindow;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.MemoryBudget;
@@ -38,6 +35,9 @@ import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.position.HistoryNames;
 import io.quorate.runtime.position.ReplicaPositions;
+import io.quorate.support.Recipient;
+import io.quorate.support.ReservedGroups;
+import io.quorate.support.session.ClockReadings;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,9 +52,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of one replica: the {@link Deduplicator} around its state machine, the {@link
- * Submitter} of its own commands, and the relay for the commands that peers forward. It uses only
- * the given lanes and clock, so the simulator runs it too.
+ * The sessions of one replica: the {@link Deduplicator} around its state machine, the {@link Submitter} of its own
+ * commands, and the relay for the commands that peers forward. It uses only the given lanes and clock, so the simulator
+ * runs it too.
  */
 public final class ReplicaSessions implements AutoCloseable {
 
@@ -85,8 +85,8 @@ public final class ReplicaSessions implements AutoCloseable {
     private final Optional<Undo> undo;
 
     /**
-     * Whether the state machine has kept its state over a restart, but is not a {@link
-     * DurableStateMachine}, and so cannot store sessions.
+     * Whether the state machine has kept its state over a restart, but is not a {@link DurableStateMachine}, and so
+     * cannot store sessions.
      */
     private final boolean lacksRows;
 
@@ -112,15 +112,13 @@ public final class ReplicaSessions implements AutoCloseable {
     /**
      * Wraps the state machine of {@code context}, to add sessions to it.
      *
-     * @param context its seed must differ between boots, since requests to open a session are
-     *     numbered from it
+     * @param context its seed must differ between boots, since requests to open a session are numbered from it
      * @param lanes runs the timers; closed by {@link #close}
      * @param wallMillis this node's clock, in milliseconds since 1970
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if the state machine has kept
-     *     its state over a restart, but not the sessions that belong to that state
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the state machine has kept its state over a
+     *     restart, but not the sessions that belong to that state
      */
-    public ReplicaSessions(
-            EngineContext context, SubmitLimits limits, Lanes lanes, LongSupplier wallMillis) {
+    public ReplicaSessions(EngineContext context, SubmitLimits limits, Lanes lanes, LongSupplier wallMillis) {
         this(
                 context,
                 limits,
@@ -166,43 +164,31 @@ public final class ReplicaSessions implements AutoCloseable {
                                     + applied)
                     .asException();
         }
-        this.clocks =
-                new PeerClocks(
-                        context,
-                        link,
-                        new ClockReadings(wallMillis, lanes::nanoTime),
-                        new Announcements(
-                                context.self(),
-                                version.number(),
-                                deduplicator.keys().heap()::spareBytes,
-                                lanes::nanoTime),
-                        deduplicator::timeMillis,
-                        lacksRows,
-                        firstBlank::isSet,
-                        deduplicator.keys().heap()::isUsed);
+        this.clocks = new PeerClocks(
+                context,
+                link,
+                new ClockReadings(wallMillis, lanes::nanoTime),
+                new Announcements(
+                        context.self(), version.number(), deduplicator.keys().heap()::spareBytes, lanes::nanoTime),
+                deduplicator::timeMillis,
+                lacksRows,
+                firstBlank::isSet,
+                deduplicator.keys().heap()::isUsed);
         clocks.announcements().setUpgrades(deduplicator.context().upgrades().id());
         listenToCallers();
-        StateMachine withSessions =
-                code.get(() -> wrap(state, rows, deduplicator, marker::set, owner));
-        this.undo =
-                state instanceof AbstractTypedStateMachine<?, ?> typed
-                        ? Optional.of(
-                                new Undo(
-                                        withSessions,
-                                        typed.commandUndo(),
-                                        deduplicator.context(),
-                                        this::discardBatch,
-                                        lanes::nanoTime))
-                        : Optional.empty();
-        this.positions =
-                new ReplicaPositions(
-                        code.wrap(undo.isPresent() ? undo.get() : withSessions),
-                        new HistoryNames(historyIds, lanes::nanoTime),
-                        lanes,
-                        limits.timeout(),
-                        context.limits().pendingReadsMax(),
-                        deduplicator.context().feed(),
-                        own);
+        StateMachine withSessions = code.get(() -> wrap(state, rows, deduplicator, marker::set, owner));
+        this.undo = state instanceof AbstractTypedStateMachine<?, ?> typed
+                ? Optional.of(new Undo(
+                        withSessions, typed.commandUndo(), deduplicator.context(), this::discardBatch, lanes::nanoTime))
+                : Optional.empty();
+        this.positions = new ReplicaPositions(
+                code.wrap(undo.isPresent() ? undo.get() : withSessions),
+                new HistoryNames(historyIds, lanes::nanoTime),
+                lanes,
+                limits.timeout(),
+                context.limits().pendingReadsMax(),
+                deduplicator.context().feed(),
+                own);
         if (!owner.equals(DatabaseOwner.NONE)) {
             deduplicator.context().feed().onInitialData();
         }
@@ -211,11 +197,10 @@ public final class ReplicaSessions implements AutoCloseable {
             deduplicator.onPlainCommands();
         }
         if (!deduplicator.isInUse() && marker.isReachedBy(applied)) {
-            throw new ConsensusError.Invalid(
-                            "the state machine starts at position "
-                                    + applied
-                                    + " without the sessions of submit. Start with an empty state, which the replica then rebuilds."
-                                    + " A state that survives restarts must be a DurableStateMachine")
+            throw new ConsensusError.Invalid("the state machine starts at position "
+                            + applied
+                            + " without the sessions of submit. Start with an empty state, which the replica then rebuilds."
+                            + " A state that survives restarts must be a DurableStateMachine")
                     .asException();
         }
     }
@@ -272,79 +257,60 @@ public final class ReplicaSessions implements AutoCloseable {
         if (first.isSet()) {
             clocks.announcements().onCallersBegun();
         }
-        deduplicator
-                .callers()
-                .setListener(
-                        new CallerSessions.Listener() {
-                            @Override
-                            public void onInUse(long position) {
-                                if (position > 0) {
-                                    first.set(position);
-                                }
-                                clocks.announcements().onCallersBegun();
-                            }
+        deduplicator.callers().setListener(new CallerSessions.Listener() {
+            @Override
+            public void onInUse(long position) {
+                if (position > 0) {
+                    first.set(position);
+                }
+                clocks.announcements().onCallersBegun();
+            }
 
-                            @Override
-                            public void onOutcome(
-                                    long session, long sequence, long position, Bytes outcome) {
-                                CallerRelay relay = callers;
-                                if (relay != null) {
-                                    relay.attempts()
-                                            .onApplied(session, sequence, position, outcome);
-                                }
-                            }
-                        });
+            @Override
+            public void onOutcome(long session, long sequence, long position, Bytes outcome) {
+                CallerRelay relay = callers;
+                if (relay != null) {
+                    relay.attempts().onApplied(session, sequence, position, outcome);
+                }
+            }
+        });
     }
 
     private static ForwardLink linkOf(EngineContext context) {
         Transport transport = context.transport();
         context.limits()
                 .checkCommandFits(
-                        ForwardLink.ITEM_HEADER_BYTES,
-                        "the transport's payloadBytesMax",
-                        transport.payloadBytesMax());
+                        ForwardLink.ITEM_HEADER_BYTES, "the transport's payloadBytesMax", transport.payloadBytesMax());
         return new ForwardLink(
-                new PeerCalls.Route(
-                        context.cluster(), context.self(), transport, ReservedGroups.SUBMIT),
+                new PeerCalls.Route(context.cluster(), context.self(), transport, ReservedGroups.SUBMIT),
                 new ForwardLink.Sizes(
-                        Math.min(transport.payloadBytesMax(), TransportLimits.CARRIED_BYTES_MAX),
-                        Integer.MAX_VALUE));
+                        Math.min(transport.payloadBytesMax(), TransportLimits.CARRIED_BYTES_MAX), Integer.MAX_VALUE));
     }
 
-    /**
-     * Adds sessions to a state machine that belongs to no replica, such as the reference of a test.
-     */
+    /** Adds sessions to a state machine that belongs to no replica, such as the reference of a test. */
     public static StateMachine withSessions(StateMachine state) {
         SessionRows rows = new SessionRows(state instanceof DurableStateMachine);
         Deduplicator deduplicator =
-                new Deduplicator(
-                        state, rows, (session, sequence, outcome, at) -> {}, position -> {});
+                new Deduplicator(state, rows, (session, sequence, outcome, at) -> {}, position -> {});
         deduplicator.keys().heap().detach();
         return wrap(state, rows, deduplicator, position -> {}, DatabaseOwner.NONE);
     }
 
     private static StateMachine wrap(
-            StateMachine state,
-            SessionRows rows,
-            Deduplicator deduplicator,
-            LongConsumer marker,
-            DatabaseOwner owner) {
+            StateMachine state, SessionRows rows, Deduplicator deduplicator, LongConsumer marker, DatabaseOwner owner) {
         return state instanceof DurableStateMachine durable
                 ? new DurableSessions(durable, rows, deduplicator, marker, owner)
                 : new MemorySessions(state, deduplicator, marker);
     }
 
-    /**
-     * The state machine to give to the engine: the application's, extended by a table of
-     * sessions.
-     */
+    /** The state machine to give to the engine: the application's, extended by a table of sessions. */
     public StateMachine stateMachine() {
         return positions.stateMachine();
     }
 
     /**
-     * Lets the members check each other's commands while their versions differ. Call it before
-     * {@link #start}. Internal.
+     * Lets the members check each other's commands while their versions differ. Call it before {@link #start}.
+     * Internal.
      *
      * @hidden
      */
@@ -354,55 +320,37 @@ public final class ReplicaSessions implements AutoCloseable {
         codecCalls = created;
     }
 
-    /**
-     * Starts to serve commands and reads through {@code engine}. Call it before the transport
-     * is started.
-     */
+    /** Starts to serve commands and reads through {@code engine}. Call it before the transport is started. */
     public void start(ConsensusEngine engine) {
-        ReadRetries reads =
-                new ReadRetries(
-                        engine,
-                        lanes,
-                        limits.timeout(),
-                        context.limits().pendingReadsMax(),
-                        () -> suspension);
-        Versioning versioning =
-                new Versioning(
-                        engine,
-                        deduplicator,
-                        clocks,
-                        reads,
-                        codecCalls,
-                        lanes,
-                        limits.timeout(),
-                        context.limits());
+        ReadRetries reads = new ReadRetries(
+                engine, lanes, limits.timeout(), context.limits().pendingReadsMax(), () -> suspension);
+        Versioning versioning = new Versioning(
+                engine, deduplicator, clocks, reads, codecCalls, lanes, limits.timeout(), context.limits());
         SessionProposer proposer =
-                new SessionProposer(
-                        engine, deduplicator, clocks, versioning.stamper(), lanes::nanoTime);
+                new SessionProposer(engine, deduplicator, clocks, versioning.stamper(), lanes::nanoTime);
         Route route = new Route(context, engine, link, clocks, proposer, this::keysMax);
         MemoryBudget memory = NodeBudget.requestsOf(context, lanes);
-        running =
-                new Running(
-                        engine,
-                        proposer,
+        running = new Running(
+                engine,
+                proposer,
+                route,
+                memory,
+                new Submitter(
                         route,
-                        memory,
-                        new Submitter(
-                                route,
-                                lanes,
-                                new PendingLimit(context.limits(), memory),
-                                new SendWindow(engine),
-                                limits.timeout(),
-                                context.seed()),
-                        new AdmissionQueue<>(
-                                engine,
-                                context.limits(),
-                                new PendingLimit(context.limits(), memory),
-                                AdmissionQueue.Gate.OPEN,
-                                lanes::nanoTime,
-                                (result, failure) -> result instanceof ProposalResult.Decided),
-                        reads,
-                        versioning);
+                        lanes,
+                        new PendingLimit(context.limits(), memory),
+                        new SendWindow(engine),
+                        limits.timeout(),
+                        context.seed()),
+                new AdmissionQueue<>(
+                        engine,
+                        context.limits(),
+                        new PendingLimit(context.limits(), memory),
+                        AdmissionQueue.Gate.OPEN,
+                        lanes::nanoTime,
+                        (result, failure) -> result instanceof ProposalResult.Decided),
+                reads,
+                versioning);
         own.start(running().submitter);
         positions.start(engine);
         deduplicator.context().feed().start(lanes);
@@ -414,10 +362,7 @@ public final class ReplicaSessions implements AutoCloseable {
         });
         engine.status().failure().ifPresent(this::refuseReaders);
         // The peers would otherwise go by the room of its last announcement for seconds.
-        deduplicator
-                .keys()
-                .heap()
-                .whenExceeded(() -> clocks.ask(engine.status().membership(), lanes.nanoTime()));
+        deduplicator.keys().heap().whenExceeded(() -> clocks.ask(engine.status().membership(), lanes.nanoTime()));
         versioning.start();
     }
 
@@ -428,12 +373,7 @@ public final class ReplicaSessions implements AutoCloseable {
     private void onRun(NodeId from, ForwardLink.Kind kind, Run run) {
         switch (kind) {
             case COMMAND ->
-                    running()
-                            .proposer
-                            .relay(
-                                    run,
-                                    outcomes ->
-                                            link.send(from, ForwardLink.Kind.OUTCOME, outcomes));
+                running().proposer.relay(run, outcomes -> link.send(from, ForwardLink.Kind.OUTCOME, outcomes));
             case OUTCOME -> {
                 if (CallerIds.isSession(run.session())) {
                     withAttempts(attempts -> attempts.onLeaderOutcomes(run));
@@ -478,11 +418,8 @@ public final class ReplicaSessions implements AutoCloseable {
         return Recipient.stageOf(recipient -> submit(name, command, recipient));
     }
 
-    /**
-     * As {@link Replica#submitWithPosition(String, Bytes)}; the key is null if there is none.
-     */
-    public void submitWithPosition(
-            @Nullable String name, Bytes command, Recipient<Positioned<Bytes>> recipient) {
+    /** As {@link Replica#submitWithPosition(String, Bytes)}; the key is null if there is none. */
+    public void submitWithPosition(@Nullable String name, Bytes command, Recipient<Positioned<Bytes>> recipient) {
         SessionCommand.Key key = name == null ? null : keyOf(Bytes.utf8(name));
         int version;
         try {
@@ -495,8 +432,7 @@ public final class ReplicaSessions implements AutoCloseable {
     }
 
     /** The same with a stage. */
-    public CompletionStage<Positioned<Bytes>> submitWithPosition(
-            @Nullable String key, Bytes command) {
+    public CompletionStage<Positioned<Bytes>> submitWithPosition(@Nullable String key, Bytes command) {
         return Recipient.stageOf(recipient -> submitWithPosition(key, command, recipient));
     }
 
@@ -510,10 +446,8 @@ public final class ReplicaSessions implements AutoCloseable {
     }
 
     /** Submits a command that has passed all checks. */
-    CompletionStage<Positioned<Bytes>> submitChecked(
-            SessionCommand.@Nullable Key key, Bytes command, int version) {
-        return Recipient.stageOf(
-                recipient -> send(new Submission(key, command, version, recipient, positions)));
+    CompletionStage<Positioned<Bytes>> submitChecked(SessionCommand.@Nullable Key key, Bytes command, int version) {
+        return Recipient.stageOf(recipient -> send(new Submission(key, command, version, recipient, positions)));
     }
 
     private void send(Submission submission) {
@@ -530,9 +464,7 @@ public final class ReplicaSessions implements AutoCloseable {
     /** Counts the key for its user. */
     SessionCommand.Key keyOfCaller(String user, String key) {
         return new SessionCommand.Key(
-                limits.keyLifetime().toMillis(),
-                keyShares.limitOf(user, keysMax()),
-                CallerIds.key(user, key));
+                limits.keyLifetime().toMillis(), keyShares.limitOf(user, keysMax()), CallerIds.key(user, key));
     }
 
     /**
@@ -553,27 +485,21 @@ public final class ReplicaSessions implements AutoCloseable {
         Running parts = running();
         CallerAttempts attempts = new CallerAttempts(parts.route, lanes, limits.timeout());
         Optional.ofNullable(refusal).ifPresent(attempts::fail);
-        relay =
-                new CallerRelay(
-                        this,
-                        deduplicator.callers(),
-                        parts.route,
-                        parts.versioning,
-                        new CallerSupport(
-                                parts.engine,
-                                deduplicator,
-                                clocks,
-                                parts.route,
-                                parts.versioning.polls()),
-                        attempts,
-                        new AdmissionQueue<>(
-                                parts.engine,
-                                context.limits(),
-                                new PendingLimit(context.limits(), parts.memory),
-                                new ResultGate(deduplicator.callers()::isRoomShort, lanes),
-                                lanes::nanoTime,
-                                (applied, failed) -> failed == null && !applied.isPutOff()),
-                        context.limits());
+        relay = new CallerRelay(
+                this,
+                deduplicator.callers(),
+                parts.route,
+                parts.versioning,
+                new CallerSupport(parts.engine, deduplicator, clocks, parts.route, parts.versioning.polls()),
+                attempts,
+                new AdmissionQueue<>(
+                        parts.engine,
+                        context.limits(),
+                        new PendingLimit(context.limits(), parts.memory),
+                        new ResultGate(deduplicator.callers()::isRoomShort, lanes),
+                        lanes::nanoTime,
+                        (applied, failed) -> failed == null && !applied.isPutOff()),
+                context.limits());
         callers = relay;
         return relay;
     }
@@ -591,7 +517,8 @@ public final class ReplicaSessions implements AutoCloseable {
      * @hidden
      */
     public ClientAddresses clientAddresses() {
-        return new ClientAddresses(running().engine, clocks, running().versioning.polls(), lanes);
+        return new ClientAddresses(
+                running().engine, clocks, running().versioning.polls(), lanes);
     }
 
     /**
@@ -618,7 +545,8 @@ public final class ReplicaSessions implements AutoCloseable {
     }
 
     /** Why a command cannot be submitted; null if it can. */
-    @Nullable ConsensusError problemOf(SessionCommand.@Nullable Key key, Bytes command) {
+    @Nullable
+    ConsensusError problemOf(SessionCommand.@Nullable Key key, Bytes command) {
         if (!hasSubmitted) {
             hasSubmitted = true;
         }
@@ -630,13 +558,11 @@ public final class ReplicaSessions implements AutoCloseable {
             return new ConsensusError.Invalid(
                     "submit needs a state machine that starts empty, or a DurableStateMachine; this one has kept its state over a restart");
         }
-        if (key != null
-                && (key.name().isEmpty() || key.name().size() > SubmitLimits.KEY_BYTES_MAX)) {
-            return new ConsensusError.Invalid(
-                    "an idempotency key has 1 to "
-                            + SubmitLimits.KEY_BYTES_MAX
-                            + " bytes, not "
-                            + key.name().size());
+        if (key != null && (key.name().isEmpty() || key.name().size() > SubmitLimits.KEY_BYTES_MAX)) {
+            return new ConsensusError.Invalid("an idempotency key has 1 to "
+                    + SubmitLimits.KEY_BYTES_MAX
+                    + " bytes, not "
+                    + key.name().size());
         }
         int bytesMax = running().versioning.commandBytesMax() - SessionCommand.Call.overhead(key);
         return command.size() > bytesMax
@@ -651,12 +577,8 @@ public final class ReplicaSessions implements AutoCloseable {
             return CompletableFuture.completedFuture(new ProposalResult.Refused(suspended));
         }
         return SessionCommand.isMarked(command)
-                ? CompletableFuture.completedFuture(
-                        new ProposalResult.Refused(
-                                new ConsensusError.Invalid(
-                                        "commands that begin with "
-                                                + SessionCommand.MARK.toHex()
-                                                + " are reserved for sessions")))
+                ? CompletableFuture.completedFuture(new ProposalResult.Refused(new ConsensusError.Invalid(
+                        "commands that begin with " + SessionCommand.MARK.toHex() + " are reserved for sessions")))
                 : running().versioning.propose(command, running().proposals);
     }
 
@@ -696,15 +618,13 @@ public final class ReplicaSessions implements AutoCloseable {
      * @param executor runs the subscriber's methods
      */
     public void subscribe(
-            FeedPlace after,
-            Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber,
-            Executor executor) {
+            FeedPlace after, Flow.Subscriber<? super FeedEvent<Bytes, Bytes>> subscriber, Executor executor) {
         deduplicator.context().feed().subscribe(after, subscriber, executor, positions);
     }
 
     /**
-     * Proposes a no-op command, which the state machine does not see. It may be refused if a
-     * member is not known to support such commands.
+     * Proposes a no-op command, which the state machine does not see. It may be refused if a member is not known to
+     * support such commands.
      */
     public CompletionStage<ProposalResult> proposeBlank() {
         return running().proposer.proposeBlank();
@@ -742,8 +662,7 @@ public final class ReplicaSessions implements AutoCloseable {
     }
 
     /**
-     * Fails the pending commands, and until {@link #resume} all requests that need the group.
-     * Internal.
+     * Fails the pending commands, and until {@link #resume} all requests that need the group. Internal.
      *
      * @hidden
      */
@@ -794,9 +713,7 @@ public final class ReplicaSessions implements AutoCloseable {
         lanes.close();
     }
 
-    /**
-     * As {@link ClockReadings#majorityMillis}. Clocks are compared while commands are submitted.
-     */
+    /** As {@link ClockReadings#majorityMillis}. Clocks are compared while commands are submitted. */
     public long majorityMillis() {
         return clocks.majorityMillis();
     }

@@ -1,6 +1,5 @@
 package io.quorate.runtime.session;
 
-import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -13,6 +12,7 @@ import io.quorate.api.VersionedStateMachine;
 import io.quorate.api.internal.CommandBoundary;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.Invariant;
+import io.quorate.runtime.application.ApplicationCode;
 import io.quorate.runtime.feed.Feed;
 import io.quorate.runtime.host.apply.Holding;
 import io.quorate.runtime.session.TimerTable.Timer;
@@ -33,8 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The timers and versions of a group, and the {@link GroupContext} through which its state machine
- * uses them.
+ * The timers and versions of a group, and the {@link GroupContext} through which its state machine uses them.
  *
  * <p>Invariant: they depend on the applied commands alone. Only the apply thread changes them.
  */
@@ -133,21 +132,17 @@ final class ReplicatedContext implements GroupContext {
      * @throws ConsensusException if the state machine cannot tell
      */
     int requiredBy(Bytes command) {
-        return own.isDeclared()
-                ? Math.max(0, ask(machine -> machine.requiredVersionOf(command)))
-                : 0;
+        return own.isDeclared() ? Math.max(0, ask(machine -> machine.requiredVersionOf(command))) : 0;
     }
 
     /**
-     * Whether a command may set a timer, although the group has no timers yet, as far as this
-     * replica has applied the log.
+     * Whether a command may set a timer, although the group has no timers yet, as far as this replica has applied the
+     * log.
      *
      * @throws ConsensusException if the state machine cannot tell
      */
     boolean lacksTimersFor(Bytes command) {
-        return own.isDeclared()
-                && !versions.hasBegun()
-                && ask(machine -> machine.requiresTimers(command));
+        return own.isDeclared() && !versions.hasBegun() && ask(machine -> machine.requiresTimers(command));
     }
 
     private <T> T ask(Function<VersionedStateMachine, T> question) {
@@ -157,8 +152,7 @@ final class ReplicatedContext implements GroupContext {
             Throwable cause = FutureFailure.of(e);
             throw new ConsensusException(
                     new ConsensusError.Invalid(
-                            "the state machine cannot tell which version the command requires: "
-                                    + cause),
+                            "the state machine cannot tell which version the command requires: " + cause),
                     cause);
         }
     }
@@ -178,40 +172,27 @@ final class ReplicatedContext implements GroupContext {
      * Lets {@code machine} execute the decisions, but for those that a verdict skips. It ends as
      * {@link Deduplicator.State#execute} does, if {@code machine} does so too.
      */
-    List<Bytes> execute(
-            List<Decision> decisions,
-            long bytesMax,
-            Function<List<Decision>, List<Bytes>> machine) {
+    List<Bytes> execute(List<Decision> decisions, long bytesMax, Function<List<Decision>, List<Bytes>> machine) {
         if (skipped.resultAt(decisions.get(0).position()) == null) {
             return executeAll(decisions, bytesMax, machine);
         }
-        return ShortBatch.inSteps(
-                decisions,
-                bytesMax,
-                rest -> {
-                    Bytes given = skipped.resultAt(rest.getFirst().position());
-                    return given == null
-                            ? executeAll(List.of(rest.getFirst()), bytesMax, machine)
-                            : List.of(given);
-                });
+        return ShortBatch.inSteps(decisions, bytesMax, rest -> {
+            Bytes given = skipped.resultAt(rest.getFirst().position());
+            return given == null ? executeAll(List.of(rest.getFirst()), bytesMax, machine) : List.of(given);
+        });
     }
 
     /** One by one if the state machine has a context, else as a batch. */
     private List<Bytes> executeAll(
-            List<Decision> decisions,
-            long bytesMax,
-            Function<List<Decision>, List<Bytes>> machine) {
-        List<Bytes> results =
-                own.isDeclared()
-                        ? ShortBatch.inSteps(
-                                decisions, bytesMax, rest -> executeOne(rest.getFirst(), machine))
-                        : machine.apply(decisions);
+            List<Decision> decisions, long bytesMax, Function<List<Decision>, List<Bytes>> machine) {
+        List<Bytes> results = own.isDeclared()
+                ? ShortBatch.inSteps(decisions, bytesMax, rest -> executeOne(rest.getFirst(), machine))
+                : machine.apply(decisions);
         feed.onExecuted(Holding.applied(decisions, results), results);
         return results;
     }
 
-    private List<Bytes> executeOne(
-            Decision decision, Function<List<Decision>, List<Bytes>> machine) {
+    private List<Bytes> executeOne(Decision decision, Function<List<Decision>, List<Bytes>> machine) {
         List<Bytes> results = new ArrayList<>(1);
         enter(decision.position(), () -> results.addAll(machine.apply(List.of(decision))));
         return results;
@@ -275,8 +256,8 @@ final class ReplicatedContext implements GroupContext {
     }
 
     /**
-     * Applies an upgrade of the store, and returns why it is rejected; empty bytes if it is not.
-     * For a verdict, it is a step like a timer.
+     * Applies an upgrade of the store, and returns why it is rejected; empty bytes if it is not. For a verdict, it is a
+     * step like a timer.
      */
     Bytes upgrade(Bytes content, long at) {
         Invariant.check(
@@ -309,9 +290,7 @@ final class ReplicatedContext implements GroupContext {
         }
     }
 
-    /**
-     * Restores the application's state, which may ask for the versions in {@code stored} meanwhile.
-     */
+    /** Restores the application's state, which may ask for the versions in {@code stored} meanwhile. */
     void restore(Supplier<Map<Bytes, Bytes>> stored, Restore restore) throws IOException {
         loading = stored;
         try {
@@ -347,8 +326,7 @@ final class ReplicatedContext implements GroupContext {
 
     private void checkApplying() {
         if (!Thread.currentThread().equals(applying)) {
-            throw new IllegalStateException(
-                    "timers and the position exist only while a command or a timer is applied");
+            throw new IllegalStateException("timers and the position exist only while a command or a timer is applied");
         }
     }
 

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps the commands of remote callers in their queue while the room for {@link KeptResults} is
- * short. There they can be refused for good, and count as an overload; once sent, they cannot.
+ * Keeps the commands of remote callers in their queue while the room for {@link KeptResults} is short. There they can
+ * be refused for good, and count as an overload; once sent, they cannot.
  */
 final class ResultGate implements AdmissionQueue.Gate {
 
@@ -37,12 +37,10 @@ final class ResultGate implements AdmissionQueue.Gate {
             return true;
         }
         if (isPolling.compareAndSet(false, true)) {
-            lanes.loopAfter(
-                    POLL_NANOS,
-                    () -> {
-                        isPolling.set(false);
-                        wake.run();
-                    });
+            lanes.loopAfter(POLL_NANOS, () -> {
+                isPolling.set(false);
+                wake.run();
+            });
         }
         return false;
     }

@@ -1,6 +1,5 @@
 package io.quorate.runtime.session;
 
-import io.quorate.runtime.peer.Founder;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -11,6 +10,7 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.HostedEngine;
+import io.quorate.runtime.peer.Founder;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +27,7 @@ final class Route {
     /**
      * What this node knows about the group at one moment.
      *
-     * @param leader the leader; this node if none is known, so that the local engine refuses the
-     *     commands with a reason
+     * @param leader the leader; this node if none is known, so that the local engine refuses the commands with a reason
      * @param timestamp see {@link PeerClocks#timestamp}
      * @param possibleJumpMillis see {@link PeerClocks#possibleJumpMillis}
      * @param failure why the engine has stopped
@@ -70,18 +69,13 @@ final class Route {
         if (known != null && known.timestamp.isPresent() && nowNanos - known.atNanos < VIEW_NANOS) {
             return known;
         }
-        EngineStatus status =
-                engine instanceof HostedEngine hosted ? hosted.lastStatus() : engine.status();
+        EngineStatus status = engine instanceof HostedEngine hosted ? hosted.lastStatus() : engine.status();
         clocks.poll(status.membership(), nowNanos);
-        Optional<ConsensusError> failure =
-                status.health() == EngineStatus.Health.CLOSED
-                        ? Optional.of(new ConsensusError.Closed())
-                        : status.failure();
+        Optional<ConsensusError> failure = status.health() == EngineStatus.Health.CLOSED
+                ? Optional.of(new ConsensusError.Closed())
+                : status.failure();
         OptionalLong timestamp = clocks.timestamp(status, nowNanos);
-        long jump =
-                timestamp.isEmpty()
-                        ? 0
-                        : clocks.possibleJumpMillis(status.membership(), timestamp.getAsLong());
+        long jump = timestamp.isEmpty() ? 0 : clocks.possibleJumpMillis(status.membership(), timestamp.getAsLong());
         View fresh = new View(nowNanos, status.leader().orElse(self), timestamp, jump, failure);
         view = fresh;
         return fresh;
@@ -96,10 +90,7 @@ final class Route {
         return leader.equals(self);
     }
 
-    /**
-     * Whether the outcome of a request is late enough to ask after it. The local engine always
-     * answers.
-     */
+    /** Whether the outcome of a request is late enough to ask after it. The local engine always answers. */
     boolean isLate(RetryTimer retry, View now) {
         return !isLocal(now.leader)
                 && retry.wasLate(now.leader, now.atNanos)
@@ -107,8 +98,8 @@ final class Route {
     }
 
     /**
-     * Sends commands to {@code leader}. If that is this node, {@code callback} gets their outcomes;
-     * otherwise the outcomes arrive later, in a message over the {@link ForwardLink}.
+     * Sends commands to {@code leader}. If that is this node, {@code callback} gets their outcomes; otherwise the
+     * outcomes arrive later, in a message over the {@link ForwardLink}.
      */
     void send(NodeId leader, Run commands, Consumer<Run> callback) {
         if (isLocal(leader)) {
@@ -119,16 +110,12 @@ final class Route {
     }
 
     /**
-     * Explains why a command timed out: says so if this node waits to bootstrap its group, or is
-     * not a member of it. Otherwise returns {@code refusal}, or a description of the engine's state
-     * if that is empty. The refusal is usually the latest one that the {@link Submitter} got, for
-     * any of its commands.
+     * Explains why a command timed out: says so if this node waits to bootstrap its group, or is not a member of it.
+     * Otherwise returns {@code refusal}, or a description of the engine's state if that is empty. The refusal is
+     * usually the latest one that the {@link Submitter} got, for any of its commands.
      */
     String explain(String refusal) {
-        Optional<Concern> waiting =
-                transport instanceof Founder founder
-                        ? founder.whyNotFounded()
-                        : Optional.empty();
+        Optional<Concern> waiting = transport instanceof Founder founder ? founder.whyNotFounded() : Optional.empty();
         if (waiting.isPresent()) {
             return waiting.get().message();
         }

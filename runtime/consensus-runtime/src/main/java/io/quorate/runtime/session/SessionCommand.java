@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 sealed interface SessionCommand {
 
     /**
-     * The prefix that identifies session commands, each {@link Outcome} that is not a plain result,
-     * and snapshots that contain sessions.
+     * The prefix that identifies session commands, each {@link Outcome} that is not a plain result, and snapshots that
+     * contain sessions.
      */
     Bytes MARK = SessionMark.BYTES;
 
@@ -63,7 +63,10 @@ sealed interface SessionCommand {
         @Override
         public Bytes encode() {
             byte[] bytes = new byte[MARK.size() + 1 + 3 * Long.BYTES];
-            header(OPEN_FOR_CALLER, bytes).putLong(timeMillis).putLong(timeoutMillis).putLong(tag);
+            header(OPEN_FOR_CALLER, bytes)
+                    .putLong(timeMillis)
+                    .putLong(timeoutMillis)
+                    .putLong(tag);
             return Bytes.wrap(bytes);
         }
     }
@@ -96,13 +99,7 @@ sealed interface SessionCommand {
             implements SessionCommand {
 
         /** A call without order, which every release applies. */
-        public Call(
-                long timeMillis,
-                long session,
-                long sequence,
-                long acknowledged,
-                @Nullable Key key,
-                Bytes command) {
+        public Call(long timeMillis, long session, long sequence, long acknowledged, @Nullable Key key, Bytes command) {
             this(timeMillis, session, sequence, acknowledged, key, command, false);
         }
 
@@ -125,21 +122,18 @@ sealed interface SessionCommand {
         }
 
         /**
-         * Strips the session header from a decided call, leaving the decision that the application
-         * sees.
+         * Strips the session header from a decided call, leaving the decision that the application sees.
          *
          * @param key the call's idempotency key, which determines the size of the header
          */
         static Decision unwrap(Decision decision, @Nullable Key key) {
             Bytes call = decision.command();
-            return new Decision(
-                    decision.position(), decision.epoch(), call.slice(overhead(key), call.size()));
+            return new Decision(decision.position(), decision.epoch(), call.slice(overhead(key), call.size()));
         }
 
         /**
-         * Whether {@code next} belongs to the same {@link Run} as this call. It must be a call
-         * without a key, with the same time, session and acknowledged number, and with a sequence
-         * number that is higher by {@code distance}.
+         * Whether {@code next} belongs to the same {@link Run} as this call. It must be a call without a key, with the
+         * same time, session and acknowledged number, and with a sequence number that is higher by {@code distance}.
          */
         boolean isContinuedBy(Bytes next, int distance) {
             return next.size() >= overhead(null)
@@ -167,25 +161,19 @@ sealed interface SessionCommand {
     }
 
     /**
-     * An idempotency key ({@code name}), with the submitting replica's {@link SubmitLimits} on the
-     * lifetime and the number of such keys.
+     * An idempotency key ({@code name}), with the submitting replica's {@link SubmitLimits} on the lifetime and the
+     * number of such keys.
      */
     record Key(long lifetimeMillis, int keysMax, Bytes name) {
-        /**
-         * Remote callers leave the last quarter of the keys to the replicas, or more by their
-         * {@link KeyShares}.
-         */
+        /** Remote callers leave the last quarter of the keys to the replicas, or more by their {@link KeyShares}. */
         Key asSent(long millis, int countMax) {
-            int allowed =
-                    CallerIds.isKey(name) ? Math.min(keysMax, countMax - countMax / 4) : countMax;
+            int allowed = CallerIds.isKey(name) ? Math.min(keysMax, countMax - countMax / 4) : countMax;
             return new Key(lifetimeMillis + millis, allowed, name);
         }
 
         /** The limit that {@link #asSent} was given. */
         int keysMaxOfGroup() {
-            return CallerIds.isKey(name)
-                    ? (int) Math.min(Integer.MAX_VALUE, keysMax * 4L / 3)
-                    : keysMax;
+            return CallerIds.isKey(name) ? (int) Math.min(Integer.MAX_VALUE, keysMax * 4L / 3) : keysMax;
         }
 
         /** Why a command with this key was refused, for a final outcome other than a result. */
@@ -193,10 +181,9 @@ sealed interface SessionCommand {
             if (kind != Outcome.Kind.KEY_REUSED) {
                 return new ConsensusError.Overloaded("the number of idempotency keys", keysMax);
             }
-            return new ConsensusError.Invalid(
-                    "the idempotency key "
-                            + (CallerIds.isKey(name) ? "" : "'" + name.toUtf8() + "' ")
-                            + "was already used, and its first command has taken effect; a retry must have the same bytes");
+            return new ConsensusError.Invalid("the idempotency key "
+                    + (CallerIds.isKey(name) ? "" : "'" + name.toUtf8() + "' ")
+                    + "was already used, and its first command has taken effect; a retry must have the same bytes");
         }
     }
 
@@ -222,8 +209,8 @@ sealed interface SessionCommand {
     /**
      * Decodes a command that begins with {@link #MARK}.
      *
-     * @throws IllegalArgumentException if it is malformed, or a newer build wrote it. The replica
-     *     must stop, not skip the command, because other replicas may apply it
+     * @throws IllegalArgumentException if it is malformed, or a newer build wrote it. The replica must stop, not skip
+     *     the command, because other replicas may apply it
      */
     static SessionCommand decode(Bytes command) {
         byte kind = kindOf(command);
@@ -237,17 +224,12 @@ sealed interface SessionCommand {
                 requireSize(command, MARK.size() + 1 + 3 * Long.BYTES);
                 yield new OpenForCaller(number(command, 0), number(command, 1), number(command, 2));
             }
-            case CLOSE_FOR_CALLER ->
-                    new CloseForCaller(
-                            number(requireSize(command, MARK.size() + 1 + Long.BYTES), 0));
+            case CLOSE_FOR_CALLER -> new CloseForCaller(number(requireSize(command, MARK.size() + 1 + Long.BYTES), 0));
             case CALL, KEYED_CALL -> decodeCall(command, kind == KEYED_CALL, false);
-            case ORDERED_CALL, ORDERED_KEYED_CALL ->
-                    decodeCall(command, kind == ORDERED_KEYED_CALL, true);
+            case ORDERED_CALL, ORDERED_KEYED_CALL -> decodeCall(command, kind == ORDERED_KEYED_CALL, true);
             default ->
-                    throw new IllegalArgumentException(
-                            "a session command of kind "
-                                    + kind
-                                    + " needs a newer version of Quorate");
+                throw new IllegalArgumentException(
+                        "a session command of kind " + kind + " needs a newer version of Quorate");
         };
     }
 
@@ -259,8 +241,7 @@ sealed interface SessionCommand {
     /** Refuses a command or an outcome with fewer bytes than its kind needs. */
     static Bytes requireSize(Bytes marked, int bytesMin) {
         if (marked.size() < bytesMin) {
-            throw new IllegalArgumentException(
-                    "a command or outcome of a session is cut short: " + marked);
+            throw new IllegalArgumentException("a command or outcome of a session is cut short: " + marked);
         }
         return marked;
     }
@@ -283,14 +264,10 @@ sealed interface SessionCommand {
                 isOrdered);
     }
 
-    /**
-     * Decodes {@link Call#acknowledged}, which is stored as its distance below the call's sequence
-     * number.
-     */
+    /** Decodes {@link Call#acknowledged}, which is stored as its distance below the call's sequence number. */
     private static long acknowledgedBy(Bytes call) {
         int end = Call.overhead(null);
-        return number(call, 2)
-                - (call.get(end - 2) << Byte.SIZE | Byte.toUnsignedInt(call.get(end - 1)));
+        return number(call, 2) - (call.get(end - 2) << Byte.SIZE | Byte.toUnsignedInt(call.get(end - 1)));
     }
 
     private static Key readKey(Bytes call) {

@@ -8,8 +8,8 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ProposalResult;
 import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.support.ApplyCost;
 import io.quorate.runtime.forward.Run;
+import io.quorate.support.ApplyCost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Proposes session commands to the local engine, for this replica and for peers that forward them.
  *
- * <p>A state that survives restarts without its sessions could not restart after such a command. So
- * the group's first one is proposed only once no member is known, or likely, to have such a state.
+ * <p>A state that survives restarts without its sessions could not restart after such a command. So the group's first
+ * one is proposed only once no member is known, or likely, to have such a state.
  */
 final class SessionProposer {
 
@@ -58,10 +58,9 @@ final class SessionProposer {
     void relay(Run commands, Consumer<Run> callback) {
         // The outcomes of a run come together, so one of costly commands would empty its sender's
         // window.
-        int lengthMax =
-                ApplyCost.of(engine)
-                        .map(cost -> Math.max(1, cost.batchMax() / RUNS_PER_BATCH))
-                        .orElse(Run.LENGTH_MAX);
+        int lengthMax = ApplyCost.of(engine)
+                .map(cost -> Math.max(1, cost.batchMax() / RUNS_PER_BATCH))
+                .orElse(Run.LENGTH_MAX);
         int count = commands.bodies().size();
         for (int from = 0; from < count; from += lengthMax) {
             relayTogether(commands.slice(from, Math.min(count, from + lengthMax)), callback);
@@ -70,8 +69,7 @@ final class SessionProposer {
 
     private void relayTogether(Run commands, Consumer<Run> callback) {
         propose(commands.bodies())
-                .thenAccept(results ->
-                        callback.accept(commands.answeredBy(outcomesOf(commands, results))))
+                .thenAccept(results -> callback.accept(commands.answeredBy(outcomesOf(commands, results))))
                 .exceptionally(failure -> {
                     LOG.error("submitted commands have no outcome, and will time out", failure);
                     return null;
@@ -79,8 +77,7 @@ final class SessionProposer {
     }
 
     CompletionStage<ProposalResult> proposeBlank() {
-        return engine.proposeAll(List.of(new SessionCommand.Blank().encode()))
-                .thenApply(List::getFirst);
+        return engine.proposeAll(List.of(new SessionCommand.Blank().encode())).thenApply(List::getFirst);
     }
 
     private CompletionStage<List<ProposalResult>> propose(List<Bytes> commands) {
@@ -89,19 +86,15 @@ final class SessionProposer {
         }
         // A linearizable read brings the local state up to date. That state then shows whether the
         // group has already opened a session, or applied commands that were proposed without one.
-        return engine.read(ReadMode.LINEARIZABLE)
-                .thenCompose(read -> {
-                    Optional<ConsensusError> obstacle =
-                            read instanceof ReadResult.Refused refused
-                                    ? Optional.of(refused.error())
-                                    : obstacle().map(ConsensusError.Invalid::new);
-                    return obstacle.isPresent()
-                            ? CompletableFuture.completedStage(
-                                    Collections.nCopies(
-                                            commands.size(),
-                                            new ProposalResult.Refused(obstacle.get())))
-                            : stamper.proposeAll(commands);
-                });
+        return engine.read(ReadMode.LINEARIZABLE).thenCompose(read -> {
+            Optional<ConsensusError> obstacle = read instanceof ReadResult.Refused refused
+                    ? Optional.of(refused.error())
+                    : obstacle().map(ConsensusError.Invalid::new);
+            return obstacle.isPresent()
+                    ? CompletableFuture.completedStage(
+                            Collections.nCopies(commands.size(), new ProposalResult.Refused(obstacle.get())))
+                    : stamper.proposeAll(commands);
+        });
     }
 
     /** Why the members do not allow the group's first session command; empty if they do. */
@@ -117,23 +110,20 @@ final class SessionProposer {
     }
 
     /**
-     * Why a member prevents the group's first session command; empty if it does not. A member that
-     * is down is no obstacle in a group that has applied no commands yet: it has no state that could
-     * survive, and a majority must be able to start without that member.
+     * Why a member prevents the group's first session command; empty if it does not. A member that is down is no
+     * obstacle in a group that has applied no commands yet: it has no state that could survive, and a majority must be
+     * able to start without that member.
      */
     private Optional<String> obstacleAt(NodeId id) {
         if (clocks.lacksRows(id)) {
             return Optional.of(
-                    "the state of node "
-                            + id
-                            + " survives restarts, so submit needs it to be a DurableStateMachine");
+                    "the state of node " + id + " survives restarts, so submit needs it to be a DurableStateMachine");
         }
         if (clocks.mayLackRows(id)
                 && (deduplicator.hasPlainCommands() || clocks.connected().contains(id))) {
-            return Optional.of(
-                    "the group's first submit needs every member, and node "
-                            + id
-                            + " does not answer; start it, or remove it");
+            return Optional.of("the group's first submit needs every member, and node "
+                    + id
+                    + " does not answer; start it, or remove it");
         }
         return Optional.empty();
     }
@@ -143,10 +133,7 @@ final class SessionProposer {
         boolean needsResults = !CallerIds.isSession(commands.session());
         List<Bytes> outcomes = new ArrayList<>(results.size());
         for (ProposalResult result : results) {
-            outcomes.add(
-                    needsResults || !(result instanceof ProposalResult.Decided)
-                            ? outcomeOf(result)
-                            : Bytes.EMPTY);
+            outcomes.add(needsResults || !(result instanceof ProposalResult.Decided) ? outcomeOf(result) : Bytes.EMPTY);
         }
         return outcomes;
     }
@@ -155,10 +142,9 @@ final class SessionProposer {
         if (result instanceof ProposalResult.Decided decided) {
             return decided.result();
         }
-        ConsensusError error =
-                result instanceof ProposalResult.Refused refused
-                        ? refused.error()
-                        : ((ProposalResult.Unknown) result).error();
+        ConsensusError error = result instanceof ProposalResult.Refused refused
+                ? refused.error()
+                : ((ProposalResult.Unknown) result).error();
         return Outcome.retry(error.message()).encode();
     }
 }

@@ -13,23 +13,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The stored form of sessions, idempotency keys, timers and versions, and the rows that have
- * changed since the last commit. The first byte of a row's key is its kind.
+ * The stored form of sessions, idempotency keys, timers and versions, and the rows that have changed since the last
+ * commit. The first byte of a row's key is its kind.
  */
 final class SessionRows implements SessionTable.Changes {
 
     /**
-     * The kind of the row that holds the format's version and the group's time. This row exists
-     * once a session was opened.
+     * The kind of the row that holds the format's version and the group's time. This row exists once a session was
+     * opened.
      */
     static final byte TIME = 't';
 
     /** The kind of a row that holds a session, keyed by its ID. */
     static final byte SESSION = 's';
 
-    /**
-     * The kind of a row that holds a command's outcome, keyed by session ID and sequence number.
-     */
+    /** The kind of a row that holds a command's outcome, keyed by session ID and sequence number. */
     static final byte OUTCOME = 'o';
 
     /** The kind of a row that holds an idempotency key, keyed by its name. */
@@ -63,8 +61,8 @@ final class SessionRows implements SessionTable.Changes {
     private static final byte VERSION_WITH_UPGRADES = 4;
 
     /**
-     * Whether changed rows are tracked. False for an in-memory state machine, whose rows are
-     * written only with a snapshot.
+     * Whether changed rows are tracked. False for an in-memory state machine, whose rows are written only with a
+     * snapshot.
      */
     private final boolean tracksChanges;
 
@@ -82,7 +80,8 @@ final class SessionRows implements SessionTable.Changes {
     }
 
     static Bytes sessionKey(long id) {
-        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES).put(SESSION).putLong(id).array());
+        return Bytes.wrap(
+                ByteBuffer.allocate(1 + Long.BYTES).put(SESSION).putLong(id).array());
     }
 
     static Bytes outcomeKey(long id, long sequence) {
@@ -120,8 +119,7 @@ final class SessionRows implements SessionTable.Changes {
                     case SESSION -> key.size() == 1 + Long.BYTES && value.size() >= 3 * Long.BYTES;
                     case OUTCOME -> key.size() == 1 + 2 * Long.BYTES;
                     case KEY ->
-                            key.size() <= 1 + SubmitLimits.KEY_BYTES_MAX
-                                    && value.size() >= Long.BYTES + Integer.BYTES;
+                        key.size() <= 1 + SubmitLimits.KEY_BYTES_MAX && value.size() >= Long.BYTES + Integer.BYTES;
                     case TIMER -> value.size() >= 4 * Long.BYTES;
                     default -> true;
                 };
@@ -154,15 +152,14 @@ final class SessionRows implements SessionTable.Changes {
     }
 
     private static Bytes encodeTime(byte format, long millis) {
-        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES).put(format).putLong(millis).array());
+        return Bytes.wrap(
+                ByteBuffer.allocate(1 + Long.BYTES).put(format).putLong(millis).array());
     }
 
     static long decodeTime(Bytes value) {
         if (value.get(0) < VERSION || value.get(0) > VERSION_WITH_UPGRADES) {
             throw new ConsensusError.Mismatch(
-                            "format of sessions",
-                            VERSION + " to " + VERSION_WITH_UPGRADES,
-                            "" + value.get(0))
+                            "format of sessions", VERSION + " to " + VERSION_WITH_UPGRADES, "" + value.get(0))
                     .asException();
         }
         return value.asByteBuffer().getLong(1);

@@ -11,9 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the applied {@link RejectedCommand}s keep from the application. The last of them is a row of
- * the state, so a replica that gets a snapshot knows whether it has missed a verdict. Apply thread
- * only.
+ * What the applied {@link RejectedCommand}s keep from the application. The last of them is a row of the state, so a
+ * replica that gets a snapshot knows whether it has missed a verdict. Apply thread only.
  */
 final class SkippedSteps {
 
@@ -21,8 +20,8 @@ final class SkippedSteps {
     static final ConsensusError SHED =
             new ConsensusError.Overloaded("the percentage of time for undoing failed commands", 50);
 
-    private static final Bytes SHED_RESULT =
-            EncodedResult.thrown(ConsensusException.class.getName(), SHED.message()).stored();
+    private static final Bytes SHED_RESULT = EncodedResult.thrown(ConsensusException.class.getName(), SHED.message())
+            .stored();
 
     private final SessionRows rows;
 
@@ -61,7 +60,8 @@ final class SkippedSteps {
     }
 
     /** The result of a command that the application must not get; null for any other. */
-    @Nullable Bytes resultAt(long position) {
+    @Nullable
+    Bytes resultAt(long position) {
         if (position == last.position()) {
             return results.get(0);
         }
@@ -82,10 +82,9 @@ final class SkippedSteps {
 
     void load(Map<Bytes, Bytes> stored) {
         Bytes row = stored.get(SessionRows.REJECTION_KEY);
-        Map.Entry<Step, Long> loaded =
-                row == null
-                        ? Map.entry(Step.NONE, 0L)
-                        : Fields.read(row, in -> Map.entry(Step.readFrom(in), in.readLong()));
+        Map.Entry<Step, Long> loaded = row == null
+                ? Map.entry(Step.NONE, 0L)
+                : Fields.read(row, in -> Map.entry(Step.readFrom(in), in.readLong()));
         results.clear();
         last = loaded.getKey();
         shedUpTo = loaded.getValue();

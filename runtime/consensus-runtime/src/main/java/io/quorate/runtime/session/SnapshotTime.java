@@ -13,8 +13,8 @@ public final class SnapshotTime {
     private SnapshotTime() {}
 
     /**
-     * The group's time, in milliseconds since 1970. Empty if the group has none, or its state
-     * machine stores that time itself. Reads only the beginning of the stream.
+     * The group's time, in milliseconds since 1970. Empty if the group has none, or its state machine stores that time
+     * itself. Reads only the beginning of the stream.
      */
     public static OptionalLong of(InputStream snapshot) throws IOException {
         long millis = SessionRows.timeOf(SnapshotWithRows.open(snapshot).rows());

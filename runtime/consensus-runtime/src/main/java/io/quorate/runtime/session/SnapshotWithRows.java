@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A snapshot that is being read, split into the stored rows of the client sessions and the
- * application's state. If its state machine kept sessions in memory, {@link SessionCommand#MARK}
- * and the {@link SessionRows} precede the application's bytes.
+ * A snapshot that is being read, split into the stored rows of the client sessions and the application's state. If its
+ * state machine kept sessions in memory, {@link SessionCommand#MARK} and the {@link SessionRows} precede the
+ * application's bytes.
  *
  * @param rows the rows, except those of idempotency keys; empty if the snapshot has none
  * @param packedKeys the idempotency keys, which as rows would take several times the memory
@@ -26,8 +26,7 @@ record SnapshotWithRows(Map<Bytes, Bytes> rows, List<byte[]> packedKeys, InputSt
 
     private static final int END_OF_ROWS = -1;
 
-    static void writeRows(Iterable<Map.Entry<Bytes, Bytes>> rows, OutputStream snapshot)
-            throws IOException {
+    static void writeRows(Iterable<Map.Entry<Bytes, Bytes>> rows, OutputStream snapshot) throws IOException {
         DataOutputStream out = new DataOutputStream(snapshot);
         SessionCommand.MARK.writeTo(out);
         for (Map.Entry<Bytes, Bytes> row : rows) {
@@ -37,9 +36,7 @@ record SnapshotWithRows(Map<Bytes, Bytes> rows, List<byte[]> packedKeys, InputSt
         out.writeInt(END_OF_ROWS);
     }
 
-    /**
-     * Whether the state depends on the rows, which may also just name the version that wrote it.
-     */
+    /** Whether the state depends on the rows, which may also just name the version that wrote it. */
     boolean hasSessions() {
         return SessionRows.timeOf(rows) != 0;
     }
@@ -61,8 +58,7 @@ record SnapshotWithRows(Map<Bytes, Bytes> rows, List<byte[]> packedKeys, InputSt
             Bytes key = read(in, keySize);
             Bytes value = read(in, in.readInt());
             if (!SessionRows.isComplete(key, value)) {
-                throw new IOException(
-                        "the snapshot has a damaged session row, with the key " + key);
+                throw new IOException("the snapshot has a damaged session row, with the key " + key);
             }
             if (key.get(0) == SessionRows.KEY) {
                 packedKeys.add(SessionRows.packedKeyOf(key, value));

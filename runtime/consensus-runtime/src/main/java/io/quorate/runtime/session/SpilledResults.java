@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The results that wait outside the heap, in temporary files. They end with the process, and no
- * snapshot has them. One that does not fit, or cannot be read, is gone from this replica.
- * Thread-safe.
+ * The results that wait outside the heap, in temporary files. They end with the process, and no snapshot has them. One
+ * that does not fit, or cannot be read, is gone from this replica. Thread-safe.
  */
 final class SpilledResults {
 
@@ -79,8 +78,7 @@ final class SpilledResults {
         File file = newest;
         if (file == null || file.spool.size() >= fileBytes) {
             if (files == FILES_MAX) {
-                throw new IOException(
-                        "the unread results fill " + FILES_MAX * fileBytes + " bytes");
+                throw new IOException("the unread results fill " + FILES_MAX * fileBytes + " bytes");
             }
             file = new File(folder.during(Spool::new));
             newest = file;
@@ -99,8 +97,7 @@ final class SpilledResults {
 
     private void onLost(IOException cause) {
         if (!isLosing) {
-            LOG.warn(
-                    "large results are lost at this replica, so their callers may time out", cause);
+            LOG.warn("large results are lost at this replica, so their callers may time out", cause);
         }
         isLosing = true;
     }
@@ -130,16 +127,13 @@ final class SpilledResults {
         }
     }
 
-    /**
-     * @param lastOf gives the highest sequence number to drop for a session
-     */
+    /** @param lastOf gives the highest sequence number to drop for a session */
     synchronized void dropUpTo(LongUnaryOperator lastOf) {
         if (bySession.isEmpty()) {
             return;
         }
         for (Map.Entry<Long, NavigableMap<Long, Place>> session : bySession.entrySet()) {
-            Map<Long, Place> dropped =
-                    session.getValue().headMap(lastOf.applyAsLong(session.getKey()), true);
+            Map<Long, Place> dropped = session.getValue().headMap(lastOf.applyAsLong(session.getKey()), true);
             dropped.values().forEach(place -> release(place.file));
             dropped.clear();
         }

@@ -21,8 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * Proposes commands with the leader's time, if the state machine declares a version and the group
- * has a {@link VersionTable}. A new group gets that table before its first command. Thread-safe.
+ * Proposes commands with the leader's time, if the state machine declares a version and the group has a
+ * {@link VersionTable}. A new group gets that table before its first command. Thread-safe.
  */
 final class Stamper {
 
@@ -62,19 +62,15 @@ final class Stamper {
         return proposeAll(commands, false);
     }
 
-    /**
-     * @param requiresTimers whether the commands are refused if the group goes on without a table
-     */
+    /** @param requiresTimers whether the commands are refused if the group goes on without a table */
     CompletionStage<List<ProposalResult>> proposeAll(List<Bytes> commands, boolean requiresTimers) {
         if (!deduplicator.context().own().isDeclared()) {
             return engine.proposeAll(commands);
         }
         return polls.until(waited -> prepare(commands, requiresTimers, waited))
-                .<CompletionStage<List<ProposalResult>>>handle((prepared, failure) ->
-                        failure == null
-                                ? engine.proposeAll(prepared)
-                                : CompletableFuture.completedStage(
-                                        Collections.nCopies(commands.size(), refusalOf(failure))))
+                .<CompletionStage<List<ProposalResult>>>handle((prepared, failure) -> failure == null
+                        ? engine.proposeAll(prepared)
+                        : CompletableFuture.completedStage(Collections.nCopies(commands.size(), refusalOf(failure))))
                 .thenCompose(results -> results);
     }
 
@@ -84,8 +80,7 @@ final class Stamper {
     }
 
     /** The commands as they are to be proposed; empty if they must wait. */
-    private Optional<List<Bytes>> prepare(
-            List<Bytes> commands, boolean requiresTimers, long waitedNanos) {
+    private Optional<List<Bytes>> prepare(List<Bytes> commands, boolean requiresTimers, long waitedNanos) {
         EngineStatus status = engine.status();
         long now = nanoTime.getAsLong();
         clocks.poll(status.membership(), now);
@@ -96,8 +91,7 @@ final class Stamper {
             return Optional.of(stamped(commands, stamp.get()));
         }
         checkLeads(status);
-        Optional<String> awaited =
-                hasTable ? Optional.of("the clock of another member") : beginTable(status);
+        Optional<String> awaited = hasTable ? Optional.of("the clock of another member") : beginTable(status);
         if (awaited.isEmpty() && requiresTimers) {
             awaited = Optional.of(awaitTimers(status));
         }
@@ -120,8 +114,7 @@ final class Stamper {
             throw status.failure().orElseGet(ConsensusError.Closed::new).asException();
         }
         if (!status.leading()) {
-            throw new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member))
-                    .asException();
+            throw new ConsensusError.NotLeader(status.leader().flatMap(status.membership()::member)).asException();
         }
     }
 
@@ -145,7 +138,8 @@ final class Stamper {
     /** As with the first session, a founder that is down is no obstacle. */
     private Optional<String> beginTableOfNewGroup(EngineStatus status) {
         clocks.ask(status.membership(), nanoTime.getAsLong());
-        List<NodeId> members = status.membership().members().stream().map(Member::id).toList();
+        List<NodeId> members =
+                status.membership().members().stream().map(Member::id).toList();
         if (members.stream().anyMatch(id -> exchange.freshVersionOf(id).orElse(1) == 0)) {
             return Optional.empty();
         }
@@ -155,10 +149,12 @@ final class Stamper {
     /** What a command that may set a timer waits for. Refuses it if a member lacks a version. */
     private String awaitTimers(EngineStatus status) {
         clocks.ask(status.membership(), nanoTime.getAsLong());
-        List<NodeId> members = status.membership().members().stream().map(Member::id).toList();
+        List<NodeId> members =
+                status.membership().members().stream().map(Member::id).toList();
         Optional<String> unheard = unheardPeer(members);
-        List<NodeId> lacking =
-                members.stream().filter(id -> exchange.freshVersionOf(id).orElse(0) == 0).toList();
+        List<NodeId> lacking = members.stream()
+                .filter(id -> exchange.freshVersionOf(id).orElse(0) == 0)
+                .toList();
         if (unheard.isEmpty() && !lacking.isEmpty()) {
             throw new ConsensusError.VersionLacking(VersionTable.FIRST, lacking).asException();
         }
@@ -169,8 +165,7 @@ final class Stamper {
     private Optional<String> unheardPeer(List<NodeId> members) {
         for (NodeId peer : clocks.connected()) {
             if (members.contains(peer) && exchange.freshVersionOf(peer).isEmpty()) {
-                return Optional.of(
-                        "the version of node " + peer + "; start the group there, or remove it");
+                return Optional.of("the version of node " + peer + "; start the group there, or remove it");
             }
         }
         return Optional.empty();
@@ -184,13 +179,12 @@ final class Stamper {
     /** A new leader may not have applied the table yet. */
     private void read(long epoch) {
         if (isReading.compareAndSet(false, true)) {
-            engine.read(ReadMode.LINEARIZABLE)
-                    .thenAccept(read -> {
-                        if (read instanceof ReadResult.Ready) {
-                            readEpoch = epoch;
-                        }
-                        isReading.set(false);
-                    });
+            engine.read(ReadMode.LINEARIZABLE).thenAccept(read -> {
+                if (read instanceof ReadResult.Ready) {
+                    readEpoch = epoch;
+                }
+                isReading.set(false);
+            });
         }
     }
 }

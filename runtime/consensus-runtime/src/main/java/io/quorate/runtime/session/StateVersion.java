@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The version that a state machine declares, and stores with its state. Unlike all other rows, this
- * one may differ between replicas.
+ * The version that a state machine declares, and stores with its state. Unlike all other rows, this one may differ
+ * between replicas.
  *
  * @param number 0 if none is declared
  * @param oldestReader see {@link VersionedStateMachine#oldestSnapshotReader}
@@ -19,9 +19,7 @@ record StateVersion(int number, int oldestReader) {
 
     static final StateVersion NONE = new StateVersion(0, 0);
 
-    /**
-     * @throws io.quorate.api.ConsensusException if the declaration is invalid
-     */
+    /** @throws io.quorate.api.ConsensusException if the declaration is invalid */
     static StateVersion of(StateMachine state) {
         if (!(state instanceof VersionedStateMachine versioned)) {
             return NONE;
@@ -29,12 +27,11 @@ record StateVersion(int number, int oldestReader) {
         int number = versioned.stateMachineVersion();
         int oldestReader = versioned.oldestSnapshotReader();
         if (oldestReader < 0 || oldestReader > number) {
-            throw new ConsensusError.Invalid(
-                            "stateMachineVersion() is "
-                                    + number
-                                    + " and oldestSnapshotReader() is "
-                                    + oldestReader
-                                    + "; neither may be negative, nor the second above the first")
+            throw new ConsensusError.Invalid("stateMachineVersion() is "
+                            + number
+                            + " and oldestSnapshotReader() is "
+                            + oldestReader
+                            + "; neither may be negative, nor the second above the first")
                     .asException();
         }
         return new StateVersion(number, oldestReader);
@@ -43,9 +40,7 @@ record StateVersion(int number, int oldestReader) {
     /** The version that has written stored rows. */
     static StateVersion of(Map<Bytes, Bytes> rows) {
         Bytes row = rows.get(SessionRows.WRITER_KEY);
-        return row == null
-                ? NONE
-                : Fields.read(row, in -> new StateVersion(in.readInt(), in.readInt()));
+        return row == null ? NONE : Fields.read(row, in -> new StateVersion(in.readInt(), in.readInt()));
     }
 
     boolean isDeclared() {
@@ -57,11 +52,10 @@ record StateVersion(int number, int oldestReader) {
         if (!isDeclared()) {
             return Optional.empty();
         }
-        return Optional.of(
-                Fields.write(out -> {
-                    out.writeInt(number);
-                    out.writeInt(oldestReader);
-                }));
+        return Optional.of(Fields.write(out -> {
+            out.writeInt(number);
+            out.writeInt(oldestReader);
+        }));
     }
 
     /** Refuses a stored state that is too new for this version. */
@@ -79,13 +73,12 @@ record StateVersion(int number, int oldestReader) {
      */
     void require(int required, String what) {
         if (number < required) {
-            throw new ConsensusError.Invalid(
-                            what
-                                    + " requires version "
-                                    + required
-                                    + " of the state machine, but this replica "
-                                    + (isDeclared() ? "has version " + number : "declares none")
-                                    + "; upgrade it, and start it again with its data")
+            throw new ConsensusError.Invalid(what
+                            + " requires version "
+                            + required
+                            + " of the state machine, but this replica "
+                            + (isDeclared() ? "has version " + number : "declares none")
+                            + "; upgrade it, and start it again with its data")
                     .asException();
         }
     }

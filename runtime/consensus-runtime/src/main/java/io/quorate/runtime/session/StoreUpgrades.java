@@ -18,11 +18,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts the {@link io.quorate.api.TransactionalStore.Upgrades} of a store into the log, at the
- * leader. A process does not try again once one was rejected. Thread-safe.
+ * Puts the {@link io.quorate.api.TransactionalStore.Upgrades} of a store into the log, at the leader. A process does
+ * not try again once one was rejected. Thread-safe.
  *
- * <p>Invariant: they are proposed only when every member has just announced the same ones, but for
- * the founders of a new group that have never been up.
+ * <p>Invariant: they are proposed only when every member has just announced the same ones, but for the founders of a
+ * new group that have never been up.
  */
 final class StoreUpgrades {
 
@@ -47,8 +47,7 @@ final class StoreUpgrades {
     private long pauseNanos = RETRY_NANOS;
     private List<NodeId> lastOthers = List.of();
 
-    StoreUpgrades(
-            ConsensusEngine engine, Deduplicator deduplicator, PeerClocks clocks, Lanes lanes) {
+    StoreUpgrades(ConsensusEngine engine, Deduplicator deduplicator, PeerClocks clocks, Lanes lanes) {
         this.engine = engine;
         this.deduplicator = deduplicator;
         this.context = deduplicator.context();
@@ -77,11 +76,10 @@ final class StoreUpgrades {
                 || !context.own().isDeclared()) {
             return;
         }
-        List<NodeId> others =
-                status.membership().members().stream()
-                        .map(Member::id)
-                        .filter(id -> !hasSame(id, Long.MAX_VALUE).orElse(true))
-                        .toList();
+        List<NodeId> others = status.membership().members().stream()
+                .map(Member::id)
+                .filter(id -> !hasSame(id, Long.MAX_VALUE).orElse(true))
+                .toList();
         long now = lanes.nanoTime();
         if (!others.equals(lastOthers)) {
             lastOthers = others;
@@ -123,11 +121,9 @@ final class StoreUpgrades {
         List<Bytes> pending = context.upgrades().pending();
         if (stamp.isPresent() && !pending.isEmpty()) {
             isProposing = true;
-            engine.proposeAll(
-                            pending.stream()
-                                    .map(each ->
-                                            new ContextCommand.Upgrade(stamp.get(), each).encode())
-                                    .toList())
+            engine.proposeAll(pending.stream()
+                            .map(each -> new ContextCommand.Upgrade(stamp.get(), each).encode())
+                            .toList())
                     .thenAccept(this::onResults);
         }
     }
@@ -135,14 +131,10 @@ final class StoreUpgrades {
     private boolean haveAllTheSame(EngineStatus status) {
         return status.membership().members().stream()
                 .map(Member::id)
-                .allMatch(id ->
-                        hasSame(id, VersionExchange.FRESH_NANOS)
-                                .orElseGet(() -> isAbsentFounder(id)));
+                .allMatch(id -> hasSame(id, VersionExchange.FRESH_NANOS).orElseGet(() -> isAbsentFounder(id)));
     }
 
-    /**
-     * A new group that has begun without a voter still needs its tables before the first command.
-     */
+    /** A new group that has begun without a voter still needs its tables before the first command. */
     private boolean isAbsentFounder(NodeId member) {
         return deduplicator.isNewGroup()
                 && hasSame(member, Long.MAX_VALUE).isEmpty()
@@ -150,18 +142,18 @@ final class StoreUpgrades {
     }
 
     private void onResults(List<ProposalResult> results) {
-        rejection =
-                results.stream()
-                        .map(StoreUpgrades::rejectionIn)
-                        .flatMap(Optional::stream)
-                        .findFirst()
-                        .orElse(null);
+        rejection = results.stream()
+                .map(StoreUpgrades::rejectionIn)
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElse(null);
         concerns().forEach(concern -> LOG.error(concern.message()));
         isProposing = false;
     }
 
     private static Optional<String> rejectionIn(ProposalResult result) {
-        if (result instanceof ProposalResult.Decided decided && !decided.result().isEmpty()) {
+        if (result instanceof ProposalResult.Decided decided
+                && !decided.result().isEmpty()) {
             return Optional.of(decided.result().toUtf8());
         }
         return result instanceof ProposalResult.Refused refused
@@ -177,21 +169,18 @@ final class StoreUpgrades {
             return List.of();
         }
         if (!context.own().isDeclared()) {
-            return List.of(
-                    new Concern(
-                            CONCERN,
-                            "the store gets no upgrade and no migration, since the state machine has no version",
-                            "let stateMachineVersion() return 1 or more",
-                            ""));
+            return List.of(new Concern(
+                    CONCERN,
+                    "the store gets no upgrade and no migration, since the state machine has no version",
+                    "let stateMachineVersion() return 1 or more",
+                    ""));
         }
         return reason == null
                 ? List.of()
-                : List.of(
-                        new Concern(
-                                CONCERN,
-                                "an upgrade of the store was rejected, and has changed nothing: "
-                                        + reason,
-                                "correct the migration or the data, and restart the replicas one by one",
-                                ""));
+                : List.of(new Concern(
+                        CONCERN,
+                        "an upgrade of the store was rejected, and has changed nothing: " + reason,
+                        "correct the migration or the data, and restart the replicas one by one",
+                        ""));
     }
 }

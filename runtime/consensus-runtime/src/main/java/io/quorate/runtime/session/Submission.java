@@ -1,6 +1,5 @@
 package io.quorate.runtime.session;
 
-import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -8,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.support.Recipient;
 import java.time.Duration;
 import java.util.List;
@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** A submitted command that has no result yet. The {@link Submitter}'s lock guards its timers. */
 final class Submission {
 
-    /**
-     * A condition that is looked at only when the session is open and a command's turn has come.
-     */
+    /** A condition that is looked at only when the session is open and a command's turn has come. */
     interface Gate {
         boolean isOpen();
 
@@ -46,11 +44,7 @@ final class Submission {
     /** Whether a snapshot has replaced this replica's state since the last attempt. */
     private boolean mayBeInSnapshot;
 
-    Submission(
-            SessionCommand.@Nullable Key key,
-            Bytes command,
-            int requiredVersion,
-            Recipient<Bytes> recipient) {
+    Submission(SessionCommand.@Nullable Key key, Bytes command, int requiredVersion, Recipient<Bytes> recipient) {
         this.key = key;
         this.command = command;
         this.requiredVersion = requiredVersion;
@@ -101,8 +95,7 @@ final class Submission {
     }
 
     /**
-     * Whether it waits for a {@link VersionCheck} or a {@link CodecCheck}. It keeps its place in
-     * the order meanwhile.
+     * Whether it waits for a {@link VersionCheck} or a {@link CodecCheck}. It keeps its place in the order meanwhile.
      */
     boolean isHeld() {
         return isHeld || isUnchecked;
@@ -130,7 +123,8 @@ final class Submission {
     }
 
     /** The gate at which it must wait; null if it has none, or that is open. */
-    @Nullable Gate closedGate() {
+    @Nullable
+    Gate closedGate() {
         Gate own = gate;
         return own == null || own.isOpen() ? null : own;
     }
@@ -143,17 +137,12 @@ final class Submission {
         position = applied;
     }
 
-    /**
-     * Whether it has taken effect, and only waits for this replica to apply it. It is not sent
-     * then.
-     */
+    /** Whether it has taken effect, and only waits for this replica to apply it. It is not sent then. */
     boolean isAnswered() {
         return isAnswered;
     }
 
-    /**
-     * Notes that it has taken effect. Returns whether this replica will come to apply that copy.
-     */
+    /** Notes that it has taken effect. Returns whether this replica will come to apply that copy. */
     boolean onAnswered() {
         isAnswered = isAnswered || !mayBeInSnapshot;
         return isAnswered;
@@ -204,13 +193,12 @@ final class Submission {
     }
 
     void timeOut(Duration timeout, String reason) {
-        fail(
-                new ConsensusException(
-                        new ConsensusError.Timeout(timeout),
-                        new IllegalStateException(
-                                isAnswered
-                                        ? "the command has taken effect, but this replica has not applied it yet"
-                                        : reason)));
+        fail(new ConsensusException(
+                new ConsensusError.Timeout(timeout),
+                new IllegalStateException(
+                        isAnswered
+                                ? "the command has taken effect, but this replica has not applied it yet"
+                                : reason)));
     }
 
     /** Adds the position to the result, once this replica knows the history that names it. */
@@ -230,11 +218,10 @@ final class Submission {
 
         private void onHistory(ReadResult history, Bytes value) {
             if (history instanceof ReadResult.Refused refused) {
-                next.fail(
-                        new ConsensusError.LeadershipLost(
-                                        "the command has taken effect, but this replica cannot name its position: "
-                                                + refused.error().message())
-                                .asException());
+                next.fail(new ConsensusError.LeadershipLost(
+                                "the command has taken effect, but this replica cannot name its position: "
+                                        + refused.error().message())
+                        .asException());
             } else {
                 next.complete(new Positioned<>(value, positions.at(position)));
             }

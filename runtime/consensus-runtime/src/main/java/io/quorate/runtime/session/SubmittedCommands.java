@@ -13,8 +13,8 @@ public final class SubmittedCommands {
     private SubmittedCommands() {}
 
     /**
-     * The group's time at which a command was submitted or proposed, in milliseconds since 1970.
-     * Empty for one that has none, such as a plain proposal.
+     * The group's time at which a command was submitted or proposed, in milliseconds since 1970. Empty for one that has
+     * none, such as a plain proposal.
      */
     public static OptionalLong timeOf(Bytes command) {
         try {
@@ -25,13 +25,10 @@ public final class SubmittedCommands {
         }
     }
 
-    /**
-     * Whether the answer to a command stands for a large result that this replica has held back.
-     */
+    /** Whether the answer to a command stands for a large result that this replica has held back. */
     public static boolean isResultWithheld(Bytes answer) {
         return SessionCommand.isMarked(answer)
-                && (answer.equals(KeptResults.ABSENT)
-                        || answer.equals(KeptResults.WAITING.encode()));
+                && (answer.equals(KeptResults.ABSENT) || answer.equals(KeptResults.WAITING.encode()));
     }
 
     private static long millisOfMarked(Bytes command) {
@@ -39,12 +36,11 @@ public final class SubmittedCommands {
             return timeOf(RejectedCommand.decode(command).command()).orElse(0);
         }
         if (!ContextCommand.isOne(command)) {
-            return SessionCommand.decode(command) instanceof SessionCommand.Call call
-                    ? call.timeMillis()
-                    : 0;
+            return SessionCommand.decode(command) instanceof SessionCommand.Call call ? call.timeMillis() : 0;
         }
         return switch (ContextCommand.decode(command)) {
-            case ContextCommand.Requiring requiring -> timeOf(requiring.command()).orElse(0);
+            case ContextCommand.Requiring requiring ->
+                timeOf(requiring.command()).orElse(0);
             case ContextCommand.Upgrade upgrade -> upgrade.stamp().timeMillis();
             case ContextCommand.Fire fire -> fire.stamp().timeMillis();
             case ContextCommand.Stamped stamped -> stamped.stamp().timeMillis();
@@ -74,8 +70,6 @@ public final class SubmittedCommands {
         if (context instanceof ContextCommand.Requiring requiring) {
             return contentOf(requiring.command());
         }
-        return context instanceof ContextCommand.Stamped stamped
-                ? contentOf(stamped.command())
-                : Optional.empty();
+        return context instanceof ContextCommand.Stamped stamped ? contentOf(stamped.command()) : Optional.empty();
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.runtime.session;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.internal.OverloadDetector;
@@ -9,6 +8,7 @@ import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.OrderedTasks;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,21 +20,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends submitted commands to the leader within one session, and retries each until it has a result
- * or times out, or its caller gives up. A command is sent again after a refusal, to a new leader,
- * or if an {@link OutcomeProbe} shows its loss. Commands wait in a queue while there is no session,
- * or the {@link SendWindow} is full. Only those are refused in an overload, since no copy of them
- * exists.
+ * Sends submitted commands to the leader within one session, and retries each until it has a result or times out, or
+ * its caller gives up. A command is sent again after a refusal, to a new leader, or if an {@link OutcomeProbe} shows
+ * its loss. Commands wait in a queue while there is no session, or the {@link SendWindow} is full. Only those are
+ * refused in an overload, since no copy of them exists.
  *
- * <p>Commands are sent and completed in {@link Run}s, which share the cost of the clock, the locks
- * and the engine's bookkeeping. A run contains the commands of one {@link Burst}, or those that
- * arrive before the loop lane's thread has woken up. No timer delays a command to fill a run.
+ * <p>Commands are sent and completed in {@link Run}s, which share the cost of the clock, the locks and the engine's
+ * bookkeeping. A run contains the commands of one {@link Burst}, or those that arrive before the loop lane's thread has
+ * woken up. No timer delays a command to fill a run.
  *
- * <p>Invariant: a command belongs to one session and has one sequence number, in all its attempts.
- * The numbers follow the order of the calls.
+ * <p>Invariant: a command belongs to one session and has one sequence number, in all its attempts. The numbers follow
+ * the order of the calls.
  *
- * <p>Thread-safe. Methods that hold the lock only collect actions, which send commands and complete
- * futures; the actions run after the lock is released.
+ * <p>Thread-safe. Methods that hold the lock only collect actions, which send commands and complete futures; the
+ * actions run after the lock is released.
  */
 final class Submitter {
 
@@ -44,17 +43,16 @@ final class Submitter {
     private static final long BUSY_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /**
-     * With more pending commands than this, further commands are likely to follow at once. New
-     * commands are then left for the loop lane to send as a batch, instead of each submitting
-     * thread sending its own command.
+     * With more pending commands than this, further commands are likely to follow at once. New commands are then left
+     * for the loop lane to send as a batch, instead of each submitting thread sending its own command.
      */
     private static final int BUSY_PENDING = 16;
 
     private static final long SESSION_TIMEOUT_MILLIS_MIN = TimeUnit.HOURS.toMillis(1);
 
     /**
-     * The placeholder session ID in a request to open a session. The sequence number of that
-     * request is {@link #openRequest}.
+     * The placeholder session ID in a request to open a session. The sequence number of that request is
+     * {@link #openRequest}.
      */
     private static final long NO_SESSION = 0;
 
@@ -71,10 +69,7 @@ final class Submitter {
     /** The commands that were submitted since the last {@link #flush}. */
     private final List<Submission> arrived = new ArrayList<>();
 
-    /**
-     * The thread that will call {@link #flush} when its current {@link Burst} ends; null if there
-     * is none.
-     */
+    /** The thread that will call {@link #flush} when its current {@link Burst} ends; null if there is none. */
     private @Nullable Thread burstThread;
 
     private boolean isFlushOnLane;
@@ -86,8 +81,8 @@ final class Submitter {
     private volatile long positionedSession = NO_SESSION;
 
     /**
-     * The sequence number of the request to open a session. It starts at a random value, so that a
-     * late reply to a request from before a restart is not mistaken for the current reply.
+     * The sequence number of the request to open a session. It starts at a random value, so that a late reply to a
+     * request from before a restart is not mistaken for the current reply.
      */
     private long openRequest;
 
@@ -105,17 +100,8 @@ final class Submitter {
 
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
-    /**
-     * @param boot a random number that differs between boots; the requests to open a session are
-     *     numbered from it
-     */
-    Submitter(
-            Route route,
-            Lanes lanes,
-            PendingLimit pending,
-            SendWindow window,
-            Duration timeout,
-            long boot) {
+    /** @param boot a random number that differs between boots; the requests to open a session are numbered from it */
+    Submitter(Route route, Lanes lanes, PendingLimit pending, SendWindow window, Duration timeout, long boot) {
         this.route = route;
         this.probe = new OutcomeProbe(route);
         this.lanes = lanes;
@@ -170,8 +156,8 @@ final class Submitter {
     }
 
     /**
-     * Flushes within a {@link Burst}, so that this thread can run the engine's batch itself if the
-     * engine is idle. That saves a hand-off to another thread.
+     * Flushes within a {@link Burst}, so that this thread can run the engine's batch itself if the engine is idle. That
+     * saves a hand-off to another thread.
      */
     private void flushInBurst() {
         Burst.run(this::flush);
@@ -197,10 +183,7 @@ final class Submitter {
         actions.forEach(Runnable::run);
     }
 
-    /**
-     * Checks the limits and reserves memory for a command. Returns the error, or null if the
-     * command is admitted.
-     */
+    /** Checks the limits and reserves memory for a command. Returns the error, or null if the command is admitted. */
     private @Nullable ConsensusError admit(Bytes command) {
         if (refusal != null) {
             return refusal;
@@ -226,8 +209,7 @@ final class Submitter {
         // their outcomes would be unknown.
         if (session != null
                 && session.isIdle()
-                && session.unconfirmedMillis(view.timestamp().getAsLong())
-                        > sessionTimeoutMillis / 4) {
+                && session.unconfirmedMillis(view.timestamp().getAsLong()) > sessionTimeoutMillis / 4) {
             session = null;
         }
         ClientSession open = session;
@@ -238,10 +220,7 @@ final class Submitter {
         RetryTimer retry = afterSending(RetryTimer.UNSENT, view);
         CallBatch batch = null;
         window.refresh();
-        while (!queue.isEmpty()
-                && !queue.getFirst().isHeld()
-                && open.hasRoom()
-                && window.hasRoom(view.atNanos())) {
+        while (!queue.isEmpty() && !queue.getFirst().isHeld() && open.hasRoom() && window.hasRoom(view.atNanos())) {
             Submission next = queue.removeFirst();
             if (next.isOver(view.atNanos())) {
                 timeOut(next, view, actions);
@@ -290,10 +269,8 @@ final class Submitter {
     private void requestSession(Route.View view, List<Runnable> actions) {
         if (openRetry.isDue(view.leader(), view.atNanos()) || route.isLate(openRetry, view)) {
             openRetry = afterSending(openRetry, view);
-            SessionCommand open =
-                    new SessionCommand.Open(
-                            view.timestamp().getAsLong(),
-                            sessionTimeoutMillis + view.possibleJumpMillis());
+            SessionCommand open = new SessionCommand.Open(
+                    view.timestamp().getAsLong(), sessionTimeoutMillis + view.possibleJumpMillis());
             Run request = Run.of(NO_SESSION, openRequest, open.encode());
             send(request, view, actions);
         }
@@ -303,13 +280,9 @@ final class Submitter {
         return retry.sent(view.leader(), view.atNanos());
     }
 
-    /**
-     * Arranges to send {@code batch} behind all earlier ones. It can grow until the lock is
-     * released.
-     */
+    /** Arranges to send {@code batch} behind all earlier ones. It can grow until the lock is released. */
     private CallBatch send(CallBatch batch, Route.View view, List<Runnable> actions) {
-        sends.add(
-                () -> route.send(view.leader(), whenFilled(batch).encode(route), this::onOutcomes));
+        sends.add(() -> route.send(view.leader(), whenFilled(batch).encode(route), this::onOutcomes));
         actions.add(sends::run);
         return batch;
     }
@@ -338,9 +311,7 @@ final class Submitter {
                 }
             } else if (open != null && outcomes.session() == OutcomeProbe.SESSION) {
                 probe.onOutcome(outcomes).ifPresent(sent -> retryLost(open, sent, view));
-            } else if (open == null
-                    && outcomes.session() == NO_SESSION
-                    && outcomes.first() == openRequest) {
+            } else if (open == null && outcomes.session() == NO_SESSION && outcomes.first() == openRequest) {
                 onOpenOutcome(Outcome.decode(outcomes.bodies().get(0)), view);
             }
             sendQueued(view, actions);
@@ -354,8 +325,8 @@ final class Submitter {
     }
 
     /**
-     * Gives a command that needs its position the one at which this replica has applied it.
-     * Outcomes carry none, so this works with a leader of any release.
+     * Gives a command that needs its position the one at which this replica has applied it. Outcomes carry none, so
+     * this works with a leader of any release.
      *
      * @return whether the leader has already answered, so that the caller must pass on the outcome
      */
@@ -365,9 +336,7 @@ final class Submitter {
             return false;
         }
         Submission submission = open.get(sequence);
-        if (submission != null
-                && submission.lacksPosition()
-                && SubmittedCommands.isResultWithheld(outcome)) {
+        if (submission != null && submission.lacksPosition() && SubmittedCommands.isResultWithheld(outcome)) {
             submission.setPosition(position);
             // The leader's answer was dropped in favour of this one, so it is needed again.
             if (submission.isAnswered()) {
@@ -386,8 +355,8 @@ final class Submitter {
     }
 
     /**
-     * A snapshot may cover commands that need their positions. Each is sent again once it has taken
-     * effect, and gets the position of that copy.
+     * A snapshot may cover commands that need their positions. Each is sent again once it has taken effect, and gets
+     * the position of that copy.
      */
     synchronized void onRestored() {
         ClientSession open = session;
@@ -416,11 +385,8 @@ final class Submitter {
 
     private void onOpenOutcome(Outcome outcome, Route.View view) {
         if (outcome.kind() == Outcome.Kind.OPENED) {
-            session =
-                    new ClientSession(
-                            Long.parseLong(outcome.detail().toUtf8()),
-                            view.timestamp().orElse(0),
-                            window);
+            session = new ClientSession(
+                    Long.parseLong(outcome.detail().toUtf8()), view.timestamp().orElse(0), window);
             openRequest++;
             openRetry = RetryTimer.UNSENT;
             lastRefusal = "";
@@ -430,8 +396,7 @@ final class Submitter {
         }
     }
 
-    private void onCallOutcomes(
-            ClientSession open, Run outcomes, Route.View view, List<Runnable> actions) {
+    private void onCallOutcomes(ClientSession open, Run outcomes, Route.View view, List<Runnable> actions) {
         @Nullable Submission[] finished = new Submission[outcomes.bodies().size()];
         actions.add(() -> complete(finished, outcomes.bodies()));
         int pendingBefore = pending.count();
@@ -455,9 +420,7 @@ final class Submitter {
                 }
                 case OUT_OF_ORDER -> open.retryUpTo(sequence, view.atNanos());
                 case SESSION_EXPIRED -> {
-                    endSession(
-                            "this replica's session has expired, since the group's time jumped",
-                            actions);
+                    endSession("this replica's session has expired, since the group's time jumped", actions);
                     return;
                 }
                 case APPLIED, KEY_REUSED, TOO_MANY_KEYS, SHED -> {
@@ -478,9 +441,7 @@ final class Submitter {
     private void refuseExcess(int succeeded, long now, List<Runnable> actions) {
         long waited =
                 queue.isEmpty() ? 0 : now + timeout.toNanos() - queue.getFirst().deadlineNanos();
-        for (int left = detector.onSucceeded(succeeded, queue.size(), waited, now);
-                left > 0;
-                left--) {
+        for (int left = detector.onSucceeded(succeeded, queue.size(), waited, now); left > 0; left--) {
             Submission unsent = queue.removeLast();
             ConsensusError overloaded = PendingLimit.overloaded(detector);
             complete(unsent, () -> unsent.fail(overloaded), actions);
@@ -502,8 +463,8 @@ final class Submitter {
     }
 
     /**
-     * Stops counting a command toward the limits. The caller must already have added the action
-     * that completes the command's future.
+     * Stops counting a command toward the limits. The caller must already have added the action that completes the
+     * command's future.
      */
     private void release(Submission submission, List<Runnable> actions) {
         pending.remove(submission.command().size());
@@ -512,9 +473,7 @@ final class Submitter {
         }
     }
 
-    /**
-     * Fails the commands in flight. They may have taken effect, so no other session may send them.
-     */
+    /** Fails the commands in flight. They may have taken effect, so no other session may send them. */
     private void endSession(String reason, List<Runnable> actions) {
         if (session != null) {
             failInFlight(session, unknownOutcome(reason), actions);
@@ -580,10 +539,9 @@ final class Submitter {
     }
 
     private void timeOut(Submission submission, Route.View view, List<Runnable> actions) {
-        String refused =
-                view.timestamp().isEmpty()
-                        ? "no other member has answered; check that they run this group, with a version that supports submit"
-                        : lastRefusal;
+        String refused = view.timestamp().isEmpty()
+                ? "no other member has answered; check that they run this group, with a version that supports submit"
+                : lastRefusal;
         complete(submission, () -> submission.timeOut(timeout, route.explain(refused)), actions);
     }
 
@@ -609,8 +567,8 @@ final class Submitter {
     }
 
     /**
-     * Fails the pending commands. The session stays, as after a timeout, so that none of them takes
-     * effect after a later command.
+     * Fails the pending commands. The session stays, as after a timeout, so that none of them takes effect after a
+     * later command.
      */
     void giveUp(ConsensusError why) {
         List<Runnable> actions = new ArrayList<>();

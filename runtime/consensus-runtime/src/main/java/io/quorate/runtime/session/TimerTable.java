@@ -19,39 +19,26 @@ final class TimerTable {
     /**
      * A timer.
      *
-     * <p>While two clocks disagree, the group's time follows the earlier one, and jumps ahead if
-     * the later one proves right. That must not shorten a delay. So a timer that is set meanwhile
-     * has a second due time, which counts if the group's time has reached the later clock's.
+     * <p>While two clocks disagree, the group's time follows the earlier one, and jumps ahead if the later one proves
+     * right. That must not shorten a delay. So a timer that is set meanwhile has a second due time, which counts if the
+     * group's time has reached the later clock's.
      *
      * @param position where it was set; orders the timers that are due together
      * @param jumpedAtMillis the later clock's time when it was set; {@link #NEVER} without a doubt
      * @param dueAfterJumpMillis when it is due by the later clock
      */
-    record Timer(
-            Bytes name,
-            long position,
-            long dueMillis,
-            long jumpedAtMillis,
-            long dueAfterJumpMillis) {
+    record Timer(Bytes name, long position, long dueMillis, long jumpedAtMillis, long dueAfterJumpMillis) {
 
         static Timer at(Bytes name, long position, long dueMillis) {
             return new Timer(name, position, dueMillis, NEVER, dueMillis);
         }
 
-        /**
-         * @param latestMillis the present time by the later clock
-         */
-        static Timer after(
-                Bytes name, long position, long delayMillis, long nowMillis, long latestMillis) {
+        /** @param latestMillis the present time by the later clock */
+        static Timer after(Bytes name, long position, long delayMillis, long nowMillis, long latestMillis) {
             // A jump that is shorter than the delay looks like the passing of time.
             return latestMillis <= nowMillis + delayMillis
                     ? at(name, position, Math.max(nowMillis, latestMillis) + delayMillis)
-                    : new Timer(
-                            name,
-                            position,
-                            nowMillis + delayMillis,
-                            latestMillis,
-                            latestMillis + delayMillis);
+                    : new Timer(name, position, nowMillis + delayMillis, latestMillis, latestMillis + delayMillis);
         }
 
         long dueAsSeenAt(long nowMillis) {
@@ -61,7 +48,8 @@ final class TimerTable {
         Bytes encode() {
             ByteBuffer out = ByteBuffer.allocate(4 * Long.BYTES);
             out.putLong(position).putLong(dueMillis);
-            return Bytes.wrap(out.putLong(jumpedAtMillis).putLong(dueAfterJumpMillis).array());
+            return Bytes.wrap(
+                    out.putLong(jumpedAtMillis).putLong(dueAfterJumpMillis).array());
         }
 
         static Timer decode(Bytes name, Bytes row) {
@@ -72,17 +60,16 @@ final class TimerTable {
 
     private final SessionRows rows;
     private final Map<Bytes, Timer> byName = new HashMap<>();
-    private final TreeSet<Timer> byDue =
-            new TreeSet<>(
-                    Comparator.comparingLong(Timer::dueMillis)
-                            .thenComparingLong(Timer::position)
-                            .thenComparing(Timer::name));
+    private final TreeSet<Timer> byDue = new TreeSet<>(Comparator.comparingLong(Timer::dueMillis)
+            .thenComparingLong(Timer::position)
+            .thenComparing(Timer::name));
 
     TimerTable(SessionRows rows) {
         this.rows = rows;
     }
 
-    @Nullable Timer get(Bytes name) {
+    @Nullable
+    Timer get(Bytes name) {
         return byName.get(name);
     }
 
@@ -118,7 +105,8 @@ final class TimerTable {
      *
      * @return its name; null if it was postponed instead, since the group's time has jumped
      */
-    @Nullable Bytes takeFirst(long nowMillis) {
+    @Nullable
+    Bytes takeFirst(long nowMillis) {
         Timer first = byDue.first();
         if (first.dueAsSeenAt(nowMillis) > nowMillis) {
             set(Timer.at(first.name(), first.position(), first.dueAfterJumpMillis()));
@@ -137,8 +125,6 @@ final class TimerTable {
         byName.clear();
         byDue.clear();
         SessionRows.forEach(
-                stored,
-                SessionRows.TIMER,
-                (key, value) -> index(Timer.decode(key.slice(1, key.size()), value)));
+                stored, SessionRows.TIMER, (key, value) -> index(Timer.decode(key.slice(1, key.size()), value)));
     }
 }

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Waits for the group's first timer. When that is due, the leader proposes a {@link
- * ContextCommand.Fire}; until then, nothing is written or sent. The table decides what fires, so a
- * repeated or needless proposal does no harm. Thread-safe.
+ * Waits for the group's first timer. When that is due, the leader proposes a {@link ContextCommand.Fire}; until then,
+ * nothing is written or sent. The table decides what fires, so a repeated or needless proposal does no harm.
+ * Thread-safe.
  */
 final class TimerWatch {
 
@@ -87,17 +87,15 @@ final class TimerWatch {
     }
 
     private static boolean hasStopped(EngineStatus status) {
-        return status.health() == EngineStatus.Health.FAILED
-                || status.health() == EngineStatus.Health.CLOSED;
+        return status.health() == EngineStatus.Health.FAILED || status.health() == EngineStatus.Health.CLOSED;
     }
 
     private void fire(ContextCommand.Stamp stamp) {
         isFiring = true;
-        engine.propose(new ContextCommand.Fire(stamp, FIRED_MAX).encode())
-                .thenAccept(result -> {
-                    isFiring = false;
-                    sleep(result instanceof ProposalResult.Decided ? 0 : RETRY_MILLIS);
-                });
+        engine.propose(new ContextCommand.Fire(stamp, FIRED_MAX).encode()).thenAccept(result -> {
+            isFiring = false;
+            sleep(result instanceof ProposalResult.Decided ? 0 : RETRY_MILLIS);
+        });
     }
 
     private void sleep(long millis) {

@@ -26,13 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes back what a failed command or timer has changed in a typed state and its sessions. A state
- * on disk rolls its batch back. One in memory is loaded again from the replica's snapshot and log.
- * Apply thread only. Internal.
+ * Takes back what a failed command or timer has changed in a typed state and its sessions. A state on disk rolls its
+ * batch back. One in memory is loaded again from the replica's snapshot and log. Apply thread only. Internal.
  *
- * <p>Invariant: the layers above never see the state go back. Within {@link #during}, a batch with
- * a failure only returns fewer results: those of the decisions before the failed one. So does a
- * batch that a store commits early, and a {@link ShortBatch}.
+ * <p>Invariant: the layers above never see the state go back. Within {@link #during}, a batch with a failure only
+ * returns fewer results: those of the decisions before the failed one. So does a batch that a store commits early, and
+ * a {@link ShortBatch}.
  *
  * @hidden
  */
@@ -59,8 +58,7 @@ public final class Undo implements StateMachine {
      * @param nanos the time that the batch and undoing it have taken
      * @hidden
      */
-    public record Failure(
-            Step step, Throwable thrown, boolean isShortage, boolean isExact, long nanos) {}
+    public record Failure(Step step, Throwable thrown, boolean isShortage, boolean isExact, long nanos) {}
 
     private final StateMachine sessions;
     private final CommandUndo typed;
@@ -79,9 +77,7 @@ public final class Undo implements StateMachine {
     private boolean isArmed;
     private @Nullable Failure failure;
 
-    /**
-     * @param discardReports drops what the sessions have noted for listeners in the open batch
-     */
+    /** @param discardReports drops what the sessions have noted for listeners in the open batch */
     Undo(
             StateMachine sessions,
             CommandUndo typed,
@@ -170,22 +166,19 @@ public final class Undo implements StateMachine {
                 },
                 thrown -> {
                     spool.close();
-                    LOG.warn(
-                            "the empty state cannot be saved, so no command can be undone", thrown);
+                    LOG.warn("the empty state cannot be saved, so no command can be undone", thrown);
                 });
     }
 
-    /**
-     * Returns the results of the decisions before the failed one; null if the replica must stop.
-     */
-    private @Nullable List<Bytes> undo(
-            List<Decision> decisions, long before, long begun, Throwable thrown) {
+    /** Returns the results of the decisions before the failed one; null if the replica must stop. */
+    private @Nullable List<Bytes> undo(List<Decision> decisions, long before, long begun, Throwable thrown) {
         CommandUndo.Blame blame = typed.blame();
         Step step = blame == null ? new Step(decisions.get(0).position(), 0) : stepOf(blame);
         Throwable cause = FutureFailure.of(blame == null ? thrown : blame.thrown());
         boolean isShortage = blame == null ? isShortageOfStore(thrown) : blame.isShortage();
-        List<Decision> earlier =
-                decisions.stream().takeWhile(each -> each.position() < step.position()).toList();
+        List<Decision> earlier = decisions.stream()
+                .takeWhile(each -> each.position() < step.position())
+                .toList();
 
         boolean isIntact = false;
         try {
@@ -194,20 +187,12 @@ public final class Undo implements StateMachine {
             if (blame == null && !isShortage) {
                 return null;
             }
-            Attempt.run(
-                    () -> returnTo(before),
-                    trouble -> {
-                        throw notUndone(step, cause, trouble);
-                    });
+            Attempt.run(() -> returnTo(before), trouble -> {
+                throw notUndone(step, cause, trouble);
+            });
             List<Bytes> results = earlier.isEmpty() ? List.of() : applyAgain(earlier);
             if (failure == null) {
-                failure =
-                        new Failure(
-                                step,
-                                cause,
-                                isShortage,
-                                blame != null,
-                                nanoTime.getAsLong() - begun);
+                failure = new Failure(step, cause, isShortage, blame != null, nanoTime.getAsLong() - begun);
             }
             isIntact = true;
             return results;
@@ -224,14 +209,12 @@ public final class Undo implements StateMachine {
     }
 
     private static ConsensusException notUndone(Step step, Throwable cause, Throwable trouble) {
-        String detail =
-                cause
-                        + "; it could not be undone, because of "
-                        + trouble
-                        + ". Remove that cause, and start this replica again";
+        String detail = cause
+                + "; it could not be undone, because of "
+                + trouble
+                + ". Remove that cause, and start this replica again";
         ConsensusException failure =
-                new ConsensusException(
-                        new ConsensusError.ApplyFailed(step.position(), detail), cause);
+                new ConsensusException(new ConsensusError.ApplyFailed(step.position(), detail), cause);
         failure.addSuppressed(trouble);
         return failure;
     }
@@ -263,9 +246,7 @@ public final class Undo implements StateMachine {
             sessions.skipTo(position);
         } catch (RuntimeException e) {
             // Storing this position is optional, so a full disk need not stop the replica.
-            if (history == null
-                    || !isShortageOfStore(e)
-                    || !Attempt.run(() -> returnTo(position), e::addSuppressed)) {
+            if (history == null || !isShortageOfStore(e) || !Attempt.run(() -> returnTo(position), e::addSuppressed)) {
                 throw e;
             }
         }

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * An idempotency key that the group remembers. There may be millions, so each is held as one
- * {@linkplain #pack packed} array.
+ * An idempotency key that the group remembers. There may be millions, so each is held as one {@linkplain #pack packed}
+ * array.
  *
  * @param deadlineMillis the group's time after which it is forgotten
  * @param checksum the CRC-32C of its command, to detect a reuse for another one

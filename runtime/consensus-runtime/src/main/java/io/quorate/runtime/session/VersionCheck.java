@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * Checks that all members have a version, before a command puts it into use. The check precedes the
- * command's first attempt, so a refusal proves that the command has no effect. Thread-safe.
+ * Checks that all members have a version, before a command puts it into use. The check precedes the command's first
+ * attempt, so a refusal proves that the command has no effect. Thread-safe.
  */
 final class VersionCheck {
 
@@ -43,8 +43,8 @@ final class VersionCheck {
     private final LongSupplier nanoTime;
 
     /**
-     * The version that was last refused. Later commands wait behind a check, so the next one waits
-     * for no member that is down.
+     * The version that was last refused. Later commands wait behind a check, so the next one waits for no member that
+     * is down.
      */
     private volatile int refusedVersion;
 
@@ -66,8 +66,8 @@ final class VersionCheck {
     }
 
     /**
-     * Whether a version needs no check. A member that lacks a version in use stops anyway, so
-     * refusing further commands would help nobody.
+     * Whether a version needs no check. A member that lacks a version in use stops anyway, so refusing further commands
+     * would help nobody.
      */
     boolean isInUse(int version) {
         return version <= context.versions().inUse();
@@ -96,8 +96,7 @@ final class VersionCheck {
     }
 
     private CompletionStage<Boolean> afterRead(int version, ReadResult read) {
-        if (read instanceof ReadResult.Refused refused
-                && !(refused.error() instanceof ConsensusError.Unsupported)) {
+        if (read instanceof ReadResult.Refused refused && !(refused.error() instanceof ConsensusError.Unsupported)) {
             throw reads.isTemporary(refused.error())
                     ? timedOut(refused.error().message())
                     : refused.error().asException();
@@ -106,8 +105,7 @@ final class VersionCheck {
     }
 
     private ConsensusException timedOut(String reason) {
-        return new ConsensusException(
-                new ConsensusError.Timeout(timeout), new IllegalStateException(reason));
+        return new ConsensusException(new ConsensusError.Timeout(timeout), new IllegalStateException(reason));
     }
 
     /** Asks the members again, since the table does not show a rollback at once. */
@@ -123,11 +121,9 @@ final class VersionCheck {
                 && members.stream().anyMatch(member -> isAwaited(member, version, waitedNanos))) {
             return Optional.empty();
         }
-        List<NodeId> lacking =
-                members.stream()
-                        .filter(id ->
-                                answerOf(id, waitedNanos).orElse(table.versionOf(id)) < version)
-                        .toList();
+        List<NodeId> lacking = members.stream()
+                .filter(id -> answerOf(id, waitedNanos).orElse(table.versionOf(id)) < version)
+                .toList();
         if (!lacking.isEmpty()) {
             refusedVersion = version;
             throw new ConsensusError.VersionLacking(version, lacking).asException();

@@ -16,11 +16,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Keeps the {@link VersionTable} true: a replica announces its version until the table has it, and
- * the leader records what it hears. Then both fall silent, so that an idle group can sleep.
+ * Keeps the {@link VersionTable} true: a replica announces its version until the table has it, and the leader records
+ * what it hears. Then both fall silent, so that an idle group can sleep.
  *
- * <p>Invariant: the first record is proposed only when no member can be running a build that does
- * not know it. Thread-safe.
+ * <p>Invariant: the first record is proposed only when no member can be running a build that does not know it.
+ * Thread-safe.
  */
 final class VersionExchange {
 
@@ -48,8 +48,7 @@ final class VersionExchange {
     private int rounds;
     private long nextRoundNanos;
 
-    VersionExchange(
-            ConsensusEngine engine, ReplicatedContext context, PeerClocks clocks, Lanes lanes) {
+    VersionExchange(ConsensusEngine engine, ReplicatedContext context, PeerClocks clocks, Lanes lanes) {
         this.engine = engine;
         this.context = context;
         this.clocks = clocks;
@@ -72,8 +71,8 @@ final class VersionExchange {
     }
 
     /**
-     * Called when a peer has announced itself. It may be the last one that the first record waits
-     * for, which needs fresh answers of the others too.
+     * Called when a peer has announced itself. It may be the last one that the first record waits for, which needs
+     * fresh answers of the others too.
      */
     void onHeard(boolean isRequest) {
         if (isRequest
@@ -128,9 +127,7 @@ final class VersionExchange {
         return announcements.versionOf(member, FRESH_NANOS);
     }
 
-    /**
-     * Proposes what the table lacks, unless such a proposal is under way. Call it on the leader.
-     */
+    /** Proposes what the table lacks, unless such a proposal is under way. Call it on the leader. */
     void record(EngineStatus status) {
         SortedMap<NodeId, Integer> changes = changes(status);
         OptionalLong time = clocks.timestamp(status, lanes.nanoTime());
@@ -140,8 +137,7 @@ final class VersionExchange {
         engine.propose(new ContextCommand.Announce(time.getAsLong(), changes).encode())
                 .thenAccept(result -> {
                     isRecording.set(false);
-                    alarm.ringWithin(
-                            result instanceof ProposalResult.Decided ? 0 : FIRST_PAUSE_NANOS);
+                    alarm.ringWithin(result instanceof ProposalResult.Decided ? 0 : FIRST_PAUSE_NANOS);
                 });
     }
 
@@ -169,7 +165,9 @@ final class VersionExchange {
                     member.id(),
                     table.hasBegun()
                             ? table.versionOf(member.id())
-                            : announcements.versionOf(member.id(), Long.MAX_VALUE).orElse(0));
+                            : announcements
+                                    .versionOf(member.id(), Long.MAX_VALUE)
+                                    .orElse(0));
         }
         return new MemberVersions(members, table.inUse());
     }

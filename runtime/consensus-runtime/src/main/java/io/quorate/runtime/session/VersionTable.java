@@ -14,8 +14,8 @@ import java.util.TreeMap;
 /**
  * What the log says about the versions of a group's state machines.
  *
- * @param inUse the highest version that a command has required, and at least 1 once the table has
- *     begun. A member may roll back as far as this
+ * @param inUse the highest version that a command has required, and at least 1 once the table has begun. A member may
+ *     roll back as far as this
  * @param announced the members' versions, without those that are 0
  */
 record VersionTable(int inUse, SortedMap<NodeId, Integer> announced) {
@@ -28,14 +28,12 @@ record VersionTable(int inUse, SortedMap<NodeId, Integer> announced) {
     /** The table in stored rows. */
     static VersionTable of(Map<Bytes, Bytes> rows) {
         Bytes row = rows.get(SessionRows.VERSIONS_KEY);
-        return row == null
-                ? NONE
-                : Fields.read(row, in -> new VersionTable(in.readInt(), readVersions(in)));
+        return row == null ? NONE : Fields.read(row, in -> new VersionTable(in.readInt(), readVersions(in)));
     }
 
     /**
-     * Whether an {@link ContextCommand.Announce} was applied. Until then, the group writes nothing
-     * that a build without versions cannot read.
+     * Whether an {@link ContextCommand.Announce} was applied. Until then, the group writes nothing that a build without
+     * versions cannot read.
      */
     boolean hasBegun() {
         return inUse > 0;
@@ -63,8 +61,7 @@ record VersionTable(int inUse, SortedMap<NodeId, Integer> announced) {
         });
     }
 
-    static void write(DataOutputStream out, SortedMap<NodeId, Integer> versions)
-            throws IOException {
+    static void write(DataOutputStream out, SortedMap<NodeId, Integer> versions) throws IOException {
         out.writeInt(versions.size());
         for (Map.Entry<NodeId, Integer> member : versions.entrySet()) {
             out.writeShort(member.getKey().value());

@@ -1,6 +1,5 @@
 package io.quorate.runtime.session;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
@@ -14,6 +13,7 @@ import io.quorate.api.ProposalResult;
 import io.quorate.runtime.admission.AdmissionQueue;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.poll.Polls;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,9 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a running replica does for a state machine with a version: it announces the version, guards
- * and stamps commands, and fires timers. If no member declares one, none of this sends or writes
- * anything. Thread-safe.
+ * What a running replica does for a state machine with a version: it announces the version, guards and stamps commands,
+ * and fires timers. If no member declares one, none of this sends or writes anything. Thread-safe.
  */
 final class Versioning implements ReplicatedContext.Listener {
 
@@ -58,26 +57,21 @@ final class Versioning implements ReplicatedContext.Listener {
         this.context = deduplicator.context();
         this.polls = new Polls(lanes, POLL_PAUSE, limits.pendingProposalsMax());
         this.exchange = new VersionExchange(engine, context, clocks, lanes);
-        this.check =
-                new VersionCheck(engine, context, clocks, reads, polls, timeout, lanes::nanoTime);
-        this.codecs =
-                calls == null
-                        ? null
-                        : new CodecCheck(
-                                engine,
-                                calls,
-                                new OtherVersions(clocks, context::versions, lanes.nanoTime()),
-                                reads,
-                                lanes,
-                                timeout);
+        this.check = new VersionCheck(engine, context, clocks, reads, polls, timeout, lanes::nanoTime);
+        this.codecs = calls == null
+                ? null
+                : new CodecCheck(
+                        engine,
+                        calls,
+                        new OtherVersions(clocks, context::versions, lanes.nanoTime()),
+                        reads,
+                        lanes,
+                        timeout);
         this.upgrades = new StoreUpgrades(engine, deduplicator, clocks, lanes);
-        this.stamper =
-                new Stamper(
-                        engine, deduplicator, clocks, exchange, upgrades, polls, lanes::nanoTime);
+        this.stamper = new Stamper(engine, deduplicator, clocks, exchange, upgrades, polls, lanes::nanoTime);
         this.timers = new TimerWatch(engine, context, clocks, lanes);
         this.commandBytesMax =
-                limits.commandBytesMax()
-                        - (context.own().isDeclared() ? ContextCommand.OVERHEAD_BYTES_MAX : 0);
+                limits.commandBytesMax() - (context.own().isDeclared() ? ContextCommand.OVERHEAD_BYTES_MAX : 0);
     }
 
     void start() {
@@ -134,9 +128,8 @@ final class Versioning implements ReplicatedContext.Listener {
     }
 
     /**
-     * Passes a command to the submitter, which sends it once all members have the version that it
-     * requires, the other versions can decode it, and the group has timers if the command may set
-     * one.
+     * Passes a command to the submitter, which sends it once all members have the version that it requires, the other
+     * versions can decode it, and the group has timers if the command may set one.
      */
     void submit(Submission submission, Submitter submitter) {
         int required = submission.requiredVersion();
@@ -145,9 +138,7 @@ final class Versioning implements ReplicatedContext.Listener {
             submitter.submit(submission);
             release(
                     List.of(submission),
-                    whenAllowed(
-                            required,
-                            () -> whenDecodable(submission.command(), CompletableFuture::allOf)),
+                    whenAllowed(required, () -> whenDecodable(submission.command(), CompletableFuture::allOf)),
                     submitter);
             return;
         }
@@ -166,29 +157,27 @@ final class Versioning implements ReplicatedContext.Listener {
         }
     }
 
-    private static void submitUnchecked(
-            Submission submission, CodecCheck codecs, Submitter submitter) {
+    private static void submitUnchecked(Submission submission, CodecCheck codecs, Submitter submitter) {
         submission.setUnchecked(true);
         submitter.submit(submission);
         if (submission.hasFailed()) {
             return;
         }
-        codecs.check(submission.command())
-                .whenComplete((passed, failure) -> {
-                    if (failure != null) {
-                        submission.fail(Polls.failureOf(failure));
-                    }
-                    submission.setUnchecked(false);
-                    // The commands of one batch are sent together.
-                    if (!Burst.atEnd(submitter::flush)) {
-                        submitter.flush();
-                    }
-                });
+        codecs.check(submission.command()).whenComplete((passed, failure) -> {
+            if (failure != null) {
+                submission.fail(Polls.failureOf(failure));
+            }
+            submission.setUnchecked(false);
+            // The commands of one batch are sent together.
+            if (!Burst.atEnd(submitter::flush)) {
+                submitter.flush();
+            }
+        });
     }
 
     /**
-     * Stops commands while the group has no timers. A new group gets them with its first session,
-     * so its commands pass without a check.
+     * Stops commands while the group has no timers. A new group gets them with its first session, so its commands pass
+     * without a check.
      */
     private final class TimerGate implements Submission.Gate {
         private final Submitter submitter;
@@ -209,8 +198,7 @@ final class Versioning implements ReplicatedContext.Listener {
     }
 
     /** Lets held commands go on once their check has passed, or fails them. */
-    private static void release(
-            List<Submission> held, CompletionStage<?> checked, Submitter submitter) {
+    private static void release(List<Submission> held, CompletionStage<?> checked, Submitter submitter) {
         checked.whenComplete((allowed, failure) -> {
             for (Submission submission : held) {
                 if (failure != null) {
@@ -223,8 +211,8 @@ final class Versioning implements ReplicatedContext.Listener {
     }
 
     /**
-     * The version that the members must have for a command in an open session: the required one,
-     * and at least the first if the command lacks timers.
+     * The version that the members must have for a command in an open session: the required one, and at least the first
+     * if the command lacks timers.
      */
     int awaitedBy(Bytes command, int required) {
         return required == 0 && context.lacksTimersFor(command) ? VersionTable.FIRST : required;
@@ -232,9 +220,7 @@ final class Versioning implements ReplicatedContext.Listener {
 
     /** Starts an attempt once all members have the version that its command requires. */
     <T> CompletionStage<T> whenAllowed(int required, Supplier<CompletionStage<T>> attempt) {
-        return check.isInUse(required)
-                ? attempt.get()
-                : check.await(required).thenCompose(allowed -> attempt.get());
+        return check.isInUse(required) ? attempt.get() : check.await(required).thenCompose(allowed -> attempt.get());
     }
 
     /** Starts an attempt once the members of other versions have decoded its command. */
@@ -249,27 +235,21 @@ final class Versioning implements ReplicatedContext.Listener {
         return polls;
     }
 
-    /**
-     * As {@link ConsensusEngine#propose}. The application's codec runs before the queue, on this
-     * thread.
-     */
+    /** As {@link ConsensusEngine#propose}. The application's codec runs before the queue, on this thread. */
     CompletionStage<ProposalResult> propose(Bytes command, AdmissionQueue<ProposalResult> queue) {
         if (!context.own().isDeclared()) {
             Supplier<CompletionStage<ProposalResult>> attempt = () -> engine.propose(command);
             // The engine refuses a command that is too large, and no message would hold it.
             return queue.pass(
                             command.size(),
-                            command.size() > commandBytesMax
-                                    ? attempt
-                                    : () -> proposeDecodable(command, attempt))
+                            command.size() > commandBytesMax ? attempt : () -> proposeDecodable(command, attempt))
                     .exceptionally(Stamper::refusalOf);
         }
         int required;
         boolean lacksTimers;
         try {
             if (command.size() > commandBytesMax) {
-                throw new ConsensusError.TooLarge("a command", command.size(), commandBytesMax)
-                        .asException();
+                throw new ConsensusError.TooLarge("a command", command.size(), commandBytesMax).asException();
             }
             required = context.requiredBy(command);
             lacksTimers = context.lacksTimersFor(command);
@@ -280,12 +260,9 @@ final class Versioning implements ReplicatedContext.Listener {
                 .exceptionally(Stamper::refusalOf);
     }
 
-    private CompletionStage<ProposalResult> proposeGuarded(
-            int required, boolean requiresTimers, Bytes command) {
+    private CompletionStage<ProposalResult> proposeGuarded(int required, boolean requiresTimers, Bytes command) {
         Bytes guarded = ContextCommand.Requiring.wrap(required, command);
-        return whenAllowed(
-                required,
-                () -> proposeDecodable(command, () -> proposeStamped(guarded, requiresTimers)));
+        return whenAllowed(required, () -> proposeDecodable(command, () -> proposeStamped(guarded, requiresTimers)));
     }
 
     /** Without a leader, a proposal is refused at once instead of waiting for its check. */
@@ -293,7 +270,8 @@ final class Versioning implements ReplicatedContext.Listener {
             Bytes command, Supplier<CompletionStage<ProposalResult>> attempt) {
         if (codecs != null && codecs.isNeeded()) {
             EngineStatus status = engine.status();
-            if (status.health() == EngineStatus.Health.RUNNING && status.leader().isEmpty()) {
+            if (status.health() == EngineStatus.Health.RUNNING
+                    && status.leader().isEmpty()) {
                 return CompletableFuture.completedStage(
                         new ProposalResult.Refused(new ConsensusError.NotLeader(Optional.empty())));
             }
@@ -302,8 +280,7 @@ final class Versioning implements ReplicatedContext.Listener {
     }
 
     private CompletionStage<ProposalResult> proposeStamped(Bytes command, boolean requiresTimers) {
-        return stamper.proposeAll(List.of(command), requiresTimers)
-                .thenApply(results -> results.get(0));
+        return stamper.proposeAll(List.of(command), requiresTimers).thenApply(results -> results.get(0));
     }
 
     /** Fails the commands that wait here, and all later ones. */

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of a {@link ReplicaStart} to open the folder. The host shows it first the storage,
- * and then the gate. From these, it learns whether data are lost, and in which history.
+ * One attempt of a {@link ReplicaStart} to open the folder. The host shows it first the storage, and then the gate.
+ * From these, it learns whether data are lost, and in which history.
  */
 public final class Opening {
 
@@ -29,10 +29,7 @@ public final class Opening {
     private boolean knewOfLoss;
     private Optional<HistoryGate> asking = Optional.empty();
 
-    /**
-     * @param followsRefusal whether this start has tried to rejoin, and no peer has had it as a
-     *     learner
-     */
+    /** @param followsRefusal whether this start has tried to rejoin, and no peer has had it as a learner */
     Opening(boolean mayRejoin, boolean followsRefusal) {
         this.followsRefusal = followsRefusal;
         this.mayRejoin = mayRejoin;
@@ -41,8 +38,7 @@ public final class Opening {
     /**
      * Call it before anything runs on the storage.
      *
-     * @throws RuntimeException to end the attempt, if a rejoin into this storage was interrupted,
-     *     and must go on first
+     * @throws RuntimeException to end the attempt, if a rejoin into this storage was interrupted, and must go on first
      */
     public void check(Storage storage, HistoryStore history) {
         store = history;
@@ -62,16 +58,14 @@ public final class Opening {
     }
 
     /**
-     * Whether another start may rejoin, if the replica stops for lost data. A refusal counts only
-     * once a peer has told of the loss: until then, the peers may all have been down.
+     * Whether another start may rejoin, if the replica stops for lost data. A refusal counts only once a peer has told
+     * of the loss: until then, the peers may all have been down.
      */
     public boolean mayRejoinLater() {
         return mayRejoin || (followsRefusal && !knewOfLoss);
     }
 
-    /**
-     * Lets the gate stop the group, as {@link HistoryGate#guard}. Call it before the gate starts.
-     */
+    /** Lets the gate stop the group, as {@link HistoryGate#guard}. Call it before the gate starts. */
     public void guard(HistoryGate gate, Group group) {
         boolean asks =
                 mayRejoin && store != null && (!loss.hasData() || store.lostIn().isPresent());
@@ -81,9 +75,7 @@ public final class Opening {
             keepRunning();
         }
         // Listeners hear nothing of a failure that a rejoin then mends.
-        gate.guard(
-                () -> group.engine().status().membership(),
-                failure -> kept.thenRun(() -> group.stopFor(failure)));
+        gate.guard(() -> group.engine().status().membership(), failure -> kept.thenRun(() -> group.stopFor(failure)));
     }
 
     /** Tells whether the peers know of lost data; empty if they need not be heard first. */

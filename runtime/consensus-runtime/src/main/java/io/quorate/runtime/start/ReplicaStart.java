@@ -2,11 +2,11 @@ package io.quorate.runtime.start;
 
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.rejoin.Rejoin;
 import io.quorate.runtime.rejoin.RejoinHost;
+import io.quorate.support.OpenParts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,19 +21,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a replica, whatever has happened to its folder. A {@code Replica}, a server and the
- * simulator all run this sequence, and differ only in their {@link Host}:
+ * Starts a replica, whatever has happened to its folder. A {@code Replica}, a server and the simulator all run this
+ * sequence, and differ only in their {@link Host}:
  *
  * <ol>
  *   <li>Open the folder, and start the replica on it. Usually that is all.
  *   <li>If a file is damaged, repair it, and open the folder again.
  *   <li>If the folder has no data, ask the peers whether it once had some.
- *   <li>If data are lost, {@link Rejoin}, and open the new folder. They are lost if the folder was
- *       wiped, is known to be an older copy, or is damaged beyond repair.
+ *   <li>If data are lost, {@link Rejoin}, and open the new folder. They are lost if the folder was wiped, is known to
+ *       be an older copy, or is damaged beyond repair.
  * </ol>
  *
- * <p>A start rejoins at most once, and only a learner can. Any other replica keeps its folder, and
- * gets its error: from the start, or, if it has no data, by stopping right after it.
+ * <p>A start rejoins at most once, and only a learner can. Any other replica keeps its folder, and gets its error: from
+ * the start, or, if it has no data, by stopping right after it.
  *
  * @param <T> the running replica
  */
@@ -49,8 +49,7 @@ public final class ReplicaStart<T> {
     public interface Host<T> {
 
         /**
-         * Opens the folder, and starts the replica and its transport. Leaves nothing open if it
-         * fails.
+         * Opens the folder, and starts the replica and its transport. Leaves nothing open if it fails.
          *
          * @param opening must be shown the storage and the gate, if the replica has peers
          */
@@ -60,8 +59,7 @@ public final class ReplicaStart<T> {
         void close(T replica);
 
         /**
-         * Repairs the closed folder. Throws or fails with {@link ConsensusError.Corrupt} if that is
-         * impossible.
+         * Repairs the closed folder. Throws or fails with {@link ConsensusError.Corrupt} if that is impossible.
          *
          * @return empty if repair is off
          */
@@ -101,19 +99,16 @@ public final class ReplicaStart<T> {
     }
 
     /**
-     * Starts a replica on the calling thread, which so runs all the code of the host. Blocks while
-     * a repair or a rejoin waits for peers.
+     * Starts a replica on the calling thread, which so runs all the code of the host. Blocks while a repair or a rejoin
+     * waits for peers.
      *
      * @param threadName for the threads of a rejoin
      * @throws ConsensusException with {@link ConsensusError.Closed} if the thread is interrupted
      */
     public static <T> T await(Host<T> host, String threadName) {
         BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
-        ReplicaStart<T> start =
-                new ReplicaStart<>(
-                        host,
-                        new Environment(
-                                steps::add, () -> new ThreadLanes(threadName), UUID::randomUUID));
+        ReplicaStart<T> start = new ReplicaStart<>(
+                host, new Environment(steps::add, () -> new ThreadLanes(threadName), UUID::randomUUID));
         start.step(start::open);
         try {
             while (!start.started.isDone()) {
@@ -135,13 +130,11 @@ public final class ReplicaStart<T> {
      *
      * @param repair empty if repair is off
      */
-    public static <T> T awaitRepaired(
-            Supplier<T> open, Optional<Consumer<ConsensusError.Corrupt>> repair) {
+    public static <T> T awaitRepaired(Supplier<T> open, Optional<Consumer<ConsensusError.Corrupt>> repair) {
         return await(new RepairOnly<>(open, repair), "start");
     }
 
-    private record RepairOnly<T>(
-            Supplier<T> opens, Optional<Consumer<ConsensusError.Corrupt>> repairs)
+    private record RepairOnly<T>(Supplier<T> opens, Optional<Consumer<ConsensusError.Corrupt>> repairs)
             implements Host<T> {
 
         @Override
@@ -185,16 +178,13 @@ public final class ReplicaStart<T> {
             return;
         }
         opening.answersOfPeers()
-                .ifPresentOrElse(
-                        answers -> askPeers(opening, replica, answers),
-                        () -> started.complete(replica));
+                .ifPresentOrElse(answers -> askPeers(opening, replica, answers), () -> started.complete(replica));
     }
 
     private void onFailure(Opening opening, RuntimeException failure) {
         if (opening.isUnfinished() && rejoinHost.isPresent()) {
             rejoin(opening, this::open);
-        } else if (errorOf(failure) instanceof ConsensusError.Corrupt damage
-                && repairs++ < REPAIRS_MAX) {
+        } else if (errorOf(failure) instanceof ConsensusError.Corrupt damage && repairs++ < REPAIRS_MAX) {
             repair(opening, damage, failure);
         } else {
             rejoinOrThrow(opening, failure);
@@ -215,8 +205,7 @@ public final class ReplicaStart<T> {
         waiting = replica;
         CompletableFuture<Boolean> isLost = new CompletableFuture<>();
         answers.thenAccept(isLost::complete);
-        parts.add(environment.lanes().get())
-                .loopAfter(ANSWERS_TIMEOUT.toNanos(), () -> isLost.complete(false));
+        parts.add(environment.lanes().get()).loopAfter(ANSWERS_TIMEOUT.toNanos(), () -> isLost.complete(false));
         after(
                 isLost,
                 lost -> {
@@ -234,28 +223,22 @@ public final class ReplicaStart<T> {
 
     private void rejoinOrThrow(Opening opening, RuntimeException failure) {
         ConsensusError error = errorOf(failure);
-        boolean isLost =
-                error instanceof ConsensusError.Amnesia || error instanceof ConsensusError.Corrupt;
+        boolean isLost = error instanceof ConsensusError.Amnesia || error instanceof ConsensusError.Corrupt;
         if (!isLost || rejoinHost.isEmpty()) {
             throw failure;
         }
         rejoin(opening, () -> rethrow(failure));
     }
 
-    /**
-     * @param otherwise runs if the group does not take the replica back, and the folder is
-     *     unchanged
-     */
+    /** @param otherwise runs if the group does not take the replica back, and the folder is unchanged */
     private void rejoin(Opening opening, Runnable otherwise) {
         RejoinHost folder = rejoinHost.orElseThrow();
         rejoinHost = Optional.empty();
-        Rejoin rejoin =
-                parts.add(
-                        new Rejoin(
-                                folder,
-                                opening.loss(),
-                                environment.ids().get(),
-                                environment.lanes().get()));
+        Rejoin rejoin = parts.add(new Rejoin(
+                folder,
+                opening.loss(),
+                environment.ids().get(),
+                environment.lanes().get()));
         after(
                 rejoin.start(),
                 hasJoined -> {
@@ -272,18 +255,16 @@ public final class ReplicaStart<T> {
     // ---- steps ----
 
     /** Once a stage is complete, closes the parts of its step, and takes the next. */
-    private <V> void after(
-            CompletionStage<V> stage, Consumer<V> next, Consumer<RuntimeException> failed) {
+    private <V> void after(CompletionStage<V> stage, Consumer<V> next, Consumer<RuntimeException> failed) {
         stage.whenCompleteAsync(
-                (value, failure) ->
-                        step(() -> {
-                            parts.close();
-                            if (failure == null) {
-                                next.accept(value);
-                            } else {
-                                failed.accept(unchecked(failure));
-                            }
-                        }),
+                (value, failure) -> step(() -> {
+                    parts.close();
+                    if (failure == null) {
+                        next.accept(value);
+                    } else {
+                        failed.accept(unchecked(failure));
+                    }
+                }),
                 environment.steps());
     }
 

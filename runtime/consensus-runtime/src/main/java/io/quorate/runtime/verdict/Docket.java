@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one replica knows of its group's failed steps. Immutable. Internal.
  *
- * <p>Invariant: each step after the horizon and before the frontier either has a verdict here, or
- * has succeeded at some member. A report is about the frontier.
+ * <p>Invariant: each step after the horizon and before the frontier either has a verdict here, or has succeeded at some
+ * member. A report is about the frontier.
  *
  * @hidden
  */
@@ -48,12 +48,7 @@ public final class Docket {
     /** Whether this replica is sure that the reported step has never succeeded here. */
     final boolean isSure;
 
-    private Docket(
-            Step horizon,
-            List<Verdict> verdicts,
-            Step frontier,
-            @Nullable Report report,
-            boolean isSure) {
+    private Docket(Step horizon, List<Verdict> verdicts, Step frontier, @Nullable Report report, boolean isSure) {
         this.horizon = horizon;
         this.verdicts = List.copyOf(verdicts);
         this.frontier = frontier;
@@ -66,13 +61,15 @@ public final class Docket {
         return verdicts.isEmpty() ? horizon : verdicts.get(verdicts.size() - 1).step();
     }
 
-    @Nullable Verdict verdictOf(Step step) {
-        return verdicts.stream().filter(each -> each.step().equals(step)).findAny().orElse(null);
+    @Nullable
+    Verdict verdictOf(Step step) {
+        return verdicts.stream()
+                .filter(each -> each.step().equals(step))
+                .findAny()
+                .orElse(null);
     }
 
-    /**
-     * Adds that all steps before this one are passed, and that none after the newest was rejected.
-     */
+    /** Adds that all steps before this one are passed, and that none after the newest was rejected. */
     Docket passedUpTo(Step step) {
         return frontier.isBefore(step) ? new Docket(horizon, verdicts, step, null, false) : this;
     }
@@ -80,8 +77,7 @@ public final class Docket {
     /**
      * Adds what this replica's own state shows.
      *
-     * @param lastRejected by the state. A peer's snapshot may have skipped steps by verdicts that
-     *     never came here
+     * @param lastRejected by the state. A peer's snapshot may have skipped steps by verdicts that never came here
      */
     Docket withState(long position, Step lastRejected) {
         return lastRejected.isBefore(frontier)
@@ -104,22 +100,21 @@ public final class Docket {
     }
 
     /**
-     * Adds what a peer knows. A verdict outweighs a claim of success: both exist only if an
-     * operator has left the claimant out.
+     * Adds what a peer knows. A verdict outweighs a claim of success: both exist only if an operator has left the
+     * claimant out.
      *
      * @param peer has at least the verdicts after this docket's newest, and its own newest
      */
     Docket merge(Docket peer) {
         Step newest = newest();
         boolean hasMissedVerdict =
-                peer.newest().isBefore(newest)
-                        && newest.isBefore(peer.frontier)
-                        && !verdicts.isEmpty();
+                peer.newest().isBefore(newest) && newest.isBefore(peer.frontier) && !verdicts.isEmpty();
         if (!reaches(peer) || hasMissedVerdict) {
             return this;
         }
-        List<Verdict> news =
-                peer.verdicts.stream().filter(each -> newest.isBefore(each.step())).toList();
+        List<Verdict> news = peer.verdicts.stream()
+                .filter(each -> newest.isBefore(each.step()))
+                .toList();
         if (news.isEmpty()) {
             return passedUpTo(peer.frontier);
         }
@@ -131,20 +126,17 @@ public final class Docket {
     Docket since(Step newest) {
         int first = verdicts.size();
         while (first > 0
-                && (first == verdicts.size() || newest.isBefore(verdicts.get(first - 1).step()))) {
+                && (first == verdicts.size()
+                        || newest.isBefore(verdicts.get(first - 1).step()))) {
             first--;
         }
-        return new Docket(
-                horizon, verdicts.subList(first, verdicts.size()), frontier, report, isSure);
+        return new Docket(horizon, verdicts.subList(first, verdicts.size()), frontier, report, isSure);
     }
 
-    /**
-     * Forgets the oldest verdicts beyond a number, as far as this replica's snapshot covers them.
-     */
+    /** Forgets the oldest verdicts beyond a number, as far as this replica's snapshot covers them. */
     Docket keeping(int count, long snapshotPosition) {
         int first = 0;
-        while (first < verdicts.size() - count
-                && verdicts.get(first).step().position() <= snapshotPosition) {
+        while (first < verdicts.size() - count && verdicts.get(first).step().position() <= snapshotPosition) {
             first++;
         }
         return first == 0
@@ -174,12 +166,11 @@ public final class Docket {
 
     /** What marks decisions by all verdicts in these storages of stopped replicas. */
     public static UnaryOperator<List<Decision>> markerOf(Collection<Storage> storages, int group) {
-        List<Verdict> all =
-                storages.stream()
-                        .flatMap(storage -> read(storage, group).verdicts.stream())
-                        .distinct()
-                        .sorted(Comparator.comparingLong(each -> each.step().position()))
-                        .toList();
+        List<Verdict> all = storages.stream()
+                .flatMap(storage -> read(storage, group).verdicts.stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(each -> each.step().position()))
+                .toList();
         return new Docket(Step.NONE, all, Step.NONE, null, false)::mark;
     }
 
@@ -194,8 +185,7 @@ public final class Docket {
                     .orElse(EMPTY);
         } catch (IllegalArgumentException e) {
             throw new ConsensusError.Invalid(
-                            "the metadata record of rejected commands cannot be read: "
-                                    + e.getMessage())
+                            "the metadata record of rejected commands cannot be read: " + e.getMessage())
                     .asException();
         }
     }

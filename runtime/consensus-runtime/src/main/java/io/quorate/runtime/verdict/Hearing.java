@@ -23,7 +23,9 @@ record Hearing(EngineStatus status, Peers peers) {
 
     /** The other members that meet a condition. */
     List<NodeId> others(Predicate<NodeId> condition) {
-        return members().stream().filter(id -> !id.equals(self()) && condition.test(id)).toList();
+        return members().stream()
+                .filter(id -> !id.equals(self()) && condition.test(id))
+                .toList();
     }
 
     /** Whom to ask. A replica that catches up may not have its leader among the members yet. */
@@ -55,7 +57,8 @@ record Hearing(EngineStatus status, Peers peers) {
     }
 
     /** The peers' reports of a step, merged; null if there is none. */
-    @Nullable Report reportOfPeers(Step step) {
+    @Nullable
+    Report reportOfPeers(Step step) {
         return witnesses().stream()
                 .map(id -> reportOf(id, step))
                 .filter(Objects::nonNull)
@@ -64,21 +67,20 @@ record Hearing(EngineStatus status, Peers peers) {
     }
 
     /**
-     * Whether no verdict is unknown to this replica, and none can be reached without it. The leader
-     * can tell, or else a majority: each verdict has the reports of one.
+     * Whether no verdict is unknown to this replica, and none can be reached without it. The leader can tell, or else a
+     * majority: each verdict has the reports of one.
      */
     boolean informs(Docket own) {
         Report pending = reportOfPeers(own.frontier);
         if (pending != null && !pending.counts(self())) {
             return false;
         }
-        Predicate<NodeId> tells =
-                id -> {
-                    Testimony testimony = peers.testimony(id);
-                    return testimony == null
-                            ? peers.contact(id) == Peers.Contact.OLDER
-                            : testimony.knowsAsker() && own.reaches(testimony.docket());
-                };
+        Predicate<NodeId> tells = id -> {
+            Testimony testimony = peers.testimony(id);
+            return testimony == null
+                    ? peers.contact(id) == Peers.Contact.OLDER
+                    : testimony.knowsAsker() && own.reaches(testimony.docket());
+        };
         NodeId leader = status.leader().orElse(null);
         if (leader != null && !leader.equals(self()) && tells.test(leader)) {
             Testimony testimony = peers.testimony(leader);
@@ -87,13 +89,10 @@ record Hearing(EngineStatus status, Peers peers) {
             }
         }
         // The members of an old position may name this node as the only voter.
-        return (status.leading() || !others(tells).isEmpty())
-                && isMajority(id -> id.equals(self()) || tells.test(id));
+        return (status.leading() || !others(tells).isEmpty()) && isMajority(id -> id.equals(self()) || tells.test(id));
     }
 
-    /**
-     * Whether the leader has forgotten verdicts that a docket lacks, about commands that are here.
-     */
+    /** Whether the leader has forgotten verdicts that a docket lacks, about commands that are here. */
     boolean isBeyond(Docket own) {
         Testimony leader = status.leader().map(peers::testimony).orElse(null);
         return leader != null
@@ -122,11 +121,11 @@ record Hearing(EngineStatus status, Peers peers) {
     }
 
     /**
-     * Whether a replica in doubt may report a step. A command that was acknowledged has been in the
-     * logs of a majority, so if all of those have restarted with faulty code, most are in doubt.
+     * Whether a replica in doubt may report a step. A command that was acknowledged has been in the logs of a majority,
+     * so if all of those have restarted with faulty code, most are in doubt.
      *
-     * @param membersPosition where the members have last changed. That majority was of those at the
-     *     step, so later ones prove nothing
+     * @param membersPosition where the members have last changed. That majority was of those at the step, so later ones
+     *     prove nothing
      */
     boolean outweighsDoubt(Step step, long membersPosition) {
         return isForced(step)
@@ -150,9 +149,7 @@ record Hearing(EngineStatus status, Peers peers) {
         return own.equals(reportOf(id, own.step()));
     }
 
-    /**
-     * Whether a report is the verdict. The members must be decided, and known as well as by anyone.
-     */
+    /** Whether a report is the verdict. The members must be decided, and known as well as by anyone. */
     boolean confirms(Report own) {
         return status.membership().contains(self())
                 && status.membership().version() >= own.membersVersion()
@@ -164,9 +161,7 @@ record Hearing(EngineStatus status, Peers peers) {
     List<NodeId> silent() {
         return others(id -> {
             Testimony testimony = peers.testimony(id);
-            return testimony == null
-                    ? peers.contact(id) == Peers.Contact.SILENT
-                    : testimony.hasStopped();
+            return testimony == null ? peers.contact(id) == Peers.Contact.SILENT : testimony.hasStopped();
         });
     }
 }

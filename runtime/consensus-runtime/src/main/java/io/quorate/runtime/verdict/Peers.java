@@ -43,12 +43,16 @@ final class Peers {
 
     private static final class Peer {
         Contact contact = Contact.UNKNOWN;
-        @Nullable Testimony testimony;
+
+        @Nullable
+        Testimony testimony;
+
         long asked;
         long ended;
 
         /** Whether it is known to serve the topic; null until it has answered or asked. */
-        @Nullable Boolean isCapable;
+        @Nullable
+        Boolean isCapable;
     }
 
     private record Question(Step newest, boolean hasNews) {}
@@ -66,21 +70,14 @@ final class Peers {
         this.listener = listener;
     }
 
-    /**
-     * @param own gets the asker and its newest rejected step, on the loop lane
-     */
+    /** @param own gets the asker and its newest rejected step, on the loop lane */
     void serve(BiFunction<NodeId, Step, Testimony> own) {
-        calls.serve(
-                TOPIC,
-                (from, request) -> {
-                    Question question =
-                            Fields.read(
-                                    request,
-                                    in -> new Question(Step.readFrom(in), in.readBoolean()));
-                    lane.execute(() -> onQuestion(from, question));
-                    return CompletableFuture.completedFuture(
-                            own.apply(from, question.newest()).encode());
-                });
+        calls.serve(TOPIC, (from, request) -> {
+            Question question = Fields.read(request, in -> new Question(Step.readFrom(in), in.readBoolean()));
+            lane.execute(() -> onQuestion(from, question));
+            return CompletableFuture.completedFuture(
+                    own.apply(from, question.newest()).encode());
+        });
     }
 
     private void onQuestion(NodeId from, Question question) {
@@ -94,25 +91,20 @@ final class Peers {
         return peers.computeIfAbsent(id, any -> new Peer());
     }
 
-    /**
-     * @param hasNews makes the peer ask back, if it waits for anything
-     */
+    /** @param hasNews makes the peer ask back, if it waits for anything */
     void ask(NodeId id, boolean hasNews) {
         Peer peer = peer(id);
         long number = ++peer.asked;
-        Bytes question =
-                Fields.write(out -> {
-                    newest.get().writeTo(out);
-                    out.writeBoolean(hasNews);
-                });
+        Bytes question = Fields.write(out -> {
+            newest.get().writeTo(out);
+            out.writeBoolean(hasNews);
+        });
         calls.call(id, TOPIC, question, TIMEOUT)
                 .thenApply(Testimony::decode)
-                .whenComplete((answer, failure) ->
-                        lane.execute(() -> onEnd(peer, number, answer, failure)));
+                .whenComplete((answer, failure) -> lane.execute(() -> onEnd(peer, number, answer, failure)));
     }
 
-    private void onEnd(
-            Peer peer, long number, @Nullable Testimony answer, @Nullable Throwable failure) {
+    private void onEnd(Peer peer, long number, @Nullable Testimony answer, @Nullable Throwable failure) {
         if (number < peer.ended) {
             return;
         }
@@ -147,7 +139,8 @@ final class Peers {
     }
 
     /** Null unless the latest question was answered. */
-    @Nullable Testimony testimony(NodeId id) {
+    @Nullable
+    Testimony testimony(NodeId id) {
         return peer(id).testimony;
     }
 

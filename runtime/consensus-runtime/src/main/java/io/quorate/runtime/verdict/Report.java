@@ -10,23 +10,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A replica's durable promise not to apply a step at which it has failed, unless a peer has
- * succeeded there. Reports of one step only grow, by {@link #merge}, so members whose reports are
- * equal cannot come to different verdicts.
+ * A replica's durable promise not to apply a step at which it has failed, unless a peer has succeeded there. Reports of
+ * one step only grow, by {@link #merge}, so members whose reports are equal cannot come to different verdicts.
  *
  * @param verdict what the group decides if all have failed
  * @param membersVersion the newest membership that a reporter has known
- * @param members those that the reporters have known, in order. A node that is added later adopts
- *     the report without trying the step, since a verdict may have been reached without it
+ * @param members those that the reporters have known, in order. A node that is added later adopts the report without
+ *     trying the step, since a verdict may have been reached without it
  * @param leftOut those that an operator has given up on, in order
  * @param isForced whether an operator has asked for the verdict
  */
-record Report(
-        Verdict verdict,
-        long membersVersion,
-        List<NodeId> members,
-        List<NodeId> leftOut,
-        boolean isForced) {
+record Report(Verdict verdict, long membersVersion, List<NodeId> members, List<NodeId> leftOut, boolean isForced) {
 
     Report {
         members = members.stream().distinct().sorted().toList();
@@ -64,11 +58,6 @@ record Report(
     }
 
     static Report readFrom(DataInputStream in) throws IOException {
-        return new Report(
-                Verdict.readFrom(in),
-                in.readLong(),
-                Fields.nodes(in),
-                Fields.nodes(in),
-                in.readBoolean());
+        return new Report(Verdict.readFrom(in), in.readLong(), Fields.nodes(in), Fields.nodes(in), in.readBoolean());
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a replica stands: how far its state is, and how far it may go. It is all that the apply
- * thread shares with the lane of the {@link Verdicts}. Thread-safe; it never blocks.
+ * Where a replica stands: how far its state is, and how far it may go. It is all that the apply thread shares with the
+ * lane of the {@link Verdicts}. Thread-safe; it never blocks.
  */
 final class Standing {
 
@@ -27,10 +27,7 @@ final class Standing {
 
         /** How many of the first decisions may be applied. */
         int countOf(List<Decision> decisions) {
-            long end =
-                    isInformed && docket.report == null
-                            ? Long.MAX_VALUE
-                            : docket.frontier.position();
+            long end = isInformed && docket.report == null ? Long.MAX_VALUE : docket.frontier.position();
             end = failure == null ? end : Math.min(end, failure.step().position());
             int count = decisions.size();
             while (count > 0 && decisions.get(count - 1).position() >= end) {

@@ -3,8 +3,8 @@ package io.quorate.runtime.verdict;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells a flood of failing commands from a few. Each failure adds its cost to a debt, of which half
- * of all time is paid back. Used on one lane.
+ * Tells a flood of failing commands from a few. Each failure adds its cost to a debt, of which half of all time is paid
+ * back. Used on one lane.
  */
 final class UndoBudget {
 
@@ -34,9 +34,7 @@ final class UndoBudget {
         return isFlood;
     }
 
-    /**
-     * How long to take no commands after a failure of a flood, so that undoing takes half the time.
-     */
+    /** How long to take no commands after a failure of a flood, so that undoing takes half the time. */
     long pauseNanos() {
         return lastCostNanos;
     }

@@ -23,11 +23,7 @@ record Verdict(Step step, String type, String message, long shedUpTo) {
     static Verdict of(Step step, Throwable thrown, long shedUpTo) {
         String type = thrown.getClass().getName();
         String message = Objects.toString(thrown.getMessage(), type);
-        return new Verdict(
-                step,
-                type,
-                message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX)),
-                shedUpTo);
+        return new Verdict(step, type, message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX)), shedUpTo);
     }
 
     /** Members may have met different exceptions. In any order of merges, they end with one. */
@@ -45,12 +41,8 @@ record Verdict(Step step, String type, String message, long shedUpTo) {
     }
 
     Decision mark(Decision decision) {
-        RejectedCommand rejected =
-                new RejectedCommand(
-                        step.index(),
-                        EncodedResult.thrown(type, message).stored(),
-                        shedUpTo,
-                        decision.command());
+        RejectedCommand rejected = new RejectedCommand(
+                step.index(), EncodedResult.thrown(type, message).stored(), shedUpTo, decision.command());
         return new Decision(decision.position(), decision.epoch(), rejected.encode());
     }
 

@@ -15,9 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The state machine as the engine sees it. It marks the decisions that have a verdict, and holds
- * those that {@link Standing} does not allow yet. It lies above the recorder of backups, so these
- * have the verdicts too.
+ * The state machine as the engine sees it. It marks the decisions that have a verdict, and holds those that
+ * {@link Standing} does not allow yet. It lies above the recorder of backups, so these have the verdicts too.
  */
 final class VerdictGate implements StateMachine, Holding, InitialData.Source {
 

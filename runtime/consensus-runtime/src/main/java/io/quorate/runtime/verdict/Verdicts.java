@@ -39,9 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica's part in rejecting the steps that fail at every member. Whenever something has
- * happened, it {@linkplain #review reviews} its standing by the rules of a {@link Hearing}. It runs
- * on the group's storage lane, except where a method says otherwise. Internal.
+ * One replica's part in rejecting the steps that fail at every member. Whenever something has happened, it
+ * {@linkplain #review reviews} its standing by the rules of a {@link Hearing}. It runs on the group's storage lane,
+ * except where a method says otherwise. Internal.
  *
  * <p>Invariant: a report or a verdict is durable before a peer or the state sees it.
  *
@@ -88,12 +88,7 @@ public final class Verdicts implements AutoCloseable {
      *
      * @param members those that a report of it will count at least
      */
-    private record Trial(
-            Undo.Failure failure,
-            Verdict proposed,
-            boolean isSure,
-            Membership members,
-            long sinceNanos) {
+    private record Trial(Undo.Failure failure, Verdict proposed, boolean isSure, Membership members, long sinceNanos) {
 
         Trial among(Membership newer) {
             return new Trial(failure, proposed, isSure, newer, sinceNanos);
@@ -145,16 +140,14 @@ public final class Verdicts implements AutoCloseable {
         this.hasStoppedSure = stored.isSure;
         this.compacted = stored.newest();
         this.alarm = new Alarm(lanes, this::reviewSoon);
-        this.peers =
-                new Peers(parts.calls, this::onLane, () -> standing.known().newest(), new Heard());
+        this.peers = new Peers(parts.calls, this::onLane, () -> standing.known().newest(), new Heard());
         peers.serve(this::testify);
         parts.undo.setHistory(
-                (state, position) ->
-                        parts.spools.during(() -> {
-                            engine().ownHistory()
-                                    .replay(state, position, standing.permit().docket()::mark);
-                            return state;
-                        }),
+                (state, position) -> parts.spools.during(() -> {
+                    engine().ownHistory()
+                            .replay(state, position, standing.permit().docket()::mark);
+                    return state;
+                }),
                 parts.spools);
     }
 
@@ -179,9 +172,9 @@ public final class Verdicts implements AutoCloseable {
             dropUncoveredLog();
         }
         boolean matters =
-                event.kind() == EngineEvent.Kind.LEADER_CHANGED
-                        || event.kind() == EngineEvent.Kind.MEMBERSHIP_CHANGED;
-        if (matters && (standing.isHeld() || !standing.permit().docket().verdicts.isEmpty())) {
+                event.kind() == EngineEvent.Kind.LEADER_CHANGED || event.kind() == EngineEvent.Kind.MEMBERSHIP_CHANGED;
+        if (matters
+                && (standing.isHeld() || !standing.permit().docket().verdicts.isEmpty())) {
             onLane(this::onNews);
         }
     }
@@ -199,9 +192,7 @@ public final class Verdicts implements AutoCloseable {
         Docket docket = standing.known().since(newest);
         Trial open = trial;
         boolean isCounted =
-                permit.failure() == null
-                        || docket.report != null
-                        || (open != null && open.members.contains(asker));
+                permit.failure() == null || docket.report != null || (open != null && open.members.contains(asker));
         boolean runs = status.health() == EngineStatus.Health.RUNNING;
         return new Testimony(
                 docket,
@@ -226,9 +217,7 @@ public final class Verdicts implements AutoCloseable {
         return standing.awaitsVerdict();
     }
 
-    /**
-     * A retry that succeeds causes no review, so only the state's position shows the wait's end.
-     */
+    /** A retry that succeeds causes no review, so only the state's position shows the wait's end. */
     private @Nullable Wait currentWait() {
         Wait last = wait;
         return last != null
@@ -245,24 +234,22 @@ public final class Verdicts implements AutoCloseable {
             return List.of(waiting.concernOf(self));
         }
         if (lacksVerdicts) {
-            return List.of(
-                    new Concern(
-                            "command-failed",
-                            "node "
-                                    + self
-                                    + " applies nothing, since its log has commands whose rejections the group has forgotten",
-                            "unless it gets a snapshot soon, replace this member",
-                            ""));
+            return List.of(new Concern(
+                    "command-failed",
+                    "node "
+                            + self
+                            + " applies nothing, since its log has commands whose rejections the group has forgotten",
+                    "unless it gets a snapshot soon, replace this member",
+                    ""));
         }
         if (last == null || lanes.nanoTime() - last.atNanos > CONCERN_NANOS) {
             return List.of();
         }
-        return List.of(
-                new Concern(
-                        "command-rejected",
-                        "node " + self + " has skipped " + describe(last.verdict),
-                        "find its stack trace in the log, and mend the code or the caller",
-                        ""));
+        return List.of(new Concern(
+                "command-rejected",
+                "node " + self + " has skipped " + describe(last.verdict),
+                "find its stack trace in the log, and mend the code or the caller",
+                ""));
     }
 
     private static String describe(Verdict verdict) {
@@ -271,8 +258,8 @@ public final class Verdicts implements AutoCloseable {
     }
 
     /**
-     * Takes one step towards {@link io.quorate.api.GroupAdmin#rejectCommand}, and completes with
-     * whether the command is rejected.
+     * Takes one step towards {@link io.quorate.api.GroupAdmin#rejectCommand}, and completes with whether the command is
+     * rejected.
      */
     public CompletionStage<Boolean> force(long position) {
         return CompletableFuture.supplyAsync(() -> forceNow(position), lanes::storage);
@@ -292,10 +279,9 @@ public final class Verdicts implements AutoCloseable {
 
     /** A full disk only postpones a report or a verdict. */
     private void onTrouble(Throwable trouble) {
-        ConsensusError error =
-                trouble instanceof ConsensusException known
-                        ? known.error()
-                        : new ConsensusError.InvariantBroken(trouble.toString());
+        ConsensusError error = trouble instanceof ConsensusException known
+                ? known.error()
+                : new ConsensusError.InvariantBroken(trouble.toString());
         if (error instanceof ConsensusError.DiskFull) {
             alarm.ringWithin(RETRY_NANOS);
         } else if (!(error instanceof ConsensusError.Closed)) {
@@ -395,13 +381,7 @@ public final class Verdicts implements AutoCloseable {
         long shedUpTo = isFlood ? Math.max(step.position(), status.decided()) : 0;
         boolean isSure =
                 hasStoppedSure || step.position() > engine().ownHistory().inheritedPosition();
-        trial =
-                new Trial(
-                        failure,
-                        Verdict.of(step, failure.thrown(), shedUpTo),
-                        isSure,
-                        status.membership(),
-                        now);
+        trial = new Trial(failure, Verdict.of(step, failure.thrown(), shedUpTo), isSure, status.membership(), now);
         peers.expire();
         hasNews = true;
     }
@@ -414,9 +394,7 @@ public final class Verdicts implements AutoCloseable {
         boolean informs = !isInformed && hearing.informs(merged);
         boolean hasEndedReport = standing.permit().docket().report != null && merged.report == null;
         boolean hasMoved = own.frontier.isBefore(merged.frontier);
-        if (own.newest().isBefore(merged.newest())
-                || hasEndedReport
-                || (hasMoved && trial != null)) {
+        if (own.newest().isBefore(merged.newest()) || hasEndedReport || (hasMoved && trial != null)) {
             store(merged);
         } else if (hasMoved && !isInformed && !informs) {
             // Nothing here needs to survive a crash.
@@ -438,7 +416,8 @@ public final class Verdicts implements AutoCloseable {
         }
         Report ofPeers = hearing.reportOfPeers(report.step());
         Report merged = ofPeers == null ? report : report.merge(ofPeers);
-        if (hearing.confirms(merged) && membersPosition(hearing) <= hearing.status().decided()) {
+        if (hearing.confirms(merged)
+                && membersPosition(hearing) <= hearing.status().decided()) {
             store(own.withVerdict(merged.verdict()));
             decideOnTrial(hearing);
         } else if (!merged.equals(report)) {
@@ -515,10 +494,7 @@ public final class Verdicts implements AutoCloseable {
     /** Beside an older release, a report would keep mended code from applying the command. */
     private boolean knowsReleases(Hearing hearing, Step step, long waitedNanos) {
         Predicate<NodeId> mayBeOlder =
-                id ->
-                        peers.isUnheard(id)
-                                || peers.isOlder(id)
-                                || (isBeingAsked(id) && waitedNanos < PATIENCE_NANOS);
+                id -> peers.isUnheard(id) || peers.isOlder(id) || (isBeingAsked(id) && waitedNanos < PATIENCE_NANOS);
         return hearing.others(mayBeOlder).isEmpty() || hearing.reportOfPeers(step) != null;
     }
 
@@ -528,20 +504,15 @@ public final class Verdicts implements AutoCloseable {
     }
 
     private void stopAt(Undo.Failure failure, String why) {
-        String detail =
-                failure.thrown() + "; " + why + ". Remove the cause, and start this replica again";
+        String detail = failure.thrown() + "; " + why + ". Remove the cause, and start this replica again";
         stop(new ConsensusError.ApplyFailed(failure.step().position(), detail), failure.thrown());
     }
 
     private void stopAsDiverged(Step missed) {
-        ConsensusError.Diverged error =
-                new ConsensusError.Diverged(missed.position(), Bytes.EMPTY, Bytes.EMPTY);
+        ConsensusError.Diverged error = new ConsensusError.Diverged(missed.position(), Bytes.EMPTY, Bytes.EMPTY);
         DivergenceMark mark = DivergenceMark.in(parts.context.storage(), parts.context.group());
         Attempt.run(() -> mark.set(error), e -> LOG.error("the divergence cannot be recorded", e));
-        stop(
-                error,
-                new IllegalStateException(
-                        "it has applied a command that the group has rejected without it"));
+        stop(error, new IllegalStateException("it has applied a command that the group has rejected without it"));
     }
 
     private synchronized void store(Docket next) {
@@ -593,14 +564,13 @@ public final class Verdicts implements AutoCloseable {
             if (own.verdicts.stream().anyMatch(each -> each.step().position() == position)) {
                 return true;
             }
-            throw invalid(
-                    "node %s does not wait at position %s%s"
-                            .formatted(
-                                    self,
-                                    position,
-                                    waiting == null
-                                            ? ""
-                                            : ", but at " + waiting.failed().step().position()));
+            throw invalid("node %s does not wait at position %s%s"
+                    .formatted(
+                            self,
+                            position,
+                            waiting == null
+                                    ? ""
+                                    : ", but at " + waiting.failed().step().position()));
         }
         boolean isOfCommit = own.report == null && open != null && !open.failure.isExact();
         if (isOfCommit || waiting.reason() == Wait.Reason.OLDER) {
@@ -614,11 +584,9 @@ public final class Verdicts implements AutoCloseable {
         List<NodeId> silent = hearing.silent();
         if (!hearing.isMajority(id -> !silent.contains(id))) {
             throw invalid(
-                    "a majority of the voters must have failed at the command, and these nodes are down: "
-                            + silent);
+                    "a majority of the voters must have failed at the command, and these nodes are down: " + silent);
         }
-        Report report =
-                own.report != null ? own.report : reportOf(Objects.requireNonNull(open), hearing);
+        Report report = own.report != null ? own.report : reportOf(Objects.requireNonNull(open), hearing);
         Report forced = report.forcedWithout(silent);
         if (!forced.equals(own.report)) {
             LOG.warn(
@@ -646,8 +614,7 @@ public final class Verdicts implements AutoCloseable {
         if (own.report != null) {
             List<NodeId> older = hearing.others(peers::isOlder);
             return older.isEmpty()
-                    ? new Wait(
-                            own.report.verdict(), Wait.Reason.MEMBERS, hearing.awaited(own.report))
+                    ? new Wait(own.report.verdict(), Wait.Reason.MEMBERS, hearing.awaited(own.report))
                     : new Wait(own.report.verdict(), Wait.Reason.OLDER, older);
         }
         if (open == null) {
@@ -669,9 +636,8 @@ public final class Verdicts implements AutoCloseable {
     }
 
     /**
-     * Takes a snapshot after a verdict, so that the next failure of a state in memory replays
-     * little, and so that old verdicts can be forgotten: no peer then gets their commands from this
-     * log.
+     * Takes a snapshot after a verdict, so that the next failure of a state in memory replays little, and so that old
+     * verdicts can be forgotten: no peer then gets their commands from this log.
      */
     private void compactIfDue() {
         Docket own = standing.known();
@@ -694,8 +660,8 @@ public final class Verdicts implements AutoCloseable {
     }
 
     /**
-     * Keeps a new member from getting commands whose verdicts are forgotten. A restart may bring
-     * released entries back, so once is not enough. Any thread may call this.
+     * Keeps a new member from getting commands whose verdicts are forgotten. A restart may bring released entries back,
+     * so once is not enough. Any thread may call this.
      */
     private void dropUncoveredLog() {
         if (!standing.permit().docket().horizon.equals(Step.NONE)) {
@@ -707,8 +673,9 @@ public final class Verdicts implements AutoCloseable {
     private void poll(Hearing hearing) {
         Docket own = standing.known();
         boolean needsAll = needsAnswers();
-        List<NodeId> due =
-                hearing.witnesses().stream().filter(id -> needsAll || mayLack(id, own)).toList();
+        List<NodeId> due = hearing.witnesses().stream()
+                .filter(id -> needsAll || mayLack(id, own))
+                .toList();
         long now = lanes.nanoTime();
         if (hasNews || now - nextPollNanos >= 0) {
             for (NodeId id : due) {
@@ -733,8 +700,8 @@ public final class Verdicts implements AutoCloseable {
     }
 
     /**
-     * Records how far the state has come, so that no later run takes a command that has succeeded
-     * here for one that has only failed. Call it on any thread, after the engine is closed.
+     * Records how far the state has come, so that no later run takes a command that has succeeded here for one that has
+     * only failed. Call it on any thread, after the engine is closed.
      */
     @Override
     public synchronized void close() {
@@ -744,9 +711,7 @@ public final class Verdicts implements AutoCloseable {
         wait = null;
         Docket last = standing.known();
         if (wasOpen && standing.position() > 0) {
-            Attempt.run(
-                    () -> storeAtClose(last),
-                    e -> LOG.debug("the applied position is not recorded", e));
+            Attempt.run(() -> storeAtClose(last), e -> LOG.debug("the applied position is not recorded", e));
         }
     }
 

@@ -15,14 +15,13 @@ class AdmissionQueueTest {
 
     private long now;
     private final MemoryBudget memory = new MemoryBudget(64 << 20);
-    private final AdmissionQueue<Boolean> queue =
-            new AdmissionQueue<>(
-                    null,
-                    EngineLimits.DEFAULT,
-                    new PendingLimit(EngineLimits.DEFAULT, memory),
-                    this::tryPass,
-                    () -> now,
-                    (result, failure) -> result);
+    private final AdmissionQueue<Boolean> queue = new AdmissionQueue<>(
+            null,
+            EngineLimits.DEFAULT,
+            new PendingLimit(EngineLimits.DEFAULT, memory),
+            this::tryPass,
+            () -> now,
+            (result, failure) -> result);
     private final Deque<CompletableFuture<Boolean>> inFlight = new ArrayDeque<>();
     private final List<CompletableFuture<Boolean>> results = new ArrayList<>();
     private final List<Integer> begun = new ArrayList<>();
@@ -38,15 +37,12 @@ class AdmissionQueueTest {
     private void pass(int count, int bytes) {
         for (int i = 0; i < count; i++) {
             int number = results.size();
-            results.add(
-                    queue.pass(
-                                    bytes,
-                                    () -> {
-                                        begun.add(number);
-                                        inFlight.add(new CompletableFuture<>());
-                                        return inFlight.getLast();
-                                    })
-                            .toCompletableFuture());
+            results.add(queue.pass(bytes, () -> {
+                        begun.add(number);
+                        inFlight.add(new CompletableFuture<>());
+                        return inFlight.getLast();
+                    })
+                    .toCompletableFuture());
         }
     }
 

@@ -16,26 +16,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BackupBundleTest {
     /** The namespaces default and shop, with empty states, as the format was first written. */
-    private static final byte[] STORED =
-            HexFormat.of()
-                    .parseHex(
-                            "51554f524154454200000002000764656661756c7451554f5241544542000000"
-                                    + "01000000120a016310011a0472616674200730093a0176305939a28a45f0786c"
-                                    + "46538b4da2ce5bc592e8b7835b5721a5ee7fe9ea02c950000473686f7051554f"
-                                    + "524154454200000001000000120a016310011a0472616674200430093a017646"
-                                    + "53509f0e49139f32bd63d48b48906d66a31fbc901a841422259e82a7412e3c00"
-                                    + "0015baafd04fab23baaa174d0c78f88d8eb86aa147bee927bf5af7844408000f"
-                                    + "ba");
+    private static final byte[] STORED = HexFormat.of()
+            .parseHex("51554f524154454200000002000764656661756c7451554f5241544542000000"
+                    + "01000000120a016310011a0472616674200730093a0176305939a28a45f0786c"
+                    + "46538b4da2ce5bc592e8b7835b5721a5ee7fe9ea02c950000473686f7051554f"
+                    + "524154454200000001000000120a016310011a0472616674200430093a017646"
+                    + "53509f0e49139f32bd63d48b48906d66a31fbc901a841422259e82a7412e3c00"
+                    + "0015baafd04fab23baaa174d0c78f88d8eb86aa147bee927bf5af7844408000f"
+                    + "ba");
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private Path write(String... namespaces) throws IOException {
         Path file = directory.resolve("file");
         try (StagedFile staged = new StagedFile(file)) {
             BackupBundle.Writer bundle = new BackupBundle.Writer(staged, namespaces.length > 1);
             for (String name : namespaces) {
-                BackupInfo info =
-                        new BackupInfo("c", 1, "raft", name.length(), 0, 9, "v", false, 0, "");
+                BackupInfo info = new BackupInfo("c", 1, "raft", name.length(), 0, 9, "v", false, 0, "");
                 new BackupWriter(bundle.next(name), info).finish(0);
                 assertThat(file).doesNotExist();
             }
@@ -62,14 +60,14 @@ class BackupBundleTest {
 
     @Test
     void oneNamespaceKeepsTheFirstFormat() throws IOException {
-        assertThat(BackupFile.open(write("default"), done -> {}).info().position()).isEqualTo(7);
+        assertThat(BackupFile.open(write("default"), done -> {}).info().position())
+                .isEqualTo(7);
     }
 
     @Test
     void noPartIsTakenForABackupOfOneState() throws IOException {
         Path file = write("default", "shop");
-        assertThatThrownBy(() -> BackupFile.open(file, done -> {}))
-                .hasMessageContaining("not of an application");
+        assertThatThrownBy(() -> BackupFile.open(file, done -> {})).hasMessageContaining("not of an application");
     }
 
     @Test

@@ -17,10 +17,10 @@ class BackupSourceTest {
 
     private static final int CHUNK = 1 << 16;
     private static final int SIZE = 48 * CHUNK;
-    private static final BackupOrigin ORIGIN =
-            BackupOrigin.ofServer(new ClusterId("shop"), NodeId.of(1));
+    private static final BackupOrigin ORIGIN = BackupOrigin.ofServer(new ClusterId("shop"), NodeId.of(1));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final State state = new State();
 
@@ -46,8 +46,7 @@ class BackupSourceTest {
     @Test
     void aStateThatJustFitsIsCopied() throws IOException {
         SpareSpace space = new SpareSpace(folder, () -> SIZE - state.written);
-        try (BackupSource source =
-                BackupSource.copy(ORIGIN, "raft", BackupSource.Content.of(state), space)) {
+        try (BackupSource source = BackupSource.copy(ORIGIN, "raft", BackupSource.Content.of(state), space)) {
             assertThat(source.info().size()).isEqualTo(SIZE);
         }
     }
@@ -55,8 +54,7 @@ class BackupSourceTest {
     @Test
     void aCopyEndsWhenOthersHaveTakenTheSpace() {
         SpareSpace space = new SpareSpace(folder, () -> state.written == 0 ? SIZE : 0);
-        assertThatThrownBy(() ->
-                        BackupSource.copy(ORIGIN, "raft", BackupSource.Content.of(state), space))
+        assertThatThrownBy(() -> BackupSource.copy(ORIGIN, "raft", BackupSource.Content.of(state), space))
                 .hasMessageStartingWith(folder + " has no space to spare");
         assertThat(state.written).isLessThan(SIZE / 2);
         assertThat(folder).isEmptyDirectory();
@@ -65,9 +63,7 @@ class BackupSourceTest {
     @Test
     void aMeasuredStateHasTheHeaderOfItsCopyAndIsWrittenAgain() throws IOException {
         SpareSpace space = new SpareSpace(folder, () -> SIZE);
-        try (BackupSource copied =
-                        BackupSource.copy(
-                                ORIGIN, "raft", BackupSource.Content.of(new State()), space);
+        try (BackupSource copied = BackupSource.copy(ORIGIN, "raft", BackupSource.Content.of(new State()), space);
                 BackupSource measured = BackupSource.measure(ORIGIN, "raft", state)) {
             assertThat(measured.info().size()).isEqualTo(SIZE);
             assertThat(measured.crc32c()).isEqualTo(copied.crc32c());

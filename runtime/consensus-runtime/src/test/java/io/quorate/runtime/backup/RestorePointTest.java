@@ -27,25 +27,14 @@ class RestorePointTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "0",
-                "-1",
-                "14:05",
-                "2027-01-31",
-                "2027-02-30T10:00Z",
-                "99999999999999999999"
-            })
+    @ValueSource(strings = {"", "0", "-1", "14:05", "2027-01-31", "2027-02-30T10:00Z", "99999999999999999999"})
     void anythingElseIsRefusedWithExamples(String text) {
-        assertThatThrownBy(() -> RestorePoint.parse(text, BERLIN))
-                .hasMessageContaining("such as 2027-01-31T14:05:09Z");
+        assertThatThrownBy(() -> RestorePoint.parse(text, BERLIN)).hasMessageContaining("such as 2027-01-31T14:05:09Z");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2027-10-31 02:30", "2027-03-28 02:30"})
     void aLocalTimeAtAChangeOfClocksNeedsAnOffset(String text) {
-        assertThatThrownBy(() -> RestorePoint.parse(text, BERLIN))
-                .hasMessageContaining("add an offset");
+        assertThatThrownBy(() -> RestorePoint.parse(text, BERLIN)).hasMessageContaining("add an offset");
     }
 }

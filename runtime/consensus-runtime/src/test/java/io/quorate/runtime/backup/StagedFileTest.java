@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class StagedFileTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     @Test
     void theFileAppearsOnlyWhenPublishedAndOnlyItsOwnerMayReadIt() throws IOException {
@@ -24,8 +25,7 @@ class StagedFileTest {
             staged.publish();
         }
         assertThat(file).hasContent("a");
-        assertThat(Files.getPosixFilePermissions(file))
-                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class StateCopiesTest {
 
-    private static final BackupOrigin ORIGIN =
-            BackupOrigin.ofServer(new ClusterId("c"), NodeId.of(1));
+    private static final BackupOrigin ORIGIN = BackupOrigin.ofServer(new ClusterId("c"), NodeId.of(1));
 
     /** A copy that is being made. Its position ends that. */
     private record Making(BackupJob job, CompletableFuture<Long> position) {}
@@ -42,8 +41,7 @@ class StateCopiesTest {
     /** Returns once the request makes a copy, or has joined one. */
     private Future<BackupSource> request(long position, AtomicBoolean isGone) {
         BackupJob job = new BackupJob(isGone::get);
-        Future<BackupSource> source =
-                threads.submit(() -> copies.obtain(Path.of("folder"), position, job, this::make));
+        Future<BackupSource> source = threads.submit(() -> copies.obtain(Path.of("folder"), position, job, this::make));
         while (job.progress().read().isEmpty() && !source.isDone()) {
             LockSupport.parkNanos(1_000_000);
         }
@@ -60,10 +58,7 @@ class StateCopiesTest {
         begun.add(making);
         long position = job.await(making.position);
         return new BackupSource(
-                BackupInfo.of(ORIGIN, "raft", position, 0),
-                0,
-                out -> position,
-                deleted::incrementAndGet);
+                BackupInfo.of(ORIGIN, "raft", position, 0), 0, out -> position, deleted::incrementAndGet);
     }
 
     @Test

@@ -20,8 +20,7 @@ class StateUpToTest {
 
     /** A command is its time. {@code shift} puts later times 100 back, once it is applied. */
     private static final class Target implements SalvageTarget {
-        private final StateMachine state =
-                new StateWithCommands.Writer(OutputStream.nullOutputStream());
+        private final StateMachine state = new StateWithCommands.Writer(OutputStream.nullOutputStream());
         private long shiftPosition = Long.MAX_VALUE;
         private OptionalLong snapshotMillis = OptionalLong.empty();
 
@@ -65,8 +64,7 @@ class StateUpToTest {
     void commandsCountUpToTheFirstOneBeyondThePoint() throws IOException {
         StateUpTo state = upTo(20);
 
-        assertThatThrownBy(() -> state.apply(commands("10", "20", "21", "19")))
-                .isInstanceOf(StateUpTo.Beyond.class);
+        assertThatThrownBy(() -> state.apply(commands("10", "20", "21", "19"))).isInstanceOf(StateUpTo.Beyond.class);
         assertThat(target.state.lastApplied()).isEqualTo(2);
     }
 
@@ -85,8 +83,7 @@ class StateUpToTest {
     void aSnapshotIsBeyondThePointByItsOwnTimeOrThatOfItsCommands() throws IOException {
         StateUpTo state = upTo(20);
         state.restore(1, InputStream.nullInputStream());
-        assertThatThrownBy(() -> state.onContained(commands("21").get(0)))
-                .isInstanceOf(StateUpTo.Beyond.class);
+        assertThatThrownBy(() -> state.onContained(commands("21").get(0))).isInstanceOf(StateUpTo.Beyond.class);
         assertThat(state.isTooLate()).isTrue();
 
         target.snapshotMillis = OptionalLong.of(21);

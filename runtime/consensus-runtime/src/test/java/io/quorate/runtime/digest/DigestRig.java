@@ -23,12 +23,12 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
 import io.quorate.api.Storage;
 import io.quorate.api.Transport;
-import io.quorate.support.DigestInterval;
 import io.quorate.api.internal.SpoolFolder;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.DigestInterval;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,8 +48,8 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /**
- * The {@link Digests} of a group in virtual time. A list stands in for the engines: each replica
- * applies it in batches of its own, and node 1 leads.
+ * The {@link Digests} of a group in virtual time. A list stands in for the engines: each replica applies it in batches
+ * of its own, and node 1 leads.
  */
 final class DigestRig {
     private static final ClusterId CLUSTER = new ClusterId("digests");
@@ -58,8 +58,7 @@ final class DigestRig {
     private record Task(long atNanos, long number, Runnable run) {}
 
     private final PriorityQueue<Task> tasks =
-            new PriorityQueue<>(
-                    Comparator.comparingLong(Task::atNanos).thenComparingLong(Task::number));
+            new PriorityQueue<>(Comparator.comparingLong(Task::atNanos).thenComparingLong(Task::number));
     private final Random random;
     private final List<Decision> log = new ArrayList<>();
     private final Map<Integer, Node> nodes = new TreeMap<>();
@@ -79,8 +78,7 @@ final class DigestRig {
 
     static Membership voters(int count) {
         return Membership.initial(
-                Member.voters(
-                        IntStream.range(0, count).mapToObj(i -> "n" + i).toArray(String[]::new)));
+                Member.voters(IntStream.range(0, count).mapToObj(i -> "n" + i).toArray(String[]::new)));
     }
 
     final class Node implements Lanes {
@@ -99,36 +97,29 @@ final class DigestRig {
             this.id = NodeId.of(id);
             Transport transport = fake(Transport.class, this::onTransport);
             Map<Object, Object> stored = notes.computeIfAbsent(id, none -> new HashMap<>());
-            Storage storage =
-                    fake(
-                            Storage.class,
-                            (method, given) ->
-                                    method.equals("note")
-                                            ? Optional.ofNullable(stored.get(given[0]))
-                                            : stored.put(given[0], given[1]));
-            Optional<EngineHost> host =
-                    sharedBudget.map(budget -> fake(GroupHost.class, (method, given) -> budget));
+            Storage storage = fake(
+                    Storage.class,
+                    (method, given) -> method.equals("note")
+                            ? Optional.ofNullable(stored.get(given[0]))
+                            : stored.put(given[0], given[1]));
+            Optional<EngineHost> host = sharedBudget.map(budget -> fake(GroupHost.class, (method, given) -> budget));
             long seed = random.nextLong();
-            EngineContext context =
-                    new EngineContext(
-                            CLUSTER, 0, 0, this.id, members, transport, storage, state, null, null,
-                            seed, host);
-            this.calls =
-                    new PeerCalls(new PeerCalls.Route(CLUSTER, this.id, transport, 1), this, seed);
-            this.digests =
-                    new Digests(
-                            new Digests.Parts(
-                                    context,
-                                    state,
-                                    SpoolFolder.NONE,
-                                    this,
-                                    calls,
-                                    () -> offersLane ? Optional.of(this::apply) : Optional.empty(),
-                                    interval,
-                                    this::status,
-                                    snapshot::read,
-                                    why -> failure = Optional.of(why)),
-                            () -> Bytes.EMPTY);
+            EngineContext context = new EngineContext(
+                    CLUSTER, 0, 0, this.id, members, transport, storage, state, null, null, seed, host);
+            this.calls = new PeerCalls(new PeerCalls.Route(CLUSTER, this.id, transport, 1), this, seed);
+            this.digests = new Digests(
+                    new Digests.Parts(
+                            context,
+                            state,
+                            SpoolFolder.NONE,
+                            this,
+                            calls,
+                            () -> offersLane ? Optional.of(this::apply) : Optional.empty(),
+                            interval,
+                            this::status,
+                            snapshot::read,
+                            why -> failure = Optional.of(why)),
+                    () -> Bytes.EMPTY);
             digests.start(snapshotBytes);
             calls.start();
         }
@@ -140,10 +131,8 @@ final class DigestRig {
                 Envelope envelope = (Envelope) given[1];
                 messages++;
                 Optional.ofNullable(nodes.get(envelope.to().value()))
-                        .ifPresent(to ->
-                                to.loopAfter(
-                                        random.nextInt(3) * MILLI,
-                                        () -> to.listener.onEnvelope(Channel.MESSAGES, envelope)));
+                        .ifPresent(to -> to.loopAfter(
+                                random.nextInt(3) * MILLI, () -> to.listener.onEnvelope(Channel.MESSAGES, envelope)));
             }
             return true;
         }
@@ -189,13 +178,11 @@ final class DigestRig {
 
         @Override
         public void loopAfter(long delayNanos, Runnable task) {
-            after(
-                    delayNanos,
-                    () -> {
-                        if (!isClosed) {
-                            task.run();
-                        }
-                    });
+            after(delayNanos, () -> {
+                if (!isClosed) {
+                    task.run();
+                }
+            });
         }
 
         @Override
@@ -222,11 +209,10 @@ final class DigestRig {
     }
 
     private static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answer) {
-        return type.cast(
-                Proxy.newProxyInstance(
-                        type.getClassLoader(),
-                        new Class<?>[] {type},
-                        (proxy, method, given) -> answer.apply(method.getName(), given)));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, given) -> answer.apply(method.getName(), given)));
     }
 
     /** Starts nodes 1, 2 and so on. */
@@ -298,8 +284,7 @@ final class DigestRig {
     }
 
     StateComparison compareAt(int id) {
-        CompletableFuture<StateComparison> result =
-                node(id).digests.compare().toCompletableFuture();
+        CompletableFuture<StateComparison> result = node(id).digests.compare().toCompletableFuture();
         long end = nowNanos + Duration.ofSeconds(15).toNanos();
         while (!result.isDone() && nowNanos < end) {
             step();
@@ -309,11 +294,15 @@ final class DigestRig {
     }
 
     List<StateComparison.Verdict> verdictsAt(int id) {
-        return compareAt(id).members().stream().map(StateComparison.Result::verdict).toList();
+        return compareAt(id).members().stream()
+                .map(StateComparison.Result::verdict)
+                .toList();
     }
 
     List<Integer> stopped() {
-        return nodes.keySet().stream().filter(id -> node(id).failure.isPresent()).toList();
+        return nodes.keySet().stream()
+                .filter(id -> node(id).failure.isPresent())
+                .toList();
     }
 
     List<Concern> concernsAt(int id) {

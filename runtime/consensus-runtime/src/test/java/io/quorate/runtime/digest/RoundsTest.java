@@ -186,10 +186,7 @@ class RoundsTest {
         rig.run(Duration.ofSeconds(10));
         assertThat(result)
                 .isCompletedWithValueMatching(found ->
-                        found.members()
-                                .get(2)
-                                .detail()
-                                .equals("it makes no progress while it writes its snapshot"));
+                        found.members().get(2).detail().equals("it makes no progress while it writes its snapshot"));
         assertThat(rig.node(1).digests.progress()).isEmpty();
         ofEngine.close();
     }
@@ -199,10 +196,9 @@ class RoundsTest {
     void memberAtWorkMayBeSilentForAWhile(int seconds, StateComparison.Verdict verdict) {
         rig.interval = Duration.ZERO;
         rig.with(new Count(), new Count(), new Count());
-        List<StateSnapshot> ofEngines =
-                Stream.of(1, 2, 3)
-                        .map(node -> rig.node(node).digests.stateMachine().prepareSnapshot())
-                        .toList();
+        List<StateSnapshot> ofEngines = Stream.of(1, 2, 3)
+                .map(node -> rig.node(node).digests.stateMachine().prepareSnapshot())
+                .toList();
         CompletableFuture<StateComparison> result = compare(1);
         rig.run(Duration.ofSeconds(1));
 
@@ -234,8 +230,7 @@ class RoundsTest {
 
     @ParameterizedTest
     @CsvSource({"false, 0, 1", "true, 1, 2"})
-    void repeatedRequestsJoinAComparisonUnlessAMemberHasGoneFurther(
-            boolean isFurther, long position, int reads) {
+    void repeatedRequestsJoinAComparisonUnlessAMemberHasGoneFurther(boolean isFurther, long position, int reads) {
         Count state = new Count();
         rig.interval = Duration.ZERO;
         rig.with(new Count(), state, new Count());
@@ -277,13 +272,12 @@ class RoundsTest {
 
     @Test
     void snapshotsOfFilesAreTriedOnceAndNotCompared(@TempDir Path folder) {
-        Count files =
-                new Count() {
-                    @Override
-                    public StateSnapshot prepareSnapshot() {
-                        return FileSnapshot.of(0, folder.resolve("at-" + opened++), name -> true);
-                    }
-                };
+        Count files = new Count() {
+            @Override
+            public StateSnapshot prepareSnapshot() {
+                return FileSnapshot.of(0, folder.resolve("at-" + opened++), name -> true);
+            }
+        };
         rig.with(files, new Count(), new Count());
         rig.run(MINUTE);
 

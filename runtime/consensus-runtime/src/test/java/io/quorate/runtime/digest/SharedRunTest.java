@@ -10,11 +10,10 @@ import org.junit.jupiter.api.Test;
 class SharedRunTest {
 
     private final List<CompletableFuture<Integer>> runs = new ArrayList<>();
-    private final SharedRun<Integer> shared =
-            new SharedRun<>(() -> {
-                runs.add(new CompletableFuture<>());
-                return runs.get(runs.size() - 1);
-            });
+    private final SharedRun<Integer> shared = new SharedRun<>(() -> {
+        runs.add(new CompletableFuture<>());
+        return runs.get(runs.size() - 1);
+    });
 
     private CompletableFuture<Integer> atLeast(int position) {
         return shared.request(result -> result >= position);

@@ -260,10 +260,9 @@ class VerdictsTest {
     @Test
     void failingSaveLeavesOnlyTheRejectionsToCompare() {
         for (Words state : List.of(one, two, three)) {
-            state.onSave =
-                    () -> {
-                        throw new IllegalStateException("too long");
-                    };
+            state.onSave = () -> {
+                throw new IllegalStateException("too long");
+            };
         }
         three.unknown = "new";
         rig.with(one, two, three);
@@ -284,18 +283,8 @@ class VerdictsTest {
         apply("a");
         StateComparison.Result own = rig.compareAt(1).members().get(2);
         StateComparison stale =
-                new StateComparison(
-                        1,
-                        List.of(
-                                new StateComparison.Result(
-                                        own.node(), DIVERGED, own.digest(), "")));
-        rig.node(1)
-                .calls
-                .call(
-                        own.node(),
-                        DigestMessages.REPORT,
-                        new DigestMessages.Report(7, stale).encode(),
-                        MINUTE);
+                new StateComparison(1, List.of(new StateComparison.Result(own.node(), DIVERGED, own.digest(), "")));
+        rig.node(1).calls.call(own.node(), DigestMessages.REPORT, new DigestMessages.Report(7, stale).encode(), MINUTE);
         rig.run(MOMENT);
 
         assertThat(rig.stopped()).isEmpty();

@@ -9,10 +9,10 @@ import io.quorate.api.Envelope;
 import io.quorate.api.Handshake;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.TransportChange;
 import io.quorate.api.TransportChangeStatus;
 import io.quorate.runtime.host.ManualLanes;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -39,25 +39,19 @@ class ChangeWatchTest {
     private boolean hasFailed;
 
     private ChangeWatch start(int step) {
-        DualTransport dual =
-                new DualTransport(
-                        main,
-                        second,
-                        new Handshake(CLUSTER, ONE, new UUID(0, 1), "raft", 1, 100),
-                        new TransportChange(step, "new", Map.of()));
+        DualTransport dual = new DualTransport(
+                main,
+                second,
+                new Handshake(CLUSTER, ONE, new UUID(0, 1), "raft", 1, 100),
+                new TransportChange(step, "new", Map.of()));
         dual.updatePeers(List.of(Member.voter(TWO, "b:1"), Member.voter(THREE, "c:1")));
-        ChangeWatch watch =
-                new ChangeWatch(
-                        dual,
-                        () ->
-                                dual.links().stream()
-                                        .map(link ->
-                                                ofOtherHistory.contains(link.peer())
-                                                        ? link.refused("other")
-                                                        : link)
-                                        .toList(),
-                        () -> hasFailed,
-                        lanes);
+        ChangeWatch watch = new ChangeWatch(
+                dual,
+                () -> dual.links().stream()
+                        .map(link -> ofOtherHistory.contains(link.peer()) ? link.refused("other") : link)
+                        .toList(),
+                () -> hasFailed,
+                lanes);
         watch.start();
         lanes.runAll();
         return watch;
@@ -68,13 +62,10 @@ class ChangeWatchTest {
     }
 
     private void runs(NodeId peer, ChangeNote note, FakePort... ports) {
-        Envelope envelope =
-                new Envelope(
-                        CLUSTER, ReservedGroups.TRANSPORT_CHANGE, 0, peer, ONE, 0, note.encode());
+        Envelope envelope = new Envelope(CLUSTER, ReservedGroups.TRANSPORT_CHANGE, 0, peer, ONE, 0, note.encode());
         for (FakePort port : ports) {
             port.connect(peer);
-            senders.add(
-                    () -> port.listener(envelope.group()).onEnvelope(Channel.MESSAGES, envelope));
+            senders.add(() -> port.listener(envelope.group()).onEnvelope(Channel.MESSAGES, envelope));
         }
     }
 
@@ -217,10 +208,7 @@ class ChangeWatchTest {
         ChangeWatch watch = start(1);
         runs(TWO, note(1), main, second);
         runs(THREE, new ChangeNote(1, TARGET, 1_000, List.of(), List.of()), main, second);
-        assertUnsafe(
-                watch,
-                "the same change",
-                "node 3 changes to new without TLS with the port offset 1000");
+        assertUnsafe(watch, "the same change", "node 3 changes to new without TLS with the port offset 1000");
     }
 
     @Test

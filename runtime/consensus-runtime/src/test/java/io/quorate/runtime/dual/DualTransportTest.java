@@ -41,12 +41,11 @@ class DualTransportTest {
 
     private final FakePort main = new FakePort();
     private final FakePort second = new FakePort();
-    private final DualTransport dual =
-            new DualTransport(
-                    main,
-                    second,
-                    new Handshake(CLUSTER, SELF, new UUID(0, 1), "raft", 1, 100),
-                    new TransportChange(1, "new", Map.of()));
+    private final DualTransport dual = new DualTransport(
+            main,
+            second,
+            new Handshake(CLUSTER, SELF, new UUID(0, 1), "raft", 1, 100),
+            new TransportChange(1, "new", Map.of()));
 
     private final List<String> calls = new ArrayList<>();
     private Runnable withinCall = () -> {};
@@ -54,28 +53,25 @@ class DualTransportTest {
     @BeforeEach
     void listen() {
         dual.updatePeers(List.of(Member.voter(PEER, "peer:7002")));
-        dual.listen(
-                0,
-                new EnvelopeListener() {
-                    @Override
-                    public void onEnvelope(Channel channel, Envelope envelope) {
-                        onEnvelope(channel, envelope, null);
-                    }
+        dual.listen(0, new EnvelopeListener() {
+            @Override
+            public void onEnvelope(Channel channel, Envelope envelope) {
+                onEnvelope(channel, envelope, null);
+            }
 
-                    @Override
-                    public void onEnvelope(
-                            Channel channel, Envelope envelope, @Nullable UUID presented) {
-                        calls.add(channel + (presented == null ? "" : " " + presented));
-                        Runnable once = withinCall;
-                        withinCall = () -> {};
-                        once.run();
-                    }
+            @Override
+            public void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
+                calls.add(channel + (presented == null ? "" : " " + presented));
+                Runnable once = withinCall;
+                withinCall = () -> {};
+                once.run();
+            }
 
-                    @Override
-                    public void onPeerDown(NodeId peer) {
-                        calls.add("down");
-                    }
-                });
+            @Override
+            public void onPeerDown(NodeId peer) {
+                calls.add("down");
+            }
+        });
     }
 
     /** A default method that is not passed on would silently switch a feature off. */
@@ -86,13 +82,11 @@ class DualTransportTest {
         assertOverridesAll(main.listener(0).getClass(), EnvelopeListener.class);
     }
 
-    private static void assertOverridesAll(Class<?> type, Class<?> contract)
-            throws NoSuchMethodException {
+    private static void assertOverridesAll(Class<?> type, Class<?> contract) throws NoSuchMethodException {
         for (Method method : contract.getMethods()) {
             if (!Modifier.isStatic(method.getModifiers())) {
-                assertThat(
-                                type.getMethod(method.getName(), method.getParameterTypes())
-                                        .getDeclaringClass())
+                assertThat(type.getMethod(method.getName(), method.getParameterTypes())
+                                .getDeclaringClass())
                         .as("who implements %s", method)
                         .isEqualTo(type);
             }
@@ -118,8 +112,7 @@ class DualTransportTest {
         assertThat(dual.send(Channel.MESSAGES, OUT)).isTrue();
         assertThat(main.sent).hasSize(1);
         assertThat(link())
-                .extracting(
-                        PeerLink::connected, PeerLink::connects, PeerLink::sent, PeerLink::problem)
+                .extracting(PeerLink::connected, PeerLink::connects, PeerLink::sent, PeerLink::problem)
                 .containsExactly(true, 2L, 3L, Optional.empty());
     }
 
@@ -132,8 +125,7 @@ class DualTransportTest {
         lose(main);
         second.listener(0).onPeerDown(PEER);
         assertThat(calls).containsExactly("down");
-        assertThat(link().problem())
-                .contains("peer:7002 refuses; at its second port: peer:7102 refuses");
+        assertThat(link().problem()).contains("peer:7002 refuses; at its second port: peer:7102 refuses");
 
         second.connect(PEER);
         assertThat(link().connected()).isTrue();
@@ -165,11 +157,10 @@ class DualTransportTest {
     void aLookThatWasOvertakenHidesNoLoss() {
         Routes routes = new Routes(main, second);
         second.connect(PEER);
-        second.afterLook =
-                () -> {
-                    second.disconnect(PEER);
-                    routes.follow();
-                };
+        second.afterLook = () -> {
+            second.disconnect(PEER);
+            routes.follow();
+        };
         routes.follow();
         assertThat(routes.find(PEER).orElseThrow().isConnected()).isFalse();
     }
@@ -183,11 +174,10 @@ class DualTransportTest {
     void deliveriesOfOneSenderAndChannelNeverOverlap() {
         UUID presented = new UUID(0, 2);
         assertThat(link().dropped()).isZero();
-        withinCall =
-                () -> {
-                    second.listener(0).onEnvelope(Channel.MESSAGES, IN);
-                    second.listener(0).onEnvelope(Channel.BULK, IN, presented);
-                };
+        withinCall = () -> {
+            second.listener(0).onEnvelope(Channel.MESSAGES, IN);
+            second.listener(0).onEnvelope(Channel.BULK, IN, presented);
+        };
         main.listener(0).onEnvelope(Channel.MESSAGES, IN);
         second.listener(0).onEnvelope(Channel.MESSAGES, IN);
 
@@ -209,8 +199,7 @@ class DualTransportTest {
         second.tls = new TlsStatus(List.of(), Optional.of("the key is missing"));
         Envelope large = new Envelope(CLUSTER, 0, 0, SELF, PEER, 0, Bytes.wrap(new byte[201]));
 
-        assertThatThrownBy(() -> dual.send(Channel.BULK, large))
-                .isInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> dual.send(Channel.BULK, large)).isInstanceOf(ConsensusException.class);
         assertThat(dual.tls().problem()).contains("the key is missing");
     }
 
@@ -218,9 +207,7 @@ class DualTransportTest {
     void addedMembersGetSecondAddresses() {
         dual.updatePeers(Member.voters("a:7001", "[::1]:7001", "/run/node3", "d:65500"));
 
-        assertThat(second.peers)
-                .extracting(Member::address)
-                .containsExactly("a:7101", "[::1]:7101", "/run/node3-100");
+        assertThat(second.peers).extracting(Member::address).containsExactly("a:7101", "[::1]:7101", "/run/node3-100");
         assertThat(dual.links())
                 .extracting(PeerLink::address)
                 .containsExactly("a:7001", "[::1]:7001", "/run/node3", "d:65500");

@@ -41,16 +41,9 @@ class FeedTest {
     private final List<String> ids = new ArrayList<>(List.of("own"));
     private final ManualLanes lanes = new ManualLanes();
     private final Feed feed = new Feed(3 * EVENT_BYTES, false);
-    private final StateWithCommands.Writer state =
-            new StateWithCommands.Writer(OutputStream.nullOutputStream());
-    private final ReplicaPositions positions =
-            new ReplicaPositions(
-                    state,
-                    new HistoryNames(() -> List.copyOf(ids), lanes::nanoTime),
-                    lanes,
-                    TIMEOUT,
-                    2,
-                    feed);
+    private final StateWithCommands.Writer state = new StateWithCommands.Writer(OutputStream.nullOutputStream());
+    private final ReplicaPositions positions = new ReplicaPositions(
+            state, new HistoryNames(() -> List.copyOf(ids), lanes::nanoTime), lanes, TIMEOUT, 2, feed);
 
     private void apply(long index, String command) {
         List<Decision> batch = List.of(new Decision(index, 1, Bytes.utf8(command)));
@@ -117,16 +110,13 @@ class FeedTest {
 
     @Test
     void aReaderThatThrowsIsCancelled() {
-        Reader reader =
-                follow(
-                        FeedPlace.START,
-                        new Reader() {
-                            @Override
-                            public void onNext(FeedEvent<Bytes, Bytes> event) {
-                                super.onNext(event);
-                                throw new IllegalStateException("thrown on purpose");
-                            }
-                        });
+        Reader reader = follow(FeedPlace.START, new Reader() {
+            @Override
+            public void onNext(FeedEvent<Bytes, Bytes> event) {
+                super.onNext(event);
+                throw new IllegalStateException("thrown on purpose");
+            }
+        });
         apply(1, "a");
         apply(2, "b");
 
@@ -150,8 +140,7 @@ class FeedTest {
         feed.onApplied(7);
 
         assertThat(follow(FeedPlace.START).request(9)).containsExactly("7.1 x", "7.2 y", "7 z");
-        assertThat(follow(new FeedPlace(of("own", 7), 1)).request(9))
-                .containsExactly("7.2 y", "7 z");
+        assertThat(follow(new FeedPlace(of("own", 7), 1)).request(9)).containsExactly("7.2 y", "7 z");
         assertThat(follow(FeedPlace.after(of("own", 7))).request(9)).isEmpty();
     }
 
@@ -174,7 +163,8 @@ class FeedTest {
 
         assertThat(follow(FeedPlace.after(of("own", 37))).request(9)).hasSize(3);
         assertThat(late.request(1)).containsExactly("error");
-        assertThat(((PlaceGoneException) late.error).oldest().position().index()).isEqualTo(37);
+        assertThat(((PlaceGoneException) late.error).oldest().position().index())
+                .isEqualTo(37);
     }
 
     @Test
@@ -215,8 +205,7 @@ class FeedTest {
 
         assertThat(own.signals()).containsExactly("1 a");
         assertThat(foreign.signals()).containsExactly("error");
-        assertThat(((ConsensusException) foreign.error).error())
-                .isInstanceOf(ConsensusError.Mismatch.class);
+        assertThat(((ConsensusException) foreign.error).error()).isInstanceOf(ConsensusError.Mismatch.class);
     }
 
     @Test
@@ -257,21 +246,19 @@ class FeedTest {
 
     @Test
     void aRestoreThatFailsLateServesNoStateUnderTheOldPosition() {
-        InputStream failsLate =
-                new InputStream() {
-                    @Override
-                    public int read() throws IOException {
-                        state.skipTo(9);
-                        throw new IOException("on purpose");
-                    }
+        InputStream failsLate = new InputStream() {
+            @Override
+            public int read() throws IOException {
+                state.skipTo(9);
+                throw new IOException("on purpose");
+            }
 
-                    @Override
-                    public int read(byte[] bytes, int offset, int length) throws IOException {
-                        return read();
-                    }
-                };
-        assertThatThrownBy(() -> positions.stateMachine().restore(9, failsLate))
-                .hasMessage("on purpose");
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                return read();
+            }
+        };
+        assertThatThrownBy(() -> positions.stateMachine().restore(9, failsLate)).hasMessage("on purpose");
 
         assertThat(positions.query(() -> true, Runnable::run)).isCompletedExceptionally();
     }
@@ -339,13 +326,12 @@ class FeedTest {
         feed.start(lanes);
         Reader starved = new Reader();
         AtomicBoolean lacksThreads = new AtomicBoolean();
-        Executor pool =
-                task -> {
-                    starved.tasks.add(task);
-                    if (lacksThreads.get()) {
-                        throw new OutOfMemoryError("no thread, on purpose");
-                    }
-                };
+        Executor pool = task -> {
+            starved.tasks.add(task);
+            if (lacksThreads.get()) {
+                throw new OutOfMemoryError("no thread, on purpose");
+            }
+        };
         feed.subscribe(FeedPlace.START, starved, pool, positions);
         starved.signals();
         starved.request(1);

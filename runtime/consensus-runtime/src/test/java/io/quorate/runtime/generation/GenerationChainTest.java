@@ -35,8 +35,7 @@ class GenerationChainTest {
     @Test
     void detectsAGapAndAReplayThatEndsDifferently() {
         assertBreaks(
-                "lead from number 1 to 3",
-                new GenerationChain(generation(3, 20, 2, 3), chain.all())::checkInvariants);
+                "lead from number 1 to 3", new GenerationChain(generation(3, 20, 2, 3), chain.all())::checkInvariants);
         assertBreaks("differs", () -> chain.storedVersionOf(generation(1, 11, 2, 3)));
     }
 

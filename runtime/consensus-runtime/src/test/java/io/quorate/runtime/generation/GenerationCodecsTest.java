@@ -69,8 +69,7 @@ class GenerationCodecsTest {
 
     @Property(seed = "2", tries = 500)
     void damagedControlMessagesAreHandled(
-            @ForAll("messages") ControlMessage message,
-            @ForAll(supplier = Damage.Any.class) Damage damage) {
+            @ForAll("messages") ControlMessage message, @ForAll(supplier = Damage.Any.class) Damage damage) {
         damage.assertHandled(
                 message.encode(),
                 IllegalArgumentException.class,
@@ -84,8 +83,7 @@ class GenerationCodecsTest {
     }
 
     @Property(seed = "4", tries = 300)
-    void damagedSealsAreHandled(
-            @ForAll("seals") Seal seal, @ForAll(supplier = Damage.Any.class) Damage damage) {
+    void damagedSealsAreHandled(@ForAll("seals") Seal seal, @ForAll(supplier = Damage.Any.class) Damage damage) {
         Bytes encoded = seal.encode();
         damage.assertHandled(
                 encoded.slice(Seal.MARK.size(), encoded.size()),
@@ -100,12 +98,8 @@ class GenerationCodecsTest {
 
     @Property(seed = "6", tries = 200)
     void damagedChainsAreHandled(
-            @ForAll("chains") GenerationChain chain,
-            @ForAll(supplier = Damage.Any.class) Damage damage) {
-        damage.assertHandled(
-                chain.encode(),
-                ConsensusException.class,
-                bytes -> GenerationChain.of(Optional.of(bytes)));
+            @ForAll("chains") GenerationChain chain, @ForAll(supplier = Damage.Any.class) Damage damage) {
+        damage.assertHandled(chain.encode(), ConsensusException.class, bytes -> GenerationChain.of(Optional.of(bytes)));
     }
 
     @Property(seed = "21", tries = 200)
@@ -115,8 +109,7 @@ class GenerationCodecsTest {
 
     @Property(seed = "22", tries = 300)
     void damagedJoinPointsAreHandled(
-            @ForAll("joinPoints") JoinPoint point,
-            @ForAll(supplier = Damage.Any.class) Damage damage) {
+            @ForAll("joinPoints") JoinPoint point, @ForAll(supplier = Damage.Any.class) Damage damage) {
         damage.assertHandled(point.encode(), IllegalArgumentException.class, JoinPoint::decode);
     }
 
@@ -128,14 +121,7 @@ class GenerationCodecsTest {
     @Provide
     Arbitrary<ControlMessage> messages() {
         return Arbitraries.oneOf(
-                Combinators.combine(
-                                longs(),
-                                ints(),
-                                texts(),
-                                ints(),
-                                settings(),
-                                memberships(),
-                                bytes())
+                Combinators.combine(longs(), ints(), texts(), ints(), settings(), memberships(), bytes())
                         .as(ControlMessage.PrecheckRequest::new),
                 Combinators.combine(longs(), texts(), Arbitraries.of(true, false))
                         .as(ControlMessage.PrecheckResponse::new),
@@ -151,8 +137,7 @@ class GenerationCodecsTest {
         return Arbitraries.oneOf(
                 Combinators.combine(texts(), settings(), nodes().list().ofMaxSize(3))
                         .as(Seal.Close::new),
-                Combinators.combine(
-                                longs(), memberships().map(Membership::members), longs(), longs())
+                Combinators.combine(longs(), memberships().map(Membership::members), longs(), longs())
                         .as(Seal.Open::new),
                 Combinators.combine(longs(), texts()).as(Seal.Reopen::new),
                 Arbitraries.just(new Seal.Blank()));
@@ -172,10 +157,8 @@ class GenerationCodecsTest {
                         memberships(),
                         longs().list().ofSize(4),
                         texts())
-                .as((number, engine, settings, members, n, origin) ->
-                        new Generation(
-                                number, engine, settings, members, n.get(0), n.get(1), n.get(2),
-                                n.get(3), origin));
+                .as((number, engine, settings, members, n, origin) -> new Generation(
+                        number, engine, settings, members, n.get(0), n.get(1), n.get(2), n.get(3), origin));
     }
 
     private static Arbitrary<Map<String, String>> settings() {
@@ -188,11 +171,8 @@ class GenerationCodecsTest {
                         nodes().list().uniqueElements().ofSize(2),
                         texts(),
                         Arbitraries.of(Member.Role.class))
-                .as((version, ids, clientAddress, role) ->
-                        new Membership(
-                                version,
-                                List.of(
-                                        Member.voter(ids.get(0), "a"),
-                                        new Member(ids.get(1), "b", clientAddress, role))));
+                .as((version, ids, clientAddress, role) -> new Membership(
+                        version,
+                        List.of(Member.voter(ids.get(0), "a"), new Member(ids.get(1), "b", clientAddress, role))));
     }
 }

@@ -31,10 +31,7 @@ class GenerationMachineTest {
 
     private GenerationMachine machine(Recorded of) {
         return new GenerationMachine(
-                of,
-                Generation.first("first", Membership.initial(MEMBERS)),
-                new RecordingListener(),
-                of.lastApplied());
+                of, Generation.first("first", Membership.initial(MEMBERS)), new RecordingListener(), of.lastApplied());
     }
 
     @Test
@@ -109,15 +106,11 @@ class GenerationMachineTest {
 
     @Test
     void aLaterGenerationNeitherRewritesNorSkipsNorReplacesTheHistoryBeforeIt() {
-        Generation later =
-                new Generation(
-                        1, "next", Map.of(), Membership.initial(MEMBERS), 9, 7, 1, 1, "first");
-        GenerationMachine rolledBack =
-                new GenerationMachine(state, later, new RecordingListener(), 6);
+        Generation later = new Generation(1, "next", Map.of(), Membership.initial(MEMBERS), 9, 7, 1, 1, "first");
+        GenerationMachine rolledBack = new GenerationMachine(state, later, new RecordingListener(), 6);
 
         assertBreaks("starts after 9", () -> rolledBack.apply(List.of(decision(9, RESULT))));
-        assertBreaks(
-                "lacks commands up to 7", () -> rolledBack.apply(List.of(decision(10, RESULT))));
+        assertBreaks("lacks commands up to 7", () -> rolledBack.apply(List.of(decision(10, RESULT))));
         assertBreaks("placeholder", () -> rolledBack.restore(9, InputStream.nullInputStream()));
         assertThat(state.position).isZero();
     }
@@ -143,8 +136,7 @@ class GenerationMachineTest {
     void aStateMustReportThePositionOfTheSnapshotItRestored() {
         state.restoreError = 1;
 
-        assertBreaks(
-                "but reports position 6", () -> machine.restore(5, InputStream.nullInputStream()));
+        assertBreaks("but reports position 6", () -> machine.restore(5, InputStream.nullInputStream()));
     }
 
     static void assertBreaks(String rule, ThrowingCallable call) {

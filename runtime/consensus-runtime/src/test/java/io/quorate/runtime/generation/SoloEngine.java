@@ -106,14 +106,11 @@ final class SoloEngine implements ConsensusEngine {
     @Override
     public synchronized CompletionStage<ProposalResult> propose(Bytes command) {
         if (closed) {
-            return CompletableFuture.completedStage(
-                    new ProposalResult.Refused(new ConsensusError.Closed()));
+            return CompletableFuture.completedStage(new ProposalResult.Refused(new ConsensusError.Closed()));
         }
         position++;
-        List<Bytes> results =
-                context.stateMachine().apply(List.of(new Decision(position, 1, command)));
-        return CompletableFuture.completedStage(
-                new ProposalResult.Decided(position, 1, results.get(0)));
+        List<Bytes> results = context.stateMachine().apply(List.of(new Decision(position, 1, command)));
+        return CompletableFuture.completedStage(new ProposalResult.Decided(position, 1, results.get(0)));
     }
 
     @Override
@@ -122,9 +119,7 @@ final class SoloEngine implements ConsensusEngine {
         unapplied = List.of();
         earlier.forEach(this::propose);
         return CompletableFuture.completedStage(
-                closed
-                        ? new ReadResult.Refused(new ConsensusError.Closed())
-                        : ReadResult.Ready.at(position));
+                closed ? new ReadResult.Refused(new ConsensusError.Closed()) : ReadResult.Ready.at(position));
     }
 
     void inherit(Bytes... commands) {
@@ -143,10 +138,9 @@ final class SoloEngine implements ConsensusEngine {
         if (decided != null) {
             return CompletableFuture.completedStage(decided);
         }
-        return CompletableFuture.failedStage(
-                new ConsensusError.StaleMembership(
-                                change.expectedVersion(), context.initialMembers().version())
-                        .asException());
+        return CompletableFuture.failedStage(new ConsensusError.StaleMembership(
+                        change.expectedVersion(), context.initialMembers().version())
+                .asException());
     }
 
     @Override
@@ -174,9 +168,7 @@ final class SoloEngine implements ConsensusEngine {
                 position,
                 0,
                 ahead == null ? context.initialMembers() : ahead,
-                ahead == null
-                        ? List.of()
-                        : List.of(new EngineStatus.Peer(NodeId.of(2), ahead.version(), 0)),
+                ahead == null ? List.of() : List.of(new EngineStatus.Peer(NodeId.of(2), ahead.version(), 0)),
                 Optional.empty());
     }
 

@@ -21,18 +21,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** The bytes that a change of engines leaves on disks stay readable. */
 class StoredFormatsTest {
     private static final String MARK = "00f75365616c1db36ac60489";
-    private static final String NOTE =
-            "010000000200057061786f7300000001000671756f72756d00086d616a6f7269"
-                    + "7479000000000000000100000001000000010001610001620100000000000000"
-                    + "0900000000000000070000000000000003000000000000000500047261667400"
-                    + "000000";
+    private static final String NOTE = "010000000200057061786f7300000001000671756f72756d00086d616a6f7269"
+            + "7479000000000000000100000001000000010001610001620100000000000000"
+            + "0900000000000000070000000000000003000000000000000500047261667400"
+            + "000000";
     private static final String CLOSE =
             "0100057061786f7300000001000671756f72756d00086d616a6f726974790000" + "000100000001";
     private static final String OPEN =
             "0200000000000000080000000100000001000161000162010000000000000003" + "0000000000000005";
     private static final NodeId NODE = NodeId.of(1);
-    private static final List<Member> MEMBERS =
-            List.of(new Member(NODE, "a", "b", Member.Role.VOTER));
+    private static final List<Member> MEMBERS = List.of(new Member(NODE, "a", "b", Member.Role.VOTER));
     private static final Map<String, String> SETTINGS = Map.of("quorum", "majority");
 
     @Test
@@ -48,30 +46,14 @@ class StoredFormatsTest {
     @Test
     void chainIsReadFromItsMetadataRecord(@TempDir Path folder) {
         MemoryStorageProvider storages = new MemoryStorageProvider();
-        try (Storage storage =
-                storages.open(
-                        new StorageContext(
-                                new ClusterId("formats"),
-                                NODE,
-                                "raft",
-                                folder,
-                                Settings.defaults(storages)))) {
+        try (Storage storage = storages.open(
+                new StorageContext(new ClusterId("formats"), NODE, "raft", folder, Settings.defaults(storages)))) {
             storage.putNote(1 << 30, bytes(NOTE));
             GenerationStorage stores = new GenerationStorage(storage, 0);
 
             assertThat(GenerationChain.read(stores))
-                    .contains(
-                            GenerationChain.from(
-                                    new Generation(
-                                            2,
-                                            "paxos",
-                                            SETTINGS,
-                                            new Membership(1, MEMBERS),
-                                            9,
-                                            7,
-                                            3,
-                                            5,
-                                            "raft")));
+                    .contains(GenerationChain.from(
+                            new Generation(2, "paxos", SETTINGS, new Membership(1, MEMBERS), 9, 7, 3, 5, "raft")));
             assertThat(stores.of(2)).isEqualTo(131_072);
         }
     }

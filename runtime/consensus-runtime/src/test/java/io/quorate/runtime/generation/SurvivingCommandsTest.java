@@ -37,11 +37,7 @@ class SurvivingCommandsTest {
                 return record;
             }
             return Bytes.utf8(parts[0] + ":" + parts[1] + ":")
-                    .concat(
-                            substitution.of(
-                                    Long.parseLong(parts[0]),
-                                    Long.parseLong(parts[1]),
-                                    Bytes.utf8(parts[2])));
+                    .concat(substitution.of(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Bytes.utf8(parts[2])));
         }
 
         @Override
@@ -59,10 +55,10 @@ class SurvivingCommandsTest {
         }
     }
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
-    private final SurvivingCommands commands =
-            new SurvivingCommands(new TextFormat(), SurvivingCommandsTest::summary);
+    private final SurvivingCommands commands = new SurvivingCommands(new TextFormat(), SurvivingCommandsTest::summary);
     private final List<Storage> storages = new ArrayList<>();
 
     private static RecordSummary summary(Bytes record) {
@@ -83,13 +79,8 @@ class SurvivingCommandsTest {
     private void survivor(long applied, String... records) {
         WalStorageProvider provider = new WalStorageProvider();
         NodeId node = NodeId.of(storages.size() + 1);
-        StorageContext context =
-                new StorageContext(
-                        new ClusterId("c"),
-                        node,
-                        "text",
-                        directory.resolve("" + node),
-                        Settings.defaults(provider));
+        StorageContext context = new StorageContext(
+                new ClusterId("c"), node, "text", directory.resolve("" + node), Settings.defaults(provider));
         try (Storage storage = provider.open(context);
                 ReplicaLog log = storage.openLog(0, GenerationStorage.IGNORED)) {
             log.replay((lsn, record) -> {});

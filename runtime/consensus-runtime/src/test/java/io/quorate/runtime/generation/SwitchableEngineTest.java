@@ -55,7 +55,8 @@ class SwitchableEngineTest {
             Membership.initial(List.of(Member.voter(SELF, "one"), Member.voter(OTHER, "two")));
     private static final Seal CLOSE = new Seal.Close("next", Map.of(), List.of(SELF, OTHER));
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final CompletableFuture<SoloEngine> first = new CompletableFuture<>();
     private final CompletableFuture<SoloEngine> next = new CompletableFuture<>();
@@ -76,35 +77,25 @@ class SwitchableEngineTest {
 
     private void begin() {
         MemoryStorageProvider storages = new MemoryStorageProvider();
-        storage =
-                new SwitchableEngineFactory()
-                        .openStorage(
-                                storages,
-                                new StorageContext(
-                                        CLUSTER,
-                                        SELF,
-                                        "first",
-                                        directory,
-                                        Settings.defaults(storages)));
-        Map<String, EngineProvider> providers =
-                Map.of(
-                        "first", new SoloEngine.Provider("first", started -> start.of(started)),
-                        "next", new SoloEngine.Provider("next", started -> startNext.of(started)));
-        Engines engines =
-                new Engines(providers.values(), name -> Map.of()).withObjection(() -> objection);
-        EngineContext context =
-                new EngineContext(
-                        CLUSTER,
-                        0,
-                        0,
-                        SELF,
-                        members,
-                        peer,
-                        storage,
-                        new GenerationMachineTest.Recorded(),
-                        EngineLimits.DEFAULT,
-                        Settings.defaults(providers.get("first")),
-                        1);
+        storage = new SwitchableEngineFactory()
+                .openStorage(
+                        storages, new StorageContext(CLUSTER, SELF, "first", directory, Settings.defaults(storages)));
+        Map<String, EngineProvider> providers = Map.of(
+                "first", new SoloEngine.Provider("first", started -> start.of(started)),
+                "next", new SoloEngine.Provider("next", started -> startNext.of(started)));
+        Engines engines = new Engines(providers.values(), name -> Map.of()).withObjection(() -> objection);
+        EngineContext context = new EngineContext(
+                CLUSTER,
+                0,
+                0,
+                SELF,
+                members,
+                peer,
+                storage,
+                new GenerationMachineTest.Recorded(),
+                EngineLimits.DEFAULT,
+                Settings.defaults(providers.get("first")),
+                1);
         engine = SwitchableEngine.create(context, "first", engines);
         engine.addListener(event -> {
             if (event.detail().startsWith("served")) {
@@ -117,12 +108,11 @@ class SwitchableEngineTest {
     @Test
     void handlesSealsThatAreAppliedWhileItsEngineStarts() throws Exception {
         CountDownLatch never = new CountDownLatch(1);
-        start =
-                started -> {
-                    started.propose(CLOSE.encode());
-                    started.propose(new Seal.Open(1, MEMBERS.members(), 1, 1).encode());
-                    await(never);
-                };
+        start = started -> {
+            started.propose(CLOSE.encode());
+            started.propose(new Seal.Open(1, MEMBERS.members(), 1, 1).encode());
+            await(never);
+        };
         begin();
         assertThat(in(served)).startsWith("served by generation 1 (next");
     }
@@ -152,23 +142,20 @@ class SwitchableEngineTest {
         in(first).propose(CLOSE.encode());
         in(served);
         peer.deliver(new ControlMessage.PrecheckResponse(request.id(), "", false));
-        assertThatThrownBy(() -> in(outcome))
-                .hasMessageContaining("another change came first, to 'next'");
+        assertThatThrownBy(() -> in(outcome)).hasMessageContaining("another change came first, to 'next'");
         assertThat(engine.generation().orElseThrow().number()).isEqualTo(1);
     }
 
     @Test
     void aChangeEndsForItsCallerThoughTheNextEngineCannotStart() throws Exception {
-        startNext =
-                started -> {
-                    throw new ConsensusError.StorageFailed("a broken disk").asException();
-                };
+        startNext = started -> {
+            throw new ConsensusError.StorageFailed("a broken disk").asException();
+        };
         begin();
         CompletableFuture<Generation> outcome =
                 engine.changeEngine(EngineChange.to("next")).toCompletableFuture();
         peer.deliver(
-                new ControlMessage.PrecheckResponse(
-                        ((ControlMessage.PrecheckRequest) peer.next()).id(), "", false));
+                new ControlMessage.PrecheckResponse(((ControlMessage.PrecheckRequest) peer.next()).id(), "", false));
 
         assertThatThrownBy(() -> in(outcome)).hasMessageContaining("a broken disk");
     }
@@ -185,9 +172,7 @@ class SwitchableEngineTest {
     @Test
     void asksToTryAgainWhileItIsInAnotherGenerationThanTheLeader() throws Exception {
         begin();
-        peer.deliver(
-                new ControlMessage.PrecheckRequest(
-                        7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+        peer.deliver(new ControlMessage.PrecheckRequest(7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
         ControlMessage.PrecheckResponse answer = (ControlMessage.PrecheckResponse) peer.next();
         assertThat(answer.problem()).contains("not in generation 1");
         assertThat(answer.temporary()).isTrue();
@@ -210,9 +195,8 @@ class SwitchableEngineTest {
         CompletableFuture<Generation> outcome =
                 engine.changeEngine(EngineChange.to("next")).toCompletableFuture();
 
-        peer.deliver(
-                new ControlMessage.PrecheckResponse(
-                        ((ControlMessage.PrecheckRequest) peer.next()).id(), "is busy", true));
+        peer.deliver(new ControlMessage.PrecheckResponse(
+                ((ControlMessage.PrecheckRequest) peer.next()).id(), "is busy", true));
         ControlMessage.PrecheckRequest again = (ControlMessage.PrecheckRequest) peer.next();
         assertThat(outcome).isNotDone();
         peer.deliver(new ControlMessage.PrecheckResponse(again.id(), "", false));
@@ -227,29 +211,24 @@ class SwitchableEngineTest {
         in(served);
         assertThat(peer.next()).isInstanceOf(ControlMessage.GenerationReport.class);
 
-        peer.deliver(
-                new ControlMessage.PrecheckRequest(
-                        7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+        peer.deliver(new ControlMessage.PrecheckRequest(7, 1, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
 
-        assertThat(((ControlMessage.PrecheckResponse) peer.next()).problem())
-                .contains("has not completed");
+        assertThat(((ControlMessage.PrecheckResponse) peer.next()).problem()).contains("has not completed");
     }
 
     @Test
     void closesItsEngineBeforeALaterOneGetsTheState() throws Exception {
         CompletableFuture<Boolean> wasClosed = new CompletableFuture<>();
         CompletableFuture<EngineStatus> meanwhile = new CompletableFuture<>();
-        startNext =
-                started -> {
-                    wasClosed.complete(first.join().isClosed());
-                    meanwhile.complete(engine.status());
-                };
+        startNext = started -> {
+            wasClosed.complete(first.join().isClosed());
+            meanwhile.complete(engine.status());
+        };
         begin();
 
-        peer.deliver(
-                new ControlMessage.GenerationReport(
-                        new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
-                        new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
+        peer.deliver(new ControlMessage.GenerationReport(
+                new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
+                new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
 
         assertThat(in(wasClosed)).isTrue();
         assertThat(in(meanwhile).health()).isEqualTo(EngineStatus.Health.STARTING);
@@ -261,10 +240,9 @@ class SwitchableEngineTest {
         startNext = started -> meanwhile.complete(refusals(engine.running()));
         begin();
 
-        peer.deliver(
-                new ControlMessage.GenerationReport(
-                        new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
-                        new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
+        peer.deliver(new ControlMessage.GenerationReport(
+                new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
+                new SnapshotInfo(10, Bytes.EMPTY, 0, 0)));
 
         assertThat(in(meanwhile)).hasOnlyElementsOfType(ConsensusError.NotLeader.class);
     }
@@ -295,8 +273,10 @@ class SwitchableEngineTest {
     private static List<ConsensusError> refusals(RunningGeneration running) {
         Bytes command = Bytes.utf8("command");
         ProposalResult single = running.propose(command).toCompletableFuture().join();
-        ProposalResult batched =
-                running.proposeAll(List.of(command)).toCompletableFuture().join().get(0);
+        ProposalResult batched = running.proposeAll(List.of(command))
+                .toCompletableFuture()
+                .join()
+                .get(0);
         CompletableFuture<ReadResult> outcome = new CompletableFuture<>();
         running.read(ReadMode.LINEARIZABLE, outcome::complete);
         ReadResult read = outcome.join();
@@ -310,13 +290,10 @@ class SwitchableEngineTest {
     void ignoresTheOfferOfAPlaceholderSnapshot() throws Exception {
         begin();
 
-        peer.deliver(
-                new ControlMessage.GenerationReport(
-                        new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
-                        new SnapshotInfo(9, Bytes.EMPTY, 0, 0)));
-        peer.deliver(
-                new ControlMessage.PrecheckRequest(
-                        7, 0, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+        peer.deliver(new ControlMessage.GenerationReport(
+                new Generation(3, "next", Map.of(), MEMBERS, 9, 0, 0, 0, "first"),
+                new SnapshotInfo(9, Bytes.EMPTY, 0, 0)));
+        peer.deliver(new ControlMessage.PrecheckRequest(7, 0, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
 
         assertThat(peer.next()).isEqualTo(new ControlMessage.PrecheckResponse(7, "", true));
         assertThat(engine.generation().orElseThrow().number()).isZero();
@@ -324,16 +301,14 @@ class SwitchableEngineTest {
 
     @Test
     void stopsInsteadOfStartingAGenerationWhoseEpochsGoBack() throws Exception {
-        start =
-                started -> {
-                    started.propose(CLOSE.encode());
-                    started.propose(new Seal.Open(1, MEMBERS.members(), 1, -1).encode());
-                };
+        start = started -> {
+            started.propose(CLOSE.encode());
+            started.propose(new Seal.Open(1, MEMBERS.members(), 1, -1).encode());
+        };
         begin();
 
         await(() -> engine.status().failure().isPresent());
-        assertThat(engine.status().failure().orElseThrow())
-                .isInstanceOf(ConsensusError.InvariantBroken.class);
+        assertThat(engine.status().failure().orElseThrow()).isInstanceOf(ConsensusError.InvariantBroken.class);
         assertThat(next).isNotDone();
     }
 
@@ -342,8 +317,7 @@ class SwitchableEngineTest {
         objection = Optional.of("has a full disk");
         begin();
 
-        assertThatThrownBy(() ->
-                        in(engine.changeEngine(EngineChange.to("next")).toCompletableFuture()))
+        assertThatThrownBy(() -> in(engine.changeEngine(EngineChange.to("next")).toCompletableFuture()))
                 .hasMessageContaining("node 1 has a full disk");
     }
 
@@ -373,12 +347,9 @@ class SwitchableEngineTest {
         begin();
         in(first).isBehindOthersWith(new Membership(3, MEMBERS.members()));
         MembershipChange change = new MembershipChange(0, MEMBERS.members(), false);
-        CompletableFuture<Membership> outcome =
-                engine.changeMembership(change).toCompletableFuture();
+        CompletableFuture<Membership> outcome = engine.changeMembership(change).toCompletableFuture();
         // The answer comes after the first look at the change.
-        peer.deliver(
-                new ControlMessage.PrecheckRequest(
-                        1, 7, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
+        peer.deliver(new ControlMessage.PrecheckRequest(1, 7, "next", 1, Map.of(), MEMBERS, Bytes.EMPTY));
         peer.next();
         in(first).propose(CLOSE.encode());
         assertThatThrownBy(() -> in(outcome)).hasMessageContaining("check the members");
@@ -457,14 +428,7 @@ class SwitchableEngineTest {
         void deliver(ControlMessage message) {
             listener.onEnvelope(
                     Channel.MESSAGES,
-                    new Envelope(
-                            CLUSTER,
-                            0,
-                            GenerationRouter.CONTROL,
-                            OTHER,
-                            SELF,
-                            message.kind(),
-                            message.encode()));
+                    new Envelope(CLUSTER, 0, GenerationRouter.CONTROL, OTHER, SELF, message.kind(), message.encode()));
         }
 
         @Override
@@ -500,9 +464,7 @@ class SwitchableEngineTest {
 
         @Override
         public List<PeerLink> links() {
-            return List.of(
-                    new PeerLink(
-                            OTHER, "two", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, Optional.empty(), -1));
+            return List.of(new PeerLink(OTHER, "two", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, Optional.empty(), -1));
         }
 
         @Override

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
 class ContactWatchTest {
     private long nowMillis;
     private final ContactWatch watch =
-            new ContactWatch(
-                    () -> TimeUnit.MILLISECONDS.toNanos(nowMillis), Duration.ofMillis(100));
+            new ContactWatch(() -> TimeUnit.MILLISECONDS.toNanos(nowMillis), Duration.ofMillis(100));
 
     private boolean reportAfter(long millis, long ageMillis) {
         nowMillis += millis;
@@ -20,7 +19,8 @@ class ContactWatchTest {
     @Test
     void aPauseOfTheLeaderDoesNotMakeAnOldContactNew() {
         for (int report = 1; report <= 30; report++) {
-            assertThat(reportAfter(report % 10 == 0 ? 5_000 : 100, 100L * report)).isFalse();
+            assertThat(reportAfter(report % 10 == 0 ? 5_000 : 100, 100L * report))
+                    .isFalse();
             assertThat(watch.isOverdue()).isEqualTo(report == 30);
         }
     }

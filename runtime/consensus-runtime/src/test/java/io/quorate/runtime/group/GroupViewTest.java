@@ -15,16 +15,8 @@ class GroupViewTest {
 
     private static GroupView view(long decided, long version, long versionsBefore) {
         Membership members = new Membership(version, Member.voters("a:1"));
-        Generation generation =
-                new Generation(1, "raft", Map.of(), members, 5, 4, versionsBefore, 0, "raft");
-        return new GroupView(
-                NodeId.of(1),
-                Optional.empty(),
-                1,
-                decided,
-                members,
-                List.of(),
-                Optional.of(generation));
+        Generation generation = new Generation(1, "raft", Map.of(), members, 5, 4, versionsBefore, 0, "raft");
+        return new GroupView(NodeId.of(1), Optional.empty(), 1, decided, members, List.of(), Optional.of(generation));
     }
 
     @Test

@@ -20,8 +20,7 @@ class LaggingMembersTest {
     private static final NodeId THREE = NodeId.of(3);
 
     private long now = 1_000;
-    private final LaggingMembers lagging =
-            new LaggingMembers(this::status, () -> TimeUnit.SECONDS.toNanos(now));
+    private final LaggingMembers lagging = new LaggingMembers(this::status, () -> TimeUnit.SECONDS.toNanos(now));
     private long idleSeconds;
     private long applyLagSeconds;
     private long voterLagSeconds;
@@ -44,14 +43,12 @@ class LaggingMembersTest {
                 decidedBefore(0),
                 decidedBefore(applyLagSeconds),
                 0,
-                Membership.initial(
-                        List.of(
-                                Member.voter(ONE, "a"),
-                                Member.voter(TWO, "b"),
-                                new Member(THREE, "c", "", Member.Role.LEARNER))),
+                Membership.initial(List.of(
+                        Member.voter(ONE, "a"),
+                        Member.voter(TWO, "b"),
+                        new Member(THREE, "c", "", Member.Role.LEARNER))),
                 List.of(
-                        new EngineStatus.Peer(
-                                TWO, decidedBefore(voterLagSeconds), voterSilenceMillis),
+                        new EngineStatus.Peer(TWO, decidedBefore(voterLagSeconds), voterSilenceMillis),
                         new EngineStatus.Peer(THREE, decidedBefore(learnerLagSeconds), 0)),
                 Optional.empty());
     }
@@ -59,14 +56,7 @@ class LaggingMembersTest {
     private List<String> problemsAfter(long seconds) {
         for (long end = now + seconds; now < end; now++) {
             lagging.onEvent(
-                    new EngineEvent(
-                            EngineEvent.Kind.DECIDED,
-                            ONE,
-                            0,
-                            1,
-                            decidedBefore(0),
-                            Optional.of(ONE),
-                            ""));
+                    new EngineEvent(EngineEvent.Kind.DECIDED, ONE, 0, 1, decidedBefore(0), Optional.of(ONE), ""));
         }
         return lagging.concerns().stream().map(Concern::problem).toList();
     }
@@ -83,8 +73,7 @@ class LaggingMembersTest {
         voterLagSeconds = 60;
         assertThat(problemsAfter(29)).isEmpty();
         for (int i = 0; i < 100; i++) {
-            assertThat(problemsAfter(1))
-                    .containsExactly("node 2 stays more than 30 s behind the leader");
+            assertThat(problemsAfter(1)).containsExactly("node 2 stays more than 30 s behind the leader");
         }
         voterLagSeconds = 0;
         assertThat(problemsAfter(1)).isEmpty();
@@ -106,8 +95,7 @@ class LaggingMembersTest {
         assertThat(problemsAfter(1)).isEmpty();
         now += 3_600;
         idleSeconds = 3_600;
-        assertThat(problemsAfter(0))
-                .containsExactly("node 2 stays more than 30 s behind the leader");
+        assertThat(problemsAfter(0)).containsExactly("node 2 stays more than 30 s behind the leader");
         voterLagSeconds = 0;
         assertThat(problemsAfter(0)).isEmpty();
     }
@@ -124,14 +112,12 @@ class LaggingMembersTest {
     void learnerGetsMoreTime() {
         learnerLagSeconds = 700;
         assertThat(problemsAfter(599)).isEmpty();
-        assertThat(problemsAfter(1))
-                .containsExactly("learner 3 stays more than 600 s behind the leader");
+        assertThat(problemsAfter(1)).containsExactly("learner 3 stays more than 600 s behind the leader");
     }
 
     @Test
     void nodeThatAppliesTooSlowlyReportsItself() {
         applyLagSeconds = 60;
-        assertThat(problemsAfter(30))
-                .containsExactly("node 1 stays more than 30 s behind in applying the log");
+        assertThat(problemsAfter(30)).containsExactly("node 1 stays more than 30 s behind in applying the log");
     }
 }

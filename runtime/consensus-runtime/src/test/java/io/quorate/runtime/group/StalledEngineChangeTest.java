@@ -12,14 +12,11 @@ import org.junit.jupiter.api.Test;
 class StalledEngineChangeTest {
     private long nanos;
     private ChangeStep step = ChangeStep.NONE;
-    private final StalledEngineChange change =
-            new StalledEngineChange(NodeId.of(1), () -> step, () -> nanos);
+    private final StalledEngineChange change = new StalledEngineChange(NodeId.of(1), () -> step, () -> nanos);
 
     private int concernsAfter(int minutes, ChangeStep at) {
         step = at;
-        change.onEvent(
-                new EngineEvent(
-                        EngineEvent.Kind.PROTOCOL, NodeId.of(1), 0, 1, 1, Optional.empty(), ""));
+        change.onEvent(new EngineEvent(EngineEvent.Kind.PROTOCOL, NodeId.of(1), 0, 1, 1, Optional.empty(), ""));
         nanos += TimeUnit.MINUTES.toNanos(minutes);
         return change.concerns().size();
     }

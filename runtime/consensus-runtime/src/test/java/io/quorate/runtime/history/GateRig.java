@@ -12,7 +12,6 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Settings;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
@@ -20,6 +19,7 @@ import io.quorate.api.StorageContext;
 import io.quorate.api.Transport;
 import io.quorate.runtime.host.ManualLanes;
 import io.quorate.runtime.storage.MemoryStorageProvider;
+import io.quorate.support.ReservedGroups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,8 +35,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gates without engines, on one virtual clock. A node's name, such as {@code a1}, is its address
- * and its folder, and ends with its ID.
+ * Gates without engines, on one virtual clock. A node's name, such as {@code a1}, is its address and its folder, and
+ * ends with its ID.
  */
 final class GateRig implements AutoCloseable {
     static final ClusterId CLUSTER = new ClusterId("same");
@@ -78,7 +78,9 @@ final class GateRig implements AutoCloseable {
 
     /** The voters with these IDs in a cluster, such as {@code a}. */
     static List<Member> voters(String cluster, int... ids) {
-        return IntStream.of(ids).mapToObj(id -> Member.voter(NodeId.of(id), cluster + id)).toList();
+        return IntStream.of(ids)
+                .mapToObj(id -> Member.voter(NodeId.of(id), cluster + id))
+                .toList();
     }
 
     private static NodeId idOf(String name) {
@@ -86,8 +88,7 @@ final class GateRig implements AutoCloseable {
     }
 
     private StorageContext context(String name) {
-        return new StorageContext(
-                CLUSTER, idOf(name), "raft", folder.resolve(name), Settings.defaults(storages));
+        return new StorageContext(CLUSTER, idOf(name), "raft", folder.resolve(name), Settings.defaults(storages));
     }
 
     Storage open(String name) {
@@ -169,7 +170,10 @@ final class GateRig implements AutoCloseable {
         final HistoryStore store;
         final HistoryGate gate;
         Membership membership;
-        @Nullable ConsensusError failure;
+
+        @Nullable
+        ConsensusError failure;
+
         List<Member> peers;
 
         private final String name;
@@ -181,12 +185,10 @@ final class GateRig implements AutoCloseable {
             this.name = name;
             this.peers = members;
             this.storage = open(name);
-            this.store =
-                    hasManyGroups
-                            ? HistoryStore.ofNode(idOf(name), storage)
-                            : HistoryStore.ofGroup(idOf(name), storage, logs, true);
-            HistoryGate.Setup setup =
-                    new HistoryGate.Setup(CLUSTER, members, settings, rule, logged::add);
+            this.store = hasManyGroups
+                    ? HistoryStore.ofNode(idOf(name), storage)
+                    : HistoryStore.ofGroup(idOf(name), storage, logs, true);
+            HistoryGate.Setup setup = new HistoryGate.Setup(CLUSTER, members, settings, rule, logged::add);
             this.gate = HistoryGate.open(setup, store, this, lanes);
             this.membership = gate.initialMembers();
             gate.guard(() -> membership, error -> failure = error);
@@ -206,22 +208,20 @@ final class GateRig implements AutoCloseable {
         }
 
         List<HistoryStatus.Kind> problems() {
-            return gate.status().problems().stream().map(HistoryStatus.Problem::kind).toList();
+            return gate.status().problems().stream()
+                    .map(HistoryStatus.Problem::kind)
+                    .toList();
         }
 
         boolean receives(Envelope envelope, UUID presented) {
             int before = delivered;
-            listeners
-                    .get(envelope.group())
-                    .onEnvelope(Channel.MESSAGES, envelope, tellsSender ? presented : null);
+            listeners.get(envelope.group()).onEnvelope(Channel.MESSAGES, envelope, tellsSender ? presented : null);
             return delivered > before;
         }
 
         private Optional<Node> reach(Member peer) {
             return Optional.ofNullable(node(redirects.getOrDefault(peer.address(), peer.address())))
-                    .filter(to ->
-                            !cut.contains(name + "-" + to.name)
-                                    && !cut.contains(to.name + "-" + name));
+                    .filter(to -> !cut.contains(name + "-" + to.name) && !cut.contains(to.name + "-" + name));
         }
 
         @Override
@@ -244,24 +244,8 @@ final class GateRig implements AutoCloseable {
         }
 
         private PeerLink link(Member peer) {
-            PeerLink up =
-                    new PeerLink(
-                            peer.id(),
-                            peer.address(),
-                            true,
-                            0,
-                            0,
-                            0,
-                            0,
-                            0,
-                            0,
-                            0,
-                            0,
-                            0,
-                            1,
-                            0,
-                            Optional.empty(),
-                            -1);
+            PeerLink up = new PeerLink(
+                    peer.id(), peer.address(), true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, Optional.empty(), -1);
             return reach(peer).isPresent() ? up : up.refused("nothing listens");
         }
 

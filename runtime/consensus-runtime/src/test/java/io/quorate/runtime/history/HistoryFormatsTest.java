@@ -16,27 +16,24 @@ import org.junit.jupiter.api.Test;
 
 /** The bytes of a history stay readable, on disks and between nodes. */
 class HistoryFormatsTest {
-    private static final String HISTORY =
-            "0007464f554e444544"
-                    + "00000000000000010000000000000002"
-                    + "000000010000000100026131000001"
-                    + "0000000000000009"
-                    + "000171"
-                    + "000000010000000100000000000000010000000000000002";
-    private static final String RECORD =
-            "0101" + HISTORY + "00" + "000137" + "000138" + "000000010000000100000001";
-    private static final String HELLO_HEAD =
-            "0000000100000000000000010000000000000002"
-                    + "00000000000000030000000000000004"
-                    + "00000000000000050000000000000006"
-                    + "0002613101";
+    private static final String HISTORY = "0007464f554e444544"
+            + "00000000000000010000000000000002"
+            + "000000010000000100026131000001"
+            + "0000000000000009"
+            + "000171"
+            + "000000010000000100000000000000010000000000000002";
+    private static final String RECORD = "0101" + HISTORY + "00" + "000137" + "000138" + "000000010000000100000001";
+    private static final String HELLO_HEAD = "0000000100000000000000010000000000000002"
+            + "00000000000000030000000000000004"
+            + "00000000000000050000000000000006"
+            + "0002613101";
 
     private static final List<NodeId> VOTERS = List.of(NodeId.of(1));
     private static final NodeStorage STORAGE = new NodeStorage(NodeId.of(1), new UUID(1, 2));
     private static final GroupSettings SETTINGS = new GroupSettings("q");
-    private static final History FOUNDED =
-            History.of(History.Origin.FOUNDED, GateRig.voters("a", 1), 9, List.of(STORAGE))
-                    .with(SETTINGS);
+    private static final History FOUNDED = History.of(
+                    History.Origin.FOUNDED, GateRig.voters("a", 1), 9, List.of(STORAGE))
+            .with(SETTINGS);
 
     private static Bytes bytes(String hex) {
         return Bytes.wrap(HexFormat.of().parseHex(hex));
@@ -53,12 +50,7 @@ class HistoryFormatsTest {
     @Test
     void theRecordIsStoredAsItWas() {
         HistoryRecord record =
-                new HistoryRecord(
-                        Optional.of(FOUNDED),
-                        false,
-                        Optional.of("7"),
-                        Optional.of("8"),
-                        List.of(VOTERS));
+                new HistoryRecord(Optional.of(FOUNDED), false, Optional.of("7"), Optional.of("8"), List.of(VOTERS));
 
         assertThat(record.encode()).isEqualTo(bytes(RECORD));
         assertThat(read(bytes(RECORD))).isEqualTo(record);
@@ -71,8 +63,7 @@ class HistoryFormatsTest {
 
         assertThat(belongs.encode()).isEqualTo(bytes(HELLO_HEAD + "01" + HISTORY + "01010001"));
         assertThat(fresh.encode())
-                .isEqualTo(
-                        bytes(HELLO_HEAD + "00" + "0000000100000001" + "000000000000000900017101"));
+                .isEqualTo(bytes(HELLO_HEAD + "00" + "0000000100000001" + "000000000000000900017101"));
         assertThat(Hello.decode(bytes(belongs.encode().toHex() + "ffff"))).isEqualTo(belongs);
         assertThat(Hello.decode(fresh.encode())).isEqualTo(fresh);
     }
@@ -87,8 +78,7 @@ class HistoryFormatsTest {
         }
         for (int size = 0; size < hello.size(); size++) {
             Bytes cut = hello.slice(0, size);
-            assertThatThrownBy(() -> Hello.decode(cut))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> Hello.decode(cut)).isInstanceOf(IllegalArgumentException.class);
         }
     }
 

@@ -60,9 +60,8 @@ class HistoryGateTest {
         assertThat(first.gate.links()).noneMatch(PeerLink::connected);
         assertThat(rig.node("a3").logged)
                 .singleElement()
-                .satisfies(problem ->
-                        assertThat(problem.message())
-                                .contains("node 1 at a1", first.id().orElseThrow()));
+                .satisfies(problem -> assertThat(problem.message())
+                        .contains("node 1 at a1", first.id().orElseThrow()));
         assertThat(first.gate.isOther(rig.node("a3").id().orElseThrow())).isTrue();
         assertThat(first.gate.isOther(first.id().orElseThrow())).isFalse();
     }
@@ -103,8 +102,7 @@ class HistoryGateTest {
         assertThat(shortened.gate.initialMembers().members()).isEqualTo(voters("a", 1, 2, 3));
         assertThat(shortened.logged)
                 .singleElement()
-                .satisfies(problem ->
-                        assertThat(problem.message()).contains("[1]", "[1, 2, 3]", "admin()"));
+                .satisfies(problem -> assertThat(problem.message()).contains("[1]", "[1, 2, 3]", "admin()"));
         rig.pass(SETTLE);
         assertThat(rig.passes("a1", "a2")).isTrue();
         assertThat(shortened.problems()).containsExactly(Kind.MEMBER_LIST);
@@ -146,7 +144,10 @@ class HistoryGateTest {
         assertThat(rig.node("a2").problems()).isEmpty();
 
         rig.stop("a3");
-        assertThat(rig.start("a3", MAJORITY, voters("a", 1, 2, 3)).gate.initialMembers().voters())
+        assertThat(rig.start("a3", MAJORITY, voters("a", 1, 2, 3))
+                        .gate
+                        .initialMembers()
+                        .voters())
                 .containsExactly(NodeId.of(1));
     }
 
@@ -303,8 +304,7 @@ class HistoryGateTest {
         assertThat(rig.node("a1").gate.holdsEngine()).isTrue();
         assertThat(rig.node("a1").logged)
                 .singleElement()
-                .satisfies(
-                        waits -> assertThat(waits.message()).contains("waits for the nodes [3]"));
+                .satisfies(waits -> assertThat(waits.message()).contains("waits for the nodes [3]"));
 
         rig.start(ALL, "a3");
         assertThat(rig.node("a1").gate.holdsEngine()).isFalse();

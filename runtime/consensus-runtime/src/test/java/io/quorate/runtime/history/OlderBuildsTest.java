@@ -10,10 +10,10 @@ import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.HistoryStatus.Kind;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Storage;
 import io.quorate.runtime.history.GateRig.Node;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.ReservedGroups;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,24 +52,22 @@ class OlderBuildsTest {
 
     /** Gives a node the record of a boot handshake that has met these peers. */
     private void hasMet(String name, String... peers) {
-        Bytes note =
-                Fields.write(out -> {
-                    out.write(new byte[] {1, 1});
-                    out.writeLong(0);
-                    out.write(new byte[8]);
-                    out.writeInt(peers.length);
-                    for (String peer : peers) {
-                        out.writeInt(Integer.parseInt(peer.substring(1)));
-                        writeBoot(out, incarnation(peer), 1, 5);
-                    }
-                });
+        Bytes note = Fields.write(out -> {
+            out.write(new byte[] {1, 1});
+            out.writeLong(0);
+            out.write(new byte[8]);
+            out.writeInt(peers.length);
+            for (String peer : peers) {
+                out.writeInt(Integer.parseInt(peer.substring(1)));
+                writeBoot(out, incarnation(peer), 1, 5);
+            }
+        });
         try (Storage storage = rig.open(name)) {
             storage.putNote(rig.hasManyGroups ? ReservedGroups.HOSTED_BOOTS : 0, note);
         }
     }
 
-    private static void writeBoot(DataOutputStream out, UUID incarnation, long number, long lsn)
-            throws IOException {
+    private static void writeBoot(DataOutputStream out, UUID incarnation, long number, long lsn) throws IOException {
         Fields.uuid(out, incarnation);
         out.writeLong(number);
         Fields.uuid(out, new UUID(1, 1));
@@ -100,11 +98,8 @@ class OlderBuildsTest {
         assertThat(passes(node, FROM_TWO, presented)).isFalse();
         assertThat(node.logged)
                 .singleElement()
-                .satisfies(problem ->
-                        assertThat(problem.message())
-                                .contains(
-                                        "node 2 runs Quorate 0.5.0 or older",
-                                        "upgrade them together"));
+                .satisfies(problem -> assertThat(problem.message())
+                        .contains("node 2 runs Quorate 0.5.0 or older", "upgrade them together"));
         assertThat(node.gate.links().get(0).problem().orElseThrow()).contains("0.5.0 or older");
 
         rig.mute.clear();
@@ -161,11 +156,8 @@ class OlderBuildsTest {
         History.NodeStorage three = new History.NodeStorage(NodeId.of(3), incarnation("a3"));
         History.NodeStorage first = new History.NodeStorage(ONE, incarnation("a1"));
         History.NodeStorage wiped = new History.NodeStorage(ONE, incarnation("b1"));
-        History inherited =
-                History.of(
-                        History.Origin.INHERITED, voters("a", 1, 2, 3), 0, List.of(first, three));
-        History second =
-                History.of(History.Origin.FOUNDED, voters("a", 1, 2, 3), 0, List.of(wiped, three));
+        History inherited = History.of(History.Origin.INHERITED, voters("a", 1, 2, 3), 0, List.of(first, three));
+        History second = History.of(History.Origin.FOUNDED, voters("a", 1, 2, 3), 0, List.of(wiped, three));
 
         assertThat(inherited.isSameAs(second)).isFalse();
         assertThat(second.isSameAs(inherited)).isFalse();
@@ -205,16 +197,14 @@ class OlderBuildsTest {
         hasMet("a1", "a2", "a3");
         hasMet("a2", "a1", "a3");
         for (String name : List.of("a1", "a2")) {
-            rig.start(name, MAJORITY, voters("a", 1, 2, 3, 4, 5))
-                    .changeMembers(0, voters("a", 1, 2, 3));
+            rig.start(name, MAJORITY, voters("a", 1, 2, 3, 4, 5)).changeMembers(0, voters("a", 1, 2, 3));
         }
         rig.pass(Duration.ofSeconds(6));
 
         assertThat(rig.passes("a1", "a2")).isTrue();
         assertThat(rig.node("a1").gate.status().problems())
                 .singleElement()
-                .satisfies(problem ->
-                        assertThat(problem.description()).endsWith("its group has [1, 2, 3]"));
+                .satisfies(problem -> assertThat(problem.description()).endsWith("its group has [1, 2, 3]"));
     }
 
     @Test
@@ -223,8 +213,7 @@ class OlderBuildsTest {
         Node node = rig.start("a1", MAJORITY, voters("a", 1, 2, 3, 4, 5));
         assertThat(node.logged)
                 .singleElement()
-                .satisfies(problem ->
-                        assertThat(problem.description()).contains("never met the voters [4, 5]"));
+                .satisfies(problem -> assertThat(problem.description()).contains("never met the voters [4, 5]"));
 
         rig.stop("a1");
         node = rig.start("a1", MAJORITY, voters("a", 1, 2, 3));

@@ -62,9 +62,7 @@ class ReleaseSignsTest {
 
     private PeerCalls askedCalls() {
         Node peer = rig.node("a2");
-        PeerCalls calls =
-                new PeerCalls(
-                        new PeerCalls.Route(GateRig.CLUSTER, TWO, peer.gate, CALLS), peer.lanes, 0);
+        PeerCalls calls = new PeerCalls(new PeerCalls.Route(GateRig.CLUSTER, TWO, peer.gate, CALLS), peer.lanes, 0);
         calls.start();
         node.gate.listen(SUBMIT, (channel, envelope) -> {});
         return calls;
@@ -119,14 +117,15 @@ class ReleaseSignsTest {
 
     @Test
     void aReplicaThatKnowsTheQuestionIsServedAlsoWithoutALeader() {
-        askedCalls()
-                .serve("confirmed-members", (from, request) -> {
-                    throw new ConsensusError.NotLeader(Optional.empty()).asException();
-                });
+        askedCalls().serve("confirmed-members", (from, request) -> {
+            throw new ConsensusError.NotLeader(Optional.empty()).asException();
+        });
         rig.pass(HELLO_INTERVALS);
 
         assertThat(node.calls).isNotEmpty();
-        assertThat(rig.node("a3").calls).as("a peer with a version is not asked").isEmpty();
+        assertThat(rig.node("a3").calls)
+                .as("a peer with a version is not asked")
+                .isEmpty();
         assertServed();
     }
 

@@ -44,18 +44,12 @@ class BootHandshakeTest {
     }
 
     private static void recalls(Rig rig, Boot boot) {
-        rig.arrives(
-                Rig.TWO,
-                HostMessages.INTRODUCTION_ACK,
-                HostMessages.ack(new IntroductionAck(Rig.OPENING, boot)));
+        rig.arrives(Rig.TWO, HostMessages.INTRODUCTION_ACK, HostMessages.ack(new IntroductionAck(Rig.OPENING, boot)));
         rig.lanes.runAll();
     }
 
     private static void introduces(Rig rig, Boot boot, UUID continued) {
-        rig.arrives(
-                Rig.TWO,
-                HostMessages.INTRODUCTION,
-                HostMessages.introduction(new Introduction(boot, continued)));
+        rig.arrives(Rig.TWO, HostMessages.INTRODUCTION, HostMessages.introduction(new Introduction(boot, continued)));
     }
 
     private static Boot theirs(long number, UUID opening, long lsn) {
@@ -116,9 +110,7 @@ class BootHandshakeTest {
             asks(rig);
             assertThat(rig.sent).isEmpty();
             rig.isKnown();
-            assertThat(rig.messages())
-                    .as("the newest of those withheld")
-                    .containsExactly("2:answer");
+            assertThat(rig.messages()).as("the newest of those withheld").containsExactly("2:answer");
         }
     }
 
@@ -127,8 +119,7 @@ class BootHandshakeTest {
         try (Rig rig = unknown()) {
             asks(rig);
             asks(rig);
-            assertThat(handshake(rig))
-                    .containsExactly(new Introduction(mine(1, Rig.OPENING, 0), NO_BOOT));
+            assertThat(handshake(rig)).containsExactly(new Introduction(mine(1, Rig.OPENING, 0), NO_BOOT));
         }
     }
 
@@ -163,8 +154,7 @@ class BootHandshakeTest {
             rig.note = noteOf(FIRST, SECOND);
             rig.engine.start();
             recalls(rig, mine(1, FIRST, 0));
-            assertThat(handshake(rig))
-                    .containsExactly(new Introduction(mine(3, Rig.OPENING, 0), FIRST));
+            assertThat(handshake(rig)).containsExactly(new Introduction(mine(3, Rig.OPENING, 0), FIRST));
             assertThat(rig.engine.status().health()).isEqualTo(Health.RUNNING);
         }
     }
@@ -186,8 +176,7 @@ class BootHandshakeTest {
             rig.engine.start();
             long first = KnownBoots.replacingAt(7).bootCount() + 1;
             recalls(rig, theirs(KnownBoots.replacingAt(6).bootCount() + 9, FIRST, 50));
-            assertThat(handshake(rig))
-                    .containsExactly(new Introduction(mine(first, Rig.OPENING, 0), FIRST));
+            assertThat(handshake(rig)).containsExactly(new Introduction(mine(first, Rig.OPENING, 0), FIRST));
 
             recalls(rig, theirs(first, SECOND, 0));
             assertAmnesia(rig, "opened 1 times, last as " + SECOND);
@@ -218,8 +207,7 @@ class BootHandshakeTest {
         assertThat(rig.engine.status().health()).isEqualTo(Health.FAILED);
         ConsensusError failure = rig.engine.status().failure().orElseThrow();
         assertThat(failure).isInstanceOf(ConsensusError.Amnesia.class);
-        assertThat(failure.message())
-                .contains("node 1 has lost", "node 2 knows it", known, "never used");
+        assertThat(failure.message()).contains("node 1 has lost", "node 2 knows it", known, "never used");
         assertThat(rig.handshake).anyMatch(envelope -> envelope.kind() == HostMessages.DATA_LOST);
         assertThat(KnownBoots.decode(note(rig)).dataLossDetectedBy()).isEqualTo(Rig.TWO);
     }
@@ -322,8 +310,7 @@ class BootHandshakeTest {
             Introduction wiped = new Introduction(new Boot(SECOND, 1, SECOND, 0), FIRST);
             rig.arrives(Rig.TWO, HostMessages.DATA_LOST, HostMessages.introduction(wiped));
             rig.lanes.runAll();
-            assertThat(rig.engine.explain())
-                    .contains("node 2 has lost", THEIRS.toString(), SECOND.toString());
+            assertThat(rig.engine.explain()).contains("node 2 has lost", THEIRS.toString(), SECOND.toString());
             assertThat(rig.events).anyMatch(event -> event.detail().contains("node 2 has lost"));
         }
     }
@@ -354,18 +341,15 @@ class BootHandshakeTest {
         assertThat(read.isOwnBoot(mine(10, new UUID(9, 4_711), 0))).isTrue();
         assertThat(read.isOwnBoot(mine(11, new UUID(9, 11), 0))).isTrue();
         assertThat(read.isOwnBoot(mine(11, new UUID(9, 12), 0))).isFalse();
-        assertThat(read.isOwnBoot(mine(read.bootCount() + 1, new UUID(9, 1), 0))).isFalse();
+        assertThat(read.isOwnBoot(mine(read.bootCount() + 1, new UUID(9, 1), 0)))
+                .isFalse();
         assertThat(read.isOwnBoot(mine(0, NO_BOOT, 0))).isFalse();
     }
 
     @Test
     void anInvalidMetadataRecordIsRefused() {
         Bytes note = noteOf(FIRST);
-        for (Bytes bad :
-                List.of(
-                        Bytes.EMPTY,
-                        note.slice(0, note.size() - 1),
-                        Bytes.utf8("x" + "0".repeat(60)))) {
+        for (Bytes bad : List.of(Bytes.EMPTY, note.slice(0, note.size() - 1), Bytes.utf8("x" + "0".repeat(60)))) {
             assertThatThrownBy(() -> KnownBoots.decode(bad))
                     .isInstanceOf(ConsensusException.class)
                     .hasMessageContaining("the metadata record of " + bad.size() + " bytes");

@@ -34,9 +34,7 @@ class BrokenPartsTest {
 
     static Stream<Arguments> impossibleEffects() {
         return Stream.of(
-                asks(
-                        "position 3 is decided after position 1",
-                        effects -> effects.decide(3, 1, x())),
+                asks("position 3 is decided after position 1", effects -> effects.decide(3, 1, x())),
                 asks("position 1 is decided after", effects -> effects.decideInternal(1, 1)),
                 asks("records below 9 are released", effects -> effects.release(9)),
                 asks("records 1 to 9 are to be loaded", effects -> effects.load(1, 9, 100)),
@@ -156,8 +154,7 @@ class BrokenPartsTest {
         try (Rig rig = Rig.started()) {
             rig.journal.afterApply = () -> rig.journal.position = 0;
             assertThat(proposeTwice(rig)).isCompletedWithValueMatching(Refusals::isUnknown);
-            assertThat(rig.engine.status().failure().orElseThrow())
-                    .isInstanceOf(ConsensusError.ApplyFailed.class);
+            assertThat(rig.engine.status().failure().orElseThrow()).isInstanceOf(ConsensusError.ApplyFailed.class);
             assertStoppedBy(rig, "the state machine");
         }
     }
@@ -173,8 +170,7 @@ class BrokenPartsTest {
                 .hasMessage("proposal 3 is refused, and was assigned position 8");
         assertThatThrownBy(() -> proposal.assign(9, 1)).isInstanceOf(InvariantViolation.class);
         for (Decision other : List.of(new Decision(9, 1, x()), new Decision(8, 2, x()))) {
-            assertThatThrownBy(() -> proposal.decided(other, x()))
-                    .isInstanceOf(InvariantViolation.class);
+            assertThatThrownBy(() -> proposal.decided(other, x())).isInstanceOf(InvariantViolation.class);
         }
         assertThat(proposal.outcome().toCompletableFuture()).isNotDone();
     }
@@ -183,23 +179,19 @@ class BrokenPartsTest {
     void aSecondThreadInOneMailboxIsTurnedAway() {
         List<Runnable> tasks = new ArrayList<>();
         List<Throwable> thrown = new ArrayList<>();
-        ManualLanes lanes =
-                new ManualLanes() {
-                    @Override
-                    public void loop(Runnable task) {
-                        tasks.add(task);
-                    }
-                };
-        Mailbox<String> mailbox =
-                new Mailbox<>(
-                        lanes,
-                        batch -> {
-                            try {
-                                tasks.get(0).run();
-                            } catch (InvariantViolation e) {
-                                thrown.add(e);
-                            }
-                        });
+        ManualLanes lanes = new ManualLanes() {
+            @Override
+            public void loop(Runnable task) {
+                tasks.add(task);
+            }
+        };
+        Mailbox<String> mailbox = new Mailbox<>(lanes, batch -> {
+            try {
+                tasks.get(0).run();
+            } catch (InvariantViolation e) {
+                thrown.add(e);
+            }
+        });
         mailbox.put("item");
         mailbox.open();
         tasks.get(0).run();

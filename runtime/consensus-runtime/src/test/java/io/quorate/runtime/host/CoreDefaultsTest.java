@@ -32,13 +32,11 @@ class CoreDefaultsTest {
             MembershipChange change =
                     new MembershipChange(0, rig.engine.status().membership().members());
 
-            CompletableFuture<?> outcome =
-                    rig.engine.changeMembership(change).toCompletableFuture();
+            CompletableFuture<?> outcome = rig.engine.changeMembership(change).toCompletableFuture();
             rig.lanes.runAll();
 
             assertThat(outcome).isCompletedExceptionally();
-            assertThatThrownBy(outcome::join)
-                    .hasMessageContaining("must implement ProtocolCore.mayHaveInitialData");
+            assertThatThrownBy(outcome::join).hasMessageContaining("must implement ProtocolCore.mayHaveInitialData");
             assertThat(rig.core().inputs).noneMatch(Input.MembershipRequested.class::isInstance);
         }
     }

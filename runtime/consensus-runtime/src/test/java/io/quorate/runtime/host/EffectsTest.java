@@ -22,9 +22,7 @@ class EffectsTest {
     void theStatusCountsTheSilenceOfPeersInMilliseconds() {
         try (Rig rig = Rig.started()) {
             rig.core().peers =
-                    List.of(
-                            new EngineStatus.Peer(Rig.TWO, 5, 3),
-                            new EngineStatus.Peer(NodeId.of(3), -1, -1));
+                    List.of(new EngineStatus.Peer(Rig.TWO, 5, 3), new EngineStatus.Peer(NodeId.of(3), -1, -1));
             rig.lanes.pass(2 * Rig.TICK.toNanos());
             assertThat(rig.engine.status().peers())
                     .containsExactly(
@@ -123,8 +121,7 @@ class EffectsTest {
             assertThat(rig.engine.status().health()).isEqualTo(Health.FAILED);
             assertThat(rig.engine.explain()).contains("one and one is three");
             assertThat(behind).isCompletedWithValueMatching(Refusals::isRefused);
-            assertThat(rig.events.get(rig.events.size() - 1).kind())
-                    .isEqualTo(EngineEvent.Kind.FAILED);
+            assertThat(rig.events.get(rig.events.size() - 1).kind()).isEqualTo(EngineEvent.Kind.FAILED);
 
             rig.core().brokenRule = null;
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("third"));
@@ -167,8 +164,7 @@ class EffectsTest {
             rig.lanes.runAll();
             rig.log.fail();
             rig.lanes.runAll();
-            assertThat(rig.engine.status().failure().orElseThrow())
-                    .isInstanceOf(ConsensusError.StorageFailed.class);
+            assertThat(rig.engine.status().failure().orElseThrow()).isInstanceOf(ConsensusError.StorageFailed.class);
             assertThat(outcome).isCompletedWithValueMatching(Refusals::isUnknown);
             rig.log.listener.durable(1);
             rig.lanes.runAll();
@@ -209,8 +205,7 @@ class EffectsTest {
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("m"));
             rig.lanes.runAllButBackground();
             assertThat(rig.core().inputs)
-                    .contains(
-                            new Input.Loaded<>(1, List.of(Bytes.utf8("aaaa"), Bytes.utf8("bbbb"))));
+                    .contains(new Input.Loaded<>(1, List.of(Bytes.utf8("aaaa"), Bytes.utf8("bbbb"))));
         }
     }
 

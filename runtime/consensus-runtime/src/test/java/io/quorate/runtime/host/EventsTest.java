@@ -40,7 +40,9 @@ class EventsTest {
     }
 
     private static List<String> told(Rig rig) {
-        return rig.events.stream().map(event -> event.kind() + ": " + event.detail()).toList();
+        return rig.events.stream()
+                .map(event -> event.kind() + ": " + event.detail())
+                .toList();
     }
 
     private static void leaderAppears(ScriptedCore core) {
@@ -94,29 +96,20 @@ class EventsTest {
             rig.prepare = EventsTest::leaderAppears;
             rig.engine.start();
             rig.isKnown();
-            rig.script((input, effects) ->
-                    effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "follows node 2"));
+            rig.script((input, effects) -> effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "follows node 2"));
             rig.lanes.pass(5 * Rig.TICK.toNanos());
             assertThat(told(rig))
-                    .containsExactly(
-                            "STARTED: applies commands from position 1",
-                            "LEADER_CHANGED: node 2 leads");
+                    .containsExactly("STARTED: applies commands from position 1", "LEADER_CHANGED: node 2 leads");
         }
     }
 
     @Test
     void theStartEventComesFirst() {
         try (Rig rig = new Rig()) {
-            rig.prepare =
-                    core ->
-                            core.atStart =
-                                    (input, effects) ->
-                                            effects.event(
-                                                    EngineEvent.Kind.LEADER_CHANGED, 0, "leads");
+            rig.prepare = core ->
+                    core.atStart = (input, effects) -> effects.event(EngineEvent.Kind.LEADER_CHANGED, 0, "leads");
             rig.engine.start();
-            assertThat(told(rig))
-                    .containsExactly(
-                            "STARTED: applies commands from position 1", "LEADER_CHANGED: leads");
+            assertThat(told(rig)).containsExactly("STARTED: applies commands from position 1", "LEADER_CHANGED: leads");
         }
     }
 

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 /** When a leader gets its ticks on a node with many groups. */
 class HostedTicksTest {
 
-    private final Rig rig =
-            new Rig(Rig.ONE, Optional.of(new AwakeHost(new NodeBudget(Long.MAX_VALUE))));
+    private final Rig rig = new Rig(Rig.ONE, Optional.of(new AwakeHost(new NodeBudget(Long.MAX_VALUE))));
     private int ticks;
 
     @BeforeEach

@@ -39,10 +39,7 @@ class HostedTransfersTest {
                     HostMessages.offer(new HostMessages.Offer(snapshot, Bytes.utf8("take"))));
             rig.lanes.runAll();
 
-            rig.arrives(
-                    Rig.TWO,
-                    HostMessages.CHUNK,
-                    HostMessages.chunk(new HostMessages.Chunk(1, 0, state)));
+            rig.arrives(Rig.TWO, HostMessages.CHUNK, HostMessages.chunk(new HostMessages.Chunk(1, 0, state)));
             rig.lanes.runAllButBackground();
             assertThat(otherGroup.tryAcquire()).isFalse();
 

@@ -66,8 +66,7 @@ class LeasedReadsTest {
                 pass(rig, Rig.TICK.toNanos());
             }
             for (long tick : new long[] {-1, 1, 5_000}) {
-                assertThat(read(rig, tick, (input, effects) -> {}))
-                        .isInstanceOf(ReadResult.Refused.class);
+                assertThat(read(rig, tick, (input, effects) -> {})).isInstanceOf(ReadResult.Refused.class);
             }
             assertThat(ready(rig, 1_100).stillValid().getAsBoolean()).isTrue();
         }
@@ -81,7 +80,9 @@ class LeasedReadsTest {
             ReadResult same = read(rig, 0, (input, effects) -> effects.endLeases());
             assertThat(same).isInstanceOf(ReadResult.Refused.class);
             assertThat(before.stillValid().getAsBoolean()).isFalse();
-            assertThat(ready(rig, 0).stillValid().getAsBoolean()).as("a new one").isTrue();
+            assertThat(ready(rig, 0).stillValid().getAsBoolean())
+                    .as("a new one")
+                    .isTrue();
         }
     }
 

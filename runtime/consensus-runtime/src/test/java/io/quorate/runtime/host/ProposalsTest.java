@@ -80,19 +80,13 @@ class ProposalsTest {
         try (Rig rig = Rig.started()) {
             rig.script(decideAll());
             for (int first = 1; first < 30; first += 3) {
-                CompletableFuture<List<ProposalResult>> outcomes =
-                        proposeAll(rig, "a", "b", "c".repeat(90));
+                CompletableFuture<List<ProposalResult>> outcomes = proposeAll(rig, "a", "b", "c".repeat(90));
                 rig.lanes.runAll();
                 assertThat(outcomes)
-                        .isCompletedWithValue(
-                                List.of(
-                                        new ProposalResult.Decided(first, 1, Bytes.utf8("done a")),
-                                        new ProposalResult.Decided(
-                                                first + 1, 1, Bytes.utf8("done b")),
-                                        new ProposalResult.Decided(
-                                                first + 2,
-                                                1,
-                                                Bytes.utf8("done " + "c".repeat(90)))));
+                        .isCompletedWithValue(List.of(
+                                new ProposalResult.Decided(first, 1, Bytes.utf8("done a")),
+                                new ProposalResult.Decided(first + 1, 1, Bytes.utf8("done b")),
+                                new ProposalResult.Decided(first + 2, 1, Bytes.utf8("done " + "c".repeat(90)))));
             }
             assertThat(proposeAll(rig)).isCompletedWithValue(List.of());
         }
@@ -107,9 +101,7 @@ class ProposalsTest {
             rig.lanes.runAll();
             assertThat(rig.journal.content).isEqualTo("a;b;c;d;");
             assertThat(large.join()).map(Refusals::isRefused).containsExactly(false, true);
-            assertThat(many.join())
-                    .map(Refusals::isRefused)
-                    .containsExactly(false, false, false, true);
+            assertThat(many.join()).map(Refusals::isRefused).containsExactly(false, false, false, true);
         }
     }
 
@@ -152,8 +144,7 @@ class ProposalsTest {
             CompletableFuture<List<ProposalResult>> outcomes = proposeAll(rig, "a", "b");
             rig.lanes.runAll();
             assertThat(outcomes)
-                    .isCompletedWithValueMatching(
-                            all -> all.stream().allMatch(Refusals::isRefused));
+                    .isCompletedWithValueMatching(all -> all.stream().allMatch(Refusals::isRefused));
         }
     }
 
@@ -165,8 +156,7 @@ class ProposalsTest {
             rig.lanes.runLoop();
             assertThat(outcome).isNotDone();
             rig.lanes.runAll();
-            assertThat(outcome)
-                    .isCompletedWithValue(new ProposalResult.Decided(1, 1, Bytes.utf8("done x")));
+            assertThat(outcome).isCompletedWithValue(new ProposalResult.Decided(1, 1, Bytes.utf8("done x")));
             assertThat(rig.core().inputs).contains(new Input.Applied<>(1));
         }
     }
@@ -213,8 +203,8 @@ class ProposalsTest {
             rig.script(assignAll());
             CompletableFuture<ProposalResult> outcome = propose(rig, "x");
             rig.lanes.runAll();
-            rig.script((input, effects) ->
-                    effects.abandonProposals(new ConsensusError.LeadershipLost("another leads")));
+            rig.script(
+                    (input, effects) -> effects.abandonProposals(new ConsensusError.LeadershipLost("another leads")));
             rig.arrives(Rig.TWO, HostMessages.MESSAGE, Bytes.utf8("m"));
             rig.lanes.runAll();
             assertThat(outcome).isCompletedWithValueMatching(Refusals::isUnknown);
@@ -251,9 +241,7 @@ class ProposalsTest {
                 }
                 rig.lanes.pass(Rig.LIMITS.proposalTimeout().toNanos() + Rig.TICK.toNanos());
                 assertThat(outcomes)
-                        .allSatisfy(outcome ->
-                                assertThat(outcome)
-                                        .isCompletedWithValueMatching(Refusals::isUnknown));
+                        .allSatisfy(outcome -> assertThat(outcome).isCompletedWithValueMatching(Refusals::isUnknown));
             }
         }
     }
@@ -266,8 +254,8 @@ class ProposalsTest {
                 assertThat(propose(rig, "x")).isNotDone();
             }
             assertThat(propose(rig, "x"))
-                    .isCompletedWithValueMatching(result ->
-                            Refusals.isRefusedBy(ConsensusError.Overloaded.class, result));
+                    .isCompletedWithValueMatching(
+                            result -> Refusals.isRefusedBy(ConsensusError.Overloaded.class, result));
         }
         try (Rig rig = Rig.started()) {
             rig.script(assignAll());
@@ -275,8 +263,8 @@ class ProposalsTest {
                 assertThat(propose(rig, "x".repeat(100))).isNotDone();
             }
             assertThat(propose(rig, "x"))
-                    .isCompletedWithValueMatching(result ->
-                            Refusals.isRefusedBy(ConsensusError.Overloaded.class, result));
+                    .isCompletedWithValueMatching(
+                            result -> Refusals.isRefusedBy(ConsensusError.Overloaded.class, result));
         }
     }
 
@@ -319,8 +307,7 @@ class ProposalsTest {
             CompletableFuture<ProposalResult> outcome = propose(rig, "x");
             rig.lanes.runAll();
             assertThat(rig.engine.status().health()).isEqualTo(Health.FAILED);
-            assertThat(rig.engine.status().failure().orElseThrow())
-                    .isInstanceOf(ConsensusError.ApplyFailed.class);
+            assertThat(rig.engine.status().failure().orElseThrow()).isInstanceOf(ConsensusError.ApplyFailed.class);
             assertThat(outcome).isCompletedWithValueMatching(Refusals::isUnknown);
             rig.journal.broken = null;
             propose(rig, "y");
@@ -359,16 +346,14 @@ class ProposalsTest {
         CompletableFuture<ReadResult> first = read(rig);
         CompletableFuture<ReadResult> second = read(rig);
         assertThat(read(rig).join())
-                .isEqualTo(
-                        new ReadResult.Refused(new ConsensusError.Overloaded("pending reads", 2)));
+                .isEqualTo(new ReadResult.Refused(new ConsensusError.Overloaded("pending reads", 2)));
         rig.lanes.pass(Rig.LIMITS.proposalTimeout().toNanos() + Rig.TICK.toNanos());
         assertThat(first.join()).isInstanceOf(ReadResult.Refused.class);
         assertThat(second.join()).isInstanceOf(ReadResult.Refused.class);
         CompletableFuture<ReadResult> third = read(rig);
         rig.close();
         assertThat(third.join()).isEqualTo(new ReadResult.Refused(new ConsensusError.Closed()));
-        assertThat(rig.engine.read(ReadMode.LEASE).toCompletableFuture().join())
-                .isInstanceOf(ReadResult.Refused.class);
+        assertThat(rig.engine.read(ReadMode.LEASE).toCompletableFuture().join()).isInstanceOf(ReadResult.Refused.class);
     }
 
     private static CompletableFuture<ReadResult> read(Rig rig) {

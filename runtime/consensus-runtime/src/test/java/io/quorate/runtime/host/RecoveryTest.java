@@ -22,8 +22,7 @@ class RecoveryTest {
             rig.log.records.add(Bytes.utf8("b"));
             putSnapshot(rig, 7, "state;");
             rig.engine.start();
-            assertThat(rig.core().history)
-                    .containsExactly("restore 7", "replay 1 a", "replay 2 b", "start 7");
+            assertThat(rig.core().history).containsExactly("restore 7", "replay 1 a", "replay 2 b", "start 7");
             assertThat(rig.journal.content).isEqualTo("state;");
         }
     }
@@ -43,14 +42,11 @@ class RecoveryTest {
     @Test
     void theEffectsOfTheStartTakePlace() {
         try (Rig rig = new Rig()) {
-            rig.prepare =
-                    core ->
-                            core.atStart =
-                                    (input, effects) -> {
-                                        effects.append(Bytes.utf8("fresh"));
-                                        effects.sendWhenDurable(Rig.TWO, "hello");
-                                        effects.decide(1, 1, Bytes.utf8("x"));
-                                    };
+            rig.prepare = core -> core.atStart = (input, effects) -> {
+                effects.append(Bytes.utf8("fresh"));
+                effects.sendWhenDurable(Rig.TWO, "hello");
+                effects.decide(1, 1, Bytes.utf8("x"));
+            };
             rig.engine.start();
             rig.isKnown();
             assertThat(rig.sent).isEmpty();

@@ -59,7 +59,8 @@ public final class Rig implements AutoCloseable {
     /** The introductions of hosts, and the answers to them. */
     final List<Envelope> handshake = new ArrayList<>();
 
-    @Nullable Bytes note;
+    @Nullable
+    Bytes note;
 
     /** Whether there is no room for another note. */
     boolean full;
@@ -83,35 +84,21 @@ public final class Rig implements AutoCloseable {
         MemoryStorageProvider memory = new MemoryStorageProvider();
         Settings none = Settings.defaults(memory);
         Path place = Path.of("rig-" + UUID.randomUUID());
-        this.snapshots =
-                memory.open(new StorageContext(CLUSTER, self, "scripted", place, none))
-                        .snapshots(0);
-        EngineSpec<String> spec =
-                new EngineSpec<>(
-                        "scripted",
-                        EnumSet.complementOf(EnumSet.of(Capability.LEASE_READ)),
-                        context -> {
-                            core = new ScriptedCore(context);
-                            prepare.accept(core);
-                            return core;
-                        },
-                        new StringCodec(),
-                        10,
-                        TICK);
-        EngineContext context =
-                new EngineContext(
-                        CLUSTER,
-                        0,
-                        0,
-                        self,
-                        MEMBERS,
-                        new Wires(),
-                        new Disks(),
-                        journal,
-                        LIMITS,
-                        none,
-                        1,
-                        host);
+        this.snapshots = memory.open(new StorageContext(CLUSTER, self, "scripted", place, none))
+                .snapshots(0);
+        EngineSpec<String> spec = new EngineSpec<>(
+                "scripted",
+                EnumSet.complementOf(EnumSet.of(Capability.LEASE_READ)),
+                context -> {
+                    core = new ScriptedCore(context);
+                    prepare.accept(core);
+                    return core;
+                },
+                new StringCodec(),
+                10,
+                TICK);
+        EngineContext context = new EngineContext(
+                CLUSTER, 0, 0, self, MEMBERS, new Wires(), new Disks(), journal, LIMITS, none, 1, host);
         this.engine = ReplicaEngine.onLanes(spec, context, lanes);
         engine.addListener(events::add);
     }
@@ -136,10 +123,7 @@ public final class Rig implements AutoCloseable {
 
     /** The others say that they know this life of the node. */
     public void isKnown() {
-        Bytes ack =
-                HostMessages.ack(
-                        new HostMessages.IntroductionAck(
-                                OPENING, new Boot(INCARNATION, 1, OPENING, 0)));
+        Bytes ack = HostMessages.ack(new HostMessages.IntroductionAck(OPENING, new Boot(INCARNATION, 1, OPENING, 0)));
         for (Member member : MEMBERS.members()) {
             if (!member.id().equals(self)) {
                 arrives(member.id(), HostMessages.INTRODUCTION_ACK, ack);
@@ -174,8 +158,7 @@ public final class Rig implements AutoCloseable {
             throw new IllegalStateException("does not listen");
         }
         Channel channel = kind == HostMessages.MESSAGE ? Channel.MESSAGES : Channel.BULK;
-        arrivals.onEnvelope(
-                channel, new Envelope(CLUSTER, 0, 0, from, self, kind, payload), presented);
+        arrivals.onEnvelope(channel, new Envelope(CLUSTER, 0, 0, from, self, kind, payload), presented);
     }
 
     /** The messages sent so far, as text. */

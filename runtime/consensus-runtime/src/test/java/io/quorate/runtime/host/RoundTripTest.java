@@ -28,24 +28,7 @@ class RoundTripTest {
     private static void pass(Rig rig, int seconds, long roundTripMillis, long sent) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(roundTripMillis);
         rig.links =
-                List.of(
-                        new PeerLink(
-                                Rig.TWO,
-                                "",
-                                true,
-                                sent,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                1,
-                                nanos,
-                                Optional.empty(),
-                                -1));
+                List.of(new PeerLink(Rig.TWO, "", true, sent, 0, 0, 0, 0, 0, 0, 0, 0, 1, nanos, Optional.empty(), -1));
         for (int i = 0; i < 100 * seconds; i++) {
             rig.lanes.pass(Rig.TICK.toNanos());
         }
@@ -83,8 +66,7 @@ class RoundTripTest {
 
             assertThat(rig.core().inputs)
                     .containsExactly(
-                            new Input.PeerRoundTrip<>(NodeId.of(2), 100),
-                            new Input.PeerRoundTrip<>(NodeId.of(2), 0));
+                            new Input.PeerRoundTrip<>(NodeId.of(2), 100), new Input.PeerRoundTrip<>(NodeId.of(2), 0));
         }
     }
 
@@ -100,12 +82,9 @@ class RoundTripTest {
 
             assertThat(reports(rig))
                     .extracting(EngineEvent::kind)
-                    .containsExactly(
-                            EngineEvent.Kind.TIMEOUT_TOO_SHORT,
-                            EngineEvent.Kind.TIMEOUT_SUFFICIENT);
+                    .containsExactly(EngineEvent.Kind.TIMEOUT_TOO_SHORT, EngineEvent.Kind.TIMEOUT_SUFFICIENT);
             assertThat(reports(rig).get(0).detail())
-                    .isEqualTo(
-                            "the election timeout of 100 ms is too short for the round trip of 80 ms to node 2");
+                    .isEqualTo("the election timeout of 100 ms is too short for the round trip of 80 ms to node 2");
         }
     }
 

@@ -64,7 +64,9 @@ class StallWatchTest {
     }
 
     private long transfers() {
-        return rig.core().inputs.stream().filter(Input.TransferRequested.class::isInstance).count();
+        return rig.core().inputs.stream()
+                .filter(Input.TransferRequested.class::isInstance)
+                .count();
     }
 
     @Test
@@ -89,13 +91,12 @@ class StallWatchTest {
 
     @Test
     void aLongBatchWhoseCommandsProceedIsNoStall() {
-        rig.journal.beforeCommand =
-                () -> {
-                    for (int command = 0; command < 30; command++) {
-                        CommandBoundary.reach();
-                        pass(2_000);
-                    }
-                };
+        rig.journal.beforeCommand = () -> {
+            for (int command = 0; command < 30; command++) {
+                CommandBoundary.reach();
+                pass(2_000);
+            }
+        };
         decide();
         assertThat(rig.journal.position).isOne();
         assertThat(rig.core().inputs).doesNotContain(new Input.ApplyStalled<>(true));

@@ -90,10 +90,7 @@ class StateMachineFaultsTest {
     private void assertSavingIsRetried() {
         decide("a");
         passSeconds(15);
-        assertThat(snapshotEvents())
-                .as("after 0, 2, 6 and 14 s")
-                .hasSize(4)
-                .containsOnly(Kind.SNAPSHOT_FAILED);
+        assertThat(snapshotEvents()).as("after 0, 2, 6 and 14 s").hasSize(4).containsOnly(Kind.SNAPSHOT_FAILED);
         decide("b");
         assertThat(rig.journal.content).isEqualTo("a;b;");
 
@@ -134,21 +131,19 @@ class StateMachineFaultsTest {
     void whateverACommandThrowsStopsTheReplica(Throwable failure) {
         rig.journal.beforeCommand = () -> raise(failure);
         decide("a");
-        assertThat(rig.engine.status().failure().orElseThrow())
-                .isInstanceOf(ConsensusError.ApplyFailed.class);
+        assertThat(rig.engine.status().failure().orElseThrow()).isInstanceOf(ConsensusError.ApplyFailed.class);
     }
 
     @Test
     void aCommandThatClosesItsReplicaIsTheLastAndNoSuccessorStartsBesideIt() {
-        rig.journal.beforeCommand =
-                () -> {
-                    CommandBoundary.reach();
-                    if (rig.journal.position == 1) {
-                        rig.engine.close();
-                        assertThatThrownBy(Rig::started).hasMessageContaining("is still in its");
-                        rig.journal.content += "refused;";
-                    }
-                };
+        rig.journal.beforeCommand = () -> {
+            CommandBoundary.reach();
+            if (rig.journal.position == 1) {
+                rig.engine.close();
+                assertThatThrownBy(Rig::started).hasMessageContaining("is still in its");
+                rig.journal.content += "refused;";
+            }
+        };
         decide("a", "b", "c");
         assertThat(rig.journal.content).isEqualTo("a;refused;b;");
         assertThat(rig.engine.status().health()).isEqualTo(Health.CLOSED);

@@ -22,8 +22,7 @@ class StatusOnDemandTest {
 
     private static final long TWO_MILLIS = 2_000_000;
 
-    private final Rig rig =
-            new Rig(Rig.ONE, Optional.of(new AwakeHost(new NodeBudget(Long.MAX_VALUE))));
+    private final Rig rig = new Rig(Rig.ONE, Optional.of(new AwakeHost(new NodeBudget(Long.MAX_VALUE))));
 
     @BeforeEach
     void start() {

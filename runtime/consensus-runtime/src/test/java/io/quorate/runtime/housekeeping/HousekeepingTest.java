@@ -23,12 +23,10 @@ class HousekeepingTest {
                 CompletableFuture<Void> blocks = new CompletableFuture<>();
                 hung.storage(disk::join);
                 hung.background(disk::join);
-                hung.loopAfter(
-                        1,
-                        () -> {
-                            blocks.complete(null);
-                            disk.join();
-                        });
+                hung.loopAfter(1, () -> {
+                    blocks.complete(null);
+                    disk.join();
+                });
                 assertThat(blocks).succeedsWithin(PATIENCE);
                 assertRunsDelayedTask(hellos);
             } finally {

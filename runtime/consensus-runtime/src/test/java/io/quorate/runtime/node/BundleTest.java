@@ -14,22 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BundleTest {
 
-    private static final GroupMessage OF_ENGINE =
-            new GroupMessage(
-                    ReservedGroups.HOSTED_ENGINES,
-                    2,
-                    3,
-                    new GroupFrame(7, new Lineage(5, 1), 9, Bytes.utf8("ab")));
-    private static final GroupMessage OF_SUBMIT =
-            new GroupMessage(
-                    ReservedGroups.HOSTED_SUBMIT,
-                    0,
-                    255,
-                    new GroupFrame(0xf001, new Lineage(-1, 4), 256, Bytes.EMPTY));
-    private static final String FIRST =
-            "00 03 00000002 00000018 0007 0000000000000005 00000001 0000000000000009 6162";
-    private static final String SECOND =
-            "01 ff 00000000 00000016 f001 ffffffffffffffff 00000004 0000000000000100";
+    private static final GroupMessage OF_ENGINE = new GroupMessage(
+            ReservedGroups.HOSTED_ENGINES, 2, 3, new GroupFrame(7, new Lineage(5, 1), 9, Bytes.utf8("ab")));
+    private static final GroupMessage OF_SUBMIT = new GroupMessage(
+            ReservedGroups.HOSTED_SUBMIT, 0, 255, new GroupFrame(0xf001, new Lineage(-1, 4), 256, Bytes.EMPTY));
+    private static final String FIRST = "00 03 00000002 00000018 0007 0000000000000005 00000001 0000000000000009 6162";
+    private static final String SECOND = "01 ff 00000000 00000016 f001 ffffffffffffffff 00000004 0000000000000100";
 
     private final List<GroupMessage> received = new ArrayList<>();
 
@@ -67,13 +57,7 @@ class BundleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "ffffffff 00000016",
-                "00000000 00000015",
-                "00000000 ffffffff",
-                "00000000 7fffffff"
-            })
+    @ValueSource(strings = {"ffffffff 00000016", "00000000 00000015", "00000000 ffffffff", "00000000 7fffffff"})
     void anImpossibleGenerationOrSizeIsRefused(String fields) {
         assertRefusedAfterTheFirst(hex(FIRST + SECOND.replace("00000000 00000016", fields)));
     }

@@ -23,25 +23,18 @@ class GroupBootstrapTest {
     private static final NodeId TWO = NodeId.of(2);
     private static final NodeId THREE = NodeId.of(3);
 
-    private final PeerNodes peers =
-            new PeerNodes(
-                    new ClusterId("test"),
-                    SELF,
-                    FOUNDERS,
-                    new HandDelivered(SELF, new HashMap<>(), (channel, envelope) -> true),
-                    () -> 0);
+    private final PeerNodes peers = new PeerNodes(
+            new ClusterId("test"),
+            SELF,
+            FOUNDERS,
+            new HandDelivered(SELF, new HashMap<>(), (channel, envelope) -> true),
+            () -> 0);
     private boolean isUnchallenged = true;
 
     private GroupBootstrap under(FoundingRule rule) {
         return new GroupBootstrap(
                 new StoredReplica(
-                        7,
-                        new Lineage(5, 2),
-                        false,
-                        0,
-                        new Founding("toy", Map.of(), FOUNDERS),
-                        Map.of(),
-                        Map.of()),
+                        7, new Lineage(5, 2), false, 0, new Founding("toy", Map.of(), FOUNDERS), Map.of(), Map.of()),
                 new GroupBootstrap.Policy(rule, () -> isUnchallenged),
                 peers);
     }

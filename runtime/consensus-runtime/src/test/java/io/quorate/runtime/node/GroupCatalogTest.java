@@ -29,8 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** The list of groups on a disk that loses power. */
 class GroupCatalogTest {
-    private static final Founding FOUNDING =
-            new Founding("toy", Map.of("size", "1"), Member.voters("a:1"));
+    private static final Founding FOUNDING = new Founding("toy", Map.of("size", "1"), Member.voters("a:1"));
 
     private TestDisk disk = new TestDisk();
     private final ArrayDeque<Runnable> lane = new ArrayDeque<>();
@@ -41,26 +40,17 @@ class GroupCatalogTest {
     }
 
     static GroupCatalog open(TestDisk disk, Executor lane) {
-        StorageContext context =
-                new StorageContext(
-                        new ClusterId("test"),
-                        NodeId.of(1),
-                        SharedStorage.OWNER,
-                        Path.of("nowhere"),
-                        Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16KiB")));
-        RepairableStorage files =
-                RepairableStorage.open(
-                        disk,
-                        context,
-                        lane,
-                        new UUID(1, 1),
-                        SharedStorage.formats(engine -> Optional.empty()),
-                        repaired -> {});
-        return new GroupCatalog(
-                new SharedStorage(files),
-                error -> {
-                    throw error.asException();
-                });
+        StorageContext context = new StorageContext(
+                new ClusterId("test"),
+                NodeId.of(1),
+                SharedStorage.OWNER,
+                Path.of("nowhere"),
+                Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16KiB")));
+        RepairableStorage files = RepairableStorage.open(
+                disk, context, lane, new UUID(1, 1), SharedStorage.formats(engine -> Optional.empty()), repaired -> {});
+        return new GroupCatalog(new SharedStorage(files), error -> {
+            throw error.asException();
+        });
     }
 
     private void losePower() {
@@ -78,14 +68,7 @@ class GroupCatalogTest {
     void recordsOfTheFirstFormatStayReadable() {
         CatalogContents contents = new CatalogContents();
         StoredReplica expected =
-                new StoredReplica(
-                        5,
-                        new Lineage(7, 2),
-                        true,
-                        9,
-                        FOUNDING,
-                        Map.of(5, 17),
-                        Map.of(3, Bytes.utf8("n")));
+                new StoredReplica(5, new Lineage(7, 2), true, 9, FOUNDING, Map.of(5, 17), Map.of(3, Bytes.utf8("n")));
         Stream.of(
                         "01000000050000000000000007000000020100000000000000090003746f7900000001000473697a6500013100000001000000010003613a310000010000000100000005000000110000000100000003000000016e",
                         "0200000006000000000000000700000004")
@@ -107,7 +90,8 @@ class GroupCatalogTest {
 
         assertThat(catalog.contents().all()).isEmpty();
         add(5);
-        assertThat(catalog.get(5).lineage()).isEqualTo(new Lineage(7, first.lineage().life() + 1));
+        assertThat(catalog.get(5).lineage())
+                .isEqualTo(new Lineage(7, first.lineage().life() + 1));
     }
 
     @Test

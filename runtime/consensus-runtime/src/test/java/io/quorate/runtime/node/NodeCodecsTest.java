@@ -35,8 +35,7 @@ class NodeCodecsTest {
 
     @Property(seed = "2", tries = 500)
     void damagedMessagesAreHandled(
-            @ForAll("messages") NodeMessage message,
-            @ForAll(supplier = Damage.Any.class) Damage damage) {
+            @ForAll("messages") NodeMessage message, @ForAll(supplier = Damage.Any.class) Damage damage) {
         damage.assertHandled(
                 Fields.write(message::writeTo),
                 IllegalArgumentException.class,
@@ -51,7 +50,8 @@ class NodeCodecsTest {
 
     @Example
     void aHeartbeatCanReleaseAllGroupsOfANode() {
-        List<Integer> all = IntStream.rangeClosed(0, ReplicaNode.GROUP_MAX).boxed().toList();
+        List<Integer> all =
+                IntStream.rangeClosed(0, ReplicaNode.GROUP_MAX).boxed().toList();
         NodeMessage heartbeat = new NodeMessage.Heartbeat(1, 0, List.of(), all);
 
         assertThat(NodeMessage.decode(heartbeat.kind(), Fields.write(heartbeat::writeTo)))
@@ -83,13 +83,11 @@ class NodeCodecsTest {
     void aTruncatedCatalogRecordIsRefused(@ForAll("records") Bytes record, @ForAll int size) {
         Bytes truncated = record.slice(0, Math.floorMod(size, record.size()));
 
-        assertThatThrownBy(() -> new CatalogContents().apply(truncated))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> new CatalogContents().apply(truncated)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Property(seed = "7", tries = 100)
-    void aRewriteRebuildsTheCatalogAfterAnySuffixOfItsHistory(
-            @ForAll("histories") List<Bytes> history) {
+    void aRewriteRebuildsTheCatalogAfterAnySuffixOfItsHistory(@ForAll("histories") List<Bytes> history) {
         CatalogContents original = new CatalogContents();
         history.forEach(original::apply);
 
@@ -106,15 +104,14 @@ class NodeCodecsTest {
     @Provide
     Arbitrary<NodeMessage> messages() {
         Arbitrary<List<Integer>> lists = groups().list().ofMaxSize(3);
-        Arbitrary<MembershipChange> changes =
-                Combinators.combine(Arbitraries.longs().greaterOrEqual(0), members(), flags())
-                        .as(MembershipChange::new);
+        Arbitrary<MembershipChange> changes = Combinators.combine(
+                        Arbitraries.longs().greaterOrEqual(0), members(), flags())
+                .as(MembershipChange::new);
         return Arbitraries.oneOf(
                 Combinators.combine(longs(), ints(), lists, lists).as(NodeMessage.Heartbeat::new),
                 Combinators.combine(groups(), longs(), lineages(), members().map(all -> all.get(1)))
                         .as(NodeMessage.Join::new),
-                Combinators.combine(longs(), lineages(), foundings(), longs())
-                        .as(NodeMessage.Granted::new),
+                Combinators.combine(longs(), lineages(), foundings(), longs()).as(NodeMessage.Granted::new),
                 Combinators.combine(longs(), texts()).as(NodeMessage.Refused::new),
                 Combinators.combine(
                                 Combinators.combine(groups(), lineages(), flags())
@@ -125,8 +122,7 @@ class NodeCodecsTest {
                         .as(NodeMessage.Added::new),
                 longs().map(NodeMessage.Absent::new),
                 longs().map(NodeMessage.Clock::new),
-                Combinators.combine(groups(), longs(), lineages(), changes)
-                        .as(NodeMessage.Change::new),
+                Combinators.combine(groups(), longs(), lineages(), changes).as(NodeMessage.Change::new),
                 Combinators.combine(longs(), longs(), longs()).as(NodeMessage.Stale::new));
     }
 
@@ -178,19 +174,14 @@ class NodeCodecsTest {
     }
 
     private static Arbitrary<Founding> foundings() {
-        return Combinators.combine(
-                        texts(), Arbitraries.maps(texts(), texts()).ofMaxSize(2), members())
+        return Combinators.combine(texts(), Arbitraries.maps(texts(), texts()).ofMaxSize(2), members())
                 .as(Founding::new);
     }
 
     private static Arbitrary<List<Member>> members() {
         return Combinators.combine(
-                        nodes().list().uniqueElements().ofSize(2),
-                        texts(),
-                        Arbitraries.of(Member.Role.class))
+                        nodes().list().uniqueElements().ofSize(2), texts(), Arbitraries.of(Member.Role.class))
                 .as((ids, clientAddress, role) ->
-                        List.of(
-                                Member.voter(ids.get(0), "a"),
-                                new Member(ids.get(1), "b", clientAddress, role)));
+                        List.of(Member.voter(ids.get(0), "a"), new Member(ids.get(1), "b", clientAddress, role)));
     }
 }

@@ -23,13 +23,12 @@ class PeerAdmissionTest {
     private static final long HASH = 7;
 
     private final GroupCatalog catalog = GroupCatalogTest.open(new TestDisk(), task -> {});
-    private final PeerNodes peers =
-            new PeerNodes(
-                    new ClusterId("test"),
-                    SELF,
-                    FOUNDERS,
-                    new HandDelivered(SELF, new HashMap<>(), (channel, envelope) -> true),
-                    () -> 0);
+    private final PeerNodes peers = new PeerNodes(
+            new ClusterId("test"),
+            SELF,
+            FOUNDERS,
+            new HandDelivered(SELF, new HashMap<>(), (channel, envelope) -> true),
+            () -> 0);
 
     PeerAdmissionTest() {
         peers.all().forEach(peer -> peer.onTick(true, 0));
@@ -37,25 +36,15 @@ class PeerAdmissionTest {
 
     private PeerAdmission addAgain() {
         catalog.remove(GROUP);
-        catalog.add(
-                GROUP,
-                catalog.nextLineage(GROUP, HASH),
-                false,
-                0,
-                new Founding("toy", Map.of(), FOUNDERS));
-        PeerAdmission replica =
-                new PeerAdmission(
-                        catalog.get(GROUP),
-                        catalog,
-                        peers,
-                        new GroupBootstrap.Policy(FoundingRule.DEFAULT, () -> true));
+        catalog.add(GROUP, catalog.nextLineage(GROUP, HASH), false, 0, new Founding("toy", Map.of(), FOUNDERS));
+        PeerAdmission replica = new PeerAdmission(
+                catalog.get(GROUP), catalog, peers, new GroupBootstrap.Policy(FoundingRule.DEFAULT, () -> true));
         replica.begin(false);
         return replica;
     }
 
     private static boolean admits(PeerAdmission replica, int life) {
-        return replica.admits(
-                PEER, new GroupFrame(GROUP, new Lineage(HASH, life), 0, Bytes.EMPTY), () -> 0);
+        return replica.admits(PEER, new GroupFrame(GROUP, new Lineage(HASH, life), 0, Bytes.EMPTY), () -> 0);
     }
 
     @Test
@@ -94,6 +83,8 @@ class PeerAdmissionTest {
 
         assertThat(admits(replica, 3)).isTrue();
         assertThat(replica.maySendTo(PEER)).isTrue();
-        assertThat(admits(addAgain(), 3)).as("a life in which it may have voted").isFalse();
+        assertThat(admits(addAgain(), 3))
+                .as("a life in which it may have voted")
+                .isFalse();
     }
 }

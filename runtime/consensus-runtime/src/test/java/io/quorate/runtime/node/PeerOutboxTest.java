@@ -2,13 +2,13 @@ package io.quorate.runtime.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.support.Burst;
+import io.quorate.support.ReservedGroups;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,17 +22,13 @@ class PeerOutboxTest {
     private final List<Envelope> sent = new ArrayList<>();
     private int payloadBytesMax = 1 << 20;
     private Runnable beforeSend = () -> {};
-    private final Transport transport =
-            (Transport)
-                    Proxy.newProxyInstance(
-                            Transport.class.getClassLoader(),
-                            new Class<?>[] {Transport.class},
-                            (proxy, method, arguments) ->
-                                    method.getName().equals("send")
-                                            ? (Object) send((Envelope) arguments[1])
-                                            : (Object) payloadBytesMax);
-    private final PeerOutbox outbox =
-            new PeerOutbox(new ClusterId("test"), NodeId.of(1), NodeId.of(2), transport);
+    private final Transport transport = (Transport) Proxy.newProxyInstance(
+            Transport.class.getClassLoader(),
+            new Class<?>[] {Transport.class},
+            (proxy, method, arguments) -> method.getName().equals("send")
+                    ? (Object) send((Envelope) arguments[1])
+                    : (Object) payloadBytesMax);
+    private final PeerOutbox outbox = new PeerOutbox(new ClusterId("test"), NodeId.of(1), NodeId.of(2), transport);
 
     private boolean send(Envelope envelope) {
         Runnable once = beforeSend;
@@ -51,9 +47,7 @@ class PeerOutboxTest {
 
     /** Adds a message of each size in one burst, for the groups from 0 on. */
     private void addTogether(int... sizes) {
-        Burst.run(() ->
-                IntStream.range(0, sizes.length)
-                        .forEach(group -> outbox.add(message(group, sizes[group]))));
+        Burst.run(() -> IntStream.range(0, sizes.length).forEach(group -> outbox.add(message(group, sizes[group]))));
     }
 
     /** For each envelope, the groups of its messages. */
@@ -63,7 +57,8 @@ class PeerOutboxTest {
 
     private static List<Integer> groupsOf(Envelope envelope) {
         if (envelope.group() != ReservedGroups.HOSTED_BUNDLES) {
-            return List.of(Objects.requireNonNull(GroupMessage.of(envelope)).frame().group());
+            return List.of(
+                    Objects.requireNonNull(GroupMessage.of(envelope)).frame().group());
         }
         List<Integer> groups = new ArrayList<>();
         Bundle.decode(envelope.payload(), message -> groups.add(message.frame().group()));
@@ -86,9 +81,7 @@ class PeerOutboxTest {
     void messagesThatFitNoBundleTravelAlone() {
         payloadBytesMax = 1;
         addTogether(1, 0, 3);
-        assertThat(sent)
-                .map(GroupMessage::of)
-                .containsExactly(message(0, 1), message(1, 0), message(2, 3));
+        assertThat(sent).map(GroupMessage::of).containsExactly(message(0, 1), message(1, 0), message(2, 3));
     }
 
     @Test
@@ -116,8 +109,7 @@ class PeerOutboxTest {
     void aMessageDoesNotWaitForAnotherThreadsBurst() {
         Burst.run(() -> {
             outbox.add(message(0, 1));
-            CompletableFuture.runAsync(
-                            () -> outbox.add(message(1, 1)), task -> new Thread(task).start())
+            CompletableFuture.runAsync(() -> outbox.add(message(1, 1)), task -> new Thread(task).start())
                     .join();
             assertThat(groups()).isEqualTo("[[0, 1]]");
         });
@@ -127,10 +119,9 @@ class PeerOutboxTest {
     @Test
     void aFailedSendLosesOnlyItsOwnEnvelope() {
         payloadBytesMax = 1;
-        beforeSend =
-                () -> {
-                    throw new IllegalStateException("on purpose");
-                };
+        beforeSend = () -> {
+            throw new IllegalStateException("on purpose");
+        };
         addTogether(1, 1);
         outbox.add(message(2, 1));
         assertThat(groups()).isEqualTo("[[1], [2]]");

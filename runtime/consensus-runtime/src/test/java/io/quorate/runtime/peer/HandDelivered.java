@@ -13,9 +13,7 @@ import java.util.function.BiPredicate;
 
 /** A transport whose envelopes a test delivers itself, to the one listener of each node. */
 public record HandDelivered(
-        NodeId self,
-        Map<NodeId, EnvelopeListener> listeners,
-        BiPredicate<Channel, Envelope> network)
+        NodeId self, Map<NodeId, EnvelopeListener> listeners, BiPredicate<Channel, Envelope> network)
         implements Transport {
     @Override
     public void listen(int group, EnvelopeListener listener) {

@@ -10,8 +10,8 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.runtime.host.ManualLanes;
+import io.quorate.support.ReservedGroups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,21 +39,18 @@ class PeerCallsTest {
     private final PeerCalls two = start(TWO);
 
     private PeerCalls start(NodeId self) {
-        PeerCalls calls =
-                new PeerCalls(
-                        new PeerCalls.Route(
-                                new ClusterId("test"),
-                                self,
-                                new HandDelivered(self, listeners, this::send),
-                                ReservedGroups.CALLS),
-                        lanes,
-                        0);
-        calls.serve(
-                "echo",
-                (from, request) -> {
-                    handled.add(request);
-                    return CompletableFuture.completedStage(request);
-                });
+        PeerCalls calls = new PeerCalls(
+                new PeerCalls.Route(
+                        new ClusterId("test"),
+                        self,
+                        new HandDelivered(self, listeners, this::send),
+                        ReservedGroups.CALLS),
+                lanes,
+                0);
+        calls.serve("echo", (from, request) -> {
+            handled.add(request);
+            return CompletableFuture.completedStage(request);
+        });
         calls.start();
         return calls;
     }
@@ -106,12 +103,10 @@ class PeerCallsTest {
     @Test
     void aSlowHandlerRunsOnceWhileManyOtherRequestsPass() {
         List<CompletableFuture<Bytes>> running = new ArrayList<>();
-        two.serve(
-                "slow",
-                (from, request) -> {
-                    running.add(new CompletableFuture<>());
-                    return running.get(0);
-                });
+        two.serve("slow", (from, request) -> {
+            running.add(new CompletableFuture<>());
+            return running.get(0);
+        });
         CompletableFuture<Bytes> answer = call("slow");
         for (int i = 0; i < 200; i++) {
             call("echo");
@@ -126,16 +121,14 @@ class PeerCallsTest {
 
     @Test
     void theErrorsThatACallerActsOnKeepTheirType() {
-        for (ConsensusError error :
-                List.of(
-                        new ConsensusError.NotLeader(Optional.of(Member.voter(ONE, "a:1"))),
-                        new ConsensusError.StaleMembership(1, 2),
-                        new ConsensusError.Timeout(TIMEOUT),
-                        new ConsensusError.LeadershipLost("why"),
-                        new ConsensusError.Overloaded("changes", 1),
-                        new ConsensusError.Invalid("what"))) {
-            two.serve(
-                    "fail", (from, request) -> CompletableFuture.failedStage(error.asException()));
+        for (ConsensusError error : List.of(
+                new ConsensusError.NotLeader(Optional.of(Member.voter(ONE, "a:1"))),
+                new ConsensusError.StaleMembership(1, 2),
+                new ConsensusError.Timeout(TIMEOUT),
+                new ConsensusError.LeadershipLost("why"),
+                new ConsensusError.Overloaded("changes", 1),
+                new ConsensusError.Invalid("what"))) {
+            two.serve("fail", (from, request) -> CompletableFuture.failedStage(error.asException()));
             assertThat(errorOf(call("fail"))).isEqualTo(error);
         }
         assertThat(errorOf(call("other")).message()).isEqualTo("node 2 does not serve 'other'");

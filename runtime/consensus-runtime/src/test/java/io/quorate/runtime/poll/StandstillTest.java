@@ -20,21 +20,18 @@ class StandstillTest {
     @Test
     void workMayTakeAnyTimeUntilItStandsStill() {
         new Standstill(NodeId.of(2), lanes).watch(result, progress::read);
-        progress.during(
-                "saves its state",
-                () -> {
-                    for (int bytes = 0; bytes < 10; bytes++) {
-                        Progress.add(1);
-                        lanes.pass(STANDSTILL_TIMEOUT.toNanos() * 3 / 4);
-                    }
-                    return assertThat(result).isNotDone();
-                });
+        progress.during("saves its state", () -> {
+            for (int bytes = 0; bytes < 10; bytes++) {
+                Progress.add(1);
+                lanes.pass(STANDSTILL_TIMEOUT.toNanos() * 3 / 4);
+            }
+            return assertThat(result).isNotDone();
+        });
 
         lanes.pass(STANDSTILL_TIMEOUT.toNanos() / 2);
 
         assertThatThrownBy(() -> result.getNow(0L))
-                .hasRootCauseMessage(
-                        "node 2 has made no progress with its snapshot for 3600 s: it saves its state");
+                .hasRootCauseMessage("node 2 has made no progress with its snapshot for 3600 s: it saves its state");
     }
 
     @Test

@@ -30,17 +30,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A damaged node and its peers. */
 class PeerRepairTest {
 
-    private static final RepairMessage THE_COMMAND =
-            found(Map.of(new CommandId(1, 1), RepairRig.COMMAND));
+    private static final RepairMessage THE_COMMAND = found(Map.of(new CommandId(1, 1), RepairRig.COMMAND));
 
     private final RepairRig rig = new RepairRig();
 
     @Test
     void membersThatOnlyTheLogNamesAreAskedAtTheirNewestAddress() throws IOException {
-        rig.logged =
-                List.of(
-                        new Membership(4, List.of(SELF, Member.voter(PEER.id(), "old"))),
-                        new Membership(9, List.of(SELF, PEER)));
+        rig.logged = List.of(
+                new Membership(4, List.of(SELF, Member.voter(PEER.id(), "old"))),
+                new Membership(9, List.of(SELF, PEER)));
         Member replaced = Member.voter(NodeId.of(3), PEER.address());
         Member configured = Member.voter(NodeId.of(4), "four");
 
@@ -88,8 +86,7 @@ class PeerRepairTest {
 
         rig.deliver(new RepairMessage.Fetch(0, 1, 0));
 
-        assertThat(rig.sent)
-                .endsWith(new RepairMessage.Chunk(0, 1, 0, Bytes.utf8(isReplaced ? "" : "s")));
+        assertThat(rig.sent).endsWith(new RepairMessage.Chunk(0, 1, 0, Bytes.utf8(isReplaced ? "" : "s")));
     }
 
     @Test
@@ -111,9 +108,7 @@ class PeerRepairTest {
                     .cause()
                     .isInstanceOfSatisfying(
                             ConsensusException.class,
-                            e ->
-                                    assertThat(e.error())
-                                            .isInstanceOf(ConsensusError.StorageFailed.class));
+                            e -> assertThat(e.error()).isInstanceOf(ConsensusError.StorageFailed.class));
             assertThat(failing.disk.attemptsAfterFailure).as("step %d", step).isZero();
         }
     }

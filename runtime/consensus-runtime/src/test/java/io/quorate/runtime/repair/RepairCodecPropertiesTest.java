@@ -28,10 +28,8 @@ class RepairCodecPropertiesTest {
 
     @Property(seed = "2", tries = 500)
     void damageNeverThrowsAndTruncationIsRefused(
-            @ForAll("messages") RepairMessage message,
-            @ForAll(supplier = Damage.Any.class) Damage damage) {
-        Optional<RepairMessage> decoded =
-                RepairCodec.decode(damage.applyTo(RepairCodec.encode(message)));
+            @ForAll("messages") RepairMessage message, @ForAll(supplier = Damage.Any.class) Damage damage) {
+        Optional<RepairMessage> decoded = RepairCodec.decode(damage.applyTo(RepairCodec.encode(message)));
 
         if (damage.kind() == Damage.Kind.TRUNCATE) {
             assertThat(decoded).isEmpty();
@@ -51,7 +49,6 @@ class RepairCodecPropertiesTest {
                 Combinators.combine(ints(), longs(), longs(), snapshots().optional(), commands)
                         .as(RepairMessage.Found::new),
                 Combinators.combine(ints(), longs(), longs()).as(RepairMessage.Fetch::new),
-                Combinators.combine(ints(), longs(), longs(), bytes())
-                        .as(RepairMessage.Chunk::new));
+                Combinators.combine(ints(), longs(), longs(), bytes()).as(RepairMessage.Chunk::new));
     }
 }

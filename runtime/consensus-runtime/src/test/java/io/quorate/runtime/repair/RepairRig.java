@@ -45,13 +45,12 @@ final class RepairRig implements Transport {
     static final String SEGMENT = "0000000000000001.wal";
     static final Bytes COMMAND = Bytes.utf8("command");
 
-    private static final StorageContext CONTEXT =
-            new StorageContext(
-                    CLUSTER,
-                    SELF.id(),
-                    "toy",
-                    Path.of("nowhere"),
-                    Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16KiB")));
+    private static final StorageContext CONTEXT = new StorageContext(
+            CLUSTER,
+            SELF.id(),
+            "toy",
+            Path.of("nowhere"),
+            Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16KiB")));
 
     final TestDisk disk = new TestDisk();
     final ManualLanes lanes = new ManualLanes();
@@ -80,8 +79,7 @@ final class RepairRig implements Transport {
     }
 
     RepairableStorage open() {
-        return RepairableStorage.open(
-                disk, CONTEXT, Runnable::run, new UUID(1, 1), formats, what -> {});
+        return RepairableStorage.open(disk, CONTEXT, Runnable::run, new UUID(1, 1), formats, what -> {});
     }
 
     RepairLink link() {
@@ -90,22 +88,16 @@ final class RepairRig implements Transport {
 
     /** Loses the log's segment, and begins its repair. */
     CompletableFuture<Optional<String>> repair(Member... configured) throws IOException {
-        Repair repair =
-                new Repair(
-                        DamagedStorage.open(disk.without(SEGMENT), CONTEXT, formats),
-                        link(),
-                        what -> {});
+        Repair repair = new Repair(DamagedStorage.open(disk.without(SEGMENT), CONTEXT, formats), link(), what -> {});
         ConsensusError.Corrupt damage = new ConsensusError.Corrupt("disk/" + SEGMENT, 0, "lost");
-        CompletionStage<Optional<String>> outcome =
-                repair.start(damage, applied, List.of(configured));
+        CompletionStage<Optional<String>> outcome = repair.start(damage, applied, List.of(configured));
         lanes.runAll();
         return outcome.toCompletableFuture();
     }
 
     void deliver(RepairMessage message) {
         listener.onEnvelope(
-                Channel.BULK,
-                new Envelope(CLUSTER, 0, 0, PEER.id(), SELF.id(), 0, RepairCodec.encode(message)));
+                Channel.BULK, new Envelope(CLUSTER, 0, 0, PEER.id(), SELF.id(), 0, RepairCodec.encode(message)));
         lanes.runAll();
     }
 

@@ -47,15 +47,12 @@ class ScrubberTest implements Scrubber.Owner {
     }
 
     private ConsensusEngine engine() {
-        return (ConsensusEngine)
-                Proxy.newProxyInstance(
-                        getClass().getClassLoader(),
-                        new Class<?>[] {ConsensusEngine.class},
-                        (proxy, method, arguments) -> {
-                            calls.add(method.getName());
-                            snapshot = new CompletableFuture<>();
-                            return snapshot;
-                        });
+        return (ConsensusEngine) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ConsensusEngine.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    snapshot = new CompletableFuture<>();
+                    return snapshot;
+                });
     }
 
     @Override

@@ -3,20 +3,20 @@ package io.quorate.runtime.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.api.Election;
-import io.quorate.api.TransportProvider;
-import io.quorate.api.TransportContext;
-import io.quorate.api.Transport;
-import io.quorate.api.Setting;
-import io.quorate.api.ReplicaBuilder;
-import io.quorate.api.Replica;
-import io.quorate.api.NodeId;
-import io.quorate.api.Member;
-import io.quorate.api.HostPort;
-import io.quorate.api.EngineProvider;
-import io.quorate.api.EngineContext;
-import io.quorate.api.ConsensusEngine;
 import io.quorate.api.Capability;
+import io.quorate.api.ConsensusEngine;
+import io.quorate.api.Election;
+import io.quorate.api.EngineContext;
+import io.quorate.api.EngineProvider;
+import io.quorate.api.HostPort;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaBuilder;
+import io.quorate.api.Setting;
+import io.quorate.api.Transport;
+import io.quorate.api.TransportContext;
+import io.quorate.api.TransportProvider;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -107,7 +107,9 @@ class ReplicaChoicesTest {
         }
     }
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private ClassLoader usual;
 
     @BeforeEach
@@ -120,8 +122,7 @@ class ReplicaChoicesTest {
         Path services = Files.createDirectories(folder.resolve("META-INF/services"));
         List<String> names = List.of(engines).stream().map(Class::getName).toList();
         Files.write(services.resolve(EngineProvider.class.getName()), names);
-        Files.writeString(
-                services.resolve(TransportProvider.class.getName()), Transports.class.getName());
+        Files.writeString(services.resolve(TransportProvider.class.getName()), Transports.class.getName());
         Thread.currentThread().setContextClassLoader(new OnlyThese(folder, usual));
     }
 

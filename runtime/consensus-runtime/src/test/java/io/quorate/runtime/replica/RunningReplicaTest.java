@@ -40,12 +40,17 @@ class RunningReplicaTest {
     private Optional<ConsensusError> failure = Optional.empty();
 
     private Replica replica() {
-        Map<String, Object> group =
-                Map.of("engine", fake(ConsensusEngine.class, (method, arguments) -> engine(method)),
-                        "sessions", rig.sessions,
-                        "transport", fake(Transport.class, (method, arguments) -> true),
-                        "startCallbacks", Callbacks.IN_PLACE,
-                        "concerns", List.of());
+        Map<String, Object> group = Map.of(
+                "engine",
+                fake(ConsensusEngine.class, (method, arguments) -> engine(method)),
+                "sessions",
+                rig.sessions,
+                "transport",
+                fake(Transport.class, (method, arguments) -> true),
+                "startCallbacks",
+                Callbacks.IN_PLACE,
+                "concerns",
+                List.of());
         return new RunningReplica(fake(OpenGroup.class, (method, arguments) -> group.get(method)), state, parts);
     }
 
@@ -59,7 +64,20 @@ class RunningReplicaTest {
 
     private EngineStatus status() {
         EngineStatus.Health health = failure.isEmpty() ? EngineStatus.Health.RUNNING : EngineStatus.Health.FAILED;
-        return new EngineStatus(ONE, "", health, "", false, leader, 1, 1, 1, 0, Membership.initial(Member.voters("a:1")), List.of(), failure);
+        return new EngineStatus(
+                ONE,
+                "",
+                health,
+                "",
+                false,
+                leader,
+                1,
+                1,
+                1,
+                0,
+                Membership.initial(Member.voters("a:1")),
+                List.of(),
+                failure);
     }
 
     @Test
@@ -97,7 +115,9 @@ class RunningReplicaTest {
         assertThat(replica.awaitLeader(Duration.ZERO)).isEqualTo(ONE);
 
         leader = Optional.empty();
-        assertThatThrownBy(() -> replica.awaitLeader(Duration.ofMillis(1))).hasMessageContaining("timed out").hasStackTraceContaining("waits for votes");
+        assertThatThrownBy(() -> replica.awaitLeader(Duration.ofMillis(1)))
+                .hasMessageContaining("timed out")
+                .hasStackTraceContaining("waits for votes");
 
         failure = Optional.of(new ConsensusError.Corrupt("log", 7, "torn"));
         assertThatThrownBy(() -> replica.awaitLeader(Duration.ofDays(1))).hasMessageContaining("torn");

@@ -59,10 +59,9 @@ class Alarms implements VersionedStateMachine {
     Bytes run(Decision decision) {
         executed++;
         String[] words = decision.command().toUtf8().split(" ", -1);
-        boolean isDone =
-                words.length == 1
-                        ? context.cancelTimer(words[0])
-                        : context.setTimer(words[0], Duration.ofMillis(Long.parseLong(words[1])));
+        boolean isDone = words.length == 1
+                ? context.cancelTimer(words[0])
+                : context.setTimer(words[0], Duration.ofMillis(Long.parseLong(words[1])));
         return Bytes.utf8(Boolean.toString(isDone));
     }
 
@@ -130,15 +129,13 @@ class Alarms implements VersionedStateMachine {
 
         @Override
         public StateSnapshot prepareSnapshot() {
-            return new Saved(
-                    position,
-                    Fields.write(out -> {
-                        out.writeInt(rows.size());
-                        for (Map.Entry<Bytes, Bytes> row : rows.entrySet()) {
-                            Fields.bytes(out, row.getKey());
-                            Fields.bytes(out, row.getValue());
-                        }
-                    }));
+            return new Saved(position, Fields.write(out -> {
+                out.writeInt(rows.size());
+                for (Map.Entry<Bytes, Bytes> row : rows.entrySet()) {
+                    Fields.bytes(out, row.getKey());
+                    Fields.bytes(out, row.getValue());
+                }
+            }));
         }
 
         @Override

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.runtime.session.CallerAttempts.Applied;
+import io.quorate.support.session.CallerFailure;
 import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -30,10 +30,9 @@ class CallerOrderTest {
 
     private static void assertRefusedForGood(ThrowingCallable call) {
         assertThatThrownBy(call)
-                .matches(thrown ->
-                        thrown instanceof CallerFailure failure
-                                && failure.code() == CallerFailure.Code.OUT_OF_ORDER
-                                && !failure.isOutcomeUnknown());
+                .matches(thrown -> thrown instanceof CallerFailure failure
+                        && failure.code() == CallerFailure.Code.OUT_OF_ORDER
+                        && !failure.isOutcomeUnknown());
     }
 
     @Test

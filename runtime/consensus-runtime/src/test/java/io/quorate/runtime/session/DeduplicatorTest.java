@@ -8,10 +8,10 @@ import io.quorate.api.Decision;
 import io.quorate.api.DurableStateMachine;
 import io.quorate.api.StateMachine;
 import io.quorate.api.StateSnapshot;
-import io.quorate.support.session.SessionTable;
-import io.quorate.support.Recipient;
 import io.quorate.runtime.admission.SendWindow;
 import io.quorate.runtime.session.Outcome.Kind;
+import io.quorate.support.Recipient;
+import io.quorate.support.session.SessionTable;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -110,19 +110,16 @@ class DeduplicatorTest {
     }
 
     private Outcome apply(Bytes command) {
-        return Outcome.decode(
-                machine.apply(List.of(new Decision(machine.lastApplied() + 1, 1, command))).get(0));
+        return Outcome.decode(machine.apply(List.of(new Decision(machine.lastApplied() + 1, 1, command)))
+                .get(0));
     }
 
     private void open() {
-        assertThat(apply(new SessionCommand.Open(1_000, 500).encode()).kind())
-                .isEqualTo(Kind.OPENED);
+        assertThat(apply(new SessionCommand.Open(1_000, 500).encode()).kind()).isEqualTo(Kind.OPENED);
     }
 
     private Outcome call(long time, long sequence, SessionCommand.Key key, Bytes command) {
-        return apply(
-                new SessionCommand.Call(time, 1, sequence, sequence - 1, key, command, false)
-                        .encode());
+        return apply(new SessionCommand.Call(time, 1, sequence, sequence - 1, key, command, false).encode());
     }
 
     private byte[] snapshot() throws IOException {
@@ -142,9 +139,7 @@ class DeduplicatorTest {
     }
 
     private Kind ordered(long sequence, long acknowledged) {
-        return apply(
-                        new SessionCommand.Call(1_000, 1, sequence, acknowledged, null, PAY, true)
-                                .encode())
+        return apply(new SessionCommand.Call(1_000, 1, sequence, acknowledged, null, PAY, true).encode())
                 .kind();
     }
 
@@ -183,8 +178,8 @@ class DeduplicatorTest {
         open();
         call(1_000, 1, null, PAY);
         ClientSession session = new ClientSession(1, 1_000, new SendWindow(null));
-        Recipient.<Bytes>stageOf(caller ->
-                session.finish(session.add(new Submission(null, PAY, 0, caller)), 1 << 20, 0));
+        Recipient.<Bytes>stageOf(
+                caller -> session.finish(session.add(new Submission(null, PAY, 0, caller)), 1 << 20, 0));
         assertThat(durable.rows).containsKey(SessionRows.outcomeKey(1, 1));
 
         apply(session.takeAcknowledgement().orElseThrow().bodies().get(0));
@@ -203,7 +198,9 @@ class DeduplicatorTest {
         assertThat(state.count).isEqualTo(1);
 
         call(1_101, 3, null, PAY);
-        assertThat(durable.rows).doesNotContainKey(SessionRows.keyKey(KEY.name())).hasSize(3);
+        assertThat(durable.rows)
+                .doesNotContainKey(SessionRows.keyKey(KEY.name()))
+                .hasSize(3);
         call(1_101, 4, KEY, PAY);
         assertThat(state.count).isEqualTo(3);
     }
@@ -211,20 +208,14 @@ class DeduplicatorTest {
     @Test
     void consecutiveCallsReachTheStateAsOneBatchWithTheirOwnPositions() {
         open();
-        machine.apply(
-                IntStream.rangeClosed(1, 3)
-                        .mapToObj(i ->
-                                new Decision(
-                                        1 + i,
-                                        1,
-                                        new SessionCommand.Call(1_000, 1, i, 0, null, PAY, false)
-                                                .encode()))
-                        .toList());
+        machine.apply(IntStream.rangeClosed(1, 3)
+                .mapToObj(
+                        i -> new Decision(1 + i, 1, new SessionCommand.Call(1_000, 1, i, 0, null, PAY, false).encode()))
+                .toList());
 
         assertThat(state.batches).isEqualTo(1);
         assertThat(state.executed)
-                .containsExactly(
-                        new Decision(2, 1, PAY), new Decision(3, 1, PAY), new Decision(4, 1, PAY));
+                .containsExactly(new Decision(2, 1, PAY), new Decision(3, 1, PAY), new Decision(4, 1, PAY));
     }
 
     @ParameterizedTest
@@ -257,9 +248,7 @@ class DeduplicatorTest {
     }
 
     private Object storedRows() throws IOException {
-        return state instanceof DurableCount durable
-                ? new HashMap<>(durable.rows)
-                : Bytes.wrap(snapshot());
+        return state instanceof DurableCount durable ? new HashMap<>(durable.rows) : Bytes.wrap(snapshot());
     }
 
     @Test
@@ -278,8 +267,7 @@ class DeduplicatorTest {
 
     @Test
     void aStateThatLostItsRowsAndAnUnknownCommandStopTheReplica() {
-        assertThatThrownBy(() -> call(1_000, 1, null, PAY))
-                .hasMessageContaining("lost its session rows");
+        assertThatThrownBy(() -> call(1_000, 1, null, PAY)).hasMessageContaining("lost its session rows");
         assertThatThrownBy(() -> apply(SessionCommand.MARK.concat(Bytes.wrap(new byte[] {99}))))
                 .hasMessageContaining("newer version");
     }
@@ -307,38 +295,19 @@ class DeduplicatorTest {
         String one = "0000000000000001";
         String pay = "706179";
 
-        assertThat(new SessionCommand.Open(1_000, 1).encode().toHex())
-                .isEqualTo(mark + "01" + time + one);
-        assertThat(new SessionCommand.Call(1_000, 1, 1, 0, KEY, PAY, false).encode().toHex())
-                .isEqualTo(
-                        mark
-                                + "03"
-                                + time
-                                + one
-                                + one
-                                + "0001"
-                                + "0000000000000064"
-                                + "0000000a"
-                                + "016b"
-                                + pay);
+        assertThat(new SessionCommand.Open(1_000, 1).encode().toHex()).isEqualTo(mark + "01" + time + one);
+        assertThat(new SessionCommand.Call(1_000, 1, 1, 0, KEY, PAY, false)
+                        .encode()
+                        .toHex())
+                .isEqualTo(mark + "03" + time + one + one + "0001" + "0000000000000064" + "0000000a" + "016b" + pay);
         assertThat(Bytes.wrap(snapshot()).toHex())
-                .isEqualTo(
-                        mark
-                                + ("0000000174" + "0000000901" + time)
-                                + ("0000000973"
-                                        + one
-                                        + "00000018"
-                                        + "00000000000001f4"
-                                        + time
-                                        + "0000000000000000")
-                                + ("000000116f" + one + one + "00000003" + pay)
-                                + ("000000026b6b"
-                                        + "0000000f"
-                                        + "000000000000044c"
-                                        + "acf3978d"
-                                        + pay)
-                                + "ffffffff"
-                                + "01");
+                .isEqualTo(mark
+                        + ("0000000174" + "0000000901" + time)
+                        + ("0000000973" + one + "00000018" + "00000000000001f4" + time + "0000000000000000")
+                        + ("000000116f" + one + one + "00000003" + pay)
+                        + ("000000026b6b" + "0000000f" + "000000000000044c" + "acf3978d" + pay)
+                        + "ffffffff"
+                        + "01");
     }
 
     @Test

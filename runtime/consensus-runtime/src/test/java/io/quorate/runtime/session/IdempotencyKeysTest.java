@@ -21,8 +21,7 @@ class IdempotencyKeysTest {
 
     private static final int KEYS_MAX = 400;
 
-    private final IdempotencyKeys keys =
-            new IdempotencyKeys(new SessionRows(false), outcome -> true);
+    private final IdempotencyKeys keys = new IdempotencyKeys(new SessionRows(false), outcome -> true);
 
     /** Replicas of all releases must keep and refuse the same keys. */
     @Test
@@ -36,9 +35,7 @@ class IdempotencyKeysTest {
             keys.expire(time);
             model.values().stream()
                     .filter(key -> key.deadlineMillis() < time)
-                    .sorted(
-                            Comparator.comparingLong(UsedKey::deadlineMillis)
-                                    .thenComparing(UsedKey::name))
+                    .sorted(Comparator.comparingLong(UsedKey::deadlineMillis).thenComparing(UsedKey::name))
                     .limit(16)
                     .toList()
                     .forEach(key -> model.remove(key.name()));
@@ -73,18 +70,13 @@ class IdempotencyKeysTest {
 
     @Test
     void busyUserDoesNotLowerTheLimitWhileAMemberIsUnheard() {
-        keys.executeOnce(
-                new SessionCommand.Key(1, 3_000_001, Bytes.utf8("k")),
-                Bytes.EMPTY,
-                0,
-                () -> Bytes.EMPTY);
+        keys.executeOnce(new SessionCommand.Key(1, 3_000_001, Bytes.utf8("k")), Bytes.EMPTY, 0, () -> Bytes.EMPTY);
         KeyShares shares = new KeyShares(Duration.ofHours(1), () -> 0);
         for (int i = 0; i < 50_000; i++) {
             shares.limitOf("busy", 3_000_001);
         }
         SessionCommand.Key busy =
-                new SessionCommand.Key(
-                        1, shares.limitOf("busy", 3_000_001), CallerIds.key("busy", "k"));
+                new SessionCommand.Key(1, shares.limitOf("busy", 3_000_001), CallerIds.key("busy", "k"));
         assertThat(busy.keysMax()).isLessThan(shares.limitOf("other", 3_000_001));
 
         keys.executeOnce(busy.asSent(0, 3_000_001), Bytes.EMPTY, 0, () -> Bytes.EMPTY);

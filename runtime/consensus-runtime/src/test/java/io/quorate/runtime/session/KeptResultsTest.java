@@ -134,21 +134,13 @@ class KeptResultsTest {
 
     private long openForCaller() {
         long tag = CallerIds.tag("alice", position);
-        machine.apply(
-                List.of(next(new SessionCommand.OpenForCaller(START, 300_000, tag).encode())));
+        machine.apply(List.of(next(new SessionCommand.OpenForCaller(START, 300_000, tag).encode())));
         return CallerIds.session(tag, position);
     }
 
     private Decision call(long time, long session, long sequence, long acknowledged, long size) {
         return next(
-                new SessionCommand.Call(
-                                time,
-                                session,
-                                sequence,
-                                acknowledged,
-                                null,
-                                Codec.LONG.encode(size))
-                        .encode());
+                new SessionCommand.Call(time, session, sequence, acknowledged, null, Codec.LONG.encode(size)).encode());
     }
 
     private Outcome outcomeOf(Decision decision) {
@@ -169,14 +161,14 @@ class KeptResultsTest {
             burst.add(call(START, session, sequence, 0, MIB + sequence));
         }
 
-        List<Outcome> outcomes = machine.apply(burst).stream().map(Outcome::decode).toList();
+        List<Outcome> outcomes =
+                machine.apply(burst).stream().map(Outcome::decode).toList();
 
         assertThat(outcomes.subList(0, 16)).allMatch(outcome -> outcome.kind() == Kind.APPLIED);
         assertThat(outcomes.subList(16, 40)).allMatch(KeptResults.WAITING::equals);
         assertThat(outcomeOf(call(START, session, 17, 0, MIB + 17))).isEqualTo(KeptResults.WAITING);
         for (int sequence = 17; sequence <= 40; sequence++) {
-            assertResult(
-                    call(START, session, sequence, sequence - 10, MIB + sequence), MIB + sequence);
+            assertResult(call(START, session, sequence, sequence - 10, MIB + sequence), MIB + sequence);
         }
         assertResult(call(START, session, 40, 30, MIB + 40), MIB + 40);
         assertThat(executed).isEqualTo(40);
@@ -195,8 +187,7 @@ class KeptResultsTest {
     @Test
     void staleResultsMakeWayForOtherCallersAndAreNotLost() {
         long own = openForReplica();
-        List<Long> slow =
-                List.of(openForCaller(), openForCaller(), openForCaller(), openForCaller());
+        List<Long> slow = List.of(openForCaller(), openForCaller(), openForCaller(), openForCaller());
         long live = openForCaller();
         slow.forEach(session -> assertResult(call(START, session, 1, 0, 10 * MIB), 10 * MIB));
         long late = START + KeptResults.STALE_MILLIS;
@@ -226,8 +217,8 @@ class KeptResultsTest {
                 .as("at the replica that has spilled it")
                 .isEqualTo(KeptResults.WAITING);
 
-        machine.apply(
-                List.of(next(SessionCommand.Call.acknowledgement(START, session, 3).encode())));
+        machine.apply(List.of(
+                next(SessionCommand.Call.acknowledgement(START, session, 3).encode())));
         machine.restore(position, new ByteArrayInputStream(saved.toByteArray()));
         assertThat(outcomeOf(call(START, session, 3, 0, 10 * MIB)).encode())
                 .as("once that has freed it")
@@ -236,8 +227,7 @@ class KeptResultsTest {
         machine = ReplicaSessions.withSessions(new Typed());
         machine.restore(position, new ByteArrayInputStream(saved.toByteArray()));
 
-        assertThat(outcomeOf(call(START, session, 3, 2, 10 * MIB)).encode())
-                .isEqualTo(KeptResults.ABSENT);
+        assertThat(outcomeOf(call(START, session, 3, 2, 10 * MIB)).encode()).isEqualTo(KeptResults.ABSENT);
         assertThat(executed).isEqualTo(3);
     }
 
@@ -296,7 +286,8 @@ class KeptResultsTest {
         machine = ReplicaSessions.withSessions(new Durable());
         Bytes large = Codec.LONG.encode(3L * MIB);
 
-        assertThat(Holding.apply(machine, List.of(next(large), next(large), next(large))).results())
+        assertThat(Holding.apply(machine, List.of(next(large), next(large), next(large)))
+                        .results())
                 .hasSize(2);
         assertThat(executed).isEqualTo(2);
     }
@@ -347,7 +338,8 @@ class KeptResultsTest {
         use(true);
         Bytes large = Codec.LONG.encode(3L * MIB);
 
-        assertThat(Holding.apply(machine, List.of(next(large), next(large), next(large))).results())
+        assertThat(Holding.apply(machine, List.of(next(large), next(large), next(large)))
+                        .results())
                 .hasSize(2);
         assertThat(machine.lastApplied()).isEqualTo(2);
     }

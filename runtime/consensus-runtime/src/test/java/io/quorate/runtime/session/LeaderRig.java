@@ -2,8 +2,6 @@ package io.quorate.runtime.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.api.ReadMode;
-import java.util.function.Function;
 import io.quorate.api.Bytes;
 import io.quorate.api.Channel;
 import io.quorate.api.ClusterId;
@@ -20,8 +18,8 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.ProposalResult;
+import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Storage;
 import io.quorate.api.SubmitLimits;
@@ -31,6 +29,7 @@ import io.quorate.runtime.forward.Run;
 import io.quorate.runtime.host.ManualLanes;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.ReservedGroups;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,6 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The sessions of node 1, which leads an engine that decides at once. Time passes by hand. */
@@ -62,37 +62,30 @@ public final class LeaderRig {
     private EnvelopeListener listener;
 
     public LeaderRig(StateMachine state, NodeId... nodes) {
-        members =
-                Membership.initial(Stream.of(nodes).map(id -> Member.voter(id, "n" + id)).toList());
-        EngineContext context =
-                new EngineContext(
-                        new ClusterId("test"),
-                        0,
-                        0,
-                        SELF,
-                        members,
-                        fake(Transport.class, this::transport),
-                        fake(Storage.class, this::storage),
-                        state,
-                        new EngineLimits(
-                                COMMAND_BYTES_MAX, 100, 100_000, 100, Duration.ofSeconds(10)),
-                        null,
-                        1);
-        sessions =
-                new ReplicaSessions(
-                        context,
-                        SubmitLimits.DEFAULT,
-                        lanes,
-                        () -> NOW_MILLIS + lanes.nanoTime() / 1_000_000);
+        members = Membership.initial(
+                Stream.of(nodes).map(id -> Member.voter(id, "n" + id)).toList());
+        EngineContext context = new EngineContext(
+                new ClusterId("test"),
+                0,
+                0,
+                SELF,
+                members,
+                fake(Transport.class, this::transport),
+                fake(Storage.class, this::storage),
+                state,
+                new EngineLimits(COMMAND_BYTES_MAX, 100, 100_000, 100, Duration.ofSeconds(10)),
+                null,
+                1);
+        sessions = new ReplicaSessions(
+                context, SubmitLimits.DEFAULT, lanes, () -> NOW_MILLIS + lanes.nanoTime() / 1_000_000);
         sessions.start(fake(ConsensusEngine.class, this::engine));
     }
 
     public static <T> T fake(Class<T> type, BiFunction<String, Object[], Object> answers) {
-        return type.cast(
-                Proxy.newProxyInstance(
-                        type.getClassLoader(),
-                        new Class<?>[] {type},
-                        (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> answers.apply(method.getName(), arguments)));
     }
 
     private Object transport(String method, Object[] arguments) {
@@ -119,17 +112,16 @@ public final class LeaderRig {
             case "status" -> status();
             case "read" -> CompletableFuture.completedFuture(reads.apply((ReadMode) arguments[0]));
             case "propose" ->
-                    hasMajority
-                            ? CompletableFuture.completedFuture(decide((Bytes) arguments[0]))
-                            : new CompletableFuture<>();
+                hasMajority
+                        ? CompletableFuture.completedFuture(decide((Bytes) arguments[0]))
+                        : new CompletableFuture<>();
             case "proposeAll" ->
-                    hasMajority
-                            ? CompletableFuture.completedFuture(
-                                    ((List<?>) arguments[0])
-                                            .stream()
-                                                    .map(command -> decide((Bytes) command))
-                                                    .toList())
-                            : new CompletableFuture<>();
+                hasMajority
+                        ? CompletableFuture.completedFuture(((List<?>) arguments[0])
+                                .stream()
+                                        .map(command -> decide((Bytes) command))
+                                        .toList())
+                        : new CompletableFuture<>();
             default -> "";
         };
     }
@@ -155,30 +147,26 @@ public final class LeaderRig {
         decided.add(command);
         Decision decision = new Decision(decided.size(), 1, command);
         return new ProposalResult.Decided(
-                decided.size(), 1, sessions.stateMachine().apply(List.of(decision)).get(0));
+                decided.size(),
+                1,
+                sessions.stateMachine().apply(List.of(decision)).get(0));
     }
 
     /** Delivers a reading of the peer's clock, with no version. */
     void hearUnversionedPeer() {
-        Transport wire =
-                fake(
-                        Transport.class,
-                        (method, arguments) -> {
-                            if (method.equals("send")) {
-                                listener.onEnvelope(
-                                        (Channel) arguments[0], (Envelope) arguments[1]);
-                            }
-                            return transport(method, arguments);
-                        });
-        Bytes reading =
-                Fields.write(out -> {
-                    out.writeLong(NOW_MILLIS);
-                    out.writeShort(0);
-                    new Announcements(PEER, 0, () -> Long.MAX_VALUE, () -> 0).writeOwn(out);
-                });
+        Transport wire = fake(Transport.class, (method, arguments) -> {
+            if (method.equals("send")) {
+                listener.onEnvelope((Channel) arguments[0], (Envelope) arguments[1]);
+            }
+            return transport(method, arguments);
+        });
+        Bytes reading = Fields.write(out -> {
+            out.writeLong(NOW_MILLIS);
+            out.writeShort(0);
+            new Announcements(PEER, 0, () -> Long.MAX_VALUE, () -> 0).writeOwn(out);
+        });
         new ForwardLink(
-                        new PeerCalls.Route(
-                                new ClusterId("test"), PEER, wire, ReservedGroups.SUBMIT),
+                        new PeerCalls.Route(new ClusterId("test"), PEER, wire, ReservedGroups.SUBMIT),
                         new ForwardLink.Sizes(1 << 20, 100))
                 .send(SELF, ForwardLink.Kind.CLOCK, Run.of(0, 0, reading));
     }

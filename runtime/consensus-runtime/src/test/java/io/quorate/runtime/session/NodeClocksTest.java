@@ -7,13 +7,13 @@ import io.quorate.api.EngineContext;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
-import io.quorate.support.session.ClockReadings;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.host.GroupHost;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.ReservedGroups;
+import io.quorate.support.session.ClockReadings;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
@@ -36,54 +36,35 @@ class NodeClocksTest {
     private long peerRestartNanos;
     private OptionalLong nodeReading = OptionalLong.of(MILLIS + 7_000);
 
-    private final Transport transport =
-            stub(
-                    Transport.class,
-                    (proxy, method, arguments) ->
-                            method.getName().equals("send")
-                                    ? (Object) (++requests > 0)
-                                    : (Object) (1 << 20));
-    private final GroupHost host =
-            stub(
-                    GroupHost.class,
-                    (proxy, method, arguments) ->
-                            peerRestartNanos > (Long) arguments[1]
-                                    ? OptionalLong.empty()
-                                    : nodeReading);
+    private final Transport transport = stub(
+            Transport.class,
+            (proxy, method, arguments) ->
+                    method.getName().equals("send") ? (Object) (++requests > 0) : (Object) (1 << 20));
+    private final GroupHost host = stub(
+            GroupHost.class,
+            (proxy, method, arguments) -> peerRestartNanos > (Long) arguments[1] ? OptionalLong.empty() : nodeReading);
     private final ClockReadings readings = new ClockReadings(() -> MILLIS, () -> nanos);
-    private final PeerClocks clocks =
-            new PeerClocks(
-                    new EngineContext(
-                            CLUSTER,
-                            0,
-                            0,
-                            SELF,
-                            MEMBERS,
-                            transport,
-                            null,
-                            null,
-                            null,
-                            null,
-                            1,
-                            Optional.of(host)),
-                    new ForwardLink(
-                            new PeerCalls.Route(CLUSTER, SELF, transport, ReservedGroups.SUBMIT),
-                            new ForwardLink.Sizes(1 << 20, 1 << 20)),
-                    readings,
-                    new Announcements(SELF, 0, () -> 0, () -> nanos),
-                    () -> 0,
-                    false,
-                    () -> false,
-                    () -> hasKeys);
+    private final PeerClocks clocks = new PeerClocks(
+            new EngineContext(CLUSTER, 0, 0, SELF, MEMBERS, transport, null, null, null, null, 1, Optional.of(host)),
+            new ForwardLink(
+                    new PeerCalls.Route(CLUSTER, SELF, transport, ReservedGroups.SUBMIT),
+                    new ForwardLink.Sizes(1 << 20, 1 << 20)),
+            readings,
+            new Announcements(SELF, 0, () -> 0, () -> nanos),
+            () -> 0,
+            false,
+            () -> false,
+            () -> hasKeys);
 
     private static <T> T stub(Class<T> type, InvocationHandler handler) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     /** The first exchange, with a peer whose state machine has this version. */
     private void meet(int version) {
-        assertThat(requestsAfter(0)).as("the node's clock brings no announcement").isOne();
+        assertThat(requestsAfter(0))
+                .as("the node's clock brings no announcement")
+                .isOne();
         clocks.onReading(
                 PEER,
                 Fields.write(out -> {

@@ -10,10 +10,10 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
-import io.quorate.support.session.ClockReadings;
 import io.quorate.runtime.forward.ForwardLink;
 import io.quorate.runtime.peer.PeerCalls;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.session.ClockReadings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,21 +30,20 @@ class OtherVersionsTest {
     private static final NodeId SECOND = NodeId.of(2);
     private static final NodeId THIRD = NodeId.of(3);
     private static final Membership MEMBERS = Membership.initial(Member.voters("n1", "n2", "n3"));
-    private static final EngineStatus STATUS =
-            new EngineStatus(
-                    SELF,
-                    "",
-                    EngineStatus.Health.RUNNING,
-                    "",
-                    false,
-                    Optional.empty(),
-                    1,
-                    0,
-                    0,
-                    0,
-                    MEMBERS,
-                    List.of(),
-                    Optional.empty());
+    private static final EngineStatus STATUS = new EngineStatus(
+            SELF,
+            "",
+            EngineStatus.Health.RUNNING,
+            "",
+            false,
+            Optional.empty(),
+            1,
+            0,
+            0,
+            0,
+            MEMBERS,
+            List.of(),
+            Optional.empty());
 
     private long nanos;
     private List<PeerLink> links = List.of();
@@ -54,21 +53,15 @@ class OtherVersionsTest {
 
     private PeerClocks newClocks() {
         ClusterId cluster = new ClusterId("test");
-        Transport transport =
-                LeaderRig.fake(
-                        Transport.class,
-                        (method, arguments) ->
-                                switch (method) {
-                                    case "payloadBytesMax", "carriedBytesMax" -> 1 << 20;
-                                    case "links" -> links;
-                                    default -> true;
-                                });
+        Transport transport = LeaderRig.fake(Transport.class, (method, arguments) -> switch (method) {
+            case "payloadBytesMax", "carriedBytesMax" -> 1 << 20;
+            case "links" -> links;
+            default -> true;
+        });
         return new PeerClocks(
-                new EngineContext(
-                        cluster, 0, 0, SELF, MEMBERS, transport, null, null, null, null, 1),
+                new EngineContext(cluster, 0, 0, SELF, MEMBERS, transport, null, null, null, null, 1),
                 new ForwardLink(
-                        new PeerCalls.Route(cluster, SELF, transport, 1),
-                        new ForwardLink.Sizes(1 << 20, 1 << 20)),
+                        new PeerCalls.Route(cluster, SELF, transport, 1), new ForwardLink.Sizes(1 << 20, 1 << 20)),
                 new ClockReadings(() -> 0, () -> nanos),
                 announcements,
                 () -> 0,
@@ -78,27 +71,9 @@ class OtherVersionsTest {
     }
 
     private void connect(NodeId... peers) {
-        links =
-                Stream.of(peers)
-                        .map(id ->
-                                new PeerLink(
-                                        id,
-                                        "",
-                                        true,
-                                        0,
-                                        0,
-                                        0,
-                                        0,
-                                        0,
-                                        0,
-                                        0,
-                                        0,
-                                        0,
-                                        0,
-                                        0,
-                                        Optional.empty(),
-                                        -1))
-                        .toList();
+        links = Stream.of(peers)
+                .map(id -> new PeerLink(id, "", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, Optional.empty(), -1))
+                .toList();
     }
 
     private void hear(NodeId peer, int version) {
@@ -119,8 +94,7 @@ class OtherVersionsTest {
         hear(SECOND, 2);
 
         assertThat(needsAfter(0).isWaiting()).isTrue();
-        assertThat(needsAfter(2_000))
-                .isEqualTo(new OtherVersions.Needs(new TreeMap<>(), false, false));
+        assertThat(needsAfter(2_000)).isEqualTo(new OtherVersions.Needs(new TreeMap<>(), false, false));
         others.onPassed(MEMBERS, nanos);
         assertThat(others.mayExist()).as("while the third may have any version").isTrue();
 
@@ -151,7 +125,9 @@ class OtherVersionsTest {
         hear(THIRD, 1);
 
         assertThat(needsAfter(10_000).reachable()).containsExactly(Map.entry(1, List.of(THIRD)));
-        assertThat(needsAfter(10_000).isWaiting()).as("after a pause of this process").isTrue();
+        assertThat(needsAfter(10_000).isWaiting())
+                .as("after a pause of this process")
+                .isTrue();
         for (int i = 0; i < 3; i++) {
             assertThat(needsAfter(500).isWaiting()).isTrue();
         }

@@ -10,8 +10,8 @@ import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.api.Transport;
-import io.quorate.support.session.ClockReadings;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.session.ClockReadings;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
@@ -26,12 +26,10 @@ class PeerClocksTest {
     private static final long HOUR = 3_600_000;
     private static final long YEAR = 365 * 24 * HOUR;
     private static final long[] SPANS = {0, 1, 3_000, 40_000, HOUR, 12 * YEAR};
-    private static final Transport NO_LINKS =
-            (Transport)
-                    Proxy.newProxyInstance(
-                            Transport.class.getClassLoader(),
-                            new Class<?>[] {Transport.class},
-                            (proxy, method, arguments) -> List.of());
+    private static final Transport NO_LINKS = (Transport) Proxy.newProxyInstance(
+            Transport.class.getClassLoader(),
+            new Class<?>[] {Transport.class},
+            (proxy, method, arguments) -> List.of());
 
     private long trueMillis = 1_800_000_000_000L;
     private long errorMillis;
@@ -48,29 +46,17 @@ class PeerClocksTest {
 
         Replica(int id) {
             this.id = NodeId.of(id);
-            EngineContext context =
-                    new EngineContext(
-                            new ClusterId("test"),
-                            0,
-                            0,
-                            this.id,
-                            members,
-                            NO_LINKS,
-                            null,
-                            null,
-                            null,
-                            null,
-                            1);
-            this.clocks =
-                    new PeerClocks(
-                            context,
-                            null,
-                            new ClockReadings(this::wallMillis, this::nanoTime),
-                            new Announcements(this.id, 0, () -> 0, this::nanoTime),
-                            () -> groupMillis,
-                            false,
-                            () -> false,
-                            () -> false);
+            EngineContext context = new EngineContext(
+                    new ClusterId("test"), 0, 0, this.id, members, NO_LINKS, null, null, null, null, 1);
+            this.clocks = new PeerClocks(
+                    context,
+                    null,
+                    new ClockReadings(this::wallMillis, this::nanoTime),
+                    new Announcements(this.id, 0, () -> 0, this::nanoTime),
+                    () -> groupMillis,
+                    false,
+                    () -> false,
+                    () -> false);
         }
 
         long wallMillis() {
@@ -82,48 +68,44 @@ class PeerClocksTest {
         }
 
         void hear(Replica peer) {
-            Bytes reading =
-                    Fields.write(out -> {
-                        out.writeLong(peer.wallMillis());
-                        out.writeShort(0);
-                        new Announcements(peer.id, 0, () -> Long.MAX_VALUE, () -> 0).writeOwn(out);
-                    });
+            Bytes reading = Fields.write(out -> {
+                out.writeLong(peer.wallMillis());
+                out.writeShort(0);
+                new Announcements(peer.id, 0, () -> Long.MAX_VALUE, () -> 0).writeOwn(out);
+            });
             clocks.onReading(peer.id, reading, false);
         }
 
         OptionalLong timestamp(boolean leads) {
-            EngineStatus status =
-                    new EngineStatus(
-                            id,
-                            "",
-                            EngineStatus.Health.RUNNING,
-                            "",
-                            leads,
-                            Optional.empty(),
-                            1,
-                            0,
-                            0,
-                            0,
-                            members,
-                            List.of(),
-                            Optional.empty());
+            EngineStatus status = new EngineStatus(
+                    id,
+                    "",
+                    EngineStatus.Health.RUNNING,
+                    "",
+                    leads,
+                    Optional.empty(),
+                    1,
+                    0,
+                    0,
+                    0,
+                    members,
+                    List.of(),
+                    Optional.empty());
             return clocks.timestamp(status, nanoTime());
         }
     }
 
     private Replica[] begin(int size) {
         groupMillis = 0;
-        members =
-                Membership.initial(
-                        IntStream.rangeClosed(1, size)
-                                .mapToObj(id -> Member.voter(NodeId.of(id), "n" + id))
-                                .toList());
+        members = Membership.initial(IntStream.rangeClosed(1, size)
+                .mapToObj(id -> Member.voter(NodeId.of(id), "n" + id))
+                .toList());
         return IntStream.rangeClosed(1, size).mapToObj(Replica::new).toArray(Replica[]::new);
     }
 
     /**
-     * The group's time never passes the true time. So a deadline lasts if it was counted from the
-     * true time or a later one.
+     * The group's time never passes the true time. So a deadline lasts if it was counted from the true time or a later
+     * one.
      */
     @Test
     void noKeyOrSessionEndsBeforeItsDurationHasPassed() {
@@ -202,8 +184,7 @@ class PeerClocksTest {
     @Test
     void truncatedReadingIsIgnored() {
         Replica[] replicas = begin(2);
-        replicas[0].clocks.onReading(
-                replicas[1].id, Fields.write(out -> out.writeLong(trueMillis)), false);
+        replicas[0].clocks.onReading(replicas[1].id, Fields.write(out -> out.writeLong(trueMillis)), false);
         assertThat(replicas[0].timestamp(false)).isEmpty();
     }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * A log of two sessions whose runs of calls overlap, change one field midway, and cross the end of
- * the window. More keys expire at once than one call removes.
+ * A log of two sessions whose runs of calls overlap, change one field midway, and cross the end of the window. More
+ * keys expire at once than one call removes.
  */
 final class RandomLog {
 
@@ -60,18 +60,16 @@ final class RandomLog {
 
     private void addCall(boolean hasKey) {
         sequence++;
-        SessionCommand.Key key =
-                hasKey ? new SessionCommand.Key(10, KEYS, Bytes.utf8("k" + sequence)) : null;
-        add(
-                new SessionCommand.Call(
-                                time,
-                                session,
-                                sequence,
-                                acknowledged,
-                                key,
-                                Bytes.utf8("c" + sequence),
-                                (session + time) % 3 == 0)
-                        .encode());
+        SessionCommand.Key key = hasKey ? new SessionCommand.Key(10, KEYS, Bytes.utf8("k" + sequence)) : null;
+        add(new SessionCommand.Call(
+                        time,
+                        session,
+                        sequence,
+                        acknowledged,
+                        key,
+                        Bytes.utf8("c" + sequence),
+                        (session + time) % 3 == 0)
+                .encode());
     }
 
     private void add(Bytes command) {

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplicatedContextTest {
 
     private static final long DAY = 86_400_000;
-    private static final Announce ANNOUNCE =
-            new Announce(1_000, new TreeMap<>(Map.of(NodeId.of(1), 1)));
+    private static final Announce ANNOUNCE = new Announce(1_000, new TreeMap<>(Map.of(NodeId.of(1), 1)));
 
     private Alarms state = new Alarms(1, 0);
     private StateMachine machine = ReplicaSessions.withSessions(state);
@@ -40,9 +39,7 @@ class ReplicatedContextTest {
     }
 
     private static Alarms alarms(boolean isDurable, int version, int oldestReader) {
-        return isDurable
-                ? new Alarms.Durable(version, oldestReader)
-                : new Alarms(version, oldestReader);
+        return isDurable ? new Alarms.Durable(version, oldestReader) : new Alarms(version, oldestReader);
     }
 
     private String apply(Bytes command) {
@@ -74,8 +71,7 @@ class ReplicatedContextTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void timersFireOnceInOrderAndInBoundedBatchesAfterARestore(boolean isDurable)
-            throws IOException {
+    void timersFireOnceInOrderAndInBoundedBatchesAfterARestore(boolean isDurable) throws IOException {
         use(alarms(isDurable, 1, 0));
         apply(ANNOUNCE.encode());
         for (String command : List.of("z 20", "y 20", "x 10", "w 5", "w 30", "v 1", "v", "u 31")) {
@@ -111,8 +107,7 @@ class ReplicatedContextTest {
         apply(ANNOUNCE.encode());
         assertThat(at(1_000, 1_000, "b " + Long.MAX_VALUE)).isEqualTo("true");
         at(1_000, 1_000, "c -5");
-        assertThatThrownBy(() -> state.context.setTimer("d", Duration.ZERO))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> state.context.setTimer("d", Duration.ZERO)).isInstanceOf(IllegalStateException.class);
 
         assertThat(fire(1_000 * DAY)).containsExactly("c@5");
     }
@@ -121,8 +116,7 @@ class ReplicatedContextTest {
     @ValueSource(booleans = {false, true})
     void aStateMachineWithoutAVersionStopsWhereTimersBegin(boolean isDurable) throws IOException {
         use(alarms(isDurable, 0, 0));
-        assertThatThrownBy(() -> apply(ANNOUNCE.encode()))
-                .hasMessageContaining("position 1 requires version 1");
+        assertThatThrownBy(() -> apply(ANNOUNCE.encode())).hasMessageContaining("position 1 requires version 1");
     }
 
     @Test
@@ -170,19 +164,16 @@ class ReplicatedContextTest {
         Alarms.Durable durable = new Alarms.Durable(2, 2);
         use(durable);
         apply(Bytes.utf8("a"));
-        assertThat(durable.rows.get(SessionRows.TIME_KEY))
-                .isEqualTo(SessionRows.encodeTime(0, true));
+        assertThat(durable.rows.get(SessionRows.TIME_KEY)).isEqualTo(SessionRows.encodeTime(0, true));
 
         apply(new SessionCommand.Open(1_000, 1_000).encode());
-        assertThat(durable.rows.get(SessionRows.TIME_KEY))
-                .isEqualTo(SessionRows.encodeTime(1_000, true));
+        assertThat(durable.rows.get(SessionRows.TIME_KEY)).isEqualTo(SessionRows.encodeTime(1_000, true));
     }
 
     /** Release 0.5.0 refuses only a time row of a format above 2. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aStateThatHasHadACallerKeepsAFormatThatOlderBuildsRefuse(boolean isDurable)
-            throws IOException {
+    void aStateThatHasHadACallerKeepsAFormatThatOlderBuildsRefuse(boolean isDurable) throws IOException {
         use(alarms(isDurable, 1, 0));
         apply(new SessionCommand.Open(1_000, 1_000).encode());
         assertThat(storedFormat()).isEqualTo(1);
@@ -197,10 +188,9 @@ class ReplicatedContextTest {
     }
 
     private int storedFormat() throws IOException {
-        Map<Bytes, Bytes> rows =
-                state instanceof Alarms.Durable durable
-                        ? durable.rows
-                        : SnapshotWithRows.open(new ByteArrayInputStream(snapshot())).rows();
+        Map<Bytes, Bytes> rows = state instanceof Alarms.Durable durable
+                ? durable.rows
+                : SnapshotWithRows.open(new ByteArrayInputStream(snapshot())).rows();
         return rows.getOrDefault(SessionRows.TIME_KEY, Bytes.EMPTY).get(0);
     }
 
@@ -210,7 +200,9 @@ class ReplicatedContextTest {
         Alarms.Durable durable = new Alarms.Durable(1, 0);
         restore(durable, snapshot());
 
-        assertThat(durable.reads).as("at the start, during the restore, and after it").isEqualTo(3);
+        assertThat(durable.reads)
+                .as("at the start, during the restore, and after it")
+                .isEqualTo(3);
     }
 
     @Test
@@ -223,67 +215,61 @@ class ReplicatedContextTest {
         Stamp stamp = new Stamp(1_000, 1_001);
 
         assertThat(ANNOUNCE.encode().toHex()).isEqualTo(mark + "04" + time + members);
-        assertThat(new Fire(stamp, 3).encode().toHex())
-                .isEqualTo(mark + "05" + time + due + "00000003");
-        assertThat(new Stamped(stamp, Requiring.wrap(2, Bytes.utf8("a"))).encode().toHex())
+        assertThat(new Fire(stamp, 3).encode().toHex()).isEqualTo(mark + "05" + time + due + "00000003");
+        assertThat(new Stamped(stamp, Requiring.wrap(2, Bytes.utf8("a")))
+                        .encode()
+                        .toHex())
                 .isEqualTo(mark + "06" + time + due + mark + "07" + "00000002" + "61");
         assertThat(Bytes.wrap(snapshot()).toHex())
                 .as("readable by a build without versions")
-                .isEqualTo(
-                        mark + "0000000174" + "0000000901" + "0".repeat(16) + writer + "ffffffff");
+                .isEqualTo(mark + "0000000174" + "0000000901" + "0".repeat(16) + writer + "ffffffff");
 
         apply(ANNOUNCE.encode());
         at(1_000, 1_000, "a 1");
         assertThat(Bytes.wrap(snapshot()).toHex())
-                .isEqualTo(
-                        mark
-                                + ("0000000174" + "0000000902" + time)
-                                + writer
-                                + ("0000000176" + "0000000e" + "00000001" + members)
-                                + ("000000026161" + "00000020" + "0000000000000002")
-                                + (due + "7fffffffffffffff" + due)
-                                + "ffffffff");
+                .isEqualTo(mark
+                        + ("0000000174" + "0000000902" + time)
+                        + writer
+                        + ("0000000176" + "0000000e" + "00000001" + members)
+                        + ("000000026161" + "00000020" + "0000000000000002")
+                        + (due + "7fffffffffffffff" + due)
+                        + "ffffffff");
     }
 
     @Test
     void timerThatThrowsStopsADurableStateBeforeItsCommit() {
-        use(
-                new Alarms.Durable(1, 0) {
-                    @Override
-                    public void applyGroupTimer(String name) {
-                        throw new IllegalStateException("on purpose");
-                    }
-                });
+        use(new Alarms.Durable(1, 0) {
+            @Override
+            public void applyGroupTimer(String name) {
+                throw new IllegalStateException("on purpose");
+            }
+        });
         apply(ANNOUNCE.encode());
         at(1_000, 1_000, "a 1");
-        assertThatThrownBy(() -> fire(2_000))
-                .hasMessageContaining("on purpose")
-                .hasMessageContaining("Delete no file");
+        assertThatThrownBy(() -> fire(2_000)).hasMessageContaining("on purpose").hasMessageContaining("Delete no file");
         assertThat(state.lastApplied()).isEqualTo(2);
     }
 
     @Test
     void durableStateFailsWithItsOwnError() {
         RuntimeException own = new ConsensusError.Invalid("on purpose").asException();
-        use(
-                new Alarms.Durable(1, 0) {
-                    @Override
-                    public Bytes execute(Decision decision) {
-                        throw own;
-                    }
-                });
+        use(new Alarms.Durable(1, 0) {
+            @Override
+            public Bytes execute(Decision decision) {
+                throw own;
+            }
+        });
         assertThatThrownBy(() -> apply(Bytes.utf8("a"))).isSameAs(own);
     }
 
     @Test
     void skippedPositionCostsADurableStateNoCommit() {
-        use(
-                new Alarms.Durable(1, 0) {
-                    @Override
-                    public void skipTo(long skipped) {
-                        loaded = "skipped to " + skipped;
-                    }
-                });
+        use(new Alarms.Durable(1, 0) {
+            @Override
+            public void skipTo(long skipped) {
+                loaded = "skipped to " + skipped;
+            }
+        });
         machine.skipTo(3);
         assertThat(state.loaded).isEqualTo("skipped to 3");
     }

@@ -38,25 +38,23 @@ class SessionFormatsTest {
     void aCallKeepsItsFieldsAndHasTheOverheadThatItReports() {
         for (int distance = 1; distance <= SessionCommand.WINDOW_SIZE; distance++) {
             SessionCommand.Key key =
-                    random.nextBoolean()
-                            ? null
-                            : new SessionCommand.Key(random.nextLong(), random.nextInt(), name());
+                    random.nextBoolean() ? null : new SessionCommand.Key(random.nextLong(), random.nextInt(), name());
             long acknowledged = random.nextLong() >>> 2;
-            SessionCommand.Call call =
-                    new SessionCommand.Call(
-                            random.nextLong(),
-                            random.nextLong(),
-                            acknowledged + distance,
-                            acknowledged,
-                            key,
-                            body(),
-                            random.nextBoolean());
+            SessionCommand.Call call = new SessionCommand.Call(
+                    random.nextLong(),
+                    random.nextLong(),
+                    acknowledged + distance,
+                    acknowledged,
+                    key,
+                    body(),
+                    random.nextBoolean());
             Bytes encoded = call.encode();
 
             assertThat(SessionCommand.isMarked(encoded)).isTrue();
             assertThat(SessionCommand.decode(encoded)).isEqualTo(call);
             assertThat(encoded.size())
-                    .isEqualTo(SessionCommand.Call.overhead(key) + call.command().size());
+                    .isEqualTo(
+                            SessionCommand.Call.overhead(key) + call.command().size());
             assertThat(SessionCommand.Call.unwrap(new Decision(7, 3, encoded), key))
                     .isEqualTo(new Decision(7, 3, call.command()));
         }
@@ -88,8 +86,10 @@ class SessionFormatsTest {
             UsedKey key = new UsedKey(name(), number, random.nextInt(), body());
 
             assertThat(SessionRows.number(SessionRows.sessionKey(id), 0)).isEqualTo(id);
-            assertThat(SessionRows.number(SessionRows.outcomeKey(id, number), 0)).isEqualTo(id);
-            assertThat(SessionRows.number(SessionRows.outcomeKey(id, number), 1)).isEqualTo(number);
+            assertThat(SessionRows.number(SessionRows.outcomeKey(id, number), 0))
+                    .isEqualTo(id);
+            assertThat(SessionRows.number(SessionRows.outcomeKey(id, number), 1))
+                    .isEqualTo(number);
             assertThat(SessionRows.decodeTime(SessionRows.encodeTime(number, i % 2 == 0)))
                     .isEqualTo(number);
             assertThat(UsedKey.decode(key.name(), key.encode())).isEqualTo(key);
@@ -102,7 +102,6 @@ class SessionFormatsTest {
         byte[] time = SessionRows.encodeTime(1, true).toByteArray();
         time[0] = 5;
 
-        assertThatThrownBy(() -> SessionRows.decodeTime(Bytes.wrap(time)))
-                .isInstanceOf(ConsensusException.class);
+        assertThatThrownBy(() -> SessionRows.decodeTime(Bytes.wrap(time))).isInstanceOf(ConsensusException.class);
     }
 }

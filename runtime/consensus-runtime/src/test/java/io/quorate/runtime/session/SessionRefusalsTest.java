@@ -8,10 +8,9 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Positioned;
 import io.quorate.api.ProposalResult;
-import io.quorate.api.ReadResult;
-import io.quorate.support.session.CallerFailure;
-import io.quorate.support.Recipient;
 import io.quorate.runtime.position.ReplicaPositions;
+import io.quorate.support.Recipient;
+import io.quorate.support.session.CallerFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -40,8 +39,7 @@ class SessionRefusalsTest {
     void emptyKeyFailsTheRecipientOfAPosition() {
         CompletionStage<Positioned<Bytes>> call =
                 Recipient.stageOf(recipient -> rig.sessions.submitWithPosition("", A, recipient));
-        assertThatThrownBy(() -> rig.await(call))
-                .hasMessageContaining("an idempotency key has 1 to");
+        assertThatThrownBy(() -> rig.await(call)).hasMessageContaining("an idempotency key has 1 to");
     }
 
     @Test
@@ -86,8 +84,7 @@ class SessionRefusalsTest {
     @Test
     void attemptNeedsTheClockOfAnotherMember() {
         LeaderRig unheard = new LeaderRig(new Alarms(0, 0), LeaderRig.SELF, LeaderRig.PEER);
-        assertThatThrownBy(() -> attempt(unheard).getNow(null))
-                .hasMessageContaining("no other member has answered");
+        assertThatThrownBy(() -> attempt(unheard).getNow(null)).hasMessageContaining("no other member has answered");
     }
 
     @Test
@@ -95,8 +92,7 @@ class SessionRefusalsTest {
         CallerShare share = new CallerShare("commands", 100, 100);
         CompletableFuture<String> first = new CompletableFuture<>();
         share.run(75, () -> first);
-        assertThatThrownBy(() -> share.run(1, () -> first))
-                .hasMessageContaining("the size of commands");
+        assertThatThrownBy(() -> share.run(1, () -> first)).hasMessageContaining("the size of commands");
         first.complete("done");
         assertThat(rig.await(share.run(75, () -> first))).isEqualTo("done");
     }
@@ -105,10 +101,8 @@ class SessionRefusalsTest {
     void resultWithoutAPositionSaysThatTheCommandHasTakenEffect() {
         ReplicaPositions closed = rig.sessions.positions();
         closed.fail(new ConsensusError.Closed());
-        CompletionStage<Positioned<Bytes>> call =
-                Recipient.stageOf(recipient ->
-                        new Submission(null, A, 0, recipient, closed)
-                                .complete(new Outcome(Outcome.Kind.APPLIED, A)));
+        CompletionStage<Positioned<Bytes>> call = Recipient.stageOf(recipient ->
+                new Submission(null, A, 0, recipient, closed).complete(new Outcome(Outcome.Kind.APPLIED, A)));
         assertThatThrownBy(() -> rig.await(call)).hasMessageContaining("has taken effect");
     }
 
@@ -117,9 +111,7 @@ class SessionRefusalsTest {
         String ticket = rig.await(rig.sessions.callers().open("user", 7, 0));
         rig.sessions.positions().fail(new ConsensusError.Closed());
         CompletionStage<?> call =
-                rig.sessions
-                        .callers()
-                        .submit("user", new CallerCommand(A, "", ticket, 1, 0, false), 0);
+                rig.sessions.callers().submit("user", new CallerCommand(A, "", ticket, 1, 0, false), 0);
         assertThatThrownBy(() -> rig.await(call))
                 .cause()
                 .isInstanceOfSatisfying(

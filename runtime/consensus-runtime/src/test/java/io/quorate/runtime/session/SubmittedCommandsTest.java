@@ -12,8 +12,7 @@ class SubmittedCommandsTest {
 
     @Test
     void timeAndContentAreFoundWithinAVersionAndAStamp() {
-        Bytes command =
-                ContextCommand.Requiring.wrap(2, new ContextCommand.Stamped(STAMP, PAY).encode());
+        Bytes command = ContextCommand.Requiring.wrap(2, new ContextCommand.Stamped(STAMP, PAY).encode());
         assertThat(SubmittedCommands.timeOf(command)).hasValue(1_000);
         assertThat(SubmittedCommands.contentOf(command)).contains(PAY);
     }

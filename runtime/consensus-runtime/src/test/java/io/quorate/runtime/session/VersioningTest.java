@@ -22,18 +22,17 @@ class VersioningTest {
     private static final Bytes OLD = Bytes.utf8("old");
     private static final Bytes NEW = Bytes.utf8("new");
 
-    private final Alarms state =
-            new Alarms(1, 0) {
-                @Override
-                public int requiredVersionOf(Bytes command) {
-                    return command.equals(NEW) ? 1 : 0;
-                }
+    private final Alarms state = new Alarms(1, 0) {
+        @Override
+        public int requiredVersionOf(Bytes command) {
+            return command.equals(NEW) ? 1 : 0;
+        }
 
-                @Override
-                public boolean requiresTimers(Bytes command) {
-                    return !command.equals(OLD) && super.requiresTimers(command);
-                }
-            };
+        @Override
+        public boolean requiresTimers(Bytes command) {
+            return !command.equals(OLD) && super.requiresTimers(command);
+        }
+    };
 
     private LeaderRig alone() {
         return new LeaderRig(state, LeaderRig.SELF);
@@ -56,17 +55,14 @@ class VersioningTest {
         assertThat(ContextCommand.decode(rig.decided.get(rig.decided.size() - 1)))
                 .isInstanceOfSatisfying(
                         ContextCommand.Stamped.class,
-                        stamped ->
-                                assertThat(stamped.command())
-                                        .isEqualTo(ContextCommand.Requiring.wrap(1, NEW)));
+                        stamped -> assertThat(stamped.command()).isEqualTo(ContextCommand.Requiring.wrap(1, NEW)));
     }
 
     @Test
     void proposalIsRefusedIfAMemberLacksItsVersion() {
         LeaderRig rig = withPeer();
         rig.hearUnversionedPeer();
-        assertThat(refusalOf(rig, NEW))
-                .isEqualTo(new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)));
+        assertThat(refusalOf(rig, NEW)).isEqualTo(new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)));
         assertThat(state.executed).isZero();
     }
 
@@ -86,8 +82,7 @@ class VersioningTest {
         rig.lanes.pass(Duration.ofMillis(100).toNanos());
         CallerCommand call = new CallerCommand(Bytes.utf8("alarm 5"), "", "", 0, 0, false);
         assertThatThrownBy(() -> rig.await(rig.sessions.callers().submit("user", call, 0)))
-                .hasMessageContaining(
-                        new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)).message());
+                .hasMessageContaining(new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)).message());
         assertThat(state.executed).isZero();
     }
 
@@ -116,25 +111,8 @@ class VersioningTest {
     @Test
     void newGroupWaitsForTheVersionOfAConnectedMember() {
         LeaderRig rig = withPeer();
-        rig.links =
-                List.of(
-                        new PeerLink(
-                                LeaderRig.PEER,
-                                "n2",
-                                true,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                0,
-                                1,
-                                0,
-                                Optional.empty(),
-                                -1));
+        rig.links = List.of(
+                new PeerLink(LeaderRig.PEER, "n2", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, Optional.empty(), -1));
         assertThat(refusalOf(rig, OLD).message()).contains("the version of node 2");
     }
 
@@ -149,14 +127,9 @@ class VersioningTest {
     @Test
     void dueTimerFiresOnceTheLeaderTrustsItsClock() {
         LeaderRig rig = withPeer();
-        rig.decide(
-                new ContextCommand.Announce(
-                                1_000, new TreeMap<>(Map.of(LeaderRig.SELF, 1, LeaderRig.PEER, 1)))
-                        .encode());
-        rig.decide(
-                new ContextCommand.Stamped(
-                                new ContextCommand.Stamp(1_000, 1_000), Bytes.utf8("a 1"))
-                        .encode());
+        rig.decide(new ContextCommand.Announce(1_000, new TreeMap<>(Map.of(LeaderRig.SELF, 1, LeaderRig.PEER, 1)))
+                .encode());
+        rig.decide(new ContextCommand.Stamped(new ContextCommand.Stamp(1_000, 1_000), Bytes.utf8("a 1")).encode());
         rig.lanes.pass(Duration.ofSeconds(1).toNanos());
         assertThat(state.fired).isEmpty();
         rig.lanes.pass(Duration.ofSeconds(5).toNanos());
@@ -171,8 +144,7 @@ class VersioningTest {
 
     @Test
     void oldestReaderIsBetweenZeroAndTheVersion() {
-        assertThatThrownBy(() -> StateVersion.of(new Alarms(1, 2)))
-                .hasMessageContaining("oldestSnapshotReader() is 2");
+        assertThatThrownBy(() -> StateVersion.of(new Alarms(1, 2))).hasMessageContaining("oldestSnapshotReader() is 2");
         assertThatThrownBy(() -> StateVersion.of(new Alarms(1, -1)))
                 .hasMessageContaining("oldestSnapshotReader() is -1");
     }
@@ -180,8 +152,7 @@ class VersioningTest {
     @Test
     void snapshotVersionIsKnownOnlyDuringARestore() {
         ReplicaSessions.withSessions(state);
-        assertThatThrownBy(state.context::snapshotVersion)
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(state.context::snapshotVersion).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
@@ -189,17 +160,12 @@ class VersioningTest {
         LeaderRig rig = withPeer();
         rig.hearUnversionedPeer();
         rig.lanes.pass(Duration.ofMillis(100).toNanos());
-        CompletionStage<?> call =
-                rig.sessions
-                        .callers()
-                        .submit("user", new CallerCommand(NEW, "", "", 0, 0, false), 1);
-        CompletionStage<Bytes> own =
-                Recipient.stageOf(recipient -> rig.sessions.submit(null, OLD, recipient));
+        CompletionStage<?> call = rig.sessions.callers().submit("user", new CallerCommand(NEW, "", "", 0, 0, false), 1);
+        CompletionStage<Bytes> own = Recipient.stageOf(recipient -> rig.sessions.submit(null, OLD, recipient));
         rig.await(own);
         assertThat(call.toCompletableFuture()).isNotDone();
         assertThatThrownBy(() -> rig.await(call))
-                .hasMessageContaining(
-                        new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)).message());
+                .hasMessageContaining(new ConsensusError.VersionLacking(1, List.of(LeaderRig.PEER)).message());
         assertThat(state.executed).isEqualTo(1);
     }
 }

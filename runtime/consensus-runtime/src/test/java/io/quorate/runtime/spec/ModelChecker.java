@@ -30,28 +30,27 @@ final class ModelChecker implements AutoCloseable {
     ModelChecker(Path home, boolean hasLargeModels) throws IOException {
         this.home = home;
         Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.1 localhost\n");
-        this.tlc =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xmx1g",
-                                "-Xmn96m",
-                                "-XX:+UseSerialGC",
-                                "-XX:+DisableExplicitGC",
-                                "-XX:TieredStopAtLevel=" + (hasLargeModels ? 4 : 1),
-                                "-XX:-UsePerfData",
-                                "-XX:+UnlockDiagnosticVMOptions",
-                                "-XX:-BytecodeVerificationRemote",
-                                "-Dtlc2.tool.fp.FPSet.impl=tlc2.tool.fp.MemFPSet",
-                                // TLC sends statistics if a file in the home folder allows it.
-                                "-Duser.home=" + home,
-                                "-Djava.io.tmpdir=" + home,
-                                // It also looks up the name of the machine.
-                                "-Djdk.net.hosts.file=" + hosts,
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                OfflineTlc.class.getName())
-                        .redirectError(home.resolve("errors").toFile())
-                        .start();
+        this.tlc = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx1g",
+                        "-Xmn96m",
+                        "-XX:+UseSerialGC",
+                        "-XX:+DisableExplicitGC",
+                        "-XX:TieredStopAtLevel=" + (hasLargeModels ? 4 : 1),
+                        "-XX:-UsePerfData",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
+                        "-Dtlc2.tool.fp.FPSet.impl=tlc2.tool.fp.MemFPSet",
+                        // TLC sends statistics if a file in the home folder allows it.
+                        "-Duser.home=" + home,
+                        "-Djava.io.tmpdir=" + home,
+                        // It also looks up the name of the machine.
+                        "-Djdk.net.hosts.file=" + hosts,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OfflineTlc.class.getName())
+                .redirectError(home.resolve("errors").toFile())
+                .start();
     }
 
     Result check(Model model) throws IOException {
@@ -64,15 +63,12 @@ final class ModelChecker implements AutoCloseable {
         assertThat(errorCode)
                 .as("TLC has answered: %s", Model.text(home.resolve("errors")))
                 .isNotNull();
-        return new Result(
-                Integer.parseInt(errorCode), Model.text(folder.resolve(OfflineTlc.OUTPUT)));
+        return new Result(Integer.parseInt(errorCode), Model.text(folder.resolve(OfflineTlc.OUTPUT)));
     }
 
     private String ask(Path module) throws IOException {
-        CompletableFuture<Void> limit =
-                CompletableFuture.runAsync(
-                        this::close,
-                        CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES));
+        CompletableFuture<Void> limit = CompletableFuture.runAsync(
+                this::close, CompletableFuture.delayedExecutor(TIMEOUT_MINUTES, TimeUnit.MINUTES));
         try {
             tlc.getOutputStream().write((module + "\n").getBytes(UTF_8));
             tlc.getOutputStream().flush();

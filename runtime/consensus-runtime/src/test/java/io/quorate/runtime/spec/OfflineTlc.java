@@ -19,11 +19,11 @@ import util.ToolIO;
 import util.UniqueString;
 
 /**
- * The main class of a process that runs TLC without sockets. TLC's set of states is a remote
- * object, so it would listen on all interfaces even for a local run.
+ * The main class of a process that runs TLC without sockets. TLC's set of states is a remote object, so it would listen
+ * on all interfaces even for a local run.
  *
- * <p>Each line of input is the path of a module, with its {@code .cfg} file beside it. The answer
- * is a line with TLC's error code.
+ * <p>Each line of input is the path of a module, with its {@code .cfg} file beside it. The answer is a line with TLC's
+ * error code.
  */
 final class OfflineTlc extends RMISocketFactory {
 
@@ -50,17 +50,13 @@ final class OfflineTlc extends RMISocketFactory {
 
     private static int check(Path module) throws IOException {
         forgetLastModel();
-        try (PrintStream output =
-                new PrintStream(
-                        Files.newOutputStream(module.resolveSibling(OUTPUT)), true, UTF_8)) {
+        try (PrintStream output = new PrintStream(Files.newOutputStream(module.resolveSibling(OUTPUT)), true, UTF_8)) {
             ToolIO.out = output;
             ToolIO.err = output;
             TLC tlc = new TLC();
             String states = module.resolveSibling("states").toString();
             // Every model ends where its bounds are used up, which is no deadlock.
-            String[] options = {
-                "-workers", "1", "-deadlock", "-difftrace", "-metadir", states, module.toString()
-            };
+            String[] options = {"-workers", "1", "-deadlock", "-difftrace", "-metadir", states, module.toString()};
             if (!tlc.handleParameters(options)) {
                 return -1;
             }

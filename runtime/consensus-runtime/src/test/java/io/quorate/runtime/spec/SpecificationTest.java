@@ -24,8 +24,7 @@ class SpecificationTest {
     private static final boolean IS_SOAK = Boolean.getBoolean("quorate.spec.soak");
 
     /** A row of the README's table of faults. */
-    private static final Pattern FAULT =
-            Pattern.compile("(?m)^\\| (`[\\w`, ]+`) \\| `(\\w+-\\w+)` \\| `(\\w+)` \\|");
+    private static final Pattern FAULT = Pattern.compile("(?m)^\\| (`[\\w`, ]+`) \\| `(\\w+-\\w+)` \\| `(\\w+)` \\|");
 
     private static final Pattern RULES = Pattern.compile("(?s)\\\\\\* the rules\n(.*?)\n\n");
     private static final Pattern CODE = Pattern.compile("(?m)^\\\\\\* Code: (.*)");
@@ -56,11 +55,10 @@ class SpecificationTest {
     static Stream<Fault> faults() {
         return FAULT.matcher(Model.text(Model.FOLDER.resolve("README.md")))
                 .results()
-                .map(row ->
-                        new Fault(
-                                List.of(row.group(1).replace("`", "").split(", ", -1)),
-                                Model.named(row.group(2)),
-                                row.group(3)));
+                .map(row -> new Fault(
+                        List.of(row.group(1).replace("`", "").split(", ", -1)),
+                        Model.named(row.group(2)),
+                        row.group(3)));
     }
 
     @ParameterizedTest
@@ -76,13 +74,14 @@ class SpecificationTest {
         assertThat(result.goals()).containsAll(goals);
         assertThat(result.output())
                 .as("the size of the model in the README")
-                .containsPattern(
-                        "(?m)^\\d+ states generated, " + states(model) + " distinct states");
+                .containsPattern("(?m)^\\d+ states generated, " + states(model) + " distinct states");
     }
 
     private static String states(Model model) {
         Pattern row = Pattern.compile("(?m)^\\| `(?:soak/)?" + model + "` \\|.*\\| ([\\d,]+) \\|$");
-        return matches(row, Model.text(Model.FOLDER.resolve("README.md"))).get(0).replace(",", "");
+        return matches(row, Model.text(Model.FOLDER.resolve("README.md")))
+                .get(0)
+                .replace(",", "");
     }
 
     @ParameterizedTest
@@ -93,8 +92,7 @@ class SpecificationTest {
             model = model.without(rule);
         }
 
-        assertThat(checker.check(model).output())
-                .contains("Invariant " + fault.invariant() + " is violated.");
+        assertThat(checker.check(model).output()).contains("Invariant " + fault.invariant() + " is violated.");
     }
 
     @Test
@@ -103,9 +101,8 @@ class SpecificationTest {
             String module = file.getFileName().toString().replace(".tla", "");
             String declarations = matches(RULES, Model.text(file)).get(0);
 
-            assertThat(
-                            faults().filter(fault -> fault.model().module().equals(module))
-                                    .flatMap(fault -> fault.rules().stream()))
+            assertThat(faults().filter(fault -> fault.model().module().equals(module))
+                            .flatMap(fault -> fault.rules().stream()))
                     .as("the rules of %s in the README", module)
                     .hasSameElementsAs(matches(Pattern.compile("(?m)^ +(\\w+)"), declarations));
         }
@@ -114,7 +111,11 @@ class SpecificationTest {
     @Test
     void namedClassesAndMethodsExist() throws IOException {
         List<Path> sources = new ArrayList<>();
-        for (String root : List.of("src/main/java", "../consensus-host/src/main/java", "../consensus-storage/src/main/java", "../../consensus-api/src/main/java")) {
+        for (String root : List.of(
+                "src/main/java",
+                "../consensus-host/src/main/java",
+                "../consensus-storage/src/main/java",
+                "../../consensus-api/src/main/java")) {
             try (Stream<Path> files = Files.walk(Path.of(root))) {
                 files.forEach(sources::add);
             }

@@ -40,7 +40,8 @@ class SnapshotFetcherTest {
 
     private record Chunk(long position, long offset, Bytes bytes) implements SnapshotChunk {}
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
     private long now = -5 * SECOND;
@@ -53,14 +54,8 @@ class SnapshotFetcherTest {
     @BeforeEach
     void open() {
         MemoryStorageProvider provider = new MemoryStorageProvider();
-        storage =
-                provider.open(
-                        new StorageContext(
-                                new ClusterId("transfer"),
-                                SERVER,
-                                "any",
-                                directory,
-                                Settings.defaults(provider)));
+        storage = provider.open(
+                new StorageContext(new ClusterId("transfer"), SERVER, "any", directory, Settings.defaults(provider)));
         from = storage.snapshots(1);
         to = storage.snapshots(2);
     }
@@ -94,14 +89,11 @@ class SnapshotFetcherTest {
     void aPlainRangeThatIsBeingSentIsNotQueuedAgain() throws IOException {
         ArrayDeque<Runnable> lane = new ArrayDeque<>();
         ChunkReader.Setup setup =
-                new ChunkReader.Setup(
-                        2, 6, BUDGET.sent(), () -> now, (delay, task) -> lane.add(task));
+                new ChunkReader.Setup(2, 6, BUDGET.sent(), () -> now, (delay, task) -> lane.add(task));
         ChunkReader reader = new ChunkReader(CLIENT, from, take(10, "abcdefghijkl"), setup);
         StringBuilder sent = new StringBuilder();
         while (sent.length() < 12) {
-            reader.onRequest(
-                    new ChunkRange(sent.length(), 0),
-                    (offset, bytes) -> sent.append(bytes.toUtf8()));
+            reader.onRequest(new ChunkRange(sent.length(), 0), (offset, bytes) -> sent.append(bytes.toUtf8()));
             lane.remove().run();
         }
 
@@ -264,9 +256,7 @@ class SnapshotFetcherTest {
 
         assertThat(SnapshotSource.offer(from, 10)).contains(snapshot);
         assertThat(SnapshotSource.offer(from, 11)).isEmpty();
-        assertThat(
-                        SnapshotSource.offer(
-                                overriding(SnapshotStore.class, from, "isDamaged", true), 10))
+        assertThat(SnapshotSource.offer(overriding(SnapshotStore.class, from, "isDamaged", true), 10))
                 .isEmpty();
     }
 
@@ -281,20 +271,12 @@ class SnapshotFetcherTest {
         step(lost);
         assertBreaks("was fetched, but", () -> lost.poll(now));
 
-        to =
-                overriding(
-                        SnapshotStore.class,
-                        intact,
-                        "receive",
-                        overriding(SnapshotStore.Draft.class, draft, "size", 3L));
+        to = overriding(
+                SnapshotStore.class, intact, "receive", overriding(SnapshotStore.Draft.class, draft, "size", 3L));
         assertBreaks("resumes after byte 3", () -> fetcher(snapshot));
 
-        to =
-                overriding(
-                        SnapshotStore.class,
-                        intact,
-                        "receive",
-                        overriding(SnapshotStore.Draft.class, draft, "size", 0L));
+        to = overriding(
+                SnapshotStore.class, intact, "receive", overriding(SnapshotStore.Draft.class, draft, "size", 0L));
         assertBreaks("ends at byte 2", () -> step(fetcher(snapshot)));
         assertBreaks("chunks of 0 bytes", () -> source(0));
     }
@@ -305,14 +287,10 @@ class SnapshotFetcherTest {
 
     /** A view of {@code real} in which one method returns a fixed result. */
     private static <T> T overriding(Class<T> type, T real, String name, Object result) {
-        return type.cast(
-                Proxy.newProxyInstance(
-                        type.getClassLoader(),
-                        new Class<?>[] {type},
-                        (proxy, method, arguments) ->
-                                method.getName().equals(name)
-                                        ? result
-                                        : method.invoke(real, arguments)));
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> method.getName().equals(name) ? result : method.invoke(real, arguments)));
     }
 
     private void step(SnapshotFetcher fetcher) throws IOException {
@@ -326,8 +304,7 @@ class SnapshotFetcherTest {
     }
 
     private SnapshotSource source(int chunkBytes) {
-        return new SnapshotSource(
-                chunkBytes, BUDGET, () -> now, (delay, task) -> fail("there is no rate"));
+        return new SnapshotSource(chunkBytes, BUDGET, () -> now, (delay, task) -> fail("there is no rate"));
     }
 
     private Bytes read(int log, SnapshotStore store, Request request) {

@@ -23,12 +23,11 @@ class TransferFailuresTest {
 
     private final TestDisk disk = new TestDisk();
     private final FileSnapshotStore store = FileSnapshotStore.empty(disk, 0, Redundancy.NONE);
-    private final SnapshotSource source =
-            new SnapshotSource(
-                    100,
-                    TransferBudget.of(0, TransportLimits.DEFAULT.queueBytesMax()),
-                    () -> 0,
-                    (delayNanos, task) -> task.run());
+    private final SnapshotSource source = new SnapshotSource(
+            100,
+            TransferBudget.of(0, TransportLimits.DEFAULT.queueBytesMax()),
+            () -> 0,
+            (delayNanos, task) -> task.run());
 
     private record Request(long position, long offset) implements ChunkRequest {}
 
@@ -68,9 +67,7 @@ class TransferFailuresTest {
 
     @Test
     void aPartThatCannotBeKeptIsFetchedAgain() throws IOException {
-        ChunkWriter writer =
-                new ChunkWriter(
-                        store, new SnapshotInfo(1, Bytes.EMPTY, 100, 0), ChunkWriter.Task::run);
+        ChunkWriter writer = new ChunkWriter(store, new SnapshotInfo(1, Bytes.EMPTY, 100, 0), ChunkWriter.Task::run);
         writer.open();
         writer.write(0, Bytes.utf8("part"));
         disk.failAt(0);

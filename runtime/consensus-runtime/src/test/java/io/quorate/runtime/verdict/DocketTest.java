@@ -83,8 +83,7 @@ class DocketTest {
 
         assertThat(pruned.verdicts).containsExactly(verdict(6), verdict(8));
         assertThat(Docket.EMPTY.withState(3, at(2)).reaches(pruned)).isFalse();
-        assertThat(Docket.EMPTY.withState(4, at(4)).merge(pruned).verdicts)
-                .isEqualTo(pruned.verdicts);
+        assertThat(Docket.EMPTY.withState(4, at(4)).merge(pruned).verdicts).isEqualTo(pruned.verdicts);
     }
 
     @Test
@@ -96,13 +95,7 @@ class DocketTest {
 
         assertThat(marked.get(0)).isEqualTo(good);
         assertThat(marked.get(1).command().toHex())
-                .endsWith(
-                        "0c"
-                                + "00000000"
-                                + "00000004"
-                                + "0145206d"
-                                + "0000000000000000"
-                                + "00000003626164");
+                .endsWith("0c" + "00000000" + "00000004" + "0145206d" + "0000000000000000" + "00000003626164");
         assertThat(SubmittedCommands.contentOf(marked.get(1).command())).contains(bad.command());
     }
 
@@ -110,14 +103,11 @@ class DocketTest {
     void reportsMergeToOneInAnyOrder() {
         Report first = report(new Verdict(at(5), "B", "x", 0), 1, 2);
         Report second = report(new Verdict(at(5), "A", "y", 0), 2, 3, 4);
-        Report third =
-                report(new Verdict(at(5), "A", "z", 9), 1).forcedWithout(List.of(NodeId.of(4)));
+        Report third = report(new Verdict(at(5), "A", "z", 9), 1).forcedWithout(List.of(NodeId.of(4)));
 
         Report merged = first.merge(second).merge(third);
 
-        assertThat(third.merge(first).merge(second))
-                .isEqualTo(merged)
-                .isEqualTo(merged.merge(first));
+        assertThat(third.merge(first).merge(second)).isEqualTo(merged).isEqualTo(merged.merge(first));
         assertThat(merged.verdict()).isEqualTo(new Verdict(at(5), "A", "y", 9));
         assertThat(merged.counts(NodeId.of(3))).isTrue();
         assertThat(merged.counts(NodeId.of(4))).isFalse();
@@ -125,25 +115,24 @@ class DocketTest {
 
     @Test
     void theStoredFormStays() {
-        String stored =
-                "01"
-                        + "000000000000000000000000"
-                        + "00000001"
-                        + "000000000000000200000000"
-                        + "000145"
-                        + "00016d"
-                        + "0000000000000000"
-                        + "000000000000000500000000"
-                        + "01"
-                        + "000000000000000500000000"
-                        + "000145"
-                        + "00016d"
-                        + "0000000000000000"
-                        + "0000000000000001"
-                        + "0000000100000003"
-                        + "00000000"
-                        + "00"
-                        + "01";
+        String stored = "01"
+                + "000000000000000000000000"
+                + "00000001"
+                + "000000000000000200000000"
+                + "000145"
+                + "00016d"
+                + "0000000000000000"
+                + "000000000000000500000000"
+                + "01"
+                + "000000000000000500000000"
+                + "000145"
+                + "00016d"
+                + "0000000000000000"
+                + "0000000000000001"
+                + "0000000100000003"
+                + "00000000"
+                + "00"
+                + "01";
 
         assertThat(rejecting(2).withReport(report(verdict(5), 3), true).encode().toHex())
                 .isEqualTo(stored);

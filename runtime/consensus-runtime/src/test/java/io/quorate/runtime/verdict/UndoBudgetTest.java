@@ -11,8 +11,7 @@ class UndoBudgetTest {
     private static int firstOfFlood(long undoMillis, long everyMillis) {
         UndoBudget budget = new UndoBudget();
         for (int number = 1; number <= 1_000; number++) {
-            if (budget.spend(
-                    MILLISECONDS.toNanos(undoMillis), MILLISECONDS.toNanos(number * everyMillis))) {
+            if (budget.spend(MILLISECONDS.toNanos(undoMillis), MILLISECONDS.toNanos(number * everyMillis))) {
                 return number;
             }
         }

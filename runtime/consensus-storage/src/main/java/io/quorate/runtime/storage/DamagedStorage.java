@@ -6,7 +6,6 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.StorageContext;
-import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.damage.LogRewrite;
@@ -20,6 +19,7 @@ import io.quorate.runtime.storage.wal.NoteFile;
 import io.quorate.runtime.storage.wal.Segment;
 import io.quorate.runtime.storage.wal.SyncedMark;
 import io.quorate.runtime.storage.wal.WalBatchReader;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -69,8 +69,7 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
     private @Nullable DirectoryLock lock;
     private @Nullable DiskFile scratch;
 
-    private DamagedStorage(
-            Disk disk, Manifest manifest, RedundantFiles redundancy, long segmentBytes) {
+    private DamagedStorage(Disk disk, Manifest manifest, RedundantFiles redundancy, long segmentBytes) {
         this.disk = disk;
         this.manifest = manifest;
         this.redundancy = redundancy;
@@ -79,11 +78,10 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
     }
 
     /**
-     * Locks the context's directory, and opens the storage in it as {@link #open(Disk,
-     * StorageContext, LogFormats)} does.
+     * Locks the context's directory, and opens the storage in it as {@link #open(Disk, StorageContext, LogFormats)}
+     * does.
      */
-    public static DamagedStorage open(StorageContext context, LogFormats formats)
-            throws IOException {
+    public static DamagedStorage open(StorageContext context, LogFormats formats) throws IOException {
         FileDisk disk = FileDisk.in(context.directory());
         DirectoryLock lock = DirectoryLock.acquire(disk.directory());
         try {
@@ -97,26 +95,24 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
     }
 
     /**
-     * Opens a storage that {@link RepairableStorage} has already tried to open. The engine name in
-     * the storage's manifest need not match that of the context.
+     * Opens a storage that {@link RepairableStorage} has already tried to open. The engine name in the storage's
+     * manifest need not match that of the context.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if it is impossible to
-     *     determine which records were lost
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if it is impossible to determine which records
+     *     were lost
      */
-    public static DamagedStorage open(Disk files, StorageContext context, LogFormats formats)
-            throws IOException {
+    public static DamagedStorage open(Disk files, StorageContext context, LogFormats formats) throws IOException {
         Disk disk = new RereadingDisk(files);
         if (!disk.list().contains(Manifest.NAME)) {
             throw refusal(disk, "its manifest is missing");
         }
         Manifest manifest = Manifest.readAny(disk);
         manifest.ownedBy(context.engine()).identity().checkOwner(context, disk.description());
-        DamagedStorage storage =
-                new DamagedStorage(
-                        disk,
-                        manifest,
-                        new RedundantFiles(disk, formats::byLog, _ -> {}),
-                        WalStorageProvider.segmentBytes(context.settings()));
+        DamagedStorage storage = new DamagedStorage(
+                disk,
+                manifest,
+                new RedundantFiles(disk, formats::byLog, _ -> {}),
+                WalStorageProvider.segmentBytes(context.settings()));
         try {
             storage.read();
             return storage;
@@ -155,10 +151,7 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
         return refusal(disk, why);
     }
 
-    /**
-     * The random ID that the storage got when it was created; see {@link
-     * io.quorate.api.Storage#incarnation}.
-     */
+    /** The random ID that the storage got when it was created; see {@link io.quorate.api.Storage#incarnation}. */
     public UUID incarnation() {
         return manifest.identity().incarnation();
     }
@@ -173,10 +166,7 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
         return manifest.identity().engine();
     }
 
-    /**
-     * The metadata record that was last stored for a group; see {@link
-     * io.quorate.api.Storage#note}.
-     */
+    /** The metadata record that was last stored for a group; see {@link io.quorate.api.Storage#note}. */
     public Optional<Bytes> note(int group) {
         return redundancy.note(manifest.identity(), group);
     }
@@ -200,9 +190,7 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
     public Optional<Bytes> record(int log, long lsn) throws IOException {
         LogSurvey.Surveyed record = survey.records(log).get((int) (lsn - firstLsn(log)));
         Segment segment = record.intactIn();
-        return segment == null
-                ? Optional.empty()
-                : WalBatchReader.intactPayload(segment, record.item());
+        return segment == null ? Optional.empty() : WalBatchReader.intactPayload(segment, record.item());
     }
 
     @Override
@@ -212,8 +200,7 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
 
     @Override
     public SnapshotStore snapshots(int log) {
-        return snapshots.computeIfAbsent(
-                log, group -> FileSnapshotStore.empty(disk, group, redundancy));
+        return snapshots.computeIfAbsent(log, group -> FileSnapshotStore.empty(disk, group, redundancy));
     }
 
     @Override
@@ -237,10 +224,9 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
             @Override
             public Bytes get(int index) throws IOException {
                 long lsn = firstLsn(log) + index;
-                Bytes left =
-                        isIntact(log, lsn)
-                                ? record(log, lsn).orElse(Bytes.EMPTY)
-                                : survey.records(log).get(index).outline();
+                Bytes left = isIntact(log, lsn)
+                        ? record(log, lsn).orElse(Bytes.EMPTY)
+                        : survey.records(log).get(index).outline();
                 if (left.isEmpty()) {
                     throw refusal("record " + lsn + " of log " + log + " cannot be read");
                 }
@@ -268,24 +254,20 @@ public final class DamagedStorage implements Holdings, DamagedLogs, AutoCloseabl
     }
 
     /**
-     * Replaces all logs atomically and durably, like {@link #replace(Map)}, in a storage that
-     * several groups share.
+     * Replaces all logs atomically and durably, like {@link #replace(Map)}, in a storage that several groups share.
      *
-     * @param isKept whether a log without a replacement is still needed. Such a log is rewritten
-     *     from its outlines (its records without their commands), so it must hold no commands
+     * @param isKept whether a log without a replacement is still needed. Such a log is rewritten from its outlines (its
+     *     records without their commands), so it must hold no commands
      */
-    public void replace(Map<Integer, ? extends Replacement> replacements, IntPredicate isKept)
-            throws IOException {
+    public void replace(Map<Integer, ? extends Replacement> replacements, IntPredicate isKept) throws IOException {
 
-        try (LogRewrite rewrite =
-                new LogRewrite(disk, manifest, redundancy, segmentBytes, survey.lastBatch())) {
+        try (LogRewrite rewrite = new LogRewrite(disk, manifest, redundancy, segmentBytes, survey.lastBatch())) {
             for (int log : survey.logs()) {
                 // A log that is no longer needed, such as the one from before an engine switch, is
                 // rewritten as empty.
-                Replacement records =
-                        replacements.containsKey(log)
-                                ? replacements.get(log)
-                                : Replacement.of(isKept.test(log) ? outlines(log) : List.of());
+                Replacement records = replacements.containsKey(log)
+                        ? replacements.get(log)
+                        : Replacement.of(isKept.test(log) ? outlines(log) : List.of());
                 // Do not lower the last LSN: peers would take the storage for an outdated copy.
                 long first = Math.max(1, lastLsn(log) - records.size() + 1);
                 rewrite.begin(log, first);

@@ -13,10 +13,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A view of what can still be read of a damaged storage; it never changes the storage's files. A
- * replay passes only the {@linkplain io.quorate.api.LogFormat#outline outlines} of records (the
- * records without their commands), and reading a damaged record fails. Used by one thread at a
- * time.
+ * A view of what can still be read of a damaged storage; it never changes the storage's files. A replay passes only the
+ * {@linkplain io.quorate.api.LogFormat#outline outlines} of records (the records without their commands), and reading a
+ * damaged record fails. Used by one thread at a time.
  */
 public final class DamagedStorageView implements Storage {
 
@@ -31,8 +30,8 @@ public final class DamagedStorageView implements Storage {
     /**
      * Opens the storage in the context's directory, which must not be in use.
      *
-     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt}
-     *     if the damage makes it impossible to determine which records were lost
+     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt} if the damage makes
+     *     it impossible to determine which records were lost
      */
     public static DamagedStorageView open(StorageContext context, LogFormats formats) {
         try {
@@ -115,8 +114,7 @@ public final class DamagedStorageView implements Storage {
         @Override
         public Bytes read(long lsn) {
             try {
-                return storage.record(group, lsn)
-                        .orElseThrow(() -> storage.refusal("record " + lsn + " is damaged"));
+                return storage.record(group, lsn).orElseThrow(() -> storage.refusal("record " + lsn + " is damaged"));
             } catch (IOException e) {
                 throw storage.refusal("record " + lsn + " cannot be read: " + e);
             }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A {@link Disk} backed by a directory of the file system. It accepts only simple file names, so no
- * file can be outside the directory.
+ * A {@link Disk} backed by a directory of the file system. It accepts only simple file names, so no file can be outside
+ * the directory.
  */
 public final class FileDisk implements Disk {
 
@@ -64,8 +64,7 @@ public final class FileDisk implements Disk {
             }
         } catch (IOException e) {
             if (create && Shortage.FILES.caused(e)) {
-                throw new DiskFullException(
-                        path + " cannot be created: no file descriptor is free", e);
+                throw new DiskFullException(path + " cannot be created: no file descriptor is free", e);
             }
             throw FreeSpace.classify(path, e);
         }
@@ -95,11 +94,7 @@ public final class FileDisk implements Disk {
     public void rename(String from, String to) throws IOException {
         try {
             synchronized (naming) {
-                Files.move(
-                        path(from),
-                        path(to),
-                        StandardCopyOption.ATOMIC_MOVE,
-                        StandardCopyOption.REPLACE_EXISTING);
+                Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             }
         } catch (IOException e) {
             // The directory may need another block for the new name.

@@ -13,16 +13,15 @@ import java.nio.file.StandardOpenOption;
 /**
  * A {@link DiskFile} backed by a file of the file system.
  *
- * <p>Interrupting a thread during I/O closes the file channel for all threads. Any thread may read,
- * so reads use a separate channel that is reopened after an interrupt; the thread keeps its
- * interrupt status. An interrupt that is pending before a write is harmless, but one during a write
- * fails that write and all later ones.
+ * <p>Interrupting a thread during I/O closes the file channel for all threads. Any thread may read, so reads use a
+ * separate channel that is reopened after an interrupt; the thread keeps its interrupt status. An interrupt that is
+ * pending before a write is harmless, but one during a write fails that write and all later ones.
  */
 final class FileDiskFile implements DiskFile {
 
     /**
-     * The maximum size of one read or write. The JDK caches a direct buffer for each thread that is
-     * as large as the thread's largest transfer.
+     * The maximum size of one read or write. The JDK caches a direct buffer for each thread that is as large as the
+     * thread's largest transfer.
      */
     private static final int CHUNK_BYTES = 1 << 20;
 
@@ -41,11 +40,9 @@ final class FileDiskFile implements DiskFile {
 
     /** Opens the path twice, so no other file may take its name meanwhile. */
     static FileDiskFile open(Path path, boolean create) throws IOException {
-        FileChannel writing =
-                create
-                        ? PrivateFiles.open(
-                                path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
-                        : FileChannel.open(path, StandardOpenOption.WRITE);
+        FileChannel writing = create
+                ? PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                : FileChannel.open(path, StandardOpenOption.WRITE);
         try {
             return new FileDiskFile(path, writing, FileChannel.open(path, StandardOpenOption.READ));
         } catch (IOException | RuntimeException e) {
@@ -111,8 +108,7 @@ final class FileDiskFile implements DiskFile {
         }
     }
 
-    private static int read(FileChannel channel, long offset, ByteBuffer target)
-            throws IOException {
+    private static int read(FileChannel channel, long offset, ByteBuffer target) throws IOException {
         int begin = target.position();
         int end = target.limit();
         try {
@@ -129,8 +125,8 @@ final class FileDiskFile implements DiskFile {
     }
 
     /**
-     * Reopens the read channel, unless another thread already has. The path must still name this
-     * file, so a thread that reads one that others replace must not be interrupted.
+     * Reopens the read channel, unless another thread already has. The path must still name this file, so a thread that
+     * reads one that others replace must not be interrupted.
      */
     @SuppressWarnings("ReferenceEquality")
     private synchronized void reopen(FileChannel seenClosed) throws IOException {

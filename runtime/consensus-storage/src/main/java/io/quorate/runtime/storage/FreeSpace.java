@@ -21,8 +21,8 @@ public final class FreeSpace {
     private static final int RESERVE_DIVISOR = 8;
 
     /**
-     * The compactions of a large state need this share of its size, up to a limit. Half of the
-     * reserve counts towards that.
+     * The compactions of a large state need this share of its size, up to a limit. Half of the reserve counts towards
+     * that.
      */
     public static final int COMPACTION_DIVISOR = 10;
 
@@ -34,9 +34,8 @@ public final class FreeSpace {
     private FreeSpace() {}
 
     /**
-     * The free space in bytes; {@link Long#MAX_VALUE} if the file system does not report it. The
-     * JDK returns 0 in that case, so 0 is trusted only if it is returned twice and the disk reports
-     * a total size.
+     * The free space in bytes; {@link Long#MAX_VALUE} if the file system does not report it. The JDK returns 0 in that
+     * case, so 0 is trusted only if it is returned twice and the disk reports a total size.
      */
     static long bytes(Path path) {
         File file = path.toFile();
@@ -53,20 +52,15 @@ public final class FreeSpace {
     }
 
     static long spareBytes(long sizeBytes, long freeBytes) {
-        long compaction =
-                Math.min(
-                        COMPACTION_BYTES_MAX,
-                        Math.max(0, sizeBytes - freeBytes) / COMPACTION_DIVISOR);
-        long kept =
-                Math.min(RESERVE_BYTES, sizeBytes / RESERVE_DIVISOR)
-                        + Math.max(0, compaction - RESERVE_BYTES / 2);
+        long compaction = Math.min(COMPACTION_BYTES_MAX, Math.max(0, sizeBytes - freeBytes) / COMPACTION_DIVISOR);
+        long kept = Math.min(RESERVE_BYTES, sizeBytes / RESERVE_DIVISOR) + Math.max(0, compaction - RESERVE_BYTES / 2);
         return Math.max(0, freeBytes - kept);
     }
 
     /**
-     * Converts {@code failure} to a {@link DiskFullException} if the disk is full, and otherwise
-     * returns it unchanged. The JDK reports a full disk only in the message, which the system may
-     * translate, so this also checks the free space.
+     * Converts {@code failure} to a {@link DiskFullException} if the disk is full, and otherwise returns it unchanged.
+     * The JDK reports a full disk only in the message, which the system may translate, so this also checks the free
+     * space.
      */
     static IOException classify(Path path, IOException failure) {
         return isFull(path, failure)
@@ -78,8 +72,6 @@ public final class FreeSpace {
         if (Shortage.of(failure).isPresent()) {
             return Shortage.isDiskFull(failure);
         }
-        return !(failure instanceof NoSuchFileException)
-                && path.toFile().exists()
-                && bytes(path) < FULL_BELOW_BYTES;
+        return !(failure instanceof NoSuchFileException) && path.toFile().exists() && bytes(path) < FULL_BELOW_BYTES;
     }
 }

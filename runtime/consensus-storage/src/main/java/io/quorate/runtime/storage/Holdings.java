@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Read access to the records and snapshots that a storage can serve to a peer that is repairing its
- * own storage. The serving storage may be damaged too.
+ * Read access to the records and snapshots that a storage can serve to a peer that is repairing its own storage. The
+ * serving storage may be damaged too.
  */
 public interface Holdings {
 

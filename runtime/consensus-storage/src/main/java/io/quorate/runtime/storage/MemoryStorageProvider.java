@@ -9,13 +9,12 @@ import java.nio.file.Path;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A storage that keeps everything in the process's memory, keyed by directory. The data survives
- * closing a replica: a new replica with the same directory finds it.
+ * A storage that keeps everything in the process's memory, keyed by directory. The data survives closing a replica: a
+ * new replica with the same directory finds it.
  */
 public final class MemoryStorageProvider implements StorageProvider {
 
-    private static final ConcurrentHashMap<Path, MemoryContents> CONTENTS =
-            new ConcurrentHashMap<>();
+    private static final ConcurrentHashMap<Path, MemoryContents> CONTENTS = new ConcurrentHashMap<>();
 
     @Override
     public String name() {
@@ -34,8 +33,7 @@ public final class MemoryStorageProvider implements StorageProvider {
 
     @Override
     public Storage open(StorageContext context) {
-        MemoryContents contents =
-                CONTENTS.computeIfAbsent(key(context), path -> MemoryContents.of(context));
+        MemoryContents contents = CONTENTS.computeIfAbsent(key(context), path -> MemoryContents.of(context));
         contents.checkOwner(context);
         return new MemoryStorage(contents, "storage-" + context.node());
     }

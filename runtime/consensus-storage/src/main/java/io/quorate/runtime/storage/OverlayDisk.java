@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy-on-write view of a directory, for opening a storage without modifying it, as in a dry run
- * of a node's start. Writes are kept in memory and never reach the underlying files.
+ * A copy-on-write view of a directory, for opening a storage without modifying it, as in a dry run of a node's start.
+ * Writes are kept in memory and never reach the underlying files.
  */
 public final class OverlayDisk implements Disk {
 
@@ -73,8 +73,8 @@ public final class OverlayDisk implements Disk {
     }
 
     /**
-     * The path of the underlying directory, through which a stored checkpoint is read. Writes to
-     * this path would bypass the overlay, but a dry run writes no checkpoint.
+     * The path of the underlying directory, through which a stored checkpoint is read. Writes to this path would bypass
+     * the overlay, but a dry run writes no checkpoint.
      */
     @Override
     public Optional<Path> location() {
@@ -100,9 +100,7 @@ public final class OverlayDisk implements Disk {
         private final @Nullable DiskFile below;
         private final TreeMap<Long, byte[]> pages = new TreeMap<>();
 
-        /**
-         * The length of the underlying file's prefix that is still visible; truncation reduces it.
-         */
+        /** The length of the underlying file's prefix that is still visible; truncation reduces it. */
         private long belowEnd;
 
         private long size;
@@ -179,8 +177,8 @@ public final class OverlayDisk implements Disk {
         }
 
         /**
-         * How many bytes from {@code at} on can be read in one operation, because they all lie in
-         * one page or all in the underlying file.
+         * How many bytes from {@code at} on can be read in one operation, because they all lie in one page or all in
+         * the underlying file.
          */
         private long runFrom(long at) {
             long number = at / PAGE;

@@ -17,9 +17,7 @@ public final class ReadOnlyDisk implements Disk {
 
     private final FileDisk disk;
 
-    /**
-     * @param directory an existing directory
-     */
+    /** @param directory an existing directory */
     public ReadOnlyDisk(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             throw new NoSuchFileException(directory.toString());
@@ -36,8 +34,7 @@ public final class ReadOnlyDisk implements Disk {
         if (create) {
             throw refused("create " + name);
         }
-        return new ReadOnlyFile(
-                FileChannel.open(disk.directory().resolve(name), StandardOpenOption.READ));
+        return new ReadOnlyFile(FileChannel.open(disk.directory().resolve(name), StandardOpenOption.READ));
     }
 
     @Override

@@ -7,13 +7,13 @@ import io.quorate.api.LogFormat;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
-import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.damage.LogScrub;
 import io.quorate.runtime.storage.damage.RedundantFiles;
 import io.quorate.runtime.storage.snapshot.SnapshotScrub;
 import io.quorate.runtime.storage.wal.GroupLog;
 import io.quorate.runtime.storage.wal.WalLanes;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,9 +22,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * A {@link WalStorage} that also keeps the redundant data for its own repair. When it is opened, it
- * restores damaged metadata files from their copies, and tolerates a snapshot whose state is
- * damaged. Other damage requires a repair through {@link DamagedStorage}.
+ * A {@link WalStorage} that also keeps the redundant data for its own repair. When it is opened, it restores damaged
+ * metadata files from their copies, and tolerates a snapshot whose state is damaged. Other damage requires a repair
+ * through {@link DamagedStorage}.
  */
 public final class RepairableStorage implements Holdings {
 
@@ -47,24 +47,19 @@ public final class RepairableStorage implements Holdings {
      *
      * @param repaired receives a message for each file that is restored from its copy
      */
-    public static RepairableStorage open(
-            StorageContext context, LogFormats formats, Consumer<String> repaired) {
+    public static RepairableStorage open(StorageContext context, LogFormats formats, Consumer<String> repaired) {
         try {
             FileDisk files = FileDisk.in(context.directory());
             DirectoryLock lock = DirectoryLock.acquire(files.directory());
             Disk disk = new RereadingDisk(files);
             RedundantFiles redundancy = new RedundantFiles(disk, formats::byLog, repaired);
-            return new RepairableStorage(
-                    disk, WalStorageProvider.open(disk, context, redundancy, lock), redundancy);
+            return new RepairableStorage(disk, WalStorageProvider.open(disk, context, redundancy, lock), redundancy);
         } catch (IOException e) {
             throw WalStorageProvider.failed(context, "cannot be opened", e);
         }
     }
 
-    /**
-     * Opens a storage without its own threads, like {@link WalStorage#open(Disk, StorageContext,
-     * Executor, UUID)}.
-     */
+    /** Opens a storage without its own threads, like {@link WalStorage#open(Disk, StorageContext, Executor, UUID)}. */
     public static RepairableStorage open(
             Disk files,
             StorageContext context,
@@ -76,9 +71,7 @@ public final class RepairableStorage implements Holdings {
         RedundantFiles redundancy = new RedundantFiles(disk, formats::byLog, repaired);
         WalLanes lanes = WalLanes.of(lane);
         return new RepairableStorage(
-                disk,
-                WalStorage.open(disk, context, lanes, opening, redundancy, () -> {}),
-                redundancy);
+                disk, WalStorage.open(disk, context, lanes, opening, redundancy, () -> {}), redundancy);
     }
 
     /** The storage for the engine. The caller closes it. */
@@ -110,8 +103,8 @@ public final class RepairableStorage implements Holdings {
     }
 
     /**
-     * Checks the metadata files, the next segment, and the next part of each snapshot. A damaged
-     * snapshot is reported through {@link SnapshotStore#isDamaged}. Calls must not overlap.
+     * Checks the metadata files, the next segment, and the next part of each snapshot. A damaged snapshot is reported
+     * through {@link SnapshotStore#isDamaged}. Calls must not overlap.
      *
      * @return the number of bytes checked
      * @throws ConsensusException with {@link ConsensusError.Corrupt} if the log is damaged

@@ -25,58 +25,54 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The storage of a node with many groups: one {@link WalStorage} in which logs are created and
- * destroyed at run time. Thread-safe.
+ * The storage of a node with many groups: one {@link WalStorage} in which logs are created and destroyed at run time.
+ * Thread-safe.
  *
- * <p>A log's number is never used twice while any of its data exists. The number's low bits are the
- * log's <em>kind</em>, which identifies the engine that writes the log. So the number alone tells
- * the storage which {@link LogFormat} produces a record's outline (the record without its
- * commands).
+ * <p>A log's number is never used twice while any of its data exists. The number's low bits are the log's
+ * <em>kind</em>, which identifies the engine that writes the log. So the number alone tells the storage which
+ * {@link LogFormat} produces a record's outline (the record without its commands).
  */
 public final class SharedStorage implements AutoCloseable {
 
     /**
-     * The name that the manifest of a shared storage holds in place of an engine name. Older
-     * builds, which cannot read records that were moved between segments, do not know this name,
-     * and so refuse the storage.
+     * The name that the manifest of a shared storage holds in place of an engine name. Older builds, which cannot read
+     * records that were moved between segments, do not know this name, and so refuse the storage.
      */
     public static final String OWNER = Manifest.SHARED_OWNER;
 
     /**
-     * The number of the catalog: the log in which the node lists its groups. The redundant copies
-     * that are kept for repair (outlines) hold its records in full, whereas for other logs they
-     * omit the commands.
+     * The number of the catalog: the log in which the node lists its groups. The redundant copies that are kept for
+     * repair (outlines) hold its records in full, whereas for other logs they omit the commands.
      */
     public static final int CATALOG = 0;
 
     private static final int KIND_BITS = Manifest.KIND_BITS;
 
     /**
-     * A placeholder for a log that does not exist. It stays empty, because its {@linkplain #kindOf
-     * kind} is 0, which no engine has.
+     * A placeholder for a log that does not exist. It stays empty, because its {@linkplain #kindOf kind} is 0, which no
+     * engine has.
      */
     public static final int UNUSED = 1 << KIND_BITS;
 
     private static final int KINDS_MAX = 1 << KIND_BITS;
 
     /**
-     * The key of the metadata record that lists the engine names. The first engine in the list
-     * writes logs of kind 1, the second of kind 2, and so on.
+     * The key of the metadata record that lists the engine names. The first engine in the list writes logs of kind 1,
+     * the second of kind 2, and so on.
      */
     private static final int ENGINES_NOTE = 0;
 
-    private static final LogFormat VERBATIM =
-            new LogFormat() {
-                @Override
-                public Bytes substitute(Bytes record, Substitution substitution) {
-                    return record;
-                }
+    private static final LogFormat VERBATIM = new LogFormat() {
+        @Override
+        public Bytes substitute(Bytes record, Substitution substitution) {
+            return record;
+        }
 
-                @Override
-                public List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
-                    return outlines;
-                }
-            };
+        @Override
+        public List<Bytes> compact(List<Bytes> outlines, Optional<SnapshotInfo> snapshot) {
+            return outlines;
+        }
+    };
 
     private final RepairableStorage files;
     private final WalStorage wal;
@@ -84,8 +80,8 @@ public final class SharedStorage implements AutoCloseable {
     private int lastSerial;
 
     /**
-     * Takes ownership of a storage, which must have been opened with the engine name {@link #OWNER}
-     * and the log formats of {@link #formats}.
+     * Takes ownership of a storage, which must have been opened with the engine name {@link #OWNER} and the log formats
+     * of {@link #formats}.
      */
     public SharedStorage(RepairableStorage files) {
         this.files = files;
@@ -97,12 +93,10 @@ public final class SharedStorage implements AutoCloseable {
     /** The {@link LogFormat} of each kind of log in a shared storage; see {@link #kindOf}. */
     public static LogFormats formats(Function<String, Optional<LogFormat>> ofEngine) {
         return (owner, notes) -> {
-            SortedMap<Integer, LogFormat> formats =
-                    new TreeMap<>(Map.of(kindOf(CATALOG), VERBATIM));
+            SortedMap<Integer, LogFormat> formats = new TreeMap<>(Map.of(kindOf(CATALOG), VERBATIM));
             List<String> names = enginesIn(notes);
             for (String name : names) {
-                ofEngine.apply(name)
-                        .ifPresent(format -> formats.put(names.indexOf(name) + 1, format));
+                ofEngine.apply(name).ifPresent(format -> formats.put(names.indexOf(name) + 1, format));
             }
             return formats;
         };
@@ -115,24 +109,24 @@ public final class SharedStorage implements AutoCloseable {
     }
 
     /**
-     * The kind of a log: the low bits of its number, which identify the engine that writes it. The
-     * kind is the log's key in {@link #formats}.
+     * The kind of a log: the low bits of its number, which identify the engine that writes it. The kind is the log's
+     * key in {@link #formats}.
      */
     public static int kindOf(int log) {
         return Manifest.kindOf(log);
     }
 
     /**
-     * The storage, for logs that {@link #allocate} has returned. Callers may use the metadata
-     * records with keys from 1 on.
+     * The storage, for logs that {@link #allocate} has returned. Callers may use the metadata records with keys from 1
+     * on.
      */
     public Storage storage() {
         return wal;
     }
 
     /**
-     * The underlying storage with its repair data. It is used to scrub the files for damage, and to
-     * serve peers that are repairing their own storage.
+     * The underlying storage with its repair data. It is used to scrub the files for damage, and to serve peers that
+     * are repairing their own storage.
      */
     public RepairableStorage files() {
         return files;
@@ -142,9 +136,7 @@ public final class SharedStorage implements AutoCloseable {
         lastSerial = Math.max(lastSerial, log >>> KIND_BITS);
     }
 
-    /**
-     * Allocates the number of a new, empty log. The first call for each engine blocks on the disk.
-     */
+    /** Allocates the number of a new, empty log. The first call for each engine blocks on the disk. */
     public synchronized int allocate(String engine) {
         if (lastSerial == Integer.MAX_VALUE >>> KIND_BITS
                 || (!engines.contains(engine) && engines.size() + 1 == KINDS_MAX)) {
@@ -161,9 +153,7 @@ public final class SharedStorage implements AutoCloseable {
     private void addEngine(String engine) {
         wal.putNote(
                 ENGINES_NOTE,
-                Bytes.utf8(
-                        Stream.concat(engines.stream(), Stream.of(engine))
-                                .collect(Collectors.joining("\n"))));
+                Bytes.utf8(Stream.concat(engines.stream(), Stream.of(engine)).collect(Collectors.joining("\n"))));
         try {
             wal.files().redundancy().logOpens(wal.manifest());
         } catch (IOException e) {
@@ -175,16 +165,14 @@ public final class SharedStorage implements AutoCloseable {
     /**
      * Blocks until all records of a log are durable. Other logs share the sync.
      *
-     * @throws ConsensusException with {@link ConsensusError.StorageFailed}, or with {@link
-     *     ConsensusError.DiskFull} if the records still wait for space
+     * @throws ConsensusException with {@link ConsensusError.StorageFailed}, or with {@link ConsensusError.DiskFull} if
+     *     the records still wait for space
      */
     public void awaitDurable(int log) {
         if (!wal.records(log).map(wal::awaitDurable).orElse(true)) {
             throw failure()
-                    .orElseGet(() ->
-                            new ConsensusError.DiskFull(
-                                    files.disk().description()
-                                            + " has no space for the next segment of the log"))
+                    .orElseGet(() -> new ConsensusError.DiskFull(
+                            files.disk().description() + " has no space for the next segment of the log"))
                     .asException();
         }
     }
@@ -230,8 +218,8 @@ public final class SharedStorage implements AutoCloseable {
     }
 
     /**
-     * Frees the records and snapshots of a closed log. A crash may bring them back; {@link
-     * #retainOnly} then frees them again.
+     * Frees the records and snapshots of a closed log. A crash may bring them back; {@link #retainOnly} then frees them
+     * again.
      */
     public void destroy(int log) {
         try {
@@ -242,8 +230,8 @@ public final class SharedStorage implements AutoCloseable {
     }
 
     /**
-     * Destroys all logs except {@code logs} and the catalog (the log that lists the node's groups).
-     * Call it once, before {@link #allocate}.
+     * Destroys all logs except {@code logs} and the catalog (the log that lists the node's groups). Call it once,
+     * before {@link #allocate}.
      */
     public void retainOnly(Set<Integer> logs) {
         logs.forEach(this::reserve);
@@ -274,9 +262,7 @@ public final class SharedStorage implements AutoCloseable {
         return Math.max(wal.files().segmentBytes(), wal.files().bytes(0, Long.MAX_VALUE));
     }
 
-    /**
-     * The number of syncs of the log since it was created. It never decreases, unless data is lost.
-     */
+    /** The number of syncs of the log since it was created. It never decreases, unless data is lost. */
     public long batches() {
         return wal.lane().batches();
     }
@@ -292,9 +278,7 @@ public final class SharedStorage implements AutoCloseable {
 
     private ConsensusException failed(String what, IOException e) {
         return new ConsensusException(
-                new ConsensusError.StorageFailed(
-                        files.disk().description() + ": " + what + ": " + e),
-                e);
+                new ConsensusError.StorageFailed(files.disk().description() + ": " + what + ": " + e), e);
     }
 
     @Override

@@ -24,18 +24,13 @@ public final class SnapshotFiles {
      */
     public static StateFiles of(SnapshotStore store, SnapshotInfo info) throws IOException {
         Optional<StateFiles> checkpoint =
-                store instanceof FileSnapshotStore files
-                        ? files.checkpoint(info)
-                        : Optional.empty();
+                store instanceof FileSnapshotStore files ? files.checkpoint(info) : Optional.empty();
         if (checkpoint.isPresent()) {
             return checkpoint.get();
         }
         InputStream in = store.open(info);
         String version = info.position() + " " + info.size() + " " + info.crc32c();
         return new StateFiles(
-                info.position(),
-                "",
-                List.of(new StateFiles.File(StateFiles.STREAM, version, in::transferTo)),
-                in);
+                info.position(), "", List.of(new StateFiles.File(StateFiles.STREAM, version, in::transferTo)), in);
     }
 }

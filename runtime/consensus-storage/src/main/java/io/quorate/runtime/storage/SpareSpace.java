@@ -7,17 +7,14 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * Internal: the disk space that a temporary file may take in a folder: what is left after the needs
- * of the log and the state.
+ * Internal: the disk space that a temporary file may take in a folder: what is left after the needs of the log and the
+ * state.
  *
  * @hidden
  */
 public final class SpareSpace {
 
-    /**
-     * How many bytes may be written before the free space is checked again, since other writers
-     * share the disk.
-     */
+    /** How many bytes may be written before the free space is checked again, since other writers share the disk. */
     private static final long STEP_BYTES = 1L << 20;
 
     /**
@@ -37,9 +34,7 @@ public final class SpareSpace {
     private final Path folder;
     private final LongSupplier bytes;
 
-    /**
-     * @param bytes returns the number of bytes that can be spared now
-     */
+    /** @param bytes returns the number of bytes that can be spared now */
     public SpareSpace(Path folder, LongSupplier bytes) {
         this.folder = folder;
         this.bytes = bytes;
@@ -55,8 +50,8 @@ public final class SpareSpace {
     }
 
     /**
-     * Wraps the output stream of a file in the folder, so that a write fails if it would take more
-     * than the spare space.
+     * Wraps the output stream of a file in the folder, so that a write fails if it would take more than the spare
+     * space.
      */
     public OutputStream limit(OutputStream file) {
         return new FilterOutputStream(file) {

@@ -41,8 +41,7 @@ final class WalFiles {
             TreeMap<Integer, FileSnapshotStore> snapshots) {}
 
     /** Opens a storage. Recovery verifies the log and the snapshots before it modifies them. */
-    static Opened open(Disk disk, StorageContext context, UUID opening, Redundancy redundancy)
-            throws IOException {
+    static Opened open(Disk disk, StorageContext context, UUID opening, Redundancy redundancy) throws IOException {
         long segmentBytes = WalStorageProvider.segmentBytes(context.settings());
         redundancy.prepare(context);
         List<String> names = disk.list();
@@ -78,8 +77,7 @@ final class WalFiles {
             removeLeftovers(disk, manifest);
             for (FileSnapshotStore store : snapshots.values()) {
                 store.removeLeftovers();
-                store.current()
-                        .ifPresent(snapshot -> redundancy.snapshotIs(store.group(), snapshot));
+                store.current().ifPresent(snapshot -> redundancy.snapshotIs(store.group(), snapshot));
             }
             redundancy.recovered(manifest, recovery.segments());
             return new Opened(files, writer, new TreeMap<>(recovery.groups()), snapshots);
@@ -90,8 +88,7 @@ final class WalFiles {
     }
 
     /** Creates the files of a new log. If a crash interrupts this, the next start repeats it. */
-    private static Opened create(
-            Disk disk, Manifest manifest, long segmentBytes, Redundancy redundancy)
+    private static Opened create(Disk disk, Manifest manifest, long segmentBytes, Redundancy redundancy)
             throws IOException {
         SyncedMark mark = SyncedMark.create(disk, manifest.identity().incarnation());
         disk.sync();
@@ -108,10 +105,9 @@ final class WalFiles {
 
     /** A manifest without segments must not make a start erase a log that has records. */
     private static void checkNeverWritten(Disk disk, Manifest manifest) throws IOException {
-        boolean hasSynced =
-                SyncedMark.stored(disk, manifest.identity().incarnation())
-                        .filter(stored -> stored.mark().batch() > 0)
-                        .isPresent();
+        boolean hasSynced = SyncedMark.stored(disk, manifest.identity().incarnation())
+                .filter(stored -> stored.mark().batch() > 0)
+                .isPresent();
         if (hasSynced || disk.list().stream().anyMatch(OutlineFiles::isName)) {
             throw new ConsensusError.Corrupt(
                             disk.description() + "/" + Manifest.NAME,
@@ -158,8 +154,8 @@ final class WalFiles {
     }
 
     /**
-     * Removes all files of a closed storage. A crash leaves it whole, or without its manifest and
-     * the means to repair that. So it never opens with a part of its records.
+     * Removes all files of a closed storage. A crash leaves it whole, or without its manifest and the means to repair
+     * that. So it never opens with a part of its records.
      */
     static void destroy(Disk disk) throws IOException {
         remove(disk, RedundantFiles::isName);
@@ -171,9 +167,8 @@ final class WalFiles {
     static List<String> ownIn(List<String> names) {
         return names.stream()
                 .filter(WalFiles::isOurs)
-                .sorted(
-                        Comparator.comparing((String name) -> !RedundantFiles.isName(name))
-                                .thenComparing(name -> !name.equals(Manifest.NAME)))
+                .sorted(Comparator.comparing((String name) -> !RedundantFiles.isName(name))
+                        .thenComparing(name -> !name.equals(Manifest.NAME)))
                 .toList();
     }
 

@@ -23,8 +23,7 @@ public final class WalFolder {
     /** Whether the folder has any file of a storage. */
     public static boolean hasStorage(Path folder) throws IOException {
         return names(folder).stream()
-                .anyMatch(name ->
-                        WalFiles.isOurs(name) && !name.endsWith(AtomicFile.TEMPORARY_SUFFIX));
+                .anyMatch(name -> WalFiles.isOurs(name) && !name.endsWith(AtomicFile.TEMPORARY_SUFFIX));
     }
 
     private static List<String> names(Path folder) throws IOException {
@@ -39,16 +38,10 @@ public final class WalFolder {
     public static StorageContext contextOf(Path folder) throws IOException {
         Identity owner = Manifest.readAny(new ReadOnlyDisk(folder)).identity();
         return new StorageContext(
-                owner.cluster(),
-                owner.node(),
-                owner.engine(),
-                folder,
-                Settings.defaults(new WalStorageProvider()));
+                owner.cluster(), owner.node(), owner.engine(), folder, Settings.defaults(new WalStorageProvider()));
     }
 
-    /**
-     * As {@link SharedStorage#batches}, for a storage that {@link WalStorageProvider} has opened.
-     */
+    /** As {@link SharedStorage#batches}, for a storage that {@link WalStorageProvider} has opened. */
     public static long batchesOf(Storage storage) {
         return ((WalStorage) storage).lane().batches();
     }

@@ -7,7 +7,6 @@ import io.quorate.api.StorageReport;
 import io.quorate.api.StorageReport.FileReport;
 import io.quorate.api.StorageReport.GroupReport;
 import io.quorate.api.StorageReport.RecordVisitor;
-import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.file.AtomicFile;
 import io.quorate.runtime.storage.snapshot.FileSnapshotStore;
@@ -23,6 +22,7 @@ import io.quorate.runtime.storage.wal.Segment;
 import io.quorate.runtime.storage.wal.SyncedMark;
 import io.quorate.runtime.storage.wal.WalFormat;
 import io.quorate.runtime.storage.wal.WalRecovery;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,16 +56,14 @@ final class WalInspection {
         try {
             return read(unused(directory), visitor);
         } catch (IOException e) {
-            throw new ConsensusException(
-                    new ConsensusError.StorageFailed(directory + " cannot be read: " + e), e);
+            throw new ConsensusException(new ConsensusError.StorageFailed(directory + " cannot be read: " + e), e);
         }
     }
 
     /**
      * Opens the directory of a closed storage for reading.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if it holds no storage, or the
-     *     storage is in use
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if it holds no storage, or the storage is in use
      */
     static ReadOnlyDisk unused(Path directory) throws IOException {
         ReadOnlyDisk disk = new ReadOnlyDisk(directory);
@@ -85,8 +83,7 @@ final class WalInspection {
     private static StorageReport read(ReadOnlyDisk disk, RecordVisitor visitor) throws IOException {
         Manifest manifest = Manifest.readAny(disk);
         visitor.onEngine(manifest.identity().engine());
-        TreeMap<Integer, FileSnapshotStore> snapshots =
-                SnapshotStores.openAll(disk, Redundancy.NONE);
+        TreeMap<Integer, FileSnapshotStore> snapshots = SnapshotStores.openAll(disk, Redundancy.NONE);
         WalRecovery recovery = null;
         try {
             if (manifest.lastSegment() >= manifest.firstSegment()) {
@@ -118,12 +115,7 @@ final class WalInspection {
         }
         Identity identity = manifest.identity();
         return new StorageReport(
-                identity.cluster(),
-                identity.node(),
-                identity.engine(),
-                identity.incarnation(),
-                files(),
-                reports);
+                identity.cluster(), identity.node(), identity.engine(), identity.incarnation(), files(), reports);
     }
 
     private Optional<SnapshotInfo> snapshot(int group) {
@@ -133,12 +125,7 @@ final class WalInspection {
     private void visit(GroupLog log, RecordVisitor visitor) {
         for (long lsn = log.firstLsn(); lsn <= log.lastLsn(); lsn++) {
             RecordIndex.Entry location = log.location(lsn);
-            visitor.onRecord(
-                    log.group(),
-                    lsn,
-                    path(location.segment().name()),
-                    location.offset(),
-                    log.read(lsn));
+            visitor.onRecord(log.group(), lsn, path(location.segment().name()), location.offset(), log.read(lsn));
         }
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.runtime.storage;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -26,6 +25,7 @@ import io.quorate.runtime.storage.wal.Redundancy;
 import io.quorate.runtime.storage.wal.SegmentFiles;
 import io.quorate.runtime.storage.wal.WalLanes;
 import io.quorate.runtime.storage.wal.WalLog;
+import io.quorate.support.Burst;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,19 +43,18 @@ import java.util.function.LongConsumer;
 /**
  * A write-ahead log for all groups of a node, and their snapshots, on a {@link Disk}.
  *
- * <p>The records of all groups share one sequence of segments, and one sync covers all records that
- * arrived during the previous sync. Appended records are held in memory until they are synced. This
- * class does not limit their number, because a protocol core cannot undo the step that produced an
- * append. Instead, the host that runs the core limits the pending work.
+ * <p>The records of all groups share one sequence of segments, and one sync covers all records that arrived during the
+ * previous sync. Appended records are held in memory until they are synced. This class does not limit their number,
+ * because a protocol core cannot undo the step that produced an append. Instead, the host that runs the core limits the
+ * pending work.
  *
- * <p>A segment is removed when no group needs a record in it. So a group that rarely writes retains
- * all segments since its oldest record, except in a {@link SharedStorage}, where {@code Relocation}
- * copies such records to the end of the log.
+ * <p>A segment is removed when no group needs a record in it. So a group that rarely writes retains all segments since
+ * its oldest record, except in a {@link SharedStorage}, where {@code Relocation} copies such records to the end of the
+ * log.
  *
- * <p>A failed write or sync fails the storage permanently: listeners are notified, and every append
- * is refused. A full disk is not a failure, nor is a lack of file descriptors. Segments are
- * preallocated, and when the current one is full, records wait until there is space for the next
- * one.
+ * <p>A failed write or sync fails the storage permanently: listeners are notified, and every append is refused. A full
+ * disk is not a failure, nor is a lack of file descriptors. Segments are preallocated, and when the current one is
+ * full, records wait until there is space for the next one.
  */
 public final class WalStorage implements Storage {
 
@@ -80,12 +79,7 @@ public final class WalStorage implements Storage {
     private boolean closed;
 
     private WalStorage(
-            Disk disk,
-            StorageContext context,
-            WalFiles.Opened opened,
-            WalLanes lanes,
-            UUID opening,
-            Runnable onClose) {
+            Disk disk, StorageContext context, WalFiles.Opened opened, WalLanes lanes, UUID opening, Runnable onClose) {
         this.disk = disk;
         this.folder = new FolderWatch(disk);
         this.ballast = new Ballast(disk);
@@ -94,14 +88,13 @@ public final class WalStorage implements Storage {
         this.incarnation = files.manifest().identity().incarnation();
         this.groups = new GroupLogs(opened.groups());
         this.snapshots = new ConcurrentSkipListMap<>(opened.snapshots());
-        this.lane =
-                new CommitLane(
-                        lanes,
-                        opened.writer(),
-                        folder,
-                        WalStorageProvider.batchBytes(
-                                context.settings(), Runtime.getRuntime().maxMemory()),
-                        this::afterCommit);
+        this.lane = new CommitLane(
+                lanes,
+                opened.writer(),
+                folder,
+                WalStorageProvider.batchBytes(
+                        context.settings(), Runtime.getRuntime().maxMemory()),
+                this::afterCommit);
         this.commitAndWait = lanes.commitAndWait();
         this.isShared = files.manifest().isShared();
         this.maintenance = new LogMaintenance(files, groups, lane, ballast, lanes);
@@ -112,8 +105,7 @@ public final class WalStorage implements Storage {
      * Opens a storage without its own threads, and creates it if there is none.
      *
      * @param disk used by nothing else; not closed here
-     * @param context its settings are those of {@link WalStorageProvider}; its directory is not
-     *     used
+     * @param context its settings are those of {@link WalStorageProvider}; its directory is not used
      * @param walLane runs one task at a time, in order; writes, syncs and calls listeners
      * @throws ConsensusException as {@link WalStorageProvider#open} does
      */
@@ -122,14 +114,13 @@ public final class WalStorage implements Storage {
     }
 
     /**
-     * Like {@link #open(Disk, StorageContext, Executor)}, but takes an ID instead of generating a
-     * random one, so it is deterministic.
+     * Like {@link #open(Disk, StorageContext, Executor)}, but takes an ID instead of generating a random one, so it is
+     * deterministic.
      *
      * @param opening the value of {@link Storage#opening}; if the storage is new, also that of
      *     {@link Storage#incarnation}
      */
-    public static WalStorage open(
-            Disk disk, StorageContext context, Executor walLane, UUID opening) {
+    public static WalStorage open(Disk disk, StorageContext context, Executor walLane, UUID opening) {
         return open(disk, context, WalLanes.of(walLane), opening, Redundancy.NONE, () -> {});
     }
 
@@ -139,12 +130,7 @@ public final class WalStorage implements Storage {
      * @param onClose runs when the storage is closed
      */
     static WalStorage open(
-            Disk disk,
-            StorageContext context,
-            WalLanes lanes,
-            UUID opening,
-            Redundancy redundancy,
-            Runnable onClose) {
+            Disk disk, StorageContext context, WalLanes lanes, UUID opening, Redundancy redundancy, Runnable onClose) {
         try {
             WalFiles.Opened opened = WalFiles.open(disk, context, opening, redundancy);
             WalStorage storage = new WalStorage(disk, context, opened, lanes, opening, onClose);
@@ -152,9 +138,7 @@ public final class WalStorage implements Storage {
             return storage;
         } catch (IOException e) {
             throw new ConsensusException(
-                    new ConsensusError.StorageFailed(
-                            disk.description() + " cannot be opened: " + e),
-                    e);
+                    new ConsensusError.StorageFailed(disk.description() + " cannot be opened: " + e), e);
         }
     }
 
@@ -194,16 +178,14 @@ public final class WalStorage implements Storage {
             throw failed("the log of group " + group + " cannot be opened", e);
         }
         GroupLog records = groups.getOrCreate(group);
-        WalLog log =
-                new WalLog(
-                        records, lane, listener, maintenance::reclaimSoon, () -> closeLog(records));
+        WalLog log = new WalLog(records, lane, listener, maintenance::reclaimSoon, () -> closeLog(records));
         open.put(group, log);
         return log;
     }
 
     /**
-     * Commits the last records of a log. In a shared storage on a full disk, they stay queued,
-     * since the storage keeps running for the other groups.
+     * Commits the last records of a log. In a shared storage on a full disk, they stay queued, since the storage keeps
+     * running for the other groups.
      */
     private void closeLog(GroupLog records) {
         if (isShared) {
@@ -219,10 +201,7 @@ public final class WalStorage implements Storage {
                 records.durableLsn());
     }
 
-    /**
-     * Blocks until a log's records are durable. Returns false if the disk is full, or the log has
-     * failed.
-     */
+    /** Blocks until a log's records are durable. Returns false if the disk is full, or the log has failed. */
     boolean awaitDurable(GroupLog records) {
         long last = records.lastLsn();
         if (records.durableLsn() < last) {
@@ -236,10 +215,7 @@ public final class WalStorage implements Storage {
         Optional<GroupLog> records;
         FileSnapshotStore store;
         synchronized (this) {
-            Invariant.check(
-                    isShared && !open.containsKey(group),
-                    "log %d is destroyed while it is in use",
-                    group);
+            Invariant.check(isShared && !open.containsKey(group), "log %d is destroyed while it is in use", group);
             records = groups.destroy(group);
             store = snapshots.remove(group);
         }
@@ -272,8 +248,7 @@ public final class WalStorage implements Storage {
 
     @Override
     public SnapshotStore snapshots(int group) {
-        return snapshots.computeIfAbsent(
-                group, key -> FileSnapshotStore.empty(disk, key, files.redundancy()));
+        return snapshots.computeIfAbsent(group, key -> FileSnapshotStore.empty(disk, key, files.redundancy()));
     }
 
     @Override
@@ -294,9 +269,7 @@ public final class WalStorage implements Storage {
         } catch (DiskFullException e) {
             throw new ConsensusException(
                     new ConsensusError.DiskFull(
-                            disk.description()
-                                    + " has no space for the metadata record of group "
-                                    + group),
+                            disk.description() + " has no space for the metadata record of group " + group),
                     e);
         } catch (IOException e) {
             throw failed("the metadata record of group " + group + " cannot be written", e);
@@ -333,9 +306,7 @@ public final class WalStorage implements Storage {
             files.rename(engine);
         } catch (DiskFullException e) {
             throw new ConsensusException(
-                    new ConsensusError.DiskFull(
-                            disk.description() + " has no space for a manifest"),
-                    e);
+                    new ConsensusError.DiskFull(disk.description() + " has no space for a manifest"), e);
         } catch (IOException e) {
             throw failed("it cannot be given to engine '" + engine + "'", e);
         }
@@ -365,9 +336,7 @@ public final class WalStorage implements Storage {
     /** The open logs whose listeners must be notified of durable records or of a failure. */
     private List<WalLog> logsToNotify() {
         List<WalLog> logs = new ArrayList<>();
-        for (GroupLog records = lane.pollAdvanced();
-                records != null;
-                records = lane.pollAdvanced()) {
+        for (GroupLog records = lane.pollAdvanced(); records != null; records = lane.pollAdvanced()) {
             WalLog log = open.get(records.group());
             if (log != null) {
                 logs.add(log);

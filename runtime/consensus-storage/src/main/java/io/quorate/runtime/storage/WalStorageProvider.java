@@ -8,11 +8,11 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
-import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.storage.wal.Redundancy;
 import io.quorate.runtime.storage.wal.WalFormat;
 import io.quorate.runtime.storage.wal.WalThreads;
+import io.quorate.support.DirectoryLock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,10 +29,7 @@ public final class WalStorageProvider implements StorageProvider {
     /** The setting that enables the repair of a server's damaged files. */
     public static final String REPAIR = "repair";
 
-    /**
-     * The setting for the fraction of time that a server spends checking its files for damage in
-     * the background.
-     */
+    /** The setting for the fraction of time that a server spends checking its files for damage in the background. */
     public static final String SCRUB_SHARE = "scrub_share";
 
     static long segmentBytes(Settings settings) {
@@ -51,8 +48,7 @@ public final class WalStorageProvider implements StorageProvider {
 
     @Override
     public String description() {
-        return "a write-ahead log on disk: synced data survives everything but the loss of the"
-                + " disk";
+        return "a write-ahead log on disk: synced data survives everything but the loss of the" + " disk";
     }
 
     @Override
@@ -70,10 +66,7 @@ public final class WalStorageProvider implements StorageProvider {
                         4 << 10,
                         64 << 20,
                         "The most that one sync makes durable, unless one record is larger. A sync covers all that waits, up to the end of the segment. Above 4 MiB, at most 1/32 of the heap is used."),
-                Setting.bool(
-                        REPAIR,
-                        true,
-                        "Whether a server repairs damaged files instead of stopping."),
+                Setting.bool(REPAIR, true, "Whether a server repairs damaged files instead of stopping."),
                 Setting.fraction(
                         SCRUB_SHARE,
                         0.0005,
@@ -106,12 +99,10 @@ public final class WalStorageProvider implements StorageProvider {
         }
     }
 
-    static WalStorage open(
-            Disk disk, StorageContext context, Redundancy redundancy, Closeable held) {
+    static WalStorage open(Disk disk, StorageContext context, Redundancy redundancy, Closeable held) {
         WalThreads threads = new WalThreads("wal-" + context.node(), held);
         try {
-            return WalStorage.open(
-                    disk, context, threads.lanes(), UUID.randomUUID(), redundancy, threads::close);
+            return WalStorage.open(disk, context, threads.lanes(), UUID.randomUUID(), redundancy, threads::close);
         } catch (RuntimeException | Error e) {
             threads.close();
             throw e;
@@ -137,8 +128,8 @@ public final class WalStorageProvider implements StorageProvider {
     }
 
     /**
-     * The files of a closed storage, without others in its directory. If they are moved away in
-     * this order, a crash never leaves a storage that opens with a part of its records. Internal.
+     * The files of a closed storage, without others in its directory. If they are moved away in this order, a crash
+     * never leaves a storage that opens with a part of its records. Internal.
      *
      * @hidden
      */
@@ -154,7 +145,6 @@ public final class WalStorageProvider implements StorageProvider {
     }
 
     static ConsensusException failed(StorageContext context, String what, IOException e) {
-        return new ConsensusException(
-                new ConsensusError.StorageFailed(context.directory() + " " + what + ": " + e), e);
+        return new ConsensusException(new ConsensusError.StorageFailed(context.directory() + " " + what + ": " + e), e);
     }
 }

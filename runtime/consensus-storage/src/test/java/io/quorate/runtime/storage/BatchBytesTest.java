@@ -14,7 +14,6 @@ class BatchBytesTest {
     void aSmallHeapGetsSmallBatches(String setting, long heapMebibytes, long batchMebibytes) {
         Settings settings = Settings.of(new WalStorageProvider(), Map.of("batch_bytes", setting));
 
-        assertThat(WalStorageProvider.batchBytes(settings, heapMebibytes << 20))
-                .isEqualTo(batchMebibytes << 20);
+        assertThat(WalStorageProvider.batchBytes(settings, heapMebibytes << 20)).isEqualTo(batchMebibytes << 20);
     }
 }

@@ -36,19 +36,16 @@ class DamagedStorageTest {
     private static final int ALWAYS = Integer.MAX_VALUE;
     private static final String SEGMENT = WalFormat.segmentName(1);
     private static final String OUTLINES = "outline-" + WalFormat.hex(1);
-    private static final List<Bytes> RECORDS =
-            List.of(Bytes.utf8("1:a"), Bytes.utf8("2:b"), Bytes.utf8("3:c"));
+    private static final List<Bytes> RECORDS = List.of(Bytes.utf8("1:a"), Bytes.utf8("2:b"), Bytes.utf8("3:c"));
     private static final List<Bytes> OUTLINED =
             RECORDS.stream().map(record -> record.slice(0, 2)).toList();
-    private static final LogFormats FORMATS =
-            (owner, notes) -> new TreeMap<>(Map.of(0, new Numbered()));
+    private static final LogFormats FORMATS = (owner, notes) -> new TreeMap<>(Map.of(0, new Numbered()));
 
     /** A position, a colon and a command. */
     private static final class Numbered implements LogFormat {
         @Override
         public Bytes substitute(Bytes record, Substitution substitution) {
-            return record.slice(0, 2)
-                    .concat(substitution.of(record.get(0), 1, record.slice(2, record.size())));
+            return record.slice(0, 2).concat(substitution.of(record.get(0), 1, record.slice(2, record.size())));
         }
 
         @Override
@@ -75,9 +72,7 @@ class DamagedStorageTest {
     void aRecordThatIsLostWithItsOutlineIsNotGuessed() {
         written().storage().close();
         for (int at = 0; at < disk.bytes(OUTLINES).length; at++) {
-            assertRefused(
-                    disk.copy().without(SEGMENT).flip(OUTLINES, at, 1),
-                    "lost together with its outline");
+            assertRefused(disk.copy().without(SEGMENT).flip(OUTLINES, at, 1), "lost together with its outline");
         }
     }
 
@@ -87,14 +82,10 @@ class DamagedStorageTest {
         assertRefused(disk.copy().without(SEGMENT), "later records may be lost");
         assertRefused(disk.copy().flip(SEGMENT, payloadOf(3), 1), "later records may be lost");
         assertRefused(
-                disk.copy()
-                        .replace(SEGMENT, Arrays.copyOf(disk.bytes(SEGMENT), 4 * WalFormat.SECTOR)),
+                disk.copy().replace(SEGMENT, Arrays.copyOf(disk.bytes(SEGMENT), 4 * WalFormat.SECTOR)),
                 "later records may be lost");
-        assertThat(
-                        damaged(
-                                        disk.flip(SEGMENT, payloadOf(2), 1)
-                                                .without(WalFormat.segmentName(2)))
-                                .outlines(0))
+        assertThat(damaged(disk.flip(SEGMENT, payloadOf(2), 1).without(WalFormat.segmentName(2)))
+                        .outlines(0))
                 .isEqualTo(OUTLINED);
     }
 
@@ -103,8 +94,7 @@ class DamagedStorageTest {
         RepairableStorage storage = written();
         storage.syncOutlines();
         append(storage.storage(), Bytes.wrap(new byte[15 << 10]));
-        assertRefused(
-                afterPowerLoss().without(WalFormat.segmentName(2)), "later records may be lost");
+        assertRefused(afterPowerLoss().without(WalFormat.segmentName(2)), "later records may be lost");
     }
 
     @Test
@@ -156,8 +146,7 @@ class DamagedStorageTest {
     void aMetadataRecordThatIsLostBeforeTheFirstAppendIsRestored() {
         open(disk).storage().putNote(0, Bytes.utf8("boots"));
 
-        assertThat(open(disk.copy().without("note-0")).storage().note(0))
-                .contains(Bytes.utf8("boots"));
+        assertThat(open(disk.copy().without("note-0")).storage().note(0)).contains(Bytes.utf8("boots"));
     }
 
     @Test
@@ -226,8 +215,7 @@ class DamagedStorageTest {
         written().storage().close();
         for (int sector = 1; sector <= 6; sector++) {
             TestDisk bad = disk.copy().unreadable(SEGMENT, payloadOf(sector), ALWAYS);
-            assertThatThrownBy(() -> open(bad))
-                    .hasMessageContainingAll("corrupt", SEGMENT, "Input/output error");
+            assertThatThrownBy(() -> open(bad)).hasMessageContainingAll("corrupt", SEGMENT, "Input/output error");
             for (int lsn = 1; lsn <= 3; lsn++) {
                 assertThat(damaged(bad).isIntact(0, lsn)).isEqualTo(lsn != sector);
             }
@@ -276,8 +264,7 @@ class DamagedStorageTest {
     @Test
     void anUnreadableFileWithACopyCostsNothing() {
         written().storage().close();
-        for (String name :
-                List.of(Manifest.NAME, "note-0", "copy-of-note-0", SyncedMark.NAME, OUTLINES)) {
+        for (String name : List.of(Manifest.NAME, "note-0", "copy-of-note-0", SyncedMark.NAME, OUTLINES)) {
             TestDisk bad = disk.copy().unreadable(name, 0, ALWAYS);
             assertThat(records(bad)).as(name).isEqualTo(RECORDS);
             assertThat(bad.bytes("note-0")).isEqualTo(disk.bytes("note-0"));
@@ -307,9 +294,8 @@ class DamagedStorageTest {
     void outlinesKeepTheirBytes() {
         written();
         assertThat(Bytes.wrap(disk.bytes(OUTLINES), 0, 50).toHex())
-                .isEqualTo(
-                        "514f4c31af52dae53200000000020000000400000100000000000000"
-                                + "0000000003000000010000000000000002000000313a");
+                .isEqualTo("514f4c31af52dae53200000000020000000400000100000000000000"
+                        + "0000000003000000010000000000000002000000313a");
     }
 
     @Test
@@ -339,8 +325,7 @@ class DamagedStorageTest {
     void anEngineWithoutALogFormatGetsNoRepair() {
         written().storage().close();
 
-        assertThatThrownBy(
-                        () -> DamagedStorage.open(disk, CONTEXT, (owner, notes) -> new TreeMap<>()))
+        assertThatThrownBy(() -> DamagedStorage.open(disk, CONTEXT, (owner, notes) -> new TreeMap<>()))
                 .hasMessageContaining("its engine cannot repair a log");
     }
 
@@ -350,8 +335,7 @@ class DamagedStorageTest {
         DamagedStorage.Replacement remains = damaged(disk).remains(0);
         disk.unreadable(SEGMENT, payloadOf(2), ALWAYS);
 
-        assertThatThrownBy(() -> remains.get(1))
-                .hasMessageContaining("record 2 of log 0 cannot be read");
+        assertThatThrownBy(() -> remains.get(1)).hasMessageContaining("record 2 of log 0 cannot be read");
     }
 
     @Test
@@ -366,14 +350,9 @@ class DamagedStorageTest {
             assertThat(log.read(3)).isEqualTo(RECORDS.get(2));
             assertThatThrownBy(() -> log.read(2)).hasMessageContaining("record 2 is damaged");
             assertThat(log.recordBytesMax()).isZero();
-            List<ThrowingCallable> writes =
-                    List.of(
-                            view::opening,
-                            () -> view.putNote(0, Bytes.EMPTY),
-                            () -> log.append(RECORDS),
-                            () -> log.release(2));
-            writes.forEach(
-                    write -> assertThatThrownBy(write).hasMessageContaining("no engine can run"));
+            List<ThrowingCallable> writes = List.of(
+                    view::opening, () -> view.putNote(0, Bytes.EMPTY), () -> log.append(RECORDS), () -> log.release(2));
+            writes.forEach(write -> assertThatThrownBy(write).hasMessageContaining("no engine can run"));
         }
     }
 
@@ -401,21 +380,12 @@ class DamagedStorageTest {
 
     @Test
     void noLogOpensWhileTheRecordThatNamesItsFormatIsUnreadable() {
-        LogFormats fromNote =
-                (owner, notes) ->
-                        notes.apply(0).isPresent()
-                                ? new TreeMap<>(Map.of(0, new Numbered()))
-                                : new TreeMap<>();
+        LogFormats fromNote = (owner, notes) ->
+                notes.apply(0).isPresent() ? new TreeMap<>(Map.of(0, new Numbered())) : new TreeMap<>();
         written().storage().close();
-        Storage storage =
-                RepairableStorage.open(
-                                disk,
-                                CONTEXT,
-                                Runnable::run,
-                                WalNode.INCARNATION,
-                                fromNote,
-                                what -> {})
-                        .storage();
+        Storage storage = RepairableStorage.open(
+                        disk, CONTEXT, Runnable::run, WalNode.INCARNATION, fromNote, what -> {})
+                .storage();
         disk.unreadable("note-0", 0, ALWAYS);
 
         assertThatThrownBy(() -> storage.openLog(0, new WalNode.Log()))
@@ -431,30 +401,24 @@ class DamagedStorageTest {
 
     private static List<Bytes> records(TestDisk disk) {
         List<Bytes> found = new ArrayList<>();
-        open(disk)
-                .storage()
-                .openLog(0, new WalNode.Log())
-                .replay((lsn, record) -> found.add(record));
+        open(disk).storage().openLog(0, new WalNode.Log()).replay((lsn, record) -> found.add(record));
         return found;
     }
 
     private static void repair(TestDisk disk) throws IOException {
         DamagedStorage storage = damaged(disk);
         assertThat(storage.outlines(0)).isEqualTo(OUTLINED);
-        storage.replace(
-                Map.of(
-                        0,
-                        new DamagedStorage.Replacement() {
-                            @Override
-                            public int size() {
-                                return RECORDS.size();
-                            }
+        storage.replace(Map.of(0, new DamagedStorage.Replacement() {
+            @Override
+            public int size() {
+                return RECORDS.size();
+            }
 
-                            @Override
-                            public Bytes get(int index) {
-                                return RECORDS.get(index);
-                            }
-                        }));
+            @Override
+            public Bytes get(int index) {
+                return RECORDS.get(index);
+            }
+        }));
     }
 
     private RepairableStorage written() {
@@ -479,8 +443,7 @@ class DamagedStorageTest {
     }
 
     private static RepairableStorage open(TestDisk disk) {
-        return RepairableStorage.open(
-                disk, CONTEXT, Runnable::run, WalNode.INCARNATION, FORMATS, what -> {});
+        return RepairableStorage.open(disk, CONTEXT, Runnable::run, WalNode.INCARNATION, FORMATS, what -> {});
     }
 
     private static DamagedStorage damaged(TestDisk disk) throws IOException {

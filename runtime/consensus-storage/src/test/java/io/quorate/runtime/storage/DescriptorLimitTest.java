@@ -25,23 +25,22 @@ class DescriptorLimitTest {
 
     @Test
     void theLogAndItsMetadataWaitForFileDescriptors(@TempDir Path directory) throws Exception {
-        Process child =
-                new ProcessBuilder(
-                                "/bin/sh",
-                                "-c",
-                                "ulimit -n 400 && exec \"$@\"",
-                                "sh",
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-Xint",
-                                "-XX:+UseSerialGC",
-                                "-XX:-UseContainerSupport",
-                                "-XX:+IgnoreUnrecognizedVMOptions",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Child.class.getName(),
-                                directory.toString())
-                        .redirectErrorStream(true)
-                        .start();
+        Process child = new ProcessBuilder(
+                        "/bin/sh",
+                        "-c",
+                        "ulimit -n 400 && exec \"$@\"",
+                        "sh",
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xint",
+                        "-XX:+UseSerialGC",
+                        "-XX:-UseContainerSupport",
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Child.class.getName(),
+                        directory.toString())
+                .redirectErrorStream(true)
+                .start();
         try {
             assertThat(child.inputReader().lines().toList())
                     .containsSubsequence(
@@ -69,11 +68,10 @@ class DescriptorLimitTest {
 
             FileDisk disk = FileDisk.in(Path.of(args[0]));
             WalNode node = WalNode.open(disk).run();
-            FutureTask<Boolean> sync =
-                    new FutureTask<>(() -> {
-                        disk.sync();
-                        return true;
-                    });
+            FutureTask<Boolean> sync = new FutureTask<>(() -> {
+                disk.sync();
+                return true;
+            });
             Thread syncing = new Thread(sync);
             List<FileChannel> taken = takeAll(Path.of(args[0], Manifest.NAME));
             System.out.println(append(node));
@@ -95,10 +93,7 @@ class DescriptorLimitTest {
                 last = node.log(0).append("x".repeat(5_000));
                 node.run();
             }
-            return "waits: "
-                    + (node.log(0).durableLsn() < last)
-                    + ", failures: "
-                    + node.log(0).failures;
+            return "waits: " + (node.log(0).durableLsn() < last) + ", failures: " + node.log(0).failures;
         }
 
         private static String putNote(WalNode node) {

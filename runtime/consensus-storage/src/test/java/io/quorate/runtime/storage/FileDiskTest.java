@@ -34,7 +34,8 @@ class FileDiskTest {
     private static final int CHANGES = 5_000;
     private static final int INTERRUPTS = 20;
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void nodesThatStartTogetherCreateTheirCommonFolder() throws Exception {
@@ -65,11 +66,10 @@ class FileDiskTest {
         FileDisk disk = FileDisk.in(folder);
         Files.write(folder.resolve("note"), new byte[1]);
 
-        FutureTask<Void> replacing =
-                repeat(change -> {
-                    Files.write(folder.resolve("next"), new byte[1 + change % 100]);
-                    disk.rename("next", "note");
-                });
+        FutureTask<Void> replacing = repeat(change -> {
+            Files.write(folder.resolve("next"), new byte[1 + change % 100]);
+            disk.rename("next", "note");
+        });
         while (!replacing.isDone()) {
             try (DiskFile file = disk.open("note", false)) {
                 assertThat(file.size()).isEqualTo(file.read(0, ByteBuffer.allocate(100)));
@@ -82,11 +82,10 @@ class FileDiskTest {
     void aFileThatIsRemovedWhileItIsOpenedStaysAway() throws Exception {
         FileDisk disk = FileDisk.in(folder);
 
-        FutureTask<Void> removing =
-                repeat(change -> {
-                    Files.createFile(folder.resolve("segment"));
-                    disk.remove("segment");
-                });
+        FutureTask<Void> removing = repeat(change -> {
+            Files.createFile(folder.resolve("segment"));
+            disk.remove("segment");
+        });
         while (!removing.isDone()) {
             openIfPresent(disk, "segment");
         }
@@ -102,22 +101,23 @@ class FileDiskTest {
         Files.write(folder.resolve("segment"), bytes);
         try (DiskFile file = FileDisk.in(folder).open("segment", false)) {
             Semaphore ready = new Semaphore(1);
-            FutureTask<Void> reading =
-                    new FutureTask<>(() -> {
-                        for (int seen = 0; seen < INTERRUPTS; ) {
-                            assertReads(file, bytes);
-                            if (Thread.interrupted()) {
-                                seen++;
-                                ready.release();
-                            }
-                        }
-                        return null;
-                    });
+            FutureTask<Void> reading = new FutureTask<>(() -> {
+                for (int seen = 0; seen < INTERRUPTS; ) {
+                    assertReads(file, bytes);
+                    if (Thread.interrupted()) {
+                        seen++;
+                        ready.release();
+                    }
+                }
+                return null;
+            });
             Thread reader = new Thread(reading);
             reader.start();
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
             while (!reading.isDone()) {
-                assertThat(System.nanoTime() - deadline).as("an interrupt was lost").isNegative();
+                assertThat(System.nanoTime() - deadline)
+                        .as("an interrupt was lost")
+                        .isNegative();
                 assertReads(file, bytes);
                 if (ready.tryAcquire()) {
                     reader.interrupt();
@@ -138,10 +138,8 @@ class FileDiskTest {
         DiskFile file = new RereadingDisk(FileDisk.in(folder)).open("segment", true);
         file.close();
 
-        assertThatThrownBy(() -> file.read(0, ByteBuffer.allocate(1)))
-                .isInstanceOf(ClosedChannelException.class);
-        assertThatThrownBy(() -> file.write(0, ByteBuffer.allocate(1)))
-                .isInstanceOf(ClosedChannelException.class);
+        assertThatThrownBy(() -> file.read(0, ByteBuffer.allocate(1))).isInstanceOf(ClosedChannelException.class);
+        assertThatThrownBy(() -> file.write(0, ByteBuffer.allocate(1))).isInstanceOf(ClosedChannelException.class);
         assertThatThrownBy(() -> file.setSize(1)).isInstanceOf(ClosedChannelException.class);
         assertThatThrownBy(file::sync).isInstanceOf(ClosedChannelException.class);
     }
@@ -150,16 +148,14 @@ class FileDiskTest {
     void renamingAnAbsentFileFails() throws IOException {
         FileDisk disk = FileDisk.in(folder);
 
-        assertThatThrownBy(() -> disk.rename("absent", "note"))
-                .isInstanceOf(NoSuchFileException.class);
+        assertThatThrownBy(() -> disk.rename("absent", "note")).isInstanceOf(NoSuchFileException.class);
     }
 
     @Test
     void noNameLeadsOutOfTheDirectory() throws IOException {
         FileDisk disk = FileDisk.in(folder.resolve("log"));
 
-        assertThatThrownBy(() -> disk.open("../note", true))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> disk.open("../note", true)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -169,15 +165,14 @@ class FileDiskTest {
 
         try (DiskFile file = disk.open("note", false)) {
             assertThat(file.read(0, ByteBuffer.allocate(10))).isEqualTo(4);
-            List<ThrowingCallable> changes =
-                    List.of(
-                            () -> disk.open("other", true),
-                            () -> disk.rename("note", "other"),
-                            () -> disk.remove("note"),
-                            disk::sync,
-                            () -> file.write(0, ByteBuffer.allocate(1)),
-                            () -> file.setSize(0),
-                            file::sync);
+            List<ThrowingCallable> changes = List.of(
+                    () -> disk.open("other", true),
+                    () -> disk.rename("note", "other"),
+                    () -> disk.remove("note"),
+                    disk::sync,
+                    () -> file.write(0, ByteBuffer.allocate(1)),
+                    () -> file.setSize(0),
+                    file::sync);
             changes.forEach(change -> assertThatThrownBy(change).hasMessageContaining("read-only"));
         }
         assertThat(disk.list()).containsExactly("note");
@@ -197,13 +192,12 @@ class FileDiskTest {
     }
 
     private static FutureTask<Void> repeat(Change change) {
-        FutureTask<Void> task =
-                new FutureTask<>(() -> {
-                    for (int number = 0; number < CHANGES; number++) {
-                        change.make(number);
-                    }
-                    return null;
-                });
+        FutureTask<Void> task = new FutureTask<>(() -> {
+            for (int number = 0; number < CHANGES; number++) {
+                change.make(number);
+            }
+            return null;
+        });
         new Thread(task).start();
         return task;
     }

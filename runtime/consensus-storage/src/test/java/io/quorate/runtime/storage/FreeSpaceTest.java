@@ -42,13 +42,11 @@ class FreeSpaceTest {
     @Test
     void singleBytesCountAgainstTheSpareSpace() throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        OutputStream limited =
-                new SpareSpace(Path.of("nowhere"), () -> 1 - file.size()).limit(file);
+        OutputStream limited = new SpareSpace(Path.of("nowhere"), () -> 1 - file.size()).limit(file);
 
         limited.write(7);
 
-        assertThatThrownBy(() -> limited.write(8))
-                .isInstanceOf(SpareSpace.ExhaustedException.class);
+        assertThatThrownBy(() -> limited.write(8)).isInstanceOf(SpareSpace.ExhaustedException.class);
         assertThat(file.toByteArray()).containsExactly(7);
     }
 }

@@ -19,7 +19,9 @@ class OverlayDiskTest {
 
     private static final String[] NAMES = {"a", "b", "c"};
 
-    @TempDir Path scratch;
+    @TempDir
+    Path scratch;
+
     private FileDisk real;
     private OverlayDisk overlay;
 
@@ -53,9 +55,7 @@ class OverlayDiskTest {
             change(overlay, new Random(seed));
             assertThat(overlay.list()).isEqualTo(real.list());
             for (String name : real.list()) {
-                assertThat(piece(overlay, name, seed))
-                        .as("%d", seed)
-                        .isEqualTo(piece(real, name, seed));
+                assertThat(piece(overlay, name, seed)).as("%d", seed).isEqualTo(piece(real, name, seed));
             }
         }
         assertThat(untouched).hasBinaryContent(before);

@@ -46,9 +46,7 @@ class RelocationTest {
         runLane();
         String first = WalFormat.segmentName(1);
         disk.unreadable(
-                first,
-                WalFormat.FIRST_BATCH + WalFormat.BATCH_HEADER + WalFormat.RECORD_HEADER,
-                Integer.MAX_VALUE);
+                first, WalFormat.FIRST_BATCH + WalFormat.BATCH_HEADER + WalFormat.RECORD_HEADER, Integer.MAX_VALUE);
 
         fillSegments(openLog(storage, storage.allocate("toy")));
 
@@ -99,35 +97,31 @@ class RelocationTest {
     }
 
     private SharedStorage open(String segmentBytes) {
-        StorageContext context =
-                new StorageContext(
-                        new ClusterId("test"),
-                        NodeId.of(1),
-                        SharedStorage.OWNER,
-                        Path.of("nowhere"),
-                        Settings.of(
-                                new WalStorageProvider(), Map.of("segment_bytes", segmentBytes)));
-        return new SharedStorage(
-                RepairableStorage.open(
-                        disk,
-                        context,
-                        lane::add,
-                        new UUID(1, 1),
-                        SharedStorage.formats(engine -> Optional.empty()),
-                        repaired -> {}));
+        StorageContext context = new StorageContext(
+                new ClusterId("test"),
+                NodeId.of(1),
+                SharedStorage.OWNER,
+                Path.of("nowhere"),
+                Settings.of(new WalStorageProvider(), Map.of("segment_bytes", segmentBytes)));
+        return new SharedStorage(RepairableStorage.open(
+                disk,
+                context,
+                lane::add,
+                new UUID(1, 1),
+                SharedStorage.formats(engine -> Optional.empty()),
+                repaired -> {}));
     }
 
     private static ReplicaLog openLog(SharedStorage storage, int number) {
-        LogListener listener =
-                new LogListener() {
-                    @Override
-                    public void durable(long lsn) {}
+        LogListener listener = new LogListener() {
+            @Override
+            public void durable(long lsn) {}
 
-                    @Override
-                    public void failed(ConsensusError error) {
-                        throw error.asException();
-                    }
-                };
+            @Override
+            public void failed(ConsensusError error) {
+                throw error.asException();
+            }
+        };
         ReplicaLog log = storage.storage().openLog(number, listener);
         log.replay((lsn, record) -> {});
         return log;

@@ -20,28 +20,23 @@ class SharedStorageFailureTest {
     private static final List<Bytes> RECORD = List.of(Bytes.utf8("x".repeat(10_000)));
 
     private final TestDisk disk = new TestDisk();
-    private final SharedStorage storage =
-            new SharedStorage(
-                    RepairableStorage.open(
-                            disk,
-                            WalNode.context(1, SharedStorage.OWNER, 16 << 10),
-                            this::runUnlessFull,
-                            WalNode.INCARNATION,
-                            SharedStorage.formats(engine -> Optional.empty()),
-                            repaired -> {}));
+    private final SharedStorage storage = new SharedStorage(RepairableStorage.open(
+            disk,
+            WalNode.context(1, SharedStorage.OWNER, 16 << 10),
+            this::runUnlessFull,
+            WalNode.INCARNATION,
+            SharedStorage.formats(engine -> Optional.empty()),
+            repaired -> {}));
 
     @Test
     void recordsThatWaitForSpaceAreNotDurable() {
         int log = writtenLog();
         disk.full = true;
 
-        assertFails(
-                ConsensusError.DiskFull.class,
-                "no space for the next segment",
-                () -> {
-                    storage.appendDurably(log, RECORD);
-                    storage.appendDurably(log, RECORD);
-                });
+        assertFails(ConsensusError.DiskFull.class, "no space for the next segment", () -> {
+            storage.appendDurably(log, RECORD);
+            storage.appendDurably(log, RECORD);
+        });
         assertThat(storage.failure()).isEmpty();
     }
 
@@ -79,20 +74,16 @@ class SharedStorageFailureTest {
         storage.storage().snapshots(log);
         disk.failAt(0);
 
-        assertFails(
-                ConsensusError.StorageFailed.class,
-                "cannot be removed",
-                () -> storage.destroy(log));
+        assertFails(ConsensusError.StorageFailed.class, "cannot be removed", () -> storage.destroy(log));
     }
 
     @Test
     void anEngineGetsNoLogWhileTheListOfEnginesIsUnreadable() {
-        disk.beforeSync =
-                () -> {
-                    if (disk.list().contains("note-0")) {
-                        disk.unreadable("note-0", 0, Integer.MAX_VALUE);
-                    }
-                };
+        disk.beforeSync = () -> {
+            if (disk.list().contains("note-0")) {
+                disk.unreadable("note-0", 0, Integer.MAX_VALUE);
+            }
+        };
 
         assertFails(
                 ConsensusError.StorageFailed.class,
@@ -124,8 +115,7 @@ class SharedStorageFailureTest {
         return number;
     }
 
-    private static void assertFails(
-            Class<? extends ConsensusError> kind, String message, ThrowingCallable call) {
+    private static void assertFails(Class<? extends ConsensusError> kind, String message, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .hasMessageContaining(message)
                 .isInstanceOfSatisfying(

@@ -19,10 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A disk in memory that can die before any operation, fail it, and come back with any part of what
- * was not synced.
- */
+/** A disk in memory that can die before any operation, fail it, and come back with any part of what was not synced. */
 public final class TestDisk implements Disk {
 
     /** The remains of a write that was not synced. */
@@ -98,7 +95,8 @@ public final class TestDisk implements Disk {
     public Runnable beforeOpen = () -> {};
 
     /** Runs in place of the next read, which then finds its file closed. */
-    @Nullable Runnable closesDuringRead;
+    @Nullable
+    Runnable closesDuringRead;
 
     /** Runs before the directory is synced. */
     public Runnable beforeSync = () -> {};
@@ -134,10 +132,7 @@ public final class TestDisk implements Disk {
     public TestDisk afterCrash(Fate fate, Random random) {
         TreeMap<String, Content> left = durableNames;
         if (!unsyncedNames.isEmpty() && fate != Fate.LOST) {
-            int kept =
-                    fate == Fate.KEPT
-                            ? unsyncedNames.size()
-                            : random.nextInt(unsyncedNames.size() + 1);
+            int kept = fate == Fate.KEPT ? unsyncedNames.size() : random.nextInt(unsyncedNames.size() + 1);
             left = kept == 0 ? durableNames : unsyncedNames.get(kept - 1);
         }
         TestDisk back = new TestDisk();
@@ -159,16 +154,12 @@ public final class TestDisk implements Disk {
                 continue;
             }
             byte[] after = content.unsynced.get(i).apply(bytes);
-            bytes =
-                    fate == Fate.KEPT
-                            ? after
-                            : torn(bytes, after, content.extents.get(i), fate, random);
+            bytes = fate == Fate.KEPT ? after : torn(bytes, after, content.extents.get(i), fate, random);
         }
         return bytes;
     }
 
-    private static byte[] torn(
-            byte[] before, byte[] after, int[] extent, Fate fate, Random random) {
+    private static byte[] torn(byte[] before, byte[] after, int[] extent, Fate fate, Random random) {
         if (after.length < before.length) {
             return random.nextBoolean() ? after : before;
         }
@@ -319,7 +310,9 @@ public final class TestDisk implements Disk {
     }
 
     long usedBytes() {
-        return names.values().stream().mapToLong(content -> content.bytes.length).sum();
+        return names.values().stream()
+                .mapToLong(content -> content.bytes.length)
+                .sum();
     }
 
     @Override
@@ -357,15 +350,11 @@ public final class TestDisk implements Disk {
             byte[] written = new byte[source.remaining() - leavesOut];
             source.get(written);
             int at = (int) offset;
-            content.change(
-                    at,
-                    written.length,
-                    before -> {
-                        byte[] after =
-                                Arrays.copyOf(before, Math.max(before.length, at + written.length));
-                        System.arraycopy(written, 0, after, at, written.length);
-                        return after;
-                    });
+            content.change(at, written.length, before -> {
+                byte[] after = Arrays.copyOf(before, Math.max(before.length, at + written.length));
+                System.arraycopy(written, 0, after, at, written.length);
+                return after;
+            });
         }
 
         @Override
@@ -380,8 +369,7 @@ public final class TestDisk implements Disk {
             if (bad >= 0 && bad < target.remaining() && content.failingReads-- > 0) {
                 throw new IOException("Input/output error");
             }
-            int length =
-                    (int) Math.max(0, Math.min(target.remaining(), content.bytes.length - offset));
+            int length = (int) Math.max(0, Math.min(target.remaining(), content.bytes.length - offset));
             if (length > 0) {
                 target.put(content.bytes, (int) offset, length);
             }

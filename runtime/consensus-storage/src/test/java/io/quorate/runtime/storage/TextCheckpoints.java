@@ -26,16 +26,14 @@ public final class TextCheckpoints implements CheckpointFormat {
     }
 
     @Override
-    public void verify(long position, Map<String, Path> files, Set<String> copied)
-            throws IOException {
+    public void verify(long position, Map<String, Path> files, Set<String> copied) throws IOException {
         if (copied.contains(DAMAGED)) {
             throw new IOException("a file is damaged");
         }
     }
 
     @Override
-    public void export(long position, Map<String, Path> files, OutputStream out)
-            throws IOException {
+    public void export(long position, Map<String, Path> files, OutputStream out) throws IOException {
         for (Path file : new TreeMap<>(files).values()) {
             Files.copy(file, out);
         }

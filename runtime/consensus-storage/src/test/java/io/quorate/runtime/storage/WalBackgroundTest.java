@@ -31,15 +31,13 @@ class WalBackgroundTest {
     private final Queue<Runnable> fileTasks = new ArrayDeque<>();
     private final RedundantFiles redundancy =
             new RedundantFiles(disk, (owner, notes) -> new TreeMap<>(), repaired -> {});
-    private final WalStorage storage =
-            WalStorage.open(
-                    disk,
-                    WalNode.context(16 << 10),
-                    new WalLanes(
-                            commits::add, task -> {}, Runnable::run, fileTasks::add, task -> {}),
-                    WalNode.INCARNATION,
-                    redundancy,
-                    () -> {});
+    private final WalStorage storage = WalStorage.open(
+            disk,
+            WalNode.context(16 << 10),
+            new WalLanes(commits::add, task -> {}, Runnable::run, fileTasks::add, task -> {}),
+            WalNode.INCARNATION,
+            redundancy,
+            () -> {});
     private final WalNode.Log log = new WalNode.Log();
 
     WalBackgroundTest() {
@@ -55,8 +53,7 @@ class WalBackgroundTest {
     /** Commits on another thread, which would block on any lock that the caller holds. */
     private void commit(String record) {
         long lsn = log.append(record);
-        assertThat(CompletableFuture.runAsync(() -> run(commits)))
-                .succeedsWithin(Duration.ofSeconds(30));
+        assertThat(CompletableFuture.runAsync(() -> run(commits))).succeedsWithin(Duration.ofSeconds(30));
         assertThat(log.durableLsn()).isEqualTo(lsn);
     }
 
@@ -71,13 +68,12 @@ class WalBackgroundTest {
 
     /** Commits a large record while the first matching file is being removed or renamed. */
     private void commitDuringFirstChangeOf(Predicate<String> matches) {
-        disk.beforeNameChanges =
-                name -> {
-                    if (matches.test(name)) {
-                        disk.beforeNameChanges = any -> {};
-                        commit(LARGE);
-                    }
-                };
+        disk.beforeNameChanges = name -> {
+            if (matches.test(name)) {
+                disk.beforeNameChanges = any -> {};
+                commit(LARGE);
+            }
+        };
     }
 
     @Test
@@ -147,7 +143,9 @@ class WalBackgroundTest {
 
         storage.close();
 
-        assertThat(WalReleaseTest.files(disk)).isEqualTo(WalReleaseTest.segments(disk)).hasSize(2);
+        assertThat(WalReleaseTest.files(disk))
+                .isEqualTo(WalReleaseTest.segments(disk))
+                .hasSize(2);
         assertThat(disk.list()).filteredOn(OutlineFiles::isName).hasSize(1);
     }
 

@@ -3,7 +3,6 @@ package io.quorate.runtime.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -11,6 +10,7 @@ import io.quorate.api.LogListener;
 import io.quorate.runtime.storage.wal.Manifest;
 import io.quorate.runtime.storage.wal.SyncedMark;
 import io.quorate.runtime.storage.wal.WalFormat;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +60,7 @@ class WalCommitTest {
         WalNode node = WalNode.open(new TestDisk()).run();
         Burst.run(() -> {
             node.log(0).append("a");
-            CompletableFuture.runAsync(
-                            () -> node.log(1).append("b"), task -> new Thread(task).start())
+            CompletableFuture.runAsync(() -> node.log(1).append("b"), task -> new Thread(task).start())
                     .join();
             node.run();
             assertThat(node.log(1).durable).containsExactly(1L);
@@ -74,19 +73,18 @@ class WalCommitTest {
         WalNode node = WalNode.open(new TestDisk()).run();
         List<String> done = new ArrayList<>();
         Runnable wakeUp = () -> done.add("wake");
-        LogListener listener =
-                new LogListener() {
-                    @Override
-                    public void durable(long lsn) {
-                        Burst.wake(wakeUp);
-                        done.add("durable");
-                    }
+        LogListener listener = new LogListener() {
+            @Override
+            public void durable(long lsn) {
+                Burst.wake(wakeUp);
+                done.add("durable");
+            }
 
-                    @Override
-                    public void failed(ConsensusError error) {
-                        done.add("failed");
-                    }
-                };
+            @Override
+            public void failed(ConsensusError error) {
+                done.add("failed");
+            }
+        };
         node.storage.openLog(0, listener).append(List.of(Bytes.utf8("a")));
         node.storage.openLog(1, listener).append(List.of(Bytes.utf8("b")));
         node.run();
@@ -116,8 +114,7 @@ class WalCommitTest {
         assertThat(node.log(0).log.read(2).toUtf8()).isEqualTo("two");
         assertThat(node.log(0).replay()).isEqualTo(Map.of(1L, "one", 2L, "two", 3L, "three"));
         for (long lsn : new long[] {0, 4}) {
-            assertThatThrownBy(() -> node.log(0).log.read(lsn))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> node.log(0).log.read(lsn)).isInstanceOf(IllegalArgumentException.class);
         }
     }
 
@@ -174,8 +171,7 @@ class WalCommitTest {
         assertThat(again.append("two")).isEqualTo(2);
         node.run();
         assertThat(again.durable).containsExactly(2L);
-        assertThatThrownBy(() -> node.storage.openLog(0, again))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> node.storage.openLog(0, again)).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
@@ -186,31 +182,27 @@ class WalCommitTest {
         node.storage.close();
         node.storage.close();
         assertThat(WalNode.open(disk).log(0).replay()).hasSize(2);
-        assertThatThrownBy(() -> node.storage.openLog(7, node.log(0)))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> node.storage.openLog(7, node.log(0))).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
     void aListenerMayAppend() {
         WalNode node = WalNode.open(new TestDisk());
         WalNode.Log log = new WalNode.Log();
-        log.log =
-                node.storage.openLog(
-                        3,
-                        new LogListener() {
-                            @Override
-                            public void durable(long lsn) {
-                                log.durable(lsn);
-                                if (lsn < 5) {
-                                    log.append("next");
-                                }
-                            }
+        log.log = node.storage.openLog(3, new LogListener() {
+            @Override
+            public void durable(long lsn) {
+                log.durable(lsn);
+                if (lsn < 5) {
+                    log.append("next");
+                }
+            }
 
-                            @Override
-                            public void failed(ConsensusError error) {
-                                log.failed(error);
-                            }
-                        });
+            @Override
+            public void failed(ConsensusError error) {
+                log.failed(error);
+            }
+        });
         log.append("first");
         node.run();
         assertThat(log.durable).containsExactly(1L, 2L, 3L, 4L, 5L);
@@ -221,25 +213,22 @@ class WalCommitTest {
         WalNode node = WalNode.open(new TestDisk());
         WalNode.Log ending = node.log(4);
         WalNode.Log log = new WalNode.Log();
-        log.log =
-                node.storage.openLog(
-                        3,
-                        new LogListener() {
-                            @Override
-                            public void durable(long lsn) {
-                                log.durable(lsn);
-                                if (lsn == 1) {
-                                    // The lane has written its batch, and not looked for the next.
-                                    log.append("second");
-                                    ending.log.close();
-                                }
-                            }
+        log.log = node.storage.openLog(3, new LogListener() {
+            @Override
+            public void durable(long lsn) {
+                log.durable(lsn);
+                if (lsn == 1) {
+                    // The lane has written its batch, and not looked for the next.
+                    log.append("second");
+                    ending.log.close();
+                }
+            }
 
-                            @Override
-                            public void failed(ConsensusError error) {
-                                log.failed(error);
-                            }
-                        });
+            @Override
+            public void failed(ConsensusError error) {
+                log.failed(error);
+            }
+        });
         log.append("first");
         node.run();
         assertThat(log.log.durableLsn()).isEqualTo(2);
@@ -256,26 +245,22 @@ class WalCommitTest {
         Bytes segment = Bytes.wrap(disk.bytes(WalFormat.segmentName(1)));
         assertThat(segment.size()).isEqualTo(16 << 10);
         assertThat(segment.slice(0, 48).toHex())
-                .isEqualTo(
-                        "51554f5257414c000100000000000000efcdab8967452301"
-                                + "21436587a9cbed0f01000000000000000040000000000000");
+                .isEqualTo("51554f5257414c000100000000000000efcdab8967452301"
+                        + "21436587a9cbed0f01000000000000000040000000000000");
         assertThat(segment.slice(508, 512).toHex()).isEqualTo("c5f3dc16");
         assertThat(segment.slice(512, 624).toHex())
-                .isEqualTo(
-                        "5157424832266e8801000000000000004000000002000000"
-                                + "ff6929940500000000000000000000000100000000000000"
-                                + "68656c6c6f0000005b17faed080000000201000000000000"
-                                + "010000000000000071756f72617465210000000000000000"
-                                + "00000000000000000000000000000000");
+                .isEqualTo("5157424832266e8801000000000000004000000002000000"
+                        + "ff6929940500000000000000000000000100000000000000"
+                        + "68656c6c6f0000005b17faed080000000201000000000000"
+                        + "010000000000000071756f72617465210000000000000000"
+                        + "00000000000000000000000000000000");
         assertThat(Bytes.wrap(disk.bytes(Manifest.NAME)).toHex())
-                .isEqualTo(
-                        "514f524154574d000100000001000000efcdab8967452301"
-                                + "21436587a9cbed0f01000000000000000200000000000000"
-                                + "040000007465737403000000746f7900000000052487a5");
+                .isEqualTo("514f524154574d000100000001000000efcdab8967452301"
+                        + "21436587a9cbed0f01000000000000000200000000000000"
+                        + "040000007465737403000000746f7900000000052487a5");
         assertThat(Bytes.wrap(disk.bytes(SyncedMark.NAME)).slice(0, 56).toHex())
-                .isEqualTo(
-                        "514f53594e434400efcdab896745230121436587a9cbed0f"
-                                + "010000000000000000040000000000000100000000000000"
-                                + "0300000000000000");
+                .isEqualTo("514f53594e434400efcdab896745230121436587a9cbed0f"
+                        + "010000000000000000040000000000000100000000000000"
+                        + "0300000000000000");
     }
 }

@@ -147,8 +147,7 @@ class WalCrashTest {
                     try {
                         dieAndComeBack(at, fate, seed);
                     } catch (RuntimeException | AssertionError e) {
-                        throw new AssertionError(
-                                "dies before change " + at + ", " + fate + ", seed " + seed, e);
+                        throw new AssertionError("dies before change " + at + ", " + fate + ", seed " + seed, e);
                     }
                 }
             }
@@ -191,9 +190,7 @@ class WalCrashTest {
         return disk.bytes(SyncedMark.NAME);
     }
 
-    /**
-     * What was settled survives whatever becomes of what is written beside it, in life after life.
-     */
+    /** What was settled survives whatever becomes of what is written beside it, in life after life. */
     @Test
     void powerLossInOneRecoveryAfterTheOtherLosesNothing() {
         for (int first = 0; first < 30; first++) {
@@ -238,7 +235,8 @@ class WalCrashTest {
                 WalNode second = WalNode.open(back);
                 story.check(second);
                 appendLargeRecords(second, story);
-                assertThat(second.log(0).durableLsn()).isEqualTo(second.log(0).log.lastLsn());
+                assertThat(second.log(0).durableLsn())
+                        .isEqualTo(second.log(0).log.lastLsn());
                 story.check(WalNode.open(back.afterPowerLoss()));
             }
         }

@@ -127,16 +127,14 @@ class WalDamageTest {
         TestDisk disk = synced();
         byte[] segment = disk.bytes(SECOND);
         System.arraycopy(disk.bytes(FIRST), 0, segment, 0, WalFormat.FIRST_BATCH);
-        assertThat(refusal(disk.replace(SECOND, segment)))
-                .isInstanceOf(ConsensusError.Corrupt.class);
+        assertThat(refusal(disk.replace(SECOND, segment))).isInstanceOf(ConsensusError.Corrupt.class);
     }
 
     @Test
     void everyFlippedByteOfTheManifestIsCorruption() {
         TestDisk disk = synced();
         for (int at = 0; at < disk.bytes(Manifest.NAME).length; at++) {
-            assertThat(refusal(disk.copy().flip(Manifest.NAME, at, 0x10)))
-                    .isInstanceOf(ConsensusError.Corrupt.class);
+            assertThat(refusal(disk.copy().flip(Manifest.NAME, at, 0x10))).isInstanceOf(ConsensusError.Corrupt.class);
         }
     }
 
@@ -176,9 +174,7 @@ class WalDamageTest {
             int used = name.equals(FIRST) ? segment.length : lastByte(segment) + 1;
             for (int size = 0; size < Math.min(end, used); size++) {
                 TestDisk cut = disk.copy().replace(name, Arrays.copyOf(segment, size));
-                assertThat(refusal(cut))
-                        .as("%s cut to %d", name, size)
-                        .isInstanceOf(ConsensusError.Corrupt.class);
+                assertThat(refusal(cut)).as("%s cut to %d", name, size).isInstanceOf(ConsensusError.Corrupt.class);
             }
         }
     }
@@ -255,8 +251,7 @@ class WalDamageTest {
         for (int at = WalFormat.SECTOR; at < SEGMENT; at += WalFormat.SECTOR) {
             byte[] segment = disk.bytes(FIRST);
             Arrays.fill(segment, at, at + WalFormat.SECTOR, (byte) 0);
-            assertThat(refusal(disk.copy().replace(FIRST, segment)))
-                    .isInstanceOf(ConsensusError.Corrupt.class);
+            assertThat(refusal(disk.copy().replace(FIRST, segment))).isInstanceOf(ConsensusError.Corrupt.class);
         }
     }
 
@@ -265,12 +260,10 @@ class WalDamageTest {
         TestDisk disk = synced();
         byte[] segment = disk.bytes(FIRST);
         System.arraycopy(segment, 7 * 512, segment, 9 * 512, 512);
-        assertThat(refusal(disk.copy().replace(FIRST, segment)))
-                .isInstanceOf(ConsensusError.Corrupt.class);
+        assertThat(refusal(disk.copy().replace(FIRST, segment))).isInstanceOf(ConsensusError.Corrupt.class);
         byte[] other = disk.bytes(SECOND);
         System.arraycopy(disk.bytes(FIRST), 512, other, 512, 512);
-        assertThat(refusal(disk.copy().replace(SECOND, other)))
-                .isInstanceOf(ConsensusError.Corrupt.class);
+        assertThat(refusal(disk.copy().replace(SECOND, other))).isInstanceOf(ConsensusError.Corrupt.class);
     }
 
     @Test

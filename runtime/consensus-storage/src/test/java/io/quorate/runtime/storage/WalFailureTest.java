@@ -18,9 +18,7 @@ class WalFailureTest {
         assertThatThrownBy(() -> node.log(group).append("later"))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
-                        e ->
-                                assertThat(e.error())
-                                        .isInstanceOf(ConsensusError.StorageFailed.class));
+                        e -> assertThat(e.error()).isInstanceOf(ConsensusError.StorageFailed.class));
     }
 
     /** Failures of the write, the sync and the mark of a batch. */
@@ -38,9 +36,7 @@ class WalFailureTest {
             int operations = disk.operations();
             for (int group = 0; group < 2; group++) {
                 assertThat(node.log(group).durable).containsExactly(1L);
-                assertThat(node.log(group).failures)
-                        .singleElement()
-                        .isInstanceOf(ConsensusError.StorageFailed.class);
+                assertThat(node.log(group).failures).singleElement().isInstanceOf(ConsensusError.StorageFailed.class);
                 isRefused(node, group);
             }
             node.run();
@@ -54,16 +50,15 @@ class WalFailureTest {
     @Test
     void aListenerThatThrowsKeepsNoOtherFromItsReport() {
         WalNode node = WalNode.open(new TestDisk()).run();
-        LogListener throwing =
-                new LogListener() {
-                    @Override
-                    public void durable(long lsn) {
-                        throw new IllegalStateException("from the listener");
-                    }
+        LogListener throwing = new LogListener() {
+            @Override
+            public void durable(long lsn) {
+                throw new IllegalStateException("from the listener");
+            }
 
-                    @Override
-                    public void failed(ConsensusError error) {}
-                };
+            @Override
+            public void failed(ConsensusError error) {}
+        };
         node.storage.openLog(0, throwing).append(List.of(Bytes.utf8("one")));
         node.log(1).append("another");
 
@@ -119,8 +114,7 @@ class WalFailureTest {
         assertThat(node.log(0).log.lastLsn()).isEqualTo(1);
         assertThat(node.log(0).log.durableLsn()).isZero();
         assertThat(node.log(0).log.read(1).toUtf8()).isEqualTo("one");
-        assertThatThrownBy(() -> node.log(0).log.release(2))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> node.log(0).log.release(2)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -155,17 +149,15 @@ class WalFailureTest {
             assertThatThrownBy(() -> WalNode.open(failing))
                     .isInstanceOfSatisfying(
                             ConsensusException.class,
-                            e ->
-                                    assertThat(e.error())
-                                            .isInstanceOf(ConsensusError.StorageFailed.class));
+                            e -> assertThat(e.error()).isInstanceOf(ConsensusError.StorageFailed.class));
             assertThat(WalNode.open(failing.copy()).log(0).log.lastLsn()).isZero();
         }
     }
 
     /**
-     * After a sync that failed the kernel shows bytes that are on no disk: the next life must not
-     * build on them, in the log nor in the mark. Every change fails once, in the next life the
-     * power goes before every change, and the life after that finds what it was told.
+     * After a sync that failed the kernel shows bytes that are on no disk: the next life must not build on them, in the
+     * log nor in the mark. Every change fails once, in the next life the power goes before every change, and the life
+     * after that finds what it was told.
      */
     @Test
     void bytesThatAFailedSyncLeftReadableAreNotReliedOn() {
@@ -178,7 +170,8 @@ class WalFailureTest {
                 disk.failAt(failsAt);
                 write(first, 3);
                 failures += first.log(0).failures.size();
-                died = goesOn(disk.failAt(-1).dieBefore(diesBefore), first.log(0).durableLsn());
+                died = goesOn(
+                        disk.failAt(-1).dieBefore(diesBefore), first.log(0).durableLsn());
             }
         }
         assertThat(failures).isGreaterThan(20);

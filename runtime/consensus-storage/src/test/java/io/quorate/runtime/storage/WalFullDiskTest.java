@@ -150,8 +150,7 @@ class WalFullDiskTest {
             assertThat(next.storage.note(0)).contains(Bytes.utf8("boot " + boot));
             next.storage.close();
         }
-        assertThatThrownBy(
-                        () -> WalNode.open(disk).storage.putNote(0, Bytes.wrap(new byte[100_000])))
+        assertThatThrownBy(() -> WalNode.open(disk).storage.putNote(0, Bytes.wrap(new byte[100_000])))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
                         e -> assertThat(e.error()).isInstanceOf(ConsensusError.DiskFull.class));

@@ -93,7 +93,8 @@ class WalModelTest {
                     Random random = new Random(step.number);
                     List<Long> lsns = List.copyOf(model.of(group).keySet());
                     long lsn = lsns.get(random.nextInt(lsns.size()));
-                    assertThat(log.log.read(lsn).toUtf8()).isEqualTo(model.of(group).get(lsn));
+                    assertThat(log.log.read(lsn).toUtf8())
+                            .isEqualTo(model.of(group).get(lsn));
                 }
             }
             case REOPEN -> {

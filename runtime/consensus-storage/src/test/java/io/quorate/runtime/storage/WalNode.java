@@ -82,12 +82,9 @@ public final class WalNode {
     }
 
     static StorageContext context(Path directory, int node, String engine, long segmentBytes) {
-        Settings settings =
-                Settings.of(
-                        new WalStorageProvider(),
-                        Map.of(WalStorageProvider.SEGMENT_BYTES, Long.toString(segmentBytes)));
-        return new StorageContext(
-                new ClusterId("test"), NodeId.of(node), engine, directory, settings);
+        Settings settings = Settings.of(
+                new WalStorageProvider(), Map.of(WalStorageProvider.SEGMENT_BYTES, Long.toString(segmentBytes)));
+        return new StorageContext(new ClusterId("test"), NodeId.of(node), engine, directory, settings);
     }
 
     public static WalNode open(Disk disk) {
@@ -97,24 +94,20 @@ public final class WalNode {
     static WalNode open(Disk disk, long segmentBytes) {
         ArrayDeque<Runnable> tasks = new ArrayDeque<>();
         ArrayDeque<Runnable> later = new ArrayDeque<>();
-        WalLanes lanes =
-                new WalLanes(tasks::add, later::add, Runnable::run, tasks::add, later::add);
+        WalLanes lanes = new WalLanes(tasks::add, later::add, Runnable::run, tasks::add, later::add);
         return new WalNode(
-                WalStorage.open(
-                        disk, context(segmentBytes), lanes, INCARNATION, Redundancy.NONE, () -> {}),
+                WalStorage.open(disk, context(segmentBytes), lanes, INCARNATION, Redundancy.NONE, () -> {}),
                 tasks,
                 later);
     }
 
     /** The log of a group, opened the first time. */
     public Log log(int group) {
-        return logs.computeIfAbsent(
-                group,
-                key -> {
-                    Log log = new Log();
-                    log.log = storage.openLog(key, log);
-                    return log;
-                });
+        return logs.computeIfAbsent(group, key -> {
+            Log log = new Log();
+            log.log = storage.openLog(key, log);
+            return log;
+        });
     }
 
     /** Runs everything on the lane. */

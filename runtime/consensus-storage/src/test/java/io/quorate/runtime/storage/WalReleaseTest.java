@@ -48,8 +48,7 @@ class WalReleaseTest {
         node.log(0).log.release(11);
         node.run();
         assertThat(segments(disk)).hasSize(all);
-        assertThatThrownBy(() -> node.log(0).log.read(10))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> node.log(0).log.read(10)).isInstanceOf(IllegalArgumentException.class);
         node.log(1).append("the same again");
         node.run();
         node.log(1).log.release(2);
@@ -90,8 +89,7 @@ class WalReleaseTest {
         node.log(0).log.release(1);
         assertThat(node.log(0).log.firstLsn()).isEqualTo(3);
         node.log(0).append("four");
-        assertThatThrownBy(() -> node.log(0).log.release(5))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> node.log(0).log.release(5)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test

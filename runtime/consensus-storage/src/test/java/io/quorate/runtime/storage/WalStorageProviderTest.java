@@ -12,10 +12,10 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.StorageProvider;
 import io.quorate.api.StorageReport;
-import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.DiskFile;
 import io.quorate.runtime.storage.wal.Manifest;
 import io.quorate.runtime.storage.wal.WalFormat;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -43,7 +43,8 @@ class WalStorageProviderTest {
 
     private final WalStorageProvider provider = new WalStorageProvider();
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private StorageContext context() {
         return context(1, "toy");
@@ -61,22 +62,19 @@ class WalStorageProviderTest {
     private static void appendAll(Storage storage, int group, int count) throws Exception {
         CountDownLatch durable = new CountDownLatch(1);
         ReplicaLog[] log = new ReplicaLog[1];
-        log[0] =
-                storage.openLog(
-                        group,
-                        new LogListener() {
-                            @Override
-                            public void durable(long lsn) {
-                                if (lsn >= count) {
-                                    durable.countDown();
-                                }
-                            }
+        log[0] = storage.openLog(group, new LogListener() {
+            @Override
+            public void durable(long lsn) {
+                if (lsn >= count) {
+                    durable.countDown();
+                }
+            }
 
-                            @Override
-                            public void failed(ConsensusError error) {
-                                throw error.asException();
-                            }
-                        });
+            @Override
+            public void failed(ConsensusError error) {
+                throw error.asException();
+            }
+        });
         for (int i = 1; i <= count; i++) {
             log[0].append(List.of(record(i)));
         }
@@ -108,17 +106,13 @@ class WalStorageProviderTest {
         }
         Files.createFile(file("manifest.tmp"));
 
-        StorageReport report =
-                provider.inspect(
-                        context().directory(),
-                        new StorageReport.RecordVisitor() {
-                            @Override
-                            public void onEngine(String engine) {}
+        StorageReport report = provider.inspect(context().directory(), new StorageReport.RecordVisitor() {
+            @Override
+            public void onEngine(String engine) {}
 
-                            @Override
-                            public void onRecord(
-                                    int group, long lsn, String file, long offset, Bytes record) {}
-                        });
+            @Override
+            public void onRecord(int group, long lsn, String file, long offset, Bytes record) {}
+        });
 
         assertThat(report.files())
                 .extracting(StorageReport.FileReport::detail)
@@ -197,9 +191,7 @@ class WalStorageProviderTest {
                 FileDisk.in(context().directory()).open(segment.getFileName().toString(), false)) {
             for (int at = WalFormat.FIRST_BATCH; at < end; at++) {
                 file.write(at, ByteBuffer.wrap(new byte[] {(byte) (bytes[at] ^ 0x20)}));
-                assertThat(refusal(context()))
-                        .as("byte %d", at)
-                        .isInstanceOf(ConsensusError.Corrupt.class);
+                assertThat(refusal(context())).as("byte %d", at).isInstanceOf(ConsensusError.Corrupt.class);
                 file.write(at, ByteBuffer.wrap(new byte[] {bytes[at]}));
             }
         }
@@ -240,9 +232,7 @@ class WalStorageProviderTest {
         manifest[8] = 2;
         CRC32C crc = new CRC32C();
         crc.update(manifest, 0, manifest.length - 4);
-        ByteBuffer.wrap(manifest)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(manifest.length - 4, (int) crc.getValue());
+        ByteBuffer.wrap(manifest).order(ByteOrder.LITTLE_ENDIAN).putInt(manifest.length - 4, (int) crc.getValue());
         Files.write(file(Manifest.NAME), manifest);
         assertThat(refusal(context())).isInstanceOf(ConsensusError.Mismatch.class);
         assertThat(refusal(context()).message()).contains("format", "'1'", "'2'");
@@ -267,15 +257,14 @@ class WalStorageProviderTest {
     void aDirectoryInUseByAnotherProcessIsRefused() throws Exception {
         provider.open(context()).close();
         String lock = file(DirectoryLock.NAME).toString();
-        Process other =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                LockHolder.class.getName(),
-                                lock)
-                        .redirectErrorStream(true)
-                        .start();
+        Process other = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        LockHolder.class.getName(),
+                        lock)
+                .redirectErrorStream(true)
+                .start();
         try {
             assertThat(other.inputReader().readLine()).isEqualTo("locked");
             assertThat(refusal(context()).message()).contains("in use by another process");
@@ -291,8 +280,7 @@ class WalStorageProviderTest {
         Files.writeString(file("not-ours.txt"), "stays");
         provider.destroy(context());
         provider.destroy(context());
-        assertThat(contents().keySet())
-                .containsExactlyInAnyOrder(DirectoryLock.NAME, "not-ours.txt");
+        assertThat(contents().keySet()).containsExactlyInAnyOrder(DirectoryLock.NAME, "not-ours.txt");
         try (Storage storage = provider.open(context())) {
             assertThat(replayed(storage, 0)).isZero();
         }
@@ -305,8 +293,7 @@ class WalStorageProviderTest {
         Files.write(file("manifest.tmp"), new byte[3]);
         Files.write(file(WalFormat.segmentName(99)), new byte[3]);
         provider.open(context()).close();
-        assertThat(contents().keySet())
-                .doesNotContain("segment.tmp", "manifest.tmp", WalFormat.segmentName(99));
+        assertThat(contents().keySet()).doesNotContain("segment.tmp", "manifest.tmp", WalFormat.segmentName(99));
     }
 
     @Test
@@ -338,22 +325,21 @@ class WalStorageProviderTest {
             List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
             for (int i = 0; i < groups; i++) {
                 int group = i;
-                Thread thread =
-                        new Thread(() -> {
-                            try {
-                                ReplicaLog log = storage.openLog(group, silent());
-                                for (int n = 1; n <= count; n++) {
-                                    long lsn = log.append(List.of(payload(group, n)));
-                                    assertThat(lsn).isEqualTo(n);
-                                    int back = n - n % 7;
-                                    if (back > 0) {
-                                        assertThat(log.read(back)).isEqualTo(payload(group, back));
-                                    }
-                                }
-                            } catch (Throwable e) {
-                                failures.add(e);
+                Thread thread = new Thread(() -> {
+                    try {
+                        ReplicaLog log = storage.openLog(group, silent());
+                        for (int n = 1; n <= count; n++) {
+                            long lsn = log.append(List.of(payload(group, n)));
+                            assertThat(lsn).isEqualTo(n);
+                            int back = n - n % 7;
+                            if (back > 0) {
+                                assertThat(log.read(back)).isEqualTo(payload(group, back));
                             }
-                        });
+                        }
+                    } catch (Throwable e) {
+                        failures.add(e);
+                    }
+                });
                 threads.add(thread);
                 thread.start();
             }
@@ -367,11 +353,10 @@ class WalStorageProviderTest {
             for (int group = 0; group < groups; group++) {
                 int of = group;
                 long[] seen = new long[1];
-                storage.openLog(group, silent())
-                        .replay((lsn, bytes) -> {
-                            assertThat(bytes).isEqualTo(payload(of, (int) lsn));
-                            seen[0]++;
-                        });
+                storage.openLog(group, silent()).replay((lsn, bytes) -> {
+                    assertThat(bytes).isEqualTo(payload(of, (int) lsn));
+                    seen[0]++;
+                });
                 assertThat(seen[0]).isEqualTo(count);
             }
         }

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A third-party library whose version the application chooses, with the oldest version that
- * suffices. A library that parts need in different versions has a constant for each. Internal.
+ * A third-party library whose version the application chooses, with the oldest version that suffices. A library that
+ * parts need in different versions has a constant for each. Internal.
  */
 public enum Library {
     /** Generated code refuses a Protobuf that is older than the compiler that the build uses. */
@@ -79,17 +79,14 @@ public enum Library {
     }
 
     /**
-     * Whether Protobuf is too old for an engine's messages, whatever carries them. A group of one
-     * member sends none.
+     * Whether Protobuf is too old for an engine's messages, whatever carries them. A group of one member sends none.
      *
      * @param probe as for {@link LibraryCheck#needs}
      */
-    public static Optional<SettingProblem> protobufProblem(
-            String engine, Membership members, Callable<?> probe) {
+    public static Optional<SettingProblem> protobufProblem(String engine, Membership members, Callable<?> probe) {
         return members.members().size() == 1
                 ? Optional.empty()
-                : LibraryCheck.ofShadedPart(
-                                "the messages of the engine " + engine, probe.getClass())
+                : LibraryCheck.ofShadedPart("the messages of the engine " + engine, probe.getClass())
                         .needs(PROTOBUF, probe)
                         .problems()
                         .stream()
@@ -127,7 +124,10 @@ public enum Library {
     }
 
     private List<String> jars(Class<?> user) {
-        return classes.stream().flatMap(each -> jarOf(each, user).stream()).distinct().toList();
+        return classes.stream()
+                .flatMap(each -> jarOf(each, user).stream())
+                .distinct()
+                .toList();
     }
 
     private static Optional<String> jarOf(String className, Class<?> user) {

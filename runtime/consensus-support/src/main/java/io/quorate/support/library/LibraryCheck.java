@@ -9,8 +9,8 @@ import java.util.concurrent.Callable;
 /**
  * Finds the libraries that are too old for a part, or missing. Internal.
  *
- * <p>A library is judged by whether it has what the part needs, never by its version number, which
- * a repackaged jar does not tell. The number only serves the message.
+ * <p>A library is judged by whether it has what the part needs, never by its version number, which a repackaged jar
+ * does not tell. The number only serves the message.
  */
 public final class LibraryCheck {
 
@@ -41,8 +41,8 @@ public final class LibraryCheck {
     /**
      * Notes a problem if the probe fails to link.
      *
-     * @param probe uses or looks up the newest thing that the part needs of the library. It must be
-     *     a lambda, since a method reference would be linked before this method is called
+     * @param probe uses or looks up the newest thing that the part needs of the library. It must be a lambda, since a
+     *     method reference would be linked before this method is called
      */
     public LibraryCheck needs(Library library, Callable<?> probe) {
         try {
@@ -61,21 +61,17 @@ public final class LibraryCheck {
         Class<?> number = int.class;
         return needs(
                         Library.GUAVA,
-                        () ->
-                                load("com.google.common.base.Preconditions")
-                                        .getMethod("checkState", flag, String.class, Object.class))
+                        () -> load("com.google.common.base.Preconditions")
+                                .getMethod("checkState", flag, String.class, Object.class))
                 .needs(
                         Library.NETTY,
-                        () ->
-                                load("io.netty.buffer.PooledByteBufAllocator")
-                                        .getConstructor(
-                                                flag, number, number, number, number, number,
-                                                number, flag));
+                        () -> load("io.netty.buffer.PooledByteBufAllocator")
+                                .getConstructor(flag, number, number, number, number, number, number, flag));
     }
 
     /**
-     * Also checks what gRPC initializes for each outgoing connection. The BOM of an older Netty
-     * does not know the jar with that class, which then keeps Quorate's version and fails to link.
+     * Also checks what gRPC initializes for each outgoing connection. The BOM of an older Netty does not know the jar
+     * with that class, which then keeps Quorate's version and fails to link.
      */
     public LibraryCheck needsWhatGrpcNeedsToConnect() {
         return needsWhatGrpcNeeds().needs(Library.NETTY, this::initializeEpoll);
@@ -84,8 +80,7 @@ public final class LibraryCheck {
     /** Without that jar, gRPC uses NIO. */
     private boolean initializeEpoll() {
         try {
-            Class.forName(
-                    "io.netty.channel.epoll.AbstractEpollChannel", true, user.getClassLoader());
+            Class.forName("io.netty.channel.epoll.AbstractEpollChannel", true, user.getClassLoader());
             return true;
         } catch (ClassNotFoundException absent) {
             return false;
@@ -101,18 +96,15 @@ public final class LibraryCheck {
         return List.copyOf(problems);
     }
 
-    /**
-     * @throws io.quorate.api.ConsensusException if there are problems; it names them all
-     */
+    /** @throws io.quorate.api.ConsensusException if there are problems; it names them all */
     public void enforce() {
         SettingProblem.refuse(problems());
     }
 
     private SettingProblem tooOld(Library library) {
-        String otherWay =
-                isShaded && library.isRelocated()
-                        ? ", or depend on io.quorate:quorate-shaded, which brings a relocated copy"
-                        : "";
+        String otherWay = isShaded && library.isRelocated()
+                ? ", or depend on io.quorate:quorate-shaded, which brings a relocated copy"
+                : "";
         return new SettingProblem(
                 library.title(),
                 "%s or later is needed by %s, but the application has %s; upgrade it%s"

@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens one connection to a host, by staggered attempts at all its addresses, as in RFC 8305. The
- * first attempt that succeeds wins, and the others are closed. It never blocks. Internal.
+ * Opens one connection to a host, by staggered attempts at all its addresses, as in RFC 8305. The first attempt that
+ * succeeds wins, and the others are closed. It never blocks. Internal.
  *
- * <p>It waits a moment for a lookup, and then begins with the last good addresses. Those of a later
- * answer join the race. Its decisions are confined to one thread, the loop.
+ * <p>It waits a moment for a lookup, and then begins with the last good addresses. Those of a later answer join the
+ * race. Its decisions are confined to one thread, the loop.
  *
  * @param <T> a connection
  * @hidden
@@ -45,8 +45,7 @@ public final class AddressRace<T> {
      * @param last tried in the same way, after the fallback
      * @hidden
      */
-    public record Order(
-            List<InetAddress> first, List<InetAddress> fallback, List<InetAddress> last) {
+    public record Order(List<InetAddress> first, List<InetAddress> fallback, List<InetAddress> last) {
 
         /** The addresses of a name, as they are. */
         public static Order of(List<InetAddress> named) {
@@ -85,8 +84,7 @@ public final class AddressRace<T> {
      * Prepares a race.
      *
      * @param loop a single thread
-     * @param connect begins an attempt, on the loop; it must end the attempt if its future is
-     *     cancelled
+     * @param connect begins an attempt, on the loop; it must end the attempt if its future is cancelled
      * @param close closes a connection that is not needed, on any thread
      */
     public AddressRace(
@@ -108,9 +106,8 @@ public final class AddressRace<T> {
     }
 
     /**
-     * Starts the race. Cancelling the future ends it. It fails with an {@link UnknownHostException}
-     * if the host has no address, with a {@link SocketTimeoutException} if the time is over, or as
-     * one of the attempts did.
+     * Starts the race. Cancelling the future ends it. It fails with an {@link UnknownHostException} if the host has no
+     * address, with a {@link SocketTimeoutException} if the time is over, or as one of the attempts did.
      */
     public CompletableFuture<T> start() {
         return start(Order::of);
@@ -142,15 +139,14 @@ public final class AddressRace<T> {
     }
 
     /**
-     * Runs a callback if the winner is a last good address, which the lookup in progress turns out
-     * not to have. Call it once the race is won.
+     * Runs a callback if the winner is a last good address, which the lookup in progress turns out not to have. Call it
+     * once the race is won.
      */
     public void whenOutdated(Runnable callback) {
         lookups.afterLookup(
                 host,
-                () ->
-                        winner().filter(won -> !lookups.addresses(host).contains(won))
-                                .ifPresent(won -> callback.run()));
+                () -> winner().filter(won -> !lookups.addresses(host).contains(won))
+                        .ifPresent(won -> callback.run()));
     }
 
     private void onLoop(Runnable change) {
@@ -192,8 +188,7 @@ public final class AddressRace<T> {
             nextLookupNanos = Long.MAX_VALUE;
         }
         Optional<Turn> next = next(ordering.apply(lookups.addresses(host)));
-        boolean isLost =
-                next.isEmpty() && allHaveFailed() && (hasLookupEnded || !attempts.isEmpty());
+        boolean isLost = next.isEmpty() && allHaveFailed() && (hasLookupEnded || !attempts.isEmpty());
         if (isLost || now >= timeoutNanos) {
             result.completeExceptionally(failure());
         } else if (next.isPresent() && next.get().dueNanos <= now) {
@@ -201,26 +196,19 @@ public final class AddressRace<T> {
             reconsider();
         } else {
             long due = Math.min(nextLookupNanos, next.map(Turn::dueNanos).orElse(timeoutNanos));
-            timer =
-                    loop.schedule(
-                            this::reconsider,
-                            Math.min(due, timeoutNanos) - now,
-                            TimeUnit.NANOSECONDS);
+            timer = loop.schedule(this::reconsider, Math.min(due, timeoutNanos) - now, TimeUnit.NANOSECONDS);
         }
     }
 
     private Optional<Turn> next(Order order) {
         boolean isIdle = allHaveFailed();
-        long staggered =
-                isIdle
-                        ? lookupWaitNanos
-                        : attempts.get(attempts.size() - 1).startNanos
-                                + stepNanos(order.first.size() - 1);
+        long staggered = isIdle
+                ? lookupWaitNanos
+                : attempts.get(attempts.size() - 1).startNanos + stepNanos(order.first.size() - 1);
         boolean hasHeardOfName = hasLookupEnded || !lookups.addresses(host).isEmpty();
-        long afterHeadStart =
-                isIdle && hasHeardOfName
-                        ? lookupWaitNanos
-                        : Math.max(staggered, Math.min(HEAD_START_NANOS, timeoutNanos / 2));
+        long afterHeadStart = isIdle && hasHeardOfName
+                ? lookupWaitNanos
+                : Math.max(staggered, Math.min(HEAD_START_NANOS, timeoutNanos / 2));
         return turn(order.first, staggered)
                 .or(() -> turn(order.fallback, afterHeadStart))
                 .or(() -> turn(order.last, isIdle ? lookupWaitNanos : afterHeadStart));
@@ -233,8 +221,7 @@ public final class AddressRace<T> {
 
     private Optional<Turn> turn(List<InetAddress> addresses, long dueNanos) {
         return addresses.stream()
-                .filter(address ->
-                        attempts.stream().noneMatch(each -> each.address.equals(address)))
+                .filter(address -> attempts.stream().noneMatch(each -> each.address.equals(address)))
                 .findFirst()
                 .map(address -> new Turn(address, dueNanos));
     }
@@ -266,13 +253,11 @@ public final class AddressRace<T> {
                             ? "the host '" + host + "' is not known"
                             : "the name server has not answered for '" + host + "'");
         }
-        List<Throwable> failures =
-                attempts.stream()
-                        .filter(each ->
-                                named.contains(each.address)
-                                        && each.outcome.isCompletedExceptionally())
-                        .map(each -> each.outcome.handle((connection, failure) -> failure).join())
-                        .toList();
+        List<Throwable> failures = attempts.stream()
+                .filter(each -> named.contains(each.address) && each.outcome.isCompletedExceptionally())
+                .map(each ->
+                        each.outcome.handle((connection, failure) -> failure).join())
+                .toList();
         return failures.stream()
                 .filter(failure -> !isOfSocket(failure))
                 .findFirst()
@@ -281,18 +266,16 @@ public final class AddressRace<T> {
     }
 
     private static boolean isOfSocket(@Nullable Throwable failure) {
-        return failure != null
-                && (failure instanceof SocketException || isOfSocket(failure.getCause()));
+        return failure != null && (failure instanceof SocketException || isOfSocket(failure.getCause()));
     }
 
     private Throwable timeout(List<InetAddress> named) {
         String text = "no handshake within " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms";
         if (HostLookups.isName(host)) {
-            text +=
-                    named.stream()
-                            .map(InetAddress::getHostAddress)
-                            .sorted()
-                            .collect(Collectors.joining(", ", " at ", ""));
+            text += named.stream()
+                    .map(InetAddress::getHostAddress)
+                    .sorted()
+                    .collect(Collectors.joining(", ", " at ", ""));
             text += hasLookupEnded ? "" : ", and the name server has not answered";
         }
         return new SocketTimeoutException(text);

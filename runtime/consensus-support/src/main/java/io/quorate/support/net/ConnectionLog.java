@@ -12,10 +12,10 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts what gRPC logs about connections that break its protocol, such as a load balancer's checks,
- * from a stack trace for each to one line a minute. It drops the stack trace of a reply whose
- * connection has just ended. gRPC has the same loggers for all servers of a process, so this
- * filters only the records of Quorate's own threads. Thread-safe. Internal.
+ * Cuts what gRPC logs about connections that break its protocol, such as a load balancer's checks, from a stack trace
+ * for each to one line a minute. It drops the stack trace of a reply whose connection has just ended. gRPC has the same
+ * loggers for all servers of a process, so this filters only the records of Quorate's own threads. Thread-safe.
+ * Internal.
  *
  * @hidden
  */
@@ -40,17 +40,14 @@ public final class ConnectionLog {
      */
     public static ThreadFactory limitOn(ThreadFactory loops, String grpc) {
         FILTERED.computeIfAbsent(
-                grpc + ".NettyServerTransport.connections",
-                name -> filter(name, ConnectionLog::admit));
+                grpc + ".NettyServerTransport.connections", name -> filter(name, ConnectionLog::admit));
         FILTERED.computeIfAbsent(
-                grpc + ".NettyServerHandler",
-                name -> filter(name, (own, record) -> !isUnsentReply(record)));
+                grpc + ".NettyServerHandler", name -> filter(name, (own, record) -> !isUnsentReply(record)));
         ConnectionLog limit = new ConnectionLog();
-        return task ->
-                loops.newThread(() -> {
-                    CURRENT.set(limit);
-                    task.run();
-                });
+        return task -> loops.newThread(() -> {
+            CURRENT.set(limit);
+            task.run();
+        });
     }
 
     /** A connection may end at any moment, also between a write and its flush. */
@@ -63,8 +60,7 @@ public final class ConnectionLog {
         Filter before = logger.getFilter();
         logger.setFilter(record -> {
             ConnectionLog limit = CURRENT.get();
-            return (before == null || before.isLoggable(record))
-                    && (limit == null || admits.test(limit, record));
+            return (before == null || before.isLoggable(record)) && (limit == null || admits.test(limit, record));
         });
         return logger;
     }
@@ -75,9 +71,8 @@ public final class ConnectionLog {
         if (now - last < PAUSE_NANOS || !loggedNanos.compareAndSet(last, now)) {
             return false;
         }
-        record.setMessage(
-                "closed a connection that has broken the protocol, and reports no further one for a minute: "
-                        + record.getThrown());
+        record.setMessage("closed a connection that has broken the protocol, and reports no further one for a minute: "
+                + record.getThrown());
         record.setThrown(null);
         return true;
     }

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Looks up host names, and keeps the last good answer for each. A lookup has a thread of its own,
- * since it can neither be limited in time nor interrupted, and each name has at most one lookup at
- * a time. Thread-safe; only {@link #close} blocks. Internal.
+ * Looks up host names, and keeps the last good answer for each. A lookup has a thread of its own, since it can neither
+ * be limited in time nor interrupted, and each name has at most one lookup at a time. Thread-safe; only {@link #close}
+ * blocks. Internal.
  *
  * @hidden
  */

@@ -46,8 +46,7 @@ public final class CallerFailure extends RuntimeException {
     private final transient FeedPlace oldestPlace;
     private final transient @Nullable ClusterIdentity cluster;
 
-    public CallerFailure(
-            Code code, String message, ConsensusError error, boolean isOutcomeUnknown) {
+    public CallerFailure(Code code, String message, ConsensusError error, boolean isOutcomeUnknown) {
         this(code, message, error, isOutcomeUnknown, FeedPlace.START, null);
     }
 
@@ -73,19 +72,13 @@ public final class CallerFailure extends RuntimeException {
 
     /** A feed at a replica that holds only the events after {@code oldest}. */
     public static CallerFailure placeGone(String message, FeedPlace oldest) {
-        return new CallerFailure(
-                Code.PLACE_GONE, message, new ConsensusError.Invalid(message), false, oldest, null);
+        return new CallerFailure(Code.PLACE_GONE, message, new ConsensusError.Invalid(message), false, oldest, null);
     }
 
     /** An attempt that was meant for another cluster than the replica's {@code own}. */
     public static CallerFailure otherCluster(String message, ClusterIdentity own) {
         return new CallerFailure(
-                Code.OTHER_CLUSTER,
-                message,
-                new ConsensusError.Invalid(message),
-                false,
-                FeedPlace.START,
-                own);
+                Code.OTHER_CLUSTER, message, new ConsensusError.Invalid(message), false, FeedPlace.START, own);
     }
 
     /** An attempt that may have taken effect, or still may. */
@@ -103,8 +96,7 @@ public final class CallerFailure extends RuntimeException {
                 codeOf(error),
                 message,
                 error,
-                error instanceof ConsensusError.Timeout
-                        || error instanceof ConsensusError.LeadershipLost);
+                error instanceof ConsensusError.Timeout || error instanceof ConsensusError.LeadershipLost);
     }
 
     /** The failure behind that of a stage. */
@@ -135,8 +127,7 @@ public final class CallerFailure extends RuntimeException {
         if (error instanceof ConsensusError.TooLarge) {
             return Code.TOO_LARGE;
         }
-        return error instanceof ConsensusError.Invalid
-                        || error instanceof ConsensusError.Unsupported
+        return error instanceof ConsensusError.Invalid || error instanceof ConsensusError.Unsupported
                 ? Code.INVALID
                 : Code.UNAVAILABLE;
     }

@@ -10,9 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * This node's estimates of the wall clocks of all nodes. Each reading is stored as an offset from
- * this node's monotonic clock and advances with it, so setting one node's wall clock does not
- * affect the estimates for the other nodes.
+ * This node's estimates of the wall clocks of all nodes. Each reading is stored as an offset from this node's monotonic
+ * clock and advances with it, so setting one node's wall clock does not affect the estimates for the other nodes.
  *
  * <p>Thread-safe.
  */
@@ -25,19 +24,17 @@ public final class ClockReadings {
     private final LongSupplier nanoTime;
 
     /**
-     * This node's wall clock minus its monotonic clock. Measured at startup and updated only by
-     * {@link #adoptOwnClock}, so a jump of the wall clock does not change it.
+     * This node's wall clock minus its monotonic clock. Measured at startup and updated only by {@link #adoptOwnClock},
+     * so a jump of the wall clock does not change it.
      */
     private volatile long ownOffset;
 
-    /**
-     * The last reading of each peer's wall clock, as an offset from this node's monotonic clock.
-     */
+    /** The last reading of each peer's wall clock, as an offset from this node's monotonic clock. */
     private final Map<NodeId, Long> offsets = new ConcurrentHashMap<>();
 
     /**
-     * The values of {@link #offsets} in ascending order, kept because the timestamp of every
-     * command needs the median of the clocks.
+     * The values of {@link #offsets} in ascending order, kept because the timestamp of every command needs the median
+     * of the clocks.
      */
     private volatile List<Long> sorted = List.of();
 
@@ -73,12 +70,11 @@ public final class ClockReadings {
     }
 
     /**
-     * Accepts any jump of this node's wall clock. The median used for timestamps normally ignores
-     * such a jump, since it extrapolates this node's clock from a reading taken at startup; this
-     * method replaces that reading with the current one.
+     * Accepts any jump of this node's wall clock. The median used for timestamps normally ignores such a jump, since it
+     * extrapolates this node's clock from a reading taken at startup; this method replaces that reading with the
+     * current one.
      *
-     * @param latestMillis the latest Unix time to accept; if the wall clock is beyond it, nothing
-     *     changes
+     * @param latestMillis the latest Unix time to accept; if the wall clock is beyond it, nothing changes
      */
     public void adoptOwnClock(long latestMillis) {
         long current = currentOffset();
@@ -93,8 +89,8 @@ public final class ClockReadings {
     }
 
     /**
-     * How far a time is ahead of the median of the known clocks' current readings; negative if it
-     * is behind. With an even number of clocks, a time between the two middle readings yields 0.
+     * How far a time is ahead of the median of the known clocks' current readings; negative if it is behind. With an
+     * even number of clocks, a time between the two middle readings yields 0.
      */
     public long beyondMajorityMillis(long millis) {
         return millis - Math.max(lowerMedianMillis(), Math.min(millis, upperMedianMillis()));
@@ -107,16 +103,16 @@ public final class ClockReadings {
     }
 
     /**
-     * The median of the known clocks' current readings; for an even number of clocks, the earlier
-     * of the two in the middle.
+     * The median of the known clocks' current readings; for an even number of clocks, the earlier of the two in the
+     * middle.
      */
     public long lowerMedianMillis() {
         return median(currentOffset()) + monotonicMillis();
     }
 
     /**
-     * Like {@link #lowerMedianMillis}, but the later of the two. If several clocks are known and
-     * only one is wrong, the true time lies between these two medians.
+     * Like {@link #lowerMedianMillis}, but the later of the two. If several clocks are known and only one is wrong, the
+     * true time lies between these two medians.
      */
     public long upperMedianMillis() {
         List<Long> others = sorted;
@@ -128,10 +124,9 @@ public final class ClockReadings {
     }
 
     /**
-     * The median of all known clocks; for an even number of clocks, the lower median. This node's
-     * clock is derived from {@link #ownOffset}, so a later jump of its wall clock has no effect.
-     * Exception: if exactly one other clock is known and agrees with this node's current wall
-     * clock, that current reading is used.
+     * The median of all known clocks; for an even number of clocks, the lower median. This node's clock is derived from
+     * {@link #ownOffset}, so a later jump of its wall clock has no effect. Exception: if exactly one other clock is
+     * known and agrees with this node's current wall clock, that current reading is used.
      */
     long agreedMillis() {
         return median(isConfirmed() ? currentOffset() : ownOffset) + monotonicMillis();
@@ -149,8 +144,8 @@ public final class ClockReadings {
     }
 
     /**
-     * How far this node's clock is ahead of the median; negative if it is behind. Empty as long as
-     * fewer than three clocks are known: of two clocks, either may be wrong.
+     * How far this node's clock is ahead of the median; negative if it is behind. Empty as long as fewer than three
+     * clocks are known: of two clocks, either may be wrong.
      */
     public OptionalLong aheadMillis() {
         if (sorted.size() < 2) {
@@ -163,9 +158,7 @@ public final class ClockReadings {
     /** The present time of the clock that is furthest ahead, of all that are known. */
     public long latestMillis() {
         List<Long> others = sorted;
-        return Math.max(
-                        currentOffset(),
-                        others.isEmpty() ? Long.MIN_VALUE : others.get(others.size() - 1))
+        return Math.max(currentOffset(), others.isEmpty() ? Long.MIN_VALUE : others.get(others.size() - 1))
                 + monotonicMillis();
     }
 
@@ -174,10 +167,7 @@ public final class ClockReadings {
         return ranked(others, own, others.size() / 2);
     }
 
-    /**
-     * The reading of the clock with this rank, from 0, when all clocks are sorted by their
-     * readings.
-     */
+    /** The reading of the clock with this rank, from 0, when all clocks are sorted by their readings. */
     private static long ranked(List<Long> others, long own, int index) {
         long below = index == 0 ? Long.MIN_VALUE : others.get(index - 1);
         long above = index == others.size() ? Long.MAX_VALUE : others.get(index);

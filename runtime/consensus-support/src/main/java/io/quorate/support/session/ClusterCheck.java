@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 /**
  * Compares a node's cluster with the one that a call is meant for. Thread-safe. Internal.
  *
- * <p>A call names its cluster as {@code NAME} or {@code NAME/HISTORY}, where an empty part fits all
- * clusters. With {@link #ASK} at the end, the call is refused even if it fits. That is how a client
- * learns the {@link ClusterIdentity}, at no cost with nodes that know no such check.
+ * <p>A call names its cluster as {@code NAME} or {@code NAME/HISTORY}, where an empty part fits all clusters. With
+ * {@link #ASK} at the end, the call is refused even if it fits. That is how a client learns the
+ * {@link ClusterIdentity}, at no cost with nodes that know no such check.
  *
  * @hidden
  */
@@ -32,8 +32,8 @@ public final class ClusterCheck {
     private volatile String fitting = "";
 
     /**
-     * @param ids the present ID of the node's history, and then its others; none while the node has
-     *     no history. It must not block, and must never lose an ID
+     * @param ids the present ID of the node's history, and then its others; none while the node has no history. It must
+     *     not block, and must never lose an ID
      * @param origin see {@link ClusterIdentity#origin}
      * @param counter see {@link ClusterIdentity#counter}
      */
@@ -54,16 +54,15 @@ public final class ClusterCheck {
      * This node's cluster, if the node must refuse the call.
      *
      * @param expected the cluster that the call names
-     * @param isAboutData false for a call of an operator, who also needs the nodes that have not
-     *     joined their cluster yet
+     * @param isAboutData false for a call of an operator, who also needs the nodes that have not joined their cluster
+     *     yet
      */
     public Optional<ClusterIdentity> refusal(String expected, boolean isAboutData) {
         if (expected.isEmpty() || expected.equals(fitting)) {
             return Optional.empty();
         }
         boolean asks = expected.endsWith(ASK);
-        String[] parts =
-                (asks ? expected.substring(0, expected.indexOf(ASK)) : expected).split("/", 2);
+        String[] parts = (asks ? expected.substring(0, expected.indexOf(ASK)) : expected).split("/", 2);
         String history = parts.length == 2 ? parts[1] : "";
         boolean hasName = parts[0].isEmpty() || parts[0].equals(name);
         List<String> own = ids.get();
@@ -82,9 +81,7 @@ public final class ClusterCheck {
     }
 
     private Optional<ClusterIdentity> identity(String history) {
-        return Optional.of(
-                new ClusterIdentity(
-                        name, history, counter.getAsLong(), wallMillis.getAsLong(), origin));
+        return Optional.of(new ClusterIdentity(name, history, counter.getAsLong(), wallMillis.getAsLong(), origin));
     }
 
     /** The message of a refusal. */

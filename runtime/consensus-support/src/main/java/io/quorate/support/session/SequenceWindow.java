@@ -5,9 +5,9 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sliding window that maps sequence numbers to values. It holds only numbers above a floor, which
- * never decreases. Memory use grows with the distance from the floor to the highest number, so the
- * caller must limit that distance. Not thread-safe.
+ * A sliding window that maps sequence numbers to values. It holds only numbers above a floor, which never decreases.
+ * Memory use grows with the distance from the floor to the highest number, so the caller must limit that distance. Not
+ * thread-safe.
  */
 public final class SequenceWindow<T> {
 

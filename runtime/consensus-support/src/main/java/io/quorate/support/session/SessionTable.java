@@ -14,18 +14,15 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of a group, with the outcomes of their commands, so that a retried command gets its
- * first outcome instead of running again. The table also keeps the group's time: the latest
- * timestamp of any applied command.
+ * The sessions of a group, with the outcomes of their commands, so that a retried command gets its first outcome
+ * instead of running again. The table also keeps the group's time: the latest timestamp of any applied command.
  *
- * <p>Invariant: the table depends on the applied commands alone. Its owner stores it with the
- * state, and chooses the format. Only the apply thread uses it.
+ * <p>Invariant: the table depends on the applied commands alone. Its owner stores it with the state, and chooses the
+ * format. Only the apply thread uses it.
  */
 public final class SessionTable {
 
-    /**
-     * The most sessions at a time. Those of remote callers, whose IDs are negative, count apart.
-     */
+    /** The most sessions at a time. Those of remote callers, whose IDs are negative, count apart. */
     public static final int SESSIONS_MAX = 10_000;
 
     /** The size up to which an outcome is small. Larger ones are counted apart. */
@@ -41,8 +38,8 @@ public final class SessionTable {
     private static final long TIME_MILLIS_MAX = 1L << 60;
 
     /**
-     * Receives the changes of the table, in order to persist them. New outcomes are not reported:
-     * the code that adds them stores them itself.
+     * Receives the changes of the table, in order to persist them. New outcomes are not reported: the code that adds
+     * them stores them itself.
      */
     public interface Changes {
         /** The session is new, or its {@link Session#encode record} has changed. */
@@ -53,10 +50,7 @@ public final class SessionTable {
         void deleteOutcome(long id, long sequence);
     }
 
-    /**
-     * One session. Unless a remote caller has it, its ID is the position of the command that opened
-     * it.
-     */
+    /** One session. Unless a remote caller has it, its ID is the position of the command that opened it. */
     public static final class Session {
         private final long id;
         private final long timeoutMillis;
@@ -69,8 +63,8 @@ public final class SessionTable {
         private long largeMillis;
 
         /**
-         * The outcomes by sequence number. The window's floor is the highest sequence number that
-         * the client has acknowledged.
+         * The outcomes by sequence number. The window's floor is the highest sequence number that the client has
+         * acknowledged.
          */
         private final SequenceWindow<Bytes> outcomes;
 
@@ -85,10 +79,7 @@ public final class SessionTable {
             return id;
         }
 
-        /**
-         * The highest acknowledged sequence number: the client will not resend any command up to
-         * this number.
-         */
+        /** The highest acknowledged sequence number: the client will not resend any command up to this number. */
         public long acknowledged() {
             return outcomes.floor();
         }
@@ -113,10 +104,7 @@ public final class SessionTable {
             outcomes.forEach(visitor);
         }
 
-        /**
-         * The record that {@link #loadSession} reads: all fields of the session except its ID and
-         * its outcomes.
-         */
+        /** The record that {@link #loadSession} reads: all fields of the session except its ID and its outcomes. */
         public Bytes encode() {
             ByteBuffer out = ByteBuffer.allocate(3 * Long.BYTES);
             out.putLong(timeoutMillis).putLong(lastMillis).putLong(acknowledged());
@@ -131,17 +119,14 @@ public final class SessionTable {
     private final int windowSize;
     private final Map<Long, Session> sessions = new HashMap<>();
     private final TreeSet<Session> byDeadline =
-            new TreeSet<>(
-                    Comparator.comparingLong(Session::deadlineMillis)
-                            .thenComparingLong(Session::id));
+            new TreeSet<>(Comparator.comparingLong(Session::deadlineMillis).thenComparingLong(Session::id));
     private long nowMillis;
     private int callerSessions;
     private long largeCallerBytes;
     private long callerBytes;
 
     /**
-     * Caches the session that {@link #find} returned last, since consecutive commands often belong
-     * to the same session.
+     * Caches the session that {@link #find} returned last, since consecutive commands often belong to the same session.
      */
     private @Nullable Session recent;
 
@@ -182,11 +167,7 @@ public final class SessionTable {
     public void loadSession(long id, Bytes record) {
         ByteBuffer in = record.asByteBuffer();
         Session session = new Session(id, in.getLong(), in.getLong(), in.getLong());
-        check(
-                session.lastMillis <= nowMillis,
-                "session %d was last used after the group's time %d",
-                id,
-                nowMillis);
+        check(session.lastMillis <= nowMillis, "session %d was last used after the group's time %d", id, nowMillis);
         add(session);
     }
 
@@ -209,11 +190,7 @@ public final class SessionTable {
     /** Advances the group's time, and removes some of the expired sessions. */
     public void advance(long timeMillis, Changes changes) {
         nowMillis = Math.max(nowMillis, Math.min(timeMillis, TIME_MILLIS_MAX));
-        for (int i = 0;
-                i < EXPIRED_PER_COMMAND
-                        && earliestDeadlineMillis < nowMillis
-                        && !byDeadline.isEmpty();
-                i++) {
+        for (int i = 0; i < EXPIRED_PER_COMMAND && earliestDeadlineMillis < nowMillis && !byDeadline.isEmpty(); i++) {
             Session first = byDeadline.first();
             earliestDeadlineMillis = first.deadlineMillis();
             if (earliestDeadlineMillis < nowMillis) {
@@ -262,8 +239,8 @@ public final class SessionTable {
     }
 
     /**
-     * Begins a command of a session: restarts the session's timeout, and deletes the outcomes that
-     * the command acknowledges.
+     * Begins a command of a session: restarts the session's timeout, and deletes the outcomes that the command
+     * acknowledges.
      *
      * @return the session; null if it has ended
      */
@@ -284,46 +261,33 @@ public final class SessionTable {
                     i++) {
                 account(session, session.outcome(session.acknowledged() + i), -1);
             }
-            session.outcomes.raiseFloor(
-                    acknowledged, sequence -> changes.deleteOutcome(id, sequence));
+            session.outcomes.raiseFloor(acknowledged, sequence -> changes.deleteOutcome(id, sequence));
         }
         changes.putSession(session);
         return session;
     }
 
     /**
-     * Whether a command that has no recorded outcome may run. Its sequence number must be above the
-     * highest acknowledged one, by at most the window size. This rejects a late duplicate of an
-     * acknowledged command.
+     * Whether a command that has no recorded outcome may run. Its sequence number must be above the highest
+     * acknowledged one, by at most the window size. This rejects a late duplicate of an acknowledged command.
      */
     public boolean isInWindow(Session session, long sequence) {
         return sequence > session.acknowledged() && sequence - session.acknowledged() <= windowSize;
     }
 
-    /**
-     * Records an outcome: that of a command that has just run, or one that is being loaded from
-     * storage.
-     */
+    /** Records an outcome: that of a command that has just run, or one that is being loaded from storage. */
     public void addOutcome(long id, long sequence, Bytes outcome) {
         Session session = find(id);
         if (session == null) {
             throw new IllegalStateException("the store holds an outcome without session " + id);
         }
-        check(
-                sequence > session.acknowledged(),
-                "session %d keeps the acknowledged outcome %d",
-                id,
-                sequence);
+        check(sequence > session.acknowledged(), "session %d keeps the acknowledged outcome %d", id, sequence);
         check(
                 isInWindow(session, sequence),
                 "session %d keeps outcome %d, too far above the acknowledged ones",
                 id,
                 sequence);
-        check(
-                session.outcome(sequence) == null,
-                "session %d has executed command %d twice",
-                id,
-                sequence);
+        check(session.outcome(sequence) == null, "session %d has executed command %d twice", id, sequence);
         session.outcomes.put(sequence, outcome);
         account(session, outcome, 1);
     }
@@ -367,8 +331,7 @@ public final class SessionTable {
     }
 
     /**
-     * The ID of the remote callers' session whose small outcomes take the most; 0 if callers have
-     * no session. Internal.
+     * The ID of the remote callers' session whose small outcomes take the most; 0 if callers have no session. Internal.
      *
      * @hidden
      */

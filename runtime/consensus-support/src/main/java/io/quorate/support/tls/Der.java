@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An element of DER, the binary form of keys and certificates. This class parses just enough to
- * distinguish key formats and to wrap one in another; the JDK parses the content.
+ * An element of DER, the binary form of keys and certificates. This class parses just enough to distinguish key formats
+ * and to wrap one in another; the JDK parses the content.
  */
 final class Der {
 
@@ -18,8 +18,8 @@ final class Der {
     static final int SEQUENCE = 0x30;
 
     /**
-     * Marks DER's long form of a length, in which the other bits of the first byte give the number
-     * of length bytes that follow.
+     * Marks DER's long form of a length, in which the other bits of the first byte give the number of length bytes that
+     * follow.
      */
     private static final int LONG_FORM = 0x80;
 
@@ -86,7 +86,8 @@ final class Der {
 
     /** Whether this is a sequence whose first parts have these tags. */
     boolean beginsWith(Integer... tags) {
-        List<Integer> first = parts().stream().limit(tags.length).map(part -> part.tag).toList();
+        List<Integer> first =
+                parts().stream().limit(tags.length).map(part -> part.tag).toList();
         return tag == SEQUENCE && first.equals(List.of(tags));
     }
 

@@ -22,17 +22,15 @@ public final class PemFiles {
     /**
      * The certificates in a file, at least one, in their order.
      *
-     * @throws IllegalArgumentException if the file cannot be read or has no certificate; the
-     *     message names the file
+     * @throws IllegalArgumentException if the file cannot be read or has no certificate; the message names the file
      */
     public static List<X509Certificate> certificates(Path file) {
         try {
             TlsFile content = new TlsFile(file);
             ByteArrayInputStream in = new ByteArrayInputStream(content.certificates());
-            List<X509Certificate> found =
-                    CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                            .map(X509Certificate.class::cast)
-                            .toList();
+            List<X509Certificate> found = CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
             if (found.isEmpty()) {
                 throw unusable(file, "holds no certificate" + content.insteadOfCertificate());
             }
@@ -43,13 +41,13 @@ public final class PemFiles {
     }
 
     /**
-     * Reads the private key of a certificate from a file. The key must be in PKCS #8, PKCS #1 or
-     * SEC 1, without a password.
+     * Reads the private key of a certificate from a file. The key must be in PKCS #8, PKCS #1 or SEC 1, without a
+     * password.
      *
      * @param own the certificate
      * @param certificate the certificate's file, for the error message
-     * @throws IllegalArgumentException if the file cannot be read, or if the key belongs to another
-     *     certificate; the message names the file
+     * @throws IllegalArgumentException if the file cannot be read, or if the key belongs to another certificate; the
+     *     message names the file
      */
     public static PrivateKey key(Path file, X509Certificate own, Path certificate) {
         try {
@@ -74,8 +72,7 @@ public final class PemFiles {
             throws GeneralSecurityException {
         KeyFactory factory = KeyFactory.getInstance(own.getPublicKey().getAlgorithm());
         try {
-            return Optional.of(factory.generatePrivate(encoded))
-                    .filter(key -> belongTogether(key, own));
+            return Optional.of(factory.generatePrivate(encoded)).filter(key -> belongTogether(key, own));
         } catch (InvalidKeySpecException e) {
             // The key is for another algorithm than the certificate.
             return Optional.empty();
@@ -104,8 +101,8 @@ public final class PemFiles {
     }
 
     /**
-     * A signature algorithm with which a key of this kind can be tested. Empty if none is known; a
-     * wrong key is then detected only in the TLS handshake.
+     * A signature algorithm with which a key of this kind can be tested. Empty if none is known; a wrong key is then
+     * detected only in the TLS handshake.
      */
     private static Optional<String> signatures(String keyAlgorithm) {
         return switch (keyAlgorithm) {

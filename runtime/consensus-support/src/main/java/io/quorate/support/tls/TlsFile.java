@@ -21,8 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file with keys or certificates, in DER or PEM. A PEM file may hold several of them, with other
- * text in between. Key formats are recognized by their structure, since DER has no labels.
+ * A file with keys or certificates, in DER or PEM. A PEM file may hold several of them, with other text in between. Key
+ * formats are recognized by their structure, since DER has no labels.
  */
 final class TlsFile {
 
@@ -74,8 +74,8 @@ final class TlsFile {
     }
 
     /**
-     * The private keys in PKCS #8, the only format that the JDK reads. Keys in PKCS #1 and SEC 1 do
-     * not name their algorithm, so they are wrapped with the algorithm of {@code wanted}.
+     * The private keys in PKCS #8, the only format that the JDK reads. Keys in PKCS #1 and SEC 1 do not name their
+     * algorithm, so they are wrapped with the algorithm of {@code wanted}.
      */
     List<PKCS8EncodedKeySpec> keys(PublicKey wanted) throws IOException {
         Der algorithm = Der.all(wanted.getEncoded()).get(0).parts().get(0);
@@ -84,8 +84,7 @@ final class TlsFile {
             if (isPkcs8(each)) {
                 keys.add(new PKCS8EncodedKeySpec(each.encoded()));
             } else if (isPkcs1(each) || isSec1(each)) {
-                Der wrapped =
-                        Der.sequence(Der.integer(0), algorithm, new Der(OCTETS, each.encoded()));
+                Der wrapped = Der.sequence(Der.integer(0), algorithm, new Der(OCTETS, each.encoded()));
                 keys.add(new PKCS8EncodedKeySpec(wrapped.encoded()));
             }
         }
@@ -117,12 +116,9 @@ final class TlsFile {
         }
     }
 
-    /**
-     * The end of an error message: what the file contains instead of a key, and how to convert it.
-     */
+    /** The end of an error message: what the file contains instead of a key, and how to convert it. */
     String insteadOfKey() {
-        if (text.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----")
-                || text.contains("Proc-Type: 4,ENCRYPTED")) {
+        if (text.contains("-----BEGIN ENCRYPTED PRIVATE KEY-----") || text.contains("Proc-Type: 4,ENCRYPTED")) {
             return converted("one with a password", "pkcs8 -topk8 -nocrypt", "key");
         }
         if (binary.stream().anyMatch(each -> each.beginsWith(SEQUENCE, OCTETS))) {
@@ -140,8 +136,8 @@ final class TlsFile {
     }
 
     /**
-     * The end of an error message: what the file contains instead of a certificate, and how to
-     * convert it. Empty if the content is not recognized.
+     * The end of an error message: what the file contains instead of a certificate, and how to convert it. Empty if the
+     * content is not recognized.
      */
     String insteadOfCertificate() {
         if (isArchive()) {
@@ -159,13 +155,11 @@ final class TlsFile {
     private String converted(String what, String command, String suffix) {
         String name = path.toString();
         String word = name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
-        return ", but %s; convert it: openssl %s -in %s -out NEW.%s"
-                .formatted(what, command, word, suffix);
+        return ", but %s; convert it: openssl %s -in %s -out NEW.%s".formatted(what, command, word, suffix);
     }
 
     private boolean isArchive() {
-        return binary.stream()
-                .anyMatch(each -> each.beginsWith(INTEGER, SEQUENCE) && !isPkcs8(each));
+        return binary.stream().anyMatch(each -> each.beginsWith(INTEGER, SEQUENCE) && !isPkcs8(each));
     }
 
     private static boolean isCertificate(Der element) {

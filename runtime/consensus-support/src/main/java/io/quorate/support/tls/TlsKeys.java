@@ -32,11 +32,8 @@ public final class TlsKeys {
                 "own",
                 new KeyStore.PrivateKeyEntry(key, chain.toArray(new Certificate[0])),
                 new KeyStore.PasswordProtection(
-                        NO_PASSWORD,
-                        "PBEWithHmacSHA256AndAES_128",
-                        new PBEParameterSpec(new byte[16], 1)));
-        KeyManagerFactory factory =
-                KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+                        NO_PASSWORD, "PBEWithHmacSHA256AndAES_128", new PBEParameterSpec(new byte[16], 1)));
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, NO_PASSWORD);
         return factory.getKeyManagers();
     }

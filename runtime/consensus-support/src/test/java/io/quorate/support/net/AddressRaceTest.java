@@ -188,9 +188,7 @@ class AddressRaceTest {
     @Test
     void failuresTellAnUnknownHostFromASilentNameServer() throws Exception {
         answers.add(List.of());
-        assertThatThrownBy(race(LONG).start()::get)
-                .cause()
-                .hasMessage("the host 'db' is not known");
+        assertThatThrownBy(race(LONG).start()::get).cause().hasMessage("the host 'db' is not known");
         assertThatThrownBy(race(Duration.ofMillis(50)).start()::get)
                 .cause()
                 .hasMessage("the name server has not answered for 'db'");
@@ -198,8 +196,7 @@ class AddressRaceTest {
         assertThatThrownBy(race(Duration.ofMillis(50)).start()::get)
                 .cause()
                 .isInstanceOf(SocketTimeoutException.class)
-                .hasMessage(
-                        "no handshake within 50 ms at 127.0.0.1, and the name server has not answered");
+                .hasMessage("no handshake within 50 ms at 127.0.0.1, and the name server has not answered");
     }
 
     @Test

@@ -19,8 +19,7 @@ class CallerFailureTest {
     @Test
     void lackingVersionIsARefusalWithItsOwnCode() {
         CallerFailure failure =
-                CallerFailure.of(
-                        new ConsensusError.VersionLacking(2, List.of(NodeId.of(3))).asException());
+                CallerFailure.of(new ConsensusError.VersionLacking(2, List.of(NodeId.of(3))).asException());
         assertThat(failure.code()).isEqualTo(CallerFailure.Code.VERSION_LACKING);
         assertThat(failure.isOutcomeUnknown()).isFalse();
     }

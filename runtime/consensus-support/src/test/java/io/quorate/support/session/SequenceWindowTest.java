@@ -53,7 +53,6 @@ class SequenceWindowTest {
 
     @Test
     void theFloorTakesNoValue() {
-        assertThatThrownBy(() -> new SequenceWindow<String>(5).put(5, "a"))
-                .hasMessage("5 is not above 5");
+        assertThatThrownBy(() -> new SequenceWindow<String>(5).put(5, "a")).hasMessage("5 is not above 5");
     }
 }

@@ -28,7 +28,8 @@ class KeyFormsTest {
     private static final Der TIME = new Der(0x17, "250101000000Z".getBytes(US_ASCII));
     private static final Der CURVE = der("06082a8648ce3d030107");
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     private static Der der(String hex) {
         return Der.all(HexFormat.of().parseHex(hex)).get(0);
@@ -45,7 +46,8 @@ class KeyFormsTest {
         Der key = Der.all(pair.getPublic().getEncoded()).get(0);
         Der validity = Der.sequence(TIME, TIME);
         Der body = Der.sequence(Der.integer(1), SHA256_WITH_ECDSA, NAME, validity, NAME, key);
-        return Der.sequence(body, SHA256_WITH_ECDSA, new Der(Der.BITS, new byte[2])).encoded();
+        return Der.sequence(body, SHA256_WITH_ECDSA, new Der(Der.BITS, new byte[2]))
+                .encoded();
     }
 
     /** PKCS #1 or SEC 1: what PKCS #8 wraps. */
@@ -70,22 +72,17 @@ class KeyFormsTest {
     void everyFormGivesTheSameKey(String algorithm, int bits) throws Exception {
         KeyPair pair = pair(algorithm, bits);
         String key = pem(algorithm + " PRIVATE KEY", traditional(pair));
-        String all =
-                "0 s:CN = a\n"
-                        + pem("CERTIFICATE", certificate(pair))
-                        + pem("PRIVATE KEY", pair("EC", 256).getPrivate().getEncoded())
-                        + "Bag Attributes\n    friendlyName: node-1\n"
-                        + pem("EC PARAMETERS", CURVE.encoded())
-                        + key;
-        for (byte[] form :
-                List.of(
-                        key.getBytes(US_ASCII),
-                        traditional(pair),
-                        pair.getPrivate().getEncoded())) {
+        String all = "0 s:CN = a\n"
+                + pem("CERTIFICATE", certificate(pair))
+                + pem("PRIVATE KEY", pair("EC", 256).getPrivate().getEncoded())
+                + "Bag Attributes\n    friendlyName: node-1\n"
+                + pem("EC PARAMETERS", CURVE.encoded())
+                + key;
+        for (byte[] form : List.of(
+                key.getBytes(US_ASCII), traditional(pair), pair.getPrivate().getEncoded())) {
             assertThat(read(form, certificate(pair))).isEqualTo(pair.getPrivate());
         }
-        assertThat(read(all.getBytes(US_ASCII), all.getBytes(US_ASCII)))
-                .isEqualTo(pair.getPrivate());
+        assertThat(read(all.getBytes(US_ASCII), all.getBytes(US_ASCII))).isEqualTo(pair.getPrivate());
     }
 
     @Test
@@ -115,8 +112,10 @@ class KeyFormsTest {
     @Test
     void whatNeedsAPasswordIsNamedWithTheCommandThatConvertsIt() throws Exception {
         byte[] own = certificate(pair("EC", 256));
-        byte[] locked = Der.sequence(Der.sequence(), new Der(Der.OCTETS, new byte[8])).encoded();
-        byte[] archive = Der.sequence(Der.integer(3), Der.sequence(), Der.sequence()).encoded();
+        byte[] locked =
+                Der.sequence(Der.sequence(), new Der(Der.OCTETS, new byte[8])).encoded();
+        byte[] archive =
+                Der.sequence(Der.integer(3), Der.sequence(), Der.sequence()).encoded();
         assertThatThrownBy(() -> read(pem("ENCRYPTED PRIVATE KEY", locked).getBytes(US_ASCII), own))
                 .hasMessageContaining("with a password")
                 .hasMessageContaining("-topk8 -nocrypt -in '" + directory.resolve("my key") + "'");

@@ -23,13 +23,15 @@ class PemFilesTest {
 
     private static final Map<String, Integer> BITS = Map.of("EC", 256, "RSA", 1024, "Ed25519", 255);
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     /** Makes {@code NAME.crt} and {@code NAME.key}. */
     private void make(String name, String algorithm) throws Exception {
         KeyPair pair = pair(algorithm, BITS.get(algorithm));
         Files.writeString(file(name + ".crt"), pem("CERTIFICATE", certificate(pair)));
-        Files.writeString(file(name + ".key"), pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
+        Files.writeString(
+                file(name + ".key"), pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
     }
 
     private Path file(String name) {
@@ -37,8 +39,7 @@ class PemFilesTest {
     }
 
     private PrivateKey key(String name) {
-        return PemFiles.key(
-                file(name), PemFiles.certificates(file("one.crt")).get(0), file("one.crt"));
+        return PemFiles.key(file(name), PemFiles.certificates(file("one.crt")).get(0), file("one.crt"));
     }
 
     @ParameterizedTest
@@ -50,16 +51,14 @@ class PemFilesTest {
         assertThat(key("one.key").getEncoded()).isNotEmpty();
         assertThatThrownBy(() -> key("two.key"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "TLS file " + file("two.key") + " is not the key of " + file("one.crt"));
+                .hasMessage("TLS file " + file("two.key") + " is not the key of " + file("one.crt"));
     }
 
     @Test
     void aKeyOfAnotherKindIsNotThatOfTheCertificate() throws Exception {
         make("one", "EC");
         make("two", "RSA");
-        assertThatThrownBy(() -> key("two.key"))
-                .hasMessageContaining(file("two.key") + " is not the key of");
+        assertThatThrownBy(() -> key("two.key")).hasMessageContaining(file("two.key") + " is not the key of");
     }
 
     @Test
@@ -73,13 +72,13 @@ class PemFilesTest {
         assertThat(key("one.key").getEncoded()).isNotEmpty();
         Files.write(
                 file("latin.crt"),
-                ("# Beh\u00f6rde\n" + SavedText.read(file("one.crt")))
-                        .getBytes(StandardCharsets.ISO_8859_1));
+                ("# Beh\u00f6rde\n" + SavedText.read(file("one.crt"))).getBytes(StandardCharsets.ISO_8859_1));
         assertThat(PemFiles.certificates(file("latin.crt"))).hasSize(1);
         Path both = file("both.pem");
         Files.writeString(
                 both,
-                SavedText.read(file("one.key")) + SavedText.read(file("one.crt")).substring(14));
+                SavedText.read(file("one.key"))
+                        + SavedText.read(file("one.crt")).substring(14));
         assertThat(PemFiles.certificates(both)).hasSize(1);
         assertThat(key("both.pem").getEncoded()).isNotEmpty();
     }
@@ -88,18 +87,15 @@ class PemFilesTest {
     void anUnreadableFileIsNamed() throws Exception {
         make("one", "EC");
         Files.writeString(file("empty"), "");
-        Files.writeString(
-                file("broken"), "-----BEGIN PRIVATE KEY-----\nA\n-----END PRIVATE KEY-----\n");
+        Files.writeString(file("broken"), "-----BEGIN PRIVATE KEY-----\nA\n-----END PRIVATE KEY-----\n");
         assertThatThrownBy(() -> PemFiles.certificates(file("empty")))
                 .hasMessage("TLS file " + file("empty") + " holds no certificate");
         assertThatThrownBy(() -> PemFiles.certificates(file("one.key")))
                 .hasMessageStartingWith("TLS file " + file("one.key") + " ");
         assertThatThrownBy(() -> PemFiles.certificates(file("missing")))
                 .hasMessageContaining(file("missing") + " cannot be read");
-        assertThatThrownBy(() -> key("empty"))
-                .hasMessageContaining(file("empty") + " holds no usable private key");
+        assertThatThrownBy(() -> key("empty")).hasMessageContaining(file("empty") + " holds no usable private key");
         assertThatThrownBy(() -> key("broken")).hasMessageContaining(file("broken") + " ");
-        assertThatThrownBy(() -> key("missing"))
-                .hasMessageContaining(file("missing") + " cannot be read");
+        assertThatThrownBy(() -> key("missing")).hasMessageContaining(file("missing") + " cannot be read");
     }
 }

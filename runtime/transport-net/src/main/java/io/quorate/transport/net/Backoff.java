@@ -3,8 +3,8 @@ package io.quorate.transport.net;
 import java.util.random.RandomGenerator;
 
 /**
- * Exponential back-off with jitter. The wait doubles with each failure, up to a maximum, and is
- * randomly shortened by up to half, so that nodes do not all retry at the same moment.
+ * Exponential back-off with jitter. The wait doubles with each failure, up to a maximum, and is randomly shortened by
+ * up to half, so that nodes do not all retry at the same moment.
  */
 public final class Backoff {
 

@@ -8,12 +8,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The IP address from which a peer calls. A peer that has moved is there before this node's lookups
- * say so. Guarded by its own monitor.
+ * The IP address from which a peer calls. A peer that has moved is there before this node's lookups say so. Guarded by
+ * its own monitor.
  *
- * <p>It counts only while that connection is open, and never for a process that has run beside
- * another with the same ID: it might be the copy, and lack what the real node has promised. Each of
- * the two replaces the other's connection, so they show themselves by calling in turns.
+ * <p>It counts only while that connection is open, and never for a process that has run beside another with the same
+ * ID: it might be the copy, and lack what the real node has promised. Each of the two replaces the other's connection,
+ * so they show themselves by calling in turns.
  */
 final class CallerAddress {
 
@@ -63,8 +63,6 @@ final class CallerAddress {
 
     /** The address; empty if the peer has no connection to this node, or runs twice. */
     synchronized Optional<InetAddress> find() {
-        return open == null || isDouble.getOrDefault(process, true)
-                ? Optional.empty()
-                : Optional.ofNullable(address);
+        return open == null || isDouble.getOrDefault(process, true) ? Optional.empty() : Optional.ofNullable(address);
     }
 }

@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The nodes that have a connection to this node. Guarded by its own monitor.
  *
- * <p>Invariant: at most one connection of each node and channel delivers envelopes; a newer
- * connection replaces the older one.
+ * <p>Invariant: at most one connection of each node and channel delivers envelopes; a newer connection replaces the
+ * older one.
  *
- * <p>A limited number of nodes that are not peers may connect too: if this node's membership is
- * outdated, it must receive messages from members that it does not know yet.
+ * <p>A limited number of nodes that are not peers may connect too: if this node's membership is outdated, it must
+ * receive messages from members that it does not know yet.
  */
 final class CallingNodes {
 
     /**
-     * One connected node, with an {@link InboundLane} for each channel, which serializes the
-     * deliveries on that channel.
+     * One connected node, with an {@link InboundLane} for each channel, which serializes the deliveries on that
+     * channel.
      */
     private static final class Caller {
         private final InboundLane messages = new InboundLane();
@@ -43,13 +43,11 @@ final class CallingNodes {
     }
 
     /**
-     * Registers a new connection from the node {@code from}, and returns the lane that serializes
-     * its deliveries; empty if too many non-peers are connected.
+     * Registers a new connection from the node {@code from}, and returns the lane that serializes its deliveries; empty
+     * if too many non-peers are connected.
      */
     synchronized Optional<InboundLane> enter(NodeId from, Channel channel) {
-        if (!callers.containsKey(from)
-                && !isPeer.test(from)
-                && nonPeers() >= Inbound.STRANGERS_MAX) {
+        if (!callers.containsKey(from) && !isPeer.test(from) && nonPeers() >= Inbound.STRANGERS_MAX) {
             return Optional.empty();
         }
         Caller caller = callers.computeIfAbsent(from, key -> new Caller());

@@ -27,12 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the IP address for each connection to one peer, among those of its name and its {@link
- * CallerAddress}. The name comes first. Its monitor guards its state, and is never held while a
- * race is started or ended.
+ * Chooses the IP address for each connection to one peer, among those of its name and its {@link CallerAddress}. The
+ * name comes first. Its monitor guards its state, and is never held while a race is started or ended.
  *
- * <p>The race ends before the handshake, since a second greeting would replace the connection of
- * the first. So an address that wins and then fails the handshake comes last in the next race.
+ * <p>The race ends before the handshake, since a second greeting would replace the connection of the first. So an
+ * address that wins and then fails the handshake comes last in the next race.
  */
 final class Dialer {
 
@@ -45,7 +44,9 @@ final class Dialer {
         /** The addresses that have failed a handshake, the longest ago first. */
         final Set<InetAddress> failed = new LinkedHashSet<>();
 
-        @Nullable Dial<?> latest;
+        @Nullable
+        Dial<?> latest;
+
         boolean isEstablished;
     }
 
@@ -54,11 +55,7 @@ final class Dialer {
      *
      * @param another prepares another race of the same kind
      */
-    private record Dial<T>(
-            HostPort target,
-            AddressRace<T> race,
-            Supplier<AddressRace<T>> another,
-            Consumer<T> close) {}
+    private record Dial<T>(HostPort target, AddressRace<T> race, Supplier<AddressRace<T>> another, Consumer<T> close) {}
 
     private final NodeId peer;
     private final HostLookups lookups;
@@ -92,15 +89,7 @@ final class Dialer {
             Function<InetSocketAddress, CompletableFuture<T>> connect,
             Consumer<T> close) {
         Supplier<AddressRace<T>> races =
-                () ->
-                        new AddressRace<>(
-                                lookups,
-                                target.host(),
-                                target.port(),
-                                timeoutNanos,
-                                loop,
-                                connect,
-                                close);
+                () -> new AddressRace<>(lookups, target.host(), target.port(), timeoutNanos, loop, connect, close);
         Dial<T> dial = new Dial<>(target, races.get(), races, close);
         return dial.race.start(begin(channel, dial));
     }
@@ -152,8 +141,8 @@ final class Dialer {
     }
 
     /**
-     * The caller's address, if it is worth a try. An IP address in the membership is meant as it
-     * is, and a call from loopback for a name elsewhere comes from a proxy on this machine.
+     * The caller's address, if it is worth a try. An IP address in the membership is meant as it is, and a call from
+     * loopback for a name elsewhere comes from a proxy on this machine.
      */
     private List<InetAddress> calling(HostPort target, List<InetAddress> named) {
         boolean isLocal = named.stream().anyMatch(InetAddress::isLoopbackAddress);
@@ -236,8 +225,8 @@ final class Dialer {
     }
 
     /**
-     * A host that has vanished closes no connection. So if the peer calls from elsewhere, this
-     * races again, and gives the connection up if another address wins in spite of a head start.
+     * A host that has vanished closes no connection. So if the peer calls from elsewhere, this races again, and gives
+     * the connection up if another address wins in spite of a head start.
      */
     private <T> void check(Dial<T> dial, InetAddress from, Runnable reconnect) {
         InetAddress current = dial.race.winner().orElse(from);
@@ -245,22 +234,19 @@ final class Dialer {
             return;
         }
         AddressRace<T> race = dial.another.get();
-        CompletableFuture<T> won =
-                race.start(named ->
-                        new Order(
-                                named.contains(current) ? List.of(current) : named,
-                                Stream.of(List.of(current), calling(dial.target, named), named)
-                                        .flatMap(List::stream)
-                                        .toList(),
-                                List.of()));
+        CompletableFuture<T> won = race.start(named -> new Order(
+                named.contains(current) ? List.of(current) : named,
+                Stream.of(List.of(current), calling(dial.target, named), named)
+                        .flatMap(List::stream)
+                        .toList(),
+                List.of()));
         replaceCheck(won);
         if (isClosed) {
             won.cancel(false);
         }
         won.thenAccept(connection -> {
             dial.close.accept(connection);
-            if (!race.winner().equals(Optional.of(current))
-                    && connected().equals(Optional.of(dial))) {
+            if (!race.winner().equals(Optional.of(current)) && connected().equals(Optional.of(dial))) {
                 reconnect.run();
             }
         });

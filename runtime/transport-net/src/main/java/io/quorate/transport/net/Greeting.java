@@ -27,14 +27,12 @@ public record Greeting(Handshake handshake, Optional<NodeId> to, int keepaliveMi
 
     /** Makes untrusted text safe to log: truncates it, and replaces control characters. */
     public static String printable(String text) {
-        String truncated =
-                text.length() > TEXT_LENGTH_MAX ? text.substring(0, TEXT_LENGTH_MAX) : text;
+        String truncated = text.length() > TEXT_LENGTH_MAX ? text.substring(0, TEXT_LENGTH_MAX) : text;
         return truncated.replaceAll("\\p{Cntrl}", "?");
     }
 
     /**
-     * Builds a greeting from untrusted fields that were read from the wire; empty if any is
-     * invalid.
+     * Builds a greeting from untrusted fields that were read from the wire; empty if any is invalid.
      *
      * @param from the ID of the sender
      * @param to the ID of the node that the sender wants to reach; 0 in the response
@@ -55,14 +53,8 @@ public record Greeting(Handshake handshake, Optional<NodeId> to, int keepaliveMi
             return Optional.empty();
         }
         try {
-            Handshake handshake =
-                    new Handshake(
-                            new ClusterId(cluster),
-                            NodeId.of(from),
-                            incarnation,
-                            engine,
-                            protocolVersion,
-                            payloadBytesMax);
+            Handshake handshake = new Handshake(
+                    new ClusterId(cluster), NodeId.of(from), incarnation, engine, protocolVersion, payloadBytesMax);
             Optional<NodeId> called = to == 0 ? Optional.empty() : Optional.of(NodeId.of(to));
             return Optional.of(new Greeting(handshake, called, keepaliveMillis));
         } catch (IllegalArgumentException e) {
@@ -89,8 +81,7 @@ public record Greeting(Handshake handshake, Optional<NodeId> to, int keepaliveMi
         }
         if (caller.equals(mine.node())) {
             return Optional.of(
-                    new ConsensusError.Invalid(
-                            "node " + caller + " is called by another node with the same ID"));
+                    new ConsensusError.Invalid("node " + caller + " is called by another node with the same ID"));
         }
         return refuseIdentity(mine.cluster(), caller, secure, proven);
     }
@@ -103,22 +94,13 @@ public record Greeting(Handshake handshake, Optional<NodeId> to, int keepaliveMi
      * @param proven the identity in the responding node's certificate
      */
     public static Optional<ConsensusError> refuseCalled(
-            Handshake mine,
-            Greeting theirs,
-            NodeId expected,
-            boolean secure,
-            Optional<CertificateIdentity> proven) {
+            Handshake mine, Greeting theirs, NodeId expected, boolean secure, Optional<CertificateIdentity> proven) {
         Optional<ConsensusError> differs = mine.refuse(theirs.handshake, expected);
-        return differs.isPresent()
-                ? differs
-                : refuseIdentity(mine.cluster(), expected, secure, proven);
+        return differs.isPresent() ? differs : refuseIdentity(mine.cluster(), expected, secure, proven);
     }
 
     private static Optional<ConsensusError> refuseIdentity(
-            ClusterId cluster,
-            NodeId claimed,
-            boolean secure,
-            Optional<CertificateIdentity> proven) {
+            ClusterId cluster, NodeId claimed, boolean secure, Optional<CertificateIdentity> proven) {
         CertificateIdentity needed = new CertificateIdentity(cluster, claimed);
         if (!secure || proven.equals(Optional.of(needed))) {
             return Optional.empty();
@@ -128,7 +110,6 @@ public record Greeting(Handshake handshake, Optional<NodeId> to, int keepaliveMi
     }
 
     private static Optional<ConsensusError> mismatch(String what, Object expected, Object actual) {
-        return Optional.of(
-                new ConsensusError.Mismatch(what, expected.toString(), actual.toString()));
+        return Optional.of(new ConsensusError.Mismatch(what, expected.toString(), actual.toString()));
     }
 }

@@ -20,10 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The receiving side of a transport: admits incoming connections, and delivers their envelopes to
- * the listeners.
- */
+/** The receiving side of a transport: admits incoming connections, and delivers their envelopes to the listeners. */
 public final class Inbound {
 
     private static final Logger LOG = LoggerFactory.getLogger(Inbound.class);
@@ -64,26 +61,22 @@ public final class Inbound {
      * <p>This combines {@link #refusal}, {@link #enter}, {@link #entered} and {@link #leave}.
      *
      * @param proven the identity in the caller's TLS certificate, if there is one
-     * @throws CallerRefusedException if the caller does not belong to this cluster, or too many
-     *     nodes that are not peers are connected
+     * @throws CallerRefusedException if the caller does not belong to this cluster, or too many nodes that are not
+     *     peers are connected
      */
-    public InboundSession admit(
-            Greeting theirs, Optional<CertificateIdentity> proven, Channel channel)
+    public InboundSession admit(Greeting theirs, Optional<CertificateIdentity> proven, Channel channel)
             throws CallerRefusedException {
         return admit(theirs, proven, channel, null);
     }
 
     /**
-     * Like {@link #admit(Greeting, Optional, Channel)}, and lets this node find a peer that has
-     * moved before its lookups do.
+     * Like {@link #admit(Greeting, Optional, Channel)}, and lets this node find a peer that has moved before its
+     * lookups do.
      *
      * @param source the IP address from which the connection comes; null if it is unknown
      */
     public InboundSession admit(
-            Greeting theirs,
-            Optional<CertificateIdentity> proven,
-            Channel channel,
-            @Nullable InetAddress source)
+            Greeting theirs, Optional<CertificateIdentity> proven, Channel channel, @Nullable InetAddress source)
             throws CallerRefusedException {
         Optional<String> refusal = refusal(theirs, proven);
         if (refusal.isPresent()) {
@@ -92,8 +85,7 @@ public final class Inbound {
         NodeId from = theirs.handshake().node();
         Optional<InboundLane> lane = enter(from, channel);
         if (lane.isEmpty()) {
-            throw new CallerRefusedException(
-                    "too many connections from nodes that are not members");
+            throw new CallerRefusedException("too many connections from nodes that are not members");
         }
         return new Session(theirs.handshake(), channel, lane.get(), source);
     }
@@ -152,22 +144,20 @@ public final class Inbound {
     }
 
     /**
-     * Checks a caller's greeting, and returns the reason to refuse it, if any. The reason is also
-     * logged, and shown in the status of the link to the caller.
+     * Checks a caller's greeting, and returns the reason to refuse it, if any. The reason is also logged, and shown in
+     * the status of the link to the caller.
      *
      * @param proven the identity in the caller's certificate
      */
     public Optional<String> refusal(Greeting theirs, Optional<CertificateIdentity> proven) {
         NodeId from = theirs.handshake().node();
-        Optional<String> refusal =
-                Greeting.refuseCaller(local.handshakeFor(theirs), theirs, secure, proven)
-                        .map(ConsensusError::message);
+        Optional<String> refusal = Greeting.refuseCaller(local.handshakeFor(theirs), theirs, secure, proven)
+                .map(ConsensusError::message);
         if (refusal.isPresent()) {
             reportRefusal(from, refusal.get());
             if (links.apply(from) == null
                     && theirs.handshake().cluster().equals(local.handshake().cluster())) {
-                lastStranger =
-                        new Refused("node " + from + ": " + refusal.get(), System.nanoTime());
+                lastStranger = new Refused("node " + from + ": " + refusal.get(), System.nanoTime());
             }
         } else {
             refusals.remove(from);
@@ -195,17 +185,16 @@ public final class Inbound {
     }
 
     /**
-     * Registers a new connection of {@code from}, and returns the lane for its deliveries; empty if
-     * too many nodes that are not peers are connected. Call {@link #leave} once for each registered
-     * connection.
+     * Registers a new connection of {@code from}, and returns the lane for its deliveries; empty if too many nodes that
+     * are not peers are connected. Call {@link #leave} once for each registered connection.
      */
     public Optional<InboundLane> enter(NodeId from, Channel channel) {
         return callers.enter(from, channel);
     }
 
     /**
-     * Reports that a peer has connected, and so is up: this node reconnects to it without back-off.
-     * If it is connected already, it tests that connection, since the peer has lost its own.
+     * Reports that a peer has connected, and so is up: this node reconnects to it without back-off. If it is connected
+     * already, it tests that connection, since the peer has lost its own.
      */
     public void entered(NodeId from) {
         Link link = links.apply(from);
@@ -221,10 +210,7 @@ public final class Inbound {
         reportIfDown(from);
     }
 
-    /**
-     * Tells the listeners of a peer that can no longer be reached, once it has no connection to
-     * this node either.
-     */
+    /** Tells the listeners of a peer that can no longer be reached, once it has no connection to this node either. */
     void reportIfDown(NodeId peer) {
         Link link = links.apply(peer);
         if (link != null && !callers.isConnected(peer) && link.takeOutage()) {
@@ -243,20 +229,18 @@ public final class Inbound {
     }
 
     /**
-     * Whether none of the listeners that would receive {@code batch} ever blocks. The listeners of
-     * groups without an envelope in the batch do not matter.
+     * Whether none of the listeners that would receive {@code batch} ever blocks. The listeners of groups without an
+     * envelope in the batch do not matter.
      */
     public boolean isPrompt(List<Envelope> batch) {
         return listeners.arePrompt(batch);
     }
 
     /**
-     * Passes a batch that arrived on the connection {@code flow} to the listeners, and counts its
-     * envelopes as received or dropped. Prefer {@link #admit}, whose session also tells the
-     * listeners which node with this ID has called.
+     * Passes a batch that arrived on the connection {@code flow} to the listeners, and counts its envelopes as received
+     * or dropped. Prefer {@link #admit}, whose session also tells the listeners which node with this ID has called.
      */
-    public void deliver(
-            NodeId from, Channel channel, InboundLane lane, Inflow flow, List<Envelope> batch) {
+    public void deliver(NodeId from, Channel channel, InboundLane lane, Inflow flow, List<Envelope> batch) {
         deliver(from, null, channel, lane, flow, batch);
     }
 
@@ -272,15 +256,12 @@ public final class Inbound {
             return;
         }
         Accepted accepted = new Accepted();
-        lane.deliver(
-                flow, isNewest -> listeners.deliver(channel, batch, presented, isNewest, accepted));
+        lane.deliver(flow, isNewest -> listeners.deliver(channel, batch, presented, isNewest, accepted));
         Link link = links.apply(from);
         if (link != null) {
             link.received(accepted.envelopes, accepted.bytes);
             if (accepted.envelopes < batch.size()) {
-                link.dropped(
-                        batch.stream().filter(each -> !Padding.is(each)).count()
-                                - accepted.envelopes);
+                link.dropped(batch.stream().filter(each -> !Padding.is(each)).count() - accepted.envelopes);
             }
         }
     }

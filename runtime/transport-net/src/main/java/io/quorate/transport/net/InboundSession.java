@@ -7,9 +7,8 @@ import java.util.List;
 public interface InboundSession extends AutoCloseable {
 
     /**
-     * Makes this the current connection from the calling peer on its channel, and ends the previous
-     * one. If this node has no outgoing connection to that peer, it connects at once. Call this
-     * before {@link #deliver}.
+     * Makes this the current connection from the calling peer on its channel, and ends the previous one. If this node
+     * has no outgoing connection to that peer, it connects at once. Call this before {@link #deliver}.
      *
      * @param connection ended when a newer connection replaces it, or the peer is removed
      */

@@ -25,9 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The address, the connections and the counters of one peer.
  *
- * <p>The membership and this node's config may have different addresses for the peer, if only one
- * of them was updated. While there is no connection, the two are tried in turn; the handshake
- * verifies that the right node responds.
+ * <p>The membership and this node's config may have different addresses for the peer, if only one of them was updated.
+ * While there is no connection, the two are tried in turn; the handshake verifies that the right node responds.
  */
 public final class Link {
 
@@ -55,15 +54,10 @@ public final class Link {
     private volatile long lostNanos;
     private volatile @Nullable String problem;
 
-    /**
-     * The last error at the peer's other address, if the peer has two addresses that are tried in
-     * turn.
-     */
+    /** The last error at the peer's other address, if the peer has two addresses that are tried in turn. */
     private volatile @Nullable String problemElsewhere;
 
-    /**
-     * Whether the peer's address in the membership has changed since the last connection attempt.
-     */
+    /** Whether the peer's address in the membership has changed since the last connection attempt. */
     private boolean moved;
 
     /** Whether there was a connection since the last reported outage. */
@@ -103,18 +97,17 @@ public final class Link {
     }
 
     /**
-     * Opens a connection to the peer within {@code connect_timeout}, and never blocks. It looks up
-     * the host apart, and begins staggered attempts at the peer's IP addresses, of which the first
-     * to succeed wins. Cancelling the future ends all attempts.
+     * Opens a connection to the peer within {@code connect_timeout}, and never blocks. It looks up the host apart, and
+     * begins staggered attempts at the peer's IP addresses, of which the first to succeed wins. Cancelling the future
+     * ends all attempts.
      *
-     * <p>Send the greeting only on the connection that is returned, and check the peer's
-     * certificate against {@code target}. The link may also use the functions later, to find out
-     * whether the peer is still there.
+     * <p>Send the greeting only on the connection that is returned, and check the peer's certificate against
+     * {@code target}. The link may also use the functions later, to find out whether the peer is still there.
      *
      * @param target the {@link #address} of this attempt
      * @param loop a single thread
-     * @param connect begins an attempt at one IP address, on the loop, and must not block; it must
-     *     end the attempt if its future is cancelled
+     * @param connect begins an attempt at one IP address, on the loop, and must not block; it must end the attempt if
+     *     its future is cancelled
      * @param close closes a connection that is not needed, on any thread
      */
     public <T> CompletableFuture<T> dial(
@@ -153,8 +146,8 @@ public final class Link {
     }
 
     /**
-     * Changes the peer's address in the membership, and reconnects unless the link is already
-     * connected to that address.
+     * Changes the peer's address in the membership, and reconnects unless the link is already connected to that
+     * address.
      */
     void moveTo(String newAddress) {
         synchronized (this) {
@@ -205,9 +198,9 @@ public final class Link {
     }
 
     /**
-     * Records that a ping on the channel for messages is late, although the peer's keep-alives
-     * arrive. Either the link is busy, or it loses large packets. In that case the bulk connection
-     * must stop too, or its small messages would keep a leader that cannot replicate.
+     * Records that a ping on the channel for messages is late, although the peer's keep-alives arrive. Either the link
+     * is busy, or it loses large packets. In that case the bulk connection must stop too, or its small messages would
+     * keep a leader that cannot replicate.
      */
     public void pingIsLate() {
         isInDoubt = true;
@@ -225,9 +218,7 @@ public final class Link {
         pad(failed == Channel.BULK ? Channel.MESSAGES : Channel.BULK, Padding.FULL_BYTES);
     }
 
-    /**
-     * Sends {@link Padding} on a channel, which stalls its connection if large packets are lost.
-     */
+    /** Sends {@link Padding} on a channel, which stalls its connection if large packets are lost. */
     void pad(Channel channel, int bytes) {
         Outbound outbound = channel == Channel.BULK ? bulk : messages;
         if (outbound != null) {
@@ -295,10 +286,7 @@ public final class Link {
         }
     }
 
-    /**
-     * Whether a connection was lost, and an attempt to open the next has failed. True once for each
-     * outage.
-     */
+    /** Whether a connection was lost, and an attempt to open the next has failed. True once for each outage. */
     synchronized boolean takeOutage() {
         boolean isNew = wasUp && isUnreachable;
         wasUp &= !isNew;
@@ -344,9 +332,7 @@ public final class Link {
         roundTrips.add(nanos);
     }
 
-    /**
-     * Whether the last pings agree, so that the next may wait longer than a keep-alive interval.
-     */
+    /** Whether the last pings agree, so that the next may wait longer than a keep-alive interval. */
     public boolean isRoundTripSteady() {
         return roundTrips.isSteady();
     }
@@ -383,9 +369,7 @@ public final class Link {
                 connects.sum(),
                 roundTrips.nanos(),
                 isConnected ? Optional.empty() : problem(),
-                isConnected || connects.sum() == 0
-                        ? -1
-                        : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lostNanos));
+                isConnected || connects.sum() == 0 ? -1 : TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lostNanos));
     }
 
     private Optional<String> problem() {

@@ -1,10 +1,10 @@
 package io.quorate.transport.net;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.NodeId;
+import io.quorate.support.Burst;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -62,8 +62,8 @@ final class Listeners {
     }
 
     /**
-     * Delivers the envelopes of a batch in order, as long as {@code mayContinue} is true. If no
-     * listener blocks, they form one {@link Burst}.
+     * Delivers the envelopes of a batch in order, as long as {@code mayContinue} is true. If no listener blocks, they
+     * form one {@link Burst}.
      *
      * @param accepted receives each envelope that a listener has accepted
      */
@@ -127,10 +127,7 @@ final class Listeners {
         groups.values().forEach(listening -> listening.onPeerDown(peer));
     }
 
-    /**
-     * Stops all deliveries, and waits for the deliveries in progress to finish, at most until the
-     * deadline.
-     */
+    /** Stops all deliveries, and waits for the deliveries in progress to finish, at most until the deadline. */
     void close(long deadlineNanos) {
         groups.values().forEach(Listening::end);
         groups.values().forEach(listening -> listening.awaitEnd(deadlineNanos));

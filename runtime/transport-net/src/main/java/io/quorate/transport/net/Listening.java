@@ -29,8 +29,8 @@ final class Listening {
     }
 
     /**
-     * Registers this thread as being in a call of the listener, until {@link #leave}. Returns false
-     * if the listener was removed, or this thread is already registered.
+     * Registers this thread as being in a call of the listener, until {@link #leave}. Returns false if the listener was
+     * removed, or this thread is already registered.
      */
     synchronized boolean enter() {
         return !ended && inside.add(Thread.currentThread());
@@ -41,9 +41,7 @@ final class Listening {
         notifyAll();
     }
 
-    /**
-     * Calls the listener, and returns whether it accepted the envelope. Requires {@link #enter}.
-     */
+    /** Calls the listener, and returns whether it accepted the envelope. Requires {@link #enter}. */
     boolean deliver(Channel channel, Envelope envelope, @Nullable UUID presented) {
         if (ended) {
             return false;
@@ -76,8 +74,7 @@ final class Listening {
     }
 
     /**
-     * Waits for the calls of the listener that are in progress on other threads to end, but not
-     * beyond the deadline.
+     * Waits for the calls of the listener that are in progress on other threads to end, but not beyond the deadline.
      */
     synchronized void awaitEnd(long deadlineNanos) {
         boolean interrupted = false;

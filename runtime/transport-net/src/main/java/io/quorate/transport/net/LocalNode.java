@@ -15,16 +15,11 @@ import java.util.concurrent.TimeUnit;
  * @param carriesLargePayloads see {@link Network#carriesLargePayloads}
  */
 public record LocalNode(
-        Handshake handshake,
-        NetSettings settings,
-        TransportLimits limits,
-        boolean carriesLargePayloads) {
+        Handshake handshake, NetSettings settings, TransportLimits limits, boolean carriesLargePayloads) {
 
     /** The size of the largest payload that this node sends and receives. */
     public int carriedBytesMax() {
-        return Math.max(
-                limits.payloadBytesMax(),
-                carriesLargePayloads ? TransportLimits.CARRIED_BYTES_MAX : 0);
+        return Math.max(limits.payloadBytesMax(), carriesLargePayloads ? TransportLimits.CARRIED_BYTES_MAX : 0);
     }
 
     /** The handshake with which that of a peer must agree. */
@@ -33,8 +28,8 @@ public record LocalNode(
     }
 
     /**
-     * The greeting that this node sends when it calls {@code to}; if {@code to} is empty, the
-     * greeting with which it answers a caller.
+     * The greeting that this node sends when it calls {@code to}; if {@code to} is empty, the greeting with which it
+     * answers a caller.
      */
     public Greeting greeting(Optional<NodeId> to) {
         return new Greeting(handshake, to, keepaliveMillis());
@@ -46,8 +41,8 @@ public record LocalNode(
     }
 
     /**
-     * How long a read may wait for the other side: {@code keepalive_timeout}, but at least two of
-     * the other side's keep-alive intervals.
+     * How long a read may wait for the other side: {@code keepalive_timeout}, but at least two of the other side's
+     * keep-alive intervals.
      */
     public int readTimeoutMillis(Greeting theirs) {
         return Math.toIntExact(TimeUnit.NANOSECONDS.toMillis(patienceNanos(theirs)));
@@ -55,9 +50,7 @@ public record LocalNode(
 
     /** {@link #readTimeoutMillis} in nanoseconds. */
     public long patienceNanos(Greeting theirs) {
-        return Math.max(
-                settings.keepaliveTimeoutNanos(),
-                TimeUnit.MILLISECONDS.toNanos(2L * theirs.keepaliveMillis()));
+        return Math.max(settings.keepaliveTimeoutNanos(), TimeUnit.MILLISECONDS.toNanos(2L * theirs.keepaliveMillis()));
     }
 
     /** How long a new connection waits for the echo behind its {@link OutboundState#padding}. */

@@ -83,8 +83,7 @@ public record NetSettings(
                 Setting.text(
                         BIND,
                         "",
-                        "The host on which to listen, such as 0.0.0.0; if empty, the one in the"
-                                + " node's address."),
+                        "The host on which to listen, such as 0.0.0.0; if empty, the one in the" + " node's address."),
                 Setting.bool(
                         INSECURE,
                         false,
@@ -97,27 +96,16 @@ public record NetSettings(
                                 + " number. The certificate names the node by the URI"
                                 + " quorate://CLUSTER/node/ID. With tls_key and tls_trust, it"
                                 + " turns TLS on in both directions."),
-                Setting.path(
-                        TLS_KEY,
-                        "",
-                        "The PEM or DER file with its private key, without a password."),
+                Setting.path(TLS_KEY, "", "The PEM or DER file with its private key, without a password."),
                 Setting.path(
                         TLS_TRUST,
                         "",
-                        "The PEM or DER file with the authorities that sign the"
-                                + " certificates of nodes."),
+                        "The PEM or DER file with the authorities that sign the" + " certificates of nodes."),
                 Setting.bool(
-                        TLS_HOST_NAME,
-                        true,
-                        "Whether a peer's certificate must also name the host in its address."),
+                        TLS_HOST_NAME, true, "Whether a peer's certificate must also name the host in its address."),
                 millis(TLS_RELOAD, 10_000, 100, 3_600_000, "How often to check for new TLS files."),
                 Setting.choice(COMPRESSION, "How to compress batches of envelopes.", choices),
-                millis(
-                        CONNECT_TIMEOUT,
-                        3_000,
-                        100,
-                        60_000,
-                        "How long a connection and its handshake may take."),
+                millis(CONNECT_TIMEOUT, 3_000, 100, 60_000, "How long a connection and its handshake may take."),
                 millis(
                         KEEPALIVE,
                         1_000,
@@ -137,19 +125,13 @@ public record NetSettings(
                         60_000,
                         "The first wait before reconnecting. It doubles with each"
                                 + " failure, and is randomly shortened by up to half."),
-                millis(
-                        RECONNECT_MAX,
-                        2_000,
-                        10,
-                        600_000,
-                        "The longest wait before connecting again."),
+                millis(RECONNECT_MAX, 2_000, 10, 600_000, "The longest wait before connecting again."),
                 Setting.size(
                         BATCH_BYTES,
                         32 << 10,
                         1 << 10,
                         BATCH_BYTES_MAX,
-                        "How many bytes of envelopes one write has, unless one envelope is"
-                                + " larger."),
+                        "How many bytes of envelopes one write has, unless one envelope is" + " larger."),
                 Setting.size(
                         TRANSFER_RATE,
                         0,
@@ -160,11 +142,7 @@ public record NetSettings(
 
     private static Setting millis(String key, long value, long min, long max, String description) {
         return Setting.duration(
-                key,
-                Duration.ofMillis(value),
-                Duration.ofMillis(min),
-                Duration.ofMillis(max),
-                description);
+                key, Duration.ofMillis(value), Duration.ofMillis(min), Duration.ofMillis(max), description);
     }
 
     /**
@@ -197,27 +175,21 @@ public record NetSettings(
             for (String key : files) {
                 if (settings.text(key).isEmpty()) {
                     problems.add(
-                            new SettingProblem(
-                                    key,
-                                    "is missing: TLS takes all three of "
-                                            + String.join(", ", files)));
+                            new SettingProblem(key, "is missing: TLS takes all three of " + String.join(", ", files)));
                 }
             }
         }
-        ordered(settings, KEEPALIVE, 2, KEEPALIVE_TIMEOUT, "at least twice")
-                .ifPresent(problems::add);
+        ordered(settings, KEEPALIVE, 2, KEEPALIVE_TIMEOUT, "at least twice").ifPresent(problems::add);
         ordered(settings, RECONNECT_MIN, 1, RECONNECT_MAX, "at least").ifPresent(problems::add);
         long rate = transferRate(settings);
         if (rate > 0 && rate < TRANSFER_RATE_MIN) {
-            problems.add(
-                    new SettingProblem(TRANSFER_RATE, "must be at least 64KiB, or 0 for no limit"));
+            problems.add(new SettingProblem(TRANSFER_RATE, "must be at least 64KiB, or 0 for no limit"));
         }
         return problems;
     }
 
     /** Finds TLS files that the node {@code self} cannot read or use. */
-    public static List<SettingProblem> fileProblems(
-            Settings settings, ClusterId cluster, NodeId self) {
+    public static List<SettingProblem> fileProblems(Settings settings, ClusterId cluster, NodeId self) {
         if (!problems(settings).isEmpty()) {
             return List.of();
         }
@@ -226,12 +198,10 @@ public record NetSettings(
                 .orElse(List.of());
     }
 
-    /**
-     * The certificates and authorities of the node {@code self}; empty if it cannot use its files.
-     */
-    public static List<CertificateValidity> certificates(
-            Settings settings, ClusterId cluster, NodeId self) {
-        if (!problems(settings).isEmpty() || !fileProblems(settings, cluster, self).isEmpty()) {
+    /** The certificates and authorities of the node {@code self}; empty if it cannot use its files. */
+    public static List<CertificateValidity> certificates(Settings settings, ClusterId cluster, NodeId self) {
+        if (!problems(settings).isEmpty()
+                || !fileProblems(settings, cluster, self).isEmpty()) {
             return List.of();
         }
         return tls(settings, self)
@@ -262,11 +232,10 @@ public record NetSettings(
 
     private static Optional<TlsFiles> tls(Settings settings, NodeId self) {
         return usesTls(settings)
-                ? Optional.of(
-                        new TlsFiles(
-                                path(settings, TLS_CERTIFICATE, self),
-                                path(settings, TLS_KEY, self),
-                                path(settings, TLS_TRUST, self)))
+                ? Optional.of(new TlsFiles(
+                        path(settings, TLS_CERTIFICATE, self),
+                        path(settings, TLS_KEY, self),
+                        path(settings, TLS_TRUST, self)))
                 : Optional.empty();
     }
 

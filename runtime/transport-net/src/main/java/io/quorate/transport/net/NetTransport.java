@@ -12,9 +12,9 @@ import io.quorate.api.PeerLink;
 import io.quorate.api.TlsStatus;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportContext;
-import io.quorate.support.net.HostLookups;
-import io.quorate.support.OpenParts;
 import io.quorate.api.internal.TransferBudget;
+import io.quorate.support.OpenParts;
+import io.quorate.support.net.HostLookups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,11 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A transport between processes. This class holds everything that does not depend on the wire
- * protocol; a {@link Network} supplies the rest.
+ * A transport between processes. This class holds everything that does not depend on the wire protocol; a
+ * {@link Network} supplies the rest.
  *
- * <p>It opens two connections to each peer, one for messages and one for bulk, and sends over these
- * only. Envelopes from peers arrive over the connections that the peers open.
+ * <p>It opens two connections to each peer, one for messages and one for bulk, and sends over these only. Envelopes
+ * from peers arrive over the connections that the peers open.
  */
 public final class NetTransport implements Transport {
 
@@ -72,41 +72,29 @@ public final class NetTransport implements Transport {
     /**
      * Creates a transport that is not started yet.
      *
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if the address is invalid, or
-     *     payloads may be larger than 1 GiB
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if the address is invalid, or payloads may be
+     *     larger than 1 GiB
      */
     public NetTransport(TransportContext context, NetSettings settings, Network network) {
         this(context, settings, network, Optional.empty());
     }
 
     /**
-     * Creates a transport whose network may use TLS. The transport reports the status of the TLS
-     * files that {@code tls} loads.
+     * Creates a transport whose network may use TLS. The transport reports the status of the TLS files that {@code tls}
+     * loads.
      */
-    public NetTransport(
-            TransportContext context,
-            NetSettings settings,
-            Network network,
-            Optional<TlsReload> tls) {
+    public NetTransport(TransportContext context, NetSettings settings, Network network, Optional<TlsReload> tls) {
         if (context.limits().payloadBytesMax() > PAYLOAD_BYTES_MAX) {
-            throw new ConsensusError.Invalid(
-                            "payloads of up to "
-                                    + PAYLOAD_BYTES_MAX
-                                    + " bytes can be carried, not "
-                                    + context.limits().payloadBytesMax())
+            throw new ConsensusError.Invalid("payloads of up to "
+                            + PAYLOAD_BYTES_MAX
+                            + " bytes can be carried, not "
+                            + context.limits().payloadBytesMax())
                     .asException();
         }
         this.context = context;
-        this.local =
-                new LocalNode(
-                        context.handshake(),
-                        settings,
-                        context.limits(),
-                        network.carriesLargePayloads());
-        this.transfers =
-                TransferBudget.of(
-                        NetSettings.transferRate(context.settings()),
-                        context.limits().queueBytesMax());
+        this.local = new LocalNode(context.handshake(), settings, context.limits(), network.carriesLargePayloads());
+        this.transfers = TransferBudget.of(
+                NetSettings.transferRate(context.settings()), context.limits().queueBytesMax());
         this.network = network;
         this.tls = tls;
         this.lookups = new HostLookups(context.names()::lookUp);
@@ -160,8 +148,7 @@ public final class NetTransport implements Transport {
     /**
      * {@inheritDoc}
      *
-     * <p>Envelopes for a peer are dropped at once if there is neither a connection to it nor an
-     * attempt in progress.
+     * <p>Envelopes for a peer are dropped at once if there is neither a connection to it nor an attempt in progress.
      *
      * @throws IllegalArgumentException also if the envelope names another cluster
      */
@@ -173,16 +160,15 @@ public final class NetTransport implements Transport {
         }
         if (!envelope.from().equals(self())
                 || !envelope.cluster().equals(context.handshake().cluster())) {
-            throw new IllegalArgumentException(
-                    "an envelope from node "
-                            + envelope.from()
-                            + " of cluster '"
-                            + envelope.cluster()
-                            + "' at node "
-                            + self()
-                            + " of cluster '"
-                            + context.handshake().cluster()
-                            + "'");
+            throw new IllegalArgumentException("an envelope from node "
+                    + envelope.from()
+                    + " of cluster '"
+                    + envelope.cluster()
+                    + "' at node "
+                    + self()
+                    + " of cluster '"
+                    + context.handshake().cluster()
+                    + "'");
         }
         Link link = running == null ? null : links.get(envelope.to());
         return link != null && link.offer(channel, envelope);

@@ -3,9 +3,9 @@ package io.quorate.transport.net;
 import io.quorate.api.Envelope;
 
 /**
- * Sends to one peer on one channel. It has a {@link SendQueue}, reconnects with {@link Backoff}
- * after each failure, and reports to its {@link Link}; {@link OutboundState} combines the three.
- * Any thread can call its methods, and only {@link #awaitClosed} blocks.
+ * Sends to one peer on one channel. It has a {@link SendQueue}, reconnects with {@link Backoff} after each failure, and
+ * reports to its {@link Link}; {@link OutboundState} combines the three. Any thread can call its methods, and only
+ * {@link #awaitClosed} blocks.
  */
 public interface Outbound {
 

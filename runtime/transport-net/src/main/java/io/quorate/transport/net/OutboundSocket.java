@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection attempt of a {@link SocketOutbound}, from dialing until the connection fails. Any
- * thread can abort it, which never blocks and wakes both the sending and the receiving thread.
+ * One connection attempt of a {@link SocketOutbound}, from dialing until the connection fails. Any thread can abort it,
+ * which never blocks and wakes both the sending and the receiving thread.
  */
 final class OutboundSocket {
 
@@ -41,8 +41,8 @@ final class OutboundSocket {
     private final AtomicLong ping = new AtomicLong();
 
     /**
-     * The plain TCP socket. An abort closes this socket, because closing the TLS socket on top of
-     * it would wait for the peer. Guarded by this.
+     * The plain TCP socket. An abort closes this socket, because closing the TLS socket on top of it would wait for the
+     * peer. Guarded by this.
      */
     private @Nullable Socket socket;
 
@@ -71,21 +71,11 @@ final class OutboundSocket {
         long deadline = System.nanoTime() + timeout;
         HostPort target = HostPort.parse(address);
         Socket dialed = dial(target);
-        Runnable timeOut =
-                () ->
-                        abort(
-                                "no handshake within "
-                                        + TimeUnit.NANOSECONDS.toMillis(timeout)
-                                        + " ms");
-        Future<?> timer =
-                parts.threads()
-                        .timer()
-                        .schedule(timeOut, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        Runnable timeOut = () -> abort("no handshake within " + TimeUnit.NANOSECONDS.toMillis(timeout) + " ms");
+        Future<?> timer = parts.threads().timer().schedule(timeOut, deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         try {
-            SocketProtocol.Connection connection =
-                    parts.protocol().connect(dialed, target, link, channel);
-            SocketProtocol.HandshakeResponse response =
-                    connection.handshake(local.greeting(Optional.of(link.peer())));
+            SocketProtocol.Connection connection = parts.protocol().connect(dialed, target, link, channel);
+            SocketProtocol.HandshakeResponse response = connection.handshake(local.greeting(Optional.of(link.peer())));
             check(response);
             dialed.setSoTimeout(local.readTimeoutMillis(response.greeting()));
             isEstablished = true;
@@ -97,13 +87,12 @@ final class OutboundSocket {
 
     private Socket dial(HostPort target) throws IOException, InterruptedException {
         TransportThreads threads = parts.threads();
-        CompletableFuture<Socket> race =
-                link.dial(
-                        channel,
-                        target,
-                        threads.timer(),
-                        ip -> BlockingSockets.connect(ip, task -> threads.start("dial", task)),
-                        BlockingSockets::close);
+        CompletableFuture<Socket> race = link.dial(
+                channel,
+                target,
+                threads.timer(),
+                ip -> BlockingSockets.connect(ip, task -> threads.start("dial", task)),
+                BlockingSockets::close);
         race.thenAccept(this::own);
         synchronized (this) {
             dialing = race;
@@ -127,31 +116,21 @@ final class OutboundSocket {
 
     private void check(SocketProtocol.HandshakeResponse response) {
         boolean secure = local.settings().tls().isPresent();
-        Optional<ConsensusError> mismatch =
-                Greeting.refuseCalled(
-                        local.handshakeFor(response.greeting()),
-                        response.greeting(),
-                        link.peer(),
-                        secure,
-                        response.proven());
+        Optional<ConsensusError> mismatch = Greeting.refuseCalled(
+                local.handshakeFor(response.greeting()), response.greeting(), link.peer(), secure, response.proven());
         if (mismatch.isPresent()) {
             throw mismatch.get().asException();
         }
         if (response.refusal().isPresent()) {
             String why = Greeting.printable(response.refusal().get());
-            throw new ConsensusError.Invalid("node " + link.peer() + " refused: " + why)
-                    .asException();
+            throw new ConsensusError.Invalid("node " + link.peer() + " refused: " + why).asException();
         }
     }
 
     /** Sends {@link OutboundState#padding}, and waits until it has arrived. */
-    void sendPadding(SocketProtocol.Connection connection, List<Envelope> padding)
-            throws IOException {
+    void sendPadding(SocketProtocol.Connection connection, List<Envelope> padding) throws IOException {
         Runnable timeOut = () -> abort("no answer after the handshake");
-        Future<?> timer =
-                parts.threads()
-                        .timer()
-                        .schedule(timeOut, local.paddingTimeoutNanos(), TimeUnit.NANOSECONDS);
+        Future<?> timer = parts.threads().timer().schedule(timeOut, local.paddingTimeoutNanos(), TimeUnit.NANOSECONDS);
         try {
             long behind = System.nanoTime() | 1;
             connection.send(padding);

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The part of an {@link Outbound} that is the same for blocking threads and event loops: the send
- * queue, the back-off between connection attempts, and the reports to the {@link Link} and the log.
+ * The part of an {@link Outbound} that is the same for blocking threads and event loops: the send queue, the back-off
+ * between connection attempts, and the reports to the {@link Link} and the log.
  *
  * <p>Any thread may use the queue. Only the thread that connects may call the other methods.
  */
@@ -44,32 +44,27 @@ public final class OutboundState {
      *
      * @param encodedBytes an upper bound for the size of an envelope in a batch
      */
-    public OutboundState(
-            Link link, Channel channel, LocalNode local, ToIntFunction<Envelope> encodedBytes) {
+    public OutboundState(Link link, Channel channel, LocalNode local, ToIntFunction<Envelope> encodedBytes) {
         this.link = link;
         this.channel = channel;
         this.local = local;
         this.queue = new SendQueue(local.limits(), encodedBytes);
         NetSettings settings = local.settings();
-        this.backoff =
-                new Backoff(
-                        settings.reconnectMinNanos(),
-                        settings.reconnectMaxNanos(),
-                        new SplittableRandom());
+        this.backoff = new Backoff(settings.reconnectMinNanos(), settings.reconnectMaxNanos(), new SplittableRandom());
     }
 
     /**
-     * The queue of envelopes that wait to be sent. A closed queue refuses envelopes, so open the
-     * queue before each connection attempt.
+     * The queue of envelopes that wait to be sent. A closed queue refuses envelopes, so open the queue before each
+     * connection attempt.
      */
     public SendQueue queue() {
         return queue;
     }
 
     /**
-     * Returns the batch to send right after the handshake, with a ping behind it. It fills a
-     * packet, so the echo shows that the link carries large ones. Wait for the echo for {@link
-     * LocalNode#paddingTimeoutNanos}, and only then call {@link #onConnected}.
+     * Returns the batch to send right after the handshake, with a ping behind it. It fills a packet, so the echo shows
+     * that the link carries large ones. Wait for the echo for {@link LocalNode#paddingTimeoutNanos}, and only then call
+     * {@link #onConnected}.
      */
     public List<Envelope> padding() {
         paddedNanos = OptionalLong.of(System.nanoTime());
@@ -92,8 +87,8 @@ public final class OutboundState {
     }
 
     /**
-     * Records that an attempt has failed or the connection was lost, and drops the queue. A reason
-     * that repeats is logged only at debug level.
+     * Records that an attempt has failed or the connection was lost, and drops the queue. A reason that repeats is
+     * logged only at debug level.
      *
      * @return how long to wait before the next attempt, in nanoseconds
      */
@@ -103,21 +98,15 @@ public final class OutboundState {
             link.doubt(channel);
         }
         if (isPaddingLost) {
-            return fail(
-                    "node "
-                            + link.peer()
-                            + " answers small packets, but large ones do not reach it; "
-                            + PeerLink.WRONG_MTU);
+            return fail("node "
+                    + link.peer()
+                    + " answers small packets, but large ones do not reach it; "
+                    + PeerLink.WRONG_MTU);
         }
         // Certificates may fill a packet, so that TLS stalls before any padding is sent.
         boolean isTlsStalled =
-                link.isInDoubt()
-                        && local.settings().tls().isPresent()
-                        && why.contains("no handshake within");
-        return fail(
-                isTlsStalled
-                        ? why + ", after large packets were late; " + PeerLink.WRONG_MTU
-                        : why);
+                link.isInDoubt() && local.settings().tls().isPresent() && why.contains("no handshake within");
+        return fail(isTlsStalled ? why + ", after large packets were late; " + PeerLink.WRONG_MTU : why);
     }
 
     /** Either side may be the first to give up, each for a reason of its own. */
@@ -131,16 +120,14 @@ public final class OutboundState {
         boolean wasConnected = isConnected;
         long waitNanos = wasConnected ? waitAfterLoss() : backoff.next();
         BiConsumer<String, Object[]> log = why.equals(loggedReason) ? LOG::debug : LOG::info;
-        log.accept(
-                "node {} has no connection to node {} at {} for {}, retries in {} ms: {}",
-                new Object[] {
-                    local.handshake().node(),
-                    link.peer(),
-                    link.address(),
-                    channel,
-                    TimeUnit.NANOSECONDS.toMillis(waitNanos),
-                    why
-                });
+        log.accept("node {} has no connection to node {} at {} for {}, retries in {} ms: {}", new Object[] {
+            local.handshake().node(),
+            link.peer(),
+            link.address(),
+            channel,
+            TimeUnit.NANOSECONDS.toMillis(waitNanos),
+            why
+        });
         loggedReason = why;
         disconnect(why);
         if (!wasConnected) {
@@ -150,8 +137,8 @@ public final class OutboundState {
     }
 
     /**
-     * The first attempt comes at once, since its failure shows that the peer is down. A peer that
-     * accepts connections and drops them still gets the back-off.
+     * The first attempt comes at once, since its failure shows that the peer is down. A peer that accepts connections
+     * and drops them still gets the back-off.
      */
     private long waitAfterLoss() {
         long now = System.nanoTime();
@@ -166,9 +153,7 @@ public final class OutboundState {
         return 0;
     }
 
-    /**
-     * Records that this side has closed the connection, drops the queue and resets the back-off.
-     */
+    /** Records that this side has closed the connection, drops the queue and resets the back-off. */
     public void onClosed(String why) {
         backoff.reset();
         disconnect(why);

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * An envelope that fills at least one packet, and that its receiver discards. A connection keeps
- * order, so nothing behind the padding arrives if the link loses large packets, as with a wrong
- * MTU. Such a link then carries no heartbeats either, and counts as broken. Thread-safe.
+ * An envelope that fills at least one packet, and that its receiver discards. A connection keeps order, so nothing
+ * behind the padding arrives if the link loses large packets, as with a wrong MTU. Such a link then carries no
+ * heartbeats either, and counts as broken. Thread-safe.
  *
- * <p>Each connection begins with padding. It gets more whenever the link is in doubt, but at most
- * once in a {@code keepalive_timeout}, which a thin link can afford.
+ * <p>Each connection begins with padding. It gets more whenever the link is in doubt, but at most once in a
+ * {@code keepalive_timeout}, which a thin link can afford.
  */
 final class Padding {
 
@@ -51,8 +51,7 @@ final class Padding {
     static Envelope envelope(LocalNode local, NodeId peer, int bytes) {
         Handshake self = local.handshake();
         Bytes payload = INCOMPRESSIBLE.slice(0, Math.min(bytes, local.limits().payloadBytesMax()));
-        return new Envelope(
-                self.cluster(), ReservedGroups.PADDING, 0, self.node(), peer, 0, payload);
+        return new Envelope(self.cluster(), ReservedGroups.PADDING, 0, self.node(), peer, 0, payload);
     }
 
     static boolean is(Envelope envelope) {

@@ -16,9 +16,7 @@ final class RoundTrips {
         count = Math.min(samples.length, count + 1);
     }
 
-    /**
-     * Lets the next sample replace the earlier ones, since a new connection may take another path.
-     */
+    /** Lets the next sample replace the earlier ones, since a new connection may take another path. */
     synchronized void restart() {
         count = 0;
     }

@@ -11,11 +11,10 @@ import java.util.function.ToIntFunction;
 /**
  * The envelopes that wait for one peer on one channel. Thread-safe.
  *
- * <p>Invariant: it never holds more envelopes or bytes of payload than {@link
- * TransportLimits#queueTakes} allows.
+ * <p>Invariant: it never holds more envelopes or bytes of payload than {@link TransportLimits#queueTakes} allows.
  *
- * <p>It is open while a connection exists or is being opened. While closed it refuses envelopes, so
- * that no outdated ones arrive after an outage.
+ * <p>It is open while a connection exists or is being opened. While closed it refuses envelopes, so that no outdated
+ * ones arrive after an outage.
  */
 public final class SendQueue {
 
@@ -59,14 +58,13 @@ public final class SendQueue {
     }
 
     /**
-     * Waits for an envelope, {@link #wake}, {@link #close} or the timeout; then removes the
-     * envelopes that fit into one batch, in order.
+     * Waits for an envelope, {@link #wake}, {@link #close} or the timeout; then removes the envelopes that fit into one
+     * batch, in order.
      *
      * @param encodedBytesMax the size limit of the batch; a single envelope may exceed it
      * @return an empty list only if the queue is empty
      */
-    public synchronized List<Envelope> take(int encodedBytesMax, long timeoutNanos)
-            throws InterruptedException {
+    public synchronized List<Envelope> take(int encodedBytesMax, long timeoutNanos) throws InterruptedException {
         long deadline = System.nanoTime() + timeoutNanos;
         long left = timeoutNanos;
         while (open && !isWoken && waiting.isEmpty() && left > 0) {
@@ -80,8 +78,7 @@ public final class SendQueue {
     }
 
     /**
-     * Removes the envelopes that fit into one batch, in order: at least one, unless the queue is
-     * empty.
+     * Removes the envelopes that fit into one batch, in order: at least one, unless the queue is empty.
      *
      * @param encodedBytesMax the size limit of the batch; a single envelope may exceed it
      */

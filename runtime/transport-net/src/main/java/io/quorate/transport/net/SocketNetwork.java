@@ -19,13 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running network over blocking sockets, for any {@link SocketProtocol}. It accepts, dials,
- * reconnects and enforces the timeouts. Each incoming connection has one thread, and each outgoing
- * connection has two.
+ * A running network over blocking sockets, for any {@link SocketProtocol}. It accepts, dials, reconnects and enforces
+ * the timeouts. Each incoming connection has one thread, and each outgoing connection has two.
  *
- * <p>Incoming connections that have not completed the handshake are limited in number and in time.
- * At the limit, accepting a new connection closes the oldest, so that idle connections cannot lock
- * peers out.
+ * <p>Incoming connections that have not completed the handshake are limited in number and in time. At the limit,
+ * accepting a new connection closes the oldest, so that idle connections cannot lock peers out.
  */
 public final class SocketNetwork implements Network.Running {
 
@@ -55,8 +53,7 @@ public final class SocketNetwork implements Network.Running {
      * @param threads closed together with this network
      * @throws ConsensusException with {@link ConsensusError.Invalid} if it cannot listen there
      */
-    public SocketNetwork(
-            HostPort address, LocalNode local, TransportThreads threads, SocketProtocol protocol) {
+    public SocketNetwork(HostPort address, LocalNode local, TransportThreads threads, SocketProtocol protocol) {
         this.parts = new Parts(local, threads, protocol);
         this.host = address.host();
         try {
@@ -93,8 +90,8 @@ public final class SocketNetwork implements Network.Running {
     }
 
     /**
-     * Waits after a failed accept. The likely cause is a lack of file descriptors or threads, so an
-     * immediate retry would fail too.
+     * Waits after a failed accept. The likely cause is a lack of file descriptors or threads, so an immediate retry
+     * would fail too.
      */
     private static void pause() {
         try {
@@ -114,10 +111,7 @@ public final class SocketNetwork implements Network.Running {
         }
         try {
             long timeout = parts.local.settings().connectTimeoutNanos();
-            Future<?> timer =
-                    parts.threads
-                            .timer()
-                            .schedule(() -> forget(socket), timeout, TimeUnit.NANOSECONDS);
+            Future<?> timer = parts.threads.timer().schedule(() -> forget(socket), timeout, TimeUnit.NANOSECONDS);
             parts.threads.start("inbound", () -> serve(socket, timer));
         } catch (RuntimeException | Error e) {
             forget(socket);
@@ -126,13 +120,12 @@ public final class SocketNetwork implements Network.Running {
     }
 
     private void serve(Socket socket, Future<?> handshakeTimer) {
-        Runnable endHandshake =
-                () -> {
-                    handshakeTimer.cancel(false);
-                    synchronized (handshaking) {
-                        handshaking.remove(socket);
-                    }
-                };
+        Runnable endHandshake = () -> {
+            handshakeTimer.cancel(false);
+            synchronized (handshaking) {
+                handshaking.remove(socket);
+            }
+        };
         try {
             // stop() may have missed a socket that was accepted while it ran, so do not serve it.
             if (!server.isClosed()) {

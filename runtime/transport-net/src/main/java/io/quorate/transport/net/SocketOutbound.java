@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An {@link Outbound} over a blocking socket. One thread connects, sends and reconnects; envelopes
- * that are offered while it writes form the next batch.
+ * An {@link Outbound} over a blocking socket. One thread connects, sends and reconnects; envelopes that are offered
+ * while it writes form the next batch.
  */
 final class SocketOutbound implements Outbound {
 
@@ -34,8 +34,7 @@ final class SocketOutbound implements Outbound {
         this.channel = channel;
         this.parts = parts;
         this.threadName = "to-" + link.peer() + (channel == Channel.BULK ? "-bulk" : "-messages");
-        this.state =
-                new OutboundState(link, channel, parts.local(), parts.protocol()::encodedBytesMax);
+        this.state = new OutboundState(link, channel, parts.local(), parts.protocol()::encodedBytesMax);
         this.queue = state.queue();
     }
 

@@ -20,15 +20,14 @@ public interface SocketProtocol {
      *
      * @param address the peer's address, whose host its certificate must name
      */
-    Connection connect(Socket socket, HostPort address, Link link, Channel channel)
-            throws IOException;
+    Connection connect(Socket socket, HostPort address, Link link, Channel channel) throws IOException;
 
     /**
-     * Serves an accepted socket, on a thread of its own, until the connection ends. The network
-     * closes the socket afterwards.
+     * Serves an accepted socket, on a thread of its own, until the connection ends. The network closes the socket
+     * afterwards.
      *
-     * @param onAdmitted must be run once the caller is {@link Inbound#admit admitted}; otherwise
-     *     the socket is closed after {@code connect_timeout}
+     * @param onAdmitted must be run once the caller is {@link Inbound#admit admitted}; otherwise the socket is closed
+     *     after {@code connect_timeout}
      */
     void serve(Socket socket, Runnable onAdmitted) throws IOException;
 
@@ -55,6 +54,5 @@ public interface SocketProtocol {
      * @param refusal why it refuses this node, if it does
      * @param proven the identity in its TLS certificate, if there is one
      */
-    record HandshakeResponse(
-            Greeting greeting, Optional<String> refusal, Optional<CertificateIdentity> proven) {}
+    record HandshakeResponse(Greeting greeting, Optional<String> refusal, Optional<CertificateIdentity> proven) {}
 }

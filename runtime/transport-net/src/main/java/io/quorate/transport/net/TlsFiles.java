@@ -4,8 +4,8 @@ import io.quorate.api.CertificateIdentity;
 import io.quorate.api.CertificateValidity;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
-import io.quorate.support.tls.PemFiles;
 import io.quorate.api.SettingProblem;
+import io.quorate.support.tls.PemFiles;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -27,53 +27,44 @@ public record TlsFiles(Path certificate, Path key, Path trust) {
      * Reads the files.
      *
      * @param self the identity that the certificate must name
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if a file cannot be read, the
-     *     certificate belongs to another node, or the key to another certificate; the message names
-     *     the file
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if a file cannot be read, the certificate belongs
+     *     to another node, or the key to another certificate; the message names the file
      */
     TlsMaterial read(CertificateIdentity self) {
         try {
             List<X509Certificate> chain = PemFiles.certificates(certificate);
             checkNames(chain.get(0), self);
-            return new TlsMaterial(
-                    chain,
-                    PemFiles.key(key, chain.get(0), certificate),
-                    PemFiles.certificates(trust));
+            return new TlsMaterial(chain, PemFiles.key(key, chain.get(0), certificate), PemFiles.certificates(trust));
         } catch (IllegalArgumentException e) {
-            throw new ConsensusException(
-                    new ConsensusError.Invalid(String.valueOf(e.getMessage())), e);
+            throw new ConsensusException(new ConsensusError.Invalid(String.valueOf(e.getMessage())), e);
         }
     }
 
     private void checkNames(X509Certificate own, CertificateIdentity self) {
         Optional<CertificateIdentity> named = CertificateIdentity.of(own);
         if (!named.equals(Optional.of(self))) {
-            throw new IllegalArgumentException(
-                    "TLS file "
-                            + certificate
-                            + " names "
-                            + named.map(id -> "'" + id + "'").orElse("no node")
-                            + ", where '"
-                            + self
-                            + "' is needed");
+            throw new IllegalArgumentException("TLS file "
+                    + certificate
+                    + " names "
+                    + named.map(id -> "'" + id + "'").orElse("no node")
+                    + ", where '"
+                    + self
+                    + "' is needed");
         }
     }
 
-    /**
-     * The reasons why {@code self} cannot use these files, each with the setting that names the
-     * file.
-     */
+    /** The reasons why {@code self} cannot use these files, each with the setting that names the file. */
     List<SettingProblem> problems(CertificateIdentity self) {
         List<SettingProblem> problems = new ArrayList<>();
-        SettingProblem.ofUnreadable(NetSettings.TLS_CERTIFICATE, certificate)
-                .ifPresent(problems::add);
+        SettingProblem.ofUnreadable(NetSettings.TLS_CERTIFICATE, certificate).ifPresent(problems::add);
         SettingProblem.ofUnreadable(NetSettings.TLS_KEY, key).ifPresent(problems::add);
         SettingProblem.ofUnreadable(NetSettings.TLS_TRUST, trust).ifPresent(problems::add);
         if (problems.isEmpty()) {
             try {
                 read(self);
             } catch (ConsensusException e) {
-                problems.add(new SettingProblem(NetSettings.TLS_CERTIFICATE, e.error().message()));
+                problems.add(new SettingProblem(
+                        NetSettings.TLS_CERTIFICATE, e.error().message()));
             }
         }
         return problems;

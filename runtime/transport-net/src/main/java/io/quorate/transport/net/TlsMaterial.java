@@ -16,8 +16,7 @@ import javax.net.ssl.X509TrustManager;
  * @param key its private key
  * @param authorities the authorities that sign the certificates of nodes; at least one
  */
-public record TlsMaterial(
-        List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
+public record TlsMaterial(List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
 
     public TlsMaterial {
         chain = List.copyOf(chain);
@@ -35,8 +34,7 @@ public record TlsMaterial(
         for (X509Certificate authority : authorities) {
             trusted.setCertificateEntry("authority-" + trusted.size(), authority);
         }
-        TrustManagerFactory factory =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(trusted);
         return (X509TrustManager) factory.getTrustManagers()[0];
     }

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the TLS files of a node, and reloads them when they change. They are checked before they
- * are used: the certificate must name the node, and the key must be that of the certificate. On a
- * reload, the new certificate must also be within its validity period.
+ * Loads the TLS files of a node, and reloads them when they change. They are checked before they are used: the
+ * certificate must name the node, and the key must be that of the certificate. On a reload, the new certificate must
+ * also be within its validity period.
  */
 public final class TlsReload {
 
@@ -42,23 +42,19 @@ public final class TlsReload {
      * Reads the files, and passes their content to {@code taker}.
      *
      * @param self the identity that the certificate must name
-     * @throws ConsensusException with {@link ConsensusError.Invalid} if they cannot be used; the
-     *     message names the file
+     * @throws ConsensusException with {@link ConsensusError.Invalid} if they cannot be used; the message names the file
      */
     public TlsReload(TlsFiles files, CertificateIdentity self, Taker taker) {
         this.files = files;
         this.self = self;
         this.taker = taker;
-        this.loaded =
-                new Reloadable<>(
-                        List.of(files.certificate(), files.key(), files.trust()),
-                        () -> take(files.read(self)),
-                        previous -> takeIfValid());
+        this.loaded = new Reloadable<>(
+                List.of(files.certificate(), files.key(), files.trust()),
+                () -> take(files.read(self)),
+                previous -> takeIfValid());
     }
 
-    /**
-     * Loads the files if they have changed. If they are unusable, logs that and keeps the old ones.
-     */
+    /** Loads the files if they have changed. If they are unusable, logs that and keeps the old ones. */
     public void reloadIfChanged() {
         Reloadable.Outcome outcome = loaded.reload();
         if (outcome == Reloadable.Outcome.LOADED) {
@@ -74,8 +70,7 @@ public final class TlsReload {
 
     private List<CertificateValidity> takeIfValid() {
         TlsMaterial material = files.read(self);
-        CertificateValidity.requireValid(
-                files.certificate(), material.chain().get(0), Instant.now());
+        CertificateValidity.requireValid(files.certificate(), material.chain().get(0), Instant.now());
         return take(material);
     }
 
@@ -84,8 +79,7 @@ public final class TlsReload {
             taker.take(material);
             return files.validity(material);
         } catch (GeneralSecurityException | IOException e) {
-            throw new ConsensusError.Invalid("TLS cannot be set up: " + e.getMessage())
-                    .asException();
+            throw new ConsensusError.Invalid("TLS cannot be set up: " + e.getMessage()).asException();
         }
     }
 

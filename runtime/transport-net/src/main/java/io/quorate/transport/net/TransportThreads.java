@@ -39,11 +39,9 @@ public final class TransportThreads {
     }
 
     /** Creates a pool whose threads exit after ten idle seconds. */
-    public ThreadPoolExecutor pool(
-            String name, int coreThreads, int threadsMax, BlockingQueue<Runnable> queue) {
+    public ThreadPoolExecutor pool(String name, int coreThreads, int threadsMax, BlockingQueue<Runnable> queue) {
         ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(
-                        coreThreads, threadsMax, 10, TimeUnit.SECONDS, queue, factory(name));
+                new ThreadPoolExecutor(coreThreads, threadsMax, 10, TimeUnit.SECONDS, queue, factory(name));
         pool.allowCoreThreadTimeOut(true);
         pools.add(pool);
         return pool;
@@ -53,10 +51,7 @@ public final class TransportThreads {
         return threads.factory(prefix + name);
     }
 
-    /**
-     * Interrupts all threads, and waits for all but the calling thread to exit, at most until the
-     * deadline.
-     */
+    /** Interrupts all threads, and waits for all but the calling thread to exit, at most until the deadline. */
     public void close(long deadlineNanos) {
         pools.forEach(ExecutorService::shutdownNow);
         threads.interrupt();

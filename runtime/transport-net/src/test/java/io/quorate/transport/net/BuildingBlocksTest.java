@@ -56,8 +56,7 @@ class BuildingBlocksTest {
 
     @Test
     void aQueueAcceptsNothingUntilItIsOpen() {
-        SendQueue queue =
-                new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
+        SendQueue queue = new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
         assertThat(queue.offer(of(1))).isFalse();
         queue.open();
         assertThat(queue.offer(of(1))).isTrue();
@@ -68,8 +67,7 @@ class BuildingBlocksTest {
 
     @Test
     void aQueueIsBoundedInEnvelopesAndInBytes() {
-        SendQueue queue =
-                new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
+        SendQueue queue = new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
         queue.open();
         assertThat(queue.offer(of(100))).isTrue();
         assertThat(queue.offer(of(1))).isFalse();
@@ -83,8 +81,7 @@ class BuildingBlocksTest {
 
     @Test
     void aBatchEndsBeforeItGrowsTooLargeButHoldsAtLeastOne() {
-        SendQueue queue =
-                new SendQueue(new TransportLimits(1_000, 100, 10_000), BuildingBlocksTest::encoded);
+        SendQueue queue = new SendQueue(new TransportLimits(1_000, 100, 10_000), BuildingBlocksTest::encoded);
         queue.open();
         int each = encoded(of(100));
         for (int i = 0; i < 5; i++) {
@@ -100,19 +97,17 @@ class BuildingBlocksTest {
 
     @Test
     void takeIsWokenByAnEnvelopeOrByHand() throws InterruptedException {
-        SendQueue queue =
-                new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
+        SendQueue queue = new SendQueue(new TransportLimits(100, 3, 100), BuildingBlocksTest::encoded);
         queue.open();
         BlockingQueue<List<Envelope>> taken = new ArrayBlockingQueue<>(2);
-        Thread taker =
-                new Thread(() -> {
-                    try {
-                        taken.add(queue.take(1_000, Long.MAX_VALUE / 4));
-                        taken.add(queue.take(1_000, Long.MAX_VALUE / 4));
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        Thread taker = new Thread(() -> {
+            try {
+                taken.add(queue.take(1_000, Long.MAX_VALUE / 4));
+                taken.add(queue.take(1_000, Long.MAX_VALUE / 4));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         taker.start();
         queue.offer(of(1));
         assertThat(taken.poll(30, TimeUnit.SECONDS)).containsExactly(of(1));
@@ -130,14 +125,12 @@ class BuildingBlocksTest {
         lane.take(older);
         Listeners listeners = new Listeners();
         List<Envelope> arrived = new ArrayList<>();
-        listeners.listen(
-                0,
-                (channel, envelope) -> {
-                    arrived.add(envelope);
-                    if (envelope.equals(of(1))) {
-                        lane.take(newer);
-                    }
-                });
+        listeners.listen(0, (channel, envelope) -> {
+            arrived.add(envelope);
+            if (envelope.equals(of(1))) {
+                lane.take(newer);
+            }
+        });
         deliver(lane, older, listeners, of(1), of(2));
         assertThat(ended).containsExactly("older");
         deliver(lane, older, listeners, of(3));
@@ -145,13 +138,9 @@ class BuildingBlocksTest {
         assertThat(arrived).containsExactly(of(1), of(4));
     }
 
-    private static void deliver(
-            InboundLane lane, Inflow flow, Listeners listeners, Envelope... batch) {
+    private static void deliver(InboundLane lane, Inflow flow, Listeners listeners, Envelope... batch) {
         lane.deliver(
-                flow,
-                isNewest ->
-                        listeners.deliver(
-                                Channel.MESSAGES, List.of(batch), null, isNewest, envelope -> {}));
+                flow, isNewest -> listeners.deliver(Channel.MESSAGES, List.of(batch), null, isNewest, envelope -> {}));
     }
 
     @Test
@@ -159,12 +148,10 @@ class BuildingBlocksTest {
         Listeners listeners = new Listeners();
         List<Envelope> arrived = new ArrayList<>();
         List<Envelope> taken = new ArrayList<>();
-        listeners.listen(
-                0,
-                (channel, envelope) -> {
-                    arrived.add(envelope);
-                    listeners.unlisten(0);
-                });
+        listeners.listen(0, (channel, envelope) -> {
+            arrived.add(envelope);
+            listeners.unlisten(0);
+        });
         listeners.deliver(Channel.MESSAGES, List.of(of(1), of(2)), null, () -> true, taken::add);
         assertThat(arrived).containsExactly(of(1));
         assertThat(taken).containsExactly(of(1));
@@ -195,7 +182,9 @@ class BuildingBlocksTest {
         assertThat(callers.enter(NodeId.of(100), Channel.MESSAGES)).as("known").isPresent();
         assertThat(callers.enter(ONE, Channel.MESSAGES)).as("a peer").isPresent();
         callers.leave(NodeId.of(100));
-        assertThat(callers.enter(NodeId.of(99), Channel.BULK)).as("one still stands").isEmpty();
+        assertThat(callers.enter(NodeId.of(99), Channel.BULK))
+                .as("one still stands")
+                .isEmpty();
         callers.leave(NodeId.of(100));
         assertThat(callers.enter(NodeId.of(99), Channel.BULK)).isPresent();
     }

@@ -32,8 +32,7 @@ class GreetingTest {
         assertThat(refusedCaller(greeting(TWO, ONE), Optional.empty())).isEmpty();
         assertThat(refusedCaller(greeting(TWO, THREE), Optional.empty()))
                 .isEqualTo("wrong node: expected '1', found '3'");
-        assertThat(refusedCaller(greeting(ONE, ONE), Optional.empty()))
-                .contains("another node with the same ID");
+        assertThat(refusedCaller(greeting(ONE, ONE), Optional.empty())).contains("another node with the same ID");
     }
 
     @Test
@@ -44,11 +43,8 @@ class GreetingTest {
         Greeting sent = greeting(TWO, ONE);
         assertThat(refusedCaller(sent, Optional.of(two))).isEmpty();
         assertThat(refusedCaller(sent, Optional.of(three)))
-                .isEqualTo(
-                        "wrong certificate: expected 'quorate://rig/node/2',"
-                                + " found 'quorate://rig/node/3'");
-        assertThat(refusedCaller(sent, Optional.of(elsewhere)))
-                .contains("'quorate://other/node/2'");
+                .isEqualTo("wrong certificate: expected 'quorate://rig/node/2'," + " found 'quorate://rig/node/3'");
+        assertThat(refusedCaller(sent, Optional.of(elsewhere))).contains("'quorate://other/node/2'");
         assertThat(Greeting.refuseCalled(handshake(ONE), sent, TWO, true, Optional.of(two)))
                 .isEmpty();
         assertThat(Greeting.refuseCalled(handshake(ONE), sent, TWO, true, Optional.of(three)))

@@ -10,11 +10,7 @@ import org.junit.jupiter.api.Test;
 class LinkTest {
 
     private final Link link =
-            new Link(
-                    NodeId.of(2),
-                    "localhost:1",
-                    null,
-                    new Dialer(NodeId.of(2), HostLookups.ofClients(), 1));
+            new Link(NodeId.of(2), "localhost:1", null, new Dialer(NodeId.of(2), HostLookups.ofClients(), 1));
 
     @Test
     void reportsTheTimeOfALossOnlyIfThereWasAConnection() {

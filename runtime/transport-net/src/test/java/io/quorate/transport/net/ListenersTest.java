@@ -18,8 +18,7 @@ class ListenersTest {
     }
 
     private static Envelope envelope(int group) {
-        return new Envelope(
-                new ClusterId("test"), group, 0, new NodeId(1), new NodeId(2), 0, Bytes.EMPTY);
+        return new Envelope(new ClusterId("test"), group, 0, new NodeId(1), new NodeId(2), 0, Bytes.EMPTY);
     }
 
     @Test

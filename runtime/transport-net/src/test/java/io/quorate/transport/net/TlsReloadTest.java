@@ -22,10 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** TLS files that change while a node runs. */
 class TlsReloadTest {
 
-    private static final CertificateIdentity SELF =
-            new CertificateIdentity(TransportRig.CLUSTER, TransportRig.ONE);
+    private static final CertificateIdentity SELF = new CertificateIdentity(TransportRig.CLUSTER, TransportRig.ONE);
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private final CertificateAuthority authority = new CertificateAuthority("test");
     private final List<TlsMaterial> taken = new ArrayList<>();
     private TlsFiles files;
@@ -89,16 +90,12 @@ class TlsReloadTest {
     @Test
     void filesThatCouldNotBeLoadedAreRetriedThoughTheyAreTheSame() {
         AtomicBoolean fails = new AtomicBoolean();
-        TlsReload passing =
-                new TlsReload(
-                        files,
-                        SELF,
-                        material -> {
-                            if (fails.get()) {
-                                throw new IOException("too many open files");
-                            }
-                            taken.add(material);
-                        });
+        TlsReload passing = new TlsReload(files, SELF, material -> {
+            if (fails.get()) {
+                throw new IOException("too many open files");
+            }
+            taken.add(material);
+        });
         taken.clear();
         issue("quorate://rig/node/1");
         fails.set(true);
@@ -112,13 +109,9 @@ class TlsReloadTest {
 
     @Test
     void filesThatTheTakerRefusesFailTheStart() {
-        assertThatThrownBy(() ->
-                        new TlsReload(
-                                files,
-                                SELF,
-                                material -> {
-                                    throw new GeneralSecurityException("no such curve");
-                                }))
+        assertThatThrownBy(() -> new TlsReload(files, SELF, material -> {
+                    throw new GeneralSecurityException("no such curve");
+                }))
                 .isInstanceOf(ConsensusException.class)
                 .hasMessageContaining("no such curve");
     }

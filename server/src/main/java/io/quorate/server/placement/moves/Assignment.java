@@ -35,12 +35,9 @@ public record Assignment(int group, Phase phase, Optional<NodeId> founder, List<
         return new Assignment(group, Phase.DELETED, Optional.empty(), List.of());
     }
 
-    /**
-     * Whether a node should have a replica now. A founder begins the group even if it is to leave.
-     */
+    /** Whether a node should have a replica now. A founder begins the group even if it is to leave. */
     public boolean involves(NodeId node) {
-        return nodes.contains(node)
-                || (phase == Phase.FOUNDING && founder.equals(Optional.of(node)));
+        return nodes.contains(node) || (phase == Phase.FOUNDING && founder.equals(Optional.of(node)));
     }
 
     /** Whether these members are what the plan asks for. */

@@ -10,9 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Evens out the loads of nodes, one best step at a time. Each step lowers the sum of the squared
- * loads, so it ends. It begins at a larger difference than it ends at, so that sizes that change a
- * little cause no further moves.
+ * Evens out the loads of nodes, one best step at a time. Each step lowers the sum of the squared loads, so it ends. It
+ * begins at a larger difference than it ends at, so that sizes that change a little cause no further moves.
  */
 final class Balancing {
 
@@ -33,7 +32,8 @@ final class Balancing {
                 Comparator.comparingInt(Step::cost).thenComparingDouble(step -> -step.gain());
 
         int cost() {
-            return group.cost(from, to) + back.map(other -> other.cost(to, from)).orElse(0);
+            return group.cost(from, to)
+                    + back.map(other -> other.cost(to, from)).orElse(0);
         }
 
         double gain() {
@@ -64,9 +64,7 @@ final class Balancing {
         if (best(BEGIN_TOLERANCE).isEmpty()) {
             return false;
         }
-        for (Optional<Step> step = best(END_TOLERANCE);
-                step.isPresent();
-                step = best(END_TOLERANCE)) {
+        for (Optional<Step> step = best(END_TOLERANCE); step.isPresent(); step = best(END_TOLERANCE)) {
             step.get().take();
         }
         return true;
@@ -78,12 +76,9 @@ final class Balancing {
 
     private Optional<Step> best(StepFinder steps, double tolerance) {
         return nodes.stream()
-                .flatMap(from ->
-                        nodes.stream()
-                                .filter(to ->
-                                        to.is(Site.State.OPEN)
-                                                && from.load - to.load > tolerance * from.load)
-                                .flatMap(to -> steps.between(from, to, tolerance)))
+                .flatMap(from -> nodes.stream()
+                        .filter(to -> to.is(Site.State.OPEN) && from.load - to.load > tolerance * from.load)
+                        .flatMap(to -> steps.between(from, to, tolerance)))
                 .min(Step.BEST_FIRST);
     }
 
@@ -99,19 +94,13 @@ final class Balancing {
         double most = from.load - to.load - least;
         return allowed(from, to)
                 .filter(group -> group.weight > least)
-                .flatMap(group ->
-                        allowed(to, from)
-                                .filter(back ->
-                                        group.weight - back.weight > least
-                                                && group.weight - back.weight < most)
-                                .map(back -> new Step(from, to, group, Optional.of(back))));
+                .flatMap(group -> allowed(to, from)
+                        .filter(back -> group.weight - back.weight > least && group.weight - back.weight < most)
+                        .map(back -> new Step(from, to, group, Optional.of(back))));
     }
 
     private Stream<Group> allowed(Node from, Node to) {
         return from.groups.stream()
-                .filter(group ->
-                        movable.contains(group)
-                                && to.canTake(group)
-                                && group.spreadGain(from, to) >= 0);
+                .filter(group -> movable.contains(group) && to.canTake(group) && group.spreadGain(from, to) >= 0);
     }
 }

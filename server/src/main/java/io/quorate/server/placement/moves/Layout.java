@@ -60,23 +60,15 @@ final class Layout {
         }
 
         boolean mustLeave(Node node) {
-            return node.is(Site.State.DRAINED)
-                    || (given.joining().contains(node.id()) && !node.is(Site.State.OPEN));
+            return node.is(Site.State.DRAINED) || (given.joining().contains(node.id()) && !node.is(Site.State.OPEN));
         }
 
-        /**
-         * Whether it may move without need. With a node down it may not: that node's zone may be
-         * unknown.
-         */
+        /** Whether it may move without need. With a node down it may not: that node's zone may be unknown. */
         boolean isMovable() {
-            return !given.isFixed()
-                    && nodes.stream()
-                            .noneMatch(node -> node.is(Site.State.DOWN) || mustLeave(node));
+            return !given.isFixed() && nodes.stream().noneMatch(node -> node.is(Site.State.DOWN) || mustLeave(node));
         }
 
-        /**
-         * How many of its replicas that may stay share the zone of a node, without one that leaves.
-         */
+        /** How many of its replicas that may stay share the zone of a node, without one that leaves. */
         int crowd(Node in, Node leaving) {
             int count = 0;
             for (Node node : nodes) {
@@ -139,16 +131,16 @@ final class Layout {
     Layout(List<Site> sites, List<PlacedGroup> placed) {
         Map<NodeId, Node> byId = new TreeMap<>();
         sites.forEach(site -> byId.put(site.node(), new Node(site)));
-        long average = (long) placed.stream().mapToLong(PlacedGroup::bytes).average().orElse(0);
+        long average =
+                (long) placed.stream().mapToLong(PlacedGroup::bytes).average().orElse(0);
         long floor = Math.max(WEIGHT_MIN, average / AVERAGE_PER_WEIGHT_MIN);
         for (PlacedGroup given : placed) {
             Group group = new Group(given, Math.max(floor, given.bytes()));
             given.nodes().forEach(id -> group.enter(byId.computeIfAbsent(id, Layout::removedNode)));
             groups.add(group);
         }
-        groups.sort(
-                Comparator.comparingLong((Group group) -> -group.weight)
-                        .thenComparingInt(group -> group.given.group()));
+        groups.sort(Comparator.comparingLong((Group group) -> -group.weight)
+                .thenComparingInt(group -> group.given.group()));
         nodes = List.copyOf(byId.values());
     }
 

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The replicas of one node, with their state machines. No method blocks. For each group, a {@link
- * ReplicaMover} has at most one call under way.
+ * The replicas of one node, with their state machines. No method blocks. For each group, a {@link ReplicaMover} has at
+ * most one call under way.
  */
 public interface LocalReplicas {
 

@@ -16,17 +16,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongUnaryOperator;
 
 /**
- * One step of a node towards the plan of one group. It reads the plan, asks the group for its
- * members, and makes at most one change. A step keeps nothing, so a crash at any point only costs
- * its repetition.
+ * One step of a node towards the plan of one group. It reads the plan, asks the group for its members, and makes at
+ * most one change. A step keeps nothing, so a crash at any point only costs its repetition.
  *
- * <p>Invariant: a node deletes a replica only if the group has confirmed that the node is no
- * member, no other node has ever joined, or an operator has deleted the group. That stays true,
- * since only the node itself asks to become a voter, and each change names the version of the
- * members that it replaces.
+ * <p>Invariant: a node deletes a replica only if the group has confirmed that the node is no member, no other node has
+ * ever joined, or an operator has deleted the group. That stays true, since only the node itself asks to become a
+ * voter, and each change names the version of the members that it replaces.
  *
- * <p>A group ends by making its leader its only member, which then stops for good. So no quorum is
- * left when the plan says that it is deleted, whichever replicas were out of reach.
+ * <p>A group ends by making its leader its only member, which then stops for good. So no quorum is left when the plan
+ * says that it is deleted, whichever replicas were out of reach.
  */
 final class MoveStep {
 
@@ -45,15 +43,9 @@ final class MoveStep {
     private final LongUnaryOperator goals;
 
     /**
-     * @param goals takes note of a decided position, and returns the one that a replica must have
-     *     to count as caught up
+     * @param goals takes note of a decided position, and returns the one that a replica must have to count as caught up
      */
-    MoveStep(
-            NestedNode node,
-            Plan plan,
-            LocalReplicas replicas,
-            int group,
-            LongUnaryOperator goals) {
+    MoveStep(NestedNode node, Plan plan, LocalReplicas replicas, int group, LongUnaryOperator goals) {
         this.node = node;
         this.self = node.self();
         this.plan = plan;
@@ -71,45 +63,35 @@ final class MoveStep {
             return withCurrentPlan();
         }
         CompletionStage<Result> opened = replicas.open(group).thenApply(done -> OPENED);
-        return known.involves(self)
-                ? opened
-                : opened.exceptionallyCompose(failure -> withCurrentPlan());
+        return known.involves(self) ? opened : opened.exceptionallyCompose(failure -> withCurrentPlan());
     }
 
     private CompletionStage<Result> withCurrentPlan() {
         Holding before = replicas.holding(group);
         return plan.read(group)
-                .thenCompose(current ->
-                        current.map(wanted -> follow(wanted, before))
-                                .orElseGet(MoveStep::unchanged));
+                .thenCompose(
+                        current -> current.map(wanted -> follow(wanted, before)).orElseGet(MoveStep::unchanged));
     }
 
     private CompletionStage<Result> follow(Assignment wanted, Holding before) {
         return switch (wanted.phase()) {
             case DELETED -> changed(replicas.delete(group));
             case ENDING -> end(wanted);
-            case FOUNDING ->
-                    wanted.founder().equals(Optional.of(self))
-                            ? found(wanted, before)
-                            : unchanged();
+            case FOUNDING -> wanted.founder().equals(Optional.of(self)) ? found(wanted, before) : unchanged();
             case MOVING, SETTLED ->
-                    node.confirmMembers(group, plan.nodes())
-                            .thenCompose(confirmed -> next(wanted, confirmed));
+                node.confirmMembers(group, plan.nodes()).thenCompose(confirmed -> next(wanted, confirmed));
         };
     }
 
     /**
-     * Others join only after the phase has advanced, so a founder that loses its replica may begin
-     * again.
+     * Others join only after the phase has advanced, so a founder that loses its replica may begin again.
      *
-     * @param before what the node had before it read the phase; a replica that has stopped since
-     *     may have been joined
+     * @param before what the node had before it read the phase; a replica that has stopped since may have been joined
      */
     private CompletionStage<Result> found(Assignment wanted, Holding before) {
         return switch (before) {
             case NOTHING -> changed(replicas.found(group));
-            case REMAINS ->
-                    replicas.delete(group).thenCompose(deleted -> changed(replicas.found(group)));
+            case REMAINS -> replicas.delete(group).thenCompose(deleted -> changed(replicas.found(group)));
             case CLOSED, ENDED -> unchanged();
             case OPEN -> changed(plan.advance(wanted, Phase.MOVING));
         };
@@ -125,15 +107,12 @@ final class MoveStep {
         if (replicas.status(group).filter(EngineStatus::leading).isEmpty()) {
             return unchanged();
         }
-        return node.confirmMembers(group, List.of(self))
-                .thenCompose(confirmed -> changed(shrinkOrStop(confirmed)));
+        return node.confirmMembers(group, List.of(self)).thenCompose(confirmed -> changed(shrinkOrStop(confirmed)));
     }
 
     private CompletionStage<?> shrinkOrStop(Confirmed confirmed) {
         List<Member> alone = List.of(NestedNode.voter(self));
-        return confirmed.members().members().equals(alone)
-                ? replicas.end(group)
-                : node.changeMembers(confirmed, alone);
+        return confirmed.members().members().equals(alone) ? replicas.end(group) : node.changeMembers(confirmed, alone);
     }
 
     private CompletionStage<Result> next(Assignment wanted, Confirmed confirmed) {
@@ -153,12 +132,9 @@ final class MoveStep {
         if (!own.get().isVoter()
                 && wanted.nodes().contains(self)
                 && status.filter(replica -> replica.applied() >= goal).isPresent()) {
-            return node.hasJoined(group)
-                    .thenCompose(hasJoined -> hasJoined ? promote(wanted, confirmed) : unchanged());
+            return node.hasJoined(group).thenCompose(hasJoined -> hasJoined ? promote(wanted, confirmed) : unchanged());
         }
-        return status.filter(EngineStatus::leading).isPresent()
-                ? tidy(wanted, confirmed)
-                : unchanged();
+        return status.filter(EngineStatus::leading).isPresent() ? tidy(wanted, confirmed) : unchanged();
     }
 
     private CompletionStage<Result> join(Confirmed confirmed) {
@@ -167,27 +143,23 @@ final class MoveStep {
 
     /** A member that has lost its log must not count in a quorum until it has joined again. */
     private CompletionStage<Result> leave(Confirmed confirmed) {
-        List<Member> others =
-                confirmed.members().members().stream()
-                        .filter(member -> !member.id().equals(self))
-                        .toList();
+        List<Member> others = confirmed.members().members().stream()
+                .filter(member -> !member.id().equals(self))
+                .toList();
         return changed(node.changeMembers(confirmed, others));
     }
 
     /** Takes the place of a voter that the plan does not want, unless the group is to grow. */
     private CompletionStage<Result> promote(Assignment wanted, Confirmed confirmed) {
         List<NodeId> voters = confirmed.members().voters();
-        Optional<NodeId> leaving =
-                voters.stream()
-                        .filter(voter ->
-                                voters.size() >= wanted.nodes().size()
-                                        && !wanted.nodes().contains(voter))
-                        .min(Comparator.comparing(node::isUp));
-        List<Member> after =
-                confirmed.members().members().stream()
-                        .filter(member -> !leaving.equals(Optional.of(member.id())))
-                        .map(member -> member.id().equals(self) ? NestedNode.voter(self) : member)
-                        .toList();
+        Optional<NodeId> leaving = voters.stream()
+                .filter(voter -> voters.size() >= wanted.nodes().size()
+                        && !wanted.nodes().contains(voter))
+                .min(Comparator.comparing(node::isUp));
+        List<Member> after = confirmed.members().members().stream()
+                .filter(member -> !leaving.equals(Optional.of(member.id())))
+                .map(member -> member.id().equals(self) ? NestedNode.voter(self) : member)
+                .toList();
         return changed(node.changeMembers(confirmed, after));
     }
 
@@ -195,12 +167,9 @@ final class MoveStep {
     private CompletionStage<Result> tidy(Assignment wanted, Confirmed confirmed) {
         Membership members = confirmed.members();
         boolean isComplete = members.voters().containsAll(wanted.nodes());
-        List<Member> kept =
-                members.members().stream()
-                        .filter(member ->
-                                wanted.nodes().contains(member.id())
-                                        || (member.isVoter() && !isComplete))
-                        .toList();
+        List<Member> kept = members.members().stream()
+                .filter(member -> wanted.nodes().contains(member.id()) || (member.isVoter() && !isComplete))
+                .toList();
         if (!kept.equals(members.members())) {
             return changed(node.changeMembers(confirmed, kept));
         }

@@ -10,27 +10,22 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * Chooses the nodes of groups: spread over zones first, and then by size. Its functions are pure.
- */
+/** Chooses the nodes of groups: spread over zones first, and then by size. Its functions are pure. */
 public final class Placement {
 
     private Placement() {}
 
     /**
-     * The nodes for one of the groups, if it is to have this many replicas. They are fewer if too
-     * few have room.
+     * The nodes for one of the groups, if it is to have this many replicas. They are fewer if too few have room.
      *
      * @param number the group; a new one has no nodes yet
      */
-    public static List<NodeId> resize(
-            List<Site> sites, List<PlacedGroup> groups, int number, int replicas) {
+    public static List<NodeId> resize(List<Site> sites, List<PlacedGroup> groups, int number, int replicas) {
         Layout layout = new Layout(sites, groups);
-        Group group =
-                layout.groups.stream()
-                        .filter(each -> each.given.group() == number)
-                        .findFirst()
-                        .orElseThrow();
+        Group group = layout.groups.stream()
+                .filter(each -> each.given.group() == number)
+                .findFirst()
+                .orElseThrow();
         while (group.nodes.size() > replicas) {
             group.remove(Collections.max(group.nodes, expendability(group)));
         }
@@ -51,18 +46,16 @@ public final class Placement {
     private static Optional<Node> bestNode(Layout layout, Group group) {
         return layout.nodes.stream()
                 .filter(node -> node.canTake(group))
-                .min(
-                        Comparator.comparingInt((Node node) -> group.crowd(node, node))
-                                .thenComparingLong(node -> node.load));
+                .min(Comparator.comparingInt((Node node) -> group.crowd(node, node))
+                        .thenComparingLong(node -> node.load));
     }
 
     /**
-     * The new nodes of the groups that should move, by group. Replicas leave the nodes that must
-     * lose them, as far as others have room. Only such a move can lessen a group's spread over
-     * zones. With the same sites, a second plan is empty.
+     * The new nodes of the groups that should move, by group. Replicas leave the nodes that must lose them, as far as
+     * others have room. Only such a move can lessen a group's spread over zones. With the same sites, a second plan is
+     * empty.
      */
-    public static SortedMap<Integer, List<NodeId>> rebalance(
-            List<Site> sites, List<PlacedGroup> groups) {
+    public static SortedMap<Integer, List<NodeId>> rebalance(List<Site> sites, List<PlacedGroup> groups) {
         Layout layout = new Layout(sites, groups);
         boolean hasMoved = true;
         while (hasMoved) {
@@ -96,8 +89,7 @@ public final class Placement {
         for (Group group : layout.groups) {
             if (group.isMovable()) {
                 Node from = Collections.max(group.nodes, expendability(group));
-                Optional<Node> to =
-                        bestNode(layout, group).filter(node -> group.spreadGain(from, node) > 0);
+                Optional<Node> to = bestNode(layout, group).filter(node -> group.spreadGain(from, node) > 0);
                 to.ifPresent(node -> group.move(from, node));
                 hasMoved |= to.isPresent();
             }

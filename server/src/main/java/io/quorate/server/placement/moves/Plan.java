@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The replicated record of where each group should be. It only directs: a group's own log decides
- * its members. No method blocks.
+ * The replicated record of where each group should be. It only directs: a group's own log decides its members. No
+ * method blocks.
  */
 public interface Plan {
 

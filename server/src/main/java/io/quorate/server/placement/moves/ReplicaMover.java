@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes one node's replicas follow a {@link Plan}: it founds, opens, joins and deletes them, in
- * {@link MoveStep}s. A group that is where it should be costs no message. Thread-safe.
+ * Makes one node's replicas follow a {@link Plan}: it founds, opens, joins and deletes them, in {@link MoveStep}s. A
+ * group that is where it should be costs no message. Thread-safe.
  */
 public final class ReplicaMover {
 
@@ -39,8 +39,12 @@ public final class ReplicaMover {
         /** Only the running step uses it. */
         final CatchUpWatch watch = new CatchUpWatch();
 
-        @Nullable Assignment followed;
-        @Nullable Membership members;
+        @Nullable
+        Assignment followed;
+
+        @Nullable
+        Membership members;
+
         boolean isStepping;
         long pauseNanos;
         long endedNanos;
@@ -71,8 +75,7 @@ public final class ReplicaMover {
     public boolean poll() {
         boolean hasWork = false;
         for (Assignment known : plan.known()) {
-            Optional<Membership> members =
-                    replicas.status(known.group()).map(EngineStatus::membership);
+            Optional<Membership> members = replicas.status(known.group()).map(EngineStatus::membership);
             if (isDone(known, members)) {
                 forget(known.group());
             } else {
@@ -101,25 +104,21 @@ public final class ReplicaMover {
     }
 
     private synchronized void forget(int group) {
-        unsettled.computeIfPresent(
-                group, (same, progress) -> progress.isStepping ? progress : null);
+        unsettled.computeIfPresent(group, (same, progress) -> progress.isStepping ? progress : null);
     }
 
     /** What the next step needs, if one is due. */
-    private synchronized Optional<CatchUpWatch> begin(
-            Assignment known, Optional<Membership> members) {
+    private synchronized Optional<CatchUpWatch> begin(Assignment known, Optional<Membership> members) {
         Progress progress = unsettled.computeIfAbsent(known.group(), group -> new Progress());
         if (progress.isStepping) {
             return Optional.empty();
         }
-        if (!known.equals(progress.followed)
-                || !members.equals(Optional.ofNullable(progress.members))) {
+        if (!known.equals(progress.followed) || !members.equals(Optional.ofNullable(progress.members))) {
             progress.followed = known;
             progress.members = members.orElse(null);
             progress.pauseNanos = 0;
         }
-        if (progress.pauseNanos > 0
-                && nanoTime.getAsLong() - progress.endedNanos < progress.pauseNanos) {
+        if (progress.pauseNanos > 0 && nanoTime.getAsLong() - progress.endedNanos < progress.pauseNanos) {
             return Optional.empty();
         }
         progress.isStepping = true;
@@ -133,27 +132,21 @@ public final class ReplicaMover {
                 .whenComplete((result, failure) -> end(known.group(), result, failure));
     }
 
-    private synchronized void end(
-            int group, MoveStep.@Nullable Result result, @Nullable Throwable failure) {
+    private synchronized void end(int group, MoveStep.@Nullable Result result, @Nullable Throwable failure) {
         Progress progress = Objects.requireNonNull(unsettled.get(group));
         progress.isStepping = false;
         progress.endedNanos = nanoTime.getAsLong();
-        progress.pauseNanos =
-                result != null && result.hasChanged()
-                        ? 0
-                        : Math.min(
-                                PAUSE_NANOS_MAX,
-                                Math.max(PAUSE_NANOS_MIN, 2 * progress.pauseNanos));
+        progress.pauseNanos = result != null && result.hasChanged()
+                ? 0
+                : Math.min(PAUSE_NANOS_MAX, Math.max(PAUSE_NANOS_MIN, 2 * progress.pauseNanos));
         if (result != null && result.hasOpened()) {
             openedNanos.put(group, progress.endedNanos);
         }
 
-        progress.problem =
-                Optional.ofNullable(failure)
-                        .map(FutureFailure::of)
-                        .filter(cause -> !hasLostRace(cause))
-                        .map(cause ->
-                                Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+        progress.problem = Optional.ofNullable(failure)
+                .map(FutureFailure::of)
+                .filter(cause -> !hasLostRace(cause))
+                .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
         if (failure != null) {
             LOG.debug("node {} will repeat a step of group {}", node.self(), group, failure);
         }
@@ -161,8 +154,7 @@ public final class ReplicaMover {
 
     /** Nodes that join at the same time change the members in turn, which is no problem. */
     private static boolean hasLostRace(Throwable cause) {
-        return cause instanceof ConsensusException known
-                && known.error() instanceof ConsensusError.StaleMembership;
+        return cause instanceof ConsensusException known && known.error() instanceof ConsensusError.StaleMembership;
     }
 
     /** Why the last step of a group has failed; empty if it has not, or none is needed. */

@@ -58,20 +58,19 @@ class PlacementTest {
                             each.bytes(),
                             1,
                             nodes,
-                            each.joining().stream()
-                                    .filter(nodes::contains)
-                                    .collect(Collectors.toSet()),
+                            each.joining().stream().filter(nodes::contains).collect(Collectors.toSet()),
                             each.isFixed());
                 })
                 .toList();
     }
 
     private static List<PlacedGroup> at(Site site, List<PlacedGroup> groups) {
-        return groups.stream().filter(each -> each.nodes().contains(site.node())).toList();
+        return groups.stream()
+                .filter(each -> each.nodes().contains(site.node()))
+                .toList();
     }
 
-    private static List<PlacedGroup> gained(
-            Site site, List<PlacedGroup> before, List<PlacedGroup> after) {
+    private static List<PlacedGroup> gained(Site site, List<PlacedGroup> before, List<PlacedGroup> after) {
         return at(site, after).stream()
                 .filter(each -> !before.get(each.group()).nodes().contains(site.node()))
                 .toList();
@@ -91,22 +90,21 @@ class PlacementTest {
 
     private static List<Site> anySites(Random random) {
         return IntStream.rangeClosed(1, 5 + random.nextInt(5))
-                .mapToObj(node ->
-                        new Site(
-                                NodeId.of(node),
-                                "z" + random.nextInt(4),
-                                random.nextInt(3) > 0
-                                        ? Site.State.OPEN
-                                        : List.of(Site.State.values()).get(random.nextInt(4)),
-                                random.nextInt(4) > 0 ? Long.MAX_VALUE : random.nextInt(500) * MIB,
-                                3 + random.nextInt(40)))
+                .mapToObj(node -> new Site(
+                        NodeId.of(node),
+                        "z" + random.nextInt(4),
+                        random.nextInt(3) > 0
+                                ? Site.State.OPEN
+                                : List.of(Site.State.values()).get(random.nextInt(4)),
+                        random.nextInt(4) > 0 ? Long.MAX_VALUE : random.nextInt(500) * MIB,
+                        3 + random.nextInt(40)))
                 .toList();
     }
 
     /** Some are on a node that is no longer a site. */
     private static List<PlacedGroup> anyGroups(Random random, int sites) {
-        List<NodeId> nodes =
-                new ArrayList<>(ids(IntStream.rangeClosed(1, sites + random.nextInt(2)).toArray()));
+        List<NodeId> nodes = new ArrayList<>(
+                ids(IntStream.rangeClosed(1, sites + random.nextInt(2)).toArray()));
         return IntStream.range(0, random.nextInt(25))
                 .mapToObj(number -> {
                     Collections.shuffle(nodes, random);
@@ -135,38 +133,25 @@ class PlacementTest {
                 if (!gained.isEmpty()) {
                     assertThat(site.state()).as(name).isEqualTo(Site.State.OPEN);
                     assertThat(bytes(gained)).as(name).isLessThanOrEqualTo(site.freeBytes());
-                    assertThat(at(site, after))
-                            .as(name)
-                            .hasSizeLessThanOrEqualTo((int) site.heapBytes());
+                    assertThat(at(site, after)).as(name).hasSizeLessThanOrEqualTo((int) site.heapBytes());
                 }
-                filled.add(
-                        new Site(
-                                site.node(),
-                                site.zone(),
-                                site.state(),
-                                site.freeBytes() - bytes(gained),
-                                site.heapBytes()));
+                filled.add(new Site(
+                        site.node(), site.zone(), site.state(), site.freeBytes() - bytes(gained), site.heapBytes()));
             }
-            before.forEach(old -> checkGroup(name, sites, old, after.get(old.group()).nodes()));
+            before.forEach(
+                    old -> checkGroup(name, sites, old, after.get(old.group()).nodes()));
             assertThat(Placement.rebalance(filled, after)).as(name).isEmpty();
         }
     }
 
-    private static void checkGroup(
-            String name, List<Site> sites, PlacedGroup old, List<NodeId> nodes) {
+    private static void checkGroup(String name, List<Site> sites, PlacedGroup old, List<NodeId> nodes) {
         assertThat(nodes).as(name).doesNotHaveDuplicates().hasSameSizeAs(old.nodes());
-        List<Site> mayKeep =
-                sites.stream()
-                        .filter(site ->
-                                old.nodes().contains(site.node())
-                                        && site.state() != Site.State.DRAINED)
-                        .filter(site ->
-                                site.state() == Site.State.OPEN
-                                        || !old.joining().contains(site.node()))
-                        .toList();
-        assertThat(zones(sites, nodes))
-                .as(name)
-                .isGreaterThanOrEqualTo(zones(mayKeep, old.nodes()));
+        List<Site> mayKeep = sites.stream()
+                .filter(site -> old.nodes().contains(site.node()) && site.state() != Site.State.DRAINED)
+                .filter(site ->
+                        site.state() == Site.State.OPEN || !old.joining().contains(site.node()))
+                .toList();
+        assertThat(zones(sites, nodes)).as(name).isGreaterThanOrEqualTo(zones(mayKeep, old.nodes()));
         mayKeep.stream()
                 .filter(site -> old.isFixed() || site.state() == Site.State.DOWN)
                 .forEach(site -> assertThat(nodes).as(name).contains(site.node()));
@@ -178,34 +163,29 @@ class PlacementTest {
     @Test
     void eachNodeEndsWithAboutItsShareAlsoWithVeryUnequalSizes() {
         for (int seed = 0; seed < SEEDS; seed++) {
-            long[] sizes =
-                    new Random(seed)
-                            .doubles(12)
-                            .mapToLong(power -> (long) (Math.pow(1_000, power) * MIB))
-                            .toArray();
+            long[] sizes = new Random(seed)
+                    .doubles(12)
+                    .mapToLong(power -> (long) (Math.pow(1_000, power) * MIB))
+                    .toArray();
             List<PlacedGroup> groups = rebalanced(open(6), grown(open(5), sizes));
             checkShares(seed, open(6), groups);
             checkShares(seed, open(6).subList(1, 6), rebalanced(open(6).subList(1, 6), groups));
         }
     }
 
-    /**
-     * Groups cannot be divided, so the measure is what placing them from scratch, the largest
-     * first, achieves.
-     */
+    /** Groups cannot be divided, so the measure is what placing them from scratch, the largest first, achieves. */
     private static void checkShares(int seed, List<Site> sites, List<PlacedGroup> groups) {
         long[] loads = new long[sites.size()];
-        for (PlacedGroup group :
-                groups.stream().sorted(Comparator.comparingLong(each -> -each.bytes())).toList()) {
+        for (PlacedGroup group : groups.stream()
+                .sorted(Comparator.comparingLong(each -> -each.bytes()))
+                .toList()) {
             IntStream.range(0, 3).forEach(least -> loads[least] += group.bytes());
             Arrays.sort(loads);
         }
         assertThat(sites.stream().mapToInt(site -> at(site, groups).size()).sum())
                 .isEqualTo(3 * groups.size());
         sites.forEach(site ->
-                assertThat(bytes(at(site, groups)))
-                        .as("seed %d", seed)
-                        .isLessThan(loads[loads.length - 1] * 5 / 4));
+                assertThat(bytes(at(site, groups))).as("seed %d", seed).isLessThan(loads[loads.length - 1] * 5 / 4));
     }
 
     @Test
@@ -222,13 +202,14 @@ class PlacementTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
             List<PlacedGroup> later =
-                    rebalanced(open(6), grown(open(5), random.longs(12, MIB, 100 * MIB).toArray()))
+                    rebalanced(
+                                    open(6),
+                                    grown(
+                                            open(5),
+                                            random.longs(12, MIB, 100 * MIB).toArray()))
                             .stream()
-                            .map(each ->
-                                    group(
-                                            each.group(),
-                                            each.bytes() + random.nextLong(each.bytes() / 100),
-                                            each.nodes()))
+                            .map(each -> group(
+                                    each.group(), each.bytes() + random.nextLong(each.bytes() / 100), each.nodes()))
                             .toList();
             assertThat(Placement.rebalance(open(6), later)).as("seed %d", seed).isEmpty();
         }
@@ -236,12 +217,12 @@ class PlacementTest {
 
     @Test
     void zonesComeBeforeSizes() {
-        List<Site> sites =
-                List.of(open(1, "a"), open(2, "a"), open(3, "b"), open(4, "c"), open(5, "a"));
+        List<Site> sites = List.of(open(1, "a"), open(2, "a"), open(3, "b"), open(4, "c"), open(5, "a"));
         PlacedGroup heavy = group(0, 1_000 * MIB, ids(4));
         assertThat(Placement.resize(sites, List.of(heavy, group(1, 0, ids())), 1, 3))
                 .isEqualTo(ids(1, 3, 4));
-        assertThat(Placement.rebalance(sites, List.of(heavy, group(1, 0, ids(1, 2, 3)))).get(1))
+        assertThat(Placement.rebalance(sites, List.of(heavy, group(1, 0, ids(1, 2, 3))))
+                        .get(1))
                 .containsAll(ids(3, 4));
         assertThat(Placement.resize(sites, List.of(heavy, group(1, 0, ids(1, 2, 3, 4, 5))), 1, 3))
                 .containsAll(ids(3, 4));
@@ -260,14 +241,11 @@ class PlacementTest {
 
     @Test
     void aGroupGoesOnlyWhereTheHeapOfAllFits() {
-        List<Site> sites =
-                List.of(
-                        new Site(NodeId.of(1), "", Site.State.OPEN, Long.MAX_VALUE, 9),
-                        new Site(NodeId.of(2), "", Site.State.OPEN, Long.MAX_VALUE, 10));
-        List<PlacedGroup> groups =
-                List.of(
-                        new PlacedGroup(1, 0, 6, ids(1, 2), Set.of(), false),
-                        new PlacedGroup(2, 0, 4, ids(), Set.of(), false));
+        List<Site> sites = List.of(
+                new Site(NodeId.of(1), "", Site.State.OPEN, Long.MAX_VALUE, 9),
+                new Site(NodeId.of(2), "", Site.State.OPEN, Long.MAX_VALUE, 10));
+        List<PlacedGroup> groups = List.of(
+                new PlacedGroup(1, 0, 6, ids(1, 2), Set.of(), false), new PlacedGroup(2, 0, 4, ids(), Set.of(), false));
 
         assertThat(Placement.resize(sites, groups, 2, 2)).isEqualTo(ids(2));
     }

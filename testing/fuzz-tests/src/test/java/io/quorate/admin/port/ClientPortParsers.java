@@ -18,7 +18,6 @@ import io.quorate.api.Position;
 import io.quorate.api.Replica;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.group.v1.Answer;
@@ -32,6 +31,7 @@ import io.quorate.group.v1.QueryRequest;
 import io.quorate.group.v1.SubmitRequest;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.caller.Decoding;
+import io.quorate.support.session.CallerFailure;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.nio.file.Path;
@@ -56,17 +56,12 @@ public final class ClientPortParsers {
         static final GroupCalls CALLS = new GroupCalls((group, user) -> SERVICE, 1 << 20);
 
         private static Replica start() throws InterruptedException {
-            Replica replica =
-                    Replica.builder(
-                                    NodeId.of(1),
-                                    Member.voters("client-port"),
-                                    Path.of("unused"),
-                                    new Last())
-                            .engine("raft")
-                            .transport("inmemory")
-                            .storage("memory")
-                            .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMillis(50)))
-                            .start();
+            Replica replica = Replica.builder(NodeId.of(1), Member.voters("client-port"), Path.of("unused"), new Last())
+                    .engine("raft")
+                    .transport("inmemory")
+                    .storage("memory")
+                    .limits(SubmitLimits.DEFAULT.withTimeout(Duration.ofMillis(50)))
+                    .start();
             replica.awaitLeader(Duration.ofMinutes(1));
             return replica;
         }
@@ -98,30 +93,29 @@ public final class ClientPortParsers {
     }
 
     public static Parser feedRequests() {
-        FeedRequest request =
-                FeedRequest.newBuilder().setGroup(1).setAfter(new Position(5, 6) + ".7").build();
+        FeedRequest request = FeedRequest.newBuilder()
+                .setGroup(1)
+                .setAfter(new Position(5, 6) + ".7")
+                .build();
         return Parser.of(
                         () -> List.of(Bytes.wrap(request.toByteArray())),
-                        bytes ->
-                                Served.CALLS.following(
-                                        "",
-                                        GroupCalls.feedRequest(
-                                                ByteString.copyFrom(bytes.toByteArray()))))
+                        bytes -> Served.CALLS.following(
+                                "", GroupCalls.feedRequest(ByteString.copyFrom(bytes.toByteArray()))))
                 .refusingWith(CallerFailure.class);
     }
 
     private static List<Bytes> seeds() {
         String session = null;
         while (session == null) {
-            session =
-                    Served.SERVICE
-                            .openSession("", 0)
-                            .exceptionally(late -> null)
-                            .toCompletableFuture()
-                            .join();
+            session = Served.SERVICE
+                    .openSession("", 0)
+                    .exceptionally(late -> null)
+                    .toCompletableFuture()
+                    .join();
         }
         ByteString number = ByteString.copyFromUtf8("7");
-        SubmitRequest.Builder submit = SubmitRequest.newBuilder().setCommand(number).setKey("k");
+        SubmitRequest.Builder submit =
+                SubmitRequest.newBuilder().setCommand(number).setKey("k");
         QueryRequest.Builder query =
                 QueryRequest.newBuilder().setName("inverse").setArgument(number);
         return List.of(
@@ -144,7 +138,9 @@ public final class ClientPortParsers {
                         query.setAtLeast(Position.START.toString()).build()),
                 batch(
                         "CloseSession",
-                        CloseSessionRequest.newBuilder().setSession("s" + "0".repeat(32)).build()));
+                        CloseSessionRequest.newBuilder()
+                                .setSession("s" + "0".repeat(32))
+                                .build()));
     }
 
     private static Bytes batch(String method, Message... requests) {
@@ -160,12 +156,8 @@ public final class ClientPortParsers {
         PortMemory memory = new PortMemory(64 << 20, connection -> {});
         Guard guard = new Guard(Optional.empty(), AdminAccess.CLOSED, "", Instant::now);
         CallerEnd caller = new CallerEnd(memory.transportReady(Attributes.EMPTY));
-        ServedStream stream =
-                new ServedStream(
-                        new ServedCall.Port(
-                                Served.CALLS, guard, new RefusalLog(), memory, loop::add),
-                        caller,
-                        new Metadata());
+        ServedStream stream = new ServedStream(
+                new ServedCall.Port(Served.CALLS, guard, new RefusalLog(), memory, loop::add), caller, new Metadata());
         stream.onMessage(batch.toByteArray());
         stream.onHalfClose();
         while (caller.status == null) {

@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 /** The input of {@code quorate kv import}, {@code commit} and {@code shell}. */
 public final class ImportParsers {
 
-    private static final String TRANSACTION =
-            """
+    private static final String TRANSACTION = """
             read-version 4
             read a # a comment
             cf other
@@ -37,24 +36,18 @@ public final class ImportParsers {
     private ImportParsers() {}
 
     public static Parser exports() {
-        EntryLine entry =
-                new EntryLine("f", Samples.KEY, Parts.hex("ff00"), Optional.of(Instant.EPOCH));
-        String lines =
-                entry.json(false)
-                        + "\r\n\n"
-                        + entry.in("default").json(true)
-                        + "\n{\"key\":\"a\",\"value\":\"\\u00e4\",\"more\":[1,{}],\"cf\":null}";
-        return Parser.of(
-                        () -> inEachEncoding(lines),
-                        input -> {
-                            EntryFile file = new EntryFile("export", Optional.empty());
-                            file.read(Parts.stream(input), ImportParsers::checkSurvives);
-                            return file.warnings();
-                        })
+        EntryLine entry = new EntryLine("f", Samples.KEY, Parts.hex("ff00"), Optional.of(Instant.EPOCH));
+        String lines = entry.json(false)
+                + "\r\n\n"
+                + entry.in("default").json(true)
+                + "\n{\"key\":\"a\",\"value\":\"\\u00e4\",\"more\":[1,{}],\"cf\":null}";
+        return Parser.of(() -> inEachEncoding(lines), input -> {
+                    EntryFile file = new EntryFile("export", Optional.empty());
+                    file.read(Parts.stream(input), ImportParsers::checkSurvives);
+                    return file.warnings();
+                })
                 .refusingWith(UsageException.class)
-                .withExtremes(
-                        Bytes.utf8("{\"more\":" + "[".repeat(100_000)),
-                        Bytes.utf8("{\"more\":".repeat(100_000)))
+                .withExtremes(Bytes.utf8("{\"more\":" + "[".repeat(100_000)), Bytes.utf8("{\"more\":".repeat(100_000)))
                 .withDamagedMax(2_000);
     }
 
@@ -74,11 +67,10 @@ public final class ImportParsers {
     public static Parser transactions() {
         return Parser.of(
                         () -> inEachEncoding(TRANSACTION),
-                        input ->
-                                TransactionFile.read(
-                                        Scratch.file("transaction", input),
-                                        "default",
-                                        word -> Bytes.wrap(ByteText.bytes(word))))
+                        input -> TransactionFile.read(
+                                Scratch.file("transaction", input),
+                                "default",
+                                word -> Bytes.wrap(ByteText.bytes(word))))
                 .refusingWith(UsageException.class)
                 .withDamagedMax(1_000);
     }
@@ -87,11 +79,7 @@ public final class ImportParsers {
     public static Parser words() {
         return Parser.of(
                         () -> Parts.texts("put \"a b\" \"\\xff\\n\\t\\\\\" c # d"),
-                        input ->
-                                Parser.checkSurvives(
-                                        wordsOf(input),
-                                        ImportParsers::lineOf,
-                                        ImportParsers::wordsOf))
+                        input -> Parser.checkSurvives(wordsOf(input), ImportParsers::lineOf, ImportParsers::wordsOf))
                 .refusingWith(UsageException.class);
     }
 
@@ -102,9 +90,8 @@ public final class ImportParsers {
     }
 
     private static Bytes lineOf(List<Bytes> words) {
-        return Bytes.utf8(
-                words.stream()
-                        .map(word -> LineTokenizer.quoted(ByteText.of(word.toByteArray())))
-                        .collect(Collectors.joining(" ")));
+        return Bytes.utf8(words.stream()
+                .map(word -> LineTokenizer.quoted(ByteText.of(word.toByteArray())))
+                .collect(Collectors.joining(" ")));
     }
 }

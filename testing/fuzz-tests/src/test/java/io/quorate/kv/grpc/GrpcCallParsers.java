@@ -63,8 +63,7 @@ public final class GrpcCallParsers {
         KvCaller caller = KvCaller.ofPeer(null, null);
         NodeEnd stream = new NodeEnd();
         ServedConnection connection =
-                new ServedConnection(
-                        caller, budget.addPort().accept(() -> {}).orElseThrow(), budget);
+                new ServedConnection(caller, budget.addPort().accept(() -> {}).orElseThrow(), budget);
         new ServedCalls(
                         stream,
                         ImmediateEventExecutor.INSTANCE,
@@ -77,30 +76,23 @@ public final class GrpcCallParsers {
     }
 
     public static Parser answers() {
-        List<StreamedAnswer> answers =
-                List.of(
-                        StreamedAnswer.reply(1, Samples.messagesLike(KvMethod.GET.reply()).get(0)),
-                        StreamedAnswer.failure(2, Overload.MEMORY.detail()),
-                        StreamedAnswer.alone(3));
+        List<StreamedAnswer> answers = List.of(
+                StreamedAnswer.reply(
+                        1, Samples.messagesLike(KvMethod.GET.reply()).get(0)),
+                StreamedAnswer.failure(2, Overload.MEMORY.detail()),
+                StreamedAnswer.alone(3));
         return Parser.of(
-                        () ->
-                                List.of(
-                                        Bytes.wrap(BatchCodec.write(answers)),
-                                        Bytes.wrap(
-                                                AnswerBatch.newBuilder()
-                                                        .setEndsAfter(3)
-                                                        .build()
-                                                        .toByteArray())),
+                        () -> List.of(
+                                Bytes.wrap(BatchCodec.write(answers)),
+                                Bytes.wrap(AnswerBatch.newBuilder()
+                                        .setEndsAfter(3)
+                                        .build()
+                                        .toByteArray())),
                         batch -> {
                             ClientEnd channel = new ClientEnd();
-                            CallStream.open(
-                                            channel,
-                                            new EmbeddedChannel().eventLoop(),
-                                            new Callbacks(),
-                                            call -> {})
+                            CallStream.open(channel, new EmbeddedChannel().eventLoop(), new Callbacks(), call -> {})
                                     .onMessage(batch.toByteArray());
-                            return Parser.required(
-                                    Optional.of(channel).filter(end -> !end.isCancelled));
+                            return Parser.required(Optional.of(channel).filter(end -> !end.isCancelled));
                         })
                 .withExtremes(NESTED);
     }

@@ -13,8 +13,6 @@ public final class ServedConnections {
     public static ServedConnection only(FrontEndLimits limits) {
         ClientBudget budget = ClientBudget.of(limits);
         return new ServedConnection(
-                KvCaller.ofPeer(null, null),
-                budget.addPort().accept(() -> {}).orElseThrow(),
-                budget);
+                KvCaller.ofPeer(null, null), budget.addPort().accept(() -> {}).orElseThrow(), budget);
     }
 }

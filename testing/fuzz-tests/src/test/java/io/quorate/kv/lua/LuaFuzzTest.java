@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Lua's compiler, interpreter and libraries. An input is a program; a syntax error is its refusal.
- * Bytes after the first {@link #DATA} are its argument, so that the search can give a decoder or a
- * pattern any bytes without breaking the syntax.
+ * Lua's compiler, interpreter and libraries. An input is a program; a syntax error is its refusal. Bytes after the
+ * first {@link #DATA} are its argument, so that the search can give a decoder or a pattern any bytes without breaking
+ * the syntax.
  */
 class LuaFuzzTest extends FuzzTarget {
 
@@ -37,8 +37,8 @@ class LuaFuzzTest extends FuzzTarget {
     private static final String WITHOUT_FIXES = "--old";
 
     /** Each replica has its own libraries, whose objects so have other identity hashes. */
-    private static final List<LuaTable> GLOBALS =
-            List.of(StandardLibraries.globals().build(), StandardLibraries.globals().build());
+    private static final List<LuaTable> GLOBALS = List.of(
+            StandardLibraries.globals().build(), StandardLibraries.globals().build());
 
     @Override
     protected List<byte[]> seeds() {
@@ -95,8 +95,7 @@ class LuaFuzzTest extends FuzzTarget {
             programAndData = text.split(DATA, 2);
             limit = text.startsWith(LARGE) ? 2 << 20 : 64 << 10;
             budget = new ScriptBudget(this::charge, limit);
-            Set<LuaFix> fixes =
-                    text.contains(WITHOUT_FIXES) ? Set.of() : EnumSet.allOf(LuaFix.class);
+            Set<LuaFix> fixes = text.contains(WITHOUT_FIXES) ? Set.of() : EnumSet.allOf(LuaFix.class);
             machine = StandardLibraries.start(GLOBALS.get(replica), budget, () -> 1, fixes);
         }
 
@@ -113,9 +112,7 @@ class LuaFuzzTest extends FuzzTarget {
         /** Compiles as a host does, with a budget of its own. */
         boolean compile() {
             try {
-                code =
-                        Prototype.compile(
-                                programAndData[0], "=fuzz", new ScriptBudget(any -> {}, 8 << 20));
+                code = Prototype.compile(programAndData[0], "=fuzz", new ScriptBudget(any -> {}, 8 << 20));
                 return true;
             } catch (LuaError refused) {
                 effects.add(refused.getMessage());
@@ -152,9 +149,7 @@ class LuaFuzzTest extends FuzzTarget {
         private void describe(Object value, int depth) {
             effects.add(Values.describe(value, budget));
             if (value instanceof LuaTable table && depth > 0) {
-                for (int at = table.nextPosition(0, budget);
-                        at >= 0;
-                        at = table.nextPosition(at + 1, budget)) {
+                for (int at = table.nextPosition(0, budget); at >= 0; at = table.nextPosition(at + 1, budget)) {
                     describe(table.keyAt(at), depth - 1);
                     describe(table.valueAt(at), depth - 1);
                 }

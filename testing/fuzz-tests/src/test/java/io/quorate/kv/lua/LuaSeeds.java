@@ -6,8 +6,7 @@ import java.util.stream.Stream;
 final class LuaSeeds {
 
     /** Programs that hand their data to a parser. Those with two inputs split it at a bar. */
-    private static final String WITH_DATA =
-            """
+    private static final String WITH_DATA = """
             return cjson.encode(cjson.decode(...)) @ {"a":[1,-2.5e3,true,null,{}],"b":"\\u00e4\\ud83d\\ude00\\n"}
             cjson.decode_invalid_numbers(false) return cjson.decode(...) @ [0x1f,-inf,nan,+1,01]
             return cmsgpack.pack(cmsgpack.unpack(...)) @ \223\001\241a\201\241k\313abcdefgh\334\000\001\300\331\001x
@@ -23,15 +22,13 @@ final class LuaSeeds {
             """;
 
     /** Programs whose results would show an address or an identity hash. */
-    private static final String IDENTITIES =
-            """
+    private static final String IDENTITIES = """
             return _G, cjson.null, cjson.new(), coroutine.create(function() end), ('a'):gmatch('.')
             local t = {} for k, v in pairs(string) do t[v], t[{}], t[function() end] = k, k, k end return t
             """;
 
     /** What a level of nesting is, for each parser that nests. */
-    private static final String NESTED =
-            """
+    private static final String NESTED = """
             loadstring('return ' .. ('('):rep(1e5))
             loadstring('return ' .. ('{'):rep(1e5))
             loadstring('return ' .. ('- '):rep(5e4))
@@ -58,8 +55,7 @@ final class LuaSeeds {
             """;
 
     /** Single calls that ask for far more work or memory than any budget has. */
-    private static final String HUGE =
-            """
+    private static final String HUGE = """
             string.rep('x', 2^30)
             string.rep('', 2^31 - 1)
             unpack({}, 1, 2^28)
@@ -89,8 +85,7 @@ final class LuaSeeds {
                     + " local t = {w:byte(1, 7e3)} ";
 
     /** Operations on {@link #LARGE_OPERANDS}. In a loop, one that is not charged takes too long. */
-    private static final String REPEATED =
-            """
+    private static final String REPEATED = """
             s == z; s < z; ({a = 1})[s]; s .. z; s:sub(2); s:upper(); s:reverse(); s:rep(2); \
             s:find('b', 1, true); s:find(s:sub(1e5) .. 'b', 1, true); s:find('b.'); ('b'):find(s); \
             s:match('^.*$'); s:match(s); s:find('%bab'); s:gsub('^', s); ('b'):match('[' .. s .. ']'); \
@@ -102,8 +97,7 @@ final class LuaSeeds {
             pcall(cmsgpack.unpack, s); pcall(struct.unpack, 's', s); struct.size(w); tonumber(w); pcall(cjson.decode, w); loadstring(w)\
             """;
 
-    private static final String WORDS =
-            """
+    private static final String WORDS = """
             and break do else elseif end false for function if in local nil not or repeat return \
             then true until while ... .. == ~= <= [[ ]] [=[ --[[ \\0 \\255 2^31 2^53 2^63 -1 1e308 \
             0/0 1/0 0x pcall xpcall error select unpack next pairs ipairs rawset rawget tostring \
@@ -122,9 +116,8 @@ final class LuaSeeds {
 
     /** Programs that would harm a node if a check or a charge were missing, or a result varied. */
     static Stream<String> hostile() {
-        Stream<String> loops =
-                Stream.of(REPEATED.split("; "))
-                        .map(each -> LARGE_OPERANDS + "while true do local _ = " + each + " end");
+        Stream<String> loops = Stream.of(REPEATED.split("; "))
+                .map(each -> LARGE_OPERANDS + "while true do local _ = " + each + " end");
         return Stream.concat(
                 (IDENTITIES + HUGE).lines(),
                 Stream.concat(NESTED.lines(), loops).map(each -> LuaFuzzTest.LARGE + each));

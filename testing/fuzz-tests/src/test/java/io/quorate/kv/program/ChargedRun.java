@@ -22,9 +22,8 @@ public record ChargedRun(boolean hasResult, List<Object> effects, long steps) {
     private static final Cost OF_STEP = new Cost(256, 1_000);
 
     /**
-     * Runs an input on the replicas 0 and 1. They must agree, and the time and memory that they
-     * take must be covered by the charged steps. Of two costs the lower counts, since the first run
-     * may load classes.
+     * Runs an input on the replicas 0 and 1. They must agree, and the time and memory that they take must be covered by
+     * the charged steps. Of two costs the lower counts, since the first run may load classes.
      */
     public static ChargedRun twice(IntFunction<ChargedRun> replica) {
         List<ChargedRun> runs = new ArrayList<>();
@@ -36,8 +35,7 @@ public record ChargedRun(boolean hasResult, List<Object> effects, long steps) {
         }
         long steps = Math.max(run.steps, runs.get(1).steps);
         if (Math.min(first.bytes(), second.bytes()) > FREE.bytes() + steps * OF_STEP.bytes()
-                || Math.min(first.nanos(), second.nanos())
-                        > FREE.nanos() + steps * OF_STEP.nanos()) {
+                || Math.min(first.nanos(), second.nanos()) > FREE.nanos() + steps * OF_STEP.nanos()) {
             throw new AssertionError("only " + steps + " steps were charged for " + second);
         }
         return run;

@@ -12,9 +12,7 @@ public record Cost(long bytes, long nanos) {
         long bytes = THREADS.getCurrentThreadAllocatedBytes();
         long nanos = THREADS.getCurrentThreadCpuTime();
         action.run();
-        return new Cost(
-                THREADS.getCurrentThreadAllocatedBytes() - bytes,
-                THREADS.getCurrentThreadCpuTime() - nanos);
+        return new Cost(THREADS.getCurrentThreadAllocatedBytes() - bytes, THREADS.getCurrentThreadCpuTime() - nanos);
     }
 
     /** Runs an action within a cap. It gets a second try, since the first may load classes. */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Tries huge lengths at each position of valid inputs. A covering input that is refused for a
- * length usually has a small one, and so would not show an allocation before the check.
+ * Tries huge lengths at each position of valid inputs. A covering input that is refused for a length usually has a
+ * small one, and so would not show an allocation before the check.
  */
 public final class HugeLengths {
 

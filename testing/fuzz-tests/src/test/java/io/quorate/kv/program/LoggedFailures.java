@@ -15,29 +15,27 @@ public final class LoggedFailures {
 
     private static final ThreadLocal<Throwable> FIRST = new ThreadLocal<>();
 
-    private static final AppenderBase<ILoggingEvent> OF_FRONT_ENDS =
-            new AppenderBase<>() {
-                @Override
-                protected void append(ILoggingEvent event) {
-                    if (event.getThrowableProxy() instanceof ThrowableProxy thrown) {
-                        note(thrown.getThrowable());
-                    }
-                }
-            };
+    private static final AppenderBase<ILoggingEvent> OF_FRONT_ENDS = new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+            if (event.getThrowableProxy() instanceof ThrowableProxy thrown) {
+                note(thrown.getThrowable());
+            }
+        }
+    };
 
-    private static final Handler OF_STATE_MACHINE =
-            new Handler() {
-                @Override
-                public void publish(LogRecord record) {
-                    note(record.getThrown());
-                }
+    private static final Handler OF_STATE_MACHINE = new Handler() {
+        @Override
+        public void publish(LogRecord record) {
+            note(record.getThrown());
+        }
 
-                @Override
-                public void flush() {}
+        @Override
+        public void flush() {}
 
-                @Override
-                public void close() {}
-            };
+        @Override
+        public void close() {}
+    };
 
     private LoggedFailures() {}
 

@@ -19,17 +19,15 @@ class LoggedFailuresTest {
 
     @Test
     void anExceptionThatTheStateMachineLogsIsFound() {
-        assertFound(thrown ->
-                Logger.getLogger(getClass().getName()).log(Level.WARNING, "planted", thrown));
+        assertFound(thrown -> Logger.getLogger(getClass().getName()).log(Level.WARNING, "planted", thrown));
     }
 
     private static void assertFound(Consumer<Throwable> log) {
         Throwable planted = new IllegalStateException("planted");
-        assertThatThrownBy(() ->
-                        LoggedFailures.forbidDuring(() -> {
-                            log.accept(planted);
-                            return true;
-                        }))
+        assertThatThrownBy(() -> LoggedFailures.forbidDuring(() -> {
+                    log.accept(planted);
+                    return true;
+                }))
                 .isInstanceOf(AssertionError.class)
                 .hasCause(planted);
     }

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * One version of a program on the real state machine in memory. It records the effects of a {@link
- * ChargedRun}, and throws the unexpected exceptions that the state machine would only log.
+ * One version of a program on the real state machine in memory. It records the effects of a {@link ChargedRun}, and
+ * throws the unexpected exceptions that the state machine would only log.
  */
 public final class ProgramReplica {
 
@@ -47,7 +47,8 @@ public final class ProgramReplica {
     public ProgramReplica(BatchProgram program, ProgramDriver.Backup state) {
         this(program);
         try {
-            store.restore(state.position(), new ByteArrayInputStream(state.state().toByteArray()));
+            store.restore(
+                    state.position(), new ByteArrayInputStream(state.state().toByteArray()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -75,9 +76,7 @@ public final class ProgramReplica {
     public Optional<Bytes> call(CallLimits limits, List<Bytes> arguments) {
         begin(limits, arguments);
         KvOutcome outcome = apply(LimitedCall.of(command(limits.passTo(program, arguments))));
-        return outcome instanceof KvOutcome.Replied replied
-                ? Optional.of(replied.reply())
-                : Optional.empty();
+        return outcome instanceof KvOutcome.Replied replied ? Optional.of(replied.reply()) : Optional.empty();
     }
 
     /** As {@link #call}, for setting up a state. */
@@ -115,8 +114,7 @@ public final class ProgramReplica {
         stepsMax = Work.CALL_STEPS_MAX;
         apply(new KvCommand.Tick());
         for (int wakeUps = 0; wakeMillis() <= nowMillis; wakeUps++) {
-            KvOutcome outcome =
-                    apply(LimitedCall.wakeUp(command(List.of()), ProgramContext.CHANGED_BYTES_MAX));
+            KvOutcome outcome = apply(LimitedCall.wakeUp(command(List.of()), ProgramContext.CHANGED_BYTES_MAX));
             if (outcome instanceof KvOutcome.Rejected || wakeUps == WAKE_UPS_MAX) {
                 throw new AssertionError("wake-up " + wakeUps + " has ended with " + outcome);
             }
@@ -144,9 +142,8 @@ public final class ProgramReplica {
 
     private KvOutcome apply(KvCommand.Action action) {
         KvCommand command = new KvCommand(action, Optional.empty(), nowMillis);
-        KvOutcome outcome =
-                store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)))
-                        .get(0);
+        KvOutcome outcome = store.apply(List.of(new PositionedCommand(store.appliedPosition() + 1, command)))
+                .get(0);
         throwUnexpected();
         effects.add(outcome);
         return outcome;
@@ -215,12 +212,10 @@ public final class ProgramReplica {
         }
 
         private void observeWithoutReply(ProgramContext context, Runnable method) {
-            observe(
-                    context,
-                    () -> {
-                        method.run();
-                        return Bytes.EMPTY;
-                    });
+            observe(context, () -> {
+                method.run();
+                return Bytes.EMPTY;
+            });
         }
 
         private Bytes observe(ProgramContext context, Supplier<Bytes> method) {

@@ -15,8 +15,7 @@ public final class Repeats {
         StringBuilder expanded = new StringBuilder(parts[0]);
         for (int i = 1; i < parts.length; i++) {
             int end = Math.min(REPEATED_BYTES, parts[i].length());
-            expanded.append(parts[i].substring(0, end).repeat(times))
-                    .append(parts[i], end, parts[i].length());
+            expanded.append(parts[i].substring(0, end).repeat(times)).append(parts[i], end, parts[i].length());
         }
         return expanded.toString();
     }

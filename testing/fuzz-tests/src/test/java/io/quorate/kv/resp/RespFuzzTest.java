@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
  * RESP on the wire. The first byte of an input says who reads the rest:
  *
  * <ul>
- *   <li>{@link #CLIENTS}: a front end, with the commands that it parses itself. The lines may have
- *       {@link Words}, and a form feed switches between two connections.
- *   <li>any other: the decoder of requests, which must give the same however the bytes are split,
- *       and a migration's parser of replies. {@link Repeats} make long lines and strings.
+ *   <li>{@link #CLIENTS}: a front end, with the commands that it parses itself. The lines may have {@link Words}, and a
+ *       form feed switches between two connections.
+ *   <li>any other: the decoder of requests, which must give the same however the bytes are split, and a migration's
+ *       parser of replies. {@link Repeats} make long lines and strings.
  * </ul>
  */
 class RespFuzzTest extends FuzzTarget {
@@ -44,8 +44,7 @@ class RespFuzzTest extends FuzzTarget {
 
     private static final int REQUEST_BYTES_MAX = 300_000;
 
-    private static final String WIRE =
-            """
+    private static final String WIRE = """
             set "a b\\x41\\n" 'c\\'d';*0;*-1;;*1;$0;;
             ping;*2;$3;get;$65536;~abcd;*1;$262145;~abcd~abcd~abcd~abcde;
             ping;*2;$5;watch;$327680;~abcd~abcd~abcd~abcd~abcd;ping;
@@ -63,8 +62,7 @@ class RespFuzzTest extends FuzzTarget {
             +OK;+~abcd~abcd;
             """;
 
-    private static final String CONVERSATIONS =
-            """
+    private static final String CONVERSATIONS = """
             watch a;multi;set a 1;config get *;ping;select 1;info;publish a b;exec;|set a 2;
             blpop a b 0;ping;|client list;client unblock 1 error;|blmpop 0.001 1 a left;|rpush a 1;
             xread block 0 streams a $;|xadd a * b c;xgroup create a g $;|xreadgroup group g c block 0 streams a >;|del a;
@@ -120,7 +118,8 @@ class RespFuzzTest extends FuzzTarget {
 
     @Test
     void wrongValuesGiveResultsOrCleanRefusals() throws Exception {
-        WrongValues.check(this, seeds().stream().filter(seed -> seed[0] != CLIENTS).toList());
+        WrongValues.check(
+                this, seeds().stream().filter(seed -> seed[0] != CLIENTS).toList());
     }
 
     @Override
@@ -135,8 +134,7 @@ class RespFuzzTest extends FuzzTarget {
         byte[] wire = Repeats.expand(rest, 1 << 14).getBytes(ISO_8859_1);
         boolean[] hasResult = {false};
         Cost.requireAllocationBelow(
-                (256 << 10) + 1_024L * wire.length,
-                () -> hasResult[0] = readWire(wire, input[0] % 2 != 0));
+                (256 << 10) + 1_024L * wire.length, () -> hasResult[0] = readWire(wire, input[0] % 2 != 0));
         return hasResult[0];
     }
 

@@ -40,27 +40,24 @@ public final class StateParsers {
     private static final Programs PROGRAMS = Programs.of(new Echo());
     private static final KvCommand.Run ECHO =
             new KvCommand.Run(new ProgramId("echo", 1), List.of(KEY), KvLimits.DEFAULT, List.of());
-    private static final VersionRecord RECORD =
-            new VersionRecord(
-                    List.of(new VersionRecord.WrittenKey("f", 1, KEY)),
-                    List.of(KeyRange.point("f", KEY), KeyRange.all("f")),
-                    5);
+    private static final VersionRecord RECORD = new VersionRecord(
+            List.of(new VersionRecord.WrittenKey("f", 1, KEY)),
+            List.of(KeyRange.point("f", KEY), KeyRange.all("f")),
+            5);
 
     private StateParsers() {}
 
     /** No command may stop a node, unless it needs a newer one; and the state must load again. */
     public static Parser appliedCommands() {
-        return Parser.of(
-                        () -> List.of(Parts.join(log(false)), Parts.join(log(true))),
-                        input -> {
-                            VersionedStore state = applied(Parts.split(input));
-                            StateDigest restored =
-                                    Parser.unrefused(() -> restored(snapshotOf(state)).digest());
-                            if (!restored.equals(state.digest())) {
-                                throw new AssertionError("the state differs from its snapshot");
-                            }
-                            return state;
-                        })
+        return Parser.of(() -> List.of(Parts.join(log(false)), Parts.join(log(true))), input -> {
+                    VersionedStore state = applied(Parts.split(input));
+                    StateDigest restored =
+                            Parser.unrefused(() -> restored(snapshotOf(state)).digest());
+                    if (!restored.equals(state.digest())) {
+                        throw new AssertionError("the state differs from its snapshot");
+                    }
+                    return state;
+                })
                 .refusingWith(UnknownFormatException.class)
                 .orWith(ProgramMissingException.class)
                 .withDamagedMax(500);
@@ -75,15 +72,11 @@ public final class StateParsers {
             actions.add(LimitedCall.of(ECHO));
             actions.add(LimitedCall.wakeUp(ECHO, 100));
             actions.add(
-                    new MergedCall(
-                                    LimitedCall.of(ECHO),
-                                    List.of(new MergedCall.Part(1, 2, KEY.size(), KEY)))
-                            .encode());
+                    new MergedCall(LimitedCall.of(ECHO), List.of(new MergedCall.Part(1, 2, KEY.size(), KEY))).encode());
         }
         List<Bytes> log = new ArrayList<>();
         for (KvCommand.Action action : actions) {
-            Optional<SessionCall> session =
-                    log.size() == 2 ? Optional.of(new SessionCall(1, 1, 0)) : Optional.empty();
+            Optional<SessionCall> session = log.size() == 2 ? Optional.of(new SessionCall(1, 1, 0)) : Optional.empty();
             log.add(KvCommandCodec.encode(new KvCommand(action, session, 10L * log.size())));
         }
         return log;
@@ -93,9 +86,8 @@ public final class StateParsers {
         VersionedStore state = new VersionedStore(KvParsers.emptyStore(), WINDOW, PROGRAMS);
         KvStateMachine machine = new KvStateMachine(state);
         for (Bytes command : commands) {
-            Bytes result =
-                    machine.apply(List.of(new Decision(machine.lastApplied() + 1, 1, command)))
-                            .get(0);
+            Bytes result = machine.apply(List.of(new Decision(machine.lastApplied() + 1, 1, command)))
+                    .get(0);
             Parser.unrefused(() -> KvOperationCodec.decodeOutcome(result));
         }
         machine.skipTo(Math.max(POSITION, machine.lastApplied()));
@@ -118,16 +110,13 @@ public final class StateParsers {
 
     /** Any rows in an intact snapshot, which is loaded as it is, and as a backup. */
     public static Parser restoredRows() {
-        return Parser.of(
-                        () -> List.of(rowsAfter(log(false)), rowsAfter(log(true))),
-                        input -> {
-                            Bytes snapshot = KvParsers.snapshotOf(POSITION, Parts.split(input));
-                            restored(new Snapshot(POSITION, snapshot));
-                            ByteArrayOutputStream suspended = new ByteArrayOutputStream();
-                            RestoredState.write(POSITION, Parts.stream(snapshot), suspended);
-                            return restored(
-                                    new Snapshot(POSITION, Bytes.wrap(suspended.toByteArray())));
-                        })
+        return Parser.of(() -> List.of(rowsAfter(log(false)), rowsAfter(log(true))), input -> {
+                    Bytes snapshot = KvParsers.snapshotOf(POSITION, Parts.split(input));
+                    restored(new Snapshot(POSITION, snapshot));
+                    ByteArrayOutputStream suspended = new ByteArrayOutputStream();
+                    RestoredState.write(POSITION, Parts.stream(snapshot), suspended);
+                    return restored(new Snapshot(POSITION, Bytes.wrap(suspended.toByteArray())));
+                })
                 .refusingWith(IOException.class)
                 .orWith(UncheckedIOException.class)
                 .orWith(IllegalStateException.class)
@@ -138,30 +127,20 @@ public final class StateParsers {
         return Parts.join(KvParsers.rowsOf(POSITION, snapshotOf(applied(log)).bytes));
     }
 
-    /**
-     * Each part is an argument of a merged or a bounded call, which has a limited one within it.
-     */
+    /** Each part is an argument of a merged or a bounded call, which has a limited one within it. */
     public static Parser wrappedCalls() {
         KvCommand.Run merged =
-                new MergedCall(LimitedCall.of(ECHO), List.of(new MergedCall.Part(1, 2, 1, KEY)))
-                        .encode();
+                new MergedCall(LimitedCall.of(ECHO), List.of(new MergedCall.Part(1, 2, 1, KEY))).encode();
         return Parser.of(
-                () ->
-                        List.of(
-                                Parts.join(merged.arguments()),
-                                Parts.join(new BoundedCall(merged, 1).encode().arguments())),
+                () -> List.of(
+                        Parts.join(merged.arguments()),
+                        Parts.join(new BoundedCall(merged, 1).encode().arguments())),
                 input -> {
                     KvCommand.Run run =
-                            new KvCommand.Run(
-                                    MergedCall.ID, Parts.split(input), KvLimits.DEFAULT, List.of());
-                    KvCommand.Run bounded =
-                            new KvCommand.Run(
-                                    BoundedCall.ID, run.arguments(), run.limits(), List.of());
+                            new KvCommand.Run(MergedCall.ID, Parts.split(input), KvLimits.DEFAULT, List.of());
+                    KvCommand.Run bounded = new KvCommand.Run(BoundedCall.ID, run.arguments(), run.limits(), List.of());
                     return Parser.unrefused(() ->
-                            List.of(
-                                    MergedCall.decode(run),
-                                    LimitedCall.callIn(run),
-                                    LimitedCall.callIn(bounded)));
+                            List.of(MergedCall.decode(run), LimitedCall.callIn(run), LimitedCall.callIn(bounded)));
                 });
     }
 
@@ -182,10 +161,7 @@ public final class StateParsers {
         return Parser.ofCodec(
                         pack -> HistoryPack.decode(Parts.prefixed(0xFF, pack), 0),
                         versions -> Parts.body(HistoryPack.encode(versions)),
-                        List.of(
-                                List.of(
-                                        new HistoryPack.Version(
-                                                4, RECORD.encode(), List.of(VALUE)))))
+                        List.of(List.of(new HistoryPack.Version(4, RECORD.encode(), List.of(VALUE)))))
                 .refusingWith(UncheckedIOException.class);
     }
 

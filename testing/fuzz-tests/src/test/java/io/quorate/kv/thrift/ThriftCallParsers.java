@@ -39,19 +39,14 @@ public final class ThriftCallParsers {
         return Parser.ofCodec(
                         input -> {
                             ThriftFrame frame = ThriftFrame.read(input.toByteArray());
-                            KvMethod<?, ?> method =
-                                    Parser.required(CallCodec.method(frame.message().name));
+                            KvMethod<?, ?> method = Parser.required(CallCodec.method(frame.message().name));
                             return new Call(
                                     frame.encoding(),
                                     method,
-                                    CallCodec.readArguments(frame.body(), method).request());
+                                    CallCodec.readArguments(frame.body(), method)
+                                            .request());
                         },
-                        call ->
-                                write(
-                                        call,
-                                        out ->
-                                                CallCodec.writeArguments(
-                                                        out, call.message, 9, TOKEN, "")),
+                        call -> write(call, out -> CallCodec.writeArguments(out, call.message, 9, TOKEN, "")),
                         samples(KvMethod::request))
                 .orWith(TException.class)
                 .withExtremes(
@@ -63,23 +58,17 @@ public final class ThriftCallParsers {
     public static Parser results() {
         return Parser.ofCodec(
                         ThriftCallParsers::readResult,
-                        call ->
-                                write(
-                                        call,
-                                        out -> {
-                                            if (call.message instanceof ErrorDetail failure) {
-                                                CallCodec.writeFailure(out, failure);
-                                            } else {
-                                                CallCodec.writeSuccess(out, call.message);
-                                            }
-                                        }),
+                        call -> write(call, out -> {
+                            if (call.message instanceof ErrorDetail failure) {
+                                CallCodec.writeFailure(out, failure);
+                            } else {
+                                CallCodec.writeSuccess(out, call.message);
+                            }
+                        }),
                         Stream.concat(
                                         samples(KvMethod::reply).stream(),
-                                        Stream.of(
-                                                new Call(
-                                                        ThriftFrame.Encoding.COMPACT,
-                                                        KvMethod.GET,
-                                                        Overload.MEMORY.detail())))
+                                        Stream.of(new Call(
+                                                ThriftFrame.Encoding.COMPACT, KvMethod.GET, Overload.MEMORY.detail())))
                                 .toList())
                 .orWith(TException.class)
                 .withDamagedMax(1_000);
@@ -99,24 +88,18 @@ public final class ThriftCallParsers {
         List<Call> calls = new ArrayList<>();
         for (KvMethod<?, ?> method : KvMethod.all()) {
             for (Message message : Samples.messagesLike(type.apply(method))) {
-                calls.add(
-                        new Call(
-                                calls.size() % 2 == 0
-                                        ? ThriftFrame.Encoding.COMPACT
-                                        : ThriftFrame.Encoding.BINARY,
-                                method,
-                                message));
+                calls.add(new Call(
+                        calls.size() % 2 == 0 ? ThriftFrame.Encoding.COMPACT : ThriftFrame.Encoding.BINARY,
+                        method,
+                        message));
             }
         }
         return calls;
     }
 
     private static Bytes write(Call call, ThriftFrame.Body body) throws TException {
-        TMemoryBuffer frame =
-                ThriftFrame.write(
-                        call.encoding,
-                        new TMessage(CallCodec.function(call.method), TMessageType.CALL, 1),
-                        body);
+        TMemoryBuffer frame = ThriftFrame.write(
+                call.encoding, new TMessage(CallCodec.function(call.method), TMessageType.CALL, 1), body);
         return Bytes.wrap(frame.getArray(), 0, frame.length());
     }
 
@@ -125,12 +108,11 @@ public final class ThriftCallParsers {
         Bytes small = Fields.write(out -> Fields.bytes(out, Samples.VALUE));
         Bytes large = Fields.write(out -> Fields.bytes(out, Bytes.wrap(new byte[300])));
         return Parser.of(
-                        () ->
-                                List.of(
-                                        small,
-                                        Parts.join(
-                                                small.slice(0, 6),
-                                                small.slice(6, small.size()).concat(large))),
+                        () -> List.of(
+                                small,
+                                Parts.join(
+                                        small.slice(0, 6),
+                                        small.slice(6, small.size()).concat(large))),
                         ThriftCallParsers::readFrames)
                 .refusingWith(DecoderException.class)
                 .withDamagedMax(200);
@@ -138,10 +120,8 @@ public final class ThriftCallParsers {
 
     private static int readFrames(Bytes input) throws Exception {
         AtomicLong held = new AtomicLong();
-        FrameDecoder.Memory memory =
-                bytes -> held.get() + bytes <= 150 && held.addAndGet(bytes) >= 0;
-        EmbeddedChannel channel =
-                new EmbeddedChannel(new FrameDecoder(256, 1024, memory, Long.MAX_VALUE / 2));
+        FrameDecoder.Memory memory = bytes -> held.get() + bytes <= 150 && held.addAndGet(bytes) >= 0;
+        EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder(256, 1024, memory, Long.MAX_VALUE / 2));
         try {
             for (Bytes read : Parts.split(input)) {
                 channel.writeInbound(Unpooled.wrappedBuffer(read.toByteArray()));

@@ -19,11 +19,6 @@ public final class MockParsers {
                         new MockMessage.VoteReply(3, true),
                         new MockMessage.AppendReply(3, true, 2, 1),
                         new MockMessage.Append(
-                                3,
-                                1,
-                                1,
-                                1,
-                                1,
-                                List.of(new MockMessage.Entry(3, false, Samples.VALUE)))));
+                                3, 1, 1, 1, 1, List.of(new MockMessage.Entry(3, false, Samples.VALUE)))));
     }
 }

@@ -28,14 +28,12 @@ public final class PaxosRecordParsers {
     }
 
     public static Parser logs() {
-        List<Bytes> log =
-                List.of(
-                        Records.promised(BALLOT),
-                        Records.accepted(items()),
-                        Records.chosen(items().subList(2, 3)),
-                        Records.checkpoint(BALLOT, 0, 3));
-        return LogParser.of(
-                log, new PaxosLogFormat(), RecordText::of, header(configuration("majority")));
+        List<Bytes> log = List.of(
+                Records.promised(BALLOT),
+                Records.accepted(items()),
+                Records.chosen(items().subList(2, 3)),
+                Records.checkpoint(BALLOT, 0, 3));
+        return LogParser.of(log, new PaxosLogFormat(), RecordText::of, header(configuration("majority")));
     }
 
     public static Parser configurations() {

@@ -30,20 +30,16 @@ public final class RaftRecordParsers {
     }
 
     public static Parser logs() {
-        List<Bytes> log =
-                new ArrayList<>(
-                        List.of(
-                                Records.bootstrap(JOINT),
-                                Records.hardState(new HardState(2, Optional.of(Samples.PEER), 1)),
-                                Records.beginning(0, 0)));
+        List<Bytes> log = new ArrayList<>(List.of(
+                Records.bootstrap(JOINT),
+                Records.hardState(new HardState(2, Optional.of(Samples.PEER), 1)),
+                Records.beginning(0, 0)));
         entries().forEach(entry -> log.add(entry.encoded()));
-        return LogParser.of(
-                log, new RaftLogFormat(), RecordText::of, new SnapshotHeader(1, JOINT).encode());
+        return LogParser.of(log, new RaftLogFormat(), RecordText::of, new SnapshotHeader(1, JOINT).encode());
     }
 
     public static Parser snapshotHeaders() {
         return Parser.ofRewriter(
-                header -> SnapshotHeader.decode(header).encode(),
-                new SnapshotHeader(1, JOINT).encode());
+                header -> SnapshotHeader.decode(header).encode(), new SnapshotHeader(1, JOINT).encode());
     }
 }

@@ -24,33 +24,22 @@ public final class DigestParsers {
     private DigestParsers() {}
 
     public static Parser messages() {
-        Sample sample =
-                new Sample(
-                        1,
-                        new RejectedPositions(2, new TreeMap<>(Map.of(3L, 4L))),
-                        Optional.of(new Fingerprint(true, KEY, VALUE)),
-                        "why");
-        StateComparison comparison =
-                new StateComparison(
-                        9,
-                        List.of(
-                                new StateComparison.Result(
-                                        PEER, StateComparison.Verdict.EQUAL, KEY, "why")));
+        Sample sample = new Sample(
+                1,
+                new RejectedPositions(2, new TreeMap<>(Map.of(3L, 4L))),
+                Optional.of(new Fingerprint(true, KEY, VALUE)),
+                "why");
+        StateComparison comparison = new StateComparison(
+                9, List.of(new StateComparison.Result(PEER, StateComparison.Verdict.EQUAL, KEY, "why")));
         return Parser.ofRewriter(
-                input ->
-                        Parts.prefixed(
-                                Parts.kind(input), rewrite(Parts.kind(input), Parts.body(input))),
+                input -> Parts.prefixed(Parts.kind(input), rewrite(Parts.kind(input), Parts.body(input))),
                 Parts.prefixed(0, new DigestMessages.Request(1, 2, true, 3).encode()),
                 Parts.prefixed(
-                        1,
-                        new DigestMessages.Answer(DigestMessages.Stage.DONE, 9, Optional.of(sample))
-                                .encode()),
+                        1, new DigestMessages.Answer(DigestMessages.Stage.DONE, 9, Optional.of(sample)).encode()),
                 Parts.prefixed(2, new DigestMessages.Report(1, comparison).encode()),
                 Parts.prefixed(
                         3,
-                        DigestMessages.encode(
-                                new OperationProgress(
-                                        OperationProgress.Kind.DIGEST, "hashes", 1, 2))));
+                        DigestMessages.encode(new OperationProgress(OperationProgress.Kind.DIGEST, "hashes", 1, 2))));
     }
 
     private static Bytes rewrite(int kind, Bytes message) {
@@ -67,17 +56,13 @@ public final class DigestParsers {
         return Parser.of(
                         () -> {
                             Path folder = Scratch.folder("diverged");
-                            new DivergenceMark(folder)
-                                    .set(new ConsensusError.Diverged(9, KEY, VALUE));
-                            return List.of(
-                                    Bytes.wrap(Files.readAllBytes(folder.resolve("diverged"))));
+                            new DivergenceMark(folder).set(new ConsensusError.Diverged(9, KEY, VALUE));
+                            return List.of(Bytes.wrap(Files.readAllBytes(folder.resolve("diverged"))));
                         },
-                        mark ->
-                                Parser.unrefused(() ->
-                                        new DivergenceMark(
-                                                        Scratch.file("diverged", mark).getParent())
-                                                .read()
-                                                .orElseThrow()))
+                        mark -> Parser.unrefused(() -> new DivergenceMark(
+                                        Scratch.file("diverged", mark).getParent())
+                                .read()
+                                .orElseThrow()))
                 .withDamagedMax(100);
     }
 }

@@ -37,8 +37,7 @@ public final class GenerationParsers {
                 input -> ControlMessage.decode(Parts.kind(input), Parts.body(input)),
                 message -> Parts.prefixed(message.kind(), message.encode()),
                 List.of(
-                        new ControlMessage.PrecheckRequest(
-                                        1, 2, "raft", 1, SETTINGS, MEMBERSHIP, VALUE),
+                        new ControlMessage.PrecheckRequest(1, 2, "raft", 1, SETTINGS, MEMBERSHIP, VALUE),
                                 new ControlMessage.PrecheckResponse(1, "why", true),
                         new ControlMessage.GenerationRequest(1),
                                 new ControlMessage.GenerationReport(generation(1), SNAPSHOT),
@@ -46,10 +45,7 @@ public final class GenerationParsers {
     }
 
     public static Parser joinPoints() {
-        return Parser.ofCodec(
-                JoinPoint::decode,
-                JoinPoint::encode,
-                List.of(new JoinPoint(generation(1), SNAPSHOT, 2)));
+        return Parser.ofCodec(JoinPoint::decode, JoinPoint::encode, List.of(new JoinPoint(generation(1), SNAPSHOT, 2)));
     }
 
     public static Parser chains() {

@@ -25,33 +25,20 @@ public final class HistoryParsers {
                 Hello::decode,
                 Hello::encode,
                 List.of(
-                        new Hello(
-                                STORAGE,
-                                ID,
-                                ID,
-                                "b:1",
-                                true,
-                                new Hello.Belongs(HISTORY, true, false, true, false)),
-                        new Hello(
-                                STORAGE,
-                                ID,
-                                ID,
-                                "b:1",
-                                false,
-                                new Hello.Fresh(List.of(SELF), 1, QUORUM, true))));
+                        new Hello(STORAGE, ID, ID, "b:1", true, new Hello.Belongs(HISTORY, true, false, true, false)),
+                        new Hello(STORAGE, ID, ID, "b:1", false, new Hello.Fresh(List.of(SELF), 1, QUORUM, true))));
     }
 
     public static Parser records() {
         return Parser.ofCodec(
                         note -> HistoryRecord.read(key -> Optional.of(note)),
                         HistoryRecord::encode,
-                        List.of(
-                                new HistoryRecord(
-                                        Optional.of(HISTORY),
-                                        true,
-                                        Optional.of("a"),
-                                        Optional.of("b"),
-                                        List.of(List.of(SELF, PEER)))))
+                        List.of(new HistoryRecord(
+                                Optional.of(HISTORY),
+                                true,
+                                Optional.of("a"),
+                                Optional.of("b"),
+                                List.of(List.of(SELF, PEER)))))
                 .refusingWith(ConsensusException.class);
     }
 }

@@ -21,24 +21,15 @@ public final class HostParsers {
 
     public static Parser messages() {
         return Parser.ofRewriter(
-                input ->
-                        Parts.prefixed(
-                                Parts.kind(input), rewrite(Parts.kind(input), Parts.body(input))),
-                Parts.prefixed(
-                        HostMessages.OFFER,
-                        HostMessages.offer(new HostMessages.Offer(SNAPSHOT, VALUE))),
-                Parts.prefixed(
-                        HostMessages.FETCH, HostMessages.fetch(new HostMessages.Fetch(7, 0))),
-                Parts.prefixed(
-                        HostMessages.CHUNK,
-                        HostMessages.chunk(new HostMessages.Chunk(7, 0, VALUE))),
+                input -> Parts.prefixed(Parts.kind(input), rewrite(Parts.kind(input), Parts.body(input))),
+                Parts.prefixed(HostMessages.OFFER, HostMessages.offer(new HostMessages.Offer(SNAPSHOT, VALUE))),
+                Parts.prefixed(HostMessages.FETCH, HostMessages.fetch(new HostMessages.Fetch(7, 0))),
+                Parts.prefixed(HostMessages.CHUNK, HostMessages.chunk(new HostMessages.Chunk(7, 0, VALUE))),
                 Parts.prefixed(HostMessages.RECEIVED, HostMessages.position(7)),
                 Parts.prefixed(
-                        HostMessages.INTRODUCTION,
-                        HostMessages.introduction(new HostMessages.Introduction(BOOT, ID))),
+                        HostMessages.INTRODUCTION, HostMessages.introduction(new HostMessages.Introduction(BOOT, ID))),
                 Parts.prefixed(
-                        HostMessages.INTRODUCTION_ACK,
-                        HostMessages.ack(new HostMessages.IntroductionAck(ID, BOOT))));
+                        HostMessages.INTRODUCTION_ACK, HostMessages.ack(new HostMessages.IntroductionAck(ID, BOOT))));
     }
 
     private static Bytes rewrite(int kind, Bytes payload) {
@@ -46,8 +37,7 @@ public final class HostParsers {
             case HostMessages.OFFER -> HostMessages.offer(HostMessages.readOffer(payload));
             case HostMessages.FETCH -> HostMessages.fetch(HostMessages.readFetch(payload));
             case HostMessages.CHUNK -> HostMessages.chunk(HostMessages.readChunk(payload));
-            case HostMessages.INTRODUCTION ->
-                    HostMessages.introduction(HostMessages.readIntroduction(payload));
+            case HostMessages.INTRODUCTION -> HostMessages.introduction(HostMessages.readIntroduction(payload));
             case HostMessages.INTRODUCTION_ACK -> HostMessages.ack(HostMessages.readAck(payload));
             default -> HostMessages.position(HostMessages.readPosition(payload));
         };

@@ -9,10 +9,10 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
 import io.quorate.api.MembershipChange;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.runtime.support.Fields;
+import io.quorate.support.ReservedGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +38,7 @@ public final class NodeParsers {
                         new NodeMessage.Change(1, 2, LINEAGE, new MembershipChange(3, MEMBERS)),
                         new NodeMessage.Stale(2, 3, 4),
                         new NodeMessage.Absent(2),
-                        new NodeMessage.Added(
-                                List.of(new NodeMessage.Added.Entry(7, LINEAGE, true)), true),
+                        new NodeMessage.Added(List.of(new NodeMessage.Added.Entry(7, LINEAGE, true)), true),
                         new NodeMessage.Clock(1_800_000_000_000L),
                         new NodeMessage.Restoring(List.of(1, 2))));
     }
@@ -56,10 +55,9 @@ public final class NodeParsers {
         return Parser.ofCodec(
                 NodeParsers::unbundle,
                 Bundle::encode,
-                List.of(
-                        List.of(
-                                new GroupMessage(ReservedGroups.HOSTED_ENGINES, 2, 0, frame),
-                                new GroupMessage(ReservedGroups.HOSTED_SUBMIT, 0, 1, frame))));
+                List.of(List.of(
+                        new GroupMessage(ReservedGroups.HOSTED_ENGINES, 2, 0, frame),
+                        new GroupMessage(ReservedGroups.HOSTED_SUBMIT, 0, 1, frame))));
     }
 
     private static List<GroupMessage> unbundle(Bytes payload) {
@@ -72,18 +70,12 @@ public final class NodeParsers {
         return Parser.ofCodec(
                 note -> Fields.read(note, InheritedRoles::read),
                 InheritedRoles::encode,
-                List.of(
-                        Map.of(
-                                7,
-                                new InheritedRoles.Place(
-                                        LINEAGE, NodeId.of(3), Member.Role.VOTER))));
+                List.of(Map.of(7, new InheritedRoles.Place(LINEAGE, NodeId.of(3), Member.Role.VOTER))));
     }
 
     public static Parser catalogs() {
         Bytes replica =
-                CatalogContents.put(
-                        new StoredReplica(
-                                1, LINEAGE, true, 2, FOUNDING, Map.of(0, 16), Map.of(1, VALUE)));
+                CatalogContents.put(new StoredReplica(1, LINEAGE, true, 2, FOUNDING, Map.of(0, 16), Map.of(1, VALUE)));
         return Parser.ofCodec(
                         input -> rewrite(input),
                         Parts::join,

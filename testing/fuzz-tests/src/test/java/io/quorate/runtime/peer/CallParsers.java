@@ -34,13 +34,12 @@ public final class CallParsers {
     public static Parser calls() {
         return Parser.of(
                 CallParsers::callsAndAnswers,
-                input ->
-                        Parser.unrefused(() -> {
-                            DirectTransport transport = new DirectTransport();
-                            CompletableFuture<Bytes> answer = callOver(transport);
-                            transport.receive(GROUP, Parts.kind(input), Parts.body(input));
-                            return answer;
-                        }));
+                input -> Parser.unrefused(() -> {
+                    DirectTransport transport = new DirectTransport();
+                    CompletableFuture<Bytes> answer = callOver(transport);
+                    transport.receive(GROUP, Parts.kind(input), Parts.body(input));
+                    return answer;
+                }));
     }
 
     private static CompletableFuture<Bytes> callOver(Transport transport) {
@@ -55,21 +54,17 @@ public final class CallParsers {
         callOver(transport);
         transport.receive(GROUP, 0, transport.sent().get(0).payload());
         List<Bytes> seeds = new ArrayList<>(sentOver(transport));
-        for (ConsensusError error :
-                List.of(
-                        new ConsensusError.NotLeader(Optional.of(MEMBERS.get(0))),
-                        new ConsensusError.StaleMembership(1, 2),
-                        new ConsensusError.Timeout(Duration.ofSeconds(1)),
-                        new ConsensusError.LeadershipLost("why"),
-                        new ConsensusError.Overloaded("what", 1),
-                        new ConsensusError.Invalid("why"))) {
-            seeds.add(
-                    Parts.prefixed(
-                            2,
-                            Fields.write(out -> {
-                                out.writeLong(1);
-                                ErrorCodec.write(error, out);
-                            })));
+        for (ConsensusError error : List.of(
+                new ConsensusError.NotLeader(Optional.of(MEMBERS.get(0))),
+                new ConsensusError.StaleMembership(1, 2),
+                new ConsensusError.Timeout(Duration.ofSeconds(1)),
+                new ConsensusError.LeadershipLost("why"),
+                new ConsensusError.Overloaded("what", 1),
+                new ConsensusError.Invalid("why"))) {
+            seeds.add(Parts.prefixed(2, Fields.write(out -> {
+                out.writeLong(1);
+                ErrorCodec.write(error, out);
+            })));
         }
         return seeds;
     }
@@ -79,21 +74,16 @@ public final class CallParsers {
         return Parser.of(
                 () -> {
                     DirectTransport transport = new DirectTransport();
-                    linkOver(transport)
-                            .send(
-                                    PEER,
-                                    ForwardLink.Kind.OUTCOME,
-                                    new Run(1, 2, List.of(KEY, VALUE)));
+                    linkOver(transport).send(PEER, ForwardLink.Kind.OUTCOME, new Run(1, 2, List.of(KEY, VALUE)));
                     return sentOver(transport);
                 },
-                input ->
-                        Parser.unrefused(() -> {
-                            DirectTransport transport = new DirectTransport();
-                            ForwardLink link = linkOver(transport);
-                            link.listen(link::send);
-                            transport.receive(GROUP, Parts.kind(input), Parts.body(input));
-                            return transport;
-                        }));
+                input -> Parser.unrefused(() -> {
+                    DirectTransport transport = new DirectTransport();
+                    ForwardLink link = linkOver(transport);
+                    link.listen(link::send);
+                    transport.receive(GROUP, Parts.kind(input), Parts.body(input));
+                    return transport;
+                }));
     }
 
     private static ForwardLink linkOver(Transport transport) {

@@ -14,10 +14,7 @@ public final class RejoinParsers {
     public static Parser messages() {
         return Parser.ofRewriter(
                 input -> rewrite(Parts.kind(input), Parts.body(input)),
-                Parts.prefixed(
-                        0,
-                        new RejoinMessages.Standing(true, Optional.of(Samples.MEMBERS.get(0)))
-                                .encode()),
+                Parts.prefixed(0, new RejoinMessages.Standing(true, Optional.of(Samples.MEMBERS.get(0))).encode()),
                 Parts.prefixed(1, new RejoinMessages.Chunk(7, 0).encode()),
                 Parts.prefixed(2, new RejoinMessages.State("history", 7).encode()));
     }

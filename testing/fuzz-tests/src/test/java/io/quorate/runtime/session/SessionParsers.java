@@ -6,12 +6,12 @@ import static io.quorate.fuzz.Samples.VALUE;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.NodeId;
-import io.quorate.support.session.SessionTable;
 import io.quorate.fuzz.Parser;
 import io.quorate.fuzz.Parts;
 import io.quorate.fuzz.Samples;
 import io.quorate.runtime.support.Fields;
 import io.quorate.runtime.support.StateWithCommands;
+import io.quorate.support.session.SessionTable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -36,16 +36,13 @@ public final class SessionParsers {
                         new SessionCommand.OpenForCaller(5, 1000, Long.MIN_VALUE),
                         new SessionCommand.CloseForCaller(Long.MIN_VALUE),
                         new SessionCommand.Call(5, 1, 2, 1, null, VALUE, false),
-                        new SessionCommand.Call(
-                                5, 1, 3, 1, new SessionCommand.Key(1000, 9, KEY), VALUE, true)));
+                        new SessionCommand.Call(5, 1, 3, 1, new SessionCommand.Key(1000, 9, KEY), VALUE, true)));
     }
 
     public static Parser contextCommands() {
         return Parser.<ContextCommand>ofCodec(
-                body ->
-                        ContextCommand.decode(
-                                Parser.required(
-                                        Optional.of(marked(body)).filter(ContextCommand::isOne))),
+                body -> ContextCommand.decode(
+                        Parser.required(Optional.of(marked(body)).filter(ContextCommand::isOne))),
                 command -> unmarked(command.encode()),
                 List.of(
                         new ContextCommand.Announce(5, new TreeMap<>(Map.of(Samples.SELF, 2))),
@@ -67,52 +64,39 @@ public final class SessionParsers {
     public static Parser announcements() {
         Announcements own = new Announcements(Samples.SELF, 2, () -> 3, () -> 0);
         own.setClientAddress(() -> "host1:7300");
-        return Parser.of(
-                () -> List.of(Fields.write(own::writeOwn)),
-                input -> {
-                    Announcements heard = new Announcements(NodeId.of(9), 0, () -> 0, () -> 0);
-                    if (input.size() >= Announcements.BYTES_MIN) {
-                        heard.read(Samples.SELF, input.asByteBuffer());
-                    }
-                    return heard.clientAddressOf(Samples.SELF);
-                });
+        return Parser.of(() -> List.of(Fields.write(own::writeOwn)), input -> {
+            Announcements heard = new Announcements(NodeId.of(9), 0, () -> 0, () -> 0);
+            if (input.size() >= Announcements.BYTES_MIN) {
+                heard.read(Samples.SELF, input.asByteBuffer());
+            }
+            return heard.clientAddressOf(Samples.SELF);
+        });
     }
 
     public static Parser outcomes() {
         return Parser.ofCodec(
                 Outcome::decode,
                 Outcome::encode,
-                List.of(
-                        Outcome.applied(VALUE),
-                        Outcome.applied(SessionCommand.MARK),
-                        Outcome.retry("why")));
+                List.of(Outcome.applied(VALUE), Outcome.applied(SessionCommand.MARK), Outcome.retry("why")));
     }
 
     /** The rows in front of an application's snapshot, which are then loaded. */
     public static Parser snapshots() {
-        return Parser.of(
-                        () ->
-                                List.of(
-                                        VALUE,
-                                        Fields.write(
-                                                out -> SnapshotWithRows.writeRows(rows(), out))),
-                        input -> {
-                            SnapshotWithRows snapshot = SnapshotWithRows.open(Parts.stream(input));
-                            new StateVersion(2, 0).checkReads(snapshot.rows());
-                            Deduplicator tables =
-                                    new Deduplicator(
-                                            new StateWithCommands.Writer(
-                                                    OutputStream.nullOutputStream()),
-                                            new SessionRows(false),
-                                            (session, sequence, outcome, at) -> {},
-                                            position -> {});
-                            try {
-                                tables.load(snapshot.rows(), snapshot.packedKeys());
-                            } finally {
-                                tables.keys().heap().set(0);
-                            }
-                            return tables.captureRows();
-                        })
+        return Parser.of(() -> List.of(VALUE, Fields.write(out -> SnapshotWithRows.writeRows(rows(), out))), input -> {
+                    SnapshotWithRows snapshot = SnapshotWithRows.open(Parts.stream(input));
+                    new StateVersion(2, 0).checkReads(snapshot.rows());
+                    Deduplicator tables = new Deduplicator(
+                            new StateWithCommands.Writer(OutputStream.nullOutputStream()),
+                            new SessionRows(false),
+                            (session, sequence, outcome, at) -> {},
+                            position -> {});
+                    try {
+                        tables.load(snapshot.rows(), snapshot.packedKeys());
+                    } finally {
+                        tables.keys().heap().set(0);
+                    }
+                    return tables.captureRows();
+                })
                 .orWith(IOException.class)
                 .orWith(ConsensusException.class)
                 .orWith(IllegalStateException.class);
@@ -124,12 +108,14 @@ public final class SessionParsers {
         return List.of(
                 Map.entry(SessionRows.TIME_KEY, SessionRows.encodeTime(5, true)),
                 Map.entry(
-                        SessionRows.sessionKey(1), sessions.sessions().iterator().next().encode()),
+                        SessionRows.sessionKey(1),
+                        sessions.sessions().iterator().next().encode()),
                 Map.entry(SessionRows.outcomeKey(1, 1), VALUE),
                 Map.entry(
                         SessionRows.VERSIONS_KEY,
                         VersionTable.NONE.with(Map.of(Samples.SELF, 2)).encode()),
-                Map.entry(SessionRows.WRITER_KEY, new StateVersion(2, 1).encode().orElseThrow()),
+                Map.entry(
+                        SessionRows.WRITER_KEY, new StateVersion(2, 1).encode().orElseThrow()),
                 SessionRows.rowOf(TimerTable.Timer.at(KEY, 3, 9)),
                 SessionRows.rowOf(new UsedKey(KEY, 9, 1, VALUE)));
     }

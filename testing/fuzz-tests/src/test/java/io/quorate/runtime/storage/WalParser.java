@@ -36,28 +36,25 @@ public final class WalParser {
 
     private static final List<Integer> GROUPS = List.of(0, 1);
     private static final Settings SETTINGS = Settings.defaults(new SmallSegments());
-    private static final LogFormats FORMATS =
-            (owner, notes) -> new TreeMap<>(Map.of(0, new Verbatim()));
-    private static final LogListener IGNORED =
-            new LogListener() {
-                @Override
-                public void durable(long lsn) {}
+    private static final LogFormats FORMATS = (owner, notes) -> new TreeMap<>(Map.of(0, new Verbatim()));
+    private static final LogListener IGNORED = new LogListener() {
+        @Override
+        public void durable(long lsn) {}
 
-                @Override
-                public void failed(ConsensusError error) {}
-            };
+        @Override
+        public void failed(ConsensusError error) {}
+    };
 
     private WalParser() {}
 
     public static Parser storages() {
         return Parser.of(
-                        () ->
-                                List.of(
-                                        seed("raft", 1, 1),
-                                        seed("raft", 3, 1),
-                                        seed("raft", 5, 5),
-                                        seed(SharedStorage.OWNER, 2, 2),
-                                        withRawOutlines(seed("raft", 1, 1))),
+                        () -> List.of(
+                                seed("raft", 1, 1),
+                                seed("raft", 3, 1),
+                                seed("raft", 5, 5),
+                                seed(SharedStorage.OWNER, 2, 2),
+                                withRawOutlines(seed("raft", 1, 1))),
                         WalParser::read)
                 .refusingWith(ConsensusException.class)
                 .orWith(IOException.class)
@@ -67,14 +64,11 @@ public final class WalParser {
     private static Bytes seed(String engine, int batches, long firstKept) throws IOException {
         Disk disk = LogImage.emptyDisk();
         Queue<Runnable> lane = new ArrayDeque<>();
-        try (Storage storage =
-                open(
-                        disk,
-                        new Identity(Samples.CLUSTER, Samples.SELF, engine, Samples.ID),
-                        lane::add)) {
+        try (Storage storage = open(disk, new Identity(Samples.CLUSTER, Samples.SELF, engine, Samples.ID), lane::add)) {
             storage.putNote(0, Samples.VALUE);
-            List<ReplicaLog> logs =
-                    GROUPS.stream().map(group -> storage.openLog(group, IGNORED)).toList();
+            List<ReplicaLog> logs = GROUPS.stream()
+                    .map(group -> storage.openLog(group, IGNORED))
+                    .toList();
             logs.forEach(log -> log.replay((lsn, record) -> {}));
             for (int i = 0; i < batches; i++) {
                 logs.forEach(log -> log.append(List.of(Samples.VALUE)));
@@ -88,13 +82,9 @@ public final class WalParser {
 
     /** The size of an outline's entry is repaired with its checksum, so only these damage it. */
     private static Bytes withRawOutlines(Bytes image) {
-        return Parts.join(
-                Parts.split(image).stream()
-                        .map(part ->
-                                Parts.kind(part) == 'o'
-                                        ? Parts.prefixed('O', Parts.body(part))
-                                        : part)
-                        .toList());
+        return Parts.join(Parts.split(image).stream()
+                .map(part -> Parts.kind(part) == 'o' ? Parts.prefixed('O', Parts.body(part)) : part)
+                .toList());
     }
 
     private static void runAll(Queue<Runnable> lane) {
@@ -139,14 +129,12 @@ public final class WalParser {
     }
 
     private static Storage open(Disk disk, Identity owner, Executor lane) {
-        return RepairableStorage.open(
-                        disk, contextOf(owner), lane, Samples.ID, FORMATS, repaired -> {})
+        return RepairableStorage.open(disk, contextOf(owner), lane, Samples.ID, FORMATS, repaired -> {})
                 .storage();
     }
 
     private static StorageContext contextOf(Identity owner) {
-        return new StorageContext(
-                owner.cluster(), owner.node(), owner.engine(), Path.of("unused"), SETTINGS);
+        return new StorageContext(owner.cluster(), owner.node(), owner.engine(), Path.of("unused"), SETTINGS);
     }
 
     /** Allows segments that a few batches fill. */
@@ -165,9 +153,7 @@ public final class WalParser {
         @Override
         public List<Setting> settings() {
             return Stream.of(WalStorageProvider.SEGMENT_BYTES, WalStorageProvider.BATCH_BYTES)
-                    .map(key ->
-                            Setting.size(
-                                    key, LogImage.SEGMENT_BYTES, 1, LogImage.SEGMENT_BYTES, key))
+                    .map(key -> Setting.size(key, LogImage.SEGMENT_BYTES, 1, LogImage.SEGMENT_BYTES, key))
                     .toList();
         }
     }

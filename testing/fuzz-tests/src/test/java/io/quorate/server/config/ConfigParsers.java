@@ -15,16 +15,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node's config, in each dialect. One without mistakes must give a node its settings. The reader
- * looks at the files that a config names, so each path is replaced by one in the scratch folder.
+ * A node's config, in each dialect. One without mistakes must give a node its settings. The reader looks at the files
+ * that a config names, so each path is replaced by one in the scratch folder.
  */
 public final class ConfigParsers {
 
     private static final ConfigSchema SCHEMA = new ConfigSchema();
     private static final ConfigReader READER = new ConfigReader();
 
-    private static final String OWN =
-            """
+    private static final String OWN = """
             [[cluster.members]]
             id = 1
             address = "localhost:7001"
@@ -38,11 +37,9 @@ public final class ConfigParsers {
             data_dir = "data"
             """;
 
-    private static final String INLINE_MEMBERS =
-            "cluster.members = [{id = 1, address = \"localhost:7001\"}]";
+    private static final String INLINE_MEMBERS = "cluster.members = [{id = 1, address = \"localhost:7001\"}]";
 
-    private static final String NUMBERED_REPLICAS =
-            """
+    private static final String NUMBERED_REPLICAS = """
             [consensus]
             replica_id = 1
             transport_type = "tcp"
@@ -54,15 +51,13 @@ public final class ConfigParsers {
             insecure = true
             """;
 
-    private static final String REPLICA_ENDPOINTS =
-            """
+    private static final String REPLICA_ENDPOINTS = """
             [deployment]
             instance_id = 0
             replica_endpoints = ["localhost:2000", "localhost:50000", "tcp://localhost:64000/"]
             """;
 
-    private static final String INITIAL_MEMBERS =
-            """
+    private static final String INITIAL_MEMBERS = """
             node = { id = 1, client_addr = "0.0.0.0:7000", internal_addr = "0.0.0.0:7001" }
             [cluster]
             replication_factor = 3
@@ -76,17 +71,13 @@ public final class ConfigParsers {
     /** The first byte chooses the protocol of the clients' addresses. */
     public static Parser files() {
         return Parser.of(
-                        () ->
-                                Parts.texts(
-                                        "0" + OWN,
-                                        "0" + INLINE_MEMBERS,
-                                        "1" + NUMBERED_REPLICAS,
-                                        "0" + REPLICA_ENDPOINTS,
-                                        "1" + INITIAL_MEMBERS),
-                        input ->
-                                readFile(
-                                        Parts.body(input),
-                                        Parts.kind(input) % 2 == 0 ? "grpc" : "thrift"))
+                        () -> Parts.texts(
+                                "0" + OWN,
+                                "0" + INLINE_MEMBERS,
+                                "1" + NUMBERED_REPLICAS,
+                                "0" + REPLICA_ENDPOINTS,
+                                "1" + INITIAL_MEMBERS),
+                        input -> readFile(Parts.body(input), Parts.kind(input) % 2 == 0 ? "grpc" : "thrift"))
                 .withExtremes(
                         Bytes.utf8("0a=" + "[".repeat(20_000)),
                         Bytes.utf8("0a=" + "{a=".repeat(10_000)),
@@ -96,46 +87,37 @@ public final class ConfigParsers {
 
     private static Config readFile(Bytes content, String protocol) throws IOException {
         // A comment with this name makes the reader look at the path in front of it.
-        Parser.required(
-                Optional.of(content)
-                        .filter(text ->
-                                !text.toUtf8().replace("\0", "").contains("/quorate.toml")));
+        Parser.required(Optional.of(content)
+                .filter(text -> !text.toUtf8().replace("\0", "").contains("/quorate.toml")));
         Path file = Scratch.file("config", content);
-        return checked(
-                Parser.unrefused(() -> {
-                    ConfigSources sources = new ConfigSources(SCHEMA, protocol, Map.of());
-                    sources.readFile(file);
-                    return READER.read(file, Map.of(), confined(sources), protocol);
-                }));
+        return checked(Parser.unrefused(() -> {
+            ConfigSources sources = new ConfigSources(SCHEMA, protocol, Map.of());
+            sources.readFile(file);
+            return READER.read(file, Map.of(), confined(sources), protocol);
+        }));
     }
 
     /** Each line is the argument of a {@code --set}. */
     public static Parser overrides() {
         return Parser.of(
-                        () ->
-                                Parts.texts(
-                                        "0kv.value_bytes_max=2MiB\nconsensus.proposal_timeout=5s",
-                                        "1consensus.raft.election_timeout_max=2s\nconsensus.command_bytes_max=4MiB"),
+                        () -> Parts.texts(
+                                "0kv.value_bytes_max=2MiB\nconsensus.proposal_timeout=5s",
+                                "1consensus.raft.election_timeout_max=2s\nconsensus.command_bytes_max=4MiB"),
                         input -> {
-                            List<String> sets =
-                                    new ArrayList<>(Parts.body(input).toUtf8().lines().toList());
-                            Path file =
-                                    Scratch.file(
-                                            "config",
-                                            Bytes.utf8(
-                                                    Parts.kind(input) % 2 == 0
-                                                            ? "deployment.mode = 'standalone'"
-                                                            : OWN.replace(
-                                                                    "\"paxos\"", "\"raft\"")));
-                            return checked(
-                                    Parser.unrefused(() -> {
-                                        ConfigSources sources =
-                                                new ConfigSources(
-                                                        SCHEMA, ClientProtocols.MAIN, Map.of());
-                                        sources.readSets(sets);
-                                        sets.addAll(confined(sources));
-                                        return READER.read(file, Map.of(), sets);
-                                    }));
+                            List<String> sets = new ArrayList<>(
+                                    Parts.body(input).toUtf8().lines().toList());
+                            Path file = Scratch.file(
+                                    "config",
+                                    Bytes.utf8(
+                                            Parts.kind(input) % 2 == 0
+                                                    ? "deployment.mode = 'standalone'"
+                                                    : OWN.replace("\"paxos\"", "\"raft\"")));
+                            return checked(Parser.unrefused(() -> {
+                                ConfigSources sources = new ConfigSources(SCHEMA, ClientProtocols.MAIN, Map.of());
+                                sources.readSets(sets);
+                                sets.addAll(confined(sources));
+                                return READER.read(file, Map.of(), sets);
+                            }));
                         })
                 .withDamagedMax(40);
     }
@@ -153,7 +135,9 @@ public final class ConfigParsers {
 
     private static Config checked(Config config) {
         Parser.required(Optional.of(config).filter(read -> read.mistakes().isEmpty()));
-        NodeId node = config.members().isEmpty() ? Samples.SELF : config.members().get(0).id();
+        NodeId node = config.members().isEmpty()
+                ? Samples.SELF
+                : config.members().get(0).id();
         Parser.unrefused(() -> NodeConfigs.of(config, node));
         return config;
     }

@@ -18,18 +18,16 @@ import java.util.Optional;
 /** The conversion of clients' requests, which Protobuf has decoded. */
 public final class RequestParsers {
 
-    private static final CommandCheck CHECK =
-            new CommandCheck(new KvLimits(64, 256), bytes -> Optional.empty());
+    private static final CommandCheck CHECK = new CommandCheck(new KvLimits(64, 256), bytes -> Optional.empty());
 
     private RequestParsers() {}
 
     public static Parser writes() {
         return Parser.of(
-                        () ->
-                                Samples.messagesLike(WriteRequest.getDefaultInstance()).stream()
-                                        .filter(request -> !((WriteRequest) request).hasDryRun())
-                                        .map(request -> Bytes.wrap(request.toByteArray()))
-                                        .toList(),
+                        () -> Samples.messagesLike(WriteRequest.getDefaultInstance()).stream()
+                                .filter(request -> !((WriteRequest) request).hasDryRun())
+                                .map(request -> Bytes.wrap(request.toByteArray()))
+                                .toList(),
                         input -> convert(WriteRequest.parseFrom(input.toByteArray())))
                 .refusingWith(InvalidProtocolBufferException.class)
                 .orWith(KvException.class);
@@ -58,18 +56,13 @@ public final class RequestParsers {
 
     public static Parser faults() {
         return Parser.of(
-                        () ->
-                                List.of(
-                                        Bytes.wrap(
-                                                SetFaultRequest.newBuilder()
-                                                        .setKind(SetFaultRequest.Kind.CONFLICT)
-                                                        .setPerMillion(5)
-                                                        .setDurationMillis(9)
-                                                        .build()
-                                                        .toByteArray())),
-                        input ->
-                                CommandConversion.fault(
-                                        SetFaultRequest.parseFrom(input.toByteArray())))
+                        () -> List.of(Bytes.wrap(SetFaultRequest.newBuilder()
+                                .setKind(SetFaultRequest.Kind.CONFLICT)
+                                .setPerMillion(5)
+                                .setDurationMillis(9)
+                                .build()
+                                .toByteArray())),
+                        input -> CommandConversion.fault(SetFaultRequest.parseFrom(input.toByteArray())))
                 .refusingWith(InvalidProtocolBufferException.class)
                 .orWith(KvException.class);
     }

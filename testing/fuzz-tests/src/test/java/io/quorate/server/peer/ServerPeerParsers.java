@@ -9,7 +9,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.quorate.api.Bytes;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.fuzz.DirectTransport;
 import io.quorate.fuzz.EmptyService;
@@ -28,6 +27,7 @@ import io.quorate.server.peer.v1.NodeInfo;
 import io.quorate.server.thread.Scheduler;
 import io.quorate.server.tunnel.Tunnels;
 import io.quorate.server.tunnel.v1.Batch;
+import io.quorate.support.ReservedGroups;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,16 +36,10 @@ import java.util.stream.Stream;
 /** The messages between servers. Their listeners drop what they cannot read, and never throw. */
 public final class ServerPeerParsers {
 
-    private static final NodeConfig CONFIG =
-            NodeConfigs.of(
-                    new ConfigReader()
-                            .read(
-                                    null,
-                                    Map.of(),
-                                    List.of(
-                                            "deployment.mode=standalone",
-                                            "cluster.name=" + CLUSTER.name())),
-                    SELF);
+    private static final NodeConfig CONFIG = NodeConfigs.of(
+            new ConfigReader()
+                    .read(null, Map.of(), List.of("deployment.mode=standalone", "cluster.name=" + CLUSTER.name())),
+            SELF);
     private static final Features FEATURES = Features.of(Programs.of(), true);
     private static final Scheduler SCHEDULER = new DirectScheduler();
 
@@ -53,7 +47,8 @@ public final class ServerPeerParsers {
 
     /** A batch of a session of tunnels, whose acceptor has the boot 1. */
     public static Parser relayedBatches() {
-        Batch.Builder batch = Batch.newBuilder().setAcceptorBoot(1).setSession(1).setNumber(1);
+        Batch.Builder batch =
+                Batch.newBuilder().setAcceptorBoot(1).setSession(1).setNumber(1);
         batch.addFramesBuilder().setOpen(ByteString.EMPTY);
         batch.addFramesBuilder().setPiece(ByteString.copyFromUtf8("a"));
         batch.addFramesBuilder().setLastPiece(ByteString.copyFromUtf8("b"));
@@ -61,57 +56,39 @@ public final class ServerPeerParsers {
         batch.addFramesBuilder().setClose(true);
         return Parser.of(
                         () -> List.of(Bytes.wrap(batch.build().toByteArray())),
-                        payload ->
-                                Parser.unrefused(() -> {
-                                    Tunnels tunnels =
-                                            new Tunnels(
-                                                    new LoneNetwork(),
-                                                    (destination, tunnel) -> Optional.of("refused"),
-                                                    SCHEDULER);
-                                    tunnels.receive(SELF, true, payload);
-                                    tunnels.receive(SELF, false, payload);
-                                    tunnels.close();
-                                    return tunnels;
-                                }))
+                        payload -> Parser.unrefused(() -> {
+                            Tunnels tunnels = new Tunnels(
+                                    new LoneNetwork(), (destination, tunnel) -> Optional.of("refused"), SCHEDULER);
+                            tunnels.receive(SELF, true, payload);
+                            tunnels.receive(SELF, false, payload);
+                            tunnels.close();
+                            return tunnels;
+                        }))
                 .withDamagedMax(1_000);
     }
 
     /** The body of a call: the boot that it is for, the calls that have ended, and the request. */
     public static Parser forwardedCalls() {
         return Parser.of(
-                        () ->
-                                Stream.of(KvMethod.WRITE, KvMethod.GET, KvMethod.WATCH)
-                                        .flatMap(method ->
-                                                Stream.of(
-                                                        forwarded(method.name(), method.request()),
-                                                        forwarded("Batch", method.request())))
-                                        .toList(),
-                        body ->
-                                Parser.unrefused(() -> {
-                                    DirectTransport transport = new DirectTransport();
-                                    PeerForwarding forwarding =
-                                            new PeerForwarding(
-                                                    CONFIG,
-                                                    0,
-                                                    transport,
-                                                    directory(transport),
-                                                    SCHEDULER);
-                                    forwarding.serve(
-                                            new PeerForwarding.Services(
-                                                    new EmptyService(),
-                                                    new EmptyService(),
-                                                    new EmptyService()));
-                                    forwarding.start();
-                                    transport.receive(
-                                            ReservedGroups.FORWARDED_CALLS,
-                                            0,
-                                            Fields.write(out -> {
-                                                out.writeLong(1);
-                                                out.writeLong(1);
-                                                Fields.bytes(out, body);
-                                            }));
-                                    return transport;
-                                }))
+                        () -> Stream.of(KvMethod.WRITE, KvMethod.GET, KvMethod.WATCH)
+                                .flatMap(method -> Stream.of(
+                                        forwarded(method.name(), method.request()),
+                                        forwarded("Batch", method.request())))
+                                .toList(),
+                        body -> Parser.unrefused(() -> {
+                            DirectTransport transport = new DirectTransport();
+                            PeerForwarding forwarding =
+                                    new PeerForwarding(CONFIG, 0, transport, directory(transport), SCHEDULER);
+                            forwarding.serve(new PeerForwarding.Services(
+                                    new EmptyService(), new EmptyService(), new EmptyService()));
+                            forwarding.start();
+                            transport.receive(ReservedGroups.FORWARDED_CALLS, 0, Fields.write(out -> {
+                                out.writeLong(1);
+                                out.writeLong(1);
+                                Fields.bytes(out, body);
+                            }));
+                            return transport;
+                        }))
                 .withDamagedMax(1_000);
     }
 
@@ -126,12 +103,9 @@ public final class ServerPeerParsers {
 
     public static Parser nodeInfos() {
         return Parser.of(
-                        () ->
-                                List.of(
-                                        Bytes.wrap(
-                                                Samples.messagesLike(NodeInfo.getDefaultInstance())
-                                                        .get(0)
-                                                        .toByteArray())),
+                        () -> List.of(Bytes.wrap(Samples.messagesLike(NodeInfo.getDefaultInstance())
+                                .get(0)
+                                .toByteArray())),
                         input -> {
                             PeerDirectory directory = directory(new DirectTransport());
                             directory.record(PEER, 1, NodeInfo.parseFrom(input.toByteArray()));

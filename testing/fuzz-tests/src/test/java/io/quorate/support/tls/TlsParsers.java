@@ -23,16 +23,11 @@ public final class TlsParsers {
     /** Only the wrappers of keys and certificates are ours; the JDK parses what is in them. */
     public static Parser tlsFiles() {
         PublicKey wanted = Parser.unrefused(TlsParsers::publicKey);
-        return Parser.of(
-                        TlsParsers::keysAndCertificates,
-                        input -> {
-                            TlsFile file = new TlsFile(Scratch.file("tls", input));
-                            return List.of(
-                                    file.insteadOfKey(),
-                                    file.insteadOfCertificate(),
-                                    file.certificates(),
-                                    file.keys(wanted));
-                        })
+        return Parser.of(TlsParsers::keysAndCertificates, input -> {
+                    TlsFile file = new TlsFile(Scratch.file("tls", input));
+                    return List.of(
+                            file.insteadOfKey(), file.insteadOfCertificate(), file.certificates(), file.keys(wanted));
+                })
                 .refusingWith(IOException.class)
                 .withExtremes(Bytes.utf8("-----BEGIN CERTIFICATE-----" + "A".repeat(100_000)))
                 .withDamagedMax(1_000);
@@ -46,30 +41,20 @@ public final class TlsParsers {
     private static List<Bytes> keysAndCertificates() {
         Der one = Der.integer(1);
         Der octets = new Der(Der.OCTETS, new byte[130]);
-        Map<String, Der> labelled =
-                new TreeMap<>(
-                        Map.of(
-                                "PRIVATE KEY",
-                                Der.sequence(one, Der.sequence(), octets),
-                                "RSA PRIVATE KEY",
-                                Der.sequence(one, one, one),
-                                "EC PRIVATE KEY",
-                                Der.sequence(one, octets),
-                                "CERTIFICATE",
-                                Der.sequence(
-                                        Der.sequence(),
-                                        Der.sequence(),
-                                        new Der(Der.BITS, new byte[1]))));
+        Map<String, Der> labelled = new TreeMap<>(Map.of(
+                "PRIVATE KEY",
+                Der.sequence(one, Der.sequence(), octets),
+                "RSA PRIVATE KEY",
+                Der.sequence(one, one, one),
+                "EC PRIVATE KEY",
+                Der.sequence(one, octets),
+                "CERTIFICATE",
+                Der.sequence(Der.sequence(), Der.sequence(), new Der(Der.BITS, new byte[1]))));
         List<Bytes> seeds = new ArrayList<>();
         labelled.forEach((label, der) -> {
             seeds.add(Bytes.wrap(der.encoded()));
-            seeds.add(
-                    Bytes.utf8(
-                            "-----BEGIN %s-----\n%s\n-----END %s-----\n"
-                                    .formatted(
-                                            label,
-                                            Base64.getEncoder().encodeToString(der.encoded()),
-                                            label)));
+            seeds.add(Bytes.utf8("-----BEGIN %s-----\n%s\n-----END %s-----\n"
+                    .formatted(label, Base64.getEncoder().encodeToString(der.encoded()), label)));
         });
         return seeds;
     }

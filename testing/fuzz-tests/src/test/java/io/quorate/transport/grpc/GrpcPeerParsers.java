@@ -23,9 +23,7 @@ public final class GrpcPeerParsers {
 
     public static Parser batches() {
         return Parser.ofCodec(
-                        batch ->
-                                new BatchReader(CLUSTER, PEER, SELF, 1024)
-                                        .read(batch.toByteArray()),
+                        batch -> new BatchReader(CLUSTER, PEER, SELF, 1024).read(batch.toByteArray()),
                         GrpcPeerParsers::write,
                         List.of(envelopes()))
                 .refusingWith(InvalidProtocolBufferException.class)
@@ -47,13 +45,8 @@ public final class GrpcPeerParsers {
     public static Parser greetings() {
         return Parser.ofCodec(
                 bytes -> Parser.required(GreetingCodec.decode(bytes.toByteArray())),
-                greeting ->
-                        Bytes.wrap(
-                                GreetingCodec.toMetadata(greeting)
-                                        .get(
-                                                Metadata.Key.of(
-                                                        "quorate-hello-bin",
-                                                        Metadata.BINARY_BYTE_MARSHALLER))),
+                greeting -> Bytes.wrap(GreetingCodec.toMetadata(greeting)
+                        .get(Metadata.Key.of("quorate-hello-bin", Metadata.BINARY_BYTE_MARSHALLER))),
                 List.of(greeting()));
     }
 }

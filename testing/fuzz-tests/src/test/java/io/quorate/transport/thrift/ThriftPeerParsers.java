@@ -43,16 +43,10 @@ public final class ThriftPeerParsers {
     public static Parser frames() {
         return Parser.of(
                         ThriftPeerParsers::seeds,
-                        input ->
-                                Parser.checkSurvives(
-                                        read(input),
-                                        batch ->
-                                                Parts.prefixed(
-                                                        0,
-                                                        frame(peer ->
-                                                                peer.deliver(
-                                                                        new EnvelopeBatch(batch)))),
-                                        ThriftPeerParsers::read))
+                        input -> Parser.checkSurvives(
+                                read(input),
+                                batch -> Parts.prefixed(0, frame(peer -> peer.deliver(new EnvelopeBatch(batch)))),
+                                ThriftPeerParsers::read))
                 .refusingWith(TException.class)
                 .orWith(EOFException.class)
                 .orWith(DataFormatException.class)
@@ -70,10 +64,7 @@ public final class ThriftPeerParsers {
         Packed packed = new Packed(plain.length, ByteBuffer.wrap(Zstd.compress(plain)));
         List<Bytes> seeds = new ArrayList<>();
         for (Call call :
-                List.<Call>of(
-                        peer -> peer.beat(1),
-                        peer -> peer.deliver(batch),
-                        peer -> peer.deliverPacked(packed))) {
+                List.<Call>of(peer -> peer.beat(1), peer -> peer.deliver(batch), peer -> peer.deliverPacked(packed))) {
             Bytes frame = frame(call);
             seeds.add(Parts.prefixed(0, frame));
             seeds.add(Parts.prefixed(1, frame.slice(Integer.BYTES, frame.size())));
@@ -87,15 +78,10 @@ public final class ThriftPeerParsers {
                 .concat(Parts.hex(field.repeat(60_000)));
     }
 
-    private static List<Envelope> read(Bytes input)
-            throws IOException, DataFormatException, TException {
+    private static List<Envelope> read(Bytes input) throws IOException, DataFormatException, TException {
         Bytes stream =
-                Parts.kind(input) == 0
-                        ? Parts.body(input)
-                        : Fields.write(out -> Fields.bytes(out, Parts.body(input)));
-        byte[] frame =
-                new FrameInput(Parts.stream(stream))
-                        .next(Wire.frameBytesMax(TransportLimits.CARRIED_BYTES_MAX));
+                Parts.kind(input) == 0 ? Parts.body(input) : Fields.write(out -> Fields.bytes(out, Parts.body(input)));
+        byte[] frame = new FrameInput(Parts.stream(stream)).next(Wire.frameBytesMax(TransportLimits.CARRIED_BYTES_MAX));
         return new FrameReader(CLUSTER, PEER, SELF, PAYLOAD_BYTES_MAX).read(frame);
     }
 
@@ -112,12 +98,8 @@ public final class ThriftPeerParsers {
                             hello.read(Wire.reader(bytes.toByteArray()));
                             return GreetingCodec.greeting(hello);
                         },
-                        greeting ->
-                                Bytes.wrap(
-                                        new TSerializer(new TCompactProtocol.Factory())
-                                                .serialize(
-                                                        GreetingCodec.encode(
-                                                                greeting, Channel.BULK))),
+                        greeting -> Bytes.wrap(new TSerializer(new TCompactProtocol.Factory())
+                                .serialize(GreetingCodec.encode(greeting, Channel.BULK))),
                         List.of(greeting()))
                 .refusingWith(TException.class);
     }

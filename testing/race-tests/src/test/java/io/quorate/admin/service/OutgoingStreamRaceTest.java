@@ -10,34 +10,23 @@ import java.io.IOException;
 
 class OutgoingStreamRaceTest {
 
-    @RaceTest(
-            @Planted(
-                    in = OutgoingStream.class,
-                    right = "void wake() { notifyAll();",
-                    wrong = "void wake() {"))
+    @RaceTest(@Planted(in = OutgoingStream.class, right = "void wake() { notifyAll();", wrong = "void wake() {"))
     void aSenderWakesForRoomAndForACancellation() {
-        explore(
-                60,
-                () -> {
-                    Sink sink = new Sink();
-                    OutgoingStream<String> stream = new OutgoingStream<>(sink);
-                    concurrently(
-                            () -> stream.send("first"),
-                            () -> {
-                                sink.hasRoom = true;
-                                stream.wake();
-                            });
-                    concurrently(
-                            stream::cancel,
-                            stream::isCancelled,
-                            () -> {
-                                try {
-                                    stream.send("second");
-                                } catch (IOException e) {
-                                    check(stream.isCancelled(), "the receiver has gone");
-                                }
-                            });
-                });
+        explore(60, () -> {
+            Sink sink = new Sink();
+            OutgoingStream<String> stream = new OutgoingStream<>(sink);
+            concurrently(() -> stream.send("first"), () -> {
+                sink.hasRoom = true;
+                stream.wake();
+            });
+            concurrently(stream::cancel, stream::isCancelled, () -> {
+                try {
+                    stream.send("second");
+                } catch (IOException e) {
+                    check(stream.isCancelled(), "the receiver has gone");
+                }
+            });
+        });
     }
 
     /** Has room for one reply at a time. */

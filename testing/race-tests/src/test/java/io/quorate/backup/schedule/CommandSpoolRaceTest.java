@@ -18,30 +18,20 @@ import java.util.List;
 
 class CommandSpoolRaceTest {
 
-    @RaceTest(
-            @Planted(
-                    in = CommandSpool.class,
-                    right = "if (files.contains(file)) {",
-                    wrong = "if (true) {"))
+    @RaceTest(@Planted(in = CommandSpool.class, right = "if (files.contains(file)) {", wrong = "if (true) {"))
     void aReplayThatCutsTheFileOfAReadLosesNothing() throws IOException {
         Path folder = Files.createTempDirectory("spool");
         try {
-            explore(
-                    30,
-                    () -> {
-                        CommandSpool spool = spoolIn(folder);
-                        spool.append(0, List.of(command(1), command(2), command(3)));
-                        concurrently(
-                                () ->
-                                        check(
-                                                spool.read(0, bytes -> {}).orElseThrow().after()
-                                                        == 0,
-                                                "there is no gap"),
-                                () -> spool.append(1, List.of(command(2))));
-                        boolean hasDropped = spool.dropReason().isPresent();
-                        spool.close();
-                        check(!hasDropped, "no loss is reported");
-                    });
+            explore(30, () -> {
+                CommandSpool spool = spoolIn(folder);
+                spool.append(0, List.of(command(1), command(2), command(3)));
+                concurrently(
+                        () -> check(spool.read(0, bytes -> {}).orElseThrow().after() == 0, "there is no gap"),
+                        () -> spool.append(1, List.of(command(2))));
+                boolean hasDropped = spool.dropReason().isPresent();
+                spool.close();
+                check(!hasDropped, "no loss is reported");
+            });
         } finally {
             MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
         }
@@ -51,8 +41,7 @@ class CommandSpoolRaceTest {
         for (String name : folder.toFile().list()) {
             Files.delete(folder.resolve(name));
         }
-        return CommandSpool.open(
-                folder, () -> "storage", new SpoolSpace(1 << 20, () -> 1 << 30, () -> 0));
+        return CommandSpool.open(folder, () -> "storage", new SpoolSpace(1 << 20, () -> 1 << 30, () -> 0));
     }
 
     private static LoggedCommand command(long position) {

@@ -16,21 +16,13 @@ class SpoolSpaceRaceTest {
     @RaceTest(
             @Planted(
                     in = SpoolSpace.class,
-                    right =
-                            "lastSpareBytes = spareBytes.getAsLong(); nextCheckNanos = now + CHECK_NANOS;",
-                    wrong =
-                            "nextCheckNanos = now + CHECK_NANOS; lastSpareBytes = spareBytes.getAsLong();"))
+                    right = "lastSpareBytes = spareBytes.getAsLong(); nextCheckNanos = now + CHECK_NANOS;",
+                    wrong = "nextCheckNanos = now + CHECK_NANOS; lastSpareBytes = spareBytes.getAsLong();"))
     void theDiskDoesNotSeemFullWhileItIsFirstMeasured() {
-        explore(
-                30,
-                () -> {
-                    SpoolSpace space = new SpoolSpace(1 << 20, () -> SPARE_BYTES, () -> 0);
-                    Schedules.Action spool =
-                            () ->
-                                    check(
-                                            space.spareBytes() == SPARE_BYTES,
-                                            "it sees a measured value");
-                    concurrently(spool, spool);
-                });
+        explore(30, () -> {
+            SpoolSpace space = new SpoolSpace(1 << 20, () -> SPARE_BYTES, () -> 0);
+            Schedules.Action spool = () -> check(space.spareBytes() == SPARE_BYTES, "it sees a measured value");
+            concurrently(spool, spool);
+        });
     }
 }

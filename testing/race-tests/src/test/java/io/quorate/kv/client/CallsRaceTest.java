@@ -26,50 +26,40 @@ class CallsRaceTest {
                     wrong =
                             "boolean wasClosed = closed; N node = nodes.computeIfAbsent(endpoint, connect); if (wasClosed) {"))
     void aCloseEndsEachCallAndEachConnection() {
-        explore(
-                60,
-                () -> {
-                    AtomicInteger port = new AtomicInteger(1);
-                    FakeCluster cluster =
-                            new FakeCluster(() ->
-                                    new FakeConnection(request ->
-                                            redirect("localhost:" + port.incrementAndGet())));
-                    AtomicReference<CompletableFuture<?>> call = new AtomicReference<>();
-                    concurrently(
-                            () -> {
-                                call.set(cluster.calls.read(KvMethod.GET, KvMethod.GET.request()));
-                                cluster.endBackoff();
-                            },
-                            () -> cluster.calls.close());
-                    check(call.get().isDone(), "the call completes");
-                    check(FakeConnection.areClosed(cluster.opened), "no connection stays open");
-                });
+        explore(60, () -> {
+            AtomicInteger port = new AtomicInteger(1);
+            FakeCluster cluster = new FakeCluster(
+                    () -> new FakeConnection(request -> redirect("localhost:" + port.incrementAndGet())));
+            AtomicReference<CompletableFuture<?>> call = new AtomicReference<>();
+            concurrently(
+                    () -> {
+                        call.set(cluster.calls.read(KvMethod.GET, KvMethod.GET.request()));
+                        cluster.endBackoff();
+                    },
+                    () -> cluster.calls.close());
+            check(call.get().isDone(), "the call completes");
+            check(FakeConnection.areClosed(cluster.opened), "no connection stays open");
+        });
     }
 
     @RaceTest(
             @Planted(
                     in = Calls.class,
-                    right =
-                            "timer.shutdownNow(); workers.shutdown(); onClose.forEach(Runnable::run);",
-                    wrong =
-                            "onClose.forEach(Runnable::run); timer.shutdownNow(); workers.shutdown();"))
+                    right = "timer.shutdownNow(); workers.shutdown(); onClose.forEach(Runnable::run);",
+                    wrong = "onClose.forEach(Runnable::run); timer.shutdownNow(); workers.shutdown();"))
     void aPauseEndsAlthoughTheClientCloses() {
-        explore(
-                40,
-                () -> {
-                    Calls calls = new FakeCluster(FakeConnection::new).calls;
-                    AtomicReference<CompletableFuture<?>> pause = new AtomicReference<>();
-                    concurrently(() -> pause.set(calls.pause(1)), () -> calls.close());
-                    check(pause.get().isCompletedExceptionally(), "the pause fails");
-                });
+        explore(40, () -> {
+            Calls calls = new FakeCluster(FakeConnection::new).calls;
+            AtomicReference<CompletableFuture<?>> pause = new AtomicReference<>();
+            concurrently(() -> pause.set(calls.pause(1)), () -> calls.close());
+            check(pause.get().isCompletedExceptionally(), "the pause fails");
+        });
     }
 
     private static CompletableFuture<Message> redirect(String leader) {
-        return CompletableFuture.failedFuture(
-                KvFailure.answer(
-                        ErrorDetail.newBuilder()
-                                .setCode(KvErrorCode.NOT_LEADER)
-                                .setLeaderClientAddress(leader)
-                                .build()));
+        return CompletableFuture.failedFuture(KvFailure.answer(ErrorDetail.newBuilder()
+                .setCode(KvErrorCode.NOT_LEADER)
+                .setLeaderClientAddress(leader)
+                .build()));
     }
 }

@@ -13,9 +13,8 @@ import java.util.function.Supplier;
 /** A client whose connections, timer and threads a scenario provides. */
 final class FakeCluster {
 
-    private static final KvClientConfig CONFIG =
-            KvClientConfig.of(List.of("localhost:1"))
-                    .withRetryPolicy(RetryPolicy.of(Backoff.fixed(Duration.ofMillis(1))));
+    private static final KvClientConfig CONFIG = KvClientConfig.of(List.of("localhost:1"))
+            .withRetryPolicy(RetryPolicy.of(Backoff.fixed(Duration.ofMillis(1))));
 
     final ManualLoop timer = new ManualLoop();
     final ManualLoop workers = new ManualLoop();
@@ -24,14 +23,13 @@ final class FakeCluster {
 
     FakeCluster(Supplier<FakeConnection> connect) {
 
-        calls =
-                new Calls(
-                        CONFIG,
-                        CONFIG::timeout,
-                        (endpoint, security) -> connect.get().listedIn(opened),
-                        Optional.empty(),
-                        timer,
-                        workers);
+        calls = new Calls(
+                CONFIG,
+                CONFIG::timeout,
+                (endpoint, security) -> connect.get().listedIn(opened),
+                Optional.empty(),
+                timer,
+                workers);
     }
 
     /** Lets the pause before a retry pass. */

@@ -21,24 +21,15 @@ import java.util.concurrent.atomic.AtomicLong;
 
 class KvSessionRaceTest {
 
-    @RaceTest(
-            @Planted(
-                    in = KvSession.class,
-                    right = "if (invalid && current == session) {",
-                    wrong = "if (invalid) {"))
+    @RaceTest(@Planted(in = KvSession.class, right = "if (invalid && current == session) {", wrong = "if (invalid) {"))
     void commandsShareOneSessionAlsoAfterItHasExpired() {
-        explore(
-                20,
-                () -> {
-                    Node node = new Node(1);
-                    KvSession session = node.session();
-                    concurrently(() -> put(session).join(), () -> put(session).join());
-                    check(node.sessions.get() == 2, "one session replaces the expired one");
-                    check(
-                            node.sequences.size() == 2
-                                    && node.sequences.containsAll(List.of(1L, 2L)),
-                            "each once");
-                });
+        explore(20, () -> {
+            Node node = new Node(1);
+            KvSession session = node.session();
+            concurrently(() -> put(session).join(), () -> put(session).join());
+            check(node.sessions.get() == 2, "one session replaces the expired one");
+            check(node.sequences.size() == 2 && node.sequences.containsAll(List.of(1L, 2L)), "each once");
+        });
     }
 
     @RaceTest(
@@ -47,16 +38,12 @@ class KvSessionRaceTest {
                     right = "Registered session; synchronized (this) { closed = true;",
                     wrong = "Registered session; { closed = true;"))
     void aCloseEndsTheSessionThatACommandOpens() {
-        explore(
-                15,
-                () -> {
-                    Node node = new Node(0);
-                    KvSession session = node.session();
-                    concurrently(
-                            () -> check(put(session).isDone(), "the command completes"),
-                            () -> session.close());
-                    check(node.ended.get() == node.sessions.get(), "no session stays open");
-                });
+        explore(15, () -> {
+            Node node = new Node(0);
+            KvSession session = node.session();
+            concurrently(() -> check(put(session).isDone(), "the command completes"), () -> session.close());
+            check(node.ended.get() == node.sessions.get(), "no session stays open");
+        });
     }
 
     private static CompletableFuture<Long> put(KvSession session) {
@@ -75,9 +62,7 @@ class KvSessionRaceTest {
 
         KvSession session() {
             return new KvSession(
-                    new FakeCluster(() ->
-                            new FakeConnection(request -> write((WriteRequest) request)))
-                            .calls,
+                    new FakeCluster(() -> new FakeConnection(request -> write((WriteRequest) request))).calls,
                     Duration.ofMinutes(1));
         }
 
@@ -88,8 +73,7 @@ class KvSessionRaceTest {
             } else if (request.hasEndSession()) {
                 ended.incrementAndGet();
             } else if (request.getSession().getSession() == expiredSession) {
-                return CompletableFuture.failedFuture(
-                        KvFailure.answer(KvErrorCode.SESSION_EXPIRED, "", false));
+                return CompletableFuture.failedFuture(KvFailure.answer(KvErrorCode.SESSION_EXPIRED, "", false));
             } else {
                 sequences.add(request.getSession().getSequence());
             }

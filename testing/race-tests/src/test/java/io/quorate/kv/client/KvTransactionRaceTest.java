@@ -22,58 +22,47 @@ import java.util.concurrent.atomic.AtomicLong;
 class KvTransactionRaceTest {
     private static final Bytes KEY = Bytes.utf8("key");
 
-    @RaceTest(
-            @Planted(
-                    in = KvTransaction.class,
-                    right = "synchronized void mutate(",
-                    wrong = "void mutate("))
+    @RaceTest(@Planted(in = KvTransaction.class, right = "synchronized void mutate(", wrong = "void mutate("))
     void aWriteIsEitherCommittedOrRefused() {
-        explore(
-                10,
-                () -> {
-                    Node node = new Node();
-                    KvTransaction transaction = node.transaction();
-                    transaction.delete("other", KEY);
-                    AtomicInteger accepted = new AtomicInteger(1);
-                    concurrently(
-                            () -> {
-                                try {
-                                    transaction.put("default", KEY, KEY);
-                                    accepted.incrementAndGet();
-                                } catch (IllegalStateException committed) {
-                                    return;
-                                }
-                            },
-                            () -> transaction.commit().join());
-                    check(node.commit.getMutationsCount() == accepted.get(), "no write is lost");
-                });
+        explore(10, () -> {
+            Node node = new Node();
+            KvTransaction transaction = node.transaction();
+            transaction.delete("other", KEY);
+            AtomicInteger accepted = new AtomicInteger(1);
+            concurrently(
+                    () -> {
+                        try {
+                            transaction.put("default", KEY, KEY);
+                            accepted.incrementAndGet();
+                        } catch (IllegalStateException committed) {
+                            return;
+                        }
+                    },
+                    () -> transaction.commit().join());
+            check(node.commit.getMutationsCount() == accepted.get(), "no write is lost");
+        });
     }
 
     @RaceTest(
-            @Planted(
-                    in = KvTransaction.class,
-                    right = "synchronized void addToReadSet(",
-                    wrong = "void addToReadSet("))
+            @Planted(in = KvTransaction.class, right = "synchronized void addToReadSet(", wrong = "void addToReadSet("))
     void concurrentReadsShareOneVersionAndAllCount() {
-        explore(
-                15,
-                () -> {
-                    Node node = new Node();
-                    KvTransaction transaction = node.transaction();
-                    concurrently(
-                            () -> {
-                                transaction.get("first", KEY);
-                                node.reads.give();
-                            },
-                            () -> transaction.readVersion(),
-                            () -> {
-                                transaction.addReadConflict(KeyRange.point("second", KEY));
-                                transaction.addWriteConflict(KeyRange.point("third", KEY));
-                            });
-                    transaction.commit().join();
-                    check(node.versions.get() == 1, "one read version");
-                    check(node.commit.getReadsCount() == 2, "each read counts");
-                });
+        explore(15, () -> {
+            Node node = new Node();
+            KvTransaction transaction = node.transaction();
+            concurrently(
+                    () -> {
+                        transaction.get("first", KEY);
+                        node.reads.give();
+                    },
+                    () -> transaction.readVersion(),
+                    () -> {
+                        transaction.addReadConflict(KeyRange.point("second", KEY));
+                        transaction.addWriteConflict(KeyRange.point("third", KEY));
+                    });
+            transaction.commit().join();
+            check(node.versions.get() == 1, "one read version");
+            check(node.commit.getReadsCount() == 2, "each read counts");
+        });
     }
 
     private static final class Node {
@@ -82,8 +71,7 @@ class KvTransactionRaceTest {
         volatile io.quorate.kv.v1.Commit commit;
 
         KvTransaction transaction() {
-            return new KvTransaction(
-                    new KvClient(new FakeCluster(() -> new FakeConnection(this::answer)).calls));
+            return new KvTransaction(new KvClient(new FakeCluster(() -> new FakeConnection(this::answer)).calls));
         }
 
         private CompletableFuture<? extends Message> answer(Message request) {
@@ -93,10 +81,9 @@ class KvTransactionRaceTest {
             }
             return request instanceof GetRequest
                     ? reads.later(KvMethod.GET::reply)
-                    : CompletableFuture.completedFuture(
-                            ReadVersionReply.newBuilder()
-                                    .setVersion(versions.incrementAndGet())
-                                    .build());
+                    : CompletableFuture.completedFuture(ReadVersionReply.newBuilder()
+                            .setVersion(versions.incrementAndGet())
+                            .build());
         }
     }
 }

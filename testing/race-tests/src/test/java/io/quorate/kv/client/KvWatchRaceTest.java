@@ -22,30 +22,19 @@ class KvWatchRaceTest {
                     right = "if (closed) { close(); }",
                     wrong = "if (closed) { opened.cancel(); }"))
     void aCloseWakesTheReader() {
-        explore(
-                40,
-                () -> {
-                    Queue<RecordingStream> streams = new ConcurrentLinkedQueue<>();
-                    FakeCluster cluster =
-                            new FakeCluster(() ->
-                                    new FakeConnection(
-                                            request -> new CompletableFuture<>(),
-                                            (request, replies, sink) -> {
-                                                RecordingStream stream = new RecordingStream();
-                                                streams.add(stream);
-                                                return stream;
-                                            }));
-                    KvWatch watch = new KvWatch(cluster.calls, "default", Bytes.EMPTY, 1);
-                    concurrently(
-                            () ->
-                                    check(
-                                            failureOfNext(watch).equals(KvErrorCode.CLOSED),
-                                            "the wait ends"),
-                            () -> watch.close());
-                    check(
-                            streams.stream().allMatch(stream -> stream.isCancelled),
-                            "no stream stays open");
-                });
+        explore(40, () -> {
+            Queue<RecordingStream> streams = new ConcurrentLinkedQueue<>();
+            FakeCluster cluster = new FakeCluster(
+                    () -> new FakeConnection(request -> new CompletableFuture<>(), (request, replies, sink) -> {
+                        RecordingStream stream = new RecordingStream();
+                        streams.add(stream);
+                        return stream;
+                    }));
+            KvWatch watch = new KvWatch(cluster.calls, "default", Bytes.EMPTY, 1);
+            concurrently(
+                    () -> check(failureOfNext(watch).equals(KvErrorCode.CLOSED), "the wait ends"), () -> watch.close());
+            check(streams.stream().allMatch(stream -> stream.isCancelled), "no stream stays open");
+        });
     }
 
     private static String failureOfNext(KvWatch watch) throws InterruptedException {

@@ -18,34 +18,29 @@ class NodeConnectionRaceTest {
                     right = "synchronized KvConnection forCalls(",
                     wrong = "KvConnection forCalls("))
     void eachCallIsCountedAndEachConnectionClosed() {
-        explore(
-                80,
-                () -> {
-                    Queue<FakeConnection> opened = new ConcurrentLinkedQueue<>();
-                    NodeConnection node =
-                            new NodeConnection(
-                                    new FakeConnection().listedIn(opened),
-                                    () -> new FakeConnection().listedIn(opened),
-                                    () -> false);
-                    concurrently(
-                            () -> {
-                                node.onRequest();
-                                node.forCalls(true);
-                                node.onResponse();
-                            },
-                            () -> {
-                                node.onRequest();
-                                node.onCancelled();
-                                node.onRequest();
-                                node.onNoResponse(true);
-                            },
-                            () -> {
-                                node.isSilentFor(0);
-                                node.close();
-                                node.awaitEnd();
-                            });
-                    check(!node.isSilentFor(Long.MIN_VALUE), "no call is left unanswered");
-                    check(FakeConnection.areClosed(opened), "no connection stays open");
-                });
+        explore(80, () -> {
+            Queue<FakeConnection> opened = new ConcurrentLinkedQueue<>();
+            NodeConnection node = new NodeConnection(
+                    new FakeConnection().listedIn(opened), () -> new FakeConnection().listedIn(opened), () -> false);
+            concurrently(
+                    () -> {
+                        node.onRequest();
+                        node.forCalls(true);
+                        node.onResponse();
+                    },
+                    () -> {
+                        node.onRequest();
+                        node.onCancelled();
+                        node.onRequest();
+                        node.onNoResponse(true);
+                    },
+                    () -> {
+                        node.isSilentFor(0);
+                        node.close();
+                        node.awaitEnd();
+                    });
+            check(!node.isSilentFor(Long.MIN_VALUE), "no call is left unanswered");
+            check(FakeConnection.areClosed(opened), "no connection stays open");
+        });
     }
 }

@@ -35,47 +35,39 @@ class ScanPagesRaceTest {
                     right = "waiting = null; synchronized (this) {",
                     wrong = "waiting = null; {"))
     void eachPageArrivesOnceAlthoughAStreamFails() {
-        explore(
-                40,
-                () -> {
-                    Scan scan = new Scan();
-                    scan.takePage();
-                    concurrently(
-                            () -> scan.network.runDue(),
-                            () -> {
-                                scan.takePage();
-                                scan.pages.version();
-                                scan.pages.hasMore();
-                            },
-                            () -> scan.cluster.endBackoff());
-                    for (int i = 0; i < 2 * Pages.KEYS.size(); i++) {
-                        scan.network.runDue();
-                        scan.cluster.endBackoff();
+        explore(40, () -> {
+            Scan scan = new Scan();
+            scan.takePage();
+            concurrently(
+                    () -> scan.network.runDue(),
+                    () -> {
                         scan.takePage();
-                    }
-                    check(scan.keys.equals(Pages.KEYS), "each once, in order");
-                    check(scan.streams.size() == 2, "one stream replaces the failed one");
-                });
+                        scan.pages.version();
+                        scan.pages.hasMore();
+                    },
+                    () -> scan.cluster.endBackoff());
+            for (int i = 0; i < 2 * Pages.KEYS.size(); i++) {
+                scan.network.runDue();
+                scan.cluster.endBackoff();
+                scan.takePage();
+            }
+            check(scan.keys.equals(Pages.KEYS), "each once, in order");
+            check(scan.streams.size() == 2, "one stream replaces the failed one");
+        });
     }
 
     @RaceTest(
             @Planted(
                     in = ScanStream.class,
                     right = "synchronized (this) { opened = handle; isCancelled = cancelled;",
-                    wrong =
-                            "synchronized (this) { isCancelled = cancelled; } synchronized (this) { opened = handle;"))
+                    wrong = "synchronized (this) { isCancelled = cancelled; } synchronized (this) { opened = handle;"))
     void aCloseEndsTheWaitAndTheStream() {
-        explore(
-                200,
-                () -> {
-                    Scan scan = new Scan();
-                    concurrently(
-                            () -> scan.takePage(), () -> scan.pages.end(Calls.closedException()));
-                    check(scan.next.isCompletedExceptionally(), "the wait ends");
-                    check(
-                            scan.streams.stream().allMatch(stream -> stream.isCancelled),
-                            "no stream stays open");
-                });
+        explore(200, () -> {
+            Scan scan = new Scan();
+            concurrently(() -> scan.takePage(), () -> scan.pages.end(Calls.closedException()));
+            check(scan.next.isCompletedExceptionally(), "the wait ends");
+            check(scan.streams.stream().allMatch(stream -> stream.isCancelled), "no stream stays open");
+        });
     }
 
     @RaceTest(
@@ -84,33 +76,22 @@ class ScanPagesRaceTest {
                     right = "current = opened; wanted++; }",
                     wrong = "current = opened; } synchronized (this) { wanted++; }"))
     void pagesThatAreWantedBeforeTheStreamIsOpenAreRequested() {
-        explore(
-                60,
-                () -> {
-                    ScanStream stream = new ScanStream(null, "");
-                    RecordingStream handle = new RecordingStream();
-                    concurrently(() -> stream.attach(handle), () -> stream.requestPage());
-                    check(handle.wakes.get() == 1, "the page is requested once");
-                });
+        explore(60, () -> {
+            ScanStream stream = new ScanStream(null, "");
+            RecordingStream handle = new RecordingStream();
+            concurrently(() -> stream.attach(handle), () -> stream.requestPage());
+            check(handle.wakes.get() == 1, "the page is requested once");
+        });
     }
 
     /** A scan whose first stream fails after one page. */
     private static final class Scan {
         final ManualLoop network = new ManualLoop();
         final Queue<Served> streams = new ConcurrentLinkedQueue<>();
-        final FakeCluster cluster =
-                new FakeCluster(() ->
-                        new FakeConnection(
-                                request ->
-                                        CompletableFuture.completedFuture(
-                                                KvMethod.READ_VERSION.reply()),
-                                this::open));
-        final ScanPages pages =
-                new ScanPages(
-                        cluster.calls,
-                        KvMethod.RANGE_STREAM.request(),
-                        ReadMode.LINEARIZABLE,
-                        TimeUnit.SECONDS.toNanos(1));
+        final FakeCluster cluster = new FakeCluster(() -> new FakeConnection(
+                request -> CompletableFuture.completedFuture(KvMethod.READ_VERSION.reply()), this::open));
+        final ScanPages pages = new ScanPages(
+                cluster.calls, KvMethod.RANGE_STREAM.request(), ReadMode.LINEARIZABLE, TimeUnit.SECONDS.toNanos(1));
         final List<String> keys = new ArrayList<>();
         CompletableFuture<List<KvEntry>> next = CompletableFuture.completedFuture(List.of());
 

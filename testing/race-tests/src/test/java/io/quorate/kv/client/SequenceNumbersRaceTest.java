@@ -20,25 +20,18 @@ class SequenceNumbersRaceTest {
                     wrong =
                             "number = first == null ? 0 : ++last; } if (first == null) { synchronized (this) { assigning = false; } return; }"))
     void eachCommandGetsItsOwnNumber() {
-        explore(
-                100,
-                () -> {
-                    SequenceNumbers numbers = new SequenceNumbers(1024);
-                    long first = numbers.next().join();
-                    Queue<Long> given = new ConcurrentLinkedQueue<>();
-                    concurrently(
-                            () -> numbers.next().thenAccept(given::add),
-                            () -> {
-                                numbers.end(first);
-                                numbers.next().thenAccept(given::add);
-                            },
-                            () ->
-                                    check(
-                                            numbers.acknowledged() <= first,
-                                            "no open number is acknowledged"));
-                    check(
-                            given.size() == 2 && given.containsAll(List.of(2L, 3L)),
-                            "each gets its own");
-                });
+        explore(100, () -> {
+            SequenceNumbers numbers = new SequenceNumbers(1024);
+            long first = numbers.next().join();
+            Queue<Long> given = new ConcurrentLinkedQueue<>();
+            concurrently(
+                    () -> numbers.next().thenAccept(given::add),
+                    () -> {
+                        numbers.end(first);
+                        numbers.next().thenAccept(given::add);
+                    },
+                    () -> check(numbers.acknowledged() <= first, "no open number is acknowledged"));
+            check(given.size() == 2 && given.containsAll(List.of(2L, 3L)), "each gets its own");
+        });
     }
 }

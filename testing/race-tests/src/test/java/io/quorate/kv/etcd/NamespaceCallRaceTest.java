@@ -15,14 +15,8 @@ import java.util.function.Predicate;
 class NamespaceCallRaceTest {
 
     @RaceTest({
-        @Planted(
-                in = NamespaceCall.class,
-                right = "if (!hasReplied) {",
-                wrong = "if (!hasEnded) {"),
-        @Planted(
-                in = NamespaceCall.class,
-                right = "synchronized boolean sendSpooled(",
-                wrong = "boolean sendSpooled(")
+        @Planted(in = NamespaceCall.class, right = "if (!hasReplied) {", wrong = "if (!hasEnded) {"),
+        @Planted(in = NamespaceCall.class, right = "synchronized boolean sendSpooled(", wrong = "boolean sendSpooled(")
     })
     void aStopThatMeetsTheReplyLeavesOneResponse() {
         PutResponse reply = PutResponse.getDefaultInstance();
@@ -45,20 +39,13 @@ class NamespaceCallRaceTest {
                 "the client gets either the reply or the error");
     }
 
-    @RaceTest(
-            @Planted(
-                    in = NamespaceCall.class,
-                    right = "synchronized void fail(",
-                    wrong = "void fail("))
+    @RaceTest(@Planted(in = NamespaceCall.class, right = "synchronized void fail(", wrong = "void fail("))
     void aStopThatMeetsAFailureEndsTheCallOnce() {
-        explore(
-                30,
-                () -> {
-                    RecordingCall client = new RecordingCall();
-                    NamespaceCall call = new NamespaceCall(client, client.caller(), error -> error);
-                    concurrently(
-                            () -> call.fail(EtcdException.noLeader()), call::stopUnlessAnswered);
-                    check(client.replies.hasEnded() && client.hasFailed, "the call fails once");
-                });
+        explore(30, () -> {
+            RecordingCall client = new RecordingCall();
+            NamespaceCall call = new NamespaceCall(client, client.caller(), error -> error);
+            concurrently(() -> call.fail(EtcdException.noLeader()), call::stopUnlessAnswered);
+            check(client.replies.hasEnded() && client.hasFailed, "the call fails once");
+        });
     }
 }

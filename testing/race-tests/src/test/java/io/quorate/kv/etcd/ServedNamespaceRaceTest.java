@@ -28,18 +28,16 @@ class ServedNamespaceRaceTest {
 
     private final Node node = new Node();
     private final ReplySpool spool = ReplySpool.in(() -> null, 1 << 20);
-    private final FrontEndContext context =
-            new FrontEndContext(
-                    "127.0.0.1:0",
-                    Optional.empty(),
-                    FrontEndContext.ClientCertificates.OPTIONAL,
-                    1 << 20,
-                    null,
-                    false,
-                    Optional.of(node),
-                    ClientBudget.of(FrontEndLimits.DEFAULT));
-    private final EtcdServices ofDefault =
-            new EtcdServices(node, new Store(), () -> SpooledReply.NONE, "3.5.0", false);
+    private final FrontEndContext context = new FrontEndContext(
+            "127.0.0.1:0",
+            Optional.empty(),
+            FrontEndContext.ClientCertificates.OPTIONAL,
+            1 << 20,
+            null,
+            false,
+            Optional.of(node),
+            ClientBudget.of(FrontEndLimits.DEFAULT));
+    private final EtcdServices ofDefault = new EtcdServices(node, new Store(), () -> SpooledReply.NONE, "3.5.0", false);
 
     @RaceTest(
             @Planted(
@@ -48,14 +46,12 @@ class ServedNamespaceRaceTest {
                     wrong = "boolean isLate = calls.isClosed(); calls.add(ours); if (isLate) {"))
     void aKillEndsTheCallThatMeetsIt() {
         EtcdMethod put = ofDefault.method("etcdserverpb.KV/Put").orElseThrow();
-        explore(
-                20,
-                () -> {
-                    ServedNamespace namespace = namespaceOf(new Store());
-                    RecordingCall call = new RecordingCall();
-                    concurrently(() -> namespace.open(put, call), namespace::kill);
-                    check(call.hasFailed, "the call has failed");
-                });
+        explore(20, () -> {
+            ServedNamespace namespace = namespaceOf(new Store());
+            RecordingCall call = new RecordingCall();
+            concurrently(() -> namespace.open(put, call), namespace::kill);
+            check(call.hasFailed, "the call has failed");
+        });
     }
 
     @RaceTest(
@@ -64,14 +60,12 @@ class ServedNamespaceRaceTest {
                     right = "if (isStoreOpen.getAndSet(false)) {",
                     wrong = "if (isStoreOpen.get()) { isStoreOpen.set(false);"))
     void theReplicaAndThePortCloseTheStoreOnce() {
-        explore(
-                30,
-                () -> {
-                    Store store = new Store();
-                    ServedNamespace namespace = namespaceOf(store);
-                    concurrently(namespace::kill, namespace::kill);
-                    check(store.closes.get() == 1, "the store is closed once");
-                });
+        explore(30, () -> {
+            Store store = new Store();
+            ServedNamespace namespace = namespaceOf(store);
+            concurrently(namespace::kill, namespace::kill);
+            check(store.closes.get() == 1, "the store is closed once");
+        });
     }
 
     private ServedNamespace namespaceOf(Store store) {

@@ -11,14 +11,12 @@ import java.util.concurrent.CompletionStage;
 public record AnsweredService(Answers answers) implements KvService {
 
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         return answers.later(method::reply);
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         throw new UnsupportedOperationException();
     }
 }

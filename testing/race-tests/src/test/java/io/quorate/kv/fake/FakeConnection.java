@@ -32,8 +32,7 @@ public final class FakeConnection implements KvConnection {
         this(calls, (request, replies, sink) -> KvStream.NOTHING);
     }
 
-    public FakeConnection(
-            Function<Message, CompletableFuture<? extends Message>> calls, Streams streams) {
+    public FakeConnection(Function<Message, CompletableFuture<? extends Message>> calls, Streams streams) {
         this.calls = calls;
         this.streams = streams;
     }
@@ -54,8 +53,7 @@ public final class FakeConnection implements KvConnection {
     public <Q extends Message, A extends Message> CompletableFuture<A> call(
             KvMethod<Q, A> method, Q request, long timeoutNanos) {
         return closed
-                ? CompletableFuture.failedFuture(
-                        KvFailure.silence(KvErrorCode.UNAVAILABLE, "closed", false))
+                ? CompletableFuture.failedFuture(KvFailure.silence(KvErrorCode.UNAVAILABLE, "closed", false))
                 : (CompletableFuture<A>) calls.apply(request);
     }
 

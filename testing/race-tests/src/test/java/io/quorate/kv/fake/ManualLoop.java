@@ -14,8 +14,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /** An event loop in virtual time, whose tasks run on the thread that calls {@link #runDue}. */
-public final class ManualLoop extends AbstractExecutorService
-        implements ScheduledExecutorService, CallLoop, Scheduler {
+public final class ManualLoop extends AbstractExecutorService implements ScheduledExecutorService, CallLoop, Scheduler {
 
     private final List<Timer> timers = new ArrayList<>();
     private final Object turn = new Object();
@@ -122,14 +121,12 @@ public final class ManualLoop extends AbstractExecutorService
     }
 
     @Override
-    public ScheduledFuture<?> scheduleAtFixedRate(
-            Runnable task, long delay, long period, TimeUnit unit) {
+    public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public ScheduledFuture<?> scheduleWithFixedDelay(
-            Runnable task, long delay, long pause, TimeUnit unit) {
+    public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long pause, TimeUnit unit) {
         throw new UnsupportedOperationException();
     }
 
@@ -149,8 +146,7 @@ public final class ManualLoop extends AbstractExecutorService
 
         @Override
         public int compareTo(Delayed other) {
-            return Long.compare(
-                    getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
+            return Long.compare(getDelay(TimeUnit.NANOSECONDS), other.getDelay(TimeUnit.NANOSECONDS));
         }
     }
 }

@@ -14,7 +14,10 @@ public final class Pages {
 
     /** The first key that is not below {@code begin}. */
     public static String firstKey(String begin) {
-        return KEYS.stream().filter(key -> key.compareTo(begin) >= 0).findFirst().orElseThrow();
+        return KEYS.stream()
+                .filter(key -> key.compareTo(begin) >= 0)
+                .findFirst()
+                .orElseThrow();
     }
 
     public static boolean hasMoreAfter(String key) {
@@ -23,13 +26,14 @@ public final class Pages {
 
     public static RangeReply first(RangeRequest request) {
         String key = firstKey(request.getBegin().toStringUtf8());
-        RangeReply.Builder page =
-                RangeReply.newBuilder().setVersion(1).setHasMore(hasMoreAfter(key));
+        RangeReply.Builder page = RangeReply.newBuilder().setVersion(1).setHasMore(hasMoreAfter(key));
         page.addEntriesBuilder().setKey(ByteString.copyFromUtf8(key));
         return page.build();
     }
 
     public static List<String> keysOf(List<RangeReply> pages) {
-        return pages.stream().map(page -> page.getEntries(0).getKey().toStringUtf8()).toList();
+        return pages.stream()
+                .map(page -> page.getEntries(0).getKey().toStringUtf8())
+                .toList();
     }
 }

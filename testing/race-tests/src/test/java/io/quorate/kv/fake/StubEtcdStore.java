@@ -45,8 +45,7 @@ public class StubEtcdStore implements EtcdStore {
     }
 
     @Override
-    public CompletableFuture<PutResponse> put(
-            PutRequest request, Sender sender, SpooledReply spooled) {
+    public CompletableFuture<PutResponse> put(PutRequest request, Sender sender, SpooledReply spooled) {
         throw new UnsupportedOperationException();
     }
 
@@ -57,8 +56,7 @@ public class StubEtcdStore implements EtcdStore {
     }
 
     @Override
-    public CompletableFuture<TxnResponse> txn(
-            TxnRequest request, Sender sender, SpooledReply spooled) {
+    public CompletableFuture<TxnResponse> txn(TxnRequest request, Sender sender, SpooledReply spooled) {
         throw new UnsupportedOperationException();
     }
 
@@ -68,20 +66,17 @@ public class StubEtcdStore implements EtcdStore {
     }
 
     @Override
-    public CompletableFuture<LeaseGrantResponse> leaseGrant(
-            LeaseGrantRequest request, Sender sender) {
+    public CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request, Sender sender) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public CompletableFuture<LeaseRevokeResponse> leaseRevoke(
-            LeaseRevokeRequest request, Sender sender) {
+    public CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request, Sender sender) {
         throw new UnsupportedOperationException();
     }
 
     @Override
-    public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
-            LeaseKeepAliveRequest request, Sender sender) {
+    public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(LeaseKeepAliveRequest request, Sender sender) {
         throw new UnsupportedOperationException();
     }
 

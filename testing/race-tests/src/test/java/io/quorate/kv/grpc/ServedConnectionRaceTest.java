@@ -23,22 +23,20 @@ class ServedConnectionRaceTest {
                     right = "pausedStreams.add(wake); wakeStreams();",
                     wrong = "pausedStreams.add(wake);"))
     void aPausedStreamIsWokenOnceWhenTheClientHasRead() {
-        explore(
-                100,
-                () -> {
-                    ServedConnection connection = connection(ClientBudget.of(LIMITS));
-                    ServedConnection.UnreadBytes unread = connection.new UnreadBytes();
-                    unread.reserve(REPLY);
-                    AtomicInteger sends = new AtomicInteger();
-                    concurrently(
-                            () -> {
-                                if (connection.hasRoomForStream(sends::incrementAndGet)) {
-                                    sends.incrementAndGet();
-                                }
-                            },
-                            () -> unread.releaseAll());
-                    check(sends.get() == 1, "the stream goes on once");
-                });
+        explore(100, () -> {
+            ServedConnection connection = connection(ClientBudget.of(LIMITS));
+            ServedConnection.UnreadBytes unread = connection.new UnreadBytes();
+            unread.reserve(REPLY);
+            AtomicInteger sends = new AtomicInteger();
+            concurrently(
+                    () -> {
+                        if (connection.hasRoomForStream(sends::incrementAndGet)) {
+                            sends.incrementAndGet();
+                        }
+                    },
+                    () -> unread.releaseAll());
+            check(sends.get() == 1, "the stream goes on once");
+        });
     }
 
     @RaceTest(
@@ -47,40 +45,34 @@ class ServedConnectionRaceTest {
                     right = "synchronized Optional<Overload> reserveLarge(",
                     wrong = "Optional<Overload> reserveLarge("))
     void unreadBytesStayWithinTheLimitAndReturnToZero() {
-        explore(
-                40,
-                () -> {
-                    ClientBudget budget = ClientBudget.of(LIMITS);
-                    ServedConnection connection = connection(budget);
-                    ServedConnection.UnreadBytes ending = connection.new UnreadBytes();
-                    ServedConnection.UnreadBytes other = connection.new UnreadBytes();
-                    concurrently(
-                            () -> {
-                                if (ending.reserve(REPLY).isEmpty()) {
-                                    ending.release(REPLY);
-                                }
-                            },
-                            () -> {
-                                ending.close();
-                                other.releaseAll();
-                            },
-                            () -> {
-                                other.reserve(REPLY);
-                                check(budget.buffers().heldBytes() <= REPLY, "the limit holds");
-                            });
-                    other.close();
-                    check(budget.buffers().heldBytes() == 0, "the node's budget returns to zero");
-                    ServedConnection.UnreadBytes next = connection.new UnreadBytes();
-                    check(
-                            next.reserve(REPLY).isEmpty() && next.reserve(REPLY).isPresent(),
-                            "so does the connection's");
-                });
+        explore(40, () -> {
+            ClientBudget budget = ClientBudget.of(LIMITS);
+            ServedConnection connection = connection(budget);
+            ServedConnection.UnreadBytes ending = connection.new UnreadBytes();
+            ServedConnection.UnreadBytes other = connection.new UnreadBytes();
+            concurrently(
+                    () -> {
+                        if (ending.reserve(REPLY).isEmpty()) {
+                            ending.release(REPLY);
+                        }
+                    },
+                    () -> {
+                        ending.close();
+                        other.releaseAll();
+                    },
+                    () -> {
+                        other.reserve(REPLY);
+                        check(budget.buffers().heldBytes() <= REPLY, "the limit holds");
+                    });
+            other.close();
+            check(budget.buffers().heldBytes() == 0, "the node's budget returns to zero");
+            ServedConnection.UnreadBytes next = connection.new UnreadBytes();
+            check(next.reserve(REPLY).isEmpty() && next.reserve(REPLY).isPresent(), "so does the connection's");
+        });
     }
 
     private static ServedConnection connection(ClientBudget budget) {
         return new ServedConnection(
-                KvCaller.ofPeer(null, null),
-                budget.addPort().accept(() -> {}).orElseThrow(),
-                budget);
+                KvCaller.ofPeer(null, null), budget.addPort().accept(() -> {}).orElseThrow(), budget);
     }
 }

@@ -12,29 +12,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 class NoConnectionRaceTest {
 
-    @RaceTest(
-            @Planted(
-                    in = NoConnection.class,
-                    right = "synchronized void reconnect()",
-                    wrong = "void reconnect()"))
+    @RaceTest(@Planted(in = NoConnection.class, right = "synchronized void reconnect()", wrong = "void reconnect()"))
     void noConnectionOutlivesTheClose() {
-        explore(
-                100,
-                () -> {
-                    Queue<FakeConnection> opened = new ConcurrentLinkedQueue<>();
-                    NoConnection connection =
-                            new NoConnection(
-                                    "no host", () -> new FakeConnection().listedIn(opened));
-                    concurrently(
-                            () -> connection.reconnect(),
-                            () -> connection.close(),
-                            () -> {
-                                connection.call(KvMethod.PING, KvMethod.PING.request(), 1);
-                                connection.reconnect();
-                            });
-                    check(
-                            opened.size() <= 1 && FakeConnection.areClosed(opened),
-                            "none stays open");
-                });
+        explore(100, () -> {
+            Queue<FakeConnection> opened = new ConcurrentLinkedQueue<>();
+            NoConnection connection = new NoConnection("no host", () -> new FakeConnection().listedIn(opened));
+            concurrently(() -> connection.reconnect(), () -> connection.close(), () -> {
+                connection.call(KvMethod.PING, KvMethod.PING.request(), 1);
+                connection.reconnect();
+            });
+            check(opened.size() <= 1 && FakeConnection.areClosed(opened), "none stays open");
+        });
     }
 }

@@ -20,28 +20,22 @@ class PendingCallsRaceTest {
                     right = "submitted.add(call); accept.request();",
                     wrong = "accept.request(); submitted.add(call);"))
     void everyCallCompletesAlthoughTheConnectionCloses() {
-        explore(
-                80,
-                () -> {
-                    Link link = new Link();
-                    Call first = new Call();
-                    Call second = new Call();
-                    concurrently(
-                            () -> link.calls.submit(first),
-                            () -> link.calls.submit(second),
-                            () -> {
-                                link.loop.runDue();
-                                link.calls.close(
-                                        KvFailure.silence(KvErrorCode.UNAVAILABLE, "", true));
-                                link.loop.shutdown();
-                                link.loop.runDue();
-                            });
-                    link.threads.join();
-                    for (Call call : List.of(first, second)) {
-                        check(call.future().isDone(), "every call completes");
-                        check(call.fates.get() == 1, "a call is either sent or handed back");
-                    }
-                });
+        explore(80, () -> {
+            Link link = new Link();
+            Call first = new Call();
+            Call second = new Call();
+            concurrently(() -> link.calls.submit(first), () -> link.calls.submit(second), () -> {
+                link.loop.runDue();
+                link.calls.close(KvFailure.silence(KvErrorCode.UNAVAILABLE, "", true));
+                link.loop.shutdown();
+                link.loop.runDue();
+            });
+            link.threads.join();
+            for (Call call : List.of(first, second)) {
+                check(call.future().isDone(), "every call completes");
+                check(call.fates.get() == 1, "a call is either sent or handed back");
+            }
+        });
     }
 
     private static final class Call extends PendingCall<String> {
@@ -56,8 +50,7 @@ class PendingCallsRaceTest {
         final ManualLoop loop = new ManualLoop();
         final CallbackThreads threads = new CallbackThreads();
         final Callbacks callbacks = new Callbacks(() -> 0, threads, check -> {});
-        final PendingCalls<Call> calls =
-                new PendingCalls<>(loop, callbacks, this::send, this::handBack);
+        final PendingCalls<Call> calls = new PendingCalls<>(loop, callbacks, this::send, this::handBack);
 
         void send() {
             while (!calls.unsent().isEmpty()) {

@@ -4,11 +4,11 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
-import io.quorate.support.Burst;
 import io.quorate.kv.fake.ManualLoop;
 import io.quorate.kv.fake.Transcript;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
+import io.quorate.support.Burst;
 import java.util.List;
 
 class ReplyQueueRaceTest {
@@ -24,26 +24,21 @@ class ReplyQueueRaceTest {
                 wrong = "flush.request(); replies.add(reply);")
     })
     void eachReplyIsWrittenOnceAndInOrder() {
-        explore(
-                400,
-                () -> {
-                    Connection connection = new Connection();
-                    concurrently(
-                            () -> {
-                                connection.queue.add(1);
-                                connection.loop.runDue();
-                            },
-                            () -> {
-                                Burst.run(() -> connection.queue.add(2));
-                                connection.queue.add(3);
-                            });
-                    connection.loop.runDue();
-                    List<Integer> written = connection.written.items();
-                    check(
-                            written.remove(/* element */ (Integer) 1)
-                                    && written.equals(List.of(2, 3)),
-                            "all, in order");
-                });
+        explore(400, () -> {
+            Connection connection = new Connection();
+            concurrently(
+                    () -> {
+                        connection.queue.add(1);
+                        connection.loop.runDue();
+                    },
+                    () -> {
+                        Burst.run(() -> connection.queue.add(2));
+                        connection.queue.add(3);
+                    });
+            connection.loop.runDue();
+            List<Integer> written = connection.written.items();
+            check(written.remove(/* element */ (Integer) 1) && written.equals(List.of(2, 3)), "all, in order");
+        });
     }
 
     private static final class Connection {

@@ -26,27 +26,19 @@ class TokenFileConnectionRaceTest {
     void aNewTokenIsTakenOnceAndNotAfterTheClose() throws IOException {
         Path file = Files.createTempFile("token", "");
         try {
-            explore(
-                    10,
-                    () -> {
-                        Files.writeString(file, "old");
-                        Queue<FakeConnection> opened = new ConcurrentLinkedQueue<>();
-                        KvConnection connection =
-                                new TokenFileConnection(
-                                        KvToken.read(file),
-                                        token ->
-                                                new FakeConnection(ping -> answer(token))
-                                                        .listedIn(opened));
-                        Files.writeString(file, "new");
-                        concurrently(
-                                () -> check(ping(connection).isDone(), "the call completes"),
-                                () -> {
-                                    ping(connection);
-                                    connection.close();
-                                });
-                        check(opened.size() == 2, "one connection for each token");
-                        check(FakeConnection.areClosed(opened), "none stays open");
-                    });
+            explore(10, () -> {
+                Files.writeString(file, "old");
+                Queue<FakeConnection> opened = new ConcurrentLinkedQueue<>();
+                KvConnection connection = new TokenFileConnection(
+                        KvToken.read(file), token -> new FakeConnection(ping -> answer(token)).listedIn(opened));
+                Files.writeString(file, "new");
+                concurrently(() -> check(ping(connection).isDone(), "the call completes"), () -> {
+                    ping(connection);
+                    connection.close();
+                });
+                check(opened.size() == 2, "one connection for each token");
+                check(FakeConnection.areClosed(opened), "none stays open");
+            });
         } finally {
             Files.delete(file);
         }
@@ -59,7 +51,6 @@ class TokenFileConnectionRaceTest {
     private static CompletableFuture<PingReply> answer(KvToken token) {
         return token.secret().equals("new")
                 ? CompletableFuture.completedFuture(KvMethod.PING.reply())
-                : CompletableFuture.failedFuture(
-                        KvFailure.answer(KvErrorCode.UNAUTHENTICATED, "", false));
+                : CompletableFuture.failedFuture(KvFailure.answer(KvErrorCode.UNAUTHENTICATED, "", false));
     }
 }

@@ -11,31 +11,25 @@ import java.util.concurrent.atomic.AtomicReference;
 
 class OpenViewsRaceTest {
 
-    @RaceTest(
-            @Planted(
-                    in = OpenViews.class,
-                    right = "synchronized void retire(",
-                    wrong = "void retire("))
+    @RaceTest(@Planted(in = OpenViews.class, right = "synchronized void retire(", wrong = "void retire("))
     void aRetiredDatabaseIsFreedOnceAfterItsLastView() {
-        explore(
-                40,
-                () -> {
-                    Store store = new Store();
-                    View digest = store.open(false);
-                    View scan = store.open(true);
-                    AtomicInteger deletions = new AtomicInteger();
-                    concurrently(
-                            () -> {
-                                check(digest.read(), "only held views are aborted");
-                                digest.close();
-                            },
-                            () -> scan.read(),
-                            () -> {
-                                store.views.abortHeld();
-                                store.views.retire(deletions::incrementAndGet);
-                            });
-                    check(store.frees.get() == 1 && deletions.get() == 1, "freed and deleted once");
-                });
+        explore(40, () -> {
+            Store store = new Store();
+            View digest = store.open(false);
+            View scan = store.open(true);
+            AtomicInteger deletions = new AtomicInteger();
+            concurrently(
+                    () -> {
+                        check(digest.read(), "only held views are aborted");
+                        digest.close();
+                    },
+                    () -> scan.read(),
+                    () -> {
+                        store.views.abortHeld();
+                        store.views.retire(deletions::incrementAndGet);
+                    });
+            check(store.frees.get() == 1 && deletions.get() == 1, "freed and deleted once");
+        });
     }
 
     @RaceTest(
@@ -44,23 +38,19 @@ class OpenViewsRaceTest {
                     right = "list(false).forEach(abort); freeOnce();",
                     wrong = "freeOnce(); list(false).forEach(abort);"))
     void aCloseWaitsForARunningDigest() {
-        explore(
-                100,
-                () -> {
-                    Store store = new Store();
-                    AtomicReference<View> digest = new AtomicReference<>();
-                    concurrently(
-                            () -> digest.set(store.open(false)),
-                            () -> store.views.anyMatch(view -> true));
-                    store.views.retire(() -> {});
-                    concurrently(
-                            () -> {
-                                digest.get().read();
-                                digest.get().close();
-                            },
-                            () -> store.views.close());
-                    check(store.frees.get() == 1, "freed once");
-                });
+        explore(100, () -> {
+            Store store = new Store();
+            AtomicReference<View> digest = new AtomicReference<>();
+            concurrently(() -> digest.set(store.open(false)), () -> store.views.anyMatch(view -> true));
+            store.views.retire(() -> {});
+            concurrently(
+                    () -> {
+                        digest.get().read();
+                        digest.get().close();
+                    },
+                    () -> store.views.close());
+            check(store.frees.get() == 1, "freed once");
+        });
     }
 
     private static final class Store {

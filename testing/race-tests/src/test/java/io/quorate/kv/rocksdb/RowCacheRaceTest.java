@@ -20,19 +20,14 @@ class RowCacheRaceTest {
                     right = "if (!isWrittenAbove(hash, position)) { put(hash, row); }",
                     wrong = "put(hash, row);"))
     void noReadLeavesAStaleRow() {
-        explore(
-                150,
-                () -> {
-                    Store store = new Store();
-                    concurrently(
-                            () -> store.write(),
-                            () -> store.read(),
-                            () -> {
-                                store.read();
-                                store.cache.heapBytes();
-                            });
-                    store.read();
-                });
+        explore(150, () -> {
+            Store store = new Store();
+            concurrently(() -> store.write(), () -> store.read(), () -> {
+                store.read();
+                store.cache.heapBytes();
+            });
+            store.read();
+        });
     }
 
     /** A key whose value is the position of its last write. */

@@ -20,21 +20,17 @@ class StoreLocksRaceTest {
     @RaceTest(
             @Planted(
                     in = StoreLocks.class,
-                    right =
-                            "return holding(familiesFixed, () -> holding(access.writeLock(), action));",
+                    right = "return holding(familiesFixed, () -> holding(access.writeLock(), action));",
                     wrong = "return holding(familiesFixed, action);"))
     void nothingUsesAClosedDatabase() {
-        explore(
-                120,
-                () -> {
-                    closeBeside((locks, use) -> locks.read(use));
-                    closeBeside((locks, use) -> locks.write(use));
-                    closeBeside((locks, use) ->
-                            locks.withFixedFamilies(() -> {
-                                locks.requireOpen();
-                                return use.run();
-                            }));
-                });
+        explore(120, () -> {
+            closeBeside((locks, use) -> locks.read(use));
+            closeBeside((locks, use) -> locks.write(use));
+            closeBeside((locks, use) -> locks.withFixedFamilies(() -> {
+                locks.requireOpen();
+                return use.run();
+            }));
+        });
     }
 
     @RaceTest(
@@ -43,29 +39,26 @@ class StoreLocksRaceTest {
                     right = "<T> T write(Action<T> write) { return unchecked(writing,",
                     wrong = "<T> T write(Action<T> write) { return unchecked(new ReentrantLock(),"))
     void noWriteFollowsAFailedOne() {
-        explore(
-                20,
-                () -> {
-                    StoreLocks locks = new StoreLocks("store", false);
-                    Transcript<String> writes = new Transcript<>();
-                    concurrently(
-                            () -> {
-                                try {
-                                    locks.write(() -> {
-                                        writes.end();
-                                        throw new IOException("the disk has failed");
-                                    });
-                                } catch (UncheckedIOException expected) {
-                                    return;
-                                }
-                            },
-                            () ->
-                                    locks.writeUnlessFailed(() -> {
-                                        writes.add("write");
-                                        return Optional.empty();
-                                    }));
-                    check(writes.hasEnded(), "the failed write is the last");
-                });
+        explore(20, () -> {
+            StoreLocks locks = new StoreLocks("store", false);
+            Transcript<String> writes = new Transcript<>();
+            concurrently(
+                    () -> {
+                        try {
+                            locks.write(() -> {
+                                writes.end();
+                                throw new IOException("the disk has failed");
+                            });
+                        } catch (UncheckedIOException expected) {
+                            return;
+                        }
+                    },
+                    () -> locks.writeUnlessFailed(() -> {
+                        writes.add("write");
+                        return Optional.empty();
+                    }));
+            check(writes.hasEnded(), "the failed write is the last");
+        });
     }
 
     private interface Call {
@@ -75,14 +68,11 @@ class StoreLocksRaceTest {
     private static void closeBeside(Call call) throws InterruptedException {
         StoreLocks locks = new StoreLocks("store", false);
         AtomicBoolean isFreed = new AtomicBoolean();
-        StoreLocks.Action<Boolean> use =
-                () -> {
-                    check(!isFreed.get(), "the database is open");
-                    return true;
-                };
-        concurrently(
-                () -> unlessClosed(() -> call.run(locks, use)),
-                () -> locks.closeOnce(() -> isFreed.set(true)));
+        StoreLocks.Action<Boolean> use = () -> {
+            check(!isFreed.get(), "the database is open");
+            return true;
+        };
+        concurrently(() -> unlessClosed(() -> call.run(locks, use)), () -> locks.closeOnce(() -> isFreed.set(true)));
     }
 
     private static void unlessClosed(Schedules.Action call) throws Exception {

@@ -19,18 +19,16 @@ class WriteBuffersRaceTest {
                     right = "if (state.epoch == before.epoch) {",
                     wrong = "if (state.epoch >= before.epoch) {"))
     void aViewShowsOneMoment() {
-        explore(
-                100,
-                () -> {
-                    Store store = new Store();
-                    store.write(1);
-                    concurrently(
-                            () -> {
-                                store.write(2);
-                                store.buffers.drain(store::accept);
-                            },
-                            () -> store.read());
-                });
+        explore(100, () -> {
+            Store store = new Store();
+            store.write(1);
+            concurrently(
+                    () -> {
+                        store.write(2);
+                        store.buffers.drain(store::accept);
+                    },
+                    () -> store.read());
+        });
     }
 
     @RaceTest(
@@ -39,45 +37,39 @@ class WriteBuffersRaceTest {
                     right = "if (state.open != null && state.sealed == null) {",
                     wrong = "if (state.open != null) {"))
     void eachBufferIsWrittenOnceAndInOrder() {
-        explore(
-                100,
-                () -> {
-                    Store store = new Store();
-                    store.write(1);
-                    concurrently(
-                            () -> {
-                                store.buffers.seal();
-                                store.write(2);
-                                store.buffers.drain(store::accept);
-                                check(store.stored == 2, "a drain writes all earlier rows");
-                            },
-                            () -> {
-                                store.buffers.seal();
-                                store.buffers.tryWriteSealed(store::accept);
-                            });
-                    check(store.rows == 2, "each row is written once");
-                });
+        explore(100, () -> {
+            Store store = new Store();
+            store.write(1);
+            concurrently(
+                    () -> {
+                        store.buffers.seal();
+                        store.write(2);
+                        store.buffers.drain(store::accept);
+                        check(store.stored == 2, "a drain writes all earlier rows");
+                    },
+                    () -> {
+                        store.buffers.seal();
+                        store.buffers.tryWriteSealed(store::accept);
+                    });
+            check(store.rows == 2, "each row is written once");
+        });
     }
 
     @RaceTest(
             @Planted(
                     in = WriteBuffers.class,
                     right = "boolean isWritten = writeSealed(target); seal();",
-                    wrong =
-                            "boolean isWritten = writeSealed(target); draining.unlock(); draining.lock(); seal();"))
+                    wrong = "boolean isWritten = writeSealed(target); draining.unlock(); draining.lock(); seal();"))
     void noBufferOvertakesOneThatHasGoneToTheBacklog() {
-        explore(
-                100,
-                () -> {
-                    Store store = new Store();
-                    store.write(1);
-                    store.buffers.seal();
-                    store.write(2);
-                    concurrently(
-                            () -> store.buffers.drain((batch, position) -> true),
-                            () -> store.buffers.drain(store::accept));
-                    check(store.rows != 1, "both buffers have the same target");
-                });
+        explore(100, () -> {
+            Store store = new Store();
+            store.write(1);
+            store.buffers.seal();
+            store.write(2);
+            concurrently(
+                    () -> store.buffers.drain((batch, position) -> true), () -> store.buffers.drain(store::accept));
+            check(store.rows != 1, "both buffers have the same target");
+        });
     }
 
     /** Each write has a family of its own, whose number is its position. */
@@ -87,8 +79,7 @@ class WriteBuffersRaceTest {
         int rows;
 
         void write(int position) throws IOException {
-            buffers.add(
-                    List.of(new Row(position, KEY, KEY)), 2L * KEY.size(), position, this::accept);
+            buffers.add(List.of(new Row(position, KEY, KEY)), 2L * KEY.size(), position, this::accept);
         }
 
         boolean accept(EncodedBatch batch, long position) {

@@ -25,22 +25,17 @@ class ExactSizeRaceTest {
                     right = "return store.apply(operations); } finally { lock.unlock(); }",
                     wrong = "} finally { lock.unlock(); } return store.apply(operations);"))
     void aWriteDuringTheCountIsCountedOnce() {
-        explore(
-                40,
-                () -> {
-                    ExactSize size = new ExactSize(storeWith("a", "1"));
-                    concurrently(
-                            () -> size.apply(List.of(put(2, "a", "123"), put(2, "b", "1"))),
-                            size::countMore);
-                    check(countAll(size) == 6, "the size is that of the present keys");
-                });
+        explore(40, () -> {
+            ExactSize size = new ExactSize(storeWith("a", "1"));
+            concurrently(() -> size.apply(List.of(put(2, "a", "123"), put(2, "b", "1"))), size::countMore);
+            check(countAll(size) == 6, "the size is that of the present keys");
+        });
     }
 
     @RaceTest(
             @Planted(
                     in = ExactSize.class,
-                    right =
-                            "lock.lock(); try { store.restore(position, in); } finally { forget(); lock.unlock(); }",
+                    right = "lock.lock(); try { store.restore(position, in); } finally { forget(); lock.unlock(); }",
                     wrong = "forget(); store.restore(position, in);"))
     void aRestoreDuringTheCountLeavesNothingOfTheOldState() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -48,15 +43,11 @@ class ExactSizeRaceTest {
             snapshot.writeTo(out);
         }
         byte[] restored = out.toByteArray();
-        explore(
-                30,
-                () -> {
-                    ExactSize size = new ExactSize(storeWith("a", "1"));
-                    concurrently(
-                            () -> size.restore(1, new ByteArrayInputStream(restored)),
-                            size::countMore);
-                    check(countAll(size) == 5, "the size is that of the restored keys");
-                });
+        explore(30, () -> {
+            ExactSize size = new ExactSize(storeWith("a", "1"));
+            concurrently(() -> size.restore(1, new ByteArrayInputStream(restored)), size::countMore);
+            check(countAll(size) == 5, "the size is that of the restored keys");
+        });
     }
 
     private static long countAll(ExactSize size) throws InterruptedException {
@@ -72,8 +63,6 @@ class ExactSizeRaceTest {
 
     private static PositionedOperation put(long position, String key, String value) {
         return new PositionedOperation(
-                position,
-                new KvOperation.Put(
-                        KvStore.DEFAULT_COLUMN_FAMILY, Bytes.utf8(key), Bytes.utf8(value)));
+                position, new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, Bytes.utf8(key), Bytes.utf8(value)));
     }
 }

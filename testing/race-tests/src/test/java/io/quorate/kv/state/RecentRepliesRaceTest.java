@@ -18,24 +18,16 @@ class RecentRepliesRaceTest {
                     right = "synchronized Optional<KvOutcome.Replied> find(",
                     wrong = "Optional<KvOutcome.Replied> find("))
     void aRetryGetsItsOwnReplyOrNone() {
-        explore(
-                10,
-                () -> {
-                    RecentReplies replies = new RecentReplies();
-                    SessionCall call = new SessionCall(1, 1, 0);
-                    replies.put(call, new KvOutcome.Replied(1, Bytes.EMPTY));
-                    concurrently(
-                            () -> {
-                                replies.put(
-                                        new SessionCall(1, 2, 1),
-                                        new KvOutcome.Replied(2, Bytes.EMPTY));
-                                replies.remove(1);
-                            },
-                            () ->
-                                    check(
-                                            replies.find(call).stream()
-                                                    .allMatch(reply -> reply.version() == 1),
-                                            "its own"));
-                });
+        explore(10, () -> {
+            RecentReplies replies = new RecentReplies();
+            SessionCall call = new SessionCall(1, 1, 0);
+            replies.put(call, new KvOutcome.Replied(1, Bytes.EMPTY));
+            concurrently(
+                    () -> {
+                        replies.put(new SessionCall(1, 2, 1), new KvOutcome.Replied(2, Bytes.EMPTY));
+                        replies.remove(1);
+                    },
+                    () -> check(replies.find(call).stream().allMatch(reply -> reply.version() == 1), "its own"));
+        });
     }
 }

@@ -38,18 +38,16 @@ class VersionedStoreRaceTest {
                     right = "private volatile Window window",
                     wrong = "private Window window"))
     void aReadSeesAVersionOfItsOwnTime() {
-        explore(
-                40,
-                () -> {
-                    VersionedStore store = storeAt(2);
-                    concurrently(
-                            () -> {
-                                put(store, 3);
-                                put(store, LARGE);
-                            },
-                            () -> readPresent(store),
-                            () -> readHistory(store));
-                });
+        explore(40, () -> {
+            VersionedStore store = storeAt(2);
+            concurrently(
+                    () -> {
+                        put(store, 3);
+                        put(store, LARGE);
+                    },
+                    () -> readPresent(store),
+                    () -> readHistory(store));
+        });
     }
 
     @RaceTest(
@@ -59,45 +57,27 @@ class VersionedStoreRaceTest {
                     wrong = "queries.restoreEnded(); store.read(this::load);"))
     void aReadDuringARestoreSeesOneOfTheTwoStates() throws IOException {
         byte[] snapshot = snapshot();
-        explore(
-                40,
-                () -> {
-                    VersionedStore store = storeAt(2);
-                    concurrently(
-                            () -> store.restore(RESTORED, new ByteArrayInputStream(snapshot)),
-                            () -> readPresent(store));
-                });
+        explore(40, () -> {
+            VersionedStore store = storeAt(2);
+            concurrently(() -> store.restore(RESTORED, new ByteArrayInputStream(snapshot)), () -> readPresent(store));
+        });
     }
 
     private static void readPresent(VersionedStore store) {
         long before = store.version();
         long point = number(store.get(FAMILY, KEY));
-        long ranged =
-                number(
-                        Optional.of(
-                                store.range(
-                                                new RangeQuery(
-                                                        FAMILY,
-                                                        KEY,
-                                                        Optional.empty(),
-                                                        1,
-                                                        false,
-                                                        false))
-                                        .entries()
-                                        .get(0)
-                                        .value()));
-        check(
-                before <= point && point <= ranged && ranged <= store.version(),
-                "neither stale nor early");
+        long ranged = number(Optional.of(store.range(new RangeQuery(FAMILY, KEY, Optional.empty(), 1, false, false))
+                .entries()
+                .get(0)
+                .value()));
+        check(before <= point && point <= ranged && ranged <= store.version(), "neither stale nor early");
     }
 
     private static void readHistory(VersionedStore store) {
         store.appliedChanges(new ChangeQuery(FAMILY, KEY, 3))
-                .ifPresent(page ->
-                        check(
-                                page.changes().size() == page.throughVersion() - 2
-                                        && page.throughVersion() <= store.version(),
-                                "a page has exactly the stored changes"));
+                .ifPresent(page -> check(
+                        page.changes().size() == page.throughVersion() - 2 && page.throughVersion() <= store.version(),
+                        "a page has exactly the stored changes"));
         try {
             check(number(store.get(FAMILY, KEY, 2)) == 2, "an old version does not change");
         } catch (KvException e) {
@@ -108,12 +88,8 @@ class VersionedStoreRaceTest {
     /** A state that defers writes, and keeps one old version. */
     private static VersionedStore storeAt(long version) {
 
-        VersionedStore store =
-                new VersionedStore(new DeferringStore(), new KeptWindow(1, 1 << 20), PROGRAMS);
-        apply(
-                store,
-                1,
-                new KvCommand.Run(VersionedStore.UPGRADE, List.of(), KvLimits.DEFAULT, List.of()));
+        VersionedStore store = new VersionedStore(new DeferringStore(), new KeptWindow(1, 1 << 20), PROGRAMS);
+        apply(store, 1, new KvCommand.Run(VersionedStore.UPGRADE, List.of(), KvLimits.DEFAULT, List.of()));
         put(store, version);
         return store;
     }
@@ -130,10 +106,7 @@ class VersionedStoreRaceTest {
     private static void put(VersionedStore store, long version) {
         byte[] value = new byte[version == LARGE ? 32 << 10 : 1];
         value[0] = (byte) version;
-        apply(
-                store,
-                version,
-                new KvCommand.Write(new KvOperation.Put(FAMILY, KEY, Bytes.wrap(value))));
+        apply(store, version, new KvCommand.Write(new KvOperation.Put(FAMILY, KEY, Bytes.wrap(value))));
     }
 
     private static long number(Optional<Bytes> value) {
@@ -141,9 +114,6 @@ class VersionedStoreRaceTest {
     }
 
     private static void apply(VersionedStore store, long position, KvCommand.Action action) {
-        store.apply(
-                List.of(
-                        new PositionedCommand(
-                                position, new KvCommand(action, Optional.empty(), 0))));
+        store.apply(List.of(new PositionedCommand(position, new KvCommand(action, Optional.empty(), 0))));
     }
 }

@@ -19,29 +19,22 @@ class PageSinkRaceTest {
                     right = "synchronized (this) { stream = opened; finished = done; }",
                     wrong = "finished = !hasRoom(); synchronized (this) { stream = opened; }"))
     void theStreamIsCancelledAfterAtMostOneAnswer() {
-        explore(
-                150,
-                () -> {
-                    AtomicInteger answers = new AtomicInteger();
-                    PingReply reply = KvMethod.PING.reply();
-                    PageSink<PingReply> sink =
-                            new PageSink<>(
-                                    page -> answers.incrementAndGet(),
-                                    failure -> answers.incrementAndGet(),
-                                    reply);
-                    RecordingStream stream = new RecordingStream();
-                    concurrently(
-                            () -> sink.attach(stream),
-                            () -> {
-                                if (sink.hasRoom()) {
-                                    sink.send(reply);
-                                }
-                                sink.end();
-                            },
-                            () -> sink.cancel());
-                    check(
-                            stream.isCancelled && answers.get() <= 1,
-                            "cancelled, and answered at most once");
-                });
+        explore(150, () -> {
+            AtomicInteger answers = new AtomicInteger();
+            PingReply reply = KvMethod.PING.reply();
+            PageSink<PingReply> sink =
+                    new PageSink<>(page -> answers.incrementAndGet(), failure -> answers.incrementAndGet(), reply);
+            RecordingStream stream = new RecordingStream();
+            concurrently(
+                    () -> sink.attach(stream),
+                    () -> {
+                        if (sink.hasRoom()) {
+                            sink.send(reply);
+                        }
+                        sink.end();
+                    },
+                    () -> sink.cancel());
+            check(stream.isCancelled && answers.get() <= 1, "cancelled, and answered at most once");
+        });
     }
 }

@@ -26,30 +26,22 @@ class AdmissionQueueRaceTest {
                     right = "private synchronized @Nullable Attempt takeNext",
                     wrong = "private @Nullable Attempt takeNext"))
     void everyWaitingAttemptBegins() {
-        explore(
-                60,
-                () -> {
-                    QueuedEngine engine = new QueuedEngine(new Echo());
-                    AdmissionQueue<ProposalResult> queue =
-                            new AdmissionQueue<>(
-                                    engine,
-                                    EngineLimits.DEFAULT,
-                                    new PendingLimit(EngineLimits.DEFAULT),
-                                    AdmissionQueue.Gate.OPEN,
-                                    () -> 0,
-                                    (result, failure) -> true);
-                    List<CompletionStage<?>> results = new CopyOnWriteArrayList<>();
-                    Runnable propose =
-                            () ->
-                                    results.add(
-                                            queue.pass(
-                                                    WHOLE_WINDOW_BYTES,
-                                                    () -> engine.propose(Bytes.EMPTY)));
-                    propose.run();
-                    propose.run();
-                    concurrently(propose::run, engine.requests::runNext);
-                    while (engine.requests.runNext()) {}
-                    check(results.stream().allMatch(Replicas::hasSucceeded), "each has its result");
-                });
+        explore(60, () -> {
+            QueuedEngine engine = new QueuedEngine(new Echo());
+            AdmissionQueue<ProposalResult> queue = new AdmissionQueue<>(
+                    engine,
+                    EngineLimits.DEFAULT,
+                    new PendingLimit(EngineLimits.DEFAULT),
+                    AdmissionQueue.Gate.OPEN,
+                    () -> 0,
+                    (result, failure) -> true);
+            List<CompletionStage<?>> results = new CopyOnWriteArrayList<>();
+            Runnable propose = () -> results.add(queue.pass(WHOLE_WINDOW_BYTES, () -> engine.propose(Bytes.EMPTY)));
+            propose.run();
+            propose.run();
+            concurrently(propose::run, engine.requests::runNext);
+            while (engine.requests.runNext()) {}
+            check(results.stream().allMatch(Replicas::hasSucceeded), "each has its result");
+        });
     }
 }

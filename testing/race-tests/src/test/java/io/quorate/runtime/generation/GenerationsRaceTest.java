@@ -28,72 +28,58 @@ class GenerationsRaceTest {
 
     @RaceTest(@Planted(in = StartGate.class, right = "synchronized void open", wrong = "void open"))
     void tasksPassTheGateInOrder() {
-        explore(
-                30,
-                () -> {
-                    QueuedLanes lanes = new QueuedLanes();
-                    StartGate gate = new StartGate(lanes);
-                    List<Integer> done = new ArrayList<>();
-                    gate.execute(() -> done.add(1));
-                    concurrently(gate::open, () -> gate.execute(() -> done.add(2)));
-                    lanes.settle();
-                    check(done.equals(List.of(1, 2)), "each once, and in order");
-                });
+        explore(30, () -> {
+            QueuedLanes lanes = new QueuedLanes();
+            StartGate gate = new StartGate(lanes);
+            List<Integer> done = new ArrayList<>();
+            gate.execute(() -> done.add(1));
+            concurrently(gate::open, () -> gate.execute(() -> done.add(2)));
+            lanes.settle();
+            check(done.equals(List.of(1, 2)), "each once, and in order");
+        });
     }
 
     @RaceTest(@Planted(in = GenerationRouter.class, right = "before.close();", wrong = ""))
     void anEngineGetsNothingAfterItHasStoppedListening() {
-        explore(
-                80,
-                () -> {
-                    GenerationRouter router =
-                            new GenerationRouter(
-                                    new QueuedNetwork().transportOf(ONE),
-                                    0,
-                                    List.of(),
-                                    envelope -> {});
-                    Transport old = router.viewOf(generation(0));
-                    Transport next = router.viewOf(generation(1));
-                    AtomicBoolean hasStopped = new AtomicBoolean();
-                    AtomicInteger received = new AtomicInteger();
-                    old.listen(0, (channel, envelope) -> check(!hasStopped.get(), "it listens"));
-                    concurrently(
-                            () -> {
-                                router.onEnvelope(Channel.MESSAGES, Replicas.envelope(0, 0));
-                                router.known();
-                            },
-                            () -> {
-                                old.unlisten(0);
-                                hasStopped.set(true);
-                            },
-                            () -> {
-                                next.listen(0, (channel, envelope) -> received.incrementAndGet());
-                                next.updatePeers(List.of());
-                            });
-                    router.onEnvelope(Channel.MESSAGES, Replicas.envelope(1, 0));
-                    check(received.get() == 1, "the next one listens");
-                });
+        explore(80, () -> {
+            GenerationRouter router =
+                    new GenerationRouter(new QueuedNetwork().transportOf(ONE), 0, List.of(), envelope -> {});
+            Transport old = router.viewOf(generation(0));
+            Transport next = router.viewOf(generation(1));
+            AtomicBoolean hasStopped = new AtomicBoolean();
+            AtomicInteger received = new AtomicInteger();
+            old.listen(0, (channel, envelope) -> check(!hasStopped.get(), "it listens"));
+            concurrently(
+                    () -> {
+                        router.onEnvelope(Channel.MESSAGES, Replicas.envelope(0, 0));
+                        router.known();
+                    },
+                    () -> {
+                        old.unlisten(0);
+                        hasStopped.set(true);
+                    },
+                    () -> {
+                        next.listen(0, (channel, envelope) -> received.incrementAndGet());
+                        next.updatePeers(List.of());
+                    });
+            router.onEnvelope(Channel.MESSAGES, Replicas.envelope(1, 0));
+            check(received.get() == 1, "the next one listens");
+        });
     }
 
     @RaceTest(@Planted(in = SwitchableEngine.class, right = "results.add(outcome);", wrong = ""))
     void aChangeOfEngineEndsWhenTheEngineCloses() {
-        explore(
-                10,
-                () -> {
-                    try (Storage storage = Storages.inMemory()) {
-                        Engines engines =
-                                new Engines(List.of(new MockEngineProvider()), name -> Map.of());
-                        SwitchableEngine engine =
-                                SwitchableEngine.create(
-                                        Replicas.context(storage, new Echo()), "mock", engines);
-                        AtomicReference<CompletionStage<?>> change = new AtomicReference<>();
-                        engine.start();
-                        concurrently(
-                                () -> change.set(engine.changeEngine(EngineChange.to("absent"))),
-                                engine::close);
-                        check(Replicas.isDone(change.get()), "it has an outcome");
-                    }
-                });
+        explore(10, () -> {
+            try (Storage storage = Storages.inMemory()) {
+                Engines engines = new Engines(List.of(new MockEngineProvider()), name -> Map.of());
+                SwitchableEngine engine =
+                        SwitchableEngine.create(Replicas.context(storage, new Echo()), "mock", engines);
+                AtomicReference<CompletionStage<?>> change = new AtomicReference<>();
+                engine.start();
+                concurrently(() -> change.set(engine.changeEngine(EngineChange.to("absent"))), engine::close);
+                check(Replicas.isDone(change.get()), "it has an outcome");
+            }
+        });
     }
 
     private static Generation generation(int number) {

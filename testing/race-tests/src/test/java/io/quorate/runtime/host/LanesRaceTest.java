@@ -13,27 +13,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 class LanesRaceTest {
 
     @RaceTest(
-            @Planted(
-                    in = ThreadLanes.class,
-                    right = "threads.forEach(thread -> await(thread, deadline));",
-                    wrong = ""))
+            @Planted(in = ThreadLanes.class, right = "threads.forEach(thread -> await(thread, deadline));", wrong = ""))
     void noTaskRunsOnOwnThreadsAfterClose() {
         explore(30, () -> closeWhileTasksArrive(new ThreadLanes("races")));
     }
 
     @RaceTest(
-            @Planted(
-                    in = PooledLanes.class,
-                    right = ".forEach(lane -> lane.awaitEnd(deadline));",
-                    wrong = ".count();"))
+            @Planted(in = PooledLanes.class, right = ".forEach(lane -> lane.awaitEnd(deadline));", wrong = ".count();"))
     void noTaskRunsOnSharedThreadsAfterClose() {
-        explore(
-                30,
-                () -> {
-                    try (LaneSource pools = LaneSource.withThreads("races", 1)) {
-                        closeWhileTasksArrive(pools.lanes());
-                    }
-                });
+        explore(30, () -> {
+            try (LaneSource pools = LaneSource.withThreads("races", 1)) {
+                closeWhileTasksArrive(pools.lanes());
+            }
+        });
     }
 
     private static void closeWhileTasksArrive(Lanes lanes) throws InterruptedException {

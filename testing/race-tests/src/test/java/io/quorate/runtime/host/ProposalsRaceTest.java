@@ -19,48 +19,26 @@ class ProposalsRaceTest {
 
     private static final ConsensusError CLOSED = new ConsensusError.Closed();
 
-    @RaceTest(
-            @Planted(
-                    in = SingleProposal.class,
-                    right = "synchronized boolean endsNow",
-                    wrong = "boolean endsNow"))
+    @RaceTest(@Planted(in = SingleProposal.class, right = "synchronized boolean endsNow", wrong = "boolean endsNow"))
     void aProposalFreesItsCapacityOnceAndBeforeItsOutcome() {
-        explore(
-                30,
-                () -> {
-                    AtomicInteger held = new AtomicInteger(1);
-                    SingleProposal proposal =
-                            new SingleProposal(1, 0, bytes -> held.addAndGet(-bytes));
-                    CompletionStage<Integer> atOutcome =
-                            proposal.outcome().thenApply(result -> held.get());
-                    concurrently(() -> proposal.endAsUnknown(CLOSED), proposal::endWithoutResult);
-                    check(
-                            held.get() == 0 && atOutcome.toCompletableFuture().getNow(1) == 0,
-                            "freed once");
-                });
+        explore(30, () -> {
+            AtomicInteger held = new AtomicInteger(1);
+            SingleProposal proposal = new SingleProposal(1, 0, bytes -> held.addAndGet(-bytes));
+            CompletionStage<Integer> atOutcome = proposal.outcome().thenApply(result -> held.get());
+            concurrently(() -> proposal.endAsUnknown(CLOSED), proposal::endWithoutResult);
+            check(held.get() == 0 && atOutcome.toCompletableFuture().getNow(1) == 0, "freed once");
+        });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = ProposalBatch.class,
-                    right = "synchronized boolean record",
-                    wrong = "boolean record"))
+    @RaceTest(@Planted(in = ProposalBatch.class, right = "synchronized boolean record", wrong = "boolean record"))
     void aBatchEndsOnceWithAllOutcomes() {
-        explore(
-                40,
-                () -> {
-                    AtomicInteger releases = new AtomicInteger();
-                    ProposalBatch batch =
-                            new ProposalBatch(
-                                    List.of(Bytes.EMPTY, Bytes.EMPTY),
-                                    0,
-                                    releases::incrementAndGet);
-                    concurrently(
-                            () ->
-                                    batch.proposals()
-                                            .forEach(proposal -> proposal.endAsUnknown(CLOSED)),
-                            () -> batch.proposals().get(1).endWithoutResult());
-                    check(releases.get() == 1 && Replicas.isDone(batch.outcomes()), "it ends once");
-                });
+        explore(40, () -> {
+            AtomicInteger releases = new AtomicInteger();
+            ProposalBatch batch = new ProposalBatch(List.of(Bytes.EMPTY, Bytes.EMPTY), 0, releases::incrementAndGet);
+            concurrently(
+                    () -> batch.proposals().forEach(proposal -> proposal.endAsUnknown(CLOSED)),
+                    () -> batch.proposals().get(1).endWithoutResult());
+            check(releases.get() == 1 && Replicas.isDone(batch.outcomes()), "it ends once");
+        });
     }
 }

@@ -3,10 +3,7 @@ package io.quorate.runtime.host;
 import io.quorate.races.TaskQueue;
 import io.quorate.runtime.platform.Lanes;
 
-/**
- * Lanes whose tasks the threads of a scenario run. Time passes when a timer fires, or by {@link
- * #skipTo}.
- */
+/** Lanes whose tasks the threads of a scenario run. Time passes when a timer fires, or by {@link #skipTo}. */
 public final class QueuedLanes implements Lanes {
 
     public final TaskQueue loop = new TaskQueue();

@@ -33,71 +33,56 @@ class StatusBoardRaceTest {
         @Planted(
                 in = StatusBoard.class,
                 right = "betweenBatches.test(this::pollIfRunning)",
-                wrong =
-                        "((Predicate<Runnable>) task -> { task.run(); return true; }).test(this::pollIfRunning)"),
+                wrong = "((Predicate<Runnable>) task -> { task.run(); return true; }).test(this::pollIfRunning)"),
         @Planted(
                 in = StatusBoard.class,
                 right = "if (isOnDemand && !betweenBatches.test(this::explainIfRunning)) {",
                 wrong = "explainIfRunning(); if (isOnDemand) {")
     })
     void theCoreIsReadOnlyBetweenBatches() {
-        explore(
-                40,
-                () -> {
-                    QueuedLanes lanes = new QueuedLanes();
-                    try (Storage storage =
-                                    WalStorage.open(
-                                            new MemoryDisk(),
-                                            Storages.context("mock"),
-                                            lanes.background,
-                                            new UUID(1, 1));
-                            ConsensusEngine engine = hosted(storage, lanes)) {
-                        engine.start();
-                        lanes.settle();
-                        engine.propose(Bytes.EMPTY);
-                        lanes.settle();
-                        long next = engine.status().decided() + 1;
-                        lanes.skipTo(2_000_000);
-                        engine.propose(Bytes.EMPTY);
-                        concurrently(
-                                lanes::settle,
-                                () -> {
-                                    EngineStatus first = engine.status();
-                                    engine.explain();
-                                    EngineStatus second = engine.status();
-                                    check(
-                                            first.applied() <= second.applied()
-                                                    && first.decided() <= second.decided(),
-                                            "no position goes back");
-                                    check(
-                                            second.applied() <= second.decided(),
-                                            "only decided commands are applied");
-                                });
-                        EngineStatus last = engine.status();
-                        check(
-                                last.applied() == next && last.decided() == next,
-                                "the positions are new");
-                    }
+        explore(40, () -> {
+            QueuedLanes lanes = new QueuedLanes();
+            try (Storage storage = WalStorage.open(
+                            new MemoryDisk(), Storages.context("mock"), lanes.background, new UUID(1, 1));
+                    ConsensusEngine engine = hosted(storage, lanes)) {
+                engine.start();
+                lanes.settle();
+                engine.propose(Bytes.EMPTY);
+                lanes.settle();
+                long next = engine.status().decided() + 1;
+                lanes.skipTo(2_000_000);
+                engine.propose(Bytes.EMPTY);
+                concurrently(lanes::settle, () -> {
+                    EngineStatus first = engine.status();
+                    engine.explain();
+                    EngineStatus second = engine.status();
+                    check(
+                            first.applied() <= second.applied() && first.decided() <= second.decided(),
+                            "no position goes back");
+                    check(second.applied() <= second.decided(), "only decided commands are applied");
                 });
+                EngineStatus last = engine.status();
+                check(last.applied() == next && last.decided() == next, "the positions are new");
+            }
+        });
     }
 
     private static ConsensusEngine hosted(Storage storage, Lanes lanes) {
         EngineContext alone = Replicas.context(storage, new Echo());
         return new MockEngineProvider()
-                .create(
-                        new EngineContext(
-                                alone.cluster(),
-                                0,
-                                0,
-                                alone.self(),
-                                Replicas.ALONE,
-                                alone.transport(),
-                                storage,
-                                alone.stateMachine(),
-                                alone.limits(),
-                                alone.settings(),
-                                1,
-                                Optional.of(new Host(lanes, new NodeBudget(Long.MAX_VALUE)))));
+                .create(new EngineContext(
+                        alone.cluster(),
+                        0,
+                        0,
+                        alone.self(),
+                        Replicas.ALONE,
+                        alone.transport(),
+                        storage,
+                        alone.stateMachine(),
+                        alone.limits(),
+                        alone.settings(),
+                        1,
+                        Optional.of(new Host(lanes, new NodeBudget(Long.MAX_VALUE)))));
     }
 
     private record Host(Lanes lanes, NodeBudget budget) implements GroupHost {

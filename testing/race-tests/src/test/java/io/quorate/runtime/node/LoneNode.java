@@ -24,40 +24,33 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class LoneNode {
 
     private final Transport transport = new QueuedNetwork().transportOf(Replicas.ONE);
-    private final NodeEnvironment environment =
-            new NodeEnvironment(
-                    LaneSource.withThreads("races", 1),
-                    List.of(new MockEngineProvider()),
-                    () -> 1,
-                    new AtomicLong()::incrementAndGet);
-    private final SharedStorage storage =
-            new SharedStorage(
-                    RepairableStorage.open(
-                            new MemoryDisk(),
-                            Storages.context(SharedStorage.OWNER),
-                            environment.lanes().lanes()::storage,
-                            new UUID(1, 1),
-                            SharedStorage.formats(environment::formatOf),
-                            repaired -> {}));
+    private final NodeEnvironment environment = new NodeEnvironment(
+            LaneSource.withThreads("races", 1),
+            List.of(new MockEngineProvider()),
+            () -> 1,
+            new AtomicLong()::incrementAndGet);
+    private final SharedStorage storage = new SharedStorage(RepairableStorage.open(
+            new MemoryDisk(),
+            Storages.context(SharedStorage.OWNER),
+            environment.lanes().lanes()::storage,
+            new UUID(1, 1),
+            SharedStorage.formats(environment::formatOf),
+            repaired -> {}));
 
     GroupNode start() {
         return GroupNode.start(plan(), environment, storage, transport);
     }
 
     public NestedNode startNested() {
-        return NestedNode.start(
-                plan(),
-                environment,
-                storage,
-                new NestedNode.LogCheck() {
-                    @Override
-                    public void accept(NestedNode.LogMark found) {}
+        return NestedNode.start(plan(), environment, storage, new NestedNode.LogCheck() {
+            @Override
+            public void accept(NestedNode.LogMark found) {}
 
-                    @Override
-                    public long number() {
-                        return 1;
-                    }
-                });
+            @Override
+            public long number() {
+                return 1;
+            }
+        });
     }
 
     private NodePlan plan() {

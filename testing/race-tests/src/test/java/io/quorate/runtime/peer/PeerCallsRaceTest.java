@@ -25,37 +25,28 @@ class PeerCallsRaceTest {
                             "open.put(id, answer); answer.whenComplete((bytes, failure) -> open.remove(id)); if (isClosed) {",
                     wrong = "boolean wasClosed = isClosed; open.put(id, answer); if (wasClosed) {"))
     void everyCallEndsWithTheCloseOrGetsItsOwnAnswer() {
-        explore(
-                50,
-                () -> {
-                    World world = new World();
-                    concurrently(() -> world.call(Bytes.EMPTY), world.calls::close);
-                    check(world.answers.get(0).isDone(), "it has ended");
-                });
-        explore(
-                30,
-                () -> {
-                    World world = new World();
-                    concurrently(
-                            () -> {
-                                world.call(Bytes.EMPTY);
-                                world.lanes.settle();
-                            },
-                            () -> world.call(Bytes.utf8("a")));
-                    world.lanes.settle();
-                    check(
-                            world.answers.stream().allMatch(answer -> answer.getNow(false)),
-                            "each has its own answer");
-                });
+        explore(50, () -> {
+            World world = new World();
+            concurrently(() -> world.call(Bytes.EMPTY), world.calls::close);
+            check(world.answers.get(0).isDone(), "it has ended");
+        });
+        explore(30, () -> {
+            World world = new World();
+            concurrently(
+                    () -> {
+                        world.call(Bytes.EMPTY);
+                        world.lanes.settle();
+                    },
+                    () -> world.call(Bytes.utf8("a")));
+            world.lanes.settle();
+            check(world.answers.stream().allMatch(answer -> answer.getNow(false)), "each has its own answer");
+        });
     }
 
     private static final class World {
         final QueuedLanes lanes = new QueuedLanes();
         final PeerCalls calls =
-                new PeerCalls(
-                        new PeerCalls.Route(CLUSTER, ONE, new QueuedNetwork().transportOf(ONE), 0),
-                        lanes,
-                        0);
+                new PeerCalls(new PeerCalls.Route(CLUSTER, ONE, new QueuedNetwork().transportOf(ONE), 0), lanes, 0);
         final List<CompletableFuture<Boolean>> answers = new CopyOnWriteArrayList<>();
 
         World() {
@@ -64,9 +55,7 @@ class PeerCallsRaceTest {
         }
 
         void call(Bytes request) {
-            answers.add(
-                    calls.call(ONE, "echo", request, Duration.ofSeconds(1))
-                            .thenApply(request::equals));
+            answers.add(calls.call(ONE, "echo", request, Duration.ofSeconds(1)).thenApply(request::equals));
         }
     }
 }

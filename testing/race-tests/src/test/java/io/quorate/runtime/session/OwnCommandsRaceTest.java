@@ -26,32 +26,25 @@ import java.util.concurrent.CompletionStage;
 
 class OwnCommandsRaceTest {
 
-    @RaceTest(
-            @Planted(
-                    in = Submission.class,
-                    right = "isAnswered || !mayBeInSnapshot",
-                    wrong = "true"))
+    @RaceTest(@Planted(in = Submission.class, right = "isAnswered || !mayBeInSnapshot", wrong = "true"))
     void aCommandThatASnapshotCoversIsSentAgainWhetherItsAnswerComesBeforeOrAfter() {
-        explore(
-                60,
-                () -> {
-                    World world = new World();
-                    world.sessions.submit(null, Bytes.utf8("a"));
-                    world.settle();
-                    world.lags = true;
-                    CompletionStage<?> written =
-                            world.sessions.submitWithPosition(null, Bytes.utf8("b"));
+        explore(60, () -> {
+            World world = new World();
+            world.sessions.submit(null, Bytes.utf8("a"));
+            world.settle();
+            world.lags = true;
+            CompletionStage<?> written = world.sessions.submitWithPosition(null, Bytes.utf8("b"));
 
-                    concurrently(world::settle, world::catchUp);
-                    world.catchUp();
-                    for (int i = 0; i < 5; i++) {
-                        world.lanes.timers.runNext();
-                        world.settle();
-                    }
+            concurrently(world::settle, world::catchUp);
+            world.catchUp();
+            for (int i = 0; i < 5; i++) {
+                world.lanes.timers.runNext();
+                world.settle();
+            }
 
-                    check(Replicas.hasSucceeded(written), "it has a position");
-                    check(world.decided.commands.size() == 2, "it has taken effect once");
-                });
+            check(Replicas.hasSucceeded(written), "it has a position");
+            check(world.decided.commands.size() == 2, "it has taken effect once");
+        });
     }
 
     /** The engine's state machine: the leader's state, which the replica follows unless it lags. */
@@ -59,12 +52,8 @@ class OwnCommandsRaceTest {
         final Echo decided = new Echo();
         final StateMachine leader = ReplicaSessions.withSessions(decided);
         final QueuedLanes lanes = new QueuedLanes();
-        final ReplicaSessions sessions =
-                new ReplicaSessions(
-                        Replicas.context(Storages.inMemory(), new Echo()),
-                        SubmitLimits.DEFAULT,
-                        lanes,
-                        () -> 1);
+        final ReplicaSessions sessions = new ReplicaSessions(
+                Replicas.context(Storages.inMemory(), new Echo()), SubmitLimits.DEFAULT, lanes, () -> 1);
         final QueuedEngine engine = new QueuedEngine(this);
         boolean lags;
 

@@ -30,71 +30,46 @@ class RetriesRaceTest {
 
     private static final ConsensusError CLOSED = new ConsensusError.Closed();
 
-    @RaceTest(
-            @Planted(
-                    in = ReadRetries.class,
-                    right = "synchronized boolean postpone",
-                    wrong = "boolean postpone"))
+    @RaceTest(@Planted(in = ReadRetries.class, right = "synchronized boolean postpone", wrong = "boolean postpone"))
     void everyReadIsRetriedUntilItIsServed() {
-        explore(
-                60,
-                () -> {
-                    Reads reads = new Reads();
-                    concurrently(
-                            reads::start,
-                            reads.engine.requests::runAll,
-                            reads.lanes.timers::runAll);
-                    while (reads.engine.requests.runNext() || reads.lanes.timers.runNext()) {}
-                    reads.checkEnded();
-                });
+        explore(60, () -> {
+            Reads reads = new Reads();
+            concurrently(reads::start, reads.engine.requests::runAll, reads.lanes.timers::runAll);
+            while (reads.engine.requests.runNext() || reads.lanes.timers.runNext()) {}
+            reads.checkEnded();
+        });
     }
 
     @RaceTest({
-        @Planted(
-                in = ReadRetries.class,
-                right = "if (failure != null || waiting.size()",
-                wrong = "if (waiting.size()")
+        @Planted(in = ReadRetries.class, right = "if (failure != null || waiting.size()", wrong = "if (waiting.size()")
     })
     void everyReadEndsWhenTheRetriesFail() {
-        explore(
-                100,
-                () -> {
-                    Reads reads = new Reads();
-                    concurrently(
-                            reads::start,
-                            reads.engine.requests::runAll,
-                            () -> {
-                                reads.retries.fail(CLOSED);
-                                reads.lanes.close();
-                            });
-                    reads.engine.requests.runAll();
-                    reads.checkEnded();
-                });
+        explore(100, () -> {
+            Reads reads = new Reads();
+            concurrently(reads::start, reads.engine.requests::runAll, () -> {
+                reads.retries.fail(CLOSED);
+                reads.lanes.close();
+            });
+            reads.engine.requests.runAll();
+            reads.checkEnded();
+        });
     }
 
     @RaceTest(@Planted(in = OpenResults.class, right = "failure = why;", wrong = ""))
     void everyWaitEnds() {
-        explore(
-                100,
-                () -> {
-                    QueuedLanes lanes = new QueuedLanes();
-                    Polls polls = new Polls(lanes, Duration.ofMillis(5), 10);
-                    List<CompletableFuture<Long>> results = new CopyOnWriteArrayList<>();
-                    Schedules.Action wait =
-                            () ->
-                                    results.add(
-                                            polls.until(nanos ->
-                                                    Optional.of(nanos)
-                                                            .filter(waited -> waited > 0)));
-                    wait.run();
-                    concurrently(wait, lanes.timers::runAll);
-                    lanes.timers.runAll();
-                    check(
-                            results.stream().allMatch(Replicas::hasSucceeded),
-                            "each is checked again");
-                    concurrently(wait, () -> polls.fail(CLOSED));
-                    check(results.stream().allMatch(Replicas::isDone), "each has ended");
-                });
+        explore(100, () -> {
+            QueuedLanes lanes = new QueuedLanes();
+            Polls polls = new Polls(lanes, Duration.ofMillis(5), 10);
+            List<CompletableFuture<Long>> results = new CopyOnWriteArrayList<>();
+            Schedules.Action wait =
+                    () -> results.add(polls.until(nanos -> Optional.of(nanos).filter(waited -> waited > 0)));
+            wait.run();
+            concurrently(wait, lanes.timers::runAll);
+            lanes.timers.runAll();
+            check(results.stream().allMatch(Replicas::hasSucceeded), "each is checked again");
+            concurrently(wait, () -> polls.fail(CLOSED));
+            check(results.stream().allMatch(Replicas::isDone), "each has ended");
+        });
     }
 
     @RaceTest(
@@ -103,32 +78,29 @@ class RetriesRaceTest {
                     right = "isSet = false; } task.run();",
                     wrong = "} task.run(); synchronized (this) { isSet = false; }"))
     void anAlarmRingsAfterEachRequest() {
-        explore(
-                100,
-                () -> {
-                    QueuedLanes lanes = new QueuedLanes();
-                    AtomicInteger changes = new AtomicInteger();
-                    AtomicInteger seen = new AtomicInteger();
-                    Alarm alarm = new Alarm(lanes, () -> seen.set(changes.get()));
-                    alarm.ringWithin(2);
-                    concurrently(
-                            lanes.timers::runAll,
-                            () -> {
-                                changes.incrementAndGet();
-                                alarm.ringWithin(3);
-                            },
-                            () -> alarm.ringWithin(1));
-                    lanes.timers.runAll();
-                    check(seen.get() == 1, "the task has seen the change");
-                });
+        explore(100, () -> {
+            QueuedLanes lanes = new QueuedLanes();
+            AtomicInteger changes = new AtomicInteger();
+            AtomicInteger seen = new AtomicInteger();
+            Alarm alarm = new Alarm(lanes, () -> seen.set(changes.get()));
+            alarm.ringWithin(2);
+            concurrently(
+                    lanes.timers::runAll,
+                    () -> {
+                        changes.incrementAndGet();
+                        alarm.ringWithin(3);
+                    },
+                    () -> alarm.ringWithin(1));
+            lanes.timers.runAll();
+            check(seen.get() == 1, "the task has seen the change");
+        });
     }
 
     /** Two reads at the engine, which refuses the first. */
     private static final class Reads {
         final QueuedLanes lanes = new QueuedLanes();
         final QueuedEngine engine = new QueuedEngine(new Echo());
-        final ReadRetries retries =
-                new ReadRetries(engine, lanes, Duration.ofSeconds(1), 10, () -> null);
+        final ReadRetries retries = new ReadRetries(engine, lanes, Duration.ofSeconds(1), 10, () -> null);
         final List<CompletionStage<ReadResult>> results = new ArrayList<>();
 
         Reads() {

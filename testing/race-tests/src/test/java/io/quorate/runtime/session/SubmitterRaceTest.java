@@ -4,7 +4,6 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.Echo;
 import io.quorate.api.QueuedEngine;
@@ -14,6 +13,7 @@ import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.runtime.host.QueuedLanes;
 import io.quorate.runtime.storage.Storages;
+import io.quorate.support.Burst;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -25,75 +25,53 @@ class SubmitterRaceTest {
             @Planted(
                     in = Submitter.class,
                     right = "arrived.clear(); sendQueued(view, actions); }",
-                    wrong =
-                            "sendQueued(view, actions); } synchronized (this) { arrived.clear(); }"))
+                    wrong = "sendQueued(view, actions); } synchronized (this) { arrived.clear(); }"))
     void eachCommandIsAppliedOnceAndGetsItsOwnResult() {
-        explore(
-                40,
-                () -> {
-                    World world = new World();
-                    concurrently(() -> world.submit("a"), () -> world.submit("b"));
-                    world.checkAllApplied();
-                });
-        explore(
-                25,
-                () -> {
-                    World world = new World();
-                    concurrently(
-                            () -> world.submit("a"),
-                            () ->
-                                    Burst.run(() -> {
-                                        world.submit("b");
-                                        world.submit("c");
-                                    }),
-                            world.engine.requests::runAll);
-                    world.checkAllApplied();
-                });
+        explore(40, () -> {
+            World world = new World();
+            concurrently(() -> world.submit("a"), () -> world.submit("b"));
+            world.checkAllApplied();
+        });
+        explore(25, () -> {
+            World world = new World();
+            concurrently(
+                    () -> world.submit("a"),
+                    () -> Burst.run(() -> {
+                        world.submit("b");
+                        world.submit("c");
+                    }),
+                    world.engine.requests::runAll);
+            world.checkAllApplied();
+        });
     }
 
     @RaceTest(@Planted(in = Submitter.class, right = "queue.addAll(arrived);", wrong = ""))
     void everyCommandEndsWhenTheSessionsClose() {
-        explore(
-                40,
-                () -> {
-                    World world = new World();
-                    concurrently(() -> world.submit("a"), world.sessions::close);
-                    check(
-                            world.results.values().stream().allMatch(Replicas::isDone),
-                            "it has ended");
-                });
-        explore(
-                25,
-                () -> {
-                    World world = new World();
-                    AtomicReference<CompletionStage<Void>> drained = new AtomicReference<>();
-                    world.submit("a");
-                    world.settle();
-                    world.submit("b");
-                    concurrently(
-                            () -> world.submit("c"),
-                            world.engine.requests::runAll,
-                            world.lanes.timers::runNext,
-                            () -> {
-                                drained.set(world.sessions.drain());
-                                world.sessions.close();
-                            });
-                    check(
-                            world.results.values().stream().allMatch(Replicas::isDone),
-                            "each has ended");
-                    check(Replicas.isDone(drained.get()), "none is pending");
-                });
+        explore(40, () -> {
+            World world = new World();
+            concurrently(() -> world.submit("a"), world.sessions::close);
+            check(world.results.values().stream().allMatch(Replicas::isDone), "it has ended");
+        });
+        explore(25, () -> {
+            World world = new World();
+            AtomicReference<CompletionStage<Void>> drained = new AtomicReference<>();
+            world.submit("a");
+            world.settle();
+            world.submit("b");
+            concurrently(() -> world.submit("c"), world.engine.requests::runAll, world.lanes.timers::runNext, () -> {
+                drained.set(world.sessions.drain());
+                world.sessions.close();
+            });
+            check(world.results.values().stream().allMatch(Replicas::isDone), "each has ended");
+            check(Replicas.isDone(drained.get()), "none is pending");
+        });
     }
 
     private static final class World {
         final Echo state = new Echo();
         final QueuedLanes lanes = new QueuedLanes();
         final ReplicaSessions sessions =
-                new ReplicaSessions(
-                        Replicas.context(Storages.inMemory(), state),
-                        SubmitLimits.DEFAULT,
-                        lanes,
-                        () -> 1);
+                new ReplicaSessions(Replicas.context(Storages.inMemory(), state), SubmitLimits.DEFAULT, lanes, () -> 1);
         final QueuedEngine engine = new QueuedEngine(sessions.stateMachine());
         final Map<Bytes, CompletionStage<Bytes>> results = new HashMap<>();
 
@@ -113,9 +91,7 @@ class SubmitterRaceTest {
             settle();
             check(state.commands.size() == results.size(), "each is applied once");
             results.forEach((command, result) ->
-                    check(
-                            command.equals(result.toCompletableFuture().getNow(null)),
-                            "it has its own result"));
+                    check(command.equals(result.toCompletableFuture().getNow(null)), "it has its own result"));
         }
 
         /** Runs no timer, whose flush would hide a lost wake-up. */

@@ -35,36 +35,26 @@ class VersioningRaceTest {
                     right = "if (isReading.compareAndSet(false, true)) {",
                     wrong = "if (!isReading.get()) { isReading.set(true);"))
     void theFirstCommandsShareOneReadAndGetTheTime() {
-        explore(
-                60,
-                () -> {
-                    World world = new World();
-                    concurrently(() -> world.propose(A), () -> world.propose(B));
-                    world.checkAllStamped();
-                    check(readsOf(world.engine) == 1, "one read serves both");
-                });
+        explore(60, () -> {
+            World world = new World();
+            concurrently(() -> world.propose(A), () -> world.propose(B));
+            world.checkAllStamped();
+            check(readsOf(world.engine) == 1, "one read serves both");
+        });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = Stamper.class,
-                    right = "volatile long readEpoch",
-                    wrong = "long readEpoch"))
+    @RaceTest(@Planted(in = Stamper.class, right = "volatile long readEpoch", wrong = "long readEpoch"))
     void aCommandThatMeetsTheBeginOfTheTableGetsTheTime() {
-        explore(
-                30,
-                () -> {
-                    World world = new World();
-                    world.propose(A);
-                    concurrently(
-                            () -> world.propose(B),
-                            () -> {
-                                world.engine.requests.runAll();
-                                world.lanes.timers.runNext();
-                                world.engine.requests.runAll();
-                            });
-                    world.checkAllStamped();
-                });
+        explore(30, () -> {
+            World world = new World();
+            world.propose(A);
+            concurrently(() -> world.propose(B), () -> {
+                world.engine.requests.runAll();
+                world.lanes.timers.runNext();
+                world.engine.requests.runAll();
+            });
+            world.checkAllStamped();
+        });
     }
 
     @RaceTest({
@@ -76,43 +66,35 @@ class VersioningRaceTest {
         @Planted(
                 in = VersionCheck.class,
                 right = "return running.commands.incrementAndGet()",
-                wrong =
-                        "int count = running.commands.get() + 1; running.commands.set(count); return count"),
+                wrong = "int count = running.commands.get() + 1; running.commands.set(count); return count"),
         @Planted(
                 in = VersionCheck.class,
                 right = "running.commands.incrementAndGet() < polls.countMax()",
-                wrong =
-                        "running.commands.get() + 1 < polls.countMax() && running.commands.incrementAndGet() > 0")
+                wrong = "running.commands.get() + 1 < polls.countMax() && running.commands.incrementAndGet() > 0")
     })
     void commandsShareOneCheckUpToTheLimit() {
-        explore(
-                40,
-                () -> {
-                    Checks checks = new Checks();
-                    concurrently(checks::await, checks::await);
-                    checks.await();
-                    checks.checkTwoShareOne();
-                });
-        explore(
-                30,
-                () -> {
-                    Checks checks = new Checks();
-                    checks.await();
-                    concurrently(checks::await, checks::await);
-                    checks.checkTwoShareOne();
-                });
+        explore(40, () -> {
+            Checks checks = new Checks();
+            concurrently(checks::await, checks::await);
+            checks.await();
+            checks.checkTwoShareOne();
+        });
+        explore(30, () -> {
+            Checks checks = new Checks();
+            checks.await();
+            concurrently(checks::await, checks::await);
+            checks.checkTwoShareOne();
+        });
     }
 
     @RaceTest(@Planted(in = OpenResults.class, right = "failure = why;", wrong = ""))
     void aCommandWhoseCheckMeetsTheCloseEnds() {
-        explore(
-                100,
-                () -> {
-                    World world = new World();
-                    world.propose(VersionedClock.NEW_COMMAND);
-                    concurrently(world.engine.requests::runAll, world.sessions::close);
-                    check(world.results.stream().allMatch(Replicas::isDone), "it has ended");
-                });
+        explore(100, () -> {
+            World world = new World();
+            world.propose(VersionedClock.NEW_COMMAND);
+            concurrently(world.engine.requests::runAll, world.sessions::close);
+            check(world.results.stream().allMatch(Replicas::isDone), "it has ended");
+        });
     }
 
     /** Each read that the engine has served has counted its refusals down from 0. */
@@ -126,15 +108,14 @@ class VersioningRaceTest {
         final QueuedLanes lanes = new QueuedLanes();
         final QueuedEngine engine = new QueuedEngine(state);
         final Polls polls = new Polls(lanes, Duration.ofMillis(5), 2);
-        final VersionCheck versions =
-                new VersionCheck(
-                        engine,
-                        new ReplicatedContext(state, new SessionRows(false), () -> 0),
-                        null,
-                        new ReadRetries(engine, lanes, TIMEOUT, 10, () -> null),
-                        polls,
-                        TIMEOUT,
-                        lanes::nanoTime);
+        final VersionCheck versions = new VersionCheck(
+                engine,
+                new ReplicatedContext(state, new SessionRows(false), () -> 0),
+                null,
+                new ReadRetries(engine, lanes, TIMEOUT, 10, () -> null),
+                polls,
+                TIMEOUT,
+                lanes::nanoTime);
         final List<CompletionStage<?>> results = new CopyOnWriteArrayList<>();
 
         void await() {
@@ -142,9 +123,7 @@ class VersioningRaceTest {
         }
 
         void checkTwoShareOne() {
-            check(
-                    results.stream().filter(Replicas::isDone).count() == 1,
-                    "the third command is refused");
+            check(results.stream().filter(Replicas::isDone).count() == 1, "the third command is refused");
             polls.fail(new ConsensusError.Closed());
             engine.requests.runAll();
             check(readsOf(engine) == 1, "one read serves the others");
@@ -154,12 +133,11 @@ class VersioningRaceTest {
 
     private static final class World {
         final QueuedLanes lanes = new QueuedLanes();
-        final ReplicaSessions sessions =
-                new ReplicaSessions(
-                        Replicas.context(Storages.inMemory(), new VersionedClock()),
-                        SubmitLimits.DEFAULT,
-                        lanes,
-                        () -> NOW_MILLIS);
+        final ReplicaSessions sessions = new ReplicaSessions(
+                Replicas.context(Storages.inMemory(), new VersionedClock()),
+                SubmitLimits.DEFAULT,
+                lanes,
+                () -> NOW_MILLIS);
         final QueuedEngine engine = new QueuedEngine(sessions.stateMachine());
         final List<CompletionStage<ProposalResult>> results = new CopyOnWriteArrayList<>();
 
@@ -173,12 +151,10 @@ class VersioningRaceTest {
 
         void checkAllStamped() {
             while (engine.requests.runNext() || lanes.timers.runNext()) {}
-            results.forEach(result ->
-                    check(
-                            result.toCompletableFuture().getNow(null)
-                                            instanceof ProposalResult.Decided decided
-                                    && Long.parseLong(decided.result().toUtf8()) >= NOW_MILLIS,
-                            "it is applied with the leader's time"));
+            results.forEach(result -> check(
+                    result.toCompletableFuture().getNow(null) instanceof ProposalResult.Decided decided
+                            && Long.parseLong(decided.result().toUtf8()) >= NOW_MILLIS,
+                    "it is applied with the leader's time"));
         }
     }
 }

@@ -106,9 +106,7 @@ public final class MemoryDisk implements Disk {
         @Override
         public void write(long offset, ByteBuffer source) throws IOException {
             byte[] before = bytes();
-            byte[] after =
-                    Arrays.copyOf(
-                            before, Math.max(before.length, (int) offset + source.remaining()));
+            byte[] after = Arrays.copyOf(before, Math.max(before.length, (int) offset + source.remaining()));
             source.get(after, (int) offset, source.remaining());
             content.bytes = after;
         }

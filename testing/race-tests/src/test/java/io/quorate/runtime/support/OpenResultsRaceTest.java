@@ -19,17 +19,15 @@ class OpenResultsRaceTest {
                     wrong =
                             "List<CompletableFuture<?>> left; synchronized (this) { left = List.copyOf(open); } synchronized (this) { failure = why;"))
     void noResultOutlivesTheFailure() {
-        explore(
-                50,
-                () -> {
-                    OpenResults results = new OpenResults();
-                    CompletableFuture<Void> early = results.add(new CompletableFuture<>());
-                    CompletableFuture<Void> late = new CompletableFuture<>();
-                    concurrently(
-                            () -> results.add(late),
-                            () -> early.complete(null),
-                            () -> results.failAll(new ConsensusError.Closed()));
-                    check(late.isCompletedExceptionally(), "it has failed");
-                });
+        explore(50, () -> {
+            OpenResults results = new OpenResults();
+            CompletableFuture<Void> early = results.add(new CompletableFuture<>());
+            CompletableFuture<Void> late = new CompletableFuture<>();
+            concurrently(
+                    () -> results.add(late),
+                    () -> early.complete(null),
+                    () -> results.failAll(new ConsensusError.Closed()));
+            check(late.isCompletedExceptionally(), "it has failed");
+        });
     }
 }

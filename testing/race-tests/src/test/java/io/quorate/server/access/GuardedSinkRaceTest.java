@@ -17,57 +17,41 @@ class GuardedSinkRaceTest {
     @RaceTest(
             @Planted(
                     in = DeferredStream.class,
-                    right =
-                            "synchronized (this) { opened = stream; missed = wakes; ends = isCancelled; }",
+                    right = "synchronized (this) { opened = stream; missed = wakes; ends = isCancelled; }",
                     wrong =
                             "synchronized (this) { ends = isCancelled; } synchronized (this) { opened = stream; missed = wakes; }"))
     void aRefusedStreamIsCancelled() {
-        explore(
-                100,
-                () -> {
-                    RecordingSink<String> client = new RecordingSink<>();
-                    RecordingStream stream = new RecordingStream();
-                    DeferredStream deferred = new DeferredStream();
-                    GuardedSink<String> sink =
-                            new GuardedSink<>(
-                                    client,
-                                    () ->
-                                            Optional.of(
-                                                    KvFailure.answer(
-                                                            KvErrorCode.PERMISSION_DENIED,
-                                                            "",
-                                                            false)),
-                                    deferred);
-                    concurrently(
-                            () -> {
-                                sink.hasRoom();
-                                deferred.follow(stream);
-                            },
-                            () -> {
-                                sink.send("secret");
-                                sink.end();
-                            });
-                    check(stream.isCancelled, "the stream is cancelled");
-                    check(
-                            client.hasFailed && client.replies.items().isEmpty(),
-                            "only the refusal passes");
-                });
+        explore(100, () -> {
+            RecordingSink<String> client = new RecordingSink<>();
+            RecordingStream stream = new RecordingStream();
+            DeferredStream deferred = new DeferredStream();
+            GuardedSink<String> sink = new GuardedSink<>(
+                    client, () -> Optional.of(KvFailure.answer(KvErrorCode.PERMISSION_DENIED, "", false)), deferred);
+            concurrently(
+                    () -> {
+                        sink.hasRoom();
+                        deferred.follow(stream);
+                    },
+                    () -> {
+                        sink.send("secret");
+                        sink.end();
+                    });
+            check(stream.isCancelled, "the stream is cancelled");
+            check(client.hasFailed && client.replies.items().isEmpty(), "only the refusal passes");
+        });
     }
 
     @RaceTest(
             @Planted(
                     in = DeferredStream.class,
                     right = "synchronized (this) { opened = stream; missed = wakes;",
-                    wrong =
-                            "synchronized (this) { missed = wakes; } synchronized (this) { opened = stream;"))
+                    wrong = "synchronized (this) { missed = wakes; } synchronized (this) { opened = stream;"))
     void streamThatOpensLateGetsEachWake() {
-        explore(
-                100,
-                () -> {
-                    RecordingStream stream = new RecordingStream();
-                    DeferredStream deferred = new DeferredStream();
-                    concurrently(() -> deferred.follow(stream), deferred::wake);
-                    check(stream.wakes.get() == 1, "the stream is woken once");
-                });
+        explore(100, () -> {
+            RecordingStream stream = new RecordingStream();
+            DeferredStream deferred = new DeferredStream();
+            concurrently(() -> deferred.follow(stream), deferred::wake);
+            check(stream.wakes.get() == 1, "the stream is woken once");
+        });
     }
 }

@@ -23,25 +23,19 @@ class CatalogEditsRaceTest {
                     right = "isWriting = !batch.isEmpty();",
                     wrong = "} synchronized (this) { isWriting = !batch.isEmpty();"))
     void editThatMeetsTheEndOfAWriteIsStoredOnce() {
-        explore(
-                100,
-                () -> {
-                    Store store = new Store();
-                    CatalogEdits edits = new CatalogEdits(store::read, store::write);
-                    AtomicInteger answered = new AtomicInteger();
-                    Action editor =
-                            () ->
-                                    edits.add(catalog ->
-                                                    catalog.addNamespaces(
-                                                            Namespace.getDefaultInstance()))
-                                            .thenRun(answered::incrementAndGet);
-                    editor.run();
-                    concurrently(editor, store.writes::give);
-                    store.writes.give();
-                    check(answered.get() == 2, "both edits are answered");
-                    check(store.stored.getNamespacesCount() == 2, "each is stored once");
-                    check(store.writes.mostOpen() == 1, "writes do not overlap");
-                });
+        explore(100, () -> {
+            Store store = new Store();
+            CatalogEdits edits = new CatalogEdits(store::read, store::write);
+            AtomicInteger answered = new AtomicInteger();
+            Action editor = () -> edits.add(catalog -> catalog.addNamespaces(Namespace.getDefaultInstance()))
+                    .thenRun(answered::incrementAndGet);
+            editor.run();
+            concurrently(editor, store.writes::give);
+            store.writes.give();
+            check(answered.get() == 2, "both edits are answered");
+            check(store.stored.getNamespacesCount() == 2, "each is stored once");
+            check(store.writes.mostOpen() == 1, "writes do not overlap");
+        });
     }
 
     private static final class Store {

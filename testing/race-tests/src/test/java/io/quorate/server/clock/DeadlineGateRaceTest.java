@@ -26,19 +26,16 @@ class DeadlineGateRaceTest {
             @Planted(
                     in = DeadlineGate.class,
                     right = "if (isOpen(status)) { waiter.turn().complete(true);",
-                    wrong =
-                            "if (isOpen(status)) { waiters.poll(); waiter.turn().complete(true); continue;"))
+                    wrong = "if (isOpen(status)) { waiters.poll(); waiter.turn().complete(true); continue;"))
     void waitingCommandsPassInTheirOrder() {
-        explore(
-                150,
-                () -> {
-                    Node node = new Node();
-                    node.pass(1);
-                    node.status = FOLLOWING;
-                    concurrently(() -> node.pass(2), () -> node.timers.runDue());
-                    node.timers.runDue();
-                    check(List.copyOf(node.proposed).equals(List.of(1, 2)), "each once, in order");
-                });
+        explore(150, () -> {
+            Node node = new Node();
+            node.pass(1);
+            node.status = FOLLOWING;
+            concurrently(() -> node.pass(2), () -> node.timers.runDue());
+            node.timers.runDue();
+            check(List.copyOf(node.proposed).equals(List.of(1, 2)), "each once, in order");
+        });
     }
 
     @RaceTest(
@@ -47,16 +44,12 @@ class DeadlineGateRaceTest {
                     right = "waiters.add(waiter); if (stopped) {",
                     wrong = "boolean wasStopped = stopped; waiters.add(waiter); if (wasStopped) {"))
     void aCommandThatArrivesDuringTheStopIsRefused() {
-        explore(
-                150,
-                () -> {
-                    Node node = new Node();
-                    AtomicReference<CompletionStage<Boolean>> outcome = new AtomicReference<>();
-                    concurrently(() -> outcome.set(node.pass(1)), () -> node.gate.stop());
-                    check(
-                            outcome.get().toCompletableFuture().isCompletedExceptionally(),
-                            "it is refused");
-                });
+        explore(150, () -> {
+            Node node = new Node();
+            AtomicReference<CompletionStage<Boolean>> outcome = new AtomicReference<>();
+            concurrently(() -> outcome.set(node.pass(1)), () -> node.gate.stop());
+            check(outcome.get().toCompletableFuture().isCompletedExceptionally(), "it is refused");
+        });
     }
 
     private static final class Node extends StubEngine {

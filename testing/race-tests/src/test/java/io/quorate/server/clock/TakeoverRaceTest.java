@@ -23,25 +23,20 @@ class TakeoverRaceTest {
                     right = "begun.getAndAccumulate(epoch, Math::max) < epoch) {",
                     wrong = "begun.get() < epoch) { begun.set(epoch);"))
     void theNewestEpochIsTakenOverWithOneRead() {
-        explore(
-                100,
-                () -> {
-                    Answers reads = new Answers();
-                    Takeover takeover =
-                            new Takeover(
-                                    new StubEngine() {
-                                        @Override
-                                        public CompletionStage<ReadResult> read(ReadMode mode) {
-                                            return reads.later(() -> ReadResult.Ready.at(1));
-                                        }
-                                    });
-                    takeover.isComplete(FIRST);
-                    concurrently(
-                            () -> takeover.isComplete(SECOND), () -> takeover.isComplete(SECOND));
-                    check(reads.mostOpen() == 2, "one read for each epoch");
-                    concurrently(() -> reads.give(), () -> reads.give());
-                    check(takeover.isComplete(SECOND), "the newest epoch counts");
-                });
+        explore(100, () -> {
+            Answers reads = new Answers();
+            Takeover takeover = new Takeover(new StubEngine() {
+                @Override
+                public CompletionStage<ReadResult> read(ReadMode mode) {
+                    return reads.later(() -> ReadResult.Ready.at(1));
+                }
+            });
+            takeover.isComplete(FIRST);
+            concurrently(() -> takeover.isComplete(SECOND), () -> takeover.isComplete(SECOND));
+            check(reads.mostOpen() == 2, "one read for each epoch");
+            concurrently(() -> reads.give(), () -> reads.give());
+            check(takeover.isComplete(SECOND), "the newest epoch counts");
+        });
     }
 
     private static EngineStatus leading(long epoch) {

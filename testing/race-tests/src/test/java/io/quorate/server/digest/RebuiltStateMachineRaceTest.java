@@ -17,22 +17,16 @@ class RebuiltStateMachineRaceTest {
                     right = "synchronized void onCaughtUp(",
                     wrong = "void onCaughtUp("))
     void theCallbackRunsOnce() {
-        explore(
-                20,
-                () -> {
-                    RebuiltStateMachine machine =
-                            new RebuiltStateMachine(
-                                    new StubMachine() {
-                                        @Override
-                                        public long lastApplied() {
-                                            return 1;
-                                        }
-                                    });
-                    AtomicInteger runs = new AtomicInteger();
-                    concurrently(
-                            () -> machine.onCaughtUp(runs::incrementAndGet),
-                            () -> machine.skipTo(1));
-                    check(runs.get() == 1, "the callback runs once");
-                });
+        explore(20, () -> {
+            RebuiltStateMachine machine = new RebuiltStateMachine(new StubMachine() {
+                @Override
+                public long lastApplied() {
+                    return 1;
+                }
+            });
+            AtomicInteger runs = new AtomicInteger();
+            concurrently(() -> machine.onCaughtUp(runs::incrementAndGet), () -> machine.skipTo(1));
+            check(runs.get() == 1, "the callback runs once");
+        });
     }
 }

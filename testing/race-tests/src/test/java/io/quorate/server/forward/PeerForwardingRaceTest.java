@@ -33,29 +33,25 @@ class PeerForwardingRaceTest {
                     right = "services = null; onAnswered();",
                     wrong = "onAnswered(); services = null;"))
     void aDrainAwaitsEachCallThatItHasNotRefused() {
-        explore(
-                60,
-                () -> {
-                    Answers answers = new Answers();
-                    PeerForwarding forwarding = serving(new AnsweredService(answers));
-                    CompletableFuture<?>[] drained = {null};
-                    concurrently(
-                            () -> forwarding.answer(CALL), () -> drained[0] = forwarding.drain());
-                    boolean wasDrained = drained[0].isDone();
-                    check(answers.give() != wasDrained, "it waits exactly while a call is served");
-                    check(drained[0].isDone(), "it ends with the last answer");
-                });
+        explore(60, () -> {
+            Answers answers = new Answers();
+            PeerForwarding forwarding = serving(new AnsweredService(answers));
+            CompletableFuture<?>[] drained = {null};
+            concurrently(() -> forwarding.answer(CALL), () -> drained[0] = forwarding.drain());
+            boolean wasDrained = drained[0].isDone();
+            check(answers.give() != wasDrained, "it waits exactly while a call is served");
+            check(drained[0].isDone(), "it ends with the last answer");
+        });
     }
 
     private static PeerForwarding serving(KvService service) {
         Transport transport = new QueuedNetwork().transportOf(Replicas.ONE);
         ManualLoop scheduler = new ManualLoop();
-        PeerForwarding forwarding =
-                new PeerForwarding(
-                        new PeerCalls.Route(Replicas.CLUSTER, Replicas.ONE, transport, 1),
-                        1 << 20,
-                        new PeerDirectory(Replicas.ONE, FEATURES, transport, scheduler),
-                        scheduler);
+        PeerForwarding forwarding = new PeerForwarding(
+                new PeerCalls.Route(Replicas.CLUSTER, Replicas.ONE, transport, 1),
+                1 << 20,
+                new PeerDirectory(Replicas.ONE, FEATURES, transport, scheduler),
+                scheduler);
         forwarding.serve(new PeerForwarding.Services(service, service, service));
         return forwarding;
     }

@@ -27,35 +27,28 @@ class StandaloneEngineRaceTest {
                     right = "synchronized CompletionStage<ProposalResult> propose(",
                     wrong = "CompletionStage<ProposalResult> propose("))
     void aCloseLeavesEachProposalAppliedOrRefused() {
-        explore(
-                100,
-                () -> {
-                    Transcript<Decision> applied = new Transcript<>();
-                    ManualLoop thread = new ManualLoop();
-                    StandaloneEngine engine =
-                            new StandaloneEngine(NodeId.of(1), 0, machine(applied), thread);
-                    List<CompletionStage<ProposalResult>> results = new ArrayList<>();
-                    results.add(engine.propose(Bytes.EMPTY));
-                    concurrently(
-                            () -> results.add(engine.propose(Bytes.EMPTY)),
-                            () -> {
-                                thread.runDue();
-                                engine.close();
-                                applied.end();
-                            },
-                            () -> engine.status());
-                    int decided = 0;
-                    for (CompletionStage<ProposalResult> result : results) {
-                        ProposalResult outcome = result.toCompletableFuture().getNow(null);
-                        check(
-                                outcome != null,
-                                "each proposal has its outcome when the close returns");
-                        decided += outcome instanceof ProposalResult.Decided ? 1 : 0;
-                    }
-                    check(
-                            applied.items().size() == decided,
-                            "exactly the decided ones are applied");
-                });
+        explore(100, () -> {
+            Transcript<Decision> applied = new Transcript<>();
+            ManualLoop thread = new ManualLoop();
+            StandaloneEngine engine = new StandaloneEngine(NodeId.of(1), 0, machine(applied), thread);
+            List<CompletionStage<ProposalResult>> results = new ArrayList<>();
+            results.add(engine.propose(Bytes.EMPTY));
+            concurrently(
+                    () -> results.add(engine.propose(Bytes.EMPTY)),
+                    () -> {
+                        thread.runDue();
+                        engine.close();
+                        applied.end();
+                    },
+                    () -> engine.status());
+            int decided = 0;
+            for (CompletionStage<ProposalResult> result : results) {
+                ProposalResult outcome = result.toCompletableFuture().getNow(null);
+                check(outcome != null, "each proposal has its outcome when the close returns");
+                decided += outcome instanceof ProposalResult.Decided ? 1 : 0;
+            }
+            check(applied.items().size() == decided, "exactly the decided ones are applied");
+        });
     }
 
     private static StateMachine machine(Transcript<Decision> applied) {

@@ -30,52 +30,37 @@ class RangeStreamRaceTest {
     @RaceTest(
             @Planted(
                     in = RangeStream.class,
-                    right =
-                            "if (ended || reading || !sink.hasRoom()) { return; } reading = true; }",
+                    right = "if (ended || reading || !sink.hasRoom()) { return; } reading = true; }",
                     wrong =
                             "if (ended || reading || !sink.hasRoom()) { return; } } synchronized (this) { reading = true; }"))
     void partsArriveOnceAndInOrder() {
-        explore(
-                100,
-                () -> {
-                    Scan scan = new Scan();
-                    concurrently(
-                            () -> {
-                                scan.stream.wake();
-                                scan.reads.give();
-                            },
-                            () -> {
-                                scan.stream.wake();
-                                scan.stream.checkHold();
-                                scan.stream.wake();
-                            });
-                    scan.reads.give();
-                    check(
-                            Pages.keysOf(scan.sink.replies.items()).equals(Pages.KEYS),
-                            "each once, in order");
-                    check(
-                            scan.sink.replies.hasEnded() && !scan.sink.hasFailed,
-                            "the scan is complete");
-                    check(
-                            scan.reads.mostOpen() == 1 && scan.holds.get() == 0,
-                            "one read, and no hold left");
-                });
+        explore(100, () -> {
+            Scan scan = new Scan();
+            concurrently(
+                    () -> {
+                        scan.stream.wake();
+                        scan.reads.give();
+                    },
+                    () -> {
+                        scan.stream.wake();
+                        scan.stream.checkHold();
+                        scan.stream.wake();
+                    });
+            scan.reads.give();
+            check(Pages.keysOf(scan.sink.replies.items()).equals(Pages.KEYS), "each once, in order");
+            check(scan.sink.replies.hasEnded() && !scan.sink.hasFailed, "the scan is complete");
+            check(scan.reads.mostOpen() == 1 && scan.holds.get() == 0, "one read, and no hold left");
+        });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = RangeStream.class,
-                    right = "synchronized void cancel()",
-                    wrong = "void cancel()"))
+    @RaceTest(@Planted(in = RangeStream.class, right = "synchronized void cancel()", wrong = "void cancel()"))
     void aCancelledScanReleasesItsVersion() {
-        explore(
-                40,
-                () -> {
-                    Scan scan = new Scan();
-                    scan.stream.wake();
-                    concurrently(() -> scan.reads.give(), () -> scan.stream.cancel());
-                    check(scan.holds.get() == 0, "no hold is left");
-                });
+        explore(40, () -> {
+            Scan scan = new Scan();
+            scan.stream.wake();
+            concurrently(() -> scan.reads.give(), () -> scan.stream.cancel());
+            check(scan.holds.get() == 0, "no hold is left");
+        });
     }
 
     @RaceTest(
@@ -84,24 +69,20 @@ class RangeStreamRaceTest {
                     right = "release(); synchronized (this) { reading = false; }",
                     wrong = "release(); reading = false;"))
     void aScanGoesOnWhenItsHoldExpires() {
-        explore(
-                60,
-                () -> {
-                    Scan scan = new Scan();
-                    scan.stream.wake();
-                    // The version and the first part; the second is then read from the held
-                    // version.
-                    scan.reads.giveOldest();
-                    scan.reads.giveOldest();
-                    scan.nanos.set(TimeUnit.DAYS.toNanos(1));
-                    scan.stream.checkHold();
-                    concurrently(() -> scan.reads.give(), () -> scan.stream.wake());
-                    scan.reads.give();
-                    check(
-                            Pages.keysOf(scan.sink.replies.items()).equals(Pages.KEYS),
-                            "each once, in order");
-                    check(scan.holds.get() == 0, "no hold is left");
-                });
+        explore(60, () -> {
+            Scan scan = new Scan();
+            scan.stream.wake();
+            // The version and the first part; the second is then read from the held
+            // version.
+            scan.reads.giveOldest();
+            scan.reads.giveOldest();
+            scan.nanos.set(TimeUnit.DAYS.toNanos(1));
+            scan.stream.checkHold();
+            concurrently(() -> scan.reads.give(), () -> scan.stream.wake());
+            scan.reads.give();
+            check(Pages.keysOf(scan.sink.replies.items()).equals(Pages.KEYS), "each once, in order");
+            check(scan.holds.get() == 0, "no hold is left");
+        });
     }
 
     private static final class Scan extends StubDatabase {
@@ -109,17 +90,16 @@ class RangeStreamRaceTest {
         final AtomicInteger holds = new AtomicInteger();
         final AtomicLong nanos = new AtomicLong();
         final RecordingSink<RangeReply> sink = new RecordingSink<>();
-        final RangeStream stream =
-                new RangeStream(
-                        this,
-                        RangeQuery.prefix("default", Bytes.EMPTY, 10),
-                        10,
-                        OptionalLong.empty(),
-                        ReadMode.LINEARIZABLE,
-                        sink,
-                        new Failures(member -> ""),
-                        new HoldDeadline(nanos::get, delay -> new CompletableFuture<>()),
-                        Runnable::run);
+        final RangeStream stream = new RangeStream(
+                this,
+                RangeQuery.prefix("default", Bytes.EMPTY, 10),
+                10,
+                OptionalLong.empty(),
+                ReadMode.LINEARIZABLE,
+                sink,
+                new Failures(member -> ""),
+                new HoldDeadline(nanos::get, delay -> new CompletableFuture<>()),
+                Runnable::run);
 
         @Override
         public CompletionStage<Long> readVersion(ReadMode mode) {
@@ -127,8 +107,7 @@ class RangeStreamRaceTest {
         }
 
         @Override
-        public CompletionStage<RangeResult> snapshotRange(
-                RangeQuery query, long version, ReadMode mode) {
+        public CompletionStage<RangeResult> snapshotRange(RangeQuery query, long version, ReadMode mode) {
             return reads.later(() -> part(query));
         }
 
@@ -159,8 +138,7 @@ class RangeStreamRaceTest {
 
         static RangeResult part(RangeQuery query) {
             String key = Pages.firstKey(query.begin().toUtf8());
-            return new RangeResult(
-                    List.of(new KvEntry(Bytes.utf8(key), Bytes.EMPTY)), Pages.hasMoreAfter(key));
+            return new RangeResult(List.of(new KvEntry(Bytes.utf8(key), Bytes.EMPTY)), Pages.hasMoreAfter(key));
         }
     }
 }

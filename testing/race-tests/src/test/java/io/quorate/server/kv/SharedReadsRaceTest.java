@@ -4,11 +4,11 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
-import io.quorate.support.Burst;
 import io.quorate.api.ReadResult;
 import io.quorate.kv.fake.Answers;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
+import io.quorate.support.Burst;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,17 +23,12 @@ class SharedReadsRaceTest {
                     right = "Queue<Read<?>> batch; synchronized (this) {",
                     wrong = "Queue<Read<?>> batch; {"))
     void eachReadGetsAnIndexThatWasRequestedAfterIt() {
-        explore(
-                150,
-                () -> {
-                    Node node = new Node();
-                    node.read();
-                    concurrently(
-                            () -> node.read(),
-                            () -> Burst.run(node::read),
-                            () -> node.engine.give());
-                    node.checkAllFresh();
-                });
+        explore(150, () -> {
+            Node node = new Node();
+            node.read();
+            concurrently(() -> node.read(), () -> Burst.run(node::read), () -> node.engine.give());
+            node.checkAllFresh();
+        });
     }
 
     @RaceTest(
@@ -42,17 +37,15 @@ class SharedReadsRaceTest {
                     right = "Read<T> read = new Read<>(answer); synchronized (this) {",
                     wrong = "Read<T> read = new Read<>(answer); {"))
     void aReadThatFindsAllRequestsInFlightIsServedNext() {
-        explore(
-                20,
-                () -> {
-                    Node node = new Node();
-                    for (int i = 0; i < 4; i++) {
-                        node.read();
-                    }
-                    concurrently(() -> node.read(), () -> node.engine.give());
-                    node.checkAllFresh();
-                    check(node.engine.mostOpen() == 4, "the requests in flight are limited");
-                });
+        explore(20, () -> {
+            Node node = new Node();
+            for (int i = 0; i < 4; i++) {
+                node.read();
+            }
+            concurrently(() -> node.read(), () -> node.engine.give());
+            node.checkAllFresh();
+            check(node.engine.mostOpen() == 4, "the requests in flight are limited");
+        });
     }
 
     private static final class Node {
@@ -69,9 +62,8 @@ class SharedReadsRaceTest {
         /** Writes, and then reads. */
         void read() {
             long own = written.incrementAndGet();
-            areFresh.add(
-                    reads.read(index -> ((ReadResult.Ready) index).position() >= own)
-                            .toCompletableFuture());
+            areFresh.add(reads.read(index -> ((ReadResult.Ready) index).position() >= own)
+                    .toCompletableFuture());
         }
 
         void checkAllFresh() {

@@ -38,8 +38,7 @@ class StubDatabase implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<Optional<Bytes>> snapshotGet(
-            String columnFamily, Bytes key, long version, ReadMode mode) {
+    public CompletionStage<Optional<Bytes>> snapshotGet(String columnFamily, Bytes key, long version, ReadMode mode) {
         throw new UnsupportedOperationException();
     }
 
@@ -49,8 +48,7 @@ class StubDatabase implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<RangeResult> snapshotRange(
-            RangeQuery query, long version, ReadMode mode) {
+    public CompletionStage<RangeResult> snapshotRange(RangeQuery query, long version, ReadMode mode) {
         throw new UnsupportedOperationException();
     }
 
@@ -85,8 +83,7 @@ class StubDatabase implements KvDatabase {
     }
 
     @Override
-    public CompletionStage<KvOutcome.Replied> run(
-            KvCommand.Run run, Optional<SessionCall> session) {
+    public CompletionStage<KvOutcome.Replied> run(KvCommand.Run run, Optional<SessionCall> session) {
         throw new UnsupportedOperationException();
     }
 

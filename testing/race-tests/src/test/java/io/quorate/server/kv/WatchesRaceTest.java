@@ -30,42 +30,34 @@ class WatchesRaceTest {
     /** A heap with room for one watch. */
     private static final ProcessLimits ONE_WATCH = new ProcessLimits(512 << 10, 1_024, 1);
 
-    @RaceTest(
-            @Planted(
-                    in = Watch.class,
-                    right = "hasMore = wokenWhileReading || moved;",
-                    wrong = "hasMore = moved;"))
+    @RaceTest(@Planted(in = Watch.class, right = "hasMore = wokenWhileReading || moved;", wrong = "hasMore = moved;"))
     void eachChangeArrivesOnceAndInOrderWithoutAHeartbeat() {
-        explore(
-                100,
-                () -> {
-                    Node node = new Node(Bytes.EMPTY);
-                    Client client = new Client();
-                    Watch watch = node.begin(client);
-                    concurrently(
-                            () -> {
-                                node.apply();
-                                node.waker.runDue();
-                            },
-                            () -> node.reads.give());
-                    node.reads.settle(node.waker);
-                    check(client.versions.items().equals(List.of(1L)), "the first change arrives");
-                    concurrently(
-                            () -> {
-                                node.apply();
-                                node.waker.runDue();
-                            },
-                            () -> {
-                                watch.heartbeat();
-                                node.reads.give();
-                            },
-                            () -> node.apply());
-                    node.reads.settle(node.waker);
-                    check(
-                            client.versions.items().equals(List.of(1L, 2L, 3L)),
-                            "each once, in order");
-                    check(node.reads.mostOpen() == 1, "one page is read at a time");
-                });
+        explore(100, () -> {
+            Node node = new Node(Bytes.EMPTY);
+            Client client = new Client();
+            Watch watch = node.begin(client);
+            concurrently(
+                    () -> {
+                        node.apply();
+                        node.waker.runDue();
+                    },
+                    () -> node.reads.give());
+            node.reads.settle(node.waker);
+            check(client.versions.items().equals(List.of(1L)), "the first change arrives");
+            concurrently(
+                    () -> {
+                        node.apply();
+                        node.waker.runDue();
+                    },
+                    () -> {
+                        watch.heartbeat();
+                        node.reads.give();
+                    },
+                    () -> node.apply());
+            node.reads.settle(node.waker);
+            check(client.versions.items().equals(List.of(1L, 2L, 3L)), "each once, in order");
+            check(node.reads.mostOpen() == 1, "one page is read at a time");
+        });
     }
 
     @RaceTest(
@@ -74,73 +66,55 @@ class WatchesRaceTest {
                     right = "synchronized Optional<ConsensusError> admit(",
                     wrong = "Optional<ConsensusError> admit("))
     void aCloseEndsEachWatchOnceAndTheLimitHolds() {
-        explore(
-                40,
-                () -> {
-                    Node node = new Node(Bytes.EMPTY);
-                    Client first = new Client();
-                    Client second = new Client();
-                    concurrently(() -> node.begin(first), () -> node.begin(second));
-                    check(
-                            first.versions.hasEnded() != second.versions.hasEnded(),
-                            "one is admitted");
-                    concurrently(
-                            () -> {
-                                node.apply();
-                                node.reads.settle(node.waker);
-                            },
-                            () -> node.watches.close());
-                    check(first.versions.hasEnded() && second.versions.hasEnded(), "both end");
-                });
+        explore(40, () -> {
+            Node node = new Node(Bytes.EMPTY);
+            Client first = new Client();
+            Client second = new Client();
+            concurrently(() -> node.begin(first), () -> node.begin(second));
+            check(first.versions.hasEnded() != second.versions.hasEnded(), "one is admitted");
+            concurrently(
+                    () -> {
+                        node.apply();
+                        node.reads.settle(node.waker);
+                    },
+                    () -> node.watches.close());
+            check(first.versions.hasEnded() && second.versions.hasEnded(), "both end");
+        });
     }
 
     @RaceTest(
             @Planted(
                     in = Watches.class,
-                    right =
-                            "open.close().forEach(watch -> watch.end(new ConsensusError.Closed().asException()));",
+                    right = "open.close().forEach(watch -> watch.end(new ConsensusError.Closed().asException()));",
                     wrong =
                             "open.items().forEach(watch -> watch.end(new ConsensusError.Closed().asException())); open.close();"))
     void aWatchThatBeginsDuringTheCloseEnds() {
-        explore(
-                100,
-                () -> {
-                    Node node = new Node(Bytes.EMPTY);
-                    Client client = new Client();
-                    concurrently(() -> node.begin(client), () -> node.watches.close());
-                    check(client.versions.hasEnded(), "the watch ends");
-                });
+        explore(100, () -> {
+            Node node = new Node(Bytes.EMPTY);
+            Client client = new Client();
+            concurrently(() -> node.begin(client), () -> node.watches.close());
+            check(client.versions.hasEnded(), "the watch ends");
+        });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = Watch.class,
-                    right = "if (ended) { release(); return; }",
-                    wrong = "if (ended) { return; }"))
+    @RaceTest(@Planted(in = Watch.class, right = "if (ended) { release(); return; }", wrong = "if (ended) { return; }"))
     void largePagesGiveTheirMemoryBack() {
-        explore(
-                80,
-                () -> {
-                    Node node = new Node(LARGE);
-                    node.apply();
-                    Semaphore memory = new Semaphore(LARGE.size());
-                    Watch.Shared shared =
-                            new Watch.Shared(
-                                    node.database, memory, LARGE.size(), () -> 0, ended -> {});
-                    Watch first = new Watch(shared, ALL, new Client());
-                    Watch second = new Watch(shared, ALL, new Client());
-                    first.wake();
-                    second.wake();
-                    concurrently(
-                            () -> node.reads.give(),
-                            () -> first.cancel(),
-                            () -> {
-                                second.wake();
-                                second.end(new IllegalStateException());
-                            });
-                    node.reads.give();
-                    check(memory.availablePermits() == LARGE.size(), "the budget returns to zero");
-                });
+        explore(80, () -> {
+            Node node = new Node(LARGE);
+            node.apply();
+            Semaphore memory = new Semaphore(LARGE.size());
+            Watch.Shared shared = new Watch.Shared(node.database, memory, LARGE.size(), () -> 0, ended -> {});
+            Watch first = new Watch(shared, ALL, new Client());
+            Watch second = new Watch(shared, ALL, new Client());
+            first.wake();
+            second.wake();
+            concurrently(() -> node.reads.give(), () -> first.cancel(), () -> {
+                second.wake();
+                second.end(new IllegalStateException());
+            });
+            node.reads.give();
+            check(memory.availablePermits() == LARGE.size(), "the budget returns to zero");
+        });
     }
 
     private static final class Node {
@@ -152,24 +126,22 @@ class WatchesRaceTest {
         final Watches watches;
 
         Node(Bytes key) {
-            database =
-                    new StubDatabase() {
-                        @Override
-                        public void addChangeListener(Runnable listener) {
-                            listeners.add(listener);
-                        }
+            database = new StubDatabase() {
+                @Override
+                public void addChangeListener(Runnable listener) {
+                    listeners.add(listener);
+                }
 
-                        @Override
-                        public CompletionStage<ChangePage> changes(
-                                ChangeQuery query, ReadMode mode) {
-                            return reads.later(() -> page(key, query));
-                        }
+                @Override
+                public CompletionStage<ChangePage> changes(ChangeQuery query, ReadMode mode) {
+                    return reads.later(() -> page(key, query));
+                }
 
-                        @Override
-                        public Optional<ChangePage> appliedChanges(ChangeQuery query) {
-                            return Optional.of(page(key, query));
-                        }
-                    };
+                @Override
+                public Optional<ChangePage> appliedChanges(ChangeQuery query) {
+                    return Optional.of(page(key, query));
+                }
+            };
             watches = new Watches(database, ONE_WATCH, waker, new ManualLoop());
         }
 

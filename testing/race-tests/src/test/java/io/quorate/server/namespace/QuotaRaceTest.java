@@ -23,23 +23,16 @@ class QuotaRaceTest {
 
     private static final long AMPLE_BYTES = 1 << 20;
 
-    @RaceTest(
-            @Planted(
-                    in = Quota.class,
-                    right = "if (quotaBytes.getAsLong() != quota) {",
-                    wrong = "if (false) {"))
+    @RaceTest(@Planted(in = Quota.class, right = "if (quotaBytes.getAsLong() != quota) {", wrong = "if (false) {"))
     void aQuotaThatIsChangedBackDuringAMeasurementRefusesNothing() {
-        explore(
-                80,
-                () -> {
-                    Namespace namespace = new Namespace();
-                    namespace.scheduler.runDue();
-                    namespace.setQuota(1);
-                    concurrently(
-                            namespace.scheduler::runDue, () -> namespace.setQuota(AMPLE_BYTES));
-                    namespace.scheduler.runDue();
-                    check(!namespace.isFull, "writes are taken");
-                });
+        explore(80, () -> {
+            Namespace namespace = new Namespace();
+            namespace.scheduler.runDue();
+            namespace.setQuota(1);
+            concurrently(namespace.scheduler::runDue, () -> namespace.setQuota(AMPLE_BYTES));
+            namespace.scheduler.runDue();
+            check(!namespace.isFull, "writes are taken");
+        });
     }
 
     /** It has more than one byte of data. */
@@ -51,23 +44,11 @@ class QuotaRaceTest {
 
         Namespace() {
             VersionedStore store =
-                    new VersionedStore(
-                            new MemoryKvStoreProvider().open(null),
-                            KeptWindow.DEFAULT,
-                            Programs.of());
+                    new VersionedStore(new MemoryKvStoreProvider().open(null), KeptWindow.DEFAULT, Programs.of());
             Bytes key = Bytes.utf8("key");
-            KvCommand.Write write =
-                    new KvCommand.Write(
-                            new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, key, key));
-            store.apply(
-                    List.of(new PositionedCommand(1, new KvCommand(write, Optional.empty(), 0))));
-            new Quota(
-                            "a",
-                            () -> quotaBytes,
-                            this::listen,
-                            store,
-                            subject -> isFull = subject.isPresent(),
-                            scheduler)
+            KvCommand.Write write = new KvCommand.Write(new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, key, key));
+            store.apply(List.of(new PositionedCommand(1, new KvCommand(write, Optional.empty(), 0))));
+            new Quota("a", () -> quotaBytes, this::listen, store, subject -> isFull = subject.isPresent(), scheduler)
                     .start();
         }
 

@@ -21,22 +21,20 @@ class ReplicaTasksRaceTest {
                     right = "MoreExecutors.newSequentialExecutor(this::enqueue)",
                     wrong = "this::enqueue"))
     void theTasksOfAGroupRunInOrderAndOneAtATime() {
-        explore(
-                60,
-                () -> {
-                    TaskQueue threads = new TaskQueue();
-                    ReplicaTasks tasks = new ReplicaTasks(threads);
-                    Transcript<Integer> done = new Transcript<>();
-                    tasks.run(1, () -> done.add(1));
-                    concurrently(
-                            () -> {
-                                tasks.run(1, () -> done.add(2));
-                                threads.runAll();
-                            },
-                            threads::runAll);
-                    threads.runAll();
-                    check(done.items().equals(List.of(1, 2)), "each task runs once, in order");
-                });
+        explore(60, () -> {
+            TaskQueue threads = new TaskQueue();
+            ReplicaTasks tasks = new ReplicaTasks(threads);
+            Transcript<Integer> done = new Transcript<>();
+            tasks.run(1, () -> done.add(1));
+            concurrently(
+                    () -> {
+                        tasks.run(1, () -> done.add(2));
+                        threads.runAll();
+                    },
+                    threads::runAll);
+            threads.runAll();
+            check(done.items().equals(List.of(1, 2)), "each task runs once, in order");
+        });
     }
 
     @RaceTest(
@@ -45,23 +43,17 @@ class ReplicaTasksRaceTest {
                     right = "work.readLock().lock(); try { requireOpen();",
                     wrong = "requireOpen(); work.readLock().lock(); try {"))
     void taskThatMeetsTheCloseEndsBeforeItOrIsRefused() {
-        explore(
-                60,
-                () -> {
-                    TaskQueue threads = new TaskQueue();
-                    ReplicaTasks tasks = new ReplicaTasks(threads);
-                    Transcript<Integer> done = new Transcript<>();
-                    CompletionStage<?> outcome = tasks.run(1, () -> done.add(1));
-                    concurrently(
-                            threads::runAll,
-                            () -> {
-                                tasks.close();
-                                done.end();
-                            });
-                    check(isDone(outcome), "the task has an outcome");
-                    check(
-                            done.items().size() == (hasSucceeded(outcome) ? 1 : 0),
-                            "it fails only if it has not run");
-                });
+        explore(60, () -> {
+            TaskQueue threads = new TaskQueue();
+            ReplicaTasks tasks = new ReplicaTasks(threads);
+            Transcript<Integer> done = new Transcript<>();
+            CompletionStage<?> outcome = tasks.run(1, () -> done.add(1));
+            concurrently(threads::runAll, () -> {
+                tasks.close();
+                done.end();
+            });
+            check(isDone(outcome), "the task has an outcome");
+            check(done.items().size() == (hasSucceeded(outcome) ? 1 : 0), "it fails only if it has not run");
+        });
     }
 }

@@ -19,31 +19,26 @@ class PeerConnectionsRaceTest {
                     right = "synchronized (this) { closed = true; } closeIf(entry -> true);",
                     wrong = "closeIf(entry -> true); synchronized (this) { closed = true; }"))
     void noConnectionOutlivesTheClose() {
-        explore(
-                100,
-                () -> {
-                    Queue<FakeConnection> opened = new ConcurrentLinkedQueue<>();
-                    ManualLoop connector = new ManualLoop();
-                    PeerConnections pool =
-                            new PeerConnections(
-                                    address -> new FakeConnection().listedIn(opened),
-                                    connector,
-                                    new ManualLoop());
-                    concurrently(
-                            () -> {
-                                pool.to("peer");
-                                connector.runDue();
-                            },
-                            () -> {
-                                pool.renew();
-                                pool.to("peer");
-                            },
-                            () -> {
-                                pool.closeIdle();
-                                pool.close();
-                            });
-                    connector.runDue();
-                    check(FakeConnection.areClosed(opened), "none stays open");
-                });
+        explore(100, () -> {
+            Queue<FakeConnection> opened = new ConcurrentLinkedQueue<>();
+            ManualLoop connector = new ManualLoop();
+            PeerConnections pool =
+                    new PeerConnections(address -> new FakeConnection().listedIn(opened), connector, new ManualLoop());
+            concurrently(
+                    () -> {
+                        pool.to("peer");
+                        connector.runDue();
+                    },
+                    () -> {
+                        pool.renew();
+                        pool.to("peer");
+                    },
+                    () -> {
+                        pool.closeIdle();
+                        pool.close();
+                    });
+            connector.runDue();
+            check(FakeConnection.areClosed(opened), "none stays open");
+        });
     }
 }

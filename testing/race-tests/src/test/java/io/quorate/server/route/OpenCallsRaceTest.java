@@ -24,34 +24,28 @@ class OpenCallsRaceTest {
                     right = "if (hasEnded) { stream.fail(",
                     wrong = "if (streams.isEmpty()) { stream.fail("))
     void streamThatOpensDuringTheEndFailsOnceAndIsCancelled() {
-        explore(
-                100,
-                () -> {
-                    OpenCalls calls = new OpenCalls();
-                    Source source = new Source();
-                    Sink sink = new Sink();
-                    concurrently(
-                            () ->
-                                    calls.around(source)
-                                            .open(KvMethod.WATCH, KvMethod.WATCH.request(), sink),
-                            () -> calls.end(0));
-                    check(sink.failures.get() == 1, "the stream fails once");
-                    check(source.running.get() == 0, "its source does not run on");
-                });
+        explore(100, () -> {
+            OpenCalls calls = new OpenCalls();
+            Source source = new Source();
+            Sink sink = new Sink();
+            concurrently(
+                    () -> calls.around(source).open(KvMethod.WATCH, KvMethod.WATCH.request(), sink),
+                    () -> calls.end(0));
+            check(sink.failures.get() == 1, "the stream fails once");
+            check(source.running.get() == 0, "its source does not run on");
+        });
     }
 
     private static final class Source implements KvService, KvStream {
         final AtomicInteger running = new AtomicInteger();
 
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             running.set(1);
             sink.send(method.reply());
             return this;

@@ -28,34 +28,25 @@ class ServedReplicaRaceTest {
     private static final KvCaller CALLER = KvCaller.ofPeer(null, null);
 
     @RaceTest({
+        @Planted(in = ServedReplica.class, right = "Optional.of(open.around(", wrong = "Optional.of(calls.around("),
         @Planted(
                 in = ServedReplica.class,
-                right = "Optional.of(open.around(",
-                wrong = "Optional.of(calls.around("),
-        @Planted(
-                in = ServedReplica.class,
-                right =
-                        "isServing = false; part = Optional.empty(); if (!isClosed) { calls = new OpenCalls(); }",
-                wrong =
-                        "part = Optional.empty(); if (!isClosed) { calls = new OpenCalls(); } isServing = false;")
+                right = "isServing = false; part = Optional.empty(); if (!isClosed) { calls = new OpenCalls(); }",
+                wrong = "part = Optional.empty(); if (!isClosed) { calls = new OpenCalls(); } isServing = false;")
     })
     void streamThatOpensWhileTheServingEndsIsEnded() {
-        explore(
-                200,
-                () -> {
-                    Source source = new Source();
-                    ServedReplica replica = replica(new Part(), source);
-                    replica.serveClients(true);
-                    RecordingSink<WatchReply> sink = new RecordingSink<>();
-                    concurrently(
-                            () ->
-                                    replica.servedIfServing(CALLER, KvMethod.WATCH, () -> false)
-                                            .ifPresentOrElse(
-                                                    service -> watch(service, sink), sink::end),
-                            () -> replica.serveClients(false));
-                    check(sink.replies.hasEnded(), "the stream is refused or ended");
-                    check(!source.isRunning, "its source does not run on");
-                });
+        explore(200, () -> {
+            Source source = new Source();
+            ServedReplica replica = replica(new Part(), source);
+            replica.serveClients(true);
+            RecordingSink<WatchReply> sink = new RecordingSink<>();
+            concurrently(
+                    () -> replica.servedIfServing(CALLER, KvMethod.WATCH, () -> false)
+                            .ifPresentOrElse(service -> watch(service, sink), sink::end),
+                    () -> replica.serveClients(false));
+            check(sink.replies.hasEnded(), "the stream is refused or ended");
+            check(!source.isRunning, "its source does not run on");
+        });
     }
 
     @RaceTest(
@@ -64,17 +55,15 @@ class ServedReplicaRaceTest {
                     right = "MoreExecutors.newSequentialExecutor(Runnable::run)",
                     wrong = "Runnable::run"))
     void streamThatEndsDuringTheCloseEndsOnceAndAfterItsReplies() {
-        explore(
-                60,
-                () -> {
-                    Source source = new Source();
-                    ServedReplica replica = replica(new Part(), source);
-                    replica.serveClients(true);
-                    RecordingSink<WatchReply> sink = new RecordingSink<>();
-                    watch(replica.servedTo(CALLER, KvMethod.WATCH), sink);
-                    concurrently(source.replyAndEnd, replica::close);
-                    check(sink.replies.hasEnded(), "the stream ends");
-                });
+        explore(60, () -> {
+            Source source = new Source();
+            ServedReplica replica = replica(new Part(), source);
+            replica.serveClients(true);
+            RecordingSink<WatchReply> sink = new RecordingSink<>();
+            watch(replica.servedTo(CALLER, KvMethod.WATCH), sink);
+            concurrently(source.replyAndEnd, replica::close);
+            check(sink.replies.hasEnded(), "the stream ends");
+        });
     }
 
     @RaceTest(
@@ -83,23 +72,18 @@ class ServedReplicaRaceTest {
                     right = "synchronized (health) { setServing(takesWrites); }",
                     wrong = "setServing(takesWrites);"))
     void healthThatChangesWhileTheServingBeginsIsNotLost() {
-        explore(
-                80,
-                () -> {
-                    Part part = new Part();
-                    ServedReplica replica = replica(part, new Source());
-                    replica.setServing(true);
-                    concurrently(() -> replica.serveClients(true), () -> replica.setServing(false));
-                    check(!replica.takesWrites() && !part.isHealthy, "the latest report counts");
-                });
+        explore(80, () -> {
+            Part part = new Part();
+            ServedReplica replica = replica(part, new Source());
+            replica.setServing(true);
+            concurrently(() -> replica.serveClients(true), () -> replica.setServing(false));
+            check(!replica.takesWrites() && !part.isHealthy, "the latest report counts");
+        });
     }
 
     private static ServedReplica replica(Part part, Source source) {
         return new ServedReplica(
-                "orders",
-                new SharedPort(part),
-                new FrontEndContext("localhost:0", 1, source),
-                new ManualLoop());
+                "orders", new SharedPort(part), new FrontEndContext("localhost:0", 1, source), new ManualLoop());
     }
 
     private static void watch(KvService service, KvSink<WatchReply> sink) {
@@ -111,20 +95,17 @@ class ServedReplicaRaceTest {
         volatile Action replyAndEnd;
 
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             throw new UnsupportedOperationException();
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             isRunning = true;
-            replyAndEnd =
-                    () -> {
-                        sink.send(method.reply());
-                        sink.end();
-                    };
+            replyAndEnd = () -> {
+                sink.send(method.reply());
+                sink.end();
+            };
             return this;
         }
 

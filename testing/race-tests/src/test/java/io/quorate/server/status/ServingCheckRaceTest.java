@@ -30,39 +30,31 @@ class ServingCheckRaceTest {
                     right = "servedNanos = now; wasIdle = false;",
                     wrong = "wasIdle = false; servedNanos = now;"))
     void allChecksGiveAnIdleNamespaceTimeToElect() {
-        explore(
-                40,
-                () -> {
-                    ManualLoop node = new ManualLoop();
-                    ScopedScheduler scheduler = new ScopedScheduler(node, node);
-                    scheduler.follow(() -> true);
-                    AtomicBoolean leads = new AtomicBoolean(true);
-                    ServingCheck serving =
-                            new ServingCheck(
-                                    engine(leads),
-                                    () -> Duration.ofSeconds(5),
-                                    new QueuedNetwork().transportOf(Replicas.ONE),
-                                    scheduler);
-                    node.advance(MINUTE_MILLIS);
-                    check(serving.state() == ServingState.SERVING, "the leader serves");
-                    node.advance(MINUTE_MILLIS);
-                    leads.set(false);
-                    Action asker =
-                            () ->
-                                    check(
-                                            serving.state() == ServingState.ELECTING,
-                                            "the election has only begun");
-                    concurrently(asker, asker);
-                });
+        explore(40, () -> {
+            ManualLoop node = new ManualLoop();
+            ScopedScheduler scheduler = new ScopedScheduler(node, node);
+            scheduler.follow(() -> true);
+            AtomicBoolean leads = new AtomicBoolean(true);
+            ServingCheck serving = new ServingCheck(
+                    engine(leads),
+                    () -> Duration.ofSeconds(5),
+                    new QueuedNetwork().transportOf(Replicas.ONE),
+                    scheduler);
+            node.advance(MINUTE_MILLIS);
+            check(serving.state() == ServingState.SERVING, "the leader serves");
+            node.advance(MINUTE_MILLIS);
+            leads.set(false);
+            Action asker = () -> check(serving.state() == ServingState.ELECTING, "the election has only begun");
+            concurrently(asker, asker);
+        });
     }
 
     /** An engine that has nothing but a status. */
     private static ConsensusEngine engine(AtomicBoolean leads) {
-        return (ConsensusEngine)
-                Proxy.newProxyInstance(
-                        ConsensusEngine.class.getClassLoader(),
-                        new Class<?>[] {ConsensusEngine.class},
-                        (engine, method, arguments) -> status(leads.get()));
+        return (ConsensusEngine) Proxy.newProxyInstance(
+                ConsensusEngine.class.getClassLoader(),
+                new Class<?>[] {ConsensusEngine.class},
+                (engine, method, arguments) -> status(leads.get()));
     }
 
     private static EngineStatus status(boolean leads) {

@@ -29,21 +29,18 @@ class LimitedExecutorRaceTest {
                         "private Runnable takeNext() { Runnable next; synchronized (this) { next = waiting.poll(); } synchronized (this) { running -= next == null ? 1 : 0; }")
     })
     void eachTaskRunsOnceAndWithinTheLimit() {
-        explore(
-                150,
-                () -> {
-                    TaskQueue pool = new TaskQueue();
-                    Executor limited = new LimitedExecutor(pool, 1);
-                    Transcript<String> done = new Transcript<>();
-                    Action user =
-                            () -> {
-                                limited.execute(() -> done.add("task"));
-                                pool.runAll();
-                            };
-                    concurrently(user, user);
-                    pool.runAll();
-                    check(done.items().size() == 2, "each task runs once");
-                });
+        explore(150, () -> {
+            TaskQueue pool = new TaskQueue();
+            Executor limited = new LimitedExecutor(pool, 1);
+            Transcript<String> done = new Transcript<>();
+            Action user = () -> {
+                limited.execute(() -> done.add("task"));
+                pool.runAll();
+            };
+            concurrently(user, user);
+            pool.runAll();
+            check(done.items().size() == 2, "each task runs once");
+        });
     }
 
     @RaceTest(
@@ -52,23 +49,20 @@ class LimitedExecutorRaceTest {
                     right = "passOn(); throw e;",
                     wrong = "synchronized (this) { running--; } throw e;"))
     void taskThatMeetsTheShutdownOfThePoolRunsOrIsRejected() {
-        explore(
-                60,
-                () -> {
-                    ManualLoop pool = new ManualLoop();
-                    Executor limited = new LimitedExecutor(pool, 1);
-                    AtomicInteger ended = new AtomicInteger();
-                    Action user =
-                            () -> {
-                                try {
-                                    limited.execute(ended::incrementAndGet);
-                                } catch (RejectedExecutionException e) {
-                                    ended.incrementAndGet();
-                                }
-                            };
-                    concurrently(user, user, pool::shutdown);
-                    pool.runDue();
-                    check(ended.get() == 2, "each task runs or is rejected");
-                });
+        explore(60, () -> {
+            ManualLoop pool = new ManualLoop();
+            Executor limited = new LimitedExecutor(pool, 1);
+            AtomicInteger ended = new AtomicInteger();
+            Action user = () -> {
+                try {
+                    limited.execute(ended::incrementAndGet);
+                } catch (RejectedExecutionException e) {
+                    ended.incrementAndGet();
+                }
+            };
+            concurrently(user, user, pool::shutdown);
+            pool.runDue();
+            check(ended.get() == 2, "each task runs or is rejected");
+        });
     }
 }

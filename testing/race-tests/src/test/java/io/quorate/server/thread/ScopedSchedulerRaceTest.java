@@ -20,26 +20,22 @@ class ScopedSchedulerRaceTest {
                     right = "isIdle() ? SLOWDOWN * periodMillis : periodMillis",
                     wrong = "SLOWDOWN * periodMillis"))
     void roundThatMeetsAWakeUpRunsOnceAndWithinItsPeriod() {
-        explore(
-                80,
-                () -> {
-                    ManualLoop node = new ManualLoop();
-                    ScopedScheduler scheduler = new ScopedScheduler(node, node);
-                    AtomicBoolean isAsleep = new AtomicBoolean(true);
-                    scheduler.follow(isAsleep::get);
-                    node.advance(ScopedScheduler.IDLE_MILLIS);
-                    AtomicInteger rounds = new AtomicInteger();
-                    concurrently(
-                            () -> scheduler.afterPeriod(PERIOD_MILLIS, rounds::incrementAndGet),
-                            () -> {
-                                isAsleep.set(false);
-                                scheduler.wake();
-                                node.runDue();
-                            });
-                    node.advance(PERIOD_MILLIS);
-                    check(rounds.get() == 1, "the round is not slowed down");
-                    node.advance(ScopedScheduler.SLOWDOWN * PERIOD_MILLIS);
-                    check(rounds.get() == 1, "it runs once");
-                });
+        explore(80, () -> {
+            ManualLoop node = new ManualLoop();
+            ScopedScheduler scheduler = new ScopedScheduler(node, node);
+            AtomicBoolean isAsleep = new AtomicBoolean(true);
+            scheduler.follow(isAsleep::get);
+            node.advance(ScopedScheduler.IDLE_MILLIS);
+            AtomicInteger rounds = new AtomicInteger();
+            concurrently(() -> scheduler.afterPeriod(PERIOD_MILLIS, rounds::incrementAndGet), () -> {
+                isAsleep.set(false);
+                scheduler.wake();
+                node.runDue();
+            });
+            node.advance(PERIOD_MILLIS);
+            check(rounds.get() == 1, "the round is not slowed down");
+            node.advance(ScopedScheduler.SLOWDOWN * PERIOD_MILLIS);
+            check(rounds.get() == 1, "it runs once");
+        });
     }
 }

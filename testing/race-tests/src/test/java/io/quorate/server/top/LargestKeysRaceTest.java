@@ -23,26 +23,21 @@ class LargestKeysRaceTest {
                 in = LargestKeys.class,
                 right = "synchronized CompletionStage<Void> refresh(",
                 wrong = "CompletionStage<Void> refresh("),
-        @Planted(
-                in = LargestKeys.class,
-                right = "ATTENTION_NANOS) { isReading = true;",
-                wrong = "ATTENTION_NANOS) {")
+        @Planted(in = LargestKeys.class, right = "ATTENTION_NANOS) { isReading = true;", wrong = "ATTENTION_NANOS) {")
     })
     void questionDuringAScanSharesIt() {
-        explore(
-                60,
-                () -> {
-                    ManualLoop timers = new ManualLoop();
-                    TwoPages keys = new TwoPages();
-                    LargestKeys largest = new LargestKeys(keys, () -> 1, timers);
-                    AtomicInteger answered = new AtomicInteger();
-                    Action asker = () -> largest.refresh().thenRun(answered::incrementAndGet);
-                    asker.run();
-                    concurrently(asker, timers::runDue);
-                    timers.runDue();
-                    check(answered.get() == 2, "both questions are answered");
-                    check(keys.reads.get() == 2, "each page is read once");
-                });
+        explore(60, () -> {
+            ManualLoop timers = new ManualLoop();
+            TwoPages keys = new TwoPages();
+            LargestKeys largest = new LargestKeys(keys, () -> 1, timers);
+            AtomicInteger answered = new AtomicInteger();
+            Action asker = () -> largest.refresh().thenRun(answered::incrementAndGet);
+            asker.run();
+            concurrently(asker, timers::runDue);
+            timers.runDue();
+            check(answered.get() == 2, "both questions are answered");
+            check(keys.reads.get() == 2, "each page is read once");
+        });
     }
 
     private static final class TwoPages implements StoredKeys {
@@ -57,11 +52,7 @@ class LargestKeysRaceTest {
         public CompletionStage<Page> page(Bytes cursor) {
             reads.incrementAndGet();
             return CompletableFuture.completedFuture(
-                    new Page(
-                            List.of(),
-                            cursor.size() == 0
-                                    ? Optional.of(Bytes.utf8("second"))
-                                    : Optional.empty()));
+                    new Page(List.of(), cursor.size() == 0 ? Optional.of(Bytes.utf8("second")) : Optional.empty()));
         }
     }
 }

@@ -21,8 +21,7 @@ class TunnelsRaceTest {
     private static final NodeId OPENER = NodeId.of(1);
     private static final NodeId ACCEPTOR = NodeId.of(2);
     private static final Tunnels.Route ROUTE =
-            new Tunnels.Route(
-                    1, ByteString.copyFromUtf8("orders"), () -> List.of(ACCEPTOR), () -> false);
+            new Tunnels.Route(1, ByteString.copyFromUtf8("orders"), () -> List.of(ACCEPTOR), () -> false);
 
     @RaceTest(
             @Planted(
@@ -30,16 +29,12 @@ class TunnelsRaceTest {
                     right = "lock.run(() -> { isClosed = true;",
                     wrong = "isClosed = true; lock.run(() -> {"))
     void tunnelThatStartsDuringTheCloseFailsOnce() {
-        explore(
-                40,
-                () -> {
-                    Tunnels tunnels = opener(new Wire());
-                    RecordingListener recorder = new RecordingListener();
-                    concurrently(() -> tunnels.open(ROUTE).start(recorder), tunnels::close);
-                    check(
-                            recorder.calls.equals(List.of("failed")),
-                            "the tunnel fails once, without a tick");
-                });
+        explore(40, () -> {
+            Tunnels tunnels = opener(new Wire());
+            RecordingListener recorder = new RecordingListener();
+            concurrently(() -> tunnels.open(ROUTE).start(recorder), tunnels::close);
+            check(recorder.calls.equals(List.of("failed")), "the tunnel fails once, without a tick");
+        });
     }
 
     @RaceTest(
@@ -49,33 +44,28 @@ class TunnelsRaceTest {
                     wrong =
                             "if (lock.test(() -> isNew(id))) { lock.run(() -> acceptSession(id)); } Burst.run(() -> lock.run(() -> receive(id, batch)));"))
     void duplicatedBatchesOpenOneTunnelAndDeliverOnce() {
-        explore(
-                40,
-                () -> {
-                    Wire wire = new Wire();
-                    Tunnel tunnel = opener(wire).open(ROUTE);
-                    tunnel.start(new RecordingListener());
-                    tunnel.send(Bytes.utf8("a"));
-                    RecordingListener recorder = new RecordingListener();
-                    Tunnels tunnels =
-                            new Tunnels(
-                                    new Wire(),
-                                    (destination, accepted) -> {
-                                        accepted.start(recorder);
-                                        return Optional.empty();
-                                    },
-                                    new ManualLoop());
-                    List<Bytes> batches = wire.sent.items();
-                    Action transport =
-                            () -> batches.forEach(batch -> tunnels.receive(OPENER, true, batch));
-                    concurrently(transport, transport);
-                    check(recorder.calls.equals(List.of("a")), "the message arrives once");
-                });
+        explore(40, () -> {
+            Wire wire = new Wire();
+            Tunnel tunnel = opener(wire).open(ROUTE);
+            tunnel.start(new RecordingListener());
+            tunnel.send(Bytes.utf8("a"));
+            RecordingListener recorder = new RecordingListener();
+            Tunnels tunnels = new Tunnels(
+                    new Wire(),
+                    (destination, accepted) -> {
+                        accepted.start(recorder);
+                        return Optional.empty();
+                    },
+                    new ManualLoop());
+            List<Bytes> batches = wire.sent.items();
+            Action transport = () -> batches.forEach(batch -> tunnels.receive(OPENER, true, batch));
+            concurrently(transport, transport);
+            check(recorder.calls.equals(List.of("a")), "the message arrives once");
+        });
     }
 
     private static Tunnels opener(Wire wire) {
-        return new Tunnels(
-                wire, (destination, tunnel) -> Optional.of("it only opens"), new ManualLoop());
+        return new Tunnels(wire, (destination, tunnel) -> Optional.of("it only opens"), new ManualLoop());
     }
 
     /** Keeps what is sent. All nodes have the same boot. */

@@ -19,12 +19,10 @@ class NewestUsersRaceTest {
     void aLateReadDoesNotReplaceANewerTable() {
         UserTable read = UserTable.newBuilder().setRevision(1).build();
         UserTable applied = UserTable.newBuilder().setRevision(2).build();
-        explore(
-                30,
-                () -> {
-                    NewestUsers users = new NewestUsers();
-                    concurrently(() -> users.offer(read), () -> users.offer(applied));
-                    check(users.index().table().getRevision() == 2, "the newer table stays");
-                });
+        explore(30, () -> {
+            NewestUsers users = new NewestUsers();
+            concurrently(() -> users.offer(read), () -> users.offer(applied));
+            check(users.index().table().getRevision() == 2, "the newer table stays");
+        });
     }
 }

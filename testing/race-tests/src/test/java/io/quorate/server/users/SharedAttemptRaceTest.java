@@ -15,18 +15,14 @@ class SharedAttemptRaceTest {
             @Planted(
                     in = SharedAttempt.class,
                     right = "isFirst = waiting.isEmpty(); waiting.add(own);",
-                    wrong =
-                            "isFirst = waiting.isEmpty(); } synchronized (this) { waiting.add(own);"))
+                    wrong = "isFirst = waiting.isEmpty(); } synchronized (this) { waiting.add(own);"))
     void everyCallerGetsAnOutcome() {
-        explore(
-                1_000,
-                () -> {
-                    SharedAttempt attempt =
-                            new SharedAttempt(() -> CompletableFuture.completedFuture(true));
-                    AtomicInteger ended = new AtomicInteger();
-                    Action caller = () -> attempt.join().thenRun(ended::incrementAndGet);
-                    concurrently(caller, caller);
-                    check(ended.get() == 2, "both callers get the outcome");
-                });
+        explore(1_000, () -> {
+            SharedAttempt attempt = new SharedAttempt(() -> CompletableFuture.completedFuture(true));
+            AtomicInteger ended = new AtomicInteger();
+            Action caller = () -> attempt.join().thenRun(ended::incrementAndGet);
+            concurrently(caller, caller);
+            check(ended.get() == 2, "both callers get the outcome");
+        });
     }
 }

@@ -20,24 +20,21 @@ class UserThreadsRaceTest {
                     wrong =
                             "void end(AtomicReference<Thread> worker, Consumer<Thread> action) { Thread thread = worker.get(); worker.set(null); Optional.ofNullable(thread).ifPresent(action);"))
     void theInterruptOfAStepDoesNotReachTheNextOne() {
-        explore(
-                80,
-                () -> {
-                    ManualLoop timers = new ManualLoop();
-                    UserThreads threads = new UserThreads(timers);
-                    CompletableFuture<Boolean> begun = new CompletableFuture<>();
-                    CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
-                    CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
-                    threads.updateBriefly(() -> begun.complete(true) && mayEnd.join());
-                    CompletionStage<Boolean> next =
-                            threads.update(() -> timedOut.join() && Thread.interrupted());
-                    begun.join();
-                    mayEnd.complete(true);
-                    timers.advance(TimeUnit.MINUTES.toMillis(1));
-                    timedOut.complete(true);
-                    boolean isInterrupted = next.toCompletableFuture().join();
-                    threads.stop();
-                    check(!isInterrupted, "the next step is not interrupted");
-                });
+        explore(80, () -> {
+            ManualLoop timers = new ManualLoop();
+            UserThreads threads = new UserThreads(timers);
+            CompletableFuture<Boolean> begun = new CompletableFuture<>();
+            CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+            CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
+            threads.updateBriefly(() -> begun.complete(true) && mayEnd.join());
+            CompletionStage<Boolean> next = threads.update(() -> timedOut.join() && Thread.interrupted());
+            begun.join();
+            mayEnd.complete(true);
+            timers.advance(TimeUnit.MINUTES.toMillis(1));
+            timedOut.complete(true);
+            boolean isInterrupted = next.toCompletableFuture().join();
+            threads.stop();
+            check(!isInterrupted, "the next step is not interrupted");
+        });
     }
 }

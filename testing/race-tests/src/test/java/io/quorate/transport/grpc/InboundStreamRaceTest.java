@@ -29,31 +29,25 @@ class InboundStreamRaceTest {
                     right = "handedOverCount.get() == 0 && session",
                     wrong = "handedOver.isEmpty() && session"))
     void batchesAreDeliveredInOrderAndBeforeTheSessionCloses() {
-        explore(
-                100,
-                () -> {
-                    TaskQueue workers = new TaskQueue();
-                    Session session = new Session();
-                    Call call = new Call();
-                    InboundStream stream =
-                            new InboundStream(
-                                    call, new BatchReader(CLUSTER, TWO, ONE, 1), session, workers);
-                    stream.onMessage(batchOf(1));
-                    concurrently(
-                            () -> {
-                                stream.onMessage(batchOf(2));
-                                stream.onMessage(batchOf(3));
-                                stream.onHalfClose();
-                                stream.onComplete();
-                            },
-                            workers::runAll,
-                            () -> stream.end("replaced"));
-                    workers.runAll();
-                    check(
-                            session.delivered.get() == 3 && session.closes.get() == 1,
-                            "all are delivered");
-                    check(call.closes.get() == 1, "the call is closed once");
-                });
+        explore(100, () -> {
+            TaskQueue workers = new TaskQueue();
+            Session session = new Session();
+            Call call = new Call();
+            InboundStream stream = new InboundStream(call, new BatchReader(CLUSTER, TWO, ONE, 1), session, workers);
+            stream.onMessage(batchOf(1));
+            concurrently(
+                    () -> {
+                        stream.onMessage(batchOf(2));
+                        stream.onMessage(batchOf(3));
+                        stream.onHalfClose();
+                        stream.onComplete();
+                    },
+                    workers::runAll,
+                    () -> stream.end("replaced"));
+            workers.runAll();
+            check(session.delivered.get() == 3 && session.closes.get() == 1, "all are delivered");
+            check(call.closes.get() == 1, "the call is closed once");
+        });
     }
 
     /** A batch of empty envelopes. */

@@ -19,58 +19,46 @@ class SendQueueRaceTest {
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final TransportLimits TWO_BYTES = new TransportLimits(1, 10, 2);
 
-    @RaceTest(
-            @Planted(
-                    in = SendQueue.class,
-                    right = "isAwaited = false; notifyAll();",
-                    wrong = "isAwaited = false;"))
+    @RaceTest(@Planted(in = SendQueue.class, right = "isAwaited = false; notifyAll();", wrong = "isAwaited = false;"))
     void eachAcceptedEnvelopeIsTakenOnceAndInOrder() {
-        explore(
-                100,
-                () -> {
-                    SendQueue queue = open();
-                    List<Envelope> accepted = new ArrayList<>();
-                    List<Envelope> taken = new ArrayList<>();
-                    concurrently(
-                            () -> {
-                                for (int kind = 0; kind < 3; kind++) {
-                                    Envelope envelope = Replicas.envelope(0, kind);
-                                    if (queue.offer(envelope)) {
-                                        accepted.add(envelope);
-                                    }
-                                }
-                            },
-                            () -> {
-                                taken.addAll(queue.take(1, HOUR_NANOS));
-                                taken.addAll(queue.gather(1));
-                            },
-                            () -> check(queue.size() <= 2, "it is within its limit"));
-                    taken.addAll(queue.gather(10));
-                    check(taken.equals(accepted), "each once, and in order");
-                });
+        explore(100, () -> {
+            SendQueue queue = open();
+            List<Envelope> accepted = new ArrayList<>();
+            List<Envelope> taken = new ArrayList<>();
+            concurrently(
+                    () -> {
+                        for (int kind = 0; kind < 3; kind++) {
+                            Envelope envelope = Replicas.envelope(0, kind);
+                            if (queue.offer(envelope)) {
+                                accepted.add(envelope);
+                            }
+                        }
+                    },
+                    () -> {
+                        taken.addAll(queue.take(1, HOUR_NANOS));
+                        taken.addAll(queue.gather(1));
+                    },
+                    () -> check(queue.size() <= 2, "it is within its limit"));
+            taken.addAll(queue.gather(10));
+            check(taken.equals(accepted), "each once, and in order");
+        });
     }
 
     @RaceTest(@Planted(in = SendQueue.class, right = "isWoken = true;", wrong = ""))
     void wakeAndCloseEndTheWait() {
-        explore(
-                100,
-                () -> {
-                    SendQueue queue = new SendQueue(TWO_BYTES, envelope -> 1);
-                    concurrently(
-                            () -> queue.take(1, HOUR_NANOS),
-                            () -> {
-                                queue.open();
-                                queue.wake();
-                            });
-                    AtomicInteger inQueue = new AtomicInteger();
-                    concurrently(
-                            () -> inQueue.addAndGet(-queue.take(1, HOUR_NANOS).size()),
-                            () -> inQueue.addAndGet(queue.offer(Replicas.envelope(0, 0)) ? 1 : 0),
-                            () -> inQueue.addAndGet(-queue.close()));
-                    check(
-                            inQueue.get() == 0 && queue.size() == 0,
-                            "it is taken, dropped or refused");
-                });
+        explore(100, () -> {
+            SendQueue queue = new SendQueue(TWO_BYTES, envelope -> 1);
+            concurrently(() -> queue.take(1, HOUR_NANOS), () -> {
+                queue.open();
+                queue.wake();
+            });
+            AtomicInteger inQueue = new AtomicInteger();
+            concurrently(
+                    () -> inQueue.addAndGet(-queue.take(1, HOUR_NANOS).size()),
+                    () -> inQueue.addAndGet(queue.offer(Replicas.envelope(0, 0)) ? 1 : 0),
+                    () -> inQueue.addAndGet(-queue.close()));
+            check(inQueue.get() == 0 && queue.size() == 0, "it is taken, dropped or refused");
+        });
     }
 
     private static SendQueue open() {

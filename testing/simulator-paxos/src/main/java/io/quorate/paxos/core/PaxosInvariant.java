@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A slot has at most one value in each ballot, and its chosen value never changes.
- *   <li>Once an accept quorum has a value on disk in one ballot, every higher ballot proposes that
- *       value.
+ *   <li>Once an accept quorum has a value on disk in one ballot, every higher ballot proposes that value.
  *   <li>A value counts as chosen only if an accept quorum has written it in one ballot.
  *   <li>A promise that was sent survives a restart.
  *   <li>A leader has promises for its ballot from a prepare quorum.
@@ -51,8 +50,8 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
     private final Set<Led> leaders = new HashSet<>();
 
     /**
-     * The one node whose disk may have flipped bits. It may drop its newest records as a torn
-     * write, so its promises are not checked.
+     * The one node whose disk may have flipped bits. It may drop its newest records as a torn write, so its promises
+     * are not checked.
      */
     private NodeId mayBeDamaged = NodeId.of(NodeId.MAX);
 
@@ -91,9 +90,7 @@ public final class PaxosInvariant implements ClusterInvariant<PaxosMessage> {
         }
         Configuration same = configurations.putIfAbsent(configuration.version(), configuration);
         Invariant.check(
-                same == null
-                        || configuration.version() == 0
-                        || same.value().isSameAs(configuration.value()),
+                same == null || configuration.version() == 0 || same.value().isSameAs(configuration.value()),
                 "no members skipped: two sets of members of slot %d",
                 configuration.version());
     }

@@ -22,32 +22,16 @@ import io.quorate.testkit.search.SearchedProtocol;
 import java.util.List;
 
 /**
- * Multi-Paxos with majority quorums, for the exhaustive search. Every probe (the pre-vote of this
- * engine) is granted, so nodes may try to lead at any time.
+ * Multi-Paxos with majority quorums, for the exhaustive search. Every probe (the pre-vote of this engine) is granted,
+ * so nodes may try to lead at any time.
  */
 public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, PaxosView> {
 
     /** The settings that the searched cores must have. */
-    public static final PaxosConfig CONFIG =
-            new PaxosConfig(
-                    1,
-                    30,
-                    "majority",
-                    16,
-                    4_000,
-                    400,
-                    1 << 20,
-                    1 << 20,
-                    1_000,
-                    10,
-                    CatchUpLog.BYTES_MAX,
-                    Priority.MAX,
-                    0);
+    public static final PaxosConfig CONFIG = new PaxosConfig(
+            1, 30, "majority", 16, 4_000, 400, 1 << 20, 1 << 20, 1_000, 10, CatchUpLog.BYTES_MAX, Priority.MAX, 0);
 
-    /**
-     * How many ticks {@link #pulse} lets pass: as many as a node waits before it requests missing
-     * slots.
-     */
+    /** How many ticks {@link #pulse} lets pass: as many as a node waits before it requests missing slots. */
     private static final int PULSE_TICKS = 3;
 
     private record ValueOf(long slot, String ballot) {}
@@ -158,18 +142,12 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
     @Override
     public void checkDurable(List<PaxosView> recovered, Facts facts) {
         int quorum = recovered.size() / 2 + 1;
-        facts.forEach(
-                ChosenAt.class,
-                Long.class,
-                (at, digest) -> {
-                    long having =
-                            recovered.stream().filter(one -> one.holds(at.slot(), digest)).count();
-                    RuleBroken.unless(
-                            having >= quorum,
-                            "slot %d is taken for chosen, and %d disks have it",
-                            at.slot(),
-                            having);
-                });
+        facts.forEach(ChosenAt.class, Long.class, (at, digest) -> {
+            long having = recovered.stream()
+                    .filter(one -> one.holds(at.slot(), digest))
+                    .count();
+            RuleBroken.unless(having >= quorum, "slot %d is taken for chosen, and %d disks have it", at.slot(), having);
+        });
         for (PaxosView view : recovered) {
             view.slots().stream()
                     .map(one -> new Proposal(one.slot(), one.ballot(), one.digest()))
@@ -186,8 +164,7 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
     }
 
     /**
-     * Checks that once a quorum has accepted a value in one ballot, no higher ballot has another
-     * value in that slot.
+     * Checks that once a quorum has accepted a value in one ballot, no higher ballot has another value in that slot.
      */
     private static void checkLater(Proposal settled, List<PaxosView> recovered) {
         for (PaxosView view : recovered) {
@@ -233,8 +210,8 @@ public final class SearchedPaxos implements SearchedProtocol<PaxosMessage, Paxos
     }
 
     /**
-     * Ignores the field {@code witness}, which only serves checks, and the fields that hold times,
-     * which are recognized by their names.
+     * Ignores the field {@code witness}, which only serves checks, and the fields that hold times, which are recognized
+     * by their names.
      */
     @Override
     public boolean isIgnored(String fieldName) {

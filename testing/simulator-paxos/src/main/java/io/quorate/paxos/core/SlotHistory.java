@@ -9,14 +9,11 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The history of one slot across all nodes and ballots. Checks that at most one value is chosen.
- */
+/** The history of one slot across all nodes and ballots. Checks that at most one value is chosen. */
 final class SlotHistory {
 
     /** A value that was proposed in a ballot, and the nodes that have it. */
-    private record Proposal(
-            long ballot, long digest, long era, Set<NodeId> writers, Set<NodeId> synced) {}
+    private record Proposal(long ballot, long digest, long era, Set<NodeId> writers, Set<NodeId> synced) {}
 
     private final long slot;
     private final List<Proposal> proposals = new ArrayList<>(1);
@@ -35,10 +32,7 @@ final class SlotHistory {
         Proposal proposal = proposal(item);
         long digest = item.value().digest();
         Invariant.check(
-                proposal.digest() == digest,
-                "one value per ballot: two in slot %d in ballot %d",
-                slot,
-                item.ballot());
+                proposal.digest() == digest, "one value per ballot: two in slot %d in ballot %d", slot, item.ballot());
         Invariant.check(
                 settled == null
                         || settled.ballot() > item.ballot()
@@ -51,8 +45,8 @@ final class SlotHistory {
     }
 
     /**
-     * Records that {@code item} has become durable on {@code node}, and checks that the slot is not
-     * chosen with two values.
+     * Records that {@code item} has become durable on {@code node}, and checks that the slot is not chosen with two
+     * values.
      */
     void durable(Item item, NodeId node, Configuration governing) {
         Proposal proposal = proposal(item);
@@ -81,10 +75,7 @@ final class SlotHistory {
                     at.ballot);
         }
         Invariant.check(
-                chosen == at.digest,
-                "chosen values stay: two in slot %d, the second of ballot %d",
-                slot,
-                at.ballot);
+                chosen == at.digest, "chosen values stay: two in slot %d, the second of ballot %d", slot, at.ballot);
     }
 
     private boolean isWritten(long digest, LongFunction<Configuration> configurations) {
@@ -106,12 +97,7 @@ final class SlotHistory {
             }
         }
         Proposal first =
-                new Proposal(
-                        item.ballot(),
-                        item.value().digest(),
-                        item.era(),
-                        new HashSet<>(),
-                        new HashSet<>());
+                new Proposal(item.ballot(), item.value().digest(), item.era(), new HashSet<>(), new HashSet<>());
         proposals.add(first);
         return first;
     }

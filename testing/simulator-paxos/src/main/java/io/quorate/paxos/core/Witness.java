@@ -32,8 +32,8 @@ final class Witness {
     }
 
     /**
-     * Records that the core sends {@code message}: immediately if {@code atOnce}, and otherwise as
-     * soon as all earlier log records are durable.
+     * Records that the core sends {@code message}: immediately if {@code atOnce}, and otherwise as soon as all earlier
+     * log records are durable.
      */
     void sent(PaxosMessage message, boolean atOnce) {
         long ballot = Ballot.NONE;
@@ -64,8 +64,8 @@ final class Witness {
     }
 
     /**
-     * The highest ballot that this node has promised in a message that has actually left it, and on
-     * which other nodes may therefore rely.
+     * The highest ballot that this node has promised in a message that has actually left it, and on which other nodes
+     * may therefore rely.
      */
     long bound() {
         return bound;

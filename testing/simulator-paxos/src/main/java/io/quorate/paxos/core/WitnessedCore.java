@@ -15,12 +15,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A {@link PaxosCore} whose log records and messages a {@link Witness} records for {@link
- * PaxosInvariant}.
+ * A {@link PaxosCore} whose log records and messages a {@link Witness} records for {@link PaxosInvariant}.
  *
- * <p>It also makes rare paths common: half of the reads become quorum reads, a leader sometimes
- * transfers leadership, and after half of its boots a node starts needless elections for a while.
- * Tests extend this class to plant bugs.
+ * <p>It also makes rare paths common: half of the reads become quorum reads, a leader sometimes transfers leadership,
+ * and after half of its boots a node starts needless elections for a while. Tests extend this class to plant bugs.
  */
 public class WitnessedCore implements ProtocolCore<PaxosMessage> {
 
@@ -42,11 +40,7 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
         this(context, config, rule, config.leasePercent() == 0);
     }
 
-    WitnessedCore(
-            CoreContext context,
-            PaxosConfig config,
-            Configuration.QuorumRule rule,
-            boolean mayCampaign) {
+    WitnessedCore(CoreContext context, PaxosConfig config, Configuration.QuorumRule rule, boolean mayCampaign) {
         this.core = new PaxosCore(context, config, rule);
         this.random = new SplittableRandom(context.seed() + 1);
         this.campaignTicks = random.nextBoolean() && mayCampaign ? CAMPAIGN_PHASE_TICKS : 0;
@@ -61,8 +55,7 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
     }
 
     /**
-     * Whether a message that should wait for a disk sync is sent at once. Only a bug that a test
-     * has planted does that.
+     * Whether a message that should wait for a disk sync is sent at once. Only a bug that a test has planted does that.
      */
     boolean isSentEarly(PaxosMessage message) {
         return false;
@@ -103,8 +96,7 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public void onReadRequested(long id, ReadMode mode, Effects<PaxosMessage> effects) {
-        boolean fromQuorum =
-                !(mode instanceof ReadMode.Lease) && random.nextDouble() < QUORUM_READ_SHARE;
+        boolean fromQuorum = !(mode instanceof ReadMode.Lease) && random.nextDouble() < QUORUM_READ_SHARE;
         core.onReadRequested(id, fromQuorum ? ReadMode.QUORUM : mode, around(effects));
     }
 
@@ -181,28 +173,22 @@ public class WitnessedCore implements ProtocolCore<PaxosMessage> {
 
     @Override
     public void onSnapshotOffered(
-            NodeId from,
-            PaxosMessage message,
-            SnapshotInfo snapshot,
-            Effects<PaxosMessage> effects) {
+            NodeId from, PaxosMessage message, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         core.onSnapshotOffered(from, message, snapshot, around(effects));
     }
 
     @Override
-    public void onSnapshotInstalled(
-            NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
+    public void onSnapshotInstalled(NodeId from, SnapshotInfo snapshot, Effects<PaxosMessage> effects) {
         core.onSnapshotInstalled(from, snapshot, around(effects));
     }
 
     @Override
-    public void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<PaxosMessage> effects) {
+    public void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete, Effects<PaxosMessage> effects) {
         core.onSnapshotSent(to, snapshot, complete, around(effects));
     }
 
     @Override
-    public void onMembershipRequested(
-            long id, MembershipChange change, Effects<PaxosMessage> effects) {
+    public void onMembershipRequested(long id, MembershipChange change, Effects<PaxosMessage> effects) {
         core.onMembershipRequested(id, change, around(effects));
     }
 

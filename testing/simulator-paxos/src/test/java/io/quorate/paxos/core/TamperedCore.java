@@ -34,10 +34,7 @@ public final class TamperedCore extends WitnessedCore {
 
     /** Mistakes in what is written. */
     private static final Set<PaxosBug> WRITTEN =
-            EnumSet.of(
-                    PaxosBug.BALLOT_REUSED,
-                    PaxosBug.PROMISE_NOT_WRITTEN,
-                    PaxosBug.KEPT_BELOW_SNAPSHOT_TRUSTED);
+            EnumSet.of(PaxosBug.BALLOT_REUSED, PaxosBug.PROMISE_NOT_WRITTEN, PaxosBug.KEPT_BELOW_SNAPSHOT_TRUSTED);
 
     private final PaxosCore core;
     private final PaxosBug bug;
@@ -51,13 +48,8 @@ public final class TamperedCore extends WitnessedCore {
 
     private long leaseTick = -1;
 
-    public TamperedCore(
-            CoreContext context, PaxosConfig config, Configuration.QuorumRule rule, PaxosBug bug) {
-        super(
-                context,
-                config,
-                rule,
-                config.leasePercent() == 0 || bug == PaxosBug.PROMISE_DURING_LEASE);
+    public TamperedCore(CoreContext context, PaxosConfig config, Configuration.QuorumRule rule, PaxosBug bug) {
+        super(context, config, rule, config.leasePercent() == 0 || bug == PaxosBug.PROMISE_DURING_LEASE);
         this.core = core();
         this.initial = new Configurations(core.configurations().current());
         this.bug = bug;
@@ -102,30 +94,28 @@ public final class TamperedCore extends WitnessedCore {
             return record;
         }
         Bytes[] written = {record};
-        Records.read(
-                record,
-                new Records.Reader() {
-                    @Override
-                    public void promised(long ballot) {
-                        boolean own = Ballot.node(ballot).equals(self);
-                        if (bug == (own ? PaxosBug.BALLOT_REUSED : PaxosBug.PROMISE_NOT_WRITTEN)) {
-                            written[0] = Records.promised(Ballot.NONE);
-                        }
-                    }
+        Records.read(record, new Records.Reader() {
+            @Override
+            public void promised(long ballot) {
+                boolean own = Ballot.node(ballot).equals(self);
+                if (bug == (own ? PaxosBug.BALLOT_REUSED : PaxosBug.PROMISE_NOT_WRITTEN)) {
+                    written[0] = Records.promised(Ballot.NONE);
+                }
+            }
 
-                    @Override
-                    public void accepted(Item item) {}
+            @Override
+            public void accepted(Item item) {}
 
-                    @Override
-                    public void chosen(Item item) {}
+            @Override
+            public void chosen(Item item) {}
 
-                    @Override
-                    public void checkpoint(long promised, long trimmed, long decided) {
-                        if (bug == PaxosBug.KEPT_BELOW_SNAPSHOT_TRUSTED) {
-                            written[0] = Records.checkpoint(promised, 0, 1L << 40);
-                        }
-                    }
-                });
+            @Override
+            public void checkpoint(long promised, long trimmed, long decided) {
+                if (bug == PaxosBug.KEPT_BELOW_SNAPSHOT_TRUSTED) {
+                    written[0] = Records.checkpoint(promised, 0, 1L << 40);
+                }
+            }
+        });
         return written[0];
     }
 
@@ -137,11 +127,7 @@ public final class TamperedCore extends WitnessedCore {
             List<Range> ranges = accepted.ranges();
             if (!ranges.isEmpty()) {
                 long last = ranges.get(ranges.size() - 1).last();
-                return new Accepted(
-                        accepted.ballot(),
-                        accepted.seq(),
-                        List.of(new Range(1, last)),
-                        accepted.decided());
+                return new Accepted(accepted.ballot(), accepted.seq(), List.of(new Range(1, last)), accepted.decided());
             }
         }
         if (message instanceof Nack nack
@@ -163,7 +149,8 @@ public final class TamperedCore extends WitnessedCore {
             return new Fetch(fetch.ballot(), wanted);
         }
         if (message instanceof QuorumReadReply reply && bug == PaxosBug.QUORUM_READ_OF_DECIDED) {
-            return new QuorumReadReply(reply.bootId(), reply.id(), core.learner().decided());
+            return new QuorumReadReply(
+                    reply.bootId(), reply.id(), core.learner().decided());
         }
         return message;
     }
@@ -181,13 +168,7 @@ public final class TamperedCore extends WitnessedCore {
             decided = 0;
         }
         return new Promise(
-                promise.ballot(),
-                promise.from(),
-                next,
-                decided,
-                promise.version(),
-                promise.configuration(),
-                reports);
+                promise.ballot(), promise.from(), next, decided, promise.version(), promise.configuration(), reports);
     }
 
     // ---- what arrives ----
@@ -205,13 +186,8 @@ public final class TamperedCore extends WitnessedCore {
         if (message instanceof Values values && bug == PaxosBug.LOWEST_BALLOT_WINS) {
             List<Item> items = new ArrayList<>();
             values.items()
-                    .forEach(item ->
-                            items.add(
-                                    new Item(
-                                            item.slot(),
-                                            MIRROR - item.ballot(),
-                                            item.era(),
-                                            item.value())));
+                    .forEach(
+                            item -> items.add(new Item(item.slot(), MIRROR - item.ballot(), item.era(), item.value())));
             return new Values(values.ballot(), items);
         }
         return message;
@@ -224,8 +200,7 @@ public final class TamperedCore extends WitnessedCore {
             long era = report.era();
             if (bug == PaxosBug.LOWEST_BALLOT_WINS) {
                 long mirrored = MIRROR - report.ballot();
-                reports.add(
-                        new Report(report.slot(), mirrored, era, report.digest(), report.chosen()));
+                reports.add(new Report(report.slot(), mirrored, era, report.digest(), report.chosen()));
             } else if (bug != PaxosBug.FILLED_WITH_NOTHING) {
                 reports.add(report);
             }
@@ -302,15 +277,8 @@ public final class TamperedCore extends WitnessedCore {
                 core.onReceived(voter, all, effects);
             }
         } else if (bug == PaxosBug.NEW_MEMBERS_NOT_ASKED && chosen) {
-            Promise empty =
-                    new Promise(
-                            leading.ballot(),
-                            next.version() + 1,
-                            0,
-                            next.version(),
-                            next.version(),
-                            next.payload(),
-                            List.of());
+            Promise empty = new Promise(
+                    leading.ballot(), next.version() + 1, 0, next.version(), next.version(), next.payload(), List.of());
             for (NodeId voter : next.quorums().voters()) {
                 core.onReceived(voter, empty, effects);
             }
@@ -367,8 +335,6 @@ public final class TamperedCore extends WitnessedCore {
 
     @Override
     public Bytes snapshotHeader(long position) {
-        return bug == PaxosBug.MEMBERS_NOT_IN_SNAPSHOT
-                ? initial.header(position)
-                : core.snapshotHeader(position);
+        return bug == PaxosBug.MEMBERS_NOT_IN_SNAPSHOT ? initial.header(position) : core.snapshotHeader(position);
     }
 }

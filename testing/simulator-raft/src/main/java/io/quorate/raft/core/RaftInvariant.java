@@ -16,13 +16,11 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Election Safety: a term has one leader, whose votes were durable when it counted them.
  *   <li>Leader Append-Only: a leader never truncates its log.
- *   <li>Log Matching: an entry of one index and term is the same everywhere, and so is the one
- *       before it.
+ *   <li>Log Matching: an entry of one index and term is the same everywhere, and so is the one before it.
  *   <li>Leader Completeness: a leader has everything that was committed in earlier terms.
  *   <li>State Machine Safety: what is committed at an index is committed there for ever.
  *   <li>A node uses the newest configuration of its log (§6), and none that is not in its log.
- *   <li>A follower holds the entry at the leader's match index for it, and acknowledged it in the
- *       leader's term (§5.3).
+ *   <li>A follower holds the entry at the leader's match index for it, and acknowledged it in the leader's term (§5.3).
  *   <li>A leader counts only replies to messages of its own term, since they confirm its reads.
  * </ul>
  *
@@ -106,8 +104,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         return cluster.core(id).map(core -> ((RaftCore) core).node()).orElse(null);
     }
 
-    private void checkLeader(
-            NodeId node, RaftNode core, Seen before, ClusterView<RaftMessage> cluster) {
+    private void checkLeader(NodeId node, RaftNode core, Seen before, ClusterView<RaftMessage> cluster) {
         if (!(core.role() instanceof Leader)) {
             before.ledTerm = 0;
             return;
@@ -122,21 +119,19 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         before.ledTerm = core.term();
         NodeId other = leaders.putIfAbsent(core.term(), node);
         if (other != null && !other.equals(node)) {
-            throw broken(
-                    "election safety: nodes " + other + " and " + node + " lead " + core.term());
+            throw broken("election safety: nodes " + other + " and " + node + " lead " + core.term());
         }
         checkVotes(node, core, cluster);
         for (long index = log.baseIndex() + 1; index <= highestCommit; index++) {
             Committed committed = committedAt(index);
             boolean has = index <= log.lastIndex() && log.term(index) == committed.term();
             if (!has && committed.inTerm() < core.term()) {
-                throw broken(
-                        "leader completeness: the leader of "
-                                + core.term()
-                                + " has another entry at "
-                                + index
-                                + ", which was committed in term "
-                                + committed.inTerm());
+                throw broken("leader completeness: the leader of "
+                        + core.term()
+                        + " has another entry at "
+                        + index
+                        + ", which was committed in term "
+                        + committed.inTerm());
             }
         }
     }
@@ -144,22 +139,17 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
     private void checkVotes(NodeId leader, RaftNode core, ClusterView<RaftMessage> cluster) {
         if (!core.configuration()
                 .quorum()
-                .isReachedBy(voter ->
-                        voter.equals(leader)
-                                || votedTerms.getOrDefault(voter, 0L) >= core.term()
-                                || hasDiedAfterVoting(voter, core.term(), cluster))) {
+                .isReachedBy(voter -> voter.equals(leader)
+                        || votedTerms.getOrDefault(voter, 0L) >= core.term()
+                        || hasDiedAfterVoting(voter, core.term(), cluster))) {
             throw broken(
-                    "election safety: node "
-                            + leader
-                            + " leads "
-                            + core.term()
-                            + " by votes that are not durable");
+                    "election safety: node " + leader + " leads " + core.term() + " by votes that are not durable");
         }
     }
 
     /**
-     * The host sends a vote once it is synced, and may die before it tells the core of the sync.
-     * Only the node's next life shows whether the vote was durable.
+     * The host sends a vote once it is synced, and may die before it tells the core of the sync. Only the node's next
+     * life shows whether the vote was durable.
      */
     private boolean hasDiedAfterVoting(NodeId voter, long term, ClusterView<RaftMessage> cluster) {
         Seen last = seen.get(voter);
@@ -167,9 +157,8 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
     }
 
     /**
-     * Checks the leader's match indexes. With three or more nodes, the one with the highest ID is
-     * exempt: the simulator may flip a bit on its disk, which may make it drop the end of its log
-     * as a torn write.
+     * Checks the leader's match indexes. With three or more nodes, the one with the highest ID is exempt: the simulator
+     * may flip a bit on its disk, which may make it drop the end of its log as a torn write.
      */
     private static void checkMatches(RaftNode core, ClusterView<RaftMessage> cluster) {
         if (!(core.role() instanceof Leader leader)) {
@@ -184,14 +173,13 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
                 continue;
             }
             if (peer.term() < core.term() || !isSame(core.log(), peer.log(), match)) {
-                throw broken(
-                        "the leader of "
-                                + core.term()
-                                + " counts entry "
-                                + match
-                                + " on node "
-                                + id
-                                + ", which has not confirmed it");
+                throw broken("the leader of "
+                        + core.term()
+                        + " counts entry "
+                        + match
+                        + " on node "
+                        + id
+                        + ", which has not confirmed it");
             }
         }
     }
@@ -203,12 +191,11 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
         for (int i = 1; i <= cluster.nodes(); i++) {
             if (leader.replication().ackedSequence(NodeId.of(i))
                     >= leader.replication().nextSequence()) {
-                throw broken(
-                        "the leader of "
-                                + core.term()
-                                + " counts a reply of node "
-                                + i
-                                + " to a message that it has not sent");
+                throw broken("the leader of "
+                        + core.term()
+                        + " counts a reply of node "
+                        + i
+                        + " to a message that it has not sent");
             }
         }
     }
@@ -228,13 +215,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
             long term = log.term(index);
             Committed first = committedEntries.putIfAbsent(index, new Committed(term, core.term()));
             if (first != null && first.term() != term) {
-                throw broken(
-                        "state machine safety: entry "
-                                + index
-                                + " of terms "
-                                + first
-                                + " and "
-                                + term);
+                throw broken("state machine safety: entry " + index + " of terms " + first + " and " + term);
             }
             highestCommit = Math.max(highestCommit, index);
             Entry entry = log.cached(index);
@@ -252,8 +233,7 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
             return;
         }
         if (used.index() < known.getKey()) {
-            throw broken(
-                    "the configuration of " + used.index() + " is used, and the log has another");
+            throw broken("the configuration of " + used.index() + " is used, and the log has another");
         }
         if (used.index() == known.getKey() && !used.encode().equals(known.getValue())) {
             throw broken("the configuration of " + used.index() + " is another than was committed");
@@ -291,16 +271,12 @@ public final class RaftInvariant implements ClusterInvariant<RaftMessage> {
             Content content = new Content(entry.encoded().hashCode(), log.term(index - 1));
             Content known = entries.putIfAbsent(new Place(index, entry.term()), content);
             if (known != null && !known.equals(content)) {
-                throw broken(
-                        "log matching: entry " + index + " of term " + entry.term() + " differs");
+                throw broken("log matching: entry " + index + " of term " + entry.term() + " differs");
             }
         }
     }
 
-    /**
-     * The exception for a broken rule. Callers build the text only then, since the checks run after
-     * every step.
-     */
+    /** The exception for a broken rule. Callers build the text only then, since the checks run after every step. */
     private static IllegalStateException broken(String rule) {
         return new IllegalStateException(rule);
     }

@@ -10,8 +10,7 @@ import java.util.Optional;
  *
  * @param entries the log from its first entry on
  */
-record RaftView(
-        long term, Optional<NodeId> votedFor, boolean leads, long commitIndex, List<Item> entries) {
+record RaftView(long term, Optional<NodeId> votedFor, boolean leads, long commitIndex, List<Item> entries) {
 
     /** An entry, with a hash of its bytes. */
     record Item(long term, int hash) {}
@@ -21,14 +20,11 @@ record RaftView(
         RaftLog log = node.log();
         for (long index = 1; index <= log.lastIndex(); index++) {
             Entry entry = log.cached(index);
-            entries.add(new Item(log.term(index), entry == null ? 0 : entry.encoded().hashCode()));
+            entries.add(new Item(
+                    log.term(index), entry == null ? 0 : entry.encoded().hashCode()));
         }
         return new RaftView(
-                node.term(),
-                node.votedFor(),
-                node.role() instanceof Leader,
-                node.commitIndex(),
-                List.copyOf(entries));
+                node.term(), node.votedFor(), node.role() instanceof Leader, node.commitIndex(), List.copyOf(entries));
     }
 
     Item entry(long index) {

@@ -16,20 +16,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Raft as in the paper, for the exhaustive search: without pre-vote and check-quorum, and with one
- * entry in each message.
+ * Raft as in the paper, for the exhaustive search: without pre-vote and check-quorum, and with one entry in each
+ * message.
  *
- * <p>The rules are those of figure 3 of the paper, and two more: a vote or acknowledgement is
- * durable before it is sent, and a committed entry is on the disks of a majority.
+ * <p>The rules are those of figure 3 of the paper, and two more: a vote or acknowledgement is durable before it is
+ * sent, and a committed entry is on the disks of a majority.
  */
 public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftView> {
 
-    private static final RaftConfig CONFIG =
-            new RaftConfig(
-                    new RaftConfig.Timing(1, 5, 6, 1_000),
-                    new RaftConfig.Elections(false, false, 100, 0),
-                    new RaftConfig.Flow(1, 4, 1_000, 8_000, 1 << 20),
-                    new RaftConfig.Retention(1 << 20, 1_000, 10));
+    private static final RaftConfig CONFIG = new RaftConfig(
+            new RaftConfig.Timing(1, 5, 6, 1_000),
+            new RaftConfig.Elections(false, false, 100, 0),
+            new RaftConfig.Flow(1, 4, 1_000, 8_000, 1 << 20),
+            new RaftConfig.Retention(1 << 20, 1_000, 10));
 
     private record LeaderOf(long term) {}
 
@@ -92,19 +91,15 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
     }
 
     private static void checkComplete(RaftView leader, Facts facts) {
-        facts.forEach(
-                CommittedAt.class,
-                Long.class,
-                (at, term) -> {
-                    Optional<Object> inTerm = facts.get(new CommittedInTerm(at.index()));
-                    RuleBroken.unless(
-                            leader.has(at.index(), term)
-                                    || (long) inTerm.orElseThrow() >= leader.term(),
-                            "leader completeness: the leader of term %d lacks entry %d of term %d",
-                            leader.term(),
-                            at.index(),
-                            term);
-                });
+        facts.forEach(CommittedAt.class, Long.class, (at, term) -> {
+            Optional<Object> inTerm = facts.get(new CommittedInTerm(at.index()));
+            RuleBroken.unless(
+                    leader.has(at.index(), term) || (long) inTerm.orElseThrow() >= leader.term(),
+                    "leader completeness: the leader of term %d lacks entry %d of term %d",
+                    leader.term(),
+                    at.index(),
+                    term);
+        });
     }
 
     @Override
@@ -128,8 +123,7 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
     private static void checkVote(NodeId from, NodeId candidate, long term, RaftView recovered) {
         RuleBroken.unless(
                 recovered.term() > term
-                        || (recovered.term() == term
-                                && recovered.votedFor().equals(Optional.of(candidate))),
+                        || (recovered.term() == term && recovered.votedFor().equals(Optional.of(candidate))),
                 "node %s gives its vote in term %d to node %s, and its disk knows of term %d and %s",
                 from,
                 term,
@@ -140,19 +134,16 @@ public final class SearchedRaft implements SearchedProtocol<RaftMessage, RaftVie
 
     @Override
     public void checkDurable(List<RaftView> recovered, Facts facts) {
-        facts.forEach(
-                CommittedAt.class,
-                Long.class,
-                (at, term) -> {
-                    long having =
-                            recovered.stream().filter(one -> one.has(at.index(), term)).count();
-                    RuleBroken.unless(
-                            having > recovered.size() / 2,
-                            "entry %d of term %d is committed, and on the disks of %d nodes",
-                            at.index(),
-                            term,
-                            having);
-                });
+        facts.forEach(CommittedAt.class, Long.class, (at, term) -> {
+            long having =
+                    recovered.stream().filter(one -> one.has(at.index(), term)).count();
+            RuleBroken.unless(
+                    having > recovered.size() / 2,
+                    "entry %d of term %d is committed, and on the disks of %d nodes",
+                    at.index(),
+                    term,
+                    having);
+        });
     }
 
     @Override

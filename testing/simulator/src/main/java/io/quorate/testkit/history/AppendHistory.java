@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A history of transactions on lists. A transaction appends values to lists and reads complete
- * lists; no value is ever appended twice. Since a list shows the order of all earlier appends, the
- * reads show how the transactions depend on each other.
+ * A history of transactions on lists. A transaction appends values to lists and reads complete lists; no value is ever
+ * appended twice. Since a list shows the order of all earlier appends, the reads show how the transactions depend on
+ * each other.
  *
- * <p>Can be used by many threads. Call {@link #begin} before a transaction is sent, and record its
- * outcome after the response has arrived.
+ * <p>Can be used by many threads. Call {@link #begin} before a transaction is sent, and record its outcome after the
+ * response has arrived.
  */
 public final class AppendHistory {
 
@@ -74,15 +74,13 @@ public final class AppendHistory {
     }
 
     /**
-     * Whether there is an order of all committed transactions, and any of unknown outcome, that
-     * explains what each one read, and in which a transaction that began after the end of another
-     * comes after it: strict serializability.
+     * Whether there is an order of all committed transactions, and any of unknown outcome, that explains what each one
+     * read, and in which a transaction that began after the end of another comes after it: strict serializability.
      *
-     * <p>A reported violation is certain. Only appends that some read has seen are checked, so a
-     * history should end with a read of each list.
+     * <p>A reported violation is certain. Only appends that some read has seen are checked, so a history should end
+     * with a read of each list.
      *
-     * @return empty if nothing is wrong; otherwise the violation, with the transactions that prove
-     *     it
+     * @return empty if nothing is wrong; otherwise the violation, with the transactions that prove it
      */
     public synchronized Optional<String> violation() {
         Set<Long> seen = new HashSet<>();

@@ -36,8 +36,8 @@ final class AppendTransaction {
     }
 
     /**
-     * Adds to {@code seen} the values that this transaction read and did not append itself. Reading
-     * them proves that other transactions appended them.
+     * Adds to {@code seen} the values that this transaction read and did not append itself. Reading them proves that
+     * other transactions appended them.
      */
     void addSeenOfOthers(Set<Long> seen) {
         Set<Long> own = new HashSet<>();
@@ -55,10 +55,7 @@ final class AppendTransaction {
         }
     }
 
-    /**
-     * Whether this transaction committed: its client received that outcome, or other transactions
-     * saw its appends.
-     */
+    /** Whether this transaction committed: its client received that outcome, or other transactions saw its appends. */
     boolean tookEffect(Set<Long> seen) {
         if (fate != Fate.UNKNOWN) {
             return fate == Fate.COMMITTED;
@@ -98,8 +95,8 @@ final class AppendTransaction {
     }
 
     /**
-     * Checks that each read includes the transaction's own earlier appends, and that its reads of
-     * one list differ only by those appends. Returns the violation, if any.
+     * Checks that each read includes the transaction's own earlier appends, and that its reads of one list differ only
+     * by those appends. Returns the violation, if any.
      */
     Optional<String> inconsistency() {
         Map<Integer, List<Long>> known = new HashMap<>();
@@ -116,15 +113,14 @@ final class AppendTransaction {
             List<Long> expected = known.getOrDefault(list, seen);
             List<Long> suffix = own.getOrDefault(list, List.of());
             if (!seen.equals(expected) || !endsWith(seen, suffix)) {
-                return Optional.of(
-                        "inconsistent within itself: "
-                                + this
-                                + " saw "
-                                + seen
-                                + " in list "
-                                + list
-                                + " where it had "
-                                + (seen.equals(expected) ? "appended " + suffix : expected));
+                return Optional.of("inconsistent within itself: "
+                        + this
+                        + " saw "
+                        + seen
+                        + " in list "
+                        + list
+                        + " where it had "
+                        + (seen.equals(expected) ? "appended " + suffix : expected));
             }
             known.put(list, seen);
         }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A history of transactions that read all accounts of a bank at once, while others move money
- * between them, never more than an account has. Can be used by many threads.
+ * A history of transactions that read all accounts of a bank at once, while others move money between them, never more
+ * than an account has. Can be used by many threads.
  */
 public final class BankHistory {
 

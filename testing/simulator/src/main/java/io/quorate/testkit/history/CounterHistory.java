@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /**
  * A history of clients that increment counters by one, and read them. A counter begins at 0.
  *
- * <p>Can be used by many threads. Record an operation before it is sent, and its outcome after the
- * response has arrived.
+ * <p>Can be used by many threads. Record an operation before it is sent, and its outcome after the response has
+ * arrived.
  */
 public final class CounterHistory {
 
@@ -84,8 +84,8 @@ public final class CounterHistory {
     }
 
     /**
-     * Checks that each counter counts every increment once, and that no operation sees a lower
-     * value than one that ended before it began.
+     * Checks that each counter counts every increment once, and that no operation sees a lower value than one that
+     * ended before it began.
      *
      * @return empty if so; otherwise the violation, with its counter
      */
@@ -101,10 +101,7 @@ public final class CounterHistory {
         return Optional.empty();
     }
 
-    /**
-     * Checks that no two increments return the same value, and that only increments of unknown
-     * outcome leave gaps.
-     */
+    /** Checks that no two increments return the same value, and that only increments of unknown outcome leave gaps. */
     private static Optional<String> repeated(List<Operation> all) {
         TreeMap<Long, Operation> increments = new TreeMap<>();
         long unknown = 0;
@@ -114,8 +111,7 @@ public final class CounterHistory {
                 unknown++;
             } else if (operation.ended != OPEN) {
                 largest = Math.max(largest, operation.value);
-                Operation other =
-                        operation.increment ? increments.put(operation.value, operation) : null;
+                Operation other = operation.increment ? increments.put(operation.value, operation) : null;
                 if (other != null) {
                     return Optional.of("a lost update: " + other + ", " + operation);
                 }
@@ -123,14 +119,13 @@ public final class CounterHistory {
         }
         long gaps = largest - increments.size();
         return gaps > unknown
-                ? Optional.of(
-                        "it came to "
-                                + largest
-                                + " by "
-                                + increments.size()
-                                + " increments and "
-                                + unknown
-                                + " of unknown outcome")
+                ? Optional.of("it came to "
+                        + largest
+                        + " by "
+                        + increments.size()
+                        + " increments and "
+                        + unknown
+                        + " of unknown outcome")
                 : Optional.empty();
     }
 
@@ -152,12 +147,7 @@ public final class CounterHistory {
             long expected = Math.max(least, done) + (operation.increment ? 1 : 0);
             if (operation.value < expected) {
                 return Optional.of(
-                        operation
-                                + " began when "
-                                + done
-                                + " increments had ended and "
-                                + least
-                                + " had been seen");
+                        operation + " began when " + done + " increments had ended and " + least + " had been seen");
             }
             long most = begunBefore(all, operation.ended);
             if (operation.value > most) {

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The dependencies between transactions that their results imply. A cycle means that no serial
- * order exists. Cycles are named as in Adya's thesis.
+ * The dependencies between transactions that their results imply. A cycle means that no serial order exists. Cycles are
+ * named as in Adya's thesis.
  */
 final class DependencyGraph {
 
@@ -41,10 +41,7 @@ final class DependencyGraph {
         this.orders = orders;
     }
 
-    /**
-     * Describes a cycle, if there is one. Requires that {@link ListOrders#violation} has found
-     * nothing.
-     */
+    /** Describes a cycle, if there is one. Requires that {@link ListOrders#violation} has found nothing. */
     Optional<String> violation() {
         addWrites();
         for (AppendTransaction reader : transactions) {
@@ -66,8 +63,7 @@ final class DependencyGraph {
 
     private void add(AppendTransaction from, AppendTransaction to, Kind kind, String why) {
         if (from != to) {
-            edges.computeIfAbsent(from, key -> new ArrayList<>())
-                    .add(new Edge(from, to, kind, why));
+            edges.computeIfAbsent(from, key -> new ArrayList<>()).add(new Edge(from, to, kind, why));
         }
     }
 
@@ -101,11 +97,7 @@ final class DependencyGraph {
         List<Long> seen = read.seen();
         if (!seen.isEmpty()) {
             long last = seen.get(seen.size() - 1);
-            add(
-                    orders.writer(last),
-                    reader,
-                    Kind.WRITE_READ,
-                    "the latter saw " + last + " in list " + read.list());
+            add(orders.writer(last), reader, Kind.WRITE_READ, "the latter saw " + last + " in list " + read.list());
         }
         List<Long> order = orders.order(read.list());
         if (seen.size() < order.size()) {
@@ -166,8 +158,8 @@ final class DependencyGraph {
     }
 
     /**
-     * Repeatedly removes the transactions that have no incoming edge, and returns those that
-     * remain. Only they can be part of a cycle.
+     * Repeatedly removes the transactions that have no incoming edge, and returns those that remain. Only they can be
+     * part of a cycle.
      */
     private Set<AppendTransaction> possiblyInCycles(Set<Kind> kinds) {
         Map<AppendTransaction, Integer> before = new HashMap<>();
@@ -194,15 +186,13 @@ final class DependencyGraph {
         return before.keySet();
     }
 
-    private static void addIf(
-            boolean free, AppendTransaction transaction, ArrayDeque<AppendTransaction> to) {
+    private static void addIf(boolean free, AppendTransaction transaction, ArrayDeque<AppendTransaction> to) {
         if (free) {
             to.add(transaction);
         }
     }
 
-    private List<Edge> cycle(
-            AppendTransaction start, Set<AppendTransaction> within, Set<Kind> kinds) {
+    private List<Edge> cycle(AppendTransaction start, Set<AppendTransaction> within, Set<Kind> kinds) {
         Map<AppendTransaction, Edge> reachedBy = new HashMap<>();
         ArrayDeque<AppendTransaction> next = new ArrayDeque<>(List.of(start));
         while (!next.isEmpty() && !reachedBy.containsKey(start)) {
@@ -232,8 +222,7 @@ final class DependencyGraph {
     }
 
     private static String name(List<Edge> cycle) {
-        Map<Kind, Long> counts =
-                cycle.stream().collect(Collectors.groupingBy(Edge::kind, Collectors.counting()));
+        Map<Kind, Long> counts = cycle.stream().collect(Collectors.groupingBy(Edge::kind, Collectors.counting()));
         if (counts.containsKey(Kind.TIME)) {
             return "against real time";
         }
@@ -241,8 +230,6 @@ final class DependencyGraph {
         if (missed > 0) {
             return missed == 1 ? "lost update or fractured read (G-single)" : "write skew (G2)";
         }
-        return counts.containsKey(Kind.WRITE_READ)
-                ? "circular flow of information (G1c)"
-                : "writes in a circle (G0)";
+        return counts.containsKey(Kind.WRITE_READ) ? "circular flow of information (G1c)" : "writes in a circle (G0)";
     }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches for a linearization of the operations on one register by backtracking: the algorithm of
- * Wing and Gong, with Lowe's cache of states that were tried.
+ * Searches for a linearization of the operations on one register by backtracking: the algorithm of Wing and Gong, with
+ * Lowe's cache of states that were tried.
  */
 final class LinearOrder {
 
@@ -27,16 +27,20 @@ final class LinearOrder {
     private long value;
     private @Nullable RegisterOperation farthest;
 
-    /**
-     * The invocation or the response of an operation, as a node of a list that is sorted by time.
-     */
+    /** The invocation or the response of an operation, as a node of a list that is sorted by time. */
     private static final class Event {
         final int index;
         final @Nullable RegisterOperation operation;
         final boolean end;
-        @Nullable Event previous;
-        @Nullable Event next;
-        @Nullable Event match;
+
+        @Nullable
+        Event previous;
+
+        @Nullable
+        Event next;
+
+        @Nullable
+        Event match;
 
         Event(int index, @Nullable RegisterOperation operation, boolean end) {
             this.index = index;
@@ -68,8 +72,7 @@ final class LinearOrder {
         for (RegisterOperation operation : all) {
             // An unfinished write that no read saw is left out, since it need not have taken
             // effect.
-            boolean matters =
-                    operation.hasEnded() || (operation.write && seen.contains(operation.value));
+            boolean matters = operation.hasEnded() || (operation.write && seen.contains(operation.value));
             if (matters && !operation.refused) {
                 add(operation, events);
             }
@@ -100,8 +103,7 @@ final class LinearOrder {
         int steps = 0;
         while (at != null) {
             if (++steps > STEPS_MAX) {
-                throw new IllegalStateException(
-                        "no answer after " + STEPS_MAX + " steps for " + operations.size());
+                throw new IllegalStateException("no answer after " + STEPS_MAX + " steps for " + operations.size());
             }
             if (at.end) {
                 farthest = farthest == null || isLater(at, farthest) ? at.operation : farthest;
@@ -118,8 +120,8 @@ final class LinearOrder {
     }
 
     /**
-     * Tries to make the operation that starts with {@code begin} the next one in the linear order.
-     * Returns the event at which the search continues.
+     * Tries to make the operation that starts with {@code begin} the next one in the linear order. Returns the event at
+     * which the search continues.
      */
     private @Nullable Event tryNext(Event begin) {
         RegisterOperation operation = operations.get(begin.index);

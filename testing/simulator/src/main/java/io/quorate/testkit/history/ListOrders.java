@@ -28,8 +28,7 @@ final class ListOrders {
         for (AppendTransaction transaction : all) {
             for (Append append : transaction.appends()) {
                 if (writers.put(append.value(), transaction) != null) {
-                    throw new IllegalArgumentException(
-                            "value " + append.value() + " is appended twice");
+                    throw new IllegalArgumentException("value " + append.value() + " is appended twice");
                 }
                 lists.put(append.value(), append.list());
             }
@@ -87,12 +86,7 @@ final class ListOrders {
             }
             if (writer.fate == AppendTransaction.Fate.ABORTED) {
                 return Optional.of(
-                        "aborted read (G1a): "
-                                + what
-                                + value
-                                + " is of "
-                                + writer
-                                + ", which had no effect");
+                        "aborted read (G1a): " + what + value + " is of " + writer + ", which had no effect");
             }
             if (!before.add(value)) {
                 return Optional.of("repeated append: " + what + value + " stands twice");
@@ -110,12 +104,7 @@ final class ListOrders {
         long appendedLast = writer.lastAppendTo(read.list()).orElse(last);
         return writer == reader || appendedLast == last
                 ? Optional.empty()
-                : Optional.of(
-                        "intermediate read (G1b): "
-                                + what
-                                + writer
-                                + " went on to append "
-                                + appendedLast);
+                : Optional.of("intermediate read (G1b): " + what + writer + " went on to append " + appendedLast);
     }
 
     private Optional<String> fork(Read read, String what) {

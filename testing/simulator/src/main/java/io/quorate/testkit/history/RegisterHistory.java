@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A history of clients that write and read registers. The order of the calls to this class is the
- * real-time order of the events. A register begins at 0.
+ * A history of clients that write and read registers. The order of the calls to this class is the real-time order of
+ * the events. A register begins at 0.
  *
  * <p>Used by one thread.
  */
@@ -19,10 +19,7 @@ public final class RegisterHistory {
     private final List<RegisterOperation> operations = new ArrayList<>();
     private long clock;
 
-    /**
-     * Begins a write. It may take effect at any time until it ends; if it never ends, at any later
-     * time.
-     */
+    /** Begins a write. It may take effect at any time until it ends; if it never ends, at any later time. */
     public int write(int register, long value) {
         return begin(new RegisterOperation(register, true, value, clock++));
     }
@@ -56,8 +53,7 @@ public final class RegisterHistory {
     private RegisterOperation end(int operation, boolean write) {
         RegisterOperation ended = operations.get(operation);
         if (ended.write != write || ended.ended != OPEN) {
-            throw new IllegalStateException(
-                    "operation " + operation + " is of another kind, or has ended: " + ended);
+            throw new IllegalStateException("operation " + operation + " is of another kind, or has ended: " + ended);
         }
         ended.ended = clock++;
         return ended;
@@ -69,12 +65,11 @@ public final class RegisterHistory {
     }
 
     /**
-     * Checks linearizability: whether the completed operations, and any of the pending writes, have
-     * an order in which each takes effect between its invocation and its response, and each read
-     * returns the latest write.
+     * Checks linearizability: whether the completed operations, and any of the pending writes, have an order in which
+     * each takes effect between its invocation and its response, and each read returns the latest write.
      *
-     * @return empty if there is such an order; otherwise the register that has none, and the
-     *     operation that did not fit into any order that was tried
+     * @return empty if there is such an order; otherwise the register that has none, and the operation that did not fit
+     *     into any order that was tried
      * @throws IllegalStateException if a register takes more than a million steps
      */
     public Optional<String> violation() {

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The mistakes that no node can detect. The operator makes them all the same, but is lucky: the one
- * message, or start, that would do the harm does not happen. The section "Mistakes of operators" of
- * the manual's guarantees lists the same cases.
+ * The mistakes that no node can detect. The operator makes them all the same, but is lucky: the one message, or start,
+ * that would do the harm does not happen. The section "Mistakes of operators" of the manual's guarantees lists the same
+ * cases.
  */
 final class BlindSpots {
 
@@ -22,8 +22,8 @@ final class BlindSpots {
     }
 
     /**
-     * Whether a voter that is a quorum by itself has started from an old copy of its folder. It
-     * decides without any message, so no peer can stop it in time.
+     * Whether a voter that is a quorum by itself has started from an old copy of its folder. It decides without any
+     * message, so no peer can stop it in time.
      */
     boolean isAloneAndOutdated(NodeReplica process) {
         ConsensusEngine engine = process.engine();
@@ -40,23 +40,19 @@ final class BlindSpots {
     }
 
     /**
-     * Whether a message must not arrive: its sender is not the node that the receiver's history has
-     * under that ID, and nothing on the receiver's disk says so.
+     * Whether a message must not arrive: its sender is not the node that the receiver's history has under that ID, and
+     * nothing on the receiver's disk says so.
      *
      * @param isWithoutHistory whether the message is the hello of a node without a history
      */
-    boolean keepsApart(
-            NodeReplica sender, NodeReplica receiver, boolean isWithoutHistory, int generation) {
+    boolean keepsApart(NodeReplica sender, NodeReplica receiver, boolean isWithoutHistory, int generation) {
         if (sender.lineage().isCloneOf(receiver.lineage())) {
             // A replacement stands in for every earlier storage of its node, also a clone's.
             return sender.folder().isReplacement()
                     || !knowsRival(receiver.node().records(), sender);
         }
-        boolean isOutdated =
-                !isCurrent(sender, sender.lineage())
-                        || (!isWithoutHistory
-                                && !isCurrent(sender, receiver.lineage())
-                                && shareFounder(sender, receiver));
+        boolean isOutdated = !isCurrent(sender, sender.lineage())
+                || (!isWithoutHistory && !isCurrent(sender, receiver.lineage()) && shareFounder(sender, receiver));
         return isOutdated
                 && !knowsRival(
                         generation == 1
@@ -69,8 +65,7 @@ final class BlindSpots {
     private static boolean isCurrent(NodeReplica process, Lineage in) {
         return process.folder().isCurrent(process.id(), in)
                 || (process.isDead()
-                        && in.latestBoots(process.id()).stream()
-                                .allMatch(latest -> latest.continues(process.boot())));
+                        && in.latestBoots(process.id()).stream().allMatch(latest -> latest.continues(process.boot())));
     }
 
     /** Whether records have a boot of the sender's ID that the sender's folder never had. */
@@ -87,7 +82,8 @@ final class BlindSpots {
         return other.gate()
                 .status()
                 .id()
-                .filter(id -> Boot.timesNamed(UUID.fromString(id), witness.node().records()) > 0)
+                .filter(id ->
+                        Boot.timesNamed(UUID.fromString(id), witness.node().records()) > 0)
                 .isPresent();
     }
 
@@ -111,15 +107,13 @@ final class BlindSpots {
 
     /** A hello names its sender's storage, and once more if that is part of the history. */
     private boolean isFounder(NodeReplica sender, Bytes hello) {
-        return world.bootsOf(sender.id()).stream()
-                .anyMatch(boot -> Boot.timesNamed(boot.id(), hello) > 1);
+        return world.bootsOf(sender.id()).stream().anyMatch(boot -> Boot.timesNamed(boot.id(), hello) > 1);
     }
 
     /** Notes that the receiver may store the sender's boot. */
     void onContact(NodeReplica sender, NodeReplica receiver) {
         Lineage lineage = receiver.lineage();
-        if (!sender.lineage().isCloneOf(lineage)
-                && sender.folder().isCurrent(sender.id(), lineage)) {
+        if (!sender.lineage().isCloneOf(lineage) && sender.folder().isCurrent(sender.id(), lineage)) {
             sender.admitTo(lineage);
         }
     }

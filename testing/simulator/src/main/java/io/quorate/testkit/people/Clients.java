@@ -34,10 +34,9 @@ final class Clients {
         long epoch = at.engine().status().epoch();
         at.lineage().onProposed(command);
         at.onAskedAsLeader();
-        at.run(() ->
-                at.engine()
-                        .propose(at.tally().encodeCommand(command))
-                        .thenAccept(result -> onWritten(at, floor, epoch, result)));
+        at.run(() -> at.engine()
+                .propose(at.tally().encodeCommand(command))
+                .thenAccept(result -> onWritten(at, floor, epoch, result)));
     }
 
     private void onWritten(NodeReplica at, int floor, long epoch, ProposalResult result) {
@@ -52,10 +51,7 @@ final class Clients {
     private void read(NodeReplica at) {
         int floor = at.lineage().acknowledged();
         if (!at.isPaused()) {
-            at.run(() ->
-                    at.engine()
-                            .read(ReadMode.LINEARIZABLE)
-                            .thenAccept(result -> onRead(at, floor, result)));
+            at.run(() -> at.engine().read(ReadMode.LINEARIZABLE).thenAccept(result -> onRead(at, floor, result)));
         }
     }
 

@@ -31,42 +31,33 @@ record Config(
     private static final EngineLimits LIMITS = new EngineLimits(4_000, 64, 1 << 20, 64, TIMEOUT);
 
     /** Short timeouts and logs, so that much happens in little time. */
-    private static final Map<String, String> USUAL =
-            Map.of(
-                    "heartbeat_interval", "100ms",
-                    "election_timeout", "400ms",
-                    "election_timeout_min", "500ms",
-                    "election_timeout_max", "800ms",
-                    "snapshot_entries", "40",
-                    "snapshot_slots", "40",
-                    "kept_entries", "5",
-                    "kept_slots", "5");
+    private static final Map<String, String> USUAL = Map.of(
+            "heartbeat_interval", "100ms",
+            "election_timeout", "400ms",
+            "election_timeout_min", "500ms",
+            "election_timeout_max", "800ms",
+            "snapshot_entries", "40",
+            "snapshot_slots", "40",
+            "kept_entries", "5",
+            "kept_slots", "5");
 
     /** The values that an operator tries, of the settings that an engine has. */
-    private static final Map<String, List<String>> EDITS =
-            new TreeMap<>(
-                    Map.of(
-                            "heartbeat_interval", List.of("30ms", "60ms"),
-                            "election_timeout", List.of("2s"),
-                            "election_timeout_max", List.of("2s"),
-                            "batch_bytes_max", List.of("1", "64MiB"),
-                            "window", List.of("1"),
-                            "inflight_messages_max", List.of("1"),
-                            "snapshot_entries", List.of("3"),
-                            "snapshot_slots", List.of("3"),
-                            "priority", List.of("0", "50")));
+    private static final Map<String, List<String>> EDITS = new TreeMap<>(Map.of(
+            "heartbeat_interval", List.of("30ms", "60ms"),
+            "election_timeout", List.of("2s"),
+            "election_timeout_max", List.of("2s"),
+            "batch_bytes_max", List.of("1", "64MiB"),
+            "window", List.of("1"),
+            "inflight_messages_max", List.of("1"),
+            "snapshot_entries", List.of("3"),
+            "snapshot_slots", List.of("3"),
+            "priority", List.of("0", "50")));
 
     private static final String QUORUM = "quorum";
 
     /** The right config for a node, which is a learner unless it is among the members. */
-    static Config right(
-            Software software, FoundingCheck.Rule rule, NodeId self, List<Member> members) {
-        return new Config(
-                including(self, members),
-                rule,
-                usualSettings(software, software.provider()),
-                LIMITS,
-                false);
+    static Config right(Software software, FoundingCheck.Rule rule, NodeId self, List<Member> members) {
+        return new Config(including(self, members), rule, usualSettings(software, software.provider()), LIMITS, false);
     }
 
     static Map<String, String> usualSettings(Software software, Provider engine) {
@@ -94,23 +85,21 @@ record Config(
 
     /** This config with other limits, and one other setting. */
     Config withOtherSettings(Provider engine, SimRandom random) {
-        List<String> keys = EDITS.keySet().stream().filter(key -> has(engine, key)).toList();
+        List<String> keys =
+                EDITS.keySet().stream().filter(key -> has(engine, key)).toList();
         String key = Lists.any(keys, random);
         int commandBytes = Long.BYTES << random.below(16);
-        EngineLimits others =
-                new EngineLimits(commandBytes, 1 + random.below(4), commandBytes, 2, TIMEOUT);
+        EngineLimits others = new EngineLimits(commandBytes, 1 + random.below(4), commandBytes, 2, TIMEOUT);
         return with(key, Lists.any(Objects.requireNonNull(EDITS.get(key)), random), others);
     }
 
     /** This config with quorums that need not meet a majority, if the engine has any. */
     Config withOtherQuorums(Provider engine, NodeId self, SimRandom random) {
         List<NodeId> voters = Membership.initial(members).voters();
-        String weights =
-                voters.stream()
-                        .map(voter -> voter + "=" + (voter.equals(self) ? voters.size() : 1))
-                        .collect(Collectors.joining(",", "weighted:", ""));
-        List<String> quorums =
-                List.of(weights, "simple:1," + voters.size(), "simple:" + voters.size() + ",2");
+        String weights = voters.stream()
+                .map(voter -> voter + "=" + (voter.equals(self) ? voters.size() : 1))
+                .collect(Collectors.joining(",", "weighted:", ""));
+        List<String> quorums = List.of(weights, "simple:1," + voters.size(), "simple:" + voters.size() + ",2");
         return has(engine, QUORUM) ? with(QUORUM, Lists.any(quorums, random), limits) : this;
     }
 

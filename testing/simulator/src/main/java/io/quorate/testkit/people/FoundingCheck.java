@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * Checks that one process founds a history only when its {@link FoundingRule} allows it, after it
- * has listened for callers, and never beside a group that calls it.
+ * Checks that one process founds a history only when its {@link FoundingRule} allows it, after it has listened for
+ * callers, and never beside a group that calls it.
  */
 final class FoundingCheck {
 
@@ -22,8 +22,8 @@ final class FoundingCheck {
     private static final long CALL_NANOS = Duration.ofSeconds(2).toNanos();
 
     /**
-     * The rule that a site's nodes run with, and the one that they are held to. So a site that
-     * names no rule is held to what the manual says of the default.
+     * The rule that a site's nodes run with, and the one that they are held to. So a site that names no rule is held to
+     * what the manual says of the default.
      */
     record Rule(FoundingRule given, FoundingRule promised) {
         static final Rule UNNAMED = new Rule(FoundingRule.DEFAULT, FoundingRule.ALL);
@@ -61,9 +61,7 @@ final class FoundingCheck {
         isRequested = true;
     }
 
-    /**
-     * @param isPaused whether the process may act on an overdue timer before it reads the hello
-     */
+    /** @param isPaused whether the process may act on an overdue timer before it reads the hello */
     void onHello(NodeId from, boolean isWithoutHistory, boolean isPaused) {
         calls.remove(from);
         if (isWithoutHistory) {
@@ -92,16 +90,14 @@ final class FoundingCheck {
             return Optional.of("founds a history before it has listened for callers");
         }
         long empty = voters.stream().filter(withoutHistory::contains).count();
-        boolean isAllowed =
-                switch (isRequested ? FoundingRule.MAJORITY : rule) {
-                    case MAJORITY -> decidesAlone || 2 * empty > voters.size();
-                    case ALL -> empty == voters.size();
-                    case MANUAL -> false;
-                };
+        boolean isAllowed = switch (isRequested ? FoundingRule.MAJORITY : rule) {
+            case MAJORITY -> decidesAlone || 2 * empty > voters.size();
+            case ALL -> empty == voters.size();
+            case MANUAL -> false;
+        };
         return isAllowed
                 ? Optional.empty()
-                : Optional.of(
-                        "founds a history under the rule %s, while of the voters %s only %s had no data"
-                                .formatted(rule, voters, withoutHistory));
+                : Optional.of("founds a history under the rule %s, while of the voters %s only %s had no data"
+                        .formatted(rule, voters, withoutHistory));
     }
 }

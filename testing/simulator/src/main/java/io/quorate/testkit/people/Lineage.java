@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history as the simulator sees it, without trusting the identity that the nodes give it: the
- * commands that it has applied, and the boots that have taken part.
+ * A history as the simulator sees it, without trusting the identity that the nodes give it: the commands that it has
+ * applied, and the boots that have taken part.
  *
- * <p>Each new folder begins a lineage of its own. A lineage that has decided nothing dissolves into
- * the first one that its engine exchanges a message with.
+ * <p>Each new folder begins a lineage of its own. A lineage that has decided nothing dissolves into the first one that
+ * its engine exchanges a message with.
  */
 final class Lineage {
 
@@ -113,8 +113,7 @@ final class Lineage {
     }
 
     private boolean canDissolveInto(Lineage other) {
-        return !hasDecided()
-                && (restored == 0 || digests.equals(other.digests.subList(0, other.restored)));
+        return !hasDecided() && (restored == 0 || digests.equals(other.digests.subList(0, other.restored)));
     }
 
     private void dissolveInto(Lineage other) {
@@ -154,8 +153,7 @@ final class Lineage {
 
     private void add(Boot boot) {
         if (latestBoots(boot.node()).stream().noneMatch(known -> known.continues(boot))) {
-            latestBoots.removeIf(
-                    known -> known.node().equals(boot.node()) && boot.continues(known));
+            latestBoots.removeIf(known -> known.node().equals(boot.node()) && boot.continues(known));
             latestBoots.add(boot);
         }
     }
@@ -171,8 +169,7 @@ final class Lineage {
         if (count < digests.size()) {
             return digests.get(count) == digest
                     ? Optional.empty()
-                    : Optional.of(
-                            "applies another command than its history as number " + (count + 1));
+                    : Optional.of("applies another command than its history as number " + (count + 1));
         }
         if (!undecided.remove(command)) {
             return Optional.of("applies a command of another history, or one for the second time");

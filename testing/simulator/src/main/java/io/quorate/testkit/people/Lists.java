@@ -26,7 +26,8 @@ final class Lists {
     }
 
     static List<Member> with(List<Member> members, Member member) {
-        return Stream.concat(without(members, member.id()).stream(), Stream.of(member)).toList();
+        return Stream.concat(without(members, member.id()).stream(), Stream.of(member))
+                .toList();
     }
 
     static List<Member> without(List<Member> members, NodeId node) {
@@ -39,7 +40,8 @@ final class Lists {
 
     /** The number of the host in a member's address. */
     static int hostOf(Member member) {
-        return Integer.parseInt(member.address(), HOST.length(), member.address().length(), 10);
+        return Integer.parseInt(
+                member.address(), HOST.length(), member.address().length(), 10);
     }
 
     static <T> T any(List<T> choices, SimRandom random) {

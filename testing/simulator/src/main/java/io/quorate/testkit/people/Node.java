@@ -197,9 +197,7 @@ final class Node extends Computer {
 
     private void startSoon() {
         Fleet fleet = world.fleet();
-        startAfter(
-                restarts.exponential(
-                        fleet.haveFaultsStopped() ? RESTART_NANOS : fleet.downNanos() / 2));
+        startAfter(restarts.exponential(fleet.haveFaultsStopped() ? RESTART_NANOS : fleet.downNanos() / 2));
     }
 
     private void startAfter(long nanos) {

@@ -6,12 +6,12 @@ import io.quorate.api.ConsensusException;
 import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.rejoin.RejoinHost;
 import io.quorate.runtime.start.Opening;
 import io.quorate.runtime.start.ReplicaStart;
+import io.quorate.support.ReservedGroups;
 import io.quorate.testkit.sim.Computer;
 import io.quorate.testkit.sim.ComputerProcess;
 import io.quorate.testkit.sim.CrashMode;
@@ -24,8 +24,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of a {@link Node}. It runs the real {@link ReplicaStart}, which may open the folder
- * more than once, each time as a new {@link NodeReplica}, and rejoin in between.
+ * One process of a {@link Node}. It runs the real {@link ReplicaStart}, which may open the folder more than once, each
+ * time as a new {@link NodeReplica}, and rejoin in between.
  */
 final class NodeProcess extends ComputerProcess implements ReplicaStart.Host<NodeReplica> {
 
@@ -75,12 +75,9 @@ final class NodeProcess extends ComputerProcess implements ReplicaStart.Host<Nod
     // ---- starting and stopping ----
 
     void start() {
-        boot(() ->
-                ReplicaStart.begin(
-                                this,
-                                new ReplicaStart.Environment(
-                                        newLanes()::loop, this::newLanes, world::newId))
-                        .whenComplete((started, failure) -> onStarted(failure)));
+        boot(() -> ReplicaStart.begin(
+                        this, new ReplicaStart.Environment(newLanes()::loop, this::newLanes, world::newId))
+                .whenComplete((started, failure) -> onStarted(failure)));
     }
 
     private void onStarted(@Nullable Throwable failure) {
@@ -144,8 +141,7 @@ final class NodeProcess extends ComputerProcess implements ReplicaStart.Host<Nod
             return;
         }
         node.log("fails: " + error.message());
-        if (error instanceof ConsensusError.StorageFailed
-                || error instanceof ConsensusError.DiskFull) {
+        if (error instanceof ConsensusError.StorageFailed || error instanceof ConsensusError.DiskFull) {
             if (!world.fleet().has(Fault.DISK_ERROR)) {
                 fail("fails on a sound disk: " + error.message());
             }
@@ -195,9 +191,7 @@ final class NodeProcess extends ComputerProcess implements ReplicaStart.Host<Nod
 
     @Override
     protected Optional<String> problemOf(Member peer) {
-        return node.resolve(peer).process() == null
-                ? Optional.of("connection refused")
-                : Optional.empty();
+        return node.resolve(peer).process() == null ? Optional.of("connection refused") : Optional.empty();
     }
 
     @Override

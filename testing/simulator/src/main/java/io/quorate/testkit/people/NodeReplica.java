@@ -6,9 +6,7 @@ import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineEvent;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Storage;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.generation.Generations;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.Group;
@@ -16,6 +14,8 @@ import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.Incarnations;
 import io.quorate.runtime.start.Opening;
+import io.quorate.support.OpenParts;
+import io.quorate.support.ReservedGroups;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One opening of a {@link Node}'s folder: the real storage, gate and engine, put together as a
- * server or an application does it.
+ * One opening of a {@link Node}'s folder: the real storage, gate and engine, put together as a server or an application
+ * does it.
  */
 final class NodeReplica {
 
@@ -61,9 +61,8 @@ final class NodeReplica {
         this.config = node.config();
         this.boot = boot;
         this.tally = new Tally(folder, this::fail);
-        this.founding =
-                new FoundingCheck(
-                        node.id(), config, world.fleet()::now, process.transport().reconnectMax());
+        this.founding = new FoundingCheck(
+                node.id(), config, world.fleet()::now, process.transport().reconnectMax());
     }
 
     NodeId id() {
@@ -145,24 +144,20 @@ final class NodeReplica {
 
     private void assemble(Opening opening) {
         Software software = world.software();
-        StoredGroup stored =
-                open.add(software.open(node.disk(), id(), process.newDiskLane(), boot.id()));
+        StoredGroup stored = open.add(software.open(node.disk(), id(), process.newDiskLane(), boot.id()));
         Storage storage = stored.storage();
         folder.belongTo(id());
-        HistoryGate.Setup setup =
-                new HistoryGate.Setup(
-                        Software.CLUSTER,
-                        config.members(),
-                        software.groupSettings(config),
-                        config.rule().given(),
-                        problem -> node.log(problem.description()));
+        HistoryGate.Setup setup = new HistoryGate.Setup(
+                Software.CLUSTER,
+                config.members(),
+                software.groupSettings(config),
+                config.rule().given(),
+                problem -> node.log(problem.description()));
         HistoryStore store =
-                HistoryStore.ofGroup(
-                        id(), storage, stored.enginesByLog().keySet(), software.isServer());
+                HistoryStore.ofGroup(id(), storage, stored.enginesByLog().keySet(), software.isServer());
         opening.check(storage, store);
         wasEmpty = store.isEmpty();
-        HistoryGate gate =
-                open.add(HistoryGate.open(setup, store, process.transport(), process.newLanes()));
+        HistoryGate gate = open.add(HistoryGate.open(setup, store, process.transport(), process.newLanes()));
         decidesAlone = gate.holdsEngine();
         Group group = open.add(software.group(this, process, gate, storage));
         group.engine().addListener(this::onEvent);
@@ -202,21 +197,17 @@ final class NodeReplica {
     }
 
     private void onEvent(EngineEvent event) {
-        if (decidesAlone
-                && !noteHistory()
-                && !hasHistory
-                && event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
+        if (decidesAlone && !noteHistory() && !hasHistory && event.kind() == EngineEvent.Kind.LEADER_CHANGED) {
             fail("elects itself before it has a history");
         }
         if (event.kind() == EngineEvent.Kind.FAILED && parts != null) {
             world.fleet()
                     .after(
                             1,
-                            () ->
-                                    engine().status()
-                                            .failure()
-                                            .filter(any -> !isDead())
-                                            .ifPresent(process::onFailed));
+                            () -> engine().status()
+                                    .failure()
+                                    .filter(any -> !isDead())
+                                    .ifPresent(process::onFailed));
         }
     }
 
@@ -272,12 +263,13 @@ final class NodeReplica {
     }
 
     /**
-     * Each generation has its own votes, and its own record of boots. So a node that has lost only
-     * what it had told the first one is as good as intact in the next.
+     * Each generation has its own votes, and its own record of boots. So a node that has lost only what it had told the
+     * first one is as good as intact in the next.
      */
     private void enterNextGeneration() {
-        List<Boot> lost =
-                world.bootsOf(id()).stream().filter(each -> !folder.hasAllOf(each)).toList();
+        List<Boot> lost = world.bootsOf(id()).stream()
+                .filter(each -> !folder.hasAllOf(each))
+                .toList();
         if (!node.isIntact() && lost.stream().noneMatch(lineage()::hasHeardInNextGeneration)) {
             lost.forEach(folder::standInFor);
             lineage().supersede(boot);

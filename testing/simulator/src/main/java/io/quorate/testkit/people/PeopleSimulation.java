@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs one engine in worlds with two clusters and a careless operator. The rule is that an
- * acknowledged write stays, or the nodes refuse to serve. Internal.
+ * Runs one engine in worlds with two clusters and a careless operator. The rule is that an acknowledged write stays, or
+ * the nodes refuse to serve. Internal.
  *
  * @param engines the one that clusters begin with, and then those that the operator changes to
  * @param turmoil the virtual time in which the operator acts and machines fail

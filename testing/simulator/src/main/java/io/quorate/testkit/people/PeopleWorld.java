@@ -21,23 +21,21 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * One world: two sites with the same cluster name and node IDs, their clients, and an operator.
- * First the operator acts among the faults of machines. Then both stop, and each site must recover.
+ * One world: two sites with the same cluster name and node IDs, their clients, and an operator. First the operator acts
+ * among the faults of machines. Then both stop, and each site must recover.
  */
 final class PeopleWorld {
 
     private static final List<Integer> FOUNDERS = List.of(1, 2, 3, 3, 3, 3, 4, 5);
 
-    private static final List<FoundingCheck.Rule> RULES =
-            List.of(
-                    FoundingCheck.Rule.UNNAMED,
-                    FoundingCheck.Rule.UNNAMED,
-                    FoundingCheck.Rule.named(FoundingRule.MAJORITY),
-                    FoundingCheck.Rule.named(FoundingRule.MANUAL));
+    private static final List<FoundingCheck.Rule> RULES = List.of(
+            FoundingCheck.Rule.UNNAMED,
+            FoundingCheck.Rule.UNNAMED,
+            FoundingCheck.Rule.named(FoundingRule.MAJORITY),
+            FoundingCheck.Rule.named(FoundingRule.MANUAL));
 
     /** The operator destroys data on purpose, and the state machines keep nothing anyway. */
-    private static final Set<Fault> LEFT_OUT =
-            Set.of(Fault.BIT_ROT, Fault.AMNESIA, Fault.STATE_LOSS);
+    private static final Set<Fault> LEFT_OUT = Set.of(Fault.BIT_ROT, Fault.AMNESIA, Fault.STATE_LOSS);
 
     private final Fleet fleet;
     private final Software software;

@@ -13,9 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A change of one node's membership, done as the manual says. Each step is tried until it works.
- */
+/** A change of one node's membership, done as the manual says. Each step is tried until it works. */
 final class Procedure {
 
     private static final long RETRY_NANOS = 100_000_000;
@@ -60,8 +58,7 @@ final class Procedure {
 
     static Procedure remove(PeopleWorld world, Node node, Lineage lineage) {
         Procedure removal = new Procedure(world, node, lineage, "nodes removed");
-        removal.steps.add(
-                leader -> removal.change(leader, members -> Lists.without(members, node.id())));
+        removal.steps.add(leader -> removal.change(leader, members -> Lists.without(members, node.id())));
         return removal.begin();
     }
 
@@ -101,11 +98,9 @@ final class Procedure {
 
     private void ask(NodeReplica leader) {
         asked = leader;
-        leader.run(() ->
-                steps.getFirst()
-                        .tryAt(leader)
-                        .whenComplete((then, failure) ->
-                                world.fleet().after(0, () -> onAnswer(leader, then, failure))));
+        leader.run(() -> steps.getFirst()
+                .tryAt(leader)
+                .whenComplete((then, failure) -> world.fleet().after(0, () -> onAnswer(leader, then, failure))));
     }
 
     private void onAnswer(NodeReplica from, Runnable then, @Nullable Throwable failure) {
@@ -146,8 +141,7 @@ final class Procedure {
         Membership current = membersAt(leader);
         List<Member> next = edit.apply(current.members());
         if (next.stream().noneMatch(Member::isVoter)) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("no voter would remain"));
+            return CompletableFuture.failedFuture(new IllegalStateException("no voter would remain"));
         }
         MembershipChange change = new MembershipChange(current.version(), next);
         leader.onAskedAsLeader();
@@ -159,11 +153,9 @@ final class Procedure {
 
     private CompletionStage<Runnable> restartWithLoss(NodeReplica leader) {
         if (leader.node() == node) {
-            return CompletableFuture.failedFuture(
-                    new IllegalStateException("the node still leads"));
+            return CompletableFuture.failedFuture(new IllegalStateException("the node still leads"));
         }
-        List<Member> members =
-                Lists.with(membersAt(leader).members(), node.id(), Member.Role.VOTER);
+        List<Member> members = Lists.with(membersAt(leader).members(), node.id(), Member.Role.VOTER);
         return CompletableFuture.completedFuture(() -> {
             node.configure(node.site().config(node.id(), members));
             restartWith(lostFolder());
@@ -178,10 +170,9 @@ final class Procedure {
             copies.addAll(world.shelfOf(node));
         }
         copies.removeIf(copy -> !isOutdated(copy.folder()));
-        SimRandom random = world.fleet().random("replacements").split(world.fleet().now());
-        return copies.isEmpty() || random.chance(0.4)
-                ? Folder.Copy.empty()
-                : Lists.any(copies, random);
+        SimRandom random =
+                world.fleet().random("replacements").split(world.fleet().now());
+        return copies.isEmpty() || random.chance(0.4) ? Folder.Copy.empty() : Lists.any(copies, random);
     }
 
     private boolean isOutdated(Folder folder) {
@@ -198,9 +189,7 @@ final class Procedure {
 
     /** The node is promoted as soon as it runs, which is earlier than {@code replace} does it. */
     private CompletionStage<Runnable> awaitRejoin(NodeReplica leader) {
-        if (node.running().isPresent()
-                && node.isIntact()
-                && node.folder().lineage() == leader.lineage()) {
+        if (node.running().isPresent() && node.isIntact() && node.folder().lineage() == leader.lineage()) {
             return CompletableFuture.completedFuture(() -> {});
         }
         if (world.fleet().now() - restartNanos > OLD_FILES_NANOS && !node.isRejoining()) {

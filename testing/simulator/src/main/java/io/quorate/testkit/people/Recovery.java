@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The rules of liveness for one site, once the faults have stopped and all addresses are right. A
- * history with an intact majority must serve, and take new and replaced nodes, also at the address
- * of a former member. A site without one must be able to begin again.
+ * The rules of liveness for one site, once the faults have stopped and all addresses are right. A history with an
+ * intact majority must serve, and take new and replaced nodes, also at the address of a former member. A site without
+ * one must be able to begin again.
  */
 record Recovery(PeopleWorld world, Site site) {
 
@@ -84,21 +84,19 @@ record Recovery(PeopleWorld world, Site site) {
         int before = lineage.current().acknowledged();
         await(
                 "its intact members apply a new write",
-                () ->
-                        lineage.current().acknowledged() > before
-                                && site.leaderOf(lineage)
-                                        .filter(leader -> haveMoreThan(before, leader))
-                                        .isPresent());
+                () -> lineage.current().acknowledged() > before
+                        && site.leaderOf(lineage)
+                                .filter(leader -> haveMoreThan(before, leader))
+                                .isPresent());
     }
 
     private boolean haveMoreThan(int commands, NodeReplica leader) {
         Membership members = leader.engine().status().membership();
         return site.nodesOf(leader.lineage()).stream()
                 .filter(node -> members.contains(node.id()))
-                .allMatch(node ->
-                        node.running()
-                                .filter(process -> process.tally().count() > commands)
-                                .isPresent());
+                .allMatch(node -> node.running()
+                        .filter(process -> process.tally().count() > commands)
+                        .isPresent());
     }
 
     private void replaceLostNode(Lineage lineage) {
@@ -107,24 +105,21 @@ record Recovery(PeopleWorld world, Site site) {
                 .map(member -> site.node(member.id()))
                 .filter(node -> !intact.contains(node))
                 .findFirst()
-                .ifPresent(node ->
-                        await(
-                                node + " is replaced",
-                                Procedure.replace(world, node, lineage)::isDone));
+                .ifPresent(node -> await(node + " is replaced", Procedure.replace(world, node, lineage)::isDone));
     }
 
     /** A new storage waits for a majority of its list, in which learners count too. */
     private boolean canEstablishNewNode(Lineage lineage) {
         List<NodeId> intact = site.nodesOf(lineage).stream().map(Node::id).toList();
         List<Member> members = site.members();
-        return 2 * members.stream().map(Member::id).filter(intact::contains).count()
-                >= members.size();
+        return 2 * members.stream().map(Member::id).filter(intact::contains).count() >= members.size();
     }
 
     /** In half of the healthy groups, removes a member so that the new node takes its address. */
     private void mayReuseAnAddress(Lineage lineage) {
         SimRandom random = world.fleet().random("addresses").split(site.toString());
-        List<Node> members = site.members().stream().map(member -> site.node(member.id())).toList();
+        List<Node> members =
+                site.members().stream().map(member -> site.node(member.id())).toList();
         long voters = site.members().stream().filter(Member::isVoter).count();
         if (voters > 1 && site.nodesOf(lineage).containsAll(members) && random.chance(0.5)) {
             Node former = Lists.any(members, random);
@@ -138,9 +133,7 @@ record Recovery(PeopleWorld world, Site site) {
     private void addNode(Lineage lineage) {
         boolean votes = world.fleet().random("recovery").split(site.toString()).chance(0.5);
         Member.Role listedAs = votes ? Member.Role.VOTER : Member.Role.LEARNER;
-        await(
-                site.reserve() + " is added",
-                Procedure.add(world, site.reserve(), lineage, listedAs)::isDone);
+        await(site.reserve() + " is added", Procedure.add(world, site.reserve(), lineage, listedAs)::isDone);
     }
 
     private void await(String goal, BooleanSupplier isReached) {

@@ -3,8 +3,8 @@ package io.quorate.testkit.people;
 import io.quorate.testkit.sim.SimRandom;
 
 /**
- * Harms a rejoin as it enters a step: it crashes the node, or changes the leader. Random faults
- * alone would rarely hit the short steps.
+ * Harms a rejoin as it enters a step: it crashes the node, or changes the leader. Random faults alone would rarely hit
+ * the short steps.
  */
 final class Saboteur {
 

@@ -19,16 +19,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk and the address of one process, for the real rejoin. It tells the node's {@link Folder}
- * what is written to it, and the {@link Saboteur} each step.
+ * The disk and the address of one process, for the real rejoin. It tells the node's {@link Folder} what is written to
+ * it, and the {@link Saboteur} each step.
  */
 final class SimRejoin implements RejoinHost {
 
-    private static final Map<String, RejoinStep> STEPS_BY_TOPIC =
-            Map.of(
-                    "join-point", RejoinStep.JOIN_POINT,
-                    "offer", RejoinStep.OFFER,
-                    "chunk", RejoinStep.DOWNLOAD);
+    private static final Map<String, RejoinStep> STEPS_BY_TOPIC = Map.of(
+            "join-point", RejoinStep.JOIN_POINT,
+            "offer", RejoinStep.OFFER,
+            "chunk", RejoinStep.DOWNLOAD);
 
     private final PeopleWorld world;
     private final Node node;
@@ -87,19 +86,18 @@ final class SimRejoin implements RejoinHost {
     @Override
     public void clear(boolean hasData) throws IOException {
         // By now, the leader is the only peer.
-        NodeReplica leader =
-                Objects.requireNonNull(answerers.get(process.transport().links().get(0).peer()));
+        NodeReplica leader = Objects.requireNonNull(
+                answerers.get(process.transport().links().get(0).peer()));
         Lineage lineage = leader.lineage();
         world.count(hasData ? "rejoins over old files" : "rejoins into an empty folder");
         hasCleared = true;
         enter(RejoinStep.CLEAR);
         node.folder().beginClearing();
         WalStorage.destroy(node.disk());
-        node.onCleared(
-                new Folder.Rejoining(
-                        lineage,
-                        List.copyOf(world.bootsOf(node.id())),
-                        floors.getOrDefault(lineage, Lineage.Acknowledged.NOTHING)));
+        node.onCleared(new Folder.Rejoining(
+                lineage,
+                List.copyOf(world.bootsOf(node.id())),
+                floors.getOrDefault(lineage, Lineage.Acknowledged.NOTHING)));
     }
 
     @Override
@@ -110,7 +108,9 @@ final class SimRejoin implements RejoinHost {
         enter(RejoinStep.CREATE);
         Boot boot = world.newBoot(node.folder(), node.id());
         node.folder().belongTo(node.id());
-        return world.software().open(node.disk(), node.id(), this::writeLog, boot.id()).storage();
+        return world.software()
+                .open(node.disk(), node.id(), this::writeLog, boot.id())
+                .storage();
     }
 
     private void writeLog(Runnable task) {
@@ -149,13 +149,11 @@ final class SimRejoin implements RejoinHost {
         if (status.membership().voters().contains(node.id())) {
             process.fail("has forgotten its votes, but begins as a voter");
         } else if (status.epoch() < floor.epoch()) {
-            process.fail(
-                    "has forgotten a vote: it begins in the epoch %d, after writes in %d"
-                            .formatted(status.epoch(), floor.epoch()));
+            process.fail("has forgotten a vote: it begins in the epoch %d, after writes in %d"
+                    .formatted(status.epoch(), floor.epoch()));
         } else if (replica.tally().count() < floor.commands()) {
-            process.fail(
-                    "begins with a state that is older than an acknowledged write: it has %d of %d"
-                            .formatted(replica.tally().count(), floor.commands()));
+            process.fail("begins with a state that is older than an acknowledged write: it has %d of %d"
+                    .formatted(replica.tally().count(), floor.commands()));
         }
         world.count(replica.hasChangedEngine() ? "rejoins after a change of engine" : "rejoins");
     }

@@ -93,14 +93,16 @@ final class Site {
     /** The processes that believe they lead, and can be called. */
     List<NodeReplica> leaders() {
         return running().stream()
-                .filter(process -> !process.isPaused() && process.engine().status().leading())
+                .filter(process ->
+                        !process.isPaused() && process.engine().status().leading())
                 .toList();
     }
 
     Optional<NodeReplica> leaderOf(Lineage lineage) {
         return leaders().stream()
                 .filter(process -> process.lineage() == lineage.current())
-                .max(Comparator.comparingLong(process -> process.engine().status().epoch()));
+                .max(Comparator.comparingLong(
+                        process -> process.engine().status().epoch()));
     }
 
     /** The intact nodes of a lineage. */
@@ -110,13 +112,12 @@ final class Site {
                 .toList();
     }
 
-    /**
-     * The lineage of which this site has an intact majority; of several, that of its first node.
-     */
+    /** The lineage of which this site has an intact majority; of several, that of its first node. */
     Optional<Lineage> survivor() {
         return nodes.stream()
                 .map(node -> node.folder().lineage())
-                .filter(each -> each.isMajority(nodesOf(each).stream().map(Node::id).toList()))
+                .filter(each ->
+                        each.isMajority(nodesOf(each).stream().map(Node::id).toList()))
                 .findFirst();
     }
 
@@ -128,10 +129,9 @@ final class Site {
     String explain() {
         return nodes.stream()
                 .filter(Node::isWanted)
-                .map(node ->
-                        node
-                                + (node.isIntact() ? ": " : ", outdated: ")
-                                + node.running().map(NodeReplica::explain).orElse("down"))
+                .map(node -> node
+                        + (node.isIntact() ? ": " : ", outdated: ")
+                        + node.running().map(NodeReplica::explain).orElse("down"))
                 .collect(Collectors.joining("; "));
     }
 

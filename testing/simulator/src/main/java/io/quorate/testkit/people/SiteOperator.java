@@ -16,8 +16,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * A person who does right and wrong things to both sites, at any moment and in any order. Each
- * world has some of the acts, so that rare combinations of a few occur often.
+ * A person who does right and wrong things to both sites, at any moment and in any order. Each world has some of the
+ * acts, so that rare combinations of a few occur often.
  */
 final class SiteOperator {
 
@@ -50,8 +50,9 @@ final class SiteOperator {
             }
             world.software().all().stream()
                     .skip(1)
-                    .forEach(next ->
-                            later(1_000 * MILLI, () -> changeEngine(site, next.provider().name())));
+                    .forEach(next -> later(
+                            1_000 * MILLI,
+                            () -> changeEngine(site, next.provider().name())));
             if (site.rule() == FoundingRule.MANUAL) {
                 fleet.after(500 * MILLI, () -> requestFirstFounding(site));
             }
@@ -71,24 +72,20 @@ final class SiteOperator {
 
     /** Does something after a random time with this mean, unless the faults have stopped. */
     private void later(long meanNanos, Runnable task) {
-        fleet.after(
-                random.exponential(meanNanos),
-                () -> {
-                    if (!fleet.haveFaultsStopped()) {
-                        task.run();
-                    }
-                });
+        fleet.after(random.exponential(meanNanos), () -> {
+            if (!fleet.haveFaultsStopped()) {
+                task.run();
+            }
+        });
     }
 
     /** Most mistakes are noticed after a while. */
     private void mayUndo(String what, Runnable undo) {
         if (random.chance(0.7)) {
-            later(
-                    2_000 * MILLI,
-                    () -> {
-                        fleet.log("the operator corrects " + what);
-                        undo.run();
-                    });
+            later(2_000 * MILLI, () -> {
+                fleet.log("the operator corrects " + what);
+                undo.run();
+            });
         }
     }
 
@@ -189,12 +186,11 @@ final class SiteOperator {
 
     private void swapFolders(Node one) {
         Node other = otherThan(one);
-        Runnable swap =
-                () -> {
-                    one.log("swaps folders with " + other);
-                    one.endProcess();
-                    one.exchangeFolder(other.exchangeFolder(one.copyFolder()));
-                };
+        Runnable swap = () -> {
+            one.log("swaps folders with " + other);
+            one.endProcess();
+            one.exchangeFolder(other.exchangeFolder(one.copyFolder()));
+        };
         swap.run();
         mayUndo("the swap", swap);
     }
@@ -202,10 +198,9 @@ final class SiteOperator {
     private void cloneCluster(Node any) {
         List<Node> nodes = any.site().nodesInUse();
         Lineage lineage = any.folder().lineage();
-        boolean isWhole =
-                world.nodes().stream()
-                        .filter(node -> node.folder().lineage() == lineage)
-                        .allMatch(node -> nodes.contains(node) && node.isIntact());
+        boolean isWhole = world.nodes().stream()
+                .filter(node -> node.folder().lineage() == lineage)
+                .allMatch(node -> nodes.contains(node) && node.isIntact());
         boolean isCloned = lineage.isCloneOf(any.twin().folder().lineage());
         if (!isWhole || !lineage.hasDecided() || (isCloned && random.chance(0.8))) {
             return;
@@ -218,8 +213,8 @@ final class SiteOperator {
             twin.stop();
             twin.configure(node.config());
             if (node.folder().lineage() == lineage) {
-                twin.exchangeFolder(
-                        new Folder.Copy(node.folder().copyInto(clone), node.disk().image()));
+                twin.exchangeFolder(new Folder.Copy(
+                        node.folder().copyInto(clone), node.disk().image()));
                 twin.start();
             }
             if (restarts) {
@@ -255,23 +250,19 @@ final class SiteOperator {
     }
 
     private void swapAddresses(Node node) {
-        redirect(
-                "the address of " + node,
-                () -> world.nodes().forEach(each -> each.redirect(node.id())));
+        redirect("the address of " + node, () -> world.nodes().forEach(each -> each.redirect(node.id())));
     }
 
     private void moveToOtherCluster(Node node) {
-        redirect(
-                "the place of " + node,
-                () -> {
-                    for (Node each : world.nodes()) {
-                        each.redirect(node.id());
-                        if (each.site() == node.site()) {
-                            node.redirect(each.id());
-                            node.twin().redirect(each.id());
-                        }
-                    }
-                });
+        redirect("the place of " + node, () -> {
+            for (Node each : world.nodes()) {
+                each.redirect(node.id());
+                if (each.site() == node.site()) {
+                    node.redirect(each.id());
+                    node.twin().redirect(each.id());
+                }
+            }
+        });
     }
 
     private void misdirect(Node node) {
@@ -337,8 +328,8 @@ final class SiteOperator {
     private void changeEngine(Site site, String engine) {
         for (NodeReplica leader : site.leaders()) {
             if (!leader.hasChangedEngine()) {
-                leader.run(
-                        () -> leader.generations().changeEngine(EngineChange.to(engine).from(0)));
+                leader.run(() -> leader.generations()
+                        .changeEngine(EngineChange.to(engine).from(0)));
             }
         }
         later(500 * MILLI, () -> changeEngine(site, engine));
@@ -353,10 +344,9 @@ final class SiteOperator {
         }
         NodeReplica leader = Lists.any(site.leaders(), random);
         Membership members = leader.engine().status().membership();
-        List<Node> nodes =
-                site.nodesInUse().stream()
-                        .filter(node -> members.contains(node.id()) == isMember)
-                        .toList();
+        List<Node> nodes = site.nodesInUse().stream()
+                .filter(node -> members.contains(node.id()) == isMember)
+                .toList();
         if (!nodes.isEmpty()) {
             if (last != null) {
                 last.abandon();

@@ -32,17 +32,15 @@ import java.util.function.Predicate;
  * What all nodes of a world run: real engines, on the real log.
  *
  * @param all as {@link PeopleSimulation#engines}
- * @param isServer whether they are put together as servers, which can be restored, or as the
- *     replicas of an application
- * @param takesSnapshots whether they do so within the time of a world. A snapshot stores members
- *     and quorums that otherwise come from the config
+ * @param isServer whether they are put together as servers, which can be restored, or as the replicas of an application
+ * @param takesSnapshots whether they do so within the time of a world. A snapshot stores members and quorums that
+ *     otherwise come from the config
  */
 record Software(List<PeopleSimulation.Engine> all, boolean isServer, boolean takesSnapshots) {
 
     static final ClusterId CLUSTER = new ClusterId("sim");
 
-    private static final Settings LOG =
-            Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16384"));
+    private static final Settings LOG = Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16384"));
 
     /** The ID of the storage that an inspection creates if there is none. */
     private static final UUID INSPECTION = new UUID(0, 1);
@@ -72,21 +70,18 @@ record Software(List<PeopleSimulation.Engine> all, boolean isServer, boolean tak
     boolean hasSnapshot(Node node) {
         return inspect(
                 node,
-                stored ->
-                        stored.enginesByLog().keySet().stream()
-                                .anyMatch(log ->
-                                        stored.storage().snapshots(log).current().isPresent()));
+                stored -> stored.enginesByLog().keySet().stream()
+                        .anyMatch(
+                                log -> stored.storage().snapshots(log).current().isPresent()));
     }
 
     /** Whether the folder is marked as the replacement of a lost one. */
     boolean isReplacement(Node node) {
         return inspect(
                 node,
-                stored ->
-                        stored.enginesByLog().keySet().stream()
-                                .anyMatch(log ->
-                                        Incarnations.known(stored.storage().note(log))
-                                                .isReplacement()));
+                stored -> stored.enginesByLog().keySet().stream()
+                        .anyMatch(log ->
+                                Incarnations.known(stored.storage().note(log)).isReplacement()));
     }
 
     /** Tests a copy of the node's folder; false if that does not open. */
@@ -106,25 +101,21 @@ record Software(List<PeopleSimulation.Engine> all, boolean isServer, boolean tak
 
     Group group(NodeReplica replica, NodeProcess process, HistoryGate gate, Storage storage) {
         Config config = replica.node().config();
-        EngineContext context =
-                new EngineContext(
-                        CLUSTER,
-                        0,
-                        0,
-                        replica.id(),
-                        gate.initialMembers(),
-                        new Tap(gate, replica::onDelivered),
-                        storage,
-                        replica.tally(),
-                        config.limits(),
-                        Settings.of(provider(), config.settings()),
-                        process.random().split("core").split(replica.boot().serial()).nextLong());
+        EngineContext context = new EngineContext(
+                CLUSTER,
+                0,
+                0,
+                replica.id(),
+                gate.initialMembers(),
+                new Tap(gate, replica::onDelivered),
+                storage,
+                replica.tally(),
+                config.limits(),
+                Settings.of(provider(), config.settings()),
+                process.random().split("core").split(replica.boot().serial()).nextLong());
         List<EngineProvider> onLanes =
                 all.stream().map(engine -> onLanes(engine, process)).toList();
-        return GroupBuilder.of(
-                        context,
-                        provider().name(),
-                        new Engines(onLanes, name -> settingsOf(name, config)))
+        return GroupBuilder.of(context, provider().name(), new Engines(onLanes, name -> settingsOf(name, config)))
                 .lanes(name -> process.newLanes())
                 .joinPoints(gate::belongsTo)
                 .build();
@@ -139,16 +130,12 @@ record Software(List<PeopleSimulation.Engine> all, boolean isServer, boolean tak
     private static EngineProvider onLanes(PeopleSimulation.Engine engine, NodeProcess process) {
         return new ProviderOnLanes(
                 engine.provider(),
-                context ->
-                        ReplicaEngine.onLanes(
-                                engine.simulated().spec(context).orElseThrow(),
-                                context,
-                                process.newLanes()));
+                context -> ReplicaEngine.onLanes(
+                        engine.simulated().spec(context).orElseThrow(), context, process.newLanes()));
     }
 
     /** The engines of a tool, which starts none. */
     Engines engines() {
-        return new Engines(
-                all.stream().map(PeopleSimulation.Engine::provider).toList(), name -> Map.of());
+        return new Engines(all.stream().map(PeopleSimulation.Engine::provider).toList(), name -> Map.of());
     }
 }

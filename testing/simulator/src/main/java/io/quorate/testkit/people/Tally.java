@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * A node's state machine: the number of commands, which is also the result of each, and a digest of
- * them. It checks each state against the {@link Lineage} of the node's folder.
+ * A node's state machine: the number of commands, which is also the result of each, and a digest of them. It checks
+ * each state against the {@link Lineage} of the node's folder.
  */
 final class Tally extends TypedStateMachine<Long, Long> {
 

@@ -5,10 +5,10 @@ import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.host.EngineHold;
+import io.quorate.support.ReservedGroups;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -31,21 +31,18 @@ record Tap(HistoryGate gate, Consumer<UUID> onDelivery) implements Transport, En
             gate.listen(group, listener);
             return;
         }
-        gate.listen(
-                group,
-                new EnvelopeListener() {
-                    @Override
-                    public void onEnvelope(Channel channel, Envelope envelope) {
-                        throw new IllegalStateException("the gate has dropped the sender's token");
-                    }
+        gate.listen(group, new EnvelopeListener() {
+            @Override
+            public void onEnvelope(Channel channel, Envelope envelope) {
+                throw new IllegalStateException("the gate has dropped the sender's token");
+            }
 
-                    @Override
-                    public void onEnvelope(
-                            Channel channel, Envelope envelope, @Nullable UUID presented) {
-                        onDelivery.accept(Objects.requireNonNull(presented));
-                        listener.onEnvelope(channel, envelope, presented);
-                    }
-                });
+            @Override
+            public void onEnvelope(Channel channel, Envelope envelope, @Nullable UUID presented) {
+                onDelivery.accept(Objects.requireNonNull(presented));
+                listener.onEnvelope(channel, envelope, presented);
+            }
+        });
     }
 
     @Override

@@ -21,23 +21,18 @@ record Tools(PeopleWorld world) {
     /** The folder of a founder of a new cluster that begins with a backup. */
     Folder.Copy restored(Node node, Tally.Backup backup) {
         EngineProvider engine = world.software().provider();
-        Beginning beginning =
-                engine.beginning(
-                        backup.position(),
-                        Membership.initial(node.site().founders()),
-                        Settings.defaults(engine));
+        Beginning beginning = engine.beginning(
+                backup.position(), Membership.initial(node.site().founders()), Settings.defaults(engine));
         Folder folder = new Folder(backup.of().restoredAt(backup.count()));
         return write(node, folder, beginning, backup);
     }
 
-    private static void begin(Storage storage, Beginning beginning, Tally.Backup backup)
-            throws IOException {
+    private static void begin(Storage storage, Beginning beginning, Tally.Backup backup) throws IOException {
         try (ReplicaLog log = storage.openLog(0, new Unheard())) {
             log.replay((lsn, record) -> {});
             log.append(beginning.records());
         }
-        try (SnapshotStore.Draft draft =
-                storage.snapshots(0).create(backup.position(), beginning.snapshotHeader())) {
+        try (SnapshotStore.Draft draft = storage.snapshots(0).create(backup.position(), beginning.snapshotHeader())) {
             backup.writeTo(new DataOutputStream(draft.out()));
             draft.publish();
         }
@@ -46,8 +41,7 @@ record Tools(PeopleWorld world) {
     private Folder.Copy write(Node node, Folder folder, Beginning beginning, Tally.Backup backup) {
         SimDisk disk = new SimDisk("a new folder", world.fleet().random("tools"));
         Boot boot = world.newBoot(folder, node.id());
-        try (StoredGroup stored =
-                world.software().open(disk, node.id(), Runnable::run, boot.id())) {
+        try (StoredGroup stored = world.software().open(disk, node.id(), Runnable::run, boot.id())) {
             begin(stored.storage(), beginning, backup);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

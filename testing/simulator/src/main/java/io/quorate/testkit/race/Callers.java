@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The clients of a {@link Race} that make one kind of request. They repeat each until it succeeds,
- * and its latency counts from the time when it was due, so an outage is part of it.
+ * The clients of a {@link Race} that make one kind of request. They repeat each until it succeeds, and its latency
+ * counts from the time when it was due, so an outage is part of it.
  */
 final class Callers {
 
@@ -22,8 +22,8 @@ final class Callers {
     private static final long TURN_NANOS = 10_000;
 
     /**
-     * An open loop gains one part in this many on the syncs, as real ones are a little late. Else
-     * the two would keep in step.
+     * An open loop gains one part in this many on the syncs, as real ones are a little late. Else the two would keep in
+     * step.
      */
     private static final long DRIFT_PARTS = 200;
 
@@ -90,13 +90,11 @@ final class Callers {
     /** The callers of a closed loop share one thread. */
     private void requestInTurn() {
         turnNanos = Math.max(turnNanos, fleet.now()) + TURN_NANOS;
-        fleet.after(
-                turnNanos - fleet.now(),
-                () -> {
-                    if (hasMore()) {
-                        request();
-                    }
-                });
+        fleet.after(turnNanos - fleet.now(), () -> {
+            if (hasMore()) {
+                request();
+            }
+        });
     }
 
     private void limit(long lengthNanos, long countMax) {
@@ -135,18 +133,14 @@ final class Callers {
         while (engine.isPresent() && !waiting.isEmpty() && open.size() < IN_FLIGHT_MAX) {
             Request request = waiting.remove();
             open.add(request);
-            call.apply(engine.get())
-                    .thenAccept(
-                            succeeded -> fleet.after(0, () -> onOutcome(request, open, succeeded)));
+            call.apply(engine.get()).thenAccept(succeeded -> fleet.after(0, () -> onOutcome(request, open, succeeded)));
         }
         if (!isRetryPlanned && done < requested) {
             isRetryPlanned = true;
-            fleet.after(
-                    RETRY_NANOS,
-                    () -> {
-                        isRetryPlanned = false;
-                        send();
-                    });
+            fleet.after(RETRY_NANOS, () -> {
+                isRetryPlanned = false;
+                send();
+            });
         }
     }
 

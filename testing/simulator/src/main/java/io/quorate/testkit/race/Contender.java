@@ -14,17 +14,10 @@ import io.quorate.runtime.MessageCodec;
  * @param reads the mode of its reads
  */
 public record Contender<M>(
-        String name,
-        CoreFactory<M> cores,
-        MessageCodec<M> codec,
-        boolean readsQuorums,
-        ReadMode reads) {
+        String name, CoreFactory<M> cores, MessageCodec<M> codec, boolean readsQuorums, ReadMode reads) {
 
-    /**
-     * Creates a contender whose reads are {@link ReadMode#LINEARIZABLE}, and go through its leader.
-     */
-    public static <M> Contender<M> of(
-            String name, CoreFactory<M> cores, MessageCodec<M> codec, boolean readsQuorums) {
+    /** Creates a contender whose reads are {@link ReadMode#LINEARIZABLE}, and go through its leader. */
+    public static <M> Contender<M> of(String name, CoreFactory<M> cores, MessageCodec<M> codec, boolean readsQuorums) {
         return new Contender<>(name, cores, codec, readsQuorums, ReadMode.LINEARIZABLE);
     }
 

@@ -8,15 +8,15 @@ import java.util.List;
  * The scenario in which the speed of engines is compared: load, network, disks and failures.
  *
  * @param nodes the number of nodes
- * @param voters how many of them vote at the beginning, from node 1 on; the others know the voters,
- *     but receive nothing before they become members
+ * @param voters how many of them vote at the beginning, from node 1 on; the others know the voters, but receive nothing
+ *     before they become members
  * @param length how long clients of the leader send commands
  * @param commandEvery the time between two commands, unless {@link Load#outstanding} is set
- * @param readsAt the node at which clients read, once a millisecond; the results are then those of
- *     reads instead of commands; 0 for no reads
+ * @param readsAt the node at which clients read, once a millisecond; the results are then those of reads instead of
+ *     commands; 0 for no reads
  * @param loss the share of messages that are lost
- * @param linkNanos for each node, from node 1 on, the latency of a message to or from it; a message
- *     between two nodes takes the higher of their latencies, unless {@code links} has round trips
+ * @param linkNanos for each node, from node 1 on, the latency of a message to or from it; a message between two nodes
+ *     takes the higher of their latencies, unless {@code links} has round trips
  * @param syncNanos by node: the time that its disk takes to sync
  * @param happenings events during the run
  */
@@ -47,8 +47,7 @@ public record Course(
     /**
      * The links, which keep the order of messages, as TCP does.
      *
-     * @param roundTripNanos for each node, the round trip to each; empty to go by {@link
-     *     Course#linkNanos}
+     * @param roundTripNanos for each node, the round trip to each; empty to go by {@link Course#linkNanos}
      * @param bytesPerSecond what each link carries in each direction; 0 for no limit
      */
     public record Links(List<List<Long>> roundTripNanos, long bytesPerSecond) {}
@@ -100,24 +99,14 @@ public record Course(
     }
 
     /**
-     * A scenario with a link latency of 1 ms, a sync time of 1 ms, one command per millisecond for
-     * 10 s, and no events.
+     * A scenario with a link latency of 1 ms, a sync time of 1 ms, one command per millisecond for 10 s, and no events.
      */
     public static Course of(int nodes) {
         List<Long> millis = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             millis.add(1_000_000L);
         }
-        return new Course(
-                nodes,
-                nodes,
-                Duration.ofSeconds(10),
-                Duration.ofMillis(1),
-                0,
-                0,
-                millis,
-                millis,
-                List.of());
+        return new Course(nodes, nodes, Duration.ofSeconds(10), Duration.ofMillis(1), 0, 0, millis, millis, List.of());
     }
 
     /** The same scenario, with loss of messages. */
@@ -160,17 +149,7 @@ public record Course(
     /** The same scenario, in which only nodes 1 to {@code first} are voters at the beginning. */
     public Course voting(int first) {
         return new Course(
-                nodes,
-                first,
-                length,
-                commandEvery,
-                readsAt,
-                loss,
-                linkNanos,
-                syncNanos,
-                happenings,
-                load,
-                links);
+                nodes, first, length, commandEvery, readsAt, loss, linkNanos, syncNanos, happenings, load, links);
     }
 
     /** The same scenario, with another length and another time between commands. */
@@ -203,7 +182,9 @@ public record Course(
     List<List<Long>> roundTripNanos() {
         return links.roundTripNanos().isEmpty()
                 ? linkNanos.stream()
-                        .map(from -> linkNanos.stream().map(to -> 2 * Math.max(from, to)).toList())
+                        .map(from -> linkNanos.stream()
+                                .map(to -> 2 * Math.max(from, to))
+                                .toList())
                         .toList()
                 : links.roundTripNanos();
     }

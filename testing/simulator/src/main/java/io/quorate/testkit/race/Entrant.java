@@ -17,28 +17,20 @@ import java.util.function.Function;
  * @param reads the mode of its reads
  * @hidden
  */
-public record Entrant(
-        String name,
-        Function<EngineContext, EngineSpec<?>> spec,
-        Settings settings,
-        ReadMode reads) {
+public record Entrant(String name, Function<EngineContext, EngineSpec<?>> spec, Settings settings, ReadMode reads) {
 
     private static final int COMMAND_OVERHEAD_BYTES = 1 << 10;
 
     /** A contender has its settings in its cores, so it gets those of a part that has none. */
     public static <M> Entrant of(Contender<M> contender) {
-        EngineSpec<M> spec =
-                new EngineSpec<>(
-                        contender.name(),
-                        EnumSet.complementOf(EnumSet.of(Capability.LEASE_READ)),
-                        contender.cores(),
-                        contender.codec(),
-                        COMMAND_OVERHEAD_BYTES,
-                        Course.TICK);
-        return new Entrant(
+        EngineSpec<M> spec = new EngineSpec<>(
                 contender.name(),
-                context -> spec,
-                Settings.defaults(new MemoryStorageProvider()),
-                contender.reads());
+                EnumSet.complementOf(EnumSet.of(Capability.LEASE_READ)),
+                contender.cores(),
+                contender.codec(),
+                COMMAND_OVERHEAD_BYTES,
+                Course.TICK);
+        return new Entrant(
+                contender.name(), context -> spec, Settings.defaults(new MemoryStorageProvider()), contender.reads());
     }
 }

@@ -29,10 +29,7 @@ public final class Finish {
         replacements.add(nanos);
     }
 
-    /**
-     * Records the longest pause of a run: the longest time without a decided command or a served
-     * read.
-     */
+    /** Records the longest pause of a run: the longest time without a decided command or a served read. */
     void gap(long nanos) {
         gaps.add(nanos);
     }
@@ -69,8 +66,8 @@ public final class Finish {
     }
 
     /**
-     * The given quantile of the latency, in milliseconds: the time from a command to its
-     * application on the leader, or from a read to its result. It includes the wait for a leader.
+     * The given quantile of the latency, in milliseconds: the time from a command to its application on the leader, or
+     * from a read to its result. It includes the wait for a leader.
      */
     public double latencyMillis(double quantile) {
         return millis(latencies, quantile);

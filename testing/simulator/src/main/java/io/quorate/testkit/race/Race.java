@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Measures the speed of one engine in one scenario, in virtual time. The nodes run the real host on
- * ordered links. The network and the disks take time, processors next to none. Node 1 leads when
- * the first command comes. The same seed gives the same run.
+ * Measures the speed of one engine in one scenario, in virtual time. The nodes run the real host on ordered links. The
+ * network and the disks take time, processors next to none. Node 1 leads when the first command comes. The same seed
+ * gives the same run.
  *
  * @param <M> has no use, and is part of the released signature
  */
@@ -30,8 +30,8 @@ import java.util.Set;
 public final class Race<M> {
 
     /**
-     * The mean time of a task, with the waking of its thread. If tasks took none, commands would
-     * arrive exactly when a sync begins, wherever the round trip is a multiple of its time.
+     * The mean time of a task, with the waking of its thread. If tasks took none, commands would arrive exactly when a
+     * sync begins, wherever the round trip is a multiple of its time.
      */
     private static final long TASK_NANOS = 50_000;
 
@@ -60,12 +60,7 @@ public final class Race<M> {
         this.course = course;
         this.entrant = entrant;
         this.fleet =
-                new Fleet(
-                        SimOptions.DEFAULT
-                                .withFaults(Set.of())
-                                .withNodes(course.nodes(), course.nodes()),
-                        seed,
-                        0);
+                new Fleet(SimOptions.DEFAULT.withFaults(Set.of()).withNodes(course.nodes(), course.nodes()), seed, 0);
     }
 
     /** Runs a scenario several times, with the seeds from 1 on. */
@@ -93,10 +88,7 @@ public final class Race<M> {
         }
         long bytesPerSecond = course.links().bytesPerSecond();
         fleet.startOnLinks(
-                runners,
-                course.roundTripNanos(),
-                bytesPerSecond == 0 ? Long.MAX_VALUE : bytesPerSecond,
-                TASK_NANOS);
+                runners, course.roundTripNanos(), bytesPerSecond == 0 ? Long.MAX_VALUE : bytesPerSecond, TASK_NANOS);
         // Real nodes do not tick in step.
         SimRandom starts = fleet.random("starts");
         runners.forEach(runner -> fleet.after(starts.between(0, START_NANOS_MAX), runner::start));
@@ -178,14 +170,11 @@ public final class Race<M> {
     private Callers startWriters(Finish results) {
         Course.Load load = course.load();
         Bytes command = Bytes.wrap(new byte[load.commandBytes()]);
-        Callers writers =
-                new Callers(
-                        fleet,
-                        results,
-                        this::leadingEngine,
-                        engine ->
-                                engine.propose(command)
-                                        .thenApply(ProposalResult.Decided.class::isInstance));
+        Callers writers = new Callers(
+                fleet,
+                results,
+                this::leadingEngine,
+                engine -> engine.propose(command).thenApply(ProposalResult.Decided.class::isInstance));
         long length = course.length().toNanos();
         long countMax = Math.min(COMMANDS_MAX, COMMAND_BYTES_MAX / Math.max(1, command.size()));
         if (load.outstanding() > 0) {
@@ -193,29 +182,23 @@ public final class Race<M> {
         } else {
             // The events of the course must not come after its last command.
             writers.startOpenLoop(
-                    course.commandEvery().toNanos(),
-                    length,
-                    course.happenings().isEmpty() ? countMax : Long.MAX_VALUE);
+                    course.commandEvery().toNanos(), length, course.happenings().isEmpty() ? countMax : Long.MAX_VALUE);
         }
         return writers;
     }
 
     private Callers startReaders() {
-        Callers readers =
-                new Callers(
-                        fleet,
-                        finish,
-                        () -> Optional.ofNullable(runner(course.readsAt()).engine()),
-                        engine ->
-                                engine.read(entrant.reads())
-                                        .thenApply(ReadResult.Ready.class::isInstance));
+        Callers readers = new Callers(
+                fleet,
+                finish,
+                () -> Optional.ofNullable(runner(course.readsAt()).engine()),
+                engine -> engine.read(entrant.reads()).thenApply(ReadResult.Ready.class::isInstance));
         readers.startOpenLoop(READ_EVERY_NANOS, course.length().toNanos(), Long.MAX_VALUE);
         return readers;
     }
 
     private void happen(Happening happening) {
-        Optional<Runner> meant =
-                happening.node() == 0 ? leader() : Optional.of(runner(happening.node()));
+        Optional<Runner> meant = happening.node() == 0 ? leader() : Optional.of(runner(happening.node()));
         meant.ifPresent(runner -> {
             switch (happening.what()) {
                 case DIES -> runner.die();
@@ -230,10 +213,8 @@ public final class Race<M> {
         ConsensusEngine engine = runner.engine();
         if (engine != null) {
             long begin = fleet.now();
-            engine.changeMembership(
-                            new MembershipChange(
-                                    engine.status().membership().version(),
-                                    voters(course.voters() + 1, course.nodes())))
+            engine.changeMembership(new MembershipChange(
+                            engine.status().membership().version(), voters(course.voters() + 1, course.nodes())))
                     .thenRun(() -> finish.replaced(fleet.now() - begin));
         }
     }

@@ -32,8 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class Runner extends Computer {
 
     private static final ClusterId CLUSTER = new ClusterId("race");
-    private static final Settings LOG =
-            Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "1MiB"));
+    private static final Settings LOG = Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "1MiB"));
 
     private final Race<?> race;
     private final Membership members;
@@ -56,7 +55,8 @@ final class Runner extends Computer {
     }
 
     /** The engine; null while the node is down. */
-    @Nullable ConsensusEngine engine() {
+    @Nullable
+    ConsensusEngine engine() {
         return boot == null ? null : boot.engine;
     }
 
@@ -93,30 +93,27 @@ final class Runner extends Computer {
         }
 
         private void open() {
-            EngineContext context =
-                    new EngineContext(
-                            CLUSTER,
-                            0,
-                            0,
-                            id(),
-                            members,
-                            transport(),
-                            openStorage(),
-                            new Stateless(),
-                            EngineLimits.DEFAULT,
-                            race.entrant().settings(),
-                            random().split("core").nextLong());
+            EngineContext context = new EngineContext(
+                    CLUSTER,
+                    0,
+                    0,
+                    id(),
+                    members,
+                    transport(),
+                    openStorage(),
+                    new Stateless(),
+                    EngineLimits.DEFAULT,
+                    race.entrant().settings(),
+                    random().split("core").nextLong());
             ConsensusEngine created =
-                    ReplicaEngine.onLanes(
-                            race.entrant().spec().apply(context), context, newLanes());
+                    ReplicaEngine.onLanes(race.entrant().spec().apply(context), context, newLanes());
             created.start();
             transport().start();
             engine = created;
         }
 
         private Storage openStorage() {
-            StorageContext context =
-                    new StorageContext(CLUSTER, id(), "race", Path.of(disk().description()), LOG);
+            StorageContext context = new StorageContext(CLUSTER, id(), "race", Path.of(disk().description()), LOG);
             long syncNanos = race.course().syncNanos().get(index());
             return new TimedStorage(
                     WalStorage.open(disk(), context, Runnable::run, opening),
@@ -155,8 +152,7 @@ final class Runner extends Computer {
 
         @Override
         protected boolean receive(Channel channel, Envelope envelope, UUID presented) {
-            return !random().chance(race.course().loss())
-                    && super.receive(channel, envelope, presented);
+            return !random().chance(race.course().loss()) && super.receive(channel, envelope, presented);
         }
 
         @Override

@@ -11,8 +11,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * A storage whose log syncs in virtual time, with group commit: what is appended during one sync
- * waits for the next.
+ * A storage whose log syncs in virtual time, with group commit: what is appended during one sync waits for the next.
  *
  * @param instant a storage that reports records as durable while they are appended
  * @param afterSync runs a task after the time of one sync

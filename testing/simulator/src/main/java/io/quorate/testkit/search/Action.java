@@ -4,8 +4,7 @@ package io.quorate.testkit.search;
  * An event that can happen at a node.
  *
  * @param kind the kind of event
- * @param number the number of the arriving packet, the number of the proposed command, or the count
- *     of synced batches
+ * @param number the number of the arriving packet, the number of the proposed command, or the count of synced batches
  * @param slow whether the node continues before its disk has synced the writes of this event
  */
 record Action(Kind kind, int number, boolean slow) {

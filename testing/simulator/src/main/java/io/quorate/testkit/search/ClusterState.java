@@ -3,9 +3,8 @@ package io.quorate.testkit.search;
 import java.util.Arrays;
 
 /**
- * Operations on a cluster state, which is an {@code int[]}. It holds, in this order: the ID of each
- * node's state, the ID of the recorded {@link Facts}, the event counts packed into one int, and the
- * sorted IDs of the messages in flight.
+ * Operations on a cluster state, which is an {@code int[]}. It holds, in this order: the ID of each node's state, the
+ * ID of the recorded {@link Facts}, the event counts packed into one int, and the sorted IDs of the messages in flight.
  */
 final class ClusterState {
 
@@ -56,12 +55,10 @@ final class ClusterState {
     }
 
     /**
-     * The cluster state after a step of {@code node}. The step removes the delivered message {@code
-     * taken} from the messages in flight, unless it is negative, and adds the messages {@code
-     * sent}.
+     * The cluster state after a step of {@code node}. The step removes the delivered message {@code taken} from the
+     * messages in flight, unless it is negative, and adds the messages {@code sent}.
      */
-    static int[] after(
-            int[] state, int nodes, int node, int next, int facts, int taken, int[] sent) {
+    static int[] after(int[] state, int nodes, int node, int next, int facts, int taken, int[] sent) {
         int[] after = new int[state.length + sent.length];
         System.arraycopy(state, 0, after, 0, nodes + 2);
         after[node] = next;
@@ -75,8 +72,7 @@ final class ClusterState {
         int left = from;
         int right = 0;
         while (left < state.length || right < sent.length) {
-            boolean old =
-                    right == sent.length || (left < state.length && state[left] <= sent[right]);
+            boolean old = right == sent.length || (left < state.length && state[left] <= sent[right]);
             int packet;
             if (old) {
                 packet = state[left++];

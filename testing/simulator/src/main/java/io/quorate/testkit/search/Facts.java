@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * The facts that rules have recorded along a schedule, such as the leader of a term. Each key must
- * keep its first value. Immutable.
+ * The facts that rules have recorded along a schedule, such as the leader of a term. Each key must keep its first
+ * value. Immutable.
  */
 public final class Facts {
 
@@ -48,8 +48,7 @@ public final class Facts {
     }
 
     /** Calls {@code action} for all facts with this kind of key, in no particular order. */
-    public <K extends Record, W> void forEach(
-            Class<K> keys, Class<W> values, BiConsumer<K, W> action) {
+    public <K extends Record, W> void forEach(Class<K> keys, Class<W> values, BiConsumer<K, W> action) {
         known.forEach((key, value) -> {
             if (keys.isInstance(key)) {
                 action.accept(keys.cast(key), values.cast(value));

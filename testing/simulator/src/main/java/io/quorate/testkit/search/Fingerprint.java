@@ -20,11 +20,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash over the complete state of a core: all fields of all its objects, except clocks and random
- * numbers. The fields are found by reflection, so no part of the state can be left out by mistake.
+ * A hash over the complete state of a core: all fields of all its objects, except clocks and random numbers. The fields
+ * are found by reflection, so no part of the state can be left out by mistake.
  *
- * <p>An instance of a Quorate class that is neither a record nor an enum is hashed once. A further
- * reference to it adds only a number that identifies the instance.
+ * <p>An instance of a Quorate class that is neither a record nor an enum is hashed once. A further reference to it adds
+ * only a number that identifies the instance.
  */
 final class Fingerprint {
 

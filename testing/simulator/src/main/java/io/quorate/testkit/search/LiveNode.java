@@ -10,9 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A running core with its disk, between boot and crash. Like the real host, it holds back messages
- * until the records before them are durable. Its state machine applies decisions at once, and does
- * not survive a crash.
+ * A running core with its disk, between boot and crash. Like the real host, it holds back messages until the records
+ * before them are durable. Its state machine applies decisions at once, and does not survive a crash.
  */
 final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
 
@@ -98,10 +97,7 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
         }
     }
 
-    /**
-     * Makes the oldest {@code batches} written batches durable, and sends the messages that waited
-     * for them.
-     */
+    /** Makes the oldest {@code batches} written batches durable, and sends the messages that waited for them. */
     void sync(int batches) {
         for (int i = 0; i < batches; i++) {
             durable = unsynced.removeFirst();
@@ -168,8 +164,8 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
     }
 
     /**
-     * Returns the views of the core's state that were captured since the last call, including the
-     * current one. The search checks its rules on these views.
+     * Returns the views of the core's state that were captured since the last call, including the current one. The
+     * search checks its rules on these views.
      */
     List<V> takeViews() {
         List<V> taken = List.copyOf(views);
@@ -227,8 +223,7 @@ final class LiveNode<M, V> extends QuietEffects<M> implements SearchedNode<M> {
     }
 
     private void decide(long position, String command) {
-        RuleBroken.unless(
-                position == decided + 1, "node %s decides %d after %d", self, position, decided);
+        RuleBroken.unless(position == decided + 1, "node %s decides %d after %d", self, position, decided);
         decided = position;
         decisions.add(new Decision(position, command));
     }

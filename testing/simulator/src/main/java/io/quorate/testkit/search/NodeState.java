@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A state of one node, and how to reach it again: by booting from a disk, or by an event in an
- * earlier state.
- */
+/** A state of one node, and how to reach it again: by booting from a disk, or by an event in an earlier state. */
 final class NodeState<V> {
 
     final int number;

@@ -12,15 +12,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All node states that the search has found, with the transitions between them. Each transition is
- * computed once, however many cluster states contain it. To compute it, the core is booted and its
- * earlier events are replayed, which must lead to exactly the same state.
+ * All node states that the search has found, with the transitions between them. Each transition is computed once,
+ * however many cluster states contain it. To compute it, the core is booted and its earlier events are replayed, which
+ * must lead to exactly the same state.
  */
 final class NodeStates<M, V> {
 
     /**
-     * The event that stands for a node's first boot. It has the kind {@code CRASH}, since each
-     * later boot follows a crash.
+     * The event that stands for a node's first boot. It has the kind {@code CRASH}, since each later boot follows a
+     * crash.
      */
     static final Action BOOT = new Action(Action.Kind.CRASH, 0, false);
 
@@ -108,19 +108,13 @@ final class NodeStates<M, V> {
         node.takeDecisions();
         node.takeViews();
         if (!state.isReproduced && !node.fingerprint(fingerprint).equals(state.fingerprint)) {
-            throw new RuleBroken(
-                    "node "
-                            + state.self
-                            + " is not deterministic: equal inputs led to another state");
+            throw new RuleBroken("node " + state.self + " is not deterministic: equal inputs led to another state");
         }
         state.isReproduced = true;
         return node;
     }
 
-    /**
-     * Boots a node. With a slow disk, the records that it writes during the boot are not yet
-     * durable.
-     */
+    /** Boots a node. With a slow disk, the records that it writes during the boot are not yet durable. */
     LiveNode<M, V> booted(NodeId self, List<Bytes> disk, Action boot, LiveNode.Watcher<M> watcher) {
         coreSteps++;
         LiveNode<M, V> node = new LiveNode<>(cluster, self, disk, watcher);
@@ -140,10 +134,7 @@ final class NodeStates<M, V> {
             }
             case ELECTION -> cluster.protocol().timeOut(node);
             case PULSE -> cluster.protocol().pulse(node);
-            case PROPOSAL ->
-                    node.take(
-                            new Input.Proposed<>(
-                                    action.number(), Bytes.utf8("c" + action.number())));
+            case PROPOSAL -> node.take(new Input.Proposed<>(action.number(), Bytes.utf8("c" + action.number())));
             case SYNC -> node.sync(action.number());
             case CRASH -> throw new IllegalArgumentException("a crash needs a new boot");
         }
@@ -153,16 +144,11 @@ final class NodeStates<M, V> {
     }
 
     private Transition<V> transition(
-            @Nullable NodeState<V> before,
-            Action action,
-            List<Bytes> bootDisk,
-            LiveNode<M, V> node,
-            boolean wrote) {
+            @Nullable NodeState<V> before, Action action, List<Bytes> bootDisk, LiveNode<M, V> node, boolean wrote) {
         int[] sent = distinct(packets.numbers(node.self(), node.takeOutgoing()));
         NodeState<V> next = intern(before, action, bootDisk, node);
         long ledEpoch = next.leading ? node.status().epoch() : 0;
-        Transition.Seen<V> seen =
-                new Transition.Seen<>(node.takeViews(), node.takeDecisions(), ledEpoch);
+        Transition.Seen<V> seen = new Transition.Seen<>(node.takeViews(), node.takeDecisions(), ledEpoch);
         return Transition.of(next.number, sent, wrote, seen);
     }
 
@@ -177,10 +163,7 @@ final class NodeStates<M, V> {
     }
 
     private NodeState<V> intern(
-            @Nullable NodeState<V> before,
-            Action action,
-            List<Bytes> bootDisk,
-            LiveNode<M, V> node) {
+            @Nullable NodeState<V> before, Action action, List<Bytes> bootDisk, LiveNode<M, V> node) {
         Hash.Value key = node.fingerprint(fingerprint);
         NodeState<V> found = known.get(key);
         if (found == null) {

@@ -5,14 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A fixed schedule that leads to the state where a search begins. Its steps do not count against
- * the search's bounds.
+ * A fixed schedule that leads to the state where a search begins. Its steps do not count against the search's bounds.
  */
 public final class Prologue {
 
     /**
-     * The offset of the numbers of the prologue's commands, so that they differ from the commands
-     * that the search proposes.
+     * The offset of the numbers of the prologue's commands, so that they differ from the commands that the search
+     * proposes.
      */
     static final int COMMAND_OFFSET = 100;
 

@@ -7,10 +7,7 @@ import io.quorate.api.Membership;
 import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
 
-/**
- * Effects that are ignored, except that appended records get sequence numbers. Snapshots are not
- * supported.
- */
+/** Effects that are ignored, except that appended records get sequence numbers. Snapshots are not supported. */
 class QuietEffects<M> implements Effects<M> {
 
     private long lastLsn;

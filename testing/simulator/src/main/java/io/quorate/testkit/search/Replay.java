@@ -9,10 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Runs a schedule from its first step on live cores, and checks an invariant of the simulator after
- * each step.
- */
+/** Runs a schedule from its first step on live cores, and checks an invariant of the simulator after each step. */
 final class Replay<M, V> {
 
     private final NodeStates<M, V> steps;
@@ -34,9 +31,7 @@ final class Replay<M, V> {
             LiveNode<M, V> node = nodes.get(step.node());
             Action action = step.action();
             if (action.kind() == Action.Kind.CRASH) {
-                nodes.set(
-                        step.node(),
-                        steps.booted(node.self(), List.copyOf(node.disk()), action, this::stepped));
+                nodes.set(step.node(), steps.booted(node.self(), List.copyOf(node.disk()), action, this::stepped));
             } else {
                 steps.apply(node, action);
             }

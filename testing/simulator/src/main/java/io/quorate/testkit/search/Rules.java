@@ -6,10 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Checks the rules after each step, and gives an ID to each distinct set of {@link Facts} that they
- * record.
- */
+/** Checks the rules after each step, and gives an ID to each distinct set of {@link Facts} that they record. */
 final class Rules<M, V> {
 
     private record Decided(long position) {}
@@ -39,8 +36,8 @@ final class Rules<M, V> {
     }
 
     /**
-     * Checks a step of a node against the rules. Returns the ID of the {@link Facts} that the rules
-     * have recorded after that step; {@code before} is the ID of those before it.
+     * Checks a step of a node against the rules. Returns the ID of the {@link Facts} that the rules have recorded after
+     * that step; {@code before} is the ID of those before it.
      *
      * @throws RuleBroken if the step breaks a rule
      */

@@ -12,13 +12,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Visits every state that a small cluster can reach within some bounds, breadth first. So the first
- * schedule found that breaks a rule is a shortest one.
+ * Visits every state that a small cluster can reach within some bounds, breadth first. So the first schedule found that
+ * breaks a rule is a shortest one.
  *
- * <p>It runs the real protocol cores, with the real encoding of what they write and send. A state
- * of the cluster is the state of each node with its disk, the messages in transit, the number of
- * events of each kind, and the facts that rules have recorded. States that are equal in all of
- * these count as one.
+ * <p>It runs the real protocol cores, with the real encoding of what they write and send. A state of the cluster is the
+ * state of each node with its disk, the messages in transit, the number of events of each kind, and the facts that
+ * rules have recorded. States that are equal in all of these count as one.
  *
  * <p>Runs in one thread. The result is deterministic.
  *
@@ -39,8 +38,8 @@ public final class Search<M, V> {
     private final Paths paths = new Paths();
 
     /**
-     * The states at the deepest level that the search has reached. Their numbers in {@link #paths}
-     * begin at {@link #frontierStart}.
+     * The states at the deepest level that the search has reached. Their numbers in {@link #paths} begin at
+     * {@link #frontierStart}.
      */
     private List<int[]> frontier = new ArrayList<>();
 
@@ -70,8 +69,7 @@ public final class Search<M, V> {
     }
 
     /** A search that begins in the state that the fixed steps of {@code prologue} lead to. */
-    public static <M, V> Search<M, V> of(
-            SearchedProtocol<M, V> protocol, SearchBounds bounds, Prologue prologue) {
+    public static <M, V> Search<M, V> of(SearchedProtocol<M, V> protocol, SearchBounds bounds, Prologue prologue) {
         return new Search<>(protocol, bounds, prologue);
     }
 
@@ -116,9 +114,8 @@ public final class Search<M, V> {
     }
 
     /**
-     * Replays the schedules that lead to a sample of the visited states, and checks a {@link
-     * ClusterInvariant} after each step. Each replay runs live protocol cores from the schedule's
-     * first step on. Call it after {@link #run}.
+     * Replays the schedules that lead to a sample of the visited states, and checks a {@link ClusterInvariant} after
+     * each step. Each replay runs live protocol cores from the schedule's first step on. Call it after {@link #run}.
      *
      * @param every the sampling interval: one state in this many has its schedule replayed
      * @param cores creates the cores, which have to behave like those of the protocol
@@ -126,8 +123,7 @@ public final class Search<M, V> {
      * @return the number of schedules
      * @throws RuntimeException or an {@link AssertionError} if the invariant is broken
      */
-    public int replay(
-            int every, CoreFactory<M> cores, Supplier<? extends ClusterInvariant<M>> rules) {
+    public int replay(int every, CoreFactory<M> cores, Supplier<? extends ClusterInvariant<M>> rules) {
         SearchedCluster<M, V> cluster = new SearchedCluster<>(protocol, cores, count);
         NodeStates<M, V> steps = new NodeStates<>(cluster, packets);
         int replayed = 0;
@@ -165,12 +161,11 @@ public final class Search<M, V> {
 
     private void follow(Prologue.Line line) {
         int node = line.node() - 1;
-        int number =
-                switch (line.kind()) {
-                    case DELIVERY -> findInFlight(line);
-                    case PROPOSAL -> Prologue.COMMAND_OFFSET + taken.size();
-                    default -> 0;
-                };
+        int number = switch (line.kind()) {
+            case DELIVERY -> findInFlight(line);
+            case PROPOSAL -> Prologue.COMMAND_OFFSET + taken.size();
+            default -> 0;
+        };
         Step step = new Step(node, new Action(line.kind(), number, false), false);
         List<Step> more = new ArrayList<>(taken);
         more.add(step);
@@ -181,13 +176,9 @@ public final class Search<M, V> {
     private int findInFlight(Prologue.Line line) {
         for (int at = first.length - 1; at >= ClusterState.firstPacket(count); at--) {
             Packets.Packet packet = packets.get(first[at]);
-            boolean wanted =
-                    packet.from().value() == line.from()
-                            && packet.to().value() == line.node()
-                            && packets.message(first[at])
-                                    .getClass()
-                                    .getSimpleName()
-                                    .equals(line.message());
+            boolean wanted = packet.from().value() == line.from()
+                    && packet.to().value() == line.node()
+                    && packets.message(first[at]).getClass().getSimpleName().equals(line.message());
             if (wanted) {
                 return first[at];
             }
@@ -218,9 +209,8 @@ public final class Search<M, V> {
     }
 
     /**
-     * Whether events need to be tried at {@code node}. This is symmetry reduction: in a symmetric
-     * search, the nodes that have had no event yet are interchangeable, so only the first of them
-     * needs to be tried.
+     * Whether events need to be tried at {@code node}. This is symmetry reduction: in a symmetric search, the nodes
+     * that have had no event yet are interchangeable, so only the first of them needs to be tried.
      */
     private boolean mayMove(int[] state, int node) {
         return !symmetric || node == 0 || state[node - 1] != first[node - 1];
@@ -238,10 +228,7 @@ public final class Search<M, V> {
         NodeState<V> at = nodes.get(state[node]);
         for (int batches = 1; batches <= at.unsyncedBatches; batches++) {
             boolean partly = batches < at.unsyncedBatches;
-            explore(
-                    state,
-                    path,
-                    new Step(node, new Action(Action.Kind.SYNC, batches, partly), false));
+            explore(state, path, new Step(node, new Action(Action.Kind.SYNC, batches, partly), false));
         }
         if (!at.leading && may(state, Count.ELECTIONS)) {
             exploreEvent(state, path, node, Action.Kind.ELECTION, 0);
@@ -262,22 +249,20 @@ public final class Search<M, V> {
     }
 
     private boolean may(int[] state, Count what) {
-        int max =
-                switch (what) {
-                    case ELECTIONS -> bounds.elections();
-                    case PULSES -> bounds.pulses();
-                    case PROPOSALS -> bounds.proposals();
-                    case CRASHES -> bounds.crashes();
-                    case REPEATS -> bounds.repeats();
-                    case SLOW_SYNCS -> bounds.slowSyncs();
-                };
+        int max = switch (what) {
+            case ELECTIONS -> bounds.elections();
+            case PULSES -> bounds.pulses();
+            case PROPOSALS -> bounds.proposals();
+            case CRASHES -> bounds.crashes();
+            case REPEATS -> bounds.repeats();
+            case SLOW_SYNCS -> bounds.slowSyncs();
+        };
         return ClusterState.count(state, count, what) < max;
     }
 
     /**
-     * Tries an event with a disk that syncs at once. If the event writes, and the bound on slow
-     * syncs allows it, also tries it with a disk that syncs later. A node that already has unsynced
-     * writes is tried only with the slow disk.
+     * Tries an event with a disk that syncs at once. If the event writes, and the bound on slow syncs allows it, also
+     * tries it with a disk that syncs later. A node that already has unsynced writes is tried only with the slow disk.
      */
     private void exploreEvent(int[] state, int path, int node, Action.Kind kind, int number) {
         NodeState<V> at = nodes.get(state[node]);
@@ -293,10 +278,7 @@ public final class Search<M, V> {
         }
     }
 
-    /**
-     * Tries an event. A delivery is tried twice: consuming the message, and leaving a duplicate in
-     * flight.
-     */
+    /** Tries an event. A delivery is tried twice: consuming the message, and leaving a duplicate in flight. */
     private void exploreWithDuplicate(int[] state, int path, int node, Action action) {
         explore(state, path, new Step(node, action, false));
         if (action.kind() == Action.Kind.DELIVERY && may(state, Count.REPEATS)) {
@@ -331,8 +313,8 @@ public final class Search<M, V> {
     }
 
     /**
-     * The state after a step; the same object if the step does nothing. If delivering a message has
-     * no effect, the message stays in flight, since it could just as well arrive later.
+     * The state after a step; the same object if the step does nothing. If delivering a message has no effect, the
+     * message stays in flight, since it could just as well arrive later.
      */
     private int[] after(int[] state, Step step) {
         NodeState<V> at = nodes.get(state[step.node()]);
@@ -340,23 +322,15 @@ public final class Search<M, V> {
         Transition<V> transition = nodes.after(at, action);
         int facts = ClusterState.facts(state, count);
         int factsAfter = rules.check(at.self, transition, facts);
-        boolean same =
-                transition.next == at.number
-                        && factsAfter == facts
-                        && ClusterState.hasAll(state, count, transition.sent);
+        boolean same = transition.next == at.number
+                && factsAfter == facts
+                && ClusterState.hasAll(state, count, transition.sent);
         if (same) {
             return state;
         }
         boolean gone = action.kind() == Action.Kind.DELIVERY && !step.again();
-        int[] next =
-                ClusterState.after(
-                        state,
-                        count,
-                        step.node(),
-                        transition.next,
-                        factsAfter,
-                        gone ? action.number() : -1,
-                        transition.sent);
+        int[] next = ClusterState.after(
+                state, count, step.node(), transition.next, factsAfter, gone ? action.number() : -1, transition.sent);
         count(next, at, step);
         return next;
     }

@@ -3,20 +3,19 @@ package io.quorate.testkit.search;
 /**
  * How far a search goes: the most steps of a schedule, and the most events of each kind in it.
  *
- * <p>A step is one event at one node, with everything that the node does in response. Loss and
- * reordering of messages have no bound: any message may arrive at any time, or never.
+ * <p>A step is one event at one node, with everything that the node does in response. Loss and reordering of messages
+ * have no bound: any message may arrive at any time, or never.
  *
  * @param nodes voters in the cluster, 2 to 5
  * @param steps events in a schedule
  * @param elections how often a node has an election timeout
- * @param pulses how often a short time passes at a node, in which a leader sends heartbeats, and a
- *     node requests data that it lacks
+ * @param pulses how often a short time passes at a node, in which a leader sends heartbeats, and a node requests data
+ *     that it lacks
  * @param proposals how many commands clients send to leaders
  * @param crashes how often a node dies, loses data that was not synced, and starts again
  * @param repeats how often a message arrives a second time
  * @param slowSyncs how often a node continues before its disk has synced its last write
- * @param states the number of states after which the search aborts, without having exhausted the
- *     bounds
+ * @param states the number of states after which the search aborts, without having exhausted the bounds
  */
 public record SearchBounds(
         int nodes,
@@ -36,8 +35,7 @@ public record SearchBounds(
     public static final int STEPS_MAX = 1_000;
 
     /** Three nodes and two proposals, without any other kind of event. */
-    public static final SearchBounds NONE =
-            new SearchBounds(3, 10, 0, 0, 2, 0, 0, 0, Integer.MAX_VALUE);
+    public static final SearchBounds NONE = new SearchBounds(3, 10, 0, 0, 2, 0, 0, 0, Integer.MAX_VALUE);
 
     public SearchBounds {
         check("nodes", nodes, 2, 5);
@@ -53,49 +51,40 @@ public record SearchBounds(
 
     private static void check(String what, int value, int min, int max) {
         if (value < min || value > max) {
-            throw new IllegalArgumentException(
-                    what + ": " + value + " is not within " + min + " to " + max);
+            throw new IllegalArgumentException(what + ": " + value + " is not within " + min + " to " + max);
         }
     }
 
     public SearchBounds withNodes(int count) {
-        return new SearchBounds(
-                count, steps, elections, pulses, proposals, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(count, steps, elections, pulses, proposals, crashes, repeats, slowSyncs, states);
     }
 
     public SearchBounds withSteps(int max) {
-        return new SearchBounds(
-                nodes, max, elections, pulses, proposals, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, max, elections, pulses, proposals, crashes, repeats, slowSyncs, states);
     }
 
     public SearchBounds withElections(int max) {
-        return new SearchBounds(
-                nodes, steps, max, pulses, proposals, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, steps, max, pulses, proposals, crashes, repeats, slowSyncs, states);
     }
 
     public SearchBounds withPulses(int max) {
-        return new SearchBounds(
-                nodes, steps, elections, max, proposals, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, steps, elections, max, proposals, crashes, repeats, slowSyncs, states);
     }
 
     public SearchBounds withProposals(int max) {
-        return new SearchBounds(
-                nodes, steps, elections, pulses, max, crashes, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, steps, elections, pulses, max, crashes, repeats, slowSyncs, states);
     }
 
     public SearchBounds withCrashes(int max) {
-        return new SearchBounds(
-                nodes, steps, elections, pulses, proposals, max, repeats, slowSyncs, states);
+        return new SearchBounds(nodes, steps, elections, pulses, proposals, max, repeats, slowSyncs, states);
     }
 
     public SearchBounds withRepeats(int max) {
-        return new SearchBounds(
-                nodes, steps, elections, pulses, proposals, crashes, max, slowSyncs, states);
+        return new SearchBounds(nodes, steps, elections, pulses, proposals, crashes, max, slowSyncs, states);
     }
 
     public SearchBounds withSlowSyncs(int max) {
-        return new SearchBounds(
-                nodes, steps, elections, pulses, proposals, crashes, repeats, max, states);
+        return new SearchBounds(nodes, steps, elections, pulses, proposals, crashes, repeats, max, states);
     }
 
     @Override

@@ -41,10 +41,7 @@ public record SearchReport(
         return nanos == 0 ? 0 : states * 1e9 / nanos;
     }
 
-    /**
-     * The steps of the failing schedule, followed by a line with the broken rule; empty if no rule
-     * is broken.
-     */
+    /** The steps of the failing schedule, followed by a line with the broken rule; empty if no rule is broken. */
     public List<String> story() {
         List<String> lines = new ArrayList<>(schedule);
         broken.ifPresent(rule -> lines.add("BROKEN: " + rule));

@@ -31,9 +31,7 @@ final class SearchedCluster<M, V> {
     private final CoreFactory<M> cores;
     private final Map<Hash.Value, Recovered<V>> recovered = new HashMap<>();
 
-    /**
-     * @param cores creates the cores: those of the protocol, or others that behave like them
-     */
+    /** @param cores creates the cores: those of the protocol, or others that behave like them */
     SearchedCluster(SearchedProtocol<M, V> protocol, CoreFactory<M> cores, int nodes) {
         this.protocol = protocol;
         this.cores = cores;

@@ -12,9 +12,7 @@ import java.util.List;
  */
 public interface SearchedNode<M> {
 
-    /**
-     * A message that a step sent, either at once or after the node's earlier writes were durable.
-     */
+    /** A message that a step sent, either at once or after the node's earlier writes were durable. */
     record Sent<M>(NodeId to, M message) {}
 
     ProtocolCore<M> core();

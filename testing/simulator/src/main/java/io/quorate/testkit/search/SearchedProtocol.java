@@ -8,16 +8,14 @@ import io.quorate.runtime.ProtocolCore;
 import java.util.List;
 
 /**
- * The rules and events of one protocol for a search. The search itself checks the rules that all
- * protocols share: each position is decided once, each command is decided once, an epoch has one
- * leader, and a core never fails.
+ * The rules and events of one protocol for a search. The search itself checks the rules that all protocols share: each
+ * position is decided once, each command is decided once, an epoch has one leader, and a core never fails.
  *
- * <p>Rules inspect a node through a view, which is an immutable copy of its state. To compare
- * different nodes, or the present with the past, they record {@link Facts}.
+ * <p>Rules inspect a node through a view, which is an immutable copy of its state. To compare different nodes, or the
+ * present with the past, they record {@link Facts}.
  *
  * @param <M> its messages
- * @param <V> the view of a node for rules: immutable, with {@code equals}, and without a reference
- *     to the core
+ * @param <V> the view of a node for rules: immutable, with {@code equals}, and without a reference to the core
  */
 public interface SearchedProtocol<M, V> extends CoreFactory<M> {
 
@@ -35,8 +33,8 @@ public interface SearchedProtocol<M, V> extends CoreFactory<M> {
     Facts check(NodeId node, V view, Facts facts);
 
     /**
-     * Checks that a message relies only on durable state, so that its sender would not contradict
-     * it after a crash at this moment.
+     * Checks that a message relies only on durable state, so that its sender would not contradict it after a crash at
+     * this moment.
      *
      * @param recovered the sender as it would recover
      * @throws RuleBroken if the message relies on state that is not durable
@@ -52,30 +50,27 @@ public interface SearchedProtocol<M, V> extends CoreFactory<M> {
     void checkDurable(List<V> recovered, Facts facts);
 
     /**
-     * Triggers an election timeout at a node that does not lead. If the node begins its election
-     * with a pre-vote, this method also makes that pre-vote succeed.
+     * Triggers an election timeout at a node that does not lead. If the node begins its election with a pre-vote, this
+     * method also makes that pre-vote succeed.
      */
     void timeOut(SearchedNode<M> node);
 
-    /**
-     * Lets a short time pass: enough for a leader to send heartbeats, but less than an election
-     * timeout.
-     */
+    /** Lets a short time pass: enough for a leader to send heartbeats, but less than an election timeout. */
     default void pulse(SearchedNode<M> node) {
         node.take(new Input.Tick<>());
     }
 
     /**
-     * Whether the search delivers this message. False for messages that affect only when things
-     * happen, such as pre-vote requests and their replies.
+     * Whether the search delivers this message. False for messages that affect only when things happen, such as
+     * pre-vote requests and their replies.
      */
     default boolean isBrought(M message) {
         return true;
     }
 
     /**
-     * Whether a field of the core's objects only measures time, or only serves tests. States that
-     * differ in nothing else count as one.
+     * Whether a field of the core's objects only measures time, or only serves tests. States that differ in nothing
+     * else count as one.
      */
     boolean isIgnored(String fieldName);
 

@@ -29,14 +29,14 @@ final class Transition<V> {
     final Seen<V> seen;
 
     /**
-     * The invariant violation that this event caused within the node itself, whatever the states of
-     * the other nodes; null if there is none.
+     * The invariant violation that this event caused within the node itself, whatever the states of the other nodes;
+     * null if there is none.
      */
     final @Nullable String broken;
 
     /**
-     * Caches the result of checking the invariants on this transition: maps the ID of the {@link
-     * Facts} before it to the ID of the facts after it.
+     * Caches the result of checking the invariants on this transition: maps the ID of the {@link Facts} before it to
+     * the ID of the facts after it.
      */
     final Map<Integer, Integer> factsAfter = new HashMap<>();
 

@@ -23,9 +23,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 
 /**
- * Compares the replicas of a {@link SimApplication} with a reference state machine, which applies
- * the commands one at a time and never restarts. Each decided command consists of a number that
- * identifies the simulated client's operation, followed by the application's command.
+ * Compares the replicas of a {@link SimApplication} with a reference state machine, which applies the commands one at a
+ * time and never restarts. Each decided command consists of a number that identifies the simulated client's operation,
+ * followed by the application's command.
  */
 final class ApplicationCheck {
 
@@ -80,14 +80,13 @@ final class ApplicationCheck {
     }
 
     /**
-     * Creates the replica of the application that runs in {@code process}, and restores it from the
-     * node's durable state.
+     * Creates the replica of the application that runs in {@code process}, and restores it from the node's durable
+     * state.
      */
     Replica replica(SimProcess process, SimCluster cluster) {
-        Optional<SimServer.Instance> server =
-                application instanceof SimServer code
-                        ? Optional.of(code.boot(new SimHost(process, cluster)))
-                        : Optional.empty();
+        Optional<SimServer.Instance> server = application instanceof SimServer code
+                ? Optional.of(code.boot(new SimHost(process, cluster)))
+                : Optional.empty();
         Replica replica = new Replica(process.id(), server);
         replica.restore(process.durableState().application());
         return replica;
@@ -101,13 +100,11 @@ final class ApplicationCheck {
         private Replica(NodeId node, Optional<SimServer.Instance> server) {
             this.node = node;
             this.server = server;
-            this.machine =
-                    server.map(SimServer.Instance::machine).orElseGet(application::newMachine);
+            this.machine = server.map(SimServer.Instance::machine).orElseGet(application::newMachine);
         }
 
         void onEngineStarted(ConsensusEngine engine, SimWorkload workload) {
-            server.ifPresent(
-                    code -> code.start(new ServerEngine(engine, workload, ApplicationCheck.this)));
+            server.ifPresent(code -> code.start(new ServerEngine(engine, workload, ApplicationCheck.this)));
         }
 
         boolean isKnownToAll() {
@@ -140,8 +137,7 @@ final class ApplicationCheck {
             Image image = imageOf(machine);
             for (int i = 0; i < decisions.size(); i++) {
                 Decision decision = decisions.get(i);
-                Expected expected =
-                        byPosition.computeIfAbsent(decision.position(), first -> expect(decision));
+                Expected expected = byPosition.computeIfAbsent(decision.position(), first -> expect(decision));
                 require(isSameResult(expected.result(), results.get(i)), "result", decision);
                 require(
                         i + 1 < decisions.size()
@@ -155,13 +151,12 @@ final class ApplicationCheck {
 
         private void require(boolean equal, String what, Decision decision) {
             if (!equal) {
-                world.fail(
-                        "the application is not deterministic: node "
-                                + node
-                                + " has another "
-                                + what
-                                + " at position "
-                                + decision.position());
+                world.fail("the application is not deterministic: node "
+                        + node
+                        + " has another "
+                        + what
+                        + " at position "
+                        + decision.position());
             }
         }
     }
@@ -181,10 +176,7 @@ final class ApplicationCheck {
 
     private static Decision withoutNumber(Decision decision) {
         Bytes command = decision.command();
-        return new Decision(
-                decision.position(),
-                decision.epoch(),
-                command.slice(Integer.BYTES, command.size()));
+        return new Decision(decision.position(), decision.epoch(), command.slice(Integer.BYTES, command.size()));
     }
 
     private static Image imageOf(StateMachine machine) {

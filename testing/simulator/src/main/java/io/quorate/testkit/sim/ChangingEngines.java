@@ -43,10 +43,7 @@ final class ChangingEngines implements EngineExtension {
     private final EngineChanges changes;
     private final SimRandom random;
 
-    /**
-     * For each generation (the period between two engine changes), the newest membership that was
-     * confirmed in it.
-     */
+    /** For each generation (the period between two engine changes), the newest membership that was confirmed in it. */
     private final TreeMap<Integer, Membership> confirmed = new TreeMap<>();
 
     ChangingEngines(SimCluster cluster, EngineChanges changes) {
@@ -80,8 +77,7 @@ final class ChangingEngines implements EngineExtension {
     // ---- the engine of a node ----
 
     @Override
-    public Group create(
-            SimProcess process, EngineContext context, SimLanes unused, SimRandom ofProcess) {
+    public Group create(SimProcess process, EngineContext context, SimLanes unused, SimRandom ofProcess) {
         SimRandom streams = ofProcess.split("changes");
         int[] created = {0};
         Supplier<SimLanes> lanes = () -> new SimLanes(process, world, streams.split(created[0]++));
@@ -89,10 +85,9 @@ final class ChangingEngines implements EngineExtension {
         for (EngineChanges.Kind kind : changes.kinds().values()) {
             providers.add(new Simulated(kind.provider(), kind.simulation(), lanes));
         }
-        Group group =
-                GroupBuilder.of(context, changes.first(), new Engines(providers, name -> Map.of()))
-                        .lanes(name -> new SimLanes(process, world, streams.split(name)))
-                        .build();
+        Group group = GroupBuilder.of(context, changes.first(), new Engines(providers, name -> Map.of()))
+                .lanes(name -> new SimLanes(process, world, streams.split(name)))
+                .build();
         SwitchableEngine engine = group.switchable();
         engine.addListener(event -> onEvent(process, engine, event));
         return group;
@@ -127,20 +122,16 @@ final class ChangingEngines implements EngineExtension {
     @Override
     public Consumer<Membership> onMembershipRequested(Group group) {
         Optional<Generation> requestedIn = group.generations().generation();
-        return members ->
-                requestedIn.ifPresent(generation ->
-                        confirmed.merge(generation.number(), members, ChangingEngines::newer));
+        return members -> requestedIn.ifPresent(
+                generation -> confirmed.merge(generation.number(), members, ChangingEngines::newer));
     }
 
     private static Membership newer(Membership one, Membership other) {
         return one.version() > other.version() ? one : other;
     }
 
-    /**
-     * An engine that runs a simulation's cores on simulated lanes, under the real provider's name.
-     */
-    private record Simulated(
-            EngineProvider real, Simulation<?> simulation, Supplier<SimLanes> lanes)
+    /** An engine that runs a simulation's cores on simulated lanes, under the real provider's name. */
+    private record Simulated(EngineProvider real, Simulation<?> simulation, Supplier<SimLanes> lanes)
             implements EngineProvider {
 
         @Override
@@ -178,19 +169,17 @@ final class ChangingEngines implements EngineExtension {
 
     @Override
     public void start() {
-        world.timeline.after(
-                random.exponential(MEAN_INTERVAL_NANOS),
-                () -> {
-                    if (changes.isRequested() && !cluster.haveFaultsStopped()) {
-                        requestChange();
-                        start();
-                    }
-                });
+        world.timeline.after(random.exponential(MEAN_INTERVAL_NANOS), () -> {
+            if (changes.isRequested() && !cluster.haveFaultsStopped()) {
+                requestChange();
+                start();
+            }
+        });
     }
 
     private void requestChange() {
-        String next =
-                new ArrayList<>(changes.kinds().keySet()).get(random.below(changes.kinds().size()));
+        String next = new ArrayList<>(changes.kinds().keySet())
+                .get(random.below(changes.kinds().size()));
         boolean leavesOutStopped = random.chance(0.5);
         Set<NodeId> stopped = new HashSet<>();
         List<SimProcess> leaders = new ArrayList<>();
@@ -215,23 +204,21 @@ final class ChangingEngines implements EngineExtension {
         }
         stopped.removeIf(node -> !engine.status().membership().contains(node));
         EngineChange change = EngineChange.to(next).without(leavesOutStopped ? stopped : Set.of());
-        at.log("is asked for engine " + next + "; members left out: ", change.without().size());
+        at.log(
+                "is asked for engine " + next + "; members left out: ",
+                change.without().size());
         changes.count("asked");
-        at.run(() ->
-                engine.changeEngine(change)
-                        .whenComplete((done, failure) -> onCompleted(at, failure)));
+        at.run(() -> engine.changeEngine(change).whenComplete((done, failure) -> onCompleted(at, failure)));
     }
 
     /**
-     * Requests that all nodes become members, concurrently with an engine change. An engine change
-     * first checks that every member can run the new engine, so this tests nodes that join after
-     * that check.
+     * Requests that all nodes become members, concurrently with an engine change. An engine change first checks that
+     * every member can run the new engine, so this tests nodes that join after that check.
      */
     private void addAllNodes(SimProcess at, SwitchableEngine engine) {
         Consumer<Membership> onConfirmed = onMembershipRequested(at.group());
-        MembershipChange all =
-                new MembershipChange(
-                        engine.status().membership().version(), cluster.members().members());
+        MembershipChange all = new MembershipChange(
+                engine.status().membership().version(), cluster.members().members());
         at.run(() -> engine.changeMembership(all).thenAccept(onConfirmed));
     }
 
@@ -243,9 +230,7 @@ final class ChangingEngines implements EngineExtension {
             changes.count("failed with " + known.error().getClass().getSimpleName());
             at.node().log("did not change its engine: " + known.getMessage());
         } else {
-            world.fail(
-                    "node " + at.id() + " failed an engine change with an unexpected exception",
-                    cause);
+            world.fail("node " + at.id() + " failed an engine change with an unexpected exception", cause);
         }
     }
 }

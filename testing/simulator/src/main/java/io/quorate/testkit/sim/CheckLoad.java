@@ -103,9 +103,7 @@ final class CheckLoad {
     boolean haveAllCaughtUp() {
         return cluster.nodes().stream()
                 .map(SimNode::process)
-                .allMatch(process ->
-                        process != null
-                                && process.machineState().position() >= oracle.lastCommand());
+                .allMatch(process -> process != null && process.machineState().position() >= oracle.lastCommand());
     }
 
     void stop() {
@@ -142,7 +140,8 @@ final class CheckLoad {
     }
 
     /** The process that leads the newest epoch, if any does. */
-    @Nullable SimProcess leader() {
+    @Nullable
+    SimProcess leader() {
         SimProcess newest = null;
         long epoch = -1;
         for (SimNode node : cluster.nodes()) {

@@ -3,8 +3,8 @@ package io.quorate.testkit.sim;
 import io.quorate.api.NodeId;
 
 /**
- * An invariant of one protocol that spans the cores of all nodes. One instance sees one world (a
- * simulated run) from its beginning to its end, so it may remember what it saw.
+ * An invariant of one protocol that spans the cores of all nodes. One instance sees one world (a simulated run) from
+ * its beginning to its end, so it may remember what it saw.
  *
  * @param <M> the protocol's messages
  */

@@ -7,8 +7,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated machine, as faults see it: a disk, a clock, and the process that currently runs on
- * it, if any. Internal.
+ * A simulated machine, as faults see it: a disk, a clock, and the process that currently runs on it, if any. Internal.
  *
  * @hidden
  */

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
 /**
- * One run of a process on a {@link Computer}, from its boot until it stops or crashes. All its
- * effects on the world pass through {@link #effect}, where it may crash. Internal.
+ * One run of a process on a {@link Computer}, from its boot until it stops or crashes. All its effects on the world
+ * pass through {@link #effect}, where it may crash. Internal.
  *
  * @hidden
  */
@@ -131,9 +131,7 @@ public abstract class ComputerProcess {
         run(first);
     }
 
-    /**
-     * Runs a task of this process. A simulated crash aborts the task; any other exception is a bug.
-     */
+    /** Runs a task of this process. A simulated crash aborts the task; any other exception is a bug. */
     public final void run(Runnable task) {
         if (dead) {
             return;
@@ -159,8 +157,8 @@ public abstract class ComputerProcess {
     protected void onSend(Envelope envelope) {}
 
     /**
-     * Schedules a crash just before the {@code number}-th call of {@link #effect} from now,
-     * counting only disk calls if {@code onDisk}. A {@code number} of 0 cancels the crash.
+     * Schedules a crash just before the {@code number}-th call of {@link #effect} from now, counting only disk calls if
+     * {@code onDisk}. A {@code number} of 0 cancels the crash.
      */
     protected final void dieAtEffect(int number, boolean onDisk) {
         effectsLeft = number;

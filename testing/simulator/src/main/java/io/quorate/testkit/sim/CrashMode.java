@@ -10,10 +10,7 @@ public enum CrashMode {
     LOSE_ALL,
     /** A prefix of each file's writes survives. The last of them may be cut at any byte. */
     KEEP_PREFIX,
-    /**
-     * Any sectors of any write may survive. The others keep their old content, or are zero where
-     * the file grew.
-     */
+    /** Any sectors of any write may survive. The others keep their old content, or are zero where the file grew. */
     KEEP_SECTORS,
     /** As {@link #KEEP_SECTORS}, but lost sectors may contain garbage. */
     LEAVE_GARBAGE;

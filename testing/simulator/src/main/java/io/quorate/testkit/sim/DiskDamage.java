@@ -17,13 +17,12 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Damages the disks of nodes that are set up to repair such damage, and checks the outcome of each
- * repair.
+ * Damages the disks of nodes that are set up to repair such damage, and checks the outcome of each repair.
  *
- * <p>Damage cannot be repaired if it hits both copies of a file, the end of a log after a crash, or
- * every copy of a command. The node must then refuse to start. So that the run can continue, the
- * node gets its undamaged disk back, which is safe because it has not run since the damage. A node
- * that refuses to start after any other damage fails the simulation.
+ * <p>Damage cannot be repaired if it hits both copies of a file, the end of a log after a crash, or every copy of a
+ * command. The node must then refuse to start. So that the run can continue, the node gets its undamaged disk back,
+ * which is safe because it has not run since the damage. A node that refuses to start after any other damage fails the
+ * simulation.
  */
 final class DiskDamage implements RepairExtension {
 
@@ -32,23 +31,18 @@ final class DiskDamage implements RepairExtension {
     /**
      * A copy of a node's disk and state, taken before they were damaged.
      *
-     * @param isRepairable whether the node must be able to repair the damage: the simulation then
-     *     fails if the node refuses to start
-     * @param epoch the newest epoch that is certainly on the disk, and that a repair must not
-     *     forget
+     * @param isRepairable whether the node must be able to repair the damage: the simulation then fails if the node
+     *     refuses to start
+     * @param epoch the newest epoch that is certainly on the disk, and that a repair must not forget
      */
-    private record Before(
-            SimDisk.Image image, MachineState state, boolean isRepairable, long epoch) {}
+    private record Before(SimDisk.Image image, MachineState state, boolean isRepairable, long epoch) {}
 
     private final World world;
     private final SimCluster cluster;
     private final LogFormat format;
     private final SimRandom random;
 
-    /**
-     * For each node, the {@link SimRepair} that repairs the storage of its most recently started
-     * process.
-     */
+    /** For each node, the {@link SimRepair} that repairs the storage of its most recently started process. */
     private final Map<NodeId, SimRepair> repairs = new TreeMap<>();
 
     private final Map<NodeId, Before> damaged = new TreeMap<>();
@@ -73,14 +67,12 @@ final class DiskDamage implements RepairExtension {
     @Override
     public void start() {
         if (isOn() && !cluster.haveFaultsStopped()) {
-            world.timeline.after(
-                    random.exponential(world.swarm.crashEveryNanos),
-                    () -> {
-                        if (!cluster.haveFaultsStopped()) {
-                            damageOne(cluster.node(random.below(cluster.size())));
-                        }
-                        start();
-                    });
+            world.timeline.after(random.exponential(world.swarm.crashEveryNanos), () -> {
+                if (!cluster.haveFaultsStopped()) {
+                    damageOne(cluster.node(random.below(cluster.size())));
+                }
+                start();
+            });
         }
     }
 
@@ -94,8 +86,8 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Damages one node's disk. Only the node with the highest ID gets damage that may go unnoticed
-     * and cannot be undone, since only that node is allowed to stay down for good.
+     * Damages one node's disk. Only the node with the highest ID gets damage that may go unnoticed and cannot be
+     * undone, since only that node is allowed to stay down for good.
      */
     private void damageOne(SimNode node) {
         SimProcess process = node.process();
@@ -105,11 +97,7 @@ final class DiskDamage implements RepairExtension {
         }
         if (isLast(node) && runs && random.chance(0.5)) {
             silentlyDamaged.add(node.id());
-            harm(
-                    node,
-                    name -> !name.matches(".*[.]tmp|reception.*|copy-of-note.*"),
-                    Harm.FLIP,
-                    Harm.LOSS);
+            harm(node, name -> !name.matches(".*[.]tmp|reception.*|copy-of-note.*"), Harm.FLIP, Harm.LOSS);
         } else if (runs && random.chance(0.7)) {
             stopAndHarm(node, true);
         } else if (process == null || runs) {
@@ -118,8 +106,7 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Stops a node cleanly and damages its files, but spares the redundant copies that a repair
-     * needs.
+     * Stops a node cleanly and damages its files, but spares the redundant copies that a repair needs.
      *
      * @param losesData whether the node's log is damaged too, and its state may be lost
      */
@@ -129,8 +116,7 @@ final class DiskDamage implements RepairExtension {
         node.stopFaults();
         process.stop();
         node.makeDurable(process.machineState());
-        boolean isRepairable =
-                !silentlyDamaged.contains(node.id()) && (!cluster.disksFail() || areAllDamaged);
+        boolean isRepairable = !silentlyDamaged.contains(node.id()) && (!cluster.disksFail() || areAllDamaged);
         damaged.put(
                 node.id(),
                 new Before(
@@ -144,10 +130,8 @@ final class DiskDamage implements RepairExtension {
         }
         harm(
                 node,
-                name ->
-                        name.matches("manifest|note-[0-9]+|snapshot-[0-9a-f-]+")
-                                && (!name.startsWith("snapshot")
-                                        || (isRepairable && !hasLostHeaderCopy(node, name))),
+                name -> name.matches("manifest|note-[0-9]+|snapshot-[0-9a-f-]+")
+                        && (!name.startsWith("snapshot") || (isRepairable && !hasLostHeaderCopy(node, name))),
                 Harm.values());
         if (losesData && random.chance(0.3)) {
             world.stats.count(Metric.STATES_LOST);
@@ -157,8 +141,8 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Whether the copy of a snapshot's header is missing after a failed write. Without the copy, a
-     * damaged snapshot cannot be repaired.
+     * Whether the copy of a snapshot's header is missing after a failed write. Without the copy, a damaged snapshot
+     * cannot be repaired.
      */
     private boolean hasLostHeaderCopy(SimNode node, String snapshot) {
         String group = snapshot.substring(snapshot.indexOf('-') + 1, snapshot.lastIndexOf('-'));
@@ -166,18 +150,16 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Crashes a node and deletes some of its files, which the node always notices. The node with
-     * the highest ID, which alone may be lost for good, also gets a flipped bit. No other node gets
-     * one, since a flip at the end of the log looks like a torn write and goes unnoticed.
+     * Crashes a node and deletes some of its files, which the node always notices. The node with the highest ID, which
+     * alone may be lost for good, also gets a flipped bit. No other node gets one, since a flip at the end of the log
+     * looks like a torn write and goes unnoticed.
      */
     private void crashAndHarm(SimNode node) {
         SimProcess process = node.process();
         if (process != null) {
             process.die(node.drawCrashMode());
         }
-        Before first =
-                damaged.getOrDefault(
-                        node.id(), new Before(node.disk().image(), node.durable(), false, 0));
+        Before first = damaged.getOrDefault(node.id(), new Before(node.disk().image(), node.durable(), false, 0));
         damaged.put(node.id(), new Before(first.image, first.state, false, first.epoch));
         harm(node, name -> name.endsWith(".wal") || name.equals("synced"), Harm.LOSS);
         if (random.chance(0.3)) {
@@ -212,8 +194,7 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Damages the disks of all nodes after they have converged. One node keeps its log and its
-     * state.
+     * Damages the disks of all nodes after they have converged. One node keeps its log and its state.
      *
      * @return false if this simulated run has no such damage
      */
@@ -265,10 +246,7 @@ final class DiskDamage implements RepairExtension {
         return repairOf(process.id()).awaitedPosition();
     }
 
-    /**
-     * Begins the repair. If this simulated run injects crashes, the process may die at any write of
-     * the repair.
-     */
+    /** Begins the repair. If this simulated run injects crashes, the process may die at any write of the repair. */
     @Override
     public void repair(SimProcess process, ConsensusError.Corrupt damage) {
         if (world.swarm.has(Fault.CRASH) && random.chance(0.4)) {
@@ -282,12 +260,7 @@ final class DiskDamage implements RepairExtension {
     public void onEngineStarted(SimProcess process, ConsensusEngine engine) {
         Before before = damaged.remove(process.id());
         if (before != null && engine.status().epoch() < before.epoch) {
-            world.fail(
-                    "node "
-                            + process.id()
-                            + " has forgotten epoch "
-                            + before.epoch
-                            + " in its repair");
+            world.fail("node " + process.id() + " has forgotten epoch " + before.epoch + " in its repair");
         }
         repairOf(process.id()).startScrubbing(engine);
     }
@@ -344,14 +317,14 @@ final class DiskDamage implements RepairExtension {
     }
 
     /**
-     * Whether a peer can supply the position that the repair of {@code node} waits for. The peer
-     * must hold the logs of the same engine generations as the node, and must lead or have applied
-     * the position.
+     * Whether a peer can supply the position that the repair of {@code node} waits for. The peer must hold the logs of
+     * the same engine generations as the node, and must lead or have applied the position.
      */
     private boolean canPeerServe(SimNode node, long awaited) {
         for (SimNode peer : cluster.nodes()) {
             ConsensusEngine engine = peer.engine();
-            if (engine != null && repairOf(peer.id()).logs().equals(repairOf(node.id()).logs())) {
+            if (engine != null
+                    && repairOf(peer.id()).logs().equals(repairOf(node.id()).logs())) {
                 EngineStatus status = engine.status();
                 if (status.membership().contains(node.id())
                         && (status.leading()

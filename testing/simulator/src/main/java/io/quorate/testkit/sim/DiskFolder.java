@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A second directory on a simulated disk, which shares the disk's faults. The names of its files
- * contain a marker that distinguishes them from the storage's files.
+ * A second directory on a simulated disk, which shares the disk's faults. The names of its files contain a marker that
+ * distinguishes them from the storage's files.
  */
 record DiskFolder(Disk disk) implements Disk {
     private static final String MARK = "@";

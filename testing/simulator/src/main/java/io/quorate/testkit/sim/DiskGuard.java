@@ -22,9 +22,6 @@ public interface DiskGuard {
     /** Lets every call pass. */
     DiskGuard NONE = (call, name) -> {};
 
-    /**
-     * Called before the call has any effect. An exception prevents the effect: this is how
-     * simulated nodes die.
-     */
+    /** Called before the call has any effect. An exception prevents the effect: this is how simulated nodes die. */
     void enter(Call call, String name) throws IOException;
 }

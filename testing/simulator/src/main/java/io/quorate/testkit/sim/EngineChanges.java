@@ -5,15 +5,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The engines that a simulation changes between; see {@link Simulation#changing}. One instance
- * counts the events of all the worlds that use it.
+ * The engines that a simulation changes between; see {@link Simulation#changing}. One instance counts the events of all
+ * the worlds that use it.
  */
 public final class EngineChanges {
 
-    /**
-     * An engine's simulation, and its real provider, which writes the first records of a new
-     * generation.
-     */
+    /** An engine's simulation, and its real provider, which writes the first records of a new generation. */
     record Kind(EngineProvider provider, Simulation<?> simulation) {}
 
     private final TreeMap<String, Kind> kinds = new TreeMap<>();
@@ -21,9 +18,7 @@ public final class EngineChanges {
     private final String first;
     private boolean isRequested = true;
 
-    /**
-     * @param first the name of the engine that groups begin with
-     */
+    /** @param first the name of the engine that groups begin with */
     public EngineChanges(String first) {
         this.first = first;
     }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Supplies the engines of one world: {@link FixedEngine} runs one protocol throughout, and {@link
- * ChangingEngines} changes it while the group runs.
+ * Supplies the engines of one world: {@link FixedEngine} runs one protocol throughout, and {@link ChangingEngines}
+ * changes it while the group runs.
  */
 interface EngineExtension {
 
@@ -18,8 +18,8 @@ interface EngineExtension {
     Group create(SimProcess process, EngineContext context, SimLanes lanes, SimRandom random);
 
     /**
-     * Whether the engine is changed while the group runs. If so, the simulator does not observe the
-     * protocol cores, and the {@link Oracle} learns decisions from the state machines.
+     * Whether the engine is changed while the group runs. If so, the simulator does not observe the protocol cores, and
+     * the {@link Oracle} learns decisions from the state machines.
      */
     boolean isChanging();
 
@@ -30,17 +30,14 @@ interface EngineExtension {
     default void onStopped(NodeId node) {}
 
     /**
-     * Called before a membership change is requested. Returns the callback that receives the new
-     * membership once the change is confirmed.
+     * Called before a membership change is requested. Returns the callback that receives the new membership once the
+     * change is confirmed.
      */
     default Consumer<Membership> onMembershipRequested(Group group) {
         return confirmed -> {};
     }
 
-    /**
-     * The log format of the named engine. {@code first} is the format of the engine that the world
-     * began with.
-     */
+    /** The log format of the named engine. {@code first} is the format of the engine that the world began with. */
     default Optional<LogFormat> logFormat(String engine, LogFormat first) {
         return Optional.of(first);
     }

@@ -22,8 +22,8 @@ public enum Fault {
     /** Processes die, also between any two effects, and start again. */
     CRASH,
     /**
-     * A crash loses, tears or garbles data that was not synced. Without this fault, all data
-     * written to the disk survives a crash.
+     * A crash loses, tears or garbles data that was not synced. Without this fault, all data written to the disk
+     * survives a crash.
      */
     POWER_LOSS,
     /** State machines come back from a crash at an earlier position. */
@@ -39,13 +39,13 @@ public enum Fault {
     /** One node's disk is replaced by an empty one, or by an old copy of itself. */
     AMNESIA,
     /**
-     * A storage has the same id at every boot, so peers cannot detect that its disk was replaced.
-     * No protocol survives this together with {@link #AMNESIA}, so it is only injected on request.
+     * A storage has the same id at every boot, so peers cannot detect that its disk was replaced. No protocol survives
+     * this together with {@link #AMNESIA}, so it is only injected on request.
      */
     DISGUISE,
     /**
-     * Each sync takes as long as an election timeout. Several nodes may then never agree on a
-     * leader, so this fault is only injected on request.
+     * Each sync takes as long as an election timeout. Several nodes may then never agree on a leader, so this fault is
+     * only injected on request.
      */
     SLOW_DISK;
 

@@ -24,12 +24,9 @@ final class FixedEngine<M> implements EngineExtension {
     }
 
     @Override
-    public Group create(
-            SimProcess process, EngineContext context, SimLanes lanes, SimRandom random) {
+    public Group create(SimProcess process, EngineContext context, SimLanes lanes, SimRandom random) {
         UnaryOperator<ProtocolCore<M>> observer = core -> observe(core, process);
-        return GroupBuilder.of(
-                        context,
-                        own -> simulation.engine(SimCluster.PROVIDER.name(), observer, own, lanes))
+        return GroupBuilder.of(context, own -> simulation.engine(SimCluster.PROVIDER.name(), observer, own, lanes))
                 .lanes(name -> new SimLanes(process, cluster.world(), random.split(name)))
                 .build();
     }

@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A world of bare {@linkplain Computer machines}: it has time, a network and faults, and leaves it
- * to its user what runs on the machines and what is checked. Internal.
+ * A world of bare {@linkplain Computer machines}: it has time, a network and faults, and leaves it to its user what
+ * runs on the machines and what is checked. Internal.
  *
  * @hidden
  */
@@ -57,10 +57,7 @@ public final class Fleet {
      * @param taskNanos the mean time of a task on a machine's lanes
      */
     public void startOnLinks(
-            List<? extends Computer> all,
-            List<List<Long>> roundTripNanos,
-            long bytesPerSecond,
-            long taskNanos) {
+            List<? extends Computer> all, List<List<Long>> roundTripNanos, long bytesPerSecond, long taskNanos) {
         machines = all;
         world.taskNanos = taskNanos;
         network = SimNetwork.between(world, all);

@@ -8,8 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.Effects;
 
 /**
- * Passes every effect of a core on to its host. A subclass overrides the effects that it observes
- * or changes.
+ * Passes every effect of a core on to its host. A subclass overrides the effects that it observes or changes.
  *
  * @param <M> the protocol's messages
  */

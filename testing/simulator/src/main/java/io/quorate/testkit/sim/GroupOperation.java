@@ -1,9 +1,6 @@
 package io.quorate.testkit.sim;
 
-/**
- * What an operator asks of a group of five; see {@link Simulation#operating(GroupOperation,
- * LastingCondition)}.
- */
+/** What an operator asks of a group of five; see {@link Simulation#operating(GroupOperation, LastingCondition)}. */
 public enum GroupOperation {
     /** Adds a healthy node as a voter. */
     ADD,
@@ -11,9 +8,7 @@ public enum GroupOperation {
     PROMOTE,
     /** Removes a healthy follower. */
     REMOVE,
-    /**
-     * Removes the node that has the {@link LastingCondition}, and adds a healthy one as a voter.
-     */
+    /** Removes the node that has the {@link LastingCondition}, and adds a healthy one as a voter. */
     REPLACE,
     /** Lets another voter lead. */
     HAND_OVER,
@@ -24,13 +19,13 @@ public enum GroupOperation {
     DIGEST,
 
     /**
-     * Takes the steps of a backup at a healthy follower: a linearizable read, and then a snapshot
-     * with all that it has seen.
+     * Takes the steps of a backup at a healthy follower: a linearizable read, and then a snapshot with all that it has
+     * seen.
      */
     BACKUP,
     /**
-     * Changes to another engine of {@link Simulation#changing}. It needs every member, so it may
-     * also be refused with a message that names the node.
+     * Changes to another engine of {@link Simulation#changing}. It needs every member, so it may also be refused with a
+     * message that names the node.
      */
     CHANGE_ENGINE
 }

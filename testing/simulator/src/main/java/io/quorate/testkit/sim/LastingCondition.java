@@ -1,8 +1,8 @@
 package io.quorate.testkit.sim;
 
 /**
- * What is the case from before a {@link GroupOperation} until after it, while the group has a
- * healthy quorum. Each comes with a light load, on links of any length and bandwidth.
+ * What is the case from before a {@link GroupOperation} until after it, while the group has a healthy quorum. Each
+ * comes with a light load, on links of any length and bandwidth.
  */
 public enum LastingCondition {
     /** 3,000 small commands a second, or as many as fill half of each link. */
@@ -19,8 +19,6 @@ public enum LastingCondition {
     FOLLOWER_FAR,
     /** One follower is cut off from all others. */
     FOLLOWER_DOWN,
-    /**
-     * The links of one follower are too thin for the load, so it falls further and further behind.
-     */
+    /** The links of one follower are too thin for the load, so it falls further and further behind. */
     FOLLOWER_BEHIND
 }

@@ -38,22 +38,19 @@ final class LinkCheck {
         }
         world.trace.log(-1, "checks " + rule);
         SimNode follower = cluster.node((leader.node().index() + 1) % cluster.size());
-        Runnable check =
-                switch (rule) {
-                    case STEADY_LOAD -> () -> steadyLoad(leader);
-                    case CATCH_UP -> () -> catchUp(leader, follower);
-                    case SILENT_LEADER -> () -> silentLeader(leader);
-                    case DEAD_LEADER -> () -> deadLeader(leader);
-                    case FAR_VOTER -> () -> farVoter(leader);
-                    case BROKEN_LINK -> () -> brokenLink(leader, follower);
-                    case HUNG_DISK -> () -> hungDisk(leader);
-                    case HUB -> () -> hub(follower);
-                    case STALE_HUB -> () -> staleHub(leader, follower);
-                    case FOLLOWER_FALLS_BEHIND ->
-                            () -> thinLink(leader, follower, QueueCheck::fallBehind);
-                    case FOLLOWER_COMES_BACK ->
-                            () -> thinLink(leader, follower, QueueCheck::comeBack);
-                };
+        Runnable check = switch (rule) {
+            case STEADY_LOAD -> () -> steadyLoad(leader);
+            case CATCH_UP -> () -> catchUp(leader, follower);
+            case SILENT_LEADER -> () -> silentLeader(leader);
+            case DEAD_LEADER -> () -> deadLeader(leader);
+            case FAR_VOTER -> () -> farVoter(leader);
+            case BROKEN_LINK -> () -> brokenLink(leader, follower);
+            case HUNG_DISK -> () -> hungDisk(leader);
+            case HUB -> () -> hub(follower);
+            case STALE_HUB -> () -> staleHub(leader, follower);
+            case FOLLOWER_FALLS_BEHIND -> () -> thinLink(leader, follower, QueueCheck::fallBehind);
+            case FOLLOWER_COMES_BACK -> () -> thinLink(leader, follower, QueueCheck::comeBack);
+        };
         check.run();
         load.stop();
         cluster.network().heal();
@@ -70,15 +67,10 @@ final class LinkCheck {
         }
         load.await("the followers do not keep up", PATIENCE, load::haveAllCaughtUp);
         requireSameLeader(leader, epoch, "under a steady load");
-        requireOnce(
-                links.payloadBytes() - before,
-                written * (cluster.size() - 1),
-                "under a steady load");
+        requireOnce(links.payloadBytes() - before, written * (cluster.size() - 1), "under a steady load");
     }
 
-    /**
-     * Writes a large command and many small ones at once, waits for them, and returns their size.
-     */
+    /** Writes a large command and many small ones at once, waits for them, and returns their size. */
     private long writeBurst() {
         int open = load.outstanding();
         int failures = load.failures();
@@ -90,17 +82,13 @@ final class LinkCheck {
         }
         load.await("commands have no outcome", PATIENCE, () -> load.outstanding() <= open);
         if (load.failures() > failures) {
-            world.fail(
-                    (load.failures() - failures)
-                            + " commands fail on healthy links"
-                            + cluster.describe());
+            world.fail((load.failures() - failures) + " commands fail on healthy links" + cluster.describe());
         }
         return LARGE_BYTES + (long) small * SMALL_BYTES;
     }
 
     private void catchUp(SimProcess leader, SimNode follower) {
-        long downNanos =
-                2 * links.nanosFor(2L * LARGE_BYTES) + 8 * load.stepNanos() + 2 * SECOND_NANOS;
+        long downNanos = 2 * links.nanosFor(2L * LARGE_BYTES) + 8 * load.stepNanos() + 2 * SECOND_NANOS;
         long before = links.payloadBytes();
         long epoch = epochOf(leader);
         others(follower).forEach(other -> links.reset(follower.index(), other.index(), downNanos));
@@ -158,8 +146,7 @@ final class LinkCheck {
     private void hungDisk(SimProcess leader) {
         leader.node().slowDownSyncs(PATIENCE.toNanos());
         for (int i = 0; i < 3; i++) {
-            requireDecision(
-                    "while the leader's disk hangs", SECOND_NANOS / 10 + 4 * load.stepNanos());
+            requireDecision("while the leader's disk hangs", SECOND_NANOS / 10 + 4 * load.stepNanos());
         }
         leader.node().slowDownSyncs(0);
         leader.makeDurable(leader.machineState());
@@ -170,8 +157,7 @@ final class LinkCheck {
         for (SimNode one : others(hub)) {
             others(hub).forEach(other -> cluster.cut(one, other));
         }
-        requireDecision(
-                "while the nodes reach only a hub", 10 * SECOND_NANOS + 40 * load.stepNanos());
+        requireDecision("while the nodes reach only a hub", 10 * SECOND_NANOS + 40 * load.stepNanos());
     }
 
     private void staleHub(SimProcess leader, SimNode hub) {
@@ -204,12 +190,8 @@ final class LinkCheck {
 
     private void requireOnce(long sent, long needed, String when) {
         if (sent > COPIES_MAX * needed) {
-            world.fail(
-                    String.format(
-                            Locale.ROOT,
-                            "payloads cross healthy links %.1f times %s",
-                            (double) sent / needed,
-                            when));
+            world.fail(String.format(
+                    Locale.ROOT, "payloads cross healthy links %.1f times %s", (double) sent / needed, when));
         }
     }
 }

@@ -47,11 +47,7 @@ final class Nemesis {
         every("amnesia", Fault.AMNESIA, 4 * swarm.crashEveryNanos, this::replaceDisk);
         every("pause", Fault.PAUSE, swarm.pauseEveryNanos, this::pause);
         every("troubleDisk", Fault.DISK_ERROR, swarm.diskErrorEveryNanos, this::injectDiskErrors);
-        every(
-                "rot",
-                Fault.BIT_ROT,
-                4 * swarm.crashEveryNanos,
-                (node, random) -> diskLoss.flipBit());
+        every("rot", Fault.BIT_ROT, 4 * swarm.crashEveryNanos, (node, random) -> diskLoss.flipBit());
     }
 
     /** Injects no more faults. */
@@ -59,13 +55,9 @@ final class Nemesis {
         stopped = true;
     }
 
-    /**
-     * May schedule a crash shortly after a change of role or leader, where crashes find the most
-     * bugs.
-     */
+    /** May schedule a crash shortly after a change of role or leader, where crashes find the most bugs. */
     void onCoreEvent(ComputerProcess process, EngineEvent.Kind kind) {
-        boolean change =
-                kind == EngineEvent.Kind.ROLE_CHANGED || kind == EngineEvent.Kind.LEADER_CHANGED;
+        boolean change = kind == EngineEvent.Kind.ROLE_CHANGED || kind == EngineEvent.Kind.LEADER_CHANGED;
         boolean dies = changes.chance(swarm.crashAtChange);
         int effects = 1 + changes.below(8);
         if (change && dies && swarm.has(Fault.CRASH) && !stopped) {
@@ -95,15 +87,13 @@ final class Nemesis {
     }
 
     private void again(long meanNanos, Harm harm, SimRandom random) {
-        world.timeline.after(
-                random.exponential(meanNanos),
-                () -> {
-                    if (stopped) {
-                        return;
-                    }
-                    harm.to(machines.get(random.below(machines.size())), random);
-                    again(meanNanos, harm, random);
-                });
+        world.timeline.after(random.exponential(meanNanos), () -> {
+            if (stopped) {
+                return;
+            }
+            harm.to(machines.get(random.below(machines.size())), random);
+            again(meanNanos, harm, random);
+        });
     }
 
     private void crash(Computer node, SimRandom random) {
@@ -190,10 +180,7 @@ final class Nemesis {
         return Math.min(apart, nodes - apart) > reach;
     }
 
-    /**
-     * Holds back the messages of some nodes, one node after the other, and releases them in another
-     * order.
-     */
+    /** Holds back the messages of some nodes, one node after the other, and releases them in another order. */
     private void clog(Computer unused, SimRandom random) {
         long spread = swarm.partitionEveryNanos / 2;
         for (int i = 0; i < machines.size(); i++) {
@@ -242,12 +229,10 @@ final class Nemesis {
                 world.trace.log(link[0], "cannot reach n" + (link[1] + 1));
             }
         }
-        world.timeline.after(
-                random.exponential(swarm.partitionEveryNanos),
-                () -> {
-                    for (int[] link : links) {
-                        network.cut(link[0], link[1], false);
-                    }
-                });
+        world.timeline.after(random.exponential(swarm.partitionEveryNanos), () -> {
+            for (int[] link : links) {
+                network.cut(link[0], link[1], false);
+            }
+        });
     }
 }

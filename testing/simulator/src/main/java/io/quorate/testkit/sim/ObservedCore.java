@@ -14,10 +14,7 @@ import io.quorate.runtime.InvariantViolation;
 import io.quorate.runtime.ProtocolCore;
 import java.util.List;
 
-/**
- * A core that the simulator observes in every step: its input, its decisions, its status and its
- * failures.
- */
+/** A core that the simulator observes in every step: its input, its decisions, its status and its failures. */
 final class ObservedCore<M> implements ProtocolCore<M> {
 
     private static final int TEXT_MAX = 200;
@@ -32,9 +29,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     private long decidedInStatus;
     private boolean isStatusCheckDue;
 
-    /**
-     * @param afterStep runs after each step, before its effects take place
-     */
+    /** @param afterStep runs after each step, before its effects take place */
     ObservedCore(ProtocolCore<M> core, SimCluster cluster, SimProcess process, Runnable afterStep) {
         this.core = core;
         this.cluster = cluster;
@@ -182,8 +177,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     @Override
-    public void onSnapshotOffered(
-            NodeId from, M message, SnapshotInfo snapshot, Effects<M> effects) {
+    public void onSnapshotOffered(NodeId from, M message, SnapshotInfo snapshot, Effects<M> effects) {
         step(new Input.SnapshotOffered<>(from, message, snapshot), effects);
     }
 
@@ -193,8 +187,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     @Override
-    public void onSnapshotSent(
-            NodeId to, SnapshotInfo snapshot, boolean complete, Effects<M> effects) {
+    public void onSnapshotSent(NodeId to, SnapshotInfo snapshot, boolean complete, Effects<M> effects) {
         step(new Input.SnapshotSent<>(to, snapshot, complete), effects);
     }
 
@@ -225,8 +218,8 @@ final class ObservedCore<M> implements ProtocolCore<M> {
     }
 
     /**
-     * Checks the core's status. Runs whenever the host reads the status, and in each step in which
-     * the core reports an event.
+     * Checks the core's status. Runs whenever the host reads the status, and in each step in which the core reports an
+     * event.
      */
     private void checkStatus(CoreStatus status) {
         if (status.leading()) {
@@ -234,12 +227,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
         }
         if (status.decided() < decidedInStatus) {
             world.fail(
-                    "node "
-                            + node.id()
-                            + " had decided "
-                            + decidedInStatus
-                            + ", and now reports "
-                            + status.decided());
+                    "node " + node.id() + " had decided " + decidedInStatus + ", and now reports " + status.decided());
         }
         decidedInStatus = status.decided();
     }
@@ -249,10 +237,7 @@ final class ObservedCore<M> implements ProtocolCore<M> {
         return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "…";
     }
 
-    /**
-     * Reports the core's messages to the trace, its decisions to the oracle, and its events to the
-     * nemesis.
-     */
+    /** Reports the core's messages to the trace, its decisions to the oracle, and its events to the nemesis. */
     private final class Observed extends ForwardingEffects<M> {
 
         Observed(Effects<M> host) {

@@ -5,8 +5,8 @@ import io.quorate.runtime.ProtocolCore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The invariant of a group with one voter: it has no rival, so it holds at most one election after
- * each boot, and stays the leader.
+ * The invariant of a group with one voter: it has no rival, so it holds at most one election after each boot, and stays
+ * the leader.
  *
  * @param <M> the messages of the protocol
  */

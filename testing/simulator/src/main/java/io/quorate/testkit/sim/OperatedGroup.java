@@ -21,8 +21,7 @@ public interface OperatedGroup {
     CompletionStage<?> write(NodeId leader, int bytes);
 
     /**
-     * Begins the operation. It has ended once the server has no {@linkplain SimServer#pendingGoal
-     * pending goal}.
+     * Begins the operation. It has ended once the server has no {@linkplain SimServer#pendingGoal pending goal}.
      *
      * @param afflicted the voter that has the condition
      */

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Runs an operation under a lasting condition, in a cluster that has converged. The operation must
- * succeed in bounded time, and writes may pause only for a bounded time.
+ * Runs an operation under a lasting condition, in a cluster that has converged. The operation must succeed in bounded
+ * time, and writes may pause only for a bounded time.
  */
 final class OperationCheck {
 
@@ -49,16 +49,13 @@ final class OperationCheck {
     private final CheckLoad load;
     private final SimNode leader;
 
-    /**
-     * Healthy followers: the first is asked, and the last is the one that the operation is about.
-     */
+    /** Healthy followers: the first is asked, and the last is the one that the operation is about. */
     private final List<SimNode> healthy;
 
     /** The follower that a condition is about. */
     private final SimNode third;
 
-    private OperationCheck(
-            SimCluster cluster, CheckLoad load, SimNode leader, List<SimNode> voters) {
+    private OperationCheck(SimCluster cluster, CheckLoad load, SimNode leader, List<SimNode> voters) {
         this.cluster = cluster;
         this.world = cluster.world();
         this.links = Objects.requireNonNull(world.links);
@@ -75,14 +72,14 @@ final class OperationCheck {
     /** Empty if the world has failed before a leader was found. */
     private static Optional<OperationCheck> of(SimCluster cluster) {
         CheckLoad load = new CheckLoad(cluster);
-        return load.settle()
-                .map(leader -> new OperationCheck(cluster, load, leader.node(), cluster.nodes()));
+        return load.settle().map(leader -> new OperationCheck(cluster, load, leader.node(), cluster.nodes()));
     }
 
     static void check(SimCluster cluster, GroupOperation operation, LastingCondition condition) {
         if (operation == GroupOperation.DIGEST) {
             cluster.world().comparesStates = true;
-            cluster.nodes().forEach(node -> Objects.requireNonNull(node.process()).stop());
+            cluster.nodes()
+                    .forEach(node -> Objects.requireNonNull(node.process()).stop());
         }
         of(cluster).ifPresent(check -> check.check(operation, condition));
     }
@@ -98,9 +95,8 @@ final class OperationCheck {
         group.leader()
                 .map(node)
                 .filter(any -> !cluster.world().isBroken())
-                .map(leader ->
-                        new OperationCheck(
-                                cluster, load, leader, group.voters().stream().map(node).toList()))
+                .map(leader -> new OperationCheck(
+                        cluster, load, leader, group.voters().stream().map(node).toList()))
                 .ifPresent(check -> check.check(group, condition));
     }
 
@@ -115,8 +111,7 @@ final class OperationCheck {
         SimNode afflicted = begin(condition);
         group.begin(afflicted.id());
         // The far node may lead the simulator's own group, in which a server records each step.
-        long stepNanos =
-                load.stepNanos() + (condition == LastingCondition.FOLLOWER_FAR ? FAR_NANOS : 0);
+        long stepNanos = load.stepNanos() + (condition == LastingCondition.FOLLOWER_FAR ? FAR_NANOS : 0);
         load.await(
                 what + " does not end",
                 Duration.ofNanos(25 * SECOND + 60 * stepNanos),
@@ -145,18 +140,8 @@ final class OperationCheck {
             case HAND_OVER -> run(what, Administration::transferLeadership);
             case SNAPSHOT -> run(what, Administration::snapshot);
             case DIGEST ->
-                    run(
-                            what,
-                            admin ->
-                                    asked().digests()
-                                            .compare()
-                                            .thenAccept(found -> requireEqual(found, afflicted)));
-            case BACKUP ->
-                    run(
-                            what,
-                            admin ->
-                                    read(asked())
-                                            .thenCompose(position -> snapshot(admin, position)));
+                run(what, admin -> asked().digests().compare().thenAccept(found -> requireEqual(found, afflicted)));
+            case BACKUP -> run(what, admin -> read(asked()).thenCompose(position -> snapshot(admin, position)));
             case CHANGE_ENGINE -> run(what, admin -> changeEngine(admin, afflicted));
         }
         requireShortPause(what, afflicted == leader);
@@ -188,20 +173,18 @@ final class OperationCheck {
 
     private CompletionStage<?> changeEngine(Administration admin, SimNode afflicted) {
         return admin.changeEngine(cluster.engines().otherEngine(), Map.of())
-                .exceptionallyCompose(failure ->
-                        FutureFailure.of(failure) instanceof ConsensusException known
-                                        && known.error() instanceof ConsensusError.Invalid refusal
-                                        && refusal.message().contains("node " + afflicted.id())
-                                ? CompletableFuture.completedStage(null)
-                                : CompletableFuture.failedStage(failure));
+                .exceptionallyCompose(failure -> FutureFailure.of(failure) instanceof ConsensusException known
+                                && known.error() instanceof ConsensusError.Invalid refusal
+                                && refusal.message().contains("node " + afflicted.id())
+                        ? CompletableFuture.completedStage(null)
+                        : CompletableFuture.failedStage(failure));
     }
 
     private void requireEqual(StateComparison comparison, SimNode afflicted) {
         for (StateComparison.Result member : comparison.members()) {
-            boolean isExcused =
-                    member.node().equals(afflicted.id())
-                            && member.verdict() == Verdict.NOT_COMPARED
-                            && !member.detail().isEmpty();
+            boolean isExcused = member.node().equals(afflicted.id())
+                    && member.verdict() == Verdict.NOT_COMPARED
+                    && !member.detail().isEmpty();
             if (member.verdict() != Verdict.EQUAL && !isExcused) {
                 world.fail("a digest says " + member + cluster.describe());
             }
@@ -213,10 +196,9 @@ final class OperationCheck {
         return at.group()
                 .engine()
                 .read(ReadMode.LINEARIZABLE)
-                .thenCompose(result ->
-                        result instanceof ReadResult.Ready ready
-                                ? CompletableFuture.completedStage(ready.position())
-                                : after(100 * MILLI, at).thenCompose(now -> read(at)));
+                .thenCompose(result -> result instanceof ReadResult.Ready ready
+                        ? CompletableFuture.completedStage(ready.position())
+                        : after(100 * MILLI, at).thenCompose(now -> read(at)));
     }
 
     private CompletionStage<?> after(long nanos, SimProcess at) {
@@ -228,10 +210,9 @@ final class OperationCheck {
     /** A request may share a snapshot that began earlier. */
     private static CompletionStage<Long> snapshot(Administration admin, long positionMin) {
         return admin.snapshot()
-                .thenCompose(position ->
-                        position >= positionMin
-                                ? CompletableFuture.completedStage(position)
-                                : snapshot(admin, positionMin));
+                .thenCompose(position -> position >= positionMin
+                        ? CompletableFuture.completedStage(position)
+                        : snapshot(admin, positionMin));
     }
 
     private SimProcess asked() {
@@ -241,31 +222,26 @@ final class OperationCheck {
     private static boolean hasConcern(SimNode node, String kind) {
         SimProcess process = node.process();
         return process != null
-                && process.group().concerns().stream().anyMatch(each -> each.kind().equals(kind));
+                && process.group().concerns().stream()
+                        .anyMatch(each -> each.kind().equals(kind));
     }
 
     private Member member(SimNode node) {
         return cluster.members().member(node.id()).orElseThrow();
     }
 
-    /**
-     * Begins a condition and its load, lets some time pass, and returns the node that it is about.
-     */
+    /** Begins a condition and its load, lets some time pass, and returns the node that it is about. */
     private SimNode begin(LastingCondition condition) {
-        SimNode afflicted =
-                switch (condition) {
-                    case LEADER_DISK_HUNG, LEADER_DISK_FULL -> leader;
-                    default -> third;
-                };
+        SimNode afflicted = switch (condition) {
+            case LEADER_DISK_HUNG, LEADER_DISK_FULL -> leader;
+            default -> third;
+        };
         long intervalNanos = LIGHT_INTERVAL_NANOS;
         int bytes = Integer.BYTES;
         switch (condition) {
-            case HEAVY_LOAD ->
-                    intervalNanos =
-                            Math.max(HEAVY_INTERVAL_NANOS, 2 * links.nanosFor(COMMAND_BYTES));
+            case HEAVY_LOAD -> intervalNanos = Math.max(HEAVY_INTERVAL_NANOS, 2 * links.nanosFor(COMMAND_BYTES));
             case LEADER_DISK_HUNG, FOLLOWER_DISK_HUNG -> afflicted.slowDownDisk(LASTING_NANOS);
-            case LEADER_DISK_FULL, FOLLOWER_DISK_FULL ->
-                    afflicted.disk().failAtRandom(new DiskFaults(0, 0, 0, 1));
+            case LEADER_DISK_FULL, FOLLOWER_DISK_FULL -> afflicted.disk().failAtRandom(new DiskFaults(0, 0, 0, 1));
             case FOLLOWER_FAR -> links.lengthen(afflicted.index(), FAR_NANOS);
             case FOLLOWER_DOWN -> cluster.nodes().forEach(other -> cluster.cut(afflicted, other));
             case FOLLOWER_BEHIND -> {
@@ -283,32 +259,22 @@ final class OperationCheck {
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         SimProcess at = healthy.get(0).process();
         if (at != null) {
-            at.run(() ->
-                    operation
-                            .apply(at.group().admin())
-                            .whenComplete((result, failure) -> {
-                                if (failure == null) {
-                                    done.complete(true);
-                                } else {
-                                    done.completeExceptionally(failure);
-                                }
-                            }));
+            at.run(() -> operation.apply(at.group().admin()).whenComplete((result, failure) -> {
+                if (failure == null) {
+                    done.complete(true);
+                } else {
+                    done.completeExceptionally(failure);
+                }
+            }));
         }
         return done;
     }
 
     private void run(String what, Function<Administration, CompletionStage<?>> operation) {
         CompletableFuture<?> outcome = ask(operation);
-        load.await(
-                what + " does not end",
-                Duration.ofNanos(12 * SECOND + 30 * load.stepNanos()),
-                outcome::isDone);
+        load.await(what + " does not end", Duration.ofNanos(12 * SECOND + 30 * load.stepNanos()), outcome::isDone);
         outcome.exceptionally(failure -> {
-            world.fail(
-                    what
-                            + " fails: "
-                            + FutureFailure.of(failure).getMessage()
-                            + cluster.describe());
+            world.fail(what + " fails: " + FutureFailure.of(failure).getMessage() + cluster.describe());
             return null;
         });
     }
@@ -317,17 +283,10 @@ final class OperationCheck {
     private void requireShortPause(String what, boolean isLeaderAfflicted) {
         long limitNanos = (isLeaderAfflicted ? 7 : 2) * SECOND + 12 * load.stepNanos();
         load.pass(2 * SECOND);
-        load.await(
-                "writes do not go on after " + what,
-                Duration.ofNanos(limitNanos),
-                load.nextSuccess());
+        load.await("writes do not go on after " + what, Duration.ofNanos(limitNanos), load.nextSuccess());
         if (load.longestPauseNanos() > limitNanos) {
             world.fail(
-                    "writes pause for "
-                            + load.longestPauseNanos() / MILLI
-                            + " ms during "
-                            + what
-                            + cluster.describe());
+                    "writes pause for " + load.longestPauseNanos() / MILLI + " ms during " + what + cluster.describe());
         }
         load.stop();
     }

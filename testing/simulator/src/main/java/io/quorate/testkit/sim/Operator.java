@@ -14,9 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated operator: changes the members and transfers leadership, mostly through the leader and
- * sometimes through any node. After the faults stop, it makes all nodes that still have a disk
- * voters again.
+ * A simulated operator: changes the members and transfers leadership, mostly through the leader and sometimes through
+ * any node. After the faults stop, it makes all nodes that still have a disk voters again.
  */
 final class Operator {
 
@@ -31,9 +30,7 @@ final class Operator {
     private boolean allAreVoters;
     private int rounds;
 
-    /**
-     * @param isActive whether the operator does anything
-     */
+    /** @param isActive whether the operator does anything */
     Operator(World world, SimCluster cluster, boolean isActive) {
         this.world = world;
         this.cluster = cluster;
@@ -47,10 +44,7 @@ final class Operator {
         }
     }
 
-    /**
-     * Stops the random changes. From then on, the operator's only goal is to make every node a
-     * voter.
-     */
+    /** Stops the random changes. From then on, the operator's only goal is to make every node a voter. */
     void close() {
         closing = true;
         allAreVoters = false;
@@ -64,12 +58,10 @@ final class Operator {
 
     private void scheduleNext() {
         long pause = closing ? CLOSING_NANOS : random.exponential(MEAN_INTERVAL_NANOS);
-        world.timeline.after(
-                pause,
-                () -> {
-                    act();
-                    scheduleNext();
-                });
+        world.timeline.after(pause, () -> {
+            act();
+            scheduleNext();
+        });
     }
 
     private void act() {
@@ -126,12 +118,7 @@ final class Operator {
             if (drawn.size() < voters) {
                 drawn.add(member);
             } else if (learns) {
-                drawn.add(
-                        new Member(
-                                member.id(),
-                                member.address(),
-                                member.clientAddress(),
-                                Member.Role.LEARNER));
+                drawn.add(new Member(member.id(), member.address(), member.clientAddress(), Member.Role.LEARNER));
             }
         }
         return drawn;
@@ -144,20 +131,17 @@ final class Operator {
         }
         EngineStatus status = engine.status();
         boolean forced = !closing && random.chance(0.5);
-        MembershipChange change =
-                new MembershipChange(status.membership().version(), members, forced);
+        MembershipChange change = new MembershipChange(status.membership().version(), members, forced);
         at.log("is asked for new members, from version ", change.expectedVersion());
         int round = rounds;
         Consumer<Membership> onConfirmed = cluster.engines().onMembershipRequested(at.group());
-        at.run(() ->
-                engine.changeMembership(change)
-                        .whenComplete((result, failure) -> {
-                            ended(Metric.MEMBERSHIP_CHANGES, at, failure);
-                            if (result != null) {
-                                onConfirmed.accept(result);
-                            }
-                            allAreVoters |= failure == null && closing && round == rounds;
-                        }));
+        at.run(() -> engine.changeMembership(change).whenComplete((result, failure) -> {
+            ended(Metric.MEMBERSHIP_CHANGES, at, failure);
+            if (result != null) {
+                onConfirmed.accept(result);
+            }
+            allAreVoters |= failure == null && closing && round == rounds;
+        }));
     }
 
     private void transfer(SimProcess at, NodeId target) {
@@ -166,9 +150,8 @@ final class Operator {
             return;
         }
         at.log("is asked to hand leadership to n", target.value());
-        at.run(() ->
-                engine.transferLeadership(target)
-                        .whenComplete((result, failure) -> ended(Metric.TRANSFERS, at, failure)));
+        at.run(() -> engine.transferLeadership(target)
+                .whenComplete((result, failure) -> ended(Metric.TRANSFERS, at, failure)));
     }
 
     private void ended(Metric done, SimProcess at, @Nullable Throwable failure) {

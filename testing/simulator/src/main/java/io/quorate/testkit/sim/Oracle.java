@@ -6,11 +6,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Observes all nodes and all clients, and checks the invariants that span them. The cost of a check
- * does not depend on the length of the history.
+ * Observes all nodes and all clients, and checks the invariants that span them. The cost of a check does not depend on
+ * the length of the history.
  *
- * <p>Invariant: the first node that decides a position writes the canonical history; all others are
- * compared with it.
+ * <p>Invariant: the first node that decides a position writes the canonical history; all others are compared with it.
  */
 final class Oracle {
 
@@ -99,9 +98,8 @@ final class Oracle {
     }
 
     /**
-     * Records that a node's state machine applied a command, in a simulated run that does not
-     * observe the cores' decisions: the first node to apply a position writes the canonical
-     * history.
+     * Records that a node's state machine applied a command, in a simulated run that does not observe the cores'
+     * decisions: the first node to apply a position writes the canonical history.
      */
     void appliedFirst(int node, long position, Bytes command) {
         if (position > size) {
@@ -111,9 +109,9 @@ final class Oracle {
     }
 
     /**
-     * Records that a node's state has reached {@code position}, in a simulated run that does not
-     * observe the cores' decisions. Positions up to and including it at which no node has applied a
-     * command count as the engine's internal entries.
+     * Records that a node's state has reached {@code position}, in a simulated run that does not observe the cores'
+     * decisions. Positions up to and including it at which no node has applied a command count as the engine's internal
+     * entries.
      */
     void reached(int node, long position) {
         while (size < position) {
@@ -176,12 +174,7 @@ final class Oracle {
         world.stats.count(Metric.OPS_REFUSED);
         outcomes[operation] = REFUSED;
         if (positions[operation] != 0) {
-            fail(
-                    node,
-                    "refused operation "
-                            + operation
-                            + ", which was decided at position "
-                            + positions[operation]);
+            fail(node, "refused operation " + operation + ", which was decided at position " + positions[operation]);
         }
     }
 
@@ -191,8 +184,8 @@ final class Oracle {
     }
 
     /**
-     * Checks a read that was served at {@code position}. When the read began, {@code floor} was the
-     * last acknowledged position.
+     * Checks a read that was served at {@code position}. When the read began, {@code floor} was the last acknowledged
+     * position.
      */
     void read(int node, long floor, long position, MachineState state) {
         world.stats.count(Metric.READS_SERVED);
@@ -254,13 +247,12 @@ final class Oracle {
         if (operation < 0 || operation >= operations) {
             world.fail("position " + position + " was decided for a command of nobody's");
         } else if (positions[operation] != 0) {
-            world.fail(
-                    "operation "
-                            + operation
-                            + " was decided twice: at "
-                            + positions[operation]
-                            + " and at "
-                            + position);
+            world.fail("operation "
+                    + operation
+                    + " was decided twice: at "
+                    + positions[operation]
+                    + " and at "
+                    + position);
         } else if (outcomes[operation] == REFUSED) {
             world.fail("operation " + operation + " was refused, and decided at " + position);
         } else {

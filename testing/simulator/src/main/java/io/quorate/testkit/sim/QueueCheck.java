@@ -30,9 +30,7 @@ final class QueueCheck {
     private final SimNode follower;
     private final long bytesPerSecond;
 
-    /**
-     * @param bytesPerSecond the rate to which the follower's links are limited
-     */
+    /** @param bytesPerSecond the rate to which the follower's links are limited */
     QueueCheck(SimCluster cluster, CheckLoad load, SimNode follower, long bytesPerSecond) {
         this.cluster = cluster;
         this.world = cluster.world();
@@ -53,16 +51,13 @@ final class QueueCheck {
     /** Writes more than the follower's link carries, and then lets the follower catch up. */
     void fallBehind() {
         long endNanos = startWriting();
-        watch(
-                "a follower that falls behind",
-                LOG_NANOS,
-                () -> {
-                    if (world.timeline.now() < endNanos) {
-                        return false;
-                    }
-                    load.stop();
-                    return load.outstanding() == 0 && load.haveAllCaughtUp();
-                });
+        watch("a follower that falls behind", LOG_NANOS, () -> {
+            if (world.timeline.now() < endNanos) {
+                return false;
+            }
+            load.stop();
+            return load.outstanding() == 0 && load.haveAllCaughtUp();
+        });
     }
 
     /** Writes while the follower's connections are down, and then lets it catch up. */
@@ -85,8 +80,8 @@ final class QueueCheck {
     }
 
     /**
-     * Runs the world until the follower has its log, while that follower reads. The log must fill
-     * the link, and must not keep a long queue before it.
+     * Runs the world until the follower has its log, while that follower reads. The log must fill the link, and must
+     * not keep a long queue before it.
      *
      * @param logNanos for how long the log occupies the link
      */
@@ -103,9 +98,8 @@ final class QueueCheck {
                 });
         links.measureQueues(false);
         if (samples.longQueueNanos > nanosFor(FIRST_BYTES) + SECOND + 2 * load.stepNanos()) {
-            world.fail(
-                    "the log keeps a queue of more than %d ms before the link of %s, for %d ms"
-                            .formatted(queueNanosMax / MILLI, who, samples.longQueueNanos / MILLI));
+            world.fail("the log keeps a queue of more than %d ms before the link of %s, for %d ms"
+                    .formatted(queueNanosMax / MILLI, who, samples.longQueueNanos / MILLI));
         }
     }
 

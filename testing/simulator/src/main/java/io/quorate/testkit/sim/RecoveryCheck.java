@@ -2,9 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.ConsensusEngine;
 
-/**
- * Puts a cluster that has converged into the situation of a {@link RecoveryRule}, and checks it.
- */
+/** Puts a cluster that has converged into the situation of a {@link RecoveryRule}, and checks it. */
 final class RecoveryCheck {
 
     private static final long SECOND_NANOS = 1_000_000_000;
@@ -37,19 +35,12 @@ final class RecoveryCheck {
     private void check(RecoveryRule.Backlog rule) {
         cluster.nodes().forEach(SimNode::stopFlushingState);
         long target = oracle.size() + rule.commands();
-        load.await(
-                "the backlog is not decided",
-                cluster.options().convergence(),
-                () -> {
-                    for (long i =
-                                    Math.min(OUTSTANDING_MAX, target - oracle.size())
-                                            - load.outstanding();
-                            i > 0;
-                            i--) {
-                        load.write(Integer.BYTES);
-                    }
-                    return oracle.size() >= target && load.outstanding() == 0;
-                });
+        load.await("the backlog is not decided", cluster.options().convergence(), () -> {
+            for (long i = Math.min(OUTSTANDING_MAX, target - oracle.size()) - load.outstanding(); i > 0; i--) {
+                load.write(Integer.BYTES);
+            }
+            return oracle.size() >= target && load.outstanding() == 0;
+        });
         cluster.network().slowDown(rule.latency().toNanos());
         for (SimNode node : cluster.nodes()) {
             node.slowDownSyncs(rule.sync().toNanos());
@@ -61,20 +52,17 @@ final class RecoveryCheck {
         long before = oracle.size();
         load.start(SECOND_NANOS / 100);
         load.await(
-                "no command is decided after all nodes were killed with "
-                        + rule.commands()
-                        + " commands to recover",
+                "no command is decided after all nodes were killed with " + rule.commands() + " commands to recover",
                 rule.limit(),
                 () -> oracle.lastCommand() > before);
         load.stop();
     }
 
     private void check(RecoveryRule.SlowInstall rule) {
-        SimNode follower =
-                cluster.nodes().stream()
-                        .filter(node -> node.process() != load.leader())
-                        .findFirst()
-                        .orElseThrow();
+        SimNode follower = cluster.nodes().stream()
+                .filter(node -> node.process() != load.leader())
+                .findFirst()
+                .orElseThrow();
         follower.slowDownInstalls(rule.install().toNanos());
         for (SimNode other : cluster.nodes()) {
             cluster.network().cut(follower.index(), other.index(), true);
@@ -86,10 +74,7 @@ final class RecoveryCheck {
             load.await(
                     "no snapshot is taken",
                     cluster.options().convergence(),
-                    () ->
-                            cluster.nodes().stream()
-                                    .allMatch(
-                                            node -> node == follower || snapshotOf(node) > missed));
+                    () -> cluster.nodes().stream().allMatch(node -> node == follower || snapshotOf(node) > missed));
         }
         cluster.network().heal();
         load.await(
@@ -118,15 +103,12 @@ final class RecoveryCheck {
                     () -> load.leader() != null && load.leader() != hung);
         }
         SimProcess leader = load.leader();
-        load.await(
-                "the hang does not end",
-                rule.hang(),
-                () -> {
-                    if (load.leader() != leader) {
-                        world.fail("leadership moves in vain during a hang" + cluster.describe());
-                    }
-                    return world.timeline.now() >= end;
-                });
+        load.await("the hang does not end", rule.hang(), () -> {
+            if (load.leader() != leader) {
+                world.fail("leadership moves in vain during a hang" + cluster.describe());
+            }
+            return world.timeline.now() >= end;
+        });
         long decided = oracle.lastCommand();
         load.await(
                 "the nodes have not caught up after a hang",

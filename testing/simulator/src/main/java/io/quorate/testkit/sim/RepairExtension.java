@@ -8,8 +8,8 @@ import io.quorate.runtime.storage.WalStorage;
 import java.util.UUID;
 
 /**
- * Decides how the nodes of one world treat a damaged disk. By default they repair nothing, and such
- * a node stays down; with {@link DiskDamage} they run the real repair.
+ * Decides how the nodes of one world treat a damaged disk. By default they repair nothing, and such a node stays down;
+ * with {@link DiskDamage} they run the real repair.
  */
 interface RepairExtension {
 
@@ -28,8 +28,8 @@ interface RepairExtension {
     default void whileConverging() {}
 
     /**
-     * Damages the disks of all nodes, after they have converged. Returns false if this simulated
-     * world has no such damage.
+     * Damages the disks of all nodes, after they have converged. Returns false if this simulated world has no such
+     * damage.
      */
     default boolean damageAll() {
         return false;
@@ -73,8 +73,8 @@ interface RepairExtension {
     }
 
     /**
-     * The lowest position that a peer's snapshot must have to supply the data that the repair of
-     * {@code process} is waiting for; 0 if the repair is not waiting.
+     * The lowest position that a peer's snapshot must have to supply the data that the repair of {@code process} is
+     * waiting for; 0 if the repair is not waiting.
      */
     default long awaitedPosition(SimProcess process) {
         return 0;

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The engine as a {@link SimServer} sees it. Its proposals get operation numbers, as those of the
- * simulated clients do, so the oracle checks them too.
+ * The engine as a {@link SimServer} sees it. Its proposals get operation numbers, as those of the simulated clients do,
+ * so the oracle checks them too.
  */
 record ServerEngine(ConsensusEngine engine, SimWorkload workload, ApplicationCheck application)
         implements ConsensusEngine, ApplyCost.Source {
@@ -47,9 +47,7 @@ record ServerEngine(ConsensusEngine engine, SimWorkload workload, ApplicationChe
     private ProposalResult ofApplication(ProposalResult result) {
         return result instanceof ProposalResult.Decided decided
                 ? new ProposalResult.Decided(
-                        decided.position(),
-                        decided.epoch(),
-                        application.resultAt(decided.position()))
+                        decided.position(), decided.epoch(), application.resultAt(decided.position()))
                 : result;
     }
 

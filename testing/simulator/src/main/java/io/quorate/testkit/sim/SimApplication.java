@@ -4,9 +4,7 @@ import io.quorate.api.Bytes;
 import io.quorate.api.StateMachine;
 import java.util.Optional;
 
-/**
- * A real state machine with its commands, for one simulated world. See {@link Simulation#running}.
- */
+/** A real state machine with its commands, for one simulated world. See {@link Simulation#running}. */
 public interface SimApplication {
 
     /** An empty state machine in memory. */
@@ -24,9 +22,6 @@ public interface SimApplication {
      */
     Bytes command(SimRandom random, long nowMillis);
 
-    /**
-     * Receives the result of each decided command once, in order. Returns the rule that the result
-     * breaks, if any.
-     */
+    /** Receives the result of each decided command once, in order. Returns the rule that the result breaks, if any. */
     Optional<String> decided(Bytes command, Bytes result);
 }

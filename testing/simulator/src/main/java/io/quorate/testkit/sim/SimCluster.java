@@ -21,27 +21,26 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster of one simulated world, and its phases. First faults are injected. Then they stop,
- * and all pending operations must complete and all nodes must agree. In some worlds all nodes then
- * lose power at once or get damaged disks, and must agree again.
+ * The cluster of one simulated world, and its phases. First faults are injected. Then they stop, and all pending
+ * operations must complete and all nodes must agree. In some worlds all nodes then lose power at once or get damaged
+ * disks, and must agree again.
  */
 final class SimCluster {
 
     static final ClusterId NAME = new ClusterId("sim");
 
     /** The provider that identifies the simulated engine to the storage. It has no settings. */
-    static final Provider PROVIDER =
-            new Provider() {
-                @Override
-                public String name() {
-                    return "simulated";
-                }
+    static final Provider PROVIDER = new Provider() {
+        @Override
+        public String name() {
+            return "simulated";
+        }
 
-                @Override
-                public String description() {
-                    return "runs in a simulated world";
-                }
-            };
+        @Override
+        public String description() {
+            return "runs in a simulated world";
+        }
+    };
 
     private static final long POLL_NANOS = 20_000_000;
     private static final long RESTART_NANOS = 5_000_000;
@@ -173,8 +172,7 @@ final class SimCluster {
                 new RecoveryCheck(this).check(rule);
             }
         }
-        for (Consumer<SimCluster> check :
-                linkChecks == null ? List.<Consumer<SimCluster>>of() : linkChecks) {
+        for (Consumer<SimCluster> check : linkChecks == null ? List.<Consumer<SimCluster>>of() : linkChecks) {
             if (!world.isBroken()) {
                 check.accept(this);
             }
@@ -210,8 +208,7 @@ final class SimCluster {
                 PROVIDER.name(),
                 Path.of(node.disk().description()),
                 Settings.of(
-                        new WalStorageProvider(),
-                        Map.of("segment_bytes", Integer.toString(options.segmentBytes()))));
+                        new WalStorageProvider(), Map.of("segment_bytes", Integer.toString(options.segmentBytes()))));
     }
 
     void died(SimNode node, SimProcess process) {
@@ -271,8 +268,7 @@ final class SimCluster {
         long deadline = world.timeline.now() + timeout.toNanos();
         while (!world.isBroken() && !isConverged()) {
             if (world.timeline.now() >= deadline) {
-                world.fail(
-                        "no agreement " + timeout.toSeconds() + " s after " + since + describe());
+                world.fail("no agreement " + timeout.toSeconds() + " s after " + since + describe());
             }
             world.runUntil(world.timeline.now() + POLL_NANOS);
             repairs.whileConverging();
@@ -326,7 +322,8 @@ final class SimCluster {
             text.append(process == null ? "is down" : process.explain());
         }
         pendingGoal()
-                .ifPresent(goal -> text.append("; the servers have not reached: ").append(goal));
+                .ifPresent(
+                        goal -> text.append("; the servers have not reached: ").append(goal));
         return text.toString();
     }
 }

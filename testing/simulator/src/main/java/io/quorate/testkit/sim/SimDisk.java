@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that tracks what is durable. Bytes become durable when their file is synced, and
- * file names when the directory is synced. {@link #crash} decides which other changes survive.
+ * A disk in memory that tracks what is durable. Bytes become durable when their file is synced, and file names when the
+ * directory is synced. {@link #crash} decides which other changes survive.
  *
  * <p>Used by one thread.
  */
@@ -32,12 +32,11 @@ public final class SimDisk implements Disk {
     private boolean full;
     private int mounts;
 
-    /**
-     * A change of the directory. {@code from} is null for a created file, and {@code to} for a
-     * deleted one.
-     */
+    /** A change of the directory. {@code from} is null for a created file, and {@code to} for a deleted one. */
     private record NameChange(
-            @Nullable String from, @Nullable String to, @Nullable SimFile created) {
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable SimFile created) {
         void applyTo(Map<String, SimFile> names) {
             SimFile file = from == null ? created : names.remove(from);
             if (to != null && file != null) {
@@ -68,8 +67,8 @@ public final class SimDisk implements Disk {
     }
 
     /**
-     * Simulates that the process using the disk has died, or that the machine has lost power. Open
-     * files become unusable, and all data that survives is durable from then on.
+     * Simulates that the process using the disk has died, or that the machine has lost power. Open files become
+     * unusable, and all data that survives is durable from then on.
      */
     public void crash(CrashMode mode) {
         mounts++;
@@ -139,12 +138,13 @@ public final class SimDisk implements Disk {
     }
 
     /**
-     * The contents of the durable files whose names begin with {@code prefix}, one after the other.
-     * Causes no fault, and does not call the {@link DiskGuard}.
+     * The contents of the durable files whose names begin with {@code prefix}, one after the other. Causes no fault,
+     * and does not call the {@link DiskGuard}.
      */
     public Bytes peek(String prefix) {
         Bytes all = Bytes.EMPTY;
-        for (SimFile file : durableNames.subMap(prefix, prefix + Character.MAX_VALUE).values()) {
+        for (SimFile file :
+                durableNames.subMap(prefix, prefix + Character.MAX_VALUE).values()) {
             ByteBuffer content = ByteBuffer.allocate(file.size());
             file.read(0, content);
             all = all.concat(Bytes.wrap(content.array()));
@@ -355,8 +355,7 @@ public final class SimDisk implements Disk {
         }
 
         private IOException failure(String what) {
-            return new IOException(
-                    description + ": " + what + " of '" + name + "' failed (injected)");
+            return new IOException(description + ": " + what + " of '" + name + "' failed (injected)");
         }
     }
 }

@@ -41,10 +41,7 @@ final class SimFile {
             this.sizeAfter = sizeAfter;
         }
 
-        /**
-         * Whether a crash can keep only a part of this change. A resize and a write of one byte are
-         * atomic.
-         */
+        /** Whether a crash can keep only a part of this change. A resize and a write of one byte are atomic. */
         boolean canTear() {
             return after.length > 1 && sizeAfter >= sizeBefore;
         }
@@ -145,8 +142,8 @@ final class SimFile {
     }
 
     /**
-     * Picks a byte that is not zero, and flips one of its bits. With {@code toTheEnd}, instead
-     * zeroes the file from that byte's sector to the end.
+     * Picks a byte that is not zero, and flips one of its bits. With {@code toTheEnd}, instead zeroes the file from
+     * that byte's sector to the end.
      */
     void damage(SimRandom random, boolean toTheEnd) {
         int stored = Math.min(size, data.length);

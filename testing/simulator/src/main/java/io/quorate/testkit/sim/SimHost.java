@@ -36,8 +36,7 @@ public final class SimHost {
     }
 
     /**
-     * The process's transport, which is shared with the engine. The engine uses group 0, so listen
-     * on another group.
+     * The process's transport, which is shared with the engine. The engine uses group 0, so listen on another group.
      */
     public Transport transport() {
         return process.transport();
@@ -59,16 +58,15 @@ public final class SimHost {
     }
 
     /**
-     * The serial executors (lanes) for code that runs in the process next to the engine. They stop
-     * with the process.
+     * The serial executors (lanes) for code that runs in the process next to the engine. They stop with the process.
      */
     public Lanes lanes() {
         return lanes;
     }
 
     /**
-     * A context for code that runs in the process next to the engine. Its storage keeps nothing but
-     * metadata records, and those only until the process ends.
+     * A context for code that runs in the process next to the engine. Its storage keeps nothing but metadata records,
+     * and those only until the process ends.
      */
     public EngineContext context(StateMachine machine, EngineLimits limits) {
         return new EngineContext(
@@ -85,10 +83,7 @@ public final class SimHost {
                 random("context").nextLong());
     }
 
-    /**
-     * A source of further serial executors (lanes), for a node that runs many groups. They stop
-     * with the process.
-     */
+    /** A source of further serial executors (lanes), for a node that runs many groups. They stop with the process. */
     public LaneSource laneSource() {
         return new LaneSource() {
             @Override
@@ -138,10 +133,7 @@ public final class SimHost {
         }
     }
 
-    /**
-     * A new serial executor whose tasks take as long as a disk sync, for a log in the {@link
-     * #folder}.
-     */
+    /** A new serial executor whose tasks take as long as a disk sync, for a log in the {@link #folder}. */
     public Executor newDiskLane() {
         return process.newDiskLane();
     }
@@ -177,8 +169,8 @@ public final class SimHost {
     }
 
     /**
-     * Ends the process after the running task, as an engine's failure does. The simulation fails
-     * unless a disk fault explains the error.
+     * Ends the process after the running task, as an engine's failure does. The simulation fails unless a disk fault
+     * explains the error.
      */
     public void stopFor(ConsensusError error) {
         cluster.world().timeline.after(1, () -> process.ended(error));

@@ -5,9 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongConsumer;
 
-/**
- * The serial executors of one process. They run in virtual time, measured by the node's own clock.
- */
+/** The serial executors of one process. They run in virtual time, measured by the node's own clock. */
 final class SimLanes implements Lanes {
 
     private final ComputerProcess process;
@@ -55,7 +53,8 @@ final class SimLanes implements Lanes {
     @Override
     public void applyBatch(int commands, LongConsumer task) {
         long cost = commands * world.commandNanos;
-        apply.submit(() -> task.accept(nanoTime() - cost), cost + process.computer().hangNanos());
+        apply.submit(
+                () -> task.accept(nanoTime() - cost), cost + process.computer().hangNanos());
     }
 
     @Override

@@ -10,10 +10,9 @@ import java.util.function.ToLongBiFunction;
 import java.util.stream.Stream;
 
 /**
- * Links as TCP makes them. Each has a delay and a bandwidth, which its two connections share
- * fairly. A connection keeps order and has a bounded buffer, and loses envelopes only when that is
- * full or when it breaks. A cut holds bytes back, until the keep-alive timeout breaks the
- * connection.
+ * Links as TCP makes them. Each has a delay and a bandwidth, which its two connections share fairly. A connection keeps
+ * order and has a bounded buffer, and loses envelopes only when that is full or when it breaks. A cut holds bytes back,
+ * until the keep-alive timeout breaks the connection.
  */
 final class SimLinks {
 
@@ -84,10 +83,7 @@ final class SimLinks {
         }
 
         long queueNanos(Channel channel) {
-            return connection(channel).unsentBytes
-                    * 1_000L
-                    * MILLI
-                    / Math.min(bytesPerSecond, bytesPerSecondMax);
+            return connection(channel).unsentBytes * 1_000L * MILLI / Math.min(bytesPerSecond, bytesPerSecondMax);
         }
 
         /** Sends the next segment, of each connection in turn. */
@@ -159,9 +155,7 @@ final class SimLinks {
     private boolean measuresQueues;
     private long bulkBytes;
 
-    /**
-     * @param delayNanos the delay between two machines; asked once, with the lower index first
-     */
+    /** @param delayNanos the delay between two machines; asked once, with the lower index first */
     private SimLinks(
             World world,
             int machines,
@@ -178,8 +172,7 @@ final class SimLinks {
         this.bufferBytes = bufferBytes;
         for (int from = 0; from < machines; from++) {
             for (int to = 0; to < machines; to++) {
-                long delay =
-                        to < from ? link(to, from).delayNanos : delayNanos.applyAsLong(from, to);
+                long delay = to < from ? link(to, from).delayNanos : delayNanos.applyAsLong(from, to);
                 links.add(new Link(from, to, delay));
             }
         }
@@ -189,9 +182,7 @@ final class SimLinks {
     static SimLinks drawn(World world, int machines, Ends ends) {
         SimRandom random = world.random.split("links");
         long roundTripMax =
-                random.chance(0.5)
-                        ? random.between(50 * MILLI, 600 * MILLI)
-                        : (MILLI / 10) << random.below(10);
+                random.chance(0.5) ? random.between(50 * MILLI, 600 * MILLI) : (MILLI / 10) << random.below(10);
         long bytesPerSecond = 125_000L << random.below(11);
         double spread = random.chance(0.5) ? 0 : 0.9;
         return new SimLinks(
@@ -205,8 +196,7 @@ final class SimLinks {
     }
 
     /** Links with the given round trips and bandwidth, and the queues of a real transport. */
-    static SimLinks given(
-            World world, Ends ends, List<List<Long>> roundTripNanos, long bytesPerSecond) {
+    static SimLinks given(World world, Ends ends, List<List<Long>> roundTripNanos, long bytesPerSecond) {
         return new SimLinks(
                 world,
                 roundTripNanos.size(),
@@ -246,11 +236,9 @@ final class SimLinks {
 
     /** The round trip that a transport reports. */
     long measuredNanos(int from, int to) {
-        long queueNanos =
-                measuresQueues
-                        ? link(from, to).queueNanos(Channel.MESSAGES)
-                                + link(to, from).queueNanos(Channel.MESSAGES)
-                        : 0;
+        long queueNanos = measuresQueues
+                ? link(from, to).queueNanos(Channel.MESSAGES) + link(to, from).queueNanos(Channel.MESSAGES)
+                : 0;
         return isMeasured ? 2 * link(from, to).delayNanos + queueNanos : 0;
     }
 
@@ -295,8 +283,8 @@ final class SimLinks {
     }
 
     /**
-     * Resets the connections between two machines, and refuses new ones for this long. Unless that
-     * is 0, each takes the other for down.
+     * Resets the connections between two machines, and refuses new ones for this long. Unless that is 0, each takes the
+     * other for down.
      */
     void reset(int a, int b, long refusedNanos) {
 
@@ -308,9 +296,7 @@ final class SimLinks {
         }
     }
 
-    /**
-     * Closes the connections of a machine whose process has ended. What it has sent still arrives.
-     */
+    /** Closes the connections of a machine whose process has ended. What it has sent still arrives. */
     void onProcessEnded(int machine) {
         for (int peer = 0; peer < machines; peer++) {
             if (peer != machine) {
@@ -324,18 +310,13 @@ final class SimLinks {
     /** The close travels to the machine, and its attempt to reconnect there and back. */
     private void reportDown(int observer, int down) {
         if (!ends.isCut(observer, down) && !ends.isCut(down, observer)) {
-            world.timeline.after(
-                    MILLI + 3 * link(observer, down).delayNanos,
-                    () -> ends.onPeerDown(observer, down));
+            world.timeline.after(MILLI + 3 * link(observer, down).delayNanos, () -> ends.onPeerDown(observer, down));
         }
     }
 
     @Override
     public String toString() {
         return String.format(
-                Locale.ROOT,
-                "round trips up to %.1f ms, %d Mbit/s",
-                roundTripNanosMax / 1e6,
-                bytesPerSecond / 125_000);
+                Locale.ROOT, "round trips up to %.1f ms, %d Mbit/s", roundTripNanosMax / 1e6, bytesPerSecond / 125_000);
     }
 }

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of one simulated process. It reports every command that it applies to the
- * {@link Oracle}, which checks the invariants across all nodes.
+ * The state machine of one simulated process. It reports every command that it applies to the {@link Oracle}, which
+ * checks the invariants across all nodes.
  */
 final class SimMachine implements StateMachine {
 
@@ -30,10 +30,7 @@ final class SimMachine implements StateMachine {
     private MachineState state;
 
     SimMachine(
-            SimProcess process,
-            SimRandom random,
-            double flushShare,
-            ApplicationCheck.@Nullable Replica application) {
+            SimProcess process, SimRandom random, double flushShare, ApplicationCheck.@Nullable Replica application) {
         this.process = process;
         this.random = random;
         this.flushShare = flushShare;
@@ -73,9 +70,7 @@ final class SimMachine implements StateMachine {
     @Override
     public void skipTo(long position) {
         if (position > state.position()) {
-            state =
-                    new MachineState(
-                            position, state.digest(), state.registers(), state.application());
+            state = new MachineState(position, state.digest(), state.registers(), state.application());
         }
     }
 
@@ -89,14 +84,11 @@ final class SimMachine implements StateMachine {
     public void restore(long position, InputStream in) throws IOException {
         process.effect(Trace.What.APPLY, -1);
         DataInputStream data = new DataInputStream(new ByteArrayInputStream(in.readAllBytes()));
-        MachineState restored =
-                new MachineState(
-                        data.readLong(),
-                        data.readLong(),
-                        Registers.readFrom(data),
-                        application == null
-                                ? ApplicationCheck.Image.NONE
-                                : ApplicationCheck.Image.readFrom(data));
+        MachineState restored = new MachineState(
+                data.readLong(),
+                data.readLong(),
+                Registers.readFrom(data),
+                application == null ? ApplicationCheck.Image.NONE : ApplicationCheck.Image.readFrom(data));
         byte[] padding = new byte[data.readInt()];
         data.readFully(padding);
         if (restored.position() != position || data.read() >= 0) {
@@ -145,9 +137,7 @@ final class SimMachine implements StateMachine {
                 fixed.application().writeTo(data);
             }
             byte[] padding =
-                    new byte
-                            [process.world.snapshotBytes
-                                    + (int) Long.remainderUnsigned(fixed.digest(), PADDING_MAX)];
+                    new byte[process.world.snapshotBytes + (int) Long.remainderUnsigned(fixed.digest(), PADDING_MAX)];
             data.writeInt(padding.length);
             data.write(padding);
             data.flush();

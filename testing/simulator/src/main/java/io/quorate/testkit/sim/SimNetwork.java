@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The simulated links between all nodes. They deliver a copy of each message after a delay, and may
- * lose, repeat or reorder it, unless the world has {@link SimLinks}.
+ * The simulated links between all nodes. They deliver a copy of each message after a delay, and may lose, repeat or
+ * reorder it, unless the world has {@link SimLinks}.
  */
 final class SimNetwork {
 
@@ -63,8 +63,8 @@ final class SimNetwork {
     }
 
     /**
-     * Replaces the hostile network with ordered links. In a world that loses messages, their
-     * connections are reset and refused at random.
+     * Replaces the hostile network with ordered links. In a world that loses messages, their connections are reset and
+     * refused at random.
      */
     void useLinks() {
         SimLinks links = SimLinks.drawn(world, nodes, ends());
@@ -100,36 +100,32 @@ final class SimNetwork {
 
     /** Resets the connections of a node: to one peer, or to all. */
     private void resetAtRandom(SimLinks links) {
-        world.timeline.after(
-                random.exponential(world.swarm.partitionEveryNanos),
-                () -> {
-                    if (faultsStopped) {
-                        return;
-                    }
-                    int node = random.below(nodes);
-                    int only = random.chance(0.5) ? -1 : random.below(nodes);
-                    long refusedNanos =
-                            random.chance(0.3) ? 0 : random.exponential(world.swarm.downNanos);
-                    for (int peer = 0; peer < nodes; peer++) {
-                        if (peer != node && (only < 0 || only == peer)) {
-                            links.reset(node, peer, refusedNanos);
-                        }
-                    }
-                    resetAtRandom(links);
-                });
+        world.timeline.after(random.exponential(world.swarm.partitionEveryNanos), () -> {
+            if (faultsStopped) {
+                return;
+            }
+            int node = random.below(nodes);
+            int only = random.chance(0.5) ? -1 : random.below(nodes);
+            long refusedNanos = random.chance(0.3) ? 0 : random.exponential(world.swarm.downNanos);
+            for (int peer = 0; peer < nodes; peer++) {
+                if (peer != node && (only < 0 || only == peer)) {
+                    links.reset(node, peer, refusedNanos);
+                }
+            }
+            resetAtRandom(links);
+        });
     }
 
     /**
-     * Sends an envelope from one machine to another, both given by their indexes. Returns false if
-     * its link refuses it.
+     * Sends an envelope from one machine to another, both given by their indexes. Returns false if its link refuses it.
      */
     boolean send(int from, int to, Channel channel, Envelope envelope, UUID presented) {
         world.stats.count(Metric.MESSAGES_SENT);
         Packet packet = new Packet(from, to, channel, copy(envelope), presented);
-        world.trace.record(What.SEND, packet.from(), packet.to(), packet.envelope.payload().size());
+        world.trace.record(
+                What.SEND, packet.from(), packet.to(), packet.envelope.payload().size());
         if (world.links != null) {
-            return world.links.send(
-                    from, to, channel, envelope.payload().size(), () -> deliver(packet));
+            return world.links.send(from, to, channel, envelope.payload().size(), () -> deliver(packet));
         }
         sendHostile(packet);
         return true;
@@ -153,10 +149,7 @@ final class SimNetwork {
         }
     }
 
-    /**
-     * Cuts the link from node {@code from} to node {@code to}, in that direction only, or restores
-     * it.
-     */
+    /** Cuts the link from node {@code from} to node {@code to}, in that direction only, or restores it. */
     void cut(int from, int to, boolean isCut) {
         cut[from * nodes + to] = isCut;
     }
@@ -190,16 +183,15 @@ final class SimNetwork {
     }
 
     /**
-     * Replays to a node the messages of its earlier repairs. Repair messages are so rare that the
-     * usual random replays would not deliver one during a later repair.
+     * Replays to a node the messages of its earlier repairs. Repair messages are so rare that the usual random replays
+     * would not deliver one during a later repair.
      */
     void replayRepairMessages(int to) {
         if (world.swarm.has(Fault.REPLAY) && !faultsStopped) {
             for (Packet packet : toRepairs) {
                 if (packet.to() == to) {
                     world.stats.count(Metric.MESSAGES_REPLAYED);
-                    world.timeline.after(
-                            random.exponential(world.swarm.delayNanos), () -> transmit(packet));
+                    world.timeline.after(random.exponential(world.swarm.delayNanos), () -> transmit(packet));
                 }
             }
         }
@@ -252,7 +244,8 @@ final class SimNetwork {
 
     private void deliver(Packet packet) {
         int to = packet.to();
-        world.trace.record(What.DELIVER, to, packet.from(), packet.envelope.payload().size());
+        world.trace.record(
+                What.DELIVER, to, packet.from(), packet.envelope.payload().size());
         if (receivers[to].receive(packet.channel, packet.envelope, packet.presented)) {
             world.stats.count(Metric.MESSAGES_DELIVERED);
         } else {
@@ -264,15 +257,11 @@ final class SimNetwork {
         world.stats.count(Metric.MESSAGES_DROPPED);
         world.trace.record(What.DROP, packet.from(), packet.to(), why.length());
         if (world.trace.isEnabled()) {
-            world.trace.log(
-                    packet.to(),
-                    "drop " + why + " from n" + (packet.from() + 1) + " to n" + (packet.to() + 1));
+            world.trace.log(packet.to(), "drop " + why + " from n" + (packet.from() + 1) + " to n" + (packet.to() + 1));
         }
     }
 
-    /**
-     * Keeps a sample of messages to replay later: half of them recent, the other half of any age.
-     */
+    /** Keeps a sample of messages to replay later: half of them recent, the other half of any age. */
     private void remember(Packet packet) {
         if (packet.envelope.group() == ReservedGroups.REPAIR) {
             toRepairs.add(packet);

@@ -37,7 +37,8 @@ final class SimNode extends Computer {
     }
 
     /** The node's engine, if it has started and still runs. */
-    @Nullable ConsensusEngine engine() {
+    @Nullable
+    ConsensusEngine engine() {
         return process == null ? null : process.engineInUse();
     }
 
@@ -66,8 +67,8 @@ final class SimNode extends Computer {
     }
 
     /**
-     * From now on, the state machine does not flush its state to disk by itself; only a snapshot
-     * makes the state durable.
+     * From now on, the state machine does not flush its state to disk by itself; only a snapshot makes the state
+     * durable.
      */
     void stopFlushingState() {
         flushesState = false;
@@ -104,10 +105,9 @@ final class SimNode extends Computer {
     }
 
     /**
-     * Replaces the disk by an empty one if {@code wipes}, and otherwise by an earlier copy of it.
-     * If a copy is needed and none exists yet, this call only makes the copy. The disk is replaced
-     * only if all peers know the node's latest boot, since they could not detect the loss
-     * otherwise.
+     * Replaces the disk by an empty one if {@code wipes}, and otherwise by an earlier copy of it. If a copy is needed
+     * and none exists yet, this call only makes the copy. The disk is replaced only if all peers know the node's latest
+     * boot, since they could not detect the loss otherwise.
      */
     void replaceDisk(boolean wipes) {
         SimDisk.Image copy = wipes ? SimDisk.Image.EMPTY : image;
@@ -125,8 +125,7 @@ final class SimNode extends Computer {
     }
 
     /**
-     * Called when the engine reports that its data was lost. Fails the simulation unless the disk
-     * was in fact replaced.
+     * Called when the engine reports that its data was lost. Fails the simulation unless the disk was in fact replaced.
      */
     void onDataLossDetected(String why) {
         if (!diskReplaced) {
@@ -153,8 +152,8 @@ final class SimNode extends Computer {
     }
 
     /**
-     * Called when the process has crashed, failed or stopped. Crashes the disk, which may lose data
-     * that was not synced.
+     * Called when the process has crashed, failed or stopped. Crashes the disk, which may lose data that was not
+     * synced.
      */
     void ended(SimProcess ended, CrashMode mode) {
         if (process != ended) {
@@ -167,10 +166,7 @@ final class SimNode extends Computer {
         cluster.died(this, ended);
     }
 
-    /**
-     * Called when the engine reports a corrupt disk. Fails the simulation unless the disk was in
-     * fact damaged.
-     */
+    /** Called when the engine reports a corrupt disk. Fails the simulation unless the disk was in fact damaged. */
     void onCorruptionDetected(String why) {
         if (!diskDamaged) {
             world.fail("node " + id + " finds its disk corrupt, and it is not: " + why);

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
  * @param nodesMax the largest number of nodes in a cluster
  * @param faults the faults that may occur
  * @param turmoil the length of the phase in which faults occur
- * @param convergence how long the cluster may take, after the faults stop, until all pending
- *     operations have completed and all nodes agree
+ * @param convergence how long the cluster may take, after the faults stop, until all pending operations have completed
+ *     and all nodes agree
  * @param tick the time between two ticks of a core
  * @param operationsPerSecond roughly how many operations clients try
  * @param segmentBytes the size of a segment of the write-ahead log
@@ -39,45 +39,32 @@ public record SimOptions(
     public static final int NODES_MAX = 15;
 
     /**
-     * Up to five nodes, the {@linkplain Fault#usual usual faults}, a fault phase of 5 s, and 50
-     * operations a second.
+     * Up to five nodes, the {@linkplain Fault#usual usual faults}, a fault phase of 5 s, and 50 operations a second.
      */
-    public static final SimOptions DEFAULT =
-            new SimOptions(
-                    1,
-                    5,
-                    Fault.usual(),
-                    Duration.ofSeconds(5),
-                    Duration.ofSeconds(60),
-                    Duration.ofMillis(10),
-                    50,
-                    1 << 14,
-                    false,
-                    false,
-                    false);
+    public static final SimOptions DEFAULT = new SimOptions(
+            1,
+            5,
+            Fault.usual(),
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(60),
+            Duration.ofMillis(10),
+            50,
+            1 << 14,
+            false,
+            false,
+            false);
 
     public SimOptions {
         if (nodesMin < 1 || nodesMax < nodesMin || nodesMax > NODES_MAX) {
             throw new IllegalArgumentException(
-                    "nodes from "
-                            + nodesMin
-                            + " to "
-                            + nodesMax
-                            + " are not within 1 to "
-                            + NODES_MAX);
+                    "nodes from " + nodesMin + " to " + nodesMax + " are not within 1 to " + NODES_MAX);
         }
         if (turmoil.isNegative() || convergence.isNegative() || tick.toNanos() < 1) {
             throw new IllegalArgumentException(
-                    "durations must not be negative: "
-                            + turmoil
-                            + ", "
-                            + convergence
-                            + ", "
-                            + tick);
+                    "durations must not be negative: " + turmoil + ", " + convergence + ", " + tick);
         }
         if (operationsPerSecond < 1) {
-            throw new IllegalArgumentException(
-                    "operationsPerSecond " + operationsPerSecond + " is below 1");
+            throw new IllegalArgumentException("operationsPerSecond " + operationsPerSecond + " is below 1");
         }
         EnumSet<Fault> sorted = EnumSet.noneOf(Fault.class);
         sorted.addAll(faults);

@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The process of a {@link SimNode}: its storage, engine and state machine. */
 final class SimProcess extends ComputerProcess {
 
-    private static final EngineLimits LIMITS =
-            new EngineLimits(1 << 12, 256, 1 << 20, 256, Duration.ofSeconds(2));
+    private static final EngineLimits LIMITS = new EngineLimits(1 << 12, 256, 1 << 20, 256, Duration.ofSeconds(2));
 
     /** Ordered links may be long and thin, and their checks write large commands. */
     private static final EngineLimits LINK_LIMITS =
@@ -49,10 +48,8 @@ final class SimProcess extends ComputerProcess {
         this.repairs = cluster.repairs();
         this.node = node;
         this.lanes = new SimLanes(this, world, random.split("lanes"));
-        this.application =
-                world.application == null ? null : world.application.replica(this, cluster);
-        this.machine =
-                new SimMachine(this, random.split("machine"), world.swarm.flushShare, application);
+        this.application = world.application == null ? null : world.application.replica(this, cluster);
+        this.machine = new SimMachine(this, random.split("machine"), world.swarm.flushShare, application);
     }
 
     @Override
@@ -97,10 +94,7 @@ final class SimProcess extends ComputerProcess {
         return engineInUse() != null;
     }
 
-    /**
-     * Whether all peers have recorded this boot, so that they would detect a disk rolled back to
-     * before it.
-     */
+    /** Whether all peers have recorded this boot, so that they would detect a disk rolled back to before it. */
     boolean isKnownToAll() {
         ConsensusEngine used = engine;
         return used != null
@@ -109,7 +103,8 @@ final class SimProcess extends ComputerProcess {
     }
 
     /** The engine, if it has started and still runs. */
-    @Nullable ConsensusEngine engineInUse() {
+    @Nullable
+    ConsensusEngine engineInUse() {
         return running && !isDead() ? engine : null;
     }
 
@@ -129,21 +124,12 @@ final class SimProcess extends ComputerProcess {
     private void open() {
         try {
             UUID opening = cluster.openingId(node);
-            storage =
-                    StoredGroup.open(
-                                    context -> repairs.open(this, context, lanes, opening),
-                                    cluster.storageContext(node),
-                                    0)
-                            .storage();
+            storage = StoredGroup.open(
+                            context -> repairs.open(this, context, lanes, opening), cluster.storageContext(node), 0)
+                    .storage();
             EngineContext context = engineContext(storage);
             digests = world.comparesStates ? new SimDigests(this, context) : null;
-            group =
-                    cluster.engines()
-                            .create(
-                                    this,
-                                    digests == null ? context : digests.context(),
-                                    lanes,
-                                    random());
+            group = cluster.engines().create(this, digests == null ? context : digests.context(), lanes, random());
             engine = group.engine();
             engine.addListener(this::onEvent);
             group.start();
@@ -229,15 +215,12 @@ final class SimProcess extends ComputerProcess {
     private void failed() {
         if (!isDead() && engine != null) {
             EngineStatus status = engine.status();
-            ended(
-                    status.failure()
-                            .orElse(new ConsensusError.Invalid("an engine failed without reason")));
+            ended(status.failure().orElse(new ConsensusError.Invalid("an engine failed without reason")));
         }
     }
 
     /**
-     * Called when the engine has stopped with an error. Fails the simulation unless a disk fault
-     * explains the error.
+     * Called when the engine has stopped with an error. Fails the simulation unless a disk fault explains the error.
      */
     void ended(ConsensusError error) {
         if (isDead()) {
@@ -253,8 +236,7 @@ final class SimProcess extends ComputerProcess {
             node.onCorruptionDetected(error.message());
         } else if (error instanceof ConsensusError.Amnesia) {
             node.onDataLossDetected(error.message());
-        } else if (error instanceof ConsensusError.StorageFailed
-                && (cluster.disksFail() || isDamaged)) {
+        } else if (error instanceof ConsensusError.StorageFailed && (cluster.disksFail() || isDamaged)) {
             world.stats.count(Metric.STORAGE_FAILURES);
         } else {
             world.fail("node " + id() + " failed: " + error.message());
@@ -273,13 +255,7 @@ final class SimProcess extends ComputerProcess {
         if (cluster.engines().isChanging()) {
             cluster.oracle().appliedFirst(node.index(), decision.position(), decision.command());
         }
-        cluster.oracle()
-                .applied(
-                        node.index(),
-                        before,
-                        decision.position(),
-                        decision.command(),
-                        after.digest());
+        cluster.oracle().applied(node.index(), before, decision.position(), decision.command(), after.digest());
     }
 
     void restored(MachineState state) {

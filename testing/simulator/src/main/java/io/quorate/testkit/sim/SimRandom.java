@@ -3,8 +3,8 @@ package io.quorate.testkit.sim;
 /**
  * A stream of pseudo-random numbers, from which other streams can be split off.
  *
- * <p>Invariant: the result of {@link #split} depends on this stream's seed and the name alone, not
- * on the numbers drawn so far. So one part can draw more numbers without changing the others.
+ * <p>Invariant: the result of {@link #split} depends on this stream's seed and the name alone, not on the numbers drawn
+ * so far. So one part can draw more numbers without changing the others.
  */
 public final class SimRandom {
 

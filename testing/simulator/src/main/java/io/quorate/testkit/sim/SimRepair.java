@@ -28,10 +28,7 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the real scrubbing and repair for one process. A process that repairs its disk runs no
- * engine.
- */
+/** Runs the real scrubbing and repair for one process. A process that repairs its disk runs no engine. */
 final class SimRepair implements Scrubber.Owner {
 
     private static final Scrubber.Pace PACE = new Scrubber.Pace(Duration.ofMillis(500), 1);
@@ -59,16 +56,13 @@ final class SimRepair implements Scrubber.Owner {
         this.link = new RepairLink(SimCluster.NAME, node.id(), transport, lanes);
     }
 
-    private SortedMap<Integer, LogFormat> formats(
-            String owner, IntFunction<Optional<Bytes>> notes) {
+    private SortedMap<Integer, LogFormat> formats(String owner, IntFunction<Optional<Bytes>> notes) {
         return StoredEngines.read(owner, notes, 0)
                 .formats(name -> cluster.engines().logFormat(name, format));
     }
 
     Storage open(StorageContext context, SimLanes lanes, UUID opening) {
-        storage =
-                RepairableStorage.open(
-                        node.disk(), context, lanes::disk, opening, this::formats, this::repaired);
+        storage = RepairableStorage.open(node.disk(), context, lanes::disk, opening, this::formats, this::repaired);
         holdings = storage;
         return storage.storage();
     }
@@ -88,14 +82,12 @@ final class SimRepair implements Scrubber.Owner {
         cluster.engines().onStopped(node.id());
         List<Member> members = cluster.members().members();
         try {
-            DamagedStorage damaged =
-                    DamagedStorage.open(node.disk(), cluster.storageContext(node), this::formats);
+            DamagedStorage damaged = DamagedStorage.open(node.disk(), cluster.storageContext(node), this::formats);
             holdings = damaged;
             repair = new Repair(damaged, link, node::log);
             transport.start();
             repair.start(damage, OptionalLong.of(node.durable().position()), members)
-                    .whenComplete((source, failure) ->
-                            world.timeline.after(1, () -> ended(source, failure)));
+                    .whenComplete((source, failure) -> world.timeline.after(1, () -> ended(source, failure)));
         } catch (IOException e) {
             process.ended(new ConsensusError.StorageFailed(e.toString()));
         } catch (ConsensusException e) {
@@ -122,9 +114,7 @@ final class SimRepair implements Scrubber.Owner {
         world.stats.count(
                 source.contains("snapshot")
                         ? Metric.REPAIRS_WITH_SNAPSHOT
-                        : source.contains("command")
-                                ? Metric.REPAIRS_WITH_COMMANDS
-                                : Metric.REPAIRS_FROM_OWN_FILES);
+                        : source.contains("command") ? Metric.REPAIRS_WITH_COMMANDS : Metric.REPAIRS_FROM_OWN_FILES);
     }
 
     long awaitedPosition() {

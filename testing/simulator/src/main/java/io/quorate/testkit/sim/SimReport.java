@@ -12,8 +12,7 @@ import java.util.Optional;
  * @param failure the rule that was broken, with the time; empty if all is well
  * @param trace the last lines of its trace, if they were requested
  */
-public record SimReport(
-        long seed, long hash, SimStats stats, Optional<String> failure, List<String> trace) {
+public record SimReport(long seed, long hash, SimStats stats, Optional<String> failure, List<String> trace) {
     public SimReport {
         trace = List.copyOf(trace);
     }

@@ -33,8 +33,8 @@ public final class SimStats {
     }
 
     /**
-     * The processor time that it took to run the simulated worlds that these statistics cover, or
-     * the real time if the JVM cannot measure processor time.
+     * The processor time that it took to run the simulated worlds that these statistics cover, or the real time if the
+     * JVM cannot measure processor time.
      */
     public long cpuNanos() {
         return cpuNanos;
@@ -80,21 +80,19 @@ public final class SimStats {
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();
-        text.append(
-                String.format(
-                        Locale.ROOT,
-                        "seeds %d, virtual hours %.2f, real seconds %.1f, of one processor %.1f"
-                                + " (%.1f virtual hours a minute, %.0f events/s)",
-                        seeds,
-                        virtualNanos / 3.6e12,
-                        realNanos / 1e9,
-                        cpuNanos / 1e9,
-                        virtualHoursPerMinute(),
-                        eventsPerSecond()));
+        text.append(String.format(
+                Locale.ROOT,
+                "seeds %d, virtual hours %.2f, real seconds %.1f, of one processor %.1f"
+                        + " (%.1f virtual hours a minute, %.0f events/s)",
+                seeds,
+                virtualNanos / 3.6e12,
+                realNanos / 1e9,
+                cpuNanos / 1e9,
+                virtualHoursPerMinute(),
+                eventsPerSecond()));
         for (Metric metric : Metric.values()) {
             if (get(metric) != 0) {
-                text.append(
-                        String.format(Locale.ROOT, "%n  %-24s %,d", metric.label(), get(metric)));
+                text.append(String.format(Locale.ROOT, "%n  %-24s %,d", metric.label(), get(metric)));
             }
         }
         return text.toString();

@@ -3,10 +3,7 @@ package io.quorate.testkit.sim;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Virtual time, with all future events in order. Events at the same time have an order drawn from
- * the seed.
- */
+/** Virtual time, with all future events in order. Events at the same time have an order drawn from the seed. */
 final class SimTimeline {
 
     private final SimRandom random;

@@ -48,9 +48,7 @@ final class SimTransport implements Transport {
     void onPeerDown(int machine) {
         for (Member peer : List.copyOf(peers.values())) {
             if (running && process.machineOf(peer).index() == machine) {
-                process.run(() ->
-                        List.copyOf(listeners.values())
-                                .forEach(listener -> listener.onPeerDown(peer.id())));
+                process.run(() -> List.copyOf(listeners.values()).forEach(listener -> listener.onPeerDown(peer.id())));
             }
         }
     }
@@ -152,7 +150,8 @@ final class SimTransport implements Transport {
                 links == null
                         ? 0
                         : links.measuredNanos(
-                                process.computer().index(), process.machineOf(peer).index()),
+                                process.computer().index(),
+                                process.machineOf(peer).index()),
                 process.problemOf(peer),
                 -1);
     }

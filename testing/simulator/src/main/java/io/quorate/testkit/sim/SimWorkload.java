@@ -15,9 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simulated clients. Each runs one operation after the other, at the node that it believes to
- * lead or at any other, and reports the outcome to the oracle. If its node dies, the outcome is
- * unknown.
+ * The simulated clients. Each runs one operation after the other, at the node that it believes to lead or at any other,
+ * and reports the outcome to the oracle. If its node dies, the outcome is unknown.
  */
 final class SimWorkload {
 
@@ -43,10 +42,7 @@ final class SimWorkload {
         this.random = world.random.split("clients");
         this.thinkNanos = world.swarm.clients * 1_000_000_000L / options.operationsPerSecond();
         this.readsUnderLeases = options.leases();
-        this.readShare =
-                readsUnderLeases
-                        ? Math.max(LEASED_SHARE_MIN, world.swarm.readShare)
-                        : world.swarm.readShare;
+        this.readShare = readsUnderLeases ? Math.max(LEASED_SHARE_MIN, world.swarm.readShare) : world.swarm.readShare;
         for (int i = 0; i < world.swarm.clients; i++) {
             clients.add(new Client());
         }
@@ -80,8 +76,8 @@ final class SimWorkload {
     }
 
     /**
-     * Like {@link #close}, but also restarts the clients that have already stopped, so that they
-     * get one more command decided after a second round of faults.
+     * Like {@link #close}, but also restarts the clients that have already stopped, so that they get one more command
+     * decided after a second round of faults.
      */
     void closeAgain() {
         close();
@@ -101,10 +97,7 @@ final class SimWorkload {
         }
     }
 
-    /**
-     * Registers a write whose outcome no simulated client waits for, and returns its operation
-     * number.
-     */
+    /** Registers a write whose outcome no simulated client waits for, and returns its operation number. */
     int beginUnwatched() {
         int operation = oracle.invoke();
         history.write(Registers.of(operation), Registers.value(operation));
@@ -114,9 +107,7 @@ final class SimWorkload {
 
     Bytes command(int operation, int bytes) {
         ApplicationCheck application = world.application;
-        return application == null
-                ? Oracle.command(operation, bytes)
-                : application.command(operation);
+        return application == null ? Oracle.command(operation, bytes) : application.command(operation);
     }
 
     void died(SimProcess process) {
@@ -179,19 +170,18 @@ final class SimWorkload {
             inHistory = history.write(Registers.of(number), Registers.value(number));
             world.trace.record(What.CLIENT, target, number, bytes);
             at.log("is asked for operation ", number);
-            engine.propose(command(number, bytes))
-                    .whenComplete((result, failure) -> {
-                        if (at.isDead()) {
-                            return;
-                        }
-                        if (failure != null || result == null) {
-                            world.fail("a proposal completed exceptionally", failure);
-                        } else if (process != at || operation != number) {
-                            world.fail("operation " + number + " was answered twice");
-                        } else {
-                            proposed(at, number, result);
-                        }
-                    });
+            engine.propose(command(number, bytes)).whenComplete((result, failure) -> {
+                if (at.isDead()) {
+                    return;
+                }
+                if (failure != null || result == null) {
+                    world.fail("a proposal completed exceptionally", failure);
+                } else if (process != at || operation != number) {
+                    world.fail("operation " + number + " was answered twice");
+                } else {
+                    proposed(at, number, result);
+                }
+            });
         }
 
         private void proposed(SimProcess at, int number, ProposalResult result) {
@@ -223,28 +213,24 @@ final class SimWorkload {
             operation = -1;
             int register = Registers.of(history.size());
             int number = history.read(register);
-            engine.read(leased ? ReadMode.LEASE : ReadMode.LINEARIZABLE)
-                    .whenComplete((result, failure) -> {
-                        if (at.isDead()) {
-                            return;
-                        }
-                        if (failure != null || result == null) {
-                            world.fail("a read completed exceptionally", failure);
-                        } else {
-                            onReadResult(at, floor, register, number, result);
-                        }
-                    });
+            engine.read(leased ? ReadMode.LEASE : ReadMode.LINEARIZABLE).whenComplete((result, failure) -> {
+                if (at.isDead()) {
+                    return;
+                }
+                if (failure != null || result == null) {
+                    world.fail("a read completed exceptionally", failure);
+                } else {
+                    onReadResult(at, floor, register, number, result);
+                }
+            });
         }
 
-        private void onReadResult(
-                SimProcess at, long floor, int register, int number, ReadResult result) {
+        private void onReadResult(SimProcess at, long floor, int register, int number, ReadResult result) {
             if (result instanceof ReadResult.Ready ready) {
                 MachineState state = at.machineState();
                 if (readsUnderLeases) {
                     long duration = random.exponential(READ_NANOS);
-                    world.timeline.after(
-                            duration,
-                            () -> completeRead(at, floor, ready, state, register, number));
+                    world.timeline.after(duration, () -> completeRead(at, floor, ready, state, register, number));
                     return;
                 }
                 completeRead(at, floor, ready, state, register, number);
@@ -256,23 +242,17 @@ final class SimWorkload {
         }
 
         /**
-         * Completes a read. The value read is checked for correctness only if {@code ready} is
-         * still valid; otherwise the lease has ended, and the read counts as refused.
+         * Completes a read. The value read is checked for correctness only if {@code ready} is still valid; otherwise
+         * the lease has ended, and the read counts as refused.
          */
         private void completeRead(
-                SimProcess at,
-                long floor,
-                ReadResult.Ready ready,
-                MachineState state,
-                int register,
-                int number) {
+                SimProcess at, long floor, ReadResult.Ready ready, MachineState state, int register, int number) {
             if (process != at) {
                 return;
             }
             if (at.isPaused()) {
                 world.timeline.at(
-                        at.node().pausedUntil(),
-                        () -> completeRead(at, floor, ready, state, register, number));
+                        at.node().pausedUntil(), () -> completeRead(at, floor, ready, state, register, number));
                 return;
             }
             if (ready.stillValid().getAsBoolean()) {

@@ -19,9 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs clusters of one protocol in simulated worlds: the real host and the real write-ahead log,
- * with a simulated network, disks and clocks. A world is one simulated run, which its seed
- * determines completely.
+ * Runs clusters of one protocol in simulated worlds: the real host and the real write-ahead log, with a simulated
+ * network, disks and clocks. A world is one simulated run, which its seed determines completely.
  *
  * <p>Immutable. A world runs in one thread.
  *
@@ -65,130 +64,88 @@ public final class Simulation<M> {
     }
 
     /** Creates a simulation of the protocol that {@code cores} run. */
-    public static <M> Simulation<M> of(
-            SimOptions options, CoreFactory<M> cores, MessageCodec<M> codec) {
+    public static <M> Simulation<M> of(SimOptions options, CoreFactory<M> cores, MessageCodec<M> codec) {
         return new Simulation<>(
-                options,
-                cores,
-                codec,
-                () -> (stepped, cluster) -> {},
-                null,
-                null,
-                null,
-                List.of(),
-                null);
+                options, cores, codec, () -> (stepped, cluster) -> {}, null, null, null, List.of(), null);
     }
 
     /**
-     * Returns this simulation with engines that are changed while the group runs. Clients and state
-     * machines are then checked, but cores are not.
+     * Returns this simulation with engines that are changed while the group runs. Clients and state machines are then
+     * checked, but cores are not.
      *
      * @param changes the engines to change between, including this protocol's
      */
     public Simulation<M> changing(EngineChanges changes) {
-        return new Simulation<>(
-                options,
-                cores,
-                codec,
-                invariants,
-                changes,
-                applications,
-                format,
-                rules,
-                linkChecks);
+        return new Simulation<>(options, cores, codec, invariants, changes, applications, format, rules, linkChecks);
     }
 
     /**
-     * Returns this simulation with a real state machine on every node. Its commands pass through
-     * the log, and its state through snapshots and crashes. All replicas must have equal results
-     * and states.
+     * Returns this simulation with a real state machine on every node. Its commands pass through the log, and its state
+     * through snapshots and crashes. All replicas must have equal results and states.
      */
     public Simulation<M> running(Supplier<? extends SimApplication> eachWorld) {
-        return new Simulation<>(
-                options, cores, codec, invariants, changes, eachWorld, format, rules, linkChecks);
+        return new Simulation<>(options, cores, codec, invariants, changes, eachWorld, format, rules, linkChecks);
     }
 
     /** Returns this simulation with more damage to the disks, and with nodes that repair it. */
     public Simulation<M> repairing(LogFormat records) {
-        return new Simulation<>(
-                options,
-                cores,
-                codec,
-                invariants,
-                changes,
-                applications,
-                records,
-                rules,
-                linkChecks);
+        return new Simulation<>(options, cores, codec, invariants, changes, applications, records, rules, linkChecks);
     }
 
     /** Returns this simulation with nodes that stay down once their engine's files are damaged. */
     public Simulation<M> withoutRepair() {
-        return new Simulation<>(
-                options, cores, codec, invariants, changes, applications, null, rules, linkChecks);
+        return new Simulation<>(options, cores, codec, invariants, changes, applications, null, rules, linkChecks);
     }
 
     /** Returns this simulation with the given liveness check at the end of each world. */
     public Simulation<M> recovering(RecoveryRule rule) {
         return new Simulation<>(
-                options,
-                cores,
-                codec,
-                invariants,
-                changes,
-                applications,
-                format,
-                List.of(rule),
-                linkChecks);
+                options, cores, codec, invariants, changes, applications, format, List.of(rule), linkChecks);
     }
 
     /**
-     * Returns this simulation on ordered links instead of the hostile network. Each world draws
-     * round trips of 0.1 to 600 ms, and a bandwidth of 1 Mbit/s to 1 Gbit/s. Its connections lose
-     * messages only when they break, and a process that ends closes them.
+     * Returns this simulation on ordered links instead of the hostile network. Each world draws round trips of 0.1 to
+     * 600 ms, and a bandwidth of 1 Mbit/s to 1 Gbit/s. Its connections lose messages only when they break, and a
+     * process that ends closes them.
      *
-     * @param checked the rules to check at the end of each world, which need all nodes to have
-     *     survived its faults
+     * @param checked the rules to check at the end of each world, which need all nodes to have survived its faults
      */
     public Simulation<M> onLinks(LinkRule... checked) {
-        return checkingLinks(
-                Stream.of(checked)
-                        .<Consumer<SimCluster>>map(
-                                rule -> cluster -> new LinkCheck(cluster).check(rule))
-                        .toList());
+        return checkingLinks(Stream.of(checked)
+                .<Consumer<SimCluster>>map(rule -> cluster -> new LinkCheck(cluster).check(rule))
+                .toList());
     }
 
     /**
-     * Returns this simulation {@linkplain #onLinks on ordered links}. At the end of each world, a
-     * follower misses 11,000 commands, and must get a large snapshot. That must fill its link,
-     * cross it once, and keep the queue before it shorter than about a round trip.
+     * Returns this simulation {@linkplain #onLinks on ordered links}. At the end of each world, a follower misses
+     * 11,000 commands, and must get a large snapshot. That must fill its link, cross it once, and keep the queue before
+     * it shorter than about a round trip.
      */
     public Simulation<M> transferringASnapshot() {
         return checkingLinks(List.of(cluster -> new TransferCheck(cluster).check()));
     }
 
     /**
-     * Returns this simulation {@linkplain #onLinks on ordered links}, with five nodes. At the end
-     * of each world, the condition begins, and an operator asks a follower for the operation. That
-     * must succeed in bounded time, and writes may pause only for a bounded time. The limits suit
-     * election timeouts of up to a second. All nodes must have survived the world's faults.
+     * Returns this simulation {@linkplain #onLinks on ordered links}, with five nodes. At the end of each world, the
+     * condition begins, and an operator asks a follower for the operation. That must succeed in bounded time, and
+     * writes may pause only for a bounded time. The limits suit election timeouts of up to a second. All nodes must
+     * have survived the world's faults.
      */
     public Simulation<M> operating(GroupOperation operation, LastingCondition condition) {
         return checkingOperations(cluster -> OperationCheck.check(cluster, operation, condition));
     }
 
     /**
-     * As {@link #operating(GroupOperation, LastingCondition)}, for a group of the {@link SimServer}
-     * that this simulation is {@linkplain #running running}. The condition and the load concern
-     * that group.
+     * As {@link #operating(GroupOperation, LastingCondition)}, for a group of the {@link SimServer} that this
+     * simulation is {@linkplain #running running}. The condition and the load concern that group.
      */
     public Simulation<M> operating(OperatedGroup group, LastingCondition condition) {
         return checkingOperations(cluster -> OperationCheck.check(cluster, group, condition));
     }
 
     /**
-     * As {@link #operating(GroupOperation, LastingCondition)}, but the operator asks to promote a
-     * learner that falls further and further behind, which must not succeed.
+     * As {@link #operating(GroupOperation, LastingCondition)}, but the operator asks to promote a learner that falls
+     * further and further behind, which must not succeed.
      */
     public Simulation<M> promotingALearnerThatFallsBehind() {
         return checkingOperations(OperationCheck::checkLearnerBehind);
@@ -199,14 +156,12 @@ public final class Simulation<M> {
     }
 
     private Simulation<M> checkingLinks(List<Consumer<SimCluster>> checks) {
-        return new Simulation<>(
-                options, cores, codec, invariants, changes, applications, format, rules, checks);
+        return new Simulation<>(options, cores, codec, invariants, changes, applications, format, rules, checks);
     }
 
     /** Returns this simulation with other options. */
     public Simulation<M> withOptions(SimOptions others) {
-        return new Simulation<>(
-                others, cores, codec, invariants, changes, applications, format, rules, linkChecks);
+        return new Simulation<>(others, cores, codec, invariants, changes, applications, format, rules, linkChecks);
     }
 
     /** Returns this simulation with these faults in every world, at their highest rates. */
@@ -224,34 +179,25 @@ public final class Simulation<M> {
     }
 
     /**
-     * Creates the real engine host on simulated executors. It runs the protocol's core after
-     * passing it through {@code wrapper}.
+     * Creates the real engine host on simulated executors. It runs the protocol's core after passing it through
+     * {@code wrapper}.
      */
-    ConsensusEngine engine(
-            String name,
-            UnaryOperator<ProtocolCore<M>> wrapper,
-            EngineContext context,
-            SimLanes lanes) {
-        EngineSpec<M> spec =
-                new EngineSpec<>(
-                        name,
-                        options.leases()
-                                ? EnumSet.allOf(Capability.class)
-                                : EnumSet.complementOf(EnumSet.of(Capability.LEASE_READ)),
-                        core -> wrapper.apply(cores.create(core)),
-                        codec,
-                        1 << 10,
-                        options.tick());
+    ConsensusEngine engine(String name, UnaryOperator<ProtocolCore<M>> wrapper, EngineContext context, SimLanes lanes) {
+        EngineSpec<M> spec = new EngineSpec<>(
+                name,
+                options.leases()
+                        ? EnumSet.allOf(Capability.class)
+                        : EnumSet.complementOf(EnumSet.of(Capability.LEASE_READ)),
+                core -> wrapper.apply(cores.create(core)),
+                codec,
+                1 << 10,
+                options.tick());
         return ReplicaEngine.onLanes(spec, context, lanes);
     }
 
-    /**
-     * Returns this simulation with the protocol's invariant; {@code eachWorld} creates an instance
-     * for each world.
-     */
+    /** Returns this simulation with the protocol's invariant; {@code eachWorld} creates an instance for each world. */
     public Simulation<M> withInvariant(Supplier<? extends ClusterInvariant<M>> eachWorld) {
-        return new Simulation<>(
-                options, cores, codec, eachWorld, changes, applications, format, rules, linkChecks);
+        return new Simulation<>(options, cores, codec, eachWorld, changes, applications, format, rules, linkChecks);
     }
 
     /** Runs the world of {@code seed} to its end, or until it breaks a rule. */
@@ -278,8 +224,7 @@ public final class Simulation<M> {
      */
     public SimStats check(long firstSeed, int count) {
         if (count < 1) {
-            throw new IllegalArgumentException(
-                    "a check of " + count + " worlds proves nothing; it needs at least 1");
+            throw new IllegalArgumentException("a check of " + count + " worlds proves nothing; it needs at least 1");
         }
         SimStats sum = new SimStats();
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
@@ -296,27 +241,19 @@ public final class Simulation<M> {
         SimCluster again = world(seed, TRACE_LINES);
         List<String> trace = again.run(rules, linkChecks).trace();
         String message =
-                "seed "
-                        + seed
-                        + ": "
-                        + rule
-                        + System.lineSeparator()
-                        + String.join(System.lineSeparator(), trace);
+                "seed " + seed + ": " + rule + System.lineSeparator() + String.join(System.lineSeparator(), trace);
         return new SimulationFailure(seed, message, again.world().cause());
     }
 
     private SimCluster world(long seed, int linesMax) {
-        World world =
-                new World(
-                        options, seed, linesMax, applications == null ? null : applications.get());
+        World world = new World(options, seed, linesMax, applications == null ? null : applications.get());
         return new SimCluster(
                 options,
                 seed,
                 world,
-                cluster ->
-                        changes == null
-                                ? new FixedEngine<>(cluster, this, invariants.get())
-                                : new ChangingEngines(cluster, changes),
+                cluster -> changes == null
+                        ? new FixedEngine<>(cluster, this, invariants.get())
+                        : new ChangingEngines(cluster, changes),
                 cluster -> format == null ? RepairExtension.NONE : new DiskDamage(cluster, format));
     }
 }

@@ -3,8 +3,8 @@ package io.quorate.testkit.sim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a simulation run violates one of the rules that the simulator checks. The message has
- * the run's seed, the rule and the end of the trace.
+ * Thrown when a simulation run violates one of the rules that the simulator checks. The message has the run's seed, the
+ * rule and the end of the trace.
  */
 public final class SimulationFailure extends AssertionError {
 

@@ -4,19 +4,15 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The faults and rates that a seed draws for its world (swarm testing). One world in ten has no
- * faults, one in ten has all at their highest rates, and the others have a random subset.
+ * The faults and rates that a seed draws for its world (swarm testing). One world in ten has no faults, one in ten has
+ * all at their highest rates, and the others have a random subset.
  */
 final class Swarm {
 
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
     private static final CrashMode[] POWER_LOSSES = {
-        CrashMode.LOSE_ALL,
-        CrashMode.KEEP_PREFIX,
-        CrashMode.KEEP_SECTORS,
-        CrashMode.LEAVE_GARBAGE,
-        CrashMode.KEEP_ALL
+        CrashMode.LOSE_ALL, CrashMode.KEEP_PREFIX, CrashMode.KEEP_SECTORS, CrashMode.LEAVE_GARBAGE, CrashMode.KEEP_ALL
     };
 
     final int nodes;

@@ -9,8 +9,8 @@ import java.util.Locale;
 /**
  * Records the events of a world: always in a hash, and on request as readable lines.
  *
- * <p>Each line has the time, a column for each node, and the event, which happened at the node with
- * the star. A bar is a running node, a dot one that is down.
+ * <p>Each line has the time, a column for each node, and the event, which happened at the node with the star. A bar is
+ * a running node, a dot one that is down.
  */
 final class Trace {
 
@@ -42,19 +42,14 @@ final class Trace {
     private long hash = 1;
     private long events;
 
-    /**
-     * @param linesMax how many lines to keep, the newest ones; 0 for none
-     */
+    /** @param linesMax how many lines to keep, the newest ones; 0 for none */
     Trace(SimTimeline timeline, int nodes, int linesMax) {
         this.timeline = timeline;
         this.linesMax = linesMax;
         this.up = new boolean[nodes];
     }
 
-    /**
-     * Whether {@link #log} keeps its text. Callers check this before they build an expensive
-     * string.
-     */
+    /** Whether {@link #log} keeps its text. Callers check this before they build an expensive string. */
     boolean isEnabled() {
         return linesMax > 0;
     }

@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Lets a follower need a large snapshot, and the log after it, and checks how they use its link.
- */
+/** Lets a follower need a large snapshot, and the log after it, and checks how they use its link. */
 final class TransferCheck {
 
     /** More than the engines keep in their logs by default. */
@@ -63,16 +61,14 @@ final class TransferCheck {
     }
 
     private void leaveBehind(SimNode follower, int snapshotBytes) {
-        List<SimNode> others = cluster.nodes().stream().filter(node -> node != follower).toList();
+        List<SimNode> others =
+                cluster.nodes().stream().filter(node -> node != follower).toList();
         others.forEach(other -> cluster.cut(follower, other));
         others.forEach(other -> links.reset(follower.index(), other.index(), 0));
         for (int written = 1; written <= MISSED_COMMANDS; written++) {
             load.write(Integer.BYTES);
             if (written % BURST_COMMANDS == 0) {
-                load.await(
-                        "commands have no outcome",
-                        CheckLoad.PATIENCE,
-                        () -> load.outstanding() == 0);
+                load.await("commands have no outcome", CheckLoad.PATIENCE, () -> load.outstanding() == 0);
             }
         }
         load.pass(10 * SECOND);
@@ -99,21 +95,12 @@ final class TransferCheck {
     private void watch(SimNode follower, long endBytes, long linkNanos, long chunksNanos) {
         long queueNanosMax = load.stepNanos() + chunksNanos;
         long[] samples = {0, 0};
-        load.await(
-                "a snapshot does not fill its link, and arrive",
-                Duration.ofNanos(linkNanos * 5 / 4),
-                () -> {
-                    samples[
-                            links.queueNanos(follower.index(), Channel.BULK) > queueNanosMax
-                                    ? 1
-                                    : 0]++;
-                    return links.bulkBytes() >= endBytes;
-                });
+        load.await("a snapshot does not fill its link, and arrive", Duration.ofNanos(linkNanos * 5 / 4), () -> {
+            samples[links.queueNanos(follower.index(), Channel.BULK) > queueNanosMax ? 1 : 0]++;
+            return links.bulkBytes() >= endBytes;
+        });
         if (samples[1] > samples[0] / 10) {
-            world.fail(
-                    "a snapshot keeps a queue of more than "
-                            + queueNanosMax / MILLI
-                            + " ms before its link");
+            world.fail("a snapshot keeps a queue of more than " + queueNanosMax / MILLI + " ms before its link");
         }
     }
 }

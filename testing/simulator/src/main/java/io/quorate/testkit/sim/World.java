@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state that all parts of one simulated run share: virtual time, the trace, the statistics, and
- * the first violation of a safety or liveness rule.
+ * The state that all parts of one simulated run share: virtual time, the trace, the statistics, and the first violation
+ * of a safety or liveness rule.
  */
 final class World {
 
@@ -23,7 +23,8 @@ final class World {
     private @Nullable Throwable cause;
 
     /** The ordered links of this world; null if it has the hostile network. */
-    @Nullable SimLinks links;
+    @Nullable
+    SimLinks links;
 
     /** Whether the processes that boot from now on have {@link SimDigests}. */
     boolean comparesStates;
@@ -51,8 +52,8 @@ final class World {
     }
 
     /**
-     * Reports that the run has violated a safety or liveness rule, described by {@code rule}. Only
-     * the first violation is kept, and the run stops after the current event.
+     * Reports that the run has violated a safety or liveness rule, described by {@code rule}. Only the first violation
+     * is kept, and the run stops after the current event.
      */
     void fail(String rule, @Nullable Throwable reason) {
         if (failure == null) {
@@ -81,11 +82,7 @@ final class World {
     SimReport report(long seed, Stopwatch watch) {
         stats.finish(timeline.now(), watch.realNanos(), watch.cpuNanos());
         return new SimReport(
-                seed,
-                trace.hash(),
-                stats,
-                Optional.ofNullable(failure).map(this::withTime),
-                trace.lines());
+                seed, trace.hash(), stats, Optional.ofNullable(failure).map(this::withTime), trace.lines());
     }
 
     private String withTime(String rule) {
@@ -102,11 +99,13 @@ final class World {
         return failure != null;
     }
 
-    @Nullable String failure() {
+    @Nullable
+    String failure() {
         return failure;
     }
 
-    @Nullable Throwable cause() {
+    @Nullable
+    Throwable cause() {
         return cause;
     }
 }

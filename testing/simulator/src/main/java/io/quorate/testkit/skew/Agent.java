@@ -14,8 +14,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * A Java agent that this JVM loads into itself, with a diagnostic command. That needs no option and
- * no second process.
+ * A Java agent that this JVM loads into itself, with a diagnostic command. That needs no option and no second process.
  */
 public final class Agent {
 
@@ -33,16 +32,16 @@ public final class Agent {
     }
 
     static Instrumentation load() throws IOException, JMException, ReflectiveOperationException {
-        Object answer =
-                ManagementFactory.getPlatformMBeanServer()
-                        .invoke(
-                                new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                                "jvmtiAgentLoad",
-                                new Object[] {new String[] {'"' + writeJar().toString() + '"'}},
-                                new String[] {String[].class.getName()});
+        Object answer = ManagementFactory.getPlatformMBeanServer()
+                .invoke(
+                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                        "jvmtiAgentLoad",
+                        new Object[] {new String[] {'"' + writeJar().toString() + '"'}},
+                        new String[] {String[].class.getName()});
         try {
             Class<?> copy = ClassLoader.getSystemClassLoader().loadClass(COPY);
-            AtomicReference<?> given = (AtomicReference<?>) copy.getField("GIVEN").get(null);
+            AtomicReference<?> given =
+                    (AtomicReference<?>) copy.getField("GIVEN").get(null);
             if (given.get() instanceof Instrumentation instrumentation) {
                 return instrumentation;
             }

@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A class file whose constant pool can be edited; see section 4.4 of the JVM's specification. No
- * edit moves an instruction, so the rest of the file need not be understood, whatever its version.
+ * A class file whose constant pool can be edited; see section 4.4 of the JVM's specification. No edit moves an
+ * instruction, so the rest of the file need not be understood, whatever its version.
  */
 final class ClassFile {
 
@@ -101,8 +101,8 @@ final class ClassFile {
     }
 
     /**
-     * Replaces reads of a static field by calls of a static method. It finds them by their three
-     * bytes, which is safe only in a small class, where no index or offset can look like one.
+     * Replaces reads of a static field by calls of a static method. It finds them by their three bytes, which is safe
+     * only in a small class, where no index or offset can look like one.
      *
      * @return whether the class uses the field
      */
@@ -111,8 +111,7 @@ final class ClassFile {
         for (int index : found) {
             String type = "()" + text(second(second(index)));
             int signature = add(constant(NAME_AND_TYPE, add(utf8(method)), add(utf8(type))));
-            byte[] call =
-                    constant(INVOKESTATIC, add(constant(METHOD, addClass(newOwner), signature)));
+            byte[] call = constant(INVOKESTATIC, add(constant(METHOD, addClass(newOwner), signature)));
             for (int at = 0; at + call.length <= body.length; at++) {
                 if (body[at] == GETSTATIC && number(body, at + 1) == index) {
                     System.arraycopy(call, 0, body, at, call.length);

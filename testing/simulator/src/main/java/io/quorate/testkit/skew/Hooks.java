@@ -7,11 +7,11 @@ import java.lang.reflect.Field;
 import java.util.function.LongSupplier;
 
 /**
- * What redirected code calls in place of the JDK. On a thread that has set nothing, each method
- * answers as the JDK does.
+ * What redirected code calls in place of the JDK. On a thread that has set nothing, each method answers as the JDK
+ * does.
  *
- * <p>This class is only a template: {@link Redirection} defines a renamed copy inside {@code
- * java.base}, where every class can see it. So it may use nothing but that module.
+ * <p>This class is only a template: {@link Redirection} defines a renamed copy inside {@code java.base}, where every
+ * class can see it. So it may use nothing but that module.
  */
 public final class Hooks {
 
@@ -28,12 +28,11 @@ public final class Hooks {
 
     static {
         try {
-            NANO_TIME_ADJUSTMENT =
-                    MethodHandles.lookup()
-                            .findStatic(
-                                    Class.forName("jdk.internal.misc.VM"),
-                                    "getNanoTimeAdjustment",
-                                    MethodType.methodType(long.class, long.class));
+            NANO_TIME_ADJUSTMENT = MethodHandles.lookup()
+                    .findStatic(
+                            Class.forName("jdk.internal.misc.VM"),
+                            "getNanoTimeAdjustment",
+                            MethodType.methodType(long.class, long.class));
             IS_REVERSED = ofCollections("REVERSE").getBoolean(null);
             SALT = ofCollections("SALT32L").getLong(null);
         } catch (ReflectiveOperationException e) {

@@ -15,9 +15,9 @@ import javax.management.JMException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Redirects reads of the clocks, and of the order of immutable collections, to {@link Hooks}: in
- * the classes that are loaded, and in all later ones. Of the JDK, only the classes for dates are
- * redirected, so that its locks and executors keep the real time.
+ * Redirects reads of the clocks, and of the order of immutable collections, to {@link Hooks}: in the classes that are
+ * loaded, and in all later ones. Of the JDK, only the classes for dates are redirected, so that its locks and executors
+ * keep the real time.
  */
 final class Redirection implements ClassFileTransformer {
 
@@ -45,10 +45,7 @@ final class Redirection implements ClassFileTransformer {
 
     /** Redirects the JVM's classes unless that has been done, and returns the copy of the hooks. */
     static Class<?> install()
-            throws IOException,
-                    JMException,
-                    ReflectiveOperationException,
-                    UnmodifiableClassException {
+            throws IOException, JMException, ReflectiveOperationException, UnmodifiableClassException {
         try {
             return Class.forName(HOOKS.replace('/', '.'), true, null);
         } catch (ClassNotFoundException notYet) {
@@ -60,22 +57,19 @@ final class Redirection implements ClassFileTransformer {
         }
     }
 
-    private static Class<?> defineHooks(Instrumentation jvm)
-            throws IOException, IllegalAccessException {
+    private static Class<?> defineHooks(Instrumentation jvm) throws IOException, IllegalAccessException {
         Map<String, Set<Module>> opens =
                 Map.of(NEIGHBOUR_OF_HOOKS.getPackageName(), Set.of(Redirection.class.getModule()));
         jvm.redefineModule(Object.class.getModule(), Set.of(), Map.of(), opens, Set.of(), Map.of());
-        MethodHandles.Lookup inside =
-                MethodHandles.privateLookupIn(NEIGHBOUR_OF_HOOKS, MethodHandles.lookup());
+        MethodHandles.Lookup inside = MethodHandles.privateLookupIn(NEIGHBOUR_OF_HOOKS, MethodHandles.lookup());
         return inside.ensureInitialized(inside.defineClass(ClassFile.renamed(Hooks.class, HOOKS)));
     }
 
     private static void redirectLoaded(Instrumentation jvm) throws UnmodifiableClassException {
         List<Class<?>> loaded = Arrays.asList(jvm.getAllLoadedClasses());
-        Class<?>[] changing =
-                loaded.stream()
-                        .filter(type -> jvm.isModifiableClass(type) && changes(type))
-                        .toArray(Class<?>[]::new);
+        Class<?>[] changing = loaded.stream()
+                .filter(type -> jvm.isModifiableClass(type) && changes(type))
+                .toArray(Class<?>[]::new);
         try {
             jvm.retransformClasses(changing);
         } catch (LinkageError | InternalError someCannotBeLinked) {
@@ -95,8 +89,7 @@ final class Redirection implements ClassFileTransformer {
     private static boolean changes(Class<?> type) {
         String name = ClassFile.nameOf(type);
         try {
-            return isEligible(type.getClassLoader(), name)
-                    && redirected(name, ClassFile.of(type)) != null;
+            return isEligible(type.getClassLoader(), name) && redirected(name, ClassFile.of(type)) != null;
         } catch (IOException | IllegalArgumentException unreadable) {
             return false;
         }
@@ -136,8 +129,7 @@ final class Redirection implements ClassFileTransformer {
         boolean isChanged = file.redirectMethod(SYSTEM, "currentTimeMillis", HOOKS);
         isChanged |= file.redirectMethod(SYSTEM, "nanoTime", HOOKS);
         if (name.startsWith("java/time/")) {
-            isChanged |=
-                    file.redirectMethod("jdk/internal/misc/VM", "getNanoTimeAdjustment", HOOKS);
+            isChanged |= file.redirectMethod("jdk/internal/misc/VM", "getNanoTimeAdjustment", HOOKS);
         }
         if (name.startsWith(COLLECTIONS)) {
             isChanged |= file.redirectField(COLLECTIONS, "REVERSE", HOOKS, "isReversed");

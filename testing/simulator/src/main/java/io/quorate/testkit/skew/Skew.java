@@ -12,8 +12,8 @@ import javax.management.JMException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the JDK of one state machine differs from that of the others. Its clocks keep running, so
- * code that waits for a deadline still ends.
+ * How the JDK of one state machine differs from that of the others. Its clocks keep running, so code that waits for a
+ * deadline still ends.
  */
 public final class Skew {
 
@@ -23,7 +23,8 @@ public final class Skew {
     private static final long FAR_MILLIS = Duration.ofDays(30 * 365 + 45).toMillis();
 
     /** More than an hour, so that a few calls see all hours of the day. */
-    private static final long STEP_MILLIS = Duration.ofMinutes(67).plusMillis(1_001).toMillis();
+    private static final long STEP_MILLIS =
+            Duration.ofMinutes(67).plusMillis(1_001).toMillis();
 
     /** Keeps the skew within what nanoseconds can express. */
     private static final long AHEAD_MILLIS_MAX = 3 * FAR_MILLIS;
@@ -61,8 +62,8 @@ public final class Skew {
     }
 
     /**
-     * The skew of a state machine, by its number modulo 4. Number 0 has the real time, 1 is decades
-     * ahead, and 2 begins in 1970. For 1 and 3, more than an hour passes between any two calls.
+     * The skew of a state machine, by its number modulo 4. Number 0 has the real time, 1 is decades ahead, and 2 begins
+     * in 1970. For 1 and 3, more than an hour passes between any two calls.
      */
     public static Skew of(int number) {
         Switches switches = Installed.SWITCHES;
@@ -108,8 +109,7 @@ public final class Skew {
         aheadMillis = Math.min(aheadMillis + stepMillis, AHEAD_MILLIS_MAX);
         switches.aheadMillis.set(this::onClockRead);
         // The direction never changes, since an iterator may outlive a call.
-        switches.order.set(
-                Integer.toUnsignedLong(starts.nextInt()) | (isReversed ? Long.MIN_VALUE : 0));
+        switches.order.set(Integer.toUnsignedLong(starts.nextInt()) | (isReversed ? Long.MIN_VALUE : 0));
         try {
             return call.run();
         } finally {

@@ -43,9 +43,7 @@ final class Commands {
     static String showResult(StateMachine machine, Bytes result) {
         try {
             return StateFields.show(
-                    machine instanceof AbstractTypedStateMachine<?, ?> typed
-                            ? typed.decodeResult(result)
-                            : result);
+                    machine instanceof AbstractTypedStateMachine<?, ?> typed ? typed.decodeResult(result) : result);
         } catch (CommandFailedException e) {
             return "the exception " + e.type() + " (" + e.getMessage() + ")";
         } catch (Exception e) {

@@ -16,15 +16,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The results and states that the application's state machines produced by executing commands in
- * one world (one simulated run). The first execution of a step is the reference for all later ones,
- * on other replicas and after restarts.
+ * The results and states that the application's state machines produced by executing commands in one world (one
+ * simulated run). The first execution of a step is the reference for all later ones, on other replicas and after
+ * restarts.
  */
 final class Executions {
 
-    /**
-     * The request number of commands that came through {@code propose} instead of {@code submit}.
-     */
+    /** The request number of commands that came through {@code propose} instead of {@code submit}. */
     static final int PROPOSED = 0;
 
     /** A timer with a longer delay is taken to mean never. */
@@ -91,9 +89,7 @@ final class Executions {
         this.violations = violations;
     }
 
-    /**
-     * @param state the state after the execution; null unless it was the last of its batch
-     */
+    /** @param state the state after the execution; null unless it was the last of its batch */
     void add(Execution execution, @Nullable StateFields state) {
         Execution first = firsts.putIfAbsent(execution.step, execution);
         StateFields firstState = state == null ? null : states.putIfAbsent(execution.step, state);
@@ -102,42 +98,33 @@ final class Executions {
             return;
         }
         difference(first, execution)
-                .or(() ->
-                        state == null || firstState == null
-                                ? Optional.empty()
-                                : firstState.differenceTo(state))
+                .or(() -> state == null || firstState == null ? Optional.empty() : firstState.differenceTo(state))
                 .ifPresent(text -> violations.accept(explain(first, execution, text)));
     }
 
     private void addFirst(Execution execution) {
         for (TimerChange change : execution.timers) {
-            if (change.delay().compareTo(longestTimer) > 0
-                    && change.delay().compareTo(TIMER_MAX) <= 0) {
+            if (change.delay().compareTo(longestTimer) > 0 && change.delay().compareTo(TIMER_MAX) <= 0) {
                 longestTimer = change.delay();
             }
         }
-        if (execution.cause instanceof Cause.Command command
-                && Commands.requestOf(command.numbered) != PROPOSED) {
+        if (execution.cause instanceof Cause.Command command && Commands.requestOf(command.numbered) != PROPOSED) {
             int request = Commands.requestOf(command.numbered);
             Execution earlier = byRequest.putIfAbsent(request, execution);
             if (earlier != null) {
-                violations.accept(
-                        "request "
-                                + request
-                                + " is applied twice, at positions "
-                                + earlier.position()
-                                + " and "
-                                + execution.position());
+                violations.accept("request "
+                        + request
+                        + " is applied twice, at positions "
+                        + earlier.position()
+                        + " and "
+                        + execution.position());
             }
             checkNotRefused(request);
             checkOrder(request);
         }
     }
 
-    /**
-     * Requires a request to be applied before the later ones with the same {@code highest}, or
-     * never.
-     */
+    /** Requires a request to be applied before the later ones with the same {@code highest}, or never. */
     void requireOrder(int request, AtomicInteger highest) {
         ordered.put(request, highest);
     }
@@ -145,11 +132,7 @@ final class Executions {
     private void checkOrder(int request) {
         AtomicInteger highest = ordered.get(request);
         if (highest != null && highest.accumulateAndGet(request, Math::max) > request) {
-            violations.accept(
-                    "request "
-                            + request
-                            + " is applied after its client's later request "
-                            + highest);
+            violations.accept("request " + request + " is applied after its client's later request " + highest);
         }
     }
 
@@ -162,12 +145,7 @@ final class Executions {
             String actual = later.shownResult.get();
             return Optional.of(
                     actual.equals(expected)
-                            ? "the result "
-                                    + actual
-                                    + " is encoded as "
-                                    + later.result
-                                    + " instead of "
-                                    + first.result
+                            ? "the result " + actual + " is encoded as " + later.result + " instead of " + first.result
                             : "the result is " + actual + " instead of " + expected);
         }
         return Set.copyOf(first.timers).equals(Set.copyOf(later.timers))
@@ -213,10 +191,7 @@ final class Executions {
         return execution == null ? 0 : execution.position();
     }
 
-    /**
-     * Records that a client has received an error which guarantees that its command never takes
-     * effect.
-     */
+    /** Records that a client has received an error which guarantees that its command never takes effect. */
     void onRefused(int request) {
         refused.add(request);
         checkNotRefused(request);

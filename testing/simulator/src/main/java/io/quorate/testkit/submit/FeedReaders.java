@@ -1,6 +1,5 @@
 package io.quorate.testkit.submit;
 
-import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -9,6 +8,7 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.PlaceGoneException;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.ArrayList;
@@ -19,9 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The readers of one group's feed in a simulated world. Each resumes at a place that any reader has
- * reached, at whichever replica, and some are slow. One whose place is gone reads the state, and
- * follows from there. Internal.
+ * The readers of one group's feed in a simulated world. Each resumes at a place that any reader has reached, at
+ * whichever replica, and some are slow. One whose place is gone reads the state, and follows from there. Internal.
  *
  * @param <K> how far a reader is in what the group has applied, as the world counts it
  * @hidden
@@ -33,8 +32,7 @@ public final class FeedReaders<K> {
     private static final long SLOW_NANOS = 300_000_000;
 
     /**
-     * Compares a feed with what the group has applied, and fails the world if they differ.
-     * Internal.
+     * Compares a feed with what the group has applied, and fails the world if they differ. Internal.
      *
      * @hidden
      */
@@ -67,8 +65,7 @@ public final class FeedReaders<K> {
      *
      * @param query says how far the replica's state is
      */
-    public Reader follow(
-            SimHost host, ReplicaSessions sessions, Supplier<K> query, SimRandom random) {
+    public Reader follow(SimHost host, ReplicaSessions sessions, Supplier<K> query, SimRandom random) {
         Reader reader = new Reader(host, sessions, query, random);
         reader.subscribe(bookmarks.get(random.below(bookmarks.size())));
         return reader;
@@ -90,11 +87,7 @@ public final class FeedReaders<K> {
         private boolean isCancelled;
         private boolean hasFailed;
 
-        private Reader(
-                SimHost host,
-                ReplicaSessions sessions,
-                Supplier<K> query,
-                SimRandom random) {
+        private Reader(SimHost host, ReplicaSessions sessions, Supplier<K> query, SimRandom random) {
             this.host = host;
             this.sessions = sessions;
             this.query = query;

@@ -21,13 +21,9 @@ final class Forwarding {
 
     /** The state machine with all its contracts, each call of which runs with {@code skew}. */
     static StateMachine skewed(StateMachine machine, Skew skew) {
-        Class<?>[] contracts =
-                Stream.of(
-                                StateMachine.class,
-                                DurableStateMachine.class,
-                                VersionedStateMachine.class)
-                        .filter(contract -> contract.isInstance(machine))
-                        .toArray(Class<?>[]::new);
+        Class<?>[] contracts = Stream.of(StateMachine.class, DurableStateMachine.class, VersionedStateMachine.class)
+                .filter(contract -> contract.isInstance(machine))
+                .toArray(Class<?>[]::new);
         return (StateMachine) skewed(machine, skew, contracts);
     }
 
@@ -35,50 +31,43 @@ final class Forwarding {
         return proxy(
                 (proxy, method, arguments) -> {
                     Object result = skew.apply(() -> call(target, method, arguments));
-                    return result instanceof StateSnapshot
-                            ? skewed(result, skew, StateSnapshot.class)
-                            : result;
+                    return result instanceof StateSnapshot ? skewed(result, skew, StateSnapshot.class) : result;
                 },
                 contracts);
     }
 
     /** A context that tells {@code changes} of each timer that is set or cancelled. */
     static GroupContext watched(GroupContext context, Consumer<TimerChange> changes) {
-        return (GroupContext)
-                proxy(
-                        (proxy, method, arguments) -> {
-                            Object result = call(context, method, arguments);
-                            if (method.getName().endsWith("Timer")) {
-                                String name = (String) arguments[0];
-                                changes.accept(
-                                        new TimerChange(name, context.now(), context.timer(name)));
-                            }
-                            return result;
-                        },
-                        GroupContext.class);
+        return (GroupContext) proxy(
+                (proxy, method, arguments) -> {
+                    Object result = call(context, method, arguments);
+                    if (method.getName().endsWith("Timer")) {
+                        String name = (String) arguments[0];
+                        changes.accept(new TimerChange(name, context.now(), context.timer(name)));
+                    }
+                    return result;
+                },
+                GroupContext.class);
     }
 
     /** What {@code context} answers while a snapshot of a state machine of this version loads. */
     static GroupContext loading(GroupContext context, int version) {
-        return (GroupContext)
-                proxy(
-                        (proxy, method, arguments) ->
-                                switch (method.getName()) {
-                                    case "snapshotVersion" -> version;
-                                    case "position", "setTimer", "cancelTimer", "timer" ->
-                                            throw new IllegalStateException(
-                                                    "timers and the position do not exist while a snapshot is loaded");
-                                    default -> call(context, method, arguments);
-                                },
-                        GroupContext.class);
+        return (GroupContext) proxy(
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "snapshotVersion" -> version;
+                    case "position", "setTimer", "cancelTimer", "timer" ->
+                        throw new IllegalStateException(
+                                "timers and the position do not exist while a snapshot is loaded");
+                    default -> call(context, method, arguments);
+                },
+                GroupContext.class);
     }
 
     private static Object proxy(InvocationHandler handler, Class<?>... contracts) {
         return Proxy.newProxyInstance(StateMachine.class.getClassLoader(), contracts, handler);
     }
 
-    private static Object call(Object target, Method method, Object @Nullable [] arguments)
-            throws Throwable {
+    private static Object call(Object target, Method method, Object @Nullable [] arguments) throws Throwable {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {

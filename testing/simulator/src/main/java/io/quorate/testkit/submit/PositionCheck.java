@@ -12,8 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Compares feeds, and reads at positions, with the {@link Executions} of a world. */
-record PositionCheck(Executions executions, Consumer<String> violations)
-        implements FeedReaders.Check<Step> {
+record PositionCheck(Executions executions, Consumer<String> violations) implements FeedReaders.Check<Step> {
 
     @Override
     public Step onEvent(Step reached, FeedEvent<Bytes, Bytes> event) {
@@ -44,9 +43,7 @@ record PositionCheck(Executions executions, Consumer<String> violations)
             return execution.cause().equals(new Cause.Command(applied.command()))
                     && execution.result().equals(applied.result());
         }
-        return execution
-                .cause()
-                .equals(new Cause.Timer(((FeedEvent.Timer<Bytes, Bytes>) event).name()));
+        return execution.cause().equals(new Cause.Timer(((FeedEvent.Timer<Bytes, Bytes>) event).name()));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.quorate.testkit.submit;
 
-import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Position;
 import io.quorate.api.ReadResult;
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.submit.Executions.Step;
@@ -24,11 +24,7 @@ final class PositionReader {
     private int pending;
 
     PositionReader(
-            SimHost host,
-            ReplicaSessions sessions,
-            Requests requests,
-            PositionCheck check,
-            FeedReaders<Step> feeds) {
+            SimHost host, ReplicaSessions sessions, Requests requests, PositionCheck check, FeedReaders<Step> feeds) {
         this.host = host;
         this.sessions = sessions;
         this.requests = requests;
@@ -55,19 +51,16 @@ final class PositionReader {
 
     private void readAt(Position position) {
         pending++;
-        sessions.positions()
-                .await(position)
-                .thenAccept(result -> {
-                    pending--;
-                    if (result instanceof ReadResult.Ready) {
-                        sessions.positions()
-                                .query(this::reached, Runnable::run)
-                                .thenAccept(state -> check.onRead(position, state));
-                    } else if (((ReadResult.Refused) result).error()
-                            instanceof ConsensusError.Mismatch refusal) {
-                        host.fail("a position of the group is refused: " + refusal);
-                    }
-                });
+        sessions.positions().await(position).thenAccept(result -> {
+            pending--;
+            if (result instanceof ReadResult.Ready) {
+                sessions.positions()
+                        .query(this::reached, Runnable::run)
+                        .thenAccept(state -> check.onRead(position, state));
+            } else if (((ReadResult.Refused) result).error() instanceof ConsensusError.Mismatch refusal) {
+                host.fail("a position of the group is refused: " + refusal);
+            }
+        });
     }
 
     /** Whether all reads have ended, and the feed has brought all that clients know of. */

@@ -24,10 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Wraps an application's state machine, and reports each command and timer that it applies to
- * {@link Executions}.
- */
+/** Wraps an application's state machine, and reports each command and timer that it applies to {@link Executions}. */
 class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource {
     /** Small, so that slow readers lose their places. */
     private static final long FEED_BYTES = 8 << 10;
@@ -45,15 +42,9 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
     private @Nullable GroupContext context;
     private Step lastTimer = new Step(0, 0);
 
-    /**
-     * @param snapshots checks a snapshot before each batch; null for no such check
-     */
+    /** @param snapshots checks a snapshot before each batch; null for no such check */
     private Probe(
-            Subject<S> subject,
-            S machine,
-            Skew skew,
-            Executions executions,
-            @Nullable SnapshotCheck<S> snapshots) {
+            Subject<S> subject, S machine, Skew skew, Executions executions, @Nullable SnapshotCheck<S> snapshots) {
         this.subject = subject;
         this.machine = machine;
         this.skew = skew;
@@ -62,14 +53,9 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
         this.snapshots = snapshots;
     }
 
-    /**
-     * @param node the replica's ID; 0 for the reference copy, with which replicas are compared
-     */
+    /** @param node the replica's ID; 0 for the reference copy, with which replicas are compared */
     static <S extends StateMachine> Probe<S> of(
-            Subject<S> subject,
-            int node,
-            Executions executions,
-            @Nullable SnapshotCheck<S> snapshots) {
+            Subject<S> subject, int node, Executions executions, @Nullable SnapshotCheck<S> snapshots) {
         Skew skew = subject.skew(node);
         S machine = skew.apply(subject.machines()::get);
         return machine instanceof DurableStateMachine
@@ -80,10 +66,9 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
     @Override
     public List<Bytes> apply(List<Decision> decisions) {
         List<Decision> own = decisions.stream().map(Probe::withoutNumber).toList();
-        List<Bytes> results =
-                snapshots == null || calls.lastApplied() == 0
-                        ? calls.apply(own)
-                        : snapshots.around(machine, calls, () -> calls.apply(own));
+        List<Bytes> results = snapshots == null || calls.lastApplied() == 0
+                ? calls.apply(own)
+                : snapshots.around(machine, calls, () -> calls.apply(own));
         Optional<String> clockRead = skew.takeClockRead();
         for (int i = 0; i < decisions.size(); i++) {
             Execution execution = executionOf(decisions.get(i), results.get(i), clockRead);
@@ -93,8 +78,7 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
     }
 
     private static Decision withoutNumber(Decision numbered) {
-        return new Decision(
-                numbered.position(), numbered.epoch(), Commands.withoutNumber(numbered.command()));
+        return new Decision(numbered.position(), numbered.epoch(), Commands.withoutNumber(numbered.command()));
     }
 
     /** Executes one command with {@code durable}, which commits it later. */
@@ -120,8 +104,7 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
 
     final Execution fire(String name) {
         long position = Objects.requireNonNull(context).position();
-        lastTimer =
-                new Step(position, lastTimer.position() == position ? lastTimer.timer() + 1 : 1);
+        lastTimer = new Step(position, lastTimer.position() == position ? lastTimer.timer() + 1 : 1);
         ((VersionedStateMachine) calls).applyGroupTimer(name);
         return new Execution(
                 lastTimer,
@@ -138,9 +121,7 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
         return taken;
     }
 
-    /**
-     * @param isLast whether the present state is the one right after this execution
-     */
+    /** @param isLast whether the present state is the one right after this execution */
     final void report(Execution execution, boolean isLast) {
         executions.add(execution, isLast ? state() : null);
     }
@@ -174,15 +155,12 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
 
     @Override
     public int requiredVersionOf(Bytes command) {
-        return calls instanceof VersionedStateMachine own
-                ? own.requiredVersionOf(Commands.withoutNumber(command))
-                : 0;
+        return calls instanceof VersionedStateMachine own ? own.requiredVersionOf(Commands.withoutNumber(command)) : 0;
     }
 
     @Override
     public boolean requiresTimers(Bytes command) {
-        return calls instanceof VersionedStateMachine own
-                && own.requiresTimers(Commands.withoutNumber(command));
+        return calls instanceof VersionedStateMachine own && own.requiresTimers(Commands.withoutNumber(command));
     }
 
     @Override
@@ -193,8 +171,7 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
     @Override
     public void attachGroupContext(GroupContext attached) {
         context = attached;
-        ((VersionedStateMachine) calls)
-                .attachGroupContext(Forwarding.watched(attached, timerChanges::add));
+        ((VersionedStateMachine) calls).attachGroupContext(Forwarding.watched(attached, timerChanges::add));
         if (snapshots != null) {
             snapshots.attach(Forwarding.loading(attached, stateMachineVersion()));
         }
@@ -227,20 +204,14 @@ class Probe<S extends StateMachine> implements VersionedStateMachine, FeedSource
     }
 
     /**
-     * Wraps a durable state machine. The reference copy commits each command at once, so that the
-     * effect of each single command can be compared; replicas commit whole batches.
+     * Wraps a durable state machine. The reference copy commits each command at once, so that the effect of each single
+     * command can be compared; replicas commit whole batches.
      */
-    private static final class Durable<S extends StateMachine> extends Probe<S>
-            implements DurableStateMachine {
+    private static final class Durable<S extends StateMachine> extends Probe<S> implements DurableStateMachine {
         private final DurableStateMachine durable = (DurableStateMachine) calls;
         private @Nullable Execution lastUncommitted;
 
-        Durable(
-                Subject<S> subject,
-                S machine,
-                Skew skew,
-                Executions executions,
-                @Nullable SnapshotCheck<S> snapshots) {
+        Durable(Subject<S> subject, S machine, Skew skew, Executions executions, @Nullable SnapshotCheck<S> snapshots) {
             super(subject, machine, skew, executions, snapshots);
         }
 

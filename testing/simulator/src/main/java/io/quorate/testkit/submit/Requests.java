@@ -16,9 +16,7 @@ final class Requests {
     private static final double KEYED_SHARE = 0.3;
     private static final double REPEATED_SHARE = 0.2;
 
-    /**
-     * @param key null if the request has no idempotency key
-     */
+    /** @param key null if the request has no idempotency key */
     record Request(int number, @Nullable String key, Bytes command) {}
 
     private final Commands commands;
@@ -36,18 +34,14 @@ final class Requests {
         this.usesKeys = usesKeys;
     }
 
-    /**
-     * Draws a new request, or repeats an earlier one that has an idempotency key, regardless of
-     * that one's outcome.
-     */
+    /** Draws a new request, or repeats an earlier one that has an idempotency key, regardless of that one's outcome. */
     Request next(SimRandom random) {
         if (!keyed.isEmpty() && random.chance(REPEATED_SHARE)) {
             return keyed.get(random.below(keyed.size()));
         }
         count++;
         boolean hasKey = usesKeys && random.chance(KEYED_SHARE);
-        Request request =
-                new Request(count, hasKey ? "key-" + count : null, commands.draw(count, random));
+        Request request = new Request(count, hasKey ? "key-" + count : null, commands.draw(count, random));
         if (hasKey) {
             keyed.add(request);
         }
@@ -89,9 +83,7 @@ final class Requests {
     }
 
     void onError(Request request, ConsensusError error) {
-        boolean isUnknown =
-                error instanceof ConsensusError.Timeout
-                        || error instanceof ConsensusError.LeadershipLost;
+        boolean isUnknown = error instanceof ConsensusError.Timeout || error instanceof ConsensusError.LeadershipLost;
         if (!isUnknown && request.key == null) {
             executions.onRefused(request.number);
         }

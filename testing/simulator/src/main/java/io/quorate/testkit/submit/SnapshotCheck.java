@@ -20,8 +20,8 @@ final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
     private final Consumer<String> violations;
 
     /**
-     * The state machine that snapshots are restored into. It is never reset, so each restore must
-     * also replace the state of the previous one.
+     * The state machine that snapshots are restored into. It is never reset, so each restore must also replace the
+     * state of the previous one.
      */
     private final S copy;
 
@@ -41,8 +41,8 @@ final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
     }
 
     /**
-     * Checks that a snapshot restores the state at the time of its capture, even if {@code change}
-     * modifies the state machine before the snapshot is written. This can happen on a replica.
+     * Checks that a snapshot restores the state at the time of its capture, even if {@code change} modifies the state
+     * machine before the snapshot is written. This can happen on a replica.
      *
      * @param calls makes the calls of {@code machine}
      * @return the result of {@code change}
@@ -59,12 +59,10 @@ final class SnapshotCheck<S extends StateMachine> implements AutoCloseable {
             snapshot.writeTo(out);
             callsOfCopy.restore(snapshot.position(), new ByteArrayInputStream(out.toByteArray()));
             before.differenceTo(subject.stateOf(copy))
-                    .ifPresent(text ->
-                            violations.accept(
-                                    "the snapshot at position "
-                                            + snapshot.position()
-                                            + " does not restore the state: "
-                                            + text));
+                    .ifPresent(text -> violations.accept("the snapshot at position "
+                            + snapshot.position()
+                            + " does not restore the state: "
+                            + text));
             return result;
         } catch (IOException e) {
             violations.accept("a snapshot cannot be written or restored: " + e);

@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of an object, as text for each of its fields, so that states can be compared without
- * an {@code equals} method. The order in sets and maps is ignored. So are static and transient
- * fields, and objects of the JDK that have no value, such as locks.
+ * The contents of an object, as text for each of its fields, so that states can be compared without an {@code equals}
+ * method. The order in sets and maps is ignored. So are static and transient fields, and objects of the JDK that have
+ * no value, such as locks.
  *
  * @param canonicalHash the hash of the state's canonical form; 0 if it has none
  */
@@ -57,20 +57,13 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
         return byName.keySet().stream()
                 .filter(name -> !Objects.equals(byName.get(name), other.byName.get(name)))
                 .findFirst()
-                .map(name ->
-                        "field '"
-                                + name
-                                + "' is "
-                                + other.shown(name)
-                                + " instead of "
-                                + shown(name))
-                .or(() ->
-                        canonicalHash == other.canonicalHash
-                                ? Optional.empty()
-                                : Optional.of(
-                                        byName.isEmpty()
-                                                ? "the store has other data"
-                                                : "writeCanonical writes other bytes for the same fields"));
+                .map(name -> "field '" + name + "' is " + other.shown(name) + " instead of " + shown(name))
+                .or(() -> canonicalHash == other.canonicalHash
+                        ? Optional.empty()
+                        : Optional.of(
+                                byName.isEmpty()
+                                        ? "the store has other data"
+                                        : "writeCanonical writes other bytes for the same fields"));
     }
 
     private String shown(String name) {
@@ -92,22 +85,16 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
 
     private static boolean isOfJdk(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
-        return type.isArray()
-                || loader == null
-                || loader.equals(ClassLoader.getPlatformClassLoader());
+        return type.isArray() || loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
     }
 
     private static void addFields(Object object, Map<String, String> byName, Set<Object> path) {
         for (Class<?> type = object.getClass();
-                !isOfJdk(type)
-                        && type != TypedStateMachine.class
-                        && type != TransactionalStateMachine.class;
+                !isOfJdk(type) && type != TypedStateMachine.class && type != TransactionalStateMachine.class;
                 type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 int modifiers = field.getModifiers();
-                if (!Modifier.isStatic(modifiers)
-                        && !Modifier.isTransient(modifiers)
-                        && !field.isSynthetic()) {
+                if (!Modifier.isStatic(modifiers) && !Modifier.isTransient(modifiers) && !field.isSynthetic()) {
                     byName.putIfAbsent(field.getName(), text(read(field, object), path));
                 }
             }
@@ -120,8 +107,7 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
             return field.get(object);
         } catch (IllegalAccessException | InaccessibleObjectException e) {
             throw new IllegalArgumentException(
-                    field + " cannot be read; open its package, or name the state with 'comparing'",
-                    e);
+                    field + " cannot be read; open its package, or name the state with 'comparing'", e);
         }
     }
 
@@ -150,11 +136,9 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
             return "";
         }
         if (value instanceof Map<?, ?> map) {
-            return join(
-                    map.entrySet().stream()
-                            .map(entry ->
-                                    text(entry.getKey(), path) + "=" + text(entry.getValue(), path))
-                            .sorted());
+            return join(map.entrySet().stream()
+                    .map(entry -> text(entry.getKey(), path) + "=" + text(entry.getValue(), path))
+                    .sorted());
         }
         if (value instanceof Collection<?> items) {
             Stream<String> texts = items.stream().map(item -> text(item, path));
@@ -162,9 +146,7 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
             return join(isUnordered ? texts.sorted() : texts);
         }
         if (value.getClass().isArray()) {
-            return join(
-                    IntStream.range(0, Array.getLength(value))
-                            .mapToObj(i -> text(Array.get(value, i), path)));
+            return join(IntStream.range(0, Array.getLength(value)).mapToObj(i -> text(Array.get(value, i), path)));
         }
         if (value instanceof Optional<?> optional) {
             return text(optional.orElse(null), path);
@@ -172,9 +154,7 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
         if (value instanceof AtomicReference<?> reference) {
             return text(reference.get(), path);
         }
-        return isOfJdk(value.getClass()) || value instanceof Enum
-                ? textOfValue(value)
-                : textOfObject(value, path);
+        return isOfJdk(value.getClass()) || value instanceof Enum ? textOfValue(value) : textOfObject(value, path);
     }
 
     private static String textOfValue(Object value) {
@@ -199,9 +179,7 @@ record StateFields(SortedMap<String, String> byName, int canonicalHash) {
     }
 
     private static boolean isProtobuf(@Nullable Class<?> type) {
-        return type != null
-                && (type.getName().startsWith("com.google.protobuf.")
-                        || isProtobuf(type.getSuperclass()));
+        return type != null && (type.getName().startsWith("com.google.protobuf.") || isProtobuf(type.getSuperclass()));
     }
 
     private static String join(Stream<String> texts) {

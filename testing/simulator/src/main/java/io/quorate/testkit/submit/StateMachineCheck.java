@@ -19,38 +19,36 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Runs three replicas of an application's state machine in the simulator, under crashes, partitions
- * and lost messages. It needs {@code simulator-raft} or {@code simulator-paxos} on the class path.
+ * Runs three replicas of an application's state machine in the simulator, under crashes, partitions and lost messages.
+ * It needs {@code simulator-raft} or {@code simulator-paxos} on the class path.
  *
  * <pre>{@code
  * StateMachineCheck.of(Counter::new, random -> random.nextLong(100)).check();
  * }</pre>
  *
- * <p>The check fails if replicas differ in a result, a field, a timer or their {@linkplain
- * io.quorate.api.CanonicalState canonical form} after the same commands, or a snapshot does not
- * restore every field. Mark fields that are not part of the state {@code transient}, or say what to
- * compare with {@link #comparing}. Commands may have up to 3,900 bytes.
+ * <p>The check fails if replicas differ in a result, a field, a timer or their
+ * {@linkplain io.quorate.api.CanonicalState canonical form} after the same commands, or a snapshot does not restore
+ * every field. Mark fields that are not part of the state {@code transient}, or say what to compare with
+ * {@link #comparing}. Commands may have up to 3,900 bytes.
  *
- * <p>It also fails at an exception that may be the trouble of one machine, such as an {@link Error}
- * or an {@link java.io.IOException}. A running group {@linkplain io.quorate.api.FailedCommands
- * rejects} such a command, but only when it has heard from every member. To reject a command on
- * purpose, throw another exception.
+ * <p>It also fails at an exception that may be the trouble of one machine, such as an {@link Error} or an
+ * {@link java.io.IOException}. A running group {@linkplain io.quorate.api.FailedCommands rejects} such a command, but
+ * only when it has heard from every member. To reject a command on purpose, throw another exception.
  *
- * <p>Each replica has its own clocks, which are decades apart: {@code System.currentTimeMillis} and
- * {@code nanoTime}, and all of {@code java.time}, {@code Date} and {@code Calendar}. It also has
- * its own order of {@code Set.of} and {@code Map.of}. For that, the check loads an agent into the
- * JVM, of which Java warns unless {@code -XX:+EnableDynamicAgentLoading} is set. Other threads and
- * the rest of the test keep the real time. In half of the simulations, the group's time leaps
- * ahead, so that timers of up to ten years fire.
+ * <p>Each replica has its own clocks, which are decades apart: {@code System.currentTimeMillis} and {@code nanoTime},
+ * and all of {@code java.time}, {@code Date} and {@code Calendar}. It also has its own order of {@code Set.of} and
+ * {@code Map.of}. For that, the check loads an agent into the JVM, of which Java warns unless
+ * {@code -XX:+EnableDynamicAgentLoading} is set. Other threads and the rest of the test keep the real time. In half of
+ * the simulations, the group's time leaps ahead, so that timers of up to ten years fire.
  *
  * <p>The check sees only what the drawn commands bring about. It does not find:
  *
  * <ul>
- *   <li>a clock that is read on another thread, in native code, by a database server, or through a
- *       method reference to {@code System} that was created before the JVM's first check;
+ *   <li>a clock that is read on another thread, in native code, by a database server, or through a method reference to
+ *       {@code System} that was created before the JVM's first check;
  *   <li>a value that a static field takes once, such as the time of the start;
- *   <li>the order of a {@code HashMap} or {@code HashSet} of enums, which differs between JVMs; use
- *       an {@code EnumMap} or {@code EnumSet};
+ *   <li>the order of a {@code HashMap} or {@code HashSet} of enums, which differs between JVMs; use an {@code EnumMap}
+ *       or {@code EnumSet};
  *   <li>a dependence on the default time zone, the locale, or the environment.
  * </ul>
  *
@@ -80,18 +78,16 @@ public final class StateMachineCheck<S extends StateMachine> {
     public static <C, S extends TypedStateMachine<C, ?>> StateMachineCheck<S> of(
             Supplier<S> machines, Function<Random, ? extends C> commands) {
         S encoder = machines.get();
-        return drawing(
-                machines,
-                commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
+        return drawing(machines, commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
     }
 
     /**
-     * A check of a state on disk. A crash takes the store back to an earlier commit, as if the
-     * later ones had not been synced. Replicas are compared by the store's canonical form, and by
-     * the fields of the state machine, which should have none.
+     * A check of a state on disk. A crash takes the store back to an earlier commit, as if the later ones had not been
+     * synced. Replicas are compared by the store's canonical form, and by the fields of the state machine, which should
+     * have none.
      *
-     * @param machines opens a state machine in a new, empty folder, which the check deletes. If the
-     *     group begins with data, such as a schema, it puts those there first
+     * @param machines opens a state machine in a new, empty folder, which the check deletes. If the group begins with
+     *     data, such as a schema, it puts those there first
      * @param commands draws a command, using only the given generator
      */
     public static <C, S extends TransactionalStateMachine<C, ?, ?>> StateMachineCheck<S> onDisk(
@@ -99,9 +95,7 @@ public final class StateMachineCheck<S extends StateMachine> {
         StoreFolders<S> folders = new StoreFolders<>(machines);
         S encoder = folders.get();
         OpenParts.closeAll(encoder, folders);
-        return drawing(
-                folders,
-                commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
+        return drawing(folders, commands.andThen(command -> checked(command, encoder.encodeCommand(command))));
     }
 
     /**
@@ -115,8 +109,8 @@ public final class StateMachineCheck<S extends StateMachine> {
     }
 
     /**
-     * Like {@link #of}, but for any state machine, with commands as bytes. If the state is on disk,
-     * give each machine a new folder, and use {@link #comparing} to say what to compare.
+     * Like {@link #of}, but for any state machine, with commands as bytes. If the state is on disk, give each machine a
+     * new folder, and use {@link #comparing} to say what to compare.
      */
     public static <S extends StateMachine> StateMachineCheck<S> ofBytes(
             Supplier<S> machines, Function<Random, Bytes> commands) {
@@ -130,24 +124,19 @@ public final class StateMachineCheck<S extends StateMachine> {
 
     private static Subject.Command checked(Object value, Bytes command) {
         if (command.size() > COMMAND_BYTES_MAX) {
-            throw new ConsensusError.TooLarge(
-                            "a simulated command", command.size(), COMMAND_BYTES_MAX)
-                    .asException();
+            throw new ConsensusError.TooLarge("a simulated command", command.size(), COMMAND_BYTES_MAX).asException();
         }
         return new Subject.Command(value, command);
     }
 
-    /**
-     * Returns this check, comparing what {@code view} returns instead of the state machine's
-     * fields.
-     */
+    /** Returns this check, comparing what {@code view} returns instead of the state machine's fields. */
     public StateMachineCheck<S> comparing(Function<? super S, ?> view) {
         return new StateMachineCheck<>(subject.withView(view));
     }
 
     /**
-     * Returns this check with the real clock and one order of sets for all replicas, and without an
-     * agent. Use it if a library below the state machine cannot bear a wrong clock.
+     * Returns this check with the real clock and one order of sets for all replicas, and without an agent. Use it if a
+     * library below the state machine cannot bear a wrong clock.
      */
     public StateMachineCheck<S> withOneClock() {
         return new StateMachineCheck<>(subject.withoutSkew());
@@ -159,15 +148,13 @@ public final class StateMachineCheck<S extends StateMachine> {
     }
 
     /**
-     * Runs one simulation for each of {@code count} seeds from {@code firstSeed} on, taking the
-     * engines in turn.
+     * Runs one simulation for each of {@code count} seeds from {@code firstSeed} on, taking the engines in turn.
      *
      * @throws AssertionError at the first simulation that breaks a rule, with its seed and the rule
      */
     public void check(long firstSeed, int count) {
         if (count < 1) {
-            throw new IllegalArgumentException(
-                    "a check of " + count + " worlds proves nothing; it needs at least 1");
+            throw new IllegalArgumentException("a check of " + count + " worlds proves nothing; it needs at least 1");
         }
         List<SimulatedEngine> engines = engines();
         boolean mayHaveTimers = declaresVersion();
@@ -176,11 +163,10 @@ public final class StateMachineCheck<S extends StateMachine> {
             // Engines take turns by the seed, and each must meet both kinds of world.
             boolean leaps = mayHaveTimers && Math.floorMod(seed, 4) < 2;
             try (SubmitWorld world = new SubmitWorld(subject, seed, leaps)) {
-                Optional<String> failure =
-                        engine.simulation(seed, leaps ? WITH_TIMERS : THREE_NODES)
-                                .running(() -> world)
-                                .run(seed)
-                                .failure();
+                Optional<String> failure = engine.simulation(seed, leaps ? WITH_TIMERS : THREE_NODES)
+                        .running(() -> world)
+                        .run(seed)
+                        .failure();
                 if (failure.isPresent()) {
                     throw new AssertionError("seed " + seed + ": " + failure.get());
                 }
@@ -190,8 +176,7 @@ public final class StateMachineCheck<S extends StateMachine> {
 
     private boolean declaresVersion() {
         try (S machine = subject.machines().get()) {
-            return machine instanceof VersionedStateMachine versioned
-                    && versioned.stateMachineVersion() > 0;
+            return machine instanceof VersionedStateMachine versioned && versioned.stateMachineVersion() > 0;
         }
     }
 
@@ -206,9 +191,8 @@ public final class StateMachineCheck<S extends StateMachine> {
     }
 
     /**
-     * The state machine and its clients for one seed, to run in a {@link
-     * io.quorate.testkit.sim.Simulation} that the caller sets up. Its replicas share {@linkplain
-     * #withOneClock one clock}.
+     * The state machine and its clients for one seed, to run in a {@link io.quorate.testkit.sim.Simulation} that the
+     * caller sets up. Its replicas share {@linkplain #withOneClock one clock}.
      */
     public SubmitWorld world(long seed) {
         return new SubmitWorld(subject.withoutSkew(), seed, false);

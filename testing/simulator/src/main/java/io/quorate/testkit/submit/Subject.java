@@ -16,14 +16,9 @@ import java.util.function.Supplier;
  * @param isSkewed whether each state machine gets a {@link Skew} of its own
  */
 record Subject<S extends StateMachine>(
-        Supplier<S> machines,
-        Function<? super S, ?> view,
-        Function<Random, Command> commands,
-        boolean isSkewed) {
+        Supplier<S> machines, Function<? super S, ?> view, Function<Random, Command> commands, boolean isSkewed) {
 
-    /**
-     * @param value the command as the application has drawn it
-     */
+    /** @param value the command as the application has drawn it */
     record Command(Object value, Bytes bytes) {}
 
     Subject<S> withView(Function<? super S, ?> other) {

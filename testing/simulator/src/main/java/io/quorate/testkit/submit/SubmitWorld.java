@@ -6,8 +6,8 @@ import io.quorate.api.EngineLimits;
 import io.quorate.api.Membership;
 import io.quorate.api.StateMachine;
 import io.quorate.api.SubmitLimits;
-import io.quorate.support.OpenParts;
 import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.support.OpenParts;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
@@ -23,12 +23,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One simulated world whose clients submit commands at all nodes. Get it from {@link
- * StateMachineCheck#world}, pass it to {@link io.quorate.testkit.sim.Simulation#running}, and close
- * it afterwards.
+ * One simulated world whose clients submit commands at all nodes. Get it from {@link StateMachineCheck#world}, pass it
+ * to {@link io.quorate.testkit.sim.Simulation#running}, and close it afterwards.
  *
- * <p>Depending on the seed, the third node's wall clock is days ahead or behind, or all clocks jump
- * ahead so that the sessions expire. They may also leap past the timers of the state machine.
+ * <p>Depending on the seed, the third node's wall clock is days ahead or behind, or all clocks jump ahead so that the
+ * sessions expire. They may also leap past the timers of the state machine.
  */
 public final class SubmitWorld implements SimServer, AutoCloseable {
 
@@ -36,10 +35,8 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
     private static final long JUMP_MILLIS = TimeUnit.DAYS.toMillis(2);
     private static final long JUMP_AT_MILLIS = 2_000;
     private static final long LEAP_EVERY_MILLIS = 1_000;
-    private static final EngineLimits ENGINE_LIMITS =
-            new EngineLimits(4_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
-    private static final SubmitLimits LIMITS =
-            SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2));
+    private static final EngineLimits ENGINE_LIMITS = new EngineLimits(4_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
+    private static final SubmitLimits LIMITS = SubmitLimits.DEFAULT.withTimeout(Duration.ofSeconds(2));
 
     private enum Clocks {
         RIGHT,
@@ -65,15 +62,13 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
 
     SubmitWorld(Subject<?> subject, long seed, boolean leapsToTimers) {
         this.subject = subject;
-        this.clocks =
-                Clocks.values()[new SimRandom(seed).split("clocks").below(Clocks.values().length)];
+        this.clocks = Clocks.values()[new SimRandom(seed).split("clocks").below(Clocks.values().length)];
         this.leapsToTimers = leapsToTimers;
         this.commands = new Commands(subject);
         this.executions = new Executions(commands, this::fail);
         // Use no idempotency keys if all clocks jump: the keys would expire, so a repeated request
         // would correctly be applied again.
-        this.requests =
-                new Requests(commands, executions, clocks != Clocks.ALL_JUMP && !leapsToTimers);
+        this.requests = new Requests(commands, executions, clocks != Clocks.ALL_JUMP && !leapsToTimers);
         this.positions = new PositionCheck(executions, this::fail);
         this.feeds = new FeedReaders<>(positions, Executions.Step.after(0), happened::add);
     }
@@ -103,27 +98,21 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         anyHost = host;
         Probe<?> probe = Probe.of(subject, host.id().value(), executions, null);
         EngineContext context = host.context(owned(probe), ENGINE_LIMITS);
-        ReplicaSessions sessions =
-                new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host));
-        SubmittingProcess process =
-                new SubmittingProcess(
-                        host,
-                        sessions,
-                        requests,
-                        new PositionReader(host, sessions, requests, positions, feeds));
+        ReplicaSessions sessions = new ReplicaSessions(context, LIMITS, host.lanes(), () -> wallMillis(host));
+        SubmittingProcess process = new SubmittingProcess(
+                host, sessions, requests, new PositionReader(host, sessions, requests, positions, feeds));
         processes.add(process);
         return process;
     }
 
     private long wallMillis(SimHost host) {
         boolean isThird = host.id().value() == 3;
-        long error =
-                switch (clocks) {
-                    case RIGHT -> 0;
-                    case THIRD_AHEAD -> isThird ? JUMP_MILLIS : 0;
-                    case THIRD_BEHIND -> isThird ? -JUMP_MILLIS : 0;
-                    case ALL_JUMP -> host.worldMillis() >= JUMP_AT_MILLIS ? JUMP_MILLIS : 0;
-                };
+        long error = switch (clocks) {
+            case RIGHT -> 0;
+            case THIRD_AHEAD -> isThird ? JUMP_MILLIS : 0;
+            case THIRD_BEHIND -> isThird ? -JUMP_MILLIS : 0;
+            case ALL_JUMP -> host.worldMillis() >= JUMP_AT_MILLIS ? JUMP_MILLIS : 0;
+        };
         return START_MILLIS + host.worldMillis() + error + leap(host);
     }
 
@@ -156,10 +145,9 @@ public final class SubmitWorld implements SimServer, AutoCloseable {
         return processes.stream()
                 .flatMap(process -> process.members().stream())
                 .max(Comparator.comparingLong(Membership::version))
-                .flatMap(members ->
-                        processes.stream()
-                                .flatMap(process -> process.pendingGoal(members).stream())
-                                .findFirst());
+                .flatMap(members -> processes.stream()
+                        .flatMap(process -> process.pendingGoal(members).stream())
+                        .findFirst());
     }
 
     /** The number of submitted commands whose results have reached their clients. */

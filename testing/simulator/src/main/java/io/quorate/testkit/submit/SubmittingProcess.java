@@ -1,6 +1,5 @@
 package io.quorate.testkit.submit;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusException;
@@ -10,6 +9,7 @@ import io.quorate.api.ReadResult;
 import io.quorate.api.StateMachine;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.support.Burst;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
@@ -19,9 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One simulated process that runs the real {@link ReplicaSessions}, with a client that submits and
- * reads through them. After the faults have stopped, the client continues until one command has
- * succeeded.
+ * One simulated process that runs the real {@link ReplicaSessions}, with a client that submits and reads through them.
+ * After the faults have stopped, the client continues until one command has succeeded.
  */
 final class SubmittingProcess implements SimServer.Instance {
 
@@ -41,8 +40,7 @@ final class SubmittingProcess implements SimServer.Instance {
     private int pending;
     private boolean isSatisfied;
 
-    SubmittingProcess(
-            SimHost host, ReplicaSessions sessions, Requests requests, PositionReader reader) {
+    SubmittingProcess(SimHost host, ReplicaSessions sessions, Requests requests, PositionReader reader) {
         this.host = host;
         this.sessions = sessions;
         this.requests = requests;
@@ -109,39 +107,29 @@ final class SubmittingProcess implements SimServer.Instance {
     }
 
     private CompletionStage<Bytes> submitWithPosition(Requests.Request request) {
-        return sessions.submitWithPosition(request.key(), request.command())
-                .thenApply(result -> {
-                    if (!requests.onPosition(request, result)) {
-                        host.fail(
-                                "request "
-                                        + request.number()
-                                        + " has the early position "
-                                        + result.position());
-                    }
-                    return result.value();
-                });
+        return sessions.submitWithPosition(request.key(), request.command()).thenApply(result -> {
+            if (!requests.onPosition(request, result)) {
+                host.fail("request " + request.number() + " has the early position " + result.position());
+            }
+            return result.value();
+        });
     }
 
     private void read() {
         long floor = requests.acknowledged();
         pending++;
-        sessions.read(ReadMode.LINEARIZABLE)
-                .thenAccept(result -> {
-                    pending--;
-                    if (result instanceof ReadResult.Ready && machine().lastApplied() < floor) {
-                        host.fail(
-                                "node "
-                                        + host.id()
-                                        + " reads a state without the result at position "
-                                        + floor);
-                    }
-                });
+        sessions.read(ReadMode.LINEARIZABLE).thenAccept(result -> {
+            pending--;
+            if (result instanceof ReadResult.Ready && machine().lastApplied() < floor) {
+                host.fail("node " + host.id() + " reads a state without the result at position " + floor);
+            }
+        });
     }
 
     /**
-     * Whether this process cannot be expected to complete a submit: none has succeeded yet, and a
-     * node is down for good. In a group that has already applied proposed commands, the first
-     * submit needs every member to be up, to confirm that all of them can store sessions.
+     * Whether this process cannot be expected to complete a submit: none has succeeded yet, and a node is down for
+     * good. In a group that has already applied proposed commands, the first submit needs every member to be up, to
+     * confirm that all of them can store sessions.
      */
     private boolean isExcused() {
         return host.isAnyNodeLost() && requests.acknowledged() == 0;
@@ -155,16 +143,15 @@ final class SubmittingProcess implements SimServer.Instance {
     }
 
     /**
-     * Describes what this process must still achieve after the faults have stopped; empty if it is
-     * done, is dead, or is not a member.
+     * Describes what this process must still achieve after the faults have stopped; empty if it is done, is dead, or is
+     * not a member.
      */
     Optional<String> pendingGoal(Membership members) {
         boolean isDone = (isSatisfied || isExcused()) && pending == 0 && reader.isDone();
         return host.isDead() || isDone || !members.contains(host.id())
                 ? Optional.empty()
-                : Optional.of(
-                        "a submit succeeds at node "
-                                + host.id()
-                                + ", all its requests complete, and its feed catches up");
+                : Optional.of("a submit succeeds at node "
+                        + host.id()
+                        + ", all its requests complete, and its feed catches up");
     }
 }

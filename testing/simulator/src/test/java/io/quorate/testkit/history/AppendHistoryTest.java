@@ -191,8 +191,7 @@ class AppendHistoryTest {
     void endsOnlyOnceAndAppendsNoValueTwice() {
         int transaction = history.begin();
         history.committed(transaction, List.of(append(X, 1)));
-        assertThatThrownBy(() -> history.aborted(transaction, List.of()))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> history.aborted(transaction, List.of())).isInstanceOf(IllegalStateException.class);
         committed(append(Y, 1));
         assertThatThrownBy(history::violation)
                 .isInstanceOf(IllegalArgumentException.class)

@@ -83,8 +83,7 @@ class CounterHistoryTest {
         assertThat(history.violation()).isEmpty();
         saw(1);
         assertThat(history.violation()).isPresent();
-        assertThatThrownBy(() -> history.ended(refused, 1))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> history.ended(refused, 1)).isInstanceOf(IllegalStateException.class);
     }
 
     @Test

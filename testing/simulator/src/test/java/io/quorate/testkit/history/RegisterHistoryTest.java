@@ -115,14 +115,11 @@ class RegisterHistoryTest {
         assertThat(found).as("reads of values that were never written").isEqualTo(300);
     }
 
-    /**
-     * Some clients at a register, whose operations take effect between their begin and their end.
-     */
+    /** Some clients at a register, whose operations take effect between their begin and their end. */
     private static RegisterHistory real(long seed, boolean broken) {
         SplittableRandom random = new SplittableRandom(seed);
         RegisterHistory made = new RegisterHistory();
-        List<long[]> running =
-                new ArrayList<>(); // operation, 1 for a write, value, has it happened
+        List<long[]> running = new ArrayList<>(); // operation, 1 for a write, value, has it happened
         long value = 0;
         long next = 1;
         for (int step = 0; step < 200; step++) {

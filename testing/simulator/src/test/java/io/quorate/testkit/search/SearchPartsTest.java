@@ -97,8 +97,7 @@ class SearchPartsTest {
 
     @Test
     void aFingerprintRefusesWhatItCannotSee() {
-        assertThatThrownBy(() -> fingerprint(new Thread()))
-                .hasMessageContaining("java.lang.Thread, which is opaque");
+        assertThatThrownBy(() -> fingerprint(new Thread())).hasMessageContaining("java.lang.Thread, which is opaque");
     }
 
     private static Hash.Value fingerprint(Object object) {

@@ -127,11 +127,7 @@ class SimDiskTest {
             file.write(0, ByteBuffer.wrap(ones));
             other.crash(CrashMode.KEEP_SECTORS);
             String left = content(other, "f");
-            patterns.add(
-                    ""
-                            + left.charAt(0)
-                            + left.charAt(SimFile.SECTOR)
-                            + left.charAt(2 * SimFile.SECTOR));
+            patterns.add("" + left.charAt(0) + left.charAt(SimFile.SECTOR) + left.charAt(2 * SimFile.SECTOR));
         }
         assertThat(patterns).hasSize(8);
     }

@@ -97,12 +97,7 @@ class SimNetworkTest {
             }
             SimNetwork links = new SimNetwork(rough, nodes);
             for (int i = 0; i < 100 && nodes.size() > 1; i++) {
-                links.send(
-                        0,
-                        1,
-                        Channel.MESSAGES,
-                        envelope(1, 2, Bytes.utf8("m" + i)),
-                        new UUID(0, 1));
+                links.send(0, 1, Channel.MESSAGES, envelope(1, 2, Bytes.utf8("m" + i)), new UUID(0, 1));
             }
             while (rough.timeline.nextTime() < Long.MAX_VALUE) {
                 rough.timeline.runNext();
@@ -114,16 +109,14 @@ class SimNetworkTest {
         assertThat(stats.get(Metric.MESSAGES_REORDERED)).isPositive();
         assertThat(stats.get(Metric.MESSAGES_REPLAYED)).isPositive();
         assertThat(stats.get(Metric.MESSAGES_DELIVERED))
-                .isEqualTo(
-                        stats.get(Metric.MESSAGES_SENT)
-                                + stats.get(Metric.MESSAGES_DUPLICATED)
-                                + stats.get(Metric.MESSAGES_REPLAYED)
-                                - stats.get(Metric.MESSAGES_DROPPED));
+                .isEqualTo(stats.get(Metric.MESSAGES_SENT)
+                        + stats.get(Metric.MESSAGES_DUPLICATED)
+                        + stats.get(Metric.MESSAGES_REPLAYED)
+                        - stats.get(Metric.MESSAGES_DROPPED));
     }
 
     private void send(int from, int to, Bytes payload) {
-        network.send(
-                from - 1, to - 1, Channel.MESSAGES, envelope(from, to, payload), new UUID(0, from));
+        network.send(from - 1, to - 1, Channel.MESSAGES, envelope(from, to, payload), new UUID(0, from));
     }
 
     private static Envelope envelope(int from, int to, Bytes payload) {

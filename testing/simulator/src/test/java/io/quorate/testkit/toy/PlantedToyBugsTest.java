@@ -22,9 +22,7 @@ class PlantedToyBugsTest {
     void aPlantedBugIsFound(ToyBug bug) throws Exception {
         // A promise is rarely forgotten at the one moment when it matters.
         Simulation<ToyMessage> simulation =
-                bug == ToyBug.PROMISE_BEFORE_DURABLE
-                        ? ToySimulation.powerLosses(bug)
-                        : ToySimulation.of(bug);
+                bug == ToyBug.PROMISE_BEFORE_DURABLE ? ToySimulation.powerLosses(bug) : ToySimulation.of(bug);
         KnownSeeds.of(PlantedToyBugsTest.class)
                 .find(bug.name(), WORLDS, seed -> simulation.run(seed).failure());
     }

@@ -11,10 +11,7 @@ enum ToyBug {
     OWN_ACK_BEFORE_DURABLE,
     /** The epoch that was promised is never written. */
     EPOCH_NOT_PERSISTED,
-    /**
-     * A candidate asks in the epoch it promised last, which may be another's or an old one of its
-     * own.
-     */
+    /** A candidate asks in the epoch it promised last, which may be another's or an old one of its own. */
     EPOCH_REUSED,
     /** A promise that arrives twice counts twice. */
     PROMISE_COUNTED_TWICE,
@@ -26,9 +23,7 @@ enum ToyBug {
     LONGEST_LOG_FIRST,
     /** Acknowledgements of an older epoch count: an old entry is decided by counting copies. */
     STALE_ACK_COUNTED,
-    /**
-     * A follower puts what arrives at the end of its log, also if something is missing before it.
-     */
+    /** A follower puts what arrives at the end of its log, also if something is missing before it. */
     HOLE_IGNORED,
     /** A follower cuts its log to what the message that arrived last covers. */
     CUT_TO_MESSAGE,

@@ -36,8 +36,7 @@ final class ToyCodec implements MessageCodec<ToyMessage> {
             return write(PROMISE, promise.log(), epoch, promise.logEpoch());
         }
         if (message instanceof Replicate replicate) {
-            return write(
-                    REPLICATE, replicate.entries(), epoch, replicate.first(), replicate.decided());
+            return write(REPLICATE, replicate.entries(), epoch, replicate.first(), replicate.decided());
         }
         if (message instanceof Accepted accepted) {
             return write(ACCEPTED, List.of(), epoch, accepted.length());
@@ -74,8 +73,7 @@ final class ToyCodec implements MessageCodec<ToyMessage> {
         return switch (tag) {
             case PROMISED -> new ToyRecord.Promised(in.getLong());
             case APPENDED -> new ToyRecord.Appended(in.getLong(), in.getLong(), readEntries(in));
-            case CHECKPOINT ->
-                    new ToyRecord.Checkpoint(in.getLong(), in.getLong(), readEntries(in));
+            case CHECKPOINT -> new ToyRecord.Checkpoint(in.getLong(), in.getLong(), readEntries(in));
             default -> throw new IllegalArgumentException("record tag " + tag + " is unknown");
         };
     }
@@ -113,8 +111,7 @@ final class ToyCodec implements MessageCodec<ToyMessage> {
     private static List<ToyEntry> readEntries(ByteBuffer in) {
         int count = in.getInt();
         if (count < 0 || count > in.remaining() / ENTRY_HEADER) {
-            throw new IllegalArgumentException(
-                    count + " entries do not fit into " + in.remaining() + " bytes");
+            throw new IllegalArgumentException(count + " entries do not fit into " + in.remaining() + " bytes");
         }
         List<ToyEntry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -17,19 +17,15 @@ class ToyCodecTest {
     private static final List<ToyEntry> ENTRIES =
             List.of(new ToyEntry(3, Bytes.utf8("set")), new ToyEntry(4, Bytes.EMPTY));
 
-    private static final List<ToyMessage> MESSAGES =
-            List.of(
-                    new Prepare(7),
-                    new Promise(7, 4, ENTRIES),
-                    new Replicate(7, 2, 1, ENTRIES),
-                    new Accepted(7, 3),
-                    new Outdated(9));
+    private static final List<ToyMessage> MESSAGES = List.of(
+            new Prepare(7),
+            new Promise(7, 4, ENTRIES),
+            new Replicate(7, 2, 1, ENTRIES),
+            new Accepted(7, 3),
+            new Outdated(9));
 
-    private static final List<ToyRecord> RECORDS =
-            List.of(
-                    new ToyRecord.Promised(7),
-                    new ToyRecord.Appended(7, 2, ENTRIES),
-                    new ToyRecord.Checkpoint(8, 7, ENTRIES));
+    private static final List<ToyRecord> RECORDS = List.of(
+            new ToyRecord.Promised(7), new ToyRecord.Appended(7, 2, ENTRIES), new ToyRecord.Checkpoint(8, 7, ENTRIES));
 
     private final ToyCodec codec = new ToyCodec();
 
@@ -53,12 +49,10 @@ class ToyCodecTest {
             Bytes whole = codec.encode(message);
             for (int end = 0; end < whole.size(); end++) {
                 Bytes part = whole.slice(0, end);
-                assertThatThrownBy(() -> codec.decode(part))
-                        .isInstanceOf(IllegalArgumentException.class);
+                assertThatThrownBy(() -> codec.decode(part)).isInstanceOf(IllegalArgumentException.class);
             }
             Bytes more = whole.concat(Bytes.utf8("x"));
-            assertThatThrownBy(() -> codec.decode(more))
-                    .isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> codec.decode(more)).isInstanceOf(IllegalArgumentException.class);
         }
     }
 

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Agreement on one growing log, which each leader takes over whole.
  *
- * <p>Epochs belong to the voters in turn. A candidate collects promises from a quorum, each with
- * the peer's log; it goes on with the longest log of the highest epoch, and writes it again, whole,
- * in its own epoch. A prefix is decided when a quorum has it durable in the leader's epoch.
+ * <p>Epochs belong to the voters in turn. A candidate collects promises from a quorum, each with the peer's log; it
+ * goes on with the longest log of the highest epoch, and writes it again, whole, in its own epoch. A prefix is decided
+ * when a quorum has it durable in the leader's epoch.
  *
  * <p>Invariant: a leader's log is of its own epoch, which is the highest it promised.
  *
@@ -235,8 +235,7 @@ final class ToyCore implements PlainCore<ToyMessage>, ToyMessage.Handler {
             long matched = leadership == null ? -1 : leadership.accepted(peer);
             known.add(new EngineStatus.Peer(peer, matched, -1));
         }
-        return new CoreStatus(
-                role(), leadership != null, leader, log.promised(), decided, membership, known);
+        return new CoreStatus(role(), leadership != null, leader, log.promised(), decided, membership, known);
     }
 
     @Override
@@ -260,10 +259,7 @@ final class ToyCore implements PlainCore<ToyMessage>, ToyMessage.Handler {
     private void campaign(Effects<ToyMessage> effects) {
         long epoch = nextOwnEpoch();
         follow(Optional.empty(), effects);
-        long lsn =
-                bug == ToyBug.EPOCH_REUSED && log.promised() > 0
-                        ? log.durableLsn()
-                        : log.promise(epoch, effects);
+        long lsn = bug == ToyBug.EPOCH_REUSED && log.promised() > 0 ? log.durableLsn() : log.promise(epoch, effects);
         election = new ToyElection(log.promised(), lsn, quorum, bug);
         for (NodeId peer : peers) {
             effects.sendWhenDurable(peer, new Prepare(log.promised()));
@@ -326,8 +322,7 @@ final class ToyCore implements PlainCore<ToyMessage>, ToyMessage.Handler {
         } else {
             int known = (int) (log.length() + 1 - first);
             if (known < entries.size()) {
-                log.append(
-                        epoch, log.length() + 1, entries.subList(known, entries.size()), effects);
+                log.append(epoch, log.length() + 1, entries.subList(known, entries.size()), effects);
             }
         }
     }
@@ -360,8 +355,7 @@ final class ToyCore implements PlainCore<ToyMessage>, ToyMessage.Handler {
     private void follow(Optional<NodeId> newLeader, Effects<ToyMessage> effects) {
         if (leadership != null) {
             leadership.refuseReads(notLeader(), effects);
-            effects.abandonProposals(
-                    new ConsensusError.LeadershipLost("a higher epoch than mine is around"));
+            effects.abandonProposals(new ConsensusError.LeadershipLost("a higher epoch than mine is around"));
         }
         if (!leader.equals(newLeader)) {
             effects.event(EngineEvent.Kind.LEADER_CHANGED, decided, "follows " + newLeader);

@@ -59,8 +59,7 @@ final class ToyElection {
         return switch (bug) {
             case OWN_LOG_FIRST -> false;
             case LONGEST_LOG_FIRST -> longer;
-            default ->
-                    promise.logEpoch() > bestEpoch || (promise.logEpoch() == bestEpoch && longer);
+            default -> promise.logEpoch() > bestEpoch || (promise.logEpoch() == bestEpoch && longer);
         };
     }
 }

@@ -11,8 +11,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * What one node has promised and accepted: the durable part of the protocol, and how much of it is
- * durable already.
+ * What one node has promised and accepted: the durable part of the protocol, and how much of it is durable already.
  *
  * <p>Invariant: {@link #epoch} ≤ {@link #promised}.
  *

@@ -46,8 +46,7 @@ sealed interface ToyMessage {
      *
      * @param decided the newest position that the leader knows to be decided
      */
-    record Replicate(long epoch, long first, long decided, List<ToyEntry> entries)
-            implements ToyMessage {
+    record Replicate(long epoch, long first, long decided, List<ToyEntry> entries) implements ToyMessage {
         public Replicate {
             entries = List.copyOf(entries);
         }
@@ -60,15 +59,7 @@ sealed interface ToyMessage {
         @Override
         public String toString() {
             long last = first + entries.size() - 1;
-            return "Replicate[epoch="
-                    + epoch
-                    + ", entries "
-                    + first
-                    + " to "
-                    + last
-                    + ", decided="
-                    + decided
-                    + "]";
+            return "Replicate[epoch=" + epoch + ", entries " + first + " to " + last + ", decided=" + decided + "]";
         }
     }
 

@@ -22,10 +22,8 @@ final class ToySimulation {
 
     /** Toys in worlds where nodes lose their power all the time, and nothing else goes wrong. */
     static Simulation<ToyMessage> powerLosses(ToyBug bug) {
-        SimOptions options =
-                OPTIONS.withNodes(3, 3).withFaults(EnumSet.of(Fault.CRASH, Fault.POWER_LOSS));
-        return Simulation.of(
-                options.harshly(), context -> new ToyCore(context, bug), new ToyCodec());
+        SimOptions options = OPTIONS.withNodes(3, 3).withFaults(EnumSet.of(Fault.CRASH, Fault.POWER_LOSS));
+        return Simulation.of(options.harshly(), context -> new ToyCore(context, bug), new ToyCodec());
     }
 
     /** Honest toys whose disks are replaced at times, with or without a way to notice it. */
@@ -35,8 +33,7 @@ final class ToySimulation {
             faults.add(Fault.DISGUISE);
         }
         SimOptions options = OPTIONS.withNodes(3, 3).withFaults(faults);
-        return Simulation.of(
-                options.harshly(), context -> new ToyCore(context, ToyBug.NONE), new ToyCodec());
+        return Simulation.of(options.harshly(), context -> new ToyCore(context, ToyBug.NONE), new ToyCodec());
     }
 
     /** Honest toys with a rule that every world breaks. */

@@ -18,18 +18,17 @@ import org.junit.jupiter.api.Test;
 class ToySimulationTest {
 
     /** A toy never needs a snapshot of another one, has no operator, and repairs nothing. */
-    private static final Set<Metric> NOT_FOR_TOYS =
-            Set.of(
-                    Metric.SNAPSHOTS_INSTALLED,
-                    Metric.MEMBERSHIP_CHANGES,
-                    Metric.TRANSFERS,
-                    Metric.FILES_LOST,
-                    Metric.STATES_LOST,
-                    Metric.DAMAGE_FOUND_BY_SCRUB,
-                    Metric.REPAIRS_FROM_OWN_FILES,
-                    Metric.REPAIRS_WITH_COMMANDS,
-                    Metric.REPAIRS_WITH_SNAPSHOT,
-                    Metric.MAJORITIES_DAMAGED);
+    private static final Set<Metric> NOT_FOR_TOYS = Set.of(
+            Metric.SNAPSHOTS_INSTALLED,
+            Metric.MEMBERSHIP_CHANGES,
+            Metric.TRANSFERS,
+            Metric.FILES_LOST,
+            Metric.STATES_LOST,
+            Metric.DAMAGE_FOUND_BY_SCRUB,
+            Metric.REPAIRS_FROM_OWN_FILES,
+            Metric.REPAIRS_WITH_COMMANDS,
+            Metric.REPAIRS_WITH_SNAPSHOT,
+            Metric.MAJORITIES_DAMAGED);
 
     private static final boolean IS_SOAK = Boolean.getBoolean("quorate.soak");
     private static final int WORLDS = IS_SOAK ? 600 : 75;

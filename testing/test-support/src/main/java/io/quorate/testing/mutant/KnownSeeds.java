@@ -11,9 +11,9 @@ import java.util.TreeMap;
 /**
  * Searches for a world that shows a planted mistake, beginning with the one that showed it before.
  *
- * <p>A test's seeds are in {@code src/test/seeds}, a line for each mistake. Any change of the
- * schedule may outdate them, which only costs time: the search then tries all seeds from 1 on, and
- * writes a corrected file to {@code target/seeds}.
+ * <p>A test's seeds are in {@code src/test/seeds}, a line for each mistake. Any change of the schedule may outdate
+ * them, which only costs time: the search then tries all seeds from 1 on, and writes a corrected file to
+ * {@code target/seeds}.
  */
 public final class KnownSeeds {
 
@@ -68,14 +68,12 @@ public final class KnownSeeds {
             found = seed == known ? Optional.empty() : run(worlds, seed);
         }
         Finding finding =
-                found.orElseThrow(() ->
-                        new AssertionError("none of " + lastSeed + " worlds shows: " + mistake));
+                found.orElseThrow(() -> new AssertionError("none of " + lastSeed + " worlds shows: " + mistake));
         remember(mistake, finding.seed());
         return finding;
     }
 
-    private static Optional<Finding> run(Worlds worlds, long seed)
-            throws ReflectiveOperationException {
+    private static Optional<Finding> run(Worlds worlds, long seed) throws ReflectiveOperationException {
         return worlds.brokenRule(seed).map(rule -> new Finding(seed, rule.toString()));
     }
 

@@ -41,8 +41,7 @@ public final class MutantClassLoader extends ClassLoader {
     private final Map<String, ByteArrayOutputStream> compiled;
     private final Predicate<String> isReloaded;
 
-    private MutantClassLoader(
-            Map<String, ByteArrayOutputStream> compiled, Predicate<String> isReloaded) {
+    private MutantClassLoader(Map<String, ByteArrayOutputStream> compiled, Predicate<String> isReloaded) {
         super(MutantClassLoader.class.getClassLoader());
         this.compiled = compiled;
         this.isReloaded = isReloaded;
@@ -55,8 +54,7 @@ public final class MutantClassLoader extends ClassLoader {
      * @param wrong the code that takes its place
      * @param isReloaded accepts the names of the changed classes, and of those that use them
      */
-    public static MutantClassLoader of(
-            Path source, String right, String wrong, Predicate<String> isReloaded)
+    public static MutantClassLoader of(Path source, String right, String wrong, Predicate<String> isReloaded)
             throws IOException {
         return new MutantClassLoader(compile(source, mutate(source, right, wrong)), isReloaded);
     }
@@ -70,8 +68,7 @@ public final class MutantClassLoader extends ClassLoader {
         Matcher matcher = pattern(right).matcher(Files.readString(source));
         long places = matcher.results().count();
         if (places != 1) {
-            throw new IllegalArgumentException(
-                    source + " has '" + right + "' " + places + " times, not once");
+            throw new IllegalArgumentException(source + " has '" + right + "' " + places + " times, not once");
         }
         return matcher.reset().replaceFirst(Matcher.quoteReplacement(wrong));
     }
@@ -88,11 +85,9 @@ public final class MutantClassLoader extends ClassLoader {
                         .collect(Collectors.joining("\\s*")));
     }
 
-    private static synchronized Map<String, ByteArrayOutputStream> compile(
-            Path file, String source) {
+    private static synchronized Map<String, ByteArrayOutputStream> compile(Path file, String source) {
         JavaFileObject unit =
-                new SimpleJavaFileObject(
-                        URI.create("string:///" + file.getFileName()), JavaFileObject.Kind.SOURCE) {
+                new SimpleJavaFileObject(URI.create("string:///" + file.getFileName()), JavaFileObject.Kind.SOURCE) {
                     @Override
                     public CharSequence getCharContent(boolean ignoreEncodingErrors) {
                         return source;
@@ -100,9 +95,9 @@ public final class MutantClassLoader extends ClassLoader {
                 };
         ClassesInMemory output = new ClassesInMemory();
         StringWriter problems = new StringWriter();
-        List<String> options =
-                List.of("-g", "-proc:none", "-implicit:none", "-XDstringConcat=inline");
-        if (!COMPILER.getTask(problems, output, null, options, null, List.of(unit)).call()) {
+        List<String> options = List.of("-g", "-proc:none", "-implicit:none", "-XDstringConcat=inline");
+        if (!COMPILER.getTask(problems, output, null, options, null, List.of(unit))
+                .call()) {
             throw new IllegalArgumentException(problems.toString());
         }
         return output.classes;
@@ -123,8 +118,7 @@ public final class MutantClassLoader extends ClassLoader {
 
         @Override
         public Iterable<JavaFileObject> list(
-                Location location, String name, Set<JavaFileObject.Kind> kinds, boolean recurse)
-                throws IOException {
+                Location location, String name, Set<JavaFileObject.Kind> kinds, boolean recurse) throws IOException {
             List<?> key = List.of(location, name, Set.copyOf(kinds), recurse);
             List<JavaFileObject> files = packages.get(key);
             if (files == null) {
@@ -165,8 +159,7 @@ public final class MutantClassLoader extends ClassLoader {
             if (loaded != null) {
                 return loaded;
             }
-            byte[] bytes =
-                    compiled.containsKey(name) ? compiled.get(name).toByteArray() : original(name);
+            byte[] bytes = compiled.containsKey(name) ? compiled.get(name).toByteArray() : original(name);
             return defineClass(name, bytes, 0, bytes.length);
         }
     }

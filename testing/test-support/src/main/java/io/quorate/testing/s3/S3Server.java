@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A SeaweedFS process with one bucket. It listens on loopback alone, and calls nobody. The program
- * is the one that the variable {@code SEAWEEDFS} names, or else {@code weed} on the path.
+ * A SeaweedFS process with one bucket. It listens on loopback alone, and calls nobody. The program is the one that the
+ * variable {@code SEAWEEDFS} names, or else {@code weed} on the path.
  */
 public final class S3Server implements AutoCloseable {
     public static final String BUCKET = "backups";
@@ -29,12 +29,10 @@ public final class S3Server implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** Without the right "Admin", with which a write would create a missing bucket. */
-    private static final String IDENTITIES =
-            """
+    private static final String IDENTITIES = """
             {"identities": [{"name": "tests", "actions": ["Read", "Write", "List"],
               "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
-            """
-                    .formatted(KEY_ID, SECRET);
+            """.formatted(KEY_ID, SECRET);
 
     /** Each listens on two ports: one for HTTP, and the next for gRPC. */
     private static final List<String> PARTS = List.of("s3", "filer", "master", "volume");
@@ -51,8 +49,8 @@ public final class S3Server implements AutoCloseable {
     }
 
     /**
-     * Starts a server with its files in {@code folder}, and waits until it takes writes. Skips the
-     * test if there is none.
+     * Starts a server with its files in {@code folder}, and waits until it takes writes. Skips the test if there is
+     * none.
      */
     public static S3Server start(Path folder) throws IOException, InterruptedException {
         S3Server server = new S3Server(ExternalProgram.SEAWEEDFS.require(), folder);
@@ -86,43 +84,39 @@ public final class S3Server implements AutoCloseable {
     }
 
     /**
-     * Starts it again, with its objects and on its ports, and waits until it answers. SeaweedFS
-     * holds back writes for its first 15 seconds.
+     * Starts it again, with its objects and on its ports, and waits until it answers. SeaweedFS holds back writes for
+     * its first 15 seconds.
      */
     public void restart() throws IOException, InterruptedException {
         stop();
 
-        ProcessBuilder builder =
-                new ProcessBuilder(command())
-                        .directory(folder.toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("log").toFile());
+        ProcessBuilder builder = new ProcessBuilder(command())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("log").toFile());
         // It would take a proxy, credentials and settings from the environment.
         builder.environment().clear();
-        builder.environment()
-                .putAll(Map.of("HOME", folder.toString(), "TMPDIR", folder.toString()));
+        builder.environment().putAll(Map.of("HOME", folder.toString(), "TMPDIR", folder.toString()));
         process = builder.start();
         await("GET", endpoint() + "/status", "");
     }
 
     private List<String> command() {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                program,
-                                "server",
-                                "-dir=data",
-                                "-ip=127.0.0.1",
-                                "-ip.bind=127.0.0.1",
-                                "-master.telemetry=false",
-                                "-master.peers=none",
-                                "-master.volumeSizeLimitMB=1024",
-                                "-volume.max=100",
-                                "-volume.minFreeSpace=0",
-                                "-s3",
-                                "-s3.config=identities.json",
-                                "-s3.iam=false",
-                                "-s3.port.iceberg=0"));
+        List<String> command = new ArrayList<>(List.of(
+                program,
+                "server",
+                "-dir=data",
+                "-ip=127.0.0.1",
+                "-ip.bind=127.0.0.1",
+                "-master.telemetry=false",
+                "-master.peers=none",
+                "-master.volumeSizeLimitMB=1024",
+                "-volume.max=100",
+                "-volume.minFreeSpace=0",
+                "-s3",
+                "-s3.config=identities.json",
+                "-s3.iam=false",
+                "-s3.port.iceberg=0"));
         for (int i = 0; i < PARTS.size(); i++) {
             command.add("-" + PARTS.get(i) + ".port=" + ports.get(2 * i));
             command.add("-" + PARTS.get(i) + ".port.grpc=" + ports.get(2 * i + 1));
@@ -134,16 +128,13 @@ public final class S3Server implements AutoCloseable {
         return "http://127.0.0.1:" + ports.get(2 * PARTS.indexOf(part));
     }
 
-    private void await(String method, String url, String body)
-            throws IOException, InterruptedException {
+    private void await(String method, String url, String body) throws IOException, InterruptedException {
         long start = System.nanoTime();
 
         while (!succeeds(method, url, body)) {
-            if (process.waitFor(50, TimeUnit.MILLISECONDS)
-                    || System.nanoTime() - start > PATIENCE.toNanos()) {
+            if (process.waitFor(50, TimeUnit.MILLISECONDS) || System.nanoTime() - start > PATIENCE.toNanos()) {
                 stop();
-                throw new IOException(
-                        "SeaweedFS has not started:\n" + Files.readString(folder.resolve("log")));
+                throw new IOException("SeaweedFS has not started:\n" + Files.readString(folder.resolve("log")));
             }
         }
     }

@@ -26,11 +26,7 @@ record Kind(String module, String id, String test, String arguments, boolean isF
 
     static Kind of(List<String> fields) {
         return new Kind(
-                fields.get(0),
-                fields.get(1),
-                fields.get(2),
-                fields.get(3),
-                Boolean.parseBoolean(fields.get(4)));
+                fields.get(0), fields.get(1), fields.get(2), fields.get(3), Boolean.parseBoolean(fields.get(4)));
     }
 
     List<String> fields() {
@@ -41,9 +37,7 @@ record Kind(String module, String id, String test, String arguments, boolean isF
         return (test + " " + arguments).strip();
     }
 
-    /**
-     * Whether a value of {@code -Dtest} names it: classes or methods, with {@code *} and commas.
-     */
+    /** Whether a value of {@code -Dtest} names it: classes or methods, with {@code *} and commas. */
     boolean isNamedIn(String tests) {
         return Stream.of(tests.split(",", -1))
                 .map(name -> name.contains("#") ? name.strip() : name.strip() + "#*")
@@ -65,7 +59,6 @@ record Kind(String module, String id, String test, String arguments, boolean isF
 
     /** The command that gives a file to the fuzz target. */
     String commandFor(Path input) {
-        return "./verify --soak -pl :%s -Dtest=%s -D%s=%s"
-                .formatted(module, test, Soak.FUZZ_INPUT, input);
+        return "./verify --soak -pl :%s -Dtest=%s -D%s=%s".formatted(module, test, Soak.FUZZ_INPUT, input);
     }
 }

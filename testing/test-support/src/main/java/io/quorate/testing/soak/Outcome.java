@@ -17,11 +17,11 @@ record Outcome(long tried, String failure, List<String> findings) {
     }
 
     static Outcome of(List<String> fields) {
-        return new Outcome(
-                Long.parseLong(fields.get(0)), fields.get(1), fields.subList(2, fields.size()));
+        return new Outcome(Long.parseLong(fields.get(0)), fields.get(1), fields.subList(2, fields.size()));
     }
 
     List<String> fields() {
-        return Stream.concat(Stream.of(Long.toString(tried), failure), findings.stream()).toList();
+        return Stream.concat(Stream.of(Long.toString(tried), failure), findings.stream())
+                .toList();
     }
 }

@@ -60,8 +60,7 @@ final class Report {
         }
         Path file = Path.of(FINDINGS, name + seed + ".txt");
         Files.writeString(
-                root.resolve(file),
-                String.join("\n", kind.name(), String.join("\n", repeating), outcome.failure()));
+                root.resolve(file), String.join("\n", kind.name(), String.join("\n", repeating), outcome.failure()));
         if (failed.merge(kind, 1L, Long::sum) <= SHOWN_OF_A_KIND) {
             out.printf("FAILED %s; see %s%n  %s%n", kind.name(), file, ruleIn(outcome.failure()));
             repeating.forEach(command -> out.println("  " + command));
@@ -84,24 +83,20 @@ final class Report {
         out.printf("%n%10s %6s %7s  %s%n", "tried", "failed", "kinds", "test");
         kinds.stream()
                 .collect(groupingBy(Kind::test, TreeMap::new, toList()))
-                .forEach((test, cases) ->
-                        out.printf(
-                                "%10d %6d %7s  %s%n",
-                                sum(tried, cases::contains),
-                                sum(failed, cases::contains),
-                                reached(cases::contains, "/"),
-                                test));
+                .forEach((test, cases) -> out.printf(
+                        "%10d %6d %7s  %s%n",
+                        sum(tried, cases::contains),
+                        sum(failed, cases::contains),
+                        reached(cases::contains, "/"),
+                        test));
         if (!commands.isEmpty()) {
             out.printf(
-                    "%nThese commands repeat up to %d failures of each kind; %s has all.%n",
-                    SHOWN_OF_A_KIND, FINDINGS);
+                    "%nThese commands repeat up to %d failures of each kind; %s has all.%n", SHOWN_OF_A_KIND, FINDINGS);
             commands.forEach(command -> out.println("  " + command));
         }
         out.println();
         if (tried.size() < kinds.size()) {
-            out.printf(
-                    "Left out for lack of time: %d kinds and targets.%n",
-                    kinds.size() - tried.size());
+            out.printf("Left out for lack of time: %d kinds and targets.%n", kinds.size() - tried.size());
         }
         Predicate<Kind> isWorld = kind -> !kind.isFuzzTarget();
         out.printf(
@@ -114,7 +109,10 @@ final class Report {
     }
 
     private long sum(Map<Kind, Long> counts, Predicate<Kind> isCounted) {
-        return kinds.stream().filter(isCounted).mapToLong(k -> counts.getOrDefault(k, 0L)).sum();
+        return kinds.stream()
+                .filter(isCounted)
+                .mapToLong(k -> counts.getOrDefault(k, 0L))
+                .sum();
     }
 
     private String reached(Predicate<Kind> isCounted, String separator) {

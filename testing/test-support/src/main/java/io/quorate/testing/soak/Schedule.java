@@ -17,9 +17,9 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 /**
- * Divides the time. The fuzz targets together get half as much as the worlds. A test with cases
- * gets the square root of their number in shares, and any other test one share. Within a module the
- * order is random, so that short soaks do not all leave out the same kinds.
+ * Divides the time. The fuzz targets together get half as much as the worlds. A test with cases gets the square root of
+ * their number in shares, and any other test one share. Within a module the order is random, so that short soaks do not
+ * all leave out the same kinds.
  */
 final class Schedule {
 
@@ -35,25 +35,21 @@ final class Schedule {
         List<Kind> shuffled = new ArrayList<>(kinds);
         Collections.shuffle(shuffled, random);
         Map<String, Long> cases = kinds.stream().collect(groupingBy(Kind::test, counting()));
-        shuffled.forEach(
-                kind -> shares.put(kind, 1 / Math.sqrt(cases.getOrDefault(kind.test(), 1L))));
+        shuffled.forEach(kind -> shares.put(kind, 1 / Math.sqrt(cases.getOrDefault(kind.test(), 1L))));
         double ofWorlds = sum(kind -> !kind.isFuzzTarget());
         double ofTargets = sum(Kind::isFuzzTarget);
         if (ofWorlds > 0) {
-            shares.replaceAll(
-                    (kind, share) -> kind.isFuzzTarget() ? ofWorlds / 2 / ofTargets : share);
+            shares.replaceAll((kind, share) -> kind.isFuzzTarget() ? ofWorlds / 2 / ofTargets : share);
         }
     }
 
     /**
-     * The modules in the order of their turns. A late end shortens the later turns, so the small
-     * ones come first, and the searches, which end latest, last.
+     * The modules in the order of their turns. A late end shortens the later turns, so the small ones come first, and
+     * the searches, which end latest, last.
      */
     List<String> modules() {
         return shares.keySet().stream()
-                .sorted(
-                        comparing(Kind::isFuzzTarget)
-                                .thenComparingDouble(kind -> shareOf(kind.module())))
+                .sorted(comparing(Kind::isFuzzTarget).thenComparingDouble(kind -> shareOf(kind.module())))
                 .map(Kind::module)
                 .distinct()
                 .toList();
@@ -73,16 +69,15 @@ final class Schedule {
     Optional<Kind> next(String module) {
         return shares.keySet().stream()
                 .filter(kind -> kind.module().equals(module))
-                .min(
-                        comparingDouble(kind ->
-                                spent.getOrDefault(kind, Duration.ZERO).toNanos()
-                                        / shares.getOrDefault(kind, 1.0)));
+                .min(comparingDouble(
+                        kind -> spent.getOrDefault(kind, Duration.ZERO).toNanos() / shares.getOrDefault(kind, 1.0)));
     }
 
     /** How long a fuzz target searches, given the time that its module has left. */
     Duration searchTimeOf(Kind target, Duration left) {
-        long targets =
-                shares.keySet().stream().filter(k -> k.module().equals(target.module())).count();
+        long targets = shares.keySet().stream()
+                .filter(k -> k.module().equals(target.module()))
+                .count();
         return left.dividedBy(Math.max(1, Math.min(targets, left.dividedBy(SEARCH_MIN))));
     }
 

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Marks a test whose last parameter is its {@link Seeds}. The soak runs it with fresh ones, and
- * takes each case of a parameterized test as a kind of world.
+ * Marks a test whose last parameter is its {@link Seeds}. The soak runs it with fresh ones, and takes each case of a
+ * parameterized test as a kind of world.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

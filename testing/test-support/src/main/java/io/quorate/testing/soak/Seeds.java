@@ -1,8 +1,8 @@
 package io.quorate.testing.soak;
 
 /**
- * The seeds of a {@link Seeded} test. They are those that the test names, unless the property
- * {@code quorate.seed} names another.
+ * The seeds of a {@link Seeded} test. They are those that the test names, unless the property {@code quorate.seed}
+ * names another.
  */
 public final class Seeds {
 
@@ -38,8 +38,8 @@ public final class Seeds {
     }
 
     /**
-     * Checks the worlds of a range of seeds. With a chosen seed, it checks only that world, and the
-     * test ends here: what it demands of all worlds together need not hold for one.
+     * Checks the worlds of a range of seeds. With a chosen seed, it checks only that world, and the test ends here:
+     * what it demands of all worlds together need not hold for one.
      */
     public <E extends Exception> void each(long first, int count, World<E> world) throws E {
         if (isUsed) {

@@ -13,14 +13,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * Gives a test its {@link Seeds}. The property {@code quorate.case} leaves out all cases of a
- * parameterized test but the one with that number.
+ * Gives a test its {@link Seeds}. The property {@code quorate.case} leaves out all cases of a parameterized test but
+ * the one with that number.
  */
 final class SeedsExtension
-        implements ExecutionCondition,
-                ParameterResolver,
-                TestExecutionExceptionHandler,
-                AfterTestExecutionCallback {
+        implements ExecutionCondition, ParameterResolver, TestExecutionExceptionHandler, AfterTestExecutionCallback {
 
     static final String CASE = "quorate.case";
 
@@ -44,8 +41,7 @@ final class SeedsExtension
     }
 
     @Override
-    public void handleTestExecutionException(ExtensionContext context, Throwable thrown)
-            throws Throwable {
+    public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
         if (!(thrown instanceof Seeds.Done)) {
             throw thrown;
         }
@@ -62,7 +58,8 @@ final class SeedsExtension
         return context.getStore(ExtensionContext.Namespace.create(context.getUniqueId()))
                 .computeIfAbsent(
                         Seeds.class,
-                        key -> new Seeds(context.getConfigurationParameter(Seeds.SEED).orElse("")),
+                        key -> new Seeds(
+                                context.getConfigurationParameter(Seeds.SEED).orElse("")),
                         Seeds.class);
     }
 }

@@ -14,9 +14,7 @@ import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/**
- * Spends a time on fresh worlds and fuzz inputs, in the modules that {@code ./verify} has built.
- */
+/** Spends a time on fresh worlds and fuzz inputs, in the modules that {@code ./verify} has built. */
 public final class Soak {
 
     /** The tag of a test that searches for as many seconds as {@link #FUZZ_SECONDS} says. */
@@ -53,13 +51,8 @@ public final class Soak {
 
     /** Takes the seconds, and which tests to run, in the form of {@code -Dtest}. */
     public static void main(String[] args) throws IOException, InterruptedException {
-        Thread stop =
-                new Thread(
-                        () ->
-                                ProcessHandle.current()
-                                        .descendants()
-                                        .forEach(ProcessHandle::destroyForcibly),
-                        "soak-stop");
+        Thread stop = new Thread(
+                () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly), "soak-stop");
         Runtime.getRuntime().addShutdownHook(stop);
         Soak soak = new Soak(Checkout.root(), System.out, System::nanoTime);
         System.exit(soak.run(Duration.ofSeconds(Long.parseLong(args[0])), args[1]) ? 0 : 1);
@@ -67,7 +60,8 @@ public final class Soak {
 
     /** Returns whether something has run, and nothing has failed. */
     boolean run(Duration time, String tests) throws IOException, InterruptedException {
-        List<Kind> kinds = findKinds().stream().filter(kind -> kind.isNamedIn(tests)).toList();
+        List<Kind> kinds =
+                findKinds().stream().filter(kind -> kind.isNamedIn(tests)).toList();
         if (kinds.isEmpty()) {
             out.println("The chosen modules and tests have no worlds and no fuzz targets.");
             return false;
@@ -123,8 +117,7 @@ public final class Soak {
                 try (Worker worker = start(module.getKey())) {
                     kinds.addAll(worker.kinds(module.getKey()));
                 } catch (IOException e) {
-                    throw new IOException(
-                            "cannot list the tests of " + module.getKey() + "; see verify.log", e);
+                    throw new IOException("cannot list the tests of " + module.getKey() + "; see verify.log", e);
                 }
             }
         }
@@ -136,7 +129,8 @@ public final class Soak {
             return false;
         }
         try (Stream<Path> files = Files.walk(sources)) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
                 if (Files.readString(file).contains("\nimport " + Soak.class.getPackageName())) {
                     return true;
                 }

@@ -38,21 +38,20 @@ final class Worker implements AutoCloseable {
     private final BufferedReader answers;
 
     Worker(Path module, Path log) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-ea",
-                        "-Xms256m",
-                        "-Xmx1g",
-                        "-XX:+UseSerialGC",
-                        "-XX:MaxInlineLevel=6",
-                        "-XX:FreqInlineSize=60",
-                        "-XX:InlineSmallCode=500",
-                        "-XX:-OmitStackTraceInFastThrow",
-                        "-Xlog:disable",
-                        "-Xlog:all=warning:stderr",
-                        "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
-                        WorkerMain.class.getName());
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-ea",
+                "-Xms256m",
+                "-Xmx1g",
+                "-XX:+UseSerialGC",
+                "-XX:MaxInlineLevel=6",
+                "-XX:FreqInlineSize=60",
+                "-XX:InlineSmallCode=500",
+                "-XX:-OmitStackTraceInFastThrow",
+                "-Xlog:disable",
+                "-Xlog:all=warning:stderr",
+                "-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"),
+                WorkerMain.class.getName());
         builder.environment()
                 .put(
                         "CLASSPATH",
@@ -61,10 +60,9 @@ final class Worker implements AutoCloseable {
                                 module.resolve("target/test-classes").toString(),
                                 module.resolve("target/classes").toString(),
                                 Files.readString(module.resolve(CLASS_PATH)).strip()));
-        process =
-                builder.directory(module.toFile())
-                        .redirectError(Redirect.appendTo(log.toFile()))
-                        .start();
+        process = builder.directory(module.toFile())
+                .redirectError(Redirect.appendTo(log.toFile()))
+                .start();
         requests = process.outputWriter(UTF_8);
         answers = process.inputReader(UTF_8);
     }
@@ -78,24 +76,16 @@ final class Worker implements AutoCloseable {
 
     /** Runs the world of a seed, or searches a fuzz target for a time. */
     Outcome run(Kind kind, long seed, Duration time) throws IOException, InterruptedException {
-        Duration wallTime =
-                Limits.USUAL.wallTime().plus(kind.isFuzzTarget() ? time : Duration.ZERO);
+        Duration wallTime = Limits.USUAL.wallTime().plus(kind.isFuzzTarget() ? time : Duration.ZERO);
         return run(kind, seed, time, new Limits(Limits.USUAL.processorTime(), wallTime));
     }
 
-    Outcome run(Kind kind, long seed, Duration time, Limits limits)
-            throws IOException, InterruptedException {
-        return Outcome.of(
-                ask(
-                        limits,
-                        WorkerMain.RUN,
-                        kind.id(),
-                        Long.toString(seed),
-                        Long.toString(Math.max(1, time.toSeconds()))));
+    Outcome run(Kind kind, long seed, Duration time, Limits limits) throws IOException, InterruptedException {
+        return Outcome.of(ask(
+                limits, WorkerMain.RUN, kind.id(), Long.toString(seed), Long.toString(Math.max(1, time.toSeconds()))));
     }
 
-    private List<String> ask(Limits limits, String... request)
-            throws IOException, InterruptedException {
+    private List<String> ask(Limits limits, String... request) throws IOException, InterruptedException {
         Duration limit = processorTime().plus(limits.processorTime());
         requests.write(Fields.join(List.of(request)) + "\n");
         requests.flush();
@@ -115,9 +105,7 @@ final class Worker implements AutoCloseable {
             } catch (TimeoutException running) {
                 if (processorTime().compareTo(limit) > 0) {
                     throw new IOException(
-                            "it has not ended in "
-                                    + limits.processorTime().toSeconds()
-                                    + " s of processor time",
+                            "it has not ended in " + limits.processorTime().toSeconds() + " s of processor time",
                             running);
                 }
             }

@@ -46,10 +46,9 @@ final class WorkerMain {
         BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String line = requests.readLine(); line != null; line = requests.readLine()) {
             List<String> request = Fields.split(line);
-            List<String> answer =
-                    request.get(0).equals(LIST)
-                            ? worker.list(request.get(1))
-                            : worker.run(request.get(1), request.get(2), request.get(3)).fields();
+            List<String> answer = request.get(0).equals(LIST)
+                    ? worker.list(request.get(1))
+                    : worker.run(request.get(1), request.get(2), request.get(3)).fields();
             answers.println(Fields.join(answer));
             answers.flush();
         }
@@ -63,26 +62,28 @@ final class WorkerMain {
         targets.getRoots().stream()
                 .flatMap(root -> targets.getDescendants(root).stream())
                 .filter(TestIdentifier::isTest)
-                .forEach(test -> kinds.add(Fields.join(kindOf(module, test, true).fields())));
+                .forEach(
+                        test -> kinds.add(Fields.join(kindOf(module, test, true).fields())));
         Run run = new Run();
         launcher.execute(
-                tagged(Seeded.TAG).configurationParameter(Seeds.SEED, Seeds.NONE).build(), run);
+                tagged(Seeded.TAG)
+                        .configurationParameter(Seeds.SEED, Seeds.NONE)
+                        .build(),
+                run);
         if (!run.failure.isEmpty()) {
             throw new IllegalStateException("a test fails before its worlds: " + run.failure);
         }
-        run.tests.forEach(test -> kinds.add(Fields.join(kindOf(module, test, false).fields())));
+        run.tests.forEach(
+                test -> kinds.add(Fields.join(kindOf(module, test, false).fields())));
         return kinds;
     }
 
     private static LauncherDiscoveryRequestBuilder tagged(String tag) {
         return request(selectClasspathRoots(Set.of(Path.of("target/test-classes"))))
-                .filters(
-                        ClassNameFilter.includeClassNamePatterns(".*Test"),
-                        TagFilter.includeTags(tag));
+                .filters(ClassNameFilter.includeClassNamePatterns(".*Test"), TagFilter.includeTags(tag));
     }
 
-    private static LauncherDiscoveryRequestBuilder request(
-            List<? extends DiscoverySelector> selectors) {
+    private static LauncherDiscoveryRequestBuilder request(List<? extends DiscoverySelector> selectors) {
         return LauncherDiscoveryRequestBuilder.request()
                 .selectors(selectors)
                 .filters(EngineFilter.includeEngines("junit-jupiter"));
@@ -136,8 +137,7 @@ final class WorkerMain {
                 StringWriter trace = new StringWriter();
                 result.getThrowable().orElseThrow().printStackTrace(new PrintWriter(trace));
                 failure += trace.toString();
-            } else if (test.isTest()
-                    && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
+            } else if (test.isTest() && result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
                 tests.add(test);
             }
         }

@@ -6,9 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * The calls into the JDK and libraries that get a probe, as patterns of "owner.method(arguments".
- */
+/** The calls into the JDK and libraries that get a probe, as patterns of "owner.method(arguments". */
 enum Call {
     /** Blocks only if the future is not done. */
     JOIN("java/util/concurrent/(Completable|Scheduled)?Future(Task)?\\.(join|get)\\(\\).*"),
@@ -59,9 +57,8 @@ enum Call {
         }
         return KNOWN.computeIfAbsent(
                 owner + "." + method + descriptor,
-                text ->
-                        Stream.of(values())
-                                .filter(call -> call.pattern.matcher(text).matches())
-                                .findFirst());
+                text -> Stream.of(values())
+                        .filter(call -> call.pattern.matcher(text).matches())
+                        .findFirst());
     }
 }

@@ -21,9 +21,7 @@ record HeldLock(Object lock, String name, Mode mode) {
         SHARED
     }
 
-    /**
-     * Whether the lock tells its owner. If not, it counts as held until its release is reported.
-     */
+    /** Whether the lock tells its owner. If not, it counts as held until its release is reported. */
     boolean knowsOwner() {
         return mode == Mode.MONITOR
                 || lock instanceof ReentrantLock
@@ -37,8 +35,7 @@ record HeldLock(Object lock, String name, Mode mode) {
         if (lock instanceof ReentrantLock reentrant) {
             return !reentrant.isHeldByCurrentThread();
         }
-        return lock instanceof ReentrantReadWriteLock.WriteLock write
-                && !write.isHeldByCurrentThread();
+        return lock instanceof ReentrantReadWriteLock.WriteLock write && !write.isHeldByCurrentThread();
     }
 
     /** The name of this way to hold the lock. */

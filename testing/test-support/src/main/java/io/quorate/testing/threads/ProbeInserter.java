@@ -15,9 +15,8 @@ import org.objectweb.asm.Type;
 /** Makes the product call {@link Probes} before it takes a lock or makes a {@link Call}. */
 final class ProbeInserter implements ClassFileTransformer {
 
-    private static final Pattern TEST_LOCATION =
-            Pattern.compile(
-                    ".*(/test-classes/|-tests\\.jar|/(testkit|simulator[-a-z]*)(/target/classes/|-[^/]*\\.jar))");
+    private static final Pattern TEST_LOCATION = Pattern.compile(
+            ".*(/test-classes/|-tests\\.jar|/(testkit|simulator[-a-z]*)(/target/classes/|-[^/]*\\.jar))");
 
     /** Generated messages have no locks, and are half of the product's code. */
     private static final Pattern SKIPPED = Pattern.compile("io/quorate/(testing/|.*/v1/).*");
@@ -37,14 +36,10 @@ final class ProbeInserter implements ClassFileTransformer {
     }
 
     @Override
-    public byte[] transform(
-            ClassLoader loader,
-            String name,
-            Class<?> redefined,
-            ProtectionDomain domain,
-            byte[] code) {
-        boolean isOfProduct =
-                name != null && name.startsWith("io/quorate/") && !SKIPPED.matcher(name).matches();
+    public byte[] transform(ClassLoader loader, String name, Class<?> redefined, ProtectionDomain domain, byte[] code) {
+        boolean isOfProduct = name != null
+                && name.startsWith("io/quorate/")
+                && !SKIPPED.matcher(name).matches();
         if (!isOfProduct || !seesProbes(loader) || isTestCode(domain)) {
             return null;
         }
@@ -54,16 +49,9 @@ final class ProbeInserter implements ClassFileTransformer {
                 new ClassVisitor(Opcodes.ASM9, writer) {
                     @Override
                     public MethodVisitor visitMethod(
-                            int access,
-                            String method,
-                            String descriptor,
-                            String signature,
-                            String[] thrown) {
+                            int access, String method, String descriptor, String signature, String[] thrown) {
                         return new MethodProbes(
-                                super.visitMethod(access, method, descriptor, signature, thrown),
-                                name,
-                                method,
-                                access);
+                                super.visitMethod(access, method, descriptor, signature, thrown), name, method, access);
                     }
                 },
                 0);
@@ -73,8 +61,7 @@ final class ProbeInserter implements ClassFileTransformer {
     // The identity of a loader matters, not its contents.
     @SuppressWarnings("ReferenceEquality")
     private static boolean seesProbes(ClassLoader loader) {
-        return loader != null
-                && (loader == Probes.class.getClassLoader() || seesProbes(loader.getParent()));
+        return loader != null && (loader == Probes.class.getClassLoader() || seesProbes(loader.getParent()));
     }
 
     private static final class MethodProbes extends MethodVisitor {
@@ -134,19 +121,9 @@ final class ProbeInserter implements ClassFileTransformer {
         }
 
         @Override
-        public void visitMethodInsn(
-                int opcode, String owner, String method, String descriptor, boolean isInterface) {
+        public void visitMethodInsn(int opcode, String owner, String method, String descriptor, boolean isInterface) {
             Call.of(owner, method, descriptor)
-                    .ifPresent(call ->
-                            insert(
-                                    call,
-                                    simple(owner)
-                                            + "."
-                                            + method
-                                            + " in "
-                                            + simple(type)
-                                            + ":"
-                                            + line));
+                    .ifPresent(call -> insert(call, simple(owner) + "." + method + " in " + simple(type) + ":" + line));
             super.visitMethodInsn(opcode, owner, method, descriptor, isInterface);
         }
 
@@ -182,11 +159,7 @@ final class ProbeInserter implements ClassFileTransformer {
 
         private void probe(String name, String parameters) {
             super.visitMethodInsn(
-                    Opcodes.INVOKESTATIC,
-                    Type.getInternalName(Probes.class),
-                    name,
-                    "(" + parameters + ")V",
-                    false);
+                    Opcodes.INVOKESTATIC, Type.getInternalName(Probes.class), name, "(" + parameters + ")V", false);
         }
 
         private static String simple(String internalName) {

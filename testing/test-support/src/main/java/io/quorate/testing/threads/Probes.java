@@ -3,9 +3,7 @@ package io.quorate.testing.threads;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
-/**
- * What the product calls once {@link ProbeInserter} has changed it. A site names class and line.
- */
+/** What the product calls once {@link ProbeInserter} has changed it. A site names class and line. */
 public final class Probes {
 
     private static volatile ThreadRules rules;
@@ -35,18 +33,12 @@ public final class Probes {
     public static void entersMonitor(Object monitor, String name) {
         boolean isOfProduct = monitor.getClass().getName().startsWith("io.quorate.");
         rules.takes(
-                new HeldLock(
-                        monitor,
-                        isOfProduct ? monitor.getClass().getName() : name,
-                        HeldLock.Mode.MONITOR),
-                true);
+                new HeldLock(monitor, isOfProduct ? monitor.getClass().getName() : name, HeldLock.Mode.MONITOR), true);
     }
 
     public static void locks(Object lock, String name) {
         boolean isShared = lock instanceof ReentrantReadWriteLock.ReadLock;
-        rules.takes(
-                new HeldLock(lock, name, isShared ? HeldLock.Mode.SHARED : HeldLock.Mode.EXCLUSIVE),
-                true);
+        rules.takes(new HeldLock(lock, name, isShared ? HeldLock.Mode.SHARED : HeldLock.Mode.EXCLUSIVE), true);
     }
 
     public static void locksShared(Object lock, String name) {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Fails a test class during which the product broke a rule of {@link ThreadRules}. JUnit finds it
- * in the modules that enable the detection of extensions.
+ * Fails a test class during which the product broke a rule of {@link ThreadRules}. JUnit finds it in the modules that
+ * enable the detection of extensions.
  */
 public final class ThreadCheck implements AfterAllCallback {
 
@@ -30,12 +30,9 @@ public final class ThreadCheck implements AfterAllCallback {
         Probes.reportTo(rules);
         Instrumentation jvm = ByteBuddyAgent.install();
         jvm.addTransformer(new ProbeInserter(), true);
-        Class<?>[] loaded =
-                Arrays.stream(jvm.getAllLoadedClasses())
-                        .filter(type ->
-                                jvm.isModifiableClass(type)
-                                        && type.getName().startsWith("io.quorate."))
-                        .toArray(Class<?>[]::new);
+        Class<?>[] loaded = Arrays.stream(jvm.getAllLoadedClasses())
+                .filter(type -> jvm.isModifiableClass(type) && type.getName().startsWith("io.quorate."))
+                .toArray(Class<?>[]::new);
         jvm.retransformClasses(loaded);
     }
 
@@ -44,8 +41,7 @@ public final class ThreadCheck implements AfterAllCallback {
         List<String> violations = rules.takeViolations();
         if (!violations.isEmpty()) {
             throw new AssertionError(
-                    "against the table of threads in docs/internals/THREADS.md:\n\n"
-                            + String.join("\n", violations));
+                    "against the table of threads in docs/internals/THREADS.md:\n\n" + String.join("\n", violations));
         }
     }
 }

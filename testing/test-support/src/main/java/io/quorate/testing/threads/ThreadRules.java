@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The rules: each thread of the product is in the table; one that must not block makes no blocking
- * call; and it takes no lock whose holder may block, or wait for a lock whose holder may.
+ * The rules: each thread of the product is in the table; one that must not block makes no blocking call; and it takes
+ * no lock whose holder may block, or wait for a lock whose holder may.
  *
- * <p>Locks are judged by their names, over all that the JVM has run. So the two threads need never
- * meet for a violation to be found.
+ * <p>Locks are judged by their names, over all that the JVM has run. So the two threads need never meet for a violation
+ * to be found.
  */
 final class ThreadRules {
 
@@ -35,8 +35,7 @@ final class ThreadRules {
     private static final int FRAMES_MAX = 14;
 
     private final ThreadTable table;
-    private final ThreadLocal<ThreadState> states =
-            ThreadLocal.withInitial(this::stateOfThisThread);
+    private final ThreadLocal<ThreadState> states = ThreadLocal.withInitial(this::stateOfThisThread);
 
     /** For each waiter, what it has waited for, with the stack of the first time. */
     private final Map<String, Map<String, String>> waits = new ConcurrentHashMap<>();
@@ -76,17 +75,14 @@ final class ThreadRules {
         Optional<ThreadTable.Row> row = table.rowOf(name);
         if (row.isEmpty() && !UNNAMED.matcher(name).matches() && !runsTestCode()) {
             violations.putIfAbsent(
-                    name.replaceAll("[0-9]+", "N"),
-                    "A thread is missing from the table. " + stack("runs"));
+                    name.replaceAll("[0-9]+", "N"), "A thread is missing from the table. " + stack("runs"));
         }
         return new ThreadState(row);
     }
 
     private static boolean runsTestCode() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames ->
-                        frames.anyMatch(
-                                frame -> ProbeInserter.isTestCode(frame.getDeclaringClass())));
+                .walk(frames -> frames.anyMatch(frame -> ProbeInserter.isTestCode(frame.getDeclaringClass())));
     }
 
     void runsLoop(int change) {
@@ -98,8 +94,7 @@ final class ThreadRules {
     void blocks(String site, boolean releasesLastLock) {
         ThreadState state = states.get();
         if (state.mustNotBlock() && !violations.containsKey(site) && !isExcused()) {
-            violations.putIfAbsent(
-                    site, "A thread blocks that must not. " + stack("calls " + site));
+            violations.putIfAbsent(site, "A thread blocks that must not. " + stack("calls " + site));
         }
         List<HeldLock> held = state.held();
         for (int i = 0; i < held.size() - (releasesLastLock ? 1 : 0); i++) {
@@ -148,10 +143,7 @@ final class ThreadRules {
             waits.computeIfAbsent(waiter, absent -> new ConcurrentHashMap<>())
                     .putIfAbsent(
                             awaited,
-                            stack(
-                                    (waiter.equals(PROMPT) ? "" : "holds " + waiter + ", and ")
-                                            + "waits for "
-                                            + what));
+                            stack((waiter.equals(PROMPT) ? "" : "holds " + waiter + ", and ") + "waits for " + what));
         }
     }
 
@@ -160,16 +152,12 @@ final class ThreadRules {
     }
 
     private static String stack(String what) {
-        String frames =
-                StackWalker.getInstance()
-                        .walk(all ->
-                                all.filter(frame ->
-                                                frame.getClassName().startsWith("io.quorate.")
-                                                        && !frame.getClassName()
-                                                                .startsWith("io.quorate.testing."))
-                                        .limit(FRAMES_MAX)
-                                        .map(frame -> "\tat " + frame + "\n")
-                                        .collect(Collectors.joining()));
+        String frames = StackWalker.getInstance()
+                .walk(all -> all.filter(frame -> frame.getClassName().startsWith("io.quorate.")
+                                && !frame.getClassName().startsWith("io.quorate.testing."))
+                        .limit(FRAMES_MAX)
+                        .map(frame -> "\tat " + frame + "\n")
+                        .collect(Collectors.joining()));
         return Thread.currentThread().getName() + " " + what + "\n" + frames;
     }
 
@@ -178,18 +166,15 @@ final class ThreadRules {
         Deque<String> waiters = new ArrayDeque<>(List.of(PROMPT));
         while (!waiters.isEmpty()) {
             String waiter = waiters.remove();
-            waits.getOrDefault(waiter, Map.of())
-                    .forEach((awaited, stack) -> {
-                        String path = paths.get(waiter) + stack;
-                        if (awaited.startsWith(BLOCKING)) {
-                            violations.putIfAbsent(
-                                    waiter + awaited,
-                                    "A thread that must not block takes a lock whose holder blocks. "
-                                            + path);
-                        } else if (paths.putIfAbsent(awaited, path) == null) {
-                            waiters.add(awaited);
-                        }
-                    });
+            waits.getOrDefault(waiter, Map.of()).forEach((awaited, stack) -> {
+                String path = paths.get(waiter) + stack;
+                if (awaited.startsWith(BLOCKING)) {
+                    violations.putIfAbsent(
+                            waiter + awaited, "A thread that must not block takes a lock whose holder blocks. " + path);
+                } else if (paths.putIfAbsent(awaited, path) == null) {
+                    waiters.add(awaited);
+                }
+            });
         }
         return violations.entrySet().stream()
                 .filter(each -> reported.add(each.getKey()))

@@ -22,8 +22,7 @@ record ThreadTable(List<Row> rows, List<String> exceptions) {
     record Row(String name, Pattern threads, boolean mayBlock) {}
 
     static ThreadTable read(Path page) throws IOException {
-        String section =
-                Files.readString(page).split("\n## Threads\\R", -1)[1].split("\n## ", -1)[0];
+        String section = Files.readString(page).split("\n## Threads\\R", -1)[1].split("\n## ", -1)[0];
         List<Row> rows = new ArrayList<>();
         List<String> exceptions = new ArrayList<>();
         for (String line : section.lines().filter(each -> each.startsWith("| ")).toList()) {
@@ -43,21 +42,20 @@ record ThreadTable(List<Row> rows, List<String> exceptions) {
 
     /** Pools append numbers to the names of their threads. */
     private static Pattern pattern(String name) {
-        return Pattern.compile(
-                name.replaceAll("\\b[NG]\\b", "[0-9]+").replace("*", ".*") + "(-[0-9]+)*");
+        return Pattern.compile(name.replaceAll("\\b[NG]\\b", "[0-9]+").replace("*", ".*") + "(-[0-9]+)*");
     }
 
     /** The first row that names a thread. */
     Optional<Row> rowOf(String thread) {
-        return rows.stream().filter(row -> row.threads.matcher(thread).matches()).findFirst();
+        return rows.stream()
+                .filter(row -> row.threads.matcher(thread).matches())
+                .findFirst();
     }
 
     /** Whether the method of this frame is an exception, which may block on any thread. */
     boolean excuses(StackWalker.StackFrame frame) {
         String type = frame.getClassName();
         return exceptions.contains(
-                type.substring(type.lastIndexOf('.') + 1).replace('$', '.')
-                        + "."
-                        + frame.getMethodName());
+                type.substring(type.lastIndexOf('.') + 1).replace('$', '.') + "." + frame.getMethodName());
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Enforces the table of threads in docs/internals/THREADS.md during a module's tests. Begin at {@link
- * io.quorate.testing.threads.ThreadCheck}.
+ * Enforces the table of threads in docs/internals/THREADS.md during a module's tests. Begin at
+ * {@link io.quorate.testing.threads.ThreadCheck}.
  */
 package io.quorate.testing.threads;

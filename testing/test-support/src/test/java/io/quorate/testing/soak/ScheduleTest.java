@@ -51,8 +51,7 @@ class ScheduleTest {
     @Test
     void fourCasesGetTwiceTheTimeOfAPlainTest() {
         List<Kind> kinds = new ArrayList<>(List.of(QUICK));
-        IntStream.range(0, 4)
-                .forEach(i -> kinds.add(new Kind("cases", "c" + i, "B#each", "", false)));
+        IntStream.range(0, 4).forEach(i -> kinds.add(new Kind("cases", "c" + i, "B#each", "", false)));
 
         assertThat(new Schedule(kinds, new Random(1)).timeOf("cases", Duration.ofMinutes(15)))
                 .hasSeconds(600);

@@ -33,8 +33,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 @Tag("slow")
 class SoakTest {
 
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             import io.quorate.testing.soak.*;
             import java.nio.file.*;
             import org.junit.jupiter.api.*;
@@ -74,7 +73,8 @@ class SoakTest {
             }
             """;
 
-    @TempDir private static Path root;
+    @TempDir
+    private static Path root;
 
     private static Path module;
 
@@ -83,35 +83,30 @@ class SoakTest {
     @BeforeAll
     static void build() throws IOException {
         module = root.resolve("sample");
-        Path source =
-                Files.createDirectories(module.resolve("src/test/java")).resolve("SampleTest.java");
+        Path source = Files.createDirectories(module.resolve("src/test/java")).resolve("SampleTest.java");
         Path classes = Files.createDirectories(module.resolve("target/test-classes"));
         String classPath = System.getProperty("java.class.path");
         Files.writeString(root.resolve("pom.xml"), "<module>sample</module>");
         Files.writeString(module.resolve("pom.xml"), "  <artifactId>sample</artifactId>");
         Files.writeString(module.resolve(Worker.CLASS_PATH), classPath);
         Files.writeString(source, "\n" + SOURCE);
-        assertThat(
-                        ToolProvider.getSystemJavaCompiler()
-                                .run(
-                                        null,
-                                        null,
-                                        null,
-                                        "-proc:none",
-                                        "-cp",
-                                        classPath,
-                                        "-d",
-                                        classes.toString(),
-                                        source.toString()))
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-cp",
+                                classPath,
+                                "-d",
+                                classes.toString(),
+                                source.toString()))
                 .isZero();
     }
 
     private boolean soak(int readings, String tests) throws IOException, InterruptedException {
         AtomicLong clock = new AtomicLong();
-        return new Soak(
-                        root,
-                        new PrintStream(output, true, UTF_8),
-                        () -> clock.addAndGet(1_000_000_000))
+        return new Soak(root, new PrintStream(output, true, UTF_8), () -> clock.addAndGet(1_000_000_000))
                 .run(Duration.ofSeconds(readings), tests);
     }
 
@@ -122,20 +117,17 @@ class SoakTest {
         String said = output.toString(UTF_8);
         assertThat(said)
                 .containsPattern("\n +\\d+ +0 +1/1  SampleTest#keeps")
-                .containsPattern(
-                        "worlds of 3 of 3 kinds, 0 inputs for 0 of 0 fuzz targets, [2-9] failed");
-        Matcher command =
-                Pattern.compile(
-                                "verify -pl :sample -Dtest=SampleTest#breaks -Dquorate.case=(.) -Dquorate.seed=(\\d+)")
-                        .matcher(said);
+                .containsPattern("worlds of 3 of 3 kinds, 0 inputs for 0 of 0 fuzz targets, [2-9] failed");
+        Matcher command = Pattern.compile(
+                        "verify -pl :sample -Dtest=SampleTest#breaks -Dquorate.case=(.) -Dquorate.seed=(\\d+)")
+                .matcher(said);
         assertThat(command.find()).as(said).isTrue();
         TestExecutionSummary repeated = repeat(command.group(1), command.group(2));
         assertThat(repeated.getTestsStartedCount()).isOne();
         assertThat(repeated.getFailures())
                 .singleElement()
                 .satisfies(failure ->
-                        assertThat(failure.getException())
-                                .hasMessageContaining("broken in " + command.group(2)));
+                        assertThat(failure.getException()).hasMessageContaining("broken in " + command.group(2)));
     }
 
     private static TestExecutionSummary repeat(String number, String seed) throws Exception {
@@ -145,12 +137,8 @@ class SoakTest {
             LauncherFactory.create()
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(
-                                            selectMethod(
-                                                    loader.loadClass("SampleTest"),
-                                                    "breaks",
-                                                    String.class,
-                                                    Seeds.class))
+                                    .selectors(selectMethod(
+                                            loader.loadClass("SampleTest"), "breaks", String.class, Seeds.class))
                                     .configurationParameter("quorate.case", number)
                                     .configurationParameter("quorate.seed", seed)
                                     .build(),
@@ -163,9 +151,7 @@ class SoakTest {
     void aDeadJvmIsAFailureAndIsReplaced() throws Exception {
         assertThat(soak(16, "*#crashes")).isFalse();
 
-        assertThat(output.toString(UTF_8))
-                .contains("has ended with the code 7")
-                .containsPattern(", [2-9] failed");
+        assertThat(output.toString(UTF_8)).contains("has ended with the code 7").containsPattern(", [2-9] failed");
     }
 
     @Test
@@ -174,8 +160,7 @@ class SoakTest {
 
         assertThat(output.toString(UTF_8))
                 .contains(
-                        "-Dquorate.fuzz.input=soak-findings/SampleTest-crash-1",
-                        "1234 inputs for 1 of 1 fuzz targets");
+                        "-Dquorate.fuzz.input=soak-findings/SampleTest-crash-1", "1234 inputs for 1 of 1 fuzz targets");
         assertThat(root.resolve("soak-findings/SampleTest-crash-1")).hasContent("bad");
     }
 
@@ -189,18 +174,14 @@ class SoakTest {
 
     @ParameterizedTest
     @CsvSource({"1, 600, 1 s of processor time", "600, 1, 1 s"})
-    void anEndlessWorldIsGivenUpAtEitherLimit(int processorSeconds, int wallSeconds, String limit)
-            throws Exception {
-        Worker.Limits limits =
-                new Worker.Limits(
-                        Duration.ofSeconds(processorSeconds), Duration.ofSeconds(wallSeconds));
+    void anEndlessWorldIsGivenUpAtEitherLimit(int processorSeconds, int wallSeconds, String limit) throws Exception {
+        Worker.Limits limits = new Worker.Limits(Duration.ofSeconds(processorSeconds), Duration.ofSeconds(wallSeconds));
         try (Worker worker = new Worker(module, root.resolve("log"))) {
             List<Kind> kinds = worker.kinds("sample");
-            Kind loops =
-                    kinds.stream()
-                            .filter(kind -> kind.isNamedIn("*#loops"))
-                            .findAny()
-                            .orElseThrow();
+            Kind loops = kinds.stream()
+                    .filter(kind -> kind.isNamedIn("*#loops"))
+                    .findAny()
+                    .orElseThrow();
 
             assertThatThrownBy(() -> worker.run(loops, 1, Duration.ZERO, limits))
                     .hasMessage("it has not ended in " + limit);

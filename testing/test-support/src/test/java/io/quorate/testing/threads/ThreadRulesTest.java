@@ -39,14 +39,8 @@ class ThreadRulesTest {
         Class<?> withProbes(Class<?> type) throws IOException {
             String name = type.getName().replace('.', '/');
             try (InputStream in = getResourceAsStream(name + ".class")) {
-                byte[] code =
-                        new ProbeInserter()
-                                .transform(
-                                        this,
-                                        name,
-                                        null,
-                                        new ProtectionDomain(null, null),
-                                        in.readAllBytes());
+                byte[] code = new ProbeInserter()
+                        .transform(this, name, null, new ProtectionDomain(null, null), in.readAllBytes());
                 return defineClass(type.getName(), code, 0, code.length);
             }
         }
@@ -54,11 +48,10 @@ class ThreadRulesTest {
 
     private void run(String thread, String method) {
         CompletableFuture.runAsync(
-                        () ->
-                                ReflectionSupport.invokeMethod(
-                                        ReflectionSupport.findMethod(sample.getClass(), method)
-                                                .orElseThrow(),
-                                        sample),
+                        () -> ReflectionSupport.invokeMethod(
+                                ReflectionSupport.findMethod(sample.getClass(), method)
+                                        .orElseThrow(),
+                                sample),
                         task -> new Thread(task, thread).start())
                 .join();
     }
@@ -82,8 +75,7 @@ class ThreadRulesTest {
         "takesMonitor,takesLockUnderMonitor blocksUnderLock",
         "writesStamped,blocksReadingStamped"
     })
-    void aLockOfABlockingHolderIsAViolationAlthoughTheThreadsNeverMeet(
-            String prompt, String blocking) {
+    void aLockOfABlockingHolderIsAViolationAlthoughTheThreadsNeverMeet(String prompt, String blocking) {
         run(PROMPT, prompt);
         assertThat(rules.takeViolations()).isEmpty();
         for (String method : blocking.split(" ", -1)) {
@@ -97,10 +89,8 @@ class ThreadRulesTest {
 
     @Test
     void releasedAndSharedLocksAndCompletedFuturesAreNoViolations() {
-        List.of("takesMonitor", "takesLock", "readsStamped", "joinsCompleted")
-                .forEach(method -> run(PROMPT, method));
-        List.of("blocksAfterAllLocks", "blocksReadingStamped", "awaitsSignal")
-                .forEach(method -> run(BLOCKING, method));
+        List.of("takesMonitor", "takesLock", "readsStamped", "joinsCompleted").forEach(method -> run(PROMPT, method));
+        List.of("blocksAfterAllLocks", "blocksReadingStamped", "awaitsSignal").forEach(method -> run(BLOCKING, method));
         assertThat(rules.takeViolations()).isEmpty();
     }
 
@@ -123,9 +113,6 @@ class ThreadRulesTest {
         Thread unknown = new Thread((Runnable) sample, "unknown-7");
         unknown.start();
         unknown.join();
-        assertThat(rules.takeViolations())
-                .singleElement()
-                .asString()
-                .contains("missing from the table", "unknown-7");
+        assertThat(rules.takeViolations()).singleElement().asString().contains("missing from the table", "unknown-7");
     }
 }

@@ -24,8 +24,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A fake server that answers each call with the next queued response. When no response is queued,
- * calls succeed by default.
+ * A fake server that answers each call with the next queued response. When no response is queued, calls succeed by
+ * default.
  */
 public final class FakeNode implements AutoCloseable {
 
@@ -38,12 +38,10 @@ public final class FakeNode implements AutoCloseable {
     public static final Answer SILENCE = reply -> {};
 
     /** Reports an unknown outcome: the write may have been done. */
-    public static final Answer DOUBT =
-            failure(
-                    ErrorDetail.newBuilder()
-                            .setCode("OUTCOME_UNKNOWN")
-                            .setMessage("who knows")
-                            .setOutcomeUnknown(true));
+    public static final Answer DOUBT = failure(ErrorDetail.newBuilder()
+            .setCode("OUTCOME_UNKNOWN")
+            .setMessage("who knows")
+            .setOutcomeUnknown(true));
 
     public static final Answer EXPIRED = failure("SESSION_EXPIRED", "there is no session any more");
 
@@ -69,16 +67,16 @@ public final class FakeNode implements AutoCloseable {
     }
 
     public static Answer notLeader(String leaderClientAddress) {
-        return failure(
-                ErrorDetail.newBuilder()
-                        .setCode("NOT_LEADER")
-                        .setMessage("another node leads")
-                        .setLeaderClientAddress(leaderClientAddress));
+        return failure(ErrorDetail.newBuilder()
+                .setCode("NOT_LEADER")
+                .setMessage("another node leads")
+                .setLeaderClientAddress(leaderClientAddress));
     }
 
     /** Lets a write succeed. */
     public static Answer done(long version) {
-        return reply -> reply.complete(WriteReply.newBuilder().setVersion(version).build());
+        return reply ->
+                reply.complete(WriteReply.newBuilder().setVersion(version).build());
     }
 
     /** The number of calls so far. */
@@ -124,8 +122,7 @@ public final class FakeNode implements AutoCloseable {
         // A successful call gets a reply of its own type.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             CompletableFuture<Message> reply = new CompletableFuture<>();
             Answer answer = null;
             if (method == KvMethod.WRITE) {
@@ -162,8 +159,7 @@ public final class FakeNode implements AutoCloseable {
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             throw new UnsupportedOperationException("nobody opens streams here");
         }
     }

@@ -22,8 +22,8 @@ abstract class KvClientFixture {
     protected abstract KvProtocol protocol();
 
     /**
-     * Whether to run the optional checks too: the wording of the client's own errors. The default
-     * is false, since a correct implementation need not pass them.
+     * Whether to run the optional checks too: the wording of the client's own errors. The default is false, since a
+     * correct implementation need not pass them.
      */
     protected boolean runsOptionalChecks() {
         return false;
@@ -48,8 +48,8 @@ abstract class KvClientFixture {
     }
 
     final KvClient client(Duration timeout, String... endpoints) {
-        return KvClient.create(
-                new KvClientConfig(List.of(endpoints), timeout, true).over(protocol().name()));
+        return KvClient.create(new KvClientConfig(List.of(endpoints), timeout, true)
+                .over(protocol().name()));
     }
 
     /** A test of what happens when a call's timeout expires at a certain point. */

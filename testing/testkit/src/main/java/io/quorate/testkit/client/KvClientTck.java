@@ -21,9 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests how a client handles single calls over any protocol: it finds the leader, retries what is
- * safe to retry, and reports the outcome of each write. Extend this class, name the protocol, and
- * run it as a test.
+ * Tests how a client handles single calls over any protocol: it finds the leader, retries what is safe to retry, and
+ * reports the outcome of each write. Extend this class, name the protocol, and run it as a test.
  */
 @Timeout(180)
 public abstract class KvClientTck extends KvClientFixture {
@@ -112,8 +111,7 @@ public abstract class KvClientTck extends KvClientFixture {
     void writeOfUnknownOutcomeIsNeverRepeated() {
         first.then(FakeNode.DOUBT);
         try (KvClient client = client(LONG, first.address(), second.address())) {
-            assertFailure(put(client), OutcomeUnknownException.class)
-                    .hasMessageContaining("who knows");
+            assertFailure(put(client), OutcomeUnknownException.class).hasMessageContaining("who knows");
         }
         assertThat(first.calls()).hasValue(1);
         assertThat(second.calls()).hasValue(0);
@@ -152,9 +150,8 @@ public abstract class KvClientTck extends KvClientFixture {
             List<CompletableFuture<Long>> puts = new ArrayList<>(List.of(pending));
             await(() -> puts.add(put(client)) && second.calls().get() > 0);
             // With a write under way, the second node would count as silent too after a pause.
-            await(() ->
-                    puts.stream().filter(CompletableFuture::isDone).count()
-                            == puts.size() - first.calls().get());
+            await(() -> puts.stream().filter(CompletableFuture::isDone).count()
+                    == puts.size() - first.calls().get());
 
             assertThat(puts).anyMatch(put -> put.getNow(0L) == 7);
             assertThat(pending).isNotDone();
@@ -209,13 +206,10 @@ public abstract class KvClientTck extends KvClientFixture {
         try (KvClient client = client(LONG, first.address(), second.address())) {
             CompletableFuture<Long> put = put(client);
             assertFailure(put, KvClientException.class).hasMessage("the key is empty");
-            assertThat(failureOf(put))
-                    .isInstanceOfSatisfying(
-                            KvClientException.class,
-                            e -> {
-                                assertThat(e.code()).isEqualTo("INVALID_KEY");
-                                assertThat(e.isInvalid()).isTrue();
-                            });
+            assertThat(failureOf(put)).isInstanceOfSatisfying(KvClientException.class, e -> {
+                assertThat(e.code()).isEqualTo("INVALID_KEY");
+                assertThat(e.isInvalid()).isTrue();
+            });
         }
         assertThat(first.calls().get() + second.calls().get()).isEqualTo(1);
     }
@@ -230,8 +224,7 @@ public abstract class KvClientTck extends KvClientFixture {
     @Test
     void writeThatNeverLeftIsNotUnknownWhenTimeIsUp() throws Exception {
         try (KvClient client = client(Duration.ofMillis(900), NOBODY)) {
-            assertFailure(put(client), KvClientException.class)
-                    .satisfies(mentions("did not answer"));
+            assertFailure(put(client), KvClientException.class).satisfies(mentions("did not answer"));
         }
     }
 
@@ -281,9 +274,8 @@ public abstract class KvClientTck extends KvClientFixture {
     @Test
     void nodeByItselfIsAskedOnceAndAnswersForItself() {
         first.always(FakeNode.notLeader(second.address()));
-        KvClientConfig config =
-                KvClientConfig.of(List.of(second.address(), first.address()))
-                        .over(protocol().name());
+        KvClientConfig config = KvClientConfig.of(List.of(second.address(), first.address()))
+                .over(protocol().name());
         try (KvClient client = KvClient.create(config.onlyAt(first.address()))) {
             assertFailure(put(client), KvClientException.class).hasMessage("another node leads");
         }
@@ -304,8 +296,7 @@ public abstract class KvClientTck extends KvClientFixture {
         // A write that was waiting for a retry fails; one that was in flight has an unknown
         // outcome.
         puts.forEach(put ->
-                assertThat(failureOf(put))
-                        .isInstanceOfAny(KvClientException.class, OutcomeUnknownException.class));
+                assertThat(failureOf(put)).isInstanceOfAny(KvClientException.class, OutcomeUnknownException.class));
     }
 
     @Test
@@ -318,8 +309,7 @@ public abstract class KvClientTck extends KvClientFixture {
         client.close();
         assertFailure(put, OutcomeUnknownException.class);
         assertFailure(read, KvClientException.class);
-        assertFailure(put(client), KvClientException.class)
-                .satisfies(hasExactly("the client is closed"));
+        assertFailure(put(client), KvClientException.class).satisfies(hasExactly("the client is closed"));
     }
 
     private static boolean hasReceivedAWriteTwice(FakeNode node) {

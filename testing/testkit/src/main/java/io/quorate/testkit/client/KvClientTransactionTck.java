@@ -25,10 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Tests the transactions of a client over any protocol. Extend this class, name the protocol, and
- * run it as a test.
- */
+/** Tests the transactions of a client over any protocol. Extend this class, name the protocol, and run it as a test. */
 @Timeout(180)
 public abstract class KvClientTransactionTck extends KvClientFixture {
 
@@ -65,8 +62,7 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
         assertThat(sent.getCommit().hasReadVersion()).isFalse();
         assertThat(sent.getCommit().getMutationsList()).hasSize(2);
         assertThat(node.calls()).hasValue(2);
-        assertThatThrownBy(() -> transaction.put("default", KEY, KEY))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> transaction.put("default", KEY, KEY)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(transaction::commit).isInstanceOf(IllegalStateException.class);
     }
 
@@ -103,21 +99,18 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
                 .isInstanceOf(KvException.class);
         assertThat(failureOf(transaction.snapshotGet("default", Bytes.utf8("log/9876543210"))))
                 .satisfies(mentions("versionstamp"));
-        assertThatThrownBy(() -> transaction.putStampedKey("default", KEY, KEY))
-                .isInstanceOf(KvException.class);
+        assertThatThrownBy(() -> transaction.putStampedKey("default", KEY, KEY)).isInstanceOf(KvException.class);
     }
 
     @Test
     void loopReadsAgainUntilThereIsNoConflict() throws Exception {
         node.onWrites(FakeNode.done(5), CONFLICT, CONFLICT, CONFLICT, FakeNode.done(9));
         AtomicInteger bodies = new AtomicInteger();
-        Committed<Integer> done =
-                get(
-                        client.run(t -> {
-                            t.put("default", KEY, KEY);
-                            int body = bodies.incrementAndGet();
-                            return t.get("default", Bytes.utf8("x")).thenApply(value -> body);
-                        }));
+        Committed<Integer> done = get(client.run(t -> {
+            t.put("default", KEY, KEY);
+            int body = bodies.incrementAndGet();
+            return t.get("default", Bytes.utf8("x")).thenApply(value -> body);
+        }));
         assertThat(done).isEqualTo(new Committed<>(4, 9, List.of(), List.of()));
         // Each of the four attempts makes three calls: it gets a read version, reads and commits.
         // One more call opens the session.
@@ -127,14 +120,12 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
     @Test
     void theCommitReturnsGeneratedKeysAndValues() throws Exception {
         node.onWrites(FakeNode.done(5), FakeNode.done(0x0102));
-        Committed<Integer> done =
-                get(
-                        client.run(t -> {
-                            t.put("default", KEY, KEY);
-                            t.putStampedKey("default", Bytes.utf8("log/0123456789"), KEY);
-                            t.putStampedValue("default", KEY, Bytes.utf8("0123456789"));
-                            return CompletableFuture.completedFuture(1);
-                        }));
+        Committed<Integer> done = get(client.run(t -> {
+            t.put("default", KEY, KEY);
+            t.putStampedKey("default", Bytes.utf8("log/0123456789"), KEY);
+            t.putStampedValue("default", KEY, Bytes.utf8("0123456789"));
+            return CompletableFuture.completedFuture(1);
+        }));
         assertThat(done.generatedKeys()).containsExactly(Bytes.utf8("log/\0\0\0\0\0\0\1\2\0\1"));
         assertThat(done.generatedValues()).containsExactly(Bytes.utf8("\0\0\0\0\0\0\1\2\0\2"));
     }
@@ -159,16 +150,13 @@ public abstract class KvClientTransactionTck extends KvClientFixture {
     @Test
     void whatIsNoConflictEndsTheLoopAtOnce() throws Exception {
         IllegalArgumentException own = new IllegalArgumentException("no");
-        assertThatThrownBy(() ->
-                        client.runNow(t -> {
-                            throw own;
-                        }))
+        assertThatThrownBy(() -> client.runNow(t -> {
+                    throw own;
+                }))
                 .isSameAs(own);
-        assertThat(
-                        failureOf(
-                                client.run(t -> {
-                                    throw own;
-                                })))
+        assertThat(failureOf(client.run(t -> {
+                    throw own;
+                })))
                 .isSameAs(own);
         withGrowingTimeout(this::commitWithAnUnknownOutcome);
     }

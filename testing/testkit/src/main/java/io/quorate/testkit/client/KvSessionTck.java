@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests sessions over any protocol: each write is done once, however often it is sent. Extend this
- * class, name the protocol, and run it as a test.
+ * Tests sessions over any protocol: each write is done once, however often it is sent. Extend this class, name the
+ * protocol, and run it as a test.
  */
 @Timeout(180)
 public abstract class KvSessionTck extends KvClientFixture {
@@ -72,8 +72,8 @@ public abstract class KvSessionTck extends KvClientFixture {
     }
 
     /**
-     * A write that cannot be sent must give up its sequence number. Otherwise many such writes
-     * would block the session for ever.
+     * A write that cannot be sent must give up its sequence number. Otherwise many such writes would block the session
+     * for ever.
      */
     @Test
     void writeThatCannotBeSentTakesNoPlace() throws Exception {
@@ -82,8 +82,7 @@ public abstract class KvSessionTck extends KvClientFixture {
             KvSession session = client.session();
             Bytes key = Bytes.utf8("k");
             for (int i = 0; i < 2_000; i++) {
-                assertThat(failureOf(session.put("default", key, noValue())))
-                        .isInstanceOf(NullPointerException.class);
+                assertThat(failureOf(session.put("default", key, noValue()))).isInstanceOf(NullPointerException.class);
             }
             assertThat(get(put(session))).isEqualTo(7);
         }
@@ -135,7 +134,8 @@ public abstract class KvSessionTck extends KvClientFixture {
             KvSession session = client.session();
             assertThat(failureOf(session.commit(Transaction.blind())))
                     .isInstanceOfSatisfying(
-                            KvClientException.class, e -> assertThat(e.isConflict()).isTrue());
+                            KvClientException.class,
+                            e -> assertThat(e.isConflict()).isTrue());
         }
         assertThat(node.writes()).hasSize(3);
 
@@ -217,10 +217,10 @@ public abstract class KvSessionTck extends KvClientFixture {
         client.close();
         // Count the failures by kind, since it is not defined which of the writes were sent.
         List<Throwable> failures = puts.stream().map(KvClientFixture::failureOf).toList();
-        assertThat(failures).filteredOn(OutcomeUnknownException.class::isInstance).hasSize(1024);
         assertThat(failures)
-                .filteredOn(KvClientException.class::isInstance)
-                .hasSize(puts.size() - 1024);
+                .filteredOn(OutcomeUnknownException.class::isInstance)
+                .hasSize(1024);
+        assertThat(failures).filteredOn(KvClientException.class::isInstance).hasSize(puts.size() - 1024);
     }
 
     @Test
@@ -240,8 +240,7 @@ public abstract class KvSessionTck extends KvClientFixture {
         return FakeNode.failure("CONFLICT", "written since");
     }
 
-    private static void assertMark(
-            WriteRequest request, long session, long sequence, long acknowledged) {
+    private static void assertMark(WriteRequest request, long session, long sequence, long acknowledged) {
         assertThat(request.getSession().getSession()).isEqualTo(session);
         assertThat(request.getSession().getSequence()).isEqualTo(sequence);
         assertThat(request.getSession().getAcknowledged()).isEqualTo(acknowledged);

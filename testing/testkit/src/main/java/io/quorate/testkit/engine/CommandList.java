@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A state machine that appends each command to a list, and returns its position as the result. It
- * checks that the engine keeps to the contract of {@link StateMachine}.
+ * A state machine that appends each command to a list, and returns its position as the result. It checks that the
+ * engine keeps to the contract of {@link StateMachine}.
  */
 public final class CommandList implements StateMachine {
 
@@ -50,8 +50,7 @@ public final class CommandList implements StateMachine {
         List<Bytes> results = new ArrayList<>();
         for (Decision decision : decisions) {
             if (decision.position() <= lastApplied) {
-                throw new IllegalStateException(
-                        "position " + decision.position() + " comes after " + lastApplied);
+                throw new IllegalStateException("position " + decision.position() + " comes after " + lastApplied);
             }
             lastApplied = decision.position();
             String command = decision.command().toUtf8();

@@ -46,8 +46,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Replicas of one group in this process, on real threads, each with its own storage, transport and
- * state machine. Nodes come and go by {@link #start} and {@link #kill}.
+ * Replicas of one group in this process, on real threads, each with its own storage, transport and state machine. Nodes
+ * come and go by {@link #start} and {@link #kill}.
  */
 public final class EngineCluster implements AutoCloseable {
 
@@ -73,8 +73,7 @@ public final class EngineCluster implements AutoCloseable {
      * @param storage the storage that it writes to
      * @param commands its state machine
      */
-    public record Node(
-            ConsensusEngine engine, Transport transport, Storage storage, CommandList commands) {}
+    public record Node(ConsensusEngine engine, Transport transport, Storage storage, CommandList commands) {}
 
     /**
      * @param directory the directory for the storage of all nodes
@@ -142,50 +141,42 @@ public final class EngineCluster implements AutoCloseable {
         Storage storage = openStorage(id, engines.name());
         Transport transport = createTransport(id, storage, members);
         CommandList commands = new CommandList();
-        ConsensusEngine engine =
-                factory.apply(
-                        new EngineContext(
-                                cluster,
-                                0,
-                                0,
-                                id,
-                                Membership.initial(members),
-                                transport,
-                                storage,
-                                commands,
-                                limits,
-                                Settings.of(engines, engineSettings),
-                                id.value()));
+        ConsensusEngine engine = factory.apply(new EngineContext(
+                cluster,
+                0,
+                0,
+                id,
+                Membership.initial(members),
+                transport,
+                storage,
+                commands,
+                limits,
+                Settings.of(engines, engineSettings),
+                id.value()));
         return new Node(engine, transport, storage, commands);
     }
 
     private Storage openStorage(NodeId id, String engine) {
         StorageProvider storages = world.storages();
-        return storages.open(
-                new StorageContext(
-                        cluster,
-                        id,
-                        engine,
-                        directory.resolve("node-" + id),
-                        Settings.of(storages, world.storageSettings())));
+        return storages.open(new StorageContext(
+                cluster, id, engine, directory.resolve("node-" + id), Settings.of(storages, world.storageSettings())));
     }
 
     private Transport createTransport(NodeId id, Storage storage, List<Member> members) {
         TransportProvider transports = world.transports();
         EngineProvider engines = world.engines();
-        return transports.create(
-                new TransportContext(
-                        new Handshake(
-                                cluster,
-                                id,
-                                storage.incarnation(),
-                                engines.name(),
-                                engines.protocolVersion(),
-                                TransportLimits.DEFAULT.payloadBytesMax()),
-                        world.address(cluster, id),
-                        members,
-                        TransportLimits.DEFAULT,
-                        Settings.of(transports, transportSettings)));
+        return transports.create(new TransportContext(
+                new Handshake(
+                        cluster,
+                        id,
+                        storage.incarnation(),
+                        engines.name(),
+                        engines.protocolVersion(),
+                        TransportLimits.DEFAULT.payloadBytesMax()),
+                world.address(cluster, id),
+                members,
+                TransportLimits.DEFAULT,
+                Settings.of(transports, transportSettings)));
     }
 
     /** The capabilities of the engine with its settings. Nothing is started. */
@@ -248,12 +239,10 @@ public final class EngineCluster implements AutoCloseable {
         List<EngineStatus> found = new ArrayList<>();
         await(
                 "a node to have the wanted status",
-                () ->
-                        found.addAll(
-                                nodes.stream()
-                                        .map(node -> node.engine().status())
-                                        .filter(wanted)
-                                        .toList()));
+                () -> found.addAll(nodes.stream()
+                        .map(node -> node.engine().status())
+                        .filter(wanted)
+                        .toList()));
         return found.get(0);
     }
 
@@ -287,9 +276,9 @@ public final class EngineCluster implements AutoCloseable {
     }
 
     /**
-     * Proposes a command to the present leader until it is decided, exactly once. A refused
-     * proposal is retried at once. If the outcome is unknown, as can happen on an overloaded
-     * machine, this finds out first whether the command was decided.
+     * Proposes a command to the present leader until it is decided, exactly once. A refused proposal is retried at
+     * once. If the outcome is unknown, as can happen on an overloaded machine, this finds out first whether the command
+     * was decided.
      */
     public void proposeUntilDecided(String command) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -308,13 +297,11 @@ public final class EngineCluster implements AutoCloseable {
         Executor threads = task -> new Thread(task).start();
         CompletableFuture<Void> applying = new CompletableFuture<>();
         CompletableFuture<Void> mayFinish = new CompletableFuture<>();
-        node.commands()
-                .beforeApply(() -> {
-                    applying.complete(null);
-                    mayFinish.join();
-                });
-        CompletableFuture<Void> decided =
-                CompletableFuture.runAsync(() -> proposeUntilDecided("slow"), threads);
+        node.commands().beforeApply(() -> {
+            applying.complete(null);
+            mayFinish.join();
+        });
+        CompletableFuture<Void> decided = CompletableFuture.runAsync(() -> proposeUntilDecided("slow"), threads);
         try {
             await("the command to be applied", applying::isDone);
             return CompletableFuture.supplyAsync(call, threads)
@@ -327,9 +314,9 @@ public final class EngineCluster implements AutoCloseable {
     }
 
     /**
-     * Finds out whether a command of unknown outcome was decided. It proposes a barrier command:
-     * once the barrier is decided, no earlier proposal can be decided later. So the command was
-     * decided exactly if it is in the leader's list of applied commands.
+     * Finds out whether a command of unknown outcome was decided. It proposes a barrier command: once the barrier is
+     * decided, no earlier proposal can be decided later. So the command was decided exactly if it is in the leader's
+     * list of applied commands.
      */
     private boolean wasDecided(String command) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -364,17 +351,16 @@ public final class EngineCluster implements AutoCloseable {
     }
 
     /**
-     * Asserts that a request succeeds, allowing for failures that an unplanned election causes.
-     * After a failure, it waits until a leader has decided another command, and then retries. It
-     * retries only twice, so that an engine that rarely succeeds does not pass.
+     * Asserts that a request succeeds, allowing for failures that an unplanned election causes. After a failure, it
+     * waits until a leader has decided another command, and then retries. It retries only twice, so that an engine that
+     * rarely succeeds does not pass.
      *
      * @param succeeds makes the request, given the number of the attempt
      */
     void requireDespiteElections(String what, IntPredicate succeeds) {
         for (int attempt = 1; !succeeds.test(attempt); attempt++) {
             if (attempt == ATTEMPTS_MAX) {
-                throw new AssertionError(
-                        "expected " + what + " within " + attempt + " attempts; " + explain());
+                throw new AssertionError("expected " + what + " within " + attempt + " attempts; " + explain());
             }
             proposeUntilDecided(CommandList.MARK);
         }
@@ -393,13 +379,12 @@ public final class EngineCluster implements AutoCloseable {
         List.copyOf(running.keySet()).forEach(this::kill);
         StorageProvider storages = world.storages();
         for (NodeId id : ids) {
-            storages.destroy(
-                    new StorageContext(
-                            cluster,
-                            id,
-                            world.engines().name(),
-                            directory.resolve("node-" + id),
-                            Settings.of(storages, world.storageSettings())));
+            storages.destroy(new StorageContext(
+                    cluster,
+                    id,
+                    world.engines().name(),
+                    directory.resolve("node-" + id),
+                    Settings.of(storages, world.storageSettings())));
         }
     }
 }

@@ -37,22 +37,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The conformance kit for engines: tests the contract of {@link ConsensusEngine} on real threads.
- * An engine that lacks a {@link Capability} only has to refuse such requests.
+ * The conformance kit for engines: tests the contract of {@link ConsensusEngine} on real threads. An engine that lacks
+ * a {@link Capability} only has to refuse such requests.
  */
 @Timeout(120)
 public abstract class EngineTck {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** The engine under test, with its transport and storage. */
     protected abstract EngineWorld world();
 
     /**
-     * Whether to run the optional checks too: the wording of errors and of {@link
-     * ConsensusEngine#explain}, and that {@link ConsensusEngine#handOver} succeeds if the engine
-     * can transfer leadership. The default is false, since a correct implementation need not pass
-     * them.
+     * Whether to run the optional checks too: the wording of errors and of {@link ConsensusEngine#explain}, and that
+     * {@link ConsensusEngine#handOver} succeeds if the engine can transfer leadership. The default is false, since a
+     * correct implementation need not pass them.
      */
     protected boolean runsOptionalChecks() {
         return false;
@@ -64,9 +64,7 @@ public abstract class EngineTck {
 
     private void assumeCan(Capability capability) {
         try (EngineCluster cluster = cluster(1)) {
-            assumeTrue(
-                    cluster.capabilities().contains(capability),
-                    () -> "the engine does not offer " + capability);
+            assumeTrue(cluster.capabilities().contains(capability), () -> "the engine does not offer " + capability);
         }
     }
 
@@ -80,8 +78,7 @@ public abstract class EngineTck {
         try (EngineCluster cluster = cluster(nodes).startAll()) {
             List<String> acknowledged = new ArrayList<>();
             cluster.requireDespiteElections(
-                    "a leader to acknowledge commands",
-                    attempt -> acknowledged.addAll(proposeMany(cluster, attempt)));
+                    "a leader to acknowledge commands", attempt -> acknowledged.addAll(proposeMany(cluster, attempt)));
             cluster.proposeUntilDecided("end");
             List<String> order = upToTheEnd(cluster, cluster.nodes().get(0));
             assertThat(order).doesNotHaveDuplicates().containsAll(acknowledged);
@@ -201,10 +198,11 @@ public abstract class EngineTck {
                 NodeId leader = cluster.awaitLeader();
                 ProposalResult written = cluster.propose(leader, "c" + i);
                 EngineCluster.Node node = cluster.node(leader);
-                ReadResult read =
-                        node.engine().read(ReadMode.LINEARIZABLE).toCompletableFuture().join();
-                if (written instanceof ProposalResult.Decided decided
-                        && read instanceof ReadResult.Ready ready) {
+                ReadResult read = node.engine()
+                        .read(ReadMode.LINEARIZABLE)
+                        .toCompletableFuture()
+                        .join();
+                if (written instanceof ProposalResult.Decided decided && read instanceof ReadResult.Ready ready) {
                     assertThat(ready.position()).isGreaterThanOrEqualTo(decided.position());
                     assertThat(node.commands().all()).contains("c" + i);
                     assertThat(ready.stillValid().getAsBoolean()).isTrue();
@@ -248,9 +246,7 @@ public abstract class EngineTck {
             assertThat(result)
                     .isInstanceOfSatisfying(
                             ProposalResult.Refused.class,
-                            refused ->
-                                    assertThat(refused.error())
-                                            .isInstanceOf(ConsensusError.TooLarge.class));
+                            refused -> assertThat(refused.error()).isInstanceOf(ConsensusError.TooLarge.class));
         }
     }
 
@@ -259,33 +255,32 @@ public abstract class EngineTck {
         assumeCan(Capability.REPLICATION);
         EngineLimits limits = new EngineLimits(1_000, 10, 10_000, 10, Duration.ofSeconds(1));
         try (EngineCluster cluster = cluster(3).limits(limits).startAll()) {
-            cluster.requireDespiteElections(
-                    "a leader to be overloaded", attempt -> overloadsALeader(cluster));
+            cluster.requireDespiteElections("a leader to be overloaded", attempt -> overloadsALeader(cluster));
             cluster.proposeUntilDecided("after");
         }
     }
 
     /**
-     * Isolates the leader, sends it too many proposals, and returns whether it refused the last one
-     * as overloaded. The leader may fail to refuse it only if it has already stepped down, or if
-     * earlier proposals have timed out and made room.
+     * Isolates the leader, sends it too many proposals, and returns whether it refused the last one as overloaded. The
+     * leader may fail to refuse it only if it has already stepped down, or if earlier proposals have timed out and made
+     * room.
      */
     private static boolean overloadsALeader(EngineCluster cluster) {
         cluster.proposeUntilDecided("before");
         NodeId leader = cluster.awaitLeader();
         ConsensusEngine engine = cluster.node(leader).engine();
         cluster.isolate(leader);
-        List<CompletableFuture<ProposalResult>> outcomes =
-                commands(100).stream()
-                        .map(command -> engine.propose(Bytes.utf8(command)).toCompletableFuture())
-                        .toList();
+        List<CompletableFuture<ProposalResult>> outcomes = commands(100).stream()
+                .map(command -> engine.propose(Bytes.utf8(command)).toCompletableFuture())
+                .toList();
         boolean wasFull = outcomes.stream().limit(10).noneMatch(CompletableFuture::isDone);
         assertThat(outcomes).noneMatch(outcome -> outcome.join() instanceof ProposalResult.Decided);
         cluster.heal();
-        boolean isOverloaded =
-                outcomes.get(99).join() instanceof ProposalResult.Refused refused
-                        && refused.error() instanceof ConsensusError.Overloaded;
-        assertThat(isOverloaded || !wasFull).as("a full leader refuses as overloaded").isTrue();
+        boolean isOverloaded = outcomes.get(99).join() instanceof ProposalResult.Refused refused
+                && refused.error() instanceof ConsensusError.Overloaded;
+        assertThat(isOverloaded || !wasFull)
+                .as("a full leader refuses as overloaded")
+                .isTrue();
         return isOverloaded;
     }
 
@@ -298,18 +293,15 @@ public abstract class EngineTck {
             NodeId leader = cluster.awaitLeader();
             cluster.isolate(leader);
             for (String command : commands(20)) {
-                outcomes.add(
-                        cluster.node(leader)
-                                .engine()
-                                .propose(Bytes.utf8(command))
-                                .toCompletableFuture());
+                outcomes.add(cluster.node(leader)
+                        .engine()
+                        .propose(Bytes.utf8(command))
+                        .toCompletableFuture());
             }
             cluster.kill(leader);
             assertThat(outcomes)
                     .allSatisfy(outcome ->
-                            assertThat(outcome.getNow(null))
-                                    .isNotNull()
-                                    .isNotInstanceOf(ProposalResult.Decided.class));
+                            assertThat(outcome.getNow(null)).isNotNull().isNotInstanceOf(ProposalResult.Decided.class));
         }
         for (Thread thread : Thread.getAllStackTraces().keySet()) {
             String name = thread.getName();
@@ -325,10 +317,9 @@ public abstract class EngineTck {
         EngineCluster cluster = cluster(1);
         EngineCluster.Node node = cluster.create(NodeId.of(1));
         List<EngineEvent.Kind> notified = new CopyOnWriteArrayList<>();
-        node.engine()
-                .addListener(event -> {
-                    throw new IllegalStateException("a listener that fails");
-                });
+        node.engine().addListener(event -> {
+            throw new IllegalStateException("a listener that fails");
+        });
         node.engine().addListener(event -> notified.add(event.kind()));
         node.engine().start();
         node.transport().start();
@@ -344,8 +335,7 @@ public abstract class EngineTck {
     @Test
     void startingTwiceIsRefused() {
         try (EngineCluster cluster = cluster(1).startAll()) {
-            assertThatThrownBy(cluster.nodes().get(0).engine()::start)
-                    .isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(cluster.nodes().get(0).engine()::start).isInstanceOf(IllegalStateException.class);
         }
     }
 
@@ -366,8 +356,7 @@ public abstract class EngineTck {
                 assertFails(engine.snapshot(), Capability.SNAPSHOT);
             }
             if (!offered.contains(Capability.LEADERSHIP_TRANSFER)) {
-                assertFails(
-                        engine.transferLeadership(NodeId.of(2)), Capability.LEADERSHIP_TRANSFER);
+                assertFails(engine.transferLeadership(NodeId.of(2)), Capability.LEADERSHIP_TRANSFER);
             }
             if (!offered.contains(Capability.MEMBERSHIP_CHANGE)) {
                 MembershipChange change =
@@ -395,7 +384,8 @@ public abstract class EngineTck {
                 // its election between this check and the call of handOver.
                 if (!cluster.awaitStatus(List.of(node), now -> now.leader().isPresent())
                         .leading()) {
-                    assertThat(node.engine().handOver().toCompletableFuture().join()).isFalse();
+                    assertThat(node.engine().handOver().toCompletableFuture().join())
+                            .isFalse();
                 }
             }
         }
@@ -410,13 +400,10 @@ public abstract class EngineTck {
         assertThat(stage.toCompletableFuture().join())
                 .isInstanceOfSatisfying(
                         ReadResult.Refused.class,
-                        refused ->
-                                assertThat(refused.error())
-                                        .isInstanceOfSatisfying(
-                                                ConsensusError.Unsupported.class,
-                                                error ->
-                                                        assertThat(error.capability())
-                                                                .isEqualTo(what)));
+                        refused -> assertThat(refused.error())
+                                .isInstanceOfSatisfying(
+                                        ConsensusError.Unsupported.class,
+                                        error -> assertThat(error.capability()).isEqualTo(what)));
     }
 
     private void assertFails(CompletionStage<?> stage, Capability what) {
@@ -433,14 +420,17 @@ public abstract class EngineTck {
         try (EngineCluster cluster = cluster(3).startAll()) {
             commands(20).forEach(cluster::proposeUntilDecided);
             NodeId leader = cluster.awaitLeader();
-            NodeId behind =
-                    cluster.ids().stream().filter(id -> !id.equals(leader)).findFirst().get();
+            NodeId behind = cluster.ids().stream()
+                    .filter(id -> !id.equals(leader))
+                    .findFirst()
+                    .get();
             cluster.kill(behind);
             for (int i = 20; i < 60; i++) {
                 cluster.proposeUntilDecided("c" + i);
             }
             for (EngineCluster.Node node : cluster.nodes()) {
-                assertThat(node.engine().snapshot().toCompletableFuture().join()).isPositive();
+                assertThat(node.engine().snapshot().toCompletableFuture().join())
+                        .isPositive();
             }
             cluster.proposeUntilDecided("c60");
             cluster.start(behind);
@@ -485,11 +475,10 @@ public abstract class EngineTck {
             for (EngineCluster.Node node : cluster.nodes()) {
                 cluster.await(
                         "node " + node.engine().status().node() + " to explain who leads",
-                        () ->
-                                node.engine().status().leading()
-                                        || cluster.leader()
-                                                .filter(id -> explains(node.engine(), id))
-                                                .isPresent());
+                        () -> node.engine().status().leading()
+                                || cluster.leader()
+                                        .filter(id -> explains(node.engine(), id))
+                                        .isPresent());
             }
         }
     }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A ready-made {@link EngineWorld}: engines over the transport {@code inmemory}, whose module the
- * tests need beside this one.
+ * A ready-made {@link EngineWorld}: engines over the transport {@code inmemory}, whose module the tests need beside
+ * this one.
  */
 public final class InMemoryWorld implements EngineWorld {
 
@@ -26,8 +26,7 @@ public final class InMemoryWorld implements EngineWorld {
      * @param engineSettings settings that let it elect a leader within about a second
      * @param storage the name of the storage that it writes to: {@code memory} or {@code wal}
      */
-    public InMemoryWorld(
-            EngineProvider engines, Map<String, String> engineSettings, String storage) {
+    public InMemoryWorld(EngineProvider engines, Map<String, String> engineSettings, String storage) {
         this.engines = engines;
         this.engineSettings = Map.copyOf(engineSettings);
         this.storages = Providers.storages().named(storage);
@@ -37,12 +36,10 @@ public final class InMemoryWorld implements EngineWorld {
     private static TransportProvider inMemory() {
         return Providers.transports()
                 .find("inmemory")
-                .orElseThrow(() ->
-                        new ConsensusError.Invalid(
-                                        "there is no transport 'inmemory': add"
-                                                + " io.quorate:transport-inmemory to the"
-                                                + " dependencies of the tests")
-                                .asException());
+                .orElseThrow(() -> new ConsensusError.Invalid("there is no transport 'inmemory': add"
+                                + " io.quorate:transport-inmemory to the"
+                                + " dependencies of the tests")
+                        .asException());
     }
 
     @Override

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Checks the two duties that a core has toward a replica which joins a running group. The checks
- * tell the core what its host would, so they skip an engine that is no {@link ReplicaEngine}.
+ * Checks the two duties that a core has toward a replica which joins a running group. The checks tell the core what its
+ * host would, so they skip an engine that is no {@link ReplicaEngine}.
  */
 final class JoinChecks {
 
@@ -44,8 +44,8 @@ final class JoinChecks {
     }
 
     /**
-     * The replica's first membership names its node as the only voter. If it elected itself, the
-     * group would have two leaders, each with a log of its own.
+     * The replica's first membership names its node as the only voter. If it elected itself, the group would have two
+     * leaders, each with a log of its own.
      */
     void requireNoEarlyElection() {
         EngineCluster.Node node = cluster.create(FOUNDER);
@@ -80,14 +80,10 @@ final class JoinChecks {
     /** Effects that number the appended records, and do nothing else. */
     @SuppressWarnings("unchecked")
     private static <M> Effects<M> countingRecords(AtomicLong appended) {
-        return (Effects<M>)
-                Proxy.newProxyInstance(
-                        Effects.class.getClassLoader(),
-                        new Class<?>[] {Effects.class},
-                        (proxy, method, arguments) ->
-                                method.getName().equals("append")
-                                        ? appended.incrementAndGet()
-                                        : null);
+        return (Effects<M>) Proxy.newProxyInstance(
+                Effects.class.getClassLoader(),
+                new Class<?>[] {Effects.class},
+                (proxy, method, arguments) -> method.getName().equals("append") ? appended.incrementAndGet() : null);
     }
 
     /** The founder's log is so short that a core would send all of it, rather than a snapshot. */
@@ -101,21 +97,19 @@ final class JoinChecks {
         leader.snapshot().toCompletableFuture().join();
 
         Member voter = cluster.voter(NEWCOMER);
-        Member newcomer =
-                leader.capabilities().contains(Capability.LEARNERS)
-                        ? new Member(
-                                NEWCOMER,
-                                voter.address(),
-                                voter.clientAddress(),
-                                Member.Role.LEARNER)
-                        : voter;
+        Member newcomer = leader.capabilities().contains(Capability.LEARNERS)
+                ? new Member(NEWCOMER, voter.address(), voter.clientAddress(), Member.Role.LEARNER)
+                : voter;
         List<Member> both = List.of(founder, newcomer);
         EngineCluster.Node second = cluster.create(NEWCOMER, both, this::withInitialData);
         cluster.start(NEWCOMER, second);
         long version = leader.status().membership().version();
-        leader.changeMembership(new MembershipChange(version, both)).toCompletableFuture().join();
+        leader.changeMembership(new MembershipChange(version, both))
+                .toCompletableFuture()
+                .join();
 
-        cluster.await("the new member to catch up", () -> second.commands().all().contains("c0"));
+        cluster.await(
+                "the new member to catch up", () -> second.commands().all().contains("c0"));
         assertThat(second.commands().all())
                 .as("the state of a new member, after ProtocolCore.mayHaveInitialData()")
                 .containsExactly("initial", "c0");

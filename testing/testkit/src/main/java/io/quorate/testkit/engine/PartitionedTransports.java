@@ -76,8 +76,7 @@ final class PartitionedTransports implements TransportProvider {
 
         @Override
         public boolean send(Channel channel, Envelope envelope) {
-            return !cuts.contains(new Cut(envelope.from(), envelope.to()))
-                    && transport.send(channel, envelope);
+            return !cuts.contains(new Cut(envelope.from(), envelope.to())) && transport.send(channel, envelope);
         }
 
         @Override

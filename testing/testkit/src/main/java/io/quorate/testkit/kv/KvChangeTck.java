@@ -27,8 +27,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the change stream behind watches: each change comes once, in order and equally on all
- * replicas, or the query fails.
+ * Tests the change stream behind watches: each change comes once, in order and equally on all replicas, or the query
+ * fails.
  */
 abstract class KvChangeTck extends KvStoreSessionTck {
 
@@ -76,18 +76,14 @@ abstract class KvChangeTck extends KvStoreSessionTck {
         applyOne(store, new KvCommand.Write(new KvOperation.Put("users", key, key)));
 
         ChangeQuery users = new ChangeQuery("users", Bytes.EMPTY, 3);
-        assertThat(store.changes(users).changes())
-                .containsExactly(new KvChange(3, key, Optional.of(key)));
+        assertThat(store.changes(users).changes()).containsExactly(new KvChange(3, key, Optional.of(key)));
         assertRefused(store, users.from(2), new KvError.UnknownColumnFamily("users"));
 
         applyOne(store, new KvCommand.Write(new KvOperation.DropColumnFamily("users")));
         assertRefused(store, users, new KvError.UnknownColumnFamily("users"));
         applyOne(store, new KvCommand.Write(new KvOperation.CreateColumnFamily("users")));
         assertRefused(store, users, new KvError.UnknownColumnFamily("users"));
-        assertRefused(
-                store,
-                new ChangeQuery("~state", Bytes.EMPTY, 1),
-                new KvError.UnknownColumnFamily("~state"));
+        assertRefused(store, new ChangeQuery("~state", Bytes.EMPTY, 1), new KvError.UnknownColumnFamily("~state"));
     }
 
     @Test
@@ -143,7 +139,8 @@ abstract class KvChangeTck extends KvStoreSessionTck {
     private static void assertRefused(VersionedStore store, ChangeQuery query, KvError error) {
         assertThatThrownBy(() -> store.changes(query))
                 .isInstanceOfSatisfying(
-                        KvException.class, refusal -> assertThat(refusal.error()).isEqualTo(error));
+                        KvException.class,
+                        refusal -> assertThat(refusal.error()).isEqualTo(error));
     }
 
     private static ChangeQuery query(String prefix, long from) {

@@ -48,13 +48,12 @@ abstract class KvClearTck extends KvChangeTck {
     void rangeIsClearedOfWhatEarlierCommandsOfTheBatchWroteToo() {
         VersionedStore one = new VersionedStore(open("one"));
         VersionedStore batched = new VersionedStore(open("batched"));
-        List<PositionedCommand> commands =
-                List.of(
-                        command(1, put("b", "1"), put("d", "1")),
-                        command(2, new Mutation.Delete(MAIN, Bytes.utf8("b")), put("c", "2")),
-                        command(3, clear("", Optional.empty())),
-                        command(4, put("a", "4"), put("e", "4")),
-                        command(5, clear("b", Optional.empty()), put("f", "5")));
+        List<PositionedCommand> commands = List.of(
+                command(1, put("b", "1"), put("d", "1")),
+                command(2, new Mutation.Delete(MAIN, Bytes.utf8("b")), put("c", "2")),
+                command(3, clear("", Optional.empty())),
+                command(4, put("a", "4"), put("e", "4")),
+                command(5, clear("b", Optional.empty()), put("f", "5")));
         commands.forEach(command -> one.apply(List.of(command)));
 
         batched.apply(commands);
@@ -107,25 +106,20 @@ abstract class KvClearTck extends KvChangeTck {
         Mutation all = new Mutation.DeleteRange(MAIN, Bytes.EMPTY, Optional.empty());
 
         assertThat(apply(store, put("other", "x"), all))
-                .isEqualTo(
-                        new KvOutcome.Rejected(
-                                new KvError.TooMany("keys in cleared ranges", most + 1, most)));
+                .isEqualTo(new KvOutcome.Rejected(new KvError.TooMany("keys in cleared ranges", most + 1, most)));
         assertThat(store.get(MAIN, Bytes.utf8("other"))).isEmpty();
         assertThat(store.get(MAIN, number(most))).isPresent();
 
         // Within one batch, the delete brings the range down to the limit. The key that is then
         // overwritten is both in the store and in the batch, and must count only once.
         long next = store.appliedPosition() + 1;
-        List<KvOutcome> batch =
-                store.apply(
-                        List.of(
-                                command(next, new Mutation.Delete(MAIN, number(0))),
-                                command(next + 1, new Mutation.Put(MAIN, number(1), number(1))),
-                                command(next + 2, all),
-                                command(next + 3, new Mutation.Put(MAIN, number(0), Bytes.EMPTY))));
+        List<KvOutcome> batch = store.apply(List.of(
+                command(next, new Mutation.Delete(MAIN, number(0))),
+                command(next + 1, new Mutation.Put(MAIN, number(1), number(1))),
+                command(next + 2, all),
+                command(next + 3, new Mutation.Put(MAIN, number(0), Bytes.EMPTY))));
         assertThat(batch).allMatch(KvOutcome.Done.class::isInstance);
-        assertThat(store.range(all(9)).entries())
-                .containsExactly(new KvEntry(number(0), Bytes.EMPTY));
+        assertThat(store.range(all(9)).entries()).containsExactly(new KvEntry(number(0), Bytes.EMPTY));
     }
 
     @Test
@@ -136,16 +130,13 @@ abstract class KvClearTck extends KvChangeTck {
             assertDone(apply(store, new Mutation.Put(MAIN, number(i), Bytes.wrap(new byte[mib]))));
         }
         int rest = mib - 16 * 4;
-        assertDone(
-                apply(store, new Mutation.Put(MAIN, number(15), Bytes.wrap(new byte[rest + 1]))));
+        assertDone(apply(store, new Mutation.Put(MAIN, number(15), Bytes.wrap(new byte[rest + 1]))));
         Mutation all = new Mutation.DeleteRange(MAIN, Bytes.EMPTY, Optional.empty());
         long most = KvLimits.CLEARED_BYTES_MAX;
 
         assertThat(apply(store, all))
                 .isEqualTo(
-                        new KvOutcome.Rejected(
-                                new KvError.TooLarge(
-                                        "what stands in cleared ranges", most + 1, most)));
+                        new KvOutcome.Rejected(new KvError.TooLarge("what stands in cleared ranges", most + 1, most)));
         assertDone(apply(store, new Mutation.Put(MAIN, number(15), Bytes.wrap(new byte[rest]))));
         assertDone(apply(store, all));
         assertThat(store.range(all(9)).entries()).isEmpty();
@@ -178,17 +169,17 @@ abstract class KvClearTck extends KvChangeTck {
     }
 
     private static PositionedCommand command(long position, Transaction transaction) {
-        return new PositionedCommand(
-                position, new KvCommand(new KvCommand.Commit(transaction), Optional.empty(), 0));
+        return new PositionedCommand(position, new KvCommand(new KvCommand.Commit(transaction), Optional.empty(), 0));
     }
 
     private static KvOutcome apply(VersionedStore store, Mutation... mutations) {
-        return store.apply(List.of(command(store.appliedPosition() + 1, mutations))).get(0);
+        return store.apply(List.of(command(store.appliedPosition() + 1, mutations)))
+                .get(0);
     }
 
     private static KvOutcome reading(VersionedStore store, long version, KeyRange read) {
-        Transaction transaction =
-                new Transaction(OptionalLong.of(version), List.of(read), List.of(), List.of());
-        return store.apply(List.of(command(store.appliedPosition() + 1, transaction))).get(0);
+        Transaction transaction = new Transaction(OptionalLong.of(version), List.of(read), List.of(), List.of());
+        return store.apply(List.of(command(store.appliedPosition() + 1, transaction)))
+                .get(0);
     }
 }

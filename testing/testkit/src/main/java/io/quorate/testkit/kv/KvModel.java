@@ -19,8 +19,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A simple reference model of a key-value store, and a generator of random operations. It compares
- * keys as hexadecimal text, so that its order does not come from the code under test.
+ * A simple reference model of a key-value store, and a generator of random operations. It compares keys as hexadecimal
+ * text, so that its order does not come from the code under test.
  */
 final class KvModel {
 
@@ -36,9 +36,7 @@ final class KvModel {
         families.put(KvStore.DEFAULT_COLUMN_FAMILY, new TreeMap<>());
     }
 
-    /**
-     * Applies a few random operations to the store and to this model, and compares the outcomes.
-     */
+    /** Applies a few random operations to the store and to this model, and compares the outcomes. */
     void applyTo(KvStore store) {
         List<PositionedOperation> operations = new ArrayList<>();
         List<Boolean> done = new ArrayList<>();
@@ -70,9 +68,7 @@ final class KvModel {
         if (choice < 7) {
             return new KvOperation.DropColumnFamily(family());
         }
-        return choice < 35
-                ? new KvOperation.Delete(family(), key())
-                : new KvOperation.Put(family(), key(), value());
+        return choice < 35 ? new KvOperation.Delete(family(), key()) : new KvOperation.Put(family(), key(), value());
     }
 
     /** Applies an operation, and returns whether it was done. */
@@ -117,44 +113,31 @@ final class KvModel {
         String family = existingFamily();
         Bytes key = key();
         assertThat(store.get(family, key))
-                .isEqualTo(
-                        Optional.ofNullable(entries(family).get(key.toHex())).map(KvEntry::value));
+                .isEqualTo(Optional.ofNullable(entries(family).get(key.toHex())).map(KvEntry::value));
     }
 
     void compareRange(KvStore store) {
         Bytes one = key();
         Bytes other = key();
         Bytes begin = one.toHex().compareTo(other.toHex()) <= 0 ? one : other;
-        Optional<Bytes> end =
-                random.nextInt(4) == 0
-                        ? Optional.empty()
-                        : Optional.of(begin.equals(one) ? other : one);
-        RangeQuery query =
-                new RangeQuery(
-                        existingFamily(),
-                        begin,
-                        end,
-                        1 + random.nextInt(30),
-                        random.nextBoolean(),
-                        random.nextBoolean());
+        Optional<Bytes> end = random.nextInt(4) == 0 ? Optional.empty() : Optional.of(begin.equals(one) ? other : one);
+        RangeQuery query = new RangeQuery(
+                existingFamily(), begin, end, 1 + random.nextInt(30), random.nextBoolean(), random.nextBoolean());
         assertThat(store.range(query)).as("%s", query).isEqualTo(range(query));
     }
 
     private RangeResult range(RangeQuery query) {
         List<KvEntry> found = new ArrayList<>();
-        entries(query.columnFamily())
-                .forEach((hex, entry) -> {
-                    boolean inside =
-                            hex.compareTo(query.begin().toHex()) >= 0
-                                    && query.end()
-                                            .map(end -> hex.compareTo(end.toHex()) < 0)
-                                            .orElse(true);
-                    if (inside) {
-                        found.add(query.keysOnly() ? new KvEntry(entry.key(), Bytes.EMPTY) : entry);
-                    }
-                });
+        entries(query.columnFamily()).forEach((hex, entry) -> {
+            boolean inside = hex.compareTo(query.begin().toHex()) >= 0
+                    && query.end().map(end -> hex.compareTo(end.toHex()) < 0).orElse(true);
+            if (inside) {
+                found.add(query.keysOnly() ? new KvEntry(entry.key(), Bytes.EMPTY) : entry);
+            }
+        });
         if (query.reverse()) {
-            found.sort(Comparator.comparing((KvEntry entry) -> entry.key().toHex()).reversed());
+            found.sort(
+                    Comparator.comparing((KvEntry entry) -> entry.key().toHex()).reversed());
         }
         int kept = Math.min(query.limit(), found.size());
         return new RangeResult(found.subList(0, kept), kept < found.size());
@@ -163,8 +146,7 @@ final class KvModel {
     void compareAll(KvStore store) {
         assertThat(store.columnFamilies()).containsExactlyElementsOf(families.keySet());
         families.forEach((name, entries) ->
-                assertThat(KvStoreFixture.all(store, name))
-                        .containsExactlyElementsOf(entries.values()));
+                assertThat(KvStoreFixture.all(store, name)).containsExactlyElementsOf(entries.values()));
     }
 
     private TreeMap<String, KvEntry> entries(String family) {

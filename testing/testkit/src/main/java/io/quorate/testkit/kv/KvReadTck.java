@@ -41,9 +41,7 @@ abstract class KvReadTck extends KvWriteTck {
         assertThatThrownBy(query::run)
                 .isInstanceOfSatisfying(
                         KvException.class,
-                        e ->
-                                assertThat(e.error())
-                                        .isEqualTo(new KvError.UnknownColumnFamily("nosuch")));
+                        e -> assertThat(e.error()).isEqualTo(new KvError.UnknownColumnFamily("nosuch")));
     }
 
     @Test
@@ -70,9 +68,7 @@ abstract class KvReadTck extends KvWriteTck {
         assertThat(keysOf(store.range(query(MAIN, "", "", 10_000, false)))).isEqualTo(keys);
         for (int i = 0; i < keys.size(); i++) {
             int from = Math.max(0, i - 20);
-            RangeQuery upTo =
-                    new RangeQuery(
-                            MAIN, keys.get(from), Optional.of(keys.get(i)), 10_000, false, false);
+            RangeQuery upTo = new RangeQuery(MAIN, keys.get(from), Optional.of(keys.get(i)), 10_000, false, false);
             assertThat(keysOf(store.range(upTo))).isEqualTo(keys.subList(from, i));
         }
     }
@@ -94,10 +90,8 @@ abstract class KvReadTck extends KvWriteTck {
         KvStore store = withLetters();
 
         for (boolean reverse : new boolean[] {false, true}) {
-            assertThat(store.range(query(MAIN, "b", "b", 9, reverse)))
-                    .isEqualTo(new RangeResult(List.of(), false));
-            RangeQuery nothing =
-                    new RangeQuery(MAIN, Bytes.EMPTY, Optional.of(Bytes.EMPTY), 9, reverse, false);
+            assertThat(store.range(query(MAIN, "b", "b", 9, reverse))).isEqualTo(new RangeResult(List.of(), false));
+            RangeQuery nothing = new RangeQuery(MAIN, Bytes.EMPTY, Optional.of(Bytes.EMPTY), 9, reverse, false);
             assertThat(store.range(nothing)).isEqualTo(new RangeResult(List.of(), false));
         }
     }
@@ -127,11 +121,9 @@ abstract class KvReadTck extends KvWriteTck {
         assertThat(range(store, offset("", "", 99, 1, true))).isEmpty();
     }
 
-    private static RangeQuery offset(
-            String begin, String end, int offset, int limit, boolean reverse) {
+    private static RangeQuery offset(String begin, String end, int offset, int limit, boolean reverse) {
         RangeQuery plain = query(MAIN, begin, end, limit, reverse);
-        return new RangeQuery(
-                MAIN, plain.begin(), plain.end(), offset, limit, reverse, plain.keysOnly());
+        return new RangeQuery(MAIN, plain.begin(), plain.end(), offset, limit, reverse, plain.keysOnly());
     }
 
     @Test
@@ -141,19 +133,18 @@ abstract class KvReadTck extends KvWriteTck {
             apply(store, new KvOperation.Put(MAIN, bytes(first), bytes(first, 1)));
         }
 
-        String path =
-                store.read(view -> {
-                    KvCursor cursor = view.cursor(MAIN);
-                    StringBuilder seen = new StringBuilder();
-                    for (cursor.seek(Bytes.EMPTY); cursor.isValid(); cursor.next()) {
-                        seen.append(cursor.key().toHex()).append(cursor.value().toHex());
-                    }
-                    seen.append(' ');
-                    for (cursor.seekBelow(Optional.empty()); cursor.isValid(); cursor.previous()) {
-                        seen.append(cursor.key().toHex());
-                    }
-                    return seen.toString();
-                });
+        String path = store.read(view -> {
+            KvCursor cursor = view.cursor(MAIN);
+            StringBuilder seen = new StringBuilder();
+            for (cursor.seek(Bytes.EMPTY); cursor.isValid(); cursor.next()) {
+                seen.append(cursor.key().toHex()).append(cursor.value().toHex());
+            }
+            seen.append(' ');
+            for (cursor.seekBelow(Optional.empty()); cursor.isValid(); cursor.previous()) {
+                seen.append(cursor.key().toHex());
+            }
+            return seen.toString();
+        });
 
         assertThat(path).isEqualTo("010101" + "7f7f01" + "808001" + "ffff01" + " ff807f01");
         assertThat(sought(store, cursor -> cursor.seek(bytes(0x7F)))).isEqualTo("7f");
@@ -163,10 +154,10 @@ abstract class KvReadTck extends KvWriteTck {
                 .isEqualTo("7f");
         assertThat(sought(store, cursor -> cursor.seekBelow(Optional.of(bytes(0x80, 0)))))
                 .isEqualTo("80");
-        assertThat(sought(store, cursor -> cursor.seekBelow(Optional.of(bytes(1))))).isEmpty();
+        assertThat(sought(store, cursor -> cursor.seekBelow(Optional.of(bytes(1)))))
+                .isEmpty();
         assertThat(sought(store, cursor -> cursor.seekBelow(Optional.empty()))).isEqualTo("ff");
-        assertThatThrownBy(() -> store.read(view -> view.cursor(MAIN).key()))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> store.read(view -> view.cursor(MAIN).key())).isInstanceOf(IllegalStateException.class);
         assertUnknown(() -> store.read(view -> view.cursor("nosuch")));
         assertUnknown(() -> store.read(view -> view.get("nosuch", bytes(1))));
     }
@@ -189,13 +180,12 @@ abstract class KvReadTck extends KvWriteTck {
         ExecutorService reader = Executors.newSingleThreadExecutor();
         int last = 0;
         try {
-            Future<?> reading =
-                    reader.submit(() -> {
-                        while (!done.get()) {
-                            assertViewOfOneMoment(store);
-                            reads.incrementAndGet();
-                        }
-                    });
+            Future<?> reading = reader.submit(() -> {
+                while (!done.get()) {
+                    assertViewOfOneMoment(store);
+                    reads.incrementAndGet();
+                }
+            });
             while ((last < 200 || reads.get() < 10) && !reading.isDone()) {
                 last++;
                 apply(store, batch(Integer.toString(last)));
@@ -252,14 +242,13 @@ abstract class KvReadTck extends KvWriteTck {
         ExecutorService reader = Executors.newSingleThreadExecutor();
         int last = 0;
         try {
-            Future<?> reading =
-                    reader.submit(() -> {
-                        while (!done.get()) {
-                            assertAllEqual(all(store, MAIN));
-                            store.digest();
-                            reads.incrementAndGet();
-                        }
-                    });
+            Future<?> reading = reader.submit(() -> {
+                while (!done.get()) {
+                    assertAllEqual(all(store, MAIN));
+                    store.digest();
+                    reads.incrementAndGet();
+                }
+            });
             // Write until the reader has certainly run concurrently.
             while ((last < 300 || reads.get() < 10) && !reading.isDone()) {
                 last++;
@@ -299,8 +288,7 @@ abstract class KvReadTck extends KvWriteTck {
     }
 
     /** Builds a range query. An empty {@code end} means no upper bound. */
-    private static RangeQuery query(
-            String family, String begin, String end, int limit, boolean reverse) {
+    private static RangeQuery query(String family, String begin, String end, int limit, boolean reverse) {
         return new RangeQuery(
                 family,
                 Bytes.utf8(begin),

@@ -189,8 +189,7 @@ abstract class KvSnapshotTck extends KvReadTck {
         StateDigest before = store.digest();
         byte[] bytes = written(store);
         InputStream failing =
-                new SequenceInputStream(
-                        new ByteArrayInputStream(bytes, 0, bytes.length / 2), new BrokenStream());
+                new SequenceInputStream(new ByteArrayInputStream(bytes, 0, bytes.length / 2), new BrokenStream());
 
         assertThatThrownBy(() -> store.restore(before.position(), failing))
                 .isInstanceOf(IOException.class)

@@ -34,7 +34,8 @@ abstract class KvStoreFixture {
 
     static final String MAIN = KvStore.DEFAULT_COLUMN_FAMILY;
 
-    @TempDir Path scratch = Path.of("");
+    @TempDir
+    Path scratch = Path.of("");
 
     private final List<KvStore> opened = new ArrayList<>();
 
@@ -42,8 +43,8 @@ abstract class KvStoreFixture {
     protected abstract KvStoreProvider provider();
 
     /**
-     * Whether to run the optional checks too: the wording of errors. The default is false, since a
-     * correct implementation need not pass them.
+     * Whether to run the optional checks too: the wording of errors. The default is false, since a correct
+     * implementation need not pass them.
      */
     protected boolean runsOptionalChecks() {
         return false;
@@ -78,21 +79,16 @@ abstract class KvStoreFixture {
     /** Opens the in-memory store, as a reference to compare with. */
     final KvStore openReference() {
         return new MemoryKvStoreProvider()
-                .open(
-                        new KvStoreContext(
-                                scratch.resolve("reference"),
-                                KvLimits.DEFAULT,
-                                false,
-                                Settings.defaults(new MemoryKvStoreProvider())));
+                .open(new KvStoreContext(
+                        scratch.resolve("reference"),
+                        KvLimits.DEFAULT,
+                        false,
+                        Settings.defaults(new MemoryKvStoreProvider())));
     }
 
     private KvStore open(KvStoreProvider provider, Path directory) {
         return provider.open(
-                new KvStoreContext(
-                        directory,
-                        KvLimits.DEFAULT,
-                        selfDurable(),
-                        Settings.of(provider, settings())));
+                new KvStoreContext(directory, KvLimits.DEFAULT, selfDurable(), Settings.of(provider, settings())));
     }
 
     @AfterEach
@@ -133,14 +129,7 @@ abstract class KvStoreFixture {
     /** All entries of a column family. */
     static List<KvEntry> all(KvStore store, String family) {
         RangeResult result =
-                store.range(
-                        new RangeQuery(
-                                family,
-                                Bytes.EMPTY,
-                                Optional.empty(),
-                                Integer.MAX_VALUE,
-                                false,
-                                false));
+                store.range(new RangeQuery(family, Bytes.EMPTY, Optional.empty(), Integer.MAX_VALUE, false, false));
         return result.entries();
     }
 

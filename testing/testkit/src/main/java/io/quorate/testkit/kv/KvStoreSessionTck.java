@@ -51,16 +51,11 @@ abstract class KvStoreSessionTck extends KvTransactionTck {
         VersionedStore store = store("a", SMALL);
         long session = openSession(store, 10_000, 0);
         set(store, "k", "1");
-        KvCommand command =
-                new KvCommand(
-                        new KvCommand.Commit(
-                                new Transaction(
-                                        OptionalLong.of(1),
-                                        List.of(KeyRange.all(MAIN)),
-                                        List.of(),
-                                        List.of(put("x")))),
-                        Optional.of(new SessionCall(session, 1, 0)),
-                        0);
+        KvCommand command = new KvCommand(
+                new KvCommand.Commit(
+                        new Transaction(OptionalLong.of(1), List.of(KeyRange.all(MAIN)), List.of(), List.of(put("x")))),
+                Optional.of(new SessionCall(session, 1, 0)),
+                0);
 
         KvOutcome outcome = applyOne(store, command);
 
@@ -76,8 +71,7 @@ abstract class KvStoreSessionTck extends KvTransactionTck {
         assertDone(applyOne(store, inSession(session, 3, 2, 0, "k", "3")));
 
         assertRejected(
-                applyOne(store, inSession(session, 1, 0, 0, "k", "again")),
-                new KvError.BadSequence(session, 1, 2));
+                applyOne(store, inSession(session, 1, 0, 0, "k", "again")), new KvError.BadSequence(session, 1, 2));
         assertRejected(
                 applyOne(store, inSession(session, 2 + 1025, 2, 0, "k", "far")),
                 new KvError.BadSequence(session, 1027, 2));
@@ -96,8 +90,7 @@ abstract class KvStoreSessionTck extends KvTransactionTck {
         assertThat(store.stats().sessions()).isEqualTo(1);
 
         assertRejected(
-                applyOne(store, inSession(session, 4, 3, 1_006_001, "k", "4")),
-                new KvError.SessionExpired(session));
+                applyOne(store, inSession(session, 4, 3, 1_006_001, "k", "4")), new KvError.SessionExpired(session));
 
         assertThat(store.stats().sessions()).isZero();
         assertThat(store.get(MAIN, Bytes.utf8("k"))).contains(Bytes.utf8("3"));
@@ -131,27 +124,18 @@ abstract class KvStoreSessionTck extends KvTransactionTck {
         for (int i = 0; i < 100; i++) {
             List<PositionedCommand> batch = new ArrayList<>();
             for (int j = 1; j <= 100; j++) {
-                batch.add(
-                        new PositionedCommand(
-                                i * 100L + j,
-                                new KvCommand(
-                                        new KvCommand.OpenSession(1_000), Optional.empty(), 0)));
+                batch.add(new PositionedCommand(
+                        i * 100L + j, new KvCommand(new KvCommand.OpenSession(1_000), Optional.empty(), 0)));
             }
             store.apply(batch);
         }
         assertRejected(
-                applyOne(store, new KvCommand.OpenSession(1_000)),
-                new KvError.TooMany("sessions", 10_001, 10_000));
+                applyOne(store, new KvCommand.OpenSession(1_000)), new KvError.TooMany("sessions", 10_001, 10_000));
     }
 
     private static long openSession(VersionedStore store, long leaseMillis, long timeMillis) {
         KvOutcome outcome =
-                applyOne(
-                        store,
-                        new KvCommand(
-                                new KvCommand.OpenSession(leaseMillis),
-                                Optional.empty(),
-                                timeMillis));
+                applyOne(store, new KvCommand(new KvCommand.OpenSession(leaseMillis), Optional.empty(), timeMillis));
         return ((KvOutcome.Done) outcome).version();
     }
 

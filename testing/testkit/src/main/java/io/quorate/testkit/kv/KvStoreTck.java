@@ -22,11 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The conformance kit for {@link KvStore}: extend this class, name the provider, and run it as a
- * test.
+ * The conformance kit for {@link KvStore}: extend this class, name the provider, and run it as a test.
  *
- * <p>Stores that survive their process are also closed and opened again. Stores may lose different
- * data in a crash, so authors test that themselves.
+ * <p>Stores that survive their process are also closed and opened again. Stores may lose different data in a crash, so
+ * authors test that themselves.
  */
 public abstract class KvStoreTck extends KvClearTck {
 
@@ -71,8 +70,7 @@ public abstract class KvStoreTck extends KvClearTck {
         assertClosed(() -> store.apply(List.of()));
         assertClosed(() -> store.skipTo(9));
         assertClosed(() -> store.get(MAIN, Bytes.utf8("k")));
-        assertClosed(() ->
-                store.range(new RangeQuery(MAIN, Bytes.EMPTY, Optional.empty(), 1, false, false)));
+        assertClosed(() -> store.range(new RangeQuery(MAIN, Bytes.EMPTY, Optional.empty(), 1, false, false)));
         assertClosed(store::columnFamilies);
         assertClosed(() -> store.read(KvView::position));
         assertClosed(store::digest);
@@ -84,8 +82,7 @@ public abstract class KvStoreTck extends KvClearTck {
     private static void assertClosed(ThrowingCallable use) {
         assertThatThrownBy(use)
                 .isInstanceOfSatisfying(
-                        ConsensusException.class,
-                        e -> assertThat(e.error()).isEqualTo(new ConsensusError.Closed()));
+                        ConsensusException.class, e -> assertThat(e.error()).isEqualTo(new ConsensusError.Closed()));
     }
 
     @Test

@@ -41,9 +41,8 @@ abstract class KvTransactionTck extends KvVersionFixture {
     }
 
     /**
-     * Three replicas: one runs all the time, one is restarted again and again, one is restored
-     * again and again from the snapshot of another. Their outcomes and contents equal those of the
-     * model.
+     * Three replicas: one runs all the time, one is restarted again and again, one is restored again and again from the
+     * snapshot of another. Their outcomes and contents equal those of the model.
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
@@ -63,8 +62,7 @@ abstract class KvTransactionTck extends KvVersionFixture {
             assertThat(old.apply(commands)).isEqualTo(expected);
             assertThat(restarted.apply(commands)).isEqualTo(expected);
             for (int i = 0; i < commands.size(); i++) {
-                assertThat(restored.apply(commands.subList(i, i + 1)))
-                        .isEqualTo(expected.subList(i, i + 1));
+                assertThat(restored.apply(commands.subList(i, i + 1))).isEqualTo(expected.subList(i, i + 1));
             }
             workload.compare(old);
             if (random.nextInt(30) == 0) {
@@ -73,8 +71,7 @@ abstract class KvTransactionTck extends KvVersionFixture {
             if (random.nextInt(operations / 8) < commands.size()) {
                 assertThat(restarted.digest()).isEqualTo(old.digest());
                 assertThat(restored.digest()).isEqualTo(old.digest());
-                restored.restore(
-                        old.appliedPosition(), new ByteArrayInputStream(written(stores[0])));
+                restored.restore(old.appliedPosition(), new ByteArrayInputStream(written(stores[0])));
                 if (provider().survivesProcess()) {
                     stores[1].close();
                     stores[1] = open("restarted");
@@ -113,12 +110,9 @@ abstract class KvTransactionTck extends KvVersionFixture {
 
         set(store, "b", "new");
 
-        assertRejected(
-                commit(store, read, List.of(empty), put("x")),
-                new KvError.Conflict(read, read + 1));
+        assertRejected(commit(store, read, List.of(empty), put("x")), new KvError.Conflict(read, read + 1));
         assertThat(store.get(MAIN, Bytes.utf8("x"))).isEmpty();
-        assertThat(commit(store, read, List.of(range("c", "z")), put("x")))
-                .isInstanceOf(KvOutcome.Done.class);
+        assertThat(commit(store, read, List.of(range("c", "z")), put("x"))).isInstanceOf(KvOutcome.Done.class);
         assertThat(store.stats().committed()).isOne();
         assertThat(store.stats().aborted()).isOne();
         assertThat(store.stats().size().keys()).isPositive();
@@ -134,10 +128,7 @@ abstract class KvTransactionTck extends KvVersionFixture {
 
         // Declaring a write conflict on a key makes earlier reads of it conflict, even though
         // nothing is written.
-        assertDone(
-                apply(
-                        store,
-                        new Transaction(OptionalLong.of(read), List.of(), List.of(k), List.of())));
+        assertDone(apply(store, new Transaction(OptionalLong.of(read), List.of(), List.of(k), List.of())));
         long noted = store.appliedPosition();
         assertRejected(commit(store, read, List.of(k)), new KvError.Conflict(read, noted));
         assertDone(commit(store, noted, List.of(k)));
@@ -150,14 +141,12 @@ abstract class KvTransactionTck extends KvVersionFixture {
         // Deleting an absent key counts as a write, so it conflicts with an earlier read of that
         // key.
         assertDone(apply(store, Transaction.blind(new Mutation.Delete(MAIN, Bytes.utf8("other")))));
-        assertRejected(
-                commit(store, written, List.of(other)), new KvError.Conflict(written, written + 3));
+        assertRejected(commit(store, written, List.of(other)), new KvError.Conflict(written, written + 3));
         // A read of an empty range conflicts with nothing.
         assertDone(commit(store, read, List.of(range("k", "k"))));
         // A rejected transaction writes nothing.
         long now = store.appliedPosition();
-        assertThat(commit(store, read, List.of(k), put("y")))
-                .isInstanceOf(KvOutcome.Rejected.class);
+        assertThat(commit(store, read, List.of(k), put("y"))).isInstanceOf(KvOutcome.Rejected.class);
         assertDone(commit(store, now, List.of(KeyRange.all(MAIN))));
     }
 
@@ -168,14 +157,10 @@ abstract class KvTransactionTck extends KvVersionFixture {
         Mutation good = new Mutation.Put(MAIN, Bytes.utf8("k"), Bytes.utf8("2"));
 
         assertRejected(
-                apply(
-                        store,
-                        Transaction.blind(
-                                good, new Mutation.Put("nosuch", Bytes.utf8("k"), Bytes.EMPTY))),
+                apply(store, Transaction.blind(good, new Mutation.Put("nosuch", Bytes.utf8("k"), Bytes.EMPTY))),
                 new KvError.UnknownColumnFamily("nosuch"));
         assertRejected(
-                apply(store, Transaction.blind(good, new Mutation.Delete(MAIN, Bytes.EMPTY))),
-                new KvError.EmptyKey());
+                apply(store, Transaction.blind(good, new Mutation.Delete(MAIN, Bytes.EMPTY))), new KvError.EmptyKey());
         assertRejected(
                 commit(store, store.appliedPosition() + 1, List.of(KeyRange.all(MAIN)), good),
                 new KvError.VersionAhead(4, 3));
@@ -199,14 +184,9 @@ abstract class KvTransactionTck extends KvVersionFixture {
             assertThatThrownBy(() -> store.get(MAIN, Bytes.utf8("k"), oldest + above))
                     .isInstanceOfSatisfying(
                             KvException.class,
-                            e ->
-                                    assertThat(e.error())
-                                            .isEqualTo(
-                                                    new KvError.VersionTooOld(
-                                                            oldest + above, oldest)));
+                            e -> assertThat(e.error()).isEqualTo(new KvError.VersionTooOld(oldest + above, oldest)));
         } else {
-            assertThat(store.get(MAIN, Bytes.utf8("k"), oldest + above))
-                    .contains(Bytes.utf8("old"));
+            assertThat(store.get(MAIN, Bytes.utf8("k"), oldest + above)).contains(Bytes.utf8("old"));
         }
         // The commit takes a version itself, which moves the oldest readable version up by one.
         KvOutcome outcome = commit(store, oldest + 1 + above, List.of(k), put("x"));
@@ -261,36 +241,26 @@ abstract class KvTransactionTck extends KvVersionFixture {
         set(store, "k", "1");
         Bytes key = Bytes.utf8("log/0123456789");
 
-        assertDone(
-                apply(
-                        store,
-                        Transaction.blind(
-                                new Mutation.PutStampedKey(MAIN, key, Bytes.utf8("a")),
-                                new Mutation.PutStampedKey(MAIN, key, Bytes.utf8("b")),
-                                new Mutation.PutStampedValue(MAIN, Bytes.utf8("k"), key))));
+        assertDone(apply(
+                store,
+                Transaction.blind(
+                        new Mutation.PutStampedKey(MAIN, key, Bytes.utf8("a")),
+                        new Mutation.PutStampedKey(MAIN, key, Bytes.utf8("b")),
+                        new Mutation.PutStampedValue(MAIN, Bytes.utf8("k"), key))));
 
         String version = "0000000000000002";
         assertThat(all(store, "log/"))
-                .containsExactly(
-                        "6c6f672f" + version + "0000=61", "6c6f672f" + version + "0001=62");
-        assertThat(store.get(MAIN, Bytes.utf8("k")).orElseThrow().toHex())
-                .isEqualTo("6c6f672f" + version + "0002");
-        assertThatThrownBy(() ->
-                        new Mutation.PutStampedKey(MAIN, Bytes.utf8("012345678"), Bytes.EMPTY))
+                .containsExactly("6c6f672f" + version + "0000=61", "6c6f672f" + version + "0001=62");
+        assertThat(store.get(MAIN, Bytes.utf8("k")).orElseThrow().toHex()).isEqualTo("6c6f672f" + version + "0002");
+        assertThatThrownBy(() -> new Mutation.PutStampedKey(MAIN, Bytes.utf8("012345678"), Bytes.EMPTY))
                 .isInstanceOf(KvException.class)
                 .satisfies(mentions("at least 10 bytes, not 9"));
     }
 
     private static List<String> all(VersionedStore store, String prefix) {
         return store
-                .range(
-                        new RangeQuery(
-                                MAIN,
-                                Bytes.utf8(prefix),
-                                RangeQuery.afterPrefix(Bytes.utf8(prefix)),
-                                100,
-                                false,
-                                false))
+                .range(new RangeQuery(
+                        MAIN, Bytes.utf8(prefix), RangeQuery.afterPrefix(Bytes.utf8(prefix)), 100, false, false))
                 .entries()
                 .stream()
                 .map(entry -> entry.key().toHex() + "=" + entry.value().toHex())
@@ -306,13 +276,11 @@ abstract class KvTransactionTck extends KvVersionFixture {
         applyOne(store, new KvCommand.Write(create("b")));
         applyOne(store, new KvCommand.Write(put("b", "k", "second")));
 
-        assertThatThrownBy(() -> store.get("b", Bytes.utf8("k"), 3))
-                .isInstanceOf(KvException.class);
+        assertThatThrownBy(() -> store.get("b", Bytes.utf8("k"), 3)).isInstanceOf(KvException.class);
         assertThat(store.get("b", Bytes.utf8("k"), 4)).isEmpty();
         assertThat(store.get("b", Bytes.utf8("k"), 5)).contains(Bytes.utf8("second"));
         assertRejected(
-                commit(store, 3, List.of(KeyRange.point("b", Bytes.utf8("unwritten")))),
-                new KvError.Conflict(3, 4));
+                commit(store, 3, List.of(KeyRange.point("b", Bytes.utf8("unwritten")))), new KvError.Conflict(3, 4));
     }
 
     @Test
@@ -321,16 +289,12 @@ abstract class KvTransactionTck extends KvVersionFixture {
         set(store, "k", "1");
 
         assertThat(store.columnFamilies()).containsExactly(MAIN);
-        assertThatThrownBy(() -> store.get("~state", Bytes.utf8("m")))
-                .isInstanceOf(KvException.class);
+        assertThatThrownBy(() -> store.get("~state", Bytes.utf8("m"))).isInstanceOf(KvException.class);
         assertRejected(
                 applyOne(store, new KvCommand.Write(put("~state", "m", "x"))),
                 new KvError.UnknownColumnFamily("~state"));
-        assertRejected(
-                applyOne(store, new KvCommand.Write(drop("~state"))),
-                new KvError.UnknownColumnFamily("~state"));
-        assertThat(applyOne(store, new KvCommand.Write(create("~mine"))))
-                .isInstanceOf(KvOutcome.Rejected.class);
+        assertRejected(applyOne(store, new KvCommand.Write(drop("~state"))), new KvError.UnknownColumnFamily("~state"));
+        assertThat(applyOne(store, new KvCommand.Write(create("~mine")))).isInstanceOf(KvOutcome.Rejected.class);
     }
 
     @Test
@@ -364,10 +328,7 @@ abstract class KvTransactionTck extends KvVersionFixture {
 
     private static KvOutcome commit(
             VersionedStore store, long readVersion, List<KeyRange> reads, Mutation... mutations) {
-        return apply(
-                store,
-                new Transaction(
-                        OptionalLong.of(readVersion), reads, List.of(), List.of(mutations)));
+        return apply(store, new Transaction(OptionalLong.of(readVersion), reads, List.of(), List.of(mutations)));
     }
 
     private static KvOutcome apply(VersionedStore store, Transaction transaction) {

@@ -102,16 +102,15 @@ abstract class KvWriteTck extends KvStoreFixture {
     void operationsOfOneBatchSeeTheColumnFamiliesOfThoseBefore() {
         KvStore store = open("a");
 
-        List<KvOutcome> outcomes =
-                apply(
-                        store,
-                        put("b", "k", "0"),
-                        create("b"),
-                        put("b", "k", "1"),
-                        drop("b"),
-                        put("b", "k", "2"),
-                        create("b"),
-                        put("b", "l", "3"));
+        List<KvOutcome> outcomes = apply(
+                store,
+                put("b", "k", "0"),
+                create("b"),
+                put("b", "k", "1"),
+                drop("b"),
+                put("b", "k", "2"),
+                create("b"),
+                put("b", "l", "3"));
 
         KvOutcome unknown = new KvOutcome.Rejected(new KvError.UnknownColumnFamily("b"));
         assertThat(outcomes)
@@ -132,18 +131,17 @@ abstract class KvWriteTck extends KvStoreFixture {
         KvStore store = open("a");
         apply(store, create("b"), put(MAIN, "k", "1"));
 
-        List<KvOutcome> outcomes =
-                apply(
-                        store,
-                        create("b"),
-                        drop("nosuch"),
-                        delete("nosuch", "k"),
-                        put(MAIN, "", "x"),
-                        delete(MAIN, ""),
-                        create("no/such"),
-                        create(""),
-                        drop(MAIN),
-                        put(MAIN, "l", "2"));
+        List<KvOutcome> outcomes = apply(
+                store,
+                create("b"),
+                drop("nosuch"),
+                delete("nosuch", "k"),
+                put(MAIN, "", "x"),
+                delete(MAIN, ""),
+                create("no/such"),
+                create(""),
+                drop(MAIN),
+                put(MAIN, "l", "2"));
 
         assertThat(outcomes.subList(0, 5))
                 .containsExactly(
@@ -154,8 +152,7 @@ abstract class KvWriteTck extends KvStoreFixture {
                         new KvOutcome.Rejected(new KvError.EmptyKey()));
         assertThat(outcomes.subList(5, 8))
                 .allSatisfy(outcome ->
-                        assertThat(((KvOutcome.Rejected) outcome).error())
-                                .isInstanceOf(KvError.Invalid.class));
+                        assertThat(((KvOutcome.Rejected) outcome).error()).isInstanceOf(KvError.Invalid.class));
         assertThat(outcomes.get(8)).isEqualTo(new KvOutcome.Done(11));
         assertThat(store.columnFamilies()).containsExactly("b", MAIN);
         assertThat(get(store, MAIN, "k")).contains("1");
@@ -201,11 +198,9 @@ abstract class KvWriteTck extends KvStoreFixture {
     void positionsMayHaveGaps() {
         KvStore store = open("a");
 
-        assertThat(
-                        store.apply(
-                                List.of(
-                                        new PositionedOperation(5, put(MAIN, "k", "1")),
-                                        new PositionedOperation(9, put(MAIN, "l", "2")))))
+        assertThat(store.apply(List.of(
+                        new PositionedOperation(5, put(MAIN, "k", "1")),
+                        new PositionedOperation(9, put(MAIN, "l", "2")))))
                 .containsExactly(new KvOutcome.Done(5), new KvOutcome.Done(9));
         assertThat(store.appliedPosition()).isEqualTo(9);
     }
@@ -217,16 +212,13 @@ abstract class KvWriteTck extends KvStoreFixture {
         store.apply(List.of(new PositionedOperation(7, put(MAIN, "k", "old"))));
         StateDigest before = store.digest();
 
-        assertThatThrownBy(() ->
-                        store.apply(List.of(new PositionedOperation(bad, put(MAIN, "k", "new")))))
+        assertThatThrownBy(() -> store.apply(List.of(new PositionedOperation(bad, put(MAIN, "k", "new")))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .satisfies(mentions(String.valueOf(bad), "7"));
-        assertThatThrownBy(() ->
-                        store.apply(
-                                List.of(
-                                        new PositionedOperation(8, create("b")),
-                                        new PositionedOperation(9, put(MAIN, "k", "new")),
-                                        new PositionedOperation(bad, put(MAIN, "l", "new")))))
+        assertThatThrownBy(() -> store.apply(List.of(
+                        new PositionedOperation(8, create("b")),
+                        new PositionedOperation(9, put(MAIN, "k", "new")),
+                        new PositionedOperation(bad, put(MAIN, "l", "new")))))
                 .isInstanceOf(IllegalArgumentException.class);
 
         assertThat(store.appliedPosition()).isEqualTo(7);
@@ -239,13 +231,11 @@ abstract class KvWriteTck extends KvStoreFixture {
     void operationsOfOnePositionAreDoneInTheirOrder() {
         KvStore store = open("a");
 
-        assertThat(
-                        store.apply(
-                                List.of(
-                                        new PositionedOperation(3, put(MAIN, "k", "1")),
-                                        new PositionedOperation(3, create("b")),
-                                        new PositionedOperation(3, put("b", "l", "2")),
-                                        new PositionedOperation(3, put(MAIN, "k", "3")))))
+        assertThat(store.apply(List.of(
+                        new PositionedOperation(3, put(MAIN, "k", "1")),
+                        new PositionedOperation(3, create("b")),
+                        new PositionedOperation(3, put("b", "l", "2")),
+                        new PositionedOperation(3, put(MAIN, "k", "3")))))
                 .containsOnly(new KvOutcome.Done(3))
                 .hasSize(4);
 
@@ -253,8 +243,7 @@ abstract class KvWriteTck extends KvStoreFixture {
         assertThat(get(store, MAIN, "k")).contains("3");
         assertThat(get(store, "b", "l")).contains("2");
         StateDigest before = store.digest();
-        assertThatThrownBy(
-                        () -> store.apply(List.of(new PositionedOperation(3, put(MAIN, "k", "4")))))
+        assertThatThrownBy(() -> store.apply(List.of(new PositionedOperation(3, put(MAIN, "k", "4")))))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThat(store.digest()).isEqualTo(before);
     }
@@ -280,8 +269,7 @@ abstract class KvWriteTck extends KvStoreFixture {
 
         store.skipTo(4);
         assertThat(store.appliedPosition()).isEqualTo(9);
-        assertThatThrownBy(
-                        () -> store.apply(List.of(new PositionedOperation(9, put(MAIN, "k", "2")))))
+        assertThatThrownBy(() -> store.apply(List.of(new PositionedOperation(9, put(MAIN, "k", "2")))))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThat(apply(store, put(MAIN, "k", "3"))).containsExactly(new KvOutcome.Done(10));
     }
@@ -293,8 +281,7 @@ abstract class KvWriteTck extends KvStoreFixture {
         Bytes key = filled(KvLimits.DEFAULT.keyBytesMax() + above, (byte) 0xFE);
         Bytes value = filled(KvLimits.DEFAULT.valueBytesMax() + above, (byte) 0x81);
 
-        assertThat(apply(store, new KvOperation.Put(MAIN, key, value)))
-                .containsExactly(new KvOutcome.Done(1));
+        assertThat(apply(store, new KvOperation.Put(MAIN, key, value))).containsExactly(new KvOutcome.Done(1));
 
         assertThat(store.get(MAIN, key)).contains(value);
         assertThat(KvLimits.DEFAULT.problemWithKey(key).isPresent()).isEqualTo(above > 0);

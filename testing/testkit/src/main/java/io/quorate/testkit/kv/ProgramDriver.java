@@ -31,8 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs key-value programs (stored procedures) on the real state machine, with an in-memory store
- * and a clock that the test controls.
+ * Runs key-value programs (stored procedures) on the real state machine, with an in-memory store and a clock that the
+ * test controls.
  */
 public final class ProgramDriver {
 
@@ -51,9 +51,7 @@ public final class ProgramDriver {
 
     static KvStore emptyStore() {
         KvStoreProvider memory = new MemoryKvStoreProvider();
-        return memory.open(
-                new KvStoreContext(
-                        Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
+        return memory.open(new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
     }
 
     /** The command that runs {@code call} with the newest version of its program. */
@@ -63,18 +61,16 @@ public final class ProgramDriver {
 
     /** The command that wakes the newest version of a program. */
     static KvCommand.Run wakeUp(Programs programs, String name) {
-        return LimitedCall.wakeUp(
-                run(programs, new ProgramCall(name, List.of())), ProgramContext.CHANGED_BYTES_MAX);
+        return LimitedCall.wakeUp(run(programs, new ProgramCall(name, List.of())), ProgramContext.CHANGED_BYTES_MAX);
     }
 
     private static KvCommand.Run run(Programs programs, ProgramCall call) {
         List<ProgramId> versions = programs.named(call.program());
         if (versions.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "there is no program '"
-                            + call.program()
-                            + "' among "
-                            + programs.all().keySet());
+            throw new IllegalArgumentException("there is no program '"
+                    + call.program()
+                    + "' among "
+                    + programs.all().keySet());
         }
         return new KvCommand.Run(versions.get(0), call.arguments(), KvLimits.DEFAULT, List.of());
     }
@@ -97,8 +93,7 @@ public final class ProgramDriver {
     }
 
     /**
-     * Advances the group's time, deletes the keys that expire, and wakes programs until none is
-     * due.
+     * Advances the group's time, deletes the keys that expire, and wakes programs until none is due.
      *
      * @throws KvException if a wake-up fails
      */
@@ -131,10 +126,7 @@ public final class ProgramDriver {
         }
     }
 
-    /**
-     * Replaces the state as a cluster that is restored now would; see {@link
-     * ProgramContext#restoredVersion}.
-     */
+    /** Replaces the state as a cluster that is restored now would; see {@link ProgramContext#restoredVersion}. */
     public void restore(Backup backup) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {

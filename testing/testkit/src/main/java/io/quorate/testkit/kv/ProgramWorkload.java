@@ -27,9 +27,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A simulation workload that calls key-value programs (stored procedures) on the real key-value
- * state machine. The calls are mixed with time ticks, wake-ups, plain writes, keys that expire, and
- * retries of earlier calls, all with skewed clocks. A retry must get the outcome of the first call.
+ * A simulation workload that calls key-value programs (stored procedures) on the real key-value state machine. The
+ * calls are mixed with time ticks, wake-ups, plain writes, keys that expire, and retries of earlier calls, all with
+ * skewed clocks. A retry must get the outcome of the first call.
  *
  * <pre>{@code
  * simulation.running(() -> new ProgramWorkload(Programs.of(program), calls)).check(1, 100);
@@ -86,9 +86,7 @@ public final class ProgramWorkload implements SimApplication {
         int acknowledged = Math.max(0, sent.size() - OPEN_CALLS);
         int sequence = repeats ? (int) random.between(acknowledged + 1L, sent.size()) : sent.size();
         return new KvCommand(
-                sent.get(sequence - 1),
-                Optional.of(new SessionCall(session, sequence, acknowledged)),
-                time);
+                sent.get(sequence - 1), Optional.of(new SessionCall(session, sequence, acknowledged)), time);
     }
 
     private KvCommand.Action other(SimRandom random) {
@@ -122,8 +120,7 @@ public final class ProgramWorkload implements SimApplication {
         if (session == 0 && outcome instanceof KvOutcome.Done opened) {
             session = opened.version();
         }
-        if (outcome instanceof KvOutcome.Rejected rejected
-                && rejected.error() instanceof KvError.BadSequence) {
+        if (outcome instanceof KvOutcome.Rejected rejected && rejected.error() instanceof KvError.BadSequence) {
             // The rejection is valid: a later call of the session was applied first, and
             // acknowledged this call's sequence number.
             return Optional.empty();

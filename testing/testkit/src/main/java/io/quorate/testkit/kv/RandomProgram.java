@@ -14,17 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/**
- * A program that uses every method of its context at random, and replies with all that it has seen.
- */
+/** A program that uses every method of its context at random, and replies with all that it has seen. */
 public final class RandomProgram implements KvProgram {
 
     private static final String NAME = "random";
 
     /** A workload of calls of this program. */
     public static ProgramWorkload workload() {
-        return new ProgramWorkload(
-                Programs.of(new RandomProgram()), random -> ProgramCall.of(NAME));
+        return new ProgramWorkload(Programs.of(new RandomProgram()), random -> ProgramCall.of(NAME));
     }
 
     @Override
@@ -38,12 +35,7 @@ public final class RandomProgram implements KvProgram {
         ProgramTable table = context.table(random.nextBoolean() ? "a" : "b");
         List<Keyspace.Item> seen = new ArrayList<>();
         for (int step = 0; step < 5; step++) {
-            step(
-                    context,
-                    random.nextBoolean()
-                            ? table
-                            : context.columnFamily(KvStore.DEFAULT_COLUMN_FAMILY),
-                    seen);
+            step(context, random.nextBoolean() ? table : context.columnFamily(KvStore.DEFAULT_COLUMN_FAMILY), seen);
             if (random.nextInt(100) == 0) {
                 table.clear();
             }

@@ -109,9 +109,7 @@ final class TransactionWorkload {
     private Optional<SessionCall> session() {
         List<Long> sessions = model.sessions();
         if (sessions.isEmpty() || random.nextInt(3) == 0) {
-            return random.nextInt(50) == 0
-                    ? Optional.of(new SessionCall(position + 5, 1, 0))
-                    : Optional.empty();
+            return random.nextInt(50) == 0 ? Optional.of(new SessionCall(position + 5, 1, 0)) : Optional.empty();
         }
         long session = sessions.get(random.nextInt(sessions.size()));
         sequence += random.nextInt(3);
@@ -132,8 +130,7 @@ final class TransactionWorkload {
         }
         if (choice == 6) {
             List<Long> sessions = model.sessions();
-            return new KvCommand.EndSession(
-                    sessions.isEmpty() ? 9 : sessions.get(random.nextInt(sessions.size())));
+            return new KvCommand.EndSession(sessions.isEmpty() ? 9 : sessions.get(random.nextInt(sessions.size())));
         }
         if (choice < 70) {
             return new KvCommand.Write(
@@ -165,9 +162,7 @@ final class TransactionWorkload {
         return new Transaction(readVersion, reads, conflicts, mutations);
     }
 
-    /**
-     * Draws a read version: mostly a recent one, sometimes one outside the window or in the future.
-     */
+    /** Draws a read version: mostly a recent one, sometimes one outside the window or in the future. */
     private long someVersion() {
         long span = model.newest() - model.oldest() + 1;
         int choice = random.nextInt(20);
@@ -182,18 +177,14 @@ final class TransactionWorkload {
                 : model.oldest() + (long) (random.nextDouble() * span);
     }
 
-    /**
-     * Reads a random key or range, compares the result with the model, and returns what was read as
-     * a range.
-     */
+    /** Reads a random key or range, compares the result with the model, and returns what was read as a range. */
     private KeyRange read(VersionedStore store, long version) {
         if (random.nextBoolean()) {
             String family = family();
             Bytes key = key();
             KvError problem = model.readProblem(family, version);
             if (problem == null) {
-                assertThat(store.get(family, key, version))
-                        .isEqualTo(model.get(family, key, version));
+                assertThat(store.get(family, key, version)).isEqualTo(model.get(family, key, version));
             } else {
                 assertFails(() -> store.get(family, key, version), problem);
             }
@@ -250,20 +241,16 @@ final class TransactionWorkload {
             return new Mutation.DeleteRange(any.columnFamily(), any.begin(), any.end());
         }
         Bytes begin = key();
-        return new Mutation.DeleteRange(
-                family(),
-                begin,
-                Optional.of(begin.concat(Bytes.wrap(new byte[] {(byte) random.nextInt(256)}))));
+        return new Mutation.DeleteRange(family(), begin, Optional.of(begin.concat(Bytes.wrap(new byte[] {
+            (byte) random.nextInt(256)
+        }))));
     }
 
     private RangeQuery query() {
         Bytes one = key();
         Bytes other = key();
         Bytes begin = one.toHex().compareTo(other.toHex()) <= 0 ? one : other;
-        Optional<Bytes> end =
-                random.nextInt(4) == 0
-                        ? Optional.empty()
-                        : Optional.of(begin.equals(one) ? other : one);
+        Optional<Bytes> end = random.nextInt(4) == 0 ? Optional.empty() : Optional.of(begin.equals(one) ? other : one);
         return new RangeQuery(
                         family(),
                         begin,

@@ -23,9 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simple reference model of versions, transactions and sessions. It keeps every value of each
- * key, and a list of all writes. It compares keys as hexadecimal text, so that its order does not
- * come from the code under test.
+ * A simple reference model of versions, transactions and sessions. It keeps every value of each key, and a list of all
+ * writes. It compares keys as hexadecimal text, so that its order does not come from the code under test.
  */
 final class VersionedModel {
 
@@ -42,8 +41,7 @@ final class VersionedModel {
 
     private final long windowVersions;
     private final Map<String, Long> families = new TreeMap<>();
-    private final Map<String, TreeMap<String, TreeMap<Long, Optional<Bytes>>>> values =
-            new TreeMap<>();
+    private final Map<String, TreeMap<String, TreeMap<Long, Optional<Bytes>>>> values = new TreeMap<>();
     private final List<Write> writes = new ArrayList<>();
     private final Map<Long, Session> sessions = new TreeMap<>();
     private long nowMillis;
@@ -95,8 +93,7 @@ final class VersionedModel {
         if (session.outcomes.containsKey(call.sequence())) {
             return session.outcomes.get(call.sequence());
         }
-        if (call.sequence() <= session.acknowledged
-                || call.sequence() > session.acknowledged + 1024) {
+        if (call.sequence() <= session.acknowledged || call.sequence() > session.acknowledged + 1024) {
             return new KvOutcome.Rejected(
                     new KvError.BadSequence(call.session(), call.sequence(), session.acknowledged));
         }
@@ -106,8 +103,8 @@ final class VersionedModel {
     }
 
     /**
-     * Removes a key's values that are not visible at any readable version, and returns whether the
-     * key has no values left.
+     * Removes a key's values that are not visible at any readable version, and returns whether the key has no values
+     * left.
      */
     private boolean isForgotten(TreeMap<Long, Optional<Bytes>> versions) {
         Map.Entry<Long, Optional<Bytes>> shown = versions.floorEntry(oldest);
@@ -125,9 +122,7 @@ final class VersionedModel {
                 over.add(entry);
             }
         }
-        over.sort(
-                Comparator.comparingLong(
-                        entry -> entry.getValue().lastMillis + entry.getValue().leaseMillis));
+        over.sort(Comparator.comparingLong(entry -> entry.getValue().lastMillis + entry.getValue().leaseMillis));
         // The sort is stable, so sessions with equal deadlines end in the order of their ids.
         over.subList(0, Math.min(4, over.size())).forEach(entry -> sessions.remove(entry.getKey()));
     }
@@ -136,8 +131,7 @@ final class VersionedModel {
         return action.dispatch(new Performer(version));
     }
 
-    private final class Performer
-            implements KvCommand.Action.Handler<KvOutcome>, KvOperation.Handler<KvOutcome> {
+    private final class Performer implements KvCommand.Action.Handler<KvOutcome>, KvOperation.Handler<KvOutcome> {
         private final long version;
 
         Performer(long version) {
@@ -211,8 +205,7 @@ final class VersionedModel {
                 return new KvOutcome.Rejected(new KvError.UnknownColumnFamily(family));
             }
             if (family.equals(KvStore.DEFAULT_COLUMN_FAMILY)) {
-                return new KvOutcome.Rejected(
-                        new KvError.Invalid("column family 'default' cannot be dropped"));
+                return new KvOutcome.Rejected(new KvError.Invalid("column family 'default' cannot be dropped"));
             }
             families.remove(family);
             values.remove(family);
@@ -301,9 +294,9 @@ final class VersionedModel {
         if (range.isEmpty()) {
             return new TreeMap<>();
         }
-        NavigableMap<String, TreeMap<Long, Optional<Bytes>>> from =
-                values.getOrDefault(range.columnFamily(), new TreeMap<>())
-                        .tailMap(range.begin().toHex(), true);
+        NavigableMap<String, TreeMap<Long, Optional<Bytes>>> from = values.getOrDefault(
+                        range.columnFamily(), new TreeMap<>())
+                .tailMap(range.begin().toHex(), true);
         return range.end().map(end -> from.headMap(end.toHex(), false)).orElse(from);
     }
 
@@ -364,11 +357,9 @@ final class VersionedModel {
         return range.end().map(end -> end.toHex().compareTo(key.toHex()) > 0).orElse(true);
     }
 
-    /**
-     * The error that a read of this column family at this version must get; null if the read must
-     * succeed.
-     */
-    @Nullable KvError readProblem(String family, long version) {
+    /** The error that a read of this column family at this version must get; null if the read must succeed. */
+    @Nullable
+    KvError readProblem(String family, long version) {
         if (version > newest) {
             return new KvError.VersionAhead(version, newest);
         }
@@ -380,8 +371,7 @@ final class VersionedModel {
     }
 
     Optional<Bytes> get(String family, Bytes key, long version) {
-        TreeMap<String, TreeMap<Long, Optional<Bytes>>> keys =
-                values.getOrDefault(family, new TreeMap<>());
+        TreeMap<String, TreeMap<Long, Optional<Bytes>>> keys = values.getOrDefault(family, new TreeMap<>());
         Map.Entry<Long, Optional<Bytes>> last =
                 keys.getOrDefault(key.toHex(), new TreeMap<>()).floorEntry(version);
         return last == null ? Optional.empty() : last.getValue();

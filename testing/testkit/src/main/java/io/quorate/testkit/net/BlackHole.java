@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An address of this machine that drops packets, as a firewall does: an attempt to connect gets no
- * answer. It is a port whose queue of connections is full, so it needs no privileges.
+ * An address of this machine that drops packets, as a firewall does: an attempt to connect gets no answer. It is a port
+ * whose queue of connections is full, so it needs no privileges.
  */
 public final class BlackHole implements AutoCloseable {
 

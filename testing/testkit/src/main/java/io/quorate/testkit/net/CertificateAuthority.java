@@ -36,8 +36,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 
 /**
- * A certificate authority for tests. Its certificates are for this machine, use the curve P-256 and
- * are valid for a year, or as {@link #validFor} sets.
+ * A certificate authority for tests. Its certificates are for this machine, use the curve P-256 and are valid for a
+ * year, or as {@link #validFor} sets.
  */
 public final class CertificateAuthority {
 
@@ -64,20 +64,16 @@ public final class CertificateAuthority {
         this(name, Duration.ofDays(365));
     }
 
-    /**
-     * Creates an authority whose own certificate, and those that it issues, expire after {@code
-     * validity}.
-     */
+    /** Creates an authority whose own certificate, and those that it issues, expire after {@code validity}. */
     public CertificateAuthority(String name, Duration validity) {
         this.validity = validity;
         this.subject = commonName(name);
-        this.certificate =
-                sign(subject, keys, Extension.basicConstraints, true, new BasicConstraints(true));
+        this.certificate = sign(subject, keys, Extension.basicConstraints, true, new BasicConstraints(true));
     }
 
     /**
-     * Sets how long the next certificates are valid. A negative duration, of at most one hour,
-     * gives certificates that have already expired.
+     * Sets how long the next certificates are valid. A negative duration, of at most one hour, gives certificates that
+     * have already expired.
      */
     public CertificateAuthority validFor(Duration newValidity) {
         validity = newValidity;
@@ -96,8 +92,8 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Issues a certificate for {@code localhost}, {@code 127.0.0.1} and {@code ::1}, and for all of
-     * {@code uris}; writes it to {@code name.crt} and its key to {@code name.key}.
+     * Issues a certificate for {@code localhost}, {@code 127.0.0.1} and {@code ::1}, and for all of {@code uris};
+     * writes it to {@code name.crt} and its key to {@code name.key}.
      */
     public Issued issue(Path directory, String name, String... uris) {
         List<GeneralName> names = new ArrayList<>();
@@ -144,30 +140,22 @@ public final class CertificateAuthority {
     }
 
     private X509CertificateHolder sign(
-            X500Name owner,
-            KeyPair ownerKeys,
-            ASN1ObjectIdentifier extension,
-            boolean critical,
-            ASN1Encodable value) {
+            X500Name owner, KeyPair ownerKeys, ASN1ObjectIdentifier extension, boolean critical, ASN1Encodable value) {
         Instant now = Instant.now();
         try {
-            X509v3CertificateBuilder builder =
-                    new JcaX509v3CertificateBuilder(
-                                    subject,
-                                    new BigInteger(64, new SecureRandom()).setBit(63),
-                                    Date.from(now.minus(Duration.ofHours(1))),
-                                    Date.from(now.plus(validity)),
-                                    owner,
-                                    ownerKeys.getPublic())
-                            .addExtension(extension, critical, value);
+            X509v3CertificateBuilder builder = new JcaX509v3CertificateBuilder(
+                            subject,
+                            new BigInteger(64, new SecureRandom()).setBit(63),
+                            Date.from(now.minus(Duration.ofHours(1))),
+                            Date.from(now.plus(validity)),
+                            owner,
+                            ownerKeys.getPublic())
+                    .addExtension(extension, critical, value);
             if (isForServersOnly) {
                 builder.addExtension(
-                        Extension.extendedKeyUsage,
-                        false,
-                        new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+                        Extension.extendedKeyUsage, false, new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
             }
-            return builder.build(
-                    new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
+            return builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate()));
         } catch (IOException | OperatorCreationException e) {
             throw new IllegalStateException("cannot sign a certificate for " + owner, e);
         }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A name service that a test controls: it can be slow, silent or outdated. Like a real lookup, a
- * waiting one ignores interrupts. Every method can be called by any thread.
+ * A name service that a test controls: it can be slow, silent or outdated. Like a real lookup, a waiting one ignores
+ * interrupts. Every method can be called by any thread.
  */
 public final class FakeNameService implements NameService, AutoCloseable {
 
@@ -30,9 +30,8 @@ public final class FakeNameService implements NameService, AutoCloseable {
         List<InetAddress> parsed = new ArrayList<>();
         try {
             for (String address : addresses) {
-                parsed.add(
-                        InetAddress.getByAddress(
-                                name, InetAddress.getByName(address).getAddress()));
+                parsed.add(InetAddress.getByAddress(
+                        name, InetAddress.getByName(address).getAddress()));
             }
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("no IP address: " + e.getMessage(), e);

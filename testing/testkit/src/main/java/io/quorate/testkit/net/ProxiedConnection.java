@@ -42,18 +42,14 @@ final class ProxiedConnection {
         this.far = far;
     }
 
-    synchronized void start(
-            TrafficShaper toTarget,
-            TrafficShaper fromTarget,
-            Consumer<ProxiedConnection> whenEnded) {
+    synchronized void start(TrafficShaper toTarget, TrafficShaper fromTarget, Consumer<ProxiedConnection> whenEnded) {
         BlockingQueue<Chunk> there = new ArrayBlockingQueue<>(CHUNKS_IN_FLIGHT);
         BlockingQueue<Chunk> back = new ArrayBlockingQueue<>(CHUNKS_IN_FLIGHT);
-        threads =
-                List.of(
-                        thread("read", () -> read(near, there, toTarget)),
-                        thread("write", () -> write(far, there, toTarget, whenEnded)),
-                        thread("read", () -> read(far, back, fromTarget)),
-                        thread("write", () -> write(near, back, fromTarget, whenEnded)));
+        threads = List.of(
+                thread("read", () -> read(near, there, toTarget)),
+                thread("write", () -> write(far, there, toTarget, whenEnded)),
+                thread("read", () -> read(far, back, fromTarget)),
+                thread("write", () -> write(near, back, fromTarget, whenEnded)));
         threads.forEach(Thread::start);
         // If reset() was called before the threads existed, it could not interrupt them, so call it
         // again.
@@ -63,18 +59,17 @@ final class ProxiedConnection {
     }
 
     private Thread thread(String what, Work work) {
-        Thread thread =
-                new Thread(
-                        () -> {
-                            try {
-                                work.run();
-                            } catch (IOException e) {
-                                reset();
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                            }
-                        },
-                        "proxy-" + what + "-" + near.getLocalPort());
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        work.run();
+                    } catch (IOException e) {
+                        reset();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                "proxy-" + what + "-" + near.getLocalPort());
         thread.setDaemon(true);
         return thread;
     }
@@ -94,10 +89,7 @@ final class ProxiedConnection {
     }
 
     private void write(
-            Socket to,
-            BlockingQueue<Chunk> queue,
-            TrafficShaper shaper,
-            Consumer<ProxiedConnection> whenEnded)
+            Socket to, BlockingQueue<Chunk> queue, TrafficShaper shaper, Consumer<ProxiedConnection> whenEnded)
             throws IOException, InterruptedException {
         try {
             OutputStream out = to.getOutputStream();

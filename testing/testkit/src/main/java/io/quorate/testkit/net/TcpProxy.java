@@ -13,12 +13,11 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A TCP proxy at a free port of this machine that cuts, delays, throttles or resets its
- * connections, each direction by itself.
+ * A TCP proxy at a free port of this machine that cuts, delays, throttles or resets its connections, each direction by
+ * itself.
  *
- * <p>A cut holds bytes back and leaves connections open, like a network that loses packets: both
- * ends see only silence, and after {@link #heal} all bytes arrive. Faults apply to present and
- * future connections.
+ * <p>A cut holds bytes back and leaves connections open, like a network that loses packets: both ends see only silence,
+ * and after {@link #heal} all bytes arrive. Faults apply to present and future connections.
  *
  * <p>Every method can be called by any thread.
  */
@@ -73,10 +72,7 @@ public final class TcpProxy implements AutoCloseable {
         HostPort server = KvProtocol.endpoint(address);
         try {
             TcpProxy proxy =
-                    new TcpProxy(
-                            own,
-                            new InetSocketAddress(
-                                    InetAddress.getByName(server.host()), server.port()));
+                    new TcpProxy(own, new InetSocketAddress(InetAddress.getByName(server.host()), server.port()));
             proxy.acceptor.start();
             return proxy;
         } catch (IOException e) {
@@ -87,8 +83,7 @@ public final class TcpProxy implements AutoCloseable {
     /** The address to connect to instead of the target, {@code host:port}. */
     public String address() {
         InetAddress own = server.getInetAddress();
-        String host =
-                own.equals(InetAddress.getLoopbackAddress()) ? "localhost" : own.getHostAddress();
+        String host = own.equals(InetAddress.getLoopbackAddress()) ? "localhost" : own.getHostAddress();
         return new HostPort(host, server.getLocalPort()).toString();
     }
 
@@ -104,19 +99,16 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     /**
-     * Loses packets of more than {@code bytes} in both directions, like a link with a wrong MTU. A
-     * connection works until more than that arrives at once, and then holds back those bytes and
-     * all later ones. Other connections, and new ones, go on.
+     * Loses packets of more than {@code bytes} in both directions, like a link with a wrong MTU. A connection works
+     * until more than that arrives at once, and then holds back those bytes and all later ones. Other connections, and
+     * new ones, go on.
      */
     public void losePacketsOver(int bytes) {
         toTarget.limitPackets(bytes);
         fromTarget.limitPackets(bytes);
     }
 
-    /**
-     * Behaves like a host that is gone for good: connections stay open and silent, and the port is
-     * freed.
-     */
+    /** Behaves like a host that is gone for good: connections stay open and silent, and the port is freed. */
     public void vanish() {
         cut();
         stopListening();

@@ -41,8 +41,7 @@ final class LogProgress implements LogListener {
         while (durable < lsn) {
             long left = deadline - System.nanoTime();
             if (left <= 0 || failure != null) {
-                throw new AssertionError(
-                        "durable is " + durable + ", not " + lsn + "; failure: " + failure);
+                throw new AssertionError("durable is " + durable + ", not " + lsn + "; failure: " + failure);
             }
             waitFor(left);
         }

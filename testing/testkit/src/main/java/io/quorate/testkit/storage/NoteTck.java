@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * The conformance kit for a storage's notes (its small metadata records), and for the ids by which
- * a reopened storage is recognized.
+ * The conformance kit for a storage's notes (its small metadata records), and for the ids by which a reopened storage
+ * is recognized.
  */
 public abstract class NoteTck extends StorageTck {
 

@@ -28,7 +28,9 @@ public abstract class ReplicaLogTck extends StorageTck {
     }
 
     private static List<Bytes> records(int from, int to) {
-        return IntStream.rangeClosed(from, to).mapToObj(i -> Bytes.utf8("record " + i)).toList();
+        return IntStream.rangeClosed(from, to)
+                .mapToObj(i -> Bytes.utf8("record " + i))
+                .toList();
     }
 
     private TreeMap<Long, Bytes> replayed() {
@@ -204,17 +206,14 @@ public abstract class ReplicaLogTck extends StorageTck {
         assertThatThrownBy(() -> log.append(records(1, 1)))
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
-                        e ->
-                                assertThat(e.error())
-                                        .isInstanceOf(ConsensusError.StorageFailed.class));
+                        e -> assertThat(e.error()).isInstanceOf(ConsensusError.StorageFailed.class));
     }
 
     @Test
     void aLogIsOpenedOnceAtATime() {
         try (ReplicaLog log = openLog()) {
             assertThat(log.lastLsn()).isZero();
-            assertThatThrownBy(() -> storage.openLog(0, new LogProgress()))
-                    .isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> storage.openLog(0, new LogProgress())).isInstanceOf(IllegalStateException.class);
         }
         openLog().close();
     }
@@ -241,11 +240,10 @@ public abstract class ReplicaLogTck extends StorageTck {
     }
 
     private void assertMismatch(String cluster, int node, String engine) {
-        assertThatThrownBy(
-                        () -> {
-                            Storage opened = provider().open(context(cluster, node, engine));
-                            opened.close();
-                        })
+        assertThatThrownBy(() -> {
+                    Storage opened = provider().open(context(cluster, node, engine));
+                    opened.close();
+                })
                 .isInstanceOfSatisfying(
                         ConsensusException.class,
                         e -> assertThat(e.error()).isInstanceOf(ConsensusError.Mismatch.class));
@@ -293,8 +291,7 @@ public abstract class ReplicaLogTck extends StorageTck {
         return batch;
     }
 
-    private static void assertSame(
-            ReplicaLog log, TreeMap<Long, Bytes> model, SplittableRandom random) {
+    private static void assertSame(ReplicaLog log, TreeMap<Long, Bytes> model, SplittableRandom random) {
         if (!model.isEmpty()) {
             long span = model.lastKey() - model.firstKey() + 1;
             long lsn = model.firstKey() + random.nextLong(span);

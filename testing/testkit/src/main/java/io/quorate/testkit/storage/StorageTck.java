@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 abstract class StorageTck {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     Storage storage;
 

@@ -29,25 +29,23 @@ final class KilledProcess {
     }
 
     /** Runs and kills the process, and returns the position of its last snapshot. */
-    static long run(Class<?> kit, Path folder, Random random)
-            throws IOException, InterruptedException {
-        Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                // A killed process cannot delete its native libraries.
-                                "-Djava.io.tmpdir="
-                                        + Files.createTempDirectory(
-                                                folder.toAbsolutePath().getParent(), "tmp"),
-                                "-cp",
-                                System.getProperty("java.class.path")
-                                        + File.pathSeparator
-                                        + System.getProperty("jdk.module.path", ""),
-                                KilledProcess.class.getName(),
-                                kit.getName(),
-                                folder.toString())
-                        .redirectErrorStream(true)
-                        .start();
+    static long run(Class<?> kit, Path folder, Random random) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        // A killed process cannot delete its native libraries.
+                        "-Djava.io.tmpdir="
+                                + Files.createTempDirectory(
+                                        folder.toAbsolutePath().getParent(), "tmp"),
+                        "-cp",
+                        System.getProperty("java.class.path")
+                                + File.pathSeparator
+                                + System.getProperty("jdk.module.path", ""),
+                        KilledProcess.class.getName(),
+                        kit.getName(),
+                        folder.toString())
+                .redirectErrorStream(true)
+                .start();
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             StringBuilder said = new StringBuilder();
             long durable = 0;
@@ -65,7 +63,9 @@ final class KilledProcess {
                     durable = Long.parseLong(line.substring(DURABLE.length()));
                 }
             }
-            assertThat(durable).as("the process has taken no snapshot: %s", said).isPositive();
+            assertThat(durable)
+                    .as("the process has taken no snapshot: %s", said)
+                    .isPositive();
             return durable;
         } finally {
             process.destroyForcibly().waitFor();
@@ -93,8 +93,7 @@ final class KilledProcess {
         }
     }
 
-    private static <T> void commitSome(TransactionalStoreTck<T> kit, TransactionalStore<T> store)
-            throws Exception {
+    private static <T> void commitSome(TransactionalStoreTck<T> kit, TransactionalStore<T> store) throws Exception {
         for (int i = 0; i < COMMITS_PER_SNAPSHOT; i++) {
             long position = store.position() + 1;
             for (String key : List.of("a", "m" + i, "z")) {

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The contract of a {@link TransactionalStore}. Extend it with a class that has a constructor
- * without arguments, since a child process also runs it, and is killed.
+ * The contract of a {@link TransactionalStore}. Extend it with a class that has a constructor without arguments, since
+ * a child process also runs it, and is killed.
  *
- * <p>A killed process loses what the store has not given to the operating system. The kit cannot
- * cut the power, so it does not notice a missing {@code fsync}.
+ * <p>A killed process loses what the store has not given to the operating system. The kit cannot cut the power, so it
+ * does not notice a missing {@code fsync}.
  *
  * @param <T> what commands and queries reach the store through
  */
@@ -115,17 +115,13 @@ public abstract class TransactionalStoreTck<T> {
         }
     }
 
-    private void assertState(TransactionalStore<T> store, long position, String value)
-            throws Exception {
+    private void assertState(TransactionalStore<T> store, long position, String value) throws Exception {
         assertThat(store.position()).as("the position").isEqualTo(position);
         assertThat(read(store, "a")).as("the data").contains(value);
-        assertThat(store.sessionRows())
-                .as("the session rows")
-                .isEqualTo(Map.of(ROW, Bytes.utf8(value)));
+        assertThat(store.sessionRows()).as("the session rows").isEqualTo(Map.of(ROW, Bytes.utf8(value)));
     }
 
-    private void commitState(TransactionalStore<T> store, long position, String value)
-            throws Exception {
+    private void commitState(TransactionalStore<T> store, long position, String value) throws Exception {
         command(store, "a", value);
         store.commit(position, row(value));
     }
@@ -248,21 +244,19 @@ public abstract class TransactionalStoreTck<T> {
         TransactionalStore<T> store = create("one");
         commitState(store, 2, "1");
         StateSnapshot snapshot = store.snapshot();
-        FutureTask<Boolean> failure =
-                new FutureTask<>(() -> {
-                    put(begin(store), "a", "2");
-                    store.rollBack();
-                    commitState(store, 3, "3");
-                    return true;
-                });
+        FutureTask<Boolean> failure = new FutureTask<>(() -> {
+            put(begin(store), "a", "2");
+            store.rollBack();
+            commitState(store, 3, "3");
+            return true;
+        });
 
-        List<Optional<String>> seen =
-                store.query(transaction -> {
-                    Optional<String> before = get(transaction, "a");
-                    new Thread(failure).start();
-                    failure.get(1, TimeUnit.MINUTES);
-                    return List.of(before, get(transaction, "a"));
-                });
+        List<Optional<String>> seen = store.query(transaction -> {
+            Optional<String> before = get(transaction, "a");
+            new Thread(failure).start();
+            failure.get(1, TimeUnit.MINUTES);
+            return List.of(before, get(transaction, "a"));
+        });
 
         assertThat(seen).containsOnly(Optional.of("1"));
         TransactionalStore<T> target = openIn("other");
@@ -283,11 +277,10 @@ public abstract class TransactionalStoreTck<T> {
     final void aQueryChangesNothing() throws Exception {
         TransactionalStore<T> store = create("one");
 
-        assertThatThrownBy(() ->
-                store.query(transaction -> {
-                    put(transaction, "a", "2");
-                    return true;
-                }));
+        assertThatThrownBy(() -> store.query(transaction -> {
+            put(transaction, "a", "2");
+            return true;
+        }));
 
         assertThat(read(store, "a")).isEmpty();
         commitState(store, 2, "1");
@@ -299,20 +292,18 @@ public abstract class TransactionalStoreTck<T> {
         TransactionalStore<T> store = create("one");
         command(store, "b", "1");
         commitState(store, 2, "1");
-        FutureTask<Boolean> change =
-                new FutureTask<>(() -> {
-                    command(store, "b", "2");
-                    commitState(store, 3, "2");
-                    return true;
-                });
+        FutureTask<Boolean> change = new FutureTask<>(() -> {
+            command(store, "b", "2");
+            commitState(store, 3, "2");
+            return true;
+        });
 
-        List<Optional<String>> seen =
-                store.query(transaction -> {
-                    Optional<String> before = get(transaction, "a");
-                    new Thread(change).start();
-                    change.get(1, TimeUnit.MINUTES);
-                    return List.of(before, get(transaction, "a"), get(transaction, "b"));
-                });
+        List<Optional<String>> seen = store.query(transaction -> {
+            Optional<String> before = get(transaction, "a");
+            new Thread(change).start();
+            change.get(1, TimeUnit.MINUTES);
+            return List.of(before, get(transaction, "a"), get(transaction, "b"));
+        });
 
         assertThat(seen).containsOnly(Optional.of("1"));
     }
@@ -321,19 +312,16 @@ public abstract class TransactionalStoreTck<T> {
     final void aQueryWithAPositionSeesThatStateWhileCommandsGoOn() throws Exception {
         TransactionalStore<T> store = create("one");
         commitState(store, 2, "1");
-        FutureTask<Boolean> change =
-                new FutureTask<>(() -> {
-                    commitState(store, 3, "2");
-                    return true;
-                });
+        FutureTask<Boolean> change = new FutureTask<>(() -> {
+            commitState(store, 3, "2");
+            return true;
+        });
 
-        Optional<String> seen =
-                store.queryWithPosition(position ->
-                        transaction -> {
-                            new Thread(change).start();
-                            change.get(1, TimeUnit.MINUTES);
-                            return position + ": " + get(transaction, "a").orElseThrow();
-                        });
+        Optional<String> seen = store.queryWithPosition(position -> transaction -> {
+            new Thread(change).start();
+            change.get(1, TimeUnit.MINUTES);
+            return position + ": " + get(transaction, "a").orElseThrow();
+        });
 
         // A store need not offer such queries.
         assertThat(seen.orElse("2: 1")).isEqualTo("2: 1");
@@ -389,8 +377,7 @@ public abstract class TransactionalStoreTck<T> {
         TransactionalStore<T> target = create("other");
         commitState(target, 2, "2");
 
-        assertThatThrownBy(() ->
-                        target.restore(9, new ByteArrayInputStream(whole, 0, whole.length / 2)))
+        assertThatThrownBy(() -> target.restore(9, new ByteArrayInputStream(whole, 0, whole.length / 2)))
                 .isInstanceOf(IOException.class);
 
         assertState(target, 2, "2");
@@ -428,9 +415,7 @@ public abstract class TransactionalStoreTck<T> {
             long durable = KilledProcess.run(getClass(), root.resolve("one"), random);
 
             try (TransactionalStore<T> store = open(root.resolve("one"))) {
-                assertThat(store.position())
-                        .as("the position after a crash")
-                        .isGreaterThanOrEqualTo(durable);
+                assertThat(store.position()).as("the position after a crash").isGreaterThanOrEqualTo(durable);
                 String value = KilledProcess.valueAt(store.position());
                 assertState(store, store.position(), value);
                 assertThat(read(store, "z")).as("the end of the batch").contains(value);

@@ -1,6 +1,4 @@
-/**
- * The conformance kit for stores of a transactional state machine: {@link TransactionalStoreTck}.
- */
+/** The conformance kit for stores of a transactional state machine: {@link TransactionalStoreTck}. */
 @NullMarked
 package io.quorate.testkit.store;
 

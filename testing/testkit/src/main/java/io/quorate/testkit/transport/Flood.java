@@ -30,9 +30,8 @@ final class Flood {
     private int mostQueued;
 
     /**
-     * Measures a baseline: how long some deliveries to node 3 take without load. All later rounds
-     * under load share one time limit, which grows with the baseline, so that a slow machine gets
-     * more time.
+     * Measures a baseline: how long some deliveries to node 3 take without load. All later rounds under load share one
+     * time limit, which grows with the baseline, so that a slow machine gets more time.
      */
     Flood(Transport one, TransportRig.Arrivals atThree) {
         this.one = one;
@@ -52,23 +51,23 @@ final class Flood {
             long start = System.nanoTime();
             until(text + " with the other peer", () -> reachesThree(text));
             timeLeft = timeLeft.minusNanos(System.nanoTime() - start);
-            assertThat(timeLeft).as("the time left for all rounds, after %s", text).isPositive();
+            assertThat(timeLeft)
+                    .as("the time left for all rounds, after %s", text)
+                    .isPositive();
         }
     }
 
     /** Floods both channels to node 2 until a condition holds. */
     void until(String what, BooleanSupplier condition) {
-        await(
-                what,
-                () -> {
-                    for (Channel channel : Channel.values()) {
-                        for (int i = 0; i < 20; i++) {
-                            one.send(channel, large);
-                        }
-                    }
-                    mostQueued = Math.max(mostQueued, link(one, TWO).queued());
-                    return condition.getAsBoolean();
-                });
+        await(what, () -> {
+            for (Channel channel : Channel.values()) {
+                for (int i = 0; i < 20; i++) {
+                    one.send(channel, large);
+                }
+            }
+            mostQueued = Math.max(mostQueued, link(one, TWO).queued());
+            return condition.getAsBoolean();
+        });
     }
 
     /** The most envelopes that were seen waiting for node 2. */

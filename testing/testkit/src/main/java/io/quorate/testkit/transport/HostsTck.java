@@ -49,13 +49,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The conformance kit for transports between real hosts: name servers fail, addresses change or
- * drop packets, and links lose large packets. Extend this class, name the provider, and run it as a
- * test.
+ * The conformance kit for transports between real hosts: name servers fail, addresses change or drop packets, and links
+ * lose large packets. Extend this class, name the provider, and run it as a test.
  *
- * <p>The transport has the settings that all transports between processes have, and looks up its
- * peers in {@link io.quorate.api.TransportContext#names}. The kit needs no privileges and no name
- * server, but the loopback addresses 127.0.0.1 to 127.0.0.3.
+ * <p>The transport has the settings that all transports between processes have, and looks up its peers in
+ * {@link io.quorate.api.TransportContext#names}. The kit needs no privileges and no name server, but the loopback
+ * addresses 127.0.0.1 to 127.0.0.3.
  */
 @Timeout(120)
 public abstract class HostsTck {
@@ -92,9 +91,9 @@ public abstract class HostsTck {
     }
 
     /**
-     * Whether to run the optional checks too: finding a peer at the address from which it calls,
-     * the wording of link problems, and the size of the heap, which other tests that run at the
-     * same time would disturb. The default is false.
+     * Whether to run the optional checks too: finding a peer at the address from which it calls, the wording of link
+     * problems, and the size of the heap, which other tests that run at the same time would disturb. The default is
+     * false.
      */
     protected boolean runsOptionalChecks() {
         return false;
@@ -108,17 +107,10 @@ public abstract class HostsTck {
     }
 
     /** Starts a new process of a node at node 2's port. */
-    private Transport start(
-            NodeId node, String ip, Arrivals arrivals, Map<String, String> settings) {
+    private Transport start(NodeId node, String ip, Arrivals arrivals, Map<String, String> settings) {
         Handshake usual = handshake(node);
-        Handshake fresh =
-                new Handshake(
-                        CLUSTER,
-                        node,
-                        UUID.randomUUID(),
-                        usual.engine(),
-                        usual.protocolVersion(),
-                        usual.payloadBytesMax());
+        Handshake fresh = new Handshake(
+                CLUSTER, node, UUID.randomUUID(), usual.engine(), usual.protocolVersion(), usual.payloadBytesMax());
         Transport started = rig.create(fresh, ip + ":" + port, settings);
         started.listen(0, arrivals);
         started.start();
@@ -212,9 +204,7 @@ public abstract class HostsTck {
         Arrivals atThree = new Arrivals();
         Transport three = start(THREE, ELSEWHERE, atThree, PATIENT);
         names.publish(NAME, THERE);
-        Transport one =
-                startOne(
-                        "reconnect_min", "1ms", "reconnect_max", "10ms", "keepalive_timeout", "2s");
+        Transport one = startOne("reconnect_min", "1ms", "reconnect_max", "10ms", "keepalive_timeout", "2s");
         awaitConnected(one, TWO);
         names.silence();
         proxy.refuse();
@@ -232,10 +222,7 @@ public abstract class HostsTck {
             // The timers of a library may hold a closed connection for some seconds.
             await("the heap to shrink to its earlier size", () -> heapBytes() < heap + (1 << 19));
         }
-        one.updatePeers(
-                List.of(
-                        Member.voter(TWO, NAME + ":" + port),
-                        Member.voter(THREE, three.address())));
+        one.updatePeers(List.of(Member.voter(TWO, NAME + ":" + port), Member.voter(THREE, three.address())));
         sendUntilItArrives(one, THREE, "to an IP address", atThree);
         one.close();
     }
@@ -304,10 +291,8 @@ public abstract class HostsTck {
         sendUntilItArrives(one, TWO, "hello", atTwo);
     }
 
-    private static Map<String, String> tls(
-            CertificateAuthority authority, Path directory, NodeId node) {
-        CertificateAuthority.Issued issued =
-                authority.issue(directory, "node-" + node, "quorate://rig/node/" + node);
+    private static Map<String, String> tls(CertificateAuthority authority, Path directory, NodeId node) {
+        CertificateAuthority.Issued issued = authority.issue(directory, "node-" + node, "quorate://rig/node/" + node);
         return with(
                 PATIENT,
                 "tls_certificate",
@@ -328,9 +313,7 @@ public abstract class HostsTck {
         Bytes large = TransportFixture.noise(20_000);
         // A transport may wait on that connection, or give it up.
         long end = System.nanoTime() + Duration.ofMillis(1_500).toNanos();
-        await(
-                "the fault to outlast the keep-alive timeout",
-                () -> !hasArrived(one, large) && System.nanoTime() > end);
+        await("the fault to outlast the keep-alive timeout", () -> !hasArrived(one, large) && System.nanoTime() > end);
         proxy.heal();
         await("a large envelope", () -> hasArrived(one, large));
         sendUntilItArrives(one, TWO, "after", atTwo);
@@ -354,19 +337,15 @@ public abstract class HostsTck {
 
         AtomicLong arrivedNanos = new AtomicLong(System.nanoTime());
         AtomicInteger arrived = new AtomicInteger();
-        await(
-                "small envelopes to stop on both channels",
-                () -> {
-                    Stream.of(Channel.values())
-                            .forEach(channel ->
-                                    one.send(channel, envelope(ONE, TWO, Bytes.utf8("probe"))));
-                    int now = atTwo.all.size();
-                    if (arrived.getAndSet(now) != now) {
-                        arrivedNanos.set(System.nanoTime());
-                    }
-                    return System.nanoTime() - arrivedNanos.get()
-                            > Duration.ofMillis(2_500).toNanos();
-                });
+        await("small envelopes to stop on both channels", () -> {
+            Stream.of(Channel.values()).forEach(channel -> one.send(channel, envelope(ONE, TWO, Bytes.utf8("probe"))));
+            int now = atTwo.all.size();
+            if (arrived.getAndSet(now) != now) {
+                arrivedNanos.set(System.nanoTime());
+            }
+            return System.nanoTime() - arrivedNanos.get()
+                    > Duration.ofMillis(2_500).toNanos();
+        });
         assertThat(link(one, TWO).connected()).isFalse();
 
         proxy.heal();
@@ -385,8 +364,7 @@ public abstract class HostsTck {
         Transport moved = startTwo(HERE);
         dropPacketsTo(THERE);
         names.publish(NAME, THERE);
-        Transport one =
-                startOne("connect_timeout", "60s", "reconnect_min", "60s", "reconnect_max", "60s");
+        Transport one = startOne("connect_timeout", "60s", "reconnect_min", "60s", "reconnect_max", "60s");
         await("an attempt", () -> names.lookups() > 0);
         call(moved, one);
         sendUntilItArrives(one, TWO, "found", atTwo);

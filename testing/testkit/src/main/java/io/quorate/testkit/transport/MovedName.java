@@ -16,9 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A test program for a JVM with its own hosts file, which checks that a transport resolves host
- * names again. The peer moves to another IP address of this machine, the hosts file is updated, and
- * a node that knows only the peer's host name must reconnect to it.
+ * A test program for a JVM with its own hosts file, which checks that a transport resolves host names again. The peer
+ * moves to another IP address of this machine, the hosts file is updated, and a node that knows only the peer's host
+ * name must reconnect to it.
  */
 final class MovedName {
 
@@ -28,16 +28,14 @@ final class MovedName {
 
     /** The arguments are the provider's class, the JVM's hosts file, and the peer's host name. */
     public static void main(String[] args) throws IOException, ReflectiveOperationException {
-        TransportProvider provider =
-                Class.forName(args[0])
-                        .asSubclass(TransportProvider.class)
-                        .getConstructor()
-                        .newInstance();
+        TransportProvider provider = Class.forName(args[0])
+                .asSubclass(TransportProvider.class)
+                .getConstructor()
+                .newInstance();
         String name = args[2];
-        provider.addressProblem(name + ":1")
-                .ifPresent(problem -> {
-                    throw new AssertionError(problem);
-                });
+        provider.addressProblem(name + ":1").ifPresent(problem -> {
+            throw new AssertionError(problem);
+        });
         Path hosts = Path.of(args[1]);
         try (TransportRig rig = new TransportRig(provider)) {
             TransportRig.Arrivals arrivals = new TransportRig.Arrivals();
@@ -55,8 +53,7 @@ final class MovedName {
         System.out.println(DONE);
     }
 
-    private static Transport startTwo(
-            TransportRig rig, TransportRig.Arrivals arrivals, String ip, int port) {
+    private static Transport startTwo(TransportRig rig, TransportRig.Arrivals arrivals, String ip, int port) {
         Transport two = rig.create(handshake(TWO), "localhost:" + port, with(QUICK, "bind", ip));
         two.listen(0, arrivals);
         two.start();

@@ -25,9 +25,9 @@ abstract class NetworkFixture {
     protected abstract TransportProvider provider();
 
     /**
-     * Whether to run the optional checks too: the wording of link problems, host names with
-     * underscores, and falling back to the address that a peer had at the start. The default is
-     * false, since a correct implementation need not pass them.
+     * Whether to run the optional checks too: the wording of link problems, host names with underscores, and falling
+     * back to the address that a peer had at the start. The default is false, since a correct implementation need not
+     * pass them.
      */
     protected boolean runsOptionalChecks() {
         return false;

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The conformance kit for transports between processes when the network between two nodes breaks.
- * Extend this class, name the provider, and run it as a test.
+ * The conformance kit for transports between processes when the network between two nodes breaks. Extend this class,
+ * name the provider, and run it as a test.
  */
 @Timeout(120)
 public abstract class NetworkTck extends NetworkFixture {
@@ -62,7 +62,9 @@ public abstract class NetworkTck extends NetworkFixture {
         sendUntilItArrives(one, TWO, "before", atTwo);
         proxy.cut(Direction.FROM_TARGET);
         await("the silence to be noticed", () -> !link(one, TWO).connected());
-        await("the reason that Link.disconnected was given", () -> !problem(one, TWO).isEmpty());
+        await(
+                "the reason that Link.disconnected was given",
+                () -> !problem(one, TWO).isEmpty());
         if (runsOptionalChecks()) {
             assertThat(problem(one, TWO)).containsAnyOf("silent", "no handshake within");
         }
@@ -96,9 +98,8 @@ public abstract class NetworkTck extends NetworkFixture {
             one.start();
             await(
                     "both to be named",
-                    () ->
-                            problem(one, TWO).contains(atFirst.address())
-                                    && problem(one, TWO).contains(proxy.address()));
+                    () -> problem(one, TWO).contains(atFirst.address())
+                            && problem(one, TWO).contains(proxy.address()));
         }
     }
 
@@ -108,9 +109,7 @@ public abstract class NetworkTck extends NetworkFixture {
         awaitConnected(one, TWO);
         await("both channels to connect", () -> proxy.accepted() >= 2);
         long before = proxy.bytes(Direction.FROM_TARGET);
-        await(
-                "a second of keepalive pings",
-                () -> proxy.bytes(Direction.FROM_TARGET) > before + 20 * 14);
+        await("a second of keepalive pings", () -> proxy.bytes(Direction.FROM_TARGET) > before + 20 * 14);
         assertThat(link(one, TWO).connects()).isEqualTo(1);
         assertThat(proxy.accepted()).as("one for messages, one for bulk").isEqualTo(2);
     }
@@ -164,12 +163,10 @@ public abstract class NetworkTck extends NetworkFixture {
         proxy.throttle(Direction.TO_TARGET, 300_000);
         Envelope large = envelope(ONE, TWO, Bytes.wrap(new byte[50_000]));
         long before = proxy.bytes(Direction.TO_TARGET);
-        await(
-                "600 kB to pass the slow link",
-                () -> {
-                    one.send(Channel.BULK, large);
-                    return proxy.bytes(Direction.TO_TARGET) > before + 600_000;
-                });
+        await("600 kB to pass the slow link", () -> {
+            one.send(Channel.BULK, large);
+            return proxy.bytes(Direction.TO_TARGET) > before + 600_000;
+        });
         int full = (int) (TransportRig.LIMITS.queueBytesMax() / 50_000);
         await(
                 "a full queue",
@@ -184,17 +181,13 @@ public abstract class NetworkTck extends NetworkFixture {
         assertThat(link(one, TWO).connects()).isEqualTo(1);
     }
 
-    /**
-     * The peer behaves like a stopped process: its connections stay open, but it reads and sends
-     * nothing.
-     */
+    /** The peer behaves like a stopped process: its connections stay open, but it reads and sends nothing. */
     @Test
     void aPeerThatStopsUnderFullLoadCostsItsQueueSlowsNobodyAndCatchesUp() {
         TransportRig.Arrivals atThree = new TransportRig.Arrivals();
         Transport three = rig.start(THREE, atThree, PATIENT);
         Transport one = rig.start(ONE, new TransportRig.Arrivals(), PATIENT);
-        one.updatePeers(
-                List.of(Member.voter(TWO, proxy.address()), Member.voter(THREE, three.address())));
+        one.updatePeers(List.of(Member.voter(TWO, proxy.address()), Member.voter(THREE, three.address())));
         awaitConnected(one, TWO);
         awaitConnected(one, THREE);
         Flood flood = new Flood(one, atThree);
@@ -220,15 +213,13 @@ public abstract class NetworkTck extends NetworkFixture {
     void aLongTransferDoesNotHoldUpMessages() {
         AtomicInteger bulk = new AtomicInteger();
         two.unlisten(0);
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    if (channel == Channel.BULK) {
-                        bulk.incrementAndGet();
-                    } else {
-                        two.send(Channel.MESSAGES, envelope(TWO, ONE, envelope.payload()));
-                    }
-                });
+        two.listen(0, (channel, envelope) -> {
+            if (channel == Channel.BULK) {
+                bulk.incrementAndGet();
+            } else {
+                two.send(Channel.MESSAGES, envelope(TWO, ONE, envelope.payload()));
+            }
+        });
         TransportRig.Arrivals atOne = new TransportRig.Arrivals();
         Transport one = rig.start(ONE, atOne, PATIENT);
         point(one, TWO, proxy.address());
@@ -237,23 +228,20 @@ public abstract class NetworkTck extends NetworkFixture {
         awaitConnected(two, ONE);
         proxy.throttle(Direction.TO_TARGET, 1 << 20);
         int chunks = 400;
-        Thread transfer =
-                new Thread(() -> {
-                    Envelope chunk = envelope(ONE, TWO, Bytes.wrap(new byte[100_000]));
-                    for (int i = 0; i < chunks; i++) {
-                        await("queue capacity", () -> one.send(Channel.BULK, chunk) || !isUp(one));
-                    }
-                });
+        Thread transfer = new Thread(() -> {
+            Envelope chunk = envelope(ONE, TWO, Bytes.wrap(new byte[100_000]));
+            for (int i = 0; i < chunks; i++) {
+                await("queue capacity", () -> one.send(Channel.BULK, chunk) || !isUp(one));
+            }
+        });
         transfer.start();
         await("the transfer to start", () -> bulk.get() > 0);
         for (int i = 0; i < 20; i++) {
             String text = "round " + i;
-            await(
-                    text,
-                    () -> {
-                        one.send(Channel.MESSAGES, envelope(ONE, TWO, text));
-                        return atOne.contains(text);
-                    });
+            await(text, () -> {
+                one.send(Channel.MESSAGES, envelope(ONE, TWO, text));
+                return atOne.contains(text);
+            });
         }
         assertThat(bulk.get()).as("most of the transfer is still to come").isLessThan(chunks / 2);
         await("chunks to wait in the queue", () -> link(one, TWO).queued() > 0);
@@ -270,25 +258,23 @@ public abstract class NetworkTck extends NetworkFixture {
     }
 
     @Test
-    void aNameIsLookedUpAgainAtEachConnection(@TempDir Path directory)
-            throws IOException, InterruptedException {
+    void aNameIsLookedUpAgainAtEachConnection(@TempDir Path directory) throws IOException, InterruptedException {
         Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
-        Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-Djdk.net.hosts.file=" + hosts,
-                                "-Dsun.net.inetaddr.ttl=0",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                MovedName.class.getName(),
-                                provider().getClass().getName(),
-                                hosts.toString(),
-                                // Underscores are not valid in DNS host names, but containers use
-                                // them.
-                                runsOptionalChecks() ? "my_peer.test" : "peer.test")
-                        .redirectErrorStream(true)
-                        .start();
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djdk.net.hosts.file=" + hosts,
+                        "-Dsun.net.inetaddr.ttl=0",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        MovedName.class.getName(),
+                        provider().getClass().getName(),
+                        hosts.toString(),
+                        // Underscores are not valid in DNS host names, but containers use
+                        // them.
+                        runsOptionalChecks() ? "my_peer.test" : "peer.test")
+                .redirectErrorStream(true)
+                .start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(output).contains(MovedName.DONE);
         assertThat(process.waitFor()).isZero();
@@ -298,7 +284,8 @@ public abstract class NetworkTck extends NetworkFixture {
     void theRoundTripIsMeasured() {
         Transport one = startOne();
         await("a measurement, by Link.answered", () -> link(one, TWO).roundTripNanos() > 0);
-        assertThat(link(one, TWO).roundTripNanos()).isLessThan(Duration.ofSeconds(30).toNanos());
+        assertThat(link(one, TWO).roundTripNanos())
+                .isLessThan(Duration.ofSeconds(30).toNanos());
         proxy.delay(Direction.TO_TARGET, Duration.ofMillis(150));
         await(
                 "the delay to be seen",
@@ -315,13 +302,10 @@ public abstract class NetworkTck extends NetworkFixture {
         proxy.cut(Direction.TO_TARGET);
         Bytes payload = Bytes.wrap(new byte[1_000]);
         AtomicLong taken = new AtomicLong();
-        await(
-                "more than one envelope to wait",
-                () -> {
-                    taken.addAndGet(
-                            one.send(Channel.MESSAGES, envelope(ONE, TWO, payload)) ? 1 : 0);
-                    return link(one, TWO).queued() > 1;
-                });
+        await("more than one envelope to wait", () -> {
+            taken.addAndGet(one.send(Channel.MESSAGES, envelope(ONE, TWO, payload)) ? 1 : 0);
+            return link(one, TWO).queued() > 1;
+        });
         proxy.heal();
         await("all to leave", () -> link(one, TWO).sent() == taken.get());
         PeerLink after = link(one, TWO);
@@ -344,12 +328,10 @@ public abstract class NetworkTck extends NetworkFixture {
                 "the transport does not compress by zstd");
         Transport one = startOne("compression", "zstd");
         Bytes payload = Bytes.utf8("again and ".repeat(1_000));
-        await(
-                "ten batches",
-                () -> {
-                    one.send(Channel.BULK, envelope(ONE, TWO, payload));
-                    return link(one, TWO).batches() > 10 && link(one, TWO).encodedBytes() > 100_000;
-                });
+        await("ten batches", () -> {
+            one.send(Channel.BULK, envelope(ONE, TWO, payload));
+            return link(one, TWO).batches() > 10 && link(one, TWO).encodedBytes() > 100_000;
+        });
         assertThat(link(one, TWO).compressionRatio()).isBetween(0.0001, 0.2);
         await("it to arrive", () -> atTwo.all.stream().anyMatch(e -> e.payload().equals(payload)));
     }
@@ -357,11 +339,7 @@ public abstract class NetworkTck extends NetworkFixture {
     @Test
     void nodesThatGatherDifferentlyUnderstandEachOther() {
         Transport one = startOne("batch_bytes_max", "4MiB");
-        Transport three =
-                rig.start(
-                        THREE,
-                        new TransportRig.Arrivals(),
-                        with(PATIENT, "batch_bytes_max", "1KiB"));
+        Transport three = rig.start(THREE, new TransportRig.Arrivals(), with(PATIENT, "batch_bytes_max", "1KiB"));
         point(three, TWO, two.address());
         awaitConnected(one, TWO);
         awaitConnected(three, TWO);
@@ -382,35 +360,29 @@ public abstract class NetworkTck extends NetworkFixture {
         CountDownLatch blocked = new CountDownLatch(1);
         TransportRig.Arrivals fromThree = new TransportRig.Arrivals();
         two.unlisten(0);
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    if (envelope.from().equals(THREE)) {
-                        fromThree.onEnvelope(channel, envelope);
-                        return;
-                    }
-                    blocked.countDown();
-                    try {
-                        mayGoOn.await();
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        two.listen(0, (channel, envelope) -> {
+            if (envelope.from().equals(THREE)) {
+                fromThree.onEnvelope(channel, envelope);
+                return;
+            }
+            blocked.countDown();
+            try {
+                mayGoOn.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         Transport one = startOne();
         Transport three = rig.start(THREE, new TransportRig.Arrivals(), PATIENT);
         point(three, TWO, two.address());
-        await(
-                "the listener to block",
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
-                    return blocked.getCount() == 0;
-                });
-        await(
-                "what node 3 sends",
-                () -> {
-                    three.send(Channel.MESSAGES, envelope(THREE, TWO, "y"));
-                    return fromThree.contains("y");
-                });
+        await("the listener to block", () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
+            return blocked.getCount() == 0;
+        });
+        await("what node 3 sends", () -> {
+            three.send(Channel.MESSAGES, envelope(THREE, TWO, "y"));
+            return fromThree.contains("y");
+        });
         mayGoOn.countDown();
     }
 
@@ -435,22 +407,18 @@ public abstract class NetworkTck extends NetworkFixture {
         CountDownLatch interrupted = new CountDownLatch(1);
         Transport one = startOne();
         two.unlisten(0);
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    blocked.countDown();
-                    try {
-                        new CountDownLatch(1).await();
-                    } catch (InterruptedException e) {
-                        interrupted.countDown();
-                    }
-                });
-        await(
-                "the listener to block",
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
-                    return blocked.getCount() == 0;
-                });
+        two.listen(0, (channel, envelope) -> {
+            blocked.countDown();
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                interrupted.countDown();
+            }
+        });
+        await("the listener to block", () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
+            return blocked.getCount() == 0;
+        });
         String address = two.address();
         proxy.cut();
         one.close();

@@ -34,15 +34,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The conformance kit for transports with TLS: which peers they accept, and which they refuse.
- * Extend this class, name the provider, and run it as a test.
+ * The conformance kit for transports with TLS: which peers they accept, and which they refuse. Extend this class, name
+ * the provider, and run it as a test.
  *
  * <p>The transport has the settings that all transports between processes have.
  */
 @Timeout(120)
 public abstract class TlsTck {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     /** Creates the transports of a test, and closes them after it. */
     @SuppressWarnings("this-escape")
@@ -61,21 +62,19 @@ public abstract class TlsTck {
     protected abstract TransportProvider provider();
 
     /**
-     * Whether to run the optional checks too: the wording of errors and link problems. The default
-     * is false, since a correct implementation need not pass them.
+     * Whether to run the optional checks too: the wording of errors and link problems. The default is false, since a
+     * correct implementation need not pass them.
      */
     protected boolean runsOptionalChecks() {
         return false;
     }
 
     /**
-     * Calls node {@code to} with the certificate of {@code issuedTo}, claiming to be {@code
-     * claimed}.
+     * Calls node {@code to} with the certificate of {@code issuedTo}, claiming to be {@code claimed}.
      *
      * @return why the call was refused; empty if it was not
      */
-    protected abstract String refusal(
-            String address, Issued issued, NodeId issuedTo, NodeId claimed, NodeId to);
+    protected abstract String refusal(String address, Issued issued, NodeId issuedTo, NodeId claimed, NodeId to);
 
     @BeforeEach
     void writeTrust() {
@@ -122,15 +121,14 @@ public abstract class TlsTck {
     @Test
     void oneConfigServesAllNodesThatPutTheirNumberIntoThePath() {
         issue(authority, "node-1", ONE);
-        Map<String, String> settings =
-                with(
-                        PATIENT,
-                        "tls_certificate",
-                        directory.resolve("node-{node}.crt").toString(),
-                        "tls_key",
-                        directory.resolve("node-{node}.key").toString(),
-                        "tls_trust",
-                        trust.toString());
+        Map<String, String> settings = with(
+                PATIENT,
+                "tls_certificate",
+                directory.resolve("node-{node}.crt").toString(),
+                "tls_key",
+                directory.resolve("node-{node}.key").toString(),
+                "tls_trust",
+                trust.toString());
         Transport one = rig.start(ONE, new TransportRig.Arrivals(), settings);
         Transport two = start(TWO, atTwo);
         point(one, TWO, two.address());
@@ -142,10 +140,7 @@ public abstract class TlsTck {
     void aNodeWithTheCertificateOfAnotherIsRefused() {
         Transport two = start(TWO, atTwo);
         Issued three = issue(authority, "three", THREE);
-        assertProblem(
-                refusal(two.address(), three, THREE, ONE, TWO),
-                "quorate://rig/node/1",
-                "quorate://rig/node/3");
+        assertProblem(refusal(two.address(), three, THREE, ONE, TWO), "quorate://rig/node/1", "quorate://rig/node/3");
         assertThat(atTwo.all).isEmpty();
         assertThat(refusal(two.address(), three, THREE, THREE, TWO)).isEmpty();
     }
@@ -165,15 +160,13 @@ public abstract class TlsTck {
     void aCertificateOfAStrangersAuthorityIsRefused() {
         CertificateAuthority stranger = new CertificateAuthority("test");
         Path strange = stranger.writeTo(directory.resolve("strange.crt"));
-        Transport one =
-                rig.start(
-                        ONE,
-                        new TransportRig.Arrivals(),
-                        tls(issue(stranger, "one", ONE), strange));
+        Transport one = rig.start(ONE, new TransportRig.Arrivals(), tls(issue(stranger, "one", ONE), strange));
         Transport two = start(TWO, atTwo);
         point(one, TWO, two.address());
         point(two, ONE, one.address());
-        await("both to fail", () -> !problem(one, TWO).isEmpty() && !problem(two, ONE).isEmpty());
+        await(
+                "both to fail",
+                () -> !problem(one, TWO).isEmpty() && !problem(two, ONE).isEmpty());
         assertThat(link(one, TWO).connects() + link(two, ONE).connects()).isZero();
     }
 
@@ -183,7 +176,9 @@ public abstract class TlsTck {
         Transport two = start(TWO, atTwo);
         point(one, TWO, two.address());
         point(two, ONE, one.address());
-        await("both to fail", () -> !problem(one, TWO).isEmpty() && !problem(two, ONE).isEmpty());
+        await(
+                "both to fail",
+                () -> !problem(one, TWO).isEmpty() && !problem(two, ONE).isEmpty());
         assertThat(link(one, TWO).connects() + link(two, ONE).connects()).isZero();
     }
 
@@ -203,10 +198,7 @@ public abstract class TlsTck {
             // Node 3 has only the new files, so it can connect only once node 2 has reloaded its
             // own.
             Transport three =
-                    rig.start(
-                            THREE,
-                            new TransportRig.Arrivals(),
-                            tls(issue(next, "three", THREE), nextTrust));
+                    rig.start(THREE, new TransportRig.Arrivals(), tls(issue(next, "three", THREE), nextTrust));
             point(three, TWO, two.address());
             awaitConnected(three, TWO);
             proxy.reset();
@@ -224,20 +216,13 @@ public abstract class TlsTck {
             // Node 1 keeps its old certificate, and trusts both authorities.
             Path both = directory.resolve("both.crt");
             Files.writeString(both, Files.readString(trust) + Files.readString(nextTrust));
-            Transport one =
-                    rig.start(
-                            ONE,
-                            new TransportRig.Arrivals(),
-                            tls(issue(authority, "stays", ONE), both));
+            Transport one = rig.start(ONE, new TransportRig.Arrivals(), tls(issue(authority, "stays", ONE), both));
             point(one, TWO, proxy.address());
             sendUntilItArrives(one, TWO, "old", atTwo);
             issue(next, "node-" + TWO, TWO);
             Files.copy(nextTrust, trust, StandardCopyOption.REPLACE_EXISTING);
             Transport three =
-                    rig.start(
-                            THREE,
-                            new TransportRig.Arrivals(),
-                            tls(issue(next, "three", THREE), nextTrust));
+                    rig.start(THREE, new TransportRig.Arrivals(), tls(issue(next, "three", THREE), nextTrust));
             point(three, TWO, two.address());
             awaitConnected(three, TWO);
             proxy.reset();
@@ -276,8 +261,7 @@ public abstract class TlsTck {
         assertInvalid(tls(one, missing), missing.toString());
         assertInvalid(tls(one, empty), empty + " holds no certificate");
         assertInvalid(tls(authority.issue(directory, "nobody"), trust), "names no node");
-        assertInvalid(
-                with(PATIENT, "tls_certificate", one.certificate().toString()), "takes all three");
+        assertInvalid(with(PATIENT, "tls_certificate", one.certificate().toString()), "takes all three");
     }
 
     private void assertInvalid(Map<String, String> settings, String... parts) {
@@ -287,8 +271,8 @@ public abstract class TlsTck {
     }
 
     /**
-     * Asserts that there is a problem. If {@link #runsOptionalChecks} is true, its text must also
-     * contain all of {@code parts}.
+     * Asserts that there is a problem. If {@link #runsOptionalChecks} is true, its text must also contain all of
+     * {@code parts}.
      */
     private void assertProblem(String problem, String... parts) {
         assertThat(problem).isNotEmpty();
@@ -302,14 +286,12 @@ public abstract class TlsTck {
         Transport open = rig.create(handshake(ONE), "0.0.0.0:0", PATIENT);
         assertThatThrownBy(open::start)
                 .isInstanceOf(ConsensusException.class)
-                .satisfies(e ->
-                        assertProblem(
-                                String.valueOf(e.getMessage()), "0.0.0.0", "insecure = true"));
-        Transport bound =
-                rig.create(handshake(ONE), "localhost:0", with(PATIENT, "bind", "0.0.0.0"));
+                .satisfies(e -> assertProblem(String.valueOf(e.getMessage()), "0.0.0.0", "insecure = true"));
+        Transport bound = rig.create(handshake(ONE), "localhost:0", with(PATIENT, "bind", "0.0.0.0"));
         assertThatThrownBy(bound::start)
                 .satisfies(e -> assertProblem(String.valueOf(e.getMessage()), "insecure = true"));
-        rig.create(handshake(ONE), "0.0.0.0:0", with(PATIENT, "insecure", "true")).start();
+        rig.create(handshake(ONE), "0.0.0.0:0", with(PATIENT, "insecure", "true"))
+                .start();
         Map<String, String> tls = tls(issue(authority, "one", ONE), trust);
         rig.create(handshake(ONE), "localhost:0", with(tls, "bind", "0.0.0.0")).start();
     }
@@ -317,11 +299,7 @@ public abstract class TlsTck {
     /** Certificates are for localhost and its addresses, which do not include 127.0.0.2. */
     @Test
     void aCertificateForAnotherHostIsRefusedUnlessNamesDoNotMatter() {
-        Transport two =
-                rig.start(
-                        TWO,
-                        atTwo,
-                        with(tls(issue(authority, "node-2", TWO), trust), "bind", "127.0.0.2"));
+        Transport two = rig.start(TWO, atTwo, with(tls(issue(authority, "node-2", TWO), trust), "bind", "127.0.0.2"));
         String elsewhere = two.address().replace("localhost", "127.0.0.2");
         Transport one = start(ONE, new TransportRig.Arrivals());
         point(one, TWO, elsewhere);
@@ -329,14 +307,10 @@ public abstract class TlsTck {
         assertProblem(problem(one, TWO), "127.0.0.2");
         assertThat(link(one, TWO).connects()).isZero();
         one.close();
-        Transport lax =
-                rig.start(
-                        ONE,
-                        new TransportRig.Arrivals(),
-                        with(
-                                tls(issue(authority, "node-1", ONE), trust),
-                                "tls_host_name",
-                                "false"));
+        Transport lax = rig.start(
+                ONE,
+                new TransportRig.Arrivals(),
+                with(tls(issue(authority, "node-1", ONE), trust), "tls_host_name", "false"));
         point(lax, TWO, elsewhere);
         sendUntilItArrives(lax, TWO, "hello", atTwo);
     }

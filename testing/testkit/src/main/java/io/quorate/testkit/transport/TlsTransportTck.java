@@ -8,14 +8,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The conformance kit for transports, with TLS and compression on. Extend this class, name the
- * provider, and run it as a test.
+ * The conformance kit for transports, with TLS and compression on. Extend this class, name the provider, and run it as
+ * a test.
  *
  * <p>The transport has the settings that all transports between processes have.
  */
 public abstract class TlsTransportTck extends TransportTck {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
+
     private CertificateAuthority authority;
     private Path trust;
 
@@ -28,11 +30,8 @@ public abstract class TlsTransportTck extends TransportTck {
     @Override
     protected Map<String, String> settings(Handshake handshake) {
         String cluster = handshake.cluster().name();
-        CertificateAuthority.Issued issued =
-                authority.issue(
-                        directory,
-                        cluster + "-" + handshake.node(),
-                        "quorate://" + cluster + "/node/" + handshake.node());
+        CertificateAuthority.Issued issued = authority.issue(
+                directory, cluster + "-" + handshake.node(), "quorate://" + cluster + "/node/" + handshake.node());
         return Map.of(
                 "tls_certificate",
                 issued.certificate().toString(),

@@ -67,25 +67,21 @@ abstract class TransportDeliveryTck extends TransportFixture {
             ThreadLocal<Boolean> busy = ThreadLocal.withInitial(() -> false);
             Envelope answer = envelope(self, other, "again");
             ends[end] = create(handshake(self));
-            ends[end].listen(
-                    0,
-                    EnvelopeListener.prompt((channel, envelope) -> {
-                        within.addAndGet(busy.get() ? 1 : 0);
-                        busy.set(true);
-                        if (answers.incrementAndGet() < rounds) {
-                            ends[mine].send(channel, answer);
-                        }
-                        busy.set(false);
-                    }));
+            ends[end].listen(0, EnvelopeListener.prompt((channel, envelope) -> {
+                within.addAndGet(busy.get() ? 1 : 0);
+                busy.set(true);
+                if (answers.incrementAndGet() < rounds) {
+                    ends[mine].send(channel, answer);
+                }
+                busy.set(false);
+            }));
             ends[end].start();
         }
         introduce(ends);
-        await(
-                "an envelope to arrive",
-                () -> {
-                    ends[0].send(Channel.MESSAGES, envelope(ONE, TWO, "first"));
-                    return answers.get() > 0;
-                });
+        await("an envelope to arrive", () -> {
+            ends[0].send(Channel.MESSAGES, envelope(ONE, TWO, "first"));
+            return answers.get() > 0;
+        });
         while (answers.get() < rounds) {
             int before = answers.get();
             await("answers to answers", () -> answers.get() > before || before >= rounds);
@@ -102,14 +98,12 @@ abstract class TransportDeliveryTck extends TransportFixture {
         sendUntilItArrives(one, Channel.MESSAGES, envelope(ONE, TWO, "hello"), atTwo);
         byte[] mine = {1, 2, 3};
         Bytes expected = Bytes.copyOf(mine);
-        await(
-                "an envelope to arrive",
-                () -> {
-                    byte[] used = mine.clone();
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, Bytes.wrap(used)));
-                    await("it to leave", () -> link(one, TWO).queued() == 0);
-                    return atTwo.all.stream().anyMatch(e -> e.payload().equals(expected));
-                });
+        await("an envelope to arrive", () -> {
+            byte[] used = mine.clone();
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, Bytes.wrap(used)));
+            await("it to leave", () -> link(one, TWO).queued() == 0);
+            return atTwo.all.stream().anyMatch(e -> e.payload().equals(expected));
+        });
         Envelope arrived = atTwo.all.get(atTwo.all.size() - 1);
         assertThat(arrived.payload().asByteBuffer().isReadOnly()).isTrue();
     }
@@ -123,29 +117,24 @@ abstract class TransportDeliveryTck extends TransportFixture {
         Transport one = create(handshake(ONE));
         Transport two = create(handshake(TWO));
         AtomicBoolean onSender = new AtomicBoolean();
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    onSender.compareAndSet(false, Thread.currentThread() == sender);
-                    nested.compareAndSet(false, depth.incrementAndGet() > 1);
-                    if (count.incrementAndGet() < 100) {
-                        two.send(Channel.MESSAGES, envelope(TWO, ONE, "ping"));
-                    }
-                    depth.decrementAndGet();
-                });
-        one.listen(
-                0, (channel, envelope) -> one.send(Channel.MESSAGES, envelope(ONE, TWO, "pong")));
+        two.listen(0, (channel, envelope) -> {
+            onSender.compareAndSet(false, Thread.currentThread() == sender);
+            nested.compareAndSet(false, depth.incrementAndGet() > 1);
+            if (count.incrementAndGet() < 100) {
+                two.send(Channel.MESSAGES, envelope(TWO, ONE, "ping"));
+            }
+            depth.decrementAndGet();
+        });
+        one.listen(0, (channel, envelope) -> one.send(Channel.MESSAGES, envelope(ONE, TWO, "pong")));
         one.start();
         two.start();
         introduce(one, two);
-        await(
-                "a hundred rounds",
-                () -> {
-                    if (count.get() == 0) {
-                        one.send(Channel.MESSAGES, envelope(ONE, TWO, "first"));
-                    }
-                    return count.get() >= 50;
-                });
+        await("a hundred rounds", () -> {
+            if (count.get() == 0) {
+                one.send(Channel.MESSAGES, envelope(ONE, TWO, "first"));
+            }
+            return count.get() >= 50;
+        });
         assertThat(onSender).isFalse();
         assertThat(nested).isFalse();
     }
@@ -157,22 +146,18 @@ abstract class TransportDeliveryTck extends TransportFixture {
         AtomicInteger count = new AtomicInteger();
         Transport one = started(ONE, new Arrivals());
         Transport two = create(handshake(TWO));
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    together.compareAndSet(false, inside.incrementAndGet() > 1);
-                    Thread.onSpinWait();
-                    count.incrementAndGet();
-                    inside.decrementAndGet();
-                });
+        two.listen(0, (channel, envelope) -> {
+            together.compareAndSet(false, inside.incrementAndGet() > 1);
+            Thread.onSpinWait();
+            count.incrementAndGet();
+            inside.decrementAndGet();
+        });
         two.start();
         introduce(one, two);
-        await(
-                "a thousand envelopes",
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
-                    return count.get() >= 1_000;
-                });
+        await("a thousand envelopes", () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
+            return count.get() >= 1_000;
+        });
         assertThat(together).isFalse();
     }
 
@@ -184,12 +169,10 @@ abstract class TransportDeliveryTck extends TransportFixture {
         introduce(one, two);
         sendUntilItArrives(one, Channel.MESSAGES, envelope(ONE, TWO, "a"), atTwo);
         Envelope forNobody = new Envelope(CLUSTER, 9, 0, ONE, TWO, 0, Bytes.utf8("for nobody"));
-        await(
-                "the drop to be counted",
-                () -> {
-                    one.send(Channel.MESSAGES, forNobody);
-                    return link(two, ONE).dropped() > 0;
-                });
+        await("the drop to be counted", () -> {
+            one.send(Channel.MESSAGES, forNobody);
+            return link(two, ONE).dropped() > 0;
+        });
         sendUntilItArrives(one, Channel.MESSAGES, envelope(ONE, TWO, "b"), atTwo);
         assertThat(atTwo.contains("for nobody")).isFalse();
     }
@@ -201,25 +184,23 @@ abstract class TransportDeliveryTck extends TransportFixture {
         AtomicInteger calls = new AtomicInteger();
         Transport one = started(ONE, new Arrivals());
         Transport two = create(handshake(TWO));
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    calls.incrementAndGet();
-                    inside.countDown();
-                    awaitQuietly(mayLeave);
-                });
+        two.listen(0, (channel, envelope) -> {
+            calls.incrementAndGet();
+            inside.countDown();
+            awaitQuietly(mayLeave);
+        });
         two.start();
         introduce(one, two);
-        await(
-                "a call",
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
-                    return inside.getCount() == 0;
-                });
+        await("a call", () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
+            return inside.getCount() == 0;
+        });
         Thread ender = new Thread(() -> two.unlisten(0));
         ender.start();
         ender.join(50);
-        assertThat(ender.isAlive()).as("unlisten waits for the call in progress").isTrue();
+        assertThat(ender.isAlive())
+                .as("unlisten waits for the call in progress")
+                .isTrue();
         mayLeave.countDown();
         ender.join();
         int before = calls.get();
@@ -237,28 +218,23 @@ abstract class TransportDeliveryTck extends TransportFixture {
         AtomicInteger calls = new AtomicInteger();
         Transport one = started(ONE, new Arrivals());
         Transport two = create(handshake(TWO));
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    calls.incrementAndGet();
-                    throw new IllegalStateException("on purpose");
-                });
+        two.listen(0, (channel, envelope) -> {
+            calls.incrementAndGet();
+            throw new IllegalStateException("on purpose");
+        });
         two.start();
         introduce(one, two);
-        await(
-                "several deliveries",
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
-                    return calls.get() >= 3;
-                });
+        await("several deliveries", () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
+            return calls.get() >= 3;
+        });
     }
 
     @Test
     void aGroupHasOneListener() {
         Transport one = create(handshake(ONE));
         one.listen(0, new Arrivals());
-        assertThatThrownBy(() -> one.listen(0, new Arrivals()))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> one.listen(0, new Arrivals())).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
@@ -266,20 +242,16 @@ abstract class TransportDeliveryTck extends TransportFixture {
         AtomicInteger calls = new AtomicInteger();
         Transport one = started(ONE, new Arrivals());
         Transport two = create(handshake(TWO));
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    two.unlisten(0);
-                    calls.incrementAndGet();
-                });
+        two.listen(0, (channel, envelope) -> {
+            two.unlisten(0);
+            calls.incrementAndGet();
+        });
         two.start();
         introduce(one, two);
-        await(
-                "the call to end",
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
-                    return calls.get() == 1;
-                });
+        await("the call to end", () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
+            return calls.get() == 1;
+        });
         Arrivals again = new Arrivals();
         two.listen(0, again);
         sendUntilItArrives(one, Channel.MESSAGES, envelope(ONE, TWO, "again"), again);
@@ -296,8 +268,7 @@ abstract class TransportDeliveryTck extends TransportFixture {
         two.listen(group, high);
         introduce(one, two);
         Envelope least = new Envelope(CLUSTER, 0, 0, ONE, TWO, 0, Bytes.EMPTY);
-        Envelope most =
-                new Envelope(CLUSTER, group, Integer.MAX_VALUE, ONE, TWO, 255, Bytes.utf8("x"));
+        Envelope most = new Envelope(CLUSTER, group, Integer.MAX_VALUE, ONE, TWO, 255, Bytes.utf8("x"));
         sendUntilItArrives(one, Channel.MESSAGES, least, low);
         sendUntilItArrives(one, Channel.MESSAGES, most, high);
         assertThat(low.all).containsOnly(least);
@@ -314,16 +285,15 @@ abstract class TransportDeliveryTck extends TransportFixture {
         List<Thread> senders = new ArrayList<>();
         for (int sender = 0; sender < 4; sender++) {
             byte fill = (byte) sender;
-            senders.add(
-                    new Thread(() -> {
-                        for (int i = 0; i < 200; i++) {
-                            byte[] bytes = new byte[i * 5];
-                            Arrays.fill(bytes, fill);
-                            Envelope next = envelope(ONE, TWO, Bytes.wrap(bytes));
-                            sent.add(next);
-                            await("queue capacity", () -> one.send(Channel.MESSAGES, next));
-                        }
-                    }));
+            senders.add(new Thread(() -> {
+                for (int i = 0; i < 200; i++) {
+                    byte[] bytes = new byte[i * 5];
+                    Arrays.fill(bytes, fill);
+                    Envelope next = envelope(ONE, TWO, Bytes.wrap(bytes));
+                    sent.add(next);
+                    await("queue capacity", () -> one.send(Channel.MESSAGES, next));
+                }
+            }));
         }
         senders.forEach(Thread::start);
         for (Thread sender : senders) {
@@ -342,14 +312,12 @@ abstract class TransportDeliveryTck extends TransportFixture {
         introduce(one, two);
         int max = LIMITS.payloadBytesMax();
         assertThat(one.payloadBytesMax()).isEqualTo(max);
-        sendUntilItArrives(
-                one, Channel.BULK, envelope(ONE, TWO, Bytes.wrap(new byte[max - 1])), atTwo);
+        sendUntilItArrives(one, Channel.BULK, envelope(ONE, TWO, Bytes.wrap(new byte[max - 1])), atTwo);
         sendUntilItArrives(one, Channel.BULK, envelope(ONE, TWO, Bytes.wrap(new byte[max])), atTwo);
         sendUntilItArrives(one, Channel.BULK, envelope(ONE, TWO, Bytes.EMPTY), atTwo);
         int carried = one.carriedBytesMax();
         assertThat(carried).isGreaterThanOrEqualTo(max);
-        Bytes beyondQueue =
-                Bytes.wrap(new byte[(int) Math.min(carried, LIMITS.queueBytesMax() + 1)]);
+        Bytes beyondQueue = Bytes.wrap(new byte[(int) Math.min(carried, LIMITS.queueBytesMax() + 1)]);
         sendUntilItArrives(one, Channel.BULK, envelope(ONE, TWO, beyondQueue), atTwo);
         Envelope tooLarge = envelope(ONE, TWO, Bytes.wrap(new byte[carried + 1]));
         assertThatThrownBy(() -> one.send(Channel.BULK, tooLarge))
@@ -366,33 +334,27 @@ abstract class TransportDeliveryTck extends TransportFixture {
         AtomicBoolean urgent = new AtomicBoolean();
         Transport one = started(ONE, new Arrivals());
         Transport two = create(handshake(TWO));
-        two.listen(
-                0,
-                (channel, envelope) -> {
-                    if (channel == Channel.BULK) {
-                        bulk.incrementAndGet();
-                        awaitQuietly(mayRead);
-                    } else {
-                        urgent.set(true);
-                    }
-                });
+        two.listen(0, (channel, envelope) -> {
+            if (channel == Channel.BULK) {
+                bulk.incrementAndGet();
+                awaitQuietly(mayRead);
+            } else {
+                urgent.set(true);
+            }
+        });
         two.start();
         Transport three = started(THREE, atThree);
         introduce(one, two, three);
         try {
             Envelope large = envelope(ONE, TWO, noise(50_000));
-            await(
-                    "a full queue",
-                    () -> {
-                        boolean taken = one.send(Channel.BULK, large);
-                        return !taken && bulk.get() > 0 && link(one, TWO).dropped() > 0;
-                    });
-            await(
-                    "an urgent message past the full queue",
-                    () -> {
-                        one.send(Channel.MESSAGES, envelope(ONE, TWO, "urgent"));
-                        return urgent.get();
-                    });
+            await("a full queue", () -> {
+                boolean taken = one.send(Channel.BULK, large);
+                return !taken && bulk.get() > 0 && link(one, TWO).dropped() > 0;
+            });
+            await("an urgent message past the full queue", () -> {
+                one.send(Channel.MESSAGES, envelope(ONE, TWO, "urgent"));
+                return urgent.get();
+            });
             sendUntilItArrives(one, Channel.BULK, envelope(ONE, THREE, "aside"), atThree);
         } finally {
             mayRead.countDown();

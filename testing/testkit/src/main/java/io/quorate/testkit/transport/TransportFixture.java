@@ -33,8 +33,8 @@ abstract class TransportFixture {
     protected abstract TransportProvider provider();
 
     /**
-     * Whether to run the optional checks too: that errors and link problems name the values
-     * involved. The default is false, since a correct implementation need not pass them.
+     * Whether to run the optional checks too: that errors and link problems name the values involved. The default is
+     * false, since a correct implementation need not pass them.
      */
     protected boolean runsOptionalChecks() {
         return false;
@@ -45,10 +45,7 @@ abstract class TransportFixture {
         return Map.of();
     }
 
-    /**
-     * The address at which a node listens, with port 0 or a unique name. Called once for each node
-     * of a test.
-     */
+    /** The address at which a node listens, with port 0 or a unique name. Called once for each node of a test. */
     protected abstract String listenAddress(int node);
 
     @AfterEach
@@ -61,15 +58,9 @@ abstract class TransportFixture {
     }
 
     final Transport create(Handshake handshake, String address) {
-        Transport transport =
-                provider()
-                        .create(
-                                new TransportContext(
-                                        handshake,
-                                        address,
-                                        List.of(),
-                                        LIMITS,
-                                        Settings.of(provider(), settings(handshake))));
+        Transport transport = provider()
+                .create(new TransportContext(
+                        handshake, address, List.of(), LIMITS, Settings.of(provider(), settings(handshake))));
         open.add(transport);
         return transport;
     }
@@ -102,21 +93,17 @@ abstract class TransportFixture {
     }
 
     /** Repeats an envelope until it arrives: connecting takes time, and envelopes may get lost. */
-    static void sendUntilItArrives(
-            Transport from, Channel channel, Envelope envelope, Arrivals at) {
-        await(
-                "an envelope to arrive",
-                () -> {
-                    from.send(channel, envelope);
-                    return at.all.stream().anyMatch(e -> e.payload().equals(envelope.payload()));
-                });
+    static void sendUntilItArrives(Transport from, Channel channel, Envelope envelope, Arrivals at) {
+        await("an envelope to arrive", () -> {
+            from.send(channel, envelope);
+            return at.all.stream().anyMatch(e -> e.payload().equals(envelope.payload()));
+        });
     }
 
     static void awaitQuietly(CountDownLatch latch) {
         try {
             if (!latch.await(30, TimeUnit.SECONDS)) {
-                throw new AssertionError(
-                        "timed out after 30 s waiting for the test to release the listener");
+                throw new AssertionError("timed out after 30 s waiting for the test to release the listener");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -24,9 +24,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests how a transport connects to, refuses and removes peers, and follows their address changes.
- */
+/** Tests how a transport connects to, refuses and removes peers, and follows their address changes. */
 abstract class TransportPeerTck extends TransportDeliveryTck {
 
     @Test
@@ -47,40 +45,23 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
     void aNodeOfAnotherClusterEngineOrVersionIsRefusedAndBothValuesAreNamed() {
         Handshake mine = handshake(ONE);
         assertRefused(
-                new Handshake(
-                        new ClusterId("other"),
-                        TWO,
-                        mine.incarnation(),
-                        "kit",
-                        1,
-                        mine.payloadBytesMax()),
+                new Handshake(new ClusterId("other"), TWO, mine.incarnation(), "kit", 1, mine.payloadBytesMax()),
                 CLUSTER.name(),
                 "other");
         assertRefused(
-                new Handshake(
-                        CLUSTER, TWO, mine.incarnation(), "nosuch", 1, mine.payloadBytesMax()),
-                "kit",
-                "nosuch");
-        assertRefused(
-                new Handshake(CLUSTER, TWO, mine.incarnation(), "kit", 77, mine.payloadBytesMax()),
-                "1",
-                "77");
-        assertRefused(
-                new Handshake(CLUSTER, THREE, mine.incarnation(), "kit", 1, mine.payloadBytesMax()),
-                "2",
-                "3");
+                new Handshake(CLUSTER, TWO, mine.incarnation(), "nosuch", 1, mine.payloadBytesMax()), "kit", "nosuch");
+        assertRefused(new Handshake(CLUSTER, TWO, mine.incarnation(), "kit", 77, mine.payloadBytesMax()), "1", "77");
+        assertRefused(new Handshake(CLUSTER, THREE, mine.incarnation(), "kit", 1, mine.payloadBytesMax()), "2", "3");
     }
 
     /**
-     * Whether the link reports a problem. If {@code runsOptionalChecks()} is true, the problem's
-     * text must also name both values.
+     * Whether the link reports a problem. If {@code runsOptionalChecks()} is true, the problem's text must also name
+     * both values.
      */
     private boolean isRefused(PeerLink link, String expected, String found) {
         return link.problem()
-                .filter(text ->
-                        !runsOptionalChecks()
-                                || (text.contains("'" + expected + "'")
-                                        && text.contains("'" + found + "'")))
+                .filter(text -> !runsOptionalChecks()
+                        || (text.contains("'" + expected + "'") && text.contains("'" + found + "'")))
                 .isPresent();
     }
 
@@ -92,12 +73,10 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
         two.start();
         one.updatePeers(List.of(Member.voter(TWO, two.address())));
         two.updatePeers(List.of(Member.voter(ONE, one.address())));
-        await(
-                "the refusal to be reported",
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "hello"));
-                    return isRefused(link(one, TWO), expected, found);
-                });
+        await("the refusal to be reported", () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "hello"));
+            return isRefused(link(one, TWO), expected, found);
+        });
         assertThat(link(one, TWO).connected()).isFalse();
         assertThat(atStranger.all).isEmpty();
         one.close();
@@ -157,12 +136,10 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
         introduce(one, two);
         Envelope large = envelope(ONE, TWO, noise(50_000));
         try {
-            await(
-                    "a full queue",
-                    () -> {
-                        boolean taken = one.send(Channel.BULK, large);
-                        return !taken && link(one, TWO).sent() > 0;
-                    });
+            await("a full queue", () -> {
+                boolean taken = one.send(Channel.BULK, large);
+                return !taken && link(one, TWO).sent() > 0;
+            });
             one.updatePeers(List.of());
             assertThat(one.links()).isEmpty();
             assertThat(one.send(Channel.BULK, large)).isFalse();
@@ -183,16 +160,12 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
         Transport one = started(ONE, new Arrivals());
         Transport two = started(TWO, atTwo);
         Transport three = started(THREE, atThree);
-        one.updatePeers(
-                List.of(Member.voter(TWO, three.address()), Member.voter(THREE, two.address())));
-        await(
-                "both to be refused",
-                () -> {
-                    one.send(Channel.MESSAGES, envelope(ONE, TWO, "astray"));
-                    one.send(Channel.MESSAGES, envelope(ONE, THREE, "astray"));
-                    return isRefused(link(one, TWO), "2", "3")
-                            && isRefused(link(one, THREE), "3", "2");
-                });
+        one.updatePeers(List.of(Member.voter(TWO, three.address()), Member.voter(THREE, two.address())));
+        await("both to be refused", () -> {
+            one.send(Channel.MESSAGES, envelope(ONE, TWO, "astray"));
+            one.send(Channel.MESSAGES, envelope(ONE, THREE, "astray"));
+            return isRefused(link(one, TWO), "2", "3") && isRefused(link(one, THREE), "3", "2");
+        });
         introduce(one, two, three);
         sendUntilItArrives(one, Channel.MESSAGES, envelope(ONE, TWO, "two"), atTwo);
         sendUntilItArrives(one, Channel.MESSAGES, envelope(ONE, THREE, "three"), atThree);
@@ -203,14 +176,11 @@ abstract class TransportPeerTck extends TransportDeliveryTck {
     void anAddressThatIsTakenIsNamed() {
         Transport one = started(ONE, new Arrivals());
         Transport two = create(handshake(TWO), one.address());
-        assertThatThrownBy(two::start)
-                .isInstanceOfSatisfying(
-                        ConsensusException.class,
-                        e -> {
-                            assertThat(e.error()).isInstanceOf(ConsensusError.Invalid.class);
-                            if (runsOptionalChecks()) {
-                                assertThat(e.error().message()).contains(one.address());
-                            }
-                        });
+        assertThatThrownBy(two::start).isInstanceOfSatisfying(ConsensusException.class, e -> {
+            assertThat(e.error()).isInstanceOf(ConsensusError.Invalid.class);
+            if (runsOptionalChecks()) {
+                assertThat(e.error().message()).contains(one.address());
+            }
+        });
     }
 }

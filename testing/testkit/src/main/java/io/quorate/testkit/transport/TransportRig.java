@@ -41,23 +41,20 @@ public final class TransportRig implements AutoCloseable {
     /** The third node. */
     public static final NodeId THREE = NodeId.of(3);
 
-    /**
-     * The limits: a payload has at most 100,000 bytes, and a queue at most 64 envelopes and 1 MiB.
-     */
+    /** The limits: a payload has at most 100,000 bytes, and a queue at most 64 envelopes and 1 MiB. */
     public static final TransportLimits LIMITS = new TransportLimits(100_000, 64, 1 << 20);
 
     /** Short timeouts, to notice a failure and to reconnect quickly. */
-    public static final Map<String, String> QUICK =
-            Map.of(
-                    "keepalive", "50ms",
-                    "keepalive_timeout", "500ms",
-                    "connect_timeout", "5s",
-                    "reconnect_min", "10ms",
-                    "reconnect_max", "100ms");
+    public static final Map<String, String> QUICK = Map.of(
+            "keepalive", "50ms",
+            "keepalive_timeout", "500ms",
+            "connect_timeout", "5s",
+            "reconnect_min", "10ms",
+            "reconnect_max", "100ms");
 
     /**
-     * Like {@link #QUICK}, but with timeouts so long that a slow machine breaks no connection. For
-     * tests that do not wait for a timeout.
+     * Like {@link #QUICK}, but with timeouts so long that a slow machine breaks no connection. For tests that do not
+     * wait for a timeout.
      */
     public static final Map<String, String> PATIENT =
             Map.copyOf(with(QUICK, "keepalive_timeout", "60s", "connect_timeout", "20s"));
@@ -96,8 +93,7 @@ public final class TransportRig implements AutoCloseable {
 
     /** The handshake of {@code node}. */
     public static Handshake handshake(NodeId node) {
-        return new Handshake(
-                CLUSTER, node, new UUID(1, node.value()), "kit", 1, LIMITS.payloadBytesMax());
+        return new Handshake(CLUSTER, node, new UUID(1, node.value()), "kit", 1, LIMITS.payloadBytesMax());
     }
 
     /** Adds settings, given as names and values in turn. */
@@ -115,17 +111,9 @@ public final class TransportRig implements AutoCloseable {
     }
 
     /** Creates a transport as {@link #create(Handshake, String, Map)} does, with initial peers. */
-    public Transport create(
-            Handshake handshake, String address, List<Member> peers, Map<String, String> settings) {
-        Transport transport =
-                provider.create(
-                        new TransportContext(
-                                handshake,
-                                address,
-                                peers,
-                                LIMITS,
-                                Settings.of(provider, settings),
-                                names));
+    public Transport create(Handshake handshake, String address, List<Member> peers, Map<String, String> settings) {
+        Transport transport = provider.create(
+                new TransportContext(handshake, address, peers, LIMITS, Settings.of(provider, settings), names));
         open.add(transport);
         return transport;
     }
@@ -185,12 +173,10 @@ public final class TransportRig implements AutoCloseable {
     /** Repeats an envelope until it arrives: connecting takes time, and envelopes may get lost. */
     public static void sendUntilItArrives(Transport from, NodeId to, String payload, Arrivals at) {
         NodeId sender = from.links().get(0).peer().equals(ONE) ? TWO : ONE;
-        await(
-                payload,
-                () -> {
-                    from.send(Channel.MESSAGES, envelope(sender, to, payload));
-                    return at.contains(payload);
-                });
+        await(payload, () -> {
+            from.send(Channel.MESSAGES, envelope(sender, to, payload));
+            return at.contains(payload);
+        });
     }
 
     @Override

@@ -15,10 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * The conformance kit for {@link Transport}. Extend this class, name the provider, and run it as a
- * test.
- */
+/** The conformance kit for {@link Transport}. Extend this class, name the provider, and run it as a test. */
 @Timeout(120)
 public abstract class TransportTck extends TransportPeerTck {
 
@@ -32,12 +29,11 @@ public abstract class TransportTck extends TransportPeerTck {
         two.listen(0, (channel, envelope) -> arrived.incrementAndGet());
         two.start();
         introduce(one, two);
-        Thread sender =
-                new Thread(() -> {
-                    while (!stop.get()) {
-                        one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
-                    }
-                });
+        Thread sender = new Thread(() -> {
+            while (!stop.get()) {
+                one.send(Channel.MESSAGES, envelope(ONE, TWO, "x"));
+            }
+        });
         sender.start();
         await("the first to arrive", () -> arrived.get() > 100);
         two.close();
@@ -51,9 +47,8 @@ public abstract class TransportTck extends TransportPeerTck {
     }
 
     /**
-     * Whether all threads that the transport started since {@code before} have exited. Only threads
-     * named after the provider count: daemon threads that a library shares between transports may
-     * stay.
+     * Whether all threads that the transport started since {@code before} have exited. Only threads named after the
+     * provider count: daemon threads that a library shares between transports may stay.
      */
     private boolean noneLeftSince(Set<Thread> before) {
         String prefix = provider().name() + "-";

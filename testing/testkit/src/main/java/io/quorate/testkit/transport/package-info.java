@@ -4,8 +4,7 @@
  * <p>Begin at {@link TransportTck}, which every transport must pass.
  *
  * <ul>
- *   <li>Between processes: {@link NetworkTck} breaks connections, and {@link HostsTck} names and
- *       addresses.
+ *   <li>Between processes: {@link NetworkTck} breaks connections, and {@link HostsTck} names and addresses.
  *   <li>With TLS: {@link TlsTransportTck}, {@link TlsTck}.
  *   <li>For tests of your own: {@link TransportRig}.
  * </ul>

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** Java reads the certificates of the authority, and accepts them. */
 class CertificateAuthorityTest {
 
-    @TempDir Path directory;
+    @TempDir
+    Path directory;
 
     private static X509Certificate read(Path file) throws Exception {
         try (InputStream in = Files.newInputStream(file)) {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
         }
     }
 
@@ -54,12 +54,10 @@ class CertificateAuthorityTest {
 
     @Test
     void theKeyBelongsToTheCertificate() throws Exception {
-        CertificateAuthority.Issued issued =
-                new CertificateAuthority("a").issue(directory, "leaf", "urn:x");
+        CertificateAuthority.Issued issued = new CertificateAuthority("a").issue(directory, "leaf", "urn:x");
         String pem = Files.readString(issued.key()).replaceAll("-----[A-Z ]+-----|\\n", "");
-        PrivateKey key =
-                KeyFactory.getInstance("EC")
-                        .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(pem)));
+        PrivateKey key = KeyFactory.getInstance("EC")
+                .generatePrivate(new PKCS8EncodedKeySpec(Base64.getDecoder().decode(pem)));
         Signature signature = Signature.getInstance("SHA256withECDSA");
         signature.initSign(key);
         signature.update((byte) 1);
@@ -73,9 +71,7 @@ class CertificateAuthorityTest {
     void anotherAuthorityDidNotSign() throws Exception {
         X509Certificate leaf =
                 read(new CertificateAuthority("same").issue(directory, "leaf").certificate());
-        X509Certificate other =
-                read(new CertificateAuthority("same").writeTo(directory.resolve("other.crt")));
-        assertThatThrownBy(() -> leaf.verify(other.getPublicKey()))
-                .isInstanceOf(SignatureException.class);
+        X509Certificate other = read(new CertificateAuthority("same").writeTo(directory.resolve("other.crt")));
+        assertThatThrownBy(() -> leaf.verify(other.getPublicKey())).isInstanceOf(SignatureException.class);
     }
 }

@@ -108,14 +108,13 @@ class TcpProxyTest {
     @Test
     void aThrottledDirectionMakesItsWriterWait() throws Exception {
         proxy.throttle(Direction.TO_TARGET, 1_000);
-        Thread writer =
-                new Thread(() -> {
-                    try {
-                        client.getOutputStream().write(new byte[16 << 20]);
-                    } catch (IOException e) {
-                        return;
-                    }
-                });
+        Thread writer = new Thread(() -> {
+            try {
+                client.getOutputStream().write(new byte[16 << 20]);
+            } catch (IOException e) {
+                return;
+            }
+        });
         writer.start();
         assertThat(server.getInputStream().readNBytes(100)).hasSize(100);
         assertThat(writer.isAlive()).as("16 MiB do not fit into buffers").isTrue();
@@ -140,14 +139,13 @@ class TcpProxyTest {
     void refusedConnectionsNeverReachTheTarget() throws IOException {
         proxy.refuse();
         // The reset may arrive before the connect call returns.
-        assertThatThrownBy(
-                        () -> {
-                            try (Socket refused = dial()) {
-                                if (refused.getInputStream().read() < 0) {
-                                    throw new IOException("the end");
-                                }
-                            }
-                        })
+        assertThatThrownBy(() -> {
+                    try (Socket refused = dial()) {
+                        if (refused.getInputStream().read() < 0) {
+                            throw new IOException("the end");
+                        }
+                    }
+                })
                 .isInstanceOf(IOException.class);
         target.setSoTimeout(50);
         assertThatThrownBy(target::accept).isInstanceOf(SocketTimeoutException.class);

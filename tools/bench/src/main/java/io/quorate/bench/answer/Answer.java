@@ -35,10 +35,7 @@ public record Answer(
 
     /** Draws the answer from the findings. */
     public static Answer of(
-            List<Candidate> candidates,
-            List<Finding> findings,
-            List<String> problems,
-            List<String> caveats) {
+            List<Candidate> candidates, List<Finding> findings, List<String> problems, List<String> caveats) {
         List<String> sentences = new ArrayList<>();
         byPair(findings).forEach(pair -> sentences.addAll(sentences(pair)));
         if (sentences.isEmpty()) {
@@ -49,23 +46,14 @@ public record Answer(
         }
         boolean isConclusive = problems.isEmpty() && findings.stream().anyMatch(Answer::canTell);
         return new Answer(
-                problems,
-                sentences,
-                findings,
-                isConclusive ? choices(candidates, findings) : List.of(),
-                caveats);
+                problems, sentences, findings, isConclusive ? choices(candidates, findings) : List.of(), caveats);
     }
 
     /** The findings about each two candidates. */
     static List<List<Finding>> byPair(List<Finding> findings) {
-        return List.copyOf(
-                findings.stream()
-                        .collect(
-                                groupingBy(
-                                        each -> List.of(each.left(), each.right()),
-                                        LinkedHashMap::new,
-                                        toList()))
-                        .values());
+        return List.copyOf(findings.stream()
+                .collect(groupingBy(each -> List.of(each.left(), each.right()), LinkedHashMap::new, toList()))
+                .values());
     }
 
     private static boolean canTell(Finding finding) {
@@ -87,37 +75,27 @@ public record Answer(
         List<String> sentences = new ArrayList<>();
         pair.stream()
                 .filter(each -> each.ratio() == null && each.better() == null)
-                .forEach(each ->
-                        sentences.add(
-                                "After " + each.condition() + ", " + each.difference() + "."));
+                .forEach(each -> sentences.add("After " + each.condition() + ", " + each.difference() + "."));
         if (pair.stream().anyMatch(each -> each.ratio() != null && !canTell(each))) {
             sentences.add("One round is too few to compare " + left + " and " + right + ".");
         }
         advantages(left, right, pair).ifPresent(sentences::add);
         advantages(right, left, pair).ifPresent(sentences::add);
-        List<String> alike =
-                Stream.of(Aspect.values())
-                        .filter(aspect -> about(aspect, pair).findAny().isPresent())
-                        .filter(aspect ->
-                                about(aspect, pair)
-                                        .allMatch(each -> canTell(each) && each.better() == null))
-                        .map(aspect -> aspect.noun)
-                        .toList();
+        List<String> alike = Stream.of(Aspect.values())
+                .filter(aspect -> about(aspect, pair).findAny().isPresent())
+                .filter(aspect -> about(aspect, pair).allMatch(each -> canTell(each) && each.better() == null))
+                .map(aspect -> aspect.noun)
+                .toList();
         if (!alike.isEmpty()) {
             sentences.add(
-                    "No difference was seen between %s and %s in %s."
-                            .formatted(left, right, listed(alike, "or")));
+                    "No difference was seen between %s and %s in %s.".formatted(left, right, listed(alike, "or")));
         }
-        List<String> noisy =
-                Stream.of(Aspect.values())
-                        .filter(aspect -> about(aspect, pair).anyMatch(Answer::isTooNoisy))
-                        .map(aspect -> aspect.noun)
-                        .toList();
+        List<String> noisy = Stream.of(Aspect.values())
+                .filter(aspect -> about(aspect, pair).anyMatch(Answer::isTooNoisy))
+                .map(aspect -> aspect.noun)
+                .toList();
         if (!noisy.isEmpty()) {
-            sentences.add(
-                    "The runs vary too much to rule out a large difference in "
-                            + listed(noisy, "or")
-                            + ".");
+            sentences.add("The runs vary too much to rule out a large difference in " + listed(noisy, "or") + ".");
         }
         return sentences;
     }
@@ -135,17 +113,16 @@ public record Answer(
         }
         return parts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "%s is better than %s at %s.".formatted(name, other, listed(parts, "and")));
+                : Optional.of("%s is better than %s at %s.".formatted(name, other, listed(parts, "and")));
     }
 
     private static List<Choice> choices(List<Candidate> all, List<Finding> findings) {
-        List<Candidate> fit = all.stream().filter(each -> !each.config().isEmpty()).toList();
+        List<Candidate> fit =
+                all.stream().filter(each -> !each.config().isEmpty()).toList();
         List<String> names = fit.stream().map(Candidate::name).toList();
-        List<Finding> among =
-                findings.stream()
-                        .filter(each -> names.contains(each.left()) && names.contains(each.right()))
-                        .toList();
+        List<Finding> among = findings.stream()
+                .filter(each -> names.contains(each.left()) && names.contains(each.right()))
+                .toList();
         if (among.isEmpty()) {
             return List.of();
         }
@@ -157,31 +134,24 @@ public record Answer(
         }
         if (strengths.isEmpty()) {
             Candidate first = fit.get(0);
-            return List.of(
-                    new Choice(
-                            "None is clearly ahead. To keep to " + first.name(), first.config()));
+            return List.of(new Choice("None is clearly ahead. To keep to " + first.name(), first.config()));
         }
         return strengths.entrySet().stream()
-                .map(each ->
-                        new Choice(
-                                "For %s, choose %s"
-                                        .formatted(
-                                                listed(each.getValue(), "and"),
-                                                each.getKey().name()),
-                                each.getKey().config()))
+                .map(each -> new Choice(
+                        "For %s, choose %s"
+                                .formatted(
+                                        listed(each.getValue(), "and"),
+                                        each.getKey().name()),
+                        each.getKey().config()))
                 .toList();
     }
 
     /** The candidates that win most often, net of their losses; none if nobody wins on balance. */
-    private static List<Candidate> bestAt(
-            Aspect aspect, List<Candidate> candidates, List<Finding> findings) {
-        Map<Integer, List<Candidate>> byScore =
-                candidates.stream()
-                        .collect(
-                                groupingBy(candidate ->
-                                        about(aspect, findings)
-                                                .mapToInt(each -> each.scoreOf(candidate.name()))
-                                                .sum()));
+    private static List<Candidate> bestAt(Aspect aspect, List<Candidate> candidates, List<Finding> findings) {
+        Map<Integer, List<Candidate>> byScore = candidates.stream()
+                .collect(groupingBy(candidate -> about(aspect, findings)
+                        .mapToInt(each -> each.scoreOf(candidate.name()))
+                        .sum()));
         return byScore.entrySet().stream()
                 .filter(each -> each.getKey() > 0)
                 .max(Map.Entry.comparingByKey())
@@ -197,10 +167,6 @@ public record Answer(
         int last = items.size() - 1;
         return last == 0
                 ? items.get(0)
-                : String.join(", ", items.subList(0, last))
-                        + " "
-                        + conjunction
-                        + " "
-                        + items.get(last);
+                : String.join(", ", items.subList(0, last)) + " " + conjunction + " " + items.get(last);
     }
 }

@@ -37,9 +37,7 @@ public final class AnswerText {
     }
 
     private static void printFindings(List<Finding> pair, PrintWriter out) {
-        Table table =
-                new Table(
-                        "", "with", pair.get(0).left(), pair.get(0).right(), "first ÷ second", "");
+        Table table = new Table("", "with", pair.get(0).left(), pair.get(0).right(), "first ÷ second", "");
         for (Finding finding : pair) {
             Ratio ratio = finding.ratio();
             table.row(

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param leftMedian infinite if most fail-overs had no end
  * @param ratio left to right; null if a figure is infinite
  * @param better the name of the better one; null if no difference was seen
- * @param difference by how much, as in {@code 12 % lower}; or without a ratio, how often a
- *     fail-over had no end; else empty
+ * @param difference by how much, as in {@code 12 % lower}; or without a ratio, how often a fail-over had no end; else
+ *     empty
  */
 public record Finding(
         Aspect aspect,
@@ -41,24 +41,19 @@ public record Finding(
     }
 
     /**
-     * Compares two series whose n-th figures were taken together. Empty if a figure is missing, as
-     * the bytes between the nodes of a single one are.
+     * Compares two series whose n-th figures were taken together. Empty if a figure is missing, as the bytes between
+     * the nodes of a single one are.
      */
-    public static Optional<Finding> of(
-            Aspect aspect, String condition, Series left, Series right, double confidence) {
-        boolean isComplete =
-                !left.figures().isEmpty()
-                        && left.figures().size() == right.figures().size()
-                        && Stream.of(left, right)
-                                .flatMap(series -> series.figures().stream())
-                                .allMatch(figure -> figure > 0);
-        return isComplete
-                ? Optional.of(compare(aspect, condition, left, right, confidence))
-                : Optional.empty();
+    public static Optional<Finding> of(Aspect aspect, String condition, Series left, Series right, double confidence) {
+        boolean isComplete = !left.figures().isEmpty()
+                && left.figures().size() == right.figures().size()
+                && Stream.of(left, right)
+                        .flatMap(series -> series.figures().stream())
+                        .allMatch(figure -> figure > 0);
+        return isComplete ? Optional.of(compare(aspect, condition, left, right, confidence)) : Optional.empty();
     }
 
-    private static Finding compare(
-            Aspect aspect, String condition, Series left, Series right, double confidence) {
+    private static Finding compare(Aspect aspect, String condition, Series left, Series right, double confidence) {
         Ratio ratio = null;
         Series better = null;
         String difference = "";
@@ -72,14 +67,8 @@ public record Finding(
             better = left.endless() == 0 ? left : right;
             difference = "only it writes again";
         } else {
-            difference =
-                    "%s did not write again in %d of %d runs, and %s in %d"
-                            .formatted(
-                                    left.name(),
-                                    left.endless(),
-                                    left.figures().size(),
-                                    right.name(),
-                                    right.endless());
+            difference = "%s did not write again in %d of %d runs, and %s in %d"
+                    .formatted(left.name(), left.endless(), left.figures().size(), right.name(), right.endless());
         }
         return new Finding(
                 aspect,

@@ -20,17 +20,10 @@ import java.util.stream.Collectors;
  * @param digestsEqual whether all nodes have the same state
  */
 public record Audit(
-        int acknowledged,
-        int unknown,
-        int refused,
-        int lost,
-        int twice,
-        int uncalledFor,
-        boolean digestsEqual) {
+        int acknowledged, int unknown, int refused, int lost, int twice, int uncalledFor, boolean digestsEqual) {
 
     /** Audits a cluster after its load has stopped. */
-    public static Audit of(Cluster<? extends AuditedNode> cluster, WriteLog log)
-            throws InterruptedException {
+    public static Audit of(Cluster<? extends AuditedNode> cluster, WriteLog log) throws InterruptedException {
         Set<String> digests = awaitDigests(cluster);
         return of(
                 log,
@@ -67,23 +60,18 @@ public record Audit(
     }
 
     /**
-     * Waits until all nodes have applied the same position, and returns their distinct digests. A
-     * node may apply more commands after it has reported its status, so this also waits until all
-     * digests are of the same position.
+     * Waits until all nodes have applied the same position, and returns their distinct digests. A node may apply more
+     * commands after it has reported its status, so this also waits until all digests are of the same position.
      */
-    public static Set<String> awaitDigests(Cluster<? extends AuditedNode> cluster)
-            throws InterruptedException {
+    public static Set<String> awaitDigests(Cluster<? extends AuditedNode> cluster) throws InterruptedException {
         List<AuditedNode.Digest> digests = new ArrayList<>();
-        cluster.await(
-                "all nodes to apply the same position",
-                () -> {
-                    digests.clear();
-                    if (cluster.isCaughtUp()) {
-                        cluster.nodes().forEach(node -> digests.add(node.digest()));
-                    }
-                    return digests.stream().map(AuditedNode.Digest::position).distinct().count()
-                            == 1;
-                });
+        cluster.await("all nodes to apply the same position", () -> {
+            digests.clear();
+            if (cluster.isCaughtUp()) {
+                cluster.nodes().forEach(node -> digests.add(node.digest()));
+            }
+            return digests.stream().map(AuditedNode.Digest::position).distinct().count() == 1;
+        });
         return digests.stream().map(AuditedNode.Digest::hash).collect(Collectors.toSet());
     }
 
@@ -92,9 +80,7 @@ public record Audit(
         return unknown + refused;
     }
 
-    /**
-     * Whether all nodes have the same state, and it matches the outcomes that the client received.
-     */
+    /** Whether all nodes have the same state, and it matches the outcomes that the client received. */
     public boolean isExact() {
         return lost == 0 && twice == 0 && uncalledFor == 0 && digestsEqual;
     }

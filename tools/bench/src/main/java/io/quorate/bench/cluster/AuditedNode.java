@@ -11,8 +11,8 @@ public interface AuditedNode extends ClusterNode {
     Digest digest();
 
     /**
-     * Passes the number of each write that this node stores to {@code consumer}. A write that is
-     * stored twice is passed twice.
+     * Passes the number of each write that this node stores to {@code consumer}. A write that is stored twice is passed
+     * twice.
      */
     void readWrites(LongConsumer consumer);
 }

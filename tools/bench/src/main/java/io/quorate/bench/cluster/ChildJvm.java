@@ -39,8 +39,7 @@ public final class ChildJvm {
      * @param log the file that the child's output is appended to
      * @param closer kills the child when it is closed
      */
-    public ChildJvm(
-            String name, List<String> java, List<String> arguments, Path log, Closer closer) {
+    public ChildJvm(String name, List<String> java, List<String> arguments, Path log, Closer closer) {
         this.name = name;
         this.command = Stream.concat(java.stream(), arguments.stream()).toList();
         this.log = log;
@@ -53,8 +52,7 @@ public final class ChildJvm {
     }
 
     /**
-     * A JVM with the options of nodes, or with the fallback if the {@code quorate} script did not
-     * start this process.
+     * A JVM with the options of nodes, or with the fallback if the {@code quorate} script did not start this process.
      */
     public static List<String> javaOfNodes(Class<?> main, List<String> fallback) {
         return NodeJvm.hasOptions() ? NodeJvm.command(main) : java(main, fallback);
@@ -96,13 +94,12 @@ public final class ChildJvm {
     public boolean checkRunning() {
         Process running = process;
         if (running != null && !running.isAlive()) {
-            throw new IllegalStateException(
-                    "the process of "
-                            + name
-                            + " has exited with "
-                            + running.exitValue()
-                            + "; its last output: "
-                            + lastOutput());
+            throw new IllegalStateException("the process of "
+                    + name
+                    + " has exited with "
+                    + running.exitValue()
+                    + "; its last output: "
+                    + lastOutput());
         }
         return running != null;
     }
@@ -110,14 +107,12 @@ public final class ChildJvm {
     /** The last lines that the child has printed, without the frames of stack traces. */
     public String lastOutput() {
         try {
-            List<String> lines =
-                    new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
-                            .lines()
-                            .filter(line -> !line.startsWith("\t"))
-                            .toList();
+            List<String> lines = new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("\t"))
+                    .toList();
             return String.join(
-                    System.lineSeparator(),
-                    lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
+                    System.lineSeparator(), lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
         } catch (IOException e) {
             return e.toString();
         }

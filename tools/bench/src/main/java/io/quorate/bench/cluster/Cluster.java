@@ -15,18 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes that a benchmark measures, whether engines or servers, and whether in this JVM or in
- * other processes. The methods throw {@link IllegalStateException} if a wait times out or a node's
- * process has exited by itself.
+ * The nodes that a benchmark measures, whether engines or servers, and whether in this JVM or in other processes. The
+ * methods throw {@link IllegalStateException} if a wait times out or a node's process has exited by itself.
  *
  * @param <N> the type of the nodes
  */
 public final class Cluster<N extends ClusterNode> {
 
-    /**
-     * Each request to a node that still starts tries to connect, which takes processor time from
-     * it.
-     */
+    /** Each request to a node that still starts tries to connect, which takes processor time from it. */
     private static final long START_POLL_MILLIS = 100;
 
     private final String name;
@@ -70,10 +66,7 @@ public final class Cluster<N extends ClusterNode> {
 
     private void awaitStart(ClusterNode node) throws InterruptedException {
         Poll.forValue(
-                timeout,
-                START_POLL_MILLIS,
-                () -> status(node),
-                () -> timedOut("node " + node.id() + " to respond"));
+                timeout, START_POLL_MILLIS, () -> status(node), () -> timedOut("node " + node.id() + " to respond"));
     }
 
     /** Waits for a leader. If several nodes claim to lead, returns the one of the highest epoch. */
@@ -104,7 +97,10 @@ public final class Cluster<N extends ClusterNode> {
     }
 
     private long decided() {
-        return statuses().values().stream().mapToLong(ReportedStatus::decided).max().orElse(0);
+        return statuses().values().stream()
+                .mapToLong(ReportedStatus::decided)
+                .max()
+                .orElse(0);
     }
 
     private boolean hasApplied(ClusterNode node, long position) {
@@ -121,8 +117,7 @@ public final class Cluster<N extends ClusterNode> {
         Map<N, CompletableFuture<Optional<ReportedStatus>>> requests = new LinkedHashMap<>();
         nodes.forEach(node -> requests.put(node, requestStatus(node)));
         Map<N, ReportedStatus> statuses = new LinkedHashMap<>();
-        requests.forEach(
-                (node, request) -> request.join().ifPresent(status -> statuses.put(node, status)));
+        requests.forEach((node, request) -> request.join().ifPresent(status -> statuses.put(node, status)));
         return statuses;
     }
 
@@ -132,10 +127,7 @@ public final class Cluster<N extends ClusterNode> {
                 : CompletableFuture.completedFuture(Optional.empty());
     }
 
-    /**
-     * What all nodes together have done. Throws if a node does not respond, unless that node is
-     * external.
-     */
+    /** What all nodes together have done. Throws if a node does not respond, unless that node is external. */
     public Work work() {
         return reportedWork().and(workOfProcesses());
     }
@@ -164,10 +156,9 @@ public final class Cluster<N extends ClusterNode> {
                     .ofOtherThreads()
                     .and(handOvers.read(List.of(ProcessHandle.current().pid())));
         }
-        List<CompletableFuture<Work>> requests =
-                nodes.stream()
-                        .map(node -> node.allocations().exceptionally(failure -> Work.UNKNOWN))
-                        .toList();
+        List<CompletableFuture<Work>> requests = nodes.stream()
+                .map(node -> node.allocations().exceptionally(failure -> Work.UNKNOWN))
+                .toList();
         return handOvers
                 .read(pids)
                 .and(Work.sum(requests.stream().map(CompletableFuture::join).toList()));
@@ -177,7 +168,8 @@ public final class Cluster<N extends ClusterNode> {
     public long cpuNanos() {
         return nodes.stream().anyMatch(ClusterNode::isExternal)
                 ? 0
-                : ChildJvm.parentCpuNanos() + processes().mapToLong(ChildJvm::cpuNanos).sum();
+                : ChildJvm.parentCpuNanos()
+                        + processes().mapToLong(ChildJvm::cpuNanos).sum();
     }
 
     /** The process IDs of the nodes that run in child JVMs. */
@@ -191,8 +183,6 @@ public final class Cluster<N extends ClusterNode> {
 
     /** The status of every node that responds, in words. */
     public String describe() {
-        return statuses().values().stream()
-                .map(ReportedStatus::explanation)
-                .collect(Collectors.joining("; "));
+        return statuses().values().stream().map(ReportedStatus::explanation).collect(Collectors.joining("; "));
     }
 }

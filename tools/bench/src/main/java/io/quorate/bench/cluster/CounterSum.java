@@ -18,11 +18,10 @@ final class CounterSum {
     void update(NodeId node, Work report) {
         Map<Cost, Long> previous = last.getOrDefault(node, report).counts();
         last.put(node, report);
-        report.counts()
-                .forEach((cost, count) -> {
-                    long before = previous.getOrDefault(cost, 0L);
-                    totals.merge(cost, count >= before ? count - before : count, Long::sum);
-                });
+        report.counts().forEach((cost, count) -> {
+            long before = previous.getOrDefault(cost, 0L);
+            totals.merge(cost, count >= before ? count - before : count, Long::sum);
+        });
     }
 
     /** The totals of the costs that the last report of every node has. */

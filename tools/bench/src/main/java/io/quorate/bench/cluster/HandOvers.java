@@ -46,9 +46,7 @@ public final class HandOvers {
                 isKnown = true;
             }
         }
-        return isKnown
-                ? Work.of(Cost.HAND_OVERS, byThread.values().stream().reduce(0L, Long::sum))
-                : Work.UNKNOWN;
+        return isKnown ? Work.of(Cost.HAND_OVERS, byThread.values().stream().reduce(0L, Long::sum)) : Work.UNKNOWN;
     }
 
     private static Optional<Long> ofThread(Path status) {

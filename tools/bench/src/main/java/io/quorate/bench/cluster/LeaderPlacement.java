@@ -4,8 +4,8 @@ import io.quorate.api.NodeId;
 import io.quorate.bench.load.Outcome;
 
 /**
- * Makes a chosen node the leader. An election, or the nodes' own balancing, may disturb a transfer,
- * so one that misses its goal is repeated.
+ * Makes a chosen node the leader. An election, or the nodes' own balancing, may disturb a transfer, so one that misses
+ * its goal is repeated.
  */
 public final class LeaderPlacement {
 
@@ -29,14 +29,12 @@ public final class LeaderPlacement {
      *
      * @throws IllegalStateException if it still does not after the last transfer
      */
-    public static void place(Leadership group, NodeId wanted, Transfer transfer)
-            throws InterruptedException {
+    public static void place(Leadership group, NodeId wanted, Transfer transfer) throws InterruptedException {
         String problem = "it loses the lead again";
         NodeId leader = group.leader();
         for (int transfers = 0; !leader.equals(wanted); transfers++) {
             if (transfers == TRANSFERS_MAX) {
-                throw new IllegalStateException(
-                        "node " + wanted + " does not take the lead: " + problem);
+                throw new IllegalStateException("node " + wanted + " does not take the lead: " + problem);
             }
             Outcome outcome = transfer.from(leader);
             problem = outcome.isDone() ? problem : outcome.message();

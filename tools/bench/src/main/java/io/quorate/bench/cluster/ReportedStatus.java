@@ -21,19 +21,17 @@ import java.util.function.ToLongFunction;
  * @param work what its engine, its transport and its store have counted
  * @param explanation the status in words
  */
-public record ReportedStatus(
-        boolean leading, long epoch, long decided, long applied, Work work, String explanation) {
+public record ReportedStatus(boolean leading, long epoch, long decided, long applied, Work work, String explanation) {
 
-    private static final Map<String, Cost> COUNTERS =
-            Map.of(
-                    "log_syncs",
-                    Cost.SYNCS,
-                    "record_bytes_appended",
-                    Cost.LOGGED_BYTES,
-                    "rows_stored",
-                    Cost.STORED_ROWS,
-                    "row_bytes_stored",
-                    Cost.STORED_BYTES);
+    private static final Map<String, Cost> COUNTERS = Map.of(
+            "log_syncs",
+            Cost.SYNCS,
+            "record_bytes_appended",
+            Cost.LOGGED_BYTES,
+            "rows_stored",
+            Cost.STORED_ROWS,
+            "row_bytes_stored",
+            Cost.STORED_BYTES);
 
     public static ReportedStatus of(Replica replica) {
         ConsensusEngine engine = replica.engine();

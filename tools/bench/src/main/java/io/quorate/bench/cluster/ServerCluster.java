@@ -47,39 +47,31 @@ public final class ServerCluster {
      * @param closer closes the clients, kills the nodes and deletes the folder
      * @throws IllegalArgumentException if the config is invalid
      */
-    public ServerCluster(
-            LocalClusterConfig parts, List<String> settings, Path parent, Closer closer)
+    public ServerCluster(LocalClusterConfig parts, List<String> settings, Path parent, Closer closer)
             throws IOException {
         Path folder = TemporaryFolder.create(parent, closer);
         this.closer = closer;
         this.configFile = folder.resolve("quorate.toml");
-        this.configs =
-                parts.nodeConfigs(
-                        LocalClusterConfig.read(configFile, parts.toml(folder), settings));
+        this.configs = parts.nodeConfigs(LocalClusterConfig.read(configFile, parts.toml(folder), settings));
         List<ServerNode> nodes = new ArrayList<>();
         for (Map.Entry<NodeId, NodeConfig> node : configs.entrySet()) {
             NodeId id = node.getKey();
             int port = UnusedPorts.find(1).get(0);
-            ChildJvm jvm =
-                    new ChildJvm(
-                            "node " + id,
-                            ChildJvm.javaOfNodes(ServerMain.class, List.of("-Xms64m", "-Xmx512m")),
-                            Stream.concat(
-                                            Stream.of(
-                                                    configFile.toString(),
-                                                    id.toString(),
-                                                    Integer.toString(port)),
-                                            settings.stream())
-                                    .toList(),
-                            folder.resolve("node-" + id + ".log"),
-                            closer);
+            ChildJvm jvm = new ChildJvm(
+                    "node " + id,
+                    ChildJvm.javaOfNodes(ServerMain.class, List.of("-Xms64m", "-Xmx512m")),
+                    Stream.concat(
+                                    Stream.of(configFile.toString(), id.toString(), Integer.toString(port)),
+                                    settings.stream())
+                            .toList(),
+                    folder.resolve("node-" + id + ".log"),
+                    closer);
             List<String> address = List.of(node.getValue().clientAddress());
-            nodes.add(
-                    new ServerNode(
-                            id,
-                            jvm,
-                            connect(new KvClientConfig(address, SINGLE_NODE_TIMEOUT, false)),
-                            new FrameClient("node " + id, port)));
+            nodes.add(new ServerNode(
+                    id,
+                    jvm,
+                    connect(new KvClientConfig(address, SINGLE_NODE_TIMEOUT, false)),
+                    new FrameClient("node " + id, port)));
         }
         this.cluster = new Cluster<>(parts.engine() + "/" + parts.transport(), nodes, WAIT_TIMEOUT);
         this.client = connect(clientConfig(KvProtocol.DEFAULT, CALL_TIMEOUT));
@@ -140,8 +132,6 @@ public final class ServerCluster {
     /** Lets nodes that start from now on accept admin calls from this machine. */
     public void enableAdminCalls() throws IOException {
         String table = "[server]\n";
-        Files.writeString(
-                configFile,
-                Files.readString(configFile).replace(table, table + "admin = \"local\"\n"));
+        Files.writeString(configFile, Files.readString(configFile).replace(table, table + "admin = \"local\"\n"));
     }
 }

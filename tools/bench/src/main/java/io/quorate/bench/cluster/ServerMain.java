@@ -24,22 +24,19 @@ public final class ServerMain {
     private ServerMain() {}
 
     /**
-     * Serves until the parent exits. The arguments are the config file, the node's ID, a port for
-     * requests, and settings as {@code key=value}.
+     * Serves until the parent exits. The arguments are the config file, the node's ID, a port for requests, and
+     * settings as {@code key=value}.
      */
     public static void main(String[] args) throws IOException {
         Logging.bridge();
-        Config config =
-                new ConfigReader()
-                        .read(Path.of(args[0]), Map.of(), List.of(args).subList(3, args.length));
+        Config config = new ConfigReader()
+                .read(Path.of(args[0]), Map.of(), List.of(args).subList(3, args.length));
         Logging.apply(LogConfig.of(config));
         try (Closer closer = Closer.create()) {
             Allocations allocations = new Allocations();
             FrameServer.start(
                     Integer.parseInt(args[2]),
-                    (kind, content) ->
-                            CompletableFuture.completedFuture(
-                                    FrameServer.json(allocations.ofAllThreads())),
+                    (kind, content) -> CompletableFuture.completedFuture(FrameServer.json(allocations.ofAllThreads())),
                     closer);
             closer.register(Node.start(NodeConfigs.of(config, NodeId.parse(args[1])))::close);
             ChildJvm.awaitParentExit();

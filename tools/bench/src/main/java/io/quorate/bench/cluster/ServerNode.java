@@ -24,8 +24,7 @@ import java.util.function.LongConsumer;
  * @param client calls only this node
  * @param main calls the {@link ServerMain} of its first start
  */
-public record ServerNode(NodeId id, ChildJvm jvm, KvClient client, FrameClient main)
-        implements AuditedNode {
+public record ServerNode(NodeId id, ChildJvm jvm, KvClient client, FrameClient main) implements AuditedNode {
 
     /** Reads the node's own state, without contacting the leader. */
     public static final ReadMode LOCAL_READ = new ReadMode.Stale(Duration.ofDays(1));
@@ -57,7 +56,8 @@ public record ServerNode(NodeId id, ChildJvm jvm, KvClient client, FrameClient m
     public Digest digest() {
         StatusReply status = client.status(true).join();
         return new Digest(
-                status.getDigestPosition(), Bytes.copyOf(status.getDigest().toByteArray()).toHex());
+                status.getDigestPosition(),
+                Bytes.copyOf(status.getDigest().toByteArray()).toHex());
     }
 
     @Override
@@ -66,24 +66,18 @@ public record ServerNode(NodeId id, ChildJvm jvm, KvClient client, FrameClient m
         RangeResult page;
         do {
             RangeQuery query =
-                    new RangeQuery(
-                            KvStore.DEFAULT_COLUMN_FAMILY,
-                            from,
-                            Optional.empty(),
-                            PAGE_ENTRIES,
-                            false,
-                            false);
+                    new RangeQuery(KvStore.DEFAULT_COLUMN_FAMILY, from, Optional.empty(), PAGE_ENTRIES, false, false);
             page = client.range(query, LOCAL_READ).join();
             for (KvEntry entry : page.entries()) {
                 long number = entry.key().asByteBuffer().getLong();
                 if (!entry.value().equals(value(number))) {
-                    throw new IllegalStateException(
-                            "node " + id + " stores a wrong value for write " + number);
+                    throw new IllegalStateException("node " + id + " stores a wrong value for write " + number);
                 }
                 consumer.accept(number);
                 // Continue at the key's immediate successor: several keys may begin with one
                 // number.
-                from = Bytes.wrap(Arrays.copyOf(entry.key().toByteArray(), entry.key().size() + 1));
+                from = Bytes.wrap(
+                        Arrays.copyOf(entry.key().toByteArray(), entry.key().size() + 1));
             }
         } while (page.hasMore());
     }

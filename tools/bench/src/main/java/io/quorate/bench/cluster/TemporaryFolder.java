@@ -18,8 +18,7 @@ public final class TemporaryFolder {
     /** Creates a folder in {@code parent}, which is deleted with its contents by {@code closer}. */
     public static Path create(Path parent, Closer closer) throws IOException {
         Path folder = Files.createTempDirectory(parent, "quorate-bench-");
-        closer.register(
-                () -> MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE));
+        closer.register(() -> MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE));
         return folder;
     }
 }

@@ -74,12 +74,11 @@ public final class Timeline {
         long[] ends = Arrays.copyOf(ended, size + 2);
         ends[size] = fromNanos;
         ends[size + 1] = toNanos;
-        long[] within =
-                Arrays.stream(ends)
-                        .map(end -> end - fromNanos)
-                        .filter(at -> at >= 0 && at <= toNanos - fromNanos)
-                        .sorted()
-                        .toArray();
+        long[] within = Arrays.stream(ends)
+                .map(end -> end - fromNanos)
+                .filter(at -> at >= 0 && at <= toNanos - fromNanos)
+                .sorted()
+                .toArray();
         Gap longest = new Gap(fromNanos, fromNanos);
         for (int i = 1; i < within.length; i++) {
             if (within[i] - within[i - 1] > longest.nanos()) {
@@ -90,8 +89,8 @@ public final class Timeline {
     }
 
     /**
-     * Counts each acknowledged write in its 10 ms bucket. The first bucket begins at {@code
-     * originNanos}, which must not be later than any acknowledgement.
+     * Counts each acknowledged write in its 10 ms bucket. The first bucket begins at {@code originNanos}, which must
+     * not be later than any acknowledgement.
      */
     public synchronized void addTo(List<Integer> buckets, long originNanos) {
         for (int i = 0; i < size; i++) {

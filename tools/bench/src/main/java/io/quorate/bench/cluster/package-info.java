@@ -4,12 +4,12 @@
  * <p>Begin at {@link Cluster} and {@link ClusterNode}.
  *
  * <ul>
- *   <li>Processes: {@link ChildJvm}, and for key-value servers {@link ServerCluster}, {@link
- *       ServerNode} and {@link ServerMain}. {@link LeaderPlacement} chooses which node leads.
- *   <li>Costs: {@link CounterSum} adds up those in each {@link ReportedStatus}. {@link HandOvers}
- *       and {@link Allocations} read those that the kernel and the JVM count.
- *   <li>Writes during faults: {@link AuditedLoad}, {@link WriteLog}, {@link Timeline}. {@link
- *       Audit} compares their outcomes with what the nodes store.
+ *   <li>Processes: {@link ChildJvm}, and for key-value servers {@link ServerCluster}, {@link ServerNode} and
+ *       {@link ServerMain}. {@link LeaderPlacement} chooses which node leads.
+ *   <li>Costs: {@link CounterSum} adds up those in each {@link ReportedStatus}. {@link HandOvers} and
+ *       {@link Allocations} read those that the kernel and the JVM count.
+ *   <li>Writes during faults: {@link AuditedLoad}, {@link WriteLog}, {@link Timeline}. {@link Audit} compares their
+ *       outcomes with what the nodes store.
  * </ul>
  */
 @NullMarked

@@ -25,19 +25,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The mixin that runs a benchmark for a command, and writes the files of its results. */
-@Command(
-        mixinStandardHelpOptions = true,
-        exitCodeListHeading = "%nExit codes:%n",
-        footerHeading = "%nExamples:%n")
+@Command(mixinStandardHelpOptions = true, exitCodeListHeading = "%nExit codes:%n", footerHeading = "%nExamples:%n")
 public final class BenchmarkRun {
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
-    @Option(
-            names = "--json",
-            paramLabel = "FILE",
-            description = "Writes every sample to this file.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Writes every sample to this file.")
     private @Nullable Path json;
 
     @Option(
@@ -52,25 +46,20 @@ public final class BenchmarkRun {
     }
 
     /**
-     * Checks the options, runs the benchmark, prints and writes its report, and returns the exit
-     * code. Ctrl-C interrupts the benchmark and gives it time to clean up.
+     * Checks the options, runs the benchmark, prints and writes its report, and returns the exit code. Ctrl-C
+     * interrupts the benchmark and gives it time to clean up.
      *
      * @param view the name of the HTML layout for this kind of report; null if there is none
      * @param check throws {@link IllegalArgumentException} if an option is invalid
      * @param printer prints the report, and returns whether the result is good
      */
     public <R> int call(
-            @Nullable String view,
-            Runnable check,
-            Benchmark<R> benchmark,
-            BiPredicate<R, PrintWriter> printer)
+            @Nullable String view, Runnable check, Benchmark<R> benchmark, BiPredicate<R, PrintWriter> printer)
             throws IOException {
         try {
-            Checks.require(
-                    page == null || view != null, "this benchmark has no page: leave out --report");
+            Checks.require(page == null || view != null, "this benchmark has no page: leave out --report");
             given().refuseThoseOfParent();
-            Checks.require(
-                    json == null || !json.equals(page), "--json and --report name the same file");
+            Checks.require(json == null || !json.equals(page), "--json and --report name the same file");
             Stream.of(json, page).filter(Objects::nonNull).forEach(JsonFile::checkWritable);
             check.run();
         } catch (IllegalArgumentException e) {

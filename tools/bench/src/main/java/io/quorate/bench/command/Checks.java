@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/**
- * Checks of options. A failed check throws an {@link IllegalArgumentException} that names the
- * option.
- */
+/** Checks of options. A failed check throws an {@link IllegalArgumentException} that names the option. */
 public final class Checks {
 
     public static final int NODES_MAX = 9;
@@ -32,9 +29,7 @@ public final class Checks {
     }
 
     public static void inRange(String option, long value, long min, long max) {
-        require(
-                value >= min && value <= max,
-                option + " " + value + " is not between " + min + " and " + max);
+        require(value >= min && value <= max, option + " " + value + " is not between " + min + " and " + max);
     }
 
     /** Requires distinct numbers within a range; the list may be empty. */
@@ -54,9 +49,7 @@ public final class Checks {
     }
 
     private static void distinct(String option, List<?> values) {
-        require(
-                Set.copyOf(values).size() == values.size(),
-                option + " has a value twice: " + values);
+        require(Set.copyOf(values).size() == values.size(), option + " has a value twice: " + values);
     }
 
     /** Checks {@code --sizes}, {@code --outstanding} and {@code --rates}. */
@@ -87,9 +80,7 @@ public final class Checks {
     public static void rounds(Duration stretch, int rounds, double confidence) {
         stretch(stretch);
         inRange("--rounds", rounds, 1, ROUNDS_MAX);
-        require(
-                confidence > 0 && confidence < 1,
-                "--confidence " + confidence + " is not between 0 and 1");
+        require(confidence > 0 && confidence < 1, "--confidence " + confidence + " is not between 0 and 1");
     }
 
     public static void writableFolder(String option, Path folder) {

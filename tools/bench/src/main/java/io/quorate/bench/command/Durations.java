@@ -17,8 +17,7 @@ public final class Durations {
             try {
                 return OptionValues.seconds("the number", Double.parseDouble(text));
             } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(
-                        "'" + text + "' is not a number of seconds from 0 up to a day");
+                throw new TypeConversionException("'" + text + "' is not a number of seconds from 0 up to a day");
             }
         }
     }

@@ -22,18 +22,14 @@ public final class KillableServers {
             description = "The store of keys and values (default: ${DEFAULT-VALUE}).")
     private String store = "rocksdb";
 
-    @Option(
-            names = "--nodes",
-            paramLabel = "N",
-            description = "Processes of each cluster (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--nodes", paramLabel = "N", description = "Processes of each cluster (default: ${DEFAULT-VALUE}).")
     private int nodes = NODES_MIN;
 
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
-            description =
-                    "Where nodes keep their data, in folders that are removed in the end"
-                            + " (default: ${DEFAULT-VALUE}).")
+            description = "Where nodes keep their data, in folders that are removed in the end"
+                    + " (default: ${DEFAULT-VALUE}).")
     private Path directory = TemporaryFolder.SYSTEM;
 
     /** Checks these options, and that the given engines and transports exist and can be used. */
@@ -48,8 +44,7 @@ public final class KillableServers {
     }
 
     /** Creates a cluster without starting its nodes. */
-    public ServerCluster create(String engine, String transport, String storage, Closer closer)
-            throws IOException {
+    public ServerCluster create(String engine, String transport, String storage, Closer closer) throws IOException {
         return new ServerCluster(
                 new LocalClusterConfig("bench", engine, transport, storage, store, nodes),
                 List.of(),

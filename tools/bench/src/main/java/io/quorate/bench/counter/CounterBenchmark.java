@@ -30,15 +30,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Increments a counter in transactions while nodes are killed and restarted one after the other,
- * the leader every second time. In the end the counter must equal the number of increments.
+ * Increments a counter in transactions while nodes are killed and restarted one after the other, the leader every
+ * second time. In the end the counter must equal the number of increments.
  */
 final class CounterBenchmark {
 
     private static final String COLUMN_FAMILY = KvStore.DEFAULT_COLUMN_FAMILY;
     private static final Bytes COUNTER = Bytes.utf8("counter");
-    private static final RetryLimit RETRY_LIMIT =
-            new RetryLimit(Integer.MAX_VALUE, Duration.ofMinutes(2));
+    private static final RetryLimit RETRY_LIMIT = new RetryLimit(Integer.MAX_VALUE, Duration.ofMinutes(2));
 
     /** How many increments must succeed before each kill, and again before each restart. */
     private static final int INCREMENTS_PER_PHASE = 10;
@@ -61,14 +60,13 @@ final class CounterBenchmark {
             boolean digestsEqual) {
 
         /**
-         * Whether all nodes have the same state, and the counter includes every acknowledged
-         * increment, plus at most the increments with an unknown outcome.
+         * Whether all nodes have the same state, and the counter includes every acknowledged increment, plus at most
+         * the increments with an unknown outcome.
          */
         boolean isExact() {
             return digestsEqual
                     && counted.values().stream()
-                            .allMatch(count ->
-                                    count >= acknowledged && count <= acknowledged + unknown);
+                            .allMatch(count -> count >= acknowledged && count <= acknowledged + unknown);
         }
     }
 
@@ -90,8 +88,7 @@ final class CounterBenchmark {
      * @param clients starts the load of increments
      * @throws IllegalStateException if the cluster does not serve, or a client fails
      */
-    Result run(Function<Target, Load> clients, int rounds)
-            throws IOException, InterruptedException {
+    Result run(Function<Target, Load> clients, int rounds) throws IOException, InterruptedException {
         cluster.start();
         try (Load load = clients.apply(Target.of(this::increment))) {
             int leaders = 0;
@@ -104,29 +101,23 @@ final class CounterBenchmark {
             for (ServerNode node : cluster.nodes()) {
                 counted.put(
                         node.id().value(),
-                        count(
-                                node.client()
-                                        .get(COLUMN_FAMILY, COUNTER, ServerNode.LOCAL_READ)
-                                        .join()));
+                        count(node.client()
+                                .get(COLUMN_FAMILY, COUNTER, ServerNode.LOCAL_READ)
+                                .join()));
             }
             Outcomes outcomes = load.outcomes();
-            return new Result(
-                    rounds, leaders, outcomes.done(), outcomes.unknown(), counted, digestsEqual);
+            return new Result(rounds, leaders, outcomes.done(), outcomes.unknown(), counted, digestsEqual);
         }
     }
 
     private CompletableFuture<Outcome> increment() {
-        return client.run(
-                        RETRY_LIMIT,
-                        tx ->
-                                tx.get(COLUMN_FAMILY, COUNTER)
-                                        .thenAccept(old -> put(tx, count(old) + 1)))
+        return client.run(RETRY_LIMIT, tx -> tx.get(COLUMN_FAMILY, COUNTER).thenAccept(old -> put(tx, count(old) + 1)))
                 .handle((result, failure) -> failure == null ? Outcome.DONE : failed(failure));
     }
 
     /**
-     * The outcome of a failed increment. Any failure other than a refusal or an unknown outcome is
-     * a bug, and aborts the load.
+     * The outcome of a failed increment. Any failure other than a refusal or an unknown outcome is a bug, and aborts
+     * the load.
      */
     private Outcome failed(Throwable failure) {
         Throwable cause = FutureFailure.of(failure);
@@ -150,39 +141,34 @@ final class CounterBenchmark {
     }
 
     /** Kills and restarts one node, and returns whether it was the leader. */
-    private boolean killAndRestart(Load load, int round, int rounds)
-            throws IOException, InterruptedException {
+    private boolean killAndRestart(Load load, int round, int rounds) throws IOException, InterruptedException {
         awaitIncrements(load);
         ServerNode leader = cluster.awaitLeader();
-        ServerNode victim =
-                round % 2 == 0
-                        ? leader
-                        : cluster.nodes().get(random.nextInt(cluster.nodes().size()));
+        ServerNode victim = round % 2 == 0
+                ? leader
+                : cluster.nodes().get(random.nextInt(cluster.nodes().size()));
         long before = load.outcomes().done();
         victim.kill();
         awaitIncrements(load);
         cluster.restart(victim);
         long after = load.outcomes().done();
-        progress.accept(
-                String.format(
-                        Locale.ROOT,
-                        "round %d of %d: killed node %s%s; %d increments meanwhile, %d in all",
-                        round,
-                        rounds,
-                        victim.id(),
-                        leader.equals(victim) ? ", which led" : "",
-                        after - before,
-                        after));
+        progress.accept(String.format(
+                Locale.ROOT,
+                "round %d of %d: killed node %s%s; %d increments meanwhile, %d in all",
+                round,
+                rounds,
+                victim.id(),
+                leader.equals(victim) ? ", which led" : "",
+                after - before,
+                after));
         return leader.equals(victim);
     }
 
     private void awaitIncrements(Load load) throws InterruptedException {
         long wanted = load.outcomes().done() + INCREMENTS_PER_PHASE;
-        cluster.await(
-                INCREMENTS_PER_PHASE + " increments",
-                () -> {
-                    load.check();
-                    return load.outcomes().done() >= wanted;
-                });
+        cluster.await(INCREMENTS_PER_PHASE + " increments", () -> {
+            load.check();
+            return load.outcomes().done() >= wanted;
+        });
     }
 }

@@ -25,11 +25,7 @@ import picocli.CommandLine.Option;
                     + " transactions.",
             "Exits with 0 only if every node holds the exact count in the end."
         },
-        exitCodeList = {
-            "0:the count is exact",
-            "1:it is not, or something failed",
-            "2:wrong usage"
-        },
+        exitCodeList = {"0:the count is exact", "1:it is not, or something failed", "2:wrong usage"},
         footer = {
             "  quorate bench counter --rounds 200",
             "  quorate bench counter --engine paxos --transport thrift --rounds 50"
@@ -39,16 +35,10 @@ public final class CounterCommand implements Callable<Integer> {
     private static final int ROUNDS_MAX = 10_000;
     private static final int CLIENTS_MAX = 64;
 
-    @Option(
-            names = "--engine",
-            paramLabel = "NAME",
-            description = "The engine (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--engine", paramLabel = "NAME", description = "The engine (default: ${DEFAULT-VALUE}).")
     private String engine = "raft";
 
-    @Option(
-            names = "--transport",
-            paramLabel = "NAME",
-            description = "The transport (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--transport", paramLabel = "NAME", description = "The transport (default: ${DEFAULT-VALUE}).")
     private String transport = "grpc";
 
     @Option(
@@ -69,8 +59,11 @@ public final class CounterCommand implements Callable<Integer> {
             description = "The seed of the choice of nodes (default: ${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Mixin private KillableServers servers = new KillableServers();
-    @Mixin private BenchmarkRun run = new BenchmarkRun();
+    @Mixin
+    private KillableServers servers = new KillableServers();
+
+    @Mixin
+    private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
@@ -83,11 +76,9 @@ public final class CounterCommand implements Callable<Integer> {
         servers.check(List.of(engine), List.of(transport));
     }
 
-    private CounterBenchmark.Result measure(Consumer<String> progress)
-            throws IOException, InterruptedException {
+    private CounterBenchmark.Result measure(Consumer<String> progress) throws IOException, InterruptedException {
         try (Closer closer = Closer.create()) {
-            return new CounterBenchmark(
-                            servers.create(engine, transport, "wal", closer), seed, progress)
+            return new CounterBenchmark(servers.create(engine, transport, "wal", closer), seed, progress)
                     .run(target -> Load.closed(target, clients), rounds);
         }
     }

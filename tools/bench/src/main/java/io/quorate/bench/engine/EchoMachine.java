@@ -11,9 +11,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A state machine that returns each command as its result. Its only state is the number of
- * commands. If a command has a cost, it sleeps rather than computes, so that replicas on one
- * machine do not slow each other down.
+ * A state machine that returns each command as its result. Its only state is the number of commands. If a command has a
+ * cost, it sleeps rather than computes, so that replicas on one machine do not slow each other down.
  */
 final class EchoMachine extends TypedStateMachine<Bytes, Bytes> {
 

@@ -21,8 +21,8 @@ final class EngineAdvice {
     private EngineAdvice() {}
 
     /**
-     * The config of a server, and the calls of a replica's builder. A transport or a storage that
-     * is only for tests is left out, and makes a combination unfit if others were measured.
+     * The config of a server, and the calls of a replica's builder. A transport or a storage that is only for tests is
+     * left out, and makes a combination unfit if others were measured.
      */
     static List<String> config(Combination chosen, List<Combination> all) {
         if (!ConfigLines.isFitForProduction(chosen.engine())
@@ -37,9 +37,7 @@ final class EngineAdvice {
         calls.add(ConfigLines.builderCall("engine", Section.ofEngine(chosen.engine()), given));
         if (hasSockets(chosen)) {
             settings.put("consensus.transport", chosen.transport());
-            calls.add(
-                    ConfigLines.builderCall(
-                            "transport", Section.ofTransport(chosen.transport()), given));
+            calls.add(ConfigLines.builderCall("transport", Section.ofTransport(chosen.transport()), given));
         }
         Section storage = Section.ofStorage(chosen.storage());
         if (hasDisk(chosen)
@@ -49,22 +47,20 @@ final class EngineAdvice {
         }
         EngineLimits limits = ReplicaConfig.limitsOf(chosen);
         if (!limits.equals(EngineLimits.DEFAULT)) {
-            calls.add(
-                    ".limits(new EngineLimits(%d, %d, %dL, %d, Duration.ofMillis(%d)))"
-                            .formatted(
-                                    limits.commandBytesMax(),
-                                    limits.pendingProposalsMax(),
-                                    limits.pendingBytesMax(),
-                                    limits.pendingReadsMax(),
-                                    limits.proposalTimeout().toMillis()));
+            calls.add(".limits(new EngineLimits(%d, %d, %dL, %d, Duration.ofMillis(%d)))"
+                    .formatted(
+                            limits.commandBytesMax(),
+                            limits.pendingProposalsMax(),
+                            limits.pendingBytesMax(),
+                            limits.pendingReadsMax(),
+                            limits.proposalTimeout().toMillis()));
         }
         List<String> lines = new ArrayList<>(ConfigLines.toml(settings));
         lines.add("# in Java: Replica.builder(...)" + String.join("", calls));
         return lines;
     }
 
-    private static boolean isOutdone(
-            Combination chosen, List<Combination> all, Predicate<Combination> isFit) {
+    private static boolean isOutdone(Combination chosen, List<Combination> all, Predicate<Combination> isFit) {
         return !isFit.test(chosen) && all.stream().anyMatch(isFit);
     }
 
@@ -81,10 +77,7 @@ final class EngineAdvice {
         List<String> caveats = new ArrayList<>();
         UserWorkload workload = options.userWorkload();
         if (workload != null) {
-            caveats.add(
-                    "The state machine and its commands are those of "
-                            + workload.className()
-                            + ".");
+            caveats.add("The state machine and its commands are those of " + workload.className() + ".");
         }
         Network network = options.network();
         if (!network.equals(Network.NONE)) {
@@ -93,11 +86,10 @@ final class EngineAdvice {
                     .forEach(engine -> caveats.add(engine + " cannot be told which node leads."));
         }
         caveats.add("Not modelled: " + String.join("; ", leftOut(options, all)) + ".");
-        caveats.add(
-                "All replicas, the load and the links share %s%s, which may limit the capacity."
-                        .formatted(
-                                Amount.of(Runtime.getRuntime().availableProcessors(), "processors"),
-                                options.isInProcess() ? " and one JVM" : ""));
+        caveats.add("All replicas, the load and the links share %s%s, which may limit the capacity."
+                .formatted(
+                        Amount.of(Runtime.getRuntime().availableProcessors(), "processors"),
+                        options.isInProcess() ? " and one JVM" : ""));
         if (all.stream().allMatch(parts -> options.failures(parts).isEmpty())) {
             caveats.add("No fail-over was measured.");
         } else {
@@ -105,8 +97,7 @@ final class EngineAdvice {
                     .forEach(engine -> caveats.add(engine + " has NO fail-over."));
         }
         engines(all, parts -> !ConfigLines.isFitForProduction(parts.engine()))
-                .forEach(engine ->
-                        caveats.add(engine + " is not for production, and is never recommended."));
+                .forEach(engine -> caveats.add(engine + " is not for production, and is never recommended."));
         return caveats;
     }
 
@@ -126,8 +117,7 @@ final class EngineAdvice {
                 all.stream().allMatch(EngineAdvice::hasSockets)
                         ? "lost packets, jitter and TCP's slow start"
                         : "sockets, with the transport in memory, so a dead process closes none");
-        if (all.stream()
-                .anyMatch(parts -> options.failures(parts).contains(LeaderFailure.MACHINE))) {
+        if (all.stream().anyMatch(parts -> options.failures(parts).contains(LeaderFailure.MACHINE))) {
             left.add("keep-alives that time out, since a dead machine's connections stay up");
         }
         if (!all.stream().allMatch(EngineAdvice::hasDisk)) {

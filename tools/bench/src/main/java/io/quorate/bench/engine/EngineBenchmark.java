@@ -16,8 +16,7 @@ public final class EngineBenchmark {
             throws IOException, InterruptedException {
         return new ClusterBenchmark(
                         options,
-                        (parts, closer) ->
-                                ReplicaCluster.start(options, parts, Duration.ZERO, closer),
+                        (parts, closer) -> ReplicaCluster.start(options, parts, Duration.ZERO, closer),
                         progress)
                 .run();
     }

@@ -8,18 +8,15 @@ import io.quorate.bench.throughput.LeaderFailure;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A node that runs a consensus engine without the key-value server. Thread-safe. The futures of its
- * operations never fail.
+ * A node that runs a consensus engine without the key-value server. Thread-safe. The futures of its operations never
+ * fail.
  */
 interface EngineNode extends ClusterNode {
 
     /** Proposes a command. Completes when this replica has applied it. */
     CompletableFuture<Outcome> propose(Bytes command);
 
-    /**
-     * Submits a command. Completes with its result from the leader. Only {@code Overloaded} counts
-     * as refused.
-     */
+    /** Submits a command. Completes with its result from the leader. Only {@code Overloaded} counts as refused. */
     CompletableFuture<Outcome> submit(Bytes command);
 
     /** Runs an empty query as a linearizable read, under a lease if leases are on. */
@@ -39,8 +36,8 @@ interface EngineNode extends ClusterNode {
     void fail(LeaderFailure failure);
 
     /**
-     * Sends buffered operations. An operation that is begun from the callback of an earlier one is
-     * sent without this call.
+     * Sends buffered operations. An operation that is begun from the callback of an earlier one is sent without this
+     * call.
      */
     default void flush() {}
 }

@@ -41,25 +41,22 @@ public final class EngineOptions extends ClusterOptions {
             names = "--engines",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "The engines; one that is named twice is compared with itself (default:"
-                            + " raft,paxos,mock; for your own case raft,paxos).")
+            description = "The engines; one that is named twice is compared with itself (default:"
+                    + " raft,paxos,mock; for your own case raft,paxos).")
     private @Nullable List<String> engines;
 
     @Option(
             names = "--transports",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "The transports (default: inmemory; with --processes, and for your own case, grpc).")
+            description = "The transports (default: inmemory; with --processes, and for your own case, grpc).")
     private List<String> transports = List.of();
 
     @Option(
             names = "--storage",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "The storages of the engines' logs (default: memory; for your own case wal).")
+            description = "The storages of the engines' logs (default: memory; for your own case wal).")
     private @Nullable List<String> storages;
 
     @Option(
@@ -72,9 +69,8 @@ public final class EngineOptions extends ClusterOptions {
 
     @Option(
             names = "--processes",
-            description =
-                    "Runs each replica in a process of its own, and reaches it over TCP;"
-                            + " otherwise all run in this process.")
+            description = "Runs each replica in a process of its own, and reaches it over TCP;"
+                    + " otherwise all run in this process.")
     private boolean processes;
 
     @Option(
@@ -89,9 +85,7 @@ public final class EngineOptions extends ClusterOptions {
             names = "--reads",
             split = ",",
             paramLabel = "PERCENT",
-            description =
-                    "The percentage of operations that are linearizable reads (default:"
-                            + " ${DEFAULT-VALUE}).")
+            description = "The percentage of operations that are linearizable reads (default:" + " ${DEFAULT-VALUE}).")
     private List<Integer> reads = List.of(0);
 
     @Option(
@@ -107,51 +101,44 @@ public final class EngineOptions extends ClusterOptions {
             split = "[,:]",
             splitSynopsisLabel = ":",
             paramLabel = "PATH",
-            description =
-                    "Your state machine and its commands: the jars, or folders of classes or jars,"
-                            + " with a class that implements io.quorate.api.BenchmarkWorkload.")
+            description = "Your state machine and its commands: the jars, or folders of classes or jars,"
+                    + " with a class that implements io.quorate.api.BenchmarkWorkload.")
     private List<Path> workloadPath = List.of();
 
-    @Option(
-            names = "--workload-class",
-            paramLabel = "NAME",
-            description = "That class, if there are several.")
+    @Option(names = "--workload-class", paramLabel = "NAME", description = "That class, if there are several.")
     private @Nullable String workloadClass;
 
-    @Mixin private NetworkOptions links = new NetworkOptions();
+    @Mixin
+    private NetworkOptions links = new NetworkOptions();
 
     @Option(
             names = "--fail-over",
             split = ",",
             paramLabel = "WHAT",
-            description =
-                    "What of the leader fails at the end of each start, in turn: its process,"
-                            + " whose connections close, or its machine, which falls silent; or none"
-                            + " (default: process,machine, with 3 nodes or more).")
+            description = "What of the leader fails at the end of each start, in turn: its process,"
+                    + " whose connections close, or its machine, which falls silent; or none"
+                    + " (default: process,machine, with 3 nodes or more).")
     private @Nullable List<LeaderFailure> failures;
 
     @Option(
             names = "--warm-up",
             paramLabel = "S",
             converter = Durations.Seconds.class,
-            description =
-                    "How long a cluster may take until its rate is flat"
-                            + " (default: 10, with --processes 30, for each value of --writes and --reads).")
+            description = "How long a cluster may take until its rate is flat"
+                    + " (default: 10, with --processes 30, for each value of --writes and --reads).")
     private @Nullable Duration warmUpMax;
 
     @Option(
             names = "--rounds",
             paramLabel = "R",
-            description =
-                    "How often each case is measured, each time with two starts of its cluster, or"
-                            + " with one if R is 1 (default: ${DEFAULT-VALUE}).")
+            description = "How often each case is measured, each time with two starts of its cluster, or"
+                    + " with one if R is 1 (default: ${DEFAULT-VALUE}).")
     private int rounds = 5;
 
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
-            description =
-                    "Where storages write, in a temporary folder (default: ${DEFAULT-VALUE}).")
+            description = "Where storages write, in a temporary folder (default: ${DEFAULT-VALUE}).")
     private Path directory = TemporaryFolder.SYSTEM;
 
     /** The replicas of the largest cluster. */
@@ -180,8 +167,7 @@ public final class EngineOptions extends ClusterOptions {
         Checks.allInRange("--reads", reads, 0, 100);
         Checks.nonEmptySet("--writes", writes.stream().map(Write::toString).toList());
         Checks.require(
-                nodesMin() > 1 || !writes.contains(Write.FORWARD),
-                "--writes forward needs a follower; raise --nodes");
+                nodesMin() > 1 || !writes.contains(Write.FORWARD), "--writes forward needs a follower; raise --nodes");
         checkLoads(outstanding);
         checkFailures();
         checkSettings();
@@ -215,9 +201,7 @@ public final class EngineOptions extends ClusterOptions {
                     "--transports " + name + " does not cross processes, which --processes needs");
             Checks.require(
                     hasSockets || !network.hasLinks(),
-                    "--transports "
-                            + name
-                            + " has no connections, which --rtt and --bandwidth need");
+                    "--transports " + name + " has no connections, which --rtt and --bandwidth need");
         }
         Checks.require(
                 network.syncs().isEmpty() || storages.equals(List.of(WAL)),
@@ -239,16 +223,13 @@ public final class EngineOptions extends ClusterOptions {
 
     private void checkFailures() {
         if (failures == null) {
-            failures =
-                    nodesMin() < LeaderFailure.NODES_MIN
-                            ? List.of(LeaderFailure.NONE)
-                            : List.of(LeaderFailure.PROCESS, LeaderFailure.MACHINE)
-                                    .subList(0, Math.min(2, rounds));
+            failures = nodesMin() < LeaderFailure.NODES_MIN
+                    ? List.of(LeaderFailure.NONE)
+                    : List.of(LeaderFailure.PROCESS, LeaderFailure.MACHINE).subList(0, Math.min(2, rounds));
         }
         Checks.nonEmptySet("--fail-over", failures);
         Checks.require(
-                rounds > 1 || failures.size() == 1,
-                "--rounds 1 starts each cluster once, so it takes one --fail-over");
+                rounds > 1 || failures.size() == 1, "--rounds 1 starts each cluster once, so it takes one --fail-over");
         boolean hasNone = failures.contains(LeaderFailure.NONE);
         Checks.require(!hasNone || failures.size() == 1, "--fail-over none goes with no other");
         Checks.require(
@@ -259,18 +240,15 @@ public final class EngineOptions extends ClusterOptions {
     private static void checkLimitsAndFiles(Combination parts) {
         ReplicaConfig.limitsOf(parts);
         Section transport = Section.ofTransport(parts.transport());
-        SettingProblem.refuse(
-                Providers.transports()
-                        .named(parts.transport())
-                        .fileProblems(
-                                transport.settingsOf(parts.variant().settings()),
-                                ReplicaConfig.CERTIFIED_CLUSTER,
-                                NodeId.of(1)));
+        SettingProblem.refuse(Providers.transports()
+                .named(parts.transport())
+                .fileProblems(
+                        transport.settingsOf(parts.variant().settings()),
+                        ReplicaConfig.CERTIFIED_CLUSTER,
+                        NodeId.of(1)));
     }
 
-    /**
-     * Like {@link #check}, for {@code --overload}. Each workload is then the warm-up of a curve.
-     */
+    /** Like {@link #check}, for {@code --overload}. Each workload is then the warm-up of a curve. */
     void checkOverload(GivenOptions given) {
         given.refuse(
                 "does not go with --overload",
@@ -283,8 +261,7 @@ public final class EngineOptions extends ClusterOptions {
                 "--fail-over");
         failures = List.of(LeaderFailure.NONE);
         outstanding = List.of(OverloadBenchmark.WARM_UP_OUTSTANDING);
-        Checks.require(
-                !writes.contains(Write.PROPOSE), "--overload needs --writes submit or forward");
+        Checks.require(!writes.contains(Write.PROPOSE), "--overload needs --writes submit or forward");
         check();
     }
 
@@ -334,7 +311,8 @@ public final class EngineOptions extends ClusterOptions {
         return network;
     }
 
-    @Nullable UserWorkload userWorkload() {
+    @Nullable
+    UserWorkload userWorkload() {
         return userWorkload;
     }
 
@@ -378,9 +356,7 @@ public final class EngineOptions extends ClusterOptions {
 
     @Override
     public List<LeaderFailure> failures(Combination parts) {
-        return failures == null
-                        || failures.contains(LeaderFailure.NONE)
-                        || !can(parts, Capability.FAIL_OVER)
+        return failures == null || failures.contains(LeaderFailure.NONE) || !can(parts, Capability.FAIL_OVER)
                 ? List.of()
                 : failures;
     }
@@ -421,8 +397,7 @@ public final class EngineOptions extends ClusterOptions {
     public Duration warmUpMax() {
         return warmUpMax != null
                 ? warmUpMax
-                : Duration.ofSeconds(processes ? 30 : 10)
-                        .multipliedBy((long) writes.size() * reads.size());
+                : Duration.ofSeconds(processes ? 30 : 10).multipliedBy((long) writes.size() * reads.size());
     }
 
     @Override

@@ -20,9 +20,7 @@ final class LightLoad implements Target {
     private static final int PER_SECOND = 100;
     private static final long POLL_MILLIS = 10;
 
-    /**
-     * Keeps the backlog of a pause small, which a thin link or slow commands would need long for.
-     */
+    /** Keeps the backlog of a pause small, which a thin link or slow commands would need long for. */
     private static final int BYTES_IN_FLIGHT_MAX = 64 << 10;
 
     private final EngineNode replica;
@@ -52,18 +50,17 @@ final class LightLoad implements Target {
             }
         }
         if (!hasSucceeded) {
-            throw new IllegalStateException(
-                    "no command succeeds at node "
-                            + replica.id()
-                            + ": "
-                            + load.outcomes().failureReasons());
+            throw new IllegalStateException("no command succeeds at node "
+                    + replica.id()
+                    + ": "
+                    + load.outcomes().failureReasons());
         }
         return load;
     }
 
     /**
-     * Returns the longest time without a result, from the failure until a command has succeeded
-     * that began after it; infinite if none does within {@link #WAIT_MAX}.
+     * Returns the longest time without a result, from the failure until a command has succeeded that began after it;
+     * infinite if none does within {@link #WAIT_MAX}.
      */
     double pauseMillis(Runnable failure) throws InterruptedException {
         try (Load load = start()) {
@@ -77,8 +74,7 @@ final class LightLoad implements Target {
     }
 
     private OptionalLong awaitWriteBegunFrom(long nanos, Load load) throws InterruptedException {
-        while (timeline.firstBegunFrom(nanos).isEmpty()
-                && System.nanoTime() - nanos < WAIT_MAX.toNanos()) {
+        while (timeline.firstBegunFrom(nanos).isEmpty() && System.nanoTime() - nanos < WAIT_MAX.toNanos()) {
             load.check();
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
@@ -93,15 +89,13 @@ final class LightLoad implements Target {
         Bytes command = commands.get();
         bytesInFlight.addAndGet(command.size());
         long begun = System.nanoTime();
-        return call.follow(
-                replica.submit(command)
-                        .thenApply(outcome -> {
-                            bytesInFlight.addAndGet(-command.size());
-                            if (outcome.isDone()) {
-                                timeline.acknowledged(begun, System.nanoTime());
-                            }
-                            return outcome;
-                        }));
+        return call.follow(replica.submit(command).thenApply(outcome -> {
+            bytesInFlight.addAndGet(-command.size());
+            if (outcome.isDone()) {
+                timeline.acknowledged(begun, System.nanoTime());
+            }
+            return outcome;
+        }));
     }
 
     @Override

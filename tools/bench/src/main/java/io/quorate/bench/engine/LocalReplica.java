@@ -50,13 +50,12 @@ final class LocalReplica implements EngineNode {
     LocalReplica(ReplicaConfig config, Closer closer) throws IOException {
         Combination parts = config.parts();
         StorageProvider storages = Providers.storages().named(parts.storage());
-        StorageContext context =
-                new StorageContext(
-                        new ClusterId(config.cluster()),
-                        config.id(),
-                        parts.engine(),
-                        config.path(""),
-                        Settings.defaults(storages));
+        StorageContext context = new StorageContext(
+                new ClusterId(config.cluster()),
+                config.id(),
+                parts.engine(),
+                config.path(""),
+                Settings.defaults(storages));
         closer.register(() -> storages.destroy(context));
         this.id = config.id();
         this.machine = config.newStateMachine(closer);
@@ -80,14 +79,11 @@ final class LocalReplica implements EngineNode {
         return io.quorate.api.Replica.builder(id, config.members(), config.path(""), machine)
                 .cluster(config.cluster())
                 .engine(parts.engine(), config.settingsOf(Section.ofEngine(parts.engine())))
-                .transport(
-                        parts.transport(),
-                        config.settingsOf(Section.ofTransport(parts.transport())))
+                .transport(parts.transport(), config.settingsOf(Section.ofTransport(parts.transport())))
                 .storage(parts.storage(), config.settingsOf(Section.ofStorage(parts.storage())))
                 .limits(ReplicaConfig.limitsOf(parts))
                 .transportFactory((provider, context) -> {
-                    RoutedTransport routed =
-                            new RoutedTransport(provider, context, config.routes());
+                    RoutedTransport routed = new RoutedTransport(provider, context, config.routes());
                     transport = routed;
                     return routed;
                 })
@@ -123,8 +119,7 @@ final class LocalReplica implements EngineNode {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         replica.read(readMode, () -> Outcome.DONE)
                 .whenComplete((done, failure) ->
-                        outcome.complete(
-                                failure == null ? done : Outcome.refused(failure.toString())));
+                        outcome.complete(failure == null ? done : Outcome.refused(failure.toString())));
         return outcome;
     }
 
@@ -140,15 +135,11 @@ final class LocalReplica implements EngineNode {
     public CompletableFuture<Agreement> compareStates(int failed) {
         return replica.admin()
                 .digest()
-                .handle((comparison, failure) ->
-                        failure == null
-                                ? Agreement.of(
-                                        comparison.members().stream()
-                                                .filter(each -> each.node().value() != failed)
-                                                .toList())
-                                : new Agreement(
-                                        Agreement.Verdict.NOT_COMPARED,
-                                        CommandRunner.message(failure)))
+                .handle((comparison, failure) -> failure == null
+                        ? Agreement.of(comparison.members().stream()
+                                .filter(each -> each.node().value() != failed)
+                                .toList())
+                        : new Agreement(Agreement.Verdict.NOT_COMPARED, CommandRunner.message(failure)))
                 .toCompletableFuture();
     }
 
@@ -179,15 +170,14 @@ final class LocalReplica implements EngineNode {
     private static CompletableFuture<Outcome> outcome(
             CompletionStage<Bytes> submitted, Function<Bytes, Outcome> ofResult) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        submitted.whenComplete((result, failure) ->
-                outcome.complete(failure == null ? ofResult.apply(result) : outcome(failure)));
+        submitted.whenComplete(
+                (result, failure) -> outcome.complete(failure == null ? ofResult.apply(result) : outcome(failure)));
         return outcome;
     }
 
     static Outcome outcome(Throwable failure) {
         Throwable cause = FutureFailure.of(failure);
-        return cause instanceof ConsensusException e
-                        && e.error() instanceof ConsensusError.Overloaded
+        return cause instanceof ConsensusException e && e.error() instanceof ConsensusError.Overloaded
                 ? Outcome.refused(failure.toString())
                 : Outcome.unknown(failure.toString());
     }

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Raises an open loop in steps to ten times what the state machine can apply. The steps follow each
- * other on one cluster without a pause, so each inherits the backlog of the one before.
+ * Raises an open loop in steps to ten times what the state machine can apply. The steps follow each other on one
+ * cluster without a pause, so each inherits the backlog of the one before.
  */
 final class OverloadBenchmark {
 
@@ -56,17 +56,13 @@ final class OverloadBenchmark {
         return new OverloadReport(machine, options, capacity, samples, Step.summaries(samples));
     }
 
-    private void measureCurve(Combination parts, Workload workload)
-            throws IOException, InterruptedException {
+    private void measureCurve(Combination parts, Workload workload) throws IOException, InterruptedException {
         String curve = parts + ", " + workload.size() + " B, " + workload.write();
         try (Closer closer = Closer.create()) {
             ReplicaCluster cluster = ReplicaCluster.start(options, parts, applyCost, closer);
             cluster.placeLeader();
             ReplicaTarget target = cluster.prepare(workload);
-            WarmUp.run(
-                    Load.closed(target, workload.outstanding()),
-                    WARM_UP_WINDOW,
-                    options.warmUpMax());
+            WarmUp.run(Load.closed(target, workload.outstanding()), WARM_UP_WINDOW, options.warmUpMax());
             target.awaitReady();
             Callers callers = new Callers(target);
             for (double multiple : MULTIPLES) {
@@ -76,8 +72,7 @@ final class OverloadBenchmark {
         }
     }
 
-    private Step measureStep(String curve, double multiple, Callers callers)
-            throws InterruptedException {
+    private Step measureStep(String curve, double multiple, Callers callers) throws InterruptedException {
         try (Load load = Load.open(callers, (int) Math.round(multiple * capacity))) {
             TimeUnit.NANOSECONDS.sleep(Measurement.leadIn(options.stretch()).toNanos());
             callers.takeOutcomes();
@@ -93,8 +88,8 @@ final class OverloadBenchmark {
     }
 
     /**
-     * Callers that do not wait for each other. For the load, a call is done once it is made, so its
-     * limit on calls in flight does not shield the cluster.
+     * Callers that do not wait for each other. For the load, a call is done once it is made, so its limit on calls in
+     * flight does not shield the cluster.
      */
     private static final class Callers implements Target {
         private final ReplicaTarget target;

@@ -23,16 +23,14 @@ public final class OverloadOptions {
             names = "--overload",
             paramLabel = "MS",
             converter = Durations.Millis.class,
-            description =
-                    "Lets each command take this long to apply, submits from half to ten times"
-                            + " that capacity, and counts successes, refusals as Overloaded, and other failures.")
+            description = "Lets each command take this long to apply, submits from half to ten times"
+                    + " that capacity, and counts successes, refusals as Overloaded, and other failures.")
     private @Nullable Duration applyCost;
 
     @Option(
             names = "--plot",
             paramLabel = "FILE",
-            description =
-                    "With --overload: writes successful against offered calls to this SVG file.")
+            description = "With --overload: writes successful against offered calls to this SVG file.")
     private @Nullable Path plot;
 
     public boolean isSelected() {
@@ -54,8 +52,7 @@ public final class OverloadOptions {
     /** Runs the benchmark with options that have been checked, and writes its plot. */
     public OverloadReport run(EngineOptions options, Consumer<String> progress)
             throws IOException, InterruptedException {
-        OverloadReport report =
-                new OverloadBenchmark(options, Objects.requireNonNull(applyCost), progress).run();
+        OverloadReport report = new OverloadBenchmark(options, Objects.requireNonNull(applyCost), progress).run();
         if (plot != null) {
             Files.writeString(plot, new OverloadPlot(report.capacity(), report.summaries()).svg());
         }

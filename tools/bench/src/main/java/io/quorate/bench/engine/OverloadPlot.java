@@ -4,9 +4,7 @@ import io.quorate.bench.engine.OverloadReport.Step;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Draws successful against offered calls as an SVG image, with both axes scaled to the capacity.
- */
+/** Draws successful against offered calls as an SVG image, with both axes scaled to the capacity. */
 record OverloadPlot(double capacity, List<Step> steps) {
 
     private static final List<String> COLORS =
@@ -28,43 +26,36 @@ record OverloadPlot(double capacity, List<Step> steps) {
         <text x="80" y="28" font-size="15">Successful calls a second, at a capacity of %2$s</text>
         <text x="370" y="355" text-anchor="middle">offered calls a second</text>
         %3$s</svg>
-        """
-                .formatted(LEGEND_TOP + LEGEND_LINE * curves.size(), Math.round(capacity), drawn);
+        """.formatted(LEGEND_TOP + LEGEND_LINE * curves.size(), Math.round(capacity), drawn);
     }
 
     private String axes() {
         StringBuilder axes = new StringBuilder();
         for (int fifths = 0; fifths <= 6; fifths++) {
             double rate = capacity * fifths / 5;
-            axes.append(
-                    """
+            axes.append("""
                     <path d="M80 %1$sH660" stroke="#ddd"/><text x="72" y="%1$s" dy="4" text-anchor="end">%2$s</text>
-                    """
-                            .formatted(y(rate), Math.round(rate)));
+                    """.formatted(y(rate), Math.round(rate)));
         }
         for (int multiple = 0; multiple <= 10; multiple++) {
             double rate = capacity * multiple;
-            axes.append(
-                    """
+            axes.append("""
                     <text x="%s" y="330" text-anchor="middle">%s</text>
-                    """
-                            .formatted(x(rate), Math.round(rate)));
+                    """.formatted(x(rate), Math.round(rate)));
         }
         return axes.toString();
     }
 
     /** Every second curve is dashed, since curves that stay at the capacity cover each other. */
     private String curve(String name, int index) {
-        String points =
-                steps.stream()
-                        .filter(step -> step.curve().equals(name))
-                        .map(step -> x(step.offered()) + "," + y(step.succeeded()))
-                        .collect(Collectors.joining(" "));
+        String points = steps.stream()
+                .filter(step -> step.curve().equals(name))
+                .map(step -> x(step.offered()) + "," + y(step.succeeded()))
+                .collect(Collectors.joining(" "));
         return """
         <g fill="none" stroke="%1$s" stroke-width="2" stroke-dasharray="%2$s"><polyline points="%3$s"/><path d="M80 %4$sh30"/></g>
         <text x="118" y="%4$s" dy="4">%5$s</text>
-        """
-                .formatted(
+        """.formatted(
                         COLORS.get(index % COLORS.size()),
                         index % 2 == 0 ? "none" : "6",
                         points,

@@ -18,15 +18,11 @@ import java.util.stream.Collectors;
  * @param summaries their medians over the rounds
  */
 public record OverloadReport(
-        Machine machine,
-        EngineOptions options,
-        double capacity,
-        List<Step> samples,
-        List<Step> summaries) {
+        Machine machine, EngineOptions options, double capacity, List<Step> samples, List<Step> summaries) {
 
     /**
-     * The calls a second at one load. An outcome counts when it arrives, so the outcomes add up to
-     * less than {@code offered} while a backlog grows.
+     * The calls a second at one load. An outcome counts when it arrives, so the outcomes add up to less than
+     * {@code offered} while a backlog grows.
      *
      * @param curve the combination, the size of a command, and the kind of write
      * @param multiple the intended load, as a multiple of the capacity
@@ -45,8 +41,7 @@ public record OverloadReport(
             double p99Millis,
             String why) {
 
-        static Step of(
-                String curve, double multiple, long offered, Outcomes outcomes, double seconds) {
+        static Step of(String curve, double multiple, long offered, Outcomes outcomes, double seconds) {
             return new Step(
                     curve,
                     multiple,
@@ -83,15 +78,7 @@ public record OverloadReport(
 
     /** Prints the report, and returns whether {@code Overloaded} was the only failure. */
     public boolean print(PrintWriter out) {
-        Table table =
-                new Table(
-                        "case",
-                        "load",
-                        "offered/s",
-                        "succeeded/s",
-                        "overloaded/s",
-                        "failed/s",
-                        "p99 ms");
+        Table table = new Table("case", "load", "offered/s", "succeeded/s", "overloaded/s", "failed/s", "p99 ms");
         for (Step step : summaries) {
             table.row(
                     step.curve,

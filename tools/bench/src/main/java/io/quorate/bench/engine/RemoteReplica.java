@@ -25,13 +25,12 @@ final class RemoteReplica implements EngineNode {
     RemoteReplica(ReplicaConfig config, Closer closer) throws IOException {
         int port = UnusedPorts.find(1).get(0);
         this.id = config.id();
-        this.jvm =
-                new ChildJvm(
-                        "node " + id,
-                        ChildJvm.java(ReplicaMain.class, ChildJvm.SHARED_MEMORY),
-                        List.of(Integer.toString(port), config.toJson()),
-                        config.path(".log"),
-                        closer);
+        this.jvm = new ChildJvm(
+                "node " + id,
+                ChildJvm.java(ReplicaMain.class, ChildJvm.SHARED_MEMORY),
+                List.of(Integer.toString(port), config.toJson()),
+                config.path(".log"),
+                closer);
         this.client = new FrameClient("node " + id, port);
     }
 
@@ -77,8 +76,7 @@ final class RemoteReplica implements EngineNode {
 
     @Override
     public CompletableFuture<Agreement> compareStates(int failed) {
-        return client.ask(
-                ReplicaMain.COMPARE, Bytes.wrap(new byte[] {(byte) failed}), Agreement.class);
+        return client.ask(ReplicaMain.COMPARE, Bytes.wrap(new byte[] {(byte) failed}), Agreement.class);
     }
 
     @Override

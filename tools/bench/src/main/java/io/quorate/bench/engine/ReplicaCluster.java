@@ -57,24 +57,19 @@ final class ReplicaCluster implements Subject {
      *
      * @param applyCost how long a command takes, unless the state machine is the user's
      */
-    static ReplicaCluster start(
-            EngineOptions options, Combination parts, Duration applyCost, Closer closer)
+    static ReplicaCluster start(EngineOptions options, Combination parts, Duration applyCost, Closer closer)
             throws IOException, InterruptedException {
         Path folder = TemporaryFolder.create(options.directory(), closer);
         UserWorkload workload = options.userWorkload();
         List<EngineNode> replicas = new ArrayList<>();
-        for (ReplicaConfig config :
-                ReplicaConfig.ofCluster(
-                        parts,
-                        new ReplicaConfig.Application(workload, applyCost.toNanos()),
-                        options.nodesOf(parts),
-                        options.network(),
-                        folder,
-                        closer)) {
-            replicas.add(
-                    options.isInProcess()
-                            ? new LocalReplica(config, closer)
-                            : new RemoteReplica(config, closer));
+        for (ReplicaConfig config : ReplicaConfig.ofCluster(
+                parts,
+                new ReplicaConfig.Application(workload, applyCost.toNanos()),
+                options.nodesOf(parts),
+                options.network(),
+                folder,
+                closer)) {
+            replicas.add(options.isInProcess() ? new LocalReplica(config, closer) : new RemoteReplica(config, closer));
         }
         Duration timeout = options.isInProcess() ? IN_PROCESS_TIMEOUT : CHILD_JVM_TIMEOUT;
         Cluster<EngineNode> cluster = new Cluster<>(parts.toString(), replicas, timeout);
@@ -115,8 +110,7 @@ final class ReplicaCluster implements Subject {
 
     @Override
     public Optional<Agreement> compareStates() throws InterruptedException {
-        EngineNode asked =
-                failed == null ? cluster.awaitLeader() : ReplicaTarget.after(failed, cluster);
+        EngineNode asked = failed == null ? cluster.awaitLeader() : ReplicaTarget.after(failed, cluster);
         Agreement agreement = compareStatesAt(asked);
         if (agreement.verdict() == Agreement.Verdict.NOT_COMPARED && isServing) {
             // An engine without the host of protocol cores shows its state only between commands.
@@ -144,9 +138,7 @@ final class ReplicaCluster implements Subject {
     public double failOver(LeaderFailure failure) throws InterruptedException {
         EngineNode leader = cluster.awaitLeader();
         failed = leader;
-        double pause =
-                lightLoadAt(ReplicaTarget.after(leader, cluster))
-                        .pauseMillis(() -> leader.fail(failure));
+        double pause = lightLoadAt(ReplicaTarget.after(leader, cluster)).pauseMillis(() -> leader.fail(failure));
         // Nobody is to wait for its answer any more.
         leader.fail(LeaderFailure.PROCESS);
         isServing = Double.isFinite(pause);

@@ -61,33 +61,28 @@ record ReplicaConfig(
      * @param closer closes the links between them
      */
     static List<ReplicaConfig> ofCluster(
-            Combination parts,
-            Application application,
-            int size,
-            Network network,
-            Path directory,
-            Closer closer)
+            Combination parts, Application application, int size, Network network, Path directory, Closer closer)
             throws IOException {
         String cluster = hasTls(parts) ? CERTIFIED_CLUSTER.name() : "bench-" + UUID.randomUUID();
-        List<String> addresses =
-                Providers.transports().named(parts.transport()).crossesProcesses()
-                        ? UnusedPorts.find(size).stream().map(port -> "localhost:" + port).toList()
-                        : IntStream.rangeClosed(1, size)
-                                .mapToObj(id -> cluster + "/" + id)
-                                .toList();
+        List<String> addresses = Providers.transports().named(parts.transport()).crossesProcesses()
+                ? UnusedPorts.find(size).stream()
+                        .map(port -> "localhost:" + port)
+                        .toList()
+                : IntStream.rangeClosed(1, size)
+                        .mapToObj(id -> cluster + "/" + id)
+                        .toList();
         LinkEmulator links = new LinkEmulator(network, addresses, closer);
         List<ReplicaConfig> configs = new ArrayList<>();
         for (int node = 1; node <= size; node++) {
-            configs.add(
-                    new ReplicaConfig(
-                            node,
-                            parts,
-                            cluster,
-                            directory.toString(),
-                            application,
-                            addresses,
-                            network.hasLinks() ? links.connect(node) : addresses,
-                            network.sync(node).toNanos()));
+            configs.add(new ReplicaConfig(
+                    node,
+                    parts,
+                    cluster,
+                    directory.toString(),
+                    application,
+                    addresses,
+                    network.hasLinks() ? links.connect(node) : addresses,
+                    network.sync(node).toNanos()));
         }
         return configs;
     }

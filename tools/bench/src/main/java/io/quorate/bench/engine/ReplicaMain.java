@@ -31,9 +31,7 @@ public final class ReplicaMain {
             LocalReplica replica = new LocalReplica(config, closer);
             Allocations allocations = new Allocations();
             FrameServer.start(
-                    Integer.parseInt(args[0]),
-                    (kind, content) -> handle(replica, allocations, kind, content),
-                    closer);
+                    Integer.parseInt(args[0]), (kind, content) -> handle(replica, allocations, kind, content), closer);
             ChildJvm.awaitParentExit();
         }
     }
@@ -50,8 +48,7 @@ public final class ReplicaMain {
                 replica.fail(LeaderFailure.MACHINE);
                 yield CompletableFuture.completedFuture(Outcome.DONE);
             }
-            case ALLOCATIONS ->
-                    CompletableFuture.completedFuture(FrameServer.json(allocations.ofAllThreads()));
+            case ALLOCATIONS -> CompletableFuture.completedFuture(FrameServer.json(allocations.ofAllThreads()));
             default -> replica.status().thenApply(FrameServer::json);
         };
     }

@@ -11,10 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends every operation to one replica: the leader or a follower. After a failure, it chooses the
- * replica again.
- */
+/** Sends every operation to one replica: the leader or a follower. After a failure, it chooses the replica again. */
 final class ReplicaTarget extends WorkloadTarget {
     private final Cluster<EngineNode> cluster;
     private final Supplier<Bytes> commands;

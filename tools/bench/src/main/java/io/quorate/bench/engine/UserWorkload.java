@@ -78,10 +78,7 @@ final class UserWorkload {
         };
     }
 
-    /**
-     * The mean size of a command. Drawing and applying some also finds a missing library before a
-     * long run.
-     */
+    /** The mean size of a command. Drawing and applying some also finds a missing library before a long run. */
     int meanCommandBytes(Path parent) throws IOException {
         try (Closer closer = Closer.create()) {
             Path folder = TemporaryFolder.create(parent, closer);
@@ -89,8 +86,7 @@ final class UserWorkload {
             StateMachine machine = newStateMachine(folder.resolve("trial"), closer);
             // One with a version needs its replica.
             boolean isAlone =
-                    !(machine instanceof VersionedStateMachine versioned)
-                            || versioned.stateMachineVersion() == 0;
+                    !(machine instanceof VersionedStateMachine versioned) || versioned.stateMachineVersion() == 0;
             long bytes = 0;
             for (int position = 1; position <= SAMPLED_COMMANDS; position++) {
                 Decision decision = new Decision(position, 1, commands.get());
@@ -112,8 +108,7 @@ final class UserWorkload {
         if (command instanceof Bytes bytes) {
             return bytes;
         }
-        throw new IllegalStateException(
-                "the state machine is no TypedStateMachine, so its commands must be Bytes");
+        throw new IllegalStateException("the state machine is no TypedStateMachine, so its commands must be Bytes");
     }
 
     private BenchmarkWorkload<?> newInstance() {
@@ -129,19 +124,16 @@ final class UserWorkload {
                                     : "; --workload has " + String.join(", ", path.mentions())),
                     e);
         } catch (LinkageError e) {
-            throw new IllegalStateException(
-                    "the workload " + className + " cannot be loaded: " + explain(e), e);
+            throw new IllegalStateException("the workload " + className + " cannot be loaded: " + explain(e), e);
         }
         if (!BenchmarkWorkload.class.isAssignableFrom(type)) {
             throw new IllegalStateException(className + " does not implement BenchmarkWorkload");
         }
-        return call(
-                "the constructor without parameters",
-                () -> {
-                    Constructor<?> constructor = type.getDeclaredConstructor();
-                    constructor.setAccessible(true);
-                    return (BenchmarkWorkload<?>) constructor.newInstance();
-                });
+        return call("the constructor without parameters", () -> {
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return (BenchmarkWorkload<?>) constructor.newInstance();
+        });
     }
 
     private synchronized ClassLoader loader() {
@@ -159,10 +151,8 @@ final class UserWorkload {
         try {
             return Objects.requireNonNull(code.call(), "it has returned null");
         } catch (Exception | LinkageError e) {
-            Throwable cause =
-                    e instanceof InvocationTargetException call ? call.getTargetException() : e;
-            throw new IllegalStateException(
-                    what + " of " + className + " has failed: " + explain(cause), cause);
+            Throwable cause = e instanceof InvocationTargetException call ? call.getTargetException() : e;
+            throw new IllegalStateException(what + " of " + className + " has failed: " + explain(cause), cause);
         } finally {
             thread.setContextClassLoader(before);
         }

@@ -41,8 +41,7 @@ record WorkloadPath(List<String> urls, List<String> mentions) {
         WorkloadPath path = new WorkloadPath(new ArrayList<>(), new ArrayList<>());
         for (Path typed : entries) {
             Path entry = typed.endsWith("*") ? typed.resolveSibling(".") : typed;
-            Checks.require(
-                    Files.exists(entry), "--workload: there is no " + entry + "; is it built?");
+            Checks.require(Files.exists(entry), "--workload: there is no " + entry + "; is it built?");
             if (Files.isDirectory(entry)) {
                 path.addClasses(entry.toUri().toString(), entry);
                 jarsIn(entry).forEach(jar -> path.urls.add(jar.toUri().toString()));
@@ -59,9 +58,7 @@ record WorkloadPath(List<String> urls, List<String> mentions) {
                 addClasses(jar.toUri().toString(), files.getPath("/"));
                 return;
             }
-            addClasses(
-                    "jar:" + jar.toUri() + "!/" + SPRING_CLASSES + "/",
-                    files.getPath("/", SPRING_CLASSES));
+            addClasses("jar:" + jar.toUri() + "!/" + SPRING_CLASSES + "/", files.getPath("/", SPRING_CLASSES));
             for (Path nested : jarsIn(files.getPath(SPRING_JARS))) {
                 // A class loader reads no jar within a jar.
                 Path copy = Files.createTempFile("quorate-bench-", ".jar");
@@ -70,8 +67,7 @@ record WorkloadPath(List<String> urls, List<String> mentions) {
                 urls.add(copy.toUri().toString());
             }
         } catch (ZipException | ProviderNotFoundException e) {
-            throw new IllegalArgumentException(
-                    "--workload: " + jar + " is neither a jar nor a folder of classes", e);
+            throw new IllegalArgumentException("--workload: " + jar + " is neither a jar nor a folder of classes", e);
         }
     }
 
@@ -80,14 +76,17 @@ record WorkloadPath(List<String> urls, List<String> mentions) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList();
         }
     }
 
     private void addClasses(String url, Path root) throws IOException {
         urls.add(url);
         try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".class")).toList()) {
                 if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(INTERFACE)) {
                     String name = root.relativize(file).toString();
                     mentions.add(name.replaceFirst("\\.class$", "").replace('/', '.'));
@@ -104,12 +103,11 @@ record WorkloadPath(List<String> urls, List<String> mentions) {
     String onlyWorkload() throws IOException {
         List<String> found;
         try (URLClassLoader loader = newLoader()) {
-            found =
-                    mentions.stream()
-                            .filter(name -> mayBeWorkload(name, loader))
-                            .sorted()
-                            .distinct()
-                            .toList();
+            found = mentions.stream()
+                    .filter(name -> mayBeWorkload(name, loader))
+                    .sorted()
+                    .distinct()
+                    .toList();
         }
         Checks.require(
                 !found.isEmpty(),
@@ -117,10 +115,7 @@ record WorkloadPath(List<String> urls, List<String> mentions) {
                         + BenchmarkWorkload.class.getName()
                         + "; name the jar or the folder of classes that has it, or give --workload-class");
         Checks.require(
-                found.size() == 1,
-                "--workload has "
-                        + String.join(", ", found)
-                        + ": choose one with --workload-class");
+                found.size() == 1, "--workload has " + String.join(", ", found) + ": choose one with --workload-class");
         return found.get(0);
     }
 
@@ -128,8 +123,7 @@ record WorkloadPath(List<String> urls, List<String> mentions) {
     private static boolean mayBeWorkload(String name, ClassLoader loader) {
         try {
             Class<?> type = Class.forName(name, false, loader);
-            return BenchmarkWorkload.class.isAssignableFrom(type)
-                    && !Modifier.isAbstract(type.getModifiers());
+            return BenchmarkWorkload.class.isAssignableFrom(type) && !Modifier.isAbstract(type.getModifiers());
         } catch (ClassNotFoundException | LinkageError e) {
             return true;
         }

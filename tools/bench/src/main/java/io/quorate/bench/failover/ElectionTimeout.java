@@ -10,23 +10,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The bounds of the random time for which a node waits for a leader before it starts an election.
- */
+/** The bounds of the random time for which a node waits for a leader before it starts an election. */
 record ElectionTimeout(Duration min, Duration max) {
 
     private static final String MIN = "election_timeout_min";
     private static final String MAX = "election_timeout_max";
 
-    /**
-     * The setting of engines that have no separate bounds. Their timeout is between one and two
-     * times its value.
-     */
+    /** The setting of engines that have no separate bounds. Their timeout is between one and two times its value. */
     private static final String BASE = "election_timeout";
 
-    /**
-     * Reads the timeout from a node's config; empty if the engine has no setting of a known name.
-     */
+    /** Reads the timeout from a node's config; empty if the engine has no setting of a known name. */
     static Optional<ElectionTimeout> of(NodeConfig config) {
         EngineProvider engine = Providers.engines().named(config.engine());
         List<String> keys = engine.settings().stream().map(Setting::key).toList();

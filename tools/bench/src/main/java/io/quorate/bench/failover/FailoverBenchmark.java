@@ -23,12 +23,12 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * Kills the leader of a cluster while writes are in flight, and measures the time until the next
- * write is served. An instance measures one cluster.
+ * Kills the leader of a cluster while writes are in flight, and measures the time until the next write is served. An
+ * instance measures one cluster.
  *
- * <p>All clusters run all the time, but only one at a time is under load. Every round measures each
- * cluster once: the load starts, the leader is killed, a new leader serves, the killed node
- * restarts and catches up, and the load stops. In the end, the data of every node is audited.
+ * <p>All clusters run all the time, but only one at a time is under load. Every round measures each cluster once: the
+ * load starts, the leader is killed, a new leader serves, the killed node restarts and catches up, and the load stops.
+ * In the end, the data of every node is audited.
  */
 final class FailoverBenchmark {
 
@@ -85,9 +85,7 @@ final class FailoverBenchmark {
             for (FailoverBenchmark each : all) {
                 progress.accept("reading all data of the nodes of " + each.parts);
                 Audit audit = Audit.of(each.cluster, each.log);
-                summaries.add(
-                        FailoverReport.Summary.of(
-                                each.parts, each.subject.electionTimeout(), samples, audit));
+                summaries.add(FailoverReport.Summary.of(each.parts, each.subject.electionTimeout(), samples, audit));
             }
             return new FailoverReport(machine, options, samples, summaries);
         }
@@ -98,13 +96,12 @@ final class FailoverBenchmark {
         for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
             Optional<FailoverSample> sample = killLeader(round, options);
             if (sample.isPresent()) {
-                progress.accept(
-                        "round "
-                                + round
-                                + " of "
-                                + options.rounds
-                                + ": "
-                                + sample.get().describe());
+                progress.accept("round "
+                        + round
+                        + " of "
+                        + options.rounds
+                        + ": "
+                        + sample.get().describe());
                 return sample.get();
             }
             progress.accept(parts + ": the leader changed before it was killed");
@@ -112,14 +109,11 @@ final class FailoverBenchmark {
         throw new IllegalStateException(parts + ": the leader keeps changing without a kill");
     }
 
-    /**
-     * Kills and restarts the leader under load. Empty if the killed node was no longer the leader.
-     */
+    /** Kills and restarts the leader under load. Empty if the killed node was no longer the leader. */
     private Optional<FailoverSample> killLeader(int round, FailoverOptions options)
             throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        try (AuditedLoad load =
-                new AuditedLoad(cluster, log, subject.write(), options.outstanding)) {
+        try (AuditedLoad load = new AuditedLoad(cluster, log, subject.write(), options.outstanding)) {
             load.awaitWriteBegunFrom(begin);
             TimeUnit.MILLISECONDS.sleep(Math.max(LEAD_IN_MILLIS, options.warmUp.toMillis()));
             ClusterNode leader = cluster.awaitLeader();
@@ -140,23 +134,22 @@ final class FailoverBenchmark {
             long to = served + TimeUnit.MILLISECONDS.toNanos(LEAD_OUT_MILLIS);
             Timeline.Gap outage = load.timeline().longestGap(from, to);
             Outcomes outcomes = load.outcomes();
-            return Optional.of(
-                    new FailoverSample(
-                            parts,
-                            round,
-                            leader.id().value(),
-                            successor.id().value(),
-                            (exited - killed) / 1e6,
-                            (elected - killed) / 1e6,
-                            (served - killed) / 1e6,
-                            (outage.beginNanos() - killed) / 1e6,
-                            outage.nanos() / 1e6,
-                            catchUpNanos / 1e6,
-                            outcomes.done(),
-                            outcomes.unknown(),
-                            outcomes.failures() - outcomes.unknown(),
-                            -LEAD_IN_MILLIS,
-                            load.timeline().buckets(from, to)));
+            return Optional.of(new FailoverSample(
+                    parts,
+                    round,
+                    leader.id().value(),
+                    successor.id().value(),
+                    (exited - killed) / 1e6,
+                    (elected - killed) / 1e6,
+                    (served - killed) / 1e6,
+                    (outage.beginNanos() - killed) / 1e6,
+                    outage.nanos() / 1e6,
+                    catchUpNanos / 1e6,
+                    outcomes.done(),
+                    outcomes.unknown(),
+                    outcomes.failures() - outcomes.unknown(),
+                    -LEAD_IN_MILLIS,
+                    load.timeline().buckets(from, to)));
         }
     }
 }

@@ -21,11 +21,7 @@ import picocli.CommandLine.Option;
                     + " write is served.",
             "Exits with 0 only if nothing acknowledged was lost and all nodes agree in the end."
         },
-        exitCodeList = {
-            "0:measured, and nothing was lost",
-            "1:something was lost, or failed",
-            "2:wrong usage"
-        },
+        exitCodeList = {"0:measured, and nothing was lost", "1:something was lost, or failed", "2:wrong usage"},
         footer = {
             "  quorate bench failover",
             "  quorate bench failover --engines raft --transports grpc,thrift --rounds 100",
@@ -33,18 +29,21 @@ import picocli.CommandLine.Option;
         })
 public final class FailoverCommand implements Callable<Integer> {
 
-    @Mixin private FailoverOptions options = new FailoverOptions();
+    @Mixin
+    private FailoverOptions options = new FailoverOptions();
 
     @Option(
             names = "--storage",
             paramLabel = "NAME",
-            description =
-                    "The storage of the engines' logs (default: ${DEFAULT-VALUE}). It must"
-                            + " survive the kill of its process, since killed nodes are restarted.")
+            description = "The storage of the engines' logs (default: ${DEFAULT-VALUE}). It must"
+                    + " survive the kill of its process, since killed nodes are restarted.")
     private String storage = "wal";
 
-    @Mixin private KillableServers servers = new KillableServers();
-    @Mixin private BenchmarkRun run = new BenchmarkRun();
+    @Mixin
+    private KillableServers servers = new KillableServers();
+
+    @Mixin
+    private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
@@ -63,8 +62,7 @@ public final class FailoverCommand implements Callable<Integer> {
                 "storage '" + storage + "' does not survive a killed process");
     }
 
-    private FailoverBenchmark.Subject create(FailoverReport.Case parts, Closer closer)
-            throws IOException {
+    private FailoverBenchmark.Subject create(FailoverReport.Case parts, Closer closer) throws IOException {
         ServerCluster created = servers.create(parts.engine(), parts.transport(), storage, closer);
         return new FailoverBenchmark.Subject(
                 created.cluster(), created::write, ElectionTimeout.of(created.nodeConfig()));

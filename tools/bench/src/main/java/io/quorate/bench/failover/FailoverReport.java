@@ -9,14 +9,8 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The results of {@code bench failover}: the samples in the order taken, and a summary per cluster.
- */
-record FailoverReport(
-        Machine machine,
-        FailoverOptions options,
-        List<FailoverSample> samples,
-        List<Summary> summaries) {
+/** The results of {@code bench failover}: the samples in the order taken, and a summary per cluster. */
+record FailoverReport(Machine machine, FailoverOptions options, List<FailoverSample> samples, List<Summary> summaries) {
 
     /** The engine and transport of one measured cluster. */
     record Case(String engine, String transport) {
@@ -29,8 +23,7 @@ record FailoverReport(
     /** The percentiles of a time over all rounds, in milliseconds, by nearest rank. */
     record Distribution(double p50, double p90, double p99, double max) {
 
-        static Distribution of(
-                List<FailoverSample> samples, ToDoubleFunction<FailoverSample> figure) {
+        static Distribution of(List<FailoverSample> samples, ToDoubleFunction<FailoverSample> figure) {
             List<Double> values = samples.stream().mapToDouble(figure).boxed().toList();
             return new Distribution(
                     Percentile.of(values, 50),
@@ -66,16 +59,11 @@ record FailoverReport(
             int refused,
             Audit findings) {
 
-        static Summary of(
-                Case parts,
-                Optional<ElectionTimeout> timeout,
-                List<FailoverSample> samples,
-                Audit audit) {
-            List<FailoverSample> own =
-                    samples.stream().filter(sample -> sample.combination().equals(parts)).toList();
-            double limit =
-                    timeout.map(known -> 2.0 * known.max().toMillis())
-                            .orElse(Double.POSITIVE_INFINITY);
+        static Summary of(Case parts, Optional<ElectionTimeout> timeout, List<FailoverSample> samples, Audit audit) {
+            List<FailoverSample> own = samples.stream()
+                    .filter(sample -> sample.combination().equals(parts))
+                    .toList();
+            double limit = timeout.map(known -> 2.0 * known.max().toMillis()).orElse(Double.POSITIVE_INFINITY);
             return new Summary(
                     parts,
                     own.size(),
@@ -85,7 +73,9 @@ record FailoverReport(
                     Distribution.of(own, FailoverSample::firstServedMillis),
                     Distribution.of(own, FailoverSample::outageMillis),
                     Distribution.of(own, FailoverSample::caughtUpMillis),
-                    own.stream().filter(sample -> sample.firstServedMillis() > limit).count(),
+                    own.stream()
+                            .filter(sample -> sample.firstServedMillis() > limit)
+                            .count(),
                     audit.acknowledged(),
                     audit.unknown(),
                     audit.refused(),

@@ -20,10 +20,7 @@ final class FailoverReportText {
         printTimes(report, out);
         printWrites(report, out);
         report.summaries().forEach(summary -> printConclusion(summary, out));
-        out.print(
-                report.isGood()
-                        ? "good: nothing acknowledged was lost, and all nodes agree. "
-                        : "BAD: see above. ");
+        out.print(report.isGood() ? "good: nothing acknowledged was lost, and all nodes agree. " : "BAD: see above. ");
         out.println(Figures.load(report.machine()));
         return report.isGood();
     }
@@ -42,8 +39,7 @@ final class FailoverReportText {
         out.println();
     }
 
-    private static void row(
-            Table table, Summary summary, String name, String unit, Distribution times) {
+    private static void row(Table table, Summary summary, String name, String unit, Distribution times) {
         table.row(
                 summary.combination(),
                 name,
@@ -55,33 +51,19 @@ final class FailoverReportText {
     }
 
     /**
-     * Adds a row with the time to the first write, as a multiple of {@code timeout}: the lower or
-     * upper bound of the election timeout.
+     * Adds a row with the time to the first write, as a multiple of {@code timeout}: the lower or upper bound of the
+     * election timeout.
      */
-    private static void relativeRow(
-            Table table, Summary summary, String bound, @Nullable Duration timeout) {
+    private static void relativeRow(Table table, Summary summary, String bound, @Nullable Duration timeout) {
         if (timeout != null) {
             Distribution times = summary.firstServed().dividedBy((double) timeout.toMillis());
-            row(
-                    table,
-                    summary,
-                    "  in " + bound + " election timeouts",
-                    timeout.toMillis() + " ms",
-                    times);
+            row(table, summary, "  in " + bound + " election timeouts", timeout.toMillis() + " ms", times);
         }
     }
 
     private static void printWrites(FailoverReport report, PrintWriter out) {
         Table table =
-                new Table(
-                        "cluster",
-                        "rounds",
-                        "acknowledged",
-                        "lost",
-                        "unexpected",
-                        "unknown",
-                        "refused",
-                        "digests");
+                new Table("cluster", "rounds", "acknowledged", "lost", "unexpected", "unknown", "refused", "digests");
         for (Summary summary : report.summaries()) {
             Audit audit = summary.findings();
             table.row(

@@ -11,11 +11,11 @@ import java.util.Locale;
  * @param goneMillis when the killed process had exited
  * @param electedMillis when another node was seen to lead; the nodes are polled every 20 ms
  * @param firstServedMillis the first acknowledgement of a write that began after the process exited
- * @param outageFromMillis when the longest time without an acknowledgement began; negative, or
- *     slightly positive if a response was already in flight
+ * @param outageFromMillis when the longest time without an acknowledgement began; negative, or slightly positive if a
+ *     response was already in flight
  * @param outageMillis the length of that time
- * @param caughtUpMillis the time from the restart until the node had applied everything that was
- *     decided when it first responded
+ * @param caughtUpMillis the time from the restart until the node had applied everything that was decided when it first
+ *     responded
  * @param acknowledged the acknowledged writes of the round
  * @param unknown the writes of the round with an unknown outcome
  * @param refused the refused writes of the round

@@ -1,7 +1,4 @@
-/**
- * {@code quorate bench failover}: kills leaders under load, and measures how long no write is
- * served.
- */
+/** {@code quorate bench failover}: kills leaders under load, and measures how long no write is served. */
 @NullMarked
 package io.quorate.bench.failover;
 

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The wire format between a {@link FrameClient} and a {@link FrameServer}. A frame consists of the
- * length of its content, a request number that the response repeats, a kind, and the content.
+ * The wire format between a {@link FrameClient} and a {@link FrameServer}. A frame consists of the length of its
+ * content, a request number that the response repeats, a kind, and the content.
  */
 final class BenchFrame {
 
@@ -30,8 +30,7 @@ final class BenchFrame {
      * @param beforeRead flushed before each read, which may block
      * @throws IOException also if a frame's length is invalid
      */
-    static void readAll(InputStream stream, Receiver receiver, Flushable beforeRead)
-            throws IOException {
+    static void readAll(InputStream stream, Receiver receiver, Flushable beforeRead) throws IOException {
         ByteBuffer in = ByteBuffer.allocate(BUFFER_BYTES);
         int count = 0;
         while (count >= 0) {
@@ -44,7 +43,9 @@ final class BenchFrame {
                 in.position(in.position() + length);
             }
             int needed = nextFrameBytes(in);
-            in = needed <= in.capacity() ? in.compact() : ByteBuffer.allocate(needed).put(in);
+            in = needed <= in.capacity()
+                    ? in.compact()
+                    : ByteBuffer.allocate(needed).put(in);
             beforeRead.flush();
             count = stream.read(in.array(), in.position(), in.remaining());
         }

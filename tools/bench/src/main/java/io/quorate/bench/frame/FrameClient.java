@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the {@link FrameServer} of a child JVM, over one TCP connection that the first
- * {@link #ask} opens. One thread reads the responses and completes the futures. Requests that are
- * sent from the callbacks of those futures are batched into one socket write.
+ * Sends requests to the {@link FrameServer} of a child JVM, over one TCP connection that the first {@link #ask} opens.
+ * One thread reads the responses and completes the futures. Requests that are sent from the callbacks of those futures
+ * are batched into one socket write.
  */
 public final class FrameClient {
     private static final long ASK_TIMEOUT_SECONDS = 60;
@@ -31,17 +31,15 @@ public final class FrameClient {
     private volatile @Nullable FrameWriter writer;
     private volatile boolean disconnected;
 
-    /**
-     * @param name names the child in messages
-     */
+    /** @param name names the child in messages */
     public FrameClient(String name, int port) {
         this.name = name;
         this.port = port;
     }
 
     /**
-     * Sends a request at once, and parses its JSON response (see {@link FrameServer#json}). Fails
-     * if the child JVM does not answer.
+     * Sends a request at once, and parses its JSON response (see {@link FrameServer#json}). Fails if the child JVM does
+     * not answer.
      */
     public <T> CompletableFuture<T> ask(byte kind, Bytes content, Class<T> type) {
         try {
@@ -51,13 +49,12 @@ public final class FrameClient {
         }
         CompletableFuture<Outcome> response = send(kind, content);
         flush();
-        return response.orTimeout(ASK_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .thenApply(outcome -> {
-                    if (!outcome.isDone()) {
-                        throw new IllegalStateException(outcome.message());
-                    }
-                    return FrameServer.GSON.fromJson(outcome.message(), type);
-                });
+        return response.orTimeout(ASK_TIMEOUT_SECONDS, TimeUnit.SECONDS).thenApply(outcome -> {
+            if (!outcome.isDone()) {
+                throw new IllegalStateException(outcome.message());
+            }
+            return FrameServer.GSON.fromJson(outcome.message(), type);
+        });
     }
 
     private synchronized void connectOnce() throws IOException {

@@ -16,10 +16,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/**
- * Serves the one TCP connection of a {@link FrameClient}, on which any number of requests may be in
- * flight.
- */
+/** Serves the one TCP connection of a {@link FrameClient}, on which any number of requests may be in flight. */
 public final class FrameServer {
     static final Gson GSON = new Gson();
 
@@ -41,8 +38,7 @@ public final class FrameServer {
 
     /** Listens on a port of the loopback address, until the closer is closed. */
     public static void start(int port, Handler handler, Closer closer) throws IOException {
-        ServerSocket server =
-                closer.register(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
+        ServerSocket server = closer.register(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
         Threads.start("bench-requests", () -> new FrameServer(handler).readRequests(server));
     }
 
@@ -63,13 +59,12 @@ public final class FrameServer {
     }
 
     private void receive(long request, byte kind, ByteBuffer content) {
-        handler.handle(kind, content)
-                .thenAccept(result -> responses.add(new Response(request, result)));
+        handler.handle(kind, content).thenAccept(result -> responses.add(new Response(request, result)));
     }
 
     /**
-     * Sends the queued responses, all that are ready in one write. This runs on its own thread, so
-     * that the engine's threads never block on the socket.
+     * Sends the queued responses, all that are ready in one write. This runs on its own thread, so that the engine's
+     * threads never block on the socket.
      */
     private void writeResponses(FrameWriter writer) {
         List<Response> ready = new ArrayList<>();
@@ -80,9 +75,7 @@ public final class FrameServer {
                 for (Response response : ready) {
                     Outcome outcome = response.outcome();
                     writer.write(
-                            response.request(),
-                            (byte) STATUSES.indexOf(outcome.status()),
-                            encode(outcome.message()));
+                            response.request(), (byte) STATUSES.indexOf(outcome.status()), encode(outcome.message()));
                 }
                 writer.flush();
                 ready.clear();
@@ -96,13 +89,12 @@ public final class FrameServer {
         return message.isEmpty() ? BenchFrame.EMPTY : StandardCharsets.UTF_8.encode(message);
     }
 
-    /**
-     * Decodes a response: the frame's kind is the outcome's status, and its content the message.
-     */
+    /** Decodes a response: the frame's kind is the outcome's status, and its content the message. */
     static Outcome decode(byte kind, ByteBuffer content) {
         return STATUSES.get(kind) == Outcome.Status.DONE && !content.hasRemaining()
                 ? Outcome.DONE
                 : new Outcome(
-                        STATUSES.get(kind), StandardCharsets.UTF_8.decode(content).toString());
+                        STATUSES.get(kind),
+                        StandardCharsets.UTF_8.decode(content).toString());
     }
 }

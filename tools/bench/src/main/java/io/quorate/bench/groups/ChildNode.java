@@ -24,27 +24,23 @@ final class ChildNode {
     private final ChildJvm jvm;
     private volatile FrameClient client;
 
-    ChildNode(NodeId id, List<String> addresses, GroupsOptions options, Path folder, Closer closer)
-            throws IOException {
+    ChildNode(NodeId id, List<String> addresses, GroupsOptions options, Path folder, Closer closer) throws IOException {
         this.id = id;
         this.port = UnusedPorts.find(1).get(0);
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(
-                                id.toString(),
-                                Integer.toString(port),
-                                folder.resolve("node-" + id).toString(),
-                                Integer.toString(options.groups),
-                                String.join(",", options.engines),
-                                options.transport));
+        List<String> arguments = new ArrayList<>(List.of(
+                id.toString(),
+                Integer.toString(port),
+                folder.resolve("node-" + id).toString(),
+                Integer.toString(options.groups),
+                String.join(",", options.engines),
+                options.transport));
         arguments.addAll(addresses);
-        this.jvm =
-                new ChildJvm(
-                        "node " + id,
-                        ChildJvm.javaOfNodes(NodeMain.class, ChildJvm.SHARED_MEMORY),
-                        arguments,
-                        folder.resolve("node-" + id + ".log"),
-                        closer);
+        this.jvm = new ChildJvm(
+                "node " + id,
+                ChildJvm.javaOfNodes(NodeMain.class, ChildJvm.SHARED_MEMORY),
+                arguments,
+                folder.resolve("node-" + id + ".log"),
+                closer);
         this.client = new FrameClient("node " + id, port);
     }
 
@@ -58,8 +54,8 @@ final class ChildNode {
     }
 
     /**
-     * The node's status; empty while the node does not answer. The first successful call after a
-     * start opens the connection.
+     * The node's status; empty while the node does not answer. The first successful call after a start opens the
+     * connection.
      */
     Optional<NodeMain.Status> status() {
         return client.ask(NodeMain.STATUS, Bytes.EMPTY, NodeMain.Status.class)
@@ -76,19 +72,17 @@ final class ChildNode {
     }
 
     CompletableFuture<NumberSet.Contents> contents(int group) {
-        return client.ask(
-                NodeMain.CONTENTS, Bytes.wrap(Ints.toByteArray(group)), NumberSet.Contents.class);
+        return client.ask(NodeMain.CONTENTS, Bytes.wrap(Ints.toByteArray(group)), NumberSet.Contents.class);
     }
 
     /** Buffers a write of {@code bytes} bytes until the next {@link #flush}. */
     CompletableFuture<Outcome> write(int group, int number, int bytes) {
         return client.send(
                 NodeMain.WRITE,
-                Bytes.wrap(
-                        ByteBuffer.allocate(Integer.BYTES + bytes)
-                                .putInt(group)
-                                .putInt(number)
-                                .array()));
+                Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + bytes)
+                        .putInt(group)
+                        .putInt(number)
+                        .array()));
     }
 
     /** Buffers a read until the next {@link #flush}. */

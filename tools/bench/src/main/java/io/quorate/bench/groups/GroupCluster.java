@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/**
- * A cluster of three {@link ChildNode}s. It polls them for their leaders and their thread counts.
- */
+/** A cluster of three {@link ChildNode}s. It polls them for their leaders and their thread counts. */
 final class GroupCluster {
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -29,8 +27,9 @@ final class GroupCluster {
 
     GroupCluster(GroupsOptions options, Path folder, Closer closer) throws IOException {
         this.groups = options.groups;
-        List<String> addresses =
-                UnusedPorts.find(NODES).stream().map(port -> "localhost:" + port).toList();
+        List<String> addresses = UnusedPorts.find(NODES).stream()
+                .map(port -> "localhost:" + port)
+                .toList();
         for (int id = 1; id <= NODES; id++) {
             nodes.add(new ChildNode(NodeId.of(id), addresses, options, folder, closer));
         }
@@ -64,9 +63,7 @@ final class GroupCluster {
         return all;
     }
 
-    /**
-     * Waits until all groups are open on the running nodes, and each group has a leader among them.
-     */
+    /** Waits until all groups are open on the running nodes, and each group has a leader among them. */
     GroupsReport.Course awaitLeaders(long sinceNanos) throws InterruptedException {
         return await(
                 sinceNanos,
@@ -75,41 +72,32 @@ final class GroupCluster {
     }
 
     /**
-     * As {@link #awaitLeaders}, but also waits until the leaders are spread evenly: the nodes'
-     * leader counts differ by at most one, or by at most one percent of the groups.
+     * As {@link #awaitLeaders}, but also waits until the leaders are spread evenly: the nodes' leader counts differ by
+     * at most one, or by at most one percent of the groups.
      */
     GroupsReport.Course awaitBalance(long sinceNanos) throws InterruptedException {
-        return await(
-                sinceNanos,
-                "evenly spread leaders",
-                all -> {
-                    IntSummaryStatistics leading =
-                            all.stream().mapToInt(NodeMain.Status::leading).summaryStatistics();
-                    return leading.getSum() == groups
-                            && leading.getMax() - leading.getMin() <= Math.max(1, groups / 100);
-                });
+        return await(sinceNanos, "evenly spread leaders", all -> {
+            IntSummaryStatistics leading =
+                    all.stream().mapToInt(NodeMain.Status::leading).summaryStatistics();
+            return leading.getSum() == groups && leading.getMax() - leading.getMin() <= Math.max(1, groups / 100);
+        });
     }
 
     void awaitSleep() throws InterruptedException {
         await(
                 System.nanoTime(),
                 "gone to sleep",
-                all ->
-                        all.stream()
-                                .allMatch(status ->
-                                        status.asleep() == groups && status.leaderless() == 0));
+                all -> all.stream().allMatch(status -> status.asleep() == groups && status.leaderless() == 0));
     }
 
-    private GroupsReport.Course await(
-            long sinceNanos, String what, Predicate<List<NodeMain.Status>> condition)
+    private GroupsReport.Course await(long sinceNanos, String what, Predicate<List<NodeMain.Status>> condition)
             throws InterruptedException {
         List<GroupsReport.Reading> readings = new ArrayList<>();
         while (true) {
             List<NodeMain.Status> all = statuses();
             long nanos = System.nanoTime() - sinceNanos;
-            readings.add(
-                    new GroupsReport.Reading(
-                            nanos / 1e9, all.stream().map(NodeMain.Status::leading).toList()));
+            readings.add(new GroupsReport.Reading(
+                    nanos / 1e9, all.stream().map(NodeMain.Status::leading).toList()));
             if (all.size() == running().size()
                     && all.stream().allMatch(status -> status.open() == groups)
                     && condition.test(all)) {
@@ -117,12 +105,7 @@ final class GroupCluster {
             }
             if (nanos > TIMEOUT.toNanos()) {
                 throw new IllegalStateException(
-                        "after "
-                                + TIMEOUT.toMinutes()
-                                + " minutes, not all groups have "
-                                + what
-                                + ": "
-                                + all);
+                        "after " + TIMEOUT.toMinutes() + " minutes, not all groups have " + what + ": " + all);
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }

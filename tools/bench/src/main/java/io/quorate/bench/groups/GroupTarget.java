@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the calls of a {@link GroupLoad}. Each {@link Load.Call} keeps to one node, since the
- * thread that reads a node's responses flushes only that node's requests.
+ * Makes the calls of a {@link GroupLoad}. Each {@link Load.Call} keeps to one node, since the thread that reads a
+ * node's responses flushes only that node's requests.
  */
 final class GroupTarget implements Target {
     private final GroupCluster cluster;
@@ -30,10 +30,7 @@ final class GroupTarget implements Target {
         this.writes = writes;
         this.isReading = load.call() == GroupLoad.Call.READ;
         this.routes = load.routes(cluster.running(), cluster.routes());
-        this.groupsAt =
-                IntStream.range(0, load.groups())
-                        .boxed()
-                        .collect(Collectors.groupingBy(routes::get));
+        this.groupsAt = IntStream.range(0, load.groups()).boxed().collect(Collectors.groupingBy(routes::get));
     }
 
     @Override
@@ -57,6 +54,7 @@ final class GroupTarget implements Target {
     @Override
     public Work work() {
         return Work.of(
-                Cost.SYNCS, cluster.statuses().stream().mapToLong(NodeMain.Status::logSyncs).sum());
+                Cost.SYNCS,
+                cluster.statuses().stream().mapToLong(NodeMain.Status::logSyncs).sum());
     }
 }

@@ -13,15 +13,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Numbers the writes to each group, remembers the acknowledged ones, and checks at the end that
- * none is lost. Thread-safe.
+ * Numbers the writes to each group, remembers the acknowledged ones, and checks at the end that none is lost.
+ * Thread-safe.
  */
 final class GroupWrites {
     private static final int BATCH = 256;
 
-    /**
-     * @param repeated writes that were applied more than once
-     */
+    /** @param repeated writes that were applied more than once */
     record Audit(long acknowledged, long lost, long repeated) {}
 
     private final GroupCluster cluster;
@@ -39,29 +37,28 @@ final class GroupWrites {
     /** Sends a group's next numbered write. It stays buffered until {@code node} is flushed. */
     CompletableFuture<Outcome> write(ChildNode node, int group) {
         int number = next.getAndIncrement(group);
-        return node.write(group, number, bytes)
-                .thenApply(outcome -> {
-                    if (outcome.isDone()) {
-                        BitSet numbers = acknowledged.get(group);
-                        synchronized (numbers) {
-                            numbers.set(number);
-                        }
-                    }
-                    return outcome;
-                });
+        return node.write(group, number, bytes).thenApply(outcome -> {
+            if (outcome.isDone()) {
+                BitSet numbers = acknowledged.get(group);
+                synchronized (numbers) {
+                    numbers.set(number);
+                }
+            }
+            return outcome;
+        });
     }
 
-    /**
-     * Writes to these groups, at the nodes that {@code routes} names, and waits for the outcomes.
-     */
+    /** Writes to these groups, at the nodes that {@code routes} names, and waits for the outcomes. */
     void writeOnce(List<Integer> groups, IntFunction<ChildNode> routes) {
         for (List<Integer> batch : Lists.partition(groups, BATCH)) {
-            List<CompletableFuture<Outcome>> outcomes =
-                    batch.stream().map(group -> write(routes.apply(group), group)).toList();
+            List<CompletableFuture<Outcome>> outcomes = batch.stream()
+                    .map(group -> write(routes.apply(group), group))
+                    .toList();
             cluster.running().forEach(ChildNode::flush);
             for (CompletableFuture<Outcome> outcome : outcomes) {
                 if (!outcome.join().isDone()) {
-                    throw new IllegalStateException("a write failed: " + outcome.join().message());
+                    throw new IllegalStateException(
+                            "a write failed: " + outcome.join().message());
                 }
             }
         }
@@ -76,13 +73,11 @@ final class GroupWrites {
                 Lists.partition(IntStream.range(0, routes.size()).boxed().toList(), BATCH)) {
             Map<Integer, CompletableFuture<NumberSet.Contents>> reads =
                     Maps.toMap(batch, group -> routes.get(group).contents(group));
-            for (Map.Entry<Integer, CompletableFuture<NumberSet.Contents>> read :
-                    reads.entrySet()) {
+            for (Map.Entry<Integer, CompletableFuture<NumberSet.Contents>> read : reads.entrySet()) {
                 lost += read.getValue().join().countLost(acknowledged.get(read.getKey()));
                 repeated += read.getValue().join().repeated();
             }
         }
-        return new Audit(
-                acknowledged.stream().mapToLong(BitSet::cardinality).sum(), lost, repeated);
+        return new Audit(acknowledged.stream().mapToLong(BitSet::cardinality).sum(), lost, repeated);
     }
 }

@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Measures a cluster with many groups: at its start, when idle, under load, after one node is
- * killed, and after all nodes are killed.
+ * Measures a cluster with many groups: at its start, when idle, under load, after one node is killed, and after all
+ * nodes are killed.
  */
 final class GroupsBenchmark {
     /** Right after a node is killed, this many of the groups that it led each get a write. */
@@ -45,8 +45,7 @@ final class GroupsBenchmark {
     private final GroupWrites writes;
     private final int active;
 
-    private GroupsBenchmark(
-            GroupsOptions options, Consumer<String> progress, GroupCluster cluster) {
+    private GroupsBenchmark(GroupsOptions options, Consumer<String> progress, GroupCluster cluster) {
         this.options = options;
         this.progress = progress;
         this.cluster = cluster;
@@ -66,16 +65,16 @@ final class GroupsBenchmark {
         }
     }
 
-    private GroupsReport run(Machine machine, double syncMicros)
-            throws IOException, InterruptedException {
+    private GroupsReport run(Machine machine, double syncMicros) throws IOException, InterruptedException {
         GroupsReport.Course start = start("starting three nodes");
         progress.accept("writing once to each group");
-        writes.writeOnce(
-                IntStream.range(0, options.groups).boxed().toList(), cluster.routes()::get);
+        writes.writeOnce(IntStream.range(0, options.groups).boxed().toList(), cluster.routes()::get);
         cluster.awaitBalance(System.nanoTime());
         cluster.awaitSleep();
-        long heapBytes =
-                cluster.running().stream().mapToLong(ChildNode::liveHeapBytes).max().orElseThrow();
+        long heapBytes = cluster.running().stream()
+                .mapToLong(ChildNode::liveHeapBytes)
+                .max()
+                .orElseThrow();
         double idleCores = measureIdleCores();
         List<GroupsReport.Calls> calls = measureLoads();
         Failover failover = killOneNode();
@@ -115,7 +114,8 @@ final class GroupsBenchmark {
         progress.accept("watching the idle nodes");
         // Wait before measuring, because the JIT compiler is still busy after the start.
         TimeUnit.NANOSECONDS.sleep(options.stretch.toNanos());
-        Map<ChildNode, Long> before = Maps.toMap(cluster.running(), node -> node.jvm().cpuNanos());
+        Map<ChildNode, Long> before =
+                Maps.toMap(cluster.running(), node -> node.jvm().cpuNanos());
         long begin = System.nanoTime();
         TimeUnit.NANOSECONDS.sleep(2 * options.stretch.toNanos());
         double nanos = (double) (System.nanoTime() - begin);
@@ -135,9 +135,7 @@ final class GroupsBenchmark {
         for (int round = 1; round <= options.rounds; round++) {
             progress.accept("round " + round + " of " + options.rounds);
             for (GroupLoad load : Interleaving.of(loads, round)) {
-                rounds.put(
-                        load,
-                        Measurement.take(begin(load), options.stretch, Measurement.StopRule.NEVER));
+                rounds.put(load, Measurement.take(begin(load), options.stretch, Measurement.StopRule.NEVER));
             }
         }
         return loads.stream()
@@ -149,32 +147,26 @@ final class GroupsBenchmark {
         return Load.closed(new GroupTarget(cluster, writes, load), options.outstanding);
     }
 
-    /**
-     * Kills the node that leads the most groups, and writes to some of those groups through the
-     * other nodes.
-     */
+    /** Kills the node that leads the most groups, and writes to some of those groups through the other nodes. */
     private Failover killOneNode() throws InterruptedException {
         cluster.awaitBalance(System.nanoTime());
         cluster.awaitSleep();
-        ChildNode victim =
-                Collections.max(
-                        cluster.running(),
-                        Comparator.comparingLong(node -> node.ledGroups().count()));
+        ChildNode victim = Collections.max(
+                cluster.running(),
+                Comparator.comparingLong(node -> node.ledGroups().count()));
         List<Integer> led = new ArrayList<>(victim.ledGroups().boxed().toList());
         Collections.shuffle(led, new Random(1));
         progress.accept("killing a node that leads " + led.size() + " of the groups");
         long begin = System.nanoTime();
         victim.jvm().kill();
         List<ChildNode> others = cluster.running();
-        CompletableFuture<Double> asked =
-                CompletableFuture.supplyAsync(
-                        () -> {
-                            writes.writeOnce(
-                                    led.subList(0, Math.min(ASKED, led.size())),
-                                    group -> others.get(group % others.size()));
-                            return (System.nanoTime() - begin) / 1e9;
-                        },
-                        task -> Threads.start("bench-asked", task));
+        CompletableFuture<Double> asked = CompletableFuture.supplyAsync(
+                () -> {
+                    writes.writeOnce(
+                            led.subList(0, Math.min(ASKED, led.size())), group -> others.get(group % others.size()));
+                    return (System.nanoTime() - begin) / 1e9;
+                },
+                task -> Threads.start("bench-asked", task));
         GroupsReport.Course course = cluster.awaitLeaders(begin);
         return new Failover(asked.join(), course);
     }
@@ -188,8 +180,7 @@ final class GroupsBenchmark {
 
     private void killAllUnderLoad() throws InterruptedException {
         progress.accept("killing all nodes under load");
-        try (Load load =
-                begin(new GroupLoad(GroupLoad.Call.SUBMIT, active, GroupLoad.Place.LEADER))) {
+        try (Load load = begin(new GroupLoad(GroupLoad.Call.SUBMIT, active, GroupLoad.Place.LEADER))) {
             TimeUnit.NANOSECONDS.sleep(CRASH_LOAD.toNanos());
             cluster.running().forEach(node -> node.jvm().kill());
             load.stop();

@@ -23,26 +23,23 @@ import picocli.CommandLine.Option;
             "It also measures submit and read on one group and on many, both at the leaders and all at one node, and compares their CPU with that of one group.",
             "Exits with 0 only if every acknowledged write was applied exactly once, and no call failed under the measured loads."
         },
-        exitCodeList = {
-            "0:measured, and nothing was lost",
-            "1:something was lost, or failed",
-            "2:wrong usage"
-        },
+        exitCodeList = {"0:measured, and nothing was lost", "1:something was lost, or failed", "2:wrong usage"},
         footer = {
             "  quorate bench groups --groups 10000 --json groups.json",
             "  quorate bench groups --groups 100 --engines raft,paxos --report groups.html"
         })
 public final class GroupsCommand implements Callable<Integer> {
-    @Mixin private GroupsOptions options = new GroupsOptions();
+    @Mixin
+    private GroupsOptions options = new GroupsOptions();
 
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
-            description =
-                    "Where the nodes keep their files, in a temporary folder (default: ${DEFAULT-VALUE}).")
+            description = "Where the nodes keep their files, in a temporary folder (default: ${DEFAULT-VALUE}).")
     private Path directory = TemporaryFolder.SYSTEM;
 
-    @Mixin private BenchmarkRun run = new BenchmarkRun();
+    @Mixin
+    private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
@@ -61,8 +58,7 @@ public final class GroupsCommand implements Callable<Integer> {
     private static boolean print(GroupsReport report, PrintWriter out) {
         Table times = new Table("until", "seconds", "groups that each node leads");
         row(times, "all are led after the start", report.start());
-        times.row(
-                "asked groups write after a kill", Figures.number(report.askedWriteSeconds()), "");
+        times.row("asked groups write after a kill", Figures.number(report.askedWriteSeconds()), "");
         row(times, "all are led after a kill", report.failover());
         row(times, "leaders are even after a return", report.rebalance());
         row(times, "all are led after a restart", report.restart());
@@ -88,18 +84,17 @@ public final class GroupsCommand implements Callable<Integer> {
     }
 
     private static void printCalls(GroupsReport report, PrintWriter out) {
-        Table table =
-                new Table(
-                        "call",
-                        "groups",
-                        "at",
-                        "calls/s",
-                        "p50 ms",
-                        "p99 ms",
-                        "CPU µs/call",
-                        "× one group",
-                        "syncs/call",
-                        "failed");
+        Table table = new Table(
+                "call",
+                "groups",
+                "at",
+                "calls/s",
+                "p50 ms",
+                "p99 ms",
+                "CPU µs/call",
+                "× one group",
+                "syncs/call",
+                "failed");
         for (GroupsReport.Calls calls : report.calls()) {
             table.row(
                     calls.load().call(),
@@ -117,9 +112,6 @@ public final class GroupsCommand implements Callable<Integer> {
     }
 
     private static void row(Table table, String name, GroupsReport.Course course) {
-        table.row(
-                name,
-                Figures.number(course.seconds()),
-                Joiner.on(" / ").join(course.lastLeading()));
+        table.row(name, Figures.number(course.seconds()), Joiner.on(" / ").join(course.lastLeading()));
     }
 }

@@ -17,8 +17,7 @@ final class GroupsOptions {
     @Option(
             names = "--groups",
             paramLabel = "N",
-            description =
-                    "The groups, each with a replica on all three nodes (default: ${DEFAULT-VALUE}).")
+            description = "The groups, each with a replica on all three nodes (default: ${DEFAULT-VALUE}).")
     int groups = 1_000;
 
     @Option(
@@ -28,10 +27,7 @@ final class GroupsOptions {
             description = "The engines, which the groups take in turn (default: ${DEFAULT-VALUE}).")
     List<String> engines = List.of("raft");
 
-    @Option(
-            names = "--transport",
-            paramLabel = "NAME",
-            description = "The transport (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--transport", paramLabel = "NAME", description = "The transport (default: ${DEFAULT-VALUE}).")
     String transport = "grpc";
 
     @Option(
@@ -46,18 +42,14 @@ final class GroupsOptions {
             description = "Calls in flight, in all groups together (default: ${DEFAULT-VALUE}).")
     int outstanding = 256;
 
-    @Option(
-            names = "--size",
-            paramLabel = "BYTES",
-            description = "The size of a write (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--size", paramLabel = "BYTES", description = "The size of a write (default: ${DEFAULT-VALUE}).")
     int size = 128;
 
     @Option(
             names = "--seconds",
             paramLabel = "S",
             converter = Durations.Seconds.class,
-            description =
-                    "How long each load is measured; idle nodes are watched twice as long (default: 4).")
+            description = "How long each load is measured; idle nodes are watched twice as long (default: 4).")
     Duration stretch = Duration.ofSeconds(4);
 
     @Option(
@@ -79,9 +71,7 @@ final class GroupsOptions {
         for (String engine : engines) {
             Checks.require(
                     Providers.engines().named(engine).logFormat().isPresent(),
-                    "engine '"
-                            + engine
-                            + "' keeps no log, so it does not survive the kill of all nodes");
+                    "engine '" + engine + "' keeps no log, so it does not survive the kill of all nodes");
         }
         Checks.crossesProcesses(transport);
         Checks.inRange("--active", active, 1, ReplicaNode.GROUP_MAX + 1);

@@ -17,8 +17,8 @@ import java.util.List;
  * @param repeated writes that were applied more than once
  * @param calls the figures of each load
  * @param loads of those, the writes at the leaders: to one group, and to many
- * @param askedWriteSeconds from the kill of one node until the writes that were sent right after
- *     the kill had all completed
+ * @param askedWriteSeconds from the kill of one node until the writes that were sent right after the kill had all
+ *     completed
  * @param start from the start of the processes until all groups had a leader
  * @param failover from the kill of one node until all groups had a leader
  * @param rebalance from that node's start until the leaders were spread evenly
@@ -56,8 +56,8 @@ record GroupsReport(
      * The medians over all rounds of a load.
      *
      * @param cpuMicrosPerCall the CPU time of the nodes and the load generator
-     * @param cpuOverOneGroup that time as a multiple of the {@linkplain GroupLoad#base same call's
-     *     at the leader of one group}
+     * @param cpuOverOneGroup that time as a multiple of the {@linkplain GroupLoad#base same call's at the leader of one
+     *     group}
      */
     record Calls(
             GroupLoad load,
@@ -78,7 +78,9 @@ record GroupsReport(
                     cpuMicros,
                     cpuMicros / Median.of(base, Measurement::cpuMicrosPerOp),
                     Median.of(rounds, round -> round.costOrZero(Cost.SYNCS)),
-                    rounds.stream().mapToLong(round -> round.outcomes().failures()).sum());
+                    rounds.stream()
+                            .mapToLong(round -> round.outcomes().failures())
+                            .sum());
         }
     }
 

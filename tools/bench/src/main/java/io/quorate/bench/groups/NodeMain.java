@@ -32,18 +32,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The child JVM of a {@link ChildNode}. It runs a node with all groups, each with a {@link
- * NumberSet}.
- */
+/** The child JVM of a {@link ChildNode}. It runs a node with all groups, each with a {@link NumberSet}. */
 public final class NodeMain {
     /** Submits a write; the content is the group's number, and then the command. */
     static final byte WRITE = 1;
 
-    /**
-     * Asks for the {@link NumberSet.Contents} of a group; the request's content is the group's
-     * number.
-     */
+    /** Asks for the {@link NumberSet.Contents} of a group; the request's content is the group's number. */
     static final byte CONTENTS = 2;
 
     /** Asks for the {@link Status}. */
@@ -58,15 +52,10 @@ public final class NodeMain {
     /** Runs an empty query as a linearizable read; the content is the group's number. */
     static final byte READ = 6;
 
-    /**
-     * Adding a group waits for a disk sync. Several threads add groups, so that they share the
-     * syncs.
-     */
+    /** Adding a group waits for a disk sync. Several threads add groups, so that they share the syncs. */
     private static final int ADDING_THREADS = 8;
 
-    /**
-     * Longer than the default: on a busy machine, new JVMs take many seconds for their first write.
-     */
+    /** Longer than the default: on a busy machine, new JVMs take many seconds for their first write. */
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
 
     private static final Path THREADS = Path.of("/proc/self/task");
@@ -84,19 +73,16 @@ public final class NodeMain {
     }
 
     /**
-     * Serves until the parent exits. The arguments are the node's ID, a port, its folder, the
-     * number of groups, the engines, the transport, and the addresses of all nodes.
+     * Serves until the parent exits. The arguments are the node's ID, a port, its folder, the number of groups, the
+     * engines, the transport, and the addresses of all nodes.
      */
-    public static void main(String[] args)
-            throws IOException, InterruptedException, ExecutionException {
-        List<Member> members =
-                Member.voters(Arrays.copyOfRange(args, FIRST_ADDRESS_ARGUMENT, args.length));
+    public static void main(String[] args) throws IOException, InterruptedException, ExecutionException {
+        List<Member> members = Member.voters(Arrays.copyOfRange(args, FIRST_ADDRESS_ARGUMENT, args.length));
         try (Closer closer = Closer.create()) {
-            ReplicaNode node =
-                    ReplicaNode.builder(NodeId.parse(args[0]), members, Path.of(args[2]))
-                            .transport(args[5])
-                            .limits(SubmitLimits.DEFAULT.withTimeout(CALL_TIMEOUT))
-                            .start();
+            ReplicaNode node = ReplicaNode.builder(NodeId.parse(args[0]), members, Path.of(args[2]))
+                    .transport(args[5])
+                    .limits(SubmitLimits.DEFAULT.withTimeout(CALL_TIMEOUT))
+                    .start();
             closer.register(node::close);
             NodeMain main = new NodeMain(node, Integer.parseInt(args[3]));
             FrameServer.start(Integer.parseInt(args[1]), main::handle, closer);
@@ -105,19 +91,11 @@ public final class NodeMain {
         }
     }
 
-    private void addAll(List<Member> members, List<String> engines)
-            throws InterruptedException, ExecutionException {
-        List<Callable<Replica>> additions =
-                IntStream.range(0, states.size())
-                        .<Callable<Replica>>mapToObj(group ->
-                                () ->
-                                        node.add(
-                                                group,
-                                                members,
-                                                states.get(group),
-                                                engines.get(group % engines.size()),
-                                                Map.of()))
-                        .toList();
+    private void addAll(List<Member> members, List<String> engines) throws InterruptedException, ExecutionException {
+        List<Callable<Replica>> additions = IntStream.range(0, states.size())
+                .<Callable<Replica>>mapToObj(group -> () ->
+                        node.add(group, members, states.get(group), engines.get(group % engines.size()), Map.of()))
+                .toList();
         ExecutorService threads = Executors.newFixedThreadPool(ADDING_THREADS);
         try {
             for (Future<Replica> added : threads.invokeAll(additions)) {
@@ -134,7 +112,8 @@ public final class NodeMain {
             case READ -> read(content.getInt(), () -> Outcome.DONE);
             case CONTENTS -> contents(content.getInt());
             case STATUS -> answer(status());
-            case LED -> answer(IntStream.range(0, states.size()).filter(this::leads).toArray());
+            case LED ->
+                answer(IntStream.range(0, states.size()).filter(this::leads).toArray());
             default -> answer(liveHeapBytes());
         };
     }
@@ -147,8 +126,7 @@ public final class NodeMain {
         return replica(group)
                 .submit(command)
                 .toCompletableFuture()
-                .handle((result, failure) ->
-                        failure == null ? Outcome.DONE : Outcome.unknown(failure.toString()));
+                .handle((result, failure) -> failure == null ? Outcome.DONE : Outcome.unknown(failure.toString()));
     }
 
     private CompletableFuture<Outcome> contents(int group) {
@@ -159,8 +137,7 @@ public final class NodeMain {
         return replica(group)
                 .read(query)
                 .toCompletableFuture()
-                .exceptionally(failure ->
-                        Outcome.refused("group " + group + " cannot be read: " + failure));
+                .exceptionally(failure -> Outcome.refused("group " + group + " cannot be read: " + failure));
     }
 
     private TypedReplica<Bytes, Bytes> replica(int group) {
@@ -184,9 +161,7 @@ public final class NodeMain {
                 status.leaderless(),
                 status.asleep(),
                 status.logSyncs(),
-                threads == null
-                        ? ManagementFactory.getThreadMXBean().getThreadCount()
-                        : threads.length);
+                threads == null ? ManagementFactory.getThreadMXBean().getThreadCount() : threads.length);
     }
 
     private static long liveHeapBytes() {

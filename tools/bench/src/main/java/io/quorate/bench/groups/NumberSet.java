@@ -10,10 +10,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-/**
- * The state of one group: the numbers of the writes that it has applied. A write begins with its
- * number.
- */
+/** The state of one group: the numbers of the writes that it has applied. A write begins with its number. */
 final class NumberSet extends TypedStateMachine<Bytes, Bytes> {
     /**
      * The set of applied numbers: all numbers below {@code end}, except the missing ones.
@@ -25,7 +22,9 @@ final class NumberSet extends TypedStateMachine<Bytes, Bytes> {
         /** The count of {@code acknowledged} numbers that the set lacks. */
         long countLost(BitSet acknowledged) {
             return missing.stream().filter(acknowledged::get).count()
-                    + acknowledged.get(end, Math.max(end, acknowledged.length())).cardinality();
+                    + acknowledged
+                            .get(end, Math.max(end, acknowledged.length()))
+                            .cardinality();
         }
     }
 
@@ -38,9 +37,7 @@ final class NumberSet extends TypedStateMachine<Bytes, Bytes> {
 
     Contents contents() {
         List<Integer> missing = new ArrayList<>();
-        for (int gap = numbers.nextClearBit(0);
-                gap < numbers.length();
-                gap = numbers.nextClearBit(gap + 1)) {
+        for (int gap = numbers.nextClearBit(0); gap < numbers.length(); gap = numbers.nextClearBit(gap + 1)) {
             missing.add(gap);
         }
         return new Contents(numbers.length(), missing, repeated);

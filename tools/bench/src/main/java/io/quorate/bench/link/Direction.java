@@ -35,9 +35,7 @@ final class Direction {
     /** When all bytes so far will have left the sender. Guarded by this. */
     private long freeNanos = System.nanoTime();
 
-    /**
-     * @param bitsPerSecond 0 for no limit
-     */
+    /** @param bitsPerSecond 0 for no limit */
     Direction(long delayNanos, long bitsPerSecond) {
         this.delayNanos = delayNanos;
         this.bitsPerSecond = bitsPerSecond;
@@ -70,8 +68,7 @@ final class Direction {
         inFlight.add(new Chunk(Bytes.EMPTY, occupy(0) + delayNanos));
     }
 
-    private static void write(
-            OutputStream out, BlockingQueue<Chunk> inFlight, Semaphore window, Runnable end) {
+    private static void write(OutputStream out, BlockingQueue<Chunk> inFlight, Semaphore window, Runnable end) {
         try {
             Chunk next;
             do {
@@ -89,9 +86,7 @@ final class Direction {
 
     private int chunkBytes() {
         long bytes = bitsPerSecond / Byte.SIZE / CHUNKS_PER_SECOND;
-        return bitsPerSecond == 0
-                ? CHUNK_BYTES_MAX
-                : (int) Math.max(CHUNK_BYTES_MIN, Math.min(CHUNK_BYTES_MAX, bytes));
+        return bitsPerSecond == 0 ? CHUNK_BYTES_MAX : (int) Math.max(CHUNK_BYTES_MIN, Math.min(CHUNK_BYTES_MAX, bytes));
     }
 
     /** Queues bytes behind all earlier ones, and returns when they will have left the sender. */

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Carries the TCP connections between nodes on this machine, with the delay and the bandwidth of a
- * {@link Network}. It has a port on loopback for each node and each of its peers, so it knows both
- * ends of a connection without reading it. Nothing is lost or reordered.
+ * Carries the TCP connections between nodes on this machine, with the delay and the bandwidth of a {@link Network}. It
+ * has a port on loopback for each node and each of its peers, so it knows both ends of a connection without reading it.
+ * Nothing is lost or reordered.
  */
 public final class LinkEmulator {
 
@@ -41,10 +41,7 @@ public final class LinkEmulator {
         this.addresses = addresses;
         for (int from = 1; from <= addresses.size(); from++) {
             for (int to = 1; to <= addresses.size(); to++) {
-                directions.add(
-                        new Direction(
-                                network.roundTrip(from, to).toNanos() / 2,
-                                network.bitsPerSecond()));
+                directions.add(new Direction(network.roundTrip(from, to).toNanos() / 2, network.bitsPerSecond()));
             }
         }
         closer.register(this::close);
@@ -83,11 +80,10 @@ public final class LinkEmulator {
     /** Carries one connection until either end closes it. */
     private void carry(Socket near, int from, int to) {
         Socket far = track(new Socket());
-        Runnable end =
-                () -> {
-                    close(near);
-                    close(far);
-                };
+        Runnable end = () -> {
+            close(near);
+            close(far);
+        };
         try {
             // TCP's handshake takes a round trip, also if it is refused.
             Threads.parkUntil(System.nanoTime() + network.roundTrip(from, to).toNanos());

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A real transport that reaches each peer at another address than the member's, since all replicas
- * must have the same members. It can also fall silent.
+ * A real transport that reaches each peer at another address than the member's, since all replicas must have the same
+ * members. It can also fall silent.
  */
 public final class RoutedTransport implements Transport {
 
@@ -23,30 +23,21 @@ public final class RoutedTransport implements Transport {
     private final Transport real;
     private volatile boolean isSilent;
 
-    /**
-     * @param routes the address at which this node reaches each node, from node 1 on
-     */
-    public RoutedTransport(
-            TransportProvider provider, TransportContext context, List<String> routes) {
+    /** @param routes the address at which this node reaches each node, from node 1 on */
+    public RoutedTransport(TransportProvider provider, TransportContext context, List<String> routes) {
         this.routes = routes;
-        this.real =
-                provider.create(
-                        new TransportContext(
-                                context.handshake(),
-                                context.listenAddress(),
-                                routed(context.peers()),
-                                context.limits(),
-                                context.settings()));
+        this.real = provider.create(new TransportContext(
+                context.handshake(),
+                context.listenAddress(),
+                routed(context.peers()),
+                context.limits(),
+                context.settings()));
     }
 
     private List<Member> routed(List<Member> members) {
         return members.stream()
-                .map(member ->
-                        new Member(
-                                member.id(),
-                                routes.get(member.id().value() - 1),
-                                member.clientAddress(),
-                                member.role()))
+                .map(member -> new Member(
+                        member.id(), routes.get(member.id().value() - 1), member.clientAddress(), member.role()))
                 .toList();
     }
 

@@ -1,6 +1,6 @@
 /**
- * Delay and bandwidth between real transports on one machine. Each replica's {@link
- * RoutedTransport} reaches its peers through a {@link LinkEmulator}.
+ * Delay and bandwidth between real transports on one machine. Each replica's {@link RoutedTransport} reaches its peers
+ * through a {@link LinkEmulator}.
  */
 @NullMarked
 package io.quorate.bench.link;

@@ -17,8 +17,8 @@ public enum Cost {
     SYNCS("syncs", "syncs"),
 
     /**
-     * The voluntary context switches of the nodes' processes: a thread has waited for another one,
-     * a socket, a timer or the disk. A thread that finds its next work waiting adds none.
+     * The voluntary context switches of the nodes' processes: a thread has waited for another one, a socket, a timer or
+     * the disk. A thread that finds its next work waiting adds none.
      */
     HAND_OVERS("handOvers", "hand-overs"),
 

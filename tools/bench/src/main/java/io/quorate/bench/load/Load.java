@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Generates operations on a {@link Target}, in a closed or an open loop, until it is stopped.
  *
- * <p>A closed loop keeps a fixed number of operations in flight. The thread that delivers an
- * outcome begins the next operation, so the load adds no thread hand-off and no allocation. After a
- * failure, the load's own thread begins the next one, once the target is ready again.
+ * <p>A closed loop keeps a fixed number of operations in flight. The thread that delivers an outcome begins the next
+ * operation, so the load adds no thread hand-off and no allocation. After a failure, the load's own thread begins the
+ * next one, once the target is ready again.
  *
- * <p>An open loop begins operations at even intervals, whatever became of earlier ones. A latency
- * counts from the time when the operation was due, which avoids coordinated omission.
+ * <p>An open loop begins operations at even intervals, whatever became of earlier ones. A latency counts from the time
+ * when the operation was due, which avoids coordinated omission.
  */
 public final class Load implements AutoCloseable {
 
     /**
-     * The most operations that an open loop keeps in flight: as many proposals as an engine admits.
-     * Further operations wait, and the wait counts as latency.
+     * The most operations that an open loop keeps in flight: as many proposals as an engine admits. Further operations
+     * wait, and the wait counts as latency.
      */
     private static final int OPEN_LOOP_SLOTS = 8_192;
 
@@ -90,9 +90,8 @@ public final class Load implements AutoCloseable {
         }
 
         /**
-         * Adapts a future to the contract of {@link Target#begin}. Returns the outcome if the
-         * future is already done; otherwise returns null, and completes this call when the future
-         * completes.
+         * Adapts a future to the contract of {@link Target#begin}. Returns the outcome if the future is already done;
+         * otherwise returns null, and completes this call when the future completes.
          */
         public @Nullable Outcome follow(CompletableFuture<Outcome> future) {
             if (future.isDone()) {
@@ -109,8 +108,8 @@ public final class Load implements AutoCloseable {
         }
 
         /**
-         * Begins an operation, and further ones for as long as they complete at once. It uses a
-         * loop, because recursion would overflow the stack.
+         * Begins an operation, and further ones for as long as they complete at once. It uses a loop, because recursion
+         * would overflow the stack.
          */
         private void begin(long nanos) {
             beginNanos = nanos;
@@ -216,8 +215,7 @@ public final class Load implements AutoCloseable {
     public void check() {
         Throwable cause = error;
         if (cause != null) {
-            throw new IllegalStateException(
-                    "the load failed: " + CommandRunner.message(cause), cause);
+            throw new IllegalStateException("the load failed: " + CommandRunner.message(cause), cause);
         }
     }
 
@@ -233,11 +231,7 @@ public final class Load implements AutoCloseable {
         for (int inFlight = slots; inFlight > 0; inFlight--) {
             if (idle.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS) == null) {
                 throw new IllegalStateException(
-                        inFlight
-                                + " of "
-                                + slots
-                                + " operations never completed; "
-                                + target.describe());
+                        inFlight + " of " + slots + " operations never completed; " + target.describe());
             }
         }
         check();

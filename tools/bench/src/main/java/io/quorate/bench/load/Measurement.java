@@ -12,11 +12,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param costsPerOp NaN for those that are unknown
  */
-public record Measurement(
-        double opsPerSecond,
-        double cpuMicrosPerOp,
-        Map<Cost, Double> costsPerOp,
-        Outcomes outcomes) {
+public record Measurement(double opsPerSecond, double cpuMicrosPerOp, Map<Cost, Double> costsPerOp, Outcomes outcomes) {
 
     private static final int LEAD_IN_DIVISOR = 4;
     private static final Duration LEAD_IN_MAX = Duration.ofSeconds(1);
@@ -30,8 +26,8 @@ public record Measurement(
         StopRule NEVER = (outcomes, elapsedNanos) -> false;
 
         /**
-         * Whether to stop now. {@code elapsedNanos} counts from the end of the unmeasured {@link
-         * Measurement#leadIn} period, and is negative during that period.
+         * Whether to stop now. {@code elapsedNanos} counts from the end of the unmeasured {@link Measurement#leadIn}
+         * period, and is negative during that period.
          */
         boolean isMet(Outcomes outcomes, long elapsedNanos);
     }
@@ -47,8 +43,7 @@ public record Measurement(
      * @param length how long to measure; extended until at least one operation has succeeded
      * @throws IllegalStateException if no operation succeeds for a long time
      */
-    public static Measurement take(Load load, Duration length, StopRule rule)
-            throws InterruptedException {
+    public static Measurement take(Load load, Duration length, StopRule rule) throws InterruptedException {
         return take(load, leadIn(length), length, rule);
     }
 
@@ -64,9 +59,7 @@ public record Measurement(
             Outcomes outcomes = load.outcomes();
             sleep(System.nanoTime() + leadIn.toNanos(), 0, outcomes, rule);
             Progress first =
-                    leadIn.isZero()
-                            ? Progress.now(load)
-                            : Progress.atNextOutcome(load, () -> rule.isMet(outcomes, -1));
+                    leadIn.isZero() ? Progress.now(load) : Progress.atNextOutcome(load, () -> rule.isMet(outcomes, -1));
             outcomes.startRecording();
             long cpuBefore = target.cpuNanos();
             Work before = target.work();
@@ -75,11 +68,7 @@ public record Measurement(
             Poll.until(
                     Collections.min(List.of(FIRST_OUTCOME_TIMEOUT, target.timeout())),
                     () -> hasSucceeded(load, first.done()) || isOver.getAsBoolean(),
-                    () ->
-                            "no operation succeeded; "
-                                    + outcomes.failureReasons()
-                                    + "; "
-                                    + target.describe());
+                    () -> "no operation succeeded; " + outcomes.failureReasons() + "; " + target.describe());
             Progress last = first.afterWholeBursts(load, isOver);
             double done = (double) Math.max(1, last.done() - first.done());
             double cpuMicros = (target.cpuNanos() - cpuBefore) / 1e3;
@@ -88,16 +77,12 @@ public record Measurement(
             // the slowest.
             load.stop();
             return new Measurement(
-                    last.perSecondSince(first),
-                    cpuMicros / done,
-                    after.perOpSince(before, done),
-                    outcomes);
+                    last.perSecondSince(first), cpuMicros / done, after.perOpSince(before, done), outcomes);
         }
     }
 
     /** Sleeps until {@code nanos} after {@code begin}, or until the rule is met. */
-    private static void sleep(long begin, long nanos, Outcomes outcomes, StopRule rule)
-            throws InterruptedException {
+    private static void sleep(long begin, long nanos, Outcomes outcomes, StopRule rule) throws InterruptedException {
         long elapsed = System.nanoTime() - begin;
         while (elapsed < nanos && !rule.isMet(outcomes, elapsed)) {
             TimeUnit.NANOSECONDS.sleep(Math.min(POLL_NANOS, nanos - elapsed));

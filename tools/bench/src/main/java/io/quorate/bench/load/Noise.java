@@ -17,7 +17,6 @@ public final class Noise {
 
     /** A slice of shared random bytes, at a random offset. */
     public static Bytes ofSize(int size) {
-        return Bytes.wrap(
-                BYTES, ThreadLocalRandom.current().nextInt(BYTES.length - size + 1), size);
+        return Bytes.wrap(BYTES, ThreadLocalRandom.current().nextInt(BYTES.length - size + 1), size);
     }
 }

@@ -15,8 +15,8 @@ public final class Outcomes {
     private static final long LATENCY_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
     /**
-     * Limits the distinct failure reasons that are kept. A reason may contain a number, so every
-     * failure could have a different one.
+     * Limits the distinct failure reasons that are kept. A reason may contain a number, so every failure could have a
+     * different one.
      */
     private static final int REASONS_MAX = 4;
 
@@ -75,7 +75,9 @@ public final class Outcomes {
     public String failureReasons() {
         Map<String, LongAdder> sorted = new TreeMap<>(reasons);
         if (sorted.size() <= 1) {
-            return sorted.isEmpty() ? "nothing failed" : sorted.keySet().iterator().next();
+            return sorted.isEmpty()
+                    ? "nothing failed"
+                    : sorted.keySet().iterator().next();
         }
         return sorted.entrySet().stream()
                 .map(reason -> reason.getValue() + " × " + reason.getKey())

@@ -14,18 +14,14 @@ public final class Poll {
     private Poll() {}
 
     /** Returns the first value that the lookup finds. */
-    public static <T> T forValue(
-            Duration timeout, Supplier<Optional<T>> lookup, Supplier<String> message)
+    public static <T> T forValue(Duration timeout, Supplier<Optional<T>> lookup, Supplier<String> message)
             throws InterruptedException {
         return forValue(timeout, INTERVAL_MILLIS, lookup, message);
     }
 
     /** Returns the first value that the lookup finds, with another pause between two lookups. */
     public static <T> T forValue(
-            Duration timeout,
-            long intervalMillis,
-            Supplier<Optional<T>> lookup,
-            Supplier<String> message)
+            Duration timeout, long intervalMillis, Supplier<Optional<T>> lookup, Supplier<String> message)
             throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         Optional<T> value = lookup.get();
@@ -41,9 +37,6 @@ public final class Poll {
 
     public static void until(Duration timeout, BooleanSupplier condition, Supplier<String> message)
             throws InterruptedException {
-        forValue(
-                timeout,
-                () -> Optional.of(condition.getAsBoolean()).filter(holds -> holds),
-                message);
+        forValue(timeout, () -> Optional.of(condition.getAsBoolean()).filter(holds -> holds), message);
     }
 }

@@ -6,9 +6,9 @@ import java.util.function.BooleanSupplier;
 /**
  * How many operations of a load had succeeded at a moment.
  *
- * <p>On a long link, outcomes come in bursts, one for each round trip. A period of a fixed length
- * would hold one burst more or less, by chance or even by a rule, which would show as a difference.
- * So a period runs from an outcome to the same place in a later burst.
+ * <p>On a long link, outcomes come in bursts, one for each round trip. A period of a fixed length would hold one burst
+ * more or less, by chance or even by a rule, which would show as a difference. So a period runs from an outcome to the
+ * same place in a later burst.
  */
 record Progress(long done, long nanos) {
 
@@ -32,18 +32,15 @@ record Progress(long done, long nanos) {
         awaitDone(load, goal, isOver);
         Progress now = now(load);
         // The rest of that burst belongs to the next period.
-        return now.done > goal && now.done - goal < load.burstSize()
-                ? new Progress(goal, now.nanos)
-                : now;
+        return now.done > goal && now.done - goal < load.burstSize() ? new Progress(goal, now.nanos) : now;
     }
 
     /** A failure ends the wait too. */
-    private static void awaitDone(Load load, long goal, BooleanSupplier isOver)
-            throws InterruptedException {
+    private static void awaitDone(Load load, long goal, BooleanSupplier isOver) throws InterruptedException {
         Outcomes outcomes = load.outcomes();
         long failures = outcomes.failures();
-        long deadline =
-                System.nanoTime() + Math.min(WAIT_MAX.toNanos(), load.target().timeout().toNanos());
+        long deadline = System.nanoTime()
+                + Math.min(WAIT_MAX.toNanos(), load.target().timeout().toNanos());
         while (outcomes.done() < goal
                 && outcomes.failures() == failures
                 && System.nanoTime() - deadline < 0

@@ -16,14 +16,15 @@ public interface Target {
     /**
      * Begins an operation without blocking. Called by many threads.
      *
-     * @return the outcome if it is already known; otherwise null, and the target passes the outcome
-     *     to {@link Load.Call#complete} later
+     * @return the outcome if it is already known; otherwise null, and the target passes the outcome to
+     *     {@link Load.Call#complete} later
      */
-    @Nullable Outcome begin(Load.Call call);
+    @Nullable
+    Outcome begin(Load.Call call);
 
     /**
-     * Waits until the target can serve, for example by finding the leader. Called before the first
-     * operation and after failed ones.
+     * Waits until the target can serve, for example by finding the leader. Called before the first operation and after
+     * failed ones.
      *
      * @throws IllegalStateException on a timeout
      */

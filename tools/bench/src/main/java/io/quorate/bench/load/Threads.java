@@ -9,12 +9,11 @@ public final class Threads {
     private Threads() {}
 
     public static Thread start(String name, Runnable task) {
-        Thread thread =
-                new ThreadFactoryBuilder()
-                        .setDaemon(true)
-                        .setNameFormat(name)
-                        .build()
-                        .newThread(task);
+        Thread thread = new ThreadFactoryBuilder()
+                .setDaemon(true)
+                .setNameFormat(name)
+                .build()
+                .newThread(task);
         thread.start();
         return thread;
     }

@@ -4,9 +4,7 @@ import io.quorate.bench.stats.Plateau;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The warm-up of a target: how long it took, and whether the throughput had leveled off by then.
- */
+/** The warm-up of a target: how long it took, and whether the throughput had leveled off by then. */
 public record WarmUp(long millis, boolean flat) {
 
     private static final long READING_MILLIS = 250;
@@ -14,8 +12,8 @@ public record WarmUp(long millis, boolean flat) {
     /**
      * Lets a load run until its throughput is flat or the timeout has passed, and stops the load.
      *
-     * @param window the throughput is sampled about every 250 ms, and the last {@code window}
-     *     samples are compared with the {@code window} samples before them
+     * @param window the throughput is sampled about every 250 ms, and the last {@code window} samples are compared with
+     *     the {@code window} samples before them
      */
     public static WarmUp run(Load load, int window, Duration timeout) throws InterruptedException {
         Plateau plateau = new Plateau(window);
@@ -30,7 +28,6 @@ public record WarmUp(long millis, boolean flat) {
             }
             load.stop();
         }
-        return new WarmUp(
-                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin), plateau.isReached());
+        return new WarmUp(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin), plateau.isReached());
     }
 }

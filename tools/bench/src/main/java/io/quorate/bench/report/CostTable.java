@@ -16,24 +16,16 @@ public final class CostTable {
 
     private final Table table;
 
-    /**
-     * @param labels the headings of the columns that say what a row is about
-     */
+    /** @param labels the headings of the columns that say what a row is about */
     public CostTable(String... labels) {
-        this.table =
-                new Table(
-                        Stream.concat(
-                                        Arrays.stream(labels),
-                                        Arrays.stream(Cost.values()).map(Cost::heading))
-                                .toArray(String[]::new));
+        this.table = new Table(Stream.concat(
+                        Arrays.stream(labels), Arrays.stream(Cost.values()).map(Cost::heading))
+                .toArray(String[]::new));
     }
 
     public void row(List<Object> labels, Map<Cost, Double> costs) {
-        table.row(
-                Stream.concat(
-                                labels.stream(),
-                                Arrays.stream(Cost.values()).map(cost -> text(cost.in(costs))))
-                        .toArray());
+        table.row(Stream.concat(labels.stream(), Arrays.stream(Cost.values()).map(cost -> text(cost.in(costs))))
+                .toArray());
     }
 
     private static String text(double count) {

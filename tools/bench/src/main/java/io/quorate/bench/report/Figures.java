@@ -26,10 +26,7 @@ public final class Figures {
                 + ".";
     }
 
-    /**
-     * A sentence, without its final period, that explains how the figures and ratios of a table
-     * were computed.
-     */
+    /** A sentence, without its final period, that explains how the figures and ratios of a table were computed. */
     public static String method(int rounds, double confidence) {
         return "Medians over "
                 + Amount.of(rounds, "rounds")

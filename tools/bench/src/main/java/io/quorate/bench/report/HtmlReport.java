@@ -16,33 +16,30 @@ public final class HtmlReport {
     private static final String SCRIPT = "@SCRIPT@";
 
     /** Each script may use the scripts before it. */
-    private static final List<String> SCRIPTS =
-            List.of(
-                    "parts.js",
-                    "plot.js",
-                    "glance.js",
-                    "answer.js",
-                    "engines.js",
-                    "failover.js",
-                    "groups.js",
-                    "switch.js",
-                    "transports.js",
-                    "report.js");
+    private static final List<String> SCRIPTS = List.of(
+            "parts.js",
+            "plot.js",
+            "glance.js",
+            "answer.js",
+            "engines.js",
+            "failover.js",
+            "groups.js",
+            "switch.js",
+            "transports.js",
+            "report.js");
 
     private HtmlReport() {}
 
     /**
-     * The data that the page's scripts read. They show two measurements as different only if the
-     * whole confidence interval of their ratio is above {@code negligible}, or below its
-     * reciprocal.
+     * The data that the page's scripts read. They show two measurements as different only if the whole confidence
+     * interval of their ratio is above {@code negligible}, or below its reciprocal.
      */
     private record Content(String kind, Object result, double negligible) {}
 
     /**
      * Writes the page, replacing the file if it exists.
      *
-     * @param view {@code engines}, {@code failover}, {@code groups}, {@code switch} or {@code
-     *     transport}
+     * @param view {@code engines}, {@code failover}, {@code groups}, {@code switch} or {@code transport}
      * @param report a record with the components {@code machine} and {@code options}
      */
     public static void write(Path file, String view, Object report) throws IOException {
@@ -51,11 +48,10 @@ public final class HtmlReport {
         for (String name : SCRIPTS) {
             script.append(resource(name)).append('\n');
         }
-        String page =
-                resource("report.html")
-                        .replace(STYLE, resource("report.css"))
-                        .replace(SCRIPT, script)
-                        .replace(DATA, embedded(JsonFile.text(content)));
+        String page = resource("report.html")
+                .replace(STYLE, resource("report.css"))
+                .replace(SCRIPT, script)
+                .replace(DATA, embedded(JsonFile.text(content)));
         Files.writeString(file, page);
     }
 

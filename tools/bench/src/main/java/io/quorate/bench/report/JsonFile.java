@@ -17,16 +17,15 @@ import java.time.Duration;
 /** Writes a report as JSON. A record becomes an object, and a duration a number of milliseconds. */
 public final class JsonFile {
 
-    private static final Gson GSON =
-            new GsonBuilder()
-                    .setPrettyPrinting()
-                    .disableHtmlEscaping()
-                    .registerTypeAdapter(Double.class, (Numbers) JsonFile::number)
-                    .registerTypeAdapter(double.class, (Numbers) JsonFile::number)
-                    .registerTypeHierarchyAdapter(Path.class, (Paths) JsonFile::path)
-                    .registerTypeAdapter(Duration.class, (Durations) JsonFile::duration)
-                    .serializeNulls()
-                    .create();
+    private static final Gson GSON = new GsonBuilder()
+            .setPrettyPrinting()
+            .disableHtmlEscaping()
+            .registerTypeAdapter(Double.class, (Numbers) JsonFile::number)
+            .registerTypeAdapter(double.class, (Numbers) JsonFile::number)
+            .registerTypeHierarchyAdapter(Path.class, (Paths) JsonFile::path)
+            .registerTypeAdapter(Duration.class, (Durations) JsonFile::duration)
+            .serializeNulls()
+            .create();
 
     private interface Numbers extends JsonSerializer<Double> {}
 
@@ -41,8 +40,7 @@ public final class JsonFile {
         return Double.isFinite(value) ? new JsonPrimitive(value) : JsonNull.INSTANCE;
     }
 
-    private static JsonElement duration(
-            Duration value, Type type, JsonSerializationContext context) {
+    private static JsonElement duration(Duration value, Type type, JsonSerializationContext context) {
         return new JsonPrimitive(value.toNanos() / 1e6);
     }
 

@@ -34,9 +34,7 @@ public record Machine(
         String version,
         String command) {
 
-    /**
-     * The system property with the quoted command line; {@code sun.java.command} loses the quotes.
-     */
+    /** The system property with the quoted command line; {@code sun.java.command} loses the quotes. */
     public static final String COMMAND_PROPERTY = "quorate.typed";
 
     /** Describes this machine at this moment. */
@@ -66,13 +64,11 @@ public record Machine(
 
     static Optional<String> busy(double load, int processors) {
         return load > processors / 2.0
-                ? Optional.of(
-                        String.format(
-                                Locale.ROOT,
-                                "the machine is busy (load %.1f on %d processors): intervals will"
-                                        + " be wide",
-                                load,
-                                processors))
+                ? Optional.of(String.format(
+                        Locale.ROOT,
+                        "the machine is busy (load %.1f on %d processors): intervals will" + " be wide",
+                        load,
+                        processors))
                 : Optional.empty();
     }
 

@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Finds what limits the writes of a running cluster. A single write costs as much as a linearizable
- * read plus a disk sync, so the difference between their latencies is taken as the disk's time.
+ * Finds what limits the writes of a running cluster. A single write costs as much as a linearizable read plus a disk
+ * sync, so the difference between their latencies is taken as the disk's time.
  *
  * @param networkMicros the time that a write spends on the network
  */
@@ -28,22 +28,19 @@ record Bottleneck(List<Ramp> ramps, int nodes, double networkMicros) {
         }
         double disk = Math.max(0, write.get() - read.get());
         double network = Math.min(networkMicros, write.get() - disk);
-        String parts =
-                String.format(
-                        Locale.ROOT,
-                        "A single write takes %s: about %s for the disks, %s for networks, the rest"
-                                + " for processors.",
-                        Verdict.millis(write.get()),
-                        Verdict.millis(disk),
-                        Verdict.millis(network));
-        return Optional.of(
-                parts
-                        + ramps.stream()
-                                .filter(ramp -> Verdict.isWrites(ramp.workload()))
-                                .filter(ramp -> ramp.limit() != Limit.NONE)
-                                .findFirst()
-                                .map(ramp -> " " + limit(ramp, disk, write.get()))
-                                .orElse(""));
+        String parts = String.format(
+                Locale.ROOT,
+                "A single write takes %s: about %s for the disks, %s for networks, the rest" + " for processors.",
+                Verdict.millis(write.get()),
+                Verdict.millis(disk),
+                Verdict.millis(network));
+        return Optional.of(parts
+                + ramps.stream()
+                        .filter(ramp -> Verdict.isWrites(ramp.workload()))
+                        .filter(ramp -> ramp.limit() != Limit.NONE)
+                        .findFirst()
+                        .map(ramp -> " " + limit(ramp, disk, write.get()))
+                        .orElse(""));
     }
 
     private String limit(Ramp writes, double diskMicros, double singleMicros) {
@@ -65,10 +62,7 @@ record Bottleneck(List<Ramp> ramps, int nodes, double networkMicros) {
                 + " the nodes' machines, and transactions of many writes.";
     }
 
-    /**
-     * The median latency, in microseconds, with only one operation in flight; empty if that was not
-     * measured.
-     */
+    /** The median latency, in microseconds, with only one operation in flight; empty if that was not measured. */
     private Optional<Double> single(int readPercent) {
         return ramps.stream()
                 .flatMap(ramp -> ramp.steps().stream())
@@ -78,8 +72,6 @@ record Bottleneck(List<Ramp> ramps, int nodes, double networkMicros) {
     }
 
     private static boolean isSingle(Workload workload, int readPercent) {
-        return workload.outstanding() == 1
-                && workload.readPercent() == readPercent
-                && !workload.transactions();
+        return workload.outstanding() == 1 && workload.readPercent() == readPercent && !workload.transactions();
     }
 }

@@ -61,8 +61,7 @@ record ExternalNodes(Map<String, StatusReply> statuses) {
     }
 
     static KvClientConfig withShortTimeout(KvClientConfig config) {
-        return Endpoints.withTimeout(
-                config, Collections.min(List.of(config.timeout(), SHORT_TIMEOUT)));
+        return Endpoints.withTimeout(config, Collections.min(List.of(config.timeout(), SHORT_TIMEOUT)));
     }
 
     static KvClient connect(KvClientConfig config, Closer closer) {
@@ -83,10 +82,9 @@ record ExternalNodes(Map<String, StatusReply> statuses) {
         List<Node> nodes = new ArrayList<>();
         statuses.forEach((address, status) -> {
             if (numbers.test(status.getNode())) {
-                nodes.add(
-                        new Node(
-                                NodeId.of(Math.max(1, status.getNode())),
-                                connect(withShortTimeout(config).onlyAt(address), closer)));
+                nodes.add(new Node(
+                        NodeId.of(Math.max(1, status.getNode())),
+                        connect(withShortTimeout(config).onlyAt(address), closer)));
             }
         });
         return new Cluster<>("the running cluster", nodes, config.timeout());

@@ -7,9 +7,8 @@ import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
 /**
- * Stops a measurement as soon as the cluster cannot keep up: an operation has failed, or the
- * operations that have exceeded the latency limit are already more than 1 % of the total expected
- * for the whole measurement.
+ * Stops a measurement as soon as the cluster cannot keep up: an operation has failed, or the operations that have
+ * exceeded the latency limit are already more than 1 % of the total expected for the whole measurement.
  */
 final class FallingBehind implements Measurement.StopRule {
 
@@ -48,16 +47,14 @@ final class FallingBehind implements Measurement.StopRule {
     }
 
     /**
-     * Estimates how many operations in flight already exceed the latency limit, given that none has
-     * completed for {@code silentNanos}.
+     * Estimates how many operations in flight already exceed the latency limit, given that none has completed for
+     * {@code silentNanos}.
      */
     private long late(long silentNanos) {
         long over = silentNanos - latencyMaxNanos;
         if (over <= 0) {
             return 0;
         }
-        return workload.isClosed()
-                ? workload.outstanding()
-                : 1 + Math.round(over / 1e9 * workload.perSecond());
+        return workload.isClosed() ? workload.outstanding() : 1 + Math.round(over / 1e9 * workload.perSecond());
     }
 }

@@ -24,15 +24,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/**
- * Creates the targets that read and write random keys of one column family through {@link
- * KvClient}s.
- */
+/** Creates the targets that read and write random keys of one column family through {@link KvClient}s. */
 final class KeyValueTargets {
 
-    /**
-     * Multiplying by an odd number scatters consecutive numbers, so keys are not written in order.
-     */
+    /** Multiplying by an odd number scatters consecutive numbers, so keys are not written in order. */
     private static final int SCATTER_FACTOR = 0x9E37_79B9;
 
     private static final int FILL_BATCH_BYTES = 256 << 10;
@@ -86,13 +81,11 @@ final class KeyValueTargets {
                 // Ctrl-C leaves only some seconds for the clean-up.
                 throw new IllegalStateException("interrupted");
             }
-            Mutation[] puts =
-                    IntStream.range(from, Math.min(count, from + batch))
-                            .mapToObj(key ->
-                                    new Mutation.Put(
-                                            columnFamily, key(size, key), Noise.ofSize(size)))
-                            .toArray(Mutation[]::new);
-            Outcome outcome = Outcome.of(clients.get(0).commit(Transaction.blind(puts))).join();
+            Mutation[] puts = IntStream.range(from, Math.min(count, from + batch))
+                    .mapToObj(key -> new Mutation.Put(columnFamily, key(size, key), Noise.ofSize(size)))
+                    .toArray(Mutation[]::new);
+            Outcome outcome =
+                    Outcome.of(clients.get(0).commit(Transaction.blind(puts))).join();
             if (!outcome.isDone()) {
                 throw new IllegalStateException(outcome.message());
             }
@@ -131,8 +124,7 @@ final class KeyValueTargets {
             return Outcome.of(
                     transactions
                             ? transact()
-                            : nextClient()
-                                    .put(columnFamily, key(size, nextKey()), Noise.ofSize(size)));
+                            : nextClient().put(columnFamily, key(size, nextKey()), Noise.ofSize(size)));
         }
 
         private CompletableFuture<?> transact() {
@@ -140,17 +132,14 @@ final class KeyValueTargets {
             Bytes key = key(size, number);
             Bytes value = Noise.ofSize(size);
             return nextClient()
-                    .run(tx ->
-                            tx.get(columnFamily, key)
-                                    .thenAccept(old -> tx.put(columnFamily, key, value)))
+                    .run(tx -> tx.get(columnFamily, key).thenAccept(old -> tx.put(columnFamily, key, value)))
                     .whenComplete((result, failure) -> keysInUse.release(number));
         }
 
         @Override
         protected CompletableFuture<Outcome> read() {
             Bytes key = key(size, nextKey());
-            return Outcome.of(
-                    nextClient().get(columnFamily, key, readMode).thenAccept(this::checkValue));
+            return Outcome.of(nextClient().get(columnFamily, key, readMode).thenAccept(this::checkValue));
         }
 
         private void checkValue(Optional<Bytes> value) {

@@ -4,9 +4,7 @@ import io.quorate.bench.command.Checks;
 import java.util.Locale;
 import java.util.Random;
 
-/**
- * The keys that a load uses. A count of 0 selects a default that depends on the size of the values.
- */
+/** The keys that a load uses. A count of 0 selects a default that depends on the size of the values. */
 record Keys(int count, Distribution distribution) {
 
     static final Keys DEFAULT = new Keys(0, Distribution.UNIFORM);
@@ -15,9 +13,7 @@ record Keys(int count, Distribution distribution) {
     private static final int DEFAULT_MAX = 200_000;
     private static final int DEFAULT_MIN = 16;
 
-    /**
-     * Limits the total size of the values by default, so that large values do not fill the disk.
-     */
+    /** Limits the total size of the values by default, so that large values do not fill the disk. */
     private static final int DEFAULT_BYTES_MAX = 256 << 20;
 
     /** The value 1 - s, where s is the Zipfian exponent: 0.99, as in YCSB. */
@@ -31,16 +27,12 @@ record Keys(int count, Distribution distribution) {
     }
 
     Keys {
-        Checks.require(
-                count >= 0 && count <= COUNT_MAX,
-                "--keys " + count + " is not between 1 and " + COUNT_MAX);
+        Checks.require(count >= 0 && count <= COUNT_MAX, "--keys " + count + " is not between 1 and " + COUNT_MAX);
     }
 
     /** The number of keys with values of this size. */
     int countFor(int valueBytes) {
-        return count > 0
-                ? count
-                : Math.max(DEFAULT_MIN, Math.min(DEFAULT_MAX, DEFAULT_BYTES_MAX / valueBytes));
+        return count > 0 ? count : Math.max(DEFAULT_MIN, Math.min(DEFAULT_MAX, DEFAULT_BYTES_MAX / valueBytes));
     }
 
     /** Draws the number of a key, from 0 up to but excluding {@link #countFor}. */

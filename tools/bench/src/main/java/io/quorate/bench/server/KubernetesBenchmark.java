@@ -31,15 +31,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the load of a Kubernetes API server in consecutive rounds. Nothing is warmed up: in the
- * first rounds, the nodes and this client are both new.
+ * Measures the load of a Kubernetes API server in consecutive rounds. Nothing is warmed up: in the first rounds, the
+ * nodes and this client are both new.
  */
 final class KubernetesBenchmark {
 
     private static final long WATCH_POLL_MILLIS = 5;
 
-    private record Writes(Traffic traffic, List<Long> pids, Supplier<Work> counters)
-            implements Target {
+    private record Writes(Traffic traffic, List<Long> pids, Supplier<Work> counters) implements Target {
         @Override
         public @Nullable Outcome begin(Load.Call call) {
             return call.follow(Outcome.of(traffic.step(call.slot())));
@@ -75,15 +74,14 @@ final class KubernetesBenchmark {
             ServerCluster servers = options.startCluster(parts, closer);
             // The first reading loads classes in every process, which no round is to include.
             servers.cluster().work();
-            List<HostPort> nodes =
-                    servers.clientAddresses("etcd").stream().map(HostPort::parse).toList();
-            return measure(
-                    parts.toString(), nodes, servers.cluster().pids(), servers.cluster()::work);
+            List<HostPort> nodes = servers.clientAddresses("etcd").stream()
+                    .map(HostPort::parse)
+                    .toList();
+            return measure(parts.toString(), nodes, servers.cluster().pids(), servers.cluster()::work);
         }
     }
 
-    KubernetesReport onRunningCluster(List<HostPort> nodes, List<Long> pids)
-            throws InterruptedException {
+    KubernetesReport onRunningCluster(List<HostPort> nodes, List<Long> pids) throws InterruptedException {
         HandOvers handOvers = new HandOvers();
         return measure(
                 nodes.stream().map(HostPort::toString).collect(Collectors.joining(",")),
@@ -92,31 +90,21 @@ final class KubernetesBenchmark {
                 () -> handOvers.read(pids));
     }
 
-    private KubernetesReport measure(
-            String cluster, List<HostPort> nodes, List<Long> pids, Supplier<Work> counters)
+    private KubernetesReport measure(String cluster, List<HostPort> nodes, List<Long> pids, Supplier<Work> counters)
             throws InterruptedException {
-        String prefix =
-                "/quorate-bench-"
-                        + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX)
-                        + "/";
+        String prefix = "/quorate-bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "/";
         Traffic traffic = open(new TrafficPlan(nodes, prefix, workload.size(), timeout));
         progress.accept("writes keys that begin with " + prefix + ", and deletes them in the end");
         try {
             List<KubernetesReport.Round> rounds = rounds(new Writes(traffic, pids, counters));
             return new KubernetesReport(
-                    machine,
-                    cluster,
-                    nodes.size(),
-                    workload.size(),
-                    workload.outstanding(),
-                    rounds);
+                    machine, cluster, nodes.size(), workload.size(), workload.outstanding(), rounds);
         } finally {
             try {
                 traffic.close();
             } catch (CompletionException e) {
-                progress.accept(
-                        "keys may still be there, 'etcdctl del --prefix %s' removes them: %s"
-                                .formatted(prefix, CommandRunner.message(e)));
+                progress.accept("keys may still be there, 'etcdctl del --prefix %s' removes them: %s"
+                        .formatted(prefix, CommandRunner.message(e)));
             }
         }
     }
@@ -126,9 +114,7 @@ final class KubernetesBenchmark {
             return TrafficProvider.all().named("kubernetes").open(plan);
         } catch (IOException e) {
             throw new KvClientException(
-                    KvErrorCode.UNAVAILABLE,
-                    "etcd's API is not served at " + e.getMessage(),
-                    false);
+                    KvErrorCode.UNAVAILABLE, "etcd's API is not served at " + e.getMessage(), false);
         }
     }
 
@@ -136,17 +122,11 @@ final class KubernetesBenchmark {
         List<KubernetesReport.Round> rounds = new ArrayList<>();
         long written = 0;
         for (int round = 1; round <= options.rounds(); round++) {
-            Measurement measured =
-                    Measurement.takeCold(
-                            Load.closed(writes, workload.outstanding()), options.stretch());
+            Measurement measured = Measurement.takeCold(Load.closed(writes, workload.outstanding()), options.stretch());
             written += measured.outcomes().done();
-            rounds.add(
-                    KubernetesReport.Round.of(
-                            round, measured, awaitWatch(writes.traffic(), written)));
+            rounds.add(KubernetesReport.Round.of(round, measured, awaitWatch(writes.traffic(), written)));
             progress.accept(
-                    "round %s of %s: %s/s"
-                            .formatted(
-                                    round, options.rounds(), Math.round(measured.opsPerSecond())));
+                    "round %s of %s: %s/s".formatted(round, options.rounds(), Math.round(measured.opsPerSecond())));
         }
         return rounds;
     }

@@ -11,28 +11,25 @@ final class KubernetesOptions {
 
     @Option(
             names = "--kubernetes",
-            description =
-                    "Measures the light load of a Kubernetes API server instead, from a cold start:"
-                            + " conditional creates and updates through etcd's API at all nodes, with a"
-                            + " watch. Defaults: --outstanding 8 --sizes 1024 --rounds 5 --seconds 5; the rounds"
-                            + " follow each other on one cluster.")
+            description = "Measures the light load of a Kubernetes API server instead, from a cold start:"
+                    + " conditional creates and updates through etcd's API at all nodes, with a"
+                    + " watch. Defaults: --outstanding 8 --sizes 1024 --rounds 5 --seconds 5; the rounds"
+                    + " follow each other on one cluster.")
     private boolean selected;
 
     @Option(
             names = "--etcd-endpoints",
             split = ",",
             paramLabel = "HOST:PORT",
-            description =
-                    "With --kubernetes: a running cluster of Quorate or etcd, without TLS and users."
-                            + " The keys that it writes there are deleted in the end.")
+            description = "With --kubernetes: a running cluster of Quorate or etcd, without TLS and users."
+                    + " The keys that it writes there are deleted in the end.")
     private List<String> endpoints = List.of();
 
     @Option(
             names = "--pids",
             split = ",",
             paramLabel = "ID",
-            description =
-                    "With --etcd-endpoints: the nodes' processes on this machine, to report their CPU time.")
+            description = "With --etcd-endpoints: the nodes' processes on this machine, to report their CPU time.")
     List<Long> pids = List.of();
 
     boolean isSelected() {
@@ -47,8 +44,7 @@ final class KubernetesOptions {
     private static HostPort address(String url) {
         String address = url.replaceFirst("^http://", "");
         Checks.require(!url.startsWith("https://"), "--etcd-endpoints cannot use TLS: " + url);
-        HostPort.problem(address)
-                .ifPresent(problem -> Checks.require(false, "--etcd-endpoints: " + problem));
+        HostPort.problem(address).ifPresent(problem -> Checks.require(false, "--etcd-endpoints: " + problem));
         return HostPort.parse(address);
     }
 
@@ -58,9 +54,7 @@ final class KubernetesOptions {
             return;
         }
         given.refuse(
-                "does not go with --kubernetes: name a running cluster with --etcd-endpoints",
-                "--endpoints",
-                "--dir");
+                "does not go with --kubernetes: name a running cluster with --etcd-endpoints", "--endpoints", "--dir");
         given.refuse(
                 "does not go with --kubernetes",
                 "--vary",

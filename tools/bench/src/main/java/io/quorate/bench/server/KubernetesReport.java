@@ -17,8 +17,7 @@ import java.util.Map;
  * @param size the bytes of a value
  * @param outstanding the number of clients, each of which has one write in flight
  */
-record KubernetesReport(
-        Machine machine, String cluster, int nodes, int size, int outstanding, List<Round> rounds) {
+record KubernetesReport(Machine machine, String cluster, int nodes, int size, int outstanding, List<Round> rounds) {
 
     /**
      * One of the consecutive measurements.
@@ -58,15 +57,7 @@ record KubernetesReport(
     /** Prints the report, and returns whether every write succeeded and reached the watch. */
     boolean print(PrintWriter out) {
         out.printf("%s: %s B, %s outstanding, creates and updates%n", cluster, size, outstanding);
-        Table table =
-                new Table(
-                        "round",
-                        "writes/s",
-                        "p50 µs",
-                        "p99 µs",
-                        "max µs",
-                        "nodes' CPU µs/write",
-                        "failed");
+        Table table = new Table("round", "writes/s", "p50 µs", "p99 µs", "max µs", "nodes' CPU µs/write", "failed");
         for (Round round : rounds) {
             table.row(
                     round.round(),
@@ -74,9 +65,7 @@ record KubernetesReport(
                     Math.round(round.p50Micros()),
                     Math.round(round.p99Micros()),
                     Math.round(round.maxMicros()),
-                    round.cpuMicrosPerOp() > 0
-                            ? Long.toString(Math.round(round.cpuMicrosPerOp()))
-                            : "-",
+                    round.cpuMicrosPerOp() > 0 ? Long.toString(Math.round(round.cpuMicrosPerOp())) : "-",
                     round.failures());
         }
         table.print(out);
@@ -86,12 +75,10 @@ record KubernetesReport(
         costs.print(out);
         for (Round round : rounds) {
             if (round.failures() > 0) {
-                out.printf(
-                        "round %s: %s FAILED: %s%n", round.round(), round.failures(), round.why());
+                out.printf("round %s: %s FAILED: %s%n", round.round(), round.failures(), round.why());
             }
             if (round.unwatched() > 0) {
-                out.printf(
-                        "round %s: the watch MISSED %s writes%n", round.round(), round.unwatched());
+                out.printf("round %s: the watch MISSED %s writes%n", round.round(), round.unwatched());
             }
         }
         out.println(Figures.load(machine));

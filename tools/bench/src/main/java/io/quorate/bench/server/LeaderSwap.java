@@ -8,8 +8,8 @@ import io.quorate.kv.client.KvClientException;
 import java.util.Collection;
 
 /**
- * Makes a node lead a namespace, in exchange for another that it leads now. So each node leads as
- * many as before, and the nodes have no reason to move any leader afterwards.
+ * Makes a node lead a namespace, in exchange for another that it leads now. So each node leads as many as before, and
+ * the nodes have no reason to move any leader afterwards.
  */
 final class LeaderSwap {
 
@@ -20,20 +20,16 @@ final class LeaderSwap {
 
     private LeaderSwap() {}
 
-    static void place(Leadership own, NodeId wanted, Collection<? extends Leadership> all)
-            throws InterruptedException {
-        LeaderPlacement.place(
-                own,
-                wanted,
-                present -> {
-                    try {
-                        moveOneLeader(all, wanted, present);
-                        own.transferTo(wanted);
-                        return Outcome.DONE;
-                    } catch (KvClientException | OutcomeUnknownException e) {
-                        return Outcome.ofFailure(e);
-                    }
-                });
+    static void place(Leadership own, NodeId wanted, Collection<? extends Leadership> all) throws InterruptedException {
+        LeaderPlacement.place(own, wanted, present -> {
+            try {
+                moveOneLeader(all, wanted, present);
+                own.transferTo(wanted);
+                return Outcome.DONE;
+            } catch (KvClientException | OutcomeUnknownException e) {
+                return Outcome.ofFailure(e);
+            }
+        });
     }
 
     private static void moveOneLeader(Collection<? extends Leadership> all, NodeId from, NodeId to)

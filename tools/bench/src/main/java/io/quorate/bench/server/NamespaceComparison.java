@@ -31,8 +31,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares engines on a running cluster, each in a scratch namespace. All have the same nodes, and
- * one node leads whichever is measured.
+ * Compares engines on a running cluster, each in a scratch namespace. All have the same nodes, and one node leads
+ * whichever is measured.
  */
 final class NamespaceComparison {
 
@@ -61,20 +61,15 @@ final class NamespaceComparison {
         try (Closer closer = Closer.create()) {
             NamespaceClient client = new NamespaceClient(endpoints, err);
             closer.register(client::close);
-            ScratchNamespaces namespaces =
-                    new ScratchNamespaces(client, endpoints.again(), progress);
+            ScratchNamespaces namespaces = new ScratchNamespaces(client, endpoints.again(), progress);
             closer.register(() -> left.addAll(namespaces.deleteAll()));
             for (Combination parts : options.combinations()) {
                 scratches.put(parts, new Scratch(parts, namespaces, nodes, closer));
             }
             leader = scratches.values().iterator().next().leader();
             options.setPlace(namespaces.nodes(), leader);
-            seen =
-                    new ClusterBenchmark(
-                                    options,
-                                    (parts, _) -> Objects.requireNonNull(scratches.get(parts)),
-                                    progress)
-                            .observe();
+            seen = new ClusterBenchmark(options, (parts, _) -> Objects.requireNonNull(scratches.get(parts)), progress)
+                    .observe();
         } catch (KvClientException | OutcomeUnknownException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
@@ -86,7 +81,9 @@ final class NamespaceComparison {
                 null,
                 options,
                 seen,
-                left.stream().map(text -> new ClusterReport.Conclusion(false, text)).toList());
+                left.stream()
+                        .map(text -> new ClusterReport.Conclusion(false, text))
+                        .toList());
     }
 
     /** One namespace. It stays for all rounds. */
@@ -97,30 +94,24 @@ final class NamespaceComparison {
 
         Scratch(Combination parts, ScratchNamespaces namespaces, ExternalNodes nodes, Closer closer)
                 throws InterruptedException {
-            KvClientConfig own =
-                    config.inNamespace(
-                            namespaces.create(
-                                    parts.engine(),
-                                    Section.ofEngine(parts.engine())
-                                            .valuesOf(parts.variant().settings()),
-                                    options.replicas()));
+            KvClientConfig own = config.inNamespace(namespaces.create(
+                    parts.engine(),
+                    Section.ofEngine(parts.engine()).valuesOf(parts.variant().settings()),
+                    options.replicas()));
             this.cluster = nodes.cluster(own, namespaces.nodes()::contains, closer);
             if (cluster.nodes().size() < namespaces.nodes().size()) {
                 throw new IllegalStateException(
-                        "a comparison must reach each of the nodes "
-                                + namespaces.nodes()
-                                + " at its client address");
+                        "a comparison must reach each of the nodes " + namespaces.nodes() + " at its client address");
             }
             this.admin = KvAdmin.create(own);
             closer.register(admin::close);
-            this.targets =
-                    new KeyValueTargets(
-                            cluster,
-                            own,
-                            KvStore.DEFAULT_COLUMN_FAMILY,
-                            options.keys,
-                            parts.variant().readMode(),
-                            closer);
+            this.targets = new KeyValueTargets(
+                    cluster,
+                    own,
+                    KvStore.DEFAULT_COLUMN_FAMILY,
+                    options.keys,
+                    parts.variant().readMode(),
+                    closer);
         }
 
         @Override

@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Measures a running cluster without overloading it: begins with the lightest load, and raises it
- * only as long as the cluster keeps up.
+ * Measures a running cluster without overloading it: begins with the lightest load, and raises it only as long as the
+ * cluster keeps up.
  */
 final class RisingLoad {
 
     /**
-     * Each step of a closed-loop ramp must raise the throughput by at least this factor. Otherwise
-     * the additional operations in flight only lengthen the queues.
+     * Each step of a closed-loop ramp must raise the throughput by at least this factor. Otherwise the additional
+     * operations in flight only lengthen the queues.
      */
     private static final double GAIN_MIN = 1.1;
 
@@ -66,12 +66,10 @@ final class RisingLoad {
 
     /** Runs and measures a workload; see {@link Measurement#take}. */
     interface Meter {
-        Measurement take(Workload workload, Duration length, Measurement.StopRule rule)
-                throws InterruptedException;
+        Measurement take(Workload workload, Duration length, Measurement.StopRule rule) throws InterruptedException;
 
         static Meter of(Function<Workload, Target> targets) {
-            return (workload, length, rule) ->
-                    Measurement.take(workload.start(targets), length, rule);
+            return (workload, length, rule) -> Measurement.take(workload.start(targets), length, rule);
         }
     }
 
@@ -92,8 +90,8 @@ final class RisingLoad {
     }
 
     /**
-     * Runs all ramps; call it once. If a measurement fails, records that in {@link #breakdowns()},
-     * and returns the ramps that were completed before.
+     * Runs all ramps; call it once. If a measurement fails, records that in {@link #breakdowns()}, and returns the
+     * ramps that were completed before.
      */
     List<Ramp> run() throws InterruptedException {
         List<Ramp> ramps = new ArrayList<>();
@@ -107,8 +105,7 @@ final class RisingLoad {
                 ramps.add(ramp(workloads));
             }
         } catch (IllegalStateException e) {
-            breakdowns.add(
-                    new ClusterReport.Breakdown(combination, 1, String.valueOf(e.getMessage())));
+            breakdowns.add(new ClusterReport.Breakdown(combination, 1, String.valueOf(e.getMessage())));
         }
         return ramps;
     }
@@ -144,8 +141,7 @@ final class RisingLoad {
         long begin = System.nanoTime();
         long cpuBefore = ChildJvm.parentCpuNanos();
         Measurement measurement = meter.take(workload, options.stretch(), rule);
-        double processors =
-                (double) (ChildJvm.parentCpuNanos() - cpuBefore) / (System.nanoTime() - begin);
+        double processors = (double) (ChildJvm.parentCpuNanos() - cpuBefore) / (System.nanoTime() - begin);
         Sample sample = Sample.of(new Sample.Case(combination, workload), 1, 1, measurement);
         progress.accept(sample.describe());
         return new Step(
@@ -162,10 +158,9 @@ final class RisingLoad {
             return Limit.SLOW;
         }
         Workload workload = sample.measured().workload();
-        double required =
-                workload.isClosed()
-                        ? lighter.map(each -> each.opsPerSecond() * GAIN_MIN).orElse(0.0)
-                        : workload.perSecond() * RATE_SHARE_MIN;
+        double required = workload.isClosed()
+                ? lighter.map(each -> each.opsPerSecond() * GAIN_MIN).orElse(0.0)
+                : workload.perSecond() * RATE_SHARE_MIN;
         return sample.opsPerSecond() < required ? Limit.NO_GAIN : Limit.NONE;
     }
 }

@@ -20,8 +20,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
- * Measures a cluster that is already running and may have other clients. The benchmark writes only
- * to a column family of its own, which it drops in the end.
+ * Measures a cluster that is already running and may have other clients. The benchmark writes only to a column family
+ * of its own, which it drops in the end.
  */
 final class RunningCluster {
 
@@ -39,14 +39,10 @@ final class RunningCluster {
     /**
      * Creates the benchmark.
      *
-     * @param clusterOptions the command-line options that select this cluster, for use in the
-     *     commands that messages suggest
+     * @param clusterOptions the command-line options that select this cluster, for use in the commands that messages
+     *     suggest
      */
-    RunningCluster(
-            KvClientConfig config,
-            String clusterOptions,
-            ServerOptions options,
-            Consumer<String> progress) {
+    RunningCluster(KvClientConfig config, String clusterOptions, ServerOptions options, Consumer<String> progress) {
         this.config = config;
         this.clusterOptions = clusterOptions;
         this.options = options;
@@ -73,23 +69,20 @@ final class RunningCluster {
         RisingLoad load;
         try (Closer closer = Closer.create()) {
             KvClient client = ExternalNodes.connect(config, closer);
-            KvClient cleaner =
-                    ExternalNodes.connect(ExternalNodes.withShortTimeout(config), closer);
+            KvClient cleaner = ExternalNodes.connect(ExternalNodes.withShortTimeout(config), closer);
             closer.register(() -> dropColumnFamily(cleaner));
             createColumnFamily(client);
             // Measure the network's round trips first, since the load would slow them down.
             double networkMicros = (pingNanos(client) + quorumRoundTripNanos(any)) / 1e3;
-            KeyValueTargets targets =
-                    new KeyValueTargets(
-                            nodes.cluster(config, node -> true, closer),
-                            config,
-                            columnFamily,
-                            options.keys,
-                            ReadMode.LINEARIZABLE,
-                            closer);
+            KeyValueTargets targets = new KeyValueTargets(
+                    nodes.cluster(config, node -> true, closer),
+                    config,
+                    columnFamily,
+                    options.keys,
+                    ReadMode.LINEARIZABLE,
+                    closer);
             load = new RisingLoad(options, RisingLoad.Meter.of(targets::prepare), progress);
-            conclusions.addAll(
-                    new Verdict(load.run(), size, networkMicros, options.latencyMax).conclusions());
+            conclusions.addAll(new Verdict(load.run(), size, networkMicros, options.latencyMax).conclusions());
         }
         ClusterReport.Observations seen = new ClusterReport.Observations();
         seen.samples().addAll(load.samples());
@@ -100,18 +93,15 @@ final class RunningCluster {
     private void createColumnFamily(KvClient client) {
         for (String name : client.columnFamilies(ReadMode.LINEARIZABLE).join()) {
             if (name.startsWith(COLUMN_FAMILY_PREFIX)) {
-                progress.accept(
-                        "another benchmark runs, or was killed and has left its data: "
-                                + removalHint(name));
+                progress.accept("another benchmark runs, or was killed and has left its data: " + removalHint(name));
             }
         }
         // Print how to remove the column family before creating it, since this process may be
         // killed at any time.
-        progress.accept(
-                "writes to the column family "
-                        + columnFamily
-                        + ", and removes it in the end; if that fails, "
-                        + removalHint(columnFamily));
+        progress.accept("writes to the column family "
+                + columnFamily
+                + ", and removes it in the end; if that fails, "
+                + removalHint(columnFamily));
         writeOnce(client, new KvOperation.CreateColumnFamily(columnFamily));
     }
 
@@ -121,10 +111,9 @@ final class RunningCluster {
                 writeOnce(client, new KvOperation.DropColumnFamily(columnFamily));
             }
         } catch (CompletionException e) {
-            String message =
-                    String.format(
-                            "the column family %s may still be there, %s: %s",
-                            columnFamily, removalHint(columnFamily), CommandRunner.message(e));
+            String message = String.format(
+                    "the column family %s may still be there, %s: %s",
+                    columnFamily, removalHint(columnFamily), CommandRunner.message(e));
             progress.accept(message);
             conclusions.add(new ClusterReport.Conclusion(false, message));
         }
@@ -154,13 +143,10 @@ final class RunningCluster {
 
     /** The round trip from the leader to a majority; 0 if this node is not a leader with peers. */
     private static long quorumRoundTripNanos(StatusReply node) {
-        long[] roundTrips =
-                node.getLinksList().stream()
-                        .mapToLong(LinkStatus::getRoundTripNanos)
-                        .sorted()
-                        .toArray();
-        return node.getLeading() && roundTrips.length > 0
-                ? roundTrips[(roundTrips.length - 1) / 2]
-                : 0;
+        long[] roundTrips = node.getLinksList().stream()
+                .mapToLong(LinkStatus::getRoundTripNanos)
+                .sorted()
+                .toArray();
+        return node.getLeading() && roundTrips.length > 0 ? roundTrips[(roundTrips.length - 1) / 2] : 0;
     }
 }

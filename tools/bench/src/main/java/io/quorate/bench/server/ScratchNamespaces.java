@@ -28,17 +28,14 @@ final class ScratchNamespaces {
     private final NamespaceClient client;
     private final String clusterOptions;
     private final Consumer<String> progress;
-    private final String prefix =
-            "bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
+    private final String prefix = "bench-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX) + "-";
 
     /** All that may exist: one is added before it is asked for. */
     private final List<Namespace> requested = new ArrayList<>();
 
     private List<Integer> nodes = List.of();
 
-    /**
-     * @param clusterOptions the command-line options that select this cluster, for advice
-     */
+    /** @param clusterOptions the command-line options that select this cluster, for advice */
     ScratchNamespaces(NamespaceClient client, String clusterOptions, Consumer<String> progress) {
         this.client = client;
         this.clusterOptions = clusterOptions;
@@ -46,9 +43,7 @@ final class ScratchNamespaces {
         for (NamespaceStatus each : client.overview().getNamespacesList()) {
             String name = each.getEntry().getName();
             if (name.matches(NAMES)) {
-                progress.accept(
-                        "another benchmark runs, or was killed and has left its data: "
-                                + removalHint(name));
+                progress.accept("another benchmark runs, or was killed and has left its data: " + removalHint(name));
             }
         }
     }
@@ -63,26 +58,22 @@ final class ScratchNamespaces {
      *
      * @param replicas 0 for the cluster's default
      */
-    String create(String engine, Map<String, String> settings, int replicas)
-            throws InterruptedException {
-        Namespace wanted =
-                Namespace.newBuilder()
-                        .setName(prefix + (requested.size() + 1))
-                        .setId(new SecureRandom().nextLong(1, Long.MAX_VALUE))
-                        .setEngine(engine)
-                        .putAllSettings(settings)
-                        .build();
+    String create(String engine, Map<String, String> settings, int replicas) throws InterruptedException {
+        Namespace wanted = Namespace.newBuilder()
+                .setName(prefix + (requested.size() + 1))
+                .setId(new SecureRandom().nextLong(1, Long.MAX_VALUE))
+                .setEngine(engine)
+                .putAllSettings(settings)
+                .build();
         String name = wanted.getName();
         // This process may be killed at any time.
-        progress.accept(
-                "creates the namespace %s, and deletes it in the end; if that fails, %s"
-                        .formatted(name, removalHint(name)));
+        progress.accept("creates the namespace %s, and deletes it in the end; if that fails, %s"
+                .formatted(name, removalHint(name)));
         requested.add(wanted);
-        createUninterruptibly(
-                CreateNamespaceRequest.newBuilder()
-                        .setNamespace(wanted)
-                        .setReplicas(replicas)
-                        .build());
+        createUninterruptibly(CreateNamespaceRequest.newBuilder()
+                .setNamespace(wanted)
+                .setReplicas(replicas)
+                .build());
         NamespaceOverview overview = awaitReady(name);
         List<Integer> placed = NamespaceClient.find(overview, name).getEntry().getNodesList();
         if (nodes.isEmpty()) {
@@ -105,16 +96,14 @@ final class ScratchNamespaces {
     private void move(String name, List<Integer> placed) throws InterruptedException {
         NamespaceOverview overview = client.overview();
         client.calls()
-                .startMoves(
-                        MovePlan.newBuilder()
-                                .setRevision(overview.getRevision())
-                                .addAllDrained(overview.getDrainedList())
-                                .addMoves(
-                                        MovePlan.Move.newBuilder()
-                                                .setName(name)
-                                                .addAllBefore(placed)
-                                                .addAllAfter(nodes))
-                                .build());
+                .startMoves(MovePlan.newBuilder()
+                        .setRevision(overview.getRevision())
+                        .addAllDrained(overview.getDrainedList())
+                        .addMoves(MovePlan.Move.newBuilder()
+                                .setName(name)
+                                .addAllBefore(placed)
+                                .addAllAfter(nodes))
+                        .build());
         awaitReady(name);
     }
 
@@ -141,9 +130,8 @@ final class ScratchNamespaces {
                 }
             } catch (KvClientException | OutcomeUnknownException e) {
                 String name = namespace.getName();
-                left.add(
-                        "the namespace %s may still be there, %s: %s"
-                                .formatted(name, removalHint(name), CommandRunner.message(e)));
+                left.add("the namespace %s may still be there, %s: %s"
+                        .formatted(name, removalHint(name), CommandRunner.message(e)));
             }
         }
         left.forEach(progress);

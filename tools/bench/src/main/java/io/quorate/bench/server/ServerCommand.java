@@ -61,20 +61,24 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
     private static final String[] OWN_CLUSTER_OPTIONS = {"--transports", "--stores", "--data"};
 
     /** The options that apply to a running cluster only in a comparison. */
-    private static final String[] COMPARISON_OPTIONS = {
-        "--nodes", "--rounds", "--warm-up", "--confidence"
-    };
+    private static final String[] COMPARISON_OPTIONS = {"--nodes", "--rounds", "--warm-up", "--confidence"};
 
-    @Mixin private ServerOptions options = new ServerOptions();
-    @Mixin private KubernetesOptions kubernetes = new KubernetesOptions();
-    @Mixin private Endpoints endpoints = new Endpoints();
-    @Mixin private BenchmarkRun run = new BenchmarkRun();
+    @Mixin
+    private ServerOptions options = new ServerOptions();
+
+    @Mixin
+    private KubernetesOptions kubernetes = new KubernetesOptions();
+
+    @Mixin
+    private Endpoints endpoints = new Endpoints();
+
+    @Mixin
+    private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
         if (kubernetes.isSelected()) {
-            return run.call(
-                    null, this::checkKubernetes, this::measureKubernetes, KubernetesReport::print);
+            return run.call(null, this::checkKubernetes, this::measureKubernetes, KubernetesReport::print);
         }
         return run.call("engines", this::check, this::measure, ClusterReportText::print);
     }
@@ -86,10 +90,8 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
         endpoints.timeout();
     }
 
-    private KubernetesReport measureKubernetes(Consumer<String> progress)
-            throws IOException, InterruptedException {
-        KubernetesBenchmark benchmark =
-                new KubernetesBenchmark(options, endpoints.timeout(), progress);
+    private KubernetesReport measureKubernetes(Consumer<String> progress) throws IOException, InterruptedException {
+        KubernetesBenchmark benchmark = new KubernetesBenchmark(options, endpoints.timeout(), progress);
         return kubernetes.endpoints().isEmpty()
                 ? benchmark.onNewCluster()
                 : benchmark.onRunningCluster(kubernetes.endpoints(), kubernetes.pids);
@@ -99,36 +101,20 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
         kubernetes.check(run.given());
         if (!endpoints.nameCluster()) {
             String why = "is for a running cluster, which --endpoints or --dir names";
-            run.given()
-                    .refuse(
-                            why,
-                            "--namespace",
-                            "--tls",
-                            "--tls-trust",
-                            "--tls-certificate",
-                            "--tls-key");
-            run.given()
-                    .ignore(
-                            "on a cluster that this command starts",
-                            "--within",
-                            "--token-file",
-                            "--plain-token");
+            run.given().refuse(why, "--namespace", "--tls", "--tls-trust", "--tls-certificate", "--tls-key");
+            run.given().ignore("on a cluster that this command starts", "--within", "--token-file", "--plain-token");
             options.check(List.of());
             KvProtocol.all().named(endpoints.protocol());
             // Throws if --timeout is invalid.
             endpoints.timeout();
             return;
         }
-        run.given()
-                .refuse(
-                        "is for a cluster that this command starts, not for a running one",
-                        OWN_CLUSTER_OPTIONS);
+        run.given().refuse("is for a cluster that this command starts, not for a running one", OWN_CLUSTER_OPTIONS);
         if (comparesEngines()) {
             run.given().refuse("does not go with a comparison", "--namespace", "--within");
             options.checkComparison(endpoints.config().endpoints(), run.given());
         } else {
-            run.given()
-                    .refuse("needs --engines to compare on a running cluster", COMPARISON_OPTIONS);
+            run.given().refuse("needs --engines to compare on a running cluster", COMPARISON_OPTIONS);
             options.check(endpoints.config().endpoints());
         }
     }
@@ -137,8 +123,7 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
         return Stream.of("--engines", "--set", "--vary").anyMatch(run.given()::has);
     }
 
-    private ClusterReport measure(Consumer<String> progress)
-            throws IOException, InterruptedException {
+    private ClusterReport measure(Consumer<String> progress) throws IOException, InterruptedException {
         options.describeKeys(progress);
         if (!endpoints.nameCluster()) {
             return new ClusterBenchmark(options, this::start, progress).run();
@@ -153,20 +138,18 @@ public final class ServerCommand implements Callable<Integer>, Endpoints.AskedBy
         return new RunningCluster(config, endpoints.again(), options, progress).measure();
     }
 
-    private Subject start(Combination parts, Closer closer)
-            throws IOException, InterruptedException {
+    private Subject start(Combination parts, Closer closer) throws IOException, InterruptedException {
         ServerCluster servers = options.startCluster(parts, closer);
         Cluster<ServerNode> cluster = servers.cluster();
         KvClientConfig config = servers.clientConfig(endpoints.protocol(), endpoints.timeout());
         return Subject.of(
                 cluster,
                 new KeyValueTargets(
-                                cluster,
-                                config,
-                                KvStore.DEFAULT_COLUMN_FAMILY,
-                                options.keys,
-                                parts.variant().readMode(),
-                                closer)
-                        ::prepare);
+                        cluster,
+                        config,
+                        KvStore.DEFAULT_COLUMN_FAMILY,
+                        options.keys,
+                        parts.variant().readMode(),
+                        closer)::prepare);
     }
 }

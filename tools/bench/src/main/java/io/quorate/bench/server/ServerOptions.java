@@ -44,8 +44,8 @@ final class ServerOptions extends ClusterOptions {
     private static final List<Integer> OUTSTANDING = List.of(1, 64);
 
     /**
-     * The default numbers of operations in flight for a running cluster. They rise in small steps,
-     * so that the cluster is not overloaded.
+     * The default numbers of operations in flight for a running cluster. They rise in small steps, so that the cluster
+     * is not overloaded.
      */
     private static final List<Integer> OUTSTANDING_RISING = List.of(1, 4, 16, 64, 256);
 
@@ -92,17 +92,14 @@ final class ServerOptions extends ClusterOptions {
     @Option(
             names = "--keys",
             paramLabel = "N",
-            description =
-                    "How many keys there are; each write has a new value (default: 200000, or as"
-                            + " many values as fit into 256 MiB).")
+            description = "How many keys there are; each write has a new value (default: 200000, or as"
+                    + " many values as fit into 256 MiB).")
     private transient @Nullable Integer keyCount;
 
     @Option(
             names = "--distribution",
             paramLabel = "NAME",
-            description =
-                    "How keys are chosen: uniform, or zipfian for a few hot ones (default:"
-                            + " uniform).")
+            description = "How keys are chosen: uniform, or zipfian for a few hot ones (default:" + " uniform).")
     private transient Keys.Distribution distribution = Keys.Distribution.UNIFORM;
 
     @Option(
@@ -125,9 +122,7 @@ final class ServerOptions extends ClusterOptions {
             names = "--within",
             paramLabel = "MILLIS",
             converter = Durations.Millis.class,
-            description =
-                    "A running cluster keeps up while 99 of 100 operations take no longer (default:"
-                            + " 100).")
+            description = "A running cluster keeps up while 99 of 100 operations take no longer (default:" + " 100).")
     Duration latencyMax = Duration.ofMillis(100);
 
     @Option(
@@ -176,9 +171,8 @@ final class ServerOptions extends ClusterOptions {
     @Option(
             names = "--data",
             paramLabel = "FOLDER",
-            description =
-                    "Where the nodes keep their data, in a folder that is removed in the end"
-                            + " (default: the one for temporary files).")
+            description = "Where the nodes keep their data, in a folder that is removed in the end"
+                    + " (default: the one for temporary files).")
     private Path directory = TemporaryFolder.SYSTEM;
 
     /**
@@ -216,8 +210,7 @@ final class ServerOptions extends ClusterOptions {
         hasScratch = true;
         replicas = given.has("--nodes") ? nodes : 0;
         operations = given.has("--operations") ? operations : List.of(Operation.PUT, Operation.GET);
-        Checks.require(
-                given.has("--engines"), "name the engine of the scratch namespaces with --engines");
+        Checks.require(given.has("--engines"), "name the engine of the scratch namespaces with --engines");
         check(running);
         Checks.require(
                 combinations().size() > 1,
@@ -236,9 +229,7 @@ final class ServerOptions extends ClusterOptions {
         return replicas;
     }
 
-    /**
-     * Fills in the defaults of {@code --kubernetes}, which has one case, and checks all options.
-     */
+    /** Fills in the defaults of {@code --kubernetes}, which has one case, and checks all options. */
     void checkKubernetes(GivenOptions given) {
         operations = List.of(Operation.TRANSACTION);
         sizes = given.has("--sizes") ? sizes : List.of(KUBERNETES_SIZE);
@@ -252,15 +243,12 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /** Starts a cluster of these parts, and waits until it serves. */
-    ServerCluster startCluster(Combination parts, Closer closer)
-            throws IOException, InterruptedException {
+    ServerCluster startCluster(Combination parts, Closer closer) throws IOException, InterruptedException {
         LocalClusterConfig local =
-                new LocalClusterConfig(
-                        "bench", parts.engine(), parts.transport(), "wal", parts.storage(), nodes);
-        List<String> sets =
-                parts.variant().settings().entrySet().stream()
-                        .map(each -> each.getKey() + "=" + each.getValue())
-                        .toList();
+                new LocalClusterConfig("bench", parts.engine(), parts.transport(), "wal", parts.storage(), nodes);
+        List<String> sets = parts.variant().settings().entrySet().stream()
+                .map(each -> each.getKey() + "=" + each.getValue())
+                .toList();
         ServerCluster servers = new ServerCluster(local, sets, directory, closer);
         Cluster<ServerNode> cluster = servers.cluster();
         cluster.start();
@@ -271,8 +259,8 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /**
-     * Records the engine, transport, store and number of nodes that a running cluster has reported,
-     * so that the benchmark's report names them.
+     * Records the engine, transport, store and number of nodes that a running cluster has reported, so that the
+     * benchmark's report names them.
      */
     void setParts(String engine, String transport, String store, int size) {
         engines = List.of(engine);
@@ -288,9 +276,7 @@ final class ServerOptions extends ClusterOptions {
     /** Records where the scratch namespaces are, so that the report says so. */
     void setPlace(List<Integer> holders, NodeId leader) {
         nodes = holders.size();
-        place =
-                "Measured in scratch namespaces on the nodes %s, led by node %s."
-                        .formatted(holders, leader);
+        place = "Measured in scratch namespaces on the nodes %s, led by node %s.".formatted(holders, leader);
     }
 
     void describeKeys(Consumer<String> progress) {
@@ -298,8 +284,8 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /**
-     * One closed-loop workload for each kind of operation, with the first of the configured value
-     * sizes and the first of the configured connection counts.
+     * One closed-loop workload for each kind of operation, with the first of the configured value sizes and the first
+     * of the configured connection counts.
      */
     List<Workload> eachOperation(int inFlight) {
         Workload puts = Workload.closed(sizes.get(0), inFlight).over(connections.get(0));
@@ -307,8 +293,8 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /**
-     * The workloads, grouped into ramps. The workloads of a ramp differ only in intensity, and are
-     * ordered from the lightest to the heaviest.
+     * The workloads, grouped into ramps. The workloads of a ramp differ only in intensity, and are ordered from the
+     * lightest to the heaviest.
      */
     List<List<Workload>> ramps() {
         List<List<Workload>> all = new ArrayList<>();
@@ -316,10 +302,9 @@ final class ServerOptions extends ClusterOptions {
             for (int size : sizes) {
                 for (int count : connections) {
                     for (List<Workload> ramp : rampsOfPuts(size)) {
-                        all.add(
-                                ramp.stream()
-                                        .map(puts -> operation.convert(puts).over(count))
-                                        .toList());
+                        all.add(ramp.stream()
+                                .map(puts -> operation.convert(puts).over(count))
+                                .toList());
                     }
                 }
             }
@@ -328,8 +313,8 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /**
-     * Two series of put workloads of rising intensity: a closed-loop one and an open-loop one. For
-     * the capacity of a running cluster, each begins with one operation in flight.
+     * Two series of put workloads of rising intensity: a closed-loop one and an open-loop one. For the capacity of a
+     * running cluster, each begins with one operation in flight.
      */
     private List<List<Workload>> rampsOfPuts(int size) {
         List<Workload> first = isRising() ? List.of(Workload.closed(size, 1)) : List.of();
@@ -338,9 +323,13 @@ final class ServerOptions extends ClusterOptions {
                                 .sorted()
                                 .map(count -> Workload.closed(size, count))
                                 .toList(),
-                        rates.stream().sorted().map(rate -> Workload.open(size, rate)).toList())
+                        rates.stream()
+                                .sorted()
+                                .map(rate -> Workload.open(size, rate))
+                                .toList())
                 .filter(ramp -> !ramp.isEmpty())
-                .map(ramp -> Stream.concat(first.stream(), ramp.stream()).distinct().toList())
+                .map(ramp ->
+                        Stream.concat(first.stream(), ramp.stream()).distinct().toList())
                 .toList();
     }
 
@@ -378,15 +367,9 @@ final class ServerOptions extends ClusterOptions {
         }
         List<String> lines = new ArrayList<>(ConfigLines.toml(all));
         lines.add("# for a cluster that has run before:");
-        lines.add(
-                Section.ofEngine(chosen.engine()).valuesOf(given).entrySet().stream()
-                        .map(each ->
-                                " --set " + ShellWord.of(each.getKey() + "=" + each.getValue()))
-                        .collect(
-                                Collectors.joining(
-                                        "",
-                                        "# quorate cluster switch-engine " + chosen.engine(),
-                                        "")));
+        lines.add(Section.ofEngine(chosen.engine()).valuesOf(given).entrySet().stream()
+                .map(each -> " --set " + ShellWord.of(each.getKey() + "=" + each.getValue()))
+                .collect(Collectors.joining("", "# quorate cluster switch-engine " + chosen.engine(), "")));
         return lines;
     }
 
@@ -414,8 +397,8 @@ final class ServerOptions extends ClusterOptions {
     }
 
     /**
-     * Warms up every kind of operation, since each runs different code, which the JIT compiler must
-     * compile before it is measured.
+     * Warms up every kind of operation, since each runs different code, which the JIT compiler must compile before it
+     * is measured.
      */
     @Override
     public List<Workload> warmUps() {

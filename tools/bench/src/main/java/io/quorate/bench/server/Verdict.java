@@ -20,32 +20,27 @@ import java.util.Locale;
 record Verdict(List<Ramp> ramps, int nodes, double networkMicros, Duration latencyMax) {
 
     /** Typical uses of a cluster, each with the write rate that it needs. */
-    private static final List<Use> USES =
-            List.of(
-                    new Use(5_000, "an application that writes all the time"),
-                    new Use(500, "the locks, queues and services of many clients"),
-                    new Use(50, "configuration, locks and leader elections"),
-                    new Use(0, "configuration that seldom changes, and not for more"));
+    private static final List<Use> USES = List.of(
+            new Use(5_000, "an application that writes all the time"),
+            new Use(500, "the locks, queues and services of many clients"),
+            new Use(50, "configuration, locks and leader elections"),
+            new Use(0, "configuration that seldom changes, and not for more"));
 
     private record Use(double perSecond, String text) {}
 
     List<Conclusion> conclusions() {
         List<Conclusion> all = new ArrayList<>();
         for (Ramp ramp : ramps) {
-            all.add(
-                    new Conclusion(
-                            isGood(ramp),
-                            ramp.best().map(best -> describeCapacity(ramp, best)).orElse("")
-                                    + explainLimit(ramp)));
+            all.add(new Conclusion(
+                    isGood(ramp),
+                    ramp.best().map(best -> describeCapacity(ramp, best)).orElse("") + explainLimit(ramp)));
         }
         ramps.stream()
                 .filter(ramp -> isWrites(ramp.workload()))
                 .max((one, other) -> Double.compare(rate(one), rate(other)))
                 .flatMap(Ramp::best)
                 .ifPresent(best -> all.add(new Conclusion(true, use(best.opsPerSecond()))));
-        new Bottleneck(ramps, nodes, networkMicros)
-                .text()
-                .ifPresent(text -> all.add(new Conclusion(true, text)));
+        new Bottleneck(ramps, nodes, networkMicros).text().ifPresent(text -> all.add(new Conclusion(true, text)));
         return all;
     }
 
@@ -63,8 +58,10 @@ record Verdict(List<Ramp> ramps, int nodes, double networkMicros, Duration laten
     }
 
     private static String use(double perSecond) {
-        Use fits =
-                USES.stream().filter(use -> perSecond >= use.perSecond()).findFirst().orElseThrow();
+        Use fits = USES.stream()
+                .filter(use -> perSecond >= use.perSecond())
+                .findFirst()
+                .orElseThrow();
         return "Fine for "
                 + fits.text()
                 + ". Plan with half of these figures: there are peaks, and times when a node is"
@@ -82,57 +79,46 @@ record Verdict(List<Ramp> ramps, int nodes, double networkMicros, Duration laten
     }
 
     private static String operations(Workload workload) {
-        String what =
-                workload.transactions()
-                        ? "transactions"
-                        : switch (workload.readPercent()) {
-                            case 0 -> "writes";
-                            case 100 -> "linearizable reads";
-                            default -> "reads and writes";
-                        };
+        String what = workload.transactions()
+                ? "transactions"
+                : switch (workload.readPercent()) {
+                    case 0 -> "writes";
+                    case 100 -> "linearizable reads";
+                    default -> "reads and writes";
+                };
         return what
                 + " of "
                 + workload.size()
                 + " bytes"
-                + (workload.connections() == 1
-                        ? ""
-                        : " over " + workload.connections() + " connections");
+                + (workload.connections() == 1 ? "" : " over " + workload.connections() + " connections");
     }
 
     /** Explains why the load was not raised any further. */
     private String explainLimit(Ramp ramp) {
         Sample last = ramp.last();
         Workload workload = ramp.workload();
-        String load =
-                operations(workload)
-                        + (workload.isClosed()
-                                ? ", " + workload.outstanding() + " at a time"
-                                : ", " + workload.perSecond() + " a second");
+        String load = operations(workload)
+                + (workload.isClosed()
+                        ? ", " + workload.outstanding() + " at a time"
+                        : ", " + workload.perSecond() + " a second");
         return switch (ramp.limit()) {
             case NONE ->
-                    workload.isClosed()
-                            ? "More at a time may bring more: --outstanding "
-                                    + 4 * workload.outstanding()
-                                    + "."
-                            : "It kept up with the rate.";
+                workload.isClosed()
+                        ? "More at a time may bring more: --outstanding " + 4 * workload.outstanding() + "."
+                        : "It kept up with the rate.";
             case NO_GAIN ->
-                    workload.isClosed()
-                            ? "More at a time only wait longer."
-                            : String.format(
-                                    Locale.ROOT,
-                                    "NOT fine for %s: only %,.0f were done.",
-                                    load,
-                                    last.opsPerSecond());
+                workload.isClosed()
+                        ? "More at a time only wait longer."
+                        : String.format(
+                                Locale.ROOT, "NOT fine for %s: only %,.0f were done.", load, last.opsPerSecond());
             case SLOW ->
-                    String.format(
-                            Locale.ROOT,
-                            "NOT fine for %s: 1 of 100 takes %s or longer, and --within allows"
-                                    + " %s.",
-                            load,
-                            millis(last.p99Micros()),
-                            millis(latencyMax.toNanos() / 1e3));
-            case FAILURES ->
-                    "NOT fine for " + load + ": " + last.failures() + " failed: " + last.why();
+                String.format(
+                        Locale.ROOT,
+                        "NOT fine for %s: 1 of 100 takes %s or longer, and --within allows" + " %s.",
+                        load,
+                        millis(last.p99Micros()),
+                        millis(latencyMax.toNanos() / 1e3));
+            case FAILURES -> "NOT fine for " + load + ": " + last.failures() + " failed: " + last.why();
         };
     }
 

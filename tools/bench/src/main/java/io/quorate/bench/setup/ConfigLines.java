@@ -20,24 +20,19 @@ public final class ConfigLines {
         return Providers.engines()
                 .find(engine)
                 .filter(found ->
-                        found.capabilities()
-                                .containsAll(
-                                        List.of(
-                                                Capability.DURABLE_DECISIONS,
-                                                Capability.FAIL_OVER)))
+                        found.capabilities().containsAll(List.of(Capability.DURABLE_DECISIONS, Capability.FAIL_OVER)))
                 .isPresent();
     }
 
     /** The lines of a server's config; the keys are whole ones. */
     public static List<String> toml(Map<String, String> settings) {
         Map<String, List<String>> sections = new TreeMap<>();
-        new TreeMap<>(settings)
-                .forEach((key, value) -> {
-                    int dot = key.lastIndexOf('.');
-                    boolean isBare = value.matches("true|false|0|[1-9]\\d*");
-                    sections.computeIfAbsent(key.substring(0, dot), name -> new ArrayList<>())
-                            .add(key.substring(dot + 1) + " = " + (isBare ? value : quoted(value)));
-                });
+        new TreeMap<>(settings).forEach((key, value) -> {
+            int dot = key.lastIndexOf('.');
+            boolean isBare = value.matches("true|false|0|[1-9]\\d*");
+            sections.computeIfAbsent(key.substring(0, dot), name -> new ArrayList<>())
+                    .add(key.substring(dot + 1) + " = " + (isBare ? value : quoted(value)));
+        });
         List<String> lines = new ArrayList<>();
         sections.forEach((name, own) -> {
             lines.add("[" + name + "]");
@@ -51,15 +46,11 @@ public final class ConfigLines {
 
     /** The call of a replica's builder that selects a part, such as {@code .engine("raft")}. */
     public static String builderCall(String method, Section section, Map<String, String> settings) {
-        String pairs =
-                section.valuesOf(settings).entrySet().stream()
-                        .map(each -> quoted(each.getKey()) + ", " + quoted(each.getValue()))
-                        .collect(Collectors.joining(", "));
+        String pairs = section.valuesOf(settings).entrySet().stream()
+                .map(each -> quoted(each.getKey()) + ", " + quoted(each.getValue()))
+                .collect(Collectors.joining(", "));
         return ".%s(%s%s)"
-                .formatted(
-                        method,
-                        quoted(section.provider().name()),
-                        pairs.isEmpty() ? "" : ", Map.of(" + pairs + ")");
+                .formatted(method, quoted(section.provider().name()), pairs.isEmpty() ? "" : ", Map.of(" + pairs + ")");
     }
 
     /** JSON's strings are also those of TOML and of Java. */

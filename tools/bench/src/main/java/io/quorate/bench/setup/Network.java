@@ -42,11 +42,7 @@ public record Network(List<List<Duration>> roundTrips, long bitsPerSecond, List<
         }
         if (!syncs.isEmpty()) {
             List<String> times = syncs.stream().map(Network::millis).toList();
-            parts.add(
-                    "syncs of "
-                            + (Set.copyOf(times).size() == 1
-                                    ? times.get(0)
-                                    : String.join(", ", times)));
+            parts.add("syncs of " + (Set.copyOf(times).size() == 1 ? times.get(0) : String.join(", ", times)));
         }
         return String.join("; ", parts);
     }

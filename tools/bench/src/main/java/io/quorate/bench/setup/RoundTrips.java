@@ -20,18 +20,14 @@ final class RoundTrips {
 
     private RoundTrips() {}
 
-    /**
-     * From the round trips of node 1 to the others. Between two of those, the longer one counts.
-     */
+    /** From the round trips of node 1 to the others. Between two of those, the longer one counts. */
     static List<List<Duration>> fromFirst(List<Duration> times) {
         return table(
                 times.size() + 1,
-                (a, b) ->
-                        Collections.max(
-                                IntStream.of(a, b)
-                                        .filter(node -> node > 0)
-                                        .mapToObj(node -> times.get(node - 1))
-                                        .toList()));
+                (a, b) -> Collections.max(IntStream.of(a, b)
+                        .filter(node -> node > 0)
+                        .mapToObj(node -> times.get(node - 1))
+                        .toList()));
     }
 
     /**
@@ -44,24 +40,19 @@ final class RoundTrips {
             int equals = entry.indexOf('=');
             Set<String> pair = equals < 0 ? REST : pair(sites, entry.substring(0, equals));
             Checks.require(
-                    times.put(pair, NetworkOptions.time("--rtt", entry.substring(equals + 1)))
-                            == null,
+                    times.put(pair, NetworkOptions.time("--rtt", entry.substring(equals + 1))) == null,
                     "--rtt has a second time for the same links: " + entry);
         }
         Set<Set<String>> unused = new HashSet<>(times.keySet());
-        List<List<Duration>> table =
-                table(
-                        sites.size(),
-                        (a, b) -> {
-                            Set<String> pair = Set.copyOf(List.of(sites.get(a), sites.get(b)));
-                            Set<String> key = times.containsKey(pair) ? pair : REST;
-                            Checks.require(
-                                    times.containsKey(key) || pair.size() == 1,
-                                    "--rtt lacks %s-%s=TIME, or a bare time for the rest"
-                                            .formatted(sites.get(a), sites.get(b)));
-                            unused.remove(key);
-                            return times.getOrDefault(key, Duration.ZERO);
-                        });
+        List<List<Duration>> table = table(sites.size(), (a, b) -> {
+            Set<String> pair = Set.copyOf(List.of(sites.get(a), sites.get(b)));
+            Set<String> key = times.containsKey(pair) ? pair : REST;
+            Checks.require(
+                    times.containsKey(key) || pair.size() == 1,
+                    "--rtt lacks %s-%s=TIME, or a bare time for the rest".formatted(sites.get(a), sites.get(b)));
+            unused.remove(key);
+            return times.getOrDefault(key, Duration.ZERO);
+        });
         Checks.require(
                 unused.isEmpty(),
                 "--rtt has a time that applies to no link: a bare one beside all pairs, or one within a site of one node");
@@ -77,18 +68,15 @@ final class RoundTrips {
                 }
             }
         }
-        throw new IllegalArgumentException(
-                "--rtt: '%s' is no pair of %s; --nodes and --sites say which there are"
-                        .formatted(typed, String.join(", ", sites.stream().distinct().toList())));
+        throw new IllegalArgumentException("--rtt: '%s' is no pair of %s; --nodes and --sites say which there are"
+                .formatted(typed, String.join(", ", sites.stream().distinct().toList())));
     }
 
-    private static List<List<Duration>> table(
-            int nodes, BiFunction<Integer, Integer, Duration> between) {
+    private static List<List<Duration>> table(int nodes, BiFunction<Integer, Integer, Duration> between) {
         return IntStream.range(0, nodes)
-                .mapToObj(a ->
-                        IntStream.range(0, nodes)
-                                .mapToObj(b -> a == b ? Duration.ZERO : between.apply(a, b))
-                                .toList())
+                .mapToObj(a -> IntStream.range(0, nodes)
+                        .mapToObj(b -> a == b ? Duration.ZERO : between.apply(a, b))
+                        .toList())
                 .toList();
     }
 }

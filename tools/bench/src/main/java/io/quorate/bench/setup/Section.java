@@ -46,11 +46,10 @@ public record Section(String name, Provider provider) {
 
     /** A section of the server's own settings, such as the limits in {@code consensus}. */
     public static Section ofServer(String name) {
-        List<Setting> settings =
-                within(name, new ConfigReader().settings()).entrySet().stream()
-                        .filter(each -> !SELECTORS.contains(each.getKey()))
-                        .map(each -> each.getValue().withKey(each.getKey()))
-                        .toList();
+        List<Setting> settings = within(name, new ConfigReader().settings()).entrySet().stream()
+                .filter(each -> !SELECTORS.contains(each.getKey()))
+                .map(each -> each.getValue().withKey(each.getKey()))
+                .toList();
         return new Section(name, new OfServer(name, settings));
     }
 

@@ -28,19 +28,17 @@ public final class SettingOptions {
     static final String LEASE_READS = "lease_reads";
 
     /** The settings that have no effect in any benchmark, with the reason. */
-    private static final Map<String, String> IDLE =
-            Map.of(
-                    "priority", "all nodes would have the same; the first node of --rtt leads",
-                    "bind", "all nodes listen on loopback",
-                    "insecure", "all nodes listen on loopback");
+    private static final Map<String, String> IDLE = Map.of(
+            "priority", "all nodes would have the same; the first node of --rtt leads",
+            "bind", "all nodes listen on loopback",
+            "insecure", "all nodes listen on loopback");
 
     /** The settings that have an effect only beside one of some others. */
-    private static final Map<String, List<String>> DEPENDENT =
-            Map.of(
-                    "clock_error_percent_max", List.of(LEASE_READS),
-                    "tls_host_name", List.of("tls_certificate"),
-                    "tls_reload", List.of("tls_certificate"),
-                    "seed", List.of("drop", "duplicate", "reorder"));
+    private static final Map<String, List<String>> DEPENDENT = Map.of(
+            "clock_error_percent_max", List.of(LEASE_READS),
+            "tls_host_name", List.of("tls_certificate"),
+            "tls_reload", List.of("tls_certificate"),
+            "seed", List.of("drop", "duplicate", "reorder"));
 
     private static final Set<String> FOR_READS = Set.of(LEASE_READS, "pending_reads_max");
 
@@ -48,16 +46,14 @@ public final class SettingOptions {
             names = "--set",
             paramLabel = "KEY=VALUE",
             description =
-                    "Fixes a setting. KEY is as in a config, or only its last word for all parts"
-                            + " that have it.")
+                    "Fixes a setting. KEY is as in a config, or only its last word for all parts" + " that have it.")
     private List<String> set = new ArrayList<>();
 
     @Option(
             names = "--vary",
             paramLabel = "KEY=A,B",
-            description =
-                    "Compares values of a setting. With several keys, the first values go"
-                            + " together, then the second ones.")
+            description = "Compares values of a setting. With several keys, the first values go"
+                    + " together, then the second ones.")
     private List<String> vary = new ArrayList<>();
 
     public boolean isGiven() {
@@ -77,28 +73,24 @@ public final class SettingOptions {
      * @throws IllegalArgumentException with the way out
      */
     public void check(List<Section> sections, boolean hasReads) {
-        Set<Integer> counts = Set.copyOf(varied().values().stream().map(List::size).toList());
+        Set<Integer> counts =
+                Set.copyOf(varied().values().stream().map(List::size).toList());
+        Checks.require(!counts.contains(1), "--vary needs two values or more, as in KEY=A,B; --set fixes one");
         Checks.require(
-                !counts.contains(1),
-                "--vary needs two values or more, as in KEY=A,B; --set fixes one");
-        Checks.require(
-                counts.size() <= 1,
-                "each --vary needs the same number of values, since their n-th values go together");
-        List<String> keys =
-                Stream.concat(fixed().keySet().stream(), varied().keySet().stream()).toList();
+                counts.size() <= 1, "each --vary needs the same number of values, since their n-th values go together");
+        List<String> keys = Stream.concat(fixed().keySet().stream(), varied().keySet().stream())
+                .toList();
         for (String key : keys) {
             requireKnown(key, sections);
             String word = lastWord(key);
-            Checks.require(
-                    !IDLE.containsKey(word), key + " would have no effect: " + IDLE.get(word));
+            Checks.require(!IDLE.containsKey(word), key + " would have no effect: " + IDLE.get(word));
             List<String> needed = DEPENDENT.getOrDefault(word, List.of());
             Checks.require(
                     needed.isEmpty() || needed.stream().anyMatch(this::isOn),
                     key + " would have no effect without " + String.join(" or ", needed));
             Checks.require(
                     hasReads || !FOR_READS.contains(word),
-                    key
-                            + " is about reads, but this run measures none; 'quorate bench --reads 50' does");
+                    key + " is about reads, but this run measures none; 'quorate bench --reads 50' does");
         }
     }
 
@@ -110,31 +102,30 @@ public final class SettingOptions {
     }
 
     private static void requireKnown(String key, List<Section> sections) {
-        List<String> having =
-                sections.stream()
-                        .filter(section -> section.find(key).isPresent())
-                        .map(Section::name)
-                        .distinct()
-                        .toList();
+        List<String> having = sections.stream()
+                .filter(section -> section.find(key).isPresent())
+                .map(Section::name)
+                .distinct()
+                .toList();
         Checks.require(
                 having.stream().map(name -> name.split("\\.", 2)[0]).distinct().count() <= 1,
-                "%s is a setting of %s: write the whole key"
-                        .formatted(key, String.join(" and ", having)));
+                "%s is a setting of %s: write the whole key".formatted(key, String.join(" and ", having)));
         if (having.isEmpty()) {
             throw new IllegalArgumentException(whyUnknown(key, sections));
         }
     }
 
     private static String whyUnknown(String key, List<Section> sections) {
-        List<String> known =
-                new ConfigReader()
-                        .settings().keySet().stream()
-                                .flatMap(whole -> Stream.of(whole, lastWord(whole)))
-                                .toList();
+        List<String> known = new ConfigReader()
+                .settings().keySet().stream()
+                        .flatMap(whole -> Stream.of(whole, lastWord(whole)))
+                        .toList();
         if (known.contains(key)) {
             return key
                     + " would have no effect: this run has only the settings of "
-                    + String.join(", ", sections.stream().map(Section::name).distinct().toList());
+                    + String.join(
+                            ", ",
+                            sections.stream().map(Section::name).distinct().toList());
         }
         return "there is no setting "
                 + key
@@ -166,10 +157,9 @@ public final class SettingOptions {
         Map<String, List<String>> varied = varied();
         varied.keySet().removeIf(key -> resolve(key, sections).isEmpty());
         int count = varied.values().stream().mapToInt(List::size).max().orElse(0);
-        List<Variant> variants =
-                IntStream.rangeClosed(Math.min(1, count), count)
-                        .mapToObj(number -> variant(number, varied, sections))
-                        .toList();
+        List<Variant> variants = IntStream.rangeClosed(Math.min(1, count), count)
+                .mapToObj(number -> variant(number, varied, sections))
+                .toList();
         variants.forEach(variant -> requireConsistent(variant, sections, nodes));
         Checks.require(
                 variants.stream().map(Variant::settings).distinct().count() == variants.size(),
@@ -188,15 +178,12 @@ public final class SettingOptions {
         return new Variant(number, String.join(" ", label), settings);
     }
 
-    private static void put(
-            String key, String value, List<Section> sections, Map<String, String> settings) {
+    private static void put(String key, String value, List<Section> sections, Map<String, String> settings) {
         Optional<Setting> found = resolve(key, sections);
         if (found.isPresent()) {
             Setting setting = found.get();
             Optional<String> problem = setting.problem(value);
-            Checks.require(
-                    problem.isEmpty(),
-                    "%s %s, not '%s'".formatted(setting.key(), problem.orElse(""), value));
+            Checks.require(problem.isEmpty(), "%s %s, not '%s'".formatted(setting.key(), problem.orElse(""), value));
             Checks.require(
                     settings.put(setting.key(), setting.canonical(value)) == null,
                     setting.key() + " is given twice; leave out one");
@@ -206,21 +193,15 @@ public final class SettingOptions {
     /** The setting that a typed key means among these parts, under its whole key. */
     private static Optional<Setting> resolve(String key, List<Section> sections) {
         return sections.stream()
-                .flatMap(section ->
-                        section
-                                .find(key)
-                                .map(own -> own.withKey(section.name() + "." + own.key()))
-                                .stream())
+                .flatMap(
+                        section -> section.find(key).map(own -> own.withKey(section.name() + "." + own.key())).stream())
                 .findFirst();
     }
 
     private static void requireConsistent(Variant variant, List<Section> sections, int nodes) {
-        Membership members =
-                Membership.initial(
-                        Member.voters(
-                                IntStream.rangeClosed(1, nodes)
-                                        .mapToObj(node -> "localhost:" + node)
-                                        .toArray(String[]::new)));
+        Membership members = Membership.initial(Member.voters(IntStream.rangeClosed(1, nodes)
+                .mapToObj(node -> "localhost:" + node)
+                .toArray(String[]::new)));
         for (Section section : sections) {
             if (section.valuesOf(variant.settings()).isEmpty()) {
                 continue;

@@ -37,11 +37,9 @@ public record Variant(int number, String label, Map<String, String> settings) {
 
     /** The mode of linearizable reads: under a lease, if these settings turn leases on. */
     public ReadMode readMode() {
-        boolean hasLeases =
-                settings.entrySet().stream()
-                        .anyMatch(each ->
-                                each.getKey().endsWith("." + SettingOptions.LEASE_READS)
-                                        && each.getValue().equals("true"));
+        boolean hasLeases = settings.entrySet().stream()
+                .anyMatch(each -> each.getKey().endsWith("." + SettingOptions.LEASE_READS)
+                        && each.getValue().equals("true"));
         return hasLeases ? ReadMode.LEASE : ReadMode.LINEARIZABLE;
     }
 }

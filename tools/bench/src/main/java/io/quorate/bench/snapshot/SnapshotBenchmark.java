@@ -45,9 +45,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Fills a store and takes a snapshot of it as an engine does: the apply thread prepares the
- * snapshot and keeps applying, while another thread writes the snapshot to a file. Then the
- * snapshot is installed on an empty store.
+ * Fills a store and takes a snapshot of it as an engine does: the apply thread prepares the snapshot and keeps
+ * applying, while another thread writes the snapshot to a file. Then the snapshot is installed on an empty store.
  */
 final class SnapshotBenchmark {
 
@@ -63,10 +62,7 @@ final class SnapshotBenchmark {
 
         static Applies of(List<Double> millis) {
             return new Applies(
-                    millis.size(),
-                    Percentile.of(millis, 50),
-                    Percentile.of(millis, 99),
-                    Percentile.of(millis, 100));
+                    millis.size(), Percentile.of(millis, 50), Percentile.of(millis, 99), Percentile.of(millis, 100));
         }
     }
 
@@ -76,10 +72,9 @@ final class SnapshotBenchmark {
      * @param beginMillis how long preparing the snapshot blocked the apply thread
      * @param takenSeconds how long it took to prepare and write the snapshot
      * @param before the apply latencies without a snapshot
-     * @param during the apply latencies while the snapshot was written; the time to prepare the
-     *     snapshot is included as one more sample
-     * @param equal whether the store on which the snapshot was installed has exactly the snapshot's
-     *     contents
+     * @param during the apply latencies while the snapshot was written; the time to prepare the snapshot is included as
+     *     one more sample
+     * @param equal whether the store on which the snapshot was installed has exactly the snapshot's contents
      */
     record Result(
             Machine machine,
@@ -126,8 +121,7 @@ final class SnapshotBenchmark {
 
     private KvStore open(Path path) throws IOException {
         Files.createDirectories(path);
-        return provider.open(
-                new KvStoreContext(path, KvLimits.DEFAULT, false, Settings.of(provider, Map.of())));
+        return provider.open(new KvStoreContext(path, KvLimits.DEFAULT, false, Settings.of(provider, Map.of())));
     }
 
     private Result run(Machine machine, KvStore full, KvStore empty, Path file)
@@ -143,8 +137,7 @@ final class SnapshotBenchmark {
         StateSnapshot snapshot = source.prepareSnapshot();
         double beginMillis = millisSince(begin);
         CompletableFuture<Void> written =
-                CompletableFuture.runAsync(
-                        () -> write(snapshot, file), task -> Threads.start("bench-snapshot", task));
+                CompletableFuture.runAsync(() -> write(snapshot, file), task -> Threads.start("bench-snapshot", task));
         List<Double> during = applyUntil(source, written::isDone);
         during.add(beginMillis);
         try {
@@ -186,11 +179,9 @@ final class SnapshotBenchmark {
     }
 
     /**
-     * Applies a batch at most every 5 ms until {@code done} is true, and returns how many
-     * milliseconds each batch took.
+     * Applies a batch at most every 5 ms until {@code done} is true, and returns how many milliseconds each batch took.
      */
-    private List<Double> applyUntil(KvStateMachine machine, BooleanSupplier done)
-            throws InterruptedException {
+    private List<Double> applyUntil(KvStateMachine machine, BooleanSupplier done) throws InterruptedException {
         List<Double> millis = new ArrayList<>();
         while (!done.getAsBoolean()) {
             List<Decision> batch = puts(BATCH, false);
@@ -206,11 +197,11 @@ final class SnapshotBenchmark {
         List<Decision> batch = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             long number = newKeys ? keys++ : (long) (random.nextDouble() * keys);
-            Bytes key = Bytes.wrap(ByteBuffer.allocate(KEY_BYTES).putLong(number).array());
+            Bytes key =
+                    Bytes.wrap(ByteBuffer.allocate(KEY_BYTES).putLong(number).array());
             byte[] value = new byte[VALUE_BYTES];
             random.nextBytes(value);
-            KvOperation put =
-                    new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, key, Bytes.wrap(value));
+            KvOperation put = new KvOperation.Put(KvStore.DEFAULT_COLUMN_FAMILY, key, Bytes.wrap(value));
             KvCommand command = new KvCommand(new KvCommand.Write(put), Optional.empty(), 0);
             batch.add(new Decision(++position, 1, KvCommandCodec.encode(command)));
         }
@@ -230,8 +221,7 @@ final class SnapshotBenchmark {
     }
 
     private static HashCode hash(KvStore store) throws IOException {
-        HashingOutputStream hashing =
-                new HashingOutputStream(Hashing.sha256(), OutputStream.nullOutputStream());
+        HashingOutputStream hashing = new HashingOutputStream(Hashing.sha256(), OutputStream.nullOutputStream());
         try (StateSnapshot view = store.view();
                 OutputStream out = new BufferedOutputStream(hashing, BUFFER_BYTES)) {
             view.writeTo(out);

@@ -19,16 +19,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "snapshot",
         description = {
-            "Fills a store, takes a snapshot of it while writes are applied, and installs it"
-                    + " on an empty store.",
+            "Fills a store, takes a snapshot of it while writes are applied, and installs it" + " on an empty store.",
             "Exits with 0 only if 99 of 100 applies during the snapshot took no longer than the"
                     + " bound, and the stores are equal in the end."
         },
-        exitCodeList = {
-            "0:within the bound",
-            "1:above the bound, or something failed",
-            "2:wrong usage"
-        },
+        exitCodeList = {"0:within the bound", "1:above the bound, or something failed", "2:wrong usage"},
         footer = "  quorate bench snapshot --megabytes 1024")
 public final class SnapshotCommand implements Callable<Integer> {
 
@@ -52,29 +47,24 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Option(
             names = "--bound",
             paramLabel = "MILLIS",
-            description =
-                    "How long 99 of 100 applies of 32 writes may take (default: ${DEFAULT-VALUE}"
-                            + " ms).")
+            description = "How long 99 of 100 applies of 32 writes may take (default: ${DEFAULT-VALUE}" + " ms).")
     private double boundMillis = 50;
 
     @Option(
             names = "--dir",
             paramLabel = "FOLDER",
-            description =
-                    "Where it keeps its files, in a temporary folder (default:"
-                            + " ${DEFAULT-VALUE}).")
+            description = "Where it keeps its files, in a temporary folder (default:" + " ${DEFAULT-VALUE}).")
     private Path directory = TemporaryFolder.SYSTEM;
 
-    @Mixin private BenchmarkRun run = new BenchmarkRun();
+    @Mixin
+    private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
         return run.call(
                 null,
                 this::check,
-                progress ->
-                        new SnapshotBenchmark(store, (long) megabytes << 20, BASELINE, progress)
-                                .run(directory),
+                progress -> new SnapshotBenchmark(store, (long) megabytes << 20, BASELINE, progress).run(directory),
                 this::print);
     }
 

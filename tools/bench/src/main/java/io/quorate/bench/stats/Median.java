@@ -11,6 +11,7 @@ public final class Median {
 
     /** The median of one figure of the samples; NaN if it is NaN for any of them. */
     public static <S> double of(List<S> samples, ToDoubleFunction<S> figure) {
-        return Quantiles.median().computeInPlace(samples.stream().mapToDouble(figure).toArray());
+        return Quantiles.median()
+                .computeInPlace(samples.stream().mapToDouble(figure).toArray());
     }
 }

@@ -17,8 +17,7 @@ public final class Percentile {
      */
     public static double of(List<Double> values, double percent) {
         if (values.isEmpty() || !(percent > 0 && percent <= 100)) {
-            throw new IllegalArgumentException(
-                    values.size() + " values have no percentile " + percent);
+            throw new IllegalArgumentException(values.size() + " values have no percentile " + percent);
         }
         List<Double> sorted = new ArrayList<>(values);
         Collections.sort(sorted);

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Detects that a rate has leveled off: the medians of the last two windows of readings are within
- * ten per cent of each other. Medians are used so that one outlier does not matter.
+ * Detects that a rate has leveled off: the medians of the last two windows of readings are within ten per cent of each
+ * other. Medians are used so that one outlier does not matter.
  */
 public final class Plateau {
 
@@ -16,8 +16,8 @@ public final class Plateau {
     private final List<Double> readings = new ArrayList<>();
 
     /**
-     * Creates a detector that compares the last {@code window} readings with the {@code window}
-     * readings before them. A short window can mistake slow growth for a plateau.
+     * Creates a detector that compares the last {@code window} readings with the {@code window} readings before them. A
+     * short window can mistake slow growth for a plateau.
      */
     public Plateau(int window) {
         this.window = window;

@@ -7,9 +7,8 @@ import java.util.function.ToDoubleFunction;
 /**
  * The ratio of two series of paired measurements, with its confidence interval.
  *
- * <p>The two measurements of a pair were taken in the same round, shortly after each other, so a
- * temporary slowdown of the machine affects both. The interval is Student's t interval of the mean
- * of the pairs' log ratios.
+ * <p>The two measurements of a pair were taken in the same round, shortly after each other, so a temporary slowdown of
+ * the machine affects both. The interval is Student's t interval of the mean of the pairs' log ratios.
  *
  * @param estimate the geometric mean of the pairs' ratios
  * @param low the lower end of the interval; 0 if there was only one round
@@ -35,8 +34,7 @@ public record Ratio(double estimate, double low, double high, double confidence,
      */
     public static Ratio of(double[] left, double[] right, double confidence) {
         if (left.length != right.length || left.length == 0) {
-            throw new IllegalArgumentException(
-                    left.length + " and " + right.length + " values make no pairs");
+            throw new IllegalArgumentException(left.length + " and " + right.length + " values make no pairs");
         }
         int rounds = left.length;
         double[] logs = new double[rounds];
@@ -54,13 +52,11 @@ public record Ratio(double estimate, double low, double high, double confidence,
         }
         double deviation = Math.sqrt(squares / (rounds - 1) / rounds);
         double half = StudentT.criticalValue(confidence, rounds - 1) * deviation;
-        return new Ratio(
-                Math.exp(mean), Math.exp(mean - half), Math.exp(mean + half), confidence, rounds);
+        return new Ratio(Math.exp(mean), Math.exp(mean - half), Math.exp(mean + half), confidence, rounds);
     }
 
     /** Compares one figure of two lists of samples, which are paired by position. */
-    public static <S> Ratio of(
-            List<S> left, List<S> right, ToDoubleFunction<S> figure, double confidence) {
+    public static <S> Ratio of(List<S> left, List<S> right, ToDoubleFunction<S> figure, double confidence) {
         return of(
                 left.stream().mapToDouble(figure).toArray(),
                 right.stream().mapToDouble(figure).toArray(),

@@ -8,8 +8,8 @@ final class StudentT {
     private StudentT() {}
 
     /**
-     * The two-sided critical value: the t for which the share {@code inside} of the distribution is
-     * between -t and t. Found by bisection.
+     * The two-sided critical value: the t for which the share {@code inside} of the distribution is between -t and t.
+     * Found by bisection.
      *
      * @param inside more than 0 and less than 1
      * @param degrees degrees of freedom, from 1 up
@@ -17,11 +17,7 @@ final class StudentT {
     static double criticalValue(double inside, int degrees) {
         if (!(inside > 0 && inside < 1) || degrees < 1) {
             throw new IllegalArgumentException(
-                    "no interval for a share of "
-                            + inside
-                            + " with "
-                            + degrees
-                            + " degrees of freedom");
+                    "no interval for a share of " + inside + " with " + degrees + " degrees of freedom");
         }
         double low = 0;
         double high = Math.PI / 2;
@@ -37,8 +33,8 @@ final class StudentT {
     }
 
     /**
-     * The share of the distribution between -t and t, as the finite sums of Abramowitz and Stegun
-     * 26.7.3 and 26.7.4 give it.
+     * The share of the distribution between -t and t, as the finite sums of Abramowitz and Stegun 26.7.3 and 26.7.4
+     * give it.
      *
      * @param theta the arc tangent of t / √degrees
      */

@@ -4,9 +4,7 @@ import io.quorate.bench.cluster.Timeline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An engine change that all nodes have completed. Its times are those of {@link System#nanoTime}.
- */
+/** An engine change that all nodes have completed. Its times are those of {@link System#nanoTime}. */
 record Change(
         int generation,
         String engine,

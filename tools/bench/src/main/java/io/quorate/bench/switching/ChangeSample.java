@@ -4,8 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The measurements of one engine change. All times but {@code askedMillis} count from the first
- * request for the change.
+ * The measurements of one engine change. All times but {@code askedMillis} count from the first request for the change.
  *
  * @param generation the generation that the change begins, from 1 up
  * @param engine the new engine
@@ -13,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param answeredMillis when a request succeeded
  * @param completedMillis when all nodes, including a killed one, had completed the change
  * @param pauseFromMillis when the pause began
- * @param pauseMillis the longest time without an acknowledgement, from the request until writes
- *     were served after the completion
+ * @param pauseMillis the longest time without an acknowledgement, from the request until writes were served after the
+ *     completion
  * @param slowestWriteMillis the longest latency of a write in that period
  * @param failedCalls the writes in that period that were refused or have an unknown outcome
  * @param repetitions the reason for each retry of the request

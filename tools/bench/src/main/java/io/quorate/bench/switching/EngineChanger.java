@@ -21,9 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Requests an engine change as an operator would, and with {@code --kill} kills a node meanwhile.
- */
+/** Requests an engine change as an operator would, and with {@code --kill} kills a node meanwhile. */
 final class EngineChanger {
 
     private static final int ATTEMPTS_MAX = 5;
@@ -46,11 +44,11 @@ final class EngineChanger {
     }
 
     /**
-     * Changes the cluster's engine to the one planned for {@code generation}. Returns when all
-     * nodes are running and have completed the change.
+     * Changes the cluster's engine to the one planned for {@code generation}. Returns when all nodes are running and
+     * have completed the change.
      *
-     * @throws IllegalStateException if the request fails although no node was killed, or fails too
-     *     often after a node was killed
+     * @throws IllegalStateException if the request fails although no node was killed, or fails too often after a node
+     *     was killed
      */
     Change change(int generation) throws IOException, InterruptedException {
         String engine = options.engine(generation);
@@ -58,8 +56,7 @@ final class EngineChanger {
         long requested = System.nanoTime();
         Future<Response> request = request(engine);
         try {
-            ChangeSample.Kill kill =
-                    options.kill ? killAndRestart(generation, leader, requested, request) : null;
+            ChangeSample.Kill kill = options.kill ? killAndRestart(generation, leader, requested, request) : null;
             List<String> failures = new ArrayList<>();
             while (request.get().failure().isPresent()) {
                 String failure = request.get().failure().orElseThrow();
@@ -71,22 +68,10 @@ final class EngineChanger {
             }
             for (ServerNode node : cluster.nodes()) {
                 cluster.await(
-                        "node "
-                                + node.id()
-                                + " to complete change "
-                                + generation
-                                + ", to "
-                                + engine,
+                        "node " + node.id() + " to complete change " + generation + ", to " + engine,
                         () -> hasCompleted(node, generation));
             }
-            return new Change(
-                    generation,
-                    engine,
-                    requested,
-                    request.get().nanos(),
-                    System.nanoTime(),
-                    failures,
-                    kill);
+            return new Change(generation, engine, requested, request.get().nanos(), System.nanoTime(), failures, kill);
         } catch (ExecutionException e) {
             throw new IllegalStateException("cannot request a change: " + e.getMessage(), e);
         } finally {
@@ -96,8 +81,7 @@ final class EngineChanger {
 
     /** Sends the blocking request on another thread, so that this one can kill a node meanwhile. */
     private Future<Response> request(String engine) {
-        FutureTask<Response> request =
-                new FutureTask<>(() -> new Response(changeEngine(engine), System.nanoTime()));
+        FutureTask<Response> request = new FutureTask<>(() -> new Response(changeEngine(engine), System.nanoTime()));
         Threads.start("bench-engine-change", request);
         return request;
     }

@@ -10,24 +10,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares one metric, such as throughput, of the same cluster under two engines.
  *
- * <p>A cluster's speed drifts, because the JIT compiles its code and its store grows. So each ratio
- * compares a stretch (a period under one engine, see {@link StretchSample}) with the geometric mean
- * of the stretches before and after it, which cancels a steady drift. No stretch is used twice,
- * since the confidence interval needs independent ratios.
+ * <p>A cluster's speed drifts, because the JIT compiles its code and its store grows. So each ratio compares a stretch
+ * (a period under one engine, see {@link StretchSample}) with the geometric mean of the stretches before and after it,
+ * which cancels a steady drift. No stretch is used twice, since the confidence interval needs independent ratios.
  *
  * @param figure what is compared, with its unit
  * @param first its median under the first engine
  * @param second its median under the second engine
  * @param ratio the second engine's figure divided by the first's; null if there was only one change
  */
-record EngineComparison(String figure, double first, double second, @Nullable Ratio ratio) {
+record EngineComparison(
+        String figure,
+        double first,
+        double second,
+        @Nullable Ratio ratio) {
 
     /** The confidence level of the intervals. */
     static final double CONFIDENCE = 0.99;
 
     /**
-     * Compares throughput and latency over two or more periods ({@link StretchSample}s), in which
-     * the engines take turns.
+     * Compares throughput and latency over two or more periods ({@link StretchSample}s), in which the engines take
+     * turns.
      */
     static List<EngineComparison> of(List<StretchSample> stretches) {
         return List.of(

@@ -4,14 +4,12 @@ import io.quorate.bench.cluster.Timeline;
 import org.HdrHistogram.Histogram;
 
 /**
- * The measurements of one stretch: a period without an engine change, in which one engine serves
- * the load.
+ * The measurements of one stretch: a period without an engine change, in which one engine serves the load.
  *
  * @param rate acknowledged writes per second
  * @param pauseMillis the longest time without an acknowledgement
  */
-record StretchSample(
-        String engine, double rate, double p50Millis, double p99Millis, double pauseMillis) {
+record StretchSample(String engine, double rate, double p50Millis, double p99Millis, double pauseMillis) {
 
     static StretchSample of(String engine, Timeline timeline, long fromNanos, long toNanos) {
         Histogram latencies = timeline.latencies(fromNanos, toNanos);

@@ -27,14 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Changes the engine of one cluster back and forth under a load that never stops, and measures a
- * stretch of steady operation before and after each change.
+ * Changes the engine of one cluster back and forth under a load that never stops, and measures a stretch of steady
+ * operation before and after each change.
  */
 final class SwitchBenchmark {
 
-    /**
-     * A pause that begins this soon after a change has completed is still attributed to the change.
-     */
+    /** A pause that begins this soon after a change has completed is still attributed to the change. */
     private static final Duration LEAD_OUT = Duration.ofMillis(300);
 
     private final Cluster<ServerNode> cluster;
@@ -48,17 +46,13 @@ final class SwitchBenchmark {
     private final List<Integer> served = new ArrayList<>();
     private long originNanos;
 
-    SwitchBenchmark(
-            ServerCluster servers, SwitchOptions options, Consumer<String> progress, Closer closer)
+    SwitchBenchmark(ServerCluster servers, SwitchOptions options, Consumer<String> progress, Closer closer)
             throws IOException {
         servers.enableAdminCalls();
-        KvAdmin admin =
-                KvAdmin.create(
-                        servers.clientConfig(KvProtocol.DEFAULT, ServerCluster.CALL_TIMEOUT));
+        KvAdmin admin = KvAdmin.create(servers.clientConfig(KvProtocol.DEFAULT, ServerCluster.CALL_TIMEOUT));
         closer.register(admin::close);
         this.cluster = servers.cluster();
-        this.client =
-                servers.connect(servers.clientConfig(options.protocol, ServerCluster.CALL_TIMEOUT));
+        this.client = servers.connect(servers.clientConfig(options.protocol, ServerCluster.CALL_TIMEOUT));
         this.changer = new EngineChanger(cluster, admin, options);
         this.options = options;
         this.progress = progress;
@@ -67,8 +61,7 @@ final class SwitchBenchmark {
     /**
      * Starts the nodes, runs all changes, and audits the nodes' data.
      *
-     * @throws IllegalStateException if the cluster does not serve, a change fails, or a node does
-     *     not catch up
+     * @throws IllegalStateException if the cluster does not serve, a change fails, or a node does not catch up
      */
     SwitchReport.Run run(String transport) throws IOException, InterruptedException {
         cluster.start();
@@ -95,14 +88,15 @@ final class SwitchBenchmark {
     }
 
     /**
-     * Writes a key that consists of the number and a versionstamp, so a write that is applied twice
-     * leaves two keys. It uses no session, which would hide both duplicates and unknown outcomes.
+     * Writes a key that consists of the number and a versionstamp, so a write that is applied twice leaves two keys. It
+     * uses no session, which would hide both duplicates and unknown outcomes.
      */
     private CompletableFuture<Outcome> append(long number) {
-        byte[] key = ByteBuffer.allocate(Long.BYTES + Mutation.STAMP_BYTES).putLong(number).array();
+        byte[] key = ByteBuffer.allocate(Long.BYTES + Mutation.STAMP_BYTES)
+                .putLong(number)
+                .array();
         Mutation put =
-                new Mutation.PutStampedKey(
-                        KvStore.DEFAULT_COLUMN_FAMILY, Bytes.wrap(key), ServerNode.value(number));
+                new Mutation.PutStampedKey(KvStore.DEFAULT_COLUMN_FAMILY, Bytes.wrap(key), ServerNode.value(number));
         return Outcome.of(client.commit(Transaction.blind(put)));
     }
 
@@ -115,8 +109,7 @@ final class SwitchBenchmark {
         stretches.add(StretchSample.of(options.engine(generation), drain(load), from, to));
     }
 
-    private void measureChange(AuditedLoad load, int generation)
-            throws IOException, InterruptedException {
+    private void measureChange(AuditedLoad load, int generation) throws IOException, InterruptedException {
         long failuresBefore = load.outcomes().failures();
         Change change = changer.change(generation);
         long to = serve(load, LEAD_OUT);
@@ -124,15 +117,14 @@ final class SwitchBenchmark {
         ChangeSample sample = change.sample(drain(load), originNanos, to, failures);
         changes.add(sample);
         ChangeSample.Kill kill = sample.kill();
-        progress.accept(
-                String.format(
-                        Locale.ROOT,
-                        "change %d of %d, to %s: writes paused %.0f ms%s",
-                        generation,
-                        options.changes,
-                        sample.engine(),
-                        sample.pauseMillis(),
-                        kill == null ? "" : "; killed node " + kill.node()));
+        progress.accept(String.format(
+                Locale.ROOT,
+                "change %d of %d, to %s: writes paused %.0f ms%s",
+                generation,
+                options.changes,
+                sample.engine(),
+                sample.pauseMillis(),
+                kill == null ? "" : "; killed node " + kill.node()));
     }
 
     /**

@@ -47,7 +47,8 @@ import picocli.CommandLine.Option;
         })
 public final class SwitchCommand implements Callable<Integer> {
 
-    @Mixin private SwitchOptions options = new SwitchOptions();
+    @Mixin
+    private SwitchOptions options = new SwitchOptions();
 
     @Option(
             names = "--logs",
@@ -55,24 +56,22 @@ public final class SwitchCommand implements Callable<Integer> {
             description = "Keeps the nodes' output there, as TRANSPORT/node-N.log.")
     private @Nullable Path logs;
 
-    @Mixin private KillableServers servers = new KillableServers();
-    @Mixin private BenchmarkRun run = new BenchmarkRun();
+    @Mixin
+    private KillableServers servers = new KillableServers();
+
+    @Mixin
+    private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
         return run.call(
-                "switch",
-                this::check,
-                this::measure,
-                (report, out) -> new SwitchReportText(report, out).print());
+                "switch", this::check, this::measure, (report, out) -> new SwitchReportText(report, out).print());
     }
 
     private void check() {
         options.check();
         for (String option : List.of("--kill-within", "--seed")) {
-            Checks.require(
-                    options.kill || !run.given().has(option),
-                    option + " has no effect without --kill");
+            Checks.require(options.kill || !run.given().has(option), option + " has no effect without --kill");
         }
         servers.check(options.engines, options.transports);
         options.engines.forEach(SwitchCommand::checkTakesOver);
@@ -87,13 +86,11 @@ public final class SwitchCommand implements Callable<Integer> {
         try {
             engine.beginning(1, members, Settings.defaults(engine));
         } catch (ConsensusException e) {
-            throw new IllegalArgumentException(
-                    "engine '" + name + "' cannot take over the state of another engine", e);
+            throw new IllegalArgumentException("engine '" + name + "' cannot take over the state of another engine", e);
         }
     }
 
-    private SwitchReport measure(Consumer<String> progress)
-            throws IOException, InterruptedException {
+    private SwitchReport measure(Consumer<String> progress) throws IOException, InterruptedException {
         Machine machine = Machine.now(progress);
         List<SwitchReport.Run> runs = new ArrayList<>();
         for (String transport : options.transports) {
@@ -115,10 +112,7 @@ public final class SwitchCommand implements Callable<Integer> {
         for (ServerNode node : created.cluster().nodes()) {
             Path log = node.jvm().log();
             if (Files.exists(log)) {
-                Files.copy(
-                        log,
-                        folder.resolve(log.getFileName()),
-                        StandardCopyOption.REPLACE_EXISTING);
+                Files.copy(log, folder.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }

@@ -18,8 +18,7 @@ final class SwitchOptions {
             names = "--engines",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "Two engines; the cluster starts with the first (default: ${DEFAULT-VALUE}).")
+            description = "Two engines; the cluster starts with the first (default: ${DEFAULT-VALUE}).")
     List<String> engines = List.of("raft", "paxos");
 
     @Option(
@@ -38,9 +37,7 @@ final class SwitchOptions {
     @Option(
             names = "--changes",
             paramLabel = "N",
-            description =
-                    "How often the engine changes; there and back are two (default:"
-                            + " ${DEFAULT-VALUE}).")
+            description = "How often the engine changes; there and back are two (default:" + " ${DEFAULT-VALUE}).")
     int changes = 20;
 
     @Option(
@@ -65,18 +62,16 @@ final class SwitchOptions {
 
     @Option(
             names = "--kill",
-            description =
-                    "Kills a random node (SIGKILL) at a random moment of each change, and"
-                            + " restarts it. Writes in flight there end with an unknown outcome.")
+            description = "Kills a random node (SIGKILL) at a random moment of each change, and"
+                    + " restarts it. Writes in flight there end with an unknown outcome.")
     boolean kill;
 
     @Option(
             names = "--kill-within",
             paramLabel = "MILLIS",
             converter = Durations.Millis.class,
-            description =
-                    "The latest moment of the first kill, from the request (default: 500). It"
-                            + " then adapts, so that about half of the kills come before the response.")
+            description = "The latest moment of the first kill, from the request (default: 500). It"
+                    + " then adapts, so that about half of the kills come before the response.")
     Duration killWithin = Duration.ofMillis(500);
 
     @Option(

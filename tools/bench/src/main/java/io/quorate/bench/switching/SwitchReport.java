@@ -13,8 +13,7 @@ record SwitchReport(Machine machine, SwitchOptions options, List<Run> runs) {
      *
      * @param killsUnderWay the kills that happened while a change of engine was in progress
      * @param failures some of the reasons why writes failed
-     * @param stretches the measurements of the period before the first change, and of the period
-     *     after each change
+     * @param stretches the measurements of the period before the first change, and of the period after each change
      * @param served the timeline: the number of acknowledged writes in each bucket of 10 ms
      */
     record Run(
@@ -31,16 +30,21 @@ record SwitchReport(Machine machine, SwitchOptions options, List<Run> runs) {
     /**
      * The median and the longest of the pauses that the changes caused.
      *
-     * @param betweenChangesMillis the longest pause outside any change, as a baseline for the
-     *     machine
+     * @param betweenChangesMillis the longest pause outside any change, as a baseline for the machine
      */
     record Pauses(double medianMillis, double longestMillis, double betweenChangesMillis) {
 
         static Pauses of(List<ChangeSample> changes, List<StretchSample> stretches) {
             return new Pauses(
                     Median.of(changes, ChangeSample::pauseMillis),
-                    changes.stream().mapToDouble(ChangeSample::pauseMillis).max().orElseThrow(),
-                    stretches.stream().mapToDouble(StretchSample::pauseMillis).max().orElseThrow());
+                    changes.stream()
+                            .mapToDouble(ChangeSample::pauseMillis)
+                            .max()
+                            .orElseThrow(),
+                    stretches.stream()
+                            .mapToDouble(StretchSample::pauseMillis)
+                            .max()
+                            .orElseThrow());
         }
     }
 

@@ -40,15 +40,8 @@ record SwitchReportText(SwitchReport report, PrintWriter out) {
 
     private void printChanges(SwitchReport.Run run) {
         out.println("Changes over " + run.transport() + ", times in ms:");
-        Table table =
-                new Table(
-                        "at",
-                        "to",
-                        "pause",
-                        "answered",
-                        "completed",
-                        "failed",
-                        report.options().kill ? "killed" : "");
+        Table table = new Table(
+                "at", "to", "pause", "answered", "completed", "failed", report.options().kill ? "killed" : "");
         for (ChangeSample change : run.changes()) {
             table.row(
                     Math.round(change.askedMillis()),
@@ -80,17 +73,9 @@ record SwitchReportText(SwitchReport report, PrintWriter out) {
         String second = report.options().engines.get(1);
         long percent = Math.round(100 * EngineComparison.CONFIDENCE);
         Table table =
-                new Table(
-                        "between changes",
-                        first,
-                        second,
-                        second + "/" + first + " (" + percent + " % interval)");
+                new Table("between changes", first, second, second + "/" + first + " (" + percent + " % interval)");
         for (EngineComparison each : run.comparisons()) {
-            table.row(
-                    each.figure(),
-                    Figures.number(each.first()),
-                    Figures.number(each.second()),
-                    ratio(each.ratio()));
+            table.row(each.figure(), Figures.number(each.first()), Figures.number(each.second()), ratio(each.ratio()));
         }
         table.print(out);
         if (report.options().kill) {
@@ -110,10 +95,7 @@ record SwitchReportText(SwitchReport report, PrintWriter out) {
         Table table = new Table(cells("transport", SwitchReport.Run::transport));
         row(table, "median pause, ms", run -> Math.round(run.pauses().medianMillis()));
         row(table, "longest pause, ms", run -> Math.round(run.pauses().longestMillis()));
-        row(
-                table,
-                "longest between changes, ms",
-                run -> Math.round(run.pauses().betweenChangesMillis()));
+        row(table, "longest between changes, ms", run -> Math.round(run.pauses().betweenChangesMillis()));
         if (report.options().kill) {
             row(
                     table,
@@ -122,10 +104,9 @@ record SwitchReportText(SwitchReport report, PrintWriter out) {
             row(
                     table,
                     "changes that were retried",
-                    run ->
-                            run.changes().stream()
-                                    .filter(each -> !each.repetitions().isEmpty())
-                                    .count());
+                    run -> run.changes().stream()
+                            .filter(each -> !each.repetitions().isEmpty())
+                            .count());
         }
         row(table, "writes acknowledged", run -> run.audit().acknowledged());
         row(table, "failed: outcome unknown", run -> run.audit().unknown());

@@ -20,10 +20,9 @@ public record Agreement(Verdict verdict, String detail) {
 
     /** Sums up the results of the replicas that run. */
     public static Agreement of(List<StateComparison.Result> replicas) {
-        List<StateComparison.Result> unequal =
-                replicas.stream()
-                        .filter(each -> each.verdict() != StateComparison.Verdict.EQUAL)
-                        .toList();
+        List<StateComparison.Result> unequal = replicas.stream()
+                .filter(each -> each.verdict() != StateComparison.Verdict.EQUAL)
+                .toList();
         if (unequal.isEmpty()) {
             return new Agreement(Verdict.EQUAL, "");
         }

@@ -49,16 +49,16 @@ final class Caveats {
         }
         caveats.addAll(options.describeSettings());
         caveats.addAll(options.caveats());
-        caveats.add(
-                Figures.method(options.rounds(), options.confidence())
-                        + ". A difference counts if its whole interval is more than 2 % from 1. To"
-                        + " see none does not prove equality; more --rounds find smaller ones.");
+        caveats.add(Figures.method(options.rounds(), options.confidence())
+                + ". A difference counts if its whole interval is more than 2 % from 1. To"
+                + " see none does not prove equality; more --rounds find smaller ones.");
         return caveats;
     }
 
     /** The warm-up of this JVM, in round 0, precedes no sample. */
     private void addWarmUps() {
-        List<ClusterWarmUp> all = seen.warmUps().stream().filter(each -> each.round() > 0).toList();
+        List<ClusterWarmUp> all =
+                seen.warmUps().stream().filter(each -> each.round() > 0).toList();
         long rising = all.stream().filter(each -> !each.flat()).count();
         if (rising > 0) {
             caveats.add(
@@ -73,45 +73,39 @@ final class Caveats {
         List<Check> checks = seen.checks();
         long moved = checks.stream().filter(Check::hasLeaderMoved).count();
         if (moved > 0) {
-            caveats.add(
-                    "The leader changed during %d of %d measurements."
-                            .formatted(moved, seen.samples().size()));
+            caveats.add("The leader changed during %d of %d measurements."
+                    .formatted(moved, seen.samples().size()));
         }
-        long equal = checks.stream().filter(each -> each.has(Agreement.Verdict.EQUAL)).count();
+        long equal = checks.stream()
+                .filter(each -> each.has(Agreement.Verdict.EQUAL))
+                .count();
         if (checks.stream().allMatch(each -> each.agreement() == null)) {
             caveats.add("The replicas' states were not compared.");
         } else {
-            caveats.add(
-                    "The replicas agreed after %d of %d cases.".formatted(equal, checks.size()));
+            caveats.add("The replicas agreed after %d of %d cases.".formatted(equal, checks.size()));
         }
         checks.stream()
                 .filter(each -> each.has(Agreement.Verdict.NOT_COMPARED))
                 .findFirst()
-                .ifPresent(check ->
-                        caveats.add(
-                                "Those of %s could not be compared: %s."
-                                        .formatted(
-                                                check.combination(),
-                                                Objects.requireNonNull(check.agreement())
-                                                        .detail())));
+                .ifPresent(check -> caveats.add("Those of %s could not be compared: %s."
+                        .formatted(
+                                check.combination(),
+                                Objects.requireNonNull(check.agreement()).detail())));
     }
 
     private void addRejections() {
-        double share =
-                seen.samples().isEmpty() ? 0 : Median.of(seen.samples(), Sample::rejectedShare);
+        double share = seen.samples().isEmpty() ? 0 : Median.of(seen.samples(), Sample::rejectedShare);
         if (share >= 0.005) {
-            caveats.add(
-                    "The state machine rejected %d %% of the operations; they count as done."
-                            .formatted(Math.round(100 * share)));
+            caveats.add("The state machine rejected %d %% of the operations; they count as done."
+                    .formatted(Math.round(100 * share)));
         }
     }
 
     private void addCapacity() {
         List<Workload> all = options.workloads();
-        List<Workload> heaviest =
-                all.stream()
-                        .filter(load -> load.isClosed() && load.equals(load.heaviestAmong(all)))
-                        .toList();
+        List<Workload> heaviest = all.stream()
+                .filter(load -> load.isClosed() && load.equals(load.heaviestAmong(all)))
+                .toList();
         for (Workload load : heaviest) {
             Workload lightest = load.lightestAmong(all);
             if (options.combinations().stream()

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws the {@link Answer} from the samples. Of the closed loops with the same operations, the
- * lightest shows the latency, and the heaviest the capacity. Each open loop shows the latency at
- * its rate. All of these show the bytes, since batching can reverse who sends fewer.
+ * Draws the {@link Answer} from the samples. Of the closed loops with the same operations, the lightest shows the
+ * latency, and the heaviest the capacity. Each open loop shows the latency at its rate. All of these show the bytes,
+ * since batching can reverse who sends fewer.
  */
 final class ClusterAnswer {
 
@@ -61,30 +61,24 @@ final class ClusterAnswer {
 
     /** The first thing that went wrong with a combination. States that differ come first. */
     private Optional<String> problem(Combination combination) {
-        Stream<String> states =
-                seen.checks().stream()
-                        .filter(check -> check.combination().equals(combination))
-                        .filter(check -> check.fails(options))
-                        .map(ClusterAnswer::describe);
-        Stream<String> breakdowns =
-                seen.breakdowns().stream()
-                        .filter(breakdown -> breakdown.combination().equals(combination))
-                        .map(Breakdown::why)
-                        .map(why -> "it BROKE DOWN: " + why);
-        Stream<String> failures =
-                seen.samples().stream()
-                        .filter(sample -> sample.measured().combination().equals(combination))
-                        .filter(sample -> sample.failures() > 0)
-                        .map(sample ->
-                                "operations FAILED at %s: %s"
-                                        .formatted(sample.measured().workload(), sample.why()));
-        Stream<String> outages =
-                seen.failOvers().stream()
-                        .filter(each -> each.combination().equals(combination) && !each.hasEnded())
-                        .map(each ->
-                                "the fail-over after "
-                                        + each.failure().describe()
-                                        + " had NO END; --fail-over none leaves it out");
+        Stream<String> states = seen.checks().stream()
+                .filter(check -> check.combination().equals(combination))
+                .filter(check -> check.fails(options))
+                .map(ClusterAnswer::describe);
+        Stream<String> breakdowns = seen.breakdowns().stream()
+                .filter(breakdown -> breakdown.combination().equals(combination))
+                .map(Breakdown::why)
+                .map(why -> "it BROKE DOWN: " + why);
+        Stream<String> failures = seen.samples().stream()
+                .filter(sample -> sample.measured().combination().equals(combination))
+                .filter(sample -> sample.failures() > 0)
+                .map(sample -> "operations FAILED at %s: %s"
+                        .formatted(sample.measured().workload(), sample.why()));
+        Stream<String> outages = seen.failOvers().stream()
+                .filter(each -> each.combination().equals(combination) && !each.hasEnded())
+                .map(each -> "the fail-over after "
+                        + each.failure().describe()
+                        + " had NO END; --fail-over none leaves it out");
         return Stream.of(states, breakdowns, failures, outages)
                 .flatMap(Function.identity())
                 .findFirst()
@@ -133,20 +127,17 @@ final class ClusterAnswer {
         }
 
         private void add(Aspect aspect, Workload load, ToDoubleFunction<Sample> figure) {
-            if (analysis.isSound(new Sample.Case(left, load))
-                    && analysis.isSound(new Sample.Case(right, load))) {
+            if (analysis.isSound(new Sample.Case(left, load)) && analysis.isSound(new Sample.Case(right, load))) {
                 add(
                         aspect,
                         load.toString(),
-                        combination ->
-                                analysis.samplesOf(new Sample.Case(combination, load)).stream()
-                                        .map(figure::applyAsDouble)
-                                        .toList());
+                        combination -> analysis.samplesOf(new Sample.Case(combination, load)).stream()
+                                .map(figure::applyAsDouble)
+                                .toList());
             }
         }
 
-        private void add(
-                Aspect aspect, String condition, Function<Combination, List<Double>> figures) {
+        private void add(Aspect aspect, String condition, Function<Combination, List<Double>> figures) {
             Finding.of(
                             aspect,
                             condition,

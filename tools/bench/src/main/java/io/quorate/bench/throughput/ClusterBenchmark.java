@@ -23,21 +23,17 @@ import java.util.stream.Collectors;
 /**
  * Compares {@link Combination}s of engine, transport and storage, each as a separate cluster.
  *
- * <p>If the clusters run in this JVM, each combination first runs once to warm the JVM up. Then
- * every round makes two passes over the combinations, the second in reverse order; a run of a
- * single round makes only one pass. A pass starts each cluster, warms it up, and measures each
- * workload once; then its leader fails. So a lucky start or a slow minute of the machine shows up
- * as variance between starts, and not as a difference between combinations.
+ * <p>If the clusters run in this JVM, each combination first runs once to warm the JVM up. Then every round makes two
+ * passes over the combinations, the second in reverse order; a run of a single round makes only one pass. A pass starts
+ * each cluster, warms it up, and measures each workload once; then its leader fails. So a lucky start or a slow minute
+ * of the machine shows up as variance between starts, and not as a difference between combinations.
  */
 public final class ClusterBenchmark {
 
     /** How many throughput readings of 250 ms the warm-up compares, if the JVM is already warm. */
     private static final int WARM_JVM_WINDOW = 4;
 
-    /**
-     * How many throughput readings the warm-up compares in a new JVM, which speeds up slowly and
-     * for a long time.
-     */
+    /** How many throughput readings the warm-up compares in a new JVM, which speeds up slowly and for a long time. */
     private static final int NEW_JVM_WINDOW = 12;
 
     /** The warm-up of this JVM may take this many times as long as that of a cluster. */
@@ -55,8 +51,7 @@ public final class ClusterBenchmark {
          *
          * @throws IllegalStateException if the cluster does not serve in time
          */
-        Subject start(Combination combination, Closer closer)
-                throws IOException, InterruptedException;
+        Subject start(Combination combination, Closer closer) throws IOException, InterruptedException;
     }
 
     private final ClusterOptions options;
@@ -71,8 +66,8 @@ public final class ClusterBenchmark {
     }
 
     /**
-     * Runs the benchmark; call it once. A combination that elects no leader or decides nothing is
-     * skipped from then on, and is reported as a breakdown.
+     * Runs the benchmark; call it once. A combination that elects no leader or decides nothing is skipped from then on,
+     * and is reported as a breakdown.
      */
     public ClusterReport run() throws IOException, InterruptedException {
         Machine machine = Machine.now(progress);
@@ -90,8 +85,7 @@ public final class ClusterBenchmark {
             }
         }
         for (int round = 1; round <= options.rounds(); round++) {
-            List<Combination> order =
-                    new ArrayList<>(Interleaving.of(options.combinations(), round));
+            List<Combination> order = new ArrayList<>(Interleaving.of(options.combinations(), round));
             for (int start = 1; start <= startsPerRound(); start++) {
                 for (Combination combination : order) {
                     measure(combination, round, start, Interleaving.of(options.workloads(), round));
@@ -118,8 +112,7 @@ public final class ClusterBenchmark {
         Duration measurement = options.stretch().plus(Measurement.leadIn(options.stretch()));
         return String.format(
                 Locale.ROOT,
-                "combinations: %d, loads: %d, rounds: %d; %.0f s of measurements, and at most"
-                        + " %.0f s of warm-up",
+                "combinations: %d, loads: %d, rounds: %d; %.0f s of measurements, and at most" + " %.0f s of warm-up",
                 combinations,
                 workloads,
                 options.rounds(),
@@ -166,15 +159,11 @@ public final class ClusterBenchmark {
         }
     }
 
-    private void takeSample(Subject subject, Sample.Case measured, int round, int start)
-            throws InterruptedException {
+    private void takeSample(Subject subject, Sample.Case measured, int round, int start) throws InterruptedException {
         subject.placeLeader();
         NodeId leader = subject.cluster().awaitLeader().id();
-        Measurement measurement =
-                Measurement.take(
-                        measured.workload().start(subject::prepare),
-                        options.stretch(),
-                        Measurement.StopRule.NEVER);
+        Measurement measurement = Measurement.take(
+                measured.workload().start(subject::prepare), options.stretch(), Measurement.StopRule.NEVER);
         Sample sample = Sample.of(measured, round, start, measurement);
         seen.samples().add(sample);
         progress.accept("  " + sample.describe());
@@ -183,26 +172,21 @@ public final class ClusterBenchmark {
     }
 
     /** In round 0, it only warms up the code of a fail-over. */
-    private void failOver(
-            Subject subject, Combination combination, int round, LeaderFailure failure)
+    private void failOver(Subject subject, Combination combination, int round, LeaderFailure failure)
             throws InterruptedException {
         subject.placeLeader();
         double pause = subject.failOver(failure);
         if (round > 0) {
             seen.failOvers().add(new ClusterReport.FailOver(combination, round, failure, pause));
-            progress.accept(
-                    String.format(
-                            Locale.ROOT, "  %s: pause of %.0f ms", failure.describe(), pause));
+            progress.accept(String.format(Locale.ROOT, "  %s: pause of %.0f ms", failure.describe(), pause));
             check(subject, combination, round, failure.describe(), false);
         }
     }
 
-    private void check(
-            Subject subject, Combination combination, int round, String after, boolean hasMoved)
+    private void check(Subject subject, Combination combination, int round, String after, boolean hasMoved)
             throws InterruptedException {
-        ClusterReport.Check check =
-                new ClusterReport.Check(
-                        combination, round, after, hasMoved, subject.compareStates().orElse(null));
+        ClusterReport.Check check = new ClusterReport.Check(
+                combination, round, after, hasMoved, subject.compareStates().orElse(null));
         seen.checks().add(check);
         if (check.has(Agreement.Verdict.DIFFERENT)) {
             throw new IllegalStateException("its replicas differ");
@@ -210,15 +194,14 @@ public final class ClusterBenchmark {
     }
 
     private String heading(Combination combination, int round, List<Long> pids) {
-        String phase =
-                round == 0 ? "warming up " : "round " + round + " of " + options.rounds() + ": ";
+        String phase = round == 0 ? "warming up " : "round " + round + " of " + options.rounds() + ": ";
         String processes = pids.stream().map(String::valueOf).collect(Collectors.joining(", "));
         return phase + combination + (pids.isEmpty() ? "" : " in processes " + processes);
     }
 
     /**
-     * Repeats the warm-up while the JIT compilers are busy. They share the processors with the
-     * load, so its rate can be flat for seconds at a third of what it will be.
+     * Repeats the warm-up while the JIT compilers are busy. They share the processors with the load, so its rate can be
+     * flat for seconds at a third of what it will be.
      */
     private void warmUpJvm(Subject subject, Combination combination) throws InterruptedException {
         long deadline = System.nanoTime() + options.warmUpMax().toNanos() * (JVM_WARM_UPS - 1);
@@ -238,23 +221,18 @@ public final class ClusterBenchmark {
                 : TimeUnit.MILLISECONDS.toNanos(compilers.getTotalCompilationTime());
     }
 
-    private void warmUp(Subject subject, Combination combination, int round)
-            throws InterruptedException {
+    private void warmUp(Subject subject, Combination combination, int round) throws InterruptedException {
         Duration timeout = options.warmUpMax().dividedBy(options.warmUps().size());
         int window = subject.cluster().pids().isEmpty() ? WARM_JVM_WINDOW : NEW_JVM_WINDOW;
         for (Workload workload : options.warmUps()) {
             WarmUp warmUp = WarmUp.run(workload.start(subject::prepare), window, timeout);
             if (!warmUp.flat()) {
-                progress.accept(
-                        new Sample.Case(combination, workload)
-                                + ": its rate was NOT flat after "
-                                + warmUp.millis()
-                                + " ms");
+                progress.accept(new Sample.Case(combination, workload)
+                        + ": its rate was NOT flat after "
+                        + warmUp.millis()
+                        + " ms");
             }
-            seen.warmUps()
-                    .add(
-                            new ClusterReport.ClusterWarmUp(
-                                    combination, round, warmUp.millis(), warmUp.flat()));
+            seen.warmUps().add(new ClusterReport.ClusterWarmUp(combination, round, warmUp.millis(), warmUp.flat()));
         }
     }
 }

@@ -13,8 +13,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options that {@code bench} and {@code bench server} share. The fields that are not transient,
- * here and in the subclasses, are the {@code options} of the JSON report.
+ * The options that {@code bench} and {@code bench server} share. The fields that are not transient, here and in the
+ * subclasses, are the {@code options} of the JSON report.
  */
 public abstract class ClusterOptions {
 
@@ -32,8 +32,7 @@ public abstract class ClusterOptions {
             split = ",",
             paramLabel = "N",
             description =
-                    "Open loops: operations a second, with latencies from when each was due"
-                            + " (default: none).")
+                    "Open loops: operations a second, with latencies from when each was due" + " (default: none).")
     protected List<Integer> rates = List.of();
 
     @Option(
@@ -49,7 +48,8 @@ public abstract class ClusterOptions {
             description = "The confidence level of the intervals (default: ${DEFAULT-VALUE}).")
     private double confidence = 0.99;
 
-    @Mixin protected SettingOptions settings = new SettingOptions();
+    @Mixin
+    protected SettingOptions settings = new SettingOptions();
 
     /** The parts of the clusters that are compared, with their default settings. */
     protected abstract List<Combination> parts();
@@ -88,17 +88,14 @@ public abstract class ClusterOptions {
     /** The clusters that are compared. */
     public final List<Combination> combinations() {
         return parts().stream()
-                .flatMap(parts ->
-                        settings.isGiven()
-                                ? settings.variants(sections(parts), nodesOf(parts)).stream()
-                                        .map(parts::with)
-                                : Stream.of(parts))
+                .flatMap(parts -> settings.isGiven()
+                        ? settings.variants(sections(parts), nodesOf(parts)).stream()
+                                .map(parts::with)
+                        : Stream.of(parts))
                 .toList();
     }
 
-    /**
-     * Checks {@code --set} and {@code --vary}, once the parts and the loads are known to be valid.
-     */
+    /** Checks {@code --set} and {@code --vary}, once the parts and the loads are known to be valid. */
     protected final void checkSettings() {
         if (settings.isGiven()) {
             settings.check(
@@ -133,7 +130,9 @@ public abstract class ClusterOptions {
     /** What {@code --set} has given to each combination, in sentences; empty without it. */
     final List<String> describeSettings() {
         List<Combination> all = settings.hasFixed() ? combinations() : List.of();
-        return all.stream().map(each -> each.variant().describe(each.nameAmong(all))).toList();
+        return all.stream()
+                .map(each -> each.variant().describe(each.nameAmong(all)))
+                .toList();
     }
 
     /** The length of one measurement. */
@@ -146,8 +145,8 @@ public abstract class ClusterOptions {
     }
 
     /**
-     * Checks the shared options, and the values of {@code --outstanding} and {@code --nodes}, which
-     * each subclass declares itself.
+     * Checks the shared options, and the values of {@code --outstanding} and {@code --nodes}, which each subclass
+     * declares itself.
      */
     protected final void checkLoads(List<Integer> outstanding) {
         Checks.inRange("--nodes", nodes(), 1, Checks.NODES_MAX);

@@ -38,8 +38,7 @@ public record ClusterReport(
     public record ClusterWarmUp(Combination combination, int round, long millis, boolean flat) {}
 
     /** One failure of a leader; see {@link Subject#failOver}. */
-    public record FailOver(
-            Combination combination, int round, LeaderFailure failure, double pauseMillis) {
+    public record FailOver(Combination combination, int round, LeaderFailure failure, double pauseMillis) {
         boolean hasEnded() {
             return Double.isFinite(pauseMillis);
         }
@@ -79,12 +78,7 @@ public record ClusterReport(
 
         /** Empty lists, to which a run adds. */
         public Observations() {
-            this(
-                    new ArrayList<>(),
-                    new ArrayList<>(),
-                    new ArrayList<>(),
-                    new ArrayList<>(),
-                    new ArrayList<>());
+            this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         }
     }
 
@@ -109,11 +103,10 @@ public record ClusterReport(
             long failures) {}
 
     /**
-     * The ratios of the left combination's figures to the right one's. They are null if either
-     * combination had failures, which make the figures incomparable.
+     * The ratios of the left combination's figures to the right one's. They are null if either combination had
+     * failures, which make the figures incomparable.
      *
-     * @param verdict the result in words: about throughput in a closed loop, about p99 in an open
-     *     one
+     * @param verdict the result in words: about throughput in a closed loop, about p99 in an open one
      */
     public record Comparison(
             Workload workload,
@@ -134,8 +127,7 @@ public record ClusterReport(
             ClusterOptions options,
             Observations seen,
             List<Conclusion> conclusions) {
-        SampleAnalysis analysis =
-                new SampleAnalysis(seen.samples(), seen.breakdowns(), options.confidence());
+        SampleAnalysis analysis = new SampleAnalysis(seen.samples(), seen.breakdowns(), options.confidence());
         List<Summary> summaries = new ArrayList<>();
         List<Comparison> comparisons = new ArrayList<>();
         List<Conclusion> allConclusions = new ArrayList<>(conclusions);

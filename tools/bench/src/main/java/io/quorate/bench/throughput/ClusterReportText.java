@@ -21,10 +21,7 @@ public final class ClusterReportText {
 
     private ClusterReportText() {}
 
-    /**
-     * Prints the report, and returns whether the benchmark passed; see {@link
-     * ClusterReport#isGood}.
-     */
+    /** Prints the report, and returns whether the benchmark passed; see {@link ClusterReport#isGood}. */
     public static boolean print(ClusterReport report, PrintWriter out) {
         Answer answer = report.answer();
         if (answer != null) {
@@ -51,15 +48,7 @@ public final class ClusterReportText {
 
     private static void printFigures(ClusterReport report, PrintWriter out) {
         Table table =
-                new Table(
-                        "combination",
-                        "workload",
-                        "ops/s",
-                        "p50 µs",
-                        "p99 µs",
-                        "p99.9 µs",
-                        "CPU µs/op",
-                        "failed");
+                new Table("combination", "workload", "ops/s", "p50 µs", "p99 µs", "p99.9 µs", "CPU µs/op", "failed");
         for (ClusterReport.Summary summary : report.summaries()) {
             table.row(
                     summary.measured().combination(),
@@ -91,20 +80,17 @@ public final class ClusterReportText {
         Table table = new Table("combination", "fail-over after", "pause ms", "longest");
         List<Combination> order = report.options().combinations();
         report.failOvers().stream()
-                .sorted(
-                        Comparator.comparing(ClusterReport.FailOver::failure)
-                                .thenComparingInt(each -> order.indexOf(each.combination())))
-                .collect(
-                        groupingBy(
-                                each -> List.of(each.combination(), each.failure().describe()),
-                                LinkedHashMap::new,
-                                mapping(ClusterReport.FailOver::pauseMillis, toList())))
-                .forEach((names, pauses) ->
-                        table.row(
-                                names.get(0),
-                                names.get(1),
-                                pause(Quantiles.median().compute(pauses)),
-                                pause(Collections.max(pauses))));
+                .sorted(Comparator.comparing(ClusterReport.FailOver::failure)
+                        .thenComparingInt(each -> order.indexOf(each.combination())))
+                .collect(groupingBy(
+                        each -> List.of(each.combination(), each.failure().describe()),
+                        LinkedHashMap::new,
+                        mapping(ClusterReport.FailOver::pauseMillis, toList())))
+                .forEach((names, pauses) -> table.row(
+                        names.get(0),
+                        names.get(1),
+                        pause(Quantiles.median().compute(pauses)),
+                        pause(Collections.max(pauses))));
         table.print(out);
         out.println();
     }
@@ -119,9 +105,7 @@ public final class ClusterReportText {
 
     private static void printFailures(ClusterReport report, PrintWriter out) {
         for (ClusterReport.Breakdown breakdown : report.breakdowns()) {
-            out.printf(
-                    "%s BROKE DOWN in round %s: %s%n",
-                    breakdown.combination(), breakdown.round(), breakdown.why());
+            out.printf("%s BROKE DOWN in round %s: %s%n", breakdown.combination(), breakdown.round(), breakdown.why());
         }
         for (Sample sample : report.samples()) {
             if (sample.failures() > 0) {

@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The names of the engine, transport and storage that a cluster is built from, and their settings.
  *
  * @param storage the storage of the log; for key-value servers, the store instead
- * @param copy 1, or a higher number if the same parts are measured again to compare them with
- *     themselves
+ * @param copy 1, or a higher number if the same parts are measured again to compare them with themselves
  * @param nodes the size of the cluster; null if the run has only one size
  */
 public record Combination(
@@ -32,8 +31,7 @@ public record Combination(
     }
 
     /** Each engine with each transport and each storage. */
-    public static List<Combination> all(
-            List<String> engines, List<String> transports, List<String> storages) {
+    public static List<Combination> all(List<String> engines, List<String> transports, List<String> storages) {
         List<Combination> all = new ArrayList<>();
         for (String transport : transports) {
             for (String storage : storages) {
@@ -55,27 +53,24 @@ public record Combination(
     }
 
     /**
-     * Whether the two may be compared: they differ only in one of engine, transport, storage, size
-     * and settings, or they are two measurements of the same.
+     * Whether the two may be compared: they differ only in one of engine, transport, storage, size and settings, or
+     * they are two measurements of the same.
      */
     public boolean isComparable(Combination other) {
-        int differences =
-                (engine.equals(other.engine) ? 0 : 1)
-                        + (transport.equals(other.transport) ? 0 : 1)
-                        + (storage.equals(other.storage) ? 0 : 1)
-                        + (Objects.equals(nodes, other.nodes) ? 0 : 1)
-                        + (variant.isAlternativeTo(other.variant) ? 1 : 0);
+        int differences = (engine.equals(other.engine) ? 0 : 1)
+                + (transport.equals(other.transport) ? 0 : 1)
+                + (storage.equals(other.storage) ? 0 : 1)
+                + (Objects.equals(nodes, other.nodes) ? 0 : 1)
+                + (variant.isAlternativeTo(other.variant) ? 1 : 0);
         return differences == 0 || (differences == 1 && copy == other.copy);
     }
 
     /** The name without the transport and the storage, if all of these combinations share them. */
     String nameAmong(List<Combination> all) {
-        return name(
-                Stream.<Function<Combination, String>>of(
-                                Combination::transport, Combination::storage)
-                        .filter(part -> all.stream().map(part).distinct().count() > 1)
-                        .map(part -> "/" + part.apply(this))
-                        .collect(Collectors.joining("", engine, "")));
+        return name(Stream.<Function<Combination, String>>of(Combination::transport, Combination::storage)
+                .filter(part -> all.stream().map(part).distinct().count() > 1)
+                .map(part -> "/" + part.apply(this))
+                .collect(Collectors.joining("", engine, "")));
     }
 
     /** For example {@code raft/grpc/wal}, or {@code raft/grpc/wal#2} for a second copy. */
@@ -85,7 +80,6 @@ public record Combination(
     }
 
     private String name(String parts) {
-        return variant.labelled(
-                parts + (copy == 1 ? "" : "#" + copy) + (nodes == null ? "" : " nodes=" + nodes));
+        return variant.labelled(parts + (copy == 1 ? "" : "#" + copy) + (nodes == null ? "" : " nodes=" + nodes));
     }
 }

@@ -8,12 +8,11 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * One measurement of one case. A latency runs from the beginning of an operation to its outcome; in
- * an open loop, from the time when the operation was due.
+ * One measurement of one case. A latency runs from the beginning of an operation to its outcome; in an open loop, from
+ * the time when the operation was due.
  *
  * @param start which start of the cluster within the round, from 1 up
- * @param opsPerSecond successful operations: writes that the leader applied, and reads that it
- *     confirmed
+ * @param opsPerSecond successful operations: writes that the leader applied, and reads that it confirmed
  * @param cpuMicrosPerOp the CPU time of all nodes and of the load generator; 0 if unknown
  * @param syncsPerOp {@link Cost#SYNCS}, but 0 if unknown
  * @param bytesPerOp {@link Cost#SENT_BYTES}, but 0 if unknown

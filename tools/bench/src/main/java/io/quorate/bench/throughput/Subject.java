@@ -41,9 +41,8 @@ public interface Subject {
     }
 
     /**
-     * Lets the leader fail under a light load, and returns the longest time without a write, in
-     * milliseconds; infinite if none succeeds any more. Called only with one of {@link
-     * ClusterOptions#failures}, and no load follows.
+     * Lets the leader fail under a light load, and returns the longest time without a write, in milliseconds; infinite
+     * if none succeeds any more. Called only with one of {@link ClusterOptions#failures}, and no load follows.
      */
     default double failOver(LeaderFailure failure) throws InterruptedException {
         throw new UnsupportedOperationException();

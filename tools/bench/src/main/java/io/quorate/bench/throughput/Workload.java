@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param outstanding the number of operations in flight in a closed loop; 0 in an open loop
  * @param perSecond the rate of an open loop; 0 in a closed loop
  * @param readPercent the percentage of operations that are linearizable reads
- * @param transactions whether each write is a transaction that reads a key and writes it; only for
- *     key-value servers
+ * @param transactions whether each write is a transaction that reads a key and writes it; only for key-value servers
  * @param connections the number of client connections that share the operations
  * @param write how writes are made; null for key-value servers
  */
@@ -28,8 +27,7 @@ public record Workload(
         int connections,
         @Nullable Write write) {
 
-    private static final Comparator<Workload> BY_OUTSTANDING =
-            Comparator.comparingInt(Workload::outstanding);
+    private static final Comparator<Workload> BY_OUTSTANDING = Comparator.comparingInt(Workload::outstanding);
 
     public static Workload closed(int size, int outstanding) {
         return new Workload(size, outstanding, 0, 0, false, 1, null);
@@ -49,8 +47,7 @@ public record Workload(
     }
 
     public Workload withReads(int percent) {
-        return new Workload(
-                size, outstanding, perSecond, percent, transactions, connections, write);
+        return new Workload(size, outstanding, perSecond, percent, transactions, connections, write);
     }
 
     public Workload withTransactions() {
@@ -62,13 +59,10 @@ public record Workload(
     }
 
     public Workload by(Write kind) {
-        return new Workload(
-                size, outstanding, perSecond, readPercent, transactions, connections, kind);
+        return new Workload(size, outstanding, perSecond, readPercent, transactions, connections, kind);
     }
 
-    /**
-     * Of the closed loops with this closed loop's operations, the one with the fewest in flight.
-     */
+    /** Of the closed loops with this closed loop's operations, the one with the fewest in flight. */
     Workload lightestAmong(List<Workload> all) {
         return all.stream().filter(this::isAlike).min(BY_OUTSTANDING).orElse(this);
     }
@@ -81,14 +75,7 @@ public record Workload(
     private boolean isAlike(Workload other) {
         return other.isClosed()
                 && other.equals(
-                        new Workload(
-                                size,
-                                other.outstanding,
-                                0,
-                                readPercent,
-                                transactions,
-                                connections,
-                                write));
+                        new Workload(size, other.outstanding, 0, readPercent, transactions, connections, write));
     }
 
     /** Prepares a target for this workload, and starts the load on it. */

@@ -8,8 +8,8 @@ interface EchoLink {
     /** Receives the echoes, one call at a time. */
     interface Receiver {
         /**
-         * Reports that some envelopes (transport messages) of a batch have come back. {@code slot}
-         * identifies the batch among those in flight; see {@link Traffic}.
+         * Reports that some envelopes (transport messages) of a batch have come back. {@code slot} identifies the batch
+         * among those in flight; see {@link Traffic}.
          */
         void echoed(int slot, int envelopes);
     }

@@ -15,14 +15,13 @@ public final class EchoMain {
     /**
      * Echoes until the parent exits.
      *
-     * @param args the ports of the byte echo and the frame echo; then, for each transport, its
-     *     name, the address to listen at, and the parent's address
+     * @param args the ports of the byte echo and the frame echo; then, for each transport, its name, the address to
+     *     listen at, and the parent's address
      */
     public static void main(String[] args) throws IOException {
         try (Closer closer = Closer.create()) {
             for (int i = NettyEcho.NAMES.size(); i < args.length; i += ARGUMENTS_PER_TRANSPORT) {
-                TransportLink.startEcho(
-                        Providers.transports().named(args[i]), args[i + 1], args[i + 2], closer);
+                TransportLink.startEcho(Providers.transports().named(args[i]), args[i + 1], args[i + 2], closer);
             }
             // Start these last: once the parent can connect to them, it assumes that all echoes
             // run.

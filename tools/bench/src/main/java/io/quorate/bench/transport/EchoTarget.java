@@ -8,9 +8,7 @@ import java.time.Duration;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An {@link EchoLink} as the target of a load. One operation sends a batch and waits for all of it.
- */
+/** An {@link EchoLink} as the target of a load. One operation sends a batch and waits for all of it. */
 final class EchoTarget implements Target {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -67,10 +65,6 @@ final class EchoTarget implements Target {
 
     @Override
     public String describe() {
-        return measured
-                + ": "
-                + link.describe()
-                + "; last output of the echoes: "
-                + child.lastOutput();
+        return measured + ": " + link.describe() + "; last output of the echoes: " + child.lastOutput();
     }
 }

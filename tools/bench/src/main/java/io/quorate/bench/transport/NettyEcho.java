@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The echo end of the two baselines, which use Netty without any transport. Each end has one
- * thread, uses epoll where available, and flushes once per read.
+ * The echo end of the two baselines, which use Netty without any transport. Each end has one thread, uses epoll where
+ * available, and flushes once per read.
  */
 final class NettyEcho {
 
@@ -41,31 +41,23 @@ final class NettyEcho {
     static void start(int port, boolean framed, Closer closer) {
         new ServerBootstrap()
                 .group(eventLoop("bench-netty-echo", closer))
-                .channel(
-                        Epoll.isAvailable()
-                                ? EpollServerSocketChannel.class
-                                : NioServerSocketChannel.class)
+                .channel(Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
                 .childOption(ChannelOption.TCP_NODELAY, true)
-                .childHandler(
-                        new ChannelInitializer<Channel>() {
-                            @Override
-                            protected void initChannel(Channel channel) {
-                                channel.pipeline()
-                                        .addLast(framed ? new FrameEcho() : new ByteEcho());
-                            }
-                        })
+                .childHandler(new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        channel.pipeline().addLast(framed ? new FrameEcho() : new ByteEcho());
+                    }
+                })
                 .bind(InetAddress.getLoopbackAddress(), port)
                 .syncUninterruptibly();
     }
 
     /** Creates an event loop of one thread, which the closer shuts down. */
     static EventLoopGroup eventLoop(String name, Closer closer) {
-        IoHandlerFactory io =
-                Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
-        EventLoopGroup loop =
-                new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), io);
-        closer.register(
-                () -> loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly());
+        IoHandlerFactory io = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory(name, true), io);
+        closer.register(() -> loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly());
         return loop;
     }
 

@@ -26,10 +26,9 @@ import java.util.function.IntConsumer;
 /**
  * An {@link EchoLink} to a {@link NettyEcho}, which sends each batch with one flush.
  *
- * <p>In unframed mode, a batch is just its payloads. They are never parsed: TCP keeps the order, so
- * the number of bytes received shows when the oldest batch is back. In framed mode, each payload
- * has a length prefix, begins with the slot number of its batch, and is copied out of the stream at
- * both ends, as a transport does with its messages.
+ * <p>In unframed mode, a batch is just its payloads. They are never parsed: TCP keeps the order, so the number of bytes
+ * received shows when the oldest batch is back. In framed mode, each payload has a length prefix, begins with the slot
+ * number of its batch, and is copied out of the stream at both ends, as a transport does with its messages.
  */
 final class NettyLink implements EchoLink {
 
@@ -46,27 +45,20 @@ final class NettyLink implements EchoLink {
     private volatile int batch = 1;
 
     /**
-     * Connects to the echo server in the child JVM, as soon as that server listens. Payloads have
-     * {@code size} bytes.
+     * Connects to the echo server in the child JVM, as soon as that server listens. Payloads have {@code size} bytes.
      */
-    NettyLink(int port, int size, boolean framed, ChildJvm child, Closer closer)
-            throws InterruptedException {
+    NettyLink(int port, int size, boolean framed, ChildJvm child, Closer closer) throws InterruptedException {
         this.size = size;
         this.framed = framed;
-        Bootstrap bootstrap =
-                new Bootstrap()
-                        .group(NettyEcho.eventLoop("bench-netty-link", closer))
-                        .channel(
-                                Epoll.isAvailable()
-                                        ? EpollSocketChannel.class
-                                        : NioSocketChannel.class)
-                        .option(ChannelOption.TCP_NODELAY, true)
-                        .remoteAddress(InetAddress.getLoopbackAddress(), port);
-        this.channel =
-                Poll.forValue(
-                        CONNECT_TIMEOUT,
-                        () -> child.checkRunning() ? tryConnect(bootstrap) : Optional.empty(),
-                        () -> "the second process does not listen: " + child.lastOutput());
+        Bootstrap bootstrap = new Bootstrap()
+                .group(NettyEcho.eventLoop("bench-netty-link", closer))
+                .channel(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
+                .option(ChannelOption.TCP_NODELAY, true)
+                .remoteAddress(InetAddress.getLoopbackAddress(), port);
+        this.channel = Poll.forValue(
+                CONNECT_TIMEOUT,
+                () -> child.checkRunning() ? tryConnect(bootstrap) : Optional.empty(),
+                () -> "the second process does not listen: " + child.lastOutput());
     }
 
     private Optional<Channel> tryConnect(Bootstrap bootstrap) {
@@ -115,10 +107,7 @@ final class NettyLink implements EchoLink {
         };
     }
 
-    /**
-     * Encodes a batch. The buffer is sent many times, so Netty must not release it; the garbage
-     * collector frees it.
-     */
+    /** Encodes a batch. The buffer is sent many times, so Netty must not release it; the garbage collector frees it. */
     private ByteBuf encodeBatch(int slot) {
         int header = framed ? PayloadDecoder.HEADER_BYTES : 0;
         ByteBuffer bytes = ByteBuffer.allocateDirect(batch * (header + size));

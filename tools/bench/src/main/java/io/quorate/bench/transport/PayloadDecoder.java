@@ -16,8 +16,7 @@ abstract class PayloadDecoder extends ByteToMessageDecoder {
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         int count = 0;
-        while (in.readableBytes() >= HEADER_BYTES
-                && in.readableBytes() >= HEADER_BYTES + in.getInt(in.readerIndex())) {
+        while (in.readableBytes() >= HEADER_BYTES && in.readableBytes() >= HEADER_BYTES + in.getInt(in.readerIndex())) {
             byte[] payload = new byte[in.readInt()];
             in.readBytes(payload);
             if (count == payloads.length) {

@@ -4,8 +4,8 @@ package io.quorate.bench.transport;
  * How many envelopes (transport messages) the benchmark keeps in flight.
  *
  * @param batch the number of envelopes that are sent together
- * @param slots the number of batches in flight; each has a numbered slot, which sends its next
- *     batch when the whole previous one has been echoed
+ * @param slots the number of batches in flight; each has a numbered slot, which sends its next batch when the whole
+ *     previous one has been echoed
  */
 record Traffic(int batch, int slots) {
 

@@ -23,9 +23,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * Measures transports and the Netty baselines between this process and a child JVM, with all cases
- * interleaved in each round. A transport that does not cross processes has both ends in this
- * process.
+ * Measures transports and the Netty baselines between this process and a child JVM, with all cases interleaved in each
+ * round. A transport that does not cross processes has both ends in this process.
  */
 final class TransportBenchmark {
 
@@ -44,8 +43,7 @@ final class TransportBenchmark {
     /**
      * Runs the benchmark; call it once.
      *
-     * @throws IllegalStateException if the child JVM does not start, or a transport does not
-     *     connect or loses envelopes
+     * @throws IllegalStateException if the child JVM does not start, or a transport does not connect or loses envelopes
      */
     TransportReport run() throws IOException, InterruptedException {
         Machine machine = Machine.now(progress);
@@ -54,14 +52,8 @@ final class TransportBenchmark {
             progress.accept("both processes are up, the second is " + child.pid());
             List<TransportReport.CaseWarmUp> warmUps = new ArrayList<>();
             for (TransportReport.Case each : options.cases()) {
-                WarmUp warmUp =
-                        WarmUp.run(startLoad(each, child), WARM_UP_WINDOW, options.warmUpMax);
-                progress.accept(
-                        each
-                                + (warmUp.flat() ? ": flat" : ": NOT flat")
-                                + " after "
-                                + warmUp.millis()
-                                + " ms");
+                WarmUp warmUp = WarmUp.run(startLoad(each, child), WARM_UP_WINDOW, options.warmUpMax);
+                progress.accept(each + (warmUp.flat() ? ": flat" : ": NOT flat") + " after " + warmUp.millis() + " ms");
                 warmUps.add(new TransportReport.CaseWarmUp(each, warmUp.millis(), warmUp.flat()));
             }
             List<TransportReport.Sample> samples = new ArrayList<>();
@@ -96,13 +88,7 @@ final class TransportBenchmark {
             echoAddresses.put(link, address);
         }
         Path log = TemporaryFolder.create(TemporaryFolder.SYSTEM, closer).resolve("echo.log");
-        ChildJvm child =
-                new ChildJvm(
-                        "the echoes",
-                        ChildJvm.java(EchoMain.class, List.of()),
-                        arguments,
-                        log,
-                        closer);
+        ChildJvm child = new ChildJvm("the echoes", ChildJvm.java(EchoMain.class, List.of()), arguments, log, closer);
         child.start();
         links.put(NettyEcho.BYTES, new NettyLink(ports.get(0), options.size, false, child, closer));
         links.put(NettyEcho.FRAMES, new NettyLink(ports.get(1), options.size, true, child, closer));
@@ -114,14 +100,13 @@ final class TransportBenchmark {
 
     private Load startLoad(TransportReport.Case measured, ChildJvm child) {
         EchoLink link = Objects.requireNonNull(links.get(measured.transport()));
-        return Load.closed(new EchoTarget(measured, link, child), measured.load().slots());
+        return Load.closed(
+                new EchoTarget(measured, link, child), measured.load().slots());
     }
 
     private TransportReport.Sample measure(TransportReport.Case measured, int round, ChildJvm child)
             throws InterruptedException {
-        Measurement batches =
-                Measurement.take(
-                        startLoad(measured, child), options.stretch, Measurement.StopRule.NEVER);
+        Measurement batches = Measurement.take(startLoad(measured, child), options.stretch, Measurement.StopRule.NEVER);
         int batch = measured.load().batch();
         return new TransportReport.Sample(
                 measured,

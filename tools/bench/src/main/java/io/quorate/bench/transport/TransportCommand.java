@@ -27,31 +27,30 @@ import picocli.CommandLine.Mixin;
         })
 public final class TransportCommand implements Callable<Integer> {
 
-    @Mixin private TransportOptions options = new TransportOptions();
-    @Mixin private BenchmarkRun run = new BenchmarkRun();
+    @Mixin
+    private TransportOptions options = new TransportOptions();
+
+    @Mixin
+    private BenchmarkRun run = new BenchmarkRun();
 
     @Override
     public Integer call() throws IOException {
         return run.call(
-                "transport",
-                options::check,
-                progress -> new TransportBenchmark(options, progress).run(),
-                this::print);
+                "transport", options::check, progress -> new TransportBenchmark(options, progress).run(), this::print);
     }
 
     private boolean print(TransportReport report, PrintWriter out) {
-        Table table =
-                new Table(
-                        "transport",
-                        "load",
-                        "envelopes/s",
-                        "p50 µs",
-                        "p99 µs",
-                        "CPU µs each",
-                        "rate × netty",
-                        "rate × netty-frames",
-                        "p50 × netty",
-                        "p50 × netty-frames");
+        Table table = new Table(
+                "transport",
+                "load",
+                "envelopes/s",
+                "p50 µs",
+                "p99 µs",
+                "CPU µs each",
+                "rate × netty",
+                "rate × netty-frames",
+                "p50 × netty",
+                "p50 × netty-frames");
         for (TransportReport.Summary summary : report.summaries()) {
             List<TransportReport.Comparison> ratios = summary.comparisons();
             table.row(
@@ -71,10 +70,7 @@ public final class TransportCommand implements Callable<Integer> {
         for (TransportReport.Summary summary : report.summaries()) {
             summary.comparisons().forEach(comparison -> out.println(comparison.verdict()));
         }
-        out.println(
-                Figures.method(options.rounds, options.confidence)
-                        + ". "
-                        + Figures.load(report.machine()));
+        out.println(Figures.method(options.rounds, options.confidence) + ". " + Figures.load(report.machine()));
         return true;
     }
 }

@@ -24,8 +24,8 @@ import java.util.UUID;
 import java.util.function.IntConsumer;
 
 /**
- * An {@link EchoLink} over a transport. The first four bytes of each payload hold a slot number,
- * which identifies the payload's batch among those in flight.
+ * An {@link EchoLink} over a transport. The first four bytes of each payload hold a slot number, which identifies the
+ * payload's batch among those in flight.
  */
 final class TransportLink implements EchoLink {
 
@@ -56,44 +56,22 @@ final class TransportLink implements EchoLink {
     }
 
     /** Starts the echo end, which sends each envelope back on the thread that delivered it. */
-    static void startEcho(
-            TransportProvider provider, String address, String clientAddress, Closer closer) {
-        Transport echo =
-                create(
-                        provider,
-                        ECHO,
-                        address,
-                        List.of(Member.voter(CLIENT, clientAddress)),
-                        closer);
+    static void startEcho(TransportProvider provider, String address, String clientAddress, Closer closer) {
+        Transport echo = create(provider, ECHO, address, List.of(Member.voter(CLIENT, clientAddress)), closer);
         echo.listen(0, EnvelopeListener.prompt((channel, in) -> echo.send(channel, reversed(in))));
         echo.start();
     }
 
     private static Envelope reversed(Envelope in) {
-        return new Envelope(
-                in.cluster(),
-                in.group(),
-                in.generation(),
-                in.to(),
-                in.from(),
-                in.kind(),
-                in.payload());
+        return new Envelope(in.cluster(), in.group(), in.generation(), in.to(), in.from(), in.kind(), in.payload());
     }
 
     private static Transport create(
-            TransportProvider provider,
-            NodeId self,
-            String address,
-            List<Member> peers,
-            Closer closer) {
+            TransportProvider provider, NodeId self, String address, List<Member> peers, Closer closer) {
         TransportLimits limits = TransportLimits.DEFAULT;
-        Handshake handshake =
-                new Handshake(
-                        CLUSTER, self, UUID.randomUUID(), "echo", 1, limits.payloadBytesMax());
+        Handshake handshake = new Handshake(CLUSTER, self, UUID.randomUUID(), "echo", 1, limits.payloadBytesMax());
         Transport transport =
-                provider.create(
-                        new TransportContext(
-                                handshake, address, peers, limits, Settings.defaults(provider)));
+                provider.create(new TransportContext(handshake, address, peers, limits, Settings.defaults(provider)));
         closer.register(transport::close);
         return transport;
     }
@@ -126,11 +104,9 @@ final class TransportLink implements EchoLink {
         }
         Bytes payload = envelope.payload();
         if (payload.size() != size) {
-            throw new IllegalStateException(
-                    size + " bytes were sent, and " + payload.size() + " came back");
+            throw new IllegalStateException(size + " bytes were sent, and " + payload.size() + " came back");
         }
-        receiver.echoed(
-                Ints.fromBytes(payload.get(0), payload.get(1), payload.get(2), payload.get(3)), 1);
+        receiver.echoed(Ints.fromBytes(payload.get(0), payload.get(1), payload.get(2), payload.get(3)), 1);
     }
 
     @Override

@@ -34,9 +34,8 @@ final class TransportOptions {
             names = "--batch",
             split = ",",
             paramLabel = "N",
-            description =
-                    "Envelopes that are sent together; several numbers are measured one by one"
-                            + " (default: ${DEFAULT-VALUE}).")
+            description = "Envelopes that are sent together; several numbers are measured one by one"
+                    + " (default: ${DEFAULT-VALUE}).")
     List<Integer> batches = List.of(64);
 
     @Option(
@@ -95,8 +94,8 @@ final class TransportOptions {
     }
 
     /**
-     * The cases to measure: every baseline and every transport, with each batch size and with a
-     * single envelope in flight.
+     * The cases to measure: every baseline and every transport, with each batch size and with a single envelope in
+     * flight.
      */
     List<TransportReport.Case> cases() {
         Set<Traffic> loads = new LinkedHashSet<>();

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * The results of {@code bench transport}. The samples are in the order in which they were taken.
- */
+/** The results of {@code bench transport}. The samples are in the order in which they were taken. */
 record TransportReport(
         Machine machine,
         TransportOptions options,
@@ -31,11 +29,9 @@ record TransportReport(
     record CaseWarmUp(Case measured, long millis, boolean flat) {}
 
     /**
-     * One measurement of a case. A latency is that of a batch, from sending its first envelope to
-     * receiving its last.
+     * One measurement of a case. A latency is that of a batch, from sending its first envelope to receiving its last.
      *
-     * @param cpuMicrosPerEnvelope the CPU time of both processes; 0 if the system does not report
-     *     it
+     * @param cpuMicrosPerEnvelope the CPU time of both processes; 0 if the system does not report it
      */
     record Sample(
             Case measured,
@@ -45,9 +41,7 @@ record TransportReport(
             double p99Micros,
             double cpuMicrosPerEnvelope) {}
 
-    /**
-     * The medians of a case over all rounds, and for a transport a comparison with each baseline.
-     */
+    /** The medians of a case over all rounds, and for a transport a comparison with each baseline. */
     record Summary(
             Case measured,
             double envelopesPerSecond,
@@ -66,31 +60,25 @@ record TransportReport(
 
     /** Creates a report, and computes its summaries from the samples. */
     static TransportReport of(
-            Machine machine,
-            TransportOptions options,
-            List<CaseWarmUp> warmUps,
-            List<Sample> samples) {
-        Map<Case, List<Sample>> byCase =
-                samples.stream().collect(Collectors.groupingBy(Sample::measured));
+            Machine machine, TransportOptions options, List<CaseWarmUp> warmUps, List<Sample> samples) {
+        Map<Case, List<Sample>> byCase = samples.stream().collect(Collectors.groupingBy(Sample::measured));
         List<Summary> summaries = new ArrayList<>();
         for (Case measured : options.cases()) {
             List<Sample> own = byCase.getOrDefault(measured, List.of());
             List<Comparison> comparisons = new ArrayList<>();
             if (!NettyEcho.NAMES.contains(measured.transport())) {
                 for (String name : NettyEcho.NAMES) {
-                    List<Sample> baseline =
-                            byCase.getOrDefault(new Case(name, measured.load()), List.of());
+                    List<Sample> baseline = byCase.getOrDefault(new Case(name, measured.load()), List.of());
                     comparisons.add(compare(own, baseline, options.confidence));
                 }
             }
-            summaries.add(
-                    new Summary(
-                            measured,
-                            Median.of(own, Sample::envelopesPerSecond),
-                            Median.of(own, Sample::p50Micros),
-                            Median.of(own, Sample::p99Micros),
-                            Median.of(own, Sample::cpuMicrosPerEnvelope),
-                            comparisons));
+            summaries.add(new Summary(
+                    measured,
+                    Median.of(own, Sample::envelopesPerSecond),
+                    Median.of(own, Sample::p50Micros),
+                    Median.of(own, Sample::p99Micros),
+                    Median.of(own, Sample::cpuMicrosPerEnvelope),
+                    comparisons));
         }
         return new TransportReport(machine, options, warmUps, samples, summaries);
     }
@@ -100,13 +88,9 @@ record TransportReport(
         String name = baseline.get(0).measured().transport();
         Ratio throughput = Ratio.of(own, baseline, Sample::envelopesPerSecond, confidence);
         Ratio p50 = Ratio.of(own, baseline, Sample::p50Micros, confidence);
-        String verdict =
-                measured.load().equals(Traffic.ROUND_TRIP)
-                        ? "round trip: " + p50.verdict(measured.transport(), name)
-                        : "throughput, "
-                                + measured.load()
-                                + ": "
-                                + throughput.verdict(measured.transport(), name);
+        String verdict = measured.load().equals(Traffic.ROUND_TRIP)
+                ? "round trip: " + p50.verdict(measured.transport(), name)
+                : "throughput, " + measured.load() + ": " + throughput.verdict(measured.transport(), name);
         return new Comparison(name, throughput, p50, verdict);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * {@code quorate bench transport}: echoes envelopes between two processes over each transport, and
- * compares that with bare Netty echoes of the same batches.
+ * {@code quorate bench transport}: echoes envelopes between two processes over each transport, and compares that with
+ * bare Netty echoes of the same batches.
  *
  * <p>Begin at {@link TransportCommand} and {@code TransportBenchmark}.
  *

@@ -35,9 +35,11 @@ class AnswerTest {
 
     @Test
     void findsATenthAndNoDifferenceBetweenEquals() {
-        assertThat(IntStream.range(0, 200).mapToObj(i -> finding(Aspect.LATENCY, 10, 10).better()))
+        assertThat(IntStream.range(0, 200)
+                        .mapToObj(i -> finding(Aspect.LATENCY, 10, 10).better()))
                 .containsOnlyNulls();
-        assertThat(IntStream.range(0, 200).mapToObj(i -> finding(Aspect.LATENCY, 11, 10).better()))
+        assertThat(IntStream.range(0, 200)
+                        .mapToObj(i -> finding(Aspect.LATENCY, 11, 10).better()))
                 .doesNotContain("a")
                 .filteredOn("b"::equals)
                 .hasSizeGreaterThan(180);
@@ -45,17 +47,12 @@ class AnswerTest {
 
     @Test
     void saysWhatEachIsBetterAtAndGivesItsConfig() {
-        Answer answer =
-                answer(
-                        finding(Aspect.LATENCY, 10, 20),
-                        finding(Aspect.CAPACITY, 100, 200),
-                        finding(Aspect.BYTES, 50, 50));
+        Answer answer = answer(
+                finding(Aspect.LATENCY, 10, 20), finding(Aspect.CAPACITY, 100, 200), finding(Aspect.BYTES, 50, 50));
 
         assertThat(answer.sentences()).hasSize(3);
-        assertThat(answer.sentences().get(0))
-                .matches("a is better than b at latency \\((4[89]|5[012]) % lower\\)\\.");
-        assertThat(answer.sentences().get(1))
-                .matches("b is better than a at capacity \\((9\\d|10\\d) % higher\\)\\.");
+        assertThat(answer.sentences().get(0)).matches("a is better than b at latency \\((4[89]|5[012]) % lower\\)\\.");
+        assertThat(answer.sentences().get(1)).matches("b is better than a at capacity \\((9\\d|10\\d) % higher\\)\\.");
         assertThat(answer.sentences().get(2))
                 .isEqualTo("No difference was seen between a and b in bytes between nodes.");
         assertThat(answer.choices())
@@ -69,9 +66,8 @@ class AnswerTest {
         Finding.Series wild = new Finding.Series("a", List.of(1.0, 5.0, 2.0));
         Finding.Series calm = new Finding.Series("b", List.of(2.0, 2.0, 2.0));
 
-        assertThat(
-                        answer(Finding.of(Aspect.CAPACITY, "", wild, calm, 0.99).orElseThrow())
-                                .sentences())
+        assertThat(answer(Finding.of(Aspect.CAPACITY, "", wild, calm, 0.99).orElseThrow())
+                        .sentences())
                 .contains("The runs vary too much to rule out a large difference in capacity.");
     }
 
@@ -79,8 +75,7 @@ class AnswerTest {
     void aFailOverThatEndsBeatsOneThatDoesNot() {
         Answer answer = answer(finding(Aspect.PAUSE, Double.POSITIVE_INFINITY, 900));
 
-        assertThat(answer.sentences())
-                .containsExactly("b is better than a at fail-over pause (only it writes again).");
+        assertThat(answer.sentences()).containsExactly("b is better than a at fail-over pause (only it writes again).");
     }
 
     @Test
@@ -88,34 +83,29 @@ class AnswerTest {
         Finding.Series once = new Finding.Series("a", List.of(1.0, Double.POSITIVE_INFINITY, 1.0));
         Finding.Series never = new Finding.Series("b", List.of(9.0, 9.0, 9.0));
 
-        Answer answer =
-                answer(
-                        finding(Aspect.PAUSE, 5, 5),
-                        Finding.of(Aspect.PAUSE, "a failure", once, never, 0.99).orElseThrow());
+        Answer answer = answer(
+                finding(Aspect.PAUSE, 5, 5),
+                Finding.of(Aspect.PAUSE, "a failure", once, never, 0.99).orElseThrow());
 
         assertThat(answer.sentences())
-                .containsExactly(
-                        "After a failure, a did not write again in 1 of 3 runs, and b in 0.");
+                .containsExactly("After a failure, a did not write again in 1 of 3 runs, and b in 0.");
     }
 
     @Test
     void recommendsNothingAfterAFailureAndNothingUnfit() {
         List<Finding> findings = List.of(finding(Aspect.LATENCY, 10, 20));
 
-        assertThat(Answer.of(List.of(A, B), findings, List.of("b broke."), List.of()).choices())
+        assertThat(Answer.of(List.of(A, B), findings, List.of("b broke."), List.of())
+                        .choices())
                 .isEmpty();
-        assertThat(
-                        Answer.of(
-                                        List.of(new Candidate("a", List.of()), B),
-                                        findings,
-                                        List.of(),
-                                        List.of())
-                                .choices())
+        assertThat(Answer.of(List.of(new Candidate("a", List.of()), B), findings, List.of(), List.of())
+                        .choices())
                 .isEmpty();
     }
 
     @Test
     void aFigureThatWasNotMeasuredIsNoFinding() {
-        assertThat(Finding.of(Aspect.BYTES, "", noisy("a", 0), noisy("b", 1), 0.99)).isEmpty();
+        assertThat(Finding.of(Aspect.BYTES, "", noisy("a", 0), noisy("b", 1), 0.99))
+                .isEmpty();
     }
 }

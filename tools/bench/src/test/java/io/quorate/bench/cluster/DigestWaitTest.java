@@ -17,13 +17,11 @@ class DigestWaitTest {
 
     @Test
     void digestsOfDifferentPositionsAreNotCompared() throws Exception {
-        assertThat(digestsAfterTwoWrites(new FakeServers().withLaggingDigest()))
-                .containsExactly("{1, 2}");
+        assertThat(digestsAfterTwoWrites(new FakeServers().withLaggingDigest())).containsExactly("{1, 2}");
     }
 
     @Test
     void differentStatesAtOnePositionAreReported() throws Exception {
-        assertThat(digestsAfterTwoWrites(new FakeServers().forgetting(1)))
-                .containsExactlyInAnyOrder("{1, 2}", "{2}");
+        assertThat(digestsAfterTwoWrites(new FakeServers().forgetting(1))).containsExactlyInAnyOrder("{1, 2}", "{2}");
     }
 }

@@ -85,8 +85,7 @@ public final class FakeServers implements Closeable {
 
             @Override
             public CompletableFuture<ReportedStatus> status() {
-                return CompletableFuture.completedFuture(statusOf(id()))
-                        .thenApply(Optional::orElseThrow);
+                return CompletableFuture.completedFuture(statusOf(id())).thenApply(Optional::orElseThrow);
             }
 
             @Override
@@ -135,9 +134,7 @@ public final class FakeServers implements Closeable {
     private synchronized Optional<ReportedStatus> statusOf(NodeId node) {
         long last = own(node).length();
         return running.contains(node.value())
-                ? Optional.of(
-                        new ReportedStatus(
-                                leader == node.value(), epoch, last, last, Work.UNKNOWN, ""))
+                ? Optional.of(new ReportedStatus(leader == node.value(), epoch, last, last, Work.UNKNOWN, ""))
                 : Optional.empty();
     }
 
@@ -152,8 +149,7 @@ public final class FakeServers implements Closeable {
                 own(NodeId.of(id)).set((int) number);
             }
         }
-        return ending.completeAsync(
-                () -> Outcome.DONE, CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS));
+        return ending.completeAsync(() -> Outcome.DONE, CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS));
     }
 
     private synchronized void readAll(NodeId node, LongConsumer number) {

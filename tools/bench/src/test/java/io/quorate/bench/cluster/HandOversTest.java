@@ -15,14 +15,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HandOversTest {
 
-    @TempDir private Path proc;
+    @TempDir
+    private Path proc;
 
     private Path thread(long pid, long id, long switches) throws IOException {
         return Files.writeString(
                 Files.createDirectories(proc.resolve(pid + "/task/" + id)).resolve("status"),
-                "Name:\tjava\nnonvoluntary_ctxt_switches:\t999\nvoluntary_ctxt_switches:\t"
-                        + switches
-                        + "\n");
+                "Name:\tjava\nnonvoluntary_ctxt_switches:\t999\nvoluntary_ctxt_switches:\t" + switches + "\n");
     }
 
     @Test

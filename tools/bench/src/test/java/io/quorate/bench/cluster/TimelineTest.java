@@ -31,8 +31,7 @@ class TimelineTest {
 
     @Test
     void longestGapLiesBetweenAnswersOrTheEnds() {
-        assertThat(timeline().longestGap(millis(0), millis(800)))
-                .isEqualTo(new Timeline.Gap(millis(12), millis(700)));
+        assertThat(timeline().longestGap(millis(0), millis(800))).isEqualTo(new Timeline.Gap(millis(12), millis(700)));
         assertThat(timeline().longestGap(millis(705), millis(800)))
                 .isEqualTo(new Timeline.Gap(millis(720), millis(800)));
         assertThat(new Timeline().longestGap(millis(1), millis(3)).nanos()).isEqualTo(millis(2));

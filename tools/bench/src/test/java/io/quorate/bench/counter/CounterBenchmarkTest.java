@@ -25,20 +25,16 @@ class CounterBenchmarkTest {
     /** The first round kills any node, and the second the leader. */
     private static final int ROUNDS = Integer.getInteger("quorate.counter.rounds", 2);
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @Test
     void countIsExactThoughNodesAreKilled() throws Exception {
         try (Closer closer = Closer.create()) {
-            ServerCluster servers =
-                    new ServerCluster(
-                            new LocalClusterConfig("test", "raft", "grpc", "wal", "rocksdb", 3),
-                            List.of(),
-                            directory,
-                            closer);
+            ServerCluster servers = new ServerCluster(
+                    new LocalClusterConfig("test", "raft", "grpc", "wal", "rocksdb", 3), List.of(), directory, closer);
             CounterBenchmark.Result result =
-                    new CounterBenchmark(servers, 1, line -> {})
-                            .run(target -> Load.closed(paced(target), 2), ROUNDS);
+                    new CounterBenchmark(servers, 1, line -> {}).run(target -> Load.closed(paced(target), 2), ROUNDS);
 
             assertThat(result.rounds()).isEqualTo(ROUNDS);
             assertThat(result.leaders()).isPositive();
@@ -64,14 +60,15 @@ class CounterBenchmarkTest {
         assertThat(result(10, 0, true, 10, 10, 10).isExact()).isTrue();
         assertThat(result(10, 0, true, 10, 11, 10).isExact()).as("done twice").isFalse();
         assertThat(result(10, 0, true, 9, 9, 9).isExact()).as("lost").isFalse();
-        assertThat(result(10, 0, false, 10, 10, 10).isExact()).as("states differ").isFalse();
+        assertThat(result(10, 0, false, 10, 10, 10).isExact())
+                .as("states differ")
+                .isFalse();
         assertThat(result(10, 2, true, 12, 12, 12).isExact()).isTrue();
         assertThat(result(10, 2, true, 13, 13, 13).isExact()).isFalse();
     }
 
     private static CounterBenchmark.Result result(
             long acknowledged, long unknown, boolean equal, long one, long two, long three) {
-        return new CounterBenchmark.Result(
-                1, 0, acknowledged, unknown, Map.of(1, one, 2, two, 3, three), equal);
+        return new CounterBenchmark.Result(1, 0, acknowledged, unknown, Map.of(1, one, 2, two, 3, three), equal);
     }
 }

@@ -18,31 +18,29 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class EngineBenchmarkTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void measuresEveryCaseOnceInEachRoundAndLeavesNothingBehind() throws Exception {
         List<String> progress = new ArrayList<>();
         EngineOptions options =
-                options(
-                        "--engines=raft,mock --storage=memory,wal --rates=200 --reads=0,50 --seconds=0.05");
+                options("--engines=raft,mock --storage=memory,wal --rates=200 --reads=0,50 --seconds=0.05");
 
         ClusterReport report = EngineBenchmark.run(options, progress::add);
 
         assertThat(report.samples()).hasSize(4 * 4);
-        assertThat(report.samples())
-                .allSatisfy(sample -> {
-                    assertThat(sample.opsPerSecond()).isPositive();
-                    assertThat(sample.p50Micros()).isPositive();
-                    assertThat(sample.maxMicros()).isGreaterThanOrEqualTo(sample.p999Micros());
-                });
+        assertThat(report.samples()).allSatisfy(sample -> {
+            assertThat(sample.opsPerSecond()).isPositive();
+            assertThat(sample.p50Micros()).isPositive();
+            assertThat(sample.maxMicros()).isGreaterThanOrEqualTo(sample.p999Micros());
+        });
         assertThat(report.summaries()).hasSize(16);
         assertThat(report.comparisons()).hasSize(4 * 6);
         assertThat(report.comparisons().get(0).verdict())
-                .isEqualTo(
-                        "16 B, 4 outstanding, throughput: one round is too few to"
-                                + " compare raft/inmemory/memory and"
-                                + " mock/inmemory/memory");
+                .isEqualTo("16 B, 4 outstanding, throughput: one round is too few to"
+                        + " compare raft/inmemory/memory and"
+                        + " mock/inmemory/memory");
         assertThat(report.warmUps()).hasSize(16);
         assertThat(progress).contains("round 1 of 1: raft/inmemory/wal");
         assertThat(files()).isEmpty();
@@ -56,12 +54,9 @@ class EngineBenchmarkTest {
     }
 
     private EngineOptions options(String words) {
-        EngineOptions options =
-                Arguments.parse(
-                        new EngineOptions(),
-                        words
-                                + " --sizes=16 --outstanding=4 --warm-up=0 --fail-over=none --rounds=1 --dir="
-                                + folder);
+        EngineOptions options = Arguments.parse(
+                new EngineOptions(),
+                words + " --sizes=16 --outstanding=4 --warm-up=0 --fail-over=none --rounds=1 --dir=" + folder);
         options.check();
         return options;
     }

@@ -20,11 +20,9 @@ class EngineOptionsTest {
 
     @Test
     void combinesEveryPartWithEveryOther() {
-        EngineOptions options =
-                Arguments.parse(
-                        new EngineOptions(),
-                        "--engines=raft,raft,mock --storage=memory,wal --sizes=1,2"
-                                + " --outstanding=1,4 --rates=1000");
+        EngineOptions options = Arguments.parse(
+                new EngineOptions(),
+                "--engines=raft,raft,mock --storage=memory,wal --sizes=1,2" + " --outstanding=1,4 --rates=1000");
         options.check();
 
         assertThat(options.combinations())
@@ -79,47 +77,39 @@ class EngineOptionsTest {
         assertThat(all)
                 .filteredOn(all.get(0)::isComparable)
                 .extracting(Combination::toString)
-                .containsExactly(
-                        "raft/grpc/wal nodes=3", "paxos/grpc/wal nodes=3", "raft/grpc/wal nodes=7");
+                .containsExactly("raft/grpc/wal nodes=3", "paxos/grpc/wal nodes=3", "raft/grpc/wal nodes=7");
     }
 
     @Test
     void otherOptionsMustSuitEachSize() {
         assertThatThrownBy(() -> checked("--nodes=3,5 --rtt=1ms,1ms,9ms,9ms"))
                 .hasMessageStartingWith("--rtt has 4 times for 3 nodes");
-        assertThatThrownBy(() -> checked("--nodes=1,3 --writes=forward"))
-                .hasMessageContaining("needs a follower");
-        assertThatThrownBy(() -> checked("--nodes=1,3 --fail-over=process"))
-                .hasMessageContaining("needs 3 nodes");
+        assertThatThrownBy(() -> checked("--nodes=1,3 --writes=forward")).hasMessageContaining("needs a follower");
+        assertThatThrownBy(() -> checked("--nodes=1,3 --fail-over=process")).hasMessageContaining("needs 3 nodes");
         assertThatThrownBy(() -> checked("--nodes=3,5 --set=quorum=simple:4,2"))
                 .hasMessageStartingWith("consensus.paxos.quorum");
     }
 
     @Test
     void variesOnlyThePartsThatHaveTheSetting() {
-        List<Combination> all =
-                checked("--nodes=5 --vary=quorum=majority,simple:4,2 --set=heartbeat_interval=50MS")
-                        .combinations();
+        List<Combination> all = checked("--nodes=5 --vary=quorum=majority,simple:4,2 --set=heartbeat_interval=50MS")
+                .combinations();
 
         assertThat(all)
                 .extracting(Combination::toString)
-                .containsExactly(
-                        "raft/grpc/wal",
-                        "paxos/grpc/wal quorum=majority",
-                        "paxos/grpc/wal quorum=simple:4,2");
-        assertThat(all.get(0).variant().settings())
-                .isEqualTo(Map.of("consensus.raft.heartbeat_interval", "50ms"));
+                .containsExactly("raft/grpc/wal", "paxos/grpc/wal quorum=majority", "paxos/grpc/wal quorum=simple:4,2");
+        assertThat(all.get(0).variant().settings()).isEqualTo(Map.of("consensus.raft.heartbeat_interval", "50ms"));
         assertThat(all.get(2).variant().settings())
-                .isEqualTo(
-                        Map.of(
-                                "consensus.paxos.heartbeat_interval", "50ms",
-                                "consensus.paxos.quorum", "simple:4,2"));
+                .isEqualTo(Map.of(
+                        "consensus.paxos.heartbeat_interval", "50ms",
+                        "consensus.paxos.quorum", "simple:4,2"));
         assertThat(all).allMatch(all.get(2)::isComparable);
     }
 
     @Test
     void comparesNoTwoThatDifferInBothEngineAndSettings() {
-        List<Combination> all = checked("--reads=50 --vary=lease_reads=false,true").combinations();
+        List<Combination> all =
+                checked("--reads=50 --vary=lease_reads=false,true").combinations();
 
         assertThat(all)
                 .filteredOn(all.get(0)::isComparable)
@@ -139,18 +129,14 @@ class EngineOptionsTest {
                 .containsExactly(
                         "election_timeout_min=500ms election_timeout_max=1s",
                         "election_timeout_min=2s election_timeout_max=4s");
-        assertThatThrownBy(() -> checked(shorter))
-                .hasMessageStartingWith("consensus.raft.election_timeout_m");
-        assertThatThrownBy(() -> checked("--set=quorum=simple:4,2"))
-                .hasMessageStartingWith("consensus.paxos.quorum");
+        assertThatThrownBy(() -> checked(shorter)).hasMessageStartingWith("consensus.raft.election_timeout_m");
+        assertThatThrownBy(() -> checked("--set=quorum=simple:4,2")).hasMessageStartingWith("consensus.paxos.quorum");
     }
 
     @Test
     void configOfAChoiceIsReadByAServer(@TempDir Path folder) throws IOException {
-        EngineOptions options =
-                checked(
-                        "--engines=paxos,mock --nodes=5 --reads=9 --set=quorum=simple:4,2"
-                                + " --set=lease_reads=true --set=window=64 --set=proposal_timeout=3s");
+        EngineOptions options = checked("--engines=paxos,mock --nodes=5 --reads=9 --set=quorum=simple:4,2"
+                + " --set=lease_reads=true --set=window=64 --set=proposal_timeout=3s");
         List<String> lines = options.config(options.combinations().get(0));
         Path file = Files.write(folder.resolve("quorate.toml"), lines);
 
@@ -182,10 +168,15 @@ class EngineOptionsTest {
         Combination raft = new Combination("raft", "grpc", "wal", 1);
 
         assertThat(raft.isComparable(new Combination("raft", "grpc", "wal", 2))).isTrue();
-        assertThat(raft.isComparable(new Combination("paxos", "grpc", "wal", 1))).isTrue();
-        assertThat(raft.isComparable(new Combination("raft", "thrift", "wal", 1))).isTrue();
-        assertThat(raft.isComparable(new Combination("raft", "grpc", "memory", 1))).isTrue();
-        assertThat(raft.isComparable(new Combination("paxos", "thrift", "wal", 1))).isFalse();
-        assertThat(raft.isComparable(new Combination("raft", "thrift", "wal", 2))).isFalse();
+        assertThat(raft.isComparable(new Combination("paxos", "grpc", "wal", 1)))
+                .isTrue();
+        assertThat(raft.isComparable(new Combination("raft", "thrift", "wal", 1)))
+                .isTrue();
+        assertThat(raft.isComparable(new Combination("raft", "grpc", "memory", 1)))
+                .isTrue();
+        assertThat(raft.isComparable(new Combination("paxos", "thrift", "wal", 1)))
+                .isFalse();
+        assertThat(raft.isComparable(new Combination("raft", "thrift", "wal", 2)))
+                .isFalse();
     }
 }

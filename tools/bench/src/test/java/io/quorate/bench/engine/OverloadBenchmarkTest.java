@@ -33,8 +33,7 @@ class OverloadBenchmarkTest {
                 .contains("500 commands a second")
                 .containsPattern("submit +0.5 ")
                 .containsPattern("forward +10.0 ");
-        Document svg =
-                DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(plot.toFile());
+        Document svg = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(plot.toFile());
         assertThat(svg.getElementsByTagName("polyline").getLength()).isEqualTo(2);
     }
 
@@ -45,8 +44,7 @@ class OverloadBenchmarkTest {
         for (int i = 0; i < 50; i++) {
             machine.execute(Bytes.EMPTY);
         }
-        assertThat(Duration.ofNanos(System.nanoTime() - begin))
-                .isGreaterThanOrEqualTo(Duration.ofMillis(50));
+        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(Duration.ofMillis(50));
     }
 
     @Test

@@ -22,20 +22,19 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RemoteReplicaTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private Cluster<EngineNode> cluster(String engine, Closer closer) throws IOException {
-        ReplicaConfig config =
-                ReplicaConfig.ofCluster(
-                                new Combination(engine, "grpc", "memory", 1),
-                                new ReplicaConfig.Application(null, 0),
-                                1,
-                                Network.NONE,
-                                folder,
-                                closer)
-                        .get(0);
-        return new Cluster<>(
-                "test", List.of(new RemoteReplica(config, closer)), Duration.ofSeconds(60));
+        ReplicaConfig config = ReplicaConfig.ofCluster(
+                        new Combination(engine, "grpc", "memory", 1),
+                        new ReplicaConfig.Application(null, 0),
+                        1,
+                        Network.NONE,
+                        folder,
+                        closer)
+                .get(0);
+        return new Cluster<>("test", List.of(new RemoteReplica(config, closer)), Duration.ofSeconds(60));
     }
 
     @Test
@@ -66,8 +65,7 @@ class RemoteReplicaTest {
         try (Closer closer = Closer.create()) {
             assertThatThrownBy(cluster("none", closer)::start)
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining(
-                            "the process of node 1 has exited with 1; its last output")
+                    .hasMessageContaining("the process of node 1 has exited with 1; its last output")
                     .hasMessageContaining("none");
         }
     }

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Workloads that are not on this JVM's class path. */
 class UserWorkloadTest {
 
-    private static final String SOURCE =
-            """
+    private static final String SOURCE = """
             package app;
             import io.quorate.api.*;
             import java.io.*;
@@ -43,22 +42,17 @@ class UserWorkloadTest {
             }
             """;
 
-    @TempDir private static Path classes;
-    @TempDir private Path folder;
+    @TempDir
+    private static Path classes;
+
+    @TempDir
+    private Path folder;
 
     @BeforeAll
     static void compile() throws IOException {
         Path source = Files.writeString(classes.resolve("All.java"), SOURCE);
-        assertThat(
-                        ToolProvider.getSystemJavaCompiler()
-                                .run(
-                                        null,
-                                        null,
-                                        null,
-                                        "-proc:none",
-                                        "-d",
-                                        classes.toString(),
-                                        source.toString()))
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", "-d", classes.toString(), source.toString()))
                 .isZero();
     }
 
@@ -83,12 +77,11 @@ class UserWorkloadTest {
 
     @Test
     void aJarNeedsItsLibrariesAndSaysSo() throws IOException {
-        Path jar =
-                jar(
-                        "My App.jar",
-                        Map.of(
-                                "app/Light.class", classFile("Light"),
-                                "app/Machine.class", classFile("Machine")));
+        Path jar = jar(
+                "My App.jar",
+                Map.of(
+                        "app/Light.class", classFile("Light"),
+                        "app/Machine.class", classFile("Machine")));
 
         assertThatThrownBy(() -> UserWorkload.find(List.of(jar), null).meanCommandBytes(folder))
                 .hasMessageContaining("app/Words")
@@ -100,13 +93,12 @@ class UserWorkloadTest {
 
     @Test
     void aJarOfSpringBootBringsItsLibraries() throws IOException {
-        Path jar =
-                jar(
-                        "boot.jar",
-                        Map.of(
-                                "BOOT-INF/classes/app/Light.class", classFile("Light"),
-                                "BOOT-INF/classes/app/Machine.class", classFile("Machine"),
-                                "BOOT-INF/lib/words.jar", library()));
+        Path jar = jar(
+                "boot.jar",
+                Map.of(
+                        "BOOT-INF/classes/app/Light.class", classFile("Light"),
+                        "BOOT-INF/classes/app/Machine.class", classFile("Machine"),
+                        "BOOT-INF/lib/words.jar", library()));
 
         UserWorkload workload = UserWorkload.find(List.of(jar), null);
 
@@ -121,8 +113,7 @@ class UserWorkloadTest {
         assertThatThrownBy(() -> UserWorkload.find(List.of(none), null))
                 .hasMessageStartingWith("--workload has no class that implements");
         assertThatThrownBy(() -> UserWorkload.find(List.of(classes), null))
-                .hasMessage(
-                        "--workload has app.Light, app.Wrong: choose one with --workload-class");
+                .hasMessage("--workload has app.Light, app.Wrong: choose one with --workload-class");
     }
 
     @Test

@@ -20,27 +20,22 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class FailoverBenchmarkTest {
 
-    private static final FailoverOptions TWO_ROUNDS =
-            options("--engines=raft --rounds=2 --outstanding=2");
+    private static final FailoverOptions TWO_ROUNDS = options("--engines=raft --rounds=2 --outstanding=2");
 
     private final List<String> progress = new ArrayList<>();
 
-    private FailoverReport run(FailoverOptions options, FakeServers servers)
-            throws IOException, InterruptedException {
+    private FailoverReport run(FailoverOptions options, FakeServers servers) throws IOException, InterruptedException {
         return runAll(options, combination -> servers);
     }
 
-    private FailoverReport runAll(
-            FailoverOptions options, Function<FailoverReport.Case, FakeServers> factory)
+    private FailoverReport runAll(FailoverOptions options, Function<FailoverReport.Case, FakeServers> factory)
             throws IOException, InterruptedException {
-        ElectionTimeout timeout =
-                new ElectionTimeout(Duration.ofMillis(50), Duration.ofMinutes(10));
+        ElectionTimeout timeout = new ElectionTimeout(Duration.ofMillis(50), Duration.ofMinutes(10));
         return FailoverBenchmark.run(
                 options,
                 (parts, closer) -> {
                     FakeServers servers = closer.register(factory.apply(parts));
-                    return new FailoverBenchmark.Subject(
-                            servers.cluster(), servers::write, Optional.of(timeout));
+                    return new FailoverBenchmark.Subject(servers.cluster(), servers::write, Optional.of(timeout));
                 },
                 progress::add);
     }
@@ -51,13 +46,11 @@ class FailoverBenchmarkTest {
 
     @Test
     void everyEngineRunsOverEveryTransport() {
-        assertThat(options("--engines=a,b --transports=x,y").cases())
-                .hasToString("[a/x, b/x, a/y, b/y]");
+        assertThat(options("--engines=a,b --transports=x,y").cases()).hasToString("[a/x, b/x, a/y, b/y]");
     }
 
     @Test
-    void killsTheLeaderEveryRoundAndFindsEverythingAgain()
-            throws IOException, InterruptedException {
+    void killsTheLeaderEveryRoundAndFindsEverythingAgain() throws IOException, InterruptedException {
         FakeServers servers = new FakeServers();
 
         FailoverReport report = run(TWO_ROUNDS, servers);
@@ -71,7 +64,9 @@ class FailoverBenchmarkTest {
         assertThat(summary.rounds()).isEqualTo(2);
         assertThat(summary.slow()).isZero();
         assertThat((long) summary.acknowledged())
-                .isEqualTo(report.samples().stream().mapToLong(FailoverSample::acknowledged).sum())
+                .isEqualTo(report.samples().stream()
+                        .mapToLong(FailoverSample::acknowledged)
+                        .sum())
                 .isPositive();
         assertThat(summary.firstServed().p50()).isPositive();
         assertThat(progress).anyMatch(line -> line.startsWith("round 1 of 2: raft/grpc: killed"));
@@ -86,9 +81,7 @@ class FailoverBenchmarkTest {
     @Test
     void writesThatANodeLacksAreLost() throws IOException, InterruptedException {
         FailoverReport report =
-                run(
-                        options("--engines=raft --rounds=1 --outstanding=1"),
-                        new FakeServers().forgetting(0));
+                run(options("--engines=raft --rounds=1 --outstanding=1"), new FakeServers().forgetting(0));
 
         assertThat(report.isGood()).isFalse();
         Summary summary = report.summaries().get(0);
@@ -100,13 +93,12 @@ class FailoverBenchmarkTest {
     void clustersAreClosedWhenOneFails() {
         FakeServers servers = new FakeServers();
         FailoverOptions two = options("--rounds=1 --outstanding=1");
-        Function<FailoverReport.Case, FakeServers> factory =
-                combination -> {
-                    if (combination.engine().equals("paxos")) {
-                        throw new IllegalArgumentException("no such cluster");
-                    }
-                    return servers;
-                };
+        Function<FailoverReport.Case, FakeServers> factory = combination -> {
+            if (combination.engine().equals("paxos")) {
+                throw new IllegalArgumentException("no such cluster");
+            }
+            return servers;
+        };
 
         assertThatThrownBy(() -> runAll(two, factory)).hasMessage("no such cluster");
         assertThat(servers.closed).isTrue();
@@ -130,14 +122,13 @@ class FailoverBenchmarkTest {
     @Test
     void anInterruptEndsItAndClosesTheClusters() throws InterruptedException {
         FakeServers servers = new FakeServers().withoutSuccessor();
-        Thread runner =
-                new Thread(() -> {
-                    try {
-                        run(TWO_ROUNDS, servers);
-                    } catch (IOException | InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+        Thread runner = new Thread(() -> {
+            try {
+                run(TWO_ROUNDS, servers);
+            } catch (IOException | InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
         runner.start();
         while (servers.kills == 0) {
             Thread.sleep(5);

@@ -53,9 +53,7 @@ class BenchFrameTest {
     @ValueSource(ints = {-1, Integer.MAX_VALUE})
     void invalidLengthIsRefused(int length) {
         byte[] bytes = ByteBuffer.allocate(13).putInt(length).array();
-        assertThatThrownBy(() ->
-                        BenchFrame.readAll(
-                                new ByteArrayInputStream(bytes), (n, k, c) -> {}, () -> {}))
+        assertThatThrownBy(() -> BenchFrame.readAll(new ByteArrayInputStream(bytes), (n, k, c) -> {}, () -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessage("a frame of " + length + " bytes");
     }

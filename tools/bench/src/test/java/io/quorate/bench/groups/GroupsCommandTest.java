@@ -20,26 +20,26 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class GroupsCommandTest {
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void aRunReportsItsFiguresAsTextJsonAndAPage() throws Exception {
         Path json = folder.resolve("out.json");
         Path page = folder.resolve("out.html");
 
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "groups",
-                        "--groups=6",
-                        "--engines=raft,paxos",
-                        "--outstanding=3",
-                        "--seconds=0.2",
-                        "--warm-up=0",
-                        "--rounds=1",
-                        "--dir=" + folder,
-                        "--json=" + json,
-                        "--report=" + page);
+        Cli bench = Cli.run(
+                "bench",
+                "groups",
+                "--groups=6",
+                "--engines=raft,paxos",
+                "--outstanding=3",
+                "--seconds=0.2",
+                "--warm-up=0",
+                "--rounds=1",
+                "--dir=" + folder,
+                "--json=" + json,
+                "--report=" + page);
 
         assertThat(bench.exit()).as(bench.err()).isZero();
         assertThat(bench.out()).contains("0 were lost");
@@ -49,9 +49,7 @@ class GroupsCommandTest {
         assertThat(report.get("idleCoresPerNode").getAsDouble()).isNotNegative();
         assertThat(report.get("acknowledged").getAsLong()).isGreaterThan(6);
         assertThat(report.get("lost").getAsLong()).isZero();
-        assertThat(bench.out())
-                .containsPattern("submit +6 +one node ")
-                .containsPattern("read +1 +a follower ");
+        assertThat(bench.out()).containsPattern("submit +6 +one node ").containsPattern("read +1 +a follower ");
         assertThat(report.getAsJsonArray("calls").asList())
                 .extracting(each -> each.getAsJsonObject().get("perSecond").getAsDouble())
                 .hasSize(8)
@@ -72,7 +70,8 @@ class GroupsCommandTest {
     void theAuditFindsLostAndRepeatedWrites() {
         NumberSet set = new NumberSet();
         IntStream.of(0, 3, 3)
-                .mapToObj(number -> Bytes.wrap(ByteBuffer.allocate(4).putInt(number).array()))
+                .mapToObj(number ->
+                        Bytes.wrap(ByteBuffer.allocate(4).putInt(number).array()))
                 .forEach(set::execute);
         BitSet acknowledged = new BitSet();
         IntStream.of(0, 1, 3, 4, 9).forEach(acknowledged::set);

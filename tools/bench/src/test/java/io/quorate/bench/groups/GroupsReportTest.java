@@ -36,8 +36,7 @@ class GroupsReportTest {
     private static GroupsReport reportWith(long failures, Machine machine) {
         GroupsReport.Course course = new GroupsReport.Course(1, List.of());
         GroupLoad reads = new GroupLoad(GroupLoad.Call.READ, 1, GroupLoad.Place.ONE_NODE);
-        List<GroupsReport.Calls> calls =
-                List.of(new GroupsReport.Calls(reads, 1, 1, 1, 1, 1, 1, failures));
+        List<GroupsReport.Calls> calls = List.of(new GroupsReport.Calls(reads, 1, 1, 1, 1, 1, 1, failures));
         return new GroupsReport(
                 machine,
                 1,

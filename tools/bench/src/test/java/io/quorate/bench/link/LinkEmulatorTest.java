@@ -33,11 +33,10 @@ class LinkEmulatorTest {
         Link(String options) throws IOException {
             second = closer.register(new ServerSocket(0, 5, InetAddress.getLoopbackAddress()));
             String address = "localhost:" + second.getLocalPort();
-            LinkEmulator links =
-                    new LinkEmulator(
-                            Arguments.parse(new NetworkOptions(), options).check(3),
-                            List.of(address, address, address),
-                            closer);
+            LinkEmulator links = new LinkEmulator(
+                    Arguments.parse(new NetworkOptions(), options).check(3),
+                    List.of(address, address, address),
+                    closer);
             route = HostPort.parse(links.connect(1).get(1));
         }
 
@@ -61,9 +60,7 @@ class LinkEmulatorTest {
         Connection connection = new Link("--rtt=1-2=100ms,0").open();
 
         for (List<Socket> ends :
-                List.of(
-                        List.of(connection.near(), connection.far()),
-                        List.of(connection.far(), connection.near()))) {
+                List.of(List.of(connection.near(), connection.far()), List.of(connection.far(), connection.near()))) {
             long begin = System.nanoTime();
             ends.get(0).getOutputStream().write(7);
             assertThat(ends.get(1).getInputStream().read()).isEqualTo(7);
@@ -79,13 +76,10 @@ class LinkEmulatorTest {
         new Random(1).nextBytes(bytes);
 
         long begin = System.nanoTime();
-        List<CompletableFuture<Void>> senders =
-                connections.stream()
-                        .map(each ->
-                                CompletableFuture.runAsync(
-                                        () -> sendAndClose(each, bytes),
-                                        task -> new Thread(task).start()))
-                        .toList();
+        List<CompletableFuture<Void>> senders = connections.stream()
+                .map(each ->
+                        CompletableFuture.runAsync(() -> sendAndClose(each, bytes), task -> new Thread(task).start()))
+                .toList();
         for (Connection connection : connections) {
             assertThat(connection.far().getInputStream().readAllBytes()).isEqualTo(bytes);
         }

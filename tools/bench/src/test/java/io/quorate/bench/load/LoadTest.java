@@ -15,11 +15,10 @@ import org.junit.jupiter.api.Test;
 class LoadTest {
 
     private final BlockingQueue<Load.Call> held = new LinkedBlockingQueue<>();
-    private final Target target =
-            call -> {
-                held.add(call);
-                return null;
-            };
+    private final Target target = call -> {
+        held.add(call);
+        return null;
+    };
 
     private void awaitHeld(int count) throws InterruptedException {
         Poll.until(Duration.ofSeconds(30), () -> held.size() >= count, held::toString);
@@ -28,11 +27,10 @@ class LoadTest {
     /** Stops the load, and completes what is in flight. Returns how many operations that were. */
     private int stop(Load load, Outcome outcome) throws Exception {
         load.close();
-        FutureTask<Boolean> stop =
-                new FutureTask<>(() -> {
-                    load.stop();
-                    return true;
-                });
+        FutureTask<Boolean> stop = new FutureTask<>(() -> {
+            load.stop();
+            return true;
+        });
         Threads.start("stop", stop);
         int completed = 0;
         while (!stop.isDone()) {
@@ -78,18 +76,17 @@ class LoadTest {
 
     @Test
     void loadsStopWhenTheTargetNeverBecomesReady() throws Exception {
-        Target none =
-                new Target() {
-                    @Override
-                    public Outcome begin(Load.Call call) {
-                        return Outcome.DONE;
-                    }
+        Target none = new Target() {
+            @Override
+            public Outcome begin(Load.Call call) {
+                return Outcome.DONE;
+            }
 
-                    @Override
-                    public void awaitReady() {
-                        throw new IllegalStateException("no node leads");
-                    }
-                };
+            @Override
+            public void awaitReady() {
+                throw new IllegalStateException("no node leads");
+            }
+        };
         for (Load load : List.of(Load.closed(none, 2), Load.open(none, 100))) {
             Poll.until(Duration.ofSeconds(30), () -> load.outcomes().failures() > 0, () -> "");
             load.stop();
@@ -114,31 +111,29 @@ class LoadTest {
         awaitHeld(100);
         stop(load, Outcome.DONE);
         assertThat(load.outcomes().done()).isGreaterThanOrEqualTo(100);
-        assertThat(load.outcomes().latencies().getMaxValue())
-                .isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(98));
+        assertThat(load.outcomes().latencies().getMaxValue()).isGreaterThanOrEqualTo(TimeUnit.MILLISECONDS.toNanos(98));
     }
 
     @Test
     void stopReportsOperationsThatNeverComplete() throws Exception {
-        Load load =
-                Load.closed(
-                        new Target() {
-                            @Override
-                            public Outcome begin(Load.Call call) {
-                                return target.begin(call);
-                            }
+        Load load = Load.closed(
+                new Target() {
+                    @Override
+                    public Outcome begin(Load.Call call) {
+                        return target.begin(call);
+                    }
 
-                            @Override
-                            public Duration timeout() {
-                                return Duration.ofMillis(1);
-                            }
+                    @Override
+                    public Duration timeout() {
+                        return Duration.ofMillis(1);
+                    }
 
-                            @Override
-                            public String describe() {
-                                return "all is lost";
-                            }
-                        },
-                        3);
+                    @Override
+                    public String describe() {
+                        return "all is lost";
+                    }
+                },
+                3);
         awaitHeld(3);
         assertThatThrownBy(load::stop)
                 .isInstanceOf(IllegalStateException.class)

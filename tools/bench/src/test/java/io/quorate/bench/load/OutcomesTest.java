@@ -39,7 +39,6 @@ class OutcomesTest {
         outcomes.add(Outcome.DONE, TimeUnit.SECONDS.toNanos(3));
 
         assertThat(outcomes.latencies().getTotalCount()).isEqualTo(1);
-        assertThat(outcomes.latencies().getMaxValue())
-                .isGreaterThanOrEqualTo(TimeUnit.SECONDS.toNanos(3) * 99 / 100);
+        assertThat(outcomes.latencies().getMaxValue()).isGreaterThanOrEqualTo(TimeUnit.SECONDS.toNanos(3) * 99 / 100);
     }
 }

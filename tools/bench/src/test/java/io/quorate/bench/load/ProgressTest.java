@@ -19,11 +19,10 @@ class ProgressTest {
 
     @Test
     void aPeriodThatBeginsWithinABurstEndsAtThatPlaceOfALaterOne() throws InterruptedException {
-        Target target =
-                call -> {
-                    inFlight.add(call);
-                    return null;
-                };
+        Target target = call -> {
+            inFlight.add(call);
+            return null;
+        };
         try (Load load = Load.closed(target, 8)) {
             inFlight.add(inFlight.take());
             complete(3);

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DiskProbeTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void measuresATimeAndLeavesNothingBehind() throws IOException {

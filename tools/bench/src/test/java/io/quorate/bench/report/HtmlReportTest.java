@@ -16,7 +16,8 @@ class HtmlReportTest {
 
     private static final String HOSTILE = "</script><script>alert(1)</script> & <!-- \u2028";
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private record Result(String name, double value, double unknown) {}
 
@@ -25,19 +26,15 @@ class HtmlReportTest {
         String page = written();
         assertThat(page).contains("function showEngines(", "prefers-color-scheme: dark");
         assertThat(page).doesNotContain("@DATA@", "@STYLE@", "@SCRIPT@");
-        assertThat(page.replace("http://www.w3.org/2000/svg", ""))
-                .doesNotContain("http:", "https:", "src=");
+        assertThat(page.replace("http://www.w3.org/2000/svg", "")).doesNotContain("http:", "https:", "src=");
     }
 
     @Test
     void hostileDataComesBackUnchanged() throws IOException {
         String page = written();
         assertThat(page).containsOnlyOnce("application/json\" id");
-        Matcher data =
-                Pattern.compile(
-                                "<script type=\"application/json\" id=\"data\">(.*?)</script>",
-                                Pattern.DOTALL)
-                        .matcher(page);
+        Matcher data = Pattern.compile("<script type=\"application/json\" id=\"data\">(.*?)</script>", Pattern.DOTALL)
+                .matcher(page);
         assertThat(data.find()).isTrue();
         JsonObject content = JsonParser.parseString(data.group(1)).getAsJsonObject();
         JsonObject result = content.getAsJsonObject("result");

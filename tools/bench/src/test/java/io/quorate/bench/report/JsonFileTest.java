@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class JsonFileTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private record Part(String name, double value) {}
 
@@ -31,13 +32,12 @@ class JsonFileTest {
                 new Whole(
                         Duration.ofMillis(1_500),
                         Path.of("a", "b"),
-                        List.of(
-                                new Part("π \"quoted\"", 2.5),
-                                new Part("", Double.POSITIVE_INFINITY))));
+                        List.of(new Part("π \"quoted\"", 2.5), new Part("", Double.POSITIVE_INFINITY))));
 
         JsonObject read = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
         assertThat(read.get("stretch").getAsDouble()).isEqualTo(1_500);
-        assertThat(read.get("directory").getAsString()).isEqualTo(Path.of("a", "b").toString());
+        assertThat(read.get("directory").getAsString())
+                .isEqualTo(Path.of("a", "b").toString());
         JsonObject first = read.getAsJsonArray("parts").get(0).getAsJsonObject();
         assertThat(first.get("name").getAsString()).isEqualTo("π \"quoted\"");
         assertThat(first.get("value").getAsDouble()).isEqualTo(2.5);
@@ -48,8 +48,7 @@ class JsonFileTest {
     @Test
     void refusesUnwritableFilesBeforeTheRun() {
         JsonFile.checkWritable(folder.resolve("new.json"));
-        assertThatThrownBy(() -> JsonFile.checkWritable(folder))
-                .hasMessage(folder + " is a folder");
+        assertThatThrownBy(() -> JsonFile.checkWritable(folder)).hasMessage(folder + " is a folder");
         Path missing = folder.resolve("no").resolve("out.json");
         assertThatThrownBy(() -> JsonFile.checkWritable(missing))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -12,8 +12,7 @@ class MachineTest {
         assertThat(Machine.busy(1.9, 4)).isEmpty();
         assertThat(Machine.busy(-1, 4)).isEmpty();
         assertThat(Machine.busy(11.52, 4))
-                .contains(
-                        "the machine is busy (load 11.5 on 4 processors): intervals will be wide");
+                .contains("the machine is busy (load 11.5 on 4 processors): intervals will be wide");
     }
 
     @Test

@@ -21,8 +21,7 @@ class KeysTest {
 
     @Test
     void uniformKeysAreUsedAboutEqually() {
-        assertThat(Arrays.stream(uses(Keys.Distribution.UNIFORM)))
-                .allMatch(count -> count > 130 && count < 270);
+        assertThat(Arrays.stream(uses(Keys.Distribution.UNIFORM))).allMatch(count -> count > 130 && count < 270);
     }
 
     @Test
@@ -38,7 +37,6 @@ class KeysTest {
         assertThat(Keys.DEFAULT.countFor(1_024)).isEqualTo(200_000);
         assertThat(Keys.DEFAULT.countFor(1 << 20)).isEqualTo(256);
         assertThat(new Keys(5_000, Keys.Distribution.UNIFORM).countFor(1 << 20)).isEqualTo(5_000);
-        assertThatThrownBy(() -> new Keys(-1, Keys.Distribution.UNIFORM))
-                .hasMessageStartingWith("--keys -1");
+        assertThatThrownBy(() -> new Keys(-1, Keys.Distribution.UNIFORM)).hasMessageStartingWith("--keys -1");
     }
 }

@@ -21,23 +21,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class KubernetesBenchmarkTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void eachRoundOnANewClusterIsReported() throws IOException {
         Path json = folder.resolve("out.json");
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "server",
-                        "--kubernetes",
-                        "--nodes=1",
-                        "--stores=memory",
-                        "--rounds=2",
-                        "--seconds=0.2",
-                        "--timeout=60",
-                        "--data=" + folder,
-                        "--json=" + json);
+        Cli bench = Cli.run(
+                "bench",
+                "server",
+                "--kubernetes",
+                "--nodes=1",
+                "--stores=memory",
+                "--rounds=2",
+                "--seconds=0.2",
+                "--timeout=60",
+                "--data=" + folder,
+                "--json=" + json);
 
         assertThat(bench.exit()).as(bench.out() + bench.err()).isZero();
         assertThat(bench.out()).contains("raft/grpc/memory: 1024 B, 8 outstanding");
@@ -56,8 +56,7 @@ class KubernetesBenchmarkTest {
     @Test
     void anEndpointThatDoesNotAnswerIsNamed() throws IOException {
         String address = "127.0.0.1:" + UnusedPorts.find(1).get(0);
-        Cli bench =
-                Cli.run("bench", "server", "--kubernetes", "--etcd-endpoints=http://" + address);
+        Cli bench = Cli.run("bench", "server", "--kubernetes", "--etcd-endpoints=http://" + address);
 
         assertThat(bench.exit()).isEqualTo(6);
         assertThat(bench.err()).contains("etcd's API is not served at " + address);
@@ -65,13 +64,10 @@ class KubernetesBenchmarkTest {
 
     @Test
     void writesThatTheWatchHasMissedFailTheRun() {
-        KubernetesReport.Round round =
-                new KubernetesReport.Round(1, 100, 1, 2, 3, 0, Map.of(), 0, "", 7);
+        KubernetesReport.Round round = new KubernetesReport.Round(1, 100, 1, 2, 3, 0, Map.of(), 0, "", 7);
         StringWriter text = new StringWriter();
 
-        assertThat(
-                        new KubernetesReport(Machine.now(), "a:1", 1, 1024, 8, List.of(round))
-                                .print(new PrintWriter(text)))
+        assertThat(new KubernetesReport(Machine.now(), "a:1", 1, 1024, 8, List.of(round)).print(new PrintWriter(text)))
                 .isFalse();
         assertThat(text.toString()).contains("the watch MISSED 7 writes");
     }

@@ -48,8 +48,7 @@ class LeaderSwapTest {
     }
 
     @Test
-    void eachNodeLeadsAsManyAsBeforeAlthoughTheNodesMoveALeaderMeanwhile()
-            throws InterruptedException {
+    void eachNodeLeadsAsManyAsBeforeAlthoughTheNodesMoveALeaderMeanwhile() throws InterruptedException {
         own.collisions = 1;
         place();
         assertThat(List.of(own.leader, other.leader)).containsExactly(WANTED, PRESENT);

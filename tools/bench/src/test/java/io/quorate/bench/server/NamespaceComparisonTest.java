@@ -22,19 +22,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class NamespaceComparisonTest {
 
-    @TempDir private static Path folder;
+    @TempDir
+    private static Path folder;
+
     private static TestNodes nodes;
     private static KvAdmin admin;
 
     @BeforeAll
     static void startCluster() throws IOException {
-        nodes =
-                TestNodes.replicated(
-                        folder,
-                        5,
-                        "server.admin=local",
-                        "consensus.engine=raft",
-                        "consensus.storage=wal");
+        nodes = TestNodes.replicated(folder, 5, "server.admin=local", "consensus.engine=raft", "consensus.storage=wal");
         admin = KvAdmin.create(TestNodes.patient(List.of(nodes.address(1))));
         assertThat(quorate("namespace create shop").exit()).isZero();
     }
@@ -62,9 +58,7 @@ class NamespaceComparisonTest {
     }
 
     private static void assertNothingElseIsLeft() {
-        assertThat(namespaces())
-                .extracting(each -> each.getEntry().getName())
-                .containsExactly("shop");
+        assertThat(namespaces()).extracting(each -> each.getEntry().getName()).containsExactly("shop");
         assertThat(quorate("kv list-cf").out()).doesNotContain("bench");
     }
 
@@ -72,10 +66,8 @@ class NamespaceComparisonTest {
     void comparesWithOneLeaderAndKeepsNothing() {
         List<Integer> shop = namespaces().get(0).getEntry().getNodesList();
 
-        Cli bench =
-                quorate(
-                        "bench server --engines=raft,paxos --operations=put --outstanding=4"
-                                + " --seconds=0.2 --warm-up=0 --rounds=2");
+        Cli bench = quorate("bench server --engines=raft,paxos --operations=put --outstanding=4"
+                + " --seconds=0.2 --warm-up=0 --rounds=2");
 
         assertThat(bench.exit()).as(bench.out() + bench.err()).isZero();
         assertThat(bench.out())
@@ -89,15 +81,11 @@ class NamespaceComparisonTest {
 
     @Test
     void usesTheSameNodesAndCleansUpAfterAnInterrupt() throws Exception {
-        FutureTask<Cli> run =
-                new FutureTask<>(() ->
-                        quorate(
-                                "bench server --engines=raft,paxos --operations=put --outstanding=1"
-                                        + " --seconds=600 --warm-up=0"));
+        FutureTask<Cli> run = new FutureTask<>(() -> quorate(
+                "bench server --engines=raft,paxos --operations=put --outstanding=1" + " --seconds=600 --warm-up=0"));
         Thread thread = new Thread(run, "interrupted");
         thread.start();
-        TestNodes.await(() ->
-                run.isDone() || scratch().stream().anyMatch(each -> each.getBytes() > 10_000));
+        TestNodes.await(() -> run.isDone() || scratch().stream().anyMatch(each -> each.getBytes() > 10_000));
         List<NamespaceStatus> both = scratch();
         thread.interrupt();
 

@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Timeout;
 class RisingLoadTest {
     private final List<Workload> measured = new ArrayList<>();
 
-    /**
-     * A serial cluster that slows down under load. From a given load on, half of its writes fail.
-     */
+    /** A serial cluster that slows down under load. From a given load on, half of its writes fail. */
     private RisingLoad.Meter slowCluster(int failsFrom) {
         return (workload, length, rule) -> {
             measured.add(workload);
@@ -39,15 +37,12 @@ class RisingLoadTest {
     }
 
     private static Ramp ramp(RisingLoad.Meter meter, String words) throws InterruptedException {
-        ServerOptions options =
-                Arguments.parse(new ServerOptions(), "--operations=put --sizes=16 " + words);
+        ServerOptions options = Arguments.parse(new ServerOptions(), "--operations=put --sizes=16 " + words);
         options.check(List.of("localhost:1"));
         RisingLoad load = new RisingLoad(options, meter, line -> {});
         Ramp ramp = load.run().get(0);
         assertThat(load.samples()).isEqualTo(ramp.steps());
-        assertThat(ramp.steps())
-                .extracting(step -> step.measured().workload())
-                .doesNotHaveDuplicates();
+        assertThat(ramp.steps()).extracting(step -> step.measured().workload()).doesNotHaveDuplicates();
         return ramp;
     }
 

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ServerCommandTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     private static Cli bench(String... options) {
         List<String> all = new ArrayList<>(List.of("bench", "server", "--keys=501"));
@@ -33,19 +34,18 @@ class ServerCommandTest {
     @Test
     void serversOfItsOwnAreMeasuredInProcesses() throws IOException {
         Path data = Files.createDirectory(folder.resolve("data"));
-        Cli bench =
-                bench(
-                        "--nodes=1",
-                        "--stores=memory",
-                        "--set=heartbeat_interval=50ms",
-                        "--outstanding=4",
-                        "--rates=50",
-                        "--distribution=zipfian",
-                        "--seconds=0.2",
-                        "--warm-up=0",
-                        "--data=" + data,
-                        "--report=" + folder.resolve("out.html"),
-                        "--json=" + folder.resolve("out.json"));
+        Cli bench = bench(
+                "--nodes=1",
+                "--stores=memory",
+                "--set=heartbeat_interval=50ms",
+                "--outstanding=4",
+                "--rates=50",
+                "--distribution=zipfian",
+                "--seconds=0.2",
+                "--warm-up=0",
+                "--data=" + data,
+                "--report=" + folder.resolve("out.html"),
+                "--json=" + folder.resolve("out.json"));
 
         assertThat(bench.exit()).as(bench.out() + bench.err()).isZero();
         assertThat(bench.out())
@@ -68,13 +68,12 @@ class ServerCommandTest {
     @Test
     void runningClusterGetsAVerdictAndKeepsNothing() throws IOException {
         try (TestNodes nodes = TestNodes.replicated(folder, 1)) {
-            Cli bench =
-                    bench(
-                            "--endpoints=" + nodes.address(1),
-                            "--outstanding=1,4",
-                            "--seconds=0.2",
-                            "--within=60000",
-                            "--json=" + folder.resolve("out.json"));
+            Cli bench = bench(
+                    "--endpoints=" + nodes.address(1),
+                    "--outstanding=1,4",
+                    "--seconds=0.2",
+                    "--within=60000",
+                    "--json=" + folder.resolve("out.json"));
 
             assertThat(bench.exit()).as(bench.out() + bench.err()).isZero();
             assertThat(bench.out())
@@ -95,20 +94,16 @@ class ServerCommandTest {
 
             String address = nodes.address(1);
             assertThat(interrupted(nodes, () -> nodes.stop(1)).err())
-                    .containsPattern(
-                            "bench-\\w+ may still be there, '\\S+ kv drop-cf bench-\\w+ --endpoints "
-                                    + address
-                                    + "' removes it");
+                    .containsPattern("bench-\\w+ may still be there, '\\S+ kv drop-cf bench-\\w+ --endpoints "
+                            + address
+                            + "' removes it");
         }
     }
 
-    /**
-     * A long run that is interrupted once it has created its column family, and after a failure.
-     */
+    /** A long run that is interrupted once it has created its column family, and after a failure. */
     private static Cli interrupted(TestNodes nodes, Runnable failure) {
         String endpoints = "--endpoints=" + nodes.address(1);
-        FutureTask<Cli> run =
-                new FutureTask<>(() -> bench(endpoints, "--seconds=600", "--timeout=8"));
+        FutureTask<Cli> run = new FutureTask<>(() -> bench(endpoints, "--seconds=600", "--timeout=8"));
         Thread thread = new Thread(run, "interrupted");
         thread.start();
         TestNodes.await(() -> families(nodes).contains("bench"));
@@ -129,21 +124,19 @@ class ServerCommandTest {
             String endpoint = "localhost:" + port.getLocalPort();
             Cli bench = bench("--endpoints=" + endpoint, "--timeout=1");
             assertThat(bench.exit()).isEqualTo(6);
-            assertThat(bench.err())
-                    .contains("no server at " + endpoint + " (connection refused); is it started");
+            assertThat(bench.err()).contains("no server at " + endpoint + " (connection refused); is it started");
         }
     }
 
     @Test
     void clusterThatDoesNotKeepUpIsReportedAndKeepsNothingEither() throws IOException {
         try (TestNodes nodes = TestNodes.standalone(folder, "memory")) {
-            Cli bench =
-                    bench(
-                            "--endpoints=" + nodes.address(1),
-                            "--operations=put",
-                            "--rates=1000000",
-                            "--seconds=0.2",
-                            "--within=60000");
+            Cli bench = bench(
+                    "--endpoints=" + nodes.address(1),
+                    "--operations=put",
+                    "--rates=1000000",
+                    "--seconds=0.2",
+                    "--within=60000");
 
             assertThat(bench.exit()).as(bench.err()).isEqualTo(1);
             assertThat(bench.out())
@@ -162,9 +155,7 @@ class ServerCommandTest {
     @Test
     void wrongOptionsAreNamed() {
         assertRefused(
-                "--stores is for a cluster that this command starts",
-                "--stores=memory",
-                "--endpoints=localhost:1");
+                "--stores is for a cluster that this command starts", "--stores=memory", "--endpoints=localhost:1");
         assertRefused("name two --engines", "--engines=raft", "--endpoints=localhost:1");
         assertRefused("unknown engine 'rift'", "--engines=rift");
         assertRefused("transport 'inmemory' does not cross processes", "--transports=inmemory");

@@ -12,10 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NetworkOptionsTest {
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     --rtt=40ms|round trips of 40 ms
                     --rtt=250us|round trips of 0.25 ms
                     --rtt=2MS,0.07s|round trips of 2 ms (1-2), 70 ms (1-3), 70 ms (2-3)
@@ -38,9 +35,7 @@ class NetworkOptionsTest {
     @Test
     void refusesAVariableThatOnlyAServerReads() {
         SettingOptions.refuseVariables(Map.of("QUORATE_PLUGINS", "a.jar"));
-        assertThatThrownBy(() ->
-                        SettingOptions.refuseVariables(
-                                Map.of("QUORATE_TRANSPORT_INMEMORY_DELAY", "5ms")))
+        assertThatThrownBy(() -> SettingOptions.refuseVariables(Map.of("QUORATE_TRANSPORT_INMEMORY_DELAY", "5ms")))
                 .hasMessageStartingWith("QUORATE_TRANSPORT_INMEMORY_DELAY would have no effect");
     }
 }

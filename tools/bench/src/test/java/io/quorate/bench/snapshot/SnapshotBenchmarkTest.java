@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The short form of {@code quorate bench snapshot}; it does not check times. */
 class SnapshotBenchmarkTest {
 
-    @TempDir Path directory = Path.of("");
+    @TempDir
+    Path directory = Path.of("");
 
     @ParameterizedTest
     @ValueSource(strings = {"memory", "rocksdb"})
     void snapshotThatIsTakenDuringWritesMakesAnEmptyStoreEqual(String store) throws Exception {
         SnapshotBenchmark.Result result =
-                new SnapshotBenchmark(store, 2 << 20, Duration.ofMillis(100), line -> {})
-                        .run(directory);
+                new SnapshotBenchmark(store, 2 << 20, Duration.ofMillis(100), line -> {}).run(directory);
 
         assertThat(result.equal()).isTrue();
         assertThat(result.snapshotBytes()).isGreaterThan(2 << 20);

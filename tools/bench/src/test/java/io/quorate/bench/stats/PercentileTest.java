@@ -25,11 +25,8 @@ class PercentileTest {
 
     @Test
     void needsAValueAndAPercentage() {
-        assertThatThrownBy(() -> Percentile.of(List.of(), 50))
-                .hasMessage("0 values have no percentile 50.0");
-        assertThatThrownBy(() -> Percentile.of(List.of(1.0), 0))
-                .hasMessage("1 values have no percentile 0.0");
-        assertThatThrownBy(() -> Percentile.of(List.of(1.0), 101))
-                .hasMessage("1 values have no percentile 101.0");
+        assertThatThrownBy(() -> Percentile.of(List.of(), 50)).hasMessage("0 values have no percentile 50.0");
+        assertThatThrownBy(() -> Percentile.of(List.of(1.0), 0)).hasMessage("1 values have no percentile 0.0");
+        assertThatThrownBy(() -> Percentile.of(List.of(1.0), 101)).hasMessage("1 values have no percentile 101.0");
     }
 }

@@ -29,8 +29,7 @@ class RatioTest {
 
         assertThat(ratio.isDifferent()).isTrue();
         assertThat(ratio.verdict("raft", "paxos")).isEqualTo("raft is 1.06–1.09 × paxos");
-        assertThat(Ratio.of(right, left, 0.99).verdict("paxos", "raft"))
-                .isEqualTo("paxos is 0.91–0.94 × raft");
+        assertThat(Ratio.of(right, left, 0.99).verdict("paxos", "raft")).isEqualTo("paxos is 0.91–0.94 × raft");
     }
 
     @Test

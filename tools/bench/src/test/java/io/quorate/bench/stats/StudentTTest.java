@@ -39,9 +39,7 @@ class StudentTTest {
         assertThatThrownBy(() -> StudentT.criticalValue(1, 3))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("1.0");
-        assertThatThrownBy(() -> StudentT.criticalValue(0.9, 0))
-                .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> StudentT.criticalValue(Double.NaN, 2))
-                .isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> StudentT.criticalValue(0.9, 0)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> StudentT.criticalValue(Double.NaN, 2)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -10,9 +10,7 @@ class ChangeTest {
 
     private static final long MS = 1_000_000;
 
-    /**
-     * A change asked for at 1,000 ms, answered at 1,020, completed at 1,050, watched until 1,200.
-     */
+    /** A change asked for at 1,000 ms, answered at 1,020, completed at 1,050, watched until 1,200. */
     private static ChangeSample seen(long... acknowledgedMillis) {
         Timeline timeline = new Timeline();
         for (long at : acknowledgedMillis) {

@@ -8,10 +8,9 @@ import org.junit.jupiter.api.Test;
 class EngineComparisonTest {
 
     private static EngineComparison rates(double... rates) {
-        return EngineComparison.of(
-                        Arrays.stream(rates)
-                                .mapToObj(rate -> new StretchSample("", rate, 1, 1, 1))
-                                .toList())
+        return EngineComparison.of(Arrays.stream(rates)
+                        .mapToObj(rate -> new StretchSample("", rate, 1, 1, 1))
+                        .toList())
                 .get(0);
     }
 

@@ -21,9 +21,7 @@ class KillWindowTest {
         for (int i = 0; i < 100; i++) {
             boolean early = window.draw(random) < answer.toNanos();
             unanswered += early ? 1 : 0;
-            window =
-                    window.after(
-                            early ? ChangeSample.Phase.UNANSWERED : ChangeSample.Phase.COMPLETING);
+            window = window.after(early ? ChangeSample.Phase.UNANSWERED : ChangeSample.Phase.COMPLETING);
         }
         return unanswered;
     }

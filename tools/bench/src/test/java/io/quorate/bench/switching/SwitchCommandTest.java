@@ -20,26 +20,26 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SwitchCommandTest {
 
-    @TempDir private Path folder;
+    @TempDir
+    private Path folder;
 
     @Test
     void nothingIsLostOrDoneTwiceThoughNodesAreKilledInChanges() throws Exception {
         Path data = Files.createDirectory(folder.resolve("data"));
         Path page = folder.resolve("out.html");
-        Cli bench =
-                Cli.run(
-                        "bench",
-                        "switch",
-                        "--kill",
-                        "--kill-within=4000",
-                        "--changes=2",
-                        "--outstanding=2",
-                        "--store=memory",
-                        "--seconds=0.1",
-                        "--warm-up=0",
-                        "--dir=" + data,
-                        "--logs=" + folder,
-                        "--report=" + page);
+        Cli bench = Cli.run(
+                "bench",
+                "switch",
+                "--kill",
+                "--kill-within=4000",
+                "--changes=2",
+                "--outstanding=2",
+                "--store=memory",
+                "--seconds=0.1",
+                "--warm-up=0",
+                "--dir=" + data,
+                "--logs=" + folder,
+                "--report=" + page);
 
         assertThat(bench.exit()).as(bench.err() + bench.out()).isZero();
         assertThat(bench.out())
@@ -78,17 +78,8 @@ class SwitchCommandTest {
     private static int exit(Audit audit, boolean kill) {
         SwitchOptions options = new SwitchOptions();
         options.kill = kill;
-        SwitchReport.Run run =
-                new SwitchReport.Run(
-                        "t",
-                        new SwitchReport.Pauses(1, 1, 1),
-                        0,
-                        audit,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of());
+        SwitchReport.Run run = new SwitchReport.Run(
+                "t", new SwitchReport.Pauses(1, 1, 1), 0, audit, List.of(), List.of(), List.of(), List.of(), List.of());
         SwitchReport report = new SwitchReport(Machine.now(), options, List.of(run));
         return new SwitchReportText(report, new PrintWriter(new StringWriter())).print() ? 0 : 1;
     }

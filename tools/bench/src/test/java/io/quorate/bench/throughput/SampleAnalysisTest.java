@@ -23,30 +23,24 @@ class SampleAnalysisTest {
         sample(combination, round, perSecond, failures, Map.of());
     }
 
-    private void sample(
-            Combination combination,
-            int round,
-            double perSecond,
-            long failures,
-            Map<Cost, Double> costs) {
-        samples.add(
-                new Sample(
-                        new Sample.Case(combination, LOAD),
-                        round,
-                        1,
-                        perSecond,
-                        1,
-                        2,
-                        3,
-                        4,
-                        5,
-                        6,
-                        7,
-                        costs,
-                        0,
-                        failures,
-                        failures == 0 ? "nothing failed" : "Unknown",
-                        List.of()));
+    private void sample(Combination combination, int round, double perSecond, long failures, Map<Cost, Double> costs) {
+        samples.add(new Sample(
+                new Sample.Case(combination, LOAD),
+                round,
+                1,
+                perSecond,
+                1,
+                2,
+                3,
+                4,
+                5,
+                6,
+                7,
+                costs,
+                0,
+                failures,
+                failures == 0 ? "nothing failed" : "Unknown",
+                List.of()));
     }
 
     private Comparison comparison() {
@@ -59,11 +53,10 @@ class SampleAnalysisTest {
         sample(RAFT, 2, 100, 0, Map.of(Cost.MESSAGES, Double.NaN));
         sample(RAFT, 3, 100, 0, Map.of(Cost.MESSAGES, 6.0));
 
-        assertThat(
-                        new SampleAnalysis(samples, breakdowns, 0.99)
-                                .summary(new Sample.Case(RAFT, LOAD))
-                                .orElseThrow()
-                                .costsPerOp())
+        assertThat(new SampleAnalysis(samples, breakdowns, 0.99)
+                        .summary(new Sample.Case(RAFT, LOAD))
+                        .orElseThrow()
+                        .costsPerOp())
                 .containsEntry(Cost.MESSAGES, 5.0)
                 .containsEntry(Cost.SYNCS, Double.NaN);
     }
@@ -75,9 +68,7 @@ class SampleAnalysisTest {
             sample(MOCK, round, 1_000 - round, 0);
         }
         assertThat(comparison().verdict())
-                .isEqualTo(
-                        "128 B, 64 outstanding, throughput: raft/grpc/memory is 2.00–2.02 ×"
-                                + " mock/grpc/memory");
+                .isEqualTo("128 B, 64 outstanding, throughput: raft/grpc/memory is 2.00–2.02 ×" + " mock/grpc/memory");
     }
 
     @Test
@@ -89,10 +80,9 @@ class SampleAnalysisTest {
         assertThat(comparison().throughput()).isNull();
         assertThat(comparison().p99()).isNull();
         assertThat(comparison().verdict())
-                .isEqualTo(
-                        "128 B, 64 outstanding: NO RATIO between raft/grpc/memory and"
-                                + " mock/grpc/memory, since 396 operations of mock/grpc/memory"
-                                + " failed, in 1 of 3 starts: Unknown");
+                .isEqualTo("128 B, 64 outstanding: NO RATIO between raft/grpc/memory and"
+                        + " mock/grpc/memory, since 396 operations of mock/grpc/memory"
+                        + " failed, in 1 of 3 starts: Unknown");
     }
 
     @Test
@@ -100,8 +90,7 @@ class SampleAnalysisTest {
         sample(MOCK, 1, 1_000, 0);
         breakdowns.add(new Breakdown(RAFT, 1, "nobody leads"));
         assertThat(comparison().throughput()).isNull();
-        assertThat(comparison().verdict())
-                .contains("raft/grpc/memory broke down in round 1: nobody leads");
+        assertThat(comparison().verdict()).contains("raft/grpc/memory broke down in round 1: nobody leads");
         SampleAnalysis analysis = new SampleAnalysis(samples, breakdowns, 0.99);
         assertThat(analysis.summary(new Sample.Case(RAFT, LOAD))).isEmpty();
         assertThat(analysis.summary(new Sample.Case(MOCK, LOAD))).isPresent();

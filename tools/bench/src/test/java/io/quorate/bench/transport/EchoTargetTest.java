@@ -36,15 +36,9 @@ class EchoTargetTest {
     private final ManualLink link = new ManualLink();
 
     private Load start(int batch, int slots) throws InterruptedException {
-        ChildJvm unstarted =
-                new ChildJvm("none", List.of(), List.of(), Path.of(""), Closer.create());
-        Load load =
-                Load.closed(
-                        new EchoTarget(
-                                new TransportReport.Case("manual", new Traffic(batch, slots)),
-                                link,
-                                unstarted),
-                        slots);
+        ChildJvm unstarted = new ChildJvm("none", List.of(), List.of(), Path.of(""), Closer.create());
+        Load load = Load.closed(
+                new EchoTarget(new TransportReport.Case("manual", new Traffic(batch, slots)), link, unstarted), slots);
         Poll.until(Duration.ofSeconds(30), () -> link.sent.size() == slots, link.sent::toString);
         return load;
     }
@@ -68,7 +62,6 @@ class EchoTargetTest {
     void detectsEnvelopesThatComeBackTwice() throws InterruptedException {
         start(2, 1).close();
         link.receiver.echoed(0, 1);
-        assertThatThrownBy(() -> link.receiver.echoed(0, 2))
-                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> link.receiver.echoed(0, 2)).isInstanceOf(IllegalStateException.class);
     }
 }

@@ -15,20 +15,17 @@ class TransportBenchmarkTest {
     @Test
     void measuresEveryTransportBesideBothBareEchoes() throws Exception {
         List<String> progress = new ArrayList<>();
-        TransportOptions options =
-                Arguments.parse(
-                        new TransportOptions(),
-                        "--batch=4 --size=64 --outstanding=16 --seconds=0.05 --warm-up=0 --rounds=2");
+        TransportOptions options = Arguments.parse(
+                new TransportOptions(), "--batch=4 --size=64 --outstanding=16 --seconds=0.05 --warm-up=0 --rounds=2");
 
         TransportReport report = new TransportBenchmark(options, progress::add).run();
 
         assertThat(report.samples()).hasSize(5 * 2 * 2);
-        assertThat(report.samples())
-                .allSatisfy(sample -> {
-                    assertThat(sample.envelopesPerSecond()).isPositive();
-                    assertThat(sample.p50Micros()).isPositive();
-                    assertThat(sample.p99Micros()).isGreaterThanOrEqualTo(sample.p50Micros());
-                });
+        assertThat(report.samples()).allSatisfy(sample -> {
+            assertThat(sample.envelopesPerSecond()).isPositive();
+            assertThat(sample.p50Micros()).isPositive();
+            assertThat(sample.p99Micros()).isGreaterThanOrEqualTo(sample.p50Micros());
+        });
         assertThat(report.warmUps()).hasSize(10);
         assertThat(report.summaries())
                 .extracting(summary -> summary.measured().toString())
@@ -53,9 +50,7 @@ class TransportBenchmarkTest {
     @Test
     void acceptsValuesAtTheBounds() {
         TransportOptions options =
-                Arguments.parse(
-                        new TransportOptions(),
-                        "--batch=1,4096 --size=4 --outstanding=4096 --rounds=1000");
+                Arguments.parse(new TransportOptions(), "--batch=1,4096 --size=4 --outstanding=4096 --rounds=1000");
         options.check();
         assertThat(options.rounds).isEqualTo(1_000);
     }

@@ -31,11 +31,7 @@ import picocli.CommandLine.Spec;
         },
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:compared",
-            "1:an engine failed, or left requests waiting",
-            "2:wrong usage"
-        },
+        exitCodeList = {"0:compared", "1:an engine failed, or left requests waiting", "2:wrong usage"},
         footerHeading = "%nExamples:%n",
         footer = {
             "  quorate compare",
@@ -47,16 +43,12 @@ public final class CompareCommand implements Callable<Integer> {
 
     private static final int TIMES_MAX = 10_000;
 
-    private static final List<String> CAVEATS =
-            List.of(
-                    "Not modelled: the work of processors, beyond 50 µs for a task and 10 µs for a caller, so neither a state machine nor the capacity that they allow; the overhead of a transport; jitter and TCP's slow start. 'quorate bench' has the first two.",
-                    "Callers are at the leader, and find a new one at once. A request counts from when it was due, also during an outage.",
-                    "A difference counts if its whole interval of 99.99 % confidence, over the seeds, is more than 2 % from 1; more --times find smaller ones.");
+    private static final List<String> CAVEATS = List.of(
+            "Not modelled: the work of processors, beyond 50 µs for a task and 10 µs for a caller, so neither a state machine nor the capacity that they allow; the overhead of a transport; jitter and TCP's slow start. 'quorate bench' has the first two.",
+            "Callers are at the leader, and find a new one at once. A request counts from when it was due, also during an outage.",
+            "A difference counts if its whole interval of 99.99 % confidence, over the seeds, is more than 2 % from 1; more --times find smaller ones.");
 
-    @Option(
-            names = "--course",
-            paramLabel = "NAME",
-            description = "Only this built-in course (default: all).")
+    @Option(names = "--course", paramLabel = "NAME", description = "Only this built-in course (default: all).")
     private String only = "";
 
     @Option(
@@ -72,11 +64,15 @@ public final class CompareCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Prints the results as JSON.")
     private boolean json;
 
-    @Mixin private Entrants entrants = new Entrants();
-    @Mixin private OwnCase own = new OwnCase();
+    @Mixin
+    private Entrants entrants = new Entrants();
+
+    @Mixin
+    private OwnCase own = new OwnCase();
 
     /** Set by picocli. */
-    @Spec private CommandSpec spec = CommandSpec.create();
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() {
@@ -90,23 +86,20 @@ public final class CompareCommand implements Callable<Integer> {
         } else {
             report.print(out);
         }
-        return report.courses().stream().allMatch(course -> course.answer().problems().isEmpty())
+        return report.courses().stream()
+                        .allMatch(course -> course.answer().problems().isEmpty())
                 ? ExitCode.DONE
                 : ExitCode.FAILED;
     }
 
     private Map<String, Course> check() {
-        Checks.require(
-                times >= 1 && times <= TIMES_MAX,
-                "--times: " + times + " is not within 1 to " + TIMES_MAX);
+        Checks.require(times >= 1 && times <= TIMES_MAX, "--times: " + times + " is not within 1 to " + TIMES_MAX);
         Checks.require(
                 only.isEmpty() || !own.isGiven(),
                 "--course has a network and a load of its own; leave it out to run yours");
         Map<String, Course> courses = own.isGiven() ? own.courses() : Courses.all();
         if (!only.isEmpty()) {
-            Checks.require(
-                    courses.containsKey(only),
-                    "no course '" + only + "'; there are " + courses.keySet());
+            Checks.require(courses.containsKey(only), "no course '" + only + "'; there are " + courses.keySet());
             courses.keySet().retainAll(List.of(only));
         }
         entrants.check(courses.values());
@@ -117,13 +110,11 @@ public final class CompareCommand implements Callable<Integer> {
     private CompareReport runBuiltIn(Map<String, Course> courses, PrintWriter out) {
         List<CourseResult> results = new ArrayList<>();
         courses.forEach((name, course) -> {
-            List<Aspect> aspects =
-                    new ArrayList<>(List.of(Aspect.LATENCY, Aspect.TAIL, Aspect.BYTES));
+            List<Aspect> aspects = new ArrayList<>(List.of(Aspect.LATENCY, Aspect.TAIL, Aspect.BYTES));
             if (!course.happenings().isEmpty()) {
                 aspects.add(Aspect.PAUSE);
             }
-            CourseResult result =
-                    CourseResult.of(name, course, entrants.in(course, true), times, aspects);
+            CourseResult result = CourseResult.of(name, course, entrants.in(course, true), times, aspects);
             results.add(result);
             if (!json) {
                 if (times > 1 || !result.answer().problems().isEmpty()) {
@@ -138,24 +129,21 @@ public final class CompareCommand implements Callable<Integer> {
     private CompareReport runOwn(Map<String, Course> courses) {
         List<Entrants.Entry> entries = entrants.in(courses.values().iterator().next(), false);
         List<CourseResult> results = new ArrayList<>();
-        courses.forEach((name, course) ->
-                results.add(CourseResult.of(name, course, entries, times, aspectsOfOwn(course))));
+        courses.forEach(
+                (name, course) -> results.add(CourseResult.of(name, course, entries, times, aspectsOfOwn(course))));
         List<String> caveats = new ArrayList<>(CAVEATS);
-        caveats.add(
-                0,
-                "The capacity is what --outstanding reaches; with more in flight, it may be higher.");
+        caveats.add(0, "The capacity is what --outstanding reaches; with more in flight, it may be higher.");
         caveats.addAll(0, entrants.describeSettings(entries));
         caveats.add(0, "Modelled: " + own.network().describe() + "; node 1 leads.");
-        Answer answer =
-                Answer.of(
-                        entries.stream().map(Entrants.Entry::candidate).toList(),
-                        results.stream()
-                                .flatMap(each -> each.answer().findings().stream())
-                                .toList(),
-                        results.stream()
-                                .flatMap(each -> each.answer().problems().stream())
-                                .toList(),
-                        caveats);
+        Answer answer = Answer.of(
+                entries.stream().map(Entrants.Entry::candidate).toList(),
+                results.stream()
+                        .flatMap(each -> each.answer().findings().stream())
+                        .toList(),
+                results.stream()
+                        .flatMap(each -> each.answer().problems().stream())
+                        .toList(),
+                caveats);
         return new CompareReport(answer, results, caveats);
     }
 

@@ -17,8 +17,7 @@ record CompareReport(@Nullable Answer answer, List<CourseResult> courses, List<S
 
     /** Prints a course's table. */
     static void print(CourseResult result, PrintWriter out) {
-        Table table =
-                new Table(result.course(), "p50", "p99", "pause", "worst", "done", "bytes", "msgs");
+        Table table = new Table(result.course(), "p50", "p99", "pause", "worst", "done", "bytes", "msgs");
         for (CourseResult.Row row : result.results()) {
             table.row(
                     row.engine(),
@@ -51,8 +50,7 @@ record CompareReport(@Nullable Answer answer, List<CourseResult> courses, List<S
             AnswerText.print(answer, out);
             courses.forEach(course -> print(course, out));
         }
-        out.println(
-                "Times in ms. pause: the longest of a run, as the median of runs; worst: of all.");
+        out.println("Times in ms. pause: the longest of a run, as the median of runs; worst: of all.");
         out.println("bytes and msgs: what the nodes send for each command.");
         if (answer == null) {
             out.println();

@@ -18,8 +18,8 @@ import java.util.function.ToDoubleFunction;
 record CourseResult(String course, Answer answer, List<Row> results) {
 
     /**
-     * What a difference needs. It is so high because a report has dozens of figures, and every
-     * report has the same seeds: a user cannot expose a chance difference by running it again.
+     * What a difference needs. It is so high because a report has dozens of figures, and every report has the same
+     * seeds: a user cannot expose a chance difference by running it again.
      */
     private static final double CONFIDENCE = 0.9999;
 
@@ -83,18 +83,13 @@ record CourseResult(String course, Answer answer, List<Row> results) {
 
         /** If requests were left waiting, the pause has had no end. */
         Finding.Series series(Aspect aspect) {
-            ToDoubleFunction<Finish> figure =
-                    switch (aspect) {
-                        case LATENCY -> finish -> finish.latencyMillis(0.5);
-                        case TAIL -> finish -> finish.latencyMillis(0.99);
-                        case CAPACITY -> Finish::perSecond;
-                        case BYTES -> Finish::bytesPerCommand;
-                        case PAUSE ->
-                                finish ->
-                                        finish.doneShare() < 1
-                                                ? Double.POSITIVE_INFINITY
-                                                : finish.gapMillis(1);
-                    };
+            ToDoubleFunction<Finish> figure = switch (aspect) {
+                case LATENCY -> finish -> finish.latencyMillis(0.5);
+                case TAIL -> finish -> finish.latencyMillis(0.99);
+                case CAPACITY -> Finish::perSecond;
+                case BYTES -> Finish::bytesPerCommand;
+                case PAUSE -> finish -> finish.doneShare() < 1 ? Double.POSITIVE_INFINITY : finish.gapMillis(1);
+            };
             return new Finding.Series(
                     name(), finishes.stream().map(figure::applyAsDouble).toList());
         }
@@ -105,68 +100,45 @@ record CourseResult(String course, Answer answer, List<Row> results) {
      *
      * @param times the least number of runs
      */
-    static CourseResult of(
-            String name,
-            Course course,
-            List<Entrants.Entry> entries,
-            int times,
-            List<Aspect> aspects) {
-        List<Runs> all = entries.stream().map(entry -> new Runs(entry, new ArrayList<>())).toList();
+    static CourseResult of(String name, Course course, List<Entrants.Entry> entries, int times, List<Aspect> aspects) {
+        List<Runs> all = entries.stream()
+                .map(entry -> new Runs(entry, new ArrayList<>()))
+                .toList();
         all.forEach(runs -> runs.extendTo(times, course));
         if (hasHint(name, all, aspects)) {
             all.forEach(runs -> runs.extendTo(RUNS_AFTER_HINT, course));
         }
         List<Finding> findings = compare(name, all, aspects, CONFIDENCE);
         List<Row> rows = all.stream().map(Runs::row).toList();
-        List<String> problems =
-                rows.stream()
-                        .filter(row -> row.doneShare() < 1)
-                        .map(row ->
-                                "With "
-                                        + row.engine()
-                                        + ", requests of "
-                                        + name
-                                        + " were LEFT WAITING.")
-                        .toList();
+        List<String> problems = rows.stream()
+                .filter(row -> row.doneShare() < 1)
+                .map(row -> "With " + row.engine() + ", requests of " + name + " were LEFT WAITING.")
+                .toList();
         return new CourseResult(
                 name,
-                Answer.of(
-                        entries.stream().map(Entrants.Entry::candidate).toList(),
-                        findings,
-                        problems,
-                        List.of()),
+                Answer.of(entries.stream().map(Entrants.Entry::candidate).toList(), findings, problems, List.of()),
                 rows);
     }
 
-    /**
-     * Whether the runs suggest a difference that they do not prove. One without a ratio has no
-     * proof.
-     */
+    /** Whether the runs suggest a difference that they do not prove. One without a ratio has no proof. */
     private static boolean hasHint(String name, List<Runs> all, List<Aspect> aspects) {
         List<Finding> hinted = compare(name, all, aspects, HINT_CONFIDENCE);
         List<Finding> strict = compare(name, all, aspects, CONFIDENCE);
         for (int i = 0; i < hinted.size(); i++) {
             Finding confirmation = strict.get(i);
-            if (hinted.get(i).better() != null
-                    && (confirmation.better() == null || confirmation.ratio() == null)) {
+            if (hinted.get(i).better() != null && (confirmation.better() == null || confirmation.ratio() == null)) {
                 return true;
             }
         }
         return false;
     }
 
-    private static List<Finding> compare(
-            String name, List<Runs> all, List<Aspect> aspects, double confidence) {
+    private static List<Finding> compare(String name, List<Runs> all, List<Aspect> aspects, double confidence) {
         List<Finding> findings = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             for (Runs right : all.subList(i + 1, all.size())) {
                 for (Aspect aspect : aspects) {
-                    Finding.of(
-                                    aspect,
-                                    name,
-                                    all.get(i).series(aspect),
-                                    right.series(aspect),
-                                    confidence)
+                    Finding.of(aspect, name, all.get(i).series(aspect), right.series(aspect), confidence)
                             .ifPresent(findings::add);
                 }
             }

@@ -30,18 +30,14 @@ final class Courses {
         courses.put("replace-all", Course.of(6).voting(3).then(3_000, What.REPLACES, 0));
         Course far = Course.of(3).far(20, 1, 2, 3).then(1_000, What.DIES, 0);
         courses.put("fail-over-far", far.lasting(Duration.ofSeconds(3), Duration.ofMillis(1)));
-        courses.put(
-                "fail-over-full-window",
-                far.lasting(Duration.ofSeconds(3), Duration.ofNanos(11_000)));
+        courses.put("fail-over-full-window", far.lasting(Duration.ofSeconds(3), Duration.ofNanos(11_000)));
         courses.put(
                 "reads-without-leader",
                 Course.of(3)
                         .reading(3)
                         .lasting(Duration.ofSeconds(10), Duration.ofSeconds(10))
                         .then(3_000, What.FALLS_SILENT, 0));
-        courses.put(
-                "reads-and-writes-without-leader",
-                Course.of(3).reading(3).then(3_000, What.FALLS_SILENT, 0));
+        courses.put("reads-and-writes-without-leader", Course.of(3).reading(3).then(3_000, What.FALLS_SILENT, 0));
         return courses;
     }
 }

@@ -47,7 +47,8 @@ final class Entrants {
                     "The engines; one that is named twice is compared with itself (default: all that can be simulated).")
     private List<String> names = List.of();
 
-    @Mixin private SettingOptions settings = new SettingOptions();
+    @Mixin
+    private SettingOptions settings = new SettingOptions();
 
     /** Checks the options for these courses, before any runs. */
     void check(Collection<Course> courses) {
@@ -58,15 +59,12 @@ final class Entrants {
             settings.check(sections, courses.stream().anyMatch(course -> course.readsAt() > 0));
         }
         for (Course course : courses) {
-            Checks.require(
-                    !in(course, false).isEmpty(),
-                    "none of these engines has a contender to compare");
+            Checks.require(!in(course, false).isEmpty(), "none of these engines has a contender to compare");
         }
     }
 
     private List<SimulatedEngine> engines() {
-        Providers<SimulatedEngine> all =
-                Providers.load("simulated engine", ServiceLoader.load(SimulatedEngine.class));
+        Providers<SimulatedEngine> all = Providers.load("simulated engine", ServiceLoader.load(SimulatedEngine.class));
         return names.isEmpty() ? all.all() : names.stream().map(all::named).toList();
     }
 
@@ -109,36 +107,26 @@ final class Entrants {
     }
 
     private List<Entry> configured(
-            SimulatedEngine engine,
-            String suffix,
-            Section section,
-            Course course,
-            boolean triesQuorums) {
+            SimulatedEngine engine, String suffix, Section section, Course course, boolean triesQuorums) {
         EngineProvider provider = Providers.engines().named(engine.name());
-        List<Variant> variants =
-                new ArrayList<>(settings.variants(List.of(section), course.voters()));
+        List<Variant> variants = new ArrayList<>(settings.variants(List.of(section), course.voters()));
         if (triesQuorums
                 && provider.settings().stream().anyMatch(each -> each.key().equals(QUORUM))) {
             variants.add(
-                    new Variant(
-                            1,
-                            QUORUM + "=" + SMALL_QUORUM,
-                            Map.of(section.name() + "." + QUORUM, SMALL_QUORUM)));
+                    new Variant(1, QUORUM + "=" + SMALL_QUORUM, Map.of(section.name() + "." + QUORUM, SMALL_QUORUM)));
         }
         List<Entry> entries = new ArrayList<>();
         for (Variant variant : variants) {
             String name = variant.labelled(engine.name() + suffix);
             entries.add(entry(engine, name, section, variant, variant.readMode()));
             if (course.readsAt() > 0 && provider.capabilities().contains(Capability.QUORUM_READ)) {
-                entries.add(
-                        entry(engine, name + ", quorum reads", section, variant, ReadMode.QUORUM));
+                entries.add(entry(engine, name + ", quorum reads", section, variant, ReadMode.QUORUM));
             }
         }
         return entries;
     }
 
-    private static Entry entry(
-            SimulatedEngine engine, String name, Section section, Variant variant, ReadMode reads) {
+    private static Entry entry(SimulatedEngine engine, String name, Section section, Variant variant, ReadMode reads) {
         Map<String, String> config = new TreeMap<>(variant.settings());
         config.put("consensus.engine", engine.name());
         return new Entry(
@@ -148,20 +136,15 @@ final class Entrants {
                         section.settingsOf(variant.settings()),
                         reads),
                 new Candidate(
-                        name,
-                        ConfigLines.isFitForProduction(engine.name())
-                                ? ConfigLines.toml(config)
-                                : List.of()),
+                        name, ConfigLines.isFitForProduction(engine.name()) ? ConfigLines.toml(config) : List.of()),
                 variant);
     }
 
     /** An engine without a {@code spec} runs as its contender, unless it is to get settings. */
-    private static EngineSpec<?> specOf(
-            SimulatedEngine engine, Variant variant, EngineContext context) {
+    private static EngineSpec<?> specOf(SimulatedEngine engine, Variant variant, EngineContext context) {
         Optional<EngineSpec<?>> spec = engine.spec(context);
         if (spec.isEmpty() && !variant.settings().isEmpty()) {
-            throw new IllegalStateException(
-                    "its SimulatedEngine has no spec, so it takes no settings");
+            throw new IllegalStateException("its SimulatedEngine has no spec, so it takes no settings");
         }
         return spec.isPresent()
                 ? spec.get()
@@ -169,8 +152,7 @@ final class Entrants {
     }
 
     /** An engine without a provider, which brings its own settings. */
-    private static List<Entry> contending(
-            SimulatedEngine engine, String suffix, Course course, boolean triesQuorums) {
+    private static List<Entry> contending(SimulatedEngine engine, String suffix, Course course, boolean triesQuorums) {
         List<Contender<?>> contenders = new ArrayList<>();
         engine.contender(MAJORITY).ifPresent(contenders::add);
         if (triesQuorums) {
@@ -183,10 +165,7 @@ final class Entrants {
         }
         return contenders.stream()
                 .map(each ->
-                        new Entry(
-                                Entrant.of(each),
-                                new Candidate(each.name() + suffix, List.of()),
-                                Variant.DEFAULTS))
+                        new Entry(Entrant.of(each), new Candidate(each.name() + suffix, List.of()), Variant.DEFAULTS))
                 .toList();
     }
 }

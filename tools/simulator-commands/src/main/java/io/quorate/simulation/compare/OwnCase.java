@@ -31,28 +31,23 @@ final class OwnCase {
     /** A fail-over's commands are small, so that its pause is not that of a queue. */
     private static final int FAIL_OVER_BYTES_MAX = 128;
 
-    @Mixin private NetworkOptions links = new NetworkOptions();
+    @Mixin
+    private NetworkOptions links = new NetworkOptions();
 
     @Option(
             names = "--nodes",
             paramLabel = "N",
-            description =
-                    "Nodes of your case (default: 3, or as many as --rtt, --sites or --sync name).")
+            description = "Nodes of your case (default: 3, or as many as --rtt, --sites or --sync name).")
     private @Nullable Integer nodes;
 
-    @Option(
-            names = "--sizes",
-            split = ",",
-            paramLabel = "BYTES",
-            description = "The size of a command (default: 128).")
+    @Option(names = "--sizes", split = ",", paramLabel = "BYTES", description = "The size of a command (default: 128).")
     private @Nullable List<Integer> sizes;
 
     @Option(
             names = "--outstanding",
             split = ",",
             paramLabel = "N",
-            description =
-                    "Closed loops: commands always in flight (default: 1,64; with --rates none).")
+            description = "Closed loops: commands always in flight (default: 1,64; with --rates none).")
     private @Nullable List<Integer> outstanding;
 
     @Option(
@@ -63,11 +58,7 @@ final class OwnCase {
     private List<Integer> rates = List.of();
 
     boolean isGiven() {
-        return links.isGiven()
-                || nodes != null
-                || sizes != null
-                || outstanding != null
-                || !rates.isEmpty();
+        return links.isGiven() || nodes != null || sizes != null || outstanding != null || !rates.isEmpty();
     }
 
     private int nodes() {
@@ -90,40 +81,34 @@ final class OwnCase {
     /** A course for each load, and one for each failure of the leader, by their names. */
     Map<String, Course> courses() {
         Network network = network();
-        Course empty =
-                Course.of(nodes())
-                        .on(
-                                new Course.Links(
-                                        network.roundTrips().stream().map(OwnCase::nanos).toList(),
-                                        network.bitsPerSecond() / Byte.SIZE),
-                                nanos(network.syncs()));
+        Course empty = Course.of(nodes())
+                .on(
+                        new Course.Links(
+                                network.roundTrips().stream()
+                                        .map(OwnCase::nanos)
+                                        .toList(),
+                                network.bitsPerSecond() / Byte.SIZE),
+                        nanos(network.syncs()));
         Map<String, Course> courses = new LinkedHashMap<>();
         List<Workload> loads = loads();
         for (Workload load : loads) {
             Duration interval = Duration.ofSeconds(1).dividedBy(Math.max(1, load.perSecond()));
             courses.put(
                     load.toString(),
-                    empty.lasting(LENGTH, interval)
-                            .loaded(new Course.Load(load.size(), load.outstanding())));
+                    empty.lasting(LENGTH, interval).loaded(new Course.Load(load.size(), load.outstanding())));
         }
         if (nodes() >= LeaderFailure.NODES_MIN) {
-            Course light =
-                    empty.lasting(FAIL_OVER_LENGTH, FAIL_OVER_INTERVAL)
-                            .loaded(
-                                    new Course.Load(
-                                            Math.min(FAIL_OVER_BYTES_MAX, loads.get(0).size()), 0));
+            Course light = empty.lasting(FAIL_OVER_LENGTH, FAIL_OVER_INTERVAL)
+                    .loaded(new Course.Load(
+                            Math.min(FAIL_OVER_BYTES_MAX, loads.get(0).size()), 0));
             courses.put(LeaderFailure.PROCESS.describe(), light.then(FAILURE_MILLIS, What.DIES, 0));
-            courses.put(
-                    LeaderFailure.MACHINE.describe(),
-                    light.then(FAILURE_MILLIS, What.FALLS_SILENT, 0));
+            courses.put(LeaderFailure.MACHINE.describe(), light.then(FAILURE_MILLIS, What.FALLS_SILENT, 0));
         }
         return courses;
     }
 
     private List<Workload> loads() {
-        List<Integer> counts =
-                Objects.requireNonNullElse(
-                        outstanding, rates.isEmpty() ? List.of(1, 64) : List.of());
+        List<Integer> counts = Objects.requireNonNullElse(outstanding, rates.isEmpty() ? List.of(1, 64) : List.of());
         List<Integer> bytes = Objects.requireNonNullElse(sizes, List.of(128));
         Checks.loads(bytes, counts, rates);
         List<Workload> loads = new ArrayList<>();

@@ -57,21 +57,17 @@ final class BankLoad implements Load {
         if (number % 8 == 0) {
             history.saw(
                     "read " + number,
-                    exported.run(recorded ->
-                            balances(
-                                    recorded,
-                                    KvNow.of(client.range(accounts(), ReadMode.LINEARIZABLE)))));
+                    exported.run(
+                            recorded -> balances(recorded, KvNow.of(client.range(accounts(), ReadMode.LINEARIZABLE)))));
         } else if (number % 8 == 4) {
             history.saw(
                     "transaction " + number,
                     Clients.transact(
                             client,
                             exported,
-                            (attempt, recorded) ->
-                                    balances(recorded, KvNow.of(attempt.range(accounts())))));
+                            (attempt, recorded) -> balances(recorded, KvNow.of(attempt.range(accounts())))));
         } else {
-            Clients.transact(
-                    client, exported, (attempt, recorded) -> transfer(attempt, recorded, number));
+            Clients.transact(client, exported, (attempt, recorded) -> transfer(attempt, recorded, number));
         }
     }
 
@@ -91,21 +87,15 @@ final class BankLoad implements Load {
     }
 
     private long balance(KvTransaction attempt, Transaction recorded, int account) {
-        return Values.read(
-                recorded, key(account), KvNow.of(attempt.get(Values.FAMILY, key(account))));
+        return Values.read(recorded, key(account), KvNow.of(attempt.get(Values.FAMILY, key(account))));
     }
 
-    private void put(
-            KvTransaction attempt, Transaction recorded, int account, long balance, int number) {
-        attempt.put(
-                Values.FAMILY,
-                key(account),
-                Values.written(recorded, key(account), balance, number));
+    private void put(KvTransaction attempt, Transaction recorded, int account, long balance, int number) {
+        attempt.put(Values.FAMILY, key(account), Values.written(recorded, key(account), balance, number));
     }
 
     private RangeQuery accounts() {
-        return new RangeQuery(
-                Values.FAMILY, key(0), Optional.of(key(ACCOUNTS)), 2 * ACCOUNTS, false, false);
+        return new RangeQuery(Values.FAMILY, key(0), Optional.of(key(ACCOUNTS)), 2 * ACCOUNTS, false, false);
     }
 
     private List<Long> balances(Transaction recorded, RangeResult all) {
@@ -138,9 +128,7 @@ final class BankLoad implements Load {
             for (int account = 0; account < ACCOUNTS; account++) {
                 Bytes key = key(account);
                 KvClient client = replicas.get(replica);
-                balances.add(
-                        exported.run(
-                                recorded -> Values.read(recorded, key, Values.local(client, key))));
+                balances.add(exported.run(recorded -> Values.read(recorded, key, Values.local(client, key))));
             }
             history.saw("replica " + (replica + 1), balances);
         }

@@ -28,8 +28,7 @@ final class Clients {
     /** One operation of a workload. */
     interface Operation {
         /**
-         * Runs the operation to completion. If it throws an exception of the client, it counts as
-         * failed.
+         * Runs the operation to completion. If it throws an exception of the client, it counts as failed.
          *
          * @param number the number of the operation
          */
@@ -52,25 +51,20 @@ final class Clients {
     }
 
     /**
-     * Runs {@code ops} operations, numbered from 0. The last quarter of them waits for {@code
-     * mayFinish}; see {@link io.quorate.cli.demo.Load#run}.
+     * Runs {@code ops} operations, numbered from 0. The last quarter of them waits for {@code mayFinish}; see
+     * {@link io.quorate.cli.demo.Load#run}.
      */
-    static void run(int ops, CountDownLatch mayFinish, Tally tally, Operation operation)
-            throws InterruptedException {
+    static void run(int ops, CountDownLatch mayFinish, Tally tally, Operation operation) throws InterruptedException {
         new Clients(ops, mayFinish, tally, operation).run();
     }
 
     /** Runs a transaction, and records the steps of its last attempt. */
-    static <T> T transact(
-            KvClient client, History history, BiFunction<KvTransaction, Transaction, T> body) {
-        return history.run(recorded ->
-                client.runNow(
-                                LIMIT,
-                                attempt -> {
-                                    recorded.retry();
-                                    return body.apply(attempt, recorded);
-                                })
-                        .result());
+    static <T> T transact(KvClient client, History history, BiFunction<KvTransaction, Transaction, T> body) {
+        return history.run(recorded -> client.runNow(LIMIT, attempt -> {
+                    recorded.retry();
+                    return body.apply(attempt, recorded);
+                })
+                .result());
     }
 
     private void run() throws InterruptedException {

@@ -49,11 +49,8 @@ final class CounterLoad implements Load {
         int increment = history.increment(counter);
         long value;
         try {
-            value =
-                    Clients.transact(
-                            client,
-                            exported,
-                            (attempt, recorded) -> add(attempt, recorded, key(counter), number));
+            value = Clients.transact(
+                    client, exported, (attempt, recorded) -> add(attempt, recorded, key(counter), number));
         } catch (OutcomeUnknownException e) {
             // The increment stays pending in the history: it may have taken effect, or may do so
             // later.
@@ -68,8 +65,7 @@ final class CounterLoad implements Load {
     private void read(int counter, Function<Bytes, Optional<Bytes>> request) {
         Bytes key = key(counter);
         int read = history.read(counter);
-        history.ended(
-                read, exported.run(recorded -> Values.read(recorded, key, request.apply(key))));
+        history.ended(read, exported.run(recorded -> Values.read(recorded, key, request.apply(key))));
     }
 
     private static long add(KvTransaction attempt, Transaction recorded, Bytes key, int number) {

@@ -23,10 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 
-/**
- * Runs transactions of up to four reads and appends on four lists, and moves on to new lists
- * regularly.
- */
+/** Runs transactions of up to four reads and appends on four lists, and moves on to new lists regularly. */
 final class ListAppendLoad implements Load {
 
     private static final int LISTS = 4;
@@ -62,10 +59,7 @@ final class ListAppendLoad implements Load {
         int transaction = history.begin();
         List<Step> steps = new ArrayList<>();
         try {
-            Clients.transact(
-                    client,
-                    exported,
-                    (attempt, recorded) -> perform(attempt, recorded, number, steps));
+            Clients.transact(client, exported, (attempt, recorded) -> perform(attempt, recorded, number, steps));
         } catch (OutcomeUnknownException e) {
             history.unknown(transaction, steps);
             throw e;
@@ -87,8 +81,7 @@ final class ListAppendLoad implements Load {
             if (readsOnly || random.nextBoolean()) {
                 steps.add(new Read(list, Values.readList(recorded, key(list), value)));
             } else {
-                long appended =
-                        ((long) recorded.failedAttempts() * ops + number) * STEPS_MAX + i + 1;
+                long appended = ((long) recorded.failedAttempts() * ops + number) * STEPS_MAX + i + 1;
                 attempt.put(Values.FAMILY, key(list), Values.appended(value, appended));
                 recorded.append(key(list).toUtf8(), appended);
                 steps.add(new Append(list, appended));
@@ -100,8 +93,7 @@ final class ListAppendLoad implements Load {
     private void readOutside(int list, Function<Bytes, Optional<Bytes>> request) {
         Bytes key = key(list);
         int transaction = history.begin();
-        List<Long> seen =
-                exported.run(recorded -> Values.readList(recorded, key, request.apply(key)));
+        List<Long> seen = exported.run(recorded -> Values.readList(recorded, key, request.apply(key)));
         history.committed(transaction, List.of(new Read(list, seen)));
     }
 

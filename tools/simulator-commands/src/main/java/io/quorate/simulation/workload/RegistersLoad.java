@@ -22,10 +22,7 @@ final class RegistersLoad implements Load {
 
     private static final int REGISTERS = 4;
 
-    /**
-     * How many operations share the same registers: few, so that the linearizability check is
-     * quick.
-     */
+    /** How many operations share the same registers: few, so that the linearizability check is quick. */
     private static final int OPS_PER_REGISTERS = 160;
 
     private final int ops;
@@ -80,12 +77,8 @@ final class RegistersLoad implements Load {
             write = history.write(register, value);
         }
         try {
-            exported.run(recorded ->
-                    KvNow.of(
-                            client.put(
-                                    Values.FAMILY,
-                                    key,
-                                    Values.written(recorded, key, value, number))));
+            exported.run(
+                    recorded -> KvNow.of(client.put(Values.FAMILY, key, Values.written(recorded, key, value, number))));
         } catch (KvClientException e) {
             synchronized (history) {
                 history.refused(write);

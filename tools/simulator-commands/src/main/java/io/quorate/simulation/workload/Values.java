@@ -35,7 +35,8 @@ final class Values {
     static long read(Transaction recorded, Bytes key, Optional<Bytes> value) {
         Optional<String> text = value.map(Bytes::toUtf8);
         recorded.read(key.toUtf8(), text.orElse(null));
-        return text.map(each -> Long.parseLong(each.substring(0, each.indexOf(' ')))).orElse(0L);
+        return text.map(each -> Long.parseLong(each.substring(0, each.indexOf(' '))))
+                .orElse(0L);
     }
 
     /** Records that a number is written, and returns it as a value that no other attempt writes. */
@@ -60,8 +61,7 @@ final class Values {
 
     /** A list with one more number. */
     static Bytes appended(Optional<Bytes> list, long number) {
-        return list.map(bytes -> bytes.concat(Bytes.utf8(" " + number)))
-                .orElse(Bytes.utf8(Long.toString(number)));
+        return list.map(bytes -> bytes.concat(Bytes.utf8(" " + number))).orElse(Bytes.utf8(Long.toString(number)));
     }
 
     static Optional<Bytes> local(KvClient replica, Bytes key) {

@@ -32,14 +32,13 @@ public final class SimulatedFrontEnd {
         FrontEndLimits limits = FrontEndLimits.DEFAULT;
         this.calls = calls;
         this.loop = new SimulatedEventLoop(calls, this::deliverSoon);
-        this.connections =
-                new Connections(
-                        node,
-                        new ClientBudget(
-                                limits,
-                                new ConnectionLimit(limits.connectionsMax()),
-                                new BufferLimit(limits.bufferedBytesMax(), calls::nanoTime)),
-                        loop);
+        this.connections = new Connections(
+                node,
+                new ClientBudget(
+                        limits,
+                        new ConnectionLimit(limits.connectionsMax()),
+                        new BufferLimit(limits.bufferedBytesMax(), calls::nanoTime)),
+                loop);
     }
 
     /**
@@ -97,9 +96,7 @@ public final class SimulatedFrontEnd {
         private void deliver() {
             channel.runPendingTasks();
             Bytes written = Bytes.EMPTY;
-            for (ByteBuf sent = channel.readOutbound();
-                    sent != null;
-                    sent = channel.readOutbound()) {
+            for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
                 written = written.concat(Bytes.wrap(ByteBufUtil.getBytes(sent)));
                 sent.release();
             }

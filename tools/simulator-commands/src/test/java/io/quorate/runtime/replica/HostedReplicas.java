@@ -1,10 +1,10 @@
 package io.quorate.runtime.replica;
 
-import io.quorate.runtime.group.OpenGroup;
-import io.quorate.api.StateMachine;
-import io.quorate.api.ReplicaNode;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaNode;
+import io.quorate.api.StateMachine;
 import io.quorate.runtime.application.Callbacks;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.support.OpenParts;
 import java.lang.reflect.Proxy;
 
@@ -15,14 +15,11 @@ public final class HostedReplicas {
 
     /** As {@link ReplicaNode} does it, but with the given callbacks. The node closes the group. */
     public static Replica of(OpenGroup group, StateMachine state, Callbacks callbacks) {
-        Object withCallbacks =
-                Proxy.newProxyInstance(
-                        Replica.class.getClassLoader(),
-                        new Class<?>[] {OpenGroup.class},
-                        (proxy, method, arguments) ->
-                                method.getName().equals("startCallbacks")
-                                        ? callbacks
-                                        : method.invoke(group, arguments));
+        Object withCallbacks = Proxy.newProxyInstance(
+                Replica.class.getClassLoader(),
+                new Class<?>[] {OpenGroup.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("startCallbacks") ? callbacks : method.invoke(group, arguments));
         return new RunningReplica((OpenGroup) withCallbacks, state, new OpenParts());
     }
 }

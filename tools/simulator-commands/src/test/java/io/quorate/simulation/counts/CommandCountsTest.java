@@ -1,8 +1,8 @@
 package io.quorate.simulation.counts;
 
 import com.sun.management.ThreadMXBean;
-import io.quorate.support.Burst;
 import io.quorate.simulation.counts.CountedCluster.Caller;
+import io.quorate.support.Burst;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -18,16 +18,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Holds what a typed call costs three nodes together, with the timers and heartbeats meanwhile. The
- * counts do not depend on the speed of the machine.
+ * Holds what a typed call costs three nodes together, with the timers and heartbeats meanwhile. The counts do not
+ * depend on the speed of the machine.
  */
 class CommandCountsTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     /** The most that one call may cost, if so many are made together. */
-    private static final String LIMITS =
-            """
+    private static final String LIMITS = """
             engine groups call   at       together messages hand-overs bytes
             raft   1      submit leader   1        4.27     11.4       31700
             raft   1      submit leader   256      0.017    0.044      4910
@@ -67,37 +66,28 @@ class CommandCountsTest {
 
     private record Load(boolean submits, boolean atLeader, int together) {}
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @ParameterizedTest
     @CsvSource({"raft, 1", "raft, 100", "paxos, 1", "paxos, 100"})
     void aCallCostsNoMoreThanItsLimits(String engine, int groups) throws IOException {
-        List<String[]> rows =
-                LIMITS.lines()
-                        .map(line -> line.split(" +", -1))
-                        .filter(row -> row[0].equals(engine) && row[1].equals("" + groups))
-                        .toList();
+        List<String[]> rows = LIMITS.lines()
+                .map(line -> line.split(" +", -1))
+                .filter(row -> row[0].equals(engine) && row[1].equals("" + groups))
+                .toList();
         SoftAssertions all = new SoftAssertions();
         all.assertThat(rows).hasSize(8);
         try (CountedCluster cluster = new CountedCluster(folder, engine, groups)) {
             for (String[] row : rows) {
-                Counts counts =
-                        measure(
-                                cluster,
-                                new Load(
-                                        row[2].equals("submit"),
-                                        row[3].equals("leader"),
-                                        Integer.parseInt(row[4])));
+                Counts counts = measure(
+                        cluster, new Load(row[2].equals("submit"), row[3].equals("leader"), Integer.parseInt(row[4])));
                 String call = " for a %s at a %s, %s at a time".formatted(row[2], row[3], row[4]);
-                all.assertThat(counts.messages)
-                        .as("messages" + call)
-                        .isLessThanOrEqualTo(Double.parseDouble(row[5]));
+                all.assertThat(counts.messages).as("messages" + call).isLessThanOrEqualTo(Double.parseDouble(row[5]));
                 all.assertThat(counts.handOvers)
                         .as("hand-overs" + call)
                         .isLessThanOrEqualTo(Double.parseDouble(row[6]));
-                all.assertThat(counts.bytes)
-                        .as("bytes" + call)
-                        .isLessThanOrEqualTo(Double.parseDouble(row[7]));
+                all.assertThat(counts.bytes).as("bytes" + call).isLessThanOrEqualTo(Double.parseDouble(row[7]));
             }
         }
         all.assertAll();
@@ -124,14 +114,11 @@ class CommandCountsTest {
         List<CompletableFuture<Long>> results = new ArrayList<>(load.together);
         for (int round = 0; round < rounds; round++) {
             int first = round * load.together;
-            Runnable calls =
-                    () -> {
-                        for (int i = first; i < first + load.together; i++) {
-                            results.add(
-                                    call(callers.get(i % callers.size()), load)
-                                            .toCompletableFuture());
-                        }
-                    };
+            Runnable calls = () -> {
+                for (int i = first; i < first + load.together; i++) {
+                    results.add(call(callers.get(i % callers.size()), load).toCompletableFuture());
+                }
+            };
             if (load.together == 1) {
                 calls.run();
             } else {

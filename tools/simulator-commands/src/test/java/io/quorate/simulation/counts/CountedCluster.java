@@ -1,11 +1,9 @@
 package io.quorate.simulation.counts;
 
-import io.quorate.runtime.node.NodePlan;
 import io.quorate.api.ClusterId;
 import io.quorate.api.Codec;
 import io.quorate.api.EngineLimits;
 import io.quorate.api.EngineProvider;
-import io.quorate.runtime.replica.HostedReplicas;
 import io.quorate.api.Member;
 import io.quorate.api.NodeLimits;
 import io.quorate.api.Replica;
@@ -15,13 +13,15 @@ import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
 import io.quorate.api.TypedReplica;
 import io.quorate.api.TypedStateMachine;
-import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.application.CallbackThreads;
+import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.NodeBudget;
 import io.quorate.runtime.host.thread.CallbackPool;
 import io.quorate.runtime.host.thread.SerialLane;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NodeEnvironment;
+import io.quorate.runtime.node.NodePlan;
+import io.quorate.runtime.replica.HostedReplicas;
 import io.quorate.runtime.storage.FileDisk;
 import io.quorate.runtime.storage.RepairableStorage;
 import io.quorate.runtime.storage.SharedStorage;
@@ -45,10 +45,9 @@ final class CountedCluster implements AutoCloseable {
 
     private static final ClusterId CLUSTER = new ClusterId("counted");
     private static final List<Member> NODES = Member.voters("n1:1", "n2:1", "n3:1");
-    private static final List<EngineProvider> ENGINES =
-            ServiceLoader.load(EngineProvider.class).stream()
-                    .map(ServiceLoader.Provider::get)
-                    .toList();
+    private static final List<EngineProvider> ENGINES = ServiceLoader.load(EngineProvider.class).stream()
+            .map(ServiceLoader.Provider::get)
+            .toList();
 
     /** One group's replica on one node. */
     record Caller(TypedReplica<Long, Long> replica, Supplier<Long> query) {
@@ -92,13 +91,10 @@ final class CountedCluster implements AutoCloseable {
         for (Member member : NODES) {
             nodes.add(start(member, Files.createDirectory(folder.resolve("node-" + member.id()))));
         }
-        List<CallbackPool> pools =
-                NODES.stream()
-                        .map(member ->
-                                new CallbackPool(
-                                        threads.newPasses(),
-                                        (delay, task) -> threads.schedule(delay.toNanos(), task)))
-                        .toList();
+        List<CallbackPool> pools = NODES.stream()
+                .map(member ->
+                        new CallbackPool(threads.newPasses(), (delay, task) -> threads.schedule(delay.toNanos(), task)))
+                .toList();
         for (int group = 0; group < groupCount; group++) {
             List<Caller> replicas = new ArrayList<>();
             for (int node = 0; node < NODES.size(); node++) {
@@ -113,62 +109,53 @@ final class CountedCluster implements AutoCloseable {
 
     private GroupNode start(Member self, Path folder) throws IOException {
         // The scrub paces itself by time, so it is no cost of the call during which it runs.
-        Settings settings =
-                Settings.of(
-                        new WalStorageProvider(),
-                        Map.of("segment_bytes", "16MiB", "scrub_share", "0"));
+        Settings settings = Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16MiB", "scrub_share", "0"));
         UUID opening = new UUID(1, self.id().value());
         Transport transport = network.connect(self.id(), BootTokens.of(opening));
-        NodeEnvironment environment =
-                new NodeEnvironment(
-                        new CountedLanes(threads),
-                        ENGINES,
-                        () -> 1_800_000_000_000L + threads.nanoTime() / 1_000_000,
-                        new Random(self.id().value())::nextLong);
-        RepairableStorage files =
-                RepairableStorage.open(
-                        FileDisk.in(folder),
-                        new StorageContext(
-                                CLUSTER, self.id(), SharedStorage.OWNER, folder, settings),
-                        new SerialLane(threads),
-                        opening,
-                        SharedStorage.formats(environment::formatOf),
-                        repaired -> {});
-        NodePlan plan =
-                new NodePlan(
-                        CLUSTER,
-                        self,
-                        NODES,
-                        folder,
-                        settings,
-                        Map.of(),
-                        (token, name) -> transport,
-                        EngineLimits.DEFAULT,
-                        SubmitLimits.DEFAULT,
-                        NodeLimits.DEFAULT,
-                        false,
-                        Set.of());
+        NodeEnvironment environment = new NodeEnvironment(
+                new CountedLanes(threads),
+                ENGINES,
+                () -> 1_800_000_000_000L + threads.nanoTime() / 1_000_000,
+                new Random(self.id().value())::nextLong);
+        RepairableStorage files = RepairableStorage.open(
+                FileDisk.in(folder),
+                new StorageContext(CLUSTER, self.id(), SharedStorage.OWNER, folder, settings),
+                new SerialLane(threads),
+                opening,
+                SharedStorage.formats(environment::formatOf),
+                repaired -> {});
+        NodePlan plan = new NodePlan(
+                CLUSTER,
+                self,
+                NODES,
+                folder,
+                settings,
+                Map.of(),
+                (token, name) -> transport,
+                EngineLimits.DEFAULT,
+                SubmitLimits.DEFAULT,
+                NodeLimits.DEFAULT,
+                false,
+                Set.of());
         return GroupNode.start(plan, environment, new SharedStorage(files), transport);
     }
 
     private static Caller add(GroupNode node, int group, String engine, CallbackPool pool) {
         Sum state = new Sum();
-        Replica replica =
-                HostedReplicas.of(
-                        node.add(group, NODES, engine, Map.of(), state),
-                        state,
-                        new CallbackThreads(new NodeBudget(Long.MAX_VALUE).requests(), pool));
+        Replica replica = HostedReplicas.of(
+                node.add(group, NODES, engine, Map.of(), state),
+                state,
+                new CallbackThreads(new NodeBudget(Long.MAX_VALUE).requests(), pool));
         return new Caller(replica.typed(state), () -> state.sum);
     }
 
     /** For each group, its leader or one of its followers. */
     List<Caller> callers(boolean leading) {
         return groups.stream()
-                .map(group ->
-                        group.stream()
-                                .filter(caller -> caller.leads() == leading)
-                                .findFirst()
-                                .orElseThrow())
+                .map(group -> group.stream()
+                        .filter(caller -> caller.leads() == leading)
+                        .findFirst()
+                        .orElseThrow())
                 .toList();
     }
 

@@ -61,9 +61,7 @@ final class CountedLanes implements LaneSource {
 
         @Override
         public void loopAfter(long delayNanos, Runnable task) {
-            threads.schedule(
-                    delayNanos,
-                    mayBlock ? () -> loop.execute(task) : () -> loop.executeHereIfIdle(task));
+            threads.schedule(delayNanos, mayBlock ? () -> loop.execute(task) : () -> loop.executeHereIfIdle(task));
         }
 
         @Override

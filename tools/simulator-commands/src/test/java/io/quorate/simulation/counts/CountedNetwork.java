@@ -1,6 +1,5 @@
 package io.quorate.simulation.counts;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Channel;
 import io.quorate.api.Envelope;
 import io.quorate.api.EnvelopeListener;
@@ -9,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
 import io.quorate.api.Transport;
 import io.quorate.api.TransportLimits;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Transports that count their envelopes. As on a socket, those that wait for one peer travel
- * together, which is one hand-over, and arrive in one {@link Burst}.
+ * Transports that count their envelopes. As on a socket, those that wait for one peer travel together, which is one
+ * hand-over, and arrive in one {@link Burst}.
  */
 final class CountedNetwork {
 
@@ -82,24 +82,8 @@ final class CountedNetwork {
         public List<PeerLink> links() {
             return endpoints.entrySet().stream()
                     .filter(entry -> !entry.getValue().equals(this))
-                    .map(entry ->
-                            new PeerLink(
-                                    entry.getKey(),
-                                    "",
-                                    true,
-                                    0,
-                                    0,
-                                    0,
-                                    0,
-                                    0,
-                                    0,
-                                    0,
-                                    0,
-                                    0,
-                                    1,
-                                    0,
-                                    Optional.empty(),
-                                    -1))
+                    .map(entry -> new PeerLink(
+                            entry.getKey(), "", true, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, Optional.empty(), -1))
                     .toList();
         }
 

@@ -1,7 +1,7 @@
 package io.quorate.simulation.counts;
 
-import io.quorate.support.Burst;
 import io.quorate.runtime.host.thread.PassQueue;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Plays all threads of some nodes on the calling one, in virtual time, and counts each task that is
- * handed to one. A task takes no time, and the tasks run in the order of their arrival.
+ * Plays all threads of some nodes on the calling one, in virtual time, and counts each task that is handed to one. A
+ * task takes no time, and the tasks run in the order of their arrival.
  */
 final class CountedThreads implements Executor {
 
@@ -33,15 +33,12 @@ final class CountedThreads implements Executor {
     }
 
     void schedule(long delayNanos, Runnable task) {
-        timers.computeIfAbsent(
-                        ((nanos + delayNanos) / SLOT_NANOS + 1) * SLOT_NANOS,
-                        slot -> new ArrayList<>())
+        timers.computeIfAbsent(((nanos + delayNanos) / SLOT_NANOS + 1) * SLOT_NANOS, slot -> new ArrayList<>())
                 .add(task);
     }
 
     PassQueue newPasses() {
-        return new PassQueue(
-                this, task -> schedule(PassQueue.WATCH_PERIOD.toNanos(), task), this::nanoTime);
+        return new PassQueue(this, task -> schedule(PassQueue.WATCH_PERIOD.toNanos(), task), this::nanoTime);
     }
 
     long nanoTime() {

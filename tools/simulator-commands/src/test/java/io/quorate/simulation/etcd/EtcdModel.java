@@ -21,10 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/**
- * etcd's keys and leases as its documentation describes them, with a copy of all keys for each
- * revision.
- */
+/** etcd's keys and leases as its documentation describes them, with a copy of all keys for each revision. */
 final class EtcdModel {
 
     static final String COMPACTED = "etcdserver: mvcc: required revision has been compacted";
@@ -43,8 +40,7 @@ final class EtcdModel {
     record Lease(long seconds, long deadlineMillis) {}
 
     /** By revision; there is no revision 0. */
-    private final List<TreeMap<Bytes, KeyValue>> states =
-            new ArrayList<>(List.of(new TreeMap<>(), new TreeMap<>()));
+    private final List<TreeMap<Bytes, KeyValue>> states = new ArrayList<>(List.of(new TreeMap<>(), new TreeMap<>()));
 
     private final List<List<Event>> history = new ArrayList<>(List.of(List.of(), List.of()));
     private final Map<Long, Lease> leases = new TreeMap<>();
@@ -78,10 +74,9 @@ final class EtcdModel {
     Object write(Request request, long nowMillis) {
         Change change = new Change(revision());
         try {
-            Object response =
-                    request instanceof Request.Operation operation
-                            ? change.run(operation)
-                            : runOther(request, change, nowMillis);
+            Object response = request instanceof Request.Operation operation
+                    ? change.run(operation)
+                    : runOther(request, change, nowMillis);
             commit(change);
             return response;
         } catch (Refusal refusal) {
@@ -144,8 +139,7 @@ final class EtcdModel {
         return span.rangeEnd().isEmpty()
                 ? key.equals(span.key())
                 : key.compareTo(span.key()) >= 0
-                        && (span.rangeEnd().toHex().equals("00")
-                                || key.compareTo(span.rangeEnd()) < 0);
+                        && (span.rangeEnd().toHex().equals("00") || key.compareTo(span.rangeEnd()) < 0);
     }
 
     private static Stream<KeyValue> select(Map<Bytes, KeyValue> keys, KeySpan span) {
@@ -158,8 +152,7 @@ final class EtcdModel {
             case KEY -> bytes.compare(one.getKey(), other.getKey());
             case VALUE -> bytes.compare(one.getValue(), other.getValue());
             case VERSION -> Long.compare(one.getVersion(), other.getVersion());
-            case CREATE_REVISION ->
-                    Long.compare(one.getCreateRevision(), other.getCreateRevision());
+            case CREATE_REVISION -> Long.compare(one.getCreateRevision(), other.getCreateRevision());
             case MOD_REVISION -> Long.compare(one.getModRevision(), other.getModRevision());
             case LEASE -> Long.compare(one.getLease(), other.getLease());
         };
@@ -200,9 +193,8 @@ final class EtcdModel {
                         .addAllPrevKvs(delete.wantsPrevious() ? doomed : List.of());
             } else if (operation instanceof Request.Txn txn) {
                 boolean succeeded = txn.conditions().stream().allMatch(this::holds);
-                List<ResponseOp> all =
-                        (succeeded ? txn.success() : txn.failure())
-                                .stream().map(this::run).toList();
+                List<ResponseOp> all = (succeeded ? txn.success() : txn.failure())
+                        .stream().map(this::run).toList();
                 response.getResponseTxnBuilder()
                         .setHeader(header())
                         .setSucceeded(succeeded)
@@ -217,48 +209,39 @@ final class EtcdModel {
                 return false;
             }
             long number = condition.number();
-            KeyValue operand =
-                    KeyValue.newBuilder()
-                            .setValue(Protos.of(condition.value()))
-                            .setVersion(number)
-                            .setCreateRevision(number)
-                            .setModRevision(number)
-                            .setLease(number)
-                            .build();
+            KeyValue operand = KeyValue.newBuilder()
+                    .setValue(Protos.of(condition.value()))
+                    .setVersion(number)
+                    .setCreateRevision(number)
+                    .setModRevision(number)
+                    .setLease(number)
+                    .build();
             return (found.isEmpty() ? Stream.of(KeyValue.getDefaultInstance()) : found.stream())
                     .map(kv -> compare(condition.target(), kv, operand))
-                    .allMatch(order ->
-                            switch (condition.relation()) {
-                                case EQUAL -> order == 0;
-                                case GREATER -> order > 0;
-                                case LESS -> order < 0;
-                                case NOT_EQUAL -> order != 0;
-                            });
+                    .allMatch(order -> switch (condition.relation()) {
+                        case EQUAL -> order == 0;
+                        case GREATER -> order > 0;
+                        case LESS -> order < 0;
+                        case NOT_EQUAL -> order != 0;
+                    });
         }
 
         RangeResponse range(Selection selection, long revision) {
             require(revision <= base, FUTURE);
             require(revision == 0 || revision >= oldest, COMPACTED);
-            List<KeyValue> all =
-                    select(revision == 0 ? keys : states.get((int) revision), selection.span())
-                            .toList();
-            Comparator<KeyValue> order =
-                    (one, other) -> compare(selection.sortTarget(), one, other);
-            List<KeyValue> matches =
-                    all.stream()
-                            .filter(kv -> selection.detail() != Selection.Detail.COUNT)
-                            .filter(kv -> isWithin(selection.mod(), kv.getModRevision()))
-                            .filter(kv -> isWithin(selection.create(), kv.getCreateRevision()))
-                            .sorted(selection.isDescending() ? order.reversed() : order)
-                            .map(kv ->
-                                    selection.detail() == Selection.Detail.KEYS
-                                            ? kv.toBuilder().clearValue().build()
-                                            : kv)
-                            .toList();
-            int size =
-                    selection.limit() == 0
-                            ? matches.size()
-                            : (int) Math.min(matches.size(), selection.limit());
+            List<KeyValue> all = select(revision == 0 ? keys : states.get((int) revision), selection.span())
+                    .toList();
+            Comparator<KeyValue> order = (one, other) -> compare(selection.sortTarget(), one, other);
+            List<KeyValue> matches = all.stream()
+                    .filter(kv -> selection.detail() != Selection.Detail.COUNT)
+                    .filter(kv -> isWithin(selection.mod(), kv.getModRevision()))
+                    .filter(kv -> isWithin(selection.create(), kv.getCreateRevision()))
+                    .sorted(selection.isDescending() ? order.reversed() : order)
+                    .map(kv -> selection.detail() == Selection.Detail.KEYS
+                            ? kv.toBuilder().clearValue().build()
+                            : kv)
+                    .toList();
+            int size = selection.limit() == 0 ? matches.size() : (int) Math.min(matches.size(), selection.limit());
             return RangeResponse.newBuilder()
                     .setHeader(header())
                     .setCount(all.size())
@@ -276,35 +259,28 @@ final class EtcdModel {
             boolean exists = keys.containsKey(put.key());
             require(put.lease() == 0 || leases.containsKey(put.lease()), NO_LEASE);
             require(exists || !(put.keepsValue() || put.keepsLease()), "etcdserver: key not found");
-            KeyValue kv =
-                    KeyValue.newBuilder()
-                            .setKey(Protos.of(put.key()))
-                            .setValue(
-                                    put.keepsValue() ? previous.getValue() : Protos.of(put.value()))
-                            .setLease(put.keepsLease() ? previous.getLease() : put.lease())
-                            .setCreateRevision(exists ? previous.getCreateRevision() : base + 1)
-                            .setModRevision(base + 1)
-                            .setVersion(previous.getVersion() + 1)
-                            .build();
+            KeyValue kv = KeyValue.newBuilder()
+                    .setKey(Protos.of(put.key()))
+                    .setValue(put.keepsValue() ? previous.getValue() : Protos.of(put.value()))
+                    .setLease(put.keepsLease() ? previous.getLease() : put.lease())
+                    .setCreateRevision(exists ? previous.getCreateRevision() : base + 1)
+                    .setModRevision(base + 1)
+                    .setVersion(previous.getVersion() + 1)
+                    .build();
             keys.put(put.key(), kv);
             Event.Builder event = Event.newBuilder().setKv(kv);
             events.add((exists ? event.setPrevKv(previous) : event).build());
             PutResponse.Builder response = PutResponse.newBuilder().setHeader(header());
-            return (exists && put.wantsPrevious() ? response.setPrevKv(previous) : response)
-                    .build();
+            return (exists && put.wantsPrevious() ? response.setPrevKv(previous) : response).build();
         }
 
         void delete(KeyValue kv) {
             keys.remove(Bytes.wrap(kv.getKey().toByteArray()));
-            events.add(
-                    Event.newBuilder()
-                            .setType(Event.EventType.DELETE)
-                            .setKv(
-                                    KeyValue.newBuilder()
-                                            .setKey(kv.getKey())
-                                            .setModRevision(base + 1))
-                            .setPrevKv(kv)
-                            .build());
+            events.add(Event.newBuilder()
+                    .setType(Event.EventType.DELETE)
+                    .setKv(KeyValue.newBuilder().setKey(kv.getKey()).setModRevision(base + 1))
+                    .setPrevKv(kv)
+                    .build());
         }
     }
 }

@@ -58,12 +58,11 @@ final class EtcdNode implements SimServer.Instance {
         engine = started;
         SimulatedServer server = new SimulatedServer(host, engine, state);
         HostScheduler loop = server.scheduler();
-        store =
-                EtcdStore.start(
-                        server,
-                        new BufferLimit(BUFFER_BYTES, loop::nanoTime),
-                        new StoreSettings(Duration.ZERO, 0, Duration.ofMillis(300)),
-                        new StoreLoops(loop, loop, loop, () -> {}));
+        store = EtcdStore.start(
+                server,
+                new BufferLimit(BUFFER_BYTES, loop::nanoTime),
+                new StoreSettings(Duration.ZERO, 0, Duration.ofMillis(300)),
+                new StoreLoops(loop, loop, loop, () -> {}));
         loop.every(TICK_MILLIS, this::tick);
         readSoon();
     }
@@ -78,9 +77,7 @@ final class EtcdNode implements SimServer.Instance {
     private void tick() {
         world.watchClients.forEach(client -> client.tick(this));
         if (!host.haveFaultsStopped()) {
-            for (int i = random.chance(0.3) ? random.below(4) : 0;
-                    i > 0 && calls < CALLS_MAX;
-                    i--) {
+            for (int i = random.chance(0.3) ? random.below(4) : 0; i > 0 && calls < CALLS_MAX; i--) {
                 Request request = world.requests.next();
                 if (request instanceof Request.Range range && random.chance(0.3)) {
                     readSerializably(range);
@@ -97,21 +94,16 @@ final class EtcdNode implements SimServer.Instance {
 
     /** Often reads at the revision that another node has just returned, as Go's STM does. */
     private void readSerializably(Request.Range range) {
-        call(
-                random.chance(0.4)
-                        ? new Request.Range(range.selection(), world.acknowledged())
-                        : range,
-                true);
+        call(random.chance(0.4) ? new Request.Range(range.selection(), world.acknowledged()) : range, true);
     }
 
     private void call(Request request, boolean isSerializable) {
         calls++;
-        world.call(this, request, isSerializable)
-                .whenComplete((nothing, failure) -> {
-                    calls--;
-                    if (!request.isReadOnly() && !host.isDead() && random.chance(0.3)) {
-                        world.nodes().forEach(EtcdNode::readSoon);
-                    }
-                });
+        world.call(this, request, isSerializable).whenComplete((nothing, failure) -> {
+            calls--;
+            if (!request.isReadOnly() && !host.isDead() && random.chance(0.3)) {
+                world.nodes().forEach(EtcdNode::readSoon);
+            }
+        });
     }
 }

@@ -46,8 +46,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Clients of etcd's API at every node of a world. The model follows the decided commands; every
- * response, every watch and the stored history must agree with it.
+ * Clients of etcd's API at every node of a world. The model follows the decided commands; every response, every watch
+ * and the stored history must agree with it.
  */
 final class EtcdWorld implements SimServer {
 
@@ -99,9 +99,7 @@ final class EtcdWorld implements SimServer {
 
     VersionedStore newStore() {
         return new VersionedStore(
-                SimulatedServer.emptyStore(),
-                new KeptWindow(20, 1 << 16),
-                Programs.of(new EtcdProgram(scale)));
+                SimulatedServer.emptyStore(), new KeptWindow(20, 1 << 16), Programs.of(new EtcdProgram(scale)));
     }
 
     /** The last boot of each node. */
@@ -128,10 +126,7 @@ final class EtcdWorld implements SimServer {
     @Override
     public Bytes command(SimRandom random, long nowMillis) {
         return KvCommandCodec.encode(
-                new KvCommand(
-                        new KvCommand.Tick(),
-                        Optional.empty(),
-                        HostScheduler.START_MILLIS + nowMillis));
+                new KvCommand(new KvCommand.Tick(), Optional.empty(), HostScheduler.START_MILLIS + nowMillis));
     }
 
     @Override
@@ -150,8 +145,7 @@ final class EtcdWorld implements SimServer {
             note("a merged entry");
         }
         for (DecidedCall call : calls) {
-            if (call.outcome() instanceof KvOutcome.Rejected rejected
-                    && rejected.error() instanceof KvError.Invalid) {
+            if (call.outcome() instanceof KvOutcome.Rejected rejected && rejected.error() instanceof KvError.Invalid) {
                 return Optional.of("the program has failed: " + rejected.error().message());
             }
             if (call.session().isEmpty()) {
@@ -160,10 +154,7 @@ final class EtcdWorld implements SimServer {
             SessionCall session = call.session().get();
             if (call.outcome() instanceof KvOutcome.Replied replied
                     && sessionCalls.add(List.of(session.session(), session.sequence()))) {
-                followWrites(
-                        Request.decodeAll(call.requests().orElseThrow()),
-                        Reply.decode(replied.reply()),
-                        now);
+                followWrites(Request.decodeAll(call.requests().orElseThrow()), Reply.decode(replied.reply()), now);
             }
         }
         return calls.isEmpty() ? Optional.empty() : checkHistory();
@@ -178,35 +169,27 @@ final class EtcdWorld implements SimServer {
     }
 
     private Result query(Request request) {
-        ProgramCall call =
-                new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.READ, request.encode()));
+        ProgramCall call = new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.READ, request.encode()));
         Reply reply = Reply.decode(reference.programs().query(call, KvLimits.DEFAULT, 0));
         summary = reply.summary();
         return reply.results().get(0);
     }
 
-    /**
-     * The program decides when a lease ends, so the model only checks that it was not too early.
-     */
+    /** The program decides when a lease ends, so the model only checks that it was not too early. */
     private Optional<String> followExpiry(long now) {
-        List<Long> ended =
-                model.leases().keySet().stream()
-                        .filter(id ->
-                                query(new Request.Inspect(id, Optional.empty()))
-                                        == Result.Refusal.LEASE_NOT_FOUND)
-                        .collect(Collectors.toCollection(ArrayList::new));
+        List<Long> ended = model.leases().keySet().stream()
+                .filter(id -> query(new Request.Inspect(id, Optional.empty())) == Result.Refusal.LEASE_NOT_FOUND)
+                .collect(Collectors.toCollection(ArrayList::new));
         while (!ended.isEmpty()) {
-            long owner =
-                    storedEvents(model.revision() + 1, model.revision() + 1).stream()
-                            .map(event -> event.getPrevKv().getLease())
-                            .filter(ended::contains)
-                            .findFirst()
-                            .orElse(ended.get(0));
+            long owner = storedEvents(model.revision() + 1, model.revision() + 1).stream()
+                    .map(event -> event.getPrevKv().getLease())
+                    .filter(ended::contains)
+                    .findFirst()
+                    .orElse(ended.get(0));
             EtcdModel.Lease lease = model.leases().get(owner);
             long graceEndMillis = outageEndMillis + Math.min(graceMillis, lease.seconds() * 1_000);
             if (now < Math.max(lease.deadlineMillis(), graceEndMillis)) {
-                return Optional.of(
-                        "the lease " + owner + " has expired too early, at " + now + ": " + lease);
+                return Optional.of("the lease " + owner + " has expired too early, at " + now + ": " + lease);
             }
             note("an expiry");
             ended.remove(Long.valueOf(owner));
@@ -219,8 +202,7 @@ final class EtcdWorld implements SimServer {
         List<Event> events = new ArrayList<>();
         Place next = Place.startOf(first);
         while (next.revision() <= Math.min(last, summary.revision())
-                && query(new Request.Events(KeySpan.ALL, next, true))
-                        instanceof Result.Events page) {
+                && query(new Request.Events(KeySpan.ALL, next, true)) instanceof Result.Events page) {
             page.changes().stream()
                     .filter(change -> change.entry().modRevision() <= last)
                     .map(Protos::of)
@@ -235,11 +217,7 @@ final class EtcdWorld implements SimServer {
         query(new Request.AwaitDeletion());
         long revision = summary.revision();
         if (revision != model.revision() && revision != model.revision() - 1) {
-            return Optional.of(
-                    "the store is at revision "
-                            + revision
-                            + ", and the model at "
-                            + model.revision());
+            return Optional.of("the store is at revision " + revision + ", and the model at " + model.revision());
         }
         if (summary.swept() > model.compacted()) {
             return Optional.of("the sweep has passed the compacted revision: " + summary);
@@ -261,28 +239,17 @@ final class EtcdWorld implements SimServer {
         long acknowledgedBefore = acknowledged;
         long revisionMin = isSerializable ? returnedBy(node) : acknowledged;
         return Protos.call(node.store(), request, isSerializable)
-                .handle((response, failure) ->
-                        failure == null ? response : EtcdException.of(failure))
+                .handle((response, failure) -> failure == null ? response : EtcdException.of(failure))
                 .thenAccept(answer -> {
                     if (answer instanceof EtcdException error && leavesOutcomeOpen(error)) {
                         note("an unavailable store");
                         return;
                     }
-                    Object outcome =
-                            answer instanceof EtcdException error ? error.getMessage() : answer;
+                    Object outcome = answer instanceof EtcdException error ? error.getMessage() : answer;
                     if (!(request.isReadOnly()
-                            ? isRead(
-                                    (Request.Operation) request,
-                                    outcome,
-                                    revisionMin,
-                                    acknowledgedBefore)
+                            ? isRead((Request.Operation) request, outcome, revisionMin, acknowledgedBefore)
                             : wasExecuted(request, outcome, executedBefore))) {
-                        node.host()
-                                .fail(
-                                        "the model does not explain the response to "
-                                                + request
-                                                + ": "
-                                                + outcome);
+                        node.host().fail("the model does not explain the response to " + request + ": " + outcome);
                     }
                     if (outcome instanceof ResponseOp response) {
                         long revision = Protos.headerOf(response.toBuilder()).getRevision();
@@ -292,12 +259,7 @@ final class EtcdWorld implements SimServer {
                 })
                 .whenComplete((nothing, failure) -> {
                     if (failure != null) {
-                        node.host()
-                                .fail(
-                                        "the response to "
-                                                + request
-                                                + " cannot be checked: "
-                                                + failure);
+                        node.host().fail("the response to " + request + " cannot be checked: " + failure);
                     }
                 });
     }
@@ -310,7 +272,8 @@ final class EtcdWorld implements SimServer {
     /** The highest revision that a node has returned, also before its last restart. */
     long returnedBy(EtcdNode node) {
         return Math.max(
-                node.store().header().getRevision(), returned.getOrDefault(node.host().id(), 0L));
+                node.store().header().getRevision(),
+                returned.getOrDefault(node.host().id(), 0L));
     }
 
     private static boolean leavesOutcomeOpen(EtcdException error) {
@@ -320,8 +283,7 @@ final class EtcdWorld implements SimServer {
         };
     }
 
-    private boolean isRead(
-            Request.Operation read, Object outcome, long revisionMin, long acknowledgedBefore) {
+    private boolean isRead(Request.Operation read, Object outcome, long revisionMin, long acknowledgedBefore) {
         if (outcome instanceof ResponseOp response) {
             long revision = Protos.headerOf(response.toBuilder()).getRevision();
             return revision >= revisionMin
@@ -331,18 +293,15 @@ final class EtcdWorld implements SimServer {
         long asked = read instanceof Request.Range range ? range.revision() : 0;
         return outcome.equals(EtcdModel.FUTURE)
                 ? asked > Math.max(revisionMin, acknowledgedBefore)
-                : outcome.equals(EtcdModel.COMPACTED)
-                        && (asked == 0 ? revisionMin : asked) < model.compacted();
+                : outcome.equals(EtcdModel.COMPACTED) && (asked == 0 ? revisionMin : asked) < model.compacted();
     }
 
-    /**
-     * Clients may make equal requests at the same time, so each takes the first execution that
-     * fits.
-     */
+    /** Clients may make equal requests at the same time, so each takes the first execution that fits. */
     private boolean wasExecuted(Request request, Object outcome, long executedBefore) {
         List<Execution> unanswered = executions.getOrDefault(request, List.of());
         return unanswered.stream()
-                .filter(each -> each.sequence() >= executedBefore && each.outcome().equals(outcome))
+                .filter(each ->
+                        each.sequence() >= executedBefore && each.outcome().equals(outcome))
                 .findFirst()
                 .map(unanswered::remove)
                 .orElse(false);
@@ -362,16 +321,17 @@ final class EtcdWorld implements SimServer {
         }
         long bytes = storedBytes();
         if (summary.keys() != model.keys().size() || summary.bytes() != bytes) {
-            return Optional.of(
-                    "the store has "
-                            + summary
-                            + " instead of "
-                            + model.keys().size()
-                            + " keys and "
-                            + bytes
-                            + " bytes");
+            return Optional.of("the store has "
+                    + summary
+                    + " instead of "
+                    + model.keys().size()
+                    + " keys and "
+                    + bytes
+                    + " bytes");
         }
-        return watchClients.stream().flatMap(client -> client.pendingGoal().stream()).findFirst();
+        return watchClients.stream()
+                .flatMap(client -> client.pendingGoal().stream())
+                .findFirst();
     }
 
     /** The keys, and what the events of the compacted revision have deleted or replaced. */

@@ -30,14 +30,12 @@ public final class EtcdWorlds {
     }
 
     /** As {@link #simulation}, on the engines of another simulation. */
-    public static Simulation<?> on(
-            Simulation<?> engines, long seed, Set<Fault> faults, Set<String> seen) {
-        return engines.withOptions(
-                        SimOptions.DEFAULT
-                                .withNodes(3, 3)
-                                .withFaults(faults)
-                                .withTurmoil(Duration.ofSeconds(8))
-                                .withOperationsPerSecond(2))
+    public static Simulation<?> on(Simulation<?> engines, long seed, Set<Fault> faults, Set<String> seen) {
+        return engines.withOptions(SimOptions.DEFAULT
+                        .withNodes(3, 3)
+                        .withFaults(faults)
+                        .withTurmoil(Duration.ofSeconds(8))
+                        .withOperationsPerSecond(2))
                 .running(() -> new EtcdWorld(seed, seen));
     }
 

@@ -38,9 +38,7 @@ final class Protos {
         RequestOp.Builder op = RequestOp.newBuilder();
         if (operation instanceof Request.Range range) {
             op.setRequestRange(
-                    of(range.selection())
-                            .setRevision(range.revision())
-                            .setSerializable(isSerializable));
+                    of(range.selection()).setRevision(range.revision()).setSerializable(isSerializable));
         } else if (operation instanceof Request.Put put) {
             op.getRequestPutBuilder()
                     .setKey(of(put.key()))
@@ -75,10 +73,7 @@ final class Protos {
                 .setCountOnly(selection.detail() == Selection.Detail.COUNT)
                 .setKeysOnly(selection.detail() == Selection.Detail.KEYS)
                 .setSortTarget(RangeRequest.SortTarget.valueOf(nameOf(selection.sortTarget())))
-                .setSortOrder(
-                        selection.isDescending()
-                                ? RangeRequest.SortOrder.DESCEND
-                                : RangeRequest.SortOrder.NONE)
+                .setSortOrder(selection.isDescending() ? RangeRequest.SortOrder.DESCEND : RangeRequest.SortOrder.NONE)
                 .setMinModRevision(selection.mod().min())
                 .setMaxModRevision(selection.mod().max())
                 .setMinCreateRevision(selection.create().min())
@@ -86,12 +81,11 @@ final class Protos {
     }
 
     private static Compare.Builder of(Condition condition) {
-        Compare.Builder compare =
-                Compare.newBuilder()
-                        .setKey(of(condition.span().key()))
-                        .setRangeEnd(of(condition.span().rangeEnd()))
-                        .setResult(Compare.CompareResult.valueOf(condition.relation().name()))
-                        .setTarget(Compare.CompareTarget.valueOf(nameOf(condition.target())));
+        Compare.Builder compare = Compare.newBuilder()
+                .setKey(of(condition.span().key()))
+                .setRangeEnd(of(condition.span().rangeEnd()))
+                .setResult(Compare.CompareResult.valueOf(condition.relation().name()))
+                .setTarget(Compare.CompareTarget.valueOf(nameOf(condition.target())));
         return switch (condition.target()) {
             case VERSION -> compare.setVersion(condition.number());
             case CREATE_REVISION -> compare.setCreateRevision(condition.number());
@@ -116,27 +110,27 @@ final class Protos {
                     .thenApply(LeaseGrantResponse::getTTL);
         } else if (request instanceof Request.Renew renew) {
             return store.leaseKeepAlive(
-                            LeaseKeepAliveRequest.newBuilder().setID(renew.id()).build(),
-                            EtcdStore.PATIENT)
+                            LeaseKeepAliveRequest.newBuilder().setID(renew.id()).build(), EtcdStore.PATIENT)
                     .thenApply(LeaseKeepAliveResponse::getTTL);
         } else if (request instanceof Request.Revoke revoke) {
-            return store.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(revoke.id()).build(), EtcdStore.PATIENT)
+            return store.leaseRevoke(
+                            LeaseRevokeRequest.newBuilder().setID(revoke.id()).build(), EtcdStore.PATIENT)
                     .thenApply(done -> 0L);
         }
         long revision = ((Request.Compact) request).revision();
-        return store.compact(CompactionRequest.newBuilder().setRevision(revision).build(), EtcdStore.PATIENT)
+        return store.compact(
+                        CompactionRequest.newBuilder().setRevision(revision).build(), EtcdStore.PATIENT)
                 .thenApply(done -> 0L);
     }
 
     private static CompletableFuture<ResponseOp.Builder> call(EtcdStore store, RequestOp op) {
         ResponseOp.Builder response = ResponseOp.newBuilder();
         return switch (op.getRequestCase()) {
-            case REQUEST_RANGE ->
-                    store.range(op.getRequestRange()).thenApply(response::setResponseRange);
+            case REQUEST_RANGE -> store.range(op.getRequestRange()).thenApply(response::setResponseRange);
             case REQUEST_PUT -> store.put(op.getRequestPut(), EtcdStore.PATIENT).thenApply(response::setResponsePut);
             case REQUEST_DELETE_RANGE ->
-                    store.deleteRange(op.getRequestDeleteRange(), EtcdStore.PATIENT)
-                            .thenApply(response::setResponseDeleteRange);
+                store.deleteRange(op.getRequestDeleteRange(), EtcdStore.PATIENT)
+                        .thenApply(response::setResponseDeleteRange);
             default -> store.txn(op.getRequestTxn()).thenApply(response::setResponseTxn);
         };
     }
@@ -154,19 +148,15 @@ final class Protos {
             case RESPONSE_RANGE -> response.getResponseRangeBuilder().getHeaderBuilder();
             case RESPONSE_PUT -> response.getResponsePutBuilder().getHeaderBuilder();
             case RESPONSE_DELETE_RANGE ->
-                    response.getResponseDeleteRangeBuilder().getHeaderBuilder();
+                response.getResponseDeleteRangeBuilder().getHeaderBuilder();
             default -> response.getResponseTxnBuilder().getHeaderBuilder();
         };
     }
 
     static Event of(Result.Change change) {
-        Event.Builder event =
-                Event.newBuilder()
-                        .setType(
-                                change.entry().isDeletion()
-                                        ? Event.EventType.DELETE
-                                        : Event.EventType.PUT)
-                        .setKv(of(change.entry()));
+        Event.Builder event = Event.newBuilder()
+                .setType(change.entry().isDeletion() ? Event.EventType.DELETE : Event.EventType.PUT)
+                .setKv(of(change.entry()));
         change.previous().ifPresent(previous -> event.setPrevKv(of(previous)));
         return event.build();
     }

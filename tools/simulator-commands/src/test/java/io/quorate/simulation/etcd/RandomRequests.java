@@ -60,17 +60,14 @@ record RandomRequests(SimRandom random, EtcdModel model) {
     }
 
     private Bytes value() {
-        return Bytes.utf8(
-                Integer.toString(random.below(4))
-                        .repeat(random.chance(0.8) ? random.below(2) : 200));
+        return Bytes.utf8(Integer.toString(random.below(4)).repeat(random.chance(0.8) ? random.below(2) : 200));
     }
 
     private Request.Put put(Bytes key) {
         boolean keepsValue = random.chance(0.03);
         boolean keepsLease = random.chance(0.03);
         long lease = lease();
-        boolean hasLease =
-                !keepsLease && random.chance(model.leases().containsKey(lease) ? 0.6 : 0.03);
+        boolean hasLease = !keepsLease && random.chance(model.leases().containsKey(lease) ? 0.6 : 0.03);
         return new Request.Put(
                 key,
                 keepsValue ? Bytes.EMPTY : value(),
@@ -88,13 +85,12 @@ record RandomRequests(SimRandom random, EtcdModel model) {
                         oneOf(List.of(Selection.Detail.values())),
                         random.below(4),
                         isSorted
-                                ? oneOf(
-                                        List.of(
-                                                Target.KEY,
-                                                Target.VERSION,
-                                                Target.CREATE_REVISION,
-                                                Target.MOD_REVISION,
-                                                Target.VALUE))
+                                ? oneOf(List.of(
+                                        Target.KEY,
+                                        Target.VERSION,
+                                        Target.CREATE_REVISION,
+                                        Target.MOD_REVISION,
+                                        Target.VALUE))
                                 : Target.KEY,
                         isSorted && random.chance(0.5),
                         bounds(),
@@ -103,8 +99,7 @@ record RandomRequests(SimRandom random, EtcdModel model) {
     }
 
     private Selection.Bounds bounds() {
-        return new Selection.Bounds(
-                random.chance(0.1) ? revision() : 0, random.chance(0.1) ? revision() : 0);
+        return new Selection.Bounds(random.chance(0.1) ? revision() : 0, random.chance(0.1) ? revision() : 0);
     }
 
     private <T> T oneOf(List<T> choices) {
@@ -128,9 +123,7 @@ record RandomRequests(SimRandom random, EtcdModel model) {
             if (kind == 0) {
                 operations.add(txn(next, used, writes));
             } else if (kind == 1 && writes) {
-                operations.add(
-                        new Request.Delete(
-                                new KeySpan(key(next), key(next + used)), random.chance(0.5)));
+                operations.add(new Request.Delete(new KeySpan(key(next), key(next + used)), random.chance(0.5)));
             } else {
                 operations.add(kind < 8 && writes ? put(key(next)) : present(range()));
             }
@@ -146,21 +139,11 @@ record RandomRequests(SimRandom random, EtcdModel model) {
 
     private Condition condition() {
         Target target =
-                oneOf(
-                        List.of(
-                                Target.VERSION,
-                                Target.CREATE_REVISION,
-                                Target.MOD_REVISION,
-                                Target.VALUE,
-                                Target.LEASE));
+                oneOf(List.of(Target.VERSION, Target.CREATE_REVISION, Target.MOD_REVISION, Target.VALUE, Target.LEASE));
         Condition.Relation relation = oneOf(List.of(Condition.Relation.values()));
         return target == Target.VALUE
                 ? new Condition(span(), target, relation, 0, value())
                 : new Condition(
-                        span(),
-                        target,
-                        relation,
-                        random.chance(0.5) ? random.below(3) : revision(),
-                        Bytes.EMPTY);
+                        span(), target, relation, random.chance(0.5) ? random.below(3) : revision(), Bytes.EMPTY);
     }
 }

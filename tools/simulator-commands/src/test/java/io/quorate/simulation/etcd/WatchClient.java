@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A client with one stream of watches. It sometimes stalls, moves to another node, and resumes
- * there after the last revision that it has seen. Its events must equal the model's history.
+ * A client with one stream of watches. It sometimes stalls, moves to another node, and resumes there after the last
+ * revision that it has seen. Its events must equal the model's history.
  */
 final class WatchClient {
 
@@ -57,9 +57,7 @@ final class WatchClient {
     /** Each node calls this regularly. */
     void tick(EtcdNode node) {
         boolean isCalm = node.host().haveFaultsStopped();
-        if (connection == null
-                || connection.node.host().isDead()
-                || (!isCalm && random.chance(0.002))) {
+        if (connection == null || connection.node.host().isDead() || (!isCalm && random.chance(0.002))) {
             connect(node);
         }
         if (!connection.node.equals(node)) {
@@ -70,10 +68,9 @@ final class WatchClient {
             connection.stream.onReady();
         }
         if (random.chance(0.1)) {
-            connection.stream.request(
-                    WatchRequest.newBuilder()
-                            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                            .build());
+            connection.stream.request(WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build());
         }
         if (!isCalm && random.chance(watches.size() < WATCHES_MAX ? 0.1 : 0.01)) {
             replaceWatch();
@@ -92,19 +89,17 @@ final class WatchClient {
         if (watches.size() == WATCHES_MAX) {
             long oldest = watches.keySet().iterator().next();
             watches.remove(oldest);
-            connection.stream.request(
-                    WatchRequest.newBuilder()
-                            .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(oldest))
-                            .build());
+            connection.stream.request(WatchRequest.newBuilder()
+                    .setCancelRequest(WatchCancelRequest.newBuilder().setWatchId(oldest))
+                    .build());
         }
         KeySpan span = world.requests.span();
-        WatchCreateRequest.Builder request =
-                WatchCreateRequest.newBuilder()
-                        .setWatchId(++ids)
-                        .setKey(Protos.of(span.key()))
-                        .setRangeEnd(Protos.of(span.rangeEnd()))
-                        .setPrevKv(random.chance(0.5))
-                        .setProgressNotify(random.chance(0.5));
+        WatchCreateRequest.Builder request = WatchCreateRequest.newBuilder()
+                .setWatchId(++ids)
+                .setKey(Protos.of(span.key()))
+                .setRangeEnd(Protos.of(span.rangeEnd()))
+                .setPrevKv(random.chance(0.5))
+                .setProgressNotify(random.chance(0.5));
         if (random.chance(0.2)) {
             request.addFiltersValue(random.below(2));
         }
@@ -116,27 +111,26 @@ final class WatchClient {
     private void create(Watch watch) {
         watch.isCreated = false;
         watch.returned = world.returnedBy(connection.node);
-        connection.stream.request(
-                WatchRequest.newBuilder()
-                        .setCreateRequest(watch.request.setStartRevision(watch.next))
-                        .build());
+        connection.stream.request(WatchRequest.newBuilder()
+                .setCreateRequest(watch.request.setStartRevision(watch.next))
+                .build());
     }
 
     private List<Event> expected(Watch watch, long lastRevision) {
         return world.model.events(watch.next, lastRevision).stream()
                 .filter(event -> EtcdModel.isIn(watch.span, event.getKv().getKey()))
                 // The number of a filter is that of the type which it removes.
-                .filter(event ->
-                        !watch.request.getFiltersValueList().contains(event.getTypeValue()))
-                .map(event ->
-                        watch.request.getPrevKv() ? event : event.toBuilder().clearPrevKv().build())
+                .filter(event -> !watch.request.getFiltersValueList().contains(event.getTypeValue()))
+                .map(event -> watch.request.getPrevKv()
+                        ? event
+                        : event.toBuilder().clearPrevKv().build())
                 .toList();
     }
 
     Optional<String> pendingGoal() {
         return watches.values().stream()
-                .filter(watch ->
-                        !watch.isCreated || !expected(watch, world.model.revision()).isEmpty())
+                .filter(watch -> !watch.isCreated
+                        || !expected(watch, world.model.revision()).isEmpty())
                 .map(watch -> "a watch has not got its events from revision " + watch.next + " on")
                 .findFirst();
     }
@@ -178,9 +172,7 @@ final class WatchClient {
             require(revision <= world.model.revision(), "a header is in the future", response);
             if (response.getWatchId() == -1) {
                 require(!response.getCanceled(), "a watch was refused", response);
-                watches.values().stream()
-                        .filter(each -> each.isCreated)
-                        .forEach(each -> advance(each, response));
+                watches.values().stream().filter(each -> each.isCreated).forEach(each -> advance(each, response));
                 world.note("progress of a stream");
             } else if (watch != null) {
                 receive(watch, response);
@@ -189,10 +181,7 @@ final class WatchClient {
 
         private void receive(Watch watch, WatchResponse response) {
             long revision = response.getHeader().getRevision();
-            require(
-                    response.getCreated() != watch.isCreated,
-                    "a watch must be created first, and once",
-                    response);
+            require(response.getCreated() != watch.isCreated, "a watch must be created first, and once", response);
             if (response.getCreated()) {
                 require(
                         revision >= watch.returned,
@@ -216,10 +205,7 @@ final class WatchClient {
         /** Each response promises all events up to its revision. */
         private void advance(Watch watch, WatchResponse response) {
             long revision = response.getHeader().getRevision();
-            require(
-                    revision >= watch.next - 1,
-                    "a watch goes back from revision " + watch.next,
-                    response);
+            require(revision >= watch.next - 1, "a watch goes back from revision " + watch.next, response);
             List<Event> expected = expected(watch, revision);
             require(
                     response.getEventsList().equals(expected),

@@ -19,9 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's code in one process, whose steps fail where the world wants them to. A step
- * makes two changes: it marks the data as half changed, and then stores the next state's number,
- * which is also its result.
+ * The application's code in one process, whose steps fail where the world wants them to. A step makes two changes: it
+ * marks the data as half changed, and then stores the next state's number, which is also its result.
  */
 final class Application {
 
@@ -31,7 +30,8 @@ final class Application {
         boolean isHalfChanged;
 
         /** What a database has met during the command. */
-        @Nullable Throwable failure;
+        @Nullable
+        Throwable failure;
 
         Data(long state, boolean isHalfChanged) {
             this.state = state;
@@ -108,8 +108,7 @@ final class Application {
         throwIfFailing(step, Stage.START);
         data.isHalfChanged = true;
         if (step.timer != null) {
-            context.get()
-                    .setTimer(Long.toString(step.timer.number), Duration.ofMillis(number % 4 * 40));
+            context.get().setTimer(Long.toString(step.timer.number), Duration.ofMillis(number % 4 * 40));
         }
         throwIfFailing(step, Stage.HALFWAY);
         if (fails(step, Stage.STORE)) {
@@ -146,9 +145,9 @@ final class Application {
             case 0 -> throw new StackOverflowError(message);
             case 1 -> throw new OutOfMemoryError(message);
             default ->
-                    throw stage == Stage.DECODE
-                            ? new IllegalArgumentException(message)
-                            : new UncheckedIOException(message, new IOException(message));
+                throw stage == Stage.DECODE
+                        ? new IllegalArgumentException(message)
+                        : new UncheckedIOException(message, new IOException(message));
         }
     }
 
@@ -172,8 +171,7 @@ final class Application {
         @Override
         public Bytes encode(Long result) {
             if (result < 0) {
-                throw new StackOverflowError(
-                        History.messageOf(world.history.step(-1 - result), node));
+                throw new StackOverflowError(History.messageOf(world.history.step(-1 - result), node));
             }
             return LONG.encode(result);
         }
@@ -217,8 +215,7 @@ final class Application {
         }
     }
 
-    private final class OnDisk extends TransactionalStateMachine<Long, Long, Data>
-            implements FeedSource {
+    private final class OnDisk extends TransactionalStateMachine<Long, Long, Data> implements FeedSource {
 
         OnDisk(TransactionalStore<Data> store) {
             super(store, commands, results);

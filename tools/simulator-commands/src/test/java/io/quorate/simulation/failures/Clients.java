@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The callers of a world. They read and submit at any node, and some of their commands and timers
- * fail. A command with a key is repeated until it has an answer, and sometimes afterwards.
+ * The callers of a world. They read and submit at any node, and some of their commands and timers fail. A command with
+ * a key is repeated until it has an answer, and sometimes afterwards.
  */
 final class Clients {
 
@@ -91,10 +91,7 @@ final class Clients {
     }
 
     private Step newStep(boolean isTimer) {
-        List<Stage> stages =
-                isTimer
-                        ? List.of(Stage.START, Stage.HALFWAY, Stage.STORE)
-                        : List.of(Stage.values());
+        List<Stage> stages = isTimer ? List.of(Stage.START, Stage.HALFWAY, Stage.STORE) : List.of(Stage.values());
         Stage stage = stages.get(random.below(stages.size()));
         boolean lacksStore = stage == Stage.STORE && world.kind != FailureWorld.Kind.ON_DISK;
         Step step = history.newStep(isTimer, lacksStore ? Stage.HALFWAY : stage);
@@ -110,13 +107,12 @@ final class Clients {
         Node one = nodes.get(random.below(nodes.size()));
         int reach = random.below(10);
         for (Node node : nodes) {
-            boolean fails =
-                    switch (reach) {
-                        case 0 -> node.equals(one);
-                        case 1 -> random.chance(0.5);
-                        case 2, 3 -> !node.equals(one);
-                        default -> true;
-                    };
+            boolean fails = switch (reach) {
+                case 0 -> node.equals(one);
+                case 1 -> random.chance(0.5);
+                case 2, 3 -> !node.equals(one);
+                default -> true;
+            };
             if (fails) {
                 step.failing.add(node.id());
             }
@@ -140,41 +136,30 @@ final class Clients {
         process.node().log("submits " + step + ", failing at " + step.failing);
         Bytes command = Codec.LONG.encode(step.number);
         process.application.isSubmitting = true;
-        CompletionStage<Bytes> result =
-                key == null
-                        ? process.replica().submit(command)
-                        : process.replica().submit(key, command);
+        CompletionStage<Bytes> result = key == null
+                ? process.replica().submit(command)
+                : process.replica().submit(key, command);
         process.application.isSubmitting = false;
-        onEnd(
-                process,
-                result,
-                value -> onResult(process, step, value),
-                error -> onFailure(step, key != null, error));
+        onEnd(process, result, value -> onResult(process, step, value), error -> onFailure(step, key != null, error));
     }
 
     private <T> void onEnd(
-            NodeProcess process,
-            CompletionStage<T> request,
-            Consumer<T> onValue,
-            Consumer<ConsensusError> onError) {
-        request.whenComplete((value, failure) ->
-                process.run(() -> {
-                    if (failure == null) {
-                        onValue.accept(value);
-                    } else if (FutureFailure.of(failure) instanceof ConsensusException known) {
-                        onError.accept(known.error());
-                    } else if (process.replica().failure().isEmpty()) {
-                        world.fleet.fail(
-                                "a request at node " + process.id() + " ends with " + failure);
-                    }
-                }));
+            NodeProcess process, CompletionStage<T> request, Consumer<T> onValue, Consumer<ConsensusError> onError) {
+        request.whenComplete((value, failure) -> process.run(() -> {
+            if (failure == null) {
+                onValue.accept(value);
+            } else if (FutureFailure.of(failure) instanceof ConsensusException known) {
+                onError.accept(known.error());
+            } else if (process.replica().failure().isEmpty()) {
+                world.fleet.fail("a request at node " + process.id() + " ends with " + failure);
+            }
+        }));
     }
 
     private void onResult(NodeProcess process, Step step, Bytes result) {
         open.remove(step);
         try {
-            history.onResult(
-                    step, history.state(process.application.machine().decodeResult(result)));
+            history.onResult(step, history.state(process.application.machine().decodeResult(result)));
         } catch (CommandFailedException e) {
             history.onFailedResult(step, e.type() + ": " + e.getMessage());
         }
@@ -184,9 +169,7 @@ final class Clients {
         if (hasKey) {
             open.replace(step, world.fleet.now() + REPEAT_NANOS / 10);
         } else {
-            step.isRefused =
-                    error instanceof ConsensusError.Overloaded
-                            || error instanceof ConsensusError.Invalid;
+            step.isRefused = error instanceof ConsensusError.Overloaded || error instanceof ConsensusError.Invalid;
         }
         if (error instanceof ConsensusError.Overloaded overloaded) {
             world.note("overloaded: " + overloaded.resource());

@@ -24,9 +24,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * A world in which commands and timers fail: at all members of a group, at some, or at one. Three
- * nodes found the group, and two more may join it. {@link History} has the rules of safety. After
- * the faults, the group must answer all callers, and its members must end equal.
+ * A world in which commands and timers fail: at all members of a group, at some, or at one. Three nodes found the
+ * group, and two more may join it. {@link History} has the rules of safety. After the faults, the group must answer all
+ * callers, and its members must end equal.
  */
 public final class FailureWorld {
 
@@ -44,16 +44,10 @@ public final class FailureWorld {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     /** Peers cannot tell what a member has applied once it has lost its folder. */
-    private static final SimOptions OPTIONS =
-            SimOptions.DEFAULT
-                    .withNodes(NODES, NODES)
-                    .withFaults(
-                            EnumSet.complementOf(
-                                    EnumSet.of(
-                                            Fault.BIT_ROT,
-                                            Fault.AMNESIA,
-                                            Fault.DISGUISE,
-                                            Fault.SLOW_DISK)));
+    private static final SimOptions OPTIONS = SimOptions.DEFAULT
+            .withNodes(NODES, NODES)
+            .withFaults(
+                    EnumSet.complementOf(EnumSet.of(Fault.BIT_ROT, Fault.AMNESIA, Fault.DISGUISE, Fault.SLOW_DISK)));
 
     /** How many positions a log may have beyond those that are known to be decided. */
     private static final int UNDECIDED_MAX = 64;
@@ -77,9 +71,7 @@ public final class FailureWorld {
     private final Set<String> cases = new TreeSet<>();
     private long decided;
 
-    /**
-     * @param traceLines how many lines of the trace to keep, the newest ones
-     */
+    /** @param traceLines how many lines of the trace to keep, the newest ones */
     public FailureWorld(long seed, int traceLines) {
         this.fleet = new Fleet(OPTIONS, seed, traceLines);
         this.random = fleet.random("world");
@@ -135,7 +127,8 @@ public final class FailureWorld {
     public SimReport run() {
         fleet.start(nodes);
         for (Node node : members) {
-            node.listed = members.stream().map(each -> each.as(Member.Role.VOTER)).toList();
+            node.listed =
+                    members.stream().map(each -> each.as(Member.Role.VOTER)).toList();
             node.start();
         }
         fleet.runUntil(() -> watch() && decided > 0, TURMOIL);
@@ -156,8 +149,7 @@ public final class FailureWorld {
 
     private void await(String goal, BooleanSupplier isReached) {
         if (!actUntil(isReached, LIMIT) && !fleet.isBroken()) {
-            String replicas =
-                    running().stream().map(NodeProcess::explain).collect(Collectors.joining("; "));
+            String replicas = running().stream().map(NodeProcess::explain).collect(Collectors.joining("; "));
             fleet.fail("the world waits in vain until " + goal + ": " + replicas);
         }
     }
@@ -193,14 +185,17 @@ public final class FailureWorld {
     private boolean isQuiet() {
         return clients.areAnswered()
                 && operator.isDone()
-                && members.stream().allMatch(node -> !node.isWanted() || node.running().isPresent())
+                && members.stream()
+                        .allMatch(node -> !node.isWanted() || node.running().isPresent())
                 && runningMembers().stream()
                         .allMatch(process -> process.failedCommands().pending().isEmpty());
     }
 
     private boolean haveEqualStatesWith(List<Step> steps) {
-        List<History.State> states =
-                runningMembers().stream().map(each -> each.application.state()).distinct().toList();
+        List<History.State> states = runningMembers().stream()
+                .map(each -> each.application.state())
+                .distinct()
+                .toList();
         return states.size() == 1
                 && steps.stream().allMatch(states.get(0)::has)
                 && History.hasFiredTimers(states.get(0));
@@ -211,7 +206,9 @@ public final class FailureWorld {
     }
 
     List<Node> nodesInUse() {
-        return nodes.stream().filter(node -> node.isWanted() || members.contains(node)).toList();
+        return nodes.stream()
+                .filter(node -> node.isWanted() || members.contains(node))
+                .toList();
     }
 
     List<NodeProcess> running() {

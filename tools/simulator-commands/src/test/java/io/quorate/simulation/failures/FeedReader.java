@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.Flow;
 
 /**
- * Follows the feed of one process, from a state that it has read there. The commands of the feed
- * must be those that lead from one state to the next.
+ * Follows the feed of one process, from a state that it has read there. The commands of the feed must be those that
+ * lead from one state to the next.
  */
 final class FeedReader implements Flow.Subscriber<FeedEvent<Bytes, Bytes>> {
 
@@ -31,16 +31,14 @@ final class FeedReader implements Flow.Subscriber<FeedEvent<Bytes, Bytes>> {
             return;
         }
         isFollowing = true;
-        process.replica()
-                .readAt(Position.START, process.application::query)
-                .whenComplete((state, failure) -> {
-                    if (failure == null) {
-                        reached = state.value();
-                        process.replica().feed(FeedPlace.after(state.position())).subscribe(this);
-                    } else {
-                        onError(failure);
-                    }
-                });
+        process.replica().readAt(Position.START, process.application::query).whenComplete((state, failure) -> {
+            if (failure == null) {
+                reached = state.value();
+                process.replica().feed(FeedPlace.after(state.position())).subscribe(this);
+            } else {
+                onError(failure);
+            }
+        });
     }
 
     @Override
@@ -65,13 +63,11 @@ final class FeedReader implements Flow.Subscriber<FeedEvent<Bytes, Bytes>> {
             fail("has " + step.explain());
             return;
         }
-        History.State after =
-                world.history.state(process.application.machine().decodeResult(result));
-        List<Step> applied =
-                after.steps()
-                        .limit(Math.max(0, after.depth - reached.depth))
-                        .filter(each -> !each.isTimer)
-                        .toList();
+        History.State after = world.history.state(process.application.machine().decodeResult(result));
+        List<Step> applied = after.steps()
+                .limit(Math.max(0, after.depth - reached.depth))
+                .filter(each -> !each.isTimer)
+                .toList();
         if (!applied.equals(List.of(step))) {
             fail("has " + step + " where the replica has applied " + applied);
         }

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * All states that any replica has had, as a tree whose edges are steps, and the rules for it.
  *
- * <p>The tree is one line unless the operator gives up a step: by removing all members at which it
- * has succeeded, or by overruling them. Their branch is then lost. The commands on it stay in the
- * log, so the group must still apply the later ones, though with other results.
+ * <p>The tree is one line unless the operator gives up a step: by removing all members at which it has succeeded, or by
+ * overruling them. Their branch is then lost. The commands on it stay in the log, so the group must still apply the
+ * later ones, though with other results.
  */
 final class History {
 
@@ -123,9 +123,8 @@ final class History {
         }
         for (State other : before.children) {
             if (!mayLose(step) && !mayLose(other.step)) {
-                fleet.fail(
-                        "node %s applies %s where others have applied %s"
-                                .formatted(node, step.explain(), other.step.explain()));
+                fleet.fail("node %s applies %s where others have applied %s"
+                        .formatted(node, step.explain(), other.step.explain()));
             }
         }
         State after = new State(states.size(), before, step);
@@ -146,9 +145,7 @@ final class History {
     }
 
     private static boolean skips(NodeId node, State loaded, Step step) {
-        return step.isRejected()
-                && !step.failedAt.contains(node)
-                && step.number < loaded.step.number;
+        return step.isRejected() && !step.failedAt.contains(node) && step.number < loaded.step.number;
     }
 
     void onRejected(Step step) {
@@ -171,16 +168,13 @@ final class History {
     }
 
     private boolean mayLose(Step step) {
-        return step.succeededAt.stream()
-                .allMatch(node -> removed.contains(node) || step.overruled.contains(node));
+        return step.succeededAt.stream().allMatch(node -> removed.contains(node) || step.overruled.contains(node));
     }
 
     /** Whether a node has applied what the operator has then rejected, or is no member any more. */
     boolean isLeftOut(NodeId node) {
         return removed.contains(node)
-                || steps.stream()
-                        .anyMatch(step ->
-                                step.overruled.contains(node) && step.succeededAt.contains(node));
+                || steps.stream().anyMatch(step -> step.overruled.contains(node) && step.succeededAt.contains(node));
     }
 
     // ---- what callers see ----
@@ -239,9 +233,8 @@ final class History {
             if (!isKept) {
                 cases.accept("a caller has seen what the operator gave up");
             } else if (state.depth < seenDepth[sighting.floor]) {
-                fleet.fail(
-                        "%s has %d steps, but a caller had seen %d before"
-                                .formatted(sighting.what, state.depth, seenDepth[sighting.floor]));
+                fleet.fail("%s has %d steps, but a caller had seen %d before"
+                        .formatted(sighting.what, state.depth, seenDepth[sighting.floor]));
             }
             seenDepth[i + 1] = Math.max(seenDepth[i], isKept ? state.depth : 0);
         }

@@ -91,14 +91,11 @@ final class Node extends Computer {
 
     private void startSoon() {
         Fleet fleet = world.fleet;
-        fleet.after(
-                random.exponential(
-                        fleet.haveFaultsStopped() ? RESTART_NANOS : fleet.downNanos() / 2),
-                () -> {
-                    if (isWanted && process == null) {
-                        process = new NodeProcess(world, this, ++boots);
-                        process.start();
-                    }
-                });
+        fleet.after(random.exponential(fleet.haveFaultsStopped() ? RESTART_NANOS : fleet.downNanos() / 2), () -> {
+            if (isWanted && process == null) {
+                process = new NodeProcess(world, this, ++boots);
+                process.start();
+            }
+        });
     }
 }

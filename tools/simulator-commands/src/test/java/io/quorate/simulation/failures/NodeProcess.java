@@ -1,11 +1,7 @@
 package io.quorate.simulation.failures;
 
-import java.util.List;
-import io.quorate.api.Concern;
-import io.quorate.runtime.session.ReplicaSessions;
-import io.quorate.runtime.group.OpenGroup;
-import io.quorate.runtime.application.Callbacks;
 import io.quorate.api.ClusterId;
+import io.quorate.api.Concern;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -16,7 +12,6 @@ import io.quorate.api.EngineStatus;
 import io.quorate.api.FailedCommands;
 import io.quorate.api.FoundingRule;
 import io.quorate.api.GroupAdmin;
-import io.quorate.runtime.replica.HostedReplicas;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
@@ -25,19 +20,23 @@ import io.quorate.api.Storage;
 import io.quorate.api.StorageContext;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.Transport;
-import io.quorate.support.OpenParts;
+import io.quorate.runtime.application.Callbacks;
 import io.quorate.runtime.generation.Engines;
 import io.quorate.runtime.generation.StoredGroup;
 import io.quorate.runtime.group.ApplicationGroup;
 import io.quorate.runtime.group.Group;
 import io.quorate.runtime.group.GroupBuilder;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.history.GroupSettings;
 import io.quorate.runtime.history.HistoryGate;
 import io.quorate.runtime.history.HistoryStore;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.host.ReplicaEngine;
+import io.quorate.runtime.replica.HostedReplicas;
+import io.quorate.runtime.session.ReplicaSessions;
 import io.quorate.runtime.storage.WalStorage;
 import io.quorate.runtime.storage.WalStorageProvider;
+import io.quorate.support.OpenParts;
 import io.quorate.testkit.people.PeopleSimulation.Engine;
 import io.quorate.testkit.people.ProviderOnLanes;
 import io.quorate.testkit.sim.Computer;
@@ -45,6 +44,7 @@ import io.quorate.testkit.sim.ComputerProcess;
 import io.quorate.testkit.sim.CrashMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,8 +58,7 @@ final class NodeProcess extends ComputerProcess {
     private static final ClusterId CLUSTER = new ClusterId("sim");
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final EngineLimits LIMITS = new EngineLimits(4_000, 64, 1 << 20, 64, TIMEOUT);
-    private static final Settings LOG =
-            Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16384"));
+    private static final Settings LOG = Settings.of(new WalStorageProvider(), Map.of("segment_bytes", "16384"));
 
     final Application application;
 
@@ -95,44 +94,36 @@ final class NodeProcess extends ComputerProcess {
         EngineProvider first = world.engines.get(0).provider();
         Settings settings = Settings.of(first, world.settingsOf(first.name()));
         Executor diskLane = newDiskLane();
-        StoredGroup stored =
-                parts.add(
-                        StoredGroup.open(
-                                context -> WalStorage.open(node.disk(), context, diskLane, opening),
-                                new StorageContext(
-                                        CLUSTER, id(), first.name(), Path.of("sim"), LOG),
-                                0));
+        StoredGroup stored = parts.add(StoredGroup.open(
+                context -> WalStorage.open(node.disk(), context, diskLane, opening),
+                new StorageContext(CLUSTER, id(), first.name(), Path.of("sim"), LOG),
+                0));
         Storage storage = stored.storage();
         HistoryStore store =
                 HistoryStore.ofGroup(id(), storage, stored.enginesByLog().keySet(), false);
         HistoryGate.Setup setup =
-                new HistoryGate.Setup(
-                        CLUSTER, node.listed, GroupSettings.of(first, settings), FoundingRule.ALL);
+                new HistoryGate.Setup(CLUSTER, node.listed, GroupSettings.of(first, settings), FoundingRule.ALL);
         HistoryGate gate = parts.add(HistoryGate.open(setup, store, transport(), newLanes()));
-        EngineContext context =
-                new EngineContext(
-                        CLUSTER,
-                        0,
-                        0,
-                        id(),
-                        gate.initialMembers(),
-                        gate,
-                        storage,
-                        application.machine(),
-                        LIMITS,
-                        settings,
-                        random().split("core").nextLong());
-        Engines engines =
-                new Engines(world.engines.stream().map(this::onLanes).toList(), world::settingsOf);
-        ApplicationGroup built =
-                parts.add(
-                        GroupBuilder.of(context, first.name(), engines)
-                                .lanes(name -> newLanes())
-                                .forApplication(SubmitLimits.DEFAULT.withTimeout(TIMEOUT))
-                                .clock(() -> 1_700_000_000_000L + world.fleet.now() / 1_000_000)
-                                .history(store::id)
-                                .historyIds(gate::historyIds)
-                                .build());
+        EngineContext context = new EngineContext(
+                CLUSTER,
+                0,
+                0,
+                id(),
+                gate.initialMembers(),
+                gate,
+                storage,
+                application.machine(),
+                LIMITS,
+                settings,
+                random().split("core").nextLong());
+        Engines engines = new Engines(world.engines.stream().map(this::onLanes).toList(), world::settingsOf);
+        ApplicationGroup built = parts.add(GroupBuilder.of(context, first.name(), engines)
+                .lanes(name -> newLanes())
+                .forApplication(SubmitLimits.DEFAULT.withTimeout(TIMEOUT))
+                .clock(() -> 1_700_000_000_000L + world.fleet.now() / 1_000_000)
+                .history(store::id)
+                .historyIds(gate::historyIds)
+                .build());
         built.start();
         gate.guard(() -> built.group().engine().status().membership(), built.group()::stopFor);
         gate.start();
@@ -143,10 +134,7 @@ final class NodeProcess extends ComputerProcess {
         return new ProviderOnLanes(
                 engine.provider(),
                 context ->
-                        ReplicaEngine.onLanes(
-                                engine.simulated().spec(context).orElseThrow(),
-                                context,
-                                newLanes()));
+                        ReplicaEngine.onLanes(engine.simulated().spec(context).orElseThrow(), context, newLanes()));
     }
 
     /** The callbacks of a real replica do not run within its own tasks either. */

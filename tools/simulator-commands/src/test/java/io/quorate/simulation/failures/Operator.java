@@ -21,13 +21,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator of a world. It changes the members and the engine, deploys code, and starts a
- * replica that has stopped with mended code. It ends a wait only if a member stays down, or if
- * restarts leave too much doubt; the group must end all others by itself.
+ * The operator of a world. It changes the members and the engine, deploys code, and starts a replica that has stopped
+ * with mended code. It ends a wait only if a member stays down, or if restarts leave too much doubt; the group must end
+ * all others by itself.
  *
- * <p>A step may begin to succeed at a node at any time. It begins to fail there only across a clean
- * close, or when all nodes are killed at once. No group can tell a minority that has succeeded, was
- * killed and now fails from one that has never tried.
+ * <p>A step may begin to succeed at a node at any time. It begins to fail there only across a clean close, or when all
+ * nodes are killed at once. No group can tell a minority that has succeeded, was killed and now fails from one that has
+ * never tried.
  */
 final class Operator {
 
@@ -44,8 +44,7 @@ final class Operator {
     private static final long SECOND = 1_000_000_000;
 
     /** An operation that is repeated, at any member, until it has succeeded. */
-    private record Task(
-            String name, Function<GroupAdmin, CompletionStage<?>> call, Runnable whenDone) {}
+    private record Task(String name, Function<GroupAdmin, CompletionStage<?>> call, Runnable whenDone) {}
 
     private final FailureWorld world;
     private final Fleet fleet;
@@ -114,25 +113,21 @@ final class Operator {
     private void call(NodeProcess process, Task task) {
         callNanos = fleet.now() + 2 * SECOND;
         process.node().log("is asked for: " + task.name);
-        process.run(() ->
-                task.call
-                        .apply(process.admin())
-                        .whenComplete((result, failure) -> {
-                            fleet.log(task.name + " ends with " + failure);
-                            if (failure == null && tasks.remove(task)) {
-                                callNanos = 0;
-                                world.note(task.name);
-                                task.whenDone.run();
-                            }
-                        }));
+        process.run(() -> task.call.apply(process.admin()).whenComplete((result, failure) -> {
+            fleet.log(task.name + " ends with " + failure);
+            if (failure == null && tasks.remove(task)) {
+                callNanos = 0;
+                world.note(task.name);
+                task.whenDone.run();
+            }
+        }));
     }
 
     private void planChange() {
         List<Node> members = world.members;
-        Optional<Node> spare =
-                world.nodes.stream()
-                        .filter(node -> node.boots() == 0 && !members.contains(node))
-                        .findFirst();
+        Optional<Node> spare = world.nodes.stream()
+                .filter(node -> node.boots() == 0 && !members.contains(node))
+                .findFirst();
         if (random.chance(0.35) && down == null) {
             changeEngine();
         } else if (members.size() > FailureWorld.FOUNDERS && down == null && random.chance(0.6)) {
@@ -146,8 +141,7 @@ final class Operator {
     private void changeEngine() {
         String engine = world.engines.get(++engineChanges % 2).provider().name();
         world.anyRunning(random)
-                .ifPresent(process ->
-                        process.run(() -> process.admin().changeEngine(engine, Map.of())));
+                .ifPresent(process -> process.run(() -> process.admin().changeEngine(engine, Map.of())));
     }
 
     /** The call adds a learner, which is all that a later removal may have to undo. */
@@ -166,15 +160,13 @@ final class Operator {
         history.onRemoval(node.id());
         world.members.remove(node);
         // An addition may wait for the end of a wait that this removal brings about.
-        tasks.addFirst(
-                new Task("member removed", admin -> admin.remove(node.id()), node::keepDown));
+        tasks.addFirst(new Task("member removed", admin -> admin.remove(node.id()), node::keepDown));
     }
 
     // ---- trouble ----
 
     private boolean losesMember() {
-        return trouble == Trouble.MEMBER_DOWN_AND_REMOVED
-                || trouble == Trouble.MEMBER_DOWN_AND_OVERRULED;
+        return trouble == Trouble.MEMBER_DOWN_AND_REMOVED || trouble == Trouble.MEMBER_DOWN_AND_OVERRULED;
     }
 
     private void causeTrouble() {
@@ -186,7 +178,8 @@ final class Operator {
             if (fleet.now() >= troubleNanos + 2 * SECOND) {
                 lose(world.members.get(random.below(world.members.size())));
             }
-        } else if (trouble != Trouble.NONE && world.running().size() == world.nodesInUse().size()) {
+        } else if (trouble != Trouble.NONE
+                && world.running().size() == world.nodesInUse().size()) {
             deployBadCode();
         }
     }
@@ -197,8 +190,7 @@ final class Operator {
         for (Node node : world.nodes) {
             if (fillsAll || random.chance(0.3)) {
                 node.files.isFull = true;
-                fleet.after(
-                        random.between(SECOND / 4, SECOND / 2), () -> node.files.isFull = false);
+                fleet.after(random.between(SECOND / 4, SECOND / 2), () -> node.files.isFull = false);
             }
         }
         if (fillsAll) {
@@ -214,11 +206,10 @@ final class Operator {
     }
 
     private void lose(Node node) {
-        boolean keepsQuorum =
-                tasks.isEmpty()
-                        && !world.running().isEmpty()
-                        && world.running().stream()
-                                .allMatch(each -> each.status().membership().voters().size() > 2);
+        boolean keepsQuorum = tasks.isEmpty()
+                && !world.running().isEmpty()
+                && world.running().stream()
+                        .allMatch(each -> each.status().membership().voters().size() > 2);
         if (down == null && keepsQuorum && troubleNanos != Long.MAX_VALUE) {
             troubleNanos = Long.MAX_VALUE;
             down = node;
@@ -232,14 +223,11 @@ final class Operator {
         troubleNanos = Long.MAX_VALUE;
         fleet.log("bad code is deployed");
         // Those that wait are sure to have tried nothing later, so only a minority may be in doubt.
-        boolean isAnyWaiting =
-                world.running().stream()
-                        .anyMatch(each -> each.failedCommands().pending().isPresent());
+        boolean isAnyWaiting = world.running().stream()
+                .anyMatch(each -> each.failedCommands().pending().isPresent());
         List<Step> steps = history.steps();
         for (Step step : steps.subList(Math.max(0, steps.size() - 8), steps.size())) {
-            if (step.isSound()
-                    && random.chance(0.4)
-                    && (!isAnyWaiting || step.succeededAt.isEmpty())) {
+            if (step.isSound() && random.chance(0.4) && (!isAnyWaiting || step.succeededAt.isEmpty())) {
                 brokenByDeployment.add(step);
                 world.nodes.forEach(node -> step.failing.add(node.id()));
             }
@@ -323,11 +311,10 @@ final class Operator {
     // ---- waits ----
 
     private void endWait() {
-        Optional<NodeProcess> waiting =
-                world.running().stream()
-                        .filter(process -> world.members.contains(process.node()))
-                        .filter(process -> process.failedCommands().pending().isPresent())
-                        .findFirst();
+        Optional<NodeProcess> waiting = world.running().stream()
+                .filter(process -> world.members.contains(process.node()))
+                .filter(process -> process.failedCommands().pending().isPresent())
+                .findFirst();
         if (waiting.isEmpty()) {
             waitPosition = 0;
             return;
@@ -358,25 +345,25 @@ final class Operator {
     }
 
     private boolean mayBeInDoubt(NodeProcess process, Membership members) {
-        List<Member> restarted =
-                members.members().stream()
-                        .filter(each -> world.node(each.id()).loggedBeforeRestart >= waitPosition)
-                        .toList();
-        long offset =
-                process.group().generations().generation().map(Generation::versions).orElse(0L);
-        boolean isInDoubt =
-                members.version() - offset > waitPosition
-                        ? !restarted.isEmpty()
-                        : 2 * restarted.stream().filter(Member::isVoter).count()
-                                > members.voters().size();
-        boolean awaitsRollBack =
-                trouble == Trouble.DEPLOYMENT_ROLLED_BACK && !brokenByDeployment.isEmpty();
+        List<Member> restarted = members.members().stream()
+                .filter(each -> world.node(each.id()).loggedBeforeRestart >= waitPosition)
+                .toList();
+        long offset = process.group()
+                .generations()
+                .generation()
+                .map(Generation::versions)
+                .orElse(0L);
+        boolean isInDoubt = members.version() - offset > waitPosition
+                ? !restarted.isEmpty()
+                : 2 * restarted.stream().filter(Member::isVoter).count()
+                        > members.voters().size();
+        boolean awaitsRollBack = trouble == Trouble.DEPLOYMENT_ROLLED_BACK && !brokenByDeployment.isEmpty();
         return isInDoubt && !awaitsRollBack;
     }
 
     /**
-     * Rejects a step once all members but the one that is down show that they wait at it. So it
-     * gives up exactly the successes of that member, and those before restarts.
+     * Rejects a step once all members but the one that is down show that they wait at it. So it gives up exactly the
+     * successes of that member, and those before restarts.
      */
     private void overrule(NodeProcess process, Step step, boolean isMemberDown) {
         long position = waitPosition;
@@ -391,10 +378,7 @@ final class Operator {
             step.overruled.add(down.id());
         }
         process.node().log("is asked to reject " + step + " at " + position);
-        process.run(() ->
-                process.admin()
-                        .rejectCommand(position)
-                        .thenRun(() -> onOverruled(step, isMemberDown)));
+        process.run(() -> process.admin().rejectCommand(position).thenRun(() -> onOverruled(step, isMemberDown)));
     }
 
     private boolean waitsToo(NodeProcess process) {

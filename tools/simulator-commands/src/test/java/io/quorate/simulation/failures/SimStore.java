@@ -26,8 +26,7 @@ final class SimStore implements TransactionalStore<Data> {
 
     /** What outlives a process: the last synced commit, and those after it. */
     static final class Files {
-        private final List<Commit> commits =
-                new ArrayList<>(List.of(new Commit(0, new Data(0, false), Map.of())));
+        private final List<Commit> commits = new ArrayList<>(List.of(new Commit(0, new Data(0, false), Map.of())));
 
         boolean isFull;
 
@@ -147,8 +146,7 @@ final class SimStore implements TransactionalStore<Data> {
         files.sync();
     }
 
-    private record Saved(long position, Data data, Map<Bytes, Bytes> rows)
-            implements StateSnapshot {
+    private record Saved(long position, Data data, Map<Bytes, Bytes> rows) implements StateSnapshot {
         @Override
         public void writeTo(OutputStream target) throws IOException {
             DataOutputStream out = new DataOutputStream(target);

@@ -6,8 +6,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command or a timer: where its code fails, and what has become of it. Its number is the command,
- * or the timer's name.
+ * A command or a timer: where its code fails, and what has become of it. Its number is the command, or the timer's
+ * name.
  */
 final class Step {
 
@@ -25,7 +25,8 @@ final class Step {
     final Stage stage;
 
     /** The timer that this command sets. */
-    @Nullable Step timer;
+    @Nullable
+    Step timer;
 
     /** The nodes at which it fails now, with the code that they have. */
     final Set<NodeId> failing = new TreeSet<>();
@@ -45,7 +46,8 @@ final class Step {
     int floor;
 
     /** What its callers are told, once it is rejected. */
-    @Nullable String rejection;
+    @Nullable
+    String rejection;
 
     /** When a caller or a replica first said that it is rejected. */
     long rejectedNanos = Long.MAX_VALUE;

@@ -29,20 +29,17 @@ final class GroupPlan {
     /** The voters, apart from a move under way. */
     List<Member> members;
 
-    @Nullable Move move;
+    @Nullable
+    Move move;
 
     /** The last generation that each node was seen to store without an earlier one. */
     final Map<NodeId, Integer> generations = new TreeMap<>();
 
     /** A voter that has long been waiting for its repair, although the faults have stopped. */
-    @Nullable NodeId unrepaired;
+    @Nullable
+    NodeId unrepaired;
 
-    GroupPlan(
-            int number,
-            String engine,
-            List<Member> founders,
-            Ledger ledger,
-            LedgerPositions positions) {
+    GroupPlan(int number, String engine, List<Member> founders, Ledger ledger, LedgerPositions positions) {
         this.number = number;
         this.engine = engine;
         this.founders = founders;

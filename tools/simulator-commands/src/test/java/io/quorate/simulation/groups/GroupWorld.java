@@ -18,9 +18,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A world whose nodes each run a real {@link GroupNode}. While faults last, its groups are moved,
- * and removed and added again. Afterwards they must come to rest without being asked, and then
- * serve a write on each replica.
+ * A world whose nodes each run a real {@link GroupNode}. While faults last, its groups are moved, and removed and added
+ * again. Afterwards they must come to rest without being asked, and then serve a write on each replica.
  */
 final class GroupWorld implements SimServer {
     static final List<Integer> GROUPS = List.of(0, 1, 2, 3, ReplicaNode.GROUP_MAX);
@@ -92,12 +91,10 @@ final class GroupWorld implements SimServer {
 
     @Override
     public Instance boot(SimHost host) {
-        GROUPS.forEach(number ->
-                plans.computeIfAbsent(number, absent -> newLife(number, drawMembers(host), host)));
+        GROUPS.forEach(number -> plans.computeIfAbsent(number, absent -> newLife(number, drawMembers(host), host)));
         isAsking = false;
         NodeApplication application =
-                new NodeApplication(
-                        this, host, stored.computeIfAbsent(host.id(), id -> new TreeMap<>()));
+                new NodeApplication(this, host, stored.computeIfAbsent(host.id(), id -> new TreeMap<>()));
         running.put(host.id(), application);
         return application;
     }
@@ -116,8 +113,7 @@ final class GroupWorld implements SimServer {
         Ledger ledger = new Ledger(name, host::fail);
         LedgerPositions positions = new LedgerPositions(ledger, host::fail, this::count);
         lives.add(positions);
-        return new GroupPlan(
-                number, ENGINES.get(number % ENGINES.size()), founders, ledger, positions);
+        return new GroupPlan(number, ENGINES.get(number % ENGINES.size()), founders, ledger, positions);
     }
 
     /** The positions of any life of any group. */
@@ -138,17 +134,12 @@ final class GroupWorld implements SimServer {
         }
         Member to = host.nodes().get(random.below(host.nodes().size()));
         boolean mayGetLost =
-                to.id().value() == host.nodes().size()
-                        && (host.has(Fault.BIT_ROT) || host.has(Fault.AMNESIA));
+                to.id().value() == host.nodes().size() && (host.has(Fault.BIT_ROT) || host.has(Fault.AMNESIA));
         if (!plan.isVoter(to.id()) && !mayGetLost) {
-            plan.move = new GroupPlan.Move(plan.members.get(random.below(REPLICAS)).id(), to.id());
+            plan.move =
+                    new GroupPlan.Move(plan.members.get(random.below(REPLICAS)).id(), to.id());
         } else if (random.chance(0.5)) {
-            plans.put(
-                    plan.number,
-                    newLife(
-                            plan.number,
-                            random.chance(0.7) ? plan.founders : drawMembers(host),
-                            host));
+            plans.put(plan.number, newLife(plan.number, random.chance(0.7) ? plan.founders : drawMembers(host), host));
         }
     }
 
@@ -159,10 +150,9 @@ final class GroupWorld implements SimServer {
 
     @Override
     public Optional<String> pendingGoal() {
-        Optional<String> goal =
-                running.values().stream()
-                        .flatMap(node -> node.pendingGoal().stream())
-                        .reduce((one, other) -> one + "; " + other);
+        Optional<String> goal = running.values().stream()
+                .flatMap(node -> node.pendingGoal().stream())
+                .reduce((one, other) -> one + "; " + other);
         if (goal.isEmpty() && !isAsking) {
             isAsking = true;
             return pendingGoal();

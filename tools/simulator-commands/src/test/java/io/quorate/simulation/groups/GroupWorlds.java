@@ -10,16 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
-/**
- * Worlds of three to five nodes with several groups each, on shared logs and networks, under all
- * usual faults.
- */
+/** Worlds of three to five nodes with several groups each, on shared logs and networks, under all usual faults. */
 public final class GroupWorlds {
     private static final SimOptions OPTIONS =
-            SimOptions.DEFAULT
-                    .withNodes(3, 5)
-                    .withOperationsPerSecond(1)
-                    .withTurmoil(Duration.ofSeconds(8));
+            SimOptions.DEFAULT.withNodes(3, 5).withOperationsPerSecond(1).withTurmoil(Duration.ofSeconds(8));
 
     /** The outcome of one world, and how often each thing has happened in it. */
     public record Run(SimReport report, Map<String, Integer> counts) {}
@@ -38,13 +32,11 @@ public final class GroupWorlds {
     }
 
     static SimReport trace(SimServer world, SimOptions options, long seed, int traceLines) {
-        SimulatedEngine carrier =
-                ServiceLoader.load(SimulatedEngine.class, GroupWorlds.class.getClassLoader())
-                        .stream()
-                        .map(ServiceLoader.Provider::get)
-                        .filter(engine -> engine.name().equals("raft"))
-                        .findFirst()
-                        .orElseThrow();
+        SimulatedEngine carrier = ServiceLoader.load(SimulatedEngine.class, GroupWorlds.class.getClassLoader()).stream()
+                .map(ServiceLoader.Provider::get)
+                .filter(engine -> engine.name().equals("raft"))
+                .findFirst()
+                .orElseThrow();
         return carrier.simulation(0, SimRequest.ANY)
                 .withoutRepair()
                 .withOptions(options)

@@ -16,9 +16,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/**
- * What one life of a group has applied and acknowledged, which all its replicas must agree with.
- */
+/** What one life of a group has applied and acknowledged, which all its replicas must agree with. */
 public final class Ledger {
 
     /** A command that changes nothing. */
@@ -43,9 +41,7 @@ public final class Ledger {
 
     /** The command with this number, from 1 up; empty if there is none. */
     Optional<Bytes> command(int number) {
-        return number > commands.size()
-                ? Optional.empty()
-                : Optional.of(Bytes.utf8(commands.get(number - 1)));
+        return number > commands.size() ? Optional.empty() : Optional.of(Bytes.utf8(commands.get(number - 1)));
     }
 
     public int size() {
@@ -59,34 +55,21 @@ public final class Ledger {
 
     public void onResult(Bytes command, long count) {
         if (count > commands.size() || !commands.get((int) count - 1).equals(command.toUtf8())) {
-            violations.accept(
-                    "'" + command.toUtf8().strip() + "' has the result of another command");
+            violations.accept("'" + command.toUtf8().strip() + "' has the result of another command");
         }
         observed = Math.max(observed, (int) count);
     }
 
-    /**
-     * @param floor what was {@link #observed} when the read began
-     */
+    /** @param floor what was {@link #observed} when the read began */
     public void onRead(NodeId node, int floor, int count) {
         if (count < floor) {
             violations.accept(
-                    "node "
-                            + node
-                            + " reads "
-                            + count
-                            + " commands of "
-                            + name
-                            + ", after a client has seen "
-                            + floor);
+                    "node " + node + " reads " + count + " commands of " + name + ", after a client has seen " + floor);
         }
         observed = Math.max(observed, count);
     }
 
-    /**
-     * @param mayBeOutdated whether the replica may be from an old copy of a disk, and so from an
-     *     earlier life
-     */
+    /** @param mayBeOutdated whether the replica may be from an old copy of a disk, and so from an earlier life */
     public State newState(BooleanSupplier mayBeOutdated) {
         return new State(mayBeOutdated);
     }

@@ -60,8 +60,7 @@ final class LedgerPositions implements FeedReaders.Check<Integer> {
         int count = state.value();
         Map.Entry<Long, Integer> before = counts.floorEntry(index);
         Map.Entry<Long, Integer> after = counts.ceilingEntry(index);
-        if ((before != null && before.getValue() > count)
-                || (after != null && after.getValue() < count)) {
+        if ((before != null && before.getValue() > count) || (after != null && after.getValue() < count)) {
             violations.accept("readers differ in the commands up to " + state.position());
         }
         counts.put(index, count);

@@ -29,9 +29,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Three nodes with the usual timeouts, on ordered links, for a script that brings its own faults.
- * Node 1 leads all groups at first. A method that lets time pass throws {@link BrokenRule} once the
- * world has broken a rule.
+ * Three nodes with the usual timeouts, on ordered links, for a script that brings its own faults. Node 1 leads all
+ * groups at first. A method that lets time pass throws {@link BrokenRule} once the world has broken a rule.
  */
 final class LinkedCluster {
     private static final int NODES = 3;
@@ -95,23 +94,20 @@ final class LinkedCluster {
 
     LinkedCluster(Setup setup, long seed) {
         this.setup = setup;
-        this.fleet =
-                new Fleet(SimOptions.DEFAULT.withNodes(NODES, NODES).withFaults(Set.of()), seed, 0);
+        this.fleet = new Fleet(SimOptions.DEFAULT.withNodes(NODES, NODES).withFaults(Set.of()), seed, 0);
         this.random = fleet.random("script");
-        this.nodes =
-                IntStream.range(0, NODES)
-                        .mapToObj(index -> new LinkedNode(this, fleet, index))
-                        .toList();
-        this.ledgers =
-                groups().stream().map(group -> new Ledger("group " + group, fleet::fail)).toList();
+        this.nodes = IntStream.range(0, NODES)
+                .mapToObj(index -> new LinkedNode(this, fleet, index))
+                .toList();
+        this.ledgers = groups().stream()
+                .map(group -> new Ledger("group " + group, fleet::fail))
+                .toList();
     }
 
     /** Starts the nodes, and waits until each has written to each group, and node 1 leads all. */
     LinkedCluster start() {
-        List<Long> roundTrips =
-                Collections.nCopies(NODES, MILLISECONDS.toNanos(setup.roundTripMillis));
-        fleet.startOnLinks(
-                nodes, Collections.nCopies(NODES, roundTrips), BYTES_PER_SECOND, TASK_NANOS);
+        List<Long> roundTrips = Collections.nCopies(NODES, MILLISECONDS.toNanos(setup.roundTripMillis));
+        fleet.startOnLinks(nodes, Collections.nCopies(NODES, roundTrips), BYTES_PER_SECOND, TASK_NANOS);
         for (LinkedNode node : nodes) {
             node.start();
             run(random.between(1, 100));
@@ -145,7 +141,9 @@ final class LinkedCluster {
     }
 
     List<Member> members() {
-        return nodes.stream().map(node -> Member.voter(node.id(), "sim:" + node.id())).toList();
+        return nodes.stream()
+                .map(node -> Member.voter(node.id(), "sim:" + node.id()))
+                .toList();
     }
 
     List<LinkedNode> nodes() {
@@ -210,12 +208,11 @@ final class LinkedCluster {
     void moveLeadersTo(LinkedNode target) {
         awaitAll(
                 "a transfer to node " + target.id(),
-                group ->
-                        leader(group)
-                                .orElseThrow(() -> broken("group " + group + " has no leader"))
-                                .group(group)
-                                .engine()
-                                .transferLeadership(target.id()));
+                group -> leader(group)
+                        .orElseThrow(() -> broken("group " + group + " has no leader"))
+                        .group(group)
+                        .engine()
+                        .transferLeadership(target.id()));
         await("node " + target.id() + " leads", group -> target.status(group).leading());
     }
 
@@ -232,25 +229,17 @@ final class LinkedCluster {
         return NANOSECONDS.toMillis(fleet.now());
     }
 
-    /**
-     * Repeats an action for each group, after pauses within these bounds, until the script ends.
-     */
+    /** Repeats an action for each group, after pauses within these bounds, until the script ends. */
     void repeat(long millisMin, long millisMax, IntConsumer action) {
         groups().forEach(group ->
-                repeat(
-                        millisMin,
-                        millisMax,
-                        () -> action.accept(group),
-                        random.between(0, millisMin)));
+                repeat(millisMin, millisMax, () -> action.accept(group), random.between(0, millisMin)));
     }
 
     private void repeat(long millisMin, long millisMax, Runnable action, long firstMillis) {
-        after(
-                firstMillis,
-                () -> {
-                    action.run();
-                    repeat(millisMin, millisMax, action, random.between(millisMin, millisMax));
-                });
+        after(firstMillis, () -> {
+            action.run();
+            repeat(millisMin, millisMax, action, random.between(millisMin, millisMax));
+        });
     }
 
     void after(long millis, Runnable action) {
@@ -274,37 +263,35 @@ final class LinkedCluster {
         long begun = millis();
         Set<Integer> left = new TreeSet<>(groups());
         LongSummaryStatistics took = new LongSummaryStatistics();
-        BooleanSupplier isDone =
-                () -> {
-                    for (int group : List.copyOf(left)) {
-                        if (isReached.test(group)) {
-                            left.remove(group);
-                            took.accept(millis() - begun);
-                        }
-                    }
-                    return left.isEmpty();
-                };
+        BooleanSupplier isDone = () -> {
+            for (int group : List.copyOf(left)) {
+                if (isReached.test(group)) {
+                    left.remove(group);
+                    took.accept(millis() - begun);
+                }
+            }
+            return left.isEmpty();
+        };
         if (!runUntil(isDone, PATIENCE_MILLIS)) {
-            throw broken(
-                    "groups "
-                            + left
-                            + " never reach: "
-                            + goal
-                            + "; "
-                            + explain(left.iterator().next()));
+            throw broken("groups "
+                    + left
+                    + " never reach: "
+                    + goal
+                    + "; "
+                    + explain(left.iterator().next()));
         }
         return took;
     }
 
     /** As {@link #await}, for a request to each group, which must succeed. */
     LongSummaryStatistics awaitAll(String what, IntFunction<CompletionStage<?>> request) {
-        List<? extends CompletableFuture<?>> results =
-                groups().stream().map(group -> request.apply(group).toCompletableFuture()).toList();
-        results.forEach(result ->
-                result.exceptionally(failure -> {
-                    fail(what + " fails: " + failure);
-                    return null;
-                }));
+        List<? extends CompletableFuture<?>> results = groups().stream()
+                .map(group -> request.apply(group).toCompletableFuture())
+                .toList();
+        results.forEach(result -> result.exceptionally(failure -> {
+            fail(what + " fails: " + failure);
+            return null;
+        }));
         return await(what, group -> results.get(group).isDone());
     }
 

@@ -2,12 +2,12 @@ package io.quorate.simulation.groups;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.quorate.runtime.group.OpenGroup;
 import io.quorate.api.Channel;
 import io.quorate.api.EngineStatus;
 import io.quorate.api.Envelope;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.host.BootTokens;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.platform.Lanes;
@@ -92,35 +92,22 @@ final class LinkedNode extends Computer {
         }
 
         void start() {
-            NodeProcess parts =
-                    new NodeProcess(
-                            id(),
-                            disk(),
-                            this::slowDiskLane,
-                            opening,
-                            transport(),
-                            new PassLanes(
-                                    this::newLanes,
-                                    this::isDead,
-                                    random().split("passes"),
-                                    what -> {}),
-                            cluster::millis,
-                            random().split("node"),
-                            LinkedNode.this::log,
-                            what -> {},
-                            fleet::fail);
-            NodeTransport transport =
-                    new NodeTransport(parts, cluster::version, peer -> false);
+            NodeProcess parts = new NodeProcess(
+                    id(),
+                    disk(),
+                    this::slowDiskLane,
+                    opening,
+                    transport(),
+                    new PassLanes(this::newLanes, this::isDead, random().split("passes"), what -> {}),
+                    cluster::millis,
+                    random().split("node"),
+                    LinkedNode.this::log,
+                    what -> {},
+                    fleet::fail);
+            NodeTransport transport = new NodeTransport(parts, cluster::version, peer -> false);
             boot(() -> {
                 transport().start();
-                node =
-                        new NodeBoot(
-                                        parts,
-                                        cluster.members(),
-                                        transport,
-                                        Set.of(),
-                                        NodeBoot.Scale.usual(false))
-                                .start();
+                node = new NodeBoot(parts, cluster.members(), transport, Set.of(), NodeBoot.Scale.usual(false)).start();
                 cluster.groups().forEach(LinkedNode.this::open);
             });
         }

@@ -17,18 +17,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One process of a {@link GroupWorld}. It starts its node, and keeps a {@link ReplicaKeeper} for
- * each group.
- */
+/** One process of a {@link GroupWorld}. It starts its node, and keeps a {@link ReplicaKeeper} for each group. */
 final class NodeApplication implements SimServer.Instance {
     private static final long POLL_NANOS = 30_000_000;
     private static final double STOP_CHANCE = 0.002;
 
-    /**
-     * The log budget, the catalog and the segments that are not worth emptying stay well below
-     * this.
-     */
+    /** The log budget, the catalog and the segments that are not worth emptying stay well below this. */
     private static final long LOG_BYTES_MAX = 8L * NodeBoot.SEGMENT_BYTES;
 
     private final GroupWorld world;
@@ -88,35 +82,21 @@ final class NodeApplication implements SimServer.Instance {
     private void boot() {
         Set<Integer> removedAtStart = outdated();
         NodeBoot boot =
-                new NodeBoot(
-                        process,
-                        host.nodes(),
-                        transport,
-                        removedAtStart,
-                        NodeBoot.Scale.small(world.hasLeases()));
+                new NodeBoot(process, host.nodes(), transport, removedAtStart, NodeBoot.Scale.small(world.hasLeases()));
         try {
             GroupNode started = boot.start();
             node = started;
             stored.keySet().removeAll(removedAtStart);
             if (!stored.keySet().containsAll(started.groups()) && !host.isReplaced()) {
-                host.fail(
-                        "node "
-                                + host.id()
-                                + " stores the groups "
-                                + started.groups()
-                                + ", although it has removed all but "
-                                + stored.keySet());
+                host.fail("node "
+                        + host.id()
+                        + " stores the groups "
+                        + started.groups()
+                        + ", although it has removed all but "
+                        + stored.keySet());
             }
-            GroupWorld.GROUPS.forEach(number ->
-                    keepers.put(
-                            number,
-                            new ReplicaKeeper(
-                                    world,
-                                    host,
-                                    started,
-                                    transport,
-                                    stored,
-                                    random.split(number))));
+            GroupWorld.GROUPS.forEach(number -> keepers.put(
+                    number, new ReplicaKeeper(world, host, started, transport, stored, random.split(number))));
         } catch (ConsensusException e) {
             if (!(e.error() instanceof ConsensusError.Corrupt damage) || !host.isDamaged()) {
                 throw e;
@@ -175,7 +155,9 @@ final class NodeApplication implements SimServer.Instance {
     }
 
     boolean leads(int group) {
-        return !host.isDead() && keepers.containsKey(group) && keepers.get(group).leads();
+        return !host.isDead()
+                && keepers.containsKey(group)
+                && keepers.get(group).leads();
     }
 
     Optional<String> pendingGoal() {
@@ -194,11 +176,8 @@ final class NodeApplication implements SimServer.Instance {
                                 .map(goal -> "group " + plan.number + " " + goal)
                                 .stream())
                 .findFirst()
-                .or(() ->
-                        Optional.of("its memory is free, and its log is small: " + status)
-                                .filter(goal ->
-                                        status.requestBytes() != 0
-                                                || status.logBytes() > LOG_BYTES_MAX))
+                .or(() -> Optional.of("its memory is free, and its log is small: " + status)
+                        .filter(goal -> status.requestBytes() != 0 || status.logBytes() > LOG_BYTES_MAX))
                 .map(goal -> "on node " + host.id() + ", " + goal);
     }
 }

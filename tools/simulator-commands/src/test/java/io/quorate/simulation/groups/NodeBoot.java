@@ -1,7 +1,5 @@
 package io.quorate.simulation.groups;
 
-import io.quorate.runtime.node.NodePlan;
-import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.ClusterId;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
@@ -17,7 +15,9 @@ import io.quorate.api.Transport;
 import io.quorate.runtime.node.GroupNode;
 import io.quorate.runtime.node.NestedNode;
 import io.quorate.runtime.node.NodeEnvironment;
+import io.quorate.runtime.node.NodePlan;
 import io.quorate.runtime.node.SharedRepair;
+import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.runtime.storage.DamagedStorage;
 import io.quorate.runtime.storage.LogFormats;
 import io.quorate.runtime.storage.RepairableStorage;
@@ -38,17 +38,15 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * Starts a {@link GroupNode} or a {@link NestedNode} in a simulated process, or repairs its log.
- * Unless stated, timeouts and sizes are a fraction of the usual ones.
+ * Starts a {@link GroupNode} or a {@link NestedNode} in a simulated process, or repairs its log. Unless stated,
+ * timeouts and sizes are a fraction of the usual ones.
  */
 public final class NodeBoot {
     static final int SEGMENT_BYTES = 16 << 10;
 
     private static final ClusterId CLUSTER = new ClusterId("sim");
-    private static final EngineLimits ENGINE_LIMITS =
-            new EngineLimits(2_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
-    private static final NodeLimits NODE_LIMITS =
-            new NodeLimits(64 << 10, SEGMENT_BYTES, 1, Duration.ofMillis(300));
+    private static final EngineLimits ENGINE_LIMITS = new EngineLimits(2_000, 256, 1 << 20, 256, Duration.ofSeconds(2));
+    private static final NodeLimits NODE_LIMITS = new NodeLimits(64 << 10, SEGMENT_BYTES, 1, Duration.ofMillis(300));
 
     /** Loaded like this class, so that they use a runtime with a planted mistake too. */
     private static final List<EngineProvider> ENGINES =
@@ -69,40 +67,33 @@ public final class NodeBoot {
         /** A leader skips ticks only without leases. */
         static Scale small(boolean hasLeases) {
             String leases = Boolean.toString(hasLeases);
-            Map<String, String> raft =
-                    Map.of(
-                            "heartbeat_interval",
-                            "30ms",
-                            "election_timeout_min",
-                            "150ms",
-                            "election_timeout_max",
-                            "300ms",
-                            "lease_reads",
-                            leases,
-                            "clock_error_percent_max",
-                            "50",
-                            "kept_entries",
-                            "3");
-            Map<String, String> paxos =
-                    Map.of(
-                            "heartbeat_interval",
-                            "30ms",
-                            "election_timeout",
-                            "150ms",
-                            "lease_reads",
-                            leases,
-                            "clock_error_percent_max",
-                            "50",
-                            "kept_slots",
-                            "3",
-                            "batch_bytes_max",
-                            "4KiB");
-            return new Scale(
-                    SEGMENT_BYTES,
-                    Map.of("raft", raft, "paxos", paxos),
-                    ENGINE_LIMITS,
-                    NODE_LIMITS,
-                    true);
+            Map<String, String> raft = Map.of(
+                    "heartbeat_interval",
+                    "30ms",
+                    "election_timeout_min",
+                    "150ms",
+                    "election_timeout_max",
+                    "300ms",
+                    "lease_reads",
+                    leases,
+                    "clock_error_percent_max",
+                    "50",
+                    "kept_entries",
+                    "3");
+            Map<String, String> paxos = Map.of(
+                    "heartbeat_interval",
+                    "30ms",
+                    "election_timeout",
+                    "150ms",
+                    "lease_reads",
+                    leases,
+                    "clock_error_percent_max",
+                    "50",
+                    "kept_slots",
+                    "3",
+                    "batch_bytes_max",
+                    "4KiB");
+            return new Scale(SEGMENT_BYTES, Map.of("raft", raft, "paxos", paxos), ENGINE_LIMITS, NODE_LIMITS, true);
         }
 
         /** Those of a real node, but independent of the heap. */
@@ -145,33 +136,28 @@ public final class NodeBoot {
             Set<Integer> removedGroups,
             Scale scale) {
         Settings storage =
-                Settings.of(
-                        new WalStorageProvider(),
-                        Map.of("segment_bytes", Integer.toString(scale.segmentBytes)));
+                Settings.of(new WalStorageProvider(), Map.of("segment_bytes", Integer.toString(scale.segmentBytes)));
         Path folder = Path.of(process.folder().description());
         this.process = process;
-        this.plan =
-                new NodePlan(
-                        CLUSTER,
-                        self,
-                        nodes,
-                        folder,
-                        storage,
-                        scale.settings,
-                        transports,
-                        scale.engine,
-                        SubmitLimits.DEFAULT.withTimeout(scale.engine.proposalTimeout()),
-                        scale.node,
-                        scale.balancesLeaders,
-                        removedGroups);
-        this.context =
-                new StorageContext(CLUSTER, process.id(), SharedStorage.OWNER, folder, storage);
-        this.environment =
-                new NodeEnvironment(
-                        process.lanes(),
-                        ENGINES,
-                        () -> 1_700_000_000_000L + process.worldMillis().getAsLong(),
-                        process.random()::nextLong);
+        this.plan = new NodePlan(
+                CLUSTER,
+                self,
+                nodes,
+                folder,
+                storage,
+                scale.settings,
+                transports,
+                scale.engine,
+                SubmitLimits.DEFAULT.withTimeout(scale.engine.proposalTimeout()),
+                scale.node,
+                scale.balancesLeaders,
+                removedGroups);
+        this.context = new StorageContext(CLUSTER, process.id(), SharedStorage.OWNER, folder, storage);
+        this.environment = new NodeEnvironment(
+                process.lanes(),
+                ENGINES,
+                () -> 1_700_000_000_000L + process.worldMillis().getAsLong(),
+                process.random()::nextLong);
         this.formats = SharedStorage.formats(environment::formatOf);
     }
 
@@ -181,34 +167,19 @@ public final class NodeBoot {
      * @param counts gets a name for each pass over several groups
      */
     public static NestedNode startNested(
-            SimHost host,
-            GatedTransport outer,
-            NestedNode.LogCheck check,
-            boolean hasLeases,
-            Consumer<String> counts) {
+            SimHost host, GatedTransport outer, NestedNode.LogCheck check, boolean hasLeases, Consumer<String> counts) {
         return startNested(NodeProcess.of(host, counts), outer, check, Scale.small(hasLeases));
     }
 
     /** As {@link #startNested}, with the usual timeouts and sizes, which suit long links. */
-    public static NestedNode startNestedAsUsual(
-            SimHost host, GatedTransport outer, NestedNode.LogCheck check) {
+    public static NestedNode startNestedAsUsual(SimHost host, GatedTransport outer, NestedNode.LogCheck check) {
         return startNested(NodeProcess.of(host, what -> {}), outer, check, Scale.usual(true));
     }
 
     private static NestedNode startNested(
-            NodeProcess process,
-            GatedTransport outer,
-            NestedNode.LogCheck check,
-            Scale scale) {
+            NodeProcess process, GatedTransport outer, NestedNode.LogCheck check, Scale scale) {
         Member self = NestedNode.voter(process.id());
-        NodeBoot boot =
-                new NodeBoot(
-                        process,
-                        self,
-                        List.of(self),
-                        NestedNode.transportsOn(outer),
-                        Set.of(),
-                        scale);
+        NodeBoot boot = new NodeBoot(process, self, List.of(self), NestedNode.transportsOn(outer), Set.of(), scale);
         SharedStorage storage = new SharedStorage(boot.openFiles());
         try {
             return NestedNode.start(boot.plan, boot.environment, storage, check);
@@ -247,8 +218,7 @@ public final class NodeBoot {
 
     void repair(ConsensusError.Corrupt damage) {
         try {
-            SharedRepair.confine(
-                    DamagedStorage.open(process.folder(), context, formats), damage, environment);
+            SharedRepair.confine(DamagedStorage.open(process.folder(), context, formats), damage, environment);
         } catch (IOException e) {
             throw new ConsensusError.StorageFailed(e.toString()).asException();
         }

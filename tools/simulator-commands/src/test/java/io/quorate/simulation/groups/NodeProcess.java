@@ -39,8 +39,7 @@ record NodeProcess(
                 host::newDiskLane,
                 host.opening(),
                 host.transport(),
-                new PassLanes(
-                        host.laneSource()::lanes, host::isDead, host.random("passes"), counts),
+                new PassLanes(host.laneSource()::lanes, host::isDead, host.random("passes"), counts),
                 host::worldMillis,
                 host.random("node"),
                 host::log,

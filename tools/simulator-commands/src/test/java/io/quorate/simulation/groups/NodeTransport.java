@@ -6,9 +6,9 @@ import io.quorate.api.EnvelopeListener;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
 import io.quorate.runtime.support.PromptListener;
+import io.quorate.support.ReservedGroups;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The process's transport, which it may share with the simulation's own engine, with a list of
- * peers of its own. It can make its node behave like one of another {@link Version}.
+ * The process's transport, which it may share with the simulation's own engine, with a list of peers of its own. It can
+ * make its node behave like one of another {@link Version}.
  */
 final class NodeTransport implements Transport {
 
@@ -56,9 +56,7 @@ final class NodeTransport implements Transport {
     private final Set<Integer> listening = new TreeSet<>();
     private List<NodeId> peers = List.of();
 
-    /**
-     * @param isGone whether a peer's node has ended for good, although its process runs
-     */
+    /** @param isGone whether a peer's node has ended for good, although its process runs */
     NodeTransport(NodeProcess process, Supplier<Version> version, Predicate<NodeId> isGone) {
         this.process = process;
         this.shared = process.transport();
@@ -74,22 +72,21 @@ final class NodeTransport implements Transport {
     @Override
     public void listen(int number, EnvelopeListener listener) {
         listening.add(number);
-        PromptListener observed =
-                (channel, envelope, presented) -> {
-                    if (version.get() == Version.CURRENT || !isRollcall(envelope)) {
-                        Envelope read = asOfItsRelease(envelope);
-                        receive(read, () -> listener.onEnvelope(channel, read, presented));
-                    }
-                };
+        PromptListener observed = (channel, envelope, presented) -> {
+            if (version.get() == Version.CURRENT || !isRollcall(envelope)) {
+                Envelope read = asOfItsRelease(envelope);
+                receive(read, () -> listener.onEnvelope(channel, read, presented));
+            }
+        };
         shared.listen(number, observed);
     }
 
     private void receive(Envelope envelope, Runnable delivery) {
         engineGroups(envelope)
-                .forEach(group -> receivedMillis.put(group, process.worldMillis().getAsLong()));
+                .forEach(
+                        group -> receivedMillis.put(group, process.worldMillis().getAsLong()));
         if (envelope.group() == ReservedGroups.HOSTED_NODES && envelope.kind() == HEARTBEAT) {
-            process.lanes()
-                    .deliver(delivery, () -> announced.put(envelope.from(), envelope.generation()));
+            process.lanes().deliver(delivery, () -> announced.put(envelope.from(), envelope.generation()));
         } else if (envelope.group() == ReservedGroups.HOSTED_BUNDLES) {
             process.lanes().runAs("a bundle", delivery);
         } else {
@@ -142,9 +139,8 @@ final class NodeTransport implements Transport {
     public boolean send(Channel channel, Envelope envelope) {
         if (isRollcall(envelope) && announced.getOrDefault(envelope.to(), 0) < 2) {
             process.violations()
-                    .accept(
-                            "node %s sends node %s a kind of message that it has not announced"
-                                    .formatted(envelope.from(), envelope.to()));
+                    .accept("node %s sends node %s a kind of message that it has not announced"
+                            .formatted(envelope.from(), envelope.to()));
         }
         if (Set.copyOf(engineGroups(envelope)).size() > 1) {
             process.counts().accept("bundles of several groups");

@@ -1,8 +1,8 @@
 package io.quorate.simulation.groups;
 
-import io.quorate.support.Burst;
 import io.quorate.runtime.host.LaneSource;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.Burst;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,9 +16,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * The lanes of a simulated node, which run its groups in passes as a real node's threads do. A
- * batch runs on the spot if its mailbox asks for that. The timers of one slot share a {@link
- * Burst}, and so do the waiting tasks of the loop lanes.
+ * The lanes of a simulated node, which run its groups in passes as a real node's threads do. A batch runs on the spot
+ * if its mailbox asks for that. The timers of one slot share a {@link Burst}, and so do the waiting tasks of the loop
+ * lanes.
  */
 final class PassLanes implements LaneSource {
     private static final long SLOT_NANOS = 2_000_000;
@@ -42,11 +42,7 @@ final class PassLanes implements LaneSource {
      * @param simulated creates lanes of the process
      * @param counts gets a name for each pass that runs the batches of several replicas
      */
-    PassLanes(
-            Supplier<Lanes> simulated,
-            BooleanSupplier isDead,
-            SimRandom random,
-            Consumer<String> counts) {
+    PassLanes(Supplier<Lanes> simulated, BooleanSupplier isDead, SimRandom random, Consumer<String> counts) {
         this.simulated = simulated;
         this.isDead = isDead;
         this.random = random;
@@ -65,10 +61,7 @@ final class PassLanes implements LaneSource {
         }
     }
 
-    /**
-     * Delivers a message, and runs {@code onHandled} right after the node's own loop has handled
-     * it.
-     */
+    /** Delivers a message, and runs {@code onHandled} right after the node's own loop has handled it. */
     void deliver(Runnable delivery, Runnable onHandled) {
         Runnable outer = sequel;
         sequel = onHandled;

@@ -1,9 +1,5 @@
 package io.quorate.simulation.groups;
 
-import io.quorate.runtime.node.ReplacementPlan;
-import io.quorate.runtime.node.NodeReplacement;
-import io.quorate.runtime.group.OpenGroup;
-import io.quorate.runtime.peer.Founder;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusEngine;
 import io.quorate.api.ConsensusError;
@@ -13,7 +9,11 @@ import io.quorate.api.Member;
 import io.quorate.api.ReplacementStatus;
 import io.quorate.api.ReplacementStatus.Step;
 import io.quorate.api.StateMachine;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.node.GroupNode;
+import io.quorate.runtime.node.NodeReplacement;
+import io.quorate.runtime.node.ReplacementPlan;
+import io.quorate.runtime.peer.Founder;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import io.quorate.testkit.sim.SimServer;
@@ -27,8 +27,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of a {@link ReplacementWorld}. It writes to its groups. On the new node, it repeats
- * the replacement after each start until that has the expected result, and harms it between steps.
+ * One process of a {@link ReplacementWorld}. It writes to its groups. On the new node, it repeats the replacement after
+ * each start until that has the expected result, and harms it between steps.
  */
 final class ReplacementApplication implements SimServer.Instance {
     private static final long POLL_NANOS = 10_000_000;
@@ -101,14 +101,11 @@ final class ReplacementApplication implements SimServer.Instance {
     private void boot() {
         List<Member> listed = world.survivorsAnd(isNew() ? world.successor() : world.lost());
         NodeProcess process = NodeProcess.of(host, world::count);
-        NodeTransport transport =
-                new NodeTransport(
-                        process,
-                        () -> NodeTransport.Version.CURRENT,
-                        peer -> world.isLost && peer.equals(world.lost().id()));
-        GroupNode started =
-                new NodeBoot(process, listed, transport, Set.of(), NodeBoot.Scale.small(false))
-                        .start();
+        NodeTransport transport = new NodeTransport(
+                process,
+                () -> NodeTransport.Version.CURRENT,
+                peer -> world.isLost && peer.equals(world.lost().id()));
+        GroupNode started = new NodeBoot(process, listed, transport, Set.of(), NodeBoot.Scale.small(false)).start();
         node = started;
         for (int group : ReplacementWorld.GROUPS) {
             List<Member> founders = world.founders(group);
@@ -147,8 +144,7 @@ final class ReplacementApplication implements SimServer.Instance {
         if (!ReplacementWorld.REPLACEABLE.contains(group)) {
             return;
         }
-        world.problem(group, status.membership())
-                .ifPresent(rule -> host.fail("in group " + group + ", " + rule));
+        world.problem(group, status.membership()).ifPresent(rule -> host.fail("in group " + group + ", " + rule));
         if (isNew() && world.isPromoted(group) && replica.group.isJoining()) {
             host.fail("in group " + group + ", the new node votes before it has caught up");
         }
@@ -158,21 +154,18 @@ final class ReplacementApplication implements SimServer.Instance {
             replica.group
                     .sessions()
                     .submit(null, command)
-                    .thenAccept(
-                            result -> ledger.onResult(command, replica.state.decodeResult(result)));
+                    .thenAccept(result -> ledger.onResult(command, replica.state.decodeResult(result)));
         }
     }
 
     private void replace(GroupNode started) {
         if (replacement == null) {
-            replacement =
-                    started.replace(
-                            new ReplacementPlan(
-                                    world.lost().id(),
-                                    ReplacementWorld.GROUPS,
-                                    group -> open(started, group),
-                                    group -> Map.of(),
-                                    Duration.ofSeconds(20)));
+            replacement = started.replace(new ReplacementPlan(
+                    world.lost().id(),
+                    ReplacementWorld.GROUPS,
+                    group -> open(started, group),
+                    group -> Map.of(),
+                    Duration.ofSeconds(20)));
         }
         ReplacementStatus status = replacement.poll();
         status.running().forEach(this::onStep);
@@ -243,9 +236,8 @@ final class ReplacementApplication implements SimServer.Instance {
         return ReplacementWorld.REPLACEABLE.stream()
                 .filter(group -> !isSettled(group))
                 .findFirst()
-                .map(group ->
-                        "group %d has its new members and all commands: %s"
-                                .formatted(group, open.get(group).group.engine().explain()));
+                .map(group -> "group %d has its new members and all commands: %s"
+                        .formatted(group, open.get(group).group.engine().explain()));
     }
 
     private boolean isSettled(int group) {

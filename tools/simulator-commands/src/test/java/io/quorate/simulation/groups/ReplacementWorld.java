@@ -23,39 +23,30 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A world in which a node with many groups is lost, and a new one replaces it while faults last. In
- * half of the worlds, the new node has the lost one's address. They are the last two processes.
+ * A world in which a node with many groups is lost, and a new one replaces it while faults last. In half of the worlds,
+ * the new node has the lost one's address. They are the last two processes.
  */
 public final class ReplacementWorld implements SimServer {
-    /**
-     * The lost node votes in the first two, and learns in the others. Each pair has both engines.
-     */
+    /** The lost node votes in the first two, and learns in the others. Each pair has both engines. */
     static final List<Integer> REPLACEABLE = List.of(0, 1, 2, 3);
 
     private static final int WITHOUT_QUORUM = 4;
     private static final int WITHOUT_LOST_NODE = 5;
     private static final int UNKNOWN = 6;
-    private static final Map<Integer, Reason> FAILING =
-            Map.of(
-                    WITHOUT_QUORUM, Reason.NO_QUORUM,
-                    WITHOUT_LOST_NODE, Reason.NOT_A_MEMBER,
-                    UNKNOWN, Reason.UNKNOWN_GROUP);
+    private static final Map<Integer, Reason> FAILING = Map.of(
+            WITHOUT_QUORUM, Reason.NO_QUORUM,
+            WITHOUT_LOST_NODE, Reason.NOT_A_MEMBER,
+            UNKNOWN, Reason.UNKNOWN_GROUP);
 
     static final Set<Integer> GROUPS = new TreeSet<>(List.of(0, 1, 2, 3, 4, 5, 6));
 
     /** The loss of a second disk would leave no quorum. */
-    private static final SimOptions OPTIONS =
-            SimOptions.DEFAULT
-                    .withNodes(4, 5)
-                    .withOperationsPerSecond(1)
-                    .withTurmoil(Duration.ofSeconds(9))
-                    .withFaults(
-                            EnumSet.complementOf(
-                                    EnumSet.of(
-                                            Fault.BIT_ROT,
-                                            Fault.AMNESIA,
-                                            Fault.DISGUISE,
-                                            Fault.SLOW_DISK)));
+    private static final SimOptions OPTIONS = SimOptions.DEFAULT
+            .withNodes(4, 5)
+            .withOperationsPerSecond(1)
+            .withTurmoil(Duration.ofSeconds(9))
+            .withFaults(
+                    EnumSet.complementOf(EnumSet.of(Fault.BIT_ROT, Fault.AMNESIA, Fault.DISGUISE, Fault.SLOW_DISK)));
 
     final long lossMillis;
     private final boolean sharesAddress;
@@ -82,15 +73,13 @@ public final class ReplacementWorld implements SimServer {
     /** Runs a world, and keeps the last lines of its trace. */
     public static GroupWorlds.Run run(long seed, int traceLines) {
         ReplacementWorld world = new ReplacementWorld(seed);
-        return new GroupWorlds.Run(
-                GroupWorlds.trace(world, OPTIONS, seed, traceLines), world.counts);
+        return new GroupWorlds.Run(GroupWorlds.trace(world, OPTIONS, seed, traceLines), world.counts);
     }
 
     @Override
     public Instance boot(SimHost host) {
         nodes = host.nodes();
-        GROUPS.forEach(
-                group -> ledgers.putIfAbsent(group, new Ledger("group " + group, host::fail)));
+        GROUPS.forEach(group -> ledgers.putIfAbsent(group, new Ledger("group " + group, host::fail)));
         ReplacementApplication application = new ReplacementApplication(this, host);
         running.put(host.id(), application);
         return application;
@@ -136,10 +125,7 @@ public final class ReplacementWorld implements SimServer {
 
     private static Member inRole(Member node, int group) {
         return new Member(
-                node.id(),
-                node.address(),
-                node.clientAddress(),
-                group < 2 ? Member.Role.VOTER : Member.Role.LEARNER);
+                node.id(), node.address(), node.clientAddress(), group < 2 ? Member.Role.VOTER : Member.Role.LEARNER);
     }
 
     Optional<ReplacementApplication> leader(int group) {
@@ -155,10 +141,9 @@ public final class ReplacementWorld implements SimServer {
                     .filter(rule -> first.learners().contains(lost().id()));
         }
         return Optional.of("the lost node has left before the new one could take its place")
-                .filter(rule ->
-                        !sharesAddress
-                                && (members.voters().size() < first.voters().size()
-                                        || members.members().size() < first.members().size()));
+                .filter(rule -> !sharesAddress
+                        && (members.voters().size() < first.voters().size()
+                                || members.members().size() < first.members().size()));
     }
 
     boolean isPromoted(int group) {
@@ -173,7 +158,9 @@ public final class ReplacementWorld implements SimServer {
 
     @Override
     public Optional<String> pendingGoal() {
-        return running.values().stream().flatMap(node -> node.pendingGoal().stream()).findFirst();
+        return running.values().stream()
+                .flatMap(node -> node.pendingGoal().stream())
+                .findFirst();
     }
 
     /** The cluster of the simulation only brings the faults, so its state is empty. */

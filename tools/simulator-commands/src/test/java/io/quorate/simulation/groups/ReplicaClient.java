@@ -1,7 +1,5 @@
 package io.quorate.simulation.groups;
 
-import io.quorate.runtime.group.OpenGroup;
-import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.EngineStatus;
@@ -10,6 +8,8 @@ import io.quorate.api.ReadMode;
 import io.quorate.api.ReadResult;
 import io.quorate.runtime.generation.EngineChange;
 import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.OpenGroup;
+import io.quorate.runtime.position.ReplicaPositions;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
@@ -18,10 +18,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Uses one open replica, with pauses in which the group may sleep. Group 1 is busy, to fill the
- * log.
- */
+/** Uses one open replica, with pauses in which the group may sleep. Group 1 is busy, to fill the log. */
 final class ReplicaClient {
     private static final int BUSY_GROUP = 1;
     private static final long STALE_MILLIS = 200;
@@ -67,17 +64,14 @@ final class ReplicaClient {
 
     /** Throws the error of a replica that has failed. */
     void act() {
-        group.engine()
-                .status()
-                .failure()
-                .ifPresent(error -> {
-                    // This state machine fails only if the log cannot store a marker of the
-                    // sessions.
-                    throw (error instanceof ConsensusError.ApplyFailed
-                                    ? new ConsensusError.StorageFailed(error.message())
-                                    : error)
-                            .asException();
-                });
+        group.engine().status().failure().ifPresent(error -> {
+            // This state machine fails only if the log cannot store a marker of the
+            // sessions.
+            throw (error instanceof ConsensusError.ApplyFailed
+                            ? new ConsensusError.StorageFailed(error.message())
+                            : error)
+                    .asException();
+        });
         if (!state.isCertain()) {
             return;
         }
@@ -85,8 +79,7 @@ final class ReplicaClient {
         hasLastWrite &= world.isAsking();
         if (world.isAsking() && !hasLastWrite && pending == 0) {
             write();
-        } else if (!host.haveFaultsStopped()
-                && random.chance(plan.number == BUSY_GROUP ? 0.5 : 0.04)) {
+        } else if (!host.haveFaultsStopped() && random.chance(plan.number == BUSY_GROUP ? 0.5 : 0.04)) {
             if (group.isAsleep()) {
                 world.count("wake-ups");
             }
@@ -95,9 +88,7 @@ final class ReplicaClient {
     }
 
     private void follow() {
-        if (reader == null
-                || reader.hasFailed()
-                || (!host.haveFaultsStopped() && random.chance(0.02))) {
+        if (reader == null || reader.hasFailed() || (!host.haveFaultsStopped() && random.chance(0.02))) {
             if (reader != null) {
                 reader.cancel();
             }
@@ -122,10 +113,7 @@ final class ReplicaClient {
         } else if (plan.number != 0) {
             Group.of(group)
                     .switchable()
-                    .changeEngine(
-                            EngineChange.to(
-                                    GroupWorld.ENGINES.get(
-                                            random.below(GroupWorld.ENGINES.size()))))
+                    .changeEngine(EngineChange.to(GroupWorld.ENGINES.get(random.below(GroupWorld.ENGINES.size()))))
                     .thenRun(() -> world.count("engine changes"));
         }
     }
@@ -145,13 +133,10 @@ final class ReplicaClient {
     }
 
     private CompletionStage<Bytes> submitWithPosition(Bytes command) {
-        return group.sessions()
-                .submitWithPosition(null, command)
-                .thenApply(result -> {
-                    plan.positions.onWritten(
-                            state.decodeResult(result.value()).intValue(), result.position());
-                    return result.value();
-                });
+        return group.sessions().submitWithPosition(null, command).thenApply(result -> {
+            plan.positions.onWritten(state.decodeResult(result.value()).intValue(), result.position());
+            return result.value();
+        });
     }
 
     /** Reads at the latest position of a life, which only a replica of that life may accept. */
@@ -163,41 +148,31 @@ final class ReplicaClient {
         boolean isOwn = life.equals(plan.positions);
         ReplicaPositions positions = group.sessions().positions();
         pending++;
-        positions
-                .await(latest.position())
-                .thenAccept(result -> {
-                    pending--;
-                    boolean isReady = result instanceof ReadResult.Ready;
-                    boolean isForeign =
-                            result instanceof ReadResult.Refused refused
-                                    && refused.error() instanceof ConsensusError.Mismatch;
-                    if (isOwn ? isForeign : isReady) {
-                        host.fail(
-                                "node "
-                                        + host.id()
-                                        + " mistakes the life of a position, in group "
-                                        + plan.number);
-                    } else if (isReady) {
-                        world.count("reads at positions");
-                        plan.ledger.onRead(host.id(), latest.value(), state.count());
-                    } else if (isForeign) {
-                        world.count("foreign positions");
-                    }
-                });
+        positions.await(latest.position()).thenAccept(result -> {
+            pending--;
+            boolean isReady = result instanceof ReadResult.Ready;
+            boolean isForeign =
+                    result instanceof ReadResult.Refused refused && refused.error() instanceof ConsensusError.Mismatch;
+            if (isOwn ? isForeign : isReady) {
+                host.fail("node " + host.id() + " mistakes the life of a position, in group " + plan.number);
+            } else if (isReady) {
+                world.count("reads at positions");
+                plan.ledger.onRead(host.id(), latest.value(), state.count());
+            } else if (isForeign) {
+                world.count("foreign positions");
+            }
+        });
     }
 
     private void read(ReadMode mode) {
         int floor = plan.ledger.observed();
         pending++;
-        group.sessions()
-                .read(mode)
-                .thenAccept(result -> {
-                    pending--;
-                    if (result instanceof ReadResult.Ready ready
-                            && ready.stillValid().getAsBoolean()) {
-                        plan.ledger.onRead(host.id(), floor, state.count());
-                    }
-                });
+        group.sessions().read(mode).thenAccept(result -> {
+            pending--;
+            if (result instanceof ReadResult.Ready ready && ready.stillValid().getAsBoolean()) {
+                plan.ledger.onRead(host.id(), floor, state.count());
+            }
+        });
     }
 
     private void readStale() {
@@ -207,27 +182,23 @@ final class ReplicaClient {
                 .thenAccept(result -> {
                     long silence = begun - transport.receivedMillis(plan.number);
                     // A core does not count the time of a pause.
-                    if (result instanceof ReadResult.Ready
-                            && silence > STALE_MILLIS_MAX
-                            && !host.has(Fault.PAUSE)) {
-                        host.fail(
-                                "node "
-                                        + host.id()
-                                        + " serves a stale read of group "
-                                        + plan.number
-                                        + " after "
-                                        + silence
-                                        + " ms without a message");
+                    if (result instanceof ReadResult.Ready && silence > STALE_MILLIS_MAX && !host.has(Fault.PAUSE)) {
+                        host.fail("node "
+                                + host.id()
+                                + " serves a stale read of group "
+                                + plan.number
+                                + " after "
+                                + silence
+                                + " ms without a message");
                     }
                 });
     }
 
     Optional<String> pendingGoal() {
         EngineStatus status = group.engine().status();
-        boolean isLed =
-                status.leader()
-                        .filter(leader -> plan.isVoter(leader) && world.leads(leader, plan.number))
-                        .isPresent();
+        boolean isLed = status.leader()
+                .filter(leader -> plan.isVoter(leader) && world.leads(leader, plan.number))
+                .isPresent();
         if (pending > 0 || (world.isAsking() && !hasLastWrite)) {
             return Optional.of("serves a write: " + group.engine().explain());
         }
@@ -236,12 +207,11 @@ final class ReplicaClient {
         }
         return isLed && group.isAsleep() && state.count() == plan.ledger.size()
                 ? Optional.empty()
-                : Optional.of(
-                        "sleeps with a leader and "
-                                + plan.ledger.size()
-                                + " commands, not "
-                                + state.count()
-                                + ": "
-                                + group.engine().explain());
+                : Optional.of("sleeps with a leader and "
+                        + plan.ledger.size()
+                        + " commands, not "
+                        + state.count()
+                        + ": "
+                        + group.engine().explain());
     }
 }

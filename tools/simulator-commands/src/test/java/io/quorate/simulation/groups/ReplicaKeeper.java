@@ -1,7 +1,5 @@
 package io.quorate.simulation.groups;
 
-import io.quorate.runtime.group.OpenGroup;
-import io.quorate.runtime.peer.Founder;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Member;
@@ -10,7 +8,9 @@ import io.quorate.api.NodeId;
 import io.quorate.runtime.generation.ChangeStep;
 import io.quorate.runtime.generation.SwitchableEngine;
 import io.quorate.runtime.group.Group;
+import io.quorate.runtime.group.OpenGroup;
 import io.quorate.runtime.node.GroupNode;
+import io.quorate.runtime.peer.Founder;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.List;
@@ -88,9 +88,7 @@ final class ReplicaKeeper {
                 close();
                 closedUntilMillis = host.worldMillis() + random.exponential(CLOSED_MILLIS);
             }
-        } else if (plan.belongsOn(host.id())
-                && awaited.isDone()
-                && host.worldMillis() >= closedUntilMillis) {
+        } else if (plan.belongsOn(host.id()) && awaited.isDone() && host.worldMillis() >= closedUntilMillis) {
             stored.put(plan.number, plan);
             open(plan);
         } else if (plan.isVoter(host.id())
@@ -123,24 +121,20 @@ final class ReplicaKeeper {
         }
         CompletableFuture<Void> removal = node.requestRemoval(plan.number);
         CompletableFuture<Void> _ =
-                removal.thenRun(
-                        () -> host.fail("node " + host.id() + " may delete the log of a voter"));
-        host.after(
-                REMOVAL_NANOS,
-                () -> {
-                    if (!removal.cancel(false)) {
-                        world.count("refused removals");
-                    }
-                });
+                removal.thenRun(() -> host.fail("node " + host.id() + " may delete the log of a voter"));
+        host.after(REMOVAL_NANOS, () -> {
+            if (!removal.cancel(false)) {
+                world.count("refused removals");
+            }
+        });
     }
 
     /** A group waits for all its founders, until the application says that it is new. */
     private void checkBeginning(GroupPlan plan, OpenGroup group) {
-        List<NodeId> missing =
-                plan.founders.stream()
-                        .map(Member::id)
-                        .filter(id -> !plan.added.contains(id))
-                        .toList();
+        List<NodeId> missing = plan.founders.stream()
+                .map(Member::id)
+                .filter(id -> !plan.added.contains(id))
+                .toList();
         if (leads() && !missing.isEmpty() && !plan.mayBeginEarly && !world.mixesReleases()) {
             host.fail("group %d begins without the nodes %s".formatted(plan.number, missing));
         }
@@ -161,21 +155,17 @@ final class ReplicaKeeper {
     /** No peer can repair the log of a dropped generation. Every other repair must succeed. */
     private void evictUnrepaired(GroupPlan plan, OpenGroup group) {
         NodeId damaged = plan.unrepaired;
-        if (damaged == null
-                || !plan.isVoter(damaged)
-                || !plan.isLeftBehind(damaged)
-                || !leads()
-                || !awaited.isDone()) {
+        if (damaged == null || !plan.isVoter(damaged) || !plan.isLeftBehind(damaged) || !leads() || !awaited.isDone()) {
             return;
         }
-        List<Member> others =
-                plan.members.stream().filter(member -> !member.id().equals(damaged)).toList();
-        awaited =
-                node.requestChange(
-                                plan.number,
-                                new MembershipChange(
-                                        group.engine().status().membership().version(), others))
-                        .thenRun(() -> plan.members = others);
+        List<Member> others = plan.members.stream()
+                .filter(member -> !member.id().equals(damaged))
+                .toList();
+        awaited = node.requestChange(
+                        plan.number,
+                        new MembershipChange(
+                                group.engine().status().membership().version(), others))
+                .thenRun(() -> plan.members = others);
     }
 
     private void close() {
@@ -201,20 +191,17 @@ final class ReplicaKeeper {
         if (plan.founders.stream().anyMatch(founder -> founder.id().equals(host.id()))) {
             plan.added.add(host.id());
         }
-        Ledger.State state =
-                plan.ledger.newState(() -> host.isReplaced() && !node.isKnownToAllPeers());
+        Ledger.State state = plan.ledger.newState(() -> host.isReplaced() && !node.isKnownToAllPeers());
         host.log((isStored ? "opens" : "adds") + " group " + plan.number);
         try {
-            OpenGroup group =
-                    isStored
-                            ? node.open(plan.number, state)
-                            : node.add(plan.number, plan.founders, plan.engine, Map.of(), state);
+            OpenGroup group = isStored
+                    ? node.open(plan.number, state)
+                    : node.add(plan.number, plan.founders, plan.engine, Map.of(), state);
             client = new ReplicaClient(world, host, plan, group, state, transport, random);
         } catch (ConsensusException e) {
-            awaited =
-                    node.repairSnapshot(plan.number)
-                            .filter(repair -> host.isDamaged())
-                            .orElseThrow(() -> e);
+            awaited = node.repairSnapshot(plan.number)
+                    .filter(repair -> host.isDamaged())
+                    .orElseThrow(() -> e);
             repairDueMillis = host.worldMillis() + REPAIR_MILLIS_MAX;
             world.count("repairs");
         }
@@ -222,10 +209,7 @@ final class ReplicaKeeper {
 
     private void move(GroupPlan plan, OpenGroup group) {
         GroupPlan.Move move = plan.move;
-        if (move == null
-                || !move.to().equals(host.id())
-                || !awaited.isDone()
-                || group.isJoining()) {
+        if (move == null || !move.to().equals(host.id()) || !awaited.isDone() || group.isJoining()) {
             return;
         }
         if (!hasJoined) {
@@ -234,26 +218,20 @@ final class ReplicaKeeper {
             CompletableFuture<Void> _ = awaited.thenRun(() -> hasJoined = true);
             return;
         }
-        List<Member> members =
-                host.nodes().stream()
-                        .filter(member ->
-                                plan.isTarget(member.id())
-                                        || (plan.isVoter(member.id())
-                                                && !member.id().equals(move.from())))
-                        .toList();
-        awaited =
-                node.requestChange(
-                        plan.number,
-                        new MembershipChange(
-                                group.engine().status().membership().version(), members));
-        CompletableFuture<Void> _ =
-                awaited.thenRun(() -> {
-                    host.log("has moved group " + plan.number);
-                    world.count("moves");
-                    plan.members = members;
-                    plan.move = null;
-                    hasJoined = false;
-                });
+        List<Member> members = host.nodes().stream()
+                .filter(member -> plan.isTarget(member.id())
+                        || (plan.isVoter(member.id()) && !member.id().equals(move.from())))
+                .toList();
+        awaited = node.requestChange(
+                plan.number,
+                new MembershipChange(group.engine().status().membership().version(), members));
+        CompletableFuture<Void> _ = awaited.thenRun(() -> {
+            host.log("has moved group " + plan.number);
+            world.count("moves");
+            plan.members = members;
+            plan.move = null;
+            hasJoined = false;
+        });
     }
 
     boolean leads() {
@@ -268,7 +246,8 @@ final class ReplicaKeeper {
             return Optional.of("is open");
         }
         return plan.move != null
-                ? Optional.of("ends its " + plan.move + "; " + client.group().engine().explain())
+                ? Optional.of(
+                        "ends its " + plan.move + "; " + client.group().engine().explain())
                 : client.pendingGoal();
     }
 }

@@ -20,9 +20,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/**
- * Random changes of the catalog: the server's own, and plans that its placement would not choose.
- */
+/** Random changes of the catalog: the server's own, and plans that its placement would not choose. */
 final class CatalogCommands {
 
     static final int NAMESPACES_MAX = 3;
@@ -54,9 +52,8 @@ final class CatalogCommands {
                 catalog,
                 IntStream.iterate(1, number -> number + 1)
                         .mapToObj(number -> "namespace-" + number)
-                        .filter(name ->
-                                catalog.getNamespacesList().stream()
-                                        .noneMatch(each -> each.getName().equals(name)))
+                        .filter(name -> catalog.getNamespacesList().stream()
+                                .noneMatch(each -> each.getName().equals(name)))
                         .findFirst()
                         .orElseThrow(),
                 anySize());
@@ -69,17 +66,12 @@ final class CatalogCommands {
         int id = 1 + catalog.getNamespacesCount() + catalog.getDeletedCount();
         CreateNamespaceRequest.Builder request =
                 CreateNamespaceRequest.newBuilder().setReplicas(replicas);
-        request.getNamespaceBuilder()
-                .setName(name)
-                .setId(id)
-                .setEngine(random.chance(0.5) ? "raft" : "paxos");
+        request.getNamespaceBuilder().setName(name).setId(id).setEngine(random.chance(0.5) ? "raft" : "paxos");
         new NamespaceEdits(world.reports()).create(catalog, request.build(), 0);
     }
 
     int anySize() {
-        return random.chance(world.favoursSingleReplicas ? 0.8 : 0.05)
-                ? 1
-                : random.chance(0.75) ? 3 : 5;
+        return random.chance(world.favoursSingleReplicas ? 0.8 : 0.05) ? 1 : random.chance(0.75) ? 3 : 5;
     }
 
     void delete(NamespaceCatalog.Builder catalog, Namespace entry, boolean force) {
@@ -107,8 +99,7 @@ final class CatalogCommands {
     /** Rebalances, and now and then drains a node instead of the one before. */
     void rebalance(NamespaceCatalog.Builder catalog, NodeId node) {
         NamespaceCatalog read = catalog.build();
-        PlanMovesRequest.Builder request =
-                PlanMovesRequest.newBuilder().addAllUndrain(read.getDrainedList());
+        PlanMovesRequest.Builder request = PlanMovesRequest.newBuilder().addAllUndrain(read.getDrainedList());
         if (random.chance(0.5)) {
             request.addDrain(node.value());
         }
@@ -135,19 +126,14 @@ final class CatalogCommands {
 
     /** The nodes of a namespace, with others in place of some, as far as there are any. */
     List<Integer> without(List<Integer> nodes, IntPredicate isAvoided) {
-        return fill(
-                nodes.stream().filter(node -> !isAvoided.test(node)).toList(),
-                nodes.size(),
-                isAvoided);
+        return fill(nodes.stream().filter(node -> !isAvoided.test(node)).toList(), nodes.size(), isAvoided);
     }
 
     private List<Integer> fill(List<Integer> kept, int size, IntPredicate isAvoided) {
-        List<Integer> free =
-                new ArrayList<>(
-                        world.nodes().stream()
-                                .map(NodeId::value)
-                                .filter(node -> !kept.contains(node) && !isAvoided.test(node))
-                                .toList());
+        List<Integer> free = new ArrayList<>(world.nodes().stream()
+                .map(NodeId::value)
+                .filter(node -> !kept.contains(node) && !isAvoided.test(node))
+                .toList());
         SortedSet<Integer> nodes = new TreeSet<>(kept);
         while (nodes.size() < size && !free.isEmpty()) {
             nodes.add(free.remove(/* index */ random.below(free.size())));

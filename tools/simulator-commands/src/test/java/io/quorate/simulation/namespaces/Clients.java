@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The clients of one name, be it {@code default} or that of further namespaces. They know nothing
- * of a deletion: the versions that they see, and so their sessions, never repeat.
+ * The clients of one name, be it {@code default} or that of further namespaces. They know nothing of a deletion: the
+ * versions that they see, and so their sessions, never repeat.
  */
 final class Clients {
     private static final String FAMILY = KvStore.DEFAULT_COLUMN_FAMILY;
@@ -61,7 +61,9 @@ final class Clients {
                 .thenAccept(version -> {
                     if (!host.isDead()) {
                         see(host, "acknowledges", version, floor + 1);
-                        acknowledged.computeIfAbsent(group, absent -> new ArrayList<>()).add(key);
+                        acknowledged
+                                .computeIfAbsent(group, absent -> new ArrayList<>())
+                                .add(key);
                         world.onWritten(group, begun);
                     }
                 });
@@ -69,17 +71,13 @@ final class Clients {
 
     private void read(KvReplica replica, SimHost host, ReadMode mode) {
         long floor = newestVersion;
-        replica.group()
-                .database()
-                .readVersion(mode)
-                .thenAccept(version -> see(host, "reads", version, floor));
+        replica.group().database().readVersion(mode).thenAccept(version -> see(host, "reads", version, floor));
     }
 
     private void see(SimHost host, String what, long version, long least) {
         if (version < least) {
-            host.fail(
-                    "node %s %s version %d of %s, after a client has seen %d"
-                            .formatted(host.id(), what, version, name, newestVersion));
+            host.fail("node %s %s version %d of %s, after a client has seen %d"
+                    .formatted(host.id(), what, version, name, newestVersion));
         }
         newestVersion = Math.max(newestVersion, version);
     }

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has really happened to the group of one namespace, and the rules for its replicas. The
- * {@link Clients} have the rules for its commands.
+ * What has really happened to the group of one namespace, and the rules for its replicas. The {@link Clients} have the
+ * rules for its commands.
  */
 final class GroupRules {
 
@@ -74,7 +74,8 @@ final class GroupRules {
 
     /** Takes note of the members that a replica shows, if it knows them to be decided. */
     void observe(KvReplica replica) {
-        Optional<Generation> shown = replica.consensus().switchable().orElseThrow().generation();
+        Optional<Generation> shown =
+                replica.consensus().switchable().orElseThrow().generation();
         EngineStatus status = replica.engine().status();
         if (shown.isPresent()
                 && status.health() == EngineStatus.Health.RUNNING
@@ -86,11 +87,8 @@ final class GroupRules {
 
     private void onDecided(int ofGeneration, Membership decided, boolean byLeader) {
         Membership before = members;
-        boolean isNewer =
-                before == null
-                        || (ofGeneration == generation
-                                ? decided.version() > before.version()
-                                : ofGeneration > generation);
+        boolean isNewer = before == null
+                || (ofGeneration == generation ? decided.version() > before.version() : ofGeneration > generation);
         if (isNewer) {
             members = decided;
             generation = ofGeneration;
@@ -107,24 +105,17 @@ final class GroupRules {
             return;
         }
         for (NodeId voter : voters) {
-            require(
-                    intact.contains(voter) || lost.contains(voter),
-                    "has a voter without a replica: node " + voter);
+            require(intact.contains(voter) || lost.contains(voter), "has a voter without a replica: node " + voter);
         }
-        long kept =
-                voters.size()
-                        + before.stream()
-                                .filter(node -> lost.contains(node) && !voters.contains(node))
-                                .count();
-        require(
-                kept >= Math.min(before.size(), plannedLeast),
-                "has too few voters: " + voters + " after " + before);
+        long kept = voters.size()
+                + before.stream()
+                        .filter(node -> lost.contains(node) && !voters.contains(node))
+                        .count();
+        require(kept >= Math.min(before.size(), plannedLeast), "has too few voters: " + voters + " after " + before);
     }
 
     void onFounded(NodeId founder) {
-        require(
-                intact.isEmpty() && !hasBeenJoined && !isReady,
-                "is founded twice, now by node " + founder);
+        require(intact.isEmpty() && !hasBeenJoined && !isReady, "is founded twice, now by node " + founder);
         intact.add(founder);
         lost.clear();
         members = null;
@@ -133,9 +124,7 @@ final class GroupRules {
 
     /** Called once a node that had no replica stores an empty one. */
     void onJoined(NodeId node) {
-        require(
-                isDeleted || !voters().contains(node),
-                "has a voter with less than it has accepted: node " + node);
+        require(isDeleted || !voters().contains(node), "has a voter with less than it has accepted: node " + node);
         hasBeenJoined = true;
         intact.add(node);
         lost.remove(node);
@@ -164,10 +153,7 @@ final class GroupRules {
     boolean survivesLossOf(NodeId node) {
         return isDeleted
                 || !intact.contains(node)
-                || (isReady
-                        && isLed
-                        && lost.isEmpty()
-                        && Math.min(plannedLeast, voters().size()) >= TOLERANT_VOTERS);
+                || (isReady && isLed && lost.isEmpty() && Math.min(plannedLeast, voters().size()) >= TOLERANT_VOTERS);
     }
 
     /** Whether an operator may have destroyed its quorum, so that it only has to stay safe. */

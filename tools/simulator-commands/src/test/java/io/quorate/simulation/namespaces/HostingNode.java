@@ -33,10 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One boot of a node of a {@link NamespaceWorld}: a {@link SimulatedNode}, its disk and its
- * clients.
- */
+/** One boot of a node of a {@link NamespaceWorld}: a {@link SimulatedNode}, its disk and its clients. */
 final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
     private static final long TICK_MILLIS = 50;
 
@@ -76,9 +73,8 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
                 real -> new ObservedReplicas(world, host, real, this::watch),
                 world::reports,
                 !folder.isGivenUp() && !world.mishap.keepsDown(host.id()));
-        host.dropMessagesIf(envelope ->
-                (envelope.group() == 0 && world.isCatalogCutOff())
-                        || world.mishap.cutsOff(envelope));
+        host.dropMessagesIf(
+                envelope -> (envelope.group() == 0 && world.isCatalogCutOff()) || world.mishap.cutsOff(envelope));
         server.scheduler().every(TICK_MILLIS, this::tick);
         hasStarted = true;
     }
@@ -101,14 +97,12 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
         }
         hasOpenedLog = true;
         try {
-            nested =
-                    NodeBoot.startNested(
-                            host,
-                            new OuterGate(
-                                    host.transport(), world::observe, () -> world.count("bundles")),
-                            check,
-                            world.hasLeases(),
-                            world::count);
+            nested = NodeBoot.startNested(
+                    host,
+                    new OuterGate(host.transport(), world::observe, () -> world.count("bundles")),
+                    check,
+                    world.hasLeases(),
+                    world::count);
             return nested;
         } catch (ConsensusException e) {
             onFailure(e.error());
@@ -138,9 +132,7 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
     Map<Integer, KvReplica> openReplicas() {
         Map<Integer, KvReplica> open = new TreeMap<>();
         if (isUp()) {
-            world.groups()
-                    .forEach(group ->
-                            server.replica(group).ifPresent(replica -> open.put(group, replica)));
+            world.groups().forEach(group -> server.replica(group).ifPresent(replica -> open.put(group, replica)));
         }
         return open;
     }
@@ -151,10 +143,9 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
         return node != null
                 && isUp()
                 && world.nodes().stream()
-                        .allMatch(peer ->
-                                world.folder(peer).isGivenUp()
-                                        || !world.catalog().containsLogs(peer.value())
-                                        || node.isUp(peer));
+                        .allMatch(peer -> world.folder(peer).isGivenUp()
+                                || !world.catalog().containsLogs(peer.value())
+                                || node.isUp(peer));
     }
 
     private void tick() {
@@ -181,27 +172,22 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
     private void replaceLog() {
         int self = host.id().value();
         if (!folder.isHarmed()) {
-            host.fail(
-                    "node "
-                            + self
-                            + " is stopped although its log is the newest: "
-                            + server.log().getProblem());
+            host.fail("node "
+                    + self
+                    + " is stopped although its log is the newest: "
+                    + server.log().getProblem());
         } else if (replacing.isDone()) {
-            replacing =
-                    catalog()
-                            .change(next ->
-                                    new NamespaceEdits(world.reports()).replaceLog(next, self))
-                            .toCompletableFuture();
+            replacing = catalog()
+                    .change(next -> new NamespaceEdits(world.reports()).replaceLog(next, self))
+                    .toCompletableFuture();
         }
     }
 
     private void use(int group, KvReplica replica) {
         EngineStatus status = replica.engine().status();
-        Optional<Clients> clients =
-                entry(group)
-                        .filter(entry ->
-                                PortSharer.isInService(entry, host.id(), status.membership()))
-                        .map(entry -> world.clients(entry.getName()));
+        Optional<Clients> clients = entry(group)
+                .filter(entry -> PortSharer.isInService(entry, host.id(), status.membership()))
+                .map(entry -> world.clients(entry.getName()));
         if (world.awaitsWrite(group)) {
             clients.ifPresent(present -> present.write(replica, host, 0));
         }
@@ -227,8 +213,7 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
     void diverge(int group) {
         KvReplica replica = openReplicas().get(group);
         Path files = replica.home().config().dataDirectory();
-        ConsensusError.Diverged why =
-                new ConsensusError.Diverged(1, Bytes.utf8("own"), Bytes.utf8("most"));
+        ConsensusError.Diverged why = new ConsensusError.Diverged(1, Bytes.utf8("own"), Bytes.utf8("most"));
         host.log("diverges in group " + group);
         world.rules(group).onLoss(host.id());
         try {
@@ -246,9 +231,7 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
     }
 
     private void onFailure(ConsensusError error) {
-        if (!isEnding
-                && !(error instanceof ConsensusError.Amnesia
-                        || error instanceof ConsensusError.Diverged)) {
+        if (!isEnding && !(error instanceof ConsensusError.Amnesia || error instanceof ConsensusError.Diverged)) {
             isEnding = true;
             host.stopFor(error);
         }
@@ -273,16 +256,14 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
             return Stream.of("has a log");
         }
         Map<Integer, ReplicaState> states = server.states();
-        return world.groups().stream()
-                .flatMap(group -> unmetGoal(group, states.get(group)).stream());
+        return world.groups().stream().flatMap(group -> unmetGoal(group, states.get(group)).stream());
     }
 
     private Optional<String> unmetGoal(int group, @Nullable ReplicaState state) {
         List<NodeId> planned = world.plannedNodes(group);
         String problem = state == null ? "" : " (" + state.getProblem() + ")";
         if (!planned.contains(host.id())) {
-            return Optional.ofNullable(state)
-                    .map(left -> "deletes the leftovers of group " + group + problem);
+            return Optional.ofNullable(state).map(left -> "deletes the leftovers of group " + group + problem);
         }
         KvReplica replica = openReplicas().get(group);
         if (replica == null || state == null) {
@@ -294,16 +275,15 @@ final class HostingNode implements SimServer.Instance, SimulatedNode.Log {
                 || !status.membership()
                         .members()
                         .equals(planned.stream().map(NestedNode::voter).toList())) {
-            return Optional.of(
-                    "sleeps in group "
-                            + group
-                            + " on "
-                            + planned
-                            + ": "
-                            + replica.engine().explain()
-                            + "; voters "
-                            + status.membership().voters()
-                            + problem);
+            return Optional.of("sleeps in group "
+                    + group
+                    + " on "
+                    + planned
+                    + ": "
+                    + replica.engine().explain()
+                    + "; voters "
+                    + status.membership().voters()
+                    + problem);
         }
         return world.clients(replica.home().users().namespace()).areStoredIn(replica)
                 ? Optional.empty()

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A sequence of an operator's acts on a namespace with one replica, which needs no peer to decide.
- * It runs after the faults, since it is safe only if the peers know what has happened.
+ * A sequence of an operator's acts on a namespace with one replica, which needs no peer to decide. It runs after the
+ * faults, since it is safe only if the peers know what has happened.
  */
 final class Mishap {
     /** The sequences. */
@@ -25,10 +25,7 @@ final class Mishap {
         CREATED_AGAIN,
         /** The same by force, while its node is down. That returns, at first without its peers. */
         FORCED_OUT,
-        /**
-         * It grows to three replicas. Its first node goes back to an older copy, at first without
-         * its peers.
-         */
+        /** It grows to three replicas. Its first node goes back to an older copy, at first without its peers. */
         ROLLED_BACK
     }
 
@@ -176,9 +173,7 @@ final class Mishap {
 
     boolean cutsOff(Envelope envelope) { // The catalog reaches the node last.
         return (isCutOff
-                        || (isLagging
-                                && (envelope.group() == 0
-                                        || envelope.group() == ReservedGroups.FORWARDED_CALLS)))
+                        || (isLagging && (envelope.group() == 0 || envelope.group() == ReservedGroups.FORWARDED_CALLS)))
                 && (isVictim(envelope.from()) || isVictim(envelope.to()));
     }
 }

@@ -67,10 +67,9 @@ final class NamespaceOperator {
 
     private static Optional<Integer> foundedAt(HostingNode at) {
         return at.openReplicas().keySet().stream()
-                .filter(group ->
-                        at.entry(group)
-                                .filter(entry -> entry.getPhase() == Namespace.Phase.FOUNDING)
-                                .isPresent())
+                .filter(group -> at.entry(group)
+                        .filter(entry -> entry.getPhase() == Namespace.Phase.FOUNDING)
+                        .isPresent())
                 .findFirst();
     }
 
@@ -83,8 +82,7 @@ final class NamespaceOperator {
         world.count("harmed founders");
         if (random.chance(0.5)
                 && world.groups().stream()
-                        .allMatch(other ->
-                                other == group || world.rules(other).survivesLossOf(node))) {
+                        .allMatch(other -> other == group || world.rules(other).survivesLossOf(node))) {
             stopFor(at, random.chance(0.5) ? Act.WIPE : Act.WIPE_LOG);
         } else {
             at.diverge(group);
@@ -97,16 +95,9 @@ final class NamespaceOperator {
         if (world.catalog().getNamespacesCount() < CatalogCommands.NAMESPACES_MAX) {
             change(at, "creations", commands::create);
         } else if (drawn < 1) {
-            changeAny(
-                    at,
-                    "deletions",
-                    (catalog, entry) -> commands.delete(catalog, entry.build(), false));
+            changeAny(at, "deletions", (catalog, entry) -> commands.delete(catalog, entry.build(), false));
         } else if (drawn < 3) {
-            changeAny(
-                    at,
-                    "resizings",
-                    (catalog, entry) ->
-                            commands.resize(catalog, entry.build(), commands.anySize()));
+            changeAny(at, "resizings", (catalog, entry) -> commands.resize(catalog, entry.build(), commands.anySize()));
         } else if (drawn < 9) {
             changeAny(at, "plans", (catalog, entry) -> commands.moveAnywhere(entry));
         } else if (drawn < 11) {
@@ -117,9 +108,8 @@ final class NamespaceOperator {
             cutUntilMillis = now + random.exponential(CUT_MILLIS);
         } else if (drawn < 16) {
             anyOf(List.copyOf(at.openReplicas().keySet()))
-                    .filter(group ->
-                            world.rules(group).survivesLossOf(at.host.id())
-                                    && !world.folder(at.host.id()).isOutdated())
+                    .filter(group -> world.rules(group).survivesLossOf(at.host.id())
+                            && !world.folder(at.host.id()).isOutdated())
                     .ifPresent(group -> at.diverge(group));
         } else {
             harmFolder(at);
@@ -133,30 +123,24 @@ final class NamespaceOperator {
     }
 
     /** Changes some namespace; seldom one that is not ready, so that most get to serve. */
-    private void changeAny(
-            HostingNode at,
-            String what,
-            BiConsumer<NamespaceCatalog.Builder, Namespace.Builder> edit) {
+    private void changeAny(HostingNode at, String what, BiConsumer<NamespaceCatalog.Builder, Namespace.Builder> edit) {
         change(
                 at,
                 what,
-                catalog ->
-                        anyOf(catalog.getNamespacesBuilderList())
-                                .filter(entry -> entry.getReady() || random.chance(0.25))
-                                .ifPresent(entry -> edit.accept(catalog, entry)));
+                catalog -> anyOf(catalog.getNamespacesBuilderList())
+                        .filter(entry -> entry.getReady() || random.chance(0.25))
+                        .ifPresent(entry -> edit.accept(catalog, entry)));
     }
 
     private void change(HostingNode at, String what, Consumer<NamespaceCatalog.Builder> edit) {
         changingAt = at;
-        changing =
-                at.catalog()
-                        .change(edit)
-                        .thenAccept(stored -> {
-                            world.count(what);
-                            at.host.log(
-                                    "has stored " + what + ", in revision " + stored.getRevision());
-                        })
-                        .toCompletableFuture();
+        changing = at.catalog()
+                .change(edit)
+                .thenAccept(stored -> {
+                    world.count(what);
+                    at.host.log("has stored " + what + ", in revision " + stored.getRevision());
+                })
+                .toCompletableFuture();
     }
 
     private void harmFolder(HostingNode at) {
@@ -167,22 +151,18 @@ final class NamespaceOperator {
                 || act == Act.PUT_ALL_BACK
                 || act == Act.COPY
                 || (act == Act.GIVE_UP && world.nodes().stream().anyMatch(this::isGivenUp))) {
-            act =
-                    !folder.hasCopy()
-                            ? Act.COPY
-                            : random.chance(0.5) ? Act.PUT_BACK : Act.PUT_ALL_BACK;
+            act = !folder.hasCopy() ? Act.COPY : random.chance(0.5) ? Act.PUT_BACK : Act.PUT_ALL_BACK;
         }
         boolean isHarmless =
                 world.groups().stream().allMatch(group -> world.rules(group).survivesLossOf(node));
         // A peer that has lost its own log would accept an old copy, so sole replicas are left to
         // Mishap.
-        boolean isAllowed =
-                switch (act) {
-                    case COPY -> isHarmless;
-                    case UNMOUNT -> true;
-                    case PUT_BACK, PUT_ALL_BACK -> isHarmless && at.isKnownToPeers();
-                    case WIPE, WIPE_LOG, GIVE_UP -> isHarmless || random.chance(RECKLESS_SHARE);
-                };
+        boolean isAllowed = switch (act) {
+            case COPY -> isHarmless;
+            case UNMOUNT -> true;
+            case PUT_BACK, PUT_ALL_BACK -> isHarmless && at.isKnownToPeers();
+            case WIPE, WIPE_LOG, GIVE_UP -> isHarmless || random.chance(RECKLESS_SHARE);
+        };
         if (isAllowed && folder.isUsed() && !folder.isHarmed() && !folder.isUnmounted()) {
             stopFor(at, act);
         }
@@ -207,22 +187,17 @@ final class NamespaceOperator {
     }
 
     /**
-     * Restarts the nodes of a sleeping namespace, and plans to move one of its replicas. The next
-     * call moves it back.
+     * Restarts the nodes of a sleeping namespace, and plans to move one of its replicas. The next call moves it back.
      */
     void moveAtRest() {
-        anyOf(
-                        world.catalog().getNamespacesList().stream()
-                                .filter(entry -> last == null || last.group() == entry.getGroup())
-                                .toList())
+        anyOf(world.catalog().getNamespacesList().stream()
+                        .filter(entry -> last == null || last.group() == entry.getGroup())
+                        .toList())
                 .ifPresent(entry -> {
                     List<Integer> nodes = entry.getNodesList();
-                    List<Integer> next =
-                            last == null
-                                    ? commands.without(
-                                            nodes,
-                                            node -> node == nodes.get(0) || commands.isDead(node))
-                                    : last.before();
+                    List<Integer> next = last == null
+                            ? commands.without(nodes, node -> node == nodes.get(0) || commands.isDead(node))
+                            : last.before();
                     last = new Move(entry.getGroup(), nodes, next);
                     world.restart(node -> nodes.contains(node.value()));
                 });
@@ -231,23 +206,18 @@ final class NamespaceOperator {
     /** Takes dead nodes out of the plans, and deletes the namespaces that it has ruined. */
     void tidy(HostingNode at) {
         if (!isTidy() && (changing.isDone() || changingAt == null || !changingAt.isUp())) {
-            change(
-                    at,
-                    "tidyings",
-                    catalog -> {
-                        catalog.build().getNamespacesList().stream()
-                                .filter(this::isRuined)
-                                .forEach(entry -> commands.delete(catalog, entry, true));
-                        catalog.getNamespacesBuilderList()
-                                .forEach(entry -> commands.replan(entry, lastPlan(entry.build())));
-                    });
+            change(at, "tidyings", catalog -> {
+                catalog.build().getNamespacesList().stream()
+                        .filter(this::isRuined)
+                        .forEach(entry -> commands.delete(catalog, entry, true));
+                catalog.getNamespacesBuilderList().forEach(entry -> commands.replan(entry, lastPlan(entry.build())));
+            });
         }
     }
 
     boolean isTidy() {
         return world.catalog().getNamespacesList().stream()
-                .allMatch(
-                        entry -> !isRuined(entry) && entry.getNodesList().equals(lastPlan(entry)));
+                .allMatch(entry -> !isRuined(entry) && entry.getNodesList().equals(lastPlan(entry)));
     }
 
     private List<Integer> lastPlan(Namespace entry) {

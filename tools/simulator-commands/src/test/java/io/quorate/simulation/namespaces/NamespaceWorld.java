@@ -39,8 +39,8 @@ import java.util.stream.Stream;
 
 /**
  * Servers whose first group stores the catalog, and whose namespaces follow it under load, while a
- * {@link NamespaceOperator} is at work. {@link GroupRules} has the rules of safety, and {@link
- * Stage} those of liveness.
+ * {@link NamespaceOperator} is at work. {@link GroupRules} has the rules of safety, and {@link Stage} those of
+ * liveness.
  */
 final class NamespaceWorld implements SimServer {
 
@@ -92,8 +92,7 @@ final class NamespaceWorld implements SimServer {
         this.directory = directory;
         this.random = new SimRandom(seed).split("namespaces");
         this.operator = new NamespaceOperator(this, random.split("operator"));
-        this.mishap =
-                new Mishap(this, operator.commands, MISHAPS.get((int) (seed % MISHAPS.size())));
+        this.mishap = new Mishap(this, operator.commands, MISHAPS.get((int) (seed % MISHAPS.size())));
         this.favoursSingleReplicas = seed % 4 == 3;
         this.movesAtRest = favoursSingleReplicas ? 2 : 1;
         this.snapshotChance = random.chance(0.5) ? 0.02 : 0;
@@ -138,11 +137,7 @@ final class NamespaceWorld implements SimServer {
             counts.merge("writes without the catalog", written.size(), Integer::sum);
             enter(Stage.SETTLING);
         } else if (at.host.worldMillis() - stageMillis > SERVING_MILLIS_MAX) {
-            at.host.fail(
-                    "groups "
-                            + unwritten()
-                            + " do not serve without the first group's quorum: "
-                            + unmetGoals());
+            at.host.fail("groups " + unwritten() + " do not serve without the first group's quorum: " + unmetGoals());
         }
     }
 
@@ -176,8 +171,7 @@ final class NamespaceWorld implements SimServer {
                         newer.getNamespacesList().stream().map(Namespace::getGroup),
                         newer.getDeletedMap().keySet().stream())
                 .forEach(this::rules);
-        rules.forEach((group, ofGroup) ->
-                ofGroup.onCatalog(entry(newer, group), newer.containsDeleted(group)));
+        rules.forEach((group, ofGroup) -> ofGroup.onCatalog(entry(newer, group), newer.containsDeleted(group)));
     }
 
     static Optional<Namespace> entry(NamespaceCatalog catalog, int group) {
@@ -191,9 +185,7 @@ final class NamespaceWorld implements SimServer {
     }
 
     boolean isCatalogCutOff() {
-        return stage == Stage.FAULTS
-                ? operator.cutsCatalogOff(lastHost.worldMillis())
-                : stage == Stage.SERVING_ALONE;
+        return stage == Stage.FAULTS ? operator.cutsCatalogOff(lastHost.worldMillis()) : stage == Stage.SERVING_ALONE;
     }
 
     boolean awaitsWrite(int group) {
@@ -262,18 +254,9 @@ final class NamespaceWorld implements SimServer {
             goals.add("the operator has tidied up");
         }
         catalog.getNamespacesList().stream()
-                .filter(entry ->
-                        entry.getPhase() != Namespace.Phase.SETTLED
-                                || !entry.getReady()
-                                || entry.getEnding())
-                .forEach(entry ->
-                        goals.add(
-                                "group "
-                                        + entry.getGroup()
-                                        + " is settled, not "
-                                        + entry.getPhase()));
-        nodes.forEach((id, node) ->
-                node.unmetGoals().forEach(goal -> goals.add("node " + id + " " + goal)));
+                .filter(entry -> entry.getPhase() != Namespace.Phase.SETTLED || !entry.getReady() || entry.getEnding())
+                .forEach(entry -> goals.add("group " + entry.getGroup() + " is settled, not " + entry.getPhase()));
+        nodes.forEach((id, node) -> node.unmetGoals().forEach(goal -> goals.add("node " + id + " " + goal)));
         return goals;
     }
 
@@ -304,8 +287,7 @@ final class NamespaceWorld implements SimServer {
     }
 
     NodeFolder folder(NodeId node) {
-        return folders.computeIfAbsent(
-                node, absent -> new NodeFolder(directory.resolve("node-" + node)));
+        return folders.computeIfAbsent(node, absent -> new NodeFolder(directory.resolve("node-" + node)));
     }
 
     Clients clients(String name) {
@@ -317,30 +299,25 @@ final class NamespaceWorld implements SimServer {
         rules.values().forEach(ofGroup -> ofGroup.onLoss(node));
     }
 
-    /**
-     * The nodes as an operator's call sees them. It takes each for up that may return, which is the
-     * worst case.
-     */
+    /** The nodes as an operator's call sees them. It takes each for up that may return, which is the worst case. */
     List<NamespaceNode> reports() {
         return nodes().stream().map(this::report).toList();
     }
 
     private NamespaceNode report(NodeId id) {
-        NamespaceLog log =
-                Optional.ofNullable(nodes.get(id))
-                        .filter(HostingNode::isUp)
-                        .map(node -> node.server.log())
-                        .orElse(NamespaceLog.getDefaultInstance());
+        NamespaceLog log = Optional.ofNullable(nodes.get(id))
+                .filter(HostingNode::isUp)
+                .map(node -> node.server.log())
+                .orElse(NamespaceLog.getDefaultInstance());
         return NamespaceNode.newBuilder()
                 .setNode(id.value())
                 .setUp(!folder(id).isGivenUp() && !mishap.keepsDown(id))
-                .setRoom(
-                        NodeRoom.newBuilder()
-                                .setZone("zone-" + id.value() % 3)
-                                .setHeapBytes(1 << 30)
-                                .addEngines("raft")
-                                .addEngines("paxos")
-                                .setLog(log))
+                .setRoom(NodeRoom.newBuilder()
+                        .setZone("zone-" + id.value() % 3)
+                        .setHeapBytes(1 << 30)
+                        .addEngines("raft")
+                        .addEngines("paxos")
+                        .setLog(log))
                 .build();
     }
 
@@ -369,13 +346,9 @@ final class NamespaceWorld implements SimServer {
 
     /** A command for the first group. */
     static Bytes put(long nowMillis) {
-        KvOperation put =
-                new KvOperation.Put("default", Bytes.utf8("key"), Bytes.utf8("at " + nowMillis));
+        KvOperation put = new KvOperation.Put("default", Bytes.utf8("key"), Bytes.utf8("at " + nowMillis));
         return KvCommandCodec.encode(
-                new KvCommand(
-                        new KvCommand.Write(put),
-                        Optional.empty(),
-                        HostScheduler.START_MILLIS + nowMillis));
+                new KvCommand(new KvCommand.Write(put), Optional.empty(), HostScheduler.START_MILLIS + nowMillis));
     }
 
     @Override

@@ -42,18 +42,16 @@ public final class NamespaceWorlds {
 
     private static GroupWorlds.Run run(long seed, int traceLines, Path directory) {
         // Only the operator destroys data, and knows which losses a group survives.
-        Set<Fault> faults =
-                EnumSet.complementOf(EnumSet.of(Fault.AMNESIA, Fault.DISGUISE, Fault.BIT_ROT));
+        Set<Fault> faults = EnumSet.complementOf(EnumSet.of(Fault.AMNESIA, Fault.DISGUISE, Fault.BIT_ROT));
         if (seed % SLOW_DISK_EVERY != 0) {
             faults.remove(Fault.SLOW_DISK);
         }
         int size = seed % 3 == 0 ? 6 : 5;
-        SimOptions options =
-                SimOptions.DEFAULT
-                        .withNodes(size, size)
-                        .withFaults(faults)
-                        .withTurmoil(Duration.ofSeconds(12))
-                        .withOperationsPerSecond(1);
+        SimOptions options = SimOptions.DEFAULT
+                .withNodes(size, size)
+                .withFaults(faults)
+                .withTurmoil(Duration.ofSeconds(12))
+                .withOperationsPerSecond(1);
         NamespaceWorld world = new NamespaceWorld(seed, directory);
         return new GroupWorlds.Run(
                 EngineChangeWorlds.ofServers(seed)

@@ -17,10 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A node's files for namespaces: the log on its simulated disk, and the small ones in a real
- * folder.
- */
+/** A node's files for namespaces: the log on its simulated disk, and the small ones in a real folder. */
 final class NodeFolder {
     /** What an operator does to the files while their node is down. */
     enum Act {

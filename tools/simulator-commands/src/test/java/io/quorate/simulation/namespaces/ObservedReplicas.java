@@ -8,8 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 
 /** Tells the {@link GroupRules} what a node does to its replicas. */
-record ObservedReplicas(
-        NamespaceWorld world, SimHost host, LocalReplicas real, IntConsumer onOpened)
+record ObservedReplicas(NamespaceWorld world, SimHost host, LocalReplicas real, IntConsumer onOpened)
         implements LocalReplicas {
     @Override
     public Holding holding(int group) {

@@ -31,20 +31,12 @@ final class OperatedNode implements SimServer.Instance, SimulatedNode.Log {
     private Optional<NestedNode> nested = Optional.empty();
     private boolean hasStarted;
 
-    OperatedNode(
-            OperatedWorld world,
-            SimHost host,
-            Path folder,
-            Function<KvStore, VersionedStore> versioning)
+    OperatedNode(OperatedWorld world, SimHost host, Path folder, Function<KvStore, VersionedStore> versioning)
             throws IOException {
         this.world = world;
         this.host = host;
-        this.server =
-                new SimulatedNode(
-                        host,
-                        SimulatedServer.config(
-                                host, folder, 0, EngineLimits.DEFAULT.proposalTimeout()),
-                        versioning);
+        this.server = new SimulatedNode(
+                host, SimulatedServer.config(host, folder, 0, EngineLimits.DEFAULT.proposalTimeout()), versioning);
     }
 
     @Override
@@ -60,8 +52,7 @@ final class OperatedNode implements SimServer.Instance, SimulatedNode.Log {
     }
 
     private void tick() {
-        nested.flatMap(NestedNode::failure)
-                .ifPresentOrElse(host::stopFor, () -> world.advance(this));
+        nested.flatMap(NestedNode::failure).ifPresentOrElse(host::stopFor, () -> world.advance(this));
     }
 
     boolean isUp() {
@@ -85,12 +76,8 @@ final class OperatedNode implements SimServer.Instance, SimulatedNode.Log {
             throw new ConsensusError.Closed().asException();
         }
         try {
-            nested =
-                    Optional.of(
-                            NodeBoot.startNestedAsUsual(
-                                    host,
-                                    new OuterGate(host.transport(), () -> {}, () -> {}),
-                                    check));
+            nested = Optional.of(
+                    NodeBoot.startNestedAsUsual(host, new OuterGate(host.transport(), () -> {}, () -> {}), check));
             return nested.orElseThrow();
         } catch (ConsensusException e) {
             host.stopFor(e.error());

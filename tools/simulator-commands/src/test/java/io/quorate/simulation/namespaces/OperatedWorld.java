@@ -61,8 +61,7 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
     private static final int GROUP = 1;
     private static final String PROGRAM = "fill";
     private static final KeptWindow WINDOW = new KeptWindow(10, 1 << 12);
-    private static final Programs LAST_RELEASE =
-            Programs.of(new CatalogProgram(), new UsersProgram(), new Fill(1));
+    private static final Programs LAST_RELEASE = Programs.of(new CatalogProgram(), new UsersProgram(), new Fill(1));
     private static final Programs THIS_RELEASE =
             Programs.of(new CatalogProgram(), new UsersProgram(), new Fill(1), new Fill(2));
 
@@ -85,11 +84,7 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
      *
      * @param isUpgrading whether the nodes without a replica still have the last release's features
      */
-    public record Plan(
-            String engine,
-            NamespaceOperation operation,
-            LastingCondition condition,
-            boolean isUpgrading) {}
+    public record Plan(String engine, NamespaceOperation operation, LastingCondition condition, boolean isUpgrading) {}
 
     private final Plan plan;
     private final Path directory;
@@ -113,20 +108,21 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
 
     /** Runs a world, and returns the rule that it breaks. */
     public static Optional<String> brokenRule(Plan plan, long seed) throws IOException {
-        SimOptions options =
-                SimOptions.DEFAULT
-                        .withFaults(Set.of())
-                        .withTurmoil(Duration.ofMillis(500))
-                        .withOperationsPerSecond(1)
-                        .withSegmentBytes(1 << 20);
-        Simulation<?> first =
-                plan.engine.equals("raft")
-                        ? RaftSimulation.withDefaults(options)
-                        : PaxosSimulation.withDefaults(options);
+        SimOptions options = SimOptions.DEFAULT
+                .withFaults(Set.of())
+                .withTurmoil(Duration.ofMillis(500))
+                .withOperationsPerSecond(1)
+                .withSegmentBytes(1 << 20);
+        Simulation<?> first = plan.engine.equals("raft")
+                ? RaftSimulation.withDefaults(options)
+                : PaxosSimulation.withDefaults(options);
         Path directory = Files.createTempDirectory("operated");
         try {
             OperatedWorld world = new OperatedWorld(plan, directory);
-            return first.running(() -> world).operating(world, plan.condition).run(seed).failure();
+            return first.running(() -> world)
+                    .operating(world, plan.condition)
+                    .run(seed)
+                    .failure();
         } finally {
             DurableFiles.deleteTree(directory);
         }
@@ -138,11 +134,7 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
         try {
             Path folder = Files.createDirectories(directory.resolve("node-" + host.id()));
             OperatedNode node =
-                    new OperatedNode(
-                            this,
-                            host,
-                            folder,
-                            store -> new VersionedStore(store, WINDOW, programs));
+                    new OperatedNode(this, host, folder, store -> new VersionedStore(store, WINDOW, programs));
             nodes.put(host.id(), node);
             return node;
         } catch (IOException e) {
@@ -156,15 +148,13 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
             return;
         }
         if (due != null) {
-            changing =
-                    due.apply(
-                                    replica(asked)
-                                            .orElseThrow()
-                                            .consensus()
-                                            .group()
-                                            .orElseThrow()
-                                            .operations())
-                            .toCompletableFuture();
+            changing = due.apply(replica(asked)
+                            .orElseThrow()
+                            .consensus()
+                            .group()
+                            .orElseThrow()
+                            .operations())
+                    .toCompletableFuture();
             changing.exceptionally(failure -> {
                 at.host.fail(plan.operation + " fails: " + failure);
                 return null;
@@ -188,7 +178,8 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
 
     @Override
     public void begin(NodeId afflicted) {
-        List<NodeId> healthy = voters().stream().filter(node -> !node.equals(afflicted)).toList();
+        List<NodeId> healthy =
+                voters().stream().filter(node -> !node.equals(afflicted)).toList();
         asked = healthy.get(0);
         switch (plan.operation) {
             case MOVE -> planned = replacing(healthy.get(1));
@@ -196,12 +187,10 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
             case GROW -> planned = List.of(1, 2, 3, 4, 5);
             case HAND_OVER -> due = operations -> operations.transferLeadership(Optional.empty());
             case CHANGE_ENGINE ->
-                    due =
-                            operations ->
-                                    operations.changeEngine(
-                                            EngineChange.to(
-                                                    plan.engine.equals("raft") ? "paxos" : "raft"));
-            case SNAPSHOT -> due = operations -> replica(asked).orElseThrow().engine().snapshot();
+                due = operations ->
+                        operations.changeEngine(EngineChange.to(plan.engine.equals("raft") ? "paxos" : "raft"));
+            case SNAPSHOT ->
+                due = operations -> replica(asked).orElseThrow().engine().snapshot();
         }
     }
 
@@ -215,29 +204,24 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
         if (due != null || !changing.isDone()) {
             return Optional.of("an answer to the operator");
         }
-        boolean isSettled =
-                entry().filter(entry ->
-                                entry.getNodesList().equals(planned)
-                                        && entry.getReady()
-                                        && entry.getPhase() == Namespace.Phase.SETTLED)
-                        .isPresent();
-        return isSettled
-                ? Optional.empty()
-                : Optional.of("the namespace is on " + planned + ": " + describe());
+        boolean isSettled = entry().filter(entry -> entry.getNodesList().equals(planned)
+                        && entry.getReady()
+                        && entry.getPhase() == Namespace.Phase.SETTLED)
+                .isPresent();
+        return isSettled ? Optional.empty() : Optional.of("the namespace is on " + planned + ": " + describe());
     }
 
     private String describe() {
         return nodes.values().stream()
                 .filter(OperatedNode::isUp)
-                .map(node ->
-                        node.host.id()
-                                + " "
-                                + replica(node.host.id())
-                                        .map(replica -> replica.engine().explain())
-                                        .orElse("has no replica")
-                                + Optional.ofNullable(node.server.states().get(GROUP))
-                                        .map(state -> " " + state.getProblem())
-                                        .orElse(""))
+                .map(node -> node.host.id()
+                        + " "
+                        + replica(node.host.id())
+                                .map(replica -> replica.engine().explain())
+                                .orElse("has no replica")
+                        + Optional.ofNullable(node.server.states().get(GROUP))
+                                .map(state -> " " + state.getProblem())
+                                .orElse(""))
                 .collect(Collectors.joining("; "));
     }
 
@@ -280,26 +264,23 @@ public final class OperatedWorld implements SimServer, OperatedGroup {
 
     /** The nodes as an operator's call sees them. */
     List<NamespaceNode> reports() {
-        NodeRoom room =
-                NodeRoom.newBuilder()
-                        .setHeapBytes(1 << 30)
-                        .addEngines("raft")
-                        .addEngines("paxos")
-                        .build();
+        NodeRoom room = NodeRoom.newBuilder()
+                .setHeapBytes(1 << 30)
+                .addEngines("raft")
+                .addEngines("paxos")
+                .build();
         return nodes.keySet().stream()
-                .map(id ->
-                        NamespaceNode.newBuilder()
-                                .setNode(id.value())
-                                .setUp(true)
-                                .setRoom(room)
-                                .build())
+                .map(id -> NamespaceNode.newBuilder()
+                        .setNode(id.value())
+                        .setUp(true)
+                        .setRoom(room)
+                        .build())
                 .toList();
     }
 
     @Override
     public StateMachine newMachine() {
-        return new KvStateMachine(
-                new VersionedStore(SimulatedServer.emptyStore(), WINDOW, THIS_RELEASE));
+        return new KvStateMachine(new VersionedStore(SimulatedServer.emptyStore(), WINDOW, THIS_RELEASE));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.quorate.simulation.namespaces;
 
-import io.quorate.runtime.peer.GatedTransport;
 import io.quorate.api.Channel;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.Envelope;
@@ -9,22 +8,21 @@ import io.quorate.api.HistoryStatus;
 import io.quorate.api.Member;
 import io.quorate.api.Membership;
 import io.quorate.api.PeerLink;
-import io.quorate.support.ReservedGroups;
 import io.quorate.api.Transport;
+import io.quorate.runtime.peer.GatedTransport;
+import io.quorate.support.ReservedGroups;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The transport of the first group, as a nested node gets it. The world has only one history. */
-record OuterGate(Transport shared, Runnable beforeAnswer, Runnable onBundle)
-        implements GatedTransport {
+record OuterGate(Transport shared, Runnable beforeAnswer, Runnable onBundle) implements GatedTransport {
 
     @Override
     public boolean send(Channel channel, Envelope envelope) {
         // The kinds of a heartbeat and of a clock reading.
         boolean isPeriodic = envelope.kind() == 0 || envelope.kind() == 10;
-        if (envelope.group() == ReservedGroups.NESTED + ReservedGroups.HOSTED_NODES
-                && !isPeriodic) {
+        if (envelope.group() == ReservedGroups.NESTED + ReservedGroups.HOSTED_NODES && !isPeriodic) {
             beforeAnswer.run();
         }
         if (envelope.group() == ReservedGroups.NESTED + ReservedGroups.HOSTED_BUNDLES) {

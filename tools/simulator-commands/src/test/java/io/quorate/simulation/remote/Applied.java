@@ -10,9 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/**
- * What the replicas of one world have applied, against which all that its clients see is checked.
- */
+/** What the replicas of one world have applied, against which all that its clients see is checked. */
 final class Applied {
 
     private final Consumer<String> violations;
@@ -36,9 +34,7 @@ final class Applied {
     void onCommand(long number, long request, long result) {
         if (add(number, request + " with the result " + result) && request != Journal.PROPOSED) {
             check(results.put(request, result) == null, "request " + request + " is applied twice");
-            check(
-                    !refused.contains(request),
-                    "request " + request + " was refused, but is applied");
+            check(!refused.contains(request), "request " + request + " was refused, but is applied");
             AtomicLong highest = ordered.get(request);
             check(
                     highest == null || highest.accumulateAndGet(request, Math::max) == request,
@@ -79,13 +75,10 @@ final class Applied {
     }
 
     void checkFeed(long number, FeedEvent<Long, Long> event) {
-        String seen =
-                event instanceof FeedEvent.Command<Long, Long> command
-                        ? command.command() + " with the result " + command.result()
-                        : "the timer " + ((FeedEvent.Timer<Long, Long>) event).name();
+        String seen = event instanceof FeedEvent.Command<Long, Long> command
+                ? command.command() + " with the result " + command.result()
+                : "the timer " + ((FeedEvent.Timer<Long, Long>) event).name();
         String expected = number < events.size() ? events.get((int) number) : "nothing";
-        check(
-                seen.equals(expected),
-                "event " + number + " of a feed is " + seen + " instead of " + expected);
+        check(seen.equals(expected), "event " + number + " of a feed is " + seen + " instead of " + expected);
     }
 }

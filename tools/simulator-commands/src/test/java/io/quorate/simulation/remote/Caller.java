@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * The user of one remote client, who submits and queries. After the faults have stopped, it goes on
- * until one command has succeeded.
+ * The user of one remote client, who submits and queries. After the faults have stopped, it goes on until one command
+ * has succeeded.
  */
 final class Caller {
 
@@ -73,10 +73,9 @@ final class Caller {
             world.applied.requireOrder(request.number, highestApplied);
         }
         boolean isLast = host.haveFaultsStopped();
-        CompletionStage<Positioned<Long>> result =
-                request.hasKey
-                        ? group.submitWithPosition("key-" + request.number, request.number)
-                        : group.submitWithPosition(request.number);
+        CompletionStage<Positioned<Long>> result = request.hasKey
+                ? group.submitWithPosition("key-" + request.number, request.number)
+                : group.submitWithPosition(request.number);
         await(
                 result,
                 done -> {
@@ -89,8 +88,7 @@ final class Caller {
                     if (failure instanceof ConsensusException known) {
                         world.requests.onError(request, known.error());
                         world.see(known.error().getClass().getSimpleName());
-                    } else if (failure instanceof CommandFailedException
-                            && Journal.isRejected(request.number)) {
+                    } else if (failure instanceof CommandFailedException && Journal.isRejected(request.number)) {
                         world.see("rejection");
                     } else if (!(failure instanceof CancellationException)) {
                         host.fail("request " + request.number + " fails with " + failure);
@@ -129,8 +127,7 @@ final class Caller {
 
     private void queryStale() {
         await(
-                group.queryWithPosition(
-                        new ReadMode.Stale(Duration.ofSeconds(1)), Journal.COUNT, null),
+                group.queryWithPosition(new ReadMode.Stale(Duration.ofSeconds(1)), Journal.COUNT, null),
                 read -> latest = read,
                 this::onQueryFailed);
     }
@@ -141,8 +138,7 @@ final class Caller {
         }
     }
 
-    private <T> void await(
-            CompletionStage<T> call, Consumer<T> onResult, Consumer<Throwable> onFailure) {
+    private <T> void await(CompletionStage<T> call, Consumer<T> onResult, Consumer<Throwable> onFailure) {
         pending++;
         call.whenComplete((result, failure) -> {
             if (failure == null) {

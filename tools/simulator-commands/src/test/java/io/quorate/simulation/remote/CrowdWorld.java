@@ -32,8 +32,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A world on healthy links in which 1, 20 or 200 remote clients offer ten times the load that the
- * group can apply. One further client stays modest.
+ * A world on healthy links in which 1, 20 or 200 remote clients offer ten times the load that the group can apply. One
+ * further client stays modest.
  */
 public final class CrowdWorld implements SimServer {
 
@@ -49,8 +49,7 @@ public final class CrowdWorld implements SimServer {
 
     private record Call(long number, int client, long sent, long ended, Throwable failure) {
         boolean isRefused() {
-            return failure instanceof ConsensusException known
-                    && known.error() instanceof ConsensusError.Overloaded;
+            return failure instanceof ConsensusException known && known.error() instanceof ConsensusError.Overloaded;
         }
     }
 
@@ -66,30 +65,27 @@ public final class CrowdWorld implements SimServer {
 
     private CrowdWorld(long seed) {
         this.clients = List.of(1, 20, 200).get(Math.floorMod(seed, 3));
-        this.costMillis = List.of(5, 10, 20).get(new SimRandom(seed).split("load").below(3));
+        this.costMillis =
+                List.of(5, 10, 20).get(new SimRandom(seed).split("load").below(3));
     }
 
     /** Runs a world, and returns the rule that it breaks. */
     public static Optional<String> brokenRule(long seed) {
         CrowdWorld world = new CrowdWorld(seed);
-        SimOptions options =
-                SimOptions.DEFAULT
-                        .withFaults(Set.of())
-                        .withNodes(NODES, NODES)
-                        .withOperationsPerSecond(1)
-                        .withSegmentBytes(1 << 20)
-                        .withTurmoil(Duration.ofMillis(END));
-        return (seed % 2 == 0
-                        ? RaftSimulation.withDefaults(options)
-                        : PaxosSimulation.withDefaults(options))
+        SimOptions options = SimOptions.DEFAULT
+                .withFaults(Set.of())
+                .withNodes(NODES, NODES)
+                .withOperationsPerSecond(1)
+                .withSegmentBytes(1 << 20)
+                .withTurmoil(Duration.ofMillis(END));
+        return (seed % 2 == 0 ? RaftSimulation.withDefaults(options) : PaxosSimulation.withDefaults(options))
                 .onLinks()
                 .running(() -> world)
                 .run(seed)
                 .failure()
                 .or(world::judge)
                 .map(rule ->
-                        "%s, with %d clients and commands of %d ms"
-                                .formatted(rule, world.clients, world.costMillis));
+                        "%s, with %d clients and commands of %d ms".formatted(rule, world.clients, world.costMillis));
     }
 
     private Optional<String> judge() {
@@ -124,12 +120,7 @@ public final class CrowdWorld implements SimServer {
             return Optional.of("a client gets " + least + " of " + capacity + " calls");
         }
         return served[MODEST] < 0.75 * modestCalls
-                ? Optional.of(
-                        "the modest client gets "
-                                + served[MODEST]
-                                + " of "
-                                + modestCalls
-                                + " calls")
+                ? Optional.of("the modest client gets " + served[MODEST] + " of " + modestCalls + " calls")
                 : Optional.empty();
     }
 
@@ -193,15 +184,9 @@ public final class CrowdWorld implements SimServer {
         CrowdProcess(SimHost host) {
             this.host = host;
             this.context =
-                    host.context(
-                            new Echo(),
-                            new EngineLimits(4_000, 16_384, 64 << 20, 256, Duration.ofSeconds(10)));
+                    host.context(new Echo(), new EngineLimits(4_000, 16_384, 64 << 20, 256, Duration.ofSeconds(10)));
             this.sessions =
-                    new ReplicaSessions(
-                            context,
-                            SubmitLimits.DEFAULT,
-                            host.lanes(),
-                            () -> 1 + host.worldMillis());
+                    new ReplicaSessions(context, SubmitLimits.DEFAULT, host.lanes(), () -> 1 + host.worldMillis());
         }
 
         @Override
@@ -214,9 +199,7 @@ public final class CrowdWorld implements SimServer {
             sessions.start(engine);
             links = links == null ? new Links(context.cluster(), 0) : links;
             links.open(host, context, engine, sessions);
-            for (int i = host.id().value() - 1;
-                    i <= clients && !host.haveFaultsStopped();
-                    i += NODES) {
+            for (int i = host.id().value() - 1; i <= clients && !host.haveFaultsStopped(); i += NODES) {
                 int client = i;
                 at(CONNECTING + 50L * client, () -> connect(client));
             }
@@ -228,10 +211,9 @@ public final class CrowdWorld implements SimServer {
 
         private void connect(int client) {
             SimRandom random = host.random("client " + client);
-            RemoteGroup<Long, Long> group =
-                    RemoteClient.builder(Links.endpointOf(host.id()))
-                            .connectOn(new SimClientHost(host, links, random))
-                            .typed(Codec.LONG, Codec.LONG);
+            RemoteGroup<Long, Long> group = RemoteClient.builder(Links.endpointOf(host.id()))
+                    .connectOn(new SimClientHost(host, links, random))
+                    .typed(Codec.LONG, Codec.LONG);
             submit(client, group);
 
             at(OVERLOAD, () -> arrive(client, group, random));
@@ -242,9 +224,7 @@ public final class CrowdWorld implements SimServer {
             double share = (client == MODEST ? 1.0 / 3 / (clients + 1) : (double) FACTOR / clients);
             if (host.worldMillis() < END) {
                 submit(client, group);
-                host.after(
-                        random.exponential((long) (costMillis * 1e6 / share)),
-                        () -> arrive(client, group, random));
+                host.after(random.exponential((long) (costMillis * 1e6 / share)), () -> arrive(client, group, random));
             }
         }
 
@@ -252,14 +232,12 @@ public final class CrowdWorld implements SimServer {
             long number = ++submitted;
             long sent = host.worldMillis();
             group.submit(number)
-                    .whenComplete((result, failure) ->
-                            calls.add(
-                                    new Call(
-                                            number,
-                                            client,
-                                            sent,
-                                            host.worldMillis(),
-                                            failure == null ? null : FutureFailure.of(failure))));
+                    .whenComplete((result, failure) -> calls.add(new Call(
+                            number,
+                            client,
+                            sent,
+                            host.worldMillis(),
+                            failure == null ? null : FutureFailure.of(failure))));
         }
     }
 }

@@ -8,10 +8,7 @@ import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import java.util.concurrent.Flow;
 
-/**
- * Follows the feed through a remote client, at a random pace, and compares it with what was
- * applied.
- */
+/** Follows the feed through a remote client, at a random pace, and compares it with what was applied. */
 final class Follower implements Flow.Subscriber<FeedEvent<Long, Long>> {
 
     private static final long PAUSE_NANOS = 4_000_000;
@@ -66,13 +63,11 @@ final class Follower implements Flow.Subscriber<FeedEvent<Long, Long>> {
         }
         if (--demand == 0) {
             Flow.Subscription paused = subscription;
-            host.after(
-                    random.exponential(PAUSE_NANOS),
-                    () -> {
-                        if (paused.equals(subscription)) {
-                            request();
-                        }
-                    });
+            host.after(random.exponential(PAUSE_NANOS), () -> {
+                if (paused.equals(subscription)) {
+                    request();
+                }
+            });
         }
     }
 
@@ -92,16 +87,15 @@ final class Follower implements Flow.Subscriber<FeedEvent<Long, Long>> {
     }
 
     private void beginAtState() {
-        group.queryWithPosition(Journal.EVENTS, null)
-                .whenComplete((state, failure) -> {
-                    if (failure == null) {
-                        events = state.value();
-                        place = FeedPlace.after(state.position());
-                        subscribe();
-                    } else {
-                        host.after(PAUSE_NANOS, this::beginAtState);
-                    }
-                });
+        group.queryWithPosition(Journal.EVENTS, null).whenComplete((state, failure) -> {
+            if (failure == null) {
+                events = state.value();
+                place = FeedPlace.after(state.position());
+                subscribe();
+            } else {
+                host.after(PAUSE_NANOS, this::beginAtState);
+            }
+        });
     }
 
     @Override

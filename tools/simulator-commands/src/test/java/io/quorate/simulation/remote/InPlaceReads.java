@@ -13,16 +13,14 @@ import java.util.function.Supplier;
 /** Runs the queries of a group that has one thread. */
 record InPlaceReads(ReplicaSessions sessions) implements StateReads {
     @Override
-    public CompletionStage<Positioned<EncodedResult>> read(
-            ReadMode mode, Supplier<EncodedResult> query) {
+    public CompletionStage<Positioned<EncodedResult>> read(ReadMode mode, Supplier<EncodedResult> query) {
         return sessions.read(mode)
                 .thenAccept(InPlaceReads::requireReady)
                 .thenCompose(ready -> readAt(Position.START, query));
     }
 
     @Override
-    public CompletionStage<Positioned<EncodedResult>> readAt(
-            Position at, Supplier<EncodedResult> query) {
+    public CompletionStage<Positioned<EncodedResult>> readAt(Position at, Supplier<EncodedResult> query) {
         return sessions.positions()
                 .await(at)
                 .thenAccept(InPlaceReads::requireReady)

@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
- * Counts the commands of clients, and tells the world's {@link Applied} of every event of its feed.
- * A command is the number of its request.
+ * Counts the commands of clients, and tells the world's {@link Applied} of every event of its feed. A command is the
+ * number of its request.
  */
 final class Journal extends TypedStateMachine<Long, Long> implements FeedSource {
 
@@ -23,13 +23,11 @@ final class Journal extends TypedStateMachine<Long, Long> implements FeedSource 
     static final NamedQuery<Void, Long> EVENTS = NamedQuery.of("events", Codec.LONG);
 
     /** Pads a count, so that results vary in size. */
-    static final Codec<Long> RESULTS =
-            Codec.of(
-                    count ->
-                            ByteBuffer.allocate(Long.BYTES + (1 << (count % 11)))
-                                    .putLong(count)
-                                    .array(),
-                    bytes -> ByteBuffer.wrap(bytes).getLong());
+    static final Codec<Long> RESULTS = Codec.of(
+            count -> ByteBuffer.allocate(Long.BYTES + (1 << (count % 11)))
+                    .putLong(count)
+                    .array(),
+            bytes -> ByteBuffer.wrap(bytes).getLong());
 
     private final Applied applied;
     private final long feedBytes;

@@ -7,11 +7,11 @@ import io.quorate.api.ConsensusEngine;
 import io.quorate.api.EngineContext;
 import io.quorate.api.Envelope;
 import io.quorate.api.NodeId;
-import io.quorate.support.session.ClusterCheck;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.caller.Decoding;
 import io.quorate.runtime.host.AnswerRoom;
 import io.quorate.runtime.session.ReplicaSessions;
+import io.quorate.support.session.ClusterCheck;
 import io.quorate.testkit.sim.SimHost;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Carries the messages between the clients and the ports of one world over its simulated network,
- * which delays, reorders and loses them. As over TCP, none arrives twice.
+ * Carries the messages between the clients and the ports of one world over its simulated network, which delays,
+ * reorders and loses them. As over TCP, none arrives twice.
  */
 final class Links {
 
@@ -51,25 +51,19 @@ final class Links {
     }
 
     /** Opens the client port of a replica. */
-    void open(
-            SimHost host, EngineContext context, ConsensusEngine engine, ReplicaSessions sessions) {
-        CallerService service =
-                new CallerService(
-                        context,
-                        engine,
-                        sessions,
-                        new InPlaceReads(sessions),
-                        new AnswerRoom(),
-                        Decoding.IN_PLACE,
-                        host.random("port")::nextLong,
-                        new ClusterCheck(
-                                cluster, () -> List.of("simulated"), "", () -> 0, () -> 0));
+    void open(SimHost host, EngineContext context, ConsensusEngine engine, ReplicaSessions sessions) {
+        CallerService service = new CallerService(
+                context,
+                engine,
+                sessions,
+                new InPlaceReads(sessions),
+                new AnswerRoom(),
+                Decoding.IN_PLACE,
+                host.random("port")::nextLong,
+                new ClusterCheck(cluster, () -> List.of("simulated"), "", () -> 0, () -> 0));
         ports.put(endpointOf(host.id()), new Port(host, service));
         service.advertise(() -> endpointOf(host.id()));
-        host.transport()
-                .listen(
-                        GROUP,
-                        (channel, envelope) -> deliver(Codec.LONG.decode(envelope.payload())));
+        host.transport().listen(GROUP, (channel, envelope) -> deliver(Codec.LONG.decode(envelope.payload())));
     }
 
     private void deliver(long message) {
@@ -94,7 +88,6 @@ final class Links {
         from.transport()
                 .send(
                         Channel.MESSAGES,
-                        new Envelope(
-                                cluster, GROUP, 0, from.id(), to.id(), 0, Codec.LONG.encode(sent)));
+                        new Envelope(cluster, GROUP, 0, from.id(), to.id(), 0, Codec.LONG.encode(sent)));
     }
 }

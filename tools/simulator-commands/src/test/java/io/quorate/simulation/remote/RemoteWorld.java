@@ -27,11 +27,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One simulated world in which every process has a replica with the service of a client port, and a
- * real remote client, which begins with the address of another node.
+ * One simulated world in which every process has a replica with the service of a client port, and a real remote client,
+ * which begins with the address of another node.
  *
- * <p>Depending on the seed, the feeds hold only a few events, the replicas refuse all but a few
- * commands, and all clocks jump ahead so that the sessions expire.
+ * <p>Depending on the seed, the feeds hold only a few events, the replicas refuse all but a few commands, and all
+ * clocks jump ahead so that the sessions expire.
  */
 public final class RemoteWorld implements SimServer {
 
@@ -41,7 +41,8 @@ public final class RemoteWorld implements SimServer {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final double BREAK_SHARE = 0.7;
 
-    final Applied applied = new Applied(rule -> Objects.requireNonNull(this.anyHost).fail(rule));
+    final Applied applied =
+            new Applied(rule -> Objects.requireNonNull(this.anyHost).fail(rule));
     final Requests requests;
     private final Set<String> seen;
     private final boolean jumps;
@@ -54,9 +55,7 @@ public final class RemoteWorld implements SimServer {
     /** The events that every feed must bring: those applied when all callers were first done. */
     private long eventsDue = -1;
 
-    /**
-     * @param seen receives the cases that occur
-     */
+    /** @param seen receives the cases that occur */
     public RemoteWorld(long seed, Set<String> seen) {
         SimRandom random = new SimRandom(seed).split("remote");
         this.seen = seen;
@@ -95,8 +94,7 @@ public final class RemoteWorld implements SimServer {
     @Override
     public Instance boot(SimHost host) {
         anyHost = host;
-        RemoteProcess process =
-                new RemoteProcess(host, host.context(new Journal(applied, feedBytes), limits));
+        RemoteProcess process = new RemoteProcess(host, host.context(new Journal(applied, feedBytes), limits));
         processes.add(process);
         return process;
     }
@@ -118,17 +116,16 @@ public final class RemoteWorld implements SimServer {
 
     @Override
     public Optional<String> pendingGoal() {
-        List<RemoteProcess> running =
-                processes.stream()
-                        .filter(process -> process.engine != null && !process.host.isDead())
-                        .toList();
-        Membership members =
-                running.stream()
-                        .map(process -> process.engine.status().membership())
-                        .max(Comparator.comparingLong(Membership::version))
-                        .orElseThrow();
-        List<RemoteProcess> due =
-                running.stream().filter(process -> members.contains(process.host.id())).toList();
+        List<RemoteProcess> running = processes.stream()
+                .filter(process -> process.engine != null && !process.host.isDead())
+                .toList();
+        Membership members = running.stream()
+                .map(process -> process.engine.status().membership())
+                .max(Comparator.comparingLong(Membership::version))
+                .orElseThrow();
+        List<RemoteProcess> due = running.stream()
+                .filter(process -> members.contains(process.host.id()))
+                .toList();
         if (!due.stream().allMatch(process -> process.caller.isDone())) {
             return Optional.of("each client submits a command, and all its calls complete");
         }
@@ -150,17 +147,13 @@ public final class RemoteWorld implements SimServer {
         RemoteProcess(SimHost host, EngineContext context) {
             this.host = host;
             this.context = context;
-            this.sessions =
-                    new ReplicaSessions(
-                            context,
-                            SubmitLimits.DEFAULT.withTimeout(TIMEOUT),
-                            host.lanes(),
-                            () ->
-                                    START_MILLIS
-                                            + host.worldMillis()
-                                            + (jumps && host.worldMillis() >= JUMP_AT_MILLIS
-                                                    ? JUMP_MILLIS
-                                                    : 0));
+            this.sessions = new ReplicaSessions(
+                    context,
+                    SubmitLimits.DEFAULT.withTimeout(TIMEOUT),
+                    host.lanes(),
+                    () -> START_MILLIS
+                            + host.worldMillis()
+                            + (jumps && host.worldMillis() >= JUMP_AT_MILLIS ? JUMP_MILLIS : 0));
         }
 
         @Override
@@ -175,11 +168,10 @@ public final class RemoteWorld implements SimServer {
             links.open(host, context, started, sessions);
             SimRandom random = host.random("client");
             NodeId other = host.nodes().get(random.below(host.nodes().size())).id();
-            RemoteGroup<Long, Long> group =
-                    RemoteClient.builder(Links.endpointOf(other), Links.endpointOf(host.id()))
-                            .timeout(TIMEOUT)
-                            .connectOn(new SimClientHost(host, links, random))
-                            .typed(Codec.LONG, Journal.RESULTS);
+            RemoteGroup<Long, Long> group = RemoteClient.builder(Links.endpointOf(other), Links.endpointOf(host.id()))
+                    .timeout(TIMEOUT)
+                    .connectOn(new SimClientHost(host, links, random))
+                    .typed(Codec.LONG, Journal.RESULTS);
             caller = new Caller(RemoteWorld.this, host, group);
             follower = new Follower(RemoteWorld.this, host, group);
             engine = started;

@@ -67,9 +67,7 @@ final class Requests {
     }
 
     void onError(Request request, ConsensusError error) {
-        boolean isUnknown =
-                error instanceof ConsensusError.Timeout
-                        || error instanceof ConsensusError.LeadershipLost;
+        boolean isUnknown = error instanceof ConsensusError.Timeout || error instanceof ConsensusError.LeadershipLost;
         if (!isUnknown && !request.hasKey && !Journal.isRejected(request.number)) {
             applied.onRefused(request.number);
             history.refused(request.operation);

@@ -23,13 +23,11 @@ record SimClientHost(SimHost process, Links links, SimRandom dice) implements Cl
     @Override
     public Runnable after(long delayNanos, Runnable task) {
         AtomicBoolean isCancelled = new AtomicBoolean();
-        process.after(
-                Math.max(0, delayNanos),
-                () -> {
-                    if (!isCancelled.get()) {
-                        task.run();
-                    }
-                });
+        process.after(Math.max(0, delayNanos), () -> {
+            if (!isCancelled.get()) {
+                task.run();
+            }
+        });
         return () -> isCancelled.set(true);
     }
 

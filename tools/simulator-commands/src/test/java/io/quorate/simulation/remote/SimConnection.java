@@ -9,7 +9,6 @@ import io.quorate.api.FeedPlace;
 import io.quorate.api.Position;
 import io.quorate.api.Positioned;
 import io.quorate.api.ReadMode;
-import io.quorate.support.session.CallerFailure;
 import io.quorate.client.group.Connection;
 import io.quorate.client.group.NoAnswer;
 import io.quorate.client.group.PortMethod;
@@ -32,6 +31,7 @@ import io.quorate.group.v1.SubmitRequest;
 import io.quorate.runtime.caller.Asker;
 import io.quorate.runtime.caller.CallerService;
 import io.quorate.runtime.session.CallerCommand;
+import io.quorate.support.session.CallerFailure;
 import io.quorate.testkit.sim.SimHost;
 import io.quorate.testkit.sim.SimRandom;
 import java.time.Duration;
@@ -42,18 +42,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
 /**
- * Takes the place of gRPC between a client and a {@link CallerService}. A call that lasts long may
- * see its connection break; otherwise, a lost message is only silence.
+ * Takes the place of gRPC between a client and a {@link CallerService}. A call that lasts long may see its connection
+ * break; otherwise, a lost message is only silence.
  */
-record SimConnection(SimHost client, Links links, SimRandom dice, String endpoint)
-        implements Connection {
+record SimConnection(SimHost client, Links links, SimRandom dice, String endpoint) implements Connection {
 
     private static final String USER = "user";
     private static final long BREAK_NANOS = 300_000_000;
 
     @Override
-    public <Q extends Message, A extends Message> CompletableFuture<A> call(
-            PortMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletableFuture<A> call(PortMethod<Q, A> method, Q request) {
         CompletableFuture<A> result = new CompletableFuture<>();
         Links.Port port = links.portAt(endpoint).orElse(null);
         if (port == null) {
@@ -63,25 +61,16 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
         links.send(
                 client,
                 port.host(),
-                () ->
-                        serve(port.service(), request)
-                                .whenComplete((reply, failure) ->
-                                        links.send(
-                                                port.host(),
-                                                client,
-                                                () -> {
-                                                    if (failure == null) {
-                                                        result.complete(cast(reply));
-                                                    } else {
-                                                        result.completeExceptionally(
-                                                                overTheWire(
-                                                                        CallerFailure.of(failure)));
-                                                    }
-                                                })));
+                () -> serve(port.service(), request)
+                        .whenComplete((reply, failure) -> links.send(port.host(), client, () -> {
+                            if (failure == null) {
+                                result.complete(cast(reply));
+                            } else {
+                                result.completeExceptionally(overTheWire(CallerFailure.of(failure)));
+                            }
+                        })));
         if (dice.chance(links.breakShare) && !client.haveFaultsStopped()) {
-            client.after(
-                    dice.exponential(BREAK_NANOS),
-                    () -> result.completeExceptionally(broken(true)));
+            client.after(dice.exponential(BREAK_NANOS), () -> result.completeExceptionally(broken(true)));
         }
         return result;
     }
@@ -100,31 +89,27 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
         return GroupMessages.failureOf(GroupMessages.toMessage(failure));
     }
 
-    private static CompletionStage<? extends Message> serve(
-            CallerService service, Message request) {
+    private static CompletionStage<? extends Message> serve(CallerService service, Message request) {
         if (request instanceof SubmitRequest submit) {
-            CallerCommand command =
-                    new CallerCommand(
-                            GroupMessages.bytesOf(submit.getCommand()),
-                            submit.getKey(),
-                            submit.getSession(),
-                            submit.getSequence(),
-                            submit.getAcknowledged(),
-                            submit.getOrdered());
+            CallerCommand command = new CallerCommand(
+                    GroupMessages.bytesOf(submit.getCommand()),
+                    submit.getKey(),
+                    submit.getSession(),
+                    submit.getSequence(),
+                    submit.getAcknowledged(),
+                    submit.getOrdered());
             return service.submit(USER, command)
-                    .thenApply(done ->
-                            SubmitReply.newBuilder()
-                                    .setPosition(done.position().toString())
-                                    .setResult(GroupMessages.toMessage(done.value()))
-                                    .build());
+                    .thenApply(done -> SubmitReply.newBuilder()
+                            .setPosition(done.position().toString())
+                            .setResult(GroupMessages.toMessage(done.value()))
+                            .build());
         }
         if (request instanceof QueryRequest query) {
             return ask(service, query)
-                    .thenApply(done ->
-                            QueryReply.newBuilder()
-                                    .setPosition(done.position().toString())
-                                    .setResult(GroupMessages.toMessage(done.value()))
-                                    .build());
+                    .thenApply(done -> QueryReply.newBuilder()
+                            .setPosition(done.position().toString())
+                            .setResult(GroupMessages.toMessage(done.value()))
+                            .build());
         }
         if (request instanceof ProbeRequest) {
             return service.probe().thenApply(served -> ProbeReply.getDefaultInstance());
@@ -135,8 +120,8 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
         }
         if (request instanceof OpenSessionRequest open) {
             return service.openSession(USER, open.getTimeoutMillis())
-                    .thenApply(
-                            session -> OpenSessionReply.newBuilder().setSession(session).build());
+                    .thenApply(session ->
+                            OpenSessionReply.newBuilder().setSession(session).build());
         }
         if (request instanceof CloseSessionRequest close) {
             return service.closeSession(USER, close.getSession())
@@ -145,15 +130,10 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
         return service.members().thenApply(SimConnection::replyOf);
     }
 
-    private static CompletionStage<Positioned<EncodedResult>> ask(
-            CallerService service, QueryRequest query) {
+    private static CompletionStage<Positioned<EncodedResult>> ask(CallerService service, QueryRequest query) {
         Bytes argument = GroupMessages.bytesOf(query.getArgument());
         return query.hasAtLeast()
-                ? service.queryAt(
-                        query.getName(),
-                        argument,
-                        Position.parse(query.getAtLeast()),
-                        Asker.patient())
+                ? service.queryAt(query.getName(), argument, Position.parse(query.getAtLeast()), Asker.patient())
                 : service.query(
                         query.getName(),
                         argument,
@@ -164,7 +144,8 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
     }
 
     private static MembersReply replyOf(CallerService.Members members) {
-        MembersReply.Builder reply = MembersReply.newBuilder().setNode(members.self().value());
+        MembersReply.Builder reply =
+                MembersReply.newBuilder().setNode(members.self().value());
         members.leader().ifPresent(leader -> reply.setLeader(leader.value()));
         members.addresses()
                 .forEach((node, address) ->
@@ -186,8 +167,7 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
     public void close() {}
 
     /** A feed with one request or reply in transit at a time, so the network keeps their order. */
-    private static final class SimFeed
-            implements FeedStream, Flow.Subscriber<FeedEvent<Bytes, Bytes>> {
+    private static final class SimFeed implements FeedStream, Flow.Subscriber<FeedEvent<Bytes, Bytes>> {
 
         private static final int ENTRIES_MAX = 5;
 
@@ -232,17 +212,14 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
         @Override
         public void request() {
             if (port != null) {
-                connection.links.send(
-                        connection.client,
-                        port.host(),
-                        () -> {
-                            isAsked = true;
-                            if (!isSubscribed) {
-                                isSubscribed = true;
-                                port.service().follow(after, this, port.host().lanes()::loop);
-                            }
-                            reply();
-                        });
+                connection.links.send(connection.client, port.host(), () -> {
+                    isAsked = true;
+                    if (!isSubscribed) {
+                        isSubscribed = true;
+                        port.service().follow(after, this, port.host().lanes()::loop);
+                    }
+                    reply();
+                });
             }
         }
 
@@ -259,11 +236,11 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
 
         @Override
         public void onNext(FeedEvent<Bytes, Bytes> event) {
-            FeedEntry.Builder entry = FeedEntry.newBuilder().setPlace(event.place().toString());
+            FeedEntry.Builder entry =
+                    FeedEntry.newBuilder().setPlace(event.place().toString());
             if (event instanceof FeedEvent.Command<Bytes, Bytes> command) {
                 entry.setCommand(GroupMessages.toMessage(command.command()))
-                        .setResult(
-                                GroupMessages.toMessage(port.service().resultOf(command.result())));
+                        .setResult(GroupMessages.toMessage(port.service().resultOf(command.result())));
             } else if (event instanceof FeedEvent.Timer<Bytes, Bytes> timer) {
                 entry.setTimer(timer.name());
             }
@@ -279,14 +256,11 @@ record SimConnection(SimHost client, Links links, SimRandom dice, String endpoin
             isAsked = false;
             entries.clear();
             subscription.request(reply.getEntriesCount());
-            connection.links.send(
-                    port.host(),
-                    connection.client,
-                    () -> {
-                        if (!hasEnded) {
-                            listener.onReply(reply);
-                        }
-                    });
+            connection.links.send(port.host(), connection.client, () -> {
+                if (!hasEnded) {
+                    listener.onReply(reply);
+                }
+            });
         }
 
         @Override

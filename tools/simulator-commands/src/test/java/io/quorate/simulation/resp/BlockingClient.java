@@ -43,8 +43,7 @@ final class BlockingClient extends RespClient {
         if (pop == null || !Objects.equals(pop.taken, isEmpty ? null : reply)) {
             throw new Mismatch("the log does not explain the reply to " + pop + ": " + reply);
         }
-        if (reply == null
-                && TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - sentNanos) < timeoutMillis) {
+        if (reply == null && TimeUnit.NANOSECONDS.toMillis(host.nanoTime() - sentNanos) < timeoutMillis) {
             throw new Mismatch(pop + " ends before its timeout");
         }
         world.note(isEmpty ? "a pop without an element" : "a pop with an element");
@@ -55,10 +54,8 @@ final class BlockingClient extends RespClient {
     @Override
     Optional<String> pendingGoal() {
         return Optional.ofNullable(pop)
-                .filter(waiting ->
-                        timeoutMillis != ENDLESS_MILLIS
-                                || waiting.keys().stream()
-                                        .anyMatch(world.model.keys(0)::containsKey))
+                .filter(waiting -> timeoutMillis != ENDLESS_MILLIS
+                        || waiting.keys().stream().anyMatch(world.model.keys(0)::containsKey))
                 .map(waiting -> waiting + " gets an element of its keys, or times out");
     }
 }

@@ -46,9 +46,7 @@ final class CachingClient extends RespClient {
 
     @Override
     Optional<String> pendingGoal() {
-        return hasCopy
-                        && !Objects.equals(
-                                copy, world.model.run(0, Command.of("get", DecidedUnits.REGISTER)))
+        return hasCopy && !Objects.equals(copy, world.model.run(0, Command.of("get", DecidedUnits.REGISTER)))
                 ? Optional.of("the cached register " + copy + " is invalidated")
                 : Optional.empty();
     }

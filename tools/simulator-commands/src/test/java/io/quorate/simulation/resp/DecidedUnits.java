@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks the units in the log: their replies are those of the model, and each is one that a client
- * has sent. It runs at most once, in the order of its connection, and never if it was refused.
+ * Checks the units in the log: their replies are those of the model, and each is one that a client has sent. It runs at
+ * most once, in the order of its connection, and never if it was refused.
  *
  * <p>A unit is known by its commands, so clients send none that equals an unsettled one.
  */
@@ -22,8 +22,7 @@ final class DecidedUnits {
     static final Unit.Step KEY_EVENTS = step(0, "config set notify-keyspace-events Eg$lshztx");
 
     /** The end of a transaction that needs too much memory, so that none of it may happen. */
-    static final List<Unit.Step> EXCESS =
-            List.of(step(0, "set undone x"), step(0, "eval string.rep('x',15e8) 0"));
+    static final List<Unit.Step> EXCESS = List.of(step(0, "set undone x"), step(0, "eval string.rep('x',15e8) 0"));
 
     /** A key that clients read outside the log. */
     static final String REGISTER = "register";
@@ -114,8 +113,7 @@ final class DecidedUnits {
         SentUnit sent = unsettled.get(unit.steps());
         if (sent == null || sent.result != null) {
             throw new Mismatch(
-                    "a unit runs more often than it was sent: "
-                            + new SentUnit(unit.steps(), Optional.empty()));
+                    "a unit runs more often than it was sent: " + new SentUnit(unit.steps(), Optional.empty()));
         }
         if (sent.isRefused) {
             throw new Mismatch("a unit runs although it was refused: " + sent);
@@ -137,10 +135,8 @@ final class DecidedUnits {
         return switch (kind) {
             case WATCH_FAILED -> unit.watched.isPresent();
             case RAN ->
-                    !unit.steps.containsAll(EXCESS)
-                            && unit.watched.stream()
-                                    .allMatch(
-                                            key -> key.changes() == model.changesOf(0, key.key()));
+                !unit.steps.containsAll(EXCESS)
+                        && unit.watched.stream().allMatch(key -> key.changes() == model.changesOf(0, key.key()));
             default -> unit.steps.containsAll(EXCESS);
         };
     }

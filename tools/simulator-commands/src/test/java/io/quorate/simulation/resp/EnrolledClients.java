@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The model of what the cluster knows of the clients of its front ends: the numbers of subscribers,
- * and the blocked clients in the order of their arrival.
+ * The model of what the cluster knows of the clients of its front ends: the numbers of subscribers, and the blocked
+ * clients in the order of their arrival.
  */
 final class EnrolledClients {
 
@@ -23,10 +23,7 @@ final class EnrolledClients {
         boolean isDropped;
         boolean hasLostReply;
 
-        /**
-         * When the parcels that its first sweep has kept are due: 0 before, and never if none are
-         * left.
-         */
+        /** When the parcels that its first sweep has kept are due: 0 before, and never if none are left. */
         long heldUntilMillis;
 
         /** Whether the next wake-up ends its sweep. */
@@ -95,9 +92,7 @@ final class EnrolledClients {
                 enrolments.values().forEach(each -> each.isDropped |= each.node == node);
                 enrolments.put(reply.toString(), new Enrolment(node));
             }
-            case "drop" ->
-                    Optional.ofNullable(enrolments.get(words.get(2)))
-                            .ifPresent(each -> each.isDropped = true);
+            case "drop" -> Optional.ofNullable(enrolments.get(words.get(2))).ifPresent(each -> each.isDropped = true);
             default -> {
                 Object expected = runEnrolled(enrolments.get(words.get(2)), words);
                 if (!Replies.match(expected, reply)) {
@@ -119,11 +114,10 @@ final class EnrolledClients {
             return "OK";
         }
         long number = Long.parseLong(words.get(3));
-        Ticket ticket =
-                tickets.stream()
-                        .filter(each -> each.owner.equals(owner) && each.number == number)
-                        .findFirst()
-                        .orElseGet(() -> new Ticket(owner, number, words.subList(4, words.size())));
+        Ticket ticket = tickets.stream()
+                .filter(each -> each.owner.equals(owner) && each.number == number)
+                .findFirst()
+                .orElseGet(() -> new Ticket(owner, number, words.subList(4, words.size())));
         if (owner.isDropped && ticket.parcel == null) {
             return new Replies.Failure(owner.hasLostReply ? "LOSTREPLY" : "NOTENROLLED");
         }
@@ -141,10 +135,7 @@ final class EnrolledClients {
     }
 
     private Object attempt(Ticket ticket) {
-        Object reply =
-                ticket.parcel == null
-                        ? model.run(0, new Command(ticket.words, null))
-                        : ticket.parcel;
+        Object reply = ticket.parcel == null ? model.run(0, new Command(ticket.words, null)) : ticket.parcel;
         if (reply != null) {
             tickets.remove(ticket);
             world.pops.attempted(ticket.words, reply);
@@ -172,8 +163,7 @@ final class EnrolledClients {
     }
 
     private void serve(Ticket ticket, String key) {
-        List<String> words =
-                ticket.isMove() ? ticket.words : List.of(ticket.words.get(0), key, "0");
+        List<String> words = ticket.isMove() ? ticket.words : List.of(ticket.words.get(0), key, "0");
         ticket.parcel = model.run(0, new Command(words, null));
         ticket.resets = model.resets();
         filled.addAll(ticket.isMove() ? List.of(ticket.words.get(2)) : ticket.keys());
@@ -193,7 +183,8 @@ final class EnrolledClients {
         } else if (ticket.isKeyDeleted) {
             world.note("a parcel that a deletion has voided");
         } else {
-            List<String> parts = ((List<?>) ticket.parcel).stream().map(Object::toString).toList();
+            List<String> parts =
+                    ((List<?>) ticket.parcel).stream().map(Object::toString).toList();
             switch (ticket.words.get(0)) {
                 case "blpop" -> takeBack("lpush", parts.get(0), parts.get(1));
                 case "brpop" -> takeBack("rpush", parts.get(0), parts.get(1));
@@ -209,9 +200,8 @@ final class EnrolledClients {
     }
 
     void onDeleted(String key) {
-        tickets.forEach(each ->
-                each.isKeyDeleted |=
-                        each.parcel instanceof List<?> parts && parts.get(0).equals(key));
+        tickets.forEach(each -> each.isKeyDeleted |=
+                each.parcel instanceof List<?> parts && parts.get(0).equals(key));
     }
 
     /** Follows a wake-up, which takes a step for the oldest dropped enrolment that is due. */
@@ -223,15 +213,13 @@ final class EnrolledClients {
     }
 
     private void sweep(Enrolment dropped) {
-        List<Ticket> own =
-                tickets.stream()
-                        .filter(each -> each.owner.equals(dropped))
-                        .sorted(Comparator.comparingLong(each -> -each.number))
-                        .toList();
+        List<Ticket> own = tickets.stream()
+                .filter(each -> each.owner.equals(dropped))
+                .sorted(Comparator.comparingLong(each -> -each.number))
+                .toList();
         if (dropped.isSwept || (own.isEmpty() && dropped.counts.isEmpty())) {
             dropped.isSwept = false;
-            dropped.heldUntilMillis =
-                    own.isEmpty() ? Model.NEVER : model.nowMillis() + Roster.HOLD_MILLIS;
+            dropped.heldUntilMillis = own.isEmpty() ? Model.NEVER : model.nowMillis() + Roster.HOLD_MILLIS;
             return;
         }
         for (Ticket ticket : own) {
@@ -248,8 +236,7 @@ final class EnrolledClients {
     Optional<String> pendingGoal() {
         return tickets.stream()
                 .filter(ticket -> ticket.parcel != null)
-                .map(ticket ->
-                        ticket.parcel + " is collected for " + ticket.words + ", or taken back")
+                .map(ticket -> ticket.parcel + " is collected for " + ticket.words + ", or taken back")
                 .findFirst();
     }
 }

@@ -74,11 +74,10 @@ final class ExpectedEvents {
         }
         int same = Arrays.mismatch(messages.toArray(), found.toArray());
         if (same >= 0) {
-            throw new Mismatch(
-                    "the messages go on with "
-                            + found.subList(same, found.size())
-                            + ", not with "
-                            + messages.subList(same, messages.size()));
+            throw new Mismatch("the messages go on with "
+                    + found.subList(same, found.size())
+                    + ", not with "
+                    + messages.subList(same, messages.size()));
         }
         if (!wakeUps.isEmpty()) {
             throw new Mismatch("no event wakes the clients that wait for " + wakeUps);

@@ -11,18 +11,13 @@ import java.util.function.BiFunction;
  * @param growth the template that a script repeats to make a large value; empty for none
  * @param behaviour changes the model, and returns the expected reply
  */
-record Family(
-        String keyPrefix,
-        List<String> templates,
-        String growth,
-        BiFunction<Model, Command, Object> behaviour) {
+record Family(String keyPrefix, List<String> templates, String growth, BiFunction<Model, Command, Object> behaviour) {
 
-    static final List<Family> TYPES =
-            List.of(
-                    StringValue.FAMILY,
-                    HashValue.FAMILY,
-                    ListValue.FAMILY,
-                    SetValue.FAMILY,
-                    SortedSetValue.FAMILY,
-                    StreamValue.FAMILY);
+    static final List<Family> TYPES = List.of(
+            StringValue.FAMILY,
+            HashValue.FAMILY,
+            ListValue.FAMILY,
+            SetValue.FAMILY,
+            SortedSetValue.FAMILY,
+            StreamValue.FAMILY);
 }

@@ -8,28 +8,26 @@ import java.util.stream.Stream;
 /** A hash of the model, and the commands on hashes. */
 final class HashValue implements Value {
 
-    static final Family FAMILY =
-            new Family(
-                    "hash",
-                    List.of(
-                            "hset KEY * NEW VALUE",
-                            "hset KEY * NEW VALUE",
-                            "hset KEY * OLD VALUE",
-                            "hsetnx KEY NEW COUNT",
-                            "hset KEY COUNT COUNT",
-                            "hincrby KEY OLD COUNT",
-                            "hincrby KEY NEW COUNT",
-                            "hdel KEY * OLD",
-                            "hdel KEY * OLD",
-                            "hget KEY OLD",
-                            "hmget KEY * OLD NEW",
-                            "hexists KEY NEW",
-                            "hlen KEY",
-                            "hgetall KEY"),
-                    "hset KEY NTH VALUE",
-                    (model, command) ->
-                            model.open(command.key(), HashValue.class, HashValue::new)
-                                    .apply(model, command));
+    static final Family FAMILY = new Family(
+            "hash",
+            List.of(
+                    "hset KEY * NEW VALUE",
+                    "hset KEY * NEW VALUE",
+                    "hset KEY * OLD VALUE",
+                    "hsetnx KEY NEW COUNT",
+                    "hset KEY COUNT COUNT",
+                    "hincrby KEY OLD COUNT",
+                    "hincrby KEY NEW COUNT",
+                    "hdel KEY * OLD",
+                    "hdel KEY * OLD",
+                    "hget KEY OLD",
+                    "hmget KEY * OLD NEW",
+                    "hexists KEY NEW",
+                    "hlen KEY",
+                    "hgetall KEY"),
+            "hset KEY NTH VALUE",
+            (model, command) ->
+                    model.open(command.key(), HashValue.class, HashValue::new).apply(model, command));
 
     private final Map<String, String> fields = new TreeMap<>();
 
@@ -49,11 +47,11 @@ final class HashValue implements Value {
             case "hexists" -> fields.containsKey(command.at(2));
             case "hlen" -> fields.size();
             case "hgetall" ->
-                    new Replies.AnyOrder(
-                            fields.keySet().stream()
-                                    .flatMap(field -> Stream.of(field, fields.get(field)))
-                                    .toList(),
-                            2);
+                new Replies.AnyOrder(
+                        fields.keySet().stream()
+                                .flatMap(field -> Stream.of(field, fields.get(field)))
+                                .toList(),
+                        2);
             default -> throw new IllegalArgumentException(command.name());
         };
     }

@@ -7,29 +7,28 @@ import java.util.List;
 /** The model of the commands on keys of any type, on databases, and on channels. */
 final class KeyCommands {
 
-    static final Family FAMILY =
-            new Family(
-                    "",
-                    List.of(
-                            "del ANY",
-                            "exists * ANY",
-                            "type ANY",
-                            "rename ANY ANY",
-                            "renamenx ANY ANY",
-                            "move ANY DATABASE",
-                            "copy ANY ANY db DATABASE replace",
-                            "pexpire ANY MILLIS",
-                            "pexpire KEY MILLIS",
-                            "pexpire ANY 0",
-                            "persist KEY",
-                            "pttl ANY",
-                            "keys AUTO",
-                            "flushdb",
-                            "swapdb 0 1",
-                            "publish channel VALUE",
-                            "publish channel VALUE"),
-                    "",
-                    KeyCommands::run);
+    static final Family FAMILY = new Family(
+            "",
+            List.of(
+                    "del ANY",
+                    "exists * ANY",
+                    "type ANY",
+                    "rename ANY ANY",
+                    "renamenx ANY ANY",
+                    "move ANY DATABASE",
+                    "copy ANY ANY db DATABASE replace",
+                    "pexpire ANY MILLIS",
+                    "pexpire KEY MILLIS",
+                    "pexpire ANY 0",
+                    "persist KEY",
+                    "pttl ANY",
+                    "keys AUTO",
+                    "flushdb",
+                    "swapdb 0 1",
+                    "publish channel VALUE",
+                    "publish channel VALUE"),
+            "",
+            KeyCommands::run);
 
     private KeyCommands() {}
 
@@ -54,21 +53,20 @@ final class KeyCommands {
     private static Object onKey(Model model, Command command, Held held) {
         String key = command.key();
         return switch (command.name()) {
-            case "del" -> command.from(1).stream().filter(each -> delete(model, each)).count();
-            case "exists" -> command.from(1).stream().filter(model.keys()::containsKey).count();
+            case "del" ->
+                command.from(1).stream().filter(each -> delete(model, each)).count();
+            case "exists" ->
+                command.from(1).stream().filter(model.keys()::containsKey).count();
             case "type" -> held == null ? "none" : held.value().type();
             case "rename", "renamenx" -> rename(model, command, held);
             case "move" -> move(model, key, (int) command.number(2), held);
             case "copy" -> copy(model, command, held);
             case "pexpire" ->
-                    command.number(2) == 0
-                            ? delete(model, key)
-                            : setDeadline(
-                                    model, key, model.nowMillis() + command.number(2), "expire");
+                command.number(2) == 0
+                        ? delete(model, key)
+                        : setDeadline(model, key, model.nowMillis() + command.number(2), "expire");
             case "persist" ->
-                    held != null
-                            && held.deadline() != Model.NEVER
-                            && setDeadline(model, key, Model.NEVER, "persist");
+                held != null && held.deadline() != Model.NEVER && setDeadline(model, key, Model.NEVER, "persist");
             case "pttl" -> held == null ? -2 : millisLeft(model, held);
             default -> throw new IllegalArgumentException(command.name());
         };
@@ -83,8 +81,7 @@ final class KeyCommands {
     }
 
     private static boolean setDeadline(Model model, String key, long deadline, String event) {
-        Held changed =
-                model.keys().computeIfPresent(key, (same, old) -> new Held(old.value(), deadline));
+        Held changed = model.keys().computeIfPresent(key, (same, old) -> new Held(old.value(), deadline));
         return model.changedIf(changed != null, event, key);
     }
 
@@ -94,8 +91,7 @@ final class KeyCommands {
         }
         String target = command.at(2);
         boolean replaces = command.name().equals("rename");
-        boolean moves =
-                replaces ? !target.equals(command.key()) : !model.keys().containsKey(target);
+        boolean moves = replaces ? !target.equals(command.key()) : !model.keys().containsKey(target);
         if (moves) {
             model.keys().remove(command.key());
             model.changed("rename_from", command.key());
@@ -125,11 +121,7 @@ final class KeyCommands {
         }
         if (held != null) {
             model.keys(database).remove(command.at(2));
-            model.put(
-                    database,
-                    command.at(2),
-                    new Held(held.value().copy(), held.deadline()),
-                    "copy_to");
+            model.put(database, command.at(2), new Held(held.value().copy(), held.deadline()), "copy_to");
         }
         return held != null;
     }

@@ -6,30 +6,29 @@ import java.util.List;
 /** A list of the model, and the commands on lists. */
 final class ListValue implements Value {
 
-    static final Family FAMILY =
-            new Family(
-                    "list",
-                    List.of(
-                            "lpush KEY * VALUE",
-                            "rpush KEY * VALUE",
-                            "rpush KEY * OLD",
-                            "lpop KEY COUNT",
-                            "rpop KEY",
-                            "blpop KEY OTHER 0",
-                            "brpop KEY OTHER 0",
-                            "lmove KEY OTHER right left",
-                            "blmove KEY OTHER right left 0",
-                            "linsert KEY before OLD VALUE",
-                            "linsert KEY after OLD VALUE",
-                            "lset KEY INDEX VALUE",
-                            "lrem KEY SIGNED OLD",
-                            "ltrim KEY COUNT -2",
-                            "lindex KEY INDEX",
-                            "lpos KEY OLD",
-                            "llen KEY",
-                            "lrange KEY INDEX INDEX"),
-                    "rpush KEY VALUE#",
-                    (model, command) -> open(model, command.key()).apply(model, command));
+    static final Family FAMILY = new Family(
+            "list",
+            List.of(
+                    "lpush KEY * VALUE",
+                    "rpush KEY * VALUE",
+                    "rpush KEY * OLD",
+                    "lpop KEY COUNT",
+                    "rpop KEY",
+                    "blpop KEY OTHER 0",
+                    "brpop KEY OTHER 0",
+                    "lmove KEY OTHER right left",
+                    "blmove KEY OTHER right left 0",
+                    "linsert KEY before OLD VALUE",
+                    "linsert KEY after OLD VALUE",
+                    "lset KEY INDEX VALUE",
+                    "lrem KEY SIGNED OLD",
+                    "ltrim KEY COUNT -2",
+                    "lindex KEY INDEX",
+                    "lpos KEY OLD",
+                    "llen KEY",
+                    "lrange KEY INDEX INDEX"),
+            "rpush KEY VALUE#",
+            (model, command) -> open(model, command.key()).apply(model, command));
 
     private final List<String> list = new ArrayList<>();
 
@@ -41,8 +40,7 @@ final class ListValue implements Value {
         String name = command.name();
         return switch (name) {
             case "lpush", "rpush" -> {
-                command.from(2)
-                        .forEach(each -> list.add(name.equals("lpush") ? 0 : list.size(), each));
+                command.from(2).forEach(each -> list.add(name.equals("lpush") ? 0 : list.size(), each));
                 model.changed(name, command.key());
                 yield list.size();
             }
@@ -52,8 +50,7 @@ final class ListValue implements Value {
             case "lmove", "blmove" -> exists() ? move(model, command) : null;
             case "linsert" -> exists() ? insert(model, command) : 0;
             case "lset" -> set(model, command);
-            case "lrem" ->
-                    model.counted(remove(command.number(2), command.at(3)), name, command.key());
+            case "lrem" -> model.counted(remove(command.number(2), command.at(3)), name, command.key());
             case "ltrim" -> trim(model, command);
             case "lindex" -> index(command) < 0 ? null : list.get(index(command));
             case "lpos" -> list.contains(command.at(2)) ? list.indexOf(command.at(2)) : null;
@@ -64,9 +61,7 @@ final class ListValue implements Value {
     }
 
     private String pop(Model model, String name, String key) {
-        return model.changedIf(exists(), name, key)
-                ? list.remove(name.equals("lpop") ? 0 : list.size() - 1)
-                : null;
+        return model.changedIf(exists(), name, key) ? list.remove(name.equals("lpop") ? 0 : list.size() - 1) : null;
     }
 
     private static List<String> popOfAny(Model model, Command command) {

@@ -53,9 +53,7 @@ final class ListeningReplica implements StateMachine, ProgramListener {
 
     /** Reads the same data with other programs. */
     Bytes query(Programs programs, ProgramCall call) {
-        return new VersionedStore(data, WINDOW, programs)
-                .programs()
-                .query(call, KvLimits.DEFAULT, 0);
+        return new VersionedStore(data, WINDOW, programs).programs().query(call, KvLimits.DEFAULT, 0);
     }
 
     @Override

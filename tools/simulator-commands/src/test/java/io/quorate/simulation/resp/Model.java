@@ -121,7 +121,8 @@ final class Model {
     /** The value of a key, or a new empty one. Throws WRONGTYPE if the key has another type. */
     <T extends Value> T open(String key, Class<T> type, Supplier<T> empty) {
         opened.putIfAbsent(key, keys().containsKey(key));
-        Value value = keys().computeIfAbsent(key, absent -> new Held(empty.get(), NEVER)).value();
+        Value value = keys().computeIfAbsent(key, absent -> new Held(empty.get(), NEVER))
+                .value();
         if (!type.isInstance(value)) {
             throw new Refused("WRONGTYPE");
         }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Stands in for the program, to read its tables. It follows the trees of all keys by their stored
- * format, and requires that the table of pages has these trees and no others.
+ * Stands in for the program, to read its tables. It follows the trees of all keys by their stored format, and requires
+ * that the table of pages has these trees and no others.
  */
 final class PageCensus implements KvProgram {
 
@@ -49,9 +49,7 @@ final class PageCensus implements KvProgram {
         List<Integer> expected = List.of(reached.size(), trees, 0);
         List<Integer> stored = List.of(rows(pages, "p"), rows(pages, "o"), rows(pages, "s"));
         String wrong =
-                stored.equals(expected)
-                        ? ""
-                        : "the pages, owners and sweeps number " + stored + ", not " + expected;
+                stored.equals(expected) ? "" : "the pages, owners and sweeps number " + stored + ", not " + expected;
         return Bytes.wrap(new byte[] {(byte) levels}).concat(Bytes.utf8(wrong));
     }
 
@@ -77,13 +75,11 @@ final class PageCensus implements KvProgram {
             in.position(in.position() + keyBytes + valueBytes);
             int numberAt = in.position() - COUNT_BYTES - PAGE_NUMBER_BYTES;
             long number = in.getLong(numberAt) >>> (Byte.SIZE * (Long.BYTES - PAGE_NUMBER_BYTES));
-            Bytes key =
-                    Bytes.wrap(
-                            ByteBuffer.allocate(1 + 2 * Long.BYTES)
-                                    .put((byte) 'p')
-                                    .putLong(tree)
-                                    .putLong(number)
-                                    .array());
+            Bytes key = Bytes.wrap(ByteBuffer.allocate(1 + 2 * Long.BYTES)
+                    .put((byte) 'p')
+                    .putLong(tree)
+                    .putLong(number)
+                    .array());
             reached.add(key);
             below = walk(pages, tree, pages.get(key).orElseThrow(), reached);
         }

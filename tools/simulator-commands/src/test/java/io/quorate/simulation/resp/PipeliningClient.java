@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Sends bursts of commands and transactions, some of which watch a key or exceed a limit. Each
- * burst has a write after its drawn commands, so most reads go through the log with it, where the
- * model checks them. A read of the register after that write does not.
+ * Sends bursts of commands and transactions, some of which watch a key or exceed a limit. Each burst has a write after
+ * its drawn commands, so most reads go through the log with it, where the model checks them. A read of the register
+ * after that write does not.
  */
 final class PipeliningClient extends RespClient {
     /** So that a burst fits into a command of the simulator's engines. Two together may not. */
@@ -63,9 +63,7 @@ final class PipeliningClient extends RespClient {
             add(new SentUnit(List.of(world.pops.push(random)), watched), this::checkWithLog);
         }
         add(
-                new SentUnit(
-                        List.of(step(0, "set " + DecidedUnits.REGISTER + " " + world.newNumber())),
-                        watched),
+                new SentUnit(List.of(step(0, "set " + DecidedUnits.REGISTER + " " + world.newNumber())), watched),
                 this::checkWithLog);
         if (random.chance(0.25)) {
             watch(world.requests.anyKey(random));
@@ -138,10 +136,7 @@ final class PipeliningClient extends RespClient {
             require(unit.isAnsweredBy(reply) && unit.position > seen, unit, reply);
             seen = unit.position;
         } else if (!unit.isRead()) {
-            require(
-                    reply instanceof Replies.Failure || (reply == null && unit.watched.isPresent()),
-                    unit,
-                    reply);
+            require(reply instanceof Replies.Failure || (reply == null && unit.watched.isPresent()), unit, reply);
             unit.isRefused = true;
             world.note("a refused write");
             return;

@@ -10,20 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The blocking pops of a world, on keys of their own. Each takes at most one element, which its
- * client gets. If the client has left, the element is put back, once, unless the node has died.
+ * The blocking pops of a world, on keys of their own. Each takes at most one element, which its client gets. If the
+ * client has left, the element is put back, once, unless the node has died.
  */
 final class Pops {
     static final List<String> KEYS = List.of("queue0", "queue1", "ranks");
 
     /** The commands, but for their timeouts. */
-    private static final List<String> FORMS =
-            List.of(
-                    "blpop queue0 queue1",
-                    "blpop queue0",
-                    "brpop queue1",
-                    "blmove queue0 queue1 right left",
-                    "bzpopmin ranks");
+    private static final List<String> FORMS = List.of(
+            "blpop queue0 queue1", "blpop queue0", "brpop queue1", "blmove queue0 queue1 right left", "bzpopmin ranks");
 
     /** One blocking command. */
     static final class Pop {
@@ -71,8 +66,8 @@ final class Pops {
     }
 
     /**
-     * A command that adds two new elements, or now and then deletes a key. One that puts an element
-     * back adds only that.
+     * A command that adds two new elements, or now and then deletes a key. One that puts an element back adds only
+     * that.
      */
     Unit.Step push(SimRandom random) {
         String key = KEYS.get(random.below(KEYS.size()));
@@ -80,18 +75,12 @@ final class Pops {
             return SentUnit.step(0, "del none" + world.newNumber() + " " + key);
         }
         String form = key.equals("ranks") ? "zadd %s 1 e%d 2 e%d" : "rpush %s e%d e%d";
-        return SentUnit.step(
-                0, String.format(Locale.ROOT, form, key, world.newNumber(), world.newNumber()));
+        return SentUnit.step(0, String.format(Locale.ROOT, form, key, world.newNumber(), world.newNumber()));
     }
 
     Pop begin(BlockingClient client, long timeoutMillis) {
-        String timeout =
-                String.format(
-                        Locale.ROOT,
-                        "%d.%03d%06d",
-                        timeoutMillis / 1_000,
-                        timeoutMillis % 1_000,
-                        world.newNumber());
+        String timeout = String.format(
+                Locale.ROOT, "%d.%03d%06d", timeoutMillis / 1_000, timeoutMillis % 1_000, world.newNumber());
         String form = FORMS.get(client.random.below(FORMS.size()));
         Pop pop = new Pop(client, List.of((form + " " + timeout).split(" ", -1)));
         byTimeout.put(timeout, pop);
@@ -130,13 +119,11 @@ final class Pops {
 
     private void returned(String element) {
         byTimeout.values().stream()
-                        .filter(pop -> pop.holdsElement() && !pop.client.isOpen())
-                        .filter(pop -> ((List<?>) pop.taken).get(1).equals(element))
-                        .reduce((earlier, later) -> later)
-                        .orElseThrow(
-                                () -> new Mismatch(element + " is put back, but nobody owes it"))
-                        .isReturned =
-                true;
+                .filter(pop -> pop.holdsElement() && !pop.client.isOpen())
+                .filter(pop -> ((List<?>) pop.taken).get(1).equals(element))
+                .reduce((earlier, later) -> later)
+                .orElseThrow(() -> new Mismatch(element + " is put back, but nobody owes it"))
+                .isReturned = true;
         world.note("an element that was put back");
     }
 

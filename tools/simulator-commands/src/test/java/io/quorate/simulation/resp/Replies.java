@@ -90,15 +90,15 @@ final class Replies {
         }
         if (expected instanceof List<?> list && actual instanceof List<?> found) {
             return list.size() == found.size()
-                    && IntStream.range(0, list.size())
-                            .allMatch(i -> match(list.get(i), found.get(i)));
+                    && IntStream.range(0, list.size()).allMatch(i -> match(list.get(i), found.get(i)));
         }
         return Objects.equals(expected, actual);
     }
 
     private static List<String> groups(List<?> elements, int size) {
         return IntStream.iterate(0, i -> i < elements.size(), i -> i + size)
-                .mapToObj(i -> elements.subList(i, Math.min(elements.size(), i + size)).toString())
+                .mapToObj(i ->
+                        elements.subList(i, Math.min(elements.size(), i + size)).toString())
                 .sorted()
                 .toList();
     }

@@ -6,11 +6,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Draws the commands of one world from the templates of the {@link Family families}. A word in
- * capitals stands for a random argument, and the words after {@code *} are repeated.
+ * Draws the commands of one world from the templates of the {@link Family families}. A word in capitals stands for a
+ * random argument, and the words after {@code *} are repeated.
  *
- * <p>Most commands of a world go to one type, so that its values grow to many pages. Members share
- * a long prefix in some worlds, which makes inner pages small and trees deep.
+ * <p>Most commands of a world go to one type, so that its values grow to many pages. Members share a long prefix in
+ * some worlds, which makes inner pages small and trees deep.
  */
 final class Requests {
 
@@ -50,15 +50,11 @@ final class Requests {
     /** A command that makes such a value. */
     static Command hugeList() {
         String last = Integer.toString(HUGE_ELEMENTS);
-        return Command.of(
-                "eval", Scripts.TEXTS.get("REPEAT"), "0", "1", last, "rpush", "long", PAGE_FILLER);
+        return Command.of("eval", Scripts.TEXTS.get("REPEAT"), "0", "1", last, "rpush", "long", PAGE_FILLER);
     }
 
     String anyKey(SimRandom numbers) {
-        Family family =
-                numbers.chance(0.6)
-                        ? favourite
-                        : Family.TYPES.get(numbers.below(Family.TYPES.size()));
+        Family family = numbers.chance(0.6) ? favourite : Family.TYPES.get(numbers.below(Family.TYPES.size()));
         return family.keyPrefix() + numbers.below(3);
     }
 
@@ -81,9 +77,8 @@ final class Requests {
 
     private int elementCount() {
         return IntStream.range(0, Model.DATABASES)
-                .flatMap(i ->
-                        model.keys(i).values().stream()
-                                .mapToInt(held -> held.value().elements().size()))
+                .flatMap(i -> model.keys(i).values().stream()
+                        .mapToInt(held -> held.value().elements().size()))
                 .sum();
     }
 
@@ -95,10 +90,7 @@ final class Requests {
             template = template.replace("VALUE", PAGE_FILLER);
             count = HUGE_ELEMENTS;
         }
-        return fill(
-                "eval REPEAT 0 " + first + " " + (first + count) + " " + template,
-                favourite,
-                database);
+        return fill("eval REPEAT 0 " + first + " " + (first + count) + " " + template, favourite, database);
     }
 
     private List<String> fill(String template, Family family, int database) {
@@ -127,20 +119,13 @@ final class Requests {
             case "NEW" -> padding + random.below(MEMBERS);
             case "NTH" -> padding + "#";
             case "OLD" -> elements.isEmpty() ? argument("NEW", family) : pick(elements);
-            case "EARLY" ->
-                    elements.isEmpty()
-                            ? "0-1"
-                            : id(elements.get(random.below(Math.min(12, elements.size()))));
+            case "EARLY" -> elements.isEmpty() ? "0-1" : id(elements.get(random.below(Math.min(12, elements.size()))));
             case "ID" -> id(argument("OLD", family));
-            case "VALUE" ->
-                    "_".repeat(random.chance(0.03) ? 1_200 : random.below(200))
-                            + "v"
-                            + random.below(99);
+            case "VALUE" -> "_".repeat(random.chance(0.03) ? 1_200 : random.below(200)) + "v" + random.below(99);
             case "VALUE#" -> argument("VALUE", family) + "#";
             case "COUNT" -> Integer.toString(1 + random.below(9));
             case "SIGNED" -> Long.toString(random.between(-4, 9));
-            case "INDEX" ->
-                    Long.toString(random.between(-2L - elements.size(), 1L + elements.size()));
+            case "INDEX" -> Long.toString(random.between(-2L - elements.size(), 1L + elements.size()));
             case "MILLIS" -> Integer.toString(1 + random.below(random.chance(0.5) ? 100 : 2_000));
             case "DATABASE" -> Integer.toString(random.below(Model.DATABASES));
             case "GROUP" -> random.chance(0.8) ? "group" : "other";

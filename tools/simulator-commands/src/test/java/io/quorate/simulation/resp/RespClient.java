@@ -41,7 +41,11 @@ abstract class RespClient {
         for (List<String> words : commands) {
             text.append('*').append(words.size()).append("\r\n");
             for (String word : words) {
-                text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
+                text.append('$')
+                        .append(word.length())
+                        .append("\r\n")
+                        .append(word)
+                        .append("\r\n");
             }
         }
         socket.send(Text.bytes(text.toString()));

@@ -17,14 +17,13 @@ final class RespNode implements SimServer.Instance {
     private static final long TICK_MILLIS = 20;
 
     /** The kinds of the node's connections. One that is closed is opened again. */
-    private static final List<BiFunction<RespWorld, RespNode, RespClient>> KINDS =
-            List.of(
-                    PipeliningClient::new,
-                    PipeliningClient::new,
-                    BlockingClient::new,
-                    BlockingClient::new,
-                    SubscribingClient::new,
-                    CachingClient::new);
+    private static final List<BiFunction<RespWorld, RespNode, RespClient>> KINDS = List.of(
+            PipeliningClient::new,
+            PipeliningClient::new,
+            BlockingClient::new,
+            BlockingClient::new,
+            SubscribingClient::new,
+            CachingClient::new);
 
     final SimHost host;
     final SimRandom random;
@@ -82,11 +81,10 @@ final class RespNode implements SimServer.Instance {
     /** The number of open connections that have asked for a channel, or for a pattern. */
     long subscribers(boolean ofPattern) {
         return Arrays.stream(clients)
-                .filter(client ->
-                        client instanceof SubscribingClient each
-                                && each.isOpen()
-                                && !host.isDead()
-                                && each.isSubscribed(ofPattern))
+                .filter(client -> client instanceof SubscribingClient each
+                        && each.isOpen()
+                        && !host.isDead()
+                        && each.isSubscribed(ofPattern))
                 .count();
     }
 

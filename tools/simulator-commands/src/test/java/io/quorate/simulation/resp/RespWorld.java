@@ -38,8 +38,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Redis clients at every node of a world. The replies and events of every decided command must be
- * those of the {@link Model}, at every node, and the log must explain all that the clients get.
+ * Redis clients at every node of a world. The replies and events of every decided command must be those of the
+ * {@link Model}, at every node, and the log must explain all that the clients get.
  */
 final class RespWorld implements SimServer {
     private static final Programs PROGRAMS = Programs.of(new RespProgram());
@@ -127,18 +127,15 @@ final class RespWorld implements SimServer {
     }
 
     /**
-     * The command that opens the world: a call of the newest version of the program. The model
-     * knows no other, and servers would begin to use it only once all are up.
+     * The command that opens the world: a call of the newest version of the program. The model knows no other, and
+     * servers would begin to use it only once all are up.
      */
     Bytes opening(long nowMillis) {
-        return encode(
-                callOf(wantsKeyEvents ? DecidedUnits.KEY_EVENTS : SentUnit.step(0, "exists none")),
-                nowMillis);
+        return encode(callOf(wantsKeyEvents ? DecidedUnits.KEY_EVENTS : SentUnit.step(0, "exists none")), nowMillis);
     }
 
     private static Bytes encode(KvCommand.Action action, long nowMillis) {
-        return KvCommandCodec.encode(
-                new KvCommand(action, Optional.empty(), HostScheduler.START_MILLIS + nowMillis));
+        return KvCommandCodec.encode(new KvCommand(action, Optional.empty(), HostScheduler.START_MILLIS + nowMillis));
     }
 
     @Override
@@ -203,8 +200,7 @@ final class RespWorld implements SimServer {
 
     private boolean isRetry(Optional<SessionCall> session, KvOutcome outcome) {
         Optional<KvOutcome> first =
-                session.map(call ->
-                        outcomes.putIfAbsent(List.of(call.session(), call.sequence()), outcome));
+                session.map(call -> outcomes.putIfAbsent(List.of(call.session(), call.sequence()), outcome));
         if (first.isPresent() && !first.get().equals(outcome)) {
             throw new Mismatch("a repeated call gets " + outcome + " after " + first.get());
         }
@@ -220,23 +216,21 @@ final class RespWorld implements SimServer {
                 .or(pops::pendingGoal)
                 .or(enrolled::pendingGoal)
                 .or(() -> miscount(false, enrolled.subscribers("c", "channel")))
-                .or(() ->
-                        miscount(
-                                true,
-                                enrolled.subscribers("p", SubscribingClient.KEY_EVENTS + "*")));
+                .or(() -> miscount(true, enrolled.subscribers("p", SubscribingClient.KEY_EVENTS + "*")));
     }
 
     private Optional<String> miscount(boolean ofPattern, long counted) {
-        long real = nodes.values().stream().mapToLong(node -> node.subscribers(ofPattern)).sum();
+        long real = nodes.values().stream()
+                .mapToLong(node -> node.subscribers(ofPattern))
+                .sum();
         return counted == real
                 ? Optional.empty()
                 : Optional.of("the cluster counts " + real + " subscribers instead of " + counted);
     }
 
     /**
-     * Goes on with the reference after the world has ended. It reads all keys, and requires that no
-     * page is left without a key: once all deadlines have passed, and again once all keys, and a
-     * huge one more, are deleted.
+     * Goes on with the reference after the world has ended. It reads all keys, and requires that no page is left
+     * without a key: once all deadlines have passed, and again once all keys, and a huge one more, are deleted.
      *
      * @return the number of levels of the deepest tree
      */
@@ -260,8 +254,7 @@ final class RespWorld implements SimServer {
         }
         readAll();
         model.events.checkNoneIsMissing();
-        Bytes census =
-                reference.query(Programs.of(new PageCensus()), ProgramCall.of(RespProgram.NAME));
+        Bytes census = reference.query(Programs.of(new PageCensus()), ProgramCall.of(RespProgram.NAME));
         if (census.size() > 1) {
             throw new Mismatch(census.slice(1, census.size()).toUtf8());
         }
@@ -280,11 +273,10 @@ final class RespWorld implements SimServer {
     private void readAll() {
         for (int database = 0; database < Model.DATABASES; database++) {
             List<Command> reads = new ArrayList<>(List.of(Command.of("keys", "*")));
-            model.keys(database)
-                    .forEach((key, held) -> {
-                        reads.add(Command.of("pttl", key));
-                        reads.addAll(held.value().reads(key));
-                    });
+            model.keys(database).forEach((key, held) -> {
+                reads.add(Command.of("pttl", key));
+                reads.addAll(held.value().reads(key));
+            });
             for (Command read : reads) {
                 call(database, read);
             }
@@ -310,10 +302,11 @@ final class RespWorld implements SimServer {
     }
 
     private void apply(KvCommand.Action action, long afterMillis) {
-        KvCommand command =
-                new KvCommand(action, Optional.empty(), model.nowMillis() + afterMillis);
-        Decision decision =
-                new Decision(reference.lastApplied() + 1, 1, KvCommandCodec.encode(command));
-        check(command, KvOperationCodec.decodeOutcome(reference.apply(List.of(decision)).get(0)));
+        KvCommand command = new KvCommand(action, Optional.empty(), model.nowMillis() + afterMillis);
+        Decision decision = new Decision(reference.lastApplied() + 1, 1, KvCommandCodec.encode(command));
+        check(
+                command,
+                KvOperationCodec.decodeOutcome(
+                        reference.apply(List.of(decision)).get(0)));
     }
 }

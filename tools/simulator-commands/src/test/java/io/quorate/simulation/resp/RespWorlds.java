@@ -25,12 +25,7 @@ public final class RespWorlds {
      * @param hash of the world's trace
      */
     public record Report(
-            Optional<String> failure,
-            SimStats stats,
-            Set<String> seen,
-            long commands,
-            int levels,
-            long hash) {}
+            Optional<String> failure, SimStats stats, Set<String> seen, long commands, int levels, long hash) {}
 
     private RespWorlds() {}
 
@@ -42,13 +37,10 @@ public final class RespWorlds {
     private static Report run(long seed, int nodes) {
         Set<String> seen = new TreeSet<>();
         RespWorld world = new RespWorld(seed, seen);
-        SimReport report =
-                EngineChangeWorlds.ofServers(seed)
-                        .withOptions(
-                                (Requests.hasHugeValue(seed) ? SHORT : OPTIONS)
-                                        .withNodes(nodes, nodes))
-                        .running(() -> world)
-                        .run(seed);
+        SimReport report = EngineChangeWorlds.ofServers(seed)
+                .withOptions((Requests.hasHugeValue(seed) ? SHORT : OPTIONS).withNodes(nodes, nodes))
+                .running(() -> world)
+                .run(seed);
         Optional<String> failure = report.failure();
         int levels = 0;
         try {

@@ -7,8 +7,7 @@ import java.util.Map;
 final class Scripts {
 
     /** Runs a command for each number of a range, with the number in place of each {@code #}. */
-    private static final String REPEAT =
-            """
+    private static final String REPEAT = """
             for i = tonumber(ARGV[1]), tonumber(ARGV[2]) do
               local words = {}
               for j = 3, #ARGV do words[j - 2] = (ARGV[j]:gsub('#', i)) end
@@ -16,8 +15,7 @@ final class Scripts {
             end\
             """;
 
-    private static final String TAKE_JOB =
-            """
+    private static final String TAKE_JOB = """
             local job = redis.call('rpop', KEYS[1])
             if job then
               redis.call('hset', KEYS[2], job, 1)
@@ -32,36 +30,33 @@ final class Scripts {
     private static final String WRITE_AND_FAIL =
             "redis.call('lpush', KEYS[1], ARGV[1]) return redis.error_reply('FAILED after a write')";
 
-    private static final String DUMP_AND_RESTORE =
-            """
+    private static final String DUMP_AND_RESTORE = """
             local dump = redis.call('dump', KEYS[1])
             return dump and redis.call('restore', KEYS[2], 0, dump, 'replace')\
             """;
 
     /** The scripts by their names in templates. */
-    static final Map<String, String> TEXTS =
-            Map.of(
-                    "REPEAT",
-                    REPEAT,
-                    "TAKE_JOB",
-                    TAKE_JOB,
-                    "EXPIRE_AND_PERSIST",
-                    EXPIRE_AND_PERSIST,
-                    "WRITE_AND_FAIL",
-                    WRITE_AND_FAIL,
-                    "DUMP_AND_RESTORE",
-                    DUMP_AND_RESTORE);
+    static final Map<String, String> TEXTS = Map.of(
+            "REPEAT",
+            REPEAT,
+            "TAKE_JOB",
+            TAKE_JOB,
+            "EXPIRE_AND_PERSIST",
+            EXPIRE_AND_PERSIST,
+            "WRITE_AND_FAIL",
+            WRITE_AND_FAIL,
+            "DUMP_AND_RESTORE",
+            DUMP_AND_RESTORE);
 
-    static final Family FAMILY =
-            new Family(
-                    "",
-                    List.of(
-                            "eval TAKE_JOB 2 list0 hash0",
-                            "eval EXPIRE_AND_PERSIST 1 KEY MILLIS",
-                            "eval WRITE_AND_FAIL 1 list0 VALUE",
-                            "eval DUMP_AND_RESTORE 2 ANY ANY"),
-                    "",
-                    Scripts::run);
+    static final Family FAMILY = new Family(
+            "",
+            List.of(
+                    "eval TAKE_JOB 2 list0 hash0",
+                    "eval EXPIRE_AND_PERSIST 1 KEY MILLIS",
+                    "eval WRITE_AND_FAIL 1 list0 VALUE",
+                    "eval DUMP_AND_RESTORE 2 ANY ANY"),
+            "",
+            Scripts::run);
 
     private Scripts() {}
 
@@ -85,12 +80,11 @@ final class Scripts {
     private static Object repeat(Model model, Command command) {
         for (long i = command.number(3); i <= command.number(4); i++) {
             String number = Long.toString(i);
-            model.call(
-                    new Command(
-                            command.from(5).stream()
-                                    .map(word -> word.replace("#", number))
-                                    .toList(),
-                            null));
+            model.call(new Command(
+                    command.from(5).stream()
+                            .map(word -> word.replace("#", number))
+                            .toList(),
+                    null));
         }
         return null;
     }
@@ -108,11 +102,7 @@ final class Scripts {
         if (source == null) {
             return null;
         }
-        model.put(
-                model.selected(),
-                target,
-                new Model.Held(source.value().copy(), Model.NEVER),
-                "restore");
+        model.put(model.selected(), target, new Model.Held(source.value().copy(), Model.NEVER), "restore");
         return "OK";
     }
 }

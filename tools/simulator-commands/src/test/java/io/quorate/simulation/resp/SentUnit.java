@@ -17,11 +17,10 @@ import java.util.stream.Collectors;
 
 /** A command or a transaction that a client has sent, and what has become of it. */
 final class SentUnit {
-    private static final Set<String> READS =
-            RespProgram.commands().stream()
-                    .filter(command -> command.access() != Access.WRITE)
-                    .map(DataCommand::name)
-                    .collect(Collectors.toSet());
+    private static final Set<String> READS = RespProgram.commands().stream()
+            .filter(command -> command.access() != Access.WRITE)
+            .map(DataCommand::name)
+            .collect(Collectors.toSet());
 
     /** A key of database 0, and how often it had changed when the reply to its WATCH came. */
     record Watched(String key, int changes) {}
@@ -50,7 +49,8 @@ final class SentUnit {
     }
 
     static Unit.Step step(int database, List<String> words) {
-        return new Unit.Step(database, new Request(words.stream().map(Text::bytes).toList()));
+        return new Unit.Step(
+                database, new Request(words.stream().map(Text::bytes).toList()));
     }
 
     static List<String> words(Unit.Step step) {
@@ -84,10 +84,7 @@ final class SentUnit {
             commands.addAll(
                     step.database() == 0
                             ? List.of(words(step))
-                            : List.of(
-                                    List.of("select", "" + step.database()),
-                                    words(step),
-                                    List.of("select", "0")));
+                            : List.of(List.of("select", "" + step.database()), words(step), List.of("select", "0")));
         }
         commands.add(List.of("exec"));
         return commands;
@@ -96,9 +93,7 @@ final class SentUnit {
     /** Whether a reply is the one for the result in the log. */
     boolean isAnsweredBy(Object reply) {
         if (!result.ran()) {
-            return result.kind() == UnitResult.Kind.WATCH_FAILED
-                    ? reply == null
-                    : reply instanceof Replies.Failure;
+            return result.kind() == UnitResult.Kind.WATCH_FAILED ? reply == null : reply instanceof Replies.Failure;
         }
         if (!isTransaction()) {
             return isAnswerOfStep(0, reply);

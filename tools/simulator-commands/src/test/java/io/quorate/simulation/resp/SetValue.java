@@ -8,25 +8,24 @@ import java.util.stream.Stream;
 /** A set of the model, and the commands on sets. */
 final class SetValue implements Value {
 
-    static final Family FAMILY =
-            new Family(
-                    "set",
-                    List.of(
-                            "sadd KEY * NEW",
-                            "sadd KEY * NEW",
-                            "sadd KEY * COUNT",
-                            "sadd OTHER * OLD",
-                            "srem KEY * OLD",
-                            "spop KEY COUNT",
-                            "smove KEY OTHER OLD",
-                            "sunionstore OTHER KEY OTHER",
-                            "sinterstore ANY KEY OTHER",
-                            "sdiffstore OTHER KEY OTHER",
-                            "smismember KEY * OLD NEW",
-                            "scard KEY",
-                            "smembers KEY"),
-                    "sadd KEY NTH",
-                    SetValue::run);
+    static final Family FAMILY = new Family(
+            "set",
+            List.of(
+                    "sadd KEY * NEW",
+                    "sadd KEY * NEW",
+                    "sadd KEY * COUNT",
+                    "sadd OTHER * OLD",
+                    "srem KEY * OLD",
+                    "spop KEY COUNT",
+                    "smove KEY OTHER OLD",
+                    "sunionstore OTHER KEY OTHER",
+                    "sinterstore ANY KEY OTHER",
+                    "sdiffstore OTHER KEY OTHER",
+                    "smismember KEY * OLD NEW",
+                    "scard KEY",
+                    "smembers KEY"),
+            "sadd KEY NTH",
+            SetValue::run);
 
     private final Set<String> members = new TreeSet<>();
 
@@ -71,12 +70,11 @@ final class SetValue implements Value {
     /** Takes the members that the program has chosen, as far as it may choose them. */
     private List<String> pop(Model model, Command command) {
         List<?> chosen = command.actual() instanceof List<?> list ? list : List.of();
-        List<String> popped =
-                Stream.concat(chosen.stream().map(String::valueOf), members.stream())
-                        .filter(members::contains)
-                        .distinct()
-                        .limit(command.number(2))
-                        .toList();
+        List<String> popped = Stream.concat(chosen.stream().map(String::valueOf), members.stream())
+                .filter(members::contains)
+                .distinct()
+                .limit(command.number(2))
+                .toList();
         popped.forEach(members::remove);
         model.counted(popped.size(), "spop", command.key());
         return popped;

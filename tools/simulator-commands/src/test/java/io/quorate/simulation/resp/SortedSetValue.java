@@ -11,35 +11,33 @@ import java.util.stream.Stream;
 /** A sorted set of the model, with whole numbers as scores, and the commands on sorted sets. */
 final class SortedSetValue implements Value {
 
-    static final Family FAMILY =
-            new Family(
-                    "zset",
-                    List.of(
-                            "zadd KEY * SIGNED NEW",
-                            "zadd KEY * SIGNED NEW",
-                            "zadd KEY * SIGNED OLD",
-                            "zadd KEY nx SIGNED OLD",
-                            "zincrby KEY COUNT OLD",
-                            "zrem KEY * OLD",
-                            "zpopmin KEY COUNT",
-                            "zpopmax KEY COUNT",
-                            "bzpopmin KEY 0",
-                            "zremrangebyrank KEY INDEX INDEX",
-                            "zremrangebyscore KEY COUNT COUNT",
-                            "zunionstore ANY 2 KEY OTHER aggregate max",
-                            "zscore KEY OLD",
-                            "zrank KEY OLD",
-                            "zrevrank KEY OLD",
-                            "zcard KEY",
-                            "zcount KEY SIGNED SIGNED",
-                            "zrangebyscore KEY SIGNED SIGNED withscores",
-                            "zrevrange KEY INDEX INDEX withscores",
-                            "zrange KEY INDEX INDEX withscores"),
-                    "zadd KEY SIGNED NTH",
-                    (model, command) ->
-                            command.name().equals("zunionstore")
-                                    ? unite(model, command)
-                                    : open(model, command.key()).apply(model, command));
+    static final Family FAMILY = new Family(
+            "zset",
+            List.of(
+                    "zadd KEY * SIGNED NEW",
+                    "zadd KEY * SIGNED NEW",
+                    "zadd KEY * SIGNED OLD",
+                    "zadd KEY nx SIGNED OLD",
+                    "zincrby KEY COUNT OLD",
+                    "zrem KEY * OLD",
+                    "zpopmin KEY COUNT",
+                    "zpopmax KEY COUNT",
+                    "bzpopmin KEY 0",
+                    "zremrangebyrank KEY INDEX INDEX",
+                    "zremrangebyscore KEY COUNT COUNT",
+                    "zunionstore ANY 2 KEY OTHER aggregate max",
+                    "zscore KEY OLD",
+                    "zrank KEY OLD",
+                    "zrevrank KEY OLD",
+                    "zcard KEY",
+                    "zcount KEY SIGNED SIGNED",
+                    "zrangebyscore KEY SIGNED SIGNED withscores",
+                    "zrevrange KEY INDEX INDEX withscores",
+                    "zrange KEY INDEX INDEX withscores"),
+            "zadd KEY SIGNED NTH",
+            (model, command) -> command.name().equals("zunionstore")
+                    ? unite(model, command)
+                    : open(model, command.key()).apply(model, command));
 
     private final Map<String, Long> scores = new TreeMap<>();
 
@@ -55,9 +53,7 @@ final class SortedSetValue implements Value {
             if (held != null && held.value() instanceof SetValue set) {
                 set.elements().forEach(member -> union.scores.merge(member, 1L, Math::max));
             } else {
-                open(model, key)
-                        .scores
-                        .forEach((member, score) -> union.scores.merge(member, score, Math::max));
+                open(model, key).scores.forEach((member, score) -> union.scores.merge(member, score, Math::max));
             }
         }
         return model.store(command.name(), command.key(), union);
@@ -171,7 +167,6 @@ final class SortedSetValue implements Value {
 
     @Override
     public List<Command> reads(String key) {
-        return List.of(
-                Command.of("zrange", key, "0", "-1", "withscores"), Command.of("zcard", key));
+        return List.of(Command.of("zrange", key, "0", "-1", "withscores"), Command.of("zcard", key));
     }
 }

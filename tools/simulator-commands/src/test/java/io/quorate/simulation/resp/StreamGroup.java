@@ -52,9 +52,7 @@ final class StreamGroup {
     Object apply(Model model, String key, Command command) {
         return switch (command.name()) {
             case "xreadgroup" ->
-                    command.at(8).equals(">")
-                            ? readNew(model, key, command)
-                            : readPending(model, key, command);
+                command.at(8).equals(">") ? readNew(model, key, command) : readPending(model, key, command);
             case "xclaim" -> {
                 List<Object> claimed = new ArrayList<>();
                 command.from(5).forEach(id -> claim(model, command, EntryId.of(id), claimed));
@@ -71,10 +69,9 @@ final class StreamGroup {
     }
 
     private Object readNew(Model model, String key, Command command) {
-        List<EntryId> ids =
-                entries.tailMap(lastDelivered, false).keySet().stream()
-                        .limit(command.number(5))
-                        .toList();
+        List<EntryId> ids = entries.tailMap(lastDelivered, false).keySet().stream()
+                .limit(command.number(5))
+                .toList();
         List<Object> delivered = new ArrayList<>();
         for (EntryId id : ids) {
             meet(model, key, command.at(3));
@@ -90,10 +87,7 @@ final class StreamGroup {
         meet(model, key, consumer);
         List<Object> delivered = new ArrayList<>();
         for (EntryId id : ownedBy(consumer).stream().limit(command.number(5)).toList()) {
-            delivered.add(
-                    entries.containsKey(id)
-                            ? deliver(model, id, consumer)
-                            : Arrays.asList(id.toString(), null));
+            delivered.add(entries.containsKey(id) ? deliver(model, id, consumer) : Arrays.asList(id.toString(), null));
         }
         return List.of(List.of(key, delivered));
     }
@@ -134,30 +128,24 @@ final class StreamGroup {
         if (pending.isEmpty()) {
             return Arrays.asList(0, null, null, null);
         }
-        List<List<String>> owners =
-                consumers.stream()
-                        .filter(consumer -> !ownedBy(consumer).isEmpty())
-                        .map(consumer ->
-                                List.of(consumer, Integer.toString(ownedBy(consumer).size())))
-                        .toList();
+        List<List<String>> owners = consumers.stream()
+                .filter(consumer -> !ownedBy(consumer).isEmpty())
+                .map(consumer ->
+                        List.of(consumer, Integer.toString(ownedBy(consumer).size())))
+                .toList();
         return List.of(
-                pending.size(),
-                pending.firstKey().toString(),
-                pending.lastKey().toString(),
-                owners);
+                pending.size(), pending.firstKey().toString(), pending.lastKey().toString(), owners);
     }
 
     private Object list(Model model, Command command) {
-        Collection<EntryId> ids =
-                command.words().size() > 6 ? ownedBy(command.at(6)) : pending.keySet();
+        Collection<EntryId> ids = command.words().size() > 6 ? ownedBy(command.at(6)) : pending.keySet();
         return ids.stream()
                 .limit(command.number(5))
-                .map(id ->
-                        List.<Object>of(
-                                id.toString(),
-                                pending.get(id).consumer(),
-                                idleMillis(model, id),
-                                pending.get(id).count()))
+                .map(id -> List.<Object>of(
+                        id.toString(),
+                        pending.get(id).consumer(),
+                        idleMillis(model, id),
+                        pending.get(id).count()))
                 .toList();
     }
 

@@ -10,39 +10,38 @@ import java.util.TreeMap;
 /** A stream of the model, and the commands on its entries. */
 final class StreamValue implements Value {
 
-    static final Family FAMILY =
-            new Family(
-                    "stream",
-                    List.of(
-                            "xadd KEY AUTO * COUNT VALUE",
-                            "xadd KEY AUTO * COUNT VALUE",
-                            "xadd KEY maxlen 60 AUTO field VALUE",
-                            "xdel KEY * ID",
-                            "xtrim KEY minid EARLY",
-                            "xlen KEY",
-                            "xrange KEY ID + count COUNT",
-                            "xrevrange KEY ID - count COUNT",
-                            "xread count COUNT streams KEY ID",
-                            "xgroup create KEY GROUP 0-0 mkstream",
-                            "xgroup create KEY GROUP 0-0 mkstream",
-                            "xgroup setid KEY GROUP EARLY",
-                            "xgroup delconsumer KEY GROUP CONSUMER",
-                            "xgroup destroy KEY other",
-                            "xreadgroup group GROUP CONSUMER count COUNT streams KEY >",
-                            "xreadgroup group GROUP CONSUMER count COUNT streams KEY >",
-                            "xreadgroup group GROUP CONSUMER count COUNT streams KEY >",
-                            "xreadgroup group GROUP CONSUMER count COUNT streams KEY 0-0",
-                            "xautoclaim KEY GROUP CONSUMER 0 0-0 count COUNT",
-                            "xack KEY GROUP * EARLY",
-                            "xdel KEY EARLY",
-                            "xclaim KEY GROUP CONSUMER 0 * EARLY",
-                            "xclaim KEY GROUP CONSUMER MILLIS * EARLY",
-                            "xautoclaim KEY GROUP CONSUMER MILLIS 0-0 count COUNT",
-                            "xpending KEY GROUP",
-                            "xpending KEY GROUP - + COUNT",
-                            "xpending KEY GROUP - + COUNT CONSUMER"),
-                    "xadd KEY AUTO field VALUE#",
-                    StreamValue::run);
+    static final Family FAMILY = new Family(
+            "stream",
+            List.of(
+                    "xadd KEY AUTO * COUNT VALUE",
+                    "xadd KEY AUTO * COUNT VALUE",
+                    "xadd KEY maxlen 60 AUTO field VALUE",
+                    "xdel KEY * ID",
+                    "xtrim KEY minid EARLY",
+                    "xlen KEY",
+                    "xrange KEY ID + count COUNT",
+                    "xrevrange KEY ID - count COUNT",
+                    "xread count COUNT streams KEY ID",
+                    "xgroup create KEY GROUP 0-0 mkstream",
+                    "xgroup create KEY GROUP 0-0 mkstream",
+                    "xgroup setid KEY GROUP EARLY",
+                    "xgroup delconsumer KEY GROUP CONSUMER",
+                    "xgroup destroy KEY other",
+                    "xreadgroup group GROUP CONSUMER count COUNT streams KEY >",
+                    "xreadgroup group GROUP CONSUMER count COUNT streams KEY >",
+                    "xreadgroup group GROUP CONSUMER count COUNT streams KEY >",
+                    "xreadgroup group GROUP CONSUMER count COUNT streams KEY 0-0",
+                    "xautoclaim KEY GROUP CONSUMER 0 0-0 count COUNT",
+                    "xack KEY GROUP * EARLY",
+                    "xdel KEY EARLY",
+                    "xclaim KEY GROUP CONSUMER 0 * EARLY",
+                    "xclaim KEY GROUP CONSUMER MILLIS * EARLY",
+                    "xautoclaim KEY GROUP CONSUMER MILLIS 0-0 count COUNT",
+                    "xpending KEY GROUP",
+                    "xpending KEY GROUP - + COUNT",
+                    "xpending KEY GROUP - + COUNT CONSUMER"),
+            "xadd KEY AUTO field VALUE#",
+            StreamValue::run);
 
     /** The id of an entry. */
     record EntryId(long millis, long sequence) implements Comparable<EntryId> {
@@ -77,13 +76,12 @@ final class StreamValue implements Value {
     private boolean exists;
 
     private static Object run(Model model, Command command) {
-        String key =
-                switch (command.name()) {
-                    case "xgroup" -> command.at(2);
-                    case "xread" -> command.at(4);
-                    case "xreadgroup" -> command.at(7);
-                    default -> command.key();
-                };
+        String key = switch (command.name()) {
+            case "xgroup" -> command.at(2);
+            case "xread" -> command.at(4);
+            case "xreadgroup" -> command.at(7);
+            default -> command.key();
+        };
         return model.open(key, StreamValue.class, StreamValue::new).apply(model, key, command);
     }
 
@@ -91,29 +89,23 @@ final class StreamValue implements Value {
         return switch (command.name()) {
             case "xadd" -> add(model, command);
             case "xdel" ->
-                    remove(model, command, command.from(2).stream().map(EntryId::of).toList());
+                remove(model, command, command.from(2).stream().map(EntryId::of).toList());
             case "xtrim" ->
-                    remove(
-                            model,
-                            command,
-                            List.copyOf(entries.headMap(EntryId.of(command.at(3))).keySet()));
+                remove(
+                        model,
+                        command,
+                        List.copyOf(entries.headMap(EntryId.of(command.at(3))).keySet()));
             case "xlen" -> entries.size();
-            case "xrange" ->
-                    first(entries.tailMap(EntryId.of(command.at(2)), true), command.number(5));
+            case "xrange" -> first(entries.tailMap(EntryId.of(command.at(2)), true), command.number(5));
             case "xrevrange" ->
-                    first(
-                            entries.headMap(EntryId.of(command.at(2)), true).descendingMap(),
-                            command.number(5));
+                first(entries.headMap(EntryId.of(command.at(2)), true).descendingMap(), command.number(5));
             case "xread" -> {
-                List<Object> found =
-                        first(entries.tailMap(EntryId.of(command.at(5)), false), command.number(2));
+                List<Object> found = first(entries.tailMap(EntryId.of(command.at(5)), false), command.number(2));
                 yield found.isEmpty() ? null : List.of(List.of(key, found));
             }
             case "xgroup" -> manage(model, key, command);
             case "xack" ->
-                    groups.containsKey(command.at(2))
-                            ? group(command.at(2)).acknowledge(command.from(3))
-                            : 0;
+                groups.containsKey(command.at(2)) ? group(command.at(2)).acknowledge(command.from(3)) : 0;
             default -> group(command.at(2)).apply(model, key, command);
         };
     }
@@ -121,10 +113,7 @@ final class StreamValue implements Value {
     private String add(Model model, Command command) {
         boolean trims = command.at(2).equals("maxlen");
         long now = model.unixMillis();
-        lastId =
-                now > lastId.millis()
-                        ? new EntryId(now, 0)
-                        : new EntryId(lastId.millis(), lastId.sequence() + 1);
+        lastId = now > lastId.millis() ? new EntryId(now, 0) : new EntryId(lastId.millis(), lastId.sequence() + 1);
         entries.put(lastId, command.from(trims ? 5 : 3));
         exists = true;
         model.changed("xadd", command.key());

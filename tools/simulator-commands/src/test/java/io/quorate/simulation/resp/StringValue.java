@@ -6,21 +6,20 @@ import java.util.Objects;
 /** A string of the model, and the commands on strings. */
 final class StringValue implements Value {
 
-    static final Family FAMILY =
-            new Family(
-                    "string",
-                    List.of(
-                            "set KEY VALUE",
-                            "set KEY COUNT",
-                            "set KEY VALUE px MILLIS",
-                            "setnx KEY COUNT",
-                            "append KEY VALUE",
-                            "incr KEY",
-                            "get KEY",
-                            "getdel KEY",
-                            "mget * ANY"),
-                    "",
-                    StringValue::run);
+    static final Family FAMILY = new Family(
+            "string",
+            List.of(
+                    "set KEY VALUE",
+                    "set KEY COUNT",
+                    "set KEY VALUE px MILLIS",
+                    "setnx KEY COUNT",
+                    "append KEY VALUE",
+                    "incr KEY",
+                    "get KEY",
+                    "getdel KEY",
+                    "mget * ANY"),
+            "",
+            StringValue::run);
 
     private String text;
 
@@ -33,21 +32,17 @@ final class StringValue implements Value {
         return switch (command.name()) {
             case "set" -> set(model, command);
             case "setnx" -> !model.keys().containsKey(key) && set(model, command) != null;
-            case "mget" -> command.from(1).stream().map(each -> textOrNull(model, each)).toList();
+            case "mget" ->
+                command.from(1).stream().map(each -> textOrNull(model, each)).toList();
             default ->
-                    model.open(key, StringValue.class, () -> new StringValue(null))
-                            .apply(model, command);
+                model.open(key, StringValue.class, () -> new StringValue(null)).apply(model, command);
         };
     }
 
     private static String set(Model model, Command command) {
         boolean expires = command.words().size() > 3;
         long deadline = expires ? model.nowMillis() + command.number(4) : Model.NEVER;
-        model.put(
-                model.selected(),
-                command.key(),
-                new Model.Held(new StringValue(command.at(2)), deadline),
-                "set");
+        model.put(model.selected(), command.key(), new Model.Held(new StringValue(command.at(2)), deadline), "set");
         model.changedIf(expires, "expire", command.key());
         return "OK";
     }

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Subscribes to some channels. It must get all their messages in the order of the log, each once,
- * from a place between its request and the confirmation on, unless the node closes the connection.
+ * Subscribes to some channels. It must get all their messages in the order of the log, each once, from a place between
+ * its request and the confirmation on, unless the node closes the connection.
  */
 final class SubscribingClient extends RespClient {
     static final String KEY_EVENTS = "__keyevent@";
@@ -25,11 +25,7 @@ final class SubscribingClient extends RespClient {
     void act() {
         if (publishedAtRequest < 0) {
             publishedAtRequest = world.published.size();
-            send(
-                    List.of(
-                            hasPattern
-                                    ? List.of("psubscribe", KEY_EVENTS + "*")
-                                    : List.of("subscribe", "channel")));
+            send(List.of(hasPattern ? List.of("psubscribe", KEY_EVENTS + "*") : List.of("subscribe", "channel")));
         } else if (random.chance(0.02)) {
             close();
         }
@@ -40,25 +36,22 @@ final class SubscribingClient extends RespClient {
         if (!(reply instanceof List<?> parts)) {
             close();
         } else if (parts.get(0).toString().endsWith("subscribe")) {
-            places =
-                    IntStream.rangeClosed(publishedAtRequest, world.published.size())
-                            .boxed()
-                            .toList();
+            places = IntStream.rangeClosed(publishedAtRequest, world.published.size())
+                    .boxed()
+                    .toList();
         } else {
             onMessage(parts.subList(parts.size() - 2, parts.size()));
         }
     }
 
     private void onMessage(List<?> message) {
-        places =
-                places.stream()
-                        .map(this::nextFrom)
-                        .filter(at ->
-                                at < world.published.size()
-                                        && world.published.get(at).equals(message))
-                        .map(at -> at + 1)
-                        .distinct()
-                        .toList();
+        places = places.stream()
+                .map(this::nextFrom)
+                .filter(at ->
+                        at < world.published.size() && world.published.get(at).equals(message))
+                .map(at -> at + 1)
+                .distinct()
+                .toList();
         if (places.isEmpty()) {
             throw new Mismatch("a subscriber gets " + message + ", which is not the next message");
         }
@@ -68,7 +61,8 @@ final class SubscribingClient extends RespClient {
     /** The place of the next message for this client, or the end of all messages. */
     private int nextFrom(int place) {
         int at = place;
-        while (at < world.published.size() && !isSubscribed(world.published.get(at).get(0))) {
+        while (at < world.published.size()
+                && !isSubscribed(world.published.get(at).get(0))) {
             at++;
         }
         return at;

@@ -18,10 +18,7 @@ import java.util.Optional;
  * @param requests its last argument; empty for a wake-up
  */
 public record DecidedCall(
-        ProgramId program,
-        Optional<SessionCall> session,
-        Optional<Bytes> requests,
-        KvOutcome outcome) {
+        ProgramId program, Optional<SessionCall> session, Optional<Bytes> requests, KvOutcome outcome) {
 
     /** The calls of a command that have an outcome, in their order. */
     public static List<DecidedCall> in(KvCommand command, KvOutcome outcome) {
@@ -29,27 +26,20 @@ public record DecidedCall(
             return List.of();
         }
         KvCommand.Run call = LimitedCall.callIn(run).orElseThrow();
-        if (!run.program().equals(MergedCall.ID)
-                || !(outcome instanceof KvOutcome.Replied result)) {
-            return List.of(
-                    new DecidedCall(
-                            call.program(),
-                            command.session(),
-                            call.arguments().stream().reduce((first, next) -> next),
-                            outcome));
+        if (!run.program().equals(MergedCall.ID) || !(outcome instanceof KvOutcome.Replied result)) {
+            return List.of(new DecidedCall(
+                    call.program(),
+                    command.session(),
+                    call.arguments().stream().reduce((first, next) -> next),
+                    outcome));
         }
         Iterator<Optional<KvOutcome>> outcomes =
                 MergedCall.decodeOutcomes(result.reply()).iterator();
         List<DecidedCall> calls = new ArrayList<>();
         for (MergedCall.Part part : MergedCall.decode(run).orElseThrow().parts()) {
             outcomes.next()
-                    .ifPresent(own ->
-                            calls.add(
-                                    new DecidedCall(
-                                            call.program(),
-                                            Optional.of(part.call()),
-                                            Optional.of(part.requests()),
-                                            own)));
+                    .ifPresent(own -> calls.add(new DecidedCall(
+                            call.program(), Optional.of(part.call()), Optional.of(part.requests()), own)));
         }
         return calls;
     }

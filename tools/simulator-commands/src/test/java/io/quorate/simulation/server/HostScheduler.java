@@ -39,13 +39,11 @@ public final class HostScheduler implements Scheduler, CallLoop {
     @Override
     public Future<?> schedule(Runnable task, long delay, TimeUnit unit) {
         CompletableFuture<Void> timer = new CompletableFuture<>();
-        host.after(
-                unit.toNanos(delay),
-                () -> {
-                    if (timer.complete(null)) {
-                        task.run();
-                    }
-                });
+        host.after(unit.toNanos(delay), () -> {
+            if (timer.complete(null)) {
+                task.run();
+            }
+        });
         return timer;
     }
 

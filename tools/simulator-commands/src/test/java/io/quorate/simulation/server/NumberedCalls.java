@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The calls of a world's clients, which have no sessions. None may run twice, one that was
- * acknowledged has run, and one that was refused never does.
+ * The calls of a world's clients, which have no sessions. None may run twice, one that was acknowledged has run, and
+ * one that was refused never does.
  */
 final class NumberedCalls {
     private final Set<Bytes> executed = new HashSet<>();
@@ -22,9 +22,7 @@ final class NumberedCalls {
 
     /** Records that a call has run, and returns the rule that this breaks, if any. */
     Optional<String> executed(Bytes call) {
-        return executed.add(call)
-                ? checkRefusal(call)
-                : Optional.of(call.toUtf8() + " has run twice");
+        return executed.add(call) ? checkRefusal(call) : Optional.of(call.toUtf8() + " has run twice");
     }
 
     /** Records a client's answer, and returns the rule that it breaks, if any. */

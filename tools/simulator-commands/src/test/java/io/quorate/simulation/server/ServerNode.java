@@ -40,11 +40,7 @@ final class ServerNode implements SimServer.Instance {
         this.store = store;
         this.isUpgraded = isUpgraded;
         this.digests =
-                new LatestDigests(
-                        SimulatedServer.config(host),
-                        store,
-                        Runnable::run,
-                        new HostScheduler(host, () -> 0));
+                new LatestDigests(SimulatedServer.config(host), store, Runnable::run, new HostScheduler(host, () -> 0));
     }
 
     @Override
@@ -55,22 +51,12 @@ final class ServerNode implements SimServer.Instance {
     @Override
     public void start(ConsensusEngine started) {
         engine = started;
-        SimulatedServer.Condition condition =
-                new SimulatedServer.Condition(
-                        isUpgraded,
-                        () -> world.clockErrorMillis(host),
-                        () -> world.isDiskFull(host.id()),
-                        List.of(digests));
+        SimulatedServer.Condition condition = new SimulatedServer.Condition(
+                isUpgraded, () -> world.clockErrorMillis(host), () -> world.isDiskFull(host.id()), List.of(digests));
         server = new SimulatedServer(host, engine, store, condition);
         KvGroup group = server.group();
-        DivergenceMonitor divergence =
-                new DivergenceMonitor(
-                        host.id(),
-                        engine,
-                        digests,
-                        group.node().peers(),
-                        group.database(),
-                        server.scheduler());
+        DivergenceMonitor divergence = new DivergenceMonitor(
+                host.id(), engine, digests, group.node().peers(), group.database(), server.scheduler());
         divergence.onDivergence(error -> {
             world.diverged(host.id());
             host.restart();
@@ -80,8 +66,8 @@ final class ServerNode implements SimServer.Instance {
     }
 
     /**
-     * Calls the versioned program. While faults are injected, it also writes keys that expire, and
-     * has followers forward its calls.
+     * Calls the versioned program. While faults are injected, it also writes keys that expire, and has followers
+     * forward its calls.
      */
     private void actAsClient() {
         boolean leads = engine.status().leading();
@@ -100,21 +86,19 @@ final class ServerNode implements SimServer.Instance {
     private void callProgram() {
         Bytes call = world.calls.next();
         boolean isAtLeader = engine.status().leading();
-        write(new ProgramCall(ServerWorld.PROGRAM, List.of(call)))
-                .whenComplete((reply, failure) -> {
-                    if (!host.isDead()) {
-                        world.calls.answered(call, failure).ifPresent(host::fail);
-                        world.answered(host, isAtLeader, reply, failure);
-                    }
-                });
+        write(new ProgramCall(ServerWorld.PROGRAM, List.of(call))).whenComplete((reply, failure) -> {
+            if (!host.isDead()) {
+                world.calls.answered(call, failure).ifPresent(host::fail);
+                world.answered(host, isAtLeader, reply, failure);
+            }
+        });
     }
 
     private CompletionStage<WriteReply> write(ProgramCall call) {
         WriteRequest.Builder request = WriteRequest.newBuilder();
         request.getProgramCallBuilder().setProgram(call.program());
         for (Bytes argument : call.arguments()) {
-            request.getProgramCallBuilder()
-                    .addArguments(ByteString.copyFrom(argument.asByteBuffer()));
+            request.getProgramCallBuilder().addArguments(ByteString.copyFrom(argument.asByteBuffer()));
         }
         return server.serviceOfClient().call(KvMethod.WRITE, request.build());
     }
@@ -131,8 +115,6 @@ final class ServerNode implements SimServer.Instance {
     long timeErrorMillis() {
         return server == null
                 ? 0
-                : server.group().clocks().clusterMillis()
-                        - HostScheduler.START_MILLIS
-                        - host.worldMillis();
+                : server.group().clocks().clusterMillis() - HostScheduler.START_MILLIS - host.worldMillis();
     }
 }

@@ -34,12 +34,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The servers of one simulated world, with the troubles that its seed draws: wrong clocks, full
- * disks, a replica with a wrong state, and a rolling upgrade to a build with more features.
+ * The servers of one simulated world, with the troubles that its seed draws: wrong clocks, full disks, a replica with a
+ * wrong state, and a rolling upgrade to a build with more features.
  *
- * <p>Safety: no command carries the time of the one wrong clock, and setting all clocks right does
- * not advance the group's time; no node meets a feature that it lacks; no sound replica is found
- * diverged; and the rules of {@link NumberedCalls}. Liveness is in {@link #pendingGoal}.
+ * <p>Safety: no command carries the time of the one wrong clock, and setting all clocks right does not advance the
+ * group's time; no node meets a feature that it lacks; no sound replica is found diverged; and the rules of
+ * {@link NumberedCalls}. Liveness is in {@link #pendingGoal}.
  */
 final class ServerWorld implements SimServer {
     static final String PROGRAM = "versioned";
@@ -68,8 +68,7 @@ final class ServerWorld implements SimServer {
         @Override
         public Bytes run(ProgramContext context, List<Bytes> arguments) {
             // Writes something, so that full disks refuse the call.
-            context.plainTable("calls")
-                    .put(Bytes.utf8("last"), Bytes.utf8("%020d".formatted(context.version())));
+            context.plainTable("calls").put(Bytes.utf8("last"), Bytes.utf8("%020d".formatted(context.version())));
             context.wakeAt(context.timeMillis() + 300);
             return Bytes.utf8(Integer.toString(version));
         }
@@ -141,8 +140,7 @@ final class ServerWorld implements SimServer {
     }
 
     long clockErrorMillis(SimHost host) {
-        return commonError.at(host.worldMillis())
-                + (host.id().equals(wrongClock) ? clockErrorMillis : 0);
+        return commonError.at(host.worldMillis()) + (host.id().equals(wrongClock) ? clockErrorMillis : 0);
     }
 
     /** Disks fill up after the first seconds, so that keys with deadlines exist by then. */
@@ -157,49 +155,34 @@ final class ServerWorld implements SimServer {
         if (random.chance(0.7)) {
             upgraded.add(id);
         }
-        KvStore data =
-                wrongState.equals(Optional.of(id))
-                        ? withWrongDigests(SimulatedServer.emptyStore())
-                        : SimulatedServer.emptyStore();
+        KvStore data = wrongState.equals(Optional.of(id))
+                ? withWrongDigests(SimulatedServer.emptyStore())
+                : SimulatedServer.emptyStore();
         Programs programs = upgraded.contains(id) ? NEW_BUILD : OLD_BUILD;
-        ServerNode node =
-                new ServerNode(
-                        this,
-                        host,
-                        new VersionedStore(data, WINDOW, programs),
-                        upgraded.contains(id));
+        ServerNode node = new ServerNode(this, host, new VersionedStore(data, WINDOW, programs), upgraded.contains(id));
         nodes.put(id, node);
         return node;
     }
 
     /** Only digests read a view, so the simulator's own comparison of the replicas still holds. */
     private static KvStore withWrongDigests(KvStore store) {
-        return (KvStore)
-                Proxy.newProxyInstance(
-                        KvStore.class.getClassLoader(),
-                        new Class<?>[] {KvStore.class},
-                        (proxy, method, arguments) ->
-                                method.invoke(
-                                        method.getName().equals("view")
-                                                ? SimulatedServer.emptyStore()
-                                                : store,
-                                        arguments));
+        return (KvStore) Proxy.newProxyInstance(
+                KvStore.class.getClassLoader(),
+                new Class<?>[] {KvStore.class},
+                (proxy, method, arguments) -> method.invoke(
+                        method.getName().equals("view") ? SimulatedServer.emptyStore() : store, arguments));
     }
 
     @Override
     public StateMachine newMachine() {
-        return new KvStateMachine(
-                new VersionedStore(SimulatedServer.emptyStore(), WINDOW, NEW_BUILD));
+        return new KvStateMachine(new VersionedStore(SimulatedServer.emptyStore(), WINDOW, NEW_BUILD));
     }
 
     @Override
     public Bytes command(SimRandom draws, long nowMillis) {
-        KvOperation put =
-                new KvOperation.Put(
-                        "default", Bytes.utf8("plain"), Bytes.utf8("v" + draws.below(100)));
+        KvOperation put = new KvOperation.Put("default", Bytes.utf8("plain"), Bytes.utf8("v" + draws.below(100)));
         return KvCommandCodec.encode(
-                new KvCommand(
-                        new KvCommand.Write(put), Optional.empty(), START_MILLIS + nowMillis));
+                new KvCommand(new KvCommand.Write(put), Optional.empty(), START_MILLIS + nowMillis));
     }
 
     @Override
@@ -214,15 +197,11 @@ final class ServerWorld implements SimServer {
         }
         if (command.action() instanceof KvCommand.Run proposed) {
             KvCommand.Run run = LimitedCall.callIn(proposed).orElseThrow();
-            boolean isCallOfClient =
-                    run.program().name().equals(PROGRAM)
-                            && !run.arguments().isEmpty()
-                            && KvOperationCodec.decodeOutcome(result) instanceof KvOutcome.Replied;
+            boolean isCallOfClient = run.program().name().equals(PROGRAM)
+                    && !run.arguments().isEmpty()
+                    && KvOperationCodec.decodeOutcome(result) instanceof KvOutcome.Replied;
             return decided(run)
-                    .or(() ->
-                            isCallOfClient
-                                    ? calls.executed(run.arguments().get(0))
-                                    : Optional.empty());
+                    .or(() -> isCallOfClient ? calls.executed(run.arguments().get(0)) : Optional.empty());
         }
         return Optional.empty();
     }
@@ -231,14 +210,13 @@ final class ServerWorld implements SimServer {
         if (run.program().version() == 2) {
             seen.add(run.program().name());
             // Every member can apply a correction, also one that does not agree to the upgrade.
-            boolean isCorrection =
-                    run.program().equals(VersionedStore.UPGRADE) && !run.arguments().isEmpty();
+            boolean isCorrection = run.program().equals(VersionedStore.UPGRADE)
+                    && !run.arguments().isEmpty();
             if (isCorrection && commonError != CommonError.NONE) {
                 seen.add("correction for " + commonError);
             }
             if (!isCorrection && upgraded.size() < size) {
-                return Optional.of(
-                        run.program() + " is used, but only nodes " + upgraded + " have it");
+                return Optional.of(run.program() + " is used, but only nodes " + upgraded + " have it");
             }
         }
         return Optional.empty();
@@ -250,10 +228,7 @@ final class ServerWorld implements SimServer {
         seen.add("divergence");
     }
 
-    /**
-     * Records the outcome of a client's call at a node. An operator frees the disks at the first
-     * refusal.
-     */
+    /** Records the outcome of a client's call at a node. An operator frees the disks at the first refusal. */
     void answered(SimHost at, boolean isAtLeader, WriteReply reply, Throwable failure) {
         if (!isAtLeader && failure == null) {
             seen.add("forwarded write");
@@ -286,12 +261,11 @@ final class ServerWorld implements SimServer {
         if (allUpgraded && !usesNewProgram) {
             return Optional.of("the new version of the program is used");
         }
-        boolean isUpgradeDue =
-                allUpgraded
-                        || nodes.values().stream()
-                                .allMatch(
-                                        node -> node.store().appliedPosition() < UPGRADE_POSITION);
-        return isUpgradeDue && nodes.values().stream().noneMatch(node -> node.store().isUpgraded())
+        boolean isUpgradeDue = allUpgraded
+                || nodes.values().stream().allMatch(node -> node.store().appliedPosition() < UPGRADE_POSITION);
+        return isUpgradeDue
+                        && nodes.values().stream()
+                                .noneMatch(node -> node.store().isUpgraded())
                 ? Optional.of("the state is upgraded, or old enough for that")
                 : Optional.empty();
     }
@@ -310,16 +284,14 @@ final class ServerWorld implements SimServer {
                 .anyMatch(node -> !node.store().programs().wakeTimes().isEmpty())) {
             return Optional.of("the program was woken");
         }
-        if (Math.abs(nodes.get(wrongClock).clockAheadMillis().orElse(0) - clockErrorMillis)
-                > DRIFT_MILLIS_MAX) {
+        if (Math.abs(nodes.get(wrongClock).clockAheadMillis().orElse(0) - clockErrorMillis) > DRIFT_MILLIS_MAX) {
             return Optional.of("node " + wrongClock + " knows that its clock is wrong");
         }
         return goalOfWrites().or(this::goalOfTime);
     }
 
     private Optional<String> goalOfTime() {
-        if (nodes.values().stream()
-                .allMatch(node -> Math.abs(node.timeErrorMillis()) <= DRIFT_MILLIS_MAX)) {
+        if (nodes.values().stream().allMatch(node -> Math.abs(node.timeErrorMillis()) <= DRIFT_MILLIS_MAX)) {
             return Optional.empty();
         }
         return Optional.of("the cluster's time is right");

@@ -14,8 +14,7 @@ import java.util.Set;
 public final class ServerWorlds {
     /** Without the faults that remove a node for good: the goals need every member. */
     private static final Set<Fault> FAULTS =
-            EnumSet.complementOf(
-                    EnumSet.of(Fault.AMNESIA, Fault.DISGUISE, Fault.BIT_ROT, Fault.SLOW_DISK));
+            EnumSet.complementOf(EnumSet.of(Fault.AMNESIA, Fault.DISGUISE, Fault.BIT_ROT, Fault.SLOW_DISK));
 
     private ServerWorlds() {}
 
@@ -27,12 +26,11 @@ public final class ServerWorlds {
     public static Simulation<?> simulation(long seed, Set<String> seen) {
         int size = seed % 5 == 0 ? 5 : 3;
         return EngineChangeWorlds.ofServers(seed)
-                .withOptions(
-                        SimOptions.DEFAULT
-                                .withNodes(size, size)
-                                .withFaults(FAULTS)
-                                .withTurmoil(Duration.ofSeconds(10))
-                                .withOperationsPerSecond(10))
+                .withOptions(SimOptions.DEFAULT
+                        .withNodes(size, size)
+                        .withFaults(FAULTS)
+                        .withTurmoil(Duration.ofSeconds(10))
+                        .withOperationsPerSecond(10))
                 .running(() -> new ServerWorld(seed, size, seen));
     }
 

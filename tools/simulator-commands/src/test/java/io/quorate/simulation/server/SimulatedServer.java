@@ -66,8 +66,8 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * One boot of a server in the simulator, as its front ends see it: a real {@link KvGroup} with the
- * real forwarding, on the threads, clocks and network of a simulated process. It has no users.
+ * One boot of a server in the simulator, as its front ends see it: a real {@link KvGroup} with the real forwarding, on
+ * the threads, clocks and network of a simulated process. It has no users.
  */
 public final class SimulatedServer implements KvNode {
     static final ClusterId CLUSTER = new ClusterId("sim");
@@ -89,10 +89,7 @@ public final class SimulatedServer implements KvNode {
      * @param reports what it tells its peers beside that which its group does
      */
     record Condition(
-            boolean agreesToUpgrade,
-            LongSupplier clockErrorMillis,
-            LocalDisk disk,
-            List<NodeInfoPart> reports) {
+            boolean agreesToUpgrade, LongSupplier clockErrorMillis, LocalDisk disk, List<NodeInfoPart> reports) {
         static final Condition SOUND = new Condition(true, () -> 0, () -> false, List.of());
     }
 
@@ -101,33 +98,23 @@ public final class SimulatedServer implements KvNode {
         this(host, engine, store, Condition.SOUND);
     }
 
-    SimulatedServer(
-            SimHost host, ConsensusEngine engine, VersionedStore store, Condition condition) {
+    SimulatedServer(SimHost host, ConsensusEngine engine, VersionedStore store, Condition condition) {
         this.host = host;
         this.random = host.random("threads");
         this.scheduler = new HostScheduler(host, condition.clockErrorMillis());
         NodeConfig config = config(host);
         Transport transport = host.transport();
-        PeerDirectory peers =
-                new PeerDirectory(host.id(), features(store, condition), transport, scheduler);
-        this.group =
-                new KvGroup(
-                        new SharedParts(
-                                config,
-                                transport,
-                                peers,
-                                condition.disk(),
-                                new Readers(this::soon),
-                                scheduler),
-                        0,
-                        engine,
-                        store);
+        PeerDirectory peers = new PeerDirectory(host.id(), features(store, condition), transport, scheduler);
+        this.group = new KvGroup(
+                new SharedParts(config, transport, peers, condition.disk(), new Readers(this::soon), scheduler),
+                0,
+                engine,
+                store);
 
         MethodTable handlers = new MethodTable(new Failures(member -> ""));
         handlers.onImmediateCall(KvMethod.PING, ping -> KvMethod.PING.reply());
         this.forwarding = group.forwardingFor(handlers, SimulatedServer::addressOf);
-        group.peerForwarding()
-                .serve(new PeerForwarding.Services(handlers, forwarding.localBatches(), handlers));
+        group.peerForwarding().serve(new PeerForwarding.Services(handlers, forwarding.localBatches(), handlers));
 
         List<NodeInfoPart> reports = new ArrayList<>(condition.reports());
         reports.add(group);
@@ -142,17 +129,14 @@ public final class SimulatedServer implements KvNode {
     /** An empty store in memory. */
     public static KvStore emptyStore() {
         KvStoreProvider memory = new MemoryKvStoreProvider();
-        return memory.open(
-                new KvStoreContext(
-                        Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
+        return memory.open(new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory)));
     }
 
     /** Without the names of jars, which would make a world depend on how it was built. */
     private static Features features(VersionedStore store, Condition condition) {
         Map<ProgramId, String> jars =
-                new LinkedHashMap<>(
-                        Features.of(store.programs().available(), condition.agreesToUpgrade())
-                                .jars());
+                new LinkedHashMap<>(Features.of(store.programs().available(), condition.agreesToUpgrade())
+                        .jars());
         jars.replaceAll((feature, jar) -> "");
         return new Features(jars);
     }
@@ -168,8 +152,7 @@ public final class SimulatedServer implements KvNode {
     }
 
     /** The same, with another timeout for its proposals. */
-    public static NodeConfig config(
-            SimHost host, Path folder, long digestInterval, Duration timeout) {
+    public static NodeConfig config(SimHost host, Path folder, long digestInterval, Duration timeout) {
         EngineLimits limits = new EngineLimits(1 << 12, 256, 1 << 20, 256, timeout);
         return new NodeConfig(
                 DeploymentMode.REPLICATED,
@@ -258,10 +241,9 @@ public final class SimulatedServer implements KvNode {
         engine.leader().ifPresent(leader -> status.setLeader(leader.value()));
         status.setDownAfterMillis(TIMEOUT.toMillis());
         for (Member member : engine.membership().members()) {
-            MemberStatus.Builder listed =
-                    status.addMembersBuilder()
-                            .setNode(member.id().value())
-                            .setClientAddress(addressOf(member.id().value()));
+            MemberStatus.Builder listed = status.addMembersBuilder()
+                    .setNode(member.id().value())
+                    .setClientAddress(addressOf(member.id().value()));
             engine.peers().stream()
                     .filter(peer -> peer.id().equals(member.id()) && peer.sinceContactMillis() >= 0)
                     .forEach(peer -> listed.setSinceContactMillis(peer.sinceContactMillis()));

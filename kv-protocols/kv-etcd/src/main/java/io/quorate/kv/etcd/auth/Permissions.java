@@ -21,17 +21,15 @@ public final class Permissions {
         Permission.Type type = permission.getPermType();
         return keys(permission.getKey(), permission.getRangeEnd())
                 .filter(keys -> type != Permission.Type.UNRECOGNIZED)
-                .map(keys ->
-                        keys.toBuilder()
-                                .setRead(type != Permission.Type.WRITE)
-                                .setWrite(type != Permission.Type.READ)
-                                .build());
+                .map(keys -> keys.toBuilder()
+                        .setRead(type != Permission.Type.WRITE)
+                        .setWrite(type != Permission.Type.READ)
+                        .build());
     }
 
     /** A grant without permissions; empty if the range has no key. */
     static Optional<Grant> keys(ByteString key, ByteString rangeEnd) {
-        KeySpan span =
-                new KeySpan(Bytes.wrap(key.toByteArray()), Bytes.wrap(rangeEnd.toByteArray()));
+        KeySpan span = new KeySpan(Bytes.wrap(key.toByteArray()), Bytes.wrap(rangeEnd.toByteArray()));
         if (key.isEmpty() || !span.contains(span.key())) {
             return Optional.empty();
         }
@@ -41,15 +39,11 @@ public final class Permissions {
     }
 
     static Permission of(Grant grant) {
-        Permission.Type writing =
-                grant.getRead() ? Permission.Type.READWRITE : Permission.Type.WRITE;
-        Permission.Builder permission =
-                Permission.newBuilder()
-                        .setPermType(grant.getWrite() ? writing : Permission.Type.READ)
-                        .setKey(grant.getBegin().isEmpty() ? ZERO : grant.getBegin());
-        return (Grants.isKey(grant)
-                        ? permission
-                        : permission.setRangeEnd(grant.hasEnd() ? grant.getEnd() : ZERO))
+        Permission.Type writing = grant.getRead() ? Permission.Type.READWRITE : Permission.Type.WRITE;
+        Permission.Builder permission = Permission.newBuilder()
+                .setPermType(grant.getWrite() ? writing : Permission.Type.READ)
+                .setKey(grant.getBegin().isEmpty() ? ZERO : grant.getBegin());
+        return (Grants.isKey(grant) ? permission : permission.setRangeEnd(grant.hasEnd() ? grant.getEnd() : ZERO))
                 .build();
     }
 }

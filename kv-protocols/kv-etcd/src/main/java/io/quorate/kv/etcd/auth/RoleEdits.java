@@ -17,8 +17,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The calls of etcd's Auth service about roles, which are policies. They neither show nor change
- * the grants of other protocols. Each throws an {@link EtcdException} if it is refused.
+ * The calls of etcd's Auth service about roles, which are policies. They neither show nor change the grants of other
+ * protocols. Each throws an {@link EtcdException} if it is refused.
  */
 public final class RoleEdits {
 
@@ -31,11 +31,10 @@ public final class RoleEdits {
     public static List<Permission> permissions(UserEditor users, String name) {
         Policy role = existing(users, name);
         if (name.equals(Rights.ROOT_POLICY)) {
-            return List.of(
-                    Permission.newBuilder()
-                            .setPermType(Permission.Type.READWRITE)
-                            .setRangeEnd(ByteString.copyFrom(new byte[1]))
-                            .build());
+            return List.of(Permission.newBuilder()
+                    .setPermType(Permission.Type.READWRITE)
+                    .setRangeEnd(ByteString.copyFrom(new byte[1]))
+                    .build());
         }
         return role.getGrantsList().stream()
                 .filter(grant -> grant.getSpace() == Space.ETCD)
@@ -71,20 +70,17 @@ public final class RoleEdits {
         if (!request.hasPerm()) {
             throw AuthErrors.invalid("permission not given");
         }
-        Grant grant =
-                Permissions.toGrant(request.getPerm()).orElseThrow(AuthErrors::invalidManagement);
+        Grant grant = Permissions.toGrant(request.getPerm()).orElseThrow(AuthErrors::invalidManagement);
         Policy role = existing(users, request.getName());
         users.put(without(role, grant).addGrants(grant).build());
     }
 
     public static void revoke(UserEditor users, AuthRoleRevokePermissionRequest request) {
         Policy role = existing(users, request.getRole());
-        users.put(
-                Permissions.keys(request.getKey(), request.getRangeEnd())
-                        .map(keys -> without(role, keys).build())
-                        .filter(rest -> !rest.equals(role))
-                        .orElseThrow(() ->
-                                AuthErrors.precondition("permission is not granted to the role")));
+        users.put(Permissions.keys(request.getKey(), request.getRangeEnd())
+                .map(keys -> without(role, keys).build())
+                .filter(rest -> !rest.equals(role))
+                .orElseThrow(() -> AuthErrors.precondition("permission is not granted to the role")));
     }
 
     /** Compares grants as etcd's clients see them. */
@@ -92,14 +88,12 @@ public final class RoleEdits {
         Permission range = Permissions.of(keys).toBuilder().clearPermType().build();
         return role.toBuilder()
                 .clearGrants()
-                .addAllGrants(
-                        role.getGrantsList().stream()
-                                .filter(grant ->
-                                        grant.getSpace() != Space.ETCD
-                                                || !Permissions.of(grant).toBuilder()
-                                                        .clearPermType()
-                                                        .build()
-                                                        .equals(range))
-                                .toList());
+                .addAllGrants(role.getGrantsList().stream()
+                        .filter(grant -> grant.getSpace() != Space.ETCD
+                                || !Permissions.of(grant).toBuilder()
+                                        .clearPermType()
+                                        .build()
+                                        .equals(range))
+                        .toList());
     }
 }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The calls of etcd's Auth service about users. Each throws an {@link EtcdException} if it is
- * refused. One with a password takes a fraction of a second.
+ * The calls of etcd's Auth service about users. Each throws an {@link EtcdException} if it is refused. One with a
+ * password takes a fraction of a second.
  */
 public final class UserEdits {
 
@@ -33,10 +33,9 @@ public final class UserEdits {
 
     /** Needs a user who can turn it off again. */
     public static void enable(UserEditor users) {
-        StoredUser root =
-                users.user(ROOT)
-                        .filter(user -> !user.getDisabled())
-                        .orElseThrow(() -> AuthErrors.precondition("root user does not exist"));
+        StoredUser root = users.user(ROOT)
+                .filter(user -> !user.getDisabled())
+                .orElseThrow(() -> AuthErrors.precondition("root user does not exist"));
         if (!Rights.of(root, List.of()).has(Role.ADMIN)) {
             throw AuthErrors.precondition("root user does not have root role");
         }
@@ -61,11 +60,8 @@ public final class UserEdits {
 
     public static void changePassword(UserEditor users, AuthUserChangePasswordRequest request) {
         requireNotDefault(request.getName());
-        users.put(
-                withPassword(
-                        existing(users, request.getName()).toBuilder(),
-                        request.getPassword(),
-                        request.getHashedPassword()));
+        users.put(withPassword(
+                existing(users, request.getName()).toBuilder(), request.getPassword(), request.getHashedPassword()));
     }
 
     private static StoredUser withPassword(StoredUser.Builder user, String password, String hash) {
@@ -74,10 +70,9 @@ public final class UserEdits {
         }
         Secrets secrets = user.getSecrets();
         return user.setAnyPassword(false)
-                .setSecrets(
-                        secrets.toBuilder()
-                                .clearPasswords()
-                                .addPasswords(Passwords.stored(secrets, Bytes.utf8(password))))
+                .setSecrets(secrets.toBuilder()
+                        .clearPasswords()
+                        .addPasswords(Passwords.stored(secrets, Bytes.utf8(password))))
                 .build();
     }
 
@@ -89,9 +84,7 @@ public final class UserEdits {
         users.removeUser(existing(users, request.getName()).getName());
     }
 
-    /**
-     * In etcd this is a name like any other, so no client expects it to open or close the cluster.
-     */
+    /** In etcd this is a name like any other, so no client expects it to open or close the cluster. */
     private static void requireNotDefault(String name) {
         if (name.equals(AccessControl.DEFAULT_USER)) {
             throw AuthErrors.invalid(
@@ -109,9 +102,7 @@ public final class UserEdits {
             RoleEdits.existing(users, role);
         }
         if (!user.getPoliciesList().contains(role)) {
-            users.put(
-                    withPolicies(
-                            user, Stream.concat(user.getPoliciesList().stream(), Stream.of(role))));
+            users.put(withPolicies(user, Stream.concat(user.getPoliciesList().stream(), Stream.of(role))));
         }
     }
 
@@ -126,12 +117,13 @@ public final class UserEdits {
         if (!user.getPoliciesList().contains(role)) {
             throw AuthErrors.precondition("role is not granted to the user");
         }
-        users.put(
-                withPolicies(
-                        user, user.getPoliciesList().stream().filter(each -> !each.equals(role))));
+        users.put(withPolicies(user, user.getPoliciesList().stream().filter(each -> !each.equals(role))));
     }
 
     private static StoredUser withPolicies(StoredUser user, Stream<String> policies) {
-        return user.toBuilder().clearPolicies().addAllPolicies(policies.sorted().toList()).build();
+        return user.toBuilder()
+                .clearPolicies()
+                .addAllPolicies(policies.sorted().toList())
+                .build();
     }
 }

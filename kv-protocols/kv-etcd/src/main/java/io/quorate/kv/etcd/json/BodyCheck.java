@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a request body before protobuf's JSON parser gets it. That parser has two weaknesses: it
- * builds a tree of the whole body in memory, and when set to ignore unknown fields, it silently
- * replaces an unknown enum constant by the default.
+ * Checks a request body before protobuf's JSON parser gets it. That parser has two weaknesses: it builds a tree of the
+ * whole body in memory, and when set to ignore unknown fields, it silently replaces an unknown enum constant by the
+ * default.
  */
 final class BodyCheck {
 
@@ -68,8 +68,7 @@ final class BodyCheck {
      * @param type the message that is expected, if any
      * @param field null for a whole request, and within an unknown field
      */
-    private void readValue(@Nullable Descriptor type, @Nullable FieldDescriptor field)
-            throws IOException {
+    private void readValue(@Nullable Descriptor type, @Nullable FieldDescriptor field) throws IOException {
         if (++values > valuesMax) {
             throw new EtcdException(
                     EtcdException.Code.INVALID_ARGUMENT,
@@ -85,14 +84,8 @@ final class BodyCheck {
                 readValue(type, field);
             }
             reader.endArray();
-        } else if (field != null
-                && field.getType() == FieldDescriptor.Type.ENUM
-                && token != JsonToken.NULL) {
-            requireConstant(
-                    field,
-                    token == JsonToken.STRING || token == JsonToken.NUMBER
-                            ? reader.nextString()
-                            : "");
+        } else if (field != null && field.getType() == FieldDescriptor.Type.ENUM && token != JsonToken.NULL) {
+            requireConstant(field, token == JsonToken.STRING || token == JsonToken.NUMBER ? reader.nextString() : "");
         } else if (token == JsonToken.BEGIN_OBJECT) {
             readObject(type);
         } else {
@@ -106,9 +99,7 @@ final class BodyCheck {
             String name = reader.nextName();
             FieldDescriptor field = type == null ? null : fieldOf(type, name);
             readValue(
-                    field != null && field.getType() == FieldDescriptor.Type.MESSAGE
-                            ? field.getMessageType()
-                            : null,
+                    field != null && field.getType() == FieldDescriptor.Type.MESSAGE ? field.getMessageType() : null,
                     field);
         }
         reader.endObject();
@@ -116,21 +107,22 @@ final class BodyCheck {
 
     private static @Nullable FieldDescriptor fieldOf(Descriptor type, String name) {
         return type.getFields().stream()
-                .filter(field -> field.getName().equals(name) || field.getJsonName().equals(name))
+                .filter(field ->
+                        field.getName().equals(name) || field.getJsonName().equals(name))
                 .findFirst()
                 .orElse(null);
     }
 
     /**
-     * Throws if the text names no constant of the field's enum. Any number passes, since methods
-     * must handle unknown enum numbers from gRPC anyway.
+     * Throws if the text names no constant of the field's enum. Any number passes, since methods must handle unknown
+     * enum numbers from gRPC anyway.
      */
     private static void requireConstant(FieldDescriptor field, String text) {
-        List<String> names =
-                field.getEnumType().getValues().stream().map(EnumValueDescriptor::getName).toList();
+        List<String> names = field.getEnumType().getValues().stream()
+                .map(EnumValueDescriptor::getName)
+                .toList();
         if (!names.contains(text) && !NUMBER.matcher(text).matches()) {
-            throw new JsonParseException(
-                    field.getName() + " must be one of " + String.join(", ", names));
+            throw new JsonParseException(field.getName() + " must be one of " + String.join(", ", names));
         }
     }
 }

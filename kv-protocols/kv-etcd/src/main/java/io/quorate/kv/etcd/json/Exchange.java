@@ -32,9 +32,7 @@ final class Exchange {
     private boolean keepAlive;
     private Runnable onEnd = () -> {};
 
-    /**
-     * @param onFinished called once the response is written, with true if the connection stays open
-     */
+    /** @param onFinished called once the response is written, with true if the connection stays open */
     Exchange(
             Channel channel,
             ServedConnection connection,
@@ -77,9 +75,7 @@ final class Exchange {
         return channel.eventLoop();
     }
 
-    /**
-     * Sets the action to run when the response has been written, or the client has disconnected.
-     */
+    /** Sets the action to run when the response has been written, or the client has disconnected. */
     void whenEnded(Runnable action) {
         onEnd = action;
     }
@@ -110,10 +106,7 @@ final class Exchange {
         channel.write(head);
     }
 
-    /**
-     * Writes one line of a stream as one HTTP chunk, since some clients parse each chunk as one
-     * message.
-     */
+    /** Writes one line of a stream as one HTTP chunk, since some clients parse each chunk as one message. */
     ChannelFuture stream(String line) {
         return channel.writeAndFlush(new DefaultHttpContent(Responses.bytes(line)));
     }
@@ -129,10 +122,9 @@ final class Exchange {
     }
 
     private void finishWith(HttpObject last) {
-        channel.writeAndFlush(last)
-                .addListener(written -> {
-                    end();
-                    onFinished.accept(keepAlive && written.isSuccess());
-                });
+        channel.writeAndFlush(last).addListener(written -> {
+            end();
+            onFinished.accept(keepAlive && written.isSuccess());
+        });
     }
 }

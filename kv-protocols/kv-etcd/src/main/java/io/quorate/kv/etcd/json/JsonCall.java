@@ -22,8 +22,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A call that arrived at the JSON gateway. The HTTP body contains all its requests. Replies are
- * formatted and written on the event loop; a streaming call writes one line per reply.
+ * A call that arrived at the JSON gateway. The HTTP body contains all its requests. Replies are formatted and written
+ * on the event loop; a streaming call writes one line per reply.
  */
 final class JsonCall implements Call {
 
@@ -61,18 +61,12 @@ final class JsonCall implements Call {
         this.unread = exchange.connection().new UnreadBytes(exchange.budget().buffers());
     }
 
-    static void start(
-            Destination destination,
-            EtcdMethod method,
-            Exchange exchange,
-            String body,
-            int valuesMax) {
+    static void start(Destination destination, EtcdMethod method, Exchange exchange, String body, int valuesMax) {
         List<Message> requests;
         try {
             requests = JsonMessages.parse(body, method.request(), valuesMax);
             if (requests.size() > 1 && !method.takesManyRequests()) {
-                throw new EtcdException(
-                        EtcdException.Code.INVALID_ARGUMENT, "this method takes one JSON object");
+                throw new EtcdException(EtcdException.Code.INVALID_ARGUMENT, "this method takes one JSON object");
             }
         } catch (EtcdException e) {
             destination.onRefused(method, exchange.caller(), e);
@@ -131,8 +125,7 @@ final class JsonCall implements Call {
 
     @Override
     public boolean send(Message reply) {
-        int size =
-                (int) Math.min(Integer.MAX_VALUE, (long) JSON_FACTOR * reply.getSerializedSize());
+        int size = (int) Math.min(Integer.MAX_VALUE, (long) JSON_FACTOR * reply.getSerializedSize());
         if (unread.reserveAnySize(size).isPresent()) {
             return false;
         }
@@ -146,10 +139,9 @@ final class JsonCall implements Call {
         if (unread.reserveAnySize(reply.getSerializedSize()).isPresent()) {
             return false;
         }
-        LongJson json =
-                method.sendsManyReplies()
-                        ? new LongJson("{\"result\":", reply, spooled, "}\n")
-                        : new LongJson("", reply, spooled, "");
+        LongJson json = method.sendsManyReplies()
+                ? new LongJson("{\"result\":", reply, spooled, "}\n")
+                : new LongJson("", reply, spooled, "");
         unwrittenBytes.addAndGet(UNWRITTEN_BYTES_MAX);
         enqueue(() -> writeRest(json, spooled));
         return true;
@@ -166,11 +158,10 @@ final class JsonCall implements Call {
             nextWrite();
             return;
         }
-        spooled.thread()
-                .execute(() -> {
-                    Optional<String> piece = nextPiece(json);
-                    onEventLoop(() -> writePiece(piece, () -> writeRest(json, spooled)));
-                });
+        spooled.thread().execute(() -> {
+            Optional<String> piece = nextPiece(json);
+            onEventLoop(() -> writePiece(piece, () -> writeRest(json, spooled)));
+        });
     }
 
     /** Empty if the spool has dropped the reply. */
@@ -190,14 +181,13 @@ final class JsonCall implements Call {
             next.run();
             return;
         }
-        stream(piece.get())
-                .addListener(written -> {
-                    unread.releaseAll();
-                    if (!written.isSuccess()) {
-                        exchange.abort();
-                    }
-                    onEventLoop(next);
-                });
+        stream(piece.get()).addListener(written -> {
+            unread.releaseAll();
+            if (!written.isSuccess()) {
+                exchange.abort();
+            }
+            onEventLoop(next);
+        });
     }
 
     private void inTurn(Runnable write) {
@@ -271,8 +261,7 @@ final class JsonCall implements Call {
                 stream(Responses.streamError(error));
                 exchange.endStream();
             } else if (method.sendsManyReplies()) {
-                exchange.respond(
-                        Responses.json(Responses.status(error), Responses.streamError(error)));
+                exchange.respond(Responses.json(Responses.status(error), Responses.streamError(error)));
             } else {
                 exchange.respond(Responses.error(error));
             }

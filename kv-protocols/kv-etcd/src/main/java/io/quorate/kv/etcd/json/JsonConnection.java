@@ -32,9 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the HTTP requests of one connection, and handles one at a time. It applies the node's
- * limits of connections, memory and time. Event loop only, except for {@link #drain} and {@link
- * #close}.
+ * Reads the HTTP requests of one connection, and handles one at a time. It applies the node's limits of connections,
+ * memory and time. Event loop only, except for {@link #drain} and {@link #close}.
  */
 final class JsonConnection extends ChannelInboundHandlerAdapter {
 
@@ -89,17 +88,15 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
         }
 
         /**
-         * Buffers a part of the body. The body of a refused request is still read, and dropped, so
-         * that the client receives the error.
+         * Buffers a part of the body. The body of a refused request is still read, and dropped, so that the client
+         * receives the error.
          */
         void add(ByteBuf part) {
             if (refusal != null) {
                 return;
             }
             if (body.size() + part.readableBytes() > bodyBytesMax) {
-                LOG.warn(
-                        "refuses a body of over {} bytes: see etcd.request_bytes_max",
-                        bodyBytesMax);
+                LOG.warn("refuses a body of over {} bytes: see etcd.request_bytes_max", bodyBytesMax);
                 refuse(EtcdException.requestTooLarge());
             } else if (memory.tryAdd(part.readableBytes())) {
                 body.writeBytes(ByteBufUtil.getBytes(part));
@@ -133,8 +130,8 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Processes the queued input unless a call is running. During a call, reading from the socket
-     * pauses only once some input is queued, so that a disconnect is noticed until then.
+     * Processes the queued input unless a call is running. During a call, reading from the socket pauses only once some
+     * input is queued, so that a disconnect is noticed until then.
      */
     private void readWaiting() {
         while (exchange == null && !waiting.isEmpty()) {
@@ -159,9 +156,7 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
         }
         if (part.decoderResult().isFailure()) {
             current.refuse(
-                    new EtcdException(
-                            EtcdException.Code.INVALID_ARGUMENT,
-                            "the request is neither HTTP/1.1 nor gRPC"));
+                    new EtcdException(EtcdException.Code.INVALID_ARGUMENT, "the request is neither HTTP/1.1 nor gRPC"));
             handle(current);
         } else if (part instanceof HttpContent content) {
             current.add(content.content());
@@ -174,8 +169,7 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
     private void handle(Arrival complete) {
         complete.isComplete = true;
         cancelTimeout();
-        Exchange started =
-                new Exchange(channel, served, complete.request, complete.budget, this::onFinished);
+        Exchange started = new Exchange(channel, served, complete.request, complete.budget, this::onFinished);
         exchange = started;
         if (complete.refusal == null) {
             handler.accept(started, complete.takeBody());
@@ -216,18 +210,14 @@ final class JsonConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /**
-     * Closes the connection once no request is being handled. The future completes when it is
-     * closed.
-     */
+    /** Closes the connection once no request is being handled. The future completes when it is closed. */
     ChannelFuture drain() {
-        channel.eventLoop()
-                .execute(() -> {
-                    isDraining = true;
-                    if (exchange == null) {
-                        close();
-                    }
-                });
+        channel.eventLoop().execute(() -> {
+            isDraining = true;
+            if (exchange == null) {
+                close();
+            }
+        });
         return channel.closeFuture();
     }
 

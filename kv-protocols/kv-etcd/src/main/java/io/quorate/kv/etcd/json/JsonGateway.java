@@ -56,8 +56,7 @@ public final class JsonGateway implements Http1Service {
         this.destination = destination;
         this.budgets = budgets;
         this.bodyBytesMax = Math.max(BODY_BYTES_MIN, 2 * settings.requestBytesMax());
-        this.valuesMax =
-                BodyCheck.valuesMax(settings.txnOperationsMax(), limits.bufferedBytesMax());
+        this.valuesMax = BodyCheck.valuesMax(settings.txnOperationsMax(), limits.bufferedBytesMax());
         this.limits = limits;
         for (EtcdMethod method : methods) {
             for (String prefix : PREFIXES) {
@@ -68,10 +67,8 @@ public final class JsonGateway implements Http1Service {
 
     @Override
     public void serve(Channel channel, ServedConnection served) {
-        JsonConnection connection =
-                new JsonConnection(channel, served, budgets, limits, bodyBytesMax, this::handle);
-        channel.pipeline()
-                .addLast(new HttpServerCodec(), new HttpServerExpectContinueHandler(), connection);
+        JsonConnection connection = new JsonConnection(channel, served, budgets, limits, bodyBytesMax, this::handle);
+        channel.pipeline().addLast(new HttpServerCodec(), new HttpServerExpectContinueHandler(), connection);
         if (connections.add(connection)) {
             channel.closeFuture().addListener(closed -> connections.remove(connection));
         } else {
@@ -89,11 +86,9 @@ public final class JsonGateway implements Http1Service {
         } else if (isFromWebPage(request)) {
             // Refuse calls from web pages. Otherwise, any page could write to a node that its
             // visitor's browser can reach.
-            exchange.respond(
-                    Responses.error(
-                            new EtcdException(
-                                    EtcdException.Code.PERMISSION_DENIED,
-                                    "web pages may not call this API; other clients must leave out the header Origin")));
+            exchange.respond(Responses.error(new EtcdException(
+                    EtcdException.Code.PERMISSION_DENIED,
+                    "web pages may not call this API; other clients must leave out the header Origin")));
         } else if (connections.isClosed()) {
             exchange.respond(Responses.error(EtcdException.stopped()));
         } else if (method.isLogin() || exchange.connection().admitTo(exchange.budget())) {
@@ -108,17 +103,14 @@ public final class JsonGateway implements Http1Service {
         destination
                 .page(exchange.request().uri(), exchange.caller())
                 .whenCompleteAsync(
-                        (page, failure) ->
-                                exchange.respond(
-                                        failure == null
-                                                ? Responses.of(page)
-                                                : Responses.error(EtcdException.of(failure))),
+                        (page, failure) -> exchange.respond(
+                                failure == null ? Responses.of(page) : Responses.error(EtcdException.of(failure))),
                         exchange.eventLoop());
     }
 
     /**
-     * Whether a browser sent the request on behalf of a web page. Browsers send {@code Origin} with
-     * each POST, but {@code Sec-Fetch-Site} only to secure URLs.
+     * Whether a browser sent the request on behalf of a web page. Browsers send {@code Origin} with each POST, but
+     * {@code Sec-Fetch-Site} only to secure URLs.
      */
     private static boolean isFromWebPage(HttpRequest request) {
         return request.headers().contains(HttpHeaderNames.ORIGIN)
@@ -130,8 +122,7 @@ public final class JsonGateway implements Http1Service {
         List<ChannelFuture> closed =
                 connections.close().stream().map(JsonConnection::drain).toList();
         long deadline = System.nanoTime() + FrontEndLimits.SHUTDOWN_GRACE.toNanos();
-        closed.forEach(each ->
-                each.awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
+        closed.forEach(each -> each.awaitUninterruptibly(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
         kill();
     }
 

@@ -42,14 +42,14 @@ final class JsonMessages {
             }
         } catch (JsonParseException | IOException e) {
             Throwable cause = e.getCause() instanceof IOException syntax ? syntax : e;
-            String problem = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
+            String problem =
+                    String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
             throw new EtcdException(
                     EtcdException.Code.INVALID_ARGUMENT,
                     "the body is no %s in JSON, whose keys and values are in base64: %s"
                             .formatted(
                                     prototype.getDescriptorForType().getName(),
-                                    problem.substring(
-                                            0, Math.min(problem.length(), PROBLEM_LETTERS_MAX))));
+                                    problem.substring(0, Math.min(problem.length(), PROBLEM_LETTERS_MAX))));
         }
         return requests;
     }

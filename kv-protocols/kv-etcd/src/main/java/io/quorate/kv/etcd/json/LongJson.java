@@ -96,8 +96,10 @@ final class LongJson {
             if (field.getType() == FieldDescriptor.Type.BYTES) {
                 return '"' + Base64.getEncoder().encodeToString(item.toByteArray()) + '"';
             }
-            return JsonMessages.print(
-                    parent.newBuilderForType().newBuilderForField(field).mergeFrom(item).build());
+            return JsonMessages.print(parent.newBuilderForType()
+                    .newBuilderForField(field)
+                    .mergeFrom(item)
+                    .build());
         }
     }
 

@@ -32,8 +32,7 @@ final class Responses {
     }
 
     private static FullHttpResponse of(HttpResponseStatus status, CharSequence type, String body) {
-        FullHttpResponse response =
-                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, bytes(body));
+        FullHttpResponse response = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, bytes(body));
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, type);
         HttpUtil.setContentLength(response, response.content().readableBytes());
         return response;
@@ -44,17 +43,13 @@ final class Responses {
     }
 
     static FullHttpResponse methodNotAllowed() {
-        FullHttpResponse response =
-                error(new EtcdException(EtcdException.Code.UNIMPLEMENTED, "use POST"))
-                        .setStatus(HttpResponseStatus.METHOD_NOT_ALLOWED);
+        FullHttpResponse response = error(new EtcdException(EtcdException.Code.UNIMPLEMENTED, "use POST"))
+                .setStatus(HttpResponseStatus.METHOD_NOT_ALLOWED);
         response.headers().set(HttpHeaderNames.ALLOW, HttpMethod.POST);
         return response;
     }
 
-    /**
-     * Writes the error's text twice: older clients read the field {@code error}, and newer ones
-     * {@code message}.
-     */
+    /** Writes the error's text twice: older clients read the field {@code error}, and newer ones {@code message}. */
     static FullHttpResponse error(EtcdException error) {
         JsonObject body = new JsonObject();
         body.addProperty("error", error.getMessage());
@@ -64,8 +59,8 @@ final class Responses {
     }
 
     /**
-     * The last line of a stream that fails. It has both the error fields that older clients read
-     * and those that newer ones read.
+     * The last line of a stream that fails. It has both the error fields that older clients read and those that newer
+     * ones read.
      */
     static String streamError(EtcdException error) {
         JsonObject detail = new JsonObject();
@@ -81,8 +76,7 @@ final class Responses {
 
     static HttpResponseStatus status(EtcdException error) {
         return switch (error.code()) {
-            case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE ->
-                    HttpResponseStatus.BAD_REQUEST;
+            case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> HttpResponseStatus.BAD_REQUEST;
             case UNAUTHENTICATED -> HttpResponseStatus.UNAUTHORIZED;
             case PERMISSION_DENIED -> HttpResponseStatus.FORBIDDEN;
             case NOT_FOUND -> HttpResponseStatus.NOT_FOUND;

@@ -31,28 +31,24 @@ public final class Elections {
     }
 
     /**
-     * Completes when the caller has become the leader. Cancelling the future removes the caller
-     * from the queue of candidates.
+     * Completes when the caller has become the leader. Cancelling the future removes the caller from the queue of
+     * candidates.
      */
     public CompletableFuture<CampaignResponse> campaign(CampaignRequest request, Sender sender) {
         ByteString name = request.getName();
         return new Contender<>(
-                        store,
-                        new KeyQueue(name),
-                        request.getValue(),
-                        (header, own) -> elected(name, header, own))
+                        store, new KeyQueue(name), request.getValue(), (header, own) -> elected(name, header, own))
                 .start(request.getLease(), sender);
     }
 
     private static CampaignResponse elected(ByteString name, ResponseHeader header, KeyValue own) {
         return CampaignResponse.newBuilder()
                 .setHeader(header)
-                .setLeader(
-                        LeaderKey.newBuilder()
-                                .setName(name)
-                                .setKey(own.getKey())
-                                .setRev(own.getCreateRevision())
-                                .setLease(own.getLease()))
+                .setLeader(LeaderKey.newBuilder()
+                        .setName(name)
+                        .setKey(own.getKey())
+                        .setRev(own.getCreateRevision())
+                        .setLease(own.getLease()))
                 .build();
     }
 
@@ -66,26 +62,20 @@ public final class Elections {
             // would pass and the put would create the key.
             return CompletableFuture.failedFuture(notLeader());
         }
-        TxnRequest update =
-                TxnRequest.newBuilder()
-                        .addCompare(KeyQueue.isCreatedAt(leader.getKey(), leader.getRev()))
-                        .addSuccess(
-                                RequestOp.newBuilder()
-                                        .setRequestPut(
-                                                PutRequest.newBuilder()
-                                                        .setKey(leader.getKey())
-                                                        .setValue(request.getValue())
-                                                        .setIgnoreLease(true)))
-                        .build();
-        return Steps.single(
-                store,
-                store.txn(update, sender),
-                response -> {
-                    if (!response.getSucceeded()) {
-                        throw notLeader();
-                    }
-                    return ProclaimResponse.newBuilder().setHeader(response.getHeader()).build();
-                });
+        TxnRequest update = TxnRequest.newBuilder()
+                .addCompare(KeyQueue.isCreatedAt(leader.getKey(), leader.getRev()))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestPut(PutRequest.newBuilder()
+                                .setKey(leader.getKey())
+                                .setValue(request.getValue())
+                                .setIgnoreLease(true)))
+                .build();
+        return Steps.single(store, store.txn(update, sender), response -> {
+            if (!response.getSucceeded()) {
+                throw notLeader();
+            }
+            return ProclaimResponse.newBuilder().setHeader(response.getHeader()).build();
+        });
     }
 
     public CompletableFuture<ResignResponse> resign(ResignRequest request, Sender sender) {
@@ -96,16 +86,17 @@ public final class Elections {
                 store,
                 store.txn(
                         KeyQueue.deletion(
-                                request.getLeader().getKey(), request.getLeader().getRev()),
+                                request.getLeader().getKey(),
+                                request.getLeader().getRev()),
                         sender),
-                response -> ResignResponse.newBuilder().setHeader(response.getHeader()).build());
+                response -> ResignResponse.newBuilder()
+                        .setHeader(response.getHeader())
+                        .build());
     }
 
     public CompletableFuture<LeaderResponse> leader(LeaderRequest request) {
         return Steps.single(
-                store,
-                store.range(new KeyQueue(request.getName()).head().build()),
-                head -> {
+                store, store.range(new KeyQueue(request.getName()).head().build()), head -> {
                     if (head.getKvsCount() == 0) {
                         throw new EtcdException(Code.UNKNOWN, "election: no leader");
                     }
@@ -116,18 +107,12 @@ public final class Elections {
                 });
     }
 
-    /**
-     * Returns the current leader, or waits for one if there is none. Cancelling the future stops
-     * the wait.
-     */
+    /** Returns the current leader, or waits for one if there is none. Cancelling the future stops the wait. */
     public CompletableFuture<Observation> observe(LeaderRequest request) {
         return new LeaderSearch(store, request.getName()).first();
     }
 
-    /**
-     * Waits until the leader or its value differs from the given observation. Cancelling the future
-     * stops the wait.
-     */
+    /** Waits until the leader or its value differs from the given observation. Cancelling the future stops the wait. */
     public CompletableFuture<Observation> observeAfter(Observation last) {
         return new LeaderSearch(store, last.name()).after(last);
     }

@@ -18,14 +18,14 @@ final class FirstEvent implements WatchSink {
     private FirstEvent() {}
 
     /**
-     * Completes with the first event's revision, or with 0 if the event may have been compacted.
-     * Cancelling the future closes the watches.
+     * Completes with the first event's revision, or with 0 if the event may have been compacted. Cancelling the future
+     * closes the watches.
      */
     static CompletableFuture<Long> of(EtcdStore store, List<WatchCreateRequest> watches) {
         FirstEvent sink = new FirstEvent();
         WatchStream stream = store.watch(sink);
-        watches.forEach(
-                watch -> stream.request(WatchRequest.newBuilder().setCreateRequest(watch).build()));
+        watches.forEach(watch ->
+                stream.request(WatchRequest.newBuilder().setCreateRequest(watch).build()));
         sink.revision.whenComplete((value, failure) -> stream.close());
         return sink.revision;
     }

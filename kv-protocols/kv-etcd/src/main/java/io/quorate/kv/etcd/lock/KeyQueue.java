@@ -9,9 +9,9 @@ import io.quorate.kv.etcd.v3.RequestOp;
 import io.quorate.kv.etcd.v3.TxnRequest;
 
 /**
- * The keys of a lock or an election. Each contender has the key {@code NAME/LEASE}, and the oldest
- * key wins. Clients that build locks from transactions use the same keys, so their locks and those
- * of the Lock service exclude each other.
+ * The keys of a lock or an election. Each contender has the key {@code NAME/LEASE}, and the oldest key wins. Clients
+ * that build locks from transactions use the same keys, so their locks and those of the Lock service exclude each
+ * other.
  */
 record KeyQueue(ByteString name) {
 
@@ -61,15 +61,15 @@ record KeyQueue(ByteString name) {
     static TxnRequest deletion(ByteString key, long createRevision) {
         return TxnRequest.newBuilder()
                 .addCompare(isCreatedAt(key, createRevision))
-                .addSuccess(
-                        RequestOp.newBuilder()
-                                .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)))
                 .build();
     }
 
     static RequestOp put(ByteString key, ByteString value, long lease) {
         return RequestOp.newBuilder()
-                .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
+                .setRequestPut(
+                        PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
                 .build();
     }
 }

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds the next change of an election's leader or of its value, as an {@link Observation}. It
- * reads the election's {@link KeyQueue} at the revision of each change, so it misses a leader or a
- * value only if that revision has been compacted.
+ * Finds the next change of an election's leader or of its value, as an {@link Observation}. It reads the election's
+ * {@link KeyQueue} at the revision of each change, so it misses a leader or a value only if that revision has been
+ * compacted.
  */
 final class LeaderSearch {
 
@@ -51,9 +51,7 @@ final class LeaderSearch {
     private void read(long revision) {
         steps.afterRead(
                 () -> headUnlessCompacted(revision),
-                head ->
-                        head.ifPresentOrElse(
-                                found -> onHead(found, revision), () -> read(PRESENT)));
+                head -> head.ifPresentOrElse(found -> onHead(found, revision), () -> read(PRESENT)));
     }
 
     private CompletableFuture<Optional<RangeResponse>> headUnlessCompacted(long revision) {
@@ -71,17 +69,14 @@ final class LeaderSearch {
     private void onHead(RangeResponse head, long asked) {
         long revision = asked == PRESENT ? head.getHeader().getRevision() : asked;
         if (head.getKvsCount() == 0) {
-            watch(
-                    WatchCreateRequest.newBuilder().setKey(queue.start()).setRangeEnd(queue.end()),
-                    revision);
+            watch(WatchCreateRequest.newBuilder().setKey(queue.start()).setRangeEnd(queue.end()), revision);
         } else if (head.getKvs(0).equals(known)) {
             watch(WatchCreateRequest.newBuilder().setKey(known.getKey()), revision);
         } else {
-            LeaderResponse response =
-                    LeaderResponse.newBuilder()
-                            .setHeader(head.getHeader().toBuilder().setRevision(revision))
-                            .setKv(head.getKvs(0))
-                            .build();
+            LeaderResponse response = LeaderResponse.newBuilder()
+                    .setHeader(head.getHeader().toBuilder().setRevision(revision))
+                    .setKv(head.getKvs(0))
+                    .build();
             steps.result().complete(new Observation(queue.name(), revision, response));
         }
     }

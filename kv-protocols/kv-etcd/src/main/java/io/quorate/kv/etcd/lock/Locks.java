@@ -23,13 +23,9 @@ public final class Locks {
         this.store = store;
     }
 
-    /**
-     * Completes when the caller holds the lock. Cancelling the future removes the caller from the
-     * queue of waiters.
-     */
+    /** Completes when the caller holds the lock. Cancelling the future removes the caller from the queue of waiters. */
     public CompletableFuture<LockResponse> lock(LockRequest request, Sender sender) {
-        return new Contender<>(
-                        store, new KeyQueue(request.getName()), ByteString.EMPTY, Locks::held)
+        return new Contender<>(store, new KeyQueue(request.getName()), ByteString.EMPTY, Locks::held)
                 .start(request.getLease(), sender);
     }
 
@@ -49,6 +45,8 @@ public final class Locks {
                 store,
                 store.deleteRange(
                         DeleteRangeRequest.newBuilder().setKey(request.getKey()).build(), sender),
-                deleted -> UnlockResponse.newBuilder().setHeader(deleted.getHeader()).build());
+                deleted -> UnlockResponse.newBuilder()
+                        .setHeader(deleted.getHeader())
+                        .build());
     }
 }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the key-value requests that make up one call of etcd's Lock or Election service, one after
- * another, until the call's result is complete or cancelled.
+ * Runs the key-value requests that make up one call of etcd's Lock or Election service, one after another, until the
+ * call's result is complete or cancelled.
  *
  * @param <R> the result
  */
@@ -34,8 +34,7 @@ final class Steps<R> {
     }
 
     /** Runs a call that consists of one request. */
-    static <V, R> CompletableFuture<R> single(
-            EtcdStore store, CompletableFuture<V> request, Function<V, R> reply) {
+    static <V, R> CompletableFuture<R> single(EtcdStore store, CompletableFuture<V> request, Function<V, R> reply) {
         Steps<R> steps = new Steps<>(store);
         steps.after(request, value -> steps.result.complete(reply.apply(value)));
         return steps.result;
@@ -46,16 +45,15 @@ final class Steps<R> {
     }
 
     /**
-     * Passes the response of {@code request} to {@code next}. If the request fails, or {@code next}
-     * throws, {@link #result()} fails.
+     * Passes the response of {@code request} to {@code next}. If the request fails, or {@code next} throws,
+     * {@link #result()} fails.
      */
     <V> void after(CompletableFuture<V> request, Consumer<V> next) {
-        request.thenAccept(
-                        value -> {
-                            if (!result.isDone()) {
-                                next.accept(value);
-                            }
-                        })
+        request.thenAccept(value -> {
+                    if (!result.isDone()) {
+                        next.accept(value);
+                    }
+                })
                 .whenComplete((none, failure) -> {
                     if (failure != null) {
                         fail(EtcdException.of(failure));
@@ -76,8 +74,7 @@ final class Steps<R> {
     }
 
     /**
-     * Waits for the first event of the watches, and passes its revision to {@code next}; 0 if the
-     * event was compacted.
+     * Waits for the first event of the watches, and passes its revision to {@code next}; 0 if the event was compacted.
      */
     void afterChange(List<WatchCreateRequest> watches, Consumer<Long> next) {
         CompletableFuture<Long> first = FirstEvent.of(store, watches);
@@ -95,15 +92,10 @@ final class Steps<R> {
         }
     }
 
-    /**
-     * Fails the call. As in etcd, the Lock and Election services report a client's mistake with the
-     * code UNKNOWN.
-     */
+    /** Fails the call. As in etcd, the Lock and Election services report a client's mistake with the code UNKNOWN. */
     private void fail(EtcdException error) {
         boolean isMistake = error.code() == Code.NOT_FOUND || error.code() == Code.INVALID_ARGUMENT;
         result.completeExceptionally(
-                isMistake
-                        ? new EtcdException(Code.UNKNOWN, String.valueOf(error.getMessage()))
-                        : error);
+                isMistake ? new EtcdException(Code.UNKNOWN, String.valueOf(error.getMessage())) : error);
     }
 }

@@ -33,15 +33,14 @@ public record KeySizes(KvNode node, EtcdStore store) implements StoredKeys {
 
     @Override
     public CompletionStage<Page> page(Bytes cursor) {
-        Selection keys =
-                new Selection(
-                        cursor.isEmpty() ? KeySpan.ALL : KeySpan.ALL.from(cursor),
-                        Selection.Detail.VALUES,
-                        PAGE_KEYS,
-                        Target.KEY,
-                        false,
-                        Selection.Bounds.NONE,
-                        Selection.Bounds.NONE);
+        Selection keys = new Selection(
+                cursor.isEmpty() ? KeySpan.ALL : KeySpan.ALL.from(cursor),
+                Selection.Detail.VALUES,
+                PAGE_KEYS,
+                Target.KEY,
+                false,
+                Selection.Bounds.NONE,
+                Selection.Bounds.NONE);
         Request read = new Request.Continue(keys, Place.after(store.counts().revision()));
         return node.queryLocally(
                         new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.READ, read.encode())),
@@ -57,14 +56,14 @@ public record KeySizes(KvNode node, EtcdStore store) implements StoredKeys {
         List<Entry> entries = part.entries();
         return new Page(
                 entries.stream()
-                        .map(entry ->
-                                new Size(
-                                        new KeyName("", entry.key()),
-                                        (long) entry.key().size() + entry.value().size(),
-                                        ""))
+                        .map(entry -> new Size(
+                                new KeyName("", entry.key()),
+                                (long) entry.key().size() + entry.value().size(),
+                                ""))
                         .toList(),
                 entries.size() < PAGE_KEYS
                         ? part.next()
-                        : Optional.of(KeyRange.after(entries.get(entries.size() - 1).key())));
+                        : Optional.of(
+                                KeyRange.after(entries.get(entries.size() - 1).key())));
     }
 }

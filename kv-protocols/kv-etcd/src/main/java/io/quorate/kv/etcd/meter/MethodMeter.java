@@ -39,12 +39,7 @@ public final class MethodMeter {
      * @param type {@link #UNARY}, {@code server_stream} or {@code bidi_stream}
      * @param ofAllMethods counts the calls too
      */
-    public MethodMeter(
-            RequestMeter protocol,
-            String service,
-            String name,
-            String type,
-            LongAdder ofAllMethods) {
+    public MethodMeter(RequestMeter protocol, String service, String name, String type, LongAdder ofAllMethods) {
         this.protocol = protocol;
         this.service = service;
         this.name = name;
@@ -64,11 +59,7 @@ public final class MethodMeter {
     }
 
     /** Records a call's end; the error is null if there is none. */
-    public void record(
-            MeteredRequest request,
-            RequestKind kind,
-            @Nullable EtcdException error,
-            long startNanos) {
+    public void record(MeteredRequest request, RequestKind kind, @Nullable EtcdException error, long startNanos) {
         if (error == null) {
             succeeded.increment();
         }
@@ -91,10 +82,8 @@ public final class MethodMeter {
         }
         return switch (error.code()) {
             case CANCELLED, DEADLINE_EXCEEDED -> givenUp(kind);
-            case INVALID_ARGUMENT, UNAUTHENTICATED, PERMISSION_DENIED, UNIMPLEMENTED ->
-                    RequestOutcome.REJECTED;
-            case OUT_OF_RANGE ->
-                    error.isCompacted() ? RequestOutcome.CONFLICT : RequestOutcome.INVALID;
+            case INVALID_ARGUMENT, UNAUTHENTICATED, PERMISSION_DENIED, UNIMPLEMENTED -> RequestOutcome.REJECTED;
+            case OUT_OF_RANGE -> error.isCompacted() ? RequestOutcome.CONFLICT : RequestOutcome.INVALID;
             case UNKNOWN, NOT_FOUND, FAILED_PRECONDITION -> RequestOutcome.INVALID;
             case UNAVAILABLE, RESOURCE_EXHAUSTED -> RequestOutcome.REFUSED;
             case INTERNAL, DATA_LOSS -> RequestOutcome.FAILED;

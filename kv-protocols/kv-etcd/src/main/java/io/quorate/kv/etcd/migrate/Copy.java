@@ -34,10 +34,9 @@ final class Copy {
             keysByLease.merge(key.getLease(), 1L, Long::sum);
         }
         keys += page.size();
-        bytes +=
-                page.stream()
-                        .mapToLong(key -> (long) key.getKey().size() + key.getValue().size())
-                        .sum();
+        bytes += page.stream()
+                .mapToLong(key -> (long) key.getKey().size() + key.getValue().size())
+                .sum();
         target.showProgress(keys, total);
     }
 

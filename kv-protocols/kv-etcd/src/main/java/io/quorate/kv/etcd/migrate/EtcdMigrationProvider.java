@@ -52,12 +52,8 @@ public final class EtcdMigrationProvider implements MigrationProvider {
     }
 
     @Override
-    public MigrationResult migrate(MigrationSource source, MigrationTarget target)
-            throws InterruptedException {
-        try (Source opened =
-                isFile(source.address())
-                        ? new FileSource(source, target)
-                        : new RunningSource(source)) {
+    public MigrationResult migrate(MigrationSource source, MigrationTarget target) throws InterruptedException {
+        try (Source opened = isFile(source.address()) ? new FileSource(source, target) : new RunningSource(source)) {
             return new Migration(source, opened, target).run();
         }
     }
@@ -68,9 +64,7 @@ public final class EtcdMigrationProvider implements MigrationProvider {
         }
         if (!from.contains(":") || from.startsWith("/") || from.startsWith(".")) {
             throw new IllegalArgumentException(
-                    "--from: '"
-                            + from
-                            + "' is neither a file nor an address with a port, such as localhost:2379");
+                    "--from: '" + from + "' is neither a file nor an address with a port, such as localhost:2379");
         }
         return false;
     }

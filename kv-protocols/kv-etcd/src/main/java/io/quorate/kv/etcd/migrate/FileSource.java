@@ -42,19 +42,15 @@ final class FileSource implements Source {
         this.target = target;
         if (Files.isDirectory(path)) {
             throw new IllegalArgumentException(
-                    "--from: "
-                            + path
-                            + " is a folder; name a snapshot, or the file member/snap/db of a stopped etcd");
+                    "--from: " + path + " is a folder; name a snapshot, or the file member/snap/db of a stopped etcd");
         }
         if (!Files.isRegularFile(path)) {
-            throw new IllegalArgumentException(
-                    "--from: " + path + " is read more than once; save it to a file first");
+            throw new IllegalArgumentException("--from: " + path + " is read more than once; save it to a file first");
         }
         if (options.tls().isPresent()
                 || options.user().isPresent()
                 || options.password().isPresent()) {
-            throw new IllegalArgumentException(
-                    "--from names a file, which needs no user and no TLS");
+            throw new IllegalArgumentException("--from names a file, which needs no user and no TLS");
         }
     }
 
@@ -71,12 +67,9 @@ final class FileSource implements Source {
             Thread.interrupted();
             throw new InterruptedException();
         } catch (IOException e) {
-            throw new SourceException(
-                    path
-                            + " cannot be read: "
-                            + (e instanceof AccessDeniedException
-                                    ? "permission denied"
-                                    : e.getMessage()));
+            throw new SourceException(path
+                    + " cannot be read: "
+                    + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()));
         }
     }
 
@@ -102,8 +95,7 @@ final class FileSource implements Source {
             checked = reading(this::check);
         }
         if (reading(snapshot()::hasChanged)) {
-            throw new SourceException(
-                    path + " is being written: stop its etcd, or name that etcd's address");
+            throw new SourceException(path + " is being written: stop its etcd, or name that etcd's address");
         }
         return new State(snapshot().revision(), snapshot().keys());
     }

@@ -19,14 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Fills an empty cluster with a {@link Copy} of a {@link Source}. If the source fails or the
- * cluster refuses the copy, whatever was copied is discarded.
+ * Fills an empty cluster with a {@link Copy} of a {@link Source}. If the source fails or the cluster refuses the copy,
+ * whatever was copied is discarded.
  */
 final class Migration {
-    /**
-     * The most attempts to copy. An attempt fails if the source compacts the revision that is being
-     * copied.
-     */
+    /** The most attempts to copy. An attempt fails if the source compacts the revision that is being copied. */
     private static final int ATTEMPTS_MAX = 5;
 
     private static final String FAILED = "FAILED";
@@ -70,11 +67,8 @@ final class Migration {
 
     /** Checks both sides, and empties the cluster if that was asked for. */
     private void prepare() throws InterruptedException {
-        if (source.present().keys() == 0
-                && !options.flags().contains(MigrationProvider.ALLOW_EMPTY)) {
-            throw failure(
-                    "the source has no keys: check --from, or add "
-                            + MigrationProvider.ALLOW_EMPTY);
+        if (source.present().keys() == 0 && !options.flags().contains(MigrationProvider.ALLOW_EMPTY)) {
+            throw failure("the source has no keys: check --from, or add " + MigrationProvider.ALLOW_EMPTY);
         }
         StoreContents contents = new StoreContents(this::call);
         boolean isEmpty = contents.isEmpty();
@@ -82,10 +76,9 @@ final class Migration {
             throw failure("the source is the cluster itself: check --from");
         }
         if (!isEmpty && !options.flags().contains(EtcdMigrationProvider.REPLACE)) {
-            throw failure(
-                    "the cluster refuses the copy, since it has keys or leases of etcd's API: "
-                            + EtcdMigrationProvider.REPLACE
-                            + " deletes them first");
+            throw failure("the cluster refuses the copy, since it has keys or leases of etcd's API: "
+                    + EtcdMigrationProvider.REPLACE
+                    + " deletes them first");
         }
         if (source.isProtected()) {
             target.onProtectedSource();
@@ -98,10 +91,7 @@ final class Migration {
         }
     }
 
-    /**
-     * Names and ids may be equal by chance, but only the cluster knows a lease that it has just
-     * granted.
-     */
+    /** Names and ids may be equal by chance, but only the cluster knows a lease that it has just granted. */
     private boolean isTheCluster(StoreContents contents) throws InterruptedException {
         long lease = contents.grantLease();
         try {
@@ -111,10 +101,7 @@ final class Migration {
         }
     }
 
-    /**
-     * Copies the source's current revision. Returns empty if the source compacts that revision
-     * meanwhile.
-     */
+    /** Copies the source's current revision. Returns empty if the source compacts that revision meanwhile. */
     private Optional<MigrationResult> copyPresent() throws InterruptedException {
         Source.State present = source.present();
         long revision = present.revision();
@@ -130,10 +117,7 @@ final class Migration {
         } catch (SourceException | EtcdException | InterruptedException e) {
             store.abort();
             if (e instanceof SourceException failed && failed.isCompacted()) {
-                target.warn(
-                        "the source has compacted revision "
-                                + revision
-                                + ", so that copy is discarded");
+                target.warn("the source has compacted revision " + revision + ", so that copy is discarded");
                 return Optional.empty();
             }
             throw e;
@@ -155,19 +139,14 @@ final class Migration {
         Throwable cause = FutureFailure.of(e);
         if (target.isInvalid(cause)) {
             store.abort();
-            return failure(
-                    "the cluster refuses the copy: "
-                            + copy.oversized()
-                                    .problem()
-                                    .orElse(String.valueOf(cause.getMessage())));
+            return failure("the cluster refuses the copy: "
+                    + copy.oversized().problem().orElse(String.valueOf(cause.getMessage())));
         }
-        target.warn(
-                "the copy is unfinished: the cluster refuses etcd's API until you repeat this command");
+        target.warn("the copy is unfinished: the cluster refuses etcd's API until you repeat this command");
         return e;
     }
 
-    private static MigrationResult result(
-            Copy copy, long copied, long newest, long revision, boolean isWritten) {
+    private static MigrationResult result(Copy copy, long copied, long newest, long revision, boolean isWritten) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("keys", copy.keys());
         fields.put("leases", (long) copy.leases());
@@ -179,11 +158,7 @@ final class Migration {
         fields.put("sourceWritten", isWritten);
         return new MigrationResult(
                 "copied %s and %s as of revision %d; the cluster is at revision %d"
-                        .formatted(
-                                count(copy.keys(), "key"),
-                                count(copy.leases(), "lease"),
-                                copied,
-                                revision),
+                        .formatted(count(copy.keys(), "key"), count(copy.leases(), "lease"), copied, revision),
                 fields,
                 !isWritten);
     }
@@ -193,8 +168,7 @@ final class Migration {
     }
 
     private String state() {
-        return "; nothing was copied"
-                + (hasCleared ? ", and the cluster's former keys are deleted" : "");
+        return "; nothing was copied" + (hasCleared ? ", and the cluster's former keys are deleted" : "");
     }
 
     private MigrationException failure(String problem) {
@@ -213,10 +187,9 @@ final class Migration {
         }
         return switch (e.code()) {
             case INVALID_ARGUMENT, UNAUTHENTICATED, PERMISSION_DENIED ->
-                    new MigrationException(
-                            KvErrorCode.PERMISSION_DENIED,
-                            message
-                                    + ": name a user who may read all keys, with --from-user and --from-password-file");
+                new MigrationException(
+                        KvErrorCode.PERMISSION_DENIED,
+                        message + ": name a user who may read all keys, with --from-user and --from-password-file");
             default -> new MigrationException(FAILED, message);
         };
     }

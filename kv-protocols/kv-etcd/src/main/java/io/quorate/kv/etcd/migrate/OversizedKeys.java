@@ -12,9 +12,7 @@ import java.util.Optional;
 
 /** The copied keys that are too large for a request, so that clients could not write them again. */
 final class OversizedKeys {
-    /**
-     * What a transaction that compares and puts a key has beside three times the key and the value.
-     */
+    /** What a transaction that compares and puts a key has beside three times the key and the value. */
     private static final int TXN_BYTES = 64;
 
     private static final int NAMED_MAX = 20;
@@ -27,8 +25,7 @@ final class OversizedKeys {
 
     OversizedKeys(MigrationTarget target) {
         this.requestBytesMax =
-                target.requestBytesMax(EtcdServices.PROTOCOL)
-                        .orElse(StoreSettings.DEFAULT.requestBytesMax());
+                target.requestBytesMax(EtcdServices.PROTOCOL).orElse(StoreSettings.DEFAULT.requestBytesMax());
     }
 
     void check(KeyValue key) {
@@ -52,17 +49,15 @@ final class OversizedKeys {
         if (count == 0) {
             return Optional.empty();
         }
-        String remedy =
-                largest > StoreSettings.REQUEST_BYTES_HIGHEST
-                        ? "no setting allows the largest; shrink it at the source"
-                        : "set etcd.request_bytes_max to at least " + largest + " at all nodes";
-        return Optional.of(
-                "requests of at most %d bytes cannot write %s%s; %s"
-                        .formatted(
-                                requestBytesMax,
-                                String.join(", ", named),
-                                count > NAMED_MAX ? " and " + (count - NAMED_MAX) + " more" : "",
-                                remedy));
+        String remedy = largest > StoreSettings.REQUEST_BYTES_HIGHEST
+                ? "no setting allows the largest; shrink it at the source"
+                : "set etcd.request_bytes_max to at least " + largest + " at all nodes";
+        return Optional.of("requests of at most %d bytes cannot write %s%s; %s"
+                .formatted(
+                        requestBytesMax,
+                        String.join(", ", named),
+                        count > NAMED_MAX ? " and " + (count - NAMED_MAX) + " more" : "",
+                        remedy));
     }
 
     void warn(MigrationTarget target) {

@@ -22,10 +22,7 @@ final class RunningSource implements Source {
     private static final long NO_LEASE = 0;
     private static final int LEASES_AT_ONCE = 128;
 
-    /**
-     * The target size of a page. Few large pages are fastest, since etcd counts all remaining keys
-     * for each page.
-     */
+    /** The target size of a page. Few large pages are fastest, since etcd counts all remaining keys for each page. */
     private static final long PAGE_BYTES = 8 << 20;
 
     private static final long PAGE_KEYS_FIRST = 32;
@@ -50,13 +47,11 @@ final class RunningSource implements Source {
     /** The read fails unless the user may read all keys. */
     @Override
     public State present() throws InterruptedException {
-        RangeResponse all =
-                client.range(
-                        RangeRequest.newBuilder()
-                                .setKey(ALL)
-                                .setRangeEnd(ALL)
-                                .setCountOnly(true)
-                                .build());
+        RangeResponse all = client.range(RangeRequest.newBuilder()
+                .setKey(ALL)
+                .setRangeEnd(ALL)
+                .setCountOnly(true)
+                .build());
         return new State(all.getHeader().getRevision(), all.getCount());
     }
 
@@ -72,7 +67,8 @@ final class RunningSource implements Source {
 
     @Override
     public SourceUsers users() throws InterruptedException {
-        return SourceRights.read(client, options.tls().flatMap(KvTls::certificate).isPresent());
+        return SourceRights.read(
+                client, options.tls().flatMap(KvTls::certificate).isPresent());
     }
 
     /** Fails also if the source compacts the revision meanwhile. */
@@ -80,41 +76,32 @@ final class RunningSource implements Source {
     public void addTo(Copy copy, State state) throws InterruptedException {
         askedLeases.clear();
         addLeases(copy, client.leases());
-        readPages(
-                state.revision(),
-                page -> {
-                    if (copy.keys() + page.getCount() != state.keys()) {
-                        throw client.replaced(
-                                "revision " + state.revision() + " has other keys than before");
-                    }
-                    addLeases(copy, unaskedLeases(page.getKvsList()));
-                    copy.addKeys(page.getKvsList());
-                    return true;
-                });
+        readPages(state.revision(), page -> {
+            if (copy.keys() + page.getCount() != state.keys()) {
+                throw client.replaced("revision " + state.revision() + " has other keys than before");
+            }
+            addLeases(copy, unaskedLeases(page.getKvsList()));
+            copy.addKeys(page.getKvsList());
+            return true;
+        });
     }
 
-    /**
-     * Reads the source a second time if its revision has moved, up to the first key that is new.
-     */
+    /** Reads the source a second time if its revision has moved, up to the first key that is new. */
     @Override
-    public boolean isWrittenSince(Copy copy, State copied, State later)
-            throws InterruptedException {
+    public boolean isWrittenSince(Copy copy, State copied, State later) throws InterruptedException {
         if (later.revision() == copied.revision()) {
             return false;
         }
         Map<Long, Long> deleted = new HashMap<>(copy.keysByLease());
-        boolean hasOnlyOldKeys =
-                readPages(
-                        later.revision(),
-                        page -> {
-                            for (KeyValue key : page.getKvsList()) {
-                                if (key.getModRevision() > copied.revision()) {
-                                    return false;
-                                }
-                                deleted.merge(key.getLease(), -1L, Long::sum);
-                            }
-                            return true;
-                        });
+        boolean hasOnlyOldKeys = readPages(later.revision(), page -> {
+            for (KeyValue key : page.getKvsList()) {
+                if (key.getModRevision() > copied.revision()) {
+                    return false;
+                }
+                deleted.merge(key.getLease(), -1L, Long::sum);
+            }
+            return true;
+        });
         deleted.values().removeIf(keys -> keys == 0);
         if (!hasOnlyOldKeys || deleted.containsKey(NO_LEASE)) {
             return true;
@@ -146,23 +133,19 @@ final class RunningSource implements Source {
             }
             from = page.getKvs(page.getKvsCount() - 1).getKey().concat(ALL);
             long fitting = pageKeys * PAGE_BYTES / page.getSerializedSize();
-            pageKeys =
-                    Math.max(
-                            1,
-                            Math.min(fitting, Math.min(PAGE_KEYS_MAX, pageKeys * PAGE_GROWTH_MAX)));
+            pageKeys = Math.max(1, Math.min(fitting, Math.min(PAGE_KEYS_MAX, pageKeys * PAGE_GROWTH_MAX)));
         }
     }
 
     private RangeResponse readPage(ByteString from, long revision) throws InterruptedException {
         while (true) {
             try {
-                return client.range(
-                        RangeRequest.newBuilder()
-                                .setKey(from)
-                                .setRangeEnd(ALL)
-                                .setRevision(revision)
-                                .setLimit(pageKeys)
-                                .build());
+                return client.range(RangeRequest.newBuilder()
+                        .setKey(from)
+                        .setRangeEnd(ALL)
+                        .setRevision(revision)
+                        .setLimit(pageKeys)
+                        .build());
             } catch (SourceException e) {
                 if (e.code() != Status.Code.RESOURCE_EXHAUSTED || pageKeys == 1) {
                     throw e;
@@ -181,16 +164,15 @@ final class RunningSource implements Source {
     }
 
     /**
-     * Imports the leases, except those that have expired at the source since the revision that is
-     * being copied. The store later expires the keys of the omitted leases.
+     * Imports the leases, except those that have expired at the source since the revision that is being copied. The
+     * store later expires the keys of the omitted leases.
      */
     private void addLeases(Copy copy, List<Long> ids) throws InterruptedException {
         for (int start = 0; start < ids.size(); start += LEASES_AT_ONCE) {
             List<Long> part = ids.subList(start, Math.min(ids.size(), start + LEASES_AT_ONCE));
-            copy.addLeases(
-                    client.timesToLive(part).stream()
-                            .filter(lease -> lease.getGrantedTTL() > 0)
-                            .toList());
+            copy.addLeases(client.timesToLive(part).stream()
+                    .filter(lease -> lease.getGrantedTTL() > 0)
+                    .toList());
             askedLeases.addAll(part);
         }
     }

@@ -26,8 +26,8 @@ interface Source extends AutoCloseable {
     void addTo(Copy copy, State state) throws InterruptedException;
 
     /**
-     * Whether a later state differs from a finished copy by more than the keys of leases that have
-     * ended. Those leases end in the copy too.
+     * Whether a later state differs from a finished copy by more than the keys of leases that have ended. Those leases
+     * end in the copy too.
      */
     boolean isWrittenSince(Copy copy, State copied, State later) throws InterruptedException;
 

@@ -41,21 +41,19 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of the etcd cluster that is being copied. It retries an unanswered call at the next
- * member, and renews an expired token. All replies must come from one cluster, and from members
- * that have a leader. Its methods block, and throw a {@link SourceException} on failure.
+ * A client of the etcd cluster that is being copied. It retries an unanswered call at the next member, and renews an
+ * expired token. All replies must come from one cluster, and from members that have a leader. Its methods block, and
+ * throw a {@link SourceException} on failure.
  */
 final class SourceClient implements AutoCloseable {
 
     /** A larger reply fails with RESOURCE_EXHAUSTED. */
     private static final int REPLY_BYTES_MAX = 64 << 20;
 
-    private static final Backoff RETRIES =
-            Backoff.exponential(Duration.ofMillis(100), Duration.ofSeconds(2));
+    private static final Backoff RETRIES = Backoff.exponential(Duration.ofMillis(100), Duration.ofSeconds(2));
     private static final int ATTEMPTS_EACH = 3;
 
-    private static final Metadata.Key<String> TOKEN =
-            Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
@@ -79,14 +77,11 @@ final class SourceClient implements AutoCloseable {
         for (String url : source.address().split(",", -1)) {
             members.put(address(url.strip()), credentials(url.strip()));
         }
-        members.forEach((address, credentials) ->
-                endpoints.add(
-                        new Endpoint(
-                                address,
-                                Grpc.newChannelBuilderForAddress(
-                                                address.host(), address.port(), credentials)
-                                        .maxInboundMessageSize(REPLY_BYTES_MAX)
-                                        .build())));
+        members.forEach((address, credentials) -> endpoints.add(new Endpoint(
+                address,
+                Grpc.newChannelBuilderForAddress(address.host(), address.port(), credentials)
+                        .maxInboundMessageSize(REPLY_BYTES_MAX)
+                        .build())));
     }
 
     private static HostPort address(String url) {
@@ -100,24 +95,18 @@ final class SourceClient implements AutoCloseable {
 
     private ChannelCredentials credentials(String url) {
         if (source.tls().isEmpty()) {
-            return url.startsWith("https://")
-                    ? TlsChannelCredentials.create()
-                    : InsecureChannelCredentials.create();
+            return url.startsWith("https://") ? TlsChannelCredentials.create() : InsecureChannelCredentials.create();
         }
         if (url.startsWith("http://")) {
-            throw new IllegalArgumentException(
-                    "--from " + url + " contradicts the options for TLS: write https://");
+            throw new IllegalArgumentException("--from " + url + " contradicts the options for TLS: write https://");
         }
         KvTls files = source.tls().get();
-        TlsChannelCredentials.Builder tls =
-                TlsChannelCredentials.newBuilder().trustManager(files.trustManagers());
-        return (files.certificate().isPresent() ? tls.keyManager(files.keyManagers()) : tls)
-                .build();
+        TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder().trustManager(files.trustManagers());
+        return (files.certificate().isPresent() ? tls.keyManager(files.keyManagers()) : tls).build();
     }
 
     RangeResponse range(RangeRequest request) throws InterruptedException {
-        RangeResponse response =
-                call("KV/Range", request, RangeResponse.getDefaultInstance(), RangeResponse.class);
+        RangeResponse response = call("KV/Range", request, RangeResponse.getDefaultInstance(), RangeResponse.class);
         requireSameCluster(response.getHeader());
         if (latest != null && response.getHeader().getRevision() < latest.getRevision()) {
             throw replaced("its revision has gone back");
@@ -135,8 +124,7 @@ final class SourceClient implements AutoCloseable {
     SourceException replaced(String sign) {
         return new SourceException(
                 endpoints.get(current).address().toString(),
-                Status.ABORTED.withDescription(
-                        "the source was replaced or restored during the copy: " + sign));
+                Status.ABORTED.withDescription("the source was replaced or restored during the copy: " + sign));
     }
 
     List<Long> leases() throws InterruptedException {
@@ -153,25 +141,22 @@ final class SourceClient implements AutoCloseable {
 
     /** Requests the remaining TTLs of these leases concurrently. */
     List<LeaseTimeToLiveResponse> timesToLive(List<Long> leases) throws InterruptedException {
-        List<LeaseTimeToLiveResponse> replies =
-                callAll(
-                        "Lease/LeaseTimeToLive",
-                        leases.stream()
-                                .map(id -> LeaseTimeToLiveRequest.newBuilder().setID(id).build())
-                                .toList(),
-                        LeaseTimeToLiveResponse.getDefaultInstance(),
-                        LeaseTimeToLiveResponse.class);
+        List<LeaseTimeToLiveResponse> replies = callAll(
+                "Lease/LeaseTimeToLive",
+                leases.stream()
+                        .map(id -> LeaseTimeToLiveRequest.newBuilder().setID(id).build())
+                        .toList(),
+                LeaseTimeToLiveResponse.getDefaultInstance(),
+                LeaseTimeToLiveResponse.class);
         replies.forEach(reply -> requireSameCluster(reply.getHeader()));
         return replies;
     }
 
-    <A extends Message> A call(String name, Message request, A reply, Class<A> type)
-            throws InterruptedException {
+    <A extends Message> A call(String name, Message request, A reply, Class<A> type) throws InterruptedException {
         return callAll(name, List.of(request), reply, type).get(0);
     }
 
-    private <A extends Message> List<A> callAll(
-            String name, List<? extends Message> requests, A reply, Class<A> type)
+    private <A extends Message> List<A> callAll(String name, List<? extends Message> requests, A reply, Class<A> type)
             throws InterruptedException {
         long began = System.nanoTime();
         for (int attempt = 1; ; attempt++) {
@@ -179,12 +164,10 @@ final class SourceClient implements AutoCloseable {
                 authenticate();
                 return send(name, requests, reply).stream().map(type::cast).toList();
             } catch (SourceException e) {
-                boolean mayRetry =
-                        e.isUnanswered()
-                                || (e.code() == Status.Code.UNAUTHENTICATED && token.isPresent());
+                boolean mayRetry = e.isUnanswered() || (e.code() == Status.Code.UNAUTHENTICATED && token.isPresent());
                 // A source that has answered before gets the time to restart, or to elect a leader.
-                boolean isPatient =
-                        latest != null && System.nanoTime() - began < source.timeout().toNanos();
+                boolean isPatient = latest != null
+                        && System.nanoTime() - began < source.timeout().toNanos();
                 if (!mayRetry || (attempt >= ATTEMPTS_EACH * endpoints.size() && !isPatient)) {
                     throw e;
                 }
@@ -198,17 +181,12 @@ final class SourceClient implements AutoCloseable {
 
     private void authenticate() throws InterruptedException {
         if (source.user().isPresent() && token.isEmpty()) {
-            AuthenticateRequest request =
-                    AuthenticateRequest.newBuilder()
-                            .setName(source.user().get())
-                            .setPassword(source.password().orElse(""))
-                            .build();
-            Message reply =
-                    send(
-                                    "Auth/Authenticate",
-                                    List.of(request),
-                                    AuthenticateResponse.getDefaultInstance())
-                            .get(0);
+            AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                    .setName(source.user().get())
+                    .setPassword(source.password().orElse(""))
+                    .build();
+            Message reply = send("Auth/Authenticate", List.of(request), AuthenticateResponse.getDefaultInstance())
+                    .get(0);
             token = Optional.of(((AuthenticateResponse) reply).getToken());
         }
     }
@@ -220,11 +198,9 @@ final class SourceClient implements AutoCloseable {
         headers.put(HAS_LEADER, "true");
         token.ifPresent(text -> headers.put(TOKEN, text));
         Channel channel =
-                ClientInterceptors.intercept(
-                        endpoint.channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
+                ClientInterceptors.intercept(endpoint.channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
         CallOptions options =
-                CallOptions.DEFAULT.withDeadlineAfter(
-                        source.timeout().toNanos(), TimeUnit.NANOSECONDS);
+                CallOptions.DEFAULT.withDeadlineAfter(source.timeout().toNanos(), TimeUnit.NANOSECONDS);
         List<Future<Message>> calls = new ArrayList<>();
         for (Message request : requests) {
             MethodDescriptor<Message, Message> method =

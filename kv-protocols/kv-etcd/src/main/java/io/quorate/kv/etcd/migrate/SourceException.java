@@ -26,11 +26,9 @@ final class SourceException extends RuntimeException {
         while (cause != null && cause.getCause() != null) {
             cause = cause.getCause();
         }
-        String description =
-                Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
-        return cause == null
-                ? description
-                : Objects.requireNonNullElse(cause.getMessage(), description);
+        String description = Objects.requireNonNullElse(
+                status.getDescription(), status.getCode().name());
+        return cause == null ? description : Objects.requireNonNullElse(cause.getMessage(), description);
     }
 
     Status.Code code() {
@@ -38,8 +36,7 @@ final class SourceException extends RuntimeException {
     }
 
     boolean isCompacted() {
-        return code == Status.Code.OUT_OF_RANGE
-                && String.valueOf(getMessage()).contains("compacted");
+        return code == Status.Code.OUT_OF_RANGE && String.valueOf(getMessage()).contains("compacted");
     }
 
     boolean isWithoutLeader() {

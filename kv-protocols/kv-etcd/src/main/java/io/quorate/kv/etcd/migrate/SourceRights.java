@@ -38,11 +38,9 @@ final class SourceRights {
     /**
      * From a running etcd, which does not tell who has a password.
      *
-     * @param byCertificate whether it was reached with a client certificate, as its users then may
-     *     be
+     * @param byCertificate whether it was reached with a client certificate, as its users then may be
      */
-    static SourceUsers read(SourceClient source, boolean byCertificate)
-            throws InterruptedException {
+    static SourceUsers read(SourceClient source, boolean byCertificate) throws InterruptedException {
         try {
             List<RoleRecord> roles = readRoles(source);
             return translate(
@@ -54,65 +52,55 @@ final class SourceRights {
                                     : "give each of these users"));
         } catch (SourceException e) {
             String problem =
-                    "all users and roles: "
-                            + e.getMessage()
-                            + "; only a user with the role root may read them";
+                    "all users and roles: " + e.getMessage() + "; only a user with the role root may read them";
             return new SourceUsers(List.of(), List.of(), List.of(problem), List.of(), true);
         }
     }
 
     private static List<RoleRecord> readRoles(SourceClient source) throws InterruptedException {
         List<RoleRecord> roles = new ArrayList<>();
-        for (String name :
-                source.call(
-                                "Auth/RoleList",
-                                AuthRoleListRequest.getDefaultInstance(),
-                                AuthRoleListResponse.getDefaultInstance(),
-                                AuthRoleListResponse.class)
-                        .getRolesList()) {
-            AuthRoleGetResponse role =
-                    source.call(
-                            "Auth/RoleGet",
-                            AuthRoleGetRequest.newBuilder().setRole(name).build(),
-                            AuthRoleGetResponse.getDefaultInstance(),
-                            AuthRoleGetResponse.class);
-            roles.add(
-                    RoleRecord.newBuilder()
-                            .setName(name)
-                            .addAllPermissions(role.getPermList())
-                            .build());
+        for (String name : source.call(
+                        "Auth/RoleList",
+                        AuthRoleListRequest.getDefaultInstance(),
+                        AuthRoleListResponse.getDefaultInstance(),
+                        AuthRoleListResponse.class)
+                .getRolesList()) {
+            AuthRoleGetResponse role = source.call(
+                    "Auth/RoleGet",
+                    AuthRoleGetRequest.newBuilder().setRole(name).build(),
+                    AuthRoleGetResponse.getDefaultInstance(),
+                    AuthRoleGetResponse.class);
+            roles.add(RoleRecord.newBuilder()
+                    .setName(name)
+                    .addAllPermissions(role.getPermList())
+                    .build());
         }
         return roles;
     }
 
-    private static List<UserRecord> readUsers(SourceClient source, boolean byCertificate)
-            throws InterruptedException {
+    private static List<UserRecord> readUsers(SourceClient source, boolean byCertificate) throws InterruptedException {
         List<UserRecord> users = new ArrayList<>();
-        for (String name :
-                source.call(
-                                "Auth/UserList",
-                                AuthUserListRequest.getDefaultInstance(),
-                                AuthUserListResponse.getDefaultInstance(),
-                                AuthUserListResponse.class)
-                        .getUsersList()) {
-            AuthUserGetResponse user =
-                    source.call(
-                            "Auth/UserGet",
-                            AuthUserGetRequest.newBuilder().setName(name).build(),
-                            AuthUserGetResponse.getDefaultInstance(),
-                            AuthUserGetResponse.class);
-            users.add(
-                    UserRecord.newBuilder()
-                            .setName(name)
-                            .addAllRoles(user.getRolesList())
-                            .setOptions(UserAddOptions.newBuilder().setNoPassword(byCertificate))
-                            .build());
+        for (String name : source.call(
+                        "Auth/UserList",
+                        AuthUserListRequest.getDefaultInstance(),
+                        AuthUserListResponse.getDefaultInstance(),
+                        AuthUserListResponse.class)
+                .getUsersList()) {
+            AuthUserGetResponse user = source.call(
+                    "Auth/UserGet",
+                    AuthUserGetRequest.newBuilder().setName(name).build(),
+                    AuthUserGetResponse.getDefaultInstance(),
+                    AuthUserGetResponse.class);
+            users.add(UserRecord.newBuilder()
+                    .setName(name)
+                    .addAllRoles(user.getRolesList())
+                    .setOptions(UserAddOptions.newBuilder().setNoPassword(byCertificate))
+                    .build());
         }
         return users;
     }
 
-    private static SourceUsers translate(
-            List<UserRecord> users, List<RoleRecord> roles, String whoNeedsPasswords) {
+    private static SourceUsers translate(List<UserRecord> users, List<RoleRecord> roles, String whoNeedsPasswords) {
         List<String> left = new ArrayList<>();
         List<Policy> policies = roles.stream().map(role -> policy(role, left)).toList();
         return new SourceUsers(

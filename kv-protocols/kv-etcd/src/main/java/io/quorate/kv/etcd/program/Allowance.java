@@ -3,8 +3,8 @@ package io.quorate.kv.etcd.program;
 import io.quorate.api.Bytes;
 
 /**
- * The limit on the work of one run of the program; the remaining work is left to a later run. The
- * limit is checked before each row, so a run can exceed it by one row, and always makes progress.
+ * The limit on the work of one run of the program; the remaining work is left to a later run. The limit is checked
+ * before each row, so a run can exceed it by one row, and always makes progress.
  */
 final class Allowance {
 
@@ -28,8 +28,8 @@ final class Allowance {
     }
 
     /**
-     * The allowance of a call that goes through the replicated log. It is small, since all other
-     * commands wait for the call, and since the reply is stored in the client's session.
+     * The allowance of a call that goes through the replicated log. It is small, since all other commands wait for the
+     * call, and since the reply is stored in the client's session.
      */
     static Allowance ofCall(int scale) {
         return new Allowance(scale, 4 * scale, 256 * scale, 1_024 * scale);
@@ -40,24 +40,21 @@ final class Allowance {
     }
 
     /**
-     * The most rows that a read scans only to count them. Any keys beyond these are counted with
-     * separate queries by the front end, which caches the counts.
+     * The most rows that a read scans only to count them. Any keys beyond these are counted with separate queries by
+     * the front end, which caches the counts.
      */
     int countedRowsMax() {
         return scale / 8;
     }
 
-    /**
-     * The number of rows in one segment: a part of a key range whose key count the front end
-     * caches.
-     */
+    /** The number of rows in one segment: a part of a key range whose key count the front end caches. */
     int segmentRows() {
         return Math.max(2, scale / 2);
     }
 
     /**
-     * How many rows a deletion collects in one scan before it deletes them. It cannot delete them
-     * as it goes, since rows must not change while they are being scanned.
+     * How many rows a deletion collects in one scan before it deletes them. It cannot delete them as it goes, since
+     * rows must not change while they are being scanned.
      */
     int groupRows() {
         return scale;
@@ -93,9 +90,7 @@ final class Allowance {
         return changedBytesLeft < -FAR_BYTES;
     }
 
-    /**
-     * Whether a read has used half of the allowance, and should stop at the next convenient point.
-     */
+    /** Whether a read has used half of the allowance, and should stop at the next convenient point. */
     boolean isHalfUsed() {
         return rows >= rowsMax / 2 || replyBytes >= replyBytesMax / 2;
     }

@@ -29,8 +29,8 @@ public record Condition(KeySpan span, Target target, Relation relation, long num
     }
 
     /**
-     * Whether the condition holds for a span without keys. A missing key has 0 in all numeric
-     * fields, and fails every comparison of values.
+     * Whether the condition holds for a span without keys. A missing key has 0 in all numeric fields, and fails every
+     * comparison of values.
      */
     boolean holdsWithoutKeys() {
         return target != Target.VALUE && holdsFor(new Entry(Bytes.EMPTY, 0, 0, 0, 0, Bytes.EMPTY));
@@ -43,10 +43,6 @@ public record Condition(KeySpan span, Target target, Relation relation, long num
 
     static Condition read(Decoder in) {
         return new Condition(
-                KeySpan.read(in),
-                in.oneOf(Target.values()),
-                in.oneOf(Relation.values()),
-                in.number(),
-                in.bytes());
+                KeySpan.read(in), in.oneOf(Target.values()), in.oneOf(Relation.values()), in.number(), in.bytes());
     }
 }

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Reads what an {@link Encoder} has written. The returned byte strings are slices of the input, not
- * copies.
- */
+/** Reads what an {@link Encoder} has written. The returned byte strings are slices of the input, not copies. */
 final class Decoder {
 
     private final Bytes input;
@@ -21,14 +18,10 @@ final class Decoder {
         this.input = input;
     }
 
-    /**
-     * The error for a malformed call. The front end never sends one, so it came from another
-     * client.
-     */
+    /** The error for a malformed call. The front end never sends one, so it came from another client. */
     static KvException malformed() {
         return new KvException(
-                new KvError.Invalid(
-                        "the program 'etcd' cannot read this call; use a client of etcd's API"));
+                new KvError.Invalid("the program 'etcd' cannot read this call; use a client of etcd's API"));
     }
 
     boolean hasMore() {

@@ -10,9 +10,9 @@ import java.util.function.BooleanSupplier;
 /**
  * Deletes all keys of a span or of a lease in one revision, regardless of their number.
  *
- * <p>A deletion that is too much work for one run of the program (see {@link Allowance}) continues
- * in later runs. Its revision stays invisible until the last step, so readers see either all of the
- * keys or none. Other writes wait meanwhile.
+ * <p>A deletion that is too much work for one run of the program (see {@link Allowance}) continues in later runs. Its
+ * revision stays invisible until the last step, so readers see either all of the keys or none. Other writes wait
+ * meanwhile.
  */
 final class Deletions {
 
@@ -36,19 +36,13 @@ final class Deletions {
         return resume();
     }
 
-    /**
-     * Begins to delete a lease with its keys, and returns whether the deletion has finished in this
-     * run.
-     */
+    /** Begins to delete a lease with its keys, and returns whether the deletion has finished in this run. */
     boolean beginLease(long id) {
         head.deletion = Optional.of(new Head.Deletion(KeySpan.ALL, id));
         return resume();
     }
 
-    /**
-     * Continues the deletion in progress, if any. Returns true if no deletion is in progress
-     * afterwards.
-     */
+    /** Continues the deletion in progress, if any. Returns true if no deletion is in progress afterwards. */
     boolean resume() {
         while (head.deletion.isPresent() && allowance.canChange()) {
             long lease = head.deletion.get().lease();
@@ -64,8 +58,8 @@ final class Deletions {
     }
 
     /**
-     * Deletes keys of a span, and leaves the revision unfinished, so that further changes can be
-     * added to it. Returns the rest, which the caller must make the deletion in progress.
+     * Deletes keys of a span, and leaves the revision unfinished, so that further changes can be added to it. Returns
+     * the rest, which the caller must make the deletion in progress.
      */
     Optional<Head.Deletion> deleteWhile(KeySpan span, BooleanSupplier mayContinue) {
         Optional<Head.Deletion> rest = Optional.of(new Head.Deletion(span, 0));
@@ -75,23 +69,15 @@ final class Deletions {
         return rest;
     }
 
-    /**
-     * Deletes the next group of keys, and returns the rest of the deletion; empty if it is
-     * finished.
-     */
-    private Optional<Head.Deletion> deleteGroup(
-            Head.Deletion deletion, BooleanSupplier mayContinue) {
+    /** Deletes the next group of keys, and returns the rest of the deletion; empty if it is finished. */
+    private Optional<Head.Deletion> deleteGroup(Head.Deletion deletion, BooleanSupplier mayContinue) {
         int groupRows = allowance.groupRows();
         List<Doomed> group = new ArrayList<>();
-        KeyHistory.Visitor collector =
-                (key, row) -> group.add(new Doomed(key, row)) && group.size() <= groupRows;
+        KeyHistory.Visitor collector = (key, row) -> group.add(new Doomed(key, row)) && group.size() <= groupRows;
         if (deletion.lease() == 0) {
             history.visit(deletion.rest(), head.next(), collector);
         } else {
-            leases.visitKeys(
-                    deletion.lease(),
-                    deletion.rest().key(),
-                    key -> collector.visit(key, history.latest(key)));
+            leases.visitKeys(deletion.lease(), deletion.rest().key(), key -> collector.visit(key, history.latest(key)));
         }
         for (int i = 0; i < group.size(); i++) {
             Bytes key = group.get(i).key();
@@ -100,9 +86,7 @@ final class Deletions {
             }
             group.get(i)
                     .row()
-                    .ifPresentOrElse(
-                            row -> delete(key, row, deletion.lease()),
-                            () -> allowance.chargeChange(key, 0));
+                    .ifPresentOrElse(row -> delete(key, row, deletion.lease()), () -> allowance.chargeChange(key, 0));
         }
         return Optional.empty();
     }

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the requests that may delete many keys, by their text alone. A compaction is none: it
- * deletes no key, and Kubernetes sends one every few minutes.
+ * Finds the requests that may delete many keys, by their text alone. A compaction is none: it deletes no key, and
+ * Kubernetes sends one every few minutes.
  */
 final class DestructiveRequests {
 
@@ -39,10 +39,7 @@ final class DestructiveRequests {
             lines.add(
                     leases.size() == 1
                             ? "revoke lease " + first + ", with its keys"
-                            : "revoke "
-                                    + leases.size()
-                                    + " leases with their keys, the first "
-                                    + first);
+                            : "revoke " + leases.size() + " leases with their keys, the first " + first);
         }
         return lines;
     }

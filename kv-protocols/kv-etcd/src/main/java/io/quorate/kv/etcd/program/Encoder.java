@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Writes the fields of requests, replies and rows. Numbers are varints; byte strings and lists are
- * prefixed with their length.
+ * Writes the fields of requests, replies and rows. Numbers are varints; byte strings and lists are prefixed with their
+ * length.
  */
 final class Encoder {
 
@@ -19,9 +19,7 @@ final class Encoder {
         this(0);
     }
 
-    /**
-     * Creates an encoder with an initial capacity of {@code bytes}, plus room for a few numbers.
-     */
+    /** Creates an encoder with an initial capacity of {@code bytes}, plus room for a few numbers. */
     Encoder(int bytes) {
         this.buffer = new byte[bytes + 40];
     }
@@ -37,9 +35,7 @@ final class Encoder {
         return this;
     }
 
-    /**
-     * Writes the low bytes of a number in big-endian order, so that row keys sort by that number.
-     */
+    /** Writes the low bytes of a number in big-endian order, so that row keys sort by that number. */
     Encoder sortable(long number, int bytes) {
         reserve(bytes);
         for (int shift = Byte.SIZE * (bytes - 1); shift >= 0; shift -= Byte.SIZE) {

@@ -8,13 +8,9 @@ import io.quorate.api.Bytes;
  * @param version 0 for a deletion, which has nothing but its key and its {@code modRevision}
  * @param lease 0 for none
  */
-public record Entry(
-        Bytes key, long createRevision, long modRevision, long version, long lease, Bytes value) {
+public record Entry(Bytes key, long createRevision, long modRevision, long version, long lease, Bytes value) {
 
-    /**
-     * An upper bound for the encoded size of the numeric fields, unless they are unrealistically
-     * large.
-     */
+    /** An upper bound for the encoded size of the numeric fields, unless they are unrealistically large. */
     private static final int OVERHEAD_BYTES = 40;
 
     public boolean isDeletion() {
@@ -36,7 +32,6 @@ public record Entry(
     }
 
     static Entry read(Decoder in) {
-        return new Entry(
-                in.bytes(), in.number(), in.number(), in.number(), in.number(), in.bytes());
+        return new Entry(in.bytes(), in.number(), in.number(), in.number(), in.number(), in.bytes());
     }
 }

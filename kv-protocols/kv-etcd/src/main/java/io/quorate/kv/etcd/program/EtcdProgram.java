@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The program {@code etcd}. A call has two arguments: {@link #READ} or {@link #WRITE}, and any
- * number of encoded {@link Request}s. It returns a {@link Reply}, and emits a {@link Summary} if it
- * has changed the store.
+ * The program {@code etcd}. A call has two arguments: {@link #READ} or {@link #WRITE}, and any number of encoded
+ * {@link Request}s. It returns a {@link Reply}, and emits a {@link Summary} if it has changed the store.
  */
 public final class EtcdProgram implements BatchProgram {
 
@@ -40,8 +39,8 @@ public final class EtcdProgram implements BatchProgram {
     }
 
     /**
-     * Creates a program with a smaller {@link Allowance}, so that even simulations with few keys
-     * need several steps for their reads, deletions and sweeps.
+     * Creates a program with a smaller {@link Allowance}, so that even simulations with few keys need several steps for
+     * their reads, deletions and sweeps.
      *
      * @param scale the allowance of a run; 1,024 is the value in production
      */
@@ -114,25 +113,21 @@ public final class EtcdProgram implements BatchProgram {
     }
 
     /**
-     * As etcd does when it is out of space, this refuses puts and new leases. It also refuses a
-     * deletion that takes many steps: each key adds to the history, and no compaction can begin
-     * before its end.
+     * As etcd does when it is out of space, this refuses puts and new leases. It also refuses a deletion that takes
+     * many steps: each key adds to the history, and no compaction can begin before its end.
      */
     @Override
     public Growth tryOut(ProgramContext context, List<Bytes> arguments) {
-        List<Request> requests =
-                arguments.isEmpty()
-                        ? List.of()
-                        : decode(arguments.get(arguments.size() - 1), false).stream()
-                                .map(Request::unrestricted)
-                                .toList();
+        List<Request> requests = arguments.isEmpty()
+                ? List.of()
+                : decode(arguments.get(arguments.size() - 1), false).stream()
+                        .map(Request::unrestricted)
+                        .toList();
         if (requests.stream().anyMatch(EtcdProgram::mayAdd)) {
             return Growth.ADDS;
         }
         run(context, arguments);
-        for (int step = 1;
-                !new EtcdRun(context, Allowance.ofCall(scale), version).resumeDeletion();
-                step++) {
+        for (int step = 1; !new EtcdRun(context, Allowance.ofCall(scale), version).resumeDeletion(); step++) {
             if (step == TRIED_STEPS_MAX) {
                 return Growth.ADDS;
             }

@@ -42,9 +42,7 @@ final class EtcdRun {
         List<Result> results = new ArrayList<>();
         for (Request request : requests) {
             boolean waitsForDeletion = writes && !(request.unrestricted() instanceof Request.Renew);
-            if (!allowance.canRead()
-                    || (waitsForDeletion && !deletions.resume())
-                    || !allowance.canChange()) {
+            if (!allowance.canRead() || (waitsForDeletion && !deletions.resume()) || !allowance.canChange()) {
                 break;
             }
             results.add(resultOf(request));
@@ -52,8 +50,7 @@ final class EtcdRun {
         if (writes) {
             finish();
         }
-        return new Reply(head.summary(), results)
-                .encode(allowance.replyBytes() + 16 * results.size());
+        return new Reply(head.summary(), results).encode(allowance.replyBytes() + 16 * results.size());
     }
 
     private Result resultOf(Request request) {
@@ -117,8 +114,7 @@ final class EtcdRun {
     }
 
     private void finish() {
-        long dueMillis =
-                head.deletion.isPresent() ? 0 : Math.min(leases.wakeMillis(), sweeper.wakeMillis());
+        long dueMillis = head.deletion.isPresent() ? 0 : Math.min(leases.wakeMillis(), sweeper.wakeMillis());
         long wakeMillis = Math.max(context.timeMillis(), dueMillis);
         if (wakeMillis < head.wakeMillis && head.importToken == 0) {
             head.wakeMillis = wakeMillis;

@@ -7,16 +7,16 @@ import io.quorate.kv.program.PlainTable;
 import java.util.Optional;
 
 /**
- * The row that holds the etcd store's counters and its unfinished work. Each run of the program
- * reads it once, and writes it at most once.
+ * The row that holds the etcd store's counters and its unfinished work. Each run of the program reads it once, and
+ * writes it at most once.
  */
 final class Head {
 
     private static final Bytes KEY = Bytes.utf8("H");
 
     /**
-     * After a restore, revisions continue at this fraction of the versions. That keeps them within
-     * the 14 digits that clients in Lua print exactly.
+     * After a restore, revisions continue at this fraction of the versions. That keeps them within the 14 digits that
+     * clients in Lua print exactly.
      */
     private static final long VERSIONS_PER_REVISION = 10;
 
@@ -42,8 +42,8 @@ final class Head {
     long compacted;
 
     /**
-     * How far the {@link Sweeper} has deleted compacted history. The history is complete for reads
-     * at this position or later.
+     * How far the {@link Sweeper} has deleted compacted history. The history is complete for reads at this position or
+     * later.
      */
     Place swept = Place.startOf(0);
 
@@ -51,31 +51,27 @@ final class Head {
     long sweepLimit;
 
     /**
-     * The revision that becomes the {@link #sweepLimit} at {@link #nextLimitMillis}. During an
-     * import, it holds the highest imported revision instead.
+     * The revision that becomes the {@link #sweepLimit} at {@link #nextLimitMillis}. During an import, it holds the
+     * highest imported revision instead.
      */
     long nextLimit;
 
     long nextLimitMillis = Keyspace.NEVER;
 
     /**
-     * Together with {@code firstDeadlineLease}, the position at which scans of the index of lease
-     * deadlines start. The index has no entry before this position.
+     * Together with {@code firstDeadlineLease}, the position at which scans of the index of lease deadlines start. The
+     * index has no entry before this position.
      */
     long firstDeadlineMillis = Keyspace.NEVER;
 
     long firstDeadlineLease;
 
     /**
-     * When the latest grace period for renewing leases began: at the end of an outage of the
-     * cluster, or of an import.
+     * When the latest grace period for renewing leases began: at the end of an outage of the cluster, or of an import.
      */
     long recoveredMillis;
 
-    /**
-     * The end of the grace period after an outage, in which clients get extra time to renew their
-     * leases.
-     */
+    /** The end of the grace period after an outage, in which clients get extra time to renew their leases. */
     long graceEndMillis;
 
     /** The time at which the program has asked for {@link EtcdProgram#wake} to run. */
@@ -101,9 +97,9 @@ final class Head {
     }
 
     /**
-     * Skips the revisions that clients may have seen before a restore, and marks all earlier ones
-     * as compacted, so that watchers and caches read again. Queries derive the same result until a
-     * call has stored it. A deletion in progress ends first, or readers would see a part of it.
+     * Skips the revisions that clients may have seen before a restore, and marks all earlier ones as compacted, so that
+     * watchers and caches read again. Queries derive the same result until a call has stored it. A deletion in progress
+     * ends first, or readers would see a part of it.
      */
     private void raiseAfterRestore() {
         if (raisedFor == restoredVersion || deletion.isPresent()) {
@@ -145,8 +141,7 @@ final class Head {
     Summary summary() {
         // While a deletion delays the raise, no watch may begin, since nothing would cancel it.
         long oldest = raisedFor == restoredVersion ? compacted : raisedRevision();
-        return new Summary(
-                revision, oldest, swept.revision(), keys, leases, bytes, importToken != 0);
+        return new Summary(revision, oldest, swept.revision(), keys, leases, bytes, importToken != 0);
     }
 
     /** Writes the row if it has changed, and returns whether it was written. */
@@ -168,10 +163,7 @@ final class Head {
                 sweepLimit,
                 compacted);
         Invariant.check(
-                !Place.startOf(sweepLimit).isBefore(swept),
-                "a sweep ends at its limit",
-                swept.revision(),
-                sweepLimit);
+                !Place.startOf(sweepLimit).isBefore(swept), "a sweep ends at its limit", swept.revision(), sweepLimit);
         Invariant.check(
                 openEvents == 0 || deletion.isPresent() || importToken != 0,
                 "only a deletion or an import leaves a revision open",

@@ -8,8 +8,8 @@ import io.quorate.kv.program.ProgramContext;
 import java.util.Optional;
 
 /**
- * Fills an empty store with the keys and leases of another store. Each key is stored as one event,
- * in the revision that last changed it. All these revisions count as compacted afterwards.
+ * Fills an empty store with the keys and leases of another store. Each key is stored as one event, in the revision that
+ * last changed it. All these revisions count as compacted afterwards.
  */
 final class Imports {
 
@@ -41,8 +41,7 @@ final class Imports {
     Result run(Request.OfImport request) {
         if (request instanceof Request.Import data) {
             requireToken(data.token());
-            data.leases()
-                    .forEach(lease -> addLease(lease.id(), lease.seconds(), lease.secondsLeft()));
+            data.leases().forEach(lease -> addLease(lease.id(), lease.seconds(), lease.secondsLeft()));
             data.entries().forEach(this::addKey);
         } else if (request instanceof Request.EndImport end) {
             requireToken(end.token());
@@ -63,8 +62,8 @@ final class Imports {
     }
 
     /**
-     * Removes all keys and leases. It also resets {@link Head#nextLimit}, which during an import
-     * holds the highest imported revision.
+     * Removes all keys and leases. It also resets {@link Head#nextLimit}, which during an import holds the highest
+     * imported revision.
      */
     private void clear() {
         history.clear();
@@ -108,8 +107,8 @@ final class Imports {
     }
 
     /**
-     * Finishes the import. It skips a revision and marks all earlier ones as compacted, so that
-     * open watches find their next revision compacted, and are cancelled.
+     * Finishes the import. It skips a revision and marks all earlier ones as compacted, so that open watches find their
+     * next revision compacted, and are cancelled.
      */
     private void end(Request.EndImport end) {
         if (end.revision() > REVISION_MAX) {

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/**
- * Answers the front end's internal requests: continuing a long read, counting keys, and reading
- * events for watches.
- */
+/** Answers the front end's internal requests: continuing a long read, counting keys, and reading events for watches. */
 final class InternalRequests {
 
     /** Reading this many bytes of an event is about as much work as reading one more row. */
@@ -26,9 +23,8 @@ final class InternalRequests {
     }
 
     /**
-     * Refuses the request unless the state at {@code place} can be read. A read that has already
-     * begun may continue below the compacted revision, until the {@link Sweeper} has deleted the
-     * history that it needs.
+     * Refuses the request unless the state at {@code place} can be read. A read that has already begun may continue
+     * below the compacted revision, until the {@link Sweeper} has deleted the history that it needs.
      */
     private void requireStored(Place place) {
         if (place.isBefore(head.swept)) {
@@ -41,8 +37,7 @@ final class InternalRequests {
 
     Result.Part resume(Request.Continue read) {
         requireStored(read.place());
-        return new RangeScan(history, allowance, read.rest(), false)
-                .read(read.place(), head.revision);
+        return new RangeScan(history, allowance, read.rest(), false).read(read.place(), head.revision);
     }
 
     Result.Segments count(Request.Count request) {
@@ -86,19 +81,16 @@ final class InternalRequests {
         requireStored(request.to());
         List<Bytes> created = new ArrayList<>();
         List<Bytes> deleted = new ArrayList<>();
-        history.visitEvents(
-                request.from(),
-                request.to(),
-                (place, event) -> {
-                    Entry entry = event.entry();
-                    chargeScan(entry);
-                    if (entry.isDeletion() || event.previous().isEmpty()) {
-                        (entry.isDeletion() ? deleted : created)
-                                .add(Bytes.wrap(entry.key().toByteArray()));
-                        allowance.chargeReply(entry.key().size());
-                    }
-                    return allowance.canRead();
-                });
+        history.visitEvents(request.from(), request.to(), (place, event) -> {
+            Entry entry = event.entry();
+            chargeScan(entry);
+            if (entry.isDeletion() || event.previous().isEmpty()) {
+                (entry.isDeletion() ? deleted : created)
+                        .add(Bytes.wrap(entry.key().toByteArray()));
+                allowance.chargeReply(entry.key().size());
+            }
+            return allowance.canRead();
+        });
         return allowance.canRead()
                 ? new Result.Turnover(created, deleted, true)
                 : new Result.Turnover(List.of(), List.of(), false);
@@ -138,10 +130,9 @@ final class InternalRequests {
             Entry entry = event.entry();
             chargeScan(entry);
             if (request.span().contains(entry.key())) {
-                Optional<Entry> previous =
-                        event.previous()
-                                .filter(row -> request.wantsPrevious())
-                                .map(row -> history.withValue(entry.key(), row));
+                Optional<Entry> previous = event.previous()
+                        .filter(row -> request.wantsPrevious())
+                        .map(row -> history.withValue(entry.key(), row));
                 Result.Change change = new Result.Change(entry, previous);
                 changes.add(change);
                 allowance.chargeReply(change.bytes());

@@ -11,16 +11,16 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * The multi-version key store. It can read the keys at any {@link Place} whose history the {@link
- * Sweeper} has not deleted yet. It uses three tables.
+ * The multi-version key store. It can read the keys at any {@link Place} whose history the {@link Sweeper} has not
+ * deleted yet. It uses three tables.
  *
  * <ul>
- *   <li>{@code events} has each change by its place, together with the row that the change
- *       replaced. Values are stored only here.
+ *   <li>{@code events} has each change by its place, together with the row that the change replaced. Values are stored
+ *       only here.
  *   <li>{@code keys} has the last change of each key. A deletion stays here until it is swept.
- *   <li>{@code past} has some older rows of each key, by the place of the event that replaced them:
- *       the last row before each deletion, and one row in every few versions. A read of an old
- *       revision seeks the nearest such row, and follows the events backward from there.
+ *   <li>{@code past} has some older rows of each key, by the place of the event that replaced them: the last row before
+ *       each deletion, and one row in every few versions. A read of an old revision seeks the nearest such row, and
+ *       follows the events backward from there.
  * </ul>
  */
 final class KeyHistory {
@@ -28,8 +28,7 @@ final class KeyHistory {
     /** Receives each row of the table {@code keys}, and returns whether to continue. */
     interface Visitor {
         /**
-         * Visits one key. {@code row} is empty if the key did not exist at the point in the history
-         * that is being read.
+         * Visits one key. {@code row} is empty if the key did not exist at the point in the history that is being read.
          */
         boolean visit(Bytes key, Optional<KeyRow> row);
     }
@@ -57,8 +56,7 @@ final class KeyHistory {
 
     void visit(KeySpan span, Place place, Visitor visitor) {
         if (span.isSingle()) {
-            keys.get(span.key())
-                    .ifPresent(row -> visitor.visit(span.key(), at(place, span.key(), row)));
+            keys.get(span.key()).ifPresent(row -> visitor.visit(span.key(), at(place, span.key(), row)));
         } else {
             keys.scan(span.scan(), (key, row) -> visitor.visit(key, at(place, key, row)));
         }
@@ -69,8 +67,7 @@ final class KeyHistory {
         if (row.place().isBefore(place)) {
             return row.isDeletion() ? Optional.empty() : Optional.of(row);
         }
-        Optional<KeyRow> former =
-                row.isDeletion() || row.version() == 1 ? Optional.empty() : predecessorOf(row);
+        Optional<KeyRow> former = row.isDeletion() || row.version() == 1 ? Optional.empty() : predecessorOf(row);
         if (former.isEmpty() || !former.get().place().isBefore(place)) {
             Optional<KeyRow> nearest = firstInPast(key, place, row.place());
             former = nearest.isPresent() ? nearest : former;
@@ -87,11 +84,8 @@ final class KeyHistory {
 
     private EventRow eventOf(KeyRow row) {
         Place place = row.place();
-        EventRow event =
-                EventRow.decode(
-                        events.get(place.rowKey())
-                                .orElseThrow(() ->
-                                        Invariant.violation("the event at " + place + " is gone")));
+        EventRow event = EventRow.decode(events.get(place.rowKey())
+                .orElseThrow(() -> Invariant.violation("the event at " + place + " is gone")));
         Entry entry = event.entry();
         Invariant.check(
                 entry.version() == row.version() && entry.value().size() == row.valueBytes(),
@@ -112,8 +106,8 @@ final class KeyHistory {
     }
 
     /**
-     * Whether the row that {@code replacement} replaces is kept in the table {@code past}. That is
-     * always true for a deletion, whose etcd version (the key's write count) is 0.
+     * Whether the row that {@code replacement} replaces is kept in the table {@code past}. That is always true for a
+     * deletion, whose etcd version (the key's write count) is 0.
      */
     private static boolean isInPast(Entry replacement) {
         return replacement.version() % VERSIONS_PER_PAST_ROW == 0;
@@ -127,10 +121,7 @@ final class KeyHistory {
         return row.valueBytes() == 0 ? row.withoutValue(key) : eventOf(row).entry();
     }
 
-    /**
-     * Visits the events from {@code from} (inclusive) to {@code to} (exclusive), while the visitor
-     * returns true.
-     */
+    /** Visits the events from {@code from} (inclusive) to {@code to} (exclusive), while the visitor returns true. */
     void visitEvents(Place from, Place to, BiPredicate<Place, EventRow> visitor) {
         events.scan(
                 Scan.between(from.rowKey(), to.rowKey()),
@@ -150,25 +141,14 @@ final class KeyHistory {
         add(new Entry(key, 0, head.next().revision(), 0, 0, Bytes.EMPTY), Optional.of(previous));
     }
 
-    /**
-     * Stores {@code entry}, the new state of a key, as the next event of the revision {@code
-     * entry.modRevision()}.
-     */
+    /** Stores {@code entry}, the new state of a key, as the next event of the revision {@code entry.modRevision()}. */
     void add(Entry entry, Optional<KeyRow> previous) {
         Bytes key = entry.key();
         int valueBytes = entry.value().size();
         Place place = new Place(entry.modRevision(), head.openEvents++);
         checkOrder(place, previous);
         events.put(place.rowKey(), new EventRow(entry, previous).encode());
-        keys.put(
-                key,
-                new KeyRow(
-                                place,
-                                entry.createRevision(),
-                                entry.version(),
-                                entry.lease(),
-                                valueBytes)
-                        .encode());
+        keys.put(key, new KeyRow(place, entry.createRevision(), entry.version(), entry.lease(), valueBytes).encode());
         allowance.chargeChange(key, valueBytes);
         allowance.chargeChange(key, 0);
         if (previous.isPresent() && isInPast(entry)) {
@@ -197,16 +177,13 @@ final class KeyHistory {
     }
 
     /**
-     * Deletes the rows that {@code event} has made obsolete. Only reads of the states before that
-     * event would need them.
+     * Deletes the rows that {@code event} has made obsolete. Only reads of the states before that event would need
+     * them.
      */
     void sweep(Place place, EventRow event) {
         Bytes key = event.entry().key();
         Invariant.check(
-                place.revision() < head.compacted,
-                "only compacted events are swept",
-                place.revision(),
-                head.compacted);
+                place.revision() < head.compacted, "only compacted events are swept", place.revision(), head.compacted);
         if (event.previous().isPresent()) {
             KeyRow previous = event.previous().get();
             Invariant.check(
@@ -221,7 +198,9 @@ final class KeyHistory {
         }
         if (event.entry().isDeletion()) {
             deleteEvent(place, key, 0);
-            if (keys.get(key).filter(row -> KeyRow.decode(row).place().equals(place)).isPresent()) {
+            if (keys.get(key)
+                    .filter(row -> KeyRow.decode(row).place().equals(place))
+                    .isPresent()) {
                 keys.delete(key);
             }
         }

@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs reads, puts, deletions and transactions. Every reason to refuse a request is checked before
- * its first change.
+ * Runs reads, puts, deletions and transactions. Every reason to refuse a request is checked before its first change.
  */
 final class KeyOperations {
 
@@ -24,19 +23,12 @@ final class KeyOperations {
     private Optional<Head.Deletion> rest = Optional.empty();
 
     /**
-     * A transaction with the branch that its conditions have selected, including the branches of
-     * nested transactions.
+     * A transaction with the branch that its conditions have selected, including the branches of nested transactions.
      */
-    private record Choice(
-            boolean succeeded, List<Request.Operation> operations, List<Choice> nested) {}
+    private record Choice(boolean succeeded, List<Request.Operation> operations, List<Choice> nested) {}
 
     KeyOperations(
-            Head head,
-            KeyHistory history,
-            LeaseTable leases,
-            Deletions deletions,
-            Allowance allowance,
-            int version) {
+            Head head, KeyHistory history, LeaseTable leases, Deletions deletions, Allowance allowance, int version) {
         this.head = head;
         this.history = history;
         this.leases = leases;
@@ -55,12 +47,7 @@ final class KeyOperations {
         if (operation instanceof Request.Txn txn) {
             Choice choice = choose(txn);
             check(choice);
-            result =
-                    runBranch(
-                            choice,
-                            Fix.STEPS_IN_TRANSACTIONS.isIn(version)
-                                    ? allowance::canChange
-                                    : () -> true);
+            result = runBranch(choice, Fix.STEPS_IN_TRANSACTIONS.isIn(version) ? allowance::canChange : () -> true);
         } else {
             check(operation);
             result = runChecked(operation);
@@ -75,9 +62,8 @@ final class KeyOperations {
     }
 
     /**
-     * The state that an operation reads. It includes earlier changes of the same transaction. While
-     * a deletion of keys that takes several steps is under way, it is the state before that
-     * deletion.
+     * The state that an operation reads. It includes earlier changes of the same transaction. While a deletion of keys
+     * that takes several steps is under way, it is the state before that deletion.
      */
     private Place visible() {
         return head.deletion.isPresent() ? head.present() : head.next();
@@ -117,11 +103,10 @@ final class KeyOperations {
         public boolean visit(Bytes key, Optional<KeyRow> row) {
             if (row.isPresent()) {
                 hasKeys = true;
-                holds =
-                        condition.holdsFor(
-                                condition.target() == Target.VALUE
-                                        ? history.withValue(key, row.get())
-                                        : row.get().withoutValue(key));
+                holds = condition.holdsFor(
+                        condition.target() == Target.VALUE
+                                ? history.withValue(key, row.get())
+                                : row.get().withoutValue(key));
             }
             return holds;
         }
@@ -143,7 +128,8 @@ final class KeyOperations {
             if (put.lease() != 0 && leases.find(put.lease()).isEmpty()) {
                 throw new Refused(Result.Refusal.LEASE_NOT_FOUND);
             }
-            if ((put.keepsValue() || put.keepsLease()) && history.latest(put.key()).isEmpty()) {
+            if ((put.keepsValue() || put.keepsLease())
+                    && history.latest(put.key()).isEmpty()) {
                 throw new Refused(Result.Refusal.KEY_NOT_FOUND);
             }
         } else if (operation instanceof Request.Range range && range.revision() > 0) {
@@ -157,9 +143,9 @@ final class KeyOperations {
     }
 
     /**
-     * Runs a branch. Its last deletion may leave a rest if only puts follow, which do not depend on
-     * it: the front end refuses a key that is both put and deleted. Their events then overtake
-     * those of the rest, so that is done only for a large deletion.
+     * Runs a branch. Its last deletion may leave a rest if only puts follow, which do not depend on it: the front end
+     * refuses a key that is both put and deleted. Their events then overtake those of the rest, so that is done only
+     * for a large deletion.
      *
      * @param lastGoesOn whether a deletion that ends this branch goes on in this run
      */
@@ -170,10 +156,9 @@ final class KeyOperations {
         while (beforePuts >= 0 && operations.get(beforePuts) instanceof Request.Put) {
             beforePuts--;
         }
-        BooleanSupplier goesOn =
-                beforePuts == operations.size() - 1
-                        ? lastGoesOn
-                        : () -> lastGoesOn.getAsBoolean() || !allowance.isFarExceeded();
+        BooleanSupplier goesOn = beforePuts == operations.size() - 1
+                ? lastGoesOn
+                : () -> lastGoesOn.getAsBoolean() || !allowance.isFarExceeded();
         List<Result> results = new ArrayList<>(operations.size());
         for (Request.Operation operation : operations) {
             BooleanSupplier own = results.size() == beforePuts ? goesOn : () -> true;
@@ -196,42 +181,33 @@ final class KeyOperations {
         }
 
         Request.Range range = (Request.Range) operation;
-        return read(
-                range.selection(),
-                range.revision() > 0 ? Place.after(range.revision()) : visible());
+        return read(range.selection(), range.revision() > 0 ? Place.after(range.revision()) : visible());
     }
 
     private Result.Part read(Selection selection, Place place) {
-        return new RangeScan(
-                        history, allowance, selection, Fix.LARGE_VALUES_READ_LATER.isIn(version))
+        return new RangeScan(history, allowance, selection, Fix.LARGE_VALUES_READ_LATER.isIn(version))
                 .read(place, visible().lastRevision());
     }
 
     private Result.Part readBefore(Request.Delete delete) {
-        Selection.Detail detail =
-                delete.wantsPrevious() ? Selection.Detail.VALUES : Selection.Detail.COUNT;
+        Selection.Detail detail = delete.wantsPrevious() ? Selection.Detail.VALUES : Selection.Detail.COUNT;
         return read(Selection.of(delete.span(), detail), visible());
     }
 
     private Result.Stored put(Request.Put put) {
         Bytes key = put.key();
-        Optional<Result.Part> before =
-                put.wantsPrevious()
-                        ? Optional.of(
-                                read(
-                                        Selection.of(KeySpan.of(key), Selection.Detail.VALUES),
-                                        visible()))
-                        : Optional.empty();
+        Optional<Result.Part> before = put.wantsPrevious()
+                ? Optional.of(read(Selection.of(KeySpan.of(key), Selection.Detail.VALUES), visible()))
+                : Optional.empty();
         Optional<KeyRow> previous = history.latest(key);
         if (put.keepsValue() && previous.isEmpty() && Fix.DELETED_VALUE_REFUSED.isIn(version)) {
             throw Decoder.malformed();
         }
         long previousLease = previous.map(KeyRow::lease).orElse(0L);
         long lease = put.keepsLease() ? previousLease : put.lease();
-        Bytes value =
-                put.keepsValue()
-                        ? history.withValue(key, previous.orElseThrow()).value()
-                        : put.value();
+        Bytes value = put.keepsValue()
+                ? history.withValue(key, previous.orElseThrow()).value()
+                : put.value();
         history.put(key, value, lease, previous);
         leases.move(key, previousLease, lease);
         return new Result.Stored(head.next().revision(), before);

@@ -3,12 +3,11 @@ package io.quorate.kv.etcd.program;
 import io.quorate.api.Bytes;
 
 /**
- * The stored metadata of a key. The key's value is stored separately, with the etcd event (a put or
- * a deletion) that last wrote the key.
+ * The stored metadata of a key. The key's value is stored separately, with the etcd event (a put or a deletion) that
+ * last wrote the key.
  *
  * @param place the position of that event in the history of events
- * @param version etcd's version of the key, which counts its puts since its creation; 0 if the
- *     event is a deletion
+ * @param version etcd's version of the key, which counts its puts since its creation; 0 if the event is a deletion
  */
 record KeyRow(Place place, long createRevision, long version, long lease, int valueBytes) {
 
@@ -36,7 +35,6 @@ record KeyRow(Place place, long createRevision, long version, long lease, int va
     }
 
     static KeyRow read(Decoder in) {
-        return new KeyRow(
-                Place.read(in), in.number(), in.number(), in.number(), in.upTo(Integer.MAX_VALUE));
+        return new KeyRow(Place.read(in), in.number(), in.number(), in.number(), in.upTo(Integer.MAX_VALUE));
     }
 }

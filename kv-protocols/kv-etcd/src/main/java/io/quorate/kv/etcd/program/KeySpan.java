@@ -8,8 +8,7 @@ import java.util.Optional;
 /**
  * A single key or a range of keys, as in etcd's requests.
  *
- * @param rangeEnd the exclusive end of the range; empty for the single key, or {@link #NO_END} for
- *     an open range
+ * @param rangeEnd the exclusive end of the range; empty for the single key, or {@link #NO_END} for an open range
  */
 public record KeySpan(Bytes key, Bytes rangeEnd) implements Comparable<KeySpan> {
 
@@ -17,8 +16,8 @@ public record KeySpan(Bytes key, Bytes rangeEnd) implements Comparable<KeySpan> 
     public static final Bytes NO_END = Bytes.wrap(new byte[1]);
 
     /**
-     * The span of all keys. It starts at the key of one zero byte (the same bytes as {@link
-     * #NO_END}), which is the smallest key, since no key is empty.
+     * The span of all keys. It starts at the key of one zero byte (the same bytes as {@link #NO_END}), which is the
+     * smallest key, since no key is empty.
      */
     public static final KeySpan ALL = new KeySpan(NO_END, NO_END);
 
@@ -30,9 +29,7 @@ public record KeySpan(Bytes key, Bytes rangeEnd) implements Comparable<KeySpan> 
     public static int compareEnds(Bytes one, Bytes other) {
         boolean oneIsOpen = one.equals(NO_END);
         boolean otherIsOpen = other.equals(NO_END);
-        return oneIsOpen || otherIsOpen
-                ? Boolean.compare(oneIsOpen, otherIsOpen)
-                : one.compareTo(other);
+        return oneIsOpen || otherIsOpen ? Boolean.compare(oneIsOpen, otherIsOpen) : one.compareTo(other);
     }
 
     /** Whether a key comes before a result of {@link #end}. */
@@ -50,9 +47,7 @@ public record KeySpan(Bytes key, Bytes rangeEnd) implements Comparable<KeySpan> 
     }
 
     public boolean contains(Bytes other) {
-        return isSingle()
-                ? key.equals(other)
-                : key.compareTo(other) <= 0 && isBefore(other, rangeEnd);
+        return isSingle() ? key.equals(other) : key.compareTo(other) <= 0 && isBefore(other, rangeEnd);
     }
 
     public boolean isWithin(KeyRanges keys) {
@@ -72,9 +67,7 @@ public record KeySpan(Bytes key, Bytes rangeEnd) implements Comparable<KeySpan> 
     /** An order that keeps a hash map fast when a client chooses spans with equal hashes. */
     @Override
     public int compareTo(KeySpan other) {
-        return key.equals(other.key)
-                ? rangeEnd.compareTo(other.rangeEnd)
-                : key.compareTo(other.key);
+        return key.equals(other.key) ? rangeEnd.compareTo(other.rangeEnd) : key.compareTo(other.key);
     }
 
     Scan scan() {

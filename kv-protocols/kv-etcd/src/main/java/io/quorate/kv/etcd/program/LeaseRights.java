@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which leases a restricted user may use: those whose keys are all within its ranges. A lease
- * without keys is kept for the restricted user who has granted it, or another could spoil it by
- * attaching a key first. A missing lease is left to the request itself.
+ * Which leases a restricted user may use: those whose keys are all within its ranges. A lease without keys is kept for
+ * the restricted user who has granted it, or another could spoil it by attaching a key first. A missing lease is left
+ * to the request itself.
  */
 final class LeaseRights {
 
@@ -62,8 +62,9 @@ final class LeaseRights {
     /** An empty lease without an owner is not listed, so only those who are told its id use it. */
     boolean maySee(long id) {
         return hasOnlyOwnKeys(id)
-                .orElseGet(() ->
-                        table.find(id).filter(lease -> lease.owner().equals(user)).isPresent());
+                .orElseGet(() -> table.find(id)
+                        .filter(lease -> lease.owner().equals(user))
+                        .isPresent());
     }
 
     /** Empty if the lease has no keys. It reads one key for each range that has some. */

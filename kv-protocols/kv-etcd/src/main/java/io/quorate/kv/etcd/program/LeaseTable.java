@@ -10,9 +10,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The lease rows in the table {@code meta}: each lease by its id, the keys attached to it, and an
- * index by deadline. A renewal does not update the index; the index entry is moved only when its
- * old deadline is reached.
+ * The lease rows in the table {@code meta}: each lease by its id, the keys attached to it, and an index by deadline. A
+ * renewal does not update the index; the index entry is moved only when its old deadline is reached.
  */
 final class LeaseTable {
 
@@ -24,8 +23,7 @@ final class LeaseTable {
     /**
      * A lease.
      *
-     * @param indexedMillis the deadline of its index entry, which is never later than {@code
-     *     deadlineMillis}
+     * @param indexedMillis the deadline of its index entry, which is never later than {@code deadlineMillis}
      * @param owner the restricted user who has granted it; otherwise empty
      */
     record Lease(long id, long seconds, long deadlineMillis, long indexedMillis, Bytes owner) {}
@@ -55,12 +53,7 @@ final class LeaseTable {
         return meta.get(prefix(LEASES, id).finish())
                 .map(Decoder::new)
                 .map(in ->
-                        new Lease(
-                                id,
-                                in.number(),
-                                in.number(),
-                                in.number(),
-                                in.hasMore() ? in.bytes() : Bytes.EMPTY));
+                        new Lease(id, in.number(), in.number(), in.number(), in.hasMore() ? in.bytes() : Bytes.EMPTY));
     }
 
     void add(long id, long seconds, long deadlineMillis, Bytes owner) {
@@ -69,25 +62,13 @@ final class LeaseTable {
     }
 
     void extend(Lease lease, long deadlineMillis) {
-        store(
-                new Lease(
-                        lease.id(),
-                        lease.seconds(),
-                        deadlineMillis,
-                        lease.indexedMillis(),
-                        lease.owner()));
+        store(new Lease(lease.id(), lease.seconds(), deadlineMillis, lease.indexedMillis(), lease.owner()));
     }
 
     /** Sets a deadline, and moves the lease's entry in the index to it. */
     void reindex(Lease lease, long deadlineMillis) {
         delete(indexKey(lease.indexedMillis(), lease.id()));
-        index(
-                new Lease(
-                        lease.id(),
-                        lease.seconds(),
-                        deadlineMillis,
-                        deadlineMillis,
-                        lease.owner()));
+        index(new Lease(lease.id(), lease.seconds(), deadlineMillis, deadlineMillis, lease.owner()));
     }
 
     private void index(Lease lease) {
@@ -101,11 +82,10 @@ final class LeaseTable {
     }
 
     private void store(Lease lease) {
-        Encoder row =
-                new Encoder()
-                        .number(lease.seconds())
-                        .number(lease.deadlineMillis())
-                        .number(lease.indexedMillis());
+        Encoder row = new Encoder()
+                .number(lease.seconds())
+                .number(lease.deadlineMillis())
+                .number(lease.indexedMillis());
         if (!lease.owner().isEmpty()) {
             row.bytes(lease.owner());
         }
@@ -148,22 +128,19 @@ final class LeaseTable {
     void visitIds(long first, Predicate<Long> visitor) {
         meta.scan(
                 Scan.between(
-                        prefix(LEASES, first).finish(), new Encoder().number(LEASES + 1).finish()),
+                        prefix(LEASES, first).finish(),
+                        new Encoder().number(LEASES + 1).finish()),
                 (key, row) -> visitor.test(key.getLong(1)));
     }
 
     /**
-     * Visits the entries of the deadline index that are before {@code endMillis}. The scan starts
-     * at the first deadline recorded in {@link Head}, so it need not step over the deleted entries
-     * before that.
+     * Visits the entries of the deadline index that are before {@code endMillis}. The scan starts at the first deadline
+     * recorded in {@link Head}, so it need not step over the deleted entries before that.
      */
     void visitDeadlines(long endMillis, Predicate<Deadline> visitor) {
         meta.scan(
-                Scan.between(
-                        indexKey(head.firstDeadlineMillis, head.firstDeadlineLease),
-                        indexKey(endMillis, 0)),
-                (key, empty) ->
-                        visitor.test(new Deadline(key.getLong(1), key.getLong(PREFIX_BYTES))));
+                Scan.between(indexKey(head.firstDeadlineMillis, head.firstDeadlineLease), indexKey(endMillis, 0)),
+                (key, empty) -> visitor.test(new Deadline(key.getLong(1), key.getLong(PREFIX_BYTES))));
     }
 
     private void put(Bytes key, Bytes value) {

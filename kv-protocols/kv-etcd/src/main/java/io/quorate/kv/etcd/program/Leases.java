@@ -10,11 +10,10 @@ import java.util.List;
 /**
  * Grants, renews and expires leases, using the replicated clock.
  *
- * <p>That clock also advances during an outage, when no client can renew. So after an outage, each
- * lease gets a grace period of at most its TTL. An outage is detected when the program's timer
- * ({@link EtcdProgram#wake}, a "wake-up") fires late. While a deadline is near, wake-ups are
- * frequent, so that no outage is missed. The grace period is proportional to the wake-up's delay,
- * so that repeated short stalls do not keep a dead client's lease alive.
+ * <p>That clock also advances during an outage, when no client can renew. So after an outage, each lease gets a grace
+ * period of at most its TTL. An outage is detected when the program's timer ({@link EtcdProgram#wake}, a "wake-up")
+ * fires late. While a deadline is near, wake-ups are frequent, so that no outage is missed. The grace period is
+ * proportional to the wake-up's delay, so that repeated short stalls do not keep a dead client's lease alive.
  */
 final class Leases {
 
@@ -23,39 +22,34 @@ final class Leases {
 
     static final long GRACE_MILLIS_MAX = 10_000;
 
-    /**
-     * The grace period for leases after an outage, as a multiple of how late the program's timer
-     * has fired.
-     */
+    /** The grace period for leases after an outage, as a multiple of how late the program's timer has fired. */
     private static final long GRACE_FACTOR = 3;
 
     /**
-     * This long before a lease deadline, the program's timer starts to fire frequently, to detect
-     * outages. The length of an outage that began before that point is underestimated. But if it
-     * lasts until the deadline, its measured part alone earns the full grace period, {@link
-     * #GRACE_MILLIS_MAX}.
+     * This long before a lease deadline, the program's timer starts to fire frequently, to detect outages. The length
+     * of an outage that began before that point is underestimated. But if it lasts until the deadline, its measured
+     * part alone earns the full grace period, {@link #GRACE_MILLIS_MAX}.
      */
     private static final long NEAR_MILLIS = 14_000;
 
     /**
-     * If the program's timer fires more than this late, the cluster is taken to have had an outage,
-     * and leases get a grace period. An undetected outage thus lasts at most this long plus {@link
-     * #HEARTBEAT_MILLIS}. Even the shortest lease survives such an outage if its client renews it
-     * after a third of its TTL.
+     * If the program's timer fires more than this late, the cluster is taken to have had an outage, and leases get a
+     * grace period. An undetected outage thus lasts at most this long plus {@link #HEARTBEAT_MILLIS}. Even the shortest
+     * lease survives such an outage if its client renews it after a third of its TTL.
      */
     private static final long LATE_MILLIS = 800;
 
     private static final long HEARTBEAT_MILLIS = 400;
 
     /**
-     * The timer for a lease deadline is rounded up to a multiple of this, so that one timer event
-     * serves deadlines that are close together.
+     * The timer for a lease deadline is rounded up to a multiple of this, so that one timer event serves deadlines that
+     * are close together.
      */
     private static final long PRECISION_MILLIS = 100;
 
     /**
-     * How far ahead the search for the next deadline scans the index. Without this limit, a scan
-     * might have to step over many deleted entries.
+     * How far ahead the search for the next deadline scans the index. Without this limit, a scan might have to step
+     * over many deleted entries.
      */
     private static final long HORIZON_MILLIS = 60_000;
 
@@ -66,13 +60,7 @@ final class Leases {
     private final Allowance allowance;
     private final int version;
 
-    Leases(
-            ProgramContext context,
-            Head head,
-            LeaseTable table,
-            Deletions deletions,
-            Allowance allowance,
-            int version) {
+    Leases(ProgramContext context, Head head, LeaseTable table, Deletions deletions, Allowance allowance, int version) {
         this.version = version;
         this.context = context;
         this.head = head;
@@ -105,15 +93,14 @@ final class Leases {
         if (request instanceof Request.Grant grant) {
             return grant(grant, rights.user());
         }
-        return request instanceof Request.ListLeases list
-                ? list(list.first(), rights)
-                : run(request);
+        return request instanceof Request.ListLeases list ? list(list.first(), rights) : run(request);
     }
 
     /** Returns a lease, or refuses the request. A lease that is being deleted counts as missing. */
     private LeaseTable.Lease existing(long id) {
         return table.find(id)
-                .filter(lease -> head.deletion.filter(open -> open.lease() == id).isEmpty())
+                .filter(lease ->
+                        head.deletion.filter(open -> open.lease() == id).isEmpty())
                 .orElseThrow(() -> new Refused(Result.Refusal.LEASE_NOT_FOUND));
     }
 
@@ -126,8 +113,7 @@ final class Leases {
     }
 
     private Result.Lease grant(Request.Grant grant, Bytes owner) {
-        return grant(
-                grant.id() == 0 ? unusedId() : grant.id(), grant.seconds(), grant.seconds(), owner);
+        return grant(grant.id() == 0 ? unusedId() : grant.id(), grant.seconds(), grant.seconds(), owner);
     }
 
     Result.Lease grant(long id, long askedSeconds, long askedSecondsLeft, Bytes owner) {
@@ -153,8 +139,7 @@ final class Leases {
     }
 
     static long deadlineOf(LeaseTable.Lease lease, Head head) {
-        long graceEndMillis =
-                Math.min(head.graceEndMillis, head.recoveredMillis + lease.seconds() * 1_000);
+        long graceEndMillis = Math.min(head.graceEndMillis, head.recoveredMillis + lease.seconds() * 1_000);
         return Math.max(lease.deadlineMillis(), graceEndMillis);
     }
 
@@ -164,10 +149,7 @@ final class Leases {
         List<Bytes> next = new ArrayList<>(1);
         request.firstKey()
                 .ifPresent(first ->
-                        table.visitKeys(
-                                lease.id(),
-                                first,
-                                key -> take(key.size()) ? keys.add(key) : !next.add(key)));
+                        table.visitKeys(lease.id(), first, key -> take(key.size()) ? keys.add(key) : !next.add(key)));
         long secondsLeft = Math.max(0, deadlineOf(lease) - context.timeMillis()) / 1_000;
         return new Result.Lease(
                 lease.id(),
@@ -191,10 +173,7 @@ final class Leases {
         return new Result.OwnLeaseIds(page.stream().filter(rights::maySee).toList(), next);
     }
 
-    /**
-     * Charges one more row of the reply to this run's work limit, and returns whether the limit had
-     * room for it.
-     */
+    /** Charges one more row of the reply to this run's work limit, and returns whether the limit had room for it. */
     private boolean take(int bytes) {
         boolean fits = allowance.canRead();
         allowance.chargeRow();
@@ -203,8 +182,8 @@ final class Leases {
     }
 
     /**
-     * Starts a grace period for the leases if the program's timer has fired late, which indicates
-     * an outage. Call it first whenever the timer fires.
+     * Starts a grace period for the leases if the program's timer has fired late, which indicates an outage. Call it
+     * first whenever the timer fires.
      */
     void detectOutage() {
         long lateMillis = context.timeMillis() - head.wakeMillis;
@@ -222,23 +201,18 @@ final class Leases {
     /** Ends leases whose deadline has passed, each in a revision of its own. */
     void expire() {
         long now = context.timeMillis();
-        while (head.firstDeadlineMillis <= now + NEAR_MILLIS
-                && allowance.canChange()
-                && head.deletion.isEmpty()) {
+        while (head.firstDeadlineMillis <= now + NEAR_MILLIS && allowance.canChange() && head.deletion.isEmpty()) {
             List<LeaseTable.Deadline> first = new ArrayList<>(1);
             table.visitDeadlines(now + HORIZON_MILLIS, deadline -> !first.add(deadline));
             LeaseTable.Deadline next =
-                    first.isEmpty()
-                            ? new LeaseTable.Deadline(now + HORIZON_MILLIS, 0)
-                            : first.get(0);
+                    first.isEmpty() ? new LeaseTable.Deadline(now + HORIZON_MILLIS, 0) : first.get(0);
             head.firstDeadlineMillis = next.millis();
             head.firstDeadlineLease = next.lease();
             if (next.millis() > now) {
                 return;
             }
             LeaseTable.Lease lease =
-                    table.find(next.lease())
-                            .orElseThrow(() -> Invariant.violation("no lease has " + next));
+                    table.find(next.lease()).orElseThrow(() -> Invariant.violation("no lease has " + next));
             Invariant.check(
                     lease.indexedMillis() == next.millis(),
                     "a lease has one entry in the index of deadlines",
@@ -258,7 +232,6 @@ final class Leases {
             return first;
         }
         long due = first + Math.floorMod(-first, PRECISION_MILLIS);
-        return Math.min(
-                due, Math.max(first - NEAR_MILLIS, context.timeMillis() + HEARTBEAT_MILLIS));
+        return Math.min(due, Math.max(first - NEAR_MILLIS, context.timeMillis() + HEARTBEAT_MILLIS));
     }
 }

@@ -41,7 +41,9 @@ public record Place(long revision, int number) implements Comparable<Place> {
     }
 
     Bytes appendTo(Encoder rowKey) {
-        return rowKey.sortable(revision, Long.BYTES).sortable(number, Integer.BYTES).finish();
+        return rowKey.sortable(revision, Long.BYTES)
+                .sortable(number, Integer.BYTES)
+                .finish();
     }
 
     static Place ofRowKey(Bytes key) {

@@ -8,8 +8,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs one part of the range read that a {@link Selection} describes: it reads keys from the
- * start of the range, as many as the work limit of one program run permits.
+ * Performs one part of the range read that a {@link Selection} describes: it reads keys from the start of the range, as
+ * many as the work limit of one program run permits.
  */
 final class RangeScan implements KeyHistory.Visitor {
 
@@ -21,10 +21,7 @@ final class RangeScan implements KeyHistory.Visitor {
     private final boolean endsBeforeLargeValue;
     private final List<Entry> entries = new ArrayList<>();
 
-    /**
-     * For a sorted read with a limit: the top entries so far, with the lowest-ranked one at the
-     * head.
-     */
+    /** For a sorted read with a limit: the top entries so far, with the lowest-ranked one at the head. */
     private final @Nullable PriorityQueue<Entry> best;
 
     private long count;
@@ -32,11 +29,7 @@ final class RangeScan implements KeyHistory.Visitor {
     private int countedRows;
     private Optional<Bytes> next = Optional.empty();
 
-    RangeScan(
-            KeyHistory history,
-            Allowance allowance,
-            Selection selection,
-            boolean endsBeforeLargeValue) {
+    RangeScan(KeyHistory history, Allowance allowance, Selection selection, boolean endsBeforeLargeValue) {
         this.history = history;
         this.allowance = allowance;
         this.selection = selection;
@@ -59,15 +52,12 @@ final class RangeScan implements KeyHistory.Visitor {
     @Override
     public boolean visit(Bytes key, Optional<KeyRow> row) {
         boolean isSettled = selection.isSettledBy(matches);
-        boolean isLeftForLater =
-                endsBeforeLargeValue
-                        && !isSettled
-                        && needsValues()
-                        && row.isPresent()
-                        && row.get().valueBytes() > LARGE_VALUE_BYTES;
-        if (!allowance.canRead()
-                || isLeftForLater
-                || (isSettled && countedRows++ == allowance.countedRowsMax())) {
+        boolean isLeftForLater = endsBeforeLargeValue
+                && !isSettled
+                && needsValues()
+                && row.isPresent()
+                && row.get().valueBytes() > LARGE_VALUE_BYTES;
+        if (!allowance.canRead() || isLeftForLater || (isSettled && countedRows++ == allowance.countedRowsMax())) {
             next = Optional.of(key);
             allowance.chargeReply(key.size());
             return false;
@@ -90,10 +80,9 @@ final class RangeScan implements KeyHistory.Visitor {
             }
             return;
         }
-        boolean mayWin =
-                best.size() < selection.limit()
-                        || selection.sortTarget() == Target.VALUE
-                        || selection.order().compare(row.withoutValue(key), best.element()) < 0;
+        boolean mayWin = best.size() < selection.limit()
+                || selection.sortTarget() == Target.VALUE
+                || selection.order().compare(row.withoutValue(key), best.element()) < 0;
         if (mayWin) {
             best.add(load(key, row));
             if (best.size() > selection.limit()) {
@@ -103,8 +92,7 @@ final class RangeScan implements KeyHistory.Visitor {
     }
 
     private boolean needsValues() {
-        return selection.detail() == Selection.Detail.VALUES
-                || selection.sortTarget() == Target.VALUE;
+        return selection.detail() == Selection.Detail.VALUES || selection.sortTarget() == Target.VALUE;
     }
 
     private Entry load(Bytes key, KeyRow row) {

@@ -6,9 +6,8 @@ import java.util.List;
 /**
  * The reply to a call of the etcd program.
  *
- * @param results the results of the first requests, in order. The program has not run the remaining
- *     requests, because the call reached its work limit or a deletion is in progress; the caller
- *     must send them again
+ * @param results the results of the first requests, in order. The program has not run the remaining requests, because
+ *     the call reached its work limit or a deletion is in progress; the caller must send them again
  */
 public record Reply(Summary summary, List<Result> results) {
 
@@ -18,6 +17,8 @@ public record Reply(Summary summary, List<Result> results) {
     }
 
     Bytes encode(int expectedBytes) {
-        return summary.write(new Encoder(expectedBytes)).list(results, ResultCodec::write).finish();
+        return summary.write(new Encoder(expectedBytes))
+                .list(results, ResultCodec::write)
+                .finish();
     }
 }

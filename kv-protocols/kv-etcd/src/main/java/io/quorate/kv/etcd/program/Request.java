@@ -10,8 +10,8 @@ import java.util.Optional;
 public sealed interface Request {
 
     /**
-     * The maximum size of a key. A large deletion runs in steps of limited size (see {@link
-     * Deletions}), and even the largest key must fit into one step.
+     * The maximum size of a key. A large deletion runs in steps of limited size (see {@link Deletions}), and even the
+     * largest key must fit into one step.
      */
     int KEY_BYTES_MAX = 64 << 10;
 
@@ -35,55 +35,43 @@ public sealed interface Request {
     record Range(Selection selection, long revision) implements Operation {}
 
     /** Writes a key, and returns a {@link Result.Stored}. */
-    record Put(
-            Bytes key,
-            Bytes value,
-            long lease,
-            boolean wantsPrevious,
-            boolean keepsValue,
-            boolean keepsLease)
+    record Put(Bytes key, Bytes value, long lease, boolean wantsPrevious, boolean keepsValue, boolean keepsLease)
             implements Operation {}
 
     /** Deletes a span, and returns a {@link Result.Deleted}. */
     record Delete(KeySpan span, boolean wantsPrevious) implements Operation {}
 
     /** Runs a transaction, and returns a {@link Result.Branch}. */
-    record Txn(List<Condition> conditions, List<Operation> success, List<Operation> failure)
-            implements Operation {}
+    record Txn(List<Condition> conditions, List<Operation> success, List<Operation> failure) implements Operation {}
 
     /** Continues a read, and returns its next {@link Result.Part}. */
     record Continue(Selection rest, Place place) implements Request {}
 
     /**
-     * Counts the keys that {@code span} had at the position {@code place} in the history, and
-     * returns {@link Result.Segments}.
+     * Counts the keys that {@code span} had at the position {@code place} in the history, and returns
+     * {@link Result.Segments}.
      */
     record Count(KeySpan span, Place place) implements Request {}
 
     /**
-     * Lists the keys that were created and deleted between two positions in the history, as a
-     * {@link Result.Turnover}.
+     * Lists the keys that were created and deleted between two positions in the history, as a {@link Result.Turnover}.
      */
     record Turnover(Place from, Place to) implements Request {}
 
-    /**
-     * Reads the {@link Result.Events} of a span of keys, starting at the position {@code from} in
-     * the history.
-     */
+    /** Reads the {@link Result.Events} of a span of keys, starting at the position {@code from} in the history. */
     record Events(KeySpan span, Place from, boolean wantsPrevious) implements Request {}
 
     /** Compacts the history before a revision, and returns a {@link Result.Done}. */
     record Compact(long revision) implements Request {}
 
     /**
-     * If the newest revision is the compacted one, adds an empty revision and compacts that. A
-     * compaction keeps what its own revision has deleted, since a watch may begin there.
+     * If the newest revision is the compacted one, adds an empty revision and compacts that. A compaction keeps what
+     * its own revision has deleted, since a watch may begin there.
      */
     record Defragment() implements Request {}
 
     /**
-     * Changes nothing, and returns a {@link Result.Done}. Like a write, it first waits for any
-     * deletion in progress.
+     * Changes nothing, and returns a {@link Result.Done}. Like a write, it first waits for any deletion in progress.
      */
     record AwaitDeletion() implements Request {}
 
@@ -94,30 +82,26 @@ public sealed interface Request {
      */
     record Grant(long id, long seconds) implements OfLeases {}
 
-    /**
-     * Revokes a lease, and returns a {@link Result.Revoked}; in version 1, a {@link Result.Done}.
-     */
+    /** Revokes a lease, and returns a {@link Result.Revoked}; in version 1, a {@link Result.Done}. */
     record Revoke(long id) implements OfLeases {}
 
     /** Renews a lease, and returns a {@link Result.Lease}. */
     record Renew(long id) implements OfLeases {}
 
     /**
-     * Returns a {@link Result.Lease}. If {@code firstKey} is present, the result lists the lease's
-     * keys starting there.
+     * Returns a {@link Result.Lease}. If {@code firstKey} is present, the result lists the lease's keys starting there.
      */
     record Inspect(long id, Optional<Bytes> firstKey) implements OfLeases {}
 
     /**
-     * Returns {@link Result.LeaseIds}, starting at {@code first}. Ids are ordered as unsigned
-     * numbers. If restricted, it returns {@link Result.OwnLeaseIds}.
+     * Returns {@link Result.LeaseIds}, starting at {@code first}. Ids are ordered as unsigned numbers. If restricted,
+     * it returns {@link Result.OwnLeaseIds}.
      */
     record ListLeases(long first) implements OfLeases {}
 
     /**
-     * A request of a user who may not touch all keys. It is refused as {@link
-     * Result.Refusal#DENIED} if it uses a lease of others; see {@link LeaseRights}. The front end
-     * checks the keys that the request names.
+     * A request of a user who may not touch all keys. It is refused as {@link Result.Refusal#DENIED} if it uses a lease
+     * of others; see {@link LeaseRights}. The front end checks the keys that the request names.
      *
      * @param keys those that the user may write, or, for a read-only request, read
      */
@@ -127,14 +111,14 @@ public sealed interface Request {
     record BeginImport() implements OfImport {}
 
     /**
-     * Imports leases and keys, and returns a {@link Result.Done}. The {@code leases} list no keys,
-     * since each of the {@code entries} names its lease.
+     * Imports leases and keys, and returns a {@link Result.Done}. The {@code leases} list no keys, since each of the
+     * {@code entries} names its lease.
      */
     record Import(long token, List<Result.Lease> leases, List<Entry> entries) implements OfImport {}
 
     /**
-     * Ends an import, and returns a {@link Result.Done}. The store's revisions continue above
-     * {@code revision}. Unless {@code keepsData} is set, the imported keys and leases are removed.
+     * Ends an import, and returns a {@link Result.Done}. The store's revisions continue above {@code revision}. Unless
+     * {@code keepsData} is set, the imported keys and leases are removed.
      */
     record EndImport(long token, long revision, boolean keepsData) implements OfImport {}
 
@@ -175,12 +159,13 @@ public sealed interface Request {
     }
 
     /**
-     * Whether the request may compare a range of keys. The work limit of a program run ({@code
-     * Allowance}) does not apply to such comparisons.
+     * Whether the request may compare a range of keys. The work limit of a program run ({@code Allowance}) does not
+     * apply to such comparisons.
      */
     default boolean comparesRanges() {
         return this instanceof Txn txn
-                && (txn.conditions().stream().anyMatch(condition -> !condition.span().isSingle())
+                && (txn.conditions().stream()
+                                .anyMatch(condition -> !condition.span().isSingle())
                         || txn.success().stream().anyMatch(Request::comparesRanges)
                         || txn.failure().stream().anyMatch(Request::comparesRanges));
     }

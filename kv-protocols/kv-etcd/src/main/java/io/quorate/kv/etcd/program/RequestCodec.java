@@ -33,15 +33,13 @@ final class RequestCodec {
     static Bytes encode(Request request) {
         if (request instanceof Request.Restricted restricted) {
             Bytes inner = encode(restricted.request());
-            Encoder head =
-                    new Encoder(64 + inner.size()).number(RESTRICTED).bytes(restricted.user());
+            Encoder head = new Encoder(64 + inner.size()).number(RESTRICTED).bytes(restricted.user());
             return head.keys(restricted.keys().bounds()).raw(inner).finish();
         }
-        Encoder out =
-                new Encoder(
-                        request instanceof Request.Put put
-                                ? put.key().size() + put.value().size()
-                                : 64);
+        Encoder out = new Encoder(
+                request instanceof Request.Put put
+                        ? put.key().size() + put.value().size()
+                        : 64);
         switch (request) {
             case Request.Operation operation -> writeOperation(operation, out);
             case Request.OfLeases ofLeases -> writeOfLeases(ofLeases, out);
@@ -153,9 +151,7 @@ final class RequestCodec {
             case INSPECT -> new Request.Inspect(in.number(), in.optional(Decoder::bytes));
             case LIST_LEASES -> new Request.ListLeases(in.number());
             case BEGIN_IMPORT -> new Request.BeginImport();
-            case IMPORT ->
-                    new Request.Import(
-                            in.number(), in.list(ResultCodec::readLease), in.list(Entry::read));
+            case IMPORT -> new Request.Import(in.number(), in.list(ResultCodec::readLease), in.list(Entry::read));
             case END_IMPORT -> new Request.EndImport(in.number(), in.number(), in.flag());
             default -> readOperation(tag, in, 0);
         };
@@ -164,21 +160,14 @@ final class RequestCodec {
     private static Request.Operation readOperation(int tag, Decoder in, int depth) {
         return switch (tag) {
             case RANGE -> new Request.Range(Selection.read(in), in.number());
-            case PUT ->
-                    new Request.Put(
-                            readKey(in), in.bytes(), in.number(), in.flag(), in.flag(), in.flag());
+            case PUT -> new Request.Put(readKey(in), in.bytes(), in.number(), in.flag(), in.flag(), in.flag());
             case DELETE -> new Request.Delete(KeySpan.read(in), in.flag());
-            case TXN ->
-                    new Request.Txn(
-                            in.list(Condition::read), readBranch(in, depth), readBranch(in, depth));
+            case TXN -> new Request.Txn(in.list(Condition::read), readBranch(in, depth), readBranch(in, depth));
             default -> throw Decoder.malformed();
         };
     }
 
-    /**
-     * Reads one branch of a transaction. Its depth is limited, since a stack overflow would stop
-     * every node.
-     */
+    /** Reads one branch of a transaction. Its depth is limited, since a stack overflow would stop every node. */
     private static List<Request.Operation> readBranch(Decoder in, int depth) {
         if (depth >= Request.DEPTH_MAX) {
             throw Decoder.malformed();

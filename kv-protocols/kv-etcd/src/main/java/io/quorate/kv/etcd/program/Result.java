@@ -18,9 +18,7 @@ public sealed interface Result {
         IMPORTING,
         NOT_EMPTY,
         IMPORT_REPLACED,
-        /**
-         * The queried node has not yet applied the history up to the {@link Place} in the request.
-         */
+        /** The queried node has not yet applied the history up to the {@link Place} in the request. */
         BEHIND,
         /** A {@link Request.Restricted} uses a lease of others. */
         DENIED
@@ -36,13 +34,7 @@ public sealed interface Result {
      * @param matches the number of keys that passed the filters
      * @param next the first key that was not read; empty at the end of the span
      */
-    record Part(
-            long revision,
-            Place place,
-            List<Entry> entries,
-            long count,
-            long matches,
-            Optional<Bytes> next)
+    record Part(long revision, Place place, List<Entry> entries, long count, long matches, Optional<Bytes> next)
             implements Result {}
 
     /**
@@ -56,8 +48,7 @@ public sealed interface Result {
      * The result of a deletion.
      *
      * @param before a read of the key range before the deletion
-     * @param isFinished false if the deletion needs further steps; reads do not see the deletion
-     *     until they are done
+     * @param isFinished false if the deletion needs further steps; reads do not see the deletion until they are done
      */
     record Deleted(Part before, boolean isFinished) implements Result {}
 
@@ -67,8 +58,7 @@ public sealed interface Result {
     /**
      * The result of a request that returns no data.
      *
-     * @param isFinished false if the request has begun a deletion that needs further steps, as in
-     *     {@link Deleted}
+     * @param isFinished false if the request has begun a deletion that needs further steps, as in {@link Deleted}
      */
     record Done(long revision, boolean isFinished) implements Result {}
 
@@ -77,8 +67,7 @@ public sealed interface Result {
      *
      * @param nextKey the first key that is not listed, if there are more
      */
-    record Lease(long id, long secondsLeft, long seconds, List<Bytes> keys, Optional<Bytes> nextKey)
-            implements Result {
+    record Lease(long id, long secondsLeft, long seconds, List<Bytes> keys, Optional<Bytes> nextKey) implements Result {
 
         /** A lease without its keys. */
         public static Lease of(long id, long secondsLeft, long seconds) {
@@ -105,15 +94,12 @@ public sealed interface Result {
     /** One page of lease ids. */
     record LeaseIds(List<Long> ids, boolean hasMore) implements Result {}
 
-    /**
-     * A part of a key range, from the end of the previous segment to {@code end}, with its number
-     * of keys.
-     */
+    /** A part of a key range, from the end of the previous segment to {@code end}, with its number of keys. */
     record Segment(Bytes end, long count) {}
 
     /**
-     * The result of counting a key range: adjacent segments from its start. The last segment may
-     * end before the range does.
+     * The result of counting a key range: adjacent segments from its start. The last segment may end before the range
+     * does.
      */
     record Segments(List<Segment> segments) implements Result {}
 
@@ -122,8 +108,7 @@ public sealed interface Result {
      *
      * @param isComplete false if there were too many events to read them all
      */
-    record Turnover(List<Bytes> created, List<Bytes> deleted, boolean isComplete)
-            implements Result {}
+    record Turnover(List<Bytes> created, List<Bytes> deleted, boolean isComplete) implements Result {}
 
     /** An event, with the key's previous entry if there was one and the request asked for it. */
     record Change(Entry entry, Optional<Entry> previous) {
@@ -133,8 +118,8 @@ public sealed interface Result {
     }
 
     /**
-     * One page of events, which ends before {@code next}. A page ends within a revision only if
-     * that revision is very large.
+     * One page of events, which ends before {@code next}. A page ends within a revision only if that revision is very
+     * large.
      */
     record Events(List<Change> changes, Place next) implements Result {}
 

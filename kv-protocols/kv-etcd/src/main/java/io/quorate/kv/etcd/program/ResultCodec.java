@@ -24,9 +24,7 @@ final class ResultCodec {
         switch (result) {
             case Result.Part part -> writePart(part, out.number(PART));
             case Result.Stored stored ->
-                    out.number(STORED)
-                            .number(stored.revision())
-                            .optional(stored.previous(), ResultCodec::writePart);
+                out.number(STORED).number(stored.revision()).optional(stored.previous(), ResultCodec::writePart);
             case Result.Deleted deleted -> {
                 writePart(deleted.before(), out.number(DELETED));
                 out.flag(deleted.isFinished());
@@ -49,17 +47,14 @@ final class ResultCodec {
             out.number(LEASE_IDS).list(ids.ids(), (id, same) -> out.number(id)).flag(ids.hasMore());
         } else if (result instanceof Result.Segments all) {
             out.number(SEGMENTS)
-                    .list(
-                            all.segments(),
-                            (each, same) -> out.bytes(each.end()).number(each.count()));
+                    .list(all.segments(), (each, same) -> out.bytes(each.end()).number(each.count()));
         } else if (result instanceof Result.Turnover turnover) {
             out.number(TURNOVER)
                     .keys(turnover.created())
                     .keys(turnover.deleted())
                     .flag(turnover.isComplete());
         } else if (result instanceof Result.Events events) {
-            events.next()
-                    .write(out.number(EVENTS).list(events.changes(), ResultCodec::writeChange));
+            events.next().write(out.number(EVENTS).list(events.changes(), ResultCodec::writeChange));
         } else if (result instanceof Result.Token token) {
             out.number(TOKEN).number(token.token());
         } else if (result instanceof Result.Revoked end) {
@@ -99,12 +94,8 @@ final class ResultCodec {
             case DONE -> new Result.Done(in.number(), in.flag());
             case LEASE -> readLease(in);
             case LEASE_IDS -> new Result.LeaseIds(in.list(Decoder::number), in.flag());
-            case SEGMENTS ->
-                    new Result.Segments(
-                            in.list(same -> new Result.Segment(in.bytes(), in.number())));
-            case TURNOVER ->
-                    new Result.Turnover(
-                            in.list(Decoder::bytes), in.list(Decoder::bytes), in.flag());
+            case SEGMENTS -> new Result.Segments(in.list(same -> new Result.Segment(in.bytes(), in.number())));
+            case TURNOVER -> new Result.Turnover(in.list(Decoder::bytes), in.list(Decoder::bytes), in.flag());
             case EVENTS -> new Result.Events(in.list(ResultCodec::readChange), Place.read(in));
             case REVOKED -> new Result.Revoked(in.number(), in.flag(), in.number());
             case OWN_LEASE_IDS -> new Result.OwnLeaseIds(in.list(Decoder::number), in.number());
@@ -128,10 +119,6 @@ final class ResultCodec {
 
     static Result.Lease readLease(Decoder in) {
         return new Result.Lease(
-                in.number(),
-                in.number(),
-                in.number(),
-                in.list(Decoder::bytes),
-                in.optional(Decoder::bytes));
+                in.number(), in.number(), in.number(), in.list(Decoder::bytes), in.optional(Decoder::bytes));
     }
 }

@@ -9,13 +9,7 @@ import java.util.Comparator;
  * @param limit 0 for none
  */
 public record Selection(
-        KeySpan span,
-        Detail detail,
-        long limit,
-        Target sortTarget,
-        boolean isDescending,
-        Bounds mod,
-        Bounds create) {
+        KeySpan span, Detail detail, long limit, Target sortTarget, boolean isDescending, Bounds mod, Bounds create) {
 
     /** How much is returned for each key. */
     public enum Detail {
@@ -41,8 +35,7 @@ public record Selection(
 
     /** The rest of the selection, starting at the given key. */
     public Selection from(Bytes key, long restLimit) {
-        return new Selection(
-                span.from(key), detail, restLimit, sortTarget, isDescending, mod, create);
+        return new Selection(span.from(key), detail, restLimit, sortTarget, isDescending, mod, create);
     }
 
     /** Whether the result is in ascending key order, which is the order of a scan. */
@@ -50,10 +43,7 @@ public record Selection(
         return sortTarget == Target.KEY && !isDescending;
     }
 
-    /**
-     * Whether, after this many matches, further keys can change only the count and not the returned
-     * entries.
-     */
+    /** Whether, after this many matches, further keys can change only the count and not the returned entries. */
     public boolean isSettledBy(long matches) {
         return detail == Detail.COUNT || (isInKeyOrder() && limit > 0 && matches > limit);
     }

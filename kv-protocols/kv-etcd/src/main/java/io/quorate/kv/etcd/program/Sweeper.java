@@ -5,15 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compacts the history. A compaction only records its revision. The program's timer ({@link
- * EtcdProgram#wake}) then deletes the obsolete rows in bounded steps, each of which begins where
- * the last one has ended. This deletion is called the sweep.
+ * Compacts the history. A compaction only records its revision. The program's timer ({@link EtcdProgram#wake}) then
+ * deletes the obsolete rows in bounded steps, each of which begins where the last one has ended. This deletion is
+ * called the sweep.
  */
 final class Sweeper {
 
     /**
-     * The sweep starts this long after a compaction, so that running watches and long reads can
-     * finish with the compacted revisions.
+     * The sweep starts this long after a compaction, so that running watches and long reads can finish with the
+     * compacted revisions.
      */
     private static final long DELAY_MILLIS = 1_000;
 
@@ -91,8 +91,6 @@ final class Sweeper {
     }
 
     long wakeMillis() {
-        return head.swept.isBefore(Place.startOf(head.sweepLimit))
-                ? nowMillis
-                : head.nextLimitMillis;
+        return head.swept.isBefore(Place.startOf(head.sweepLimit)) ? nowMillis : head.nextLimitMillis;
     }
 }

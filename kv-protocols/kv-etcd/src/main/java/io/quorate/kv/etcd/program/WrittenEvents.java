@@ -27,8 +27,8 @@ public final class WrittenEvents {
     }
 
     /**
-     * The revision of the first event, if the events are exactly those from that revision up to the
-     * one of the run's summary. They are not in a step of a long deletion or of an import.
+     * The revision of the first event, if the events are exactly those from that revision up to the one of the run's
+     * summary. They are not in a step of a long deletion or of an import.
      */
     public OptionalLong firstRevision(Summary summary) {
         if (rows.isEmpty() || summary.isImporting()) {
@@ -38,8 +38,7 @@ public final class WrittenEvents {
         Place next = Place.startOf(first);
         for (KvEntry row : rows) {
             Place place = Place.ofRowKey(row.key());
-            if (!place.equals(next)
-                    && (next.number() == 0 || !place.equals(Place.after(next.revision())))) {
+            if (!place.equals(next) && (next.number() == 0 || !place.equals(Place.after(next.revision())))) {
                 return OptionalLong.empty();
             }
             next = new Place(place.revision(), place.number() + 1);
@@ -49,12 +48,8 @@ public final class WrittenEvents {
                 : OptionalLong.empty();
     }
 
-    /**
-     * The changes of the watched keys; empty if they exceed {@code bytesMax}, or a previous value
-     * is gone.
-     */
-    public Optional<List<Result.Change>> changes(
-            Predicate<Bytes> isWatched, boolean wantsPrevious, long bytesMax) {
+    /** The changes of the watched keys; empty if they exceed {@code bytesMax}, or a previous value is gone. */
+    public Optional<List<Result.Change>> changes(Predicate<Bytes> isWatched, boolean wantsPrevious, long bytesMax) {
         List<Result.Change> changes = new ArrayList<>();
         long bytes = 0;
         for (KvEntry row : rows) {
@@ -78,6 +73,7 @@ public final class WrittenEvents {
     private Optional<Entry> withValue(Bytes key, KeyRow row) {
         return row.valueBytes() == 0
                 ? Optional.of(row.withoutValue(key))
-                : stored.apply(row.place().rowKey()).map(event -> EventRow.decode(event).entry());
+                : stored.apply(row.place().rowKey())
+                        .map(event -> EventRow.decode(event).entry());
     }
 }

@@ -62,12 +62,9 @@ final class AcceptedCall extends CallEnd implements Call {
         switch (frame.kind()) {
             case OPEN -> open(frame);
             case GET ->
-                    replica.page(frame.body().toUtf8(), caller)
-                            .whenComplete((page, failure) ->
-                                    finish(
-                                            failure == null
-                                                    ? CallFrame.of(page)
-                                                    : CallFrame.of(EtcdException.of(failure))));
+                replica.page(frame.body().toUtf8(), caller)
+                        .whenComplete((page, failure) ->
+                                finish(failure == null ? CallFrame.of(page) : CallFrame.of(EtcdException.of(failure))));
             case REQUEST -> onRequest(frame);
             case LAST_REQUEST -> listener.onLastRequest();
             default -> throw frame.unexpected();
@@ -77,16 +74,13 @@ final class AcceptedCall extends CallEnd implements Call {
     private void open(CallFrame frame) {
         requiresLeader = frame.flag();
         if (frame.number() > 0) {
-            deadlineNanos =
-                    OptionalLong.of(
-                            System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(frame.number()));
+            deadlineNanos = OptionalLong.of(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(frame.number()));
         }
         method = methods.apply(frame.body().toUtf8()).orElse(null);
         if (method == null) {
-            refuse(
-                    new EtcdException(
-                            EtcdException.Code.UNIMPLEMENTED,
-                            "the node with the replica has no method " + frame.body().toUtf8()));
+            refuse(new EtcdException(
+                    EtcdException.Code.UNIMPLEMENTED,
+                    "the node with the replica has no method " + frame.body().toUtf8()));
         } else if (memory.tryAdd(BufferLimit.CALL_BYTES)) {
             listener = replica.open(method, this);
         } else {
@@ -105,9 +99,7 @@ final class AcceptedCall extends CallEnd implements Call {
         }
     }
 
-    /**
-     * A stream's requests stay in order, since it asks for the next only once it has got this one.
-     */
+    /** A stream's requests stay in order, since it asks for the next only once it has got this one. */
     private void serve(Message request) {
         CompletableFuture<?> prepared = replica.prepareRelayed(request);
         if (prepared.isDone() && !prepared.isCompletedExceptionally()) {
@@ -160,9 +152,7 @@ final class AcceptedCall extends CallEnd implements Call {
     @Override
     public boolean hasGivenUp() {
         OptionalLong deadline = deadlineNanos;
-        return hasEnded()
-                || isLost()
-                || (deadline.isPresent() && System.nanoTime() - deadline.getAsLong() > 0);
+        return hasEnded() || isLost() || (deadline.isPresent() && System.nanoTime() - deadline.getAsLong() > 0);
     }
 
     @Override

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One end of the tunnel of a call. It hands the frames to its subclass on one event loop, which
- * owns all state of both. While the subclass takes no frames, the tunnel pauses.
+ * One end of the tunnel of a call. It hands the frames to its subclass on one event loop, which owns all state of both.
+ * While the subclass takes no frames, the tunnel pauses.
  */
 abstract class CallEnd implements Tunnel.Listener {
 

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 
 /**
- * A message in the tunnel of one call. Its kind says what the other fields mean. The client's node
- * cancels a call by closing the tunnel.
+ * A message in the tunnel of one call. Its kind says what the other fields mean. The client's node cancels a call by
+ * closing the tunnel.
  */
 record CallFrame(Kind kind, boolean flag, long number, Bytes body) {
 
@@ -63,10 +63,7 @@ record CallFrame(Kind kind, boolean flag, long number, Bytes body) {
 
     static CallFrame of(EtcdException error) {
         return new CallFrame(
-                Kind.FAIL,
-                error.isOutcomeUnknown(),
-                error.code().number(),
-                Bytes.utf8(error.getMessage()));
+                Kind.FAIL, error.isOutcomeUnknown(), error.code().number(), Bytes.utf8(error.getMessage()));
     }
 
     static CallFrame of(Page page) {
@@ -74,11 +71,10 @@ record CallFrame(Kind kind, boolean flag, long number, Bytes body) {
     }
 
     EtcdException error() {
-        EtcdException.Code code =
-                Stream.of(EtcdException.Code.values())
-                        .filter(each -> each.number() == number)
-                        .findAny()
-                        .orElse(EtcdException.Code.UNKNOWN);
+        EtcdException.Code code = Stream.of(EtcdException.Code.values())
+                .filter(each -> each.number() == number)
+                .findAny()
+                .orElse(EtcdException.Code.UNKNOWN);
         EtcdException error = new EtcdException(code, body.toUtf8());
         return flag ? error.withUnknownOutcome() : error;
     }
@@ -94,18 +90,11 @@ record CallFrame(Kind kind, boolean flag, long number, Bytes body) {
     }
 
     static CallFrame decode(Bytes message) {
-        Kind kind =
-                message.size() < HEAD_BYTES || message.get(0) < 0
-                        ? null
-                        : Kind.BY_LETTER[message.get(0)];
+        Kind kind = message.size() < HEAD_BYTES || message.get(0) < 0 ? null : Kind.BY_LETTER[message.get(0)];
         if (kind == null) {
             throw new IllegalArgumentException("the message is no frame of a relayed call");
         }
-        return new CallFrame(
-                kind,
-                message.get(1) != 0,
-                message.getLong(2),
-                message.slice(HEAD_BYTES, message.size()));
+        return new CallFrame(kind, message.get(1) != 0, message.getLong(2), message.slice(HEAD_BYTES, message.size()));
     }
 
     IllegalArgumentException unexpected() {

@@ -61,25 +61,13 @@ public final class CallRelay {
      * @param onRevision gets the revision of each reply, before the client does
      */
     public Destination to(
-            NamespaceRouter router,
-            String namespace,
-            BufferLimit buffers,
-            ReplySpace spool,
-            LongConsumer onRevision) {
+            NamespaceRouter router, String namespace, BufferLimit buffers, ReplySpace spool, LongConsumer onRevision) {
         return new Destination() {
             @Override
             public CallListener open(EtcdMethod method, Call call) {
-                Message replyType =
-                        replyTypes.computeIfAbsent(method.name(), name -> replyTypeOf(method));
+                Message replyType = replyTypes.computeIfAbsent(method.name(), name -> replyTypeOf(method));
                 return new RelayedCall(
-                                tunnel(call.caller()),
-                                eventLoop(),
-                                buffers,
-                                spool,
-                                method,
-                                replyType,
-                                onRevision,
-                                call)
+                                tunnel(call.caller()), eventLoop(), buffers, spool, method, replyType, onRevision, call)
                         .open();
             }
 
@@ -102,13 +90,12 @@ public final class CallRelay {
     /** The default instance of a method's reply, whose class is beside that of its request. */
     static Message replyTypeOf(EtcdMethod method) {
         String service = method.service().substring(method.service().lastIndexOf('.') + 1);
-        Descriptor type =
-                method.request()
-                        .getDescriptorForType()
-                        .getFile()
-                        .findServiceByName(service)
-                        .findMethodByName(method.meter().name())
-                        .getOutputType();
+        Descriptor type = method.request()
+                .getDescriptorForType()
+                .getFile()
+                .findServiceByName(service)
+                .findMethodByName(method.meter().name())
+                .getOutputType();
         String name = method.request().getClass().getPackageName() + "." + type.getName();
         try {
             return (Message) Class.forName(name).getMethod("getDefaultInstance").invoke(null);

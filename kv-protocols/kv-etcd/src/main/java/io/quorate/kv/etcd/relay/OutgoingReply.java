@@ -12,9 +12,7 @@ import java.util.Optional;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Cuts a reply into frames: first its spooled lists, then its message. For one thread at a time.
- */
+/** Cuts a reply into frames: first its spooled lists, then its message. For one thread at a time. */
 final class OutgoingReply {
 
     private final Bytes message;
@@ -29,8 +27,7 @@ final class OutgoingReply {
     OutgoingReply(Message reply, SpooledReply spooled) {
         this.message = Bytes.wrap(reply.toByteArray());
         this.spooled = spooled;
-        this.lists =
-                spooled.isEmpty() ? new ArrayDeque<>(0) : new ArrayDeque<>(spooled.listsOf(reply));
+        this.lists = spooled.isEmpty() ? new ArrayDeque<>(0) : new ArrayDeque<>(spooled.listsOf(reply));
     }
 
     /** The bytes that it has on the heap. */
@@ -51,7 +48,8 @@ final class OutgoingReply {
         if (items == null) {
             Optional<SpooledList> list = lists.remove();
             items = list.map(SpooledList::bytes).orElse(null);
-            return CallFrame.of(CallFrame.Kind.LIST, list.map(SpooledList::field).orElse(0));
+            return CallFrame.of(
+                    CallFrame.Kind.LIST, list.map(SpooledList::field).orElse(0));
         }
         try {
             byte[] piece = items.readNBytes(CallFrame.PIECE_BYTES);
@@ -68,10 +66,6 @@ final class OutgoingReply {
     CallFrame nextOfMessage() {
         int begin = sentBytes;
         sentBytes = begin + Math.min(CallFrame.PIECE_BYTES, message.size() - begin);
-        return new CallFrame(
-                CallFrame.Kind.REPLY,
-                sentBytes == message.size(),
-                0,
-                message.slice(begin, sentBytes));
+        return new CallFrame(CallFrame.Kind.REPLY, sentBytes == message.size(), 0, message.slice(begin, sentBytes));
     }
 }

@@ -28,9 +28,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's call that a replica at another node serves. The client may send a request when that
- * replica asks for one, and the tunnel has room. A reply is collected whole, with its long lists in
- * this node's spool, and the next is taken when the client has read it.
+ * A client's call that a replica at another node serves. The client may send a request when that replica asks for one,
+ * and the tunnel has room. A reply is collected whole, with its long lists in this node's spool, and the next is taken
+ * when the client has read it.
  */
 final class RelayedCall extends CallEnd {
 
@@ -74,12 +74,7 @@ final class RelayedCall extends CallEnd {
     CallListener open() {
         long millis = call.timeLeft().map(time -> Math.max(1, time.toMillis())).orElse(0L);
         start();
-        transmit(
-                new CallFrame(
-                        CallFrame.Kind.OPEN,
-                        call.requiresLeader(),
-                        millis,
-                        Bytes.utf8(method.name())));
+        transmit(new CallFrame(CallFrame.Kind.OPEN, call.requiresLeader(), millis, Bytes.utf8(method.name())));
         return new Client();
     }
 
@@ -107,8 +102,7 @@ final class RelayedCall extends CallEnd {
 
     private void forward(Message request) {
         mayWrite =
-                !(request instanceof RangeRequest
-                        || (request instanceof TxnRequest txn && EtcdStore.isReadOnly(txn)));
+                !(request instanceof RangeRequest || (request instanceof TxnRequest txn && EtcdStore.isReadOnly(txn)));
         transmit(CallFrame.of(CallFrame.Kind.REQUEST, Bytes.wrap(request.toByteArray())));
         awaitsRequest = false;
         onRoom();
@@ -160,8 +154,7 @@ final class RelayedCall extends CallEnd {
                             if (failure == null) {
                                 handleInbox();
                             } else {
-                                failForLackOf(
-                                        "no room on disk for the reply (etcd.spool_bytes_max)");
+                                failForLackOf("no room on disk for the reply (etcd.spool_bytes_max)");
                             }
                         },
                         this::later);
@@ -209,10 +202,7 @@ final class RelayedCall extends CallEnd {
     }
 
     private void failForLackOf(String room) {
-        fail(
-                method.sendsManyReplies()
-                        ? EtcdException.tooManyUnreadReplies()
-                        : EtcdException.noRoom(room, mayWrite));
+        fail(method.sendsManyReplies() ? EtcdException.tooManyUnreadReplies() : EtcdException.noRoom(room, mayWrite));
     }
 
     @Override
@@ -235,16 +225,12 @@ final class RelayedCall extends CallEnd {
         // At a namespace's own port, the caller knows the name, and should wait for the namespace.
         if (failure.detail().getCode().equals(KvErrorCode.UNAUTHENTICATED)
                 && call.caller().namespace().isEmpty()) {
-            return method.isLogin()
-                    ? EtcdException.wrongPassword()
-                    : EtcdException.unknown(call.caller());
+            return method.isLogin() ? EtcdException.wrongPassword() : EtcdException.unknown(call.caller());
         }
         if (failure.detail().getCode().equals(KvErrorCode.OVERLOADED)) {
             return EtcdException.tooManyRequests();
         }
-        return call.requiresLeader() && method.waits()
-                ? EtcdException.noLeader()
-                : EtcdException.notBegun();
+        return call.requiresLeader() && method.waits() ? EtcdException.noLeader() : EtcdException.notBegun();
     }
 
     private void succeed() {

@@ -25,8 +25,7 @@ final class Access {
     }
 
     /**
-     * Completes once a request may be authorized. One that needs no quorum waits only while there
-     * is a leader to ask.
+     * Completes once a request may be authorized. One that needs no quorum waits only while there is a leader to ask.
      */
     CompletableFuture<Void> catchUp(boolean needsQuorum) {
         return control.isCurrent() || !(needsQuorum || node.servingState().isServing())
@@ -35,8 +34,8 @@ final class Access {
     }
 
     /**
-     * Whether the node has lost its leader. An election of normal length does not count, so that
-     * watches survive a failover.
+     * Whether the node has lost its leader. An election of normal length does not count, so that watches survive a
+     * failover.
      */
     boolean isWithoutLeader() {
         ServingState state = node.servingState();

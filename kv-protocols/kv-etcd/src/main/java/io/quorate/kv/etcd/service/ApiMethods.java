@@ -53,14 +53,8 @@ final class ApiMethods {
             this.paths = paths;
         }
 
-        void serves(
-                Rule<Q> rule,
-                Route route,
-                BiFunction<Q, CallGuard, CompletableFuture<? extends Message>> handler) {
-            lists(
-                    rule,
-                    request -> route,
-                    (request, guard, spooled) -> handler.apply(request, guard));
+        void serves(Rule<Q> rule, Route route, BiFunction<Q, CallGuard, CompletableFuture<? extends Message>> handler) {
+            lists(rule, request -> route, (request, guard, spooled) -> handler.apply(request, guard));
         }
 
         /** Sets a handler whose reply may be too large for the memory. */
@@ -68,14 +62,9 @@ final class ApiMethods {
             unary(new UnaryCall.Service<>(Optional.of(rule), route, handler));
         }
 
-        void answersAnyone(
-                Route route,
-                BiFunction<Q, CallGuard, CompletableFuture<? extends Message>> handler) {
-            unary(
-                    new UnaryCall.Service<>(
-                            Optional.empty(),
-                            request -> route,
-                            (request, guard, spooled) -> handler.apply(request, guard)));
+        void answersAnyone(Route route, BiFunction<Q, CallGuard, CompletableFuture<? extends Message>> handler) {
+            unary(new UnaryCall.Service<>(
+                    Optional.empty(), request -> route, (request, guard, spooled) -> handler.apply(request, guard)));
         }
 
         private void unary(UnaryCall.Service<Q> service) {
@@ -84,32 +73,22 @@ final class ApiMethods {
 
         /** Sets the handler of a {@link LongCall}, which brings its own rule. */
         void waits(BiFunction<Call, CallGuard, CallListener> handler) {
-            opens(
-                    true,
-                    call -> {
-                        call.setKind(RequestKind.WAIT);
-                        return handler.apply(call, call.guard());
-                    });
+            opens(true, call -> {
+                call.setKind(RequestKind.WAIT);
+                return handler.apply(call, call.guard());
+            });
         }
 
         private void opens(boolean waits, Function<MeteredCall, CallListener> handler) {
-            MethodDescriptor<Message, Message> grpc =
-                    EtcdMethod.describe(name, prototype, prototype);
-            MethodMeter own =
-                    new MethodMeter(
-                            meter,
-                            Objects.requireNonNull(grpc.getServiceName()),
-                            Objects.requireNonNull(grpc.getBareMethodName()),
-                            typeOf(grpc),
-                            node.calls());
-            methods.add(
-                    new EtcdMethod(
-                            grpc,
-                            prototype,
-                            paths,
-                            own,
-                            waits,
-                            call -> new MeteredCall(call, own, access).servedBy(handler)));
+            MethodDescriptor<Message, Message> grpc = EtcdMethod.describe(name, prototype, prototype);
+            MethodMeter own = new MethodMeter(
+                    meter,
+                    Objects.requireNonNull(grpc.getServiceName()),
+                    Objects.requireNonNull(grpc.getBareMethodName()),
+                    typeOf(grpc),
+                    node.calls());
+            methods.add(new EtcdMethod(
+                    grpc, prototype, paths, own, waits, call -> new MeteredCall(call, own, access).servedBy(handler)));
         }
     }
 

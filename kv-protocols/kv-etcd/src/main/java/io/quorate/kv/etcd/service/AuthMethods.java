@@ -72,24 +72,16 @@ final class AuthMethods {
     }
 
     void addTo(ApiMethods table) {
-        table.add(
-                        "Auth/Authenticate",
-                        AuthenticateRequest.getDefaultInstance(),
-                        "auth/authenticate")
+        table.add("Auth/Authenticate", AuthenticateRequest.getDefaultInstance(), "auth/authenticate")
                 .answersAnyone(Route.LOGIN, this::authenticate);
         table.add("Auth/AuthStatus", AuthStatusRequest.getDefaultInstance(), "auth/status")
-                .answersAnyone(
-                        Route.LOGIN,
-                        (request, guard) -> CompletableFuture.completedFuture(status()));
+                .answersAnyone(Route.LOGIN, (request, guard) -> CompletableFuture.completedFuture(status()));
         changes(
                 table.add("Auth/AuthEnable", AuthEnableRequest.getDefaultInstance(), "auth/enable"),
                 (users, request) -> enable(users),
                 AuthEnableResponse.getDefaultInstance());
         changes(
-                table.add(
-                        "Auth/AuthDisable",
-                        AuthDisableRequest.getDefaultInstance(),
-                        "auth/disable"),
+                table.add("Auth/AuthDisable", AuthDisableRequest.getDefaultInstance(), "auth/disable"),
                 (users, request) -> disable(users),
                 AuthDisableResponse.getDefaultInstance());
         addUsers(table);
@@ -102,10 +94,7 @@ final class AuthMethods {
                 UserEdits::add,
                 AuthUserAddResponse.getDefaultInstance());
         changes(
-                table.add(
-                        "Auth/UserDelete",
-                        AuthUserDeleteRequest.getDefaultInstance(),
-                        "auth/user/delete"),
+                table.add("Auth/UserDelete", AuthUserDeleteRequest.getDefaultInstance(), "auth/user/delete"),
                 UserEdits::delete,
                 AuthUserDeleteResponse.getDefaultInstance());
         changes(
@@ -116,39 +105,26 @@ final class AuthMethods {
                 UserEdits::changePassword,
                 AuthUserChangePasswordResponse.getDefaultInstance());
         changes(
-                table.add(
-                        "Auth/UserGrantRole",
-                        AuthUserGrantRoleRequest.getDefaultInstance(),
-                        "auth/user/grant"),
+                table.add("Auth/UserGrantRole", AuthUserGrantRoleRequest.getDefaultInstance(), "auth/user/grant"),
                 UserEdits::grantRole,
                 AuthUserGrantRoleResponse.getDefaultInstance());
         changes(
-                table.add(
-                        "Auth/UserRevokeRole",
-                        AuthUserRevokeRoleRequest.getDefaultInstance(),
-                        "auth/user/revoke"),
+                table.add("Auth/UserRevokeRole", AuthUserRevokeRoleRequest.getDefaultInstance(), "auth/user/revoke"),
                 UserEdits::revokeRole,
                 AuthUserRevokeRoleResponse.getDefaultInstance());
         reads(
                 table.add("Auth/UserGet", AuthUserGetRequest.getDefaultInstance(), "auth/user/get"),
                 (rights, request) -> Lack.ofMethodUnless(rights.user().equals(request.getName())),
-                (users, request) ->
-                        AuthUserGetResponse.newBuilder()
-                                .addAllRoles(
-                                        UserEdits.existing(new UserEditor(users), request.getName())
-                                                .getPoliciesList()));
+                (users, request) -> AuthUserGetResponse.newBuilder()
+                        .addAllRoles(UserEdits.existing(new UserEditor(users), request.getName())
+                                .getPoliciesList()));
         reads(
-                table.add(
-                        "Auth/UserList",
-                        AuthUserListRequest.getDefaultInstance(),
-                        "auth/user/list"),
+                table.add("Auth/UserList", AuthUserListRequest.getDefaultInstance(), "auth/user/list"),
                 Rule.role(Role.ADMIN),
-                (users, request) ->
-                        AuthUserListResponse.newBuilder()
-                                .addAllUsers(
-                                        users.getUsersList().stream()
-                                                .map(StoredUser::getName)
-                                                .toList()));
+                (users, request) -> AuthUserListResponse.newBuilder()
+                        .addAllUsers(users.getUsersList().stream()
+                                .map(StoredUser::getName)
+                                .toList()));
     }
 
     private void addRoles(ApiMethods table) {
@@ -157,10 +133,7 @@ final class AuthMethods {
                 RoleEdits::add,
                 AuthRoleAddResponse.getDefaultInstance());
         changes(
-                table.add(
-                        "Auth/RoleDelete",
-                        AuthRoleDeleteRequest.getDefaultInstance(),
-                        "auth/role/delete"),
+                table.add("Auth/RoleDelete", AuthRoleDeleteRequest.getDefaultInstance(), "auth/role/delete"),
                 RoleEdits::delete,
                 AuthRoleDeleteResponse.getDefaultInstance());
         changes(
@@ -180,31 +153,22 @@ final class AuthMethods {
         reads(
                 table.add("Auth/RoleGet", AuthRoleGetRequest.getDefaultInstance(), "auth/role/get"),
                 (rights, request) -> Lack.ofMethodUnless(hasRole(rights, request.getRole())),
-                (users, request) ->
-                        AuthRoleGetResponse.newBuilder()
-                                .addAllPerm(
-                                        RoleEdits.permissions(
-                                                new UserEditor(users), request.getRole())));
+                (users, request) -> AuthRoleGetResponse.newBuilder()
+                        .addAllPerm(RoleEdits.permissions(new UserEditor(users), request.getRole())));
         reads(
-                table.add(
-                        "Auth/RoleList",
-                        AuthRoleListRequest.getDefaultInstance(),
-                        "auth/role/list"),
+                table.add("Auth/RoleList", AuthRoleListRequest.getDefaultInstance(), "auth/role/list"),
                 Rule.role(Role.ADMIN),
-                (users, request) ->
-                        AuthRoleListResponse.newBuilder()
-                                .addAllRoles(
-                                        users.getPoliciesList().stream()
-                                                .map(Policy::getName)
-                                                .toList()));
+                (users, request) -> AuthRoleListResponse.newBuilder()
+                        .addAllRoles(users.getPoliciesList().stream()
+                                .map(Policy::getName)
+                                .toList()));
     }
 
     private boolean hasRole(Rights rights, String role) {
         return rights.isStored()
                 && control.users().getUsersList().stream()
-                        .anyMatch(user ->
-                                user.getName().equals(rights.user())
-                                        && user.getPoliciesList().contains(role));
+                        .anyMatch(user -> user.getName().equals(rights.user())
+                                && user.getPoliciesList().contains(role));
     }
 
     /** The rule is for users without the role admin. */
@@ -213,40 +177,32 @@ final class AuthMethods {
         row.serves(
                 Rule.roleOr(Role.ADMIN, rule),
                 Route.USERS,
-                (request, guard) ->
-                        control.readUsers()
-                                .toCompletableFuture()
-                                .thenApply(users -> withHeader(read.apply(users, request))));
+                (request, guard) -> control.readUsers()
+                        .toCompletableFuture()
+                        .thenApply(users -> withHeader(read.apply(users, request))));
     }
 
-    private <Q extends Message> void changes(
-            ApiMethods.Row<Q> row, BiConsumer<UserEditor, Q> edit, Message reply) {
+    private <Q extends Message> void changes(ApiMethods.Row<Q> row, BiConsumer<UserEditor, Q> edit, Message reply) {
         row.serves(
                 Rule.role(Role.ADMIN),
                 Route.USERS,
-                (request, guard) ->
-                        control.changeUsers(guard.requester(), users -> edit.accept(users, request))
-                                .toCompletableFuture()
-                                .handle((changed, failure) -> {
-                                    if (failure != null) {
-                                        throw error(
-                                                failure,
-                                                KvErrorCode.INVALID_OPERATION,
-                                                why ->
-                                                        EtcdException.ofServer(
-                                                                Code.INVALID_ARGUMENT,
-                                                                why.getMessage()));
-                                    }
-                                    return withHeader(reply.toBuilder());
-                                }));
+                (request, guard) -> control.changeUsers(guard.requester(), users -> edit.accept(users, request))
+                        .toCompletableFuture()
+                        .handle((changed, failure) -> {
+                            if (failure != null) {
+                                throw error(
+                                        failure,
+                                        KvErrorCode.INVALID_OPERATION,
+                                        why -> EtcdException.ofServer(Code.INVALID_ARGUMENT, why.getMessage()));
+                            }
+                            return withHeader(reply.toBuilder());
+                        }));
     }
 
     /** A node's failure with the given code is the client's mistake. */
-    private static EtcdException error(
-            Throwable failure, String code, Function<ErrorDetail, EtcdException> mistake) {
+    private static EtcdException error(Throwable failure, String code, Function<ErrorDetail, EtcdException> mistake) {
         Throwable cause = FutureFailure.of(failure);
-        if (cause instanceof KvFailure denied
-                && denied.detail().getCode().equals(KvErrorCode.PERMISSION_DENIED)) {
+        if (cause instanceof KvFailure denied && denied.detail().getCode().equals(KvErrorCode.PERMISSION_DENIED)) {
             return EtcdException.permissionDenied();
         }
         return cause instanceof KvFailure refused && refused.detail().getCode().equals(code)
@@ -255,8 +211,7 @@ final class AuthMethods {
     }
 
     private Message withHeader(Message.Builder reply) {
-        return reply.setField(
-                        reply.getDescriptorForType().findFieldByName("header"), store.header())
+        return reply.setField(reply.getDescriptorForType().findFieldByName("header"), store.header())
                 .build();
     }
 
@@ -276,26 +231,18 @@ final class AuthMethods {
                 .filter(user -> user.getDisabled() || !user.getAnyPassword())
                 .isPresent()) {
             throw EtcdException.ofServer(
-                    Code.FAILED_PRECONDITION,
-                    "the user 'default' requires a login; change it with 'quorate user'");
+                    Code.FAILED_PRECONDITION, "the user 'default' requires a login; change it with 'quorate user'");
         }
         users.setLoginRequired(false);
     }
 
     private CompletableFuture<Message> authenticate(AuthenticateRequest request, CallGuard guard) {
         // Told that it needs no login, a client would go on without a token, in another namespace.
-        if (!access.isEnabled()
-                && !namesNamespace(request)
-                && !control.mayBeOfAnotherNamespace(request.getName())) {
+        if (!access.isEnabled() && !namesNamespace(request) && !control.mayBeOfAnotherNamespace(request.getName())) {
             return CompletableFuture.failedFuture(
-                    EtcdException.ofServer(
-                            Code.FAILED_PRECONDITION, "authentication is not enabled"));
+                    EtcdException.ofServer(Code.FAILED_PRECONDITION, "authentication is not enabled"));
         }
-        return control.logIn(
-                        guard.requester(),
-                        guard.caller(),
-                        request.getName(),
-                        Bytes.utf8(request.getPassword()))
+        return control.logIn(guard.requester(), guard.caller(), request.getName(), Bytes.utf8(request.getPassword()))
                 .toCompletableFuture()
                 .handle((token, failure) -> {
                     if (failure != null) {
@@ -318,9 +265,8 @@ final class AuthMethods {
     }
 
     private Message status() {
-        return withHeader(
-                AuthStatusResponse.newBuilder()
-                        .setEnabled(access.isEnabled())
-                        .setAuthRevision(Math.max(1, control.users().getRevision())));
+        return withHeader(AuthStatusResponse.newBuilder()
+                .setEnabled(access.isEnabled())
+                .setAuthRevision(Math.max(1, control.users().getRevision())));
     }
 }

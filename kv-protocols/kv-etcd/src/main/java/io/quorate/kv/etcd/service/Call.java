@@ -10,9 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's call, independent of whether it arrived over gRPC or JSON. {@link #send}, {@link
- * #complete} and {@link #fail} may be called on any thread, but by one at a time; the other methods
- * are thread-safe. None blocks.
+ * A client's call, independent of whether it arrived over gRPC or JSON. {@link #send}, {@link #complete} and
+ * {@link #fail} may be called on any thread, but by one at a time; the other methods are thread-safe. None blocks.
  */
 public interface Call {
 
@@ -21,9 +20,7 @@ public interface Call {
     /** Whether the client wants the call to fail while the node has no leader. */
     boolean requiresLeader();
 
-    /**
-     * Whether the call has ended, was cancelled, has lost its connection or is past its deadline.
-     */
+    /** Whether the call has ended, was cancelled, has lost its connection or is past its deadline. */
     boolean hasGivenUp();
 
     /** The time until the call's deadline; empty if it has none. */
@@ -41,8 +38,8 @@ public interface Call {
     boolean send(Message reply);
 
     /**
-     * As {@link #send(Message)}, for a reply with lists in the spool. If it returns true, the call
-     * closes {@code spooled} once it needs it no longer.
+     * As {@link #send(Message)}, for a reply with lists in the spool. If it returns true, the call closes
+     * {@code spooled} once it needs it no longer.
      */
     boolean sendSpooled(Message reply, SpooledReply spooled);
 
@@ -63,19 +60,16 @@ public interface Call {
     void fail(EtcdException error);
 
     /**
-     * Returns {@code peer} with the token of one call attached, or unchanged if the call has none.
-     * Clients send the token in the token header or the authorization header, with or without the
-     * prefix {@code Bearer}.
+     * Returns {@code peer} with the token of one call attached, or unchanged if the call has none. Clients send the
+     * token in the token header or the authorization header, with or without the prefix {@code Bearer}.
      */
-    static KvCaller withToken(
-            KvCaller peer, @Nullable String token, @Nullable String authorization) {
+    static KvCaller withToken(KvCaller peer, @Nullable String token, @Nullable String authorization) {
         String text = token == null || token.isEmpty() ? authorization : token;
         if (text == null || text.isEmpty()) {
             return peer;
         }
         String scheme = "Bearer ";
         boolean hasScheme = text.regionMatches(true, 0, scheme, 0, scheme.length());
-        return peer.withToken(
-                Optional.of(KvToken.shown(hasScheme ? text.substring(scheme.length()) : text)));
+        return peer.withToken(Optional.of(KvToken.shown(hasScheme ? text.substring(scheme.length()) : text)));
     }
 }

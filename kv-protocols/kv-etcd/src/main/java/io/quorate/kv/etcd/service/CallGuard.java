@@ -17,8 +17,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies a caller's current rights to one call, with the errors that etcd's clients know, and
- * writes the call's entries in the audit log. Thread-safe.
+ * Applies a caller's current rights to one call, with the errors that etcd's clients know, and writes the call's
+ * entries in the audit log. Thread-safe.
  */
 final class CallGuard implements Sender {
 
@@ -68,19 +68,15 @@ final class CallGuard implements Sender {
     }
 
     /** Records the call, which has ended with {@code failure}, or with null. */
-    void record(
-            AuditEvent.Kind kind, String target, OptionalLong keys, @Nullable Throwable failure) {
+    void record(AuditEvent.Kind kind, String target, OptionalLong keys, @Nullable Throwable failure) {
         AuditEvent.Outcome outcome = AuditEvent.Outcome.DONE;
         if (failure != null) {
-            outcome =
-                    EtcdException.of(failure).isOutcomeUnknown()
-                            ? AuditEvent.Outcome.UNKNOWN
-                            : AuditEvent.Outcome.FAILED;
+            outcome = EtcdException.of(failure).isOutcomeUnknown()
+                    ? AuditEvent.Outcome.UNKNOWN
+                    : AuditEvent.Outcome.FAILED;
         }
         OptionalLong at = position == 0 ? OptionalLong.empty() : OptionalLong.of(position);
-        access.control()
-                .audit()
-                .record(requester(), new AuditEvent(kind, method, target, outcome, keys, at));
+        access.control().audit().record(requester(), new AuditEvent(kind, method, target, outcome, keys, at));
     }
 
     /** See {@link #onRevoked}. */
@@ -103,8 +99,7 @@ final class CallGuard implements Sender {
         // A caller who has just become unknown has no keys, and no user's name has a space.
         return keys.isAll()
                 ? request
-                : new Request.Restricted(
-                        Bytes.utf8(now.isKnown() ? now.user() : " "), keys, request);
+                : new Request.Restricted(Bytes.utf8(now.isKnown() ? now.user() : " "), keys, request);
     }
 
     @Override

@@ -3,8 +3,7 @@ package io.quorate.kv.etcd.service;
 import com.google.protobuf.Message;
 
 /**
- * Receives the events of a {@link Call} on an event loop. Only {@link #onReady} may run
- * concurrently with the others.
+ * Receives the events of a {@link Call} on an event loop. Only {@link #onReady} may run concurrently with the others.
  */
 @FunctionalInterface
 public interface CallListener {

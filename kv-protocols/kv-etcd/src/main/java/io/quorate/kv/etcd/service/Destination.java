@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Where calls get their answers: at this node's replica of a namespace, or at another node.
- * Thread-safe; no method blocks.
+ * Where calls get their answers: at this node's replica of a namespace, or at another node. Thread-safe; no method
+ * blocks.
  */
 public interface Destination {
 
@@ -16,8 +16,8 @@ public interface Destination {
     CallListener open(EtcdMethod method, Call call);
 
     /**
-     * Completes once a request that another node has relayed may run. That node may have returned
-     * any revision, from any replica, so a request that is answered locally waits for the newest.
+     * Completes once a request that another node has relayed may run. That node may have returned any revision, from
+     * any replica, so a request that is answered locally waits for the newest.
      */
     default CompletableFuture<?> prepareRelayed(Message request) {
         return CompletableFuture.completedFuture(true);

@@ -35,20 +35,16 @@ public record EtcdMethod(
      *
      * @param name the service without its package, and the method, such as {@code KV/Range}
      * @param request the default instance of its request
-     * @param reply the default instance of its reply; a server may pass any message, since it
-     *     parses no replies
+     * @param reply the default instance of its reply; a server may pass any message, since it parses no replies
      */
-    public static MethodDescriptor<Message, Message> describe(
-            String name, Message request, Message reply) {
+    public static MethodDescriptor<Message, Message> describe(String name, Message request, Message reply) {
         FileDescriptor file = request.getDescriptorForType().getFile();
         String[] parts = name.split("/", 2);
-        Descriptors.MethodDescriptor declared =
-                file.findServiceByName(parts[0]).findMethodByName(parts[1]);
+        Descriptors.MethodDescriptor declared = file.findServiceByName(parts[0]).findMethodByName(parts[1]);
         if (!declared.getInputType().equals(request.getDescriptorForType())) {
             throw new IllegalArgumentException(name + " takes another request");
         }
-        return MethodDescriptor.newBuilder(
-                        ProtoUtils.marshaller(request), ProtoUtils.marshaller(reply))
+        return MethodDescriptor.newBuilder(ProtoUtils.marshaller(request), ProtoUtils.marshaller(reply))
                 .setType(type(declared))
                 .setFullMethodName(file.getPackage() + "." + name)
                 .build();
@@ -87,8 +83,7 @@ public record EtcdMethod(
 
     /** Meters a call that is refused before it is opened. */
     public void onRefused(KvCaller caller, EtcdException error) {
-        meter.recordRefusal(
-                Requester.of(caller, Rights.ofUnknown(""), EtcdServices.PROTOCOL), error);
+        meter.recordRefusal(Requester.of(caller, Rights.ofUnknown(""), EtcdServices.PROTOCOL), error);
     }
 
     public CallListener open(Call call) {

@@ -68,8 +68,7 @@ public final class EtcdServices implements Destination {
      *
      * @param tls whether clients connect with TLS, for the members' URLs
      */
-    public EtcdServices(
-            KvNode node, EtcdStore store, ReplySpace spool, String version, boolean tls) {
+    public EtcdServices(KvNode node, EtcdStore store, ReplySpace spool, String version, boolean tls) {
         this.access = new Access(node);
         this.audited = new AuditedWrites(store);
         this.store = store;
@@ -83,22 +82,18 @@ public final class EtcdServices implements Destination {
         addLocks(table, new Locks(store));
         addElections(table, new Elections(store));
         new NodeMethods(node, store, version, tls).addTo(table);
-        table.add(
-                        "Maintenance/Snapshot",
-                        SnapshotRequest.getDefaultInstance(),
-                        "maintenance/snapshot")
+        table.add("Maintenance/Snapshot", SnapshotRequest.getDefaultInstance(), "maintenance/snapshot")
                 .waits((call, guard) -> new SnapshotCall(call, guard, longCalls, node));
         new AuthMethods(store, access).addTo(table);
         UnofferedMethods.addTo(table);
         this.methods = table.methods();
         this.byName = Maps.uniqueIndex(methods, EtcdMethod::name);
         this.pages = new Pages(node, this, version);
-        this.metrics =
-                new EtcdMetrics(
-                        node::status,
-                        meter,
-                        store,
-                        methods.stream().map(EtcdMethod::meter).toList());
+        this.metrics = new EtcdMetrics(
+                node::status,
+                meter,
+                store,
+                methods.stream().map(EtcdMethod::meter).toList());
     }
 
     /** Lets the node's meters find the largest keys, and the culprits of slow commands. */
@@ -117,15 +112,9 @@ public final class EtcdServices implements Destination {
         table.add("KV/Put", PutRequest.getDefaultInstance(), "kv/put")
                 .lists(Rule.roleOr(Role.WRITE, KeyRules::put), put -> Route.WRITE, store::put);
         table.add("KV/DeleteRange", DeleteRangeRequest.getDefaultInstance(), "kv/deleterange")
-                .lists(
-                        Rule.roleOr(Role.WRITE, KeyRules::delete),
-                        deletion -> Route.WRITE,
-                        audited::deleteRange);
+                .lists(Rule.roleOr(Role.WRITE, KeyRules::delete), deletion -> Route.WRITE, audited::deleteRange);
         table.add("KV/Txn", TxnRequest.getDefaultInstance(), "kv/txn")
-                .lists(
-                        Rule.roleOr(Role.WRITE, KeyRules::txn),
-                        EtcdServices::routeOf,
-                        audited::txn);
+                .lists(Rule.roleOr(Role.WRITE, KeyRules::txn), EtcdServices::routeOf, audited::txn);
         table.add("KV/Compact", CompactionRequest.getDefaultInstance(), "kv/compaction")
                 .serves(
                         (rights, request) -> KeyRules.compact(rights, access.control()::users),
@@ -145,16 +134,9 @@ public final class EtcdServices implements Destination {
     private void addLeases(ApiMethods table) {
         table.add("Lease/LeaseGrant", LeaseGrantRequest.getDefaultInstance(), "lease/grant")
                 .serves(KeyRules::writeSome, Route.WRITE, store::leaseGrant);
-        table.add(
-                        "Lease/LeaseRevoke",
-                        LeaseRevokeRequest.getDefaultInstance(),
-                        "lease/revoke",
-                        "kv/lease/revoke")
+        table.add("Lease/LeaseRevoke", LeaseRevokeRequest.getDefaultInstance(), "lease/revoke", "kv/lease/revoke")
                 .serves(KeyRules::writeSome, Route.WRITE, audited::revoke);
-        table.add(
-                        "Lease/LeaseKeepAlive",
-                        LeaseKeepAliveRequest.getDefaultInstance(),
-                        "lease/keepalive")
+        table.add("Lease/LeaseKeepAlive", LeaseKeepAliveRequest.getDefaultInstance(), "lease/keepalive")
                 .waits((call, guard) -> KeepAliveCall.open(call, guard, longCalls, store));
         table.add(
                         "Lease/LeaseTimeToLive",
@@ -162,43 +144,27 @@ public final class EtcdServices implements Destination {
                         "lease/timetolive",
                         "kv/lease/timetolive")
                 .lists(KeyRules::useSome, request -> Route.READ, store::leaseTimeToLive);
-        table.add(
-                        "Lease/LeaseLeases",
-                        LeaseLeasesRequest.getDefaultInstance(),
-                        "lease/leases",
-                        "kv/lease/leases")
+        table.add("Lease/LeaseLeases", LeaseLeasesRequest.getDefaultInstance(), "lease/leases", "kv/lease/leases")
                 .lists(KeyRules::useSome, request -> Route.READ, store::leaseLeases);
     }
 
     private void addLocks(ApiMethods table, Locks locks) {
         table.add("Lock/Lock", LockRequest.getDefaultInstance(), "lock/lock")
                 .waits((call, guard) ->
-                        new WaitingCall(
-                                call,
-                                guard,
-                                longCalls,
-                                request -> locks.lock((LockRequest) request, guard)));
+                        new WaitingCall(call, guard, longCalls, request -> locks.lock((LockRequest) request, guard)));
         table.add("Lock/Unlock", UnlockRequest.getDefaultInstance(), "lock/unlock")
                 .serves(
-                        (rights, request) ->
-                                KeyRules.write(rights, KeyRules.span(request.getKey()), false),
+                        (rights, request) -> KeyRules.write(rights, KeyRules.span(request.getKey()), false),
                         Route.WRITE,
                         locks::unlock);
     }
 
     private void addElections(ApiMethods table, Elections elections) {
         table.add("Election/Campaign", CampaignRequest.getDefaultInstance(), "election/campaign")
-                .waits((call, guard) ->
-                        new WaitingCall(
-                                call,
-                                guard,
-                                longCalls,
-                                request -> elections.campaign((CampaignRequest) request, guard)));
+                .waits((call, guard) -> new WaitingCall(
+                        call, guard, longCalls, request -> elections.campaign((CampaignRequest) request, guard)));
         table.add("Election/Proclaim", ProclaimRequest.getDefaultInstance(), "election/proclaim")
-                .serves(
-                        (rights, request) -> lackFor(rights, request.getLeader()),
-                        Route.WRITE,
-                        elections::proclaim);
+                .serves((rights, request) -> lackFor(rights, request.getLeader()), Route.WRITE, elections::proclaim);
         table.add("Election/Leader", LeaderRequest.getDefaultInstance(), "election/leader")
                 .serves(
                         (rights, request) -> KeyRules.read(rights, Locks.keysOf(request.getName())),
@@ -207,10 +173,7 @@ public final class EtcdServices implements Destination {
         table.add("Election/Observe", LeaderRequest.getDefaultInstance(), "election/observe")
                 .waits((call, guard) -> new ObserveCall(call, guard, longCalls, elections));
         table.add("Election/Resign", ResignRequest.getDefaultInstance(), "election/resign")
-                .serves(
-                        (rights, request) -> lackFor(rights, request.getLeader()),
-                        Route.WRITE,
-                        elections::resign);
+                .serves((rights, request) -> lackFor(rights, request.getLeader()), Route.WRITE, elections::resign);
     }
 
     private static Optional<Lack> lackFor(Rights rights, LeaderKey leader) {
@@ -224,16 +187,10 @@ public final class EtcdServices implements Destination {
         if (rights.isKnown() || control.showsStatusTo(caller)) {
             return metrics.page();
         }
-        control.audit()
-                .refuse(
-                        Requester.of(caller, rights, PROTOCOL),
-                        Refusal.Reason.LOGIN,
-                        "/metrics",
-                        "");
-        return CompletableFuture.failedFuture(
-                new EtcdException(
-                        Code.UNAUTHENTICATED,
-                        "the metrics need a user with the role monitor: send its token in the header Authorization"));
+        control.audit().refuse(Requester.of(caller, rights, PROTOCOL), Refusal.Reason.LOGIN, "/metrics", "");
+        return CompletableFuture.failedFuture(new EtcdException(
+                Code.UNAUTHENTICATED,
+                "the metrics need a user with the role monitor: send its token in the header Authorization"));
     }
 
     public List<EtcdMethod> methods() {
@@ -256,9 +213,7 @@ public final class EtcdServices implements Destination {
 
     @Override
     public CompletableFuture<?> prepareRelayed(Message request) {
-        return isAnsweredLocally(request)
-                ? store.confirmRevision()
-                : Destination.super.prepareRelayed(request);
+        return isAnsweredLocally(request) ? store.confirmRevision() : Destination.super.prepareRelayed(request);
     }
 
     private static boolean isAnsweredLocally(Message request) {

@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Serves reads, and fails the one by which {@code etcdctl endpoint health} checks a node while
- * writes would fail. That is a linearizable read of the key {@code health}. It fails only if it
- * finds nothing, so that a stored key of that name stays readable. A user who may not read that key
- * is denied it if the node is healthy, which the command takes for success.
+ * Serves reads, and fails the one by which {@code etcdctl endpoint health} checks a node while writes would fail. That
+ * is a linearizable read of the key {@code health}. It fails only if it finds nothing, so that a stored key of that
+ * name stays readable. A user who may not read that key is denied it if the node is healthy, which the command takes
+ * for success.
  */
 record HealthRead(KvNode node, EtcdStore store) {
 
@@ -31,8 +31,7 @@ record HealthRead(KvNode node, EtcdStore store) {
         return isCheck(request) ? Optional.empty() : KeyRules.range(rights, request);
     }
 
-    CompletableFuture<RangeResponse> range(
-            RangeRequest request, CallGuard guard, SpooledReply spooled) {
+    CompletableFuture<RangeResponse> range(RangeRequest request, CallGuard guard, SpooledReply spooled) {
         if (!isCheck(request)) {
             return store.range(request, spooled);
         }
@@ -40,26 +39,20 @@ record HealthRead(KvNode node, EtcdStore store) {
             return node.writeObstacle().thenCompose(this::deny);
         }
         return node.writeObstacle()
-                .thenCompose(obstacle ->
-                        obstacle.isEmpty() ? readOwnState() : unlessStored(obstacle.get()));
+                .thenCompose(obstacle -> obstacle.isEmpty() ? readOwnState() : unlessStored(obstacle.get()));
     }
 
-    /**
-     * Scripts wait for this check between restarts, so the leader must not answer it for a node
-     * that lags.
-     */
+    /** Scripts wait for this check between restarts, so the leader must not answer it for a node that lags. */
     private CompletableFuture<RangeResponse> readOwnState() {
         return store.confirmRevision()
-                .thenCompose(
-                        caughtUp -> store.range(CHECK.toBuilder().setSerializable(true).build()));
+                .thenCompose(caughtUp ->
+                        store.range(CHECK.toBuilder().setSerializable(true).build()));
     }
 
     private CompletableFuture<RangeResponse> deny(Optional<WriteObstacle> obstacle) {
         return obstacle.isPresent()
                 ? CompletableFuture.failedFuture(error(obstacle.get()))
-                : readOwnState()
-                        .thenCompose(read ->
-                                CompletableFuture.failedFuture(EtcdException.permissionDenied()));
+                : readOwnState().thenCompose(read -> CompletableFuture.failedFuture(EtcdException.permissionDenied()));
     }
 
     /** After UNAVAILABLE, the client would retry until its deadline, and show no reason. */
@@ -68,12 +61,11 @@ record HealthRead(KvNode node, EtcdStore store) {
     }
 
     private CompletableFuture<RangeResponse> unlessStored(WriteObstacle obstacle) {
-        return store.range(CHECK)
-                .handle((response, failure) -> {
-                    if (failure == null && response.getCount() > 0) {
-                        return response;
-                    }
-                    throw error(obstacle);
-                });
+        return store.range(CHECK).handle((response, failure) -> {
+            if (failure == null && response.getCount() > 0) {
+                return response;
+            }
+            throw error(obstacle);
+        });
     }
 }

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 final class KeepAliveCall extends LongCall {
 
     /**
-     * The most renewals in flight. It is high so that they share batches: a client may renew
-     * thousands of leases over one stream.
+     * The most renewals in flight. It is high so that they share batches: a client may renew thousands of leases over
+     * one stream.
      */
     private static final int RENEWALS_MAX = 256;
 
@@ -23,10 +23,7 @@ final class KeepAliveCall extends LongCall {
     /** The number of renewals in flight, plus one while the client may still send more. */
     private final AtomicInteger unfinished = new AtomicInteger(1);
 
-    /**
-     * The number of answered renewals whose flow-control credit has not been returned to the client
-     * yet.
-     */
+    /** The number of answered renewals whose flow-control credit has not been returned to the client yet. */
     private final AtomicInteger answered = new AtomicInteger();
 
     /** Completes when the last renewal has been passed to the store. */
@@ -54,14 +51,13 @@ final class KeepAliveCall extends LongCall {
             renew((LeaseKeepAliveRequest) request);
             return;
         }
-        passed =
-                passed.thenCompose(earlier -> access().catchUp(true))
-                        .thenRun(() -> renew((LeaseKeepAliveRequest) request))
-                        .whenComplete((none, failure) -> {
-                            if (failure != null) {
-                                fail(EtcdException.of(failure));
-                            }
-                        });
+        passed = passed.thenCompose(earlier -> access().catchUp(true))
+                .thenRun(() -> renew((LeaseKeepAliveRequest) request))
+                .whenComplete((none, failure) -> {
+                    if (failure != null) {
+                        fail(EtcdException.of(failure));
+                    }
+                });
     }
 
     private void renew(LeaseKeepAliveRequest request) {

@@ -38,9 +38,7 @@ final class KeyRules {
     }
 
     static Optional<Lack> read(Rights rights, KeySpan span) {
-        return span.isWithin(rights.readable(Space.ETCD))
-                ? Optional.empty()
-                : Optional.of(Lack.of("read", span));
+        return span.isWithin(rights.readable(Space.ETCD)) ? Optional.empty() : Optional.of(Lack.of("read", span));
     }
 
     static Optional<Lack> write(Rights rights, KeySpan span, boolean alsoReads) {
@@ -97,8 +95,7 @@ final class KeyRules {
     }
 
     static Optional<Lack> useSome(Rights rights, Message request) {
-        return Lack.ofMethodUnless(
-                rights.mayReadSome(Space.ETCD) || rights.mayWriteSome(Space.ETCD));
+        return Lack.ofMethodUnless(rights.mayReadSome(Space.ETCD) || rights.mayWriteSome(Space.ETCD));
     }
 
     static Optional<Lack> writeSome(Rights rights, Message request) {
@@ -110,26 +107,22 @@ final class KeyRules {
     }
 
     /**
-     * A compaction discards the history of all users. etcd's roles cannot say {@code may_destroy},
-     * so a grant for exactly the {@link #COMPACTION_KEY} stands for it.
+     * A compaction discards the history of all users. etcd's roles cannot say {@code may_destroy}, so a grant for
+     * exactly the {@link #COMPACTION_KEY} stands for it.
      */
     static Optional<Lack> compact(Rights rights, Supplier<UserTable> users) {
-        return Lack.ofMethodUnless(
-                (rights.mayDestroy() && KeySpan.ALL.isWithin(rights.writable(Space.ETCD)))
-                        || (rights.isStored()
-                                && grantsOf(rights.user(), users.get())
-                                        .anyMatch(KeyRules::isForCompaction)));
+        return Lack.ofMethodUnless((rights.mayDestroy() && KeySpan.ALL.isWithin(rights.writable(Space.ETCD)))
+                || (rights.isStored() && grantsOf(rights.user(), users.get()).anyMatch(KeyRules::isForCompaction)));
     }
 
     private static Stream<Grant> grantsOf(String name, UserTable table) {
         UserEditor users = new UserEditor(table);
         return users.user(name).stream()
-                .flatMap(user ->
-                        Stream.concat(
-                                user.getGrantsList().stream(),
-                                user.getPoliciesList().stream()
-                                        .flatMap(policy -> users.policy(policy).stream())
-                                        .flatMap(policy -> policy.getGrantsList().stream())));
+                .flatMap(user -> Stream.concat(
+                        user.getGrantsList().stream(),
+                        user.getPoliciesList().stream()
+                                .flatMap(policy -> users.policy(policy).stream())
+                                .flatMap(policy -> policy.getGrantsList().stream())));
     }
 
     private static boolean isForCompaction(Grant grant) {

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that may stay open indefinitely. It ends when the node shuts down, when the caller loses
- * the right to it, or when the node loses its leader and the call requires one. Thread-safe.
+ * A call that may stay open indefinitely. It ends when the node shuts down, when the caller loses the right to it, or
+ * when the node loses its leader and the call requires one. Thread-safe.
  */
 abstract class LongCall implements CallListener {
 
@@ -22,8 +22,7 @@ abstract class LongCall implements CallListener {
     private volatile boolean ended;
 
     /** Checks the caller's current rights. */
-    private volatile Supplier<Optional<EtcdException>> refusal =
-            () -> Optional.of(EtcdException.permissionDenied());
+    private volatile Supplier<Optional<EtcdException>> refusal = () -> Optional.of(EtcdException.permissionDenied());
 
     /** The future that was last passed to {@link #await}. It is cancelled when the call ends. */
     private volatile @Nullable CompletableFuture<?> awaited;
@@ -50,13 +49,11 @@ abstract class LongCall implements CallListener {
 
     /** Runs a step once the node's users are current, if they still allow the call. */
     final void whenAllowed(boolean needsQuorum, Runnable step) {
-        await(
-                calls.access().catchUp(needsQuorum),
-                current -> {
-                    if (isAllowed()) {
-                        step.run();
-                    }
-                });
+        await(calls.access().catchUp(needsQuorum), current -> {
+            if (isAllowed()) {
+                step.run();
+            }
+        });
     }
 
     final CallGuard guard() {
@@ -79,10 +76,7 @@ abstract class LongCall implements CallListener {
         return !ended && call.isReady();
     }
 
-    /**
-     * Whether the call is still open and authorized. Fails the call if its caller has lost the
-     * right.
-     */
+    /** Whether the call is still open and authorized. Fails the call if its caller has lost the right. */
     final boolean isAllowed() {
         if (!ended) {
             refusal.get().ifPresent(this::fail);
@@ -110,22 +104,21 @@ abstract class LongCall implements CallListener {
     }
 
     /**
-     * Passes the result of a step to {@code next}, or fails the call if the step fails. If the call
-     * ends first, the step is cancelled.
+     * Passes the result of a step to {@code next}, or fails the call if the step fails. If the call ends first, the
+     * step is cancelled.
      */
     final <V> void await(CompletableFuture<V> step, Consumer<V> next) {
         awaited = step;
         if (ended) {
             step.cancel(false);
         }
-        step.whenComplete(
-                UnexpectedFailures.reporting((value, failure) -> {
-                    if (failure == null) {
-                        next.accept(value);
-                    } else {
-                        fail(EtcdException.of(failure));
-                    }
-                }));
+        step.whenComplete(UnexpectedFailures.reporting((value, failure) -> {
+            if (failure == null) {
+                next.accept(value);
+            } else {
+                fail(EtcdException.of(failure));
+            }
+        }));
     }
 
     final void complete() {

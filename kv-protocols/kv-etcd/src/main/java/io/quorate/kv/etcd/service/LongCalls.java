@@ -28,9 +28,7 @@ final class LongCalls {
 
     void endThoseWithoutLeader() {
         if (access.isWithoutLeader()) {
-            open.items().stream()
-                    .filter(LongCall::requiresLeader)
-                    .forEach(call -> call.fail(EtcdException.noLeader()));
+            open.items().stream().filter(LongCall::requiresLeader).forEach(call -> call.fail(EtcdException.noLeader()));
         }
     }
 

@@ -30,9 +30,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * The methods of etcd's services Cluster and Maintenance, which answer from the node's own status.
- */
+/** The methods of etcd's services Cluster and Maintenance, which answer from the node's own status. */
 final class NodeMethods {
 
     /** The smallest database size that is reported, since clients treat 0 as a missing value. */
@@ -53,15 +51,11 @@ final class NodeMethods {
     }
 
     void addTo(ApiMethods table) {
-        table.add(
-                        "Cluster/MemberList",
-                        MemberListRequest.getDefaultInstance(),
-                        "cluster/member/list")
+        table.add("Cluster/MemberList", MemberListRequest.getDefaultInstance(), "cluster/member/list")
                 .answersAnyone(
                         Route.STATUS,
-                        (request, guard) ->
-                                CompletableFuture.completedFuture(
-                                        members(guard.rights().isKnown())));
+                        (request, guard) -> CompletableFuture.completedFuture(
+                                members(guard.rights().isKnown())));
         table.add("Maintenance/Status", StatusRequest.getDefaultInstance(), "maintenance/status")
                 .serves(
                         Rule.role(Role.MONITOR),
@@ -69,10 +63,7 @@ final class NodeMethods {
                         (request, guard) -> CompletableFuture.completedFuture(status()));
         table.add("Maintenance/Alarm", AlarmRequest.getDefaultInstance(), "maintenance/alarm")
                 .serves(NodeMethods::lackForAlarms, Route.STATUS, this::alarms);
-        table.add(
-                        "Maintenance/Defragment",
-                        DefragmentRequest.getDefaultInstance(),
-                        "maintenance/defragment")
+        table.add("Maintenance/Defragment", DefragmentRequest.getDefaultInstance(), "maintenance/defragment")
                 .serves(Rule.role(Role.WRITE), Route.STATUS, this::defragment);
         table.add("Maintenance/Hash", HashRequest.getDefaultInstance(), "maintenance/hash")
                 .serves(
@@ -83,25 +74,20 @@ final class NodeMethods {
                 .serves(
                         KeyRules::readAll,
                         Route.STALE_READ,
-                        (request, guard) ->
-                                store.hash(request.getRevision()).thenApply(this::hashOfKeys));
+                        (request, guard) -> store.hash(request.getRevision()).thenApply(this::hashOfKeys));
     }
 
     private static Optional<Lack> lackForAlarms(Rights rights, AlarmRequest request) {
-        return Lack.ofMethodUnless(
-                request.getAction() == AlarmRequest.AlarmAction.GET || rights.has(Role.READ));
+        return Lack.ofMethodUnless(request.getAction() == AlarmRequest.AlarmAction.GET || rights.has(Role.READ));
     }
 
-    private CompletableFuture<DefragmentResponse> defragment(
-            DefragmentRequest request, CallGuard guard) {
+    private CompletableFuture<DefragmentResponse> defragment(DefragmentRequest request, CallGuard guard) {
         guard.record(AuditEvent.Kind.ADMIN, "", OptionalLong.empty(), null);
         // With space, the next write and compaction free the rest, and no revision is spent.
         CompletableFuture<Void> freed =
-                lacksSpace()
-                        ? store.defragment(this::lacksSpace)
-                        : CompletableFuture.completedFuture(null);
-        return freed.thenApply(
-                done -> DefragmentResponse.newBuilder().setHeader(store.header()).build());
+                lacksSpace() ? store.defragment(this::lacksSpace) : CompletableFuture.completedFuture(null);
+        return freed.thenApply(done ->
+                DefragmentResponse.newBuilder().setHeader(store.header()).build());
     }
 
     private boolean lacksSpace() {
@@ -110,24 +96,22 @@ final class NodeMethods {
 
     private static boolean lacksSpace(StatusReply status, Optional<WriteObstacle> obstacle) {
         return status.getDiskFull()
-                || (status.getQuotaBytes() > 0
-                        && status.getNamespaceBytes() > status.getQuotaBytes())
+                || (status.getQuotaBytes() > 0 && status.getNamespaceBytes() > status.getQuotaBytes())
                 || obstacle.filter(found -> found.kind() == WriteObstacle.Kind.DISK_FULL)
                         .isPresent();
     }
 
     /**
-     * Lists the members. Clients such as Patroni call this before they authenticate, so it is open
-     * to all, but an unauthenticated caller gets no peer addresses.
+     * Lists the members. Clients such as Patroni call this before they authenticate, so it is open to all, but an
+     * unauthenticated caller gets no peer addresses.
      */
     private MemberListResponse members(boolean isKnown) {
         MemberListResponse.Builder list = MemberListResponse.newBuilder().setHeader(store.header());
         for (MemberStatus member : membersIn(node.status())) {
-            Member.Builder listed =
-                    list.addMembersBuilder()
-                            .setID(member.getNode())
-                            .setName("node-" + member.getNode())
-                            .setIsLearner(!member.getVotes());
+            Member.Builder listed = list.addMembersBuilder()
+                    .setID(member.getNode())
+                    .setName("node-" + member.getNode())
+                    .setIsLearner(!member.getVotes());
             if (isKnown && !member.getAddress().isEmpty()) {
                 listed.addPeerURLs(scheme + member.getAddress());
             }
@@ -139,8 +123,8 @@ final class NodeMethods {
     }
 
     /**
-     * The members to list. A standalone node has none in its status, so it lists itself: clients
-     * need a member to connect to.
+     * The members to list. A standalone node has none in its status, so it lists itself: clients need a member to
+     * connect to.
      */
     private static List<MemberStatus> membersIn(StatusReply status) {
         if (status.getMembersCount() > 0) {
@@ -148,12 +132,11 @@ final class NodeMethods {
         }
         return status.getFrontEndsList().stream()
                 .filter(port -> port.getProtocol().equals(EtcdServices.PROTOCOL))
-                .map(port ->
-                        MemberStatus.newBuilder()
-                                .setNode(status.getNode())
-                                .setVotes(true)
-                                .setClientAddress(port.getAddress())
-                                .build())
+                .map(port -> MemberStatus.newBuilder()
+                        .setNode(status.getNode())
+                        .setVotes(true)
+                        .setClientAddress(port.getAddress())
+                        .build())
                 .toList();
     }
 
@@ -161,44 +144,35 @@ final class NodeMethods {
         StatusReply status = node.status();
         ResponseHeader header = store.header();
         long bytes = Math.max(SIZE_BYTES_MIN, store.counts().bytes());
-        StatusResponse.Builder response =
-                StatusResponse.newBuilder()
-                        .setHeader(header)
-                        .setVersion(version)
-                        .setDbSize(bytes)
-                        .setDbSizeInUse(bytes)
-                        .setLeader(status.getLeader())
-                        .setRaftIndex(status.getDecided())
-                        .setRaftTerm(header.getRaftTerm())
-                        .setRaftAppliedIndex(status.getApplied())
-                        .setIsLearner(
-                                status.getMembersList().stream()
-                                        .anyMatch(member ->
-                                                member.getNode() == status.getNode()
-                                                        && !member.getVotes()));
+        StatusResponse.Builder response = StatusResponse.newBuilder()
+                .setHeader(header)
+                .setVersion(version)
+                .setDbSize(bytes)
+                .setDbSizeInUse(bytes)
+                .setLeader(status.getLeader())
+                .setRaftIndex(status.getDecided())
+                .setRaftTerm(header.getRaftTerm())
+                .setRaftAppliedIndex(status.getApplied())
+                .setIsLearner(status.getMembersList().stream()
+                        .anyMatch(member -> member.getNode() == status.getNode() && !member.getVotes()));
         if (status.getLeader() == 0) {
             response.addErrors(EtcdException.noLeader().getMessage());
         }
         if (status.getDiskFull()) {
             response.addErrors("memberID:" + status.getNode() + " alarm:" + AlarmType.NOSPACE);
         }
-        node.writeObstacle()
-                .getNow(Optional.empty())
-                .map(WriteObstacle::text)
-                .ifPresent(response::addErrors);
+        node.writeObstacle().getNow(Optional.empty()).map(WriteObstacle::text).ifPresent(response::addErrors);
         return response.build();
     }
 
     /**
-     * The alarms, which say that writes fail: NOSPACE for full disks, and one without a type for
-     * any other obstacle. They clear by themselves, so disarming has no effect.
+     * The alarms, which say that writes fail: NOSPACE for full disks, and one without a type for any other obstacle.
+     * They clear by themselves, so disarming has no effect.
      */
     private CompletableFuture<AlarmResponse> alarms(AlarmRequest request, CallGuard guard) {
         if (request.getAction() == AlarmRequest.AlarmAction.ACTIVATE) {
-            return CompletableFuture.failedFuture(
-                    UnofferedMethods.error(
-                            "raise alarms on request",
-                            "'quorate status' shows the problems that it has found"));
+            return CompletableFuture.failedFuture(UnofferedMethods.error(
+                    "raise alarms on request", "'quorate status' shows the problems that it has found"));
         }
         if (request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE) {
             guard.record(AuditEvent.Kind.ADMIN, "disarm", OptionalLong.empty(), null);
@@ -220,7 +194,10 @@ final class NodeMethods {
     }
 
     private HashResponse hash(StoreHash hash) {
-        return HashResponse.newBuilder().setHeader(store.header()).setHash(hash.hash()).build();
+        return HashResponse.newBuilder()
+                .setHeader(store.header())
+                .setHash(hash.hash())
+                .build();
     }
 
     private HashKVResponse hashOfKeys(StoreHash hash) {

@@ -9,16 +9,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves {@code Observe} of etcd's election API: streams each leader of an election with its value,
- * as fast as the client reads them.
+ * Serves {@code Observe} of etcd's election API: streams each leader of an election with its value, as fast as the
+ * client reads them.
  */
 final class ObserveCall extends LongCall {
 
     private final Elections elections;
 
-    /**
-     * The last observation sent, while the call waits for the client to read it; otherwise null.
-     */
+    /** The last observation sent, while the call waits for the client to read it; otherwise null. */
     private final AtomicReference<@Nullable Observation> paused = new AtomicReference<>();
 
     ObserveCall(Call call, CallGuard guard, LongCalls calls, Elections elections) {

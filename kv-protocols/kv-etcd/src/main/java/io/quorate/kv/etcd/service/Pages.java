@@ -28,8 +28,7 @@ public final class Pages {
     private record Check(Optional<String> problem, boolean cannotForward) {
 
         static Check of(ServingState state, boolean passes) {
-            return new Check(
-                    passes ? Optional.empty() : Optional.of("the node " + state.phrase()), false);
+            return new Check(passes ? Optional.empty() : Optional.of("the node " + state.phrase()), false);
         }
 
         static Check of(Optional<WriteObstacle> obstacle) {
@@ -50,16 +49,11 @@ public final class Pages {
         return switch (pathOf(target)) {
             case "/version" -> CompletableFuture.completedFuture(version());
             // With the parameter "serializable", a probe asks only whether the node is alive.
-            case "/health" ->
-                    (target.contains("serializable=true") ? alive() : ready())
-                            .thenApply(Pages::health);
+            case "/health" -> (target.contains("serializable=true") ? alive() : ready()).thenApply(Pages::health);
             case "/livez" -> alive().thenApply(Pages::probe);
             case READY -> ready().thenApply(Pages::probe);
-            case "/metrics" ->
-                    services.metrics(caller).thenApply(text -> new Page(Page.OK, false, text));
-            default ->
-                    CompletableFuture.failedFuture(
-                            new EtcdException(EtcdException.Code.NOT_FOUND, "Not Found"));
+            case "/metrics" -> services.metrics(caller).thenApply(text -> new Page(Page.OK, false, text));
+            default -> CompletableFuture.failedFuture(new EtcdException(EtcdException.Code.NOT_FOUND, "Not Found"));
         };
     }
 
@@ -69,16 +63,13 @@ public final class Pages {
 
     /** What stands in for any page of a namespace that no node serves now. */
     public static Page unavailable(String target) {
-        Check check =
-                new Check(Optional.of("no replica of the namespace answers this node"), false);
+        Check check = new Check(Optional.of("no replica of the namespace answers this node"), false);
         return pathOf(target).equals("/health") ? health(check) : probe(check);
     }
 
     /** Whether a write to a destination would work. */
     public static CompletionStage<Boolean> isReady(Destination destination) {
-        return destination
-                .page(READY, KvCaller.ofPeer(null, null))
-                .thenApply(page -> page.status() == Page.OK);
+        return destination.page(READY, KvCaller.ofPeer(null, null)).thenApply(page -> page.status() == Page.OK);
     }
 
     private Page version() {
@@ -95,10 +86,9 @@ public final class Pages {
 
     private CompletableFuture<Check> ready() {
         return node.settledServingState()
-                .thenCompose(state ->
-                        state.isServing()
-                                ? node.writeObstacle().thenApply(Check::of)
-                                : CompletableFuture.completedFuture(Check.of(state, false)));
+                .thenCompose(state -> state.isServing()
+                        ? node.writeObstacle().thenApply(Check::of)
+                        : CompletableFuture.completedFuture(Check.of(state, false)));
     }
 
     private static Page health(Check check) {

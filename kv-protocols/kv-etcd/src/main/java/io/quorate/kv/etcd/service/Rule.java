@@ -17,7 +17,6 @@ interface Rule<Q> {
 
     /** Spares the users of a role the look at their keys. */
     static <Q> Rule<Q> roleOr(Role sufficient, Rule<Q> other) {
-        return (rights, request) ->
-                rights.has(sufficient) ? Optional.empty() : other.lack(rights, request);
+        return (rights, request) -> rights.has(sufficient) ? Optional.empty() : other.lack(rights, request);
     }
 }

@@ -58,9 +58,7 @@ final class SnapshotCall extends LongCall {
         SnapshotExport snapshot = new SnapshotExport(state, access().control().users());
         if (snapshot.summary().isImporting()) {
             throw KvFailure.answer(
-                    KvErrorCode.UNAVAILABLE,
-                    "an import is in progress; if it was interrupted, run it again",
-                    false);
+                    KvErrorCode.UNAVAILABLE, "an import is in progress; if it was interrupted, run it again", false);
         }
         record("revision " + snapshot.summary().revision(), null);
         snapshot.writeTo(out, bytes -> remainingBytes = bytes);
@@ -77,8 +75,7 @@ final class SnapshotCall extends LongCall {
     /** No client compares these texts, so they give the node's own reason. */
     private static EtcdException errorOf(KvFailure failure) {
         ErrorDetail why = failure.detail();
-        return EtcdException.ofServer(
-                EtcdException.of(failure).code(), "no snapshot: " + why.getMessage());
+        return EtcdException.ofServer(EtcdException.of(failure).code(), "no snapshot: " + why.getMessage());
     }
 
     private final class Parts implements KvSink<ByteString> {
@@ -91,11 +88,10 @@ final class SnapshotCall extends LongCall {
         @Override
         public void send(ByteString part) {
             remainingBytes = Math.max(0, remainingBytes - part.size());
-            reply(
-                    SnapshotResponse.newBuilder()
-                            .setRemainingBytes(remainingBytes)
-                            .setBlob(part)
-                            .build());
+            reply(SnapshotResponse.newBuilder()
+                    .setRemainingBytes(remainingBytes)
+                    .setBlob(part)
+                    .build());
         }
 
         @Override

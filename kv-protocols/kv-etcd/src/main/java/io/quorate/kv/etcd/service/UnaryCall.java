@@ -16,8 +16,7 @@ final class UnaryCall<Q extends Message> implements CallListener {
 
     /** Serves a request that is allowed. Its reply may be too large for the memory. */
     interface Handler<Q> {
-        CompletableFuture<? extends Message> serve(
-                Q request, CallGuard guard, SpooledReply spooled);
+        CompletableFuture<? extends Message> serve(Q request, CallGuard guard, SpooledReply spooled);
     }
 
     /**
@@ -54,14 +53,13 @@ final class UnaryCall<Q extends Message> implements CallListener {
                 route == Route.STATUS || access.control().isCurrent()
                         ? serve(request)
                         : serveAfterCatchingUp(request, route);
-        result.whenComplete(
-                UnexpectedFailures.reporting((reply, failure) -> {
-                    if (failure == null) {
-                        reply(reply, route);
-                    } else {
-                        call.fail(EtcdException.of(failure));
-                    }
-                }));
+        result.whenComplete(UnexpectedFailures.reporting((reply, failure) -> {
+            if (failure == null) {
+                reply(reply, route);
+            } else {
+                call.fail(EtcdException.of(failure));
+            }
+        }));
     }
 
     private Optional<EtcdException> refusal(Q request) {
@@ -88,18 +86,15 @@ final class UnaryCall<Q extends Message> implements CallListener {
 
     /** A stale read that began without a leader may reach a new one, so it is checked again. */
     private CompletableFuture<Message> serveAfterCatchingUp(Q request, Route route) {
-        CompletableFuture<Message> result =
-                access.catchUp(route.needsQuorum())
-                        .thenCompose(current -> serve(request).thenApply(Message.class::cast));
+        CompletableFuture<Message> result = access.catchUp(route.needsQuorum())
+                .thenCompose(current -> serve(request).thenApply(Message.class::cast));
         if (route != Route.STALE_READ) {
             return result;
         }
-        return result.thenCompose(reply ->
-                access.catchUp(false)
-                        .thenCompose(current ->
-                                refusal(request)
-                                        .map(CompletableFuture::<Message>failedFuture)
-                                        .orElse(result)));
+        return result.thenCompose(reply -> access.catchUp(false)
+                .thenCompose(current -> refusal(request)
+                        .map(CompletableFuture::<Message>failedFuture)
+                        .orElse(result)));
     }
 
     private void reply(Message reply, Route route) {
@@ -108,8 +103,7 @@ final class UnaryCall<Q extends Message> implements CallListener {
             return;
         }
         String problem =
-                "no memory for a reply of %d bytes (server.buffer_bytes_max)"
-                        .formatted(reply.getSerializedSize());
+                "no memory for a reply of %d bytes (server.buffer_bytes_max)".formatted(reply.getSerializedSize());
         call.fail(EtcdException.noRoom(problem, route == Route.WRITE || route == Route.USERS));
     }
 

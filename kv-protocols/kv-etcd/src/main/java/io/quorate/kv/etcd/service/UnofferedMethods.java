@@ -23,10 +23,7 @@ final class UnofferedMethods {
         add("Cluster/MemberUpdate", "cluster/member/update", "use 'quorate cluster move'");
         add("Cluster/MemberPromote", "cluster/member/promote", "use 'quorate cluster promote'");
 
-        add(
-                "Maintenance/MoveLeader",
-                "maintenance/transfer-leadership",
-                "use 'quorate cluster transfer-leader'");
+        add("Maintenance/MoveLeader", "maintenance/transfer-leadership", "use 'quorate cluster transfer-leader'");
         add(
                 "Maintenance/Downgrade",
                 "maintenance/downgrade",
@@ -34,15 +31,12 @@ final class UnofferedMethods {
     }
 
     private void add(String name, String path, String advice) {
-        EtcdException error =
-                error("offer " + name.substring(name.indexOf('/') + 1) + " in etcd's API", advice);
+        EtcdException error = error("offer " + name.substring(name.indexOf('/') + 1) + " in etcd's API", advice);
         table.add(name, NotOffered.getDefaultInstance(), path)
-                .answersAnyone(
-                        Route.STATUS, (request, guard) -> CompletableFuture.failedFuture(error));
+                .answersAnyone(Route.STATUS, (request, guard) -> CompletableFuture.failedFuture(error));
     }
 
     static EtcdException error(String action, String advice) {
-        return new EtcdException(
-                EtcdException.Code.UNIMPLEMENTED, "Quorate does not " + action + ": " + advice);
+        return new EtcdException(EtcdException.Code.UNIMPLEMENTED, "Quorate does not " + action + ": " + advice);
     }
 }

@@ -6,17 +6,12 @@ import io.quorate.kv.etcd.meter.RequestKeys;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * A call of Lock or Campaign. Its single reply is sent when the caller has acquired the lock or won
- * the election.
- */
+/** A call of Lock or Campaign. Its single reply is sent when the caller has acquired the lock or won the election. */
 final class WaitingCall extends LongCall {
 
     private final Function<Message, CompletableFuture<? extends Message>> handler;
 
-    /**
-     * @param handler starts the wait; cancelling its future abandons the wait
-     */
+    /** @param handler starts the wait; cancelling its future abandons the wait */
     WaitingCall(
             Call call,
             CallGuard guard,

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream of watches, each of which needs the right to its keys. While the client does not read
- * its replies, no further requests are read.
+ * A stream of watches, each of which needs the right to its keys. While the client does not read its replies, no
+ * further requests are read.
  */
 final class WatchCall extends LongCall implements WatchSink {
 
@@ -28,18 +28,15 @@ final class WatchCall extends LongCall implements WatchSink {
     /** Null until the call is admitted. */
     private volatile @Nullable WatchStream stream;
 
-    private WatchCall(
-            Call call, CallGuard guard, LongCalls calls, EtcdStore store, ReplySpace spool) {
+    private WatchCall(Call call, CallGuard guard, LongCalls calls, EtcdStore store, ReplySpace spool) {
         super(call, guard, calls);
         this.store = store;
         this.spool = spool;
     }
 
-    static CallListener open(
-            Call call, CallGuard guard, LongCalls calls, EtcdStore store, ReplySpace spool) {
+    static CallListener open(Call call, CallGuard guard, LongCalls calls, EtcdStore store, ReplySpace spool) {
         WatchCall watch = new WatchCall(call, guard, calls, store, spool);
-        watch.admit(
-                Rule.role(Role.MONITOR), WatchRequest.getDefaultInstance(), false, watch::start);
+        watch.admit(Rule.role(Role.MONITOR), WatchRequest.getDefaultInstance(), false, watch::start);
         return watch;
     }
 

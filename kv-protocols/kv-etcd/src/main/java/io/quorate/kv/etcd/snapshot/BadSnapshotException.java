@@ -20,9 +20,8 @@ public final class BadSnapshotException extends IOException {
     }
 
     static BadSnapshotException foreign(String sign) {
-        return new BadSnapshotException(
-                "is no snapshot of etcd: "
-                        + sign
-                        + "; name a file of 'etcdctl snapshot save', or member/snap/db of a stopped etcd");
+        return new BadSnapshotException("is no snapshot of etcd: "
+                + sign
+                + "; name a file of 'etcdctl snapshot save', or member/snap/db of a stopped etcd");
     }
 }

@@ -9,13 +9,13 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>Pages 0 and 1 each have a {@link Meta}; the one of the later transaction counts.
- *   <li>A node of a B+ tree takes one or more pages. Its header has the page's number, its kind,
- *       the number of its elements, and that of its further pages. A table of the elements follows,
- *       and then their keys and values without gaps.
- *   <li>An element of a branch has the distance to its key, the key's size, and the child's page.
- *       One of a leaf has flags, that distance, and the sizes of key and value.
- *   <li>A bucket is a tree, and a value in the root tree: the page of its root, and a counter. If
- *       that page is 0, the bucket's only leaf follows in the value.
+ *   <li>A node of a B+ tree takes one or more pages. Its header has the page's number, its kind, the number of its
+ *       elements, and that of its further pages. A table of the elements follows, and then their keys and values
+ *       without gaps.
+ *   <li>An element of a branch has the distance to its key, the key's size, and the child's page. One of a leaf has
+ *       flags, that distance, and the sizes of key and value.
+ *   <li>A bucket is a tree, and a value in the root tree: the page of its root, and a counter. If that page is 0, the
+ *       bucket's only leaf follows in the value.
  * </ul>
  */
 final class BoltFormat {
@@ -46,8 +46,7 @@ final class BoltFormat {
         return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    static ByteBuffer putHeader(
-            ByteBuffer out, long page, short kind, int elements, int furtherPages) {
+    static ByteBuffer putHeader(ByteBuffer out, long page, short kind, int elements, int furtherPages) {
         return out.putLong(page).putShort(kind).putShort((short) elements).putInt(furtherPages);
     }
 
@@ -73,24 +72,22 @@ final class BoltFormat {
 
         /** Empty if it is damaged, or of another version. */
         static Optional<Meta> decode(ByteBuffer page) {
-            if (!hasMagic(page)
-                    || page.getInt(20) != VERSION
-                    || page.getLong(CHECKSUM_AT) != checksum(page)) {
+            if (!hasMagic(page) || page.getInt(20) != VERSION || page.getLong(CHECKSUM_AT) != checksum(page)) {
                 return Optional.empty();
             }
             return Optional.of(
-                    new Meta(
-                            page.getInt(24),
-                            page.getLong(32),
-                            page.getLong(48),
-                            page.getLong(56),
-                            page.getLong(64)));
+                    new Meta(page.getInt(24), page.getLong(32), page.getLong(48), page.getLong(56), page.getLong(64)));
         }
 
         byte[] encode(int page) {
             byte[] bytes = new byte[pageBytes];
             ByteBuffer out = putHeader(view(bytes), page, META, 0, 0);
-            out.putInt(MAGIC).putInt(VERSION).putInt(pageBytes).putInt(0).putLong(root).putLong(0);
+            out.putInt(MAGIC)
+                    .putInt(VERSION)
+                    .putInt(pageBytes)
+                    .putInt(0)
+                    .putLong(root)
+                    .putLong(0);
             out.putLong(freeList).putLong(pages).putLong(transaction);
             out.putLong(checksum(out));
             return bytes;

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads the buckets of a database of bbolt, with one entry in memory at a time. Pages have no
- * checksums, so it checks all that their structure allows.
+ * Reads the buckets of a database of bbolt, with one entry in memory at a time. Pages have no checksums, so it checks
+ * all that their structure allows.
  */
 final class BoltReader {
 
@@ -43,39 +43,29 @@ final class BoltReader {
     private final Meta meta;
     private final Map<Bytes, Extent> buckets = new HashMap<>();
 
-    /**
-     * @param names the buckets that may be read
-     */
+    /** @param names the buckets that may be read */
     BoltReader(FileChannel file, Set<Bytes> names) throws IOException {
         this.file = file;
         this.meta = newestMeta(file);
-        if (meta.pages() < 0
-                || meta.pages() > Math.min(Integer.MAX_VALUE, file.size() / meta.pageBytes())) {
-            throw cut(
-                    "it has %d bytes, but should have %s pages of %d"
-                            .formatted(
-                                    file.size(),
-                                    Long.toUnsignedString(meta.pages()),
-                                    meta.pageBytes()));
+        if (meta.pages() < 0 || meta.pages() > Math.min(Integer.MAX_VALUE, file.size() / meta.pageBytes())) {
+            throw cut("it has %d bytes, but should have %s pages of %d"
+                    .formatted(file.size(), Long.toUnsignedString(meta.pages()), meta.pageBytes()));
         }
-        Leaves collector =
-                (name, isBucket, value) -> {
-                    if (!isBucket || value.bytes() < BoltFormat.BUCKET_BYTES) {
-                        throw damaged(
-                                "its list of buckets has something else at byte " + value.start());
-                    }
-                    if (names.contains(name)) {
-                        buckets.put(name, value);
-                    }
-                };
+        Leaves collector = (name, isBucket, value) -> {
+            if (!isBucket || value.bytes() < BoltFormat.BUCKET_BYTES) {
+                throw damaged("its list of buckets has something else at byte " + value.start());
+            }
+            if (names.contains(name)) {
+                buckets.put(name, value);
+            }
+        };
         new Walk(collector).page(meta.root(), 0);
     }
 
     /** Both must be whole: falling back on the older one would lose writes unnoticed. */
     private static Meta newestMeta(FileChannel file) throws IOException {
         if (file.size() < Meta.BYTES || !Meta.hasMagic(read(file, 0, Meta.BYTES))) {
-            throw foreign(
-                    file.size() == 0 ? "it is empty" : "it does not begin as a database of bbolt");
+            throw foreign(file.size() == 0 ? "it is empty" : "it does not begin as a database of bbolt");
         }
         Meta first = metaAt(file, 0);
         Meta second = metaAt(file, first.pageBytes());
@@ -87,8 +77,7 @@ final class BoltReader {
 
     private static Meta metaAt(FileChannel file, long position) throws IOException {
         return Meta.decode(read(file, position, Meta.BYTES))
-                .filter(meta ->
-                        meta.pageBytes() >= PAGE_BYTES_MIN && meta.pageBytes() <= PAGE_BYTES_MAX)
+                .filter(meta -> meta.pageBytes() >= PAGE_BYTES_MIN && meta.pageBytes() <= PAGE_BYTES_MAX)
                 .orElseThrow(() -> damaged("its header at byte " + position + " is invalid"));
     }
 
@@ -107,21 +96,18 @@ final class BoltReader {
         if (stored == null) {
             return;
         }
-        Walk walk =
-                new Walk((key, isBucket, value) -> {
-                    if (isBucket || value.bytes() > VALUE_BYTES_MAX) {
-                        throw damaged("the value at byte " + value.start() + " is none of etcd's");
-                    }
-                    visitor.visit(key, bytesOf(value));
-                });
+        Walk walk = new Walk((key, isBucket, value) -> {
+            if (isBucket || value.bytes() > VALUE_BYTES_MAX) {
+                throw damaged("the value at byte " + value.start() + " is none of etcd's");
+            }
+            visitor.visit(key, bytesOf(value));
+        });
         long root = read(file, stored.start(), Long.BYTES).getLong(0);
         if (root != 0) {
             walk.page(root, 0);
         } else {
             Extent leaf =
-                    new Extent(
-                            stored.start() + BoltFormat.BUCKET_BYTES,
-                            stored.bytes() - BoltFormat.BUCKET_BYTES);
+                    new Extent(stored.start() + BoltFormat.BUCKET_BYTES, stored.bytes() - BoltFormat.BUCKET_BYTES);
             walk.node(leaf, read(file, leaf.start(), HEADER_BYTES), 0);
         }
     }
@@ -181,8 +167,7 @@ final class BoltReader {
                 int at = table.position();
                 int flags = isLeaf ? table.getInt() : 0;
                 require(at + Integer.toUnsignedLong(table.getInt()) == used, node);
-                Extent key =
-                        new Extent(node.start() + used, Integer.toUnsignedLong(table.getInt()));
+                Extent key = new Extent(node.start() + used, Integer.toUnsignedLong(table.getInt()));
                 long valueBytes = isLeaf ? Integer.toUnsignedLong(table.getInt()) : 0;
                 used += key.bytes() + valueBytes;
                 require(used <= node.bytes() && key.bytes() <= BoltFormat.KEY_BYTES_MAX, node);
@@ -190,8 +175,7 @@ final class BoltReader {
                     Bytes next = bytesOf(key);
                     require(next.compareTo(lastKey) > 0, node);
                     lastKey = next;
-                    leaves.visit(
-                            next, flags != 0, new Extent(key.start() + key.bytes(), valueBytes));
+                    leaves.visit(next, flags != 0, new Extent(key.start() + key.bytes(), valueBytes));
                 } else {
                     page(table.getLong(), depth + 1);
                 }

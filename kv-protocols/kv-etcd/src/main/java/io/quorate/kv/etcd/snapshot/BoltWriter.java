@@ -12,15 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes a database of bbolt from sorted entries, front to back, with one node of each level in
- * memory. The first pages describe the last ones. So write the contents once to nowhere for their
- * {@link Meta}, and then again behind {@link #writeMeta}.
+ * Writes a database of bbolt from sorted entries, front to back, with one node of each level in memory. The first pages
+ * describe the last ones. So write the contents once to nowhere for their {@link Meta}, and then again behind
+ * {@link #writeMeta}.
  */
 final class BoltWriter {
 
-    /**
-     * A node of several pages wastes little of its last one. bbolt splits it at its first change.
-     */
+    /** A node of several pages wastes little of its last one. bbolt splits it at its first change. */
     private static final int PAGES_PER_NODE = 8;
 
     private static final int FREE_LIST_PAGE = BoltFormat.META_PAGES;
@@ -52,9 +50,8 @@ final class BoltWriter {
             out.write(meta.encode(page));
         }
         ByteBuffer noFreePages = BoltFormat.allocate(meta.pageBytes());
-        out.write(
-                BoltFormat.putHeader(noFreePages, FREE_LIST_PAGE, BoltFormat.FREE_LIST, 0, 0)
-                        .array());
+        out.write(BoltFormat.putHeader(noFreePages, FREE_LIST_PAGE, BoltFormat.FREE_LIST, 0, 0)
+                .array());
     }
 
     /** Adds the entries of a bucket. */
@@ -68,10 +65,9 @@ final class BoltWriter {
         contents.addTo(bucket);
         root.add(
                 name,
-                Bytes.wrap(
-                        BoltFormat.allocate(BoltFormat.BUCKET_BYTES)
-                                .putLong(bucket.finish())
-                                .array()));
+                Bytes.wrap(BoltFormat.allocate(BoltFormat.BUCKET_BYTES)
+                        .putLong(bucket.finish())
+                        .array()));
     }
 
     Meta finish() throws IOException {
@@ -113,8 +109,7 @@ final class BoltWriter {
             waiting.add(element);
             levelBytes.set(level, levelBytes.get(level) + element.bytes());
             int elementsMin = level == 0 ? 1 : CHILDREN_MIN;
-            if (levelBytes.get(level) > PAGES_PER_NODE * pageBytes
-                    && waiting.size() >= 2 * elementsMin) {
+            if (levelBytes.get(level) > PAGES_PER_NODE * pageBytes && waiting.size() >= 2 * elementsMin) {
                 passUp(level, waiting.subList(0, waiting.size() - elementsMin));
                 levelBytes.set(level, bytesOf(waiting));
             }
@@ -140,11 +135,7 @@ final class BoltWriter {
             byte[] all = new byte[length * pageBytes];
             ByteBuffer bytes = BoltFormat.view(all);
             BoltFormat.putHeader(
-                    bytes,
-                    pages,
-                    level == 0 ? BoltFormat.LEAF : BoltFormat.BRANCH,
-                    node.size(),
-                    length - 1);
+                    bytes, pages, level == 0 ? BoltFormat.LEAF : BoltFormat.BRANCH, node.size(), length - 1);
             int keyAt = HEADER_BYTES + node.size() * ELEMENT_BYTES;
             for (Element element : node) {
                 int distance = keyAt - bytes.position();

@@ -38,9 +38,9 @@ import java.util.function.LongConsumer;
 public final class SnapshotExport {
 
     /**
-     * A lease up to this long gets its whole time, as after an election of etcd. Such leases are
-     * renewed, and unless etcd makes checkpoints of leases, each renewal grants only the time that
-     * the snapshot has left, although its reply promises all.
+     * A lease up to this long gets its whole time, as after an election of etcd. Such leases are renewed, and unless
+     * etcd makes checkpoints of leases, each renewal grants only the time that the snapshot has left, although its
+     * reply promises all.
      */
     private static final long RESTARTED_SECONDS_MAX = 60;
 
@@ -105,11 +105,7 @@ public final class SnapshotExport {
                 Entry entry = event.entry();
                 KeyValue.Builder value = Messages.keyValue(entry);
                 bucket.add(
-                        new EventKey(
-                                        event.place().revision(),
-                                        event.place().number(),
-                                        entry.isDeletion())
-                                .encode(),
+                        new EventKey(event.place().revision(), event.place().number(), entry.isDeletion()).encode(),
                         encode((entry.isDeletion() ? value.clearModRevision() : value).build()));
             }
             Place last = page.get(page.size() - 1).place();
@@ -129,8 +125,7 @@ public final class SnapshotExport {
     }
 
     private static LeaseRecord recordOf(Result.Lease lease) {
-        boolean restarts =
-                lease.secondsLeft() == lease.seconds() || lease.seconds() <= RESTARTED_SECONDS_MAX;
+        boolean restarts = lease.secondsLeft() == lease.seconds() || lease.seconds() <= RESTARTED_SECONDS_MAX;
         return LeaseRecord.newBuilder()
                 .setId(lease.id())
                 .setSeconds(lease.seconds())
@@ -139,8 +134,8 @@ public final class SnapshotExport {
     }
 
     /**
-     * etcd continues at the higher of this revision and the last event's. That is right: a revision
-     * without an event comes from an import or a restore, which compacts up to it.
+     * etcd continues at the higher of this revision and the last event's. That is right: a revision without an event
+     * comes from an import or a restore, which compacts up to it.
      */
     private void addCompaction(BoltWriter.Tree bucket) throws IOException {
         if (summary.compacted() > 0) {
@@ -172,21 +167,17 @@ public final class SnapshotExport {
                         Bytes.utf8(user.getName()),
                         UserRecord.newBuilder()
                                 .setName(user.getName())
-                                .addAllRoles(
-                                        user.getPoliciesList().stream()
-                                                .sorted(Comparator.comparing(Bytes::utf8))
-                                                .toList())
-                                .setOptions(
-                                        UserAddOptions.newBuilder()
-                                                .setNoPassword(user.getByCertificate()))
+                                .addAllRoles(user.getPoliciesList().stream()
+                                        .sorted(Comparator.comparing(Bytes::utf8))
+                                        .toList())
+                                .setOptions(UserAddOptions.newBuilder().setNoPassword(user.getByCertificate()))
                                 .build());
             }
         }
         addAll(records, bucket);
     }
 
-    private static void addAll(Map<Bytes, Message> sorted, BoltWriter.Tree bucket)
-            throws IOException {
+    private static void addAll(Map<Bytes, Message> sorted, BoltWriter.Tree bucket) throws IOException {
         for (Map.Entry<Bytes, Message> record : sorted.entrySet()) {
             bucket.add(record.getKey(), encode(record.getValue()));
         }

@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A snapshot of etcd, or the database of a stopped member, as it is at its newest revision. The
- * constructor reads and checks all of it. It does not own the file.
+ * A snapshot of etcd, or the database of a stopped member, as it is at its newest revision. The constructor reads and
+ * checks all of it. It does not own the file.
  */
 public final class SnapshotFile {
 
@@ -55,21 +55,19 @@ public final class SnapshotFile {
     private boolean requiresLogin;
 
     /**
-     * @param tableBytesMax about how much memory the keys may take; with more of them, the file is
-     *     read more often
+     * @param tableBytesMax about how much memory the keys may take; with more of them, the file is read more often
      * @throws BadSnapshotException if the file is cut, damaged or something else
      */
     public SnapshotFile(FileChannel file, long tableBytesMax) throws IOException {
-        this.database =
-                new BoltReader(
-                        file,
-                        Set.of(
-                                SnapshotFormat.EVENTS,
-                                SnapshotFormat.LEASES,
-                                SnapshotFormat.USERS,
-                                SnapshotFormat.ROLES,
-                                SnapshotFormat.AUTH,
-                                SnapshotFormat.META));
+        this.database = new BoltReader(
+                file,
+                Set.of(
+                        SnapshotFormat.EVENTS,
+                        SnapshotFormat.LEASES,
+                        SnapshotFormat.USERS,
+                        SnapshotFormat.ROLES,
+                        SnapshotFormat.AUTH,
+                        SnapshotFormat.META));
         this.hasHash = checkHash(file);
         if (!database.has(SnapshotFormat.EVENTS) || !database.has(SnapshotFormat.META)) {
             throw BadSnapshotException.foreign("it is a database of bbolt without etcd's buckets");
@@ -87,17 +85,14 @@ public final class SnapshotFile {
             return false;
         }
         if (rest != SnapshotFormat.HASH_BYTES) {
-            throw BadSnapshotException.cut(
-                    "its " + file.size() + " bytes end with neither a page nor a hash");
+            throw BadSnapshotException.cut("its " + file.size() + " bytes end with neither a page nor a hash");
         }
         long end = file.size() - rest;
         Hasher hasher = Hashing.sha256().newHasher();
         for (long at = 0; at < end; at += HASHED_AT_ONCE_BYTES) {
-            hasher.putBytes(
-                    BoltReader.read(file, at, (int) Math.min(HASHED_AT_ONCE_BYTES, end - at)));
+            hasher.putBytes(BoltReader.read(file, at, (int) Math.min(HASHED_AT_ONCE_BYTES, end - at)));
         }
-        if (!ByteBuffer.wrap(hasher.hash().asBytes())
-                .equals(BoltReader.read(file, end, SnapshotFormat.HASH_BYTES))) {
+        if (!ByteBuffer.wrap(hasher.hash().asBytes()).equals(BoltReader.read(file, end, SnapshotFormat.HASH_BYTES))) {
             throw damaged("its SHA-256 does not match");
         }
         return true;
@@ -105,37 +100,28 @@ public final class SnapshotFile {
 
     /** A compaction may have removed the events of the newest revision. */
     private void readCompaction() throws IOException {
-        database.forEach(
-                SnapshotFormat.META,
-                (key, value) -> {
-                    if (key.equals(SnapshotFormat.COMPACTION_FINISHED)
-                            || key.equals(SnapshotFormat.COMPACTION_SCHEDULED)) {
-                        revision = Math.max(revision, eventKey(value).revision());
-                    }
-                });
+        database.forEach(SnapshotFormat.META, (key, value) -> {
+            if (key.equals(SnapshotFormat.COMPACTION_FINISHED) || key.equals(SnapshotFormat.COMPACTION_SCHEDULED)) {
+                revision = Math.max(revision, eventKey(value).revision());
+            }
+        });
     }
 
     private void readAuth() throws IOException {
-        database.forEach(
-                SnapshotFormat.USERS,
-                (name, value) -> users.add(parse(UserRecord.parser(), value, "a user")));
-        database.forEach(
-                SnapshotFormat.ROLES,
-                (name, value) -> roles.add(parse(RoleRecord.parser(), value, "a role")));
-        database.forEach(
-                SnapshotFormat.AUTH,
-                (key, value) -> {
-                    if (key.equals(SnapshotFormat.AUTH_ENABLED)) {
-                        requiresLogin = value.equals(Bytes.wrap(new byte[] {1}));
-                    }
-                });
+        database.forEach(SnapshotFormat.USERS, (name, value) -> users.add(parse(UserRecord.parser(), value, "a user")));
+        database.forEach(SnapshotFormat.ROLES, (name, value) -> roles.add(parse(RoleRecord.parser(), value, "a role")));
+        database.forEach(SnapshotFormat.AUTH, (key, value) -> {
+            if (key.equals(SnapshotFormat.AUTH_ENABLED)) {
+                requiresLogin = value.equals(Bytes.wrap(new byte[] {1}));
+            }
+        });
     }
 
     /** The events are in the order of time, so this looks for the last one of each key. */
     private void findPresent(long tableBytesMax) throws IOException {
         long[] tableBytes = {0};
-        forEachEvent(
-                (index, key, value) -> tableBytes[0] += TABLE_ENTRY_BYTES + value.getKey().size());
+        forEachEvent((index, key, value) ->
+                tableBytes[0] += TABLE_ENTRY_BYTES + value.getKey().size());
         long shares = 1 + tableBytes[0] / tableBytesMax;
         for (long share = 0; share < shares; share++) {
             findPresent(share, shares);
@@ -146,8 +132,7 @@ public final class SnapshotFile {
         Map<Bytes, Integer> lastPuts = new HashMap<>();
         forEachEvent((index, key, value) -> {
             byte[] name = value.getKey().toByteArray();
-            if (Math.floorMod(Hashing.murmur3_32_fixed().hashBytes(name).asInt(), shares)
-                    != share) {
+            if (Math.floorMod(Hashing.murmur3_32_fixed().hashBytes(name).asInt(), shares) != share) {
                 return;
             }
             if (key.isDeletion()) {
@@ -161,22 +146,19 @@ public final class SnapshotFile {
 
     private void forEachEvent(Events visitor) throws IOException {
         int[] index = {0};
-        database.forEach(
-                SnapshotFormat.EVENTS,
-                (encodedKey, encoded) -> {
-                    EventKey key = eventKey(encodedKey);
-                    revision = Math.max(revision, key.revision());
-                    // A restore with --bump-revision leaves an event without contents.
-                    if (!encoded.isEmpty()) {
-                        String what = "an event of revision " + key.revision();
-                        KeyValue value = parse(KeyValue.parser(), encoded, what);
-                        if (value.getKey().isEmpty()
-                                || !(key.isDeletion() || isPutAt(key.revision(), value))) {
-                            throw damaged(what + " is invalid");
-                        }
-                        visitor.visit(index[0]++, key, value);
-                    }
-                });
+        database.forEach(SnapshotFormat.EVENTS, (encodedKey, encoded) -> {
+            EventKey key = eventKey(encodedKey);
+            revision = Math.max(revision, key.revision());
+            // A restore with --bump-revision leaves an event without contents.
+            if (!encoded.isEmpty()) {
+                String what = "an event of revision " + key.revision();
+                KeyValue value = parse(KeyValue.parser(), encoded, what);
+                if (value.getKey().isEmpty() || !(key.isDeletion() || isPutAt(key.revision(), value))) {
+                    throw damaged(what + " is invalid");
+                }
+                visitor.visit(index[0]++, key, value);
+            }
+        });
     }
 
     private static boolean isPutAt(long revision, KeyValue value) {
@@ -241,16 +223,12 @@ public final class SnapshotFile {
     }
 
     public void forEachLease(Consumer<LeaseRecord> visitor) throws IOException {
-        database.forEach(
-                SnapshotFormat.LEASES,
-                (key, value) -> {
-                    LeaseRecord lease = parse(LeaseRecord.parser(), value, "a lease");
-                    if (!key.equals(SnapshotFormat.leaseKey(lease.getId()))
-                            || lease.getSeconds() < 0) {
-                        throw damaged(
-                                "the lease " + Long.toHexString(lease.getId()) + " is invalid");
-                    }
-                    visitor.accept(lease);
-                });
+        database.forEach(SnapshotFormat.LEASES, (key, value) -> {
+            LeaseRecord lease = parse(LeaseRecord.parser(), value, "a lease");
+            if (!key.equals(SnapshotFormat.leaseKey(lease.getId())) || lease.getSeconds() < 0) {
+                throw damaged("the lease " + Long.toHexString(lease.getId()) + " is invalid");
+            }
+            visitor.accept(lease);
+        });
     }
 }

@@ -58,8 +58,7 @@ final class SnapshotFormat {
             if ((key.size() != BYTES && !isDeletion) || key.get(Long.BYTES) != SEPARATOR) {
                 return Optional.empty();
             }
-            return Optional.of(
-                    new EventKey(key.getLong(0), key.getLong(Long.BYTES + 1), isDeletion));
+            return Optional.of(new EventKey(key.getLong(0), key.getLong(Long.BYTES + 1), isDeletion));
         }
 
         Bytes encode() {

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Hands the events of live watchers from the applying thread to the watch loop. It is only a short
- * cut: the feed reads from the store whatever is missing here. Thread-safe.
+ * Hands the events of live watchers from the applying thread to the watch loop. It is only a short cut: the feed reads
+ * from the store whatever is missing here. Thread-safe.
  */
 final class AppliedEvents {
     /** Larger runs are left to the feed, so that they delay no later command. */
@@ -73,16 +73,15 @@ final class AppliedEvents {
     }
 
     /**
-     * Adds the events of a run, and returns whether they are known to concern no live watcher. Call
-     * it before the run's revision is published.
+     * Adds the events of a run, and returns whether they are known to concern no live watcher. Call it before the run's
+     * revision is published.
      */
     boolean add(WrittenEvents run, Summary summary) {
         Interest chosen = interest;
         OptionalLong begin = run.firstRevision(summary);
-        Optional<List<Result.Change>> found =
-                begin.isPresent()
-                        ? run.changes(chosen::contains, chosen.wantsPrevious(), RUN_BYTES_MAX)
-                        : Optional.empty();
+        Optional<List<Result.Change>> found = begin.isPresent()
+                ? run.changes(chosen::contains, chosen.wantsPrevious(), RUN_BYTES_MAX)
+                : Optional.empty();
         synchronized (this) {
             if (found.isEmpty() || !chosen.equals(interest)) {
                 return false;
@@ -100,8 +99,8 @@ final class AppliedEvents {
     }
 
     /**
-     * Takes the changes from the revision {@code from} up to at most {@code through}; empty unless
-     * those of {@code from} are here.
+     * Takes the changes from the revision {@code from} up to at most {@code through}; empty unless those of
+     * {@code from} are here.
      */
     synchronized Optional<Result.Events> take(long from, long through) {
         long end = Math.min(last, through);

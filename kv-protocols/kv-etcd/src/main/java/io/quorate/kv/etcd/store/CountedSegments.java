@@ -10,14 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A cache of key counts at one revision. It holds disjoint key ranges, called segments, each with
- * its number of keys.
+ * A cache of key counts at one revision. It holds disjoint key ranges, called segments, each with its number of keys.
  */
 final class CountedSegments {
 
     /**
-     * Limits the number of short segments (the last segment of each counted range), since caching
-     * them saves little work. There may be at most this many more short segments than long ones.
+     * Limits the number of short segments (the last segment of each counted range), since caching them saves little
+     * work. There may be at most this many more short segments than long ones.
      */
     private static final int SPARE_SEGMENTS = 64;
 
@@ -51,17 +50,14 @@ final class CountedSegments {
         return keys;
     }
 
-    /**
-     * Whether deletions have left so few keys per segment that the cache should be dropped and
-     * counted again.
-     */
+    /** Whether deletions have left so few keys per segment that the cache should be dropped and counted again. */
     boolean isSparse() {
         return segments.size() > SPARE_SEGMENTS + keys / 32;
     }
 
     /**
-     * The longest prefix of the span whose count is cached. Empty unless a segment starts at the
-     * span's first key and lies within the span.
+     * The longest prefix of the span whose count is cached. Empty unless a segment starts at the span's first key and
+     * lies within the span.
      */
     Optional<Stretch> startOf(KeySpan span) {
         int index = floor(span.key());
@@ -81,8 +77,8 @@ final class CountedSegments {
     }
 
     /**
-     * The first part of {@code span}, up to the next boundary of a cached segment. Its keys must be
-     * counted in the store.
+     * The first part of {@code span}, up to the next boundary of a cached segment. Its keys must be counted in the
+     * store.
      */
     KeySpan gapIn(KeySpan span) {
         int index = floor(span.key());
@@ -90,14 +86,10 @@ final class CountedSegments {
         if (contains(index, span.key())) {
             bound = segments.get(index).end;
         }
-        return new KeySpan(
-                span.key(), KeySpan.compareEnds(bound, span.end()) < 0 ? bound : span.end());
+        return new KeySpan(span.key(), KeySpan.compareEnds(bound, span.end()) < 0 ? bound : span.end());
     }
 
-    /**
-     * Caches the counts of consecutive segments that start at {@code first}, unless that would save
-     * too little.
-     */
+    /** Caches the counts of consecutive segments that start at {@code first}, unless that would save too little. */
     void add(Bytes first, List<Result.Segment> counted) {
         int index = floor(first);
         boolean isInside = contains(index, first);
@@ -120,10 +112,7 @@ final class CountedSegments {
         sum();
     }
 
-    /**
-     * Returns the same segments for another revision, with their counts adjusted by the added and
-     * removed keys.
-     */
+    /** Returns the same segments for another revision, with their counts adjusted by the added and removed keys. */
     CountedSegments with(List<Bytes> added, List<Bytes> removed) {
         CountedSegments other = new CountedSegments();
         other.spare = spare;
@@ -148,9 +137,7 @@ final class CountedSegments {
             keys += each.count;
         }
         for (int i = segments.size() - 1; i >= 0; i--) {
-            boolean adjoins =
-                    i + 1 < segments.size()
-                            && segments.get(i).end.equals(segments.get(i + 1).first);
+            boolean adjoins = i + 1 < segments.size() && segments.get(i).end.equals(segments.get(i + 1).first);
             segments.get(i).lastAdjacent = adjoins ? segments.get(i + 1).lastAdjacent : i;
         }
     }
@@ -162,10 +149,7 @@ final class CountedSegments {
     /** The index of the last segment that begins at or before a key; -1 for none. */
     private int floor(Bytes key) {
         int found =
-                Collections.binarySearch(
-                        segments,
-                        new Segment(key, key, 0),
-                        Comparator.comparing(each -> each.first));
+                Collections.binarySearch(segments, new Segment(key, key, 0), Comparator.comparing(each -> each.first));
         return found >= 0 ? found : -found - 2;
     }
 }

@@ -41,10 +41,9 @@ final class Errors {
     }
 
     static EtcdException cannotSpool(IOException cause) {
-        return exhausted(
-                "the node cannot keep its large replies on disk: "
-                        + cause.getMessage()
-                        + "; try again, or read in pages with a limit");
+        return exhausted("the node cannot keep its large replies on disk: "
+                + cause.getMessage()
+                + "; try again, or read in pages with a limit");
     }
 
     /** Casts a result to the expected type, or throws the matching error if it is a refusal. */
@@ -61,14 +60,10 @@ final class Errors {
             case FUTURE_REVISION -> outOfRange("mvcc: required revision is a future revision");
             case LEASE_TOO_LONG -> outOfRange("too large lease TTL");
             case KEY_NOT_FOUND -> invalid("key not found");
-            case LEASE_NOT_FOUND ->
-                    EtcdException.ofServer(
-                            EtcdException.Code.NOT_FOUND, "requested lease not found");
+            case LEASE_NOT_FOUND -> EtcdException.ofServer(EtcdException.Code.NOT_FOUND, "requested lease not found");
             case LEASE_EXISTS -> precondition("lease already exists");
-            case IMPORTING ->
-                    unavailable("an import is in progress; if it was interrupted, run it again");
-            case NOT_EMPTY ->
-                    precondition("the store has keys or leases; an import needs an empty one");
+            case IMPORTING -> unavailable("an import is in progress; if it was interrupted, run it again");
+            case NOT_EMPTY -> precondition("the store has keys or leases; an import needs an empty one");
             case IMPORT_REPLACED -> precondition("another import has replaced this one");
             case BEHIND -> EtcdException.timedOut();
             case DENIED -> EtcdException.permissionDenied();
@@ -83,20 +78,18 @@ final class Errors {
             return EtcdException.ofServer(EtcdException.Code.INTERNAL, why.getMessage());
         }
         if (why.getCode().startsWith(KvErrorCode.INVALID)) {
-            return invalid(
-                    "request is too large: "
-                            + why.getMessage()
-                            + " (outside of a transaction, a deletion or a read may have any size)");
+            return invalid("request is too large: "
+                    + why.getMessage()
+                    + " (outside of a transaction, a deletion or a read may have any size)");
         }
         return switch (why.getCode()) {
             case KvErrorCode.NOT_LEADER, KvErrorCode.NO_QUORUM -> EtcdException.noLeader();
             case KvErrorCode.OVERLOADED -> EtcdException.tooManyRequests();
             case KvErrorCode.DISK_FULL -> exhausted("mvcc: database space exceeded");
             case KvErrorCode.CORRUPT, KvErrorCode.DIVERGED ->
-                    EtcdException.ofServer(EtcdException.Code.DATA_LOSS, "corrupt cluster");
+                EtcdException.ofServer(EtcdException.Code.DATA_LOSS, "corrupt cluster");
             case KvErrorCode.PROGRAM_MISSING -> unavailable(why.getMessage());
-            case KvErrorCode.INTERNAL ->
-                    EtcdException.ofServer(EtcdException.Code.INTERNAL, why.getMessage());
+            case KvErrorCode.INTERNAL -> EtcdException.ofServer(EtcdException.Code.INTERNAL, why.getMessage());
             default -> EtcdException.timedOut();
         };
     }

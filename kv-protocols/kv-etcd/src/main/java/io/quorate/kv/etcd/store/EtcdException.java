@@ -4,10 +4,7 @@ import io.quorate.api.internal.FutureFailure;
 import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFailure;
 
-/**
- * An error in the form that etcd's clients expect. They compare its text, so the text is part of
- * the API.
- */
+/** An error in the form that etcd's clients expect. They compare its text, so the text is part of the API. */
 public final class EtcdException extends RuntimeException {
 
     /** The status codes of gRPC that the API uses. */
@@ -90,17 +87,14 @@ public final class EtcdException extends RuntimeException {
     }
 
     /**
-     * Unwraps the failure of a future, or translates a node's failure. Any other exception becomes
-     * an internal error.
+     * Unwraps the failure of a future, or translates a node's failure. Any other exception becomes an internal error.
      */
     public static EtcdException of(Throwable failure) {
         Throwable cause = FutureFailure.of(failure);
         if (cause instanceof KvFailure ofNode) {
             return Errors.of(ofNode.detail());
         }
-        return cause instanceof EtcdException known
-                ? known
-                : ofServer(Code.INTERNAL, cause.toString());
+        return cause instanceof EtcdException known ? known : ofServer(Code.INTERNAL, cause.toString());
     }
 
     public static EtcdException noLeader() {
@@ -124,17 +118,13 @@ public final class EtcdException extends RuntimeException {
         return ofServer(Code.UNAVAILABLE, "request timed out");
     }
 
-    /**
-     * For a call that certainly has not begun. etcd's Go client repeats even a write after this
-     * text.
-     */
+    /** For a call that certainly has not begun. etcd's Go client repeats even a write after this text. */
     public static EtcdException notBegun() {
         return new EtcdException(Code.UNAVAILABLE, "there is no connection available");
     }
 
     public static EtcdException wrongPassword() {
-        return ofServer(
-                Code.INVALID_ARGUMENT, "authentication failed, invalid user ID or password");
+        return ofServer(Code.INVALID_ARGUMENT, "authentication failed, invalid user ID or password");
     }
 
     /** For a caller whose credentials are missing or wrong. */
@@ -147,17 +137,12 @@ public final class EtcdException extends RuntimeException {
                 : ofServer(Code.INVALID_ARGUMENT, "user name is empty");
     }
 
-    /**
-     * Ends a stream whose reply finds no memory. Clients resume from the last reply that they have
-     * received.
-     */
+    /** Ends a stream whose reply finds no memory. Clients resume from the last reply that they have received. */
     public static EtcdException tooManyUnreadReplies() {
         return ofServer(Code.UNAVAILABLE, "too many replies wait to be read");
     }
 
-    /**
-     * For a call whose only reply cannot be sent for lack of the room that {@code problem} names.
-     */
+    /** For a call whose only reply cannot be sent for lack of the room that {@code problem} names. */
     public static EtcdException noRoom(String problem, boolean isWrite) {
         return isWrite
                 ? ofServer(Code.UNKNOWN, "the request has taken effect, but there is " + problem)

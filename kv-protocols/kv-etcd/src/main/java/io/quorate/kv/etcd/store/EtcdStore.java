@@ -28,17 +28,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * etcd's KV, Watch and Lease services at one node. It validates requests, but does not authorize
- * the keys that they name. Thread-safe; no method blocks or throws.
+ * etcd's KV, Watch and Lease services at one node. It validates requests, but does not authorize the keys that they
+ * name. Thread-safe; no method blocks or throws.
  *
- * <p>A future fails with an {@link EtcdException}. It completes on a thread of the store, which its
- * callbacks must not block. Until it completes, the store counts the reply against the node's
- * {@link BufferLimit}; the caller counts requests and unsent replies.
+ * <p>A future fails with an {@link EtcdException}. It completes on a thread of the store, which its callbacks must not
+ * block. Until it completes, the store counts the reply against the node's {@link BufferLimit}; the caller counts
+ * requests and unsent replies.
  *
  * <p>A call without a {@link Sender} is that of a {@link #PATIENT} one.
  *
- * <p>A call with a {@link SpooledReply} may leave the long lists of its response there. Without
- * one, the response is complete, and must fit into the memory for clients.
+ * <p>A call with a {@link SpooledReply} may leave the long lists of its response there. Without one, the response is
+ * complete, and must fit into the memory for clients.
  */
 public interface EtcdStore extends AutoCloseable {
 
@@ -46,21 +46,16 @@ public interface EtcdStore extends AutoCloseable {
     Sender PATIENT = () -> false;
 
     /** Starts a store that uses only the threads and clocks of the given loops. */
-    static EtcdStore start(
-            KvNode node, BufferLimit buffers, StoreSettings settings, StoreLoops loops) {
+    static EtcdStore start(KvNode node, BufferLimit buffers, StoreSettings settings, StoreLoops loops) {
         return new ReplicatedStore(node, buffers, settings, loops, NamespaceRouter.DEFAULT);
     }
 
     /**
-     * Starts the store of a further namespace. It sleeps while it has no watch and is not used: it
-     * then has no timer, except to compact by age.
+     * Starts the store of a further namespace. It sleeps while it has no watch and is not used: it then has no timer,
+     * except to compact by age.
      */
     static EtcdStore startAsleep(
-            String namespace,
-            KvNode node,
-            BufferLimit buffers,
-            StoreSettings settings,
-            StoreLoops loops) {
+            String namespace, KvNode node, BufferLimit buffers, StoreSettings settings, StoreLoops loops) {
         return new ReplicatedStore(node, buffers, settings, loops, namespace);
     }
 
@@ -75,15 +70,12 @@ public interface EtcdStore extends AutoCloseable {
     }
 
     /**
-     * Does the work that would delay the first requests: it opens the session for writes, which
-     * connects to the leader, and loads the code of a read. It does not change the store, and only
-     * the first call has an effect.
+     * Does the work that would delay the first requests: it opens the session for writes, which connects to the leader,
+     * and loads the code of a read. It does not change the store, and only the first call has an effect.
      */
     void warmUp();
 
-    /**
-     * Brings the {@link #header} of a sleeping store up to date. Call it before each call. Cheap.
-     */
+    /** Brings the {@link #header} of a sleeping store up to date. Call it before each call. Cheap. */
     void wake();
 
     CompletableFuture<RangeResponse> range(RangeRequest request, SpooledReply spooled);
@@ -98,11 +90,9 @@ public interface EtcdStore extends AutoCloseable {
         return put(request, sender, SpooledReply.NONE);
     }
 
-    CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, Sender sender, SpooledReply spooled);
+    CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request, Sender sender, SpooledReply spooled);
 
-    default CompletableFuture<DeleteRangeResponse> deleteRange(
-            DeleteRangeRequest request, Sender sender) {
+    default CompletableFuture<DeleteRangeResponse> deleteRange(DeleteRangeRequest request, Sender sender) {
         return deleteRange(request, sender, SpooledReply.NONE);
     }
 
@@ -119,8 +109,8 @@ public interface EtcdStore extends AutoCloseable {
     CompletableFuture<CompactionResponse> compact(CompactionRequest request, Sender sender);
 
     /**
-     * Frees all that was compacted, even by the newest revision. It then waits a moment for the
-     * node to notice, unless it has space already.
+     * Frees all that was compacted, even by the newest revision. It then waits a moment for the node to notice, unless
+     * it has space already.
      */
     CompletableFuture<Void> defragment(BooleanSupplier lacksSpace);
 
@@ -129,14 +119,12 @@ public interface EtcdStore extends AutoCloseable {
     CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request, Sender sender);
 
     /** Renews a lease once. Renewals complete in the order of their calls. */
-    CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
-            LeaseKeepAliveRequest request, Sender sender);
+    CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(LeaseKeepAliveRequest request, Sender sender);
 
     CompletableFuture<LeaseTimeToLiveResponse> leaseTimeToLive(
             LeaseTimeToLiveRequest request, Sender sender, SpooledReply spooled);
 
-    CompletableFuture<LeaseLeasesResponse> leaseLeases(
-            LeaseLeasesRequest request, Sender sender, SpooledReply spooled);
+    CompletableFuture<LeaseLeasesResponse> leaseLeases(LeaseLeasesRequest request, Sender sender, SpooledReply spooled);
 
     /** Opens a stream of watches, which the caller must close. */
     WatchStream watch(WatchSink sink);
@@ -145,8 +133,8 @@ public interface EtcdStore extends AutoCloseable {
     CompletableFuture<StoreHash> hash(long revision);
 
     /**
-     * A response header with the highest revision that this node has seen since its start. That
-     * revision never decreases, but after a crash it may at first be lower than before.
+     * A response header with the highest revision that this node has seen since its start. That revision never
+     * decreases, but after a crash it may at first be lower than before.
      */
     ResponseHeader header();
 
@@ -154,8 +142,7 @@ public interface EtcdStore extends AutoCloseable {
     void observeRevision(long revision);
 
     /**
-     * Raises the revision of the {@link #header} to the cluster's, with a linearizable read of this
-     * node's own state.
+     * Raises the revision of the {@link #header} to the cluster's, with a linearizable read of this node's own state.
      */
     CompletableFuture<?> confirmRevision();
 

@@ -66,12 +66,8 @@ final class KvRequests {
             Bytes first = deletes(key) ? deletions.floorKey(key) : key;
             Bytes joinedEnd = end;
             Map.Entry<Bytes, Bytes> next;
-            while ((next = deletions.ceilingEntry(first)) != null
-                    && KeySpan.isBefore(next.getKey(), joinedEnd)) {
-                joinedEnd =
-                        KeySpan.compareEnds(next.getValue(), joinedEnd) > 0
-                                ? next.getValue()
-                                : joinedEnd;
+            while ((next = deletions.ceilingEntry(first)) != null && KeySpan.isBefore(next.getKey(), joinedEnd)) {
+                joinedEnd = KeySpan.compareEnds(next.getValue(), joinedEnd) > 0 ? next.getValue() : joinedEnd;
                 deletions.remove(next.getKey());
             }
             deletions.put(first, joinedEnd);
@@ -102,17 +98,15 @@ final class KvRequests {
         if (request.getSortOrder() == RangeRequest.SortOrder.UNRECOGNIZED) {
             throw Errors.invalid("invalid sort option");
         }
-        Target target =
-                switch (request.getSortTarget()) {
-                    case KEY -> Target.KEY;
-                    case VERSION -> Target.VERSION;
-                    case CREATE -> Target.CREATE_REVISION;
-                    case MOD -> Target.MOD_REVISION;
-                    case VALUE -> Target.VALUE;
-                    case UNRECOGNIZED -> throw Errors.invalid("invalid sort option");
-                };
-        Selection.Detail detail =
-                request.getKeysOnly() ? Selection.Detail.KEYS : Selection.Detail.VALUES;
+        Target target = switch (request.getSortTarget()) {
+            case KEY -> Target.KEY;
+            case VERSION -> Target.VERSION;
+            case CREATE -> Target.CREATE_REVISION;
+            case MOD -> Target.MOD_REVISION;
+            case VALUE -> Target.VALUE;
+            case UNRECOGNIZED -> throw Errors.invalid("invalid sort option");
+        };
+        Selection.Detail detail = request.getKeysOnly() ? Selection.Detail.KEYS : Selection.Detail.VALUES;
         return new Request.Range(
                 new Selection(
                         span,
@@ -120,10 +114,8 @@ final class KvRequests {
                         Math.max(0, request.getLimit()),
                         target,
                         request.getSortOrder() == RangeRequest.SortOrder.DESCEND,
-                        new Selection.Bounds(
-                                request.getMinModRevision(), request.getMaxModRevision()),
-                        new Selection.Bounds(
-                                request.getMinCreateRevision(), request.getMaxCreateRevision())),
+                        new Selection.Bounds(request.getMinModRevision(), request.getMaxModRevision()),
+                        new Selection.Bounds(request.getMinCreateRevision(), request.getMaxCreateRevision())),
                 Math.max(0, request.getRevision()));
     }
 
@@ -131,10 +123,7 @@ final class KvRequests {
         Bytes key = key(request.getKey());
         if (key.size() > Request.KEY_BYTES_MAX) {
             throw Errors.invalid(
-                    "key is too large: it has "
-                            + key.size()
-                            + " bytes, and may have "
-                            + Request.KEY_BYTES_MAX);
+                    "key is too large: it has " + key.size() + " bytes, and may have " + Request.KEY_BYTES_MAX);
         }
         if (request.getIgnoreValue() && !request.getValue().isEmpty()) {
             throw Errors.invalid("value is provided");
@@ -152,8 +141,7 @@ final class KvRequests {
     }
 
     static Request.Delete of(DeleteRangeRequest request) {
-        return new Request.Delete(
-                span(request.getKey(), request.getRangeEnd()), request.getPrevKv());
+        return new Request.Delete(span(request.getKey(), request.getRangeEnd()), request.getPrevKv());
     }
 
     static Request.Txn of(TxnRequest request, int operationsMax) {
@@ -162,15 +150,9 @@ final class KvRequests {
         return txn;
     }
 
-    /**
-     * Converts a transaction. The operations of enclosing transactions count towards the limit of a
-     * nested one.
-     */
+    /** Converts a transaction. The operations of enclosing transactions count towards the limit of a nested one. */
     private static Request.Txn txn(TxnRequest request, int operationsMax) {
-        int size =
-                Math.max(
-                        request.getCompareCount(),
-                        Math.max(request.getSuccessCount(), request.getFailureCount()));
+        int size = Math.max(request.getCompareCount(), Math.max(request.getSuccessCount(), request.getFailureCount()));
         if (size > operationsMax) {
             // Clients compare the error's text, so only the log can name the setting.
             LOG.warn("refuses a transaction with {} operations: see etcd.txn_operations_max", size);
@@ -206,28 +188,18 @@ final class KvRequests {
 
     private static Condition condition(Compare compare) {
         KeySpan span = span(compare.getKey(), compare.getRangeEnd());
-        Condition.Relation relation =
-                switch (compare.getResult()) {
-                    case EQUAL -> Condition.Relation.EQUAL;
-                    case GREATER -> Condition.Relation.GREATER;
-                    case LESS -> Condition.Relation.LESS;
-                    case NOT_EQUAL -> Condition.Relation.NOT_EQUAL;
-                    case UNRECOGNIZED -> throw Errors.invalid("unknown result of a comparison");
-                };
+        Condition.Relation relation = switch (compare.getResult()) {
+            case EQUAL -> Condition.Relation.EQUAL;
+            case GREATER -> Condition.Relation.GREATER;
+            case LESS -> Condition.Relation.LESS;
+            case NOT_EQUAL -> Condition.Relation.NOT_EQUAL;
+            case UNRECOGNIZED -> throw Errors.invalid("unknown result of a comparison");
+        };
         Bytes value = Messages.bytes(compare.getValue());
         return switch (compare.getTarget()) {
-            case VERSION ->
-                    new Condition(span, Target.VERSION, relation, compare.getVersion(), value);
-            case CREATE ->
-                    new Condition(
-                            span,
-                            Target.CREATE_REVISION,
-                            relation,
-                            compare.getCreateRevision(),
-                            value);
-            case MOD ->
-                    new Condition(
-                            span, Target.MOD_REVISION, relation, compare.getModRevision(), value);
+            case VERSION -> new Condition(span, Target.VERSION, relation, compare.getVersion(), value);
+            case CREATE -> new Condition(span, Target.CREATE_REVISION, relation, compare.getCreateRevision(), value);
+            case MOD -> new Condition(span, Target.MOD_REVISION, relation, compare.getModRevision(), value);
             case LEASE -> new Condition(span, Target.LEASE, relation, compare.getLease(), value);
             case VALUE -> new Condition(span, Target.VALUE, relation, 0, value);
             case UNRECOGNIZED -> throw Errors.invalid("unknown target of a comparison");
@@ -235,8 +207,8 @@ final class KvRequests {
     }
 
     /**
-     * Collects the keys that {@code operation} may write. Throws if two nested operations that can
-     * both run put the same key, or if one puts a key that the other deletes.
+     * Collects the keys that {@code operation} may write. Throws if two nested operations that can both run put the
+     * same key, or if one puts a key that the other deletes.
      */
     private static Writes writesOf(Request.Operation operation) {
         if (operation instanceof Request.Txn txn) {
@@ -276,10 +248,7 @@ final class KvRequests {
         return true;
     }
 
-    /**
-     * Whether a transaction has only reads, and all of them are serializable, that is, accept stale
-     * data.
-     */
+    /** Whether a transaction has only reads, and all of them are serializable, that is, accept stale data. */
     static boolean isSerializable(TxnRequest request) {
         return operationsOf(request).findAny().isPresent()
                 && operationsOf(request).allMatch(op -> op.getRequestRange().getSerializable());

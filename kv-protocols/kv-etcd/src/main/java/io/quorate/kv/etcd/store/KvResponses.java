@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Builds the responses of the KV service to one request. If the program has returned only the first
- * part of a read, this class reads the rest.
+ * Builds the responses of the KV service to one request. If the program has returned only the first part of a read,
+ * this class reads the rest.
  */
 final class KvResponses {
     private final LongReads reads;
@@ -31,19 +31,17 @@ final class KvResponses {
     CompletableFuture<RangeResponse> of(Request.Range range, Result.Part first) {
         return reads.complete(range.selection(), first, memory, RangeResponse.KVS_FIELD_NUMBER)
                 .thenApply(listing -> {
-                    RangeResponse.Builder response =
-                            RangeResponse.newBuilder()
-                                    .setHeader(revisions.header(first.revision()))
-                                    .setCount(listing.count())
-                                    .setMore(listing.hasMore());
+                    RangeResponse.Builder response = RangeResponse.newBuilder()
+                            .setHeader(revisions.header(first.revision()))
+                            .setCount(listing.count())
+                            .setMore(listing.hasMore());
                     listing.keyValues().addTo(response, response::addAllKvs);
                     return response.build();
                 });
     }
 
     CompletableFuture<PutResponse> of(Request.Put put, Result.Stored stored) {
-        PutResponse.Builder response =
-                PutResponse.newBuilder().setHeader(revisions.header(stored.revision()));
+        PutResponse.Builder response = PutResponse.newBuilder().setHeader(revisions.header(stored.revision()));
         if (stored.previous().isEmpty()) {
             return CompletableFuture.completedFuture(response.build());
         }
@@ -53,60 +51,46 @@ final class KvResponses {
                         memory,
                         PutResponse.PREV_KV_FIELD_NUMBER)
                 .thenApply(previous -> {
-                    previous.keyValues()
-                            .addTo(response, atMostOne -> atMostOne.forEach(response::setPrevKv));
+                    previous.keyValues().addTo(response, atMostOne -> atMostOne.forEach(response::setPrevKv));
                     return response.build();
                 });
     }
 
     CompletableFuture<DeleteRangeResponse> of(Request.Delete delete, Result.Deleted deleted) {
         Result.Part before = deleted.before();
-        Selection.Detail detail =
-                delete.wantsPrevious() ? Selection.Detail.VALUES : Selection.Detail.COUNT;
+        Selection.Detail detail = delete.wantsPrevious() ? Selection.Detail.VALUES : Selection.Detail.COUNT;
         return reads.complete(
-                        Selection.of(delete.span(), detail),
-                        before,
-                        memory,
-                        DeleteRangeResponse.PREV_KVS_FIELD_NUMBER)
+                        Selection.of(delete.span(), detail), before, memory, DeleteRangeResponse.PREV_KVS_FIELD_NUMBER)
                 .thenApply(listing -> {
-                    long revision =
-                            listing.count() > 0 ? before.place().revision() : before.revision();
-                    DeleteRangeResponse.Builder response =
-                            DeleteRangeResponse.newBuilder()
-                                    .setHeader(revisions.header(revision))
-                                    .setDeleted(listing.count());
+                    long revision = listing.count() > 0 ? before.place().revision() : before.revision();
+                    DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder()
+                            .setHeader(revisions.header(revision))
+                            .setDeleted(listing.count());
                     listing.keyValues().addTo(response, response::addAllPrevKvs);
                     return response.build();
                 });
     }
 
-    /**
-     * Builds the responses of the operations one by one, so that a transaction runs only one long
-     * read at a time.
-     */
+    /** Builds the responses of the operations one by one, so that a transaction runs only one long read at a time. */
     CompletableFuture<TxnResponse> of(Request.Txn txn, Result.Branch branch) {
         List<Request.Operation> operations = branch.succeeded() ? txn.success() : txn.failure();
-        TxnResponse.Builder response =
-                TxnResponse.newBuilder()
-                        .setHeader(revisions.header(branch.revision()))
-                        .setSucceeded(branch.succeeded());
+        TxnResponse.Builder response = TxnResponse.newBuilder()
+                .setHeader(revisions.header(branch.revision()))
+                .setSucceeded(branch.succeeded());
         CompletableFuture<?> done = CompletableFuture.completedFuture(null);
         for (int i = 0; i < operations.size(); i++) {
             Request.Operation operation = operations.get(i);
             Result result = branch.results().get(i);
-            done =
-                    done.thenCompose(before -> of(operation, result))
-                            .thenAccept(op -> add(op, response));
+            done = done.thenCompose(before -> of(operation, result)).thenAccept(op -> add(op, response));
         }
         return done.thenApply(all -> response.build());
     }
 
     /** A deletion in steps may have found its first key only after the transaction's reply. */
     private static void add(ResponseOp op, TxnResponse.Builder response) {
-        ResponseHeader own =
-                op.hasResponseTxn()
-                        ? op.getResponseTxn().getHeader()
-                        : op.getResponseDeleteRange().getHeader();
+        ResponseHeader own = op.hasResponseTxn()
+                ? op.getResponseTxn().getHeader()
+                : op.getResponseDeleteRange().getHeader();
         if (own.getRevision() > response.getHeader().getRevision()) {
             response.setHeader(own);
         }
@@ -123,9 +107,7 @@ final class KvResponses {
         } else if (operation instanceof Request.Delete delete) {
             built = of(delete, (Result.Deleted) result).thenApply(op::setResponseDeleteRange);
         } else {
-            built =
-                    of((Request.Txn) operation, (Result.Branch) result)
-                            .thenApply(op::setResponseTxn);
+            built = of((Request.Txn) operation, (Result.Branch) result).thenApply(op::setResponseTxn);
         }
         return built.thenApply(ResponseOp.Builder::build);
     }

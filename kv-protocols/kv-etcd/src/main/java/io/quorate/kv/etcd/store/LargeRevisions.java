@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the watchers for which a {@link Round} has too many events: one after the other, each with
- * a read of its own, whose responses wait in the {@link ReplySpool}. Used only on the watch loop.
+ * Serves the watchers for which a {@link Round} has too many events: one after the other, each with a read of its own,
+ * whose responses wait in the {@link ReplySpool}. Used only on the watch loop.
  */
 final class LargeRevisions {
     private final CallLoop loop;
@@ -33,8 +33,8 @@ final class LargeRevisions {
     }
 
     /**
-     * Queues the watcher's events from {@link Watcher#next} to at least {@code lastRevision} in its
-     * stream, and then runs {@code onQueued}. If that fails, it cancels the watcher.
+     * Queues the watcher's events from {@link Watcher#next} to at least {@code lastRevision} in its stream, and then
+     * runs {@code onQueued}. If that fails, it cancels the watcher.
      */
     void serve(Watcher watcher, long lastRevision, Runnable onQueued) {
         readings.add(new Reading(watcher, lastRevision, onQueued));
@@ -77,9 +77,7 @@ final class LargeRevisions {
                     .thenApply(result -> Errors.unlessRefused(result, Result.Events.class))
                     .thenComposeAsync(page -> add(page.changes()).thenApply(added -> page), loop)
                     .thenAcceptAsync(this::goOnAfter, loop)
-                    .whenCompleteAsync(
-                            UnexpectedFailures.reporting((nothing, failure) -> cancelOn(failure)),
-                            loop);
+                    .whenCompleteAsync(UnexpectedFailures.reporting((nothing, failure) -> cancelOn(failure)), loop);
         }
 
         private void goOnAfter(Result.Events page) {
@@ -128,11 +126,10 @@ final class LargeRevisions {
         private void send() {
             while (!pieces.isEmpty()) {
                 Piece piece = pieces.removeFirst();
-                WatchResponse.Builder response =
-                        WatchResponse.newBuilder()
-                                .setHeader(revisions.header(newestRevision))
-                                .setWatchId(watcher.id)
-                                .setFragment(!pieces.isEmpty());
+                WatchResponse.Builder response = WatchResponse.newBuilder()
+                        .setHeader(revisions.header(newestRevision))
+                        .setWatchId(watcher.id)
+                        .setFragment(!pieces.isEmpty());
                 piece.events.addTo(response, response::addAllEvents);
                 piece.memory.close();
                 watcher.hasRecentEvents = true;

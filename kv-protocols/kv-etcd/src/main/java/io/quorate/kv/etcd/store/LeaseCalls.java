@@ -37,21 +37,19 @@ final class LeaseCalls {
     CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request, Sender sender) {
         return routes.write(new Request.Grant(request.getID(), request.getTTL()), sender)
                 .thenApply(result -> Errors.unlessRefused(result, Result.Lease.class))
-                .thenApply(lease ->
-                        LeaseGrantResponse.newBuilder()
-                                .setHeader(revisions.header())
-                                .setID(lease.id())
-                                .setTTL(lease.seconds())
-                                .build());
+                .thenApply(lease -> LeaseGrantResponse.newBuilder()
+                        .setHeader(revisions.header())
+                        .setID(lease.id())
+                        .setTTL(lease.seconds())
+                        .build());
     }
 
     CompletableFuture<LeaseRevokeResponse> revoke(LeaseRevokeRequest request, Sender sender) {
         return routes.write(new Request.Revoke(request.getID()), sender)
                 .thenCompose(result -> finishRevocation(result, sender))
-                .thenApply(revision ->
-                        LeaseRevokeResponse.newBuilder()
-                                .setHeader(revisions.header(revision))
-                                .build());
+                .thenApply(revision -> LeaseRevokeResponse.newBuilder()
+                        .setHeader(revisions.header(revision))
+                        .build());
     }
 
     /** Completes with the store's revision once all keys are deleted. */
@@ -69,50 +67,41 @@ final class LeaseCalls {
             return CompletableFuture.completedFuture(revoked.revision());
         }
         return awaitDeletion()
-                .thenCompose(revision ->
-                        countEvents(Place.after(revoked.revision()), 0)
-                                .handle((keys, failure) -> {
-                                    sender.onRevoked(
-                                            failure == null
-                                                    ? OptionalLong.of(keys)
-                                                    : OptionalLong.empty());
-                                    return revision;
-                                }));
+                .thenCompose(revision -> countEvents(Place.after(revoked.revision()), 0)
+                        .handle((keys, failure) -> {
+                            sender.onRevoked(failure == null ? OptionalLong.of(keys) : OptionalLong.empty());
+                            return revision;
+                        }));
     }
 
     private CompletableFuture<Long> awaitDeletion() {
         return routes.awaitDeletion()
-                .thenApply(result -> Errors.unlessRefused(result, Result.Done.class).revision());
+                .thenApply(result ->
+                        Errors.unlessRefused(result, Result.Done.class).revision());
     }
 
     /** Adds the number of events from a place to the end of its revision. */
     private CompletableFuture<Long> countEvents(Place from, long before) {
-        return routes.read(new Request.Events(KeySpan.ALL, from, false), false)
-                .thenCompose(result -> {
-                    Result.Events page = Errors.unlessRefused(result, Result.Events.class);
+        return routes.read(new Request.Events(KeySpan.ALL, from, false), false).thenCompose(result -> {
+            Result.Events page = Errors.unlessRefused(result, Result.Events.class);
 
-                    long count =
-                            before
-                                    + page.changes().stream()
-                                            .filter(change ->
-                                                    change.entry().modRevision() == from.revision())
-                                            .count();
-                    return page.next().revision() == from.revision()
-                                    && page.next().number() > from.number()
-                            ? countEvents(page.next(), count)
-                            : CompletableFuture.completedFuture(count);
-                });
+            long count = before
+                    + page.changes().stream()
+                            .filter(change -> change.entry().modRevision() == from.revision())
+                            .count();
+            return page.next().revision() == from.revision() && page.next().number() > from.number()
+                    ? countEvents(page.next(), count)
+                    : CompletableFuture.completedFuture(count);
+        });
     }
 
-    CompletableFuture<LeaseKeepAliveResponse> keepAlive(
-            LeaseKeepAliveRequest request, Sender sender) {
+    CompletableFuture<LeaseKeepAliveResponse> keepAlive(LeaseKeepAliveRequest request, Sender sender) {
         return routes.renew(new Request.Renew(request.getID()), sender)
-                .thenApply(result ->
-                        LeaseKeepAliveResponse.newBuilder()
-                                .setHeader(revisions.header())
-                                .setID(request.getID())
-                                .setTTL(leaseIn(result).map(Result.Lease::seconds).orElse(0L))
-                                .build());
+                .thenApply(result -> LeaseKeepAliveResponse.newBuilder()
+                        .setHeader(revisions.header())
+                        .setID(request.getID())
+                        .setTTL(leaseIn(result).map(Result.Lease::seconds).orElse(0L))
+                        .build());
     }
 
     private static Optional<Result.Lease> leaseIn(Result result) {
@@ -127,13 +116,11 @@ final class LeaseCalls {
         return ReplyMemory.build(
                 buffers,
                 spooled,
-                memory ->
-                        inspect(
-                                request.getID(),
-                                firstKey,
-                                sender,
-                                new ReplyItems<>(
-                                        memory, LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER)));
+                memory -> inspect(
+                        request.getID(),
+                        firstKey,
+                        sender,
+                        new ReplyItems<>(memory, LeaseTimeToLiveResponse.KEYS_FIELD_NUMBER)));
     }
 
     private CompletableFuture<LeaseTimeToLiveResponse> inspect(
@@ -143,23 +130,20 @@ final class LeaseCalls {
                 .thenCompose(found -> {
                     Result.Lease lease = found.orElse(Result.Lease.of(id, -1, 0));
                     return keys.add(lease.keys().stream().map(Messages::proto).toList())
-                            .thenCompose(added ->
-                                    lease.nextKey().isPresent()
-                                            ? inspect(id, lease.nextKey(), sender, keys)
-                                            : CompletableFuture.completedFuture(
-                                                    timeToLive(
-                                                            id, lease, found.isPresent(), keys)));
+                            .thenCompose(added -> lease.nextKey().isPresent()
+                                    ? inspect(id, lease.nextKey(), sender, keys)
+                                    : CompletableFuture.completedFuture(
+                                            timeToLive(id, lease, found.isPresent(), keys)));
                 });
     }
 
     private LeaseTimeToLiveResponse timeToLive(
             long id, Result.Lease lease, boolean exists, ReplyItems<ByteString> keys) {
-        LeaseTimeToLiveResponse.Builder response =
-                LeaseTimeToLiveResponse.newBuilder()
-                        .setHeader(revisions.header())
-                        .setID(id)
-                        .setTTL(lease.secondsLeft())
-                        .setGrantedTTL(lease.seconds());
+        LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
+                .setHeader(revisions.header())
+                .setID(id)
+                .setTTL(lease.secondsLeft())
+                .setGrantedTTL(lease.seconds());
         if (exists) {
             keys.addTo(response, response::addAllKeys);
         }
@@ -170,24 +154,17 @@ final class LeaseCalls {
         return ReplyMemory.build(
                 buffers,
                 spooled,
-                memory ->
-                        list(
-                                0,
-                                sender,
-                                new ReplyItems<>(memory, LeaseLeasesResponse.LEASES_FIELD_NUMBER)));
+                memory -> list(0, sender, new ReplyItems<>(memory, LeaseLeasesResponse.LEASES_FIELD_NUMBER)));
     }
 
-    private CompletableFuture<LeaseLeasesResponse> list(
-            long first, Sender sender, ReplyItems<LeaseStatus> leases) {
-        return routes.readLeases(new Request.ListLeases(first), false, sender)
-                .thenCompose(result -> {
-                    Result.OwnLeaseIds page = pageIn(result);
-                    return leases.add(page.ids().stream().map(LeaseCalls::status).toList())
-                            .thenCompose(added ->
-                                    page.next() != 0
-                                            ? list(page.next(), sender, leases)
-                                            : CompletableFuture.completedFuture(listOf(leases)));
-                });
+    private CompletableFuture<LeaseLeasesResponse> list(long first, Sender sender, ReplyItems<LeaseStatus> leases) {
+        return routes.readLeases(new Request.ListLeases(first), false, sender).thenCompose(result -> {
+            Result.OwnLeaseIds page = pageIn(result);
+            return leases.add(page.ids().stream().map(LeaseCalls::status).toList())
+                    .thenCompose(added -> page.next() != 0
+                            ? list(page.next(), sender, leases)
+                            : CompletableFuture.completedFuture(listOf(leases)));
+        });
     }
 
     private static Result.OwnLeaseIds pageIn(Result result) {
@@ -200,8 +177,7 @@ final class LeaseCalls {
     }
 
     private LeaseLeasesResponse listOf(ReplyItems<LeaseStatus> leases) {
-        LeaseLeasesResponse.Builder response =
-                LeaseLeasesResponse.newBuilder().setHeader(revisions.header());
+        LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder().setHeader(revisions.header());
         leases.addTo(response, response::addAllLeases);
         return response.build();
     }

@@ -15,8 +15,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Completes a range read whose first response has not covered all its keys. All parts are read at
- * the same point in the history ({@code Place}), so the result is consistent.
+ * Completes a range read whose first response has not covered all its keys. All parts are read at the same point in the
+ * history ({@code Place}), so the result is consistent.
  */
 final class LongReads {
 
@@ -31,30 +31,22 @@ final class LongReads {
     }
 
     /** Collects the result of a read for the field with the given number. */
-    CompletableFuture<Listing> complete(
-            Selection selection, Result.Part first, ReplyMemory memory, int field) {
+    CompletableFuture<Listing> complete(Selection selection, Result.Part first, ReplyMemory memory, int field) {
         boolean needsSort = !selection.isInKeyOrder() && first.next().isPresent();
-        Reading reading =
-                new Reading(
-                        selection,
-                        new ReplyItems<>(memory, field),
-                        needsSort ? sorts.new Sort(selection, memory) : null);
+        Reading reading = new Reading(
+                selection, new ReplyItems<>(memory, field), needsSort ? sorts.new Sort(selection, memory) : null);
         reading.add(first);
         return reading.result;
     }
 
-    /**
-     * Hashes all keys with their fields. It starts with the given first part, and reads the
-     * remaining parts.
-     */
+    /** Hashes all keys with their fields. It starts with the given first part, and reads the remaining parts. */
     CompletableFuture<Integer> hash(Selection all, Result.Part first) {
         CompletableFuture<Integer> result = new CompletableFuture<>();
         hash(all, first, new CRC32C(), result);
         return result;
     }
 
-    private void hash(
-            Selection all, Result.Part part, CRC32C hash, CompletableFuture<Integer> result) {
+    private void hash(Selection all, Result.Part part, CRC32C hash, CompletableFuture<Integer> result) {
         ByteBuffer fields = ByteBuffer.allocate(4 * Long.BYTES + 2 * Integer.BYTES);
         for (Entry entry : part.entries()) {
             fields.clear().putInt(entry.key().size()).putInt(entry.value().size());
@@ -66,19 +58,11 @@ final class LongReads {
         if (part.next().isEmpty()) {
             result.complete((int) hash.getValue());
         } else {
-            readNext(
-                    all.from(part.next().get(), 0),
-                    part.place(),
-                    next -> hash(all, next, hash, result),
-                    result);
+            readNext(all.from(part.next().get(), 0), part.place(), next -> hash(all, next, hash, result), result);
         }
     }
 
-    private void readNext(
-            Selection rest,
-            Place place,
-            Consumer<Result.Part> handler,
-            CompletableFuture<?> result) {
+    private void readNext(Selection rest, Place place, Consumer<Result.Part> handler, CompletableFuture<?> result) {
         routes.readAtPlace(new Request.Continue(rest, place))
                 .thenAccept(part -> handler.accept(Errors.unlessRefused(part, Result.Part.class)))
                 .whenComplete((nothing, failure) -> failWith(failure, result));
@@ -111,28 +95,21 @@ final class LongReads {
         void add(Result.Part part) {
             count += part.count();
             matches += part.matches();
-            CompletableFuture<Void> added =
-                    sort == null ? out.add(take(part.entries())) : sort.add(part.entries());
+            CompletableFuture<Void> added = sort == null ? out.add(take(part.entries())) : sort.add(part.entries());
             routes.delayScansUntil(added);
-            added.thenRun(() -> goOnAfter(part))
-                    .whenComplete((nothing, failure) -> failWith(failure, result));
+            added.thenRun(() -> goOnAfter(part)).whenComplete((nothing, failure) -> failWith(failure, result));
         }
 
         private void goOnAfter(Result.Part part) {
             if (part.next().isEmpty() && sort != null) {
-                finishAfter(
-                        sort.finish(entries -> out.addOnSpoolThread(take(entries)))
-                                .thenApply(sorted -> 0L));
+                finishAfter(sort.finish(entries -> out.addOnSpoolThread(take(entries)))
+                        .thenApply(sorted -> 0L));
             } else if (part.next().isEmpty()) {
                 finish(0);
             } else if (selection.isSettledBy(matches)) {
                 finishAfter(counts.count(selection.span().from(part.next().get()), part.place()));
             } else {
-                readNext(
-                        selection.from(part.next().get(), restLimit()),
-                        part.place(),
-                        this::add,
-                        result);
+                readNext(selection.from(part.next().get(), restLimit()), part.place(), this::add, result);
             }
         }
 
@@ -150,17 +127,15 @@ final class LongReads {
         }
 
         /**
-         * The maximum number of entries to request in the next part of the read. If the read has a
-         * limit, this is at least 1, since 0 would mean no limit.
+         * The maximum number of entries to request in the next part of the read. If the read has a limit, this is at
+         * least 1, since 0 would mean no limit.
          */
         private long restLimit() {
             return selection.limit() > 0 ? Math.max(1, selection.limit() - taken) : 0;
         }
 
         private void finishAfter(CompletableFuture<Long> restCount) {
-            restCount
-                    .thenAccept(this::finish)
-                    .whenComplete((nothing, failure) -> failWith(failure, result));
+            restCount.thenAccept(this::finish).whenComplete((nothing, failure) -> failWith(failure, result));
         }
 
         private void finish(long restCount) {

@@ -8,15 +8,18 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A single-threaded executor that serves as an event loop. It reports exceptions of its tasks, and
- * drops tasks that are submitted after shutdown.
+ * A single-threaded executor that serves as an event loop. It reports exceptions of its tasks, and drops tasks that are
+ * submitted after shutdown.
  */
 final class LoopThread extends ScheduledThreadPoolExecutor {
 
     LoopThread(String name) {
         super(
                 1,
-                new ThreadFactoryBuilder().setDaemon(true).setNameFormat("kv-etcd-" + name).build(),
+                new ThreadFactoryBuilder()
+                        .setDaemon(true)
+                        .setNameFormat("kv-etcd-" + name)
+                        .build(),
                 new DiscardPolicy());
         setRemoveOnCancelPolicy(true);
         setExecuteExistingDelayedTasksAfterShutdownPolicy(false);

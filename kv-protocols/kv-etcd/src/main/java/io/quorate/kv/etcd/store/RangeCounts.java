@@ -21,11 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the keys of long spans, mostly without reading them.
  *
- * <p>Each page of a paginated read must report how many keys remain in its range. So the node
- * caches the key counts of segments of a few hundred keys, which never change at a fixed revision,
- * and reads only the edges of a span. For another revision, it adjusts the counts by the keys that
- * were created and deleted in between. One query runs at a time, and the spans that are being
- * counted take turns.
+ * <p>Each page of a paginated read must report how many keys remain in its range. So the node caches the key counts of
+ * segments of a few hundred keys, which never change at a fixed revision, and reads only the edges of a span. For
+ * another revision, it adjusts the counts by the keys that were created and deleted in between. One query runs at a
+ * time, and the spans that are being counted take turns.
  */
 final class RangeCounts {
 
@@ -36,7 +35,9 @@ final class RangeCounts {
         final CompletableFuture<Long> result = new CompletableFuture<>();
         KeySpan rest;
         long count;
-        @Nullable CountedSegments known;
+
+        @Nullable
+        CountedSegments known;
 
         Job(KeySpan span, Place place) {
             this.rest = span;
@@ -44,8 +45,8 @@ final class RangeCounts {
         }
 
         /**
-         * Adds the number of keys up to {@code end} to the count, and returns whether a part of the
-         * span is still uncounted.
+         * Adds the number of keys up to {@code end} to the count, and returns whether a part of the span is still
+         * uncounted.
          */
         boolean advance(Bytes end, long keys) {
             count += keys;
@@ -95,12 +96,11 @@ final class RangeCounts {
 
     private void prepare(Job job) {
         CountedSegments same = byPlace.get(job.place);
-        Optional<Map.Entry<Place, CountedSegments>> nearest =
-                byPlace.entrySet().stream()
-                        .filter(each -> !each.getValue().isSparse())
-                        .filter(each ->
-                                distance(each.getKey(), job.place) < each.getValue().keys() / 2)
-                        .min(Comparator.comparingLong(each -> distance(each.getKey(), job.place)));
+        Optional<Map.Entry<Place, CountedSegments>> nearest = byPlace.entrySet().stream()
+                .filter(each -> !each.getValue().isSparse())
+                .filter(each ->
+                        distance(each.getKey(), job.place) < each.getValue().keys() / 2)
+                .min(Comparator.comparingLong(each -> distance(each.getKey(), job.place)));
         if (same != null || nearest.isEmpty()) {
             begin(job, same == null ? new CountedSegments() : same);
         } else {
@@ -116,9 +116,7 @@ final class RangeCounts {
         boolean isForward = from.compareTo(job.place) < 0;
         query(
                 job,
-                isForward
-                        ? new Request.Turnover(from, job.place)
-                        : new Request.Turnover(job.place, from),
+                isForward ? new Request.Turnover(from, job.place) : new Request.Turnover(job.place, from),
                 result -> {
                     if (result instanceof Result.Turnover keys && keys.isComplete()) {
                         begin(
@@ -143,22 +141,20 @@ final class RangeCounts {
 
     private void advance(Job job, CountedSegments known) {
         Optional<CountedSegments.Stretch> stretch = known.startOf(job.rest);
-        if (stretch.isPresent() && !job.advance(stretch.get().end(), stretch.get().count())) {
+        if (stretch.isPresent()
+                && !job.advance(stretch.get().end(), stretch.get().count())) {
             return;
         }
         KeySpan gap = known.gapIn(job.rest);
-        query(
-                job,
-                new Request.Count(gap, job.place),
-                result -> {
-                    List<Result.Segment> counted =
-                            Errors.unlessRefused(result, Result.Segments.class).segments();
-                    known.add(gap.key(), counted);
-                    long keys = counted.stream().mapToLong(Result.Segment::count).sum();
-                    if (job.advance(counted.get(counted.size() - 1).end(), keys)) {
-                        jobs.add(job);
-                    }
-                });
+        query(job, new Request.Count(gap, job.place), result -> {
+            List<Result.Segment> counted =
+                    Errors.unlessRefused(result, Result.Segments.class).segments();
+            known.add(gap.key(), counted);
+            long keys = counted.stream().mapToLong(Result.Segment::count).sum();
+            if (job.advance(counted.get(counted.size() - 1).end(), keys)) {
+                jobs.add(job);
+            }
+        });
     }
 
     private void query(Job job, Request request, Consumer<Result> handler) {

@@ -72,34 +72,17 @@ final class ReplicatedStore implements EtcdStore {
     /** Wakes a sleeping store to compact by age. */
     private volatile Future<?> alarm = CompletableFuture.completedFuture(null);
 
-    ReplicatedStore(
-            KvNode node,
-            BufferLimit buffers,
-            StoreSettings settings,
-            StoreLoops loops,
-            String namespace) {
+    ReplicatedStore(KvNode node, BufferLimit buffers, StoreSettings settings, StoreLoops loops, String namespace) {
         this.maySleep = !namespace.equals(NamespaceRouter.DEFAULT);
         this.node = node;
         this.loops = loops;
         this.requestBytesMax = settings.requestBytesMax();
         this.routes = new Routes(node, loops, revisions, buffers);
         LongReads reads =
-                new LongReads(
-                        routes,
-                        new RangeCounts(loops.scans(), routes::readAtPlace),
-                        new Sorts(buffers));
-        this.keys =
-                new KvCalls(
-                        routes,
-                        reads,
-                        revisions,
-                        buffers,
-                        loops.scans(),
-                        settings.txnOperationsMax());
+                new LongReads(routes, new RangeCounts(loops.scans(), routes::readAtPlace), new Sorts(buffers));
+        this.keys = new KvCalls(routes, reads, revisions, buffers, loops.scans(), settings.txnOperationsMax());
         this.leases = new LeaseCalls(routes, revisions, buffers);
-        this.watches =
-                new WatchCalls(
-                        loops.watches(), routes, revisions, buffers, settings.progressInterval());
+        this.watches = new WatchCalls(loops.watches(), routes, revisions, buffers, settings.progressInterval());
         this.retention = new Retention(settings);
         revisions.observe(node.status(), namespace);
         this.stopListening = node.listen(EtcdProgram.NAME, watches);
@@ -153,8 +136,7 @@ final class ReplicatedStore implements EtcdStore {
             ledEpoch = epoch;
             leaders.incrementAndGet();
         }
-        long due =
-                retention.due(loops.scans().nanoTime(), revisions.known(), revisions.compacted());
+        long due = retention.due(loops.scans().nanoTime(), revisions.known(), revisions.compacted());
         isCompactionDue = due > 0;
         if (isCompactionDue && compaction.isDone() && hasLeader()) {
             // Another node may compact first, or the call may fail. The next tick checks again.
@@ -167,18 +149,14 @@ final class ReplicatedStore implements EtcdStore {
         alarm.cancel(false);
         retention
                 .nextCheckNanos(revisions.known(), revisions.compacted())
-                .ifPresent(nanos ->
-                        alarm =
-                                loops.scans()
-                                        .schedule(this::keepTicking, nanos, TimeUnit.NANOSECONDS));
+                .ifPresent(nanos -> alarm = loops.scans().schedule(this::keepTicking, nanos, TimeUnit.NANOSECONDS));
         isTicking.set(false);
         if (wasUsed.get()) {
             keepTicking();
         }
     }
 
-    private <Q extends Message, R> CompletableFuture<R> checked(
-            Q request, Function<Q, CompletableFuture<R>> call) {
+    private <Q extends Message, R> CompletableFuture<R> checked(Q request, Function<Q, CompletableFuture<R>> call) {
         try {
             if (request.getSerializedSize() > requestBytesMax) {
                 // Clients compare the error's text, so only the log can name the setting.
@@ -200,7 +178,9 @@ final class ReplicatedStore implements EtcdStore {
             // Only open the session. A warm-up write would run the etcd program through the log,
             // after which the cluster could not be downgraded to a release without that program.
             routes.prepareWrites();
-            range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("warm-up")).build());
+            range(RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("warm-up"))
+                    .build());
         }
     }
 
@@ -210,8 +190,7 @@ final class ReplicatedStore implements EtcdStore {
     }
 
     @Override
-    public CompletableFuture<PutResponse> put(
-            PutRequest request, Sender sender, SpooledReply spooled) {
+    public CompletableFuture<PutResponse> put(PutRequest request, Sender sender, SpooledReply spooled) {
         return checked(request, valid -> keys.put(valid, sender, spooled));
     }
 
@@ -222,8 +201,7 @@ final class ReplicatedStore implements EtcdStore {
     }
 
     @Override
-    public CompletableFuture<TxnResponse> txn(
-            TxnRequest request, Sender sender, SpooledReply spooled) {
+    public CompletableFuture<TxnResponse> txn(TxnRequest request, Sender sender, SpooledReply spooled) {
         return checked(request, valid -> keys.txn(valid, sender, spooled));
     }
 
@@ -238,20 +216,17 @@ final class ReplicatedStore implements EtcdStore {
     }
 
     @Override
-    public CompletableFuture<LeaseGrantResponse> leaseGrant(
-            LeaseGrantRequest request, Sender sender) {
+    public CompletableFuture<LeaseGrantResponse> leaseGrant(LeaseGrantRequest request, Sender sender) {
         return leases.grant(request, sender);
     }
 
     @Override
-    public CompletableFuture<LeaseRevokeResponse> leaseRevoke(
-            LeaseRevokeRequest request, Sender sender) {
+    public CompletableFuture<LeaseRevokeResponse> leaseRevoke(LeaseRevokeRequest request, Sender sender) {
         return leases.revoke(request, sender);
     }
 
     @Override
-    public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(
-            LeaseKeepAliveRequest request, Sender sender) {
+    public CompletableFuture<LeaseKeepAliveResponse> leaseKeepAlive(LeaseKeepAliveRequest request, Sender sender) {
         return leases.keepAlive(request, sender);
     }
 

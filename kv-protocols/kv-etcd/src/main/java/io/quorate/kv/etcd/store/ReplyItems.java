@@ -9,8 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects one list of a reply: on the heap, or in the {@link ReplySpool} once the heap is too
- * small for it.
+ * Collects one list of a reply: on the heap, or in the {@link ReplySpool} once the heap is too small for it.
  *
  * @param <T> a message, or {@link ByteString}
  */
@@ -24,17 +23,15 @@ final class ReplyItems<T> {
     private long heldBytes;
     private @Nullable SpooledList spooled;
 
-    /**
-     * @param field the number of the list's field in its message
-     */
+    /** @param field the number of the list's field in its message */
     ReplyItems(ReplyMemory memory, int field) {
         this.memory = memory;
         this.field = field;
     }
 
     /**
-     * Appends items without blocking. The next call must wait for the result. Fails with an {@link
-     * EtcdException} if there is no room for them.
+     * Appends items without blocking. The next call must wait for the result. Fails with an {@link EtcdException} if
+     * there is no room for them.
      */
     CompletableFuture<Void> add(List<T> items) {
         long heapBytes = count(items);
@@ -42,7 +39,8 @@ final class ReplyItems<T> {
             hold(items, heapBytes);
             return CompletableFuture.completedFuture(null);
         }
-        return CompletableFuture.runAsync(() -> place(items, heapBytes), memory.spooled().thread());
+        return CompletableFuture.runAsync(
+                () -> place(items, heapBytes), memory.spooled().thread());
     }
 
     void addOnSpoolThread(List<T> items) {

@@ -5,9 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Decides whether the items of a reply that is being built stay on the heap or go to the {@link
- * ReplySpool}, and counts those on the heap against the node's memory for clients. Used by one
- * thread at a time.
+ * Decides whether the items of a reply that is being built stay on the heap or go to the {@link ReplySpool}, and counts
+ * those on the heap against the node's memory for clients. Used by one thread at a time.
  */
 final class ReplyMemory {
     /** A reply of this size stays on the heap even if memory is short. */
@@ -20,17 +19,13 @@ final class ReplyMemory {
     private final SpooledReply spooled;
     private final long heapBytesMax;
 
-    /**
-     * Its eviction callback does nothing, since a reply is built without waiting for the client.
-     */
+    /** Its eviction callback does nothing, since a reply is built without waiting for the client. */
     private final BufferLimit.Share share;
 
     private long heapBytes;
     private long itemBytes;
 
-    /**
-     * @param heapBytesMax how much may stay on the heap although the spool has room
-     */
+    /** @param heapBytesMax how much may stay on the heap although the spool has room */
     ReplyMemory(BufferLimit buffers, SpooledReply spooled, long heapBytesMax) {
         this.buffers = buffers;
         this.spooled = spooled;
@@ -45,18 +40,14 @@ final class ReplyMemory {
 
     /** Builds a reply. Its memory is counted until the result completes. */
     static <R> CompletableFuture<R> build(
-            BufferLimit buffers,
-            SpooledReply spooled,
-            Function<ReplyMemory, CompletableFuture<R>> builder) {
+            BufferLimit buffers, SpooledReply spooled, Function<ReplyMemory, CompletableFuture<R>> builder) {
         ReplyMemory memory = new ReplyMemory(buffers, spooled, usualBytes(buffers));
-        return CompletableFuture.completedFuture(memory)
-                .thenCompose(builder)
-                .whenComplete((reply, failure) -> {
-                    memory.close();
-                    if (failure != null) {
-                        spooled.discard();
-                    }
-                });
+        return CompletableFuture.completedFuture(memory).thenCompose(builder).whenComplete((reply, failure) -> {
+            memory.close();
+            if (failure != null) {
+                spooled.discard();
+            }
+        });
     }
 
     SpooledReply spooled() {
@@ -75,13 +66,12 @@ final class ReplyMemory {
     private boolean prefersHeap(long bytes) {
         return bytes <= 0
                 || heapBytes + bytes <= SMALL_BYTES
-                || (heapBytes + bytes <= heapBytesMax
-                        && buffers.heldBytes() + bytes <= buffers.bytesMax() / 2);
+                || (heapBytes + bytes <= heapBytesMax && buffers.heldBytes() + bytes <= buffers.bytesMax() / 2);
     }
 
     /**
-     * Counts more bytes on the heap, or returns false if they should go to the spool. Throws an
-     * {@link EtcdException} if neither has room. Only on the spool's thread.
+     * Counts more bytes on the heap, or returns false if they should go to the spool. Throws an {@link EtcdException}
+     * if neither has room. Only on the spool's thread.
      */
     boolean tryHold(long bytes) {
 

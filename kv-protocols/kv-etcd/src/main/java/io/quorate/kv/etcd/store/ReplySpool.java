@@ -16,16 +16,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One temporary file for all replies of a node that are too large for its memory. The file has no
- * name, so nothing is left of it after a crash. It is never synced, and mostly stays in the page
- * cache. Thread-safe.
+ * One temporary file for all replies of a node that are too large for its memory. The file has no name, so nothing is
+ * left of it after a crash. It is never synced, and mostly stays in the page cache. Thread-safe.
  */
 public final class ReplySpool implements ReplySpace, AutoCloseable {
     static final int BLOCK_BYTES = 32 << 10;
 
-    /**
-     * Left free on the disk, or a quarter of a smaller one, so that the node still takes writes.
-     */
+    /** Left free on the disk, or a quarter of a smaller one, so that the node still takes writes. */
     private static final long FREE_BYTES_MIN = 512 << 20;
 
     /** The file shrinks by at most this much at a time, since replies wait meanwhile. */
@@ -52,8 +49,7 @@ public final class ReplySpool implements ReplySpace, AutoCloseable {
     /** Creates a spool, which has a file and a thread only once it is needed. */
     public static ReplySpool in(Supplier<Path> folder, long bytesMax) {
         LoopThread thread = new LoopThread("spool");
-        return new ReplySpool(
-                folder, bytesMax, CallLoop.of(thread, System::nanoTime), thread::shutdown);
+        return new ReplySpool(folder, bytesMax, CallLoop.of(thread, System::nanoTime), thread::shutdown);
     }
 
     @Override
@@ -78,8 +74,7 @@ public final class ReplySpool implements ReplySpace, AutoCloseable {
 
     synchronized boolean hasRoom(long bytes) {
         long unusedBytes = (long) BLOCK_BYTES * (fileBlocks - used.cardinality());
-        return limit.heldBytes() + bytes < limit.bytesMax()
-                && (unusedBytes >= bytes || canGrow(bytes - unusedBytes));
+        return limit.heldBytes() + bytes < limit.bytesMax() && (unusedBytes >= bytes || canGrow(bytes - unusedBytes));
     }
 
     private boolean canGrow(long bytes) {
@@ -96,12 +91,11 @@ public final class ReplySpool implements ReplySpace, AutoCloseable {
                 throw new IOException("the disk has too little free space");
             }
             if (file == null) {
-                file =
-                        FileChannel.open(
-                                Files.createTempFile(folder.get(), "etcd-replies-", ".tmp"),
-                                StandardOpenOption.READ,
-                                StandardOpenOption.WRITE,
-                                StandardOpenOption.DELETE_ON_CLOSE);
+                file = FileChannel.open(
+                        Files.createTempFile(folder.get(), "etcd-replies-", ".tmp"),
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE,
+                        StandardOpenOption.DELETE_ON_CLOSE);
                 loop.schedule(this::tidy, TIDY_MILLIS, TimeUnit.MILLISECONDS);
             }
             fileBlocks++;

@@ -1,9 +1,7 @@
 package io.quorate.kv.etcd.store;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.internal.OverloadDetector;
-import io.quorate.support.RateWindow;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.etcd.program.Reply;
 import io.quorate.kv.etcd.program.Request;
@@ -14,6 +12,8 @@ import io.quorate.kv.protocol.batch.BatchPacer;
 import io.quorate.kv.protocol.batch.CallLoop;
 import io.quorate.kv.protocol.batch.ProgramCalls;
 import io.quorate.kv.v1.ErrorDetail;
+import io.quorate.support.Burst;
+import io.quorate.support.RateWindow;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -33,14 +33,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the requests of many clients in one call of the program, in the order of their arrival.
- * Batches may overlap, but a write waits for those in flight that its {@link WriteScope} meets, so
- * the writes of a key keep their order. Any thread may submit; results complete on the loop.
+ * Sends the requests of many clients in one call of the program, in the order of their arrival. Batches may overlap,
+ * but a write waits for those in flight that its {@link WriteScope} meets, so the writes of a key keep their order. Any
+ * thread may submit; results complete on the loop.
  *
- * <p>A request counts against the node's memory budget for clients until its result is complete,
- * since it stays in the queue even if its client gives up. It is dropped when its turn comes. If
- * requests keep arriving faster than they are served, the {@link OverloadDetector} refuses the
- * excess.
+ * <p>A request counts against the node's memory budget for clients until its result is complete, since it stays in the
+ * queue even if its client gives up. It is dropped when its turn comes. If requests keep arriving faster than they are
+ * served, the {@link OverloadDetector} refuses the excess.
  */
 final class RequestBatcher {
 
@@ -67,10 +66,7 @@ final class RequestBatcher {
         final CompletableFuture<Result> result = new CompletableFuture<>();
         boolean goesAlone;
 
-        /**
-         * Whether an overload may refuse it: it is a client's new request. A job that waits has had
-         * no effect.
-         */
+        /** Whether an overload may refuse it: it is a client's new request. A job that waits has had no effect. */
         boolean isRefusable;
 
         long queuedNanos;
@@ -154,9 +150,7 @@ final class RequestBatcher {
     private final BufferLimit.Share memory;
     private final Queue<Job> arrivals = new ConcurrentLinkedQueue<>();
 
-    /**
-     * Set while the loop is going to poll {@link #arrivals} anyway, so a new job need not wake it.
-     */
+    /** Set while the loop is going to poll {@link #arrivals} anyway, so a new job need not wake it. */
     private final AtomicBoolean isAwake = new AtomicBoolean();
 
     private volatile boolean isClosed;
@@ -168,14 +162,12 @@ final class RequestBatcher {
     private boolean isHeldBack;
 
     /**
-     * How many jobs will be waiting once each client of the last batch has sent another request.
-     * The next batch is delayed briefly until this many have arrived.
+     * How many jobs will be waiting once each client of the last batch has sent another request. The next batch is
+     * delayed briefly until this many have arrived.
      */
     private int expected;
 
-    /**
-     * @param mayOverlap see {@link BatchPacer}
-     */
+    /** @param mayOverlap see {@link BatchPacer} */
     RequestBatcher(
             CallLoop loop,
             IntSupplier bytesMax,
@@ -237,8 +229,8 @@ final class RequestBatcher {
     }
 
     /**
-     * Moves newly submitted jobs to {@link #waiting}, and clears {@link #isAwake}, so that the next
-     * submitted job wakes the loop.
+     * Moves newly submitted jobs to {@link #waiting}, and clears {@link #isAwake}, so that the next submitted job wakes
+     * the loop.
      */
     private void listen() {
         isAwake.set(false);
@@ -269,9 +261,7 @@ final class RequestBatcher {
         inFlight.add(batch);
         destination
                 .call(batch)
-                .whenComplete(
-                        UnexpectedFailures.reporting(
-                                (reply, failure) -> finish(batch, reply, failure)));
+                .whenComplete(UnexpectedFailures.reporting((reply, failure) -> finish(batch, reply, failure)));
         return true;
     }
 
@@ -288,9 +278,7 @@ final class RequestBatcher {
                 && (inFlight.isEmpty() || !taken.meets(waiting.getFirst().scope))) {
             bytes += waiting.getFirst().request.size();
             if (!batch.isEmpty()
-                    && (batch.get(0).goesAlone
-                            || batch.size() == BATCH_REQUESTS_MAX
-                            || bytes > batchBytesMax)) {
+                    && (batch.get(0).goesAlone || batch.size() == BATCH_REQUESTS_MAX || bytes > batchBytesMax)) {
                 break;
             }
             window.onSent(1);
@@ -312,8 +300,7 @@ final class RequestBatcher {
             settle(batch, reply, failure);
         } finally {
             listen();
-            pacer.onBatchDone(
-                    expected >= BatchPacer.LINGER_CLIENTS_MIN && waiting.size() < expected);
+            pacer.onBatchDone(expected >= BatchPacer.LINGER_CLIENTS_MIN && waiting.size() < expected);
         }
     }
 
@@ -334,9 +321,7 @@ final class RequestBatcher {
         long now = loop.nanoTime();
         long waited = waiting.isEmpty() ? 0 : now - waiting.getFirst().queuedNanos;
         Deque<Job> kept = new ArrayDeque<>(0);
-        for (int left = detector.onSucceeded(succeeded, waiting.size(), waited, now);
-                left > 0;
-                left--) {
+        for (int left = detector.onSucceeded(succeeded, waiting.size(), waited, now); left > 0; left--) {
             Job newest = waiting.removeLast();
             if (newest.isRefusable) {
                 newest.fail(EtcdException.tooManyRequests());
@@ -360,8 +345,7 @@ final class RequestBatcher {
     }
 
     private void fail(List<Job> batch, ErrorDetail why) {
-        if ((why.getCode().startsWith(KvErrorCode.INVALID)
-                        || why.getCode().equals(KvErrorCode.DISK_FULL))
+        if ((why.getCode().startsWith(KvErrorCode.INVALID) || why.getCode().equals(KvErrorCode.DISK_FULL))
                 && !why.getOutcomeUnknown()
                 && batch.size() > 1) {
             // The batch exceeded a limit, or would add data to a full disk, and changed nothing.

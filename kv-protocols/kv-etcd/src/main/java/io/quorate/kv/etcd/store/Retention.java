@@ -5,9 +5,8 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Decides when this node compacts the history, by age or by number of revisions. The history may
- * exceed its limit by a tenth, so that compactions are rare. A revision's age counts from when this
- * node first saw it.
+ * Decides when this node compacts the history, by age or by number of revisions. The history may exceed its limit by a
+ * tenth, so that compactions are rare. A revision's age counts from when this node first saw it.
  */
 final class Retention {
 
@@ -30,16 +29,13 @@ final class Retention {
 
     /** The revision to compact at now, or 0. Call it regularly. */
     long due(long nowNanos, long revision, long compacted) {
-        if (ageNanos > 0
-                && (samples.isEmpty()
-                        || nowNanos - samples.getLast().nanos() >= ageNanos / STEPS)) {
+        if (ageNanos > 0 && (samples.isEmpty() || nowNanos - samples.getLast().nanos() >= ageNanos / STEPS)) {
             samples.add(new Sample(nowNanos, revision));
         }
         while (!samples.isEmpty() && nowNanos - samples.getFirst().nanos() >= ageNanos) {
             aged = samples.removeFirst().revision();
         }
-        boolean hasTooMany =
-                revisionsMax > 0 && revision - compacted > revisionsMax + revisionsMax / STEPS;
+        boolean hasTooMany = revisionsMax > 0 && revision - compacted > revisionsMax + revisionsMax / STEPS;
         long target = Math.max(aged, hasTooMany ? revision - revisionsMax : 0);
         // Revision 1 has no earlier history, so an unused store is never compacted.
         return target > Math.max(1, compacted) ? target : 0;

@@ -10,22 +10,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.zip.CRC32C;
 
-/**
- * The newest revisions that this node has seen, and the response headers that report them.
- * Thread-safe.
- */
+/** The newest revisions that this node has seen, and the response headers that report them. Thread-safe. */
 final class Revisions {
 
     /**
-     * The highest revision in any reply. It can be ahead of this node's state, since the leader may
-     * answer a write before this node has applied it.
+     * The highest revision in any reply. It can be ahead of this node's state, since the leader may answer a write
+     * before this node has applied it.
      */
     private final AtomicLong known = new AtomicLong(1);
 
     private final AtomicLong compacted = new AtomicLong();
     private volatile boolean isConfirmed;
-    private final AtomicReference<Summary> local =
-            new AtomicReference<>(new Summary(1, 0, 0, 0, 0, 0, false));
+    private final AtomicReference<Summary> local = new AtomicReference<>(new Summary(1, 0, 0, 0, 0, 0, false));
     private volatile ResponseHeader identity = ResponseHeader.getDefaultInstance();
 
     private final Runnable onApplied;
@@ -34,9 +30,7 @@ final class Revisions {
         this(() -> {});
     }
 
-    /**
-     * @param onApplied runs after each summary of this node's state
-     */
+    /** @param onApplied runs after each summary of this node's state */
     Revisions(Runnable onApplied) {
         this.onApplied = onApplied;
     }
@@ -76,25 +70,23 @@ final class Revisions {
         if (!namespace.equals(NamespaceRouter.DEFAULT)) {
             Bytes.utf8("/" + namespace).update(name);
         }
-        identity =
-                ResponseHeader.newBuilder()
-                        .setClusterId(name.getValue() + 1)
-                        .setMemberId(Integer.toUnsignedLong(status.getNode()))
-                        .build();
+        identity = ResponseHeader.newBuilder()
+                .setClusterId(name.getValue() + 1)
+                .setMemberId(Integer.toUnsignedLong(status.getNode()))
+                .build();
         observeEpoch(status.getEpoch());
     }
 
     synchronized void observeEpoch(long epoch) {
-        identity =
-                identity.toBuilder()
-                        .setRaftTerm(Math.max(Math.max(1, identity.getRaftTerm()), epoch))
-                        .build();
+        identity = identity.toBuilder()
+                .setRaftTerm(Math.max(Math.max(1, identity.getRaftTerm()), epoch))
+                .build();
     }
 
     /**
-     * Whether a write or a linearizable read has succeeded since this node started. Only then does
-     * {@link #known} cover the revisions that the node returned before its restart: a crash rolls
-     * the local state back, until the log is applied again.
+     * Whether a write or a linearizable read has succeeded since this node started. Only then does {@link #known} cover
+     * the revisions that the node returned before its restart: a crash rolls the local state back, until the log is
+     * applied again.
      */
     boolean isConfirmed() {
         return isConfirmed;

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * One round of the watch feed: it reads the events of one or more whole revisions, and groups them
- * by the watched spans that they match.
+ * One round of the watch feed: it reads the events of one or more whole revisions, and groups them by the watched spans
+ * that they match.
  */
 final class Round {
 
@@ -22,9 +22,7 @@ final class Round {
     private final long bytesMax;
     private final Map<WatcherIndex.Group, SpanEvents> byGroup = new LinkedHashMap<>();
 
-    /**
-     * The watcher groups that were dropped because their events exceed this round's memory limit.
-     */
+    /** The watcher groups that were dropped because their events exceed this round's memory limit. */
     private final Set<WatcherIndex.Group> overflown = new LinkedHashSet<>();
 
     private Request.Events next;
@@ -34,9 +32,7 @@ final class Round {
         this.index = index;
         this.firstRevision = firstRevision;
         this.bytesMax = bytesMax;
-        this.next =
-                new Request.Events(
-                        index.hull(), Place.startOf(firstRevision), index.wantsPrevious());
+        this.next = new Request.Events(index.hull(), Place.startOf(firstRevision), index.wantsPrevious());
     }
 
     /** The query for the next page. */
@@ -66,8 +62,8 @@ final class Round {
     }
 
     /**
-     * Drops the watcher groups whose events take the most memory, until the remaining events fit
-     * into {@link #bytesMax}. This is needed for a revision that is too large for one page.
+     * Drops the watcher groups whose events take the most memory, until the remaining events fit into
+     * {@link #bytesMax}. This is needed for a revision that is too large for one page.
      */
     private void shed() {
         for (long share = bytesMax / 2; bytes > bytesMax; share /= 8) {
@@ -77,12 +73,11 @@ final class Round {
                 }
             }
             overflown.forEach(byGroup::remove);
-            bytes =
-                    byGroup.values().stream()
-                            .flatMap(span -> span.events().stream())
-                            .distinct()
-                            .mapToLong(SpanEvents.Shared::heapBytes)
-                            .sum();
+            bytes = byGroup.values().stream()
+                    .flatMap(span -> span.events().stream())
+                    .distinct()
+                    .mapToLong(SpanEvents.Shared::heapBytes)
+                    .sum();
         }
     }
 
@@ -97,13 +92,11 @@ final class Round {
 
     /** Visits each watcher that has events. The action may remove the watcher from the index. */
     void forEach(BiConsumer<Watcher, SpanEvents> action) {
-        byGroup.forEach((group, events) ->
-                List.copyOf(group.watchers).forEach(watcher -> action.accept(watcher, events)));
+        byGroup.forEach(
+                (group, events) -> List.copyOf(group.watchers).forEach(watcher -> action.accept(watcher, events)));
     }
 
-    /**
-     * The watchers that were dropped because their events of one revision did not fit into memory.
-     */
+    /** The watchers that were dropped because their events of one revision did not fit into memory. */
     List<Watcher> overflownWatchers() {
         return overflown.stream().flatMap(group -> group.watchers.stream()).toList();
     }

@@ -64,14 +64,8 @@ final class Routes {
         this.writes = writing(loops.calls(), calls, calls::mayOverlapWrites);
         this.renewals = writing(loops.calls(), renewing, Routes::neverOverlaps);
         this.gets =
-                viaLeader(
-                        loops.calls(),
-                        requests -> calls.query(call(EtcdProgram.READ, requests)),
-                        calls::mayOverlap);
-        this.scans =
-                reading(
-                        loops.scans(),
-                        call -> afterSpooling(loops.scans(), () -> scanning.query(call)));
+                viaLeader(loops.calls(), requests -> calls.query(call(EtcdProgram.READ, requests)), calls::mayOverlap);
+        this.scans = reading(loops.scans(), call -> afterSpooling(loops.scans(), () -> scanning.query(call)));
         this.comparisons = reading(loops.scans(), scanning::search);
         // Unlike the service for batches, this one never lets the leader answer.
         ProgramCalls confirming = new ProgramCalls(node.service(), loops.scans());
@@ -79,10 +73,7 @@ final class Routes {
         this.staleReads = localScans(loops.scans());
         this.laterParts = localScans(loops.scans());
         this.watches =
-                batcher(
-                        loops.watches(),
-                        local(loops.watches(), KvNode.QueryPool.WATCHES),
-                        Routes::neverOverlaps);
+                batcher(loops.watches(), local(loops.watches(), KvNode.QueryPool.WATCHES), Routes::neverOverlaps);
     }
 
     /** For batches that go one at a time, such as scans with their large replies. */
@@ -90,38 +81,23 @@ final class Routes {
         return false;
     }
 
-    private RequestBatcher writing(
-            CallLoop loop, ProgramCalls program, BooleanSupplier mayOverlap) {
+    private RequestBatcher writing(CallLoop loop, ProgramCalls program, BooleanSupplier mayOverlap) {
         return batcher(
-                loop,
-                leader(requests -> program.write(new Write(requests))),
-                mayOverlap,
-                program::writeBytesMax);
+                loop, leader(requests -> program.write(new Write(requests))), mayOverlap, program::writeBytesMax);
     }
 
-    private RequestBatcher reading(
-            CallLoop loop, Function<ProgramCall, CompletionStage<ByteString>> program) {
-        return viaLeader(
-                loop,
-                requests -> program.apply(call(EtcdProgram.READ, requests)),
-                Routes::neverOverlaps);
+    private RequestBatcher reading(CallLoop loop, Function<ProgramCall, CompletionStage<ByteString>> program) {
+        return viaLeader(loop, requests -> program.apply(call(EtcdProgram.READ, requests)), Routes::neverOverlaps);
     }
 
     private RequestBatcher viaLeader(
-            CallLoop loop,
-            Function<RequestBatch, CompletionStage<ByteString>> program,
-            BooleanSupplier mayOverlap) {
+            CallLoop loop, Function<RequestBatch, CompletionStage<ByteString>> program, BooleanSupplier mayOverlap) {
         return batcher(loop, leader(program), mayOverlap);
     }
 
-    private RequestBatcher.Destination leader(
-            Function<RequestBatch, CompletionStage<ByteString>> program) {
-        return requests ->
-                program.apply(requests)
-                        .thenApply(reply ->
-                                decode(
-                                        Bytes.wrap(reply.toByteArray()),
-                                        revisions::observeLinearizable));
+    private RequestBatcher.Destination leader(Function<RequestBatch, CompletionStage<ByteString>> program) {
+        return requests -> program.apply(requests)
+                .thenApply(reply -> decode(Bytes.wrap(reply.toByteArray()), revisions::observeLinearizable));
     }
 
     private record Write(RequestBatch requests) implements BatchedWrite {
@@ -169,44 +145,31 @@ final class Routes {
 
     private RequestBatcher localScans(CallLoop loop) {
         RequestBatcher.Destination store = local(loop, KvNode.QueryPool.READS);
-        return batcher(
-                loop,
-                requests -> afterSpooling(loop, () -> store.call(requests)),
-                Routes::neverOverlaps);
+        return batcher(loop, requests -> afterSpooling(loop, () -> store.call(requests)), Routes::neverOverlaps);
     }
 
     private RequestBatcher.Destination local(CallLoop loop, KvNode.QueryPool pool) {
         return requests -> {
             List<Bytes> arguments = List.of(EtcdProgram.READ, Bytes.wrap(requests.encode()));
-            return node.queryLocally(
-                            new io.quorate.kv.ProgramCall(EtcdProgram.NAME, arguments), pool)
+            return node.queryLocally(new io.quorate.kv.ProgramCall(EtcdProgram.NAME, arguments), pool)
                     .thenApply(reply -> decode(reply, revisions::observeApplied))
                     .whenCompleteAsync((reply, failure) -> {}, loop);
         };
     }
 
-    private RequestBatcher batcher(
-            CallLoop loop, RequestBatcher.Destination destination, BooleanSupplier mayOverlap) {
+    private RequestBatcher batcher(CallLoop loop, RequestBatcher.Destination destination, BooleanSupplier mayOverlap) {
         return batcher(loop, destination, mayOverlap, IntUnaryOperator.identity());
     }
 
-    /**
-     * @param batchBytes gives the size of the next batch, from the limit
-     */
+    /** @param batchBytes gives the size of the next batch, from the limit */
     private RequestBatcher batcher(
             CallLoop loop,
             RequestBatcher.Destination destination,
             BooleanSupplier mayOverlap,
             IntUnaryOperator batchBytes) {
         int bytesMax = Math.min(BATCH_BYTES_MAX, node.limits().commandBytesMax() / 2);
-        RequestBatcher batcher =
-                new RequestBatcher(
-                        loop,
-                        () -> batchBytes.applyAsInt(bytesMax),
-                        buffers,
-                        destination,
-                        mayOverlap,
-                        node::roundTripNanos);
+        RequestBatcher batcher = new RequestBatcher(
+                loop, () -> batchBytes.applyAsInt(bytesMax), buffers, destination, mayOverlap, node::roundTripNanos);
         all.add(batcher);
         return batcher;
     }
@@ -225,8 +188,7 @@ final class Routes {
         return offer(writes, request, sender);
     }
 
-    private static CompletableFuture<Result> offer(
-            RequestBatcher batcher, Request request, Sender sender) {
+    private static CompletableFuture<Result> offer(RequestBatcher batcher, Request request, Sender sender) {
         Request sent = sender.restrict(request);
         CompletableFuture<Result> result = batcher.offer(sent, sender);
         if (!(sent instanceof Request.Restricted)) {
@@ -239,20 +201,14 @@ final class Routes {
         });
     }
 
-    /**
-     * Waits for the last step of a large deletion that has begun. Reads do not see the deletion
-     * until then.
-     */
+    /** Waits for the last step of a large deletion that has begun. Reads do not see the deletion until then. */
     CompletableFuture<Result> awaitDeletion() {
-        return writes.submit(new Request.AwaitDeletion())
-                .exceptionally(failure -> {
-                    throw EtcdException.of(failure).withUnknownOutcome();
-                });
+        return writes.submit(new Request.AwaitDeletion()).exceptionally(failure -> {
+            throw EtcdException.of(failure).withUnknownOutcome();
+        });
     }
 
-    /**
-     * Renews a lease. Renewals have their own batcher, since a long deletion holds up other writes.
-     */
+    /** Renews a lease. Renewals have their own batcher, since a long deletion holds up other writes. */
     CompletableFuture<Result> renew(Request.Renew request, Sender sender) {
         return offer(renewals, request, sender);
     }
@@ -273,9 +229,9 @@ final class Routes {
     }
 
     /**
-     * Reads this node's local state. Falls back to a linearizable read if that state may be behind
-     * a revision that this node has returned to a client, or if it lacks the requested revision,
-     * which the client may have from another node.
+     * Reads this node's local state. Falls back to a linearizable read if that state may be behind a revision that this
+     * node has returned to a client, or if it lacks the requested revision, which the client may have from another
+     * node.
      */
     CompletableFuture<Result> readStale(Request request) {
         return readStale(request, () -> read(request, false));
@@ -286,22 +242,20 @@ final class Routes {
         return readStale(request, () -> confirmations.offer(request));
     }
 
-    private CompletableFuture<Result> readStale(
-            Request request, Supplier<CompletableFuture<Result>> linearizable) {
+    private CompletableFuture<Result> readStale(Request request, Supplier<CompletableFuture<Result>> linearizable) {
         if (!revisions.isConfirmed() || revisions.applied() < revisions.known()) {
             return linearizable.get();
         }
         return staleReads
                 .offer(request)
-                .thenCompose(result ->
-                        result == Result.Refusal.FUTURE_REVISION
-                                ? linearizable.get()
-                                : CompletableFuture.completedFuture(result));
+                .thenCompose(result -> result == Result.Refusal.FUTURE_REVISION
+                        ? linearizable.get()
+                        : CompletableFuture.completedFuture(result));
     }
 
     /**
-     * Updates the {@link Revisions} from this node's state, and tries to {@linkplain
-     * Revisions#isConfirmed confirm} them. During an election, it may succeed without that.
+     * Updates the {@link Revisions} from this node's state, and tries to {@linkplain Revisions#isConfirmed confirm}
+     * them. During an election, it may succeed without that.
      */
     CompletableFuture<Result> refreshRevisions() {
         return readRevisions().thenCompose(this::confirm);
@@ -335,16 +289,15 @@ final class Routes {
     }
 
     /**
-     * Reads or counts keys at a fixed position in the history: from the local state if this node
-     * has applied that far, and otherwise with a linearizable query.
+     * Reads or counts keys at a fixed position in the history: from the local state if this node has applied that far,
+     * and otherwise with a linearizable query.
      */
     CompletableFuture<Result> readAtPlace(Request request) {
         return laterParts
                 .submit(request)
-                .thenCompose(result ->
-                        result == Result.Refusal.BEHIND
-                                ? scans.submit(request)
-                                : CompletableFuture.completedFuture(result));
+                .thenCompose(result -> result == Result.Refusal.BEHIND
+                        ? scans.submit(request)
+                        : CompletableFuture.completedFuture(result));
     }
 
     CompletableFuture<Result> readForWatches(Request request) {

@@ -7,9 +7,7 @@ import java.util.OptionalLong;
 @FunctionalInterface
 public interface Sender {
 
-    /**
-     * From then on a write is dropped, and its future fails, unless it may have reached a leader.
-     */
+    /** From then on a write is dropped, and its future fails, unless it may have reached a leader. */
     boolean hasGivenUp();
 
     /** The request as a {@link Request.Restricted}, if this client needs that. */

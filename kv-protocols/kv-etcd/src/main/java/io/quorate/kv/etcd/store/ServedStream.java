@@ -13,19 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The server side of one watch stream: its watchers and its unsent responses. Used only on the
- * watch loop.
- */
+/** The server side of one watch stream: its watchers and its unsent responses. Used only on the watch loop. */
 final class ServedStream {
 
     /** The watch id of a response that belongs to no single watch. */
     private static final long NO_WATCH = -1;
 
     /** Clients compare this text, to decide whether to log in again. */
-    private static final String DENIED =
-            "rpc error: code = PermissionDenied desc = "
-                    + EtcdException.permissionDenied().getMessage();
+    private static final String DENIED = "rpc error: code = PermissionDenied desc = "
+            + EtcdException.permissionDenied().getMessage();
 
     private final WatchSink sink;
     private final WatchOutbox outbox;
@@ -40,15 +36,12 @@ final class ServedStream {
     /** An upper bound of the {@link Watcher#floor} of all watchers. */
     private long floor;
 
-    /**
-     * The revision that the answer to the oldest pending progress request must reach; 0 if none is
-     * pending.
-     */
+    /** The revision that the answer to the oldest pending progress request must reach; 0 if none is pending. */
     private long progressWanted;
 
     /**
-     * The revision that the answer to the newest progress request must reach. It is kept
-     * separately, so that new requests do not delay the oldest one.
+     * The revision that the answer to the newest progress request must reach. It is kept separately, so that new
+     * requests do not delay the oldest one.
      */
     private long progressWantedLast;
 
@@ -78,8 +71,7 @@ final class ServedStream {
     }
 
     private void create(WatchCreateRequest request) {
-        Bytes key =
-                request.getKey().isEmpty() ? KeySpan.ALL.key() : Messages.bytes(request.getKey());
+        Bytes key = request.getKey().isEmpty() ? KeySpan.ALL.key() : Messages.bytes(request.getKey());
         KeySpan span = new KeySpan(key, Messages.bytes(request.getRangeEnd()));
         while (watchers.containsKey(nextId)) {
             nextId++;
@@ -105,12 +97,11 @@ final class ServedStream {
     }
 
     private void refuse(String reason) {
-        outbox.add(
-                response(NO_WATCH)
-                        .setCreated(true)
-                        .setCanceled(true)
-                        .setCancelReason(reason)
-                        .build());
+        outbox.add(response(NO_WATCH)
+                .setCreated(true)
+                .setCanceled(true)
+                .setCancelReason(reason)
+                .build());
     }
 
     private void start(Watcher watcher, long startRevision) {
@@ -135,26 +126,21 @@ final class ServedStream {
         }
     }
 
-    /**
-     * Cancels a watch as compacted. Its client must read the keys again, at the given revision or
-     * later.
-     */
+    /** Cancels a watch as compacted. Its client must read the keys again, at the given revision or later. */
     void cancelAsCompacted(Watcher watcher, long revision, String reason) {
         remove(watcher);
-        outbox.add(
-                response(watcher.id)
-                        .setCanceled(true)
-                        .setCompactRevision(revision)
-                        .setCancelReason(reason)
-                        .build());
+        outbox.add(response(watcher.id)
+                .setCanceled(true)
+                .setCompactRevision(revision)
+                .setCancelReason(reason)
+                .build());
     }
 
     /** Cancels the watches whose keys the client may no longer read, also the idle ones. */
     void cancelDenied() {
-        for (Watcher watcher :
-                watchers.values().stream()
-                        .filter(each -> each.isDenied || !sink.mayRead(each.span))
-                        .toList()) {
+        for (Watcher watcher : watchers.values().stream()
+                .filter(each -> each.isDenied || !sink.mayRead(each.span))
+                .toList()) {
             remove(watcher);
             send(watcher, denial(watcher), SpooledReply.NONE);
         }
@@ -170,7 +156,10 @@ final class ServedStream {
         memory.remove(watcher);
         feed.remove(watcher);
         if (watcher.floor == floor && floor > revisions.known()) {
-            floor = watchers.values().stream().mapToLong(each -> each.floor).max().orElse(0);
+            floor = watchers.values().stream()
+                    .mapToLong(each -> each.floor)
+                    .max()
+                    .orElse(0);
         }
     }
 
@@ -219,8 +208,8 @@ final class ServedStream {
     }
 
     /**
-     * Sends the queued responses that the client is ready for. Once the queue is empty, resumes the
-     * watchers that were parked because it was full. Returns whether any are still parked.
+     * Sends the queued responses that the client is ready for. Once the queue is empty, resumes the watchers that were
+     * parked because it was full. Returns whether any are still parked.
      */
     boolean flush() {
         outbox.flush();
@@ -232,13 +221,11 @@ final class ServedStream {
     }
 
     /**
-     * Answers the oldest pending progress request, if every watcher has received exactly the events
-     * up to the revision {@code fed}. Returns true if no request is pending afterwards.
+     * Answers the oldest pending progress request, if every watcher has received exactly the events up to the revision
+     * {@code fed}. Returns true if no request is pending afterwards.
      */
     boolean reportProgress(long fed) {
-        if (progressWanted != 0
-                && live == watchers.size()
-                && fed >= Math.max(floor, progressWanted)) {
+        if (progressWanted != 0 && live == watchers.size() && fed >= Math.max(floor, progressWanted)) {
             progressWanted = fed >= progressWantedLast ? 0 : progressWantedLast;
             outbox.add(progress(NO_WATCH, fed));
         }
@@ -246,16 +233,12 @@ final class ServedStream {
     }
 
     /**
-     * Sends a progress notification to each watcher that has asked for them and has had no event
-     * since the last call.
+     * Sends a progress notification to each watcher that has asked for them and has had no event since the last call.
      */
     void notifyIdleWatchers(long fed) {
         for (Watcher watcher : watchers.values()) {
             boolean isCurrent = watcher.state == Watcher.State.LIVE && watcher.floor <= fed;
-            if (watcher.wantsProgress
-                    && !watcher.hasRecentEvents
-                    && isCurrent
-                    && outbox.hasRoomFor(0)) {
+            if (watcher.wantsProgress && !watcher.hasRecentEvents && isCurrent && outbox.hasRoomFor(0)) {
                 send(watcher, progress(watcher.id, fed), SpooledReply.NONE);
             }
             watcher.hasRecentEvents = false;

@@ -19,8 +19,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Sorts the entries of reads that are not in the order of their keys. What does not fit on the heap
- * goes to the {@link ReplySpool} in sorted runs, which are then merged.
+ * Sorts the entries of reads that are not in the order of their keys. What does not fit on the heap goes to the
+ * {@link ReplySpool} in sorted runs, which are then merged.
  */
 final class Sorts {
     /** A merge lets other tasks run after this many bytes of heap. */
@@ -36,7 +36,9 @@ final class Sorts {
         }
 
         void add(List<Entry> entries) {
-            list.add(entries.stream().map(entry -> Messages.keyValue(entry).build()).toList());
+            list.add(entries.stream()
+                    .map(entry -> Messages.keyValue(entry).build())
+                    .toList());
             for (Entry entry : entries) {
                 heapBytes = Math.max(heapBytes, SpooledList.READ_BYTES + heapBytes(entry));
             }
@@ -60,8 +62,8 @@ final class Sorts {
     }
 
     /**
-     * The entries of one read. It works on the spool's thread, and fails with an {@link
-     * EtcdException} if room runs out.
+     * The entries of one read. It works on the spool's thread, and fails with an {@link EtcdException} if room runs
+     * out.
      */
     final class Sort {
         private final Comparator<Entry> order;
@@ -119,8 +121,7 @@ final class Sorts {
 
         /** Passes on the first entries up to the limit, in their order. */
         CompletableFuture<Void> finish(Consumer<List<Entry>> out) {
-            return CompletableFuture.runAsync(() -> drainOrMerge(out), loop)
-                    .thenCompose(begun -> done);
+            return CompletableFuture.runAsync(() -> drainOrMerge(out), loop).thenCompose(begun -> done);
         }
 
         private void drainOrMerge(Consumer<List<Entry>> out) {
@@ -144,8 +145,7 @@ final class Sorts {
         private final class Merge implements Runnable {
             private final Consumer<List<Entry>> result;
             private final List<Run> inputs = new ArrayList<>();
-            private final PriorityQueue<Head> heads =
-                    new PriorityQueue<>(Comparator.comparing(Head::entry, order));
+            private final PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::entry, order));
             private Consumer<List<Entry>> out;
             private long left = limit;
 
@@ -174,9 +174,7 @@ final class Sorts {
 
             private void open() throws IOException {
                 long bytes = 0;
-                while (!runs.isEmpty()
-                        && (inputs.size() < 2
-                                || bytes + runs.getFirst().heapBytes <= mergeBytesMax)) {
+                while (!runs.isEmpty() && (inputs.size() < 2 || bytes + runs.getFirst().heapBytes <= mergeBytesMax)) {
                     Run run = runs.removeFirst();
                     bytes += run.heapBytes;
                     inputs.add(run);

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one watched key range in one {@link Round} of the watch feed. Watchers with the
- * same options share the encoded messages.
+ * The events of one watched key range in one {@link Round} of the watch feed. Watchers with the same options share the
+ * encoded messages.
  */
 final class SpanEvents {
 
@@ -26,13 +26,9 @@ final class SpanEvents {
         private @Nullable Event bare;
 
         Shared(Result.Change change) {
-            Event.Builder event =
-                    Event.newBuilder()
-                            .setType(
-                                    change.entry().isDeletion()
-                                            ? Event.EventType.DELETE
-                                            : Event.EventType.PUT)
-                            .setKv(Messages.keyValue(change.entry()));
+            Event.Builder event = Event.newBuilder()
+                    .setType(change.entry().isDeletion() ? Event.EventType.DELETE : Event.EventType.PUT)
+                    .setKv(Messages.keyValue(change.entry()));
             change.previous().ifPresent(previous -> event.setPrevKv(Messages.keyValue(previous)));
             this.full = event.build();
         }
@@ -53,8 +49,7 @@ final class SpanEvents {
     }
 
     /**
-     * The events of whole revisions, as one response or as its fragments. The watch id is not set
-     * yet.
+     * The events of whole revisions, as one response or as its fragments. The watch id is not set yet.
      *
      * @param bytes the size of the responses on the wire
      */
@@ -97,8 +92,7 @@ final class SpanEvents {
             if (!form.wants(event) || revisionOf(event) < firstRevision) {
                 continue;
             }
-            if (bytes >= RESPONSE_BYTES
-                    && revisionOf(event) != revisionOf(open.get(open.size() - 1))) {
+            if (bytes >= RESPONSE_BYTES && revisionOf(event) != revisionOf(open.get(open.size() - 1))) {
                 chunks.add(chunk(open, bytes, form, revisions));
                 open.clear();
                 bytes = 0;
@@ -113,14 +107,12 @@ final class SpanEvents {
     }
 
     /**
-     * Builds a chunk. Its header carries the revision of its last event, so a client can always
-     * resume after that revision.
+     * Builds a chunk. Its header carries the revision of its last event, so a client can always resume after that
+     * revision.
      */
-    private static Chunk chunk(
-            List<Event> events, long bytes, Watcher.Form form, Revisions revisions) {
+    private static Chunk chunk(List<Event> events, long bytes, Watcher.Form form, Revisions revisions) {
         WatchResponse.Builder response =
-                WatchResponse.newBuilder()
-                        .setHeader(revisions.header(revisionOf(events.get(events.size() - 1))));
+                WatchResponse.newBuilder().setHeader(revisions.header(revisionOf(events.get(events.size() - 1))));
         List<WatchResponse> responses = new ArrayList<>(1);
         long fragmentBytes = 0;
         for (Event event : events) {

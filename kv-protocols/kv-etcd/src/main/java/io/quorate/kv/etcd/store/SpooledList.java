@@ -15,9 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The items of one field of a message, in the {@link ReplySpool}, as protobuf encodes them. They
- * are written first, and then read. Thread-safe; no read succeeds after {@link #close}, when the
- * blocks may belong to another client.
+ * The items of one field of a message, in the {@link ReplySpool}, as protobuf encodes them. They are written first, and
+ * then read. Thread-safe; no read succeeds after {@link #close}, when the blocks may belong to another client.
  */
 public final class SpooledList {
     static final int READ_BYTES = 16 << 10;
@@ -55,8 +54,7 @@ public final class SpooledList {
 
     /** Appends items, or throws an {@link EtcdException}. */
     void add(List<?> items) {
-        CodedOutputStream out =
-                CodedOutputStream.newInstance(new Appender(), ReplySpool.BLOCK_BYTES);
+        CodedOutputStream out = CodedOutputStream.newInstance(new Appender(), ReplySpool.BLOCK_BYTES);
         try {
             for (Object item : items) {
                 if (item instanceof MessageLite message) {
@@ -106,8 +104,7 @@ public final class SpooledList {
         return count;
     }
 
-    private synchronized int read(long from, byte[] bytes, int offset, int length)
-            throws IOException {
+    private synchronized int read(long from, byte[] bytes, int offset, int length) throws IOException {
         requireOpen();
         if (from == size) {
             return -1;

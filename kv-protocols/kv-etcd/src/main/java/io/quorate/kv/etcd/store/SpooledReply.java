@@ -24,9 +24,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lists of one reply that are in the {@link ReplySpool}. In place of such a list, the reply's
- * message has a mark. So unless this {@link #isEmpty}, the message must be sent through {@link
- * #encode} or {@link #split}. Thread-safe.
+ * The lists of one reply that are in the {@link ReplySpool}. In place of such a list, the reply's message has a mark.
+ * So unless this {@link #isEmpty}, the message must be sent through {@link #encode} or {@link #split}. Thread-safe.
  */
 public final class SpooledReply implements AutoCloseable {
     /** For a caller that needs the whole reply in its message. */
@@ -36,16 +35,12 @@ public final class SpooledReply implements AutoCloseable {
     private static final int MARK = 2_047;
 
     /**
-     * A message of which one field needs care: it is either a spooled list, or has messages that
-     * may contain such lists.
+     * A message of which one field needs care: it is either a spooled list, or has messages that may contain such
+     * lists.
      *
      * @param rest the message without that field
      */
-    public record Split(
-            Message rest,
-            FieldDescriptor field,
-            Optional<SpooledList> list,
-            List<Message> nested) {}
+    public record Split(Message rest, FieldDescriptor field, Optional<SpooledList> list, List<Message> nested) {}
 
     /** A whole message as protobuf encodes it. */
     public record Encoded(InputStream bytes, long size) {}
@@ -86,9 +81,11 @@ public final class SpooledReply implements AutoCloseable {
 
     /** Makes a list of this reply part of a message. */
     synchronized void mark(Message.Builder message, SpooledList list) {
-        UnknownFieldSet.Field index =
-                UnknownFieldSet.Field.newBuilder().addVarint(lists.lastIndexOf(list)).build();
-        message.setUnknownFields(UnknownFieldSet.newBuilder().addField(MARK, index).build());
+        UnknownFieldSet.Field index = UnknownFieldSet.Field.newBuilder()
+                .addVarint(lists.lastIndexOf(list))
+                .build();
+        message.setUnknownFields(
+                UnknownFieldSet.newBuilder().addField(MARK, index).build());
     }
 
     public synchronized boolean isEmpty() {
@@ -96,29 +93,29 @@ public final class SpooledReply implements AutoCloseable {
     }
 
     /**
-     * All lists in their order, with an empty place for each that the reply's message does not
-     * have. Another reply with the same lists completes a copy of that message.
+     * All lists in their order, with an empty place for each that the reply's message does not have. Another reply with
+     * the same lists completes a copy of that message.
      */
     public synchronized List<Optional<SpooledList>> listsOf(Message message) {
         Set<SpooledList> used = new HashSet<>();
         collect(message, used);
-        return lists.stream().map(list -> Optional.of(list).filter(used::contains)).toList();
+        return lists.stream()
+                .map(list -> Optional.of(list).filter(used::contains))
+                .toList();
     }
 
     private void collect(Message message, Set<SpooledList> used) {
-        split(message)
-                .ifPresent(split -> {
-                    split.list().ifPresent(used::add);
-                    split.nested().forEach(inner -> collect(inner, used));
-                });
+        split(message).ifPresent(split -> {
+            split.list().ifPresent(used::add);
+            split.nested().forEach(inner -> collect(inner, used));
+        });
     }
 
     /** Splits the reply's message or a part of it; empty if it is complete as it is. */
     public synchronized Optional<Split> split(Message message) {
         for (long index : message.getUnknownFields().getField(MARK).getVarintList()) {
             SpooledList list = lists.get((int) index);
-            Message.Builder rest =
-                    message.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance());
+            Message.Builder rest = message.toBuilder().setUnknownFields(UnknownFieldSet.getDefaultInstance());
             FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(list.field());
             return Optional.of(new Split(rest.build(), field, Optional.of(list), List.of()));
         }
@@ -132,8 +129,7 @@ public final class SpooledReply implements AutoCloseable {
         return Optional.empty();
     }
 
-    private static Optional<Split> nested(
-            Message message, int number, List<? extends Message> nested) {
+    private static Optional<Split> nested(Message message, int number, List<? extends Message> nested) {
         FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(number);
         Message rest = message.toBuilder().clearField(field).build();
         return nested.isEmpty()
@@ -146,8 +142,7 @@ public final class SpooledReply implements AutoCloseable {
         Optional<Split> split = split(message);
         List<Encoded> parts = new ArrayList<>();
         parts.add(encoded(split.map(Split::rest).orElse(message).toByteString()));
-        split.flatMap(Split::list)
-                .ifPresent(list -> parts.add(new Encoded(list.bytes(), list.size())));
+        split.flatMap(Split::list).ifPresent(list -> parts.add(new Encoded(list.bytes(), list.size())));
         for (Message inner : split.map(Split::nested).orElse(List.of())) {
             Encoded content = encode(inner);
             parts.add(prefix(split.orElseThrow().field(), content.size()));

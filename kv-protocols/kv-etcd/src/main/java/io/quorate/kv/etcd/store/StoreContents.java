@@ -14,24 +14,20 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Looks at a store before a {@link StoreImport}, and empties it. The methods block, and throw an
- * {@link EtcdException} if the store refuses.
+ * Looks at a store before a {@link StoreImport}, and empties it. The methods block, and throw an {@link EtcdException}
+ * if the store refuses.
  */
 public final class StoreContents {
     private static final long LEASE_SECONDS = 600;
 
     private final Function<ProgramCall, Bytes> program;
 
-    /**
-     * @param program runs a call exactly once, like {@code KvClient.call}
-     */
+    /** @param program runs a call exactly once, like {@code KvClient.call} */
     public StoreContents(Function<ProgramCall, Bytes> program) {
         this.program = program;
     }
 
-    /**
-     * Whether an import may begin: the store has no keys and no leases, or only those of an import.
-     */
+    /** Whether an import may begin: the store has no keys and no leases, or only those of an import. */
     public boolean isEmpty() {
         Summary state = run(new Request.AwaitDeletion()).summary();
         return state.isImporting() || (state.keys() == 0 && state.leases() == 0);
@@ -74,9 +70,7 @@ public final class StoreContents {
         ByteArrayOutputStream encoded = new ByteArrayOutputStream();
         requests.forEach(request -> encoded.writeBytes(request.encode().toByteArray()));
         ProgramCall call =
-                new ProgramCall(
-                        EtcdProgram.NAME,
-                        List.of(EtcdProgram.WRITE, Bytes.wrap(encoded.toByteArray())));
+                new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.WRITE, Bytes.wrap(encoded.toByteArray())));
         Reply reply;
         do {
             reply = Reply.decode(program.apply(call));

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Fills an empty store with the keys and leases of another store. From {@link #begin} until {@link
- * #finish}, the store refuses all clients, so that none sees a part of the data. An import that was
- * interrupted is discarded by the next one.
+ * Fills an empty store with the keys and leases of another store. From {@link #begin} until {@link #finish}, the store
+ * refuses all clients, so that none sees a part of the data. An import that was interrupted is discarded by the next
+ * one.
  *
  * <p>The methods block, and throw an {@link EtcdException} if the store refuses.
  */
@@ -43,19 +43,16 @@ public final class StoreImport {
     /** Adds leases. Call it before adding their keys. No lease expires before {@link #finish}. */
     public void addLeases(List<LeaseTimeToLiveResponse> leases) {
         for (int first = 0; first < leases.size(); first += CALL_LEASES) {
-            List<Result.Lease> some =
-                    leases.subList(first, Math.min(leases.size(), first + CALL_LEASES)).stream()
-                            .map(lease ->
-                                    Result.Lease.of(
-                                            lease.getID(), lease.getTTL(), lease.getGrantedTTL()))
-                            .toList();
+            List<Result.Lease> some = leases.subList(first, Math.min(leases.size(), first + CALL_LEASES)).stream()
+                    .map(lease -> Result.Lease.of(lease.getID(), lease.getTTL(), lease.getGrantedTTL()))
+                    .toList();
             store.call(new Request.Import(token, some, List.of()), Result.Done.class);
         }
     }
 
     /**
-     * Adds any number of keys, with their revisions, versions and leases. A lease that was not
-     * added counts as ended, so its keys expire soon after the import.
+     * Adds any number of keys, with their revisions, versions and leases. A lease that was not added counts as ended,
+     * so its keys expire soon after the import.
      */
     public void addKeys(List<KeyValue> keys) {
         List<Entry> some = new ArrayList<>();

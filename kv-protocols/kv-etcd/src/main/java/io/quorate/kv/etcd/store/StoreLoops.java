@@ -8,8 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
- * The event loops of a store. They are separate, so that neither long reads nor watches delay short
- * requests.
+ * The event loops of a store. They are separate, so that neither long reads nor watches delay short requests.
  *
  * @param calls runs writes, renewals and reads of one key
  * @param scans runs reads of ranges

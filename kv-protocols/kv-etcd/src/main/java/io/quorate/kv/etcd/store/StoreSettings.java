@@ -33,14 +33,12 @@ public record StoreSettings(
     private static final String VERSION = "version";
 
     /**
-     * The version of etcd that a node behaves like, and the oldest that kubeadm accepts. Kubernetes
-     * trusts progress notifications only from 3.5.13 on.
+     * The version of etcd that a node behaves like, and the oldest that kubeadm accepts. Kubernetes trusts progress
+     * notifications only from 3.5.13 on.
      */
     private static final String VERSION_DEFAULT = "3.5.24";
 
-    /**
-     * A command exceeds its request by at most this for each operation, and {@link #CALL_BYTES}.
-     */
+    /** A command exceeds its request by at most this for each operation, and {@link #CALL_BYTES}. */
     private static final int OPERATION_BYTES = 16;
 
     private static final int CALL_BYTES = 64 << 10;
@@ -48,63 +46,54 @@ public record StoreSettings(
     /** The highest {@link #requestBytesMax}, with which a command still fits into the log. */
     public static final int REQUEST_BYTES_HIGHEST = 14 << 20;
 
-    public static final StoreSettings DEFAULT =
-            new StoreSettings(Duration.ZERO, 0, Duration.ofSeconds(5));
+    public static final StoreSettings DEFAULT = new StoreSettings(Duration.ZERO, 0, Duration.ofSeconds(5));
 
     /** The declarations of the settings, which the front end's provider publishes. */
-    public static final List<Setting> ALL =
-            List.of(
-                    Setting.duration(
-                            HISTORY_AGE,
-                            DEFAULT.historyAge,
-                            Duration.ZERO,
-                            Duration.ofDays(3_650),
-                            "Compacts the revisions that are older than this; 0ms for no limit. Kubernetes compacts by itself."),
-                    Setting.number(
-                            HISTORY_REVISIONS,
-                            DEFAULT.historyRevisions,
-                            0,
-                            1_000_000_000_000L,
-                            "Compacts all but this many of the newest revisions; 0 for no limit."),
-                    Setting.duration(
-                            PROGRESS_INTERVAL,
-                            DEFAULT.progressInterval,
-                            Duration.ofMillis(100),
-                            Duration.ofHours(1),
-                            "How often an idle watch with progress_notify gets a progress notification."),
-                    Setting.size(
-                            SPOOL_BYTES,
-                            DEFAULT.spoolBytesMax,
-                            0,
-                            1L << 40,
-                            "The disk space for replies that are too large for the memory, until their clients have read them."),
-                    Setting.size(
-                            REQUEST_BYTES,
-                            DEFAULT.requestBytesMax,
-                            1 << 10,
-                            REQUEST_BYTES_HIGHEST,
-                            "The largest request, as etcd's --max-request-bytes. Unless it is set, consensus.command_bytes_max grows with it."),
-                    Setting.number(
-                            TXN_OPERATIONS,
-                            DEFAULT.txnOperationsMax,
-                            1,
-                            1 << 16,
-                            "The most comparisons of a transaction, and the most operations in each branch, as etcd's --max-txn-ops."),
-                    Setting.text(
-                            VERSION,
-                            DEFAULT.version,
-                            "The version of etcd that the node reports, as three numbers. It does not change what the node does."));
+    public static final List<Setting> ALL = List.of(
+            Setting.duration(
+                    HISTORY_AGE,
+                    DEFAULT.historyAge,
+                    Duration.ZERO,
+                    Duration.ofDays(3_650),
+                    "Compacts the revisions that are older than this; 0ms for no limit. Kubernetes compacts by itself."),
+            Setting.number(
+                    HISTORY_REVISIONS,
+                    DEFAULT.historyRevisions,
+                    0,
+                    1_000_000_000_000L,
+                    "Compacts all but this many of the newest revisions; 0 for no limit."),
+            Setting.duration(
+                    PROGRESS_INTERVAL,
+                    DEFAULT.progressInterval,
+                    Duration.ofMillis(100),
+                    Duration.ofHours(1),
+                    "How often an idle watch with progress_notify gets a progress notification."),
+            Setting.size(
+                    SPOOL_BYTES,
+                    DEFAULT.spoolBytesMax,
+                    0,
+                    1L << 40,
+                    "The disk space for replies that are too large for the memory, until their clients have read them."),
+            Setting.size(
+                    REQUEST_BYTES,
+                    DEFAULT.requestBytesMax,
+                    1 << 10,
+                    REQUEST_BYTES_HIGHEST,
+                    "The largest request, as etcd's --max-request-bytes. Unless it is set, consensus.command_bytes_max grows with it."),
+            Setting.number(
+                    TXN_OPERATIONS,
+                    DEFAULT.txnOperationsMax,
+                    1,
+                    1 << 16,
+                    "The most comparisons of a transaction, and the most operations in each branch, as etcd's --max-txn-ops."),
+            Setting.text(
+                    VERSION,
+                    DEFAULT.version,
+                    "The version of etcd that the node reports, as three numbers. It does not change what the node does."));
 
     /** Settings with the default limits. */
     public StoreSettings(Duration historyAge, long historyRevisions, Duration progressInterval) {
-        this(
-                historyAge,
-                historyRevisions,
-                progressInterval,
-                8L << 30,
-                3 << 19,
-                128,
-                VERSION_DEFAULT);
+        this(historyAge, historyRevisions, progressInterval, 8L << 30, 3 << 19, 128, VERSION_DEFAULT);
     }
 
     /** Reads the values of {@link #ALL}. */
@@ -123,9 +112,7 @@ public record StoreSettings(
     public List<SettingProblem> problems() {
         return version.matches("(0|[1-9]\\d{0,3})(\\.(0|[1-9]\\d{0,3})){2}")
                 ? List.of()
-                : List.of(
-                        new SettingProblem(
-                                VERSION, "must be three numbers, such as " + VERSION_DEFAULT));
+                : List.of(new SettingProblem(VERSION, "must be three numbers, such as " + VERSION_DEFAULT));
     }
 
     /** What the largest request needs of the log. */

@@ -14,11 +14,10 @@ public final class UnexpectedFailures {
     private UnexpectedFailures() {}
 
     /**
-     * Wraps the final callback of a future. The wrapper reports whatever the callback throws, and
-     * also reports the future's own failure if that is an {@link Error}.
+     * Wraps the final callback of a future. The wrapper reports whatever the callback throws, and also reports the
+     * future's own failure if that is an {@link Error}.
      */
-    public static <T> BiConsumer<T, @Nullable Throwable> reporting(
-            BiConsumer<T, @Nullable Throwable> action) {
+    public static <T> BiConsumer<T, @Nullable Throwable> reporting(BiConsumer<T, @Nullable Throwable> action) {
         return (value, failure) -> {
             Throwable cause = failure == null ? null : FutureFailure.of(failure);
             if (cause instanceof Error error) {
@@ -33,8 +32,8 @@ public final class UnexpectedFailures {
     }
 
     /**
-     * Logs an exception. An {@link Error} goes to the thread's uncaught-exception handler instead,
-     * which stops a node that has run out of memory.
+     * Logs an exception. An {@link Error} goes to the thread's uncaught-exception handler instead, which stops a node
+     * that has run out of memory.
      */
     static void report(Throwable failure) {
         if (failure instanceof Error) {

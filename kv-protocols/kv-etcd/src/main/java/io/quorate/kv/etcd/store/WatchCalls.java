@@ -26,8 +26,8 @@ final class WatchCalls implements TableListener {
     private static final long TICK_MILLIS = 100;
 
     /**
-     * The number of ticks between reads of the store's revisions and counters. They are read even
-     * if no event arrives, to keep the node's status current.
+     * The number of ticks between reads of the store's revisions and counters. They are read even if no event arrives,
+     * to keep the node's status current.
      */
     private static final int TICKS_PER_REFRESH = 10;
 
@@ -48,8 +48,8 @@ final class WatchCalls implements TableListener {
     private volatile boolean isClosed;
 
     /**
-     * Whether a {@link #refresh} has ended with confirmed revisions. Before that, a new watch could
-     * begin at a revision that a crash has rolled the state back to.
+     * Whether a {@link #refresh} has ended with confirmed revisions. Before that, a new watch could begin at a revision
+     * that a crash has rolled the state back to.
      */
     private boolean isStarted;
 
@@ -64,32 +64,24 @@ final class WatchCalls implements TableListener {
     private long ticks;
     private long notifiedNanos;
 
-    WatchCalls(
-            CallLoop loop,
-            Routes routes,
-            Revisions revisions,
-            BufferLimit buffers,
-            Duration progressInterval) {
+    WatchCalls(CallLoop loop, Routes routes, Revisions revisions, BufferLimit buffers, Duration progressInterval) {
         this.loop = loop;
         this.wake = new SharedTask(loop, this::workIfStarted);
         this.routes = routes;
         this.revisions = revisions;
         this.memory = new WatchMemory(buffers);
-        this.feed =
-                new WatchFeed(
-                        loop,
-                        routes,
-                        revisions,
-                        memory,
-                        new LargeRevisions(loop, routes, revisions, buffers),
-                        this::failStreams);
+        this.feed = new WatchFeed(
+                loop,
+                routes,
+                revisions,
+                memory,
+                new LargeRevisions(loop, routes, revisions, buffers),
+                this::failStreams);
         this.progressNanos = progressInterval.toNanos();
         this.notifiedNanos = loop.nanoTime();
     }
 
-    /**
-     * Starts the periodic tick. Call it after registering this object as the program's listener.
-     */
+    /** Starts the periodic tick. Call it after registering this object as the program's listener. */
     void start() {
         loop.execute(this::tick);
     }
@@ -130,10 +122,9 @@ final class WatchCalls implements TableListener {
             // The feed publishes what it needs, and then reads the revision. This does the reverse,
             // so at least one of the two notices the other.
             revisions.observeApplied(summary);
-            boolean maySleep =
-                    isUnwatched
-                            && !feed.isProgressAwaited()
-                            && interest.equals(feed.applied().interest());
+            boolean maySleep = isUnwatched
+                    && !feed.isProgressAwaited()
+                    && interest.equals(feed.applied().interest());
             if (!maySleep && memory.streams() > 0) {
                 wake.request();
             }
@@ -163,14 +154,12 @@ final class WatchCalls implements TableListener {
 
             @Override
             public void request(WatchRequest request) {
-                submitFor(
-                        stream,
-                        () -> {
-                            // Before the start, tasks run only so that streams can be failed.
-                            if (isStarted) {
-                                stream.handle(request);
-                            }
-                        });
+                submitFor(stream, () -> {
+                    // Before the start, tasks run only so that streams can be failed.
+                    if (isStarted) {
+                        stream.handle(request);
+                    }
+                });
             }
 
             @Override
@@ -180,13 +169,11 @@ final class WatchCalls implements TableListener {
 
             @Override
             public void close() {
-                submitFor(
-                        stream,
-                        () -> {
-                            streams.remove(stream);
-                            memory.removeStreams(1);
-                            stream.close();
-                        });
+                submitFor(stream, () -> {
+                    streams.remove(stream);
+                    memory.removeStreams(1);
+                    stream.close();
+                });
             }
         };
     }
@@ -199,9 +186,7 @@ final class WatchCalls implements TableListener {
         });
     }
 
-    /**
-     * Returns false after {@link #close}; otherwise the task runs, during the close at the latest.
-     */
+    /** Returns false after {@link #close}; otherwise the task runs, during the close at the latest. */
     private synchronized boolean submit(Runnable task) {
         if (isClosed) {
             return false;
@@ -251,8 +236,8 @@ final class WatchCalls implements TableListener {
     }
 
     /**
-     * Reads the store's revisions and counters. If that fails, all watch streams fail, so that
-     * their clients try another node.
+     * Reads the store's revisions and counters. If that fails, all watch streams fail, so that their clients try
+     * another node.
      */
     private void refresh() {
         if (isRefreshing) {
@@ -280,9 +265,7 @@ final class WatchCalls implements TableListener {
 
     private void failStreams(EtcdException cause) {
         EtcdException error =
-                cause.isNoLeader()
-                        ? cause
-                        : new EtcdException(EtcdException.Code.UNAVAILABLE, cause.getMessage());
+                cause.isNoLeader() ? cause : new EtcdException(EtcdException.Code.UNAVAILABLE, cause.getMessage());
         memory.removeStreams(streams.size());
         streams.forEach(stream -> stream.fail(error));
         streams.clear();

@@ -15,11 +15,10 @@ import java.util.function.Consumer;
 /**
  * Delivers this node's events to the watchers. Used only on the watch loop.
  *
- * <p>Watchers that are up to date are called live. They get each new revision from the {@link
- * AppliedEvents}, or else share one read of it from the store. A watcher that starts at an old
- * revision, or whose stream was full, first catches up together with other watchers at nearby
- * revisions, and then becomes live. Live rounds and catch-up rounds alternate, one at a time, and
- * watchers become live only between rounds.
+ * <p>Watchers that are up to date are called live. They get each new revision from the {@link AppliedEvents}, or else
+ * share one read of it from the store. A watcher that starts at an old revision, or whose stream was full, first
+ * catches up together with other watchers at nearby revisions, and then becomes live. Live rounds and catch-up rounds
+ * alternate, one at a time, and watchers become live only between rounds.
  *
  * <p>Invariant: each live watcher has received all its events up to the revision {@code fed}.
  */
@@ -40,9 +39,7 @@ final class WatchFeed {
     private final AppliedEvents applied = new AppliedEvents();
     private final WatcherIndex live = new WatcherIndex();
 
-    /**
-     * The watchers that wait to catch up or to become live, by the next revision that they need.
-     */
+    /** The watchers that wait to catch up or to become live, by the next revision that they need. */
     private final TreeMap<Long, Set<Watcher>> waiting = new TreeMap<>();
 
     private final Set<ServedStream> awaitingProgress = new LinkedHashSet<>();
@@ -52,8 +49,8 @@ final class WatchFeed {
     private long fed;
 
     /**
-     * The first revision that the last read for lagging watchers did not cover. The next such read
-     * serves watchers beyond this revision, so that every watcher gets a turn.
+     * The first revision that the last read for lagging watchers did not cover. The next such read serves watchers
+     * beyond this revision, so that every watcher gets a turn.
      */
     private long cohortNext;
 
@@ -138,8 +135,8 @@ final class WatchFeed {
     }
 
     /**
-     * Unless a round is running: makes up-to-date watchers live, answers progress requests, and
-     * starts the next round. Call it after each change.
+     * Unless a round is running: makes up-to-date watchers live, answers progress requests, and starts the next round.
+     * Call it after each change.
      */
     void advance() {
         if (isBusy) {
@@ -210,39 +207,36 @@ final class WatchFeed {
         isBusy = true;
         routes.readForWatches(round.request())
                 .thenApply(result -> accept(round, result))
-                .whenComplete(
-                        UnexpectedFailures.reporting((outcome, failure) ->
-                                loop.execute(() -> {
-                                    if (failure != null) {
-                                        onFailure.accept(EtcdException.of(failure));
-                                        end(round, Outcome.NOTHING, finish);
-                                    } else if (outcome.isPresent()) {
-                                        end(round, outcome.get(), finish);
-                                    } else {
-                                        read(round, finish);
-                                    }
-                                })));
+                .whenComplete(UnexpectedFailures.reporting((outcome, failure) -> loop.execute(() -> {
+                    if (failure != null) {
+                        onFailure.accept(EtcdException.of(failure));
+                        end(round, Outcome.NOTHING, finish);
+                    } else if (outcome.isPresent()) {
+                        end(round, outcome.get(), finish);
+                    } else {
+                        read(round, finish);
+                    }
+                })));
     }
 
     /**
-     * Adds the result of one read to {@code round}, and returns the round's outcome; empty if
-     * another page of events must be read.
+     * Adds the result of one read to {@code round}, and returns the round's outcome; empty if another page of events
+     * must be read.
      */
     private static Optional<Outcome> accept(Round round, Result result) {
-        if (result instanceof Result.Events page && !page.next().equals(round.request().from())) {
+        if (result instanceof Result.Events page
+                && !page.next().equals(round.request().from())) {
             return round.add(page) ? Optional.of(Outcome.READ) : Optional.empty();
         }
-        return Optional.of(
-                result == Result.Refusal.COMPACTED ? Outcome.COMPACTED : Outcome.NOTHING);
+        return Optional.of(result == Result.Refusal.COMPACTED ? Outcome.COMPACTED : Outcome.NOTHING);
     }
 
     private void end(Round round, Outcome outcome, BiConsumer<Round, Outcome> finish) {
         finish.accept(round, outcome);
-        Runnable next =
-                () -> {
-                    isBusy = false;
-                    advance();
-                };
+        Runnable next = () -> {
+            isBusy = false;
+            advance();
+        };
         if (outcome == Outcome.NOTHING) {
             loop.schedule(next, RETRY_MILLIS, TimeUnit.MILLISECONDS);
         } else {
@@ -276,8 +270,7 @@ final class WatchFeed {
             if (outcome == Outcome.COMPACTED && watcher.next < compacted) {
                 watcher.stream.cancelAsCompacted(watcher, compacted, "");
             } else {
-                watcher.next =
-                        outcome == Outcome.READ ? Math.max(watcher.next, cohortNext) : watcher.next;
+                watcher.next = outcome == Outcome.READ ? Math.max(watcher.next, cohortNext) : watcher.next;
                 resume(watcher);
             }
         }
@@ -295,8 +288,7 @@ final class WatchFeed {
     }
 
     private void deliver(Watcher watcher, SpanEvents events) {
-        long unsent =
-                watcher.state == Watcher.State.ENDED ? 0 : watcher.stream.send(watcher, events);
+        long unsent = watcher.state == Watcher.State.ENDED ? 0 : watcher.stream.send(watcher, events);
         if (unsent != 0) {
             leave(watcher, Watcher.State.PARKED);
             watcher.next = unsent;

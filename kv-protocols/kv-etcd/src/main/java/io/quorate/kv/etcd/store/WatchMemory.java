@@ -3,10 +3,7 @@ package io.quorate.kv.etcd.store;
 import io.quorate.kv.protocol.BufferLimit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Limits the memory of a node's watches. Used only on the watch loop, except that any thread may
- * count streams.
- */
+/** Limits the memory of a node's watches. Used only on the watch loop, except that any thread may count streams. */
 final class WatchMemory {
 
     private static final long STREAM_BYTES_MAX = 2 << 20;
@@ -14,9 +11,8 @@ final class WatchMemory {
     private final BufferLimit buffers;
 
     /**
-     * The watches' share of the node's memory budget for clients. Its eviction callback does
-     * nothing, since the responses queued for slow streams are limited to a quarter of the budget
-     * anyway.
+     * The watches' share of the node's memory budget for clients. Its eviction callback does nothing, since the
+     * responses queued for slow streams are limited to a quarter of the budget anyway.
      */
     private final BufferLimit.Share share;
 
@@ -37,12 +33,11 @@ final class WatchMemory {
     }
 
     /**
-     * Counts a new stream, or returns false if the open streams already hold half of the node's
-     * memory budget for clients.
+     * Counts a new stream, or returns false if the open streams already hold half of the node's memory budget for
+     * clients.
      */
     boolean tryAddStream() {
-        boolean fits =
-                (long) streams.getAndIncrement() * BufferLimit.CALL_BYTES < buffers.bytesMax() / 2;
+        boolean fits = (long) streams.getAndIncrement() * BufferLimit.CALL_BYTES < buffers.bytesMax() / 2;
         if (!fits) {
             removeStreams(1);
             share.countRefusal();
@@ -59,8 +54,8 @@ final class WatchMemory {
     }
 
     /**
-     * Whether the node's memory budget for clients has room to send a response now. The fixed
-     * memory of open streams is not counted, since waiting would not free it.
+     * Whether the node's memory budget for clients has room to send a response now. The fixed memory of open streams is
+     * not counted, since waiting would not free it.
      */
     boolean canSend() {
         long fixedBytes = (long) streams() * BufferLimit.CALL_BYTES;
@@ -69,8 +64,7 @@ final class WatchMemory {
     }
 
     boolean canQueue(long streamBytes, long bytes) {
-        return streamBytes + bytes <= STREAM_BYTES_MAX
-                && queuedBytes + bytes <= buffers.bytesMax() / 4;
+        return streamBytes + bytes <= STREAM_BYTES_MAX && queuedBytes + bytes <= buffers.bytesMax() / 4;
     }
 
     void addQueued(long bytes) {
@@ -79,8 +73,8 @@ final class WatchMemory {
     }
 
     /**
-     * Counts a new watcher, or returns false if it does not fit. Watchers are long-lived, so their
-     * memory is counted separately from buffered bytes.
+     * Counts a new watcher, or returns false if it does not fit. Watchers are long-lived, so their memory is counted
+     * separately from buffered bytes.
      */
     boolean tryAdd(Watcher watcher) {
         boolean fits = watcherBytes + watcher.heapBytes() <= buffers.bytesMax() / 2;

@@ -12,7 +12,9 @@ final class WatchOutbox {
 
     /** The watcher is null unless the response needs the right to its keys. */
     private record Queued(
-            WatchResponse response, SpooledReply spooled, @Nullable Watcher watcher) {}
+            WatchResponse response,
+            SpooledReply spooled,
+            @Nullable Watcher watcher) {}
 
     private final WatchSink sink;
     private final WatchMemory memory;

@@ -3,15 +3,13 @@ package io.quorate.kv.etcd.store;
 import io.quorate.kv.etcd.program.KeySpan;
 import io.quorate.kv.etcd.v3.WatchResponse;
 
-/**
- * Receives the responses of a {@link WatchStream}. One thread calls it, and must not be blocked.
- */
+/** Receives the responses of a {@link WatchStream}. One thread calls it, and must not be blocked. */
 public interface WatchSink {
 
     /**
-     * Whether the client keeps up with the responses. After this returns false, no events are sent
-     * until {@link WatchStream#onReady} is called. Replies to requests are still sent, so the
-     * caller should stop reading requests meanwhile.
+     * Whether the client keeps up with the responses. After this returns false, no events are sent until
+     * {@link WatchStream#onReady} is called. Replies to requests are still sent, so the caller should stop reading
+     * requests meanwhile.
      */
     boolean isReady();
 

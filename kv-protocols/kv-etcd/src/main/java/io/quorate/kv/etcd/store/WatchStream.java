@@ -6,8 +6,8 @@ import io.quorate.kv.etcd.v3.WatchRequest;
 public interface WatchStream extends AutoCloseable {
 
     /**
-     * Runs a task once the node handles this stream's requests. A node that has just started first
-     * waits for a leader, and queues requests without a limit meanwhile.
+     * Runs a task once the node handles this stream's requests. A node that has just started first waits for a leader,
+     * and queues requests without a limit meanwhile.
      */
     void whenOpen(Runnable task);
 

@@ -11,9 +11,7 @@ final class Watcher {
     enum State {
         /** The watcher waits to catch up from the store, or to become live. */
         WAITING,
-        /**
-         * The watcher is paused: its stream has no room for more events, or a revision is large.
-         */
+        /** The watcher is paused: its stream has no room for more events, or a revision is large. */
         PARKED,
         /** The watcher is up to date: it has received all events up to the feed's revision. */
         LIVE,
@@ -21,11 +19,7 @@ final class Watcher {
     }
 
     /** The options that determine how a watcher's events are filtered and encoded. */
-    record Form(
-            boolean wantsPuts,
-            boolean wantsDeletions,
-            boolean wantsPrevious,
-            boolean acceptsFragments) {
+    record Form(boolean wantsPuts, boolean wantsDeletions, boolean wantsPrevious, boolean acceptsFragments) {
         boolean wants(Event event) {
             return event.getType() == Event.EventType.PUT ? wantsPuts : wantsDeletions;
         }
@@ -50,14 +44,14 @@ final class Watcher {
     State state = State.WAITING;
 
     /**
-     * The first revision whose events the watcher still needs. For a live watcher, this may lag
-     * behind the revision up to which the {@link WatchFeed} has delivered events.
+     * The first revision whose events the watcher still needs. For a live watcher, this may lag behind the revision up
+     * to which the {@link WatchFeed} has delivered events.
      */
     long next;
 
     /**
-     * The lowest revision that a progress notification may report, since the client has already
-     * seen this revision, or wants only later ones.
+     * The lowest revision that a progress notification may report, since the client has already seen this revision, or
+     * wants only later ones.
      */
     long floor;
 
@@ -71,12 +65,11 @@ final class Watcher {
         this.id = id;
 
         this.span = span;
-        this.form =
-                new Form(
-                        !request.getFiltersList().contains(WatchCreateRequest.FilterType.NOPUT),
-                        !request.getFiltersList().contains(WatchCreateRequest.FilterType.NODELETE),
-                        request.getPrevKv(),
-                        request.getFragment());
+        this.form = new Form(
+                !request.getFiltersList().contains(WatchCreateRequest.FilterType.NOPUT),
+                !request.getFiltersList().contains(WatchCreateRequest.FilterType.NODELETE),
+                request.getPrevKv(),
+                request.getFragment());
         this.wantsProgress = request.getProgressNotify();
     }
 

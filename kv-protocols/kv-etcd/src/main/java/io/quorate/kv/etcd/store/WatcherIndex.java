@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the watchers of a key, in a time that depends on the number of matches rather than of all
- * watchers. It is an interval tree, balanced as a treap, with one node for each distinct span.
+ * Finds the watchers of a key, in a time that depends on the number of matches rather than of all watchers. It is an
+ * interval tree, balanced as a treap, with one node for each distinct span.
  */
 final class WatcherIndex {
 
@@ -84,18 +84,16 @@ final class WatcherIndex {
 
     AppliedEvents.Interest interest() {
         if (interest == null) {
-            interest =
-                    new AppliedEvents.Interest(
-                            groups.size() > LISTED_SPANS_MAX
-                                    ? List.of(hull())
-                                    : List.copyOf(groups.keySet()),
-                            wantsPrevious());
+            interest = new AppliedEvents.Interest(
+                    groups.size() > LISTED_SPANS_MAX ? List.of(hull()) : List.copyOf(groups.keySet()), wantsPrevious());
         }
         return interest;
     }
 
     List<Watcher> all() {
-        return groups.values().stream().flatMap(group -> group.watchers.stream()).toList();
+        return groups.values().stream()
+                .flatMap(group -> group.watchers.stream())
+                .toList();
     }
 
     void add(Watcher watcher) {

@@ -8,10 +8,7 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/**
- * The keys that a write touches, by their hashes. Writes that touch the same key must keep their
- * order.
- */
+/** The keys that a write touches, by their hashes. Writes that touch the same key must keep their order. */
 final class WriteScope {
 
     /** That of a read, which needs no order. */

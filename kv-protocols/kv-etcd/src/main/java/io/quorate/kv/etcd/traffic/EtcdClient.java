@@ -29,8 +29,7 @@ final class EtcdClient implements AutoCloseable {
 
     private final TrafficPlan plan;
     private final List<ManagedChannel> channels;
-    private final Map<String, MethodDescriptor<Message, Message>> methods =
-            new ConcurrentHashMap<>();
+    private final Map<String, MethodDescriptor<Message, Message>> methods = new ConcurrentHashMap<>();
     private final AtomicInteger turn = new AtomicInteger();
 
     EtcdClient(TrafficPlan plan) {
@@ -39,8 +38,7 @@ final class EtcdClient implements AutoCloseable {
     }
 
     private static ManagedChannel channel(HostPort node) {
-        return Grpc.newChannelBuilderForAddress(
-                        node.host(), node.port(), InsecureChannelCredentials.create())
+        return Grpc.newChannelBuilderForAddress(node.host(), node.port(), InsecureChannelCredentials.create())
                 .maxInboundMessageSize(REPLY_BYTES_MAX)
                 .directExecutor()
                 .build();
@@ -55,40 +53,26 @@ final class EtcdClient implements AutoCloseable {
         return key("").concat(ByteString.copyFrom(new byte[] {(byte) 0xff}));
     }
 
-    /**
-     * Sends one request, and returns its reply. A failure is an {@link IOException} that names the
-     * node.
-     */
+    /** Sends one request, and returns its reply. A failure is an {@link IOException} that names the node. */
     <A extends Message> CompletableFuture<A> call(String method, Message request, A prototype) {
         CallOptions options =
-                CallOptions.DEFAULT.withDeadlineAfter(
-                        plan.timeout().toNanos(), TimeUnit.NANOSECONDS);
+                CallOptions.DEFAULT.withDeadlineAfter(plan.timeout().toNanos(), TimeUnit.NANOSECONDS);
         return start(method, request, prototype, options, reply -> {});
     }
 
     /** Opens a stream that lasts until this client closes, and returns its first reply. */
-    <A extends Message> CompletableFuture<A> stream(
-            String method, Message request, A prototype, Consumer<A> listener) {
+    <A extends Message> CompletableFuture<A> stream(String method, Message request, A prototype, Consumer<A> listener) {
         return start(method, request, prototype, CallOptions.DEFAULT, listener)
                 .orTimeout(plan.timeout().toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private <A extends Message> CompletableFuture<A> start(
-            String method,
-            Message request,
-            A prototype,
-            CallOptions options,
-            Consumer<A> listener) {
-        MethodDescriptor<Message, Message> described =
-                methods.computeIfAbsent(
-                        method,
-                        name ->
-                                EtcdMethod.describe(
-                                        name, request.getDefaultInstanceForType(), prototype));
+            String method, Message request, A prototype, CallOptions options, Consumer<A> listener) {
+        MethodDescriptor<Message, Message> described = methods.computeIfAbsent(
+                method, name -> EtcdMethod.describe(name, request.getDefaultInstanceForType(), prototype));
         int node = Math.floorMod(turn.getAndIncrement(), channels.size());
         ClientCall<Message, Message> call = channels.get(node).newCall(described, options);
-        Replies<A> replies =
-                new Replies<>(plan.nodes().get(node), listener, new CompletableFuture<>());
+        Replies<A> replies = new Replies<>(plan.nodes().get(node), listener, new CompletableFuture<>());
         if (described.getType() == MethodDescriptor.MethodType.UNARY) {
             ClientCalls.asyncUnaryCall(call, request, replies);
         } else {

@@ -45,21 +45,20 @@ final class EtcdTraffic implements Traffic {
     }
 
     private CompletableFuture<Stored> read(Stored object) {
-        return objects.range(RangeRequest.newBuilder().setKey(object.key()))
-                .thenApply(found -> object);
+        return objects.range(RangeRequest.newBuilder().setKey(object.key())).thenApply(found -> object);
     }
 
     private CompletableFuture<?> put(int client) {
-        PutRequest put =
-                PutRequest.newBuilder()
-                        .setKey(etcd.key("client-" + client))
-                        .setValue(ByteString.copyFrom(plan.newValue()))
-                        .build();
+        PutRequest put = PutRequest.newBuilder()
+                .setKey(etcd.key("client-" + client))
+                .setValue(ByteString.copyFrom(plan.newValue()))
+                .build();
         return etcd.call("KV/Put", put, PutResponse.getDefaultInstance());
     }
 
     private CompletableFuture<?> lease() {
-        LeaseGrantRequest grant = LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
+        LeaseGrantRequest grant =
+                LeaseGrantRequest.newBuilder().setTTL(LEASE_SECONDS).build();
         return etcd.call("Lease/LeaseGrant", grant, LeaseGrantResponse.getDefaultInstance())
                 .thenApply(LeaseGrantResponse::getID)
                 .thenCompose(id -> objects.create(id).thenCompose(object -> renew(id)))
@@ -67,13 +66,14 @@ final class EtcdTraffic implements Traffic {
     }
 
     private CompletableFuture<LeaseKeepAliveResponse> renew(long lease) {
-        LeaseKeepAliveRequest request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-        return etcd.call(
-                "Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.getDefaultInstance());
+        LeaseKeepAliveRequest request =
+                LeaseKeepAliveRequest.newBuilder().setID(lease).build();
+        return etcd.call("Lease/LeaseKeepAlive", request, LeaseKeepAliveResponse.getDefaultInstance());
     }
 
     private CompletableFuture<LeaseRevokeResponse> revoke(long lease) {
-        LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(lease).build();
+        LeaseRevokeRequest request =
+                LeaseRevokeRequest.newBuilder().setID(lease).build();
         return etcd.call("Lease/LeaseRevoke", request, LeaseRevokeResponse.getDefaultInstance());
     }
 

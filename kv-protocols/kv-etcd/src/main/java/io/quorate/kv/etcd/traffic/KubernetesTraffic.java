@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes as a Kubernetes API server does. Each step is one conditional write: a client creates an
- * object, and updates it in its next step. One watch receives all changes, with previous values.
+ * Writes as a Kubernetes API server does. Each step is one conditional write: a client creates an object, and updates
+ * it in its next step. One watch receives all changes, with previous values.
  */
 final class KubernetesTraffic implements Traffic {
 
@@ -59,12 +59,11 @@ final class KubernetesTraffic implements Traffic {
     }
 
     private CompletableFuture<?> watch() {
-        WatchCreateRequest.Builder watch =
-                WatchCreateRequest.newBuilder()
-                        .setKey(etcd.key(""))
-                        .setRangeEnd(etcd.end())
-                        .setPrevKv(true)
-                        .setProgressNotify(true);
+        WatchCreateRequest.Builder watch = WatchCreateRequest.newBuilder()
+                .setKey(etcd.key(""))
+                .setRangeEnd(etcd.end())
+                .setPrevKv(true)
+                .setProgressNotify(true);
         return etcd.stream(
                 "Watch/Watch",
                 WatchRequest.newBuilder().setCreateRequest(watch).build(),
@@ -85,9 +84,7 @@ final class KubernetesTraffic implements Traffic {
     @Override
     public CompletableFuture<?> step(int client) {
         Stored created = createdByClient.remove(client);
-        return created == null
-                ? create(0).thenAccept(object -> createdByClient.put(client, object))
-                : update(created);
+        return created == null ? create(0).thenAccept(object -> createdByClient.put(client, object)) : update(created);
     }
 
     EtcdClient etcd() {
@@ -104,11 +101,10 @@ final class KubernetesTraffic implements Traffic {
     }
 
     private CompletableFuture<Stored> put(Stored object, long lease) {
-        PutRequest.Builder put =
-                PutRequest.newBuilder()
-                        .setKey(object.key())
-                        .setValue(ByteString.copyFrom(plan.newValue()))
-                        .setLease(lease);
+        PutRequest.Builder put = PutRequest.newBuilder()
+                .setKey(object.key())
+                .setValue(ByteString.copyFrom(plan.newValue()))
+                .setLease(lease);
         return ifUnchanged(object, RequestOp.newBuilder().setRequestPut(put));
     }
 
@@ -136,11 +132,10 @@ final class KubernetesTraffic implements Traffic {
     }
 
     CompletableFuture<RangeResponse> list(int limit) {
-        return range(
-                RangeRequest.newBuilder()
-                        .setKey(etcd.key(""))
-                        .setRangeEnd(etcd.end())
-                        .setLimit(limit));
+        return range(RangeRequest.newBuilder()
+                .setKey(etcd.key(""))
+                .setRangeEnd(etcd.end())
+                .setLimit(limit));
     }
 
     CompletableFuture<RangeResponse> range(RangeRequest.Builder request) {
@@ -160,12 +155,12 @@ final class KubernetesTraffic implements Traffic {
     @Override
     public void close() {
         try (etcd) {
-            DeleteRangeRequest all =
-                    DeleteRangeRequest.newBuilder()
-                            .setKey(etcd.key(""))
-                            .setRangeEnd(etcd.end())
-                            .build();
-            etcd.call("KV/DeleteRange", all, DeleteRangeResponse.getDefaultInstance()).join();
+            DeleteRangeRequest all = DeleteRangeRequest.newBuilder()
+                    .setKey(etcd.key(""))
+                    .setRangeEnd(etcd.end())
+                    .build();
+            etcd.call("KV/DeleteRange", all, DeleteRangeResponse.getDefaultInstance())
+                    .join();
         }
     }
 }

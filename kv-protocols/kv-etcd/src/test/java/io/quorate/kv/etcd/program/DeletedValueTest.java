@@ -17,12 +17,9 @@ class DeletedValueTest {
 
     private static void keepValueOfDeletedKey(KvProgram program) {
         Request create = new Request.Put(KEY, KEY, 0, false, false, false);
-        List<Request.Operation> branch =
-                List.of(
-                        new Request.Delete(KeySpan.of(KEY), false),
-                        new Request.Put(KEY, Bytes.EMPTY, 0, false, true, false));
-        Bytes requests =
-                create.encode().concat(new Request.Txn(List.of(), branch, List.of()).encode());
+        List<Request.Operation> branch = List.of(
+                new Request.Delete(KeySpan.of(KEY), false), new Request.Put(KEY, Bytes.EMPTY, 0, false, true, false));
+        Bytes requests = create.encode().concat(new Request.Txn(List.of(), branch, List.of()).encode());
         new ProgramDriver(Programs.of(program))
                 .call(new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.WRITE, requests)));
     }
@@ -35,7 +32,8 @@ class DeletedValueTest {
 
     @Test
     void versionOneKeepsItsAnswer() {
-        assertThatThrownBy(() -> keepValueOfDeletedKey(new EtcdProgram().earlierVersions().get(0)))
+        assertThatThrownBy(() -> keepValueOfDeletedKey(
+                        new EtcdProgram().earlierVersions().get(0)))
                 .hasMessageContaining("failed with java.util.NoSuchElementException");
     }
 }

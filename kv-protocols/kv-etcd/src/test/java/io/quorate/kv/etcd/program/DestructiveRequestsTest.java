@@ -26,12 +26,11 @@ class DestructiveRequestsTest {
 
     @Test
     void namesRangesAsText() {
-        assertThat(
-                        of(
-                                delete("\0", "\0"),
-                                delete("/a/", "/a0"),
-                                delete("a\n\u001b'", "c"),
-                                delete("k".repeat(99), "\0")))
+        assertThat(of(
+                        delete("\0", "\0"),
+                        delete("/a/", "/a0"),
+                        delete("a\n\u001b'", "c"),
+                        delete("k".repeat(99), "\0")))
                 .containsExactly(
                         "delete all keys",
                         "delete the prefix '/a/'",
@@ -41,14 +40,12 @@ class DestructiveRequestsTest {
 
     @Test
     void namesEachTransactionOnce() {
-        List<Request.Operation> keys =
-                IntStream.range(0, 100)
-                        .<Request.Operation>mapToObj(i -> delete("k" + i, ""))
-                        .toList();
-        List<Request.Operation> ranges =
-                IntStream.range(0, 5)
-                        .<Request.Operation>mapToObj(i -> delete("" + i, "" + (i + 1)))
-                        .toList();
+        List<Request.Operation> keys = IntStream.range(0, 100)
+                .<Request.Operation>mapToObj(i -> delete("k" + i, ""))
+                .toList();
+        List<Request.Operation> ranges = IntStream.range(0, 5)
+                .<Request.Operation>mapToObj(i -> delete("" + i, "" + (i + 1)))
+                .toList();
         assertThat(of(txn(keys), txn(List.of(txn(ranges)))))
                 .containsExactly(
                         "a transaction that may delete 100 keys, the first 'k0'",
@@ -57,11 +54,8 @@ class DestructiveRequestsTest {
 
     @Test
     void namesRevocationsAlsoOfTenants() {
-        Request ofTenant =
-                new Request.Restricted(
-                        Bytes.utf8("a"),
-                        new KeyRanges(List.of(Bytes.utf8("a"))),
-                        new Request.Revoke(255));
+        Request ofTenant = new Request.Restricted(
+                Bytes.utf8("a"), new KeyRanges(List.of(Bytes.utf8("a"))), new Request.Revoke(255));
         assertThat(of(ofTenant)).containsExactly("revoke lease ff, with its keys");
         assertThat(of(ofTenant, new Request.Revoke(1)))
                 .containsExactly("revoke 2 leases with their keys, the first ff");
@@ -70,15 +64,14 @@ class DestructiveRequestsTest {
     @Test
     void isSilentAboutWhatKubernetesDoesAndAboutRangesOfOneKeyOrNone() {
         Request.Put put = new Request.Put(Bytes.utf8("k"), Bytes.EMPTY, 0, false, false, false);
-        assertThat(
-                        of(
-                                txn(List.of(put)),
-                                txn(List.of(delete("k", ""))),
-                                new Request.Grant(0, 60),
-                                new Request.Compact(5),
-                                delete("k", ""),
-                                delete("k", "k\0"),
-                                delete("k", "a")))
+        assertThat(of(
+                        txn(List.of(put)),
+                        txn(List.of(delete("k", ""))),
+                        new Request.Grant(0, 60),
+                        new Request.Compact(5),
+                        delete("k", ""),
+                        delete("k", "k\0"),
+                        delete("k", "a")))
                 .isEmpty();
     }
 }

@@ -19,8 +19,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * The codecs of requests and results. The values are generated from the declarations of their
- * records, so a new record or field that a codec omits fails these tests.
+ * The codecs of requests and results. The values are generated from the declarations of their records, so a new record
+ * or field that a codec omits fails these tests.
  */
 class FormatPropertiesTest {
 
@@ -76,9 +76,7 @@ class FormatPropertiesTest {
         if (type instanceof ParameterizedType generic) {
             Type element = generic.getActualTypeArguments()[0];
             if (generic.getRawType() == Optional.class) {
-                return random.nextBoolean()
-                        ? Optional.of(any(element, random, listDepth))
-                        : Optional.empty();
+                return random.nextBoolean() ? Optional.of(any(element, random, listDepth)) : Optional.empty();
             }
             return Stream.generate(() -> any(element, random, listDepth + 1))
                     .limit(listDepth < LIST_DEPTH_MAX ? random.nextInt(4) : 0)
@@ -97,15 +95,12 @@ class FormatPropertiesTest {
     private static Object anyRecord(Class<?> type, Random random, int listDepth) {
         if (type == Request.Restricted.class) {
             return new Request.Restricted(
-                    Bytes.utf8("user"),
-                    withPrefix(any(Bytes.class, random)),
-                    any(Request.Revoke.class, random));
+                    Bytes.utf8("user"), withPrefix(any(Bytes.class, random)), any(Request.Revoke.class, random));
         }
         RecordComponent[] components = type.getRecordComponents();
-        Object[] values =
-                Arrays.stream(components)
-                        .map(component -> any(component.getGenericType(), random, listDepth))
-                        .toArray();
+        Object[] values = Arrays.stream(components)
+                .map(component -> any(component.getGenericType(), random, listDepth))
+                .toArray();
         if (type == Request.Put.class) {
             // The key of a put must not be empty.
             values[0] = Bytes.utf8("k").concat((Bytes) values[0]);

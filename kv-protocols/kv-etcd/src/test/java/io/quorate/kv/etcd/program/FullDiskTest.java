@@ -30,16 +30,10 @@ class FullDiskTest {
 
     private final EtcdProgram program = new EtcdProgram();
     private final KvStoreProvider memory = new MemoryKvStoreProvider();
-    private final VersionedStore store =
-            new VersionedStore(
-                    memory.open(
-                            new KvStoreContext(
-                                    Path.of("unused"),
-                                    KvLimits.DEFAULT,
-                                    false,
-                                    Settings.defaults(memory))),
-                    KeptWindow.DEFAULT,
-                    Programs.of(program));
+    private final VersionedStore store = new VersionedStore(
+            memory.open(new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory))),
+            KeptWindow.DEFAULT,
+            Programs.of(program));
 
     private KvCommand command(Bytes... arguments) {
         ProgramId id = new ProgramId(program.name(), program.version());
@@ -60,10 +54,7 @@ class FullDiskTest {
         apply(command(EtcdProgram.WRITE, new Request.Grant(7, 60).encode()));
         for (int i = 0; i < 6_000; i++) {
             Bytes key = Bytes.utf8((i < 1_000 ? "a" : "b") + i + "k".repeat(2_000));
-            apply(
-                    command(
-                            EtcdProgram.WRITE,
-                            new Request.Put(key, KEY, 0, false, false, false).encode()));
+            apply(command(EtcdProgram.WRITE, new Request.Put(key, KEY, 0, false, false, false).encode()));
         }
         Request few = new Request.Delete(new KeySpan(Bytes.utf8("a"), Bytes.utf8("b")), false);
 

@@ -21,21 +21,18 @@ class InvariantTest {
 
     private final EtcdProgram program = new EtcdProgram();
     private Consumer<ProgramContext> damage = context -> {};
-    private final ProgramDriver driver =
-            new ProgramDriver(
-                    Programs.of(
-                            new KvProgram() {
-                                @Override
-                                public String name() {
-                                    return EtcdProgram.NAME;
-                                }
+    private final ProgramDriver driver = new ProgramDriver(Programs.of(new KvProgram() {
+        @Override
+        public String name() {
+            return EtcdProgram.NAME;
+        }
 
-                                @Override
-                                public Bytes run(ProgramContext context, List<Bytes> arguments) {
-                                    damage.accept(context);
-                                    return program.run(context, arguments);
-                                }
-                            }));
+        @Override
+        public Bytes run(ProgramContext context, List<Bytes> arguments) {
+            damage.accept(context);
+            return program.run(context, arguments);
+        }
+    }));
 
     private void call(Request... requests) {
         Bytes all = Stream.of(requests).map(Request::encode).reduce(Bytes.EMPTY, Bytes::concat);

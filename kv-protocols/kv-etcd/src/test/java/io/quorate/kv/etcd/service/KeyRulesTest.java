@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 class KeyRulesTest {
     @Test
     void deletingAllKeysNeedsTheRightToDestroy() {
-        StoredUser.Builder user =
-                UserEditor.newUser("all")
-                        .addGrants(Grants.ofPrefix(Space.ETCD, Bytes.EMPTY).setWrite(true));
+        StoredUser.Builder user = UserEditor.newUser("all")
+                .addGrants(Grants.ofPrefix(Space.ETCD, Bytes.EMPTY).setWrite(true));
         ByteString zero = ByteString.copyFrom(new byte[1]);
         DeleteRangeRequest all =
                 DeleteRangeRequest.newBuilder().setKey(zero).setRangeEnd(zero).build();
-        DeleteRangeRequest rest = all.toBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+        DeleteRangeRequest rest =
+                all.toBuilder().setKey(ByteString.copyFromUtf8("a")).build();
         assertThat(KeyRules.delete(Rights.of(user.build(), List.of()), all)).isPresent();
         assertThat(KeyRules.delete(Rights.of(user.build(), List.of()), rest)).isEmpty();
         assertThat(KeyRules.delete(Rights.of(user.setMayDestroy(true).build(), List.of()), all))

@@ -19,7 +19,8 @@ class BoltWriterTest {
 
     private static final Bytes NAME = Bytes.utf8("bucket");
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     /** Three such keys fill a node, so the largest trees have five levels. */
     @Test
@@ -31,9 +32,7 @@ class BoltWriterTest {
             Path file = Files.write(directory.resolve("db" + count), database);
             assertThat(Databases.bucket(file, NAME)).isEqualTo(entries);
             children.addAll(childrenOfBranches(database));
-            entries.put(
-                    Bytes.utf8(count + "k".repeat(1_200)),
-                    Bytes.utf8("v".repeat(count % 7 == 0 ? 9_000 : count)));
+            entries.put(Bytes.utf8(count + "k".repeat(1_200)), Bytes.utf8("v".repeat(count % 7 == 0 ? 9_000 : count)));
         }
         assertThat(children).isNotEmpty().allMatch(count -> count >= 2);
     }
@@ -41,9 +40,7 @@ class BoltWriterTest {
     private static List<Integer> childrenOfBranches(byte[] database) {
         ByteBuffer pages = ByteBuffer.wrap(database).order(ByteOrder.LITTLE_ENDIAN);
         List<Integer> children = new ArrayList<>();
-        for (int at = 0;
-                at < database.length;
-                at += (1 + pages.getInt(at + 12)) * Databases.PAGE_BYTES) {
+        for (int at = 0; at < database.length; at += (1 + pages.getInt(at + 12)) * Databases.PAGE_BYTES) {
             if (pages.getShort(at + 8) == BoltFormat.BRANCH) {
                 children.add((int) pages.getShort(at + 10));
             }

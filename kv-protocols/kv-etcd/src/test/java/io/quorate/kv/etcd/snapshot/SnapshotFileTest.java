@@ -29,15 +29,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * etcd has written both files. Revisions 2 to 4 put k000 to k299, 5 and 8 put k000, 6 deletes the
- * prefix k1 and is compacted, 7 puts a large value, 9, 10 and 12 delete k001 to k003, and 11 puts
- * k002 with a lease. The second file is the first after a restore with --bump-revision 1000.
+ * etcd has written both files. Revisions 2 to 4 put k000 to k299, 5 and 8 put k000, 6 deletes the prefix k1 and is
+ * compacted, 7 puts a large value, 9, 10 and 12 delete k001 to k003, and 11 puts k002 with a lease. The second file is
+ * the first after a restore with --bump-revision 1000.
  */
 class SnapshotFileTest {
 
     private static final int ETCD_PAGE_BYTES = 4_096;
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final List<FileChannel> opened = new ArrayList<>();
 
@@ -50,8 +51,7 @@ class SnapshotFileTest {
 
     private static byte[] recorded(String name) throws IOException {
         try (InputStream in =
-                new GZIPInputStream(
-                        SnapshotFileTest.class.getResourceAsStream(name + "-by-3.5.16.db.gz"))) {
+                new GZIPInputStream(SnapshotFileTest.class.getResourceAsStream(name + "-by-3.5.16.db.gz"))) {
             return in.readAllBytes();
         }
     }
@@ -69,16 +69,12 @@ class SnapshotFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "saved, 12, true, 1000000",
-        "saved, 12, true, 5000",
-        "bumped, 1012, false, 1000000"
-    })
-    void readsWhatEtcdHasWritten(String name, long revision, boolean hasHash, long tableBytesMax)
-            throws IOException {
+    @CsvSource({"saved, 12, true, 1000000", "saved, 12, true, 5000", "bumped, 1012, false, 1000000"})
+    void readsWhatEtcdHasWritten(String name, long revision, boolean hasHash, long tableBytesMax) throws IOException {
         SnapshotFile file = open(recorded(name), tableBytesMax);
         Map<String, KeyValue> keys = new TreeMap<>();
-        file.forEachKey(key -> assertThat(keys.put(key.getKey().toStringUtf8(), key)).isNull());
+        file.forEachKey(
+                key -> assertThat(keys.put(key.getKey().toStringUtf8(), key)).isNull());
         List<LeaseRecord> leases = new ArrayList<>();
         file.forEachLease(leases::add);
 
@@ -113,13 +109,7 @@ class SnapshotFileTest {
     void refusesCutFiles() throws IOException {
         byte[] whole = recorded("saved");
         int database = whole.length - SnapshotFormat.HASH_BYTES;
-        for (int size :
-                List.of(
-                        100,
-                        ETCD_PAGE_BYTES,
-                        database - ETCD_PAGE_BYTES,
-                        database - 480,
-                        whole.length - 1)) {
+        for (int size : List.of(100, ETCD_PAGE_BYTES, database - ETCD_PAGE_BYTES, database - 480, whole.length - 1)) {
             assertRefused(Arrays.copyOf(whole, size), "is incomplete");
         }
     }

@@ -61,16 +61,14 @@ class AbandonedWritesTest {
         Sender gone = hasGivenUp::get;
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addSuccessBuilder().setRequestPut(putOf("k", "v"));
-        List<CompletableFuture<?>> writes =
-                List.of(
-                        node.store.txn(txn.build(), gone),
-                        node.store.deleteRange(deletionOf("k").build(), gone),
-                        node.store.compact(CompactionRequest.getDefaultInstance(), gone),
-                        node.store.leaseGrant(LeaseGrantRequest.getDefaultInstance(), gone),
-                        node.store.leaseRevoke(LeaseRevokeRequest.getDefaultInstance(), gone),
-                        node.store.leaseKeepAlive(LeaseKeepAliveRequest.getDefaultInstance(), gone),
-                        new Locks(node.store)
-                                .lock(LockRequest.newBuilder().setLease(1).build(), gone));
+        List<CompletableFuture<?>> writes = List.of(
+                node.store.txn(txn.build(), gone),
+                node.store.deleteRange(deletionOf("k").build(), gone),
+                node.store.compact(CompactionRequest.getDefaultInstance(), gone),
+                node.store.leaseGrant(LeaseGrantRequest.getDefaultInstance(), gone),
+                node.store.leaseRevoke(LeaseRevokeRequest.getDefaultInstance(), gone),
+                node.store.leaseKeepAlive(LeaseKeepAliveRequest.getDefaultInstance(), gone),
+                new Locks(node.store).lock(LockRequest.newBuilder().setLease(1).build(), gone));
 
         giveUpAndElect();
 
@@ -82,15 +80,14 @@ class AbandonedWritesTest {
     void contenderLeavesTheQueueIfItsJoiningHasAnUnknownOutcome() {
         Locks locks = new Locks(node.store);
         LockRequest.Builder lock = LockRequest.newBuilder().setName(text("lock"));
-        ByteString held =
-                node.await(locks.lock(lock.setLease(node.grant(60)).build(), () -> false)).getKey();
+        ByteString held = node.await(locks.lock(lock.setLease(node.grant(60)).build(), () -> false))
+                .getKey();
         lock.setLease(node.grant(60));
-        node.afterCall =
-                () -> {
-                    node.afterCall = () -> {};
-                    hasGivenUp.set(true);
-                    throw KvFailure.answer(KvErrorCode.OUTCOME_UNKNOWN, "the reply is lost", true);
-                };
+        node.afterCall = () -> {
+            node.afterCall = () -> {};
+            hasGivenUp.set(true);
+            throw KvFailure.answer(KvErrorCode.OUTCOME_UNKNOWN, "the reply is lost", true);
+        };
 
         var abandoned = locks.lock(lock.build(), hasGivenUp::get);
         node.pass(Duration.ofSeconds(1));

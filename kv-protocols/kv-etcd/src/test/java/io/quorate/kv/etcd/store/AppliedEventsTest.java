@@ -35,13 +35,10 @@ class AppliedEventsTest implements TableListener {
 
     @Override
     public void onRows(List<KvEntry> rows, Function<Bytes, Optional<Bytes>> stored) {
-        written =
-                new WrittenEvents(
-                        rows,
-                        key -> {
-                            whileReadingPrevious.run();
-                            return stored.apply(key);
-                        });
+        written = new WrittenEvents(rows, key -> {
+            whileReadingPrevious.run();
+            return stored.apply(key);
+        });
     }
 
     @Override
@@ -53,17 +50,15 @@ class AppliedEventsTest implements TableListener {
     public void onGap(long version) {}
 
     private void watch(String... keys) {
-        applied.setInterest(
-                new AppliedEvents.Interest(
-                        Stream.of(keys).map(Bytes::utf8).map(KeySpan::of).toList(), true));
+        applied.setInterest(new AppliedEvents.Interest(
+                Stream.of(keys).map(Bytes::utf8).map(KeySpan::of).toList(), true));
     }
 
     private Optional<List<Long>> take(long from, long through) {
         return applied.take(from, through)
-                .map(page ->
-                        page.changes().stream()
-                                .map(change -> change.entry().modRevision())
-                                .toList());
+                .map(page -> page.changes().stream()
+                        .map(change -> change.entry().modRevision())
+                        .toList());
     }
 
     @Test

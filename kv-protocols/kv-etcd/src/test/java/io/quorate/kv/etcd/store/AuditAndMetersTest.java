@@ -34,13 +34,11 @@ class AuditAndMetersTest {
         served.call("a", "DeleteRange", "key:'a/' range_end:'a0'");
         node.fill("a/1", 1_000, "", 0);
         served.call("root", "DeleteRange", "key:'a/' range_end:'a0'");
-        assertThat(served.users.events.get(0).position()).hasValue(node.driver.store().version());
+        assertThat(served.users.events.get(0).position())
+                .hasValue(node.driver.store().version());
         node.fill("a/1", 500, "", 0);
         node.fill("a/2", 500, "", 0);
-        served.call(
-                "a",
-                "Txn",
-                """
+        served.call("a", "Txn", """
                 success{request_delete_range{key:'a/1' range_end:'a/2'}} failure{request_delete_range{key:'a/3'}}
                 success{request_txn{success{request_delete_range{key:'a/2' range_end:'a/3'}}}}
                 """);
@@ -59,8 +57,7 @@ class AuditAndMetersTest {
         node.fill("a/", keys, "", 255);
         served.call("a", "LeaseRevoke", "ID:255");
         node.put("other", "");
-        assertThat(served.users.lines)
-                .containsExactly("a DELETION LeaseRevoke lease ff: " + keys + " DONE");
+        assertThat(served.users.lines).containsExactly("a DELETION LeaseRevoke lease ff: " + keys + " DONE");
     }
 
     @Test
@@ -69,9 +66,9 @@ class AuditAndMetersTest {
         node.writeFailure = KvFailure.answer(KvErrorCode.OUTCOME_UNKNOWN, "lost", true);
         served.call("a", "DeleteRange", "key:'a/' range_end:'a0'");
         node.pass(Duration.ofSeconds(11));
-        assertThat(served.users.lines)
-                .containsExactly("a DELETION DeleteRange prefix 'a/': -1 UNKNOWN");
-        assertThat(served.meter.command("DeleteRange").count(RequestOutcome.UNKNOWN)).isEqualTo(1);
+        assertThat(served.users.lines).containsExactly("a DELETION DeleteRange prefix 'a/': -1 UNKNOWN");
+        assertThat(served.meter.command("DeleteRange").count(RequestOutcome.UNKNOWN))
+                .isEqualTo(1);
     }
 
     @Test
@@ -79,25 +76,20 @@ class AuditAndMetersTest {
         served.call("a", "Put", "key:'a/1'");
         served.call("b", "Put", "key:'a/1'");
         String labels = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}";
-        assertThat(
-                        served.services
-                                .metrics(KvCaller.ofPeer(null, null))
-                                .toCompletableFuture()
-                                .join())
+        assertThat(served.services
+                        .metrics(KvCaller.ofPeer(null, null))
+                        .toCompletableFuture()
+                        .join())
                 .contains(
                         "grpc_server_handled_total{grpc_code=\"OK\"," + labels + " 1.0",
-                        "grpc_server_handled_total{grpc_code=\"PermissionDenied\","
-                                + labels
-                                + " 1.0",
+                        "grpc_server_handled_total{grpc_code=\"PermissionDenied\"," + labels + " 1.0",
                         "grpc_server_handling_seconds_count{" + labels + " 2",
                         "etcd_debugging_mvcc_keys_total 1.0")
                 .doesNotContain("etcd_server_has_leader");
         assertThat(served.meter.recentLoad().clients().keySet())
                 .map(Requester::user)
                 .containsExactlyInAnyOrder("a", "b");
-        assertThat(served.meter.recentLoad().keys().keySet())
-                .map(KeyName::text)
-                .containsExactly("a/1");
+        assertThat(served.meter.recentLoad().keys().keySet()).map(KeyName::text).containsExactly("a/1");
     }
 
     @Test
@@ -105,13 +97,8 @@ class AuditAndMetersTest {
         node.fill("k", 600, "value", 0);
         List<StoredKeys.Size> sizes = new ArrayList<>();
         for (Optional<Bytes> cursor = Optional.of(Bytes.EMPTY); cursor.isPresent(); ) {
-            StoredKeys.Page page =
-                    node.await(
-                            served.meter
-                                    .storedKeys()
-                                    .orElseThrow()
-                                    .page(cursor.get())
-                                    .toCompletableFuture());
+            StoredKeys.Page page = node.await(
+                    served.meter.storedKeys().orElseThrow().page(cursor.get()).toCompletableFuture());
             sizes.addAll(page.sizes());
             cursor = page.next();
         }
@@ -122,15 +109,10 @@ class AuditAndMetersTest {
     void culpritIsTheLastRequestThatHasRun() {
         node.fill("k", 20_000, "", 0);
         Request put = new Request.Put(Bytes.utf8("p"), Bytes.EMPTY, 0, false, false, false);
-        Bytes requests =
-                put.encode()
-                        .concat(
-                                new Request.Delete(KeySpan.ALL.from(Bytes.utf8("k")), false)
-                                        .encode())
-                        .concat(put.encode());
-        Bytes reply =
-                node.driver.call(
-                        new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.WRITE, requests)));
+        Bytes requests = put.encode()
+                .concat(new Request.Delete(KeySpan.ALL.from(Bytes.utf8("k")), false).encode())
+                .concat(put.encode());
+        Bytes reply = node.driver.call(new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.WRITE, requests)));
         assertThat(served.meter.culpritFinder().orElseThrow().find(requests, reply))
                 .contains(new Culprit("DeleteRange", new KeyName("", Bytes.utf8("k")), 0));
     }

@@ -42,7 +42,8 @@ class CountedSegmentsTest {
         Optional<CountedSegments.Stretch> stretch = known.startOf(span);
         List<Result.Segment> parts;
         if (stretch.isPresent()) {
-            parts = List.of(new Result.Segment(stretch.get().end(), stretch.get().count()));
+            parts = List.of(
+                    new Result.Segment(stretch.get().end(), stretch.get().count()));
             reused += stretch.get().count();
         } else {
             parts = read(known.gapIn(span));
@@ -58,15 +59,12 @@ class CountedSegmentsTest {
         for (int i = 0; i < 2_000; i++) {
             Bytes key = anyKey();
             boolean isNew = keys.add(key) || !keys.remove(key);
-            known =
-                    isNew
-                            ? known.with(List.of(key), List.of())
-                            : known.with(List.of(), List.of(key));
+            known = isNew ? known.with(List.of(key), List.of()) : known.with(List.of(), List.of(key));
             known = i % 300 == 0 ? new CountedSegments() : known;
-            KeySpan span =
-                    new KeySpan(anyKey(), random.nextInt(5) == 0 ? KeySpan.NO_END : anyKey());
+            KeySpan span = new KeySpan(anyKey(), random.nextInt(5) == 0 ? KeySpan.NO_END : anyKey());
             if (span.contains(span.key())) {
-                assertThat(count(span)).isEqualTo(keys.stream().filter(span::contains).count());
+                assertThat(count(span))
+                        .isEqualTo(keys.stream().filter(span::contains).count());
             }
         }
         assertThat(reused).isGreaterThan(100_000);

@@ -40,12 +40,10 @@ final class FakeUsers implements AccessControl, AuditLog {
     }
 
     void put(String name, String role, Grant... grants) {
-        edit(users ->
-                users.put(
-                        UserEditor.newUser(name)
-                                .setRole(role)
-                                .addAllGrants(List.of(grants))
-                                .build()));
+        edit(users -> users.put(UserEditor.newUser(name)
+                .setRole(role)
+                .addAllGrants(List.of(grants))
+                .build()));
     }
 
     void edit(Consumer<UserEditor> edit) {
@@ -60,13 +58,12 @@ final class FakeUsers implements AccessControl, AuditLog {
         UserEditor users = new UserEditor(table);
         return caller.token()
                 .flatMap(token -> users.user(token.secret()))
-                .map(user ->
-                        Rights.of(
-                                user,
-                                user.getPoliciesList().stream()
-                                        .flatMap(name -> users.policy(name).stream())
-                                        .flatMap(policy -> policy.getGrantsList().stream())
-                                        .toList()))
+                .map(user -> Rights.of(
+                        user,
+                        user.getPoliciesList().stream()
+                                .flatMap(name -> users.policy(name).stream())
+                                .flatMap(policy -> policy.getGrantsList().stream())
+                                .toList()))
                 .orElse(Rights.ofUnknown("unknown"));
     }
 
@@ -96,8 +93,7 @@ final class FakeUsers implements AccessControl, AuditLog {
     }
 
     @Override
-    public CompletionStage<KvToken> logIn(
-            Requester from, KvCaller caller, String user, Bytes password) {
+    public CompletionStage<KvToken> logIn(Requester from, KvCaller caller, String user, Bytes password) {
         return CompletableFuture.completedFuture(KvToken.of(user));
     }
 
@@ -124,15 +120,14 @@ final class FakeUsers implements AccessControl, AuditLog {
     @Override
     public void record(Requester who, AuditEvent event) {
         events.add(event);
-        lines.add(
-                "%s %s %s %s: %d %s"
-                        .formatted(
-                                who.user(),
-                                event.kind(),
-                                event.action(),
-                                event.target(),
-                                event.keys().orElse(-1),
-                                event.outcome()));
+        lines.add("%s %s %s %s: %d %s"
+                .formatted(
+                        who.user(),
+                        event.kind(),
+                        event.action(),
+                        event.target(),
+                        event.keys().orElse(-1),
+                        event.outcome()));
     }
 
     @Override

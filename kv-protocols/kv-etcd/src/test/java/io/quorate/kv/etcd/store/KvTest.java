@@ -68,7 +68,8 @@ class KvTest {
     }
 
     private CompletableFuture<TxnResponse> txn(RequestOp... operations) {
-        return store.txn(TxnRequest.newBuilder().addAllSuccess(List.of(operations)).build());
+        return store.txn(
+                TxnRequest.newBuilder().addAllSuccess(List.of(operations)).build());
     }
 
     @Test
@@ -119,24 +120,15 @@ class KvTest {
         assertInvalid(txn(delete("a"), either(put("x"), put("ab"))), duplicate);
         assertInvalid(txn(either(put("a"), put("b")), either(put("c"), put("b"))), duplicate);
 
-        assertThat(
-                        node.await(
-                                        txn(
-                                                either(put("a"), put("a")),
-                                                either(put("b"), delete("b")),
-                                                delete("c"),
-                                                delete("c")))
-                                .getResponsesCount())
+        assertThat(node.await(txn(either(put("a"), put("a")), either(put("b"), delete("b")), delete("c"), delete("c")))
+                        .getResponsesCount())
                 .isEqualTo(4);
     }
 
     @Test
     void putConflictsWithEachOfSeveralOverlappingDeletions() {
-        assertInvalid(
-                txn(delete("ab"), delete("a"), delete("ac"), put("ad")),
-                "duplicate key given in txn request");
-        assertInvalid(
-                txn(delete("a"), delete("ab"), put("ac")), "duplicate key given in txn request");
+        assertInvalid(txn(delete("ab"), delete("a"), delete("ac"), put("ad")), "duplicate key given in txn request");
+        assertInvalid(txn(delete("a"), delete("ab"), put("ac")), "duplicate key given in txn request");
         node.await(txn(delete("ab"), delete("ad"), put("ac"), put("ae")));
     }
 
@@ -161,11 +153,13 @@ class KvTest {
 
     @Test
     void writesThatWaitTogetherShareACallAndGetARevisionEach() {
-        List<CompletableFuture<PutResponse>> puts =
-                IntStream.range(0, 200).mapToObj(i -> store.put(putOf("k", "v").build(), EtcdStore.PATIENT)).toList();
+        List<CompletableFuture<PutResponse>> puts = IntStream.range(0, 200)
+                .mapToObj(i -> store.put(putOf("k", "v").build(), EtcdStore.PATIENT))
+                .toList();
 
         assertThat(puts.stream().map(put -> node.await(put).getHeader().getRevision()))
-                .containsExactlyElementsOf(LongStream.rangeClosed(2, 201).boxed().toList());
+                .containsExactlyElementsOf(
+                        LongStream.rangeClosed(2, 201).boxed().toList());
         assertThat(node.writeCalls).as("windows of 64, 64 and 128").isEqualTo(3);
     }
 
@@ -177,10 +171,7 @@ class KvTest {
         node.writeFailure = KvFailure.answer(KvErrorCode.NOT_LEADER, "", true);
         assertRefused(txn(put("k")), EtcdException.Code.UNAVAILABLE, "request timed out");
         node.writeFailure = KvFailure.answer(KvErrorCode.DISK_FULL, "", false);
-        assertRefused(
-                txn(put("k")),
-                EtcdException.Code.RESOURCE_EXHAUSTED,
-                "mvcc: database space exceeded");
+        assertRefused(txn(put("k")), EtcdException.Code.RESOURCE_EXHAUSTED, "mvcc: database space exceeded");
 
         CompletableFuture<TxnResponse> waiting = txn(put("k"));
         store.close();
@@ -196,16 +187,13 @@ class KvTest {
         assertThat(node.range(prefix("k")).getKvsList())
                 .hasSize(8)
                 .allMatch(kv -> kv.getValue().size() == large.length());
-        RequestOp[] overwrites =
-                IntStream.range(0, 8)
-                        .mapToObj(i ->
-                                RequestOp.newBuilder()
-                                        .setRequestPut(putOf("k" + i, "").setPrevKv(true))
-                                        .build())
-                        .toArray(RequestOp[]::new);
+        RequestOp[] overwrites = IntStream.range(0, 8)
+                .mapToObj(i -> RequestOp.newBuilder()
+                        .setRequestPut(putOf("k" + i, "").setPrevKv(true))
+                        .build())
+                .toArray(RequestOp[]::new);
         assertThat(node.await(txn(overwrites)).getResponsesList())
-                .allMatch(
-                        op -> op.getResponsePut().getPrevKv().getValue().size() == large.length());
+                .allMatch(op -> op.getResponsePut().getPrevKv().getValue().size() == large.length());
         assertThat(node.buffers.heldBytes()).isZero();
     }
 
@@ -226,12 +214,10 @@ class KvTest {
         node.querySteps = 0;
         for (int first = 0; first < keys; first += 500 * pagesPerVisit) {
             node.put(numbered(prefix, keys + first), "later");
-            RangeResponse page =
-                    node.range(
-                            prefix(prefix)
-                                    .setKey(text(numbered(prefix, first)))
-                                    .setRevision(revision)
-                                    .setLimit(500));
+            RangeResponse page = node.range(prefix(prefix)
+                    .setKey(text(numbered(prefix, first)))
+                    .setRevision(revision)
+                    .setLimit(500));
             assertThat(page.getCount()).isEqualTo(keys - first);
             assertThat(page.getKvs(499).getKey()).isEqualTo(text(numbered(prefix, first + 499)));
             assertThat(page.getMore()).isEqualTo(first + 500 < keys);
@@ -279,10 +265,9 @@ class KvTest {
         for (int revision = 1; revision < values.size(); revision++) {
             node.querySteps = 0;
             RangeResponse read = node.range(prefix("k").setRevision(revision));
-            assertThat(
-                            read.getKvsList().stream()
-                                    .map(kv -> kv.getValue().toStringUtf8())
-                                    .collect(Collectors.joining()))
+            assertThat(read.getKvsList().stream()
+                            .map(kv -> kv.getValue().toStringUtf8())
+                            .collect(Collectors.joining()))
                     .isEqualTo(values.get(revision));
             assertThat(node.querySteps).isLessThan(20_000);
         }
@@ -293,10 +278,8 @@ class KvTest {
         node.fill("k/", 30_000, "v", 0);
         long revision = store.header().getRevision();
         List<Long> seen = new ArrayList<>();
-        node.afterCall =
-                () ->
-                        store.range(prefix("k/").setCountOnly(true).build())
-                                .thenAccept(read -> seen.add(read.getCount()));
+        node.afterCall = () ->
+                store.range(prefix("k/").setCountOnly(true).build()).thenAccept(read -> seen.add(read.getCount()));
         node.callStepsMax = 0;
 
         CompletableFuture<DeleteRangeResponse> deletion =
@@ -316,9 +299,7 @@ class KvTest {
         long revision = store.header().getRevision();
         List<Long> seen = new ArrayList<>();
         node.afterCall =
-                () ->
-                        store.range(prefix("k").setCountOnly(true).build())
-                                .thenAccept(read -> seen.add(read.getCount()));
+                () -> store.range(prefix("k").setCountOnly(true).build()).thenAccept(read -> seen.add(read.getCount()));
         node.callStepsMax = 0;
 
         TxnResponse response = node.await(txn(put("ka"), delete("k/"), put("kb")));
@@ -351,8 +332,7 @@ class KvTest {
         CompletableFuture<TxnResponse> large = txn(delete("k/"), delete("l/"));
         CompletableFuture<TxnResponse> after = txn(put("b"));
 
-        assertThatThrownBy(() -> node.await(large))
-                .hasMessageContaining("outside of a transaction");
+        assertThatThrownBy(() -> node.await(large)).hasMessageContaining("outside of a transaction");
         assertThat(node.await(after).getHeader().getRevision())
                 .isEqualTo(node.await(before).getHeader().getRevision() + 1);
         assertThat(node.count("k/")).isEqualTo(5_000);
@@ -395,11 +375,15 @@ class KvTest {
     void abandonedRequestsCountUntilTheyHaveRun() {
         VirtualNode small = new VirtualNode(StoreSettings.DEFAULT, 1 << 20);
         PutRequest put = putOf("k", "v".repeat(100_000)).build();
-        IntStream.range(0, 10).forEach(i -> small.store.put(put, EtcdStore.PATIENT).cancel(false));
+        IntStream.range(0, 10)
+                .forEach(i -> small.store.put(put, EtcdStore.PATIENT).cancel(false));
 
         assertThatThrownBy(() -> small.await(small.store.put(put, EtcdStore.PATIENT)))
                 .hasMessage("etcdserver: too many requests");
-        assertThat(small.await(small.store.put(put, EtcdStore.PATIENT)).getHeader().getRevision()).isEqualTo(12);
+        assertThat(small.await(small.store.put(put, EtcdStore.PATIENT))
+                        .getHeader()
+                        .getRevision())
+                .isEqualTo(12);
         small.writeFailure = KvFailure.answer(KvErrorCode.DISK_FULL, "", false);
         assertThatThrownBy(() -> small.await(small.store.put(put, EtcdStore.PATIENT)))
                 .hasMessageContaining("space exceeded");
@@ -424,9 +408,7 @@ class KvTest {
 
     @Test
     void settingCompactsByCount() {
-        VirtualNode counted =
-                new VirtualNode(
-                        new StoreSettings(Duration.ZERO, 100, Duration.ofHours(1)), 1 << 20);
+        VirtualNode counted = new VirtualNode(new StoreSettings(Duration.ZERO, 100, Duration.ofHours(1)), 1 << 20);
         IntStream.range(0, 100).forEach(i -> counted.put("k", "v"));
         counted.pass(Duration.ofSeconds(5));
         assertThat(counted.store.counts().compactedRevision()).isZero();
@@ -438,9 +420,7 @@ class KvTest {
 
     @Test
     void settingCompactsByAge() {
-        VirtualNode aging =
-                new VirtualNode(
-                        new StoreSettings(Duration.ofSeconds(20), 0, Duration.ofHours(1)), 1 << 20);
+        VirtualNode aging = new VirtualNode(new StoreSettings(Duration.ofSeconds(20), 0, Duration.ofHours(1)), 1 << 20);
         aging.put("k", "1");
         long old = aging.put("k", "2");
         aging.pass(Duration.ofSeconds(19));
@@ -460,8 +440,7 @@ class KvTest {
 
         assertThat(node.await(store.hash(0)).hash()).isNotEqualTo(hash);
         node.compact(revision);
-        assertThat(node.await(store.hash(revision)))
-                .isEqualTo(new StoreHash(hash, revision, revision));
+        assertThat(node.await(store.hash(revision))).isEqualTo(new StoreHash(hash, revision, revision));
     }
 
     @Test
@@ -474,11 +453,10 @@ class KvTest {
 
         assertThat(node.range(VirtualNode.prefix("k")).getKvs(0).getValue().toStringUtf8())
                 .isEqualTo("second");
-        assertThat(
-                        node.range(VirtualNode.prefix("k").setSerializable(true))
-                                .getKvs(0)
-                                .getValue()
-                                .toStringUtf8())
+        assertThat(node.range(VirtualNode.prefix("k").setSerializable(true))
+                        .getKvs(0)
+                        .getValue()
+                        .toStringUtf8())
                 .isEqualTo("second");
         assertThat(node.await(store.hash(0))).isEqualTo(own);
     }

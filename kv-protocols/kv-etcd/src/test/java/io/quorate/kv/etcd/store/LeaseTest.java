@@ -26,18 +26,15 @@ class LeaseTest {
     private final VirtualNode node = new VirtualNode();
 
     private LeaseTimeToLiveResponse inspect(long id) {
-        return node.await(
-                node.store.leaseTimeToLive(
-                        LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build(),
-                        EtcdStore.PATIENT,
-                        SpooledReply.NONE));
+        return node.await(node.store.leaseTimeToLive(
+                LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(true).build(),
+                EtcdStore.PATIENT,
+                SpooledReply.NONE));
     }
 
     private long renew(long id) {
-        return node.await(
-                        node.store.leaseKeepAlive(
-                                LeaseKeepAliveRequest.newBuilder().setID(id).build(),
-                                EtcdStore.PATIENT))
+        return node.await(node.store.leaseKeepAlive(
+                        LeaseKeepAliveRequest.newBuilder().setID(id).build(), EtcdStore.PATIENT))
                 .getTTL();
     }
 
@@ -45,8 +42,7 @@ class LeaseTest {
     void timeToLiveHasBounds() {
         assertThat(inspect(node.grant(-5)).getGrantedTTL()).isEqualTo(2);
         assertThat(inspect(node.grant(9_000_000_000L)).getTTL()).isEqualTo(9_000_000_000L);
-        assertThatThrownBy(() -> node.grant(9_000_000_001L))
-                .hasMessage("etcdserver: too large lease TTL");
+        assertThatThrownBy(() -> node.grant(9_000_000_001L)).hasMessage("etcdserver: too large lease TTL");
     }
 
     @ParameterizedTest
@@ -140,30 +136,28 @@ class LeaseTest {
         node.grant(2);
         node.pass(Duration.ofSeconds(3));
         long rows = node.rows();
-        List<Long> ids =
-                LongStream.rangeClosed(-10_000, 10_000).filter(id -> id != 0).boxed().toList();
-        ids.forEach(id ->
-                node.store.leaseGrant(LeaseGrantRequest.newBuilder().setID(id).setTTL(5).build(), EtcdStore.PATIENT));
+        List<Long> ids = LongStream.rangeClosed(-10_000, 10_000)
+                .filter(id -> id != 0)
+                .boxed()
+                .toList();
+        ids.forEach(id -> node.store.leaseGrant(
+                LeaseGrantRequest.newBuilder().setID(id).setTTL(5).build(), EtcdStore.PATIENT));
         node.pass(Duration.ofSeconds(4));
         node.writeCalls = 0;
 
-        ids.forEach(id ->
-                node.store.leaseKeepAlive(LeaseKeepAliveRequest.newBuilder().setID(id).build(), EtcdStore.PATIENT));
+        ids.forEach(id -> node.store.leaseKeepAlive(
+                LeaseKeepAliveRequest.newBuilder().setID(id).build(), EtcdStore.PATIENT));
         node.pass(Duration.ofSeconds(4));
 
         assertThat(node.writeCalls).isLessThan(20);
-        assertThat(
-                        node
-                                .await(
-                                        node.store.leaseLeases(
-                                                LeaseLeasesRequest.getDefaultInstance(),
-                                                EtcdStore.PATIENT,
-                                                SpooledReply.NONE))
-                                .getLeasesList()
-                                .stream()
-                                .map(LeaseStatus::getID)
-                                .sorted()
-                                .toList())
+        assertThat(node
+                        .await(node.store.leaseLeases(
+                                LeaseLeasesRequest.getDefaultInstance(), EtcdStore.PATIENT, SpooledReply.NONE))
+                        .getLeasesList()
+                        .stream()
+                        .map(LeaseStatus::getID)
+                        .sorted()
+                        .toList())
                 .isEqualTo(ids);
         node.pass(Duration.ofSeconds(2));
         assertThat(node.rows()).isEqualTo(rows);

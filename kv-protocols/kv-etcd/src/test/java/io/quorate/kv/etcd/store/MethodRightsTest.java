@@ -20,20 +20,18 @@ class MethodRightsTest {
             List.of("stranger", "monitor", "b", "reader", "a", "read", "write", "root");
 
     /** The users that a word in a row stands for. {@code reader} may read the keys of {@code a}. */
-    private static final Map<String, String> ALLOWED =
-            Map.of(
-                    "anyone", "stranger monitor b reader a read write root",
-                    "known", "monitor b reader a read write root",
-                    "users-of-keys", "b reader a read write root",
-                    "writers", "b a write root",
-                    "readers-of-a", "reader a read write root",
-                    "writers-of-a", "a write root",
-                    "read", "read write root",
-                    "write", "write root",
-                    "admin", "root");
+    private static final Map<String, String> ALLOWED = Map.of(
+            "anyone", "stranger monitor b reader a read write root",
+            "known", "monitor b reader a read write root",
+            "users-of-keys", "b reader a read write root",
+            "writers", "b a write root",
+            "readers-of-a", "reader a read write root",
+            "writers-of-a", "a write root",
+            "read", "read write root",
+            "write", "write root",
+            "admin", "root");
 
-    private static final String ROWS =
-            """
+    private static final String ROWS = """
             Range readers-of-a key:'a/1'
             Range readers-of-a key:'a/' range_end:'a0' serializable:true count_only:true
             Range read key:'a/' range_end:'a1'
@@ -112,9 +110,7 @@ class MethodRightsTest {
         for (EtcdMethod method : served.services.methods()) {
             String name = method.meter().name();
             if (!tried.contains(name)) {
-                assertThat(served.call("root", name, "").error)
-                        .as(name)
-                        .startsWith("Quorate does not offer");
+                assertThat(served.call("root", name, "").error).as(name).startsWith("Quorate does not offer");
             }
         }
     }
@@ -143,9 +139,7 @@ class MethodRightsTest {
             assertThat(served.node.store.counts().revision()).as(user).isEqualTo(before.revision());
             assertThat(served.node.store.counts().leases()).as(user).isEqualTo(before.leases());
             assertThat(served.users.table).as(user).isEqualTo(users);
-            assertThat(served.users.lines)
-                    .as(user)
-                    .hasSize(row.contains("health") && !user.equals("stranger") ? 0 : 1);
+            assertThat(served.users.lines).as(user).hasSize(row.contains("health") && !user.equals("stranger") ? 0 : 1);
         }
     }
 
@@ -157,7 +151,9 @@ class MethodRightsTest {
         long before = served.meter.command(parts[0]).times().count();
         served.call("a", parts[0], parts[2]).listener.onEnd();
         assertThat(served.meter.command(parts[0]).times().count()).isEqualTo(before + 1);
-        assertThat(served.meter.commands().stream().mapToLong(each -> each.times().count()).sum())
+        assertThat(served.meter.commands().stream()
+                        .mapToLong(each -> each.times().count())
+                        .sum())
                 .isEqualTo(3);
     }
 }

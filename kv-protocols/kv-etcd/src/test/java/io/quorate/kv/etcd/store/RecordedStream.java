@@ -46,7 +46,9 @@ final class RecordedStream implements WatchSink {
     }
 
     List<Event> events() {
-        return responses.stream().flatMap(response -> response.getEventsList().stream()).toList();
+        return responses.stream()
+                .flatMap(response -> response.getEventsList().stream())
+                .toList();
     }
 
     WatchResponse last() {

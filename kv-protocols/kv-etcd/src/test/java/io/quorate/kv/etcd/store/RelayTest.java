@@ -83,7 +83,8 @@ class RelayTest implements NamespaceRouter {
         Client denied = new Client("b", "Put").ask(putOf("a/1", "w").build());
 
         assertThat(allowed.outcome).isEqualTo("OK");
-        assertThat(((PutResponse) allowed.replies.get(0)).getHeader().getRevision()).isEqualTo(2);
+        assertThat(((PutResponse) allowed.replies.get(0)).getHeader().getRevision())
+                .isEqualTo(2);
         assertThat(denied.outcome).isEqualTo("PERMISSION_DENIED " + ServedNode.DENIED);
         assertThat(buffers.heldBytes() + node.buffers.heldBytes()).isZero();
     }
@@ -94,8 +95,7 @@ class RelayTest implements NamespaceRouter {
         RangeRequest stale = prefix("k").setSerializable(true).build();
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addSuccessBuilder().setRequestRange(stale);
-        Map<String, Message> requests =
-                Map.of("Range", stale, "Txn", txn.build(), "Watch", watchOf("k"));
+        Map<String, Message> requests = Map.of("Range", stale, "Txn", txn.build(), "Watch", watchOf("k"));
         node.put("k", "v");
         Client first = new Client("root", method);
         Message request = requests.getOrDefault(method, first.method.request());
@@ -125,44 +125,33 @@ class RelayTest implements NamespaceRouter {
     void everyMethodCanBeRelayed() {
         Message login = AuthenticateRequest.newBuilder().setName("root").build();
         for (EtcdMethod method : replica.services.methods()) {
-            Client client =
-                    new Client("root", method.meter().name())
-                            .ask(method.isLogin() ? login : method.request());
+            Client client = new Client("root", method.meter().name()).ask(method.isLogin() ? login : method.request());
             assertThat(client.outcome).as(method.name()).doesNotContain("timed out");
         }
     }
 
     @ParameterizedTest
     @CsvSource({"300,NONE,false", "3000,NONE,true", "3000,DESCEND,true"})
-    void aLargeReplyArrivesWholeInSmallPieces(
-            int keys, RangeRequest.SortOrder order, boolean isSpooled) throws Exception {
+    void aLargeReplyArrivesWholeInSmallPieces(int keys, RangeRequest.SortOrder order, boolean isSpooled)
+            throws Exception {
         node.fill("k", keys, KIB, 0);
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addSuccessBuilder()
-                .setRequestRange(
-                        prefix("k").setSortOrder(order).setSortTarget(RangeRequest.SortTarget.KEY));
+                .setRequestRange(prefix("k").setSortOrder(order).setSortTarget(RangeRequest.SortTarget.KEY));
         txn.addSuccessBuilder().setRequestRange(prefix("k").setLimit(1));
 
         Client client = new Client("root", "Txn").ask(txn.build());
 
         assertThat(client.outcome).isEqualTo("OK");
         assertThat(client.wasSpooled).isEqualTo(isSpooled);
-        List<String> expected =
-                IntStream.range(0, keys)
-                        .mapToObj(i ->
-                                VirtualNode.numbered(
-                                                "k",
-                                                order == RangeRequest.SortOrder.NONE
-                                                        ? i
-                                                        : keys - 1 - i)
-                                        + KIB)
-                        .toList();
+        List<String> expected = IntStream.range(0, keys)
+                .mapToObj(i -> VirtualNode.numbered("k", order == RangeRequest.SortOrder.NONE ? i : keys - 1 - i) + KIB)
+                .toList();
         TxnResponse reply = (TxnResponse) client.replies.get(0);
-        assertThat(
-                        reply.getResponses(0).getResponseRange().getKvsList().stream()
-                                .map(kv -> kv.getKey().concat(kv.getValue()).toStringUtf8())
-                                .toList()
-                                .equals(expected))
+        assertThat(reply.getResponses(0).getResponseRange().getKvsList().stream()
+                        .map(kv -> kv.getKey().concat(kv.getValue()).toStringUtf8())
+                        .toList()
+                        .equals(expected))
                 .isTrue();
         assertThat(reply.getResponses(1).getResponseRange().getKvsCount()).isEqualTo(1);
         assertThat(tunnel.other.queuedBytesMax).isLessThan(200 << 10);
@@ -173,12 +162,10 @@ class RelayTest implements NamespaceRouter {
     void aWriteWhoseReplyFindsNoRoomSaysThatItHasTakenEffect() {
         node.fill("k", 9_000, KIB, 0);
 
-        assertThat(new Client("root", "Range").ask(prefix("k").build()).outcome)
-                .startsWith("RESOURCE_EXHAUSTED");
-        assertThat(
-                        new Client("root", "DeleteRange")
-                                .ask(VirtualNode.deletionOf("k").setPrevKv(true).build())
-                                .outcome)
+        assertThat(new Client("root", "Range").ask(prefix("k").build()).outcome).startsWith("RESOURCE_EXHAUSTED");
+        assertThat(new Client("root", "DeleteRange")
+                        .ask(VirtualNode.deletionOf("k").setPrevKv(true).build())
+                        .outcome)
                 .startsWith("UNKNOWN")
                 .contains("has taken effect", "etcd.spool_bytes_max");
         assertThat(spool.limit().heldBytes()).isZero();
@@ -198,10 +185,9 @@ class RelayTest implements NamespaceRouter {
         client.isReady = true;
         client.listener.onReady();
         run();
-        assertThat(
-                        client.replies.stream()
-                                .flatMap(reply -> ((WatchResponse) reply).getEventsList().stream())
-                                .map(event -> event.getKv().getModRevision()))
+        assertThat(client.replies.stream()
+                        .flatMap(reply -> ((WatchResponse) reply).getEventsList().stream())
+                        .map(event -> event.getKv().getModRevision()))
                 .containsExactlyElementsOf(LongStream.rangeClosed(2, 61).boxed().toList());
 
         client.listener.onEnd();
@@ -214,14 +200,12 @@ class RelayTest implements NamespaceRouter {
         Client client = new Client("root", "LeaseKeepAlive");
         run();
         tunnel.other.setReading(false);
-        LeaseKeepAliveRequest renewal =
-                LeaseKeepAliveRequest.newBuilder()
-                        .setID(node.grant(60))
-                        .setUnknownFields(
-                                UnknownFieldSet.newBuilder()
-                                        .mergeLengthDelimitedField(99, text(KIB.repeat(40)))
-                                        .build())
-                        .build();
+        LeaseKeepAliveRequest renewal = LeaseKeepAliveRequest.newBuilder()
+                .setID(node.grant(60))
+                .setUnknownFields(UnknownFieldSet.newBuilder()
+                        .mergeLengthDelimitedField(99, text(KIB.repeat(40)))
+                        .build())
+                .build();
         client.requests.addAll(Collections.nCopies(300, renewal));
         run();
         assertThat(client.requests).hasSize(298);
@@ -248,8 +232,7 @@ class RelayTest implements NamespaceRouter {
     void theReplicaKnowsThatACallRequiresALeader() {
         node.servingState = ServingState.NO_LEADER;
 
-        assertThat(new Client("root", "Watch", true).ask(watchOf("k")).outcome)
-                .endsWith("no leader");
+        assertThat(new Client("root", "Watch", true).ask(watchOf("k")).outcome).endsWith("no leader");
     }
 
     @ParameterizedTest
@@ -262,11 +245,7 @@ class RelayTest implements NamespaceRouter {
         "Authenticate,false,UNAUTHENTICATED,false,'INVALID_ARGUMENT etcdserver: authentication failed, invalid user ID or password'"
     })
     void aFailedTunnelInvitesARetryOnlyIfNothingHasArrived(
-            String method,
-            boolean requiresLeader,
-            String code,
-            boolean mayHaveArrived,
-            String outcome) {
+            String method, boolean requiresLeader, String code, boolean mayHaveArrived, String outcome) {
         isReachable = false;
         Client client = new Client("root", method, requiresLeader);
         tunnel.fail(KvFailure.answer(code, "why", mayHaveArrived));
@@ -301,8 +280,7 @@ class RelayTest implements NamespaceRouter {
 
     @Test
     void aMadeUpTokenOfANamespaceGetsNoListOfMembers() {
-        assertThat(replica.call("shop.guess", "MemberList", "").text())
-                .endsWith("invalid auth token");
+        assertThat(replica.call("shop.guess", "MemberList", "").text()).endsWith("invalid auth token");
         assertThat(replica.call("guess", "MemberList", "").error).isEmpty();
     }
 
@@ -367,11 +345,10 @@ class RelayTest implements NamespaceRouter {
         Client(String user, String name, boolean requiresLeader) {
             this.user = user;
             this.requiresLeader = requiresLeader;
-            this.method =
-                    replica.services.methods().stream()
-                            .filter(each -> each.meter().name().equals(name))
-                            .findAny()
-                            .orElseThrow();
+            this.method = replica.services.methods().stream()
+                    .filter(each -> each.meter().name().equals(name))
+                    .findAny()
+                    .orElseThrow();
             this.listener = destination().open(method, this);
         }
 
@@ -424,7 +401,8 @@ class RelayTest implements NamespaceRouter {
         public boolean sendSpooled(Message reply, SpooledReply spooled) {
             wasSpooled = true;
             try (spooled) {
-                return send(reply.getParserForType().parseFrom(spooled.encode(reply).bytes()));
+                return send(
+                        reply.getParserForType().parseFrom(spooled.encode(reply).bytes()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

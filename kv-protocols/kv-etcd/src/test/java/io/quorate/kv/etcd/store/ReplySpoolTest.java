@@ -50,7 +50,8 @@ class ReplySpoolTest {
     private static final int MEMORY_BYTES = 1 << 20;
     private static final int KEYS = 1_500;
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final VirtualNode node = new VirtualNode(StoreSettings.DEFAULT, MEMORY_BYTES);
     private final List<KeyValue> stored = new ArrayList<>();
@@ -106,27 +107,26 @@ class ReplySpoolTest {
     @Test
     void scansWaitWhileTheSpoolIsBehind() {
         Deque<Runnable> stalled = new ArrayDeque<>();
-        spool =
-                new ReplySpool(
-                        () -> folder,
-                        64 << 20,
-                        new CallLoop() {
-                            @Override
-                            public void execute(Runnable task) {
-                                stalled.add(task);
-                            }
+        spool = new ReplySpool(
+                () -> folder,
+                64 << 20,
+                new CallLoop() {
+                    @Override
+                    public void execute(Runnable task) {
+                        stalled.add(task);
+                    }
 
-                            @Override
-                            public Future<?> schedule(Runnable task, long delay, TimeUnit unit) {
-                                return node.schedule(task, delay, unit);
-                            }
+                    @Override
+                    public Future<?> schedule(Runnable task, long delay, TimeUnit unit) {
+                        return node.schedule(task, delay, unit);
+                    }
 
-                            @Override
-                            public long nanoTime() {
-                                return node.nanoTime();
-                            }
-                        },
-                        () -> {});
+                    @Override
+                    public long nanoTime() {
+                        return node.nanoTime();
+                    }
+                },
+                () -> {});
         List<CompletableFuture<RangeResponse>> ranges = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
             ranges.add(node.store.range(prefix("k/").build(), spool.openReply()));
@@ -154,24 +154,22 @@ class ReplySpoolTest {
 
     @Test
     void sortedRangeIsMergedFromRuns() {
-        Comparator<KeyValue> byValue = Comparator.comparing(each -> each.getValue().toStringUtf8());
+        Comparator<KeyValue> byValue =
+                Comparator.comparing(each -> each.getValue().toStringUtf8());
         RangeRequest.Builder descending = prefix("k/").setSortOrder(RangeRequest.SortOrder.DESCEND);
 
         assertThat(range(descending.setSortTarget(RangeRequest.SortTarget.MOD)).getKvsList())
-                .isEqualTo(
-                        stored.stream()
-                                .sorted(
-                                        Comparator.comparingLong(KeyValue::getModRevision)
-                                                .reversed())
-                                .toList());
+                .isEqualTo(stored.stream()
+                        .sorted(Comparator.comparingLong(KeyValue::getModRevision)
+                                .reversed())
+                        .toList());
         descending.setSortTarget(RangeRequest.SortTarget.VALUE).setLimit(700).setKeysOnly(true);
         assertThat(range(descending).getKvsList())
-                .isEqualTo(
-                        stored.stream()
-                                .sorted(byValue.reversed())
-                                .limit(700)
-                                .map(each -> each.toBuilder().clearValue().build())
-                                .toList());
+                .isEqualTo(stored.stream()
+                        .sorted(byValue.reversed())
+                        .limit(700)
+                        .map(each -> each.toBuilder().clearValue().build())
+                        .toList());
     }
 
     @Test
@@ -183,8 +181,7 @@ class ReplySpoolTest {
                 .addSuccessBuilder()
                 .setRequestDeleteRange(VirtualNode.deletionOf("k/").setPrevKv(true));
 
-        TxnResponse response =
-                call(spooled -> node.store.txn(txn.build(), EtcdStore.PATIENT, spooled));
+        TxnResponse response = call(spooled -> node.store.txn(txn.build(), EtcdStore.PATIENT, spooled));
 
         assertThat(response.getResponses(0).getResponseRange().getKvsList()).isEqualTo(stored);
         ResponseOp inner = response.getResponses(1).getResponseTxn().getResponses(0);
@@ -198,11 +195,8 @@ class ReplySpoolTest {
         LeaseTimeToLiveRequest request =
                 LeaseTimeToLiveRequest.newBuilder().setID(lease).setKeys(true).build();
 
-        assertThat(
-                        call(spooled ->
-                                        node.store.leaseTimeToLive(
-                                                request, EtcdStore.PATIENT, spooled))
-                                .getKeysList())
+        assertThat(call(spooled -> node.store.leaseTimeToLive(request, EtcdStore.PATIENT, spooled))
+                        .getKeysList())
                 .hasSize(20_000);
     }
 
@@ -222,14 +216,14 @@ class ReplySpoolTest {
         node.put("k/b", "");
         node.pass(Duration.ofSeconds(1));
 
-        List<Event> events =
-                responses.stream().flatMap(each -> each.getEventsList().stream()).toList();
+        List<Event> events = responses.stream()
+                .flatMap(each -> each.getEventsList().stream())
+                .toList();
         assertThat(events).hasSize(KEYS + 2);
         assertThat(events.subList(1, KEYS + 1).stream().map(Event::getPrevKv).toList())
                 .isEqualTo(stored);
         assertThat(events.get(KEYS + 1).getKv().getModRevision()).isEqualTo(before + 2);
-        assertThat(responses.stream().anyMatch(WatchResponse::getFragment))
-                .isEqualTo(acceptsFragments);
+        assertThat(responses.stream().anyMatch(WatchResponse::getFragment)).isEqualTo(acceptsFragments);
         assertThat(responses).noneMatch(WatchResponse::getCanceled);
         assertThat(spool.limit().heldBytes()).isZero();
     }

@@ -58,8 +58,7 @@ class RestoreTest {
         assertThat(next.range(prefix("k").setRevision(revision)).getKvsList()).isEqualTo(keys);
         for (long seen : List.of(saved, lost)) {
             assertThat(watchAfter(next, seen).last().getCompactRevision()).isEqualTo(revision);
-            assertThatThrownBy(() -> next.range(prefix("k").setRevision(seen)))
-                    .hasMessageEndingWith("compacted");
+            assertThatThrownBy(() -> next.range(prefix("k").setRevision(seen))).hasMessageEndingWith("compacted");
         }
         RecordedStream fresh = watchAfter(next, revision);
         assertThat(next.put("k", "new")).isEqualTo(revision + 1);
@@ -68,8 +67,7 @@ class RestoreTest {
     }
 
     private static RecordedStream watchAfter(VirtualNode node, long revision) {
-        return new RecordedStream(node)
-                .watch(RecordedStream.ofPrefix("k").setStartRevision(revision + 1));
+        return new RecordedStream(node).watch(RecordedStream.ofPrefix("k").setStartRevision(revision + 1));
     }
 
     @Test

@@ -56,13 +56,8 @@ final class ServedNode implements PartialNode, AccessControl.Source, RequestMete
 
     ServedNode(VirtualNode node, Path spoolFolder, long spoolBytes) {
         this.node = node;
-        this.services =
-                new EtcdServices(
-                        this,
-                        node.store,
-                        new ReplySpool(() -> spoolFolder, spoolBytes, node, () -> {}),
-                        "3.5.24",
-                        false);
+        this.services = new EtcdServices(
+                this, node.store, new ReplySpool(() -> spoolFolder, spoolBytes, node, () -> {}), "3.5.24", false);
         EtcdServices.describeKeys(this, node.store);
         users.put("root", "admin");
         users.put("a", "", FakeUsers.grant("a/", true, true));
@@ -71,11 +66,10 @@ final class ServedNode implements PartialNode, AccessControl.Source, RequestMete
 
     /** Starts a call with a request in protobuf's text format, and runs what is due. */
     Exchange call(String user, String name, String request) {
-        EtcdMethod method =
-                services.methods().stream()
-                        .filter(each -> each.meter().name().equals(name))
-                        .findFirst()
-                        .orElseThrow();
+        EtcdMethod method = services.methods().stream()
+                .filter(each -> each.meter().name().equals(name))
+                .findFirst()
+                .orElseThrow();
         return new Exchange(user, method).send(request);
     }
 
@@ -164,18 +158,17 @@ final class ServedNode implements PartialNode, AccessControl.Source, RequestMete
     /** Exports at once, with a part for each write. */
     @Override
     public KvStream export(StateExport export, KvSink<ByteString> sink) {
-        OutputStream parts =
-                new OutputStream() {
-                    @Override
-                    public void write(int one) {
-                        write(new byte[] {(byte) one}, 0, 1);
-                    }
+        OutputStream parts = new OutputStream() {
+            @Override
+            public void write(int one) {
+                write(new byte[] {(byte) one}, 0, 1);
+            }
 
-                    @Override
-                    public void write(byte[] bytes, int offset, int length) {
-                        sink.send(ByteString.copyFrom(bytes, offset, length));
-                    }
-                };
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                sink.send(ByteString.copyFrom(bytes, offset, length));
+            }
+        };
         long nowMillis = ProgramDriver.START_MILLIS + node.nanoTime() / 1_000_000;
         try (HeldPrograms state =
                 node.driver.store().programs().pin(limits(), nowMillis).orElseThrow()) {

@@ -11,9 +11,7 @@ class SleepTest {
 
     private static VirtualNode node(Duration historyAge, long historyRevisions) {
         return new VirtualNode(
-                new StoreSettings(historyAge, historyRevisions, Duration.ofSeconds(5)),
-                64 << 20,
-                "shop");
+                new StoreSettings(historyAge, historyRevisions, Duration.ofSeconds(5)), 64 << 20, "shop");
     }
 
     @Test
@@ -32,8 +30,7 @@ class SleepTest {
         ServedNode served = new ServedNode(node(Duration.ZERO, 0), Path.of("unused"), 0);
         for (int round = 1; round <= 2; round++) {
             ServedNode.Exchange watch =
-                    served.call(
-                            "root", "Watch", "create_request { key: 'k' progress_notify: true }");
+                    served.call("root", "Watch", "create_request { key: 'k' progress_notify: true }");
             served.node.pass(Duration.ofSeconds(6));
             served.node.put("k", "v");
             assertThat(watch.replies).as("created, progress, event").hasSize(3);

@@ -34,7 +34,8 @@ class SnapshotTest {
             List<UserRecord> users,
             List<String> history) {}
 
-    @TempDir private Path directory;
+    @TempDir
+    private Path directory;
 
     private final ServedNode served = new ServedNode();
     private final VirtualNode node = served.node;
@@ -43,21 +44,18 @@ class SnapshotTest {
         ServedNode.Exchange call = served.call("root", "Snapshot", "");
         assertThat(call.error).isEmpty();
         assertThat(call.hasEnded).isTrue();
-        List<ByteString> parts =
-                call.replies.stream().map(part -> ((SnapshotResponse) part).getBlob()).toList();
-        Path path = Files.write(directory.resolve("db"), ByteString.copyFrom(parts).toByteArray());
+        List<ByteString> parts = call.replies.stream()
+                .map(part -> ((SnapshotResponse) part).getBlob())
+                .toList();
+        Path path =
+                Files.write(directory.resolve("db"), ByteString.copyFrom(parts).toByteArray());
         assertThat(((SnapshotResponse) call.replies.get(0)).getRemainingBytes())
                 .isEqualTo(Files.size(path) - parts.get(0).size() - 32);
         try (FileChannel channel = FileChannel.open(path)) {
             SnapshotFile file = new SnapshotFile(channel, 1 << 30);
             assertThat(file.hasHash()).isTrue();
-            Saved saved =
-                    new Saved(
-                            file.revision(),
-                            new ArrayList<>(),
-                            new ArrayList<>(),
-                            file.users(),
-                            Databases.history(path));
+            Saved saved = new Saved(
+                    file.revision(), new ArrayList<>(), new ArrayList<>(), file.users(), Databases.history(path));
             file.forEachKey(saved.keys()::add);
             file.forEachLease(saved.leases()::add);
             return saved;
@@ -65,8 +63,7 @@ class SnapshotTest {
     }
 
     private void run(Request request) {
-        node.driver.call(
-                new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.WRITE, request.encode())));
+        node.driver.call(new ProgramCall(EtcdProgram.NAME, List.of(EtcdProgram.WRITE, request.encode())));
     }
 
     @Test
@@ -118,8 +115,7 @@ class SnapshotTest {
         node.pass(Duration.ofSeconds(20));
 
         assertThat(save().leases())
-                .extracting(
-                        LeaseRecord::getId, LeaseRecord::getSeconds, LeaseRecord::getSecondsLeft)
+                .extracting(LeaseRecord::getId, LeaseRecord::getSeconds, LeaseRecord::getSecondsLeft)
                 .containsExactly(tuple(1L, 60L, 0L), tuple(-1L, 600L, 580L));
     }
 

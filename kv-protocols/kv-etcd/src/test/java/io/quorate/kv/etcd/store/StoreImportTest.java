@@ -41,12 +41,10 @@ class StoreImportTest {
         assertThat(copy.finish(100)).isEqualTo(101);
 
         assertThat(node.range(prefix("k")).getKvsList()).isEqualTo(keys);
-        assertThatThrownBy(() -> node.range(prefix("k").setRevision(100)))
-                .hasMessageEndingWith("compacted");
+        assertThatThrownBy(() -> node.range(prefix("k").setRevision(100))).hasMessageEndingWith("compacted");
         assertThat(earlier.last().getCompactRevision()).isEqualTo(101);
-        RecordedStream later =
-                new RecordedStream(node)
-                        .watch(RecordedStream.ofPrefix("k").setStartRevision(101).setPrevKv(true));
+        RecordedStream later = new RecordedStream(node)
+                .watch(RecordedStream.ofPrefix("k").setStartRevision(101).setPrevKv(true));
         assertThat(node.put("k1", "new")).isEqualTo(102);
         assertThat(later.events()).extracting(Event::getPrevKv).containsExactly(keys.get(0));
         node.compact(node.put("z", ""));
@@ -56,13 +54,11 @@ class StoreImportTest {
     @Test
     void leasesOutlastTheImportAndThenExpire() {
         StoreImport copy = begin();
-        copy.addLeases(
-                List.of(
-                        LeaseTimeToLiveResponse.newBuilder()
-                                .setID(8)
-                                .setTTL(5)
-                                .setGrantedTTL(60)
-                                .build()));
+        copy.addLeases(List.of(LeaseTimeToLiveResponse.newBuilder()
+                .setID(8)
+                .setTTL(5)
+                .setGrantedTTL(60)
+                .build()));
         copy.addKeys(List.of(key("k1", 7, 8), key("k2", 7, 9)));
         node.pass(Duration.ofSeconds(30));
         copy.finish(10);
@@ -79,8 +75,7 @@ class StoreImportTest {
         StoreImport first = begin();
         first.addKeys(List.of(key("k1", 7, 8)));
         assertThatThrownBy(() -> node.count("k")).hasMessageContaining("an import is in progress");
-        assertThatThrownBy(() -> node.put("k", "v"))
-                .hasMessageContaining("an import is in progress");
+        assertThatThrownBy(() -> node.put("k", "v")).hasMessageContaining("an import is in progress");
 
         StoreImport second = begin();
         second.addKeys(List.of(key("k2", 7, 0)));

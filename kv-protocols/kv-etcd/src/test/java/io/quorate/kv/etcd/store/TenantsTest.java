@@ -47,18 +47,14 @@ class TenantsTest {
         for (String step : List.of("Range", "Put")) {
             assertThat(call("a", step, step.equals("Put") ? "key:'a/1' lease:1" : "key:'a/1'"))
                     .doesNotContain(DENIED);
-            assertThat(
-                            List.of(
-                                    call("b", "Put", "key:'b/1' lease:1"),
-                                    call(
-                                            "b",
-                                            "Txn",
-                                            "failure{request_txn{success{request_put{key:'b/1' lease:1}}}}"),
-                                    call("b", "Lock", "name:'b/lock' lease:1"),
-                                    call("b", "Campaign", "name:'b/election' lease:1"),
-                                    call("b", "LeaseKeepAlive", "ID:1"),
-                                    call("b", "LeaseTimeToLive", "ID:1 keys:true"),
-                                    call("b", "LeaseRevoke", "ID:1")))
+            assertThat(List.of(
+                            call("b", "Put", "key:'b/1' lease:1"),
+                            call("b", "Txn", "failure{request_txn{success{request_put{key:'b/1' lease:1}}}}"),
+                            call("b", "Lock", "name:'b/lock' lease:1"),
+                            call("b", "Campaign", "name:'b/election' lease:1"),
+                            call("b", "LeaseKeepAlive", "ID:1"),
+                            call("b", "LeaseTimeToLive", "ID:1 keys:true"),
+                            call("b", "LeaseRevoke", "ID:1")))
                     .containsOnly(DENIED);
             assertThat(call("b", "LeaseLeases", "")).doesNotContain("ID");
             assertThat(call("a", "LeaseLeases", "")).contains("ID: 1");
@@ -84,10 +80,8 @@ class TenantsTest {
     @Test
     void listOfLeasesGoesOnAfterAPageOfOthers() {
         IntStream.rangeClosed(1, 1_100)
-                .forEach(id ->
-                        served.node.store.leaseGrant(
-                                LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build(),
-                                EtcdStore.PATIENT));
+                .forEach(id -> served.node.store.leaseGrant(
+                        LeaseGrantRequest.newBuilder().setID(id).setTTL(600).build(), EtcdStore.PATIENT));
         call("a", "LeaseGrant", "ID:2000 TTL:600");
         assertThat(call("a", "LeaseLeases", "")).containsOnlyOnce("ID").contains("ID: 2000");
     }
@@ -96,8 +90,7 @@ class TenantsTest {
     void lostRightCancelsOnlyItsWatchAlsoForQueuedEvents() {
         users.put("ab", "", grant("a/", true, false), grant("b/", true, false));
         ServedNode.Exchange watch =
-                served.call("ab", "Watch", "create_request{key:'a/1'}")
-                        .send("create_request{key:'b/1'}");
+                served.call("ab", "Watch", "create_request{key:'a/1'}").send("create_request{key:'b/1'}");
         watch.isReady = false;
         call("b", "Put", "key:'b/1' value:'queued'");
         users.put("ab", "", grant("a/", true, false));
@@ -108,10 +101,7 @@ class TenantsTest {
         users.put("ab", "", grant("", true, false));
         call("b", "Put", "key:'b/1' value:'after a gap'");
         served.node.pass(Duration.ofSeconds(2));
-        assertThat(watch.text())
-                .contains("kept")
-                .containsOnlyOnce(DENIED)
-                .doesNotContain("queued", "later", "gap");
+        assertThat(watch.text()).contains("kept").containsOnlyOnce(DENIED).doesNotContain("queued", "later", "gap");
         assertThat(served.node.store.counts().watches()).isEqualTo(1);
     }
 
@@ -140,16 +130,15 @@ class TenantsTest {
     @Test
     void compactionIsARightOfItsOwn() {
         users.put("wide", "", grant("", true, true));
-        users.edit(all ->
-                all.put(all.user("b").orElseThrow().toBuilder().setMayDestroy(true).build()));
+        users.edit(all -> all.put(
+                all.user("b").orElseThrow().toBuilder().setMayDestroy(true).build()));
         users.put(
                 "a",
                 "",
-                Grants.ofKey(Space.ETCD, Bytes.utf8("compact_rev_key")).setWrite(true).build());
-        assertThat(
-                        List.of(
-                                call("wide", "Compact", "revision:1"),
-                                call("b", "Compact", "revision:1")))
+                Grants.ofKey(Space.ETCD, Bytes.utf8("compact_rev_key"))
+                        .setWrite(true)
+                        .build());
+        assertThat(List.of(call("wide", "Compact", "revision:1"), call("b", "Compact", "revision:1")))
                 .containsOnly(DENIED);
         assertThat(call("a", "Compact", "revision:1")).contains("revision: 1");
     }
@@ -159,13 +148,12 @@ class TenantsTest {
         call("a", "LeaseGrant", "ID:1 TTL:600");
         ServedNode.Exchange renewals = served.call("a", "LeaseKeepAlive", "ID:1");
         users.confirmed = new CompletableFuture<>();
-        List<ServedNode.Exchange> calls =
-                List.of(
-                        served.call("a", "Put", "key:'a/1'"),
-                        served.call("a", "Range", "key:'a/1'"),
-                        served.call("a", "Range", "key:'a/1' serializable:true"),
-                        served.call("a", "Lock", "name:'a/lock'"),
-                        renewals.send("ID:1"));
+        List<ServedNode.Exchange> calls = List.of(
+                served.call("a", "Put", "key:'a/1'"),
+                served.call("a", "Range", "key:'a/1'"),
+                served.call("a", "Range", "key:'a/1' serializable:true"),
+                served.call("a", "Lock", "name:'a/lock'"),
+                renewals.send("ID:1"));
         assertThat(served.call("a", "Status", "").replies).hasSize(1);
         users.put("a", "");
         users.confirmed.complete(null);
@@ -178,9 +166,7 @@ class TenantsTest {
     void withoutALeaderOnlyStaleReadsAreServed() {
         call("a", "Put", "key:'a/1' value:'old'");
         served.node.servingState = ServingState.NO_LEADER;
-        users.confirmed =
-                CompletableFuture.failedFuture(
-                        KvFailure.answer(KvErrorCode.NO_QUORUM, "no quorum", false));
+        users.confirmed = CompletableFuture.failedFuture(KvFailure.answer(KvErrorCode.NO_QUORUM, "no quorum", false));
         assertThat(call("a", "Put", "key:'a/1'")).isEqualTo("etcdserver: no leader");
         assertThat(call("a", "Range", "key:'a/1' serializable:true")).contains("old");
     }
@@ -188,12 +174,10 @@ class TenantsTest {
     @Test
     void rolesLeaveTheGrantsOfOtherProtocolsAlone() {
         Grant redis = grant("c/", true, true).toBuilder().setSpace(Space.REDIS).build();
-        users.edit(all -> all.put(Policy.newBuilder().setName("r").addGrants(redis).build()));
+        users.edit(
+                all -> all.put(Policy.newBuilder().setName("r").addGrants(redis).build()));
         call("root", "UserGrantRole", "user:'a' role:'r'");
-        call(
-                "root",
-                "RoleGrantPermission",
-                "name:'r' perm{permType:READWRITE key:'c/' range_end:'c0'}");
+        call("root", "RoleGrantPermission", "name:'r' perm{permType:READWRITE key:'c/' range_end:'c0'}");
         call("root", "RoleGrantPermission", "name:'r' perm{key:'c/' range_end:'c0'}");
         assertThat(call("a", "RoleGet", "role:'r'")).containsOnlyOnce("c0");
         assertThat(call("a", "Range", "key:'c/1'")).doesNotContain(DENIED);
@@ -207,7 +191,6 @@ class TenantsTest {
     void userDefaultNeitherOpensNorStaysClosedInSilence() {
         users.put("default", "");
         assertThat(call("root", "AuthDisable", "")).contains("'default' requires a login");
-        assertThat(call("root", "UserDelete", "name:'default'"))
-                .contains("all callers without credentials");
+        assertThat(call("root", "UserDelete", "name:'default'")).contains("all callers without credentials");
     }
 }

@@ -24,9 +24,7 @@ class UnexpectedFailuresTest {
     @BeforeEach
     void installHandler() {
         loop.execute(() ->
-                Thread.currentThread()
-                        .setUncaughtExceptionHandler(
-                                (thread, failure) -> handled.complete(failure)));
+                Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> handled.complete(failure)));
     }
 
     @AfterEach
@@ -55,14 +53,13 @@ class UnexpectedFailuresTest {
 
     @Test
     void errorOfABatch() {
-        RequestBatcher batcher =
-                new RequestBatcher(
-                        CallLoop.of(loop, System::nanoTime),
-                        () -> 1_000,
-                        new BufferLimit(1 << 20, System::nanoTime),
-                        requests -> CompletableFuture.supplyAsync(this::fail, loop),
-                        () -> false,
-                        () -> 0);
+        RequestBatcher batcher = new RequestBatcher(
+                CallLoop.of(loop, System::nanoTime),
+                () -> 1_000,
+                new BufferLimit(1 << 20, System::nanoTime),
+                requests -> CompletableFuture.supplyAsync(this::fail, loop),
+                () -> false,
+                () -> 0);
 
         assertThat(batcher.submit(new Request.AwaitDeletion())).failsWithin(TIMEOUT);
         assertThat(handled).succeedsWithin(TIMEOUT).isSameAs(error);

@@ -93,8 +93,7 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     KvFailure writeFailure;
 
     private final PriorityQueue<Timer> timers =
-            new PriorityQueue<>(
-                    Comparator.comparingLong(Timer::nanos).thenComparingLong(Timer::sequence));
+            new PriorityQueue<>(Comparator.comparingLong(Timer::nanos).thenComparingLong(Timer::sequence));
     private long nanos;
     private long sequence;
 
@@ -109,10 +108,9 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     VirtualNode(StoreSettings settings, long bufferBytes, String namespace) {
         this.buffers = new BufferLimit(bufferBytes, this::nanoTime);
         StoreLoops loops = new StoreLoops(this, this, this, () -> {});
-        this.store =
-                namespace.equals(NamespaceRouter.DEFAULT)
-                        ? EtcdStore.start(this, buffers, settings, loops)
-                        : EtcdStore.startAsleep(namespace, this, buffers, settings, loops.lend());
+        this.store = namespace.equals(NamespaceRouter.DEFAULT)
+                ? EtcdStore.start(this, buffers, settings, loops)
+                : EtcdStore.startAsleep(namespace, this, buffers, settings, loops.lend());
     }
 
     static ByteString text(String text) {
@@ -141,7 +139,9 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     }
 
     long put(String key, String value) {
-        return await(store.put(putOf(key, value).build(), EtcdStore.PATIENT)).getHeader().getRevision();
+        return await(store.put(putOf(key, value).build(), EtcdStore.PATIENT))
+                .getHeader()
+                .getRevision();
     }
 
     /** Puts numbered keys, in transactions of 100. */
@@ -165,18 +165,18 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     }
 
     long grant(long seconds) {
-        return await(store.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(seconds).build(), EtcdStore.PATIENT))
+        return await(store.leaseGrant(
+                        LeaseGrantRequest.newBuilder().setTTL(seconds).build(), EtcdStore.PATIENT))
                 .getID();
     }
 
     void compact(long revision) {
-        await(
-                store.compact(
-                        CompactionRequest.newBuilder()
-                                .setRevision(revision)
-                                .setPhysical(true)
-                                .build(),
-                        EtcdStore.PATIENT));
+        await(store.compact(
+                CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(true)
+                        .build(),
+                EtcdStore.PATIENT));
     }
 
     /** The number of rows in the program's tables. */
@@ -264,8 +264,7 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     }
 
     @Override
-    public <Q extends Message, A extends Message> CompletionStage<A> call(
-            KvMethod<Q, A> method, Q request) {
+    public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
         attempts++;
         return isSilent
                 ? new CompletableFuture<>()
@@ -308,7 +307,8 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     }
 
     private static ProgramCall callOf(List<ByteString> arguments) {
-        return new ProgramCall(EtcdProgram.NAME, arguments.stream().map(Messages::bytes).toList());
+        return new ProgramCall(
+                EtcdProgram.NAME, arguments.stream().map(Messages::bytes).toList());
     }
 
     Bytes query(ProgramCall call) {
@@ -326,8 +326,7 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     }
 
     @Override
-    public <Q extends Message, A extends Message> KvStream open(
-            KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+    public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
         throw new UnsupportedOperationException();
     }
 
@@ -340,12 +339,10 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
     public KvService batchService() {
         return new KvService() {
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
                 boolean isForLeader = leader != null && method == KvMethod.QUERY;
                 return isForLeader
-                        ? CompletableFuture.supplyAsync(
-                                () -> leader.answer(method, request), VirtualNode.this)
+                        ? CompletableFuture.supplyAsync(() -> leader.answer(method, request), VirtualNode.this)
                         : VirtualNode.this.call(method, request);
             }
 
@@ -369,7 +366,11 @@ final class VirtualNode implements PartialNode, KvService, CallLoop {
 
     @Override
     public StatusReply status() {
-        return StatusReply.newBuilder().setCluster("test").setNode(7).setEpoch(3).build();
+        return StatusReply.newBuilder()
+                .setCluster("test")
+                .setNode(7)
+                .setEpoch(3)
+                .build();
     }
 
     @Override

@@ -38,15 +38,12 @@ class WatchTest {
 
     @Test
     void idsCountFromZeroAndSkipThoseThatTheClientHasChosen() {
-        RecordedStream client =
-                new RecordedStream(node)
-                        .watch(ofKey("a"))
-                        .watch(ofKey("a").setWatchId(1))
-                        .watch(ofKey("a"));
+        RecordedStream client = new RecordedStream(node)
+                .watch(ofKey("a"))
+                .watch(ofKey("a").setWatchId(1))
+                .watch(ofKey("a"));
 
-        assertThat(client.responses)
-                .extracting(WatchResponse::getWatchId)
-                .containsExactly(0L, 1L, 2L);
+        assertThat(client.responses).extracting(WatchResponse::getWatchId).containsExactly(0L, 1L, 2L);
     }
 
     @Test
@@ -54,17 +51,14 @@ class WatchTest {
         RecordedStream client = new RecordedStream(node).watch(ofKey("a").setWatchId(5));
         client.responses.clear();
 
-        client.watch(ofKey("b").setRangeEnd(VirtualNode.text("b"))).watch(ofKey("a").setWatchId(5));
+        client.watch(ofKey("b").setRangeEnd(VirtualNode.text("b")))
+                .watch(ofKey("a").setWatchId(5));
 
         assertThat(client.responses)
-                .allMatch(response ->
-                        response.getCreated()
-                                && response.getCanceled()
-                                && response.getWatchId() == -1)
+                .allMatch(response -> response.getCreated() && response.getCanceled() && response.getWatchId() == -1)
                 .extracting(WatchResponse::getCancelReason)
                 .containsExactly(
-                        "mvcc: watcher range is empty",
-                        "mvcc: duplicate watch ID provided on the WatchStream");
+                        "mvcc: watcher range is empty", "mvcc: duplicate watch ID provided on the WatchStream");
     }
 
     @Test
@@ -78,10 +72,9 @@ class WatchTest {
         node.await(node.store.deleteRange(VirtualNode.deletionOf("a").build(), EtcdStore.PATIENT));
 
         assertThat(client.events())
-                .map(event ->
-                        event.getPrevKv().getValue().toStringUtf8()
-                                + ">"
-                                + event.getKv().getValue().toStringUtf8())
+                .map(event -> event.getPrevKv().getValue().toStringUtf8()
+                        + ">"
+                        + event.getKv().getValue().toStringUtf8())
                 .containsExactly("old>new", "new>");
         assertThat(node.querySteps).isZero();
     }
@@ -100,9 +93,7 @@ class WatchTest {
     @Test
     void cancelledWatchGetsNoMoreEvents() {
         RecordedStream client = new RecordedStream(node).watch(ofKey("a"));
-        client.request(
-                WatchRequest.newBuilder()
-                        .setCancelRequest(WatchCancelRequest.getDefaultInstance()));
+        client.request(WatchRequest.newBuilder().setCancelRequest(WatchCancelRequest.getDefaultInstance()));
         node.put("a", "v");
 
         assertThat(client.last().getCanceled()).isTrue();
@@ -111,10 +102,9 @@ class WatchTest {
 
     @Test
     void progressWaitsUntilTheStartOfAWatch() {
-        RecordedStream client =
-                new RecordedStream(node)
-                        .watch(ofKey("a").setStartRevision(3).setProgressNotify(true))
-                        .request(PROGRESS);
+        RecordedStream client = new RecordedStream(node)
+                .watch(ofKey("a").setStartRevision(3).setProgressNotify(true))
+                .request(PROGRESS);
         node.put("b", "v");
         node.pass(Duration.ofSeconds(11));
         assertThat(client.responses).hasSize(1);
@@ -150,10 +140,10 @@ class WatchTest {
         RecordedStream all = new RecordedStream(small).watch(ofPrefix("k").setPrevKv(true));
         RecordedStream one = new RecordedStream(small).watch(ofKey("k0").setPrevKv(true));
 
-        long revision =
-                small.await(small.store.deleteRange(VirtualNode.deletionOf("k").build(), EtcdStore.PATIENT))
-                        .getHeader()
-                        .getRevision();
+        long revision = small.await(
+                        small.store.deleteRange(VirtualNode.deletionOf("k").build(), EtcdStore.PATIENT))
+                .getHeader()
+                .getRevision();
 
         assertThat(all.events()).isEmpty();
         assertThat(all.last().getCompactRevision()).isEqualTo(revision + 1);
@@ -175,10 +165,9 @@ class WatchTest {
     @Test
     void stalledClientsHoldLittleMemoryDelayNobodyAndMissNothing() {
         VirtualNode small = new VirtualNode(StoreSettings.DEFAULT, 20 << 20);
-        List<RecordedStream> stalled =
-                Stream.generate(() -> new RecordedStream(small).watch(ofKey("k")))
-                        .limit(20)
-                        .toList();
+        List<RecordedStream> stalled = Stream.generate(() -> new RecordedStream(small).watch(ofKey("k")))
+                .limit(20)
+                .toList();
         stalled.forEach(client -> client.setReady(false));
         RecordedStream fast = new RecordedStream(small).watch(ofKey("k"));
 
@@ -204,12 +193,9 @@ class WatchTest {
 
         RecordedStream client = new RecordedStream(node);
         for (int i = 0; i < 10_000; i++) {
-            client.stream.request(
-                    WatchRequest.newBuilder()
-                            .setCreateRequest(
-                                    ofKey(VirtualNode.numbered("k/", i))
-                                            .setStartRevision(1 + i / 200))
-                            .build());
+            client.stream.request(WatchRequest.newBuilder()
+                    .setCreateRequest(ofKey(VirtualNode.numbered("k/", i)).setStartRevision(1 + i / 200))
+                    .build());
         }
         node.settle();
         node.put(VirtualNode.numbered("k/", 77), "new");
@@ -249,7 +235,9 @@ class WatchTest {
         small.put("k", "v".repeat(1_100_000));
         small.buffers.open(() -> {}).add(500 * BufferLimit.CALL_BYTES + 1_200_000);
 
-        assertThat(new RecordedStream(small).watch(ofKey("k").setStartRevision(1)).events())
+        assertThat(new RecordedStream(small)
+                        .watch(ofKey("k").setStartRevision(1))
+                        .events())
                 .hasSize(1);
     }
 
@@ -335,7 +323,8 @@ class WatchTest {
         node.pass(Duration.ofSeconds(15));
         RecordedStream client = new RecordedStream(node).watch(ofKey("k").setStartRevision(2));
 
-        assertThat(node.range(VirtualNode.prefix("k").setSerializable(true)).getCount()).isOne();
+        assertThat(node.range(VirtualNode.prefix("k").setSerializable(true)).getCount())
+                .isOne();
         assertThat(client.events()).hasSize(1);
     }
 
@@ -355,11 +344,9 @@ class WatchTest {
         WatcherIndex index = new WatcherIndex();
         List<Watcher> all = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
-            KeySpan span =
-                    new KeySpan(
-                            keys.get(),
-                            List.of(Bytes.EMPTY, KeySpan.NO_END, keys.get(), keys.get())
-                                    .get(random.nextInt(4)));
+            KeySpan span = new KeySpan(
+                    keys.get(),
+                    List.of(Bytes.EMPTY, KeySpan.NO_END, keys.get(), keys.get()).get(random.nextInt(4)));
             if (random.nextInt(5) < 2 && !all.isEmpty()) {
                 index.remove(all.remove(random.nextInt(all.size())));
             } else if (span.contains(span.key())) {
@@ -370,10 +357,9 @@ class WatchTest {
             Set<Watcher> found = new HashSet<>();
             index.forEachMatch(key, group -> found.addAll(group.watchers));
             assertThat(found)
-                    .isEqualTo(
-                            all.stream()
-                                    .filter(watcher -> watcher.span.contains(key))
-                                    .collect(Collectors.toSet()));
+                    .isEqualTo(all.stream()
+                            .filter(watcher -> watcher.span.contains(key))
+                            .collect(Collectors.toSet()));
         }
     }
 
@@ -396,8 +382,6 @@ class WatchTest {
         assertThat(done).isCompleted();
         assertThat(node.store.counts().bytes()).isZero();
         node.put("a", "new");
-        assertThat(client.events())
-                .map(event -> event.getKv().getModRevision())
-                .containsExactly(3L, 5L);
+        assertThat(client.events()).map(event -> event.getKv().getModRevision()).containsExactly(3L, 5L);
     }
 }

@@ -8,10 +8,7 @@ import java.util.List;
 /** Compiles the expressions of one function. */
 final class ExpressionParser {
 
-    /**
-     * A table constructor stores its list items in batches of this size, which keeps the stack
-     * small.
-     */
+    /** A table constructor stores its list items in batches of this size, which keeps the stack small. */
     private static final int LIST_PORTION = 50;
 
     private final Lexer lexer;
@@ -26,9 +23,7 @@ final class ExpressionParser {
         return expression(0);
     }
 
-    /**
-     * Compiles an expression list. It pushes all expressions but the last, and returns the last.
-     */
+    /** Compiles an expression list. It pushes all expressions but the last, and returns the last. */
     Operand list() {
         Operand last = expression(0);
         while (lexer.accept(Token.COMMA)) {
@@ -40,13 +35,12 @@ final class ExpressionParser {
 
     private Operand expression(int priority) {
         lexer.enterLevel();
-        Operand left =
-                switch (lexer.token()) {
-                    case NOT -> unary(Op.NOT);
-                    case MINUS -> unary(Op.NEGATE);
-                    case HASH -> unary(Op.LENGTH);
-                    default -> simple();
-                };
+        Operand left = switch (lexer.token()) {
+            case NOT -> unary(Op.NOT);
+            case MINUS -> unary(Op.NEGATE);
+            case HASH -> unary(Op.LENGTH);
+            default -> simple();
+        };
         for (Operator operator = Operator.of(lexer.token());
                 operator != null && operator.left() > priority;
                 operator = Operator.of(lexer.token())) {
@@ -120,10 +114,7 @@ final class ExpressionParser {
         return Operand.Pushed.COMPUTED;
     }
 
-    /**
-     * Compiles a name or a parenthesized expression, with any field accesses, indexes and calls
-     * after it.
-     */
+    /** Compiles a name or a parenthesized expression, with any field accesses, indexes and calls after it. */
     Operand suffixed() {
         Operand operand = primary();
         while (true) {
@@ -179,8 +170,8 @@ final class ExpressionParser {
     }
 
     /**
-     * Compiles the arguments of a call. {@code pushed} values are on the stack already: the
-     * function, and the object if it is a method call.
+     * Compiles the arguments of a call. {@code pushed} values are on the stack already: the function, and the object if
+     * it is a method call.
      */
     private Operand call(Variable callee, int pushed) {
         int slot = function.height() - pushed;
@@ -237,8 +228,7 @@ final class ExpressionParser {
     }
 
     private boolean isAtKey() {
-        return lexer.token() == Token.OPEN_BRACKET
-                || (lexer.token() == Token.NAME && lexer.isFollowedByAssign());
+        return lexer.token() == Token.OPEN_BRACKET || (lexer.token() == Token.NAME && lexer.isFollowedByAssign());
     }
 
     private void keyedEntry(int tableSlot) {

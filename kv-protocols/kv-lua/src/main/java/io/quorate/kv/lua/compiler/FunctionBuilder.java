@@ -19,10 +19,11 @@ final class FunctionBuilder {
     private static final int VARIABLE_BYTES = 48;
 
     /**
-     * A local variable. {@code level} is the nesting level of its function, and {@code hidden} is
-     * the variable of the same name that it shadows.
+     * A local variable. {@code level} is the nesting level of its function, and {@code hidden} is the variable of the
+     * same name that it shadows.
      */
-    private record Local(int level, int slot, String name, @Nullable Local hidden) {}
+    private record Local(
+            int level, int slot, String name, @Nullable Local hidden) {}
 
     private final Lexer lexer;
     private final @Nullable FunctionBuilder enclosing;
@@ -57,8 +58,7 @@ final class FunctionBuilder {
     }
 
     /**
-     * Declares the function as vararg. Each such function except the main chunk gets the local
-     * variable {@code arg}.
+     * Declares the function as vararg. Each such function except the main chunk gets the local variable {@code arg}.
      */
     void allowExtras() {
         extras = enclosing == null ? Prototype.Extras.VARARGS : Prototype.Extras.TABLE;
@@ -123,16 +123,14 @@ final class FunctionBuilder {
         if (local == null) {
             return new Operand.Named(Op.GET_GLOBAL, Op.SET_GLOBAL, 0, new Variable("global", name));
         } else if (local.level() == level) {
-            return new Operand.Named(
-                    Op.GET_LOCAL, Op.SET_LOCAL, local.slot(), new Variable("local", name));
+            return new Operand.Named(Op.GET_LOCAL, Op.SET_LOCAL, local.slot(), new Variable("local", name));
         }
-        return new Operand.Named(
-                Op.GET_UPVALUE, Op.SET_UPVALUE, capture(local), new Variable("upvalue", name));
+        return new Operand.Named(Op.GET_UPVALUE, Op.SET_UPVALUE, capture(local), new Variable("upvalue", name));
     }
 
     /**
-     * Captures a local variable of an enclosing function, and returns its upvalue index. The
-     * functions in between capture it too.
+     * Captures a local variable of an enclosing function, and returns its upvalue index. The functions in between
+     * capture it too.
      */
     private int capture(Local local) {
         Deque<FunctionBuilder> lacking = new ArrayDeque<>();
@@ -162,8 +160,8 @@ final class FunctionBuilder {
     }
 
     /**
-     * Emits an instruction. {@code origins} are the variables that its operands came from, which
-     * runtime error messages name.
+     * Emits an instruction. {@code origins} are the variables that its operands came from, which runtime error messages
+     * name.
      */
     Instruction emit(Op op, int a, int b, List<Variable> origins) {
         lexer.allocate((long) VARIABLE_BYTES * origins.size());
@@ -213,8 +211,7 @@ final class FunctionBuilder {
     }
 
     /**
-     * Pushes the last operand of a list, then pads with nil or truncates, so that the stack has
-     * exactly this height.
+     * Pushes the last operand of a list, then pads with nil or truncates, so that the stack has exactly this height.
      */
     void pushUpTo(Operand last, int wantedHeight) {
         if (last instanceof Operand.Multiple multiple) {
@@ -234,8 +231,8 @@ final class FunctionBuilder {
     }
 
     /**
-     * Pops the top value into the target. The target's table and key are popped too if they lie
-     * directly below the value.
+     * Pops the top value into the target. The target's table and key are popped too if they lie directly below the
+     * value.
      */
     Instruction store(Operand target) {
         if (target instanceof Operand.Indexed indexed) {

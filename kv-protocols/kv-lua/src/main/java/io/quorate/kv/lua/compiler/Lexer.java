@@ -90,13 +90,7 @@ final class Lexer {
     void expectClosing(Token closing, Token opening, int openingLine) {
         if (token != closing && line != openingLine) {
             throw error(
-                    "'"
-                            + closing.text
-                            + "' expected (to close '"
-                            + opening.text
-                            + "' at line "
-                            + openingLine
-                            + ")");
+                    "'" + closing.text + "' expected (to close '" + opening.text + "' at line " + openingLine + ")");
         }
         expect(closing);
     }
@@ -220,8 +214,7 @@ final class Lexer {
         StringBuilder result = new StringBuilder();
         for (at++; peek(0) != quote; ) {
             if (peek(0) == END || isNewline(peek(0))) {
-                throw errorNear(
-                        "unfinished string", peek(0) == END ? Token.END_OF_TEXT.text : tokenText());
+                throw errorNear("unfinished string", peek(0) == END ? Token.END_OF_TEXT.text : tokenText());
             }
             char c = text.charAt(at++);
             if (c != '\\') {
@@ -289,10 +282,7 @@ final class Lexer {
         return result.toString();
     }
 
-    /**
-     * The level of the long bracket that starts here, which is its number of equals signs; -1 if
-     * none starts here.
-     */
+    /** The level of the long bracket that starts here, which is its number of equals signs; -1 if none starts here. */
     private int bracketLevel(char bracket) {
         if (peek(0) != bracket) {
             return -1;

@@ -1,9 +1,8 @@
 package io.quorate.kv.lua.compiler;
 
 /**
- * The operations of the stack machine. A function's local variables are at the bottom of its stack,
- * and a <em>slot</em> is an index from that bottom. {@code a}, {@code b} and {@code constant} are
- * the fields of the {@link Instruction}.
+ * The operations of the stack machine. A function's local variables are at the bottom of its stack, and a <em>slot</em>
+ * is an index from that bottom. {@code a}, {@code b} and {@code constant} are the fields of the {@link Instruction}.
  */
 public enum Op {
     /** Pushes the instruction's constant. */
@@ -24,8 +23,8 @@ public enum Op {
     SET_UPVALUE(-1),
     SET_GLOBAL(-1),
     /**
-     * Assigns the top value to {@code table[constant]}, for the table in stack slot {@code a}. Then
-     * truncates the stack to {@code b} values.
+     * Assigns the top value to {@code table[constant]}, for the table in stack slot {@code a}. Then truncates the stack
+     * to {@code b} values.
      */
     SET_FIELD(-1),
     /** As {@link #SET_FIELD}, but the key is in stack slot {@code a + 1}. */
@@ -34,8 +33,8 @@ public enum Op {
     /** Pops a key and a value, and stores them in the table in stack slot {@code a}. */
     SET_ENTRY(-2),
     /**
-     * Pops all values above the table in stack slot {@code a}, and stores them in that table under
-     * the keys {@code b}, {@code b + 1} and so on.
+     * Pops all values above the table in stack slot {@code a}, and stores them in that table under the keys {@code b},
+     * {@code b + 1} and so on.
      */
     SET_LIST(0),
     /** Truncates the stack to {@code a} values. */
@@ -58,8 +57,7 @@ public enum Op {
     GREATER(-1),
     GREATER_OR_EQUAL(-1),
     /**
-     * Jumps to the instruction with index {@code a}. All other jumps also have their target in the
-     * operand {@code a}.
+     * Jumps to the instruction with index {@code a}. All other jumps also have their target in the operand {@code a}.
      */
     JUMP(0),
     /** Pops a value, and jumps if it is false. */
@@ -69,28 +67,28 @@ public enum Op {
     /** Jumps if the top value is true, and otherwise pops it. */
     OR(-1),
     /**
-     * Begins a numeric {@code for} loop: checks its start, limit and step, which begin at stack
-     * slot {@code b}, and jumps to the loop's {@link #FOR_TEST}.
+     * Begins a numeric {@code for} loop: checks its start, limit and step, which begin at stack slot {@code b}, and
+     * jumps to the loop's {@link #FOR_TEST}.
      */
     FOR_PREPARE(0),
     /**
-     * Advances the loop counter in stack slot {@code b}. If the counter is within the loop's limit,
-     * pushes the counter and jumps.
+     * Advances the loop counter in stack slot {@code b}. If the counter is within the loop's limit, pushes the counter
+     * and jumps.
      */
     FOR_TEST(0),
     /**
-     * Prepares the call of a generic {@code for} loop's iterator: pushes the iterator, its state
-     * and the control value, which begin at stack slot {@code b}.
+     * Prepares the call of a generic {@code for} loop's iterator: pushes the iterator, its state and the control value,
+     * which begin at stack slot {@code b}.
      */
     ITERATOR_PUSH(3),
     /**
-     * If the iterator in stack slot {@code b} has returned a value other than nil, makes that value
-     * the loop's control value and jumps.
+     * If the iterator in stack slot {@code b} has returned a value other than nil, makes that value the loop's control
+     * value and jumps.
      */
     ITERATOR_TEST(0),
     /**
-     * Calls the function in stack slot {@code a} with the values above it as arguments, and leaves
-     * {@code b} results starting at that slot.
+     * Calls the function in stack slot {@code a} with the values above it as arguments, and leaves {@code b} results
+     * starting at that slot.
      */
     CALL(0),
     /** As {@link #CALL}, but a called Lua function replaces the current frame. */
@@ -108,9 +106,7 @@ public enum Op {
         this.growth = growth;
     }
 
-    /**
-     * The change of the stack's height, for operations where it does not depend on the operands.
-     */
+    /** The change of the stack's height, for operations where it does not depend on the operands. */
     public int growth() {
         return growth;
     }

@@ -1,9 +1,8 @@
 package io.quorate.kv.lua.compiler;
 
 /**
- * An expression that has been parsed, but whose last instruction may not be emitted or final yet.
- * The context decides whether a variable is read or assigned, and whether a call yields one value
- * or many.
+ * An expression that has been parsed, but whose last instruction may not be emitted or final yet. The context decides
+ * whether a variable is read or assigned, and whether a call yields one value or many.
  */
 sealed interface Operand {
 

@@ -3,9 +3,9 @@ package io.quorate.kv.lua.compiler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A binary operator with its left and right priority, as in Lua's own parser. It binds its left
- * operand more tightly than operators with a priority below {@code left}, and its right operand
- * includes operators with a priority above {@code right}.
+ * A binary operator with its left and right priority, as in Lua's own parser. It binds its left operand more tightly
+ * than operators with a priority below {@code left}, and its right operand includes operators with a priority above
+ * {@code right}.
  */
 record Operator(Op op, int left, int right) {
 

@@ -6,10 +6,7 @@ import java.util.List;
 /** A compiled function. It is immutable, so runs on several threads may share it. */
 public final class Prototype {
 
-    /**
-     * Where a new closure finds an upvalue: in a slot of the enclosing function, or among that
-     * function's upvalues.
-     */
+    /** Where a new closure finds an upvalue: in a slot of the enclosing function, or among that function's upvalues. */
     public record Capture(boolean isLocal, int index) {}
 
     /** What a function does with the arguments beyond its parameters. */
@@ -17,9 +14,7 @@ public final class Prototype {
         DROPPED,
         /** The extra arguments are the values of {@code ...}. */
         VARARGS,
-        /**
-         * The function declares {@code ...} and never uses it, so it gets the table {@code arg}.
-         */
+        /** The function declares {@code ...} and never uses it, so it gets the table {@code arg}. */
         TABLE
     }
 
@@ -30,13 +25,7 @@ public final class Prototype {
     private final Extras extras;
     private final int slots;
 
-    Prototype(
-            Source source,
-            List<Instruction> code,
-            List<Capture> captures,
-            int parameters,
-            Extras extras,
-            int slots) {
+    Prototype(Source source, List<Instruction> code, List<Capture> captures, int parameters, Extras extras, int slots) {
         this.source = source;
         this.code = code.toArray(new Instruction[0]);
         this.captures = List.copyOf(captures);
@@ -46,11 +35,11 @@ public final class Prototype {
     }
 
     /**
-     * Compiles source text, and charges the budget for the memory of the result. The caller must
-     * charge the {@link #steps} for compiling.
+     * Compiles source text, and charges the budget for the memory of the result. The caller must charge the
+     * {@link #steps} for compiling.
      *
-     * @param name the chunk name for error messages, as in Lua: {@code @} or {@code =} followed by
-     *     a name, or else the source text itself
+     * @param name the chunk name for error messages, as in Lua: {@code @} or {@code =} followed by a name, or else the
+     *     source text itself
      * @throws io.quorate.kv.lua.value.LuaError if the text has a syntax error
      */
     public static Prototype compile(String text, String name, ScriptBudget budget) {

@@ -9,15 +9,11 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compiles the statements of one function. Between statements, the stack holds only the function's
- * local variables.
- */
+/** Compiles the statements of one function. Between statements, the stack holds only the function's local variables. */
 final class StatementParser {
 
     /**
-     * A loop that is being compiled: the stack height after the loop, and its break jumps that
-     * still need their target.
+     * A loop that is being compiled: the stack height after the loop, and its break jumps that still need their target.
      */
     private record Loop(int height, List<Instruction> breaks) {}
 
@@ -198,8 +194,7 @@ final class StatementParser {
         function.push(expressions.expression());
         lexer.expect(Token.COMMA);
         function.push(expressions.expression());
-        function.push(
-                lexer.accept(Token.COMMA) ? expressions.expression() : new Operand.Constant(1.0));
+        function.push(lexer.accept(Token.COMMA) ? expressions.expression() : new Operand.Constant(1.0));
         int body = forBody(Op.FOR_PREPARE, slot, List.of(name));
         function.emit(Op.FOR_TEST, body, slot);
     }
@@ -217,8 +212,8 @@ final class StatementParser {
     }
 
     /**
-     * Compiles the body of a {@code for} loop, preceded by a jump to the loop's test. Returns the
-     * index of the body's first instruction.
+     * Compiles the body of a {@code for} loop, preceded by a jump to the loop's test. Returns the index of the body's
+     * first instruction.
      */
     private int forBody(Op entry, int slot, List<String> names) {
         for (int i = 0; i < 3; i++) {
@@ -269,9 +264,7 @@ final class StatementParser {
         }
         List<String> names = names(lexer.expectName());
         int height = function.height() + names.size();
-        function.pushUpTo(
-                lexer.accept(Token.ASSIGN) ? expressions.list() : new Operand.Constant(NIL),
-                height);
+        function.pushUpTo(lexer.accept(Token.ASSIGN) ? expressions.list() : new Operand.Constant(NIL), height);
         names.forEach(function::declare);
     }
 
@@ -281,9 +274,7 @@ final class StatementParser {
         if (!isAtBlockEnd() && lexer.token() != Token.SEMICOLON) {
             Operand last = expressions.list();
             function.pushAll(last);
-            if (last instanceof Operand.Multiple only
-                    && only.slot() == slot
-                    && only.instruction().op == Op.CALL) {
+            if (last instanceof Operand.Multiple only && only.slot() == slot && only.instruction().op == Op.CALL) {
                 only.instruction().op = Op.TAIL_CALL;
             }
         }

@@ -17,14 +17,12 @@ import java.util.Arrays;
 final class BaseLibrary {
 
     /**
-     * The most calls of an {@code xpcall} handler. If the handler itself fails, it is called again
-     * with the new error.
+     * The most calls of an {@code xpcall} handler. If the handler itself fails, it is called again with the new error.
      */
     private static final int HANDLER_CALLS_MAX = 200;
 
     private static final Builtin NEXT = new Builtin("next", BaseLibrary::next);
-    private static final Builtin NEXT_ELEMENT =
-            new Builtin("ipairs.next", BaseLibrary::nextElement);
+    private static final Builtin NEXT_ELEMENT = new Builtin("ipairs.next", BaseLibrary::nextElement);
 
     private static final Builtin READ_PIECE = new Builtin("load.read", BaseLibrary::readPiece);
 
@@ -41,20 +39,15 @@ final class BaseLibrary {
                 .function("getmetatable", BaseLibrary::getMetatable)
                 .function("ipairs", call -> Values.of(NEXT_ELEMENT, call.table(1), 0.0))
                 .function("load", BaseLibrary::load)
-                .function(
-                        "loadstring",
-                        call -> compile(call, call.string(1), call.string(2, call.string(1))))
+                .function("loadstring", call -> compile(call, call.string(1), call.string(2, call.string(1))))
                 .value("next", NEXT)
                 .function("pairs", call -> Values.of(NEXT, call.table(1), NIL))
                 .function(
                         "pcall",
-                        call ->
-                                call.machine()
-                                        .protectedCall(call.any(1), call.from(2))
-                                        .withStatus())
-                .function(
-                        "rawequal",
-                        call -> Values.areEqual(call.any(1), call.any(2), call.budget()))
+                        call -> call.machine()
+                                .protectedCall(call.any(1), call.from(2))
+                                .withStatus())
+                .function("rawequal", call -> Values.areEqual(call.any(1), call.any(2), call.budget()))
                 .function("rawget", call -> call.table(1).get(call.any(2), call.budget()))
                 .function("rawset", BaseLibrary::rawSet)
                 .function("select", BaseLibrary::select)
@@ -96,8 +89,8 @@ final class BaseLibrary {
     }
 
     /**
-     * {@code collectgarbage}. Only the option {@code count} does anything: a script cannot trigger
-     * a collection, since the budget decides when to recount the reachable memory.
+     * {@code collectgarbage}. Only the option {@code count} does anything: a script cannot trigger a collection, since
+     * the budget decides when to recount the reachable memory.
      */
     private static Object collectGarbage(Call call) {
         String option = call.string(1, "collect");
@@ -141,8 +134,7 @@ final class BaseLibrary {
 
     private static Object next(Call call) {
         LuaTable table = call.table(1);
-        int position =
-                table.nextPosition(table.positionAfter(call.get(2), call.budget()), call.budget());
+        int position = table.nextPosition(table.positionAfter(call.get(2), call.budget()), call.budget());
         return position < 0 ? NIL : Values.of(table.keyAt(position), table.valueAt(position));
     }
 
@@ -199,10 +191,7 @@ final class BaseLibrary {
         return unsignedInBase(Values.beforeZero(text).strip(), base);
     }
 
-    /**
-     * Parses as C's {@code strtoul} does: a number that is too large saturates, and a negative one
-     * wraps around.
-     */
+    /** Parses as C's {@code strtoul} does: a number that is too large saturates, and a negative one wraps around. */
     private static Object unsignedInBase(String text, int base) {
         int at = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
         if (base == 16 && (text.startsWith("0x", at) || text.startsWith("0X", at))) {
@@ -218,10 +207,7 @@ final class BaseLibrary {
             if (digit < 0) {
                 return NIL;
             }
-            isTooLarge =
-                    isTooLarge
-                            || Long.compareUnsigned(value, Long.divideUnsigned(-1L - digit, base))
-                                    > 0;
+            isTooLarge = isTooLarge || Long.compareUnsigned(value, Long.divideUnsigned(-1L - digit, base)) > 0;
             value = value * base + digit;
         }
         return Values.fromUnsignedLong(isTooLarge ? -1 : text.startsWith("-") ? -value : value);

@@ -9,10 +9,7 @@ import java.util.function.IntBinaryOperator;
 /** The table {@code bit}: operations on signed numbers of 32 bits. */
 final class BitLibrary {
 
-    /**
-     * Adding this constant rounds a double to an integer, and leaves that integer in the low bits
-     * of the mantissa.
-     */
+    /** Adding this constant rounds a double to an integer, and leaves that integer in the low bits of the mantissa. */
     private static final double ROUNDING = 0x1.8p52;
 
     private BitLibrary() {}

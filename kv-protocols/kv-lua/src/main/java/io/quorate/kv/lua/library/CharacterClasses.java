@@ -7,9 +7,7 @@ final class CharacterClasses {
 
     private CharacterClasses() {}
 
-    /**
-     * Whether {@code c} matches the class that is written as {@code %} followed by {@code escape}.
-     */
+    /** Whether {@code c} matches the class that is written as {@code %} followed by {@code escape}. */
     static boolean matchesEscape(char c, char escape) {
         boolean isComplement = isBetween(escape, 'A', 'Z');
         boolean isMember;
@@ -31,10 +29,7 @@ final class CharacterClasses {
         return isMember != isComplement;
     }
 
-    /**
-     * Whether {@code c} matches the set whose brackets are at {@code open} and {@code close} in the
-     * pattern.
-     */
+    /** Whether {@code c} matches the set whose brackets are at {@code open} and {@code close} in the pattern. */
     static boolean matchesSet(char c, String pattern, int open, int close) {
         boolean isComplement = pattern.charAt(open + 1) == '^';
         boolean isMember = false;

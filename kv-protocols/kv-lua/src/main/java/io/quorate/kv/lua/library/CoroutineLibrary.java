@@ -51,24 +51,20 @@ final class CoroutineLibrary {
 
     private static Outcome resume(Call call, Coroutine coroutine, int firstArgument) {
         if (coroutine.status() != Coroutine.Status.SUSPENDED) {
-            return new Outcome.Failed(
-                    call.budget().paid("cannot resume " + status(coroutine) + " coroutine"), "", 0);
+            return new Outcome.Failed(call.budget().paid("cannot resume " + status(coroutine) + " coroutine"), "", 0);
         }
         return call.machine().resume(coroutine, call.from(firstArgument));
     }
 
     private static Object wrap(Call creation) {
         Coroutine coroutine = newCoroutine(creation);
-        return new Builtin(
-                creation.budget(),
-                List.of(coroutine),
-                call -> {
-                    Outcome outcome = resume(call, coroutine, 1);
-                    if (outcome instanceof Outcome.Failed failed) {
-                        throw new LuaError(failed.error(), 1);
-                    }
-                    return ((Outcome.Returned) outcome).values();
-                });
+        return new Builtin(creation.budget(), List.of(coroutine), call -> {
+            Outcome outcome = resume(call, coroutine, 1);
+            if (outcome instanceof Outcome.Failed failed) {
+                throw new LuaError(failed.error(), 1);
+            }
+            return ((Outcome.Returned) outcome).values();
+        });
     }
 
     private static Object suspend(Call call) {

@@ -50,8 +50,8 @@ final class JsonDecoder {
     }
 
     /**
-     * The tables that are still open, the innermost first. Recursion would overflow the Java stack
-     * on deeply nested JSON.
+     * The tables that are still open, the innermost first. Recursion would overflow the Java stack on deeply nested
+     * JSON.
      */
     private final Deque<OpenTable> open = new ArrayDeque<>();
 
@@ -86,8 +86,8 @@ final class JsonDecoder {
     }
 
     /**
-     * Returns the value that starts at the current token. An object or an array is returned as an
-     * empty table, and filled later.
+     * Returns the value that starts at the current token. An object or an array is returned as an empty table, and
+     * filled later.
      */
     private Object begin() {
         if (token != Token.T_OBJ_BEGIN && token != Token.T_ARR_BEGIN) {
@@ -138,18 +138,11 @@ final class JsonDecoder {
 
     private LuaError unexpected(String expected) {
         Object found = token == Token.T_ERROR ? value : token;
-        return LuaError.inLibrary(
-                "Expected "
-                        + expected
-                        + " but found "
-                        + found
-                        + " at character "
-                        + (tokenStart + 1));
+        return LuaError.inLibrary("Expected " + expected + " but found " + found + " at character " + (tokenStart + 1));
     }
 
     private LuaError tooDeep(int depth) {
-        return LuaError.inLibrary(
-                "Found too many nested data structures (" + depth + ") at character " + at);
+        return LuaError.inLibrary("Found too many nested data structures (" + depth + ") at character " + at);
     }
 
     private void advance() {
@@ -159,18 +152,17 @@ final class JsonDecoder {
         }
         budget.step((long) TOKEN_STEPS + at - start);
         tokenStart = at;
-        token =
-                switch (peek(0)) {
-                    case 0 -> Token.T_END;
-                    case '{' -> symbol(Token.T_OBJ_BEGIN);
-                    case '}' -> symbol(Token.T_OBJ_END);
-                    case '[' -> symbol(Token.T_ARR_BEGIN);
-                    case ']' -> symbol(Token.T_ARR_END);
-                    case ':' -> symbol(Token.T_COLON);
-                    case ',' -> symbol(Token.T_COMMA);
-                    case '"' -> readString();
-                    default -> readWord();
-                };
+        token = switch (peek(0)) {
+            case 0 -> Token.T_END;
+            case '{' -> symbol(Token.T_OBJ_BEGIN);
+            case '}' -> symbol(Token.T_OBJ_END);
+            case '[' -> symbol(Token.T_ARR_BEGIN);
+            case ']' -> symbol(Token.T_ARR_END);
+            case ':' -> symbol(Token.T_COLON);
+            case ',' -> symbol(Token.T_COMMA);
+            case '"' -> readString();
+            default -> readWord();
+        };
     }
 
     private Token symbol(Token symbol) {
@@ -209,8 +201,7 @@ final class JsonDecoder {
     private boolean isNumberOutsideJson() {
         int sign = peek(0) == '-' ? 1 : 0;
         return peek(0) == '+'
-                || (peek(sign) == '0'
-                        && ((peek(sign + 1) | 0x20) == 'x' || isDigit(peek(sign + 1))))
+                || (peek(sign) == '0' && ((peek(sign + 1) | 0x20) == 'x' || isDigit(peek(sign + 1))))
                 || text.regionMatches(true, at + sign, "inf", 0, 3)
                 || text.regionMatches(true, at + sign, "nan", 0, 3);
     }

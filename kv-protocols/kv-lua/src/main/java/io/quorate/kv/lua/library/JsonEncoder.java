@@ -32,8 +32,8 @@ final class JsonEncoder {
     }
 
     /**
-     * The tables that are still open, the innermost first. Recursion would overflow the Java stack
-     * on deeply nested tables.
+     * The tables that are still open, the innermost first. Recursion would overflow the Java stack on deeply nested
+     * tables.
      */
     private final Deque<OpenTable> open = new ArrayDeque<>();
 
@@ -47,8 +47,7 @@ final class JsonEncoder {
     JsonEncoder(JsonSettings settings, Machine machine) {
         this.settings = settings;
         this.budget = machine.budget();
-        this.indexMax =
-                machine.has(LuaFix.JSON_LARGE_KEYS) ? Integer.MAX_VALUE : Double.POSITIVE_INFINITY;
+        this.indexMax = machine.has(LuaFix.JSON_LARGE_KEYS) ? Integer.MAX_VALUE : Double.POSITIVE_INFINITY;
         this.out = new Buffer(budget);
     }
 
@@ -66,8 +65,7 @@ final class JsonEncoder {
             return;
         }
         if (open.size() >= settings.encodeDepthMax) {
-            throw LuaError.inLibrary(
-                    "Cannot serialise, excessive nesting (" + (open.size() + 1) + ")");
+            throw LuaError.inLibrary("Cannot serialise, excessive nesting (" + (open.size() + 1) + ")");
         }
         budget.allocate(OPEN_TABLE_BYTES);
         open.push(new OpenTable(table, arrayLength(table)));
@@ -96,13 +94,8 @@ final class JsonEncoder {
     private int arrayLength(LuaTable table) {
         int largest = 0;
         long count = 0;
-        for (int at = table.nextPosition(0, budget);
-                at >= 0;
-                at = table.nextPosition(at + 1, budget)) {
-            if (!(table.keyAt(at) instanceof Double key)
-                    || key < 1
-                    || key > indexMax
-                    || key != Math.floor(key)) {
+        for (int at = table.nextPosition(0, budget); at >= 0; at = table.nextPosition(at + 1, budget)) {
+            if (!(table.keyAt(at) instanceof Double key) || key < 1 || key > indexMax || key != Math.floor(key)) {
                 return 0;
             }
             largest = Math.max(largest, key.intValue());

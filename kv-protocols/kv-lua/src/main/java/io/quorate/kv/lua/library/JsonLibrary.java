@@ -14,18 +14,17 @@ final class JsonLibrary {
 
     private record Entry(String name, BiFunction<JsonSettings, Call, Object> body) {}
 
-    private static final List<Entry> FUNCTIONS =
-            List.of(
-                    new Entry("encode", JsonLibrary::encode),
-                    new Entry("decode", JsonLibrary::decode),
-                    new Entry("encode_sparse_array", JsonSettings::encodeSparseArray),
-                    new Entry("encode_max_depth", JsonSettings::encodeMaxDepth),
-                    new Entry("decode_max_depth", JsonSettings::decodeMaxDepth),
-                    new Entry("encode_number_precision", JsonSettings::encodeNumberPrecision),
-                    new Entry("encode_keep_buffer", JsonSettings::encodeKeepBuffer),
-                    new Entry("encode_invalid_numbers", JsonSettings::encodeInvalidNumbers),
-                    new Entry("decode_invalid_numbers", JsonSettings::decodeInvalidNumbers),
-                    new Entry("new", (settings, call) -> withOwnSettings(call.budget())));
+    private static final List<Entry> FUNCTIONS = List.of(
+            new Entry("encode", JsonLibrary::encode),
+            new Entry("decode", JsonLibrary::decode),
+            new Entry("encode_sparse_array", JsonSettings::encodeSparseArray),
+            new Entry("encode_max_depth", JsonSettings::encodeMaxDepth),
+            new Entry("decode_max_depth", JsonSettings::decodeMaxDepth),
+            new Entry("encode_number_precision", JsonSettings::encodeNumberPrecision),
+            new Entry("encode_keep_buffer", JsonSettings::encodeKeepBuffer),
+            new Entry("encode_invalid_numbers", JsonSettings::encodeInvalidNumbers),
+            new Entry("decode_invalid_numbers", JsonSettings::decodeInvalidNumbers),
+            new Entry("new", (settings, call) -> withOwnSettings(call.budget())));
 
     private JsonLibrary() {}
 
@@ -33,8 +32,7 @@ final class JsonLibrary {
         Library library = new Library("cjson");
         for (Entry entry : FUNCTIONS) {
             library.function(
-                    entry.name(),
-                    call -> entry.body().apply(call.machine().attached(JsonSettings.class), call));
+                    entry.name(), call -> entry.body().apply(call.machine().attached(JsonSettings.class), call));
         }
         return library.value("null", JsonNull.VALUE)
                 .value("_NAME", "cjson")

@@ -11,8 +11,8 @@ import java.util.List;
 final class JsonSettings {
 
     /**
-     * The first of the values of an on/off setting: {@code OFF}, {@code ON} and {@code AS_NULL}.
-     * Only {@code encode_invalid_numbers} accepts {@code AS_NULL}.
+     * The first of the values of an on/off setting: {@code OFF}, {@code ON} and {@code AS_NULL}. Only
+     * {@code encode_invalid_numbers} accepts {@code AS_NULL}.
      */
     static final int OFF = 0;
 
@@ -36,8 +36,7 @@ final class JsonSettings {
         convertsSparseArrays = choice(call, convertsSparseArrays, ON);
         sparseRatio = integer(call, 2, sparseRatio, 0, Integer.MAX_VALUE);
         sparseSafeLength = integer(call, 3, sparseSafeLength, 0, Integer.MAX_VALUE);
-        return Values.of(
-                shown(convertsSparseArrays), (double) sparseRatio, (double) sparseSafeLength);
+        return Values.of(shown(convertsSparseArrays), (double) sparseRatio, (double) sparseSafeLength);
     }
 
     Object encodeMaxDepth(Call call) {
@@ -59,8 +58,8 @@ final class JsonSettings {
     }
 
     /**
-     * {@code cjson.encode_keep_buffer}. The value is stored and returned, but has no effect, since
-     * no buffer is kept between calls.
+     * {@code cjson.encode_keep_buffer}. The value is stored and returned, but has no effect, since no buffer is kept
+     * between calls.
      */
     Object encodeKeepBuffer(Call call) {
         checkCount(call, 1);

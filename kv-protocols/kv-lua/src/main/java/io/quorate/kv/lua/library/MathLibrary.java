@@ -92,8 +92,7 @@ final class MathLibrary {
 
     private static Object wholeAndFraction(double number) {
         double whole = number < 0 ? Math.ceil(number) : Math.floor(number);
-        return Values.of(
-                whole, Math.copySign(Double.isInfinite(number) ? 0 : number - whole, number));
+        return Values.of(whole, Math.copySign(Double.isInfinite(number) ? 0 : number - whole, number));
     }
 
     private static Object extreme(Call call, int sign) {

@@ -7,10 +7,7 @@ import io.quorate.kv.lua.value.LuaTable;
 import io.quorate.kv.lua.value.ScriptBudget;
 import io.quorate.kv.lua.value.Values;
 
-/**
- * Encodes values as MessagePack, each in its shortest form. A value that MessagePack cannot
- * represent becomes nil.
- */
+/** Encodes values as MessagePack, each in its shortest form. A value that MessagePack cannot represent becomes nil. */
 final class MessagePackEncoder {
 
     /** A table that is nested inside this many tables is encoded as nil. This also stops cycles. */
@@ -73,10 +70,9 @@ final class MessagePackEncoder {
             out.addByte((int) value);
             return;
         }
-        int bits =
-                value < 0
-                        ? Long.SIZE + 1 - Long.numberOfLeadingZeros(~value)
-                        : Long.SIZE - Long.numberOfLeadingZeros(value);
+        int bits = value < 0
+                ? Long.SIZE + 1 - Long.numberOfLeadingZeros(~value)
+                : Long.SIZE - Long.numberOfLeadingZeros(value);
         int sizeClass = bits <= 8 ? 0 : bits <= 16 ? 1 : bits <= 32 ? 2 : 3;
         tagged((value < 0 ? 0xd0 : 0xcc) + sizeClass, value, 1 << sizeClass);
     }
@@ -84,9 +80,7 @@ final class MessagePackEncoder {
     /** A table is an array if its keys are exactly 1 to n. */
     private void writeTable(LuaTable table, int nesting) {
         int count = 0;
-        for (int at = table.nextPosition(0, budget);
-                at >= 0;
-                at = table.nextPosition(at + 1, budget)) {
+        for (int at = table.nextPosition(0, budget); at >= 0; at = table.nextPosition(at + 1, budget)) {
             count++;
         }
         boolean isArray = true;
@@ -94,9 +88,7 @@ final class MessagePackEncoder {
             isArray = table.get(key, budget) != NIL;
         }
         writeLength(count, isArray ? 0x90 : 0x80, 16, isArray ? 0xdc : 0xde);
-        for (int at = table.nextPosition(0, budget);
-                at >= 0;
-                at = table.nextPosition(at + 1, budget)) {
+        for (int at = table.nextPosition(0, budget); at >= 0; at = table.nextPosition(at + 1, budget)) {
             if (!isArray) {
                 write(table.keyAt(at), nesting);
             }
@@ -105,8 +97,8 @@ final class MessagePackEncoder {
     }
 
     /**
-     * Writes a tag with a length. A short length is stored in the tag itself. The tag for a 32-bit
-     * length is {@code tagFor16Bits + 1}.
+     * Writes a tag with a length. A short length is stored in the tag itself. The tag for a 32-bit length is
+     * {@code tagFor16Bits + 1}.
      */
     private void writeLength(int length, int shortTag, int shortEnd, int tagFor16Bits) {
         if (length < shortEnd) {

@@ -30,21 +30,16 @@ final class MessagePackLibrary {
     }
 
     /**
-     * Decodes values. If a limit or an offset is given, the first result is the offset at which to
-     * continue, which is -1 at the end of the input.
+     * Decodes values. If a limit or an offset is given, the first result is the offset at which to continue, which is
+     * -1 at the end of the input.
      */
     private static Object unpack(Call call, int limit, int offset) {
         String data = call.string(1);
         if (offset < 0 || limit < 0) {
             throw LuaError.inLibrary(
-                    "Invalid request to unpack with offset of "
-                            + offset
-                            + " and limit of "
-                            + data.length()
-                            + ".");
+                    "Invalid request to unpack with offset of " + offset + " and limit of " + data.length() + ".");
         } else if (offset > data.length()) {
-            throw LuaError.inLibrary(
-                    "Start offset " + offset + " greater than input length " + data.length() + ".");
+            throw LuaError.inLibrary("Start offset " + offset + " greater than input length " + data.length() + ".");
         }
         boolean takesAll = limit == 0 && offset == 0;
         MessagePackDecoder decoder = new MessagePackDecoder(data, offset, call.budget());

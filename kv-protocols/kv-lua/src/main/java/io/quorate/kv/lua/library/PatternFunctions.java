@@ -44,9 +44,7 @@ final class PatternFunctions {
         String text = call.string(1);
         String pattern = call.string(2);
         PatternMatcher matcher = new PatternMatcher(text, pattern, call.budget());
-        return matcher.search(start(call, text), pattern.startsWith("^"))
-                ? matcher.captures()
-                : NIL;
+        return matcher.search(start(call, text), pattern.startsWith("^")) ? matcher.captures() : NIL;
     }
 
     private static int start(Call call, String text) {
@@ -65,8 +63,8 @@ final class PatternFunctions {
     }
 
     /**
-     * Finds {@code part} in {@code text} as {@link String#indexOf} does, but charges {@code budget}
-     * for the character comparisons that it makes.
+     * Finds {@code part} in {@code text} as {@link String#indexOf} does, but charges {@code budget} for the character
+     * comparisons that it makes.
      */
     private static int indexOf(String text, String part, int from, ScriptBudget budget) {
         for (int at = from; at <= text.length() - part.length(); at++) {
@@ -86,17 +84,14 @@ final class PatternFunctions {
         String text = creation.string(1);
         String pattern = creation.string(2);
         int[] next = {0};
-        return new Builtin(
-                creation.budget(),
-                List.of(text, pattern),
-                call -> {
-                    PatternMatcher matcher = new PatternMatcher(text, pattern, call.budget());
-                    if (!matcher.search(next[0], false)) {
-                        return Values.NONE;
-                    }
-                    next[0] = Math.max(matcher.end(), matcher.start() + 1);
-                    return matcher.captures();
-                });
+        return new Builtin(creation.budget(), List.of(text, pattern), call -> {
+            PatternMatcher matcher = new PatternMatcher(text, pattern, call.budget());
+            if (!matcher.search(next[0], false)) {
+                return Values.NONE;
+            }
+            next[0] = Math.max(matcher.end(), matcher.start() + 1);
+            return matcher.captures();
+        });
     }
 
     static Object substitute(Call call) {
@@ -104,9 +99,7 @@ final class PatternFunctions {
         String pattern = call.string(2);
         String template = Values.asString(call.get(3), call.budget());
         int countMax = call.integer(4, text.length() + 1);
-        if (template == null
-                && !(call.get(3) instanceof LuaTable)
-                && !Machine.isFunction(call.get(3))) {
+        if (template == null && !(call.get(3) instanceof LuaTable) && !Machine.isFunction(call.get(3))) {
             throw call.badArgument(3, "string/function/table expected");
         }
         boolean isAnchored = pattern.startsWith("^");
@@ -115,8 +108,7 @@ final class PatternFunctions {
         int copied = 0;
         int from = 0;
         int count = 0;
-        while (count < (isAnchored ? Math.min(1, countMax) : countMax)
-                && matcher.search(from, isAnchored)) {
+        while (count < (isAnchored ? Math.min(1, countMax) : countMax) && matcher.search(from, isAnchored)) {
             result.add(text, copied, matcher.start());
             if (template != null) {
                 expand(template, matcher, result, call.budget());
@@ -130,18 +122,14 @@ final class PatternFunctions {
         return Values.of(result.add(text, copied, text.length()).build(), (double) count);
     }
 
-    private static void expand(
-            String template, PatternMatcher matcher, Buffer result, ScriptBudget budget) {
+    private static void expand(String template, PatternMatcher matcher, Buffer result, ScriptBudget budget) {
         for (int i = 0; i < template.length(); i++) {
             char c = template.charAt(i);
             if (c == '%') {
                 c = ++i < template.length() ? template.charAt(i) : 0;
                 if (c >= '0' && c <= '9') {
                     long held = budget.held();
-                    String part =
-                            c == '0'
-                                    ? matcher.matched()
-                                    : Values.describe(matcher.capture(c - '1'), budget);
+                    String part = c == '0' ? matcher.matched() : Values.describe(matcher.capture(c - '1'), budget);
                     budget.release(held);
                     result.add(part);
                     continue;
@@ -155,15 +143,12 @@ final class PatternFunctions {
     private static String lookUp(Call call, PatternMatcher matcher) {
         ScriptBudget budget = call.budget();
         long held = budget.held();
-        Object value =
-                call.get(3) instanceof LuaTable table
-                        ? call.machine().operators().index(table, matcher.capture(0))
-                        : Values.first(call.machine().call(call.get(3), matcher.captures()));
-        String replacement =
-                Values.isTrue(value) ? Values.asString(value, budget) : matcher.matched();
+        Object value = call.get(3) instanceof LuaTable table
+                ? call.machine().operators().index(table, matcher.capture(0))
+                : Values.first(call.machine().call(call.get(3), matcher.captures()));
+        String replacement = Values.isTrue(value) ? Values.asString(value, budget) : matcher.matched();
         if (replacement == null) {
-            throw LuaError.inLibrary(
-                    "invalid replacement value (a " + Values.typeName(value) + ")");
+            throw LuaError.inLibrary("invalid replacement value (a " + Values.typeName(value) + ")");
         }
         budget.release(held);
         return replacement;

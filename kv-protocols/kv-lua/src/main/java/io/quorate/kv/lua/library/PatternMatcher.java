@@ -5,8 +5,8 @@ import io.quorate.kv.lua.value.ScriptBudget;
 import java.util.Arrays;
 
 /**
- * Matches a Lua pattern against a text by backtracking. Each attempt is charged to the budget, and
- * each backtracking point counts as one level of recursion.
+ * Matches a Lua pattern against a text by backtracking. Each attempt is charged to the budget, and each backtracking
+ * point counts as one level of recursion.
  */
 final class PatternMatcher {
 
@@ -14,10 +14,7 @@ final class PatternMatcher {
 
     private static final int CAPTURES_MAX = 32;
 
-    /**
-     * Special values for the end of a capture: the capture is not closed yet, or it is a position
-     * capture.
-     */
+    /** Special values for the end of a capture: the capture is not closed yet, or it is a position capture. */
     private static final int OPEN = -1;
 
     private static final int POSITION = -2;
@@ -165,9 +162,7 @@ final class PatternMatcher {
             at++;
         }
         int result = NO_MATCH;
-        for (int least = quantifier == '+' ? start + 1 : start;
-                at >= least && result == NO_MATCH;
-                at--) {
+        for (int least = quantifier == '+' ? start + 1 : start; at >= least && result == NO_MATCH; at--) {
             result = attempt(at, end + 1);
         }
         return result;

@@ -3,10 +3,7 @@ package io.quorate.kv.lua.library;
 import io.quorate.kv.lua.vm.Call;
 import java.util.function.LongSupplier;
 
-/**
- * The generator of {@code math.random}. It is POSIX's {@code lrand48}, so it gives the same numbers
- * as Redis.
- */
+/** The generator of {@code math.random}. It is POSIX's {@code lrand48}, so it gives the same numbers as Redis. */
 final class RandomNumbers {
 
     private static final long MULTIPLIER = 0x5DEECE66DL;

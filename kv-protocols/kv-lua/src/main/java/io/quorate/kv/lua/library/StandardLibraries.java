@@ -35,8 +35,7 @@ public final class StandardLibraries {
      * @param globals a table that was built from {@link #globals}
      * @param seed supplies the seed if the script calls {@code math.random} without having set one
      */
-    public static Machine start(
-            LuaTable globals, ScriptBudget budget, LongSupplier seed, Set<LuaFix> fixes) {
+    public static Machine start(LuaTable globals, ScriptBudget budget, LongSupplier seed, Set<LuaFix> fixes) {
         Machine machine = new Machine(globals, STRING_METATABLE, budget, fixes);
         machine.attach(RandomNumbers.class, new RandomNumbers(seed));
         machine.attach(JsonSettings.class, new JsonSettings());

@@ -15,9 +15,7 @@ final class StringFormat {
     private static final int ABSENT = -1;
     private static final int CONVERSION_STEPS = 32;
 
-    /**
-     * Without a precision, a string of at least this length is copied whole, including zero bytes.
-     */
+    /** Without a precision, a string of at least this length is copied whole, including zero bytes. */
     private static final int LONG_STRING_LENGTH = 100;
 
     private final Call call;
@@ -88,22 +86,14 @@ final class StringFormat {
     private void convert(char conversion, int argument) {
         switch (conversion) {
             case 'd', 'i' -> signed(call.whole(argument));
-            case 'o', 'u', 'x', 'X' ->
-                    unsigned(conversion, Values.toUnsignedLong(call.number(argument)));
+            case 'o', 'u', 'x', 'X' -> unsigned(conversion, Values.toUnsignedLong(call.number(argument)));
             case 'e', 'E', 'f', 'g', 'G' -> floating(conversion, call.number(argument));
-            case 'c' ->
-                    pad(
-                            "",
-                            Values.beforeZero(
-                                    String.valueOf((char) (call.integer(argument) & 0xff))),
-                            false);
+            case 'c' -> pad("", Values.beforeZero(String.valueOf((char) (call.integer(argument) & 0xff))), false);
             case 's' -> string(call.string(argument));
             case 'q' -> quoted(call.string(argument));
             default ->
-                    throw LuaError.inLibrary(
-                            "invalid option '%"
-                                    + Values.beforeZero(String.valueOf(conversion))
-                                    + "' to 'format'");
+                throw LuaError.inLibrary(
+                        "invalid option '%" + Values.beforeZero(String.valueOf(conversion)) + "' to 'format'");
         }
     }
 
@@ -119,10 +109,7 @@ final class StringFormat {
             digits = "0" + digits;
         }
         String prefix = has('#') && base == 16 && value != 0 ? "0" + conversion : "";
-        pad(
-                prefix,
-                conversion == 'X' ? digits.toUpperCase(Locale.ROOT) : digits,
-                precision == ABSENT);
+        pad(prefix, conversion == 'X' ? digits.toUpperCase(Locale.ROOT) : digits, precision == ABSENT);
     }
 
     private String withPrecision(String digits) {
@@ -134,15 +121,10 @@ final class StringFormat {
 
     private void floating(char conversion, double value) {
         char lower = (char) (conversion | 0x20);
-        String text =
-                NumberFormat.format(
-                        value, lower, precision == ABSENT ? 6 : precision, has('#'), call.budget());
+        String text = NumberFormat.format(value, lower, precision == ABSENT ? 6 : precision, has('#'), call.budget());
         boolean isNegative = text.startsWith("-");
         String digits = text.substring(isNegative ? 1 : 0);
-        pad(
-                sign(isNegative),
-                lower == conversion ? digits : digits.toUpperCase(Locale.ROOT),
-                Double.isFinite(value));
+        pad(sign(isNegative), lower == conversion ? digits : digits.toUpperCase(Locale.ROOT), Double.isFinite(value));
     }
 
     private void string(String text) {

@@ -32,10 +32,7 @@ final class StringLibrary {
                 .build();
     }
 
-    /**
-     * Resolves a 1-based position. A negative position counts from the end; the result 0 means
-     * before the start.
-     */
+    /** Resolves a 1-based position. A negative position counts from the end; the result 0 means before the start. */
     static long position(long given, String text) {
         return Math.max(0, given < 0 ? given + text.length() + 1 : given);
     }
@@ -107,8 +104,8 @@ final class StringLibrary {
     }
 
     /**
-     * {@code string.dump} always fails, since {@code loadstring} accepts only source text and could
-     * not load the result.
+     * {@code string.dump} always fails, since {@code loadstring} accepts only source text and could not load the
+     * result.
      */
     private static Object dump(Call call) {
         call.function(1);

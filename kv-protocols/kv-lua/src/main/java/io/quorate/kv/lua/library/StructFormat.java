@@ -4,9 +4,7 @@ import io.quorate.kv.lua.value.LuaError;
 import io.quorate.kv.lua.value.NumberParser;
 import io.quorate.kv.lua.vm.Call;
 
-/**
- * Iterates over the items of a {@code struct} format string, and applies the options between them.
- */
+/** Iterates over the items of a {@code struct} format string, and applies the options between them. */
 final class StructFormat {
 
     private static final int INTEGER_BYTES_MAX = 32;
@@ -86,10 +84,7 @@ final class StructFormat {
                 int bytes = readNumber(Integer.BYTES);
                 if (bytes > INTEGER_BYTES_MAX) {
                     throw LuaError.inLibrary(
-                            "integral size "
-                                    + bytes
-                                    + " is larger than limit of "
-                                    + INTEGER_BYTES_MAX);
+                            "integral size " + bytes + " is larger than limit of " + INTEGER_BYTES_MAX);
                 }
                 yield bytes;
             }

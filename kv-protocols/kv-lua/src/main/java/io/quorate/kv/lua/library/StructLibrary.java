@@ -34,10 +34,8 @@ final class StructLibrary {
                 case 'x' -> result.addByte(0);
                 case 'c', 's' -> packString(call, argument++, format, result);
                 default ->
-                        result.addInteger(
-                                bits(format.letter(), call.number(argument++)),
-                                format.size(),
-                                format.isBigEndian());
+                    result.addInteger(
+                            bits(format.letter(), call.number(argument++)), format.size(), format.isBigEndian());
             }
         }
         return result.build();
@@ -72,10 +70,7 @@ final class StructLibrary {
         List<Object> values = new ArrayList<>();
         while (format.next()) {
             at += format.padding(at);
-            long size =
-                    format.letter() == 'c' && format.size() == 0
-                            ? takeSize(values, call)
-                            : format.size();
+            long size = format.letter() == 'c' && format.size() == 0 ? takeSize(values, call) : format.size();
             if (size < 0 || at < 0 || size > data.length() - at) {
                 throw call.badArgument(2, "data string too short");
             } else if (!call.hasRoomFor(values.size() + 2L)) {
@@ -87,32 +82,18 @@ final class StructLibrary {
         return values.toArray();
     }
 
-    /**
-     * Removes and returns the last unpacked value, which the format item {@code c0} uses as its
-     * size.
-     */
+    /** Removes and returns the last unpacked value, which the format item {@code c0} uses as its size. */
     private static long takeSize(List<Object> values, Call call) {
-        Double size =
-                values.isEmpty()
-                        ? null
-                        : Values.asNumber(values.remove(values.size() - 1), call.budget());
+        Double size = values.isEmpty() ? null : Values.asNumber(values.remove(values.size() - 1), call.budget());
         if (size == null) {
             throw LuaError.inLibrary("format 'c0' needs a previous size");
         }
         return Values.toLong(size);
     }
 
-    /**
-     * Unpacks one item of the format into {@code values}, and returns the offset in {@code data}
-     * after that item.
-     */
+    /** Unpacks one item of the format into {@code values}, and returns the offset in {@code data} after that item. */
     private static int read(
-            StructFormat format,
-            String data,
-            int at,
-            int size,
-            List<Object> values,
-            ScriptBudget budget) {
+            StructFormat format, String data, int at, int size, List<Object> values, ScriptBudget budget) {
         switch (format.letter()) {
             case 'x' -> {}
             case 'c' -> values.add(budget.substring(data, at, at + size));

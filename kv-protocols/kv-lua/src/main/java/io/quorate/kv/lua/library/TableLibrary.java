@@ -44,11 +44,7 @@ final class TableLibrary {
             budget.release(held);
             if (text == null) {
                 throw LuaError.inLibrary(
-                        "invalid value ("
-                                + Values.typeName(value)
-                                + ") at index "
-                                + key
-                                + " in table for 'concat'");
+                        "invalid value (" + Values.typeName(value) + ") at index " + key + " in table for 'concat'");
             }
             result.add(text).add(key < last ? separator : "");
         }
@@ -62,8 +58,7 @@ final class TableLibrary {
         int position = table.nextPosition(0, budget);
         while (position >= 0) {
             Object key = table.keyAt(position);
-            Object result =
-                    Values.first(call.machine().call(function, key, table.valueAt(position)));
+            Object result = Values.first(call.machine().call(function, key, table.valueAt(position)));
             if (result != NIL) {
                 return result;
             }
@@ -76,10 +71,7 @@ final class TableLibrary {
         LuaTable table = call.table(1);
         Object function = call.function(2);
         for (int key = 1, last = table.length(); key <= last; key++) {
-            Object result =
-                    Values.first(
-                            call.machine()
-                                    .call(function, (double) key, table.get(key, call.budget())));
+            Object result = Values.first(call.machine().call(function, (double) key, table.get(key, call.budget())));
             if (result != NIL) {
                 return result;
             }
@@ -124,9 +116,7 @@ final class TableLibrary {
     private static Object largestKey(Call call) {
         LuaTable table = call.table(1);
         double largest = 0;
-        for (int at = table.nextPosition(0, call.budget());
-                at >= 0;
-                at = table.nextPosition(at + 1, call.budget())) {
+        for (int at = table.nextPosition(0, call.budget()); at >= 0; at = table.nextPosition(at + 1, call.budget())) {
             if (table.keyAt(at) instanceof Double key && key > largest) {
                 largest = key;
             }

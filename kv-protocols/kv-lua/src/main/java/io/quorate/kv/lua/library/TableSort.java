@@ -10,8 +10,8 @@ import io.quorate.kv.lua.vm.Call;
 import io.quorate.kv.lua.vm.Machine;
 
 /**
- * {@code table.sort}: a quicksort around the median of three. The sort is not stable, so it picks
- * its pivots as Lua 5.1 does, to leave equal elements in the same order as Lua does.
+ * {@code table.sort}: a quicksort around the median of three. The sort is not stable, so it picks its pivots as Lua 5.1
+ * does, to leave equal elements in the same order as Lua does.
  */
 final class TableSort {
 
@@ -36,8 +36,8 @@ final class TableSort {
     }
 
     /**
-     * Sorts the elements from {@code first} to {@code last}. Recurses only into the smaller
-     * partition, so the depth is logarithmic.
+     * Sorts the elements from {@code first} to {@code last}. Recurses only into the smaller partition, so the depth is
+     * logarithmic.
      */
     private void sort(int first, int last) {
         budget.enter();
@@ -56,9 +56,7 @@ final class TableSort {
         budget.leave();
     }
 
-    /**
-     * Sorts the first, middle and last element. Returns true if the range has no other elements.
-     */
+    /** Sorts the first, middle and last element. Returns true if the range has no other elements. */
     private boolean orderEndsAndMiddle(int low, int high) {
         swapIfLess(high, low);
         int middle = (low + high) >>> 1;
@@ -108,9 +106,7 @@ final class TableSort {
 
     private boolean isLess(Object a, Object b) {
         budget.step(COMPARISON_STEPS);
-        return order == NIL
-                ? machine.operators().isLess(a, b)
-                : Values.isTrue(Values.first(machine.call(order, a, b)));
+        return order == NIL ? machine.operators().isLess(a, b) : Values.isTrue(Values.first(machine.call(order, a, b)));
     }
 
     private void swap(int a, int b) {

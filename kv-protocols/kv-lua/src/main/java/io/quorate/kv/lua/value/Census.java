@@ -7,8 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 
 /**
- * Adds up the memory that a script can still reach, like the mark phase of a garbage collector. It
- * uses no recursion.
+ * Adds up the memory that a script can still reach, like the mark phase of a garbage collector. It uses no recursion.
  */
 public final class Census {
 
@@ -16,8 +15,8 @@ public final class Census {
     public static final int VALUE_BYTES = 32;
 
     /**
-     * A string of at least this length is counted only once. A shorter one is counted for each
-     * reference, which is cheaper than tracking it.
+     * A string of at least this length is counted only once. A shorter one is counted for each reference, which is
+     * cheaper than tracking it.
      */
     private static final int REMEMBERED_LENGTH_MIN = 128;
 
@@ -54,9 +53,7 @@ public final class Census {
             } else {
                 addOnce(text, ScriptBudget.stringBytes(text.length()));
             }
-        } else if (value instanceof LuaObject object
-                && !object.isShared()
-                && object.census != number) {
+        } else if (value instanceof LuaObject object && !object.isShared() && object.census != number) {
             object.census = number;
             uncounted.push(object);
         }

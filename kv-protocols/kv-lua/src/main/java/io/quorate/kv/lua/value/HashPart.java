@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entries of a table that are not in its array, in the order of insertion.
  *
- * <p>A removed entry keeps its slot, with the value nil, so that a traversal can continue from it.
- * Such entries are dropped when the arrays are full.
+ * <p>A removed entry keeps its slot, with the value nil, so that a traversal can continue from it. Such entries are
+ * dropped when the arrays are full.
  */
 final class HashPart {
 
@@ -31,14 +31,10 @@ final class HashPart {
     private @Nullable Index index;
 
     /**
-     * Maps each key to its index in the arrays. A script can choose strings and numbers with any
-     * hash, so each of them has a separate map: a {@link HashMap} handles collisions efficiently
-     * only among keys of one comparable class.
+     * Maps each key to its index in the arrays. A script can choose strings and numbers with any hash, so each of them
+     * has a separate map: a {@link HashMap} handles collisions efficiently only among keys of one comparable class.
      */
-    private record Index(
-            Map<Object, Integer> strings,
-            Map<Object, Integer> numbers,
-            Map<Object, Integer> others) {
+    private record Index(Map<Object, Integer> strings, Map<Object, Integer> numbers, Map<Object, Integer> others) {
         Index() {
             this(new HashMap<>(), new HashMap<>(), new HashMap<>());
         }
@@ -48,10 +44,7 @@ final class HashPart {
         }
     }
 
-    /**
-     * A copy that shares the keys, but has its own values. No key may be added to either table
-     * afterwards.
-     */
+    /** A copy that shares the keys, but has its own values. No key may be added to either table afterwards. */
     HashPart copyWithSameKeys() {
         HashPart copy = new HashPart();
         copy.keys = keys;
@@ -123,10 +116,7 @@ final class HashPart {
         return place < used ? place : -1;
     }
 
-    /**
-     * Drops the removed entries, and sets the capacity to twice the remaining ones, so that
-     * rebuilding is rare.
-     */
+    /** Drops the removed entries, and sets the capacity to twice the remaining ones, so that rebuilding is rare. */
     private void rebuild(ScriptBudget budget) {
         int live = 0;
         for (int place = 0; place < used; place++) {

@@ -12,8 +12,8 @@ public final class LuaError extends RuntimeException {
     private final int level;
 
     /**
-     * @param level the function whose source position is prefixed to the message: 0 for the running
-     *     function, 1 for its caller
+     * @param level the function whose source position is prefixed to the message: 0 for the running function, 1 for its
+     *     caller
      */
     public LuaError(Object value, int level) {
         super(value instanceof String text ? text : Values.typeName(value), null, false, false);

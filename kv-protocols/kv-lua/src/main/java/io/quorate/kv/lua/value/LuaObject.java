@@ -7,17 +7,14 @@ import org.jspecify.annotations.Nullable;
 public abstract class LuaObject {
 
     /**
-     * Stands in for the object's address in {@code tostring} and as its hash code, since a real
-     * address would differ between replicas.
+     * Stands in for the object's address in {@code tostring} and as its hash code, since a real address would differ
+     * between replicas.
      */
     private final int id;
 
     private final boolean isShared;
 
-    /**
-     * The number of the last {@link Census} (a count of the reachable memory) that counted this
-     * object.
-     */
+    /** The number of the last {@link Census} (a count of the reachable memory) that counted this object. */
     int census;
 
     /** Creates an object that belongs to one run of a script, and charges that run for it. */

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table. A traversal visits the keys 1 to n of its array first, and then the other keys in the
- * order of insertion. The array may have holes, and the key n + 1 is never in the hash part.
+ * A table. A traversal visits the keys 1 to n of its array first, and then the other keys in the order of insertion.
+ * The array may have holes, and the key n + 1 is never in the hash part.
  */
 public final class LuaTable extends LuaObject {
 
@@ -29,9 +29,7 @@ public final class LuaTable extends LuaObject {
         super(budget, OWN_BYTES);
     }
 
-    /**
-     * Creates a read-only table that all runs of scripts share. Its values must be immutable too.
-     */
+    /** Creates a read-only table that all runs of scripts share. Its values must be immutable too. */
     public LuaTable(String name, Map<String, Object> entries, @Nullable LuaTable metatable) {
         super(name);
         ScriptBudget unlimited = new ScriptBudget(steps -> {}, Long.MAX_VALUE);
@@ -41,8 +39,8 @@ public final class LuaTable extends LuaObject {
     }
 
     /**
-     * A read-only copy of a shared table for one run of a script. That run may replace the values
-     * of existing keys with {@link #bind}.
+     * A read-only copy of a shared table for one run of a script. That run may replace the values of existing keys with
+     * {@link #bind}.
      */
     public LuaTable copyForRun(ScriptBudget budget) {
         LuaTable copy = new LuaTable(budget);
@@ -70,8 +68,8 @@ public final class LuaTable extends LuaObject {
     }
 
     /**
-     * The value for a string key, without charging the budget. Use it only for short names that are
-     * constants in the Java code.
+     * The value for a string key, without charging the budget. Use it only for short names that are constants in the
+     * Java code.
      */
     public Object field(String name) {
         return hash == null ? NIL : hash.value(hash.find(name));
@@ -114,8 +112,8 @@ public final class LuaTable extends LuaObject {
     }
 
     /**
-     * Stores a constructor's values under consecutive keys. Unlike {@link #put}, it makes room for
-     * nil too, so that the length of {@code {1, nil, 3}} is 3.
+     * Stores a constructor's values under consecutive keys. Unlike {@link #put}, it makes room for nil too, so that the
+     * length of {@code {1, nil, 3}} is 3.
      */
     public void putList(int firstKey, Object[] values, int from, int to, ScriptBudget budget) {
         reserve(firstKey - 1 + to - from, budget);
@@ -186,10 +184,7 @@ public final class LuaTable extends LuaObject {
         return value;
     }
 
-    /**
-     * The result of Lua's {@code #} operator: a key n such that n has a value (or is 0), and n + 1
-     * has none.
-     */
+    /** The result of Lua's {@code #} operator: a key n such that n has a value (or is 0), and n + 1 has none. */
     public int length() {
         if (size == 0 || array[size - 1] != NIL) {
             return size;
@@ -207,10 +202,7 @@ public final class LuaTable extends LuaObject {
         return present;
     }
 
-    /**
-     * The first traversal position at or after {@code from} that has an entry, or -1. Positions
-     * start at 0.
-     */
+    /** The first traversal position at or after {@code from} that has an entry, or -1. Positions start at 0. */
     public int nextPosition(int from, ScriptBudget budget) {
         int start = Math.max(from, firstLive);
         int position = start;

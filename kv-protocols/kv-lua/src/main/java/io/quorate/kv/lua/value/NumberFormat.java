@@ -5,8 +5,8 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /**
- * Formats numbers as C's {@code printf} does. It rounds the exact decimal value, since the digits
- * of {@code Double.toString} differ between versions of Java.
+ * Formats numbers as C's {@code printf} does. It rounds the exact decimal value, since the digits of
+ * {@code Double.toString} differ between versions of Java.
  */
 public final class NumberFormat {
 
@@ -27,23 +27,17 @@ public final class NumberFormat {
                 return text;
             }
         }
-        return Double.doubleToLongBits(number) == 0
-                ? "0"
-                : format(number, 'g', digits, false, budget);
+        return Double.doubleToLongBits(number) == 0 ? "0" : format(number, 'g', digits, false, budget);
     }
 
     /**
-     * Formats with the conversion {@code e}, {@code f} or {@code g}. Java does not define the sign
-     * of a NaN, so every NaN is printed as {@code -nan}, like {@code 0/0} on x86-64.
+     * Formats with the conversion {@code e}, {@code f} or {@code g}. Java does not define the sign of a NaN, so every
+     * NaN is printed as {@code -nan}, like {@code 0/0} on x86-64.
      *
      * @param isAlternate whether the flag {@code #} is set
      */
     public static String format(
-            double number,
-            char conversion,
-            int precision,
-            boolean isAlternate,
-            ScriptBudget budget) {
+            double number, char conversion, int precision, boolean isAlternate, ScriptBudget budget) {
         if (Double.isNaN(number)) {
             return "-nan";
         }
@@ -77,10 +71,9 @@ public final class NumberFormat {
         BigDecimal rounded = round(exact, digits);
         int exponent = exponent(rounded);
         boolean isFixed = exponent >= -4 && exponent < digits;
-        String text =
-                isFixed
-                        ? fixed(rounded, digits - 1 - exponent, true)
-                        : fixed(rounded.scaleByPowerOfTen(-exponent), digits - 1, true);
+        String text = isFixed
+                ? fixed(rounded, digits - 1 - exponent, true)
+                : fixed(rounded.scaleByPowerOfTen(-exponent), digits - 1, true);
         return (keepsZeros ? text : withoutTrailingZeros(text)) + (isFixed ? "" : suffix(exponent));
     }
 
@@ -101,8 +94,6 @@ public final class NumberFormat {
     }
 
     private static String suffix(int exponent) {
-        return (exponent < 0 ? "e-" : "e+")
-                + (Math.abs(exponent) < 10 ? "0" : "")
-                + Math.abs(exponent);
+        return (exponent < 0 ? "e-" : "e+") + (Math.abs(exponent) < 10 ? "0" : "") + Math.abs(exponent);
     }
 }

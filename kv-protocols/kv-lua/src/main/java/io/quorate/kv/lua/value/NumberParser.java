@@ -8,10 +8,7 @@ public final class NumberParser {
     /** A whole number with this many digits is exact as a double. */
     private static final int EXACT_DIGITS_MAX = 15;
 
-    /**
-     * For a number with more characters than this, the temporary copies of its text are charged as
-     * memory.
-     */
+    /** For a number with more characters than this, the temporary copies of its text are charged as memory. */
     private static final int SHORT_LENGTH_MAX = 1024;
 
     private static final int EXPONENT_MAX = 1 << 29;
@@ -27,10 +24,7 @@ public final class NumberParser {
         this.budget = budget;
     }
 
-    /**
-     * Parses a text that is a number with optional white space around it. Returns null for any
-     * other text.
-     */
+    /** Parses a text that is a number with optional white space around it. Returns null for any other text. */
     public static @Nullable Double parse(String text, ScriptBudget budget) {
         NumberParser parser = new NumberParser(text, 0, budget);
         parser.skipSpace();
@@ -46,10 +40,7 @@ public final class NumberParser {
     /** The value of an ASCII digit or letter in a base, or -1. */
     public static int digit(int c, int base) {
         int lower = c | 0x20;
-        int value =
-                c >= '0' && c <= '9'
-                        ? c - '0'
-                        : lower >= 'a' && lower <= 'z' ? lower - 'a' + 10 : -1;
+        int value = c >= '0' && c <= '9' ? c - '0' : lower >= 'a' && lower <= 'z' ? lower - 'a' + 10 : -1;
         return value < base ? value : -1;
     }
 

@@ -4,22 +4,21 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * The limits of one run of a script: steps, memory, and the depth of the Java stack. All three are
- * counted by fixed rules and never measured, so a run ends at the same point on every JVM.
+ * The limits of one run of a script: steps, memory, and the depth of the Java stack. All three are counted by fixed
+ * rules and never measured, so a run ends at the same point on every JVM.
  *
- * <p>Memory is charged before it is allocated. When the total exceeds the limit, a {@link Census}
- * recounts the memory that the script can still reach, so garbage costs steps but does not count
- * against the memory limit. A census cannot see values that only Java variables refer to. So each
- * allocation also counts as <em>held</em>, and is added to the census's total, until the
- * interpreter {@linkplain #release releases} it.
+ * <p>Memory is charged before it is allocated. When the total exceeds the limit, a {@link Census} recounts the memory
+ * that the script can still reach, so garbage costs steps but does not count against the memory limit. A census cannot
+ * see values that only Java variables refer to. So each allocation also counts as <em>held</em>, and is added to the
+ * census's total, until the interpreter {@linkplain #release releases} it.
  */
 public final class ScriptBudget {
 
     private static final long REGION_BYTES = 2 << 20;
 
     /**
-     * The maximum depth of recursion in Java. Each level takes a few frames, and all levels fit
-     * into a stack of 512 KiB.
+     * The maximum depth of recursion in Java. Each level takes a few frames, and all levels fit into a stack of 512
+     * KiB.
      */
     private static final int DEPTH_MAX = 200;
 
@@ -39,8 +38,8 @@ public final class ScriptBudget {
     private int censuses;
 
     /**
-     * @param meter receives the charged steps in batches. It can end the run by throwing any
-     *     exception other than a {@link LuaError}
+     * @param meter receives the charged steps in batches. It can end the run by throwing any exception other than a
+     *     {@link LuaError}
      */
     public ScriptBudget(LongConsumer meter, long bytesMax) {
         this.meter = meter;
@@ -97,14 +96,11 @@ public final class ScriptBudget {
     }
 
     /**
-     * The memory of a string of this length. A huge string costs extra, since the garbage collector
-     * gives it whole regions and wastes the rest of the last one.
+     * The memory of a string of this length. A huge string costs extra, since the garbage collector gives it whole
+     * regions and wastes the rest of the last one.
      */
     public static long stringBytes(long length) {
-        return STRING_BYTES
-                + (length < REGION_BYTES / 2 - 64
-                        ? length
-                        : length + Math.min(length, REGION_BYTES));
+        return STRING_BYTES + (length < REGION_BYTES / 2 - 64 ? length : length + Math.min(length, REGION_BYTES));
     }
 
     /** Charges for a short string that is already allocated, and returns it. */
@@ -137,16 +133,16 @@ public final class ScriptBudget {
     }
 
     /**
-     * The bytes that count as held: allocated, but possibly referenced only by Java variables. Pass
-     * this number to {@link #release} later.
+     * The bytes that count as held: allocated, but possibly referenced only by Java variables. Pass this number to
+     * {@link #release} later.
      */
     public long held() {
         return heldBytes;
     }
 
     /**
-     * Stops counting the memory allocated since {@code mark}, a result of {@link #held}, as held.
-     * That memory must by now be garbage, or be reachable by a {@link Census}.
+     * Stops counting the memory allocated since {@code mark}, a result of {@link #held}, as held. That memory must by
+     * now be garbage, or be reachable by a {@link Census}.
      */
     public void release(long mark) {
         heldBytes = mark;
@@ -173,10 +169,7 @@ public final class ScriptBudget {
         depth--;
     }
 
-    /**
-     * Resets the recursion depth after an error was caught, and charges for the unwinding, which is
-     * slow.
-     */
+    /** Resets the recursion depth after an error was caught, and charges for the unwinding, which is slow. */
     public void unwindTo(int catcherDepth) {
         int levels = depth - catcherDepth;
         depth = catcherDepth;

@@ -128,12 +128,6 @@ public final class Call {
         return LuaError.inLibrary(
                 written == 0 && callee.isMethod()
                         ? "calling '" + callee.shownName() + "' on bad self (" + why + ")"
-                        : "bad argument #"
-                                + written
-                                + " to '"
-                                + callee.shownName()
-                                + "' ("
-                                + why
-                                + ")");
+                        : "bad argument #" + written + " to '" + callee.shownName() + "' (" + why + ")");
     }
 }

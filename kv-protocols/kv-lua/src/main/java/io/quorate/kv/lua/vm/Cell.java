@@ -5,8 +5,8 @@ import io.quorate.kv.lua.value.LuaObject;
 import io.quorate.kv.lua.value.ScriptBudget;
 
 /**
- * An upvalue: a local variable that a closure has captured. The cell takes the variable's place on
- * the stack, and lives on in the closure after the variable's scope has ended.
+ * An upvalue: a local variable that a closure has captured. The cell takes the variable's place on the stack, and lives
+ * on in the closure after the variable's scope has ended.
  */
 final class Cell extends LuaObject {
 

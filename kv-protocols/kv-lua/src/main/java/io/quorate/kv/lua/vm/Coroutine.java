@@ -34,9 +34,7 @@ public final class Coroutine extends LuaObject {
     int top;
     Status status = Status.SUSPENDED;
 
-    /**
-     * The number of active calls from Java into Lua. A coroutine cannot yield across such a call.
-     */
+    /** The number of active calls from Java into Lua. A coroutine cannot yield across such a call. */
     int callsFromJava;
 
     private int paidFrames;
@@ -68,8 +66,8 @@ public final class Coroutine extends LuaObject {
     }
 
     /**
-     * Pushes exactly {@code wanted} values, truncating the source or padding it with nil. {@link
-     * Instruction#ALL} pushes all of the source.
+     * Pushes exactly {@code wanted} values, truncating the source or padding it with nil. {@link Instruction#ALL}
+     * pushes all of the source.
      */
     void push(Object[] source, int from, int to, int wanted) {
         int count = wanted == Instruction.ALL ? to - from : wanted;

@@ -11,9 +11,8 @@ import io.quorate.kv.lua.value.Values;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the simple instructions: those that cannot fail, call a function, or allocate anything
- * but a number. It is one method, so that the top of the stack and the next instruction stay in
- * registers.
+ * Executes the simple instructions: those that cannot fail, call a function, or allocate anything but a number. It is
+ * one method, so that the top of the stack and the next instruction stay in registers.
  */
 final class FastPath {
 
@@ -21,12 +20,8 @@ final class FastPath {
 
     private FastPath() {}
 
-    /**
-     * Runs until it reaches an instruction that the {@link Interpreter} must execute, and returns
-     * that instruction.
-     */
-    static Instruction run(
-            Coroutine thread, LuaFrame frame, LuaTable globals, ScriptBudget budget) {
+    /** Runs until it reaches an instruction that the {@link Interpreter} must execute, and returns that instruction. */
+    static Instruction run(Coroutine thread, LuaFrame frame, LuaTable globals, ScriptBudget budget) {
         Closure closure = frame.luaFunction();
         Prototype code = closure.prototype;
         Object[] stack = thread.values;
@@ -169,8 +164,8 @@ final class FastPath {
     }
 
     /**
-     * Advances a numeric {@code for} loop, and returns whether it continues. The counter, limit,
-     * step and loop variable are on the stack from {@code position} on.
+     * Advances a numeric {@code for} loop, and returns whether it continues. The counter, limit, step and loop variable
+     * are on the stack from {@code position} on.
      */
     private static boolean advanceCounter(Object[] stack, int position) {
         double limit = (Double) stack[position + 1];

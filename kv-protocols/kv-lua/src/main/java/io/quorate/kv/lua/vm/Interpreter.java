@@ -14,9 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Executes calls, and the instructions that the {@link FastPath} does not handle. Operands stay on
- * the stack until an instruction is done, so that they count as reachable if the budget recounts
- * the memory during the instruction.
+ * Executes calls, and the instructions that the {@link FastPath} does not handle. Operands stay on the stack until an
+ * instruction is done, so that they count as reachable if the budget recounts the memory during the instruction.
  */
 final class Interpreter {
 
@@ -57,28 +56,20 @@ final class Interpreter {
             case NEW_TABLE -> thread.push(new LuaTable(budget));
             case CONCATENATE -> operators.concatenate(thread, position);
             case FOR_PREPARE -> prepareLoop(thread, instruction);
-            case GET_GLOBAL ->
-                    thread.push(operators.index(machine.globals(), instruction.constant()));
+            case GET_GLOBAL -> thread.push(operators.index(machine.globals(), instruction.constant()));
             case GET_METHOD -> pushMethod(thread, instruction.constant());
-            case SET_GLOBAL, SET_FIELD, SET_INDEX, SET_ENTRY, SET_LIST ->
-                    store(thread, position, instruction);
+            case SET_GLOBAL, SET_FIELD, SET_INDEX, SET_ENTRY, SET_LIST -> store(thread, position, instruction);
             default -> {
                 int operands = 1 - instruction.op().growth();
                 Object result =
-                        evaluate(
-                                instruction,
-                                thread.values[thread.top - operands],
-                                thread.values[thread.top - 1]);
+                        evaluate(instruction, thread.values[thread.top - operands], thread.values[thread.top - 1]);
                 thread.top -= operands;
                 thread.push(result);
             }
         }
     }
 
-    /**
-     * Applies an operator. A unary operator gets its operand as both {@code left} and {@code
-     * right}.
-     */
+    /** Applies an operator. A unary operator gets its operand as both {@code left} and {@code right}. */
     private Object evaluate(Instruction instruction, Object left, Object right) {
         return switch (instruction.op()) {
             case GET_FIELD -> operators.index(left, instruction.constant());
@@ -107,15 +98,11 @@ final class Interpreter {
                 thread.top -= 2;
             }
             case SET_LIST -> {
-                ((LuaTable) stack[position])
-                        .putList(instruction.b(), stack, position + 1, top, budget);
+                ((LuaTable) stack[position]).putList(instruction.b(), stack, position + 1, top, budget);
                 thread.top = position + 1;
             }
             default -> {
-                Object key =
-                        instruction.op() == Op.SET_FIELD
-                                ? instruction.constant()
-                                : stack[position + 1];
+                Object key = instruction.op() == Op.SET_FIELD ? instruction.constant() : stack[position + 1];
                 operators.assign(stack[position], key, stack[top - 1]);
                 thread.top = thread.frame.base() + instruction.b();
             }
@@ -160,8 +147,7 @@ final class Interpreter {
     }
 
     /**
-     * Calls the function at a stack position with the values above it. For a Lua function, this
-     * only pushes the frame.
+     * Calls the function at a stack position with the values above it. For a Lua function, this only pushes the frame.
      */
     void call(Coroutine thread, int position, int wantedResults) {
         budget.step(CALL_STEPS);
@@ -193,8 +179,8 @@ final class Interpreter {
     }
 
     /**
-     * Returns the function at a stack position. If the value there is no function, inserts and
-     * returns its {@code __call} metamethod, with the value as the first argument.
+     * Returns the function at a stack position. If the value there is no function, inserts and returns its
+     * {@code __call} metamethod, with the value as the first argument.
      */
     private Object callable(Coroutine thread, int position) {
         Object value = thread.values[position];

@@ -18,8 +18,7 @@ final class LuaFrame {
     final @Nullable Closure closure;
 
     /**
-     * The function's position on the stack. Its slots follow that position, and its results are
-     * stored from there on.
+     * The function's position on the stack. Its slots follow that position, and its results are stored from there on.
      */
     final int position;
 
@@ -33,8 +32,7 @@ final class LuaFrame {
     /** The number of frames between the caller and this one that tail calls have replaced. */
     int tailCalls;
 
-    LuaFrame(
-            @Nullable LuaFrame caller, @Nullable Closure closure, int position, int wantedResults) {
+    LuaFrame(@Nullable LuaFrame caller, @Nullable Closure closure, int position, int wantedResults) {
         this.caller = caller;
         this.closure = closure;
         this.position = position;
@@ -55,10 +53,7 @@ final class LuaFrame {
         return luaFunction().prototype.instruction(Math.max(0, next - 1));
     }
 
-    /**
-     * The variable that holds the function which this frame is calling, for error messages. A
-     * metamethod has none.
-     */
+    /** The variable that holds the function which this frame is calling, for error messages. A metamethod has none. */
     Variable callee() {
         Op op = closure == null ? null : instruction().op();
         return op == Op.CALL || op == Op.TAIL_CALL ? origin(0) : Variable.NONE;

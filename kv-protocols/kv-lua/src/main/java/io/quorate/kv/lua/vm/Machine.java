@@ -25,17 +25,11 @@ public final class Machine {
     private final Interpreter interpreter;
     private final Map<Class<?>, Object> attachments = new HashMap<>();
 
-    /**
-     * The running coroutine first, then those that have resumed it. The script's main coroutine is
-     * last.
-     */
+    /** The running coroutine first, then those that have resumed it. The script's main coroutine is last. */
     private final Deque<Coroutine> active = new ArrayDeque<>();
 
-    /**
-     * @param globals a shared table, of which this run gets a copy with {@code _G} bound to it
-     */
-    public Machine(
-            LuaTable globals, LuaTable stringMetatable, ScriptBudget budget, Set<LuaFix> fixes) {
+    /** @param globals a shared table, of which this run gets a copy with {@code _G} bound to it */
+    public Machine(LuaTable globals, LuaTable stringMetatable, ScriptBudget budget, Set<LuaFix> fixes) {
         this.budget = budget;
         this.fixes = fixes;
         this.globals = globals.copyForRun(budget);
@@ -93,8 +87,8 @@ public final class Machine {
     }
 
     /**
-     * Pushes a value onto the Lua stack, so that its memory counts as reachable while the current
-     * builtin holds it in a Java variable and calls other functions.
+     * Pushes a value onto the Lua stack, so that its memory counts as reachable while the current builtin holds it in a
+     * Java variable and calls other functions.
      *
      * @return a mark for {@link #dropKept}
      */
@@ -188,8 +182,8 @@ public final class Machine {
     }
 
     /**
-     * Suspends the running coroutine when the current builtin returns. The builtin's arguments
-     * become the yielded values.
+     * Suspends the running coroutine when the current builtin returns. The builtin's arguments become the yielded
+     * values.
      */
     public void suspend() {
         if (thread().callsFromJava > 0) {
@@ -198,10 +192,7 @@ public final class Machine {
         thread().status = Coroutine.Status.SUSPENDED;
     }
 
-    /**
-     * Counts a call from Java into Lua as two levels of recursion, since it takes about twice the
-     * usual stack.
-     */
+    /** Counts a call from Java into Lua as two levels of recursion, since it takes about twice the usual stack. */
     private void enterCall() {
         budget.enter();
         budget.enter();
@@ -212,26 +203,28 @@ public final class Machine {
         budget.leave();
     }
 
-    /**
-     * Turns an error into an outcome. Call it while the frames that raised the error still exist.
-     */
+    /** Turns an error into an outcome. Call it while the frames that raised the error still exist. */
     private Outcome failure(LuaError error, LuaFrame raiser, int depthOfCatcher) {
         budget.unwindTo(depthOfCatcher);
         Object value = error.value();
         if (error.level() != LuaError.NO_LEVEL && value instanceof String message) {
-            value = new Buffer(budget).add(position(raiser, error.level())).add(message).build();
+            value = new Buffer(budget)
+                    .add(position(raiser, error.level()))
+                    .add(message)
+                    .build();
         }
         LuaFrame blamed = raiser.closure == null ? raiser.caller : raiser;
         if (blamed == null || blamed.closure == null) {
             return new Outcome.Failed(value, "=[C]", -1);
         }
         return new Outcome.Failed(
-                value, blamed.closure.prototype.source().name(), blamed.instruction().line());
+                value,
+                blamed.closure.prototype.source().name(),
+                blamed.instruction().line());
     }
 
     /**
-     * The source name and line of the call that is {@code level} levels above a frame, if that call
-     * is a Lua function.
+     * The source name and line of the call that is {@code level} levels above a frame, if that call is a Lua function.
      */
     private String position(LuaFrame from, int level) {
         LuaFrame frame = from;
@@ -243,6 +236,7 @@ public final class Machine {
         if (frame == null || frame.closure == null || remaining < 0) {
             return "";
         }
-        return frame.closure.prototype.source().label() + ":" + frame.instruction().line() + ": ";
+        return frame.closure.prototype.source().label() + ":"
+                + frame.instruction().line() + ": ";
     }
 }

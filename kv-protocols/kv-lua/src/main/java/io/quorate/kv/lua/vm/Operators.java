@@ -70,8 +70,7 @@ public final class Operators {
         Object current = object;
         for (int i = 0; i < METATABLE_CHAIN_MAX; i++) {
             Object handler = metamethod(current, "__newindex");
-            if (current instanceof LuaTable table
-                    && (handler == NIL || table.get(key, budget) != NIL)) {
+            if (current instanceof LuaTable table && (handler == NIL || table.get(key, budget) != NIL)) {
                 table.put(key, value, budget);
                 return;
             } else if (handler == NIL) {
@@ -91,14 +90,11 @@ public final class Operators {
         if (a != null && b != null) {
 
             budget.step(op == Op.POWER ? POWER_STEPS : 0);
-            return op == Op.POWER && machine.has(LuaFix.ROUNDED_POWERS)
-                    ? RoundedMath.pow(a, b)
-                    : compute(op, a, b);
+            return op == Op.POWER && machine.has(LuaFix.ROUNDED_POWERS) ? RoundedMath.pow(a, b) : compute(op, a, b);
         }
         Object handler = eitherMetamethod(left, right, metamethodName(op));
         if (handler == NIL) {
-            throw typeError(
-                    "perform arithmetic on", a == null ? left : right, origin(a == null ? 0 : 1));
+            throw typeError("perform arithmetic on", a == null ? left : right, origin(a == null ? 0 : 1));
         }
         return Values.first(machine.call(handler, left, right));
     }
@@ -118,9 +114,7 @@ public final class Operators {
 
     /** C's {@code pow}, which differs from Java's for the bases 1 and -1. */
     public static double power(double base, double exponent) {
-        return base == 1 || (base == -1 && Double.isInfinite(exponent))
-                ? 1
-                : StrictMath.pow(base, exponent);
+        return base == 1 || (base == -1 && Double.isInfinite(exponent)) ? 1 : StrictMath.pow(base, exponent);
     }
 
     private static String metamethodName(Op op) {
@@ -170,9 +164,7 @@ public final class Operators {
             return compare(a, b) <= 0;
         }
         Object handler = commonMetamethod(left, right, "__le");
-        return handler != NIL
-                ? holds(handler, left, right)
-                : !holds(orderMetamethod(left, right), right, left);
+        return handler != NIL ? holds(handler, left, right) : !holds(orderMetamethod(left, right), right, left);
     }
 
     private int compare(String a, String b) {
@@ -187,8 +179,7 @@ public final class Operators {
         }
         String a = Values.typeName(left);
         String b = Values.typeName(right);
-        throw LuaError.inOperator(
-                "attempt to compare " + (a.equals(b) ? "two " + a + " values" : a + " with " + b));
+        throw LuaError.inOperator("attempt to compare " + (a.equals(b) ? "two " + a + " values" : a + " with " + b));
     }
 
     /** Replaces the values from a position on with their concatenation, from right to left. */
@@ -203,9 +194,7 @@ public final class Operators {
                 result = join(thread.values, first, thread.top);
             } else {
                 first = thread.top - 2;
-                result =
-                        concatenateObjects(
-                                thread.values[first], thread.values[first + 1], first - position);
+                result = concatenateObjects(thread.values[first], thread.values[first + 1], first - position);
             }
             thread.values[first] = result;
             thread.top = first + 1;
@@ -252,9 +241,7 @@ public final class Operators {
 
     private Object commonMetamethod(Object left, Object right, String name) {
         Object handler = metamethod(left, name);
-        return handler != NIL && Values.areEqual(handler, metamethod(right, name), budget)
-                ? handler
-                : NIL;
+        return handler != NIL && Values.areEqual(handler, metamethod(right, name), budget) ? handler : NIL;
     }
 
     private Variable origin(int operand) {

@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Powers and logarithms, rounded to the nearest double, as glibc nearly always does. {@link
- * StrictMath} can be off by one unit in the last place, so that {@code 10^-5} is not {@code
- * 0.00001}. These methods compute with about 100 bits, using only operations that give the same
- * bits on every machine.
+ * Powers and logarithms, rounded to the nearest double, as glibc nearly always does. {@link StrictMath} can be off by
+ * one unit in the last place, so that {@code 10^-5} is not {@code 0.00001}. These methods compute with about 100 bits,
+ * using only operations that give the same bits on every machine.
  */
 public final class RoundedMath {
 
@@ -40,19 +39,11 @@ public final class RoundedMath {
             double lower = high - upper;
             double otherUpper = upperHalf(other.high);
             double otherLower = other.high - otherUpper;
-            double error =
-                    upper * otherUpper
-                            - rounded
-                            + upper * otherLower
-                            + lower * otherUpper
-                            + lower * otherLower;
+            double error = upper * otherUpper - rounded + upper * otherLower + lower * otherUpper + lower * otherLower;
             return sum(rounded, error + (high * other.low + low * other.high));
         }
 
-        /**
-         * The first 26 bits, so that products of halves are exact. {@link Math#fma} is slow on some
-         * processors.
-         */
+        /** The first 26 bits, so that products of halves are exact. {@link Math#fma} is slow on some processors. */
         private static double upperHalf(double number) {
             double scaled = number * (0x1p27 + 1);
             return scaled - (scaled - number);
@@ -83,10 +74,9 @@ public final class RoundedMath {
         if (!isModerate(estimate) || !isModerate(base) || !isModerate(exponent)) {
             return estimate;
         }
-        Wide magnitude =
-                exponent == Math.rint(exponent) && Math.abs(exponent) <= WHOLE_EXPONENT_MAX
-                        ? wholePower(Math.abs(base), (int) exponent)
-                        : wideExp(wideLog(Math.abs(base)).times(exponent));
+        Wide magnitude = exponent == Math.rint(exponent) && Math.abs(exponent) <= WHOLE_EXPONENT_MAX
+                ? wholePower(Math.abs(base), (int) exponent)
+                : wideExp(wideLog(Math.abs(base)).times(exponent));
         return Math.copySign(magnitude.high, estimate);
     }
 

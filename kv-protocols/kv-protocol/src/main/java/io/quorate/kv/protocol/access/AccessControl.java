@@ -9,9 +9,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * A node's users: those of its users file, and those in the replicated state. Thread-safe; no
- * method blocks. Stages fail only with a {@link io.quorate.kv.protocol.KvFailure}, and complete on
- * any thread.
+ * A node's users: those of its users file, and those in the replicated state. Thread-safe; no method blocks. Stages
+ * fail only with a {@link io.quorate.kv.protocol.KvFailure}, and complete on any thread.
  */
 public interface AccessControl {
 
@@ -51,23 +50,22 @@ public interface AccessControl {
     }
 
     /**
-     * Whether this node's copy of the users is known to be that of the cluster. It is not after a
-     * start, or while the node lags behind a change. Until it is, a request that writes or reads
-     * linearizably must wait for {@link #confirm}, and be authorized afterwards. Cheap.
+     * Whether this node's copy of the users is known to be that of the cluster. It is not after a start, or while the
+     * node lags behind a change. Until it is, a request that writes or reads linearizably must wait for
+     * {@link #confirm}, and be authorized afterwards. Cheap.
      */
     boolean isCurrent();
 
     /**
-     * Makes this node's copy current, with retries for up to 10 s. The stages of several callers
-     * complete in the order of their calls.
+     * Makes this node's copy current, with retries for up to 10 s. The stages of several callers complete in the order
+     * of their calls.
      */
     CompletionStage<Void> confirm();
 
     /**
-     * Checks a password, which may also be a token, and returns the token that identifies the user
-     * at every node. Slow, and slower after failures. It fails with {@code UNAUTHENTICATED} if the
-     * login is refused, and has then recorded that in the audit log. After any other code, the
-     * password may be right, and the client should try again.
+     * Checks a password, which may also be a token, and returns the token that identifies the user at every node. Slow,
+     * and slower after failures. It fails with {@code UNAUTHENTICATED} if the login is refused, and has then recorded
+     * that in the audit log. After any other code, the password may be right, and the client should try again.
      */
     CompletionStage<KvToken> logIn(Requester from, KvCaller caller, String user, Bytes password);
 
@@ -78,12 +76,12 @@ public interface AccessControl {
     CompletionStage<UserTable> readUsers();
 
     /**
-     * Changes the stored users, and records that in the audit log. The caller of this method must
-     * have checked the role {@code admin}. It completes once all reachable nodes have the change.
-     * It fails with {@code INVALID_OPERATION} if the result is not valid.
+     * Changes the stored users, and records that in the audit log. The caller of this method must have checked the role
+     * {@code admin}. It completes once all reachable nodes have the change. It fails with {@code INVALID_OPERATION} if
+     * the result is not valid.
      *
-     * @param edit may block, as to hash a password, and runs again after a concurrent change. If it
-     *     throws, nothing changes, and the stage fails with that exception.
+     * @param edit may block, as to hash a password, and runs again after a concurrent change. If it throws, nothing
+     *     changes, and the stage fails with that exception.
      */
     CompletionStage<UserTable> changeUsers(Requester who, Consumer<UserEditor> edit);
 

@@ -13,12 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param position the version of its write; empty if it has none, or that is unknown
  */
 public record AuditEvent(
-        Kind kind,
-        String action,
-        String target,
-        Outcome outcome,
-        OptionalLong keys,
-        OptionalLong position) {
+        Kind kind, String action, String target, Outcome outcome, OptionalLong keys, OptionalLong position) {
 
     /** Why it is recorded. */
     public enum Kind {

@@ -3,8 +3,8 @@ package io.quorate.kv.protocol.access;
 import java.util.List;
 
 /**
- * The record of who destroyed data, administered or was refused, at one node. Never pass it a
- * value, a password or a token. Thread-safe; no method blocks.
+ * The record of who destroyed data, administered or was refused, at one node. Never pass it a value, a password or a
+ * token. Thread-safe; no method blocks.
  */
 public interface AuditLog {
 
@@ -12,23 +12,21 @@ public interface AuditLog {
     int LARGE_DELETION_KEYS = 1_000;
 
     /** Keeps nothing. */
-    AuditLog NONE =
-            new AuditLog() {
-                @Override
-                public void record(Requester who, AuditEvent event) {}
+    AuditLog NONE = new AuditLog() {
+        @Override
+        public void record(Requester who, AuditEvent event) {}
 
-                @Override
-                public void refuse(
-                        Requester who, Refusal.Reason reason, String action, String object) {}
+        @Override
+        public void refuse(Requester who, Refusal.Reason reason, String action, String object) {}
 
-                @Override
-                public List<Refusal> refusals() {
-                    return List.of();
-                }
+        @Override
+        public List<Refusal> refusals() {
+            return List.of();
+        }
 
-                @Override
-                public void clearRefusals() {}
-            };
+        @Override
+        public void clearRefusals() {}
+    };
 
     void record(Requester who, AuditEvent event);
 

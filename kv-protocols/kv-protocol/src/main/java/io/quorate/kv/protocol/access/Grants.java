@@ -25,10 +25,7 @@ public final class Grants {
 
     /** A grant without permissions, for the keys from {@code begin} up to {@code end}. */
     public static Grant.Builder ofRange(Space space, Bytes begin, Optional<Bytes> end) {
-        Grant.Builder grant =
-                Grant.newBuilder()
-                        .setSpace(space)
-                        .setBegin(ByteString.copyFrom(begin.asByteBuffer()));
+        Grant.Builder grant = Grant.newBuilder().setSpace(space).setBegin(ByteString.copyFrom(begin.asByteBuffer()));
         end.ifPresent(bound -> grant.setEnd(ByteString.copyFrom(bound.asByteBuffer())));
         return grant;
     }
@@ -74,8 +71,7 @@ public final class Grants {
 
     /** A grant in words, such as {@code read and write redis: prefix 'shop:'}. */
     public static String describe(Grant grant) {
-        String permissions =
-                grant.getRead() ? (grant.getWrite() ? "read and write" : "read") : "write";
+        String permissions = grant.getRead() ? (grant.getWrite() ? "read and write" : "read") : "write";
         String family = grant.getColumnFamily();
         return permissions
                 + " "
@@ -117,7 +113,8 @@ public final class Grants {
         if (end.equals(Optional.of(KeyRange.after(begin)))) {
             return quote(begin);
         }
-        return "from " + quote(begin) + end.map(bound -> " up to " + quote(bound)).orElse("");
+        return "from " + quote(begin)
+                + end.map(bound -> " up to " + quote(bound)).orElse("");
     }
 
     public static String word(Space space) {
@@ -149,11 +146,7 @@ public final class Grants {
 
     static boolean isPrintable(int codePoint) {
         return switch (Character.getType(codePoint)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR ->
-                    false;
+            case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR -> false;
             default -> codePoint != 0xFFFD;
         };
     }

@@ -15,17 +15,13 @@ public final class NamespacePrefix {
                 && name.length() <= NAME_LENGTH_MAX
                 && !name.startsWith("-")
                 && !name.endsWith("-")
-                && name.chars()
-                        .allMatch(
-                                c -> (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-');
+                && name.chars().allMatch(c -> (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-');
     }
 
     /** What precedes the first dot, if a namespace can have that name. */
     public static Optional<String> of(String text) {
         int dot = text.indexOf('.');
-        return dot < 0
-                ? Optional.empty()
-                : Optional.of(text.substring(0, dot)).filter(NamespacePrefix::isName);
+        return dot < 0 ? Optional.empty() : Optional.of(text.substring(0, dot)).filter(NamespacePrefix::isName);
     }
 
     public static String add(String namespace, String text) {

@@ -21,10 +21,7 @@ public final class Operators {
         return admins(table).stream().map(StoredUser::getName).toList().equals(List.of(name));
     }
 
-    /**
-     * The enabled operators with the role {@code admin}. The user {@code default} counts before it
-     * is stored too.
-     */
+    /** The enabled operators with the role {@code admin}. The user {@code default} counts before it is stored too. */
     public static List<StoredUser> admins(UserTable table) {
         List<StoredUser> users = new ArrayList<>(table.getUsersList());
         if (!table.getLoginRequired()

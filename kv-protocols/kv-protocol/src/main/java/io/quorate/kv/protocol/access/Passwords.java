@@ -14,9 +14,8 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /**
- * Hashes passwords. A slow hash turns a password into a login token, and the cluster stores that
- * token's SHA-256. So a password is slow to guess, a token is quick to check at any node, and
- * neither can be taken from a backup.
+ * Hashes passwords. A slow hash turns a password into a login token, and the cluster stores that token's SHA-256. So a
+ * password is slow to guess, a token is quick to check at any node, and neither can be taken from a backup.
  *
  * <p>The slow hash starts from the password's SHA-256, which is what Redis stores and exports.
  */
@@ -64,19 +63,16 @@ public final class Passwords {
                     "these passwords take too long to hash; change fewer at a time",
                     false);
         }
-        PBEKeySpec derivation =
-                new PBEKeySpec(
-                        sha256.toHex().toCharArray(),
-                        secrets.getSalt().toByteArray(),
-                        secrets.getIterations(),
-                        DIGEST_BYTES * Byte.SIZE);
+        PBEKeySpec derivation = new PBEKeySpec(
+                sha256.toHex().toCharArray(),
+                secrets.getSalt().toByteArray(),
+                secrets.getIterations(),
+                DIGEST_BYTES * Byte.SIZE);
         try {
-            byte[] key =
-                    SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512")
-                            .generateSecret(derivation)
-                            .getEncoded();
-            return KvToken.of(
-                    "login." + Base64.getUrlEncoder().withoutPadding().encodeToString(key));
+            byte[] key = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA512")
+                    .generateSecret(derivation)
+                    .getEncoded();
+            return KvToken.of("login." + Base64.getUrlEncoder().withoutPadding().encodeToString(key));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this Java has no PBKDF2", e);
         }

@@ -15,9 +15,6 @@ public record Requester(String user, String address, String protocol, String cli
 
     public static Requester of(KvCaller caller, Rights rights, String protocol) {
         return new Requester(
-                rights.user(),
-                caller.address().map(InetAddress::getHostAddress).orElse(""),
-                protocol,
-                "");
+                rights.user(), caller.address().map(InetAddress::getHostAddress).orElse(""), protocol, "");
     }
 }

@@ -50,12 +50,7 @@ public final class Rights {
     /** The rights of a user who has a role and nothing else. */
     public static Rights ofRole(String user, Role role) {
         return new Rights(
-                user,
-                Optional.of(role),
-                Optional.empty(),
-                StoredUser.getDefaultInstance(),
-                Map.of(),
-                operates(role));
+                user, Optional.of(role), Optional.empty(), StoredUser.getDefaultInstance(), Map.of(), operates(role));
     }
 
     /** The rights of a caller who is not admitted: none. */
@@ -72,23 +67,19 @@ public final class Rights {
     /** The rights of a stored user, whose policies have these grants. */
     public static Rights of(StoredUser user, List<Grant> ofPolicies) {
         Optional<Role> given =
-                user.getPoliciesList().contains(ROOT_POLICY)
-                        ? Optional.of(Role.ADMIN)
-                        : roleNamed(user.getRole());
-        Rights rights =
-                new Rights(
-                        user.getName(),
-                        Optional.of(given.orElse(Role.MONITOR)),
-                        Optional.empty(),
-                        user,
-                        new HashMap<>(),
-                        given.filter(Rights::operates).isPresent() && !user.getConfined());
+                user.getPoliciesList().contains(ROOT_POLICY) ? Optional.of(Role.ADMIN) : roleNamed(user.getRole());
+        Rights rights = new Rights(
+                user.getName(),
+                Optional.of(given.orElse(Role.MONITOR)),
+                Optional.empty(),
+                user,
+                new HashMap<>(),
+                given.filter(Rights::operates).isPresent() && !user.getConfined());
         Map<Area, List<KeyRanges>> parts = new HashMap<>();
         user.getGrantsList().forEach(grant -> add(grant, parts));
         ofPolicies.forEach(grant -> add(grant, parts));
         parts.forEach((area, keys) -> rights.granted.put(area, KeyRanges.unionOf(keys)));
-        rights.granted.replaceAll(
-                (area, keys) -> keys.union(rights.granted(area.space(), "", area.isForWriting())));
+        rights.granted.replaceAll((area, keys) -> keys.union(rights.granted(area.space(), "", area.isForWriting())));
         return rights;
     }
 
@@ -108,16 +99,18 @@ public final class Rights {
                 role,
                 refusal,
                 stored.hasRedisLimits()
-                        ? StoredUser.newBuilder().setRedisLimits(stored.getRedisLimits()).build()
+                        ? StoredUser.newBuilder()
+                                .setRedisLimits(stored.getRedisLimits())
+                                .build()
                         : StoredUser.getDefaultInstance(),
                 Map.of(),
                 isOperator);
     }
 
     /**
-     * Whether the user's role counts in all namespaces, so that it may see their names and states.
-     * It does for the users of {@code default} who were given the role {@code admin}, {@code node}
-     * or {@code monitor}, unless they are confined.
+     * Whether the user's role counts in all namespaces, so that it may see their names and states. It does for the
+     * users of {@code default} who were given the role {@code admin}, {@code node} or {@code monitor}, unless they are
+     * confined.
      */
     public boolean isOperator() {
         return isOperator;
@@ -186,9 +179,7 @@ public final class Rights {
 
     private KeyRanges granted(Space space, String columnFamily, boolean isForWriting) {
         KeyRanges keys = granted.get(new Area(space, columnFamily, isForWriting));
-        return keys != null
-                ? keys
-                : granted.getOrDefault(new Area(space, "", isForWriting), KeyRanges.NONE);
+        return keys != null ? keys : granted.getOrDefault(new Area(space, "", isForWriting), KeyRanges.NONE);
     }
 
     /** Whether the user may read any key of a space. */
@@ -229,9 +220,8 @@ public final class Rights {
         if (role.isEmpty() || has(needed)) {
             return refusal;
         }
-        String problem =
-                "%s needs the role %s, and %s has %s"
-                        .formatted(what, needed.word(), user, role.get().word());
+        String problem = "%s needs the role %s, and %s has %s"
+                .formatted(what, needed.word(), user, role.get().word());
         return Optional.of(KvFailure.answer(KvErrorCode.PERMISSION_DENIED, problem, false));
     }
 }

@@ -66,8 +66,7 @@ final class RolesOnly implements AccessControl {
     }
 
     @Override
-    public CompletionStage<KvToken> logIn(
-            Requester from, KvCaller caller, String user, Bytes password) {
+    public CompletionStage<KvToken> logIn(Requester from, KvCaller caller, String user, Bytes password) {
         KvToken token = KvToken.shown(password.toUtf8());
         return identify(caller.withToken(Optional.of(token)))
                 .refusal()

@@ -28,9 +28,7 @@ public final class UserEditor {
 
     /** What {@link AccessControl#DEFAULT_USER} is at a node without a users file, until stored. */
     public static StoredUser.Builder newDefaultUser() {
-        return newUser(AccessControl.DEFAULT_USER)
-                .setAnyPassword(true)
-                .setRole(Role.ADMIN.word());
+        return newUser(AccessControl.DEFAULT_USER).setAnyPassword(true).setRole(Role.ADMIN.word());
     }
 
     /** The table before any change. */
@@ -70,14 +68,12 @@ public final class UserEditor {
 
     /** Also takes the policy from its users. Returns whether there was such a policy. */
     public boolean removePolicy(String name) {
-        users.replaceAll((same, user) ->
-                user.toBuilder()
-                        .clearPolicies()
-                        .addAllPolicies(
-                                user.getPoliciesList().stream()
-                                        .filter(policy -> !policy.equals(name))
-                                        .toList())
-                        .build());
+        users.replaceAll((same, user) -> user.toBuilder()
+                .clearPolicies()
+                .addAllPolicies(user.getPoliciesList().stream()
+                        .filter(policy -> !policy.equals(name))
+                        .toList())
+                .build());
         return policies.remove(name) != null;
     }
 
@@ -91,14 +87,13 @@ public final class UserEditor {
      * @throws io.quorate.kv.protocol.KvFailure with {@code INVALID_OPERATION} if it is not valid
      */
     public UserTable table() {
-        UserTable table =
-                original.toBuilder()
-                        .setLoginRequired(loginRequired)
-                        .clearUsers()
-                        .addAllUsers(users.values())
-                        .clearPolicies()
-                        .addAllPolicies(policies.values())
-                        .build();
+        UserTable table = original.toBuilder()
+                .setLoginRequired(loginRequired)
+                .clearUsers()
+                .addAllUsers(users.values())
+                .clearPolicies()
+                .addAllPolicies(policies.values())
+                .build();
         UserRules.check(table);
         return table;
     }

@@ -49,8 +49,7 @@ public final class UserRules {
     public static boolean isName(String name) {
         return !name.isEmpty()
                 && Bytes.utf8(name).size() <= NAME_BYTES_MAX
-                && name.codePoints()
-                        .allMatch(each -> Grants.isPrintable(each) && !Character.isSpaceChar(each));
+                && name.codePoints().allMatch(each -> Grants.isPrintable(each) && !Character.isSpaceChar(each));
     }
 
     private static void requireName(String name) {
@@ -66,17 +65,13 @@ public final class UserRules {
                 user.getRole().isEmpty() || Rights.roleNamed(user.getRole()).isPresent(),
                 owner + " has a role that is none of monitor, read, write, node, admin");
         for (String policy : user.getPoliciesList()) {
-            require(
-                    policies.contains(policy),
-                    owner + " has the unknown policy " + Grants.quote(Bytes.utf8(policy)));
+            require(policies.contains(policy), owner + " has the unknown policy " + Grants.quote(Bytes.utf8(policy)));
         }
         checkGrants(owner, user.getGrantsList());
     }
 
     private static void checkGrants(String owner, List<Grant> grants) {
-        require(
-                grants.size() <= GRANTS_MAX,
-                owner + " has more than " + GRANTS_MAX + " grants; use shorter prefixes");
+        require(grants.size() <= GRANTS_MAX, owner + " has more than " + GRANTS_MAX + " grants; use shorter prefixes");
         for (Grant grant : grants) {
             Space space = grant.getSpace();
             require(
@@ -103,11 +98,7 @@ public final class UserRules {
                         && secrets.getIterations() >= Passwords.ITERATIONS
                         && secrets.getIterations() <= ITERATIONS_MAX,
                 "user %s needs a salt of %d bytes, and %d to %d iterations"
-                        .formatted(
-                                user.getName(),
-                                Passwords.SALT_BYTES,
-                                Passwords.ITERATIONS,
-                                ITERATIONS_MAX));
+                        .formatted(user.getName(), Passwords.SALT_BYTES, Passwords.ITERATIONS, ITERATIONS_MAX));
         List<ByteString> own = new ArrayList<>(secrets.getPasswordsList());
         secrets.getTokensList().forEach(token -> own.add(token.getDigest()));
         for (ByteString digest : own) {

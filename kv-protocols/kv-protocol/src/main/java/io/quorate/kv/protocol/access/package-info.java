@@ -3,10 +3,8 @@
  * {@link io.quorate.kv.protocol.access.AccessControl}. Internal.
  *
  * <ul>
- *   <li>What a user may do: {@link Rights}, {@link CallerRights}, {@link Grants}, {@link
- *       Operators}.
- *   <li>The stored users: {@link UserEditor}, {@link UserRules}, {@link Passwords}, {@link
- *       NamespacePrefix}.
+ *   <li>What a user may do: {@link Rights}, {@link CallerRights}, {@link Grants}, {@link Operators}.
+ *   <li>The stored users: {@link UserEditor}, {@link UserRules}, {@link Passwords}, {@link NamespacePrefix}.
  *   <li>The audit log: {@link AuditLog}, {@link AuditEvent}, {@link Refusal}, {@link Requester}.
  * </ul>
  */

@@ -8,20 +8,17 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the next batch is sent. Requests that arrive while one is in flight form the next
- * batch, so batches grow with the load. If batches may overlap, and one takes long, as over a long
- * link, the next follows it after a short gap. It may be called only on its {@link CallLoop}.
+ * Decides when the next batch is sent. Requests that arrive while one is in flight form the next batch, so batches grow
+ * with the load. If batches may overlap, and one takes long, as over a long link, the next follows it after a short
+ * gap. It may be called only on its {@link CallLoop}.
  *
- * <p>Busy clients send their next request as soon as they get a reply. So after a batch, the pacer
- * can wait (linger) for those requests for a fraction of the time that the batch took. Otherwise
- * the clients would split into two groups that always wait for each other.
+ * <p>Busy clients send their next request as soon as they get a reply. So after a batch, the pacer can wait (linger)
+ * for those requests for a fraction of the time that the batch took. Otherwise the clients would split into two groups
+ * that always wait for each other.
  */
 public final class BatchPacer {
 
-    /**
-     * With fewer active clients, delaying a batch for further requests saves too little to be worth
-     * a timer.
-     */
+    /** With fewer active clients, delaying a batch for further requests saves too little to be worth a timer. */
     public static final int LINGER_CLIENTS_MIN = 4;
 
     private static final long LINGER_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
@@ -51,8 +48,8 @@ public final class BatchPacer {
     /**
      * Creates an idle pacer whose batches may overlap.
      *
-     * @param sender sends the waiting requests, and returns whether there were any. If so, {@link
-     *     #onBatchDone} must follow
+     * @param sender sends the waiting requests, and returns whether there were any. If so, {@link #onBatchDone} must
+     *     follow
      * @param mayOverlap whether a batch may be sent at present while others are in flight
      */
     public BatchPacer(CallLoop loop, BooleanSupplier sender, BooleanSupplier mayOverlap) {
@@ -78,8 +75,7 @@ public final class BatchPacer {
     /**
      * Called when a batch has completed.
      *
-     * @param lingers whether to delay the next batch briefly, because more requests are about to
-     *     arrive
+     * @param lingers whether to delay the next batch briefly, because more requests are about to arrive
      */
     public void onBatchDone(boolean lingers) {
         inFlight.poll();
@@ -132,10 +128,7 @@ public final class BatchPacer {
                 - (loop.nanoTime() - sentNanos);
     }
 
-    /**
-     * The timer is never cancelled, which would cost more for each batch than it does to let it
-     * fire.
-     */
+    /** The timer is never cancelled, which would cost more for each batch than it does to let it fire. */
     private void timeGap() {
         if (!isGapTimed && !inFlight.isEmpty() && hasRoom()) {
             isGapTimed = true;

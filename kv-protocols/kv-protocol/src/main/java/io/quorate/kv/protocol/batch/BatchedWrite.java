@@ -3,8 +3,8 @@ package io.quorate.kv.protocol.batch;
 import io.quorate.kv.v1.ProgramCall;
 
 /**
- * The requests of several clients that are written in one call of a program. A request is
- * <em>abandoned</em> once its client has given up. Only the {@link CallLoop} calls the methods.
+ * The requests of several clients that are written in one call of a program. A request is <em>abandoned</em> once its
+ * client has given up. Only the {@link CallLoop} calls the methods.
  */
 public interface BatchedWrite {
 
@@ -12,8 +12,8 @@ public interface BatchedWrite {
     ProgramCall call();
 
     /**
-     * Drops the abandoned requests, and returns whether there were any. It is called only while no
-     * attempt of the write can have taken effect.
+     * Drops the abandoned requests, and returns whether there were any. It is called only while no attempt of the write
+     * can have taken effect.
      */
     boolean dropAbandoned();
 

@@ -15,10 +15,7 @@ public interface CallLoop extends Executor {
     /** The monotonic clock by which delays are measured. */
     long nanoTime();
 
-    /**
-     * See {@link io.quorate.kv.protocol.KvNode#runningCall}. Calls wait for a long one without a
-     * timeout.
-     */
+    /** See {@link io.quorate.kv.protocol.KvNode#runningCall}. Calls wait for a long one without a timeout. */
     default long callBeingApplied() {
         return 0;
     }
@@ -28,12 +25,8 @@ public interface CallLoop extends Executor {
         return of(executor, nanoTime, () -> 0);
     }
 
-    /**
-     * The loop of an executor that has one thread, at a node that reports its {@link
-     * #callBeingApplied}.
-     */
-    static CallLoop of(
-            ScheduledExecutorService executor, LongSupplier nanoTime, LongSupplier runningCall) {
+    /** The loop of an executor that has one thread, at a node that reports its {@link #callBeingApplied}. */
+    static CallLoop of(ScheduledExecutorService executor, LongSupplier nanoTime, LongSupplier runningCall) {
         return new CallLoop() {
             @Override
             public long callBeingApplied() {

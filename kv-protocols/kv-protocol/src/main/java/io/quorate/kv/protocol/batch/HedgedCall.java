@@ -13,13 +13,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries a program call until it succeeds, fails permanently or times out. If an attempt of a read
- * gets no response, a second (hedged) attempt is started in parallel; the first reply counts. A
- * write, which may be large, is sent again only after its attempt has failed: the node fails one
- * that is lost, or whose leader is replaced.
+ * Retries a program call until it succeeds, fails permanently or times out. If an attempt of a read gets no response, a
+ * second (hedged) attempt is started in parallel; the first reply counts. A write, which may be large, is sent again
+ * only after its attempt has failed: the node fails one that is lost, or whose leader is replaced.
  *
- * <p>A write fails with an unknown outcome unless every attempt was refused, or a refusal was
- * stored in the session as the write's result. It is not repeated once no client waits for it.
+ * <p>A write fails with an unknown outcome unless every attempt was refused, or a refusal was stored in the session as
+ * the write's result. It is not repeated once no client waits for it.
  */
 final class HedgedCall<A> {
 
@@ -29,9 +28,8 @@ final class HedgedCall<A> {
     private static final String ABANDONED = "ABANDONED";
 
     /**
-     * How long an abandoned write waits for its attempts in flight, whose reply tells its caller
-     * what to undo. Other writes wait behind it, so this is little more than it takes to replace a
-     * leader that hangs.
+     * How long an abandoned write waits for its attempts in flight, whose reply tells its caller what to undo. Other
+     * writes wait behind it, so this is little more than it takes to replace a leader that hangs.
      */
     private static final Duration ABANDONED_TIMEOUT = Duration.ofSeconds(2);
 
@@ -40,22 +38,20 @@ final class HedgedCall<A> {
     private static final Duration LONG_READ_MAX = Duration.ofMinutes(10);
     private static final Backoff BACKOFF = Backoff.fixed(Duration.ofMillis(20));
 
-    private static final Set<String> PERMANENT =
-            Set.of(
-                    ABANDONED,
-                    KvErrorCode.SESSION_EXPIRED,
-                    KvErrorCode.SEQUENCE_ERROR,
-                    KvErrorCode.PROGRAM_MISSING,
-                    KvErrorCode.DISK_FULL,
-                    KvErrorCode.DIVERGED,
-                    KvErrorCode.CORRUPT,
-                    KvErrorCode.INTERNAL);
+    private static final Set<String> PERMANENT = Set.of(
+            ABANDONED,
+            KvErrorCode.SESSION_EXPIRED,
+            KvErrorCode.SEQUENCE_ERROR,
+            KvErrorCode.PROGRAM_MISSING,
+            KvErrorCode.DISK_FULL,
+            KvErrorCode.DIVERGED,
+            KvErrorCode.CORRUPT,
+            KvErrorCode.INTERNAL);
 
-    private static final ErrorDetail NO_RESPONSE =
-            ErrorDetail.newBuilder()
-                    .setCode(KvErrorCode.TIMEOUT)
-                    .setMessage("no majority has answered")
-                    .build();
+    private static final ErrorDetail NO_RESPONSE = ErrorDetail.newBuilder()
+            .setCode(KvErrorCode.TIMEOUT)
+            .setMessage("no majority has answered")
+            .build();
 
     /** Makes the attempts of a call. */
     interface Attempts<A> {
@@ -93,11 +89,7 @@ final class HedgedCall<A> {
     private boolean anyUnknown;
 
     private HedgedCall(
-            CallLoop loop,
-            Attempts<A> call,
-            boolean writes,
-            long hedgeDelayMillis,
-            Duration unknownTimeout) {
+            CallLoop loop, Attempts<A> call, boolean writes, long hedgeDelayMillis, Duration unknownTimeout) {
         this.unknownTimeout = unknownTimeout;
         this.loop = loop;
         this.call = call;
@@ -111,18 +103,12 @@ final class HedgedCall<A> {
         return new HedgedCall<>(loop, call, false, HEDGE_DELAY_MILLIS, TIMEOUT).start();
     }
 
-    /**
-     * Runs a read that may take long. It is not hedged, since a second attempt would only slow it
-     * down.
-     */
+    /** Runs a read that may take long. It is not hedged, since a second attempt would only slow it down. */
     static <A> CompletionStage<A> slow(CallLoop loop, Attempts<A> call) {
         return new HedgedCall<>(loop, call, false, TIMEOUT.toMillis(), TIMEOUT).start();
     }
 
-    /**
-     * As {@link #slow}, for a read that may run beyond the timeout. That then bounds only its
-     * retries.
-     */
+    /** As {@link #slow}, for a read that may run beyond the timeout. That then bounds only its retries. */
     static <A> CompletionStage<A> longRead(CallLoop loop, Attempts<A> call) {
         return new HedgedCall<>(loop, call, false, LONG_READ_MAX.toMillis(), TIMEOUT).start();
     }
@@ -148,15 +134,13 @@ final class HedgedCall<A> {
         }
         Duration timeout = isOutcomeUnknown() ? unknownTimeout : TIMEOUT;
         if (elapsedNanos() >= timeout.toNanos()) {
-            fail(
-                    lastFailure.toBuilder()
-                            .setOutcomeUnknown(isOutcomeUnknown())
-                            .setMessage(
-                                    "gave up after "
-                                            + timeout.toSeconds()
-                                            + " s: "
-                                            + lastFailure.getMessage()
-                                            + "; see 'quorate status'"));
+            fail(lastFailure.toBuilder()
+                    .setOutcomeUnknown(isOutcomeUnknown())
+                    .setMessage("gave up after "
+                            + timeout.toSeconds()
+                            + " s: "
+                            + lastFailure.getMessage()
+                            + "; see 'quorate status'"));
             return;
         }
         if (!call.prepare(isOutcomeUnknown())) {
@@ -173,9 +157,8 @@ final class HedgedCall<A> {
     }
 
     /**
-     * Whether the node has been applying one call, such as a long script, since the last look. The
-     * cluster is then busy rather than unreachable: another attempt would only queue up, and the
-     * timeout restarts.
+     * Whether the node has been applying one call, such as a long script, since the last look. The cluster is then busy
+     * rather than unreachable: another attempt would only queue up, and the timeout restarts.
      */
     private boolean waitsForLongCall() {
         long before = seenCall;
@@ -191,11 +174,10 @@ final class HedgedCall<A> {
         if (unanswered > 0 && elapsedNanos() < ABANDONED_TIMEOUT.toNanos()) {
             attemptAfter(HEDGE_DELAY_MILLIS);
         } else {
-            fail(
-                    ErrorDetail.newBuilder()
-                            .setCode(ABANDONED)
-                            .setMessage("its clients have given up")
-                            .setOutcomeUnknown(isOutcomeUnknown()));
+            fail(ErrorDetail.newBuilder()
+                    .setCode(ABANDONED)
+                    .setMessage("its clients have given up")
+                    .setOutcomeUnknown(isOutcomeUnknown()));
         }
     }
 

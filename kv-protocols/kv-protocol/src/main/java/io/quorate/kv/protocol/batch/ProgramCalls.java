@@ -2,8 +2,6 @@ package io.quorate.kv.protocol.batch;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.support.Burst;
-import io.quorate.support.RateWindow;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -17,6 +15,8 @@ import io.quorate.kv.v1.QueryRequest;
 import io.quorate.kv.v1.SessionCall;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
+import io.quorate.support.Burst;
+import io.quorate.support.RateWindow;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,10 +27,10 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls programs, with retries for up to 10 s. Call it only on its {@link CallLoop}, where the
- * results complete too; a failure is a {@link KvFailure}. Each write takes effect once, however
- * often it is retried. Writes that overlap get a session each, and have no order. A write that has
- * ended, even with an unknown outcome, cannot take effect after one that begins later.
+ * Calls programs, with retries for up to 10 s. Call it only on its {@link CallLoop}, where the results complete too; a
+ * failure is a {@link KvFailure}. Each write takes effect once, however often it is retried. Writes that overlap get a
+ * session each, and have no order. A write that has ended, even with an unknown outcome, cannot take effect after one
+ * that begins later.
  */
 public final class ProgramCalls {
 
@@ -44,8 +44,8 @@ public final class ProgramCalls {
     private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(10);
 
     /**
-     * How long an instance created by {@link #settling} retries a write whose outcome is unknown.
-     * It is shorter than the timeout of the session that deduplicates the write.
+     * How long an instance created by {@link #settling} retries a write whose outcome is unknown. It is shorter than
+     * the timeout of the session that deduplicates the write.
      */
     private static final Duration SETTLING_TIMEOUT = Duration.ofMinutes(4);
 
@@ -94,8 +94,8 @@ public final class ProgramCalls {
     }
 
     /**
-     * Creates an instance for callers that must learn a write's reply even across an outage: a
-     * write whose outcome is unknown is retried for 4 minutes.
+     * Creates an instance for callers that must learn a write's reply even across an outage: a write whose outcome is
+     * unknown is retried for 4 minutes.
      */
     public static ProgramCalls settling(KvService service, CallLoop loop) {
         return new ProgramCalls(service, loop, SETTLING_TIMEOUT);
@@ -107,8 +107,8 @@ public final class ProgramCalls {
     }
 
     /**
-     * Internal. Whether a call may begin beside those that are open. Not after a failed attempt,
-     * since it would only add to the retries.
+     * Internal. Whether a call may begin beside those that are open. Not after a failed attempt, since it would only
+     * add to the retries.
      *
      * @hidden
      */
@@ -135,10 +135,8 @@ public final class ProgramCalls {
         return (int) Math.min(limit, windowBytes / BATCHES_PER_WINDOW);
     }
 
-    private <Q extends Message, A extends Message> CompletionStage<A> attempt(
-            KvMethod<Q, A> method, Q request) {
-        return service.call(method, request)
-                .whenComplete((reply, failure) -> isFailing = failure != null);
+    private <Q extends Message, A extends Message> CompletionStage<A> attempt(KvMethod<Q, A> method, Q request) {
+        return service.call(method, request).whenComplete((reply, failure) -> isFailing = failure != null);
     }
 
     /** Runs a short linearizable query. */
@@ -164,17 +162,16 @@ public final class ProgramCalls {
     }
 
     /**
-     * Opens the session in the background, so that the first write takes one round of consensus
-     * instead of two. Writes do not wait for this, and open their own session if there is none yet.
+     * Opens the session in the background, so that the first write takes one round of consensus instead of two. Writes
+     * do not wait for this, and open their own session if there is none yet.
      */
     public void prepareWrites() {
-        openSession()
-                .thenAccept(opened -> {
-                    Session next = idle.peek();
-                    if (next != null && next.id == NO_SESSION) {
-                        next.use(opened);
-                    }
-                });
+        openSession().thenAccept(opened -> {
+            Session next = idle.peek();
+            if (next != null && next.id == NO_SESSION) {
+                next.use(opened);
+            }
+        });
     }
 
     /** Runs a call that may write. It goes through the replicated log. */
@@ -196,29 +193,26 @@ public final class ProgramCalls {
     }
 
     /**
-     * As {@link #write(ProgramCall)}, for a batch. The reply is that for the requests that were not
-     * dropped. It fails once the write is abandoned.
+     * As {@link #write(ProgramCall)}, for a batch. The reply is that for the requests that were not dropped. It fails
+     * once the write is abandoned.
      */
     public CompletionStage<ByteString> write(BatchedWrite call) {
         Session session = idle.isEmpty() ? new Session() : idle.pop();
         WriteAttempts write = new WriteAttempts(session, call, fence());
         int bytes = write.call.getSerializedSize();
         window.onSent(bytes);
-        return write(write)
-                .whenComplete((reply, failure) -> {
-                    if (failure == null) {
-                        window.onSucceeded(bytes, loop.nanoTime());
-                    } else {
-                        window.onFailed(bytes);
-                    }
-                    if (failure != null
-                            && KvFailure.of(failure).detail().getOutcomeUnknown()
-                            && session.id != NO_SESSION) {
-                        unfenced.put(session.id, end(session.id));
-                        session.id = NO_SESSION;
-                    }
-                    idle.push(session);
-                });
+        return write(write).whenComplete((reply, failure) -> {
+            if (failure == null) {
+                window.onSucceeded(bytes, loop.nanoTime());
+            } else {
+                window.onFailed(bytes);
+            }
+            if (failure != null && KvFailure.of(failure).detail().getOutcomeUnknown() && session.id != NO_SESSION) {
+                unfenced.put(session.id, end(session.id));
+                session.id = NO_SESSION;
+            }
+            idle.push(session);
+        });
     }
 
     /** Completes once the sessions of the writes that were given up have ended. */
@@ -229,8 +223,7 @@ public final class ProgramCalls {
         }
         for (Map.Entry<Long, CompletionStage<Void>> end : new TreeMap<>(unfenced).entrySet()) {
             // That call began earlier than this write, and may time out soon.
-            CompletionStage<Void> ended =
-                    end.getValue().exceptionallyCompose(failure -> end(end.getKey()));
+            CompletionStage<Void> ended = end.getValue().exceptionallyCompose(failure -> end(end.getKey()));
             all = all.runAfterBoth(ended, () -> {});
         }
         return all;
@@ -238,50 +231,42 @@ public final class ProgramCalls {
 
     /** Ends a session, which rejects any late copy of its writes. */
     private CompletionStage<Void> end(long session) {
-        WriteRequest request =
-                WriteRequest.newBuilder()
-                        .setEndSession(EndSession.newBuilder().setSession(session))
-                        .build();
+        WriteRequest request = WriteRequest.newBuilder()
+                .setEndSession(EndSession.newBuilder().setSession(session))
+                .build();
         return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request))
                 .thenRun(() -> unfenced.remove(session));
     }
 
     private CompletionStage<ByteString> write(WriteAttempts write) {
         Session session = write.session;
-        if (session.id == NO_SESSION
-                || loop.nanoTime() - session.renewedNanos > SESSION_TIMEOUT.toNanos() / 2) {
+        if (session.id == NO_SESSION || loop.nanoTime() - session.renewedNanos > SESSION_TIMEOUT.toNanos() / 2) {
             return inNewSession(write);
         }
-        return inSession(write)
-                .exceptionallyCompose(failure -> {
-                    ErrorDetail why = KvFailure.of(failure).detail();
-                    // Retry in a new session only if the write certainly did not run. An
-                    // attempt with an unknown outcome may have run before the session
-                    // expired, and a new session could not deduplicate it.
-                    return why.getCode().equals(KvErrorCode.SESSION_EXPIRED)
-                                    && !why.getOutcomeUnknown()
-                            ? inNewSession(write)
-                            : CompletableFuture.failedStage(failure);
-                });
+        return inSession(write).exceptionallyCompose(failure -> {
+            ErrorDetail why = KvFailure.of(failure).detail();
+            // Retry in a new session only if the write certainly did not run. An
+            // attempt with an unknown outcome may have run before the session
+            // expired, and a new session could not deduplicate it.
+            return why.getCode().equals(KvErrorCode.SESSION_EXPIRED) && !why.getOutcomeUnknown()
+                    ? inNewSession(write)
+                    : CompletableFuture.failedStage(failure);
+        });
     }
 
     private CompletionStage<ByteString> inNewSession(WriteAttempts write) {
-        return openSession()
-                .thenCompose(opened -> {
-                    write.session.use(opened);
-                    write.request = null;
-                    return inSession(write);
-                });
+        return openSession().thenCompose(opened -> {
+            write.session.use(opened);
+            write.request = null;
+            return inSession(write);
+        });
     }
 
     private CompletionStage<Long> openSession() {
-        WriteRequest request =
-                WriteRequest.newBuilder()
-                        .setOpenSession(
-                                OpenSession.newBuilder().setLeaseMillis(SESSION_TIMEOUT.toMillis()))
-                        .build();
-        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request))
-                .thenApply(WriteReply::getVersion);
+        WriteRequest request = WriteRequest.newBuilder()
+                .setOpenSession(OpenSession.newBuilder().setLeaseMillis(SESSION_TIMEOUT.toMillis()))
+                .build();
+        return HedgedCall.readOnly(loop, () -> attempt(KvMethod.WRITE, request)).thenApply(WriteReply::getVersion);
     }
 
     private CompletionStage<ByteString> inSession(WriteAttempts write) {
@@ -297,8 +282,8 @@ public final class ProgramCalls {
     /**
      * The attempts of a write in the session.
      *
-     * <p>Invariant: a sequence number stands for one set of requests, and a write gets another set
-     * and number only while all its attempts were refused.
+     * <p>Invariant: a sequence number stands for one set of requests, and a write gets another set and number only
+     * while all its attempts were refused.
      */
     private final class WriteAttempts implements HedgedCall.Attempts<WriteReply> {
         private final Session session;
@@ -336,18 +321,17 @@ public final class ProgramCalls {
     }
 
     /**
-     * The next request of the session. It acknowledges all earlier sequence numbers, which makes
-     * the session reject them from then on.
+     * The next request of the session. It acknowledges all earlier sequence numbers, which makes the session reject
+     * them from then on.
      */
     private static WriteRequest numbered(Session session, ProgramCall call) {
         long sequence = ++session.sequence;
         return WriteRequest.newBuilder()
                 .setProgramCall(call)
-                .setSession(
-                        SessionCall.newBuilder()
-                                .setSession(session.id)
-                                .setSequence(sequence)
-                                .setAcknowledged(sequence - 1))
+                .setSession(SessionCall.newBuilder()
+                        .setSession(session.id)
+                        .setSequence(sequence)
+                        .setAcknowledged(sequence - 1))
                 .build();
     }
 }

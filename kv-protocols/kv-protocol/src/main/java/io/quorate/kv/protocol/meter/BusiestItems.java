@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tallies the most frequent items of a stream in bounded memory. When it is full, it forgets the
- * rarer half. So a tally is never too high, and is exact while the items are few.
+ * Tallies the most frequent items of a stream in bounded memory. When it is full, it forgets the rarer half. So a tally
+ * is never too high, and is exact while the items are few.
  */
 final class BusiestItems<T> {
 
@@ -16,14 +16,12 @@ final class BusiestItems<T> {
     void add(T item, Tally tally) {
         tallies.merge(item, tally, Tally::plus);
         if (tallies.size() > ITEMS_MAX) {
-            long median =
-                    tallies.values().stream()
-                            .mapToLong(Tally::requests)
-                            .sorted()
-                            .toArray()[ITEMS_MAX / 2];
+            long median = tallies.values().stream()
+                    .mapToLong(Tally::requests)
+                    .sorted()
+                    .toArray()[ITEMS_MAX / 2];
             tallies.values().removeIf(each -> each.requests() < median);
-            tallies.values()
-                    .removeIf(each -> each.requests() == median && tallies.size() > ITEMS_MAX / 2);
+            tallies.values().removeIf(each -> each.requests() == median && tallies.size() > ITEMS_MAX / 2);
         }
     }
 

@@ -20,8 +20,7 @@ public final class CommandMeter {
 
     private final RequestMeter protocol;
     private final String name;
-    private final AtomicReferenceArray<Durations> series =
-            new AtomicReferenceArray<>(KINDS.length * OUTCOMES.length);
+    private final AtomicReferenceArray<Durations> series = new AtomicReferenceArray<>(KINDS.length * OUTCOMES.length);
     private final Map<String, LongAdder> codes = new ConcurrentHashMap<>();
 
     CommandMeter(RequestMeter protocol, String name) {
@@ -40,12 +39,7 @@ public final class CommandMeter {
      * @param startNanos the request's arrival, by {@link RequestMeter#nanoTime}
      */
     @SuppressWarnings("EnumOrdinal") // It indexes an array that never leaves this object.
-    public void record(
-            MeteredRequest request,
-            RequestKind kind,
-            RequestOutcome outcome,
-            String code,
-            long startNanos) {
+    public void record(MeteredRequest request, RequestKind kind, RequestOutcome outcome, String code, long startNanos) {
         long endNanos = protocol.nanoTime();
         long nanos = Math.max(0, endNanos - startNanos);
         durations(kind.ordinal() * OUTCOMES.length + outcome.ordinal()).record(nanos);
@@ -63,9 +57,7 @@ public final class CommandMeter {
     }
 
     private void count(String code) {
-        boolean fits =
-                codes.containsKey(code)
-                        || (codes.size() < CODES_MAX && code.length() <= CODE_LENGTH_MAX);
+        boolean fits = codes.containsKey(code) || (codes.size() < CODES_MAX && code.length() <= CODE_LENGTH_MAX);
         codes.computeIfAbsent(fits ? code : "OTHER", absent -> new LongAdder()).increment();
     }
 
@@ -79,8 +71,7 @@ public final class CommandMeter {
         Distribution sum = Distribution.EMPTY;
         for (int i = 0; i < series.length(); i++) {
             Durations each = series.get(i);
-            if (each != null
-                    && filter.test(KINDS[i / OUTCOMES.length], OUTCOMES[i % OUTCOMES.length])) {
+            if (each != null && filter.test(KINDS[i / OUTCOMES.length], OUTCOMES[i % OUTCOMES.length])) {
                 sum = sum.plus(each.read());
             }
         }

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import java.util.Optional;
 
 /**
- * The request that made a command of the log take long to apply, and so held up other writes. Each
- * node reads it from the command. Only the node that has its client knows who sent it.
+ * The request that made a command of the log take long to apply, and so held up other writes. Each node reads it from
+ * the command. Only the node that has its client knows who sent it.
  *
  * @param fingerprint a hash of the request's content, which tells it from others with the same key
  */

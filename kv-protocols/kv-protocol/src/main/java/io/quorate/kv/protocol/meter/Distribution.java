@@ -3,23 +3,20 @@ package io.quorate.kv.protocol.meter;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
-/**
- * How many of some durations lie in each of fixed buckets, which are about 12 % wide. Immutable.
- */
+/** How many of some durations lie in each of fixed buckets, which are about 12 % wide. Immutable. */
 public final class Distribution {
 
     /** The bounds of the buckets from 1 to 10, in thousandths. */
     private static final long[] DECADE = {
-        1000, 1100, 1250, 1400, 1600, 1800, 2000, 2250, 2500, 2800, 3200, 3600, 4000, 4500, 5000,
-        5600, 6400, 7000, 8000, 9000
+        1000, 1100, 1250, 1400, 1600, 1800, 2000, 2250, 2500, 2800, 3200, 3600, 4000, 4500, 5000, 5600, 6400, 7000,
+        8000, 9000
     };
 
     /** The largest nanoseconds of each bucket, from 1 µs to 90 s. One more takes the rest. */
-    private static final long[] BOUNDS =
-            LongStream.iterate(1, scale -> scale * 10)
-                    .limit(8)
-                    .flatMap(scale -> Arrays.stream(DECADE).map(bound -> bound * scale))
-                    .toArray();
+    private static final long[] BOUNDS = LongStream.iterate(1, scale -> scale * 10)
+            .limit(8)
+            .flatMap(scale -> Arrays.stream(DECADE).map(bound -> bound * scale))
+            .toArray();
 
     static final int BUCKETS = BOUNDS.length + 1;
 
@@ -46,10 +43,7 @@ public final class Distribution {
         return sumNanos;
     }
 
-    /**
-     * How many are known to be at most this long. That is exact for 1, 2, 2.5, 4, 5 and 8 times a
-     * power of ten.
-     */
+    /** How many are known to be at most this long. That is exact for 1, 2, 2.5, 4, 5 and 8 times a power of ten. */
     public long countAtMost(long nanos) {
         long count = nanos == Long.MAX_VALUE ? counts[BOUNDS.length] : 0;
         for (int i = 0; i < BOUNDS.length && BOUNDS[i] <= nanos; i++) {

@@ -5,8 +5,8 @@ import io.quorate.kv.protocol.access.Requester;
 import java.util.List;
 
 /**
- * The details of a request. They are read only if it is slow, sampled or monitored, and only while
- * it is recorded. So a front end's own object for a request can compute them on demand.
+ * The details of a request. They are read only if it is slow, sampled or monitored, and only while it is recorded. So a
+ * front end's own object for a request can compute them on demand.
  */
 public interface MeteredRequest {
 
@@ -22,9 +22,7 @@ public interface MeteredRequest {
         return 0;
     }
 
-    /**
-     * The command and its arguments, without secrets. Only the request's own protocol shows them.
-     */
+    /** The command and its arguments, without secrets. Only the request's own protocol shows them. */
     default List<Bytes> arguments() {
         return List.of();
     }

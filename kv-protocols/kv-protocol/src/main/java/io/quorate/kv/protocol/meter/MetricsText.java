@@ -28,14 +28,9 @@ public final class MetricsText {
     }
 
     /** Adds a series of a histogram in seconds; see {@link Distribution#countAtMost}. */
-    public MetricsText histogram(
-            Map<String, String> labels, Distribution times, List<Long> boundsNanos) {
+    public MetricsText histogram(Map<String, String> labels, Distribution times, List<Long> boundsNanos) {
         for (long bound : boundsNanos) {
-            line(
-                    "_bucket",
-                    labels,
-                    Double.toString(bound / 1e9),
-                    Long.toString(times.countAtMost(bound)));
+            line("_bucket", labels, Double.toString(bound / 1e9), Long.toString(times.countAtMost(bound)));
         }
         String count = Long.toString(times.count());
         line("_bucket", labels, "+Inf", count);
@@ -43,8 +38,7 @@ public final class MetricsText {
         return line("_sum", labels, "", Double.toString(times.sumNanos() / 1e9));
     }
 
-    private MetricsText line(
-            String suffix, Map<String, String> labels, String bound, String value) {
+    private MetricsText line(String suffix, Map<String, String> labels, String bound, String value) {
         StringJoiner all = new StringJoiner(",", "{", "}").setEmptyValue("");
         new TreeMap<>(labels).forEach((label, content) -> all.add(label + "=" + quote(content)));
         if (!bound.isEmpty()) {

@@ -10,14 +10,11 @@ import java.util.OptionalDouble;
  * @param samples its counters and gauges, by their names at {@code /metrics}
  * @param logSyncs the times that it took to make records of the log durable
  * @param applies the times that it took to apply commands and write them to the store
- * @param failedWrites the writes of clients of all protocols that were refused, failed, or have an
- *     unknown outcome
+ * @param failedWrites the writes of clients of all protocols that were refused, failed, or have an unknown outcome
  */
-public record NodeMetrics(
-        List<Sample> samples, Distribution logSyncs, Distribution applies, long failedWrites) {
+public record NodeMetrics(List<Sample> samples, Distribution logSyncs, Distribution applies, long failedWrites) {
 
-    public static final NodeMetrics NONE =
-            new NodeMetrics(List.of(), Distribution.EMPTY, Distribution.EMPTY, 0);
+    public static final NodeMetrics NONE = new NodeMetrics(List.of(), Distribution.EMPTY, Distribution.EMPTY, 0);
 
     public record Sample(String name, Map<String, String> labels, double value) {}
 

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * The busiest commands, clients and keys of about the last minute. Thread-safe.
  *
- * <p>It takes every request while they are few, and otherwise a random sample of a few hundred a
- * second, each of which stands for many. The other requests take no lock.
+ * <p>It takes every request while they are few, and otherwise a random sample of a few hundred a second, each of which
+ * stands for many. The other requests take no lock.
  */
 public final class RecentLoad {
 
@@ -61,23 +61,13 @@ public final class RecentLoad {
         secondEndNanos = nowNanos;
     }
 
-    void offer(
-            String command,
-            MeteredRequest request,
-            RequestOutcome outcome,
-            long nanos,
-            long nowNanos) {
+    void offer(String command, MeteredRequest request, RequestOutcome outcome, long nanos, long nowNanos) {
         if (nowNanos - secondEndNanos >= 0) {
             beginSecond(nowNanos);
         }
         int weight = stride;
         if (weight == 1 || ThreadLocalRandom.current().nextInt(weight) == 0) {
-            Tally tally =
-                    new Tally(
-                            weight,
-                            outcome.isError() ? weight : 0,
-                            weight * nanos,
-                            weight * request.bytes());
+            Tally tally = new Tally(weight, outcome.isError() ? weight : 0, weight * nanos, weight * request.bytes());
             add(command, withoutPort(request.requester()), request.key(), tally, nowNanos);
         }
     }
@@ -86,14 +76,9 @@ public final class RecentLoad {
     private static Requester withoutPort(Requester client) {
         String address = client.address();
         int colon = address.lastIndexOf(':');
-        boolean hasPort =
-                colon > 0 && (address.indexOf(':') == colon || address.charAt(colon - 1) == ']');
+        boolean hasPort = colon > 0 && (address.indexOf(':') == colon || address.charAt(colon - 1) == ']');
         return hasPort
-                ? new Requester(
-                        client.user(),
-                        address.substring(0, colon),
-                        client.protocol(),
-                        client.client())
+                ? new Requester(client.user(), address.substring(0, colon), client.protocol(), client.client())
                 : client;
     }
 
@@ -101,18 +86,14 @@ public final class RecentLoad {
         long lateNanos = nowNanos - secondEndNanos;
         if (lateNanos >= 0) {
             long expected = lateNanos < SECOND_NANOS ? requestsInSecond : 0;
-            stride =
-                    expected < SAMPLES_PER_SECOND_MAX
-                            ? 1
-                            : (int) (expected / SAMPLES_PER_BUSY_SECOND);
+            stride = expected < SAMPLES_PER_SECOND_MAX ? 1 : (int) (expected / SAMPLES_PER_BUSY_SECOND);
             samplesInSecond = 0;
             requestsInSecond = 0;
             secondEndNanos = nowNanos + SECOND_NANOS;
         }
     }
 
-    private synchronized void add(
-            String command, Requester client, KeyName key, Tally tally, long nowNanos) {
+    private synchronized void add(String command, Requester client, KeyName key, Tally tally, long nowNanos) {
         if (slices.isEmpty() || nowNanos - slices.getLast().startNanos >= SLICE_NANOS) {
             forgetOld(nowNanos);
             slices.add(new Slice(nowNanos));
@@ -136,13 +117,12 @@ public final class RecentLoad {
 
     synchronized Report report(long nowNanos) {
         forgetOld(nowNanos);
-        Report report =
-                new Report(
-                        slices.isEmpty() ? 0 : nowNanos - slices.getFirst().startNanos,
-                        slices.stream().anyMatch(slice -> slice.isSampled),
-                        new HashMap<>(),
-                        new HashMap<>(),
-                        new HashMap<>());
+        Report report = new Report(
+                slices.isEmpty() ? 0 : nowNanos - slices.getFirst().startNanos,
+                slices.stream().anyMatch(slice -> slice.isSampled),
+                new HashMap<>(),
+                new HashMap<>(),
+                new HashMap<>());
         for (Slice slice : slices) {
             slice.commands.addTo(report.commands());
             slice.clients.addTo(report.clients());

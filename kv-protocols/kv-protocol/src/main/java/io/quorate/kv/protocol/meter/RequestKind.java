@@ -7,8 +7,8 @@ public enum RequestKind {
     /** It touches no key, like a ping. */
     OTHER,
     /**
-     * It lasts as long as its client or other clients choose, like a watch, or a pop that had to
-     * wait. It is counted, but is never slow.
+     * It lasts as long as its client or other clients choose, like a watch, or a pop that had to wait. It is counted,
+     * but is never slow.
      */
     WAIT
 }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Meters the requests that one protocol's clients send to one node. Batches, retries and a node's
- * own calls are no such requests. Thread-safe; no method blocks.
+ * Meters the requests that one protocol's clients send to one node. Batches, retries and a node's own calls are no such
+ * requests. Thread-safe; no method blocks.
  */
 public final class RequestMeter {
 
@@ -70,9 +70,7 @@ public final class RequestMeter {
 
     /** The meter of a front end. A node that is no {@link Source} gets a new one at each call. */
     public static RequestMeter of(KvNode node) {
-        return node instanceof Source source
-                ? source.requestMeter()
-                : new RequestMeter("", Host.NONE);
+        return node instanceof Source source ? source.requestMeter() : new RequestMeter("", Host.NONE);
     }
 
     public String protocol() {
@@ -94,13 +92,14 @@ public final class RequestMeter {
         return known != null
                 ? known
                 : commands.computeIfAbsent(
-                        commands.size() < COMMANDS_MAX ? name : "other",
-                        absent -> new CommandMeter(this, absent));
+                        commands.size() < COMMANDS_MAX ? name : "other", absent -> new CommandMeter(this, absent));
     }
 
     /** The meters that {@link #command} has returned, ordered by name. */
     public List<CommandMeter> commands() {
-        return commands.values().stream().sorted(Comparator.comparing(CommandMeter::name)).toList();
+        return commands.values().stream()
+                .sorted(Comparator.comparing(CommandMeter::name))
+                .toList();
     }
 
     public SlowLog slowLog() {

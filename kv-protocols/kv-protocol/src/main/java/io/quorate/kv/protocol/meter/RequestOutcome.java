@@ -28,10 +28,7 @@ public enum RequestOutcome {
         ErrorDetail error = failure.detail();
         return switch (error.getCode()) {
             case KvErrorCode.CONFLICT, KvErrorCode.TOO_OLD -> CONFLICT;
-            case KvErrorCode.VERSION_AHEAD,
-                    KvErrorCode.SESSION_EXPIRED,
-                    KvErrorCode.SEQUENCE_ERROR ->
-                    INVALID;
+            case KvErrorCode.VERSION_AHEAD, KvErrorCode.SESSION_EXPIRED, KvErrorCode.SEQUENCE_ERROR -> INVALID;
             case KvErrorCode.UNAUTHENTICATED, KvErrorCode.PERMISSION_DENIED -> REJECTED;
             case KvErrorCode.NOT_LEADER -> error.getLeader() == 0 ? REFUSED : REDIRECTED;
             case KvErrorCode.OUTCOME_UNKNOWN -> UNKNOWN;

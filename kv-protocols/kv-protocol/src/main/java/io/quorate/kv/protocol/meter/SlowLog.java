@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The newest slow requests of one protocol at one node. Thread-safe.
  *
- * <p>A write that takes long to apply makes all writes behind it slow too. Such a {@link Culprit}
- * is marked, and its victims do not push it out of the log. The node learns of it twice, in either
- * order: when it has applied it, and, if the client is its own, when it sends the reply.
+ * <p>A write that takes long to apply makes all writes behind it slow too. Such a {@link Culprit} is marked, and its
+ * victims do not push it out of the log. The node learns of it twice, in either order: when it has applied it, and, if
+ * the client is its own, when it sends the reply.
  */
 public final class SlowLog {
 
@@ -39,8 +39,7 @@ public final class SlowLog {
     private final Deque<SlowRequest> culprits = new ArrayDeque<>();
 
     /**
-     * The first slow writes that ended while this node was still applying. A culprit ends before
-     * most of its victims.
+     * The first slow writes that ended while this node was still applying. A culprit ends before most of its victims.
      */
     private final List<SlowRequest> suspects = new ArrayList<>();
 
@@ -90,12 +89,7 @@ public final class SlowLog {
         suspects.clear();
     }
 
-    void add(
-            String command,
-            MeteredRequest request,
-            RequestKind kind,
-            RequestOutcome outcome,
-            long nanos) {
+    void add(String command, MeteredRequest request, RequestKind kind, RequestOutcome outcome, long nanos) {
         KeyName key = request.key();
         Optional<Requester> requester = Optional.of(request.requester());
         List<Bytes> arguments = shorten(request.arguments());
@@ -103,20 +97,19 @@ public final class SlowLog {
         long fingerprint = writes ? request.fingerprint() : 0;
         SlowRequest entry;
         synchronized (this) {
-            entry =
-                    new SlowRequest(
-                            nextId++,
-                            host.millis(),
-                            nanos,
-                            0,
-                            0,
-                            protocol,
-                            command,
-                            key,
-                            outcome,
-                            requester,
-                            arguments,
-                            fingerprint);
+            entry = new SlowRequest(
+                    nextId++,
+                    host.millis(),
+                    nanos,
+                    0,
+                    0,
+                    protocol,
+                    command,
+                    key,
+                    outcome,
+                    requester,
+                    arguments,
+                    fingerprint);
             SlowRequest applied = writes ? unclaimedCulprit(entry) : null;
             if (applied != null) {
                 culprits.remove(applied);
@@ -133,24 +126,22 @@ public final class SlowLog {
     public void addCulprit(Culprit culprit, long position, long applyNanos) {
         SlowRequest entry;
         synchronized (this) {
-            SlowRequest applied =
-                    new SlowRequest(
-                            nextId++,
-                            host.millis(),
-                            applyNanos,
-                            applyNanos,
-                            position,
-                            protocol,
-                            culprit.command(),
-                            culprit.key(),
-                            RequestOutcome.OK,
-                            Optional.empty(),
-                            List.of(),
-                            culprit.fingerprint());
-            Optional<SlowRequest> answered =
-                    Stream.concat(suspects.stream(), others.stream())
-                            .filter(each -> isSame(applied, each))
-                            .findFirst();
+            SlowRequest applied = new SlowRequest(
+                    nextId++,
+                    host.millis(),
+                    applyNanos,
+                    applyNanos,
+                    position,
+                    protocol,
+                    culprit.command(),
+                    culprit.key(),
+                    RequestOutcome.OK,
+                    Optional.empty(),
+                    List.of(),
+                    culprit.fingerprint());
+            Optional<SlowRequest> answered = Stream.concat(suspects.stream(), others.stream())
+                    .filter(each -> isSame(applied, each))
+                    .findFirst();
             answered.ifPresent(others::remove);
             suspects.clear();
             entry = answered.map(request -> request.asCulprit(applied)).orElse(applied);
@@ -212,8 +203,7 @@ public final class SlowLog {
             shortened.add(
                     more <= 0
                             ? Bytes.wrap(each.toByteArray())
-                            : each.slice(0, ARGUMENT_BYTES_MAX)
-                                    .concat(Bytes.utf8("... (" + more + " more bytes)")));
+                            : each.slice(0, ARGUMENT_BYTES_MAX).concat(Bytes.utf8("... (" + more + " more bytes)")));
         }
         if (kept < arguments.size()) {
             shortened.add(Bytes.utf8("... (" + (arguments.size() - kept) + " more arguments)"));

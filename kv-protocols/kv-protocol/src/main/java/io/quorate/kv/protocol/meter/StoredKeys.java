@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The keys of one protocol in this node's copy of the state. They are read only while an operator
- * looks. No method blocks or needs a leader.
+ * The keys of one protocol in this node's copy of the state. They are read only while an operator looks. No method
+ * blocks or needs a leader.
  */
 public interface StoredKeys {
 

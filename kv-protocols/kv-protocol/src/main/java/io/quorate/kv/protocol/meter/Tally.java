@@ -10,10 +10,6 @@ package io.quorate.kv.protocol.meter;
 public record Tally(long requests, long errors, long nanos, long bytes) {
 
     Tally plus(Tally other) {
-        return new Tally(
-                requests + other.requests,
-                errors + other.errors,
-                nanos + other.nanos,
-                bytes + other.bytes);
+        return new Tally(requests + other.requests, errors + other.errors, nanos + other.nanos, bytes + other.bytes);
     }
 }

@@ -4,8 +4,8 @@ import io.quorate.kv.protocol.KvCaller;
 import io.quorate.kv.protocol.KvFrontEnd;
 
 /**
- * The part of a {@link SharedFrontEnd} that serves one namespace from this node's replica. Closing
- * it ends that namespace's clients as a node's stop does, and no others.
+ * The part of a {@link SharedFrontEnd} that serves one namespace from this node's replica. Closing it ends that
+ * namespace's clients as a node's stop does, and no others.
  */
 public interface NamespaceFrontEnd extends KvFrontEnd {
 

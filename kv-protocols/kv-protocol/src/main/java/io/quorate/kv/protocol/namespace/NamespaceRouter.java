@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Finds the namespace of a client, and a node that has a replica of it. It checks no credentials:
- * the namespace does that itself. Thread-safe; no method blocks.
+ * Finds the namespace of a client, and a node that has a replica of it. It checks no credentials: the namespace does
+ * that itself. Thread-safe; no method blocks.
  */
 public interface NamespaceRouter {
 
@@ -26,8 +26,8 @@ public interface NamespaceRouter {
     }
 
     /**
-     * The namespace that a caller at a shared port names, or that its token or certificate belongs
-     * to. Cheap enough for each call.
+     * The namespace that a caller at a shared port names, or that its token or certificate belongs to. Cheap enough for
+     * each call.
      */
     String namespaceOf(KvCaller caller);
 
@@ -35,20 +35,20 @@ public interface NamespaceRouter {
     String namespaceOfLogin(String user, Bytes password);
 
     /**
-     * Whether this node knows a further namespace of that name. Keep nothing for other names, since
-     * any client can make them up.
+     * Whether this node knows a further namespace of that name. Keep nothing for other names, since any client can make
+     * them up.
      */
     boolean exists(String namespace);
 
     /**
-     * Returns the test whether a name still means the namespace that it means now. It fails for
-     * good once that is deleted, even if another gets its name.
+     * Returns the test whether a name still means the namespace that it means now. It fails for good once that is
+     * deleted, even if another gets its name.
      */
     BooleanSupplier pin(String namespace);
 
     /**
-     * Opens a tunnel to the {@link NamespaceFrontEnd} of a protocol at another node. If no node can
-     * serve the namespace, the tunnel fails soon after its start, and says why.
+     * Opens a tunnel to the {@link NamespaceFrontEnd} of a protocol at another node. If no node can serve the
+     * namespace, the tunnel fails soon after its start, and says why.
      */
     Tunnel relay(String namespace, String protocol, KvCaller caller);
 }

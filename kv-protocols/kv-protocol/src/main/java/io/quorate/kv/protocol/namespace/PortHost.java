@@ -7,8 +7,8 @@ import io.quorate.kv.protocol.KvFrontEnd;
 public interface PortHost extends KvFrontEnd {
 
     /**
-     * Serves a context at its address, until the result or this front end is closed. The port's
-     * connections count as those of this front end. May block.
+     * Serves a context at its address, until the result or this front end is closed. The port's connections count as
+     * those of this front end. May block.
      *
      * @throws IllegalStateException if the address cannot be bound; the message names it
      */

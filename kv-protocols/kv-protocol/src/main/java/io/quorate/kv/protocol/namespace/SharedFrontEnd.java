@@ -4,8 +4,8 @@ import io.quorate.kv.protocol.FrontEndContext;
 import io.quorate.kv.protocol.KvFrontEnd;
 
 /**
- * A front end that also serves other namespaces than the one that it was opened for, on the same
- * threads. It relays the clients of a namespace that was not added here. The methods may block.
+ * A front end that also serves other namespaces than the one that it was opened for, on the same threads. It relays the
+ * clients of a namespace that was not added here. The methods may block.
  */
 public interface SharedFrontEnd extends KvFrontEnd {
 
@@ -27,8 +27,8 @@ public interface SharedFrontEnd extends KvFrontEnd {
     NamespaceFrontEnd add(String namespace, FrontEndContext context);
 
     /**
-     * Opens a port whose clients all belong to a namespace, whether or not that is added here. The
-     * port never leads to a later namespace of that name.
+     * Opens a port whose clients all belong to a namespace, whether or not that is added here. The port never leads to
+     * a later namespace of that name.
      *
      * @throws IllegalStateException if the address cannot be bound; the message names it
      */

@@ -4,14 +4,14 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.KvFailure;
 
 /**
- * One end of a stream of messages between two nodes. The messages of each direction arrive whole,
- * once and in order, until either end closes the tunnel or it fails. Thread-safe; no method blocks.
+ * One end of a stream of messages between two nodes. The messages of each direction arrive whole, once and in order,
+ * until either end closes the tunnel or it fails. Thread-safe; no method blocks.
  */
 public interface Tunnel {
 
     /**
-     * Receives what the other end does. Its methods are called one at a time, on any thread, also
-     * within a method of the tunnel. They must not block.
+     * Receives what the other end does. Its methods are called one at a time, on any thread, also within a method of
+     * the tunnel. They must not block.
      */
     interface Listener {
 
@@ -41,8 +41,8 @@ public interface Tunnel {
     boolean isReady();
 
     /**
-     * Pauses or resumes the delivery of messages; a tunnel begins by delivering. A pause soon makes
-     * the other end not ready.
+     * Pauses or resumes the delivery of messages; a tunnel begins by delivering. A pause soon makes the other end not
+     * ready.
      */
     void setReading(boolean isReading);
 

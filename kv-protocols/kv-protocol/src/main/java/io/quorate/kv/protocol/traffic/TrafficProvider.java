@@ -5,8 +5,8 @@ import io.quorate.api.Providers;
 import java.io.IOException;
 
 /**
- * One kind of {@link Traffic}. A provider with the name of a client protocol sends a mix of that
- * protocol's common requests, and {@code quorate-prepare} trains the JVM with it.
+ * One kind of {@link Traffic}. A provider with the name of a client protocol sends a mix of that protocol's common
+ * requests, and {@code quorate-prepare} trains the JVM with it.
  */
 public interface TrafficProvider extends Provider {
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.quorate.support.Burst;
 import io.quorate.kv.KvErrorCode;
 import io.quorate.kv.protocol.KvFailure;
 import io.quorate.kv.protocol.KvMethod;
@@ -15,6 +14,7 @@ import io.quorate.kv.v1.ProgramCall;
 import io.quorate.kv.v1.SessionCall;
 import io.quorate.kv.v1.WriteReply;
 import io.quorate.kv.v1.WriteRequest;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -219,9 +219,8 @@ class ProgramCallsTest {
 
         assertThat(service.requests).filteredOn(WriteRequest::hasProgramCall).hasSize(1);
         assertThat(service.requests.get(2).getEndSession().getSession()).isEqualTo(7);
-        assertThat(
-                        write.handle((reply, failure) ->
-                                KvFailure.of(failure).detail().getOutcomeUnknown()))
+        assertThat(write.handle(
+                        (reply, failure) -> KvFailure.of(failure).detail().getOutcomeUnknown()))
                 .isCompletedWithValue(true);
     }
 
@@ -255,7 +254,9 @@ class ProgramCallsTest {
 
         @Override
         public ProgramCall call() {
-            return ProgramCall.newBuilder().setProgram(String.join("", requests)).build();
+            return ProgramCall.newBuilder()
+                    .setProgram(String.join("", requests))
+                    .build();
         }
 
         @Override
@@ -289,13 +290,12 @@ class ProgramCallsTest {
         private Runnable timer = () -> {};
 
         void fail(int request, boolean isUnknown) {
-            replies.get(request)
-                    .completeExceptionally(
-                            KvFailure.answer(KvErrorCode.UNAVAILABLE, "", isUnknown));
+            replies.get(request).completeExceptionally(KvFailure.answer(KvErrorCode.UNAVAILABLE, "", isUnknown));
         }
 
         void answer(int request, long version) {
-            replies.get(request).complete(WriteReply.newBuilder().setVersion(version).build());
+            replies.get(request)
+                    .complete(WriteReply.newBuilder().setVersion(version).build());
         }
 
         SessionCall sessionOf(int request) {
@@ -305,8 +305,7 @@ class ProgramCallsTest {
         // Only writes are answered.
         @SuppressWarnings("unchecked")
         @Override
-        public <Q extends Message, A extends Message> CompletionStage<A> call(
-                KvMethod<Q, A> method, Q request) {
+        public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
             CompletableFuture<Message> reply = new CompletableFuture<>();
             wasInBurst = Burst.atEnd(() -> {});
             if (request instanceof WriteRequest write) {
@@ -317,8 +316,7 @@ class ProgramCallsTest {
         }
 
         @Override
-        public <Q extends Message, A extends Message> KvStream open(
-                KvMethod<Q, A> method, Q request, KvSink<A> sink) {
+        public <Q extends Message, A extends Message> KvStream open(KvMethod<Q, A> method, Q request, KvSink<A> sink) {
             throw new UnsupportedOperationException();
         }
 

@@ -25,12 +25,7 @@ final class ManualHost implements RequestMeter.Host {
     /** Records a write that has succeeded after this time. */
     void write(String command, MeteredRequest request, long millis) {
         meter.command(command)
-                .record(
-                        request,
-                        RequestKind.WRITE,
-                        RequestOutcome.OK,
-                        "",
-                        nanoTime() - millis * 1_000_000);
+                .record(request, RequestKind.WRITE, RequestOutcome.OK, "", nanoTime() - millis * 1_000_000);
     }
 
     @Override

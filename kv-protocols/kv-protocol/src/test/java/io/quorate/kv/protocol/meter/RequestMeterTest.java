@@ -22,16 +22,10 @@ class RequestMeterTest {
     void countsTimesByOutcomeAndErrorsByCode() {
         CommandMeter get = meter.command("get");
         for (int millis = 1; millis <= 100; millis++) {
-            get.record(
-                    request("", "k", 0), RequestKind.READ, RequestOutcome.OK, "", -millis * MILLI);
+            get.record(request("", "k", 0), RequestKind.READ, RequestOutcome.OK, "", -millis * MILLI);
         }
         Distribution before = get.times();
-        get.record(
-                request("", "k", 0),
-                RequestKind.READ,
-                RequestOutcome.INVALID,
-                "WRONGTYPE",
-                -1_000_000 * MILLI);
+        get.record(request("", "k", 0), RequestKind.READ, RequestOutcome.INVALID, "WRONGTYPE", -1_000_000 * MILLI);
 
         assertThat(before.sumNanos()).isEqualTo(5_050 * MILLI);
         assertThat(before.countAtMost(25 * MILLI)).isEqualTo(25);
@@ -40,12 +34,11 @@ class RequestMeterTest {
         assertThat(get.times().minus(before).count()).isEqualTo(1);
         assertThat(get.count(RequestOutcome.OK)).isEqualTo(100);
         assertThat(get.codes()).containsExactly(Map.entry("WRONGTYPE", 1L));
-        assertThat(
-                        new MetricsText()
-                                .family("t", "histogram", "Times.")
-                                .histogram(Map.of("c", "a\"b"), get.times(), List.of(MILLI))
-                                .toString()
-                                .lines())
+        assertThat(new MetricsText()
+                        .family("t", "histogram", "Times.")
+                        .histogram(Map.of("c", "a\"b"), get.times(), List.of(MILLI))
+                        .toString()
+                        .lines())
                 .contains(
                         "t_bucket{c=\"a\\\"b\",le=\"0.001\"} 1",
                         "t_bucket{c=\"a\\\"b\",le=\"+Inf\"} 101",
@@ -85,14 +78,10 @@ class RequestMeterTest {
 
         RecentLoad.Report load = meter.recentLoad();
         assertThat(load.isSampled()).isFalse();
-        assertThat(load.keys().values())
-                .extracting(Tally::requests)
-                .containsExactly(500L, 500L, 500L, 500L);
+        assertThat(load.keys().values()).extracting(Tally::requests).containsExactly(500L, 500L, 500L, 500L);
         assertThat(load.clients())
-                .containsExactly(
-                        Map.entry(
-                                new Requester("app", "10.0.0.1", "resp", "shop"),
-                                new Tally(2_000, 0, 2_000 * MILLI, 0)));
+                .containsExactly(Map.entry(
+                        new Requester("app", "10.0.0.1", "resp", "shop"), new Tally(2_000, 0, 2_000 * MILLI, 0)));
         node.nowMillis = 61_000;
         assertThat(meter.recentLoad().commands()).isEmpty();
     }

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 class SlowLogTest {
 
     private static final long SECOND = 1_000_000_000;
-    private static final Culprit SCRIPT =
-            new Culprit("eval", new KeyName("", Bytes.utf8("hot")), 7);
+    private static final Culprit SCRIPT = new Culprit("eval", new KeyName("", Bytes.utf8("hot")), 7);
 
     private final ManualHost node = new ManualHost();
     private final SlowLog log = node.meter.slowLog();
@@ -27,10 +26,9 @@ class SlowLogTest {
     private List<String> culprits() {
         return log.entries().stream()
                 .filter(SlowRequest::isCulprit)
-                .map(entry ->
-                        entry.position()
-                                + " "
-                                + entry.requester().map(Requester::client).orElse("?"))
+                .map(entry -> entry.position()
+                        + " "
+                        + entry.requester().map(Requester::client).orElse("?"))
                 .toList();
     }
 
@@ -41,9 +39,7 @@ class SlowLogTest {
         node.write("b", request("", "k", 0), 100);
         node.write("c", request("", "k", 0), 100);
         node.write("fast", request("", "k", 0), 99);
-        node.meter
-                .command("blpop")
-                .record(request("", "k", 0), RequestKind.WAIT, RequestOutcome.OK, "", -SECOND);
+        node.meter.command("blpop").record(request("", "k", 0), RequestKind.WAIT, RequestOutcome.OK, "", -SECOND);
         log.setThresholdMicros(-1);
         node.write("off", request("", "k", 0), 5_000);
 
@@ -100,10 +96,7 @@ class SlowLogTest {
         node.write(
                 "mset",
                 new ManualHost.Request(
-                        request("", "", 0).requester(),
-                        new KeyName("", large),
-                        Collections.nCopies(100, large),
-                        0),
+                        request("", "", 0).requester(), new KeyName("", large), Collections.nCopies(100, large), 0),
                 200);
 
         SlowRequest entry = log.entries().get(0);

@@ -18,12 +18,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A user's rights as Redis's ACL rules see and change them: keys, channels, commands and databases.
- * The role {@code admin} stands for having all keys, channels and databases, and ACL SETUSER. It is
- * confined to its namespace unless the user has all commands too.
+ * A user's rights as Redis's ACL rules see and change them: keys, channels, commands and databases. The role
+ * {@code admin} stands for having all keys, channels and databases, and ACL SETUSER. It is confined to its namespace
+ * unless the user has all commands too.
  *
- * <p>Invariant: the rules that describe a user give it no more than it has, so a rule widens only
- * what it names.
+ * <p>Invariant: the rules that describe a user give it no more than it has, so a rule widens only what it names.
  */
 public final class AclRights {
 
@@ -51,18 +50,17 @@ public final class AclRights {
             boolean isOwn = wasAdmin && !user.getPoliciesList().contains(Rights.ROOT_POLICY);
             for (Space space : List.of(Space.REDIS, Space.CHANNELS)) {
                 Grant.Builder all = Grants.ofPrefix(space, Bytes.EMPTY).setRead(true);
-                (isOwn ? own : inherited).add(all.setWrite(rights.has(Role.WRITE)).build());
+                (isOwn ? own : inherited)
+                        .add(all.setWrite(rights.has(Role.WRITE)).build());
             }
         }
         if (!wasAdmin) {
             user.getGrantsList().stream().filter(AclRights::isOfRedis).forEach(own::add);
         }
-        this.commands =
-                rights.redisLimits()
-                        .map(limits -> new CommandRules(limits.getCommandsList()))
-                        .orElse(CommandRules.ALL);
-        this.databases =
-                rights.redisLimits().map(Privileges::databasesOf).orElse(Permit.ALL_DATABASES);
+        this.commands = rights.redisLimits()
+                .map(limits -> new CommandRules(limits.getCommandsList()))
+                .orElse(CommandRules.ALL);
+        this.databases = rights.redisLimits().map(Privileges::databasesOf).orElse(Permit.ALL_DATABASES);
         if (!rights.has(Role.ADMIN) && (!user.hasRedisLimits() || makesAdmin())) {
             commands = commands.then("-" + SET_USER);
         }
@@ -98,10 +96,9 @@ public final class AclRights {
             Grant.Builder keys = Patterns.parse(Space.REDIS, rule.slice(tilde + 1, rule.size()));
             add(keys.setRead(letters.contains("r")).setWrite(letters.contains("w")));
         } else if (word.startsWith("&")) {
-            add(
-                    Patterns.parse(Space.CHANNELS, rule.slice(1, rule.size()))
-                            .setRead(true)
-                            .setWrite(true));
+            add(Patterns.parse(Space.CHANNELS, rule.slice(1, rule.size()))
+                    .setRead(true)
+                    .setWrite(true));
         } else if (word.startsWith("+") || word.startsWith("-")) {
             addCommandRule(word);
         } else if (word.startsWith("db=")) {
@@ -115,9 +112,8 @@ public final class AclRights {
 
     private void addCommandRule(String rule) {
         if (!CommandRules.isKnown(rule)) {
-            throw new InvalidRule(
-                    "Unknown command or category name in ACL"
-                            + (rule.contains("|") ? "; only a subcommand may follow the |" : ""));
+            throw new InvalidRule("Unknown command or category name in ACL"
+                    + (rule.contains("|") ? "; only a subcommand may follow the |" : ""));
         }
         commands = commands.then(rule);
     }
@@ -145,13 +141,11 @@ public final class AclRights {
         Grant keys = grant.build();
         for (Grant same : List.copyOf(own)) {
             if (Grants.haveSameKeys(same, keys)) {
-                grant.setRead(grant.getRead() || same.getRead())
-                        .setWrite(grant.getWrite() || same.getWrite());
+                grant.setRead(grant.getRead() || same.getRead()).setWrite(grant.getWrite() || same.getWrite());
                 own.remove(same);
             }
         }
-        own.removeIf(
-                each -> isAll && grant.getRead() && grant.getWrite() && each.getSpace() == space);
+        own.removeIf(each -> isAll && grant.getRead() && grant.getWrite() && each.getSpace() == space);
         own.add(grant.build());
     }
 
@@ -170,7 +164,8 @@ public final class AclRights {
     private boolean hasAll(Space space) {
         // Each added pattern asks this, and uniting all grants takes long.
         if (Stream.concat(own.stream(), inherited.stream())
-                .noneMatch(grant -> grant.getSpace() == space && grant.getBegin().isEmpty())) {
+                .noneMatch(
+                        grant -> grant.getSpace() == space && grant.getBegin().isEmpty())) {
             return false;
         }
         Rights granted = granted();
@@ -185,8 +180,7 @@ public final class AclRights {
     }
 
     private boolean makesDestroyer() {
-        return granted().writable(Space.REDIS).isAll()
-                && FLUSHES.stream().anyMatch(commands::allows);
+        return granted().writable(Space.REDIS).isAll() && FLUSHES.stream().anyMatch(commands::allows);
     }
 
     /** An operator that has limits already was given its role in another way, and stays one. */
@@ -195,8 +189,7 @@ public final class AclRights {
                 || (wasAdmin
                         && !original.getConfined()
                         && original.hasRedisLimits()
-                        && !new CommandRules(original.getRedisLimits().getCommandsList())
-                                .allowsAll());
+                        && !new CommandRules(original.getRedisLimits().getCommandsList()).allowsAll());
     }
 
     /**
@@ -207,8 +200,9 @@ public final class AclRights {
     void writeTo(StoredUser.Builder user, boolean isLastOperator) {
         boolean isRoot = original.getPoliciesList().contains(Rights.ROOT_POLICY);
         boolean isAdmin = makesAdmin() && !isRoot;
-        List<Grant> others =
-                original.getGrantsList().stream().filter(grant -> !isOfRedis(grant)).toList();
+        List<Grant> others = original.getGrantsList().stream()
+                .filter(grant -> !isOfRedis(grant))
+                .toList();
         user.setRole(isAdmin ? Role.ADMIN.word() : wasAdmin ? "" : original.getRole());
         if ((isAdmin || wasAdmin) && !isRoot) {
             user.setConfined(isAdmin && !isLastOperator && !makesOperator());
@@ -224,8 +218,7 @@ public final class AclRights {
         }
         RedisLimits.Builder limits = RedisLimits.newBuilder().addAllCommands(commands.rules());
         boolean hasAll = databases == Permit.ALL_DATABASES;
-        user.setRedisLimits(
-                limits.setAllDatabases(hasAll).addAllDatabases(hasAll ? List.of() : indexes()));
+        user.setRedisLimits(limits.setAllDatabases(hasAll).addAllDatabases(hasAll ? List.of() : indexes()));
     }
 
     private List<Integer> indexes() {

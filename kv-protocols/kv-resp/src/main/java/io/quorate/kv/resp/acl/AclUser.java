@@ -38,30 +38,27 @@ public final class AclUser {
 
     /** A user that is off, and may do nothing. */
     public static AclUser create(String name) {
-        RedisLimits.Builder none =
-                RedisLimits.newBuilder()
-                        .addAllCommands(CommandRules.NONE.rules())
-                        .setAllDatabases(true);
+        RedisLimits.Builder none = RedisLimits.newBuilder()
+                .addAllCommands(CommandRules.NONE.rules())
+                .setAllDatabases(true);
         return new AclUser(
-                UserEditor.newUser(name).setDisabled(true).setRedisLimits(none).build(),
-                List.of(),
-                () -> false);
+                UserEditor.newUser(name).setDisabled(true).setRedisLimits(none).build(), List.of(), () -> false);
     }
 
     /** Finds a user. The user {@code default} exists even before it is stored. */
     public static Optional<AclUser> find(UserEditor table, String name, boolean hasUsersFile) {
         Optional<StoredUser> stored = table.user(name);
         if (stored.isEmpty() && name.equals(AccessControl.DEFAULT_USER)) {
-            stored = Optional.of(UserEditor.newDefaultUser().setDisabled(hasUsersFile).build());
+            stored = Optional.of(
+                    UserEditor.newDefaultUser().setDisabled(hasUsersFile).build());
         }
-        return stored.map(found ->
-                new AclUser(
-                        found,
-                        found.getPoliciesList().stream()
-                                .flatMap(policy -> table.policy(policy).stream())
-                                .flatMap(policy -> policy.getGrantsList().stream())
-                                .toList(),
-                        () -> !hasUsersFile && Operators.isLastAdmin(table.original(), name)));
+        return stored.map(found -> new AclUser(
+                found,
+                found.getPoliciesList().stream()
+                        .flatMap(policy -> table.policy(policy).stream())
+                        .flatMap(policy -> policy.getGrantsList().stream())
+                        .toList(),
+                () -> !hasUsersFile && Operators.isLastAdmin(table.original(), name)));
     }
 
     /**
@@ -75,14 +72,14 @@ public final class AclUser {
             case "off" -> user.setDisabled(true);
             case "nopass" -> user.setAnyPassword(true).getSecretsBuilder().clearPasswords();
             case "resetpass" ->
-                    user.setAnyPassword(false)
-                            .setByCertificate(false)
-                            .getSecretsBuilder()
-                            .clearPasswords()
-                            .clearTokens();
+                user.setAnyPassword(false)
+                        .setByCertificate(false)
+                        .getSecretsBuilder()
+                        .clearPasswords()
+                        .clearTokens();
             case "reset" ->
-                    Stream.of("resetpass", "resetkeys", "resetchannels", "alldbs", "off", "-@all")
-                            .forEach(part -> apply(Text.bytes(part)));
+                Stream.of("resetpass", "resetkeys", "resetchannels", "alldbs", "off", "-@all")
+                        .forEach(part -> apply(Text.bytes(part)));
             // There are no selectors, and RESTORE always checks its payload.
             case "", "clearselectors", "sanitize-payload", "skip-sanitize-payload" -> {}
             default -> applyWithArgument(rule);
@@ -130,8 +127,7 @@ public final class AclUser {
     private void removePassword(ByteString stored) {
         List<ByteString> kept = new ArrayList<>(user.getSecrets().getPasswordsList());
         if (!kept.remove(stored)) {
-            throw new InvalidRule(
-                    "The password you are trying to remove from the user does not exist");
+            throw new InvalidRule("The password you are trying to remove from the user does not exist");
         }
         user.getSecretsBuilder().clearPasswords().addAllPasswords(kept);
     }

@@ -40,9 +40,7 @@ public final class Categories {
     }
 
     private static Set<String> allIn(Map<String, Set<String>> categories) {
-        return categories.values().stream()
-                .flatMap(Set::stream)
-                .collect(Collectors.toCollection(TreeSet::new));
+        return categories.values().stream().flatMap(Set::stream).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static String text() {

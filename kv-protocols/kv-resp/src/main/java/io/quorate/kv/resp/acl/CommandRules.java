@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Rules such as {@code +@all} and {@code -flushall}. A command is allowed if the last rule that
- * names it has a plus.
+ * Rules such as {@code +@all} and {@code -flushall}. A command is allowed if the last rule that names it has a plus.
  */
 record CommandRules(List<String> rules) {
 
@@ -23,8 +22,7 @@ record CommandRules(List<String> rules) {
         if (name.startsWith("@")) {
             return name.equals("@all") || Categories.contains(name.substring(1), command);
         }
-        return command.startsWith(name)
-                && (command.length() == name.length() || command.charAt(name.length()) == '|');
+        return command.startsWith(name) && (command.length() == name.length() || command.charAt(name.length()) == '|');
     }
 
     boolean allows(String command) {
@@ -43,9 +41,8 @@ record CommandRules(List<String> rules) {
     /** Appends a rule, and drops those that it overrides for certain. */
     CommandRules then(String rule) {
         List<String> kept = new ArrayList<>(rules);
-        kept.removeIf(each ->
-                rule.endsWith("@all")
-                        || (each.length() == rule.length() && each.endsWith(rule.substring(1))));
+        kept.removeIf(
+                each -> rule.endsWith("@all") || (each.length() == rule.length() && each.endsWith(rule.substring(1))));
         kept.add(rule);
         return new CommandRules(List.copyOf(kept));
     }

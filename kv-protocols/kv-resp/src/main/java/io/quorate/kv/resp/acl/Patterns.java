@@ -25,9 +25,7 @@ final class Patterns {
         if (!Text.of(start.rest()).chars().allMatch(letter -> letter == '*')) {
             throw new InvalidRule("A pattern must be one name, or a prefix with a final *");
         }
-        return start.rest().isEmpty()
-                ? Grants.ofKey(space, start.literal())
-                : Grants.ofPrefix(space, start.literal());
+        return start.rest().isEmpty() ? Grants.ofKey(space, start.literal()) : Grants.ofPrefix(space, start.literal());
     }
 
     private static boolean isOneWord(Bytes text) {
@@ -40,9 +38,7 @@ final class Patterns {
         String start = permission + (grant.getSpace() == Space.CHANNELS ? "&" : "~");
         Bytes begin = Grants.begin(grant);
         if (isOneWord(begin) && (Grants.isPrefix(grant) || Grants.isKey(grant))) {
-            return start
-                    + Text.of(begin).replaceAll("[*?\\[\\\\]", "\\\\$0")
-                    + (Grants.isPrefix(grant) ? "*" : "");
+            return start + Text.of(begin).replaceAll("[*?\\[\\\\]", "\\\\$0") + (Grants.isPrefix(grant) ? "*" : "");
         }
         return start
                 + "["

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Cuts a permit down to the ranges that a unit's arguments lie in, so that many grants do not
- * enlarge each request in the log. An excerpt never allows more than its permit.
+ * Cuts a permit down to the ranges that a unit's arguments lie in, so that many grants do not enlarge each request in
+ * the log. An excerpt never allows more than its permit.
  */
 final class PermitExcerpt {
 
@@ -32,15 +32,14 @@ final class PermitExcerpt {
         if (unit.steps().stream().map(Unit.Step::request).anyMatch(PermitExcerpt::needsAll)) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Permit(
-                        named(whole.readable(), unit),
-                        named(whole.writable(), unit),
-                        named(whole.subscribable(), unit),
-                        named(whole.publishable(), unit),
-                        whole.databases(),
-                        whole.mayDestroy(),
-                        whole.forbidden()));
+        return Optional.of(new Permit(
+                named(whole.readable(), unit),
+                named(whole.writable(), unit),
+                named(whole.subscribable(), unit),
+                named(whole.publishable(), unit),
+                whole.databases(),
+                whole.mayDestroy(),
+                whole.forbidden()));
     }
 
     private static boolean needsAll(Request request) {

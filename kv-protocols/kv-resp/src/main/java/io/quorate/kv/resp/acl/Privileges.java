@@ -22,14 +22,11 @@ public final class Privileges {
     public static final Privileges NONE = new Privileges(Rights.ofUnknown("no request has come"));
 
     /** The commands that a script can call. */
-    private static final Set<String> OF_SCRIPTS =
-            Stream.concat(
-                            RespProgram.firstVersions().keySet().stream()
-                                    .filter(name ->
-                                            !name.matches(
-                                                    "(client|config|eval|fcall|function|info|script).*")),
-                            Stream.of("echo", "ping", "select", "time"))
-                    .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> OF_SCRIPTS = Stream.concat(
+                    RespProgram.firstVersions().keySet().stream()
+                            .filter(name -> !name.matches("(client|config|eval|fcall|function|info|script).*")),
+                    Stream.of("echo", "ping", "select", "time"))
+            .collect(Collectors.toUnmodifiableSet());
 
     /** A larger permit is worth cutting down for each unit. */
     private static final int SMALL_PERMIT_BYTES = 512;
@@ -54,18 +51,14 @@ public final class Privileges {
         this.mayWrite = rights.mayWriteSome(Space.REDIS) || rights.mayWriteSome(Space.CHANNELS);
         this.allowedCommands = rights.redisLimits().map(Privileges::allowedBy).orElse(null);
         Permit keys = permitOf(Set.of());
-        Set<String> forbidden =
-                allowedCommands == null
-                        ? Set.of()
-                        : OF_SCRIPTS.stream()
-                                .filter(name -> !mayRun(name))
-                                .collect(Collectors.toSet());
+        Set<String> forbidden = allowedCommands == null
+                ? Set.of()
+                : OF_SCRIPTS.stream().filter(name -> !mayRun(name)).collect(Collectors.toSet());
         this.permit = isUnrestricted(keys) ? null : keys;
         // The front end alone keeps a user without any right from the data, so that its INFO also
         // works in earlier versions of the program.
         this.ofCommands = permit != null && mayUseData() ? PermitFormat.encode(permit) : null;
-        this.ofScripts =
-                forbidden.isEmpty() ? ofCommands : PermitFormat.encode(permitOf(forbidden));
+        this.ofScripts = forbidden.isEmpty() ? ofCommands : PermitFormat.encode(permitOf(forbidden));
     }
 
     private static Set<String> allowedBy(RedisLimits limits) {
@@ -97,10 +90,7 @@ public final class Privileges {
         return all.hasAllDatabases()
                 && all.readable().isAll()
                 && all.subscribable().isAll()
-                && (!mayWrite
-                        || (all.writable().isAll()
-                                && all.publishable().isAll()
-                                && all.mayDestroy()));
+                && (!mayWrite || (all.writable().isAll() && all.publishable().isAll() && all.mayDestroy()));
     }
 
     public Rights rights() {
@@ -136,8 +126,7 @@ public final class Privileges {
 
     /** Whether the user may write every key of every database. */
     public boolean mayWriteAll() {
-        return mayWrite
-                && (permit == null || (permit.writable().isAll() && permit.hasAllDatabases()));
+        return mayWrite && (permit == null || (permit.writable().isAll() && permit.hasAllDatabases()));
     }
 
     /** Whether the user's rules allow a command. It may still need a role, or keys. */

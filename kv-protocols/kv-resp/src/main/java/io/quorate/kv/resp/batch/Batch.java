@@ -29,8 +29,8 @@ final class Batch implements BatchedWrite {
     private int sizeMax = Integer.MAX_VALUE;
 
     /**
-     * Creates a batch for jobs with the given access; it also accepts {@link Access#READ} jobs. The
-     * first job may exceed the size limit.
+     * Creates a batch for jobs with the given access; it also accepts {@link Access#READ} jobs. The first job may
+     * exceed the size limit.
      */
     Batch(Access access, int bytesMax) {
         this.access = access;
@@ -45,10 +45,8 @@ final class Batch implements BatchedWrite {
     }
 
     private boolean add(Job job) {
-        boolean fits =
-                jobs.isEmpty()
-                        || (job.unit().length <= bytesLeft
-                                && jobs.size() < Math.min(sizeMax, job.batchSizeMax()));
+        boolean fits = jobs.isEmpty()
+                || (job.unit().length <= bytesLeft && jobs.size() < Math.min(sizeMax, job.batchSizeMax()));
         if (!fits || (job.access() != Access.READ && job.access() != access)) {
             return false;
         }
@@ -116,8 +114,8 @@ final class Batch implements BatchedWrite {
     }
 
     /**
-     * Distributes the results. If the program stopped early, the pipelines that it did not reach go
-     * first in the next batch.
+     * Distributes the results. If the program stopped early, the pipelines that it did not reach go first in the next
+     * batch.
      */
     void complete(List<UnitResult> results) {
         for (int i = 0; i < results.size(); i++) {
@@ -135,8 +133,8 @@ final class Batch implements BatchedWrite {
     }
 
     /**
-     * Retries the jobs in batches of half the size, until the job that exceeds a limit is alone.
-     * Version 1 of the program does not report which job that is.
+     * Retries the jobs in batches of half the size, until the job that exceeds a limit is alone. Version 1 of the
+     * program does not report which job that is.
      */
     void split() {
         jobs.forEach(job -> job.limitBatchSize(jobs.size() / 2));

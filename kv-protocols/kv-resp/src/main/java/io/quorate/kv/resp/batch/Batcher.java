@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Batches the jobs of one kind of {@link Access}. A {@link BatchPacer} decides when each batch is
- * sent. Batches may overlap, since a {@link Pipeline} is in only one of them.
+ * Batches the jobs of one kind of {@link Access}. A {@link BatchPacer} decides when each batch is sent. Batches may
+ * overlap, since a {@link Pipeline} is in only one of them.
  */
 final class Batcher {
 
@@ -40,8 +40,8 @@ final class Batcher {
     private final Deque<Pipeline> waiting = new ArrayDeque<>();
 
     /**
-     * The pipelines of the previous batch that have not queued their next request yet. The pacer
-     * may delay the next batch briefly, so that they can join it.
+     * The pipelines of the previous batch that have not queued their next request yet. The pacer may delay the next
+     * batch briefly, so that they can join it.
      */
     private final Set<Pipeline> expected = new HashSet<>();
 
@@ -84,8 +84,7 @@ final class Batcher {
 
     private Batch gather(int bytes) {
         Batch batch = new Batch(access, bytes);
-        while (!waiting.isEmpty()
-                && (waiting.getFirst().isEmpty() || batch.take(waiting.getFirst()))) {
+        while (!waiting.isEmpty() && (waiting.getFirst().isEmpty() || batch.take(waiting.getFirst()))) {
             waiting.removeFirst();
         }
         return batch;
@@ -135,7 +134,6 @@ final class Batcher {
 
     /** One job may exceed a limit, or be the only one that adds data to a full disk. */
     private static boolean mayBeDueToOneJob(ErrorDetail why) {
-        return why.getCode().startsWith(KvErrorCode.INVALID)
-                || why.getCode().equals(KvErrorCode.DISK_FULL);
+        return why.getCode().startsWith(KvErrorCode.INVALID) || why.getCode().equals(KvErrorCode.DISK_FULL);
     }
 }

@@ -9,8 +9,8 @@ import io.quorate.kv.resp.program.data.Access;
 import java.util.function.BiFunction;
 
 /**
- * The batchers of one event loop, one for each kind of {@link Access}. So the writes, reads and
- * searches of different connections do not wait for each other.
+ * The batchers of one event loop, one for each kind of {@link Access}. So the writes, reads and searches of different
+ * connections do not wait for each other.
  */
 public final class Batchers {
 
@@ -32,9 +32,8 @@ public final class Batchers {
     }
 
     /**
-     * Creates batchers that keep retrying a write whose outcome is unknown, so that its reply is
-     * not lost in an outage. See {@link ProgramCalls#settling}. Their writes are not merged, so
-     * that the state keeps each reply.
+     * Creates batchers that keep retrying a write whose outcome is unknown, so that its reply is not lost in an outage.
+     * See {@link ProgramCalls#settling}. Their writes are not merged, so that the state keeps each reply.
      */
     public static Batchers settling(KvNode node, EventExecutor executor, LargeGate gate) {
         return new Batchers(node, node.service(), executor, gate.beside(), ProgramCalls::settling);
@@ -51,42 +50,21 @@ public final class Batchers {
         this.unitBytesMax = node.limits().commandBytesMax() - FRAMING_BYTES;
         ProgramCalls calls = kind.apply(failedCalls.of(service), loop);
 
-        this.writes =
-                new Batcher(
-                        loop,
-                        Access.WRITE,
-                        () -> calls.writeBytesMax(bytesMax),
-                        calls::write,
-                        calls::mayOverlapWrites);
+        this.writes = new Batcher(
+                loop, Access.WRITE, () -> calls.writeBytesMax(bytesMax), calls::write, calls::mayOverlapWrites);
         this.reads =
-                new Batcher(
-                        loop,
-                        Access.READ,
-                        () -> bytesMax,
-                        batch -> calls.query(batch.call()),
-                        calls::mayOverlap);
+                new Batcher(loop, Access.READ, () -> bytesMax, batch -> calls.query(batch.call()), calls::mayOverlap);
         this.searches =
-                new Batcher(
-                        loop,
-                        Access.SEARCH,
-                        () -> bytesMax,
-                        batch -> calls.search(batch.call()),
-                        () -> false);
+                new Batcher(loop, Access.SEARCH, () -> bytesMax, batch -> calls.search(batch.call()), () -> false);
         // A large reply comes from this node's replica, so the leader must not answer its query.
-        LargeCall.Route route =
-                new LargeCall.Route(
-                        node,
-                        loop,
-                        kind.apply(failedCalls.of(node.service()), loop),
-                        gate,
-                        Math.min(bytesMax, unitBytesMax / 2));
-        this.large =
-                new Batcher(
-                        loop,
-                        Access.LARGE,
-                        () -> bytesMax,
-                        batch -> new LargeCall(route, batch).start(),
-                        () -> false);
+        LargeCall.Route route = new LargeCall.Route(
+                node,
+                loop,
+                kind.apply(failedCalls.of(node.service()), loop),
+                gate,
+                Math.min(bytesMax, unitBytesMax / 2));
+        this.large = new Batcher(
+                loop, Access.LARGE, () -> bytesMax, batch -> new LargeCall(route, batch).start(), () -> false);
     }
 
     /** The size above which a unit does not fit into one command of the log. */

@@ -15,24 +15,20 @@ public final class DetachedJobs {
     /**
      * Starts the jobs.
      *
-     * @param onUnknownOutcome runs if a write may or may not have taken effect; the remaining jobs
-     *     are then dropped
+     * @param onUnknownOutcome runs if a write may or may not have taken effect; the remaining jobs are then dropped
      */
     public DetachedJobs(Batchers batchers, List<Job> jobs, Runnable onUnknownOutcome) {
-        this.pipeline =
-                new Pipeline(
-                        batchers,
-                        new Pipeline.Owner() {
-                            @Override
-                            public void advance() {
-                                scheduleRest();
-                            }
+        this.pipeline = new Pipeline(batchers, new Pipeline.Owner() {
+            @Override
+            public void advance() {
+                scheduleRest();
+            }
 
-                            @Override
-                            public void abandon() {
-                                onUnknownOutcome.run();
-                            }
-                        });
+            @Override
+            public void abandon() {
+                onUnknownOutcome.run();
+            }
+        });
         jobs.forEach(pipeline::add);
         pipeline.schedule();
     }
@@ -45,18 +41,14 @@ public final class DetachedJobs {
             Consumer<List<Bytes>> onReplies,
             Consumer<RespError> onRefusal,
             Runnable onUnknownOutcome) {
-        Job job =
-                Job.of(
-                                access,
-                                unit,
-                                result -> {
-                                    onReplies.accept(result.replies());
-                                    return Bytes.EMPTY;
-                                })
-                        .ifRefused(error -> {
-                            onRefusal.accept(error);
-                            return Bytes.EMPTY;
-                        });
+        Job job = Job.of(access, unit, result -> {
+                    onReplies.accept(result.replies());
+                    return Bytes.EMPTY;
+                })
+                .ifRefused(error -> {
+                    onRefusal.accept(error);
+                    return Bytes.EMPTY;
+                });
         return new DetachedJobs(batchers, List.of(job), onUnknownOutcome);
     }
 

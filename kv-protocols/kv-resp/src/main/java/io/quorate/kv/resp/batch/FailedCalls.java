@@ -25,10 +25,8 @@ final class FailedCalls {
     KvService of(KvService service) {
         return new KvService() {
             @Override
-            public <Q extends Message, A extends Message> CompletionStage<A> call(
-                    KvMethod<Q, A> method, Q request) {
-                return service.call(method, request)
-                        .whenComplete((reply, failure) -> onEnded(failure));
+            public <Q extends Message, A extends Message> CompletionStage<A> call(KvMethod<Q, A> method, Q request) {
+                return service.call(method, request).whenComplete((reply, failure) -> onEnded(failure));
             }
 
             @Override

@@ -108,8 +108,8 @@ public final class Job {
     }
 
     /**
-     * Creates a job that is not sent in a batch, but gets its reply from {@link #answer}. Later
-     * jobs of the connection wait for it.
+     * Creates a job that is not sent in a batch, but gets its reply from {@link #answer}. Later jobs of the connection
+     * wait for it.
      *
      * @param onTurn runs once, when the connection's earlier requests have been answered
      */
@@ -121,11 +121,11 @@ public final class Job {
     }
 
     /**
-     * Creates a {@link #brief} deferred job that is no barrier: later requests are decoded, but do
-     * not run before it is answered.
+     * Creates a {@link #brief} deferred job that is no barrier: later requests are decoded, but do not run before it is
+     * answered.
      *
-     * @param poll is asked whenever this is the oldest job of a pipeline that advances. It returns
-     *     the reply, which is then sent at once, or null to wait on
+     * @param poll is asked whenever this is the oldest job of a pipeline that advances. It returns the reply, which is
+     *     then sent at once, or null to wait on
      */
     public static Job polling(Supplier<@Nullable Bytes> poll) {
         Job job = new Job(Access.READ, NO_UNIT, result -> Bytes.EMPTY);
@@ -154,8 +154,8 @@ public final class Job {
     }
 
     /**
-     * Says that the unit's first and last step are not the client's. Their replies are left out of
-     * the result, and the last one is passed on.
+     * Says that the unit's first and last step are not the client's. Their replies are left out of the result, and the
+     * last one is passed on.
      */
     public Job enclosed(Consumer<Bytes> onLast) {
         onClosingReply = onLast;
@@ -184,9 +184,7 @@ public final class Job {
         return reply != null || observer == null || observer.hasSameRights();
     }
 
-    /**
-     * Says that the connection has ended. The observer still hears the reply, now or when it comes.
-     */
+    /** Says that the connection has ended. The observer still hears the reply, now or when it comes. */
     void drop() {
         dropped = true;
         onAnswered();
@@ -200,7 +198,8 @@ public final class Job {
 
     void onSent() {
         if (observer != null && pieces != null && !pieces.isEmpty()) {
-            observer.onReply(pieces.get(0), pieces.stream().mapToLong(Bytes::size).sum());
+            observer.onReply(
+                    pieces.get(0), pieces.stream().mapToLong(Bytes::size).sum());
         } else if (observer != null && reply != null) {
             observer.onReply(reply, reply.size());
         }
@@ -224,7 +223,8 @@ public final class Job {
         return replies.subList(1, last);
     }
 
-    @Nullable Job predecessor() {
+    @Nullable
+    Job predecessor() {
         return predecessor;
     }
 
@@ -239,9 +239,7 @@ public final class Job {
         return this;
     }
 
-    /**
-     * Sets the reply of a {@link #deferred} job. The caller must then advance the job's pipeline.
-     */
+    /** Sets the reply of a {@link #deferred} job. The caller must then advance the job's pipeline. */
     public void answer(Bytes answer) {
         boolean isLarge = answer.size() > ProgramContext.REPLY_BYTES_MAX;
         pieces = isLarge ? List.of(answer) : null;
@@ -250,8 +248,8 @@ public final class Job {
     }
 
     /**
-     * Adds to the memory that is counted for this job, beyond the size of its encoded {@link Unit}.
-     * Call it before the job joins a pipeline.
+     * Adds to the memory that is counted for this job, beyond the size of its encoded {@link Unit}. Call it before the
+     * job joins a pipeline.
      */
     public Job holding(int bytes) {
         heldBytes += bytes;
@@ -259,8 +257,8 @@ public final class Job {
     }
 
     /**
-     * Sets how a large reply is built from the pieces of each step's reply. Without this, the
-     * pieces are joined, and the job handles them like any result.
+     * Sets how a large reply is built from the pieces of each step's reply. Without this, the pieces are joined, and
+     * the job handles them like any result.
      */
     public Job ifLarge(Function<List<List<Bytes>>, List<Bytes>> answer) {
         onAttached = answer;
@@ -274,27 +272,23 @@ public final class Job {
     }
 
     /**
-     * Makes this job a barrier: the connection's later requests wait until it is answered. Use it
-     * if the job's result changes how later requests are interpreted, or if they could change state
-     * that the job's reply depends on.
+     * Makes this job a barrier: the connection's later requests wait until it is answered. Use it if the job's result
+     * changes how later requests are interpreted, or if they could change state that the job's reply depends on.
      */
     public Job asBarrier() {
         barrier = true;
         return this;
     }
 
-    /**
-     * Sets the reply that the client gets instead of the error, if the job's commands could not be
-     * run.
-     */
+    /** Sets the reply that the client gets instead of the error, if the job's commands could not be run. */
     public Job ifRefused(Function<RespError, Bytes> answer) {
         onRefusal = answer;
         return this;
     }
 
     /**
-     * Sets the reply that the client gets instead of an error if the cluster runs a version of the
-     * Redis program that is too old for this job.
+     * Sets the reply that the client gets instead of an error if the cluster runs a version of the Redis program that
+     * is too old for this job.
      */
     public Job ifOldVersion(Supplier<Bytes> answer) {
         onOldVersion = answer;
@@ -328,22 +322,19 @@ public final class Job {
 
     /** Takes the replies of a {@link LargeUnit} that has run. */
     void attach(List<List<Bytes>> all) {
-        List<List<Bytes>> replies =
-                ofClient(withoutReport(all, Pieces::join, List.of()), Pieces::join);
+        List<List<Bytes>> replies = ofClient(withoutReport(all, Pieces::join, List.of()), Pieces::join);
         if (onAttached != null) {
             pieces = onAttached.apply(replies);
             reply = Bytes.EMPTY;
         } else {
-            reply =
-                    onResult.apply(
-                            new UnitResult(
-                                    UnitResult.Kind.RAN,
-                                    replies.stream().map(Pieces::join).toList()));
+            reply = onResult.apply(new UnitResult(
+                    UnitResult.Kind.RAN, replies.stream().map(Pieces::join).toList()));
         }
     }
 
     /** The pieces of a large reply that is ready; otherwise null. */
-    @Nullable List<Bytes> largeReply() {
+    @Nullable
+    List<Bytes> largeReply() {
         return silent ? null : pieces;
     }
 
@@ -376,7 +367,8 @@ public final class Job {
         batchSizeMax = jobs;
     }
 
-    @Nullable Bytes reply() {
+    @Nullable
+    Bytes reply() {
         if (reply == null && poll != null) {
             reply = poll.get();
         }
@@ -391,25 +383,16 @@ public final class Job {
     void complete(UnitResult result) {
         switch (result.kind()) {
             case RAN ->
-                    reply =
-                            onResult.apply(
-                                    new UnitResult(
-                                            result.kind(),
-                                            ofClient(
-                                                    withoutReport(
-                                                            result.replies(),
-                                                            Function.identity(),
-                                                            result.replies()),
-                                                    Function.identity())));
+                reply = onResult.apply(new UnitResult(
+                        result.kind(),
+                        ofClient(
+                                withoutReport(result.replies(), Function.identity(), result.replies()),
+                                Function.identity())));
             case WATCH_FAILED ->
-                    reply =
-                            needsVersion && result.replies().isEmpty()
-                                    ? replyOfOldVersion()
-                                    : onResult.apply(result);
+                reply = needsVersion && result.replies().isEmpty() ? replyOfOldVersion() : onResult.apply(result);
             case REFUSED ->
-                    reply =
-                            onRefusal.apply(
-                                    new RespError("ERR " + Text.of(result.replies().get(0))));
+                reply = onRefusal.apply(
+                        new RespError("ERR " + Text.of(result.replies().get(0))));
             case SEND_ALONE -> limitBatchSize(1);
             case SEND_AS_LARGE -> makeLarge();
             case ATTACHED -> Objects.requireNonNull(reply, "the attached reply");
@@ -418,9 +401,7 @@ public final class Job {
     }
 
     private Bytes replyOfOldVersion() {
-        return onOldVersion == null
-                ? onRefusal.apply(new RespError(OLD_VERSION))
-                : onOldVersion.get();
+        return onOldVersion == null ? onRefusal.apply(new RespError(OLD_VERSION)) : onOldVersion.get();
     }
 
     void refuse(RespError error) {

@@ -28,9 +28,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the one job of a batch as a {@link LargeUnit}: it waits for the {@link LargeGate}, uploads
- * the request, and takes a large reply from this node's own replica. Only the event loop calls it,
- * except as a listener.
+ * Runs the one job of a batch as a {@link LargeUnit}: it waits for the {@link LargeGate}, uploads the request, and
+ * takes a large reply from this node's own replica. Only the event loop calls it, except as a listener.
  */
 final class LargeCall implements AttachmentListener {
 
@@ -59,28 +58,23 @@ final class LargeCall implements AttachmentListener {
         this.route = route;
         this.batch = batch;
         this.job = batch.firstJob();
-        this.tag =
-                Bytes.wrap(
-                        ByteBuffer.allocate(2 * Integer.BYTES + Long.BYTES)
-                                .putInt(route.node().status().getNode())
-                                .putLong(route.loop().nanoTime())
-                                .putInt(CALLS.incrementAndGet())
-                                .array());
+        this.tag = Bytes.wrap(ByteBuffer.allocate(2 * Integer.BYTES + Long.BYTES)
+                .putInt(route.node().status().getNode())
+                .putLong(route.loop().nanoTime())
+                .putInt(CALLS.incrementAndGet())
+                .array());
     }
 
-    /**
-     * Returns the reply of the program. If it says that the replies are attached, the job has them.
-     */
+    /** Returns the reply of the program. If it says that the replies are attached, the job has them. */
     CompletionStage<ByteString> start() {
         await(
                 route.gate()::tryEnter,
                 this::run,
-                () ->
-                        failure(
-                                KvErrorCode.OVERLOADED,
-                                "the large commands of other clients hold this node's memory; try again, or raise "
-                                        + CallLimits.BYTES_SETTING,
-                                false));
+                () -> failure(
+                        KvErrorCode.OVERLOADED,
+                        "the large commands of other clients hold this node's memory; try again, or raise "
+                                + CallLimits.BYTES_SETTING,
+                        false));
         return outcome;
     }
 
@@ -92,21 +86,20 @@ final class LargeCall implements AttachmentListener {
             route.loop().execute(route.gate()::leave);
         });
         int pieceBytes = job.writes() ? route.pieceBytes() : Integer.MAX_VALUE;
-        send(LargeUnit.split(Bytes.wrap(job.unit()), job.heapBytes(), tag, pieceBytes).iterator());
+        send(LargeUnit.split(Bytes.wrap(job.unit()), job.heapBytes(), tag, pieceBytes)
+                .iterator());
     }
 
     private void send(Iterator<LargeUnit> pieces) {
         ProgramCall call = Batch.callOf(pieces.next().toUnit().encode());
-        CompletionStage<ByteString> sent =
-                job.writes()
-                        ? route.calls().write(new Write(batch, call))
-                        : route.calls().longSearch(call);
-        sent.thenAccept(reply -> onReply(reply, pieces))
-                .exceptionally(failure -> {
-                    outcome.completeExceptionally(
-                            pieces.hasNext() ? notRun(KvFailure.of(failure).detail()) : failure);
-                    return null;
-                });
+        CompletionStage<ByteString> sent = job.writes()
+                ? route.calls().write(new Write(batch, call))
+                : route.calls().longSearch(call);
+        sent.thenAccept(reply -> onReply(reply, pieces)).exceptionally(failure -> {
+            outcome.completeExceptionally(
+                    pieces.hasNext() ? notRun(KvFailure.of(failure).detail()) : failure);
+            return null;
+        });
     }
 
     /** One piece, which its client can give up as it can any batch. */
@@ -142,10 +135,7 @@ final class LargeCall implements AttachmentListener {
         }
     }
 
-    /**
-     * A write attaches once. Each attempt of a read does, and a later one is as good as the one
-     * that replied.
-     */
+    /** A write attaches once. Each attempt of a read does, and a later one is as good as the one that replied. */
     private @Nullable Attachment attachedSince(long version) {
         Attachment last = attachment;
         return last != null && last.version() >= version ? last : null;
@@ -170,35 +160,26 @@ final class LargeCall implements AttachmentListener {
     }
 
     private static KvFailure failure(String code, String message, boolean isOutcomeUnknown) {
-        return KvFailure.answer(
-                ErrorDetail.newBuilder()
-                        .setCode(code)
-                        .setMessage(message)
-                        .setOutcomeUnknown(isOutcomeUnknown)
-                        .setRecorded(isOutcomeUnknown)
-                        .build());
+        return KvFailure.answer(ErrorDetail.newBuilder()
+                .setCode(code)
+                .setMessage(message)
+                .setOutcomeUnknown(isOutcomeUnknown)
+                .setRecorded(isOutcomeUnknown)
+                .build());
     }
 
     private void await(BooleanSupplier isReady, Runnable next, Supplier<KvFailure> onTimeout) {
         poll(isReady, next, onTimeout, route.loop().nanoTime());
     }
 
-    private void poll(
-            BooleanSupplier isReady,
-            Runnable next,
-            Supplier<KvFailure> onTimeout,
-            long startNanos) {
+    private void poll(BooleanSupplier isReady, Runnable next, Supplier<KvFailure> onTimeout, long startNanos) {
         if (isReady.getAsBoolean()) {
             next.run();
         } else if (route.loop().nanoTime() - startNanos > WAIT_MAX.toNanos()
                 && route.loop().callBeingApplied() == 0) {
             outcome.completeExceptionally(onTimeout.get());
         } else {
-            route.loop()
-                    .schedule(
-                            () -> poll(isReady, next, onTimeout, startNanos),
-                            POLL_MILLIS,
-                            TimeUnit.MILLISECONDS);
+            route.loop().schedule(() -> poll(isReady, next, onTimeout, startNanos), POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

@@ -4,8 +4,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Bounds the memory of the large commands of a front end: one runs at a time, and none begins while
- * the replies that clients have not read yet fill their share. Thread-safe.
+ * Bounds the memory of the large commands of a front end: one runs at a time, and none begins while the replies that
+ * clients have not read yet fill their share. Thread-safe.
  */
 public final class LargeGate {
 

@@ -4,10 +4,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Decides whether the client of a {@link Pipeline} has given up. A closed connection alone does not
- * show that, since clients send commands and close at once. Calls must also have failed during one
- * wait for a reply, and either the client has closed well into that wait, or the wait has been
- * longer than an election.
+ * Decides whether the client of a {@link Pipeline} has given up. A closed connection alone does not show that, since
+ * clients send commands and close at once. Calls must also have failed during one wait for a reply, and either the
+ * client has closed well into that wait, or the wait has been longer than an election.
  */
 final class Patience {
 

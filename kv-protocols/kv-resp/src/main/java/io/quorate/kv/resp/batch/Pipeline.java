@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The unanswered jobs of one connection, in request order.
  *
- * <p>Invariant: a pipeline is in at most one batcher's queue or one batch at a time, and a batch
- * takes its oldest unanswered jobs. So its jobs take effect in the order in which they were sent.
+ * <p>Invariant: a pipeline is in at most one batcher's queue or one batch at a time, and a batch takes its oldest
+ * unanswered jobs. So its jobs take effect in the order in which they were sent.
  */
 public final class Pipeline {
 
@@ -21,15 +21,10 @@ public final class Pipeline {
 
     /** The connection that owns a pipeline. */
     public interface Owner {
-        /**
-         * Called when a batch has completed: there may be replies to send, and jobs to schedule.
-         */
+        /** Called when a batch has completed: there may be replies to send, and jobs to schedule. */
         void advance();
 
-        /**
-         * Closes the connection, because the outcome of a write is unknown and RESP has no reply
-         * for that.
-         */
+        /** Closes the connection, because the outcome of a write is unknown and RESP has no reply for that. */
         void abandon();
     }
 
@@ -67,7 +62,9 @@ public final class Pipeline {
 
     public boolean hasCapacity() {
         return jobs.isEmpty()
-                || (jobs.size() < JOBS_MAX && bytes < BYTES_MAX && !jobs.getLast().isBarrier());
+                || (jobs.size() < JOBS_MAX
+                        && bytes < BYTES_MAX
+                        && !jobs.getLast().isBarrier());
     }
 
     public void add(Job job) {
@@ -83,10 +80,7 @@ public final class Pipeline {
         bytes += job.bytes();
     }
 
-    /**
-     * The pieces of the next reply if it is ready and large; otherwise null. {@link #nextReply}
-     * removes it.
-     */
+    /** The pieces of the next reply if it is ready and large; otherwise null. {@link #nextReply} removes it. */
     public @Nullable List<Bytes> peekLargeReply() {
         return jobs.isEmpty() ? null : jobs.getFirst().largeReply();
     }
@@ -117,9 +111,7 @@ public final class Pipeline {
         return jobs.stream().allMatch(Job::isAnsweredOrHasSameRights);
     }
 
-    /**
-     * Queues this pipeline for the next batch. Call it after {@link #nextReply} has returned null.
-     */
+    /** Queues this pipeline for the next batch. Call it after {@link #nextReply} has returned null. */
     public void schedule() {
         if (!jobs.isEmpty() && !isBlocked()) {
             patience.beginWait();
@@ -132,10 +124,7 @@ public final class Pipeline {
         }
     }
 
-    /**
-     * Chooses the batcher. Reads that precede a write join the write's batch, which saves a round
-     * trip.
-     */
+    /** Chooses the batcher. Reads that precede a write join the write's batch, which saves a round trip. */
     private Access nextAccess() {
         for (Job job : jobs) {
             if (job.access() != Access.READ) {
@@ -148,8 +137,8 @@ public final class Pipeline {
     }
 
     /**
-     * Offers the unanswered jobs to {@code taker} in order. Stops at the first job that is
-     * deferred, or that {@code taker} declines.
+     * Offers the unanswered jobs to {@code taker} in order. Stops at the first job that is deferred, or that
+     * {@code taker} declines.
      */
     void offer(Predicate<Job> taker) {
         for (Job job : jobs) {
@@ -160,9 +149,9 @@ public final class Pipeline {
     }
 
     /**
-     * Records that this pipeline's jobs used up the work budget of a batch. Until the pipeline is
-     * empty, reads at its front no longer join the batch of a later write. This keeps expensive
-     * reads out of the log, where every replica would execute them.
+     * Records that this pipeline's jobs used up the work budget of a batch. Until the pipeline is empty, reads at its
+     * front no longer join the batch of a later write. This keeps expensive reads out of the log, where every replica
+     * would execute them.
      */
     void markHeavy() {
         heavy = true;

@@ -16,8 +16,6 @@ public final class Refusals {
         if (ErrorReason.QUOTA_FULL.isReasonOf(why)) {
             return new RespError("OOM command not allowed: " + reason);
         }
-        return ProgramCalls.isOutage(why)
-                ? RespError.outage(reason)
-                : new RespError("ERR " + reason);
+        return ProgramCalls.isOutage(why) ? RespError.outage(reason) : new RespError("ERR " + reason);
     }
 }

@@ -6,9 +6,7 @@ import io.quorate.kv.protocol.batch.CallLoop;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/**
- * An event loop whose timers can be ended, although its thread goes on serving other namespaces.
- */
+/** An event loop whose timers can be ended, although its thread goes on serving other namespaces. */
 final class StoppableLoop implements CallLoop {
 
     private final EventExecutor executor;

@@ -17,9 +17,7 @@ public record Habit(boolean findsData, int timeouts) {
     private static final int POLLS_MIN = 3;
 
     public Habit after(Bytes reply, boolean hasWaited) {
-        return Replies.isNil(reply)
-                ? new Habit(false, Math.min(POLLS_MIN, timeouts + 1))
-                : new Habit(!hasWaited, 0);
+        return Replies.isNil(reply) ? new Habit(false, Math.min(POLLS_MIN, timeouts + 1)) : new Habit(!hasWaited, 0);
     }
 
     /** Whether the client is an idle worker, for which a ticket would cost two writes each time. */

@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The queue of waiters that compete for one key, the oldest first. They retry in rounds: an event
- * starts a round with one waiter, and the result of each retry determines the size of the next
- * round.
+ * The queue of waiters that compete for one key, the oldest first. They retry in rounds: an event starts a round with
+ * one waiter, and the result of each retry determines the size of the next round.
  *
- * <p>Invariant: if the key has an element for an idle waiter, then a round is running or due, or an
- * event for the key has yet to arrive.
+ * <p>Invariant: if the key has an element for an idle waiter, then a round is running or due, or an event for the key
+ * has yet to arrive.
  */
 final class Line {
 
@@ -59,8 +58,8 @@ final class Line {
     }
 
     /**
-     * Sets the size of the next round of retries from the {@code amount} of elements that a probe
-     * (a read-only check of the key) has found.
+     * Sets the size of the next round of retries from the {@code amount} of elements that a probe (a read-only check of
+     * the key) has found.
      */
     void found(BlockingRequest request, long amount) {
         lastTurns = amount == 0 ? 0 : lastTurns;
@@ -72,9 +71,9 @@ final class Line {
     }
 
     /**
-     * Begins the next round of retries if one is due, and returns the waiters to retry, the oldest
-     * first. To keep arrival order, the round stops before the first waiter that is busy with
-     * another attempt. If that leaves no waiter to retry, the round stays due.
+     * Begins the next round of retries if one is due, and returns the waiters to retry, the oldest first. To keep
+     * arrival order, the round stops before the first waiter that is busy with another attempt. If that leaves no
+     * waiter to retry, the round stays due.
      */
     List<Waiter> beginRound() {
         int turns = running > 0 ? 0 : Math.max(nextTurns, signalled ? 1 : 0);

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The waiters without a ticket. The program answers their requests with nil, and they are tried
- * again when an event says that a key may have something.
+ * The waiters without a ticket. The program answers their requests with nil, and they are tried again when an event
+ * says that a key may have something.
  *
- * <p>A waiter joins the queue ({@link Line}) of each of its keys before its first attempt, so it
- * cannot miss an event. It usually begins with a probe, a read that checks for elements, so that
- * clients that poll an empty key write nothing to the log.
+ * <p>A waiter joins the queue ({@link Line}) of each of its keys before its first attempt, so it cannot miss an event.
+ * It usually begins with a probe, a read that checks for elements, so that clients that poll an empty key write nothing
+ * to the log.
  */
 final class Retries {
 
@@ -38,16 +38,15 @@ final class Retries {
     /**
      * Takes a new waiter, or one that has lost its ticket.
      *
-     * @param expectsData whether the request is likely to find elements, so that it need not first
-     *     check for them with a read
+     * @param expectsData whether the request is likely to find elements, so that it need not first check for them with
+     *     a read
      */
     void begin(Waiter waiter, boolean expectsData) {
         lines.join(waiter);
         if (waiter.hasWaited) {
             waiter.lines.forEach(Line::signal);
             park(waiter);
-        } else if (!waiter.consumes()
-                || (expectsData && waiter.lines.stream().noneMatch(Line::hasIdleWaiter))) {
+        } else if (!waiter.consumes() || (expectsData && waiter.lines.stream().noneMatch(Line::hasIdleWaiter))) {
             attemptAll(waiter);
         } else {
             probe(waiter);
@@ -109,7 +108,9 @@ final class Retries {
         send(
                 waiter,
                 Access.READ,
-                waiter.lines.stream().map(line -> waiter.request.probe(line.key())).toList(),
+                waiter.lines.stream()
+                        .map(line -> waiter.request.probe(line.key()))
+                        .toList(),
                 replies -> onProbed(waiter, replies));
     }
 
@@ -133,45 +134,31 @@ final class Retries {
         }
     }
 
-    /**
-     * Tries the request on all its keys, as the client sent it, so that the keys are checked in the
-     * client's order.
-     */
+    /** Tries the request on all its keys, as the client sent it, so that the keys are checked in the client's order. */
     private void attemptAll(Waiter waiter) {
         List<Request> steps = new ArrayList<>(waiter.request.attempt());
         if (waiter.turn != null) {
             steps.add(waiter.request.probe(waiter.turn.key()));
         }
-        send(
-                waiter,
-                access(waiter),
-                steps,
-                replies -> {
-                    waiter.isOwedAttempt = false;
-                    endTurn(waiter, replies.get(0), replies.get(replies.size() - 1));
-                    if (Replies.isNil(replies.get(0))) {
-                        waiter.request = waiter.request.afterNil(replies);
-                        park(waiter);
-                    } else {
-                        waiters.answer(waiter, replies.get(0));
-                    }
-                });
+        send(waiter, access(waiter), steps, replies -> {
+            waiter.isOwedAttempt = false;
+            endTurn(waiter, replies.get(0), replies.get(replies.size() - 1));
+            if (Replies.isNil(replies.get(0))) {
+                waiter.request = waiter.request.afterNil(replies);
+                park(waiter);
+            } else {
+                waiters.answer(waiter, replies.get(0));
+            }
+        });
     }
 
     private void retry(Waiter waiter, Line line) {
-        send(
-                waiter,
-                access(waiter),
-                waiter.request.retry(line.key()),
-                replies -> {
-                    endTurn(waiter, replies.get(0), replies.get(Math.min(1, replies.size() - 1)));
-                    Optional<Bytes> reply =
-                            Replies.isNil(replies.get(0))
-                                    ? Optional.empty()
-                                    : waiter.request.answerToRetry(replies);
-                    reply.ifPresentOrElse(
-                            known -> waiters.answer(waiter, known), () -> park(waiter));
-                });
+        send(waiter, access(waiter), waiter.request.retry(line.key()), replies -> {
+            endTurn(waiter, replies.get(0), replies.get(Math.min(1, replies.size() - 1)));
+            Optional<Bytes> reply =
+                    Replies.isNil(replies.get(0)) ? Optional.empty() : waiter.request.answerToRetry(replies);
+            reply.ifPresentOrElse(known -> waiters.answer(waiter, known), () -> park(waiter));
+        });
     }
 
     private static Access access(Waiter waiter) {
@@ -179,9 +166,9 @@ final class Retries {
     }
 
     /**
-     * Ends the waiter's turn in a {@link Line}'s round of retries, if it has one. The reply to its
-     * attempt and {@code probed}, the reply to the read of the key that followed, determine how
-     * many waiters retry in the next round.
+     * Ends the waiter's turn in a {@link Line}'s round of retries, if it has one. The reply to its attempt and
+     * {@code probed}, the reply to the read of the key that followed, determine how many waiters retry in the next
+     * round.
      */
     private static void endTurn(Waiter waiter, Bytes reply, Bytes probed) {
         Line line = waiter.endTurn();
@@ -193,16 +180,13 @@ final class Retries {
         } else {
             line.found(
                     waiter.request,
-                    Replies.isError(probed)
-                            ? waiter.request.amountAfterError()
-                            : Replies.integer(probed));
+                    Replies.isError(probed) ? waiter.request.amountAfterError() : Replies.integer(probed));
         }
     }
 
     /**
-     * Ends the waiter's turn in a {@link Line}'s round of retries without a result: its attempt was
-     * refused, or the waiter is being removed. The key may still have elements, so another round
-     * becomes due.
+     * Ends the waiter's turn in a {@link Line}'s round of retries without a result: its attempt was refused, or the
+     * waiter is being removed. The key may still have elements, so another round becomes due.
      */
     private static void passTurn(Waiter waiter) {
         Line line = waiter.endTurn();
@@ -211,31 +195,29 @@ final class Retries {
         }
     }
 
-    private void send(
-            Waiter waiter, Access access, List<Request> steps, Consumer<List<Bytes>> onReplies) {
+    private void send(Waiter waiter, Access access, List<Request> steps, Consumer<List<Bytes>> onReplies) {
         waiter.enter(Waiter.State.TRYING);
         if (waiters.refuses(waiter)) {
             return;
         }
-        waiter.attempt =
-                DetachedJobs.run(
-                        batchers,
-                        access,
-                        waiter.unitOf(steps),
-                        replies -> {
-                            if (waiter.state != Waiter.State.DONE) {
-                                onReplies.accept(replies);
-                            } else if (access == Access.WRITE) {
-                                returns.undo(waiter, replies.get(0));
-                            }
-                        },
-                        error -> onRefused(waiter, error),
-                        () -> waiters.disconnect(waiter));
+        waiter.attempt = DetachedJobs.run(
+                batchers,
+                access,
+                waiter.unitOf(steps),
+                replies -> {
+                    if (waiter.state != Waiter.State.DONE) {
+                        onReplies.accept(replies);
+                    } else if (access == Access.WRITE) {
+                        returns.undo(waiter, replies.get(0));
+                    }
+                },
+                error -> onRefused(waiter, error),
+                () -> waiters.disconnect(waiter));
     }
 
     /**
-     * Handles a refused attempt. A client that is already blocked keeps waiting during an outage.
-     * Its retries do not spin, since each refusal comes only after a timeout.
+     * Handles a refused attempt. A client that is already blocked keeps waiting during an outage. Its retries do not
+     * spin, since each refusal comes only after a timeout.
      */
     private void onRefused(Waiter waiter, RespError error) {
         if (waiter.state == Waiter.State.DONE) {

@@ -25,31 +25,24 @@ final class Returns {
 
     void undo(Waiter waiter, Bytes reply) {
         if (!Replies.isNil(reply) && !Replies.isError(reply)) {
-            send(
-                    waiter.request.undo(reply).stream()
-                            .map(step -> waiter.unitOf(List.of(step)))
-                            .toList());
+            send(waiter.request.undo(reply).stream()
+                    .map(step -> waiter.unitOf(List.of(step)))
+                    .toList());
         }
     }
 
     private void send(List<Unit> units) {
-        new DetachedJobs(
-                batchers,
-                units.stream().map(this::job).toList(),
-                () -> warn("the outcome is unknown"));
+        new DetachedJobs(batchers, units.stream().map(this::job).toList(), () -> warn("the outcome is unknown"));
     }
 
     private Job job(Unit unit) {
-        return Job.of(
-                        Access.WRITE,
-                        unit,
-                        result -> {
-                            Bytes reply = result.replies().get(0);
-                            if (Replies.isError(reply)) {
-                                warn(Text.of(reply).substring(1).strip());
-                            }
-                            return reply;
-                        })
+        return Job.of(Access.WRITE, unit, result -> {
+                    Bytes reply = result.replies().get(0);
+                    if (Replies.isError(reply)) {
+                        warn(Text.of(reply).substring(1).strip());
+                    }
+                    return reply;
+                })
                 .ifRefused(error -> {
                     if (error.isOutage()) {
                         send(List.of(unit));
@@ -61,8 +54,6 @@ final class Returns {
     }
 
     private static void warn(String reason) {
-        LOG.warn(
-                "failed to put back an element that was popped for a closed RESP connection: {}",
-                reason);
+        LOG.warn("failed to put back an element that was popped for a closed RESP connection: {}", reason);
     }
 }

@@ -21,13 +21,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The waiters that have a ticket in the replicated state, where the push itself serves them. The
- * reply stays there until a further write collects it, so it is not lost with a client or a node
- * that has left before. See {@link TicketCommands}.
+ * The waiters that have a ticket in the replicated state, where the push itself serves them. The reply stays there
+ * until a further write collects it, so it is not lost with a client or a node that has left before. See
+ * {@link TicketCommands}.
  *
- * <p>Invariant: a ticket has at most one write in flight, and one that may be stored is abandoned
- * once its waiter has left. A waiter keeps its ticket, under the enrolment that has stored it,
- * until the cluster has said whether it was served.
+ * <p>Invariant: a ticket has at most one write in flight, and one that may be stored is abandoned once its waiter has
+ * left. A waiter keeps its ticket, under the enrolment that has stored it, until the cluster has said whether it was
+ * served.
  */
 final class Tickets {
 
@@ -101,9 +101,7 @@ final class Tickets {
     }
 
     CompletableFuture<?> whenSettled(Waiter waiter) {
-        return waiter.ticket == null
-                ? CompletableFuture.completedFuture(true)
-                : waiter.ticket.settled;
+        return waiter.ticket == null ? CompletableFuture.completedFuture(true) : waiter.ticket.settled;
     }
 
     void onCalled(Event.Called called) {
@@ -203,12 +201,11 @@ final class Tickets {
     }
 
     private void withdraw(Ticket ticket, Runnable ifUnserved, Runnable ifServed) {
-        Runnable proceed =
-                () -> {
-                    if (!ticket.hasLeft) {
-                        (ticket.mayBeStored ? ifServed : ifUnserved).run();
-                    }
-                };
+        Runnable proceed = () -> {
+            if (!ticket.hasLeft) {
+                (ticket.mayBeStored ? ifServed : ifUnserved).run();
+            }
+        };
         ticket.waiter.enter(Waiter.State.TRYING);
         write(
                 ticket,
@@ -234,8 +231,7 @@ final class Tickets {
         Waiter waiter = ticket.waiter;
         int secondsMax = ticket.mayHaveLastingEffect() ? LATE_SECONDS_TO_CLOSE : LATE_SECONDS_MAX;
         if (ticket.isAttempting || seconds < (waiter.isDismissed ? 1 : secondsMax)) {
-            ticket.lateTimer =
-                    loop.schedule(() -> onLate(ticket, seconds + 1), 1, TimeUnit.SECONDS);
+            ticket.lateTimer = loop.schedule(() -> onLate(ticket, seconds + 1), 1, TimeUnit.SECONDS);
         } else {
             waiters.endUnsettled(waiter, Objects.requireNonNull(waiter.ending));
         }
@@ -252,11 +248,10 @@ final class Tickets {
 
     private void abandonIfDue(Ticket ticket) {
         if (ticket.hasLeft && ticket.mayBeStored && !ticket.isWriting) {
-            Runnable retryLater =
-                    () -> {
-                        ticket.mayBeStored = false;
-                        leftOver.add(ticket);
-                    };
+            Runnable retryLater = () -> {
+                ticket.mayBeStored = false;
+                leftOver.add(ticket);
+            };
             write(
                     ticket,
                     "abandon",
@@ -296,18 +291,17 @@ final class Tickets {
         if (ticket.settled.isDone()) {
             ticket.settled = new CompletableFuture<>();
         }
-        Enrolment.Write write =
-                new Enrolment.Write(
-                        ticket.waiter.database,
-                        ticket.waiter.resp3,
-                        verb,
-                        arguments,
-                        reply -> endWrite(ticket, () -> onReply.accept(reply)),
-                        refusal -> endWrite(ticket, () -> onRefusal.accept(refusal)),
-                        () -> {
-                            ticket.mayBeStored = true;
-                            endWrite(ticket, onUnknownOutcome);
-                        });
+        Enrolment.Write write = new Enrolment.Write(
+                ticket.waiter.database,
+                ticket.waiter.resp3,
+                verb,
+                arguments,
+                reply -> endWrite(ticket, () -> onReply.accept(reply)),
+                refusal -> endWrite(ticket, () -> onRefusal.accept(refusal)),
+                () -> {
+                    ticket.mayBeStored = true;
+                    endWrite(ticket, onUnknownOutcome);
+                });
         if (ticket.mayBeStored) {
             send(ticket, write, ticket.enrolment, onGone);
         } else {
@@ -318,15 +312,11 @@ final class Tickets {
     /** Runs {@code onGone} if that enrolment was dropped, and the ticket has had no effect. */
     private void send(Ticket ticket, Enrolment.Write write, long under, Runnable onGone) {
         ticket.enrolment = under;
-        enrolment.send(
-                write,
-                under,
-                hasLostReply -> {
-                    boolean isInDoubt =
-                            hasLostReply && !ticket.hasLeft && ticket.mayHaveLastingEffect();
-                    ticket.mayBeStored = false;
-                    endWrite(ticket, isInDoubt ? () -> waiters.disconnect(ticket.waiter) : onGone);
-                });
+        enrolment.send(write, under, hasLostReply -> {
+            boolean isInDoubt = hasLostReply && !ticket.hasLeft && ticket.mayHaveLastingEffect();
+            ticket.mayBeStored = false;
+            endWrite(ticket, isInDoubt ? () -> waiters.disconnect(ticket.waiter) : onGone);
+        });
     }
 
     private void endWrite(Ticket ticket, Runnable outcome) {

@@ -25,8 +25,7 @@ final class UnsettledKeys {
     }
 
     void remove(List<Bytes> keys) {
-        keys.forEach(key ->
-                counts.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1));
+        keys.forEach(key -> counts.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1));
     }
 
     /** Adds the keys of a ticket that is being written, and returns what to run when it is. */
@@ -52,7 +51,6 @@ final class UnsettledKeys {
         return !counts.isEmpty()
                 && steps.stream()
                         .flatMap(step -> step.request().from(1).stream())
-                        .anyMatch(argument ->
-                                argument.size() <= keyBytesMax && counts.containsKey(argument));
+                        .anyMatch(argument -> argument.size() <= keyBytesMax && counts.containsKey(argument));
     }
 }

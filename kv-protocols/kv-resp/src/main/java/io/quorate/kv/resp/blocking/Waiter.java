@@ -16,17 +16,14 @@ import org.jspecify.annotations.Nullable;
 /** One blocking request of a client, from its first attempt until its reply. */
 public final class Waiter {
 
-    /**
-     * The connection of the blocked client. Its methods are called on the event loop of {@link
-     * Waiters}.
-     */
+    /** The connection of the blocked client. Its methods are called on the event loop of {@link Waiters}. */
     public interface Caller {
         /**
          * Sends the reply.
          *
          * @param hasWaited whether the request has blocked
-         * @param undo puts popped elements back; run it, on any thread, instead of replying if the
-         *     client has disconnected
+         * @param undo puts popped elements back; run it, on any thread, instead of replying if the client has
+         *     disconnected
          */
         void answer(Bytes reply, boolean hasWaited, Runnable undo);
 
@@ -66,25 +63,29 @@ public final class Waiter {
     Tickets.@Nullable Ticket ticket;
 
     /**
-     * Whether a read-only probe ({@link BlockingRequest#probe}) has found elements, and the request
-     * has not been tried on all its keys since then.
+     * Whether a read-only probe ({@link BlockingRequest#probe}) has found elements, and the request has not been tried
+     * on all its keys since then.
      */
     boolean isOwedAttempt;
 
     /**
-     * The queue of waiters ({@link Line}) whose current round of retries includes this waiter; null
-     * if there is none.
+     * The queue of waiters ({@link Line}) whose current round of retries includes this waiter; null if there is none.
      */
-    @Nullable Line turn;
+    @Nullable
+    Line turn;
 
-    @Nullable DetachedJobs attempt;
-    @Nullable Future<?> timer;
+    @Nullable
+    DetachedJobs attempt;
+
+    @Nullable
+    Future<?> timer;
 
     /**
-     * The action that ends the wait, if a timeout or an interrupt came while the request was being
-     * tried. It runs only if that attempt finds nothing.
+     * The action that ends the wait, if a timeout or an interrupt came while the request was being tried. It runs only
+     * if that attempt finds nothing.
      */
-    @Nullable Runnable ending;
+    @Nullable
+    Runnable ending;
 
     public Waiter(BlockingRequest request, int database, boolean resp3, Caller caller) {
         this.request = request;
@@ -104,10 +105,11 @@ public final class Waiter {
     }
 
     /**
-     * Ends this waiter's part in a round of retries, and returns the {@link Line} (queue of
-     * waiters) that runs the round; null if the waiter was in no round.
+     * Ends this waiter's part in a round of retries, and returns the {@link Line} (queue of waiters) that runs the
+     * round; null if the waiter was in no round.
      */
-    @Nullable Line endTurn() {
+    @Nullable
+    Line endTurn() {
         Line line = turn;
         turn = null;
         if (line != null) {
@@ -120,7 +122,9 @@ public final class Waiter {
         return new Unit(
                         resp3,
                         List.of(),
-                        steps.stream().map(step -> new Unit.Step(database, step)).toList())
+                        steps.stream()
+                                .map(step -> new Unit.Step(database, step))
+                                .toList())
                 .needing(Databases.TYPED_VERSION);
     }
 }

@@ -22,11 +22,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
- * Runs the blocking requests of a node. Any thread may call its public methods, except those of
- * {@link EventConsumer} and {@link Enrolment.Tenant}.
+ * Runs the blocking requests of a node. Any thread may call its public methods, except those of {@link EventConsumer}
+ * and {@link Enrolment.Tenant}.
  *
- * <p>A waiter is either in {@link Tickets} or in {@link Retries}. It waits without a ticket if it
- * consumes nothing, if its client polls keys that stay empty, or while tickets cannot be stored.
+ * <p>A waiter is either in {@link Tickets} or in {@link Retries}. It waits without a ticket if it consumes nothing, if
+ * its client polls keys that stay empty, or while tickets cannot be stored.
  */
 public final class Waiters implements EventConsumer, Enrolment.Tenant {
 
@@ -108,8 +108,8 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
     }
 
     /**
-     * Completes once the tickets for the keys that a write names are those of this node's blocked
-     * clients: dozing ones have got theirs, and those of closed connections are gone.
+     * Completes once the tickets for the keys that a write names are those of this node's blocked clients: dozing ones
+     * have got theirs, and those of closed connections are gone.
      */
     public CompletableFuture<?> whenSettled(List<Unit.Step> write) {
         if (!unsettled.isNamedIn(write) || !enrolment.isAvailable()) {
@@ -131,8 +131,8 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
     }
 
     /**
-     * Ends a wait with {@code reply}. If the waiter has been served, or an attempt that is in
-     * flight finds elements, the client gets those instead.
+     * Ends a wait with {@code reply}. If the waiter has been served, or an attempt that is in flight finds elements,
+     * the client gets those instead.
      */
     public void interrupt(Waiter waiter, Bytes reply) {
         enrolment.execute(() -> end(waiter, () -> answer(waiter, reply)));
@@ -156,8 +156,8 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
     }
 
     /**
-     * Succeeds once no pop is in flight, and no elements that were popped for a disconnected client
-     * are left to put back.
+     * Succeeds once no pop is in flight, and no elements that were popped for a disconnected client are left to put
+     * back.
      */
     public Future<?> whenIdle() {
         Promise<Boolean> idle = loop.newPromise();
@@ -224,24 +224,20 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
         }
     }
 
-    /**
-     * Ends the wait of a client that has lost a right, in place of an attempt. Returns whether that
-     * is so.
-     */
+    /** Ends the wait of a client that has lost a right, in place of an attempt. Returns whether that is so. */
     boolean refuses(Waiter waiter) {
         Optional<RespError> refusal = waiter.caller.refusal();
-        refusal.ifPresent(error ->
-                enrolment.execute(() -> {
-                    if (waiter.state != Waiter.State.DONE) {
-                        endUnsettled(waiter, () -> answer(waiter, Reply.of(error)));
-                    }
-                }));
+        refusal.ifPresent(error -> enrolment.execute(() -> {
+            if (waiter.state != Waiter.State.DONE) {
+                endUnsettled(waiter, () -> answer(waiter, Reply.of(error)));
+            }
+        }));
         return refusal.isPresent();
     }
 
     /**
-     * Ends a wait whose ticket may have been served. The ending tells the client that it has got
-     * nothing, so the connection is closed instead where that could be false.
+     * Ends a wait whose ticket may have been served. The ending tells the client that it has got nothing, so the
+     * connection is closed instead where that could be false.
      */
     void endUnsettled(Waiter waiter, Runnable ending) {
         if (waiter.ticket != null && waiter.ticket.mayHaveLastingEffect()) {
@@ -269,10 +265,7 @@ public final class Waiters implements EventConsumer, Enrolment.Tenant {
 
     void answer(Waiter waiter, Bytes reply) {
         remove(waiter);
-        waiter.caller.answer(
-                reply,
-                waiter.hasWaited,
-                () -> enrolment.execute(() -> returns.undo(waiter, reply)));
+        waiter.caller.answer(reply, waiter.hasWaited, () -> enrolment.execute(() -> returns.undo(waiter, reply)));
     }
 
     void disconnect(Waiter waiter) {

@@ -46,18 +46,15 @@ final class AclCommands {
 
     static List<ClientCommand> all() {
         return List.of(
-                new ClientCommand.Control(
-                        "acl|setuser", -3, ClientCommand.ADMIN, AclCommands::setUser),
-                new ClientCommand.Control(
-                        "acl|deluser", -3, ClientCommand.ADMIN, AclCommands::deleteUsers),
+                new ClientCommand.Control("acl|setuser", -3, ClientCommand.ADMIN, AclCommands::setUser),
+                new ClientCommand.Control("acl|deluser", -3, ClientCommand.ADMIN, AclCommands::deleteUsers),
                 admin("acl|getuser", 3, AclCommands::getUser),
                 admin("acl|list", 2, AclCommands::list),
                 admin(
                         "acl|users",
                         2,
-                        (client, request, reply) ->
-                                reply.strings(
-                                        names(client).stream().map(AclCommands::wire).toList())),
+                        (client, request, reply) -> reply.strings(
+                                names(client).stream().map(AclCommands::wire).toList())),
                 admin("acl|dryrun", -4, AclCommands::dryRun),
                 admin("acl|log", -2, AclLog::run),
                 admin("acl|save", 2, (client, request, reply) -> reply.ok()),
@@ -81,30 +78,24 @@ final class AclCommands {
         List<Bytes> rules = request.from(3);
         if (!UserRules.isName(name)) {
             throw new RespError(
-                    "ERR Usernames have 1 to "
-                            + UserRules.NAME_BYTES_MAX
-                            + " bytes of printable UTF-8, and no spaces");
+                    "ERR Usernames have 1 to " + UserRules.NAME_BYTES_MAX + " bytes of printable UTF-8, and no spaces");
         }
-        long passwords =
-                rules.stream()
-                        .filter(rule -> !rule.isEmpty() && "<>#!".indexOf(rule.get(0)) >= 0)
-                        .count();
+        long passwords = rules.stream()
+                .filter(rule -> !rule.isEmpty() && "<>#!".indexOf(rule.get(0)) >= 0)
+                .count();
         if (rules.size() > RULES_MAX || passwords > PASSWORD_RULES_MAX) {
-            throw new RespError(
-                    "ERR one ACL SETUSER takes at most "
-                            + RULES_MAX
-                            + " rules, "
-                            + PASSWORD_RULES_MAX
-                            + " of them with passwords");
+            throw new RespError("ERR one ACL SETUSER takes at most "
+                    + RULES_MAX
+                    + " rules, "
+                    + PASSWORD_RULES_MAX
+                    + " of them with passwords");
         }
         boolean hasUsersFile = client.server().access().hasUsersFile();
         return change(
                 client,
                 "acl|setuser",
                 table -> {
-                    AclUser user =
-                            AclUser.find(table, name, hasUsersFile)
-                                    .orElseGet(() -> AclUser.create(name));
+                    AclUser user = AclUser.find(table, name, hasUsersFile).orElseGet(() -> AclUser.create(name));
                     rules.forEach(rule -> apply(user, rule));
                     table.put(user.toStored());
                 },
@@ -116,10 +107,7 @@ final class AclCommands {
             user.apply(rule);
         } catch (InvalidRule e) {
             throw new RespError(
-                    "ERR Error in ACL SETUSER modifier '"
-                            + InvalidRule.shown(rule)
-                            + "': "
-                            + e.getMessage());
+                    "ERR Error in ACL SETUSER modifier '" + InvalidRule.shown(rule) + "': " + e.getMessage());
         }
     }
 
@@ -137,17 +125,14 @@ final class AclCommands {
                 () -> client.newReply().integer(deleted.get()).bytes());
     }
 
-    private static Job change(
-            Client client, String command, Consumer<UserEditor> edit, Supplier<Bytes> reply) {
+    private static Job change(Client client, String command, Consumer<UserEditor> edit, Supplier<Bytes> reply) {
         return AsyncReply.of(
                 client,
                 () -> {
                     // The requests before it may have waited for long.
                     client.identity().recheck();
                     Authorization.require(client, Role.ADMIN, command);
-                    return client.server()
-                            .access()
-                            .changeUsers(client.requester(client.privileges()), edit);
+                    return client.server().access().changeUsers(client.requester(client.privileges()), edit);
                 },
                 table -> reply.get());
     }
@@ -165,18 +150,15 @@ final class AclCommands {
     }
 
     private static void list(Client client, Request request, Reply reply) {
-        reply.strings(
-                names(client).stream()
-                        .map(users(client))
-                        .flatMap(Optional::stream)
-                        .map(AclUser::describe)
-                        .toList());
+        reply.strings(names(client).stream()
+                .map(users(client))
+                .flatMap(Optional::stream)
+                .map(AclUser::describe)
+                .toList());
     }
 
     private static void getUser(Client client, Request request, Reply reply) {
-        users(client)
-                .apply(request.get(2).toUtf8())
-                .ifPresentOrElse(user -> write(user, reply), reply::nil);
+        users(client).apply(request.get(2).toUtf8()).ifPresentOrElse(user -> write(user, reply), reply::nil);
     }
 
     private static void write(AclUser user, Reply reply) {
@@ -195,29 +177,23 @@ final class AclCommands {
     }
 
     private static void dryRun(Client client, Request request, Reply reply) {
-        AclUser user =
-                users(client)
-                        .apply(request.get(2).toUtf8())
-                        .orElseThrow(() ->
-                                new RespError("ERR User '" + request.excerpt(2) + "' not found"));
+        AclUser user = users(client)
+                .apply(request.get(2).toUtf8())
+                .orElseThrow(() -> new RespError("ERR User '" + request.excerpt(2) + "' not found"));
         Request tried = new Request(request.from(3));
         if (!CommandDoc.ALL.containsKey(tried.word(0))) {
             throw new RespError("ERR Command '" + tried.excerpt(0) + "' not found");
         }
-        Denial denial =
-                Authorization.denial(
-                        user.privileges(), Commands.of(tried), client.database(), tried);
+        Denial denial = Authorization.denial(user.privileges(), Commands.of(tried), client.database(), tried);
         if (denial == null) {
             reply.ok();
         } else if (denial.reason() == Denial.Reason.COMMAND) {
-            reply.bulk(
-                    "This user has no permissions to run the '" + denial.command() + "' command");
+            reply.bulk("This user has no permissions to run the '" + denial.command() + "' command");
         } else {
-            reply.bulk(
-                    "This user has no permissions to access the '"
-                            + Text.of(denial.object())
-                            + "' "
-                            + denial.reason().name().toLowerCase(Locale.ROOT));
+            reply.bulk("This user has no permissions to access the '"
+                    + Text.of(denial.object())
+                    + "' "
+                    + denial.reason().name().toLowerCase(Locale.ROOT));
         }
     }
 
@@ -227,10 +203,9 @@ final class AclCommands {
         } else if (request.size() == 2) {
             reply.strings(Categories.names());
         } else if (Categories.names().contains(request.word(2))) {
-            reply.strings(
-                    Commands.TABLE.names().stream()
-                            .filter(name -> Categories.contains(request.word(2), name))
-                            .toList());
+            reply.strings(Commands.TABLE.names().stream()
+                    .filter(name -> Categories.contains(request.word(2), name))
+                    .toList());
         } else {
             throw new RespError("ERR Unknown category '" + request.excerpt(2) + "'");
         }
@@ -240,15 +215,14 @@ final class AclCommands {
         if (request.size() > 3) {
             throw RespError.arity("acl|genpass");
         }
-        long bits =
-                request.size() == 2
-                        ? PASSWORD_BITS_DEFAULT
-                        : request.integer(
-                                2,
-                                1,
-                                PASSWORD_BITS_MAX,
-                                "ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to "
-                                        + PASSWORD_BITS_MAX);
+        long bits = request.size() == 2
+                ? PASSWORD_BITS_DEFAULT
+                : request.integer(
+                        2,
+                        1,
+                        PASSWORD_BITS_MAX,
+                        "ERR ACL GENPASS argument must be the number of bits for the output password, a positive number up to "
+                                + PASSWORD_BITS_MAX);
         int digits = (int) (bits + 3) / 4;
         byte[] random = new byte[(digits + 1) / 2];
         RANDOM.nextBytes(random);

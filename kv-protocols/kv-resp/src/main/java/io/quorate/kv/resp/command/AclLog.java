@@ -43,25 +43,21 @@ final class AclLog {
         boolean isLogin = refusal.reason() == Refusal.Reason.LOGIN;
         Requester who = refusal.who();
         reply.map(10).bulk("count").integer(refusal.count());
-        reply.bulk("reason")
-                .bulk(isLogin ? "auth" : refusal.reason().name().toLowerCase(Locale.ROOT));
-        reply.bulk("context")
-                .bulk(refusal.action().endsWith(ClientAudit.IN_SCRIPT) ? "lua" : "toplevel");
+        reply.bulk("reason").bulk(isLogin ? "auth" : refusal.reason().name().toLowerCase(Locale.ROOT));
+        reply.bulk("context").bulk(refusal.action().endsWith(ClientAudit.IN_SCRIPT) ? "lua" : "toplevel");
         reply.bulk("object").bulk(isLogin ? "AUTH" : wire(refusal.object()));
         reply.bulk("username").bulk(wire(who.user()));
-        reply.bulk("age-seconds")
-                .real(Math.max(0, Instant.now().toEpochMilli() - refusal.lastMillis()) / 1e3);
+        reply.bulk("age-seconds").real(Math.max(0, Instant.now().toEpochMilli() - refusal.lastMillis()) / 1e3);
         reply.bulk("client-info")
-                .bulk(
-                        "id=0 addr="
-                                + who.address()
-                                + " name="
-                                + wire(who.client()).replace(' ', '_')
-                                + PADDING
-                                + " user="
-                                + wire(who.user())
-                                + " protocol="
-                                + who.protocol());
+                .bulk("id=0 addr="
+                        + who.address()
+                        + " name="
+                        + wire(who.client()).replace(' ', '_')
+                        + PADDING
+                        + " user="
+                        + wire(who.user())
+                        + " protocol="
+                        + who.protocol());
         reply.bulk("entry-id").integer(refusal.id());
         reply.bulk("timestamp-created").integer(refusal.firstMillis());
         reply.bulk("timestamp-last-updated").integer(refusal.lastMillis());

@@ -21,12 +21,11 @@ record Argument(String name, String type, String token, List<String> flags, List
 
     /** Parses the syntax that {@code commands.txt} describes. */
     static List<Argument> parse(String syntax) {
-        return sequence(
-                Pattern.compile("[\\w#@=-]+|\\.{3}|\\S")
-                        .matcher(syntax)
-                        .results()
-                        .map(MatchResult::group)
-                        .collect(Collectors.toCollection(ArrayDeque::new)));
+        return sequence(Pattern.compile("[\\w#@=-]+|\\.{3}|\\S")
+                .matcher(syntax)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(ArrayDeque::new)));
     }
 
     private static List<Argument> sequence(Deque<String> words) {
@@ -61,15 +60,13 @@ record Argument(String name, String type, String token, List<String> flags, List
         int equals = word.indexOf('=');
         String value = word.substring(equals + 1);
         if (Character.isUpperCase(value.charAt(0))) {
-            return new Argument(
-                    word.toLowerCase(Locale.ROOT), "pure-token", word, List.of(), List.of());
+            return new Argument(word.toLowerCase(Locale.ROOT), "pure-token", word, List.of(), List.of());
         }
-        String type =
-                switch (value.charAt(0)) {
-                    case '@' -> "key";
-                    case '#' -> "integer";
-                    default -> "string";
-                };
+        String type = switch (value.charAt(0)) {
+            case '@' -> "key";
+            case '#' -> "integer";
+            default -> "string";
+        };
         return new Argument(
                 type.equals("string") ? value : value.substring(1),
                 type,
@@ -80,7 +77,11 @@ record Argument(String name, String type, String token, List<String> flags, List
 
     private Argument with(String flag) {
         return new Argument(
-                name, type, token, Stream.concat(Stream.of(flag), flags.stream()).toList(), parts);
+                name,
+                type,
+                token,
+                Stream.concat(Stream.of(flag), flags.stream()).toList(),
+                parts);
     }
 
     /** Writes the field {@code arguments} of a map, unless there are none. */

@@ -9,12 +9,7 @@ import java.util.Map;
  * @param labels the client's name, and its library's name and version
  */
 public record Arrival(
-        String namespace,
-        Reason reason,
-        boolean resp3,
-        int database,
-        ReplyMode replies,
-        Map<String, String> labels) {
+        String namespace, Reason reason, boolean resp3, int database, ReplyMode replies, Map<String, String> labels) {
 
     /** What has brought the connection. */
     public enum Reason {
@@ -39,7 +34,6 @@ public record Arrival(
 
     /** Where this login is refused, if its namespace does not exist. */
     public Arrival asUnknown() {
-        return new Arrival(
-                NamespaceRouter.DEFAULT, Reason.UNKNOWN_LOGIN, resp3, database, replies, labels);
+        return new Arrival(NamespaceRouter.DEFAULT, Reason.UNKNOWN_LOGIN, resp3, database, replies, labels);
     }
 }

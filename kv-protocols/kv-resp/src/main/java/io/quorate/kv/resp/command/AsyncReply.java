@@ -31,23 +31,15 @@ final class AsyncReply {
      */
     static <T> Job of(Client client, Supplier<CompletionStage<T>> call, Function<T, Bytes> reply) {
         AtomicReference<Job> job = new AtomicReference<>();
-        Runnable start =
-                () ->
-                        CompletableFuture.completedFuture(call)
-                                .thenCompose(Supplier::get)
-                                .whenComplete((result, failure) ->
-                                        client.execute(() ->
-                                                answer(
-                                                        client,
-                                                        Objects.requireNonNull(job.get()),
-                                                        failure,
-                                                        () -> reply.apply(result))));
+        Runnable start = () -> CompletableFuture.completedFuture(call)
+                .thenCompose(Supplier::get)
+                .whenComplete((result, failure) -> client.execute(
+                        () -> answer(client, Objects.requireNonNull(job.get()), failure, () -> reply.apply(result))));
         job.set(Job.deferred(start).brief());
         return Objects.requireNonNull(job.get());
     }
 
-    private static void answer(
-            Client client, Job job, @Nullable Throwable failure, Supplier<Bytes> reply) {
+    private static void answer(Client client, Job job, @Nullable Throwable failure, Supplier<Bytes> reply) {
         client.identity().recheck();
         job.answer(failure == null ? reply.get() : Reply.of(errorOf(failure)));
         client.link().advance();

@@ -27,8 +27,7 @@ final class Authorization {
     }
 
     /** Throws if a client may not run a request, and records that in the audit log. */
-    static void require(
-            Client client, Privileges user, ClientCommand command, int database, Request request) {
+    static void require(Client client, Privileges user, ClientCommand command, int database, Request request) {
         if (command.role().isEmpty()) {
             return;
         }
@@ -52,8 +51,7 @@ final class Authorization {
     }
 
     /** Why a known user may not run a request; null if it may. */
-    static @Nullable Denial denial(
-            Privileges user, ClientCommand command, int database, Request request) {
+    static @Nullable Denial denial(Privileges user, ClientCommand command, int database, Request request) {
         if (command.role().isEmpty()) {
             return null;
         }
@@ -61,10 +59,7 @@ final class Authorization {
             return Denial.ofCommand(command.name());
         }
         Permit permit = user.permit();
-        Denial denial =
-                permit == null
-                        ? null
-                        : permit.check(command.name(), command.access(), database, request);
+        Denial denial = permit == null ? null : permit.check(command.name(), command.access(), database, request);
         return denial != null || hasRole(user, command) ? denial : Denial.ofCommand(command.name());
     }
 
@@ -79,13 +74,12 @@ final class Authorization {
     }
 
     private static RespError errorOf(Denial denial, Privileges user, ClientCommand command) {
-        if (denial.reason() != Denial.Reason.COMMAND
-                || !user.mayRun(command.name())
-                || hasRole(user, command)) {
+        if (denial.reason() != Denial.Reason.COMMAND || !user.mayRun(command.name()) || hasRole(user, command)) {
             return denial.error();
         }
-        return errorOf(
-                user.rights().lacking(command.role().orElseThrow(), command.name()).orElseThrow());
+        return errorOf(user.rights()
+                .lacking(command.role().orElseThrow(), command.name())
+                .orElseThrow());
     }
 
     private static RespError errorOf(KvFailure refusal) {

@@ -33,9 +33,8 @@ final class BlockedCall implements Waiter.Caller {
         this.isPlainPop = request.isPlainPop();
         this.waiters = client.server().waiters();
         this.waiter = new Waiter(request, client.database(), client.isResp3(), this);
-        this.job =
-                Job.deferred(this::begin)
-                        .holding(request.request().bytes() + KEY_BYTES * request.keys().size());
+        this.job = Job.deferred(this::begin)
+                .holding(request.request().bytes() + KEY_BYTES * request.keys().size());
     }
 
     Job job() {

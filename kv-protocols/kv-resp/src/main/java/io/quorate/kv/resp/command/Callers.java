@@ -8,8 +8,7 @@ import io.quorate.kv.protocol.KvCaller;
 /** Finds who is at the other end of a connection. */
 public final class Callers {
 
-    private static final AttributeKey<KvCaller> RELAYED =
-            AttributeKey.valueOf(Callers.class, "relayed");
+    private static final AttributeKey<KvCaller> RELAYED = AttributeKey.valueOf(Callers.class, "relayed");
 
     private Callers() {}
 

@@ -36,10 +36,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state of one connection. Only its event loop changes it; other threads may only describe or
- * close it.
- */
+/** The state of one connection. Only its event loop changes it; other threads may only describe or close it. */
 public final class Client {
 
     /** The handler of a client's connection. */
@@ -50,10 +47,7 @@ public final class Client {
         /** Adds a job to the pipeline, unless the connection is closed, and advances. */
         void append(Supplier<Job> job);
 
-        /**
-         * Gives the connection up once its replies so far are sent. The oldest job must be
-         * deferred.
-         */
+        /** Gives the connection up once its replies so far are sent. The oldest job must be deferred. */
         void leave(Consumer<UnreadInput> successor);
     }
 
@@ -96,19 +90,14 @@ public final class Client {
         this.activeNanos = connectedNanos;
     }
 
-    /**
-     * Links this client to its connection and its subscriptions. Call it before the first request.
-     */
+    /** Links this client to its connection and its subscriptions. Call it before the first request. */
     public void attach(Link connection, Subscriber subscriptions, TrackingTable tracked) {
         tracker = new Tracker(tracked, new Invalidations(this));
         link = connection;
         subscriber = subscriptions;
     }
 
-    /**
-     * Called before each group of requests that arrived together, so that authorization is checked
-     * again.
-     */
+    /** Called before each group of requests that arrived together, so that authorization is checked again. */
     public void beginRequests() {
         identity.recheck();
         dispatcher.beginRequests();
@@ -125,8 +114,8 @@ public final class Client {
     }
 
     /**
-     * Whether this is a RESP2 client with subscriptions. In RESP2, a client cannot distinguish
-     * replies from pub/sub messages, so only a few commands are allowed.
+     * Whether this is a RESP2 client with subscriptions. In RESP2, a client cannot distinguish replies from pub/sub
+     * messages, so only a few commands are allowed.
      */
     boolean isRestricted() {
         return !resp3 && isSubscribed();
@@ -193,17 +182,17 @@ public final class Client {
     }
 
     /**
-     * Closes the connection if the client waits in a blocking command. If that command is being
-     * tried, the attempt finishes first.
+     * Closes the connection if the client waits in a blocking command. If that command is being tried, the attempt
+     * finishes first.
      */
     public void dismissIfBlocked() {
         blockedCall().ifPresent(BlockedCall::dismiss);
     }
 
     /**
-     * Checks that a subscriber, a tracking or a blocked client is still authorized, and closes the
-     * connection if this node has stopped or is not a member, and so gets no more events. It is
-     * called every second, since such a client sends no requests that would trigger these checks.
+     * Checks that a subscriber, a tracking or a blocked client is still authorized, and closes the connection if this
+     * node has stopped or is not a member, and so gets no more events. It is called every second, since such a client
+     * sends no requests that would trigger these checks.
      */
     public void checkWhileWaiting() {
         boolean getsPushes = isListening() || trackingOptions().isPresent();
@@ -330,10 +319,7 @@ public final class Client {
     /** This client as a user that it is or was. Thread-safe. */
     Requester requester(Privileges user) {
         return new Requester(
-                user.rights().user(),
-                remoteAddress().toString(),
-                RespProgram.NAME,
-                labels.getOrDefault("name", ""));
+                user.rights().user(), remoteAddress().toString(), RespProgram.NAME, labels.getOrDefault("name", ""));
     }
 
     ClientAudit audit() {
@@ -372,9 +358,7 @@ public final class Client {
         return transaction;
     }
 
-    /**
-     * The client's name and its library's name and version, keyed by their fields in CLIENT LIST.
-     */
+    /** The client's name and its library's name and version, keyed by their fields in CLIENT LIST. */
     Map<String, String> labels() {
         return labels;
     }
@@ -462,13 +446,12 @@ public final class Client {
     }
 
     private String flags() {
-        String flags =
-                (isSubscribed() ? "P" : "")
-                        + (monitor.isOn() ? "O" : "")
-                        + (transaction.isOpen() ? "x" : "")
-                        + (blocked != null ? "b" : "")
-                        + TrackingCommands.letters(this)
-                        + (evictable ? "" : "e");
+        String flags = (isSubscribed() ? "P" : "")
+                + (monitor.isOn() ? "O" : "")
+                + (transaction.isOpen() ? "x" : "")
+                + (blocked != null ? "b" : "")
+                + TrackingCommands.letters(this)
+                + (evictable ? "" : "e");
         return flags.isEmpty() ? "N" : flags;
     }
 

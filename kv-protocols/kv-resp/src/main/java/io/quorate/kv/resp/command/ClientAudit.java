@@ -19,15 +19,11 @@ record ClientAudit(AuditLog log, Requester who) {
                 who,
                 Refusal.Reason.valueOf(denial.reason().name()),
                 denial.command() + context,
-                denial.reason() == Denial.Reason.COMMAND
-                        ? denial.command()
-                        : Grants.text(denial.object()));
+                denial.reason() == Denial.Reason.COMMAND ? denial.command() : Grants.text(denial.object()));
     }
 
     void onAdministration(String command, String target) {
-        log.record(
-                who,
-                new AuditEvent(AuditEvent.Kind.ADMIN, command, target, AuditEvent.Outcome.DONE));
+        log.record(who, new AuditEvent(AuditEvent.Kind.ADMIN, command, target, AuditEvent.Outcome.DONE));
     }
 
     /** Records a copy of all keys, once it has begun or has failed to. */
@@ -38,30 +34,23 @@ record ClientAudit(AuditLog log, Requester who) {
     void onReport(String command, UnitReport report) {
         report.denials().forEach(denial -> onDenial(denial, IN_SCRIPT));
         for (UnitReport.Loss loss : report.losses()) {
-            AuditEvent event =
-                    loss.flush().isEmpty()
-                            ? new AuditEvent(
-                                    AuditEvent.Kind.DELETION,
-                                    command,
-                                    loss.target() + " such as " + Grants.quote(loss.key()),
-                                    AuditEvent.Outcome.DONE)
-                            : new AuditEvent(
-                                    AuditEvent.Kind.FLUSH,
-                                    loss.flush(),
-                                    loss.target()
-                                            + (command.equals(loss.flush())
-                                                    ? ""
-                                                    : ", by " + command),
-                                    AuditEvent.Outcome.DONE);
+            AuditEvent event = loss.flush().isEmpty()
+                    ? new AuditEvent(
+                            AuditEvent.Kind.DELETION,
+                            command,
+                            loss.target() + " such as " + Grants.quote(loss.key()),
+                            AuditEvent.Outcome.DONE)
+                    : new AuditEvent(
+                            AuditEvent.Kind.FLUSH,
+                            loss.flush(),
+                            loss.target() + (command.equals(loss.flush()) ? "" : ", by " + command),
+                            AuditEvent.Outcome.DONE);
             log.record(who, event.deleting(loss.keys()).at(report.version()));
         }
     }
 
     /** Records a flush of which the program has not reported, and so has no position. */
     void onUnreportedFlush(String flush, int database, AuditEvent.Outcome outcome) {
-        log.record(
-                who,
-                new AuditEvent(
-                        AuditEvent.Kind.FLUSH, flush, "sent in database " + database, outcome));
+        log.record(who, new AuditEvent(AuditEvent.Kind.FLUSH, flush, "sent in database " + database, outcome));
     }
 }

@@ -52,8 +52,7 @@ interface ClientCommand extends Command {
     }
 
     /** A command that controls a transaction or the connection, and so is never queued. */
-    record Control(
-            String name, int arity, Optional<Role> role, BiFunction<Client, Request, Job> action)
+    record Control(String name, int arity, Optional<Role> role, BiFunction<Client, Request, Job> action)
             implements ClientCommand {
 
         @Override
@@ -62,10 +61,7 @@ interface ClientCommand extends Command {
         }
     }
 
-    /**
-     * A command that the program executes. {@code version} is the first version of the program that
-     * has it.
-     */
+    /** A command that the program executes. {@code version} is the first version of the program that has it. */
     record Replicated(String name, int arity, Access access, int version) implements Queueable {
 
         @Override
@@ -82,11 +78,7 @@ interface ClientCommand extends Command {
         public Plan plan(Client client, Request request) {
             // A restricted user's keys are counted one by one.
             boolean scans = name.equals("dbsize") && client.privileges().permit() != null;
-            return new Plan(
-                    Optional.of(scans ? Access.SEARCH : access),
-                    version,
-                    false,
-                    UnaryOperator.identity());
+            return new Plan(Optional.of(scans ? Access.SEARCH : access), version, false, UnaryOperator.identity());
         }
     }
 }

@@ -26,29 +26,23 @@ final class ClientListCommands {
     static List<ClientCommand> all() {
         return List.of(
                 local("client|id", 2, (client, request, reply) -> reply.integer(client.id())),
-                local(
-                        "client|info",
-                        2,
-                        (client, request, reply) -> reply.verbatim(client.describe())),
+                local("client|info", 2, (client, request, reply) -> reply.verbatim(client.describe())),
                 local("client|getname", 2, ClientListCommands::name),
                 local("client|setname", 3, ClientListCommands::setName),
                 local("client|setinfo", 4, ClientListCommands::setInfo),
                 local("client|list", -2, ClientListCommands::list),
                 admin("client|kill", -3, ClientListCommands::kill),
                 admin("client|unblock", -3, ClientListCommands::unblock),
-                new ClientCommand.Control(
-                        "client|reply", 3, ClientCommand.KNOWN, ClientListCommands::setReplies),
+                new ClientCommand.Control("client|reply", 3, ClientCommand.KNOWN, ClientListCommands::setReplies),
                 admin("client|no-evict", 3, ClientListCommands::noEvict));
     }
 
     static String label(String text) {
         if (text.length() > LABEL_LETTERS_MAX) {
-            throw new RespError(
-                    "ERR Client names have at most " + LABEL_LETTERS_MAX + " characters.");
+            throw new RespError("ERR Client names have at most " + LABEL_LETTERS_MAX + " characters.");
         }
         if (text.chars().anyMatch(letter -> letter < '!' || letter > '~')) {
-            throw new RespError(
-                    "ERR Client names cannot contain spaces, newlines or special characters.");
+            throw new RespError("ERR Client names cannot contain spaces, newlines or special characters.");
         }
         return text;
     }
@@ -96,29 +90,24 @@ final class ClientListCommands {
         }
         Optional<Client> target = client.server().client(request.integer(2));
         Optional<BlockedCall> call = target.flatMap(Client::blockedCall);
-        call.ifPresent(blocked ->
-                blocked.interrupt(
-                        reason.equals("error")
-                                ? Reply.of(
-                                        new RespError(
-                                                "UNBLOCKED client unblocked via CLIENT UNBLOCK"))
-                                : target.orElseThrow().newReply().nilArray().bytes()));
-        call.ifPresent(blocked ->
-                client.audit()
-                        .onAdministration("client|unblock", describe(target.stream().toList())));
+        call.ifPresent(blocked -> blocked.interrupt(
+                reason.equals("error")
+                        ? Reply.of(new RespError("UNBLOCKED client unblocked via CLIENT UNBLOCK"))
+                        : target.orElseThrow().newReply().nilArray().bytes()));
+        call.ifPresent(blocked -> client.audit()
+                .onAdministration("client|unblock", describe(target.stream().toList())));
         reply.flag(call.isPresent());
     }
 
     /**
-     * CLIENT LIST. A client without the role {@code admin} sees only its own line and those of its
-     * stored user, which the workers of job queues need.
+     * CLIENT LIST. A client without the role {@code admin} sees only its own line and those of its stored user, which
+     * the workers of job queues need.
      */
     private static void list(Client client, Request request, Reply reply) {
         List<Client> listed = new ArrayList<>(client.server().clients());
         listed.removeIf(each -> !client.privileges().isAdmin() && !isOfSameUser(client, each));
         if (request.size() > 3 && request.word(2).equals("id")) {
-            Set<Long> ids =
-                    request.from(3).stream().map(Text::requireInteger).collect(Collectors.toSet());
+            Set<Long> ids = request.from(3).stream().map(Text::requireInteger).collect(Collectors.toSet());
             listed.removeIf(each -> !ids.contains(each.id()));
         } else if (request.size() == 4 && request.word(2).equals("type")) {
             listed.removeIf(filter(request, 2).negate());
@@ -181,17 +170,15 @@ final class ClientListCommands {
             case "id" -> each -> each.id() == request.integer(at + 1);
             case "addr" -> each -> each.remoteAddress().toString().equals(value);
             case "user" ->
-                    each ->
-                            each.identity()
-                                    .current()
-                                    .rights()
-                                    .user()
-                                    .equals(request.get(at + 1).toUtf8());
+                each -> each.identity()
+                        .current()
+                        .rights()
+                        .user()
+                        .equals(request.get(at + 1).toUtf8());
             case "laddr" -> each -> each.localAddress().toString().equals(value);
             case "type" -> {
                 if (!Set.of("normal", "master", "replica", "slave", "pubsub").contains(value)) {
-                    throw new RespError(
-                            "ERR Unknown client type '" + request.excerpt(at + 1) + "'");
+                    throw new RespError("ERR Unknown client type '" + request.excerpt(at + 1) + "'");
                 }
                 yield each -> value.equals(each.isSubscribed() ? "pubsub" : "normal");
             }

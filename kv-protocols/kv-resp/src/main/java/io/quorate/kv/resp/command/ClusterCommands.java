@@ -7,9 +7,8 @@ import io.quorate.kv.resp.program.wire.Request;
 import java.util.List;
 
 /**
- * The commands that Redis Cluster clients use for discovery. They report one shard, with all slots
- * at the leader. A node that is not serving answers with an error, so that clients ask the next
- * one.
+ * The commands that Redis Cluster clients use for discovery. They report one shard, with all slots at the leader. A
+ * node that is not serving answers with an error, so that clients ask the next one.
  */
 final class ClusterCommands {
 
@@ -30,7 +29,8 @@ final class ClusterCommands {
                 local(
                         "cluster|myid",
                         2,
-                        (client, request, reply) -> reply.bulk(Topology.of(client).self().id())),
+                        (client, request, reply) ->
+                                reply.bulk(Topology.of(client).self().id())),
                 local("cluster|keyslot", 3, ClusterCommands::keySlot),
                 local("readonly", 1, granted),
                 local("readwrite", 1, granted),
@@ -81,17 +81,16 @@ final class ClusterCommands {
     private static void info(Client client, Request request, Reply reply) {
         Topology topology = Topology.of(client);
         int served = topology.isServing() ? SLOTS : 0;
-        reply.verbatim(
-                InfoCommand.lines(
-                        "cluster_state:" + (topology.isServing() ? "ok" : "fail"),
-                        "cluster_slots_assigned:" + SLOTS,
-                        "cluster_slots_ok:" + served,
-                        "cluster_slots_pfail:0",
-                        "cluster_slots_fail:" + (SLOTS - served),
-                        "cluster_known_nodes:" + topology.nodes().size(),
-                        "cluster_size:1",
-                        "cluster_current_epoch:" + topology.status().getEpoch(),
-                        "cluster_my_epoch:" + topology.status().getEpoch()));
+        reply.verbatim(InfoCommand.lines(
+                "cluster_state:" + (topology.isServing() ? "ok" : "fail"),
+                "cluster_slots_assigned:" + SLOTS,
+                "cluster_slots_ok:" + served,
+                "cluster_slots_pfail:0",
+                "cluster_slots_fail:" + (SLOTS - served),
+                "cluster_known_nodes:" + topology.nodes().size(),
+                "cluster_size:1",
+                "cluster_current_epoch:" + topology.status().getEpoch(),
+                "cluster_my_epoch:" + topology.status().getEpoch()));
     }
 
     private static void keySlot(Client client, Request request, Reply reply) {
@@ -110,14 +109,12 @@ final class ClusterCommands {
     }
 
     /**
-     * WAIT: returns the number of replicas, besides the leader, that every acknowledged write is
-     * guaranteed to have.
+     * WAIT: returns the number of replicas, besides the leader, that every acknowledged write is guaranteed to have.
      */
     private static void copies(Client client, Request request, Reply reply) {
         request.integer(1);
         request.integer(2, 0, Long.MAX_VALUE, "ERR timeout is not an integer or out of range");
         Topology topology = Topology.of(client);
-        reply.integer(
-                topology.status().getQuorum().equals("majority") ? topology.majority() - 1L : 0);
+        reply.integer(topology.status().getQuorum().equals("majority") ? topology.majority() - 1L : 0);
     }
 }

@@ -12,16 +12,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** The documentation of a command, from {@code commands.txt} or one of the files beside it. */
-record CommandDoc(
-        String name,
-        String group,
-        String since,
-        List<KeySpec> keys,
-        String syntax,
-        String summary) {
+record CommandDoc(String name, String group, String since, List<KeySpec> keys, String syntax, String summary) {
 
-    private static final List<String> FILES =
-            List.of("commands", "collections", "sorted-sets", "streams", "scripts");
+    private static final List<String> FILES = List.of("commands", "collections", "sorted-sets", "streams", "scripts");
 
     /** All entries, sorted by name. */
     static final Map<String, CommandDoc> ALL = load();
@@ -36,13 +29,7 @@ record CommandDoc(
                 String[] fields = line.split("; *", -1);
                 entries.put(
                         fields[0],
-                        new CommandDoc(
-                                fields[0],
-                                group,
-                                fields[1],
-                                KeySpec.parse(fields[2]),
-                                fields[3],
-                                fields[4]));
+                        new CommandDoc(fields[0], group, fields[1], KeySpec.parse(fields[2]), fields[3], fields[4]));
             }
         }
         return Collections.unmodifiableMap(entries);
@@ -57,13 +44,11 @@ record CommandDoc(
     }
 
     /**
-     * The first position, last position and step of the keys at fixed argument positions; all three
-     * are 0 if the command has no such keys.
+     * The first position, last position and step of the keys at fixed argument positions; all three are 0 if the
+     * command has no such keys.
      */
     KeySpec.Range fixedKeys() {
-        return !keys.isEmpty() && keys.get(0) instanceof KeySpec.Range range
-                ? range
-                : new KeySpec.Range(0, 0, 0);
+        return !keys.isEmpty() && keys.get(0) instanceof KeySpec.Range range ? range : new KeySpec.Range(0, 0, 0);
     }
 
     boolean hasMovableKeys() {
@@ -76,6 +61,8 @@ record CommandDoc(
 
     static List<CommandDoc> subcommandsOf(String container) {
         String prefix = container + "|";
-        return ALL.values().stream().filter(entry -> entry.name.startsWith(prefix)).toList();
+        return ALL.values().stream()
+                .filter(entry -> entry.name.startsWith(prefix))
+                .toList();
     }
 }

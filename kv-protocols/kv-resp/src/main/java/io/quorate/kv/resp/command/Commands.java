@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * All commands of the front end. If the program has a command of the same name, the front end's
- * command takes precedence.
+ * All commands of the front end. If the program has a command of the same name, the front end's command takes
+ * precedence.
  */
 final class Commands {
 
@@ -32,19 +32,13 @@ final class Commands {
             return UNKNOWN;
         }
         String word = request.excerpt(0).toLowerCase(Locale.ROOT);
-        return TABLE.named(
-                        request.size() > 1
-                                ? word + "|" + request.excerpt(1).toLowerCase(Locale.ROOT)
-                                : word)
+        return TABLE.named(request.size() > 1 ? word + "|" + request.excerpt(1).toLowerCase(Locale.ROOT) : word)
                 .or(() -> TABLE.named(word))
                 .map(ClientCommand::name)
                 .orElse(UNKNOWN);
     }
 
-    /**
-     * Finds a request's command. As in Redis, an error message quotes each argument only up to its
-     * first zero byte.
-     */
+    /** Finds a request's command. As in Redis, an error message quotes each argument only up to its first zero byte. */
     static ClientCommand of(Request request) {
         try {
             return TABLE.of(request);
@@ -61,16 +55,9 @@ final class Commands {
                 // These subcommands are for front ends.
                 continue;
             }
-            ClientCommand.Replicated command =
-                    new ClientCommand.Replicated(
-                            data.name(),
-                            data.arity(),
-                            data.access(),
-                            Objects.requireNonNull(versions.get(data.name())));
-            all.add(
-                    BlockingRequest.COMMANDS.contains(data.name())
-                            ? new BlockingCommand(command)
-                            : command);
+            ClientCommand.Replicated command = new ClientCommand.Replicated(
+                    data.name(), data.arity(), data.access(), Objects.requireNonNull(versions.get(data.name())));
+            all.add(BlockingRequest.COMMANDS.contains(data.name()) ? new BlockingCommand(command) : command);
         }
         all.add(new InfoCommand());
         all.add(Monitor.command());

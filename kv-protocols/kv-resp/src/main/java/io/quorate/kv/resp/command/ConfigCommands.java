@@ -28,29 +28,27 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * CONFIG. A parameter is a {@link Setting} of the cluster, a setting of this node, an {@link
- * InertParameter}, or a constant, which can only be set to its current value.
+ * CONFIG. A parameter is a {@link Setting} of the cluster, a setting of this node, an {@link InertParameter}, or a
+ * constant, which can only be set to its current value.
  */
 final class ConfigCommands {
 
     private static final String SLOW_MICROS = "slowlog-log-slower-than";
     private static final String SLOW_ENTRIES = "slowlog-max-len";
 
-    private static final Map<String, String> FIXED =
-            Map.ofEntries(
-                    Map.entry("appendfsync", "always"),
-                    Map.entry("databases", Integer.toString(Databases.COUNT)),
-                    Map.entry("maxmemory-policy", "noeviction"),
-                    Map.entry("cluster-require-full-coverage", "yes"),
-                    Map.entry("replica-read-only", "no"),
-                    Map.entry("save", ""));
+    private static final Map<String, String> FIXED = Map.ofEntries(
+            Map.entry("appendfsync", "always"),
+            Map.entry("databases", Integer.toString(Databases.COUNT)),
+            Map.entry("maxmemory-policy", "noeviction"),
+            Map.entry("cluster-require-full-coverage", "yes"),
+            Map.entry("replica-read-only", "no"),
+            Map.entry("save", ""));
 
     /**
-     * CONFIG SET. It needs the role {@code admin}, except for key-space events, which applications
-     * turn on when they start. Since those are on for all, that needs the right to write all keys.
+     * CONFIG SET. It needs the role {@code admin}, except for key-space events, which applications turn on when they
+     * start. Since those are on for all, that needs the right to write all keys.
      */
-    private record SetCommand(String name, int arity, Optional<Role> role)
-            implements ClientCommand.Queueable {
+    private record SetCommand(String name, int arity, Optional<Role> role) implements ClientCommand.Queueable {
 
         @Override
         public Plan plan(Client client, Request request) {
@@ -59,12 +57,11 @@ final class ConfigCommands {
     }
 
     /**
-     * CONFIG GET. While the cluster runs a version of the RESP program that cannot store settings,
-     * each setting has its initial value. A node without a leader omits the stored settings from
-     * {@code CONFIG GET *}, so that monitoring tools do not have to wait.
+     * CONFIG GET. While the cluster runs a version of the RESP program that cannot store settings, each setting has its
+     * initial value. A node without a leader omits the stored settings from {@code CONFIG GET *}, so that monitoring
+     * tools do not have to wait.
      */
-    private record GetCommand(String name, int arity, Optional<Role> role)
-            implements ClientCommand.Queueable {
+    private record GetCommand(String name, int arity, Optional<Role> role) implements ClientCommand.Queueable {
 
         @Override
         public Plan plan(Client client, Request request) {
@@ -81,7 +78,8 @@ final class ConfigCommands {
 
         @Override
         public Job start(Client client, Request request) {
-            if (!client.server().node().servingState().isServing() && request.text(2).equals("*")) {
+            if (!client.server().node().servingState().isServing()
+                    && request.text(2).equals("*")) {
                 return Job.answered(found(client, wanted(request), Map.of()));
             }
             return plan(client, request)
@@ -96,22 +94,19 @@ final class ConfigCommands {
         return List.of(
                 new GetCommand("config|get", -3, ClientCommand.KNOWN),
                 new SetCommand("config|set", -4, ClientCommand.WRITER),
-                LocalCommand.admin(
-                        "config|resetstat",
-                        2,
-                        (client, request, reply) -> {
-                            client.server().resetStatistics();
-                            client.audit().onAdministration("config|resetstat", "");
-                            reply.ok();
-                        }));
+                LocalCommand.admin("config|resetstat", 2, (client, request, reply) -> {
+                    client.server().resetStatistics();
+                    client.audit().onAdministration("config|resetstat", "");
+                    reply.ok();
+                }));
     }
 
     /** The parameters that this node can report without reading the replicated state. */
     private static Map<String, String> ofNode(Client client) {
         Server server = client.server();
         Map<String, String> all = new TreeMap<>(FIXED);
-        InertParameter.BY_NAME.forEach((name, parameter) ->
-                all.put(name, server.inertValues().getOrDefault(parameter, parameter.initial())));
+        InertParameter.BY_NAME.forEach(
+                (name, parameter) -> all.put(name, server.inertValues().getOrDefault(parameter, parameter.initial())));
         all.put("appendonly", Topology.of(client).isDurable() ? "yes" : "no");
         StatusReply status = server.node().status();
         all.put("maxmemory", Long.toString(status.getQuotaBytes()));
@@ -136,23 +131,21 @@ final class ConfigCommands {
     }
 
     /**
-     * A case-insensitive filter for a glob pattern. Matching runs on the event loop, so a long
-     * pattern is truncated.
+     * A case-insensitive filter for a glob pattern. Matching runs on the event loop, so a long pattern is truncated.
      */
     static Predicate<String> matching(Request request, int index) {
-        Glob glob =
-                new Glob(Text.bytes(request.excerpt(index).toLowerCase(Locale.ROOT)), steps -> {});
+        Glob glob = new Glob(Text.bytes(request.excerpt(index).toLowerCase(Locale.ROOT)), steps -> {});
         return name -> glob.matches(Text.bytes(name));
     }
 
     private static Predicate<String> wanted(Request request) {
-        List<Predicate<String>> patterns =
-                IntStream.range(2, request.size()).mapToObj(i -> matching(request, i)).toList();
+        List<Predicate<String>> patterns = IntStream.range(2, request.size())
+                .mapToObj(i -> matching(request, i))
+                .toList();
         return name -> patterns.stream().anyMatch(pattern -> pattern.test(name));
     }
 
-    private static Bytes found(
-            Client client, Predicate<String> wanted, Map<String, String> settings) {
+    private static Bytes found(Client client, Predicate<String> wanted, Map<String, String> settings) {
         Map<String, String> found = ofNode(client);
         found.putAll(settings);
         found.keySet().removeIf(wanted.negate());
@@ -182,24 +175,18 @@ final class ConfigCommands {
                 throw SettingCommands.invalid(name, "duplicate parameter");
             }
         }
-        Supplier<Bytes> apply =
-                () -> {
-                    changes.forEach(Runnable::run);
-                    client.audit().onAdministration("config|set", String.join(" ", named));
-                    return Reply.OK;
-                };
+        Supplier<Bytes> apply = () -> {
+            changes.forEach(Runnable::run);
+            client.audit().onAdministration("config|set", String.join(" ", named));
+            return Reply.OK;
+        };
         return isReplicated
-                ? new Plan(
-                        Optional.of(Access.WRITE),
-                        Databases.TYPED_VERSION,
-                        true,
-                        stored -> apply.get())
+                ? new Plan(Optional.of(Access.WRITE), Databases.TYPED_VERSION, true, stored -> apply.get())
                 : Plan.local(apply);
     }
 
     /** Checks the new value of a parameter of this node, and returns the action that sets it. */
-    private static Runnable change(
-            Server server, Request request, int at, Map<String, String> current) {
+    private static Runnable change(Server server, Request request, int at, Map<String, String> current) {
         String name = request.word(at);
         String value = request.word(at + 1);
         InertParameter inert = InertParameter.BY_NAME.get(name);
@@ -237,8 +224,7 @@ final class ConfigCommands {
     private static int number(Request request, int at, int min) {
         long number = Text.integer(request.get(at + 1)).orElse(Long.MIN_VALUE);
         if (number < min || number > Integer.MAX_VALUE) {
-            throw SettingCommands.invalid(
-                    request.word(at), "argument must be an integer from " + min);
+            throw SettingCommands.invalid(request.word(at), "argument must be an integer from " + min);
         }
         return (int) number;
     }
@@ -246,9 +232,7 @@ final class ConfigCommands {
     private static void requireUnchanged(Request request, int at, @Nullable String value) {
         if (value == null) {
             throw new RespError(
-                    "ERR Unknown option or number of arguments for CONFIG SET - '"
-                            + request.excerpt(at)
-                            + "'");
+                    "ERR Unknown option or number of arguments for CONFIG SET - '" + request.excerpt(at) + "'");
         }
         if (!value.equals(request.word(at + 1))) {
             throw SettingCommands.invalid(request.word(at), "it is always '" + value + "' here");

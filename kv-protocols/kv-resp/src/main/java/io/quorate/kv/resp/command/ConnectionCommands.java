@@ -47,7 +47,9 @@ final class ConnectionCommands {
         if (request.size() > 3) {
             throw RespError.syntax();
         }
-        String user = request.size() == 2 ? AccessControl.DEFAULT_USER : request.get(1).toUtf8();
+        String user = request.size() == 2
+                ? AccessControl.DEFAULT_USER
+                : request.get(1).toUtf8();
         Bytes password = request.get(request.size() - 1);
         Optional<Job> diverted = client.stay().divert(request, user, password);
         if (diverted.isPresent()) {
@@ -59,9 +61,8 @@ final class ConnectionCommands {
                 && client.server().access().admitsAnonymous()
                 && client.server().access().isCurrent()
                 && !client.identity().isStoredToken(password)) {
-            throw new RespError(
-                    "ERR AUTH <password> called without any password configured for the default"
-                            + " user. Are you sure your configuration is correct?");
+            throw new RespError("ERR AUTH <password> called without any password configured for the default"
+                    + " user. Are you sure your configuration is correct?");
         }
         return logIn(client, user, password, () -> Reply.OK);
     }
@@ -72,17 +73,14 @@ final class ConnectionCommands {
     }
 
     /**
-     * A refused login leaves the client who it was. But a client that asked for a namespace does
-     * not stay anonymous, or the requests behind its login would run in another one.
+     * A refused login leaves the client who it was. But a client that asked for a namespace does not stay anonymous, or
+     * the requests behind its login would run in another one.
      */
     private static Job logIn(Client client, String user, Bytes password, Supplier<Bytes> reply) {
-        return AsyncReply.of(
-                client,
-                () -> check(client, user, password),
-                token -> {
-                    client.identity().use(token);
-                    return reply.get();
-                });
+        return AsyncReply.of(client, () -> check(client, user, password), token -> {
+            client.identity().use(token);
+            return reply.get();
+        });
     }
 
     /** Checks a password, and returns the user's token. */
@@ -100,8 +98,8 @@ final class ConnectionCommands {
     }
 
     /**
-     * A login that could not be checked gets the error that clients retry while they connect. Its
-     * connection ends, so that the requests behind it do not run as another user.
+     * A login that could not be checked gets the error that clients retry while they connect. Its connection ends, so
+     * that the requests behind it do not run as another user.
      */
     private static RespError refuse(Client client, ErrorDetail why) {
         if (why.getCode().equals(KvErrorCode.UNAUTHENTICATED)) {
@@ -125,24 +123,19 @@ final class ConnectionCommands {
             } else {
                 // After AUTH, a stray word may be a part of the password.
                 throw new RespError(
-                        "ERR Syntax error in HELLO option '"
-                                + (credentials > 0 ? "..." : request.excerpt(i))
-                                + "'");
+                        "ERR Syntax error in HELLO option '" + (credentials > 0 ? "..." : request.excerpt(i)) + "'");
             }
         }
         Optional<String> given = name;
-        Supplier<Bytes> greet =
-                () -> {
-                    given.ifPresent(label -> client.labels().put("name", label));
-                    client.useResp3(resp3);
-                    return greeting(client);
-                };
+        Supplier<Bytes> greet = () -> {
+            given.ifPresent(label -> client.labels().put("name", label));
+            client.useResp3(resp3);
+            return greeting(client);
+        };
         if (credentials > 0) {
             String user = request.get(credentials).toUtf8();
             Bytes password = request.get(credentials + 1);
-            return client.stay()
-                    .divert(request, user, password)
-                    .orElseGet(() -> logIn(client, user, password, greet));
+            return client.stay().divert(request, user, password).orElseGet(() -> logIn(client, user, password, greet));
         }
         if (!client.isAuthenticated()) {
             throw Authorization.noAuth();
@@ -151,12 +144,8 @@ final class ConnectionCommands {
     }
 
     private static boolean asksForResp3(Request request) {
-        long version =
-                request.integer(
-                        1,
-                        Long.MIN_VALUE,
-                        Long.MAX_VALUE,
-                        "ERR Protocol version is not an integer or out of range");
+        long version = request.integer(
+                1, Long.MIN_VALUE, Long.MAX_VALUE, "ERR Protocol version is not an integer or out of range");
         if (version != 2 && version != 3) {
             throw new RespError("NOPROTO unsupported protocol version");
         }
@@ -169,7 +158,8 @@ final class ConnectionCommands {
         reply.bulk("version").bulk(Server.HELLO_VERSION);
         reply.bulk("proto").integer(client.isResp3() ? 3 : 2);
         reply.bulk("id").integer(client.id());
-        reply.bulk("mode").bulk(client.server().mode().word(client.server().node().status()));
+        reply.bulk("mode")
+                .bulk(client.server().mode().word(client.server().node().status()));
         boolean isMaster = client.server().node().servingState() == ServingState.SERVING;
         reply.bulk("role").bulk(isMaster ? "master" : "replica");
         return reply.bulk("modules").array(0).bytes();
@@ -192,9 +182,6 @@ final class ConnectionCommands {
 
     private static void time(Client client, Request request, Reply reply) {
         Instant now = Instant.now();
-        reply.strings(
-                List.of(
-                        Long.toString(now.getEpochSecond()),
-                        Integer.toString(now.getNano() / 1_000)));
+        reply.strings(List.of(Long.toString(now.getEpochSecond()), Integer.toString(now.getNano() / 1_000)));
     }
 }

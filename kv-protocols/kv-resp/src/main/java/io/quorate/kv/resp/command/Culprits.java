@@ -26,12 +26,14 @@ final class Culprits {
         if (steps.isEmpty()) {
             return Optional.empty();
         }
-        String command = steps.size() > 1 ? "exec" : Commands.nameOf(steps.get(0).request());
+        String command =
+                steps.size() > 1 ? "exec" : Commands.nameOf(steps.get(0).request());
         return Optional.of(new Culprit(command, FirstKey.of(steps), fingerprint(unit.encode())));
     }
 
     static long fingerprint(byte[] unit) {
         return ((long) unit.length << Integer.SIZE)
-                + ByteBuffer.wrap(unit, 0, Math.min(unit.length, HASHED_BYTES_MAX)).hashCode();
+                + ByteBuffer.wrap(unit, 0, Math.min(unit.length, HASHED_BYTES_MAX))
+                        .hashCode();
     }
 }

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Dispatcher {
 
     /** What a RESP2 client may send while it has subscriptions. */
-    private static final Pattern SUBSCRIBER_COMMANDS =
-            Pattern.compile("[ps]?(un)?subscribe|ping|quit|reset");
+    private static final Pattern SUBSCRIBER_COMMANDS = Pattern.compile("[ps]?(un)?subscribe|ping|quit|reset");
 
     /** The requests behind one that has waited in vain for the users fail for this long too. */
     private static final long OUTAGE_NANOS = 1_000_000_000;
@@ -78,9 +77,7 @@ final class Dispatcher {
             return dispatch(command, request, null, arrivalNanos);
         }
         boolean hasJustFailed = outage != null && arrivalNanos - outageNanos < OUTAGE_NANOS;
-        return hasJustFailed
-                ? dispatch(command, request, outage, arrivalNanos)
-                : postpone(command, request);
+        return hasJustFailed ? dispatch(command, request, outage, arrivalNanos) : postpone(command, request);
     }
 
     /** Whether a command changes or reveals more than the status, and needs a majority anyway. */
@@ -92,59 +89,49 @@ final class Dispatcher {
             case "subscribe", "psubscribe", "ssubscribe" -> !client.subscriber().hasBegun();
             case "watch", "sync" -> true;
             case "config|set" ->
-                    server.node().servingState() == ServingState.ELECTING
-                            || server.node().servingState().isServing();
+                server.node().servingState() == ServingState.ELECTING
+                        || server.node().servingState().isServing();
             default ->
-                    command.access() != null
-                            || (command.name().startsWith("acl|")
-                                    && command.role().equals(ClientCommand.ADMIN));
+                command.access() != null
+                        || (command.name().startsWith("acl|") && command.role().equals(ClientCommand.ADMIN));
         };
     }
 
-    /**
-     * Returns a job without a reply, which the request's own job follows once the users are known.
-     */
+    /** Returns a job without a reply, which the request's own job follows once the users are known. */
     private Job postpone(ClientCommand command, Request request) {
         long arrived = arrivalNanos;
         Job wait = Job.deferred(() -> {}).brief().holding(request.bytes());
         server.access()
                 .confirm()
-                .whenComplete((none, failure) ->
-                        client.execute(() -> {
-                            outage = failure == null ? null : outageOf(failure);
-                            outageNanos = server.meter().nanoTime();
-                            client.identity().recheck();
-                            wait.answer(Bytes.EMPTY);
-                            client.link()
-                                    .append(() ->
-                                            dispatch(
-                                                    command, request,
-                                                    outage, arrived));
-                        }));
+                .whenComplete((none, failure) -> client.execute(() -> {
+                    outage = failure == null ? null : outageOf(failure);
+                    outageNanos = server.meter().nanoTime();
+                    client.identity().recheck();
+                    wait.answer(Bytes.EMPTY);
+                    client.link()
+                            .append(() -> dispatch(
+                                    command, request,
+                                    outage, arrived));
+                }));
         return wait;
     }
 
     private static RespError outageOf(Throwable failure) {
-        return RespError.outage(Text.of(Bytes.utf8(KvFailure.of(failure).detail().getMessage())));
+        return RespError.outage(
+                Text.of(Bytes.utf8(KvFailure.of(failure).detail().getMessage())));
     }
 
-    private Job dispatch(
-            @Nullable ClientCommand command,
-            Request request,
-            @Nullable RespError refusal,
-            long arrived) {
+    private Job dispatch(@Nullable ClientCommand command, Request request, @Nullable RespError refusal, long arrived) {
         repliesOfLastRequest = replies;
         boolean skips = replies == ReplyMode.SKIP_NEXT;
         if (skips) {
             replies = ReplyMode.ON;
         }
         ServedRequest served = new ServedRequest(client, command, request, arrived);
-        RespError rejection =
-                refusal != null ? refusal : check(Objects.requireNonNull(command), request);
-        Job job =
-                rejection != null
-                        ? served.observe(reject(request, rejection, command != null), true)
-                        : served.observe(start(Objects.requireNonNull(command), request), false);
+        RespError rejection = refusal != null ? refusal : check(Objects.requireNonNull(command), request);
+        Job job = rejection != null
+                ? served.observe(reject(request, rejection, command != null), true)
+                : served.observe(start(Objects.requireNonNull(command), request), false);
         if (!client.isInTransaction() && !lastCommand.startsWith("client|")) {
             client.tracker().setCachingCommand(false);
         }
@@ -163,11 +150,11 @@ final class Dispatcher {
         } catch (RespError e) {
             return e;
         }
-        return client.isRestricted() && !SUBSCRIBER_COMMANDS.matcher(command.name()).matches()
-                ? new RespError(
-                        "ERR Can't execute '"
-                                + command.name()
-                                + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context")
+        return client.isRestricted()
+                        && !SUBSCRIBER_COMMANDS.matcher(command.name()).matches()
+                ? new RespError("ERR Can't execute '"
+                        + command.name()
+                        + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context")
                 : null;
     }
 
@@ -188,13 +175,8 @@ final class Dispatcher {
         if (request.word(0).equals("exec") && (transaction.isOpen() || request.size() > 1)) {
             transaction.clear();
             String reason = String.valueOf(why.getMessage()).replaceFirst("^ERR ", "");
-            return Job.answered(
-                    Reply.of(
-                            why.isOutage()
-                                    ? why
-                                    : new RespError(
-                                            "EXECABORT Transaction discarded because of: "
-                                                    + reason)));
+            return Job.answered(Reply.of(
+                    why.isOutage() ? why : new RespError("EXECABORT Transaction discarded because of: " + reason)));
         }
         if (isWellFormed
                 && request.word(0).equals("watch")

@@ -16,8 +16,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * One EXEC. Its data commands run in the program as one {@link Unit}; the commands that this node
- * answers by itself run afterwards.
+ * One EXEC. Its data commands run in the program as one {@link Unit}; the commands that this node answers by itself run
+ * afterwards.
  */
 final class ExecRequest {
 
@@ -45,8 +45,7 @@ final class ExecRequest {
     private void authorize(List<Transaction.Queued> queue) {
         int selected = database;
         for (Transaction.Queued queued : queue) {
-            Authorization.require(
-                    client, client.privileges(), queued.command(), selected, queued.request());
+            Authorization.require(client, client.privileges(), queued.command(), selected, queued.request());
             if (queued.command().name().equals("select")) {
                 selected = selected(queued.request(), selected);
             }
@@ -81,8 +80,7 @@ final class ExecRequest {
                 selected = selected(command.request(), selected);
             }
         }
-        Job job =
-                client.jobOf(access, new Unit(resp3, watches, steps).needing(version), this::reply);
+        Job job = client.jobOf(access, new Unit(resp3, watches, steps).needing(version), this::reply);
         job.ifLarge(replies -> reply(replies.iterator()).pieces());
         return hasLocalPart ? job.asBarrier() : job;
     }
@@ -108,9 +106,7 @@ final class ExecRequest {
     }
 
     private Bytes reply(UnitResult result) {
-        return (result.ran()
-                        ? reply(result.replies().stream().map(List::of).iterator())
-                        : new Reply(resp3).nilArray())
+        return (result.ran() ? reply(result.replies().stream().map(List::of).iterator()) : new Reply(resp3).nilArray())
                 .bytes();
     }
 
@@ -124,10 +120,7 @@ final class ExecRequest {
             // Once the reply is too large, the commands that use the state of the connection or the
             // node fail instead of running. SELECT still runs, since the transaction's later
             // commands have already used the database that it selects.
-            boolean runs =
-                    !plan.isLocal()
-                            || localBytes < ProgramContext.REPLY_BYTES_MAX
-                            || command.isSelect();
+            boolean runs = !plan.isLocal() || localBytes < ProgramContext.REPLY_BYTES_MAX || command.isSelect();
             int before = reply.size();
             if (runs) {
                 plan.finishLarge(pieces).forEach(reply::raw);

@@ -27,8 +27,7 @@ final class FirstKey {
         } catch (RespError malformed) {
             // The client gets this error from the command.
         }
-        return new KeyName(
-                scopeOf(database), index.isPresent() ? request.get(index.getAsInt()) : Bytes.EMPTY);
+        return new KeyName(scopeOf(database), index.isPresent() ? request.get(index.getAsInt()) : Bytes.EMPTY);
     }
 
     static KeyName of(List<Unit.Step> steps) {
@@ -45,6 +44,8 @@ final class FirstKey {
 
     /** Leaves out the steps that a front end has added. */
     static List<Unit.Step> ofClient(List<Unit.Step> steps) {
-        return steps.stream().filter(step -> !step.request().word(0).equals("client")).toList();
+        return steps.stream()
+                .filter(step -> !step.request().word(0).equals("client"))
+                .toList();
     }
 }

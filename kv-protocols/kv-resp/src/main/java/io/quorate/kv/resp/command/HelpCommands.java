@@ -20,19 +20,15 @@ import java.util.stream.Stream;
 /** COMMAND, and the HELP of each command with subcommands. */
 final class HelpCommands {
 
-    /**
-     * The maximum number of command names in a request. It bounds the reply, which is far larger
-     * than the request.
-     */
+    /** The maximum number of command names in a request. It bounds the reply, which is far larger than the request. */
     private static final int NAMES_MAX = 1_024;
 
     private HelpCommands() {}
 
     static List<ClientCommand> all() {
-        Stream<ClientCommand> help =
-                CommandDoc.ALL.keySet().stream()
-                        .filter(name -> name.endsWith("|help"))
-                        .map(name -> local(name, 2, HelpCommands::help));
+        Stream<ClientCommand> help = CommandDoc.ALL.keySet().stream()
+                .filter(name -> name.endsWith("|help"))
+                .map(name -> local(name, 2, HelpCommands::help));
         return Stream.concat(
                         help,
                         Stream.of(
@@ -41,17 +37,16 @@ final class HelpCommands {
                                 local(
                                         "command|docs",
                                         -2,
-                                        (client, request, reply) ->
-                                                writeDocs(
-                                                        chosen(request).stream()
-                                                                .flatMap(Optional::stream)
-                                                                .toList(),
-                                                        reply)),
+                                        (client, request, reply) -> writeDocs(
+                                                chosen(request).stream()
+                                                        .flatMap(Optional::stream)
+                                                        .toList(),
+                                                reply)),
                                 local(
                                         "command|count",
                                         2,
-                                        (client, request, reply) ->
-                                                reply.integer(CommandDoc.topLevel().size())),
+                                        (client, request, reply) -> reply.integer(
+                                                CommandDoc.topLevel().size())),
                                 local("command|list", -2, HelpCommands::list),
                                 local("command|getkeys", -3, HelpCommands::keys),
                                 local("command|getkeysandflags", -3, HelpCommands::keys)))
@@ -72,8 +67,7 @@ final class HelpCommands {
     private static void info(Client client, Request request, Reply reply) {
         List<Optional<CommandDoc>> entries = chosen(request);
         reply.array(entries.size());
-        entries.forEach(
-                entry -> entry.ifPresentOrElse(known -> writeInfo(known, reply), reply::nil));
+        entries.forEach(entry -> entry.ifPresentOrElse(known -> writeInfo(known, reply), reply::nil));
     }
 
     private static void writeInfo(CommandDoc entry, Reply reply) {
@@ -97,12 +91,8 @@ final class HelpCommands {
     }
 
     private static List<String> flags(CommandDoc entry) {
-        List<String> flags =
-                new ArrayList<>(
-                        Commands.TABLE
-                                .named(entry.name())
-                                .map(ClientCommand::flags)
-                                .orElse(List.of()));
+        List<String> flags = new ArrayList<>(
+                Commands.TABLE.named(entry.name()).map(ClientCommand::flags).orElse(List.of()));
         if (entry.hasMovableKeys()) {
             flags.add("movablekeys");
         }
@@ -110,7 +100,9 @@ final class HelpCommands {
     }
 
     private static List<String> categories(CommandDoc entry) {
-        return Categories.of(entry.name()).stream().map(category -> "@" + category).toList();
+        return Categories.of(entry.name()).stream()
+                .map(category -> "@" + category)
+                .toList();
     }
 
     private static void writeDocs(List<CommandDoc> entries, Reply reply) {
@@ -118,8 +110,7 @@ final class HelpCommands {
         for (CommandDoc entry : entries) {
             List<Argument> arguments = Argument.parse(entry.syntax());
             List<CommandDoc> subcommands = CommandDoc.subcommandsOf(entry.name());
-            reply.bulk(entry.name())
-                    .map(3 + (arguments.isEmpty() ? 0 : 1) + (subcommands.isEmpty() ? 0 : 1));
+            reply.bulk(entry.name()).map(3 + (arguments.isEmpty() ? 0 : 1) + (subcommands.isEmpty() ? 0 : 1));
             reply.bulk("summary").bulk(entry.summary());
             reply.bulk("since").bulk(entry.since());
             reply.bulk("group").bulk(entry.group());
@@ -131,11 +122,10 @@ final class HelpCommands {
     }
 
     private static void list(Client client, Request request, Reply reply) {
-        reply.strings(
-                CommandDoc.ALL.values().stream()
-                        .filter(filter(request))
-                        .map(CommandDoc::name)
-                        .toList());
+        reply.strings(CommandDoc.ALL.values().stream()
+                .filter(filter(request))
+                .map(CommandDoc::name)
+                .toList());
     }
 
     private static Predicate<CommandDoc> filter(Request request) {
@@ -159,16 +149,15 @@ final class HelpCommands {
         if (!CommandDoc.ALL.containsKey(inner.word(0))) {
             throw new RespError("ERR Invalid command specified");
         }
-        CommandDoc entry =
-                Objects.requireNonNull(CommandDoc.ALL.get(Commands.TABLE.of(inner).name()));
+        CommandDoc entry = Objects.requireNonNull(
+                CommandDoc.ALL.get(Commands.TABLE.of(inner).name()));
         if (entry.keys().isEmpty()) {
             throw new RespError("ERR The command has no key arguments");
         }
-        List<Bytes> keys =
-                entry.keys().stream()
-                        .flatMapToInt(spec -> spec.indexes(inner))
-                        .mapToObj(inner::get)
-                        .toList();
+        List<Bytes> keys = entry.keys().stream()
+                .flatMapToInt(spec -> spec.indexes(inner))
+                .mapToObj(inner::get)
+                .toList();
         reply.array(keys.size());
         for (Bytes key : keys) {
             if (request.word(1).equals("getkeys")) {
@@ -184,8 +173,7 @@ final class HelpCommands {
         reply.array(2 * subcommands.size());
         for (CommandDoc entry : subcommands) {
             String name = entry.name().replace('|', ' ').toUpperCase(Locale.ROOT);
-            reply.simple(
-                    (name + " " + entry.syntax().replaceAll("[@#]", "").replace('=', ' ')).strip());
+            reply.simple((name + " " + entry.syntax().replaceAll("[@#]", "").replace('=', ' ')).strip());
             reply.simple("    " + entry.summary());
         }
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who one client is. Its rights are looked up again for each group of requests that arrived
- * together, so a change also affects open connections.
+ * Who one client is. Its rights are looked up again for each group of requests that arrived together, so a change also
+ * affects open connections.
  */
 final class Identity {
 
@@ -70,8 +70,8 @@ final class Identity {
     }
 
     /**
-     * What the client could do when its latest requests arrived. Call it only after one has, when
-     * the TLS handshake is known to be complete.
+     * What the client could do when its latest requests arrived. Call it only after one has, when the TLS handshake is
+     * known to be complete.
      */
     Privileges privileges() {
         if (ofGroup == null) {
@@ -124,12 +124,7 @@ final class Identity {
 
     void logOut() {
         hasLoggedIn = false;
-        login =
-                new Login(
-                        needsLogin
-                                ? null
-                                : new CallerRights(server.access(), caller(Optional.empty())),
-                        "");
+        login = new Login(needsLogin ? null : new CallerRights(server.access(), caller(Optional.empty())), "");
         recheck();
     }
 

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A parameter of CONFIG that tunes something that Quorate does not have, such as the compression of
- * lists. A node remembers its value, since tools and test suites set it and read it back.
+ * A parameter of CONFIG that tunes something that Quorate does not have, such as the compression of lists. A node
+ * remembers its value, since tools and test suites set it and read it back.
  */
 record InertParameter(String name, String initial) {
 
@@ -16,12 +16,11 @@ record InertParameter(String name, String initial) {
 
     /** The parameters by their names, and by the earlier names that Redis still accepts. */
     static final Map<String, InertParameter> BY_NAME =
-            index(
-                    "activedefrag=no activerehashing=yes busy-reply-threshold=5000 dynamic-hz=yes"
-                            + " hll-sparse-max-bytes=3000 hz=10"
-                            + " lazyfree-lazy-eviction=no lazyfree-lazy-expire=no lazyfree-lazy-server-del=no lazyfree-lazy-user-del=no lazyfree-lazy-user-flush=no"
-                            + " list-compress-depth=0 list-max-listpack-size=-2 rdbcompression=yes sanitize-dump-payload=no"
-                            + " stop-writes-on-bgsave-error=yes stream-node-max-bytes=4096");
+            index("activedefrag=no activerehashing=yes busy-reply-threshold=5000 dynamic-hz=yes"
+                    + " hll-sparse-max-bytes=3000 hz=10"
+                    + " lazyfree-lazy-eviction=no lazyfree-lazy-expire=no lazyfree-lazy-server-del=no lazyfree-lazy-user-del=no lazyfree-lazy-user-flush=no"
+                    + " list-compress-depth=0 list-max-listpack-size=-2 rdbcompression=yes sanitize-dump-payload=no"
+                    + " stop-writes-on-bgsave-error=yes stream-node-max-bytes=4096");
 
     private static Map<String, InertParameter> index(String pairs) {
         Map<String, InertParameter> byName = new HashMap<>();
@@ -35,19 +34,14 @@ record InertParameter(String name, String initial) {
     }
 
     private String earlierName() {
-        return name.equals("busy-reply-threshold")
-                ? "lua-time-limit"
-                : name.replace("listpack", "ziplist");
+        return name.equals("busy-reply-threshold") ? "lua-time-limit" : name.replace("listpack", "ziplist");
     }
 
-    /**
-     * Throws a {@link RespError} unless the value has the parameter's type: a number, or yes/no.
-     */
+    /** Throws a {@link RespError} unless the value has the parameter's type: a number, or yes/no. */
     void check(String givenName, String value) {
         if (NUMBER.matcher(initial).matches()) {
             if (!NUMBER.matcher(value).matches()) {
-                throw SettingCommands.invalid(
-                        givenName, "argument couldn't be parsed into an integer");
+                throw SettingCommands.invalid(givenName, "argument couldn't be parsed into an integer");
             }
         } else if (!value.equals("yes") && !value.equals("no")) {
             throw SettingCommands.invalid(givenName, "argument must be 'yes' or 'no'");

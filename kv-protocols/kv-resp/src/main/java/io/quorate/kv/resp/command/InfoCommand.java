@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The command INFO. Only its Keyspace section needs a call of the RESP program; that section is
- * omitted if this node is not serving.
+ * The command INFO. Only its Keyspace section needs a call of the RESP program; that section is omitted if this node is
+ * not serving.
  */
 final class InfoCommand implements ClientCommand.Queueable {
 
@@ -55,8 +55,7 @@ final class InfoCommand implements ClientCommand.Queueable {
 
     @Override
     public Plan plan(Client client, Request request) {
-        return new Plan(
-                Optional.of(Access.READ), 1, true, keyspace -> finish(client, request, keyspace));
+        return new Plan(Optional.of(Access.READ), 1, true, keyspace -> finish(client, request, keyspace));
     }
 
     private static Bytes finish(Client client, Request request, Bytes ofProgram) {
@@ -66,11 +65,10 @@ final class InfoCommand implements ClientCommand.Queueable {
     }
 
     private static Bytes reply(Client client, Request request, Map<String, String> sections) {
-        String text =
-                sections.entrySet().stream()
-                        .filter(section -> wants(request, section.getKey()))
-                        .map(section -> lines("# " + section.getKey()) + section.getValue())
-                        .collect(Collectors.joining("\r\n"));
+        String text = sections.entrySet().stream()
+                .filter(section -> wants(request, section.getKey()))
+                .map(section -> lines("# " + section.getKey()) + section.getValue())
+                .collect(Collectors.joining("\r\n"));
         return client.newReply().verbatim(text).bytes();
     }
 
@@ -79,10 +77,9 @@ final class InfoCommand implements ClientCommand.Queueable {
         return (request.size() == 1 && isDefault)
                 || request.from(1).stream()
                         .map(Text::lowerCase)
-                        .anyMatch(word ->
-                                ALL_SECTIONS.contains(word)
-                                        || (isDefault && word.equals("default"))
-                                        || word.equalsIgnoreCase(section));
+                        .anyMatch(word -> ALL_SECTIONS.contains(word)
+                                || (isDefault && word.equals("default"))
+                                || word.equalsIgnoreCase(section));
     }
 
     private static Map<String, String> sections(Client client, Request request) {
@@ -96,11 +93,9 @@ final class InfoCommand implements ClientCommand.Queueable {
         sections.put("Replication", replication(topology));
         sections.put("Consensus", consensus(topology.status()));
         Statistics statistics = client.server().statistics();
-        sections.put(
-                "Commandstats", wants(request, "Commandstats") ? statistics.commandStats() : "");
+        sections.put("Commandstats", wants(request, "Commandstats") ? statistics.commandStats() : "");
         sections.put("Errorstats", statistics.errorStats());
-        sections.put(
-                "Latencystats", wants(request, "Latencystats") ? statistics.latencyStats() : "");
+        sections.put("Latencystats", wants(request, "Latencystats") ? statistics.latencyStats() : "");
         boolean isCluster = client.server().mode().isCluster(topology.status());
         sections.put("Cluster", lines("cluster_enabled:" + (isCluster ? 1 : 0)));
         return sections;
@@ -135,8 +130,10 @@ final class InfoCommand implements ClientCommand.Queueable {
                         + lines(offset)
                 : lines(
                         "role:slave",
-                        "master_host:" + topology.primary().map(Topology.Node::host).orElse("?"),
-                        "master_port:" + topology.primary().map(Topology.Node::port).orElse(0),
+                        "master_host:"
+                                + topology.primary().map(Topology.Node::host).orElse("?"),
+                        "master_port:"
+                                + topology.primary().map(Topology.Node::port).orElse(0),
                         "master_link_status:" + (topology.isServing() ? "up" : "down"),
                         "connected_slaves:0",
                         offset);
@@ -147,17 +144,15 @@ final class InfoCommand implements ClientCommand.Queueable {
         StringBuilder text = new StringBuilder();
         List<Topology.Node> others = topology.others();
         for (int i = 0; i < others.size(); i++) {
-            text.append(
-                    lines(
-                            "slave"
-                                    + i
-                                    + ":ip="
-                                    + others.get(i).host()
-                                    + ",port="
-                                    + others.get(i).port()
-                                    + ",state=online,offset="
-                                    + topology.status().getDecided()
-                                    + ",lag=0"));
+            text.append(lines("slave"
+                    + i
+                    + ":ip="
+                    + others.get(i).host()
+                    + ",port="
+                    + others.get(i).port()
+                    + ",state=online,offset="
+                    + topology.status().getDecided()
+                    + ",lag=0"));
         }
         return text.toString();
     }
@@ -168,15 +163,13 @@ final class InfoCommand implements ClientCommand.Queueable {
                 "maxclients:" + server.clientsMax(),
                 "blocked_clients:" + server.waiters().blocked(),
                 "tracking_clients:" + server.tracking().sizes().clients(),
-                "pubsub_clients:" + server.clients().stream().filter(Client::isSubscribed).count());
+                "pubsub_clients:"
+                        + server.clients().stream().filter(Client::isSubscribed).count());
     }
 
     /** A further namespace sees its data and its quota, whose ratio alerts watch. */
     private static String memory(Server server, StatusReply status) {
-        long bytes =
-                status.getNamespaceName().isEmpty()
-                        ? status.getMemoryBytes()
-                        : status.getNamespaceBytes();
+        long bytes = status.getNamespaceName().isEmpty() ? status.getMemoryBytes() : status.getNamespaceBytes();
         long quota = status.getQuotaBytes();
         long peak = server.peakMemory(bytes);
         return lines(
@@ -189,10 +182,7 @@ final class InfoCommand implements ClientCommand.Queueable {
                 "maxmemory_policy:noeviction");
     }
 
-    /**
-     * The Persistence section. It never reports unsaved changes, since every write is stored before
-     * its reply.
-     */
+    /** The Persistence section. It never reports unsaved changes, since every write is stored before its reply. */
     private static String persistence(Topology topology) {
         return lines(
                 "loading:0",
@@ -210,11 +200,17 @@ final class InfoCommand implements ClientCommand.Queueable {
                         "evicted_keys:0",
                         "migrate_cached_sockets:0",
                         "pubsub_channels:"
-                                + server.channels().names(SubscriptionKind.CHANNEL).size(),
+                                + server.channels()
+                                        .names(SubscriptionKind.CHANNEL)
+                                        .size(),
                         "pubsub_patterns:"
-                                + server.channels().names(SubscriptionKind.PATTERN).size(),
+                                + server.channels()
+                                        .names(SubscriptionKind.PATTERN)
+                                        .size(),
                         "pubsubshard_channels:"
-                                + server.channels().names(SubscriptionKind.SHARD_CHANNEL).size(),
+                                + server.channels()
+                                        .names(SubscriptionKind.SHARD_CHANNEL)
+                                        .size(),
                         "tracking_total_keys:" + tracked.keys(),
                         "tracking_total_items:" + tracked.items(),
                         "tracking_total_prefixes:" + tracked.prefixes())

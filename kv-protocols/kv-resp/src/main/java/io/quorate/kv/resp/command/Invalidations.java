@@ -16,8 +16,7 @@ record Invalidations(Client client) implements Tracker.Recipient {
     @Override
     public Bytes route(List<List<Bytes>> due) {
         TrackingOptions options = client.tracker().options().orElseThrow();
-        List<List<Bytes>> messages =
-                options.mode() == TrackingOptions.Mode.BCAST ? readable(due) : due;
+        List<List<Bytes>> messages = options.mode() == TrackingOptions.Mode.BCAST ? readable(due) : due;
         if (messages.isEmpty()) {
             return Bytes.EMPTY;
         }
@@ -35,14 +34,12 @@ record Invalidations(Client client) implements Tracker.Recipient {
                             .bytes()
                     : Bytes.EMPTY;
         }
-        target.channel()
-                .eventLoop()
-                .execute(() -> {
-                    // A connection that quits may be in the middle of an RDB file.
-                    if (!target.isQuitting() && (target.isResp3() || target.isSubscribed())) {
-                        target.subscriber().send(encode(messages, target.isResp3()));
-                    }
-                });
+        target.channel().eventLoop().execute(() -> {
+            // A connection that quits may be in the middle of an RDB file.
+            if (!target.isQuitting() && (target.isResp3() || target.isSubscribed())) {
+                target.subscriber().send(encode(messages, target.isResp3()));
+            }
+        });
         return Bytes.EMPTY;
     }
 
@@ -54,10 +51,9 @@ record Invalidations(Client client) implements Tracker.Recipient {
         }
         List<List<Bytes>> kept = new ArrayList<>();
         for (List<Bytes> keys : messages) {
-            List<Bytes> own =
-                    keys.stream()
-                            .filter(key -> user.hasAllDatabases() && user.mayRead(key))
-                            .toList();
+            List<Bytes> own = keys.stream()
+                    .filter(key -> user.hasAllDatabases() && user.mayRead(key))
+                    .toList();
             if (keys.isEmpty() || !own.isEmpty()) {
                 kept.add(own);
             }

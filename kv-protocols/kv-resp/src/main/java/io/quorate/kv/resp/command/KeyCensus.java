@@ -27,14 +27,12 @@ record KeyCensus(KvNode node) implements StoredKeys {
 
     @Override
     public CompletionStage<Long> count() {
-        return query(
-                        IntStream.range(0, Databases.COUNT)
-                                .mapToObj(index -> new Unit.Step(index, Request.of("dbsize")))
-                                .toList())
-                .thenApply(sizes ->
-                        sizes.orElseThrow(KeyCensus::tooLarge).stream()
-                                .mapToLong(Replies::integer)
-                                .sum());
+        return query(IntStream.range(0, Databases.COUNT)
+                        .mapToObj(index -> new Unit.Step(index, Request.of("dbsize")))
+                        .toList())
+                .thenApply(sizes -> sizes.orElseThrow(KeyCensus::tooLarge).stream()
+                        .mapToLong(Replies::integer)
+                        .sum());
     }
 
     /** A cursor is a database in one byte, and then a cursor of SCAN. */
@@ -43,26 +41,22 @@ record KeyCensus(KvNode node) implements StoredKeys {
         Bytes from = cursor.isEmpty() ? cursorOf(0, Text.bytes(0)) : cursor;
         int database = from.get(0);
         return scan(database, from.slice(1, from.size()), KEYS_OF_PAGE)
-                .thenCompose(found ->
-                        measure(database, found.subList(1, found.size()))
-                                .thenApply(sizes -> new Page(sizes, next(database, found.get(0)))));
+                .thenCompose(found -> measure(database, found.subList(1, found.size()))
+                        .thenApply(sizes -> new Page(sizes, next(database, found.get(0)))));
     }
 
     /** The next cursor of SCAN, and then its keys. */
     private CompletionStage<List<Bytes>> scan(int database, Bytes cursor, int count) {
         Request scan = Request.of("scan", cursor, Text.bytes("count"), Text.bytes(count));
         return query(List.of(new Unit.Step(database, scan)))
-                .thenCompose(replies ->
-                        replies.isEmpty() && count > 1
-                                ? scan(database, cursor, count / 2)
-                                : CompletableFuture.completedStage(
-                                        Replies.leaves(
-                                                replies.orElseThrow(KeyCensus::tooLarge).get(0))));
+                .thenCompose(replies -> replies.isEmpty() && count > 1
+                        ? scan(database, cursor, count / 2)
+                        : CompletableFuture.completedStage(Replies.leaves(
+                                replies.orElseThrow(KeyCensus::tooLarge).get(0))));
     }
 
     private static IllegalStateException tooLarge() {
-        return new IllegalStateException(
-                "the smallest query for the sizes of Redis keys exceeds the limits of a read");
+        return new IllegalStateException("the smallest query for the sizes of Redis keys exceeds the limits of a read");
     }
 
     private static Optional<Bytes> next(int database, Bytes ofScan) {
@@ -81,23 +75,18 @@ record KeyCensus(KvNode node) implements StoredKeys {
             steps.add(new Unit.Step(database, Request.of("type", key)));
         }
         return query(steps)
-                .thenCompose(replies ->
-                        replies.isEmpty() && keys.size() > 1
-                                ? measureHalves(database, keys)
-                                : CompletableFuture.completedStage(
-                                        sizes(
-                                                database,
-                                                keys,
-                                                replies.orElseThrow(KeyCensus::tooLarge))));
+                .thenCompose(replies -> replies.isEmpty() && keys.size() > 1
+                        ? measureHalves(database, keys)
+                        : CompletableFuture.completedStage(
+                                sizes(database, keys, replies.orElseThrow(KeyCensus::tooLarge))));
     }
 
     private CompletionStage<List<Size>> measureHalves(int database, List<Bytes> keys) {
         int half = keys.size() / 2;
         return measure(database, keys.subList(0, half))
-                .thenCompose(first ->
-                        measure(database, keys.subList(half, keys.size()))
-                                .thenApply(second ->
-                                        Stream.concat(first.stream(), second.stream()).toList()));
+                .thenCompose(first -> measure(database, keys.subList(half, keys.size()))
+                        .thenApply(second ->
+                                Stream.concat(first.stream(), second.stream()).toList()));
     }
 
     private static List<Size> sizes(int database, List<Bytes> keys, List<Bytes> replies) {
@@ -116,10 +105,8 @@ record KeyCensus(KvNode node) implements StoredKeys {
     /** The reply of each step; empty if they exceed the limits of a short read. */
     private CompletionStage<Optional<List<Bytes>>> query(List<Unit.Step> steps) {
         Bytes unit = Bytes.wrap(new Unit(false, List.of(), steps).encode());
-        return node.queryLocally(
-                        new ProgramCall(RespProgram.NAME, List.of(unit)), KvNode.QueryPool.READS)
+        return node.queryLocally(new ProgramCall(RespProgram.NAME, List.of(unit)), KvNode.QueryPool.READS)
                 .thenApply(reply -> UnitResult.decode(reply).get(0))
-                .thenApply(result ->
-                        Optional.of(result).filter(UnitResult::ran).map(UnitResult::replies));
+                .thenApply(result -> Optional.of(result).filter(UnitResult::ran).map(UnitResult::replies));
     }
 }

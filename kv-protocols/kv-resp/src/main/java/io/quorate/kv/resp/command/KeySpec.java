@@ -11,10 +11,7 @@ import java.util.stream.IntStream;
 /** A key specification: the positions of some of the keys in a command's arguments. */
 sealed interface KeySpec {
 
-    /**
-     * Keys at fixed positions. A negative {@code last} counts from the end: -1 is the last
-     * argument.
-     */
+    /** Keys at fixed positions. A negative {@code last} counts from the end: -1 is the last argument. */
     record Range(int first, int last, int step) implements KeySpec {
         @Override
         public IntStream indexes(Request request) {
@@ -40,7 +37,12 @@ sealed interface KeySpec {
         @Override
         public void describe(Reply reply) {
             beginAt(index, reply);
-            reply.bulk("find_keys").map(2).bulk("type").bulk("keynum").bulk("spec").map(3);
+            reply.bulk("find_keys")
+                    .map(2)
+                    .bulk("type")
+                    .bulk("keynum")
+                    .bulk("spec")
+                    .map(3);
             reply.bulk("keynumidx")
                     .integer(0)
                     .bulk("firstkey")
@@ -51,9 +53,8 @@ sealed interface KeySpec {
     }
 
     /**
-     * The key that follows a keyword. The search for the keyword starts at {@code from}, and its
-     * last occurrence counts. After {@code STREAMS}, the first half of the remaining arguments are
-     * keys.
+     * The key that follows a keyword. The search for the keyword starts at {@code from}, and its last occurrence
+     * counts. After {@code STREAMS}, the first half of the remaining arguments are keys.
      */
     record AfterKeyword(String keyword, int from) implements KeySpec {
         @Override
@@ -75,7 +76,12 @@ sealed interface KeySpec {
 
         @Override
         public void describe(Reply reply) {
-            reply.bulk("begin_search").map(2).bulk("type").bulk("keyword").bulk("spec").map(2);
+            reply.bulk("begin_search")
+                    .map(2)
+                    .bulk("type")
+                    .bulk("keyword")
+                    .bulk("spec")
+                    .map(2);
             reply.bulk("keyword").bulk(keyword).bulk("startfrom").integer(from);
             findRange(isStreams() ? -1 : 0, 1, isStreams() ? 2 : 0, reply);
         }
@@ -89,8 +95,7 @@ sealed interface KeySpec {
 
     /** Parses the notation that {@code commands.txt} describes. */
     static List<KeySpec> parse(String text) {
-        Deque<String> words =
-                new ArrayDeque<>(text.isEmpty() ? List.of() : List.of(text.split(" ", -1)));
+        Deque<String> words = new ArrayDeque<>(text.isEmpty() ? List.of() : List.of(text.split(" ", -1)));
         List<KeySpec> specs = new ArrayList<>();
         while (!words.isEmpty()) {
             String word = words.remove();
@@ -100,9 +105,7 @@ sealed interface KeySpec {
             } else if (Character.isLetter(word.charAt(0))) {
                 specs.add(new AfterKeyword(word, number));
             } else {
-                specs.add(
-                        new Range(
-                                Integer.parseInt(word), number, Integer.parseInt(words.remove())));
+                specs.add(new Range(Integer.parseInt(word), number, Integer.parseInt(words.remove())));
             }
         }
         return specs;

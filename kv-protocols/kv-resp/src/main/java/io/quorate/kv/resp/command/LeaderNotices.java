@@ -6,9 +6,9 @@ import io.quorate.kv.resp.program.wire.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one subscriber of the channel {@code +switch-master} when the leader changes, as Redis
- * Sentinel would. These messages reflect this node's own view, so they do not go through the log,
- * and pattern subscriptions do not receive them.
+ * Tells one subscriber of the channel {@code +switch-master} when the leader changes, as Redis Sentinel would. These
+ * messages reflect this node's own view, so they do not go through the log, and pattern subscriptions do not receive
+ * them.
  */
 final class LeaderNotices {
 
@@ -28,8 +28,7 @@ final class LeaderNotices {
         known = current;
         if (old != null && current != null && !old.equals(current)) {
             for (String name : SentinelCommands.serviceNames(topology)) {
-                client.subscriber()
-                        .send(CHANNEL, Text.bytes(name + " " + words(old) + " " + words(current)));
+                client.subscriber().send(CHANNEL, Text.bytes(name + " " + words(old) + " " + words(current)));
             }
         }
     }

@@ -8,8 +8,7 @@ import io.quorate.kv.resp.program.wire.RespError;
 import java.util.Optional;
 
 /** A command that this node answers by itself, without the program. */
-record LocalCommand(String name, int arity, Optional<Role> role, Handler handler)
-        implements ClientCommand.Queueable {
+record LocalCommand(String name, int arity, Optional<Role> role, Handler handler) implements ClientCommand.Queueable {
 
     interface Handler {
         void run(Client client, Request request, Reply reply);

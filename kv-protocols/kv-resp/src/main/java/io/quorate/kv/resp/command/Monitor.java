@@ -30,19 +30,21 @@ final class Monitor {
 
     static ClientCommand command() {
         return new ClientCommand.Control(
-                "monitor", 1, ClientCommand.ADMIN, (client, request) -> client.monitor().begin());
+                "monitor",
+                1,
+                ClientCommand.ADMIN,
+                (client, request) -> client.monitor().begin());
     }
 
     private Job begin() {
         client.transaction().requireClosed();
         client.audit().onAdministration("monitor", "");
-        return Job.polling(
-                        () -> {
-                            if (stop == null) {
-                                stop = client.server().meter().monitor(this::onRequest);
-                            }
-                            return Reply.OK;
-                        })
+        return Job.polling(() -> {
+                    if (stop == null) {
+                        stop = client.server().meter().monitor(this::onRequest);
+                    }
+                    return Reply.OK;
+                })
                 .asBarrier();
     }
 
@@ -81,21 +83,17 @@ final class Monitor {
 
     private static String describe(ServedRequest request) {
         Instant now = Instant.now();
-        StringBuilder line =
-                new StringBuilder(
-                        String.format(
-                                Locale.ROOT,
-                                "%d.%06d [%d %s]",
-                                now.getEpochSecond(),
-                                now.getNano() / 1_000,
-                                request.database(),
-                                request.requester().address()));
+        StringBuilder line = new StringBuilder(String.format(
+                Locale.ROOT,
+                "%d.%06d [%d %s]",
+                now.getEpochSecond(),
+                now.getNano() / 1_000,
+                request.database(),
+                request.requester().address()));
         List<Bytes> arguments = request.arguments();
         arguments.stream().limit(ARGUMENTS_MAX).forEach(argument -> quote(argument, line));
         if (arguments.size() > ARGUMENTS_MAX) {
-            line.append(" \"... (")
-                    .append(arguments.size() - ARGUMENTS_MAX)
-                    .append(" more arguments)\"");
+            line.append(" \"... (").append(arguments.size() - ARGUMENTS_MAX).append(" more arguments)\"");
         }
         return line.toString();
     }
@@ -114,9 +112,7 @@ final class Monitor {
             }
         }
         if (argument.size() > ARGUMENT_BYTES_MAX) {
-            line.append("... (")
-                    .append(argument.size() - ARGUMENT_BYTES_MAX)
-                    .append(" more bytes)");
+            line.append("... (").append(argument.size() - ARGUMENT_BYTES_MAX).append(" more bytes)");
         }
         line.append('"');
     }

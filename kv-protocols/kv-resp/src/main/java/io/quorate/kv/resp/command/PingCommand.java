@@ -16,9 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * PING. Load balancers use it as their health check, so only a node that takes writes answers it.
- * Connection pools use it too, so during an election it waits for the new leader, as other commands
- * do.
+ * PING. Load balancers use it as their health check, so only a node that takes writes answers it. Connection pools use
+ * it too, so during an election it waits for the new leader, as other commands do.
  */
 final class PingCommand implements ClientCommand.Queueable {
 
@@ -48,8 +47,7 @@ final class PingCommand implements ClientCommand.Queueable {
                     : Job.answered(reply(client, request, state));
         }
         Bytes pong = reply(client, request, ServingState.SERVING);
-        return Job.of(
-                Access.READ, new Unit(client.isResp3(), List.of(), List.of()), result -> pong);
+        return Job.of(Access.READ, new Unit(client.isResp3(), List.of(), List.of()), result -> pong);
     }
 
     private static Job afterFirstCheck(
@@ -57,9 +55,8 @@ final class PingCommand implements ClientCommand.Queueable {
         Job job = Job.deferred(() -> {}).brief();
         obstacle.thenAcceptAsync(
                 found -> {
-                    job.answer(
-                            found.map(PingCommand::refusal)
-                                    .orElseGet(() -> reply(client, request, ServingState.SERVING)));
+                    job.answer(found.map(PingCommand::refusal)
+                            .orElseGet(() -> reply(client, request, ServingState.SERVING)));
                     client.link().advance();
                 },
                 client.channel().eventLoop());

@@ -13,8 +13,7 @@ import java.util.function.UnaryOperator;
 /**
  * How one request runs, by itself or in a transaction.
  *
- * @param access how the request accesses the data; empty if it does not call the {@code resp}
- *     program
+ * @param access how the request accesses the data; empty if it does not call the {@code resp} program
  * @param version the first version of the program that can run the request
  * @param isLocal whether {@code finish} reads or changes the state of the connection or the node
  * @param finish builds the client's reply from the program's reply
@@ -31,11 +30,10 @@ record Plan(Optional<Access> access, int version, boolean isLocal, UnaryOperator
         if (access.isEmpty()) {
             return Job.answered(finish.apply(Bytes.EMPTY));
         }
-        Job job =
-                client.jobOf(
-                        access.get(),
-                        client.unitOf(request).needing(version),
-                        result -> finish.apply(result.replies().get(0)));
+        Job job = client.jobOf(
+                access.get(),
+                client.unitOf(request).needing(version),
+                result -> finish.apply(result.replies().get(0)));
         return isLocal ? job.asBarrier() : job.ifLarge(replies -> finishLarge(replies.get(0)));
     }
 

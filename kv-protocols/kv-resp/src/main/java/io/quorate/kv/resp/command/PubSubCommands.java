@@ -32,16 +32,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pub/sub. Messages and the numbers of subscribers go through the log. While this node's numbers
- * cannot be stored, or the program is too old to know any, the node counts its own subscribers.
+ * Pub/sub. Messages and the numbers of subscribers go through the log. While this node's numbers cannot be stored, or
+ * the program is too old to know any, the node counts its own subscribers.
  */
 final class PubSubCommands {
 
     private static final List<String> FLAGS = List.of("pubsub");
 
     /**
-     * A request for the store's current version. Messages up to that version were published before
-     * the subscription.
+     * A request for the store's current version. Messages up to that version were published before the subscription.
      */
     private static final Request VERSION = new Request(List.of(Text.bytes("subscribe")));
 
@@ -102,25 +101,23 @@ final class PubSubCommands {
         public Plan plan(Client client, Request request) {
             Channels channels = client.server().channels();
             SubscriberCounts counts = channels.counts();
-            boolean isStored =
-                    !counts.isBehind() && counts.whenStored(kind, request.get(1)).isDone();
+            boolean isStored = !counts.isBehind()
+                    && counts.whenStored(kind, request.get(1)).isDone();
             long own = isStored ? 0 : channels.receivers(kind, request.get(1));
             return new Plan(
                     Optional.of(Access.WRITE),
                     Databases.TYPED_VERSION,
                     false,
-                    stored ->
-                            counts.isBehind()
-                                    ? new Reply(false)
-                                            .integer(Math.max(own, Replies.integer(stored)))
-                                            .bytes()
-                                    : stored);
+                    stored -> counts.isBehind()
+                            ? new Reply(false)
+                                    .integer(Math.max(own, Replies.integer(stored)))
+                                    .bytes()
+                            : stored);
         }
     }
 
     /** A subcommand of PUBSUB, with its answer for the subscribers of this node alone. */
-    private record Introspection(LocalCommand ofNode, Access access)
-            implements ClientCommand.Queueable {
+    private record Introspection(LocalCommand ofNode, Access access) implements ClientCommand.Queueable {
 
         @Override
         public String name() {
@@ -144,11 +141,10 @@ final class PubSubCommands {
                     Optional.of(access),
                     1,
                     true,
-                    stored ->
-                            Replies.isError(stored)
-                                            || client.server().channels().counts().isBehind()
-                                    ? ofNode.plan(client, request).finish().apply(stored)
-                                    : stored);
+                    stored -> Replies.isError(stored)
+                                    || client.server().channels().counts().isBehind()
+                            ? ofNode.plan(client, request).finish().apply(stored)
+                            : stored);
         }
     }
 
@@ -163,53 +159,40 @@ final class PubSubCommands {
         all.add(new Publish("publish", CHANNEL));
         all.add(new Publish("spublish", SHARD_CHANNEL));
         all.add(new Introspection(local("pubsub|channels", -2, names(CHANNEL)), Access.SEARCH));
-        all.add(
-                new Introspection(
-                        local("pubsub|shardchannels", -2, names(SHARD_CHANNEL)), Access.SEARCH));
+        all.add(new Introspection(local("pubsub|shardchannels", -2, names(SHARD_CHANNEL)), Access.SEARCH));
         all.add(new Introspection(local("pubsub|numsub", -2, counts(CHANNEL)), Access.READ));
-        all.add(
-                new Introspection(
-                        local("pubsub|shardnumsub", -2, counts(SHARD_CHANNEL)), Access.READ));
-        all.add(
-                new Introspection(
-                        local("pubsub|numpat", 2, PubSubCommands::patterns), Access.SEARCH));
+        all.add(new Introspection(local("pubsub|shardnumsub", -2, counts(SHARD_CHANNEL)), Access.READ));
+        all.add(new Introspection(local("pubsub|numpat", 2, PubSubCommands::patterns), Access.SEARCH));
         return all;
     }
 
     /**
-     * Subscribes to channels or patterns. A connection's first subscription gets the store's
-     * current version with a linearizable read. The connection receives only messages after that
-     * version, so a lagging node cannot deliver messages from before the subscription. Further
-     * subscriptions take effect at once, since client libraries send them without waiting for the
-     * confirmation.
+     * Subscribes to channels or patterns. A connection's first subscription gets the store's current version with a
+     * linearizable read. The connection receives only messages after that version, so a lagging node cannot deliver
+     * messages from before the subscription. Further subscriptions take effect at once, since client libraries send
+     * them without waiting for the confirmation.
      */
     private static Job subscribe(Client client, SubscriptionKind kind, Request request) {
         if (client.subscriber().hasBegun()) {
             return Job.polling(add(client, kind, request)).holding(request.bytes());
         }
         AtomicReference<Supplier<@Nullable Bytes>> confirmation = new AtomicReference<>();
-        Job version =
-                Job.of(
-                                Access.READ,
-                                client.unitOf(VERSION).needing(Databases.TYPED_VERSION),
-                                result -> {
-                                    client.subscriber()
-                                            .beginAfter(result.replies().get(0).getLong(0));
-                                    confirmation.set(add(client, kind, request));
-                                    return Bytes.EMPTY;
-                                })
-                        .ifRefused(error -> {
-                            confirmation.set(() -> Reply.of(error));
-                            return Bytes.EMPTY;
-                        });
+        Job version = Job.of(Access.READ, client.unitOf(VERSION).needing(Databases.TYPED_VERSION), result -> {
+                    client.subscriber().beginAfter(result.replies().get(0).getLong(0));
+                    confirmation.set(add(client, kind, request));
+                    return Bytes.EMPTY;
+                })
+                .ifRefused(error -> {
+                    confirmation.set(() -> Reply.of(error));
+                    return Bytes.EMPTY;
+                });
         return Job.polling(() -> Objects.requireNonNull(confirmation.get()).get())
                 .after(version)
                 .holding(request.bytes())
                 .asBarrier();
     }
 
-    private static Supplier<@Nullable Bytes> add(
-            Client client, SubscriptionKind kind, Request request) {
+    private static Supplier<@Nullable Bytes> add(Client client, SubscriptionKind kind, Request request) {
         Reply reply = client.newReply();
         for (Bytes name : request.from(1)) {
             client.subscriber().add(kind, name);
@@ -219,9 +202,7 @@ final class PubSubCommands {
         return onceCounted(client, reply);
     }
 
-    /**
-     * Holds a confirmation back, and later messages with it, until every node counts the change.
-     */
+    /** Holds a confirmation back, and later messages with it, until every node counts the change. */
     private static Supplier<@Nullable Bytes> onceCounted(Client client, Reply confirmation) {
         CompletableFuture<?> stored = client.server().channels().counts().whenStored();
         client.subscriber().beginConfirmation();
@@ -230,8 +211,8 @@ final class PubSubCommands {
     }
 
     /**
-     * Completes once a command would count the subscriptions that have begun or ended at this node,
-     * such as those of a connection that has just closed.
+     * Completes once a command would count the subscriptions that have begun or ended at this node, such as those of a
+     * connection that has just closed.
      */
     static CompletableFuture<?> whenCountedFor(Request request, SubscriberCounts counts) {
         return switch (request.word(0)) {
@@ -247,15 +228,10 @@ final class PubSubCommands {
         Permit permit = user.permit();
         return permit == null
                 || Stream.of(SubscriptionKind.values())
-                        .allMatch(kind ->
-                                subscriber.names(kind).stream()
-                                        .allMatch(name ->
-                                                permit.check(
-                                                                kind.word("subscribe"),
-                                                                null,
-                                                                Permit.ANY_DATABASE,
-                                                                Request.of("", name))
-                                                        == null));
+                        .allMatch(kind -> subscriber.names(kind).stream()
+                                .allMatch(name -> permit.check(
+                                                kind.word("subscribe"), null, Permit.ANY_DATABASE, Request.of("", name))
+                                        == null));
     }
 
     private static Job unsubscribe(Client client, SubscriptionKind kind, Request request) {
@@ -273,26 +249,16 @@ final class PubSubCommands {
     }
 
     private static void confirm(
-            Subscriber subscriber,
-            SubscriptionKind kind,
-            String verb,
-            @Nullable Bytes name,
-            Reply reply) {
+            Subscriber subscriber, SubscriptionKind kind, String verb, @Nullable Bytes name, Reply reply) {
         int count =
-                kind == SHARD_CHANNEL
-                        ? subscriber.count(kind)
-                        : subscriber.count(CHANNEL) + subscriber.count(PATTERN);
+                kind == SHARD_CHANNEL ? subscriber.count(kind) : subscriber.count(CHANNEL) + subscriber.count(PATTERN);
         reply.push(3).bulk(kind.word(verb)).bulk(name).integer(count);
     }
 
     private static LocalCommand.Handler names(SubscriptionKind kind) {
         return (client, request, reply) -> {
             List<Bytes> names =
-                    client
-                            .server()
-                            .channels()
-                            .namesMatching(kind, CountCommands.patternOf(request))
-                            .stream()
+                    client.server().channels().namesMatching(kind, CountCommands.patternOf(request)).stream()
                             .filter(name -> maySee(client, name))
                             .toList();
             reply.array(names.size());
@@ -315,10 +281,9 @@ final class PubSubCommands {
 
     private static void patterns(Client client, Request request, Reply reply) {
         Permit permit = client.privileges().permit();
-        reply.integer(
-                client.server().channels().names(PATTERN).stream()
-                        .filter(name -> permit == null || permit.coversPattern(name))
-                        .count());
+        reply.integer(client.server().channels().names(PATTERN).stream()
+                .filter(name -> permit == null || permit.coversPattern(name))
+                .count());
     }
 
     private static boolean maySee(Client client, Bytes channel) {

@@ -19,12 +19,11 @@ import java.io.OutputStream;
 import java.util.UUID;
 
 /**
- * Sends one client an RDB file, between two copies of a random mark, and then closes its
- * connection. Each chunk is the reply of a job of its own, and the next is accepted once the socket
- * has taken it. A transfer that fails midway lacks the second mark.
+ * Sends one client an RDB file, between two copies of a random mark, and then closes its connection. Each chunk is the
+ * reply of a job of its own, and the next is accepted once the socket has taken it. A transfer that fails midway lacks
+ * the second mark.
  *
- * <p>The node's sender calls the methods of {@link KvSink}; all others run on the client's event
- * loop.
+ * <p>The node's sender calls the methods of {@link KvSink}; all others run on the client's event loop.
  */
 final class RdbTransfer implements KvSink<ByteString> {
 
@@ -46,7 +45,9 @@ final class RdbTransfer implements KvSink<ByteString> {
 
     /** 40 letters that no stored value can be made to contain. */
     private static String newMark() {
-        return (UUID.randomUUID().toString() + UUID.randomUUID()).replace("-", "").substring(0, 40);
+        return (UUID.randomUUID().toString() + UUID.randomUUID())
+                .replace("-", "")
+                .substring(0, 40);
     }
 
     Job firstJob() {
@@ -54,10 +55,7 @@ final class RdbTransfer implements KvSink<ByteString> {
     }
 
     private void awaitLeader() {
-        client.server()
-                .node()
-                .settledServingState()
-                .whenComplete((state, failure) -> client.execute(this::begin));
+        client.server().node().settledServingState().whenComplete((state, failure) -> client.execute(this::begin));
     }
 
     private void begin() {
@@ -76,9 +74,8 @@ final class RdbTransfer implements KvSink<ByteString> {
         while (!file.isComplete()) {
             for (Bytes bytes : state.read(RespProgram.NAME, file::nextPiece)) {
                 for (int at = 0; at < bytes.size(); at += COPIED_BYTES_MAX) {
-                    out.write(
-                            bytes.slice(at, Math.min(bytes.size(), at + COPIED_BYTES_MAX))
-                                    .toByteArray());
+                    out.write(bytes.slice(at, Math.min(bytes.size(), at + COPIED_BYTES_MAX))
+                            .toByteArray());
                 }
             }
         }
@@ -114,12 +111,10 @@ final class RdbTransfer implements KvSink<ByteString> {
     }
 
     private void awaitSocket() {
-        client.channel()
-                .writeAndFlush(Unpooled.EMPTY_BUFFER)
-                .addListener(written -> {
-                    hasRoom = true;
-                    stream.wake();
-                });
+        client.channel().writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            hasRoom = true;
+            stream.wake();
+        });
     }
 
     @Override
@@ -132,8 +127,7 @@ final class RdbTransfer implements KvSink<ByteString> {
         client.execute(() -> {
             client.channel().closeFuture().removeListener(onClose);
             if (hasBegun) {
-                client.link()
-                        .disconnect("its RDB file cannot be completed: " + failure.getMessage());
+                client.link().disconnect("its RDB file cannot be completed: " + failure.getMessage());
             } else {
                 audit.onCopy(AuditEvent.Outcome.FAILED);
                 answer(Reply.of(AsyncReply.errorOf(failure)));

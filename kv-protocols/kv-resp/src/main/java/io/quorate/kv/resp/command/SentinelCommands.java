@@ -10,15 +10,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The commands that Redis Sentinel clients use for discovery. Every node also acts as a sentinel,
- * and every service name refers to this cluster. A node that is not serving reports no master, so
- * that clients ask the next sentinel.
+ * The commands that Redis Sentinel clients use for discovery. Every node also acts as a sentinel, and every service
+ * name refers to this cluster. A node that is not serving reports no master, so that clients ask the next sentinel.
  */
 final class SentinelCommands {
 
     /**
-     * The customary service name. It is listed in addition to the cluster's name, for clients that
-     * search the list of masters for it.
+     * The customary service name. It is listed in addition to the cluster's name, for clients that search the list of
+     * masters for it.
      */
     private static final String USUAL_NAME = "mymaster";
 
@@ -31,8 +30,7 @@ final class SentinelCommands {
                 local(
                         "sentinel|master",
                         3,
-                        (client, request, reply) ->
-                                reply.strings(primary(Topology.of(client), request.text(2)))),
+                        (client, request, reply) -> reply.strings(primary(Topology.of(client), request.text(2)))),
                 local("sentinel|masters", 2, SentinelCommands::primaries),
                 local("sentinel|replicas", 3, SentinelCommands::replicas),
                 local("sentinel|slaves", 3, SentinelCommands::replicas),
@@ -52,8 +50,7 @@ final class SentinelCommands {
         }
         reply.array(3).bulk("master").integer(position).array(topology.others().size());
         for (Topology.Node node : topology.others()) {
-            reply.strings(
-                    List.of(node.host(), Integer.toString(node.port()), Long.toString(position)));
+            reply.strings(List.of(node.host(), Integer.toString(node.port()), Long.toString(position)));
         }
     }
 
@@ -61,9 +58,7 @@ final class SentinelCommands {
         Topology.of(client)
                 .primary()
                 .ifPresentOrElse(
-                        primary ->
-                                reply.strings(
-                                        List.of(primary.host(), Integer.toString(primary.port()))),
+                        primary -> reply.strings(List.of(primary.host(), Integer.toString(primary.port()))),
                         reply::nilArray);
     }
 

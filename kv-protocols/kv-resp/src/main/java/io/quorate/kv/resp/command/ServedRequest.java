@@ -27,10 +27,8 @@ import org.jspecify.annotations.Nullable;
 /** One request of a client, on its way to the meters and the audit log. */
 final class ServedRequest implements Job.Observer, MeteredRequest {
 
-    private static final Set<String> FLUSHES =
-            Set.of("flushall", "flushdb", "swapdb", "script|flush");
-    private static final Pattern WITH_SECRETS =
-            Pattern.compile("auth|hello|config\\|set|acl\\|.*|command\\|getkeys.*");
+    private static final Set<String> FLUSHES = Set.of("flushall", "flushdb", "swapdb", "script|flush");
+    private static final Pattern WITH_SECRETS = Pattern.compile("auth|hello|config\\|set|acl\\|.*|command\\|getkeys.*");
     private static final Bytes REDACTED = Text.bytes("(redacted)");
 
     private static final byte[] NO_UNIT = {};
@@ -59,8 +57,7 @@ final class ServedRequest implements Job.Observer, MeteredRequest {
     private boolean isRecorded;
 
     /** Begins to serve a request. Its command is null if it is unknown or malformed. */
-    ServedRequest(
-            Client client, @Nullable ClientCommand command, Request request, long arrivalNanos) {
+    ServedRequest(Client client, @Nullable ClientCommand command, Request request, long arrivalNanos) {
         this.client = client;
         this.user = client.privileges();
         this.login = client.identity().login();
@@ -145,9 +142,9 @@ final class ServedRequest implements Job.Observer, MeteredRequest {
             record(
                     switch (code) {
                         case "CLUSTERDOWN", "OOM" ->
-                                name.startsWith("eval") && ofError == RequestOutcome.INVALID
-                                        ? ofError
-                                        : RequestOutcome.REFUSED;
+                            name.startsWith("eval") && ofError == RequestOutcome.INVALID
+                                    ? ofError
+                                    : RequestOutcome.REFUSED;
                         case "NOPERM", "EXECABORT" -> RequestOutcome.REJECTED;
                         default -> ofError;
                     },
@@ -164,9 +161,7 @@ final class ServedRequest implements Job.Observer, MeteredRequest {
     /** The first word of an error, if it is a code. A script may put anything there. */
     private static String codeOf(Bytes error) {
         int end = 1;
-        while (end < Math.min(error.size() - 1, CODE_LETTERS_MAX)
-                && error.get(end) >= 'A'
-                && error.get(end) <= 'Z') {
+        while (end < Math.min(error.size() - 1, CODE_LETTERS_MAX) && error.get(end) >= 'A' && error.get(end) <= 'Z') {
             end++;
         }
         return end > 1 && error.get(end) <= ' ' ? Text.of(error.slice(1, end)) : "ERR";
@@ -198,26 +193,24 @@ final class ServedRequest implements Job.Observer, MeteredRequest {
         if (command == null) {
             return KeyName.NONE;
         }
-        return request == null || name.equals("exec")
-                ? FirstKey.of(steps())
-                : FirstKey.of(database, request);
+        return request == null || name.equals("exec") ? FirstKey.of(steps()) : FirstKey.of(database, request);
     }
 
     @Override
     public long bytes() {
-        return replyBytes
-                + (request == null ? unit.length : Math.max(unit.length, request.bytes()));
+        return replyBytes + (request == null ? unit.length : Math.max(unit.length, request.bytes()));
     }
 
     @Override
     public List<Bytes> arguments() {
-        Request whole = request != null ? request : FirstKey.ofClient(steps()).get(0).request();
+        Request whole =
+                request != null ? request : FirstKey.ofClient(steps()).get(0).request();
         boolean mayHaveSecret = command == null || WITH_SECRETS.matcher(name).matches();
         if (!mayHaveSecret) {
             return whole.parts();
         }
-        List<Bytes> words =
-                new ArrayList<>(Stream.of(name.split("\\|", -1)).map(Text::bytes).toList());
+        List<Bytes> words = new ArrayList<>(
+                Stream.of(name.split("\\|", -1)).map(Text::bytes).toList());
         if (whole.size() > words.size()) {
             words.add(REDACTED);
         }

@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The state that the connections of one namespace share: the clients, their subscriptions and
- * blocking commands, and the settings of CONFIG SET. Thread-safe.
+ * The state that the connections of one namespace share: the clients, their subscriptions and blocking commands, and
+ * the settings of CONFIG SET. Thread-safe.
  */
 public final class Server {
 
@@ -31,8 +31,8 @@ public final class Server {
     static final String VERSION = "7.0.0";
 
     /**
-     * The version in HELLO. redis-py and Jedis cache only if it is at least this, although tracking
-     * is older. Libraries that choose commands by version read INFO.
+     * The version in HELLO. redis-py and Jedis cache only if it is at least this, although tracking is older. Libraries
+     * that choose commands by version read INFO.
      */
     static final String HELLO_VERSION = "7.4.0";
 
@@ -61,10 +61,7 @@ public final class Server {
     private volatile int clientsMax;
     private volatile int idleSecondsMax;
 
-    /**
-     * Creates the state of a front end for which the node allows {@code connectionsMax}
-     * connections.
-     */
+    /** Creates the state of a front end for which the node allows {@code connectionsMax} connections. */
     public Server(
             KvNode node,
             int connectionsMax,
@@ -121,10 +118,7 @@ public final class Server {
         return node;
     }
 
-    /**
-     * Registers a connection until it closes or leaves; returns empty if the connection limit is
-     * reached.
-     */
+    /** Registers a connection until it closes or leaves; returns empty if the connection limit is reached. */
     public synchronized Optional<Client> admit(Channel channel, Arrival arrival) {
         if (clients.size() >= clientsMax) {
             return Optional.empty();
@@ -157,19 +151,16 @@ public final class Server {
     }
 
     /**
-     * Completes once the cluster knows what these commands depend on of this node's subscribers and
-     * blocked clients. That is nearly always at once.
+     * Completes once the cluster knows what these commands depend on of this node's subscribers and blocked clients.
+     * That is nearly always at once.
      */
     CompletableFuture<?> whenSettledFor(Access access, List<Unit.Step> steps) {
         CompletableFuture<?> settled =
-                access == Access.WRITE
-                        ? waiters.whenSettled(steps)
-                        : CompletableFuture.completedFuture(true);
+                access == Access.WRITE ? waiters.whenSettled(steps) : CompletableFuture.completedFuture(true);
         if (channels.counts().isChanging()
                 && steps.stream()
-                        .anyMatch(step ->
-                                !PubSubCommands.whenCountedFor(step.request(), channels.counts())
-                                        .isDone())) {
+                        .anyMatch(step -> !PubSubCommands.whenCountedFor(step.request(), channels.counts())
+                                .isDone())) {
             return CompletableFuture.allOf(settled, channels.counts().whenStored());
         }
         return settled;

@@ -29,7 +29,8 @@ final class SlowLogCommands {
                 local(
                         "slowlog|len",
                         2,
-                        (client, request, reply) -> reply.integer(log(client).entries().size())),
+                        (client, request, reply) ->
+                                reply.integer(log(client).entries().size())),
                 admin("slowlog|reset", 2, SlowLogCommands::reset));
     }
 
@@ -41,26 +42,22 @@ final class SlowLogCommands {
         if (request.size() > 3) {
             throw RespError.arity("slowlog|get");
         }
-        long count =
-                request.size() == 2
-                        ? COUNT_DEFAULT
-                        : request.integer(
-                                2,
-                                -1,
-                                Long.MAX_VALUE,
-                                "ERR count should be greater than or equal to -1");
+        long count = request.size() == 2
+                ? COUNT_DEFAULT
+                : request.integer(2, -1, Long.MAX_VALUE, "ERR count should be greater than or equal to -1");
         Privileges user = client.privileges();
-        List<SlowRequest> shown =
-                log(client).entries().stream()
-                        .filter(entry -> user.isAdmin() || isOwn(user, entry))
-                        .limit(count < 0 ? Long.MAX_VALUE : count)
-                        .toList();
+        List<SlowRequest> shown = log(client).entries().stream()
+                .filter(entry -> user.isAdmin() || isOwn(user, entry))
+                .limit(count < 0 ? Long.MAX_VALUE : count)
+                .toList();
         reply.array(shown.size());
         shown.forEach(entry -> write(entry, user.isAdmin(), reply));
     }
 
     private static boolean isOwn(Privileges user, SlowRequest entry) {
-        return entry.requester().filter(who -> who.user().equals(user.rights().user())).isPresent()
+        return entry.requester()
+                        .filter(who -> who.user().equals(user.rights().user()))
+                        .isPresent()
                 && (entry.key().key().isEmpty() || user.mayRead(entry.key().key()));
     }
 
@@ -70,10 +67,7 @@ final class SlowLogCommands {
             Stream.of(entry.command().split("\\|", -1)).map(Text::bytes).forEach(words::add);
             Stream.of(entry.key().key()).filter(key -> !key.isEmpty()).forEach(words::add);
         }
-        reply.array(6)
-                .integer(entry.id())
-                .integer(entry.endMillis() / 1_000)
-                .integer(entry.nanos() / 1_000);
+        reply.array(6).integer(entry.id()).integer(entry.endMillis() / 1_000).integer(entry.nanos() / 1_000);
         reply.array(words.size());
         words.forEach(reply::bulk);
         reply.bulk(entry.requester().map(Requester::address).orElse(""));

@@ -35,10 +35,8 @@ public final class Statistics implements ProgramListener {
 
         static Counts of(CommandMeter meter) {
             return new Counts(
-                    meter.times(
-                            (kind, outcome) -> !isRejection(outcome) && kind != RequestKind.WAIT),
-                    meter.times((kind, outcome) ->
-                                    !isRejection(outcome) && kind == RequestKind.WAIT)
+                    meter.times((kind, outcome) -> !isRejection(outcome) && kind != RequestKind.WAIT),
+                    meter.times((kind, outcome) -> !isRejection(outcome) && kind == RequestKind.WAIT)
                             .count(),
                     meter.times((kind, outcome) -> isRejection(outcome)).count(),
                     meter.count(RequestOutcome.INVALID)
@@ -120,8 +118,7 @@ public final class Statistics implements ProgramListener {
     @Override
     public void onEvents(long version, List<Bytes> events) {
         for (Bytes event : events) {
-            if (event.get(0) == Event.EXPIRED
-                    && Event.decode(event) instanceof Event.Expired removed) {
+            if (event.get(0) == Event.EXPIRED && Event.decode(event) instanceof Event.Expired removed) {
                 expired.add(removed.keys());
             }
         }
@@ -135,8 +132,7 @@ public final class Statistics implements ProgramListener {
     void reset() {
         Stream.of(hits, misses, expired, inputBytes, outputBytes, rejectedConnections)
                 .forEach(LongAdder::reset);
-        atReset =
-                meter.commands().stream().collect(Collectors.toMap(CommandMeter::name, Counts::of));
+        atReset = meter.commands().stream().collect(Collectors.toMap(CommandMeter::name, Counts::of));
         errorsAtReset = errorsSinceStart();
     }
 
@@ -144,9 +140,7 @@ public final class Statistics implements ProgramListener {
         Map<String, Counts> earlier = atReset;
         Map<String, Counts> all = new TreeMap<>();
         for (CommandMeter each : meter.commands()) {
-            all.put(
-                    each.name(),
-                    Counts.of(each).minus(earlier.getOrDefault(each.name(), Counts.NONE)));
+            all.put(each.name(), Counts.of(each).minus(earlier.getOrDefault(each.name(), Counts.NONE)));
         }
         return all;
     }
@@ -160,9 +154,7 @@ public final class Statistics implements ProgramListener {
 
     private Map<String, Long> errorsSinceStart() {
         Map<String, Long> all = new TreeMap<>();
-        meter.commands()
-                .forEach(each ->
-                        each.codes().forEach((code, count) -> all.merge(code, count, Long::sum)));
+        meter.commands().forEach(each -> each.codes().forEach((code, count) -> all.merge(code, count, Long::sum)));
         return all;
     }
 
@@ -181,57 +173,44 @@ public final class Statistics implements ProgramListener {
 
     String errorStats() {
         StringBuilder text = new StringBuilder();
-        errors().forEach((code, count) ->
-                text.append(lines("errorstat_" + code + ":count=" + count)));
+        errors().forEach((code, count) -> text.append(lines("errorstat_" + code + ":count=" + count)));
         return text.toString();
     }
 
     String commandStats() {
         StringBuilder text = new StringBuilder();
-        commands()
-                .forEach((name, counts) -> {
-                    if (counts.calls() + counts.rejected() > 0 && !name.equals(Commands.UNKNOWN)) {
-                        long micros = counts.run().sumNanos() / 1_000;
-                        text.append(
-                                        String.format(
-                                                Locale.ROOT,
-                                                "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
-                                                name,
-                                                counts.calls(),
-                                                micros,
-                                                (double) micros / Math.max(1, counts.calls()),
-                                                counts.rejected(),
-                                                counts.failed()))
-                                .append("\r\n");
-                    }
-                });
+        commands().forEach((name, counts) -> {
+            if (counts.calls() + counts.rejected() > 0 && !name.equals(Commands.UNKNOWN)) {
+                long micros = counts.run().sumNanos() / 1_000;
+                text.append(String.format(
+                                Locale.ROOT,
+                                "cmdstat_%s:calls=%d,usec=%d,usec_per_call=%.2f,rejected_calls=%d,failed_calls=%d",
+                                name,
+                                counts.calls(),
+                                micros,
+                                (double) micros / Math.max(1, counts.calls()),
+                                counts.rejected(),
+                                counts.failed()))
+                        .append("\r\n");
+            }
+        });
         return text.toString();
     }
 
     String latencyStats() {
         StringBuilder text = new StringBuilder();
-        commands()
-                .forEach((name, counts) -> {
-                    if (counts.run().count() > 0) {
-                        text.append(
-                                lines(
-                                        "latency_percentiles_usec_"
-                                                + name
-                                                + ":"
-                                                + percentiles(counts.run())));
-                    }
-                });
+        commands().forEach((name, counts) -> {
+            if (counts.run().count() > 0) {
+                text.append(lines("latency_percentiles_usec_" + name + ":" + percentiles(counts.run())));
+            }
+        });
         return text.toString();
     }
 
     private static String percentiles(Distribution times) {
         return PERCENTILES.stream()
-                .map(percent ->
-                        String.format(
-                                Locale.ROOT,
-                                "p%s=%.3f",
-                                percent,
-                                times.percentileNanos(Double.parseDouble(percent)) / 1e3))
+                .map(percent -> String.format(
+                        Locale.ROOT, "p%s=%.3f", percent, times.percentileNanos(Double.parseDouble(percent)) / 1e3))
                 .collect(Collectors.joining(","));
     }
 }

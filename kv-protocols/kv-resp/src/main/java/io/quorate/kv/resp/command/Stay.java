@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The time that a connection spends in one namespace. It ends when the connection closes, or sends
- * a login for another namespace. That login is then the first request there.
+ * The time that a connection spends in one namespace. It ends when the connection closes, or sends a login for another
+ * namespace. That login is then the first request there.
  *
- * <p>Invariant: a connection that has changed its namespace is never anonymous. So after a refused
- * login or a RESET, its requests run in neither namespace.
+ * <p>Invariant: a connection that has changed its namespace is never anonymous. So after a refused login or a RESET,
+ * its requests run in neither namespace.
  */
 public final class Stay {
 
@@ -45,8 +45,7 @@ public final class Stay {
     }
 
     boolean needsLogin() {
-        return arrival.reason() == Arrival.Reason.LOGIN
-                || arrival.reason() == Arrival.Reason.UNKNOWN_LOGIN;
+        return arrival.reason() == Arrival.Reason.LOGIN || arrival.reason() == Arrival.Reason.UNKNOWN_LOGIN;
     }
 
     /** The job of a login that is not for this namespace; empty if it is. */
@@ -64,10 +63,7 @@ public final class Stay {
                 : Optional.of(new Departure(namespace, login).job);
     }
 
-    /**
-     * The password is checked all the same, so that the refusal is as slow as others, and is
-     * audited.
-     */
+    /** The password is checked all the same, so that the refusal is as slow as others, and is audited. */
     private Job refuse(String user, Bytes password) {
         return AsyncReply.of(
                 client,

@@ -9,9 +9,8 @@ import io.quorate.kv.resp.program.wire.RespError;
 import java.util.List;
 
 /**
- * The commands of Redis's replication, as far as {@code redis-cli --rdb} uses them. Only a client
- * that has said that it wants no more than a file gets one: a replica would take it for the start
- * of a stream of writes.
+ * The commands of Redis's replication, as far as {@code redis-cli --rdb} uses them. Only a client that has said that it
+ * wants no more than a file gets one: a replica would take it for the start of a stream of writes.
  */
 final class SyncCommands {
 
@@ -41,8 +40,7 @@ final class SyncCommands {
                 case "capa" -> knowsEndMark |= value.equals("eof");
                 case "rdb-only" -> wantsOnlyFile = request.integer(i + 1, 0, 1) == 1;
                 case "rdb-filter-only" ->
-                        throw new RespError(
-                                "ERR functions are not supported, so there are none to copy");
+                    throw new RespError("ERR functions are not supported, so there are none to copy");
                 default -> throw new RespError(NO_REPLICAS);
             }
         }
@@ -63,11 +61,9 @@ final class SyncCommands {
         } else if (!client.syncOptions().wantsOnlyFile()) {
             throw new RespError(NO_REPLICAS);
         } else if (!client.syncOptions().knowsEndMark()) {
-            throw new RespError(
-                    "ERR the size of the file is not known in advance; send 'REPLCONF capa eof' first");
+            throw new RespError("ERR the size of the file is not known in advance; send 'REPLCONF capa eof' first");
         } else if (client.isListening() || client.trackingOptions().isPresent()) {
-            throw new RespError(
-                    "ERR SYNC needs a connection that gets no messages; open a new one");
+            throw new RespError("ERR SYNC needs a connection that gets no messages; open a new one");
         }
         return new RdbTransfer(client).firstJob();
     }

@@ -13,19 +13,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The cluster as Redis clients see it: one shard, with the leader as its primary. Every node serves
- * every command, so an outdated view does no harm.
+ * The cluster as Redis clients see it: one shard, with the leader as its primary. Every node serves every command, so
+ * an outdated view does no harm.
  *
- * @param primary the leader, or a voter in its place if the leader has no RESP address; empty
- *     unless this node is serving
+ * @param primary the leader, or a voter in its place if the leader has no RESP address; empty unless this node is
+ *     serving
  * @param nodes the nodes that serve RESP and are connected to this one, the primary first
  */
-record Topology(
-        StatusReply status,
-        ServingState state,
-        Node self,
-        Optional<Node> primary,
-        List<Node> nodes) {
+record Topology(StatusReply status, ServingState state, Node self, Optional<Node> primary, List<Node> nodes) {
 
     record Node(int number, String host, int port) {
 
@@ -40,33 +35,28 @@ record Topology(
         Map<Integer, Node> known = new TreeMap<>();
         for (MemberStatus member : status.getMembersList()) {
             HostPort.findLenient(member.getClientAddress())
-                    .ifPresent(at ->
-                            known.put(
-                                    member.getNode(),
-                                    new Node(member.getNode(), at.host(), at.port())));
+                    .ifPresent(at -> known.put(member.getNode(), new Node(member.getNode(), at.host(), at.port())));
         }
         status.getLinksList().stream()
                 .filter(link -> !link.getConnected() && link.hasLostMillis())
                 .forEach(link -> known.remove(link.getNode()));
         HostPort own = client.localAddress();
-        Node self =
-                known.computeIfAbsent(
-                        status.getNode(), number -> new Node(number, own.host(), own.port()));
+        Node self = known.computeIfAbsent(status.getNode(), number -> new Node(number, own.host(), own.port()));
         ServingState state = client.server().node().servingState();
-        Optional<Node> primary =
-                state.isServing()
-                        ? Optional.ofNullable(known.get(status.getLeader()))
-                                .or(() ->
-                                        Stream.concat(Stream.of(self), known.values().stream())
-                                                .filter(node -> !isLearner(status, node))
-                                                .findFirst())
-                        : Optional.empty();
+        Optional<Node> primary = state.isServing()
+                ? Optional.ofNullable(known.get(status.getLeader()))
+                        .or(() -> Stream.concat(Stream.of(self), known.values().stream())
+                                .filter(node -> !isLearner(status, node))
+                                .findFirst())
+                : Optional.empty();
         return new Topology(
                 status,
                 state,
                 self,
                 primary,
-                Stream.concat(primary.stream(), known.values().stream()).distinct().toList());
+                Stream.concat(primary.stream(), known.values().stream())
+                        .distinct()
+                        .toList());
     }
 
     private static boolean isLearner(StatusReply status, Node node) {
@@ -76,8 +66,7 @@ record Topology(
 
     /** The error that makes a client ask another node. */
     static RespError unavailable(ServingState state) {
-        return RespError.outage(
-                "this node " + state.phrase() + "; try another node, or see 'quorate status'");
+        return RespError.outage("this node " + state.phrase() + "; try another node, or see 'quorate status'");
     }
 
     /**
@@ -86,16 +75,14 @@ record Topology(
      * @throws RespError if there is none
      */
     Node requirePrimary() {
-        return primary.orElseThrow(() ->
-                isServing()
-                        ? RespError.outage(
-                                "this node is a learner, and knows no voter with a resp_address")
-                        : unavailable(state));
+        return primary.orElseThrow(() -> isServing()
+                ? RespError.outage("this node is a learner, and knows no voter with a resp_address")
+                : unavailable(state));
     }
 
     /**
-     * Whether this node reports the role {@code master}. Every serving voter does, since it accepts
-     * writes, and clients refuse to write to any other role.
+     * Whether this node reports the role {@code master}. Every serving voter does, since it accepts writes, and clients
+     * refuse to write to any other role.
      */
     boolean isMaster() {
         return state == ServingState.SERVING;
@@ -110,7 +97,10 @@ record Topology(
     }
 
     int majority() {
-        return (int) status.getMembersList().stream().filter(MemberStatus::getVotes).count() / 2
+        return (int) status.getMembersList().stream()
+                                .filter(MemberStatus::getVotes)
+                                .count()
+                        / 2
                 + 1;
     }
 
@@ -118,11 +108,8 @@ record Topology(
         return state.isServing();
     }
 
-    /**
-     * Whether writes survive a restart. A standalone node has no log, so that depends on its store.
-     */
+    /** Whether writes survive a restart. A standalone node has no log, so that depends on its store. */
     boolean isDurable() {
-        return !(status.getStorage().isEmpty() ? status.getStore() : status.getStorage())
-                .equals("memory");
+        return !(status.getStorage().isEmpty() ? status.getStore() : status.getStorage()).equals("memory");
     }
 }

@@ -29,14 +29,9 @@ final class TrackingCommands {
 
     static List<ClientCommand> all() {
         return List.of(
-                new ClientCommand.Control(
-                        "client|tracking", -3, ClientCommand.KNOWN, TrackingCommands::tracking),
-                new ClientCommand.Control(
-                        "client|caching", 3, ClientCommand.KNOWN, TrackingCommands::caching),
-                LocalCommand.local(
-                        "client|getredir",
-                        2,
-                        (client, request, reply) -> reply.integer(redirect(client))),
+                new ClientCommand.Control("client|tracking", -3, ClientCommand.KNOWN, TrackingCommands::tracking),
+                new ClientCommand.Control("client|caching", 3, ClientCommand.KNOWN, TrackingCommands::caching),
+                LocalCommand.local("client|getredir", 2, (client, request, reply) -> reply.integer(redirect(client))),
                 LocalCommand.local("client|trackinginfo", 2, TrackingCommands::info));
     }
 
@@ -47,7 +42,8 @@ final class TrackingCommands {
             client.tracker().end();
             return Job.answered(Reply.OK);
         }
-        TrackingOptions options = TrackingOptions.parse(request, client.tracker().options());
+        TrackingOptions options =
+                TrackingOptions.parse(request, client.tracker().options());
         if (!request.word(2).equals("on")) {
             throw RespError.syntax();
         }
@@ -64,8 +60,7 @@ final class TrackingCommands {
 
     /** A broadcast names the keys of all databases. */
     static boolean isPermitted(Privileges user, TrackingOptions options) {
-        return user.mayUseData()
-                && (options.mode() != TrackingOptions.Mode.BCAST || user.hasAllDatabases());
+        return user.mayUseData() && (options.mode() != TrackingOptions.Mode.BCAST || user.hasAllDatabases());
     }
 
     /** The connection that a client redirects to. A restricted user finds only its own. */
@@ -73,8 +68,7 @@ final class TrackingCommands {
         return client.server()
                 .client(id)
                 .filter(target ->
-                        ClientListCommands.isOfSameUser(client, target)
-                                || (readsAll(client) && readsAll(target)));
+                        ClientListCommands.isOfSameUser(client, target) || (readsAll(client) && readsAll(target)));
     }
 
     private static boolean readsAll(Client client) {
@@ -86,14 +80,15 @@ final class TrackingCommands {
         long identity = ((long) client.server().node().status().getNode() << ID_BITS) + client.id();
         return Job.of(
                         Access.READ,
-                        Tracker.recorded(
-                                new Unit(false, List.of(), List.of()), TouchedKeys.ANYBODY),
+                        Tracker.recorded(new Unit(false, List.of(), List.of()), TouchedKeys.ANYBODY),
                         result -> {
                             if (client.channel().isOpen()) {
                                 client.tracker()
                                         .begin(
                                                 options,
-                                                KeyReport.decode(result.replies().get(1)).moment(),
+                                                KeyReport.decode(
+                                                                result.replies().get(1))
+                                                        .moment(),
                                                 identity);
                             }
                             return Reply.OK;
@@ -103,26 +98,23 @@ final class TrackingCommands {
 
     private static Job caching(Client client, Request request) {
         client.transaction().requireClosed();
-        TrackingOptions.Mode mode =
-                client.tracker()
-                        .options()
-                        .map(TrackingOptions::mode)
-                        .orElseThrow(() ->
-                                new RespError(
-                                        "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled"));
-        TrackingOptions.Mode needed =
-                switch (request.word(2)) {
-                    case "yes" -> TrackingOptions.Mode.OPTIN;
-                    case "no" -> TrackingOptions.Mode.OPTOUT;
-                    default -> throw RespError.syntax();
-                };
+        TrackingOptions.Mode mode = client.tracker()
+                .options()
+                .map(TrackingOptions::mode)
+                .orElseThrow(
+                        () -> new RespError(
+                                "ERR CLIENT CACHING can be called only when the client is in tracking mode with OPTIN or OPTOUT mode enabled"));
+        TrackingOptions.Mode needed = switch (request.word(2)) {
+            case "yes" -> TrackingOptions.Mode.OPTIN;
+            case "no" -> TrackingOptions.Mode.OPTOUT;
+            default -> throw RespError.syntax();
+        };
         if (mode != needed) {
-            throw new RespError(
-                    "ERR CLIENT CACHING "
-                            + request.word(2).toUpperCase(Locale.ROOT)
-                            + " is only valid when tracking is enabled in "
-                            + needed
-                            + " mode.");
+            throw new RespError("ERR CLIENT CACHING "
+                    + request.word(2).toUpperCase(Locale.ROOT)
+                    + " is only valid when tracking is enabled in "
+                    + needed
+                    + " mode.");
         }
         client.tracker().setCachingCommand(true);
         return Job.answered(Reply.OK);
@@ -141,10 +133,9 @@ final class TrackingCommands {
     /** The letters of tracking among the flags of CLIENT LIST. */
     static String letters(Client client) {
         return client.trackingOptions()
-                .map(options ->
-                        "t"
-                                + (isBroken(client, options) ? "R" : "")
-                                + (options.mode() == TrackingOptions.Mode.BCAST ? "B" : ""))
+                .map(options -> "t"
+                        + (isBroken(client, options) ? "R" : "")
+                        + (options.mode() == TrackingOptions.Mode.BCAST ? "B" : ""))
                 .orElse("");
     }
 

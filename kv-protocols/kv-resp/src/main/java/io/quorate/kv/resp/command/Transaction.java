@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The watched keys of a connection, and the commands that it has queued since MULTI. Together they
- * must fit into the memory of one call.
+ * The watched keys of a connection, and the commands that it has queued since MULTI. Together they must fit into the
+ * memory of one call.
  */
 final class Transaction {
 
@@ -80,9 +80,8 @@ final class Transaction {
     }
 
     /**
-     * Records the watched keys of a WATCH with their stamps, and returns the reply. A stamp comes
-     * from the program, and changes whenever its key does. A key that is already watched keeps its
-     * first stamp.
+     * Records the watched keys of a WATCH with their stamps, and returns the reply. A stamp comes from the program, and
+     * changes whenever its key does. A key that is already watched keeps its first stamp.
      */
     Bytes watch(int database, List<Bytes> keys, Bytes stamps) {
         int size = Unit.Watch.STAMP_BYTES;
@@ -100,8 +99,8 @@ final class Transaction {
     }
 
     /**
-     * Records that a WATCH failed, so that the next EXEC fails too. The client may have pipelined
-     * that EXEC already, and it must not run without the watch.
+     * Records that a WATCH failed, so that the next EXEC fails too. The client may have pipelined that EXEC already,
+     * and it must not run without the watch.
      */
     Bytes watchFailed(RespError error) {
         missesWatch = true;

@@ -50,9 +50,9 @@ final class TransactionCommands {
     }
 
     /**
-     * Handles WATCH. All writes of one batch have the same version, so a key's stamp cannot show
-     * whether a write came before or after the WATCH. WATCH therefore takes effect at the end of
-     * its batch, and the connection's later requests wait for it.
+     * Handles WATCH. All writes of one batch have the same version, so a key's stamp cannot show whether a write came
+     * before or after the WATCH. WATCH therefore takes effect at the end of its batch, and the connection's later
+     * requests wait for it.
      */
     private static Job watch(Client client, Request request) {
         Transaction transaction = client.transaction();
@@ -62,11 +62,10 @@ final class TransactionCommands {
         return Job.of(
                         Access.READ,
                         client.unitOf(request),
-                        result ->
-                                transaction.watch(
-                                        client.database(),
-                                        request.from(1),
-                                        result.replies().get(0)))
+                        result -> transaction.watch(
+                                client.database(),
+                                request.from(1),
+                                result.replies().get(0)))
                 .ifRefused(transaction::watchFailed)
                 .asBarrier();
     }

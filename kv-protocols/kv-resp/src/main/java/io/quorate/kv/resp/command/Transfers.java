@@ -8,24 +8,20 @@ import io.quorate.kv.protocol.namespace.NamespaceRouter;
 public interface Transfers {
 
     /** Of a node that can have no further namespaces. */
-    Transfers NONE =
-            new Transfers() {
-                @Override
-                public String namespaceOfLogin(String user, Bytes password) {
-                    return NamespaceRouter.DEFAULT;
-                }
+    Transfers NONE = new Transfers() {
+        @Override
+        public String namespaceOfLogin(String user, Bytes password) {
+            return NamespaceRouter.DEFAULT;
+        }
 
-                @Override
-                public void transfer(Channel channel, Arrival arrival, UnreadInput input) {
-                    throw new IllegalStateException(
-                            "this node has no namespace " + arrival.namespace());
-                }
-            };
+        @Override
+        public void transfer(Channel channel, Arrival arrival, UnreadInput input) {
+            throw new IllegalStateException("this node has no namespace " + arrival.namespace());
+        }
+    };
 
     String namespaceOfLogin(String user, Bytes password);
 
-    /**
-     * Serves a connection that has no handler at present. Call it on the connection's event loop.
-     */
+    /** Serves a connection that has no handler at present. Call it on the connection's event loop. */
     void transfer(Channel channel, Arrival arrival, UnreadInput input);
 }

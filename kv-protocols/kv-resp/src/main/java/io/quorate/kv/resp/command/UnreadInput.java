@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a client has sent, and no namespace has executed yet. Whoever gets it must pass on or
- * release its buffers.
+ * What a client has sent, and no namespace has executed yet. Whoever gets it must pass on or release its buffers.
  *
  * @param hasEnded whether the client has closed its output
  */

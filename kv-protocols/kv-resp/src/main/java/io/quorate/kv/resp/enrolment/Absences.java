@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Finds the enrolments whose front ends are gone. A node judges its own earlier ones, and the
- * leader those of other nodes. If the leader may have no front end, every node judges by its links.
- * A wrong verdict is safe: that front end enrols again.
+ * Finds the enrolments whose front ends are gone. A node judges its own earlier ones, and the leader those of other
+ * nodes. If the leader may have no front end, every node judges by its links. A wrong verdict is safe: that front end
+ * enrols again.
  */
 final class Absences {
 
@@ -34,16 +34,12 @@ final class Absences {
         if (!others.nodes().isEmpty()) {
             StatusReply status = statusOfNode.get();
             noteConnections(status, Math.min(lastId, others.lastId()));
-            others.nodes()
-                    .forEach((id, node) -> {
-                        boolean isSuspected =
-                                isJudge(status)
-                                        && looksAbsent(status, id, node)
-                                        && suspected.add(id);
-                        if (node == status.getNode() || (isSuspected && before.contains(id))) {
-                            absent.add(id);
-                        }
-                    });
+            others.nodes().forEach((id, node) -> {
+                boolean isSuspected = isJudge(status) && looksAbsent(status, id, node) && suspected.add(id);
+                if (node == status.getNode() || (isSuspected && before.contains(id))) {
+                    absent.add(id);
+                }
+            });
         }
         lastId = others.lastId();
         return absent;
@@ -73,14 +69,12 @@ final class Absences {
         MemberStatus member = member(status, node).orElse(null);
         return member == null
                 || (leads(status) && isSilent(member, status))
-                || status.getLinksList().stream()
-                        .anyMatch(link -> link.getNode() == node && link.hasLostMillis())
+                || status.getLinksList().stream().anyMatch(link -> link.getNode() == node && link.hasLostMillis())
                 || mayHaveRestartedWithoutFrontEnd(member, id);
     }
 
     private static boolean isSilent(MemberStatus member, StatusReply leader) {
-        return !member.hasSinceContactMillis()
-                || member.getSinceContactMillis() > leader.getDownAfterMillis() / 2;
+        return !member.hasSinceContactMillis() || member.getSinceContactMillis() > leader.getDownAfterMillis() / 2;
     }
 
     /** A member that names no address may still have a front end, on its loopback interface. */
@@ -90,6 +84,8 @@ final class Absences {
     }
 
     private static Optional<MemberStatus> member(StatusReply status, int node) {
-        return status.getMembersList().stream().filter(each -> each.getNode() == node).findFirst();
+        return status.getMembersList().stream()
+                .filter(each -> each.getNode() == node)
+                .findFirst();
     }
 }

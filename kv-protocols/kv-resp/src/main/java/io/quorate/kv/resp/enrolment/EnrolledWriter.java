@@ -4,8 +4,8 @@ package io.quorate.kv.resp.enrolment;
 public interface EnrolledWriter {
 
     /**
-     * Whether a write has a chance. It has none without a leader, or while the cluster runs an
-     * earlier version of the program. Safe to call from any thread.
+     * Whether a write has a chance. It has none without a leader, or while the cluster runs an earlier version of the
+     * program. Safe to call from any thread.
      */
     boolean isAvailable();
 

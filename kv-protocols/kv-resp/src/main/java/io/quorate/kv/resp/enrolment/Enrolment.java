@@ -27,12 +27,10 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The enrolment of this front end in the {@link Roster}. It is made when a write first needs it,
- * and again if another node has dropped it. Keeping it costs no writes: each second, the front end
- * looks at the roster in its own replica.
+ * The enrolment of this front end in the {@link Roster}. It is made when a write first needs it, and again if another
+ * node has dropped it. Keeping it costs no writes: each second, the front end looks at the roster in its own replica.
  *
- * <p>An enrolment that may rest drops itself when its tenants are idle, and makes no checks while
- * the roster is empty.
+ * <p>An enrolment that may rest drops itself when its tenants are idle, and makes no checks while the roster is empty.
  */
 public final class Enrolment implements EnrolledWriter {
 
@@ -42,10 +40,9 @@ public final class Enrolment implements EnrolledWriter {
     private static final int IDLE_CHECKS_MAX = 10;
     private static final Bytes NOT_ENROLLED = Reply.of(new RespError(Roster.NOT_ENROLLED));
     private static final Bytes LOST_REPLY = Reply.of(new RespError(Roster.LOST_REPLY));
-    private static final ProgramCall LIST =
-            new ProgramCall(
-                    RespProgram.NAME,
-                    List.of(Bytes.wrap(unitOf(command("roster", List.of())).encode())));
+    private static final ProgramCall LIST = new ProgramCall(
+            RespProgram.NAME,
+            List.of(Bytes.wrap(unitOf(command("roster", List.of())).encode())));
 
     /** What keeps rows under the enrolment. */
     public interface Tenant {
@@ -56,17 +53,13 @@ public final class Enrolment implements EnrolledWriter {
         /** Called every second, to retry what has failed. */
         void onCheck();
 
-        /**
-         * Whether it has no rows, and needs no checks before its next {@link Enrolment#execute}.
-         */
+        /** Whether it has no rows, and needs no checks before its next {@link Enrolment#execute}. */
         boolean isIdle();
     }
 
     /** Hears that a write has not run, since its enrolment was dropped. */
     public interface DropListener {
-        /**
-         * @param hasLostReply see {@link Roster#LOST_REPLY}
-         */
+        /** @param hasLostReply see {@link Roster#LOST_REPLY} */
         void onDropped(boolean hasLostReply);
     }
 
@@ -308,18 +301,9 @@ public final class Enrolment implements EnrolledWriter {
                 () -> dropsUnderWay--);
     }
 
-    private void run(
-            Unit unit,
-            Consumer<Bytes> onReply,
-            Consumer<RespError> onRefusal,
-            Runnable onUnknownOutcome) {
+    private void run(Unit unit, Consumer<Bytes> onReply, Consumer<RespError> onRefusal, Runnable onUnknownOutcome) {
         DetachedJobs.run(
-                batchers,
-                Access.WRITE,
-                unit,
-                replies -> onReply.accept(replies.get(0)),
-                onRefusal,
-                onUnknownOutcome);
+                batchers, Access.WRITE, unit, replies -> onReply.accept(replies.get(0)), onRefusal, onUnknownOutcome);
     }
 
     private static Unit unitOf(Request request) {

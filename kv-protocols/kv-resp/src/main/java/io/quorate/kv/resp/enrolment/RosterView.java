@@ -16,7 +16,8 @@ import java.util.TreeMap;
 record RosterView(long lastId, Map<Long, Integer> nodes) {
 
     static RosterView decode(Bytes reply) {
-        List<Long> numbers = Replies.leaves(reply).stream().map(Text::requireInteger).toList();
+        List<Long> numbers =
+                Replies.leaves(reply).stream().map(Text::requireInteger).toList();
         Map<Long, Integer> nodes = new TreeMap<>();
         for (int i = 1; i < numbers.size(); i += 2) {
             nodes.put(numbers.get(i), numbers.get(i + 1).intValue());

@@ -6,8 +6,8 @@ import io.quorate.kv.resp.program.data.Event;
 public interface EventConsumer {
 
     /**
-     * Whether the consumer currently needs events. The thread that applies the log calls this, and
-     * drops events while it is false.
+     * Whether the consumer currently needs events. The thread that applies the log calls this, and drops events while
+     * it is false.
      */
     boolean isListening();
 
@@ -18,10 +18,7 @@ public interface EventConsumer {
 
     void onEvent(long version, Event event);
 
-    /**
-     * Reports that events up to this version may have been lost. No later event has been delivered
-     * yet.
-     */
+    /** Reports that events up to this version may have been lost. No later event has been delivered yet. */
     void onGap(long version);
 
     /** Called after each batch of events, so that the consumer can send its buffered output. */

@@ -13,9 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Queues events for one {@link EventConsumer}, so that the thread that applies the log never waits
- * for clients. If the event loop falls too far behind, events are dropped, and {@link
- * EventConsumer#onGap} reports the loss.
+ * Queues events for one {@link EventConsumer}, so that the thread that applies the log never waits for clients. If the
+ * event loop falls too far behind, events are dropped, and {@link EventConsumer#onGap} reports the loss.
  */
 public final class EventFeed implements KeyListener {
 
@@ -71,9 +70,7 @@ public final class EventFeed implements KeyListener {
             onEvents(
                     version,
                     keys.stream()
-                            .map(key ->
-                                    new Event.Changed(Entry.keyIn(key), TouchedKeys.ANYBODY, false)
-                                            .encode())
+                            .map(key -> new Event.Changed(Entry.keyIn(key), TouchedKeys.ANYBODY, false).encode())
                             .toList());
         }
     }

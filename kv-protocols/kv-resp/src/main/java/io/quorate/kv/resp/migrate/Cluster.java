@@ -18,10 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
-/**
- * Runs Redis commands in the target cluster of a migration, by calling the program that implements
- * them.
- */
+/** Runs Redis commands in the target cluster of a migration, by calling the program that implements them. */
 final class Cluster {
 
     /** A call has failed for a reason that is unrelated to its commands, or was interrupted. */
@@ -29,25 +26,21 @@ final class Cluster {
         private static final long serialVersionUID = 1L;
 
         Failure(Throwable cause) {
-            super(
-                    cause instanceof InterruptedException ? "interrupted" : cause.getMessage(),
-                    cause);
+            super(cause instanceof InterruptedException ? "interrupted" : cause.getMessage(), cause);
         }
     }
 
     /**
-     * The replies to a {@link Unit} (a command or a transaction), each without its last line break.
-     * A refused unit has a single error.
+     * The replies to a {@link Unit} (a command or a transaction), each without its last line break. A refused unit has
+     * a single error.
      */
     record Replies(List<String> lines) {
 
         static Replies of(UnitResult result) {
             return result.ran()
-                    ? new Replies(
-                            result.replies().stream()
-                                    .map(reply ->
-                                            Text.of(reply.slice(0, reply.size() - END.length())))
-                                    .toList())
+                    ? new Replies(result.replies().stream()
+                            .map(reply -> Text.of(reply.slice(0, reply.size() - END.length())))
+                            .toList())
                     : refused(
                             result.replies().isEmpty()
                                     ? "the reply is too large"
@@ -114,31 +107,31 @@ final class Cluster {
         return run(List.of(unit(database, requests))).get(0);
     }
 
-    /**
-     * Runs commands in order, each as its own unit, so that the failure of one affects no other.
-     */
+    /** Runs commands in order, each as its own unit, so that the failure of one affects no other. */
     List<Replies> separately(int database, List<Request> requests) {
-        return run(requests.stream().map(request -> unit(database, List.of(request))).toList());
+        return run(requests.stream()
+                .map(request -> unit(database, List.of(request)))
+                .toList());
     }
 
     private static Unit unit(int database, List<Request> requests) {
         return new Unit(
                 false,
                 List.of(),
-                requests.stream().map(request -> new Unit.Step(database, request)).toList());
+                requests.stream()
+                        .map(request -> new Unit.Step(database, request))
+                        .toList());
     }
 
     /**
-     * Runs all {@code units}. This may take several calls of the program, since the program may
-     * stop after any unit, and the cluster may refuse a call that is too large.
+     * Runs all {@code units}. This may take several calls of the program, since the program may stop after any unit,
+     * and the cluster may refuse a call that is too large.
      */
     private List<Replies> run(List<Unit> units) {
         List<Replies> replies = new ArrayList<>();
         int unitsOfCall = units.size();
         while (replies.size() < units.size()) {
-            List<Unit> next =
-                    units.subList(
-                            replies.size(), Math.min(units.size(), replies.size() + unitsOfCall));
+            List<Unit> next = units.subList(replies.size(), Math.min(units.size(), replies.size() + unitsOfCall));
             try {
                 call(next).stream()
                         .filter(result -> result.kind() != UnitResult.Kind.SEND_ALONE)
@@ -158,8 +151,7 @@ final class Cluster {
     private Replies upload(Unit unit, int pieceBytes) {
         Bytes encoded = Bytes.wrap(unit.encode());
         Replies last = new Replies(List.of());
-        for (LargeUnit piece :
-                LargeUnit.split(encoded, encoded.size(), TemporaryKey.newName(), pieceBytes)) {
+        for (LargeUnit piece : LargeUnit.split(encoded, encoded.size(), TemporaryKey.newName(), pieceBytes)) {
             try {
                 last = Replies.of(call(List.of(piece.toUnit())).get(0));
             } catch (Invalid e) {
@@ -175,8 +167,8 @@ final class Cluster {
     }
 
     /**
-     * Whether the cluster has too little memory for a request of this size. It asks with the first
-     * byte of an upload, which expires.
+     * Whether the cluster has too little memory for a request of this size. It asks with the first byte of an upload,
+     * which expires.
      */
     boolean lacksMemoryFor(int bytes) {
         LargeUnit first = new LargeUnit(TemporaryKey.newName(), bytes, bytes, 0, Bytes.utf8("?"));

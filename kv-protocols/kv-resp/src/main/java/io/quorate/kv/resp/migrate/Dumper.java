@@ -19,61 +19,53 @@ final class Dumper {
 
     private static final int KEYS_OF_SCAN = 1_000;
 
-    /**
-     * The total size of the values that are requested in one pipeline. The source buffers them
-     * until they are read.
-     */
+    /** The total size of the values that are requested in one pipeline. The source buffers them until they are read. */
     private static final long PIPELINED_BYTES = 4 << 20;
 
     /** The size that is assumed for a key if the source does not report it. */
     private static final long KEY_BYTES_ASSUMED = 64 << 10;
 
     /**
-     * How many recent keys are remembered to skip duplicates. SCAN repeats keys when the source
-     * shrinks its hash table, but only keys of its last few replies.
+     * How many recent keys are remembered to skip duplicates. SCAN repeats keys when the source shrinks its hash table,
+     * but only keys of its last few replies.
      */
     private static final int REMEMBERED_KEYS = 16 * KEYS_OF_SCAN;
 
     private static final long NO_DEADLINE = -1;
 
     /** The replies about one key. */
-    private record Dump(
-            Bytes name, SourceReply time, SourceReply type, SourceReply value, long epoch) {}
+    private record Dump(Bytes name, SourceReply time, SourceReply type, SourceReply value, long epoch) {}
 
     private final SourceLink link;
     private final Tally tally;
     private final int database;
     private final Set<Bytes> recent = new LinkedHashSet<>();
 
-    /**
-     * Whether the source has PEXPIRETIME. Servers before Redis 7.0 report only a key's remaining
-     * TTL.
-     */
+    /** Whether the source has PEXPIRETIME. Servers before Redis 7.0 report only a key's remaining TTL. */
     private final boolean reportsDeadlines;
 
     Dumper(SourceLink link, Tally tally, int database) throws IOException {
         this.link = link;
         this.tally = tally;
         this.database = database;
-        this.reportsDeadlines = !link.ask(source -> source.call("PEXPIRETIME", "")).isError();
+        this.reportsDeadlines =
+                !link.ask(source -> source.call("PEXPIRETIME", "")).isError();
     }
 
     void forEachKey(Consumer<DumpedKey> action) throws IOException {
         String cursor = "0";
         do {
             String from = cursor;
-            List<SourceReply> page =
-                    link.ask(source -> source.require("SCAN", from, "COUNT", KEYS_OF_SCAN))
-                            .elements();
+            List<SourceReply> page = link.ask(source -> source.require("SCAN", from, "COUNT", KEYS_OF_SCAN))
+                    .elements();
             if (page.size() != 2) {
                 throw SourceReply.notResp();
             }
             cursor = page.get(0).text();
-            List<Bytes> names =
-                    page.get(1).elements().stream()
-                            .map(SourceReply::bytes)
-                            .filter(this::isNew)
-                            .toList();
+            List<Bytes> names = page.get(1).elements().stream()
+                    .map(SourceReply::bytes)
+                    .filter(this::isNew)
+                    .toList();
             for (List<Bytes> group : link.ask(source -> groups(source, names))) {
                 // All replies are read first, so that none waits at the source while a key is
                 // stored.

@@ -12,8 +12,7 @@ final class ExtraKeys {
     private static final int KEYS_OF_SCAN = 256;
 
     /** The errors for a key that belongs to another shard, or that the user may not see. */
-    private static final Pattern OF_OTHERS =
-            Pattern.compile("(?s)(MOVED|ASK) .*|NOPERM .*\\bkeys?\\b.*");
+    private static final Pattern OF_OTHERS = Pattern.compile("(?s)(MOVED|ASK) .*|NOPERM .*\\bkeys?\\b.*");
 
     private final Cluster cluster;
     private final SourceLink link;
@@ -32,15 +31,13 @@ final class ExtraKeys {
         boolean isInSource = select(database);
         String cursor = "0";
         do {
-            List<SourceReply> page =
-                    cluster.read(database, Cluster.request("SCAN", cursor, "COUNT", KEYS_OF_SCAN))
-                            .elements();
+            List<SourceReply> page = cluster.read(database, Cluster.request("SCAN", cursor, "COUNT", KEYS_OF_SCAN))
+                    .elements();
             cursor = page.get(0).text();
-            List<Bytes> names =
-                    page.get(1).elements().stream()
-                            .map(SourceReply::bytes)
-                            .filter(name -> !TemporaryKey.isName(name))
-                            .toList();
+            List<Bytes> names = page.get(1).elements().stream()
+                    .map(SourceReply::bytes)
+                    .filter(name -> !TemporaryKey.isName(name))
+                    .toList();
             handle(database, isInSource ? link.ask(source -> absent(source, names)) : names);
         } while (!cursor.equals("0"));
     }
@@ -80,10 +77,9 @@ final class ExtraKeys {
             return;
         }
         link.check();
-        List<Cluster.Replies> replies =
-                cluster.separately(
-                        database,
-                        extra.stream().map(name -> Cluster.request("DEL", name)).toList());
+        List<Cluster.Replies> replies = cluster.separately(
+                database,
+                extra.stream().map(name -> Cluster.request("DEL", name)).toList());
         for (int i = 0; i < extra.size(); i++) {
             Optional<String> error = replies.get(i).error();
             if (error.isPresent()) {

@@ -14,10 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * One run of {@code quorate migrate redis}: checks the source and the target, and copies each
- * database.
- */
+/** One run of {@code quorate migrate redis}: checks the source and the target, and copies each database. */
 final class Migration {
 
     private static final String FAILED = "FAILED";
@@ -38,8 +35,7 @@ final class Migration {
     }
 
     MigrationResult run() {
-        try (SourceLink link =
-                new SourceLink(address, flags.contains(RespMigrationProvider.ALLOW_STALE))) {
+        try (SourceLink link = new SourceLink(address, flags.contains(RespMigrationProvider.ALLOW_STALE))) {
             Map<Integer, Long> databases = selected(link.first().databases());
             requireCollections();
             requireMeant(link, databases);
@@ -67,11 +63,8 @@ final class Migration {
     }
 
     private void begin() {
-        String source =
-                address
-                        + (address.database().isPresent()
-                                ? "/" + address.database().getAsInt()
-                                : "");
+        String source = address
+                + (address.database().isPresent() ? "/" + address.database().getAsInt() : "");
         target.begin(UnfinishedCopy.of("redis/" + source, "the copy of Redis at " + source));
         hasBegun = true;
     }
@@ -79,20 +72,15 @@ final class Migration {
     private Map<Integer, Long> selected(Map<Integer, Long> databases) {
         if (address.database().isPresent()
                 && databases.keySet().retainAll(Set.of(address.database().getAsInt()))) {
-            target.warn(
-                    "other databases have keys too; without a database in --from, all are copied");
+            target.warn("other databases have keys too; without a database in --from, all are copied");
         }
         return databases;
     }
 
-    /**
-     * Throws unless the cluster can store collections. This also fails early if the caller lacks
-     * the role to write.
-     */
+    /** Throws unless the cluster can store collections. This also fails early if the caller lacks the role to write. */
     private void requireCollections() {
-        Optional<String> error =
-                cluster.atomically(0, List.of(Cluster.request("ZCARD", TemporaryKey.newName())))
-                        .error();
+        Optional<String> error = cluster.atomically(0, List.of(Cluster.request("ZCARD", TemporaryKey.newName())))
+                .error();
         if (error.isPresent()) {
             throw new MigrationException(
                     FAILED,
@@ -108,15 +96,11 @@ final class Migration {
             throw new SourceLink.Unfit("it is the cluster itself: check --from");
         }
         if (databases.isEmpty() && !flags.contains(MigrationProvider.ALLOW_EMPTY)) {
-            throw new SourceLink.Unfit(
-                    "it has no keys to copy: check --from, or add "
-                            + MigrationProvider.ALLOW_EMPTY);
+            throw new SourceLink.Unfit("it has no keys to copy: check --from, or add " + MigrationProvider.ALLOW_EMPTY);
         }
     }
 
-    /**
-     * Names and addresses may mislead, but only the cluster has a key that it has just been given.
-     */
+    /** Names and addresses may mislead, but only the cluster has a key that it has just been given. */
     private boolean isTheCluster(SourceLink link) throws IOException {
         TemporaryKey probe = new TemporaryKey(cluster, 0);
         probe.write(List.of(Cluster.request("SET", probe.name(), "")));
@@ -130,15 +114,11 @@ final class Migration {
     private void warnOfSource(SourceLink link) throws IOException {
         SourceState state = link.first();
         state.master()
-                .map(master ->
-                        state.whyStale()
-                                .orElse(
-                                        "it is a replica, so it may lack the last writes of its master "
-                                                + master))
+                .map(master -> state.whyStale()
+                        .orElse("it is a replica, so it may lack the last writes of its master " + master))
                 .ifPresent(problem -> target.warn("the source may be behind: " + problem));
         if (state.isShard()) {
-            target.warn(
-                    "the source is one node of a Redis Cluster: repeat this command for each shard");
+            target.warn("the source is one node of a Redis Cluster: repeat this command for each shard");
         }
         if (!link.ask(source -> source.call("FUNCTION", "LIST")).elements().isEmpty()) {
             target.warn("the source has libraries of functions, which are not copied");
@@ -164,17 +144,13 @@ final class Migration {
             return;
         }
         link.select(database);
-        Restorer restorer =
-                new Restorer(
-                        cluster, tally, database, flags.contains(RespMigrationProvider.REPLACE));
+        Restorer restorer = new Restorer(cluster, tally, database, flags.contains(RespMigrationProvider.REPLACE));
         new Dumper(link, tally, database).forEachKey(restorer::add);
         restorer.flush();
     }
 
     private void compare(SourceLink link, List<Integer> databases) throws IOException {
-        ExtraKeys extra =
-                new ExtraKeys(
-                        cluster, link, tally, flags.contains(RespMigrationProvider.DELETE_EXTRA));
+        ExtraKeys extra = new ExtraKeys(cluster, link, tally, flags.contains(RespMigrationProvider.DELETE_EXTRA));
         for (int database : databases) {
             extra.compare(database);
         }
@@ -182,8 +158,7 @@ final class Migration {
 
     private MigrationException sourceFailure(IOException e) {
         if (e instanceof SourceLink.Unfit) {
-            return new MigrationException(
-                    FAILED, "cannot copy " + address + ": " + e.getMessage() + state());
+            return new MigrationException(FAILED, "cannot copy " + address + ": " + e.getMessage() + state());
         }
         String message = "cannot read " + address + ": " + e.getMessage();
         if (!(e instanceof Source.Refusal refusal)) {
@@ -191,9 +166,7 @@ final class Migration {
                     ? new MigrationException(FAILED, message + state())
                     : new MigrationException(
                             KvErrorCode.UNAVAILABLE,
-                            message
-                                    + state()
-                                    + ": check --from, and the options that begin with --from-tls");
+                            message + state() + ": check --from, and the options that begin with --from-tls");
         }
         return refusal.isDenial()
                 ? new MigrationException(

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores keys in one database of the cluster. Small keys go in batches of RESTORE; a key that is
- * too large for that, or that RESTORE refuses, goes in {@link ValueCommands}.
+ * Stores keys in one database of the cluster. Small keys go in batches of RESTORE; a key that is too large for that, or
+ * that RESTORE refuses, goes in {@link ValueCommands}.
  */
 final class Restorer {
 
@@ -67,8 +67,7 @@ final class Restorer {
         // read this value.
         Bytes payload = Footer.append(Bytes.copyOf(key.value().duplicate()));
         return replaces
-                ? Cluster.request(
-                        "RESTORE", key.name(), key.deadline(), payload, "ABSTTL", "REPLACE")
+                ? Cluster.request("RESTORE", key.name(), key.deadline(), payload, "ABSTTL", "REPLACE")
                 : Cluster.request("RESTORE", key.name(), key.deadline(), payload, "ABSTTL");
     }
 

@@ -33,10 +33,7 @@ public final class Source implements Closeable {
 
         Refusal(String command, String error) {
             super("it answers " + command + " with \"" + error + "\"");
-            this.isDenial =
-                    command.equals("AUTH")
-                            || error.startsWith("NOAUTH")
-                            || error.startsWith("NOPERM");
+            this.isDenial = command.equals("AUTH") || error.startsWith("NOAUTH") || error.startsWith("NOPERM");
         }
 
         /** Whether the error is about authentication or permissions. */
@@ -57,9 +54,7 @@ public final class Source implements Closeable {
 
     /** Connects without TLS and credentials. */
     public static Source open(HostPort server, Duration timeout) throws IOException {
-        return open(
-                new SourceAddress(
-                        server, Optional.empty(), List.of(), OptionalInt.empty(), timeout));
+        return open(new SourceAddress(server, Optional.empty(), List.of(), OptionalInt.empty(), timeout));
     }
 
     /** Connects, and authenticates. */
@@ -75,11 +70,10 @@ public final class Source implements Closeable {
             socket.connect(server, timeoutMillis);
             socket.setSoTimeout(timeoutMillis);
             socket.setTcpNoDelay(true);
-            Source source =
-                    new Source(
-                            address.tls().isEmpty()
-                                    ? socket
-                                    : secured(socket, address.server(), address.tls().get()));
+            Source source = new Source(
+                    address.tls().isEmpty()
+                            ? socket
+                            : secured(socket, address.server(), address.tls().get()));
             if (!address.credentials().isEmpty()) {
                 source.require("AUTH", address.credentials().toArray());
             }
@@ -91,11 +85,8 @@ public final class Source implements Closeable {
     }
 
     private static Socket secured(Socket socket, HostPort server, KvTls tls) throws IOException {
-        SSLSocket secured =
-                (SSLSocket)
-                        tls.sslContext()
-                                .getSocketFactory()
-                                .createSocket(socket, server.host(), server.port(), true);
+        SSLSocket secured = (SSLSocket)
+                tls.sslContext().getSocketFactory().createSocket(socket, server.host(), server.port(), true);
         SSLParameters parameters = secured.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secured.setSSLParameters(parameters);

@@ -32,20 +32,17 @@ final class SourceAcl {
         if (list.isError() && list.text().startsWith("NOPERM")) {
             return leavingAll("--from-user may not run ACL LIST");
         }
-        List<String> lines =
-                list.elements().stream()
-                        .map(SourceReply::text)
-                        .filter(line -> !line.matches(UNCHANGED_DEFAULT))
-                        .toList();
+        List<String> lines = list.elements().stream()
+                .map(SourceReply::text)
+                .filter(line -> !line.matches(UNCHANGED_DEFAULT))
+                .toList();
         return link.first().isQuorate() && !lines.isEmpty()
-                ? leavingAll(
-                        "a Quorate cluster does not give out its passwords; restore a backup of it instead")
+                ? leavingAll("a Quorate cluster does not give out its passwords; restore a backup of it instead")
                 : of(lines);
     }
 
     private static SourceUsers leavingAll(String reason) {
-        return new SourceUsers(
-                List.of(), List.of(), List.of("all users: " + reason), List.of(), true);
+        return new SourceUsers(List.of(), List.of(), List.of("all users: " + reason), List.of(), true);
     }
 
     /** Translates lines of ACL LIST. */
@@ -85,9 +82,7 @@ final class SourceAcl {
         StoredUser stored = user.toStored();
         users.add(new SourceUsers.User(stored, hashes));
         if (user.privileges().isAdmin() && !stored.getName().equals(AccessControl.DEFAULT_USER)) {
-            advice.add(
-                    who
-                            + " may do everything in the source, which here is the role admin in all protocols");
+            advice.add(who + " may do everything in the source, which here is the role admin in all protocols");
         }
     }
 

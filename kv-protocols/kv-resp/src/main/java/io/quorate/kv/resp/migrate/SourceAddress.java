@@ -22,27 +22,18 @@ import org.jspecify.annotations.Nullable;
  * @param database the only database to copy; empty for all
  */
 record SourceAddress(
-        HostPort server,
-        Optional<KvTls> tls,
-        List<String> credentials,
-        OptionalInt database,
-        Duration timeout) {
+        HostPort server, Optional<KvTls> tls, List<String> credentials, OptionalInt database, Duration timeout) {
 
     private static final int PORT_DEFAULT = 6379;
-    private static final Pattern URL =
-            Pattern.compile(
-                    "(redis(?<tls>s)?://)?(((?<user>[^:@]*):)?(?<password>.*)@)?"
-                            + "(?<host>\\[[^]]+]|[^:/@]+)(:(?<port>\\d+))?(/(?<database>\\d{1,9})?)?");
+    private static final Pattern URL = Pattern.compile("(redis(?<tls>s)?://)?(((?<user>[^:@]*):)?(?<password>.*)@)?"
+            + "(?<host>\\[[^]]+]|[^:/@]+)(:(?<port>\\d+))?(/(?<database>\\d{1,9})?)?");
 
     /** Parses {@code --from}. Separate options override the corresponding parts of a URL. */
     static SourceAddress of(MigrationSource source) {
         Matcher url = URL.matcher(source.address());
-        String server =
-                url.matches()
-                        ? url.group("host")
-                                + ":"
-                                + Objects.requireNonNullElse(url.group("port"), "" + PORT_DEFAULT)
-                        : "";
+        String server = url.matches()
+                ? url.group("host") + ":" + Objects.requireNonNullElse(url.group("port"), "" + PORT_DEFAULT)
+                : "";
         if (HostPort.problem(server).isPresent()) {
             throw new IllegalArgumentException(
                     "--from must be HOST:PORT, or redis://[USER:PASSWORD@]HOST[:PORT][/DATABASE] with rediss:// for TLS");
@@ -53,9 +44,7 @@ record SourceAddress(
         String database = url.group("database");
         return new SourceAddress(
                 HostPort.parse(server),
-                url.group("tls") == null
-                        ? source.tls()
-                        : source.tls().or(() -> Optional.of(usualTrust)),
+                url.group("tls") == null ? source.tls() : source.tls().or(() -> Optional.of(usualTrust)),
                 password.isEmpty()
                         ? List.of()
                         : Stream.concat(user.stream(), password.stream()).toList(),

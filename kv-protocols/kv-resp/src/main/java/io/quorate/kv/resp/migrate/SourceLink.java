@@ -10,14 +10,12 @@ import java.time.Duration;
 import javax.net.ssl.SSLException;
 
 /**
- * The connection to the server that is copied. If the server closes it, such as after an idle
- * timeout, the link connects again and repeats the exchange, but only with the same, current
- * server.
+ * The connection to the server that is copied. If the server closes it, such as after an idle timeout, the link
+ * connects again and repeats the exchange, but only with the same, current server.
  */
 final class SourceLink implements Closeable {
     private static final int ATTEMPTS_MAX = 6;
-    private static final Backoff PAUSES =
-            Backoff.exponential(Duration.ofMillis(50), Duration.ofSeconds(1));
+    private static final Backoff PAUSES = Backoff.exponential(Duration.ofMillis(50), Duration.ofSeconds(1));
 
     /** Requests and the reading of all their replies. It may run several times. */
     interface Exchange<T> {
@@ -72,10 +70,7 @@ final class SourceLink implements Closeable {
             throw new Unfit(state.whyIncomplete().get());
         }
         if (state.whyStale().isPresent() && !allowsStale) {
-            throw new Unfit(
-                    state.whyStale().get()
-                            + ": copy the master, or add "
-                            + RespMigrationProvider.ALLOW_STALE);
+            throw new Unfit(state.whyStale().get() + ": copy the master, or add " + RespMigrationProvider.ALLOW_STALE);
         }
     }
 
@@ -91,9 +86,7 @@ final class SourceLink implements Closeable {
         return state;
     }
 
-    /**
-     * Sends no SELECT for the database of a new connection, since some servers lack that command.
-     */
+    /** Sends no SELECT for the database of a new connection, since some servers lack that command. */
     void select(int number) throws IOException {
         if (number != database) {
             ask(open -> open.require("SELECT", number));

@@ -23,8 +23,8 @@ import java.util.List;
 public record SourceReply(char kind, ByteBuffer content, List<SourceReply> elements) {
 
     /**
-     * The largest bulk string that is kept on the heap. A larger one goes to a temporary file, so
-     * that the heap does not limit the size of a value.
+     * The largest bulk string that is kept on the heap. A larger one goes to a temporary file, so that the heap does
+     * not limit the size of a value.
      */
     private static final int HEAP_BYTES_MAX = 1 << 20;
 
@@ -66,20 +66,17 @@ public record SourceReply(char kind, ByteBuffer content, List<SourceReply> eleme
         }
         if (size > Integer.MAX_VALUE) {
             in.skipNBytes(size);
-            return new SourceReply(
-                    '-', Text.bytes("its dump exceeds 2 GiB").asByteBuffer(), List.of());
+            return new SourceReply('-', Text.bytes("its dump exceeds 2 GiB").asByteBuffer(), List.of());
         }
-        try (FileChannel file =
-                FileChannel.open(
-                        Files.createTempFile("quorate-migrate", ".dump"),
-                        StandardOpenOption.READ,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.DELETE_ON_CLOSE)) {
+        try (FileChannel file = FileChannel.open(
+                Files.createTempFile("quorate-migrate", ".dump"),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
             if (file.transferFrom(Channels.newChannel(in), 0, size) < size) {
                 throw closed();
             }
-            return new SourceReply(
-                    '$', file.map(FileChannel.MapMode.READ_ONLY, 0, size), List.of());
+            return new SourceReply('$', file.map(FileChannel.MapMode.READ_ONLY, 0, size), List.of());
         }
     }
 

@@ -71,9 +71,8 @@ record SourceState(Map<String, String> fields) {
     Optional<String> whyIncomplete() {
         if (text("redis_mode").equals("sentinel") || text("server_mode").equals("sentinel")) {
             Matcher master = ADDRESS.matcher(text("master0"));
-            return Optional.of(
-                    "it is a sentinel, which has no keys: name a master in --from"
-                            + (master.find() ? ", such as " + master.group(1) : ""));
+            return Optional.of("it is a sentinel, which has no keys: name a master in --from"
+                    + (master.find() ? ", such as " + master.group(1) : ""));
         }
         return number("loading") + number("async_loading") > 0
                 ? Optional.of("it is loading its data: wait until it has finished")
@@ -83,24 +82,20 @@ record SourceState(Map<String, String> fields) {
     /** Why its data may be old; empty if it is current. */
     Optional<String> whyStale() {
         boolean isLinked =
-                text("master_link_status").equals("up")
-                        && number("master_last_io_seconds_ago") <= SILENT_SECONDS_MAX;
+                text("master_link_status").equals("up") && number("master_last_io_seconds_ago") <= SILENT_SECONDS_MAX;
         return master().filter(master -> !isLinked)
                 .map(master ->
-                        "it is a replica that is cut off from its master "
-                                + master
-                                + ", so its keys may be old");
+                        "it is a replica that is cut off from its master " + master + ", so its keys may be old");
     }
 
     /**
-     * Whether both states are those of one process with one set of data, so that a scan can go on.
-     * A replica that changes its master's history loads other data.
+     * Whether both states are those of one process with one set of data, so that a scan can go on. A replica that
+     * changes its master's history loads other data.
      */
     boolean continues(SourceState earlier) {
         return text("run_id").equals(earlier.text("run_id"))
                 && master().equals(earlier.master())
-                && (master().isEmpty()
-                        || text("master_replid").equals(earlier.text("master_replid")));
+                && (master().isEmpty() || text("master_replid").equals(earlier.text("master_replid")));
     }
 
     boolean isIdentifiable() {
@@ -108,8 +103,8 @@ record SourceState(Map<String, String> fields) {
     }
 
     /**
-     * Whether it may have taken writes since an earlier state. A save resets their count, and so
-     * hides whether there were any.
+     * Whether it may have taken writes since an earlier state. A save resets their count, and so hides whether there
+     * were any.
      */
     boolean wasWrittenSince(SourceState earlier) {
         String changes = "rdb_changes_since_last_save";

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a dumped stream into the commands that build it. A deleted item can still be pending, but
- * XCLAIM works only on existing items. So a deleted pending item is added as a placeholder, which
- * is deleted again after the groups are complete.
+ * Turns a dumped stream into the commands that build it. A deleted item can still be pending, but XCLAIM works only on
+ * existing items. So a deleted pending item is added as a placeholder, which is deleted again after the groups are
+ * complete.
  */
 final class StreamPieces implements ValueVisitor {
 
@@ -32,8 +32,8 @@ final class StreamPieces implements ValueVisitor {
     private final NavigableSet<StreamId> awaited = new TreeSet<>();
 
     /**
-     * The ids of the placeholder items, which stand in for deleted pending items, to remove with
-     * XDEL. Those before the first real item are removed by trimming instead.
+     * The ids of the placeholder items, which stand in for deleted pending items, to remove with XDEL. Those before the
+     * first real item are removed by trimming instead.
      */
     private final List<StreamId> placeholders = new ArrayList<>();
 
@@ -48,17 +48,15 @@ final class StreamPieces implements ValueVisitor {
         StreamPieces pieces = new StreamPieces(key, out);
         // In the dump, the consumer groups come after the items, but their pending ids are needed
         // first. So the value is read twice.
-        ValueCommands.read(
-                value,
-                new ValueVisitor() {
-                    @Override
-                    public void streamState(StreamContents state) {
-                        state.groups().stream()
-                                .flatMap(group -> group.consumers().stream())
-                                .flatMap(consumer -> consumer.pending().stream())
-                                .forEach(pending -> pieces.awaited.add(pending.id()));
-                    }
-                });
+        ValueCommands.read(value, new ValueVisitor() {
+            @Override
+            public void streamState(StreamContents state) {
+                state.groups().stream()
+                        .flatMap(group -> group.consumers().stream())
+                        .flatMap(consumer -> consumer.pending().stream())
+                        .forEach(pending -> pieces.awaited.add(pending.id()));
+            }
+        });
         // This creates a stream without items.
         pieces.send("XGROUP", "CREATE", key, "", "0", "MKSTREAM");
         pieces.send("XGROUP", "DESTROY", key, "");
@@ -98,25 +96,11 @@ final class StreamPieces implements ValueVisitor {
             send("XTRIM", key, "MINID", firstId);
         }
         placeholders.forEach(id -> send("XDEL", key, id));
-        send(
-                "XSETID",
-                key,
-                state.lastId(),
-                "ENTRIESADDED",
-                state.entriesAdded(),
-                "MAXDELETEDID",
-                state.maxDeletedId());
+        send("XSETID", key, state.lastId(), "ENTRIESADDED", state.entriesAdded(), "MAXDELETEDID", state.maxDeletedId());
     }
 
     private void addGroup(Group group) {
-        send(
-                "XGROUP",
-                "CREATE",
-                key,
-                group.name(),
-                group.lastDeliveredId(),
-                "ENTRIESREAD",
-                group.entriesRead());
+        send("XGROUP", "CREATE", key, group.name(), group.lastDeliveredId(), "ENTRIESREAD", group.entriesRead());
         for (StreamContents.Consumer consumer : group.consumers()) {
             send("XGROUP", "CREATECONSUMER", key, group.name(), consumer.name());
             for (Pending pending : consumer.pending()) {

@@ -101,12 +101,7 @@ final class Tally {
     void extra(int database, Bytes key, boolean isDeleted) {
         String name = printable(key);
         if (!isDeleted && extra < WARNED_MAX) {
-            target.warn(
-                    "key \""
-                            + name
-                            + "\" of database "
-                            + database
-                            + " is in the cluster, but the source lacks it");
+            target.warn("key \"" + name + "\" of database " + database + " is in the cluster, but the source lacks it");
         }
         if (listedExtra.size() < LISTED_MAX) {
             listedExtra.add(new TreeMap<>(Map.of("database", database, "key", name)));
@@ -119,11 +114,7 @@ final class Tally {
         oversized++;
         target.warn(
                 "key \"%s\" of database %d is copied, but its %d bytes can be written and read only in parts; for SET and GET, give every node more memory or a higher %s"
-                        .formatted(
-                                printable(key.name()),
-                                key.database(),
-                                bytes,
-                                CallLimits.BYTES_SETTING));
+                        .formatted(printable(key.name()), key.database(), bytes, CallLimits.BYTES_SETTING));
     }
 
     void sourceWasWritten() {

@@ -11,9 +11,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A key in which a large value is built, so that clients never see a part of it. Each piece renews
- * the key's TTL, so the key expires if the migration is killed. A method throws a {@link RespError}
- * if the cluster refuses a command.
+ * A key in which a large value is built, so that clients never see a part of it. Each piece renews the key's TTL, so
+ * the key expires if the migration is killed. A method throws a {@link RespError} if the cluster refuses a command.
  */
 final class TemporaryKey {
 
@@ -59,15 +58,13 @@ final class TemporaryKey {
 
     /** Renames this key to the dumped key's name, and gives it that key's deadline. */
     Outcome rename(DumpedKey key, boolean replaces) {
-        Cluster.Replies replies =
-                runIfIntact(
-                        List.of(
-                                key.deadline() == 0
-                                        ? Cluster.request("PERSIST", name)
-                                        : Cluster.request("PEXPIREAT", name, key.deadline()),
-                                Cluster.request("EXISTS", name),
-                                Cluster.request(replaces ? "RENAME" : "RENAMENX", name, key.name()),
-                                Cluster.request("DEL", name)));
+        Cluster.Replies replies = runIfIntact(List.of(
+                key.deadline() == 0
+                        ? Cluster.request("PERSIST", name)
+                        : Cluster.request("PEXPIREAT", name, key.deadline()),
+                Cluster.request("EXISTS", name),
+                Cluster.request(replaces ? "RENAME" : "RENAMENX", name, key.name()),
+                Cluster.request("DEL", name)));
         if (replies.isZero(2)) {
             return Outcome.EXPIRED;
         }
@@ -80,15 +77,14 @@ final class TemporaryKey {
     }
 
     /**
-     * Runs commands in one transaction with an EXISTS check, and throws if the earlier pieces have
-     * expired or were deleted.
+     * Runs commands in one transaction with an EXISTS check, and throws if the earlier pieces have expired or were
+     * deleted.
      */
     private Cluster.Replies runIfIntact(List<Request> commands) {
-        Cluster.Replies replies =
-                cluster.atomically(
-                        database,
-                        Stream.concat(Stream.of(Cluster.request("EXISTS", name)), commands.stream())
-                                .toList());
+        Cluster.Replies replies = cluster.atomically(
+                database,
+                Stream.concat(Stream.of(Cluster.request("EXISTS", name)), commands.stream())
+                        .toList());
         if (exists && replies.isZero(0)) {
             throw new RespError("its unfinished copy has expired or was deleted");
         }

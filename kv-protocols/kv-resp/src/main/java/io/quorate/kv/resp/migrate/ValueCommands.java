@@ -12,9 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Turns a dumped value into ordinary commands, and sends them in pieces that fit into a request.
- */
+/** Turns a dumped value into ordinary commands, and sends them in pieces that fit into a request. */
 final class ValueCommands implements ValueVisitor {
 
     static final int PARTS_MAX = 2_048;

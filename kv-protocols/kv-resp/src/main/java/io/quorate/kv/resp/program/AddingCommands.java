@@ -13,25 +13,22 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Notices whether the trial of a call reaches a command that adds data. These are the commands that
- * Redis refuses when it is out of memory.
+ * Notices whether the trial of a call reaches a command that adds data. These are the commands that Redis refuses when
+ * it is out of memory.
  *
- * <p>A script may run them if it also deletes a key, and is then judged by its effect: libraries of
- * job queues mark and log what they clean up.
+ * <p>A script may run them if it also deletes a key, and is then judged by its effect: libraries of job queues mark and
+ * log what they clean up.
  */
 final class AddingCommands {
 
-    private static final Set<String> NAMES =
-            Set.of(
-                    """
+    private static final Set<String> NAMES = Set.of("""
                     append bitfield bitop blmove brpoplpush copy decr decrby geoadd georadius
                     georadiusbymember geosearchstore getset hincrby hincrbyfloat hmset hset hsetnx
                     incr incrby incrbyfloat linsert lmove lpush lpushx lset mset msetnx pfadd pfmerge
                     psetex restore rpoplpush rpush rpushx sadd sdiffstore set setbit setex setnx
                     setrange sinterstore sort sunionstore xadd xgroup|create xgroup|createconsumer
                     xsetid zadd zdiffstore zincrby zinterstore zrangestore zunionstore
-                    """
-                            .split("\\s+"));
+                    """.split("\\s+"));
 
     private boolean isInScript;
     private boolean scriptAdds;
@@ -51,8 +48,7 @@ final class AddingCommands {
                     switch (name) {
                         case "eval", "evalsha" -> around(command, this::runScript);
                         case "del", "unlink" -> deletion(command);
-                        default ->
-                                NAMES.contains(name) ? around(command, this::runAddition) : command;
+                        default -> NAMES.contains(name) ? around(command, this::runAddition) : command;
                     });
         }
         return new CommandTable<>(all);
@@ -62,8 +58,7 @@ final class AddingCommands {
         return DataCommand.write(
                 command.name(),
                 command.arity(),
-                (db, request, reply) ->
-                        runner.accept(() -> command.handler().run(db, request, reply)));
+                (db, request, reply) -> runner.accept(() -> command.handler().run(db, request, reply)));
     }
 
     private void runScript(Runnable script) {
@@ -81,19 +76,12 @@ final class AddingCommands {
     }
 
     private DataCommand deletion(DataCommand command) {
-        return DataCommand.write(
-                command.name(),
-                command.arity(),
-                (db, request, reply) -> {
-                    scriptDeletes = true;
-                    freesPages =
-                            freesPages
-                                    || (isInScript
-                                            && request.parts().stream()
-                                                    .skip(1)
-                                                    .anyMatch(key -> hasPages(db, key)));
-                    command.handler().run(db, request, reply);
-                });
+        return DataCommand.write(command.name(), command.arity(), (db, request, reply) -> {
+            scriptDeletes = true;
+            freesPages = freesPages
+                    || (isInScript && request.parts().stream().skip(1).anyMatch(key -> hasPages(db, key)));
+            command.handler().run(db, request, reply);
+        });
     }
 
     private static boolean hasPages(Database db, Bytes key) {

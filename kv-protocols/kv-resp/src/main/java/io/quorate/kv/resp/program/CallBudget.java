@@ -5,9 +5,8 @@ import io.quorate.kv.program.ProgramContext;
 import io.quorate.kv.resp.program.data.Budget;
 
 /**
- * The work limit of a call in {@link RespVersion#V1}. All {@link Unit}s of the call share it. It
- * counts only the work that the commands charge, not the store's internal work, such as skipping
- * expired keys.
+ * The work limit of a call in {@link RespVersion#V1}. All {@link Unit}s of the call share it. It counts only the work
+ * that the commands charge, not the store's internal work, such as skipping expired keys.
  */
 final class CallBudget implements Budget {
 

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the requests of one {@link Unit} that delete or replace many keys, by their text alone. It
- * may name one that then did nothing, such as a transaction whose WATCH failed.
+ * Finds the requests of one {@link Unit} that delete or replace many keys, by their text alone. It may name one that
+ * then did nothing, such as a transaction whose WATCH failed.
  */
 final class DestructiveRequests {
 
@@ -48,9 +48,7 @@ final class DestructiveRequests {
         return found;
     }
 
-    /**
-     * @param size the number of the request's parts, of which the step may have only the first
-     */
+    /** @param size the number of the request's parts, of which the step may have only the first */
     private void add(Unit.Step step, int size) {
         Request request = step.request();
         String name = request.size() == 0 ? "" : request.word(0);
@@ -71,8 +69,7 @@ final class DestructiveRequests {
 
     private void addFlush(Request request, int words, String line) {
         if (request.size() == words
-                || (request.size() == words + 1
-                        && ScriptCommands.isFlushMode(request.word(words)))) {
+                || (request.size() == words + 1 && ScriptCommands.isFlushMode(request.word(words)))) {
             lines.add(line);
         }
     }
@@ -114,11 +111,7 @@ final class DestructiveRequests {
             }
         }
         if (!risks.isEmpty()) {
-            lines.add(
-                    "a script in database "
-                            + step.database()
-                            + " that may "
-                            + String.join(", or ", risks));
+            lines.add("a script in database " + step.database() + " that may " + String.join(", or ", risks));
         }
     }
 
@@ -126,14 +119,13 @@ final class DestructiveRequests {
         found.addAll(lines);
         if (firstDeletion != null && deletedKeys >= Reporter.LARGE_DELETION) {
             Request request = firstDeletion.request();
-            found.add(
-                    request.word(0).toUpperCase(Locale.ROOT)
-                            + " of "
-                            + deletedKeys
-                            + " keys, the first "
-                            + quote(request.get(1))
-                            + " in database "
-                            + firstDeletion.database());
+            found.add(request.word(0).toUpperCase(Locale.ROOT)
+                    + " of "
+                    + deletedKeys
+                    + " keys, the first "
+                    + quote(request.get(1))
+                    + " in database "
+                    + firstDeletion.database());
         }
     }
 

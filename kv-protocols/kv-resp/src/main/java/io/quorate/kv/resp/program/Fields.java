@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the binary fields of the program's argument and reply. Any client can call the program
- * directly, so every field is validated.
+ * Reads the binary fields of the program's argument and reply. Any client can call the program directly, so every field
+ * is validated.
  */
 final class Fields {
 
@@ -21,10 +21,7 @@ final class Fields {
         this(bytes, Long.MAX_VALUE);
     }
 
-    /**
-     * Reads bytes whose lists may have {@code itemsMax} items together, since each becomes an
-     * object.
-     */
+    /** Reads bytes whose lists may have {@code itemsMax} items together, since each becomes an object. */
     Fields(Bytes bytes, long itemsMax) {
         this.bytes = bytes;
         this.itemsLeft = itemsMax;
@@ -36,10 +33,8 @@ final class Fields {
 
     static void require(boolean wellFormed) {
         if (!wellFormed) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "program 'resp' takes only batches of its front end; connect with a"
-                                    + " RESP client"));
+            throw new KvException(new KvError.Invalid(
+                    "program 'resp' takes only batches of its front end; connect with a" + " RESP client"));
         }
     }
 

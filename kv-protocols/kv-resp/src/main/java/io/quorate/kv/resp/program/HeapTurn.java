@@ -6,12 +6,11 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one run of the program wait before it takes much heap, while other runs in this process do.
- * The limits of a call suit a few runs at a time, and each namespace has runs of its own. Waiting
- * affects no result.
+ * Makes one run of the program wait before it takes much heap, while other runs in this process do. The limits of a
+ * call suit a few runs at a time, and each namespace has runs of its own. Waiting affects no result.
  *
- * <p>A read never waits for a command, nor a command for a read: a waiting read holds a lock of its
- * store, which a command may need.
+ * <p>A read never waits for a command, nor a command for a read: a waiting read holds a lock of its store, which a
+ * command may need.
  */
 final class HeapTurn implements AutoCloseable {
 
@@ -22,8 +21,8 @@ final class HeapTurn implements AutoCloseable {
     private static final Semaphore READS = new Semaphore(1, true);
 
     /**
-     * Any number of namespaces may apply at once, so the small commands that are not tiny are
-     * counted too: 12 that hold more than 512 KiB run at a time.
+     * Any number of namespaces may apply at once, so the small commands that are not tiny are counted too: 12 that hold
+     * more than 512 KiB run at a time.
      */
     static final int SMALL_AT_ONCE = 12;
 
@@ -46,9 +45,7 @@ final class HeapTurn implements AutoCloseable {
         this.turns = turns;
         this.permits = permits;
         this.smallBytesMax =
-                limits == null
-                        ? Long.MAX_VALUE
-                        : Math.max(SMALL_BYTES_MIN, limits.bytesMax() / SMALL_DIVISOR);
+                limits == null ? Long.MAX_VALUE : Math.max(SMALL_BYTES_MIN, limits.bytesMax() / SMALL_DIVISOR);
     }
 
     /** On a small heap, a script may take more than a call's memory, and so runs alone. */
@@ -64,10 +61,7 @@ final class HeapTurn implements AutoCloseable {
 
     /** Returns once the run may hold this much heap. */
     void await(long bytes) {
-        if (bytes > TINY_BYTES_MAX
-                && !isCounted
-                && turns.equals(COMMANDS)
-                && smallBytesMax < Long.MAX_VALUE) {
+        if (bytes > TINY_BYTES_MAX && !isCounted && turns.equals(COMMANDS) && smallBytesMax < Long.MAX_VALUE) {
             SMALL_COMMANDS.acquireUninterruptibly();
             isCounted = true;
         }

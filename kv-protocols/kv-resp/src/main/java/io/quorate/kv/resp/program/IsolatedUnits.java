@@ -16,21 +16,18 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link Unit}s (single commands or transactions) of one program call so that a unit that
- * exceeds a limit affects no other.
+ * Runs the {@link Unit}s (single commands or transactions) of one program call so that a unit that exceeds a limit
+ * affects no other.
  *
- * <p>Units rarely exceed a limit, so there is no savepoint before each unit. When one does, all
- * changes of the call are discarded, and the units before it run again. The rerun is cheap: had
- * those units done much work, the call would have stopped after them. It gives the same results,
- * since it uses the same random seed.
+ * <p>Units rarely exceed a limit, so there is no savepoint before each unit. When one does, all changes of the call are
+ * discarded, and the units before it run again. The rerun is cheap: had those units done much work, the call would have
+ * stopped after them. It gives the same results, since it uses the same random seed.
  */
 final class IsolatedUnits {
 
-    private static final UnitResult SEND_ALONE =
-            new UnitResult(UnitResult.Kind.SEND_ALONE, List.of());
+    private static final UnitResult SEND_ALONE = new UnitResult(UnitResult.Kind.SEND_ALONE, List.of());
 
-    private static final UnitResult SEND_AS_LARGE =
-            new UnitResult(UnitResult.Kind.SEND_AS_LARGE, List.of());
+    private static final UnitResult SEND_AS_LARGE = new UnitResult(UnitResult.Kind.SEND_AS_LARGE, List.of());
     private static final UnitResult PIECE_STORED = new UnitResult(UnitResult.Kind.RAN, List.of());
 
     private final ProgramContext context;
@@ -100,17 +97,12 @@ final class IsolatedUnits {
                 : runner.run(
                         request,
                         replies ->
-                                budget.fitsIntoReply()
-                                        ? UnitRunner.inline(replies)
-                                        : large.attach(context, replies));
+                                budget.fitsIntoReply() ? UnitRunner.inline(replies) : large.attach(context, replies));
     }
 
     /** Undoes the unit that has exceeded a limit, and says how it may still succeed. */
-    private List<UnitResult> refuseLastUnit(
-            @Nullable LargeUnit large, UnitBudget budget, KvException failure) {
-        if (limits.call() != null
-                && large == null
-                && (context.isQuery() || budget.hasExceededReply())) {
+    private List<UnitResult> refuseLastUnit(@Nullable LargeUnit large, UnitBudget budget, KvException failure) {
+        if (limits.call() != null && large == null && (context.isQuery() || budget.hasExceededReply())) {
             return withoutLastUnit(SEND_AS_LARGE);
         }
         if (budget.followsManyChanges() && !context.work().isExhausted()) {
@@ -134,10 +126,7 @@ final class IsolatedUnits {
                 UnitResult.Kind.REFUSED, List.of(Bytes.utf8(shown.error().message())));
     }
 
-    /**
-     * Discards all changes, and runs all units except the last again. The last unit gets the given
-     * result.
-     */
+    /** Discards all changes, and runs all units except the last again. The last unit gets the given result. */
     private List<UnitResult> withoutLastUnit(UnitResult ofLast) {
         context.discardChanges();
         results.clear();

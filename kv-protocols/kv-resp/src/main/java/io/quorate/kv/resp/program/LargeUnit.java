@@ -15,14 +15,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command or transaction whose request or reply is too large for one call, since {@link
- * Fix#CALL_LIMITS}. Its request is uploaded in pieces, so no entry of the log is large. Its reply
- * is {@linkplain ProgramContext#attach attached}, so it is neither stored nor sent between nodes.
+ * A command or transaction whose request or reply is too large for one call, since {@link Fix#CALL_LIMITS}. Its request
+ * is uploaded in pieces, so no entry of the log is large. Its reply is {@linkplain ProgramContext#attach attached}, so
+ * it is neither stored nor sent between nodes.
  *
- * <p>Each piece travels as a {@link Unit} whose version marker has the key {@link #tag} and the
- * database 1. Its one step has a header (size, heap and offset, 4 bytes each) and the piece. The
- * table {@code uploads} keeps the pieces under tag and offset, until the last one runs the request
- * or they expire.
+ * <p>Each piece travels as a {@link Unit} whose version marker has the key {@link #tag} and the database 1. Its one
+ * step has a header (size, heap and offset, 4 bytes each) and the piece. The table {@code uploads} keeps the pieces
+ * under tag and offset, until the last one runs the request or they expire.
  *
  * @param tag is unique to this attempt
  * @param size the size of the encoded request
@@ -68,16 +67,9 @@ public record LargeUnit(Bytes tag, int size, int heapBytes, int offset, Bytes pi
         Fields.require(parts.size() == 2 && parts.get(0).size() == HEADER_BYTES);
         ByteBuffer in = parts.get(0).asByteBuffer();
         LargeUnit large =
-                new LargeUnit(
-                        unit.watches().get(0).key(),
-                        in.getInt(),
-                        in.getInt(),
-                        in.getInt(),
-                        parts.get(1));
+                new LargeUnit(unit.watches().get(0).key(), in.getInt(), in.getInt(), in.getInt(), parts.get(1));
         Fields.require(
-                large.offset >= 0
-                        && !large.piece.isEmpty()
-                        && (long) large.offset + large.piece.size() <= large.size);
+                large.offset >= 0 && !large.piece.isEmpty() && (long) large.offset + large.piece.size() <= large.size);
         return large;
     }
 
@@ -86,7 +78,8 @@ public record LargeUnit(Bytes tag, int size, int heapBytes, int offset, Bytes pi
     }
 
     /** Stores this piece. If it is the last one, returns the request instead. */
-    @Nullable Unit receive(ProgramContext context, CallLimits limits) {
+    @Nullable
+    Unit receive(ProgramContext context, CallLimits limits) {
         if (Math.max(size, heapBytes) > limits.bytesMax()) {
             throw limits.tooLarge("the request");
         }
@@ -103,7 +96,9 @@ public record LargeUnit(Bytes tag, int size, int heapBytes, int offset, Bytes pi
     private Bytes assemble(ProgramTable uploads) {
         ByteBuffer out = ByteBuffer.allocate(size);
         while (out.position() < offset) {
-            Bytes stored = uploads.get(key(out.position())).orElseThrow(LargeUnit::expired).value();
+            Bytes stored = uploads.get(key(out.position()))
+                    .orElseThrow(LargeUnit::expired)
+                    .value();
             Fields.require(out.position() + (long) stored.size() <= offset);
             stored.copyTo(out);
         }
@@ -113,8 +108,7 @@ public record LargeUnit(Bytes tag, int size, int heapBytes, int offset, Bytes pi
 
     private static KvException expired() {
         return new KvException(
-                new KvError.Invalid(
-                        "the request took too long to reach the other nodes; send it again"));
+                new KvError.Invalid("the request took too long to reach the other nodes; send it again"));
     }
 
     /** Deletes the pieces before this one. */
@@ -135,12 +129,11 @@ public record LargeUnit(Bytes tag, int size, int heapBytes, int offset, Bytes pi
     }
 
     private Bytes key(int at) {
-        return tag.concat(Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(at).array()));
+        return tag.concat(
+                Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(at).array()));
     }
 
-    /**
-     * Attaches the tag, the number of pieces of each reply (4 bytes each), and then these pieces.
-     */
+    /** Attaches the tag, the number of pieces of each reply (4 bytes each), and then these pieces. */
     UnitResult attach(ProgramContext context, List<Reply> replies) {
         ByteBuffer counts = ByteBuffer.allocate(Integer.BYTES * replies.size());
         List<Bytes> attachment = new ArrayList<>(List.of(tag, Bytes.wrap(counts.array())));

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes a {@link Permit}: a byte that says whether it may destroy, and then lists of strings with
- * its databases (2 bytes), the bounds of its four sets of keys, and its forbidden commands.
+ * Encodes a {@link Permit}: a byte that says whether it may destroy, and then lists of strings with its databases (2
+ * bytes), the bounds of its four sets of keys, and its forbidden commands.
  */
 public final class PermitFormat {
 
@@ -25,18 +25,15 @@ public final class PermitFormat {
     PermitFormat() {}
 
     public static Bytes encode(Permit permit) {
-        List<List<Bytes>> lists =
-                List.of(
-                        List.of(
-                                Bytes.wrap(
-                                        ByteBuffer.allocate(Character.BYTES)
-                                                .putChar((char) permit.databases())
-                                                .array())),
-                        permit.readable().bounds(),
-                        permit.writable().bounds(),
-                        permit.subscribable().bounds(),
-                        permit.publishable().bounds(),
-                        permit.forbidden().stream().sorted().map(Text::bytes).toList());
+        List<List<Bytes>> lists = List.of(
+                List.of(Bytes.wrap(ByteBuffer.allocate(Character.BYTES)
+                        .putChar((char) permit.databases())
+                        .array())),
+                permit.readable().bounds(),
+                permit.writable().bounds(),
+                permit.subscribable().bounds(),
+                permit.publishable().bounds(),
+                permit.forbidden().stream().sorted().map(Text::bytes).toList());
         int size = 1;
         for (List<Bytes> list : lists) {
             size += Integer.BYTES + new Request(list).bytes();

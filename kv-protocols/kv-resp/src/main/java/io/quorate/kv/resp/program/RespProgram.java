@@ -19,11 +19,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The program that executes RESP commands in the state machine. Its last argument is a sequence of
- * {@link Unit}s; it runs them in order, and returns their {@link UnitResult}s.
+ * The program that executes RESP commands in the state machine. Its last argument is a sequence of {@link Unit}s; it
+ * runs them in order, and returns their {@link UnitResult}s.
  *
- * <p>It stops early after much work, a large reply or a refused unit, and the caller resends the
- * remaining units.
+ * <p>It stops early after much work, a large reply or a refused unit, and the caller resends the remaining units.
  */
 public final class RespProgram implements BatchProgram {
 
@@ -46,10 +45,7 @@ public final class RespProgram implements BatchProgram {
         this.commands = commands;
     }
 
-    /**
-     * The commands of the newest version. If two have the same name, the later one takes
-     * precedence.
-     */
+    /** The commands of the newest version. If two have the same name, the later one takes precedence. */
     public static List<DataCommand> commands() {
         return RespVersion.newest().commands();
     }
@@ -95,10 +91,7 @@ public final class RespProgram implements BatchProgram {
         Fields.require(arguments.size() == 1 || (arguments.size() == 2 && takesLimits()));
         CallLimits limits = null;
         if (takesLimits()) {
-            limits =
-                    arguments.size() == 2
-                            ? CallLimits.decode(arguments.get(0))
-                            : CallLimits.DEFAULT;
+            limits = arguments.size() == 2 ? CallLimits.decode(arguments.get(0)) : CallLimits.DEFAULT;
             context.limitChanges(limits);
         }
         Bytes units = arguments.get(arguments.size() - 1);
@@ -127,8 +120,7 @@ public final class RespProgram implements BatchProgram {
         int last = results.size() - 1;
         // A call whose first unit did not fit beside the other calls has not run.
         boolean isCrowdedOut = last > 0 && results.get(last).kind() == UnitResult.Kind.SEND_ALONE;
-        return BatchProgram.shares(
-                isCrowdedOut ? results.subList(0, last) : results, counts, UnitResult::encode);
+        return BatchProgram.shares(isCrowdedOut ? results.subList(0, last) : results, counts, UnitResult::encode);
     }
 
     @Override
@@ -181,11 +173,6 @@ public final class RespProgram implements BatchProgram {
     }
 
     private Databases databases(ProgramContext context) {
-        return new Databases(
-                context,
-                new UnitBudget(context.work()),
-                context.random(),
-                version.number(),
-                commands);
+        return new Databases(context, new UnitBudget(context.work()), context.random(), version.number(), commands);
     }
 }

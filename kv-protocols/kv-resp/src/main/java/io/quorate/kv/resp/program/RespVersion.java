@@ -39,21 +39,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The versions of {@link RespProgram}, the oldest first. The log records the version of each call,
- * and a replay must give the same results. So a released version never changes: not its commands,
- * their replies, their stored data or the work that they are charged. A correction is a {@link Fix}
- * of a later version.
+ * The versions of {@link RespProgram}, the oldest first. The log records the version of each call, and a replay must
+ * give the same results. So a released version never changes: not its commands, their replies, their stored data or the
+ * work that they are charged. A correction is a {@link Fix} of a later version.
  *
- * <p>A version has the commands of the one before it, and those that it lists. A listed command
- * replaces an earlier one of the same name. Until all members of the cluster support a version,
- * calls run an earlier version, which refuses any unit that contains a newer command; see {@link
- * Unit#needing}.
+ * <p>A version has the commands of the one before it, and those that it lists. A listed command replaces an earlier one
+ * of the same name. Until all members of the cluster support a version, calls run an earlier version, which refuses any
+ * unit that contains a newer command; see {@link Unit#needing}.
  */
 enum RespVersion {
 
     /**
-     * Strings, counters, bits, keys and expiry. If one command or transaction exceeds a limit, the
-     * entire program call fails.
+     * Strings, counters, bits, keys and expiry. If one command or transaction exceeds a limit, the entire program call
+     * fails.
      */
     V1 {
         @Override
@@ -79,9 +77,7 @@ enum RespVersion {
                 HeapTurn turn,
                 Bytes units) {
             Budget budget = new CallBudget();
-            UnitRunner runner =
-                    new UnitRunner(
-                            new Databases(context, budget, context.random(), number(), commands));
+            UnitRunner runner = new UnitRunner(new Databases(context, budget, context.random(), number(), commands));
             Fields in = new Fields(units);
             List<UnitResult> results = new ArrayList<>();
             do {
@@ -93,8 +89,8 @@ enum RespVersion {
     },
 
     /**
-     * Also counts the store's internal work towards the work limit. A command or transaction that
-     * exceeds a limit is refused without failing the others of the same program call.
+     * Also counts the store's internal work towards the work limit. A command or transaction that exceeds a limit is
+     * refused without failing the others of the same program call.
      */
     V2,
 
@@ -125,11 +121,7 @@ enum RespVersion {
     V4 {
         @Override
         List<DataCommand> newCommands() {
-            return Stream.of(
-                            RosterCommands.all(),
-                            CountCommands.all(),
-                            TicketCommands.all(),
-                            RecordingCommands.all())
+            return Stream.of(RosterCommands.all(), CountCommands.all(), TicketCommands.all(), RecordingCommands.all())
                     .flatMap(List::stream)
                     .toList();
         }
@@ -160,8 +152,8 @@ enum RespVersion {
     }
 
     /**
-     * Runs the first encoded {@link Unit} (a command or transaction), and as many more as the
-     * call's work budget allows.
+     * Runs the first encoded {@link Unit} (a command or transaction), and as many more as the call's work budget
+     * allows.
      */
     List<UnitResult> run(
             ProgramContext context,

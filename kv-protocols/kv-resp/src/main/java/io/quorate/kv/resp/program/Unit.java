@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 
 /**
- * A single command or a transaction, which the program executes atomically. It is not executed if a
- * watched key has changed.
+ * A single command or a transaction, which the program executes atomically. It is not executed if a watched key has
+ * changed.
  */
 public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
 
     private static final int PERMIT_DATABASE = 2;
-    private static final Bytes PERMIT_VERSION =
-            Bytes.wrap(new byte[] {(byte) Fix.RIGHTS.firstVersion()});
+    private static final Bytes PERMIT_VERSION = Bytes.wrap(new byte[] {(byte) Fix.RIGHTS.firstVersion()});
 
     /** A watched key, with the stamp (change token) that WATCH read and that EXEC compares. */
     public record Watch(int database, Bytes key, Bytes stamp) {
@@ -50,9 +49,9 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
     }
 
     /**
-     * Returns this unit with a marker that keeps earlier versions of the program from running any
-     * part of it. The marker is an extra first watch, whose stamp is the version as one byte.
-     * Versions 1 and 2 treat it as a failed watch.
+     * Returns this unit with a marker that keeps earlier versions of the program from running any part of it. The
+     * marker is an extra first watch, whose stamp is the version as one byte. Versions 1 and 2 treat it as a failed
+     * watch.
      */
     public Unit needing(int version) {
         if (version == 1) {
@@ -62,8 +61,8 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
     }
 
     /**
-     * Returns this unit with a {@link PermitFormat permit}. That is the key of a version marker
-     * with the database 2, so a version that would ignore the permit does not run the unit.
+     * Returns this unit with a {@link PermitFormat permit}. That is the key of a version marker with the database 2, so
+     * a version that would ignore the permit does not run the unit.
      */
     public Unit restrictedTo(Bytes permit) {
         return markedWith(new Watch(PERMIT_DATABASE, permit, PERMIT_VERSION));
@@ -77,9 +76,9 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
     }
 
     /**
-     * Whether {@link #needing} has marked this unit with a minimum version of the program. If so, a
-     * result {@code WATCH_FAILED} without replies means that the program's version is too old, and
-     * one with an empty reply means that a watched key has changed.
+     * Whether {@link #needing} has marked this unit with a minimum version of the program. If so, a result
+     * {@code WATCH_FAILED} without replies means that the program's version is too old, and one with an empty reply
+     * means that a watched key has changed.
      */
     public boolean needsVersion() {
         return !watches.isEmpty() && watches.get(0).isVersion();
@@ -108,8 +107,7 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
             size += step.bytes();
         }
         byte[] encoded = new byte[size];
-        ByteBuffer out =
-                ByteBuffer.wrap(encoded).put((byte) (resp3 ? 3 : 2)).putInt(watches.size());
+        ByteBuffer out = ByteBuffer.wrap(encoded).put((byte) (resp3 ? 3 : 2)).putInt(watches.size());
         for (Watch watch : watches) {
             out.put((byte) watch.database());
             Fields.put(out, watch.key());
@@ -124,8 +122,8 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
     }
 
     /**
-     * The unit at an index in a sequence of encoded units. Of a {@link LargeUnit}, it is the
-     * request if that is one piece.
+     * The unit at an index in a sequence of encoded units. Of a {@link LargeUnit}, it is the request if that is one
+     * piece.
      */
     public static Optional<Unit> decode(Bytes units, int index) {
         Fields in = new Fields(units);
@@ -137,9 +135,7 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
         if (large == null) {
             return Optional.of(unit);
         }
-        return large.piece().size() == large.size()
-                ? Optional.of(decode(new Fields(large.piece())))
-                : Optional.empty();
+        return large.piece().size() == large.size() ? Optional.of(decode(new Fields(large.piece()))) : Optional.empty();
     }
 
     static Unit decode(Fields in) {
@@ -157,8 +153,8 @@ public record Unit(boolean resp3, List<Watch> watches, List<Step> steps) {
     }
 
     /**
-     * Visits the steps in the first bytes of an encoded unit, each with its number of parts. The
-     * last step may lack parts.
+     * Visits the steps in the first bytes of an encoded unit, each with its number of parts. The last step may lack
+     * parts.
      */
     static void decodeStart(Bytes start, ObjIntConsumer<Step> visitor) {
         ByteBuffer in = start.asByteBuffer();

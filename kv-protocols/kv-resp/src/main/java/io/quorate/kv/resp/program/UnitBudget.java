@@ -8,15 +8,15 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The budget since {@link RespVersion#V2}: the limits apply separately to each {@link Unit} (a
- * command or a transaction). The costs are counted in the program context's {@link Work}, which
- * also charges for work that commands do not see, such as the expired keys that a scan skips.
+ * The budget since {@link RespVersion#V2}: the limits apply separately to each {@link Unit} (a command or a
+ * transaction). The costs are counted in the program context's {@link Work}, which also charges for work that commands
+ * do not see, such as the expired keys that a scan skips.
  */
 public final class UnitBudget implements Budget {
 
     /**
-     * The cost of one change, such as writing a key or a page of a collection. It is charged in
-     * advance, since {@link CachedTable} writes to the store only when the program call ends.
+     * The cost of one change, such as writing a key or a page of a collection. It is charged in advance, since
+     * {@link CachedTable} writes to the store only when the program call ends.
      */
     private static final int CHANGE_STEPS = 8 * KEY_STEPS;
 
@@ -24,16 +24,15 @@ public final class UnitBudget implements Budget {
     private static final int BOUNDED_CHANGE_STEPS = 2 * KEY_STEPS;
 
     /**
-     * A call of the program starts no further {@link Unit} (a command or a transaction) once it has
-     * written values of this total size.
+     * A call of the program starts no further {@link Unit} (a command or a transaction) once it has written values of
+     * this total size.
      */
     private static final long BATCH_VALUE_BYTES = 1 << 20;
 
     /**
-     * Decides what happens to a {@link Unit} that exceeds a limit. If the earlier units of the same
-     * program call have changed at most this many bytes, including an overhead for each key, the
-     * unit is refused. Otherwise it may be retried in a call of its own, since the earlier units
-     * may have used up the call's limit on changes.
+     * Decides what happens to a {@link Unit} that exceeds a limit. If the earlier units of the same program call have
+     * changed at most this many bytes, including an overhead for each key, the unit is refused. Otherwise it may be
+     * retried in a call of its own, since the earlier units may have used up the call's limit on changes.
      */
     private static final long FEW_CHANGED_BYTES = 64 << 10;
 
@@ -45,8 +44,8 @@ public final class UnitBudget implements Budget {
     private final long firstStep;
 
     /**
-     * The encoded size of the results of this call's earlier {@link Unit}s; {@code unitBytes} is
-     * that of the current unit's results.
+     * The encoded size of the results of this call's earlier {@link Unit}s; {@code unitBytes} is that of the current
+     * unit's results.
      */
     private long earlierBytes;
 
@@ -80,8 +79,8 @@ public final class UnitBudget implements Budget {
     }
 
     /**
-     * Whether the earlier {@link Unit}s of this program call have used a significant part of the
-     * call's limit on changes.
+     * Whether the earlier {@link Unit}s of this program call have used a significant part of the call's limit on
+     * changes.
      */
     boolean followsManyChanges() {
         return followsManyChanges;

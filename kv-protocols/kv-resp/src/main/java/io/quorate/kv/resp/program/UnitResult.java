@@ -17,8 +17,8 @@ public record UnitResult(Kind kind, List<Bytes> replies) {
     static final int HEADER_BYTES = 1 + Integer.BYTES;
 
     /**
-     * The outcome of a {@link Unit}: one Redis command or transaction. Only a unit that {@link
-     * #RAN} or is {@link #ATTACHED} has changed anything.
+     * The outcome of a {@link Unit}: one Redis command or transaction. Only a unit that {@link #RAN} or is
+     * {@link #ATTACHED} has changed anything.
      */
     public enum Kind {
         /** A watched key had changed. */
@@ -27,36 +27,27 @@ public record UnitResult(Kind kind, List<Bytes> replies) {
         /** The unit exceeds a limit. */
         REFUSED,
         /**
-         * The unit's replies or changes do not fit into the call together with those of the earlier
-         * units, so it must be sent in a separate call.
+         * The unit's replies or changes do not fit into the call together with those of the earlier units, so it must
+         * be sent in a separate call.
          */
         SEND_ALONE,
 
-        /**
-         * The unit exceeds the limits of a first attempt, so it must be sent as a {@link
-         * LargeUnit}.
-         */
+        /** The unit exceeds the limits of a first attempt, so it must be sent as a {@link LargeUnit}. */
         SEND_AS_LARGE,
 
         /**
-         * The {@link LargeUnit} has run, and its replies are in an attachment. The only reply here
-         * is the version of the call (8 bytes).
+         * The {@link LargeUnit} has run, and its replies are in an attachment. The only reply here is the version of
+         * the call (8 bytes).
          */
         ATTACHED
     }
 
     /**
-     * The kinds, indexed by their codes in a reply. Client sessions store replies to answer
-     * retries, so the codes must not change.
+     * The kinds, indexed by their codes in a reply. Client sessions store replies to answer retries, so the codes must
+     * not change.
      */
     private static final List<Kind> BY_CODE =
-            List.of(
-                    Kind.WATCH_FAILED,
-                    Kind.RAN,
-                    Kind.REFUSED,
-                    Kind.SEND_ALONE,
-                    Kind.SEND_AS_LARGE,
-                    Kind.ATTACHED);
+            List.of(Kind.WATCH_FAILED, Kind.RAN, Kind.REFUSED, Kind.SEND_ALONE, Kind.SEND_AS_LARGE, Kind.ATTACHED);
 
     public boolean ran() {
         return kind == Kind.RAN;

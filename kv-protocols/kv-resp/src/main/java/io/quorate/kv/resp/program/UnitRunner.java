@@ -37,8 +37,7 @@ record UnitRunner(Databases databases, PermitFormat permits) {
                 permit = permits.decode(watch.key());
             } else if (!holds(watch)) {
                 boolean isMarked = databases.isTyped() && unit.needsVersion() && !watch.isVersion();
-                return new UnitResult(
-                        UnitResult.Kind.WATCH_FAILED, isMarked ? List.of(Bytes.EMPTY) : List.of());
+                return new UnitResult(UnitResult.Kind.WATCH_FAILED, isMarked ? List.of(Bytes.EMPTY) : List.of());
             }
         }
         List<Reply> replies = new ArrayList<>(unit.steps().size());
@@ -57,10 +56,9 @@ record UnitRunner(Databases databases, PermitFormat permits) {
     }
 
     private void addReport(List<Reply> replies) {
-        Reply report =
-                databases.has(Fix.REPORTS)
-                        ? databases.reporter().end(databases.context().version())
-                        : null;
+        Reply report = databases.has(Fix.REPORTS)
+                ? databases.reporter().end(databases.context().version())
+                : null;
         if (report != null) {
             databases.budget().replied(report.size());
             replies.add(report);

@@ -52,8 +52,7 @@ public final class Channels {
 
     /** The number of subscriptions that a message to a channel or a shard channel would reach. */
     public int receivers(SubscriptionKind kind, Bytes channel) {
-        return subscribers(kind, channel)
-                + (kind == SubscriptionKind.CHANNEL ? matchingSubscribers(channel) : 0);
+        return subscribers(kind, channel) + (kind == SubscriptionKind.CHANNEL ? matchingSubscribers(channel) : 0);
     }
 
     private int matchingSubscribers(Bytes channel) {
@@ -61,8 +60,7 @@ public final class Channels {
         for (Subscriptions loop : loops) {
             for (Map.Entry<Bytes, Map<Subscriber, Long>> pattern :
                     loop.of(SubscriptionKind.PATTERN).entrySet()) {
-                if (ChannelPattern.match(pattern.getKey(), channel)
-                        == ChannelPattern.Outcome.MATCH) {
+                if (ChannelPattern.match(pattern.getKey(), channel) == ChannelPattern.Outcome.MATCH) {
                     count += pattern.getValue().size();
                 }
             }
@@ -86,19 +84,15 @@ public final class Channels {
     }
 
     /**
-     * Disconnects each of the {@code served} subscribers whose backlog is too large. If the node's
-     * memory is short, every event loop also disconnects its subscribers that are furthest behind,
-     * to protect the other clients.
+     * Disconnects each of the {@code served} subscribers whose backlog is too large. If the node's memory is short,
+     * every event loop also disconnects its subscribers that are furthest behind, to protect the other clients.
      */
     void disconnectSlow(Subscriptions caller, List<Subscriber> served) {
         for (Subscriber subscriber : served) {
             if (backlog(subscriber) > backlogBytesMax) {
                 subscriber
                         .output()
-                        .disconnect(
-                                "it has left more than "
-                                        + backlogBytesMax
-                                        + " bytes of messages unread");
+                        .disconnect("it has left more than " + backlogBytesMax + " bytes of messages unread");
             }
         }
         if (isMemoryShort()) {
@@ -109,23 +103,20 @@ public final class Channels {
 
     /** Chooses among the subscribers of an event loop, and further clients that get pushes. */
     void disconnectFurthestBehind(Subscriptions caller, List<Subscriber> further) {
-        long largest =
-                loops.stream()
-                        .flatMap(Subscriptions::all)
-                        .mapToLong(each -> backlog(each.getKey()))
-                        .max()
-                        .orElse(0);
-        List<Subscriber> behind =
-                Stream.concat(caller.all().map(Map.Entry::getKey), further.stream())
-                        .filter(each -> backlog(each) >= Math.max(SLOW_BYTES_MIN, largest / 2))
-                        .distinct()
-                        .toList();
+        long largest = loops.stream()
+                .flatMap(Subscriptions::all)
+                .mapToLong(each -> backlog(each.getKey()))
+                .max()
+                .orElse(0);
+        List<Subscriber> behind = Stream.concat(caller.all().map(Map.Entry::getKey), further.stream())
+                .filter(each -> backlog(each) >= Math.max(SLOW_BYTES_MIN, largest / 2))
+                .distinct()
+                .toList();
         for (Subscriber subscriber : behind) {
             if (isMemoryShort()) {
                 subscriber
                         .output()
-                        .disconnect(
-                                "it is behind with its messages, and the node's buffers are nearly full");
+                        .disconnect("it is behind with its messages, and the node's buffers are nearly full");
             }
         }
     }

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.protocol.BufferLimit;
 
 /**
- * Encoded bytes that wait to be sent to one or more connections of an event loop. Their memory is
- * counted once, for as long as any connection holds them.
+ * Encoded bytes that wait to be sent to one or more connections of an event loop. Their memory is counted once, for as
+ * long as any connection holds them.
  */
 public final class SharedBytes {
 

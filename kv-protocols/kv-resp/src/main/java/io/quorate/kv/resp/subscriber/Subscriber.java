@@ -46,8 +46,7 @@ public final class Subscriber {
     private final Subscriptions loop;
     private final Output output;
     private final Map<SubscriptionKind, Set<Bytes>> names = new EnumMap<>(SubscriptionKind.class);
-    private final AtomicIntegerArray counts =
-            new AtomicIntegerArray(SubscriptionKind.values().length);
+    private final AtomicIntegerArray counts = new AtomicIntegerArray(SubscriptionKind.values().length);
 
     /** For each confirmation that is not sent yet, the messages that must follow it. */
     private final Deque<List<SharedBytes>> unconfirmed = new ArrayDeque<>(1);
@@ -63,9 +62,7 @@ public final class Subscriber {
         this.output = output;
     }
 
-    /**
-     * Makes this connection receive only the messages that are published after the given version.
-     */
+    /** Makes this connection receive only the messages that are published after the given version. */
     public void beginAfter(long version) {
         afterVersion = version;
     }
@@ -76,7 +73,8 @@ public final class Subscriber {
 
     /** Subscribes, unless the subscription exists already. Call {@link #beginAfter} first. */
     public void add(SubscriptionKind kind, Bytes name) {
-        if (!closed && names.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name)) {
+        if (!closed
+                && names.computeIfAbsent(kind, absent -> new LinkedHashSet<>()).add(name)) {
             loop.add(kind, name, this, afterVersion);
             count(kind, name, 1);
         }
@@ -123,8 +121,7 @@ public final class Subscriber {
 
     /** Returns the oldest confirmation together with the messages that have waited for it. */
     public Bytes endConfirmation(Reply confirmation) {
-        for (SharedBytes message :
-                Objects.requireNonNullElse(unconfirmed.poll(), List.<SharedBytes>of())) {
+        for (SharedBytes message : Objects.requireNonNullElse(unconfirmed.poll(), List.<SharedBytes>of())) {
             confirmation.raw(message.bytes());
             unconfirmedBytes.addAndGet(-message.bytes().size());
             message.release();
@@ -170,9 +167,8 @@ public final class Subscriber {
 
     /** Sends a message to this subscriber alone, without ordering it through the replicated log. */
     public void send(Bytes channel, Bytes payload) {
-        send(
-                loop.frame(output.isResp3(), SubscriptionKind.CHANNEL, List.of(channel, payload))
-                        .bytes());
+        send(loop.frame(output.isResp3(), SubscriptionKind.CHANNEL, List.of(channel, payload))
+                .bytes());
     }
 
     /** Sends encoded pushes to this connection alone, and closes it if it reads too slowly. */

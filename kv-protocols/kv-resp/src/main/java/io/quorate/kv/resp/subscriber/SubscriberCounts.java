@@ -18,8 +18,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this node's numbers of subscribers in the replicated state. It writes in rounds, each with
- * the numbers that have changed since the last. Thread-safe.
+ * Keeps this node's numbers of subscribers in the replicated state. It writes in rounds, each with the numbers that
+ * have changed since the last. Thread-safe.
  *
  * <p>Invariant: a name whose number differs from the stored one is dirty, or in the running round.
  */
@@ -28,8 +28,7 @@ public final class SubscriberCounts implements Enrolment.Tenant {
     private static final int WRITE_BYTES_MAX = 256 << 10;
     private static final int NAME_BYTES = 128;
     private static final int UNKNOWN = -1;
-    private static final CompletableFuture<Boolean> AT_ONCE =
-            CompletableFuture.completedFuture(true);
+    private static final CompletableFuture<Boolean> AT_ONCE = CompletableFuture.completedFuture(true);
 
     /** It has an order so that a hash map stays fast for names with equal hashes. */
     private record Name(SubscriptionKind kind, Bytes name) implements Comparable<Name> {
@@ -67,8 +66,8 @@ public final class SubscriberCounts implements Enrolment.Tenant {
     }
 
     /**
-     * Whether the numbers cannot be stored at present: during an upgrade, on a full disk, or
-     * without a leader. Nobody waits for them then.
+     * Whether the numbers cannot be stored at present: during an upgrade, on a full disk, or without a leader. Nobody
+     * waits for them then.
      */
     public boolean isBehind() {
         return isBehind;
@@ -79,9 +78,7 @@ public final class SubscriberCounts implements Enrolment.Tenant {
         return isChanging && !isBehind;
     }
 
-    /**
-     * Completes once all changes so far are stored, or the numbers are {@link #isBehind behind}.
-     */
+    /** Completes once all changes so far are stored, or the numbers are {@link #isBehind behind}. */
     public synchronized CompletableFuture<?> whenStored() {
         return isBehind ? AT_ONCE : nextRound == null ? runningRound : nextRound;
     }
@@ -89,10 +86,9 @@ public final class SubscriberCounts implements Enrolment.Tenant {
     /** As {@link #whenStored()}, but only if a change may concern a message to a channel. */
     public synchronized CompletableFuture<?> whenStored(SubscriptionKind kind, Bytes channel) {
         Name name = new Name(kind, channel);
-        boolean isConcerned =
-                dirty.contains(name)
-                        || running.contains(name)
-                        || (kind == SubscriptionKind.CHANNEL && !patternRound.isDone());
+        boolean isConcerned = dirty.contains(name)
+                || running.contains(name)
+                || (kind == SubscriptionKind.CHANNEL && !patternRound.isDone());
         return isConcerned ? whenStored() : AT_ONCE;
     }
 
@@ -166,28 +162,18 @@ public final class SubscriberCounts implements Enrolment.Tenant {
 
     private void write(Map<Name, Integer> counts) {
         List<Bytes> arguments = new ArrayList<>();
-        counts.forEach((name, count) ->
-                arguments.addAll(
-                        List.of(
-                                Text.bytes(String.valueOf(name.kind().letter())),
-                                name.name(),
-                                Text.bytes(count))));
+        counts.forEach((name, count) -> arguments.addAll(
+                List.of(Text.bytes(String.valueOf(name.kind().letter())), name.name(), Text.bytes(count))));
         long dropsBefore = drops;
-        enrolment.write(
-                new Enrolment.Write(
-                        0,
-                        false,
-                        "count",
-                        arguments,
-                        reply ->
-                                onWritten(
-                                        counts,
-                                        (tally, count) ->
-                                                tally.stored =
-                                                        drops == dropsBefore ? count : UNKNOWN,
-                                        false),
-                        refusal -> onWritten(counts, (tally, count) -> {}, true),
-                        () -> onWritten(counts, (tally, count) -> tally.stored = UNKNOWN, true)));
+        enrolment.write(new Enrolment.Write(
+                0,
+                false,
+                "count",
+                arguments,
+                reply -> onWritten(
+                        counts, (tally, count) -> tally.stored = drops == dropsBefore ? count : UNKNOWN, false),
+                refusal -> onWritten(counts, (tally, count) -> {}, true),
+                () -> onWritten(counts, (tally, count) -> tally.stored = UNKNOWN, true)));
     }
 
     private synchronized void onWritten(

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 /**
  * The subscriptions of the connections of one event loop. Other threads may only read them.
  *
- * <p>Invariant: a subscription receives each message that is published after its start version
- * exactly once and in order, or else its connection is closed.
+ * <p>Invariant: a subscription receives each message that is published after its start version exactly once and in
+ * order, or else its connection is closed.
  */
 public final class Subscriptions implements EventConsumer {
 
     /**
-     * After this many bytes of messages, subscribers are flushed and checked for being slow. One
-     * event can produce many bytes, since each matching pattern gets its own copy.
+     * After this many bytes of messages, subscribers are flushed and checked for being slow. One event can produce many
+     * bytes, since each matching pattern gets its own copy.
      */
     private static final long UNFLUSHED_BYTES_MAX = 1 << 20;
 
@@ -39,10 +39,7 @@ public final class Subscriptions implements EventConsumer {
 
     private final BufferLimit.Share memory;
 
-    /**
-     * For each channel or pattern: its subscribers, each with the version after which it gets
-     * messages.
-     */
+    /** For each channel or pattern: its subscribers, each with the version after which it gets messages. */
     private final Map<SubscriptionKind, Map<Bytes, Map<Subscriber, Long>>> byKind =
             new EnumMap<>(SubscriptionKind.class);
 
@@ -67,19 +64,16 @@ public final class Subscriptions implements EventConsumer {
     }
 
     void add(SubscriptionKind kind, Bytes name, Subscriber subscriber, long afterVersion) {
-        of(kind).computeIfAbsent(name, absent -> new ConcurrentHashMap<>(2))
-                .put(subscriber, afterVersion);
+        of(kind).computeIfAbsent(name, absent -> new ConcurrentHashMap<>(2)).put(subscriber, afterVersion);
         count.incrementAndGet();
         node.counts().add(kind, name, 1);
     }
 
     void remove(SubscriptionKind kind, Bytes name, Subscriber subscriber) {
-        of(kind).computeIfPresent(
-                        name,
-                        (same, subscribers) -> {
-                            subscribers.remove(subscriber);
-                            return subscribers.isEmpty() ? null : subscribers;
-                        });
+        of(kind).computeIfPresent(name, (same, subscribers) -> {
+            subscribers.remove(subscriber);
+            return subscribers.isEmpty() ? null : subscribers;
+        });
         count.decrementAndGet();
         node.counts().add(kind, name, -1);
     }
@@ -99,40 +93,29 @@ public final class Subscriptions implements EventConsumer {
     @Override
     public void onEvent(long version, Event event) {
         if (event instanceof Event.Message message) {
-            deliver(
-                    version,
-                    SubscriptionKind.CHANNEL,
-                    List.of(message.channel(), message.payload()));
+            deliver(version, SubscriptionKind.CHANNEL, List.of(message.channel(), message.payload()));
             for (Bytes pattern : of(SubscriptionKind.PATTERN).keySet()) {
                 deliverIfMatching(version, pattern, message);
             }
         } else if (event instanceof Event.ShardMessage message) {
-            deliver(
-                    version,
-                    SubscriptionKind.SHARD_CHANNEL,
-                    List.of(message.channel(), message.payload()));
+            deliver(version, SubscriptionKind.SHARD_CHANNEL, List.of(message.channel(), message.payload()));
         }
     }
 
     private void deliverIfMatching(long version, Bytes pattern, Event.Message message) {
         ChannelPattern.Outcome outcome = ChannelPattern.match(pattern, message.channel());
         if (outcome == ChannelPattern.Outcome.MATCH) {
-            deliver(
-                    version,
-                    SubscriptionKind.PATTERN,
-                    List.of(pattern, message.channel(), message.payload()));
+            deliver(version, SubscriptionKind.PATTERN, List.of(pattern, message.channel(), message.payload()));
         } else if (outcome == ChannelPattern.Outcome.TOO_COSTLY) {
             disconnect(
-                    List.copyOf(
-                            of(SubscriptionKind.PATTERN).getOrDefault(pattern, Map.of()).keySet()),
+                    List.copyOf(of(SubscriptionKind.PATTERN)
+                            .getOrDefault(pattern, Map.of())
+                            .keySet()),
                     "its pattern takes too long to match a channel");
         }
     }
 
-    /**
-     * Queues a message for the subscribers of the channel or pattern that {@code parts.get(0)}
-     * names.
-     */
+    /** Queues a message for the subscribers of the channel or pattern that {@code parts.get(0)} names. */
     private void deliver(long version, SubscriptionKind kind, List<Bytes> parts) {
         Map<Subscriber, Long> subscribers = of(kind).get(parts.get(0));
         if (subscribers == null) {
@@ -179,10 +162,7 @@ public final class Subscriptions implements EventConsumer {
         node.disconnectSlow(this, served);
     }
 
-    /**
-     * Asks this event loop to disconnect its subscribers that are furthest behind. Any thread may
-     * call it.
-     */
+    /** Asks this event loop to disconnect its subscribers that are furthest behind. Any thread may call it. */
     void relieveSoon() {
         relief.request();
     }

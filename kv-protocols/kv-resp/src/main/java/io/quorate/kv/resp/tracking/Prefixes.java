@@ -10,9 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
-/**
- * The prefixes of the clients in broadcast mode. A key costs one look-up for each length in use.
- */
+/** The prefixes of the clients in broadcast mode. A key costs one look-up for each length in use. */
 final class Prefixes {
 
     private final NavigableMap<Integer, Map<Bytes, Set<Tracker>>> byLength = new TreeMap<>();
@@ -23,8 +21,7 @@ final class Prefixes {
     }
 
     void add(Bytes prefix, Tracker tracker) {
-        Map<Bytes, Set<Tracker>> alike =
-                byLength.computeIfAbsent(prefix.size(), absent -> new HashMap<>());
+        Map<Bytes, Set<Tracker>> alike = byLength.computeIfAbsent(prefix.size(), absent -> new HashMap<>());
         size += alike.containsKey(prefix) ? 0 : 1;
         alike.computeIfAbsent(prefix, absent -> new LinkedHashSet<>(2)).add(tracker);
     }
@@ -43,11 +40,9 @@ final class Prefixes {
     }
 
     void forEachMatching(Bytes key, BiConsumer<Bytes, Tracker> visitor) {
-        byLength.headMap(key.size(), true)
-                .forEach((length, alike) -> {
-                    Bytes prefix = key.slice(0, length);
-                    alike.getOrDefault(prefix, Set.of())
-                            .forEach(tracker -> visitor.accept(prefix, tracker));
-                });
+        byLength.headMap(key.size(), true).forEach((length, alike) -> {
+            Bytes prefix = key.slice(0, length);
+            alike.getOrDefault(prefix, Set.of()).forEach(tracker -> visitor.accept(prefix, tracker));
+        });
     }
 }

@@ -4,9 +4,8 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.data.Entry;
 
 /**
- * The moments of the latest changes, for the reads whose replies arrive after them. Keys share
- * slots by their hash, so a read can seem outdated by the change of another key, but never seems
- * current wrongly.
+ * The moments of the latest changes, for the reads whose replies arrive after them. Keys share slots by their hash, so
+ * a read can seem outdated by the change of another key, but never seems current wrongly.
  */
 final class RecentChanges {
 

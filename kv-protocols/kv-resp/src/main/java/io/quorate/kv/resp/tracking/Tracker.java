@@ -85,8 +85,9 @@ public final class Tracker {
         beginMoment = options == null ? moment : beginMoment;
         options = chosen;
         writer = chosen.isNoLoop() ? identity : TouchedKeys.ANYBODY;
-        heldBytes =
-                chosen.prefixes().stream().mapToLong(prefix -> PREFIX_BYTES + prefix.size()).sum();
+        heldBytes = chosen.prefixes().stream()
+                .mapToLong(prefix -> PREFIX_BYTES + prefix.size())
+                .sum();
         mayHaveEntries = true;
         table.join(this, chosen.prefixes());
     }

@@ -32,8 +32,6 @@ public final class Tracking {
 
     /** The sums over all event loops, so a key counts once for each that tracks it. */
     public TrackingTable.Sizes sizes() {
-        return tables.stream()
-                .map(TrackingTable::sizes)
-                .reduce(TrackingTable.Sizes.NONE, TrackingTable.Sizes::plus);
+        return tables.stream().map(TrackingTable::sizes).reduce(TrackingTable.Sizes.NONE, TrackingTable.Sizes::plus);
     }
 }

@@ -19,8 +19,7 @@ import java.util.TreeSet;
  * @param prefixes empty unless the mode is {@link Mode#BCAST}
  * @param redirect the id of the client that gets the messages, or {@link #NO_REDIRECT}
  */
-public record TrackingOptions(
-        Mode mode, NavigableSet<Bytes> prefixes, boolean isNoLoop, long redirect) {
+public record TrackingOptions(Mode mode, NavigableSet<Bytes> prefixes, boolean isNoLoop, long redirect) {
 
     public static final long NO_REDIRECT = 0;
 
@@ -51,20 +50,14 @@ public record TrackingOptions(
                 case "bcast", "optin", "optout", "noloop" -> flags.add(option);
                 case "prefix" -> prefixes.add(request.get(at++));
                 case "redirect" -> {
-                    require(
-                            flags.add(option),
-                            "A client can only redirect to a single other client");
+                    require(flags.add(option), "A client can only redirect to a single other client");
                     redirect = request.integer(at++);
-                    require(
-                            redirect > NO_REDIRECT,
-                            "The client ID you want redirect to does not exist");
+                    require(redirect > NO_REDIRECT, "The client ID you want redirect to does not exist");
                 }
                 default -> throw RespError.syntax();
             }
         }
-        require(
-                prefixes.isEmpty() || flags.contains("bcast"),
-                "PREFIX option requires BCAST mode to be enabled");
+        require(prefixes.isEmpty() || flags.contains("bcast"), "PREFIX option requires BCAST mode to be enabled");
         Mode mode = mode(flags, earlier.map(TrackingOptions::mode));
         NavigableSet<Bytes> all =
                 new TreeSet<>(earlier.map(TrackingOptions::prefixes).orElseGet(TreeSet::new));
@@ -79,18 +72,14 @@ public record TrackingOptions(
         boolean isBroadcast = flags.contains("bcast");
         boolean optsIn = flags.contains("optin");
         boolean optsOut = flags.contains("optout");
-        String again =
-                " before disabling tracking for this client, and then re-enabling it with a different mode.";
+        String again = " before disabling tracking for this client, and then re-enabling it with a different mode.";
         require(
                 earlier.stream().allMatch(mode -> (mode == Mode.BCAST) == isBroadcast),
                 "You can't switch BCAST mode on/off" + again);
-        require(
-                !isBroadcast || !(optsIn || optsOut),
-                "OPTIN and OPTOUT are not compatible with BCAST");
+        require(!isBroadcast || !(optsIn || optsOut), "OPTIN and OPTOUT are not compatible with BCAST");
         require(!optsIn || !optsOut, "You can't specify both OPTIN mode and OPTOUT mode");
         require(
-                !earlier.equals(Optional.of(optsIn ? Mode.OPTOUT : Mode.OPTIN))
-                        || !(optsIn || optsOut),
+                !earlier.equals(Optional.of(optsIn ? Mode.OPTOUT : Mode.OPTIN)) || !(optsIn || optsOut),
                 "You can't switch OPTIN/OPTOUT mode" + again);
         if (isBroadcast) {
             return Mode.BCAST;
@@ -102,19 +91,10 @@ public record TrackingOptions(
     private static void add(Bytes prefix, NavigableSet<Bytes> all, List<Bytes> provided) {
         for (Bytes other : Arrays.asList(all.floor(prefix), all.ceiling(prefix))) {
             if (other != null && (prefix.startsWith(other) || other.startsWith(prefix))) {
-                String clash =
-                        provided.indexOf(other) >= 0
-                                        && provided.indexOf(other) < provided.lastIndexOf(prefix)
-                                ? Text.of(other)
-                                        + "' overlaps with another provided prefix '"
-                                        + Text.of(prefix)
-                                : Text.of(prefix)
-                                        + "' overlaps with an existing prefix '"
-                                        + Text.of(other);
-                throw new RespError(
-                        "ERR Prefix '"
-                                + clash
-                                + "'. Prefixes for a single client must not overlap.");
+                String clash = provided.indexOf(other) >= 0 && provided.indexOf(other) < provided.lastIndexOf(prefix)
+                        ? Text.of(other) + "' overlaps with another provided prefix '" + Text.of(prefix)
+                        : Text.of(prefix) + "' overlaps with an existing prefix '" + Text.of(other);
+                throw new RespError("ERR Prefix '" + clash + "'. Prefixes for a single client must not overlap.");
             }
         }
         all.add(prefix);

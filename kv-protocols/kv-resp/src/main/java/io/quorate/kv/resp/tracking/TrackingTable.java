@@ -16,11 +16,11 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tracked keys and prefixes of the connections of one event loop. A key stands for that name in
- * every database. {@link KeyReport} explains moments.
+ * The tracked keys and prefixes of the connections of one event loop. A key stands for that name in every database.
+ * {@link KeyReport} explains moments.
  *
- * <p>Invariant: once a change is applied at this node, each client that has read the key at an
- * earlier moment gets an invalidation, and gets it after the reply to that read.
+ * <p>Invariant: once a change is applied at this node, each client that has read the key at an earlier moment gets an
+ * invalidation, and gets it after the reply to that read.
  */
 public final class TrackingTable implements EventConsumer {
 
@@ -34,10 +34,7 @@ public final class TrackingTable implements EventConsumer {
 
         Sizes plus(Sizes other) {
             return new Sizes(
-                    clients + other.clients,
-                    keys + other.keys,
-                    items + other.items,
-                    prefixes + other.prefixes);
+                    clients + other.clients, keys + other.keys, items + other.items, prefixes + other.prefixes);
         }
     }
 
@@ -111,8 +108,7 @@ public final class TrackingTable implements EventConsumer {
 
     private void evictOldest() {
         while (bytes > node.tableBytesMax()) {
-            invalidateReaders(
-                    readers.keySet().iterator().next(), Long.MAX_VALUE, TouchedKeys.ANYBODY);
+            invalidateReaders(readers.keySet().iterator().next(), Long.MAX_VALUE, TouchedKeys.ANYBODY);
         }
     }
 
@@ -146,16 +142,13 @@ public final class TrackingTable implements EventConsumer {
     }
 
     /**
-     * Invalidates the keys that a client of this node has changed, without waiting until this node
-     * applies the write. So an application's cache does not hide its own writes.
+     * Invalidates the keys that a client of this node has changed, without waiting until this node applies the write.
+     * So an application's cache does not hide its own writes.
      */
     void onWritten(KeyReport report, long writer) {
         for (TrackingTable table : node.tables()) {
             Runnable invalidate =
-                    () ->
-                            report.changed()
-                                    .forEach(key ->
-                                            table.invalidateReaders(key, report.moment(), writer));
+                    () -> report.changed().forEach(key -> table.invalidateReaders(key, report.moment(), writer));
             if (table.equals(this)) {
                 invalidate.run();
             } else if (table.isListening() && !report.changed().isEmpty()) {
@@ -167,9 +160,7 @@ public final class TrackingTable implements EventConsumer {
         }
     }
 
-    /**
-     * Invalidates each key by its name, since not every library understands the message for all.
-     */
+    /** Invalidates each key by its name, since not every library understands the message for all. */
     void invalidateEach(Tracker tracker) {
         List.copyOf(tracker.keys()).forEach(key -> invalidate(key, tracker));
         if (tracker.isBroadcast()) {
@@ -194,9 +185,7 @@ public final class TrackingTable implements EventConsumer {
             version = at;
             explained = explained.isEmpty() ? explained : new HashSet<>();
         }
-        if (recent != null
-                && event instanceof Event.Changed changed
-                && !explained.contains(changed.key())) {
+        if (recent != null && event instanceof Event.Changed changed && !explained.contains(changed.key())) {
             onChanged(changed, recent);
         } else if (recent != null && event instanceof Event.Replaced) {
             onReplaced(KeyReport.momentOf(at, true), recent);
@@ -211,14 +200,12 @@ public final class TrackingTable implements EventConsumer {
         }
         changes.add(key, moment);
         invalidateReaders(key, moment, changed.writer());
-        prefixes.forEachMatching(
-                key,
-                (prefix, tracker) -> {
-                    if (tracker.hasBegunBefore(moment) && !tracker.ignores(changed.writer())) {
-                        tracker.invalidate(prefix, key);
-                        reached.add(tracker);
-                    }
-                });
+        prefixes.forEachMatching(key, (prefix, tracker) -> {
+            if (tracker.hasBegunBefore(moment) && !tracker.ignores(changed.writer())) {
+                tracker.invalidate(prefix, key);
+                reached.add(tracker);
+            }
+        });
     }
 
     private void onReplaced(long moment, RecentChanges changes) {

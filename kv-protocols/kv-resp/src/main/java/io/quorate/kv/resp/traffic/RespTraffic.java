@@ -19,8 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The common commands of caches, locks and job queues. Each client has its own connection. */
 final class RespTraffic implements Traffic {
 
-    private static final String SCRIPT =
-            """
+    private static final String SCRIPT = """
             local job = cjson.decode(ARGV[1])
             local id = redis.call('INCR', KEYS[1])
             local fields = {}
@@ -37,29 +36,26 @@ final class RespTraffic implements Traffic {
             """;
 
     /**
-     * The steps; a semicolon separates commands. A word that begins with {@code @} is a key of the
-     * client. {@code #} stands for a number, {@code $} for a value, {@code !} for the channel, and
-     * {@code &} for the script.
+     * The steps; a semicolon separates commands. A word that begins with {@code @} is a key of the client. {@code #}
+     * stands for a number, {@code $} for a value, {@code !} for the channel, and {@code &} for the script.
      */
-    private static final List<String> STEPS =
-            List.of(
-                    "SET @text# $;GET @text#;EXISTS @text#;GET @missing",
-                    "SET @lock # NX PX 60000;INCR @count;EXPIRE @count 600;MGET @lock @count;DEL @lock",
-                    "HSET @hash field# $ state #;HGET @hash state;HINCRBY @hash count 1;HMGET @hash state count;HDEL @hash field#",
-                    "LPUSH @list $;RPUSH @list #;LRANGE @list 0 9;RPOPLPUSH @list @active;LREM @active 1 #;BRPOP @list 1",
-                    "ZADD @delayed # job#;ZRANGEBYSCORE @delayed 0 # LIMIT 0 5;ZADD @delayed 0 first;BZPOPMIN @delayed 1",
-                    "XADD @events MAXLEN ~ 100 * event added job #;XREVRANGE @events + - COUNT 2;XREAD COUNT 2 STREAMS @events 0",
-                    "EVAL & 2 @id @jobs {\"name\":\"mail\",\"delay\":5};EVAL & 2 @id @jobs {\"delay\":0}",
-                    "MULTI;SADD @set #;LPUSH @queue $;LTRIM @queue 0 9;EXEC;SISMEMBER @set #",
-                    "PUBLISH ! $;PING;BLPOP @missing 0.001");
+    private static final List<String> STEPS = List.of(
+            "SET @text# $;GET @text#;EXISTS @text#;GET @missing",
+            "SET @lock # NX PX 60000;INCR @count;EXPIRE @count 600;MGET @lock @count;DEL @lock",
+            "HSET @hash field# $ state #;HGET @hash state;HINCRBY @hash count 1;HMGET @hash state count;HDEL @hash field#",
+            "LPUSH @list $;RPUSH @list #;LRANGE @list 0 9;RPOPLPUSH @list @active;LREM @active 1 #;BRPOP @list 1",
+            "ZADD @delayed # job#;ZRANGEBYSCORE @delayed 0 # LIMIT 0 5;ZADD @delayed 0 first;BZPOPMIN @delayed 1",
+            "XADD @events MAXLEN ~ 100 * event added job #;XREVRANGE @events + - COUNT 2;XREAD COUNT 2 STREAMS @events 0",
+            "EVAL & 2 @id @jobs {\"name\":\"mail\",\"delay\":5};EVAL & 2 @id @jobs {\"delay\":0}",
+            "MULTI;SADD @set #;LPUSH @queue $;LTRIM @queue 0 9;EXEC;SISMEMBER @set #",
+            "PUBLISH ! $;PING;BLPOP @missing 0.001");
 
     private static final int NUMBERS = 100;
     private static final int SUBSCRIBER = -1;
 
     private final TrafficPlan plan;
     private final Map<Integer, Source> connections = new ConcurrentHashMap<>();
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(task -> new Thread(task, "resp-traffic"));
+    private final ExecutorService threads = Executors.newCachedThreadPool(task -> new Thread(task, "resp-traffic"));
     private final AtomicInteger steps = new AtomicInteger();
     private final AtomicLong events = new AtomicLong();
 
@@ -97,8 +93,7 @@ final class RespTraffic implements Traffic {
         Source connection = connections.get(client);
         if (connection == null) {
             connection =
-                    Source.open(
-                            plan.nodes().get((client + 1) % plan.nodes().size()), plan.timeout());
+                    Source.open(plan.nodes().get((client + 1) % plan.nodes().size()), plan.timeout());
             connections.put(client, connection);
         }
         return connection;

@@ -12,12 +12,11 @@ public sealed interface Signal {
      * @param client the client's address
      * @param port the address that the client has connected to
      */
-    record Open(Arrival arrival, InetSocketAddress client, InetSocketAddress port)
-            implements Signal {}
+    record Open(Arrival arrival, InetSocketAddress client, InetSocketAddress port) implements Signal {}
 
     /**
-     * The client has sent a login for another namespace. The bytes that follow are its unexecuted
-     * input, up to {@link Plain#END_OF_INPUT}.
+     * The client has sent a login for another namespace. The bytes that follow are its unexecuted input, up to
+     * {@link Plain#END_OF_INPUT}.
      */
     record Return(Arrival arrival) implements Signal {}
 

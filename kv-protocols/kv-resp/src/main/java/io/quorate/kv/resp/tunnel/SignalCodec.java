@@ -14,9 +14,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Encodes {@link Signal}s as messages of a tunnel. A message's first byte is its kind. Names are
- * written as by {@link DataOutputStream#writeUTF}, and a reader ignores bytes after the fields that
- * it knows.
+ * Encodes {@link Signal}s as messages of a tunnel. A message's first byte is its kind. Names are written as by
+ * {@link DataOutputStream#writeUTF}, and a reader ignores bytes after the fields that it knows.
  */
 final class SignalCodec {
 
@@ -73,9 +72,7 @@ final class SignalCodec {
             case OPEN -> new Signal.Open(readArrival(in), readAddress(in), readAddress(in));
             case RETURN -> new Signal.Return(readArrival(in));
             case PLAIN -> Signal.Plain.valueOf(in.readUTF());
-            default ->
-                    throw new IOException(
-                            "a tunnel has a message of the unknown kind " + message.get(0));
+            default -> throw new IOException("a tunnel has a message of the unknown kind " + message.get(0));
         };
     }
 

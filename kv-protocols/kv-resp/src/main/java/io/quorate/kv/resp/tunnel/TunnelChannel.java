@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a {@link Tunnel} as a Netty channel. It reads and writes {@link ByteBuf}s. It also
- * writes {@link Signal}s, and passes on those of the other end as user events.
+ * One end of a {@link Tunnel} as a Netty channel. It reads and writes {@link ByteBuf}s. It also writes {@link Signal}s,
+ * and passes on those of the other end as user events.
  */
 public final class TunnelChannel extends AbstractChannel {
 
@@ -32,13 +32,12 @@ public final class TunnelChannel extends AbstractChannel {
 
     private final Tunnel tunnel;
     private final AtomicLong queuedBytes = new AtomicLong();
-    private final ChannelConfig config =
-            new DefaultChannelConfig(this) {
-                @Override
-                protected void autoReadCleared() {
-                    updateReading();
-                }
-            };
+    private final ChannelConfig config = new DefaultChannelConfig(this) {
+        @Override
+        protected void autoReadCleared() {
+            updateReading();
+        }
+    };
     private volatile boolean isOpen = true;
     private volatile Signal.@Nullable Open opened;
     private @Nullable KvFailure failure;
@@ -103,9 +102,8 @@ public final class TunnelChannel extends AbstractChannel {
         }
         if (message.get(0) == SignalCodec.BYTES) {
             pipeline()
-                    .fireChannelRead(
-                            alloc().heapBuffer(message.size() - 1)
-                                    .writeBytes(message.slice(1, message.size()).asByteBuffer()));
+                    .fireChannelRead(alloc().heapBuffer(message.size() - 1)
+                            .writeBytes(message.slice(1, message.size()).asByteBuffer()));
             return;
         }
         try {

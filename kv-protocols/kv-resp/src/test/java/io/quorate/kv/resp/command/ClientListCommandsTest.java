@@ -43,14 +43,7 @@ class ClientListCommandsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "id 2 type nobody",
-                "id 2 skipme maybe",
-                "id 2 colour red",
-                "id two",
-                "id 2 type",
-                "nowhere:1"
-            })
+            strings = {"id 2 type nobody", "id 2 skipme maybe", "id 2 colour red", "id two", "id 2 type", "nowhere:1"})
     void aKillWithABadFilterClosesNobody(String filters) {
         assertThat(admin.ask("client kill " + filters)).startsWith("-ERR");
         assertThat(names(admin.ask("client list"))).isEqualTo(sorted("admin worker listener"));
@@ -68,13 +61,7 @@ class ClientListCommandsTest {
     @Test
     void commandsWhoseRepliesAreOffStillRunInOrder() {
         assertThat(worker.ask("client reply skip", "rpush k a", "rpush k b")).isEqualTo(":2");
-        assertThat(
-                        worker.ask(
-                                "client reply off",
-                                "rpush k c",
-                                "hget k f",
-                                "client reply on",
-                                "lrange k 0 -1"))
+        assertThat(worker.ask("client reply off", "rpush k c", "hget k f", "client reply on", "lrange k 0 -1"))
                 .isEqualTo("+OK *3 $1 a $1 b $1 c");
     }
 

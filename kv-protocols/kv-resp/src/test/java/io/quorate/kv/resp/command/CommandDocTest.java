@@ -25,15 +25,11 @@ class CommandDocTest {
 
     @Test
     void theManualHasTheTableOfCommands() throws IOException {
-        Map<String, String> byGroup =
-                CommandDoc.topLevel().stream()
-                        .collect(
-                                groupingBy(
-                                        CommandDoc::group,
-                                        TreeMap::new,
-                                        mapping(
-                                                entry -> entry.name().toUpperCase(Locale.ROOT),
-                                                joining(" "))));
+        Map<String, String> byGroup = CommandDoc.topLevel().stream()
+                .collect(groupingBy(
+                        CommandDoc::group,
+                        TreeMap::new,
+                        mapping(entry -> entry.name().toUpperCase(Locale.ROOT), joining(" "))));
         StringBuilder table = new StringBuilder("| group | commands |\n|---|---|\n");
         byGroup.forEach((group, names) -> table.append("| " + group + " | `" + names + "` |\n"));
 

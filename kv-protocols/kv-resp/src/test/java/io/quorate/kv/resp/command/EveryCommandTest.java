@@ -20,21 +20,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tries every command and subcommand as a user who lacks a right: alone, in a transaction and in a
- * script. The requests come from the syntax in the table of commands, so a new command is tried
- * too.
+ * Tries every command and subcommand as a user who lacks a right: alone, in a transaction and in a script. The requests
+ * come from the syntax in the table of commands, so a new command is tried too.
  */
 class EveryCommandTest extends WithUsers {
 
     private static final String KEY = "<key>";
     private static final List<String> FOREIGN =
-            List.of(
-                    "other:string",
-                    "other:list",
-                    "other:set",
-                    "other:zset",
-                    "other:hash",
-                    "other:stream");
+            List.of("other:string", "other:list", "other:set", "other:zset", "other:hash", "other:stream");
 
     private @Nullable Peer idle;
 
@@ -63,13 +56,8 @@ class EveryCommandTest extends WithUsers {
     }
 
     private String state() {
-        List<String> requests =
-                new ArrayList<>(
-                        List.of(
-                                "keys other:*",
-                                "acl list",
-                                "config get *",
-                                "script exists e0e1f9fabfc9d4800c877a703b823ac0578ff8db"));
+        List<String> requests = new ArrayList<>(List.of(
+                "keys other:*", "acl list", "config get *", "script exists e0e1f9fabfc9d4800c877a703b823ac0578ff8db"));
         FOREIGN.forEach(key -> requests.addAll(List.of("dump " + key, "pexpiretime " + key)));
         return admin.ask(requests.toArray(String[]::new));
     }
@@ -86,8 +74,7 @@ class EveryCommandTest extends WithUsers {
     }
 
     private static Stream<Argument> andParts(Argument argument) {
-        return Stream.concat(
-                Stream.of(argument), argument.parts().stream().flatMap(EveryCommandTest::andParts));
+        return Stream.concat(Stream.of(argument), argument.parts().stream().flatMap(EveryCommandTest::andParts));
     }
 
     private static String words(List<Argument> arguments, @Nullable Argument chosen) {
@@ -106,21 +93,14 @@ class EveryCommandTest extends WithUsers {
                         case "pure-token" -> "";
                         case "block" -> words(each.parts(), chosen);
                         case "oneof" ->
-                                words(
-                                        List.of(
-                                                each.parts().stream()
-                                                        .filter(part ->
-                                                                andParts(part)
-                                                                        .anyMatch(inner ->
-                                                                                inner.equals(
-                                                                                        chosen)))
-                                                        .findFirst()
-                                                        .orElse(each.parts().get(0))),
-                                        chosen);
+                            words(
+                                    List.of(each.parts().stream()
+                                            .filter(part -> andParts(part).anyMatch(inner -> inner.equals(chosen)))
+                                            .findFirst()
+                                            .orElse(each.parts().get(0))),
+                                    chosen);
                         default ->
-                                each.name().equals("numkeys")
-                                        ? " 1"
-                                        : each.name().equals("pattern") ? " *" : " 0";
+                            each.name().equals("numkeys") ? " 1" : each.name().equals("pattern") ? " *" : " 0";
                     });
         }
         return text.toString();
@@ -131,9 +111,7 @@ class EveryCommandTest extends WithUsers {
         List<String> requests = new ArrayList<>();
         for (int at = form.indexOf(KEY); at >= 0; at = form.indexOf(KEY, at + 1)) {
             for (String key : keys) {
-                requests.add(
-                        (form.substring(0, at) + key + form.substring(at + KEY.length()))
-                                .replace(KEY, "app:k"));
+                requests.add((form.substring(0, at) + key + form.substring(at + KEY.length())).replace(KEY, "app:k"));
             }
         }
         return requests;
@@ -141,12 +119,11 @@ class EveryCommandTest extends WithUsers {
 
     private List<String> replies(String user, String request) {
         List<String> replies = new ArrayList<>();
-        for (List<String> way :
-                List.of(
-                        List.of(request),
-                        List.of("multi", request, "exec"),
-                        List.of(inScript(request)),
-                        List.of(inScript(request).replaceFirst("eval", "eval_ro")))) {
+        for (List<String> way : List.of(
+                List.of(request),
+                List.of("multi", request, "exec"),
+                List.of(inScript(request)),
+                List.of(inScript(request).replaceFirst("eval", "eval_ro")))) {
             replies.add(ask(user, way));
         }
         return replies;
@@ -156,13 +133,10 @@ class EveryCommandTest extends WithUsers {
         Peer peer = idle != null ? idle : logIn(user);
         String replies = peer.ask(requests.toArray(String[]::new));
         // A connection that a data command has not left waiting is as good as a new one.
-        boolean isReusable =
-                !replies.isEmpty()
-                        && requests.stream()
-                                .anyMatch(request ->
-                                        request.startsWith("eval")
-                                                || (request.contains("other:")
-                                                        && !request.startsWith("watch")));
+        boolean isReusable = !replies.isEmpty()
+                && requests.stream()
+                        .anyMatch(request -> request.startsWith("eval")
+                                || (request.contains("other:") && !request.startsWith("watch")));
         idle = isReusable ? peer : null;
         if (idle == null) {
             peer.close();
@@ -187,8 +161,7 @@ class EveryCommandTest extends WithUsers {
                 .containsPattern("(QUEUED -NOPERM|NOPERM.* -EXECABORT|WATCH inside MULTI)");
         assertThat(replies.subList(2, 4))
                 .as(request)
-                .allMatch(reply ->
-                        reply.matches("-(NOPERM|ERR .*(not allowed|Unknown Redis command)).*"));
+                .allMatch(reply -> reply.matches("-(NOPERM|ERR .*(not allowed|Unknown Redis command)).*"));
     }
 
     private void expectNoLeak(String user, String request) {
@@ -196,8 +169,7 @@ class EveryCommandTest extends WithUsers {
         boolean mayEcho = request.startsWith("slowlog");
         assertThat(replies(user, request))
                 .as(request)
-                .noneMatch(reply ->
-                        reply.contains("secret") || (!mayEcho && reply.contains("other:")));
+                .noneMatch(reply -> reply.contains("secret") || (!mayEcho && reply.contains("other:")));
     }
 
     @ParameterizedTest
@@ -206,8 +178,7 @@ class EveryCommandTest extends WithUsers {
         setUser("u", "on " + rules);
         forEachForm(form -> {
             if (form.contains(KEY)) {
-                withForeignKeys(form, FOREIGN.subList(0, 1))
-                        .forEach(request -> expectRefusal("u", request));
+                withForeignKeys(form, FOREIGN.subList(0, 1)).forEach(request -> expectRefusal("u", request));
             } else {
                 expectNoLeak("u", form);
             }
@@ -218,23 +189,15 @@ class EveryCommandTest extends WithUsers {
     void aReaderChangesNothing() {
         setUser("u", "on %R~other:* ~app:* +@all");
         // With so many grants, each request carries only an excerpt of the permit.
-        setUser(
-                "u",
-                IntStream.range(0, 20)
-                        .mapToObj(i -> "~many:" + i)
-                        .collect(Collectors.joining(" ")));
+        setUser("u", IntStream.range(0, 20).mapToObj(i -> "~many:" + i).collect(Collectors.joining(" ")));
         forEachForm(form -> {
-            for (String request :
-                    form.contains(KEY) ? withForeignKeys(form, FOREIGN) : List.of(form)) {
+            for (String request : form.contains(KEY) ? withForeignKeys(form, FOREIGN) : List.of(form)) {
                 // The check of the request must foresee what the guard of the keys would
                 // stop.
-                List<String> replies =
-                        request.contains("other:") && !request.contains(FOREIGN.get(0))
-                                ? List.of(ask("u", List.of(request)))
-                                : replies("u", request);
-                assertThat(replies)
-                        .as(request)
-                        .noneMatch(reply -> reply.contains("has reached a key"));
+                List<String> replies = request.contains("other:") && !request.contains(FOREIGN.get(0))
+                        ? List.of(ask("u", List.of(request)))
+                        : replies("u", request);
+                assertThat(replies).as(request).noneMatch(reply -> reply.contains("has reached a key"));
             }
         });
     }
@@ -261,6 +224,7 @@ class EveryCommandTest extends WithUsers {
 
     @Test
     void everyCommandIsInACategory() {
-        assertThat(Commands.TABLE.names()).allMatch(command -> !Categories.of(command).isEmpty());
+        assertThat(Commands.TABLE.names())
+                .allMatch(command -> !Categories.of(command).isEmpty());
     }
 }

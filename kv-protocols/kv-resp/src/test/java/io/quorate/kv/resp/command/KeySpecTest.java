@@ -47,8 +47,9 @@ class KeySpecTest {
                 "evalsha_ro sha 1 key1 1"
             })
     void findsTheKeysAndNothingElse(String request) {
-        List<String> keys =
-                Stream.of(request.split(" ", -1)).filter(word -> word.startsWith("key")).toList();
+        List<String> keys = Stream.of(request.split(" ", -1))
+                .filter(word -> word.startsWith("key"))
+                .toList();
         assertThat(client.ask("command getkeys " + request))
                 .isEqualTo("*" + keys.size() + " $4 " + String.join(" $4 ", keys));
     }

@@ -18,10 +18,7 @@ class AbsencesTest {
     private final StatusReply.Builder status =
             StatusReply.newBuilder().setNode(1).setLeader(1).setDownAfterMillis(5_000);
     private final MemberStatus.Builder member =
-            status.addMembersBuilder()
-                    .setNode(2)
-                    .setClientAddress("two:6379")
-                    .setSinceContactMillis(10);
+            status.addMembersBuilder().setNode(2).setClientAddress("two:6379").setSinceContactMillis(10);
     private final LinkStatus.Builder link = status.addLinksBuilder().setNode(2).setConnects(1);
 
     private List<Long> check() {

@@ -25,12 +25,11 @@ class EventFeedTest implements EventConsumer {
     void passesOnEveryKindOfEventInOrderWithOneTaskAndOneFlush() {
         EventFeed feed = new EventFeed(tasks::add, this, 1 << 20);
         Bytes binary = Text.bytes("\0\u00ff\r\n");
-        List<Event> sent =
-                List.of(
-                        new Event.Message(Bytes.EMPTY, binary),
-                        new Event.ShardMessage(binary, Bytes.EMPTY),
-                        new Event.Ready(15, Bytes.EMPTY),
-                        new Event.Replaced(15));
+        List<Event> sent = List.of(
+                new Event.Message(Bytes.EMPTY, binary),
+                new Event.ShardMessage(binary, Bytes.EMPTY),
+                new Event.Ready(15, Bytes.EMPTY),
+                new Event.Replaced(15));
 
         feed.onEvents(7, sent.subList(0, 3).stream().map(Event::encode).toList());
         feed.onEvents(9, List.of(sent.get(3).encode()));
@@ -56,7 +55,9 @@ class EventFeedTest implements EventConsumer {
         runLoop();
         assertThat(calls)
                 .filteredOn(call -> !call.equals("flush"))
-                .isEqualTo(IntStream.rangeClosed(1, 3_000).mapToObj(Integer::toString).toList());
+                .isEqualTo(IntStream.rangeClosed(1, 3_000)
+                        .mapToObj(Integer::toString)
+                        .toList());
     }
 
     @Test

@@ -45,13 +45,10 @@ final class FakeSource implements AutoCloseable {
         }
     }
 
-    /**
-     * Begins to serve, and returns the address. The test must leave {@link #data} alone meanwhile.
-     */
+    /** Begins to serve, and returns the address. The test must leave {@link #data} alone meanwhile. */
     String start() {
         thread.start();
-        return new HostPort(server.getInetAddress().getHostAddress(), server.getLocalPort())
-                .toString();
+        return new HostPort(server.getInetAddress().getHostAddress(), server.getLocalPort()).toString();
     }
 
     static String bulk(String text) {
@@ -102,11 +99,7 @@ final class FakeSource implements AutoCloseable {
         StringBuilder lines = new StringBuilder();
         for (; counter.database < Databases.COUNT; counter.database++) {
             lines.append(
-                    "db"
-                            + counter.database
-                            + ":keys="
-                            + counter.ask("dbsize").substring(1)
-                            + ",expires=0\r\n");
+                    "db" + counter.database + ":keys=" + counter.ask("dbsize").substring(1) + ",expires=0\r\n");
         }
         return lines.toString();
     }

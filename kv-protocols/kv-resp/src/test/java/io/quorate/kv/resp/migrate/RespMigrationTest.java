@@ -52,8 +52,7 @@ class RespMigrationTest implements PlainTarget {
     @Override
     public CompletableFuture<Bytes> call(ProgramCall call) {
         if (call.arguments().get(0).size() > callBytesMax) {
-            return CompletableFuture.failedFuture(
-                    new IllegalArgumentException("the request is too large"));
+            return CompletableFuture.failedFuture(new IllegalArgumentException("the request is too large"));
         }
         try {
             beforeCall.accept(Text.of(call.arguments().get(0)));
@@ -81,12 +80,7 @@ class RespMigrationTest implements PlainTarget {
 
     private static MigrationSource at(String address, String... flags) {
         return new MigrationSource(
-                address,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Duration.ofMinutes(1),
-                Set.of(flags));
+                address, Optional.empty(), Optional.empty(), Optional.empty(), Duration.ofMinutes(1), Set.of(flags));
     }
 
     private MigrationResult migrate(MigrationSource from) {
@@ -134,8 +128,7 @@ class RespMigrationTest implements PlainTarget {
             assertSame("pexpiretime", key);
         }
         cluster.database = 15;
-        assertThat(cluster.ask("dbsize") + cluster.ask("get", "\r\n\u00ff7"))
-                .isEqualTo(":1200$1 7");
+        assertThat(cluster.ask("dbsize") + cluster.ask("get", "\r\n\u00ff7")).isEqualTo(":1200$1 7");
     }
 
     @ParameterizedTest
@@ -147,7 +140,8 @@ class RespMigrationTest implements PlainTarget {
 
         assertThat(migrate().isComplete()).isTrue();
 
-        assertThat(cluster.bulk("dump", "large").equals(source.bulk("dump", "large"))).isTrue();
+        assertThat(cluster.bulk("dump", "large").equals(source.bulk("dump", "large")))
+                .isTrue();
         assertSame("pexpiretime", "large");
         assertSame("dbsize");
     }
@@ -193,12 +187,11 @@ class RespMigrationTest implements PlainTarget {
     @Test
     void leavesAKeyThatIsCreatedDuringItsPieces() {
         source.ask("set", "k", "x".repeat(500_000));
-        beforeCall =
-                units -> {
-                    if (units.contains("RENAME")) {
-                        cluster.ask("set", "k", "mine");
-                    }
-                };
+        beforeCall = units -> {
+            if (units.contains("RENAME")) {
+                cluster.ask("set", "k", "mine");
+            }
+        };
         assertThat(codes(migrate())).containsExactly("k EXISTS");
         assertThat(cluster.ask("get", "k") + cluster.ask("dbsize")).isEqualTo("$4 mine:1");
     }
@@ -213,8 +206,7 @@ class RespMigrationTest implements PlainTarget {
 
     @Test
     void namesWhatItCannotTakeAndCopiesTheRest() {
-        Stream.of("good", "json", "new", "secret", "gone", "\"\n")
-                .forEach(key -> source.ask("set", key, "v"));
+        Stream.of("good", "json", "new", "secret", "gone", "\"\n").forEach(key -> source.ask("set", key, "v"));
         server.info = "db16:keys=3,expires=0\r\n";
         server.replies.put("TYPE json", "+ReJSON-RL\r\n");
         server.replies.put("DUMP json", FakeSource.bulk("\7" + "x".repeat(20)));
@@ -223,8 +215,7 @@ class RespMigrationTest implements PlainTarget {
         server.replies.put("DUMP secret", "-NOPERM no access to this key\r\n");
         server.replies.put("DUMP gone", "$-1\r\n");
         server.replies.put(
-                "DUMP \"\n",
-                FakeSource.bulk(Text.of(StringPayload.encode(Bytes.wrap(new byte[1_500_000])))));
+                "DUMP \"\n", FakeSource.bulk(Text.of(StringPayload.encode(Bytes.wrap(new byte[1_500_000])))));
 
         MigrationResult result = migrate();
 
@@ -300,11 +291,7 @@ class RespMigrationTest implements PlainTarget {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "cache, cache:6379, false",
-        "rediss://:secret@cache:1/, cache:1, true",
-        "[::1]:7, [::1]:7, false"
-    })
+    @CsvSource({"cache, cache:6379, false", "rediss://:secret@cache:1/, cache:1, true", "[::1]:7, [::1]:7, false"})
     void parsesAnAddress(String text, String server, boolean hasTls) {
         SourceAddress address = SourceAddress.of(at(text));
         assertThat(address).hasToString(server);
@@ -328,8 +315,7 @@ class RespMigrationTest implements PlainTarget {
         "SCAN, -LOADING, FAILED, the copy is unfinished",
         "SCAN, '', FAILED, repeat the command with --replace"
     })
-    void saysWhatAFailureOfTheSourceHasLeft(
-            String command, String reply, String code, String advice) {
+    void saysWhatAFailureOfTheSourceHasLeft(String command, String reply, String code, String advice) {
         source.ask("set", "k", "v");
         server.replies.put(command, reply.isEmpty() ? FakeSource.HANG_UP : reply + "\r\n");
         assertThatThrownBy(this::migrate)
@@ -341,14 +327,12 @@ class RespMigrationTest implements PlainTarget {
     @Test
     void theUnfinishedPiecesOfAFailedCopyExpire() {
         source.fill("rpush", "k", 3, i -> Stream.of(("piece" + i).repeat(40_000)));
-        beforeCall =
-                units -> {
-                    if (units.contains("piece2")) {
-                        throw new IllegalStateException("no leader");
-                    }
-                };
-        assertThatThrownBy(this::migrate)
-                .hasMessageStartingWith("no leader; the copy is unfinished");
+        beforeCall = units -> {
+            if (units.contains("piece2")) {
+                throw new IllegalStateException("no leader");
+            }
+        };
+        assertThatThrownBy(this::migrate).hasMessageStartingWith("no leader; the copy is unfinished");
         assertThat(cluster.ask("dbsize")).isEqualTo(":1");
         cluster.node.tick(3_600_000);
         assertThat(cluster.ask("dbsize")).isEqualTo(":0");

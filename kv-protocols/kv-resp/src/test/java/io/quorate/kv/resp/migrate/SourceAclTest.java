@@ -16,20 +16,16 @@ class SourceAclTest {
 
     @Test
     void whatCannotBeExpressedIsNamedAndNeverWidened() {
-        SourceUsers copied =
-                SourceAcl.of(
-                        List.of(
-                                "user shop on #"
-                                        + HASH.toHex()
-                                        + " ~shop:* ~*:cart resetchannels -@all +get +select|0 (~a ~* &* +@all)",
-                                "user far on nopass ~* db=99 +@all",
-                                "user boss on nopass ~* &* +@all"));
+        SourceUsers copied = SourceAcl.of(List.of(
+                "user shop on #"
+                        + HASH.toHex()
+                        + " ~shop:* ~*:cart resetchannels -@all +get +select|0 (~a ~* &* +@all)",
+                "user far on nopass ~* db=99 +@all",
+                "user boss on nopass ~* &* +@all"));
 
         assertThat(copied.users())
                 .extracting(user -> String.join("; ", Grants.describeRights(user.rights())))
-                .containsExactly(
-                        "read and write redis: prefix 'shop:'; redis commands -@all +get",
-                        "role admin");
+                .containsExactly("read and write redis: prefix 'shop:'; redis commands -@all +get", "role admin");
         assertThat(copied.users().get(0).passwordSha256s()).containsExactly(HASH);
         assertThat(copied.left())
                 .extracting(line -> line.replaceAll(": [A-Z].*", ""))
@@ -43,9 +39,12 @@ class SourceAclTest {
 
     @Test
     void onlyAWholeUserThatWouldHaveBeenCopiedIsLacking() {
-        assertThat(SourceAcl.of(List.of("user far on nopass ~* db=99")).lacksUsers()).isTrue();
-        assertThat(SourceAcl.of(List.of("user default on nopass db=99")).lacksUsers()).isFalse();
-        assertThat(SourceAcl.of(List.of("user shop on nopass ~*:cart")).lacksUsers()).isFalse();
+        assertThat(SourceAcl.of(List.of("user far on nopass ~* db=99")).lacksUsers())
+                .isTrue();
+        assertThat(SourceAcl.of(List.of("user default on nopass db=99")).lacksUsers())
+                .isFalse();
+        assertThat(SourceAcl.of(List.of("user shop on nopass ~*:cart")).lacksUsers())
+                .isFalse();
         assertThat(SourceAcl.of(List.of())).isEqualTo(SourceUsers.NONE);
     }
 }

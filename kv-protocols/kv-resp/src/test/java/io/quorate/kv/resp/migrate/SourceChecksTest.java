@@ -57,14 +57,13 @@ class SourceChecksTest implements PlainTarget {
     }
 
     private MigrationResult migrate(String... flags) {
-        MigrationSource from =
-                new MigrationSource(
-                        server.start(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.of("secret"),
-                        Duration.ofMinutes(1),
-                        Set.of(flags));
+        MigrationSource from = new MigrationSource(
+                server.start(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of("secret"),
+                Duration.ofMinutes(1),
+                Set.of(flags));
         server.replies.put("AUTH", "+OK\r\n");
         return new RespMigrationProvider().migrate(from, this);
     }
@@ -76,14 +75,13 @@ class SourceChecksTest implements PlainTarget {
     /** Changes INFO at the first request that begins with a text, and may hang up then. */
     private void at(String request, String fields, boolean hangsUp) {
         AtomicBoolean isFirst = new AtomicBoolean(true);
-        server.hangsUp =
-                each -> {
-                    boolean isDue = each.startsWith(request) && isFirst.getAndSet(false);
-                    if (isDue) {
-                        addInfo(fields);
-                    }
-                    return isDue && hangsUp;
-                };
+        server.hangsUp = each -> {
+            boolean isDue = each.startsWith(request) && isFirst.getAndSet(false);
+            if (isDue) {
+                addInfo(fields);
+            }
+            return isDue && hangsUp;
+        };
     }
 
     @ParameterizedTest
@@ -97,9 +95,7 @@ class SourceChecksTest implements PlainTarget {
         source.ask("set", "k", "v");
         addInfo(info);
 
-        assertThatThrownBy(this::migrate)
-                .hasMessageContaining(advice)
-                .hasMessageEndingWith("nothing was copied");
+        assertThatThrownBy(this::migrate).hasMessageContaining(advice).hasMessageEndingWith("nothing was copied");
         assertThat(cluster.ask("dbsize")).isEqualTo(":0");
     }
 
@@ -140,14 +136,12 @@ class SourceChecksTest implements PlainTarget {
         "master_link_status:down, false, cut off",
         "master_replid:other, false, was replaced"
     })
-    void failsIfTheSourceIsAnotherOrFallsBehindMeanwhile(
-            String info, boolean hangsUp, String problem) {
+    void failsIfTheSourceIsAnotherOrFallsBehindMeanwhile(String info, boolean hangsUp, String problem) {
         source.ask("set", "k", "v");
         addInfo("role:slave master_link_status:up");
         at("DUMP", info, hangsUp);
 
-        assertThatThrownBy(this::migrate)
-                .hasMessageContainingAll(problem, "the copy is unfinished");
+        assertThatThrownBy(this::migrate).hasMessageContainingAll(problem, "the copy is unfinished");
     }
 
     @ParameterizedTest
@@ -169,11 +163,9 @@ class SourceChecksTest implements PlainTarget {
         Stream.of("kept", "done ", "foreign").forEach(key -> cluster.ask("set", key, "old"));
         server.replies.put("EXISTS foreign", "-MOVED 1 other:6379\r\n");
 
-        MigrationResult result =
-                deletes ? migrate("--replace", "--delete-extra") : migrate("--replace");
+        MigrationResult result = deletes ? migrate("--replace", "--delete-extra") : migrate("--replace");
 
-        assertThat(result.fields().get("extra"))
-                .isEqualTo(List.of(Map.of("database", 0, "key", "done ")));
+        assertThat(result.fields().get("extra")).isEqualTo(List.of(Map.of("database", 0, "key", "done ")));
         assertThat(warnings).hasSize(deletes ? 0 : 1);
         assertThat(cluster.ask("exists", "done ")).isEqualTo(deletes ? ":0" : ":1");
         assertThat(cluster.ask("exists", "kept", "foreign")).isEqualTo(":2");

@@ -18,9 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SourceReplyTest {
     @Test
     void readsPipelinedRepliesOfEveryKind() throws IOException {
-        InputStream in =
-                input(
-                        "+OK\r\n-ERR no\r\n:-2\r\n$-1\r\n*-1\r\n*2\r\n$4\r\na\r\nb\r\n*1\r\n$0\r\n\r\n");
+        InputStream in = input("+OK\r\n-ERR no\r\n:-2\r\n$-1\r\n*-1\r\n*2\r\n$4\r\na\r\nb\r\n*1\r\n$0\r\n\r\n");
 
         assertThat(SourceReply.read(in).text()).isEqualTo("OK");
         assertThat(SourceReply.read(in).isError()).isTrue();
@@ -44,8 +42,7 @@ class SourceReplyTest {
 
     @ParameterizedTest
     @CsvSource({"1048576, false", "1048577, true"})
-    void aLargeStringStaysOffTheHeapAndEndsBeforeTheNextReply(int size, boolean isMapped)
-            throws IOException {
+    void aLargeStringStaysOffTheHeapAndEndsBeforeTheNextReply(int size, boolean isMapped) throws IOException {
         byte[] value = new byte[size];
         new Random(1).nextBytes(value);
         String encoded = "$" + size + "\r\n" + Text.of(Bytes.wrap(value)) + "\r\n";
@@ -62,14 +59,8 @@ class SourceReplyTest {
 
     @Test
     void refusesOtherProtocolsAndEndlessReplies() {
-        for (String other :
-                List.of(
-                        "HTTP/1.1 400\r\n",
-                        "$x\r\n",
-                        "*1\r\n".repeat(100),
-                        "+" + "x".repeat(100_000))) {
-            assertThatThrownBy(() -> SourceReply.read(input(other)))
-                    .isExactlyInstanceOf(IOException.class);
+        for (String other : List.of("HTTP/1.1 400\r\n", "$x\r\n", "*1\r\n".repeat(100), "+" + "x".repeat(100_000))) {
+            assertThatThrownBy(() -> SourceReply.read(input(other))).isExactlyInstanceOf(IOException.class);
         }
     }
 

@@ -28,9 +28,7 @@ class StreamPiecesTest {
                     dump.slice(0, dump.size() - Footer.BYTES).asByteBuffer(),
                     Text.bytes("k"),
                     command ->
-                            assertThat(target.ask(command.parts()))
-                                    .asString()
-                                    .doesNotStartWith("-"));
+                            assertThat(target.ask(command.parts())).asString().doesNotStartWith("-"));
 
             assertThat(state(target)).as("seed %d", seed).isEqualTo(state(source));
         }

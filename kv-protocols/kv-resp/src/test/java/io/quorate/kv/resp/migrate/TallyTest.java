@@ -33,14 +33,10 @@ class TallyTest implements PlainTarget {
 
             assertThat(warning).matches("[ -~]+");
             TestFrontEnd.Peer client = new TestFrontEnd().connect();
-            assertThat(
-                            client.ask(
-                                    "set " + quoted + " v",
-                                    "eval \"return {redis.call('keys', '*')[1]:byte(1, -1)}\" 0"))
-                    .isEqualTo(
-                            IntStream.range(first, first + all.length)
-                                    .mapToObj(i -> " :" + i)
-                                    .collect(Collectors.joining("", "+OK *128", "")));
+            assertThat(client.ask("set " + quoted + " v", "eval \"return {redis.call('keys', '*')[1]:byte(1, -1)}\" 0"))
+                    .isEqualTo(IntStream.range(first, first + all.length)
+                            .mapToObj(i -> " :" + i)
+                            .collect(Collectors.joining("", "+OK *128", "")));
         }
     }
 

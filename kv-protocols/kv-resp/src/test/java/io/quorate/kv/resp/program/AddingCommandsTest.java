@@ -30,16 +30,10 @@ class AddingCommandsTest {
 
     private final RespProgram program = new RespProgram();
     private final KvStoreProvider memory = new MemoryKvStoreProvider();
-    private final VersionedStore store =
-            new VersionedStore(
-                    memory.open(
-                            new KvStoreContext(
-                                    Path.of("unused"),
-                                    KvLimits.DEFAULT,
-                                    false,
-                                    Settings.defaults(memory))),
-                    KeptWindow.DEFAULT,
-                    Programs.of(program));
+    private final VersionedStore store = new VersionedStore(
+            memory.open(new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory))),
+            KeptWindow.DEFAULT,
+            Programs.of(program));
 
     private KvCommand command(Bytes... arguments) {
         ProgramId id = new ProgramId(program.name(), program.version());
@@ -52,11 +46,10 @@ class AddingCommandsTest {
     }
 
     private KvCommand transaction(String commands) {
-        List<Unit.Step> steps =
-                Stream.of(commands.split("; ", -1))
-                        .map(line -> Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList())
-                        .map(words -> new Unit.Step(0, new Request(words)))
-                        .toList();
+        List<Unit.Step> steps = Stream.of(commands.split("; ", -1))
+                .map(line -> Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList())
+                .map(words -> new Unit.Step(0, new Request(words)))
+                .toList();
         return command(Bytes.wrap(new Unit(false, List.of(), steps).encode()));
     }
 
@@ -85,24 +78,22 @@ class AddingCommandsTest {
                 "eval redis.pcall('set','s','') 0 | ADDS"
             })
     void onlyCommandsThatAddNothingMayRun(String commands, SpaceEffect expected) {
-        apply(
-                transaction(
-                        "set s 1; rpush l a b c; xadd x 1-1 f v; xgroup create x g 0; xreadgroup group g c streams x >"));
+        apply(transaction(
+                "set s 1; rpush l a b c; xadd x 1-1 f v; xgroup create x g 0; xreadgroup group g c streams x >"));
 
         apply(transaction("hset job name send data " + "x".repeat(20_000)));
 
         assertThat(store.tryOut(transaction(commands)).effect()).isEqualTo(expected);
-        KvCommand.Run call =
-                LimitedCall.callIn((KvCommand.Run) transaction(commands).action()).orElseThrow();
-        assertThat(new RespProgram().runsScripts(call.arguments()))
-                .isEqualTo(commands.contains("eval"));
+        KvCommand.Run call = LimitedCall.callIn(
+                        (KvCommand.Run) transaction(commands).action())
+                .orElseThrow();
+        assertThat(new RespProgram().runsScripts(call.arguments())).isEqualTo(commands.contains("eval"));
     }
 
     @Test
     void thePaddingOfALongStringTakesNoSpace() throws InterruptedException {
         apply(transaction("set s 1"));
-        KvCommand padding =
-                transaction("eval redis.call('del','s')redis.call('setrange','t',99000,'x') 0");
+        KvCommand padding = transaction("eval redis.call('del','s')redis.call('setrange','t',99000,'x') 0");
 
         assertThat(store.tryOut(padding).grownBytes()).isBetween(1L, 2_000L);
         apply(padding);

@@ -26,25 +26,20 @@ class DestructiveRequestsTest {
                 false,
                 List.of(new Unit.Watch(0, Text.bytes("watched"), Text.bytes("stamp"))),
                 Stream.of(commands)
-                        .map(command ->
-                                new Unit.Step(
-                                        3,
-                                        new Request(
-                                                Stream.of(command.split(" ", -1))
-                                                        .map(Text::bytes)
-                                                        .toList())))
+                        .map(command -> new Unit.Step(
+                                3,
+                                new Request(Stream.of(command.split(" ", -1))
+                                        .map(Text::bytes)
+                                        .toList())))
                         .toList());
     }
 
     private static Bytes encode(Unit... units) {
-        return Stream.of(units)
-                .map(unit -> Bytes.wrap(unit.encode()))
-                .reduce(Bytes.EMPTY, Bytes::concat);
+        return Stream.of(units).map(unit -> Bytes.wrap(unit.encode())).reduce(Bytes.EMPTY, Bytes::concat);
     }
 
     private List<String> found(Unit... units) {
-        return program.destructiveRequests(
-                CallLimits.DEFAULT.passTo(program, List.of(encode(units))));
+        return program.destructiveRequests(CallLimits.DEFAULT.passTo(program, List.of(encode(units))));
     }
 
     @ParameterizedTest
@@ -62,11 +57,10 @@ class DestructiveRequestsTest {
                 "eval redis.call(\"del\",unpack(redis.call('keys','*'))) 0;a script in database 3 that may delete the keys that it searches for"
             })
     void namesARequestAloneAndInATransaction(String command, String line) {
-        assertThat(
-                        found(
-                                unit("get a"),
-                                unit(command),
-                                unit("set a 1", command, "get a").needing(4)))
+        assertThat(found(
+                        unit("get a"),
+                        unit(command),
+                        unit("set a 1", command, "get a").needing(4)))
                 .containsExactly(line, line);
     }
 
@@ -105,10 +99,9 @@ class DestructiveRequestsTest {
     @Test
     void escapesAndShortensAKey() {
         assertThat(found(unit("del \n\033'\\\377" + "x".repeat(100) + " k".repeat(999))))
-                .containsExactly(
-                        "DEL of 1000 keys, the first '\\x0a\\x1b\\x27\\x5c\\xff"
-                                + "x".repeat(59)
-                                + "...' in database 3");
+                .containsExactly("DEL of 1000 keys, the first '\\x0a\\x1b\\x27\\x5c\\xff"
+                        + "x".repeat(59)
+                        + "...' in database 3");
     }
 
     @Test
@@ -121,9 +114,7 @@ class DestructiveRequestsTest {
 
             if (pieceBytes >= 80) {
                 assertThat(lines)
-                        .containsExactly(
-                                "FLUSHDB of database 3",
-                                "DEL of 2000 keys, the first 'first' in database 3");
+                        .containsExactly("FLUSHDB of database 3", "DEL of 2000 keys, the first 'first' in database 3");
             }
         }
     }
@@ -131,9 +122,7 @@ class DestructiveRequestsTest {
     @Test
     void readsTheCallsOfEveryVersion() {
         for (KvProgram earlier : program.earlierVersions()) {
-            assertThat(
-                            ((BatchProgram) earlier)
-                                    .destructiveRequests(List.of(encode(unit("flushall")))))
+            assertThat(((BatchProgram) earlier).destructiveRequests(List.of(encode(unit("flushall")))))
                     .containsExactly("FLUSHALL");
         }
     }

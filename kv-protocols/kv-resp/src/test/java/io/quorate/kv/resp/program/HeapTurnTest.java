@@ -36,24 +36,19 @@ class HeapTurnTest {
 
     /** Runs a command in a state of its own. */
     private static List<UnitResult> run(String line) {
-        Request request = new Request(Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList());
-        Bytes unit =
-                Bytes.wrap(new Unit(false, List.of(), List.of(new Unit.Step(0, request))).encode());
+        Request request =
+                new Request(Stream.of(line.split(" ", -1)).map(Bytes::utf8).toList());
+        Bytes unit = Bytes.wrap(new Unit(false, List.of(), List.of(new Unit.Step(0, request))).encode());
         RespProgram program = new RespProgram();
         KvStoreProvider memory = new MemoryKvStoreProvider();
         KvStoreContext context =
-                new KvStoreContext(
-                        Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory));
-        VersionedStore store =
-                new VersionedStore(memory.open(context), KeptWindow.DEFAULT, Programs.of(program));
-        KvCommand.Run call =
-                new KvCommand.Run(
-                        new ProgramId(program.name(), program.version()),
-                        List.of(unit),
-                        KvLimits.DEFAULT,
-                        List.of());
+                new KvStoreContext(Path.of("unused"), KvLimits.DEFAULT, false, Settings.defaults(memory));
+        VersionedStore store = new VersionedStore(memory.open(context), KeptWindow.DEFAULT, Programs.of(program));
+        KvCommand.Run call = new KvCommand.Run(
+                new ProgramId(program.name(), program.version()), List.of(unit), KvLimits.DEFAULT, List.of());
         KvCommand command = new KvCommand(LimitedCall.of(call), Optional.empty(), 1_000);
-        KvOutcome outcome = store.apply(List.of(new PositionedCommand(1, command))).get(0);
+        KvOutcome outcome =
+                store.apply(List.of(new PositionedCommand(1, command))).get(0);
         return UnitResult.decode(((KvOutcome.Replied) outcome).reply());
     }
 
@@ -96,13 +91,11 @@ class HeapTurnTest {
 
     @Test
     void smallCommandsAreCountedAndTinyOnesAreNot() throws Exception {
-        FutureTask<List<UnitResult>> next =
-                new FutureTask<>(() -> run("EVAL return#string.rep('x',2e6) 0"));
+        FutureTask<List<UnitResult>> next = new FutureTask<>(() -> run("EVAL return#string.rep('x',2e6) 0"));
         Thread thread = new Thread(next);
-        List<HeapTurn> turns =
-                Stream.generate(() -> HeapTurn.ofCommand(CallLimits.DEFAULT))
-                        .limit(HeapTurn.SMALL_AT_ONCE)
-                        .toList();
+        List<HeapTurn> turns = Stream.generate(() -> HeapTurn.ofCommand(CallLimits.DEFAULT))
+                .limit(HeapTurn.SMALL_AT_ONCE)
+                .toList();
         try {
             turns.forEach(turn -> turn.await(1 << 20));
             thread.start();

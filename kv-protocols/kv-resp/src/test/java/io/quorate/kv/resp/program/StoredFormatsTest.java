@@ -32,20 +32,19 @@ class StoredFormatsTest {
         List<Bytes> parts = wrap(strings);
         return new Unit(
                 resp3,
-                parts.stream().map(key -> new Unit.Watch(database, key, parts.get(0))).toList(),
-                List.of(
-                        new Unit.Step(database, new Request(parts)),
-                        new Unit.Step(0, new Request(List.of()))));
+                parts.stream()
+                        .map(key -> new Unit.Watch(database, key, parts.get(0)))
+                        .toList(),
+                List.of(new Unit.Step(database, new Request(parts)), new Unit.Step(0, new Request(List.of()))));
     }
 
     @Property(seed = "1")
-    void entryRoundTrips(
-            @ForAll byte[] key, @ForAll byte[] value, @ForAll long version, @ForAll long deadline) {
+    void entryRoundTrips(@ForAll byte[] key, @ForAll byte[] value, @ForAll long version, @ForAll long deadline) {
         Entry entry = new Entry(Bytes.wrap(key), Type.STRING, Bytes.wrap(value), version, deadline);
-        Keyspace.Item item =
-                new Keyspace.Item(Entry.storageKey(entry.key()), entry.encode(), deadline);
+        Keyspace.Item item = new Keyspace.Item(Entry.storageKey(entry.key()), entry.encode(), deadline);
         assertThat(Entry.decode(item)).isEqualTo(entry);
-        assertThat(entry.storedBytes()).isEqualTo(item.key().size() + item.value().size());
+        assertThat(entry.storedBytes())
+                .isEqualTo(item.key().size() + item.value().size());
     }
 
     @Property(seed = "1")
@@ -69,8 +68,7 @@ class StoredFormatsTest {
     }
 
     @Property(seed = "1")
-    void truncatedUnitIsRefused(
-            @ForAll @Size(max = 4) List<byte[]> strings, @ForAll @IntRange(max = 9_999) int cut) {
+    void truncatedUnitIsRefused(@ForAll @Size(max = 4) List<byte[]> strings, @ForAll @IntRange(max = 9_999) int cut) {
         byte[] encoded = unit(true, 1, strings).encode();
         Fields in = new Fields(Bytes.wrap(encoded, 0, cut % encoded.length));
         assertThatThrownBy(() -> Unit.decode(in)).isInstanceOf(KvException.class);
@@ -78,13 +76,9 @@ class StoredFormatsTest {
 
     @Property(seed = "1")
     void resultsRoundTrip(@ForAll @Size(max = 4) List<@Size(max = 3) List<byte[]>> replies) {
-        List<UnitResult> results =
-                replies.stream()
-                        .map(each ->
-                                new UnitResult(
-                                        List.of(UnitResult.Kind.values()).get(each.size()),
-                                        wrap(each)))
-                        .toList();
+        List<UnitResult> results = replies.stream()
+                .map(each -> new UnitResult(List.of(UnitResult.Kind.values()).get(each.size()), wrap(each)))
+                .toList();
         assertThat(UnitResult.decode(UnitResult.encode(results))).isEqualTo(results);
     }
 
@@ -92,12 +86,12 @@ class StoredFormatsTest {
     @Property(seed = "1")
     void dumpRoundTrips(@ForAll @IntRange(max = 40_000) int size, @ForAll byte[] prefix) {
         Bytes value = Bytes.wrap(Arrays.copyOf(prefix, size));
-        assertThat(StringPayload.decode(StringPayload.encode(value), bytes -> {})).isEqualTo(value);
+        assertThat(StringPayload.decode(StringPayload.encode(value), bytes -> {}))
+                .isEqualTo(value);
     }
 
     @Property(seed = "1")
-    void dumpWithAFlippedBitIsRefused(
-            @ForAll byte[] value, @ForAll @IntRange(max = 99_999) int bit) {
+    void dumpWithAFlippedBitIsRefused(@ForAll byte[] value, @ForAll @IntRange(max = 99_999) int bit) {
         byte[] payload = StringPayload.encode(Bytes.wrap(value)).toByteArray();
         payload[bit / 8 % payload.length] ^= (byte) (1 << (bit % 8));
         assertThatThrownBy(() -> StringPayload.decode(Bytes.wrap(payload), bytes -> {}))

@@ -31,11 +31,9 @@ class SubscriptionsTest {
     private static final Bytes NEWS = Text.bytes("news");
 
     private final ClientBudget budget =
-            ClientBudget.of(
-                    new FrontEndLimits(100, 100, 2 << 20, 6 << 20, Duration.ZERO, Duration.ZERO));
+            ClientBudget.of(new FrontEndLimits(100, 100, 2 << 20, 6 << 20, Duration.ZERO, Duration.ZERO));
     private final Channels node = new Channels(budget, unstoredCounts());
-    private final List<Subscriptions> loops =
-            List.of(node.addLoop(Runnable::run), node.addLoop(Runnable::run));
+    private final List<Subscriptions> loops = List.of(node.addLoop(Runnable::run), node.addLoop(Runnable::run));
 
     private static final class Peer implements Subscriber.Output {
         final Subscriber subscriber;
@@ -50,14 +48,12 @@ class SubscriptionsTest {
         }
 
         List<String> takeMessages() {
-            List<String> messages =
-                    frames.stream()
-                            .map(frame ->
-                                    Text.of(frame.bytes())
-                                            .replaceAll("[*>$]\\d+\r\n", "")
-                                            .replace("\r\n", " ")
-                                            .strip())
-                            .toList();
+            List<String> messages = frames.stream()
+                    .map(frame -> Text.of(frame.bytes())
+                            .replaceAll("[*>$]\\d+\r\n", "")
+                            .replace("\r\n", " ")
+                            .strip())
+                    .toList();
             frames.clear();
             return messages;
         }
@@ -98,9 +94,7 @@ class SubscriptionsTest {
         /** Patterns are a letter with a star. */
         boolean covers(String channel, boolean isShard) {
             return isShard == (kind == SubscriptionKind.SHARD_CHANNEL)
-                    && (kind == SubscriptionKind.PATTERN
-                            ? channel.charAt(0) == name.charAt(0)
-                            : channel.equals(name));
+                    && (kind == SubscriptionKind.PATTERN ? channel.charAt(0) == name.charAt(0) : channel.equals(name));
         }
 
         String message(String channel) {
@@ -117,8 +111,9 @@ class SubscriptionsTest {
     @Test
     void deliversAndCountsAcrossEventLoopsWhileSubscriptionsComeAndGo() {
         Random random = new Random(1);
-        List<Peer> peers =
-                IntStream.range(0, 6).mapToObj(i -> new Peer(loops.get(i % 2), 0)).toList();
+        List<Peer> peers = IntStream.range(0, 6)
+                .mapToObj(i -> new Peer(loops.get(i % 2), 0))
+                .toList();
         List<String> names = List.of("a*", "b*", "a1", "b1");
         Set<Subscription> model = new HashSet<>();
         for (int version = 1; version < 400; version++) {
@@ -133,53 +128,36 @@ class SubscriptionsTest {
                 model.remove(new Subscription(peer, kind, name));
             }
             assertThat(node.names(kind))
-                    .isEqualTo(
-                            model.stream()
-                                    .filter(each -> each.kind() == kind)
-                                    .map(each -> Text.bytes(each.name()))
-                                    .collect(Collectors.toSet()));
-            publishAndCheck(
-                    version, names.get(random.nextInt(4)), random.nextBoolean(), peers, model);
+                    .isEqualTo(model.stream()
+                            .filter(each -> each.kind() == kind)
+                            .map(each -> Text.bytes(each.name()))
+                            .collect(Collectors.toSet()));
+            publishAndCheck(version, names.get(random.nextInt(4)), random.nextBoolean(), peers, model);
         }
 
         peers.forEach(peer -> peer.subscriber.close());
         assertThat(loops).noneMatch(Subscriptions::isListening);
-        assertThat(peers)
-                .allMatch(peer ->
-                        peer.subscriber.heldBytes() == 0 && !peer.subscriber.isSubscribed());
+        assertThat(peers).allMatch(peer -> peer.subscriber.heldBytes() == 0 && !peer.subscriber.isSubscribed());
     }
 
     private void publishAndCheck(
-            long version,
-            String channel,
-            boolean isShard,
-            List<Peer> peers,
-            Set<Subscription> model) {
+            long version, String channel, boolean isShard, List<Peer> peers, Set<Subscription> model) {
         Bytes name = Text.bytes(channel);
         Bytes text = Text.bytes("text");
         loops.forEach(loop ->
-                loop.onEvent(
-                        version,
-                        isShard
-                                ? new Event.ShardMessage(name, text)
-                                : new Event.Message(name, text)));
-        List<Subscription> reached =
-                model.stream()
-                        .filter(each -> each.covers(channel, isShard))
-                        .sorted(Comparator.comparing(Subscription::kind))
-                        .toList();
-        assertThat(
-                        node.receivers(
-                                isShard ? SubscriptionKind.SHARD_CHANNEL : SubscriptionKind.CHANNEL,
-                                name))
+                loop.onEvent(version, isShard ? new Event.ShardMessage(name, text) : new Event.Message(name, text)));
+        List<Subscription> reached = model.stream()
+                .filter(each -> each.covers(channel, isShard))
+                .sorted(Comparator.comparing(Subscription::kind))
+                .toList();
+        assertThat(node.receivers(isShard ? SubscriptionKind.SHARD_CHANNEL : SubscriptionKind.CHANNEL, name))
                 .isEqualTo(reached.size());
         for (Peer peer : peers) {
             assertThat(peer.takeMessages())
-                    .isEqualTo(
-                            reached.stream()
-                                    .filter(each -> each.peer().equals(peer))
-                                    .map(each -> each.message(channel))
-                                    .toList());
+                    .isEqualTo(reached.stream()
+                            .filter(each -> each.peer().equals(peer))
+                            .map(each -> each.message(channel))
+                            .toList());
         }
     }
 
@@ -237,10 +215,8 @@ class SubscriptionsTest {
     void aLongChannelIsCostlyOnlyForAPatternThatBacktracks() {
         Bytes channel = Text.bytes("a".repeat(200_000));
 
-        assertThat(ChannelPattern.match(Text.bytes("*a"), channel))
-                .isEqualTo(ChannelPattern.Outcome.MATCH);
-        assertThat(ChannelPattern.match(Text.bytes("*:done"), channel))
-                .isEqualTo(ChannelPattern.Outcome.MISMATCH);
+        assertThat(ChannelPattern.match(Text.bytes("*a"), channel)).isEqualTo(ChannelPattern.Outcome.MATCH);
+        assertThat(ChannelPattern.match(Text.bytes("*:done"), channel)).isEqualTo(ChannelPattern.Outcome.MISMATCH);
         assertThat(ChannelPattern.match(Text.bytes("*" + "a".repeat(1_000) + "b"), channel))
                 .isEqualTo(ChannelPattern.Outcome.TOO_COSTLY);
     }
@@ -260,7 +236,6 @@ class SubscriptionsTest {
         FakeNode fake = new FakeNode();
         EventExecutor loop = new EmbeddedChannel().eventLoop();
         return new SubscriberCounts(
-                new Enrolment(
-                        fake, loop, Batchers.settling(fake, loop, new LargeGate(() -> true))));
+                new Enrolment(fake, loop, Batchers.settling(fake, loop, new LargeGate(() -> true))));
     }
 }

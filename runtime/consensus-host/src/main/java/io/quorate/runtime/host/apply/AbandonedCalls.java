@@ -6,9 +6,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The threads of this process that are still in the state machine of a closed replica. Thread-safe.
- */
+/** The threads of this process that are still in the state machine of a closed replica. Thread-safe. */
 public final class AbandonedCalls {
 
     /** Identifies a replica across its starts. */

@@ -5,13 +5,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Delays apply batches that no request is waiting for, so that they grow larger. Each batch has a
- * fixed cost. Without the delay, a follower would pay it for every write, just when the next write
- * needs the CPU. Under a heavy load, the gap grows with the time that batches take. Used on the
- * loop lane.
+ * Delays apply batches that no request is waiting for, so that they grow larger. Each batch has a fixed cost. Without
+ * the delay, a follower would pay it for every write, just when the next write needs the CPU. Under a heavy load, the
+ * gap grows with the time that batches take. Used on the loop lane.
  *
- * <p>Invariant: a batch is delayed by at most {@link #GAP_NANOS_MAX}, and not at all after an idle
- * period.
+ * <p>Invariant: a batch is delayed by at most {@link #GAP_NANOS_MAX}, and not at all after an idle period.
  */
 public final class ApplyPace {
 
@@ -43,9 +41,7 @@ public final class ApplyPace {
     /** Whether a wake-up timer is pending. */
     private boolean armed;
 
-    /**
-     * @param onLoop runs an action on the loop lane, as part of a batch of the {@code CoreLoop}
-     */
+    /** @param onLoop runs an action on the loop lane, as part of a batch of the {@code CoreLoop} */
     public ApplyPace(Lanes lanes, Consumer<Runnable> onLoop) {
         this.lanes = lanes;
         this.onLoop = onLoop;
@@ -54,8 +50,7 @@ public final class ApplyPace {
     }
 
     /**
-     * Delays no batch for a moment, since a caller waits whom the engine does not know. Any thread
-     * may call this.
+     * Delays no batch for a moment, since a caller waits whom the engine does not know. Any thread may call this.
      *
      * @return whether a batch may be delayed at present, so that the caller must wake the loop
      */
@@ -66,9 +61,7 @@ public final class ApplyPace {
         return wasPaced;
     }
 
-    /**
-     * Runs an action on the loop lane, after which the pipeline advances. Any thread may call this.
-     */
+    /** Runs an action on the loop lane, after which the pipeline advances. Any thread may call this. */
     void onLoop(Runnable action) {
         onLoop.accept(action);
     }
@@ -79,19 +72,14 @@ public final class ApplyPace {
         gapNanos = Math.max(GAP_NANOS_MIN, Math.min(GAP_NANOS_MAX, wantedNanos));
     }
 
-    /**
-     * Whether a batch of this size should be delayed. If so, a timer wakes the loop lane when the
-     * delay is over.
-     */
+    /** Whether a batch of this size should be delayed. If so, a timer wakes the loop lane when the delay is over. */
     boolean holds(int decisions, long bytes) {
         long left = nextNanos - lanes.nanoTime();
         if (left <= 0) {
             nextNanos = lanes.nanoTime() + gapNanos;
             return false;
         }
-        if (decisions >= FULL_DECISIONS
-                || bytes >= FULL_BYTES
-                || hurryEndNanos - lanes.nanoTime() > 0) {
+        if (decisions >= FULL_DECISIONS || bytes >= FULL_BYTES || hurryEndNanos - lanes.nanoTime() > 0) {
             return false;
         }
         if (!armed) {

@@ -1,15 +1,15 @@
 package io.quorate.runtime.host.apply;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ConsensusException;
 import io.quorate.api.Decision;
-import io.quorate.support.ApplyCost;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.platform.Lanes;
 import io.quorate.runtime.support.Attempt;
+import io.quorate.support.ApplyCost;
+import io.quorate.support.Burst;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +20,8 @@ import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies decided commands to the state machine, and completes their proposals with the results.
- * Commands that are decided while one batch is being applied form the next batch.
+ * Applies decided commands to the state machine, and completes their proposals with the results. Commands that are
+ * decided while one batch is being applied form the next batch.
  *
  * <p>Invariant: positions are added without gaps, and the state machine receives each at most once.
  */
@@ -31,9 +31,8 @@ public final class ApplyPipeline {
     private static final long BATCH_BYTES_MAX = 4 << 20;
 
     /**
-     * The maximum number of results that are reported in one {@link Burst}. A burst defers waking
-     * other threads until it ends, so this limit lets them start on the first results while the
-     * rest are reported.
+     * The maximum number of results that are reported in one {@link Burst}. A burst defers waking other threads until
+     * it ends, so this limit lets them start on the first results while the rest are reported.
      */
     private static final int BURST_RESULTS_MAX = 256;
 
@@ -72,12 +71,10 @@ public final class ApplyPipeline {
     private long lastPassed;
 
     /**
-     * @param beforeResults receives, on the apply lane, the newest of a batch's proposals and their
-     *     number, if it has any
-     * @param onApplied receives, on the apply lane, the last position of each batch after its
-     *     results were reported
-     * @param onFailure receives, on the apply lane, the error that stopped the pipeline; no batch
-     *     follows
+     * @param beforeResults receives, on the apply lane, the newest of a batch's proposals and their number, if it has
+     *     any
+     * @param onApplied receives, on the apply lane, the last position of each batch after its results were reported
+     * @param onFailure receives, on the apply lane, the error that stopped the pipeline; no batch follows
      */
     public ApplyPipeline(
             GuardedStateMachine stateMachine,
@@ -94,10 +91,7 @@ public final class ApplyPipeline {
         this.onFailure = onFailure;
     }
 
-    /**
-     * Sets the position that the state machine has already applied. Call it before any other
-     * method.
-     */
+    /** Sets the position that the state machine has already applied. Call it before any other method. */
     public void startAt(long position) {
         decided = position;
         handedOver = position;
@@ -141,16 +135,9 @@ public final class ApplyPipeline {
         }
     }
 
-    public void add(
-            long position,
-            long epoch,
-            @Nullable Bytes command,
-            @Nullable PendingProposal proposal) {
+    public void add(long position, long epoch, @Nullable Bytes command, @Nullable PendingProposal proposal) {
         Invariant.check(
-                position == decided + 1,
-                "position %d enters the pipeline after position %d",
-                position,
-                decided);
+                position == decided + 1, "position %d enters the pipeline after position %d", position, decided);
         decided = position;
         if (command != null) {
             queue.addLast(new Item(new Decision(position, epoch, command), proposal));
@@ -161,24 +148,17 @@ public final class ApplyPipeline {
     /**
      * Submits the next batch to the apply lane, unless a batch is still being applied.
      *
-     * @param isAwaited whether a caller may be waiting for the batch; if not, {@link ApplyPace} may
-     *     delay it
+     * @param isAwaited whether a caller may be waiting for the batch; if not, {@link ApplyPace} may delay it
      * @param positionMax the last position that may be applied
      */
     public void advance(boolean isAwaited, long positionMax) {
         long last = Math.min(decided, positionMax);
-        if (busy
-                || isHeld
-                || handedOver >= last
-                || (!isAwaited && pace.holds(queue.size(), queuedBytes))) {
+        if (busy || isHeld || handedOver >= last || (!isAwaited && pace.holds(queue.size(), queuedBytes))) {
             return;
         }
         Batch batch = nextBatch(last);
         Invariant.check(
-                batch.upTo() > handedOver,
-                "a batch up to position %d follows one up to %d",
-                batch.upTo(),
-                handedOver);
+                batch.upTo() > handedOver, "a batch up to position %d follows one up to %d", batch.upTo(), handedOver);
         busy = true;
         handedOver = batch.upTo();
         long queuedNanos = lanes.nanoTime();
@@ -196,7 +176,8 @@ public final class ApplyPipeline {
             items.add(item);
         }
         queuedBytes -= bytes;
-        long upTo = hasCommandUpTo(last) ? items.get(items.size() - 1).decision().position() : last;
+        long upTo =
+                hasCommandUpTo(last) ? items.get(items.size() - 1).decision().position() : last;
         return new Batch(items, upTo);
     }
 
@@ -205,11 +186,9 @@ public final class ApplyPipeline {
     }
 
     /**
-     * Marks the running batch as finished. Called on the loop lane, once the state machine has
-     * applied the batch.
+     * Marks the running batch as finished. Called on the loop lane, once the state machine has applied the batch.
      *
-     * @return whether the applied position has advanced; false if a newer snapshot was installed in
-     *     the meantime
+     * @return whether the applied position has advanced; false if a newer snapshot was installed in the meantime
      */
     public boolean batchDone(long upTo) {
         Invariant.check(
@@ -246,8 +225,8 @@ public final class ApplyPipeline {
     }
 
     /**
-     * Drops the queued decisions that an installed snapshot covers, and continues after it. Called
-     * on the loop lane, in order with {@link #add}.
+     * Drops the queued decisions that an installed snapshot covers, and continues after it. Called on the loop lane, in
+     * order with {@link #add}.
      */
     public void jumpTo(long position) {
         Invariant.check(
@@ -273,18 +252,16 @@ public final class ApplyPipeline {
     }
 
     private void apply(Batch batch, long queuedNanos, long beganNanos) {
-        boolean done =
-                Attempt.run(
-                        () -> {
-                            applyNew(batch.items());
-                            if (stateMachine.lastApplied() < reachedIn(batch)) {
-                                stateMachine.skipTo(reachedIn(batch));
-                            }
-                        },
-                        failure -> failed(batch, FutureFailure.of(failure)));
+        boolean done = Attempt.run(
+                () -> {
+                    applyNew(batch.items());
+                    if (stateMachine.lastApplied() < reachedIn(batch)) {
+                        stateMachine.skipTo(reachedIn(batch));
+                    }
+                },
+                failure -> failed(batch, FutureFailure.of(failure)));
         if (done && held == null) {
-            cost.onBatch(
-                    batch.items().size(), beganNanos - queuedNanos, lanes.nanoTime() - beganNanos);
+            cost.onBatch(batch.items().size(), beganNanos - queuedNanos, lanes.nanoTime() - beganNanos);
         }
         if (done) {
             onApplied.accept(reachedIn(batch));
@@ -300,14 +277,14 @@ public final class ApplyPipeline {
         if (stateMachine.isClosed()) {
             return;
         }
-        long position =
-                batch.items().isEmpty() ? batch.upTo() : batch.items().get(0).decision().position();
-        ConsensusError why =
-                failure instanceof ConsensusException known
-                                && (known.error() instanceof ConsensusError.Corrupt
-                                        || known.error() instanceof ConsensusError.ApplyFailed)
-                        ? known.error()
-                        : new ConsensusError.ApplyFailed(position, failure.toString());
+        long position = batch.items().isEmpty()
+                ? batch.upTo()
+                : batch.items().get(0).decision().position();
+        ConsensusError why = failure instanceof ConsensusException known
+                        && (known.error() instanceof ConsensusError.Corrupt
+                                || known.error() instanceof ConsensusError.ApplyFailed)
+                ? known.error()
+                : new ConsensusError.ApplyFailed(position, failure.toString());
         onFailure.accept(new ConsensusException(why, failure));
     }
 
@@ -341,9 +318,7 @@ public final class ApplyPipeline {
         List<Bytes> results = applied.results();
         CompletionStage<?> release = applied.release();
         Invariant.check(
-                release == null
-                        ? results.size() == decisions.size()
-                        : results.size() < decisions.size(),
+                release == null ? results.size() == decisions.size() : results.size() < decisions.size(),
                 "the state machine returned %d results for %d decisions",
                 results.size(),
                 decisions.size());

@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state machine as the host calls it. It counts the state machine's progress, and keeps a
- * closed replica away from it.
+ * The state machine as the host calls it. It counts the state machine's progress, and keeps a closed replica away from
+ * it.
  *
- * <p>Invariant: once {@link #close} has returned, no call begins, and a running one passes no
- * {@link CommandBoundary}. Until that call returns, it is among the {@link AbandonedCalls}.
+ * <p>Invariant: once {@link #close} has returned, no call begins, and a running one passes no {@link CommandBoundary}.
+ * Until that call returns, it is among the {@link AbandonedCalls}.
  */
 public final class GuardedStateMachine implements StateMachine, InitialData.Source {
 
@@ -187,9 +187,7 @@ public final class GuardedStateMachine implements StateMachine, InitialData.Sour
         return isClosed;
     }
 
-    /**
-     * Refuses further calls. The time that {@link #close} waits counts from the first such call.
-     */
+    /** Refuses further calls. The time that {@link #close} waits counts from the first such call. */
     public synchronized void beginClose() {
         if (!isClosed) {
             isClosed = true;
@@ -218,9 +216,7 @@ public final class GuardedStateMachine implements StateMachine, InitialData.Sour
 
     private void awaitReturn(long deadlineNanos) {
         boolean isInterrupted = false;
-        while (caller != null
-                && !caller.equals(Thread.currentThread())
-                && deadlineNanos - System.nanoTime() > 0) {
+        while (caller != null && !caller.equals(Thread.currentThread()) && deadlineNanos - System.nanoTime() > 0) {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
             } catch (InterruptedException e) {

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state machine that may stop before a decision, and take it later. Meanwhile the engine runs,
- * and the state can be read. Internal.
+ * A state machine that may stop before a decision, and take it later. Meanwhile the engine runs, and the state can be
+ * read. Internal.
  *
  * @hidden
  */
@@ -20,8 +20,7 @@ public interface Holding {
     /**
      * The results of the first decisions of a batch. Internal.
      *
-     * @param release completes when the other decisions should be offered again; null if there are
-     *     none
+     * @param release completes when the other decisions should be offered again; null if there are none
      * @hidden
      */
     record Applied(List<Bytes> results, @Nullable CompletionStage<?> release) {}
@@ -43,8 +42,6 @@ public interface Holding {
             return holding.applyUntilHeld(decisions);
         }
         ShortBatch batch = ShortBatch.apply(state, decisions);
-        return new Applied(
-                batch.results(),
-                batch.hasEndedEarly() ? CompletableFuture.completedStage(true) : null);
+        return new Applied(batch.results(), batch.hasEndedEarly() ? CompletableFuture.completedStage(true) : null);
     }
 }

@@ -24,9 +24,6 @@ public interface InitialData {
         return state instanceof Source source ? source.initialData() : Optional.empty();
     }
 
-    /**
-     * Completes once this replica may apply position 1 to its data; never if they differ from the
-     * other founders'.
-     */
+    /** Completes once this replica may apply position 1 to its data; never if they differ from the other founders'. */
     CompletionStage<Void> confirm();
 }

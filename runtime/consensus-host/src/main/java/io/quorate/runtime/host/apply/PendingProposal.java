@@ -21,10 +21,7 @@ public abstract class PendingProposal {
         this.deadlineNanos = deadlineNanos;
     }
 
-    /**
-     * Sets the request ID. Allowed only once: a command that reaches the core twice may be applied
-     * twice.
-     */
+    /** Sets the request ID. Allowed only once: a command that reaches the core twice may be applied twice. */
     public void identify(long newId) {
         Invariant.check(id == 0, "proposal %d is proposed again as %d", id, newId);
         id = newId;
@@ -36,11 +33,7 @@ public abstract class PendingProposal {
 
     public void assign(long toPosition, long inEpoch) {
         Invariant.check(
-                position == 0,
-                "proposal %d has position %d, and is assigned position %d",
-                id,
-                position,
-                toPosition);
+                position == 0, "proposal %d has position %d, and is assigned position %d", id, position, toPosition);
         position = toPosition;
         epoch = inEpoch;
     }
@@ -78,11 +71,7 @@ public abstract class PendingProposal {
 
     /** Fails a proposal that had no effect. */
     public void refuse(ConsensusError why) {
-        Invariant.check(
-                position == 0,
-                "proposal %d is refused, and was assigned position %d",
-                id,
-                position);
+        Invariant.check(position == 0, "proposal %d is refused, and was assigned position %d", id, position);
         end(new ProposalResult.Refused(why));
     }
 
@@ -92,12 +81,9 @@ public abstract class PendingProposal {
     }
 
     /**
-     * Fails a proposal whose position an installed snapshot covers, so that its result is not
-     * available on this node.
+     * Fails a proposal whose position an installed snapshot covers, so that its result is not available on this node.
      */
     public void endWithoutResult() {
-        endAsUnknown(
-                new ConsensusError.LeadershipLost(
-                        "its result is in a snapshot that came from another node"));
+        endAsUnknown(new ConsensusError.LeadershipLost("its result is in a snapshot that came from another node"));
     }
 }

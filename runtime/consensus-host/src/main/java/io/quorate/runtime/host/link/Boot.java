@@ -14,9 +14,9 @@ import java.util.UUID;
 public record Boot(UUID incarnation, long number, UUID opening, long lsn) {
 
     /**
-     * How many low bits of a boot number count the boots. The higher bits hold the log position at
-     * which this storage replaced the node's lost one, so the boot numbers of a replacement are
-     * higher than those of the storage that it replaced.
+     * How many low bits of a boot number count the boots. The higher bits hold the log position at which this storage
+     * replaced the node's lost one, so the boot numbers of a replacement are higher than those of the storage that it
+     * replaced.
      */
     public static final int COUNT_BITS = 20;
 

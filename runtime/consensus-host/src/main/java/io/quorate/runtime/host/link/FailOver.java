@@ -3,11 +3,11 @@ package io.quorate.runtime.host.link;
 import io.quorate.api.EngineContext;
 import io.quorate.api.NodeId;
 import io.quorate.api.PeerLink;
-import io.quorate.support.QuorumRule;
 import io.quorate.runtime.CoreStatus;
 import io.quorate.runtime.Input;
 import io.quorate.runtime.ProtocolCore;
 import io.quorate.runtime.host.loop.Loop;
+import io.quorate.support.QuorumRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,11 +18,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Replaces a leader whose connections have closed, without waiting for the election timeout. The
- * remaining voters campaign in turns, in an order that each computes alike, so that they do not
- * compete. Each tells the others when it has lost the leader, and the turns then begin anew, since
- * it has refused until then. If a few rounds elect nobody, the core's own timeout takes over. Used
- * on the loop lane.
+ * Replaces a leader whose connections have closed, without waiting for the election timeout. The remaining voters
+ * campaign in turns, in an order that each computes alike, so that they do not compete. Each tells the others when it
+ * has lost the leader, and the turns then begin anew, since it has refused until then. If a few rounds elect nobody,
+ * the core's own timeout takes over. Used on the loop lane.
  *
  * @param <M> the core's messages
  */
@@ -48,9 +47,7 @@ public final class FailOver<M> {
     private long promisedTicks;
     private long untilTurnTicks;
 
-    /**
-     * @param promiseTicks how long a follower's lease promise lasts; 0 without leases
-     */
+    /** @param promiseTicks how long a follower's lease promise lasts; 0 without leases */
     public FailOver(
             EngineContext context,
             ProtocolCore<M> core,
@@ -101,8 +98,7 @@ public final class FailOver<M> {
     }
 
     /**
-     * The groups of a node begin with different voters, and with the one that the node prefers for
-     * a sleeping group.
+     * The groups of a node begin with different voters, and with the one that the node prefers for a sleeping group.
      */
     private List<NodeId> order(List<NodeId> voters, NodeId down) {
         List<NodeId> order = new ArrayList<>(voters);
@@ -117,19 +113,17 @@ public final class FailOver<M> {
         QuorumRule rule = QuorumRule.orMajority(core.quorum(), voters);
         Set<NodeId> near = new HashSet<>(Set.of(context.self()));
         long roundTripNanos = 0;
-        List<PeerLink> links =
-                context.transport().links().stream()
-                        .filter(link -> link.connected() && others.contains(link.peer()))
-                        .sorted(Comparator.comparingLong(PeerLink::roundTripNanos))
-                        .toList();
+        List<PeerLink> links = context.transport().links().stream()
+                .filter(link -> link.connected() && others.contains(link.peer()))
+                .sorted(Comparator.comparingLong(PeerLink::roundTripNanos))
+                .toList();
         for (PeerLink link : links) {
             if (!rule.canElect(near)) {
                 near.add(link.peer());
                 roundTripNanos = link.roundTripNanos();
             }
         }
-        long followedNanos =
-                Math.min(roundTripNanos / tickNanos * tickNanos, loop.roundTripNanos());
+        long followedNanos = Math.min(roundTripNanos / tickNanos * tickNanos, loop.roundTripNanos());
         return (TURN_NANOS + 2 * followedNanos + tickNanos - 1) / tickNanos;
     }
 

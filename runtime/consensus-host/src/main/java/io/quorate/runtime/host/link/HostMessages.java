@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /**
- * The wire format of the messages between hosts: the envelope kinds, and the payloads of snapshot
- * transfers and of the {@code BootHandshake}. Numbers are big-endian.
+ * The wire format of the messages between hosts: the envelope kinds, and the payloads of snapshot transfers and of the
+ * {@code BootHandshake}. Numbers are big-endian.
  *
  * <p>The receiver of a snapshot requests its chunks, as {@link SnapshotFetcher} says.
  */
@@ -26,9 +26,8 @@ public final class HostMessages {
     public static final int OFFER = 1;
 
     /**
-     * Requests a {@link ChunkRange}; a plain one gets {@link #PLAIN_FETCH_BYTES}. At the end of the
-     * snapshot, a plain range only reports that the receiver is alive, and a sized one is a probe,
-     * which gets an empty chunk.
+     * Requests a {@link ChunkRange}; a plain one gets {@link #PLAIN_FETCH_BYTES}. At the end of the snapshot, a plain
+     * range only reports that the receiver is alive, and a sized one is a probe, which gets an empty chunk.
      */
     public static final int FETCH = 2;
 
@@ -55,14 +54,14 @@ public final class HostMessages {
     public static final int INTRODUCTION = 6;
 
     /**
-     * Responds to an {@link #INTRODUCTION}. It carries the latest boot that the responder has
-     * stored for the node that introduced itself.
+     * Responds to an {@link #INTRODUCTION}. It carries the latest boot that the responder has stored for the node that
+     * introduced itself.
      */
     public static final int INTRODUCTION_ACK = 7;
 
     /**
-     * Reports that the sender has stopped, because its storage lacks data that it had in an earlier
-     * boot, the one that the receiver remembers.
+     * Reports that the sender has stopped, because its storage lacks data that it had in an earlier boot, the one that
+     * the receiver remembers.
      */
     public static final int DATA_LOST = 8;
 
@@ -79,9 +78,9 @@ public final class HostMessages {
      * Announces a node's boot to a peer.
      *
      * @param boot the sender's current boot
-     * @param continued the ID of the earlier boot that the receiver remembers; zero if the receiver
-     *     has not named one. In {@link #INTRODUCTION}, the sender confirms that it has all data of
-     *     that boot; in {@link #DATA_LOST}, that it does not
+     * @param continued the ID of the earlier boot that the receiver remembers; zero if the receiver has not named one.
+     *     In {@link #INTRODUCTION}, the sender confirms that it has all data of that boot; in {@link #DATA_LOST}, that
+     *     it does not
      */
     public record Introduction(Boot boot, UUID continued) {}
 
@@ -93,14 +92,10 @@ public final class HostMessages {
      */
     public record IntroductionAck(UUID introduced, Boot known) {}
 
-    /**
-     * An offered snapshot, with the encoded message that the core passed to {@code sendSnapshot}.
-     */
+    /** An offered snapshot, with the encoded message that the core passed to {@code sendSnapshot}. */
     public record Offer(SnapshotInfo snapshot, Bytes announcement) {}
 
-    /**
-     * Requests the encoded {@link ChunkRange} {@code offset} of the snapshot at {@code position}.
-     */
+    /** Requests the encoded {@link ChunkRange} {@code offset} of the snapshot at {@code position}. */
     public record Fetch(long position, long offset) {}
 
     /** A chunk of a snapshot. On the wire it carries a checksum, which decoding verifies. */
@@ -121,8 +116,8 @@ public final class HostMessages {
 
     public static Bytes offer(Offer offer) {
         SnapshotInfo snapshot = offer.snapshot();
-        ByteBuffer out =
-                ByteBuffer.allocate(28 + snapshot.header().size() + offer.announcement().size());
+        ByteBuffer out = ByteBuffer.allocate(
+                28 + snapshot.header().size() + offer.announcement().size());
         out.putLong(snapshot.position()).putLong(snapshot.size()).putInt(snapshot.crc32c());
         out.putInt(snapshot.header().size());
         snapshot.header().copyTo(out);
@@ -161,7 +156,8 @@ public final class HostMessages {
     }
 
     public static Bytes chunk(Chunk chunk) {
-        ByteBuffer out = ByteBuffer.allocate(CHUNK_OVERHEAD_BYTES + chunk.bytes().size());
+        ByteBuffer out =
+                ByteBuffer.allocate(CHUNK_OVERHEAD_BYTES + chunk.bytes().size());
         out.putLong(chunk.position()).putLong(chunk.offset()).putInt(Checksums.of(chunk.bytes()));
         chunk.bytes().copyTo(out);
         return Bytes.wrap(out.array());
@@ -224,9 +220,8 @@ public final class HostMessages {
     }
 
     /**
-     * Whether an envelope is one of the {@link LivenessProbes}. They share their kinds with
-     * messages about snapshots, but have a negative position: release 0.4.0 ignores those, while it
-     * logs an unknown kind.
+     * Whether an envelope is one of the {@link LivenessProbes}. They share their kinds with messages about snapshots,
+     * but have a negative position: release 0.4.0 ignores those, while it logs an unknown kind.
      */
     public static boolean isLiveness(Envelope envelope) {
         return (envelope.kind() == PROBE || envelope.kind() == PROBE_ANSWER)
@@ -246,8 +241,7 @@ public final class HostMessages {
     private static Bytes readSized(ByteBuffer in) {
         int size = in.getInt();
         if (size < 0 || size > in.remaining()) {
-            throw new IllegalArgumentException(
-                    "a part of " + size + " bytes where " + in.remaining() + " are left");
+            throw new IllegalArgumentException("a part of " + size + " bytes where " + in.remaining() + " are left");
         }
         byte[] part = new byte[size];
         in.get(part);

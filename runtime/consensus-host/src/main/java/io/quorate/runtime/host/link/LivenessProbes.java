@@ -15,12 +15,11 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Keeps a leader and a member from taking each other for dead while the core's messages wait behind
- * large ones. The leader probes a member that has been silent for half an election timeout, and the
- * member answers; both use both channels. Used on the loop lane.
+ * Keeps a leader and a member from taking each other for dead while the core's messages wait behind large ones. The
+ * leader probes a member that has been silent for half an election timeout, and the member answers; both use both
+ * channels. Used on the loop lane.
  *
- * <p>Invariant: the probes of one silence end, so they cannot keep a leader whose messages never
- * arrive.
+ * <p>Invariant: the probes of one silence end, so they cannot keep a leader whose messages never arrive.
  *
  * @param <M> the core's messages
  */
@@ -55,9 +54,7 @@ public final class LivenessProbes<M> {
 
     private long leadingSinceTick;
 
-    /**
-     * @param electionTicks the configured election timeout; 0 for no probes
-     */
+    /** @param electionTicks the configured election timeout; 0 for no probes */
     public LivenessProbes(
             ProtocolCore<M> core,
             Loop<M> loop,
@@ -91,10 +88,7 @@ public final class LivenessProbes<M> {
         }
         long untilDue = electionTicks / 2;
         for (EngineStatus.Peer peer : status.peers()) {
-            long silentTicks =
-                    peer.sinceContactMillis() < 0
-                            ? now - leadingSinceTick
-                            : peer.sinceContactMillis();
+            long silentTicks = peer.sinceContactMillis() < 0 ? now - leadingSinceTick : peer.sinceContactMillis();
             if (silentTicks <= electionTicks / 2) {
                 untilDue = Math.min(untilDue, electionTicks / 2 - silentTicks);
             } else if (silentTicks <= (long) TIMEOUTS_MAX * electionTicks) {
@@ -107,8 +101,7 @@ public final class LivenessProbes<M> {
 
     private void probe(NodeId peer, long silentTicks, long epoch) {
         NodeContact contact = nodeContact.apply(peer);
-        if (contact == NodeContact.STEADY
-                && silentTicks <= (long) STEADY_TIMEOUTS_MAX * electionTicks) {
+        if (contact == NodeContact.STEADY && silentTicks <= (long) STEADY_TIMEOUTS_MAX * electionTicks) {
             // Its replica has not answered, so the status keeps showing the silence.
             loop.step(new Input.PeerAlive<>(peer));
         } else if (contact != NodeContact.DOWN) {
@@ -117,8 +110,8 @@ public final class LivenessProbes<M> {
     }
 
     /**
-     * Handles a probe or an answer, and returns whether it is an answer that {@link #announce} has
-     * sent in this node's epoch.
+     * Handles a probe or an answer, and returns whether it is an answer that {@link #announce} has sent in this node's
+     * epoch.
      */
     public boolean onMessage(Envelope envelope) {
         CoreStatus status = core.status();
@@ -142,10 +135,7 @@ public final class LivenessProbes<M> {
         outbox.send(Channel.MESSAGES, to, HostMessages.PROBE_ANSWER, HostMessages.liveness(epoch));
     }
 
-    /**
-     * The ticks since a peer's last sign of life, given those since its core's last message, or -1
-     * for none.
-     */
+    /** The ticks since a peer's last sign of life, given those since its core's last message, or -1 for none. */
     public long silentTicks(EngineStatus.Peer peer) {
         if (peer.sinceContactMillis() < 0) {
             return peer.sinceContactMillis();
@@ -154,19 +144,14 @@ public final class LivenessProbes<M> {
         return now - heardTick + skippedSince(peer.id(), heardTick);
     }
 
-    /**
-     * Adds ticks that the core skips to the silence of a peer that is down, which must keep
-     * growing.
-     */
+    /** Adds ticks that the core skips to the silence of a peer that is down, which must keep growing. */
     public void onSkipped(EngineStatus.Peer down, long count) {
         long heardTick = heardTick(down);
         skipped.put(down.id(), new Skipped(heardTick, skippedSince(down.id(), heardTick) + count));
     }
 
     private long heardTick(EngineStatus.Peer peer) {
-        return Math.max(
-                now - peer.sinceContactMillis(),
-                aliveTicks.getOrDefault(peer.id(), Long.MIN_VALUE));
+        return Math.max(now - peer.sinceContactMillis(), aliveTicks.getOrDefault(peer.id(), Long.MIN_VALUE));
     }
 
     private long skippedSince(NodeId peer, long heardTick) {

@@ -17,22 +17,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the core's messages to peers, and holds back each message until the records that it depends
- * on are durable.
+ * Sends the core's messages to peers, and holds back each message until the records that it depends on are durable.
  *
  * <p>Invariant: a message is sent only when the log is durable up to its {@code afterLsn}.
  *
- * <p>Invariant: no message is sent to a peer that has not acknowledged this node's boot (see {@code
- * BootHandshake}). The newest such message for each peer is kept until the acknowledgement arrives,
- * since an election may wait for it; older ones are dropped.
+ * <p>Invariant: no message is sent to a peer that has not acknowledged this node's boot (see {@code BootHandshake}).
+ * The newest such message for each peer is kept until the acknowledgement arrives, since an election may wait for it;
+ * older ones are dropped.
  *
  * @param <M> the core's messages
  */
 public final class Outbox<M> {
 
     /**
-     * The maximum number of messages that wait for a sync, which can take days on a full disk. More
-     * are dropped, as a lossy network would drop them.
+     * The maximum number of messages that wait for a sync, which can take days on a full disk. More are dropped, as a
+     * lossy network would drop them.
      */
     static final int WAITING_MAX = 1 << 16;
 
@@ -45,8 +44,7 @@ public final class Outbox<M> {
     private @Nullable M encoded;
     private Bytes encoding = Bytes.EMPTY;
 
-    public Outbox(
-            EngineContext context, MessageCodec<M> codec, Counters counters, PeerGate handshake) {
+    public Outbox(EngineContext context, MessageCodec<M> codec, Counters counters, PeerGate handshake) {
         this.context = context;
         this.codec = codec;
         this.counters = counters;
@@ -91,8 +89,9 @@ public final class Outbox<M> {
 
     /** Sends the messages that were withheld from peers that have now acknowledged this boot. */
     public void introduced() {
-        List<Outgoing<M>> ready =
-                withheld.values().stream().filter(each -> handshake.isKnownTo(each.to())).toList();
+        List<Outgoing<M>> ready = withheld.values().stream()
+                .filter(each -> handshake.isKnownTo(each.to()))
+                .toList();
         for (Outgoing<M> outgoing : ready) {
             withheld.remove(outgoing.to());
             send(outgoing);
@@ -106,9 +105,7 @@ public final class Outbox<M> {
         clearEncodingCache();
     }
 
-    /**
-     * Sends a message of the core. A message that goes to several peers in a row is encoded once.
-     */
+    /** Sends a message of the core. A message that goes to several peers in a row is encoded once. */
     @SuppressWarnings("ReferenceEquality")
     private void send(Outgoing<M> outgoing) {
         if (!handshake.maySendTo(outgoing.to())) {
@@ -133,10 +130,7 @@ public final class Outbox<M> {
         }
     }
 
-    /**
-     * Whether the peer has acknowledged this boot, so that messages may be sent to it. Loop lane
-     * only.
-     */
+    /** Whether the peer has acknowledged this boot, so that messages may be sent to it. Loop lane only. */
     public boolean maySendTo(NodeId peer) {
         return handshake.maySendTo(peer);
     }

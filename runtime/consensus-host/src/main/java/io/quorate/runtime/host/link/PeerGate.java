@@ -8,11 +8,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides to which peers a replica may send. {@code BootHandshake}, which documents the methods,
- * allows a peer only once that peer has recorded this node's present boot.
+ * Decides to which peers a replica may send. {@code BootHandshake}, which documents the methods, allows a peer only
+ * once that peer has recorded this node's present boot.
  *
- * <p>{@link #OPEN} allows all peers, and is used where a {@code NodeHandshake} already makes this
- * check for all groups of the node.
+ * <p>{@link #OPEN} allows all peers, and is used where a {@code NodeHandshake} already makes this check for all groups
+ * of the node.
  */
 public interface PeerGate {
     PeerGate OPEN = new PeerGate() {};

@@ -12,9 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /** The counters of a replica. Thread-safe. */
 public final class Counters {
 
-    /**
-     * The quantities that are counted. Events are counted separately, by {@link EngineEvent.Kind}.
-     */
+    /** The quantities that are counted. Events are counted separately, by {@link EngineEvent.Kind}. */
     public enum Count {
         PROPOSALS(0),
         READS(1),

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the effects of the steps of one batch. They are executed only after all steps, so a core
- * that requests an impossible effect is stopped here, before anything is stored or sent.
+ * Collects the effects of the steps of one batch. They are executed only after all steps, so a core that requests an
+ * impossible effect is stopped here, before anything is stored or sent.
  *
  * <p>Invariant: each list keeps the order in which the core emitted the effects.
  *
@@ -21,10 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EffectBatch<M> implements Effects<M> {
 
-    /**
-     * A message, and the LSN up to which the log must be durable before it is sent; 0 to send it at
-     * once.
-     */
+    /** A message, and the LSN up to which the log must be durable before it is sent; 0 to send it at once. */
     public record Outgoing<M>(NodeId to, M message, long afterLsn) {}
 
     /** A request to read the log records from {@code fromLsn} to {@code toLsn}. */
@@ -120,11 +117,7 @@ public final class EffectBatch<M> implements Effects<M> {
     }
 
     private void decideNext(long position) {
-        Invariant.check(
-                position == decided + 1,
-                "position %d is decided after position %d",
-                position,
-                decided);
+        Invariant.check(position == decided + 1, "position %d is decided after position %d", position, decided);
         decided = position;
     }
 
@@ -183,11 +176,7 @@ public final class EffectBatch<M> implements Effects<M> {
 
     @Override
     public void release(long lsn) {
-        Invariant.check(
-                lsn <= lastLsn + 1,
-                "records below %d are released, and %d is the last one",
-                lsn,
-                lastLsn);
+        Invariant.check(lsn <= lastLsn + 1, "records below %d are released, and %d is the last one", lsn, lastLsn);
         releaseBelow = Math.max(releaseBelow, lsn);
     }
 
@@ -207,10 +196,7 @@ public final class EffectBatch<M> implements Effects<M> {
         offerAccepted = true;
     }
 
-    /**
-     * Called before the step that handles a snapshot offer. Only that step may call {@link
-     * #acceptSnapshot}.
-     */
+    /** Called before the step that handles a snapshot offer. Only that step may call {@link #acceptSnapshot}. */
     public void beginOffer() {
         offering = true;
         offerAccepted = false;

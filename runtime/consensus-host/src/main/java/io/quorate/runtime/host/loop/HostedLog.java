@@ -14,9 +14,8 @@ import java.util.List;
 /**
  * A replica's log as the loop lane uses it.
  *
- * <p>Invariant: when the protocol core releases a prefix of the log, that prefix is deleted only
- * after all records appended before the release are durable. Those records may carry state that the
- * core copied from the prefix.
+ * <p>Invariant: when the protocol core releases a prefix of the log, that prefix is deleted only after all records
+ * appended before the release are durable. Those records may carry state that the core copied from the prefix.
  *
  * @param <M> the core's messages
  */
@@ -46,8 +45,7 @@ public final class HostedLog<M> {
     public void replay(RecordVisitor visitor) {
         lastLsn = log.firstLsn() - 1;
         log.replay((lsn, record) -> {
-            Invariant.check(
-                    lsn == lastLsn + 1, "record %d is replayed after record %d", lsn, lastLsn);
+            Invariant.check(lsn == lastLsn + 1, "record %d is replayed after record %d", lsn, lastLsn);
             lastLsn = lsn;
             bytes += record.size();
             visitor.onRecord(lsn, record);
@@ -59,10 +57,7 @@ public final class HostedLog<M> {
                 log.lastLsn());
         durableLsn = log.durableLsn();
         Invariant.check(
-                durableLsn == lastLsn,
-                "the core relies on %d records, and only %d are durable",
-                lastLsn,
-                durableLsn);
+                durableLsn == lastLsn, "the core relies on %d records, and only %d are durable", lastLsn, durableLsn);
     }
 
     public long lastLsn() {
@@ -86,8 +81,7 @@ public final class HostedLog<M> {
     /**
      * Appends the records of a batch.
      *
-     * @param expectedLsn the LSN that {@code Effects.append} returned to the core for the last
-     *     record
+     * @param expectedLsn the LSN that {@code Effects.append} returned to the core for the last record
      */
     public void append(List<Bytes> records, long expectedLsn) {
         Invariant.check(
@@ -106,31 +100,22 @@ public final class HostedLog<M> {
         }
         counters.add(Count.RECORD_BYTES_APPENDED, bytes - before);
         long last = log.append(List.copyOf(records));
-        Invariant.check(
-                last == expectedLsn, "the log gave record %d the number %d", expectedLsn, last);
+        Invariant.check(last == expectedLsn, "the log gave record %d the number %d", expectedLsn, last);
         lastLsn = last;
     }
 
     /** The log has reported that everything up to {@code lsn} is durable. */
     public void durable(long lsn) {
-        Invariant.check(
-                lsn <= lastLsn,
-                "the log reports record %d as durable, and %d is the last one",
-                lsn,
-                lastLsn);
+        Invariant.check(lsn <= lastLsn, "the log reports record %d as durable, and %d is the last one", lsn, lastLsn);
         long held = log.durableLsn();
-        Invariant.check(
-                lsn <= held,
-                "the log reports record %d as durable, and has synced up to %d",
-                lsn,
-                held);
+        Invariant.check(lsn <= held, "the log reports record %d as durable, and has synced up to %d", lsn, held);
         durableLsn = Math.max(durableLsn, lsn);
         releaseIfDurable();
     }
 
     /**
-     * Releases the records below {@code lsn}, once all records appended so far are durable. An
-     * argument of 0 has no effect.
+     * Releases the records below {@code lsn}, once all records appended so far are durable. An argument of 0 has no
+     * effect.
      */
     public void release(long lsn) {
         if (lsn > releaseBelow) {
@@ -149,13 +134,12 @@ public final class HostedLog<M> {
 
     /** Reads old records on the storage lane, and delivers them to the core. */
     public void load(EffectBatch.Load load) {
-        lanes.storage(() ->
-                Attempt.run(
-                        () -> {
-                            Input<M> loaded = new Input.Loaded<>(load.fromLsn(), read(load));
-                            loop.onLoop(() -> loop.step(loaded));
-                        },
-                        failure -> loop.onLoop(() -> loop.stopFor(failure))));
+        lanes.storage(() -> Attempt.run(
+                () -> {
+                    Input<M> loaded = new Input.Loaded<>(load.fromLsn(), read(load));
+                    loop.onLoop(() -> loop.step(loaded));
+                },
+                failure -> loop.onLoop(() -> loop.stopFor(failure))));
     }
 
     private List<Bytes> read(EffectBatch.Load load) {

@@ -3,13 +3,12 @@ package io.quorate.runtime.host.loop;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether a proposal waits (lingers) for others. Busy callers propose again as soon as they
- * have their results, but not at the same instant. If the first of them went ahead, it would take a
- * round of messages and syncs for itself, behind which the others would wait. Not thread-safe.
+ * Decides whether a proposal waits (lingers) for others. Busy callers propose again as soon as they have their results,
+ * but not at the same instant. If the first of them went ahead, it would take a round of messages and syncs for itself,
+ * behind which the others would wait. Not thread-safe.
  *
- * <p>Results set a deadline. It is a <em>miss</em> unless as many commands arrive before it. If
- * they do, and are several, it is a <em>hit</em>. Proposals linger only while there are four hits
- * for each miss.
+ * <p>Results set a deadline. It is a <em>miss</em> unless as many commands arrive before it. If they do, and are
+ * several, it is a <em>hit</em>. Proposals linger only while there are four hits for each miss.
  */
 public final class Linger {
     static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(1);

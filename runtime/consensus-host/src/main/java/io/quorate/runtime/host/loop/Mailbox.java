@@ -1,8 +1,8 @@
 package io.quorate.runtime.host.loop;
 
-import io.quorate.support.Burst;
 import io.quorate.runtime.Invariant;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -10,28 +10,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of work for the loop lane. Work that arrives during one batch forms the next batch. The
- * queue is unbounded: callers enforce the limits on proposals, reads and messages before they add
- * them.
+ * The queue of work for the loop lane. Work that arrives during one batch forms the next batch. The queue is unbounded:
+ * callers enforce the limits on proposals, reads and messages before they add them.
  *
- * <p>Invariant: only one batch runs at a time. If no batch is running, the thread that adds an item
- * may run the batch itself, which saves two thread hand-offs. A thread that adds items within a
- * {@link Burst} may do so at the end of the burst. Proposals may {@link Linger} before they join a
- * batch.
+ * <p>Invariant: only one batch runs at a time. If no batch is running, the thread that adds an item may run the batch
+ * itself, which saves two thread hand-offs. A thread that adds items within a {@link Burst} may do so at the end of the
+ * burst. Proposals may {@link Linger} before they join a batch.
  *
  * @param <T> an item of work
  */
 public final class Mailbox<T> {
 
     /**
-     * If a {@link Burst} adds more items than this, the loop lane's thread starts to process them
-     * without waiting for the end of the burst.
+     * If a {@link Burst} adds more items than this, the loop lane's thread starts to process them without waiting for
+     * the end of the burst.
      */
     private static final int POSTPONED_MAX = 256;
 
     /**
-     * If the first item has waited this long for the end of a {@link Burst}, adding the next item
-     * wakes the loop lane.
+     * If the first item has waited this long for the end of a {@link Burst}, adding the next item wakes the loop lane.
      */
     private static final long POSTPONED_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(2);
 
@@ -64,9 +61,7 @@ public final class Mailbox<T> {
     /** The thread that is running a batch; null if none is. */
     private @Nullable Thread worker;
 
-    /**
-     * @param work processes one batch, on the loop lane
-     */
+    /** @param work processes one batch, on the loop lane */
     public Mailbox(Lanes lanes, Consumer<List<T>> work) {
         this.lanes = lanes;
         this.work = work;
@@ -89,10 +84,7 @@ public final class Mailbox<T> {
         return put(item, 1);
     }
 
-    /**
-     * Like {@link #put(Object)}, for an item that counts as {@code weight} items toward {@link
-     * #POSTPONED_MAX}.
-     */
+    /** Like {@link #put(Object)}, for an item that counts as {@code weight} items toward {@link #POSTPONED_MAX}. */
     boolean put(T item, int weight) {
         return put(item, weight, false, true);
     }
@@ -166,8 +158,8 @@ public final class Mailbox<T> {
     }
 
     /**
-     * Adds an item, and runs the batch on the calling thread if no batch is running or scheduled:
-     * now, or in the pass at the end of its {@link Burst}.
+     * Adds an item, and runs the batch on the calling thread if no batch is running or scheduled: now, or in the pass
+     * at the end of its {@link Burst}.
      *
      * @return false if the mailbox is closed
      */
@@ -210,8 +202,7 @@ public final class Mailbox<T> {
     }
 
     private boolean hasWaitedEnough() {
-        return waitingWeight > POSTPONED_MAX
-                || lanes.nanoTime() - postponedAt > POSTPONED_NANOS_MAX;
+        return waitingWeight > POSTPONED_MAX || lanes.nanoTime() - postponedAt > POSTPONED_NANOS_MAX;
     }
 
     private void burstEnded() {
@@ -232,8 +223,7 @@ public final class Mailbox<T> {
             }
             // The core and the host's tables have no locks, so two batches must never overlap.
             if (worker != null) {
-                throw Invariant.violation(
-                        Thread.currentThread() + " and " + worker + " work on one mailbox");
+                throw Invariant.violation(Thread.currentThread() + " and " + worker + " work on one mailbox");
             }
             batch = waiting;
             waiting = spare;
@@ -257,8 +247,8 @@ public final class Mailbox<T> {
     }
 
     /**
-     * Rejects new items and batches, waits for a batch that another thread is running, and returns
-     * the unprocessed items.
+     * Rejects new items and batches, waits for a batch that another thread is running, and returns the unprocessed
+     * items.
      */
     public synchronized List<T> close() {
         closed = true;
@@ -270,8 +260,8 @@ public final class Mailbox<T> {
     }
 
     /**
-     * Runs a short task that only reads what batches change, on any thread, unless a batch is
-     * running. Until {@link #open}, the thread that starts the replica makes such changes.
+     * Runs a short task that only reads what batches change, on any thread, unless a batch is running. Until
+     * {@link #open}, the thread that starts the replica makes such changes.
      *
      * @return whether it has run
      */

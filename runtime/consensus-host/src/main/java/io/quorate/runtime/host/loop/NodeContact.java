@@ -1,8 +1,6 @@
 package io.quorate.runtime.host.loop;
 
-/**
- * What a node with many groups knows about a peer from its own heartbeats, which use both channels.
- */
+/** What a node with many groups knows about a peer from its own heartbeats, which use both channels. */
 public enum NodeContact {
     /** The group must find out for itself. */
     UNKNOWN,

@@ -6,8 +6,8 @@ import io.quorate.runtime.Effects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An effect of the core that concerns requests or decided positions. The host executes these
- * effects in the order in which the core emitted them.
+ * An effect of the core that concerns requests or decided positions. The host executes these effects in the order in
+ * which the core emitted them.
  */
 public sealed interface RequestEffect {
 
@@ -71,8 +71,7 @@ public sealed interface RequestEffect {
     }
 
     /** See {@link Effects#releaseLeasedRead}. */
-    record LeasedReadReleased(long id, long position, long tick, long nanos)
-            implements RequestEffect {
+    record LeasedReadReleased(long id, long position, long tick, long nanos) implements RequestEffect {
         @Override
         public void dispatch(Handler handler) {
             handler.onLeasedReadReleased(id, position, tick, nanos);
@@ -87,10 +86,7 @@ public sealed interface RequestEffect {
         }
     }
 
-    /**
-     * Handles effects, with one method for each kind, so that a handler that omits a kind does not
-     * compile.
-     */
+    /** Handles effects, with one method for each kind, so that a handler that omits a kind does not compile. */
     interface Handler {
         void onDecided(long position, long epoch, @Nullable Bytes command);
 

@@ -5,8 +5,8 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReadMode;
 
 /**
- * Decides when a replica sleeps, and so gets no ticks. {@code GroupSleep} documents the methods.
- * The default methods never let it sleep. Used on the loop lane.
+ * Decides when a replica sleeps, and so gets no ticks. {@code GroupSleep} documents the methods. The default methods
+ * never let it sleep. Used on the loop lane.
  */
 public interface Sleep {
     Sleep NEVER = new Sleep() {};

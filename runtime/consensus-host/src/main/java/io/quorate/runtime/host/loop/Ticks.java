@@ -3,16 +3,16 @@ package io.quorate.runtime.host.loop;
 import io.quorate.runtime.platform.Lanes;
 
 /**
- * Decides when a core receives its ticks. An idle replica sleeps through the ticks that the core
- * allows to be postponed, and delivers them before the next input.
+ * Decides when a core receives its ticks. An idle replica sleeps through the ticks that the core allows to be
+ * postponed, and delivers them before the next input.
  *
- * <p>Invariant: when a core has received {@code n} ticks after an input, at least {@code n - 1}
- * tick intervals have passed. A leader's lease relies on this: a follower that hears from the
- * leader promises not to help elect another one for a time, and counts that time in ticks.
+ * <p>Invariant: when a core has received {@code n} ticks after an input, at least {@code n - 1} tick intervals have
+ * passed. A leader's lease relies on this: a follower that hears from the leader promises not to help elect another one
+ * for a time, and counts that time in ticks.
  *
- * <p>Invariant: after a pause, such as a long garbage collection, a core receives at once at most
- * the ticks that {@link #sleep} allowed to be postponed, plus one. So it does not suspect its peers
- * because of the time in which it was not running.
+ * <p>Invariant: after a pause, such as a long garbage collection, a core receives at once at most the ticks that
+ * {@link #sleep} allowed to be postponed, plus one. So it does not suspect its peers because of the time in which it
+ * was not running.
  */
 public final class Ticks {
 
@@ -33,9 +33,7 @@ public final class Ticks {
 
     private boolean isSuspended;
 
-    /**
-     * @param wake starts a batch on the loop lane, which delivers the due ticks
-     */
+    /** @param wake starts a batch on the loop lane, which delivers the due ticks */
     public Ticks(Lanes lanes, long tickNanos, Runnable wake) {
         this.lanes = lanes;
         this.tickNanos = tickNanos;
@@ -59,8 +57,8 @@ public final class Ticks {
     }
 
     /**
-     * Returns the number of ticks that are due, and counts them as delivered. Call it after the
-     * loop lane has dequeued the inputs of its current batch.
+     * Returns the number of ticks that are due, and counts them as delivered. Call it after the loop lane has dequeued
+     * the inputs of its current batch.
      */
     public synchronized long due() {
         if (isSuspended) {

@@ -24,9 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the requests of this node's clients and operators, from when they reach the core until
- * they have an outcome. Used on the loop lane; only the methods that create {@link LoopWork} may be
- * called on any thread.
+ * Tracks the requests of this node's clients and operators, from when they reach the core until they have an outcome.
+ * Used on the loop lane; only the methods that create {@link LoopWork} may be called on any thread.
  *
  * @param <M> the core's messages
  */
@@ -43,19 +42,13 @@ public final class OpenRequests<M> implements RequestEffect.Handler {
     private boolean leasesEnd;
 
     /**
-     * The request that the linearizable reads of the current batch share; 0 if there is none yet.
-     * They all arrived before it began, as {@link PendingReads} ensures, so its read index is fresh
-     * enough for each.
+     * The request that the linearizable reads of the current batch share; 0 if there is none yet. They all arrived
+     * before it began, as {@link PendingReads} ensures, so its read index is fresh enough for each.
      */
     private long sharedReadId;
 
     public OpenRequests(
-            Loop<M> loop,
-            ApplyPipeline pipeline,
-            Lanes lanes,
-            Counters counters,
-            Duration timeout,
-            boolean hasLeases) {
+            Loop<M> loop, ApplyPipeline pipeline, Lanes lanes, Counters counters, Duration timeout, boolean hasLeases) {
         this.loop = loop;
         this.pipeline = pipeline;
         this.counters = counters;
@@ -107,9 +100,7 @@ public final class OpenRequests<M> implements RequestEffect.Handler {
         };
     }
 
-    /**
-     * @param mode supplies the read mode; called only when the read is passed to the core
-     */
+    /** @param mode supplies the read mode; called only when the read is passed to the core */
     public LoopWork read(PendingReads.Batch batch, Supplier<ReadMode> mode) {
         return new LoopWork() {
             @Override
@@ -137,9 +128,7 @@ public final class OpenRequests<M> implements RequestEffect.Handler {
         loop.step(new Input.ReadRequested<>(id, mode));
     }
 
-    /**
-     * @param inEffect supplies the membership to return when the change is complete
-     */
+    /** @param inEffect supplies the membership to return when the change is complete */
     public LoopWork changeMembership(
             MembershipChange change,
             long deadlineNanos,
@@ -160,8 +149,7 @@ public final class OpenRequests<M> implements RequestEffect.Handler {
         };
     }
 
-    public LoopWork transferLeadership(
-            NodeId target, long deadlineNanos, CompletableFuture<Void> outcome) {
+    public LoopWork transferLeadership(NodeId target, long deadlineNanos, CompletableFuture<Void> outcome) {
         return new LoopWork() {
             @Override
             public void run() {
@@ -192,8 +180,8 @@ public final class OpenRequests<M> implements RequestEffect.Handler {
     /**
      * Ends a batch, and executes the core's effects on requests, in order.
      *
-     * @param leasesEnded whether the same batch of effects revoked all leases; this includes the
-     *     leases of the reads in {@code requestEffects}
+     * @param leasesEnded whether the same batch of effects revoked all leases; this includes the leases of the reads in
+     *     {@code requestEffects}
      */
     public void execute(List<RequestEffect> requestEffects, boolean leasesEnded) {
         sharedReadId = 0;
@@ -257,17 +245,15 @@ public final class OpenRequests<M> implements RequestEffect.Handler {
 
     // ---- timeouts, and results of the state machine ----
 
-    /**
-     * Called when the state machine has applied {@code position} and reported all results up to it.
-     */
+    /** Called when the state machine has applied {@code position} and reported all results up to it. */
     public void applied(long position) {
         proposals.applied(position);
         reads.applied(position);
     }
 
     /**
-     * Records the time of a tick, from which read leases are measured. Call it before the core
-     * starts, and before each tick.
+     * Records the time of a tick, from which read leases are measured. Call it before the core starts, and before each
+     * tick.
      */
     public void ticked() {
         leases.ticked();

@@ -10,18 +10,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits the reads of a replica, and gathers them into the batches that its loop works on.
- * Linearizable reads join the batch that waits for the loop; any other is a batch of its own.
- * Thread-safe.
+ * Admits the reads of a replica, and gathers them into the batches that its loop works on. Linearizable reads join the
+ * batch that waits for the loop; any other is a batch of its own. Thread-safe.
  *
- * <p>Invariant: no read joins a batch that existed when the core was last asked for a read index.
- * That index may serve the batch, and would be too old for the read.
+ * <p>Invariant: no read joins a batch that existed when the core was last asked for a read index. That index may serve
+ * the batch, and would be too old for the read.
  */
 public final class PendingReads {
 
     /**
-     * How long a batch takes reads. They share its deadline, and the burst of its first caller may
-     * be holding it back.
+     * How long a batch takes reads. They share its deadline, and the burst of its first caller may be holding it back.
      */
     private static final long OPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -47,8 +45,7 @@ public final class PendingReads {
                 return gather(mode, deadlineNanos, reader);
             }
         }
-        reader.accept(
-                new ReadResult.Refused(new ConsensusError.Overloaded("pending reads", countMax)));
+        reader.accept(new ReadResult.Refused(new ConsensusError.Overloaded("pending reads", countMax)));
         return null;
     }
 

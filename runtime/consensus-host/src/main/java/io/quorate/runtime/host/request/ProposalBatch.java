@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Proposals that share one future and one reservation against the proposal limits. The batch
- * completes when the last of them has an outcome.
+ * Proposals that share one future and one reservation against the proposal limits. The batch completes when the last of
+ * them has an outcome.
  */
 public final class ProposalBatch {
 

@@ -13,10 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The proposals of this node that have no outcome yet.
  *
- * <p>A proposal is <em>waiting</em> until the core assigns it a position; so far it has no effect,
- * and may be refused. It is then <em>assigned</em>, and any failure makes its outcome unknown. When
- * its position is decided in the same epoch, it is <em>decided</em>, and waits for the state
- * machine.
+ * <p>A proposal is <em>waiting</em> until the core assigns it a position; so far it has no effect, and may be refused.
+ * It is then <em>assigned</em>, and any failure makes its outcome unknown. When its position is decided in the same
+ * epoch, it is <em>decided</em>, and waits for the state machine.
  *
  * <p>Invariant: waiting proposals are ordered by ID, the others by position.
  */
@@ -33,9 +32,7 @@ final class ProposalTable {
         this.timeout = timeout;
     }
 
-    /**
-     * @param id greater than all earlier IDs
-     */
+    /** @param id greater than all earlier IDs */
     void add(long id, PendingProposal proposal) {
         Invariant.check(id > lastId, "proposal %d comes after proposal %d", id, lastId);
         lastId = id;
@@ -48,16 +45,11 @@ final class ProposalTable {
     }
 
     /**
-     * Records the position that the protocol core assigned to a proposal, unless the proposal has
-     * timed out. Proposals that were earlier assigned this position or a higher one fail with an
-     * unknown outcome.
+     * Records the position that the protocol core assigned to a proposal, unless the proposal has timed out. Proposals
+     * that were earlier assigned this position or a higher one fail with an unknown outcome.
      */
     void assign(long id, long position, long epoch) {
-        Invariant.check(
-                id <= lastId,
-                "proposal %d is assigned a position, but %d is the newest one",
-                id,
-                lastId);
+        Invariant.check(id <= lastId, "proposal %d is assigned a position, but %d is the newest one", id, lastId);
         while (!assigned.isEmpty() && assigned.getLast().position() >= position) {
             lose(assigned.removeLast(), "its position was given to another command");
         }
@@ -88,7 +80,8 @@ final class ProposalTable {
      *
      * @return this node's proposal that was decided at the position; null if there is none
      */
-    @Nullable PendingProposal decide(long position, long epoch) {
+    @Nullable
+    PendingProposal decide(long position, long epoch) {
         while (!assigned.isEmpty() && assigned.getFirst().position() < position) {
             lose(assigned.removeFirst(), "its position was decided for another command");
         }
@@ -104,9 +97,7 @@ final class ProposalTable {
         return proposal;
     }
 
-    /**
-     * Forgets the proposals up to {@code position}, whose results the state machine has reported.
-     */
+    /** Forgets the proposals up to {@code position}, whose results the state machine has reported. */
     void applied(long position) {
         while (!decided.isEmpty() && decided.getFirst().position() <= position) {
             decided.removeFirst();
@@ -114,8 +105,8 @@ final class ProposalTable {
     }
 
     /**
-     * Fails the decided proposals up to {@code position}, because an installed snapshot covers them
-     * and provides no results.
+     * Fails the decided proposals up to {@code position}, because an installed snapshot covers them and provides no
+     * results.
      */
     void supersede(long position) {
         while (!decided.isEmpty() && decided.getFirst().position() <= position) {
@@ -156,12 +147,10 @@ final class ProposalTable {
     }
 
     /**
-     * Fails the proposals that are past their deadline, and reports their outcome as unknown. The
-     * outcome is unknown even if a proposal has no position yet: the protocol core has received it,
-     * and may still propose it.
+     * Fails the proposals that are past their deadline, and reports their outcome as unknown. The outcome is unknown
+     * even if a proposal has no position yet: the protocol core has received it, and may still propose it.
      */
-    private static void expire(
-            ArrayDeque<PendingProposal> queue, long nowNanos, ConsensusError why) {
+    private static void expire(ArrayDeque<PendingProposal> queue, long nowNanos, ConsensusError why) {
         while (!queue.isEmpty() && queue.getFirst().isLate(nowNanos)) {
             queue.removeFirst().endAsUnknown(why);
         }

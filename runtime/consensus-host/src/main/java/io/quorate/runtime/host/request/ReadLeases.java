@@ -4,8 +4,8 @@ import io.quorate.runtime.platform.Lanes;
 import java.util.function.BooleanSupplier;
 
 /**
- * Measures the leader's read leases with a monotonic clock. The loop lane starts and revokes
- * leases; any thread may check whether one is still valid.
+ * Measures the leader's read leases with a monotonic clock. The loop lane starts and revokes leases; any thread may
+ * check whether one is still valid.
  */
 final class ReadLeases {
 
@@ -17,8 +17,8 @@ final class ReadLeases {
     private volatile Object era = new Object();
 
     /**
-     * @param isUsed whether reads use leases. If not, the times of past ticks are not stored, and
-     *     only a lease from the current tick counts as valid
+     * @param isUsed whether reads use leases. If not, the times of past ticks are not stored, and only a lease from the
+     *     current tick counts as valid
      */
     ReadLeases(Lanes clock, boolean isUsed) {
         this.clock = clock;
@@ -26,8 +26,8 @@ final class ReadLeases {
     }
 
     /**
-     * Records the time of a tick, from which leases that start at that tick are measured. Call it
-     * before the protocol core starts, and before each tick.
+     * Records the time of a tick, from which leases that start at that tick are measured. Call it before the protocol
+     * core starts, and before each tick.
      */
     void ticked() {
         tickNanos[(int) (ticks % tickNanos.length)] = clock.nanoTime();

@@ -1,8 +1,8 @@
 package io.quorate.runtime.host.request;
 
-import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.ReadResult;
+import io.quorate.support.Burst;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,9 +14,8 @@ import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
 
 /**
- * The reads of this node that have no outcome yet. A read first waits for its read index from the
- * core, and then for the state machine to apply that position. Several reads may share one request
- * to the core.
+ * The reads of this node that have no outcome yet. A read first waits for its read index from the core, and then for
+ * the state machine to apply that position. Several reads may share one request to the core.
  */
 final class ReadTable {
 
@@ -35,8 +34,7 @@ final class ReadTable {
     private final Duration timeout;
     private final LinkedHashMap<Long, Pending> pending = new LinkedHashMap<>();
     private final PriorityQueue<Released> released =
-            new PriorityQueue<>(
-                    Comparator.comparingLong(Released::position).thenComparingLong(Released::id));
+            new PriorityQueue<>(Comparator.comparingLong(Released::position).thenComparingLong(Released::id));
 
     ReadTable(Duration timeout) {
         this.timeout = timeout;
@@ -58,9 +56,7 @@ final class ReadTable {
         release(id, position, applied, () -> true);
     }
 
-    /**
-     * Sets the read index of a lease read, which is valid only while {@code lease} returns true.
-     */
+    /** Sets the read index of a lease read, which is valid only while {@code lease} returns true. */
     void release(long id, long position, long applied, BooleanSupplier lease) {
         Released read = new Released(position, id, lease);
         if (position <= applied) {

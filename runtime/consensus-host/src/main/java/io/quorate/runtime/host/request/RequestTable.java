@@ -20,9 +20,7 @@ final class RequestTable {
         this.timeout = timeout;
     }
 
-    /**
-     * @param onComplete completes {@code outcome} normally; it is run when the request succeeds
-     */
+    /** @param onComplete completes {@code outcome} normally; it is run when the request succeeds */
     void add(long id, CompletableFuture<?> outcome, Runnable onComplete, long deadlineNanos) {
         pending.put(id, new Pending(outcome, onComplete, deadlineNanos));
     }
@@ -54,8 +52,7 @@ final class RequestTable {
                 return;
             }
             requests.remove();
-            oldest.outcome()
-                    .completeExceptionally(new ConsensusError.Timeout(timeout).asException());
+            oldest.outcome().completeExceptionally(new ConsensusError.Timeout(timeout).asException());
         }
     }
 

@@ -14,9 +14,7 @@ public final class SingleProposal extends PendingProposal {
     private final CompletableFuture<ProposalResult> outcome = new CompletableFuture<>();
     private boolean ended;
 
-    /**
-     * @param releaseCapacity receives the size of the command when the proposal completes
-     */
+    /** @param releaseCapacity receives the size of the command when the proposal completes */
     public SingleProposal(int commandBytes, long deadlineNanos, IntConsumer releaseCapacity) {
         super(deadlineNanos);
         this.commandBytes = commandBytes;

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the {@link InitialData} of a state into a snapshot. Until then, the replica's log cannot
- * rebuild its state. So a new replica confirms the data, applies position 1, takes a snapshot, and
- * only then applies more. Used on the loop lane.
+ * Puts the {@link InitialData} of a state into a snapshot. Until then, the replica's log cannot rebuild its state. So a
+ * new replica confirms the data, applies position 1, takes a snapshot, and only then applies more. Used on the loop
+ * lane.
  */
 public final class FirstSnapshot {
 
@@ -24,11 +24,7 @@ public final class FirstSnapshot {
     private boolean isConfirmed;
     private boolean isTaking;
 
-    public FirstSnapshot(
-            @Nullable InitialData data,
-            ApplyPipeline pipeline,
-            Snapshots<?> snapshots,
-            Loop<?> loop) {
+    public FirstSnapshot(@Nullable InitialData data, ApplyPipeline pipeline, Snapshots<?> snapshots, Loop<?> loop) {
         this.data = data;
         this.pipeline = pipeline;
         this.snapshots = snapshots;

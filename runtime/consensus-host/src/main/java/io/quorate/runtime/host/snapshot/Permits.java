@@ -4,18 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 
 /**
- * A non-blocking semaphore that limits how many replicas of a node do something at once, such as
- * taking a snapshot. Waiters get a permit in FIFO order. Thread-safe.
+ * A non-blocking semaphore that limits how many replicas of a node do something at once, such as taking a snapshot.
+ * Waiters get a permit in FIFO order. Thread-safe.
  */
 public final class Permits {
     private final LinkedHashMap<Holder, Runnable> waiting = new LinkedHashMap<>();
     private final boolean isShared;
     private int free;
 
-    /**
-     * @param count the number of permits; 1 for a replica that does not share its node with other
-     *     groups
-     */
+    /** @param count the number of permits; 1 for a replica that does not share its node with other groups */
     public Permits(int count) {
         this.isShared = count > 1;
         this.free = count;
@@ -31,10 +28,7 @@ public final class Permits {
             return isShared;
         }
 
-        /**
-         * Takes a free permit unless this holder has one already, and returns whether it has one
-         * now.
-         */
+        /** Takes a free permit unless this holder has one already, and returns whether it has one now. */
         public boolean tryAcquire() {
             synchronized (Permits.this) {
                 if (!isHeld && !isClosed && free > 0) {
@@ -46,8 +40,8 @@ public final class Permits {
         }
 
         /**
-         * As {@link #tryAcquire}, but queues for a permit if none is free. {@code granted} then
-         * runs when this holder gets a permit, on the thread that released it.
+         * As {@link #tryAcquire}, but queues for a permit if none is free. {@code granted} then runs when this holder
+         * gets a permit, on the thread that released it.
          */
         public boolean acquireOrQueue(Runnable granted) {
             synchronized (Permits.this) {
@@ -81,10 +75,7 @@ public final class Permits {
             }
         }
 
-        /**
-         * Releases this holder's permit or stops waiting for one. The holder acquires no more
-         * permits afterwards.
-         */
+        /** Releases this holder's permit or stops waiting for one. The holder acquires no more permits afterwards. */
         public void close() {
             synchronized (Permits.this) {
                 isClosed = true;

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives a snapshot that the leader offers for catching up. A {@link SnapshotFetcher} downloads
- * it, on the loop lane, and stores it on the background lane. This class then restores the state
- * machine from it on the apply lane, and tells the sender how the transfer has ended.
+ * Receives a snapshot that the leader offers for catching up. A {@link SnapshotFetcher} downloads it, on the loop lane,
+ * and stores it on the background lane. This class then restores the state machine from it on the apply lane, and tells
+ * the sender how the transfer has ended.
  */
 final class SnapshotReceiver {
 
@@ -65,22 +65,17 @@ final class SnapshotReceiver {
         Incoming(NodeId from, SnapshotInfo snapshot) throws IOException {
             this.from = from;
             this.snapshot = snapshot;
-            this.writer =
-                    new ChunkWriter(
-                            store, snapshot, task -> lanes.background(() -> onDisk(this, task)));
-            this.fetcher =
-                    new SnapshotFetcher(
+            this.writer = new ChunkWriter(store, snapshot, task -> lanes.background(() -> onDisk(this, task)));
+            this.fetcher = new SnapshotFetcher(
+                    from,
+                    writer,
+                    timer,
+                    budget,
+                    (position, offset) -> outbox.send(
+                            Channel.BULK,
                             from,
-                            writer,
-                            timer,
-                            budget,
-                            (position, offset) ->
-                                    outbox.send(
-                                            Channel.BULK,
-                                            from,
-                                            HostMessages.FETCH,
-                                            HostMessages.fetch(
-                                                    new HostMessages.Fetch(position, offset))));
+                            HostMessages.FETCH,
+                            HostMessages.fetch(new HostMessages.Fetch(position, offset))));
         }
     }
 
@@ -111,8 +106,8 @@ final class SnapshotReceiver {
     }
 
     /**
-     * Whether a transfer from a node other than {@code from} is making progress. Switching to
-     * another sender would discard the bytes received so far.
+     * Whether a transfer from a node other than {@code from} is making progress. Switching to another sender would
+     * discard the bytes received so far.
      */
     boolean isBusyWithOther(NodeId from) {
         Incoming transfer = incoming;
@@ -167,8 +162,7 @@ final class SnapshotReceiver {
 
     private void notStored(Incoming transfer, Throwable failure) {
         if (incoming == transfer) {
-            host.snapshotFailed(
-                    SnapshotTaker.errorOf("a peer's snapshot cannot be stored", failure), failure);
+            host.snapshotFailed(SnapshotTaker.errorOf("a peer's snapshot cannot be stored", failure), failure);
             abort(transfer, "it cannot be stored: " + failure);
         }
     }
@@ -200,32 +194,28 @@ final class SnapshotReceiver {
 
     private void install(Incoming transfer) {
         SnapshotInfo snapshot = transfer.snapshot;
-        boolean done =
-                Attempt.run(
-                        () -> {
-                            if (stateMachine.lastApplied() < snapshot.position()) {
-                                restoring.during(
-                                        "restores a snapshot",
-                                        () -> {
-                                            restore(stateMachine, store, snapshot);
-                                            return snapshot;
-                                        });
-                            }
-                        },
-                        failure -> notInstalled(transfer, FutureFailure.of(failure)));
+        boolean done = Attempt.run(
+                () -> {
+                    if (stateMachine.lastApplied() < snapshot.position()) {
+                        restoring.during("restores a snapshot", () -> {
+                            restore(stateMachine, store, snapshot);
+                            return snapshot;
+                        });
+                    }
+                },
+                failure -> notInstalled(transfer, FutureFailure.of(failure)));
         if (done) {
             host.onLoop(() -> installed(transfer));
         }
     }
 
     /**
-     * Repeats the install later if it only lacked disk space or file descriptors, and the state
-     * machine has kept its old state. Any other failure stops the replica.
+     * Repeats the install later if it only lacked disk space or file descriptors, and the state machine has kept its
+     * old state. Any other failure stops the replica.
      */
     private void notInstalled(Incoming transfer, Throwable failure) {
         if (failure instanceof IOException && Shortage.of(failure).isPresent()) {
-            ConsensusError why =
-                    SnapshotTaker.errorOf("a peer's snapshot cannot be installed", failure);
+            ConsensusError why = SnapshotTaker.errorOf("a peer's snapshot cannot be installed", failure);
             host.onLoop(() -> host.snapshotFailed(why, failure));
             lanes.loopAfter(REINSTALL_NANOS, () -> lanes.apply(() -> install(transfer)));
         } else {
@@ -236,17 +226,12 @@ final class SnapshotReceiver {
     static ConsensusError why(SnapshotInfo snapshot, Throwable failure) {
         return failure instanceof IOException
                 ? new ConsensusError.StorageFailed(
-                        "the snapshot at "
-                                + snapshot.position()
-                                + " cannot be restored: "
-                                + failure.getMessage())
-                : new ConsensusError.ApplyFailed(
-                        snapshot.position(), "a snapshot cannot be restored: " + failure);
+                        "the snapshot at " + snapshot.position() + " cannot be restored: " + failure.getMessage())
+                : new ConsensusError.ApplyFailed(snapshot.position(), "a snapshot cannot be restored: " + failure);
     }
 
     /** Replaces the state machine's state with the snapshot's. */
-    static void restore(StateMachine stateMachine, SnapshotStore store, SnapshotInfo snapshot)
-            throws IOException {
+    static void restore(StateMachine stateMachine, SnapshotStore store, SnapshotInfo snapshot) throws IOException {
         try (InputStream in = store.open(snapshot)) {
             stateMachine.restore(snapshot.position(), Progress.counted(in));
         }

@@ -5,8 +5,8 @@ import io.quorate.runtime.platform.Lanes;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Repeats a failed snapshot, with exponential backoff. Until then, no snapshot begins by itself:
- * each attempt may hold up the state machine, or write most of the state. Used on the loop lane.
+ * Repeats a failed snapshot, with exponential backoff. Until then, no snapshot begins by itself: each attempt may hold
+ * up the state machine, or write most of the state. Used on the loop lane.
  */
 final class SnapshotRetry {
 

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots to lagging peers, at most one to each peer at a time. It offers them, and tells
- * the core how each transfer has ended. Used on the loop lane. A {@link ChunkReader} serves the
- * bytes on the storage lane, where they do not wait for a snapshot that is being written.
+ * Sends snapshots to lagging peers, at most one to each peer at a time. It offers them, and tells the core how each
+ * transfer has ended. Used on the loop lane. A {@link ChunkReader} serves the bytes on the storage lane, where they do
+ * not wait for a snapshot that is being written.
  *
  * @param <M> the core's messages
  */
@@ -39,8 +39,8 @@ final class SnapshotSender<M> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
 
     /**
-     * After a new snapshot has cancelled the export of a checkpoint, further snapshots are
-     * postponed for this long, so that the waiting peer has time to start fetching the new one.
+     * After a new snapshot has cancelled the export of a checkpoint, further snapshots are postponed for this long, so
+     * that the waiting peer has time to start fetching the new one.
      */
     private static final long RESTART_NANOS = 2 * TransferTimer.TIMEOUT_NANOS;
 
@@ -52,9 +52,7 @@ final class SnapshotSender<M> {
         /** Null while a checkpoint is still being exported as a stream. */
         private @Nullable ChunkReader reader;
 
-        /**
-         * Whether the peer has requested bytes, and has not reported since that it has them all.
-         */
+        /** Whether the peer has requested bytes, and has not reported since that it has them all. */
         private boolean fetching;
 
         private boolean isEndRequested;
@@ -81,10 +79,7 @@ final class SnapshotSender<M> {
     /** The readers that are open, including those whose closing is queued. */
     private final Queue<ChunkReader> readers = new ConcurrentLinkedQueue<>();
 
-    /**
-     * When a new snapshot last cancelled an export; cleared once {@link #RESTART_NANOS} have
-     * passed.
-     */
+    /** When a new snapshot last cancelled an export; cleared once {@link #RESTART_NANOS} have passed. */
     private OptionalLong brokenNanos = OptionalLong.empty();
 
     SnapshotSender(
@@ -99,8 +94,7 @@ final class SnapshotSender<M> {
         this.store = store;
         this.lanes = lanes;
         this.outbox = outbox;
-        this.chunkBytes =
-                Math.min(ChunkRange.BYTES_MAX, payloadBytesMax - HostMessages.CHUNK_OVERHEAD_BYTES);
+        this.chunkBytes = Math.min(ChunkRange.BYTES_MAX, payloadBytesMax - HostMessages.CHUNK_OVERHEAD_BYTES);
         this.rate = context.transport().transfers().sent();
         this.loop = loop;
     }
@@ -111,9 +105,7 @@ final class SnapshotSender<M> {
             return;
         }
         if (store.isUnfitForPeers()) {
-            LOG.warn(
-                    "node {} waits for a new snapshot, since the stored one is damaged or older than a rebuild",
-                    to);
+            LOG.warn("node {} waits for a new snapshot, since the stored one is damaged or older than a rebuild", to);
         }
         Outgoing outgoing = new Outgoing(snapshot, announcement, lanes.nanoTime());
         transfers.put(to, outgoing);
@@ -121,10 +113,9 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Offers the snapshot to the peer, at most once per retry interval. The offer is repeated
-     * throughout the transfer, so that the peer's core knows that the transfer is still running.
-     * The interval also applies from one transfer to the next, so a peer that cannot accept a
-     * snapshot is not flooded with offers.
+     * Offers the snapshot to the peer, at most once per retry interval. The offer is repeated throughout the transfer,
+     * so that the peer's core knows that the transfer is still running. The interval also applies from one transfer to
+     * the next, so a peer that cannot accept a snapshot is not flooded with offers.
      */
     private void offerIfDue(NodeId to, Outgoing outgoing) {
         if (outgoing.reader == null && isCurrent(outgoing.snapshot) && permit.tryAcquire()) {
@@ -138,41 +129,27 @@ final class SnapshotSender<M> {
                     Channel.BULK,
                     to,
                     HostMessages.OFFER,
-                    HostMessages.offer(
-                            new HostMessages.Offer(
-                                    outgoing.reader.snapshot(), outgoing.announcement)));
+                    HostMessages.offer(new HostMessages.Offer(outgoing.reader.snapshot(), outgoing.announcement)));
         }
     }
 
     /**
-     * Opens the snapshot for a transfer. Returns null if it is a checkpoint that has not been
-     * exported as a stream yet, or if it has just been replaced.
+     * Opens the snapshot for a transfer. Returns null if it is a checkpoint that has not been exported as a stream yet,
+     * or if it has just been replaced.
      */
     private @Nullable ChunkReader open(NodeId to, Outgoing outgoing) {
         SnapshotInfo info = store.transferable().orElse(null);
         if (info == null || info.position() != outgoing.snapshot.position()) {
             return null;
         }
-        ChunkReader.Lane lane =
-                (delayNanos, task) ->
-                        onStorage(
-                                delayNanos,
-                                () ->
-                                        Attempt.run(
-                                                task::run,
-                                                failure -> onFailure(to, outgoing, failure)));
+        ChunkReader.Lane lane = (delayNanos, task) ->
+                onStorage(delayNanos, () -> Attempt.run(task::run, failure -> onFailure(to, outgoing, failure)));
         try {
-            ChunkReader reader =
-                    new ChunkReader(
-                            to,
-                            store,
-                            info,
-                            new ChunkReader.Setup(
-                                    chunkBytes,
-                                    HostMessages.PLAIN_FETCH_BYTES,
-                                    rate,
-                                    lanes::nanoTime,
-                                    lane));
+            ChunkReader reader = new ChunkReader(
+                    to,
+                    store,
+                    info,
+                    new ChunkReader.Setup(chunkBytes, HostMessages.PLAIN_FETCH_BYTES, rate, lanes::nanoTime, lane));
             readers.add(reader);
             return reader;
         } catch (IOException replaced) {
@@ -193,22 +170,17 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Whether a peer is fetching the bytes of a snapshot. This is called for every batch, so it
-     * allocates nothing while there is no transfer.
+     * Whether a peer is fetching the bytes of a snapshot. This is called for every batch, so it allocates nothing while
+     * there is no transfer.
      */
     boolean isFetched() {
-        return !transfers.isEmpty()
-                && transfers.values().stream().anyMatch(outgoing -> outgoing.fetching);
+        return !transfers.isEmpty() && transfers.values().stream().anyMatch(outgoing -> outgoing.fetching);
     }
 
-    /**
-     * Whether any peer still needs bytes. A peer that has them all does not count, since its
-     * install may take long.
-     */
+    /** Whether any peer still needs bytes. A peer that has them all does not count, since its install may take long. */
     boolean isSending() {
         return !transfers.isEmpty()
-                && transfers.values().stream()
-                        .anyMatch(outgoing -> outgoing.fetching || !outgoing.isEndRequested);
+                && transfers.values().stream().anyMatch(outgoing -> outgoing.fetching || !outgoing.isEndRequested);
     }
 
     boolean isIdle() {
@@ -216,9 +188,8 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Called when a new snapshot replaces the current one, which cancels any export of the old
-     * checkpoint as a stream. If a transfer was waiting for that export, further snapshots are
-     * postponed for {@link #RESTART_NANOS}.
+     * Called when a new snapshot replaces the current one, which cancels any export of the old checkpoint as a stream.
+     * If a transfer was waiting for that export, further snapshots are postponed for {@link #RESTART_NANOS}.
      */
     void onReplaced() {
         if (isAwaitingExport()) {
@@ -227,13 +198,11 @@ final class SnapshotSender<M> {
     }
 
     /**
-     * Whether new snapshots must wait, because they would cancel the export of a checkpoint that is
-     * still needed. It may be needed by a transfer that has no file yet or is about to begin, by a
-     * repair, or by an engine change.
+     * Whether new snapshots must wait, because they would cancel the export of a checkpoint that is still needed. It
+     * may be needed by a transfer that has no file yet or is about to begin, by a repair, or by an engine change.
      */
     boolean isExportNeeded() {
-        return brokenNanos.isPresent()
-                || (store.isExporting() && (transfers.isEmpty() || isAwaitingExport()));
+        return brokenNanos.isPresent() || (store.isExporting() && (transfers.isEmpty() || isAwaitingExport()));
     }
 
     private boolean isAwaitingExport() {
@@ -261,19 +230,13 @@ final class SnapshotSender<M> {
         }
         outgoing.fetching = wantsBytes || (outgoing.fetching && !outgoing.isEndRequested);
         if (wantsBytes || range.isSized()) {
-            reader.onRequest(
-                    range,
-                    (offset, bytes) -> {
-                        if (wantsBytes && bytes.isEmpty()) {
-                            giveUp(from, outgoing);
-                        } else {
-                            outbox.sendChunk(
-                                    from,
-                                    HostMessages.chunk(
-                                            new HostMessages.Chunk(
-                                                    fetch.position(), offset, bytes)));
-                        }
-                    });
+            reader.onRequest(range, (offset, bytes) -> {
+                if (wantsBytes && bytes.isEmpty()) {
+                    giveUp(from, outgoing);
+                } else {
+                    outbox.sendChunk(from, HostMessages.chunk(new HostMessages.Chunk(fetch.position(), offset, bytes)));
+                }
+            });
         }
     }
 

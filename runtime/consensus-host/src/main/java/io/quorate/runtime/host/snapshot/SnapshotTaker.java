@@ -30,9 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes snapshots of this node's state. It captures the state on the apply lane, gets the core's
- * header on the loop lane, and writes both on the background lane. Only one snapshot is taken at a
- * time; requests that arrive meanwhile share its result.
+ * Takes snapshots of this node's state. It captures the state on the apply lane, gets the core's header on the loop
+ * lane, and writes both on the background lane. Only one snapshot is taken at a time; requests that arrive meanwhile
+ * share its result.
  */
 final class SnapshotTaker {
 
@@ -53,14 +53,12 @@ final class SnapshotTaker {
         void snapshotTaken(SnapshotInfo snapshot);
 
         /**
-         * Reports that no snapshot could be taken; the state and the previous snapshot are
-         * unchanged. Called on the loop lane.
+         * Reports that no snapshot could be taken; the state and the previous snapshot are unchanged. Called on the
+         * loop lane.
          */
         void snapshotFailed(ConsensusError why, Throwable cause);
 
-        /**
-         * Reports that the stored snapshot already has the present state. Called on the loop lane.
-         */
+        /** Reports that the stored snapshot already has the present state. Called on the loop lane. */
         void snapshotUnneeded();
 
         /** Reports that the state is damaged. Called on any lane. */
@@ -84,8 +82,8 @@ final class SnapshotTaker {
     private volatile @Nullable StateSnapshot held;
 
     /**
-     * Identifies the snapshot attempt that holds one of the node's snapshot permits. Cleared once
-     * the state is captured.
+     * Identifies the snapshot attempt that holds one of the node's snapshot permits. Cleared once the state is
+     * captured.
      */
     private volatile @Nullable Object preparing;
 
@@ -106,10 +104,7 @@ final class SnapshotTaker {
         this.host = host;
     }
 
-    /**
-     * Records a recovered or installed snapshot as current, unless a newer one was taken meanwhile.
-     * Loop lane only.
-     */
+    /** Records a recovered or installed snapshot as current, unless a newer one was taken meanwhile. Loop lane only. */
     void currentIs(SnapshotInfo snapshot) {
         if (snapshot.position() >= position()) {
             current = snapshot;
@@ -144,7 +139,8 @@ final class SnapshotTaker {
         return !busy && !waiting.isEmpty();
     }
 
-    @Nullable SnapshotInfo current() {
+    @Nullable
+    SnapshotInfo current() {
         return current;
     }
 
@@ -153,10 +149,7 @@ final class SnapshotTaker {
         return current == null ? 0 : current.position();
     }
 
-    /**
-     * Takes a snapshot, or joins the one in progress, and completes {@code outcome} with its
-     * position.
-     */
+    /** Takes a snapshot, or joins the one in progress, and completes {@code outcome} with its position. */
     void take(@Nullable CompletableFuture<Long> outcome) {
         if (outcome != null) {
             waiting.add(outcome);
@@ -170,17 +163,16 @@ final class SnapshotTaker {
     }
 
     /**
-     * Acquires one of the permits that limit the node's concurrent snapshots, and captures the
-     * state. This task queues on the apply lane behind the commands that wait to be applied, so a
-     * slow state machine works through them before the permit is taken.
+     * Acquires one of the permits that limit the node's concurrent snapshots, and captures the state. This task queues
+     * on the apply lane behind the commands that wait to be applied, so a slow state machine works through them before
+     * the permit is taken.
      */
     private void prepareWithPermit() {
-        Runnable granted =
-                () -> {
-                    limitPermit();
-                    progress.begin(Progress.WAITS_FOR_STATE);
-                    lanes.apply(this::prepare);
-                };
+        Runnable granted = () -> {
+            limitPermit();
+            progress.begin(Progress.WAITS_FOR_STATE);
+            lanes.apply(this::prepare);
+        };
         progress.awaitTurn();
         if (permit.acquireOrQueue(granted)) {
             limitPermit();
@@ -189,28 +181,25 @@ final class SnapshotTaker {
     }
 
     /**
-     * Releases this group's snapshot permit after a timeout if the state machine blocks, so that
-     * the node's other groups can still take snapshots.
+     * Releases this group's snapshot permit after a timeout if the state machine blocks, so that the node's other
+     * groups can still take snapshots.
      */
     private void limitPermit() {
         if (permit.isShared()) {
             Object attempt = new Object();
             preparing = attempt;
-            lanes.loopAfter(
-                    PREPARE_NANOS_MAX,
-                    () -> {
-                        if (attempt.equals(preparing)) {
-                            permit.release();
-                        }
-                    });
+            lanes.loopAfter(PREPARE_NANOS_MAX, () -> {
+                if (attempt.equals(preparing)) {
+                    permit.release();
+                }
+            });
         }
     }
 
     private void prepare() {
         Attempt.run(
                 () -> {
-                    StateSnapshot prepared =
-                            progress.during("saves its state", stateMachine::prepareSnapshot);
+                    StateSnapshot prepared = progress.during("saves its state", stateMachine::prepareSnapshot);
                     preparing = null;
                     held = prepared;
                     host.onLoop(() -> prepared(prepared));
@@ -221,8 +210,7 @@ final class SnapshotTaker {
     /** Capturing only reads the state, so the replica goes on unless that has found damage. */
     private void notPrepared(Throwable failure) {
         preparing = null;
-        if (failure instanceof ConsensusException known
-                && known.error() instanceof ConsensusError.Corrupt damage) {
+        if (failure instanceof ConsensusException known && known.error() instanceof ConsensusError.Corrupt damage) {
             host.stateMachineFailed(damage, failure);
         } else {
             host.onLoop(() -> failed("the state machine cannot save its state", failure));
@@ -254,14 +242,11 @@ final class SnapshotTaker {
     }
 
     /** Closes the state before the loop lane hears of the end, and may capture the next one. */
-    private @Nullable SnapshotInfo publishAndClose(StateSnapshot prepared, Bytes header)
-            throws IOException {
+    private @Nullable SnapshotInfo publishAndClose(StateSnapshot prepared, Bytes header) throws IOException {
         try {
-            SnapshotInfo published =
-                    progress.during(
-                                    "writes its snapshot",
-                                    () -> Optional.ofNullable(publish(prepared, header)))
-                            .orElse(null);
+            SnapshotInfo published = progress.during(
+                            "writes its snapshot", () -> Optional.ofNullable(publish(prepared, header)))
+                    .orElse(null);
             checkPosition(prepared, published);
             return published;
         } finally {
@@ -269,15 +254,10 @@ final class SnapshotTaker {
         }
     }
 
-    /**
-     * The error for a snapshot that could not be stored. It distinguishes a full disk from a failed
-     * one.
-     */
+    /** The error for a snapshot that could not be stored. It distinguishes a full disk from a failed one. */
     static ConsensusError errorOf(String what, Throwable failure) {
         boolean isFull =
-                Shortage.of(failure).isPresent()
-                        ? Shortage.isDiskFull(failure)
-                        : failure instanceof DiskFullException;
+                Shortage.of(failure).isPresent() ? Shortage.isDiskFull(failure) : failure instanceof DiskFullException;
         return isFull
                 ? new ConsensusError.DiskFull(what + ": " + failure.getMessage())
                 : new ConsensusError.StorageFailed(what + ": " + failure);
@@ -292,16 +272,14 @@ final class SnapshotTaker {
     }
 
     /** Writes and publishes the snapshot. Returns null if a peer's snapshot has superseded it. */
-    private @Nullable SnapshotInfo publish(StateSnapshot prepared, Bytes header)
-            throws IOException {
+    private @Nullable SnapshotInfo publish(StateSnapshot prepared, Bytes header) throws IOException {
         long position = prepared.position();
         if (isCovered(position)) {
             return null;
         }
         try (Draft draft = store.create(position, header)) {
             if (!draft.addCheckpoint(prepared, () -> closed)) {
-                OutputStream out =
-                        new BufferedOutputStream(new Stoppable(draft.out()), BUFFER_BYTES);
+                OutputStream out = new BufferedOutputStream(new Stoppable(draft.out()), BUFFER_BYTES);
                 prepared.writeTo(Progress.counted(out));
                 out.flush();
             }
@@ -313,16 +291,14 @@ final class SnapshotTaker {
             SnapshotInfo published = draft.publish();
             writtenBytes = size;
             Invariant.check(
-                    isCovered(position),
-                    "a snapshot at position %d was taken, and the stored one is older",
-                    position);
+                    isCovered(position), "a snapshot at position %d was taken, and the stored one is older", position);
             return published;
         }
     }
 
     /**
-     * Whether the stored snapshot makes a snapshot at {@code position} unnecessary: it is newer, or
-     * it is at that position and intact.
+     * Whether the stored snapshot makes a snapshot at {@code position} unnecessary: it is newer, or it is at that
+     * position and intact.
      */
     private boolean isCovered(long position) {
         long stored = store.current().map(SnapshotInfo::position).orElse(0L);
@@ -353,9 +329,7 @@ final class SnapshotTaker {
         progress.end();
         permit.release();
         host.snapshotFailed(why, cause);
-        takeWaiting()
-                .forEach(outcome ->
-                        outcome.completeExceptionally(new ConsensusException(why, cause)));
+        takeWaiting().forEach(outcome -> outcome.completeExceptionally(new ConsensusException(why, cause)));
     }
 
     private void done(long position) {
@@ -373,8 +347,7 @@ final class SnapshotTaker {
 
     private void closeState(StateSnapshot prepared) {
         held = null;
-        Attempt.run(
-                prepared::close, failure -> LOG.warn("a captured state cannot be closed", failure));
+        Attempt.run(prepared::close, failure -> LOG.warn("a captured state cannot be closed", failure));
     }
 
     /** Cancels the snapshot that is being written. May be called on any thread. */
@@ -396,10 +369,7 @@ final class SnapshotTaker {
         takeWaiting().forEach(outcome -> outcome.completeExceptionally(why.asException()));
     }
 
-    /**
-     * A stream that fails once the engine is closing, so that closing need not wait for a large
-     * snapshot.
-     */
+    /** A stream that fails once the engine is closing, so that closing need not wait for a large snapshot. */
     private final class Stoppable extends FilterOutputStream {
         Stoppable(OutputStream out) {
             super(out);

@@ -15,16 +15,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Lets the replicas of a group capture their states one after the other, since each applies nothing
- * meanwhile. A replica tells its peers when a capture begins and ends. One whose snapshot is due
- * waits until no peer captures, and then one gap for each member with a lower ID. A lost message
- * only makes captures overlap, or delays one. Used on the loop lane.
+ * Lets the replicas of a group capture their states one after the other, since each applies nothing meanwhile. A
+ * replica tells its peers when a capture begins and ends. One whose snapshot is due waits until no peer captures, and
+ * then one gap for each member with a lower ID. A lost message only makes captures overlap, or delays one. Used on the
+ * loop lane.
  */
 final class SnapshotTurns {
 
-    /**
-     * The position in the messages about turns. No snapshot has it, so release 0.4.0 ignores them.
-     */
+    /** The position in the messages about turns. No snapshot has it, so release 0.4.0 ignores them. */
     static final long NO_POSITION = 0;
 
     /** Covers how much later a peer finds its snapshot due, apart from the round trip. */
@@ -49,12 +47,7 @@ final class SnapshotTurns {
     private boolean hasTimer;
     private boolean isAnnounced;
 
-    SnapshotTurns(
-            NodeId self,
-            Supplier<Membership> members,
-            Lanes lanes,
-            Outbox<?> outbox,
-            Loop<?> loop) {
+    SnapshotTurns(NodeId self, Supplier<Membership> members, Lanes lanes, Outbox<?> outbox, Loop<?> loop) {
         this.self = self;
         this.members = members;
         this.lanes = lanes;
@@ -62,24 +55,18 @@ final class SnapshotTurns {
         this.loop = loop;
     }
 
-    /**
-     * Whether it is this replica's turn. If not, the loop soon runs another batch, also while it
-     * sleeps.
-     */
+    /** Whether it is this replica's turn. If not, the loop soon runs another batch, also while it sleeps. */
     boolean tryTake() {
         long now = lanes.nanoTime();
         if (!isWaiting) {
             isWaiting = true;
             waitingSinceNanos = now;
             freeSinceNanos = now;
-            gapsNanos =
-                    peers().filter(peer -> peer.compareTo(self) < 0).count()
-                            * (GAP_NANOS + loop.roundTripNanos());
+            gapsNanos = peers().filter(peer -> peer.compareTo(self) < 0).count() * (GAP_NANOS + loop.roundTripNanos());
         }
         capturing.values().removeIf(since -> now - since >= WAIT_NANOS_MAX);
         boolean isTurn =
-                (capturing.isEmpty() && now - freeSinceNanos >= gapsNanos)
-                        || now - waitingSinceNanos >= WAIT_NANOS_MAX;
+                (capturing.isEmpty() && now - freeSinceNanos >= gapsNanos) || now - waitingSinceNanos >= WAIT_NANOS_MAX;
         if (!isTurn && !hasTimer) {
             hasTimer = true;
             lanes.loopAfter(GAP_NANOS / 2, () -> loop.onLoop(() -> hasTimer = false));
@@ -114,8 +101,7 @@ final class SnapshotTurns {
     }
 
     private void tellPeers(int kind) {
-        peers().forEach(peer ->
-                outbox.send(Channel.MESSAGES, peer, kind, HostMessages.position(NO_POSITION)));
+        peers().forEach(peer -> outbox.send(Channel.MESSAGES, peer, kind, HostMessages.position(NO_POSITION)));
     }
 
     private Stream<NodeId> peers() {

@@ -41,16 +41,10 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
-    /**
-     * How much the log may grow while new snapshots are postponed because a peer is fetching a
-     * snapshot.
-     */
+    /** How much the log may grow while new snapshots are postponed because a peer is fetching a snapshot. */
     static final long POSTPONED_BYTES_MAX = 512 << 20;
 
-    /**
-     * A state counts as small, and takes no turns, while its snapshot and the log since are below
-     * this.
-     */
+    /** A state counts as small, and takes no turns, while its snapshot and the log since are below this. */
     static final long SMALL_BYTES = 1 << 20;
 
     private record AcceptedOffer(NodeId from, SnapshotInfo snapshot) {}
@@ -76,9 +70,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
     /** Whether the core or a retry has requested a snapshot that has not started yet. */
     private boolean wanted;
 
-    /**
-     * The size of the log when a peer began to fetch a snapshot while no other peer was fetching.
-     */
+    /** The size of the log when a peer began to fetch a snapshot while no other peer was fetching. */
     private long fetchedFromBytes;
 
     public Snapshots(
@@ -101,27 +93,17 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
 
         this.receiving = budget.receiving();
         this.sending = budget.sending();
-        this.taker =
-                new SnapshotTaker(
-                        context.stateMachine(),
-                        store,
-                        lanes,
-                        this,
-                        budget.taking(),
-                        budget.progress());
+        this.taker = new SnapshotTaker(context.stateMachine(), store, lanes, this, budget.taking(), budget.progress());
         this.sender = new SnapshotSender<>(store, lanes, outbox, context, loop, sending);
-        this.turns =
-                new SnapshotTurns(
-                        context.self(), () -> core.status().membership(), lanes, outbox, loop);
+        this.turns = new SnapshotTurns(context.self(), () -> core.status().membership(), lanes, outbox, loop);
         this.retry = new SnapshotRetry(lanes, loop, () -> wanted = true);
-        this.receiver =
-                new SnapshotReceiver(
-                        context.stateMachine(),
-                        store,
-                        lanes,
-                        outbox,
-                        context.transport().transfers(),
-                        this);
+        this.receiver = new SnapshotReceiver(
+                context.stateMachine(),
+                store,
+                lanes,
+                outbox,
+                context.transport().transfers(),
+                this);
     }
 
     /** The position of the current snapshot, 0 if there is none. */
@@ -129,10 +111,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
         return taker.position();
     }
 
-    /**
-     * Restores the core, and the state machine if it is behind, from the current snapshot, if there
-     * is one.
-     */
+    /** Restores the core, and the state machine if it is behind, from the current snapshot, if there is one. */
     public void recover() {
         store.current().ifPresent(this::recoverFrom);
     }
@@ -152,10 +131,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
             } catch (IOException e) {
                 throw new ConsensusException(
                         new ConsensusError.StorageFailed(
-                                "the snapshot at "
-                                        + snapshot.position()
-                                        + " cannot be read: "
-                                        + e.getMessage()),
+                                "the snapshot at " + snapshot.position() + " cannot be read: " + e.getMessage()),
                         e);
             } catch (ConsensusException | InvariantViolation e) {
                 throw e;
@@ -229,8 +205,8 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
     }
 
     /**
-     * Whether this replica's snapshots need no ticks: none is waiting to start, and none is being
-     * sent or received. Writing a snapshot needs no ticks.
+     * Whether this replica's snapshots need no ticks: none is waiting to start, and none is being sent or received.
+     * Writing a snapshot needs no ticks.
      */
     public boolean isIdle() {
         return !wanted && sender.isIdle() && receiver.isIdle();
@@ -243,8 +219,8 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
     }
 
     /**
-     * Executes the snapshot effects in the protocol core's current batch of effects, and starts a
-     * snapshot if one is due.
+     * Executes the snapshot effects in the protocol core's current batch of effects, and starts a snapshot if one is
+     * due.
      *
      * @param logBytes the total size of all log records so far
      */
@@ -297,8 +273,8 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
     }
 
     /**
-     * Whether the log has grown enough for a new snapshot. Always false while a snapshot is being
-     * written, because a request would then share that snapshot, which lacks the newest records.
+     * Whether the log has grown enough for a new snapshot. Always false while a snapshot is being written, because a
+     * request would then share that snapshot, which lacks the newest records.
      */
     private boolean isDue() {
         return !taker.isBusy() && !retry.isWaiting() && schedule.isDue(taker.writtenBytes());
@@ -384,9 +360,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
         retry.onSuccess();
         sender.onReplaced();
         effects.event(
-                EngineEvent.Kind.SNAPSHOT_TAKEN,
-                snapshot.position(),
-                "snapshot of " + taker.writtenBytes() + " bytes");
+                EngineEvent.Kind.SNAPSHOT_TAKEN, snapshot.position(), "snapshot of " + taker.writtenBytes() + " bytes");
         loop.step(new Input.SnapshotTaken<>(snapshot));
     }
 
@@ -394,8 +368,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
     public void snapshotUnneeded() {
         if (retry.isFailing()) {
             retry.onSuccess();
-            effects.event(
-                    EngineEvent.Kind.SNAPSHOT_TAKEN, position(), "the stored snapshot is current");
+            effects.event(EngineEvent.Kind.SNAPSHOT_TAKEN, position(), "the stored snapshot is current");
         }
     }
 
@@ -411,12 +384,7 @@ public final class Snapshots<M> implements SnapshotTaker.Host, SnapshotReceiver.
                 pipeline.applied(),
                 why.message());
         boolean needsStack = !retry.isWaiting() && !(why instanceof ConsensusError.DiskFull);
-        LOG.warn(
-                "node {}, group {}: {}",
-                context.self(),
-                context.group(),
-                why.message(),
-                needsStack ? cause : null);
+        LOG.warn("node {}, group {}: {}", context.self(), context.group(), why.message(), needsStack ? cause : null);
         retry.onFailure();
     }
 

@@ -1,11 +1,11 @@
 package io.quorate.runtime.host.thread;
 
-import io.quorate.support.Burst;
 import io.quorate.api.ConsensusError;
 import io.quorate.api.SubmitLimits;
 import io.quorate.api.internal.FutureFailure;
 import io.quorate.api.internal.OverloadDetector;
 import io.quorate.runtime.support.Attempt;
+import io.quorate.support.Burst;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
@@ -16,11 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs an application's callbacks in order, on a thread of a pool. If one blocks, a further thread
- * takes those behind it. Thread-safe.
+ * Runs an application's callbacks in order, on a thread of a pool. If one blocks, a further thread takes those behind
+ * it. Thread-safe.
  *
- * <p>Callbacks that wait together run in one {@link Burst}, so that the calls they make are sent
- * together. The timer ends a burst that blocks, and none begins for a while after that.
+ * <p>Callbacks that wait together run in one {@link Burst}, so that the calls they make are sent together. The timer
+ * ends a burst that blocks, and none begins for a while after that.
  */
 public final class CallbackLane {
 
@@ -64,9 +64,7 @@ public final class CallbackLane {
     /** When that burst has begun, or from when on the next one may. */
     private long burstNanos;
 
-    /**
-     * @param timer runs a task after the time from which a callback counts as blocked
-     */
+    /** @param timer runs a task after the time from which a callback counts as blocked */
     public CallbackLane(Executor pool, Executor timer, LongSupplier nanoTime, int threadsMax) {
         this.pool = pool;
         this.timer = timer;
@@ -153,9 +151,7 @@ public final class CallbackLane {
             if (task == null) {
                 break;
             }
-            Attempt.run(
-                    task.action::run,
-                    failure -> LOG.error("a callback failed", FutureFailure.of(failure)));
+            Attempt.run(task.action::run, failure -> LOG.error("a callback failed", FutureFailure.of(failure)));
         }
     }
 

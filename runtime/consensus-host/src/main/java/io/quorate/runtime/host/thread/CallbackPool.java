@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * The threads for the callbacks of one replica, or of all those of a node. It has none until the
- * first callback. Thread-safe. Internal.
+ * The threads for the callbacks of one replica, or of all those of a node. It has none until the first callback.
+ * Thread-safe. Internal.
  *
  * @hidden
  */
@@ -26,10 +26,7 @@ public final class CallbackPool implements AutoCloseable {
 
     /** The lanes bound the threads. A bound here could leave none for an awaited result. */
     private final WorkerPool workers =
-            new WorkerPool(
-                    Integer.MAX_VALUE,
-                    Duration.ofSeconds(1),
-                    workerThreads.factory("replica-callbacks"));
+            new WorkerPool(Integer.MAX_VALUE, Duration.ofSeconds(1), workerThreads.factory("replica-callbacks"));
 
     private final ScheduledThreadPoolExecutor timer = timerThread.newTimer("replica-timer");
 
@@ -51,16 +48,12 @@ public final class CallbackPool implements AutoCloseable {
         this.remotePasses = passes;
     }
 
-    /**
-     * An executor for one of many groups, whose short callbacks share a thread with the others'.
-     */
+    /** An executor for one of many groups, whose short callbacks share a thread with the others'. */
     public Executor newLaneOfGroup() {
         return passes.newLane();
     }
 
-    /**
-     * As {@link #newLaneOfGroup}, for remote callers' queries, which share no thread with those.
-     */
+    /** As {@link #newLaneOfGroup}, for remote callers' queries, which share no thread with those. */
     public Executor newRemoteLaneOfGroup() {
         return remotePasses.newLane();
     }
@@ -80,9 +73,8 @@ public final class CallbackPool implements AutoCloseable {
     }
 
     /**
-     * Ends the threads. A later callback, as of a call at the closed replica, gets a thread that
-     * ends with it. While a callback still runs, the timer must watch those behind it, and ends by
-     * itself.
+     * Ends the threads. A later callback, as of a call at the closed replica, gets a thread that ends with it. While a
+     * callback still runs, the timer must watch those behind it, and ends by itself.
      */
     @Override
     public void close() {

@@ -1,7 +1,7 @@
 package io.quorate.runtime.host.thread;
 
-import io.quorate.support.Burst;
 import io.quorate.runtime.support.Attempt;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A timer for many groups. The tasks that are due at about the same time share one wake-up of its
- * thread, and run as one {@link Burst}. They must not block. Thread-safe.
+ * A timer for many groups. The tasks that are due at about the same time share one wake-up of its thread, and run as
+ * one {@link Burst}. They must not block. Thread-safe.
  */
 public final class CoarseTimer {
 
@@ -49,8 +49,7 @@ public final class CoarseTimer {
 
     /** Passes on a pool, with this timer as their watchdog. */
     public PassQueue passesOn(Executor pool) {
-        return new PassQueue(
-                pool, task -> schedule(PassQueue.WATCH_PERIOD.toNanos(), task), System::nanoTime);
+        return new PassQueue(pool, task -> schedule(PassQueue.WATCH_PERIOD.toNanos(), task), System::nanoTime);
     }
 
     private void fire(long step) {
@@ -58,8 +57,6 @@ public final class CoarseTimer {
         synchronized (due) {
             tasks = Objects.requireNonNull(due.remove(step));
         }
-        Burst.run(() ->
-                tasks.forEach(task ->
-                        Attempt.run(task::run, failure -> LOG.error("a timer failed", failure))));
+        Burst.run(() -> tasks.forEach(task -> Attempt.run(task::run, failure -> LOG.error("a timer failed", failure))));
     }
 }

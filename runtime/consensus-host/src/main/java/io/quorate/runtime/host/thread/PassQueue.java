@@ -9,15 +9,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the short tasks of many groups' lanes on one thread of a pool, in passes. A pass is one
- * {@link Burst}, so what its tasks send and wake is sent and woken together. Thread-safe.
+ * Runs the short tasks of many groups' lanes on one thread of a pool, in passes. A pass is one {@link Burst}, so what
+ * its tasks send and wake is sent and woken together. Thread-safe.
  *
- * <p>A task may turn out to be slow, or to block. A watchdog then ends the burst, and gives the
- * waiting tasks another thread. For a while after that, the slow lane's tasks go to the pool one by
- * one, and run in parallel.
+ * <p>A task may turn out to be slow, or to block. A watchdog then ends the burst, and gives the waiting tasks another
+ * thread. For a while after that, the slow lane's tasks go to the pool one by one, and run in parallel.
  *
- * <p>Invariant: a slow task holds up the others for at most two periods of the watchdog, if the
- * pool has a free thread.
+ * <p>Invariant: a slow task holds up the others for at most two periods of the watchdog, if the pool has a free thread.
  */
 public final class PassQueue {
 
@@ -58,9 +56,7 @@ public final class PassQueue {
     private long taken;
     private long takenAtWatch;
 
-    /**
-     * @param watchdog runs a task that does not block after {@link #WATCH_PERIOD}
-     */
+    /** @param watchdog runs a task that does not block after {@link #WATCH_PERIOD} */
     public PassQueue(Executor pool, Executor watchdog, LongSupplier nanoTime) {
         this.pool = pool;
         this.watchdog = watchdog;
@@ -196,8 +192,7 @@ public final class PassQueue {
         synchronized (this) {
             isWatched = false;
             stuck = runner;
-            if (stuck != null
-                    && (!stuck.hasStarted || (tasks.isEmpty() && stuck.burstEnd == null))) {
+            if (stuck != null && (!stuck.hasStarted || (tasks.isEmpty() && stuck.burstEnd == null))) {
                 return;
             }
             if (taken != takenAtWatch && (stuck != null || !tasks.isEmpty())) {

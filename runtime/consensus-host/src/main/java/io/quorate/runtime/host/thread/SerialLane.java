@@ -9,8 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A serial executor on a shared pool. It gives up its thread after each task, so that all lanes of
- * the pool take turns.
+ * A serial executor on a shared pool. It gives up its thread after each task, so that all lanes of the pool take turns.
  */
 public final class SerialLane implements Executor {
     private static final Logger LOG = LoggerFactory.getLogger(SerialLane.class);
@@ -81,10 +80,7 @@ public final class SerialLane implements Executor {
         return isScheduled;
     }
 
-    /**
-     * Runs a task on the calling thread unless the lane is closed, even while another task of the
-     * lane is running.
-     */
+    /** Runs a task on the calling thread unless the lane is closed, even while another task of the lane is running. */
     public void runUnlessClosed(Runnable task) {
         if (!isClosed) {
             Attempt.run(task::run, failure -> LOG.error("a task failed", failure));

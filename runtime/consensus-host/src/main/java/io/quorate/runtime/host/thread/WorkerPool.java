@@ -10,9 +10,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded number of threads that take tasks from one queue, in order. Only one thread is being
- * woken at a time, and the most recently active one is woken first. So short tasks run on few
- * threads, with few context switches, while a task that blocks delays no other. Idle threads exit.
+ * A bounded number of threads that take tasks from one queue, in order. Only one thread is being woken at a time, and
+ * the most recently active one is woken first. So short tasks run on few threads, with few context switches, while a
+ * task that blocks delays no other. Idle threads exit.
  *
  * <p>Invariant: while tasks wait, a thread is being woken, or all threads are running tasks.
  */
@@ -55,8 +55,8 @@ public final class WorkerPool implements Executor {
     }
 
     /**
-     * Picks an idle thread or starts a new one, if tasks wait and no thread is being woken yet.
-     * Returns the thread that the caller must unpark, if any.
+     * Picks an idle thread or starts a new one, if tasks wait and no thread is being woken yet. Returns the thread that
+     * the caller must unpark, if any.
      */
     private @Nullable Thread callWorker() {
         if (waking != null || tasks.isEmpty()) {
@@ -77,10 +77,9 @@ public final class WorkerPool implements Executor {
         for (Runnable task = take(); task != null; task = take()) {
             Attempt.run(
                     task::run,
-                    failure ->
-                            Thread.currentThread()
-                                    .getUncaughtExceptionHandler()
-                                    .uncaughtException(Thread.currentThread(), failure));
+                    failure -> Thread.currentThread()
+                            .getUncaughtExceptionHandler()
+                            .uncaughtException(Thread.currentThread(), failure));
         }
     }
 
@@ -125,8 +124,8 @@ public final class WorkerPool implements Executor {
     }
 
     /**
-     * Drops all tasks that are submitted from now on, and waits until the deadline for the threads
-     * to finish the queued ones.
+     * Drops all tasks that are submitted from now on, and waits until the deadline for the threads to finish the queued
+     * ones.
      */
     public synchronized void close(long deadlineNanos) throws InterruptedException {
         isClosed = true;

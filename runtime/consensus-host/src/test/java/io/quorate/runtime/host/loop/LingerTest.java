@@ -2,8 +2,8 @@ package io.quorate.runtime.host.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.Burst;
 import io.quorate.runtime.host.ManualLanes;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,8 +18,7 @@ final class LingerTest {
 
     private final ManualLanes lanes = new ManualLanes();
     private final List<String> batches = new ArrayList<>();
-    private final Mailbox<String> mailbox =
-            new Mailbox<>(lanes, batch -> batches.add(String.join("", batch)));
+    private final Mailbox<String> mailbox = new Mailbox<>(lanes, batch -> batches.add(String.join("", batch)));
 
     @BeforeEach
     void makeCallersBusy() {
@@ -29,9 +28,7 @@ final class LingerTest {
         }
     }
 
-    /**
-     * Reports results, proposes one by one, and returns the batches that have run without delay.
-     */
+    /** Reports results, proposes one by one, and returns the batches that have run without delay. */
     private List<String> round(int results, String... proposals) {
         lanes.pass(ROUND_NANOS);
         batches.clear();

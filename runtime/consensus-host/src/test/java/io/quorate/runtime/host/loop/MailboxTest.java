@@ -2,9 +2,9 @@ package io.quorate.runtime.host.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.support.Burst;
 import io.quorate.runtime.host.ThreadLanes;
 import io.quorate.runtime.platform.Lanes;
+import io.quorate.support.Burst;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +33,7 @@ class MailboxTest {
     @Test
     void aThreadThatPutsWorkIntoAnIdleMailboxMayDoIt() {
         List<Thread> workers = new ArrayList<>();
-        Mailbox<Integer> mailbox =
-                new Mailbox<>(lanes, batch -> workers.add(Thread.currentThread()));
+        Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> workers.add(Thread.currentThread()));
         mailbox.open();
         assertThat(mailbox.putAndWork(1)).isTrue();
         assertThat(workers).containsExactly(Thread.currentThread());
@@ -44,13 +43,10 @@ class MailboxTest {
     void aShortBurstIsOneBatchOfTheThreadThatBringsIt() {
         List<List<Integer>> batches = new ArrayList<>();
         List<Thread> workers = new ArrayList<>();
-        Mailbox<Integer> mailbox =
-                new Mailbox<>(
-                        lanes,
-                        batch -> {
-                            batches.add(List.copyOf(batch));
-                            workers.add(Thread.currentThread());
-                        });
+        Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> {
+            batches.add(List.copyOf(batch));
+            workers.add(Thread.currentThread());
+        });
         mailbox.open();
         Burst.run(() -> List.of(1, 2, 3).forEach(mailbox::put));
         assertThat(batches).containsExactly(List.of(1, 2, 3));
@@ -71,11 +67,10 @@ class MailboxTest {
     void theMailboxesOfABurstWorkInOnePassAtItsEnd() {
         List<String> done = new ArrayList<>();
         Runnable wakeUp = () -> done.add("wake");
-        Consumer<List<Integer>> work =
-                batch -> {
-                    Burst.wake(wakeUp);
-                    done.add(batch.toString());
-                };
+        Consumer<List<Integer>> work = batch -> {
+            Burst.wake(wakeUp);
+            done.add(batch.toString());
+        };
         Mailbox<Integer> one = new Mailbox<>(lanes, work);
         Mailbox<Integer> other = new Mailbox<>(lanes, work);
         one.open();
@@ -183,17 +178,14 @@ class MailboxTest {
         List<List<Integer>> batches = new ArrayList<>();
         CountDownLatch done = new CountDownLatch(2);
         List<Mailbox<Integer>> self = new ArrayList<>();
-        Mailbox<Integer> mailbox =
-                new Mailbox<>(
-                        lanes,
-                        batch -> {
-                            batches.add(List.copyOf(batch));
-                            if (batch.contains(1)) {
-                                self.get(0).putAndWork(2);
-                                self.get(0).put(3);
-                            }
-                            done.countDown();
-                        });
+        Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> {
+            batches.add(List.copyOf(batch));
+            if (batch.contains(1)) {
+                self.get(0).putAndWork(2);
+                self.get(0).put(3);
+            }
+            done.countDown();
+        });
         self.add(mailbox);
         mailbox.open();
         mailbox.putAndWork(1);
@@ -206,14 +198,11 @@ class MailboxTest {
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
         CountDownLatch left = new CountDownLatch(THREADS * ITEMS);
-        Mailbox<Integer> mailbox =
-                new Mailbox<>(
-                        lanes,
-                        batch -> {
-                            most.accumulateAndGet(inside.incrementAndGet(), Math::max);
-                            batch.forEach(item -> left.countDown());
-                            inside.decrementAndGet();
-                        });
+        Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> {
+            most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+            batch.forEach(item -> left.countDown());
+            inside.decrementAndGet();
+        });
         mailbox.open();
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
@@ -244,14 +233,11 @@ class MailboxTest {
         CountDownLatch began = new CountDownLatch(1);
         CountDownLatch mayEnd = new CountDownLatch(1);
         List<Integer> worked = new ArrayList<>();
-        Mailbox<Integer> mailbox =
-                new Mailbox<>(
-                        lanes,
-                        batch -> {
-                            began.countDown();
-                            await(mayEnd);
-                            worked.addAll(batch);
-                        });
+        Mailbox<Integer> mailbox = new Mailbox<>(lanes, batch -> {
+            began.countDown();
+            await(mayEnd);
+            worked.addAll(batch);
+        });
         mailbox.open();
         Thread worker = new Thread(() -> mailbox.putAndWork(1));
         worker.start();
@@ -259,11 +245,10 @@ class MailboxTest {
         mailbox.put(2);
         List<Integer> left = new ArrayList<>();
         List<Integer> seen = new ArrayList<>();
-        Thread closer =
-                new Thread(() -> {
-                    left.addAll(mailbox.close());
-                    seen.addAll(worked);
-                });
+        Thread closer = new Thread(() -> {
+            left.addAll(mailbox.close());
+            seen.addAll(worked);
+        });
         closer.start();
         while (closer.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();

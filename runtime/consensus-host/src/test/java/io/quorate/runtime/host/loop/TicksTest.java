@@ -89,7 +89,9 @@ final class TicksTest {
         lanes.skip(1_000 * TICK + 3);
         assertThat(ticks.due()).isEqualTo(1);
         lanes.skip(TICK - 1);
-        assertThat(ticks.due()).as("time is counted from the end of the hold-up").isZero();
+        assertThat(ticks.due())
+                .as("time is counted from the end of the hold-up")
+                .isZero();
     }
 
     @Test

@@ -54,9 +54,7 @@ class PendingReadsTest {
         read(0);
         read(0);
         read(0);
-        assertThat(results)
-                .containsExactly(
-                        new ReadResult.Refused(new ConsensusError.Overloaded("pending reads", 3)));
+        assertThat(results).containsExactly(new ReadResult.Refused(new ConsensusError.Overloaded("pending reads", 3)));
         batch.complete(READY);
         results.clear();
         newBatch(0);

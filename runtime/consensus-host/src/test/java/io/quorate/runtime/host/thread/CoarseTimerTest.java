@@ -16,11 +16,10 @@ class CoarseTimerTest {
         CountDownLatch left = new CountDownLatch(5);
         try {
             CoarseTimer timer = new CoarseTimer(thread);
-            Runnable failing =
-                    () -> {
-                        left.countDown();
-                        throw new IllegalStateException("on purpose");
-                    };
+            Runnable failing = () -> {
+                left.countDown();
+                throw new IllegalStateException("on purpose");
+            };
             for (int i = 0; i < 5; i++) {
                 timer.schedule(TimeUnit.MILLISECONDS.toNanos(20), failing);
             }

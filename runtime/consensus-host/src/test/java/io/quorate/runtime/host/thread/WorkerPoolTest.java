@@ -15,14 +15,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class WorkerPoolTest {
     private final Set<Thread> created = ConcurrentHashMap.newKeySet();
-    private final WorkerPool pool =
-            new WorkerPool(
-                    4,
-                    task -> {
-                        Thread thread = new Thread(task);
-                        created.add(thread);
-                        return thread;
-                    });
+    private final WorkerPool pool = new WorkerPool(4, task -> {
+        Thread thread = new Thread(task);
+        created.add(thread);
+        return thread;
+    });
 
     @AfterEach
     void close() throws InterruptedException {
@@ -51,12 +48,11 @@ class WorkerPoolTest {
     void everyTaskRunsOnceWhoeverQueuesIt() throws InterruptedException {
         CountDownLatch left = new CountDownLatch(40_000);
         AtomicInteger runs = new AtomicInteger();
-        Runnable count =
-                () -> {
-                    runs.incrementAndGet();
-                    Thread.currentThread().interrupt();
-                    left.countDown();
-                };
+        Runnable count = () -> {
+            runs.incrementAndGet();
+            Thread.currentThread().interrupt();
+            left.countDown();
+        };
 
         for (int i = 0; i < 20_000; i++) {
             pool.execute(count);

@@ -97,10 +97,7 @@ class SnapshotTransferTest {
     void aPeersEndlessCaptureDelaysNoRequestAndOtherSnapshotsOnlyForAWhile(boolean isRequested) {
         try (Rig rig = Rig.started()) {
             growLog(rig, 2);
-            rig.arrives(
-                    Rig.TWO,
-                    HostMessages.CAPTURE_BEGUN,
-                    HostMessages.position(SnapshotTurns.NO_POSITION));
+            rig.arrives(Rig.TWO, HostMessages.CAPTURE_BEGUN, HostMessages.position(SnapshotTurns.NO_POSITION));
             decideAndWantSnapshot(rig, 3);
             assertThat(rig.snapshots.current()).isEmpty();
 
@@ -263,7 +260,8 @@ class SnapshotTransferTest {
 
     @Test
     void aReceiverFetchesNoMoreWhileMuchWaitsForItsDisk() {
-        long bound = TransferBudget.of(0, TransportLimits.DEFAULT.queueBytesMax()).windowBytesMax();
+        long bound =
+                TransferBudget.of(0, TransportLimits.DEFAULT.queueBytesMax()).windowBytesMax();
         try (Rig sender = withSnapshot((int) bound + LARGE);
                 Rig receiver = Rig.started(Rig.TWO)) {
             beginTransfer(sender, receiver);
@@ -354,14 +352,13 @@ class SnapshotTransferTest {
     void aSnapshotThatIsOvertakenWhileItIsWrittenIsDropped() {
         try (Rig rig = Rig.started()) {
             decide(rig, "a");
-            rig.journal.beforeWrite =
-                    () -> {
-                        try (Draft newer = rig.snapshots.create(7, Bytes.utf8("from a peer"))) {
-                            newer.publish();
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    };
+            rig.journal.beforeWrite = () -> {
+                try (Draft newer = rig.snapshots.create(7, Bytes.utf8("from a peer"))) {
+                    newer.publish();
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            };
 
             CompletableFuture<Long> taken = rig.engine.snapshot().toCompletableFuture();
             rig.lanes.runAll();
@@ -379,11 +376,10 @@ class SnapshotTransferTest {
             acceptOffers(receiver);
             offer(sender);
             deliver(take(sender), receiver);
-            sender.onSend =
-                    () -> {
-                        sender.onSend = () -> {};
-                        throw new IllegalStateException("injected");
-                    };
+            sender.onSend = () -> {
+                sender.onSend = () -> {};
+                throw new IllegalStateException("injected");
+            };
 
             deliver(take(receiver), sender);
 
@@ -409,10 +405,7 @@ class SnapshotTransferTest {
             take(sender);
             long beyond = sender.snapshots.current().orElseThrow().size() + 1;
 
-            sender.arrives(
-                    Rig.TWO,
-                    HostMessages.FETCH,
-                    HostMessages.fetch(new HostMessages.Fetch(1, beyond)));
+            sender.arrives(Rig.TWO, HostMessages.FETCH, HostMessages.fetch(new HostMessages.Fetch(1, beyond)));
             sender.lanes.runAll();
 
             assertThat(sender.sent).isEmpty();
@@ -441,17 +434,14 @@ class SnapshotTransferTest {
             SnapshotInfo snapshot = sender.snapshots.current().orElseThrow();
 
             sender.arrives(
-                    Rig.TWO,
-                    HostMessages.FETCH,
-                    HostMessages.fetch(new HostMessages.Fetch(snapshot.position(), 0)));
+                    Rig.TWO, HostMessages.FETCH, HostMessages.fetch(new HostMessages.Fetch(snapshot.position(), 0)));
             sender.lanes.runAll();
 
-            assertThat(
-                            take(sender).stream()
-                                    .filter(envelope -> envelope.kind() == HostMessages.CHUNK)
-                                    .map(envelope -> HostMessages.readChunk(envelope.payload()))
-                                    .mapToLong(chunk -> chunk.bytes().size())
-                                    .sum())
+            assertThat(take(sender).stream()
+                            .filter(envelope -> envelope.kind() == HostMessages.CHUNK)
+                            .map(envelope -> HostMessages.readChunk(envelope.payload()))
+                            .mapToLong(chunk -> chunk.bytes().size())
+                            .sum())
                     .isEqualTo(HostMessages.PLAIN_FETCH_BYTES);
         }
     }
@@ -526,8 +516,7 @@ class SnapshotTransferTest {
             offer(sender);
             exchange(sender, receiver, envelope -> true);
             assertThat(receiver.engine.status().failure()).isEmpty();
-            assertThat(receiver.events)
-                    .anyMatch(event -> event.kind() == EngineEvent.Kind.SNAPSHOT_LACKS_SPACE);
+            assertThat(receiver.events).anyMatch(event -> event.kind() == EngineEvent.Kind.SNAPSHOT_LACKS_SPACE);
 
             receiver.journal.lacksSpace = false;
             receiver.lanes.pass(11 * SECOND);
@@ -634,8 +623,7 @@ class SnapshotTransferTest {
             receiver.lanes.runAll();
             assertThat(receiver.journal.content).isEqualTo("a;b;");
             assertThat(overtaken).isCompletedWithValueMatching(Refusals::isUnknown);
-            assertThat(next)
-                    .isCompletedWithValue(new ProposalResult.Decided(2, 1, Bytes.utf8("done b")));
+            assertThat(next).isCompletedWithValue(new ProposalResult.Decided(2, 1, Bytes.utf8("done b")));
         }
     }
 

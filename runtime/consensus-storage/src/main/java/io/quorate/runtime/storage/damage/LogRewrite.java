@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a repaired log into new segments, to replace a damaged log.
  *
- * <p>Invariant: the old segments are not modified, and remain the log until the manifest lists the
- * new ones. So a crash leaves either the old or the new log.
+ * <p>Invariant: the old segments are not modified, and remain the log until the manifest lists the new ones. So a crash
+ * leaves either the old or the new log.
  */
 public final class LogRewrite implements AutoCloseable {
 
@@ -35,8 +35,7 @@ public final class LogRewrite implements AutoCloseable {
     private boolean isBegun;
     private boolean mayBeListed;
 
-    public LogRewrite(
-            Disk disk, Manifest old, RedundantFiles redundancy, long segmentBytes, long lastBatch)
+    public LogRewrite(Disk disk, Manifest old, RedundantFiles redundancy, long segmentBytes, long lastBatch)
             throws IOException {
         this.disk = disk;
         this.old = old;
@@ -73,12 +72,8 @@ public final class LogRewrite implements AutoCloseable {
         if (!fits(WalFormat.batchSize(body))) {
             long number = 1 + (segment == null ? old.lastSegment() : segment.number());
             endSegment();
-            segment =
-                    Segment.create(
-                            disk,
-                            old.identity().incarnation(),
-                            number,
-                            Math.max(segmentBytes, WalFormat.segmentSizeFor(body)));
+            segment = Segment.create(
+                    disk, old.identity().incarnation(), number, Math.max(segmentBytes, WalFormat.segmentSizeFor(body)));
             at = WalFormat.FIRST_BATCH;
         }
         batch.begin(Objects.requireNonNull(segment), at, ++lastBatch);
@@ -112,10 +107,8 @@ public final class LogRewrite implements AutoCloseable {
         endSegment();
         redundancy.outlines().sync();
         mayBeListed = true;
-        new Manifest(old.identity(), old.lastSegment() + 1, last, firstLsns)
-                .writeTo(disk, redundancy);
-        SyncedMark.replace(
-                disk, old.identity().incarnation(), new SyncedMark.Mark(last, at, lastBatch));
+        new Manifest(old.identity(), old.lastSegment() + 1, last, firstLsns).writeTo(disk, redundancy);
+        SyncedMark.replace(disk, old.identity().incarnation(), new SyncedMark.Mark(last, at, lastBatch));
     }
 
     @Override
@@ -123,9 +116,7 @@ public final class LogRewrite implements AutoCloseable {
         if (segment != null) {
             segment.close();
             // Remove the segments of a failed rewrite, which may have filled the disk.
-            for (long number = segment.number();
-                    !mayBeListed && number > old.lastSegment();
-                    number--) {
+            for (long number = segment.number(); !mayBeListed && number > old.lastSegment(); number--) {
                 disk.remove(WalFormat.segmentName(number));
             }
         }

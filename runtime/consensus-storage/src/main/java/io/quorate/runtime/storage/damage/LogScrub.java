@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 
 /**
  * Checks the segments of a running log for damage, one segment per step, and writes any missing
- * {@linkplain OutlineFiles outlines}. It reopens files by name, as the next start would, so it also
- * detects deleted files.
+ * {@linkplain OutlineFiles outlines}. It reopens files by name, as the next start would, so it also detects deleted
+ * files.
  */
 public final class LogScrub {
 
@@ -75,8 +75,7 @@ public final class LogScrub {
 
     private void checkExists(Set<String> names, String name) {
         if (!names.contains(name)) {
-            throw new ConsensusError.Corrupt(
-                            disk.description() + "/" + name, 0, "this file of the log is missing")
+            throw new ConsensusError.Corrupt(disk.description() + "/" + name, 0, "this file of the log is missing")
                     .asException();
         }
     }

@@ -21,11 +21,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a damaged log together with its {@linkplain OutlineFiles outlines}, to determine every
- * record that the log contained. It modifies nothing.
+ * Reads a damaged log together with its {@linkplain OutlineFiles outlines}, to determine every record that the log
+ * contained. It modifies nothing.
  *
- * <p>The survey succeeds only if the batch numbers have no gaps, each batch is intact or has an
- * outline, and no batch can have been synced after the last one found.
+ * <p>The survey succeeds only if the batch numbers have no gaps, each batch is intact or has an outline, and no batch
+ * can have been synced after the last one found.
  */
 public final class LogSurvey implements AutoCloseable {
 
@@ -37,7 +37,10 @@ public final class LogSurvey implements AutoCloseable {
      *
      * @param intactIn the segment that holds the record; null if the record is damaged
      */
-    public record Surveyed(WalBatchReader.Item item, Bytes outline, @Nullable Segment intactIn) {}
+    public record Surveyed(
+            WalBatchReader.Item item,
+            Bytes outline,
+            @Nullable Segment intactIn) {}
 
     private final Disk disk;
     private final Manifest manifest;
@@ -45,15 +48,12 @@ public final class LogSurvey implements AutoCloseable {
     private final TreeMap<Long, Segment> segments = new TreeMap<>();
     private final TreeMap<Integer, List<Surveyed>> logs = new TreeMap<>();
 
-    /**
-     * The segments that are unreadable after their last known batch. The unreadable part counts as
-     * lost.
-     */
+    /** The segments that are unreadable after their last known batch. The unreadable part counts as lost. */
     private final Set<Long> unreadableTails = new HashSet<>();
 
     /**
-     * The records of a log in a {@code SharedStorage}, collected until all are read. They are found
-     * out of order, since {@code Relocation} copies old records to the end of the log.
+     * The records of a log in a {@code SharedStorage}, collected until all are read. They are found out of order, since
+     * {@code Relocation} copies old records to the end of the log.
      */
     private final TreeMap<Integer, TreeMap<Long, Surveyed>> unordered = new TreeMap<>();
 
@@ -72,14 +72,12 @@ public final class LogSurvey implements AutoCloseable {
      * Reads all segments.
      *
      * @param mark the stored sync marker; empty if it is lost
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the log may have contained
-     *     records that the survey cannot identify
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the log may have contained records that the
+     *     survey cannot identify
      */
     public void run(Optional<SyncedMark.Stored> mark) throws IOException {
-        if (manifest.lastSegment() - manifest.firstSegment()
-                > disk.list().size() + SPARE_SEGMENTS_MAX) {
-            throw unknown(
-                    manifest.lastSegment(), 0, "segments are lost together with their outlines");
+        if (manifest.lastSegment() - manifest.firstSegment() > disk.list().size() + SPARE_SEGMENTS_MAX) {
+            throw unknown(manifest.lastSegment(), 0, "segments are lost together with their outlines");
         }
         for (long number = manifest.firstSegment(); number <= manifest.lastSegment(); number++) {
             open(number);
@@ -95,15 +93,13 @@ public final class LogSurvey implements AutoCloseable {
             throw unknown(
                     manifest.lastSegment(),
                     0,
-                    "the file '"
-                            + SyncedMark.NAME
-                            + "' is lost, and no outline shows the end of the log");
+                    "the file '" + SyncedMark.NAME + "' is lost, and no outline shows the end of the log");
         }
     }
 
     /**
-     * Whether only zeros follow the last known batch. If the sync marker is lost, any other bytes
-     * may be the remains of a synced batch that is also missing from the outline files.
+     * Whether only zeros follow the last known batch. If the sync marker is lost, any other bytes may be the remains of
+     * a synced batch that is also missing from the outline files.
      */
     private boolean isBlankAfterEnd() throws IOException {
         for (Segment segment : segments.tailMap(end.segment()).values()) {
@@ -151,8 +147,7 @@ public final class LogSurvey implements AutoCloseable {
         while (take(number, at, outlines.get(at))) {
             at = end.end();
         }
-        boolean continues =
-                outlines.ceilingKey(at) != null || (segment != null && hasBatchAfter(segment, at));
+        boolean continues = outlines.ceilingKey(at) != null || (segment != null && hasBatchAfter(segment, at));
         if (continues) {
             throw unknown(number, at, "a batch is lost together with its outline");
         }
@@ -168,19 +163,17 @@ public final class LogSurvey implements AutoCloseable {
     }
 
     /**
-     * Adds the batch at offset {@code at} of segment {@code number} to the survey, and returns
-     * whether there is such a batch.
+     * Adds the batch at offset {@code at} of segment {@code number} to the survey, and returns whether there is such a
+     * batch.
      */
-    private boolean take(long number, long at, OutlineFormat.@Nullable Batch outlined)
-            throws IOException {
+    private boolean take(long number, long at, OutlineFormat.@Nullable Batch outlined) throws IOException {
         Segment segment = segments.get(number);
         if (outlined != null) {
             follow(number, at, outlined.number(), outlined.end());
             for (OutlineFormat.Outlined record : outlined.records()) {
-                boolean isIntact =
-                        segment != null
-                                && outlined.end() <= segment.size()
-                                && WalBatchReader.intactPayload(segment, record.item()).isPresent();
+                boolean isIntact = segment != null
+                        && outlined.end() <= segment.size()
+                        && WalBatchReader.intactPayload(segment, record.item()).isPresent();
                 add(new Surveyed(record.item(), record.outline(), isIntact ? segment : null));
             }
             isLastOutlined = true;
@@ -220,11 +213,9 @@ public final class LogSurvey implements AutoCloseable {
     }
 
     private void checkNext(long segment, long at, long batch) {
-        boolean isNext =
-                end.batch() == 0 ? segment == manifest.firstSegment() : batch == end.batch() + 1;
+        boolean isNext = end.batch() == 0 ? segment == manifest.firstSegment() : batch == end.batch() + 1;
         if (!isNext) {
-            throw unknown(
-                    segment, at, "the batch before this one is lost together with its outline");
+            throw unknown(segment, at, "the batch before this one is lost together with its outline");
         }
     }
 
@@ -233,10 +224,7 @@ public final class LogSurvey implements AutoCloseable {
         if (manifest.isShared()) {
             unordered
                     .computeIfAbsent(record.item().group(), group -> new TreeMap<>())
-                    .merge(
-                            record.item().lsn(),
-                            record,
-                            (earlier, copy) -> copy.intactIn() == null ? earlier : copy);
+                    .merge(record.item().lsn(), record, (earlier, copy) -> copy.intactIn() == null ? earlier : copy);
         } else {
             addInOrder(record);
         }
@@ -249,10 +237,7 @@ public final class LogSurvey implements AutoCloseable {
         }
         List<Surveyed> log = logs.computeIfAbsent(item.group(), group -> new ArrayList<>());
         if (item.lsn() != firstLsn(item.group()) + log.size()) {
-            throw unknown(
-                    end.segment(),
-                    item.offset(),
-                    "the records before LSN " + item.lsn() + " are lost");
+            throw unknown(end.segment(), item.offset(), "the records before LSN " + item.lsn() + " are lost");
         }
         log.add(record);
     }
@@ -260,9 +245,7 @@ public final class LogSurvey implements AutoCloseable {
     private void checkEnd(SyncedMark.Stored stored) throws IOException {
         if (stored.mark().batch() > end.batch()) {
             throw unknown(
-                    stored.mark().segment(),
-                    stored.mark().end(),
-                    "the last batch is lost together with its outline");
+                    stored.mark().segment(), stored.mark().end(), "the last batch is lost together with its outline");
         }
         if (!stored.upperBound().isClosed() || !stored.mark().equals(end)) {
             // If a crash interrupted the end of a repair, the sync marker still refers to the
@@ -277,9 +260,8 @@ public final class LogSurvey implements AutoCloseable {
     }
 
     /**
-     * Throws unless the end of the log is undamaged. A crash may have lost the newest writes to the
-     * sync marker and the outline files, so only the segments themselves can show where the log
-     * ends.
+     * Throws unless the end of the log is undamaged. A crash may have lost the newest writes to the sync marker and the
+     * outline files, so only the segments themselves can show where the log ends.
      */
     private void checkTail(long upperBound) throws IOException {
         long from = Math.max(end.segment(), manifest.firstSegment());
@@ -299,8 +281,7 @@ public final class LogSurvey implements AutoCloseable {
     }
 
     private ConsensusException unknown(long segment, long at, String why) {
-        return new ConsensusError.Corrupt(
-                        disk.description() + "/" + WalFormat.segmentName(segment), at, why)
+        return new ConsensusError.Corrupt(disk.description() + "/" + WalFormat.segmentName(segment), at, why)
                 .asException();
     }
 

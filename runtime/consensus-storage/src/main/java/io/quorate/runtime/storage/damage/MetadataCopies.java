@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a second local copy of the manifest and of each metadata record, because no peer could
- * supply them in a repair. Thread-safe.
+ * Keeps a second local copy of the manifest and of each metadata record, because no peer could supply them in a repair.
+ * Thread-safe.
  *
  * <p>Invariant: the copy is written first, so it is never older than its original.
  */
@@ -52,20 +52,15 @@ public final class MetadataCopies {
     Optional<Manifest> manifest() throws IOException {
         List<String> names = disk.list();
         ByteBuffer original = intact(names, Manifest.NAME);
-        return Optional.ofNullable(
-                        original != null ? original : intact(names, PREFIX + Manifest.NAME))
+        return Optional.ofNullable(original != null ? original : intact(names, PREFIX + Manifest.NAME))
                 .map(bytes -> Manifest.decode(bytes, disk.description() + "/" + Manifest.NAME));
     }
 
-    /**
-     * Restores each damaged original from its copy, and each damaged or differing copy from its
-     * original.
-     */
+    /** Restores each damaged original from its copy, and each damaged or differing copy from its original. */
     public synchronized void restore() throws IOException {
         List<String> names = disk.list();
         Set<String> originals = new TreeSet<>();
-        names.forEach(name ->
-                originals.add(name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name));
+        names.forEach(name -> originals.add(name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name));
         for (String name : originals) {
             if (name.equals(Manifest.NAME) || NoteFile.isName(name)) {
                 restore(names, name);
@@ -74,8 +69,8 @@ public final class MetadataCopies {
     }
 
     /**
-     * Throws if a metadata record is missing although its (damaged) copy exists. The copy proves
-     * that the record was written, so its absence must not be mistaken for a first start.
+     * Throws if a metadata record is missing although its (damaged) copy exists. The copy proves that the record was
+     * written, so its absence must not be mistaken for a first start.
      */
     void checkOriginals() throws IOException {
         List<String> names = disk.list();
@@ -83,9 +78,7 @@ public final class MetadataCopies {
             String name = copy.replace(PREFIX, "");
             if (NoteFile.isName(name) && !disk.exists(name)) {
                 throw new ConsensusError.Corrupt(
-                                disk.description() + "/" + name,
-                                0,
-                                "it is missing, and its copy is damaged")
+                                disk.description() + "/" + name, 0, "it is missing, and its copy is damaged")
                         .asException();
             }
         }
@@ -96,11 +89,7 @@ public final class MetadataCopies {
         ByteBuffer copy = intact(names, PREFIX + name);
         if (original == null && copy != null) {
             AtomicFile.write(disk, name, copy);
-            repaired.accept(
-                    disk.description()
-                            + "/"
-                            + name
-                            + " was damaged or missing, and is restored from its copy");
+            repaired.accept(disk.description() + "/" + name + " was damaged or missing, and is restored from its copy");
         } else if (original != null && !original.equals(copy)) {
             try {
                 AtomicFile.write(disk, PREFIX + name, original);
@@ -111,8 +100,8 @@ public final class MetadataCopies {
     }
 
     /**
-     * Reads a file; null if it is missing or damaged. Manifests and metadata records both end with
-     * a checksum of the preceding bytes.
+     * Reads a file; null if it is missing or damaged. Manifests and metadata records both end with a checksum of the
+     * preceding bytes.
      */
     private @Nullable ByteBuffer intact(List<String> names, String name) throws IOException {
         if (!names.contains(name)) {

@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The outline files, one for each segment. An outline is a record without its commands; a repair
- * uses it to learn what a damaged record contained. Thread-safe.
+ * The outline files, one for each segment. An outline is a record without its commands; a repair uses it to learn what
+ * a damaged record contained. Thread-safe.
  *
- * <p>Invariant: a batch's entry is written only after the batch is durable. Any entry may be
- * absent, so no write to the log waits for a sync of these files.
+ * <p>Invariant: a batch's entry is written only after the batch is durable. Any entry may be absent, so no write to the
+ * log waits for a sync of these files.
  */
 public final class OutlineFiles {
 
@@ -31,8 +31,8 @@ public final class OutlineFiles {
     private static final String PREFIX = "outline-";
 
     /**
-     * The size of one read. The file is read in chunks, so that an unreadable sector loses only the
-     * entries in its chunk.
+     * The size of one read. The file is read in chunks, so that an unreadable sector loses only the entries in its
+     * chunk.
      */
     private static final int CHUNK_BYTES = 64 << 10;
 
@@ -66,8 +66,7 @@ public final class OutlineFiles {
     }
 
     /** The intact entries of a segment, by the offset of their batch. */
-    NavigableMap<Long, OutlineFormat.Batch> read(UUID incarnation, long segment)
-            throws IOException {
+    NavigableMap<Long, OutlineFormat.Batch> read(UUID incarnation, long segment) throws IOException {
         try (DiskFile read = openIfExists(segment)) {
             if (read == null) {
                 return new TreeMap<>();
@@ -88,8 +87,8 @@ public final class OutlineFiles {
     }
 
     /**
-     * Appends an entry to the outline file of {@code segment}. If the disk is full or the file
-     * cannot be opened, skips the entry; {@link LogScrub} adds it later.
+     * Appends an entry to the outline file of {@code segment}. If the disk is full or the file cannot be opened, skips
+     * the entry; {@link LogScrub} adds it later.
      */
     synchronized void append(long segment, ByteBuffer entry) throws IOException {
         try {
@@ -111,8 +110,8 @@ public final class OutlineFiles {
     }
 
     /**
-     * Syncs the files that were appended to since the last sync, without blocking appends. If a
-     * file cannot be opened, the next call retries.
+     * Syncs the files that were appended to since the last sync, without blocking appends. If a file cannot be opened,
+     * the next call retries.
      */
     public void sync() throws IOException {
         List<Long> segments = takeUnsynced();
@@ -144,9 +143,8 @@ public final class OutlineFiles {
     }
 
     /**
-     * Removes a file whose sync failed on a full disk. A later sync would not write the lost bytes,
-     * so {@link LogScrub} must recreate the file. Holds the lock that appends take, since they may
-     * still be writing to this file.
+     * Removes a file whose sync failed on a full disk. A later sync would not write the lost bytes, so {@link LogScrub}
+     * must recreate the file. Holds the lock that appends take, since they may still be writing to this file.
      */
     private synchronized void removeUnsyncable(long segment) throws IOException {
         try {

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The format of an outline file, little-endian: one entry for each synced batch of the segment, in
- * any order, possibly with garbage between entries.
+ * The format of an outline file, little-endian: one entry for each synced batch of the segment, in any order, possibly
+ * with garbage between entries.
  *
  * <pre>
  * entry                              record
@@ -27,8 +27,7 @@ import java.util.UUID;
  *  28  records
  * </pre>
  *
- * <p>The checksum is a CRC32C of the batch's {@link LogLocation}, followed by the entry from byte 8
- * on.
+ * <p>The checksum is a CRC32C of the batch's {@link LogLocation}, followed by the entry from byte 8 on.
  */
 public final class OutlineFormat {
 
@@ -46,8 +45,8 @@ public final class OutlineFormat {
     private OutlineFormat() {}
 
     /**
-     * A record's location in its segment, and its outline (the record without its commands), which
-     * is empty if the record has none.
+     * A record's location in its segment, and its outline (the record without its commands), which is empty if the
+     * record has none.
      */
     public record Outlined(WalBatchReader.Item item, Bytes outline) {}
 
@@ -86,10 +85,7 @@ public final class OutlineFormat {
                 long lsn = in.getLong();
                 byte[] outline = new byte[in.getInt()];
                 in.get(outline);
-                records.add(
-                        new Outlined(
-                                new WalBatchReader.Item(group, lsn, offset, length),
-                                Bytes.wrap(outline)));
+                records.add(new Outlined(new WalBatchReader.Item(group, lsn, offset, length), Bytes.wrap(outline)));
                 offset += WalFormat.recordSize(length);
             }
             return records;
@@ -104,20 +100,14 @@ public final class OutlineFormat {
         while (at + ENTRY_HEADER <= file.length) {
             int size = in.getInt(at + SIZE_AT);
             long offset = in.getInt(at + OFFSET_AT);
-            boolean isEntry =
-                    in.getInt(at) == MAGIC
-                            && size >= ENTRY_HEADER
-                            && size <= file.length - at
-                            && in.getInt(at + CHECKSUM_AT)
-                                    == checksum(
-                                            in,
-                                            at,
-                                            size,
-                                            new LogLocation(incarnation, segment, offset));
+            boolean isEntry = in.getInt(at) == MAGIC
+                    && size >= ENTRY_HEADER
+                    && size <= file.length - at
+                    && in.getInt(at + CHECKSUM_AT)
+                            == checksum(in, at, size, new LogLocation(incarnation, segment, offset));
             if (isEntry) {
                 Bytes body = Bytes.wrap(file, at + ENTRY_HEADER, size - ENTRY_HEADER);
-                Batch batch =
-                        new Batch(in.getLong(at + NUMBER_AT), offset, in.getInt(at + END_AT), body);
+                Batch batch = new Batch(in.getLong(at + NUMBER_AT), offset, in.getInt(at + END_AT), body);
                 if (batch.isWellFormed()) {
                     batches.put(offset, batch);
                 }
@@ -131,9 +121,7 @@ public final class OutlineFormat {
         return location.checksum(bytes, at + SIZE_AT, at + size);
     }
 
-    /**
-     * Encodes the entries of an outline file one at a time, reusing its buffer. Not thread-safe.
-     */
+    /** Encodes the entries of an outline file one at a time, reusing its buffer. Not thread-safe. */
     public static final class Writer {
 
         private ByteBuffer buffer = WalFormat.allocate(WalFormat.SECTOR).position(ENTRY_HEADER);
@@ -147,14 +135,12 @@ public final class OutlineFormat {
         }
 
         /**
-         * Returns the outline file's entry for the records added since the last call. The buffer is
-         * valid until the next {@link #add}.
+         * Returns the outline file's entry for the records added since the last call. The buffer is valid until the
+         * next {@link #add}.
          */
         public ByteBuffer finish(LogLocation location, long number, long end) {
             int size = buffer.position();
-            buffer.putInt(0, MAGIC)
-                    .putInt(SIZE_AT, size)
-                    .putInt(OFFSET_AT, (int) location.offset());
+            buffer.putInt(0, MAGIC).putInt(SIZE_AT, size).putInt(OFFSET_AT, (int) location.offset());
             buffer.putInt(END_AT, (int) end).putLong(NUMBER_AT, number);
             buffer.putInt(CHECKSUM_AT, checksum(buffer, 0, size, location));
             return buffer.position(ENTRY_HEADER).slice(0, size);

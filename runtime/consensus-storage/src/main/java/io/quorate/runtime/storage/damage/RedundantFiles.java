@@ -29,13 +29,12 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Maintains the data that a repair needs: the outlines of all records (the records without their
- * commands), and copies of the manifest, the metadata records and the snapshot headers.
+ * Maintains the data that a repair needs: the outlines of all records (the records without their commands), and copies
+ * of the manifest, the metadata records and the snapshot headers.
  *
- * <p>Invariant: this data is trusted only if the {@link SyncedMark} holds an upper bound for the
- * end of the log, or if the {@code SyncedMark} is lost and the last batch has an outline. Any
- * writer that does not maintain this data, such as a node with repair disabled, clears the upper
- * bound before it changes anything else.
+ * <p>Invariant: this data is trusted only if the {@link SyncedMark} holds an upper bound for the end of the log, or if
+ * the {@code SyncedMark} is lost and the last batch has an outline. Any writer that does not maintain this data, such
+ * as a node with repair disabled, clears the upper bound before it changes anything else.
  */
 public final class RedundantFiles implements Redundancy {
 
@@ -45,8 +44,8 @@ public final class RedundantFiles implements Redundancy {
     }
 
     /**
-     * In a log whose format is not known yet, a record up to this size is copied whole as its
-     * outline (normally the record without its commands). A larger record gets an empty outline.
+     * In a log whose format is not known yet, a record up to this size is copied whole as its outline (normally the
+     * record without its commands). A larger record gets an empty outline.
      */
     private static final int VERBATIM_BYTES_MAX = 64;
 
@@ -57,23 +56,18 @@ public final class RedundantFiles implements Redundancy {
     private final OutlineFiles outlines;
     private final OutlineFormat.Writer batch = new OutlineFormat.Writer();
 
-    /**
-     * The end offset of the last batch in each segment, by segment number. May still include
-     * released segments.
-     */
+    /** The end offset of the last batch in each segment, by segment number. May still include released segments. */
     private final NavigableMap<Long, Long> ends = new ConcurrentSkipListMap<>();
 
     /**
-     * The format of each log, by log number. In a storage that many groups share, the key is
-     * instead the part of that number that identifies the engine ({@code SharedStorage.kindOf}).
+     * The format of each log, by log number. In a storage that many groups share, the key is instead the part of that
+     * number that identifies the engine ({@code SharedStorage.kindOf}).
      */
     private volatile SortedMap<Integer, LogFormat> formats = new TreeMap<>();
 
     private volatile boolean isShared;
 
-    /**
-     * @param repaired receives a message for each file that is restored from its copy
-     */
+    /** @param repaired receives a message for each file that is restored from its copy */
     public RedundantFiles(Disk disk, FormatSource source, Consumer<String> repaired) {
         this.disk = disk;
         this.source = source;
@@ -152,8 +146,7 @@ public final class RedundantFiles implements Redundancy {
         LogLocation end = last.location(at);
         if (outlines.read(end.incarnation(), end.segment()).ceilingKey(at) != null
                 || !outlines.read(end.incarnation(), end.segment() + 1).isEmpty()) {
-            throw last.corrupt(
-                    at, "a batch is damaged or missing, and its outline shows that it was synced");
+            throw last.corrupt(at, "a batch is damaged or missing, and its outline shows that it was synced");
         }
     }
 
@@ -168,14 +161,13 @@ public final class RedundantFiles implements Redundancy {
     }
 
     /**
-     * Writes the outlines (the records without their commands) of each batch that starts before
-     * offset {@code limit} and has none yet. Stops at an incomplete batch.
+     * Writes the outlines (the records without their commands) of each batch that starts before offset {@code limit}
+     * and has none yet. Stops at an incomplete batch.
      *
      * @return the offset at which the scan stopped
      */
     long complete(Segment segment, long limit) throws IOException {
-        Map<Long, OutlineFormat.Batch> known =
-                outlines.read(segment.location(0).incarnation(), segment.number());
+        Map<Long, OutlineFormat.Batch> known = outlines.read(segment.location(0).incarnation(), segment.number());
         OutlineFormat.Writer writer = new OutlineFormat.Writer();
         long at = WalFormat.FIRST_BATCH;
         while (at < limit) {
@@ -192,9 +184,7 @@ public final class RedundantFiles implements Redundancy {
                 Bytes record = WalBatchReader.payload(segment, item);
                 writer.add(item.group(), item.lsn(), record.size(), outline(item.group(), record));
             }
-            outlines.append(
-                    segment.number(),
-                    writer.finish(segment.location(at), found.number(), found.end()));
+            outlines.append(segment.number(), writer.finish(segment.location(at), found.number(), found.end()));
             at = found.end();
         }
         return at;

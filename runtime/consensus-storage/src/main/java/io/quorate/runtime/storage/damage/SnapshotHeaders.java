@@ -44,8 +44,8 @@ public final class SnapshotHeaders {
     }
 
     /**
-     * Writes a copy of the snapshot's header, unless an intact one exists. Never throws, because
-     * the snapshot is valid without that copy.
+     * Writes a copy of the snapshot's header, unless an intact one exists. Never throws, because the snapshot is valid
+     * without that copy.
      */
     void keep(int group, SnapshotInfo snapshot) {
         try {
@@ -60,9 +60,8 @@ public final class SnapshotHeaders {
     }
 
     /**
-     * Throws if writing or syncing the copy of a header has failed, unless the cause was a full
-     * disk or a {@link FileSystemException}. Once this throws, it always does, and {@link #keep}
-     * writes no more copies.
+     * Throws if writing or syncing the copy of a header has failed, unless the cause was a full disk or a
+     * {@link FileSystemException}. Once this throws, it always does, and {@link #keep} writes no more copies.
      */
     public void throwIfFailed() throws IOException {
         IOException known = failure;
@@ -72,9 +71,8 @@ public final class SnapshotHeaders {
     }
 
     /**
-     * Uses the stored copies of headers to replace each snapshot that is missing, or whose header
-     * is damaged, with a file that holds only the header. That file then counts as a damaged
-     * snapshot.
+     * Uses the stored copies of headers to replace each snapshot that is missing, or whose header is damaged, with a
+     * file that holds only the header. That file then counts as a damaged snapshot.
      */
     void restore() throws IOException {
         List<String> names = disk.list();
@@ -92,10 +90,9 @@ public final class SnapshotHeaders {
 
     private void restore(String name, int group, long newest) throws IOException {
         Optional<SnapshotInfo> copy = read(name, group);
-        long found =
-                read(new SnapshotFormat.FileName(group, newest).toString(), group)
-                        .map(SnapshotInfo::position)
-                        .orElse(0L);
+        long found = read(new SnapshotFormat.FileName(group, newest).toString(), group)
+                .map(SnapshotInfo::position)
+                .orElse(0L);
         if (copy.isPresent() && copy.get().position() > found) {
             write(new SnapshotFormat.FileName(group, newest + 1).toString(), group, copy.get());
         }
@@ -111,8 +108,9 @@ public final class SnapshotHeaders {
     }
 
     private void write(String name, int group, SnapshotInfo snapshot) throws IOException {
-        ByteBuffer bytes =
-                WalFormat.allocate((int) SnapshotFormat.stateOffset(snapshot.header().size()));
-        AtomicFile.write(disk, name, bytes.put(SnapshotFormat.header(group, snapshot)).clear());
+        ByteBuffer bytes = WalFormat.allocate(
+                (int) SnapshotFormat.stateOffset(snapshot.header().size()));
+        AtomicFile.write(
+                disk, name, bytes.put(SnapshotFormat.header(group, snapshot)).clear());
     }
 }

@@ -21,16 +21,10 @@ public final class AtomicFile {
      */
     public static void write(Disk disk, String name, ByteBuffer content) throws IOException {
         String temporary = name + TEMPORARY_SUFFIX;
-        create(
-                disk,
-                temporary,
-                file -> {
-                    file.write(0, content);
-                    Invariant.check(
-                            !content.hasRemaining(),
-                            "the disk left out %d bytes of a small file",
-                            content.remaining());
-                });
+        create(disk, temporary, file -> {
+            file.write(0, content);
+            Invariant.check(!content.hasRemaining(), "the disk left out %d bytes of a small file", content.remaining());
+        });
         disk.rename(temporary, name);
         disk.sync();
     }
@@ -43,8 +37,8 @@ public final class AtomicFile {
     /**
      * Creates a temporary file. On return its content is durable, but its directory entry is not.
      *
-     * @throws DiskFullException if the disk is full; the file is then removed, since a later sync
-     *     would not make the lost bytes durable
+     * @throws DiskFullException if the disk is full; the file is then removed, since a later sync would not make the
+     *     lost bytes durable
      */
     public static void create(Disk disk, String temporary, Content content) throws IOException {
         try (DiskFile file = disk.open(temporary, true)) {

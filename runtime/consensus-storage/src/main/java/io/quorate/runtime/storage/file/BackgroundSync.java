@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Runs the syncs of an {@link IncrementalSync} on another thread, so that the writer produces the
- * next step meanwhile. At most two steps are unsynced. Only the writer's thread calls it.
+ * Runs the syncs of an {@link IncrementalSync} on another thread, so that the writer produces the next step meanwhile.
+ * At most two steps are unsynced. Only the writer's thread calls it.
  */
 public final class BackgroundSync implements Closeable {
 

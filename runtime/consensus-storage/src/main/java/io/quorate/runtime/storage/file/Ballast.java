@@ -11,11 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A small file that reserves disk space, so that metadata records and manifests can still be
- * written when the disk is completely full. A node needs such writes to run at all: it cannot start
- * without recording its new boot, and cannot talk to a peer without recording that peer's boot. The
- * space is released piece by piece, just before it is used, so that another program has little time
- * to take it.
+ * A small file that reserves disk space, so that metadata records and manifests can still be written when the disk is
+ * completely full. A node needs such writes to run at all: it cannot start without recording its new boot, and cannot
+ * talk to a peer without recording that peer's boot. The space is released piece by piece, just before it is used, so
+ * that another program has little time to take it.
  *
  * <p>The file has no content that matters, and is never synced. Thread-safe.
  */
@@ -60,8 +59,8 @@ public final class Ballast {
     }
 
     /**
-     * Runs a write. Each time it fails because the disk is full, shrinks the ballast file to free
-     * some space and retries, until the file is empty.
+     * Runs a write. Each time it fails because the disk is full, shrinks the ballast file to free some space and
+     * retries, until the file is empty.
      */
     public void write(Write write) throws IOException {
         while (true) {

@@ -5,13 +5,12 @@ import java.io.IOException;
 import java.util.function.LongSupplier;
 
 /**
- * Syncs a large file while it is being written. A sync of the log waits behind all data that the
- * disk is writing, so one large sync at the end would delay commits. The caller still performs the
- * final sync.
+ * Syncs a large file while it is being written. A sync of the log waits behind all data that the disk is writing, so
+ * one large sync at the end would delay commits. The caller still performs the final sync.
  *
- * <p>On a disk whose syncs are slow whatever they write, such as one across a network, small steps
- * would bound the rate and spare the log nothing. So the step doubles for as long as that makes a
- * sync no slower. Only several slow syncs in a row halve it, since single ones have other causes.
+ * <p>On a disk whose syncs are slow whatever they write, such as one across a network, small steps would bound the rate
+ * and spare the log nothing. So the step doubles for as long as that makes a sync no slower. Only several slow syncs in
+ * a row halve it, since single ones have other causes.
  */
 public final class IncrementalSync {
 

@@ -14,8 +14,7 @@ public final class UnreadableException extends IOException {
     }
 
     /** Like {@link DiskFile#read}, but returns 0 instead of throwing this exception. */
-    public static int readUnlessDamaged(DiskFile file, long offset, ByteBuffer target)
-            throws IOException {
+    public static int readUnlessDamaged(DiskFile file, long offset, ByteBuffer target) throws IOException {
         try {
             return file.read(offset, target);
         } catch (UnreadableException e) {

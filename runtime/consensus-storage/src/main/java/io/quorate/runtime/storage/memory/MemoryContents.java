@@ -42,8 +42,7 @@ public final class MemoryContents {
 
     private void check(String what, Object mine, Object expected) {
         if (!mine.equals(expected)) {
-            throw new ConsensusError.Mismatch(
-                            what + " in " + owner.directory(), expected.toString(), mine.toString())
+            throw new ConsensusError.Mismatch(what + " in " + owner.directory(), expected.toString(), mine.toString())
                     .asException();
         }
     }

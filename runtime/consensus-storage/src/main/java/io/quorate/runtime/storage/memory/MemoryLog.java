@@ -67,8 +67,7 @@ final class MemoryLog implements ReplicaLog {
     public long append(List<Bytes> batch) {
         for (Bytes record : batch) {
             if (record.isEmpty() || record.size() > recordBytesMax()) {
-                throw new ConsensusError.TooLarge("record", record.size(), recordBytesMax())
-                        .asException();
+                throw new ConsensusError.TooLarge("record", record.size(), recordBytesMax()).asException();
             }
         }
         long last;
@@ -107,12 +106,7 @@ final class MemoryLog implements ReplicaLog {
         synchronized (records) {
             if (lsn < records.firstLsn || lsn > records.lastLsn()) {
                 throw new IllegalArgumentException(
-                        "no record "
-                                + lsn
-                                + " between "
-                                + records.firstLsn
-                                + " and "
-                                + records.lastLsn());
+                        "no record " + lsn + " between " + records.firstLsn + " and " + records.lastLsn());
             }
             return records.get(lsn);
         }
@@ -143,8 +137,7 @@ final class MemoryLog implements ReplicaLog {
     public void release(long lsn) {
         synchronized (records) {
             if (lsn > durableLsn + 1) {
-                throw new IllegalArgumentException(
-                        "cannot release up to " + lsn + ": durable is " + durableLsn);
+                throw new IllegalArgumentException("cannot release up to " + lsn + ": durable is " + durableLsn);
             }
             if (lsn > records.firstLsn) {
                 records.release(lsn);

@@ -38,8 +38,7 @@ public final class MemorySnapshotStore implements SnapshotStore {
     }
 
     @Override
-    public synchronized Bytes read(SnapshotInfo info, long offset, int bytesMax)
-            throws IOException {
+    public synchronized Bytes read(SnapshotInfo info, long offset, int bytesMax) throws IOException {
         return hold(info).read(offset, bytesMax);
     }
 
@@ -94,9 +93,7 @@ public final class MemorySnapshotStore implements SnapshotStore {
         @Override
         public SnapshotInfo publish() {
             byte[] bytes = out.toByteArray();
-            SnapshotInfo info =
-                    new SnapshotInfo(
-                            position, header, bytes.length, Checksums.of(Bytes.wrap(bytes)));
+            SnapshotInfo info = new SnapshotInfo(position, header, bytes.length, Checksums.of(Bytes.wrap(bytes)));
             makeCurrent(info, bytes);
             return info;
         }
@@ -130,12 +127,11 @@ public final class MemorySnapshotStore implements SnapshotStore {
             byte[] bytes = out.toByteArray();
             if (bytes.length != info.size() || Checksums.of(Bytes.wrap(bytes)) != info.crc32c()) {
                 out.reset();
-                throw new IOException(
-                        "the snapshot at "
-                                + info.position()
-                                + " has "
-                                + bytes.length
-                                + " bytes or a checksum that were not announced");
+                throw new IOException("the snapshot at "
+                        + info.position()
+                        + " has "
+                        + bytes.length
+                        + " bytes or a checksum that were not announced");
             }
             makeCurrent(info, bytes);
             return info;

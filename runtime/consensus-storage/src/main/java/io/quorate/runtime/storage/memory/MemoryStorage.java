@@ -5,19 +5,16 @@ import io.quorate.api.LogListener;
 import io.quorate.api.ReplicaLog;
 import io.quorate.api.SnapshotStore;
 import io.quorate.api.Storage;
-import io.quorate.support.ThreadSet;
 import io.quorate.runtime.storage.wal.NoteFile;
 import io.quorate.runtime.support.DaemonThreads;
+import io.quorate.support.ThreadSet;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 
-/**
- * A storage that keeps logs and snapshots in memory. It follows the same contract as the storage on
- * disk.
- */
+/** A storage that keeps logs and snapshots in memory. It follows the same contract as the storage on disk. */
 public final class MemoryStorage implements Storage {
 
     private final MemoryContents contents;
@@ -48,8 +45,7 @@ public final class MemoryStorage implements Storage {
             throw new IllegalStateException(
                     closed ? "the storage is closed" : "the log of group " + group + " is open");
         }
-        MemoryLog log =
-                new MemoryLog(contents.log(group), listener, notifier, () -> closedLog(group));
+        MemoryLog log = new MemoryLog(contents.log(group), listener, notifier, () -> closedLog(group));
         open.put(group, log);
         return log;
     }

@@ -1,6 +1,4 @@
-/**
- * The storage without files, for tests and benchmarks. Internal. Begin at {@link MemoryStorage}.
- */
+/** The storage without files, for tests and benchmarks. Internal. Begin at {@link MemoryStorage}. */
 @NullMarked
 package io.quorate.runtime.storage.memory;
 

@@ -7,9 +7,9 @@ import java.io.OutputStream;
 import java.util.Iterator;
 
 /**
- * Has a checkpoint's format write its state as a stream, and verifies the checkpoint's files on the
- * way, since a format need not notice damage. The files are verified as fast as the stream grows,
- * so that its reader never waits for all of them at once.
+ * Has a checkpoint's format write its state as a stream, and verifies the checkpoint's files on the way, since a format
+ * need not notice damage. The files are verified as fast as the stream grows, so that its reader never waits for all of
+ * them at once.
  */
 final class CheckpointExport extends FilterOutputStream {
 
@@ -23,8 +23,7 @@ final class CheckpointExport extends FilterOutputStream {
     /** Whether the stream's reader has gone, or damage was found. */
     private boolean hasFailed;
 
-    private CheckpointExport(
-            FileSnapshotStore store, PublishedSnapshot checkpoint, OutputStream out) {
+    private CheckpointExport(FileSnapshotStore store, PublishedSnapshot checkpoint, OutputStream out) {
         super(out);
         this.store = store;
         this.checkpoint = checkpoint;
@@ -32,8 +31,7 @@ final class CheckpointExport extends FilterOutputStream {
     }
 
     /** Writes the state of an acquired checkpoint, and releases it. */
-    static void write(FileSnapshotStore store, PublishedSnapshot checkpoint, OutputStream out)
-            throws IOException {
+    static void write(FileSnapshotStore store, PublishedSnapshot checkpoint, OutputStream out) throws IOException {
         try {
             new CheckpointExport(store, checkpoint, out).run();
         } finally {

@@ -19,12 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files that one group's checkpoints have copied from the state machine, with reference counts.
- * They are copies, not hard links, so that damage to one file cannot hit both the snapshot and the
- * state machine, and either can be rebuilt from the other.
+ * The files that one group's checkpoints have copied from the state machine, with reference counts. They are copies,
+ * not hard links, so that damage to one file cannot hit both the snapshot and the state machine, and either can be
+ * rebuilt from the other.
  *
- * <p>Invariant: a copy is removed only when no snapshot retains it, whether published or still
- * being written.
+ * <p>Invariant: a copy is removed only when no snapshot retains it, whether published or still being written.
  */
 public final class CheckpointFiles {
 
@@ -55,18 +54,14 @@ public final class CheckpointFiles {
     }
 
     /**
-     * The paths of the stored copies of a checkpoint's files, keyed by the names that the state
-     * machine gave those files.
+     * The paths of the stored copies of a checkpoint's files, keyed by the names that the state machine gave those
+     * files.
      */
     public Map<String, Path> paths(CheckpointIndex index) throws IOException {
         Path directory =
-                disk.location()
-                        .orElseThrow(() ->
-                                new IOException(disk.description() + " keeps no checkpoints"));
+                disk.location().orElseThrow(() -> new IOException(disk.description() + " keeps no checkpoints"));
         Map<String, Path> paths = new TreeMap<>();
-        index.copies()
-                .forEach(
-                        copy -> paths.put(copy.original(), directory.resolve(name(copy.number()))));
+        index.copies().forEach(copy -> paths.put(copy.original(), directory.resolve(name(copy.number()))));
         return paths;
     }
 
@@ -85,13 +80,12 @@ public final class CheckpointFiles {
     }
 
     private synchronized boolean releaseLast(long number) {
-        return uses.computeIfPresent(number, (same, count) -> count == 1 ? null : count - 1)
-                == null;
+        return uses.computeIfPresent(number, (same, count) -> count == 1 ? null : count - 1) == null;
     }
 
     /**
-     * Removes the files in {@code names} that no snapshot references. They are copies of checkpoint
-     * files that a crash has left behind.
+     * Removes the files in {@code names} that no snapshot references. They are copies of checkpoint files that a crash
+     * has left behind.
      */
     synchronized void removeUnused(List<String> names) throws IOException {
         Set<String> used = uses.keySet().stream().map(this::name).collect(Collectors.toSet());

@@ -12,8 +12,8 @@ import java.util.List;
 /**
  * The list of a checkpoint's files. The snapshot file stores this list instead of the state.
  *
- * <p>Format, as {@link DataOutputStream} writes it: the format's name, the number of files, and the
- * fields of each {@link Copy}.
+ * <p>Format, as {@link DataOutputStream} writes it: the format's name, the number of files, and the fields of each
+ * {@link Copy}.
  *
  * @param format the name of a {@link io.quorate.api.CheckpointFormat}
  * @param copies ordered by number
@@ -52,13 +52,7 @@ public record CheckpointIndex(String format, List<Copy> copies) {
         String format = in.readUTF();
         List<Copy> copies = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
-            copies.add(
-                    new Copy(
-                            in.readLong(),
-                            in.readUTF(),
-                            in.readLong(),
-                            in.readLong(),
-                            in.readInt()));
+            copies.add(new Copy(in.readLong(), in.readUTF(), in.readLong(), in.readLong(), in.readInt()));
         }
         return new CheckpointIndex(format, copies);
     }

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Reads a checkpoint as a stream of bytes. A separate thread exports the checkpoint's state into a
- * pipe. If the export fails, reading throws instead of reporting the end of the stream.
+ * Reads a checkpoint as a stream of bytes. A separate thread exports the checkpoint's state into a pipe. If the export
+ * fails, reading throws instead of reporting the end of the stream.
  */
 final class CheckpointInputStream extends InputStream {
 
@@ -32,12 +32,13 @@ final class CheckpointInputStream extends InputStream {
     CheckpointInputStream(Source source) throws IOException {
         Pipe pipe = Pipe.open();
         in = new BufferedInputStream(Channels.newInputStream(pipe.source()), BUFFER_BYTES);
-        thread.factory("checkpoint-reader").newThread(() -> export(source, pipe.sink())).start();
+        thread.factory("checkpoint-reader")
+                .newThread(() -> export(source, pipe.sink()))
+                .start();
     }
 
     private void export(Source source, Pipe.SinkChannel sink) {
-        try (OutputStream out =
-                new BufferedOutputStream(Channels.newOutputStream(sink), BUFFER_BYTES)) {
+        try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(sink), BUFFER_BYTES)) {
             source.writeTo(out);
         } catch (Throwable e) {
             exported.completeExceptionally(e);
@@ -60,16 +61,15 @@ final class CheckpointInputStream extends InputStream {
             try {
                 exported.join();
             } catch (CompletionException e) {
-                throw new IOException(
-                        "the checkpoint cannot be read: " + e.getCause(), e.getCause());
+                throw new IOException("the checkpoint cannot be read: " + e.getCause(), e.getCause());
             }
         }
         return read;
     }
 
     /**
-     * Closes the pipe, which fails the next write of the thread that exports the checkpoint, and
-     * waits for that export to end.
+     * Closes the pipe, which fails the next write of the thread that exports the checkpoint, and waits for that export
+     * to end.
      */
     @Override
     public void close() throws IOException {

@@ -23,17 +23,15 @@ final class CheckpointStateFiles {
         List<StateFiles.File> files = new ArrayList<>();
         for (CheckpointIndex.Copy copy : index.copies()) {
             Path path = Objects.requireNonNull(paths.get(copy.original()));
-            StateFiles.Content content =
-                    out -> {
-                        CRC32C crc = new CRC32C();
-                        if (Files.notExists(path)
-                                || Files.copy(path, new CheckedOutputStream(out, crc))
-                                        != copy.size()
-                                || (int) crc.getValue() != copy.crc32c()) {
-                            throw new IOException(
-                                    store.foundDamaged(snapshot, path.toFile().getName()));
-                        }
-                    };
+            StateFiles.Content content = out -> {
+                CRC32C crc = new CRC32C();
+                if (Files.notExists(path)
+                        || Files.copy(path, new CheckedOutputStream(out, crc)) != copy.size()
+                        || (int) crc.getValue() != copy.crc32c()) {
+                    throw new IOException(
+                            store.foundDamaged(snapshot, path.toFile().getName()));
+                }
+            };
             String version = copy.modifiedNanos() + " " + copy.size() + " " + copy.crc32c();
             files.add(new StateFiles.File(copy.original(), version, content));
         }

@@ -20,9 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes one checkpoint: copies the files that the current snapshot does not have yet, and shares
- * the others. The writer holds a reference to each of these files until it is closed, so that none
- * is deleted meanwhile.
+ * Writes one checkpoint: copies the files that the current snapshot does not have yet, and shares the others. The
+ * writer holds a reference to each of these files until it is closed, so that none is deleted meanwhile.
  */
 final class CheckpointWriter implements AutoCloseable {
 
@@ -44,9 +43,7 @@ final class CheckpointWriter implements AutoCloseable {
         }
 
         boolean isUnchangedSince(Copy copy) {
-            return part.isImmutable()
-                    && copy.size() == part.size()
-                    && copy.modifiedNanos() == modifiedNanos;
+            return part.isImmutable() && copy.size() == part.size() && copy.modifiedNanos() == modifiedNanos;
         }
     }
 
@@ -61,12 +58,11 @@ final class CheckpointWriter implements AutoCloseable {
     }
 
     /**
-     * Copies the files of {@code checkpoint} durably, and returns an index of the copies. Returns
-     * empty, and keeps no copy, if the disk has no space for them or the checkpoint's format fails
-     * to verify them.
+     * Copies the files of {@code checkpoint} durably, and returns an index of the copies. Returns empty, and keeps no
+     * copy, if the disk has no space for them or the checkpoint's format fails to verify them.
      */
-    Optional<CheckpointIndex> write(
-            long position, Checkpoint checkpoint, BooleanSupplier isCancelled) throws IOException {
+    Optional<CheckpointIndex> write(long position, Checkpoint checkpoint, BooleanSupplier isCancelled)
+            throws IOException {
         Map<String, Copy> earlier = new HashMap<>();
         for (Copy copy : store.retainCopies(checkpoint.format().name())) {
             retained.add(copy.number());
@@ -83,7 +79,8 @@ final class CheckpointWriter implements AutoCloseable {
                 changed.add(original);
             }
         }
-        long needed = changed.stream().mapToLong(original -> original.part().size()).sum();
+        long needed =
+                changed.stream().mapToLong(original -> original.part().size()).sum();
         if (needed > store.room().bytes()) {
             // Fall back to a streamed snapshot. It may still fit, because the checkpoint's files
             // may consist mostly of deleted data.
@@ -121,20 +118,15 @@ final class CheckpointWriter implements AutoCloseable {
             SnapshotOutput out = SnapshotOutput.synced(store, file, 0);
             out.copyFrom(in, size, isCancelled);
             if (out.size() < size) {
-                throw new IOException(
-                        original.part().path() + " has fewer than " + size + " bytes");
+                throw new IOException(original.part().path() + " has fewer than " + size + " bytes");
             }
             file.sync();
             copiedBytes += size;
-            return new Copy(
-                    number, original.name(), original.modifiedNanos(), size, out.checksum());
+            return new Copy(number, original.name(), original.modifiedNanos(), size, out.checksum());
         }
     }
 
-    /**
-     * Drops this writer's references to the copied files, which deletes those that no snapshot
-     * uses.
-     */
+    /** Drops this writer's references to the copied files, which deletes those that no snapshot uses. */
     @Override
     public void close() {
         retained.forEach(files::release);

@@ -42,10 +42,8 @@ final class FileDraft implements SnapshotStore.Draft {
     }
 
     @Override
-    public boolean addCheckpoint(StateSnapshot state, BooleanSupplier isCancelled)
-            throws IOException {
-        Optional<Checkpoint> checkpoint =
-                store.keepsCheckpoints() ? state.checkpoint() : Optional.empty();
+    public boolean addCheckpoint(StateSnapshot state, BooleanSupplier isCancelled) throws IOException {
+        Optional<Checkpoint> checkpoint = store.keepsCheckpoints() ? state.checkpoint() : Optional.empty();
         if (checkpoint.isPresent()) {
             index = writer.write(position, checkpoint.get(), isCancelled).orElse(null);
         }

@@ -26,13 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the snapshots of one group in files. The file with the highest number in its name is the
- * current snapshot. A file gets its final name only when it is durable, and older snapshots are
- * removed after that.
+ * Stores the snapshots of one group in files. The file with the highest number in its name is the current snapshot. A
+ * file gets its final name only when it is durable, and older snapshots are removed after that.
  *
- * <p>This object's monitor orders the changes of files, and is held over syncs. So the methods that
- * the loop calls never take it; {@link #transferable} and {@link #hold} take only {@link
- * #offerLock}.
+ * <p>This object's monitor orders the changes of files, and is held over syncs. So the methods that the loop calls
+ * never take it; {@link #transferable} and {@link #hold} take only {@link #offerLock}.
  */
 public final class FileSnapshotStore implements SnapshotStore {
 
@@ -88,8 +86,7 @@ public final class FileSnapshotStore implements SnapshotStore {
         if (newest == null) {
             return;
         }
-        SnapshotCheck check =
-                SnapshotCheck.of(disk, files, group, newest.getValue(), redundancy.isKept());
+        SnapshotCheck check = SnapshotCheck.of(disk, files, group, newest.getValue(), redundancy.isKept());
         current = check.snapshot();
         check.damagedFile().ifPresent(name -> foundDamaged(check.snapshot(), name));
         lastNumber.set(newest.getKey());
@@ -119,12 +116,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     public synchronized Optional<SnapshotInfo> described() {
         long copied = current == null ? 0 : current.copiedBytes();
         return current()
-                .map(info ->
-                        new SnapshotInfo(
-                                info.position(),
-                                info.header(),
-                                info.size() + copied,
-                                info.crc32c()));
+                .map(info -> new SnapshotInfo(info.position(), info.header(), info.size() + copied, info.crc32c()));
     }
 
     @Override
@@ -140,12 +132,14 @@ public final class FileSnapshotStore implements SnapshotStore {
     @Override
     public boolean isUnfitForPeers() {
         return isDamaged
-                || current().filter(info -> info.position() <= withheldPosition.get()).isPresent();
+                || current()
+                        .filter(info -> info.position() <= withheldPosition.get())
+                        .isPresent();
     }
 
     /**
-     * Returns the snapshot to scrub: the current one, unless it is known to be damaged. Also
-     * rewrites the copy of its header if necessary.
+     * Returns the snapshot to scrub: the current one, unless it is known to be damaged. Also rewrites the copy of its
+     * header if necessary.
      */
     synchronized Optional<PublishedSnapshot> toCheck() {
         if (current == null || closed) {
@@ -156,20 +150,14 @@ public final class FileSnapshotStore implements SnapshotStore {
     }
 
     /**
-     * The one place where readers report that a file of a snapshot is damaged or missing. If the
-     * current snapshot has that file, it is no longer offered to peers or shared with the next one.
-     * A damaged export is written again.
+     * The one place where readers report that a file of a snapshot is damaged or missing. If the current snapshot has
+     * that file, it is no longer offered to peers or shared with the next one. A damaged export is written again.
      *
      * @return the damage in words
      */
     public synchronized String foundDamaged(PublishedSnapshot snapshot, String name) {
         String damage =
-                "the snapshot at "
-                        + snapshot.info().position()
-                        + " is damaged in "
-                        + disk.description()
-                        + "/"
-                        + name;
+                "the snapshot at " + snapshot.info().position() + " is damaged in " + disk.description() + "/" + name;
         SnapshotExport running = export;
         if (running != null && running.stream().equals(Optional.of(snapshot))) {
             running.cancel();
@@ -199,9 +187,7 @@ public final class FileSnapshotStore implements SnapshotStore {
             return running.offer();
         }
         if (!closed) {
-            export =
-                    SnapshotExport.start(
-                            this, disk, current, nextName() + AtomicFile.TEMPORARY_SUFFIX);
+            export = SnapshotExport.start(this, disk, current, nextName() + AtomicFile.TEMPORARY_SUFFIX);
         }
         return Optional.empty();
     }
@@ -225,13 +211,15 @@ public final class FileSnapshotStore implements SnapshotStore {
     }
 
     /**
-     * Retains and returns the stored files of the current checkpoint, which the next checkpoint of
-     * this format may reuse. The caller must release them.
+     * Retains and returns the stored files of the current checkpoint, which the next checkpoint of this format may
+     * reuse. The caller must release them.
      */
     synchronized List<CheckpointIndex.Copy> retainCopies(String format) {
         if (current == null
                 || isDamaged
-                || current.index().filter(index -> index.format().equals(format)).isEmpty()) {
+                || current.index()
+                        .filter(index -> index.format().equals(format))
+                        .isEmpty()) {
             return List.of();
         }
         current.copies().forEach(copy -> files.retain(copy.number()));
@@ -280,8 +268,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     }
 
     /** Makes a synced file the current snapshot. */
-    void publish(String temporary, SnapshotInfo info, Optional<CheckpointIndex> index)
-            throws IOException {
+    void publish(String temporary, SnapshotInfo info, Optional<CheckpointIndex> index) throws IOException {
         PublishedSnapshot before = replaceCurrent(temporary, info, index);
         if (before != null) {
             try {
@@ -295,8 +282,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     }
 
     private synchronized @Nullable PublishedSnapshot replaceCurrent(
-            String temporary, SnapshotInfo info, Optional<CheckpointIndex> index)
-            throws IOException {
+            String temporary, SnapshotInfo info, Optional<CheckpointIndex> index) throws IOException {
         checkOpen();
         long present = current == null ? 0 : current.info().position();
         Invariant.check(
@@ -320,17 +306,13 @@ public final class FileSnapshotStore implements SnapshotStore {
         synchronized (offerLock) {
             current = published;
             // The new snapshot still counts as damaged if the old one did, and the two share files.
-            isDamaged &=
-                    before != null && !Collections.disjoint(before.copies(), published.copies());
+            isDamaged &= before != null && !Collections.disjoint(before.copies(), published.copies());
             Optional.ofNullable(export).ifPresent(SnapshotExport::cancel);
         }
         return before;
     }
 
-    /**
-     * Reads the header back before publishing, because an unreadable header would prevent the next
-     * start.
-     */
+    /** Reads the header back before publishing, because an unreadable header would prevent the next start. */
     private void checkReadable(String name, SnapshotInfo info) throws IOException {
         try (DiskFile file = disk.open(name, false)) {
             Invariant.check(
@@ -366,10 +348,7 @@ public final class FileSnapshotStore implements SnapshotStore {
         PublishedSnapshot snapshot = acquire(info);
         try (Held file = new HeldSnapshot(this, snapshot, () -> {})) {
             if (snapshot.index().isPresent()) {
-                throw new IOException(
-                        "the snapshot at "
-                                + info.position()
-                                + " is a checkpoint, and must be exported");
+                throw new IOException("the snapshot at " + info.position() + " is a checkpoint, and must be exported");
             }
             return file.read(offset, bytesMax);
         }

@@ -7,9 +7,9 @@ import java.nio.channels.ClosedChannelException;
 import java.util.zip.CRC32C;
 
 /**
- * A snapshot file that one reader keeps open. It reports damage to the store: a read that fails, or
- * a wrong checksum once the file was read from its start without a gap. A transfer that resumes in
- * the middle is checked by its receiver, which then starts again at the first byte.
+ * A snapshot file that one reader keeps open. It reports damage to the store: a read that fails, or a wrong checksum
+ * once the file was read from its start without a gap. A transfer that resumes in the middle is checked by its
+ * receiver, which then starts again at the first byte.
  */
 final class HeldSnapshot implements SnapshotStore.Held {
 

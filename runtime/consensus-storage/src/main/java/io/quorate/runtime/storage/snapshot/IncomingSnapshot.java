@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A snapshot that is being received from a peer. The file records how many bytes are durable,
- * periodically and when it is closed, so that the transfer can resume after a crash.
+ * A snapshot that is being received from a peer. The file records how many bytes are durable, periodically and when it
+ * is closed, so that the transfer can resume after a crash.
  */
 final class IncomingSnapshot implements SnapshotStore.Draft {
 
@@ -30,12 +30,7 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
     private boolean over;
 
     private IncomingSnapshot(
-            FileSnapshotStore store,
-            String name,
-            DiskFile file,
-            SnapshotInfo info,
-            long size,
-            CRC32C crc) {
+            FileSnapshotStore store, String name, DiskFile file, SnapshotInfo info, long size, CRC32C crc) {
         this.store = store;
         this.name = name;
         this.file = file;
@@ -45,12 +40,8 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
         this.out = new SnapshotOutput(store, file, stateOffset(info), size, crc);
     }
 
-    /**
-     * Resumes the transfer if the file holds a prefix of this snapshot, and otherwise starts from
-     * the beginning.
-     */
-    static IncomingSnapshot open(FileSnapshotStore store, Disk disk, SnapshotInfo info)
-            throws IOException {
+    /** Resumes the transfer if the file holds a prefix of this snapshot, and otherwise starts from the beginning. */
+    static IncomingSnapshot open(FileSnapshotStore store, Disk disk, SnapshotInfo info) throws IOException {
         String name = SnapshotFormat.receptionName(store.group());
         DiskFile file = disk.open(name, true);
         try {
@@ -73,12 +64,12 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
     }
 
     private static Optional<IncomingSnapshot> resume(
-            FileSnapshotStore store, String name, DiskFile file, SnapshotInfo info)
-            throws IOException {
+            FileSnapshotStore store, String name, DiskFile file, SnapshotInfo info) throws IOException {
         if (!SnapshotFormat.readHeader(file, store.group()).equals(Optional.of(info))) {
             return Optional.empty();
         }
-        Optional<Progress> progress = SnapshotFormat.readProgress(file, info.header().size());
+        Optional<Progress> progress =
+                SnapshotFormat.readProgress(file, info.header().size());
         long size = progress.map(Progress::bytes).orElse(0L);
         if (size < 0 || size > info.size()) {
             return Optional.empty();
@@ -91,10 +82,7 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
         return Optional.of(new IncomingSnapshot(store, name, file, info, size, crc));
     }
 
-    /**
-     * Removes the file after a failure, because a failed sync may have lost some of its bytes
-     * permanently.
-     */
+    /** Removes the file after a failure, because a failed sync may have lost some of its bytes permanently. */
     private static void removeAfter(Exception failure, FileSnapshotStore store, String name) {
         try {
             store.remove(name);
@@ -121,10 +109,7 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
         return out.size();
     }
 
-    /**
-     * Makes the file outlast a crash. That only helps a later attempt, so the first request does
-     * not wait for it.
-     */
+    /** Makes the file outlast a crash. That only helps a later attempt, so the first request does not wait for it. */
     private void syncName() throws IOException {
         try {
             store.syncNames();
@@ -159,14 +144,13 @@ final class IncomingSnapshot implements SnapshotStore.Draft {
         out.flush();
         if (out.size() != info.size() || out.checksum() != info.crc32c()) {
             abort();
-            throw new IOException(
-                    "the snapshot at "
-                            + info.position()
-                            + " has "
-                            + out.size()
-                            + " bytes or a checksum that were not announced; they were "
-                            + info.size()
-                            + " bytes");
+            throw new IOException("the snapshot at "
+                    + info.position()
+                    + " has "
+                    + out.size()
+                    + " bytes or a checksum that were not announced; they were "
+                    + info.size()
+                    + " bytes");
         }
         try {
             file.sync();

@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file of the current snapshot, or of an older one that is still being read. It is open only
- * while it has readers, since a node may have thousands of snapshots.
+ * The file of the current snapshot, or of an older one that is still being read. It is open only while it has readers,
+ * since a node may have thousands of snapshots.
  */
 public final class PublishedSnapshot {
 
@@ -37,21 +37,13 @@ public final class PublishedSnapshot {
     private @Nullable DiskFile file;
 
     /**
-     * False once the snapshot is replaced, so that the last release deletes its files. Guarded by
-     * {@link #readersLock}.
+     * False once the snapshot is replaced, so that the last release deletes its files. Guarded by {@link #readersLock}.
      */
     private boolean kept = true;
 
-    /**
-     * Creates the snapshot. The checkpoint files that {@code index} lists are kept until the
-     * snapshot is removed.
-     */
+    /** Creates the snapshot. The checkpoint files that {@code index} lists are kept until the snapshot is removed. */
     PublishedSnapshot(
-            Disk disk,
-            CheckpointFiles files,
-            String name,
-            SnapshotInfo info,
-            Optional<CheckpointIndex> index) {
+            Disk disk, CheckpointFiles files, String name, SnapshotInfo info, Optional<CheckpointIndex> index) {
         this(disk, files, name, info, index, Optional.empty());
     }
 
@@ -114,13 +106,12 @@ public final class PublishedSnapshot {
     /** Opens the file for a reader, unless it is open. */
     synchronized DiskFile open() throws IOException {
         if (file == null) {
-            file =
-                    unwritten.isPresent()
-                            ? new UnwrittenExport(
-                                    unwritten.get(),
-                                    SnapshotFormat.stateOffset(info.header().size()),
-                                    info.size())
-                            : disk.open(name, false);
+            file = unwritten.isPresent()
+                    ? new UnwrittenExport(
+                            unwritten.get(),
+                            SnapshotFormat.stateOffset(info.header().size()),
+                            info.size())
+                    : disk.open(name, false);
         }
         return file;
     }
@@ -128,10 +119,7 @@ public final class PublishedSnapshot {
     public synchronized void release() throws IOException {
         boolean isUnused;
         synchronized (readersLock) {
-            Invariant.check(
-                    readers > 0,
-                    "the snapshot at position %d is released too often",
-                    info.position());
+            Invariant.check(readers > 0, "the snapshot at position %d is released too often", info.position());
             if (--readers > 0) {
                 return;
             }
@@ -147,10 +135,7 @@ public final class PublishedSnapshot {
         }
     }
 
-    /**
-     * Called when a newer snapshot is current. The files are deleted after the last reader has
-     * finished.
-     */
+    /** Called when a newer snapshot is current. The files are deleted after the last reader has finished. */
     synchronized void replaced() throws IOException {
         synchronized (readersLock) {
             kept = false;

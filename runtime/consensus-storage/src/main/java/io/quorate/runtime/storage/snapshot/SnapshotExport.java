@@ -19,10 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a checkpoint as one byte stream into a temporary file, from which it is sent to peers. A
- * peer must be told the stream's size and checksum before the first byte, so without space for the
- * file, the checkpoint is exported twice. A dedicated thread writes the file, and removes it once
- * peers stop using it.
+ * Writes a checkpoint as one byte stream into a temporary file, from which it is sent to peers. A peer must be told the
+ * stream's size and checksum before the first byte, so without space for the file, the checkpoint is exported twice. A
+ * dedicated thread writes the file, and removes it once peers stop using it.
  */
 final class SnapshotExport {
 
@@ -51,8 +50,7 @@ final class SnapshotExport {
     private volatile boolean failed;
     private volatile boolean cancelled;
 
-    private SnapshotExport(
-            FileSnapshotStore store, Disk disk, PublishedSnapshot checkpoint, String name) {
+    private SnapshotExport(FileSnapshotStore store, Disk disk, PublishedSnapshot checkpoint, String name) {
         this.store = store;
         this.disk = disk;
         this.checkpoint = checkpoint;
@@ -60,8 +58,7 @@ final class SnapshotExport {
     }
 
     /** Starts exporting into the file {@code name}. */
-    static SnapshotExport start(
-            FileSnapshotStore store, Disk disk, PublishedSnapshot checkpoint, String name) {
+    static SnapshotExport start(FileSnapshotStore store, Disk disk, PublishedSnapshot checkpoint, String name) {
         SnapshotExport export = new SnapshotExport(store, disk, checkpoint, name);
         export.thread.start();
         return export;
@@ -139,12 +136,8 @@ final class SnapshotExport {
         SnapshotInfo info = checkpoint.info();
         try (InputStream in = store.open(info);
                 BackgroundSync sync = new BackgroundSync(new IncrementalSync(file), THREAD)) {
-            SnapshotOutput out =
-                    SnapshotOutput.synced(
-                            store,
-                            file,
-                            SnapshotFormat.stateOffset(info.header().size()),
-                            sync::written);
+            SnapshotOutput out = SnapshotOutput.synced(
+                    store, file, SnapshotFormat.stateOffset(info.header().size()), sync::written);
             out.copyFrom(in, Long.MAX_VALUE, () -> cancelled);
             return out;
         }
@@ -177,8 +170,8 @@ final class SnapshotExport {
     }
 
     /**
-     * Describes the exported snapshot for an offer to a peer; empty until the file is complete.
-     * Also postpones the file's removal, because the peer may start reading it.
+     * Describes the exported snapshot for an offer to a peer; empty until the file is complete. Also postpones the
+     * file's removal, because the peer may start reading it.
      */
     Optional<SnapshotInfo> offer() {
         Optional<SnapshotInfo> offer = stream().map(PublishedSnapshot::info);
@@ -193,14 +186,11 @@ final class SnapshotExport {
     }
 
     /**
-     * Whether the export is being written or was read recently. Offering the export to a peer does
-     * not count: an active export delays new snapshots, so a peer that never accepts the offer
-     * would block them forever.
+     * Whether the export is being written or was read recently. Offering the export to a peer does not count: an active
+     * export delays new snapshots, so a peer that never accepts the offer would block them forever.
      */
     boolean isActive() {
-        return !failed
-                && !isOver()
-                && (stream == null || System.nanoTime() - readNanos < IDLE_NANOS);
+        return !failed && !isOver() && (stream == null || System.nanoTime() - readNanos < IDLE_NANOS);
     }
 
     boolean isOver() {

@@ -14,9 +14,8 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
- * The format of a snapshot file, little-endian: a header padded to full sectors, one sector for the
- * progress of an incoming transfer, and the state. In version 1 the state is a stream, in version 2
- * a {@link CheckpointIndex}.
+ * The format of a snapshot file, little-endian: a header padded to full sectors, one sector for the progress of an
+ * incoming transfer, and the state. In version 1 the state is a stream, in version 2 a {@link CheckpointIndex}.
  *
  * <pre>
  * header                               progress
@@ -56,9 +55,7 @@ public final class SnapshotFormat {
                 return Optional.empty();
             }
             return Optional.of(
-                    new FileName(
-                            Integer.parseInt(matcher.group(1)),
-                            Long.parseUnsignedLong(matcher.group(2), 16)));
+                    new FileName(Integer.parseInt(matcher.group(1)), Long.parseUnsignedLong(matcher.group(2), 16)));
         }
 
         @Override
@@ -111,9 +108,7 @@ public final class SnapshotFormat {
         return out.clear();
     }
 
-    /**
-     * Reads the header of a group's snapshot; empty if it is damaged or belongs to another group.
-     */
+    /** Reads the header of a group's snapshot; empty if it is damaged or belongs to another group. */
     public static Optional<SnapshotInfo> readHeader(DiskFile file, int group) throws IOException {
         ByteBuffer fixed = WalFormat.allocate(FIXED);
         if (UnreadableException.readUnlessDamaged(file, 0, fixed) < FIXED) {
@@ -128,21 +123,18 @@ public final class SnapshotFormat {
         int end = all.capacity() - Integer.BYTES;
         if (all.getInt(end) != Checksums.ofPrefix(all, end)
                 || all.getLong(0) != MAGIC
-                || (all.getInt(VERSION_AT) != WalFormat.VERSION
-                        && all.getInt(VERSION_AT) != CHECKPOINT_VERSION)
+                || (all.getInt(VERSION_AT) != WalFormat.VERSION && all.getInt(VERSION_AT) != CHECKPOINT_VERSION)
                 || all.getInt(12) != group
                 || all.getLong(16) < 1
                 || all.getLong(24) < 0) {
             return Optional.empty();
         }
         Bytes header = Bytes.copyOf(all.duplicate().position(FIXED).limit(FIXED + length));
-        return Optional.of(
-                new SnapshotInfo(all.getLong(16), header, all.getLong(24), all.getInt(32)));
+        return Optional.of(new SnapshotInfo(all.getLong(16), header, all.getLong(24), all.getInt(32)));
     }
 
     /** Reads the checkpoint index of an intact snapshot; empty if the snapshot is a stream. */
-    static Optional<CheckpointIndex> readIndex(DiskFile file, SnapshotInfo info)
-            throws IOException {
+    static Optional<CheckpointIndex> readIndex(DiskFile file, SnapshotInfo info) throws IOException {
         ByteBuffer fixed = WalFormat.allocate(FIXED);
         file.read(0, fixed);
         if (fixed.getInt(VERSION_AT) != CHECKPOINT_VERSION) {
@@ -164,32 +156,23 @@ public final class SnapshotFormat {
     static Optional<Progress> readProgress(DiskFile file, int headerLength) throws IOException {
         ByteBuffer sector = WalFormat.allocate(WalFormat.SECTOR);
         boolean valid =
-                UnreadableException.readUnlessDamaged(file, headerSize(headerLength), sector)
-                                == WalFormat.SECTOR
+                UnreadableException.readUnlessDamaged(file, headerSize(headerLength), sector) == WalFormat.SECTOR
                         && WalFormat.isSealed(sector)
                         && sector.getLong(0) == PROGRESS_MAGIC;
-        return valid
-                ? Optional.of(new Progress(sector.getLong(8), sector.getInt(16)))
-                : Optional.empty();
+        return valid ? Optional.of(new Progress(sector.getLong(8), sector.getInt(16))) : Optional.empty();
     }
 
     static long progressOffset(int headerLength) {
         return headerSize(headerLength);
     }
 
-    /**
-     * Whether the file has exactly {@code size} bytes after {@code offset}, with the given
-     * checksum.
-     */
+    /** Whether the file has exactly {@code size} bytes after {@code offset}, with the given checksum. */
     static boolean isIntact(DiskFile file, long offset, long size, int crc32c) throws IOException {
         return file.size() == offset + size
                 && (int) checksum(file, offset, size).getValue() == crc32c;
     }
 
-    /**
-     * The checksum of {@code size} bytes from {@code offset} on, or of fewer if the file ends
-     * earlier.
-     */
+    /** The checksum of {@code size} bytes from {@code offset} on, or of fewer if the file ends earlier. */
     static CRC32C checksum(DiskFile file, long offset, long size) throws IOException {
         CRC32C crc = new CRC32C();
         ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, Math.max(size, 1)));

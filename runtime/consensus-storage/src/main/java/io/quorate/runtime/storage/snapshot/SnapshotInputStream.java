@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.util.Objects;
 
 /**
- * Reads the state in a snapshot file. If the checksum is wrong, reading throws instead of reporting
- * the end of the stream.
+ * Reads the state in a snapshot file. If the checksum is wrong, reading throws instead of reporting the end of the
+ * stream.
  */
 final class SnapshotInputStream extends InputStream {
 

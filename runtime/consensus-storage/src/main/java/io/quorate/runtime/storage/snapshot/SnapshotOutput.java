@@ -38,8 +38,7 @@ final class SnapshotOutput extends OutputStream {
      * @param store checks the free space before each write
      * @param crc the checksum of the existing bytes
      */
-    SnapshotOutput(
-            FileSnapshotStore store, DiskFile file, long stateOffset, long size, CRC32C crc) {
+    SnapshotOutput(FileSnapshotStore store, DiskFile file, long stateOffset, long size, CRC32C crc) {
         this.store = store;
         this.file = file;
         this.stateOffset = stateOffset;
@@ -48,16 +47,15 @@ final class SnapshotOutput extends OutputStream {
     }
 
     /**
-     * Creates a stream that starts at {@code stateOffset}, and syncs the file periodically. The
-     * caller performs the final sync.
+     * Creates a stream that starts at {@code stateOffset}, and syncs the file periodically. The caller performs the
+     * final sync.
      */
     static SnapshotOutput synced(FileSnapshotStore store, DiskFile file, long stateOffset) {
         return synced(store, file, stateOffset, new IncrementalSync(file)::written);
     }
 
     /** The same, with another way to sync. */
-    static SnapshotOutput synced(
-            FileSnapshotStore store, DiskFile file, long stateOffset, WriteListener sync) {
+    static SnapshotOutput synced(FileSnapshotStore store, DiskFile file, long stateOffset, WriteListener sync) {
         SnapshotOutput out = new SnapshotOutput(store, file, stateOffset, 0, new CRC32C());
         out.sync = sync;
         return out;
@@ -117,10 +115,7 @@ final class SnapshotOutput extends OutputStream {
         flush();
     }
 
-    /**
-     * Grows the buffer on demand, so that small states use little memory and large ones get large
-     * writes.
-     */
+    /** Grows the buffer on demand, so that small states use little memory and large ones get large writes. */
     private void growBuffer(int length) {
         long wanted = Math.max(2L * buffer.capacity(), (long) buffer.position() + length);
         if (buffer.capacity() < BUFFER_MAX) {
@@ -144,10 +139,7 @@ final class SnapshotOutput extends OutputStream {
         int length = buffer.remaining();
         store.room().require(length);
         file.write(stateOffset + written, buffer);
-        Invariant.check(
-                !buffer.hasRemaining(),
-                "the disk left out %d bytes of a snapshot's state",
-                buffer.remaining());
+        Invariant.check(!buffer.hasRemaining(), "the disk left out %d bytes of a snapshot's state", buffer.remaining());
         written += length;
         sync.written(length);
         buffer.clear();

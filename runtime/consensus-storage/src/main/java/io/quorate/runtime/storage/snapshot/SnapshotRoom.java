@@ -4,8 +4,8 @@ import io.quorate.runtime.platform.Disk;
 import io.quorate.runtime.platform.DiskFullException;
 
 /**
- * The disk space that snapshots may take: what is not reserved for the log and the state. A node's
- * own snapshot may also take half of the reserved space, since nothing else ever frees the log.
+ * The disk space that snapshots may take: what is not reserved for the log and the state. A node's own snapshot may
+ * also take half of the reserved space, since nothing else ever frees the log.
  */
 final class SnapshotRoom {
 
@@ -30,9 +30,7 @@ final class SnapshotRoom {
 
     long bytes() {
         long start = freeAtStart;
-        return start == UNKNOWN
-                ? disk.spareBytes()
-                : Math.max(disk.spareBytes(), disk.freeBytes() - start / 2);
+        return start == UNKNOWN ? disk.spareBytes() : Math.max(disk.spareBytes(), disk.freeBytes() - start / 2);
     }
 
     /** Throws unless this many more bytes may be written. */

@@ -16,9 +16,7 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks the current snapshots of a running storage, one part in each step, and marks damaged ones.
- */
+/** Checks the current snapshots of a running storage, one part in each step, and marks damaged ones. */
 public final class SnapshotScrub {
 
     private static final int STEP_BYTES = 32 << 20;
@@ -49,22 +47,22 @@ public final class SnapshotScrub {
     }
 
     /**
-     * The scrub's progress in one group. It carries over to the next checkpoint, which shares most
-     * of its files with the previous one.
+     * The scrub's progress in one group. It carries over to the next checkpoint, which shares most of its files with
+     * the previous one.
      */
     private static final class Progress {
         private @Nullable Pass state;
         private @Nullable Pass copy;
 
         /**
-         * The file number of the checkpoint file that was checked last in the current round, which
-         * is one pass over all checkpoint files.
+         * The file number of the checkpoint file that was checked last in the current round, which is one pass over all
+         * checkpoint files.
          */
         private long checked;
 
         /**
-         * The file number of the newest checkpoint file when the current round of checks began.
-         * Files added later wait for the next round; otherwise a round might never end.
+         * The file number of the newest checkpoint file when the current round of checks began. Files added later wait
+         * for the next round; otherwise a round might never end.
          */
         private long end;
     }
@@ -75,17 +73,13 @@ public final class SnapshotScrub {
     }
 
     /**
-     * Checks one more part of each of a few snapshots, taking the groups in turn, and returns the
-     * number of bytes read.
+     * Checks one more part of each of a few snapshots, taking the groups in turn, and returns the number of bytes read.
      */
     public long step() {
         List<FileSnapshotStore> all = stores.get();
-        progress.keySet()
-                .retainAll(all.stream().map(FileSnapshotStore::group).collect(Collectors.toSet()));
+        progress.keySet().retainAll(all.stream().map(FileSnapshotStore::group).collect(Collectors.toSet()));
         long bytes = 0;
-        for (int left = Math.min(STEP_SNAPSHOTS, all.size());
-                left > 0 && bytes < STEP_BYTES;
-                left--) {
+        for (int left = Math.min(STEP_SNAPSHOTS, all.size()); left > 0 && bytes < STEP_BYTES; left--) {
             next = (next + 1) % all.size();
             FileSnapshotStore store = all.get(next);
             bytes += store.toCheck().map(snapshot -> step(store, snapshot)).orElse(0L);
@@ -96,14 +90,13 @@ public final class SnapshotScrub {
     private long step(FileSnapshotStore store, PublishedSnapshot snapshot) {
         Progress at = progress.computeIfAbsent(store.group(), group -> new Progress());
         SnapshotInfo info = snapshot.info();
-        at.state =
-                resume(
-                        at.state,
-                        new Extent(
-                                snapshot.name(),
-                                SnapshotFormat.stateOffset(info.header().size()),
-                                info.size(),
-                                info.crc32c()));
+        at.state = resume(
+                at.state,
+                new Extent(
+                        snapshot.name(),
+                        SnapshotFormat.stateOffset(info.header().size()),
+                        info.size(),
+                        info.crc32c()));
         return read(store, snapshot, at.state) + stepInCopies(store, snapshot, at);
     }
 
@@ -115,14 +108,8 @@ public final class SnapshotScrub {
         }
         long bytes = 0;
         for (CheckpointIndex.Copy copy : leftOf(copies, at)) {
-            at.copy =
-                    resume(
-                            at.copy,
-                            new Extent(
-                                    store.checkpointFiles().name(copy.number()),
-                                    0,
-                                    copy.size(),
-                                    copy.crc32c()));
+            at.copy = resume(
+                    at.copy, new Extent(store.checkpointFiles().name(copy.number()), 0, copy.size(), copy.crc32c()));
             bytes += read(store, snapshot, at.copy);
             if (at.copy.isDone()) {
                 at.checked = copy.number();
@@ -134,27 +121,22 @@ public final class SnapshotScrub {
         return bytes;
     }
 
-    private static List<CheckpointIndex.Copy> leftOf(
-            List<CheckpointIndex.Copy> copies, Progress at) {
+    private static List<CheckpointIndex.Copy> leftOf(List<CheckpointIndex.Copy> copies, Progress at) {
         return copies.stream()
                 .filter(copy -> copy.number() > at.checked && copy.number() <= at.end)
                 .toList();
     }
 
     private static Pass resume(@Nullable Pass pass, Extent extent) {
-        return pass != null && pass.extent.equals(extent) && !pass.isDone()
-                ? pass
-                : new Pass(extent);
+        return pass != null && pass.extent.equals(extent) && !pass.isDone() ? pass : new Pass(extent);
     }
 
     private long read(FileSnapshotStore store, PublishedSnapshot snapshot, Pass pass) {
         long before = pass.offset;
         String name = pass.extent.name();
         try (DiskFile file = disk.open(name, false)) {
-            boolean lostHeader =
-                    name.equals(snapshot.name())
-                            && !SnapshotFormat.readHeader(file, store.group())
-                                    .equals(Optional.of(snapshot.info()));
+            boolean lostHeader = name.equals(snapshot.name())
+                    && !SnapshotFormat.readHeader(file, store.group()).equals(Optional.of(snapshot.info()));
             if (lostHeader || !readNextPart(file, pass)) {
                 store.foundDamaged(snapshot, name);
             }
@@ -170,8 +152,8 @@ public final class SnapshotScrub {
     }
 
     /**
-     * Reads the next part of the file region that {@code pass} checks. Returns false if the region
-     * is cut short, or if it has been read completely and its checksum is wrong.
+     * Reads the next part of the file region that {@code pass} checks. Returns false if the region is cut short, or if
+     * it has been read completely and its checksum is wrong.
      */
     private static boolean readNextPart(DiskFile file, Pass pass) throws IOException {
         Extent extent = pass.extent;

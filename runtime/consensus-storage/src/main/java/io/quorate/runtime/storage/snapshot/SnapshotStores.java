@@ -20,23 +20,20 @@ public final class SnapshotStores {
     /**
      * Opens the store of each group that has snapshot files, without modifying any file.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if a current
-     *     snapshot is damaged, unless repair is enabled and the snapshot's header is intact
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if a current snapshot is damaged,
+     *     unless repair is enabled and the snapshot's header is intact
      */
-    public static TreeMap<Integer, FileSnapshotStore> openAll(Disk disk, Redundancy redundancy)
-            throws IOException {
+    public static TreeMap<Integer, FileSnapshotStore> openAll(Disk disk, Redundancy redundancy) throws IOException {
         TreeMap<Integer, TreeMap<Long, String>> names = new TreeMap<>();
         Map<Integer, List<String>> copies = new HashMap<>();
         for (String name : disk.list()) {
-            CheckpointFiles.groupOf(name)
-                    .ifPresent(group -> {
-                        names.putIfAbsent(group, new TreeMap<>());
-                        copies.computeIfAbsent(group, key -> new ArrayList<>()).add(name);
-                    });
+            CheckpointFiles.groupOf(name).ifPresent(group -> {
+                names.putIfAbsent(group, new TreeMap<>());
+                copies.computeIfAbsent(group, key -> new ArrayList<>()).add(name);
+            });
             FileName.parse(name)
-                    .ifPresent(parsed ->
-                            names.computeIfAbsent(parsed.group(), g -> new TreeMap<>())
-                                    .put(parsed.number(), name));
+                    .ifPresent(parsed -> names.computeIfAbsent(parsed.group(), g -> new TreeMap<>())
+                            .put(parsed.number(), name));
         }
         TreeMap<Integer, FileSnapshotStore> stores = new TreeMap<>();
         try {

@@ -11,9 +11,8 @@ import java.util.Comparator;
 import java.util.Deque;
 
 /**
- * Stands in for the file of a {@link SnapshotExport} that the disk has no space for, by exporting
- * the checkpoint again while peers read. Each keeps its place in a stream, and can go back a little
- * for lost chunks. Thread-safe.
+ * Stands in for the file of a {@link SnapshotExport} that the disk has no space for, by exporting the checkpoint again
+ * while peers read. Each keeps its place in a stream, and can go back a little for lost chunks. Thread-safe.
  */
 final class UnwrittenExport implements DiskFile {
 
@@ -55,8 +54,7 @@ final class UnwrittenExport implements DiskFile {
                 end += read;
             }
             int at = (int) (offset % kept.length);
-            int count =
-                    (int) Math.min(end - offset, Math.min(kept.length - at, target.remaining()));
+            int count = (int) Math.min(end - offset, Math.min(kept.length - at, target.remaining()));
             target.put(kept, at, count);
             return count;
         }
@@ -69,9 +67,7 @@ final class UnwrittenExport implements DiskFile {
     /** The least recently used comes first. */
     private final Deque<Cursor> cursors = new ArrayDeque<>();
 
-    /**
-     * @param stateOffset where the stream would begin in the file; nothing before it can be read
-     */
+    /** @param stateOffset where the stream would begin in the file; nothing before it can be read */
     UnwrittenExport(Source source, long stateOffset, long stateBytes) {
         this.source = source;
         this.stateOffset = stateOffset;
@@ -94,11 +90,10 @@ final class UnwrittenExport implements DiskFile {
     }
 
     private Cursor cursorFor(long offset) throws IOException {
-        Cursor nearest =
-                cursors.stream()
-                        .filter(each -> each.reaches(offset))
-                        .max(Comparator.comparingLong(each -> each.end))
-                        .orElse(null);
+        Cursor nearest = cursors.stream()
+                .filter(each -> each.reaches(offset))
+                .max(Comparator.comparingLong(each -> each.end))
+                .orElse(null);
         if (nearest == null) {
             nearest = new Cursor(source.open(), (int) Math.min(KEPT_BYTES, stateBytes));
         }

@@ -1,9 +1,9 @@
 package io.quorate.runtime.storage.wal;
 
-import io.quorate.support.Burst;
 import io.quorate.api.Bytes;
 import io.quorate.api.ConsensusError;
 import io.quorate.runtime.Invariant;
+import io.quorate.support.Burst;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Group commit: the records of all groups that arrive while one batch is written and synced form
- * the next batch. There is no timer, and the queue is unbounded, so appends never block.
+ * Group commit: the records of all groups that arrive while one batch is written and synced form the next batch. There
+ * is no timer, and the queue is unbounded, so appends never block.
  *
- * <p>After a write or sync has failed, nothing more is written. A disk that is too full for the
- * next segment is not a failure: the records stay queued until there is free space.
+ * <p>After a write or sync has failed, nothing more is written. A disk that is too full for the next segment is not a
+ * failure: the records stay queued until there is free space.
  */
 public final class CommitLane {
 
@@ -61,8 +61,8 @@ public final class CommitLane {
     private volatile LongConsumer syncListener = nanos -> {};
 
     /**
-     * @param isCopy whether {@link Relocation} is moving the record out of an older segment, where
-     *     it is durable already
+     * @param isCopy whether {@link Relocation} is moving the record out of an older segment, where it is durable
+     *     already
      */
     private record Waiting(GroupLog log, long lsn, Bytes record, boolean isCopy) {
         int size() {
@@ -77,12 +77,7 @@ public final class CommitLane {
      * @param batchBytesMax the maximum size of a batch; a single record may exceed it
      * @param afterCommit runs on the commit executor after each batch, and after a failure
      */
-    public CommitLane(
-            WalLanes lanes,
-            LogWriter writer,
-            FolderWatch folder,
-            long batchBytesMax,
-            Runnable afterCommit) {
+    public CommitLane(WalLanes lanes, LogWriter writer, FolderWatch folder, long batchBytesMax, Runnable afterCommit) {
         this.executor = lanes.commit();
         this.later = lanes.commitLater();
         this.writer = writer;
@@ -178,12 +173,11 @@ public final class CommitLane {
     }
 
     /**
-     * Commits all queued records on the calling thread. Returns early if the log has failed. If the
-     * disk is full, fails the log, because the caller is closing and cannot wait for free space.
+     * Commits all queued records on the calling thread. Returns early if the log has failed. If the disk is full, fails
+     * the log, because the caller is closing and cannot wait for free space.
      *
-     * <p>The queued records may include those of groups that stay open. Their listeners are
-     * notified by an extra task on the executor, because there may be no later batch to notify
-     * them.
+     * <p>The queued records may include those of groups that stay open. Their listeners are notified by an extra task
+     * on the executor, because there may be no later batch to notify them.
      */
     public void drain() {
         boolean hasCommitted = false;
@@ -198,10 +192,7 @@ public final class CommitLane {
         }
     }
 
-    /**
-     * Commits batches on the calling thread until a record is durable, the disk is full, or the log
-     * has failed.
-     */
+    /** Commits batches on the calling thread until a record is durable, the disk is full, or the log has failed. */
     public void commitUpTo(GroupLog log, long lsn) {
         boolean hasCommitted = false;
         while (log.durableLsn() < lsn && commitOne()) {
@@ -256,8 +247,7 @@ public final class CommitLane {
         long written = commit();
         batches = writer.lastBatch();
         long end = committed(batch, offset);
-        Invariant.check(
-                end == written, "records are indexed up to byte %d, and end at %d", end, written);
+        Invariant.check(end == written, "records are indexed up to byte %d, and end at %d", end, written);
         return true;
     }
 
@@ -298,10 +288,7 @@ public final class CommitLane {
             batch.add(next);
             body += next.size();
             next = waiting.peek();
-            boolean fits =
-                    next != null
-                            && body + next.size() <= batchBytesMax
-                            && writer.fits(body + next.size());
+            boolean fits = next != null && body + next.size() <= batchBytesMax && writer.fits(body + next.size());
             next = fits ? waiting.remove() : null;
         }
         return batch;
@@ -322,9 +309,7 @@ public final class CommitLane {
                 first.log.copied(first.lsn, writer.segment(), offset, first.record.size());
                 offset += first.size();
             } else {
-                while (to < batch.size()
-                        && batch.get(to).log == first.log
-                        && !batch.get(to).isCopy) {
+                while (to < batch.size() && batch.get(to).log == first.log && !batch.get(to).isCopy) {
                     to++;
                 }
                 offset = first.log.durable(first.lsn, to - from, writer.segment(), offset);
@@ -356,8 +341,8 @@ public final class CommitLane {
     }
 
     /**
-     * Commits all queued records, and syncs the file that records how far the log is synced ({@link
-     * SyncedMark}). No append may follow.
+     * Commits all queued records, and syncs the file that records how far the log is synced ({@link SyncedMark}). No
+     * append may follow.
      */
     public void close() {
         synchronized (this) {
@@ -365,8 +350,7 @@ public final class CommitLane {
         }
         drain();
         synchronized (this) {
-            Invariant.check(
-                    waiting.isEmpty(), "%d records are left in a closed log", waiting.size());
+            Invariant.check(waiting.isEmpty(), "%d records are left in a closed log", waiting.size());
         }
         writing.lock();
         try {

@@ -1,7 +1,7 @@
 package io.quorate.runtime.storage.wal;
 
-import io.quorate.support.DirectoryLock;
 import io.quorate.runtime.platform.Disk;
+import io.quorate.support.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that the folder of an open storage is gone. Writes to the open files would still succeed,
- * and be lost at the next start. The folder is gone once none of the files that stay open is under
- * its name any more; the loss of a single file is damage, which the scrub finds. Thread-safe.
+ * Notices that the folder of an open storage is gone. Writes to the open files would still succeed, and be lost at the
+ * next start. The folder is gone once none of the files that stay open is under its name any more; the loss of a single
+ * file is damage, which the scrub finds. Thread-safe.
  */
 public final class FolderWatch {
 
@@ -57,11 +57,10 @@ public final class FolderWatch {
             presentNanos = System.nanoTime();
             return Optional.empty();
         }
-        return Optional.of(
-                "the folder "
-                        + folder
-                        + " was deleted, emptied or moved while it was in use; put it back and"
-                        + " restart, or else replace this node, or restore a backup if it has no peers");
+        return Optional.of("the folder "
+                + folder
+                + " was deleted, emptied or moved while it was in use; put it back and"
+                + " restart, or else replace this node, or restore a backup if it has no peers");
     }
 
     private boolean mayBePresent(Path file) {

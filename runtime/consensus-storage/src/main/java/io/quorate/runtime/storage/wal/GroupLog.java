@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The in-memory state of one group's log: its LSN range, its index and its unsynced records. It
- * exists as long as the storage is open. Thread-safe.
+ * The in-memory state of one group's log: its LSN range, its index and its unsynced records. It exists as long as the
+ * storage is open. Thread-safe.
  *
- * <p>Invariant: {@code firstLsn <= durableLsn + 1 <= lastLsn + 1}. The index ends with the newest
- * durable record, and later records are held in memory.
+ * <p>Invariant: {@code firstLsn <= durableLsn + 1 <= lastLsn + 1}. The index ends with the newest durable record, and
+ * later records are held in memory.
  */
 public final class GroupLog {
 
@@ -30,16 +30,10 @@ public final class GroupLog {
     /** The newest record that was added to a batch. Used only by the thread that writes batches. */
     private long batchedLsn;
 
-    /**
-     * The number of the newest segment that holds any record of this log, including relocated and
-     * released records.
-     */
+    /** The number of the newest segment that holds any record of this log, including relocated and released records. */
     private long newestSegment;
 
-    /**
-     * The number of records that {@link Relocation} has queued for copying, and whose copies are
-     * not durable yet.
-     */
+    /** The number of records that {@link Relocation} has queued for copying, and whose copies are not durable yet. */
     private int pendingCopies;
 
     /**
@@ -75,8 +69,7 @@ public final class GroupLog {
     /** Indexes a record that recovery found on disk. */
     synchronized void recovered(Segment segment, WalBatchReader.Item item) {
         long lsn = item.lsn();
-        boolean continues =
-                index.isEmpty() ? lsn >= 1 && lsn <= firstLsn : lsn == index.lastLsn() + 1;
+        boolean continues = index.isEmpty() ? lsn >= 1 && lsn <= firstLsn : lsn == index.lastLsn() + 1;
         if (!continues) {
             throw segment.corrupt(
                     item.offset(),
@@ -97,8 +90,8 @@ public final class GroupLog {
     }
 
     /**
-     * As {@link #recovered}, for a shared log, in which LSNs may be out of order because {@link
-     * Relocation} copies old records to the end of the log.
+     * As {@link #recovered}, for a shared log, in which LSNs may be out of order because {@link Relocation} copies old
+     * records to the end of the log.
      */
     synchronized void recoveredInAnyOrder(Segment segment, WalBatchReader.Item item) {
         newestSegment = segment.number();
@@ -111,8 +104,7 @@ public final class GroupLog {
     }
 
     /**
-     * The first LSN of a gap among the records that {@link #recoveredInAnyOrder} has received; 0 if
-     * there is no gap.
+     * The first LSN of a gap among the records that {@link #recoveredInAnyOrder} has received; 0 if there is no gap.
      */
     synchronized long gapAt() {
         long missing = index.firstMissing(firstLsn);
@@ -124,17 +116,15 @@ public final class GroupLog {
         return !index.isEmpty() && index.lastLsn() < lastLsn ? index.lastLsn() : 0;
     }
 
-    /**
-     * Ends recovery: drops the released records from the index, although they are still on disk.
-     */
+    /** Ends recovery: drops the released records from the index, although they are still on disk. */
     synchronized void recoveryDone() {
         index.dropBelow(firstLsn);
         check();
     }
 
     /**
-     * Checks, after each change, that the LSN counters agree with the index and the pending
-     * records. If they did not, the log could acknowledge records that are not durable.
+     * Checks, after each change, that the LSN counters agree with the index and the pending records. If they did not,
+     * the log could acknowledge records that are not durable.
      */
     private void check() {
         Invariant.check(
@@ -169,18 +159,13 @@ public final class GroupLog {
     }
 
     /**
-     * Checks that records enter write batches in LSN order without gaps. Recovery would treat a gap
-     * as damage.
+     * Checks that records enter write batches in LSN order without gaps. Recovery would treat a gap as damage.
      *
      * @param lsn the record that is being added to a batch
      */
     void batched(long lsn) {
         Invariant.check(
-                lsn == batchedLsn + 1,
-                "record %d of group %d is written after record %d",
-                lsn,
-                group,
-                batchedLsn);
+                lsn == batchedLsn + 1, "record %d of group %d is written after record %d", lsn, group, batchedLsn);
         batchedLsn = lsn;
     }
 
@@ -192,8 +177,7 @@ public final class GroupLog {
      * @return the offset after the last record
      */
     synchronized long durable(long lsn, int count, Segment segment, long offset) {
-        Invariant.check(
-                lsn == durableLsn + 1, "record %d is synced, after record %d", lsn, durableLsn);
+        Invariant.check(lsn == durableLsn + 1, "record %d is synced, after record %d", lsn, durableLsn);
         long at = offset;
         for (int i = 0; i < count; i++) {
             int length = pending.get(i).size();
@@ -207,17 +191,14 @@ public final class GroupLog {
         return at;
     }
 
-    /**
-     * Called when {@link Relocation} has queued a copy of a record, to be written at the end of the
-     * log.
-     */
+    /** Called when {@link Relocation} has queued a copy of a record, to be written at the end of the log. */
     synchronized void copyQueued() {
         pendingCopies++;
     }
 
     /**
-     * Called when a record's relocated copy is durable: points the record's index entry to the
-     * copy, unless the record was released meanwhile.
+     * Called when a record's relocated copy is durable: points the record's index entry to the copy, unless the record
+     * was released meanwhile.
      */
     synchronized void copied(long lsn, Segment segment, long offset, int length) {
         pendingCopies--;
@@ -232,9 +213,7 @@ public final class GroupLog {
         return pendingCopies > 0;
     }
 
-    /**
-     * Whether all records of this log, including queued ones, are in segments before {@code first}.
-     */
+    /** Whether all records of this log, including queued ones, are in segments before {@code first}. */
     synchronized boolean endsBefore(long first) {
         return newestSegment < first && pendingCopies == 0 && pending.isEmpty();
     }
@@ -275,16 +254,14 @@ public final class GroupLog {
                 }
             }
             throw new ConsensusException(
-                    new ConsensusError.StorageFailed(
-                            "record " + lsn + " of group " + group + " cannot be read: " + e),
+                    new ConsensusError.StorageFailed("record " + lsn + " of group " + group + " cannot be read: " + e),
                     e);
         }
     }
 
     private void checkPresent(long lsn) {
         if (lsn < firstLsn || lsn > lastLsn) {
-            throw new IllegalArgumentException(
-                    "no record " + lsn + " between " + firstLsn + " and " + lastLsn);
+            throw new IllegalArgumentException("no record " + lsn + " between " + firstLsn + " and " + lastLsn);
         }
     }
 
@@ -295,8 +272,7 @@ public final class GroupLog {
      */
     public synchronized boolean release(long lsn) {
         if (lsn > durableLsn + 1) {
-            throw new IllegalArgumentException(
-                    "cannot release up to " + lsn + ": durable is " + durableLsn);
+            throw new IllegalArgumentException("cannot release up to " + lsn + ": durable is " + durableLsn);
         }
         if (lsn <= firstLsn) {
             return false;

@@ -8,8 +8,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The logs of all groups in a {@code WalStorage}, open or not, by number. A destroyed log stays
- * until the segments with its records are removed. Thread-safe.
+ * The logs of all groups in a {@code WalStorage}, open or not, by number. A destroyed log stays until the segments with
+ * its records are removed. Thread-safe.
  */
 public final class GroupLogs {
 

@@ -26,8 +26,7 @@ public record Identity(ClusterId cluster, NodeId node, String engine, UUID incar
 
     private static void check(String what, String where, Object expected, Object found) {
         if (!expected.equals(found)) {
-            throw new ConsensusError.Mismatch(
-                            what + " in " + where, expected.toString(), found.toString())
+            throw new ConsensusError.Mismatch(what + " in " + where, expected.toString(), found.toString())
                     .asException();
         }
     }

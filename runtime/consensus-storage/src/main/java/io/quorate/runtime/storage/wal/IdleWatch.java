@@ -10,10 +10,7 @@ final class IdleWatch {
     private volatile boolean hasCommitted;
     private boolean isWatching;
 
-    /**
-     * @param afterPeriod runs each task one period later, on the serial executor that calls {@link
-     *     #begin}
-     */
+    /** @param afterPeriod runs each task one period later, on the serial executor that calls {@link #begin} */
     IdleWatch(Executor afterPeriod, Runnable action) {
         this.afterPeriod = afterPeriod;
         this.action = action;

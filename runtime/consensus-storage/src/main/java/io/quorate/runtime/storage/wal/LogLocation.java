@@ -8,20 +8,18 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The location of a byte in a log: the storage's random ID ({@code incarnation}), the segment, and
- * the offset within the segment.
+ * The location of a byte in a log: the storage's random ID ({@code incarnation}), the segment, and the offset within
+ * the segment.
  */
 public record LogLocation(UUID incarnation, long segment, long offset) {
 
     private static final int BYTES = 4 * Long.BYTES;
 
-    private static final VarHandle LONGS =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /**
-     * The checksum of this location and of a range of a buffer, so that data is valid only where it
-     * was written. No other thread may use the buffer meanwhile: its position and limit are moved,
-     * and then restored.
+     * The checksum of this location and of a range of a buffer, so that data is valid only where it was written. No
+     * other thread may use the buffer meanwhile: its position and limit are moved, and then restored.
      */
     public int checksum(ByteBuffer buffer, int from, int to) {
         byte[] seed = new byte[BYTES];

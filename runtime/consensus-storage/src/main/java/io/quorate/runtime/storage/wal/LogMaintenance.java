@@ -1,17 +1,17 @@
 package io.quorate.runtime.storage.wal;
 
-import io.quorate.support.QueuedOnce;
 import io.quorate.runtime.platform.DiskFullException;
 import io.quorate.runtime.storage.file.Ballast;
+import io.quorate.support.QueuedOnce;
 import java.io.IOException;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
- * The background work of a {@code WalStorage}: it creates the spare segment, and reclaims the
- * segments that no group needs. Any thread may request the work, which runs on the {@link
- * WalLanes#files} executor. An error in it fails the log.
+ * The background work of a {@code WalStorage}: it creates the spare segment, and reclaims the segments that no group
+ * needs. Any thread may request the work, which runs on the {@link WalLanes#files} executor. An error in it fails the
+ * log.
  */
 public final class LogMaintenance {
 
@@ -27,17 +27,12 @@ public final class LogMaintenance {
     private final QueuedOnce reclaiming;
 
     /**
-     * Whether to remove unneeded segments after the next commit, for example because the last
-     * attempt found the disk too full for a new manifest.
+     * Whether to remove unneeded segments after the next commit, for example because the last attempt found the disk
+     * too full for a new manifest.
      */
     private volatile boolean reclaimDue;
 
-    public LogMaintenance(
-            SegmentFiles files,
-            GroupLogs groups,
-            CommitLane lane,
-            Ballast ballast,
-            WalLanes lanes) {
+    public LogMaintenance(SegmentFiles files, GroupLogs groups, CommitLane lane, Ballast ballast, WalLanes lanes) {
         this.files = files;
         this.groups = groups;
         this.lane = lane;
@@ -50,10 +45,7 @@ public final class LogMaintenance {
         this.idleWatch = new IdleWatch(lanes.filesLater(), () -> inBackground(this::removeRetired));
     }
 
-    /**
-     * Queues the maintenance that is due after a group commit to the log. Does not wait for file
-     * I/O.
-     */
+    /** Queues the maintenance that is due after a group commit to the log. Does not wait for file I/O. */
     public void afterCommit() {
         idleWatch.onCommit();
         boolean wantsSpare = files.wantsSpare();
@@ -127,8 +119,8 @@ public final class LogMaintenance {
     }
 
     /**
-     * Removes one file in each task. A snapshot may release gigabytes at once, and the creation of
-     * the next spare segment must not wait until all of them are removed.
+     * Removes one file in each task. A snapshot may release gigabytes at once, and the creation of the next spare
+     * segment must not wait until all of them are removed.
      */
     private void removeObsolete() throws IOException {
         if (files.removeObsolete()) {

@@ -9,13 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a log from its first segment, finds its end, and distinguishes a torn tail from damage. It
- * modifies nothing.
+ * Reads a log from its first segment, finds its end, and distinguishes a torn tail from damage. It modifies nothing.
  *
- * <p>A batch is written only after the previous batch is synced. Consider the first offset at which
- * no complete batch continues the log. Synced data is damaged if the {@link SyncedMark} covers that
- * offset, or if a valid batch header follows anywhere after it. Otherwise at most one batch was
- * being written, no listener was notified of it, and the log ends at that offset.
+ * <p>A batch is written only after the previous batch is synced. Consider the first offset at which no complete batch
+ * continues the log. Synced data is damaged if the {@link SyncedMark} covers that offset, or if a valid batch header
+ * follows anywhere after it. Otherwise at most one batch was being written, no listener was notified of it, and the log
+ * ends at that offset.
  */
 public final class LogScan {
 
@@ -74,8 +73,8 @@ public final class LogScan {
     /**
      * Reads the entire log.
      *
-     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt}
-     *     if synced data is damaged
+     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt} if synced data is
+     *     damaged
      */
     End run() throws IOException {
         Found found = find();
@@ -102,13 +101,7 @@ public final class LogScan {
         }
         if (expected > 0 && found.number() != expected) {
             throw current()
-                    .corrupt(
-                            at,
-                            "batch "
-                                    + expected
-                                    + " is missing, batch "
-                                    + found.number()
-                                    + " is in its place");
+                    .corrupt(at, "batch " + expected + " is missing, batch " + found.number() + " is in its place");
         }
         if (!found.isComplete()) {
             return false;
@@ -126,8 +119,8 @@ public final class LogScan {
     }
 
     /**
-     * Moves to the next segment if the expected batch starts there. A segment ends early when the
-     * next batch does not fit into it.
+     * Moves to the next segment if the expected batch starts there. A segment ends early when the next batch does not
+     * fit into it.
      */
     private boolean continuesInNextSegment() throws IOException {
         if (lastBatchIn == null || segment + 1 == segments.size() || current().isTruncated()) {

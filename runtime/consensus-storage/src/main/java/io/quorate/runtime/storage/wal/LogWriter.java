@@ -25,8 +25,7 @@ public final class LogWriter {
      * @param at the offset of the next batch
      * @param number the number of the next batch
      */
-    public LogWriter(
-            SegmentFiles files, SyncedMark mark, @Nullable Segment active, long at, long number) {
+    public LogWriter(SegmentFiles files, SyncedMark mark, @Nullable Segment active, long at, long number) {
         this.files = files;
         this.mark = mark;
         this.redundancy = files.redundancy();
@@ -36,8 +35,8 @@ public final class LogWriter {
     }
 
     /**
-     * Starts a batch whose first record has this payload size, in the next segment if the record
-     * does not fit into the current one.
+     * Starts a batch whose first record has this payload size, in the next segment if the record does not fit into the
+     * current one.
      *
      * @return false if the disk is too full for the next segment; then nothing has changed
      */
@@ -46,20 +45,16 @@ public final class LogWriter {
         if (!fits(body)) {
             long bytesMin = WalFormat.segmentSizeFor(body);
             // Recovery takes an empty segment for the end of the log, so none may be skipped.
-            Segment next =
-                    active != null && at == WalFormat.FIRST_BATCH
-                            ? files.enlargeActive(bytesMin)
-                            : nextSegment(bytesMin);
+            Segment next = active != null && at == WalFormat.FIRST_BATCH
+                    ? files.enlargeActive(bytesMin)
+                    : nextSegment(bytesMin);
             if (next == null) {
                 return false;
             }
             active = next;
             at = WalFormat.FIRST_BATCH;
             Invariant.check(
-                    fits(body),
-                    "a record of %d bytes does not fit into segment %d",
-                    firstPayload,
-                    active.number());
+                    fits(body), "a record of %d bytes does not fit into segment %d", firstPayload, active.number());
         }
         batch.begin(segment(), at, number);
         return true;
@@ -108,8 +103,7 @@ public final class LogWriter {
      */
     long commit() throws IOException {
         Mark synced = mark.mark();
-        Invariant.check(
-                number == synced.batch() + 1, "batch %d follows batch %d", number, synced.batch());
+        Invariant.check(number == synced.batch() + 1, "batch %d follows batch %d", number, synced.batch());
         Invariant.check(
                 !synced.covers(segment().number(), at),
                 "batch %d is to be written at byte %d, over a synced one",

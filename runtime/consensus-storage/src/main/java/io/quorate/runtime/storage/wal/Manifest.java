@@ -21,8 +21,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists the segments that must exist, and how far each group has released its log. It is replaced
- * atomically, after segments are created and before segments are removed.
+ * Lists the segments that must exist, and how far each group has released its log. It is replaced atomically, after
+ * segments are created and before segments are removed.
  *
  * <p>In every version of the format, the last four bytes are a checksum of all preceding bytes.
  *
@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastSegment the number of the newest segment; {@code firstSegment - 1} if there is none
  * @param released for each group, the LSN below which records may be missing; 1 for unlisted groups
  */
-public record Manifest(
-        Identity identity, long firstSegment, long lastSegment, SortedMap<Integer, Long> released) {
+public record Manifest(Identity identity, long firstSegment, long lastSegment, SortedMap<Integer, Long> released) {
 
     public static final String NAME = "manifest";
 
@@ -50,8 +49,7 @@ public record Manifest(
 
     public Manifest {
         if (firstSegment < 1 || lastSegment < firstSegment - 1 || lastSegment > NUMBER_MAX) {
-            throw new IllegalArgumentException(
-                    "segments from " + firstSegment + " to " + lastSegment);
+            throw new IllegalArgumentException("segments from " + firstSegment + " to " + lastSegment);
         }
         if (released.values().stream().anyMatch(lsn -> lsn < 1 || lsn > NUMBER_MAX)) {
             throw new IllegalArgumentException("logs that begin at " + released);
@@ -79,39 +77,30 @@ public record Manifest(
 
     /** A copy that names another engine as the owner. */
     public Manifest ownedBy(String engine) {
-        Identity owner =
-                new Identity(identity.cluster(), identity.node(), engine, identity.incarnation());
+        Identity owner = new Identity(identity.cluster(), identity.node(), engine, identity.incarnation());
         return new Manifest(owner, firstSegment, lastSegment, released);
     }
 
     /** A copy that lists one more segment. */
     Manifest withSegment(long number) {
-        Invariant.check(
-                number == lastSegment + 1,
-                "segment %d is created after segment %d",
-                number,
-                lastSegment);
+        Invariant.check(number == lastSegment + 1, "segment %d is created after segment %d", number, lastSegment);
         return new Manifest(identity, firstSegment, number, released);
     }
 
     /** A copy without the segments before {@code first}, whose records are all released. */
     Manifest withReleased(long first, SortedMap<Integer, Long> newReleased) {
         Invariant.check(
-                first >= firstSegment,
-                "the log begins with segment %d, and is to begin with %d",
-                firstSegment,
-                first);
+                first >= firstSegment, "the log begins with segment %d, and is to begin with %d", firstSegment, first);
         // A shared log forgets a destroyed group once all its records are gone, so there a group
         // may be missing from newReleased.
-        released.forEach((group, lsn) ->
-                checkReleased(
-                        group, lsn, newReleased.getOrDefault(group, isShared() ? lsn : null)));
+        released.forEach(
+                (group, lsn) -> checkReleased(group, lsn, newReleased.getOrDefault(group, isShared() ? lsn : null)));
         return new Manifest(identity, first, lastSegment, newReleased);
     }
 
     /**
-     * Checks that the LSN below which a group has released its records does not decrease: those
-     * records may be deleted already, so the next start must not expect them.
+     * Checks that the LSN below which a group has released its records does not decrease: those records may be deleted
+     * already, so the next start must not expect them.
      */
     private static void checkReleased(int group, long before, @Nullable Long now) {
         Invariant.check(
@@ -134,9 +123,8 @@ public record Manifest(
     /**
      * Reads the manifest, and checks its owner.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if it is
-     *     damaged, or {@link ConsensusError.Mismatch} if it has another format version or another
-     *     owner than {@code context}
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if it is damaged, or
+     *     {@link ConsensusError.Mismatch} if it has another format version or another owner than {@code context}
      */
     public static Manifest read(Disk disk, StorageContext context) throws IOException {
         Manifest manifest = readAny(disk);
@@ -187,9 +175,7 @@ public record Manifest(
         int version = in.getInt(Long.BYTES);
         if (version != WalFormat.VERSION) {
             throw new ConsensusError.Mismatch(
-                            "format of " + where,
-                            Integer.toString(WalFormat.VERSION),
-                            Integer.toString(version))
+                            "format of " + where, Integer.toString(WalFormat.VERSION), Integer.toString(version))
                     .asException();
         }
         try {
@@ -211,8 +197,7 @@ public record Manifest(
         for (int i = 0; i < groups; i++) {
             released.put(in.getInt(), in.getLong());
         }
-        return new Manifest(
-                new Identity(cluster, node, engine, incarnation), first, last, released);
+        return new Manifest(new Identity(cluster, node, engine, incarnation), first, last, released);
     }
 
     private static String text(ByteBuffer in) {

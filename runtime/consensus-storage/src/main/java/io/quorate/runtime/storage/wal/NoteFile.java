@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Stores a group's metadata record ({@link io.quorate.api.Storage#note}) in a checksummed file that
- * is replaced atomically.
+ * Stores a group's metadata record ({@link io.quorate.api.Storage#note}) in a checksummed file that is replaced
+ * atomically.
  */
 public final class NoteFile {
 
@@ -40,8 +40,7 @@ public final class NoteFile {
         }
     }
 
-    public static void write(
-            Disk disk, UUID incarnation, int group, Bytes note, Redundancy redundancy)
+    public static void write(Disk disk, UUID incarnation, int group, Bytes note, Redundancy redundancy)
             throws IOException {
         ByteBuffer out = WalFormat.allocate(HEADER_BYTES + note.size() + Integer.BYTES);
         out.putLong(MAGIC);
@@ -56,8 +55,7 @@ public final class NoteFile {
     /**
      * Reads a group's metadata record; empty if none was ever written.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the file is
-     *     damaged
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the file is damaged
      */
     public static Optional<Bytes> read(Disk disk, UUID incarnation, int group) throws IOException {
         String name = name(group);
@@ -68,8 +66,7 @@ public final class NoteFile {
         ByteBuffer in;
         try (DiskFile file = disk.open(name, false)) {
             long size = file.size();
-            if (size < HEADER_BYTES + Integer.BYTES
-                    || size > HEADER_BYTES + BYTES_MAX + Integer.BYTES) {
+            if (size < HEADER_BYTES + Integer.BYTES || size > HEADER_BYTES + BYTES_MAX + Integer.BYTES) {
                 throw corrupt(where, "its size of " + size + " bytes is out of range");
             }
             in = WalFormat.allocate((int) size);
@@ -80,11 +77,10 @@ public final class NoteFile {
         if (end < HEADER_BYTES || in.getInt(end) != Checksums.ofPrefix(in, end)) {
             throw corrupt(where, "its checksum is wrong");
         }
-        boolean ours =
-                in.getLong() == MAGIC
-                        && in.getLong() == incarnation.getMostSignificantBits()
-                        && in.getLong() == incarnation.getLeastSignificantBits()
-                        && in.getInt() == group;
+        boolean ours = in.getLong() == MAGIC
+                && in.getLong() == incarnation.getMostSignificantBits()
+                && in.getLong() == incarnation.getLeastSignificantBits()
+                && in.getInt() == group;
         if (!ours) {
             throw corrupt(where, "it is not a metadata record of this storage");
         }
@@ -96,8 +92,7 @@ public final class NoteFile {
     /**
      * Verifies the metadata records of all groups.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if one is
-     *     damaged
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if one is damaged
      */
     public static void checkAll(Disk disk, UUID incarnation) throws IOException {
         for (String name : disk.list()) {

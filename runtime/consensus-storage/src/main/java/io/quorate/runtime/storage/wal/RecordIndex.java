@@ -6,11 +6,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Maps the LSNs of one group to locations in segments, using eight bytes for each record. Not
- * thread-safe.
+ * Maps the LSNs of one group to locations in segments, using eight bytes for each record. Not thread-safe.
  *
- * <p>Invariant: the {@linkplain Run runs} (consecutive records in one segment) are ordered by LSN,
- * and none is empty. There are gaps between them only during the recovery of a shared log.
+ * <p>Invariant: the {@linkplain Run runs} (consecutive records in one segment) are ordered by LSN, and none is empty.
+ * There are gaps between them only during the recovery of a shared log.
  */
 public final class RecordIndex {
 
@@ -82,10 +81,7 @@ public final class RecordIndex {
             return before - bytes;
         }
 
-        /**
-         * Removes the records below {@code lsn} from this {@code Run}, and returns them as a new
-         * one.
-         */
+        /** Removes the records below {@code lsn} from this {@code Run}, and returns them as a new one. */
         Run splitBelow(long lsn) {
             Run head = new Run(segment, firstLsn);
             for (long each = firstLsn; each < lsn; each++) {
@@ -124,8 +120,8 @@ public final class RecordIndex {
     }
 
     /**
-     * Adds a record with any LSN, or changes its location if it is indexed already. The new
-     * location must be later in the log than all locations added before.
+     * Adds a record with any LSN, or changes its location if it is indexed already. The new location must be later in
+     * the log than all locations added before.
      */
     void place(long lsn, Segment segment, long offset, int length) {
         int at = runAtOrAfter(lsn);
@@ -144,8 +140,7 @@ public final class RecordIndex {
 
     /** Adds a record in front of the run with index {@code at}. */
     private void insert(int at, long lsn, Segment segment, long offset, int length) {
-        Invariant.check(
-                offset <= Integer.MAX_VALUE, "offset %d in segment %d", offset, segment.number());
+        Invariant.check(offset <= Integer.MAX_VALUE, "offset %d in segment %d", offset, segment.number());
         Run run = at == 0 ? null : runs.get(at - 1);
         if (run == null || run.segment != segment || run.endLsn() != lsn) {
             run = new Run(segment, lsn);
@@ -177,8 +172,8 @@ public final class RecordIndex {
     /**
      * Drops the records below {@code lsn}.
      *
-     * @return whether a whole {@link Run} (consecutive records in one segment) was dropped, so that
-     *     its segment may no longer be needed
+     * @return whether a whole {@link Run} (consecutive records in one segment) was dropped, so that its segment may no
+     *     longer be needed
      */
     boolean dropBelow(long lsn) {
         List<Run> dropped = runs.subList(0, runAtOrAfter(lsn));

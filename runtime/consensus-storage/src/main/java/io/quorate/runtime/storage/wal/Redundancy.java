@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Hooks through which a storage maintains the redundant data that a repair needs. The default
- * methods keep nothing; {@code RedundantFiles} is the real implementation.
+ * Hooks through which a storage maintains the redundant data that a repair needs. The default methods keep nothing;
+ * {@code RedundantFiles} is the real implementation.
  */
 public interface Redundancy {
 
@@ -34,14 +34,11 @@ public interface Redundancy {
     default void logOpens(Manifest manifest) throws IOException {}
 
     /**
-     * The highest segment that may have been written to, and whether the log was shut down cleanly,
-     * to store in the {@link SyncedMark} for a later repair. It is unknown if this storage keeps no
-     * redundant data.
+     * The highest segment that may have been written to, and whether the log was shut down cleanly, to store in the
+     * {@link SyncedMark} for a later repair. It is unknown if this storage keeps no redundant data.
      */
     default SyncedMark.UpperBound upperBound(long segment, boolean isClosed) {
-        return isKept()
-                ? new SyncedMark.UpperBound(segment, isClosed)
-                : SyncedMark.UpperBound.UNKNOWN;
+        return isKept() ? new SyncedMark.UpperBound(segment, isClosed) : SyncedMark.UpperBound.UNKNOWN;
     }
 
     /** Replaces the manifest or a metadata record, as {@link AtomicFile#write} does. */
@@ -55,9 +52,7 @@ public interface Redundancy {
     /** Called when the current batch is durable. */
     default void synced(Segment segment, long number, long at, long end) throws IOException {}
 
-    /**
-     * Called some time after the manifest has stopped listing a segment; at the latest at close.
-     */
+    /** Called some time after the manifest has stopped listing a segment; at the latest at close. */
     default void released(long segment) throws IOException {}
 
     /** Called before another snapshot becomes current. */

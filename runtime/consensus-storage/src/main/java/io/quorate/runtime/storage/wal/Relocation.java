@@ -8,26 +8,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the oldest segment of a shared log by copying the records that are still needed to the
- * log's end. The copies keep their LSNs, so the groups do not notice the move, and their logs need
- * not even be open. Runs on the {@link WalLanes#files} executor.
+ * Frees the oldest segment of a shared log by copying the records that are still needed to the log's end. The copies
+ * keep their LSNs, so the groups do not notice the move, and their logs need not even be open. Runs on the
+ * {@link WalLanes#files} executor.
  *
- * <p>The oldest segment is emptied if few of its records are still needed, or if less than half of
- * the whole log is still needed. So on average, relocation copies no more bytes than it discards,
- * and thus no more than the groups themselves write.
+ * <p>The oldest segment is emptied if few of its records are still needed, or if less than half of the whole log is
+ * still needed. So on average, relocation copies no more bytes than it discards, and thus no more than the groups
+ * themselves write.
  */
 final class Relocation {
     private static final Logger LOG = LoggerFactory.getLogger(Relocation.class);
 
-    /**
-     * A segment is cheap to empty if the records that are still needed fill at most 1/CHEAP_DIVISOR
-     * of it.
-     */
+    /** A segment is cheap to empty if the records that are still needed fill at most 1/CHEAP_DIVISOR of it. */
     private static final int CHEAP_DIVISOR = 8;
 
     /**
-     * A {@link #step} stops once it has copied this many bytes of records. New appends of the
-     * groups queue behind these copies.
+     * A {@link #step} stops once it has copied this many bytes of records. New appends of the groups queue behind these
+     * copies.
      */
     private static final long STEP_BYTES = 1 << 20;
 
@@ -35,8 +32,8 @@ final class Relocation {
     private final CommitLane lane;
 
     /**
-     * The group's log to which the record that the current {@link #step} copied last belongs; null
-     * if no step is running.
+     * The group's log to which the record that the current {@link #step} copied last belongs; null if no step is
+     * running.
      */
     private volatile @Nullable GroupLog awaited;
 
@@ -48,8 +45,8 @@ final class Relocation {
     }
 
     /**
-     * Whether the records that the last {@link #step} copied have become durable, so that the next
-     * step is due. May be called on any thread.
+     * Whether the records that the last {@link #step} copied have become durable, so that the next step is due. May be
+     * called on any thread.
      */
     boolean hasFinishedStep() {
         GroupLog last = awaited;
@@ -59,8 +56,8 @@ final class Relocation {
     /**
      * Copies the next records of the oldest segment to the log's end, if that is due.
      *
-     * @return whether the copies are durable already. The caller must then schedule the next step
-     *     itself, because no later commit of the log will signal that it is due
+     * @return whether the copies are durable already. The caller must then schedule the next step itself, because no
+     *     later commit of the log will signal that it is due
      */
     boolean step(List<GroupLog> logs) {
         if (awaited != null && !hasFinishedStep()) {
@@ -78,10 +75,7 @@ final class Relocation {
             copyFrom(range.first(), logs);
         } catch (ConsensusException e) {
             damagedSegment = range.first();
-            LOG.warn(
-                    "segment {} of the log stays until a restart repairs it: {}",
-                    damagedSegment,
-                    e.getMessage());
+            LOG.warn("segment {} of the log stays until a restart repairs it: {}", damagedSegment, e.getMessage());
         }
         return hasFinishedStep();
     }
@@ -103,9 +97,7 @@ final class Relocation {
         long bytes = 0;
         for (GroupLog log : logs) {
             for (RecordIndex.Extent extent : log.extentsIn(segment)) {
-                for (long lsn = extent.firstLsn();
-                        lsn < extent.endLsn() && bytes < STEP_BYTES;
-                        lsn++) {
+                for (long lsn = extent.firstLsn(); lsn < extent.endLsn() && bytes < STEP_BYTES; lsn++) {
                     bytes += copy(log, lsn);
                 }
             }

@@ -17,9 +17,9 @@ import java.util.UUID;
 public final class Segment implements AutoCloseable {
 
     /**
-     * The size of the writes that fill a segment with zeros. It is small because Linux's page cache
-     * holds a file in units (folios) as large as the writes that filled it, and each later write or
-     * sync has to walk all blocks of the folio that it touches.
+     * The size of the writes that fill a segment with zeros. It is small because Linux's page cache holds a file in
+     * units (folios) as large as the writes that filled it, and each later write or sync has to walk all blocks of the
+     * folio that it touches.
      */
     private static final int ZEROS = 32 << 10;
 
@@ -45,33 +45,28 @@ public final class Segment implements AutoCloseable {
     /**
      * Creates a segment, and makes its content and name durable.
      *
-     * <p>The entire file is filled with zeros, so that appends change no file metadata and need no
-     * more disk space.
+     * <p>The entire file is filled with zeros, so that appends change no file metadata and need no more disk space.
      *
      * @throws DiskFullException if the disk is full; then nothing has changed
      */
-    public static Segment create(Disk disk, UUID incarnation, long number, long size)
-            throws IOException {
-        AtomicFile.create(
-                disk,
-                TEMPORARY,
-                file -> {
-                    writeZeros(file, 0, size);
-                    file.write(0, WalFormat.segmentHeader(incarnation, number, size));
-                });
+    public static Segment create(Disk disk, UUID incarnation, long number, long size) throws IOException {
+        AtomicFile.create(disk, TEMPORARY, file -> {
+            writeZeros(file, 0, size);
+            file.write(0, WalFormat.segmentHeader(incarnation, number, size));
+        });
         return publish(disk, incarnation, number, size);
     }
 
     /**
-     * Creates a segment durably by reusing the file of a released one. The old batches in the file
-     * become invalid, because their checksums cover the old segment number.
+     * Creates a segment durably by reusing the file of a released one. The old batches in the file become invalid,
+     * because their checksums cover the old segment number.
      *
      * @param reused the name of the file to reuse, which must have the new segment's size
-     * @throws DiskFullException if the file system needs free space even to overwrite bytes; the
-     *     file is then removed, which frees some space
+     * @throws DiskFullException if the file system needs free space even to overwrite bytes; the file is then removed,
+     *     which frees some space
      */
-    public static Segment recycle(
-            Disk disk, String reused, UUID incarnation, long number, long size) throws IOException {
+    public static Segment recycle(Disk disk, String reused, UUID incarnation, long number, long size)
+            throws IOException {
         disk.rename(reused, TEMPORARY);
         try (DiskFile file = disk.open(TEMPORARY, false)) {
             file.write(0, WalFormat.segmentHeader(incarnation, number, size));
@@ -83,13 +78,9 @@ public final class Segment implements AutoCloseable {
         return publish(disk, incarnation, number, size);
     }
 
-    private static Segment publish(Disk disk, UUID incarnation, long number, long size)
-            throws IOException {
+    private static Segment publish(Disk disk, UUID incarnation, long number, long size) throws IOException {
         Invariant.check(
-                size % WalFormat.SECTOR == 0,
-                "segment %d has %d bytes, which are not full sectors",
-                number,
-                size);
+                size % WalFormat.SECTOR == 0, "segment %d has %d bytes, which are not full sectors", number, size);
         String name = WalFormat.segmentName(number);
         disk.rename(TEMPORARY, name);
         disk.sync();
@@ -97,12 +88,11 @@ public final class Segment implements AutoCloseable {
     }
 
     /**
-     * Opens a segment without modifying it. A damaged header is tolerated: its fields are also
-     * known from elsewhere, and each batch's checksum proves that the batch belongs to this
-     * segment.
+     * Opens a segment without modifying it. A damaged header is tolerated: its fields are also known from elsewhere,
+     * and each batch's checksum proves that the batch belongs to this segment.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the file is another
-     *     segment, or is so damaged that its size is unknown
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the file is another segment, or is so damaged
+     *     that its size is unknown
      * @throws IOException if the file is absent or cannot be read
      */
     public static Segment open(Disk disk, UUID incarnation, long number) throws IOException {
@@ -167,10 +157,7 @@ public final class Segment implements AutoCloseable {
                 number);
     }
 
-    /**
-     * Checks that a write neither overwrites the header nor passes the segment's end, where it
-     * would never be read.
-     */
+    /** Checks that a write neither overwrites the header nor passes the segment's end, where it would never be read. */
     private void checkRange(long from, long to) {
         Invariant.check(
                 from >= WalFormat.FIRST_BATCH && to <= size,
@@ -199,15 +186,14 @@ public final class Segment implements AutoCloseable {
     /**
      * Fills {@code target}, with zeros for any bytes beyond the end of a truncated file.
      *
-     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the bytes are unreadable,
-     *     so that they are not mistaken for the end of the log
+     * @throws ConsensusException with {@link ConsensusError.Corrupt} if the bytes are unreadable, so that they are not
+     *     mistaken for the end of the log
      */
     void read(long offset, ByteBuffer target) throws IOException {
         try {
             file.read(offset, target);
         } catch (UnreadableException e) {
-            throw new ConsensusException(
-                    new ConsensusError.Corrupt(path, offset, String.valueOf(e.getMessage())), e);
+            throw new ConsensusException(new ConsensusError.Corrupt(path, offset, String.valueOf(e.getMessage())), e);
         }
         while (target.hasRemaining()) {
             target.put((byte) 0);
@@ -216,8 +202,8 @@ public final class Segment implements AutoCloseable {
     }
 
     /**
-     * Atomically and durably replaces the file with a copy of its bytes up to {@code end}, followed
-     * by zeros. Only for recovery, before other threads use the segment.
+     * Atomically and durably replaces the file with a copy of its bytes up to {@code end}, followed by zeros. Only for
+     * recovery, before other threads use the segment.
      */
     void replace(Disk disk, long end) throws IOException {
         checkRange(end, end);

@@ -18,16 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segment files of the log, and the manifest that lists them. Segments are created ahead of
- * their use, if possible by reusing the file of a released segment, because overwriting is cheaper
- * than extending a file. Other released files are removed. A record that exceeds the configured
- * size gets a segment that just holds it.
+ * The segment files of the log, and the manifest that lists them. Segments are created ahead of their use, if possible
+ * by reusing the file of a released segment, because overwriting is cheaper than extending a file. Other released files
+ * are removed. A record that exceeds the configured size gets a segment that just holds it.
  *
- * <p>Invariant: every segment that was written to and not released is listed in the durable
- * manifest.
+ * <p>Invariant: every segment that was written to and not released is listed in the durable manifest.
  *
- * <p>The lock is held while a segment is created, which is much slower than a commit. So a commit
- * takes it only in {@link #next}, and {@link #removeObsolete} does not take it.
+ * <p>The lock is held while a segment is created, which is much slower than a commit. So a commit takes it only in
+ * {@link #next}, and {@link #removeObsolete} does not take it.
  */
 public final class SegmentFiles implements AutoCloseable {
 
@@ -41,8 +39,7 @@ public final class SegmentFiles implements AutoCloseable {
     private final TreeMap<Long, Segment> inUse = new TreeMap<>();
 
     /**
-     * The segments that were created ahead of their use. Changed under this object's lock, but also
-     * read without it.
+     * The segments that were created ahead of their use. Changed under this object's lock, but also read without it.
      */
     private final Queue<Segment> spares = new ConcurrentLinkedQueue<>();
 
@@ -57,9 +54,7 @@ public final class SegmentFiles implements AutoCloseable {
     /** Whether the last attempt to create a segment met a full disk or an exhausted quota. */
     private volatile boolean lacksSpace;
 
-    /**
-     * Whether the last attempt to create a segment was left out, since it would not have fitted.
-     */
+    /** Whether the last attempt to create a segment was left out, since it would not have fitted. */
     private volatile boolean isCramped;
 
     private volatile long activeBytesLeft = Long.MAX_VALUE;
@@ -154,8 +149,8 @@ public final class SegmentFiles implements AutoCloseable {
     }
 
     /**
-     * Replaces an empty segment by a larger one with the same number; null if space or file
-     * descriptors are lacking. The old one is closed even then, since it may have lost its name.
+     * Replaces an empty segment by a larger one with the same number; null if space or file descriptors are lacking.
+     * The old one is closed even then, since it may have lost its name.
      */
     private @Nullable Segment enlarged(Segment empty, long bytes) throws IOException {
         empty.close();
@@ -164,8 +159,7 @@ public final class SegmentFiles implements AutoCloseable {
             return null;
         }
         try {
-            Segment larger =
-                    Segment.create(disk, manifest.identity().incarnation(), empty.number(), bytes);
+            Segment larger = Segment.create(disk, manifest.identity().incarnation(), empty.number(), bytes);
             lacksSpace = false;
             return larger;
         } catch (IOException e) {
@@ -221,10 +215,9 @@ public final class SegmentFiles implements AutoCloseable {
         long number = manifest.lastSegment() + 1;
         UUID incarnation = manifest.identity().incarnation();
         String reused = retired.poll();
-        Segment created =
-                reused == null
-                        ? Segment.create(disk, incarnation, number, segmentBytes)
-                        : Segment.recycle(disk, reused, incarnation, number, segmentBytes);
+        Segment created = reused == null
+                ? Segment.create(disk, incarnation, number, segmentBytes)
+                : Segment.recycle(disk, reused, incarnation, number, segmentBytes);
         try {
             write(manifest.withSegment(number));
         } catch (DiskFullException e) {
@@ -274,16 +267,14 @@ public final class SegmentFiles implements AutoCloseable {
     }
 
     /**
-     * Releases all segments before {@code needed}, except the active one. Their files stay until
-     * they are reused, or until {@link #removeObsolete} removes them.
+     * Releases all segments before {@code needed}, except the active one. Their files stay until they are reused, or
+     * until {@link #removeObsolete} removes them.
      *
-     * @param released for each group, the lowest LSN that is still needed; the released segments
-     *     hold no record at or above it
-     * @throws DiskFullException if the disk is too full for the new manifest; then nothing has
-     *     changed
+     * @param released for each group, the lowest LSN that is still needed; the released segments hold no record at or
+     *     above it
+     * @throws DiskFullException if the disk is too full for the new manifest; then nothing has changed
      */
-    synchronized void releaseBefore(long needed, SortedMap<Integer, Long> released)
-            throws IOException {
+    synchronized void releaseBefore(long needed, SortedMap<Integer, Long> released) throws IOException {
         if (closed || inUse.isEmpty()) {
             return;
         }
@@ -321,8 +312,8 @@ public final class SegmentFiles implements AutoCloseable {
     }
 
     /**
-     * Queues the files of released segments for removal instead of keeping them for reuse, so that
-     * their disk space can be freed.
+     * Queues the files of released segments for removal instead of keeping them for reuse, so that their disk space can
+     * be freed.
      */
     synchronized void discardRetired() {
         retired.forEach(this::removeLater);

@@ -6,8 +6,7 @@ import java.nio.ByteBuffer;
 /**
  * What a segment contains after the apparent end of the log.
  *
- * @param dirtyEnd the end of the last non-zero sector; the start of the tail if all its sectors are
- *     zero
+ * @param dirtyEnd the end of the last non-zero sector; the start of the tail if all its sectors are zero
  * @param header the offset of the first valid batch header; -1 if there is none
  */
 public record SegmentTail(long dirtyEnd, long header) {

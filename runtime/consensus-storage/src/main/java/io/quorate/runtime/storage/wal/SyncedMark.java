@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The sync marker: a file beside the log that records how far the log is synced. Recovery uses it
- * to distinguish damage from a torn write. It is written after each sync of the log, before
- * listeners are notified, but is itself synced only occasionally, by {@link #sync}.
+ * The sync marker: a file beside the log that records how far the log is synced. Recovery uses it to distinguish damage
+ * from a torn write. It is written after each sync of the log, before listeners are notified, but is itself synced only
+ * occasionally, by {@link #sync}.
  *
- * <p>Invariant: the file has two copies of the marker. One is durable, and only the other is
- * overwritten. So a marker that was synced is never lost.
+ * <p>Invariant: the file has two copies of the marker. One is durable, and only the other is overwritten. So a marker
+ * that was synced is never lost.
  *
  * <p>Invariant: the log is always synced at least as far as either copy states.
  */
@@ -44,28 +44,24 @@ public final class SyncedMark implements AutoCloseable {
     private boolean isWritten;
 
     /**
-     * States that all batches up to number {@code batch} are synced. That batch ends at offset
-     * {@code end} of {@code segment}.
+     * States that all batches up to number {@code batch} are synced. That batch ends at offset {@code end} of
+     * {@code segment}.
      */
     public record Mark(long segment, long end, long batch) {
 
         public static final Mark NONE = new Mark(0, 0, 0);
 
-        /**
-         * Whether the byte at {@code offset} of segment {@code of} is synced, according to this
-         * marker.
-         */
+        /** Whether the byte at {@code offset} of segment {@code of} is synced, according to this marker. */
         boolean covers(long of, long offset) {
             return segment > of || (segment == of && end > offset);
         }
     }
 
     /**
-     * An upper bound for the end of the log, which a repair needs. Only a storage with {@link
-     * Redundancy} writes it.
+     * An upper bound for the end of the log, which a repair needs. Only a storage with {@link Redundancy} writes it.
      *
-     * @param segment the highest segment that may have been written to; 0 if the log was last
-     *     written without {@link Redundancy}
+     * @param segment the highest segment that may have been written to; 0 if the log was last written without
+     *     {@link Redundancy}
      * @param isClosed whether the log was shut down cleanly, so that nothing follows the marker
      */
     public record UpperBound(long segment, boolean isClosed) {
@@ -99,16 +95,11 @@ public final class SyncedMark implements AutoCloseable {
         this.copy = copy;
     }
 
-    /**
-     * Creates the marker file of a new log. On return its content is durable, but its directory
-     * entry is not.
-     */
+    /** Creates the marker file of a new log. On return its content is durable, but its directory entry is not. */
     public static SyncedMark create(Disk disk, UUID incarnation) throws IOException {
         DiskFile file = disk.open(NAME, true);
         try {
-            SyncedMark created =
-                    new SyncedMark(
-                            incarnation, file, new Copy(Mark.NONE, 0, UpperBound.UNKNOWN), 0);
+            SyncedMark created = new SyncedMark(incarnation, file, new Copy(Mark.NONE, 0, UpperBound.UNKNOWN), 0);
             created.renew();
             created.syncBothCopies();
             return created;
@@ -121,8 +112,7 @@ public final class SyncedMark implements AutoCloseable {
     /**
      * Opens the file without modifying it.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if both copies
-     *     are damaged
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if both copies are damaged
      */
     static SyncedMark open(Disk disk, UUID incarnation) throws IOException {
         DiskFile file = disk.open(NAME, false);
@@ -161,35 +151,27 @@ public final class SyncedMark implements AutoCloseable {
         }
     }
 
-    /**
-     * Durably replaces the file with a marker for a log that was shut down cleanly at {@code end}.
-     */
+    /** Durably replaces the file with a marker for a log that was shut down cleanly at {@code end}. */
     public static void replace(Disk disk, UUID incarnation, Mark end) throws IOException {
         String temporary = NAME + AtomicFile.TEMPORARY_SUFFIX;
         Copy closed = new Copy(end, 0, new UpperBound(end.segment, true));
-        AtomicFile.create(
-                disk,
-                temporary,
-                file -> {
-                    SyncedMark created = new SyncedMark(incarnation, file, closed, 0);
-                    created.renew();
-                    created.syncBothCopies();
-                });
+        AtomicFile.create(disk, temporary, file -> {
+            SyncedMark created = new SyncedMark(incarnation, file, closed, 0);
+            created.renew();
+            created.syncBothCopies();
+        });
         disk.rename(temporary, NAME);
         disk.sync();
     }
 
-    private static Copy read(DiskFile file, int copy, ByteBuffer sector, UUID incarnation)
-            throws IOException {
+    private static Copy read(DiskFile file, int copy, ByteBuffer sector, UUID incarnation) throws IOException {
         sector.clear();
-        int read =
-                UnreadableException.readUnlessDamaged(file, (long) copy * WalFormat.SECTOR, sector);
-        boolean valid =
-                read == WalFormat.SECTOR
-                        && WalFormat.isSealed(sector)
-                        && sector.getLong(0) == MAGIC
-                        && sector.getLong(8) == incarnation.getMostSignificantBits()
-                        && sector.getLong(16) == incarnation.getLeastSignificantBits();
+        int read = UnreadableException.readUnlessDamaged(file, (long) copy * WalFormat.SECTOR, sector);
+        boolean valid = read == WalFormat.SECTOR
+                && WalFormat.isSealed(sector)
+                && sector.getLong(0) == MAGIC
+                && sector.getLong(8) == incarnation.getMostSignificantBits()
+                && sector.getLong(16) == incarnation.getLeastSignificantBits();
         return valid
                 ? new Copy(
                         new Mark(sector.getLong(24), sector.getLong(32), sector.getLong(40)),
@@ -202,17 +184,14 @@ public final class SyncedMark implements AutoCloseable {
         return mark;
     }
 
-    /**
-     * Sets the upper bound on the log's end that later writes of the marker include. Writes nothing
-     * itself.
-     */
+    /** Sets the upper bound on the log's end that later writes of the marker include. Writes nothing itself. */
     void upperBound(UpperBound newBound) {
         upperBound = newBound;
     }
 
     /**
-     * Makes an upper bound on the log's end durable in both copies of the marker, so that losing
-     * one copy cannot bring back an older bound.
+     * Makes an upper bound on the log's end durable in both copies of the marker, so that losing one copy cannot bring
+     * back an older bound.
      */
     public void sync(UpperBound newBound) throws IOException {
         if (!upperBound.equals(newBound)) {
@@ -245,9 +224,9 @@ public final class SyncedMark implements AutoCloseable {
     }
 
     /**
-     * Rewrites and syncs the marker that was read at opening. Syncing alone would not make it
-     * durable: if a sync failed before the restart, the marker may be only in the page cache, in a
-     * page that counts as clean, and that no later sync writes.
+     * Rewrites and syncs the marker that was read at opening. Syncing alone would not make it durable: if a sync failed
+     * before the restart, the marker may be only in the page cache, in a page that counts as clean, and that no later
+     * sync writes.
      */
     void renew() throws IOException {
         advance(mark);

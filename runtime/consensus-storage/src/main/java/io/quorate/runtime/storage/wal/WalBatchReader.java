@@ -16,9 +16,7 @@ public final class WalBatchReader {
 
     private WalBatchReader() {}
 
-    /**
-     * A record of a batch: the offset of its header in the segment, and the size of its payload.
-     */
+    /** A record of a batch: the offset of its header in the segment, and the size of its payload. */
     public record Item(int group, long lsn, long offset, int length) {}
 
     /**
@@ -31,7 +29,11 @@ public final class WalBatchReader {
      * @param damageOffset the offset of the damage
      */
     public record Found(
-            long number, long end, List<Item> items, @Nullable String damage, long damageOffset) {
+            long number,
+            long end,
+            List<Item> items,
+            @Nullable String damage,
+            long damageOffset) {
 
         public boolean isHeader() {
             return number > 0;
@@ -75,8 +77,7 @@ public final class WalBatchReader {
         return records(segment, at, batch, number, body, WalFormat.batchRecords(sector, 0));
     }
 
-    private static Found records(
-            Segment segment, long at, ByteBuffer batch, long number, int body, int count) {
+    private static Found records(Segment segment, long at, ByteBuffer batch, long number, int body, int count) {
         long end = at + batch.limit();
         int bodyEnd = WalFormat.BATCH_HEADER + body;
         List<Item> items = new ArrayList<>();
@@ -87,26 +88,18 @@ public final class WalBatchReader {
                 return Found.damaged(number, end, at + offset, "batch " + number + ": " + damage);
             }
             int length = WalFormat.recordLength(batch, offset);
-            items.add(
-                    new Item(
-                            WalFormat.recordGroup(batch, offset),
-                            WalFormat.recordLsn(batch, offset),
-                            at + offset,
-                            length));
+            items.add(new Item(
+                    WalFormat.recordGroup(batch, offset), WalFormat.recordLsn(batch, offset), at + offset, length));
             offset += WalFormat.recordSize(length);
         }
         if (items.size() != count || !WalFormat.isZero(batch, bodyEnd, batch.limit())) {
             return Found.damaged(
-                    number,
-                    end,
-                    at + offset,
-                    "batch " + number + ": the bytes after its last record are damaged");
+                    number, end, at + offset, "batch " + number + ": the bytes after its last record are damaged");
         }
         return new Found(number, end, items, null, 0);
     }
 
-    private static @Nullable String damage(
-            Segment segment, long at, ByteBuffer batch, int offset, int bodyEnd) {
+    private static @Nullable String damage(Segment segment, long at, ByteBuffer batch, int offset, int bodyEnd) {
         if (bodyEnd - offset < WalFormat.RECORD_HEADER) {
             return "a record is truncated";
         }
@@ -138,8 +131,8 @@ public final class WalBatchReader {
     /**
      * Reads and verifies the payload of an indexed record.
      *
-     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt}
-     *     if the record is damaged
+     * @throws io.quorate.api.ConsensusException with {@link io.quorate.api.ConsensusError.Corrupt} if the record is
+     *     damaged
      */
     static Bytes payload(RecordIndex.Entry entry, int group, long lsn) throws IOException {
         int length = entry.length();
@@ -148,25 +141,19 @@ public final class WalBatchReader {
         Segment segment = entry.segment();
         segment.read(entry.offset(), buffer);
         LogLocation location = segment.location(entry.offset());
-        boolean valid =
-                WalFormat.recordLength(buffer, 0) == length
-                        && WalFormat.recordGroup(buffer, 0) == group
-                        && WalFormat.recordLsn(buffer, 0) == lsn
-                        && WalFormat.isRecord(buffer, 0, location, length);
+        boolean valid = WalFormat.recordLength(buffer, 0) == length
+                && WalFormat.recordGroup(buffer, 0) == group
+                && WalFormat.recordLsn(buffer, 0) == lsn
+                && WalFormat.isRecord(buffer, 0, location, length);
         if (!valid) {
-            throw segment.corrupt(
-                    entry.offset(),
-                    "the record of group " + group + " with LSN " + lsn + " is damaged");
+            throw segment.corrupt(entry.offset(), "the record of group " + group + " with LSN " + lsn + " is damaged");
         }
         return Bytes.wrap(bytes, WalFormat.RECORD_HEADER, length);
     }
 
     /** Reads and verifies the payload of a record; throws if it is damaged. */
     public static Bytes payload(Segment segment, Item item) throws IOException {
-        return payload(
-                new RecordIndex.Entry(segment, item.offset(), item.length()),
-                item.group(),
-                item.lsn());
+        return payload(new RecordIndex.Entry(segment, item.offset(), item.length()), item.group(), item.lsn());
     }
 
     /** Reads the payload of a record at a known location; empty if the record is damaged. */

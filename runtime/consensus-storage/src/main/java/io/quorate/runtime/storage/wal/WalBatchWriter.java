@@ -6,9 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Encodes batches one at a time, each with checksums for its location in the log. Not thread-safe.
- */
+/** Encodes batches one at a time, each with checksums for its location in the log. Not thread-safe. */
 public final class WalBatchWriter {
 
     private static final int FIRST_CAPACITY = 64 << 10;
@@ -36,10 +34,7 @@ public final class WalBatchWriter {
 
     public void add(int group, long lsn, Bytes payload) {
         Invariant.check(
-                !payload.isEmpty(),
-                "a reader takes record %d of group %d for damaged: it is empty",
-                lsn,
-                group);
+                !payload.isEmpty(), "a reader takes record %d of group %d for damaged: it is empty", lsn, group);
         int at = buffer.position();
         int end = at + WalFormat.recordSize(payload.size());
         reserve((int) WalFormat.toSector(end));
@@ -61,10 +56,7 @@ public final class WalBatchWriter {
         return buffer.position();
     }
 
-    /**
-     * Returns the encoded batch, padded to full sectors. The buffer is valid until the next {@link
-     * #begin}.
-     */
+    /** Returns the encoded batch, padded to full sectors. The buffer is valid until the next {@link #begin}. */
     public ByteBuffer finish() {
         int body = buffer.position() - WalFormat.BATCH_HEADER;
         zeroTo((int) WalFormat.toSector(buffer.position()));

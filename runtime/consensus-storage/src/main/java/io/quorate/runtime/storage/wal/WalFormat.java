@@ -8,10 +8,10 @@ import java.util.UUID;
 /**
  * The on-disk format of the log, version 1. Numbers are little-endian, checksums are CRC32C.
  *
- * <p>A segment is a file of fixed size. Initially it contains zeros, or the stale content of a
- * reused segment. Its first sector is its header. Batches follow, each starting at a sector
- * boundary: a header, the records, and zeros up to the next boundary. If there is no valid header
- * where the next batch would start, nothing has been written there yet.
+ * <p>A segment is a file of fixed size. Initially it contains zeros, or the stale content of a reused segment. Its
+ * first sector is its header. Batches follow, each starting at a sector boundary: a header, the records, and zeros up
+ * to the next boundary. If there is no valid header where the next batch would start, nothing has been written there
+ * yet.
  *
  * <pre>
  * segment header (one sector)          batch header          record
@@ -24,16 +24,16 @@ import java.util.UUID;
  * 508  checksum         int
  * </pre>
  *
- * <p>The checksums of batch headers and records are seeded with their {@link LogLocation}, so that
- * data is valid only where it was written.
+ * <p>The checksums of batch headers and records are seeded with their {@link LogLocation}, so that data is valid only
+ * where it was written.
  *
  * <p>No other class knows these offsets: to change the format, change this class.
  */
 public final class WalFormat {
 
     /**
-     * The maximum size of a record: a command of 32 MiB, and what is added to it. It depends on no
-     * setting, so every node can store what any other node has stored.
+     * The maximum size of a record: a command of 32 MiB, and what is added to it. It depends on no setting, so every
+     * node can store what any other node has stored.
      */
     public static final int RECORD_BYTES_MAX = 33 << 20;
 
@@ -87,9 +87,7 @@ public final class WalFormat {
         return name.endsWith(SEGMENT_SUFFIX);
     }
 
-    /**
-     * The size of the smallest segment that holds a batch whose records total {@code body} bytes.
-     */
+    /** The size of the smallest segment that holds a batch whose records total {@code body} bytes. */
     public static long segmentSizeFor(long body) {
         return FIRST_BATCH + batchSize(body);
     }
@@ -126,8 +124,8 @@ public final class WalFormat {
     }
 
     /**
-     * The segment size that the header in {@code sector} states; 0 unless it is an intact header of
-     * the segment with this {@code incarnation} and {@code number}.
+     * The segment size that the header in {@code sector} states; 0 unless it is an intact header of the segment with
+     * this {@code incarnation} and {@code number}.
      */
     static long segmentSize(ByteBuffer sector, UUID incarnation, long number) {
         long size = sector.getLong(SEGMENT_SIZE_AT);
@@ -146,8 +144,7 @@ public final class WalFormat {
 
     // ---- batch headers, each at {@code at} of a buffer ----
 
-    static void putBatchHeader(
-            ByteBuffer buffer, int at, LogLocation location, long number, int body, int records) {
+    static void putBatchHeader(ByteBuffer buffer, int at, LogLocation location, long number, int body, int records) {
         buffer.putInt(at, BATCH_MAGIC);
         buffer.putLong(at + BATCH_NUMBER_AT, number);
         buffer.putInt(at + BATCH_BODY_AT, body);
@@ -160,9 +157,7 @@ public final class WalFormat {
                 && buffer.getInt(at + BATCH_CHECKSUM_AT) == batchChecksum(buffer, at, location);
     }
 
-    /**
-     * The checksum of a batch header: covers its location, and its fields from the batch number on.
-     */
+    /** The checksum of a batch header: covers its location, and its fields from the batch number on. */
     private static int batchChecksum(ByteBuffer buffer, int at, LogLocation location) {
         return location.checksum(buffer, at + BATCH_NUMBER_AT, at + BATCH_HEADER);
     }
@@ -183,8 +178,7 @@ public final class WalFormat {
     // ---- records, each with its header at {@code at} of a buffer, followed by its payload ----
 
     /** Writes the header in front of a payload that is already in place. */
-    static void putRecordHeader(
-            ByteBuffer buffer, int at, LogLocation location, int length, int group, long lsn) {
+    static void putRecordHeader(ByteBuffer buffer, int at, LogLocation location, int length, int group, long lsn) {
         buffer.putInt(at + RECORD_LENGTH_AT, length);
         buffer.putInt(at + RECORD_GROUP_AT, group);
         buffer.putInt(at + RECORD_ZERO_AT, 0);
@@ -194,13 +188,10 @@ public final class WalFormat {
 
     /** Whether the checksum is right for a payload of {@code length} bytes. */
     static boolean isRecord(ByteBuffer buffer, int at, LogLocation location, int length) {
-        return buffer.getInt(at + RECORD_CHECKSUM_AT)
-                == recordChecksum(buffer, at, location, length);
+        return buffer.getInt(at + RECORD_CHECKSUM_AT) == recordChecksum(buffer, at, location, length);
     }
 
-    /**
-     * The checksum of a record: covers its location, and all its bytes except the checksum field.
-     */
+    /** The checksum of a record: covers its location, and all its bytes except the checksum field. */
     private static int recordChecksum(ByteBuffer buffer, int at, LogLocation location, int length) {
         return location.checksum(buffer, at + RECORD_LENGTH_AT, at + RECORD_HEADER + length);
     }

@@ -12,11 +12,7 @@ import java.util.concurrent.Executor;
  * @param filesLater like {@code files}, after the period without appends that makes a log idle
  */
 public record WalLanes(
-        Executor commit,
-        Executor commitLater,
-        Executor commitAndWait,
-        Executor files,
-        Executor filesLater) {
+        Executor commit, Executor commitLater, Executor commitAndWait, Executor files, Executor filesLater) {
 
     /** Uses one executor for everything. There is no timer, so the log never counts as idle. */
     public static WalLanes of(Executor lane) {

@@ -24,12 +24,7 @@ public final class WalLog implements ReplicaLog {
     private long reportedLsn;
     private boolean hasReportedFailure;
 
-    public WalLog(
-            GroupLog records,
-            CommitLane lane,
-            LogListener listener,
-            Runnable onRelease,
-            Runnable onClose) {
+    public WalLog(GroupLog records, CommitLane lane, LogListener listener, Runnable onRelease, Runnable onClose) {
         this.records = records;
         this.lane = lane;
         this.listener = listener;
@@ -51,8 +46,7 @@ public final class WalLog implements ReplicaLog {
     public long append(List<Bytes> batch) {
         for (Bytes record : batch) {
             if (record.isEmpty() || record.size() > recordBytesMax()) {
-                throw new ConsensusError.TooLarge("record", record.size(), recordBytesMax())
-                        .asException();
+                throw new ConsensusError.TooLarge("record", record.size(), recordBytesMax()).asException();
             }
         }
         if (closed) {
@@ -60,27 +54,18 @@ public final class WalLog implements ReplicaLog {
         }
         long last = lane.append(records, batch);
         Invariant.check(
-                last == records.lastLsn(),
-                "record %d is not the last one: two threads append to one log",
-                last);
+                last == records.lastLsn(), "record %d is not the last one: two threads append to one log", last);
         return last;
     }
 
-    /**
-     * Notifies the listener of newly durable records, or of a failure. Called on the commit
-     * executor.
-     */
+    /** Notifies the listener of newly durable records, or of a failure. Called on the commit executor. */
     public void notifyListener() {
         synchronized (listenerLock) {
             if (closed || hasReportedFailure) {
                 return;
             }
             long durable = records.durableLsn();
-            Invariant.check(
-                    durable >= reportedLsn,
-                    "record %d was durable, and now only %d is",
-                    reportedLsn,
-                    durable);
+            Invariant.check(durable >= reportedLsn, "record %d was durable, and now only %d is", reportedLsn, durable);
             if (durable > reportedLsn) {
                 reportedLsn = durable;
                 listener.durable(durable);

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers a log at startup. It first reads and verifies the entire log without modifying it, and
- * then clears a batch that a crash left half written.
+ * Recovers a log at startup. It first reads and verifies the entire log without modifying it, and then clears a batch
+ * that a crash left half written.
  */
 public final class WalRecovery {
 
@@ -34,8 +34,7 @@ public final class WalRecovery {
     private WalRecovery(Disk disk, Manifest manifest) throws IOException {
         this.disk = disk;
         this.manifest = manifest;
-        manifest.released()
-                .forEach((group, firstLsn) -> groups.put(group, new GroupLog(group, firstLsn)));
+        manifest.released().forEach((group, firstLsn) -> groups.put(group, new GroupLog(group, firstLsn)));
         Set<String> names = new HashSet<>(disk.list());
         checkExists(disk, names, SyncedMark.NAME, "the mark of what is synced");
         for (long n = manifest.firstSegment(); n <= manifest.lastSegment(); n++) {
@@ -57,8 +56,7 @@ public final class WalRecovery {
     /**
      * Reads a log that has at least one segment.
      *
-     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the log is
-     *     damaged
+     * @throws io.quorate.api.ConsensusException with {@link ConsensusError.Corrupt} if the log is damaged
      */
     public static WalRecovery read(Disk disk, Manifest manifest) throws IOException {
         return new WalRecovery(disk, manifest);
@@ -66,9 +64,7 @@ public final class WalRecovery {
 
     private static void checkExists(Disk disk, Collection<String> names, String name, String what) {
         if (!names.contains(name)) {
-            throw new ConsensusError.Corrupt(
-                            disk.description() + "/" + name, 0, what + " is missing")
-                    .asException();
+            throw new ConsensusError.Corrupt(disk.description() + "/" + name, 0, what + " is missing").asException();
         }
     }
 
@@ -85,9 +81,7 @@ public final class WalRecovery {
         for (GroupLog log : groups.values()) {
             if (manifest.isShared() && log.gapAt() > 0) {
                 throw segments.get(end.segment())
-                        .corrupt(
-                                end.at(),
-                                "LSN " + log.gapAt() + " of group " + log.group() + " is missing");
+                        .corrupt(end.at(), "LSN " + log.gapAt() + " of group " + log.group() + " is missing");
             }
             long endsAt = log.endsEarlyAt();
             if (endsAt > 0) {
@@ -155,20 +149,16 @@ public final class WalRecovery {
     private void rewriteDamagedHeaders() throws IOException {
         for (Segment segment : segments) {
             if (!segment.hasValidHeader()) {
-                LOG.warn(
-                        "the header of {}/{} is damaged; it is rewritten",
-                        disk.description(),
-                        segment.name());
+                LOG.warn("the header of {}/{} is damaged; it is rewritten", disk.description(), segment.name());
                 segment.rewriteHeader();
             }
         }
     }
 
     /**
-     * Makes the last batch durable if it is complete but not known to be synced, by copying its
-     * segment to a new file. Syncing the old file would prove nothing: after a failed sync before
-     * the restart, the page cache may hold bytes that no later sync writes. Rewriting the batch in
-     * place could tear it.
+     * Makes the last batch durable if it is complete but not known to be synced, by copying its segment to a new file.
+     * Syncing the old file would prove nothing: after a failed sync before the restart, the page cache may hold bytes
+     * that no later sync writes. Rewriting the batch in place could tear it.
      */
     private void makeLastBatchDurable() throws IOException {
         Segment in = end.lastBatchIn();
@@ -179,10 +169,7 @@ public final class WalRecovery {
         mark.advance(new Mark(in.number(), end.lastBatchEnd(), end.nextBatch() - 1));
     }
 
-    /**
-     * Checks that the last batch is synced, because from now on all recovered records count as
-     * durable.
-     */
+    /** Checks that the last batch is synced, because from now on all recovered records count as durable. */
     private void checkAllSynced() {
         Segment in = end.lastBatchIn();
         Invariant.check(
@@ -208,8 +195,8 @@ public final class WalRecovery {
     }
 
     /**
-     * Checks that no batch is known to be synced from byte {@code from} of {@code segment} on. A
-     * synced batch may have been acknowledged, so it must never be cleared.
+     * Checks that no batch is known to be synced from byte {@code from} of {@code segment} on. A synced batch may have
+     * been acknowledged, so it must never be cleared.
      */
     private void checkNotSynced(Segment segment, long from) {
         Invariant.check(

@@ -1,8 +1,8 @@
 package io.quorate.runtime.storage.wal;
 
+import io.quorate.runtime.support.DaemonThreads;
 import io.quorate.support.ThreadSet;
 import io.quorate.support.TimedJoin;
-import io.quorate.runtime.support.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads of a storage outside the simulator: one for commits, one for file maintenance, and a
- * timer. It also holds the lock on the storage's directory.
+ * The threads of a storage outside the simulator: one for commits, one for file maintenance, and a timer. It also holds
+ * the lock on the storage's directory.
  */
 public final class WalThreads {
 
@@ -30,9 +30,7 @@ public final class WalThreads {
     private final ScheduledExecutorService timer;
     private final Closeable held;
 
-    /**
-     * @param held the lock on the directory, which is closed after the threads have exited
-     */
+    /** @param held the lock on the directory, which is closed after the threads have exited */
     public WalThreads(String name, Closeable held) {
         this.commit = DaemonThreads.serialExecutor(name, own::add);
         this.files = DaemonThreads.occasionalExecutor(name + "-files", own::add);
@@ -41,18 +39,16 @@ public final class WalThreads {
     }
 
     public WalLanes lanes() {
-        return new WalLanes(
-                commit, delayed(PAUSE, commit), this::commitAndWait, files, delayed(IDLE, files));
+        return new WalLanes(commit, delayed(PAUSE, commit), this::commitAndWait, files, delayed(IDLE, files));
     }
 
     private Executor delayed(Duration delay, Executor lane) {
-        return task ->
-                timer.schedule(() -> lane.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+        return task -> timer.schedule(() -> lane.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /**
-     * Runs a task on the commit thread, and waits for it. Only the storage's own threads run the
-     * task directly: any other thread might be interrupted, which would close the log's files.
+     * Runs a task on the commit thread, and waits for it. Only the storage's own threads run the task directly: any
+     * other thread might be interrupted, which would close the log's files.
      */
     private void commitAndWait(Runnable task) {
         if (own.containsCurrent()) {
@@ -67,9 +63,8 @@ public final class WalThreads {
     }
 
     /**
-     * Stops the threads after their queued tasks, and unlocks the directory. The threads are never
-     * interrupted, because that would close the files they use. If one of them calls this method,
-     * it does not wait for them to exit.
+     * Stops the threads after their queued tasks, and unlocks the directory. The threads are never interrupted, because
+     * that would close the files they use. If one of them calls this method, it does not wait for them to exit.
      */
     public void close() {
         timer.shutdown();
@@ -77,10 +72,7 @@ public final class WalThreads {
         files.shutdown();
         boolean hasEnded = own.containsCurrent();
         while (!hasEnded) {
-            hasEnded =
-                    own.awaitExit(Duration.ofMinutes(1))
-                            && commit.isTerminated()
-                            && files.isTerminated();
+            hasEnded = own.awaitExit(Duration.ofMinutes(1)) && commit.isTerminated() && files.isTerminated();
         }
         try {
             held.close();

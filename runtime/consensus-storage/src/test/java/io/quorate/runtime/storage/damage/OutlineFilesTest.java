@@ -37,11 +37,10 @@ class OutlineFilesTest {
     @Test
     void aFileIsNotRemovedWhileAReaderOpensIt() throws IOException {
         append(1);
-        FutureTask<?> removal =
-                new FutureTask<>(() -> {
-                    outlines.remove(SEGMENT);
-                    return true;
-                });
+        FutureTask<?> removal = new FutureTask<>(() -> {
+            outlines.remove(SEGMENT);
+            return true;
+        });
         disk.beforeOpen = () -> race(removal);
 
         assertThat(outlines.read(WalNode.INCARNATION, SEGMENT)).isEmpty();
@@ -53,17 +52,15 @@ class OutlineFilesTest {
     @Test
     void appendsGoToANewFileWhileAnUnsyncableOneIsRemoved() throws IOException {
         append(1);
-        FutureTask<?> append =
-                new FutureTask<>(() -> {
-                    append(2);
-                    return true;
-                });
+        FutureTask<?> append = new FutureTask<>(() -> {
+            append(2);
+            return true;
+        });
         disk.lacksRoomForMetadata = true;
-        disk.beforeNameChanges =
-                name -> {
-                    disk.lacksRoomForMetadata = false;
-                    race(append);
-                };
+        disk.beforeNameChanges = name -> {
+            disk.lacksRoomForMetadata = false;
+            race(append);
+        };
         // The test disk is not thread-safe, so the append ends before the directory is synced.
         disk.beforeSync = () -> assertThat(append).succeedsWithin(TIMEOUT);
 

@@ -20,20 +20,15 @@ class BackgroundSyncTest {
     /** Ends the syncs, and tells whether they succeed. */
     private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
 
-    private final DiskFile file =
-            (DiskFile)
-                    Proxy.newProxyInstance(
-                            DiskFile.class.getClassLoader(),
-                            new Class<?>[] {DiskFile.class},
-                            (proxy, method, arguments) -> {
-                                syncs.incrementAndGet();
-                                if (!outcome.join()) {
-                                    throw new IOException("lost");
-                                }
-                                return null;
-                            });
-    private final BackgroundSync sync =
-            new BackgroundSync(new IncrementalSync(file, STEP, () -> 0), "snapshot-export");
+    private final DiskFile file = (DiskFile) Proxy.newProxyInstance(
+            DiskFile.class.getClassLoader(), new Class<?>[] {DiskFile.class}, (proxy, method, arguments) -> {
+                syncs.incrementAndGet();
+                if (!outcome.join()) {
+                    throw new IOException("lost");
+                }
+                return null;
+            });
+    private final BackgroundSync sync = new BackgroundSync(new IncrementalSync(file, STEP, () -> 0), "snapshot-export");
 
     @Test
     void theWriterGoesOnDuringASyncAndEachStepIsSynced() throws IOException {

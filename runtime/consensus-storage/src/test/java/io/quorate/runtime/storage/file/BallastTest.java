@@ -32,10 +32,9 @@ class BallastTest {
         DiskFullException full = new DiskFullException("full");
         Iterator<DiskFullException> once = List.of(full).iterator();
 
-        assertThatThrownBy(() ->
-                        ballast.write(() -> {
-                            throw once.next();
-                        }))
+        assertThatThrownBy(() -> ballast.write(() -> {
+                    throw once.next();
+                }))
                 .isSameAs(full);
     }
 }

@@ -49,18 +49,14 @@ class IncrementalSyncTest {
     /** The MiB of the first syncs. */
     private List<Integer> steps(long millisOfSync, long millisOfMebibyte) throws IOException {
         List<Integer> steps = new ArrayList<>();
-        DiskFile file =
-                (DiskFile)
-                        Proxy.newProxyInstance(
-                                DiskFile.class.getClassLoader(),
-                                new Class<?>[] {DiskFile.class},
-                                (proxy, method, arguments) -> {
-                                    now += (millisOfSync + unsynced * millisOfMebibyte) * MILLI;
-                                    now += slowSyncs.test(steps.size()) ? 100 * MILLI : 0;
-                                    steps.add(unsynced);
-                                    unsynced = 0;
-                                    return null;
-                                });
+        DiskFile file = (DiskFile) Proxy.newProxyInstance(
+                DiskFile.class.getClassLoader(), new Class<?>[] {DiskFile.class}, (proxy, method, arguments) -> {
+                    now += (millisOfSync + unsynced * millisOfMebibyte) * MILLI;
+                    now += slowSyncs.test(steps.size()) ? 100 * MILLI : 0;
+                    steps.add(unsynced);
+                    unsynced = 0;
+                    return null;
+                });
         IncrementalSync sync = new IncrementalSync(file, 2 << 20, () -> now);
         while (steps.size() < 40) {
             unsynced++;

@@ -42,16 +42,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Snapshots that are stored as copies of files. */
 class CheckpointTest {
 
-    private static final Redundancy REPAIRABLE =
-            new Redundancy() {
-                @Override
-                public boolean isKept() {
-                    return true;
-                }
-            };
+    private static final Redundancy REPAIRABLE = new Redundancy() {
+        @Override
+        public boolean isKept() {
+            return true;
+        }
+    };
 
-    @TempDir Path originals;
-    @TempDir Path directory;
+    @TempDir
+    Path originals;
+
+    @TempDir
+    Path directory;
 
     private final List<FileSnapshotStore> opened = new ArrayList<>();
 
@@ -77,8 +79,7 @@ class CheckpointTest {
 
     private FileSnapshotStore open(Disk disk) throws IOException {
         FileSnapshotStore store =
-                SnapshotStores.openAll(disk, REPAIRABLE)
-                        .getOrDefault(0, FileSnapshotStore.empty(disk, 0, REPAIRABLE));
+                SnapshotStores.openAll(disk, REPAIRABLE).getOrDefault(0, FileSnapshotStore.empty(disk, 0, REPAIRABLE));
         opened.add(store);
         store.removeLeftovers();
         return store;
@@ -91,8 +92,7 @@ class CheckpointTest {
     }
 
     /** Returns the thousands of bytes that were written. */
-    private static long take(SnapshotStore store, long position, Checkpoint.Part... files)
-            throws IOException {
+    private static long take(SnapshotStore store, long position, Checkpoint.Part... files) throws IOException {
         try (SnapshotStore.Draft draft = store.create(position, Bytes.utf8("header"))) {
             assertThat(draft.addCheckpoint(new State(position, List.of(files)), () -> false))
                     .isTrue();
@@ -127,8 +127,7 @@ class CheckpointTest {
         FileSnapshotStore store = open(disk);
         assertThat(take(store, 2, kept, file("c"), mutable)).isEqualTo(2);
 
-        assertThat(read(store))
-                .isEqualTo("a".repeat(1_000) + "c".repeat(1_000) + "m".repeat(1_000));
+        assertThat(read(store)).isEqualTo("a".repeat(1_000) + "c".repeat(1_000) + "m".repeat(1_000));
         assertThat(copies(disk)).hasSize(3);
     }
 
@@ -153,10 +152,7 @@ class CheckpointTest {
         take(store, 1, file("a"));
 
         try (SnapshotStore.Draft draft = store.create(2, Bytes.EMPTY)) {
-            assertThat(
-                            draft.addCheckpoint(
-                                    new State(2, List.of(file(TextCheckpoints.DAMAGED))),
-                                    () -> false))
+            assertThat(draft.addCheckpoint(new State(2, List.of(file(TextCheckpoints.DAMAGED))), () -> false))
                     .isFalse();
             assertThat(draft.size()).isZero();
         }
@@ -294,8 +290,7 @@ class CheckpointTest {
         take(store, 2, kept);
         Files.writeString(directory.resolve(copies(FileDisk.in(directory)).get(0)), "x");
 
-        assertThatThrownBy(() ->
-                        CheckpointExport.write(store, replaced, OutputStream.nullOutputStream()))
+        assertThatThrownBy(() -> CheckpointExport.write(store, replaced, OutputStream.nullOutputStream()))
                 .hasMessageContaining("is damaged");
 
         assertThat(store.isDamaged()).isTrue();
@@ -342,14 +337,9 @@ class CheckpointTest {
     }
 
     private static Disk replacing(Disk disk, String name, Callable<Object> replacement) {
-        InvocationHandler handler =
-                (proxy, method, arguments) ->
-                        method.getName().equals(name)
-                                ? replacement.call()
-                                : method.invoke(disk, arguments);
-        return (Disk)
-                Proxy.newProxyInstance(
-                        Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, handler);
+        InvocationHandler handler = (proxy, method, arguments) ->
+                method.getName().equals(name) ? replacement.call() : method.invoke(disk, arguments);
+        return (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, handler);
     }
 
     @Test
@@ -364,8 +354,7 @@ class CheckpointTest {
         assertThat(disk.list()).hasSize(files);
         try (SnapshotStore.Held held = store.hold(store.transferable().orElseThrow())) {
             assertThat(held.read(999, 2).toUtf8()).isEqualTo("ab");
-            assertThat(held.read(0, 3_000).toUtf8())
-                    .isEqualTo("a".repeat(1_000) + "b".repeat(1_000));
+            assertThat(held.read(0, 3_000).toUtf8()).isEqualTo("a".repeat(1_000) + "b".repeat(1_000));
         }
     }
 
@@ -480,11 +469,7 @@ class CheckpointTest {
     void anInterruptEndsTheWaitForAnExportAndStaysSet() throws IOException {
         CountDownLatch removal = new CountDownLatch(1);
         FileSnapshotStore store =
-                open(
-                        replacing(
-                                FileDisk.in(directory),
-                                "remove",
-                                () -> removal.await(1, TimeUnit.MINUTES)));
+                open(replacing(FileDisk.in(directory), "remove", () -> removal.await(1, TimeUnit.MINUTES)));
         take(store, 1, file("a"));
         await(() -> store.transferable().isPresent());
 

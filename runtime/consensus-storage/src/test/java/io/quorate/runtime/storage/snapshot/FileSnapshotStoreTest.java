@@ -41,8 +41,7 @@ class FileSnapshotStoreTest {
         return WalNode.open(disk).storage.snapshots(0);
     }
 
-    private static SnapshotInfo publish(SnapshotStore store, long position, byte[] state)
-            throws IOException {
+    private static SnapshotInfo publish(SnapshotStore store, long position, byte[] state) throws IOException {
         try (Draft draft = store.create(position, HEADER)) {
             draft.out().write(state);
             return draft.publish();
@@ -73,8 +72,7 @@ class FileSnapshotStoreTest {
             assertThat(read(found, info)).isEqualTo(state);
             assertThat(found.read(info, 150_000, 1 << 20).toByteArray())
                     .isEqualTo(Arrays.copyOfRange(state, 150_000, 200_000));
-            assertThat(found.read(info, 7, 3).toByteArray())
-                    .isEqualTo(Arrays.copyOfRange(state, 7, 10));
+            assertThat(found.read(info, 7, 3).toByteArray()).isEqualTo(Arrays.copyOfRange(state, 7, 10));
             assertThat(found.read(info, 200_000, 10).isEmpty()).isTrue();
         }
     }
@@ -307,13 +305,11 @@ class FileSnapshotStoreTest {
         assertThat(again.snapshots(0).current()).isEmpty();
         assertThat(again.snapshots(1).current()).contains(one);
         assertThat(again.snapshots(2).current()).contains(two);
-        assertThatThrownBy(() -> storage.snapshots(1).create(9, HEADER))
-                .hasMessageContaining("closed");
+        assertThatThrownBy(() -> storage.snapshots(1).create(9, HEADER)).hasMessageContaining("closed");
     }
 
     /** Publishes one, dies somewhere while the next is received or made. */
-    private static void dieAndComeBack(int dieBefore, Fate fate, long seed, boolean received)
-            throws IOException {
+    private static void dieAndComeBack(int dieBefore, Fate fate, long seed, boolean received) throws IOException {
         byte[] first = state(1, 3_000);
         byte[] second = state(2, 5_000);
         SnapshotInfo secondInfo = publish(open(new TestDisk()), 20, second);
@@ -336,7 +332,8 @@ class FileSnapshotStoreTest {
         SnapshotInfo current = found.current().orElseThrow();
         assertThat(current).isIn(published ? List.of(secondInfo) : List.of(firstInfo, secondInfo));
         assertThat(read(found, current)).isEqualTo(current.equals(firstInfo) ? first : second);
-        assertThat(files(back).stream().filter(name -> name.startsWith("snapshot-"))).hasSize(1);
+        assertThat(files(back).stream().filter(name -> name.startsWith("snapshot-")))
+                .hasSize(1);
         Draft again = found.receive(secondInfo);
         again.out().write(second, (int) again.size(), second.length - (int) again.size());
         assertThat(again.publish()).isEqualTo(secondInfo);
@@ -382,8 +379,7 @@ class FileSnapshotStoreTest {
         disk.spareBytes = 0;
         disk.freeBytes = 20_000;
 
-        assertThatThrownBy(() -> publish(store, 40, state(4, 11_000)))
-                .isInstanceOf(DiskFullException.class);
+        assertThatThrownBy(() -> publish(store, 40, state(4, 11_000))).isInstanceOf(DiskFullException.class);
         assertThat(publish(store, 41, state(4, 9_000)).position()).isEqualTo(41);
     }
 }

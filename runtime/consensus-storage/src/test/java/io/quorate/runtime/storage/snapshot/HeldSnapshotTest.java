@@ -67,16 +67,8 @@ class HeldSnapshotTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "changed, true",
-        "changed, false",
-        "cut, true",
-        "cut, false",
-        "lost, true",
-        "lost, false"
-    })
-    void damageIsReportedWithItsFileAndEndsTheOffers(String damage, boolean isTransfer)
-            throws IOException {
+    @CsvSource({"changed, true", "changed, false", "cut, true", "cut, false", "lost, true", "lost, false"})
+    void damageIsReportedWithItsFileAndEndsTheOffers(String damage, boolean isTransfer) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length - 500] ^= 1;
         switch (damage) {
@@ -96,16 +88,10 @@ class HeldSnapshotTest {
     @Test
     void aReadThatIsInterruptedIsNoDamage() throws IOException {
         IOException interrupted = new ClosedByInterruptException();
-        PublishedSnapshot snapshot =
-                new PublishedSnapshot(
-                        disk,
-                        store.checkpointFiles(),
-                        disk.list().get(0),
-                        info,
-                        Optional.empty(),
-                        Optional.of(() -> {
-                            throw interrupted;
-                        }));
+        PublishedSnapshot snapshot = new PublishedSnapshot(
+                disk, store.checkpointFiles(), disk.list().get(0), info, Optional.empty(), Optional.of(() -> {
+                    throw interrupted;
+                }));
         snapshot.retain();
 
         try (HeldSnapshot held = new HeldSnapshot(store, snapshot, () -> {})) {

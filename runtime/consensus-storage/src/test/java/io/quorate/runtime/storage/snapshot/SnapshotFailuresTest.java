@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What a failing disk or a wrong call leaves of a snapshot that is stored as a stream. */
 class SnapshotFailuresTest {
     private static final int PROGRESS_BYTES = 8 << 20;
-    private static final SnapshotInfo LARGE =
-            new SnapshotInfo(1, Bytes.EMPTY, 2 * PROGRESS_BYTES, 0);
+    private static final SnapshotInfo LARGE = new SnapshotInfo(1, Bytes.EMPTY, 2 * PROGRESS_BYTES, 0);
 
     private final TestDisk disk = new TestDisk();
     private final FileSnapshotStore store = storeOn(disk);

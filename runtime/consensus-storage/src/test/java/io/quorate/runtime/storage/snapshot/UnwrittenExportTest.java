@@ -22,14 +22,13 @@ class UnwrittenExportTest {
         byte[] state = new byte[60 * CHUNK];
         new Random(1).nextBytes(state);
         AtomicInteger opened = new AtomicInteger();
-        try (DiskFile file =
-                new UnwrittenExport(
-                        () -> {
-                            opened.incrementAndGet();
-                            return new ByteArrayInputStream(state);
-                        },
-                        40,
-                        state.length)) {
+        try (DiskFile file = new UnwrittenExport(
+                () -> {
+                    opened.incrementAndGet();
+                    return new ByteArrayInputStream(state);
+                },
+                40,
+                state.length)) {
             for (int step = 3; step < 30; step++) {
                 for (int chunk : List.of(step + 30, step, step + 27, step - 3)) {
                     ByteBuffer read = ByteBuffer.allocate(CHUNK);
@@ -43,15 +42,12 @@ class UnwrittenExportTest {
 
     @Test
     void anExportThatHasShrunkFailsAndNoneCanBeWritten() throws IOException {
-        try (DiskFile file =
-                new UnwrittenExport(() -> new ByteArrayInputStream(new byte[9]), 40, 10)) {
+        try (DiskFile file = new UnwrittenExport(() -> new ByteArrayInputStream(new byte[9]), 40, 10)) {
             assertThat(file.size()).isEqualTo(50);
-            assertThatThrownBy(() -> file.read(40, ByteBuffer.allocate(10)))
-                    .isInstanceOf(EOFException.class);
+            assertThatThrownBy(() -> file.read(40, ByteBuffer.allocate(10))).isInstanceOf(EOFException.class);
             assertThatThrownBy(() -> file.write(40, ByteBuffer.allocate(1)))
                     .isInstanceOf(NonWritableChannelException.class);
-            assertThatThrownBy(() -> file.setSize(0))
-                    .isInstanceOf(NonWritableChannelException.class);
+            assertThatThrownBy(() -> file.setSize(0)).isInstanceOf(NonWritableChannelException.class);
         }
     }
 }

@@ -15,9 +15,7 @@ import org.junit.jupiter.api.Test;
 class SegmentFilesTest {
 
     private static final Manifest EMPTY =
-            Manifest.initial(
-                    new Identity(
-                            new ClusterId("segments"), NodeId.of(1), "test", WalNode.INCARNATION));
+            Manifest.initial(new Identity(new ClusterId("segments"), NodeId.of(1), "test", WalNode.INCARNATION));
 
     /** Records in one would be acknowledged, and gone with the next start. */
     @Test

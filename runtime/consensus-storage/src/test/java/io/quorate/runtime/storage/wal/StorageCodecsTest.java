@@ -54,40 +54,31 @@ class StorageCodecsTest {
     @Example
     void formatsKeepTheirBytes() throws Exception {
         SnapshotInfo snapshot = new SnapshotInfo(7, A, 8, 9);
-        Manifest manifest =
-                new Manifest(
-                        new Identity(new ClusterId("c"), NodeId.of(1), "e", INCARNATION),
-                        2,
-                        3,
-                        new TreeMap<>(Map.of(GROUP, 6L)));
-        CheckpointIndex index =
-                new CheckpointIndex("f", List.of(new CheckpointIndex.Copy(1, "o", 2, 3, 4)));
+        Manifest manifest = new Manifest(
+                new Identity(new ClusterId("c"), NodeId.of(1), "e", INCARNATION),
+                2,
+                3,
+                new TreeMap<>(Map.of(GROUP, 6L)));
+        CheckpointIndex index = new CheckpointIndex("f", List.of(new CheckpointIndex.Copy(1, "o", 2, 3, 4)));
         List<String> digests = new ArrayList<>();
-        for (Bytes encoding :
-                List.of(
-                        Bytes.copyOf(WalFormat.segmentHeader(INCARNATION, 3, 4096)),
-                        batchHeader(7, 8, 9),
-                        logRecord(7, A),
-                        outlines(7, A),
-                        Bytes.copyOf(SnapshotFormat.header(GROUP, snapshot)),
-                        Bytes.copyOf(SnapshotFormat.checkpointHeader(GROUP, snapshot)),
-                        Bytes.copyOf(SnapshotFormat.progress(new SnapshotFormat.Progress(8, 9))),
-                        encode(manifest),
-                        metadataFile(A),
-                        encode(index))) {
-            digests.add(
-                    HexFormat.of()
-                            .formatHex(
-                                    MessageDigest.getInstance("SHA-256")
-                                            .digest(encoding.toByteArray()),
-                                    0,
-                                    6));
+        for (Bytes encoding : List.of(
+                Bytes.copyOf(WalFormat.segmentHeader(INCARNATION, 3, 4096)),
+                batchHeader(7, 8, 9),
+                logRecord(7, A),
+                outlines(7, A),
+                Bytes.copyOf(SnapshotFormat.header(GROUP, snapshot)),
+                Bytes.copyOf(SnapshotFormat.checkpointHeader(GROUP, snapshot)),
+                Bytes.copyOf(SnapshotFormat.progress(new SnapshotFormat.Progress(8, 9))),
+                encode(manifest),
+                metadataFile(A),
+                encode(index))) {
+            digests.add(HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(encoding.toByteArray()), 0, 6));
         }
 
         assertThat(String.join(" ", digests))
-                .isEqualTo(
-                        "06d02c1ce804 fa30de2f044c 250bffbd913f 0388601e9adc e595e3365a21"
-                                + " 8368bb3ab569 71237d0b93eb 1ef48dc9ea8a e6b0e5af217d 7e9df99181de");
+                .isEqualTo("06d02c1ce804 fa30de2f044c 250bffbd913f 0388601e9adc e595e3365a21"
+                        + " 8368bb3ab569 71237d0b93eb 1ef48dc9ea8a e6b0e5af217d 7e9df99181de");
     }
 
     @Property(seed = "1", tries = 200)
@@ -99,7 +90,8 @@ class StorageCodecsTest {
         Bytes header = Bytes.copyOf(WalFormat.segmentHeader(INCARNATION, number, size));
 
         assertThat(WalFormat.segmentSize(buffer(header), INCARNATION, number)).isEqualTo(size);
-        assertThat(WalFormat.segmentSize(buffer(header), INCARNATION, number + 1)).isZero();
+        assertThat(WalFormat.segmentSize(buffer(header), INCARNATION, number + 1))
+                .isZero();
         assertThat(WalFormat.segmentSize(buffer(flip(damage, header)), INCARNATION, number))
                 .isZero();
     }
@@ -118,17 +110,17 @@ class StorageCodecsTest {
         assertThat(WalFormat.batchRecords(buffer(header), 0)).isEqualTo(records);
         assertThat(WalFormat.isBatchHeader(buffer(header), 0, new LogLocation(INCARNATION, 4, 512)))
                 .isFalse();
-        assertThat(WalFormat.isBatchHeader(buffer(flip(damage, header)), 0, LOCATION)).isFalse();
+        assertThat(WalFormat.isBatchHeader(buffer(flip(damage, header)), 0, LOCATION))
+                .isFalse();
     }
 
     @Property(seed = "3", tries = 200)
     void records(
-            @ForAll long lsn,
-            @ForAll("payloads") Bytes payload,
-            @ForAll(supplier = Damage.Any.class) Damage damage) {
+            @ForAll long lsn, @ForAll("payloads") Bytes payload, @ForAll(supplier = Damage.Any.class) Damage damage) {
         Bytes record = logRecord(lsn, payload);
 
-        assertThat(WalFormat.isRecord(buffer(record), 0, LOCATION, payload.size())).isTrue();
+        assertThat(WalFormat.isRecord(buffer(record), 0, LOCATION, payload.size()))
+                .isTrue();
         assertThat(WalFormat.recordLength(buffer(record), 0)).isEqualTo(payload.size());
         assertThat(WalFormat.recordGroup(buffer(record), 0)).isEqualTo(GROUP);
         assertThat(WalFormat.recordLsn(buffer(record), 0)).isEqualTo(lsn);
@@ -138,28 +130,22 @@ class StorageCodecsTest {
 
     @Property(seed = "4", tries = 200)
     void outlineEntries(
-            @ForAll long lsn,
-            @ForAll("payloads") Bytes outline,
-            @ForAll(supplier = Damage.Any.class) Damage damage) {
+            @ForAll long lsn, @ForAll("payloads") Bytes outline, @ForAll(supplier = Damage.Any.class) Damage damage) {
         Bytes entry = outlines(lsn, outline);
         Bytes afterADamagedOne = flip(damage, entry).concat(entry);
 
-        assertThat(OutlineFormat.read(flip(damage, entry).toByteArray(), INCARNATION, 3)).isEmpty();
-        assertThat(
-                        OutlineFormat.read(afterADamagedOne.toByteArray(), INCARNATION, 3)
-                                .get(512L)
-                                .records())
-                .containsExactly(
-                        new OutlineFormat.Outlined(
-                                new WalBatchReader.Item(
-                                        GROUP, lsn, 512 + WalFormat.BATCH_HEADER, 99),
-                                outline));
+        assertThat(OutlineFormat.read(flip(damage, entry).toByteArray(), INCARNATION, 3))
+                .isEmpty();
+        assertThat(OutlineFormat.read(afterADamagedOne.toByteArray(), INCARNATION, 3)
+                        .get(512L)
+                        .records())
+                .containsExactly(new OutlineFormat.Outlined(
+                        new WalBatchReader.Item(GROUP, lsn, 512 + WalFormat.BATCH_HEADER, 99), outline));
     }
 
     @Property(seed = "5", tries = 200)
     void snapshotHeaders(
-            @ForAll("anySnapshots") SnapshotInfo snapshot,
-            @ForAll(supplier = Damage.Any.class) Damage damage)
+            @ForAll("anySnapshots") SnapshotInfo snapshot, @ForAll(supplier = Damage.Any.class) Damage damage)
             throws IOException {
         Bytes header = Bytes.copyOf(SnapshotFormat.header(GROUP, snapshot));
 
@@ -169,9 +155,7 @@ class StorageCodecsTest {
     }
 
     @Property(seed = "6", tries = 200)
-    void manifests(
-            @ForAll("anyManifests") Manifest manifest,
-            @ForAll(supplier = Damage.Any.class) Damage damage)
+    void manifests(@ForAll("anyManifests") Manifest manifest, @ForAll(supplier = Damage.Any.class) Damage damage)
             throws IOException {
         Bytes file = encode(manifest);
 
@@ -181,27 +165,20 @@ class StorageCodecsTest {
     }
 
     @Property(seed = "7", tries = 200)
-    void metadataRecords(
-            @ForAll("payloads") Bytes content, @ForAll(supplier = Damage.Any.class) Damage damage)
+    void metadataRecords(@ForAll("payloads") Bytes content, @ForAll(supplier = Damage.Any.class) Damage damage)
             throws IOException {
         Bytes file = metadataFile(content);
 
         assertThat(NoteFile.read(diskWith(NOTE, file), INCARNATION, GROUP)).contains(content);
-        assertThatThrownBy(() ->
-                        NoteFile.read(diskWith(NOTE, damage.applyTo(file)), INCARNATION, GROUP))
+        assertThatThrownBy(() -> NoteFile.read(diskWith(NOTE, damage.applyTo(file)), INCARNATION, GROUP))
                 .isInstanceOf(ConsensusException.class);
     }
 
     @Property(seed = "8", tries = 300)
-    void checkpointIndexes(
-            @ForAll("indexes") CheckpointIndex index,
-            @ForAll(supplier = Damage.Any.class) Damage damage)
+    void checkpointIndexes(@ForAll("indexes") CheckpointIndex index, @ForAll(supplier = Damage.Any.class) Damage damage)
             throws IOException {
         assertThat(CheckpointIndex.decode(encode(index).toByteArray())).isEqualTo(index);
-        damage.assertHandled(
-                encode(index),
-                IOException.class,
-                bytes -> CheckpointIndex.decode(bytes.toByteArray()));
+        damage.assertHandled(encode(index), IOException.class, bytes -> CheckpointIndex.decode(bytes.toByteArray()));
     }
 
     @Provide
@@ -223,19 +200,17 @@ class StorageCodecsTest {
                         numbers,
                         numbers,
                         Arbitraries.maps(ints(), numbers).ofMaxSize(3))
-                .as((node, incarnation, first, count, released) ->
-                        new Manifest(
-                                new Identity(new ClusterId("c"), node, "e", incarnation),
-                                first,
-                                first + count - 2,
-                                new TreeMap<>(released)));
+                .as((node, incarnation, first, count, released) -> new Manifest(
+                        new Identity(new ClusterId("c"), node, "e", incarnation),
+                        first,
+                        first + count - 2,
+                        new TreeMap<>(released)));
     }
 
     @Provide
     Arbitrary<CheckpointIndex> indexes() {
         Arbitrary<CheckpointIndex.Copy> copies =
-                Combinators.combine(longs(), texts(), longs(), longs(), ints())
-                        .as(CheckpointIndex.Copy::new);
+                Combinators.combine(longs(), texts(), longs(), longs(), ints()).as(CheckpointIndex.Copy::new);
         return Combinators.combine(texts(), copies.list().ofMaxSize(3)).as(CheckpointIndex::new);
     }
 
@@ -252,11 +227,9 @@ class StorageCodecsTest {
         return new TestDisk().replace(name, content.toByteArray());
     }
 
-    private static Optional<SnapshotInfo> readSnapshotHeader(Bytes header, int group)
-            throws IOException {
+    private static Optional<SnapshotInfo> readSnapshotHeader(Bytes header, int group) throws IOException {
         Bytes progress = Bytes.wrap(new byte[WalFormat.SECTOR]);
-        try (DiskFile file =
-                diskWith("snapshot", header.concat(progress)).open("snapshot", false)) {
+        try (DiskFile file = diskWith("snapshot", header.concat(progress)).open("snapshot", false)) {
             return SnapshotFormat.readHeader(file, group);
         }
     }

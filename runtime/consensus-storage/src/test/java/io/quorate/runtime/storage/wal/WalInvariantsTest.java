@@ -117,16 +117,15 @@ class WalInvariantsTest {
 
     @Test
     void releasedRecordsStayReleased() {
-        Manifest manifest =
-                Manifest.initial(Identity.of(WalNode.context(SIZE), INCARNATION)).withSegment(1);
+        Manifest manifest = Manifest.initial(Identity.of(WalNode.context(SIZE), INCARNATION))
+                .withSegment(1);
         TreeMap<Integer, Long> released = new TreeMap<>();
         released.put(0, 10L);
         Manifest later = manifest.withSegment(2).withReleased(2, released);
         violates("the log begins with segment 2", () -> later.withReleased(1, released));
         violates("segment 4 is created after segment 2", () -> later.withSegment(4));
         released.put(0, 9L);
-        violates(
-                "group 0 had released its records below 10", () -> later.withReleased(2, released));
+        violates("group 0 had released its records below 10", () -> later.withReleased(2, released));
         released.clear();
         violates("group 0 had released", () -> later.withReleased(2, released));
     }

@@ -25,12 +25,9 @@ class WalThreadsTest {
     @Test
     void aDirectoryThatStaysLockedIsReported() {
         IOException failure = new IOException("injected");
-        WalThreads threads =
-                new WalThreads(
-                        "test",
-                        () -> {
-                            throw failure;
-                        });
+        WalThreads threads = new WalThreads("test", () -> {
+            throw failure;
+        });
 
         assertThatThrownBy(threads::close).hasCause(failure);
     }

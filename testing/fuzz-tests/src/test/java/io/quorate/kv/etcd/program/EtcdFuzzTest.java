@@ -25,10 +25,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * etcd's requests. An input that begins with a letter has lines for a {@link GatewayClient}. Any
- * other goes to the program, as any client may call it: its first byte selects the version and the
- * state, and the rest has calls between {@link #SEPARATOR}s. A call is {@code w} or {@code r} with
- * encoded requests; anything else lets time pass. Both kinds may have {@link Repeats}.
+ * etcd's requests. An input that begins with a letter has lines for a {@link GatewayClient}. Any other goes to the
+ * program, as any client may call it: its first byte selects the version and the state, and the rest has calls between
+ * {@link #SEPARATOR}s. A call is {@code w} or {@code r} with encoded requests; anything else lets time pass. Both kinds
+ * may have {@link Repeats}.
  */
 class EtcdFuzzTest extends FuzzTarget {
 
@@ -42,8 +42,7 @@ class EtcdFuzzTest extends FuzzTarget {
     private static final int EMPTY_STORE = 2;
 
     /** With so small an allowance, reads, deletions and sweeps of a few keys take several steps. */
-    private static final List<BatchProgram> VERSIONS =
-            ProgramReplica.versionsOf(new EtcdProgram(2));
+    private static final List<BatchProgram> VERSIONS = ProgramReplica.versionsOf(new EtcdProgram(2));
 
     private static final Bytes KEY = Bytes.utf8("k1");
     private static final KeySpan KEYS = new KeySpan(Bytes.utf8("k"), Bytes.utf8("l"));
@@ -77,14 +76,13 @@ class EtcdFuzzTest extends FuzzTarget {
             seeds.add((char) OLD_VERSION + calls);
         }
         // The token of an import is the version of the call that begins it.
-        seeds.add(
-                (char) EMPTY_STORE
-                        + String.join(
-                                SEPARATOR,
-                                write(new Request.BeginImport()),
-                                write(importOf(1)),
-                                write(new Request.EndImport(1, 9, true)))
-                        + later);
+        seeds.add((char) EMPTY_STORE
+                + String.join(
+                        SEPARATOR,
+                        write(new Request.BeginImport()),
+                        write(importOf(1)),
+                        write(new Request.EndImport(1, 9, true)))
+                + later);
         seeds.add("\0" + write(put(KEY, 0)) + SEPARATOR + "w~\4\0\0\1");
         return seeds.stream().map(seed -> seed.getBytes(ISO_8859_1)).toList();
     }
@@ -92,11 +90,8 @@ class EtcdFuzzTest extends FuzzTarget {
     private static List<Request> requests() {
         Selection all = Selection.of(KEYS, Selection.Detail.VALUES);
         Selection.Bounds bounds = new Selection.Bounds(2, 40);
-        Request.Range sorted =
-                new Request.Range(
-                        new Selection(
-                                KEYS, Selection.Detail.KEYS, 2, Target.VALUE, true, bounds, bounds),
-                        33);
+        Request.Range sorted = new Request.Range(
+                new Selection(KEYS, Selection.Detail.KEYS, 2, Target.VALUE, true, bounds, bounds), 33);
         Request.Delete delete = new Request.Delete(KEYS, true);
         Request.Put keeping = new Request.Put(KEY, Bytes.EMPTY, 0, false, true, true);
         Condition holds = new Condition(KEYS, Target.VERSION, Condition.Relation.GREATER, 0, KEY);
@@ -130,9 +125,7 @@ class EtcdFuzzTest extends FuzzTarget {
 
     private static Request importOf(long token) {
         return new Request.Import(
-                token,
-                List.of(Result.Lease.of(LEASE, 2, 3)),
-                List.of(new Entry(KEY, 2, 5, 7, LEASE, KEY)));
+                token, List.of(Result.Lease.of(LEASE, 2, 3)), List.of(new Entry(KEY, 2, 5, 7, LEASE, KEY)));
     }
 
     private static String write(Request request) {
@@ -180,7 +173,9 @@ class EtcdFuzzTest extends FuzzTarget {
     @Test
     void hugeLengthsInRequestsAreRefusedWithoutAllocation() {
         HugeLengths.check(
-                requests().stream().map(request -> request.encode().toByteArray()).toList(),
+                requests().stream()
+                        .map(request -> request.encode().toByteArray())
+                        .toList(),
                 List.of("8080808001", "ffffffff07", "ffffffffffffffffff01"),
                 encoded -> {
                     try {
@@ -213,9 +208,7 @@ class EtcdFuzzTest extends FuzzTarget {
     private static ChargedRun call(int bits, String calls) {
         BatchProgram program = VERSIONS.get((bits & OLD_VERSION) == 0 ? VERSIONS.size() - 1 : 0);
         ProgramReplica replica =
-                (bits & EMPTY_STORE) == 0
-                        ? new ProgramReplica(program, FILLED)
-                        : new ProgramReplica(program);
+                (bits & EMPTY_STORE) == 0 ? new ProgramReplica(program, FILLED) : new ProgramReplica(program);
         boolean hasResult = false;
         for (String call : calls.split(Pattern.quote(SEPARATOR), CALLS_MAX)) {
             Bytes requests =

@@ -19,16 +19,15 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Sends requests to the JSON gateway of a new node, each on its own connection. A request is a line
- * with a path and a body, in which {@link Repeats} make long numbers and deep nesting. A line that
- * begins with a capital is HTTP itself, with tabs for its line ends.
+ * Sends requests to the JSON gateway of a new node, each on its own connection. A request is a line with a path and a
+ * body, in which {@link Repeats} make long numbers and deep nesting. A line that begins with a capital is HTTP itself,
+ * with tabs for its line ends.
  */
 public final class GatewayClient {
 
     private static final int REQUESTS_MAX = 8;
 
-    private static final String SEEDS =
-            """
+    private static final String SEEDS = """
             kv/put {'key':'YQ==','value':'Yg==','prev_kv':true}; kv/put {'key':'YQ==','ignoreValue':true,'ignore_lease':true}; \
             kv/range {'key':'AA==','range_end':'AA==','limit':'1','sort_order':'DESCEND','sort_target':4,'revision':2}
             PUT; kv/range {'key':'YQ==','keys_only':true,'count_only':false,'min_mod_revision':1,'max_create_revision':'9','serializable':true}
@@ -66,9 +65,7 @@ public final class GatewayClient {
         StoreSettings settings = StoreSettings.DEFAULT;
         EtcdServices services = new EtcdServices(node, node.store, none, settings.version(), false);
         ClientBudget budget = ClientBudget.of(FrontEndLimits.DEFAULT);
-        gateway =
-                new JsonGateway(
-                        services.methods(), services, caller -> budget, budget.limits(), settings);
+        gateway = new JsonGateway(services.methods(), services, caller -> budget, budget.limits(), settings);
     }
 
     public static Stream<String> seeds() {
@@ -113,8 +110,7 @@ public final class GatewayClient {
         }
         String[] pathAndBody = line.split(" ", 2);
         String body = pathAndBody.length == 2 ? pathAndBody[1] : "";
-        return "POST /v3/%s HTTP/1.1\r\nContent-Length: %d\r\n\r\n%s"
-                .formatted(pathAndBody[0], body.length(), body);
+        return "POST /v3/%s HTTP/1.1\r\nContent-Length: %d\r\n\r\n%s".formatted(pathAndBody[0], body.length(), body);
     }
 
     private void settle() {
@@ -124,9 +120,7 @@ public final class GatewayClient {
         } while (connections.stream().anyMatch(EmbeddedChannel::hasPendingTasks));
         for (EmbeddedChannel channel : connections) {
             channel.checkException();
-            for (ByteBuf sent = channel.readOutbound();
-                    sent != null;
-                    sent = channel.readOutbound()) {
+            for (ByteBuf sent = channel.readOutbound(); sent != null; sent = channel.readOutbound()) {
                 responses.append(sent.toString(ISO_8859_1));
                 sent.release();
             }

@@ -9,8 +9,8 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * Makes inline requests from the syntax that {@code COMMAND DOCS} reports. Most arguments suit
- * their place; the others are any of the {@link Words}.
+ * Makes inline requests from the syntax that {@code COMMAND DOCS} reports. Most arguments suit their place; the others
+ * are any of the {@link Words}.
  */
 public final class CommandSamples {
 
@@ -25,32 +25,26 @@ public final class CommandSamples {
     public static List<String> keywords() {
         return CommandDoc.ALL.values().stream()
                 .flatMap(doc ->
-                        Stream.concat(
-                                Stream.of(doc.name().replace('|', ' ')),
-                                tokens(Argument.parse(doc.syntax()))))
+                        Stream.concat(Stream.of(doc.name().replace('|', ' ')), tokens(Argument.parse(doc.syntax()))))
                 .distinct()
                 .map(word -> " " + word + " ")
                 .toList();
     }
 
     private static Stream<String> tokens(List<Argument> arguments) {
-        return arguments.stream()
-                .flatMap(each -> Stream.concat(Stream.of(each.token()), tokens(each.parts())));
+        return arguments.stream().flatMap(each -> Stream.concat(Stream.of(each.token()), tokens(each.parts())));
     }
 
     /** Lines with different requests of one command. */
     public String lines(String name, int count) {
         CommandDoc doc = CommandDoc.ALL.get(name);
         List<Argument> syntax = Argument.parse(doc.syntax());
-        return Stream.generate(() -> line(doc, syntax))
-                .limit(count)
-                .distinct()
-                .collect(joining("\n", "", "\n"));
+        return Stream.generate(() -> line(doc, syntax)).limit(count).distinct().collect(joining("\n", "", "\n"));
     }
 
     /**
-     * Lines with the required arguments of a command, whose integers are the indexes around the
-     * ends of a key with three elements. Empty if it has no integer.
+     * Lines with the required arguments of a command, whose integers are the indexes around the ends of a key with
+     * three elements. Empty if it has no integer.
      */
     public static Optional<String> atEdges(String name) {
         CommandDoc doc = CommandDoc.ALL.get(name);
@@ -62,10 +56,9 @@ public final class CommandSamples {
             }
         }
         String line = String.join(" ", words) + "\n";
-        return Optional.of(
-                        Stream.of("3", "-4", "2", "-3")
-                                .map(index -> line.replace("INDEX", index))
-                                .collect(joining()))
+        return Optional.of(Stream.of("3", "-4", "2", "-3")
+                        .map(index -> line.replace("INDEX", index))
+                        .collect(joining()))
                 .filter(any -> words.contains("INDEX"));
     }
 
@@ -98,9 +91,7 @@ public final class CommandSamples {
         if (random.nextInt(12) == 0) {
             return Words.placeholder(random.nextInt(Words.COUNT));
         }
-        return argument.name().equals("numkeys")
-                ? Integer.toString(repeats)
-                : pick(suitable(argument, group));
+        return argument.name().equals("numkeys") ? Integer.toString(repeats) : pick(suitable(argument, group));
     }
 
     private static List<String> suitable(Argument argument, String group) {
@@ -108,20 +99,20 @@ public final class CommandSamples {
             case "key" -> Words.keysOf(group);
             case "integer" -> Words.INTEGERS;
             default ->
-                    switch (argument.name()) {
-                        case "id", "last-id", "start", "end", "threshold" ->
-                                group.equals("stream") ? Words.IDS : Words.BOUNDS;
-                        case "min", "max", "stop" -> Words.BOUNDS;
-                        case "amount", "score", "weight", "timeout" -> Words.REALS;
-                        case "longitude", "latitude", "radius", "width", "height" -> Words.REALS;
-                        case "pattern" -> Words.PATTERNS;
-                        case "offset" -> Words.INTEGERS;
-                        case "group" -> List.of("g");
-                        case "unit" -> List.of("km");
-                        case "operator" -> List.of("~", "=");
-                        case "type" -> List.of("u8", "i64", "u63", "zset");
-                        default -> Words.MEMBERS;
-                    };
+                switch (argument.name()) {
+                    case "id", "last-id", "start", "end", "threshold" ->
+                        group.equals("stream") ? Words.IDS : Words.BOUNDS;
+                    case "min", "max", "stop" -> Words.BOUNDS;
+                    case "amount", "score", "weight", "timeout" -> Words.REALS;
+                    case "longitude", "latitude", "radius", "width", "height" -> Words.REALS;
+                    case "pattern" -> Words.PATTERNS;
+                    case "offset" -> Words.INTEGERS;
+                    case "group" -> List.of("g");
+                    case "unit" -> List.of("km");
+                    case "operator" -> List.of("~", "=");
+                    case "type" -> List.of("u8", "i64", "u63", "zset");
+                    default -> Words.MEMBERS;
+                };
         };
     }
 

@@ -32,8 +32,7 @@ public final class MigrationParsers {
     /** Reads a dumped value as if it were too large for one request. */
     public static boolean readInPieces(Bytes value) {
         try {
-            if (!value.isEmpty()
-                    && ValueReader.typeOf(value.get(0)).equals(Optional.of(Type.STREAM))) {
+            if (!value.isEmpty() && ValueReader.typeOf(value.get(0)).equals(Optional.of(Type.STREAM))) {
                 StreamPieces.send(value.asByteBuffer(), Bytes.EMPTY, command -> {});
             } else {
                 ValueCommands.read(value.asByteBuffer(), new ValueVisitor() {});

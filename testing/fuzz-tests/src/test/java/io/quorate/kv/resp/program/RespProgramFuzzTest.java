@@ -21,9 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Redis commands as the program applies them, to a state with keys of each type. An input that
- * begins like a {@link Unit} is the argument of a call. Any other has lines with inline requests
- * and {@link Words}, or one of these:
+ * Redis commands as the program applies them, to a state with keys of each type. An input that begins like a
+ * {@link Unit} is the argument of a call. Any other has lines with inline requests and {@link Words}, or one of these:
  *
  * <ul>
  *   <li>{@code multi} and {@code exec} enclose a transaction.
@@ -40,16 +39,14 @@ class RespProgramFuzzTest extends FuzzTarget {
 
     private static final int QUERIES_MAX = 8;
 
-    private static final List<ProgramDriver.Backup> STATES =
-            IntStream.rangeClosed(1, RespReplica.newestVersion())
-                    .mapToObj(version -> RespReplica.stateAfter(version, RespSeeds.state()))
-                    .toList();
+    private static final List<ProgramDriver.Backup> STATES = IntStream.rangeClosed(1, RespReplica.newestVersion())
+            .mapToObj(version -> RespReplica.stateAfter(version, RespSeeds.state()))
+            .toList();
 
     @Override
     protected List<byte[]> seeds() {
         return Stream.concat(
-                        RespSeeds.scripts().map(lines -> lines.getBytes(ISO_8859_1)),
-                        RespSeeds.encodedUnits().stream())
+                        RespSeeds.scripts().map(lines -> lines.getBytes(ISO_8859_1)), RespSeeds.encodedUnits().stream())
                 .toList();
     }
 
@@ -79,27 +76,23 @@ class RespProgramFuzzTest extends FuzzTarget {
 
     @Test
     void hugeLengthsInUnitsAreRefusedWithoutAllocation() {
-        HugeLengths.check(
-                RespSeeds.encodedUnits(),
-                List.of("10000000", "7fffffff", "ffffffff"),
-                units -> {
-                    try {
-                        RespReplica.VERSIONS.get(0).count(units);
-                    } catch (KvException refused) {
-                        // A clean refusal.
-                    }
-                });
+        HugeLengths.check(RespSeeds.encodedUnits(), List.of("10000000", "7fffffff", "ffffffff"), units -> {
+            try {
+                RespReplica.VERSIONS.get(0).count(units);
+            } catch (KvException refused) {
+                // A clean refusal.
+            }
+        });
     }
 
     @Override
     protected boolean parse(byte[] input) {
         int newest = RespReplica.newestVersion();
         if (input.length > 0 && (input[0] == 2 || input[0] == 3)) {
-            return ChargedRun.twice(
-                            any -> {
-                                RespReplica replica = replicaOf(newest);
-                                return replica.finish(replica.callEncoded(Bytes.wrap(input)));
-                            })
+            return ChargedRun.twice(any -> {
+                        RespReplica replica = replicaOf(newest);
+                        return replica.finish(replica.callEncoded(Bytes.wrap(input)));
+                    })
                     .hasResult();
         }
         List<Request> lines = linesOf(new String(input, ISO_8859_1));

@@ -24,8 +24,7 @@ public final class RespReplica {
     private static final CallLimits LOW = new CallLimits(1 << 20, STEPS_MAX, CallLimits.NOT_SET);
 
     /** Creating or clearing a table is charged much, but takes no time in memory. */
-    private static final CallLimits FOR_TABLES =
-            new CallLimits(LOW.bytesMax(), 1 << 26, CallLimits.NOT_SET);
+    private static final CallLimits FOR_TABLES = new CallLimits(LOW.bytesMax(), 1 << 26, CallLimits.NOT_SET);
 
     private static final Set<String> CLEARING = Set.of("flushdb", "flushall", "script");
 
@@ -53,7 +52,9 @@ public final class RespReplica {
         }
         if (VERSIONS.get(version - 1).takesLimits()) {
             // Only a piece of a large request creates the table of uploads.
-            byte[] piece = new LargeUnit(Bytes.EMPTY, 2, 0, 0, Bytes.utf8("?")).toUnit().encode();
+            byte[] piece = new LargeUnit(Bytes.EMPTY, 2, 0, 0, Bytes.utf8("?"))
+                    .toUnit()
+                    .encode();
             replica.prepare(FOR_TABLES, List.of(Bytes.wrap(piece)));
         }
         return replica.state();
@@ -66,8 +67,8 @@ public final class RespReplica {
 
     /** The replies to the steps of a unit; none unless it has run. */
     List<Bytes> call(Unit unit) {
-        boolean clears =
-                unit.steps().stream().allMatch(step -> CLEARING.contains(step.request().word(0)));
+        boolean clears = unit.steps().stream()
+                .allMatch(step -> CLEARING.contains(step.request().word(0)));
         List<Bytes> arguments = List.of(Bytes.wrap(unit.encode()));
         List<Bytes> replies = repliesTo(unit, replica.call(clears ? FOR_TABLES : LOW, arguments));
         hasRefused |= replies.size() < unit.steps().size();
@@ -85,11 +86,10 @@ public final class RespReplica {
     }
 
     private static List<Bytes> repliesTo(Unit unit, Optional<Bytes> reply) {
-        List<Bytes> replies =
-                reply.map(encoded -> UnitResult.decode(encoded).get(0))
-                        .filter(UnitResult::ran)
-                        .map(UnitResult::replies)
-                        .orElse(List.of());
+        List<Bytes> replies = reply.map(encoded -> UnitResult.decode(encoded).get(0))
+                .filter(UnitResult::ran)
+                .map(UnitResult::replies)
+                .orElse(List.of());
         if (replies.size() > unit.steps().size()) {
             UnitReport.decode(replies.get(unit.steps().size()));
             replies = replies.subList(0, unit.steps().size());

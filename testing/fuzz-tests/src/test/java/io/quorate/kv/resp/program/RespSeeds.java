@@ -24,8 +24,7 @@ final class RespSeeds {
                     + " list/lists script/scripts set/sets sort/transcript stream/streams zset/transcript";
 
     /** The first command enrols the front end 1, and the last ones create the other tables. */
-    private static final String STATE =
-            """
+    private static final String STATE = """
             client enrol 1
             config set notify-keyspace-events KEAn
             mset string abc number 10 m1 3
@@ -49,8 +48,7 @@ final class RespSeeds {
             """;
 
     /** What the syntax of single commands does not reach. */
-    private static final String SCENARIOS =
-            """
+    private static final String SCENARIOS = """
             client block 1 1 blpop a b 0; client block 1 2 blmove a b left right 0; \
             client block 1 3 blmpop 0 1 b left count 2; rpush a 1 2 3; client resume 1 1 blpop a b 0; \
             client withdraw 1 2; client abandon 1 2; client abandon 1 3
@@ -136,15 +134,12 @@ final class RespSeeds {
     /** Arguments of calls: several units, watches, a version, and a request in pieces. */
     static List<byte[]> encodedUnits() {
         Unit set = unitOf("set string 1");
-        Unit.Watch watch =
-                new Unit.Watch(0, Bytes.utf8("none"), Bytes.wrap(new byte[Unit.Watch.STAMP_BYTES]));
+        Unit.Watch watch = new Unit.Watch(0, Bytes.utf8("none"), Bytes.wrap(new byte[Unit.Watch.STAMP_BYTES]));
         Bytes large = Bytes.wrap(unitOf("lrange list 0 -1").encode());
         return List.of(
                 encode(Stream.of(set, unitOf("get string").needing(3))),
                 encode(Stream.of(new Unit(true, List.of(watch), set.steps()))),
-                encode(
-                        LargeUnit.split(large, 0, Bytes.utf8("tag"), 20).stream()
-                                .map(LargeUnit::toUnit)));
+                encode(LargeUnit.split(large, 0, Bytes.utf8("tag"), 20).stream().map(LargeUnit::toUnit)));
     }
 
     private static Unit unitOf(String request) {

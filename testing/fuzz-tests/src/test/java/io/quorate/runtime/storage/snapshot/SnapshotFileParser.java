@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Opens a snapshot's file, and resumes its transfer. An input has three parts: the header, the
- * progress and the state. Its first byte has flags for what is repaired.
+ * Opens a snapshot's file, and resumes its transfer. An input has three parts: the header, the progress and the state.
+ * Its first byte has flags for what is repaired.
  */
 public final class SnapshotFileParser {
 
@@ -35,21 +35,11 @@ public final class SnapshotFileParser {
     private SnapshotFileParser() {}
 
     public static Parser files() {
-        CheckpointIndex index =
-                new CheckpointIndex(
-                        "files",
-                        List.of(
-                                new CheckpointIndex.Copy(
-                                        2,
-                                        "a",
-                                        3,
-                                        Samples.VALUE.size(),
-                                        Checksums.of(Samples.VALUE))));
+        CheckpointIndex index = new CheckpointIndex(
+                "files",
+                List.of(new CheckpointIndex.Copy(2, "a", 3, Samples.VALUE.size(), Checksums.of(Samples.VALUE))));
         return Parser.of(
-                        () ->
-                                List.of(
-                                        seed(Samples.VALUE, false),
-                                        seed(Fields.write(index::writeTo), true)),
+                        () -> List.of(seed(Samples.VALUE, false), seed(Fields.write(index::writeTo), true)),
                         SnapshotFileParser::read)
                 .refusingWith(ConsensusException.class)
                 .orWith(IOException.class);
@@ -57,19 +47,12 @@ public final class SnapshotFileParser {
 
     private static Bytes seed(Bytes state, boolean isCheckpoint) throws IOException {
         SnapshotInfo info = new SnapshotInfo(7, Samples.KEY, state.size(), Checksums.of(state));
-        ByteBuffer header =
-                isCheckpoint
-                        ? SnapshotFormat.checkpointHeader(0, info)
-                        : SnapshotFormat.header(0, info);
-        ByteBuffer progress =
-                SnapshotFormat.progress(
-                        new SnapshotFormat.Progress(2, Checksums.of(state.slice(0, 2))));
+        ByteBuffer header = isCheckpoint ? SnapshotFormat.checkpointHeader(0, info) : SnapshotFormat.header(0, info);
+        ByteBuffer progress = SnapshotFormat.progress(new SnapshotFormat.Progress(2, Checksums.of(state.slice(0, 2))));
         List<Bytes> parts =
-                new ArrayList<>(
-                        LogImage.sectorsOf(Bytes.copyOf(header).concat(Bytes.copyOf(progress))));
+                new ArrayList<>(LogImage.sectorsOf(Bytes.copyOf(header).concat(Bytes.copyOf(progress))));
         parts.add(state);
-        return Parts.prefixed(
-                isCheckpoint ? REPAIRS_SEALS | REPAIRS_STATE : REPAIRS_SEALS, Parts.join(parts));
+        return Parts.prefixed(isCheckpoint ? REPAIRS_SEALS | REPAIRS_STATE : REPAIRS_SEALS, Parts.join(parts));
     }
 
     private static ByteBuffer fileOf(Bytes input) {
@@ -77,8 +60,7 @@ public final class SnapshotFileParser {
         parts.addAll(List.of(Bytes.EMPTY, Bytes.EMPTY));
         Bytes state = parts.get(2);
         ByteBuffer header =
-                LogImage.sized(
-                        parts.get(0), WalFormat.toSector(parts.get(0).size() + Integer.BYTES));
+                LogImage.sized(parts.get(0), WalFormat.toSector(parts.get(0).size() + Integer.BYTES));
         if ((Parts.kind(input) & REPAIRS_STATE) != 0) {
             header.putLong(SIZE_AT, state.size()).putInt(CHECKSUM_AT, Checksums.of(state));
         }
@@ -94,8 +76,7 @@ public final class SnapshotFileParser {
         DiskFile file = disk.open(NAME, true);
         file.write(0, fileOf(input));
         disk.open(SnapshotFormat.receptionName(0), true).write(0, fileOf(input));
-        disk.open(new CheckpointFiles(disk, 0).name(2), true)
-                .write(0, Samples.VALUE.asByteBuffer());
+        disk.open(new CheckpointFiles(disk, 0).name(2), true).write(0, Samples.VALUE.asByteBuffer());
         SnapshotStore store = SnapshotStores.openAll(disk, Redundancy.NONE).get(0);
         SnapshotInfo info = store.current().orElseThrow();
         if (SnapshotFormat.readIndex(file, info).isEmpty()) {

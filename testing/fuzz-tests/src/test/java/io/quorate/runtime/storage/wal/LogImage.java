@@ -18,8 +18,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The files of a log as the parts of one input, without their padding. The first letter of a part
- * says what it is. With a small letter its checksums are repaired, with a capital they are not.
+ * The files of a log as the parts of one input, without their padding. The first letter of a part says what it is. With
+ * a small letter its checksums are repaired, with a capital they are not.
  *
  * <ul>
  *   <li>{@code m}, {@code n}: the manifest, a metadata record
@@ -53,8 +53,7 @@ public final class LogImage {
         LogImage image = new LogImage();
         for (Bytes part : Parts.split(input)) {
             int letter = Parts.kind(part);
-            image.add(
-                    Character.toLowerCase(letter), Parts.body(part), Character.isLowerCase(letter));
+            image.add(Character.toLowerCase(letter), Parts.body(part), Character.isLowerCase(letter));
         }
         return image.disk;
     }
@@ -87,8 +86,7 @@ public final class LogImage {
 
     /** The bytes, cut or filled with zeros to this size. */
     public static ByteBuffer sized(Bytes bytes, long size) {
-        return ByteBuffer.wrap(Arrays.copyOf(bytes.toByteArray(), (int) size))
-                .order(ByteOrder.LITTLE_ENDIAN);
+        return ByteBuffer.wrap(Arrays.copyOf(bytes.toByteArray(), (int) size)).order(ByteOrder.LITTLE_ENDIAN);
     }
 
     /** Bytes that end with the checksum of all the others. */
@@ -160,23 +158,16 @@ public final class LogImage {
 
     /** The reverse of {@link #diskOf}, for a log whose batches take one sector each. */
     public static List<Bytes> partsOf(Disk disk) throws IOException {
-        List<Bytes> parts =
-                new ArrayList<>(
-                        List.of(
-                                Parts.prefixed('m', read(disk, Manifest.NAME)),
-                                Parts.prefixed('n', read(disk, NOTE))));
-        sectorsOf(read(disk, SyncedMark.NAME))
-                .forEach(copy -> parts.add(Parts.prefixed('y', copy)));
+        List<Bytes> parts = new ArrayList<>(
+                List.of(Parts.prefixed('m', read(disk, Manifest.NAME)), Parts.prefixed('n', read(disk, NOTE))));
+        sectorsOf(read(disk, SyncedMark.NAME)).forEach(copy -> parts.add(Parts.prefixed('y', copy)));
         Manifest manifest = Manifest.readAny(disk);
         for (long number = manifest.firstSegment(); number <= manifest.lastSegment(); number++) {
             List<Bytes> sectors = sectorsOf(read(disk, WalFormat.segmentName(number)));
             for (int i = 0; i < sectors.size(); i++) {
                 parts.add(Parts.prefixed(i == 0 ? 's' : 'b', sectors.get(i)));
             }
-            Bytes outlines =
-                    disk.exists(outlineName(number))
-                            ? read(disk, outlineName(number))
-                            : Bytes.EMPTY;
+            Bytes outlines = disk.exists(outlineName(number)) ? read(disk, outlineName(number)) : Bytes.EMPTY;
             while (!outlines.isEmpty()) {
                 int size = sized(outlines, OUTLINE_HEADER).getInt(8);
                 parts.add(Parts.prefixed('o', outlines.slice(0, size)));

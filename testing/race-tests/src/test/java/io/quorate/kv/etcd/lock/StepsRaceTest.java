@@ -17,15 +17,13 @@ class StepsRaceTest {
                     right = "change = first; if (result.isDone()) {",
                     wrong = "boolean wasDone = result.isDone(); change = first; if (wasDone) {"))
     void aCancelledWaitClosesItsWatch() {
-        explore(
-                200,
-                () -> {
-                    IdleWatchStream stream = new IdleWatchStream();
-                    Steps<Long> steps = new Steps<>(stream.store());
-                    concurrently(
-                            () -> steps.afterChange(List.of(), revision -> {}),
-                            () -> steps.result().cancel(false));
-                    check(stream.closes.get() == 1, "the watch is closed once");
-                });
+        explore(200, () -> {
+            IdleWatchStream stream = new IdleWatchStream();
+            Steps<Long> steps = new Steps<>(stream.store());
+            concurrently(
+                    () -> steps.afterChange(List.of(), revision -> {}),
+                    () -> steps.result().cancel(false));
+            check(stream.closes.get() == 1, "the watch is closed once");
+        });
     }
 }

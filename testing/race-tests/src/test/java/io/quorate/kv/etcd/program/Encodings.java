@@ -23,9 +23,7 @@ public final class Encodings {
     }
 
     public static KvEntry row(Entry entry) {
-        return new KvEntry(
-                Place.startOf(entry.modRevision()).rowKey(),
-                new EventRow(entry, Optional.empty()).encode());
+        return new KvEntry(Place.startOf(entry.modRevision()).rowKey(), new EventRow(entry, Optional.empty()).encode());
     }
 
     public static Bytes reply(long revision, List<Result> results) {

@@ -26,38 +26,33 @@ import java.util.concurrent.atomic.AtomicInteger;
 class AcceptedCallRaceTest {
 
     /** Large enough to make the call not ready. */
-    private static final Message REPLY =
-            KeyValue.newBuilder().setValue(ByteString.copyFrom(new byte[16 << 10])).build();
+    private static final Message REPLY = KeyValue.newBuilder()
+            .setValue(ByteString.copyFrom(new byte[16 << 10]))
+            .build();
 
     @RaceTest(@Planted(in = CallEnd.class, right = "later(this::onRoom);", wrong = "onRoom();"))
     void theSenderLearnsThatItsRepliesHaveLeft() {
-        explore(
-                100,
-                () -> {
-                    World world = new World();
-                    world.call.send(REPLY);
-                    concurrently(
-                            () -> world.call.send(REPLY),
-                            () -> {
-                                world.tunnel.isReady = true;
-                                world.call.onReady();
-                            },
-                            world.loop::runAll);
-                    world.loop.runAll();
-                    check(world.hasSeenReady, "the sender is woken, and may go on");
-                    world.call.complete();
-                    world.loop.runAll();
-                    check(
-                            world.tunnel
-                                    .sent
-                                    .items()
-                                    .equals(
-                                            List.of(
-                                                    CallFrame.Kind.REPLY,
-                                                    CallFrame.Kind.REPLY,
-                                                    CallFrame.Kind.END)),
-                            "the replies, then the end");
-                });
+        explore(100, () -> {
+            World world = new World();
+            world.call.send(REPLY);
+            concurrently(
+                    () -> world.call.send(REPLY),
+                    () -> {
+                        world.tunnel.isReady = true;
+                        world.call.onReady();
+                    },
+                    world.loop::runAll);
+            world.loop.runAll();
+            check(world.hasSeenReady, "the sender is woken, and may go on");
+            world.call.complete();
+            world.loop.runAll();
+            check(
+                    world.tunnel
+                            .sent
+                            .items()
+                            .equals(List.of(CallFrame.Kind.REPLY, CallFrame.Kind.REPLY, CallFrame.Kind.END)),
+                    "the replies, then the end");
+        });
     }
 
     @RaceTest(
@@ -66,23 +61,21 @@ class AcceptedCallRaceTest {
                     right = "loop.execute(() -> { if (hasEnded()) {",
                     wrong = "boolean hadEnded = hasEnded(); loop.execute(() -> { if (hadEnded) {"))
     void aCallThatIsDroppedDuringItsReplyEndsOnce() {
-        explore(
-                80,
-                () -> {
-                    World world = new World();
-                    world.tunnel.isReady = true;
-                    concurrently(
-                            () -> {
-                                world.call.send(REPLY);
-                                world.call.complete();
-                            },
-                            world.call::onClose,
-                            world.loop::runAll);
-                    world.loop.runAll();
-                    check(world.tunnel.sent.hasEnded(), "no frame follows the close");
-                    check(world.ends.get() == 1, "the listener learns of the end once");
-                    check(world.buffers.heldBytes() == 0, "the memory is free again");
-                });
+        explore(80, () -> {
+            World world = new World();
+            world.tunnel.isReady = true;
+            concurrently(
+                    () -> {
+                        world.call.send(REPLY);
+                        world.call.complete();
+                    },
+                    world.call::onClose,
+                    world.loop::runAll);
+            world.loop.runAll();
+            check(world.tunnel.sent.hasEnded(), "no frame follows the close");
+            check(world.ends.get() == 1, "the listener learns of the end once");
+            check(world.buffers.heldBytes() == 0, "the memory is free again");
+        });
     }
 
     /** An open call, with its replica and its listener. */
@@ -96,14 +89,8 @@ class AcceptedCallRaceTest {
 
         World() {
             EtcdMethod method = new EtcdMethod(null, REPLY, List.of(), null, false, any -> this);
-            call =
-                    new AcceptedCall(
-                            tunnel,
-                            loop,
-                            buffers,
-                            KvCaller.ofPeer(null, null),
-                            this,
-                            name -> Optional.of(method));
+            call = new AcceptedCall(
+                    tunnel, loop, buffers, KvCaller.ofPeer(null, null), this, name -> Optional.of(method));
             call.onMessage(CallFrame.of(CallFrame.Kind.OPEN, Bytes.EMPTY).encode());
             loop.runAll();
         }

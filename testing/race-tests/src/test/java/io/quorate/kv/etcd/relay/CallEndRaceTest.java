@@ -19,7 +19,8 @@ class CallEndRaceTest {
     private static final Bytes LARGE =
             CallFrame.of(CallFrame.Kind.REQUEST, Bytes.wrap(new byte[33 << 10])).encode();
 
-    private static final Bytes LAST = CallFrame.of(CallFrame.Kind.LAST_REQUEST, 0).encode();
+    private static final Bytes LAST =
+            CallFrame.of(CallFrame.Kind.LAST_REQUEST, 0).encode();
 
     @RaceTest(
             @Planted(
@@ -29,17 +30,15 @@ class CallEndRaceTest {
                     wrong =
                             "> WAITING_BYTES_MAX) { later(() -> { inbox.add(message); handleInbox(); }); tunnel.setReading(false); return; } later(() -> { inbox.add(message); handleInbox(); });"))
     void aPauseEndsWithItsCause() {
-        explore(
-                60,
-                () -> {
-                    World world = new World();
-                    world.end.onMessage(LAST);
-                    concurrently(() -> world.end.onMessage(LARGE), world.loop::runAll);
-                    world.loop.runAll();
-                    check(world.end.frames.items().size() == 2, "each frame is handled once");
-                    check(world.tunnel.isReading, "the tunnel delivers again");
-                    check(world.buffers.heldBytes() == 0, "the memory is free again");
-                });
+        explore(60, () -> {
+            World world = new World();
+            world.end.onMessage(LAST);
+            concurrently(() -> world.end.onMessage(LARGE), world.loop::runAll);
+            world.loop.runAll();
+            check(world.end.frames.items().size() == 2, "each frame is handled once");
+            check(world.tunnel.isReading, "the tunnel delivers again");
+            check(world.buffers.heldBytes() == 0, "the memory is free again");
+        });
     }
 
     @RaceTest(
@@ -48,31 +47,21 @@ class CallEndRaceTest {
                     right = "later(() -> { loss = failure; handleInbox(); });",
                     wrong = "loss = failure; later(this::handleInbox);"))
     void theLossFollowsAllFrames() {
-        explore(
-                60,
-                () -> {
-                    World world = new World();
-                    world.end.onMessage(LARGE);
-                    concurrently(
-                            () -> {
-                                world.end.onMessage(LAST);
-                                world.end.onClose();
-                            },
-                            world.loop::runAll);
-                    world.loop.runAll();
-                    check(
-                            world.end
-                                    .frames
-                                    .items()
-                                    .equals(
-                                            List.of(
-                                                    CallFrame.Kind.REQUEST,
-                                                    CallFrame.Kind.LAST_REQUEST)),
-                            "the frames keep their order");
-                    check(
-                            world.end.frames.hasEnded() && world.tunnel.sent.hasEnded(),
-                            "it ends once");
-                });
+        explore(60, () -> {
+            World world = new World();
+            world.end.onMessage(LARGE);
+            concurrently(
+                    () -> {
+                        world.end.onMessage(LAST);
+                        world.end.onClose();
+                    },
+                    world.loop::runAll);
+            world.loop.runAll();
+            check(
+                    world.end.frames.items().equals(List.of(CallFrame.Kind.REQUEST, CallFrame.Kind.LAST_REQUEST)),
+                    "the frames keep their order");
+            check(world.end.frames.hasEnded() && world.tunnel.sent.hasEnded(), "it ends once");
+        });
     }
 
     private static final class World {

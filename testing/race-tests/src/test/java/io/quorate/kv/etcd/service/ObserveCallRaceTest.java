@@ -28,29 +28,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 class ObserveCallRaceTest {
 
-    private static final RangeResponse LEADER =
-            RangeResponse.newBuilder().addKvs(KeyValue.newBuilder().setCreateRevision(1)).build();
+    private static final RangeResponse LEADER = RangeResponse.newBuilder()
+            .addKvs(KeyValue.newBuilder().setCreateRevision(1))
+            .build();
 
     @RaceTest({
         @Planted(
                 in = ObserveCall.class,
                 right = "paused.set(observation); onReady();",
-                wrong =
-                        "boolean wasReady = isReady(); paused.set(observation); if (wasReady) { onReady(); }"),
+                wrong = "boolean wasReady = isReady(); paused.set(observation); if (wasReady) { onReady(); }"),
         @Planted(
                 in = ObserveCall.class,
                 right = "paused.getAndSet(null) : null; if (last != null) {",
                 wrong = "paused.get() : null; if (last != null) { paused.set(null);")
     })
     void oneSearchFollowsWhenTheClientHasReadTheLeader() {
-        explore(
-                130,
-                () -> {
-                    World world = new World();
-                    concurrently(world.reads::give, world::becomeReady);
-                    check(world.client.replies.items().size() == 1, "the leader is sent once");
-                    check(world.watches.get() == 1, "one watch waits for the next");
-                });
+        explore(130, () -> {
+            World world = new World();
+            concurrently(world.reads::give, world::becomeReady);
+            check(world.client.replies.items().size() == 1, "the leader is sent once");
+            check(world.watches.get() == 1, "one watch waits for the next");
+        });
     }
 
     @RaceTest(
@@ -59,14 +57,12 @@ class ObserveCallRaceTest {
                     right = "awaited = step; if (ended) {",
                     wrong = "boolean hadEnded = ended; awaited = step; if (hadEnded) {"))
     void aCallThatEndsAsItResumesLeavesNoWatchOpen() {
-        explore(
-                150,
-                () -> {
-                    World world = new World();
-                    world.reads.give();
-                    concurrently(world::becomeReady, world.call::onEnd);
-                    check(world.stream.closes.get() == world.watches.get(), "each watch is closed");
-                });
+        explore(150, () -> {
+            World world = new World();
+            world.reads.give();
+            concurrently(world::becomeReady, world.call::onEnd);
+            check(world.stream.closes.get() == world.watches.get(), "each watch is closed");
+        });
     }
 
     /** A call that has begun to read the leader, and its store. */
@@ -79,12 +75,8 @@ class ObserveCallRaceTest {
 
         World() {
             Access access = new Access(new OpenNode());
-            call =
-                    new ObserveCall(
-                            client,
-                            new CallGuard(client, "Observe", access),
-                            new LongCalls(access),
-                            new Elections(this));
+            call = new ObserveCall(
+                    client, new CallGuard(client, "Observe", access), new LongCalls(access), new Elections(this));
             call.onRequest(LeaderRequest.getDefaultInstance());
         }
 

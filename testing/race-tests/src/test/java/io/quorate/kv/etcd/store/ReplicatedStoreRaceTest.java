@@ -30,24 +30,21 @@ class ReplicatedStoreRaceTest {
                     right = "isTicking.set(false); if (wasUsed.get()) {",
                     wrong = "boolean isUsed = wasUsed.get(); isTicking.set(false); if (isUsed) {"))
     void aCallThatMeetsTheBeginOfASleepWakesTheStore() {
-        explore(
-                80,
-                () -> {
-                    Node node = new Node();
-                    ManualLoop loop = new ManualLoop();
-                    ReplicatedStore store =
-                            new ReplicatedStore(
-                                    node,
-                                    new BufferLimit(1 << 20, () -> 0),
-                                    StoreSettings.DEFAULT,
-                                    new StoreLoops(loop, loop, loop, () -> {}),
-                                    "a");
-                    loop.advance(TICK_MILLIS);
-                    node.epoch = 2;
-                    concurrently(() -> loop.advance(TICK_MILLIS), () -> store.wake());
-                    loop.advance(TICK_MILLIS);
-                    check(store.header().getRaftTerm() == 2, "the store has seen the new epoch");
-                });
+        explore(80, () -> {
+            Node node = new Node();
+            ManualLoop loop = new ManualLoop();
+            ReplicatedStore store = new ReplicatedStore(
+                    node,
+                    new BufferLimit(1 << 20, () -> 0),
+                    StoreSettings.DEFAULT,
+                    new StoreLoops(loop, loop, loop, () -> {}),
+                    "a");
+            loop.advance(TICK_MILLIS);
+            node.epoch = 2;
+            concurrently(() -> loop.advance(TICK_MILLIS), () -> store.wake());
+            loop.advance(TICK_MILLIS);
+            check(store.header().getRaftTerm() == 2, "the store has seen the new epoch");
+        });
     }
 
     /** It answers no call. */

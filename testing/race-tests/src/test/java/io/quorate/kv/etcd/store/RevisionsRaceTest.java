@@ -13,24 +13,19 @@ class RevisionsRaceTest {
     @RaceTest(
             @Planted(
                     in = Revisions.class,
-                    right =
-                            "local.updateAndGet(last -> summary.revision() >= last.revision() ? summary : last);",
+                    right = "local.updateAndGet(last -> summary.revision() >= last.revision() ? summary : last);",
                     wrong = "if (summary.revision() >= applied()) { local.set(summary); }"))
     void revisionsNeverGoBack() {
-        explore(
-                100,
-                () -> {
-                    Revisions revisions = new Revisions();
-                    concurrently(
-                            () -> revisions.observeApplied(Encodings.summary(2)),
-                            () -> revisions.observeApplied(Encodings.summary(3)),
-                            () -> {
-                                long applied = revisions.applied();
-                                check(applied <= revisions.known(), "an applied revision is known");
-                            });
-                    check(
-                            revisions.local().revision() == 3 && revisions.known() == 3,
-                            "the newest stays");
-                });
+        explore(100, () -> {
+            Revisions revisions = new Revisions();
+            concurrently(
+                    () -> revisions.observeApplied(Encodings.summary(2)),
+                    () -> revisions.observeApplied(Encodings.summary(3)),
+                    () -> {
+                        long applied = revisions.applied();
+                        check(applied <= revisions.known(), "an applied revision is known");
+                    });
+            check(revisions.local().revision() == 3 && revisions.known() == 3, "the newest stays");
+        });
     }
 }

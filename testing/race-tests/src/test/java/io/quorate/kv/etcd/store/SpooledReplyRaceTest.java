@@ -20,47 +20,37 @@ class SpooledReplyRaceTest {
                     right = "synchronized SpooledList newList(",
                     wrong = "SpooledList newList("))
     void aListThatBeginsDuringTheCloseIsClosed() {
-        explore(
-                20,
-                () -> {
-                    SpooledReply reply = spool().openReply();
-                    List<SpooledList> lists = new ArrayList<>();
-                    concurrently(
-                            () -> {
-                                try {
-                                    lists.add(reply.newList(1));
-                                    reply.mark(RangeResponse.newBuilder(), lists.get(0));
-                                } catch (EtcdException closed) {
-                                    return;
-                                }
-                            },
-                            () -> {
-                                reply.isEmpty();
-                                reply.split(RangeResponse.getDefaultInstance());
-                                reply.close();
-                            });
-                    lists.forEach(list -> check(isRefused(list), "the list is closed"));
-                });
+        explore(20, () -> {
+            SpooledReply reply = spool().openReply();
+            List<SpooledList> lists = new ArrayList<>();
+            concurrently(
+                    () -> {
+                        try {
+                            lists.add(reply.newList(1));
+                            reply.mark(RangeResponse.newBuilder(), lists.get(0));
+                        } catch (EtcdException closed) {
+                            return;
+                        }
+                    },
+                    () -> {
+                        reply.isEmpty();
+                        reply.split(RangeResponse.getDefaultInstance());
+                        reply.close();
+                    });
+            lists.forEach(list -> check(isRefused(list), "the list is closed"));
+        });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = ReplySpool.class,
-                    right = "synchronized void close(",
-                    wrong = "void close("))
+    @RaceTest(@Planted(in = ReplySpool.class, right = "synchronized void close(", wrong = "void close("))
     void aClosedSpoolOpensNoFile() {
-        explore(
-                10,
-                () -> {
-                    ReplySpool spool = spool();
-                    concurrently(
-                            () -> spool.close(),
-                            () -> {
-                                spool.free(0);
-                                spool.close();
-                            });
-                    check(isRefused(spool.openReply().newList(1)), "a late write is refused");
-                });
+        explore(10, () -> {
+            ReplySpool spool = spool();
+            concurrently(() -> spool.close(), () -> {
+                spool.free(0);
+                spool.close();
+            });
+            check(isRefused(spool.openReply().newList(1)), "a late write is refused");
+        });
     }
 
     /** It has no folder, so it must not get as far as its file. */

@@ -33,28 +33,21 @@ import java.util.concurrent.atomic.AtomicLong;
 
 class WatchCallsRaceTest {
     private static final Bytes KEY = Bytes.utf8("key");
-    private static final WatchRequest PROGRESS =
-            WatchRequest.newBuilder()
-                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                    .build();
+    private static final WatchRequest PROGRESS = WatchRequest.newBuilder()
+            .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+            .build();
 
-    @RaceTest(
-            @Planted(
-                    in = WatchFeed.class,
-                    right = "(hasJoined ? revisions.applied() : newest)",
-                    wrong = "newest"))
+    @RaceTest(@Planted(in = WatchFeed.class, right = "(hasJoined ? revisions.applied() : newest)", wrong = "newest"))
     void aJoiningWatcherGetsEachEventOnceWithoutATick() {
-        explore(
-                50,
-                () -> {
-                    Node node = new Node();
-                    Client client = new Client();
-                    WatchStream stream = node.openWatching(client, "other");
-                    stream.request(create("key"));
-                    concurrently(() -> node.loop.runDue(), () -> node.put());
-                    node.loop.runDue();
-                    check(client.revisions.items().equals(List.of(2L)), "the event arrives once");
-                });
+        explore(50, () -> {
+            Node node = new Node();
+            Client client = new Client();
+            WatchStream stream = node.openWatching(client, "other");
+            stream.request(create("key"));
+            concurrently(() -> node.loop.runDue(), () -> node.put());
+            node.loop.runDue();
+            check(client.revisions.items().equals(List.of(2L)), "the event arrives once");
+        });
     }
 
     @RaceTest(
@@ -63,54 +56,41 @@ class WatchCallsRaceTest {
                     right = "synchronized Optional<Result.Events> take(",
                     wrong = "Optional<Result.Events> take("))
     void aLiveWatcherGetsEventsInOrderAndThenItsProgress() {
-        explore(
-                20,
-                () -> {
-                    Node node = new Node();
-                    Client client = new Client();
-                    WatchStream stream = node.openWatching(client, "key");
-                    node.put();
-                    concurrently(
-                            () -> {
-                                stream.request(PROGRESS);
-                                node.loop.runDue();
-                            },
-                            () -> node.put());
-                    node.loop.runDue();
-                    check(client.revisions.items().equals(List.of(2L, 3L)), "each once, in order");
-                    check(client.progress >= 2, "the request for progress is answered");
-                });
+        explore(20, () -> {
+            Node node = new Node();
+            Client client = new Client();
+            WatchStream stream = node.openWatching(client, "key");
+            node.put();
+            concurrently(
+                    () -> {
+                        stream.request(PROGRESS);
+                        node.loop.runDue();
+                    },
+                    () -> node.put());
+            node.loop.runDue();
+            check(client.revisions.items().equals(List.of(2L, 3L)), "each once, in order");
+            check(client.progress >= 2, "the request for progress is answered");
+        });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = WatchCalls.class,
-                    right = "synchronized boolean submit(",
-                    wrong = "boolean submit("))
+    @RaceTest(@Planted(in = WatchCalls.class, right = "synchronized boolean submit(", wrong = "boolean submit("))
     void aStreamThatOpensDuringTheCloseFails() {
-        explore(
-                50,
-                () -> {
-                    Node node = new Node();
-                    Client client = new Client();
-                    concurrently(
-                            () -> node.watches.open(client),
-                            () -> {
-                                node.watches.close();
-                                node.loop.runDue();
-                            });
-                    check(
-                            client.revisions.hasEnded() && node.watches.streamCount() == 0,
-                            "the stream fails");
-                });
+        explore(50, () -> {
+            Node node = new Node();
+            Client client = new Client();
+            concurrently(() -> node.watches.open(client), () -> {
+                node.watches.close();
+                node.loop.runDue();
+            });
+            check(client.revisions.hasEnded() && node.watches.streamCount() == 0, "the stream fails");
+        });
     }
 
     private static WatchRequest create(String key) {
         return WatchRequest.newBuilder()
-                .setCreateRequest(
-                        WatchCreateRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8(key))
-                                .setStartRevision(2))
+                .setCreateRequest(WatchCreateRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setStartRevision(2))
                 .build();
     }
 
@@ -125,9 +105,7 @@ class WatchCallsRaceTest {
             revisions.observeLinearizable(Encodings.summary(1));
             BufferLimit buffers = new BufferLimit(1 << 20, () -> 0);
 
-            Routes routes =
-                    new Routes(
-                            this, new StoreLoops(loop, loop, loop, () -> {}), revisions, buffers);
+            Routes routes = new Routes(this, new StoreLoops(loop, loop, loop, () -> {}), revisions, buffers);
             watches = new WatchCalls(loop, routes, revisions, buffers, Duration.ofDays(1));
         }
 
@@ -142,9 +120,7 @@ class WatchCallsRaceTest {
         void put() {
             long revision = stored.incrementAndGet();
             if (watches.table().isPresent()) {
-                watches.onRows(
-                        List.of(Encodings.row(Encodings.put(KEY, revision))),
-                        row -> Optional.empty());
+                watches.onRows(List.of(Encodings.row(Encodings.put(KEY, revision))), row -> Optional.empty());
             }
             watches.onEvents(revision, List.of(Encodings.event(revision)));
         }

@@ -16,15 +16,12 @@ class LargeGateRaceTest {
                     right = "return hasRoom.getAsBoolean() && isTaken.compareAndSet(false, true);",
                     wrong = "boolean isFree = !isTaken.get(); isTaken.set(true); return isFree;"))
     void oneCommandEntersAtATime() {
-        explore(
-                50,
-                () -> {
-                    LargeGate gate = new LargeGate(() -> true);
-                    AtomicInteger entered = new AtomicInteger();
-                    concurrently(
-                            () -> entered.addAndGet(gate.tryEnter() ? 1 : 0),
-                            () -> entered.addAndGet(gate.tryEnter() ? 1 : 0));
-                    check(entered.get() == 1, "one enters");
-                });
+        explore(50, () -> {
+            LargeGate gate = new LargeGate(() -> true);
+            AtomicInteger entered = new AtomicInteger();
+            concurrently(
+                    () -> entered.addAndGet(gate.tryEnter() ? 1 : 0), () -> entered.addAndGet(gate.tryEnter() ? 1 : 0));
+            check(entered.get() == 1, "one enters");
+        });
     }
 }

@@ -15,8 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 class UnsettledKeysRaceTest {
     private static final List<Bytes> KEYS = List.of(Bytes.utf8("list"));
-    private static final List<Unit.Step> PUSH =
-            List.of(new Unit.Step(0, Request.of("lpush", KEYS.get(0))));
+    private static final List<Unit.Step> PUSH = List.of(new Unit.Step(0, Request.of("lpush", KEYS.get(0))));
 
     @RaceTest(
             @Planted(
@@ -24,22 +23,18 @@ class UnsettledKeysRaceTest {
                     right = "counts.merge(key, 1, Integer::sum)",
                     wrong = "counts.put(key, counts.getOrDefault(key, 0) + 1)"))
     void aKeyIsUnsettledUntilItsLastChangeEnds() {
-        explore(
-                50,
-                () -> {
-                    UnsettledKeys keys = new UnsettledKeys(100);
-                    Runnable endFirst = keys.beginChange(KEYS);
-                    AtomicReference<Runnable> endSecond = new AtomicReference<>();
-                    AtomicReference<CompletableFuture<?>> write = new AtomicReference<>();
-                    concurrently(
-                            () -> endFirst.run(),
-                            () -> endSecond.set(keys.beginChange(KEYS)),
-                            () -> write.set(keys.whenChanged()));
-                    check(
-                            keys.isNamedIn(PUSH) && !keys.whenChanged().isDone(),
-                            "an open change counts");
-                    endSecond.get().run();
-                    check(!keys.isNamedIn(PUSH) && write.get().isDone(), "the write goes on");
-                });
+        explore(50, () -> {
+            UnsettledKeys keys = new UnsettledKeys(100);
+            Runnable endFirst = keys.beginChange(KEYS);
+            AtomicReference<Runnable> endSecond = new AtomicReference<>();
+            AtomicReference<CompletableFuture<?>> write = new AtomicReference<>();
+            concurrently(
+                    () -> endFirst.run(),
+                    () -> endSecond.set(keys.beginChange(KEYS)),
+                    () -> write.set(keys.whenChanged()));
+            check(keys.isNamedIn(PUSH) && !keys.whenChanged().isDone(), "an open change counts");
+            endSecond.get().run();
+            check(!keys.isNamedIn(PUSH) && write.get().isDone(), "the write goes on");
+        });
     }
 }

@@ -20,22 +20,20 @@ class EventFeedRaceTest {
                     right = "Emitted next = queue.poll(); long missing = gap.getAndSet(NO_GAP);",
                     wrong = "long missing = gap.getAndSet(NO_GAP); Emitted next = queue.poll();"))
     void eachEventIsDeliveredInOrderOrFollowsAGap() {
-        explore(
-                150,
-                () -> {
-                    ManualLoop loop = new ManualLoop();
-                    Receiver receiver = new Receiver();
-                    EventFeed feed = new EventFeed(loop, receiver, 1 << 20);
-                    feed.onEvents(1, EVENT);
-                    concurrently(
-                            () -> {
-                                feed.onGap(2);
-                                feed.onEvents(3, EVENT);
-                            },
-                            () -> loop.runDue());
-                    loop.runDue();
-                    check(receiver.events == 2 && receiver.known == 3, "both events arrive");
-                });
+        explore(150, () -> {
+            ManualLoop loop = new ManualLoop();
+            Receiver receiver = new Receiver();
+            EventFeed feed = new EventFeed(loop, receiver, 1 << 20);
+            feed.onEvents(1, EVENT);
+            concurrently(
+                    () -> {
+                        feed.onGap(2);
+                        feed.onEvents(3, EVENT);
+                    },
+                    () -> loop.runDue());
+            loop.runDue();
+            check(receiver.events == 2 && receiver.known == 3, "both events arrive");
+        });
     }
 
     @RaceTest(
@@ -44,21 +42,19 @@ class EventFeedRaceTest {
                     right = "gap.accumulateAndGet(version, Math::max); drain.request();",
                     wrong = "drain.request(); gap.accumulateAndGet(version, Math::max);"))
     void droppedEventsAreReportedAsAGap() {
-        explore(
-                150,
-                () -> {
-                    ManualLoop loop = new ManualLoop();
-                    Receiver receiver = new Receiver();
-                    EventFeed feed = new EventFeed(loop, receiver, 0);
-                    feed.onEvents(1, EVENT);
-                    concurrently(() -> feed.onEvents(2, EVENT), () -> loop.runDue());
-                    loop.runDue();
-                    check(receiver.known == 2, "the event or its loss is reported");
-                    int before = receiver.events;
-                    feed.onEvents(3, EVENT);
-                    loop.runDue();
-                    check(receiver.events == before + 1, "the budget returns to zero");
-                });
+        explore(150, () -> {
+            ManualLoop loop = new ManualLoop();
+            Receiver receiver = new Receiver();
+            EventFeed feed = new EventFeed(loop, receiver, 0);
+            feed.onEvents(1, EVENT);
+            concurrently(() -> feed.onEvents(2, EVENT), () -> loop.runDue());
+            loop.runDue();
+            check(receiver.known == 2, "the event or its loss is reported");
+            int before = receiver.events;
+            feed.onEvents(3, EVENT);
+            loop.runDue();
+            check(receiver.events == before + 1, "the budget returns to zero");
+        });
     }
 
     private static final class Receiver implements EventConsumer {

@@ -18,23 +18,19 @@ class HeapTurnRaceTest {
             @Planted(
                     in = HeapTurn.class,
                     right = "turns.acquireUninterruptibly(permits);",
-                    wrong =
-                            "for (int i = 0; i < permits; i++) { turns.acquireUninterruptibly(); }"))
+                    wrong = "for (int i = 0; i < permits; i++) { turns.acquireUninterruptibly(); }"))
     void onASmallHeapEachLargeCommandRunsAlone() {
-        explore(
-                100,
-                () -> {
-                    Semaphore heap = new Semaphore(1);
-                    Runnable alone =
-                            () -> {
-                                check(heap.tryAcquire(), "no other command holds much heap");
-                                heap.release();
-                            };
-                    concurrently(
-                            () -> runLarge(HeapTurn.ofCommand(SMALL_HEAP), alone),
-                            () -> runLarge(HeapTurn.ofCommand(SMALL_HEAP), alone),
-                            () -> runLarge(HeapTurn.ofCommand(CallLimits.DEFAULT), alone));
-                });
+        explore(100, () -> {
+            Semaphore heap = new Semaphore(1);
+            Runnable alone = () -> {
+                check(heap.tryAcquire(), "no other command holds much heap");
+                heap.release();
+            };
+            concurrently(
+                    () -> runLarge(HeapTurn.ofCommand(SMALL_HEAP), alone),
+                    () -> runLarge(HeapTurn.ofCommand(SMALL_HEAP), alone),
+                    () -> runLarge(HeapTurn.ofCommand(CallLimits.DEFAULT), alone));
+        });
     }
 
     @RaceTest(
@@ -43,17 +39,12 @@ class HeapTurnRaceTest {
                     right = "new HeapTurn(READS, 1, limits)",
                     wrong = "new HeapTurn(COMMANDS, 1, limits)"))
     void aReadThatHoldsItsStoreWaitsForNoCommand() {
-        explore(
-                40,
-                () -> {
-                    Store store = new Store();
-                    concurrently(
-                            () ->
-                                    runLarge(
-                                            HeapTurn.ofCommand(SMALL_HEAP),
-                                            () -> store.use(() -> {})),
-                            () -> store.use(() -> runLarge(HeapTurn.ofRead(SMALL_HEAP), () -> {})));
-                });
+        explore(40, () -> {
+            Store store = new Store();
+            concurrently(
+                    () -> runLarge(HeapTurn.ofCommand(SMALL_HEAP), () -> store.use(() -> {})),
+                    () -> store.use(() -> runLarge(HeapTurn.ofRead(SMALL_HEAP), () -> {})));
+        });
     }
 
     private static void runLarge(HeapTurn turn, Runnable work) {

@@ -17,64 +17,44 @@ import java.util.concurrent.atomic.AtomicReference;
 class SubscriberCountsRaceTest {
     private static final Bytes CHANNEL = Bytes.utf8("news");
 
-    @RaceTest(
-            @Planted(
-                    in = SubscriberCounts.class,
-                    right = "synchronized void onWritten(",
-                    wrong = "void onWritten("))
+    @RaceTest(@Planted(in = SubscriberCounts.class, right = "synchronized void onWritten(", wrong = "void onWritten("))
     void aWaitEndsOnlyWhenItsChangeIsStored() {
-        explore(
-                60,
-                () -> {
-                    Roster roster = new Roster();
-                    SubscriberCounts counts = new SubscriberCounts(roster);
-                    counts.add(SubscriptionKind.CHANNEL, CHANNEL, 1);
-                    AtomicReference<CompletableFuture<Boolean>> isStored = new AtomicReference<>();
-                    concurrently(
-                            () -> {
-                                counts.add(SubscriptionKind.CHANNEL, CHANNEL, 1);
-                                CompletableFuture<?> wait =
-                                        counts.isChanging()
-                                                ? counts.whenStored(
-                                                        SubscriptionKind.CHANNEL, CHANNEL)
-                                                : CompletableFuture.completedFuture(true);
-                                isStored.set(wait.thenApply(done -> roster.stored == 2));
-                            },
-                            () -> roster.loop.runDue(),
-                            () -> counts.whenStored());
-                    roster.loop.runDue();
-                    check(
-                            isStored.get().getNow(false) && !counts.isChanging(),
-                            "the wait ends, and not early");
-                });
+        explore(60, () -> {
+            Roster roster = new Roster();
+            SubscriberCounts counts = new SubscriberCounts(roster);
+            counts.add(SubscriptionKind.CHANNEL, CHANNEL, 1);
+            AtomicReference<CompletableFuture<Boolean>> isStored = new AtomicReference<>();
+            concurrently(
+                    () -> {
+                        counts.add(SubscriptionKind.CHANNEL, CHANNEL, 1);
+                        CompletableFuture<?> wait = counts.isChanging()
+                                ? counts.whenStored(SubscriptionKind.CHANNEL, CHANNEL)
+                                : CompletableFuture.completedFuture(true);
+                        isStored.set(wait.thenApply(done -> roster.stored == 2));
+                    },
+                    () -> roster.loop.runDue(),
+                    () -> counts.whenStored());
+            roster.loop.runDue();
+            check(isStored.get().getNow(false) && !counts.isChanging(), "the wait ends, and not early");
+        });
     }
 
-    @RaceTest(
-            @Planted(
-                    in = SubscriberCounts.class,
-                    right = "synchronized void onDropped(",
-                    wrong = "void onDropped("))
+    @RaceTest(@Planted(in = SubscriberCounts.class, right = "synchronized void onDropped(", wrong = "void onDropped("))
     void aDroppedEnrolmentGetsItsNumbersAgain() {
-        explore(
-                20,
-                () -> {
-                    Roster roster = new Roster();
-                    SubscriberCounts counts = new SubscriberCounts(roster);
-                    counts.add(SubscriptionKind.CHANNEL, CHANNEL, 2);
-                    roster.loop.runDue();
-                    roster.stored = 0;
-                    concurrently(
-                            () -> counts.add(SubscriptionKind.CHANNEL, CHANNEL, -1),
-                            () -> {
-                                counts.onDropped();
-                                counts.onCheck();
-                                roster.loop.runDue();
-                            });
-                    roster.loop.runDue();
-                    check(
-                            roster.stored == 1 && counts.whenStored().isDone(),
-                            "the last number is stored");
-                });
+        explore(20, () -> {
+            Roster roster = new Roster();
+            SubscriberCounts counts = new SubscriberCounts(roster);
+            counts.add(SubscriptionKind.CHANNEL, CHANNEL, 2);
+            roster.loop.runDue();
+            roster.stored = 0;
+            concurrently(() -> counts.add(SubscriptionKind.CHANNEL, CHANNEL, -1), () -> {
+                counts.onDropped();
+                counts.onCheck();
+                roster.loop.runDue();
+            });
+            roster.loop.runDue();
+            check(roster.stored == 1 && counts.whenStored().isDone(), "the last number is stored");
+        });
     }
 
     private static final class Roster implements EnrolledWriter {

@@ -22,24 +22,20 @@ class ApplyPipelineRaceTest {
                     right = "hasTask = true; lanes.apply(() -> run(task));",
                     wrong = "lanes.apply(() -> run(task)); hasTask = true;"))
     void decisionsAreAppliedOnceAndReportedAfterTheirResults() {
-        explore(
-                100,
-                () -> {
-                    World world = new World();
-                    concurrently(
-                            () -> {
-                                world.pipeline.runIfIdle(() -> {});
-                                world.decide();
-                                world.decide();
-                                world.lanes.loop.runAll();
-                            },
-                            world.lanes.apply::runAll);
-                    world.lanes.settle();
-                    check(
-                            world.state.commands.size() == 2 && world.pipeline.applied() == 2,
-                            "each once");
-                    check(!world.pipeline.isBusy() && !world.pipeline.hasTask(), "it is idle");
-                });
+        explore(100, () -> {
+            World world = new World();
+            concurrently(
+                    () -> {
+                        world.pipeline.runIfIdle(() -> {});
+                        world.decide();
+                        world.decide();
+                        world.lanes.loop.runAll();
+                    },
+                    world.lanes.apply::runAll);
+            world.lanes.settle();
+            check(world.state.commands.size() == 2 && world.pipeline.applied() == 2, "each once");
+            check(!world.pipeline.isBusy() && !world.pipeline.hasTask(), "it is idle");
+        });
     }
 
     @RaceTest(
@@ -50,45 +46,39 @@ class ApplyPipelineRaceTest {
                     wrong =
                             "private void enter() { if (isClosed) { throw new ConsensusError.Closed().asException(); } synchronized (this) { caller = Thread.currentThread(); }"))
     void theStateMachineIsNotCalledAfterClose() {
-        explore(
-                150,
-                () -> {
-                    World world = new World();
-                    AtomicInteger atClose = new AtomicInteger();
-                    world.pipeline.runIfIdle(world.state.batches::incrementAndGet);
-                    world.decide();
-                    concurrently(
-                            world.lanes.apply::runAll,
-                            () -> {
-                                world.guarded.isInCall();
-                                world.guarded.beginClose();
-                            },
-                            () -> {
-                                world.guarded.close();
-                                atClose.set(world.state.batches.get());
-                            });
-                    check(
-                            world.state.batches.get() == atClose.get(),
-                            "no call ends after the close");
-                });
+        explore(150, () -> {
+            World world = new World();
+            AtomicInteger atClose = new AtomicInteger();
+            world.pipeline.runIfIdle(world.state.batches::incrementAndGet);
+            world.decide();
+            concurrently(
+                    world.lanes.apply::runAll,
+                    () -> {
+                        world.guarded.isInCall();
+                        world.guarded.beginClose();
+                    },
+                    () -> {
+                        world.guarded.close();
+                        atClose.set(world.state.batches.get());
+                    });
+            check(world.state.batches.get() == atClose.get(), "no call ends after the close");
+        });
     }
 
     private static final class World {
         final QueuedLanes lanes = new QueuedLanes();
         final Echo state = new Echo();
-        final GuardedStateMachine guarded =
-                new GuardedStateMachine(Replicas.context(Storages.inMemory(), state));
+        final GuardedStateMachine guarded = new GuardedStateMachine(Replicas.context(Storages.inMemory(), state));
         final AtomicInteger results = new AtomicInteger();
-        final ApplyPipeline pipeline =
-                new ApplyPipeline(
-                        guarded,
-                        lanes,
-                        new ApplyPace(lanes, Runnable::run),
-                        (newest, count) -> {},
-                        position -> lanes.loop(() -> applied(position)),
-                        failure -> {
-                            throw failure;
-                        });
+        final ApplyPipeline pipeline = new ApplyPipeline(
+                guarded,
+                lanes,
+                new ApplyPace(lanes, Runnable::run),
+                (newest, count) -> {},
+                position -> lanes.loop(() -> applied(position)),
+                failure -> {
+                    throw failure;
+                });
 
         void decide() {
             long position = pipeline.decided() + 1;

@@ -13,24 +13,20 @@ class TicksRaceTest {
 
     @RaceTest(@Planted(in = Ticks.class, right = "synchronized void sleep", wrong = "void sleep"))
     void aTimerRemainsUntilTheLoopIsWoken() {
-        explore(
-                60,
-                () -> {
-                    QueuedLanes lanes = new QueuedLanes();
-                    AtomicInteger wakeUps = new AtomicInteger();
-                    Ticks ticks = new Ticks(lanes, 10, wakeUps::incrementAndGet);
-                    ticks.begin();
-                    concurrently(
-                            lanes.timers::runAll,
-                            () -> {
-                                ticks.due();
-                                ticks.sleep(2);
-                                ticks.suspend();
-                                wakeUps.set(0);
-                                ticks.begin();
-                            });
-                    lanes.timers.runAll();
-                    check(wakeUps.get() > 0, "the loop is woken");
-                });
+        explore(60, () -> {
+            QueuedLanes lanes = new QueuedLanes();
+            AtomicInteger wakeUps = new AtomicInteger();
+            Ticks ticks = new Ticks(lanes, 10, wakeUps::incrementAndGet);
+            ticks.begin();
+            concurrently(lanes.timers::runAll, () -> {
+                ticks.due();
+                ticks.sleep(2);
+                ticks.suspend();
+                wakeUps.set(0);
+                ticks.begin();
+            });
+            lanes.timers.runAll();
+            check(wakeUps.get() > 0, "the loop is woken");
+        });
     }
 }

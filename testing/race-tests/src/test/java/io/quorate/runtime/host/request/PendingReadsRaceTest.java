@@ -16,30 +16,20 @@ class PendingReadsRaceTest {
 
     private static final ReadResult READY = new ReadResult.Ready(1, () -> true);
 
-    @RaceTest(
-            @Planted(
-                    in = PendingReads.class,
-                    right = "open = equals(open) ? null : open;",
-                    wrong = ""))
+    @RaceTest(@Planted(in = PendingReads.class, right = "open = equals(open) ? null : open;", wrong = ""))
     void aReadThatMeetsAnEndingBatchGetsOneOutcome() {
-        explore(
-                40,
-                () -> {
-                    PendingReads reads = new PendingReads(2);
-                    AtomicInteger outcomes = new AtomicInteger();
-                    Consumer<ReadResult> reader = result -> outcomes.incrementAndGet();
-                    PendingReads.Batch first =
-                            Objects.requireNonNull(reads.add(ReadMode.LINEARIZABLE, 0, reader));
-                    concurrently(
-                            () -> first.complete(READY),
-                            () -> {
-                                PendingReads.Batch next =
-                                        reads.add(ReadMode.LINEARIZABLE, 0, reader);
-                                if (next != null) {
-                                    next.complete(READY);
-                                }
-                            });
-                    check(outcomes.get() == 2, "each read has one outcome");
-                });
+        explore(40, () -> {
+            PendingReads reads = new PendingReads(2);
+            AtomicInteger outcomes = new AtomicInteger();
+            Consumer<ReadResult> reader = result -> outcomes.incrementAndGet();
+            PendingReads.Batch first = Objects.requireNonNull(reads.add(ReadMode.LINEARIZABLE, 0, reader));
+            concurrently(() -> first.complete(READY), () -> {
+                PendingReads.Batch next = reads.add(ReadMode.LINEARIZABLE, 0, reader);
+                if (next != null) {
+                    next.complete(READY);
+                }
+            });
+            check(outcomes.get() == 2, "each read has one outcome");
+        });
     }
 }

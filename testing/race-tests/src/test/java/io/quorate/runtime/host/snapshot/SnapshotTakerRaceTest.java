@@ -26,40 +26,31 @@ class SnapshotTakerRaceTest {
                     right = "Attempt.run(prepared::close,",
                     wrong = "Attempt.run(() -> lanes.background(prepared::close),"))
     void theStateHasOneOpenSnapshotAtATime() {
-        explore(
-                100,
-                () -> {
-                    QueuedLanes lanes = new QueuedLanes();
-                    Echo state = new Echo();
-                    state.skipTo(1);
-                    SnapshotTaker taker =
-                            new SnapshotTaker(
-                                    state,
-                                    Storages.inMemory().snapshots(0),
-                                    lanes,
-                                    new Host(lanes),
-                                    new Permits(1).new Holder(),
-                                    new Progress(OperationProgress.Kind.SNAPSHOT));
-                    CompletableFuture<Long> first = new CompletableFuture<>();
-                    CompletableFuture<Long> second = new CompletableFuture<>();
-                    first.thenRun(() -> taker.take(second));
-                    taker.take(first);
-                    lanes.apply.runAll();
-                    lanes.loop.runAll();
-                    concurrently(
-                            lanes.background::runAll,
-                            () -> {
-                                lanes.loop.runAll();
-                                lanes.apply.runAll();
-                            });
-                    lanes.settle();
-                    check(
-                            Replicas.hasSucceeded(first) && Replicas.hasSucceeded(second),
-                            "both are taken");
-                    check(
-                            !state.hasOverlapped && state.openSnapshots.get() == 0,
-                            "one after the other");
-                });
+        explore(100, () -> {
+            QueuedLanes lanes = new QueuedLanes();
+            Echo state = new Echo();
+            state.skipTo(1);
+            SnapshotTaker taker = new SnapshotTaker(
+                    state,
+                    Storages.inMemory().snapshots(0),
+                    lanes,
+                    new Host(lanes),
+                    new Permits(1).new Holder(),
+                    new Progress(OperationProgress.Kind.SNAPSHOT));
+            CompletableFuture<Long> first = new CompletableFuture<>();
+            CompletableFuture<Long> second = new CompletableFuture<>();
+            first.thenRun(() -> taker.take(second));
+            taker.take(first);
+            lanes.apply.runAll();
+            lanes.loop.runAll();
+            concurrently(lanes.background::runAll, () -> {
+                lanes.loop.runAll();
+                lanes.apply.runAll();
+            });
+            lanes.settle();
+            check(Replicas.hasSucceeded(first) && Replicas.hasSucceeded(second), "both are taken");
+            check(!state.hasOverlapped && state.openSnapshots.get() == 0, "one after the other");
+        });
     }
 
     private record Host(Lanes lanes) implements SnapshotTaker.Host {

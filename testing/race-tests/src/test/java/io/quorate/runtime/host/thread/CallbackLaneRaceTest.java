@@ -19,20 +19,15 @@ class CallbackLaneRaceTest {
                     wrong =
                             "boolean hasThread; synchronized (this) { hasThread = threads > 0; } synchronized (this) { tasks.addLast(new Task(action, 0)); if (hasThread) {"))
     void everyCallbackRunsOnce() {
-        explore(
-                40,
-                () -> {
-                    TaskQueue pool = new TaskQueue();
-                    TaskQueue timer = new TaskQueue();
-                    CallbackLane lane = new CallbackLane(pool, timer, () -> 0, 2);
-                    AtomicInteger runs = new AtomicInteger();
-                    lane.execute(runs::incrementAndGet);
-                    concurrently(
-                            pool::runAll,
-                            () -> lane.execute(runs::incrementAndGet),
-                            timer::runNext);
-                    pool.runAll();
-                    check(runs.get() == 2, "each has run once");
-                });
+        explore(40, () -> {
+            TaskQueue pool = new TaskQueue();
+            TaskQueue timer = new TaskQueue();
+            CallbackLane lane = new CallbackLane(pool, timer, () -> 0, 2);
+            AtomicInteger runs = new AtomicInteger();
+            lane.execute(runs::incrementAndGet);
+            concurrently(pool::runAll, () -> lane.execute(runs::incrementAndGet), timer::runNext);
+            pool.runAll();
+            check(runs.get() == 2, "each has run once");
+        });
     }
 }

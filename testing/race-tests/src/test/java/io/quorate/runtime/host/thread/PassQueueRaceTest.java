@@ -4,10 +4,10 @@ import static io.quorate.races.Schedules.check;
 import static io.quorate.races.Schedules.concurrently;
 import static io.quorate.races.Schedules.explore;
 
-import io.quorate.support.Burst;
 import io.quorate.races.Planted;
 import io.quorate.races.RaceTest;
 import io.quorate.races.TaskQueue;
+import io.quorate.support.Burst;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -26,24 +26,17 @@ class PassQueueRaceTest {
                 wrong = "private @Nullable Task take(")
     })
     void eachTaskRunsOnceAndNoWakeUpIsLost() {
-        explore(
-                200,
-                () -> {
-                    World world = new World();
-                    world.add();
-                    concurrently(
-                            () -> Burst.run(world::add),
-                            world.pool::runAll,
-                            () -> {
-                                world.watchdog.runNext();
-                                world.watchdog.runNext();
-                                world.pool.runAll();
-                            });
-                    world.settle();
-                    check(
-                            world.runs.get() == 2 && world.wakeUps.get() == 2,
-                            "each task and wake-up once");
-                });
+        explore(200, () -> {
+            World world = new World();
+            world.add();
+            concurrently(() -> Burst.run(world::add), world.pool::runAll, () -> {
+                world.watchdog.runNext();
+                world.watchdog.runNext();
+                world.pool.runAll();
+            });
+            world.settle();
+            check(world.runs.get() == 2 && world.wakeUps.get() == 2, "each task and wake-up once");
+        });
     }
 
     @RaceTest({
@@ -51,30 +44,23 @@ class PassQueueRaceTest {
                 in = PassQueue.class,
                 right = "Burst.isOpen() : runner.hasStarted) {",
                 wrong = "Burst.isOpen() : false) {"),
-        @Planted(
-                in = PassQueue.class,
-                right = "own.burstEnd = end; watch();",
-                wrong = "own.burstEnd = end;")
+        @Planted(in = PassQueue.class, right = "own.burstEnd = end; watch();", wrong = "own.burstEnd = end;")
     })
     void aTaskThatWaitsForALaterOneIsNotLeftWaiting() {
-        explore(
-                100,
-                () -> {
-                    World world = new World();
-                    CountDownLatch blocks = new CountDownLatch(1);
-                    CompletableFuture<Void> later = new CompletableFuture<>();
-                    world.lane.execute(() -> {
-                        blocks.countDown();
-                        later.join();
-                    });
-                    concurrently(
-                            world.pool::runNext,
-                            () -> {
-                                world.queue.newLane().execute(() -> later.complete(null));
-                                blocks.await();
-                                world.settle();
-                            });
-                });
+        explore(100, () -> {
+            World world = new World();
+            CountDownLatch blocks = new CountDownLatch(1);
+            CompletableFuture<Void> later = new CompletableFuture<>();
+            world.lane.execute(() -> {
+                blocks.countDown();
+                later.join();
+            });
+            concurrently(world.pool::runNext, () -> {
+                world.queue.newLane().execute(() -> later.complete(null));
+                blocks.await();
+                world.settle();
+            });
+        });
     }
 
     @RaceTest({
@@ -88,24 +74,18 @@ class PassQueueRaceTest {
                 wrong = "if (hasEnded) { return; } hasEnded = true;")
     })
     void theWatchdogAndTheThreadEndABurstOnce() {
-        explore(
-                200,
-                () -> {
-                    World world = new World();
-                    world.add();
-                    world.add();
-                    concurrently(
-                            world.pool::runNext,
-                            () -> {
-                                world.watchdog.runNext();
-                                world.watchdog.runNext();
-                                world.pool.runAll();
-                            });
-                    world.settle();
-                    check(
-                            world.runs.get() == 2 && world.wakeUps.get() == 2,
-                            "each task and wake-up once");
-                });
+        explore(200, () -> {
+            World world = new World();
+            world.add();
+            world.add();
+            concurrently(world.pool::runNext, () -> {
+                world.watchdog.runNext();
+                world.watchdog.runNext();
+                world.pool.runAll();
+            });
+            world.settle();
+            check(world.runs.get() == 2 && world.wakeUps.get() == 2, "each task and wake-up once");
+        });
     }
 
     private static final class World {

@@ -16,28 +16,24 @@ class WorkerPoolRaceTest {
                     right = "task = tasks.poll(); called = callWorker();",
                     wrong = "task = tasks.poll(); called = null;"))
     void aBlockedTaskDelaysNoOtherAndCloseAwaitsAll() {
-        explore(
-                150,
-                () -> {
-                    WorkerPool pool = new WorkerPool(2, Thread::new);
-                    Signal first = new Signal();
-                    Signal second = new Signal();
-                    AtomicInteger done = new AtomicInteger();
-                    pool.execute(first::raise);
-                    first.await();
-                    pool.execute(() -> {
-                        second.await();
-                        done.incrementAndGet();
-                    });
-                    pool.execute(second::raise);
-                    second.await();
-                    concurrently(
-                            () -> pool.execute(() -> {}),
-                            () -> {
-                                pool.close(Long.MAX_VALUE);
-                                check(done.get() == 1, "all have ended");
-                            });
-                });
+        explore(150, () -> {
+            WorkerPool pool = new WorkerPool(2, Thread::new);
+            Signal first = new Signal();
+            Signal second = new Signal();
+            AtomicInteger done = new AtomicInteger();
+            pool.execute(first::raise);
+            first.await();
+            pool.execute(() -> {
+                second.await();
+                done.incrementAndGet();
+            });
+            pool.execute(second::raise);
+            second.await();
+            concurrently(() -> pool.execute(() -> {}), () -> {
+                pool.close(Long.MAX_VALUE);
+                check(done.get() == 1, "all have ended");
+            });
+        });
     }
 
     private static final class Signal {

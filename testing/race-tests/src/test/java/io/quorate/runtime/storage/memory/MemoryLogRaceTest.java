@@ -20,32 +20,27 @@ class MemoryLogRaceTest {
                     right = "public void close() { synchronized (reporting) {",
                     wrong = "public void close() { {"))
     void everyRecordIsReportedUntilTheClose() {
-        explore(
-                150,
-                () -> {
-                    TaskQueue notifier = new TaskQueue();
-                    Reports reports = new Reports();
-                    MemoryLog log =
-                            new MemoryLog(new MemoryLog.Records(), reports, notifier, () -> {});
-                    List<Bytes> record = List.of(Bytes.utf8("record"));
-                    log.append(record);
-                    concurrently(
-                            notifier::runAll,
-                            () -> {
-                                log.append(record);
-                                log.release(log.durableLsn());
-                            },
-                            () -> log.read(1));
-                    notifier.runAll();
-                    check(reports.last == 2, "all are reported");
-                    log.append(record);
-                    concurrently(
-                            notifier::runAll,
-                            () -> {
-                                log.close();
-                                reports.isClosed = true;
-                            });
-                });
+        explore(150, () -> {
+            TaskQueue notifier = new TaskQueue();
+            Reports reports = new Reports();
+            MemoryLog log = new MemoryLog(new MemoryLog.Records(), reports, notifier, () -> {});
+            List<Bytes> record = List.of(Bytes.utf8("record"));
+            log.append(record);
+            concurrently(
+                    notifier::runAll,
+                    () -> {
+                        log.append(record);
+                        log.release(log.durableLsn());
+                    },
+                    () -> log.read(1));
+            notifier.runAll();
+            check(reports.last == 2, "all are reported");
+            log.append(record);
+            concurrently(notifier::runAll, () -> {
+                log.close();
+                reports.isClosed = true;
+            });
+        });
     }
 
     private static final class Reports implements LogListener {

@@ -22,13 +22,11 @@ class SnapshotStoreRaceTest {
                     right = "void retain() throws IOException { synchronized (readersLock) {",
                     wrong = "void retain() throws IOException { {"))
     void aHeldFileOutlivesItsReplacementButNotItsReaders() {
-        explore(
-                60,
-                () -> {
-                    MemoryDisk disk = new MemoryDisk();
-                    replaceWhileRead(FileSnapshotStore.empty(disk, 0, Redundancy.NONE));
-                    check(disk.list().size() == 1, "only the current file is left");
-                });
+        explore(60, () -> {
+            MemoryDisk disk = new MemoryDisk();
+            replaceWhileRead(FileSnapshotStore.empty(disk, 0, Redundancy.NONE));
+            check(disk.list().size() == 1, "only the current file is left");
+        });
     }
 
     @RaceTest(

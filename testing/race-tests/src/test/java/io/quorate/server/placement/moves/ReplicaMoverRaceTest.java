@@ -20,27 +20,19 @@ class ReplicaMoverRaceTest {
 
     private static final int GROUP = 1;
 
-    @RaceTest(
-            @Planted(
-                    in = ReplicaMover.class,
-                    right = "private synchronized void end(",
-                    wrong = "private void end("))
+    @RaceTest(@Planted(in = ReplicaMover.class, right = "private synchronized void end(", wrong = "private void end("))
     void aGroupHasOneStepAtATimeUntilItIsDone() {
         // A deletion asks the node only for its ID, so all runs share one that has no threads left.
         NestedNode node = new LoneNode().startNested();
         node.close();
-        explore(
-                60,
-                () -> {
-                    DeletedGroup group = new DeletedGroup();
-                    ReplicaMover mover = new ReplicaMover(node, group, group, () -> 0);
-                    concurrently(mover::poll, mover::poll, group.answers::give);
-                    group.answers.give();
-                    check(!group.hasOverlapped, "one call at a time");
-                    check(
-                            !mover.poll() && mover.problem(GROUP).isEmpty(),
-                            "the replica is deleted");
-                });
+        explore(60, () -> {
+            DeletedGroup group = new DeletedGroup();
+            ReplicaMover mover = new ReplicaMover(node, group, group, () -> 0);
+            concurrently(mover::poll, mover::poll, group.answers::give);
+            group.answers.give();
+            check(!group.hasOverlapped, "one call at a time");
+            check(!mover.poll() && mover.problem(GROUP).isEmpty(), "the replica is deleted");
+        });
     }
 
     /** A plan that has deleted a group, and what the node still has of it. */

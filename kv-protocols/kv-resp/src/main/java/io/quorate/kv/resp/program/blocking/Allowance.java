@@ -1,8 +1,6 @@
 package io.quorate.kv.resp.program.blocking;
 
-/**
- * Bounds the elements that one command hands to blocked clients, so that it cannot fail by them.
- */
+/** Bounds the elements that one command hands to blocked clients, so that it cannot fail by them. */
 public final class Allowance {
 
     private static final int ELEMENT_BYTES = 256;

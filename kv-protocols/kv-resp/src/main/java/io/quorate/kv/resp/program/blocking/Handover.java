@@ -20,8 +20,8 @@ import java.util.function.BiConsumer;
 /**
  * Serves blocked clients at the end of the command or transaction that has filled their keys.
  *
- * <p>Invariant: a {@link Parcel} is either collected or abandoned, once. And if a key has something
- * for the first ticket of a line, that ticket has been called.
+ * <p>Invariant: a {@link Parcel} is either collected or abandoned, once. And if a key has something for the first
+ * ticket of a line, that ticket has been called.
  */
 public final class Handover {
 
@@ -56,21 +56,18 @@ public final class Handover {
     public static void callSignalled(Databases databases) {
         if (databases.has(Fix.HANDOVER)) {
             Handover handover = new Handover(databases);
-            handover.forEachSignalled(
-                    (first, key) -> handover.find(first).ifPresent(handover::call));
+            handover.forEachSignalled((first, key) -> handover.find(first).ifPresent(handover::call));
         }
     }
 
     /** Runs a step of {@link Roster#sweep}, which holds the parcels, and later abandons them. */
     public static void sweep(Databases databases) {
         Handover handover = new Handover(databases);
-        handover.roster.sweep(
-                handover.isLasting() ? Optional.of(handover::hasParcel) : Optional.empty(),
-                row -> {
-                    if (Ticket.isId(row)) {
-                        handover.find(row).ifPresent(handover::onSwept);
-                    }
-                });
+        handover.roster.sweep(handover.isLasting() ? Optional.of(handover::hasParcel) : Optional.empty(), row -> {
+            if (Ticket.isId(row)) {
+                handover.find(row).ifPresent(handover::onSwept);
+            }
+        });
         serveSignalled(databases);
     }
 
@@ -89,10 +86,7 @@ public final class Handover {
         return Ticket.isId(row) && find(row).map(Ticket::parcel).isPresent();
     }
 
-    /**
-     * The id of the ticket that a command names. Throws if its enrolment was dropped, unless that
-     * holds its parcel.
-     */
+    /** The id of the ticket that a command names. Throws if its enrolment was dropped, unless that holds its parcel. */
     Bytes idOf(Request command) {
         long enrolment = command.integer(2);
         if (isLasting() && !roster.isLive(enrolment)) {
@@ -113,8 +107,7 @@ public final class Handover {
         while (!databases.signals().isEmpty()) {
             Event signal = databases.signals().take();
             if (mayHaveLines && signal instanceof Event.Ready ready) {
-                lines.heads(ready.database(), ready.key())
-                        .forEach(first -> visitor.accept(first, ready.key()));
+                lines.heads(ready.database(), ready.key()).forEach(first -> visitor.accept(first, ready.key()));
             } else if (mayHaveLines && signal instanceof Event.Replaced replaced) {
                 lines.keys(replaced.database())
                         .forEach(key -> databases.signals().recheck(replaced.database(), key));
@@ -136,8 +129,8 @@ public final class Handover {
     }
 
     /**
-     * Returns whether the ticket was served. One that may not run ahead is only called; its line
-     * goes on once its front end has run the request.
+     * Returns whether the ticket was served. One that may not run ahead is only called; its line goes on once its front
+     * end has run the request.
      */
     private boolean serve(Ticket ticket, Bytes key) {
         BlockingRequest request = ticket.request();
@@ -153,22 +146,12 @@ public final class Handover {
             call(ticket);
             return false;
         }
-        Bytes before =
-                isLasting() && request.isPlainPop()
-                        ? new Loans(db, key).open()
-                        : request.position(db, key);
+        Bytes before = isLasting() && request.isPlainPop() ? new Loans(db, key).open() : request.position(db, key);
         Optional<Bytes> reply = retry(ticket, key);
         if (reply.isPresent()) {
             lines.remove(ticket);
             Bytes after = request.position(db, key);
-            store(
-                    ticket.with(
-                            new Parcel(
-                                    reply.get(),
-                                    key,
-                                    before,
-                                    after,
-                                    databases.resets(db.index()))));
+            store(ticket.with(new Parcel(reply.get(), key, before, after, databases.resets(db.index()))));
             call(ticket);
             recheckKeys(ticket);
         }
@@ -176,19 +159,18 @@ public final class Handover {
     }
 
     private boolean hasNews(Ticket ticket, Bytes key) {
-        Bytes probed =
-                databases.execute(ticket.database(), ticket.request().probe(key), false).bytes();
-        return (Replies.isError(probed)
-                        ? ticket.request().amountAfterError()
-                        : Replies.integer(probed))
-                > 0;
+        Bytes probed = databases
+                .execute(ticket.database(), ticket.request().probe(key), false)
+                .bytes();
+        return (Replies.isError(probed) ? ticket.request().amountAfterError() : Replies.integer(probed)) > 0;
     }
 
     /** Runs a request on one of its keys, and returns the reply; empty if it has to wait on. */
     Optional<Bytes> retry(Ticket ticket, Bytes key) {
         List<Bytes> replies = new ArrayList<>();
         for (Request step : ticket.request().retry(key)) {
-            replies.add(databases.execute(ticket.database(), step, ticket.resp3()).bytes());
+            replies.add(
+                    databases.execute(ticket.database(), step, ticket.resp3()).bytes());
         }
         return Replies.isNil(replies.get(0))
                 ? Optional.empty()
@@ -203,14 +185,10 @@ public final class Handover {
         if (decoded.size() > DECODED_MAX) {
             decoded.clear();
         }
-        return Optional.ofNullable(
-                decoded.computeIfAbsent(
-                        id,
-                        absent ->
-                                roster.rows()
-                                        .get(id)
-                                        .map(row -> Ticket.decode(id, row))
-                                        .orElse(null)));
+        return Optional.ofNullable(decoded.computeIfAbsent(
+                id,
+                absent ->
+                        roster.rows().get(id).map(row -> Ticket.decode(id, row)).orElse(null)));
     }
 
     void add(Ticket ticket) {
@@ -248,8 +226,8 @@ public final class Handover {
     }
 
     /**
-     * Deletes the ticket of a client that is gone, and takes back what would be lost with its
-     * parcel, unless a deletion or a flush has followed.
+     * Deletes the ticket of a client that is gone, and takes back what would be lost with its parcel, unless a deletion
+     * or a flush has followed.
      */
     void abandon(Ticket ticket) {
         Parcel parcel = ticket.parcel();

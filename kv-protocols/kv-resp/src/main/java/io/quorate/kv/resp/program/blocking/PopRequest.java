@@ -20,19 +20,12 @@ import java.util.Optional;
  * @param keysEnd the index after the last key that it waits for
  * @param isFromEnd whether it takes the last elements, or those with the highest scores
  */
-record PopRequest(
-        Request request,
-        Source source,
-        int firstKey,
-        int keysEnd,
-        boolean isFromEnd,
-        long timeoutMillis)
+record PopRequest(Request request, Source source, int firstKey, int keysEnd, boolean isFromEnd, long timeoutMillis)
         implements BlockingRequest {
 
     /**
-     * A round of retries includes one waiter for every this many elements of the key, and at least
-     * one waiter. Other nodes may have waiters for the same key, so no node should try to pop all
-     * elements.
+     * A round of retries includes one waiter for every this many elements of the key, and at least one waiter. Other
+     * nodes may have waiters for the same key, so no node should try to pop all elements.
      */
     private static final int SHARE_OF_NODE = 4;
 
@@ -55,35 +48,24 @@ record PopRequest(
             case "brpoplpush" -> withLastTimeout(request, Source.MOVED, 2, true);
             case "blmove" -> {
                 isFirst(request.word(4), "left", "right");
-                yield withLastTimeout(
-                        request, Source.MOVED, 2, isFirst(request.word(3), "right", "left"));
+                yield withLastTimeout(request, Source.MOVED, 2, isFirst(request.word(3), "right", "left"));
             }
             default -> parseMultiPop(request);
         };
     }
 
-    private static PopRequest withLastTimeout(
-            Request request, Source source, int keysEnd, boolean isFromEnd) {
-        return new PopRequest(
-                request,
-                source,
-                1,
-                keysEnd,
-                isFromEnd,
-                request.timeoutFromSeconds(request.size() - 1));
+    private static PopRequest withLastTimeout(Request request, Source source, int keysEnd, boolean isFromEnd) {
+        return new PopRequest(request, source, 1, keysEnd, isFromEnd, request.timeoutFromSeconds(request.size() - 1));
     }
 
     private static PopRequest parseMultiPop(Request request) {
         int keysEnd = 3 + (int) request.integer(2, 1, request.size());
         boolean isList = request.word(0).equals("blmpop");
         boolean isFromEnd =
-                isList
-                        ? isFirst(request.word(keysEnd), "right", "left")
-                        : isFirst(request.word(keysEnd), "max", "min");
-        boolean hasCount =
-                request.size() == keysEnd + 3
-                        && request.word(keysEnd + 1).equals("count")
-                        && request.integer(keysEnd + 2) > 0;
+                isList ? isFirst(request.word(keysEnd), "right", "left") : isFirst(request.word(keysEnd), "max", "min");
+        boolean hasCount = request.size() == keysEnd + 3
+                && request.word(keysEnd + 1).equals("count")
+                && request.integer(keysEnd + 2) > 0;
         if (!hasCount && request.size() != keysEnd + 1) {
             throw RespError.syntax();
         }
@@ -135,8 +117,8 @@ record PopRequest(
     }
 
     /**
-     * If the source key has the wrong type, the client keeps waiting. If the destination has the
-     * wrong type, the client gets the error.
+     * If the source key has the wrong type, the client keeps waiting. If the destination has the wrong type, the client
+     * gets the error.
      */
     @Override
     public Optional<Bytes> answerToRetry(List<Bytes> replies) {
@@ -159,8 +141,7 @@ record PopRequest(
         for (int i = leaves.size() - 1; i > 0; i -= source == Source.SORTED_SET ? 2 : 1) {
             commands.add(
                     source == Source.SORTED_SET
-                            ? Request.of(
-                                    "zadd", key, Text.bytes("nx"), leaves.get(i), leaves.get(i - 1))
+                            ? Request.of("zadd", key, Text.bytes("nx"), leaves.get(i), leaves.get(i - 1))
                             : Request.of(pushBack(), key, leaves.get(i)));
         }
         return commands;
@@ -184,11 +165,7 @@ record PopRequest(
             Tree list = db.tree(key, Type.LIST);
             long taken = Math.min(count, list.size());
             long first = isFromEnd ? list.size() - taken : 0;
-            list.forEach(
-                    first,
-                    first + taken,
-                    isFromEnd,
-                    (none, element) -> allowance.take(element.size()));
+            list.forEach(first, first + taken, isFromEnd, (none, element) -> allowance.take(element.size()));
         }
         return allowance.isLeft();
     }
@@ -200,12 +177,9 @@ record PopRequest(
             undo(parcel.reply()).forEach(step -> run(db, step));
         } else if (!Replies.isError(run(db, probe(parcel.key())))) {
             Bytes element = Replies.leaves(parcel.reply()).get(0);
-            boolean isAtEnd = request.word(0).equals("blmove") && request.word(4).equals("right");
-            Bytes removed =
-                    run(
-                            db,
-                            Request.of(
-                                    "lrem", request.get(2), Text.bytes(isAtEnd ? -1 : 1), element));
+            boolean isAtEnd =
+                    request.word(0).equals("blmove") && request.word(4).equals("right");
+            Bytes removed = run(db, Request.of("lrem", request.get(2), Text.bytes(isAtEnd ? -1 : 1), element));
             if (!Replies.isError(removed) && Replies.integer(removed) == 1) {
                 run(db, Request.of(pushBack(), parcel.key(), element));
             }

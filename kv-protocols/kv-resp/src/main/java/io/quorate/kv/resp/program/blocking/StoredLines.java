@@ -11,9 +11,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The lines of {@link Ticket}s, the oldest first. They are linked lists, since a scan would pass
- * over the deleted rows of all earlier tickets. They have these rows of {@link Strings} in the
- * table of the {@link Roster}, where an empty id stands for none:
+ * The lines of {@link Ticket}s, the oldest first. They are linked lists, since a scan would pass over the deleted rows
+ * of all earlier tickets. They have these rows of {@link Strings} in the table of the {@link Roster}, where an empty id
+ * stands for none:
  *
  * <ul>
  *   <li>{@code k database key}: for each line of the key, its name and its first and last ticket.
@@ -37,9 +37,7 @@ final class StoredLines {
     /** The keys of a database that have lines. */
     List<Bytes> keys(int database) {
         List<Bytes> keys = new ArrayList<>();
-        rows.scan(
-                Scan.prefix(linesKey(database, Bytes.EMPTY)),
-                (key, value) -> keys.add(key.slice(2, key.size())));
+        rows.scan(Scan.prefix(linesKey(database, Bytes.EMPTY)), (key, value) -> keys.add(key.slice(2, key.size())));
         return keys;
     }
 
@@ -76,9 +74,7 @@ final class StoredLines {
             Ends old = Objects.requireNonNull(lines.get(ticket.line()));
             lines.put(
                     ticket.line(),
-                    new Ends(
-                            previous.isEmpty() ? next : old.first(),
-                            next.isEmpty() ? previous : old.last()));
+                    new Ends(previous.isEmpty() ? next : old.first(), next.isEmpty() ? previous : old.last()));
             save(ticket.database(), key, lines);
         }
     }

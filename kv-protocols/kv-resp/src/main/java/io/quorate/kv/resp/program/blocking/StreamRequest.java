@@ -40,9 +40,8 @@ record StreamRequest(StreamRead read, SortedMap<Bytes, Bytes> ids) implements Bl
         StreamRead read = StreamRead.parse(request);
         List<Bytes> ids = request.from(read.firstKey() + read.keys().size());
         // XREADGROUP with an id other than ">" reads pending entries, and never blocks.
-        boolean mayBlock =
-                read.blockMillis() != StreamRead.NOT_BLOCKING
-                        && (read.group() == null || ids.stream().allMatch(NEW_ENTRIES::equals));
+        boolean mayBlock = read.blockMillis() != StreamRead.NOT_BLOCKING
+                && (read.group() == null || ids.stream().allMatch(NEW_ENTRIES::equals));
         return mayBlock ? Optional.of(of(read)) : Optional.empty();
     }
 
@@ -72,8 +71,8 @@ record StreamRequest(StreamRead read, SortedMap<Bytes, Bytes> ids) implements Bl
     }
 
     /**
-     * Retries twice as many waiters as in the previous round, since the {@link #probe} reports only
-     * whether there are entries, not how many.
+     * Retries twice as many waiters as in the previous round, since the {@link #probe} reports only whether there are
+     * entries, not how many.
      */
     @Override
     public int turns(long found, int lastTurns) {
@@ -87,15 +86,14 @@ record StreamRequest(StreamRead read, SortedMap<Bytes, Bytes> ids) implements Bl
 
     @Override
     public List<Request> attempt() {
-        return Stream.concat(Stream.of(request()), read.lastIdsRequest().stream()).toList();
+        return Stream.concat(Stream.of(request()), read.lastIdsRequest().stream())
+                .toList();
     }
 
     /** Replaces each {@code $} by the id that it stood for in the first attempt. */
     @Override
     public BlockingRequest afterNil(List<Bytes> replies) {
-        return read.lastIdsRequest().isEmpty()
-                ? this
-                : of(StreamRead.parse(read.startingAfter(replies.get(1))));
+        return read.lastIdsRequest().isEmpty() ? this : of(StreamRead.parse(read.startingAfter(replies.get(1))));
     }
 
     @Override
@@ -105,16 +103,10 @@ record StreamRequest(StreamRead read, SortedMap<Bytes, Bytes> ids) implements Bl
         parts.add(Objects.requireNonNull(ids.get(key)));
         return read.group() == null
                 ? List.of(new Request(parts))
-                : List.of(
-                        new Request(parts),
-                        probe(key),
-                        new Request(List.of(Text.bytes("type"), key)));
+                : List.of(new Request(parts), probe(key), new Request(List.of(Text.bytes("type"), key)));
     }
 
-    /**
-     * XREAD keeps waiting while the key has another type. XREADGROUP fails once its stream or group
-     * is deleted.
-     */
+    /** XREAD keeps waiting while the key has another type. XREADGROUP fails once its stream or group is deleted. */
     @Override
     public Optional<Bytes> answerToRetry(List<Bytes> replies) {
         Bytes reply = replies.get(0);
@@ -124,17 +116,13 @@ record StreamRequest(StreamRead read, SortedMap<Bytes, Bytes> ids) implements Bl
         if (!Replies.isError(replies.get(1))) {
             return Optional.of(reply);
         }
-        return Optional.of(
-                Reply.of(
-                        new RespError(
-                                replies.get(2).equals(STREAM_TYPE)
-                                        ? "NOGROUP the consumer group this client was blocked on no longer exists"
-                                        : "UNBLOCKED the stream key no longer exists")));
+        return Optional.of(Reply.of(new RespError(
+                replies.get(2).equals(STREAM_TYPE)
+                        ? "NOGROUP the consumer group this client was blocked on no longer exists"
+                        : "UNBLOCKED the stream key no longer exists")));
     }
 
-    /**
-     * An entry that was read with NOACK would be lost if a later one is read before it goes back.
-     */
+    /** An entry that was read with NOACK would be lost if a later one is read before it goes back. */
     @Override
     public boolean mayRunAhead(Database db, Bytes key, Allowance allowance) {
         if (!read.needsAcknowledgement()) {

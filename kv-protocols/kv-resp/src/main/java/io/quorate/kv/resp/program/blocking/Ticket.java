@@ -14,10 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blocked client, as a row of its front end's enrolment with the letter {@code w} and its number.
- * The row has {@link Strings}: three bytes for the database, the RESP version and whether it is
- * served, and a fourth if it is only called; then the five fields of its parcel if it is, and then
- * the request.
+ * A blocked client, as a row of its front end's enrolment with the letter {@code w} and its number. The row has
+ * {@link Strings}: three bytes for the database, the RESP version and whether it is served, and a fourth if it is only
+ * called; then the five fields of its parcel if it is, and then the request.
  *
  * @param id the key of its row
  * @param isOnlyCalled whether its request runs only when its front end asks for that
@@ -48,15 +47,14 @@ record Ticket(
     static Ticket decode(Bytes id, Bytes row) {
         List<Bytes> fields = Strings.decode(row);
         Bytes header = fields.get(0);
-        Parcel parcel =
-                header.get(2) == 0
-                        ? null
-                        : new Parcel(
-                                fields.get(1),
-                                fields.get(2),
-                                fields.get(3),
-                                fields.get(4),
-                                fields.get(5).asByteBuffer().getInt());
+        Parcel parcel = header.get(2) == 0
+                ? null
+                : new Parcel(
+                        fields.get(1),
+                        fields.get(2),
+                        fields.get(3),
+                        fields.get(4),
+                        fields.get(5).asByteBuffer().getInt());
         Request request = new Request(fields.subList(parcel == null ? 1 : 6, fields.size()));
         return new Ticket(
                 id,
@@ -69,14 +67,12 @@ record Ticket(
 
     Bytes encode() {
         List<Bytes> fields = new ArrayList<>();
-        byte[] header = {
-            (byte) database, (byte) (resp3 ? 3 : 2), (byte) (parcel == null ? 0 : 1), 1
-        };
+        byte[] header = {(byte) database, (byte) (resp3 ? 3 : 2), (byte) (parcel == null ? 0 : 1), 1};
         fields.add(Bytes.wrap(Arrays.copyOf(header, isOnlyCalled ? 4 : 3)));
         if (parcel != null) {
             fields.addAll(List.of(parcel.reply(), parcel.key(), parcel.before(), parcel.after()));
-            fields.add(
-                    Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(parcel.resets()).array()));
+            fields.add(Bytes.wrap(
+                    ByteBuffer.allocate(Integer.BYTES).putInt(parcel.resets()).array()));
         }
         fields.addAll(request.request().parts());
         return Strings.encode(fields);

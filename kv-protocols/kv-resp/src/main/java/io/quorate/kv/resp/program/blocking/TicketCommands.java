@@ -13,14 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commands with which a front end keeps the {@link Ticket}s of its blocked clients. Each begins
- * with {@code CLIENT verb enrolment number}.
+ * The commands with which a front end keeps the {@link Ticket}s of its blocked clients. Each begins with {@code CLIENT
+ * verb enrolment number}.
  */
 public final class TicketCommands {
 
-    /**
-     * Before a blocking request, says that no push may run it: its front end checks rights first.
-     */
+    /** Before a blocking request, says that no push may run it: its front end checks rights first. */
     public static final Bytes ONLY_CALL = Text.bytes("onlycall");
 
     private TicketCommands() {}
@@ -34,22 +32,18 @@ public final class TicketCommands {
     }
 
     /**
-     * BLOCK and RESUME answer the blocking request that follows the number, from its parcel or by
-     * running it. If that finds nothing, they answer nil, and the ticket is in its lines. RESUME is
-     * for a client that has waited already, and so is not disturbed by a key of another type.
+     * BLOCK and RESUME answer the blocking request that follows the number, from its parcel or by running it. If that
+     * finds nothing, they answer nil, and the ticket is in its lines. RESUME is for a client that has waited already,
+     * and so is not disturbed by a key of another type.
      */
     private static void block(Database db, Request request, Reply reply) {
         Handover handover = new Handover(db.all());
         Bytes id = handover.idOf(request);
         Optional<Ticket> stored = handover.find(id);
         Ticket ticket = stored.orElseGet(() -> newTicket(id, db, request, reply.isResp3()));
-        Optional<Bytes> answer =
-                Optional.ofNullable(ticket.parcel())
-                        .map(Parcel::reply)
-                        .or(() ->
-                                request.word(1).equals("block")
-                                        ? run(db, ticket)
-                                        : retry(handover, ticket));
+        Optional<Bytes> answer = Optional.ofNullable(ticket.parcel())
+                .map(Parcel::reply)
+                .or(() -> request.word(1).equals("block") ? run(db, ticket) : retry(handover, ticket));
         if (answer.isPresent()) {
             stored.ifPresent(handover::remove);
         } else if (stored.isEmpty()) {
@@ -67,21 +61,17 @@ public final class TicketCommands {
 
     private static BlockingRequest blockingRequest(Database db, Request inner) {
         return Optional.of(inner)
-                .filter(named ->
-                        BlockingRequest.COMMANDS.contains(db.all().commands().of(named).name()))
+                .filter(named -> BlockingRequest.COMMANDS.contains(
+                        db.all().commands().of(named).name()))
                 .flatMap(BlockingRequest::of)
                 .filter(parsed -> parsed.competition().isPresent())
                 .orElseThrow(RespError::syntax);
     }
 
     private static Optional<Bytes> run(Database db, Ticket ticket) {
-        return Optional.of(
-                        db.all()
-                                .execute(
-                                        ticket.database(),
-                                        ticket.request().request(),
-                                        ticket.resp3())
-                                .bytes())
+        return Optional.of(db.all()
+                        .execute(ticket.database(), ticket.request().request(), ticket.resp3())
+                        .bytes())
                 .filter(reply -> !Replies.isNil(reply));
     }
 

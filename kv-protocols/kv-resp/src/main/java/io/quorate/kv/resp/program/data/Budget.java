@@ -8,9 +8,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the time and memory of one program call. Work is counted in steps, each about the cost of
- * handling one byte, so that all replicas stop at the same point. A method throws a {@link
- * KvException} if a limit is exceeded.
+ * Bounds the time and memory of one program call. Work is counted in steps, each about the cost of handling one byte,
+ * so that all replicas stop at the same point. A method throws a {@link KvException} if a limit is exceeded.
  */
 public interface Budget {
 
@@ -23,8 +22,8 @@ public interface Budget {
     int ELEMENT_BYTES = 128;
 
     /**
-     * A program call starts no further unit (command or transaction) once it has done {@code
-     * BATCH_STEPS} of work, or has built {@code BATCH_REPLY_BYTES} of replies.
+     * A program call starts no further unit (command or transaction) once it has done {@code BATCH_STEPS} of work, or
+     * has built {@code BATCH_REPLY_BYTES} of replies.
      */
     long BATCH_STEPS = 1L << 24;
 
@@ -65,16 +64,13 @@ public interface Budget {
     }
 
     /**
-     * Makes the elements and the reply of a command count towards the memory of the script that
-     * calls it.
+     * Makes the elements and the reply of a command count towards the memory of the script that calls it.
      *
      * @param requireRoom throws if that many more bytes do not fit; null once the command has ended
      */
     default void shareMemory(@Nullable LongConsumer requireRoom) {}
 
-    /**
-     * Throws if this many elements, with strings of this total size, would take too much memory.
-     */
+    /** Throws if this many elements, with strings of this total size, would take too much memory. */
     default void checkMemory(long elements, long stringBytes) {
         if (elements * ELEMENT_BYTES + stringBytes > limits().heldBytesMax()) {
             throw limits().tooManyElements();

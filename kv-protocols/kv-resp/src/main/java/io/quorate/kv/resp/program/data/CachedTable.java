@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A write-back cache over a database's table, for one program call. A small entry is read and
- * written once, however many commands of the batch use it.
+ * A write-back cache over a database's table, for one program call. A small entry is read and written once, however
+ * many commands of the batch use it.
  */
 final class CachedTable {
 
@@ -19,7 +19,9 @@ final class CachedTable {
     private static final int SLOTS_WITH_ROOTS_MAX = 4_096;
 
     private static final class Slot {
-        @Nullable Entry entry;
+        @Nullable
+        Entry entry;
+
         boolean dirty;
     }
 
@@ -40,7 +42,8 @@ final class CachedTable {
         this.touched = touched;
     }
 
-    @Nullable Entry get(Bytes key) {
+    @Nullable
+    Entry get(Bytes key) {
         touched.onRead(key);
         Slot slot = slots.get(key);
         if (slot != null) {
@@ -63,9 +66,7 @@ final class CachedTable {
         return isBounded && slots.size() >= SLOTS_WITH_ROOTS_MAX;
     }
 
-    /**
-     * Whether a key's entry is waiting to be written back, so that another change adds no write.
-     */
+    /** Whether a key's entry is waiting to be written back, so that another change adds no write. */
     boolean isDirty(Bytes key) {
         Slot slot = slots.get(key);
         return slot != null && slot.dirty;

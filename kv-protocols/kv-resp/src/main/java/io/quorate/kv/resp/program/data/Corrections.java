@@ -4,11 +4,11 @@ import io.quorate.api.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes of an inner page's counts since that page was stored. Its parent keeps them, and is
- * stored anyway, so a change of one element need not store the page.
+ * The changes of an inner page's counts since that page was stored. Its parent keeps them, and is stored anyway, so a
+ * change of one element need not store the page.
  *
- * <p>A correction has two bytes: the index of a cell, and the signed number to add to its count. An
- * inner page is split long before it has 256 cells.
+ * <p>A correction has two bytes: the index of a cell, and the signed number to add to its count. An inner page is split
+ * long before it has 256 cells.
  */
 final class Corrections {
 

@@ -10,15 +10,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The arithmetic of counters in strings and in hashes. Fractions are decimal, so the results are
- * the same on every machine.
+ * The arithmetic of counters in strings and in hashes. Fractions are decimal, so the results are the same on every
+ * machine.
  */
 public final class Counters {
 
     public static final String NOT_A_FLOAT = "ERR value is not a valid float";
 
-    private static final Pattern DECIMAL =
-            Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d{1,4})?");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d{1,4})?");
     private static final Pattern HEXADECIMAL_START = Pattern.compile("[+-]?0[xX]");
     private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
     private static final int DECIMAL_LETTERS_MAX = 5 << 10;
@@ -44,8 +43,9 @@ public final class Counters {
         if (value == null || amount == null || exponent(value.add(amount)) > EXPONENT_MAX) {
             throw new RespError("ERR increment would produce NaN or Infinity");
         }
-        String digits =
-                value.add(amount).setScale(FRACTION_DIGITS, RoundingMode.HALF_EVEN).toPlainString();
+        String digits = value.add(amount)
+                .setScale(FRACTION_DIGITS, RoundingMode.HALF_EVEN)
+                .toPlainString();
         int end = digits.length();
         while (digits.charAt(end - 1) == '0') {
             end--;
@@ -53,10 +53,7 @@ public final class Counters {
         return Text.bytes(digits.substring(0, digits.charAt(end - 1) == '.' ? end - 1 : end));
     }
 
-    /**
-     * Parses a number, and returns null if it is infinite. Throws the given error if the text is
-     * not a number.
-     */
+    /** Parses a number, and returns null if it is infinite. Throws the given error if the text is not a number. */
     public static @Nullable BigDecimal decimal(Database db, Bytes bytes, String error) {
         String text = bytes.size() > DECIMAL_LETTERS_MAX ? "" : Text.of(bytes);
         if (INFINITY.matcher(text).matches()) {

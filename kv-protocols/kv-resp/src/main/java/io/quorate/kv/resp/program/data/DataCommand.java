@@ -8,8 +8,8 @@ import io.quorate.kv.resp.program.wire.Request;
 public final class DataCommand implements Command {
 
     /**
-     * Executes a command. A handler may throw a {@link io.quorate.kv.resp.program.wire.RespError}
-     * only before it has changed anything.
+     * Executes a command. A handler may throw a {@link io.quorate.kv.resp.program.wire.RespError} only before it has
+     * changed anything.
      */
     public interface Handler {
         void run(Database db, Request request, Reply reply);

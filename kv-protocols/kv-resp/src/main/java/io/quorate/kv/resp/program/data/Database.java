@@ -110,18 +110,15 @@ public final class Database {
         return string.exists() ? string.whole() : null;
     }
 
-    /**
-     * Opens the string of a key for the running command; throws WRONGTYPE if it has another type.
-     */
+    /** Opens the string of a key for the running command; throws WRONGTYPE if it has another type. */
     public StoredString string(Bytes key) {
         return new StoredString(this, key, get(key, Type.STRING));
     }
 
     /**
-     * Opens the collection of a key for the running command; it is empty if the key does not exist.
-     * Throws WRONGTYPE if the key has another type. Its changes are stored when the command ends:
-     * the key is created, or keeps its deadline, or is deleted if the tree is empty. Another kind
-     * of write to the key closes the tree.
+     * Opens the collection of a key for the running command; it is empty if the key does not exist. Throws WRONGTYPE if
+     * the key has another type. Its changes are stored when the command ends: the key is created, or keeps its
+     * deadline, or is deleted if the tree is empty. Another kind of write to the key closes the tree.
      */
     public Tree tree(Bytes key, Type type) {
         OpenTree open = trees.get(key);
@@ -154,25 +151,18 @@ public final class Database {
         return tree(key, type);
     }
 
-    /**
-     * Opens the collection of an entry for reading. Unlike with {@link #tree}, the result is not
-     * cached.
-     */
+    /** Opens the collection of an entry for reading. Unlike with {@link #tree}, the result is not cached. */
     public Tree view(Entry entry) {
         return new Tree(all.pages(), entry.value());
     }
 
-    /**
-     * Creates an empty collection that belongs to no key yet. The running command must pass it to
-     * {@link #replace}.
-     */
+    /** Creates an empty collection that belongs to no key yet. The running command must pass it to {@link #replace}. */
     public Tree newTree() {
         return new Tree(all.pages());
     }
 
     /**
-     * Sets a key of any type to a collection from {@link #newTree}, without a deadline. An empty
-     * one deletes the key.
+     * Sets a key of any type to a collection from {@link #newTree}, without a deadline. An empty one deletes the key.
      */
     public void replace(Bytes key, Type type, Tree tree) {
         Bytes root = tree.takeChangedRoot();
@@ -211,9 +201,7 @@ public final class Database {
             all.reporter().onDeletion(index, key, open.tree().isEmpty(), lost);
         }
         if (!open.tree().isEmpty()) {
-            write(
-                    old,
-                    entry(key, open.type(), root, old == null ? Keyspace.NEVER : old.deadline()));
+            write(old, entry(key, open.type(), root, old == null ? Keyspace.NEVER : old.deadline()));
         } else if (old != null) {
             remove(old);
             announce(EventClass.GENERIC, "del", key);
@@ -221,8 +209,8 @@ public final class Database {
     }
 
     /**
-     * Publishes a key-space event if its class is enabled. If the command has just created the
-     * key's collection, the event {@code new} is published first.
+     * Publishes a key-space event if its class is enabled. If the command has just created the key's collection, the
+     * event {@code new} is published first.
      */
     public void announce(EventClass kind, String event, Bytes key) {
         if (!all.isTyped()) {
@@ -236,17 +224,14 @@ public final class Database {
     }
 
     /**
-     * Wakes the clients that block on a key. Commands need not call it for a collection that they
-     * create, rename or copy.
+     * Wakes the clients that block on a key. Commands need not call it for a collection that they create, rename or
+     * copy.
      */
     public void signalReady(Bytes key) {
         all.signals().emit(new Event.Ready(index, key));
     }
 
-    /**
-     * Sets a key of any type to a string with a deadline. A deadline that has already passed
-     * deletes the key.
-     */
+    /** Sets a key of any type to a string with a deadline. A deadline that has already passed deletes the key. */
     public void put(Bytes key, Bytes value, long deadline) {
         store(key, value, deadline);
         if (deadline != Keyspace.NEVER) {
@@ -267,20 +252,15 @@ public final class Database {
     }
 
     private Entry stringEntry(Bytes key, Bytes value, long deadline) {
-        if (value.size() <= Extents.LARGE_BYTES
-                || deadline <= nowMillis()
-                || !all.has(Fix.LONG_STRINGS)) {
+        if (value.size() <= Extents.LARGE_BYTES || deadline <= nowMillis() || !all.has(Fix.LONG_STRINGS)) {
             return entry(key, Type.STRING, value, deadline);
         }
         Tree tree = newTree();
         new Extents(tree).write(0, value);
-        return entry(
-                key, Type.LONG_STRING, Objects.requireNonNull(tree.takeChangedRoot()), deadline);
+        return entry(key, Type.LONG_STRING, Objects.requireNonNull(tree.takeChangedRoot()), deadline);
     }
 
-    /**
-     * Changes the deadline of an existing key. A deadline that has already passed deletes the key.
-     */
+    /** Changes the deadline of an existing key. A deadline that has already passed deletes the key. */
     public void setDeadline(Entry entry, long deadline) {
         if (entry.type() == Type.STRING) {
             put(entry.key(), entry.value(), deadline);
@@ -292,10 +272,7 @@ public final class Database {
         stamps.markRemoval(entry.key());
     }
 
-    /**
-     * Publishes the event for a changed deadline. The deadline may be in the past, or may have been
-     * removed.
-     */
+    /** Publishes the event for a changed deadline. The deadline may be in the past, or may have been removed. */
     public void announceDeadline(Bytes key, long deadline) {
         String ofFuture = deadline == Keyspace.NEVER ? "persist" : "expire";
         announce(EventClass.GENERIC, deadline <= nowMillis() ? "del" : ofFuture, key);
@@ -308,8 +285,7 @@ public final class Database {
     }
 
     /**
-     * Moves an existing collection to a new key, possibly in another database. Any value of the new
-     * key is replaced.
+     * Moves an existing collection to a new key, possibly in another database. Any value of the new key is replaced.
      */
     public void moveTree(Entry entry, Database target, Bytes newKey) {
         target.checkSizeLimits(newKey, 0);
@@ -320,10 +296,7 @@ public final class Database {
         target.stamps.markRemoval(newKey);
     }
 
-    /**
-     * Copies an existing collection with its deadline to a new key. Any value of the new key is
-     * replaced.
-     */
+    /** Copies an existing collection with its deadline to a new key. Any value of the new key is replaced. */
     public void copyTree(Entry entry, Database target, Bytes newKey) {
         target.checkSizeLimits(newKey, 0);
         target.delete(newKey);
@@ -467,20 +440,17 @@ public final class Database {
     public void scan(long firstHash, long endHash, Predicate<Entry> visitor) {
         KeyRanges readable = all.readable();
         budget().beginScan();
-        table.stored()
-                .scan(
-                        Entry.storageKey(firstHash, Bytes.EMPTY),
-                        item -> {
-                            budget().scanned(item);
-                            Entry entry = Entry.decode(item);
-                            return (endHash > Entry.HASH_MAX || Entry.hashOf(entry.key()) < endHash)
-                                    && (!readable.contains(entry.key()) || visitor.test(entry));
-                        });
+        table.stored().scan(Entry.storageKey(firstHash, Bytes.EMPTY), item -> {
+            budget().scanned(item);
+            Entry entry = Entry.decode(item);
+            return (endHash > Entry.HASH_MAX || Entry.hashOf(entry.key()) < endHash)
+                    && (!readable.contains(entry.key()) || visitor.test(entry));
+        });
     }
 
     /**
-     * The stamp that WATCH compares. It changes whenever the key is written or removed, or its
-     * database is flushed or swapped.
+     * The stamp that WATCH compares. It changes whenever the key is written or removed, or its database is flushed or
+     * swapped.
      */
     public Bytes stamp(Bytes key) {
         return stamps.of(key, get(key));

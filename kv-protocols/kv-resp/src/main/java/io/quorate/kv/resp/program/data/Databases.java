@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The numbered databases, during one program call.
  *
- * <p>The table {@code meta} has a record, with the key {@code d} plus the database's index, for
- * each database that was flushed or swapped. The record holds the number of the database's table
- * and the version of that change. The same table holds the removal markers of {@link Stamps}, and
- * the row {@code f} with the {@link #resets} of all databases, in 4 bytes each.
+ * <p>The table {@code meta} has a record, with the key {@code d} plus the database's index, for each database that was
+ * flushed or swapped. The record holds the number of the database's table and the version of that change. The same
+ * table holds the removal markers of {@link Stamps}, and the row {@code f} with the {@link #resets} of all databases,
+ * in 4 bytes each.
  */
 public final class Databases {
 
@@ -54,11 +54,7 @@ public final class Databases {
 
     /** Opens the databases for one version of the program, with the commands of that version. */
     public Databases(
-            ProgramContext context,
-            Budget budget,
-            Random random,
-            int version,
-            CommandTable<DataCommand> commands) {
+            ProgramContext context, Budget budget, Random random, int version, CommandTable<DataCommand> commands) {
         this.version = version;
         this.commands = commands;
         this.random = random;
@@ -74,8 +70,8 @@ public final class Databases {
     }
 
     /**
-     * Deletes a bounded number of the pages of deleted collections. If more remain, it schedules
-     * another run with {@link ProgramContext#wakeAt}.
+     * Deletes a bounded number of the pages of deleted collections. If more remain, it schedules another run with
+     * {@link ProgramContext#wakeAt}.
      */
     public static void sweep(ProgramContext context) {
         new PageStore(context).sweep();
@@ -182,9 +178,8 @@ public final class Databases {
     }
 
     /**
-     * Publishes an {@code expired} event for each key that has expired in a table, and wakes the
-     * clients that block on it. Only XREADGROUP needs that wake-up, but the type of an expired key
-     * is not known here.
+     * Publishes an {@code expired} event for each key that has expired in a table, and wakes the clients that block on
+     * it. Only XREADGROUP needs that wake-up, but the type of an expired key is not known here.
      */
     public void announceExpired(String table, List<Bytes> storageKeys) {
         for (int index = 0; index < COUNT; index++) {
@@ -236,12 +231,7 @@ public final class Databases {
 
     CachedTable table(int number) {
         return tables.computeIfAbsent(
-                number,
-                absent ->
-                        new CachedTable(
-                                context.table(TABLE_PREFIX + number),
-                                touched,
-                                has(Fix.CACHED_KEYS)));
+                number, absent -> new CachedTable(context.table(TABLE_PREFIX + number), touched, has(Fix.CACHED_KEYS)));
     }
 
     /** Writes back the cached changes, at the end of the program call. */
@@ -251,8 +241,8 @@ public final class Databases {
     }
 
     /**
-     * Writes back and empties the key caches if much work was done since the last time. A script
-     * calls this between its commands, since it can access far more keys than its request names.
+     * Writes back and empties the key caches if much work was done since the last time. A script calls this between its
+     * commands, since it can access far more keys than its request names.
      */
     public void trimCaches() {
         if (context.work().steps() - trimmedAtStep > TRIM_STEPS) {
@@ -269,36 +259,31 @@ public final class Databases {
     public Database get(int index) {
         Database database = opened[index];
         if (database == null) {
-            database =
-                    meta.get(metaKey(index))
-                            .map(item -> item.value().asByteBuffer())
-                            .map(in -> new Database(this, index, in.get(), in.getLong()))
-                            .orElseGet(() -> new Database(this, index, index, 0));
+            database = meta.get(metaKey(index))
+                    .map(item -> item.value().asByteBuffer())
+                    .map(in -> new Database(this, index, in.get(), in.getLong()))
+                    .orElseGet(() -> new Database(this, index, index, 0));
             opened[index] = database;
         }
         return database;
     }
 
-    /**
-     * How often a database was flushed or swapped, even while it was empty, since {@link
-     * Fix#HANDOVER}.
-     */
+    /** How often a database was flushed or swapped, even while it was empty, since {@link Fix#HANDOVER}. */
     public int resets(int index) {
         return resets().getInt(Integer.BYTES * index);
     }
 
     private ByteBuffer resets() {
         return ByteBuffer.wrap(
-                meta.get(RESETS)
-                        .map(item -> item.value().toByteArray())
-                        .orElse(new byte[Integer.BYTES * COUNT]));
+                meta.get(RESETS).map(item -> item.value().toByteArray()).orElse(new byte[Integer.BYTES * COUNT]));
     }
 
     private void countReset(int index) {
         if (has(Fix.HANDOVER)) {
             meta.put(
                     RESETS,
-                    Bytes.wrap(resets().putInt(Integer.BYTES * index, resets(index) + 1).array()));
+                    Bytes.wrap(resets().putInt(Integer.BYTES * index, resets(index) + 1)
+                            .array()));
         }
     }
 
@@ -327,11 +312,10 @@ public final class Databases {
     private void assign(int index, int table) {
         meta.put(
                 metaKey(index),
-                Bytes.wrap(
-                        ByteBuffer.allocate(1 + Long.BYTES)
-                                .put((byte) table)
-                                .putLong(context.version())
-                                .array()));
+                Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES)
+                        .put((byte) table)
+                        .putLong(context.version())
+                        .array()));
         opened[index] = null;
     }
 

@@ -24,13 +24,12 @@ public record Denial(Reason reason, String command, Bytes object) {
     }
 
     public RespError error() {
-        return new RespError(
-                "NOPERM this user has no permissions to "
-                        + switch (reason) {
-                            case COMMAND -> "run the '" + command + "' command";
-                            case KEY -> "access one of the keys used as arguments";
-                            case CHANNEL -> "access one of the channels used as arguments";
-                            case DATABASE -> "access database " + Text.of(object);
-                        });
+        return new RespError("NOPERM this user has no permissions to "
+                + switch (reason) {
+                    case COMMAND -> "run the '" + command + "' command";
+                    case KEY -> "access one of the keys used as arguments";
+                    case CHANNEL -> "access one of the channels used as arguments";
+                    case DATABASE -> "access database " + Text.of(object);
+                });
     }
 }

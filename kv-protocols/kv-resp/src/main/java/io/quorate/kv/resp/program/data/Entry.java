@@ -5,16 +5,13 @@ import io.quorate.kv.program.Keyspace;
 import java.nio.ByteBuffer;
 
 /**
- * A key and its value, as they are stored. The storage key is a hash followed by the key, so a hash
- * can serve as a SCAN cursor at every node. The stored value is a type byte, the version that wrote
- * it, and the value: a string, or the root of a {@link Tree}.
+ * A key and its value, as they are stored. The storage key is a hash followed by the key, so a hash can serve as a SCAN
+ * cursor at every node. The stored value is a type byte, the version that wrote it, and the value: a string, or the
+ * root of a {@link Tree}.
  */
 public record Entry(Bytes key, Type type, Bytes value, long version, long deadline) {
 
-    /**
-     * The size of a key's hash. It is small enough for clients that store a SCAN cursor in a
-     * double.
-     */
+    /** The size of a key's hash. It is small enough for clients that store a SCAN cursor in a double. */
     private static final int HASH_BYTES = 6;
 
     public static final long HASH_MAX = (1L << (Byte.SIZE * HASH_BYTES)) - 1;
@@ -27,8 +24,7 @@ public record Entry(Bytes key, Type type, Bytes value, long version, long deadli
         for (int i = 0; i < key.size(); i++) {
             hash = (hash ^ Byte.toUnsignedInt(key.get(i))) * 0x100000001b3L;
         }
-        return ((hash ^ (hash >>> 32)) * 0x9e3779b97f4a7c15L)
-                >>> (Long.SIZE - Byte.SIZE * HASH_BYTES);
+        return ((hash ^ (hash >>> 32)) * 0x9e3779b97f4a7c15L) >>> (Long.SIZE - Byte.SIZE * HASH_BYTES);
     }
 
     public static Bytes storageKey(Bytes key) {
@@ -66,10 +62,7 @@ public record Entry(Bytes key, Type type, Bytes value, long version, long deadli
                 item.deadlineMillis());
     }
 
-    /**
-     * The id of this entry's tree if the tree has pages besides its root; otherwise {@link
-     * Tree#NO_ID}.
-     */
+    /** The id of this entry's tree if the tree has pages besides its root; otherwise {@link Tree#NO_ID}. */
     long treeId() {
         return type == Type.STRING ? Tree.NO_ID : Tree.idIn(value);
     }

@@ -52,8 +52,10 @@ public sealed interface Event {
     record Expired(long keys) implements Event {
         @Override
         public Bytes encode() {
-            return Bytes.wrap(
-                    ByteBuffer.allocate(1 + Long.BYTES).put(EXPIRED).putLong(keys).array());
+            return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES)
+                    .put(EXPIRED)
+                    .putLong(keys)
+                    .array());
         }
     }
 
@@ -75,8 +77,8 @@ public sealed interface Event {
     }
 
     /**
-     * A call has changed a key, in any database. The program emits it only where {@link
-     * TouchedKeys} knows more than the changed row tells.
+     * A call has changed a key, in any database. The program emits it only where {@link TouchedKeys} knows more than
+     * the changed row tells.
      *
      * @param writer the one client that has changed the key, or {@link TouchedKeys#ANYBODY}
      * @param followsRead whether a tracking client has read the key earlier in the same call
@@ -92,10 +94,7 @@ public sealed interface Event {
         }
 
         private static Changed decode(Bytes encoded) {
-            return new Changed(
-                    encoded.slice(HEADER_BYTES, encoded.size()),
-                    encoded.getLong(2),
-                    encoded.get(1) == 1);
+            return new Changed(encoded.slice(HEADER_BYTES, encoded.size()), encoded.getLong(2), encoded.get(1) == 1);
         }
     }
 
@@ -115,10 +114,9 @@ public sealed interface Event {
     }
 
     private static Bytes encodeMessage(byte kind, Bytes channel, Bytes payload) {
-        ByteBuffer out =
-                ByteBuffer.allocate(1 + Integer.BYTES + channel.size() + payload.size())
-                        .put(kind)
-                        .putInt(channel.size());
+        ByteBuffer out = ByteBuffer.allocate(1 + Integer.BYTES + channel.size() + payload.size())
+                .put(kind)
+                .putInt(channel.size());
         channel.copyTo(out);
         payload.copyTo(out);
         return Bytes.wrap(out.array());

@@ -4,9 +4,7 @@ import io.quorate.kv.program.Keyspace;
 import io.quorate.kv.resp.program.wire.Request;
 import io.quorate.kv.resp.program.wire.RespError;
 
-/**
- * The forms of an expiry time: in seconds or milliseconds, relative to now or to the Unix epoch.
- */
+/** The forms of an expiry time: in seconds or milliseconds, relative to now or to the Unix epoch. */
 public enum Expiry {
     EX(1_000, true),
     PX(1, true),
@@ -43,18 +41,11 @@ public enum Expiry {
 
     /** Converts a deadline to this form, rounded to the nearest unit. */
     public long amount(long deadline, Database db) {
-        long millis =
-                Math.max(
-                        0,
-                        relative
-                                ? deadline - db.nowMillis()
-                                : shifted(deadline, -db.timeOffsetMillis()));
+        long millis = Math.max(0, relative ? deadline - db.nowMillis() : shifted(deadline, -db.timeOffsetMillis()));
         return Long.divideUnsigned(millis + unitMillis / 2, unitMillis);
     }
 
-    /**
-     * Adds an offset to a time, without an overflow and without reaching {@link Keyspace#NEVER}.
-     */
+    /** Adds an offset to a time, without an overflow and without reaching {@link Keyspace#NEVER}. */
     private static long shifted(long millis, long offset) {
         return Math.min(Math.max(0, millis), Keyspace.NEVER - 1 - Math.max(0, offset)) + offset;
     }

@@ -6,13 +6,12 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /**
- * The bytes of a long string, as a {@link Tree}. A cell is an extent: its key is its offset (4
- * bytes), and its value has the bytes from there on. Bytes that no extent has are zero.
+ * The bytes of a long string, as a {@link Tree}. A cell is an extent: its key is its offset (4 bytes), and its value
+ * has the bytes from there on. Bytes that no extent has are zero.
  *
- * <p>Invariants: extents do not overlap, each begins at a multiple of {@link #BLOCK_BYTES}, and the
- * last ends where the string does. Bytes that are appended in bulk get large extents, which are
- * cheap to read whole. The first write into a large extent splits it into blocks, which are cheap
- * to write again.
+ * <p>Invariants: extents do not overlap, each begins at a multiple of {@link #BLOCK_BYTES}, and the last ends where the
+ * string does. Bytes that are appended in bulk get large extents, which are cheap to read whole. The first write into a
+ * large extent splits it into blocks, which are cheap to write again.
  */
 record Extents(Tree tree) {
 
@@ -61,20 +60,13 @@ record Extents(Tree tree) {
         Tree.Cell before = tree.floor(key(block));
         Bytes old = before != null && end(before) > block ? before.value() : Bytes.EMPTY;
         Invariant.check(
-                before == null || start(before) % BLOCK_BYTES == 0,
-                "an extent begins within a block",
-                offset,
-                block);
+                before == null || start(before) % BLOCK_BYTES == 0, "an extent begins within a block", offset, block);
         if (before != null && old.size() > BLOCK_BYTES) {
             split(start(before));
             return 0;
         }
         boolean isBulk = offset == block && patch.size() > BLOCK_BYTES && offset >= size();
-        Bytes part =
-                patch.slice(
-                        0,
-                        Math.min(
-                                patch.size(), isBulk ? LARGE_BYTES : block + BLOCK_BYTES - offset));
+        Bytes part = patch.slice(0, Math.min(patch.size(), isBulk ? LARGE_BYTES : block + BLOCK_BYTES - offset));
         if (offset == block && part.size() >= old.size()) {
             tree.put(key(block), part);
         } else if (offset + part.size() <= block + old.size()) {

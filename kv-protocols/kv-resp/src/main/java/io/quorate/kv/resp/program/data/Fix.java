@@ -7,9 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A named change of what an existing command stores, answers or is charged. All versions of the
- * program share their code, so the code asks {@link Databases#has} and keeps the former behaviour
- * otherwise. A fix begins with a version, and so only once every member has it.
+ * A named change of what an existing command stores, answers or is charged. All versions of the program share their
+ * code, so the code asks {@link Databases#has} and keeps the former behaviour otherwise. A fix begins with a version,
+ * and so only once every member has it.
  *
  * <p>A new fix belongs to a version that is not released yet.
  */
@@ -44,8 +44,8 @@ public enum Fix {
     REPORTS(4),
 
     /**
-     * What a push has handed to a blocked client waits for a node that was taken for gone. Only a
-     * plain pop is ever put back, and not into a key that was deleted or has expired.
+     * What a push has handed to a blocked client waits for a node that was taken for gone. Only a plain pop is ever put
+     * back, and not into a key that was deleted or has expired.
      */
     LASTING_HANDOVER(5),
 

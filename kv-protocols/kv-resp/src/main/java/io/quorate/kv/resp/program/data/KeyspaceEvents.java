@@ -7,9 +7,8 @@ import io.quorate.kv.resp.program.wire.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the key-space events that the replicated setting {@code notify-keyspace-events}
- * enables. The row {@code n} of the table {@code meta} stores the setting's letters, with the alias
- * {@code A} expanded.
+ * Publishes the key-space events that the replicated setting {@code notify-keyspace-events} enables. The row {@code n}
+ * of the table {@code meta} stores the setting's letters, with the alias {@code A} expanded.
  */
 public final class KeyspaceEvents {
 
@@ -46,16 +45,12 @@ public final class KeyspaceEvents {
 
     void publish(int database, EventClass kind, String event, Bytes key) {
         if (includes(kind) && has('K')) {
-            context.emit(
-                    new Event.Message(
-                                    Text.bytes("__keyspace@" + database + "__:").concat(key),
-                                    Text.bytes(event))
-                            .encode());
+            context.emit(new Event.Message(
+                            Text.bytes("__keyspace@" + database + "__:").concat(key), Text.bytes(event))
+                    .encode());
         }
         if (includes(kind) && has('E')) {
-            context.emit(
-                    new Event.Message(Text.bytes("__keyevent@" + database + "__:" + event), key)
-                            .encode());
+            context.emit(new Event.Message(Text.bytes("__keyevent@" + database + "__:" + event), key).encode());
         }
     }
 }

@@ -9,12 +9,11 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The pops from one key whose replies are not collected yet, so that their elements may have to go
- * back. They must not if the key was deleted or has expired meanwhile, even while it had no other
- * elements.
+ * The pops from one key whose replies are not collected yet, so that their elements may have to go back. They must not
+ * if the key was deleted or has expired meanwhile, even while it had no other elements.
  *
- * <p>While there are any, the plain table {@code clients} has the row {@code p database key}, with
- * the three numbers of a {@link Row}.
+ * <p>While there are any, the plain table {@code clients} has the row {@code p database key}, with the three numbers of
+ * a {@link Row}.
  */
 public final class Loans {
 
@@ -45,7 +44,8 @@ public final class Loans {
     /** Opens a loan just before a pop, and returns its receipt. */
     public Bytes open() {
         Row row = load().orElse(new Row(0, 0, Keyspace.NEVER));
-        save(new Row(row.open() + 1, row.life(), Objects.requireNonNull(db.get(key)).deadline()));
+        save(new Row(
+                row.open() + 1, row.life(), Objects.requireNonNull(db.get(key)).deadline()));
         return Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(row.life()).array());
     }
 

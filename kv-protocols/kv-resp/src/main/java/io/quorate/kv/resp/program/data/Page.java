@@ -6,14 +6,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a {@link Tree}: a sequence of cells, kept in its stored form. The first edit copies
- * that form, and later ones work in place.
+ * A node of a {@link Tree}: a sequence of cells, kept in its stored form. The first edit copies that form, and later
+ * ones work in place.
  *
- * <p>The stored form is one byte, 0 for a leaf and 1 for an inner page, and then the cells. A cell
- * is the length of its key and of its value as varints, the key, and the value. In an inner page, a
- * cell stands for a child: its key is a lower bound for the child's keys (ignored in the first
- * cell), and its value is the child's {@link Corrections}, if any, its page number (6 bytes), and
- * the number of leaf cells below it (5 bytes).
+ * <p>The stored form is one byte, 0 for a leaf and 1 for an inner page, and then the cells. A cell is the length of its
+ * key and of its value as varints, the key, and the value. In an inner page, a cell stands for a child: its key is a
+ * lower bound for the child's keys (ignored in the first cell), and its value is the child's {@link Corrections}, if
+ * any, its page number (6 bytes), and the number of leaf cells below it (5 bytes).
  */
 final class Page {
 
@@ -94,8 +93,8 @@ final class Page {
     }
 
     /**
-     * Whether the page is too large, and has enough cells to split: one for each half of a leaf, or
-     * two for each half of an inner page.
+     * Whether the page is too large, and has enough cells to split: one for each half of a leaf, or two for each half
+     * of an inner page.
      */
     boolean needsSplit() {
         return bytes() > bytesMax() && cells >= 2 * cellsMin();
@@ -135,14 +134,12 @@ final class Page {
         while (at < common && data.get(start + at) == key.get(at)) {
             at++;
         }
-        return at < common
-                ? Byte.compareUnsigned(data.get(start + at), key.get(at))
-                : length - key.size();
+        return at < common ? Byte.compareUnsigned(data.get(start + at), key.get(at)) : length - key.size();
     }
 
     /**
-     * The first cell at or after {@code from} whose key is greater than {@code key}, or equal to it
-     * if {@code includesEqual} is set.
+     * The first cell at or after {@code from} whose key is greater than {@code key}, or equal to it if
+     * {@code includesEqual} is set.
      */
     int search(int from, Bytes key, boolean includesEqual) {
         int low = from;
@@ -180,11 +177,7 @@ final class Page {
     void setCorrections(int cell, Bytes corrections) {
         if (!corrections.equals(corrections(cell))) {
             int end = starts[cell + 1];
-            replace(
-                    cell,
-                    cell + 1,
-                    key(cell),
-                    corrections.concat(data.slice(end - COUNT_BYTES - NUMBER_BYTES, end)));
+            replace(cell, cell + 1, key(cell), corrections.concat(data.slice(end - COUNT_BYTES - NUMBER_BYTES, end)));
         }
     }
 
@@ -217,8 +210,7 @@ final class Page {
 
     /** Replaces the cells from {@code from} (inclusive) to {@code to} (exclusive) by one cell. */
     void replace(int from, int to, Bytes key, Bytes value) {
-        int length =
-                varintBytes(key.size()) + varintBytes(value.size()) + key.size() + value.size();
+        int length = varintBytes(key.size()) + varintBytes(value.size()) + key.size() + value.size();
         splice(from, to, 1, length);
         byte[] target = editable();
         int keyStart = putVarint(target, putVarint(target, starts[from], key.size()), value.size());
@@ -261,10 +253,7 @@ final class Page {
         return own;
     }
 
-    /**
-     * Moves the cells of roughly the second half of the bytes to a new page, and returns the new
-     * page.
-     */
+    /** Moves the cells of roughly the second half of the bytes to a new page, and returns the new page. */
     Page split() {
         int cell = cellsMin();
         while (cell < cells - cellsMin() && starts[cell] < bytes() / 2) {
@@ -276,10 +265,7 @@ final class Page {
         return new Page(Bytes.wrap(right));
     }
 
-    /**
-     * The shortest key that is greater than all keys of this page, and not greater than any key of
-     * the next page.
-     */
+    /** The shortest key that is greater than all keys of this page, and not greater than any key of the next page. */
     Bytes separatorFrom(Page next) {
         Bytes first = next.key(0);
         if (!isLeaf()) {
@@ -287,9 +273,7 @@ final class Page {
         }
         Bytes last = key(cells - 1);
         int common = 0;
-        while (common < last.size()
-                && common < first.size()
-                && last.get(common) == first.get(common)) {
+        while (common < last.size() && common < first.size() && last.get(common) == first.get(common)) {
             common++;
         }
         return first.slice(0, Math.min(first.size(), common + 1));
@@ -357,9 +341,7 @@ final class Page {
         return (Integer.SIZE - Integer.numberOfLeadingZeros(value | 1) + 6) / 7;
     }
 
-    /**
-     * Reads a number of an inner cell, which has at least eight bytes of the page before its end.
-     */
+    /** Reads a number of an inner cell, which has at least eight bytes of the page before its end. */
     private long numberBefore(int end, int bytes) {
         return data.getLong(end - Long.BYTES) & ((1L << (Byte.SIZE * bytes)) - 1);
     }

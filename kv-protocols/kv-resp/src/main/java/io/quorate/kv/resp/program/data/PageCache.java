@@ -6,11 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A write-back cache of the pages of all trees, for one program call. The commands of a batch share
- * the reads and writes of the upper pages.
+ * A write-back cache of the pages of all trees, for one program call. The commands of a batch share the reads and
+ * writes of the upper pages.
  *
- * <p>Invariant: a cached page is up to date, and so is a stored page with its {@link Corrections}.
- * A dirty page has none.
+ * <p>Invariant: a cached page is up to date, and so is a stored page with its {@link Corrections}. A dirty page has
+ * none.
  */
 final class PageCache {
 
@@ -30,9 +30,7 @@ final class PageCache {
 
     private long bytes;
 
-    /**
-     * @param defersCounts whether the program has {@link Fix#DEFERRED_COUNTS}
-     */
+    /** @param defersCounts whether the program has {@link Fix#DEFERRED_COUNTS} */
     PageCache(PageStore store, Budget budget, boolean defersCounts) {
         this.defersCounts = defersCounts;
         this.store = store;
@@ -68,8 +66,7 @@ final class PageCache {
     }
 
     /**
-     * Records that a page is new or has changed. The budget is charged for writing the page only
-     * when it becomes dirty.
+     * Records that a page is new or has changed. The budget is charged for writing the page only when it becomes dirty.
      */
     void changed(long tree, long number, Page page) {
         Address address = new Address(tree, number);
@@ -92,8 +89,8 @@ final class PageCache {
     }
 
     /**
-     * Called after each change of a tree, with the number of bytes added. Writes back and empties
-     * the cache if it is full.
+     * Called after each change of a tree, with the number of bytes added. Writes back and empties the cache if it is
+     * full.
      */
     void endChange(long addedBytes) {
         bytes += addedBytes;
@@ -105,8 +102,7 @@ final class PageCache {
     }
 
     void writeBack() {
-        dirty.forEach(
-                (address, page) -> store.put(address.tree(), address.number(), page.encode()));
+        dirty.forEach((address, page) -> store.put(address.tree(), address.number(), page.encode()));
         dirty = new LinkedHashMap<>();
     }
 }

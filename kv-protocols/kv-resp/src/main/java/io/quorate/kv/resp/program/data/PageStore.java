@@ -13,26 +13,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The stored pages of all trees, and their garbage collection. Once a tree's key is gone, a
- * background task called a sweep deletes its pages. The {@link PlainTable} {@code pages} has these
- * rows, with big-endian numbers:
+ * The stored pages of all trees, and their garbage collection. Once a tree's key is gone, a background task called a
+ * sweep deletes its pages. The {@link PlainTable} {@code pages} has these rows, with big-endian numbers:
  *
  * <ul>
  *   <li>{@code p tree number}: a page.
- *   <li>{@code o table flush tree}: an owner row. It records that a database's table owns the tree,
- *       and holds the tree's deadline. {@code flush} is the table's flush id when the row was
- *       written.
- *   <li>{@code g table}: the table's flush id. It is 0 at first, and each flush sets it to a new
- *       id.
- *   <li>{@code s time id}: a sweep that is due at that time. Its value is the key of the next row
- *       to delete: a page, followed by the key of the tree's owner row if it still has one; or an
- *       owner row with an outdated flush id.
+ *   <li>{@code o table flush tree}: an owner row. It records that a database's table owns the tree, and holds the
+ *       tree's deadline. {@code flush} is the table's flush id when the row was written.
+ *   <li>{@code g table}: the table's flush id. It is 0 at first, and each flush sets it to a new id.
+ *   <li>{@code s time id}: a sweep that is due at that time. Its value is the key of the next row to delete: a page,
+ *       followed by the key of the tree's owner row if it still has one; or an owner row with an outdated flush id.
  *   <li>{@code c}: the key up to which all sweeps are done, so that no scan passes over them again.
  *   <li>{@code n}: the last id that was allocated, for a tree or a flush.
  * </ul>
  *
- * <p>Invariant: every tree with pages has an owner row or a sweep, and a new sweep is due after the
- * current time.
+ * <p>Invariant: every tree with pages has an owner row or a sweep, and a new sweep is due after the current time.
  */
 final class PageStore {
 
@@ -45,14 +40,14 @@ final class PageStore {
     private static final int PAGE_KEY_BYTES = 1 + 2 * Long.BYTES;
 
     /**
-     * The delay before a deleted tree's pages are swept, so that one wake-up of the program can
-     * handle all trees that are deleted within this time.
+     * The delay before a deleted tree's pages are swept, so that one wake-up of the program can handle all trees that
+     * are deleted within this time.
      */
     private static final long SWEEP_DELAY_MILLIS = 100;
 
     /**
-     * The most sweeps that run in one wake-up of the program. Each of them deletes at most {@link
-     * #ROWS_OF_SWEEP} rows in that wake-up.
+     * The most sweeps that run in one wake-up of the program. Each of them deletes at most {@link #ROWS_OF_SWEEP} rows
+     * in that wake-up.
      */
     private static final int SWEEPS_OF_STEP = 32;
 
@@ -85,10 +80,7 @@ final class PageStore {
         rows.delete(key(PAGE, tree, number));
     }
 
-    /**
-     * Records that a table owns a tree, and schedules the deletion of the tree's pages for its
-     * deadline.
-     */
+    /** Records that a table owns a tree, and schedules the deletion of the tree's pages for its deadline. */
     void retain(int table, long tree, long deadline) {
         Bytes owner = owners(table).concat(encode(tree));
         rows.put(owner, encode(deadline));
@@ -97,10 +89,7 @@ final class PageStore {
         }
     }
 
-    /**
-     * Undoes {@link #retain}. The caller must retain the tree again, or {@link #discard} it, if it
-     * has pages.
-     */
+    /** Undoes {@link #retain}. The caller must retain the tree again, or {@link #discard} it, if it has pages. */
     void release(int table, long tree, long deadline) {
         release(owners(table).concat(encode(tree)), tree, deadline);
     }
@@ -128,24 +117,16 @@ final class PageStore {
 
     private void schedule(long time, long id, Bytes next) {
         Invariant.check(
-                time > context.timeMillis(),
-                "a sweep is due before the cursor may be",
-                time,
-                context.timeMillis());
+                time > context.timeMillis(), "a sweep is due before the cursor may be", time, context.timeMillis());
         rows.put(key(SWEEP, time, id), next);
         context.wakeAt(time);
     }
 
-    /**
-     * Runs a bounded part of the sweeps that are due, and requests a wake-up for the remaining
-     * sweeps.
-     */
+    /** Runs a bounded part of the sweeps that are due, and requests a wake-up for the remaining sweeps. */
     void sweep() {
         Bytes done = key(SWEEP, context.timeMillis() + 1, 0);
         List<Map.Entry<Bytes, Bytes>> sweeps =
-                first(
-                        SWEEPS_OF_STEP + 1,
-                        Scan.between(rows.get(CURSOR).orElse(key(SWEEP, 0, 0)), SWEEPS_END));
+                first(SWEEPS_OF_STEP + 1, Scan.between(rows.get(CURSOR).orElse(key(SWEEP, 0, 0)), SWEEPS_END));
         for (int i = 0; i < sweeps.size(); i++) {
             Bytes key = sweeps.get(i).getKey();
             if (key.compareTo(done) >= 0
@@ -172,15 +153,13 @@ final class PageStore {
             rows.delete(next.slice(PAGE_KEY_BYTES, next.size()));
         }
         return rows.sweep(
-                Scan.between(next.slice(0, PAGE_KEY_BYTES), key(PAGE, next.getLong(1) + 1, 0)),
-                ROWS_OF_SWEEP);
+                Scan.between(next.slice(0, PAGE_KEY_BYTES), key(PAGE, next.getLong(1) + 1, 0)), ROWS_OF_SWEEP);
     }
 
     private Optional<Bytes> sweepOwners(Bytes next) {
         Scan flushed = new Scan(next, Scan.prefix(next.slice(0, PAGE_KEY_BYTES)).end(), false);
         List<Map.Entry<Bytes, Bytes>> owners = first(ROWS_OF_SWEEP + 1, flushed);
-        for (Map.Entry<Bytes, Bytes> owner :
-                owners.subList(0, Math.min(ROWS_OF_SWEEP, owners.size()))) {
+        for (Map.Entry<Bytes, Bytes> owner : owners.subList(0, Math.min(ROWS_OF_SWEEP, owners.size()))) {
             long tree = owner.getKey().getLong(PAGE_KEY_BYTES);
             release(owner.getKey(), tree, owner.getValue().getLong(0));
             discard(tree);
@@ -195,8 +174,8 @@ final class PageStore {
     }
 
     /**
-     * The key prefix of the owner rows (one for each tree that {@code table} owns) that were
-     * written since the table was last flushed, as by FLUSHDB.
+     * The key prefix of the owner rows (one for each tree that {@code table} owns) that were written since the table
+     * was last flushed, as by FLUSHDB.
      */
     private Bytes owners(int table) {
         return key(OWNER, table, number(flushIdKey(table)));
@@ -215,11 +194,10 @@ final class PageStore {
     }
 
     private static Bytes key(byte kind, long first, long second) {
-        return Bytes.wrap(
-                ByteBuffer.allocate(PAGE_KEY_BYTES)
-                        .put(kind)
-                        .putLong(first)
-                        .putLong(second)
-                        .array());
+        return Bytes.wrap(ByteBuffer.allocate(PAGE_KEY_BYTES)
+                .put(kind)
+                .putLong(first)
+                .putLong(second)
+                .array());
     }
 }

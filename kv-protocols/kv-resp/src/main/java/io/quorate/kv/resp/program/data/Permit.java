@@ -11,8 +11,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a restricted user may touch. It travels with each of the user's units, so that the program
- * can check the keys that only it knows, such as those of a script.
+ * What a restricted user may touch. It travels with each of the user's units, so that the program can check the keys
+ * that only it knows, such as those of a script.
  *
  * @param databases has a bit for each database, the lowest for database 0
  * @param mayDestroy whether the user may flush or swap what it may write as a whole
@@ -42,8 +42,7 @@ public record Permit(
      * @param access null unless the program runs the command
      * @return null if the request is permitted
      */
-    public @Nullable Denial check(
-            String command, @Nullable Access access, int database, Request request) {
+    public @Nullable Denial check(String command, @Nullable Access access, int database, Request request) {
         return new PermitCheck(this, command, database, request).run(access);
     }
 
@@ -67,9 +66,7 @@ public record Permit(
 
     /** Whether PUBSUB may reveal the subscribers of a channel, whose name may contain a key. */
     public boolean maySee(Bytes channel) {
-        return channel.startsWith(KEY_SPACE)
-                ? mayReceive(channel, Bytes.EMPTY)
-                : subscribable.contains(channel);
+        return channel.startsWith(KEY_SPACE) ? mayReceive(channel, Bytes.EMPTY) : subscribable.contains(channel);
     }
 
     /** Whether the user may subscribe to every channel that a pattern can match. */
@@ -97,15 +94,13 @@ public record Permit(
     }
 
     /**
-     * Ends the whole unit if a command reaches a key that {@link #check} has not foreseen, so that
-     * a mistake there cannot reveal or change the key.
+     * Ends the whole unit if a command reaches a key that {@link #check} has not foreseen, so that a mistake there
+     * cannot reveal or change the key.
      */
     void guard(int database, Bytes key, boolean changes) {
-        if (!hasDatabase(database)
-                || !((!changes && readable.contains(key)) || writable.contains(key))) {
-            throw new KvException(
-                    new KvError.Invalid(
-                            "the command has reached a key that this user may not access, and has changed nothing"));
+        if (!hasDatabase(database) || !((!changes && readable.contains(key)) || writable.contains(key))) {
+            throw new KvException(new KvError.Invalid(
+                    "the command has reached a key that this user may not access, and has changed nothing"));
         }
     }
 }

@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one request against a {@link Permit}, before it runs. It knows where each command has its
- * keys, and what it does with them. A command that is not listed here reads its first key, and also
- * writes it if it is a write. So a command that reveals a value needs the right to read it.
+ * Checks one request against a {@link Permit}, before it runs. It knows where each command has its keys, and what it
+ * does with them. A command that is not listed here reads its first key, and also writes it if it is a write. So a
+ * command that reveals a value needs the right to read it.
  *
  * <p>Malformed arguments are left to the command, which refuses them before it touches a key.
  */
@@ -27,20 +27,16 @@ final class PermitCheck {
             Set.of(Text.bytes("__redis__:invalidate"), Text.bytes("+switch-master"));
 
     /** The commands that change their first key without revealing its value. */
-    private static final Set<String> BLIND_WRITES =
-            Set.of(
-                    """
+    private static final Set<String> BLIND_WRITES = Set.of("""
                     append expire expireat geoadd hdel hmset hset hsetnx linsert lpush lpushx lrem
                     lset ltrim persist pexpire pexpireat pfadd psetex restore rpush rpushx sadd
                     setex setnx setrange srem xack xadd xdel xgroup|create xgroup|createconsumer
                     xgroup|delconsumer xgroup|destroy xgroup|setid xsetid xtrim zrem zremrangebylex
                     zremrangebyrank zremrangebyscore
-                    """
-                            .split("\\s+"));
+                    """.split("\\s+"));
 
     /** The commands whose subcommands have no keys. */
-    private static final Set<String> KEYLESS =
-            Set.of("client", "config", "function", "info", "pubsub", "script");
+    private static final Set<String> KEYLESS = Set.of("client", "config", "function", "info", "pubsub", "script");
 
     private static final Set<String> OTHER_ZADD_OPTIONS = Set.of("nx", "xx", "gt", "lt", "ch");
 
@@ -59,19 +55,17 @@ final class PermitCheck {
         this.last = request.size() - 1;
     }
 
-    @Nullable Denial run(@Nullable Access access) {
+    @Nullable
+    Denial run(@Nullable Access access) {
         switch (command) {
             case "select" -> databaseAt(1);
             case "watch" -> keys(Use.READ, 1, last);
             case "subscribe", "ssubscribe" ->
-                    channels(name ->
-                            OPEN_CHANNELS.contains(name) || permit.subscribable().contains(name));
+                channels(name ->
+                        OPEN_CHANNELS.contains(name) || permit.subscribable().contains(name));
             case "psubscribe" -> channels(permit::coversPattern);
             case "publish", "spublish" ->
-                    require(
-                            permit.mayPublish(request.get(1), request.get(2)),
-                            Denial.Reason.CHANNEL,
-                            request.get(1));
+                require(permit.mayPublish(request.get(1), request.get(2)), Denial.Reason.CHANNEL, request.get(1));
             case "dbsize", "keys", "randomkey", "scan" -> database(database);
             case "flushdb", "flushall", "swapdb", "script|flush" -> destruction();
             default -> {
@@ -86,22 +80,12 @@ final class PermitCheck {
     private void dataCommand(boolean writes) {
         Use own = writes ? Use.BOTH : Use.READ;
         switch (command) {
-            case "exists", "mget", "pfcount", "sdiff", "sinter", "sunion", "touch" ->
-                    keys(own, 1, last);
+            case "exists", "mget", "pfcount", "sdiff", "sinter", "sunion", "touch" -> keys(own, 1, last);
             case "lcs" -> keys(own, 1, 2);
             case "xinfo|lastids" -> keys(own, 2, last);
             case "blpop", "brpop", "bzpopmax", "bzpopmin" -> keys(own, 1, last - 1);
-            case "lmpop", "sintercard", "zdiff", "zinter", "zintercard", "zmpop", "zunion" ->
-                    counted(own, 1);
-            case "blmpop",
-                    "bzmpop",
-                    "eval",
-                    "eval_ro",
-                    "evalsha",
-                    "evalsha_ro",
-                    "fcall",
-                    "fcall_ro" ->
-                    counted(own, 2);
+            case "lmpop", "sintercard", "zdiff", "zinter", "zintercard", "zmpop", "zunion" -> counted(own, 1);
+            case "blmpop", "bzmpop", "eval", "eval_ro", "evalsha", "evalsha_ro", "fcall", "fcall_ro" -> counted(own, 2);
             case "xread", "xreadgroup" -> streams(own);
             case "del", "unlink" -> keys(Use.WRITE, 1, last);
             case "mset", "msetnx" -> {
@@ -120,11 +104,9 @@ final class PermitCheck {
     private void transfer(Use own) {
         switch (command) {
             case "blmove", "brpoplpush", "lmove", "rename", "renamenx", "rpoplpush", "smove" ->
-                    key(Use.BOTH, 1).key(Use.WRITE, 2);
-            case "sdiffstore", "sinterstore", "sunionstore" ->
-                    key(Use.WRITE, 1).keys(Use.READ, 2, last);
-            case "zdiffstore", "zinterstore", "zunionstore" ->
-                    key(Use.WRITE, 1).counted(Use.READ, 2);
+                key(Use.BOTH, 1).key(Use.WRITE, 2);
+            case "sdiffstore", "sinterstore", "sunionstore" -> key(Use.WRITE, 1).keys(Use.READ, 2, last);
+            case "zdiffstore", "zinterstore", "zunionstore" -> key(Use.WRITE, 1).counted(Use.READ, 2);
             case "geosearchstore", "zrangestore" -> key(Use.WRITE, 1).key(Use.READ, 2);
             case "bitop" -> key(Use.WRITE, 2).keys(Use.READ, 3, last);
             case "pfmerge" -> key(Use.BOTH, 1).keys(Use.READ, 2, last);
@@ -196,12 +178,11 @@ final class PermitCheck {
     private void streams(Use use) {
         int at = 1;
         while (at < last && !request.word(at).equals("streams")) {
-            at +=
-                    switch (request.word(at)) {
-                        case "group" -> 3;
-                        case "count", "block" -> 2;
-                        default -> 1;
-                    };
+            at += switch (request.word(at)) {
+                case "group" -> 3;
+                case "count", "block" -> 2;
+                default -> 1;
+            };
         }
         keys(use, at + 1, at + (last - at) / 2);
     }
@@ -251,8 +232,7 @@ final class PermitCheck {
     }
 
     private void channels(Predicate<Bytes> isPermitted) {
-        request.from(1)
-                .forEach(name -> require(isPermitted.test(name), Denial.Reason.CHANNEL, name));
+        request.from(1).forEach(name -> require(isPermitted.test(name), Denial.Reason.CHANNEL, name));
     }
 
     private void databaseAt(int index) {

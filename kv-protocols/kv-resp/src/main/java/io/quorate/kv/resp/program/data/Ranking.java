@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Sorts elements in memory, and keeps only as many of the first ones as a command needs. Equal
- * elements stay in the order in which they were added. The time and the memory are bounded.
+ * Sorts elements in memory, and keeps only as many of the first ones as a command needs. Equal elements stay in the
+ * order in which they were added. The time and the memory are bounded.
  */
 public final class Ranking<T> {
 

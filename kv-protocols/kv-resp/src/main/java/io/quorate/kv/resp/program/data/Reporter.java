@@ -71,7 +71,9 @@ public final class Reporter {
     }
 
     private static long elementsOf(Database db, Entry entry) {
-        return entry.type().isString() ? 0 : entry.type().elements(db.view(entry).size());
+        return entry.type().isString()
+                ? 0
+                : entry.type().elements(db.view(entry).size());
     }
 
     /** The encoded report; null if there is nothing to report. */
@@ -81,9 +83,8 @@ public final class Reporter {
             return null;
         }
         List<UnitReport.Loss> losses = new ArrayList<>();
-        flushes.forEach((flush, count) ->
-                losses.add(
-                        new UnitReport.Loss(flush.command(), flush.target(), Bytes.EMPTY, count)));
+        flushes.forEach(
+                (flush, count) -> losses.add(new UnitReport.Loss(flush.command(), flush.target(), Bytes.EMPTY, count)));
         if (isLarge) {
             String target = keys + " keys and " + elements + " elements, in database " + database;
             losses.add(new UnitReport.Loss("", target, cut(key), keys));

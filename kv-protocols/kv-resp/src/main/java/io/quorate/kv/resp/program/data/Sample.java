@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Picks random indexes of a collection, for SRANDMEMBER and similar commands. A positive count asks
- * for distinct indexes; a negative count allows repeats.
+ * Picks random indexes of a collection, for SRANDMEMBER and similar commands. A positive count asks for distinct
+ * indexes; a negative count allows repeats.
  */
 public final class Sample {
 
@@ -32,9 +32,7 @@ public final class Sample {
         return count;
     }
 
-    /**
-     * The number of indexes to pick. Throws if a reply with that many elements would be too large.
-     */
+    /** The number of indexes to pick. Throws if a reply with that many elements would be too large. */
     public static int size(Database db, long size, long count) {
         long picks = count >= 0 || size == 0 ? Math.min(size, Math.abs(count)) : -count;
         db.budget().checkReplySize(Math.min(picks, Integer.MAX_VALUE) * ELEMENT_BYTES_MIN);
@@ -42,8 +40,8 @@ public final class Sample {
     }
 
     /**
-     * Picks indexes below {@code size}, and passes them to the visitor. If the count covers the
-     * whole collection, they are in ascending order.
+     * Picks indexes below {@code size}, and passes them to the visitor. If the count covers the whole collection, they
+     * are in ascending order.
      */
     public static void forEach(Database db, long size, long count, LongConsumer visitor) {
         int picks = size(db, size, count);

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reply of SCAN, HSCAN, SSCAN or ZSCAN. Keys and members are visited in the order of {@link
- * Entry#hashOf}, and a cursor is the next hash, so it works at every node.
+ * One reply of SCAN, HSCAN, SSCAN or ZSCAN. Keys and members are visited in the order of {@link Entry#hashOf}, and a
+ * cursor is the next hash, so it works at every node.
  */
 public final class ScanPage {
 
@@ -52,23 +52,19 @@ public final class ScanPage {
     /**
      * Creates HSCAN, SSCAN or ZSCAN: {@code name key cursor [MATCH pattern] [COUNT count]}.
      *
-     * @param fill fills the page from a non-empty collection. It calls {@link #addFrom}, or calls
-     *     {@link #add} for each member to return a small collection whole
+     * @param fill fills the page from a non-empty collection. It calls {@link #addFrom}, or calls {@link #add} for each
+     *     member to return a small collection whole
      */
     public static DataCommand command(String name, Type type, BiConsumer<Tree, ScanPage> fill) {
-        return DataCommand.search(
-                name,
-                -3,
-                (db, request, reply) -> {
-                    ScanPage page =
-                            new ScanPage(db.budget(), cursor(db, request.text(2)), ANY, reply);
-                    Tree tree = db.tree(request.get(1), type);
-                    if (!tree.isEmpty()) {
-                        page.parseOptions(request, 3, false);
-                        fill.accept(tree, page);
-                    }
-                    page.write(reply);
-                });
+        return DataCommand.search(name, -3, (db, request, reply) -> {
+            ScanPage page = new ScanPage(db.budget(), cursor(db, request.text(2)), ANY, reply);
+            Tree tree = db.tree(request.get(1), type);
+            if (!tree.isEmpty()) {
+                page.parseOptions(request, 3, false);
+                fill.accept(tree, page);
+            }
+            page.write(reply);
+        });
     }
 
     private static long cursor(Database db, String text) {
@@ -126,35 +122,30 @@ public final class ScanPage {
      * Adds the next members of a tree, in which the key of a member is {@code prefix} followed by
      * {@link Entry#storageKey(Bytes)}.
      *
-     * @param shown converts a member's stored value to the element that follows the member in the
-     *     reply; it returns null if no element follows
+     * @param shown converts a member's stored value to the element that follows the member in the reply; it returns
+     *     null if no element follows
      */
     public void addFrom(Tree tree, Bytes prefix, Function<Bytes, @Nullable Bytes> shown) {
         if (isPastEnd()) {
             return;
         }
         long first = tree.rank(prefix.concat(Entry.storageKey(cursor, Bytes.EMPTY)));
-        tree.forEach(
-                first,
-                tree.size(),
-                false,
-                (key, value) -> {
-                    if (!key.startsWith(prefix)) {
-                        return false;
-                    }
-                    Bytes member = Entry.keyIn(key.slice(prefix.size(), key.size()));
-                    return visit(member) && add(member, shown.apply(value));
-                });
+        tree.forEach(first, tree.size(), false, (key, value) -> {
+            if (!key.startsWith(prefix)) {
+                return false;
+            }
+            Bytes member = Entry.keyIn(key.slice(prefix.size(), key.size()));
+            return visit(member) && add(member, shown.apply(value));
+        });
     }
 
     /**
-     * Counts a key or member as visited, or returns false if the page is full. A page never ends
-     * between two names with the same hash, since a cursor cannot point between them.
+     * Counts a key or member as visited, or returns false if the page is full. A page never ends between two names with
+     * the same hash, since a cursor cannot point between them.
      */
     public boolean visit(Bytes name) {
         long hash = Entry.hashOf(name);
-        boolean isFull =
-                visitsLeft-- <= 0 || elements.size() >= FULL_BYTES || !budget.allowsAnotherUnit();
+        boolean isFull = visitsLeft-- <= 0 || elements.size() >= FULL_BYTES || !budget.allowsAnotherUnit();
         if (isFull && lastHash >= 0 && hash != lastHash) {
             nextCursor = hash;
             return false;

@@ -11,8 +11,8 @@ public record Span(long first, long last) {
     }
 
     /**
-     * Whether a range of negative indexes ends before it starts. Check this before clamping, which
-     * could move both ends to 0.
+     * Whether a range of negative indexes ends before it starts. Check this before clamping, which could move both ends
+     * to 0.
      */
     public static boolean isReversed(long start, long end) {
         return start < 0 && end < start;

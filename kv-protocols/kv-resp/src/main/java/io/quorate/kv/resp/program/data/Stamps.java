@@ -8,31 +8,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * The stamps that WATCH compares, for one database.
  *
- * <p>WATCH must detect a key that was created and then removed, although no entry is left. So
- * deleting a key, or giving it a deadline, writes the store's current version to a row called a
- * removal marker. All keys share 65,536 markers by hash, so the markers need no garbage collection.
+ * <p>WATCH must detect a key that was created and then removed, although no entry is left. So deleting a key, or giving
+ * it a deadline, writes the store's current version to a row called a removal marker. All keys share 65,536 markers by
+ * hash, so the markers need no garbage collection.
  *
  * @param resetVersion the store's version at the database's last flush or swap; 0 if there was none
  */
 record Stamps(Databases all, int database, long resetVersion) {
 
     Bytes of(Bytes key, @Nullable Entry entry) {
-        long state =
-                entry != null
-                        ? entry.version()
-                        : -all.meta()
-                                .get(markerKey(key))
-                                .map(item -> item.value().getLong(0))
-                                .orElse(0L);
-        return Bytes.wrap(
-                ByteBuffer.allocate(Unit.Watch.STAMP_BYTES)
-                        .putLong(resetVersion)
-                        .putLong(state)
-                        .array());
+        long state = entry != null
+                ? entry.version()
+                : -all.meta()
+                        .get(markerKey(key))
+                        .map(item -> item.value().getLong(0))
+                        .orElse(0L);
+        return Bytes.wrap(ByteBuffer.allocate(Unit.Watch.STAMP_BYTES)
+                .putLong(resetVersion)
+                .putLong(state)
+                .array());
     }
 
     void markRemoval(Bytes key) {
-        ByteBuffer version = ByteBuffer.allocate(Long.BYTES).putLong(all.context().version());
+        ByteBuffer version =
+                ByteBuffer.allocate(Long.BYTES).putLong(all.context().version());
         all.meta().put(markerKey(key), Bytes.wrap(version.array()));
     }
 

@@ -6,8 +6,8 @@ import io.quorate.kv.resp.program.wire.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The string of one key during one command, which reads and writes parts of it. A key that does not
- * exist counts as empty. The string is the value of its {@link Entry}, or else has {@link Extents}.
+ * The string of one key during one command, which reads and writes parts of it. A key that does not exist counts as
+ * empty. The string is the value of its {@link Entry}, or else has {@link Extents}.
  */
 public final class StoredString {
 
@@ -35,10 +35,7 @@ public final class StoredString {
         this.key = key;
         this.exists = entry != null;
         this.original = entry != null && entry.type() == Type.STRING ? entry.value() : Bytes.EMPTY;
-        this.extents =
-                entry != null && entry.type() == Type.LONG_STRING
-                        ? new Extents(db.view(entry))
-                        : null;
+        this.extents = entry != null && entry.type() == Type.LONG_STRING ? new Extents(db.view(entry)) : null;
         this.size = extents == null ? original.size() : extents.size();
     }
 
@@ -63,9 +60,7 @@ public final class StoredString {
         return read(0, size);
     }
 
-    /**
-     * Reads a range, whose bytes beyond the end are zero. The result is valid until the next write.
-     */
+    /** Reads a range, whose bytes beyond the end are zero. The result is valid until the next write. */
     public Bytes read(int from, int to) {
         if (extents != null) {
             db.budget().spend((to - from) / 4);
@@ -92,9 +87,7 @@ public final class StoredString {
 
     /** Writes the string as a reply, or nil if the key does not exist. */
     public Reply writeTo(Reply reply) {
-        return extents == null
-                ? reply.bulk(exists ? inline() : null)
-                : reply.bulkOf(forReply(0, size));
+        return extents == null ? reply.bulk(exists ? inline() : null) : reply.bulkOf(forReply(0, size));
     }
 
     /** Pads the string with zeros to at least this size. Throws if that exceeds the limit. */

@@ -4,13 +4,12 @@ import io.quorate.api.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * A numeric setting that CONFIG SET changes for the whole cluster. Each is stored in a row of the
- * table {@code meta}.
+ * A numeric setting that CONFIG SET changes for the whole cluster. Each is stored in a row of the table {@code meta}.
  */
 public enum Threshold {
     /**
-     * How many stream entries approximate trimming deletes as one block; 0 if only the block's size
-     * in bytes is limited.
+     * How many stream entries approximate trimming deletes as one block; 0 if only the block's size in bytes is
+     * limited.
      */
     STREAM_NODE_MAX_ENTRIES("x", 100),
     HASH_MAX_LISTPACK_ENTRIES("the", 512),
@@ -33,7 +32,10 @@ public enum Threshold {
     }
 
     public long get(Databases all) {
-        return all.meta().get(Bytes.utf8(row)).map(item -> item.value().getLong(0)).orElse(initial);
+        return all.meta()
+                .get(Bytes.utf8(row))
+                .map(item -> item.value().getLong(0))
+                .orElse(initial);
     }
 
     /** Stores a new value for this setting. The value must not be negative. */
@@ -41,6 +43,7 @@ public enum Threshold {
         all.meta()
                 .put(
                         Bytes.utf8(row),
-                        Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(value).array()));
+                        Bytes.wrap(
+                                ByteBuffer.allocate(Long.BYTES).putLong(value).array()));
     }
 }

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What client-side caching must know of one program call beyond its changed rows. All commands of a
- * call have one version, so a row shows neither who changed it, nor whether that was before or
- * after a read. Nothing of this is stored.
+ * What client-side caching must know of one program call beyond its changed rows. All commands of a call have one
+ * version, so a row shows neither who changed it, nor whether that was before or after a read. Nothing of this is
+ * stored.
  */
 public final class TouchedKeys {
 

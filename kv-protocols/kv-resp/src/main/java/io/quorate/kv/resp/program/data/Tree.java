@@ -8,12 +8,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements of one collection: a B+ tree of cells, in which each inner cell counts the cells
- * below it. So finding a cell by its key or by its index, and finding the index of a key, each read
- * one page of every level. No operation scans the store, so deleted cells cost nothing later.
+ * The elements of one collection: a B+ tree of cells, in which each inner cell counts the cells below it. So finding a
+ * cell by its key or by its index, and finding the index of a key, each read one page of every level. No operation
+ * scans the store, so deleted cells cost nothing later.
  *
- * <p>A tree is either sorted by its keys, as unsigned bytes, or a list, in which all keys are
- * empty. Every operation is charged to the {@link Budget}.
+ * <p>A tree is either sorted by its keys, as unsigned bytes, or a list, in which all keys are empty. Every operation is
+ * charged to the {@link Budget}.
  */
 public final class Tree {
 
@@ -31,10 +31,7 @@ public final class Tree {
 
     public record Cell(Bytes key, Bytes value) {}
 
-    /**
-     * The position of a cell, or where a new cell would be inserted, with the path from the root to
-     * its page.
-     */
+    /** The position of a cell, or where a new cell would be inserted, with the path from the root to its page. */
     private record Place(@Nullable Place parent, Page page, int cell) {
 
         long index() {
@@ -61,14 +58,13 @@ public final class Tree {
     }
 
     /**
-     * Opens a tree from its stored root. If the root is an inner page, it is followed by the tree's
-     * id and its last page number.
+     * Opens a tree from its stored root. If the root is an inner page, it is followed by the tree's id and its last
+     * page number.
      */
     Tree(PageCache pages, Bytes stored) {
         this.pages = pages;
         this.id = idIn(stored);
-        this.root =
-                Page.decode(id == NO_ID ? stored : stored.slice(0, stored.size() - TRAILER_BYTES));
+        this.root = Page.decode(id == NO_ID ? stored : stored.slice(0, stored.size() - TRAILER_BYTES));
         this.lastPageNumber = id == NO_ID ? 0 : stored.getLong(stored.size() - Long.BYTES);
         this.size = root.total();
         this.sizeBefore = size;
@@ -79,19 +75,18 @@ public final class Tree {
     }
 
     /** Returns the root to store if the tree has changed since the last call; otherwise null. */
-    @Nullable Bytes takeChangedRoot() {
+    @Nullable
+    Bytes takeChangedRoot() {
         if (!isChanged) {
             return null;
         }
         isChanged = false;
         return root.isLeaf()
                 ? root.encode()
-                : root.encode(
-                        Bytes.wrap(
-                                ByteBuffer.allocate(TRAILER_BYTES)
-                                        .putLong(id)
-                                        .putLong(lastPageNumber)
-                                        .array()));
+                : root.encode(Bytes.wrap(ByteBuffer.allocate(TRAILER_BYTES)
+                        .putLong(id)
+                        .putLong(lastPageNumber)
+                        .array()));
     }
 
     /** How many fewer cells it has than at the last call, or when it was opened. */
@@ -128,19 +123,19 @@ public final class Tree {
     }
 
     /**
-     * The last cell whose key is not greater than a key; null if there is none. Its value is
-     * neither copied nor charged, and is valid only until the tree changes.
+     * The last cell whose key is not greater than a key; null if there is none. Its value is neither copied nor
+     * charged, and is valid only until the tree changes.
      */
-    @Nullable Cell floor(Bytes key) {
+    @Nullable
+    Cell floor(Bytes key) {
         Place place = find(key);
         if (!place.has(key)) {
             if (place.cell() == 0 && place.index() == 0) {
                 return null;
             }
-            place =
-                    place.cell() == 0
-                            ? find(place.index() - 1)
-                            : new Place(place.parent(), place.page(), place.cell() - 1);
+            place = place.cell() == 0
+                    ? find(place.index() - 1)
+                    : new Place(place.parent(), place.page(), place.cell() - 1);
         }
         return new Cell(place.page().key(place.cell()), place.page().sharedValue(place.cell()));
     }
@@ -226,10 +221,7 @@ public final class Tree {
         forEach(0, size, false, visitor);
     }
 
-    /**
-     * Visits the cells from index {@code from} (inclusive) to {@code to} (exclusive); none if
-     * {@code to <= from}.
-     */
+    /** Visits the cells from index {@code from} (inclusive) to {@code to} (exclusive); none if {@code to <= from}. */
     public void forEach(long from, long to, boolean backward, Visitor visitor) {
         if (from < to) {
             visit(root, from, to, backward, visitor);
@@ -247,10 +239,9 @@ public final class Tree {
             if (first >= to || first + count <= from) {
                 continue;
             }
-            boolean continues =
-                    page.isLeaf()
-                            ? visitor.cell(charged(page.key(cell)), charged(page.value(cell)))
-                            : visit(child(page, cell), from - first, to - first, backward, visitor);
+            boolean continues = page.isLeaf()
+                    ? visitor.cell(charged(page.key(cell)), charged(page.value(cell)))
+                    : visit(child(page, cell), from - first, to - first, backward, visitor);
             if (!continues) {
                 return false;
             }
@@ -283,10 +274,7 @@ public final class Tree {
         }
     }
 
-    /**
-     * Finds the position of an index. An index equal to the size gives the position after the last
-     * cell.
-     */
+    /** Finds the position of an index. An index equal to the size gives the position after the last cell. */
     private Place find(long index) {
         Place parent = null;
         long rest = index;
@@ -311,10 +299,7 @@ public final class Tree {
         if (parent != null) {
             long counted = parent.page().count(parent.cell());
             Invariant.check(
-                    counted == leaf.cells(),
-                    "a leaf has other cells than its parent counts",
-                    leaf.cells(),
-                    counted);
+                    counted == leaf.cells(), "a leaf has other cells than its parent counts", leaf.cells(), counted);
         }
     }
 
@@ -337,18 +322,13 @@ public final class Tree {
         size += addedCells;
         Place child = leaf;
         boolean isEdited = true;
-        for (Place parent = leaf.parent();
-                parent != null && (isEdited || addedCells != 0);
-                parent = parent.parent()) {
+        for (Place parent = leaf.parent(); parent != null && (isEdited || addedCells != 0); parent = parent.parent()) {
             isEdited = update(parent, child, isEdited, addedCells);
             child = parent;
         }
         resizeRoot();
         Invariant.check(
-                !root.isLeaf() || root.cells() == size,
-                "a tree has lost count of its cells",
-                root.cells(),
-                size);
+                !root.isLeaf() || root.cells() == size, "a tree has lost count of its cells", root.cells(), size);
         pages.endChange(addedBytes);
     }
 
@@ -362,10 +342,9 @@ public final class Tree {
         Page page = parent.page();
         int cell = parent.cell();
         page.setCount(cell, page.count(cell) + addedCells);
-        Bytes corrections =
-                !isEdited && pages.mayDeferCounts(id, page.child(cell))
-                        ? Corrections.with(page.corrections(cell), child.cell(), addedCells)
-                        : null;
+        Bytes corrections = !isEdited && pages.mayDeferCounts(id, page.child(cell))
+                ? Corrections.with(page.corrections(cell), child.cell(), addedCells)
+                : null;
         if (corrections != null) {
             page.setCorrections(cell, corrections);
             return true;
@@ -382,8 +361,8 @@ public final class Tree {
     }
 
     /**
-     * Stores a changed child page. A page that is too large is split, and one that has become small
-     * is merged with a neighbour if both fit.
+     * Stores a changed child page. A page that is too large is split, and one that has become small is merged with a
+     * neighbour if both fit.
      */
     private void store(Page parent, int cell, Page child, boolean hasShrunk) {
         if (child.cells() == 0) {
@@ -392,8 +371,7 @@ public final class Tree {
         } else if (child.needsSplit()) {
             Page right = child.split();
             parent.setCount(cell, child.total());
-            parent.insertChild(
-                    cell + 1, child.separatorFrom(right), ++lastPageNumber, right.total());
+            parent.insertChild(cell + 1, child.separatorFrom(right), ++lastPageNumber, right.total());
             store(parent, cell + 1, right, false);
             store(parent, cell, child, false);
         } else {
@@ -418,8 +396,8 @@ public final class Tree {
     }
 
     /**
-     * Adds a level if the root is too large. While the root has only one child and that child is
-     * small, the child becomes the root.
+     * Adds a level if the root is too large. While the root has only one child and that child is small, the child
+     * becomes the root.
      */
     private void resizeRoot() {
         while (root.needsSplit() || (root.isLeaf() && root.bytes() > root.bytesMax())) {

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Fills a new {@link Tree} from sorted cells. It appends them in batches, which is much cheaper
- * than adding them one by one.
+ * Fills a new {@link Tree} from sorted cells. It appends them in batches, which is much cheaper than adding them one by
+ * one.
  */
 public final class TreeBuilder {
 

@@ -11,9 +11,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The limits of one command or transaction. With {@link Fix#CALL_LIMITS}, its first attempt has
- * lower ones, since it shares a call with other clients. If it exceeds them, the front end sends it
- * again as a large unit, of which a node runs one at a time.
+ * The limits of one command or transaction. With {@link Fix#CALL_LIMITS}, its first attempt has lower ones, since it
+ * shares a call with other clients. If it exceeds them, the front end sends it again as a large unit, of which a node
+ * runs one at a time.
  *
  * @param heldBytesMax the heap that a command may fill with elements
  * @param scriptBytesMax the heap that a script may reach
@@ -40,8 +40,8 @@ public record UnitLimits(
     private static final int SMALL_QUERY_BYTES = 2 << 20;
 
     /**
-     * An element may take a quarter of a call's memory: a sorted set stores it twice, and a write
-     * next to it stores it again. So whatever a queue has taken, it can also move on.
+     * An element may take a quarter of a call's memory: a sorted set stores it twice, and a write next to it stores it
+     * again. So whatever a queue has taken, it can also move on.
      */
     private static final int COPIES_OF_ELEMENT = 4;
 
@@ -62,19 +62,13 @@ public record UnitLimits(
                         SMALL_QUERY_BYTES,
                         FIXED.pageBytesMax,
                         call)
-                : following(
-                        call,
-                        FIXED.replyBytesMax,
-                        Math.max(FIXED.pageBytesMax, call.bytesMax() / 8));
+                : following(call, FIXED.replyBytesMax, Math.max(FIXED.pageBytesMax, call.bytesMax() / 8));
     }
 
     /** The limits of a large unit, in a call whose other units have these limits. */
     public UnitLimits ofLargeUnit() {
         CallLimits limits = Objects.requireNonNull(call);
-        return following(
-                limits,
-                Math.max(FIXED.replyBytesMax, limits.bytesMax()) + FRAMING_BYTES,
-                pageBytesMax);
+        return following(limits, Math.max(FIXED.replyBytesMax, limits.bytesMax()) + FRAMING_BYTES, pageBytesMax);
     }
 
     private static UnitLimits following(CallLimits call, int replyBytesMax, long pageBytesMax) {
@@ -114,43 +108,34 @@ public record UnitLimits(
         int bytesMax = call == null ? sizes.valueBytesMax() : call.valueBytesMax();
         if (bytes > bytesMax) {
             throw RespError.tooLarge(
-                    what,
-                    bytesMax,
-                    "kv.value_bytes_max" + (call == null ? "" : ", or remove that setting"));
+                    what, bytesMax, "kv.value_bytes_max" + (call == null ? "" : ", or remove that setting"));
         }
     }
 
     public KvException tooMuchWork() {
         return call != null
                 ? call.tooMuchWork()
-                : invalid(
-                        "the command needs too much work at once; split it, or use SCAN instead of KEYS");
+                : invalid("the command needs too much work at once; split it, or use SCAN instead of KEYS");
     }
 
     public KvException replyTooLarge() {
         return call != null
                 ? CallLimits.tooLarge("a reply", Math.max(FIXED.replyBytesMax, call.bytesMax()))
-                : invalid(
-                        "the reply exceeds "
-                                + FIXED.replyBytesMax
-                                + " bytes; ask for less at once");
+                : invalid("the reply exceeds " + FIXED.replyBytesMax + " bytes; ask for less at once");
     }
 
     KvException tooManyElements() {
         return call != null
                 ? CallLimits.tooLarge("the command", heldBytesMax)
-                : invalid(
-                        "the command needs more than "
-                                + heldBytesMax
-                                + " bytes of memory; ask for fewer elements at once");
+                : invalid("the command needs more than "
+                        + heldBytesMax
+                        + " bytes of memory; ask for fewer elements at once");
     }
 
     public KvException scriptTooLarge(MemoryLimitException cause) {
         return call != null
                 ? CallLimits.tooLarge("the script", scriptBytesMax)
-                : invalid(
-                        cause.getMessage()
-                                + ", and changed nothing; let it handle less data at once");
+                : invalid(cause.getMessage() + ", and changed nothing; let it handle less data at once");
     }
 
     private static KvException invalid(String message) {

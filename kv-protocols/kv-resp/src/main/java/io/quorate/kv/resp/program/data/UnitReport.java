@@ -9,8 +9,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * What the audit log must know of one command or transaction, and only the program can tell. Since
- * {@link Fix#REPORTS}, it follows the replies of a unit that has anything to report.
+ * What the audit log must know of one command or transaction, and only the program can tell. Since {@link Fix#REPORTS},
+ * it follows the replies of a unit that has anything to report.
  *
  * @param version the version of the unit's write
  * @param denials the first commands that its scripts were refused
@@ -43,20 +43,11 @@ public record UnitReport(long version, List<Loss> losses, List<Denial> denials) 
         long version = Text.requireInteger(in.next());
         List<Loss> losses = new ArrayList<>();
         for (long left = Text.requireInteger(in.next()); left > 0; left--) {
-            losses.add(
-                    new Loss(
-                            Text.of(in.next()),
-                            Text.of(in.next()),
-                            in.next(),
-                            Text.requireInteger(in.next())));
+            losses.add(new Loss(Text.of(in.next()), Text.of(in.next()), in.next(), Text.requireInteger(in.next())));
         }
         List<Denial> denials = new ArrayList<>();
         while (in.hasNext()) {
-            denials.add(
-                    new Denial(
-                            Denial.Reason.valueOf(Text.of(in.next())),
-                            Text.of(in.next()),
-                            in.next()));
+            denials.add(new Denial(Denial.Reason.valueOf(Text.of(in.next())), Text.of(in.next()), in.next()));
         }
         return new UnitReport(version, losses, denials);
     }

@@ -23,8 +23,7 @@ public final class DumpCommands {
     private DumpCommands() {}
 
     public static List<DataCommand> all() {
-        return List.of(
-                read("dump", 2, DumpCommands::dump), write("restore", -4, DumpCommands::restore));
+        return List.of(read("dump", 2, DumpCommands::dump), write("restore", -4, DumpCommands::restore));
     }
 
     private static void dump(Database db, Request request, Reply reply) {
@@ -46,16 +45,11 @@ public final class DumpCommands {
             throw new RespError("ERR Invalid TTL value, must be >= 0");
         }
         long deadline =
-                request.integer(2) == 0
-                        ? Keyspace.NEVER
-                        : options.expiry().deadline(request, 2, db);
+                request.integer(2) == 0 ? Keyspace.NEVER : options.expiry().deadline(request, 2, db);
         if (db.all().isTyped()) {
             restore(db, key, new RestoredValue(db, key, request.get(3)), deadline);
         } else {
-            db.put(
-                    key,
-                    StringPayload.decode(request.get(3), size -> db.checkSizeLimits(key, size)),
-                    deadline);
+            db.put(key, StringPayload.decode(request.get(3), size -> db.checkSizeLimits(key, size)), deadline);
         }
         reply.ok();
     }
@@ -69,10 +63,7 @@ public final class DumpCommands {
         }
     }
 
-    /**
-     * Parses the options of RESTORE. IDLETIME and FREQ are checked but ignored, since keys are
-     * never evicted.
-     */
+    /** Parses the options of RESTORE. IDLETIME and FREQ are checked but ignored, since keys are never evicted. */
     private static Options options(Request request, boolean isTyped) {
         boolean replaces = false;
         Expiry expiry = Expiry.PX;

@@ -7,9 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.stream.LongStream;
 
-/**
- * The end of a DUMP payload: the version of the RDB format, and a CRC-64 of all that precedes it.
- */
+/** The end of a DUMP payload: the version of the RDB format, and a CRC-64 of all that precedes it. */
 public final class Footer {
 
     public static final int BYTES = Short.BYTES + Long.BYTES;
@@ -48,10 +46,9 @@ public final class Footer {
     }
 
     private static boolean isValid(Bytes payload) {
-        ByteBuffer footer =
-                payload.slice(payload.size() - BYTES, payload.size())
-                        .asByteBuffer()
-                        .order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer footer = payload.slice(payload.size() - BYTES, payload.size())
+                .asByteBuffer()
+                .order(ByteOrder.LITTLE_ENDIAN);
         return Short.toUnsignedInt(footer.getShort()) <= VERSION_MAX
                 && footer.getLong() == checksum(0, payload.slice(0, payload.size() - Long.BYTES));
     }

@@ -27,8 +27,7 @@ final class ListpackWriter {
         if (value.size() <= SHORT_STRING_BYTES_MAX) {
             entries.unsignedByte(SHORT_STRING | value.size());
         } else {
-            entries.unsignedByte(PackedList.LISTPACK_STRING_32)
-                    .littleEndian(value.size(), Integer.BYTES);
+            entries.unsignedByte(PackedList.LISTPACK_STRING_32).littleEndian(value.size(), Integer.BYTES);
         }
         entries.raw(value);
         return endEntry(start);
@@ -51,8 +50,8 @@ final class ListpackWriter {
     }
 
     /**
-     * The size of an entry's back-length field, as Redis 7.0 expects it. That field follows the
-     * entry, and repeats the entry's size.
+     * The size of an entry's back-length field, as Redis 7.0 expects it. That field follows the entry, and repeats the
+     * entry's size.
      */
     private static int backLengthBytes(int size) {
         int bytes = size <= 0x7f ? 1 : 2;
@@ -62,10 +61,7 @@ final class ListpackWriter {
         return bytes;
     }
 
-    /**
-     * Encodes the back-length field in groups of seven bits. All groups but the highest have their
-     * top bit set.
-     */
+    /** Encodes the back-length field in groups of seven bits. All groups but the highest have their top bit set. */
     private static long backLength(int size) {
         int bytes = backLengthBytes(size);
         long field = 0;

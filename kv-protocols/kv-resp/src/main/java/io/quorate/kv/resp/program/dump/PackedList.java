@@ -7,8 +7,8 @@ import io.quorate.api.Bytes;
 import io.quorate.kv.resp.program.wire.Text;
 
 /**
- * Reads the entries of a listpack, or of its predecessor, the ziplist. An entry is a string, or an
- * integer that stands for its digits.
+ * Reads the entries of a listpack, or of its predecessor, the ziplist. An entry is a string, or an integer that stands
+ * for its digits.
  */
 final class PackedList {
 
@@ -39,9 +39,7 @@ final class PackedList {
     }
 
     boolean hasNext() {
-        require(
-                in.remaining() > 1
-                        || (in.remaining() == 1 && (declared == MANY || declared == entries)));
+        require(in.remaining() > 1 || (in.remaining() == 1 && (declared == MANY || declared == entries)));
         return in.remaining() > 1;
     }
 
@@ -70,12 +68,12 @@ final class PackedList {
             case 0xc, 0xd -> digits((first << Byte.SIZE | in.unsignedByte()) << 19 >> 19);
             case 0xe -> in.bytes((first & 0xf) << Byte.SIZE | in.unsignedByte());
             case 0xf ->
-                    switch (first) {
-                        case LISTPACK_STRING_32 -> in.bytes(in.littleEndian(Integer.BYTES));
-                        case 0xf1, 0xf2, 0xf3 -> digits(in.littleEndian(first - 0xef));
-                        case LISTPACK_INT_64 -> digits(in.littleEndian(Long.BYTES));
-                        default -> throw RdbInput.malformed();
-                    };
+                switch (first) {
+                    case LISTPACK_STRING_32 -> in.bytes(in.littleEndian(Integer.BYTES));
+                    case 0xf1, 0xf2, 0xf3 -> digits(in.littleEndian(first - 0xef));
+                    case LISTPACK_INT_64 -> digits(in.littleEndian(Long.BYTES));
+                    default -> throw RdbInput.malformed();
+                };
             default -> digits(first);
         };
     }
@@ -87,14 +85,13 @@ final class PackedList {
             case 0xf0 -> digits(in.littleEndian(3));
             case 0xd0 -> digits(in.littleEndian(Integer.BYTES));
             case 0xe0 -> digits(in.littleEndian(Long.BYTES));
-            default ->
-                    first > 0xf0 && first < END ? digits(first - 0xf1) : in.bytes(in.number(first));
+            default -> first > 0xf0 && first < END ? digits(first - 0xf1) : in.bytes(in.number(first));
         };
     }
 
     /**
-     * Skips the back-length field, which repeats an entry's size in groups of seven bits. If all
-     * bits of the size are 1, older versions of Redis put a zero byte before the field.
+     * Skips the back-length field, which repeats an entry's size in groups of seven bits. If all bits of the size are
+     * 1, older versions of Redis put a zero byte before the field.
      */
     private void skipBackLength(int size) {
         int groups = (Integer.SIZE - Integer.numberOfLeadingZeros(size) + 6) / 7;

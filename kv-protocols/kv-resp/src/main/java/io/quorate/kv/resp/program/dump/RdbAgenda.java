@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * What is left to write of an RDB file, as tasks of bounded size. So the file can be continued
- * after any piece, also in the middle of a value. A task keeps nothing of the {@link Databases}
- * that it ran with.
+ * What is left to write of an RDB file, as tasks of bounded size. So the file can be continued after any piece, also in
+ * the middle of a value. A task keeps nothing of the {@link Databases} that it ran with.
  */
 final class RdbAgenda {
 
@@ -28,9 +27,7 @@ final class RdbAgenda {
 
     /** Writes consecutive elements of a sequence. */
     interface Elements {
-        /**
-         * @param onWritten is called after each element, and returns whether the next may follow
-         */
+        /** @param onWritten is called after each element, and returns whether the next may follow */
         void write(Databases all, long first, BooleanSupplier onWritten);
     }
 
@@ -89,9 +86,7 @@ final class RdbAgenda {
 
     /** Runs tasks until they have written a piece, and returns it. */
     List<Bytes> nextPiece(Databases all) {
-        while (!isEmpty()
-                && out.size() < PIECE_BYTES
-                && all.context().work().steps() < PIECE_STEPS) {
+        while (!isEmpty() && out.size() < PIECE_BYTES && all.context().work().steps() < PIECE_STEPS) {
             while (!added.isEmpty()) {
                 tasks.addFirst(added.remove(added.size() - 1));
             }

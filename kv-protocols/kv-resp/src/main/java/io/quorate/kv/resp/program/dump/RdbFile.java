@@ -16,9 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All databases as the RDB file of Redis 7.0, made piece by piece. It holds about a piece and the
- * largest element, however large a value is. It is no command, and reads the data of every version
- * of the program.
+ * All databases as the RDB file of Redis 7.0, made piece by piece. It holds about a piece and the largest element,
+ * however large a value is. It is no command, and reads the data of every version of the program.
  */
 public final class RdbFile {
 
@@ -49,13 +48,8 @@ public final class RdbFile {
      * @param context a new query, which sees the same state and time as all earlier ones
      */
     public List<Bytes> nextPiece(ProgramContext context) {
-        Databases all =
-                new Databases(
-                        context,
-                        new Unlimited(context.work()),
-                        context.random(),
-                        Databases.TYPED_VERSION,
-                        NO_COMMANDS);
+        Databases all = new Databases(
+                context, new Unlimited(context.work()), context.random(), Databases.TYPED_VERSION, NO_COMMANDS);
         List<Bytes> piece = new ArrayList<>(agenda.nextPiece(all));
         piece.forEach(bytes -> checksum = Footer.checksum(checksum, bytes));
         if (isComplete()) {
@@ -71,19 +65,13 @@ public final class RdbFile {
     }
 
     private void field(String name, String value) {
-        agenda.out()
-                .unsignedByte(AUXILIARY_FIELD)
-                .string(Text.bytes(name))
-                .string(Text.bytes(value));
+        agenda.out().unsignedByte(AUXILIARY_FIELD).string(Text.bytes(name)).string(Text.bytes(value));
     }
 
     private void database(Database db) {
         if (db.size() > 0) {
             agenda.out().unsignedByte(DATABASE).number(db.index());
-            agenda.out()
-                    .unsignedByte(DATABASE_SIZES)
-                    .number(db.size())
-                    .number(db.sizeWithDeadline());
+            agenda.out().unsignedByte(DATABASE_SIZES).number(db.size()).number(db.sizeWithDeadline());
             keysAfter(db, null);
         }
     }
@@ -103,26 +91,21 @@ public final class RdbFile {
         long hash = lastKey == null ? 0 : Entry.hashOf(lastKey);
         List<Entry> entries = new ArrayList<>();
         long[] bytes = {0};
-        db.scan(
-                hash,
-                entry -> {
-                    boolean isWritten =
-                            lastKey != null
-                                    && entries.isEmpty()
-                                    && Entry.hashOf(entry.key()) == hash
-                                    && entry.key().compareTo(lastKey) <= 0;
-                    if (!isWritten) {
-                        entries.add(entry);
-                        bytes[0] += (long) Budget.ELEMENT_BYTES + entry.storedBytes();
-                    }
-                    return bytes[0] < RdbAgenda.PIECE_BYTES;
-                });
+        db.scan(hash, entry -> {
+            boolean isWritten = lastKey != null
+                    && entries.isEmpty()
+                    && Entry.hashOf(entry.key()) == hash
+                    && entry.key().compareTo(lastKey) <= 0;
+            if (!isWritten) {
+                entries.add(entry);
+                bytes[0] += (long) Budget.ELEMENT_BYTES + entry.storedBytes();
+            }
+            return bytes[0] < RdbAgenda.PIECE_BYTES;
+        });
         return entries;
     }
 
-    /**
-     * Counts the work of a piece. Whatever has been stored must be written, so it refuses nothing.
-     */
+    /** Counts the work of a piece. Whatever has been stored must be written, so it refuses nothing. */
     private record Unlimited(Work work) implements Budget {
         @Override
         public boolean allowsAnotherUnit() {

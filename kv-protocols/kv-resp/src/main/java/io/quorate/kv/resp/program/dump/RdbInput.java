@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 
 /**
- * Reads the lengths, numbers and strings of the RDB format. Input that ends early throws {@link
- * BufferUnderflowException} or {@link IndexOutOfBoundsException}.
+ * Reads the lengths, numbers and strings of the RDB format. Input that ends early throws
+ * {@link BufferUnderflowException} or {@link IndexOutOfBoundsException}.
  */
 final class RdbInput {
 
@@ -84,8 +84,8 @@ final class RdbInput {
     }
 
     /**
-     * Reads the number of parts that follow. Throws if it exceeds the remaining bytes, since each
-     * part has at least one byte.
+     * Reads the number of parts that follow. Throws if it exceeds the remaining bytes, since each part has at least one
+     * byte.
      */
     int count() {
         return fitting(number());

@@ -45,12 +45,10 @@ record RdbKey(RdbAgenda agenda, int database, Entry entry) {
     private void longString(int size) {
         begin(RdbType.STRING).number(size);
         int part = StoredString.PART_BYTES;
-        agenda.thenEach(
-                (size + part - 1L) / part,
-                (all, index) -> {
-                    int from = Math.toIntExact(index * part);
-                    agenda.out().raw(string(all).read(from, Math.min(size, from + part)));
-                });
+        agenda.thenEach((size + part - 1L) / part, (all, index) -> {
+            int from = Math.toIntExact(index * part);
+            agenda.out().raw(string(all).read(from, Math.min(size, from + part)));
+        });
     }
 
     private void collection(RdbType type, long size, RdbAgenda.Elements elements) {
@@ -67,27 +65,19 @@ record RdbKey(RdbAgenda agenda, int database, Entry entry) {
     }
 
     private void hash(Databases all, long first, BooleanSupplier onWritten) {
-        new Hash(tree(all))
-                .forEachFrom(
-                        first,
-                        (field, value) -> {
-                            agenda.out().string(field);
-                            return write(value, onWritten);
-                        });
+        new Hash(tree(all)).forEachFrom(first, (field, value) -> {
+            agenda.out().string(field);
+            return write(value, onWritten);
+        });
     }
 
     /** From the highest score down, which Redis loads fastest. */
     private void sortedSet(Databases all, long first, BooleanSupplier onWritten) {
         SortedSet set = new SortedSet(tree(all));
-        set.visit(
-                new Ranks(0, set.size() - first),
-                true,
-                each -> {
-                    agenda.out()
-                            .string(each.member())
-                            .littleEndian(Double.doubleToLongBits(each.score()), Double.BYTES);
-                    return onWritten.getAsBoolean();
-                });
+        set.visit(new Ranks(0, set.size() - first), true, each -> {
+            agenda.out().string(each.member()).littleEndian(Double.doubleToLongBits(each.score()), Double.BYTES);
+            return onWritten.getAsBoolean();
+        });
     }
 
     private boolean write(Bytes string, BooleanSupplier onWritten) {

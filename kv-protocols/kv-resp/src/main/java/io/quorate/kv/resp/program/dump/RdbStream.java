@@ -10,8 +10,8 @@ import io.quorate.kv.resp.program.stream.StreamParts.Summary;
 import java.util.List;
 
 /**
- * Puts one stream on the agenda of an RDB file. It reads the items twice, since the number of their
- * listpacks comes first.
+ * Puts one stream on the agenda of an RDB file. It reads the items twice, since the number of their listpacks comes
+ * first.
  */
 record RdbStream(RdbAgenda agenda, int database, Bytes key) {
 
@@ -48,42 +48,26 @@ record RdbStream(RdbAgenda agenda, int database, Bytes key) {
     }
 
     private void group(Group group) {
-        writer().beginGroup(
-                        group.name(),
-                        group.lastDeliveredId(),
-                        group.entriesRead(),
-                        group.pending());
+        writer().beginGroup(group.name(), group.lastDeliveredId(), group.entriesRead(), group.pending());
         agenda.thenAll(
                 group.pending(),
-                (all, first, onWritten) ->
-                        open(all)
-                                .forEachPending(
-                                        group,
-                                        first,
-                                        pending -> {
-                                            writer().pending(pending);
-                                            return onWritten.getAsBoolean();
-                                        }));
+                (all, first, onWritten) -> open(all).forEachPending(group, first, pending -> {
+                    writer().pending(pending);
+                    return onWritten.getAsBoolean();
+                }));
         agenda.then(all -> agenda.out().number(group.consumers()));
         agenda.thenEach(
-                group.consumers(),
-                (all, index) -> consumer(group, open(all).consumer(group, index)));
+                group.consumers(), (all, index) -> consumer(group, open(all).consumer(group, index)));
     }
 
     private void consumer(Group group, Consumer consumer) {
         writer().beginConsumer(consumer.name(), consumer.seenMillis(), consumer.pending());
         agenda.thenAll(
                 consumer.pending(),
-                (all, first, onWritten) ->
-                        open(all)
-                                .forEachPendingId(
-                                        group,
-                                        consumer,
-                                        first,
-                                        id -> {
-                                            writer().rawId(id);
-                                            return onWritten.getAsBoolean();
-                                        }));
+                (all, first, onWritten) -> open(all).forEachPendingId(group, consumer, first, id -> {
+                    writer().rawId(id);
+                    return onWritten.getAsBoolean();
+                }));
     }
 
     private StreamParts open(Databases all) {

@@ -39,10 +39,7 @@ enum RdbType {
         return Stream.of(values()).filter(each -> each.code == code).findFirst();
     }
 
-    /**
-     * Whether this stream encoding has all the fields of the other, that is, whether it is the same
-     * or newer.
-     */
+    /** Whether this stream encoding has all the fields of the other, that is, whether it is the same or newer. */
     boolean includes(RdbType other) {
         return code >= other.code;
     }

@@ -23,9 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The value of a RESTORE payload. It is read and validated completely before anything is stored.
- */
+/** The value of a RESTORE payload. It is read and validated completely before anything is stored. */
 final class RestoredValue implements ValueVisitor {
 
     private static final int PART_STEPS = 128;
@@ -123,15 +121,9 @@ final class RestoredValue implements ValueVisitor {
 
     @Override
     public void streamState(StreamContents state) {
-        StreamContents whole =
-                encoding == RdbType.STREAM_WITHOUT_COUNTERS
-                        ? StreamContents.ofOldFormat(items, state.lastId(), state.groups())
-                        : new StreamContents(
-                                items,
-                                state.lastId(),
-                                state.maxDeletedId(),
-                                state.entriesAdded(),
-                                state.groups());
+        StreamContents whole = encoding == RdbType.STREAM_WITHOUT_COUNTERS
+                ? StreamContents.ofOldFormat(items, state.lastId(), state.groups())
+                : new StreamContents(items, state.lastId(), state.maxDeletedId(), state.entriesAdded(), state.groups());
         require(whole.isValid());
         whole.checkSizeLimits(db);
         stream = whole;

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads a stream: its items in listpacks, its counters, and its groups. Each listpack begins with
- * field names that its items may share, and stores their ids relative to a base id.
+ * Reads a stream: its items in listpacks, its counters, and its groups. Each listpack begins with field names that its
+ * items may share, and stores their ids relative to a base id.
  */
 final class StreamReader {
 
@@ -62,8 +62,7 @@ final class StreamReader {
         if (encoding.includes(RdbType.STREAM_WITH_PRODUCERS)) {
             skipProducers();
         }
-        visitor.streamState(
-                new StreamContents(List.of(), lastId, maxDeletedId, entriesAdded, groups));
+        visitor.streamState(new StreamContents(List.of(), lastId, maxDeletedId, entriesAdded, groups));
     }
 
     /** Skips the ids by which Redis 8.6 detects a repeated XADD, with their limits and counters. */
@@ -89,14 +88,8 @@ final class StreamReader {
         require(entries.nextInteger() == 0);
         while (entries.hasNext()) {
             long flags = entries.nextInteger();
-            StreamId id =
-                    new StreamId(
-                            base.millis() + entries.nextInteger(),
-                            base.sequence() + entries.nextInteger());
-            List<Bytes> fields =
-                    (flags & SHARED_FIELDS) == 0
-                            ? strings(entries, 2)
-                            : withValues(shared, entries);
+            StreamId id = new StreamId(base.millis() + entries.nextInteger(), base.sequence() + entries.nextInteger());
+            List<Bytes> fields = (flags & SHARED_FIELDS) == 0 ? strings(entries, 2) : withValues(shared, entries);
             // Skip this item's count of listpack entries, which is for reading backward.
             entries.nextInteger();
             if ((flags & DELETED) == 0) {
@@ -129,8 +122,8 @@ final class StreamReader {
     }
 
     /**
-     * Reads a consumer group. The payload lists all its pending items first, and then each consumer
-     * with the ids of the items that it owns.
+     * Reads a consumer group. The payload lists all its pending items first, and then each consumer with the ids of the
+     * items that it owns.
      */
     private Group group(ValueVisitor visitor) {
         visitor.partOfGroup();
@@ -172,9 +165,7 @@ final class StreamReader {
     private List<Pending> claim(Map<StreamId, Pending> unclaimed) {
         List<Pending> own = new ArrayList<>();
         for (int left = in.count(); left > 0; left--) {
-            own.add(
-                    Optional.ofNullable(unclaimed.remove(rawId(in)))
-                            .orElseThrow(RdbInput::malformed));
+            own.add(Optional.ofNullable(unclaimed.remove(rawId(in))).orElseThrow(RdbInput::malformed));
         }
         return own;
     }

@@ -17,8 +17,8 @@ record StreamWriter(RdbOutput out) {
     static final int ITEMS_OF_LISTPACK = 100;
 
     /**
-     * The number of listpack entries that an item has besides its strings: its flags, the two parts
-     * of its id, and its number of fields.
+     * The number of listpack entries that an item has besides its strings: its flags, the two parts of its id, and its
+     * number of fields.
      */
     private static final int HEADER_ENTRIES = 4;
 
@@ -28,14 +28,13 @@ record StreamWriter(RdbOutput out) {
         for (int first = 0; first < items.size(); first += ITEMS_OF_LISTPACK) {
             node(items.subList(first, Math.min(items.size(), first + ITEMS_OF_LISTPACK)));
         }
-        summary(
-                new Summary(
-                        items.size(),
-                        stream.lastId(),
-                        items.isEmpty() ? new StreamId(0, 0) : items.get(0).id(),
-                        stream.maxDeletedId(),
-                        stream.entriesAdded(),
-                        stream.groups().size()));
+        summary(new Summary(
+                items.size(),
+                stream.lastId(),
+                items.isEmpty() ? new StreamId(0, 0) : items.get(0).id(),
+                stream.maxDeletedId(),
+                stream.entriesAdded(),
+                stream.groups().size()));
         stream.groups().forEach(this::group);
     }
 
@@ -73,16 +72,16 @@ record StreamWriter(RdbOutput out) {
     }
 
     private void group(Group group) {
-        List<Pending> all =
-                group.consumers().stream()
-                        .flatMap(consumer -> consumer.pending().stream())
-                        .sorted(Comparator.comparing(Pending::id))
-                        .toList();
+        List<Pending> all = group.consumers().stream()
+                .flatMap(consumer -> consumer.pending().stream())
+                .sorted(Comparator.comparing(Pending::id))
+                .toList();
         beginGroup(group.name(), group.lastDeliveredId(), group.entriesRead(), all.size());
         all.forEach(this::pending);
         out.number(group.consumers().size());
         for (Consumer consumer : group.consumers()) {
-            beginConsumer(consumer.name(), consumer.seenMillis(), consumer.pending().size());
+            beginConsumer(
+                    consumer.name(), consumer.seenMillis(), consumer.pending().size());
             consumer.pending().forEach(pending -> rawId(pending.id()));
         }
     }

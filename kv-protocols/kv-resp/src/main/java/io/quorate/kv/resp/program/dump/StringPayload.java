@@ -8,22 +8,20 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 
-/**
- * The DUMP payload of a string. Versions 1 and 2 of the {@code resp} program dump and restore no
- * other type.
- */
+/** The DUMP payload of a string. Versions 1 and 2 of the {@code resp} program dump and restore no other type. */
 public final class StringPayload {
 
     private StringPayload() {}
 
     public static Bytes encode(Bytes value) {
-        return Footer.append(
-                new RdbOutput().unsignedByte(RdbType.STRING.code()).string(value).bytes());
+        return Footer.append(new RdbOutput()
+                .unsignedByte(RdbType.STRING.code())
+                .string(value)
+                .bytes());
     }
 
     /**
-     * Decodes a payload as versions 1 and 2 of the {@code resp} program do, with the same errors in
-     * the same order.
+     * Decodes a payload as versions 1 and 2 of the {@code resp} program do, with the same errors in the same order.
      *
      * @param sizeCheck receives the uncompressed size before it is allocated, and may throw
      */

@@ -37,12 +37,10 @@ public final class ValueReader {
     }
 
     /**
-     * Reads a payload without its {@link Footer}. The visitor may get parts of a value that turns
-     * out to be malformed.
+     * Reads a payload without its {@link Footer}. The visitor may get parts of a value that turns out to be malformed.
      *
      * @param sizeCheck receives the size of each string before it is allocated, and may throw
-     * @throws io.quorate.kv.resp.program.wire.RespError if the value is malformed, or an empty
-     *     collection
+     * @throws io.quorate.kv.resp.program.wire.RespError if the value is malformed, or an empty collection
      */
     public static Type read(ByteBuffer value, LongConsumer sizeCheck, ValueVisitor visitor) {
         try {
@@ -64,11 +62,7 @@ public final class ValueReader {
         switch (encoding) {
             case STRING -> part(in::string);
             case LIST, SET, HASH -> repeat(() -> part(in::string));
-            case ZSET ->
-                    repeat(() ->
-                            scored(
-                                    in.string(),
-                                    Double.longBitsToDouble(in.littleEndian(Long.BYTES))));
+            case ZSET -> repeat(() -> scored(in.string(), Double.longBitsToDouble(in.littleEndian(Long.BYTES))));
             case ZSET_WITH_TEXT_SCORES -> repeat(() -> scored(in.string(), textScore()));
             case LIST_ZIPLIST, ZSET_ZIPLIST, HASH_ZIPLIST -> packed(true);
             case LIST_OF_ZIPLISTS -> repeat(() -> packed(true));

@@ -61,9 +61,7 @@ final class ValueWriter {
                 begin(RdbType.ZSET, set.size());
                 set.forEach(set.all(), true, this::scored);
             }
-            default ->
-                    new StreamWriter(out.unsignedByte(RdbType.STREAM.code()))
-                            .write(StreamContents.read(db, key));
+            default -> new StreamWriter(out.unsignedByte(RdbType.STREAM.code())).write(StreamContents.read(db, key));
         }
     }
 

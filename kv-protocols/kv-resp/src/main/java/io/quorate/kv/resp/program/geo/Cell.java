@@ -1,9 +1,9 @@
 package io.quorate.kv.resp.program.geo;
 
 /**
- * A cell of the grid that has {@code 2^level} columns from west to east, and as many rows from
- * south to north. The score of a place is the geohash of its cell on the finest level: the bits of
- * the column and the row, interleaved. So the places in any cell have consecutive scores.
+ * A cell of the grid that has {@code 2^level} columns from west to east, and as many rows from south to north. The
+ * score of a place is the geohash of its cell on the finest level: the bits of the column and the row, interleaved. So
+ * the places in any cell have consecutive scores.
  */
 record Cell(int level, long column, long row) {
 
@@ -19,10 +19,7 @@ record Cell(int level, long column, long row) {
                 index(point.latitude(), Point.LATITUDE_MAX, level));
     }
 
-    /**
-     * The center of the cell that a score encodes. Any score is accepted, since ZADD can set
-     * arbitrary ones.
-     */
+    /** The center of the cell that a score encodes. Any score is accepted, since ZADD can set arbitrary ones. */
     static Point pointOf(double score) {
         long bits = score < 0x1p63 ? (long) score : score < 0x1p64 ? (long) (score - 0x1p64) : 0;
         Cell cell = new Cell(FINEST, everyOtherBit(bits >>> 1), everyOtherBit(bits));
@@ -32,16 +29,15 @@ record Cell(int level, long column, long row) {
     }
 
     /**
-     * The standard geohash of a point. Unlike the grid of scores, its grid reaches the poles. A
-     * score has enough bits for only ten of the eleven characters.
+     * The standard geohash of a point. Unlike the grid of scores, its grid reaches the poles. A score has enough bits
+     * for only ten of the eleven characters.
      */
     static String geohash(Point point) {
-        long bits =
-                new Cell(
-                                FINEST,
-                                index(point.longitude(), Point.LONGITUDE_MAX, FINEST),
-                                index(point.latitude(), 90, FINEST))
-                        .firstScore();
+        long bits = new Cell(
+                        FINEST,
+                        index(point.longitude(), Point.LONGITUDE_MAX, FINEST),
+                        index(point.latitude(), 90, FINEST))
+                .firstScore();
         StringBuilder text = new StringBuilder();
         for (int shift = 2 * FINEST - LETTER_BITS; shift >= 0; shift -= LETTER_BITS) {
             text.append(LETTERS.charAt((int) (bits >>> shift) & (LETTERS.length() - 1)));
@@ -74,16 +70,10 @@ record Cell(int level, long column, long row) {
         return firstScore() + (1L << (2 * (FINEST - level)));
     }
 
-    /**
-     * The cell that is the given number of steps to the east and to the north. The grid wraps
-     * around at its edges.
-     */
+    /** The cell that is the given number of steps to the east and to the north. The grid wraps around at its edges. */
     Cell moved(int east, int north) {
         long mask = (1L << level) - 1;
-        return new Cell(
-                level,
-                east == 0 ? column : (column + east) & mask,
-                north == 0 ? row : (row + north) & mask);
+        return new Cell(level, east == 0 ? column : (column + east) & mask, north == 0 ? row : (row + north) & mask);
     }
 
     double west() {

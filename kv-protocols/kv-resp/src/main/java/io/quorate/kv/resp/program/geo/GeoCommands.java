@@ -20,10 +20,7 @@ import java.util.OptionalDouble;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * The GEO commands. A place is a member of a sorted set, whose score encodes the place's {@link
- * Cell}.
- */
+/** The GEO commands. A place is a member of a sorted set, whose score encodes the place's {@link Cell}. */
 public final class GeoCommands {
 
     /** The cost of computing a distance, or of formatting a place. */
@@ -35,10 +32,7 @@ public final class GeoCommands {
         return List.of(
                 read("geodist", -4, GeoCommands::distance),
                 read("geopos", -2, ofEachPlace(Point::write, Reply::nilArray)),
-                read(
-                        "geohash",
-                        -2,
-                        ofEachPlace((point, reply) -> reply.bulk(Cell.geohash(point)), Reply::nil)),
+                read("geohash", -2, ofEachPlace((point, reply) -> reply.bulk(Cell.geohash(point)), Reply::nil)),
                 search("geosearch", -7, Search.command(Form.SEARCH, false)),
                 search("georadius_ro", -6, Search.command(Form.RADIUS, false)),
                 search("georadiusbymember_ro", -5, Search.command(Form.RADIUS_BY_MEMBER, false)),
@@ -58,8 +52,7 @@ public final class GeoCommands {
         addition.apply(db, request.get(1), places, reply);
     }
 
-    private static DataCommand.Handler ofEachPlace(
-            BiConsumer<Point, Reply> ifPresent, Consumer<Reply> ifAbsent) {
+    private static DataCommand.Handler ofEachPlace(BiConsumer<Point, Reply> ifPresent, Consumer<Reply> ifAbsent) {
         return (db, request, reply) -> {
             SortedSet set = SortedSet.of(db, request.get(1));
             reply.array(request.size() - 2);
@@ -67,8 +60,7 @@ public final class GeoCommands {
                 db.budget().spend(PLACE_STEPS);
                 set.score(member)
                         .ifPresentOrElse(
-                                score -> ifPresent.accept(Cell.pointOf(score), reply),
-                                () -> ifAbsent.accept(reply));
+                                score -> ifPresent.accept(Cell.pointOf(score), reply), () -> ifAbsent.accept(reply));
                 db.budget().checkReplySize(reply.size());
             }
         };
@@ -87,10 +79,7 @@ public final class GeoCommands {
             return;
         }
         db.budget().spend(PLACE_STEPS);
-        reply.bulk(
-                distance(
-                        Cell.pointOf(from.getAsDouble()).metersTo(Cell.pointOf(to.getAsDouble())),
-                        unit));
+        reply.bulk(distance(Cell.pointOf(from.getAsDouble()).metersTo(Cell.pointOf(to.getAsDouble())), unit));
     }
 
     /** Formats a distance in a unit. */

@@ -22,11 +22,10 @@ record Point(double longitude, double latitude) {
     static Point parse(Request request, int index) {
         Point point = new Point(request.real(index), request.real(index + 1));
         if (Math.abs(point.longitude) > LONGITUDE_MAX || Math.abs(point.latitude) > LATITUDE_MAX) {
-            throw new RespError(
-                    "ERR invalid longitude,latitude pair "
-                            + fixed(point.longitude, 6)
-                            + ","
-                            + fixed(point.latitude, 6));
+            throw new RespError("ERR invalid longitude,latitude pair "
+                    + fixed(point.longitude, 6)
+                    + ","
+                    + fixed(point.latitude, 6));
         }
         return point;
     }
@@ -49,12 +48,8 @@ record Point(double longitude, double latitude) {
             return metersToLatitude(other.latitude);
         }
         double along = StrictMath.sin((radians(other.latitude) - radians(latitude)) / 2);
-        double haversine =
-                along * along
-                        + StrictMath.cos(radians(latitude))
-                                * StrictMath.cos(radians(other.latitude))
-                                * across
-                                * across;
+        double haversine = along * along
+                + StrictMath.cos(radians(latitude)) * StrictMath.cos(radians(other.latitude)) * across * across;
         return 2 * EARTH_RADIUS_METERS * StrictMath.asin(Math.min(1, Math.sqrt(haversine)));
     }
 
@@ -70,11 +65,10 @@ record Point(double longitude, double latitude) {
     void write(Reply reply) {
         reply.array(2);
         for (double coordinate : new double[] {longitude, latitude}) {
-            String text =
-                    new BigDecimal(coordinate)
-                            .setScale(17, RoundingMode.HALF_EVEN)
-                            .stripTrailingZeros()
-                            .toPlainString();
+            String text = new BigDecimal(coordinate)
+                    .setScale(17, RoundingMode.HALF_EVEN)
+                    .stripTrailingZeros()
+                    .toPlainString();
             reply.real(text);
         }
     }

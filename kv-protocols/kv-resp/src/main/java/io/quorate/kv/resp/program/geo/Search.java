@@ -25,18 +25,16 @@ final class Search {
         this.db = db;
         this.options = options;
         Comparator<Found> nearest = Comparator.comparingDouble(Found::meters);
-        Comparator<Found> order =
-                switch (options.order) {
-                    case NONE -> Comparator.comparingInt(each -> 0);
-                    case NEAREST_FIRST -> nearest;
-                    case FARTHEST_FIRST -> nearest.reversed();
-                };
-        this.found =
-                new Ranking<>(
-                        db.budget(),
-                        order,
-                        each -> each.place().member().size(),
-                        options.count == 0 ? Long.MAX_VALUE : options.count);
+        Comparator<Found> order = switch (options.order) {
+            case NONE -> Comparator.comparingInt(each -> 0);
+            case NEAREST_FIRST -> nearest;
+            case FARTHEST_FIRST -> nearest.reversed();
+        };
+        this.found = new Ranking<>(
+                db.budget(),
+                order,
+                each -> each.place().member().size(),
+                options.count == 0 ? Long.MAX_VALUE : options.count);
     }
 
     static DataCommand.Handler command(SearchOptions.Form form, boolean mayStore) {
@@ -48,8 +46,7 @@ final class Search {
             if (destination == null) {
                 search.write(reply);
             } else {
-                search.store(
-                        destination, form.isRadius() ? "georadiusstore" : "geosearchstore", reply);
+                search.store(destination, form.isRadius() ? "georadiusstore" : "geosearchstore", reply);
             }
         };
     }
@@ -57,10 +54,9 @@ final class Search {
     private void collect(SortedSet source) {
         for (Cell cell : options.shape.cells(options.center)) {
             if (needsMore()) {
-                Ranks ranks =
-                        new Ranks(
-                                source.countBelow((double) cell.firstScore(), false),
-                                source.countBelow((double) cell.endScore(), false));
+                Ranks ranks = new Ranks(
+                        source.countBelow((double) cell.firstScore(), false),
+                        source.countBelow((double) cell.endScore(), false));
                 source.visit(ranks, false, this::addIfInside);
             }
         }
@@ -83,8 +79,7 @@ final class Search {
         for (Found each : found.sorted()) {
             members.add(
                     options.storesDistance
-                            ? new Scored(
-                                    each.place().member(), each.meters() / options.shape.unit())
+                            ? new Scored(each.place().member(), each.meters() / options.shape.unit())
                             : each.place());
         }
         SortedSet.store(db, key, members, event);

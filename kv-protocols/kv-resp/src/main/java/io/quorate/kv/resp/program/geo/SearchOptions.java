@@ -49,7 +49,10 @@ final class SearchOptions {
     boolean withDistance;
     boolean withHash;
     boolean withCoordinates;
-    @Nullable Bytes destination;
+
+    @Nullable
+    Bytes destination;
+
     boolean storesDistance;
 
     private final Request request;
@@ -96,10 +99,8 @@ final class SearchOptions {
         if (source.isEmpty()) {
             return NO_CENTER;
         }
-        return Cell.pointOf(
-                source.score(request.get(index))
-                        .orElseThrow(
-                                () -> new RespError("ERR could not decode requested zset member")));
+        return Cell.pointOf(source.score(request.get(index))
+                .orElseThrow(() -> new RespError("ERR could not decode requested zset member")));
     }
 
     /** Parses the option at an index, and returns the number of its arguments. */
@@ -130,9 +131,7 @@ final class SearchOptions {
             }
             default -> {
                 require(!form.isRadius());
-                return option.startsWith("from")
-                        ? parseCenter(option, index)
-                        : parseShape(option, index);
+                return option.startsWith("from") ? parseCenter(option, index) : parseShape(option, index);
             }
         }
         return 0;
@@ -173,20 +172,15 @@ final class SearchOptions {
 
     private void check() {
         if (destination != null && details() > 0) {
-            throw new RespError(
-                    "ERR "
-                            + (form.isRadius() ? "STORE option in GEORADIUS" : "GEOSEARCHSTORE")
-                            + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
+            throw new RespError("ERR "
+                    + (form.isRadius() ? "STORE option in GEORADIUS" : "GEOSEARCHSTORE")
+                    + " is not compatible with WITHDIST, WITHHASH and WITHCOORD options");
         }
         if (!form.isRadius() && centerOption.isEmpty()) {
-            throw new RespError(
-                    "ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for "
-                            + request.text(0));
+            throw new RespError("ERR exactly one of FROMMEMBER or FROMLONLAT can be specified for " + request.text(0));
         }
         if (!form.isRadius() && shapeOption.isEmpty()) {
-            throw new RespError(
-                    "ERR exactly one of BYRADIUS and BYBOX can be specified for "
-                            + request.text(0));
+            throw new RespError("ERR exactly one of BYRADIUS and BYBOX can be specified for " + request.text(0));
         }
         if (takesAny && count == 0) {
             throw new RespError("ERR the ANY argument requires COUNT argument");

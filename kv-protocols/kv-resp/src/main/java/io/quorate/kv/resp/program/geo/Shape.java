@@ -48,8 +48,7 @@ record Shape(boolean isCircle, double halfWidth, double halfHeight, double unit)
             case "km" -> 1000;
             case "ft" -> 0.3048;
             case "mi" -> 1609.34;
-            default ->
-                    throw new RespError("ERR unsupported unit provided. please use M, KM, FT, MI");
+            default -> throw new RespError("ERR unsupported unit provided. please use M, KM, FT, MI");
         };
     }
 
@@ -59,26 +58,21 @@ record Shape(boolean isCircle, double halfWidth, double halfHeight, double unit)
             double meters = center.metersTo(point);
             return meters > halfWidth * unit ? OptionalDouble.empty() : OptionalDouble.of(meters);
         }
-        boolean isOutside =
-                point.metersToLatitude(center.latitude()) > halfHeight * unit
-                        || point.metersTo(new Point(center.longitude(), point.latitude()))
-                                > halfWidth * unit;
+        boolean isOutside = point.metersToLatitude(center.latitude()) > halfHeight * unit
+                || point.metersTo(new Point(center.longitude(), point.latitude())) > halfWidth * unit;
         return isOutside ? OptionalDouble.empty() : OptionalDouble.of(center.metersTo(point));
     }
 
-    /**
-     * The cells to search: the center's cell, and those of its neighbours that overlap the shape.
-     */
+    /** The cells to search: the center's cell, and those of its neighbours that overlap the shape. */
     Set<Cell> cells(Point center) {
         double latitudes = halfHeight * unit / Point.EARTH_RADIUS_METERS / Point.RADIANS_OF_DEGREE;
         double south = center.latitude() - latitudes;
         double north = center.latitude() + latitudes;
-        double longitudes =
-                halfWidth
-                        * unit
-                        / Point.EARTH_RADIUS_METERS
-                        / StrictMath.cos(Point.radians(center.latitude() < 0 ? south : north))
-                        / Point.RADIANS_OF_DEGREE;
+        double longitudes = halfWidth
+                * unit
+                / Point.EARTH_RADIUS_METERS
+                / StrictMath.cos(Point.radians(center.latitude() < 0 ? south : north))
+                / Point.RADIANS_OF_DEGREE;
         double west = center.longitude() - longitudes;
         double east = center.longitude() + longitudes;
 
@@ -92,11 +86,10 @@ record Shape(boolean isCircle, double halfWidth, double halfHeight, double unit)
         }
         Set<Cell> cells = new LinkedHashSet<>();
         for (int[] step : NEIGHBOURS) {
-            boolean isBeyond =
-                    (step[0] > 0 && middle.east() > east)
-                            || (step[0] < 0 && middle.west() < west)
-                            || (step[1] > 0 && middle.north() > north)
-                            || (step[1] < 0 && middle.south() < south);
+            boolean isBeyond = (step[0] > 0 && middle.east() > east)
+                    || (step[0] < 0 && middle.west() < west)
+                    || (step[1] > 0 && middle.north() > north)
+                    || (step[1] < 0 && middle.south() < south);
             if (!isBeyond || middle.level() == 1) {
                 cells.add(middle.moved(step[0], step[1]));
             }
@@ -105,15 +98,11 @@ record Shape(boolean isCircle, double halfWidth, double halfHeight, double unit)
     }
 
     /**
-     * The grid level whose cells are about as large as the shape. It depends on the latitude, since
-     * cells get narrower towards the poles.
+     * The grid level whose cells are about as large as the shape. It depends on the latitude, since cells get narrower
+     * towards the poles.
      */
     private int level(Point center) {
-        double meters =
-                unit
-                        * (isCircle
-                                ? halfWidth
-                                : Math.sqrt(halfWidth * halfWidth + halfHeight * halfHeight));
+        double meters = unit * (isCircle ? halfWidth : Math.sqrt(halfWidth * halfWidth + halfHeight * halfHeight));
         if (meters == 0) {
             return Cell.FINEST;
         }

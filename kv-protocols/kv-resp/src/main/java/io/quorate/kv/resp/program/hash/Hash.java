@@ -12,12 +12,11 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash in a {@link Tree}. The key of a field's cell is {@link Entry#storageKey(Bytes)}, and its
- * value is a sequence number of four bytes followed by the field's value.
+ * A hash in a {@link Tree}. The key of a field's cell is {@link Entry#storageKey(Bytes)}, and its value is a sequence
+ * number of four bytes followed by the field's value.
  *
- * <p>A hash is compact until it exceeds the default limits of a listpack in Redis. A compact hash
- * returns its fields in the order of insertion: it has one more cell, with an empty key, which
- * holds the next sequence number.
+ * <p>A hash is compact until it exceeds the default limits of a listpack in Redis. A compact hash returns its fields in
+ * the order of insertion: it has one more cell, with an empty key, which holds the next sequence number.
  */
 public final class Hash {
 
@@ -45,10 +44,9 @@ public final class Hash {
     }
 
     /**
-     * Whether Redis would store this hash as a listpack under the given limits: at most {@code
-     * fieldsMax} fields, and no field or value longer than {@code bytesMax}. Redis never converts a
-     * hash back to a listpack, so a hash that has once exceeded the default limits fits only if one
-     * of the given limits is above its default.
+     * Whether Redis would store this hash as a listpack under the given limits: at most {@code fieldsMax} fields, and
+     * no field or value longer than {@code bytesMax}. Redis never converts a hash back to a listpack, so a hash that
+     * has once exceeded the default limits fits only if one of the given limits is above its default.
      */
     public boolean fits(long fieldsMax, long bytesMax) {
         boolean isRaised = fieldsMax > COMPACT_FIELDS_MAX || bytesMax > COMPACT_BYTES_MAX;
@@ -100,8 +98,8 @@ public final class Hash {
     }
 
     /**
-     * The field at an index below {@link #size}. The index counts from the last cell, so that it
-     * never reaches the header cell at the start.
+     * The field at an index below {@link #size}. The index counts from the last cell, so that it never reaches the
+     * header cell at the start.
      */
     Field fromEnd(long index) {
         Tree.Cell cell = tree.at(tree.size() - 1 - index);
@@ -116,11 +114,7 @@ public final class Hash {
     /** As {@link #forEach}, without the first {@code skipped} fields. */
     public void forEachFrom(long skipped, BiPredicate<Bytes, Bytes> visitor) {
         if (!isCompact()) {
-            tree.forEach(
-                    skipped,
-                    tree.size(),
-                    false,
-                    (key, cell) -> visitor.test(Entry.keyIn(key), valueIn(cell)));
+            tree.forEach(skipped, tree.size(), false, (key, cell) -> visitor.test(Entry.keyIn(key), valueIn(cell)));
             return;
         }
         List<Tree.Cell> cells = new ArrayList<>();

@@ -31,7 +31,10 @@ public final class HashCommands {
                 read("hget", 3, (db, request, reply) -> reply.bulk(value(db, request))),
                 read("hexists", 3, (db, request, reply) -> reply.flag(value(db, request) != null)),
                 read("hstrlen", 3, HashCommands::valueLength),
-                read("hlen", 2, (db, request, reply) -> reply.integer(open(db, request).size())),
+                read(
+                        "hlen",
+                        2,
+                        (db, request, reply) -> reply.integer(open(db, request).size())),
                 read("hmget", -3, HashCommands::getMany),
                 read("hgetall", 2, HashCommands::getAll),
                 read("hkeys", 2, listing((field, value) -> field)),
@@ -88,15 +91,17 @@ public final class HashCommands {
     private static void randomFields(Database db, Request request, Reply reply) {
         if (request.size() == 2) {
             Hash hash = open(db, request);
-            reply.bulk(hash.isEmpty() ? null : hash.fromEnd(Sample.index(db, hash.size())).name());
+            reply.bulk(
+                    hash.isEmpty()
+                            ? null
+                            : hash.fromEnd(Sample.index(db, hash.size())).name());
             return;
         }
         long count = Sample.parseCount(request, "withvalues");
         writeSample(db, open(db, request), count, request.size() > 3, reply);
     }
 
-    private static void writeSample(
-            Database db, Hash hash, long count, boolean withValues, Reply reply) {
+    private static void writeSample(Database db, Hash hash, long count, boolean withValues, Reply reply) {
         long size = hash.size();
         int picks = Sample.size(db, size, count);
         Reply list = withValues ? reply.pairs(picks) : reply.array(picks);
@@ -104,14 +109,10 @@ public final class HashCommands {
             hash.forEach((field, value) -> writePick(db, field, withValues ? value : null, list));
             return;
         }
-        Sample.forEach(
-                db,
-                size,
-                count,
-                index -> {
-                    Hash.Field field = hash.fromEnd(index);
-                    writePick(db, field.name(), withValues ? field.value() : null, list);
-                });
+        Sample.forEach(db, size, count, index -> {
+            Hash.Field field = hash.fromEnd(index);
+            writePick(db, field.name(), withValues ? field.value() : null, list);
+        });
     }
 
     private static boolean writePick(Database db, Bytes field, @Nullable Bytes value, Reply reply) {
@@ -176,10 +177,7 @@ public final class HashCommands {
         }
         Hash hash = openToFill(db, request);
         Bytes old = hash.get(request.get(2));
-        BigDecimal value =
-                old == null
-                        ? BigDecimal.ZERO
-                        : Counters.decimal(db, old, "ERR hash value is not a float");
+        BigDecimal value = old == null ? BigDecimal.ZERO : Counters.decimal(db, old, "ERR hash value is not a float");
         Bytes sum = Counters.add(value, amount);
         db.checkElementSize(sum);
         hash.put(request.get(2), sum);

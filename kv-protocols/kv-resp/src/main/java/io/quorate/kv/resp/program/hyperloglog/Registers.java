@@ -4,12 +4,10 @@ import io.quorate.api.Bytes;
 import java.util.Arrays;
 
 /**
- * The registers of a HyperLogLog, one byte each. The low bits of an element's hash select a
- * register. The element's rank is the position of the first 1 in the remaining bits, and the
- * register keeps the highest rank that it has seen.
+ * The registers of a HyperLogLog, one byte each. The low bits of an element's hash select a register. The element's
+ * rank is the position of the first 1 in the remaining bits, and the register keeps the highest rank that it has seen.
  *
- * <p>The estimator is that of Otmar Ertl, "New cardinality estimation algorithms for HyperLogLog
- * sketches" (2017).
+ * <p>The estimator is that of Otmar Ertl, "New cardinality estimation algorithms for HyperLogLog sketches" (2017).
  */
 final class Registers {
 

@@ -10,11 +10,10 @@ import java.util.Arrays;
 /**
  * A HyperLogLog as a string in the format of Redis.
  *
- * <p>The header is {@code HYLL}, the encoding, three unused bytes, and a cached count as a
- * little-endian long that is negative if it is stale. The dense encoding packs the registers into
- * six bits each, the lowest bit first. The sparse encoding stores runs of equal registers, with
- * each length and value reduced by 1: {@code 00llllll} and {@code 01llllll llllllll} for zeros, and
- * {@code 1vvvvvll} for other values.
+ * <p>The header is {@code HYLL}, the encoding, three unused bytes, and a cached count as a little-endian long that is
+ * negative if it is stale. The dense encoding packs the registers into six bits each, the lowest bit first. The sparse
+ * encoding stores runs of equal registers, with each length and value reduced by 1: {@code 00llllll} and
+ * {@code 01llllll llllllll} for zeros, and {@code 1vvvvvll} for other values.
  */
 record Sketch(Bytes value) {
 
@@ -25,8 +24,7 @@ record Sketch(Bytes value) {
     private static final byte DENSE = 0;
     private static final byte SPARSE = 1;
     private static final Bytes DENSE_START = MAGIC.concat(Bytes.wrap(new byte[] {DENSE}));
-    private static final int DENSE_BYTES =
-            HEADER_BYTES + Registers.COUNT * Registers.VALUE_BITS / Byte.SIZE;
+    private static final int DENSE_BYTES = HEADER_BYTES + Registers.COUNT * Registers.VALUE_BITS / Byte.SIZE;
     private static final int REGISTER_MASK = (1 << Registers.VALUE_BITS) - 1;
 
     private static final int SPARSE_BYTES_MAX = 3_000;
@@ -85,8 +83,7 @@ record Sketch(Bytes value) {
     }
 
     /**
-     * Raises each of the given registers to at least its value in this sketch. Throws if the
-     * sketch's runs are corrupt.
+     * Raises each of the given registers to at least its value in this sketch. Throws if the sketch's runs are corrupt.
      */
     void mergeInto(Registers registers) {
         byte[] bytes = value.toByteArray();
@@ -100,8 +97,7 @@ record Sketch(Bytes value) {
     private static void mergeDense(byte[] bytes, Registers registers) {
         int index = 0;
         for (int at = HEADER_BYTES; at < DENSE_BYTES; at += 3) {
-            int four =
-                    (bytes[at] & 0xFF) | (bytes[at + 1] & 0xFF) << 8 | (bytes[at + 2] & 0xFF) << 16;
+            int four = (bytes[at] & 0xFF) | (bytes[at + 1] & 0xFF) << 8 | (bytes[at + 2] & 0xFF) << 16;
             for (int i = 0; i < 4; i++) {
                 registers.raise(index++, (four >>> (i * Registers.VALUE_BITS)) & REGISTER_MASK);
             }
@@ -131,8 +127,8 @@ record Sketch(Bytes value) {
     }
 
     /**
-     * Encodes registers under the header of this sketch, with its cached count marked as stale. The
-     * result is sparse if that is allowed and the registers fit.
+     * Encodes registers under the header of this sketch, with its cached count marked as stale. The result is sparse if
+     * that is allowed and the registers fit.
      */
     Bytes with(Registers registers, boolean mayBeSparse) {
         ByteBuffer out = ByteBuffer.allocate(DENSE_BYTES);
@@ -156,10 +152,7 @@ record Sketch(Bytes value) {
         }
     }
 
-    /**
-     * Writes the registers in the sparse (run-length) encoding, and returns whether they fit into
-     * it.
-     */
+    /** Writes the registers in the sparse (run-length) encoding, and returns whether they fit into it. */
     private static boolean putSparse(Registers registers, ByteBuffer out) {
         int index = 0;
         while (index < Registers.COUNT) {

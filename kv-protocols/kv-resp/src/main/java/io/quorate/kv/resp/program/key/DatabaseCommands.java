@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The commands on entire databases, and the parts of INFO and WATCH that run in the {@code resp}
- * program. INFO and WATCH return raw bytes for the front end, not RESP replies.
+ * The commands on entire databases, and the parts of INFO and WATCH that run in the {@code resp} program. INFO and
+ * WATCH return raw bytes for the front end, not RESP replies.
  */
 public final class DatabaseCommands {
 
@@ -47,15 +47,8 @@ public final class DatabaseCommands {
         for (int i = 0; i < Databases.COUNT; i++) {
             Database each = db.all().get(i);
             if (each.size() > 0) {
-                reply.raw(
-                        Text.bytes(
-                                "db"
-                                        + i
-                                        + ":keys="
-                                        + each.size()
-                                        + ",expires="
-                                        + each.sizeWithDeadline()
-                                        + ",avg_ttl=0\r\n"));
+                reply.raw(Text.bytes(
+                        "db" + i + ":keys=" + each.size() + ",expires=" + each.sizeWithDeadline() + ",avg_ttl=0\r\n"));
             }
         }
     }
@@ -102,12 +95,8 @@ public final class DatabaseCommands {
     }
 
     private static void swap(Database db, Request request, Reply reply) {
-        long first =
-                request.integer(
-                        1, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid first DB index");
-        long second =
-                request.integer(
-                        2, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid second DB index");
+        long first = request.integer(1, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid first DB index");
+        long second = request.integer(2, Integer.MIN_VALUE, Integer.MAX_VALUE, "ERR invalid second DB index");
         db.all().swap(Databases.index(first), Databases.index(second));
         db.all().reporter().onFlush("swapdb", "databases " + first + " and " + second, 0);
         if (db.all().isTyped()) {

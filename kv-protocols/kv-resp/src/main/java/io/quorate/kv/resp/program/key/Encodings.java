@@ -42,14 +42,10 @@ final class Encodings {
     }
 
     private static boolean isListpack(Databases all, SortedSet set) {
-        return set.fits(
-                Threshold.ZSET_MAX_LISTPACK_ENTRIES.get(all),
-                Threshold.ZSET_MAX_LISTPACK_VALUE.get(all));
+        return set.fits(Threshold.ZSET_MAX_LISTPACK_ENTRIES.get(all), Threshold.ZSET_MAX_LISTPACK_VALUE.get(all));
     }
 
     private static boolean isListpack(Databases all, Hash hash) {
-        return hash.fits(
-                Threshold.HASH_MAX_LISTPACK_ENTRIES.get(all),
-                Threshold.HASH_MAX_LISTPACK_VALUE.get(all));
+        return hash.fits(Threshold.HASH_MAX_LISTPACK_ENTRIES.get(all), Threshold.HASH_MAX_LISTPACK_VALUE.get(all));
     }
 }

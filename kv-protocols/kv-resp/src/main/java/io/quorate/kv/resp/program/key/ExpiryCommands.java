@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The commands that read and set expiry times. They use the cluster's replicated time, not the
- * node's clock.
- */
+/** The commands that read and set expiry times. They use the cluster's replicated time, not the node's clock. */
 public final class ExpiryCommands {
 
     private static final Set<String> CONDITIONS = Set.of("nx", "xx", "gt", "lt");
@@ -55,8 +52,7 @@ public final class ExpiryCommands {
     private static DataCommand.Handler expire(Expiry expiry) {
         return (db, request, reply) -> {
             Set<String> conditions = conditions(request);
-            reply.flag(
-                    setDeadline(db, request.get(1), expiry.deadline(request, 2, db), conditions));
+            reply.flag(setDeadline(db, request.get(1), expiry.deadline(request, 2, db), conditions));
         };
     }
 
@@ -64,8 +60,7 @@ public final class ExpiryCommands {
         reply.flag(setDeadline(db, request.get(1), Keyspace.NEVER, Set.of("xx")));
     }
 
-    private static boolean setDeadline(
-            Database db, Bytes key, long deadline, Set<String> conditions) {
+    private static boolean setDeadline(Database db, Bytes key, long deadline, Set<String> conditions) {
         Entry entry = db.get(key);
         if (entry == null
                 || conditions.contains(entry.deadline() == Keyspace.NEVER ? "xx" : "nx")
@@ -87,8 +82,7 @@ public final class ExpiryCommands {
             conditions.add(request.word(i));
         }
         if (conditions.contains("nx") && conditions.size() > 1) {
-            throw new RespError(
-                    "ERR NX and XX, GT or LT options at the same time are not compatible");
+            throw new RespError("ERR NX and XX, GT or LT options at the same time are not compatible");
         }
         if (conditions.contains("gt") && conditions.contains("lt")) {
             throw new RespError("ERR GT and LT options at the same time are not compatible");

@@ -20,10 +20,7 @@ import java.util.stream.Stream;
 /** The commands that work on keys regardless of their values. */
 public final class KeyCommands {
 
-    /**
-     * A way to move or copy a value to another key, with the key-space events for the old key and
-     * the new key.
-     */
+    /** A way to move or copy a value to another key, with the key-space events for the old key and the new key. */
     private enum Transfer {
         RENAME("rename_from", "rename_to"),
         MOVE("move_from", "move_to"),
@@ -85,9 +82,7 @@ public final class KeyCommands {
     private static void renameIfAbsent(Database db, Request request, Reply reply) {
         Bytes key = request.get(1);
         requireKey(db, key);
-        reply.flag(
-                !key.equals(request.get(2))
-                        && transfer(db, key, db, request.get(2), false, Transfer.RENAME));
+        reply.flag(!key.equals(request.get(2)) && transfer(db, key, db, request.get(2), false, Transfer.RENAME));
     }
 
     private static void requireKey(Database db, Bytes key) {
@@ -116,21 +111,15 @@ public final class KeyCommands {
     }
 
     private static Database database(Database db, Request request, int index) {
-        long number =
-                db.all().isTyped()
-                        ? request.integer(index, Integer.MIN_VALUE, Integer.MAX_VALUE)
-                        : request.integer(index);
+        long number = db.all().isTyped()
+                ? request.integer(index, Integer.MIN_VALUE, Integer.MAX_VALUE)
+                : request.integer(index);
         return db.all().get(Databases.index(number));
     }
 
     /** Copies or moves a key, and returns whether it did. */
     private static boolean transfer(
-            Database source,
-            Bytes key,
-            Database target,
-            Bytes newKey,
-            boolean replaces,
-            Transfer kind) {
+            Database source, Bytes key, Database target, Bytes newKey, boolean replaces, Transfer kind) {
         if (source.index() == target.index() && key.equals(newKey)) {
             throw new RespError("ERR source and destination objects are the same");
         }

@@ -31,9 +31,7 @@ public final class ObjectCommands {
 
     /** The commands on access statistics. None are kept, since no key is ever evicted. */
     public static List<DataCommand> all() {
-        return List.of(
-                read("object|idletime", 3, constant(0)),
-                read("object|freq", 3, ObjectCommands::frequency));
+        return List.of(read("object|idletime", 3, constant(0)), read("object|freq", 3, ObjectCommands::frequency));
     }
 
     private static DataCommand.Handler constant(int value) {
@@ -48,10 +46,9 @@ public final class ObjectCommands {
 
     private static void frequency(Database db, Request request, Reply reply) {
         if (db.has(request.get(2))) {
-            throw new RespError(
-                    "ERR An LFU maxmemory policy is not selected, access frequency not tracked."
-                            + " Please note that when switching between policies at runtime LRU and"
-                            + " LFU data will take some time to adjust.");
+            throw new RespError("ERR An LFU maxmemory policy is not selected, access frequency not tracked."
+                    + " Please note that when switching between policies at runtime LRU and"
+                    + " LFU data will take some time to adjust.");
         }
         reply.nil();
     }

@@ -18,10 +18,7 @@ import java.util.function.Predicate;
 /** The commands that iterate over keys, in hash order. */
 public final class ScanCommands {
 
-    /**
-     * RANDOMKEY picks among this many consecutive keys, which evens out the bias from uneven gaps
-     * between hashes.
-     */
+    /** RANDOMKEY picks among this many consecutive keys, which evens out the bias from uneven gaps between hashes. */
     private static final int SAMPLE_KEYS = 8;
 
     /** About this many keys of others, at most, are passed over for one page of SCAN. */
@@ -50,16 +47,14 @@ public final class ScanCommands {
             db.scan(
                     page.cursor(),
                     end,
-                    entry ->
-                            page.visit(entry.key())
-                                    && (!page.wants(entry.type()) || page.add(entry.key(), null)));
+                    entry -> page.visit(entry.key()) && (!page.wants(entry.type()) || page.add(entry.key(), null)));
         }
         page.write(reply);
     }
 
     /**
-     * Bounds the work of a page that passes over unreadable keys. It is a round number, since the
-     * hash of such a key must not become a cursor.
+     * Bounds the work of a page that passes over unreadable keys. It is a round number, since the hash of such a key
+     * must not become a cursor.
      */
     private static long endOfPage(Database db, long cursor) {
         if (db.all().readable().isAll()) {

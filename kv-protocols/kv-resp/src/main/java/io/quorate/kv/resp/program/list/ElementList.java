@@ -54,9 +54,7 @@ public final class ElementList {
         tree.forEach(skipped, size(), false, (key, value) -> visitor.test(value));
     }
 
-    /**
-     * Visits at most {@code count} elements, starting at one end, until the visitor returns false.
-     */
+    /** Visits at most {@code count} elements, starting at one end, until the visitor returns false. */
     void forEach(End end, long count, Predicate<Bytes> visitor) {
         long visits = Math.min(count, size());
         long first = end == End.LEFT ? 0 : size() - visits;
@@ -64,50 +62,39 @@ public final class ElementList {
     }
 
     /**
-     * Visits the indexes of the elements that equal {@code wanted}, until the visitor returns
-     * false. It compares at most {@code comparisonsMax} elements, starting at the given end.
+     * Visits the indexes of the elements that equal {@code wanted}, until the visitor returns false. It compares at
+     * most {@code comparisonsMax} elements, starting at the given end.
      */
     void search(End end, long comparisonsMax, Bytes wanted, LongPredicate visitor) {
         long[] compared = {0};
-        forEach(
-                end,
-                comparisonsMax,
-                element -> {
-                    long offset = compared[0]++;
-                    return !element.equals(wanted) || visitor.test(index(end, offset));
-                });
+        forEach(end, comparisonsMax, element -> {
+            long offset = compared[0]++;
+            return !element.equals(wanted) || visitor.test(index(end, offset));
+        });
     }
 
     /** The index of the first element that equals {@code wanted}; -1 if there is none. */
     long indexOf(Bytes wanted) {
         long[] found = {-1};
-        search(
-                End.LEFT,
-                size(),
-                wanted,
-                index -> {
-                    found[0] = index;
-                    return false;
-                });
+        search(End.LEFT, size(), wanted, index -> {
+            found[0] = index;
+            return false;
+        });
         return found[0];
     }
 
     /**
-     * Removes at most {@code countMax} elements that equal {@code unwanted}, starting at the given
-     * end. Returns how many were removed.
+     * Removes at most {@code countMax} elements that equal {@code unwanted}, starting at the given end. Returns how
+     * many were removed.
      */
     long remove(End end, long countMax, Bytes unwanted) {
         // The call's work limit stops the search long before an offset overflows an int.
         BitSet offsets = new BitSet();
         long[] count = {0};
-        search(
-                end,
-                size(),
-                unwanted,
-                index -> {
-                    offsets.set((int) index(end, index));
-                    return ++count[0] < countMax;
-                });
+        search(end, size(), unwanted, index -> {
+            offsets.set((int) index(end, index));
+            return ++count[0] < countMax;
+        });
         int last = offsets.length() - 1;
         while (last >= 0) {
             int first = offsets.previousClearBit(last) + 1;

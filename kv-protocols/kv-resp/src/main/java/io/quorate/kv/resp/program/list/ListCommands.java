@@ -51,10 +51,7 @@ public final class ListCommands {
         reply.bulk(index < 0 ? null : list.at(index).value());
     }
 
-    /**
-     * Resolves a client's index, which may count from the end. The result is negative if the index
-     * is out of range.
-     */
+    /** Resolves a client's index, which may count from the end. The result is negative if the index is out of range. */
     private static long index(Tree list, long index) {
         if (index < 0) {
             return list.size() + index;
@@ -63,8 +60,7 @@ public final class ListCommands {
     }
 
     /**
-     * Parses {@code key start stop}. Unlike in GETRANGE on a string, a stop before the first
-     * element selects nothing.
+     * Parses {@code key start stop}. Unlike in GETRANGE on a string, a stop before the first element selects nothing.
      */
     private static Span span(Database db, Request request) {
         long start = request.integer(2);
@@ -101,12 +97,11 @@ public final class ListCommands {
     }
 
     private static void insert(Database db, Request request, Reply reply) {
-        int offset =
-                switch (request.word(2)) {
-                    case "before" -> 0;
-                    case "after" -> 1;
-                    default -> throw RespError.syntax();
-                };
+        int offset = switch (request.word(2)) {
+            case "before" -> 0;
+            case "after" -> 1;
+            default -> throw RespError.syntax();
+        };
         Tree list = open(db, request);
         long pivot = new ElementList(list).indexOf(request.get(3));
         if (pivot < 0) {
@@ -122,9 +117,7 @@ public final class ListCommands {
     private static void remove(Database db, Request request, Reply reply) {
         long count = request.integer(2);
         long countMax = count == 0 || count == Long.MIN_VALUE ? Long.MAX_VALUE : Math.abs(count);
-        long removed =
-                new ElementList(open(db, request))
-                        .remove(End.ofSign(count), countMax, request.get(3));
+        long removed = new ElementList(open(db, request)).remove(End.ofSign(count), countMax, request.get(3));
         if (removed > 0) {
             db.announce(EventClass.LIST, "lrem", request.get(1));
         }

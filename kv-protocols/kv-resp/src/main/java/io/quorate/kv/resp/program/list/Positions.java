@@ -38,28 +38,22 @@ final class Positions {
     static void run(Database db, Request request, Reply reply) {
         Positions positions = new Positions(db.budget(), request, reply);
         new ElementList(db.tree(request.get(1), Type.LIST))
-                .search(
-                        End.ofSign(positions.rank),
-                        positions.comparisonsMax,
-                        request.get(2),
-                        positions::add);
+                .search(End.ofSign(positions.rank), positions.comparisonsMax, request.get(2), positions::add);
         positions.write(reply);
     }
 
     private static long rank(Request request, int index) {
         long rank = request.integer(index);
         if (rank == 0) {
-            throw new RespError(
-                    "ERR RANK can't be zero: use 1 to start from the first match, 2 from the second"
-                            + " ... or use negative to start from the end of the list");
+            throw new RespError("ERR RANK can't be zero: use 1 to start from the first match, 2 from the second"
+                    + " ... or use negative to start from the end of the list");
         }
         return rank;
     }
 
     /** Parses a limit, for which 0 means none. */
     private static long limit(Request request, int index, String option) {
-        long limit =
-                request.integer(index, 0, Long.MAX_VALUE, "ERR " + option + " can't be negative");
+        long limit = request.integer(index, 0, Long.MAX_VALUE, "ERR " + option + " can't be negative");
         return limit == 0 ? Long.MAX_VALUE : limit;
     }
 

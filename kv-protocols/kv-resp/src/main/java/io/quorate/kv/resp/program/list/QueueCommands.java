@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that push and pop at the ends of lists. A blocking command only checks its timeout
- * here, and answers nil if there is nothing to pop; the front end does the waiting.
+ * The commands that push and pop at the ends of lists. A blocking command only checks its timeout here, and answers nil
+ * if there is nothing to pop; the front end does the waiting.
  */
 final class QueueCommands {
 
@@ -114,12 +114,7 @@ final class QueueCommands {
     private static DataCommand.Handler popManyFromFirstList(boolean hasTimeout) {
         int firstKey = hasTimeout ? 3 : 2;
         return (db, request, reply) -> {
-            long keys =
-                    request.integer(
-                            firstKey - 1,
-                            1,
-                            Long.MAX_VALUE,
-                            "ERR numkeys should be greater than 0");
+            long keys = request.integer(firstKey - 1, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
             int afterKeys = firstKey + (int) Math.min(keys, request.size());
             End end = End.parse(request, afterKeys);
             long count = countOption(request, afterKeys + 1);
@@ -143,8 +138,7 @@ final class QueueCommands {
         if (!request.word(at).equals("count")) {
             throw RespError.syntax();
         }
-        long count =
-                request.integer(at + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
+        long count = request.integer(at + 1, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
         if (at + 2 < request.size()) {
             throw RespError.syntax();
         }
@@ -152,23 +146,15 @@ final class QueueCommands {
     }
 
     private static DataCommand.Handler moveRightToLeft(boolean hasTimeout) {
-        return (db, request, reply) ->
-                reply.bulk(move(db, request, End.RIGHT, End.LEFT, hasTimeout));
+        return (db, request, reply) -> reply.bulk(move(db, request, End.RIGHT, End.LEFT, hasTimeout));
     }
 
     private static DataCommand.Handler moveBetweenEnds(boolean hasTimeout) {
         return (db, request, reply) ->
-                reply.bulk(
-                        move(
-                                db,
-                                request,
-                                End.parse(request, 3),
-                                End.parse(request, 4),
-                                hasTimeout));
+                reply.bulk(move(db, request, End.parse(request, 3), End.parse(request, 4), hasTimeout));
     }
 
-    private static @Nullable Bytes move(
-            Database db, Request request, End from, End to, boolean hasTimeout) {
+    private static @Nullable Bytes move(Database db, Request request, End from, End to, boolean hasTimeout) {
         if (hasTimeout) {
             request.timeoutFromSeconds(request.size() - 1);
         }

@@ -5,8 +5,8 @@ import io.quorate.kv.resp.program.wire.Glob;
 import io.quorate.kv.resp.program.wire.RespError;
 
 /**
- * Matches channels against glob patterns. The work is bounded, since a match can take time
- * proportional to the product of both lengths, and other clients wait for it.
+ * Matches channels against glob patterns. The work is bounded, since a match can take time proportional to the product
+ * of both lengths, and other clients wait for it.
  */
 public final class ChannelPattern {
 

@@ -26,8 +26,7 @@ public final class CountCommands {
         return List.of(
                 DataCommand.write("client|count", -3, CountCommands::set),
                 DataCommand.search("pubsub|channels", -2, names(SubscriptionKind.CHANNEL)),
-                DataCommand.search(
-                        "pubsub|shardchannels", -2, names(SubscriptionKind.SHARD_CHANNEL)),
+                DataCommand.search("pubsub|shardchannels", -2, names(SubscriptionKind.SHARD_CHANNEL)),
                 DataCommand.read("pubsub|numsub", -2, counts(SubscriptionKind.CHANNEL)),
                 DataCommand.read("pubsub|shardnumsub", -2, counts(SubscriptionKind.SHARD_CHANNEL)),
                 DataCommand.search("pubsub|numpat", 2, CountCommands::patterns));
@@ -39,11 +38,10 @@ public final class CountCommands {
         long enrolment = stored.roster().require(request);
         List<Count> counts = new ArrayList<>();
         for (int i = 3; i < request.size(); i += 3) {
-            counts.add(
-                    new Count(
-                            SubscriptionKind.ofLetter(request.text(i)),
-                            request.get(i + 1),
-                            request.integer(i + 2, 0, Integer.MAX_VALUE)));
+            counts.add(new Count(
+                    SubscriptionKind.ofLetter(request.text(i)),
+                    request.get(i + 1),
+                    request.integer(i + 2, 0, Integer.MAX_VALUE)));
         }
         counts.forEach(each -> stored.set(enrolment, each.kind(), each.name(), each.subscribers()));
         reply.ok();
@@ -52,10 +50,9 @@ public final class CountCommands {
     /** The glob pattern of PUBSUB CHANNELS or SHARDCHANNELS. */
     public static Bytes patternOf(Request request) {
         if (request.size() > 3) {
-            throw new RespError(
-                    "ERR unknown subcommand or wrong number of arguments for '"
-                            + request.excerpt(1)
-                            + "'. Try PUBSUB HELP.");
+            throw new RespError("ERR unknown subcommand or wrong number of arguments for '"
+                    + request.excerpt(1)
+                    + "'. Try PUBSUB HELP.");
         }
         return request.size() == 3 ? request.get(2) : ANY;
     }
@@ -63,9 +60,7 @@ public final class CountCommands {
     private static DataCommand.Handler names(SubscriptionKind kind) {
         return (db, request, reply) -> {
             Glob glob = new Glob(patternOf(request), db.budget()::spend);
-            Set<Bytes> names =
-                    new StoredCounts(db)
-                            .names(kind, name -> maySee(db, name) && glob.matches(name));
+            Set<Bytes> names = new StoredCounts(db).names(kind, name -> maySee(db, name) && glob.matches(name));
             reply.array(names.size());
             names.forEach(name -> db.budget().addTo(reply, name));
         };
@@ -76,21 +71,15 @@ public final class CountCommands {
             StoredCounts stored = new StoredCounts(db);
             reply.array(2 * (request.size() - 2));
             request.from(2)
-                    .forEach(name ->
-                            reply.bulk(name)
-                                    .integer(
-                                            maySee(db, name) ? stored.subscribers(kind, name) : 0));
+                    .forEach(name -> reply.bulk(name).integer(maySee(db, name) ? stored.subscribers(kind, name) : 0));
         };
     }
 
     private static void patterns(Database db, Request request, Reply reply) {
         Permit permit = db.all().permit();
-        reply.integer(
-                new StoredCounts(db)
-                        .names(
-                                SubscriptionKind.PATTERN,
-                                name -> permit == null || permit.coversPattern(name))
-                        .size());
+        reply.integer(new StoredCounts(db)
+                .names(SubscriptionKind.PATTERN, name -> permit == null || permit.coversPattern(name))
+                .size());
     }
 
     private static boolean maySee(Database db, Bytes channel) {

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the subscribers of the stored patterns that match one channel. The patterns are sorted, so
- * it skips those that differ from the channel before their first special character.
+ * Counts the subscribers of the stored patterns that match one channel. The patterns are sorted, so it skips those that
+ * differ from the channel before their first special character.
  */
 final class PatternSearch {
 
@@ -65,8 +65,7 @@ final class PatternSearch {
     private boolean visit(Bytes pattern, long count) {
         int difference = firstDifference(pattern);
         if (difference < 0) {
-            subscribers +=
-                    matcher.attempt(pattern, channel) == ChannelPattern.Outcome.MATCH ? count : 0;
+            subscribers += matcher.attempt(pattern, channel) == ChannelPattern.Outcome.MATCH ? count : 0;
         } else if (++passedOver == ROWS_OF_SEEK) {
             next = candidateAfter(pattern, difference);
             return false;
@@ -88,11 +87,10 @@ final class PatternSearch {
     private @Nullable Bytes candidateAfter(Bytes pattern, int difference) {
         for (int at = difference; at >= 0; at--) {
             int passed = letter(pattern, at);
-            int lowest =
-                    IntStream.concat(SPECIAL.chars(), IntStream.of(letter(channel, at)))
-                            .filter(letter -> letter > passed)
-                            .min()
-                            .orElse(NO_BYTE);
+            int lowest = IntStream.concat(SPECIAL.chars(), IntStream.of(letter(channel, at)))
+                    .filter(letter -> letter > passed)
+                    .min()
+                    .orElse(NO_BYTE);
             if (lowest != NO_BYTE) {
                 return channel.slice(0, at).concat(Bytes.wrap(new byte[] {(byte) lowest}));
             }

@@ -22,34 +22,25 @@ public final class PublishCommands {
     public static List<DataCommand> all() {
         return List.of(
                 write("publish", 3, publisher(SubscriptionKind.CHANNEL, Event.Message::new)),
-                write(
-                        "spublish",
-                        3,
-                        publisher(SubscriptionKind.SHARD_CHANNEL, Event.ShardMessage::new)),
+                write("spublish", 3, publisher(SubscriptionKind.SHARD_CHANNEL, Event.ShardMessage::new)),
                 read("subscribe", 1, PublishCommands::version));
     }
 
-    private static DataCommand.Handler publisher(
-            SubscriptionKind kind, BiFunction<Bytes, Bytes, Event> message) {
+    private static DataCommand.Handler publisher(SubscriptionKind kind, BiFunction<Bytes, Bytes, Event> message) {
         return (db, request, reply) -> {
             db.budget().changed(request.bytes());
-            db.all().context().emit(message.apply(request.get(1), request.get(2)).encode());
+            db.all()
+                    .context()
+                    .emit(message.apply(request.get(1), request.get(2)).encode());
             reply.integer(
-                    db.all().has(Fix.SUBSCRIBER_COUNTS)
-                            ? new StoredCounts(db).receivers(kind, request.get(1))
-                            : 0);
+                    db.all().has(Fix.SUBSCRIBER_COUNTS) ? new StoredCounts(db).receivers(kind, request.get(1)) : 0);
         };
     }
 
-    /**
-     * Returns the store's current version as raw bytes. The front end starts a new subscription
-     * after that version.
-     */
+    /** Returns the store's current version as raw bytes. The front end starts a new subscription after that version. */
     private static void version(Database db, Request request, Reply reply) {
-        reply.raw(
-                Bytes.wrap(
-                        ByteBuffer.allocate(Long.BYTES)
-                                .putLong(db.all().context().version())
-                                .array()));
+        reply.raw(Bytes.wrap(ByteBuffer.allocate(Long.BYTES)
+                .putLong(db.all().context().version())
+                .array()));
     }
 }

@@ -10,9 +10,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The numbers of subscribers in the cluster. Each enrolment of the {@link Roster} has a row for
- * each name with subscribers: its letter is that of the {@link SubscriptionKind}, and its value the
- * number in 8 bytes.
+ * The numbers of subscribers in the cluster. Each enrolment of the {@link Roster} has a row for each name with
+ * subscribers: its letter is that of the {@link SubscriptionKind}, and its value the number in 8 bytes.
  */
 final class StoredCounts {
 
@@ -38,7 +37,11 @@ final class StoredCounts {
             roster.rows().delete(key);
         } else {
             roster.rows()
-                    .put(key, Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(count).array()));
+                    .put(
+                            key,
+                            Bytes.wrap(ByteBuffer.allocate(Long.BYTES)
+                                    .putLong(count)
+                                    .array()));
         }
     }
 
@@ -56,8 +59,7 @@ final class StoredCounts {
 
     /** The number of subscriptions that a message to a channel or a shard channel reaches. */
     long receivers(SubscriptionKind kind, Bytes channel) {
-        return subscribers(kind, channel)
-                + (kind == SubscriptionKind.CHANNEL ? matchingSubscribers(channel) : 0);
+        return subscribers(kind, channel) + (kind == SubscriptionKind.CHANNEL ? matchingSubscribers(channel) : 0);
     }
 
     private long matchingSubscribers(Bytes channel) {
@@ -75,17 +77,14 @@ final class StoredCounts {
         Set<Bytes> names = new TreeSet<>();
         long[] bytes = {0};
         for (Roster.Enrolled each : roster.live()) {
-            roster.rows()
-                    .scan(
-                            Scan.prefix(Roster.rowKey(each.id(), kind.letter(), Bytes.EMPTY)),
-                            (key, value) -> {
-                                Bytes name = key.slice(Roster.PREFIX_BYTES, key.size());
-                                if (filter.test(name) && names.add(name)) {
-                                    bytes[0] += name.size();
-                                    db.budget().checkMemory(names.size(), bytes[0]);
-                                }
-                                return true;
-                            });
+            roster.rows().scan(Scan.prefix(Roster.rowKey(each.id(), kind.letter(), Bytes.EMPTY)), (key, value) -> {
+                Bytes name = key.slice(Roster.PREFIX_BYTES, key.size());
+                if (filter.test(name) && names.add(name)) {
+                    bytes[0] += name.size();
+                    db.budget().checkMemory(names.size(), bytes[0]);
+                }
+                return true;
+            });
         }
         return names;
     }

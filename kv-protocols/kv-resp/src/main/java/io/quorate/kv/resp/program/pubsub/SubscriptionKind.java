@@ -3,8 +3,8 @@ package io.quorate.kv.resp.program.pubsub;
 import io.quorate.kv.resp.program.wire.RespError;
 
 /**
- * What a client subscribes to: a channel, a pattern or a shard channel. Each kind has its own
- * namespace, commands and messages.
+ * What a client subscribes to: a channel, a pattern or a shard channel. Each kind has its own namespace, commands and
+ * messages.
  */
 public enum SubscriptionKind {
     CHANNEL("", 'c'),
@@ -34,8 +34,8 @@ public enum SubscriptionKind {
     }
 
     /**
-     * Adds this kind's prefix to {@code subscribe}, {@code unsubscribe} or {@code message}, giving
-     * for example {@code psubscribe}.
+     * Adds this kind's prefix to {@code subscribe}, {@code unsubscribe} or {@code message}, giving for example
+     * {@code psubscribe}.
      */
     public String word(String plain) {
         return prefix + plain;

@@ -19,21 +19,19 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The enrolments of the front ends. An enrolment owns the rows that describe the clients of one
- * front end, and dropping it makes them all void at once. The {@link PlainTable} {@code clients}
- * has these rows, with big-endian numbers:
+ * The enrolments of the front ends. An enrolment owns the rows that describe the clients of one front end, and dropping
+ * it makes them all void at once. The {@link PlainTable} {@code clients} has these rows, with big-endian numbers:
  *
  * <ul>
- *   <li>{@code r}: the last id, and for each enrolment its id, its node (4 bytes), its number of
- *       patterns (4), and its state (1): 0 if live, 1 if dropped, and 2, followed by a time, if it
- *       is dropped and holds rows until then.
+ *   <li>{@code r}: the last id, and for each enrolment its id, its node (4 bytes), its number of patterns (4), and its
+ *       state (1): 0 if live, 1 if dropped, and 2, followed by a time, if it is dropped and holds rows until then.
  *   <li>{@code e id letter rest}: a row of an enrolment.
  *   <li>{@code g id}: the last row of a dropped enrolment that was swept.
  *   <li>{@code x id}: marks an enrolment that has {@link #LOST_REPLY lost a reply}.
  * </ul>
  *
- * <p>Invariant: no id is given out twice, and those from before a restore are below {@link
- * ProgramContext#restoredVersion}.
+ * <p>Invariant: no id is given out twice, and those from before a restore are below
+ * {@link ProgramContext#restoredVersion}.
  */
 public final class Roster {
 
@@ -43,14 +41,12 @@ public final class Roster {
     /** The error for a command of an enrolment that was dropped. The command has not run. */
     public static final String NOT_ENROLLED = "NOTENROLLED the front end must enrol again";
 
-    /**
-     * As {@link #NOT_ENROLLED}, if a request has taken effect whose reply nobody collected in time.
-     */
+    /** As {@link #NOT_ENROLLED}, if a request has taken effect whose reply nobody collected in time. */
     public static final String LOST_REPLY = "LOSTREPLY a reply was not collected in time";
 
     /**
-     * How long a front end that was taken for gone can still collect its replies. The elements that
-     * were popped for a dead one are out of their keys for as long.
+     * How long a front end that was taken for gone can still collect its replies. The elements that were popped for a
+     * dead one are out of their keys for as long.
      */
     public static final long HOLD_MILLIS = 20_000;
 
@@ -67,8 +63,7 @@ public final class Roster {
      *
      * @param heldUntilMillis when the rows that its first sweep has kept are due; else 0
      */
-    public record Enrolled(
-            long id, int node, int patterns, boolean isDropped, long heldUntilMillis) {
+    public record Enrolled(long id, int node, int patterns, boolean isDropped, long heldUntilMillis) {
 
         private boolean isHeld() {
             return heldUntilMillis != NOT_HELD;
@@ -93,16 +88,13 @@ public final class Roster {
             int node = in.getInt();
             int patterns = in.getInt();
             byte state = in.get();
-            all.put(
-                    id,
-                    new Enrolled(
-                            id, node, patterns, state > 0, state == 2 ? in.getLong() : NOT_HELD));
+            all.put(id, new Enrolled(id, node, patterns, state > 0, state == 2 ? in.getLong() : NOT_HELD));
         }
     }
 
     private void save() {
-        ByteBuffer out =
-                ByteBuffer.allocate(Long.BYTES + ENROLLED_BYTES_MAX * all.size()).putLong(lastId);
+        ByteBuffer out = ByteBuffer.allocate(Long.BYTES + ENROLLED_BYTES_MAX * all.size())
+                .putLong(lastId);
         for (Enrolled each : all.values()) {
             out.putLong(each.id()).putInt(each.node()).putInt(each.patterns());
             if (each.isHeld()) {
@@ -124,7 +116,8 @@ public final class Roster {
     }
 
     private static Bytes key(char kind, long id) {
-        return Bytes.wrap(ByteBuffer.allocate(1 + Long.BYTES).put((byte) kind).putLong(id).array());
+        return Bytes.wrap(
+                ByteBuffer.allocate(1 + Long.BYTES).put((byte) kind).putLong(id).array());
     }
 
     long lastId() {
@@ -185,27 +178,22 @@ public final class Roster {
     public void addPatterns(long id, int more) {
         if (more != 0) {
             all.computeIfPresent(
-                    id,
-                    (same, old) ->
-                            new Enrolled(id, old.node(), old.patterns() + more, false, NOT_HELD));
+                    id, (same, old) -> new Enrolled(id, old.node(), old.patterns() + more, false, NOT_HELD));
             save();
         }
     }
 
     /**
-     * Deletes a bounded number of rows of a dropped enrolment, the last first, and asks for a
-     * wake-up if more remain.
+     * Deletes a bounded number of rows of a dropped enrolment, the last first, and asks for a wake-up if more remain.
      *
-     * @param held chooses the rows that stay for {@link #HOLD_MILLIS}; empty in a version that
-     *     holds none
+     * @param held chooses the rows that stay for {@link #HOLD_MILLIS}; empty in a version that holds none
      * @param beforeDeleting gets the key of each row
      */
     public void sweep(Optional<Predicate<Bytes>> held, Consumer<Bytes> beforeDeleting) {
         all.values().stream()
                 .filter(each -> each.isDropped() && each.heldUntilMillis() <= context.timeMillis())
                 .findFirst()
-                .ifPresent(
-                        due -> sweep(due, due.isHeld() ? Optional.empty() : held, beforeDeleting));
+                .ifPresent(due -> sweep(due, due.isHeld() ? Optional.empty() : held, beforeDeleting));
         all.values().stream()
                 .filter(Enrolled::isDropped)
                 .mapToLong(each -> Math.max(each.heldUntilMillis(), context.timeMillis()))
@@ -213,18 +201,17 @@ public final class Roster {
                 .ifPresent(context::wakeAt);
     }
 
-    private void sweep(
-            Enrolled dropped, Optional<Predicate<Bytes>> held, Consumer<Bytes> beforeDeleting) {
+    private void sweep(Enrolled dropped, Optional<Predicate<Bytes>> held, Consumer<Bytes> beforeDeleting) {
         long id = dropped.id();
         Bytes cursor = key('g', id);
         long stepsMax = context.work().steps() + Budget.BATCH_STEPS;
         List<Bytes> keys = new ArrayList<>();
         rows.scan(
-                Scan.between(key('e', id), rows.get(cursor).orElse(key('e', id + 1))).backward(),
-                (key, value) ->
-                        keys.add(key)
-                                && keys.size() < ROWS_OF_SWEEP
-                                && context.work().steps() < stepsMax);
+                Scan.between(key('e', id), rows.get(cursor).orElse(key('e', id + 1)))
+                        .backward(),
+                (key, value) -> keys.add(key)
+                        && keys.size() < ROWS_OF_SWEEP
+                        && context.work().steps() < stepsMax);
         if (keys.isEmpty()) {
             rows.delete(cursor);
             endSweep(dropped, held.isPresent() && hasRows(id));
@@ -243,12 +230,10 @@ public final class Roster {
 
     private boolean hasRows(long id) {
         List<Bytes> first = new ArrayList<>();
-        rows.scan(
-                Scan.prefix(key('e', id)),
-                (key, value) -> {
-                    first.add(key);
-                    return false;
-                });
+        rows.scan(Scan.prefix(key('e', id)), (key, value) -> {
+            first.add(key);
+            return false;
+        });
         return !first.isEmpty();
     }
 

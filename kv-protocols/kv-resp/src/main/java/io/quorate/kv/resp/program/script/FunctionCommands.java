@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The FUNCTION and FCALL commands. Function libraries are not supported: commands that tools send
- * to any server answer as if no library is loaded, and the others fail with an error that names the
- * alternative.
+ * The FUNCTION and FCALL commands. Function libraries are not supported: commands that tools send to any server answer
+ * as if no library is loaded, and the others fail with an error that names the alternative.
  */
 public final class FunctionCommands {
 
@@ -36,10 +35,9 @@ public final class FunctionCommands {
 
     private static void flush(Database db, Request request, Reply reply) {
         if (request.size() > 3) {
-            throw new RespError(
-                    "ERR unknown subcommand or wrong number of arguments for '"
-                            + request.excerpt(1)
-                            + "'. Try FUNCTION HELP.");
+            throw new RespError("ERR unknown subcommand or wrong number of arguments for '"
+                    + request.excerpt(1)
+                    + "'. Try FUNCTION HELP.");
         } else if (request.size() == 3 && !ScriptCommands.isFlushMode(request.word(2))) {
             throw new RespError("ERR FUNCTION FLUSH only supports SYNC|ASYNC option");
         }
@@ -68,7 +66,6 @@ public final class FunctionCommands {
     }
 
     private static void refuse(Database db, Request request, Reply reply) {
-        throw new RespError(
-                "ERR functions are not supported; use EVAL, or SCRIPT LOAD and EVALSHA");
+        throw new RespError("ERR functions are not supported; use EVAL, or SCRIPT LOAD and EVALSHA");
     }
 }

@@ -74,17 +74,13 @@ final class ReplyWriter {
             writeVerbatim(format, text);
         } else if (table.field("map") instanceof LuaTable map) {
             reply.map(count(map));
-            for (int at = map.nextPosition(0, budget);
-                    at >= 0;
-                    at = map.nextPosition(at + 1, budget)) {
+            for (int at = map.nextPosition(0, budget); at >= 0; at = map.nextPosition(at + 1, budget)) {
                 write(map.keyAt(at));
                 write(map.valueAt(at));
             }
         } else if (table.field("set") instanceof LuaTable set) {
             reply.set(count(set));
-            for (int at = set.nextPosition(0, budget);
-                    at >= 0;
-                    at = set.nextPosition(at + 1, budget)) {
+            for (int at = set.nextPosition(0, budget); at >= 0; at = set.nextPosition(at + 1, budget)) {
                 write(set.keyAt(at));
             }
         } else {
@@ -109,9 +105,7 @@ final class ReplyWriter {
 
     private int count(LuaTable table) {
         int count = 0;
-        for (int at = table.nextPosition(0, budget);
-                at >= 0;
-                at = table.nextPosition(at + 1, budget)) {
+        for (int at = table.nextPosition(0, budget); at >= 0; at = table.nextPosition(at + 1, budget)) {
             count++;
         }
         return count;
@@ -126,18 +120,15 @@ final class ReplyWriter {
         return length;
     }
 
-    /**
-     * Makes a text safe for a single-line reply: it is cut at a zero byte, and line breaks become
-     * spaces.
-     */
+    /** Makes a text safe for a single-line reply: it is cut at a zero byte, and line breaks become spaces. */
     private String line(String text) {
         reserve(text.length());
         return Values.beforeZero(text).replace('\r', ' ').replace('\n', ' ');
     }
 
     /**
-     * Charges for more bytes of the reply, and checks its size. Tables may share their elements, so
-     * a small value can produce a huge reply.
+     * Charges for more bytes of the reply, and checks its size. Tables may share their elements, so a small value can
+     * produce a huge reply.
      */
     private void reserve(int bytes) {
         budget.step((long) VALUE_STEPS + bytes);

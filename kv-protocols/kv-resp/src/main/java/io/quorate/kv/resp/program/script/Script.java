@@ -48,11 +48,7 @@ record Script(String sha, Bytes text, Prototype code, Writes writes) {
             source = source.substring(lineEnd);
         }
         try {
-            Prototype code =
-                    Prototype.compile(
-                            source,
-                            "@user_script",
-                            new ScriptBudget(steps -> {}, MEMORY_BYTES_MAX));
+            Prototype code = Prototype.compile(source, "@user_script", new ScriptBudget(steps -> {}, MEMORY_BYTES_MAX));
             // Copy the text: a slice would keep the whole batch in memory.
             return new Script(sha, Bytes.wrap(text.toByteArray()), code, writes);
         } catch (LuaError | MemoryLimitException e) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scripts that this node has compiled most recently. The cache never affects a result: a hit is
- * charged like a miss, and only the stored table decides whether a script is known.
+ * The scripts that this node has compiled most recently. The cache never affects a result: a hit is charged like a
+ * miss, and only the stored table decides whether a script is known.
  */
 final class ScriptCache {
 
@@ -37,10 +37,7 @@ final class ScriptCache {
         Script script = find(sha);
         // Compares the texts too, since SHA-1 collisions can be constructed.
         if (script == null || !script.text().equals(text)) {
-            script =
-                    text.size() <= SMALL_BYTES
-                            ? Script.compile(sha, text)
-                            : compileAlone(sha, text);
+            script = text.size() <= SMALL_BYTES ? Script.compile(sha, text) : compileAlone(sha, text);
             add(script);
         }
         return script;
@@ -63,9 +60,7 @@ final class ScriptCache {
         }
         Script replaced = scripts.put(script.sha(), script);
         bytes += weight(script) - (replaced == null ? 0 : weight(replaced));
-        for (Iterator<Script> oldest = scripts.values().iterator();
-                bytes > BYTES_MAX;
-                oldest.remove()) {
+        for (Iterator<Script> oldest = scripts.values().iterator(); bytes > BYTES_MAX; oldest.remove()) {
             bytes -= weight(oldest.next());
         }
     }

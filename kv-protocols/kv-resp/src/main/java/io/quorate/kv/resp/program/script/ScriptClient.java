@@ -19,28 +19,21 @@ import java.util.Set;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the commands that one script calls. Like a client, a script has its own selected database
- * and RESP version.
- */
+/** Runs the commands that one script calls. Like a client, a script has its own selected database and RESP version. */
 final class ScriptClient {
 
     private static final int COMMAND_STEPS = 256;
 
-    /**
-     * The commands that a script may not call: those that block, and those that act on a connection
-     * or a node.
-     */
+    /** The commands that a script may not call: those that block, and those that act on a connection or a node. */
     private static final Set<String> FORBIDDEN =
-            Set.of(
-                    ("acl asking auth bgrewriteaof bgsave blmove blpop brpop brpoplpush bzpopmax bzpopmin"
-                                    + " client cluster command config debug discard eval eval_ro evalsha"
-                                    + " evalsha_ro exec failover fcall fcall_ro function hello info lastsave"
-                                    + " latency module monitor multi psubscribe pubsub punsubscribe quit"
-                                    + " readonly readwrite replicaof reset role save script sentinel shutdown"
-                                    + " slaveof slowlog ssubscribe subscribe sunsubscribe unsubscribe unwatch"
-                                    + " wait watch")
-                            .split(" ", -1));
+            Set.of(("acl asking auth bgrewriteaof bgsave blmove blpop brpop brpoplpush bzpopmax bzpopmin"
+                            + " client cluster command config debug discard eval eval_ro evalsha"
+                            + " evalsha_ro exec failover fcall fcall_ro function hello info lastsave"
+                            + " latency module monitor multi psubscribe pubsub punsubscribe quit"
+                            + " readonly readwrite replicaof reset role save script sentinel shutdown"
+                            + " slaveof slowlog ssubscribe subscribe sunsubscribe unsubscribe unwatch"
+                            + " wait watch")
+                    .split(" ", -1));
 
     private final Databases databases;
     private final boolean isReadOnly;
@@ -83,9 +76,7 @@ final class ScriptClient {
         return replyBytes <= databases.budget().limits().scriptBytesMax();
     }
 
-    /**
-     * @param requireRoom throws if the script has no memory for this many more bytes
-     */
+    /** @param requireRoom throws if the script has no memory for this many more bytes */
     private Reply execute(Request request, Reply empty, LongConsumer requireRoom) {
         databases.budget().spend((long) COMMAND_STEPS + request.bytes());
         databases.budget().shareMemory(requireRoom);
@@ -101,8 +92,8 @@ final class ScriptClient {
     }
 
     /**
-     * Implements {@code redis.acl_check_cmd}: returns false if the user may not run the command, or
-     * the script is read-only and the command writes.
+     * Implements {@code redis.acl_check_cmd}: returns false if the user may not run the command, or the script is
+     * read-only and the command writes.
      *
      * @throws RespError if there is no such command
      */
@@ -112,13 +103,9 @@ final class ScriptClient {
         } else if (isAnsweredHere(request.word(0))) {
             return denial(request.word(0), null, request) == null;
         }
-        DataCommand command =
-                find(request.word(0), request)
-                        .orElseThrow(() ->
-                                new RespError(
-                                        "ERR Invalid command passed to redis.acl_check_cmd()"));
-        return (!isReadOnly || command.access() != Access.WRITE)
-                && denial(command.name(), command, request) == null;
+        DataCommand command = find(request.word(0), request)
+                .orElseThrow(() -> new RespError("ERR Invalid command passed to redis.acl_check_cmd()"));
+        return (!isReadOnly || command.access() != Access.WRITE) && denial(command.name(), command, request) == null;
     }
 
     private @Nullable Denial denial(String name, @Nullable DataCommand command, Request request) {
@@ -130,9 +117,7 @@ final class ScriptClient {
             return Denial.ofCommand(name);
         }
         boolean isComplete = command == null ? request.size() == 2 : command.accepts(request);
-        return isComplete
-                ? permit.check(name, command == null ? null : command.access(), database, request)
-                : null;
+        return isComplete ? permit.check(name, command == null ? null : command.access(), database, request) : null;
     }
 
     private Reply dispatch(Request request, Reply empty) {
@@ -152,19 +137,14 @@ final class ScriptClient {
         if (command.access() == Access.WRITE && isReadOnly) {
             throw new RespError("ERR Write commands are not allowed from read-only scripts.");
         } else if ((name.equals("xread") || name.equals("xreadgroup")) && blocks(request)) {
-            throw new RespError(
-                    "ERR "
-                            + request.text(0)
-                            + " command is not allowed with BLOCK option from scripts");
+            throw new RespError("ERR " + request.text(0) + " command is not allowed with BLOCK option from scripts");
         }
         return databases.execute(database, name, request, empty);
     }
 
     private DataCommand command(String name, Request request) {
         DataCommand command =
-                find(name, request)
-                        .orElseThrow(() ->
-                                new RespError("ERR Unknown Redis command called from script"));
+                find(name, request).orElseThrow(() -> new RespError("ERR Unknown Redis command called from script"));
         checkArity(command.accepts(request));
         return command;
     }
@@ -172,10 +152,7 @@ final class ScriptClient {
     private Optional<DataCommand> find(String name, Request request) {
         CommandTable<DataCommand> commands = databases.commands();
         return commands.named(name)
-                .or(() ->
-                        request.size() > 1
-                                ? commands.named(name + "|" + request.word(1))
-                                : Optional.empty());
+                .or(() -> request.size() > 1 ? commands.named(name + "|" + request.word(1)) : Optional.empty());
     }
 
     private static void checkArity(boolean isRight) {
@@ -190,21 +167,17 @@ final class ScriptClient {
             if (read.word(at).equals("block")) {
                 return true;
             }
-            at +=
-                    switch (read.word(at)) {
-                        case "group" -> 3;
-                        case "count" -> 2;
-                        default -> 1;
-                    };
+            at += switch (read.word(at)) {
+                case "group" -> 3;
+                case "count" -> 2;
+                default -> 1;
+            };
         }
         return false;
     }
 
     private static boolean isAnsweredHere(String name) {
-        return name.equals("ping")
-                || name.equals("echo")
-                || name.equals("select")
-                || name.equals("time");
+        return name.equals("ping") || name.equals("echo") || name.equals("select") || name.equals("time");
     }
 
     private Reply answer(String name, Request request, Reply reply) {
@@ -216,8 +189,7 @@ final class ScriptClient {
         } else if (name.equals("time")) {
             checkArity(request.size() == 1);
             long millis = databases.context().timeMillis() - databases.context().timeOffsetMillis();
-            return reply.strings(
-                    List.of(Long.toString(millis / 1000), Long.toString(millis % 1000 * 1000)));
+            return reply.strings(List.of(Long.toString(millis / 1000), Long.toString(millis % 1000 * 1000)));
         }
         checkArity(request.size() == 2);
         if (name.equals("echo")) {

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commands on Lua scripts. The {@code PlainTable} named {@code scripts} maps the SHA-1 of each
- * known script, in 40 lower-case hexadecimal digits, to its text.
+ * The commands on Lua scripts. The {@code PlainTable} named {@code scripts} maps the SHA-1 of each known script, in 40
+ * lower-case hexadecimal digits, to its text.
  */
 public final class ScriptCommands {
 
@@ -31,18 +31,9 @@ public final class ScriptCommands {
         ScriptCommands scripts = new ScriptCommands();
         return List.of(
                 write("eval", -3, (db, request, reply) -> scripts.eval(db, request, reply, false)),
-                search(
-                        "eval_ro",
-                        -3,
-                        (db, request, reply) -> scripts.eval(db, request, reply, true)),
-                write(
-                        "evalsha",
-                        -3,
-                        (db, request, reply) -> scripts.evalSha(db, request, reply, false)),
-                search(
-                        "evalsha_ro",
-                        -3,
-                        (db, request, reply) -> scripts.evalSha(db, request, reply, true)),
+                search("eval_ro", -3, (db, request, reply) -> scripts.eval(db, request, reply, true)),
+                write("evalsha", -3, (db, request, reply) -> scripts.evalSha(db, request, reply, false)),
+                search("evalsha_ro", -3, (db, request, reply) -> scripts.evalSha(db, request, reply, true)),
                 write("script|load", 3, scripts::load),
                 read("script|exists", -3, ScriptCommands::exists),
                 write("script|flush", -2, ScriptCommands::flush),
@@ -104,9 +95,7 @@ public final class ScriptCommands {
     }
 
     private static Optional<Bytes> find(Database db, Bytes sha) {
-        return sha.size() == SHA_LENGTH
-                ? texts(db).get(Text.bytes(Text.lowerCase(sha)))
-                : Optional.empty();
+        return sha.size() == SHA_LENGTH ? texts(db).get(Text.bytes(Text.lowerCase(sha))) : Optional.empty();
     }
 
     private static PlainTable texts(Database db) {
@@ -132,8 +121,8 @@ public final class ScriptCommands {
     }
 
     /**
-     * SCRIPT KILL always answers NOTBUSY: no command runs while a script does, and a script stops
-     * by itself at its limits.
+     * SCRIPT KILL always answers NOTBUSY: no command runs while a script does, and a script stops by itself at its
+     * limits.
      */
     private static void kill(Database db, Request request, Reply reply) {
         throw notBusy();
@@ -147,8 +136,7 @@ public final class ScriptCommands {
         switch (request.word(2)) {
             case "no" -> reply.ok();
             case "yes", "sync" ->
-                    throw new RespError(
-                            "ERR the script debugger is not supported; use redis.log in the script");
+                throw new RespError("ERR the script debugger is not supported; use redis.log in the script");
             default -> throw new RespError("ERR Use SCRIPT DEBUG YES/SYNC/NO");
         }
     }

@@ -28,8 +28,8 @@ final class ScriptGlobals {
     private static final Logger LOG = LoggerFactory.getLogger(ScriptGlobals.class);
 
     /**
-     * The number of significant digits with which a Lua number is converted to a command's
-     * argument, so that no precision is lost.
+     * The number of significant digits with which a Lua number is converted to a command's argument, so that no
+     * precision is lost.
      */
     private static final int ARGUMENT_DIGITS = 17;
 
@@ -39,13 +39,12 @@ final class ScriptGlobals {
     private static final int LOG_LENGTH_MAX = 1024;
     private static final String WRONG_ARGUMENTS = "ERR wrong number or type of arguments";
 
-    static final LuaTable TABLE =
-            StandardLibraries.globals()
-                    .function("pcall", ScriptGlobals::protectedCall)
-                    .value("redis", redis())
-                    .value("KEYS", false)
-                    .value("ARGV", false)
-                    .build(ScriptGlobals::missingGlobal);
+    static final LuaTable TABLE = StandardLibraries.globals()
+            .function("pcall", ScriptGlobals::protectedCall)
+            .value("redis", redis())
+            .value("KEYS", false)
+            .value("ARGV", false)
+            .build(ScriptGlobals::missingGlobal);
 
     private ScriptGlobals() {}
 
@@ -79,9 +78,7 @@ final class ScriptGlobals {
 
     private static Object missingGlobal(Call call) {
         throw LuaError.inLibrary(
-                "Script attempted to access nonexistent global variable '"
-                        + Values.excerpt(call.string(2))
-                        + "'");
+                "Script attempted to access nonexistent global variable '" + Values.excerpt(call.string(2)) + "'");
     }
 
     /** Like Lua's pcall, but it returns the error of a command as a string instead of a table. */
@@ -136,20 +133,15 @@ final class ScriptGlobals {
         int bytesMax = client(call).commandBytesMax();
         long bytes = 0;
         for (int i = 1; i <= call.count(); i++) {
-            Object value =
-                    call.get(i) instanceof Double number
-                            ? NumberFormat.general(number, ARGUMENT_DIGITS, call.budget())
-                            : call.get(i);
+            Object value = call.get(i) instanceof Double number
+                    ? NumberFormat.general(number, ARGUMENT_DIGITS, call.budget())
+                    : call.get(i);
             if (!(value instanceof String text)) {
-                throw new RespError(
-                        "ERR Lua redis lib command arguments must be strings or integers");
+                throw new RespError("ERR Lua redis lib command arguments must be strings or integers");
             }
             bytes += text.length();
             if (bytes > bytesMax) {
-                throw new RespError(
-                        "ERR a command of a script may have at most "
-                                + bytesMax
-                                + " bytes; split it");
+                throw new RespError("ERR a command of a script may have at most " + bytesMax + " bytes; split it");
             }
             call.budget().allocate((long) ARGUMENT_BYTES + text.length());
             parts.add(Text.bytes(text));
@@ -157,10 +149,7 @@ final class ScriptGlobals {
         return new Request(parts);
     }
 
-    /**
-     * {@code redis.error_reply}. A text without an error code before its first space gets the code
-     * {@code ERR}.
-     */
+    /** {@code redis.error_reply}. A text without an error code before its first space gets the code {@code ERR}. */
     private static Object errorReply(Call call) {
         if (call.count() != 1 || !(call.get(1) instanceof String given)) {
             return error(call, WRONG_ARGUMENTS);
@@ -196,10 +185,7 @@ final class ScriptGlobals {
         return call.budget().paid(Script.sha1(Text.bytes(text)));
     }
 
-    /**
-     * {@code redis.log}. It writes to the log of each node that runs the script, and affects no
-     * result.
-     */
+    /** {@code redis.log}. It writes to the log of each node that runs the script, and affects no result. */
     private static Object log(Call call) {
         if (call.count() < 2) {
             throw new RespError("ERR redis.log() requires two arguments or more.");
@@ -244,16 +230,12 @@ final class ScriptGlobals {
         return Values.NONE;
     }
 
-    /**
-     * {@code redis.set_repl}. Valid flags have no effect, since every replica runs the whole
-     * script.
-     */
+    /** {@code redis.set_repl}. Valid flags have no effect, since every replica runs the whole script. */
     private static Object setReplication(Call call) {
         if (call.count() != 1) {
             throw new RespError("ERR redis.set_repl() requires two arguments.");
         } else if ((firstAsInteger(call) & ~3) != 0) {
-            throw new RespError(
-                    "ERR Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
+            throw new RespError("ERR Invalid replication flags. Use REPL_AOF, REPL_REPLICA, REPL_ALL or REPL_NONE.");
         }
         return Values.NONE;
     }

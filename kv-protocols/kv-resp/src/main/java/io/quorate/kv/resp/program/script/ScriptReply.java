@@ -16,11 +16,11 @@ import java.util.Objects;
 import java.util.function.LongPredicate;
 
 /**
- * The reply of a command to a script. Its parts become a Lua value only once the command has ended:
- * that is charged to the script, and the command may still fail.
+ * The reply of a command to a script. Its parts become a Lua value only once the command has ended: that is charged to
+ * the script, and the command may still fail.
  *
- * <p>Invariant: a part is dropped only if those before it exceed the script's memory, so that
- * {@link #read} fails before it would reach that part.
+ * <p>Invariant: a part is dropped only if those before it exceed the script's memory, so that {@link #read} fails
+ * before it would reach that part.
  */
 final class ScriptReply implements ReplySink {
     private static final int VALUE_STEPS = 16;
@@ -44,17 +44,12 @@ final class ScriptReply implements ReplySink {
     /** A lower bound for what {@link #read} allocates. */
     private long valueBytes;
 
-    /**
-     * @param fits whether a script may have this much memory
-     */
+    /** @param fits whether a script may have this much memory */
     ScriptReply(LongPredicate fits) {
         this.fits = fits;
     }
 
-    /**
-     * Creates a table with one field, whose name is the type of the reply, such as {@code ok} or
-     * {@code err}.
-     */
+    /** Creates a table with one field, whose name is the type of the reply, such as {@code ok} or {@code err}. */
     static LuaTable tagged(String tag, Object value, ScriptBudget budget) {
         LuaTable table = new LuaTable(budget);
         table.put(tag, value, budget);
@@ -173,11 +168,7 @@ final class ScriptReply implements ReplySink {
             case '+' -> tagged("ok", budget.paid(text), budget);
             case '-' -> tagged("err", budget.paid(text), budget);
             case '(' -> tagged("big_number", budget.paid(text), budget);
-            default ->
-                    tagged(
-                            "double",
-                            Objects.requireNonNull(NumberParser.parse(text, budget)),
-                            budget);
+            default -> tagged("double", Objects.requireNonNull(NumberParser.parse(text, budget)), budget);
         };
     }
 }

@@ -22,9 +22,8 @@ import java.util.concurrent.locks.ReentrantLock;
 final class ScriptRun {
 
     /**
-     * Before {@link Fix#CALL_LIMITS}, only one read-only script at a time may use more memory than
-     * this. Such scripts run on several threads, and the total heap that they need should not grow
-     * with the number of threads.
+     * Before {@link Fix#CALL_LIMITS}, only one read-only script at a time may use more memory than this. Such scripts
+     * run on several threads, and the total heap that they need should not grow with the number of threads.
      */
     private static final long SMALL_BYTES_MAX = 2 << 20;
 
@@ -53,31 +52,25 @@ final class ScriptRun {
         this.limits = db.budget().limits();
 
         this.client =
-                new ScriptClient(
-                        db.all(),
-                        db.index(),
-                        isReadOnlyCommand || script.writes() == Script.Writes.NONE);
+                new ScriptClient(db.all(), db.index(), isReadOnlyCommand || script.writes() == Script.Writes.NONE);
         this.budget = new ScriptBudget(this::charge, limits.scriptBytesMax());
     }
 
     /** Runs the script. The first arguments are its keys. */
     void run(List<Bytes> arguments, int keys, Reply reply) {
         try {
-            Machine machine =
-                    StandardLibraries.start(
-                            ScriptGlobals.TABLE,
-                            budget,
-                            db.all().random()::nextLong,
-                            Fix.ofLua(db.all().version()));
+            Machine machine = StandardLibraries.start(
+                    ScriptGlobals.TABLE,
+                    budget,
+                    db.all().random()::nextLong,
+                    Fix.ofLua(db.all().version()));
             machine.attach(ScriptClient.class, client);
             machine.globals().bind("KEYS", list(arguments.subList(0, keys)));
             machine.globals().bind("ARGV", list(arguments.subList(keys, arguments.size())));
             budget.allocate(script.code().source().bytes());
             Object function = machine.load(script.code());
             budget.release(0);
-            answer(
-                    machine.protectedCall(function),
-                    new ReplyWriter(reply, client.isResp3(), db, budget));
+            answer(machine.protectedCall(function), new ReplyWriter(reply, client.isResp3(), db, budget));
             budget.report();
         } catch (MemoryLimitException e) {
             throw limits.scriptTooLarge(e);
@@ -122,23 +115,21 @@ final class ScriptRun {
         if (outcome instanceof Outcome.Returned returned) {
             writer.write(Values.first(returned.values()));
         } else if (outcome instanceof Outcome.Failed failed) {
-            writer.writeError(
-                    message(failed.error())
-                            + " script: "
-                            + script.sha()
-                            + ", on "
-                            + failed.source()
-                            + ":"
-                            + failed.line()
-                            + ".");
+            writer.writeError(message(failed.error())
+                    + " script: "
+                    + script.sha()
+                    + ", on "
+                    + failed.source()
+                    + ":"
+                    + failed.line()
+                    + ".");
         }
     }
 
     private String message(Object error) {
-        String text =
-                error instanceof LuaTable table
-                        ? Values.asString(table.field("err"), budget)
-                        : Values.describe(error, budget);
+        String text = error instanceof LuaTable table
+                ? Values.asString(table.field("err"), budget)
+                : Values.describe(error, budget);
         if (text == null) {
             return "ERR unknown error";
         }

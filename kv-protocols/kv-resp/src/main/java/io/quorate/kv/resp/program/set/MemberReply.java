@@ -6,10 +6,7 @@ import io.quorate.kv.resp.program.wire.Reply;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Collects a set of unknown size for a reply. As in Redis, a small set of integers is returned
- * sorted.
- */
+/** Collects a set of unknown size for a reply. As in Redis, a small set of integers is returned sorted. */
 final class MemberReply {
 
     private final Budget budget;

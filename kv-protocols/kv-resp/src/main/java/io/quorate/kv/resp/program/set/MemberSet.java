@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * A set in a {@link Tree}. The key of a member's cell is {@link Entry#storageKey(Bytes)}, and its
- * value is empty. So all sets keep their members in the same order.
+ * A set in a {@link Tree}. The key of a member's cell is {@link Entry#storageKey(Bytes)}, and its value is empty. So
+ * all sets keep their members in the same order.
  */
 public final class MemberSet {
 
@@ -61,15 +61,11 @@ public final class MemberSet {
 
     public boolean hasOnlyIntegers() {
         long[] integers = {0};
-        tree.forEach(
-                (key, value) -> Text.integer(Entry.keyIn(key)).isPresent() && ++integers[0] > 0);
+        tree.forEach((key, value) -> Text.integer(Entry.keyIn(key)).isPresent() && ++integers[0] > 0);
         return integers[0] == size();
     }
 
-    /**
-     * Visits the members until the visitor returns false. A small set of integers is visited in
-     * numeric order.
-     */
+    /** Visits the members until the visitor returns false. A small set of integers is visited in numeric order. */
     public void forEach(Predicate<Bytes> visitor) {
         Optional<List<Bytes>> integers = sortedIntegers();
         if (integers.isEmpty()) {
@@ -83,10 +79,7 @@ public final class MemberSet {
         }
     }
 
-    /**
-     * Visits the members in their stored order, without the first {@code skipped}, until the
-     * visitor returns false.
-     */
+    /** Visits the members in their stored order, without the first {@code skipped}, until the visitor returns false. */
     public void forEachFrom(long skipped, Predicate<Bytes> visitor) {
         tree.forEach(skipped, size(), false, (key, value) -> visitor.test(Entry.keyIn(key)));
     }
@@ -104,9 +97,7 @@ public final class MemberSet {
         }
         Map<Long, Bytes> integers = new TreeMap<>();
         tree.forEach((key, value) -> addIfInteger(integers, Entry.keyIn(key)));
-        return integers.size() == size()
-                ? Optional.of(List.copyOf(integers.values()))
-                : Optional.empty();
+        return integers.size() == size() ? Optional.of(List.copyOf(integers.values())) : Optional.empty();
     }
 
     /** Adds a member to the map if it is an integer, and returns whether it is one. */

@@ -80,9 +80,7 @@ final class Merge {
 
     private void run(List<Tree> sets, Visitor visitor) {
         PriorityQueue<Cursor> cursors =
-                new PriorityQueue<>(
-                        Comparator.comparing(Cursor::key)
-                                .thenComparingInt(cursor -> cursor.number));
+                new PriorityQueue<>(Comparator.comparing(Cursor::key).thenComparingInt(cursor -> cursor.number));
         for (int i = 0; i < sets.size(); i++) {
             Cursor cursor = new Cursor(sets.get(i), i);
             if (cursor.fill()) {

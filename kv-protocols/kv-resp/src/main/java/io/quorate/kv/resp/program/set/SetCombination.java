@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A union, intersection or difference of sets. The result is not collected in memory: a visitor
- * receives the tree keys of its members, in ascending order.
+ * A union, intersection or difference of sets. The result is not collected in memory: a visitor receives the tree keys
+ * of its members, in ascending order.
  */
 enum SetCombination {
     INTERSECTION {
         @Override
         void forEach(Budget budget, List<Tree> sets, Predicate<Bytes> visitor) {
-            List<Tree> bySize = sets.stream().sorted(Comparator.comparingLong(Tree::size)).toList();
+            List<Tree> bySize =
+                    sets.stream().sorted(Comparator.comparingLong(Tree::size)).toList();
             filterFirst(budget, bySize, true, visitor);
         }
     },
@@ -47,25 +48,19 @@ enum SetCombination {
     abstract void forEach(Budget budget, List<Tree> sets, Predicate<Bytes> visitor);
 
     /**
-     * Visits the members of the first set that are in all other sets if {@code inOthers} is set,
-     * and otherwise those that are in none. It looks each member up, unless merging all sets is
-     * cheaper.
+     * Visits the members of the first set that are in all other sets if {@code inOthers} is set, and otherwise those
+     * that are in none. It looks each member up, unless merging all sets is cheaper.
      */
-    private static void filterFirst(
-            Budget budget, List<Tree> sets, boolean inOthers, Predicate<Bytes> visitor) {
+    private static void filterFirst(Budget budget, List<Tree> sets, boolean inOthers, Predicate<Bytes> visitor) {
         List<Tree> others = sets.subList(1, sets.size());
         long lookups = sets.get(0).size() * others.size();
         if (READS_OF_LOOKUP * lookups > others.stream().mapToLong(Tree::size).sum()) {
             int wanted = inOthers ? sets.size() : 1;
-            Merge.forEach(
-                    budget,
-                    sets,
-                    (key, isInFirst, count) -> !isInFirst || count != wanted || visitor.test(key));
+            Merge.forEach(budget, sets, (key, isInFirst, count) -> !isInFirst || count != wanted || visitor.test(key));
             return;
         }
         sets.get(0)
                 .forEach((key, value) ->
-                        others.stream().anyMatch(set -> (set.get(key) != null) != inOthers)
-                                || visitor.test(key));
+                        others.stream().anyMatch(set -> (set.get(key) != null) != inOthers) || visitor.test(key));
     }
 }

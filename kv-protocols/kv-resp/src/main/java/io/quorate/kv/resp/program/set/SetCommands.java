@@ -27,7 +27,10 @@ public final class SetCommands {
 
     public static List<DataCommand> all() {
         return List.of(
-                read("scard", 2, (db, request, reply) -> reply.integer(open(db, request).size())),
+                read(
+                        "scard",
+                        2,
+                        (db, request, reply) -> reply.integer(open(db, request).size())),
                 read("sismember", 3, SetCommands::contains),
                 read("smismember", -3, SetCommands::containsEach),
                 read("smembers", 2, SetCommands::members),
@@ -105,8 +108,7 @@ public final class SetCommands {
         int afterKeys = 2 + (int) keys;
         long limit = limitOption(request, afterKeys);
         long[] count = {0};
-        SetCombination.INTERSECTION.forEach(
-                db, request.parts().subList(2, afterKeys), cell -> ++count[0] != limit);
+        SetCombination.INTERSECTION.forEach(db, request.parts().subList(2, afterKeys), cell -> ++count[0] != limit);
         reply.integer(count[0]);
     }
 
@@ -147,12 +149,8 @@ public final class SetCommands {
         reply.integer(changeEach(db, request, open(db, request)::remove, "srem"));
     }
 
-    /**
-     * Applies a change to each member that the request names, and returns how many of the changes
-     * had an effect.
-     */
-    private static int changeEach(
-            Database db, Request request, Predicate<Bytes> change, String event) {
+    /** Applies a change to each member that the request names, and returns how many of the changes had an effect. */
+    private static int changeEach(Database db, Request request, Predicate<Bytes> change, String event) {
         int changed = 0;
         for (Bytes member : request.from(2)) {
             changed += change.test(member) ? 1 : 0;

@@ -26,15 +26,11 @@ record EventsSetting() implements Setting {
     @Override
     public String normalize(String value) {
         if (!value.chars().allMatch(letter -> ("A" + CLASSES + OTHERS).indexOf(letter) >= 0)) {
-            throw SettingCommands.invalid(
-                    NAME, "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
+            throw SettingCommands.invalid(NAME, "Invalid event class character. Use 'Ag$lshzxeKEtmdn'.");
         }
         String given = value.replace("A", CLASSES);
         StringBuilder ordered = new StringBuilder();
-        (CLASSES + OTHERS)
-                .chars()
-                .filter(letter -> given.indexOf(letter) >= 0)
-                .forEach(ordered::appendCodePoint);
+        (CLASSES + OTHERS).chars().filter(letter -> given.indexOf(letter) >= 0).forEach(ordered::appendCodePoint);
         return ordered.toString();
     }
 

@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The part of CONFIG GET and CONFIG SET that runs in the program. It handles the parameters that
- * are a {@link Setting}.
+ * The part of CONFIG GET and CONFIG SET that runs in the program. It handles the parameters that are a {@link Setting}.
  */
 public final class SettingCommands {
 
@@ -28,11 +27,7 @@ public final class SettingCommands {
 
     /** The error of CONFIG SET for a value that a parameter cannot have. */
     public static RespError invalid(String parameter, String reason) {
-        return new RespError(
-                "ERR CONFIG SET failed (possibly related to argument '"
-                        + parameter
-                        + "') - "
-                        + reason);
+        return new RespError("ERR CONFIG SET failed (possibly related to argument '" + parameter + "') - " + reason);
     }
 
     /** Decodes the program's reply to CONFIG GET, which has all settings. */
@@ -51,15 +46,14 @@ public final class SettingCommands {
     }
 
     /**
-     * Runs CONFIG SET for the parameters that are a {@link Setting}. It skips all other parameters:
-     * the front end has validated those, and sets them afterwards.
+     * Runs CONFIG SET for the parameters that are a {@link Setting}. It skips all other parameters: the front end has
+     * validated those, and sets them afterwards.
      */
     private static void set(Database db, Request request, Reply reply) {
         Map<Setting, String> values = new LinkedHashMap<>();
         for (int i = 2; i < request.size(); i += 2) {
             String value = request.text(i + 1);
-            Setting.named(request.word(i))
-                    .ifPresent(named -> values.put(named, named.normalize(value)));
+            Setting.named(request.word(i)).ifPresent(named -> values.put(named, named.normalize(value)));
         }
         values.forEach((setting, value) -> setting.write(db.all(), value));
         reply.ok();

@@ -11,21 +11,21 @@ import io.quorate.kv.resp.program.wire.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pattern of SORT's options BY and GET. Replacing its first {@code *} with an element gives the
- * key of a string, or the key of a hash if {@code ->} and a field follow. The pattern {@code #}
- * stands for the element itself.
+ * A pattern of SORT's options BY and GET. Replacing its first {@code *} with an element gives the key of a string, or
+ * the key of a hash if {@code ->} and a field follow. The pattern {@code #} stands for the element itself.
  *
  * @param suffix what follows the star in the key; null if there is no star
  */
-record KeyPattern(Bytes prefix, @Nullable Bytes suffix, @Nullable Bytes field) {
+record KeyPattern(
+        Bytes prefix, @Nullable Bytes suffix, @Nullable Bytes field) {
 
     static final KeyPattern ELEMENT = new KeyPattern(Text.bytes("#"), null, null);
 
     private static final String ARROW = "->";
 
     /**
-     * The steps charged for each byte that a lookup reads. A program call caches the keys that it
-     * reads, so this charge makes the work limit also bound the size of that cache.
+     * The steps charged for each byte that a lookup reads. A program call caches the keys that it reads, so this charge
+     * makes the work limit also bound the size of that cache.
      */
     private static final int HELD_BYTE_STEPS = 8;
 
@@ -48,7 +48,8 @@ record KeyPattern(Bytes prefix, @Nullable Bytes suffix, @Nullable Bytes field) {
     }
 
     /** The value for an element; null if there is none, or its key has another type. */
-    @Nullable Bytes lookUp(Database db, Bytes element) {
+    @Nullable
+    Bytes lookUp(Database db, Bytes element) {
         db.budget().spend(Budget.KEY_STEPS);
         if (suffix == null) {
             return equals(ELEMENT) ? element : null;
@@ -57,12 +58,9 @@ record KeyPattern(Bytes prefix, @Nullable Bytes suffix, @Nullable Bytes field) {
         Entry entry = db.get(key);
         int bytes = Budget.KEY_STEPS + (entry == null ? key.size() : entry.storedBytes());
         db.budget().spend((long) HELD_BYTE_STEPS * bytes);
-        if (entry == null
-                || !(field == null ? entry.type().isString() : entry.type() == Type.HASH)) {
+        if (entry == null || !(field == null ? entry.type().isString() : entry.type() == Type.HASH)) {
             return null;
         }
-        return field == null
-                ? new StoredString(db, key, entry).whole()
-                : new Hash(db.view(entry)).get(field);
+        return field == null ? new StoredString(db, key, entry).whole() : new Hash(db.view(entry)).get(field);
     }
 }

@@ -22,11 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Puts the elements of one collection in the order that {@link SortOptions} ask for. */
 final class Sort {
 
-    /**
-     * An element with its sort key: a number, or a byte string that is null if the BY key is
-     * missing.
-     */
-    private record Weighted(Bytes element, double number, @Nullable Bytes bytes) {
+    /** An element with its sort key: a number, or a byte string that is null if the BY key is missing. */
+    private record Weighted(
+            Bytes element, double number, @Nullable Bytes bytes) {
 
         long size() {
             return (long) element.size() + (bytes == null ? 0 : bytes.size());
@@ -35,11 +33,9 @@ final class Sort {
 
     private static final Comparator<Weighted> BY_NUMBER =
             Comparator.comparingDouble(Weighted::number).thenComparing(Weighted::element);
-    private static final Comparator<Weighted> BY_BYTES =
-            (one, other) ->
-                    one.bytes() == null || other.bytes() == null
-                            ? Boolean.compare(one.bytes() != null, other.bytes() != null)
-                            : one.bytes().compareTo(other.bytes());
+    private static final Comparator<Weighted> BY_BYTES = (one, other) -> one.bytes() == null || other.bytes() == null
+            ? Boolean.compare(one.bytes() != null, other.bytes() != null)
+            : one.bytes().compareTo(other.bytes());
 
     private final Database db;
     private final SortOptions options;
@@ -50,18 +46,12 @@ final class Sort {
     /** The range of the sorted result that LIMIT selects. */
     private final Ranks selected;
 
-    /**
-     * Opens a key, which may be absent. Throws WRONGTYPE unless it is a list, a set or a sorted
-     * set.
-     */
+    /** Opens a key, which may be absent. Throws WRONGTYPE unless it is a list, a set or a sorted set. */
     Sort(Database db, Bytes key, SortOptions options) {
         Entry entry = db.get(key);
         this.db = db;
         this.options = options;
-        this.type =
-                entry != null && (entry.type() == Type.SET || entry.type() == Type.ZSET)
-                        ? entry.type()
-                        : Type.LIST;
+        this.type = entry != null && (entry.type() == Type.SET || entry.type() == Type.ZSET) ? entry.type() : Type.LIST;
         this.tree = db.tree(key, type);
         this.size = type == Type.ZSET ? new SortedSet(tree).size() : tree.size();
         this.selected = new Ranks(0, size).limit(options.offset, options.count, false);
@@ -72,28 +62,20 @@ final class Sort {
         return selected.size();
     }
 
-    /**
-     * Visits the selected elements in order. Any error is thrown before the first element is
-     * visited.
-     */
+    /** Visits the selected elements in order. Any error is thrown before the first element is visited. */
     void forEach(Consumer<Bytes> action) {
         // A set is sorted even if BY asks to skip sorting: it has no order of its own to keep, and
         // scripts need a deterministic one.
         if (options.keepsOrder && type != Type.SET) {
             visit(
-                    new Ranks(0, size)
-                            .limit(selected.from(), selected.size(), options.isDescending),
+                    new Ranks(0, size).limit(selected.from(), selected.size(), options.isDescending),
                     options.isDescending,
                     action);
             return;
         }
         Comparator<Weighted> order = comparesBytes() ? BY_BYTES : BY_NUMBER;
-        Ranking<Weighted> ranking =
-                new Ranking<>(
-                        db.budget(),
-                        options.isDescending ? order.reversed() : order,
-                        Weighted::size,
-                        selected.to());
+        Ranking<Weighted> ranking = new Ranking<>(
+                db.budget(), options.isDescending ? order.reversed() : order, Weighted::size, selected.to());
         visit(new Ranks(0, size), false, element -> ranking.add(weigh(element)));
         ranking.sorted().stream().skip(selected.from()).map(Weighted::element).forEach(action);
     }
@@ -103,27 +85,19 @@ final class Sort {
     }
 
     private void visit(Ranks ranks, boolean backward, Consumer<Bytes> action) {
-        Predicate<Bytes> visitor =
-                element -> {
-                    action.accept(element);
-                    return true;
-                };
+        Predicate<Bytes> visitor = element -> {
+            action.accept(element);
+            return true;
+        };
         switch (type) {
-            case ZSET ->
-                    new SortedSet(tree).visit(ranks, backward, each -> visitor.test(each.member()));
+            case ZSET -> new SortedSet(tree).visit(ranks, backward, each -> visitor.test(each.member()));
             case SET -> new MemberSet(tree).forEach(visitor);
-            default ->
-                    tree.forEach(
-                            ranks.from(),
-                            ranks.to(),
-                            backward,
-                            (key, value) -> visitor.test(value));
+            default -> tree.forEach(ranks.from(), ranks.to(), backward, (key, value) -> visitor.test(value));
         }
     }
 
     private Weighted weigh(Bytes element) {
-        Bytes weight =
-                options.by == null || options.keepsOrder ? element : options.by.lookUp(db, element);
+        Bytes weight = options.by == null || options.keepsOrder ? element : options.by.lookUp(db, element);
         if (weight == null || comparesBytes()) {
             return new Weighted(element, 0, weight);
         }
@@ -141,8 +115,8 @@ final class Sort {
     }
 
     /**
-     * Whether a weight fits into a double without overflow or underflow. SORT needs this extra
-     * check, since {@link Doubles#parseLeniently} accepts such numbers.
+     * Whether a weight fits into a double without overflow or underflow. SORT needs this extra check, since
+     * {@link Doubles#parseLeniently} accepts such numbers.
      */
     private static boolean isInRange(Bytes weight, double magnitude) {
         if (magnitude != 0 && Double.isFinite(magnitude)) {

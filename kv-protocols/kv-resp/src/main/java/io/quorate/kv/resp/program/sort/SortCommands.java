@@ -38,8 +38,7 @@ public final class SortCommands {
             db.checkSizeLimits(destination, 0);
             Tree tree = db.newTree();
             ElementList list = new ElementList(tree);
-            forEachValue(
-                    db, sort, options, value -> list.append(value == null ? Bytes.EMPTY : value));
+            forEachValue(db, sort, options, value -> list.append(value == null ? Bytes.EMPTY : value));
             db.replace(destination, Type.LIST, tree);
             if (values > 0) {
                 db.announce(EventClass.LIST, "sortstore", destination);
@@ -48,9 +47,7 @@ public final class SortCommands {
         };
     }
 
-    private static void forEachValue(
-            Database db, Sort sort, SortOptions options, Consumer<@Nullable Bytes> action) {
-        sort.forEach(
-                element -> options.gets.forEach(get -> action.accept(get.lookUp(db, element))));
+    private static void forEachValue(Database db, Sort sort, SortOptions options, Consumer<@Nullable Bytes> action) {
+        sort.forEach(element -> options.gets.forEach(get -> action.accept(get.lookUp(db, element))));
     }
 }

@@ -13,20 +13,20 @@ final class SortOptions {
     boolean isDescending;
     boolean comparesBytes;
 
-    /**
-     * Whether sorting is skipped, because a BY pattern has no {@code *} and so gives all elements
-     * the same weight.
-     */
+    /** Whether sorting is skipped, because a BY pattern has no {@code *} and so gives all elements the same weight. */
     boolean keepsOrder;
 
-    @Nullable KeyPattern by;
+    @Nullable
+    KeyPattern by;
+
     final List<KeyPattern> gets = new ArrayList<>();
     long offset;
 
     /** The count of LIMIT; negative for all elements. */
     long count = -1;
 
-    @Nullable Bytes destination;
+    @Nullable
+    Bytes destination;
 
     SortOptions(Request request, boolean mayStore) {
         for (int i = 2; i < request.size(); i++) {

@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The state of a stream's newest block. A block is a run of entries that approximate trimming
- * deletes as a whole. Redis stores each block in one radix tree node, and applications notice its
- * size in the length of a trimmed stream. Here, each entry only carries the number of its block.
+ * The state of a stream's newest block. A block is a run of entries that approximate trimming deletes as a whole. Redis
+ * stores each block in one radix tree node, and applications notice its size in the length of a trimmed stream. Here,
+ * each entry only carries the number of its block.
  *
  * @param number counts the blocks of a stream, and may wrap around
  */
@@ -37,8 +37,8 @@ record Block(int number, int entriesLeft, int bytesLeft) {
     }
 
     /**
-     * Returns the newest block after an entry is added: this block with less room, or a new block
-     * if the entry does not fit.
+     * Returns the newest block after an entry is added: this block with less room, or a new block if the entry does not
+     * fit.
      */
     Block with(List<Bytes> fieldsAndValues, Databases databases) {
         int bytes = ENTRY_OVERHEAD_BYTES;
@@ -50,8 +50,6 @@ record Block(int number, int entriesLeft, int bytesLeft) {
         }
         long entries = Threshold.STREAM_NODE_MAX_ENTRIES.get(databases);
         return new Block(
-                number + 1,
-                (int) (entries == 0 ? BYTES_MAX : Math.min(BYTES_MAX, entries - 1)),
-                BYTES_MAX - bytes);
+                number + 1, (int) (entries == 0 ? BYTES_MAX : Math.min(BYTES_MAX, entries - 1)), BYTES_MAX - bytes);
     }
 }

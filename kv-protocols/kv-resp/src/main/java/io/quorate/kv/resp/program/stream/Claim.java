@@ -11,12 +11,7 @@ final class Claim {
      *
      * @param deliveries the new delivery count; negative if the request does not set one
      */
-    record Terms(
-            Bytes consumer,
-            long idleMillisMin,
-            boolean isJustId,
-            long deliveredMillis,
-            long deliveries) {}
+    record Terms(Bytes consumer, long idleMillisMin, boolean isJustId, long deliveredMillis, long deliveries) {}
 
     /** The outcome of claiming one pending entry. */
     enum Outcome {
@@ -65,12 +60,11 @@ final class Claim {
             group.touchConsumer(stream, terms.consumer());
         }
         long counted = deliveriesBefore + (terms.isJustId() ? 0 : 1);
-        group.putPending(
-                new PendingEntry(
-                        entry.id(),
-                        terms.consumer(),
-                        terms.deliveredMillis(),
-                        terms.deliveries() < 0 ? counted : terms.deliveries()));
+        group.putPending(new PendingEntry(
+                entry.id(),
+                terms.consumer(),
+                terms.deliveredMillis(),
+                terms.deliveries() < 0 ? counted : terms.deliveries()));
         if (terms.isJustId()) {
             claimed.add().bulk(entry.id().toString());
         } else {

@@ -66,38 +66,27 @@ final class ClaimCommands {
     private ClaimCommands() {}
 
     static List<DataCommand> all() {
-        return List.of(
-                write("xclaim", -6, ClaimCommands::claim),
-                write("xautoclaim", -6, ClaimCommands::autoClaim));
+        return List.of(write("xclaim", -6, ClaimCommands::claim), write("xautoclaim", -6, ClaimCommands::autoClaim));
     }
 
     private static long number(Request request, int index, String what) {
         String command = request.word(0).toUpperCase(Locale.ROOT);
         return request.integer(
-                index,
-                Long.MIN_VALUE,
-                Long.MAX_VALUE,
-                "ERR Invalid " + what + " argument for " + command);
+                index, Long.MIN_VALUE, Long.MAX_VALUE, "ERR Invalid " + what + " argument for " + command);
     }
 
     private static void claim(Database db, Request request, Reply reply) {
         StoredStream stream = new StoredStream(db, request.get(1));
         ConsumerGroup group = ConsumerGroup.required(stream, request);
         long idleMillisMin = number(request, 4, "min-idle-time");
-        List<StreamId> ids =
-                request.from(5).stream()
-                        .map(IdSyntax::tryId)
-                        .takeWhile(Optional::isPresent)
-                        .flatMap(Optional::stream)
-                        .toList();
+        List<StreamId> ids = request.from(5).stream()
+                .map(IdSyntax::tryId)
+                .takeWhile(Optional::isPresent)
+                .flatMap(Optional::stream)
+                .toList();
         Options options = new Options(request, 5 + ids.size(), stream.nowMillis());
-        Claim.Terms terms =
-                new Claim.Terms(
-                        request.get(3),
-                        idleMillisMin,
-                        options.isJustId,
-                        options.deliveredMillis,
-                        options.deliveries);
+        Claim.Terms terms = new Claim.Terms(
+                request.get(3), idleMillisMin, options.isJustId, options.deliveredMillis, options.deliveries);
         Claim claim = new Claim(stream, group, terms, reply);
         if (options.lastId.isAfter(group.position().lastDeliveredId())) {
             group.moveTo(
@@ -128,8 +117,7 @@ final class ClaimCommands {
         }
         StoredStream stream = new StoredStream(db, request.get(1));
         ConsumerGroup group = ConsumerGroup.required(stream, request);
-        Claim.Terms terms =
-                new Claim.Terms(request.get(3), idleMillisMin, isJustId, stream.nowMillis(), -1);
+        Claim.Terms terms = new Claim.Terms(request.get(3), idleMillisMin, isJustId, stream.nowMillis(), -1);
         Claim claim = new Claim(stream, group, terms, reply);
         Elements dropped = new Elements(db.budget(), reply);
         reply.array(3).bulk(sweep(group, claim, start, count, dropped).toString());
@@ -137,18 +125,13 @@ final class ClaimCommands {
         dropped.writeArray(reply);
     }
 
-    /**
-     * Tries to claim the pending entries from an id on. Returns the id at which to continue; 0-0 at
-     * the end.
-     */
-    private static StreamId sweep(
-            ConsumerGroup group, Claim claim, StreamId start, long count, Elements dropped) {
+    /** Tries to claim the pending entries from an id on. Returns the id at which to continue; 0-0 at the end. */
+    private static StreamId sweep(ConsumerGroup group, Claim claim, StreamId start, long count, Elements dropped) {
         Section.Range range = group.pending().between(start, StreamId.MAX);
         StreamId next = range.size() == 0 ? null : group.pending().idAt(range.from());
         long left = count;
         for (long tries = count * TRIES_PER_CLAIM; next != null && tries > 0 && left > 0; tries--) {
-            Claim.Outcome outcome =
-                    claim.tryToTake(Objects.requireNonNull(group.findPending(next)));
+            Claim.Outcome outcome = claim.tryToTake(Objects.requireNonNull(group.findPending(next)));
             if (outcome == Claim.Outcome.DROPPED) {
                 dropped.add().bulk(next.toString());
             }

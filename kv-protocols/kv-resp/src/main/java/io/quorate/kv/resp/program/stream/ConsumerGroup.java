@@ -56,8 +56,8 @@ final class ConsumerGroup {
     }
 
     /**
-     * Returns the group that the request's second argument names, in the stream that its first
-     * argument names. Throws if there is no such group.
+     * Returns the group that the request's second argument names, in the stream that its first argument names. Throws
+     * if there is no such group.
      */
     static ConsumerGroup required(StoredStream stream, Request request) {
         ConsumerGroup group = stream.group(request.get(2));
@@ -68,28 +68,20 @@ final class ConsumerGroup {
     }
 
     /**
-     * Returns the group that an XGROUP or XINFO subcommand names, in an existing stream. Throws if
-     * there is no such group.
+     * Returns the group that an XGROUP or XINFO subcommand names, in an existing stream. Throws if there is no such
+     * group.
      */
     static ConsumerGroup requiredBySubcommand(StoredStream stream, Request request) {
         ConsumerGroup group = stream.group(request.get(3));
         if (group == null) {
             throw new RespError(
-                    "NOGROUP No such consumer group '"
-                            + request.text(3)
-                            + "' for key name '"
-                            + request.text(2)
-                            + "'");
+                    "NOGROUP No such consumer group '" + request.text(3) + "' for key name '" + request.text(2) + "'");
         }
         return group;
     }
 
     static String missingKeyOrGroup(Bytes key, Bytes group) {
-        return "NOGROUP No such key '"
-                + Text.of(key)
-                + "' or consumer group '"
-                + Text.of(group)
-                + "'";
+        return "NOGROUP No such key '" + Text.of(key) + "' or consumer group '" + Text.of(group) + "'";
     }
 
     /** Throws if the name of a group or a consumer is too long. Names are parts of stored keys. */
@@ -137,7 +129,8 @@ final class ConsumerGroup {
 
     /** Sets the time at which a consumer was last seen, and returns whether the consumer is new. */
     boolean putConsumer(Bytes consumer, long seenMillis) {
-        Bytes stored = Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(seenMillis).array());
+        Bytes stored =
+                Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(seenMillis).array());
         return consumers.put(consumer, stored) == null;
     }
 
@@ -161,12 +154,10 @@ final class ConsumerGroup {
 
     /** Visits the consumers in the order of their names. */
     void forEachConsumer(ConsumerVisitor visitor) {
-        consumers.forEach(
-                consumers.all(),
-                (consumer, stored) -> {
-                    visitor.consumer(consumer, stored.getLong(0));
-                    return true;
-                });
+        consumers.forEach(consumers.all(), (consumer, stored) -> {
+            visitor.consumer(consumer, stored.getLong(0));
+            return true;
+        });
     }
 
     /** The pending entries of all consumers, by id. */
@@ -179,32 +170,30 @@ final class ConsumerGroup {
         return contents.within('q').within(consumer);
     }
 
-    @Nullable PendingEntry findPending(StreamId id) {
+    @Nullable
+    PendingEntry findPending(StreamId id) {
         Bytes stored = pending.get(id.encode());
         return stored == null ? null : PendingEntry.decode(id, stored);
     }
 
     /**
-     * Visits a range of {@link #pending} or of {@link #pendingOf}, until the visitor returns false.
-     * It must not change the stream.
+     * Visits a range of {@link #pending} or of {@link #pendingOf}, until the visitor returns false. It must not change
+     * the stream.
      */
     void forEachPending(Section section, Section.Range range, Predicate<PendingEntry> visitor) {
-        section.forEach(
-                range,
-                (key, stored) -> {
-                    StreamId id = StreamId.atEndOf(key);
-                    return visitor.test(
-                            stored.isEmpty()
-                                    ? Objects.requireNonNull(findPending(id))
-                                    : PendingEntry.decode(id, stored));
-                });
+        section.forEach(range, (key, stored) -> {
+            StreamId id = StreamId.atEndOf(key);
+            return visitor.test(
+                    stored.isEmpty() ? Objects.requireNonNull(findPending(id)) : PendingEntry.decode(id, stored));
+        });
     }
 
     /** Adds or replaces a pending entry. Its consumer must exist. */
     void putPending(PendingEntry entry) {
         Bytes id = entry.id().encode();
         Bytes old = pending.put(id, entry.encode());
-        Bytes oldConsumer = old == null ? null : PendingEntry.decode(entry.id(), old).consumer();
+        Bytes oldConsumer =
+                old == null ? null : PendingEntry.decode(entry.id(), old).consumer();
         if (oldConsumer != null && !oldConsumer.equals(entry.consumer())) {
             pendingOf(oldConsumer).remove(id);
         }

@@ -51,31 +51,26 @@ final class GroupCommands {
 
     /** The error for invalid options of a subcommand of XGROUP or XINFO. */
     static RespError badSubcommand(Request request) {
-        return new RespError(
-                "ERR unknown subcommand or wrong number of arguments for '"
-                        + request.excerpt(1)
-                        + "'. Try "
-                        + request.word(0).toUpperCase(Locale.ROOT)
-                        + " HELP.");
+        return new RespError("ERR unknown subcommand or wrong number of arguments for '"
+                + request.excerpt(1)
+                + "'. Try "
+                + request.word(0).toUpperCase(Locale.ROOT)
+                + " HELP.");
     }
 
     private static StoredStream existing(Database db, Request request) {
         StoredStream stream = new StoredStream(db, request.get(2));
         if (!stream.exists()) {
-            throw new RespError(
-                    "ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you"
-                            + " may want to use the MKSTREAM option to create an empty stream"
-                            + " automatically.");
+            throw new RespError("ERR The XGROUP subcommand requires the key to exist. Note that for CREATE you"
+                    + " may want to use the MKSTREAM option to create an empty stream"
+                    + " automatically.");
         }
         return stream;
     }
 
     private static void create(Database db, Request request, Reply reply) {
         Options options = Options.parse(request, true);
-        StoredStream stream =
-                options.createsStream()
-                        ? new StoredStream(db, request.get(2))
-                        : existing(db, request);
+        StoredStream stream = options.createsStream() ? new StoredStream(db, request.get(2)) : existing(db, request);
         if (request.size() > FIRST_OPTION + 3) {
             throw badSubcommand(request);
         }

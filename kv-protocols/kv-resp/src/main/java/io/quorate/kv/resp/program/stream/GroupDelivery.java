@@ -12,9 +12,7 @@ import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The new entries that an XREADGROUP gets from one stream. It only reads; the group may be gone.
- */
+/** The new entries that an XREADGROUP gets from one stream. It only reads; the group may be gone. */
 public final class GroupDelivery {
 
     private final Database db;
@@ -27,10 +25,9 @@ public final class GroupDelivery {
         this.key = key;
         this.read = read;
         Entry entry = db.get(key);
-        this.group =
-                entry == null || entry.type() != Type.STREAM
-                        ? null
-                        : new StoredStream(db, key).group(Objects.requireNonNull(read.group()));
+        this.group = entry == null || entry.type() != Type.STREAM
+                ? null
+                : new StoredStream(db, key).group(Objects.requireNonNull(read.group()));
     }
 
     /** Visits the sizes of the entries that it would get now, while the visitor returns true. */
@@ -50,8 +47,8 @@ public final class GroupDelivery {
     }
 
     /**
-     * The commands that make the entries between two {@link #position}s new again. There are none
-     * if the group has read on since, or if one of the entries was claimed or acknowledged.
+     * The commands that make the entries between two {@link #position}s new again. There are none if the group has read
+     * on since, or if one of the entries was claimed or acknowledged.
      */
     public List<Request> rewind(Bytes before, Bytes after) {
         if (group == null || !position().equals(after)) {
@@ -71,15 +68,14 @@ public final class GroupDelivery {
             }
             steps.add(Request.of("xack", key, group.name(), Text.bytes(id.toString())));
         }
-        steps.add(
-                Request.of(
-                        "xgroup",
-                        Text.bytes("setid"),
-                        key,
-                        group.name(),
-                        Text.bytes(former.lastDeliveredId().toString()),
-                        Text.bytes("entriesread"),
-                        Text.bytes(former.entriesRead())));
+        steps.add(Request.of(
+                "xgroup",
+                Text.bytes("setid"),
+                key,
+                group.name(),
+                Text.bytes(former.lastDeliveredId().toString()),
+                Text.bytes("entriesread"),
+                Text.bytes(former.entriesRead())));
         return steps;
     }
 }

@@ -41,8 +41,8 @@ final class IdSyntax {
     }
 
     /**
-     * Parses the start of a range, and returns the first id that the range includes. A leading
-     * {@code (} excludes the given id.
+     * Parses the start of a range, and returns the first id that the range includes. A leading {@code (} excludes the
+     * given id.
      */
     static StreamId start(Bytes argument) {
         StreamId id = bound(argument, 0);
@@ -96,8 +96,7 @@ final class IdSyntax {
     private static Optional<StreamId> parse(String text, long missingSequence) {
         int dash = text.indexOf('-');
         OptionalLong millis = unsigned(dash < 0 ? text : text.substring(0, dash));
-        OptionalLong sequence =
-                dash < 0 ? OptionalLong.of(missingSequence) : unsigned(text.substring(dash + 1));
+        OptionalLong sequence = dash < 0 ? OptionalLong.of(missingSequence) : unsigned(text.substring(dash + 1));
         return millis.isPresent() && sequence.isPresent()
                 ? Optional.of(new StreamId(millis.getAsLong(), sequence.getAsLong()))
                 : Optional.empty();

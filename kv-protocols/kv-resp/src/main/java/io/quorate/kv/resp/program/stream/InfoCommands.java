@@ -72,8 +72,7 @@ final class InfoCommands {
         groups.writeArray(reply);
     }
 
-    private static void writePosition(
-            ConsumerGroup.Position position, Progress progress, Reply reply) {
+    private static void writePosition(ConsumerGroup.Position position, Progress progress, Reply reply) {
         reply.bulk("last-delivered-id").bulk(position.lastDeliveredId().toString());
         reply.bulk("entries-read");
         if (position.entriesRead() == Progress.UNKNOWN) {
@@ -97,9 +96,7 @@ final class InfoCommands {
         writeEntry(stream, stream.length() - 1, reply.bulk("last-entry"));
     }
 
-    /**
-     * Parses {@code FULL [COUNT count]}, and returns the maximum length of each list in the reply.
-     */
+    /** Parses {@code FULL [COUNT count]}, and returns the maximum length of each list in the reply. */
     private static long fullCount(Request request) {
         boolean hasCount = request.size() == 6 && request.word(4).equals("count");
         if (!request.word(3).equals("full") || (request.size() != 4 && !hasCount)) {
@@ -121,17 +118,15 @@ final class InfoCommands {
     }
 
     /**
-     * Writes the seven fields of XINFO STREAM about length and ids. The two that describe Redis's
-     * radix tree are estimated from the number of blocks.
+     * Writes the seven fields of XINFO STREAM about length and ids. The two that describe Redis's radix tree are
+     * estimated from the number of blocks.
      */
     private static void writeCounters(StoredStream stream, Reply reply) {
         Header header = stream.header();
         long length = stream.length();
-        long blocks =
-                length == 0
-                        ? 0
-                        : Math.min(
-                                length, stream.at(length - 1).block() - stream.at(0).block() + 1);
+        long blocks = length == 0
+                ? 0
+                : Math.min(length, stream.at(length - 1).block() - stream.at(0).block() + 1);
         reply.bulk("length").integer(length);
         reply.bulk("radix-tree-keys").integer(blocks).bulk("radix-tree-nodes").integer(blocks + 1);
         reply.bulk("last-generated-id").bulk(header.lastId().toString());
@@ -155,8 +150,7 @@ final class InfoCommands {
         groups.writeArray(reply.bulk("groups"));
     }
 
-    private static void writeConsumers(
-            ConsumerGroup group, long count, Budget budget, Reply reply) {
+    private static void writeConsumers(ConsumerGroup group, long count, Budget budget, Reply reply) {
         Elements consumers = new Elements(budget, reply);
         group.forEachConsumer((name, seenMillis) -> {
             Reply out = consumers.add().map(4).bulk("name").bulk(name);
@@ -167,26 +161,23 @@ final class InfoCommands {
     }
 
     /**
-     * Writes the count and the list of a consumer's pending entries, or of the whole group's if
-     * {@code consumer} is null.
+     * Writes the count and the list of a consumer's pending entries, or of the whole group's if {@code consumer} is
+     * null.
      */
     private static void writePending(
             ConsumerGroup group, @Nullable Bytes consumer, long count, Budget budget, Reply reply) {
         Section section = consumer == null ? group.pending() : group.pendingOf(consumer);
         Section.Range all = section.all();
         Elements listed = new Elements(budget, reply);
-        group.forEachPending(
-                section,
-                all.first(count),
-                entry -> {
-                    Reply out = listed.add().array(consumer == null ? 4 : 3);
-                    out.bulk(entry.id().toString());
-                    if (consumer == null) {
-                        out.bulk(entry.consumer());
-                    }
-                    out.integer(entry.deliveredMillis()).integer(entry.deliveries());
-                    return true;
-                });
+        group.forEachPending(section, all.first(count), entry -> {
+            Reply out = listed.add().array(consumer == null ? 4 : 3);
+            out.bulk(entry.id().toString());
+            if (consumer == null) {
+                out.bulk(entry.consumer());
+            }
+            out.integer(entry.deliveredMillis()).integer(entry.deliveries());
+            return true;
+        });
         listed.writeArray(reply.bulk("pel-count").integer(all.size()).bulk("pending"));
     }
 }

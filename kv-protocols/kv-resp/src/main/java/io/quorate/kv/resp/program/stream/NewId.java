@@ -24,12 +24,11 @@ record NewId(OptionalLong millis, OptionalLong sequence) {
     }
 
     /**
-     * Fills in the missing parts of the id. Throws unless the result is greater than the stream's
-     * last id.
+     * Fills in the missing parts of the id. Throws unless the result is greater than the stream's last id.
      *
-     * @param sequenceMin the lowest sequence number to generate. After a restore it is above all
-     *     that were generated before: the time alone does not keep an id from being repeated, since
-     *     the client may name it, the last id may be ahead of it, and clocks may be wrong
+     * @param sequenceMin the lowest sequence number to generate. After a restore it is above all that were generated
+     *     before: the time alone does not keep an id from being repeated, since the client may name it, the last id may
+     *     be ahead of it, and clocks may be wrong
      */
     StreamId after(StreamId last, long nowMillis, long sequenceMin) {
         StreamId id = lowestAfter(last, nowMillis);
@@ -39,8 +38,7 @@ record NewId(OptionalLong millis, OptionalLong sequence) {
 
     private StreamId lowestAfter(StreamId last, long nowMillis) {
         if (last.equals(StreamId.MAX)) {
-            throw new RespError(
-                    "ERR The stream has exhausted the last possible ID, unable to add more items");
+            throw new RespError("ERR The stream has exhausted the last possible ID, unable to add more items");
         }
         if (millis.isEmpty()) {
             StreamId now = new StreamId(nowMillis, 0);
@@ -49,8 +47,7 @@ record NewId(OptionalLong millis, OptionalLong sequence) {
         long nextSequence = millis.getAsLong() == last.millis() ? last.sequence() + 1 : 0;
         StreamId id = new StreamId(millis.getAsLong(), sequence.orElse(nextSequence));
         if (!id.isAfter(last)) {
-            throw new RespError(
-                    "ERR The ID specified in XADD is equal or smaller than the target stream top item");
+            throw new RespError("ERR The ID specified in XADD is equal or smaller than the target stream top item");
         }
         return id;
     }

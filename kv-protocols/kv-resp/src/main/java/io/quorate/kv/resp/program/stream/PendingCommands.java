@@ -41,9 +41,7 @@ final class PendingCommands {
     private PendingCommands() {}
 
     static List<DataCommand> all() {
-        return List.of(
-                write("xack", -4, PendingCommands::acknowledge),
-                read("xpending", -3, PendingCommands::pending));
+        return List.of(write("xack", -4, PendingCommands::acknowledge), read("xpending", -3, PendingCommands::pending));
     }
 
     private static void acknowledge(Database db, Request request, Reply reply) {
@@ -91,20 +89,17 @@ final class PendingCommands {
     private static void list(ConsumerGroup group, Listing listing, long nowMillis, Elements found) {
         Bytes consumer = listing.consumer();
         Section section = consumer == null ? group.pending() : group.pendingOf(consumer);
-        group.forEachPending(
-                section,
-                section.between(listing.first(), listing.last()),
-                entry -> {
-                    long idleMillis = entry.idleMillis(nowMillis);
-                    if (found.count() < listing.count() && idleMillis >= listing.idleMillisMin()) {
-                        found.add()
-                                .array(4)
-                                .bulk(entry.id().toString())
-                                .bulk(entry.consumer())
-                                .integer(idleMillis)
-                                .integer(entry.deliveries());
-                    }
-                    return found.count() < listing.count();
-                });
+        group.forEachPending(section, section.between(listing.first(), listing.last()), entry -> {
+            long idleMillis = entry.idleMillis(nowMillis);
+            if (found.count() < listing.count() && idleMillis >= listing.idleMillisMin()) {
+                found.add()
+                        .array(4)
+                        .bulk(entry.id().toString())
+                        .bulk(entry.consumer())
+                        .integer(idleMillis)
+                        .integer(entry.deliveries());
+            }
+            return found.count() < listing.count();
+        });
     }
 }

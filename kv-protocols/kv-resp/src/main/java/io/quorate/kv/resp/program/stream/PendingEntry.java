@@ -10,10 +10,7 @@ record PendingEntry(StreamId id, Bytes consumer, long deliveredMillis, long deli
 
     static PendingEntry decode(StreamId id, Bytes stored) {
         return new PendingEntry(
-                id,
-                stored.slice(NUMBERS_BYTES, stored.size()),
-                stored.getLong(0),
-                stored.getLong(Long.BYTES));
+                id, stored.slice(NUMBERS_BYTES, stored.size()), stored.getLong(0), stored.getLong(Long.BYTES));
     }
 
     Bytes encode() {

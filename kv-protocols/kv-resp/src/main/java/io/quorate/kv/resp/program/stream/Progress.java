@@ -3,9 +3,8 @@ package io.quorate.kv.resp.program.stream;
 import java.util.OptionalLong;
 
 /**
- * Computes from a stream's counters how many entries a consumer group has read, and how many
- * remain. As in Redis, a count is unknown if entries may have been deleted from the range that it
- * covers.
+ * Computes from a stream's counters how many entries a consumer group has read, and how many remain. As in Redis, a
+ * count is unknown if entries may have been deleted from the range that it covers.
  */
 record Progress(Header header, long length, StreamId firstId) {
 
@@ -25,13 +24,10 @@ record Progress(Header header, long length, StreamId firstId) {
         if (header.entriesAdded() == 0) {
             return OptionalLong.of(0);
         }
-        long read =
-                position.entriesRead() != UNKNOWN && !hasGapFrom(position.lastDeliveredId())
-                        ? position.entriesRead()
-                        : addedUpTo(position.lastDeliveredId());
-        return read == UNKNOWN
-                ? OptionalLong.empty()
-                : OptionalLong.of(header.entriesAdded() - read);
+        long read = position.entriesRead() != UNKNOWN && !hasGapFrom(position.lastDeliveredId())
+                ? position.entriesRead()
+                : addedUpTo(position.lastDeliveredId());
+        return read == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(header.entriesAdded() - read);
     }
 
     /** The number of entries that were ever added up to an id, or {@link #UNKNOWN}. */

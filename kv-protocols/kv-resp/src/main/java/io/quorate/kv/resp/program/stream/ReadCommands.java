@@ -16,16 +16,13 @@ import java.util.Objects;
 final class ReadCommands {
 
     /**
-     * The size at which a reply stops taking more entries, for XREAD with BLOCK and for XREADGROUP
-     * with {@code >}. Such clients read in a loop, so they get the rest later. Without this cap, a
-     * long backlog would make each of their requests exceed the reply limit and fail.
+     * The size at which a reply stops taking more entries, for XREAD with BLOCK and for XREADGROUP with {@code >}. Such
+     * clients read in a loop, so they get the rest later. Without this cap, a long backlog would make each of their
+     * requests exceed the reply limit and fail.
      */
     private static final int FULL_BYTES = 4 << 20;
 
-    /**
-     * The id that stands for {@code >}, with which XREADGROUP requests the entries that were never
-     * delivered.
-     */
+    /** The id that stands for {@code >}, with which XREADGROUP requests the entries that were never delivered. */
     private static final StreamId UNDELIVERED = StreamId.MAX;
 
     /** One stream of a request, and the id after which it is read. */
@@ -45,15 +42,15 @@ final class ReadCommands {
 
     static List<DataCommand> all() {
         DataCommand.Handler handler =
-                (db, request, reply) ->
-                        new ReadCommands(db, StreamRead.parse(request), reply).run();
+                (db, request, reply) -> new ReadCommands(db, StreamRead.parse(request), reply).run();
         return List.of(read("xread", -4, handler), write("xreadgroup", -7, handler));
     }
 
     private void run() {
         List<Source> sources = new ArrayList<>();
         for (int i = 0; i < read.keys().size(); i++) {
-            sources.add(source(new StoredStream(db, read.keys().get(i)), read.ids().get(i)));
+            sources.add(
+                    source(new StoredStream(db, read.keys().get(i)), read.ids().get(i)));
         }
         ConsumerGroup.checkName(db, read.consumer());
         sources.forEach(this::serve);
@@ -70,23 +67,20 @@ final class ReadCommands {
         Bytes group = read.group();
         if (group != null && stream.group(group) == null) {
             throw new RespError(
-                    ConsumerGroup.missingKeyOrGroup(stream.key(), group)
-                            + " in XREADGROUP with GROUP option");
+                    ConsumerGroup.missingKeyOrGroup(stream.key(), group) + " in XREADGROUP with GROUP option");
         }
         if (IdSyntax.is(id, '$')) {
             if (group != null) {
-                throw new RespError(
-                        "ERR The $ ID is meaningless in the context of XREADGROUP: you want to read"
-                                + " the history of this consumer by specifying a proper ID, or use the >"
-                                + " ID to get new messages. The $ ID would just return an empty result"
-                                + " set.");
+                throw new RespError("ERR The $ ID is meaningless in the context of XREADGROUP: you want to read"
+                        + " the history of this consumer by specifying a proper ID, or use the >"
+                        + " ID to get new messages. The $ ID would just return an empty result"
+                        + " set.");
             }
             return new Source(stream, stream.header().lastId());
         }
         if (IdSyntax.is(id, '>') && group == null) {
-            throw new RespError(
-                    "ERR The > ID can be specified only when calling XREADGROUP using the GROUP"
-                            + " <group> <consumer> option.");
+            throw new RespError("ERR The > ID can be specified only when calling XREADGROUP using the GROUP"
+                    + " <group> <consumer> option.");
         }
         return new Source(stream, IdSyntax.is(id, '>') ? UNDELIVERED : IdSyntax.id(id));
     }
@@ -111,19 +105,15 @@ final class ReadCommands {
     }
 
     /** Writes the entries after an id, and returns their ids. */
-    private List<StreamId> collect(
-            StoredStream stream, StreamId after, boolean mayEndEarly, Elements entries) {
+    private List<StreamId> collect(StoredStream stream, StreamId after, boolean mayEndEarly, Elements entries) {
         List<StreamId> ids = new ArrayList<>();
-        stream.forEach(
-                stream.entries().after(after).first(read.count()),
-                false,
-                entry -> {
-                    if (mayEndEarly && served.bytes() + entries.bytes() >= FULL_BYTES) {
-                        return false;
-                    }
-                    entry.write(entries.add(), db.budget());
-                    return ids.add(entry.id());
-                });
+        stream.forEach(stream.entries().after(after).first(read.count()), false, entry -> {
+            if (mayEndEarly && served.bytes() + entries.bytes() >= FULL_BYTES) {
+                return false;
+            }
+            entry.write(entries.add(), db.budget());
+            return ids.add(entry.id());
+        });
         return ids;
     }
 
@@ -144,12 +134,8 @@ final class ReadCommands {
         group.moveTo(position);
     }
 
-    /**
-     * Delivers the consumer's pending entries again. A deleted entry is returned with nil instead
-     * of its fields.
-     */
-    private void redeliver(
-            StoredStream stream, ConsumerGroup group, StreamId after, Elements entries) {
+    /** Delivers the consumer's pending entries again. A deleted entry is returned with nil instead of its fields. */
+    private void redeliver(StoredStream stream, ConsumerGroup group, StreamId after, Elements entries) {
         group.touchConsumer(stream, read.consumer());
         Section owned = group.pendingOf(read.consumer());
         Section.Range range = owned.after(after).first(read.count());
@@ -163,8 +149,7 @@ final class ReadCommands {
             } else {
                 entry.write(entries.add(), db.budget());
                 long deliveries = Objects.requireNonNull(group.findPending(id)).deliveries();
-                group.putPending(
-                        new PendingEntry(id, read.consumer(), stream.nowMillis(), deliveries + 1));
+                group.putPending(new PendingEntry(id, read.consumer(), stream.nowMillis(), deliveries + 1));
             }
         }
     }

@@ -6,10 +6,7 @@ import io.quorate.kv.resp.program.data.Tree;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cells of a tree whose keys begin with a prefix. The methods take and return keys without that
- * prefix.
- */
+/** The cells of a tree whose keys begin with a prefix. The methods take and return keys without that prefix. */
 record Section(Tree tree, Bytes prefix) {
 
     private static final Bytes ZERO = Bytes.wrap(new byte[1]);
@@ -39,8 +36,8 @@ record Section(Tree tree, Bytes prefix) {
     }
 
     /**
-     * The subsection for a name. The name is prefixed with its length, so that no subsection's
-     * prefix is a prefix of another's.
+     * The subsection for a name. The name is prefixed with its length, so that no subsection's prefix is a prefix of
+     * another's.
      */
     Section within(Bytes name) {
         ByteBuffer out = ByteBuffer.allocate(prefix.size() + Integer.BYTES + name.size());
@@ -49,17 +46,20 @@ record Section(Tree tree, Bytes prefix) {
         return new Section(tree, Bytes.wrap(out.array()));
     }
 
-    @Nullable Bytes get(Bytes key) {
+    @Nullable
+    Bytes get(Bytes key) {
         return tree.get(prefix.concat(key));
     }
 
     /** Sets a key, and returns its old value or null. */
-    @Nullable Bytes put(Bytes key, Bytes value) {
+    @Nullable
+    Bytes put(Bytes key, Bytes value) {
         return tree.put(prefix.concat(key), value);
     }
 
     /** Removes a key, and returns its old value or null. */
-    @Nullable Bytes remove(Bytes key) {
+    @Nullable
+    Bytes remove(Bytes key) {
         return tree.remove(prefix.concat(key));
     }
 

@@ -106,7 +106,8 @@ final class StoredStream {
         return new StreamEntry(StreamId.atEndOf(cell.key()), cell.value());
     }
 
-    @Nullable StreamEntry get(StreamId id) {
+    @Nullable
+    StreamEntry get(StreamId id) {
         Bytes stored = entries.get(id.encode());
         return stored == null ? null : new StreamEntry(id, stored);
     }
@@ -124,13 +125,10 @@ final class StoredStream {
     void write(Section.Range range, boolean backward, Reply reply) {
         db.budget().checkReplySize(range.size());
         reply.array((int) range.size());
-        forEach(
-                range,
-                backward,
-                entry -> {
-                    entry.write(reply, db.budget());
-                    return true;
-                });
+        forEach(range, backward, entry -> {
+            entry.write(reply, db.budget());
+            return true;
+        });
     }
 
     /** Appends an entry, whose id must be above the last one. */
@@ -138,7 +136,8 @@ final class StoredStream {
         Header old = header();
         Block newest = length() == 0 ? old.block().closed() : old.block();
         Block block = newest.with(fieldsAndValues, db.all());
-        entries.put(id.encode(), StreamEntry.of(id, block.number(), fieldsAndValues).stored());
+        entries.put(
+                id.encode(), StreamEntry.of(id, block.number(), fieldsAndValues).stored());
         setHeader(new Header(id, old.maxDeletedId(), old.entriesAdded() + 1, block));
     }
 
@@ -167,7 +166,8 @@ final class StoredStream {
     }
 
     /** The consumer group with a name; null if there is none. */
-    @Nullable ConsumerGroup group(Bytes name) {
+    @Nullable
+    ConsumerGroup group(Bytes name) {
         Bytes stored = groups.get(name);
         return stored == null ? null : open(name, ConsumerGroup.Position.decode(stored));
     }
@@ -181,12 +181,10 @@ final class StoredStream {
 
     /** Visits the groups in the order of their names. The visitor must not change the stream. */
     void forEachGroup(Consumer<ConsumerGroup> visitor) {
-        groups.forEach(
-                groups.all(),
-                (name, stored) -> {
-                    visitor.accept(open(name, ConsumerGroup.Position.decode(stored)));
-                    return true;
-                });
+        groups.forEach(groups.all(), (name, stored) -> {
+            visitor.accept(open(name, ConsumerGroup.Position.decode(stored)));
+            return true;
+        });
     }
 
     private ConsumerGroup open(Bytes name, ConsumerGroup.Position position) {

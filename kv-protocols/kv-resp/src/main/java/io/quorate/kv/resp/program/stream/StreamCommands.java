@@ -18,21 +18,14 @@ public final class StreamCommands {
     private StreamCommands() {}
 
     public static List<DataCommand> all() {
-        List<DataCommand> onEntries =
-                List.of(
-                        write("xadd", -5, StreamCommands::add),
-                        write("xtrim", -4, StreamCommands::trim),
-                        write("xdel", -3, StreamCommands::delete),
-                        write("xsetid", -3, StreamCommands::setId),
-                        read("xlen", 2, StreamCommands::length),
-                        read(
-                                "xrange",
-                                -4,
-                                (db, request, reply) -> range(db, request, reply, false)),
-                        read(
-                                "xrevrange",
-                                -4,
-                                (db, request, reply) -> range(db, request, reply, true)));
+        List<DataCommand> onEntries = List.of(
+                write("xadd", -5, StreamCommands::add),
+                write("xtrim", -4, StreamCommands::trim),
+                write("xdel", -3, StreamCommands::delete),
+                write("xsetid", -3, StreamCommands::setId),
+                read("xlen", 2, StreamCommands::length),
+                read("xrange", -4, (db, request, reply) -> range(db, request, reply, false)),
+                read("xrevrange", -4, (db, request, reply) -> range(db, request, reply, true)));
         return Stream.of(
                         onEntries,
                         ReadCommands.all(),
@@ -136,12 +129,8 @@ public final class StreamCommands {
         reply.ok();
     }
 
-    /**
-     * Applies XSETID. If {@code maxDeletedId} is 0-0 or {@code added} is negative, that field keeps
-     * its old value.
-     */
-    private static void setHeader(
-            StoredStream stream, StreamId lastId, StreamId maxDeletedId, long added) {
+    /** Applies XSETID. If {@code maxDeletedId} is 0-0 or {@code added} is negative, that field keeps its old value. */
+    private static void setHeader(StoredStream stream, StreamId lastId, StreamId maxDeletedId, long added) {
         long length = stream.length();
         require(
                 length == 0 || !stream.entries().idAt(length - 1).isAfter(lastId),
@@ -150,12 +139,11 @@ public final class StreamCommands {
                 added < 0 || added >= length,
                 "The entries_added specified in XSETID is smaller than the target stream length");
         Header old = stream.header();
-        stream.setHeader(
-                new Header(
-                        lastId,
-                        maxDeletedId.equals(StreamId.MIN) ? old.maxDeletedId() : maxDeletedId,
-                        added < 0 ? old.entriesAdded() : added,
-                        old.block()));
+        stream.setHeader(new Header(
+                lastId,
+                maxDeletedId.equals(StreamId.MIN) ? old.maxDeletedId() : maxDeletedId,
+                added < 0 ? old.entriesAdded() : added,
+                old.block()));
         stream.announce("xsetid");
     }
 

@@ -12,11 +12,7 @@ import java.util.stream.Stream;
 
 /** A whole stream with its consumer groups, for DUMP and RESTORE. Times are Unix times. */
 public record StreamContents(
-        List<Item> items,
-        StreamId lastId,
-        StreamId maxDeletedId,
-        long entriesAdded,
-        List<Group> groups) {
+        List<Item> items, StreamId lastId, StreamId maxDeletedId, long entriesAdded, List<Group> groups) {
 
     /** A lower bound for the size of an entry, a group, a consumer or a pending entry in a dump. */
     private static final int PART_BYTES = 8;
@@ -24,17 +20,13 @@ public record StreamContents(
     public record Item(StreamId id, List<Bytes> fieldsAndValues) {}
 
     /** A consumer group; {@code entriesRead} is -1 if it is unknown. */
-    public record Group(
-            Bytes name, StreamId lastDeliveredId, long entriesRead, List<Consumer> consumers) {}
+    public record Group(Bytes name, StreamId lastDeliveredId, long entriesRead, List<Consumer> consumers) {}
 
     public record Consumer(Bytes name, long seenMillis, List<Pending> pending) {}
 
     public record Pending(StreamId id, long deliveredMillis, long deliveries) {}
 
-    /**
-     * Adds up the size of the data that is read, and throws once it exceeds the limit of a reply or
-     * of memory.
-     */
+    /** Adds up the size of the data that is read, and throws once it exceeds the limit of a reply or of memory. */
     private static final class SizeCheck {
         private final Budget budget;
         private long bytes;
@@ -50,8 +42,8 @@ public record StreamContents(
         }
 
         /**
-         * Counts strings against the memory limit of {@link Budget#checkMemory}. Four short strings
-         * take about as much heap as one element of a {@link Ranking}.
+         * Counts strings against the memory limit of {@link Budget#checkMemory}. Four short strings take about as much
+         * heap as one element of a {@link Ranking}.
          */
         void addStrings(int count) {
             strings += count;
@@ -64,20 +56,16 @@ public record StreamContents(
         StoredStream stream = new StoredStream(db, key);
         SizeCheck size = new SizeCheck(db.budget());
         List<Item> items = new ArrayList<>();
-        stream.forEach(
-                stream.entries().all(),
-                false,
-                entry -> {
-                    size.add(entry.stored().size());
-                    List<Bytes> strings = entry.fieldsAndValues();
-                    size.addStrings(strings.size());
-                    return items.add(new Item(entry.id(), strings));
-                });
+        stream.forEach(stream.entries().all(), false, entry -> {
+            size.add(entry.stored().size());
+            List<Bytes> strings = entry.fieldsAndValues();
+            size.addStrings(strings.size());
+            return items.add(new Item(entry.id(), strings));
+        });
         List<Group> groups = new ArrayList<>();
         stream.forEachGroup(group -> groups.add(read(group, size)));
         Header header = stream.header();
-        return new StreamContents(
-                items, header.lastId(), header.maxDeletedId(), header.entriesAdded(), groups);
+        return new StreamContents(items, header.lastId(), header.maxDeletedId(), header.entriesAdded(), groups);
     }
 
     private static Group read(ConsumerGroup group, SizeCheck size) {
@@ -88,32 +76,25 @@ public record StreamContents(
             consumers.add(new Consumer(name, seenMillis, readPending(group, name, size)));
         });
         ConsumerGroup.Position position = group.position();
-        return new Group(
-                group.name(), position.lastDeliveredId(), position.entriesRead(), consumers);
+        return new Group(group.name(), position.lastDeliveredId(), position.entriesRead(), consumers);
     }
 
     private static List<Pending> readPending(ConsumerGroup group, Bytes consumer, SizeCheck size) {
         Section owned = group.pendingOf(consumer);
         List<Pending> pending = new ArrayList<>();
-        group.forEachPending(
-                owned,
-                owned.all(),
-                entry -> {
-                    size.add(2 * StreamId.BYTES);
-                    return pending.add(
-                            new Pending(entry.id(), entry.deliveredMillis(), entry.deliveries()));
-                });
+        group.forEachPending(owned, owned.all(), entry -> {
+            size.add(2 * StreamId.BYTES);
+            return pending.add(new Pending(entry.id(), entry.deliveredMillis(), entry.deliveries()));
+        });
         return pending;
     }
 
     /** A stream from a dump of Redis 6 or older, which lacks the counters. */
-    public static StreamContents ofOldFormat(
-            List<Item> items, StreamId lastId, List<Group> groups) {
-        Progress progress =
-                new Progress(
-                        new Header(lastId, StreamId.MIN, items.size(), Block.NONE),
-                        items.size(),
-                        items.isEmpty() ? StreamId.MIN : items.get(0).id());
+    public static StreamContents ofOldFormat(List<Item> items, StreamId lastId, List<Group> groups) {
+        Progress progress = new Progress(
+                new Header(lastId, StreamId.MIN, items.size(), Block.NONE),
+                items.size(),
+                items.isEmpty() ? StreamId.MIN : items.get(0).id());
         List<Group> counted = new ArrayList<>();
         for (Group group : groups) {
             StreamId id = group.lastDeliveredId();
@@ -122,9 +103,7 @@ public record StreamContents(
         return new StreamContents(items, lastId, StreamId.MIN, items.size(), counted);
     }
 
-    /**
-     * Whether the ids ascend up to the last id, fields have values, and nothing is listed twice.
-     */
+    /** Whether the ids ascend up to the last id, fields have values, and nothing is listed twice. */
     public boolean isValid() {
         StreamId previous = StreamId.MIN;
         for (Item item : items) {
@@ -141,10 +120,9 @@ public record StreamContents(
 
     private static boolean isValid(Group group) {
         return areDistinct(group.consumers().stream().map(Consumer::name))
-                && areDistinct(
-                        group.consumers().stream()
-                                .flatMap(consumer -> consumer.pending().stream())
-                                .map(Pending::id));
+                && areDistinct(group.consumers().stream()
+                        .flatMap(consumer -> consumer.pending().stream())
+                        .map(Pending::id));
     }
 
     private static <T extends Comparable<T>> boolean areDistinct(Stream<T> values) {
@@ -165,24 +143,19 @@ public record StreamContents(
         StoredStream stream = new StoredStream(db, key);
         stream.create();
         items.forEach(item -> stream.append(item.id(), item.fieldsAndValues()));
-        stream.setHeader(new Header(lastId, maxDeletedId, entriesAdded, stream.header().block()));
+        stream.setHeader(
+                new Header(lastId, maxDeletedId, entriesAdded, stream.header().block()));
         groups.forEach(group -> write(stream, group));
     }
 
     private static void write(StoredStream stream, Group group) {
-        ConsumerGroup stored =
-                stream.createGroup(
-                        group.name(),
-                        new ConsumerGroup.Position(group.lastDeliveredId(), group.entriesRead()));
+        ConsumerGroup stored = stream.createGroup(
+                group.name(), new ConsumerGroup.Position(group.lastDeliveredId(), group.entriesRead()));
         for (Consumer consumer : group.consumers()) {
             stored.putConsumer(consumer.name(), consumer.seenMillis());
             for (Pending entry : consumer.pending()) {
                 stored.putPending(
-                        new PendingEntry(
-                                entry.id(),
-                                consumer.name(),
-                                entry.deliveredMillis(),
-                                entry.deliveries()));
+                        new PendingEntry(entry.id(), consumer.name(), entry.deliveredMillis(), entry.deliveries()));
             }
         }
     }

@@ -8,9 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An entry in its stored form: the number of its {@link Block}, and then its fields and values.
- * Each field and value is prefixed with its length: one byte if the length is below 255, and
- * otherwise the byte 255 followed by four bytes.
+ * An entry in its stored form: the number of its {@link Block}, and then its fields and values. Each field and value is
+ * prefixed with its length: one byte if the length is below 255, and otherwise the byte 255 followed by four bytes.
  */
 record StreamEntry(StreamId id, Bytes stored) {
 

@@ -10,22 +10,16 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * Reads what {@link StreamContents} has, in parts of bounded size. Indexes count from 0, and
- * visitors return whether to continue.
+ * Reads what {@link StreamContents} has, in parts of bounded size. Indexes count from 0, and visitors return whether to
+ * continue.
  */
 public final class StreamParts {
 
     public record Summary(
-            long length,
-            StreamId lastId,
-            StreamId firstId,
-            StreamId maxDeletedId,
-            long entriesAdded,
-            long groups) {}
+            long length, StreamId lastId, StreamId firstId, StreamId maxDeletedId, long entriesAdded, long groups) {}
 
     /** A consumer group, with the numbers of its pending entries and consumers. */
-    public record Group(
-            Bytes name, StreamId lastDeliveredId, long entriesRead, long pending, long consumers) {}
+    public record Group(Bytes name, StreamId lastDeliveredId, long entriesRead, long pending, long consumers) {}
 
     public record Consumer(Bytes name, long seenMillis, long pending) {}
 
@@ -47,21 +41,15 @@ public final class StreamParts {
                 stream.groupCount());
     }
 
-    /**
-     * Up to {@code countMax} items from an index on. They end early once they have {@code
-     * enoughBytes}.
-     */
+    /** Up to {@code countMax} items from an index on. They end early once they have {@code enoughBytes}. */
     public List<Item> items(long first, int countMax, int enoughBytes) {
         List<Item> items = new ArrayList<>();
         long[] bytes = {0};
-        stream.forEach(
-                stream.entries().all().skip(first).first(countMax),
-                false,
-                entry -> {
-                    items.add(new Item(entry.id(), entry.fieldsAndValues()));
-                    bytes[0] += entry.stored().size();
-                    return bytes[0] < enoughBytes;
-                });
+        stream.forEach(stream.entries().all().skip(first).first(countMax), false, entry -> {
+            items.add(new Item(entry.id(), entry.fieldsAndValues()));
+            bytes[0] += entry.stored().size();
+            return bytes[0] < enoughBytes;
+        });
         return items;
     }
 
@@ -81,20 +69,17 @@ public final class StreamParts {
         stored.forEachPending(
                 stored.pending(),
                 stored.pending().all().skip(first),
-                entry ->
-                        visitor.test(
-                                new Pending(
-                                        entry.id(), entry.deliveredMillis(), entry.deliveries())));
+                entry -> visitor.test(new Pending(entry.id(), entry.deliveredMillis(), entry.deliveries())));
     }
 
     public Consumer consumer(Group group, long index) {
         ConsumerGroup stored = open(group.name());
         Bytes name = stored.consumerNameAt(index);
-        return new Consumer(name, stored.seenMillis(name), stored.pendingOf(name).all().size());
+        return new Consumer(
+                name, stored.seenMillis(name), stored.pendingOf(name).all().size());
     }
 
-    public void forEachPendingId(
-            Group group, Consumer consumer, long first, Predicate<StreamId> visitor) {
+    public void forEachPendingId(Group group, Consumer consumer, long first, Predicate<StreamId> visitor) {
         Section owned = open(group.name()).pendingOf(consumer.name());
         owned.forEach(owned.all().skip(first), (id, nothing) -> visitor.test(StreamId.atEndOf(id)));
     }

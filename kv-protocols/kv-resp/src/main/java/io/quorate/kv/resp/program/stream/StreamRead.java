@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request of XREAD or XREADGROUP. The program never waits: it answers nil if there is nothing to
- * read, and the front end tries again.
+ * A request of XREAD or XREADGROUP. The program never waits: it answers nil if there is nothing to read, and the front
+ * end tries again.
  *
  * @param group null for XREAD
  * @param consumer empty for XREAD
@@ -73,9 +73,7 @@ public record StreamRead(
     private static void requireGroupRead(boolean isGroupRead, String option) {
         if (!isGroupRead) {
             throw new RespError(
-                    "ERR The "
-                            + option
-                            + " option is only supported by XREADGROUP. You called XREAD instead.");
+                    "ERR The " + option + " option is only supported by XREADGROUP. You called XREAD instead.");
         }
     }
 
@@ -85,8 +83,7 @@ public record StreamRead(
         }
         if (keysAndIds % 2 != 0) {
             throw new RespError(
-                    "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be"
-                            + " specified.");
+                    "ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be" + " specified.");
         }
     }
 
@@ -103,8 +100,8 @@ public record StreamRead(
     }
 
     /**
-     * The request that finds the id which each {@code $} stands for; empty if there is no {@code $}
-     * to resolve. It must run atomically with the first attempt of this read.
+     * The request that finds the id which each {@code $} stands for; empty if there is no {@code $} to resolve. It must
+     * run atomically with the first attempt of this read.
      */
     public Optional<Request> lastIdsRequest() {
         if (group != null || ids().stream().noneMatch(id -> IdSyntax.is(id, '$'))) {
@@ -116,21 +113,16 @@ public record StreamRead(
     }
 
     /**
-     * For XREADGROUP: a read that answers 1 if the group has new entries in a stream, 0 if it has
-     * none, and an error if the stream or the group is gone.
+     * For XREADGROUP: a read that answers 1 if the group has new entries in a stream, 0 if it has none, and an error if
+     * the stream or the group is gone.
      */
     public Request probe(Bytes key) {
-        return new Request(
-                List.of(
-                        Text.bytes("xinfo"),
-                        Text.bytes("undelivered"),
-                        key,
-                        Objects.requireNonNull(group)));
+        return new Request(List.of(Text.bytes("xinfo"), Text.bytes("undelivered"), key, Objects.requireNonNull(group)));
     }
 
     /**
-     * This request with each {@code $} replaced by its id, for retries. The ids come from the reply
-     * to {@link #lastIdsRequest}.
+     * This request with each {@code $} replaced by its id, for retries. The ids come from the reply to
+     * {@link #lastIdsRequest}.
      */
     public Request startingAfter(Bytes lastIdsReply) {
         // After the array's header, each id has a line with its length and one with its text.

@@ -19,9 +19,7 @@ final class Trimming {
     private static final long ENTRIES_MAX = 1_000_000;
     private static final long ENTRIES_MAX_OF_UNCOUNTED_BLOCKS = 10_000;
 
-    /**
-     * Without LIMIT, approximate trimming starts no further block after deleting this many bytes.
-     */
+    /** Without LIMIT, approximate trimming starts no further block after deleting this many bytes. */
     private static final long BYTES_MAX = 8 << 20;
 
     private @Nullable StreamId minId;
@@ -30,8 +28,8 @@ final class Trimming {
     private long limit = NO_LIMIT_GIVEN;
 
     /**
-     * Parses the trimming option at an index, and returns the index after it. Returns the same
-     * index if no trimming option is there.
+     * Parses the trimming option at an index, and returns the index after it. Returns the same index if no trimming
+     * option is there.
      */
     int parseOption(Request request, int index) {
         if (index + 1 >= request.size()) {
@@ -49,8 +47,7 @@ final class Trimming {
             throw syntax("MAXLEN and MINID options at the same time are not compatible");
         }
         Bytes next = request.get(index + 1);
-        boolean hasOperator =
-                index + 2 < request.size() && (IdSyntax.is(next, '~') || IdSyntax.is(next, '='));
+        boolean hasOperator = index + 2 < request.size() && (IdSyntax.is(next, '~') || IdSyntax.is(next, '='));
         isApproximate = hasOperator && IdSyntax.is(next, '~');
         int threshold = index + (hasOperator ? 2 : 1);
         if (option.equals("maxlen")) {
@@ -84,10 +81,9 @@ final class Trimming {
             return 0;
         }
         long length = stream.length();
-        long excess =
-                minId == null
-                        ? Math.max(0, length - lengthMax)
-                        : stream.entries().between(minId, minId).from();
+        long excess = minId == null
+                ? Math.max(0, length - lengthMax)
+                : stream.entries().between(minId, minId).from();
         long count = isApproximate && excess > 0 ? wholeBlocks(stream, excess, length) : excess;
         if (count > 0) {
             stream.entries().remove(new Section.Range(0, count));
@@ -97,8 +93,8 @@ final class Trimming {
     }
 
     /**
-     * The number of entries that approximate trimming deletes: as many whole blocks as fit within
-     * {@code excess} and the limits.
+     * The number of entries that approximate trimming deletes: as many whole blocks as fit within {@code excess} and
+     * the limits.
      */
     private long wholeBlocks(StoredStream stream, long excess, long length) {
         if (excess < length && stream.at(0).block() == stream.at(excess).block()) {

@@ -61,9 +61,7 @@ public final class BitCommands {
         if (value.exists() && (request.size() == 3 || request.size() > 5)) {
             throw RespError.syntax();
         }
-        if (!value.exists()
-                || (request.size() > 3
-                        && Span.isReversed(request.integer(2), request.integer(3)))) {
+        if (!value.exists() || (request.size() > 3 && Span.isReversed(request.integer(2), request.integer(3)))) {
             reply.integer(0);
             return;
         }
@@ -101,23 +99,19 @@ public final class BitCommands {
     /** Parses {@code [start [end [BYTE|BIT]]]} into a span of bit offsets. */
     private static Span span(Request request, int at, StoredString value) {
         long start = request.size() > at ? request.integer(at) : 0;
-        int unitBits =
-                switch (request.size() > at + 2 ? request.word(at + 2) : "byte") {
-                    case "byte" -> Byte.SIZE;
-                    case "bit" -> 1;
-                    default -> throw RespError.syntax();
-                };
+        int unitBits = switch (request.size() > at + 2 ? request.word(at + 2) : "byte") {
+            case "byte" -> Byte.SIZE;
+            case "bit" -> 1;
+            default -> throw RespError.syntax();
+        };
         long end = request.size() > at + 1 ? request.integer(at + 1) : -1;
         Span units = Span.within((long) value.size() * Byte.SIZE / unitBits, start, end);
-        return units.isEmpty()
-                ? units
-                : new Span(units.first() * unitBits, (units.last() + 1) * unitBits - 1);
+        return units.isEmpty() ? units : new Span(units.first() * unitBits, (units.last() + 1) * unitBits - 1);
     }
 
     private static void combine(Database db, Request request, Reply reply) {
         IntBinaryOperator operator = operator(request);
-        byte[] result =
-                combine(db, new byte[0], db.string(request.get(3)), (zero, source) -> source);
+        byte[] result = combine(db, new byte[0], db.string(request.get(3)), (zero, source) -> source);
         for (Bytes key : request.from(request.word(1).equals("not") ? 3 : 4)) {
             result = combine(db, result, db.string(key), operator);
             db.budget().spend(result.length);
@@ -131,15 +125,10 @@ public final class BitCommands {
         reply.integer(result.length);
     }
 
-    /**
-     * Combines each byte with that of a source, and returns the array, or a longer one if the
-     * source is.
-     */
-    private static byte[] combine(
-            Database db, byte[] before, StoredString source, IntBinaryOperator operator) {
+    /** Combines each byte with that of a source, and returns the array, or a longer one if the source is. */
+    private static byte[] combine(Database db, byte[] before, StoredString source, IntBinaryOperator operator) {
         db.budget().checkMemory(0, 2L * source.size());
-        byte[] result =
-                source.size() > before.length ? Arrays.copyOf(before, source.size()) : before;
+        byte[] result = source.size() > before.length ? Arrays.copyOf(before, source.size()) : before;
         for (int at = 0; at < result.length; at += StoredString.PART_BYTES) {
             Bytes part = source.read(at, Math.min(result.length, at + StoredString.PART_BYTES));
             for (int i = 0; i < part.size(); i++) {

@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One operation of BITFIELD, on an integer of any width at any bit of a string. */
-record BitField(
-        Action action, boolean signed, int width, long offset, long operand, Overflow overflow) {
+record BitField(Action action, boolean signed, int width, long offset, long operand, Overflow overflow) {
 
     enum Action {
         GET,
@@ -61,13 +60,12 @@ record BitField(
                 overflow = overflowNamed(request.word(++i));
                 continue;
             }
-            Action action =
-                    switch (request.word(i)) {
-                        case "get" -> Action.GET;
-                        case "set" -> Action.SET;
-                        case "incrby" -> Action.INCRBY;
-                        default -> throw RespError.syntax();
-                    };
+            Action action = switch (request.word(i)) {
+                case "get" -> Action.GET;
+                case "set" -> Action.SET;
+                case "incrby" -> Action.INCRBY;
+                default -> throw RespError.syntax();
+            };
             int first = i + 1;
             i += action == Action.GET ? 2 : 3;
             if (i >= request.size()) {
@@ -81,20 +79,17 @@ record BitField(
     private static BitField parse(Action action, Request request, int at, Overflow overflow) {
         String type = request.text(at);
         boolean signed = type.startsWith("i");
-        long width =
-                signed || type.startsWith("u")
-                        ? Text.integer(Text.bytes(type.substring(1))).orElse(0)
-                        : 0;
+        long width = signed || type.startsWith("u")
+                ? Text.integer(Text.bytes(type.substring(1))).orElse(0)
+                : 0;
         if (width < 1 || width > (signed ? Long.SIZE : Long.SIZE - 1)) {
-            throw new RespError(
-                    "ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not"
-                            + " supported but i64 is.");
+            throw new RespError("ERR Invalid bitfield type. Use something like i16 u8. Note that u64 is not"
+                    + " supported but i64 is.");
         }
         Bytes position = request.get(at + 1);
-        long offset =
-                request.text(at + 1).startsWith("#")
-                        ? Bits.offset(position.slice(1, position.size()), (int) width)
-                        : Bits.offset(position, 1);
+        long offset = request.text(at + 1).startsWith("#")
+                ? Bits.offset(position.slice(1, position.size()), (int) width)
+                : Bits.offset(position, 1);
         long operand = action == Action.GET ? 0 : request.integer(at + 2);
         return new BitField(action, signed, (int) width, offset, operand, overflow);
     }
@@ -114,8 +109,7 @@ record BitField(
             reply.integer(old);
             return;
         }
-        BigInteger exact =
-                BigInteger.valueOf(operand).add(BigInteger.valueOf(action == Action.SET ? 0 : old));
+        BigInteger exact = BigInteger.valueOf(operand).add(BigInteger.valueOf(action == Action.SET ? 0 : old));
         long result = wrapped(exact.longValue());
         boolean overflows = !exact.equals(BigInteger.valueOf(result));
         if (overflows && overflow == Overflow.FAIL) {

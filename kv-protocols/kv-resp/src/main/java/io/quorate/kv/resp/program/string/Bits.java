@@ -6,10 +6,7 @@ import io.quorate.kv.resp.program.data.StoredString;
 import io.quorate.kv.resp.program.wire.RespError;
 import io.quorate.kv.resp.program.wire.Text;
 
-/**
- * Bit operations on strings. Bit 0 is the most significant bit of the first byte; bits beyond the
- * end are 0.
- */
+/** Bit operations on strings. Bit 0 is the most significant bit of the first byte; bits beyond the end are 0. */
 final class Bits {
 
     private static final long OFFSET_MAX = (1L << 32) - 1;
@@ -31,9 +28,7 @@ final class Bits {
         return get(bytesOf(string, offset, width), offset % Byte.SIZE, width);
     }
 
-    /**
-     * Sets bits that are within the string. It writes nothing if they have these values already.
-     */
+    /** Sets bits that are within the string. It writes nothing if they have these values already. */
     static void set(StoredString string, long offset, int width, long bits) {
         Bytes old = bytesOf(string, offset, width);
         byte[] changed = old.toByteArray();
@@ -44,8 +39,7 @@ final class Bits {
     }
 
     private static Bytes bytesOf(StoredString string, long offset, long width) {
-        return string.read(
-                (int) (offset / Byte.SIZE), (int) ((offset + width - 1) / Byte.SIZE + 1));
+        return string.read((int) (offset / Byte.SIZE), (int) ((offset + width - 1) / Byte.SIZE + 1));
     }
 
     static long count(StoredString string, Span bits) {
@@ -87,11 +81,7 @@ final class Bits {
         for (int i = 0; i < width; i++) {
             long at = offset + width - 1 - i;
             int index = (int) (at / Byte.SIZE);
-            value[index] =
-                    (byte)
-                            (((bits >>> i) & 1) == 1
-                                    ? value[index] | mask(at)
-                                    : value[index] & ~mask(at));
+            value[index] = (byte) (((bits >>> i) & 1) == 1 ? value[index] | mask(at) : value[index] & ~mask(at));
         }
     }
 

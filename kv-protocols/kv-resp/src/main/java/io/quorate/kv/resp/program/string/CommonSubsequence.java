@@ -13,10 +13,7 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * LCS: the longest common subsequence of two strings, with one bit of memory for each pair of their
- * bytes.
- */
+/** LCS: the longest common subsequence of two strings, with one bit of memory for each pair of their bytes. */
 final class CommonSubsequence {
 
     private static final long PAIRS_MAX = 1L << 26;
@@ -28,8 +25,7 @@ final class CommonSubsequence {
     /** A run of bytes that both strings contain, with its start in each. */
     private record Match(int inFirst, int inSecond, int length) {}
 
-    private record Options(
-            boolean length, boolean indexes, boolean matchLengths, long matchLengthMin) {}
+    private record Options(boolean length, boolean indexes, boolean matchLengths, long matchLengthMin) {}
 
     private CommonSubsequence() {}
 
@@ -48,8 +44,7 @@ final class CommonSubsequence {
         byte[] second = other.whole().toByteArray();
         long pairs = (long) first.length * second.length;
         if (pairs > PAIRS_MAX) {
-            throw new RespError(
-                    "ERR String too long for LCS: the product of both lengths may be " + PAIRS_MAX);
+            throw new RespError("ERR String too long for LCS: the product of both lengths may be " + PAIRS_MAX);
         }
         db.budget().spend(PAIR_STEPS * (pairs + first.length + second.length));
         List<Match> matches = matches(first, second);
@@ -85,8 +80,7 @@ final class CommonSubsequence {
             }
         }
         if (length && indexes) {
-            throw new RespError(
-                    "ERR If you want both the length and indexes, please just use IDX.");
+            throw new RespError("ERR If you want both the length and indexes, please just use IDX.");
         }
         return new Options(length, indexes, matchLengths, matchLengthMin);
     }
@@ -114,8 +108,8 @@ final class CommonSubsequence {
     }
 
     /**
-     * For each pair of prefixes of the two strings: whether dropping the last byte of the first
-     * prefix gives the longer subsequence.
+     * For each pair of prefixes of the two strings: whether dropping the last byte of the first prefix gives the longer
+     * subsequence.
      */
     private static BitSet choices(byte[] first, byte[] second) {
         BitSet choices = new BitSet(first.length * second.length);
@@ -145,10 +139,9 @@ final class CommonSubsequence {
     }
 
     private static void writeMatches(List<Match> matches, Options options, Reply reply) {
-        List<Match> shown =
-                matches.stream()
-                        .filter(match -> match.length() >= options.matchLengthMin())
-                        .toList();
+        List<Match> shown = matches.stream()
+                .filter(match -> match.length() >= options.matchLengthMin())
+                .toList();
         reply.array(shown.size());
         for (Match match : shown) {
             long toLast = match.length() - 1L;

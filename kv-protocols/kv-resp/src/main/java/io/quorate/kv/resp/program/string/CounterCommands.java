@@ -23,10 +23,7 @@ public final class CounterCommands {
         return List.of(
                 write("incr", 2, (db, request, reply) -> add(db, request, 1, reply)),
                 write("decr", 2, (db, request, reply) -> add(db, request, -1, reply)),
-                write(
-                        "incrby",
-                        3,
-                        (db, request, reply) -> add(db, request, request.integer(2), reply)),
+                write("incrby", 3, (db, request, reply) -> add(db, request, request.integer(2), reply)),
                 write("decrby", 3, CounterCommands::subtract),
                 write("incrbyfloat", 3, CounterCommands::addDecimal));
     }
@@ -49,8 +46,7 @@ public final class CounterCommands {
 
     private static void addDecimal(Database db, Request request, Reply reply) {
         Bytes old = db.value(request.get(1));
-        BigDecimal value =
-                old == null ? BigDecimal.ZERO : Counters.decimal(db, old, Counters.NOT_A_FLOAT);
+        BigDecimal value = old == null ? BigDecimal.ZERO : Counters.decimal(db, old, Counters.NOT_A_FLOAT);
         Bytes sum = Counters.add(value, Counters.decimal(db, request.get(2), Counters.NOT_A_FLOAT));
         db.update(request.get(1), sum);
         db.announce(EventClass.STRING, "incrbyfloat", request.get(1));

@@ -17,8 +17,7 @@ import java.util.Set;
  */
 record SetOptions(String condition, boolean get, String lifetime, int amountIndex) {
 
-    private static final Set<String> OF_SET =
-            Set.of("nx", "xx", "get", "keepttl", "ex", "px", "exat", "pxat");
+    private static final Set<String> OF_SET = Set.of("nx", "xx", "get", "keepttl", "ex", "px", "exat", "pxat");
     private static final Set<String> OF_GETEX = Set.of("persist", "ex", "px", "exat", "pxat");
 
     static SetOptions ofSet(Request request) {
@@ -62,7 +61,6 @@ record SetOptions(String condition, boolean get, String lifetime, int amountInde
     long deadline(Request request, Database db) {
         return amountIndex == 0
                 ? Keyspace.NEVER
-                : Expiry.valueOf(lifetime.toUpperCase(Locale.ROOT))
-                        .positiveDeadline(request, amountIndex, db);
+                : Expiry.valueOf(lifetime.toUpperCase(Locale.ROOT)).positiveDeadline(request, amountIndex, db);
     }
 }

@@ -50,8 +50,7 @@ public final class StringCommands {
         reply.array(request.size() - 1);
         for (Bytes key : request.from(1)) {
             Entry entry = db.get(key);
-            new StoredString(db, key, entry != null && entry.type().isString() ? entry : null)
-                    .writeTo(reply);
+            new StoredString(db, key, entry != null && entry.type().isString() ? entry : null).writeTo(reply);
             db.budget().checkReplySize(reply.size());
         }
     }
@@ -79,10 +78,8 @@ public final class StringCommands {
         if (old != null) {
             old.writeTo(reply);
         }
-        boolean sets =
-                options.condition().isEmpty()
-                        || options.condition().equals("xx")
-                                == (old != null ? old.exists() : db.has(key));
+        boolean sets = options.condition().isEmpty()
+                || options.condition().equals("xx") == (old != null ? old.exists() : db.has(key));
         if (sets && options.lifetime().equals("keepttl")) {
             db.update(key, request.get(2));
             db.announce(EventClass.STRING, "set", key);
@@ -165,8 +162,7 @@ public final class StringCommands {
             return;
         }
         long deadline = options.deadline(request, db);
-        boolean persists =
-                options.lifetime().equals("persist") && entry.deadline() != Keyspace.NEVER;
+        boolean persists = options.lifetime().equals("persist") && entry.deadline() != Keyspace.NEVER;
         new StoredString(db, entry.key(), entry).writeTo(reply);
         if (persists || deadline != Keyspace.NEVER) {
             db.setDeadline(entry, deadline);

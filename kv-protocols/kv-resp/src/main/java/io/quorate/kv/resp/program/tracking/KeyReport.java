@@ -9,10 +9,9 @@ import java.util.List;
 /**
  * The keys that the commands of a tracking client have read and changed.
  *
- * <p>Reads and changes are ordered by <i>moments</i>, of which each version has two. What a call
- * reads and changes is at its first moment. A change after a read of the same call is at the
- * second, and so is a query, which sees the whole call. A change outdates the reads before its
- * moment.
+ * <p>Reads and changes are ordered by <i>moments</i>, of which each version has two. What a call reads and changes is
+ * at its first moment. A change after a read of the same call is at the second, and so is a query, which sees the whole
+ * call. A change outdates the reads before its moment.
  */
 public record KeyReport(long moment, List<Bytes> read, List<Bytes> changed) {
 
@@ -30,8 +29,6 @@ public record KeyReport(long moment, List<Bytes> read, List<Bytes> changed) {
         List<Bytes> leaves = Replies.leaves(reply);
         int end = 2 + (int) Text.requireInteger(leaves.get(1));
         return new KeyReport(
-                Text.requireInteger(leaves.get(0)),
-                leaves.subList(2, end),
-                leaves.subList(end, leaves.size()));
+                Text.requireInteger(leaves.get(0)), leaves.subList(2, end), leaves.subList(end, leaves.size()));
     }
 }

@@ -9,8 +9,8 @@ import io.quorate.kv.resp.program.wire.Request;
 import java.util.List;
 
 /**
- * The commands that a front end puts around those of a tracking client: {@code CLIENT RECORD
- * writer} and {@code CLIENT REPORT}, which answers a {@link KeyReport}.
+ * The commands that a front end puts around those of a tracking client: {@code CLIENT RECORD writer} and {@code CLIENT
+ * REPORT}, which answers a {@link KeyReport}.
  */
 public final class RecordingCommands {
 

@@ -6,10 +6,7 @@ public interface Command {
     /** The name in lower case. A subcommand is named like {@code client|id}. */
     String name();
 
-    /**
-     * The number of parts in a request, including the name. A negative arity {@code -n} means at
-     * least {@code n}.
-     */
+    /** The number of parts in a request, including the name. A negative arity {@code -n} means at least {@code n}. */
     int arity();
 
     default boolean accepts(Request request) {

@@ -46,8 +46,7 @@ public final class CommandTable<C extends Command> {
     /** As the other, for a caller that has the request's first {@link Request#word}. */
     public C of(String name, Request request) {
         boolean isContainer = containers.contains(name);
-        C command =
-                isContainer && request.size() > 1 ? subcommand(name, request) : commands.get(name);
+        C command = isContainer && request.size() > 1 ? subcommand(name, request) : commands.get(name);
         if (command == null || name.indexOf('|') >= 0) {
             throw isContainer ? RespError.arity(name) : request.unknown();
         }
@@ -59,12 +58,10 @@ public final class CommandTable<C extends Command> {
 
     private C subcommand(String container, Request request) {
         return named(container + "|" + request.word(1))
-                .orElseThrow(() ->
-                        new RespError(
-                                "ERR unknown subcommand '"
-                                        + request.excerpt(1)
-                                        + "'. Try "
-                                        + container.toUpperCase(Locale.ROOT)
-                                        + " HELP."));
+                .orElseThrow(() -> new RespError("ERR unknown subcommand '"
+                        + request.excerpt(1)
+                        + "'. Try "
+                        + container.toUpperCase(Locale.ROOT)
+                        + " HELP."));
     }
 }

@@ -9,16 +9,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts between doubles and the text forms of C's {@code strtod} and {@code printf}. The results
- * are the same in every version of Java, which those of {@link Double#toString} are not.
+ * Converts between doubles and the text forms of C's {@code strtod} and {@code printf}. The results are the same in
+ * every version of Java, which those of {@link Double#toString} are not.
  */
 public final class Doubles {
 
-    private static final Pattern DECIMAL =
-            Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
+    private static final Pattern DECIMAL = Pattern.compile("[+-]?(\\d++\\.?\\d*+|\\.\\d++)([eE][+-]?\\d++)?");
     private static final Pattern HEXADECIMAL =
-            Pattern.compile(
-                    "[+-]?0[xX](\\p{XDigit}++\\.?\\p{XDigit}*+|\\.\\p{XDigit}++)([pP][+-]?\\d++)?");
+            Pattern.compile("[+-]?0[xX](\\p{XDigit}++\\.?\\p{XDigit}*+|\\.\\p{XDigit}++)([pP][+-]?\\d++)?");
     private static final Pattern INFINITY = Pattern.compile("(?i)[+-]?inf(inity)?");
     private static final Pattern LEADING_SPACE = Pattern.compile("^\\s++(?=.)");
 
@@ -55,17 +53,16 @@ public final class Doubles {
     }
 
     /**
-     * Parses a decimal or hexadecimal number, or an infinity. Empty for anything else, and for a
-     * number that is too large or too small for a double.
+     * Parses a decimal or hexadecimal number, or an infinity. Empty for anything else, and for a number that is too
+     * large or too small for a double.
      */
     public static OptionalDouble parse(Bytes bytes) {
         return parse(Text.of(bytes), false);
     }
 
     /**
-     * Parses the bound of a range, or a weight of SORT. Beyond what {@link #parse} accepts, the
-     * text may begin with spaces and ends at a zero byte, an empty text is 0, and a number that is
-     * out of range becomes an infinity or 0.
+     * Parses the bound of a range, or a weight of SORT. Beyond what {@link #parse} accepts, the text may begin with
+     * spaces and ends at a zero byte, an empty text is 0, and a number that is out of range becomes an infinity or 0.
      */
     public static OptionalDouble parseLeniently(Bytes bytes) {
         String text = Text.of(bytes);
@@ -89,14 +86,12 @@ public final class Doubles {
         } else if (number.usePattern(HEXADECIMAL).matches()) {
             value = Double.parseDouble(number.group(2) == null ? text + "p0" : text);
         } else if (INFINITY.matcher(text).matches()) {
-            return OptionalDouble.of(
-                    text.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY);
+            return OptionalDouble.of(text.startsWith("-") ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY);
         } else {
             return OptionalDouble.empty();
         }
-        boolean isOutOfRange =
-                Double.isInfinite(value)
-                        || (value == 0 && number.group(1).chars().anyMatch(c -> c > '0'));
+        boolean isOutOfRange = Double.isInfinite(value)
+                || (value == 0 && number.group(1).chars().anyMatch(c -> c > '0'));
         return isOutOfRange && !mayBeOutOfRange ? OptionalDouble.empty() : OptionalDouble.of(value);
     }
 

@@ -4,8 +4,8 @@ import io.quorate.api.Bytes;
 import java.util.function.LongConsumer;
 
 /**
- * A glob pattern with {@code *}, {@code ?}, {@code [^a-z]} and backslash escapes. Matching
- * backtracks only to the last star, so its time is bounded by the product of both lengths.
+ * A glob pattern with {@code *}, {@code ?}, {@code [^a-z]} and backslash escapes. Matching backtracks only to the last
+ * star, so its time is bounded by the product of both lengths.
  *
  * @param steps receives the amount of work done, and may throw to abort the match
  */
@@ -57,8 +57,8 @@ public record Glob(Bytes pattern, LongConsumer steps) {
     }
 
     /**
-     * Matches one byte against the pattern element at an index. Returns the index after the
-     * element, or {@link #MISMATCH}.
+     * Matches one byte against the pattern element at an index. Returns the index after the element, or
+     * {@link #MISMATCH}.
      */
     private int after(int at, int letter) {
         if (at == pattern.size()) {

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A growing sequence of bytes that is kept in pieces. So growing never copies what it has, and a
- * large part joins it without a copy.
+ * A growing sequence of bytes that is kept in pieces. So growing never copies what it has, and a large part joins it
+ * without a copy.
  */
 public final class Pieces {
 
@@ -89,7 +89,8 @@ public final class Pieces {
     }
 
     private static byte[] copy(List<Bytes> pieces) {
-        ByteBuffer out = ByteBuffer.allocate(pieces.stream().mapToInt(Bytes::size).sum());
+        ByteBuffer out =
+                ByteBuffer.allocate(pieces.stream().mapToInt(Bytes::size).sum());
         pieces.forEach(piece -> piece.copyTo(out));
         return out.array();
     }

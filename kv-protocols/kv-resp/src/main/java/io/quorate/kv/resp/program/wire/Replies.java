@@ -8,11 +8,10 @@ import java.util.Set;
 /** Reads RESP-encoded replies. */
 public final class Replies {
 
-    private static final Set<Bytes> NIL =
-            Set.of(
-                    new Reply(false).nil().bytes(),
-                    new Reply(false).nilArray().bytes(),
-                    new Reply(true).nil().bytes());
+    private static final Set<Bytes> NIL = Set.of(
+            new Reply(false).nil().bytes(),
+            new Reply(false).nilArray().bytes(),
+            new Reply(true).nil().bytes());
 
     private Replies() {}
 

@@ -2,9 +2,7 @@ package io.quorate.kv.resp.program.wire;
 
 import io.quorate.api.Bytes;
 
-/**
- * Takes the parts of one {@link Reply} in their order. A type is the first byte of its encoding.
- */
+/** Takes the parts of one {@link Reply} in their order. A type is the first byte of its encoding. */
 public interface ReplySink {
 
     /** Takes an integer, or the number of elements that follow; -1 of them stands for nil. */

@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * A command as a client sent it: its name at index 0, then its arguments. An argument that is
- * missing or malformed throws a {@link RespError}.
+ * A command as a client sent it: its name at index 0, then its arguments. An argument that is missing or malformed
+ * throws a {@link RespError}.
  */
 public record Request(List<Bytes> parts) {
 
@@ -51,10 +51,7 @@ public record Request(List<Bytes> parts) {
         return Text.requireInteger(get(index));
     }
 
-    /**
-     * Parses an integer within inclusive bounds; anything else throws a {@link RespError} with the
-     * given message.
-     */
+    /** Parses an integer within inclusive bounds; anything else throws a {@link RespError} with the given message. */
     public long integer(int index, long min, long max, String error) {
         OptionalLong value = Text.integer(get(index));
         if (value.isEmpty() || value.getAsLong() < min || value.getAsLong() > max) {
@@ -67,8 +64,7 @@ public record Request(List<Bytes> parts) {
     public long integer(int index, long min, long max) {
         long value = integer(index);
         if (value < min || value > max) {
-            throw new RespError(
-                    "ERR value is out of range, value must between " + min + " and " + max);
+            throw new RespError("ERR value is out of range, value must between " + min + " and " + max);
         }
         return value;
     }
@@ -87,10 +83,7 @@ public record Request(List<Bytes> parts) {
         return Doubles.parse(get(index)).orElseThrow(() -> new RespError(error));
     }
 
-    /**
-     * Parses a blocking command's timeout, which is given in seconds, and returns milliseconds; 0
-     * means no timeout.
-     */
+    /** Parses a blocking command's timeout, which is given in seconds, and returns milliseconds; 0 means no timeout. */
     public long timeoutFromSeconds(int index) {
         double millis = Math.ceil(1000 * real(index, "ERR timeout is not a float or out of range"));
         // Redis 7.0 reports an overflow as a negative timeout.
@@ -100,11 +93,7 @@ public record Request(List<Bytes> parts) {
     /** Parses the timeout of a blocking command, in milliseconds; 0 means none. */
     public long timeoutFromMillis(int index) {
         return requireTimeout(
-                integer(
-                        index,
-                        Long.MIN_VALUE,
-                        Long.MAX_VALUE,
-                        "ERR timeout is not an integer or out of range"));
+                integer(index, Long.MIN_VALUE, Long.MAX_VALUE, "ERR timeout is not an integer or out of range"));
     }
 
     private static long requireTimeout(long millis) {
@@ -128,7 +117,6 @@ public record Request(List<Bytes> parts) {
         for (int i = 1; i < size() && arguments.length() < QUOTED_BYTES_MAX; i++) {
             arguments.append('\'').append(excerpt(i)).append("' ");
         }
-        return new RespError(
-                "ERR unknown command '" + excerpt(0) + "', with args beginning with: " + arguments);
+        return new RespError("ERR unknown command '" + excerpt(0) + "', with args beginning with: " + arguments);
     }
 }

@@ -36,12 +36,7 @@ public final class RespError extends RuntimeException {
     /** The error for a size that exceeds the limit of a server setting. */
     public static RespError tooLarge(String what, long bytesMax, String setting) {
         return new RespError(
-                "ERR "
-                        + what
-                        + " exceeds maximum allowed size of "
-                        + bytesMax
-                        + " bytes; raise "
-                        + setting);
+                "ERR " + what + " exceeds maximum allowed size of " + bytesMax + " bytes; raise " + setting);
     }
 
     /** Whether this error was created by {@link #outage}. */

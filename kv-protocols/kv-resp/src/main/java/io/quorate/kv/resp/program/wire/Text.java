@@ -5,10 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.quorate.api.Bytes;
 import java.util.OptionalLong;
 
-/**
- * Converts between bytes and strings with one character per byte (ISO 8859-1), so that no byte is
- * lost.
- */
+/** Converts between bytes and strings with one character per byte (ISO 8859-1), so that no byte is lost. */
 public final class Text {
 
     private Text() {}
@@ -50,10 +47,7 @@ public final class Text {
         return new String(letters, ISO_8859_1);
     }
 
-    /**
-     * Parses a decimal integer without a plus sign, spaces or leading zeros; empty for anything
-     * else.
-     */
+    /** Parses a decimal integer without a plus sign, spaces or leading zeros; empty for anything else. */
     public static OptionalLong integer(Bytes bytes) {
         int first = !bytes.isEmpty() && bytes.get(0) == '-' ? 1 : 0;
         if (first == bytes.size() || (bytes.get(first) == '0' && bytes.size() > 1)) {
@@ -74,7 +68,6 @@ public final class Text {
 
     /** Like {@link #integer}, but throws a {@link RespError} for invalid input. */
     public static long requireInteger(Bytes bytes) {
-        return integer(bytes)
-                .orElseThrow(() -> new RespError("ERR value is not an integer or out of range"));
+        return integer(bytes).orElseThrow(() -> new RespError("ERR value is not an integer or out of range"));
     }
 }

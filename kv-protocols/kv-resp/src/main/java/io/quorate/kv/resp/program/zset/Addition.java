@@ -29,13 +29,9 @@ public final class Addition {
         INCR
     }
 
-    private static final Map<String, Option> OF_GEOADD =
-            Map.of("nx", Option.NX, "xx", Option.XX, "ch", Option.CH);
-    private static final Map<String, Option> OF_ZADD =
-            Stream.of(Option.values())
-                    .collect(
-                            Collectors.toUnmodifiableMap(
-                                    each -> each.name().toLowerCase(Locale.ROOT), each -> each));
+    private static final Map<String, Option> OF_GEOADD = Map.of("nx", Option.NX, "xx", Option.XX, "ch", Option.CH);
+    private static final Map<String, Option> OF_ZADD = Stream.of(Option.values())
+            .collect(Collectors.toUnmodifiableMap(each -> each.name().toLowerCase(Locale.ROOT), each -> each));
 
     private final Set<Option> options = EnumSet.noneOf(Option.class);
 
@@ -98,8 +94,7 @@ public final class Addition {
             throw new RespError("ERR XX and NX options at the same time are not compatible");
         }
         if (has(Option.GT, Option.LT) || has(Option.NX, Option.GT) || has(Option.NX, Option.LT)) {
-            throw new RespError(
-                    "ERR GT, LT, and/or NX options at the same time are not compatible");
+            throw new RespError("ERR GT, LT, and/or NX options at the same time are not compatible");
         }
         if (options.contains(Option.INCR) && request.size() - end > 2) {
             throw new RespError("ERR INCR option supports a single increment-element pair");
@@ -144,9 +139,8 @@ public final class Addition {
         if (Double.isNaN(score)) {
             throw new RespError("ERR resulting score is not a number (NaN)");
         }
-        boolean isRefused =
-                (options.contains(Option.GT) && score <= old.getAsDouble())
-                        || (options.contains(Option.LT) && score >= old.getAsDouble());
+        boolean isRefused = (options.contains(Option.GT) && score <= old.getAsDouble())
+                || (options.contains(Option.LT) && score >= old.getAsDouble());
         return isRefused ? OptionalDouble.empty() : OptionalDouble.of(score);
     }
 }

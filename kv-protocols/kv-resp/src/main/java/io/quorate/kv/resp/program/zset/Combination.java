@@ -19,10 +19,7 @@ final class Combination {
         MIN,
         MAX;
 
-        /**
-         * Combines two scores. MIN and MAX ignore a next score that is NaN, and SUM turns NaN into
-         * 0.
-         */
+        /** Combines two scores. MIN and MAX ignore a next score that is NaN, and SUM turns NaN into 0. */
         double of(double sofar, double next) {
             return switch (this) {
                 case SUM -> zeroIfNaN(sofar + next);
@@ -64,8 +61,7 @@ final class Combination {
     }
 
     /** Visits the members that all operands have, until the visitor returns false. */
-    static void visitIntersection(
-            List<Operand> operands, Aggregate aggregate, Predicate<Scored> visitor) {
+    static void visitIntersection(List<Operand> operands, Aggregate aggregate, Predicate<Scored> visitor) {
         List<Operand> sorted = smallestFirst(operands);
         Operand smallest = sorted.get(0);
         smallest.visit(each -> {
@@ -82,21 +78,17 @@ final class Combination {
     }
 
     /**
-     * Computes the difference. The first operand's members are looked up in each large operand.
-     * Operands that are much smaller than the first are scanned instead, so that many small
-     * operands do not multiply the work.
+     * Computes the difference. The first operand's members are looked up in each large operand. Operands that are much
+     * smaller than the first are scanned instead, so that many small operands do not multiply the work.
      */
     static List<Scored> difference(Budget budget, List<Operand> operands) {
         Operand first = operands.get(0);
         Map<Boolean, List<Operand>> byIsSmall =
-                operands.stream()
-                        .skip(1)
-                        .collect(Collectors.partitioningBy(each -> each.size() < first.size() / 4));
+                operands.stream().skip(1).collect(Collectors.partitioningBy(each -> each.size() < first.size() / 4));
         List<Operand> large = byIsSmall.getOrDefault(false, List.of());
         Combination difference = new Combination(budget);
         first.visit(each ->
-                large.stream().anyMatch(other -> other.score(each.member()).isPresent())
-                        || difference.put(each));
+                large.stream().anyMatch(other -> other.score(each.member()).isPresent()) || difference.put(each));
         for (Operand small : byIsSmall.getOrDefault(true, List.of())) {
             small.visit(each -> {
                 difference.members.remove(each.member());
@@ -106,10 +98,7 @@ final class Combination {
         return difference.ranked();
     }
 
-    /**
-     * Sorts the operands by size. Redis adds scores in this order, which affects the rounding of
-     * the sum.
-     */
+    /** Sorts the operands by size. Redis adds scores in this order, which affects the rounding of the sum. */
     private static List<Operand> smallestFirst(List<Operand> operands) {
         return operands.stream().sorted(Comparator.comparingLong(Operand::size)).toList();
     }

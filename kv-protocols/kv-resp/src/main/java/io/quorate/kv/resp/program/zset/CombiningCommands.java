@@ -38,15 +38,11 @@ final class CombiningCommands {
         Arguments(Database db, Request request, Operation operation, Result result) {
             int firstKey = result == Result.STORED ? 3 : 2;
             int end = firstKey + keyCount(request, firstKey);
-            request.parts()
-                    .subList(firstKey, end)
-                    .forEach(key -> operands.add(Operand.of(db, key)));
+            request.parts().subList(firstKey, end).forEach(key -> operands.add(Operand.of(db, key)));
             boolean hasWeights = operation != Operation.DIFFERENCE && result != Result.COUNTED;
             for (int i = end; i < request.size(); i++) {
                 String option = request.word(i);
-                if (option.equals("weights")
-                        && hasWeights
-                        && i + operands.size() < request.size()) {
+                if (option.equals("weights") && hasWeights && i + operands.size() < request.size()) {
                     for (int at = 0; at < operands.size(); at++) {
                         double weight = request.real(++i, "ERR weight value is not a float");
                         operands.set(at, operands.get(at).weighted(weight));
@@ -66,8 +62,7 @@ final class CombiningCommands {
         private static int keyCount(Request request, int firstKey) {
             long keys = request.integer(firstKey - 1);
             if (keys < 1) {
-                throw new RespError(
-                        "ERR at least 1 input key is needed for '" + request.word(0) + "' command");
+                throw new RespError("ERR at least 1 input key is needed for '" + request.word(0) + "' command");
             }
             if (keys > request.size() - firstKey) {
                 throw RespError.syntax();
@@ -117,9 +112,7 @@ final class CombiningCommands {
 
     private static DataCommand.Handler storing(Operation operation) {
         return (db, request, reply) -> {
-            List<Scored> members =
-                    new Arguments(db, request, operation, Result.STORED)
-                            .combine(db.budget(), operation);
+            List<Scored> members = new Arguments(db, request, operation, Result.STORED).combine(db.budget(), operation);
             SortedSet.store(db, request.get(1), members, request.word(0));
             reply.integer(members.size());
         };
@@ -128,8 +121,7 @@ final class CombiningCommands {
     private static void countIntersection(Database db, Request request, Reply reply) {
         Arguments arguments = new Arguments(db, request, Operation.INTERSECTION, Result.COUNTED);
         long[] count = {0};
-        Combination.visitIntersection(
-                arguments.operands, Aggregate.SUM, each -> ++count[0] != arguments.limit);
+        Combination.visitIntersection(arguments.operands, Aggregate.SUM, each -> ++count[0] != arguments.limit);
         reply.integer(count[0]);
     }
 }

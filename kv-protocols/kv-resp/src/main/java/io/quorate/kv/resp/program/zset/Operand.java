@@ -36,8 +36,8 @@ record Operand(Tree tree, boolean isSorted, double weight) {
     }
 
     /**
-     * Visits the members until the visitor returns false. All large operands are in hash order, so
-     * looking these members up in another operand reads each of its pages only once.
+     * Visits the members until the visitor returns false. All large operands are in hash order, so looking these
+     * members up in another operand reads each of its pages only once.
      */
     void visit(Predicate<Scored> visitor) {
         if (isSorted) {

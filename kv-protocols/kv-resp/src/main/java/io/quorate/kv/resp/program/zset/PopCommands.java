@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that remove the members with the lowest or highest scores. The blocking ones answer
- * nil here if all their keys are absent; the front end then waits, and runs them again.
+ * The commands that remove the members with the lowest or highest scores. The blocking ones answer nil here if all
+ * their keys are absent; the front end then waits, and runs them again.
  */
 final class PopCommands {
 
@@ -23,9 +23,7 @@ final class PopCommands {
     private record MultiPop(List<Bytes> keys, boolean highest, long count) {
 
         static MultiPop parse(Request request, int index) {
-            long keys =
-                    request.integer(
-                            index, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
+            long keys = request.integer(index, 1, Long.MAX_VALUE, "ERR numkeys should be greater than 0");
             if (keys >= request.size() - index - 1) {
                 throw RespError.syntax();
             }
@@ -39,9 +37,7 @@ final class PopCommands {
                 if (!request.word(side + 1).equals("count")) {
                     throw RespError.syntax();
                 }
-                count =
-                        request.integer(
-                                side + 2, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
+                count = request.integer(side + 2, 1, Long.MAX_VALUE, "ERR count should be greater than 0");
             }
             if (request.size() > side + 3) {
                 throw RespError.syntax();
@@ -120,16 +116,12 @@ final class PopCommands {
         return null;
     }
 
-    /**
-     * The number of members to pop. The cap only prevents an overflow, since no reply can hold that
-     * many members.
-     */
+    /** The number of members to pop. The cap only prevents an overflow, since no reply can hold that many members. */
     private static int available(Database db, Bytes key, long count) {
         return (int) Math.min(Math.min(count, SortedSet.of(db, key).size()), Integer.MAX_VALUE / 2);
     }
 
-    private static void pop(
-            Database db, Bytes key, boolean highest, long count, Consumer<Scored> popped) {
+    private static void pop(Database db, Bytes key, boolean highest, long count, Consumer<Scored> popped) {
         SortedSet set = SortedSet.of(db, key);
         Ranks ranks = set.all().limit(0, count, highest);
         set.forEach(ranks, highest, popped);

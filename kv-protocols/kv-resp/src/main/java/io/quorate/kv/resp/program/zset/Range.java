@@ -28,8 +28,8 @@ sealed interface Range {
     Ranks in(SortedSet set, boolean backward);
 
     /**
-     * A range of indexes, both inclusive, counted in the direction in which the command reads.
-     * Negative indexes count from the end.
+     * A range of indexes, both inclusive, counted in the direction in which the command reads. Negative indexes count
+     * from the end.
      */
     record ByRank(long start, long stop) implements Range {
 
@@ -57,21 +57,18 @@ sealed interface Range {
         @Override
         public Ranks in(SortedSet set, boolean backward) {
             return new Ranks(
-                    set.countBelow(min.score(), min.isExclusive()),
-                    set.countBelow(max.score(), !max.isExclusive()));
+                    set.countBelow(min.score(), min.isExclusive()), set.countBelow(max.score(), !max.isExclusive()));
         }
     }
 
     /**
-     * A bound of a lexicographic range: a member after {@code (} or {@code [}, or {@code -} or
-     * {@code +} for no bound.
+     * A bound of a lexicographic range: a member after {@code (} or {@code [}, or {@code -} or {@code +} for no bound.
      */
     record LexBound(char mark, Bytes member) {
 
         static LexBound parse(Bytes text) {
             char mark = text.isEmpty() ? ' ' : (char) text.get(0);
-            boolean isInfinite =
-                    (mark == '-' || mark == '+') && (text.size() == 1 || text.get(1) == 0);
+            boolean isInfinite = (mark == '-' || mark == '+') && (text.size() == 1 || text.get(1) == 0);
             if (!isInfinite && mark != '(' && mark != '[') {
                 throw new RespError("ERR min or max not valid string range item");
             }
@@ -79,22 +76,22 @@ sealed interface Range {
         }
 
         /**
-         * Converts this bound to an inclusive start or an exclusive end. Returns null for {@code
-         * +}, which is above all strings.
+         * Converts this bound to an inclusive start or an exclusive end. Returns null for {@code +}, which is above all
+         * strings.
          */
-        @Nullable Bytes edge(boolean isStart) {
+        @Nullable
+        Bytes edge(boolean isStart) {
             return switch (mark) {
                 case '-' -> Bytes.EMPTY;
                 case '+' -> null;
-                default ->
-                        (mark == '[') == isStart ? member : member.concat(Bytes.wrap(new byte[1]));
+                default -> (mark == '[') == isStart ? member : member.concat(Bytes.wrap(new byte[1]));
             };
         }
     }
 
     /**
-     * A lexicographic range. It is meant for sets whose scores are all equal. In other sets, the
-     * members are not in lexicographic order, so the result depends on how the set is searched.
+     * A lexicographic range. It is meant for sets whose scores are all equal. In other sets, the members are not in
+     * lexicographic order, so the result depends on how the set is searched.
      */
     record ByLex(LexBound min, LexBound max) implements Range {
 
@@ -115,9 +112,7 @@ sealed interface Range {
                         start == null ? set.size() : set.rank(first.score(), start),
                         end == null ? set.size() : set.rank(first.score(), end));
             }
-            return set.isCompact()
-                    ? walk(set, start, end, backward)
-                    : new Ranks(bisect(set, start), bisect(set, end));
+            return set.isCompact() ? walk(set, start, end, backward) : new Ranks(bisect(set, start), bisect(set, end));
         }
 
         private static boolean isBefore(Scored scored, @Nullable Bytes edge) {
@@ -125,25 +120,20 @@ sealed interface Range {
         }
 
         /**
-         * Finds the range by a linear scan in the direction of reading: it skips the members before
-         * the range, and takes members until one is past the range.
+         * Finds the range by a linear scan in the direction of reading: it skips the members before the range, and
+         * takes members until one is past the range.
          */
-        private static Ranks walk(
-                SortedSet set, @Nullable Bytes start, @Nullable Bytes end, boolean backward) {
+        private static Ranks walk(SortedSet set, @Nullable Bytes start, @Nullable Bytes end, boolean backward) {
             long[] skippedAndTaken = {0, 0};
-            set.visit(
-                    set.all(),
-                    backward,
-                    each -> {
-                        if (skippedAndTaken[1] == 0
-                                && isBefore(each, backward ? end : start) != backward) {
-                            skippedAndTaken[0]++;
-                            return true;
-                        }
-                        boolean isInside = isBefore(each, backward ? start : end) != backward;
-                        skippedAndTaken[1] += isInside ? 1 : 0;
-                        return isInside;
-                    });
+            set.visit(set.all(), backward, each -> {
+                if (skippedAndTaken[1] == 0 && isBefore(each, backward ? end : start) != backward) {
+                    skippedAndTaken[0]++;
+                    return true;
+                }
+                boolean isInside = isBefore(each, backward ? start : end) != backward;
+                skippedAndTaken[1] += isInside ? 1 : 0;
+                return isInside;
+            });
             return set.all().limit(skippedAndTaken[0], skippedAndTaken[1], backward);
         }
 

@@ -17,14 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class RangeCommands {
 
     /** The arguments of ZRANGE, or of one of its older forms. */
-    private record Query(
-            Range range, boolean backward, long offset, long count, boolean withScores) {
+    private record Query(Range range, boolean backward, long offset, long count, boolean withScores) {
 
         /**
          * Parses the bounds and options that follow the key at an index.
          *
-         * @param fixed the kind of range for an older command such as ZRANGEBYSCORE, whose
-         *     direction is {@code fixedBackward}; null for ZRANGE
+         * @param fixed the kind of range for an older command such as ZRANGEBYSCORE, whose direction is
+         *     {@code fixedBackward}; null for ZRANGE
          */
         static Query parse(Request request, int key, @Nullable Kind fixed, boolean fixedBackward) {
             Kind kind = fixed;
@@ -59,12 +58,10 @@ final class RangeCommands {
         private static void checkOptions(Kind kind, long count, boolean withScores) {
             if (kind == Kind.RANK && count != -1) {
                 throw new RespError(
-                        "ERR syntax error, LIMIT is only supported in combination with either"
-                                + " BYSCORE or BYLEX");
+                        "ERR syntax error, LIMIT is only supported in combination with either" + " BYSCORE or BYLEX");
             }
             if (kind == Kind.LEX && withScores) {
-                throw new RespError(
-                        "ERR syntax error, WITHSCORES not supported in combination with BYLEX");
+                throw new RespError("ERR syntax error, WITHSCORES not supported in combination with BYLEX");
             }
         }
 
@@ -97,10 +94,7 @@ final class RangeCommands {
             SortedSet set = SortedSet.of(db, request.get(1));
             Ranks ranks = query.in(set);
             Scored.beginList(reply, ranks.size(), query.withScores());
-            set.forEach(
-                    ranks,
-                    query.backward(),
-                    each -> each.write(db.budget(), reply, query.withScores()));
+            set.forEach(ranks, query.backward(), each -> each.write(db.budget(), reply, query.withScores()));
         };
     }
 

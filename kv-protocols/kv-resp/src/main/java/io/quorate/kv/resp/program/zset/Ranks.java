@@ -1,8 +1,6 @@
 package io.quorate.kv.resp.program.zset;
 
-/**
- * The ranks from {@code from} (inclusive) to {@code to} (exclusive). Rank 0 has the lowest score.
- */
+/** The ranks from {@code from} (inclusive) to {@code to} (exclusive). Rank 0 has the lowest score. */
 public record Ranks(long from, long to) {
 
     static final Ranks NONE = new Ranks(0, 0);
@@ -16,8 +14,8 @@ public record Ranks(long from, long to) {
     }
 
     /**
-     * The part that LIMIT selects, counted from the first or the last rank. A negative offset
-     * selects nothing, and a negative count everything.
+     * The part that LIMIT selects, counted from the first or the last rank. A negative offset selects nothing, and a
+     * negative count everything.
      */
     public Ranks limit(long offset, long count, boolean backward) {
         if (offset < 0 || offset >= size()) {

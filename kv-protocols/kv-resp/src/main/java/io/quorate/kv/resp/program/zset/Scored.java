@@ -11,13 +11,9 @@ public record Scored(Bytes member, double score) {
 
     /** The order of a sorted set. Adding 0 makes -0 equal to 0. */
     private static final Comparator<Scored> ORDER =
-            Comparator.comparingDouble((Scored each) -> each.score + 0.0)
-                    .thenComparing(Scored::member);
+            Comparator.comparingDouble((Scored each) -> each.score + 0.0).thenComparing(Scored::member);
 
-    /**
-     * The cost of formatting a fractional score. Exact formatting takes much longer than copying
-     * the digits.
-     */
+    /** The cost of formatting a fractional score. Exact formatting takes much longer than copying the digits. */
     private static final int FRACTION_STEPS = 512;
 
     /** Creates an empty collection that sorts members by score, and equal scores by member. */

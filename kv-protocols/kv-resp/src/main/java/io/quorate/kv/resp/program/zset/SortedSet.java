@@ -27,14 +27,12 @@ import java.util.function.Predicate;
  * The sorted set of one key, during one command. Its {@link Tree} has two cells for each member:
  *
  * <ul>
- *   <li>{@code m hash member}, whose value is the score as a big-endian double. The hash is that of
- *       {@link Entry}, and serves as the cursor of ZSCAN.
- *   <li>{@code s score member}, with a score whose bytes sort as the numbers do. The value is
- *       empty.
+ *   <li>{@code m hash member}, whose value is the score as a big-endian double. The hash is that of {@link Entry}, and
+ *       serves as the cursor of ZSCAN.
+ *   <li>{@code s score member}, with a score whose bytes sort as the numbers do. The value is empty.
  * </ul>
  *
- * <p>So the second half of the tree has the members in the order of their ranks. A score of -0 is
- * stored as 0.
+ * <p>So the second half of the tree has the members in the order of their ranks. A score of -0 is stored as 0.
  */
 public final class SortedSet {
 
@@ -66,16 +64,14 @@ public final class SortedSet {
         return new SortedSet(db.tree(key, Type.ZSET));
     }
 
-    /**
-     * Opens a key as {@link #of} does, and checks the key's size, since the command may create it.
-     */
+    /** Opens a key as {@link #of} does, and checks the key's size, since the command may create it. */
     public static SortedSet toFill(Database db, Bytes key) {
         return new SortedSet(db.treeToFill(key, Type.ZSET));
     }
 
     /**
-     * Replaces a key of any type with a sorted set of these distinct members, and publishes the
-     * key-space event {@code event}. If there are no members, the key is deleted.
+     * Replaces a key of any type with a sorted set of these distinct members, and publishes the key-space event
+     * {@code event}. If there are no members, the key is deleted.
      */
     public static void store(Database db, Bytes key, List<Scored> members, String event) {
         db.checkSizeLimits(key, 0);
@@ -85,17 +81,13 @@ public final class SortedSet {
         }
     }
 
-    /**
-     * Builds a tree of distinct members. Its cells are added in key order, so each page is written
-     * once.
-     */
+    /** Builds a tree of distinct members. Its cells are added in key order, so each page is written once. */
     public static Tree treeOf(Database db, List<Scored> members) {
         SortedSet set = new SortedSet(db.newTree());
         Budget budget = db.budget();
         record Hashed(long hash, Scored scored) {}
         Ranking<Hashed> byHash =
-                new Ranking<>(
-                        budget, Comparator.comparingLong(Hashed::hash), each -> 0, members.size());
+                new Ranking<>(budget, Comparator.comparingLong(Hashed::hash), each -> 0, members.size());
         members.forEach(each -> byHash.add(new Hashed(Entry.hashOf(each.member()), each)));
         for (Hashed each : byHash.sorted()) {
             set.tree.add(memberKey(each.scored().member()), encode(each.scored().score()));
@@ -120,17 +112,13 @@ public final class SortedSet {
     }
 
     /**
-     * Whether Redis would store this set as a listpack, which ZSCAN returns whole, and which Redis
-     * searches linearly.
+     * Whether Redis would store this set as a listpack, which ZSCAN returns whole, and which Redis searches linearly.
      */
     boolean isCompact() {
         return fits(COMPACT_MEMBERS_MAX, COMPACT_BYTES_MAX);
     }
 
-    /**
-     * Whether the set has at most {@code membersMax} members, and none is longer than {@code
-     * bytesMax}.
-     */
+    /** Whether the set has at most {@code membersMax} members, and none is longer than {@code bytesMax}. */
     public boolean fits(long membersMax, long bytesMax) {
         long[] fitting = {0};
         if (size() <= membersMax) {
@@ -173,8 +161,8 @@ public final class SortedSet {
     }
 
     /**
-     * Removes the members with these ranks, and publishes the key-space event {@code event}.
-     * Removing all members takes only one write.
+     * Removes the members with these ranks, and publishes the key-space event {@code event}. Removing all members takes
+     * only one write.
      */
     static void remove(Database db, Bytes key, Ranks ranks, String event) {
         if (ranks.size() == 0) {
@@ -203,21 +191,18 @@ public final class SortedSet {
     }
 
     /**
-     * Removes the members with these ranks. The cells that index them by hash are removed in sorted
-     * batches, so that a batch writes each page once.
+     * Removes the members with these ranks. The cells that index them by hash are removed in sorted batches, so that a
+     * batch writes each page once.
      */
     private void remove(Ranks ranks) {
         for (long left = ranks.size(); left > 0; ) {
             Set<Bytes> batch = new TreeSet<>();
             long[] bytes = {0};
-            visit(
-                    new Ranks(ranks.from(), ranks.from() + left),
-                    false,
-                    each -> {
-                        batch.add(memberKey(each.member()));
-                        bytes[0] += BATCH_OVERHEAD_BYTES + each.member().size();
-                        return bytes[0] < BATCH_BYTES;
-                    });
+            visit(new Ranks(ranks.from(), ranks.from() + left), false, each -> {
+                batch.add(memberKey(each.member()));
+                bytes[0] += BATCH_OVERHEAD_BYTES + each.member().size();
+                return bytes[0] < BATCH_BYTES;
+            });
             long first = size() + ranks.from();
             tree.removeRange(first, first + batch.size());
             batch.forEach(tree::remove);
@@ -234,31 +219,21 @@ public final class SortedSet {
         return tree.rank(scoreKey(score, member)) - size();
     }
 
-    /**
-     * The number of members with a lower score, plus those with an equal score if {@code
-     * includesEqual} is set.
-     */
+    /** The number of members with a lower score, plus those with an equal score if {@code includesEqual} is set. */
     public long countBelow(double score, boolean includesEqual) {
         return tree.rank(scoreKey(sortable(score) + (includesEqual ? 1 : 0), Bytes.EMPTY)) - size();
     }
 
     /** Visits the members with these ranks, until the visitor returns false. */
     public void visit(Ranks ranks, boolean backward, Predicate<Scored> visitor) {
-        tree.forEach(
-                size() + ranks.from(),
-                size() + ranks.to(),
-                backward,
-                (key, value) -> visitor.test(scored(key)));
+        tree.forEach(size() + ranks.from(), size() + ranks.to(), backward, (key, value) -> visitor.test(scored(key)));
     }
 
     public void forEach(Ranks ranks, boolean backward, Consumer<Scored> action) {
-        visit(
-                ranks,
-                backward,
-                each -> {
-                    action.accept(each);
-                    return true;
-                });
+        visit(ranks, backward, each -> {
+            action.accept(each);
+            return true;
+        });
     }
 
     /** Visits all members in the order of their hashes, until the visitor returns false. */
@@ -267,9 +242,7 @@ public final class SortedSet {
                 0,
                 size(),
                 false,
-                (key, value) ->
-                        visitor.test(
-                                new Scored(Entry.keyIn(key.slice(1, key.size())), decode(value))));
+                (key, value) -> visitor.test(new Scored(Entry.keyIn(key.slice(1, key.size())), decode(value))));
     }
 
     public Ranks all() {
@@ -279,18 +252,14 @@ public final class SortedSet {
     /** Fills a reply of ZSCAN. A compact set is returned whole, in the order of its ranks. */
     void scan(Budget budget, ScanPage page) {
         if (isCompact()) {
-            forEach(
-                    all(),
-                    false,
-                    each -> page.add(each.member(), compactText(budget, each.score())));
+            forEach(all(), false, each -> page.add(each.member(), compactText(budget, each.score())));
         } else {
             page.addFrom(tree, BY_MEMBER, stored -> text(budget, decode(stored)));
         }
     }
 
     /**
-     * Formats a score as Redis does for a listpack, which stores whole numbers as integers and so
-     * prints no exponent.
+     * Formats a score as Redis does for a listpack, which stores whole numbers as integers and so prints no exponent.
      */
     private static Bytes compactText(Budget budget, double score) {
         return Math.abs(score) <= 0x1p62 && score == Math.rint(score)
@@ -325,8 +294,7 @@ public final class SortedSet {
 
     private static Scored scored(Bytes scoreKey) {
         long sortable = scoreKey.getLong(1);
-        double score =
-                Double.longBitsToDouble(sortable < 0 ? sortable ^ Long.MIN_VALUE : ~sortable);
+        double score = Double.longBitsToDouble(sortable < 0 ? sortable ^ Long.MIN_VALUE : ~sortable);
         return new Scored(memberIn(scoreKey), score);
     }
 
@@ -335,7 +303,8 @@ public final class SortedSet {
     }
 
     private static Bytes encode(double score) {
-        return Bytes.wrap(ByteBuffer.allocate(Double.BYTES).putDouble(score + 0.0).array());
+        return Bytes.wrap(
+                ByteBuffer.allocate(Double.BYTES).putDouble(score + 0.0).array());
     }
 
     private static double decode(Bytes stored) {

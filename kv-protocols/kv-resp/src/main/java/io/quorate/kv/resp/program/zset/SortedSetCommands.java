@@ -23,18 +23,17 @@ public final class SortedSetCommands {
     private SortedSetCommands() {}
 
     public static List<DataCommand> all() {
-        List<DataCommand> onMembers =
-                List.of(
-                        read("zcard", 2, SortedSetCommands::size),
-                        read("zscore", 3, SortedSetCommands::score),
-                        read("zmscore", -3, SortedSetCommands::scores),
-                        read("zrank", 3, rank(false)),
-                        read("zrevrank", 3, rank(true)),
-                        read("zrandmember", -2, SortedSetCommands::randomMembers),
-                        search("zscan", -3, SortedSetCommands::scan),
-                        write("zadd", -4, Addition.command(false)),
-                        write("zincrby", 4, Addition.command(true)),
-                        write("zrem", -3, SortedSetCommands::remove));
+        List<DataCommand> onMembers = List.of(
+                read("zcard", 2, SortedSetCommands::size),
+                read("zscore", 3, SortedSetCommands::score),
+                read("zmscore", -3, SortedSetCommands::scores),
+                read("zrank", 3, rank(false)),
+                read("zrevrank", 3, rank(true)),
+                read("zrandmember", -2, SortedSetCommands::randomMembers),
+                search("zscan", -3, SortedSetCommands::scan),
+                write("zadd", -4, Addition.command(false)),
+                write("zincrby", 4, Addition.command(true)),
+                write("zrem", -3, SortedSetCommands::remove));
         return Stream.of(onMembers, RangeCommands.all(), PopCommands.all(), CombiningCommands.all())
                 .flatMap(List::stream)
                 .toList();
@@ -47,9 +46,7 @@ public final class SortedSetCommands {
     private static void score(Database db, Request request, Reply reply) {
         SortedSet set = SortedSet.of(db, request.get(1));
         for (Bytes member : request.from(2)) {
-            set.score(member)
-                    .ifPresentOrElse(
-                            score -> Scored.writeScore(db.budget(), reply, score), reply::nil);
+            set.score(member).ifPresentOrElse(score -> Scored.writeScore(db.budget(), reply, score), reply::nil);
         }
     }
 
@@ -73,7 +70,8 @@ public final class SortedSetCommands {
     private static void randomMembers(Database db, Request request, Reply reply) {
         if (request.size() == 2) {
             SortedSet set = SortedSet.of(db, request.get(1));
-            reply.bulk(set.isEmpty() ? null : set.at(Sample.index(db, set.size())).member());
+            reply.bulk(
+                    set.isEmpty() ? null : set.at(Sample.index(db, set.size())).member());
             return;
         }
         long count = Sample.parseCount(request, "withscores");
@@ -83,17 +81,11 @@ public final class SortedSetCommands {
         // Index from the end: if the count covers the whole set, Redis returns the highest score
         // first.
         Sample.forEach(
-                db,
-                set.size(),
-                count,
-                index -> set.at(set.size() - 1 - index).write(db.budget(), reply, withScores));
+                db, set.size(), count, index -> set.at(set.size() - 1 - index).write(db.budget(), reply, withScores));
     }
 
     private static void scan(Database db, Request request, Reply reply) {
-        ScanPage.command(
-                        "zscan",
-                        Type.ZSET,
-                        (tree, page) -> new SortedSet(tree).scan(db.budget(), page))
+        ScanPage.command("zscan", Type.ZSET, (tree, page) -> new SortedSet(tree).scan(db.budget(), page))
                 .handler()
                 .run(db, request, reply);
     }

@@ -25,8 +25,7 @@ class BlockingRequestTest {
     @BeforeEach
     void fill() {
         program.ask("rpush", "list", "a", "$1\r\n*", "", "b", "c");
-        program.ask(
-                "zadd", "zset", "-inf", "a", "0.1", "$1\r\n*", "0.1", "", "1e300", "b", "inf", "c");
+        program.ask("zadd", "zset", "-inf", "a", "0.1", "$1\r\n*", "0.1", "", "1e300", "b", "inf", "c");
     }
 
     @ParameterizedTest
@@ -47,16 +46,13 @@ class BlockingRequestTest {
         BlockingRequest pop = parse(line);
         for (boolean resp3 : List.of(false, true)) {
             Unit unit = new Unit(resp3, List.of(), List.of(new Unit.Step(0, pop.request())));
-            KvOutcome outcome =
-                    program.node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty());
+            KvOutcome outcome = program.node.run(List.of(Bytes.wrap(unit.encode())), Optional.empty());
             assertThat(contents()).isNotEqualTo(before);
 
-            run(
-                    pop.undo(
-                            UnitResult.decode(((KvOutcome.Replied) outcome).reply())
-                                    .get(0)
-                                    .replies()
-                                    .get(0)));
+            run(pop.undo(UnitResult.decode(((KvOutcome.Replied) outcome).reply())
+                    .get(0)
+                    .replies()
+                    .get(0)));
 
             assertThat(contents()).isEqualTo(before);
         }
@@ -126,8 +122,7 @@ class BlockingRequestTest {
         "xreadgroup group g c block 0 streams k >, set k v, -UNBLOCKED",
         "xreadgroup group g c block 0 streams k >, xadd k 1 f v, -NOGROUP"
     })
-    void aRetryThatFailsEndsTheWaitOnlyIfWaitingCannotHelp(
-            String line, String write, String outcome) {
+    void aRetryThatFailsEndsTheWaitOnlyIfWaitingCannotHelp(String line, String write, String outcome) {
         BlockingRequest blocking = parse(line);
         run(List.of(request(write)));
 
@@ -137,12 +132,13 @@ class BlockingRequestTest {
     }
 
     private String contents() {
-        return program.ask("lrange", "list", 0, -1)
-                + program.ask("zrange", "zset", 0, -1, "withscores");
+        return program.ask("lrange", "list", 0, -1) + program.ask("zrange", "zset", 0, -1, "withscores");
     }
 
     private List<Bytes> run(List<Request> requests) {
-        return requests.stream().map(request -> program.call(request.parts().stream())).toList();
+        return requests.stream()
+                .map(request -> program.call(request.parts().stream()))
+                .toList();
     }
 
     private static BlockingRequest parse(String line) {

@@ -26,56 +26,50 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Commands check the size of a reply while they build it. These tests run them without the check of
- * the finished reply, which would refuse them too, but only after the heap has held all of it.
+ * Commands check the size of a reply while they build it. These tests run them without the check of the finished reply,
+ * which would refuse them too, but only after the heap has held all of it.
  */
 class GrowingRepliesTest {
     private static final int SIZE = 1_000;
-    private static final CommandTable<DataCommand> COMMANDS =
-            new CommandTable<>(
-                    Stream.of(
-                                    StringCommands.all(),
-                                    ScanCommands.all(),
-                                    DumpCommands.all(),
-                                    HashCommands.all(),
-                                    ListCommands.all(),
-                                    SetCommands.all(),
-                                    SortedSetCommands.all(),
-                                    GeoCommands.all(),
-                                    SortCommands.all(),
-                                    StreamCommands.all(),
-                                    ScriptCommands.all())
-                            .flatMap(List::stream)
-                            .toList());
-    private static final Map<String, String> ADDITIONS =
-            Map.of(
-                    "hash",
-                    "hset k # #",
-                    "list",
-                    "rpush k #",
-                    "equal",
-                    "rpush k v",
-                    "set",
-                    "sadd k #",
-                    "zset",
-                    "zadd k 1 #",
-                    "geo",
-                    "geoadd k 10 10 #",
-                    "stream",
-                    "xadd k * f #",
-                    "groups",
-                    "xgroup create k # 0 mkstream",
-                    "strings",
-                    "set # v");
+    private static final CommandTable<DataCommand> COMMANDS = new CommandTable<>(Stream.of(
+                    StringCommands.all(),
+                    ScanCommands.all(),
+                    DumpCommands.all(),
+                    HashCommands.all(),
+                    ListCommands.all(),
+                    SetCommands.all(),
+                    SortedSetCommands.all(),
+                    GeoCommands.all(),
+                    SortCommands.all(),
+                    StreamCommands.all(),
+                    ScriptCommands.all())
+            .flatMap(List::stream)
+            .toList());
+    private static final Map<String, String> ADDITIONS = Map.of(
+            "hash",
+            "hset k # #",
+            "list",
+            "rpush k #",
+            "equal",
+            "rpush k v",
+            "set",
+            "sadd k #",
+            "zset",
+            "zadd k 1 #",
+            "geo",
+            "geoadd k 10 10 #",
+            "stream",
+            "xadd k * f #",
+            "groups",
+            "xgroup create k # 0 mkstream",
+            "strings",
+            "set # v");
 
     private final CountingBudget budget = new CountingBudget();
 
     /** Three dots repeat the last argument. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     strings | keys *
                     strings | scan 0 count 1000
                     hash    | hgetall k
@@ -117,40 +111,28 @@ class GrowingRepliesTest {
                     list    | eval return{string.rep('x',2000)} 0
                     """)
     void aReplyIsStoppedWhileItGrows(String content, String command) {
-        new TestProgram()
-                .call(context -> {
-                    Databases databases = fill(context, content);
-                    budget.replyBytesMax = 1_000;
-                    String line =
-                            command.endsWith("...")
-                                    ? command.replace("...", " member1".repeat(SIZE))
-                                    : command;
-                    assertThatThrownBy(() -> run(databases, line))
-                            .isInstanceOf(CountingBudget.ReplyStopped.class);
-                });
+        new TestProgram().call(context -> {
+            Databases databases = fill(context, content);
+            budget.replyBytesMax = 1_000;
+            String line = command.endsWith("...") ? command.replace("...", " member1".repeat(SIZE)) : command;
+            assertThatThrownBy(() -> run(databases, line)).isInstanceOf(CountingBudget.ReplyStopped.class);
+        });
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "set, srandmember k -1000000",
-        "hash, hrandfield k -1000000",
-        "zset, zrandmember k -1000000"
-    })
+    @CsvSource({"set, srandmember k -1000000", "hash, hrandfield k -1000000", "zset, zrandmember k -1000000"})
     void aSampleThatCannotFitIsRefusedBeforeTheFirstPick(String content, String command) {
-        new TestProgram()
-                .call(context -> {
-                    Databases databases = fill(context, content);
-                    budget.replyBytesMax = 1_000_000;
-                    budget.steps = 0;
-                    assertThatThrownBy(() -> run(databases, command))
-                            .isInstanceOf(CountingBudget.ReplyStopped.class);
-                    assertThat(budget.steps).isLessThan(2_000);
-                });
+        new TestProgram().call(context -> {
+            Databases databases = fill(context, content);
+            budget.replyBytesMax = 1_000_000;
+            budget.steps = 0;
+            assertThatThrownBy(() -> run(databases, command)).isInstanceOf(CountingBudget.ReplyStopped.class);
+            assertThat(budget.steps).isLessThan(2_000);
+        });
     }
 
     private Databases fill(ProgramContext context, String content) {
-        Databases databases =
-                new Databases(context, budget, new Random(1), Databases.TYPED_VERSION, COMMANDS);
+        Databases databases = new Databases(context, budget, new Random(1), Databases.TYPED_VERSION, COMMANDS);
         for (int i = 0; i < SIZE; i++) {
             assertThat(run(databases, ADDITIONS.get(content).replace("#", "member" + i)))
                     .doesNotStartWith("-");
@@ -159,13 +141,12 @@ class GrowingRepliesTest {
     }
 
     private static String run(Databases databases, String line) {
-        return Text.of(
-                databases
-                        .execute(
-                                0,
-                                new Request(
-                                        Stream.of(line.split(" ", -1)).map(Text::bytes).toList()),
-                                false)
-                        .bytes());
+        return Text.of(databases
+                .execute(
+                        0,
+                        new Request(
+                                Stream.of(line.split(" ", -1)).map(Text::bytes).toList()),
+                        false)
+                .bytes());
     }
 }

@@ -46,8 +46,7 @@ class PageCacheTest {
             cache.changed(1, 1, cache.get(1, 1, Bytes.EMPTY));
             cache.delete(1, 1);
             cache.writeBack();
-            assertThatThrownBy(() -> cache.get(1, 1, Bytes.EMPTY))
-                    .isInstanceOf(IllegalStateException.class);
+            assertThatThrownBy(() -> cache.get(1, 1, Bytes.EMPTY)).isInstanceOf(IllegalStateException.class);
         });
 
         assertThat(program.rows("p")).isZero();
@@ -91,23 +90,20 @@ class PageCacheTest {
                 if (step % 5 == 4) {
                     assertThat(tree.remove(key)).isEqualTo(model.remove(key));
                 } else {
-                    Bytes value =
-                            Bytes.wrap(new byte[step % 2 * 40_000]).concat(Bytes.utf8("v" + step));
+                    Bytes value = Bytes.wrap(new byte[step % 2 * 40_000]).concat(Bytes.utf8("v" + step));
                     assertThat(tree.put(key, value)).isEqualTo(model.put(key, value));
                 }
             }
             List<Bytes> written = new ArrayList<>();
-            context.plainTable("pages")
-                    .scan(Scan.prefix(Bytes.utf8("p")), (key, page) -> written.add(key));
+            context.plainTable("pages").scan(Scan.prefix(Bytes.utf8("p")), (key, page) -> written.add(key));
             assertThat(written).as("pages written before the end of the call").isNotEmpty();
             cache.writeBack();
             root.add(tree.takeChangedRoot());
         });
 
         Map<Bytes, Bytes> stored = new TreeMap<>();
-        program.call(context ->
-                new Tree(new PageCache(new PageStore(context), budget, true), root.get(0))
-                        .forEach((key, value) -> stored.put(key, value) == null));
+        program.call(context -> new Tree(new PageCache(new PageStore(context), budget, true), root.get(0))
+                .forEach((key, value) -> stored.put(key, value) == null));
         assertThat(stored).isEqualTo(model);
     }
 

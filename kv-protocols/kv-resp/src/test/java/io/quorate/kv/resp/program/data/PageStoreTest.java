@@ -115,10 +115,7 @@ class PageStoreTest {
         List<Owned> owned = new ArrayList<>();
         for (int step = 0; step < 400; step++) {
             int table = random.nextInt(3);
-            long deadline =
-                    random.nextBoolean()
-                            ? Keyspace.NEVER
-                            : program.nowMillis + 1 + random.nextInt(900);
+            long deadline = random.nextBoolean() ? Keyspace.NEVER : program.nowMillis + 1 + random.nextInt(900);
             int choice = random.nextInt(20);
             if (choice < 10 || owned.isEmpty()) {
                 int size = random.nextInt(25) == 0 ? 600 : 2;
@@ -143,12 +140,12 @@ class PageStoreTest {
         program.passMillis(1_000);
 
         owned.removeIf(each -> each.deadline() != Keyspace.NEVER);
-        assertThat(program.rows("p")).isEqualTo(owned.stream().mapToInt(Owned::pages).sum());
+        assertThat(program.rows("p"))
+                .isEqualTo(owned.stream().mapToInt(Owned::pages).sum());
         assertThat(program.rows("o")).isEqualTo(owned.size()).isPositive();
         assertThat(program.rows("s")).isZero();
-        store(pages ->
-                owned.forEach(
-                        each -> assertThat(pages.get(each.tree(), each.pages())).isEqualTo(PAGE)));
+        store(pages -> owned.forEach(
+                each -> assertThat(pages.get(each.tree(), each.pages())).isEqualTo(PAGE)));
     }
 
     private long tree(int table, int size, long deadline) {

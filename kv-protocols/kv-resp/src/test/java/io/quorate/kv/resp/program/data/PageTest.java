@@ -41,23 +41,15 @@ class PageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, 00",
-        "127, 7f",
-        "128, 8001",
-        "16383, ff7f",
-        "16384, 808001",
-        "2097152, 80808001"
-    })
+    @CsvSource({"0, 00", "127, 7f", "128, 8001", "16383, ff7f", "16384, 808001", "2097152, 80808001"})
     void storesLengthsInGroupsOfSevenBits(int length, String varint) {
         Bytes text = any(length);
         Page page = Page.empty(true);
         page.insert(0, text, text);
 
-        Bytes stored =
-                Bytes.wrap(HexFormat.of().parseHex("00" + varint + varint))
-                        .concat(text)
-                        .concat(text);
+        Bytes stored = Bytes.wrap(HexFormat.of().parseHex("00" + varint + varint))
+                .concat(text)
+                .concat(text);
         assertThat(page.encode()).isEqualTo(stored);
         assertThat(cells(Page.decode(stored))).containsExactly(new Tree.Cell(text, text));
     }
@@ -101,8 +93,7 @@ class PageTest {
 
         page.setCorrections(0, Corrections.with(Corrections.with(Bytes.EMPTY, 150, -2), 3, 1));
 
-        assertThat(page.encode().toHex())
-                .isEqualTo("01" + "010f6d" + "96fe0301" + "000000000007" + "0000000009");
+        assertThat(page.encode().toHex()).isEqualTo("01" + "010f6d" + "96fe0301" + "000000000007" + "0000000009");
     }
 
     @Test
@@ -122,14 +113,7 @@ class PageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "true, 2, 0",
-        "true, 2, 1",
-        "true, 9, 8",
-        "false, 4, 0",
-        "false, 4, 3",
-        "false, 9, 8"
-    })
+    @CsvSource({"true, 2, 0", "true, 2, 1", "true, 9, 8", "false, 4, 0", "false, 4, 3", "false, 9, 8"})
     void aSplitLeavesCellsOnBothSidesOfAHugeOne(boolean isLeaf, int size, int huge) {
         Page left = Page.empty(isLeaf);
         for (int i = 0; i < size; i++) {
@@ -157,13 +141,7 @@ class PageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "apple, banana, b",
-        "job:1099, job:1100, job:11",
-        "ab, abcd, abc",
-        "'', xyz, x",
-        "'', '', ''"
-    })
+    @CsvSource({"apple, banana, b", "job:1099, job:1100, job:11", "ab, abcd, abc", "'', xyz, x", "'', '', ''"})
     void theSeparatorOfLeavesIsAsShortAsPossible(String last, String next, String separator) {
         assertThat(Text.of(leaf(List.of(last)).separatorFrom(leaf(List.of(next)))))
                 .isEqualTo(separator);

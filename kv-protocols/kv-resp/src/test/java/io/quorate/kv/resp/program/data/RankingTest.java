@@ -21,10 +21,9 @@ class RankingTest {
     void keepsTheFirstElementsOfAStableSort(long kept) {
         Random random = new Random(kept);
         Comparator<String> byLetter = Comparator.comparingInt(text -> text.charAt(0));
-        List<String> all =
-                IntStream.range(0, 1_000)
-                        .mapToObj(i -> (char) ('a' + random.nextInt(9)) + "-" + i)
-                        .toList();
+        List<String> all = IntStream.range(0, 1_000)
+                .mapToObj(i -> (char) ('a' + random.nextInt(9)) + "-" + i)
+                .toList();
         Ranking<String> ranking = new Ranking<>(budget, byLetter, String::length, kept);
 
         for (String element : all) {
@@ -32,7 +31,8 @@ class RankingTest {
             assertThat(ranking.size() / 2L).isLessThanOrEqualTo(kept);
         }
 
-        assertThat(ranking.sorted()).isEqualTo(all.stream().sorted(byLetter).limit(kept).toList());
+        assertThat(ranking.sorted())
+                .isEqualTo(all.stream().sorted(byLetter).limit(kept).toList());
     }
 
     @Test
@@ -43,15 +43,13 @@ class RankingTest {
         IntStream.range(0, 100).forEach(few::add);
 
         assertThat(few.sorted()).containsExactly(99, 98, 97);
-        assertThatThrownBy(() -> IntStream.range(0, 100).forEach(all::add))
-                .isInstanceOf(KvException.class);
+        assertThatThrownBy(() -> IntStream.range(0, 100).forEach(all::add)).isInstanceOf(KvException.class);
     }
 
     @Test
     void emptyElementsNeedMemoryToo() {
         new CountingBudget().checkMemory(100_000, 0);
-        assertThatThrownBy(() -> new CountingBudget().checkMemory(1_000_000, 0))
-                .isInstanceOf(KvException.class);
+        assertThatThrownBy(() -> new CountingBudget().checkMemory(1_000_000, 0)).isInstanceOf(KvException.class);
     }
 
     /** Replicas on different versions of Java must stop at the same point. */

@@ -29,7 +29,9 @@ class ScanPageTest {
         Bytes first = Text.bytes("first");
         Bytes second = Text.bytes("second");
 
-        assertThat(page.visit(first)).as("the first name, so that a scan advances").isTrue();
+        assertThat(page.visit(first))
+                .as("the first name, so that a scan advances")
+                .isTrue();
         assertThat(page.visit(first)).as("a name with the same hash").isTrue();
         assertThat(page.visit(second)).isFalse();
 
@@ -64,8 +66,7 @@ class ScanPageTest {
     @ValueSource(strings = {"sscan", "hscan", "zscan"})
     void aCursorAboveAllHashesDoesNotWrapAround(String command) {
         fill(command, 700);
-        for (String cursor :
-                List.of("281474976710656", "9223372036854775808", "18446744073709551615")) {
+        for (String cursor : List.of("281474976710656", "9223372036854775808", "18446744073709551615")) {
             client.expect(List.of("0", List.of()), command, "k", cursor);
         }
     }
@@ -101,15 +102,19 @@ class ScanPageTest {
         switch (scan) {
             case "sscan" -> client.expect(size, "sadd k", members);
             case "hscan" ->
-                    client.expect(
-                            size,
-                            "hset k",
-                            members.stream().flatMap(member -> Stream.of(member, "v")).toList());
+                client.expect(
+                        size,
+                        "hset k",
+                        members.stream()
+                                .flatMap(member -> Stream.of(member, "v"))
+                                .toList());
             default ->
-                    client.expect(
-                            size,
-                            "zadd k",
-                            members.stream().flatMap(member -> Stream.of("1", member)).toList());
+                client.expect(
+                        size,
+                        "zadd k",
+                        members.stream()
+                                .flatMap(member -> Stream.of("1", member))
+                                .toList());
         }
         return members;
     }

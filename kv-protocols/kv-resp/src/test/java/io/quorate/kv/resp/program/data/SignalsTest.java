@@ -27,8 +27,7 @@ class SignalsTest {
         signals.recheck(3, collidingKey(0));
 
         int taken = 0;
-        while (!signals.isEmpty()
-                && signals.take().equals(new Event.Ready(3, collidingKey(taken)))) {
+        while (!signals.isEmpty() && signals.take().equals(new Event.Ready(3, collidingKey(taken)))) {
             taken++;
         }
 

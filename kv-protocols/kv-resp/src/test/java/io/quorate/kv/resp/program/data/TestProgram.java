@@ -27,17 +27,15 @@ import java.util.function.Consumer;
 
 /** A program on the real state machine whose calls are given by a test, and which sweeps pages. */
 final class TestProgram implements KvProgram {
-    private final VersionedStore store =
-            new VersionedStore(
-                    new MemoryKvStoreProvider()
-                            .open(
-                                    new KvStoreContext(
-                                            Path.of("unused"),
-                                            KvLimits.DEFAULT,
-                                            false,
-                                            Settings.defaults(new MemoryKvStoreProvider()))),
-                    KeptWindow.DEFAULT,
-                    Programs.of(this));
+    private final VersionedStore store = new VersionedStore(
+            new MemoryKvStoreProvider()
+                    .open(new KvStoreContext(
+                            Path.of("unused"),
+                            KvLimits.DEFAULT,
+                            false,
+                            Settings.defaults(new MemoryKvStoreProvider()))),
+            KeptWindow.DEFAULT,
+            Programs.of(this));
     private Consumer<ProgramContext> body = context -> {};
 
     long nowMillis = 1_000;
@@ -50,9 +48,7 @@ final class TestProgram implements KvProgram {
     /** The number of rows of the {@link PageStore} that begin with a letter. */
     int rows(String kind) {
         List<Bytes> keys = new ArrayList<>();
-        call(context ->
-                context.plainTable("pages")
-                        .scan(Scan.prefix(Bytes.utf8(kind)), (key, value) -> keys.add(key)));
+        call(context -> context.plainTable("pages").scan(Scan.prefix(Bytes.utf8(kind)), (key, value) -> keys.add(key)));
         return keys.size();
     }
 
@@ -79,11 +75,8 @@ final class TestProgram implements KvProgram {
     }
 
     private KvOutcome apply(KvCommand.Run run) {
-        return store.apply(
-                        List.of(
-                                new PositionedCommand(
-                                        store.appliedPosition() + 1,
-                                        new KvCommand(run, Optional.empty(), nowMillis))))
+        return store.apply(List.of(new PositionedCommand(
+                        store.appliedPosition() + 1, new KvCommand(run, Optional.empty(), nowMillis))))
                 .get(0);
     }
 

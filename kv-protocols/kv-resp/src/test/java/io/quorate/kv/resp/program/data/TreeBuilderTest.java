@@ -19,13 +19,11 @@ class TreeBuilderTest {
 
     @ParameterizedTest
     @CsvSource({"0, 1, 1", "1, 1, 5000", "5000, 1, 0", "500, 700, 10", "300, 1, 1500"})
-    void buildsATreeThatFindsEachKeyAndLeavesNoPageWhenEmptied(
-            int size, int prefixBytes, int valueBytes) {
+    void buildsATreeThatFindsEachKeyAndLeavesNoPageWhenEmptied(int size, int prefixBytes, int valueBytes) {
         Bytes value = Bytes.wrap(new byte[valueBytes]);
-        List<Bytes> keys =
-                IntStream.range(0, size)
-                        .mapToObj(i -> Bytes.utf8("k".repeat(prefixBytes) + (100_000 + i)))
-                        .toList();
+        List<Bytes> keys = IntStream.range(0, size)
+                .mapToObj(i -> Bytes.utf8("k".repeat(prefixBytes) + (100_000 + i)))
+                .toList();
         program.call(context -> {
             PageCache cache = new PageCache(new PageStore(context), budget, true);
             TreeBuilder builder = new TreeBuilder(new Tree(cache));
@@ -38,8 +36,7 @@ class TreeBuilderTest {
                     .isEqualTo(LongStream.range(0, size).boxed().toList());
             List<Bytes> shuffled = new ArrayList<>(keys);
             Collections.shuffle(shuffled, new Random(1));
-            assertThat(shuffled.stream().map(tree::remove).toList())
-                    .isEqualTo(Collections.nCopies(size, value));
+            assertThat(shuffled.stream().map(tree::remove).toList()).isEqualTo(Collections.nCopies(size, value));
             cache.writeBack();
         });
 

@@ -44,17 +44,15 @@ class TreeTest implements KvProgram {
     private static final Bytes KEY = Bytes.utf8("k");
     private static final Bytes OTHER = Bytes.utf8("other");
 
-    private final VersionedStore store =
-            new VersionedStore(
-                    new MemoryKvStoreProvider()
-                            .open(
-                                    new KvStoreContext(
-                                            Path.of("unused"),
-                                            KvLimits.DEFAULT,
-                                            false,
-                                            Settings.defaults(new MemoryKvStoreProvider()))),
-                    KeptWindow.DEFAULT,
-                    Programs.of(this));
+    private final VersionedStore store = new VersionedStore(
+            new MemoryKvStoreProvider()
+                    .open(new KvStoreContext(
+                            Path.of("unused"),
+                            KvLimits.DEFAULT,
+                            false,
+                            Settings.defaults(new MemoryKvStoreProvider()))),
+            KeptWindow.DEFAULT,
+            Programs.of(this));
     private final Random random = new Random(1);
     private Consumer<Database> body = db -> {};
     private long nowMillis = 1_000;
@@ -71,13 +69,12 @@ class TreeTest implements KvProgram {
             command(db -> {
                 Tree tree = db.tree(KEY, Type.HASH);
                 for (int step = 0; step < stepsOfCall; step++) {
-                    Bytes key = Bytes.wrap(new byte[random.nextInt(keyBytesMax)]).concat(any(4));
+                    Bytes key =
+                            Bytes.wrap(new byte[random.nextInt(keyBytesMax)]).concat(any(4));
                     if (random.nextInt(10) < (grows ? 8 : 1)) {
                         Bytes value = any(valueBytesMax);
                         Bytes known =
-                                random.nextInt(4) == 0
-                                        ? Objects.requireNonNullElse(model.ceilingKey(key), key)
-                                        : key;
+                                random.nextInt(4) == 0 ? Objects.requireNonNullElse(model.ceilingKey(key), key) : key;
                         assertThat(tree.put(known, value)).isEqualTo(model.put(known, value));
                     } else {
                         Bytes known = Objects.requireNonNullElse(model.ceilingKey(key), key);
@@ -94,10 +91,7 @@ class TreeTest implements KvProgram {
         assertThat(storedRows).isZero();
     }
 
-    /**
-     * Long keys make the tree deep. Its first half is built by a version without {@link
-     * Corrections}.
-     */
+    /** Long keys make the tree deep. Its first half is built by a version without {@link Corrections}. */
     @ParameterizedTest
     @CsvSource({"100, 12", "400, 3"})
     void countsStayRightOverCallsWithFewChanges(int prefixBytes, int changesOfCall) {
@@ -117,8 +111,7 @@ class TreeTest implements KvProgram {
     }
 
     /** Adds, resizes and removes cells. */
-    private void change(
-            Database db, TreeMap<Bytes, Bytes> model, Bytes prefix, int changes, int putsOfTen) {
+    private void change(Database db, TreeMap<Bytes, Bytes> model, Bytes prefix, int changes, int putsOfTen) {
         Tree tree = db.tree(KEY, Type.HASH);
         for (int i = 0; i < changes; i++) {
             Bytes key = prefix.concat(any(4));
@@ -139,12 +132,11 @@ class TreeTest implements KvProgram {
         assertThat(cells).isEqualTo(List.copyOf(model.entrySet()));
         for (int i = 0; i < cells.size(); i += 7) {
             Bytes key = cells.get(i).getKey();
-            assertThat(
-                            List.of(
-                                    tree.rank(key),
-                                    tree.rank(KeyRange.after(key)),
-                                    tree.get(key),
-                                    tree.at(i).key()))
+            assertThat(List.of(
+                            tree.rank(key),
+                            tree.rank(KeyRange.after(key)),
+                            tree.get(key),
+                            tree.at(i).key()))
                     .isEqualTo(List.of((long) i, i + 1L, model.get(key), key));
         }
     }
@@ -157,9 +149,7 @@ class TreeTest implements KvProgram {
                 Tree list = db.tree(KEY, Type.LIST);
                 for (int step = 0; step < 400; step++) {
                     int index =
-                            random.nextBoolean()
-                                    ? model.size() * random.nextInt(2)
-                                    : random.nextInt(model.size() + 1);
+                            random.nextBoolean() ? model.size() * random.nextInt(2) : random.nextInt(model.size() + 1);
                     model.add(index, any(random.nextInt(50) == 0 ? 5_000 : 200));
                     list.insert(index, model.get(index));
                 }
@@ -263,10 +253,9 @@ class TreeTest implements KvProgram {
 
         passASecond();
 
-        command(db ->
-                assertThat(values(db, KEY))
-                        .hasSize(1_000)
-                        .isEqualTo(values(db.all().get(1), OTHER)));
+        command(db -> assertThat(values(db, KEY))
+                .hasSize(1_000)
+                .isEqualTo(values(db.all().get(1), OTHER)));
     }
 
     private void fill(Database db, int size) {
@@ -309,11 +298,8 @@ class TreeTest implements KvProgram {
     }
 
     private KvOutcome apply(KvCommand.Run run) {
-        return store.apply(
-                        List.of(
-                                new PositionedCommand(
-                                        store.appliedPosition() + 1,
-                                        new KvCommand(run, Optional.empty(), nowMillis))))
+        return store.apply(List.of(new PositionedCommand(
+                        store.appliedPosition() + 1, new KvCommand(run, Optional.empty(), nowMillis))))
                 .get(0);
     }
 
@@ -325,20 +311,16 @@ class TreeTest implements KvProgram {
     @Override
     public Bytes run(ProgramContext context, List<Bytes> arguments) {
         DataCommand command = DataCommand.write("test", 1, (db, request, reply) -> body.accept(db));
-        Databases databases =
-                new Databases(
-                        context,
-                        new UnitBudget(context.work()),
-                        random,
-                        version,
-                        new CommandTable<>(List.of(command)));
-        assertThat(databases.execute(0, new Request(List.of(Bytes.utf8("test"))), false).bytes())
+        Databases databases = new Databases(
+                context, new UnitBudget(context.work()), random, version, new CommandTable<>(List.of(command)));
+        assertThat(databases
+                        .execute(0, new Request(List.of(Bytes.utf8("test"))), false)
+                        .bytes())
                 .isEqualTo(Bytes.EMPTY);
         databases.writeBack();
         steps = context.work().steps();
         storedRows = 0;
-        context.plainTable("pages")
-                .scan(Scan.from(Bytes.utf8("o")), (key, value) -> ++storedRows > 0);
+        context.plainTable("pages").scan(Scan.from(Bytes.utf8("o")), (key, value) -> ++storedRows > 0);
         return Bytes.EMPTY;
     }
 

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DumpCommandsTest {
 
-    private static final Transcript PAYLOADS =
-            Transcript.of(DumpCommandsTest.class, "payloads.txt");
+    private static final Transcript PAYLOADS = Transcript.of(DumpCommandsTest.class, "payloads.txt");
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
     private final TestFrontEnd.Peer client = frontEnd.connect();
@@ -83,10 +82,9 @@ class DumpCommandsTest {
 
     @Test
     void listpacksKeepEntriesOfEverySize() {
-        List<Bytes> entries =
-                IntStream.of(0, 63, 64, 122, 123, 16_377, 16_378, 16_379, 2_097_146)
-                        .mapToObj(size -> Bytes.wrap(new byte[size]))
-                        .toList();
+        List<Bytes> entries = IntStream.of(0, 63, 64, 122, 123, 16_377, 16_378, 16_379, 2_097_146)
+                .mapToObj(size -> Bytes.wrap(new byte[size]))
+                .toList();
         ListpackWriter writer = new ListpackWriter().integer(-1).integer(128);
         entries.forEach(writer::string);
         PackedList reader = new PackedList(writer.bytes(), false);
@@ -100,12 +98,11 @@ class DumpCommandsTest {
     void readsBothFormsOfABackLengthOfAllOnes(String backLength) {
         Bytes entry = Bytes.wrap(new byte[16_378]);
         Bytes end = Bytes.wrap(HexFormat.of().parseHex(backLength + "0701ff"));
-        RdbOutput listpack =
-                new RdbOutput()
-                        .littleEndian(11L + entry.size() + end.size(), Integer.BYTES)
-                        .littleEndian(2, Short.BYTES)
-                        .unsignedByte(PackedList.LISTPACK_STRING_32)
-                        .littleEndian(entry.size(), Integer.BYTES);
+        RdbOutput listpack = new RdbOutput()
+                .littleEndian(11L + entry.size() + end.size(), Integer.BYTES)
+                .littleEndian(2, Short.BYTES)
+                .unsignedByte(PackedList.LISTPACK_STRING_32)
+                .littleEndian(entry.size(), Integer.BYTES);
         PackedList reader = new PackedList(listpack.raw(entry).raw(end).bytes(), false);
         assertThat(List.of(reader.next(), reader.next())).containsExactly(entry, Bytes.utf8("7"));
     }
@@ -113,14 +110,13 @@ class DumpCommandsTest {
     /** Redis 8.8 dumped this after XNACK of the second item, and after an XADD with IDMP. */
     @Test
     void restoresAStreamWithAReleasedItem() {
-        String value =
-                "1b0110000000000000000100000000000000013c3c000000140003010001010181660200"
-                        + "01020100010001817602040102010101000181760204010201f4e48edcb6a201000009df"
-                        + "ff028177020401ff0381000001a2b6dc8ee5000101000003020167020102020000000000"
-                        + "0000010000000000000001e58edcb6a20100000100000000000000020000000000000001"
-                        + "000000000000000001010163e58edcb6a2010000e58edcb6a20100000100000000000000"
-                        + "01000000000000000101000000000000000200000000000000010168000081ffffffffff"
-                        + "ffffff00000040644064010470726f64010369696481000001a2b6dc8ee5000100";
+        String value = "1b0110000000000000000100000000000000013c3c000000140003010001010181660200"
+                + "01020100010001817602040102010101000181760204010201f4e48edcb6a201000009df"
+                + "ff028177020401ff0381000001a2b6dc8ee5000101000003020167020102020000000000"
+                + "0000010000000000000001e58edcb6a20100000100000000000000020000000000000001"
+                + "000000000000000001010163e58edcb6a2010000e58edcb6a20100000100000000000000"
+                + "01000000000000000101000000000000000200000000000000010168000081ffffffffff"
+                + "ffffff00000040644064010470726f64010369696481000001a2b6dc8ee5000100";
         assertThat(program.ask("restore", "k", 0, payload(value))).isEqualTo("+OK");
         assertThat(client.ask("xlen k", "xpending k g"))
                 .isEqualTo(":3 *4 :2 $3 1-1 $3 2-1 *2 *2 $0  $1 1 *2 $1 c $1 1");
@@ -164,13 +160,7 @@ class DumpCommandsTest {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
                 int size = round % 10 == 0 ? random.nextInt(damaged.length) : damaged.length;
                 program.ask("set", "k", "old");
-                String reply =
-                        program.ask(
-                                "restore",
-                                "k",
-                                0,
-                                Footer.append(Bytes.wrap(damaged, 0, size)),
-                                "replace");
+                String reply = program.ask("restore", "k", 0, Footer.append(Bytes.wrap(damaged, 0, size)), "replace");
                 if (reply.equals("+OK")) {
                     assertThat(program.ask("restore", "k", 0, program.bulk("dump", "k"), "replace"))
                             .isEqualTo("+OK");
@@ -187,15 +177,15 @@ class DumpCommandsTest {
     @Test
     void refusesAValueBeyondTheLimits() {
         RdbOutput list = new RdbOutput().unsignedByte(RdbType.LIST.code()).number(1);
-        Bytes large = Footer.append(list.string(Bytes.wrap(new byte[(1 << 20) + 1])).bytes());
+        Bytes large =
+                Footer.append(list.string(Bytes.wrap(new byte[(1 << 20) + 1])).bytes());
         assertThat(program.ask("restore", "k", 0, large)).contains("kv.value_bytes_max");
         RdbOutput many = new RdbOutput().unsignedByte(RdbType.LIST.code()).number(600_000);
-        assertThat(
-                        program.ask(
-                                "restore",
-                                "k",
-                                0,
-                                Footer.append(many.raw(Bytes.wrap(new byte[600_000])).bytes())))
+        assertThat(program.ask(
+                        "restore",
+                        "k",
+                        0,
+                        Footer.append(many.raw(Bytes.wrap(new byte[600_000])).bytes())))
                 .contains("bytes of memory");
         assertThat(program.ask("dbsize")).isEqualTo(":0");
     }
@@ -212,16 +202,14 @@ class DumpCommandsTest {
         assertThat(client.ask("type k", "pttl k")).isEqualTo("+set :9");
         program.ask("restore", "k", 1, set, "replace", "absttl");
         assertThat(program.ask("exists", "k")).isEqualTo(":0");
-        assertThat(frontEnd.node.takeEvents())
-                .containsExactly("__keyevent@0__:restore k", "__keyevent@0__:del k");
+        assertThat(frontEnd.node.takeEvents()).containsExactly("__keyevent@0__:restore k", "__keyevent@0__:del k");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void earlierVersionsRestoreOnlyStrings(int version) {
         frontEnd.node.version = version;
-        assertThat(program.ask("restore", "k", 0, payload("02 01 0161")))
-                .endsWith("only strings can be restored");
+        assertThat(program.ask("restore", "k", 0, payload("02 01 0161"))).endsWith("only strings can be restored");
         assertThat(program.ask("restore", "k", 0, payload("00 81 0000000000000001 61")))
                 .isEqualTo("-ERR Bad data format");
         assertThat(program.ask("restore", "k", 0, payload("00 c0 07 00"), "freq", 1, "idletime", 1))

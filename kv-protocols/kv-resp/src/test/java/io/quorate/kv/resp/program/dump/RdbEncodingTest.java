@@ -86,19 +86,14 @@ class RdbEncodingTest {
     })
     void refusesAStringWith(String fault, String encoded) {
         assertThatThrownBy(() -> new RdbInput(hex(encoded)).string(), "%s", fault)
-                .isInstanceOfAny(
-                        RespError.class,
-                        BufferUnderflowException.class,
-                        IndexOutOfBoundsException.class);
+                .isInstanceOfAny(RespError.class, BufferUnderflowException.class, IndexOutOfBoundsException.class);
     }
 
     @Test
     void sizesAreCheckedBeforeTheyAreAllocated() {
         List<Long> checked = new ArrayList<>();
-        RdbInput in =
-                new RdbInput(
-                        hex("026869 c3 04 09 0061c000 c3 02 807fffffff 0061").asByteBuffer(),
-                        checked::add);
+        RdbInput in = new RdbInput(
+                hex("026869 c3 04 09 0061c000 c3 02 807fffffff 0061").asByteBuffer(), checked::add);
         in.string();
         in.string();
 
@@ -144,8 +139,7 @@ class RdbEncodingTest {
         "fe00010000 026869, hi"
     })
     void readsEachFormOfAZiplistEntry(String entry, String text) {
-        assertThat(entries(packed("00000000 0200" + entry + "02f6"), true))
-                .containsExactly(text, "5");
+        assertThat(entries(packed("00000000 0200" + entry + "02f6"), true)).containsExactly(text, "5");
     }
 
     @ParameterizedTest
@@ -156,13 +150,13 @@ class RdbEncodingTest {
         "an entry that covers the end, 0100 8161"
     })
     void refusesAListpackWith(String fault, String content) {
-        assertThatThrownBy(() -> entries(packed(content), false), "%s", fault)
-                .isInstanceOf(RespError.class);
+        assertThatThrownBy(() -> entries(packed(content), false), "%s", fault).isInstanceOf(RespError.class);
     }
 
     @Test
     void refusesEveryTruncatedListpack() {
-        Bytes whole = new ListpackWriter().integer(-1).string(hex("ffff")).integer(7).bytes();
+        Bytes whole =
+                new ListpackWriter().integer(-1).string(hex("ffff")).integer(7).bytes();
         for (int size = 0; size < whole.size(); size++) {
             Bytes part = whole.slice(0, size);
             assertThatThrownBy(() -> entries(part, false))
@@ -176,9 +170,7 @@ class RdbEncodingTest {
         ListpackWriter writer = new ListpackWriter();
         IntStream.range(0, count).forEach(i -> writer.integer(i % 200));
 
-        assertThat(entries(writer.bytes(), false))
-                .hasSize(count)
-                .endsWith(Integer.toString((count - 1) % 200));
+        assertThat(entries(writer.bytes(), false)).hasSize(count).endsWith(Integer.toString((count - 1) % 200));
     }
 
     private static List<String> entries(Bytes packed, boolean isZiplist) {

@@ -59,8 +59,7 @@ class RdbFileTest {
         long deadline = 0;
         for (int code = in.unsignedByte(); code != 0xFF; code = in.unsignedByte()) {
             switch (code) {
-                case 0xFA ->
-                        assertThat(List.of(in.string(), in.string())).doesNotContain(Bytes.EMPTY);
+                case 0xFA -> assertThat(List.of(in.string(), in.string())).doesNotContain(Bytes.EMPTY);
                 case 0xFB -> assertThat(in.number()).isGreaterThanOrEqualTo(in.number());
                 case 0xFC -> deadline = in.littleEndian(Long.BYTES);
                 case 0xFE -> target.database = (int) in.number();
@@ -68,19 +67,17 @@ class RdbFileTest {
                     Bytes key = in.string();
                     int start = file.size() - in.remaining();
                     skipValue(in, RdbType.ofCode(code).orElseThrow());
-                    Bytes value =
-                            new RdbOutput()
-                                    .unsignedByte(code)
-                                    .raw(file.slice(start, file.size() - in.remaining()))
-                                    .bytes();
+                    Bytes value = new RdbOutput()
+                            .unsignedByte(code)
+                            .raw(file.slice(start, file.size() - in.remaining()))
+                            .bytes();
                     assertThat(target.ask("restore", key, deadline, Footer.append(value), "absttl"))
                             .isEqualTo("+OK");
                     deadline = 0;
                 }
             }
         }
-        assertThat(in.littleEndian(Long.BYTES))
-                .isEqualTo(Footer.checksum(0, file.slice(0, file.size() - Long.BYTES)));
+        assertThat(in.littleEndian(Long.BYTES)).isEqualTo(Footer.checksum(0, file.slice(0, file.size() - Long.BYTES)));
         assertThat(in.remaining()).isZero();
         return target;
     }
@@ -107,7 +104,8 @@ class RdbFileTest {
                         of.database + " " + key,
                         of.ask("pexpiretime", key)
                                 + " "
-                                + dump.slice(dump.size() - Long.BYTES, dump.size()).toHex());
+                                + dump.slice(dump.size() - Long.BYTES, dump.size())
+                                        .toHex());
             }
         }
         of.database = 0;

@@ -41,15 +41,13 @@ class RestoredGroupsTest {
     void partsCountTowardsTheMemoryOfTheCommand(String kind) {
         client.node.limitMemory(16 << 20);
 
-        assertThat(client.ask("restore", "k", 0, payloadWithMany(kind)))
-                .startsWith("-ERR the command needs more than");
+        assertThat(client.ask("restore", "k", 0, payloadWithMany(kind))).startsWith("-ERR the command needs more than");
     }
 
     @Test
     void versionThreeReadsThemAll() {
         client.node.version = 3;
 
-        assertThat(client.ask("restore", "k", 0, payloadWithMany("groups")))
-                .isEqualTo("-ERR Bad data format");
+        assertThat(client.ask("restore", "k", 0, payloadWithMany("groups"))).isEqualTo("-ERR Bad data format");
     }
 }

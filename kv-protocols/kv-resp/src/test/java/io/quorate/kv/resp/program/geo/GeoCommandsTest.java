@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class GeoCommandsTest {
 
-    private static final Transcript TRANSCRIPT =
-            Transcript.of(GeoCommandsTest.class, "transcript.txt");
+    private static final Transcript TRANSCRIPT = Transcript.of(GeoCommandsTest.class, "transcript.txt");
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
     private final ProgramClient program = new ProgramClient(frontEnd.node);
@@ -49,27 +48,16 @@ class GeoCommandsTest {
     /** Adds places that are named by their indexes, and returns them as they are stored. */
     private List<Point> add(int count, Point center, double degrees) {
         List<Point> places = new ArrayList<>();
-        program.fill(
-                "geoadd",
-                "g",
-                count,
-                i -> {
-                    Point point = near(center, degrees);
-                    places.add(Cell.pointOf((double) Cell.of(point, Cell.FINEST).firstScore()));
-                    return Stream.of(point.longitude(), point.latitude(), i);
-                });
+        program.fill("geoadd", "g", count, i -> {
+            Point point = near(center, degrees);
+            places.add(Cell.pointOf((double) Cell.of(point, Cell.FINEST).firstScore()));
+            return Stream.of(point.longitude(), point.latitude(), i);
+        });
         return places;
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, 0, 0.001",
-        "13, 52, 1",
-        "179.9, -30, 2",
-        "-100, 70, 5",
-        "20, -81, 1",
-        "0, 0, 80"
-    })
+    @CsvSource({"0, 0, 0.001", "13, 52, 1", "179.9, -30, 2", "-100, 70, 5", "20, -81, 1", "0, 0, 80"})
     void findsThePlacesThatACheckOfAllFinds(double longitude, double latitude, double degrees) {
         Point middle = new Point(longitude, latitude);
         List<Point> places = add(500, middle, degrees);
@@ -79,23 +67,19 @@ class GeoCommandsTest {
             double width = 100_000 * degrees * random.nextDouble();
             double height = 100_000 * degrees * random.nextDouble();
             boolean isCircle = round % 2 == 0;
-            Shape shape =
-                    isCircle
-                            ? new Shape(true, width, width, 1)
-                            : new Shape(false, width / 2, height / 2, 1);
-            List<String> inside =
-                    IntStream.range(0, places.size())
-                            .filter(i -> shape.metersIfInside(center, places.get(i)).isPresent())
-                            .mapToObj(Integer::toString)
-                            .toList();
-            String search =
-                    "geosearch g fromlonlat "
-                            + center.longitude()
-                            + " "
-                            + center.latitude()
-                            + (isCircle ? " byradius " + width : " bybox " + width + " " + height)
-                            + " m";
-            assertThat(program.strings((Object[]) search.split(" ", -1)).stream().sorted())
+            Shape shape = isCircle ? new Shape(true, width, width, 1) : new Shape(false, width / 2, height / 2, 1);
+            List<String> inside = IntStream.range(0, places.size())
+                    .filter(i -> shape.metersIfInside(center, places.get(i)).isPresent())
+                    .mapToObj(Integer::toString)
+                    .toList();
+            String search = "geosearch g fromlonlat "
+                    + center.longitude()
+                    + " "
+                    + center.latitude()
+                    + (isCircle ? " byradius " + width : " bybox " + width + " " + height)
+                    + " m";
+            assertThat(program.strings((Object[]) search.split(" ", -1)).stream()
+                            .sorted())
                     .as(search)
                     .isEqualTo(inside.stream().sorted().toList());
             found += inside.size();
@@ -107,8 +91,8 @@ class GeoCommandsTest {
     void countKeepsTheNearestPlaces() {
         add(1_000, new Point(10, 10), 1);
         assertThat(program.strings("georadius", "g", 10, 10, 500, "km", "count", 7))
-                .isEqualTo(
-                        program.strings("georadius", "g", 10, 10, 500, "km", "asc").subList(0, 7));
+                .isEqualTo(program.strings("georadius", "g", 10, 10, 500, "km", "asc")
+                        .subList(0, 7));
     }
 
     @Test

@@ -22,12 +22,11 @@ class GeometryTest {
     void distancesAreThoseOfTheAngleBetweenTwoVectors() {
         for (int i = 0; i < 2_000; i++) {
             Point one = anywhere();
-            Point other =
-                    switch (i % 4) {
-                        case 0 -> new Point(one.longitude(), anywhere().latitude());
-                        case 1 -> new Point(one.longitude() + 1e-5, one.latitude() - 1e-5);
-                        default -> anywhere();
-                    };
+            Point other = switch (i % 4) {
+                case 0 -> new Point(one.longitude(), anywhere().latitude());
+                case 1 -> new Point(one.longitude() + 1e-5, one.latitude() - 1e-5);
+                default -> anywhere();
+            };
             assertThat(one.metersTo(other)).isCloseTo(meters(one, other), within(0.001));
         }
     }
@@ -71,15 +70,7 @@ class GeometryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "179.999, 0",
-        "-179.999, -40",
-        "0, 0",
-        "179.9999999, 66",
-        "-90, 80",
-        "30, 84.9",
-        "-179.9, -84.9"
-    })
+    @CsvSource({"179.999, 0", "-179.999, -40", "0, 0", "179.9999999, 66", "-90, 80", "30, 84.9", "-179.9, -84.9"})
     void aSearchReachesAcrossTheEdgesOfTheMap(double longitude, double latitude) {
         DecodingClient client = new DecodingClient();
         Point center = new Point(longitude, latitude);
@@ -93,19 +84,11 @@ class GeometryTest {
         }
         for (int radius = 100; radius < 30_000_000; radius *= 2) {
             int limit = radius;
-            List<String> inside =
-                    distances.keySet().stream()
-                            .filter(name -> distances.get(name) <= limit)
-                            .sorted(Comparator.comparing(distances::get))
-                            .toList();
-            client.expect(
-                    inside,
-                    "geosearch k fromlonlat",
-                    longitude,
-                    latitude,
-                    "byradius",
-                    radius,
-                    "m asc");
+            List<String> inside = distances.keySet().stream()
+                    .filter(name -> distances.get(name) <= limit)
+                    .sorted(Comparator.comparing(distances::get))
+                    .toList();
+            client.expect(inside, "geosearch k fromlonlat", longitude, latitude, "byradius", radius, "m asc");
         }
     }
 
@@ -114,8 +97,7 @@ class GeometryTest {
     }
 
     private static Point point(List<String> coordinates) {
-        return new Point(
-                Double.parseDouble(coordinates.get(0)), Double.parseDouble(coordinates.get(1)));
+        return new Point(Double.parseDouble(coordinates.get(0)), Double.parseDouble(coordinates.get(1)));
     }
 
     private static double meters(Point one, Point other) {
@@ -129,8 +111,6 @@ class GeometryTest {
     private static double[] vector(Point point) {
         double east = Math.toRadians(point.longitude());
         double north = Math.toRadians(point.latitude());
-        return new double[] {
-            Math.cos(north) * Math.cos(east), Math.cos(north) * Math.sin(east), Math.sin(north)
-        };
+        return new double[] {Math.cos(north) * Math.cos(east), Math.cos(north) * Math.sin(east), Math.sin(north)};
     }
 }

@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class HashCommandsTest {
 
-    private static final Transcript TRANSCRIPT =
-            Transcript.of(HashCommandsTest.class, "hashes.txt");
+    private static final Transcript TRANSCRIPT = Transcript.of(HashCommandsTest.class, "hashes.txt");
 
     private final InlineClient client = new InlineClient();
 
@@ -38,8 +37,7 @@ class HashCommandsTest {
         assertThat(client.askInResp3("hgetall h")).isEqualTo("%1 $1 f $1 v");
         assertThat(client.askInResp3("hgetall none")).isEqualTo("%0");
         assertThat(client.askInResp3("hmget h g")).isEqualTo("*1 _");
-        assertThat(client.askInResp3("hrandfield h -2 withvalues"))
-                .isEqualTo("*2 *2 $1 f $1 v *2 $1 f $1 v");
+        assertThat(client.askInResp3("hrandfield h -2 withvalues")).isEqualTo("*2 *2 $1 f $1 v *2 $1 f $1 v");
     }
 
     @ParameterizedTest
@@ -50,8 +48,7 @@ class HashCommandsTest {
         for (int step = 1; step <= 3_000; step++) {
             String field = "f" + random.nextInt(names);
             if (random.nextInt(4) == 0) {
-                assertThat(client.ask("hdel h " + field))
-                        .isEqualTo(model.remove(field) == null ? ":0" : ":1");
+                assertThat(client.ask("hdel h " + field)).isEqualTo(model.remove(field) == null ? ":0" : ":1");
             } else {
                 assertThat(client.ask("hset h " + field + " v" + step))
                         .isEqualTo(model.put(field, "v" + step) == null ? ":1" : ":0");
@@ -82,14 +79,10 @@ class HashCommandsTest {
     void scanReturnsEveryLastingFieldOnceWhileOthersComeAndGo() {
         Map<String, String> lasting = fill(1_000);
         int[] pages = {0};
-        List<String> seen =
-                client.scan(
-                        "hscan h",
-                        "match f* count 9",
-                        () -> {
-                            client.ask("hdel h other" + pages[0] / 2);
-                            client.ask("hset h other" + ++pages[0] + " v");
-                        });
+        List<String> seen = client.scan("hscan h", "match f* count 9", () -> {
+            client.ask("hdel h other" + pages[0] / 2);
+            client.ask("hset h other" + ++pages[0] + " v");
+        });
         assertThat(seen).hasSize(2_000);
         assertThat(pairs(seen)).isEqualTo(lasting);
         assertThat(pages[0]).isGreaterThan(100);
@@ -131,8 +124,10 @@ class HashCommandsTest {
     }
 
     private Map<String, String> fill(int size) {
-        List<String> words =
-                IntStream.range(0, size).boxed().flatMap(i -> Stream.of("f" + i, "v" + i)).toList();
+        List<String> words = IntStream.range(0, size)
+                .boxed()
+                .flatMap(i -> Stream.of("f" + i, "v" + i))
+                .toList();
         client.ask("hset h", words.stream());
         return pairs(words);
     }

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HyperLogLogCommandsTest {
 
-    private static final Transcript TRANSCRIPT =
-            Transcript.of(HyperLogLogCommandsTest.class, "hyperloglogs.txt");
+    private static final Transcript TRANSCRIPT = Transcript.of(HyperLogLogCommandsTest.class, "hyperloglogs.txt");
 
     private final InlineClient client = new InlineClient();
 
@@ -84,8 +83,7 @@ class HyperLogLogCommandsTest {
         for (int first = from; first < to; first += 50_000) {
             client.ask(
                     "pfadd " + key,
-                    IntStream.range(first, Math.min(to, first + 50_000))
-                            .mapToObj(i -> "element-" + i));
+                    IntStream.range(first, Math.min(to, first + 50_000)).mapToObj(i -> "element-" + i));
         }
     }
 }

@@ -29,8 +29,7 @@ class SketchTest {
         for (int count = 1; count <= 500_000; count++) {
             registers.add(Text.bytes("visitor:" + count));
             if (count == checked) {
-                assertThat((double) registers.estimate())
-                        .isCloseTo(count, within(3 * ERROR * count));
+                assertThat((double) registers.estimate()).isCloseTo(count, within(3 * ERROR * count));
                 checked += 1 + checked / 3;
             }
         }
@@ -57,9 +56,7 @@ class SketchTest {
     void estimatesCountsBeyond32Bits(double count) {
         Registers registers = new Registers();
         for (int i = 0; i < Registers.COUNT; i++) {
-            double rank =
-                    Math.log(count / Registers.COUNT / -Math.log(random.nextDouble()))
-                            / Math.log(2);
+            double rank = Math.log(count / Registers.COUNT / -Math.log(random.nextDouble())) / Math.log(2);
             registers.raise(i, (int) Math.min(51, Math.ceil(rank)));
         }
         assertThat(registers.estimate() / count).isCloseTo(1, within(3 * ERROR));
@@ -73,8 +70,7 @@ class SketchTest {
         for (int run = 0; run < runs; run++) {
             int value = 1 + random.nextInt(valueMax);
             int first = random.nextInt(Registers.COUNT - 9);
-            IntStream.rangeClosed(first, first + random.nextInt(9))
-                    .forEach(i -> registers.raise(i, value));
+            IntStream.rangeClosed(first, first + random.nextInt(9)).forEach(i -> registers.raise(i, value));
         }
         for (boolean mayBeSparse : List.of(true, false)) {
             Sketch sketch = Sketch.of(Sketch.EMPTY.with(registers, mayBeSparse));
@@ -88,12 +84,7 @@ class SketchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "0, 1, 1, 807ffe",
-        "64, 4, 32, 3fff7fbb",
-        "65, 5, 2, 404087847fb9",
-        "16383, 1, 3, 7ffe88"
-    })
+    @CsvSource({"0, 1, 1, 807ffe", "64, 4, 32, 3fff7fbb", "65, 5, 2, 404087847fb9", "16383, 1, 3, 7ffe88"})
     void writesTheRunsOfTheSparseEncoding(int first, int length, int value, String runs) {
         Registers registers = new Registers();
         IntStream.range(first, first + length).forEach(i -> registers.raise(i, value));
@@ -109,7 +100,8 @@ class SketchTest {
     void aMergeIsTheSketchOfAllElements(int left, int right) {
         DecodingClient client = new DecodingClient();
         List<Integer> first = IntStream.range(0, left).boxed().toList();
-        List<Integer> second = IntStream.range(left - 10, left - 10 + right).boxed().toList();
+        List<Integer> second =
+                IntStream.range(left - 10, left - 10 + right).boxed().toList();
         client.expect(1, "pfadd a", first);
         client.expect(1, "pfadd b", second);
         client.expect(1, "pfadd all", second, first);

@@ -51,7 +51,8 @@ class CollectionDeadlinesTest {
                 "sort k store k"
             })
     void theOldDeadlineDoesNotTakeThePagesOfAKeyThatLivesOn(String command) {
-        List<String> elements = IntStream.range(0, 1_000).mapToObj(Integer::toString).toList();
+        List<String> elements =
+                IntStream.range(0, 1_000).mapToObj(Integer::toString).toList();
         client.expect(1_000, "rpush k", elements);
         client.expect(1_000, "rpush other", elements);
         client.expect(1, "pexpire k 1000");

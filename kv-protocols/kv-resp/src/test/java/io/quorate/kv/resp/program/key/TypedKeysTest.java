@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands on strings and keys, when keys have other types. */
 class TypedKeysTest {
 
-    private static final Transcript TRANSCRIPT =
-            Transcript.of(TypedKeysTest.class, "typed-keys.txt");
+    private static final Transcript TRANSCRIPT = Transcript.of(TypedKeysTest.class, "typed-keys.txt");
 
     private final InlineClient client = new InlineClient();
 
@@ -40,11 +39,10 @@ class TypedKeysTest {
         for (Transcript.Exchange exchange :
                 Transcript.of(TypedKeysTest.class, "events.txt").exchanges()) {
             peer.ask(exchange.request());
-            String events =
-                    frontEnd.node.takeEvents().stream()
-                            .filter(event -> event.startsWith("__keyevent@"))
-                            .map(event -> event.replace("__keyevent@", "").replace("__:", " "))
-                            .collect(Collectors.joining(", "));
+            String events = frontEnd.node.takeEvents().stream()
+                    .filter(event -> event.startsWith("__keyevent@"))
+                    .map(event -> event.replace("__keyevent@", "").replace("__:", " "))
+                    .collect(Collectors.joining(", "));
             assertThat(events.isEmpty() ? "none" : events)
                     .as(exchange.request())
                     .isEqualTo(exchange.reply());
@@ -63,8 +61,7 @@ class TypedKeysTest {
         "sadd k a, sunionstore k k, false",
         "pfadd k a, pfadd k a;pfcount k, true"
     })
-    void execRunsOnlyIfTheWatchedCollectionWasLeftAlone(
-            String before, String between, boolean runs) {
+    void execRunsOnlyIfTheWatchedCollectionWasLeftAlone(String before, String between, boolean runs) {
         TestFrontEnd frontEnd = new TestFrontEnd();
         TestFrontEnd.Peer watcher = frontEnd.connect();
         watcher.ask(before, "watch k");

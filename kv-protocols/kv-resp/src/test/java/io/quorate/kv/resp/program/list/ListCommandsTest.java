@@ -44,10 +44,9 @@ class ListCommandsTest {
         Random random = new Random(elementBytes);
         List<String> model = new ArrayList<>();
         for (int step = 0; step < 400; step++) {
-            List<String> pushed =
-                    random.ints(random.nextInt(30) + 1, 0, 9)
-                            .mapToObj(digit -> Integer.toString(digit).repeat(elementBytes))
-                            .toList();
+            List<String> pushed = random.ints(random.nextInt(30) + 1, 0, 9)
+                    .mapToObj(digit -> Integer.toString(digit).repeat(elementBytes))
+                    .toList();
             if (random.nextBoolean()) {
                 model.addAll(pushed);
                 client.ask("rpush l", pushed.stream());
@@ -95,8 +94,7 @@ class ListCommandsTest {
                 model.subList(Math.max(0, model.size() - 2), model.size()).clear();
             }
             default ->
-                    assertThat(client.ask("lpos l " + element + " rank -1"))
-                            .isEqualTo(":" + model.lastIndexOf(element));
+                assertThat(client.ask("lpos l " + element + " rank -1")).isEqualTo(":" + model.lastIndexOf(element));
         }
     }
 
@@ -104,8 +102,7 @@ class ListCommandsTest {
     void wakesBlockedClientsWhenAListAppears() {
         Stream.of("rpush a 1 2", "rpush a 3", "lmove a b left left", "rename b c", "copy c d db 1")
                 .forEach(client::ask);
-        assertThat(client.node.takeEvents())
-                .containsExactly("ready 0 a", "ready 0 b", "ready 0 c", "ready 1 d");
+        assertThat(client.node.takeEvents()).containsExactly("ready 0 a", "ready 0 b", "ready 0 c", "ready 1 d");
     }
 
     @Test

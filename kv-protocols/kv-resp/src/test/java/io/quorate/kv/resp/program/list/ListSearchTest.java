@@ -32,12 +32,10 @@ class ListSearchTest {
             boolean isBackward = random.nextBoolean();
             int count = random.nextInt(5);
             int compared = random.nextBoolean() ? 0 : random.nextInt(200);
-            String options =
-                    "maxlen " + compared + " rank " + (isBackward ? -1 - skipped : 1 + skipped);
-            List<Long> matches =
-                    matches(element, isBackward, compared == 0 ? model.size() : compared).stream()
-                            .skip(skipped)
-                            .toList();
+            String options = "maxlen " + compared + " rank " + (isBackward ? -1 - skipped : 1 + skipped);
+            List<Long> matches = matches(element, isBackward, compared == 0 ? model.size() : compared).stream()
+                    .skip(skipped)
+                    .toList();
 
             client.expect(
                     matches.stream().limit(count == 0 ? model.size() : count).toList(),
@@ -46,11 +44,7 @@ class ListSearchTest {
                     options,
                     "count",
                     count);
-            client.expect(
-                    matches.isEmpty() ? DecodingClient.NIL : matches.get(0),
-                    "lpos k",
-                    element,
-                    options);
+            client.expect(matches.isEmpty() ? DecodingClient.NIL : matches.get(0), "lpos k", element, options);
         }
     }
 
@@ -59,11 +53,10 @@ class ListSearchTest {
         while (!model.isEmpty()) {
             String element = element();
             int count = random.nextInt(121) - 60;
-            List<Long> removed =
-                    matches(element, count < 0, model.size()).stream()
-                            .limit(count == 0 ? model.size() : Math.abs(count))
-                            .sorted(Comparator.reverseOrder())
-                            .toList();
+            List<Long> removed = matches(element, count < 0, model.size()).stream()
+                    .limit(count == 0 ? model.size() : Math.abs(count))
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
             removed.forEach(index -> model.remove(index.intValue()));
 
             client.expect(removed.size(), "lrem k", count, element);

@@ -20,17 +20,16 @@ class ReplyConversionTest {
 
     @BeforeEach
     void fill() {
-        assertThat(
-                        client.ask(
-                                "set string \"a\\r\\n\\x00\\xff\"",
-                                "hset hash f 1 g \"\"",
-                                "rpush list a b",
-                                "sadd set 7",
-                                "zadd zset -inf low 0.1 tenth 1e300 high",
-                                "geoadd geo 13.4 52.5 place",
-                                "xadd stream 1 f v",
-                                "xgroup create stream g 0",
-                                "xreadgroup group g c streams stream >"))
+        assertThat(client.ask(
+                        "set string \"a\\r\\n\\x00\\xff\"",
+                        "hset hash f 1 g \"\"",
+                        "rpush list a b",
+                        "sadd set 7",
+                        "zadd zset -inf low 0.1 tenth 1e300 high",
+                        "geoadd geo 13.4 52.5 place",
+                        "xadd stream 1 f v",
+                        "xgroup create stream g 0",
+                        "xreadgroup group g c streams stream >"))
                 .doesNotContain("-ERR");
     }
 
@@ -98,10 +97,7 @@ class ReplyConversionTest {
         return switch (random.nextInt(depth == 0 ? 5 : 9)) {
             case 0 -> literal(script, number + ".75", number);
             case 1 -> literal(script, "'" + number + "\\r\\n'", number + "\r\n");
-            case 2 ->
-                    number > 0
-                            ? literal(script, "true", 1L)
-                            : literal(script, "false", DecodingClient.NIL);
+            case 2 -> number > 0 ? literal(script, "true", 1L) : literal(script, "false", DecodingClient.NIL);
             case 3 -> literal(script, "{1, ok='two\\nlines'}", "+two lines");
             case 4 -> literal(script, "{ok='x', err='CODE text'}", "-CODE text");
             default -> {
@@ -122,10 +118,6 @@ class ReplyConversionTest {
     }
 
     private String throughScript(int protocol, String command) {
-        return client.ask(
-                "eval \"redis.setresp("
-                        + protocol
-                        + ") return redis.pcall(unpack(ARGV))\" 0 "
-                        + command);
+        return client.ask("eval \"redis.setresp(" + protocol + ") return redis.pcall(unpack(ARGV))\" 0 " + command);
     }
 }

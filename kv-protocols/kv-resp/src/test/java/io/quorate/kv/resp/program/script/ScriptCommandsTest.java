@@ -38,8 +38,7 @@ class ScriptCommandsTest {
     @Test
     void exceededWorkDiscardsItsUnitAlone() {
         frontEnd.node.setCallLimits(new CallLimits(64 << 20, 1 << 25, CallLimits.NOT_SET));
-        String endless =
-                "redis.call('set', 'b', 1) pcall(function() while true do ('x'):rep(1e6) end end)";
+        String endless = "redis.call('set', 'b', 1) pcall(function() while true do ('x'):rep(1e6) end end)";
         assertThat(client.ask("SET a 1", "MULTI", "SET c 1", eval(endless), "EXEC", "INCR a"))
                 .matches("\\+OK \\+OK \\+QUEUED \\+QUEUED -ERR .*too much work.* :2");
         assertThat(client.ask("EXISTS b c")).isEqualTo(":0");
@@ -47,8 +46,7 @@ class ScriptCommandsTest {
 
     @Test
     void exceededMemoryDiscardsWritesAndMessages() {
-        String greedy =
-                "redis.call('set', 'b', 1) redis.call('publish', 'c', 'm') pcall(string.rep, 'x', 1e9)";
+        String greedy = "redis.call('set', 'b', 1) redis.call('publish', 'c', 'm') pcall(string.rep, 'x', 1e9)";
         assertThat(client.ask("SET a 1", eval(greedy), "INCR a", "EXISTS b"))
                 .matches("\\+OK -ERR the script needs more than 67108864 bytes of memory.* :2 :0");
         assertThat(frontEnd.node.takeEvents()).isEmpty();
@@ -57,10 +55,7 @@ class ScriptCommandsTest {
     @Test
     void hugeRepliesAndCommandsAreRefused() {
         frontEnd.node.limitMemory(8 << 20);
-        assertThat(
-                        client.ask(
-                                eval(
-                                        "local t = {('x'):rep(1e4)} for i = 1, 60 do t = {t, t} end return t")))
+        assertThat(client.ask(eval("local t = {('x'):rep(1e4)} for i = 1, 60 do t = {t, t} end return t")))
                 .startsWith("-ERR a reply needs more");
         assertThat(client.ask(eval("error(('x'):rep(9e6))"))).startsWith("-ERR a reply needs more");
         assertThat(client.ask(eval("local s = ('x'):rep(5e6) return redis.pcall('del', s, s)")))
@@ -69,8 +64,7 @@ class ScriptCommandsTest {
 
     @Test
     void cyclicReplyEndsInAnError() {
-        assertThat(client.ask(eval("local t = {} t[1] = t return t")))
-                .matches("(\\*1 )++-ERR reached lua stack limit");
+        assertThat(client.ask(eval("local t = {} t[1] = t return t"))).matches("(\\*1 )++-ERR reached lua stack limit");
     }
 
     @Test
@@ -81,14 +75,12 @@ class ScriptCommandsTest {
     @Test
     void timeIsThatOfTheGroup() {
         frontEnd.node.nowMillis = 1_900_000_000_123L;
-        assertThat(client.ask(eval("return redis.call('time')")))
-                .isEqualTo("*2 $10 1900000000 $6 123000");
+        assertThat(client.ask(eval("return redis.call('time')"))).isEqualTo("*2 $10 1900000000 $6 123000");
     }
 
     @Test
     void publishedMessagesBecomeEventsInOrder() {
-        client.ask(
-                eval("redis.call('publish', 'c', 1) redis.call('publish', 'c', 2) error('late')"));
+        client.ask(eval("redis.call('publish', 'c', 1) redis.call('publish', 'c', 2) error('late')"));
         assertThat(frontEnd.node.takeEvents()).containsExactly("c 1", "c 2");
     }
 
@@ -120,10 +112,7 @@ class ScriptCommandsTest {
 
     @Test
     void readOnlyEvalDoesNotStoreItsScript() {
-        assertThat(
-                        client.ask(
-                                "EVAL_RO \"return 1\" 0",
-                                "EVALSHA_RO " + Script.sha1(Bytes.utf8("return 1")) + " 0"))
+        assertThat(client.ask("EVAL_RO \"return 1\" 0", "EVALSHA_RO " + Script.sha1(Bytes.utf8("return 1")) + " 0"))
                 .startsWith(":1 -NOSCRIPT");
     }
 
@@ -139,10 +128,9 @@ class ScriptCommandsTest {
     @Test
     void everyCommandOfTheProgramIsRefusedOrGivesAValue() {
         for (DataCommand command : RespProgram.commands()) {
-            StringBuilder request =
-                    new StringBuilder(eval("redis.pcall(unpack(ARGV)) return 'done'"))
-                            .append(' ')
-                            .append(command.name().replace('|', ' '));
+            StringBuilder request = new StringBuilder(eval("redis.pcall(unpack(ARGV)) return 'done'"))
+                    .append(' ')
+                    .append(command.name().replace('|', ' '));
             for (int arguments = 0; arguments < 5; arguments++) {
                 assertThat(client.ask(request.toString())).as("%s", request).isEqualTo("$4 done");
                 request.append(" 1");

@@ -27,14 +27,13 @@ class ScriptReplyTest {
     void hasTheSizeOfTheEncodedReply(boolean isResp3) {
         Pieces pieces = new Pieces();
         pieces.add(Text.bytes("x".repeat(100_000)));
-        List<Consumer<Reply>> parts =
-                List.of(
-                        reply -> reply.ok().error(RespError.syntax()).bigNumber("12"),
-                        reply -> reply.integer(0).integer(-10).integer(Long.MIN_VALUE),
-                        reply -> reply.nil().nilArray().bool(true).real(0.1),
-                        reply -> reply.array(10).map(5).set(0),
-                        reply -> reply.bulk("").bulk("ten bytes.").bulkOf(pieces),
-                        reply -> reply.append(reply.another().bulk("inner").integer(7)));
+        List<Consumer<Reply>> parts = List.of(
+                reply -> reply.ok().error(RespError.syntax()).bigNumber("12"),
+                reply -> reply.integer(0).integer(-10).integer(Long.MIN_VALUE),
+                reply -> reply.nil().nilArray().bool(true).real(0.1),
+                reply -> reply.array(10).map(5).set(0),
+                reply -> reply.bulk("").bulk("ten bytes.").bulkOf(pieces),
+                reply -> reply.append(reply.another().bulk("inner").integer(7)));
         Reply encoded = new Reply(isResp3);
         Reply kept = new Reply(isResp3, new ScriptReply(bytes -> false));
 
@@ -74,8 +73,7 @@ class ScriptReplyTest {
     void costsWhatItDidInReleasedVersions(int version, int protocol, long steps) {
         FakeNode node = new FakeNode();
         node.version = version;
-        String script =
-                """
+        String script = """
                 redis.setresp(tonumber(ARGV[1]))
                 redis.call('set', 's', string.rep('v', 300))
                 redis.call('hset', 'h', 'f', 1, 'g', 2)

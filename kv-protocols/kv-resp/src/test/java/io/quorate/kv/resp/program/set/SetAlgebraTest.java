@@ -21,8 +21,9 @@ class SetAlgebraTest {
     @ParameterizedTest
     @ValueSource(strings = {"sunion", "sinter", "sdiff"})
     void combinesAsASetDoes(String command) {
-        List<Set<String>> sets =
-                IntStream.of(0, 1, 8, 150, 400, 400, 900).mapToObj(this::members).toList();
+        List<Set<String>> sets = IntStream.of(0, 1, 8, 150, 400, 400, 900)
+                .mapToObj(this::members)
+                .toList();
         for (int key = 1; key < sets.size(); key++) {
             client.expect(sets.get(key).size(), "sadd", key, sets.get(key));
         }
@@ -43,26 +44,23 @@ class SetAlgebraTest {
             expect(expected, "smembers out");
             client.expect(expected.isEmpty() ? 0 : 1, "exists out");
             if (command.equals("sinter")) {
-                client.expect(
-                        Math.min(20, expected.size()), "sintercard", keys.size(), keys, "limit 20");
+                client.expect(Math.min(20, expected.size()), "sintercard", keys.size(), keys, "limit 20");
             }
         }
     }
 
     @Test
     void spellingsOfOneNumberAreDifferentMembers() {
-        Set<String> members =
-                new TreeSet<>(
-                        List.of(
-                                "1",
-                                "01",
-                                "+1",
-                                "1.0",
-                                "0",
-                                "-0",
-                                "9223372036854775807",
-                                "9223372036854775808",
-                                "-9223372036854775808"));
+        Set<String> members = new TreeSet<>(List.of(
+                "1",
+                "01",
+                "+1",
+                "1.0",
+                "0",
+                "-0",
+                "9223372036854775807",
+                "9223372036854775808",
+                "-9223372036854775808"));
         for (String member : members) {
             client.expect(1, "sadd k", member);
         }

@@ -57,9 +57,7 @@ class SetCommandsTest {
         union.addAll(third);
         check("sunion", union);
         check("sinter", filter(first, member -> second.contains(member) && third.contains(member)));
-        check(
-                "sdiff",
-                filter(first, member -> !second.contains(member) && !third.contains(member)));
+        check("sdiff", filter(first, member -> !second.contains(member) && !third.contains(member)));
         assertThat(client.ask("sintercard 2 a b"))
                 .isEqualTo(":" + filter(first, second::contains).size());
     }
@@ -67,15 +65,15 @@ class SetCommandsTest {
     private void check(String command, Set<String> expected) {
         assertThat(sorted(client.strings(command + " a b c"))).isEqualTo(sorted(expected));
         client.ask("copy a target replace");
-        assertThat(client.ask(command + "store target target b c"))
-                .isEqualTo(":" + expected.size());
+        assertThat(client.ask(command + "store target target b c")).isEqualTo(":" + expected.size());
         client.node.tick(1_000);
         assertThat(sorted(client.strings("smembers target"))).isEqualTo(sorted(expected));
     }
 
     @Test
     void sortsIntegersUpToTheLimitOfRedis() {
-        List<String> integers = IntStream.range(-256, 256).mapToObj(Integer::toString).toList();
+        List<String> integers =
+                IntStream.range(-256, 256).mapToObj(Integer::toString).toList();
         client.ask("sadd s", integers.stream());
         assertThat(client.strings("smembers s")).isEqualTo(integers);
         assertThat(client.strings("sunion s")).isEqualTo(integers);
@@ -89,7 +87,8 @@ class SetCommandsTest {
         Set<String> lasting = fill("s", 300);
         client.ask("sadd s", IntStream.range(0, 3_000).boxed());
         int[] removed = {0};
-        Runnable shrink = () -> client.ask("srem s", Stream.generate(() -> removed[0]++).limit(40));
+        Runnable shrink =
+                () -> client.ask("srem s", Stream.generate(() -> removed[0]++).limit(40));
         assertThat(sorted(client.scan("sscan s", "match m*", shrink))).isEqualTo(sorted(lasting));
         assertThat(removed[0]).isGreaterThan(3_000);
     }
@@ -121,8 +120,7 @@ class SetCommandsTest {
     void aCommandBeyondALimitChangesNothing() {
         String longKey = "k".repeat(4_097);
         client.ask("sadd s a");
-        assertThat(client.ask("sadd s b", Stream.of("x".repeat((1 << 20) + 1))))
-                .contains("kv.value_bytes_max");
+        assertThat(client.ask("sadd s b", Stream.of("x".repeat((1 << 20) + 1)))).contains("kv.value_bytes_max");
         assertThat(client.ask("smove s " + longKey + " a")).contains("kv.key_bytes_max");
         assertThat(client.ask("sunionstore " + longKey + " s")).contains("kv.key_bytes_max");
         client.node.limitMemory(8 << 20);
@@ -143,13 +141,12 @@ class SetCommandsTest {
     }
 
     private Set<String> fill(String key, int size) {
-        List<String> members =
-                new Random(key.hashCode())
-                        .ints(0, 5_000)
-                        .distinct()
-                        .limit(size)
-                        .mapToObj(i -> "m" + i)
-                        .toList();
+        List<String> members = new Random(key.hashCode())
+                .ints(0, 5_000)
+                .distinct()
+                .limit(size)
+                .mapToObj(i -> "m" + i)
+                .toList();
         client.ask("sadd " + key, members.stream());
         return new HashSet<>(members);
     }

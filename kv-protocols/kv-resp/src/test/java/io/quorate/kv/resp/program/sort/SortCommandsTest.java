@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SortCommandsTest {
 
-    private static final Transcript TRANSCRIPT =
-            Transcript.of(SortCommandsTest.class, "transcript.txt");
+    private static final Transcript TRANSCRIPT = Transcript.of(SortCommandsTest.class, "transcript.txt");
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
     private final ProgramClient program = new ProgramClient(frontEnd.node);
@@ -46,8 +45,7 @@ class SortCommandsTest {
     @Test
     void limitSelectsFromTheWholeOrder() {
         program.fill("rpush", "l", 5_000, i -> Stream.of(i * 7_919 % 5_000));
-        assertThat(program.strings("sort", "l", "desc", "limit", 10, 3))
-                .containsExactly("4989", "4988", "4987");
+        assertThat(program.strings("sort", "l", "desc", "limit", 10, 3)).containsExactly("4989", "4988", "4987");
         assertThat(program.ask("sort", "l", "get", "#", "get", "none", "store", "l"))
                 .isEqualTo(":10000");
         assertThat(program.strings("lrange", "l", -4, -1)).containsExactly("4998", "", "4999", "");
@@ -60,7 +58,6 @@ class SortCommandsTest {
             program.ask("rpush", "l", i + large);
         }
         assertThat(program.ask("sort_ro", "l", "alpha", "get", "none")).contains("bytes of memory");
-        assertThat(program.ask("sort_ro", "l", "alpha", "desc", "limit", 1, 1))
-                .startsWith("*1 $1000002 68x");
+        assertThat(program.ask("sort_ro", "l", "alpha", "desc", "limit", 1, 1)).startsWith("*1 $1000002 68x");
     }
 }

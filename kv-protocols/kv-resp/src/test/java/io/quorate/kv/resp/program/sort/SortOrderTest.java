@@ -31,17 +31,11 @@ class SortOrderTest {
             int count = random.nextInt(40) - 5;
             options.add("limit " + offset + " " + count);
             Stream<String> selected =
-                    sorted.stream()
-                            .skip(Math.max(0, offset))
-                            .limit(count < 0 ? sorted.size() : count);
+                    sorted.stream().skip(Math.max(0, offset)).limit(count < 0 ? sorted.size() : count);
             if (random.nextBoolean()) {
                 options.add("get h:*->weight get # get h:*->none");
-                selected =
-                        selected.flatMap(element ->
-                                Stream.of(
-                                        Objects.toString(weights.get(element), DecodingClient.NIL),
-                                        element,
-                                        DecodingClient.NIL));
+                selected = selected.flatMap(element -> Stream.of(
+                        Objects.toString(weights.get(element), DecodingClient.NIL), element, DecodingClient.NIL));
             }
             Collections.shuffle(options, random);
             check(String.join(" ", options), selected.toList());
@@ -66,15 +60,13 @@ class SortOrderTest {
     /** Picks an order, and adds its options. Equal weights are ordered by their elements. */
     private Comparator<String> order(List<String> options) {
         String by = List.of("asc", "alpha", "by w:*:x", "by h:*->weight").get(random.nextInt(4));
-        Comparator<String> order =
-                switch (by) {
-                    case "asc" -> Comparator.comparingDouble(Double::parseDouble);
-                    case "alpha" -> Comparator.naturalOrder();
-                    default ->
-                            Comparator.<String>comparingInt(
-                                            element -> weights.getOrDefault(element, 0))
-                                    .thenComparing(Comparator.naturalOrder());
-                };
+        Comparator<String> order = switch (by) {
+            case "asc" -> Comparator.comparingDouble(Double::parseDouble);
+            case "alpha" -> Comparator.naturalOrder();
+            default ->
+                Comparator.<String>comparingInt(element -> weights.getOrDefault(element, 0))
+                        .thenComparing(Comparator.naturalOrder());
+        };
         boolean isDescending = random.nextBoolean();
         options.add(isDescending ? by + " desc" : by);
         return isDescending ? order.reversed() : order;
@@ -84,7 +76,9 @@ class SortOrderTest {
         client.expect(expected, "sort_ro k", options);
         client.expect(expected.size(), "sort k", options, "store out");
         client.expect(
-                expected.stream().map(value -> value.replace(DecodingClient.NIL, "")).toList(),
+                expected.stream()
+                        .map(value -> value.replace(DecodingClient.NIL, ""))
+                        .toList(),
                 "lrange out 0 -1");
         client.expect(expected.isEmpty() ? 0 : 1, "exists out");
     }

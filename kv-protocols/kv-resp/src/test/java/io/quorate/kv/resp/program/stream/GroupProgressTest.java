@@ -34,9 +34,7 @@ class GroupProgressTest {
                 default -> client.ask("xadd k", ++added, "f v");
             }
             if (read > 0) {
-                assertThat(group())
-                        .containsEntry("entries-read", read)
-                        .containsEntry("lag", added - read);
+                assertThat(group()).containsEntry("entries-read", read).containsEntry("lag", added - read);
             }
         }
     }
@@ -49,8 +47,7 @@ class GroupProgressTest {
 
         for (int next : List.of(3, 4, 5)) {
             assertThat(group()).containsEntry("lag", DecodingClient.NIL);
-            assertThat(client.flat("xreadgroup group g c count 1 streams k >"))
-                    .contains(next + "-0");
+            assertThat(client.flat("xreadgroup group g c count 1 streams k >")).contains(next + "-0");
         }
         client.ask("xreadgroup group g c streams k >");
         assertThat(group()).containsEntry("lag", 0L).containsEntry("entries-read", 10L);
@@ -72,8 +69,7 @@ class GroupProgressTest {
             int id = 1 + random.nextInt(300);
             String consumer = consumers.get(random.nextInt(4));
             if (step == 60) {
-                client.expect(
-                        Collections.frequency(owners.values(), "a"), "xgroup delconsumer k g a");
+                client.expect(Collections.frequency(owners.values(), "a"), "xgroup delconsumer k g a");
                 owners.values().removeIf("a"::equals);
             } else if (random.nextBoolean()) {
                 client.expect(owners.remove(id) == null ? 0 : 1, "xack k g", id, id);
@@ -81,27 +77,20 @@ class GroupProgressTest {
                 client.expect(List.of(id + "-0"), "xclaim k g", consumer, 0, id, "force justid");
                 owners.put(id, consumer);
             }
-            List<String> own =
-                    owners.tailMap(id, false).entrySet().stream()
-                            .filter(each -> each.getValue().equals(consumer))
-                            .limit(20)
-                            .map(each -> each.getKey() + "-0")
-                            .toList();
+            List<String> own = owners.tailMap(id, false).entrySet().stream()
+                    .filter(each -> each.getValue().equals(consumer))
+                    .limit(20)
+                    .map(each -> each.getKey() + "-0")
+                    .toList();
             assertThat(ids(client.flat("xpending k g (" + id + "-0 + 20", consumer)))
                     .isEqualTo(own);
             assertThat(group()).containsEntry("pending", (long) owners.size());
         }
-        List<List<String>> counts =
-                consumers.stream()
-                        .map(name ->
-                                List.of(name, "" + Collections.frequency(owners.values(), name)))
-                        .toList();
+        List<List<String>> counts = consumers.stream()
+                .map(name -> List.of(name, "" + Collections.frequency(owners.values(), name)))
+                .toList();
         client.expect(
-                List.of(
-                        (long) owners.size(),
-                        owners.firstKey() + "-0",
-                        owners.lastKey() + "-0",
-                        counts),
+                List.of((long) owners.size(), owners.firstKey() + "-0", owners.lastKey() + "-0", counts),
                 "xpending k g");
     }
 
@@ -131,8 +120,7 @@ class GroupProgressTest {
         Object cursor = "0-0";
         int calls = 0;
         do {
-            List<Object> reply =
-                    client.list("xautoclaim k g new 1000", cursor, "count", count, "justid");
+            List<Object> reply = client.list("xautoclaim k g new 1000", cursor, "count", count, "justid");
             cursor = reply.get(0);
             claimed.addAll(DecodingClient.elements(reply.get(1)));
             dropped.addAll(DecodingClient.elements(reply.get(2)));

@@ -24,29 +24,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LargeStreamsTest {
 
     /** Requests whose cost must not depend on the length; MIDDLE is an id in the middle. */
-    private static final List<String> CHEAP =
-            List.of(
-                    "xadd s * f v",
-                    "xadd s maxlen ~ 9000000 * f v",
-                    "xlen s",
-                    "xrange s MIDDLE + count 5",
-                    "xrevrange s MIDDLE - count 5",
-                    "xread count 5 streams s MIDDLE",
-                    "xreadgroup group g a count 5 streams s >",
-                    "xreadgroup group g a count 5 streams s 0",
-                    "xpending s g",
-                    "xpending s g 50 + 5 a",
-                    "xclaim s g b 0 60",
-                    "xautoclaim s g b 0 70 count 5",
-                    "xack s g 80",
-                    "xgroup delconsumer s g b",
-                    "xdel s MIDDLE",
-                    "xtrim s minid 5",
-                    "xtrim s minid ~ 150",
-                    "xinfo stream s full",
-                    "xinfo groups s",
-                    "xinfo consumers s g",
-                    "del s");
+    private static final List<String> CHEAP = List.of(
+            "xadd s * f v",
+            "xadd s maxlen ~ 9000000 * f v",
+            "xlen s",
+            "xrange s MIDDLE + count 5",
+            "xrevrange s MIDDLE - count 5",
+            "xread count 5 streams s MIDDLE",
+            "xreadgroup group g a count 5 streams s >",
+            "xreadgroup group g a count 5 streams s 0",
+            "xpending s g",
+            "xpending s g 50 + 5 a",
+            "xclaim s g b 0 60",
+            "xautoclaim s g b 0 70 count 5",
+            "xack s g 80",
+            "xgroup delconsumer s g b",
+            "xdel s MIDDLE",
+            "xtrim s minid 5",
+            "xtrim s minid ~ 150",
+            "xinfo stream s full",
+            "xinfo groups s",
+            "xinfo consumers s g",
+            "del s");
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
     private final FakeNode node = frontEnd.node;
@@ -55,13 +54,11 @@ class LargeStreamsTest {
     private void fill(int entries, String value) {
         List<Unit.Step> steps = new ArrayList<>();
         for (int id = 1; id <= entries; id++) {
-            steps.add(
-                    new Unit.Step(
-                            0,
-                            new Request(
-                                    Stream.of("xadd", "s", Integer.toString(id), "f", value)
-                                            .map(Text::bytes)
-                                            .toList())));
+            steps.add(new Unit.Step(
+                    0,
+                    new Request(Stream.of("xadd", "s", Integer.toString(id), "f", value)
+                            .map(Text::bytes)
+                            .toList())));
             if (id == entries || steps.size() * (40 + value.length()) > 1 << 20) {
                 run(steps);
                 steps.clear();
@@ -80,14 +77,8 @@ class LargeStreamsTest {
     private Map<String, Long> costs(int entries) {
         fill(entries, "v");
         client.ask("xgroup create s g 0");
-        run(
-                List.of(
-                        new Unit.Step(
-                                0,
-                                InlineRequest.parse(
-                                        "xreadgroup group g a count "
-                                                + entries / 10
-                                                + " streams s >"))));
+        run(List.of(
+                new Unit.Step(0, InlineRequest.parse("xreadgroup group g a count " + entries / 10 + " streams s >"))));
         Map<String, Long> steps = new LinkedHashMap<>();
         for (String request : CHEAP) {
             assertThat(client.ask(request.replace("MIDDLE", Integer.toString(entries / 2))))
@@ -104,18 +95,12 @@ class LargeStreamsTest {
         Map<String, Long> small = costs(1_000);
         Map<String, Long> large = costs(Boolean.getBoolean("quorate.soak") ? 1_000_000 : 30_000);
         assertThat(large)
-                .allSatisfy((request, steps) ->
-                        assertThat(steps).as(request).isLessThanOrEqualTo(3 * small.get(request)));
+                .allSatisfy(
+                        (request, steps) -> assertThat(steps).as(request).isLessThanOrEqualTo(3 * small.get(request)));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "xrange s - +",
-                "xread streams s 0",
-                "xinfo stream s full count 0",
-                "dump s"
-            })
+    @ValueSource(strings = {"xrange s - +", "xread streams s 0", "xinfo stream s full count 0", "dump s"})
     void aReplyThatIsTooLargeIsRefusedBeforeAllIsRead(String request) {
         fill(64, "v".repeat(1 << 19));
         assertThat(client.ask("xrange s - + count 15")).startsWith("*15 ");
@@ -132,10 +117,8 @@ class LargeStreamsTest {
         client.ask("xgroup create s g 0");
 
         assertThat(client.ask("xread block 1 streams s 0")).startsWith("*1 *2 $1 s *8 *2 $3 1-0 ");
-        assertThat(client.ask("xreadgroup group g a streams s >"))
-                .startsWith("*1 *2 $1 s *8 *2 $3 1-0 ");
-        assertThat(client.ask("xreadgroup group g a streams s >"))
-                .startsWith("*1 *2 $1 s *8 *2 $3 9-0 ");
+        assertThat(client.ask("xreadgroup group g a streams s >")).startsWith("*1 *2 $1 s *8 *2 $3 1-0 ");
+        assertThat(client.ask("xreadgroup group g a streams s >")).startsWith("*1 *2 $1 s *8 *2 $3 9-0 ");
         assertThat(client.ask("xpending s g")).startsWith("*4 :16 $3 1-0 $4 16-0 ");
     }
 }

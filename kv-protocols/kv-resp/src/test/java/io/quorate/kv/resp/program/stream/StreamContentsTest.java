@@ -55,8 +55,7 @@ class StreamContentsTest {
     @CsvSource({"1, 0", "2, 1", "3, -1", "4, 3", "5, -1"})
     void anOldFormatGetsTheCountersThatFollowFromItsEntries(long lastDelivered, long entriesRead) {
         StreamContents contents =
-                StreamContents.ofOldFormat(
-                        List.of(item(2), item(3), item(4)), id(4), List.of(group(lastDelivered)));
+                StreamContents.ofOldFormat(List.of(item(2), item(3), item(4)), id(4), List.of(group(lastDelivered)));
         assertThat(contents.entriesAdded()).isEqualTo(3);
         assertThat(contents.groups().get(0).entriesRead()).isEqualTo(entriesRead);
     }
@@ -65,20 +64,13 @@ class StreamContentsTest {
     void dumpAndRestoreKeepGroupsCountersAndTimes() {
         TestFrontEnd frontEnd = new TestFrontEnd();
         TestFrontEnd.Peer client = frontEnd.connect();
-        client.ask(
-                "xadd s 1 f v",
-                "xadd s 2 f v g w",
-                "xadd s 3 f v",
-                "xgroup create s g 0",
-                "xgroup create s h $");
+        client.ask("xadd s 1 f v", "xadd s 2 f v g w", "xadd s 3 f v", "xgroup create s g 0", "xgroup create s h $");
         client.ask("xreadgroup group g a count 2 streams s >", "xgroup createconsumer s h idle");
         frontEnd.node.tick(9);
         client.ask("xclaim s g b 0 2", "xdel s 1 3");
         frontEnd.node.tick(9);
 
-        assertThat(
-                        client.ask(
-                                "eval \"return redis.call('restore', 't', 0, redis.call('dump', 's'))\" 0"))
+        assertThat(client.ask("eval \"return redis.call('restore', 't', 0, redis.call('dump', 's'))\" 0"))
                 .isEqualTo("+OK");
         assertThat(client.ask("xinfo stream t full")).isEqualTo(client.ask("xinfo stream s full"));
     }

@@ -12,21 +12,14 @@ import org.junit.jupiter.api.Test;
 /** Ids are pairs of unsigned 64-bit numbers, which these tests treat as one big integer. */
 class StreamIdsTest {
     private static final BigInteger PART = BigInteger.ONE.shiftLeft(64);
-    private static final List<BigInteger> EDGES =
-            Stream.of(
-                            "0",
-                            "1",
-                            "256",
-                            "9223372036854775807",
-                            "9223372036854775808",
-                            "18446744073709551615")
-                    .map(BigInteger::new)
-                    .toList();
-    private static final List<BigInteger> IDS =
-            EDGES.stream()
-                    .flatMap(time -> EDGES.stream().map(time.multiply(PART)::add))
-                    .skip(1)
-                    .toList();
+    private static final List<BigInteger> EDGES = Stream.of(
+                    "0", "1", "256", "9223372036854775807", "9223372036854775808", "18446744073709551615")
+            .map(BigInteger::new)
+            .toList();
+    private static final List<BigInteger> IDS = EDGES.stream()
+            .flatMap(time -> EDGES.stream().map(time.multiply(PART)::add))
+            .skip(1)
+            .toList();
 
     private final DecodingClient client = new DecodingClient();
 

@@ -24,8 +24,7 @@ class StreamReadTest {
     @Test
     void laterTriesBeginAfterTheLastIdsOfTheFirstTry() {
         client.ask("xadd a 5-1 f v", "xdel a 5-1", "xadd b 9 f v", "set text v");
-        StreamRead read =
-                StreamRead.parse(InlineRequest.parse("xread block 70 streams a b $ text $ 3 $ $"));
+        StreamRead read = StreamRead.parse(InlineRequest.parse("xread block 70 streams a b $ text $ 3 $ $"));
 
         String lastIds = client.ask(line(read.lastIdsRequest().orElseThrow()));
 
@@ -57,12 +56,7 @@ class StreamReadTest {
     void aReadThatFindsNothingChangesNothing() {
         client.ask("xgroup create s g 0 mkstream", "watch s");
         node.tick(5);
-        assertThat(
-                        client.ask(
-                                "xreadgroup group g c streams s >",
-                                "multi",
-                                "xinfo consumers s g",
-                                "exec"))
+        assertThat(client.ask("xreadgroup group g c streams s >", "multi", "xinfo consumers s g", "exec"))
                 .isEqualTo("*-1 +OK +QUEUED *1 *0");
     }
 }

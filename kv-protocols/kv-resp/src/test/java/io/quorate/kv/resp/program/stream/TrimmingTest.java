@@ -33,12 +33,7 @@ class TrimmingTest {
     @Test
     void blocksKeepTheirEndsWhenEntriesAreDeleted() {
         add(450, "", "v");
-        assertThat(
-                        client.ask(
-                                "xtrim s maxlen 380",
-                                "xdel s 101 200",
-                                "xtrim s maxlen ~ 260",
-                                "xtrim s minid ~ 201"))
+        assertThat(client.ask("xtrim s maxlen 380", "xdel s 101 200", "xtrim s maxlen ~ 260", "xtrim s minid ~ 201"))
                 .isEqualTo(":70 :2 :30 :98");
         assertThat(client.ask("xinfo stream s")).contains("length :250 $15 radix-tree-keys :3 ");
     }

@@ -25,21 +25,12 @@ class BitsTest {
             int units = bits.length() / width;
             int first = random.nextInt(units);
             int last = first + random.nextInt(units - first);
-            String range =
-                    (first - units * random.nextInt(2))
-                            + " "
-                            + (last - units * random.nextInt(2))
-                            + " "
-                            + unit;
+            String range = (first - units * random.nextInt(2)) + " " + (last - units * random.nextInt(2)) + " " + unit;
             String part = bits.substring(first * width, (last + 1) * width);
 
             client.expect(part.replace("0", "").length(), "bitcount k", range);
             for (String bit : List.of("0", "1")) {
-                client.expect(
-                        part.contains(bit) ? first * width + part.indexOf(bit) : -1,
-                        "bitpos k",
-                        bit,
-                        range);
+                client.expect(part.contains(bit) ? first * width + part.indexOf(bit) : -1, "bitpos k", bit, range);
             }
             client.expect((bits + "0").indexOf('0'), "bitpos k 0");
         }
@@ -76,19 +67,16 @@ class BitsTest {
             BigInteger max = min.add(values).subtract(BigInteger.ONE);
             String before = store("k");
             int offset = random.nextInt(before.length() - width + 1);
-            BigInteger old =
-                    new BigInteger(before.substring(offset, offset + width), 2)
-                            .subtract(min)
-                            .mod(values)
-                            .add(min);
+            BigInteger old = new BigInteger(before.substring(offset, offset + width), 2)
+                    .subtract(min)
+                    .mod(values)
+                    .add(min);
             long amount = random.nextLong() >> (random.nextBoolean() ? 64 - width : 0);
             BigInteger sum = old.add(BigInteger.valueOf(amount));
             BigInteger clamped = sum.max(min).min(max);
             boolean fails = overflow.equals("fail") && !clamped.equals(sum);
             BigInteger result =
-                    overflow.equals("wrap")
-                            ? sum.subtract(min).mod(values).add(min)
-                            : fails ? old : clamped;
+                    overflow.equals("wrap") ? sum.subtract(min).mod(values).add(min) : fails ? old : clamped;
 
             client.expect(
                     List.of(old.longValue(), fails ? DecodingClient.NIL : result.longValue()),
@@ -102,10 +90,9 @@ class BitsTest {
                     offset,
                     amount);
             assertThat(bits("k"))
-                    .isEqualTo(
-                            before.substring(0, offset)
-                                    + result.mod(values).add(values).toString(2).substring(1)
-                                    + before.substring(offset + width));
+                    .isEqualTo(before.substring(0, offset)
+                            + result.mod(values).add(values).toString(2).substring(1)
+                            + before.substring(offset + width));
         }
     }
 

@@ -26,15 +26,11 @@ class CommonSubsequenceTest {
             client.expect(found.length(), "lcs a b len");
 
             StringBuilder spelled = new StringBuilder();
-            for (Object match :
-                    DecodingClient.elements(
-                            DecodingClient.fields(client.ask("lcs a b idx withmatchlen"))
-                                    .get("matches"))) {
+            for (Object match : DecodingClient.elements(DecodingClient.fields(client.ask("lcs a b idx withmatchlen"))
+                    .get("matches"))) {
                 List<Object> parts = DecodingClient.elements(match);
                 String text = part(one, parts.get(0));
-                assertThat(text)
-                        .isEqualTo(part(other, parts.get(1)))
-                        .hasSize(((Long) parts.get(2)).intValue());
+                assertThat(text).isEqualTo(part(other, parts.get(1))).hasSize(((Long) parts.get(2)).intValue());
                 spelled.insert(0, text);
             }
             assertThat(spelled).hasToString(found);

@@ -14,60 +14,56 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Strings that are stored as extents behave like others, and a part costs no more than that part.
- */
+/** Strings that are stored as extents behave like others, and a part costs no more than that part. */
 class LongStringsTest {
 
-    private static final List<Integer> SIZES =
-            List.of(0, 1, 1_023, 1_024, 4_096, 4_097, 65_536, 65_537, 140_000);
+    private static final List<Integer> SIZES = List.of(0, 1, 1_023, 1_024, 4_096, 4_097, 65_536, 65_537, 140_000);
 
     /** K is a key, V a value, O an offset in bytes, B one in bits, and E an element. */
-    private static final List<String> FORMS =
-            List.of(
-                    "set K V",
-                    "set K V get",
-                    "set K V keepttl",
-                    "append K V",
-                    "append K V",
-                    "setrange K O V",
-                    "setrange K O E",
-                    "setbit K B 1",
-                    "setbit K B 0",
-                    "getbit K B",
-                    "bitfield K incrby i13 B 77 get u63 B",
-                    "bitfield K overflow fail incrby u2 B 9",
-                    "bitcount K",
-                    "bitcount K O O",
-                    "bitcount K B B bit",
-                    "bitpos K 1 O",
-                    "bitpos K 0 B B bit",
-                    "bitpos K 1 B B bit",
-                    "bitop xor K K K",
-                    "bitop not K K",
-                    "getrange K O O",
-                    "getrange K O -1",
-                    "get K",
-                    "mget K K",
-                    "strlen K",
-                    "getset K V",
-                    "getdel K",
-                    "getex K px 5000",
-                    "pexpire K 3000",
-                    "pexpire K 0",
-                    "pttl K",
-                    "persist K",
-                    "rename K K",
-                    "copy K K replace",
-                    "del K",
-                    "type K",
-                    "dump K",
-                    "scan 0 type string",
-                    "incr K",
-                    "lpush K E",
-                    "sort_ro list by nosort get *",
-                    "pfadd K E",
-                    "pfcount K");
+    private static final List<String> FORMS = List.of(
+            "set K V",
+            "set K V get",
+            "set K V keepttl",
+            "append K V",
+            "append K V",
+            "setrange K O V",
+            "setrange K O E",
+            "setbit K B 1",
+            "setbit K B 0",
+            "getbit K B",
+            "bitfield K incrby i13 B 77 get u63 B",
+            "bitfield K overflow fail incrby u2 B 9",
+            "bitcount K",
+            "bitcount K O O",
+            "bitcount K B B bit",
+            "bitpos K 1 O",
+            "bitpos K 0 B B bit",
+            "bitpos K 1 B B bit",
+            "bitop xor K K K",
+            "bitop not K K",
+            "getrange K O O",
+            "getrange K O -1",
+            "get K",
+            "mget K K",
+            "strlen K",
+            "getset K V",
+            "getdel K",
+            "getex K px 5000",
+            "pexpire K 3000",
+            "pexpire K 0",
+            "pttl K",
+            "persist K",
+            "rename K K",
+            "copy K K replace",
+            "del K",
+            "type K",
+            "dump K",
+            "scan 0 type string",
+            "incr K",
+            "lpush K E",
+            "sort_ro list by nosort get *",
+            "pfadd K E",
+            "pfcount K");
 
     private final FakeNode node = new FakeNode();
     private final ProgramClient client = new ProgramClient(node);
@@ -109,8 +105,9 @@ class LongStringsTest {
         int commands = Boolean.getBoolean("quorate.soak") ? 1_500 : 500;
         for (int i = 0; i < commands; i++) {
             String form = FORMS.get(random.nextInt(FORMS.size()));
-            assertSameAsWhole(
-                    Stream.of(form.split(" ", -1)).map(word -> expand(word, random)).toArray());
+            assertSameAsWhole(Stream.of(form.split(" ", -1))
+                    .map(word -> expand(word, random))
+                    .toArray());
         }
     }
 
@@ -121,9 +118,9 @@ class LongStringsTest {
         }
         assertSameAsWhole("get", "h");
         assertSameAsWhole("setrange", "h", 15, "\0");
-        assertSameAsWhole(
-                Stream.concat(Stream.of("pfadd", "h"), IntStream.range(0, 100_000).boxed())
-                        .toArray());
+        assertSameAsWhole(Stream.concat(
+                        Stream.of("pfadd", "h"), IntStream.range(0, 100_000).boxed())
+                .toArray());
         assertSameAsWhole("get", "h");
         assertSameAsWhole("pfmerge", "g", "h");
         assertSameAsWhole("pfcount", "g", "h");
@@ -134,19 +131,18 @@ class LongStringsTest {
         client.ask("set", "small", "x".repeat(200_000));
         client.ask("set", "large", "x".repeat(20_000_000));
 
-        for (String form :
-                List.of(
-                        "setbit K 800000 1",
-                        "getbit K 800000",
-                        "getrange K 100000 100010",
-                        "setrange K 100000 x",
-                        "append K x",
-                        "strlen K",
-                        "bitfield K incrby u8 800000 1",
-                        "bitcount K 100000 100010",
-                        "bitpos K 1",
-                        "expire K 100",
-                        "exists K")) {
+        for (String form : List.of(
+                "setbit K 800000 1",
+                "getbit K 800000",
+                "getrange K 100000 100010",
+                "setrange K 100000 x",
+                "append K x",
+                "strlen K",
+                "bitfield K incrby u8 800000 1",
+                "bitcount K 100000 100010",
+                "bitpos K 1",
+                "expire K 100",
+                "exists K")) {
             long small = client.steps((Object[]) form.replace("K", "small").split(" ", -1));
             assertThat(client.steps((Object[]) form.replace("K", "large").split(" ", -1)))
                     .as(form)
@@ -174,12 +170,7 @@ class LongStringsTest {
     void theDefaultWorkAllowsAMillionOfThem(String command) {
         int count = Boolean.getBoolean("quorate.soak") ? 20_000 : 5_000;
         client.ask("eval", "for i = 1, 5000 do redis.call(" + command + ") end", 0);
-        long steps =
-                client.steps(
-                        "eval",
-                        "for i = 5001, 5000 + ARGV[1] do redis.call(" + command + ") end",
-                        0,
-                        count);
+        long steps = client.steps("eval", "for i = 5001, 5000 + ARGV[1] do redis.call(" + command + ") end", 0, count);
         assertThat(steps / count * 1_000_000).isLessThan(CallLimits.DEFAULT.stepsMax());
     }
 }

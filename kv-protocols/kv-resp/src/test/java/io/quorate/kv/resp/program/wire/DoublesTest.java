@@ -62,9 +62,8 @@ class DoublesTest {
                 .longs(5_000)
                 .mapToDouble(Double::longBitsToDouble)
                 .filter(value -> !Double.isNaN(value))
-                .forEach(value ->
-                        assertThat(Doubles.parse(Text.bytes(Doubles.format(value))))
-                                .hasValue(value));
+                .forEach(value -> assertThat(Doubles.parse(Text.bytes(Doubles.format(value))))
+                        .hasValue(value));
     }
 
     @ParameterizedTest

@@ -31,9 +31,7 @@ class GlobTest {
     @Test
     void manyStarsTakeFewSteps() {
         LongAdder steps = new LongAdder();
-        assertThat(
-                        new Glob(Text.bytes("a*".repeat(50) + "b"), steps::add)
-                                .matches(Text.bytes("a".repeat(200))))
+        assertThat(new Glob(Text.bytes("a*".repeat(50) + "b"), steps::add).matches(Text.bytes("a".repeat(200))))
                 .isFalse();
         assertThat(steps.sum()).isBetween(200L, 101L * 200);
     }

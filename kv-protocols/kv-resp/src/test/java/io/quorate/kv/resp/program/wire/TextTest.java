@@ -11,8 +11,7 @@ class TextTest {
     @ValueSource(longs = {0, 9, 10, -1, -10, 1_234_567_890_123L, Long.MAX_VALUE, Long.MIN_VALUE})
     void readsAndWritesIntegersAsJavaDoes(long number) {
         assertThat(Text.integer(Text.bytes(Long.toString(number)))).hasValue(number);
-        assertThat(Text.of(new Reply(false).integer(number).bytes()))
-                .isEqualTo(":" + number + "\r\n");
+        assertThat(Text.of(new Reply(false).integer(number).bytes())).isEqualTo(":" + number + "\r\n");
     }
 
     @ParameterizedTest

@@ -18,10 +18,7 @@ class AdditionTest {
 
     /** The members start with the score 5, except the one that is new. */
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     ''    | 1 | 3 | down 4 same 5 new 6 up 7
                     nx    | 1 | 1 | down 5 same 5 up 5 new 6
                     xx    | 0 | 2 | down 4 same 5 up 7
@@ -30,8 +27,7 @@ class AdditionTest {
                     xx gt | 0 | 1 | down 5 same 5 up 7
                     lt xx | 0 | 1 | down 4 same 5 up 5
                     """)
-    void optionsDecideWhichMembersChangeAndWhichAreCounted(
-            String options, int added, int changed, String result) {
+    void optionsDecideWhichMembersChangeAndWhichAreCounted(String options, int added, int changed, String result) {
         for (String key : List.of("plain", "counted")) {
             client.expect(3, "zadd", key, "5 down 5 same 5 up");
         }
@@ -39,20 +35,13 @@ class AdditionTest {
         client.expect(added, "zadd plain", options, "4 down 5 same 6 new 7 up");
         client.expect(changed, "zadd counted ch", options, "4 down 5 same 6 new 7 up");
 
-        assertThat(String.join(" ", client.flat("zrange plain 0 -1 withscores"))).isEqualTo(result);
+        assertThat(String.join(" ", client.flat("zrange plain 0 -1 withscores")))
+                .isEqualTo(result);
         client.expect(client.ask("dump plain"), "dump counted");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "gt, 1, 6",
-        "gt, 0, (nil)",
-        "gt, -1, (nil)",
-        "lt, -1, 4",
-        "lt, 0, (nil)",
-        "nx, 1, (nil)",
-        "xx, 0, 5"
-    })
+    @CsvSource({"gt, 1, 6", "gt, 0, (nil)", "gt, -1, (nil)", "lt, -1, 4", "lt, 0, (nil)", "nx, 1, (nil)", "xx, 0, 5"})
     void anIncrementIsComparedAfterItIsAdded(String option, int amount, String reply) {
         client.expect(1, "zadd k 5 m");
 
@@ -64,13 +53,7 @@ class AdditionTest {
     void scoresOfEveryMagnitudeAndSignSortAsNumbersAndKeepAllBits() {
         Random random = new Random(1);
         TreeSet<Double> scores =
-                new TreeSet<>(
-                        List.of(
-                                0.0,
-                                Double.MIN_VALUE,
-                                -Double.MIN_VALUE,
-                                Double.MAX_VALUE,
-                                -Double.MAX_VALUE));
+                new TreeSet<>(List.of(0.0, Double.MIN_VALUE, -Double.MIN_VALUE, Double.MAX_VALUE, -Double.MAX_VALUE));
         random.longs(200)
                 .mapToDouble(Double::longBitsToDouble)
                 .filter(Double::isFinite)
@@ -86,7 +69,9 @@ class AdditionTest {
 
         assertThat(client.flat("zrange k 0 -1 withscores"))
                 .map(Double::valueOf)
-                .isEqualTo(scores.stream().flatMap(score -> Stream.of(score, score)).toList());
+                .isEqualTo(scores.stream()
+                        .flatMap(score -> Stream.of(score, score))
+                        .toList());
         for (double bound : shuffled.subList(0, 60)) {
             client.expect(scores.headSet(bound).size(), "zcount k -inf (" + bound);
         }

@@ -34,8 +34,9 @@ class RangeFormsTest {
         for (int round = 0; round < 80; round++) {
             Bound min = by.equals("score") ? scoreBound(1) : stringBound(1);
             Bound max = by.equals("score") ? scoreBound(-1) : stringBound(-1);
-            List<String> inside =
-                    scores.keySet().stream().filter(min.admits().and(max.admits())).toList();
+            List<String> inside = scores.keySet().stream()
+                    .filter(min.admits().and(max.admits()))
+                    .toList();
             String up = min.text() + " " + max.text();
             String down = max.text() + " " + min.text();
             int offset = random.nextInt(30) - 2;
@@ -89,8 +90,7 @@ class RangeFormsTest {
         return switch (random.nextInt(8)) {
             case 0 -> new Bound("-inf", member -> side > 0);
             case 1 -> new Bound("+inf", member -> side < 0);
-            case 2, 3, 4 ->
-                    new Bound("(" + score, member -> side * (scores.get(member) - score) > 0);
+            case 2, 3, 4 -> new Bound("(" + score, member -> side * (scores.get(member) - score) > 0);
             default -> new Bound("" + score, member -> side * (scores.get(member) - score) >= 0);
         };
     }
@@ -100,14 +100,8 @@ class RangeFormsTest {
         return switch (random.nextInt(8)) {
             case 0 -> new Bound("-", member -> side > 0);
             case 1 -> new Bound("+", member -> side < 0);
-            case 2, 3, 4 ->
-                    new Bound(
-                            "(" + text,
-                            member -> side * Integer.signum(member.compareTo(text)) > 0);
-            default ->
-                    new Bound(
-                            "[" + text,
-                            member -> side * Integer.signum(member.compareTo(text)) >= 0);
+            case 2, 3, 4 -> new Bound("(" + text, member -> side * Integer.signum(member.compareTo(text)) > 0);
+            default -> new Bound("[" + text, member -> side * Integer.signum(member.compareTo(text)) >= 0);
         };
     }
 
@@ -131,8 +125,9 @@ class RangeFormsTest {
     private void expectRemoval(List<String> removed, String command) {
         client.expect(1, "copy k out replace");
         client.expect(removed.size(), command);
-        expectMembers(
-                scores.keySet().stream().filter(member -> !removed.contains(member)).toList());
+        expectMembers(scores.keySet().stream()
+                .filter(member -> !removed.contains(member))
+                .toList());
     }
 
     /** Checks the order by score, and the lookup by member. */
@@ -141,9 +136,7 @@ class RangeFormsTest {
         client.expect(
                 scores.keySet().stream()
                         .map(member ->
-                                members.contains(member)
-                                        ? scores.get(member).toString()
-                                        : DecodingClient.NIL)
+                                members.contains(member) ? scores.get(member).toString() : DecodingClient.NIL)
                         .toList(),
                 "zmscore out",
                 scores.keySet());

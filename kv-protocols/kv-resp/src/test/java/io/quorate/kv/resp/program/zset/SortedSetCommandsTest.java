@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SortedSetCommandsTest {
 
-    private static final Transcript TRANSCRIPT =
-            Transcript.of(SortedSetCommandsTest.class, "transcript.txt");
+    private static final Transcript TRANSCRIPT = Transcript.of(SortedSetCommandsTest.class, "transcript.txt");
 
     private final TestFrontEnd frontEnd = new TestFrontEnd();
     private final TestFrontEnd.Peer client = frontEnd.connect();
@@ -149,8 +148,7 @@ class SortedSetCommandsTest {
         for (int i = 0; i < 9; i++) {
             assertThat(program.ask("zadd", "z", i, large.substring(1) + i)).isEqualTo(":1");
         }
-        assertThat(program.ask("zunionstore", "k".repeat(4_097), 1, "z"))
-                .contains("kv.key_bytes_max");
+        assertThat(program.ask("zunionstore", "k".repeat(4_097), 1, "z")).contains("kv.key_bytes_max");
         frontEnd.node.limitMemory(8 << 20);
         assertThat(program.ask("zrange", "z", 0, -1)).contains("a reply needs more");
         assertThat(program.ask("zpopmin", "z", 9)).contains("a reply needs more");

@@ -24,9 +24,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The payloads of RESTORE, as the program and a migration read them. An input is a value without
- * its footer, which gets a valid checksum here. What is restored must be usable, and its dump must
- * restore to the same value.
+ * The payloads of RESTORE, as the program and a migration read them. An input is a value without its footer, which gets
+ * a valid checksum here. What is restored must be usable, and its dump must restore to the same value.
  */
 class RestoreFuzzTest extends FuzzTarget {
 
@@ -34,17 +33,14 @@ class RestoreFuzzTest extends FuzzTarget {
     private static final Bytes NO_DEADLINE = Text.bytes("0");
 
     /** It has the tables for keys, pages and removals. */
-    private static final ProgramDriver.Backup STATE =
-            RespReplica.stateAfter(
-                    RespReplica.newestVersion(),
-                    List.of("rpush pages " + "v".repeat(1_100), "set k v", "del k"));
+    private static final ProgramDriver.Backup STATE = RespReplica.stateAfter(
+            RespReplica.newestVersion(), List.of("rpush pages " + "v".repeat(1_100), "set k v", "del k"));
 
-    private static final List<String> USES_OF_STREAM =
-            List.of(
-                    "xinfo stream k full",
-                    "xreadgroup group g c streams k >",
-                    "xautoclaim k g c 0 0",
-                    "xadd k maxlen ~ 1 * a b");
+    private static final List<String> USES_OF_STREAM = List.of(
+            "xinfo stream k full",
+            "xreadgroup group g c streams k >",
+            "xautoclaim k g c 0 0",
+            "xadd k maxlen ~ 1 * a b");
 
     @Override
     protected List<byte[]> seeds() {
@@ -53,20 +49,15 @@ class RestoreFuzzTest extends FuzzTarget {
             values.add(begin(type).number(2).string(KEY).string(NO_DEADLINE).bytes());
         }
         values.add(begin(RdbType.STRING).string(KEY).bytes());
+        values.add(begin(RdbType.ZSET_WITH_TEXT_SCORES)
+                .number(1)
+                .string(KEY)
+                .string(Text.bytes("-1.5e3"))
+                .bytes());
         values.add(
-                begin(RdbType.ZSET_WITH_TEXT_SCORES)
-                        .number(1)
-                        .string(KEY)
-                        .string(Text.bytes("-1.5e3"))
-                        .bytes());
-        values.add(begin(RdbType.LIST_OF_LISTPACKS).number(1).number(1).string(KEY).bytes());
+                begin(RdbType.LIST_OF_LISTPACKS).number(1).number(1).string(KEY).bytes());
         values.add(recoded(values, RdbType.HASH_ZIPLIST, RdbType.LIST_ZIPLIST));
-        values.add(
-                withProducer(
-                        recoded(
-                                values,
-                                RdbType.STREAM_WITH_ACTIVE_TIMES,
-                                RdbType.STREAM_WITH_PRODUCERS)));
+        values.add(withProducer(recoded(values, RdbType.STREAM_WITH_ACTIVE_TIMES, RdbType.STREAM_WITH_PRODUCERS)));
         values.add(withProducer(streamWithReleasedItem()));
         return values.stream().map(Bytes::toByteArray).toList();
     }
@@ -85,17 +76,19 @@ class RestoreFuzzTest extends FuzzTarget {
     }
 
     private static Bytes recoded(List<Bytes> values, RdbType from, RdbType to) {
-        Bytes value =
-                values.stream()
-                        .filter(each -> each.get(0) == from.code())
-                        .findFirst()
-                        .orElseThrow();
+        Bytes value = values.stream()
+                .filter(each -> each.get(0) == from.code())
+                .findFirst()
+                .orElseThrow();
         return begin(to).raw(value.slice(1, value.size())).bytes();
     }
 
     /** A stream without items, whose group has a pending item and no consumer. */
     private static Bytes streamWithReleasedItem() {
-        Bytes id = new RdbOutput().bigEndian(1, Long.BYTES).bigEndian(1, Long.BYTES).bytes();
+        Bytes id = new RdbOutput()
+                .bigEndian(1, Long.BYTES)
+                .bigEndian(1, Long.BYTES)
+                .bytes();
         RdbOutput out = begin(RdbType.STREAM_WITH_RELEASED_ITEMS).raw(Bytes.wrap(new byte[9]));
         out.number(1).string(Text.bytes("g")).number(1).number(1).number(1);
         out.number(1).raw(id).littleEndian(0, Long.BYTES).number(1);
@@ -129,12 +122,7 @@ class RestoreFuzzTest extends FuzzTarget {
     void hugeLengthsAreRefusedWithoutAllocation() {
         HugeLengths.check(
                 seeds(),
-                List.of(
-                        "8001000000",
-                        "81ffffffffffffffff",
-                        "00000001",
-                        "f000000001",
-                        "f30000000105"),
+                List.of("8001000000", "81ffffffffffffffff", "00000001", "f000000001", "f30000000105"),
                 RestoreFuzzTest::readWithoutStore);
     }
 
@@ -146,12 +134,10 @@ class RestoreFuzzTest extends FuzzTarget {
             // The program has the same reader, and takes much longer to set up.
             return false;
         }
-        return ChargedRun.twice(
-                        any -> {
-                            RespReplica replica =
-                                    new RespReplica(RespReplica.newestVersion(), STATE);
-                            return replica.finish(restoreAndUse(replica, Footer.append(value)));
-                        })
+        return ChargedRun.twice(any -> {
+                    RespReplica replica = new RespReplica(RespReplica.newestVersion(), STATE);
+                    return replica.finish(restoreAndUse(replica, Footer.append(value)));
+                })
                 .hasResult();
     }
 
